@@ -173,29 +173,28 @@ void printable(const char *text, size_t size, char to[PRINTABLE_MAX])
 
 static void put_printable_text(FILE *to, const char *text, bool lines)
 {
-	size_t size = strlen(text);
+	size_t size = strlen(text), written = 0;
 	uint32_t before = 0;
 
+	/* Whole stretches at once: on standard error each fwrite() is a system call. */
 	for (size_t i = 0; i < size;) {
 		size_t length = shown_text(text + i, size - i, &before);
 
 		if (length == 0 && text[i] == '\n' && lines)
 			length = 1;
-		if (length == 0)
-			fprintf(to, "\\x%02x", (unsigned)(unsigned char)text[i++]);
-		else
-			i += fwrite(text + i, 1, length, to) ? length : size;
+		if (length == 0) {
+			(void)fwrite(text + written, 1, i - written, to);
+			fprintf(to, "\\x%02x", (unsigned)(unsigned char)text[i]);
+			written = ++i;
+		}
+		i += length;
 	}
+	(void)fwrite(text + written, 1, size - written, to);
 }
 
 void put_printable(FILE *to, const char *text)
 {
 	put_printable_text(to, text, false);
-}
-
-void put_printable_lines(FILE *to, const char *text)
-{
-	put_printable_text(to, text, true);
 }
 
 bool is_ci_command(const char *text)

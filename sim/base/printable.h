@@ -20,12 +20,11 @@ void printable(const char *text, size_t size, char to[PRINTABLE_MAX]);
 
 /* A text of one line, whole. */
 void put_printable(FILE *to, const char *text);
-/* Likewise, but each '\n' ends a line, as in a text that votesim has put together. */
-void put_printable_lines(FILE *to, const char *text);
 /* Likewise, where a line begins: no CI server must take it for a command, as "::error::" or "##[group]" are. */
 void put_printable_first(FILE *to, const char *text);
-/* What put_printable() and put_printable_lines() write, to be freed by the caller. */
+/* What put_printable() writes, to be freed by the caller. */
 char *printable_copy(const char *text);
+/* Likewise, but each '\n' ends a line, as in a text that votesim has put together. */
 char *printable_lines_copy(const char *text);
 /* Would a CI server take a line that begins so for a command? */
 bool is_ci_command(const char *text);

@@ -103,7 +103,7 @@ static void lines_that_a_ci_server_would_obey(void **state)
 
 static void lines_may_stay(void **state)
 {
-	char *text = written(put_printable_lines, "one\n2\r\n");
+	char *text = printable_lines_copy("one\n2\r\n");
 
 	(void)state;
 	assert_string_equal(text, "one\n2\\x0d\n");

@@ -794,7 +794,7 @@ static void a_corosync_conf_alone(void **state)
 	assert_non_null(mkdtemp(folder));
 	path = write_file(folder, "corosync.conf",
 			  "totem {\nversion: 2\ntoken: 1000\n}\nnodelist {\n" NODE(7) NODE(3) "}\n");
-	assert_int_equal(scenario_read_conf(path, &set, message, sizeof(message)), 0);
+	assert_int_equal(scenario_read_conf_for(path, 0, &set, message, sizeof(message)), 0);
 	assert_int_equal(set.count, 1);
 	assert_string_equal(set.scenarios->name, path);
 	assert_int_equal(set.scenarios->node_count, 2);

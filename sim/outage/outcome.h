@@ -134,7 +134,7 @@ enum outage_reach {
 #define OUTAGE_MENDS_MAX 20u
 
 struct outage_plan {
-	const struct scenario *cluster; /* as scenario_read_conf() gives it */
+	const struct scenario *cluster; /* as scenario_read_conf_for() gives it */
 	const char *cib_path;
 	uint32_t mend_count;
 	const char *const *mends; /* "fencing", "property no-quorum-policy=stop", ...: mend.h */

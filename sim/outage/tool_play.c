@@ -66,7 +66,7 @@ int main(int count, char **arguments)
 	struct outage_plan plan = {.progress = tell};
 	char why[4096] = "";
 
-	if (count < 6 || scenario_read_conf(arguments[1], &set, why, sizeof why) != 0) {
+	if (count < 6 || scenario_read_conf_for(arguments[1], 0, &set, why, sizeof why) != 0) {
 		fprintf(stderr, "%s\n", why);
 		return 2;
 	}

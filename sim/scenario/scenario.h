@@ -455,7 +455,7 @@ struct scenario {
 	const struct scenario_node *nodes;
 	/* The corosync.conf that it was read from (conf.h): its lines, its remarks, why corosync refuses it; NULL: none. */
 	const struct conf *conf;
-	/* What in its corosync.conf is likely not meant, in words; of scenario_read_conf() only. */
+	/* What in its corosync.conf is likely not meant, in words; of scenario_read_conf_for() only. */
 	uint32_t remark_count;
 	const char *const *remarks;
 	uint32_t nodelist_count; /* nodes in the nodelist at the start; 0: there is no nodelist */
@@ -563,9 +563,7 @@ int scenario_parse_all(const char *text, size_t size, const char *path, struct s
 		       struct scenario_mistakes *mistakes);
 
 /* A corosync.conf ("-": standard input) instead of a scenario: its cluster, named after
- * the path, and one step, start: all. */
-int scenario_read_conf(const char *path, struct scenario_set *set, char *message, size_t message_size);
-/* The same for those versions of corosync (conf.h; 0: all that are released). */
+ * the path, and one step, start: all. versions: of corosync (conf.h; 0: all that are released). */
 int scenario_read_conf_for(const char *path, uint32_t versions, struct scenario_set *set, char *message,
 			   size_t message_size);
 void scenario_free(struct scenario_set *set);

@@ -1,5 +1,5 @@
 /*
- * The sources behind choose(): plain, seeded, a list, a fuzzer's bytes.
+ * The sources behind choose(): plain, seeded, marks, a fuzzer's bytes.
  */
 #include "sim/world/choice.h"
 
@@ -65,24 +65,6 @@ const struct choice choice_with_pacemaker = {(void *)&pacemaker_rates, choose_at
 struct choice choice_at_rates(const struct choice_rates *rates)
 {
 	return (struct choice){(void *)(uintptr_t)rates, choose_at_rates};
-}
-
-static uint32_t choose_from_list(void *ctx, uint64_t *streams, uint32_t n, enum choice_kind what)
-{
-	struct choice_list *list = ctx;
-	uint32_t index = list->asked_count++;
-	uint32_t taken = index < list->taken_count ? list->taken[index] : 0;
-
-	(void)streams;
-	(void)what;
-	if (list->asked && index < list->asked_room)
-		list->asked[index] = n;
-	return taken < n ? taken : n - 1;
-}
-
-struct choice choice_from_list(struct choice_list *list)
-{
-	return (struct choice){list, choose_from_list};
 }
 
 /* How many questions of a kind were asked is kept in its stream, which is not drawn from. */

@@ -39,16 +39,6 @@ struct choice_rates {
 };
 struct choice choice_at_rates(const struct choice_rates *rates);
 
-/* A recorded list, then the lowest; notes what was asked. */
-struct choice_list {
-	const uint32_t *taken; /* the list to follow */
-	uint32_t taken_count;
-	uint32_t asked_count; /* questions so far */
-	uint32_t *asked;      /* n of each question, up to asked_room; may be NULL */
-	uint32_t asked_room;
-};
-struct choice choice_from_list(struct choice_list *list);
-
 /* Choices by kind and number, the others fall to the lowest; jitter and loss are drawn.
  * Nothing is counted outside of the world, so a snapshot goes on where it was. */
 struct choice_marks {

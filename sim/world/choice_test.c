@@ -13,6 +13,7 @@
 
 #include <cmocka.h>
 
+#include "sim/world/fake_choice_list.h"
 #include "sim/world/rng.h"
 
 static void start(uint64_t streams[CHOOSE_KIND_COUNT], uint64_t seed)

@@ -22,6 +22,7 @@
 #include "sim/search/explore/walker.h"
 #include "sim/judge/rules.h"
 #include "sim/stage/run.h"
+#include "sim/world/fake_choice_list.h"
 #include "sim/world/world.h"
 
 static void read_one(const char *text, struct scenario_set *set)

@@ -19,6 +19,7 @@
 #include "sim/search/explore/events.h"
 #include "sim/search/explore/explore.h"
 #include "sim/search/explore/interleave.h"
+#include "sim/world/fake_choice_list.h"
 #include "sim/world/rng.h"
 #include "sim/base/xxhash.h"
 

@@ -319,12 +319,6 @@ void swarm_learn(const struct swarm_options *options, const struct sightings *be
 	free(all.list);
 }
 
-void swarm_search(const struct swarm_options *options, struct swarm *swarm)
-{
-	swarm_play(options, swarm);
-	swarm_conclude(options, swarm);
-}
-
 void swarm_free(struct swarm *swarm)
 {
 	free(swarm->findings);

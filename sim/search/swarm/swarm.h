@@ -47,8 +47,7 @@ struct swarm {
 					   * those of a path cut in one direction behind the others */
 };
 
-void swarm_search(const struct swarm_options *options, struct swarm *swarm);
-/* The same in two steps: in between, what others have played can be added. */
+/* A search is swarm_play(), then swarm_conclude(). In between, swarm_add() merges the findings of other processes. */
 void swarm_play(const struct swarm_options *options, struct swarm *swarm);
 /* Likewise, but generation after generation, each of which learns from those before. before: what the runs before
  * options.first showed. */

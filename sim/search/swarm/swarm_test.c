@@ -86,7 +86,8 @@ static void search(const struct draw_options *draw, uint64_t count, uint32_t job
 {
 	const struct swarm_options options = {.draw = *draw, .seed = 1, .count = count, .jobs = jobs};
 
-	swarm_search(&options, swarm);
+	swarm_play(&options, swarm);
+	swarm_conclude(&options, swarm);
 }
 
 static void threads_change_nothing(void **state)

@@ -132,12 +132,6 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 		orders_find(&page->orders, scenario, options);
 }
 
-void page_make(struct page *page, const struct scenario *scenario, const char *path,
-	       const struct explore_options *options)
-{
-	page_make_for(page, scenario, path, software_of(scenario, path), options);
-}
-
 void page_free(struct page *page)
 {
 	free(page->refusal);

@@ -50,9 +50,6 @@ struct page {
 };
 
 /* scenario: its cluster, totem and network count; it and path must outlive the page. */
-void page_make(struct page *page, const struct scenario *scenario, const char *path,
-	       const struct explore_options *options);
-/* The same where it is said what runs on the cluster. */
 void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
 		   const struct explore_options *options);
 void page_free(struct page *page);

@@ -22,7 +22,7 @@ static void make(const char *cluster, uint32_t depth, struct scenario_set *set, 
 
 	if (scenario_parse(text, (size_t)size, "ways_test.yaml", set, message, sizeof message) != 0)
 		fail_msg("%s", message);
-	page_make(page, set->scenarios, "ways_test.yaml", &options);
+	page_make_for(page, set->scenarios, "ways_test.yaml", software_of(set->scenarios, "ways_test.yaml"), &options);
 }
 
 static void forget(struct scenario_set *set, struct page *page)
