@@ -1,41 +1,61 @@
 # votesim. `make run` and `make test` work by themselves from a fresh clone on
 # Debian 12 and 13; `make help` lists every target.
 #
-# Each configuration has a build folder of its own, so that many live side by
-# side: make BUILD=build/clang-O0 CC=clang OPT=-O0 build/clang-O0/votesim
+# Each configuration has a build directory of its own, so that many live side by
+# side: make BUILD=build/debug OPT=-O0 DEBUG=-g build/debug/votesim
 
+MAKEFLAGS += --no-builtin-rules
 CC = gcc
 AR = ar
-OPT = -O2
-# The program is optimised as a whole; tests link the same objects without that, which has to be said:
-# it would take some ten seconds of each.
-LTO = $(if $(filter gcc-O2,$(CC)$(OPT)),-flto=auto -ffat-lto-objects $(CLEAR))
-# gcc clears structures of some hundred bytes by an instruction that takes longer than the stores themselves.
-CLEAR = $(if $(ON_X86_64),-mmemset-strategy=vector_loop:256:noalign$(comma)libcall:-1:noalign)
 PYTHON = /usr/bin/python3
 BUILD = build
+JOBS := $(shell nproc)
+
+# Searches spend their time in these directories.
+HOT = core sim/world sim/judge sim/stage
+ifeq ($(CONFIG),release)
+# What is installed, packaged and measured: optimised as a whole.
+OPT = -O2
+HOT_OPT = $(if $(LTO),-O3,$(OPT))
+DEBUG = -g
+LTO := $(if $(filter gcc-O2,$(CC)$(OPT)),-flto=auto)
+INLINE = -DXXH_INLINE_ALL
+else
+# The plain build compiles fast. OPT= on the command line sets the level of every file.
+HOT += sim/base sim/record/explain sim/search/explore sim/search/swarm
+COLD_OPT = -Og
+OPT = $(COLD_OPT)
+HOT_OPT = -O2
+DEBUG = -g1
 # A later compiler may warn of more than those that votesim is tested with (Debian 12 and 13): that stops nobody's build.
-STRICT = $(eval STRICT := $(if $(filter 12 14,$(shell $(CC) -dumpversion | cut -d. -f1)),-Werror))$(STRICT)
-CFLAGS = -g -Wall -Wextra -Wconversion -Wshadow $(STRICT)
+STRICT := $(if $(filter 12 14,$(shell $(CC) -dumpversion 2>/dev/null | cut -d. -f1)),-Werror)
+endif
+TEST_OPT = -O0
+comma = ,
+ON_X86_64 := $(filter x86_64%,$(shell $(CC) -dumpmachine 2>/dev/null))
+# gcc clears structures of some hundred bytes by an instruction that takes longer than the stores themselves.
+CLEAR = $(if $(and $(ON_X86_64),$(filter gcc,$(CC))),-mmemset-strategy=vector_loop:256:noalign$(comma)libcall:-1:noalign)
+CFLAGS = $(DEBUG) -Wall -Wextra -Wconversion -Wshadow $(STRICT)
 LDFLAGS =
 CPPFLAGS =
-YAML_LIB = $(if $(shell grep -ls libfyaml.h sim/scenario/*.c),-lfyaml,-lyaml)
-LDLIBS = $(YAML_LIB)
+LDLIBS = -lyaml
 # A CIB is read where the compiler finds libxml2, which is not linked: votesim loads it when there is a CIB.
-XML_FLAGS = $(eval XML_FLAGS := $$(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -fsyntax-only \
-	-x c /dev/null 2>/dev/null && echo -DWITH_LIBXML2 -isystem /usr/include/libxml2))$(XML_FLAGS)
+XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E -x c /dev/null >/dev/null 2>&1 && \
+	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
 FUZZ_SECONDS = 60
 BASE = HEAD
 TRUTH = $(wildcard harness/truth/*.jsonl)
-JOBS = $(shell nproc)
-# Some tests wait for daemons: one more than there are processors.
-TESTERS = $(shell expr $(JOBS) + 1)
 # make V=1 shows the commands.
 say = $(if $(V),,@echo '  $1	$@'; )
 quiet = $(if $(V),,@)
 
-COMPILE = $(CC) -std=c17 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
+COMPILE = $(CC) -std=c17 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(CLEAR) $(INLINE) $(CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
+LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(CFLAGS) $(LDFLAGS)
 PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
+RELEASE = $(BUILD)/release
+# Builds targets on all processors, unless the caller has said how many, with one line of progress.
+PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS))
+BUILD_QUIETLY = $(if $(V),,harness/progress.sh) $(MAKE) $(PARALLEL)
 
 # ---- what is there ------------------------------------------------------------
 # NAME_test.c is a cmocka program, serve_NAME.c one that tests talk to, tool_NAME.c
@@ -43,25 +63,25 @@ PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
 # that measures, fake_NAME.c support for tests; the rest is the library. Stand-ins
 # for agents are a program of their own, which needs libc only.
 
-AGENT   = $(sort $(wildcard sim/programs/agent/*.c))
-SOURCES = $(filter-out $(AGENT),$(sort $(shell find core sim -name '*.c')))
-TESTS   = $(filter %_test.c,$(SOURCES))
-SERVERS = $(foreach s,$(SOURCES),$(if $(filter serve_%,$(notdir $s)),$s))
-FUZZERS = $(foreach s,$(SOURCES),$(if $(filter fuzz_%,$(notdir $s)),$s))
-BENCHES = $(foreach s,$(SOURCES),$(if $(filter bench_%,$(notdir $s)),$s))
-FAKES   = $(foreach s,$(SOURCES),$(if $(filter fake_%,$(notdir $s)),$s))
-TOOLS   = $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
-PRELOAD = $(filter sim/programs/preload/%,$(SOURCES))
-TURNS   = $(filter-out %/host.c,$(filter sim/programs/syscalls/%,$(SOURCES)))
-LIBRARY = $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/reach.c,$(PRELOAD)) \
+AGENT   := $(sort $(wildcard sim/programs/agent/*.c))
+SOURCES := $(filter-out $(AGENT),$(sort $(shell find core sim -name '*.c')))
+TESTS   := $(filter %_test.c,$(SOURCES))
+SERVERS := $(foreach s,$(SOURCES),$(if $(filter serve_%,$(notdir $s)),$s))
+FUZZERS := $(foreach s,$(SOURCES),$(if $(filter fuzz_%,$(notdir $s)),$s))
+BENCHES := $(foreach s,$(SOURCES),$(if $(filter bench_%,$(notdir $s)),$s))
+FAKES   := $(foreach s,$(SOURCES),$(if $(filter fake_%,$(notdir $s)),$s))
+TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
+PRELOAD := $(filter sim/programs/preload/%,$(SOURCES))
+TURNS   := $(filter-out %/host.c,$(filter sim/programs/syscalls/%,$(SOURCES)))
+LIBRARY := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/reach.c,$(PRELOAD)) \
 	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/host.c sim/programs/daemon_client.c sim/command/main.c,$(SOURCES))
-CORE    = $(filter core/%,$(LIBRARY))
-SIM     = $(filter sim/%,$(LIBRARY))
+CORE    := $(filter core/%,$(LIBRARY))
+SIM     := $(filter sim/%,$(LIBRARY))
 
 objects = $(patsubst %.c,$(BUILD)/%.o,$1)
 TEST_PROGRAMS  = $(patsubst %.c,$(BUILD)/%,$(TESTS)) $(SERVER_PROGRAMS)
 SERVER_PROGRAMS = $(patsubst %.c,$(BUILD)/%,$(notdir $(SERVERS)))
-FUZZ_PROGRAMS  = $(patsubst %.c,$(BUILD)/fuzz/%,$(FUZZERS))
+FUZZ_PROGRAMS  = $(patsubst %.c,$(BUILD)/%,$(FUZZERS))
 TOOL_PROGRAMS  = $(patsubst %.c,$(BUILD)/%,$(TOOLS))
 BENCH_PROGRAMS = $(patsubst %.c,$(BUILD)/%,$(notdir $(BENCHES)))
 LIBRARIES = $(BUILD)/libvotesim.a $(BUILD)/libvotequorum_core.a
@@ -75,10 +95,10 @@ $(BUILD)/include/votequorum-core/votequorum.h: core/votequorum.h
 	@$(INSTALL) -D -m 644 $< $@
 
 $(PROGRAM): $(BUILD)/sim/command/main.o $(LIBRARIES)
-	$(call say,LINK)$(CC) $(OPT) $(LTO) $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
 
 $(BUILD)/votesim-agent: $(call objects,$(AGENT))
-	$(call say,LINK)$(CC) $(OPT) $(LTO) $(CFLAGS) $(LDFLAGS) -o $@ $^
+	$(call say,LINK)$(LINK) -o $@ $^
 
 $(BUILD)/libvotequorum_core.a: $(call objects,$(CORE))
 $(BUILD)/libvotesim.a: $(call objects,$(SIM))
@@ -91,17 +111,16 @@ $(BUILD)/%.o: %.c $(BUILD)/flags
 	@mkdir -p $(@D)
 	$(call say,CC)$(COMPILE) -MMD -MP -c -o $@ $<
 
-# Searches spend their time in the cluster and its judge.
-PLAYED = core sim/world sim/judge sim/stage
-$(PLAYED:%=$(BUILD)/%/%.o): private override CPPFLAGS += $(if $(LTO),-O3)
+$(call objects,$(filter $(HOT:%=%/%),$(LIBRARY))): private OPT := $(HOT_OPT)
+$(call objects,$(TESTS) $(FAKES) $(TOOLS)): private OPT = $(TEST_OPT)
+# Other people's programs link the core's library, with any compiler: it has object code beside what LTO reads.
+$(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A search that is kept on disk is of use to the same rules only: of all that neither draws, tells nor reads them.
 TELLING = command outage programs/agent programs/cib record search/shrink search/swarm tell writing
-RULES = $(filter-out $(TELLING:%=sim/%/%),$(LIBRARY) $(sort $(shell find core sim -name '*.h')))
-$(BUILD)/rules.h: FORCE
-	@mkdir -p $(@D)
-	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@.new
-	@cmp -s $@.new $@ && rm $@.new || mv $@.new $@
+RULES := $(filter-out $(TELLING:%=sim/%/%),$(LIBRARY) $(sort $(shell find core sim -name '*.h')))
+$(BUILD)/rules.h: $(RULES) $(BUILD)/members
+	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@
 KNOW_RULES = $(BUILD)/sim/search/explore/version.o $(BUILD)/sim/stage/recorded_run.o
 $(KNOW_RULES): $(BUILD)/rules.h
 $(KNOW_RULES): private override CPPFLAGS += -include $(BUILD)/rules.h
@@ -114,19 +133,23 @@ $(BUILD)/sim/tell/page/web.o: reports/cluster.html
 
 # What is loaded before the programs on virtual nodes lies in votesim. No sanitizer of votesim's goes there.
 # The C library's headers would define some of the functions that it replaces, but for __NO_INLINE__.
-$(BUILD)/preload.so: $(PRELOAD) $(wildcard sim/programs/preload/*.h) $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=c17 -D_GNU_SOURCE -O2 -fPIC -fexceptions -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) \
-		-D__NO_INLINE__ -I. -shared -Wl,-z,now -o $@ $(PRELOAD) -lpthread -ldl
+PRELOAD_OBJECTS = $(patsubst %.c,$(BUILD)/pic/%.o,$(PRELOAD))
+$(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__
+$(BUILD)/pic/%.o: %.c $(BUILD)/flags
+	@mkdir -p $(@D)
+	$(call say,CC)$(CC) $(PIC_FLAGS) -D_GNU_SOURCE -O2 -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I. -MMD -MP -c -o $@ $<
+$(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(BUILD)/members
+	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) -lpthread -ldl
 $(BUILD)/sim/programs/story_clock.o: $(BUILD)/preload.so
 $(BUILD)/sim/programs/story_clock.o: private override CPPFLAGS += -DSTORY_LIBRARY_FILE='"$(BUILD)/preload.so"'
 
 # It catches system calls, so it calls no C library. On other processors than x86-64 there is none.
-ON_X86_64 = $(eval ON_X86_64 := $(filter x86_64%,$(shell $(CC) -dumpmachine)))$(ON_X86_64)
-$(BUILD)/turns.so: $(TURNS) $(wildcard sim/programs/syscalls/*.h) sim/programs/preload/shared_page.h $(BUILD)/flags
-	$(call say,LINK)$(if $(ON_X86_64),$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -fPIC -ffreestanding -fno-stack-protector \
-		-fvisibility=hidden $(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns) -Wall -Wextra \
-		-Wshadow $(STRICT) -I. -nostdlib -shared -Wl$(comma)-z$(comma)initfirst$(comma)-z$(comma)now$(comma)-z$(comma)noexecstack \
-		-o $@ $(TURNS),: > $@)
+TURNS_OBJECTS = $(if $(ON_X86_64),$(patsubst %.c,$(BUILD)/pic/%.o,$(TURNS)))
+TURNS_LDFLAGS = -nostdlib -shared -Wl,-z,initfirst,-z,now,-z,noexecstack
+$(BUILD)/pic/sim/programs/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fno-stack-protector \
+	$(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns)
+$(BUILD)/turns.so: $(TURNS_OBJECTS) $(BUILD)/members
+	$(call say,LINK)$(if $(ON_X86_64),$(CC) $(TURNS_LDFLAGS) -o $@ $(TURNS_OBJECTS),: > $@)
 $(BUILD)/turns-host: sim/programs/syscalls/host.c $(BUILD)/flags
 	$(call say,LINK)$(CC) -O2 -Wall -Wextra $(STRICT) -o $@ $<
 $(BUILD)/sim/programs/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
@@ -145,74 +168,80 @@ $(BUILD)/ground: harness/ground/play.c $(LIBRARIES)
 
 # A core test links the core alone: nothing in core/ may need the simulator.
 $(BUILD)/core/%_test: $(BUILD)/core/%_test.o $(BUILD)/libfakes.a $(BUILD)/libvotequorum_core.a
-	$(call say,LINK)$(CC) $(OPT) -fno-lto $(CFLAGS) $(LDFLAGS) -o $@ $^ -lcmocka
+	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka
 $(BUILD)/sim/%_test: $(BUILD)/sim/%_test.o $(BUILD)/libfakes.a $(LIBRARIES)
-	$(call say,LINK)$(CC) $(OPT) -fno-lto $(CFLAGS) $(LDFLAGS) -o $@ $^ -lcmocka $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka $(LDLIBS)
 # valgrind takes what libxml2's libraries keep for a leak, unless they are there from the start.
 $(BUILD)/sim/programs/cib/%_test: private LDLIBS += $(if $(XML_FLAGS),-Wl$(comma)--no-as-needed -lxml2)
-comma = ,
 
 $(SERVER_PROGRAMS): $(BUILD)/%: $(BUILD)/sim/programs/%.o $(LIBRARIES)
-	$(call say,LINK)$(CC) $(OPT) -fno-lto $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
 
 $(foreach bench,$(BENCHES:.c=),$(eval $(BUILD)/$(notdir $(bench)): $(BUILD)/$(bench).o))
 $(BENCH_PROGRAMS): $(LIBRARIES)
-	$(call say,LINK)$(CC) $(OPT) $(LTO) $(CFLAGS) $(LDFLAGS) -o $@ $(filter %.o,$^) $(LIBRARIES) $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $@ $(filter %.o,$^) $(LIBRARIES) $(LDLIBS)
 
 $(TOOL_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
-	$(call say,LINK)$(CC) $(OPT) -fno-lto $(CFLAGS) $(LDFLAGS) -o $@ $^ $(LDLIBS)
+	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
+
+$(FUZZ_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
+	$(call say,LINK)$(LINK) -fsanitize=fuzzer -o $@ $^ $(LDLIBS)
 
 # Changed flags rebuild objects, files that came or went rebuild the libraries. libqb's header decides what is compiled, too.
-$(BUILD)/flags: STAMP = $(COMPILE) $(wildcard /usr/include/qb/qbipcs.h)
-$(BUILD)/members: STAMP = $(LIBRARY) $(FAKES)
-$(BUILD)/flags $(BUILD)/members: FORCE
-	@mkdir -p $(@D)
-	@echo '$(STAMP)' | cmp -s - $@ || echo '$(STAMP)' > $@
-
-test-programs: $(TEST_PROGRAMS) $(TOOL_PROGRAMS)
-bench-programs: $(BENCH_PROGRAMS)
-yaml-lib:
-	@echo $(YAML_LIB)
-
-# Fuzzers are built with clang and its sanitizers, libraries included; so are votesim and the C tests, to run with them.
-# What is left out takes a third of the time to compile. The address sanitizer sees as much, but for alignment:
-# harness/test_determinism.py has a build of its own that does.
-FUZZ_FLAGS = -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=alignment,null,object-size -fno-sanitize-recover=all
-MAKE_FUZZ = @$(MAKE) --no-print-directory BUILD=$(BUILD)/fuzz CC=clang OPT=-O1 CFLAGS='$(CFLAGS) -g1 $(FUZZ_FLAGS)'
-$(FUZZ_PROGRAMS): $(BUILD)/fuzz/%: FORCE
-	+$(MAKE_FUZZ) fuzz-link FUZZER=$*
-$(BUILD)/fuzz/votesim: FORCE
-	+$(MAKE_FUZZ) $@
-fuzz-programs: $(FUZZ_PROGRAMS)
-sanitized-test-programs:
-	+$(MAKE_FUZZ) test-programs
-ifdef FUZZER
-fuzz-link: $(BUILD)/$(FUZZER)
-$(BUILD)/$(FUZZER): $(BUILD)/$(FUZZER).o $(BUILD)/libfakes.a $(LIBRARIES)
-	$(call say,LINK)$(CC) $(OPT) $(CFLAGS) -fsanitize=fuzzer,address,undefined -o $@ $^ $(LDLIBS)
+# The comparison is made while this file is read, so that `make -n` and `make -q` know what is up to date.
+STAMP_flags := $(strip $(filter-out -Werror,$(COMPILE)) $(HOT_OPT) $(HOT) $(TEST_OPT) $(LDFLAGS) $(wildcard /usr/include/qb/qbipcs.h))
+STAMP_members := $(strip $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS))
+ifneq ($(STAMP_flags),$(shell cat $(BUILD)/flags 2>/dev/null))
+$(BUILD)/flags: FORCE
 endif
+ifneq ($(STAMP_members),$(shell cat $(BUILD)/members 2>/dev/null))
+$(BUILD)/members: FORCE
+endif
+$(BUILD)/flags $(BUILD)/members:
+	@mkdir -p $(@D)
+	@printf '%s\n' '$(subst ','\'',$(STAMP_$(@F)))' > $@
+
+unit-tests: $(TEST_PROGRAMS)
+test-programs: all unit-tests $(TOOL_PROGRAMS) $(BUILD)/ground
+bench-programs: $(BENCH_PROGRAMS)
+fuzz-programs: $(FUZZ_PROGRAMS)
+
+MAKE_RELEASE = BUILD=$(RELEASE) CONFIG=release
+release:  ## the fully optimised build that is installed and packaged: build/release/votesim
+	+@$(BUILD_QUIETLY) $(MAKE_RELEASE) all
+
+include harness/builds.mk
 
 # ---- what people call ---------------------------------------------------------
 
-run:  ## install what is missing, build, run the whole scenario library (a minute)
+run:  ## install what is missing, build, run the whole scenario library
 	@harness/setup.sh run
-	@$(MAKE) --no-print-directory -j$(JOBS) all
+	+@$(BUILD_QUIETLY) all
 	@echo "Running the scenario library..."
 	@./votesim run -q -j $(JOBS) scenarios/
 	@echo "votesim works. What next? Failures of your own cluster:  ./votesim explore corosync.conf"
 	@echo "                          First scenarios for it:        ./votesim new corosync.conf"
 	@echo "                          How to write more:             scenarios/GUIDE.md"
 
-test:  ## install what is missing, prove the working tree with votesim alone (2 min)
-	@harness/setup.sh run test
-	@$(MAKE) --no-print-directory -j$(JOBS) all test-programs
-	$(PYTHON) -m pytest -n $(JOBS) --dist loadfile -m "not needs" harness
+# The tiers of harness/README.md. The durations of each run are left in build/durations/.
+PYTEST = VOTESIM_BUILT=1 $(PYTHON) -m pytest --dist loadgroup --durations-file=$(BUILD)/durations/$@.tsv harness
 
-test-all: test  ## then every test that needs more: sanitizers, other machines, browsers, daemons, a fresh Debian 13
-	@harness/setup.sh test-all systems
+test:  ## install what is missing, run the tests that need nothing but votesim
+	@harness/setup.sh run test
+	+@$(BUILD_QUIETLY) test-programs
+	@$(PYTEST) -n $(JOBS) -m "not needs"
+
+test-gate:  ## what CI adds to `make test`: sanitizers; programs, Pacemaker and --real in virtual time (root)
+	@harness/setup.sh run test test-gate
+	+@$(BUILD_QUIETLY) $(GATE_BUILDS)
+	@$(PYTEST) -n $(JOBS) -m "needs and not full" --fail-on-skip
+
+# One worker more than there are processors: it waits for daemons in real time.
+test-all:  ## every test: also valgrind, other machines, browsers, packages, Debian 13, real time (root)
+	@harness/setup.sh run test test-gate test-all
 	@harness/npm.sh
-	$(PYTHON) -m pytest -n $(TESTERS) --dist loadgroup --durations=40 -m needs harness
-	$(PYTHON) -m harness.systems here debian-13 || test $$? = 77
+	+@$(BUILD_QUIETLY) $(ALL_BUILDS)
+	@$(PYTEST) -n $$(($(JOBS) + 1)) --fail-on-skip
 
 systems:  ## all that people run, and the sample jobs, on a fresh Debian 12 and 13 in folders; SYSTEMS=parts (root, long)
 	@harness/setup.sh systems
@@ -234,14 +263,14 @@ report-template:  ## build the template of the HTML report anew, with npm
 
 test-report:  ## the HTML report in a browser
 	@harness/setup.sh run test report
-	@$(MAKE) --no-print-directory -j$(JOBS) all
+	+@$(BUILD_QUIETLY) all
 	@harness/npm.sh $(REPORT)
 	$(PYTHON) -m pytest -q harness/test_html.py
 
 report-screenshots:  ## the HTML report's screenshots anew: look at each before it is committed
 	@harness/setup.sh run test screenshots
 	@harness/npm.sh $(REPORT)
-	@$(MAKE) --no-print-directory -j$(JOBS) all
+	+@$(BUILD_QUIETLY) all
 	VOTESIM_SCREENSHOTS=renew $(PYTHON) -m pytest -q harness/test_html.py -k in_a_browser
 	pngquant --force --ext .png --nofs 48 $(REPORT)/screenshots/*.png
 
@@ -260,7 +289,7 @@ fuzz-corpus:  ## the same, then harness/corpus made anew from what they reach
 bench:  ## medians of what is worth measuring, explore beside SPIN; BENCH=parts
 	@harness/setup.sh run bench report
 	@harness/npm.sh $(REPORT)
-	@$(MAKE) --no-print-directory -j$(JOBS) all bench-programs
+	+@$(BUILD_QUIETLY) build-bench
 	$(PYTHON) -m harness.bench $(BENCH)
 
 compare:  ## what a change changes: the working tree beside BASE=REV; COMPARE=parts (long)
@@ -269,12 +298,12 @@ compare:  ## what a change changes: the working tree beside BASE=REV; COMPARE=pa
 
 mutants:  ## broken cores: who catches which
 	@harness/setup.sh run test
-	@$(MAKE) --no-print-directory -j$(JOBS) all
+	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutants
 
 mutants-all:  ## cores broken in every place that a rule finds: who catches which (long)
-	@harness/setup.sh run test clang
-	@$(MAKE) --no-print-directory -j$(JOBS) all test-programs
+	@harness/setup.sh run test clang libclang
+	+@$(BUILD_QUIETLY) test-programs
 	$(PYTHON) -m harness.systematic --rules --write
 
 conform:  ## the scenario library on real daemons in virtual time, compared with the simulator; CONFORM=options
@@ -288,7 +317,7 @@ conform-live:  ## the same in real time, which has the last word (root, long)
 truth:  ## record every case of TRUTH (harness/truth) on real daemons, and say what differs and why (root, 30 min)
 	@harness/setup.sh run live
 	@mkdir -p $(BUILD)/live
-	@$(MAKE) --no-print-directory -j$(JOBS) all
+	+@$(BUILD_QUIETLY) all
 	@for cases in $(TRUTH); do \
 		$(PYTHON) -m harness.live.record $$cases -o $(BUILD)/live/$$(basename $$cases) -j $$((2 * $(JOBS))) --compare || true; \
 	done
@@ -322,14 +351,17 @@ cmakedir = $(libdir)/cmake/votequorum-core
 VERSION = $(shell sed -n 's/^\#define VERSION "\(.*\)"/\1/p' sim/command/main.c)
 PACKAGING = harness/packaging
 INSTALL = install -p
+# Only the compiler that wrote LTO sections can link them, so the installed library goes without.
+OBJCOPY = objcopy
 to = $(DESTDIR)$(strip $1)
 
-install: all  ## install program, library, pages, scenarios; prefix, DESTDIR
-	$(quiet)$(INSTALL) -D $(PROGRAM) $(call to, $(bindir)/votesim)
-	$(quiet)$(INSTALL) -D $(BUILD)/votesim-agent $(call to, $(libexecdir)/votesim/votesim-agent)
+install: release  ## install program, library, pages, scenarios; prefix, DESTDIR
+	$(quiet)$(INSTALL) -D $(RELEASE)/votesim $(call to, $(bindir)/votesim)
+	$(quiet)$(INSTALL) -D $(RELEASE)/votesim-agent $(call to, $(libexecdir)/votesim/votesim-agent)
 	$(quiet)$(INSTALL) -d $(call to, $(libexecdir)/votesim/campaign)
 	$(quiet)$(INSTALL) -m 644 sim/search/campaign/*.py sim/search/campaign/*.html $(call to, $(libexecdir)/votesim/campaign)
-	$(quiet)$(INSTALL) -D -m 644 $(BUILD)/libvotequorum_core.a $(call to, $(libdir)/libvotequorum_core.a)
+	$(quiet)$(INSTALL) -D -m 644 $(RELEASE)/libvotequorum_core.a $(call to, $(libdir)/libvotequorum_core.a)
+	$(quiet)$(OBJCOPY) -pD -R '.gnu.lto_*' -R '.gnu.debuglto_*' $(call to, $(libdir)/libvotequorum_core.a)
 	$(quiet)$(INSTALL) -D -m 644 core/votequorum.h $(call to, $(includedir)/votequorum-core/votequorum.h)
 	$(quiet)$(INSTALL) -d $(call to, $(includedir)/votequorum-core/core)
 	$(quiet)ln -sfn ../votequorum.h $(call to, $(includedir)/votequorum-core/core/votequorum.h)
@@ -375,8 +407,8 @@ help:  ## this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile | expand -t 20
 
 FORCE:
-.PHONY: all run test test-all systems install uninstall deb lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all conform conform-live truth conf-verdicts wild clean help \
-	test-programs bench-programs fuzz-programs fuzz-link yaml-lib FORCE
+.PHONY: all release run test test-gate test-all systems install uninstall deb lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all conform conform-live truth conf-verdicts wild clean help \
+	unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 
--include $(patsubst %.c,$(BUILD)/%.d,$(SOURCES) $(AGENT))
+-include $(patsubst %.c,$(BUILD)/%.d,$(SOURCES) $(AGENT)) $(patsubst %.o,%.d,$(PRELOAD_OBJECTS) $(TURNS_OBJECTS))

@@ -28,9 +28,10 @@ import tempfile
 import time
 
 from . import spin
-from .support import ROOT
+from .support import ROOT, make
 
-PROGRAM = os.environ.get("VOTESIM", "./votesim")
+RELEASE = "build/release"
+PROGRAM = os.environ.get("VOTESIM", f"{RELEASE}/votesim")
 SMALL = """\
 scenario: small
 cluster: {nodes: 3}
@@ -101,8 +102,8 @@ def changes(times: int) -> list[dict]:
 
 def queue(times: int) -> list[dict]:
     """Events through the queue with 4096 pending."""
-    rate = median_of(["build/bench_queue"], "events_per_second", times)
-    return [row("event queue, 4096 pending", f"{rate / 1e6:.1f} M events/s", ">= 10 M /s", ["build/bench_queue"], rate)]
+    rate = median_of([f"{RELEASE}/bench_queue"], "events_per_second", times)
+    return [row("event queue, 4096 pending", f"{rate / 1e6:.1f} M events/s", ">= 10 M /s", [f"{RELEASE}/bench_queue"], rate)]
 
 
 def start_up(times: int) -> list[dict]:
@@ -254,7 +255,7 @@ def random_runs(times: int) -> list[dict]:
 
 def learning(times: int) -> list[dict]:
     """Runs until a known defect is found, drawn blindly and by a search that learns."""
-    command, rows = ["build/bench_learning", str(4 * times)], []
+    command, rows = [f"{RELEASE}/bench_learning", str(4 * times)], []
     for line in subprocess.run(pinned(command), cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines():
         found = json.loads(line)
         rows.append(row(found["defect"], f"{found['learns']:,} runs, drawn blindly {found['blind']:,}", "fewer", command, found["learns"]))
@@ -301,7 +302,7 @@ def engine(times: int) -> list[dict]:
         for nodes in (4, 5):
             for what, more, asked in (("events", [], ">= 500000 /s, < 60 s"), ("events, each run", ["--run-all"], "")):
                 stats = f"{folder}/{nodes}.json"
-                command = [*spin.explore_command(spin.Cluster(nodes), 7), *more]
+                command = [*spin.explore_command(spin.Cluster(nodes), 7, PROGRAM), *more]
                 runs = []
                 for _ in range(times):
                     subprocess.run(pinned([*command, "--stats", stats]), cwd=ROOT, check=True, capture_output=True)
@@ -321,7 +322,8 @@ def exploration(times: int) -> list[dict]:
     for tie_breaker in (False, True):
         name = f"{'tie breaker' if tie_breaker else 'majority'} of 4, {events} events"
         cluster = spin.Cluster(4, tie_breaker)
-        rows.append(searched(f"{name}: explore", spin.explore_command(cluster, events), spin.explore_command(cluster, 1), times, spin.search_world))
+        rows.append(searched(f"{name}: explore", spin.explore_command(cluster, events, PROGRAM), spin.explore_command(cluster, 1, PROGRAM),
+                             times, spin.search_world))
         if not shutil.which("spin"):
             continue
         for memory, bound, told in ((True, events, "SPIN, memory"), (False, events, "SPIN, question"), (False, 100, "SPIN, no bound")):
@@ -358,6 +360,7 @@ def main() -> int:
     options = parser.parse_args()
     if unknown := [part for part in options.only if part not in PARTS + LONG]:
         parser.error(f"no part named {unknown[0]}; they are {', '.join(PARTS + LONG)}")
+    make("build-bench")
     rows = []
     for part in [globals()[name] for name in options.only or PARTS]:
         try:

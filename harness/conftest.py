@@ -1,51 +1,78 @@
-"""Fixtures: votesim, built once however many workers run. And the two tiers: a test that needs more than votesim says so by the mark `needs`."""
+"""What all tests share: the tiers, the builds that are made before the first test, the order of the tests, and their time limit."""
 
 import os
 
 import pytest
 
-from . import support
+from . import durations, skips, support
 from .time_limit import Limit
 
-LONG = {"test_page.py", "test_truth.py", "test_units.py"}
-# Of those that need more: parts of their names, the longest first.
-LONGEST = ["passes_lintian", "in_a_browser", "with_sanitizers", "what_real_programs_show", "under_valgrind"]
-# Tests that wait for real daemons leave the processors idle: one worker has them all, while the others compute.
-DAEMONS = {"test_cib_live.py", "test_conform.py", "test_killed.py", "test_live.py", "test_record.py", "test_served.py", "test_services.py",
-           "test_vqsim.py", "test_wild.py"}
+# Parts of the ids of the longest tests, which begin first: otherwise one worker ends with them while the others are idle.
+LONGEST = ["test_a_fresh_debian", "test_the_debian_packages", "what_real_programs_show", "test_html.py", "test_services_kept.py",
+           "test_services_page.py", "test_page.py", "test_proxmox.py", "test_cluster_page.py", "test_campaign.py", "explore_test", "test_advice.py",
+           "test_limits.py", "test_pacemaker.py", "test_real.py", "test_semantic.py", "test_fuzz.py", "tampered", "test_units.py"]
+# Tests that compute give way to those in real time, whose daemons must not be late.
+COMPUTE_NICE = 10
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    parser.addoption("--durations-file", metavar="FILE", help="write each test's duration here, the longest first")
+    parser.addoption("--fail-on-skip", action="store_true", help=f"fail a test that is skipped, unless {skips.LIST} allows it")
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(skips.Skips(config.getoption("--fail-on-skip")))
+    config.pluginmanager.register(durations.Clock())
+    if hasattr(config, "workerinput"):
+        return
+    if path := config.getoption("--durations-file"):
+        config.pluginmanager.register(durations.Table(path))
+    if terminal := config.pluginmanager.get_plugin("terminalreporter"):
+        config.pluginmanager.register(Failures(terminal), "failures_at_once")
 
 
 @pytest.fixture(scope="session")
 def program() -> str:
     """The path of votesim as users have it; of another build where the environment says VOTESIM (coverage does)."""
-    if "VOTESIM" in os.environ:
-        return os.environ["VOTESIM"]
-    support.make("all")
-    return os.path.join(support.ROOT, "votesim")
+    return os.environ.get("VOTESIM", os.path.join(support.ROOT, "votesim"))
 
 
-@pytest.fixture(scope="session")
-def player() -> None:
-    """build/ground, which runs programs on virtual nodes without a world."""
-    support.make("build/ground")
+def group_of(item: pytest.Function) -> str:
+    """One name for the tests that share a fixture of their module, which each worker would have to make again; "" for any other test."""
+    shared = [name for name, definitions in item._fixtureinfo.name2fixturedefs.items() if definitions[-1].scope == "module"]
+    parameters = item.callspec.params if hasattr(item, "callspec") else {}
+    return "-".join([item.path.stem, *(str(parameters[name]) for name in shared if name in parameters)]) if shared else ""
 
 
 def when(item: pytest.Item) -> tuple:
     """What comes before has less."""
-    length = next((place for place, part in enumerate(LONGEST) if part in item.name), len(LONGEST))
-    return item.get_closest_marker("xdist_group") is None, length, item.path.name not in LONG
+    return not item.get_closest_marker("real_time"), next((place for place, part in enumerate(LONGEST) if part in item.nodeid), len(LONGEST))
 
 
 @pytest.hookimpl(tryfirst=True)
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """What may be skipped needs something. The longest begin first, or one worker ends with them alone while the others have nothing to do."""
+def pytest_collection_modifyitems(items: list[pytest.Function]) -> None:
+    """Completes the marks, and keeps on one worker what belongs together."""
     for item in items:
-        skipif = item.get_closest_marker("skipif")
-        if skipif and not item.get_closest_marker("needs"):
-            item.add_marker(pytest.mark.needs(skipif.kwargs["reason"]))
-        if item.path.name in DAEMONS and item.get_closest_marker("needs"):
-            item.add_marker(pytest.mark.xdist_group("daemons"))
+        if item.get_closest_marker("real_time"):
+            item.add_marker(pytest.mark.full("real time"))
+            item.add_marker(pytest.mark.xdist_group("real_time"))
+        elif group := group_of(item):
+            item.add_marker(pytest.mark.xdist_group(group))
+        if not item.get_closest_marker("needs") and any(map(item.get_closest_marker, ("skipif", "full", "builds"))):
+            item.add_marker(pytest.mark.needs("what its other marks say"))
     items.sort(key=when)
+
+
+def pytest_collection_finish(session: pytest.Session) -> None:
+    """Where pytest was started by hand, builds what the selected tests run. After that, nothing is built."""
+    if session.items and not session.config.getoption("collectonly"):
+        others = {target for item in session.items for mark in item.iter_markers("builds") for target in mark.args}
+        try:
+            support.make("test-programs", *sorted(others))
+        except AssertionError as error:
+            pytest.exit(str(error), pytest.ExitCode.INTERRUPTED)
+    os.environ[support.BUILT] = "1"
 
 
 LIMIT = pytest.StashKey[Limit]()
@@ -53,7 +80,9 @@ LIMIT = pytest.StashKey[Limit]()
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_protocol(item: pytest.Item):
-    """Each test has its time."""
+    """Each test has its time, and its priority. Only root can raise a priority again."""
+    if os.geteuid() == 0 and hasattr(item.config, "workerinput"):
+        support.set_nice(0 if item.get_closest_marker("real_time") else COMPUTE_NICE)
     item.stash[LIMIT] = Limit(item.nodeid)
     with item.stash[LIMIT].watch():
         yield
@@ -61,14 +90,10 @@ def pytest_runtest_protocol(item: pytest.Item):
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item):
-    """A test of the first tier is never skipped: it needs nothing that may be missing."""
     report = (yield).get_result()
     if item.stash[LIMIT].is_over and report.when == "call":
         report.outcome = "failed"
         report.longrepr = f"{report.longrepr or ''}\n{item.stash[LIMIT]}"
-    if report.skipped and not hasattr(report, "wasxfail") and not item.get_closest_marker("needs"):
-        report.outcome = "failed"
-        report.longrepr = f"{item.nodeid} was skipped, so it needs more than votesim. Say what: @pytest.mark.needs(\"...\")"
 
 
 class Failures:
@@ -81,16 +106,3 @@ class Failures:
     def pytest_runtest_logreport(self, report):
         if report.failed:
             self.terminal.write(f"\n{report.nodeid}: {str(report.longrepr).strip().splitlines()[-1]}\n", red=True)
-
-
-@pytest.hookimpl(trylast=True)
-def pytest_configure(config):
-    terminal = config.pluginmanager.get_plugin("terminalreporter")
-    if terminal and not hasattr(config, "workerinput"):
-        config.pluginmanager.register(Failures(terminal), "failures_at_once")
-
-
-def pytest_terminal_summary(terminalreporter):
-    """Say at the end, in a line each, what was not tested."""
-    for reason in sorted({str(report.longrepr[2]) for report in terminalreporter.stats.get("skipped", [])}):
-        terminalreporter.write_line(f"NOT TESTED: {reason}", yellow=True)

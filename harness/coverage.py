@@ -18,7 +18,7 @@ import subprocess
 import sys
 import time
 
-from .support import BUILD, NO_WARNINGS, ROOT, make
+from .support import BUILD, ROOT, make
 
 FOLDER = os.path.join(BUILD, "coverage")
 TRACEFILE = os.path.join(FOLDER, "votesim.info")
@@ -66,7 +66,7 @@ def run(command: list[str], program: str) -> None:
 
 def run_everything() -> None:
     build = os.path.relpath(FOLDER, ROOT)
-    make(f"{build}/votesim", "test-programs", BUILD=build, OPT="-O0", CFLAGS=NO_WARNINGS,
+    make("test-programs", BUILD=build, OPT="-O0", CFLAGS="-g1 -w",
          LDFLAGS="--coverage", CPPFLAGS="--coverage -fprofile-update=atomic")  # runs have threads
     for path in glob.glob(f"{FOLDER}/**/*.gcda", recursive=True):
         os.unlink(path)

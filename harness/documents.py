@@ -63,7 +63,6 @@ def lay_desk(document: str, folder: pathlib.Path, program: str) -> None:
     for name in ("scenarios", "core"):
         (folder / name).symlink_to(os.path.join(ROOT, name))
     if "libvotequorum_core.a" in read(document):
-        make("build/libvotequorum_core.a")
         (folder / "build").symlink_to(os.path.join(ROOT, "build"))
     for _, name, text in blocks(document):
         if name:

@@ -126,7 +126,7 @@ def main() -> int:
     parser.add_argument("--corpus", action="store_true", help=f"then make {CORPUS} anew")
     options = parser.parse_args()
     chosen = [source for source in fuzzers() if options.only in source]
-    make("fuzz-programs")
+    make("build-fuzzers")
     failed = 0
     for source in chosen:
         done = run(source, options.seconds)

@@ -39,7 +39,7 @@ def core_schema(node: yaml.Node) -> Any:
     if isinstance(node, yaml.SequenceNode):
         return [core_schema(item) for item in node.value]
     text = node.value
-    if node.style is not None:
+    if node.style:
         return text
     if text in ("", "~", "null", "Null", "NULL"):
         return None
@@ -55,7 +55,7 @@ def core_schema(node: yaml.Node) -> Any:
 
 def language() -> Json:
     with open(SOURCE, encoding="utf-8") as file:
-        found: Json = core_schema(yaml.compose(file, Loader=yaml.SafeLoader))
+        found: Json = core_schema(yaml.compose(file, Loader=yaml.CSafeLoader))
     return found
 
 

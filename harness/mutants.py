@@ -10,7 +10,6 @@ patch no longer applies: then the core has changed, and the patch has to be made
 
 import argparse
 import concurrent.futures
-import functools
 import glob
 import json
 import os
@@ -23,11 +22,10 @@ from dataclasses import dataclass, field
 from . import truth_to_scenario as truth
 from .support import BUILD, ROOT, make
 
-PATCHED = ("core", "sim/world/qnetd")
 PATCHES = os.path.join(ROOT, "harness", "mutants")
 FOLDER = os.path.join(BUILD, "mutants")
 # Without names for a debugger, which most of the time of linking would go into.
-COMPILE = ["gcc", "-std=c17", "-D_GNU_SOURCE", "-O1", "-fno-lto", "-w", "-Wl,--strip-debug"]
+COMPILE = ["gcc", "-std=c17", "-D_GNU_SOURCE", "-O0", "-w", "-Wl,--strip-debug"]
 TIMEOUT_S = 120
 
 
@@ -56,12 +54,20 @@ def names() -> list[str]:
     return sorted(os.path.basename(path)[:-len(".patch")] for path in glob.glob(f"{PATCHES}/*.patch"))
 
 
+def patched_files(name: str) -> list[str]:
+    with open(os.path.join(PATCHES, name + ".patch"), encoding="utf-8") as file:
+        return re.findall(r"^\+\+\+ b/(\S+)", file.read(), re.M)
+
+
 def apply(name: str) -> str:
-    """A copy of PATCHED with the patch applied, in a folder that is returned. Raises DoesNotApply."""
+    """Copies of the patch's files with the patch applied, in a folder that is returned. Raises DoesNotApply."""
     folder = os.path.join(FOLDER, name)
     shutil.rmtree(folder, ignore_errors=True)
-    for part in PATCHED:
-        shutil.copytree(os.path.join(ROOT, part), os.path.join(folder, part))
+    for source in patched_files(name):
+        if not source.endswith(".c") or not os.path.exists(os.path.join(ROOT, source)):
+            raise DoesNotApply(f"{name}.patch does not apply: {source} is no C file of the tree")
+        os.makedirs(os.path.dirname(os.path.join(folder, source)), exist_ok=True)
+        shutil.copy(os.path.join(ROOT, source), os.path.join(folder, source))
     patch = os.path.join(PATCHES, name + ".patch")
     done = subprocess.run(["patch", "-p1", "-s", "-F1", "--no-backup-if-mismatch", "-i", patch], cwd=folder, capture_output=True, text=True)
     if done.returncode:
@@ -72,16 +78,12 @@ def apply(name: str) -> str:
 def build(name: str) -> str:
     """Patch, compile and link the mutant; returns its folder, in which `votesim` is. Needs build/ made. Raises DoesNotApply."""
     folder = apply(name)
-    patch = os.path.join(PATCHES, name + ".patch")
-    with open(patch, encoding="utf-8") as file:
-        changed = re.findall(r"^\+\+\+ b/(\S+\.c)", file.read(), re.M)
     objects = []
-    for source in changed:
+    for source in patched_files(name):
         objects.append(os.path.join(folder, source[:-2] + ".o"))
-        run_compiler(name, [*COMPILE, "-I", folder, "-I", ROOT, "-c", "-o", objects[-1], os.path.join(folder, source)])
-    # What was patched comes first, so that the library's own is left out.
-    libraries = [f"{BUILD}/libvotesim.a", f"{BUILD}/libvotequorum_core.a"]
-    run_compiler(name, [*COMPILE, "-o", f"{folder}/votesim", f"{BUILD}/sim/command/main.o", *objects, *libraries, *yaml_library()])
+        run_compiler(name, [*COMPILE, "-iquote", os.path.dirname(source), "-I", ROOT, "-c", "-o", objects[-1], os.path.join(folder, source)])
+    # Of two definitions the first counts: the patched one.
+    run_compiler(name, [*COMPILE, "-Wl,--allow-multiple-definition", "-o", f"{folder}/votesim", *objects, f"{BUILD}/prelinked.o", "-lyaml"])
     return folder
 
 
@@ -98,12 +100,6 @@ def run_compiler(name: str, command: list[str]) -> None:
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
     if done.returncode:
         raise DoesNotApply(f"{name} does not compile: {done.stderr[-2000:]}")
-
-
-@functools.cache
-def yaml_library() -> list[str]:
-    done = subprocess.run(["make", "-s", "--no-print-directory", "yaml-lib"], cwd=ROOT, capture_output=True, text=True, check=True)
-    return done.stdout.split()
 
 
 def run(command: list[str]) -> tuple[str, subprocess.CompletedProcess | None]:
@@ -232,7 +228,7 @@ def main() -> int:
     parser.add_argument("-j", "--jobs", type=int, default=os.cpu_count())
     parser.add_argument("--markdown", help="also write the table here")
     options = parser.parse_args()
-    make("all", "test-programs")
+    make("test-programs")
     well, recordings = healthy()
     if well.killed:
         print(f"the healthy core fails: {row(well)}", file=sys.stderr)

@@ -1,11 +1,11 @@
 #!/bin/sh
 # Installs the Debian packages that a task needs and this machine lacks.
-# usage: harness/setup.sh TASK…     (run, test, test-all, clang, lint, coverage, format, bench,
+# usage: harness/setup.sh TASK…     (run, test, test-gate, test-all, clang, libclang, lint, coverage, format, bench,
 # deb, corosync, systems, live, report, npm, screenshots)
 #
 # One dpkg-query when nothing is missing; nothing at all on systems without Debian's packages. sudo asks for the password
 # where there is a terminal. Without root and sudo, or when apt-get fails, one line says what to install. Test-only packages
-# that Debian does not give here are left out, and the tests that need them say so.
+# that Debian does not give here are left out; the tests that need them then fail in CI and in `make test-all`.
 set -eu
 
 packages_of() {
@@ -13,12 +13,15 @@ packages_of() {
 	run) echo libc6-dev libyaml-dev libxml2-dev libxxhash-dev libedit2 libqb-dev
 		command -v gcc >/dev/null || echo gcc ;;
 	test) echo libcmocka-dev python3-pytest python3-pytest-xdist python3-yaml python3-jsonschema python3-lxml python3-markdown-it patch git ;;
-	test-all) echo pkg-config mandoc valgrind strace patchelf libc6-dbg libfaketime zsh locales util-linux \
-		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross \
-		g++ ruby ruby-activesupport golang-go postgresql pcs crmsh python3-distributed
+	test-gate) echo mandoc strace patchelf libfaketime locales util-linux g++ ruby golang-go postgresql
 		command -v javac >/dev/null || echo default-jdk-headless
-		packages_of clang && packages_of corosync && packages_of lint && packages_of report ;;
-	clang) echo clang libclang-rt-dev python3-clang ;;
+		command -v node >/dev/null || echo nodejs
+		packages_of clang && packages_of live && packages_of lint ;;
+	test-all) echo pkg-config cmake valgrind libc6-dbg zsh spin pcs crmsh fence-agents python3-distributed ruby-activesupport \
+		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross
+		packages_of libclang && packages_of report && packages_of deb && packages_of systems ;;
+	clang) echo clang libclang-rt-dev ;;
+	libclang) echo python3-clang ;;
 	coverage) echo gcovr lcov ;;
 	format) echo clang-format ;;
 	lint) echo flake8 mypy clang-tidy clang-format ;;
@@ -47,7 +50,7 @@ done
 
 missing=$(dpkg-query -W -f '${Package} ${db:Status-Status}\n' $wanted 2>/dev/null |
 	awk -v wanted="$wanted" '$2 == "installed" { have[$1] = 1 }
-		END { n = split(wanted, w, " "); for (i = 1; i <= n; i++) if (!have[w[i]]) print w[i] }')
+		END { n = split(wanted, w, " "); for (i = 1; i <= n; i++) if (!have[w[i]]++) print w[i] }')
 [ -n "$missing" ] || exit 0
 missing=$(echo $missing)
 

@@ -11,6 +11,8 @@ import warnings
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 BUILD = os.path.join(ROOT, "build")
 GROUND = os.path.join(BUILD, "ground")
+# In the environment: everything is built, as in a test run.
+BUILT = "VOTESIM_BUILT"
 CLEAN = {"PATH": os.environ["PATH"], "LC_ALL": "C", "HOME": os.environ.get("HOME", "/")}
 
 
@@ -28,16 +30,21 @@ def lock(name: str):
 
 
 def make(*targets: str, **variables: str) -> None:
-    """Run make in the repo. Raises AssertionError with make's words when it fails."""
-    command = ["make", "--no-print-directory", "-j2", *(f"{key}={value}" for key, value in variables.items()), *targets]
+    """Run make in the repo, for a tool that was started by hand; in a test run it does nothing. Raises AssertionError with make's words."""
+    if os.environ.get(BUILT):
+        return
+    command = ["make", "--no-print-directory", f"-j{os.cpu_count()}", *(f"{key}={value}" for key, value in variables.items()), *targets]
     with lock("make"):
         done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, env={**os.environ, "MAKEFLAGS": ""})
     assert done.returncode == 0, f"{' '.join(command)}\n{done.stdout}\n{done.stderr}"
 
 
-# Warnings are judged by the build that users have; other compilers and options warn of other things. Lines are enough
-# for a sanitizer's report, and take half the time to compile.
-NO_WARNINGS = "-g1 -w"
+def set_nice(nice: int) -> None:
+    """Of this thread and what it starts, where the machine allows it."""
+    with contextlib.suppress(PermissionError):
+        os.setpriority(os.PRIO_PROCESS, 0, nice)
+
+
 # A scenario with names of nodes, and steps that happen twice.
 NAMED = """\
 scenario: named
@@ -47,13 +54,6 @@ steps:
   - trackstart: {node: db1, client: app}
   - repeat: {times: 2, steps: [{crash: db3, expect: {members: {db1: [db1, db2, db3]}}}, {start: db3}]}
 """
-
-
-def built(folder: str, **variables: str) -> str:
-    """The path of a votesim built with these make variables in build/FOLDER."""
-    build = f"build/{folder}"
-    make(f"{build}/votesim", BUILD=build, **{"CFLAGS": NO_WARNINGS, **variables})
-    return os.path.join(ROOT, build, "votesim")
 
 
 def votesim(program: str | list, *arguments: str, timeout: float = 120, **options) -> subprocess.CompletedProcess:
@@ -105,3 +105,9 @@ def npm(folder: str) -> str:
     if reason:
         pytest.skip(reason)
     return os.path.join(ROOT, folder)
+
+
+def in_real_time(why_unavailable: str | None):
+    """Marks a test that waits for real daemons, and skips it where they cannot run."""
+    import pytest
+    return lambda test: pytest.mark.real_time(pytest.mark.skipif(why_unavailable is not None, reason=why_unavailable or "")(test))

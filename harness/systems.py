@@ -50,7 +50,7 @@ make run
 harness/setup.sh test
 apt-get install -y -q --no-install-recommends corosync libvotequorum-dev pacemaker pacemaker-cli-utils pcs crmsh strace
 ./votesim doctor
-python3 -m pytest -q harness/test_advice.py harness/test_doctor.py
+python3 -m pytest -q --fail-on-skip harness/test_advice.py harness/test_doctor.py
 {TELL}"""
 HERE = "here"
 MAKE_TEST = """\

@@ -10,9 +10,9 @@ from xml.etree import ElementTree
 
 import pytest
 
-from .support import ROOT, make, need, votesim
+from .support import ROOT, need, votesim
 
-pytestmark = pytest.mark.needs("pcs, crmsh and Pacemaker's tools")
+pytestmark = pytest.mark.full("pcs and crmsh")
 
 CIB = """\
 <cib crm_feature_set="3.16.1" validate-with="pacemaker-3.7" epoch="5" num_updates="0" admin_epoch="0"><configuration>
@@ -116,7 +116,6 @@ def run(command: str, folder) -> set[tuple[str, str]]:
 def test_settings_are_mended_as_told(tmp_path):
     need("pcs", "pcs")
     need("crm", "crmsh")
-    make("build/sim/programs/cib/tool_cib")
     (tmp_path / "cib.xml").write_text(CIB)
     done = subprocess.run([f"{ROOT}/build/sim/programs/cib/tool_cib", "notes", tmp_path / "cib.xml", "1=alfa", "2=bravo"],
                           capture_output=True, text=True, check=True)

@@ -10,7 +10,7 @@ import pytest
 from .support import BUILD, GROUND, ROOT, need, votesim
 from .test_ground import ground, said
 
-pytestmark = [pytest.mark.needs("languages, a database, corosync's quorum device"), pytest.mark.usefixtures("player")]
+pytestmark = pytest.mark.needs("languages, a database, corosync's quorum device")
 
 HERE = f"{ROOT}/harness/anything"
 MADE = f"{BUILD}/anything"

@@ -13,7 +13,7 @@ from .support import missing, votesim
 PYTHON = "/usr/bin/python3"
 RUNS = 10000
 
-pytestmark = pytest.mark.needs("python3-distributed")
+pytestmark = pytest.mark.full("python3-distributed")
 
 
 class Cluster:

@@ -8,13 +8,12 @@ import os
 import pytest
 
 from . import mutants
-from .support import ROOT, make, votesim
+from .support import ROOT, votesim
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def parts() -> list[str]:
     """The library's folders, those that take longest last: most broken cores fail in the first."""
-    make("all")
     folders = [entry.path for entry in os.scandir(os.path.join(ROOT, "scenarios")) if entry.is_dir()]
     return sorted(folders, key=lambda path: (path.endswith("partitions"), path))
 

@@ -7,7 +7,7 @@ import subprocess
 
 import pytest
 
-from .support import ROOT, make, missing
+from .support import ROOT, missing
 
 # Old schema, names as ids, and all that virtual nodes cannot run.
 OLD = """<cib validate-with="pacemaker-1.2" epoch="9" num_updates="3" admin_epoch="0" crm_feature_set="3.0.7" have-quorum="1" dc-uuid="alfa">
@@ -70,7 +70,6 @@ NEW = """<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoc
 @pytest.fixture(scope="session")
 def tool() -> str:
     """The path of tool_cib."""
-    make("build/sim/programs/cib/tool_cib")
     return f"{ROOT}/build/sim/programs/cib/tool_cib"
 
 
@@ -101,6 +100,14 @@ def test_the_scheduler_starts_what_was_rewritten(tool, tmp_path, text, running):
         assert re.search(rf"(\* {resource}\t.*|\[{resource}\].*\n.*){re.escape(where)}", after), after
 
 
+@pytest.fixture(scope="module")
+def as_it_is(tool, tmp_path_factory) -> dict[str, str]:
+    """What is made of OLD, by part."""
+    path = tmp_path_factory.mktemp("cib") / "as-it-is.xml"
+    path.write_text(OLD)
+    return {part: told(tool, part, path) for part in ("services", "agents")}
+
+
 @pytest.mark.parametrize("saved", [
     lambda text: text.replace("\n", "\r\n").encode(),
     lambda text: ("\ufeff" + text).encode(),
@@ -110,14 +117,12 @@ def test_the_scheduler_starts_what_was_rewritten(tool, tmp_path, text, running):
     lambda text: text.replace('"', "'").encode(),
     lambda text: text.replace(" ", "\n ").encode(),
 ], ids=["windows", "mark", "powershell", "terminal", "one-line", "quotes", "an-attribute-a-line"])
-def test_the_form_does_not_matter(tool, tmp_path, saved):
-    (tmp_path / "as-it-is.xml").write_text(OLD)
+def test_the_form_does_not_matter(tool, as_it_is, tmp_path, saved):
     (tmp_path / "saved.xml").write_bytes(saved(OLD))
-    for part in ("services", "agents"):
-        assert told(tool, part, tmp_path / "saved.xml") == told(tool, part, tmp_path / "as-it-is.xml") != ""
+    for part, text in as_it_is.items():
+        assert told(tool, part, tmp_path / "saved.xml") == text != ""
 
 
 def test_votesim_builds_without_libxml2():
-    make("build/no-xml/sim/programs/cib/xml.o", BUILD="build/no-xml", XML_FLAGS="")
-    with open(f"{ROOT}/build/no-xml/sim/programs/cib/xml.o", "rb") as file:
+    with open(f"{ROOT}/build/without-libxml2.o", "rb") as file:
         assert b"apt-get install libxml2-dev" in file.read()

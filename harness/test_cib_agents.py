@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from .support import ROOT, make, missing
+from .support import ROOT, missing
 
 INSTANT = "* * * 0 -\n"
 
@@ -110,7 +110,6 @@ class Node:
 @pytest.fixture(scope="session")
 def stand_in() -> str:
     """The path of the program."""
-    make("build/votesim-agent")
     return f"{ROOT}/build/votesim-agent"
 
 
@@ -245,7 +244,7 @@ def test_fencing_fails_without_a_simulator(node):
     assert (done.returncode, done.stderr) == (1, "the simulator does not answer\n")
 
 
-@pytest.mark.needs("fence-agents")
+@pytest.mark.full("fence-agents")
 @pytest.mark.parametrize("agent", ["apc", "brocade", "drac5", "heuristics_ping", "idrac", "ilo", "kdump", "mpath", "ovh", "rcd_serial", "scsi"])
 def test_devices_have_the_actions_of_the_real_ones(node, agent):
     """As `-o metadata` of Debian's fence-agents tells them."""

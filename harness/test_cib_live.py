@@ -17,13 +17,12 @@ from .live.pacemakers import Pacemakers, why_unavailable
 from .live.processes import held
 from .live.services_read import Builds, Story, read_stories
 from .live.services_tell import Row, play_of
-from .support import ROOT, make
+from .support import ROOT
 from .test_killed import ENDED_TIMEOUT_S, GONE_TIMEOUT_S, MARK, gone, marked
 
-pytestmark = [pytest.mark.needs("Pacemaker"), pytest.mark.skipif(why_unavailable() is not None, reason=why_unavailable() or "")]
+pytestmark = [pytest.mark.real_time, pytest.mark.skipif(why_unavailable() is not None, reason=why_unavailable() or "")]
 
 TIMEOUT_S = 90.0
-BUILD_TIMEOUT_S = 900.0  # first it may wait until other tests have built their programs
 
 FENCED = """
 <cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0">
@@ -90,7 +89,6 @@ def write(folder: Path, names: list[str], cib: str, steps: str) -> str:
 
 def read(program: str, folder: Path, *what: str | list[str]) -> Story:
     """The same, ready to be played."""
-    make("build/votesim-agent", "build/sim/programs/cib/tool_cib")
     [story] = read_stories(write(folder, *what), str(folder), Builds(program, f"{ROOT}/build"))
     return story
 
@@ -130,7 +128,7 @@ def test_nothing_stays_of_a_comparison_that_is_ended(tmp_path_factory, how):
     path, mark = write(tmp_path, ["alfa", "bravo"], FENCED, "  - wait: 300s\n"), f"services-{how}-{os.getpid()}"
     with subprocess.Popen([sys.executable, "-m", services.MODULE, path], cwd=ROOT, env={**os.environ, MARK: mark, "TMPDIR": str(tmp_path)},
                           stdout=subprocess.DEVNULL) as comparison:
-        end = time.monotonic() + BUILD_TIMEOUT_S
+        end = time.monotonic() + TIMEOUT_S
         while not {"corosync", "pacemaker-contr"} <= set(marked(mark).values()):
             assert comparison.poll() is None and time.monotonic() < end, "no daemons have started"
             time.sleep(0.1)

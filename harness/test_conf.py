@@ -7,6 +7,7 @@ import pytest
 
 from .conf import ask, verdicts
 from .conf.generate import cases, conf
+from .support import in_real_time
 
 
 @pytest.fixture(scope="module")
@@ -43,7 +44,7 @@ def test_files_are_those_of_the_generator():
     assert [kept.case for kept in verdicts.read()] == cases()
 
 
-@pytest.mark.skipif(ask.why_unavailable() is not None, reason=ask.why_unavailable() or "")
+@in_real_time(ask.why_unavailable())
 def test_corosync_still_says_so():
     with ask.Machine() as machine:
         for case, verdict in verdicts.read()[::50]:

@@ -16,8 +16,8 @@ import time
 
 import pytest
 
-from . import foreign, truth_to_scenario
-from .support import BUILD, ROOT, built, lock, make, missing, need
+from . import truth_to_scenario
+from .support import BUILD, ROOT, lock, missing, need
 
 FAKETIME = "/usr/lib/x86_64-linux-gnu/faketime/libfaketime.so.1"
 RUNS = {"plain": [], "seeded": ["--seed", "7"]}
@@ -58,19 +58,13 @@ def test_twice_in_a_row(program, corpus, reference):
     assert run([program], corpus) == reference
 
 
-@pytest.mark.needs("another compiler")
-def test_another_compiler(corpus, reference):
-    """With everything optimised."""
-    need("clang", "clang")
-    assert run([built("clang-O3", CC="clang", OPT="-O3")], corpus) == reference
-
-
-@pytest.mark.needs("clang and its sanitizers")
-def test_the_build_of_the_fuzzers(corpus, reference):
-    """With the address and undefined behaviour sanitizers."""
-    need("clang", "clang")
-    make("build/fuzz/votesim")
-    assert run([f"{BUILD}/fuzz/votesim"], corpus) == reference
+@pytest.mark.parametrize("build", [
+    pytest.param("fuzz", marks=pytest.mark.builds("build-sanitized"), id="sanitizers"),
+    pytest.param("clang", marks=[pytest.mark.builds("build-clang"), pytest.mark.full("another compiler")]),
+    pytest.param("release", marks=[pytest.mark.builds("build-release"), pytest.mark.full("the release build")]),
+])
+def test_other_builds(build, corpus, reference):
+    assert run([f"{BUILD}/{build}/votesim"], corpus) == reference
 
 
 def is_native(program: str) -> bool:
@@ -81,21 +75,11 @@ def is_native(program: str) -> bool:
         return False
 
 
-@pytest.mark.needs("other machines")
-@pytest.mark.parametrize("architecture, compiler, emulator, options", [
-    # 32 bits: another size_t, other padding; nothing optimised
-    ("i386", "i686-linux-gnu-gcc", "qemu-i386", "-O0 -funsigned-char"),
-    # the other byte order; addresses that some machines do not take end the program
-    ("s390x", "s390x-linux-gnu-gcc", "qemu-s390x", "-O1 -fsanitize=alignment -fsanitize-undefined-trap-on-error"),
-])
-def test_other_machines(architecture, compiler, emulator, options, corpus, reference):
-    for tool, package in ((compiler, compiler.removesuffix("-gcc").join(("gcc-", ""))), (emulator, "qemu-user")):
-        need(tool, package)
-    try:
-        variables = foreign.make_variables(architecture, compiler)
-    except foreign.NoPackage as why:
-        missing(f"the YAML library for {architecture} ({why})", "libyaml-dev")
-    program = built(architecture, OPT=options, **variables)
+@pytest.mark.full("other machines")
+@pytest.mark.parametrize("architecture", [pytest.param(name, marks=pytest.mark.builds(f"build-{name}")) for name in ("i386", "s390x")])
+def test_other_machines(architecture, corpus, reference):
+    program, emulator = f"{BUILD}/{architecture}/votesim", f"qemu-{architecture}"
+    need(emulator, "qemu-user")
     assert run([program] if is_native(program) else [emulator, program], corpus) == reference
 
 

@@ -11,7 +11,7 @@ from .editor.language_server import Editor
 from .support import ROOT, npm, scenario_files
 from .test_schema import INVALID, VALID, every_key
 
-pytestmark = pytest.mark.needs("npm's packages")
+pytestmark = pytest.mark.full("npm's packages")
 
 SCHEMA = pathlib.Path(ROOT, "scenarios/schema.json").as_uri()
 SETTINGS = {"yaml": {"validate": True, "hover": True, "completion": True, "schemaStore": {"enable": False}}}

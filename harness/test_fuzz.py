@@ -7,19 +7,13 @@ import os
 import pytest
 
 from . import fuzz
-from .support import ROOT, make, need
+from .support import ROOT
 
-pytestmark = pytest.mark.needs("clang and its sanitizers")
-
-
-def build(source: str) -> None:
-    need("clang", "clang")
-    make(f"build/fuzz/{source[:-2]}")
+pytestmark = pytest.mark.builds("build-sanitized")
 
 
 @pytest.mark.parametrize("source", fuzz.fuzzers())
 def test_the_corpus_passes(source):
-    build(source)
     files = fuzz.files_below(fuzz.corpus_of(source))
     done = fuzz.replay(source)
     assert done.returncode == 0, done.stderr[-4000:]
@@ -28,7 +22,6 @@ def test_the_corpus_passes(source):
 
 @pytest.mark.parametrize("source", fuzz.fuzzers())
 def test_fuzzing_finds_nothing(source):
-    build(source)
     inputs = fuzz.INPUTS.get(fuzz.name_of(source), fuzz.INPUTS_ELSE)
     done = fuzz.run_again(source, inputs)
     assert done.returncode == 0, done.stderr[-4000:]

@@ -20,7 +20,7 @@ import pytest
 
 from .support import BUILD, GROUND, ROOT, need
 
-pytestmark = [pytest.mark.needs("a compiler, Debian's shell and tools"), pytest.mark.usefixtures("player")]
+pytestmark = pytest.mark.needs("a compiler, Debian's shell and tools")
 
 # Where the machine itself allows them, a namespace that allows none.
 FORBIDDEN = ["unshare", "-Urm", "sh", "-c", 'echo 0 > /proc/sys/user/max_user_namespaces; exec "$@"', "sh"]

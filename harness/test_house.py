@@ -9,7 +9,7 @@ import subprocess
 
 import pytest
 
-from .support import ROOT, make, need
+from .support import ROOT, need
 
 # What the core may call: memory and text, nothing that allocates, tells the time, or does I/O; and the ways to end
 # when an assertion fails.
@@ -29,7 +29,6 @@ def includes(path: str) -> list[str]:
 @pytest.fixture(scope="module")
 def symbols() -> list[tuple[str, str]]:
     """(kind, name) of every symbol in the core's library, as nm tells them."""
-    make("build/libvotequorum_core.a")
     done = subprocess.run(["nm", "build/libvotequorum_core.a"], cwd=ROOT, capture_output=True, text=True, check=True)
     return [(words[-2], words[-1]) for words in map(str.split, done.stdout.splitlines()) if len(words) >= 2]
 
@@ -190,7 +189,7 @@ def test_set_up_says_in_one_line_what_it_cannot_install(tmp_path):
     assert len(done.stderr.splitlines()) == 1 and "apt-get install" in done.stderr and "libyaml-dev" in done.stderr
 
 
-@pytest.mark.needs("npm")
+@pytest.mark.full("npm")
 @pytest.mark.parametrize("lock, registry, status, words", [
     ('{"lockfileVersion": 3, "packages": {"": {"dependencies": {"preact": "11.2.0"}}, "node_modules/preact": {"version": "11.2.0"}}}', "http://127.0.0.1:9/",
      0, "the registry cannot be reached, so FOLDER goes without its packages"),

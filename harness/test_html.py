@@ -305,7 +305,7 @@ def test_texts_that_hide_are_seen(program, folder):
 
 # ---- the template, and the page in a browser ------------------------------------------------------------------------
 
-@pytest.mark.needs("npm's packages")
+@pytest.mark.full("npm's packages")
 def test_the_template_is_what_its_source_builds(tmp_path):
     npm("reports/html")
     for name in ("src", "build.mjs", "package.json", "node_modules"):
@@ -317,7 +317,7 @@ def test_the_template_is_what_its_source_builds(tmp_path):
     assert (tmp_path / "dist" / "report.html").read_bytes() == open(f"{HTML}/dist/report.html", "rb").read(), "make report-template"
 
 
-@pytest.mark.needs("a browser")
+@pytest.mark.full("a browser")
 def test_the_page_in_a_browser(program, folder, page):
     npm("reports/html")
     if not os.path.exists("/usr/bin/chromium"):

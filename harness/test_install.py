@@ -13,9 +13,9 @@ import time
 import pytest
 import yaml
 
-from .support import ROOT, make, votesim
+from .support import BUILD, ROOT, votesim
 
-pytestmark = pytest.mark.needs("an installation")
+pytestmark = [pytest.mark.full("an installation"), pytest.mark.builds("build-release")]
 
 HOST = """
 #include <stdio.h>
@@ -34,6 +34,14 @@ def need(program: str) -> str:
     if not path:
         pytest.skip(f"{program} is not installed")
     return path
+
+
+def make(*arguments: str, **environment: str) -> str:
+    """What a target that is under test prints."""
+    done = subprocess.run(["make", "--no-print-directory", *arguments], cwd=ROOT, capture_output=True, text=True,
+                          env={**os.environ, "MAKEFLAGS": "", **environment})
+    assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
+    return done.stdout
 
 
 @pytest.fixture(scope="module")
@@ -61,9 +69,25 @@ def test_the_installed_program_runs_the_installed_scenarios(stage):
 
 
 def test_installing_says_one_line(tmp_path):
-    done = subprocess.run(["make", "--no-print-directory", "install", f"DESTDIR={tmp_path}"], cwd=ROOT, capture_output=True, text=True, check=True,
-                          env={**os.environ, "MAKEFLAGS": ""})
-    assert re.fullmatch(rf"votesim [\d.]+ is installed in {tmp_path}/usr/local\n", done.stdout), done.stdout
+    """So it has nothing to build either."""
+    assert re.fullmatch(rf"votesim [\d.]+ is installed in {tmp_path}/usr/local\n", make("install", f"DESTDIR={tmp_path}"))
+
+
+def sections(path) -> list[str]:
+    return re.findall(r"\] (\.\S+)", subprocess.run(["readelf", "-SW", path], capture_output=True, text=True, check=True).stdout)
+
+
+def test_what_is_installed_is_the_release_build(stage):
+    assert (stage / "opt/votesim/bin/votesim").read_bytes() == pathlib.Path(BUILD, "release/votesim").read_bytes()
+    assert any(name.startswith(".gnu.lto_") for name in sections(f"{BUILD}/release/sim/world/world.o"))
+
+
+def test_the_installed_library_has_object_code_and_nothing_for_one_compiler(stage, tmp_path):
+    library = stage / "opt/votesim/lib/libvotequorum_core.a"
+    assert [name for name in sections(library) if "lto_" in name] == []
+    (tmp_path / "host.c").write_text(HOST)
+    subprocess.run([need("clang"), f"-I{stage}/opt/votesim/include", "host.c", library, "-o", "host"], cwd=tmp_path, check=True)
+    assert subprocess.run([tmp_path / "host"], capture_output=True, text=True, check=True).stdout == "1\n"
 
 
 def links(page: pathlib.Path) -> list[str]:
@@ -72,13 +96,16 @@ def links(page: pathlib.Path) -> list[str]:
     return [link for link in found if link and ":" not in link]
 
 
+def dead_links(folder: pathlib.Path) -> list[tuple[str, str]]:
+    return [(str(page), link) for page in sorted(folder.rglob("*.md")) for link in links(page) if not (page.parent / link).exists()]
+
+
 def test_pages_that_installed_pages_link_to_are_installed(stage):
     folder = stage / "opt/votesim/share/doc/votesim"
     wanted = {link for link in links(pathlib.Path(ROOT, "README.md")) if link.endswith(".md")}
     assert wanted and [link for link in wanted if not (folder / link).is_file()] == []
-    pages = sorted(folder.rglob("*.md"))
-    assert folder / "scenarios" / "GUIDE.md" in pages
-    assert [(str(page), link) for page in pages for link in links(page) if not (page.parent / link).exists()] == []
+    assert (folder / "scenarios" / "GUIDE.md").is_file()
+    assert dead_links(folder) == []
     assert (folder / "LICENSE").read_text().startswith("BSD 2-Clause License")
 
 
@@ -234,15 +261,18 @@ def test_zsh_completes_values(zsh_completes, tmp_path):
     assert zsh_completes("votesim new -o fi") == ["first.yaml"]
 
 
-def test_make_deb_passes_lintian(tmp_path):
+def test_the_debian_packages_pass_lintian_and_work(tmp_path):
     need("lintian")
     need("dh")
-    less = {"DEB_CFLAGS_APPEND": "-O1 -g1"}  # takes half the time
-    environment = os.environ | less | {"DEBFULLNAME": "Ada Example", "DEBEMAIL": "ada@example.org"}
-    done = subprocess.run(["make", "--no-print-directory", "deb", f"BUILD={tmp_path}/build"], cwd=ROOT, capture_output=True, text=True, env=environment)
-    assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
+    make("deb", f"BUILD={tmp_path}/build", DEBFULLNAME="Ada Example", DEBEMAIL="ada@example.org")
     packages = sorted(path.name.split("_")[0] for path in (tmp_path / "build/deb").glob("*.deb"))
     assert [name for name in packages if not name.endswith("-dbgsym")] == ["libvotequorum-core-dev", "votesim"]
     package, = (tmp_path / "build/deb").glob("votesim_*.deb")
     fields = subprocess.run(["dpkg-deb", "-f", package, "Maintainer"], capture_output=True, text=True, check=True)
     assert fields.stdout == "Ada Example <ada@example.org>\n"
+    assert "-flto" in (tmp_path / "build/deb/build.log").read_text()
+    subprocess.run(["dpkg-deb", "-x", package, tmp_path / "root"], check=True)
+    usr = tmp_path / "root/usr"
+    assert (usr / "share/doc/votesim/scenarios/GUIDE.md").is_file()
+    assert dead_links(usr) == [] and [path for path in usr.rglob("*") if not path.exists()] == []
+    assert "all held" in votesim(str(usr / "bin/votesim"), "run", "-q", "scenarios/flags", cwd=usr / "share/votesim").stdout

@@ -18,7 +18,7 @@ from harness.live import processes
 from harness.support import ROOT
 from harness.vqsim import ground
 
-pytestmark = pytest.mark.needs("real daemons")
+pytestmark = pytest.mark.real_time
 
 MARK = "VOTESIM_TEST_MARK"
 MOMENTS = 10

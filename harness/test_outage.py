@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from .cibs import corosync_conf
-from .support import ROOT, make, missing
+from .support import ROOT, missing
 
 pytestmark = pytest.mark.needs("Pacemaker")
 
@@ -36,7 +36,6 @@ def player(tmp_path_factory):
     """tool_play beside the stand-in that it needs, and the two files of a cluster."""
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
-    make("build/sim/outage/tool_play", "build/votesim-agent", "build/preload.so")
     folder = tmp_path_factory.mktemp("outage")
     for name in ("sim/outage/tool_play", "votesim-agent", "preload.so"):
         shutil.copy(os.path.join(ROOT, "build", name), folder)

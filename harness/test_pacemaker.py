@@ -43,7 +43,7 @@ steps:
 """
 
 
-@pytest.fixture(scope="module", autouse=True)
+@pytest.fixture(autouse=True)
 def pacemaker():
     if not os.path.exists("/usr/sbin/pacemakerd") or not shutil.which("crm_mon", path="/usr/sbin:/usr/bin"):
         missing("Pacemaker", "pacemaker pacemaker-cli-utils")

@@ -4,6 +4,7 @@ Each configuration is explored with nothing given but itself. What the page says
 of these clusters and with the rules of majority; what it calls a breach is run as a scenario, which must show the same.
 """
 
+import functools
 import itertools
 import json
 import pathlib
@@ -16,7 +17,7 @@ import jsonschema
 import pytest
 
 from .schemas import strict
-from .support import votesim
+from .support import BUILD, votesim
 
 COLUMNS = 80
 
@@ -80,16 +81,8 @@ def explored_whole(program: str, desk: pathlib.Path, name: str) -> subprocess.Co
 
 @pytest.fixture(scope="module")
 def pages(program, desk):
-    """What explore says of each configuration, made when it is first asked for; its processor time is `took_s`."""
-    made = {}
-
-    def page(name: str) -> subprocess.CompletedProcess:
-        if name not in made:
-            before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
-            made[name] = explored_whole(program, desk, name)
-            made[name].took_s = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before
-        return made[name]
-    return page
+    """What explore says of each configuration, made when it is first asked for."""
+    return functools.cache(lambda name: explored_whole(program, desk, name))
 
 
 @pytest.fixture(scope="module")
@@ -125,10 +118,15 @@ def test_every_configuration_gets_a_page(pages, name):
     assert ("DEFECT of corosync" in page.stdout) == (name in DEFECTS)
 
 
-@pytest.mark.parametrize("name", ["two", "five", "thirty-two"])
-def test_a_page_takes_seconds(pages, name):
+@pytest.mark.full("the release build")
+@pytest.mark.builds("build-release")
+@pytest.mark.parametrize("name, most_s", [("two", 10), ("five", 10), ("thirty-two", 10), ("two-device", 1)])
+def test_a_page_takes_seconds(tmp_path, name, most_s):
     """Processor time, which other jobs on the machine do not lengthen much."""
-    assert pages(name).took_s < 10
+    (tmp_path / f"{name}.conf").write_text(CONFS[name])
+    before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
+    assert "In short" in explored_whole(f"{BUILD}/release/votesim", tmp_path, name).stdout
+    assert resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before < most_s
 
 
 def test_a_page_is_the_same_again(program, desk, pages):
@@ -527,12 +525,6 @@ def test_comparing_devices(program, tmp_path, other, same, differs):
     told = words(page[page.index("Which nodes go on after a failure, and when\n"):page.index("\nWays to lose quorum")])
     assert [text for text in differs if text not in told] == []
     assert [text for text in same if text in told] == []
-
-
-def test_a_page_with_a_device_takes_less_than_a_second(program, desk):
-    before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
-    votesim(program, "explore", "two-device.conf", cwd=desk)
-    assert resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before < 1
 
 
 def test_scenarios_of_a_device_show_what_was_told(program, tmp_path):

@@ -33,7 +33,7 @@ steps:
 """
 
 
-@pytest.fixture(scope="module", autouse=True)
+@pytest.fixture(autouse=True)
 def client_libraries():
     if not shutil.which("corosync-quorumtool") or not os.path.exists("/usr/include/corosync/votequorum.h"):
         missing("corosync's client library and tools", "corosync libvotequorum-dev")

@@ -56,6 +56,11 @@ def console(document: str) -> list[tuple[str, str]]:
     return [one for language, _, text in blocks(document) if language == "console" for one in typed(text)]
 
 
+def searches(document: str) -> bool:
+    """Do its commands start real daemons for each run of a search? That takes minutes."""
+    return any("votesim explore" in command and needs_corosync(command) for command, _ in console(document))
+
+
 def plain(text: str, document: str) -> list[str]:
     """What is the same each time: a real Pacemaker takes a second more or less, and lines break elsewhere then."""
     text = HASH.sub("HASH", text)
@@ -76,7 +81,8 @@ def test_what_a_document_shows_is_what_comes(document, desk):
 
 
 @pytest.mark.needs("corosync's tools")
-@pytest.mark.parametrize("document", [name for name in DOCUMENTS if any(needs_corosync(command) for command, _ in console(name))],
+@pytest.mark.parametrize("document", [pytest.param(name, marks=[pytest.mark.full("whole searches with real daemons")] * searches(name))
+                                      for name in DOCUMENTS if any(needs_corosync(command) for command, _ in console(name))],
                          indirect=True, scope="module")
 def test_what_real_programs_show_is_what_comes(document, desk):
     need("corosync-quorumtool", "corosync")

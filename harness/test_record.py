@@ -14,7 +14,7 @@ import time
 import pytest
 
 from .live import processes
-from .support import ROOT, votesim
+from .support import ROOT, in_real_time, votesim
 
 LOGS = os.path.join(ROOT, "harness", "logs")
 STORIES = sorted(entry.name for entry in os.scandir(LOGS) if entry.is_dir())
@@ -551,7 +551,7 @@ def real_session(program, folder) -> tuple[dict[int, str], str, str]:
     return logs, str(conf), str(live)
 
 
-@pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")
+@in_real_time(processes.why_unavailable())
 def test_a_real_session_from_daemons_to_a_run(program, tmp_path):
     """The logs of daemons, and what a live tracker saw, hold in the simulator. Where daemons, on a busy machine above all, formed other
     rings on the way, which their logs say, there is another session: what is told of such logs the stories above have."""

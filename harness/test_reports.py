@@ -195,7 +195,7 @@ puts JSON.generate(suites.map { |suite| [suite['testcase']].flatten }.flatten)
 """
 
 
-@pytest.mark.needs("Rails' reader of XML")
+@pytest.mark.full("Rails' reader of XML")
 def test_gitlab_reads_all_failures_of_a_run(reports, many):
     need("ruby", "ruby ruby-activesupport")
     if subprocess.run(["ruby", "-e", "require 'active_support'"], capture_output=True, check=False).returncode:

@@ -10,7 +10,7 @@ import subprocess
 import pytest
 
 from . import reference
-from .support import ROOT, make, missing, scenario_files, votesim
+from .support import ROOT, missing, scenario_files, votesim
 
 try:
     import jsonschema
@@ -34,7 +34,7 @@ SAID_OTHERWISE = {("scenario", "scenario"), ("scenario", "description"), ("clust
 
 
 def documents(text: str) -> list:
-    return [language.core_schema(node) for node in yaml.compose_all(text, Loader=yaml.SafeLoader)]
+    return [language.core_schema(node) for node in yaml.compose_all(text, Loader=yaml.CSafeLoader)]
 
 
 @pytest.fixture(scope="module")
@@ -54,7 +54,6 @@ def validator(schema):
 @pytest.fixture(scope="module")
 def vocabulary() -> dict:
     """The reader's tables, printed by the reader."""
-    make("build/sim/scenario/tool_vocabulary")
     return json.loads(subprocess.run([f"{ROOT}/build/sim/scenario/tool_vocabulary"], capture_output=True, text=True, check=True).stdout)
 
 

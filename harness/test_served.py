@@ -9,12 +9,12 @@ import pytest
 
 from harness import conform, expanded, watched
 from harness.live import device_steps, devices, late, player, processes
-from harness.support import ROOT
+from harness.support import ROOT, in_real_time
 from harness.test_conform import as_played, read_one
 from harness.test_killed import GONE_TIMEOUT_S, MARK, gone, marked
 
 WHY_NOT = processes.why_unavailable() or devices.why_unavailable()
-LIVE = pytest.mark.skipif(WHY_NOT is not None, reason=WHY_NOT or "")
+LIVE = in_real_time(WHY_NOT)
 QUORATE = 2
 BEGIN_TIMEOUT_S = 20.0
 SERVED = "cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}\n"

@@ -11,7 +11,7 @@ import pytest
 from .live import late, processes
 from .services import examples, stories
 from .services.stories import CLIENT, scenario, served
-from .support import BUILD, ROOT, make, missing, need
+from .support import BUILD, ROOT, in_real_time, missing, need
 
 PACKAGES = "libqb-dev libvotequorum-dev libcmap4 libcfg7 libquorum5 corosync"
 
@@ -20,13 +20,12 @@ pytestmark = pytest.mark.needs("corosync's tools and client libraries")
 
 @pytest.fixture(scope="module")
 def serve():
-    """served() of a scenario's text, with what it needs built."""
+    """served() of a scenario's text."""
     if not os.path.exists("/usr/include/qb/qbipcc.h") or not os.path.exists("/usr/include/corosync/votequorum.h"):
         missing("libqb's or votequorum's header", PACKAGES)
     need("corosync-quorumtool", PACKAGES)
     if subprocess.run([*stories.unshare(), "true"], capture_output=True).returncode:
         pytest.skip("no network namespaces here, in which clients meet simulated nodes alone")
-    make("build/serve_ipc")
     meet = stories.build_meet()
     return lambda text: served(os.path.join(BUILD, "serve_ipc"), meet, text)
 
@@ -59,10 +58,8 @@ def test_clients_are_told_what_real_daemons_tell(serve, story):
 
 
 @pytest.mark.parametrize("story", stories.STORIES)
+@in_real_time(processes.why_unavailable())
 def test_real_daemons_tell_it_still(story):
-    why = processes.why_unavailable()
-    if why:
-        pytest.skip(why)
     lines = stories.told(story)
     assert stories.on_real_daemons(lines, stories.client_of(story)) == lines
 
@@ -79,11 +76,8 @@ def test_the_page_shows_how_much_is_compared_with_real_daemons():
     assert f" {calls} calls of libcmap, " in page
 
 
+@in_real_time(processes.why_unavailable())
 def test_real_daemons_make_the_examples_print_it_still():
-    why = processes.why_unavailable()
-    if why:
-        pytest.skip(why)
-
     def attempt():
         printed = examples.on_real_daemons()
         return 0, "" if printed == examples.read() else examples.written(printed)

@@ -10,7 +10,7 @@ import jsonschema
 import pytest
 
 from .schemas import strict
-from .support import ROOT, make, missing, need, npm, votesim
+from .support import ROOT, missing, need, npm, votesim
 
 COLUMNS = 80
 PASSWORD = "correct-horse-battery"
@@ -19,8 +19,6 @@ PASSWORD = "correct-horse-battery"
 @pytest.fixture(scope="module")
 def tell():
     """What is told of outcomes that were made by hand, in one of its forms: no Pacemaker is needed."""
-    make("build/sim/outage/tool_tell")
-
     def told(form: str) -> str:
         return subprocess.run([f"{ROOT}/build/sim/outage/tool_tell", form], capture_output=True, text=True, check=True).stdout
     return told
@@ -61,7 +59,7 @@ def test_what_comes_first_is_what_matters_most(tell):
     assert "After a power loss bravo alone does not bring everything back." in short
 
 
-@pytest.mark.needs("a browser")
+@pytest.mark.full("a browser")
 def test_the_page_in_a_browser(tell, tmp_path):
     folder = npm("reports/html")
     need("chromium", "chromium")

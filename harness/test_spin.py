@@ -5,15 +5,14 @@ import pytest
 
 from . import bench, spin
 from .spin import Cluster
-from .support import make, need
+from .support import need
 
-pytestmark = pytest.mark.needs("spin")
+pytestmark = pytest.mark.full("spin")
 
 
 @pytest.fixture(autouse=True)
 def programs():
     need("spin", "spin")
-    make("all")
 
 
 def both(cluster: Cluster, events: int) -> tuple[spin.Search, spin.Search]:

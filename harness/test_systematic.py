@@ -16,7 +16,7 @@ try:
 except ImportError:
     clang = None
 
-pytestmark = pytest.mark.needs("libclang")
+pytestmark = pytest.mark.full("libclang")
 
 SAMPLE = 8
 SNIPPET = """\

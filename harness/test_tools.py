@@ -9,12 +9,12 @@ import pytest
 
 from .live import late, processes
 from .services import tools
-from .support import missing, votesim
+from .support import in_real_time, missing, votesim
 
 pytestmark = pytest.mark.needs("corosync's tools and client libraries")
 
 
-@pytest.fixture(scope="module", autouse=True)
+@pytest.fixture(autouse=True)
 def installed():
     for name in ("corosync-quorumtool", "corosync-cpgtool", "corosync-notifyd"):
         if not shutil.which(name):
@@ -29,10 +29,8 @@ def test_tools_print_what_they_print_on_real_daemons(program, story):
 
 
 @pytest.mark.parametrize("story", tools.STORIES)
+@in_real_time(processes.why_unavailable())
 def test_real_daemons_make_them_print_it_still(story):
-    why = processes.why_unavailable()
-    if why:
-        pytest.skip(why)
     path = tools.path_of(story)
     lines = tools.read(path)
 

@@ -10,7 +10,7 @@ import subprocess
 import pytest
 
 from . import truth_to_scenario
-from .support import BUILD, ROOT, make, need, scenario_files
+from .support import BUILD, ROOT, need, scenario_files
 
 TESTS = sorted(os.path.relpath(path, ROOT)[:-2] for folder in ("core", "sim")
                for path in glob.glob(f"{ROOT}/{folder}/**/*_test.c", recursive=True))
@@ -25,40 +25,25 @@ def execute(command: list[str], timeout: float = 300, good: tuple[int, ...] = (0
     assert done.returncode in good, (done.stdout + done.stderr)[-6000:]
 
 
-@pytest.fixture(scope="module")
-def plain() -> str:
-    """The folder of the C tests as built for users."""
-    make("test-programs")
-    return "build"
-
-
-@pytest.fixture(scope="module")
-def sanitized() -> str:
-    """The folder of the C tests built with every sanitizer, as the fuzzers are."""
-    need("clang", "clang")
-    make("sanitized-test-programs")
-    return "build/fuzz"
-
-
 @pytest.mark.parametrize("test", TESTS)
-def test_c(test, plain):
-    execute([f"{plain}/{test}"])
+def test_c(test):
+    execute([f"build/{test}"])
 
 
-@pytest.mark.needs("clang and its sanitizers")
+@pytest.mark.builds("build-sanitized")
 @pytest.mark.parametrize("test", TESTS)
-def test_c_with_sanitizers(test, sanitized):
-    execute([*BRIEF, f"{sanitized}/{test}"])
+def test_c_with_sanitizers(test):
+    execute([*BRIEF, f"build/fuzz/{test}"])
 
 
-@pytest.mark.needs("valgrind")
+@pytest.mark.full("valgrind")
 @pytest.mark.parametrize("test", TESTS)
-def test_c_under_valgrind(test, plain):
+def test_c_under_valgrind(test):
     need("valgrind", "valgrind libc6-dbg")
-    execute([*BRIEF, *VALGRIND, f"{plain}/{test}"], timeout=600)
+    execute([*BRIEF, *VALGRIND, f"build/{test}"], timeout=600)
 
 
-@pytest.mark.needs("valgrind")
+@pytest.mark.full("valgrind")
 def test_scenarios_under_valgrind(program):
     """Some of the library, spread over its folders, and a recording: nothing leaks, nothing uninitialised is read."""
     need("valgrind", "valgrind libc6-dbg")

@@ -15,11 +15,11 @@ import pytest
 from . import mutants
 from . import truth_to_scenario as truth
 from .live import processes
-from .support import BUILD, ROOT, votesim
+from .support import BUILD, ROOT, in_real_time, votesim
 from .wild import draw, judge, play, servers, shrink
 
 RECORDED = truth.read(os.path.join(ROOT, "harness", "truth", "wild.jsonl"))
-LIVE = pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")
+LIVE = in_real_time(processes.why_unavailable())
 DRAWN = 300
 # Broken cores that recordings drawn at random are to catch: one counts wrongly, one forgets, one tells too little.
 CAUGHT = ["quorum-is-half", "dead-are-forgotten", "history-09-no-callback-when-quorate-stays"]

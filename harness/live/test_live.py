@@ -13,7 +13,7 @@ from harness.live import compare, late, processes, recorder
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 SHOWN = os.path.join(ROOT, "harness", "truth", "shown.jsonl")
 
-pytestmark = pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")
+pytestmark = [pytest.mark.real_time, pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")]
 
 
 def shown(name):

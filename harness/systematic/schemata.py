@@ -14,12 +14,11 @@ import os
 import shutil
 import subprocess
 
-from ..mutants import yaml_library
 from ..support import BUILD, ROOT, make
 from . import points
 
 FOLDER = os.path.join(BUILD, "systematic")
-COMPILE = ["gcc", "-std=c17", "-D_GNU_SOURCE", "-fno-lto", "-w"]
+COMPILE = ["gcc", "-std=c17", "-D_GNU_SOURCE", "-w"]
 SWITCH_H = """\
 #if defined VQ_ONLY
 #define VQ_IS(n) ((n) == VQ_ONLY)
@@ -125,7 +124,7 @@ def link(folder: str, name: str, made: list[str]) -> str:
     """Make FOLDER/votesim-NAME; the simulator, and what else of the core is wanted, are those in build/."""
     program = os.path.join(folder, f"votesim-{name}")
     libraries = [f"{BUILD}/libvotesim.a", f"{BUILD}/libvotequorum_core.a"]
-    compile_([*COMPILE, "-o", program, f"{BUILD}/sim/command/main.o", *made, *libraries, *yaml_library()])
+    compile_([*COMPILE, "-o", program, f"{BUILD}/sim/command/main.o", *made, *libraries, "-lyaml"])
     return program
 
 
@@ -214,11 +213,11 @@ def build_fuzzers(programs: Programs, jobs: int = 2) -> dict[str, str]:
     checked = list(compile_all(folder, "sanitized", [*sanitizers, f"-DMUTANTS={mutants}"], jobs).values())
     made = {}
     for source, objects, flags in (("core/fuzz_client.c", checked, sanitizers), ("core/fuzz_deliver.c", checked, sanitizers),
-                                   ("sim/search/swarm/fuzz_world.c", list(programs.objects.values()), ["-O1", "-fno-lto"])):
+                                   ("sim/search/swarm/fuzz_world.c", list(programs.objects.values()), ["-O1"])):
         name = os.path.basename(source)[:-2]
         made[name] = os.path.join(folder, name)
         compile_([*COMPILE, *flags, "-I", ROOT, "-o", made[name], f"{ROOT}/{source}", f"{folder}/replay.c", *objects,
-                  *([f"{BUILD}/libvotesim.a", *yaml_library()] if source.startswith("sim") else [f"{ROOT}/core/fake_host.c"])])
+                  *([f"{BUILD}/libvotesim.a", "-lyaml"] if source.startswith("sim") else [f"{ROOT}/core/fake_host.c"])])
     return made
 
 

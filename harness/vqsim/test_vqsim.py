@@ -9,7 +9,7 @@ from harness import expanded
 from harness.live.cluster import Configuration
 from harness.vqsim import compare, ground
 
-pytestmark = pytest.mark.skipif(ground.why_unavailable() is not None, reason=ground.why_unavailable() or "")
+pytestmark = [pytest.mark.real_time, pytest.mark.skipif(ground.why_unavailable() is not None, reason=ground.why_unavailable() or "")]
 
 
 def of_vqsim() -> set[str]:

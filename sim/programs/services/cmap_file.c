@@ -5,6 +5,7 @@
 #include "sim/programs/services/cmap_file.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/conf/conf_values.h"
