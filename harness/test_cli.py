@@ -178,7 +178,7 @@ def test_an_option_whose_value_may_be_left_out(program, folder):
     (["record", "--co", "no.conf"], ["record", "--conf", "no.conf"]),
     (["run", "--r", "no/folder", "--s", "7"], ["run", "--report", "no/folder", "--seed", "7"]),
     (["run", "--re", "no/folder", "--s", "7"], ["run", "--report", "no/folder", "--seed", "7"]),
-    (["swarm", "--s", "7"], ["swarm", "--seed", "7"]),
+    (["swarm", "--s", "7", "--runs", "200"], ["swarm", "--seed", "7", "--runs", "200"]),
     (["replay", "--s", "7"], ["replay", "--seed", "7"]),
 ])
 def test_short_forms_mean_what_they_always_did(program, folder, short, long):

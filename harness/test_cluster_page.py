@@ -1,5 +1,6 @@
 """`votesim explore corosync.conf --report DIR`: the page that people send to each other. It needs nothing but itself, and text of users stays text."""
 
+import functools
 import html.parser
 import pathlib
 import re
@@ -56,9 +57,15 @@ CLUSTERS = {
 }
 
 
+@pytest.fixture(scope="module")
+def pages(program, tmp_path_factory):
+    """The page of each of CLUSTERS, made once."""
+    return functools.cache(lambda name: page_of(program, tmp_path_factory.mktemp("cluster"), CLUSTERS[name]))
+
+
 @pytest.mark.parametrize("name", CLUSTERS)
-def test_the_page_is_whole_and_needs_nothing_else(program, tmp_path, name):
-    page = page_of(program, tmp_path, CLUSTERS[name])
+def test_the_page_is_whole_and_needs_nothing_else(pages, name):
+    page = pages(name)
     assert not {"script", "iframe", "img", "object"} & set(page.tags)
     assert not [key for key, _ in page.attributes if key.startswith("on") or key == "src"]
     ids = [value for key, value in page.attributes if key == "id"]
@@ -88,13 +95,13 @@ def test_lines_stand_beside_what_they_bring(program, tmp_path):
         assert note in page.text, note
 
 
-def test_splits_are_drawn_with_who_goes_on(program, tmp_path):
+def test_splits_are_drawn_with_who_goes_on(program, tmp_path, pages):
     page = page_of(program, tmp_path, conf(5))
     text = page.text.replace("\u00a0", " ")
     for case in ["2 of 5 nodes offthe others", "3 of 5 nodes offnobody", "split 3 | 2the 3", "split 2 | 2 | 1nobody"]:
         assert case in text, case
     assert "The network splits 3 | 2up to " in page.text  # no halves
-    assert "splits from 31 | 1 to 17 | 15" in page_of(program, tmp_path, pve(32)).text.replace("\u00a0", " ")
+    assert "splits from 31 | 1 to 17 | 15" in pages("large").text.replace("\u00a0", " ")
     assert "split 1 | 1node host-1; without the device nobody" in page_of(program, tmp_path, conf(2, names=True, device=True)).text.replace("\u00a0", " ")
 
 
@@ -112,7 +119,7 @@ def test_where_it_cannot_be(program, tmp_path):
     assert re.search("works only with --cib", votesim(program, "explore", "corosync.conf", "--seeds", "3", "--report", "out", cwd=tmp_path).stderr)
 
 
-@pytest.mark.needs("a browser")
+@pytest.mark.full("a browser")
 @pytest.mark.parametrize("name", ["proxmox", "large", "device", "two_node"])
 def test_the_page_in_a_browser(program, tmp_path, name):
     folder = npm("reports/html")

@@ -1,6 +1,7 @@
 """How: one scenario for each theme on real daemons, compared with the simulator by harness.conform; and what conform
 itself says. Skipped in one line where clusters cannot run."""
 
+import collections
 import glob
 import json
 import os
@@ -15,9 +16,9 @@ import pytest
 
 from harness import conform, conform_causes, expanded, moments, results as telling
 from harness.live import cluster, late, network, player, processes, wire
-from harness.support import ROOT, votesim
+from harness.support import ROOT, in_real_time, votesim
 
-LIVE = pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")
+LIVE = in_real_time(processes.why_unavailable())
 
 # A scenario of each theme, small and without long waits.
 SMOKE = [
@@ -50,16 +51,26 @@ def smoke_runs(program):
         yield runs[0]
 
 
+def traces(program: str, *paths: str) -> dict[str, list[str]]:
+    """The lines of each run's trace without their label, by the run's title."""
+    found = collections.defaultdict(list)
+    for line in votesim(program, "run", "-q", "--trace", "-", *paths).stdout.splitlines():
+        label = re.search(r'"scenario":("[^"]*"),(?:"variant":("(?:\\.|[^"\\])*"),)?', line)
+        title = expanded.title({"scenario": json.loads(label[1]), "variant": json.loads(label[2] or '""')})
+        found[title].append(line.replace(label[0], ""))
+    return found
+
+
 def test_every_run_of_the_library_comes_back_from_its_expansion(program, tmp_path):
-    path = tmp_path / "back.yaml"
-    for run in expanded.read(program, ["scenarios"]):
-        if "seed" in run or "programs" in run or "pacemaker" in run or len(run["cluster"]["nodes"]) > 40:
-            continue
-        path.write_text(expanded.scenario(run), encoding="utf-8")
-        here = [line for line in expanded.trace(program, str(path)) if "event" not in line]
-        there = votesim(program, "run", "-q", "--trace", "-", "--only", expanded.title(run), run["path"]).stdout
-        unlabelled = re.sub(r'"scenario":"[^"]*",("variant":"(\\.|[^"\\])*",)?', "", there)
-        assert here == [json.loads(line) for line in unlabelled.splitlines()], expanded.title(run)
+    runs = [run for run in expanded.read(program, ["scenarios"])
+            if not ("seed" in run or "programs" in run or "pacemaker" in run or len(run["cluster"]["nodes"]) > 40)]
+    for number, run in enumerate(runs):
+        (tmp_path / f"{number}.yaml").write_text(expanded.scenario({**run, "scenario": f"run-{number}"}), encoding="utf-8")
+    assert len(expanded.read(program, [str(tmp_path)])) == len({expanded.title(run) for run in runs}) == len(runs)
+    here, there = traces(program, str(tmp_path)), traces(program, "scenarios")
+    assert len(here) > 700
+    for number, run in enumerate(runs):
+        assert here[f"run-{number}"] == there[expanded.title(run)], expanded.title(run)
 
 
 def test_what_daemons_cannot_play_is_told(program):

@@ -2,8 +2,9 @@
 out is tested beside the code (sim/writing/fmt/fmt_test.c); here the library and what votesim itself writes must be laid out so.
 """
 
-import json
 import os
+import re
+import shutil
 import stat
 import subprocess
 
@@ -27,15 +28,11 @@ def fmt(program, tmp_path):
     return run
 
 
-def meant(program, path) -> list:
-    """What a file means: everything that the reader makes of it but positions."""
-    def without_positions(value):
-        if isinstance(value, dict):
-            return {key: without_positions(item) for key, item in value.items() if key not in ("line", "column", "path")}
-        return [without_positions(item) for item in value] if isinstance(value, list) else value
-    run = votesim(program, "check", "--json", str(path))
+def meant(program, folder, names: list[str]) -> list:
+    """What files mean: everything that the reader makes of them but positions."""
+    run = votesim(program, "check", "--json", *names, cwd=folder)
     assert run.returncode == 0, run.stderr
-    return [without_positions(json.loads(line)) for line in run.stdout.splitlines()]
+    return re.sub(r'"(line|column)":\d+', "", run.stdout).splitlines()
 
 
 def test_the_library_is_formatted(program):
@@ -45,21 +42,17 @@ def test_the_library_is_formatted(program):
 
 def test_the_library_written_badly_comes_back_as_it_was_meant(program, tmp_path):
     """Everything indented and spaced otherwise; then the same values, comments and, but for the breaks between brackets, text."""
-    count = 0
-    for name in scenario_files():
-        with open(f"{ROOT}/{name}", encoding="utf-8") as file:
-            good = file.read()
-        ugly = badly(good)
-        path = tmp_path / "ugly.yaml"
-        path.write_text(ugly)
-        if votesim(program, "check", str(path)).returncode:
-            continue  # what stands between brackets on several lines
-        count += 1
-        before = meant(program, path)
-        assert votesim(program, "fmt", str(path)).stdout == f"formatted {path}\n"
-        assert path.read_text() == good, name
-        assert meant(program, path) == before == meant(program, f"{ROOT}/{name}")
-    assert count > 180
+    shutil.copytree(f"{ROOT}/scenarios", tmp_path / "scenarios")
+    good = {name: (tmp_path / name).read_text() for name in scenario_files()}
+    for name, text in good.items():
+        (tmp_path / name).write_text(badly(text))
+    # What stands between brackets on several lines is no longer valid.
+    names = [name for name in good if votesim(program, "check", name, cwd=tmp_path).returncode == 0]
+    assert len(names) > 180
+    before = meant(program, tmp_path, names)
+    assert votesim(program, "fmt", *names, cwd=tmp_path).stdout == "".join(f"formatted {name}\n" for name in names)
+    assert [name for name in names if (tmp_path / name).read_text() != good[name]] == []
+    assert meant(program, tmp_path, names) == before == meant(program, ROOT, names)
 
 
 def test_a_changed_file_is_named_and_a_good_one_is_left_alone(fmt, tmp_path):

@@ -114,7 +114,7 @@ steps:
 def test_runs_whose_programs_were_interrupted_find_nothing(program, tmp_path, jobs):
     """Ctrl-C at a terminal ends the programs, too."""
     (tmp_path / "s.yaml").write_text(STORY)
-    swarm = ["swarm", "--programs", "--runs", "100", "-j", jobs, "--output", "found", "s.yaml"]
+    swarm = ["swarm", "--programs", "--runs", "100000", "-j", jobs, "--output", "found", "s.yaml"]
     run = subprocess.Popen([program, *swarm], cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                            preexec_fn=heed_signals, start_new_session=True)
     time.sleep(4)

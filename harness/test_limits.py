@@ -1,6 +1,7 @@
 """Very large input is answered, or refused at once with the limit in words; and an interrupt never has to wait."""
 
 import resource
+import os
 import signal
 import subprocess
 import time
@@ -42,13 +43,19 @@ def test_a_cib_of_many_resources(program, tmp_path):
     assert told == "cib.xml: this CIB has 30000 resources, and at most 1000 can be played: leave out some that are alike\n"
 
 
-@pytest.mark.parametrize("after_s, told", [(2, ""), pytest.param(60, "INTERRUPTED", marks=pytest.mark.needs("time"))])
+def cpu_s_of(pid: int) -> float:
+    with open(f"/proc/{pid}/stat", encoding="utf-8") as file:
+        return sum(map(int, file.read().rpartition(")")[2].split()[11:13])) / os.sysconf("SC_CLK_TCK")
+
+
+@pytest.mark.parametrize("after_s, told", [(1, ""), pytest.param(25, "INTERRUPTED", marks=pytest.mark.full("time"))])
 def test_384_nodes_are_interrupted_at_once(program, tmp_path, after_s, told):
     """While the page is made, and while the search goes on, a single event of which takes seconds."""
     (tmp_path / "large.conf").write_text(LARGE)
     run = subprocess.Popen([program, "explore", "--depth", "64", "large.conf"], cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                            preexec_fn=heed_signals)
-    time.sleep(after_s)
+    while run.poll() is None and cpu_s_of(run.pid) < after_s:
+        time.sleep(0.05)
     run.send_signal(signal.SIGINT)
     out, _ = run.communicate(timeout=10)
     assert run.returncode == -signal.SIGINT and told in out

@@ -1,5 +1,6 @@
 """The page of a corosync.conf for the people who run Proxmox VE or Pacemaker on it: what a failure means to them, how long it lasts, what to type."""
 
+import functools
 import json
 import re
 import subprocess
@@ -33,6 +34,12 @@ def explore(program, folder, text: str, *options: str, name: str = "corosync.con
 
 def told(program, folder, text: str, *options: str) -> dict:
     return json.loads(explore(program, folder, text, "--format", "json", *options).stdout)
+
+
+@pytest.fixture(scope="module")
+def page_of(program, tmp_path_factory):
+    """The page of a plain cluster of so many nodes, made once."""
+    return functools.cache(lambda nodes: explore(program, tmp_path_factory.mktemp("pve"), pve(nodes)))
 
 
 def guide(page: dict) -> dict[str, str]:
@@ -85,8 +92,8 @@ def test_two_nodes_learn_that_they_need_a_third_vote(program, tmp_path):
     (5, "any 2 of the 5 nodes may be off", "up to 2 may be off", "any 3 of the 5 nodes are up"),
     (32, "any 15 of the 32 nodes may be off", "up to 15 may be off", "any 17 of the 32 nodes are up"),
 ])
-def test_what_its_owners_ask(program, tmp_path, nodes, off, updates, back):
-    page = explore(program, tmp_path, pve(nodes))
+def test_what_its_owners_ask(program, tmp_path, page_of, nodes, off, updates, back):
+    page = page_of(nodes)
     assert f"A cluster of Proxmox VE: {off}. When more are off, guests run on" in in_short(page)
     rows = guide(told(program, tmp_path, pve(nodes)))
     assert updates in rows["updates"] and back in rows["power-cut"]
@@ -127,13 +134,13 @@ def test_two_node_lets_guests_run_twice(program, tmp_path):
 # ---- seconds -----------------------------------------------------------------------------------------------------------
 
 
-def test_a_crash_of_32_nodes_comes_near_the_watchdog(program, tmp_path):
-    page = explore(program, tmp_path, pve(32))
+def test_a_crash_of_32_nodes_comes_near_the_watchdog(program, tmp_path, page_of):
+    page = page_of(32)
     assert re.search(r"^  a node crashes +up to 49.5 s$", section(page.stdout, "How long nobody goes on"), re.M)
     assert "nobody goes on for up to 49.5 s, and a second one in that time adds up to 27 s. The watchdog" in in_short(page)
     assert "token_coefficient: 125 in totem the pause is 14.9 s" in in_short(page)
     assert "ONE CRASH RESETS ALL OF THEM" in in_short(explore(program, tmp_path, pve(32, totem="  token: 20000\n")))
-    assert "watchdog" not in in_short(explore(program, tmp_path, pve(5)))
+    assert "watchdog" not in in_short(page_of(5))
 
 
 def test_seconds_with_and_without_a_device(program, tmp_path):
