@@ -99,6 +99,13 @@ def test_a_run_without_memory_costs_only_itself(program, folder, jobs):
     assert "memory ran out" in (folder / "J").read_text()
 
 
+def test_runs_that_fit_in_memory_only_one_at_a_time_pass(program, folder):
+    start = HOARD[:HOARD.index("  - crash")]
+    (folder / "b.yaml").write_text("matrix: {ms: [1, 2, 3, 4, 5, 6, 7, 8]}\n" + start + "  - wait: ${ms}ms\n" + "  - crash: 2\n  - start: 2\n" * 25)
+    run = votesim(program, "run", "-q", "-j", "3", "b.yaml", cwd=folder, preexec_fn=little_memory)
+    assert run.returncode == 0 and run.stdout.startswith("8 runs of 1 file: all held"), run.stderr
+
+
 @pytest.mark.parametrize("jobs", ["1", "3"])
 def test_a_search_without_memory_tells_what_it_has_found(program, folder, jobs):
     """With a little more memory each time, until there is enough to find something."""

@@ -15,9 +15,33 @@ struct batch_work {
 	bool *ended;
 	uint32_t next;
 	uint32_t ended_count;
+	uint32_t running;
+	uint32_t retries; /* runs that wait to be run again alone, or are: no other run starts meanwhile */
 	pthread_mutex_t lock;
 	pthread_cond_t changed;
 };
+
+/* With the lock held. */
+static void run_one(struct batch_work *work, uint32_t index)
+{
+	work->running++;
+	pthread_mutex_unlock(&work->lock);
+	run_scenario(work->batch->scenarios[index], &work->batch->options, &work->results[index]);
+	pthread_mutex_lock(&work->lock);
+	work->running--;
+	pthread_cond_broadcast(&work->changed);
+}
+
+/* With the lock held. Another run may have taken the memory that this one lacked. */
+static void retry_alone(struct batch_work *work, uint32_t index)
+{
+	run_result_free(&work->results[index]);
+	work->retries++;
+	while (work->running)
+		pthread_cond_wait(&work->changed, &work->lock);
+	run_one(work, index);
+	work->retries--;
+}
 
 static void *worker(void *ctx)
 {
@@ -28,12 +52,14 @@ static void *worker(void *ctx)
 	while (work->next < batch->count) {
 		uint32_t mine = work->next++;
 
-		pthread_mutex_unlock(&work->lock);
-		run_scenario(batch->scenarios[mine], &batch->options, &work->results[mine]);
-		pthread_mutex_lock(&work->lock);
+		while (work->retries)
+			pthread_cond_wait(&work->changed, &work->lock);
+		run_one(work, mine);
+		/* Real programs have effects, and must not run twice. */
+		if (work->results[mine].out_of_memory && !scenario_has_programs(batch->scenarios[mine]))
+			retry_alone(work, mine);
 		work->ended[mine] = true;
 		work->ended_count++;
-		pthread_cond_signal(&work->changed);
 	}
 	pthread_mutex_unlock(&work->lock);
 	return NULL;
