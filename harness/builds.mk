@@ -28,9 +28,10 @@ build-clang:
 # i386: another size_t, other padding, nothing optimised. s390x: the other byte order; a misaligned access ends the program.
 i386_FLAGS = CC=i686-linux-gnu-gcc OPT='-O0 -funsigned-char'
 s390x_FLAGS = CC=s390x-linux-gnu-gcc OPT='-O1 -fsanitize=alignment -fsanitize-undefined-trap-on-error'
+# A static link warns of each function of glibc that loads libraries, so standard error is shown only after a failure.
 build-i386 build-s390x: build-%: $(BUILD)/apt/%/libyaml.a
 	+@$(MAKE_OTHER) BUILD=$(BUILD)/$* $($*_FLAGS) CFLAGS='$(NO_WARNINGS)' CPPFLAGS=-I$(<D)/usr/include LDFLAGS=-static LDLIBS=$< \
-		$(BUILD)/$*/votesim
+		$(BUILD)/$*/votesim 2>$(BUILD)/$*.log || { cat $(BUILD)/$*.log >&2; false; }
 $(BUILD)/apt/%/libyaml.a:
 	$(call say,GET)$(PYTHON) -m harness.foreign $* $(@D)
 

@@ -83,7 +83,8 @@ def pytest_runtest_protocol(item: pytest.Item):
     """Each test has its time, and its priority. Only root can raise a priority again."""
     if os.geteuid() == 0 and hasattr(item.config, "workerinput"):
         support.set_nice(0 if item.get_closest_marker("real_time") else COMPUTE_NICE)
-    item.stash[LIMIT] = Limit(item.nodeid)
+    longer = item.get_closest_marker("time_limit")
+    item.stash[LIMIT] = Limit(item.nodeid, *(longer.args if longer else ()))
     with item.stash[LIMIT].watch():
         yield
 

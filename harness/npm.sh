@@ -3,7 +3,7 @@
 # usage: harness/npm.sh [FOLDER…]     (default: every such folder under reports/ and harness/)
 #
 # Nothing to do takes no time: node_modules keeps a copy of the lock file it was made from. Where npm's registry
-# cannot be reached it says so and succeeds: `support.npm` then skips the tests that need it, with the same words.
+# cannot be reached it says so and succeeds: `support.npm` then skips the tests that need it, which fails `make test-all`.
 # No package's own install script is run.
 set -eu
 

@@ -32,7 +32,7 @@ def meant(program, folder, names: list[str]) -> list:
     """What files mean: everything that the reader makes of them but positions."""
     run = votesim(program, "check", "--json", *names, cwd=folder)
     assert run.returncode == 0, run.stderr
-    return re.sub(r'"(line|column)":\d+', "", run.stdout).splitlines()
+    return re.sub(r'"(line|column)": \d+', "", run.stdout).splitlines()
 
 
 def test_the_library_is_formatted(program):

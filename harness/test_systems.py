@@ -26,6 +26,7 @@ def test_systems_without_apt_go_on_with_what_they_have():
 
 
 @pytest.mark.full("root, and Debian's packages")
+@pytest.mark.time_limit(2400)
 def test_a_fresh_debian_13_gives_what_this_machine_gives():
     done = subprocess.run([sys.executable, "-m", "harness.systems", "here", "debian-13"], cwd=ROOT, capture_output=True, text=True)
     if done.returncode == NO_SYSTEM:

@@ -6,7 +6,7 @@ import signal
 import threading
 from collections.abc import Iterator
 
-TEST_S = 900.0  # the longest takes two minutes on an idle machine
+TEST_S = 900.0
 AGAIN_S = 5.0
 
 

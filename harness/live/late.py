@@ -1,8 +1,8 @@
-"""Was the machine on time? What daemons say when it was not is no finding, and no failure either.
+"""Was the machine on time? What daemons say when it was not is no finding.
 
 A test that judges what real daemons said is given to `judged`. It fails at once where the machine was on time. Where
 it was measured to be late the test is done anew, from a fresh cluster, and skipped with the measure when it was late each time:
-so neither load fails a test, nor does doing it again hide a difference.
+so doing it again hides no difference. In `make test-all` that skip is a failure.
 """
 
 import threading
