@@ -24,7 +24,7 @@ packages_of() {
 	libclang) echo python3-clang ;;
 	coverage) echo gcovr lcov ;;
 	format) echo clang-format ;;
-	lint) echo flake8 mypy clang-tidy clang-format ;;
+	lint) echo flake8 mypy clang-tidy clang-format libvotequorum-dev ;;
 	bench) echo spin libvotequorum-dev pacemaker linux-perf ;;
 	deb) echo build-essential debhelper lintian ;;
 	report) echo chromium fonts-dejavu-core && packages_of npm ;;
