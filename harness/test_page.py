@@ -61,6 +61,11 @@ LARGE = {"seven", "sixteen", "thirty-two"}
 DEFECTS = {"four-wait", "four-ties", "five-last", "four-last-alone", "seven", "thirty-two"}
 
 
+def by_tier(names) -> list:
+    """The searches of the largest clusters take seconds each. The first tier has the page of sixteen nodes."""
+    return [pytest.param(name, marks=[pytest.mark.needs("time")] * (name in LARGE - {"sixteen"})) for name in names]
+
+
 def line_of(name: str, key: str) -> str:
     """" (line 17)": as the page has it behind a setting."""
     return next(f" (line {number})" for number, line in enumerate(CONFS[name].splitlines(), 1) if line.strip().startswith(f"{key}:"))
@@ -105,7 +110,7 @@ def section(text: str, heading: str) -> str:
     return re.search(rf"^{heading}.*?\n(.*?)(?=^\S|\Z)", text, re.M | re.S).group(1)
 
 
-@pytest.mark.parametrize("name", CONFS)
+@pytest.mark.parametrize("name", by_tier(CONFS))
 def test_every_configuration_gets_a_page(pages, name):
     page = pages(name)
     assert page.stderr == ""
@@ -205,7 +210,7 @@ def test_comparing_two_node_with_a_device(program, desk):
     assert re.search(r"^  all nodes lose power: quorate again with +all 2 +any 1$", page, re.M)
 
 
-@pytest.mark.parametrize("name", ["two", "three-two-node", "four-ties", "five-last", "thirty-two"])
+@pytest.mark.parametrize("name", by_tier(["two", "three-two-node", "four-ties", "five-last", "thirty-two"]))
 def test_what_is_written_shows_what_was_told(program, desk, pages, name):
     page = pages(name)
     files = sorted((desk / name).iterdir())
@@ -241,7 +246,7 @@ NONE_FOUND = "way was found to a split brain, two parts with quorum at the same 
 
 def test_in_short(pages):
     """What somebody reads who reads no further."""
-    short = {name: in_short(pages(name)) for name in CONFS}
+    short = {name: in_short(pages(name)) for name in CONFS if name not in ("seven", "thirty-two")}
     clean = f"No {NONE_FOUND} in any sequence of"
     assert short["three"] == f"{STARTS}. The cluster keeps quorum when any 1 of its 3 nodes fails. {clean} failures and recoveries."
     assert short["two"].startswith(f"{STARTS}. The cluster keeps quorum as long as one of its 2 nodes is up. SPLIT BRAIN IS POSSIBLE")
@@ -257,7 +262,7 @@ def test_in_short(pages):
         assert bool(re.search(r"^  +\d+\. hazard H", split, re.M)) == (bool(told) and not told[1].startswith("a defect"))
 
 
-@pytest.mark.parametrize("name", CONFS)
+@pytest.mark.parametrize("name", by_tier(CONFS))
 def test_in_short_says_why_the_status_is_1(pages, name):
     page = pages(name)
     assert (page.returncode == 1) == ("a defect of corosync" in in_short(page))

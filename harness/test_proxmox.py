@@ -90,7 +90,7 @@ def test_two_nodes_learn_that_they_need_a_third_vote(program, tmp_path):
     (3, "one of the 3 nodes may be off", "Reboot ONE node at a time", "any 2 of the 3 nodes are up"),
     (4, "one of the 4 nodes may be off", "Reboot ONE node at a time", "any 3 of the 4 nodes are up"),
     (5, "any 2 of the 5 nodes may be off", "up to 2 may be off", "any 3 of the 5 nodes are up"),
-    (32, "any 15 of the 32 nodes may be off", "up to 15 may be off", "any 17 of the 32 nodes are up"),
+    pytest.param(32, "any 15 of the 32 nodes may be off", "up to 15 may be off", "any 17 of the 32 nodes are up", marks=pytest.mark.needs("time")),
 ])
 def test_what_its_owners_ask(program, tmp_path, page_of, nodes, off, updates, back):
     page = page_of(nodes)
@@ -134,6 +134,7 @@ def test_two_node_lets_guests_run_twice(program, tmp_path):
 # ---- seconds -----------------------------------------------------------------------------------------------------------
 
 
+@pytest.mark.needs("time")
 def test_a_crash_of_32_nodes_comes_near_the_watchdog(program, tmp_path, page_of):
     page = page_of(32)
     assert re.search(r"^  a node crashes +up to 49.5 s$", section(page.stdout, "How long nobody goes on"), re.M)
