@@ -246,7 +246,7 @@ NONE_FOUND = "way was found to a split brain, two parts with quorum at the same 
 
 def test_in_short(pages):
     """What somebody reads who reads no further."""
-    short = {name: in_short(pages(name)) for name in CONFS if name not in ("seven", "thirty-two")}
+    short = {name: in_short(pages(name)) for name in ("two", "three", "six", "sixteen", "votes", "two-device")}
     clean = f"No {NONE_FOUND} in any sequence of"
     assert short["three"] == f"{STARTS}. The cluster keeps quorum when any 1 of its 3 nodes fails. {clean} failures and recoveries."
     assert short["two"].startswith(f"{STARTS}. The cluster keeps quorum as long as one of its 2 nodes is up. SPLIT BRAIN IS POSSIBLE")
@@ -255,11 +255,14 @@ def test_in_short(pages):
     assert short["sixteen"].endswith(" failures and recoveries that were tried (not all there are).")
     assert "The cluster can lose quorum when one node fails: node 10.0.0.1, for example." in short["votes"]
     assert "While the quorum device's server is down or out of reach the cluster can lose quorum when one node fails" in short["two-device"]
-    for name, text in short.items():
-        told = re.search(r"at the same time. The cause is (.*?)\. What to do", text)
-        split = section(pages(name).stdout, "Split brain")
-        assert ("DEFECT" in split) == (bool(told) and "a defect of corosync" in told[1])
-        assert bool(re.search(r"^  +\d+\. hazard H", split, re.M)) == (bool(told) and not told[1].startswith("a defect"))
+
+
+@pytest.mark.parametrize("name", by_tier(CONFS))
+def test_in_short_and_its_section_give_the_same_cause_of_a_split_brain(pages, name):
+    told = re.search(r"at the same time. The cause is (.*?)\. What to do", in_short(pages(name)))
+    split = section(pages(name).stdout, "Split brain")
+    assert ("DEFECT" in split) == (bool(told) and "a defect of corosync" in told[1])
+    assert bool(re.search(r"^  +\d+\. hazard H", split, re.M)) == (bool(told) and not told[1].startswith("a defect"))
 
 
 @pytest.mark.parametrize("name", by_tier(CONFS))
