@@ -112,7 +112,7 @@ def test_permissions_and_links_stay(fmt, tmp_path):
 
 
 def test_what_cannot_be_written_stays_and_is_told(program, tmp_path):
-    """/proc has folders in which nobody can make a file; so has a folder that a plain user may only read."""
+    """Neither the file nor its directory may be written."""
     path = tmp_path / "a.yaml"
     path.write_text(UGLY)
     command = [program, "fmt", "a.yaml"]
@@ -122,6 +122,7 @@ def test_what_cannot_be_written_stays_and_is_told(program, tmp_path):
             os.chmod(folder, os.stat(folder).st_mode | 0o055) if str(folder) not in ("/", "/tmp") else None
         command = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", *command]
     else:
+        os.chmod(path, 0o444)
         os.chmod(tmp_path, 0o555)
     run = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True)
     os.chmod(tmp_path, 0o755)
