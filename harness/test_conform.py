@@ -51,13 +51,13 @@ def smoke_runs(program):
         yield runs[0]
 
 
-def traces(program: str, *paths: str) -> dict[str, list[str]]:
+def traces(program: str, *arguments: str) -> dict[str, list[dict]]:
     """The lines of each run's trace without their label, by the run's title."""
     found = collections.defaultdict(list)
-    for line in votesim(program, "run", "-q", "--trace", "-", *paths).stdout.splitlines():
+    for line in votesim(program, "run", "-q", "--trace", "-", *arguments).stdout.splitlines():
         label = re.search(r'"scenario":("[^"]*"),(?:"variant":("(?:\\.|[^"\\])*"),)?', line)
         title = expanded.title({"scenario": json.loads(label[1]), "variant": json.loads(label[2] or '""')})
-        found[title].append(line.replace(label[0], ""))
+        found[title].append(json.loads(line.replace(label[0], "")))
     return found
 
 
@@ -67,10 +67,10 @@ def test_every_run_of_the_library_comes_back_from_its_expansion(program, tmp_pat
     for number, run in enumerate(runs):
         (tmp_path / f"{number}.yaml").write_text(expanded.scenario({**run, "scenario": f"run-{number}"}), encoding="utf-8")
     assert len(expanded.read(program, [str(tmp_path)])) == len({expanded.title(run) for run in runs}) == len(runs)
-    here, there = traces(program, str(tmp_path)), traces(program, "scenarios")
+    here, there = traces(program, "--trace-all", str(tmp_path)), traces(program, "scenarios")
     assert len(here) > 700
     for number, run in enumerate(runs):
-        assert here[f"run-{number}"] == there[expanded.title(run)], expanded.title(run)
+        assert [line for line in here[f"run-{number}"] if "event" not in line] == there[expanded.title(run)], expanded.title(run)
 
 
 def test_what_daemons_cannot_play_is_told(program):
