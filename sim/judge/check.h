@@ -8,6 +8,7 @@
 #ifndef SIM_JUDGE_CHECK_H
 #define SIM_JUDGE_CHECK_H
 
+#include "sim/judge/warnings.h"
 #include "sim/world/observe.h"
 
 enum rule_kind { RULE_ALWAYS, RULE_SOMETIMES, RULE_EVENTUALLY };
@@ -33,6 +34,7 @@ enum verdict_kind {
 	VERDICT_FINDING, /* not the judge's: a breach of a rule that the scenario names, see sim/stage/findings.h */
 	VERDICT_REMARK,  /* what a reader has to know, in `came`: real clusters do something else; no failure */
 	VERDICT_UNHEARD, /* expectations were checked, but no client was told anything; no failure */
+	VERDICT_WARNING, /* `came` has what happened, `why` what to write instead; a failure only with --strict */
 };
 
 struct verdict {
@@ -40,8 +42,9 @@ struct verdict {
 	uint32_t rule;   /* index into check_rules; UINT32_MAX for expectations */
 	uint32_t hazard; /* 1..12 for Hn, else 0 */
 	uint32_t step;
-	uint32_t node;   /* UINT32_MAX: none */
-	uint32_t client; /* UINT32_MAX: none */
+	uint32_t node;    /* UINT32_MAX: none */
+	uint32_t client;  /* UINT32_MAX: none */
+	uint32_t warning; /* enum warning */
 	uint64_t time_ns;
 	struct position at; /* in the scenario's file: the expectation, else the step */
 	char expected[512]; /* in words; several lines allowed */

@@ -63,6 +63,7 @@ const char *show_verdict_kind(const struct verdict *verdict)
 		[VERDICT_FINDING] = "finding",
 		[VERDICT_REMARK] = "remark",
 		[VERDICT_UNHEARD] = "remark",
+		[VERDICT_WARNING] = "warning",
 	};
 
 	return words[verdict->kind];

@@ -14,7 +14,7 @@ static const char *kind_name(const struct run_result *result, const struct verdi
 	static const char *const names[] = {
 		[VERDICT_BREACH] = "breach", [VERDICT_HAZARD] = "hazard",   [VERDICT_EXPECTATION] = "expectation",
 		[VERDICT_INERT] = "inert",   [VERDICT_VACUOUS] = "vacuous", [VERDICT_FINDING] = "finding",
-		[VERDICT_REMARK] = "remark", [VERDICT_UNHEARD] = "remark",
+		[VERDICT_REMARK] = "remark", [VERDICT_UNHEARD] = "remark",  [VERDICT_WARNING] = "warning",
 	};
 
 	return result->mistaken ? "mistake" : names[verdict->kind];

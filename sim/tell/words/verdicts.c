@@ -211,7 +211,7 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 	static const char *const words[] = {
 		[VERDICT_BREACH] = "FAILED",   [VERDICT_HAZARD] = "HAZARD",       [VERDICT_EXPECTATION] = "FAILED",
 		[VERDICT_INERT] = "no effect", [VERDICT_VACUOUS] = "no callback", [VERDICT_FINDING] = "FINDING",
-		[VERDICT_REMARK] = "remark",
+		[VERDICT_REMARK] = "remark",   [VERDICT_WARNING] = "warning",
 	};
 	bool fails = verdict_fails(verdict);
 	FILE *file = fails ? verdicts->err : verdicts->out;

@@ -1,0 +1,19 @@
+/* Warnings: a check that cannot fail, or an outcome that nobody looked at. They fail a run only with --strict. */
+#ifndef SIM_JUDGE_WARNINGS_H
+#define SIM_JUDGE_WARNINGS_H
+
+enum warning {
+	WARNING_NONE,
+	WARNING_REFUSED_CALL,
+	WARNING_NO_CONNECTION,
+	WARNING_UNCHECKED_CALLBACKS,
+	WARNING_LONG_CUT,
+	WARNING_PROGRAM_FAILED,
+	WARNING_PROGRAM_KILLED,
+	WARNING_COUNT,
+};
+
+/* Stable: reports and `lint --ignore` use it. */
+const char *warning_id(enum warning warning);
+
+#endif
