@@ -44,7 +44,7 @@ struct verdict {
 	uint32_t step;
 	uint32_t node;    /* UINT32_MAX: none */
 	uint32_t client;  /* UINT32_MAX: none */
-	uint32_t warning; /* enum warning */
+	uint32_t warning; /* enum warning_kind */
 	uint64_t time_ns;
 	struct position at; /* in the scenario's file: the expectation, else the step */
 	char expected[512]; /* in words; several lines allowed */

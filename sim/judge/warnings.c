@@ -1,6 +1,6 @@
 #include "sim/judge/warnings.h"
 
-const char *warning_id(enum warning warning)
+const char *warning_id(enum warning_kind warning)
 {
 	static const char *const ids[WARNING_COUNT] = {
 		[WARNING_NONE] = "",

@@ -2,7 +2,7 @@
 #ifndef SIM_JUDGE_WARNINGS_H
 #define SIM_JUDGE_WARNINGS_H
 
-enum warning {
+enum warning_kind {
 	WARNING_NONE,
 	WARNING_REFUSED_CALL,
 	WARNING_NO_CONNECTION,
@@ -14,6 +14,6 @@ enum warning {
 };
 
 /* Stable: reports and `lint --ignore` use it. */
-const char *warning_id(enum warning warning);
+const char *warning_id(enum warning_kind warning);
 
 #endif
