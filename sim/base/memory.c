@@ -8,6 +8,7 @@
 #include <setjmp.h>
 #include <stdatomic.h>
 #include <stdio.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
 
@@ -16,10 +17,26 @@
 struct way_out {
 	jmp_buf jump;
 	struct way_out *outer;
+	pid_t process; /* a child has a copy of the stack, and must not continue its parent's work on it */
 };
 
 static _Thread_local struct way_out *way_out; /* innermost */
 static _Atomic(void *) held_back;
+
+static pid_t first_process;
+
+__attribute__((constructor)) static void note_process(void)
+{
+	first_process = getpid();
+}
+
+/* A child must not flush its copies of the parent's buffers, nor run its exit handlers. */
+static _Noreturn void end_process(int status)
+{
+	if (getpid() == first_process)
+		exit(status);
+	_exit(status);
+}
 
 static void hold_back(void)
 {
@@ -38,7 +55,7 @@ __attribute__((destructor)) static void let_go(void)
 
 bool memory_lasts(void (*part)(void *ctx), void *ctx)
 {
-	struct way_out here = {.outer = way_out};
+	struct way_out here = {.outer = way_out, .process = getpid()};
 
 	hold_back();
 	if (setjmp(here.jump)) {
@@ -55,10 +72,10 @@ bool memory_lasts(void (*part)(void *ctx), void *ctx)
 void memory_out(void)
 {
 	let_go();
-	if (way_out)
+	if (way_out && way_out->process == getpid())
 		longjmp(way_out->jump, 1);
 	fputs("votesim: memory ran out\n", stderr);
-	exit(2);
+	end_process(2);
 }
 
 /* Allocating functions leave ENOMEM, and it is taken back where memory ran out before. */
@@ -68,8 +85,8 @@ void ensure_failed(const char *file, int line, const char *what)
 		memory_out();
 	if (errno == EMFILE || errno == ENFILE) {
 		fputs("votesim: too many open files: raise their limit, such as by ulimit -n 65536\n", stderr);
-		exit(2);
+		end_process(2);
 	}
 	fprintf(stderr, "votesim: internal error at %s:%d: %s\n", file, line, what);
-	exit(EXIT_INTERNAL);
+	end_process(EXIT_INTERNAL);
 }

@@ -6,6 +6,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/stage/run.h"
+
 #define LOADER "ld-linux-x86-64.so.2"
 #define WHY_BYTES 512u
 
@@ -73,8 +75,11 @@ bool daemon_process_begin(const struct daemon_build *build, struct process *proc
 	int status;
 
 	if (!process_start(process, &daemons->machines[node], &plan, &status, why, sizeof why)) {
-		daemons->tell(daemons->ctx,
-			      &(struct incoming){.kind = IN_LOST, .node = node, .data = why, .size = strlen(why)});
+		daemons->tell(daemons->ctx, &(struct incoming){.kind = IN_LOST,
+							       .node = node,
+							       .number = LOST_ERROR,
+							       .data = why,
+							       .size = strlen(why)});
 		return false;
 	}
 	clock_reads(daemons->clock, process->outputs[0].fd);

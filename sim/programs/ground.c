@@ -20,6 +20,7 @@
 #include "sim/programs/preload/shared_page.h"
 #include "sim/programs/process.h"
 #include "sim/programs/server_machine.h"
+#include "sim/stage/run.h"
 #include "sim/world/participant.h"
 #include "sim/world/rng.h"
 
@@ -64,8 +65,9 @@ struct ground {
 	uint32_t turn; /* node */
 	bool rests;    /* nothing was given to programs since all waited */
 	bool is_lost;
-	bool has_death; /* of a daemon, that the world does not know yet */
-	bool is_spun;   /* somebody computes without an end */
+	bool is_interrupted; /* and the world has heard so */
+	bool has_death;      /* of a daemon, that the world does not know yet */
+	bool is_spun;        /* somebody computes without an end */
 	uint64_t kill_ns;
 	uint64_t from_ns, until_ns; /* what the world hears happens between: it may lag behind a clock that moves */
 };
@@ -111,9 +113,9 @@ static uint32_t node_of_program(const struct ground *ground, uint32_t program)
 	return ground->node_of[program];
 }
 
-static void lose_ground(struct ground *ground, const char *why)
+static void lose_ground(struct ground *ground, enum lost_reason reason, const char *why)
 {
-	tell_world(ground, (struct incoming){.kind = IN_LOST, .data = why, .size = strlen(why)});
+	tell_world(ground, (struct incoming){.kind = IN_LOST, .number = reason, .data = why, .size = strlen(why)});
 }
 
 struct program_speaker {
@@ -133,7 +135,7 @@ static void tell_line(void *ctx, uint32_t output, const char *line, size_t size)
 	if (*printed > GROUND_OUTPUT_MAX) {
 		snprintf(why, sizeof why, "'%s' has printed more than %u MiB",
 			 speaker->ground->scenario->programs[speaker->program].arguments[0], GROUND_OUTPUT_MAX >> 20);
-		lose_ground(speaker->ground, why);
+		lose_ground(speaker->ground, LOST_STUCK, why);
 		return;
 	}
 	tell_world(speaker->ground, (struct incoming){.kind = IN_LINE,
@@ -216,7 +218,7 @@ static void daemon_begins(struct ground *ground, uint32_t node)
 	if (!has_programs(ground, node) && !ground->daemons)
 		return;
 	if (!power_on(ground, node, why, sizeof why)) {
-		lose_ground(ground, why);
+		lose_ground(ground, LOST_ERROR, why);
 		return;
 	}
 	if (!ground->ipc || ground->daemons || node >= ground->node_count)
@@ -226,7 +228,7 @@ static void daemon_begins(struct ground *ground, uint32_t node)
 			   sizeof why);
 	machine_network_leave();
 	if (!is_open)
-		lose_ground(ground, why);
+		lose_ground(ground, LOST_ERROR, why);
 }
 
 static void daemon_ends(struct ground *ground, uint32_t node)
@@ -291,7 +293,7 @@ static void start_pacemaker(struct ground *ground, uint32_t node)
 	char why[WHY_BYTES] = "";
 
 	if (!pacemaker_start(ground->pacemaker, node, &ground->machines[node], why, sizeof why))
-		lose_ground(ground, why);
+		lose_ground(ground, LOST_ERROR, why);
 	clock_expect(ground->clock, pacemaker_process(ground->pacemaker, node));
 }
 
@@ -412,7 +414,7 @@ static void say_to_daemons(struct ground *ground, const struct outgoing *outgoin
 	if (power_on(ground, outgoing->node, why, sizeof why))
 		daemons_say(ground->daemons, outgoing);
 	else
-		lose_ground(ground, why);
+		lose_ground(ground, LOST_ERROR, why);
 }
 
 /* ---- struct outside ---- */
@@ -540,7 +542,7 @@ static bool is_lost(struct ground *ground, uint64_t until_ns)
 	if (until_ns != UINT64_MAX || ground->is_lost || !clock_tell_waiting(ground->clock, why, sizeof why))
 		return false;
 	ground->is_lost = true;
-	lose_ground(ground, why);
+	lose_ground(ground, LOST_STUCK, why);
 	return true;
 }
 
@@ -647,6 +649,14 @@ bool ground_next(void *ctx, uint64_t question, uint64_t until_ns, struct incomin
 	(void)question;
 	ground->until_ns = until_ns;
 	while (!take_news(ground, incoming)) {
+		if (ground->is_interrupted)
+			return false;
+		if (turns_are_interrupted()) {
+			ground->is_interrupted = true;
+			collect_ended(ground);
+			lose_ground(ground, LOST_INTERRUPTED, "votesim was interrupted");
+			continue;
+		}
 		if (ground->plan.time == GROUND_STILL ? go_on_still(ground, until_ns)
 						      : go_on_moving(ground, until_ns))
 			continue;

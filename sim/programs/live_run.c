@@ -1,6 +1,8 @@
 #include "sim/programs/live_run.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
 #include <signal.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -14,6 +16,11 @@
 #include "sim/base/ensure.h"
 #include "sim/programs/node_namespaces.h"
 #include "sim/programs/turns.h"
+
+#define POLL_MS 50
+/* After an interrupt, the time that the process with the programs has to answer, and to copy the nodes' files. */
+#define ANSWER_MS 3000
+#define KEEP_MS 20000
 
 enum live_said { SAID_READY, SAID_WHY_NOT, SAID_NO_NODES, SAID_INPUT, SAID_UNKEPT, SAID_END };
 
@@ -61,7 +68,7 @@ static bool next_letter(void *ctx, uint64_t question, uint64_t until_ns, struct 
 				   .service = incoming->service,
 				   .number = incoming->number,
 				   .begun = host->begun},
-		   incoming->data, host->is_prompt);
+		   incoming->data, host->is_prompt || incoming->kind == IN_LOST);
 	return true;
 }
 
@@ -78,6 +85,25 @@ static void count_steps(void *ctx, const struct world_view *view, const struct o
 
 	(void)view;
 	host->begun += observation->kind == OBSERVE_STEP_BEGIN;
+}
+
+static void interrupt_programs(int number)
+{
+	if (number == SIGTERM)
+		turns_interrupt();
+}
+
+/* The terminal signals the whole process group; only the parent decides what becomes of the run. */
+static void catch_interrupts(void)
+{
+	static const int numbers[] = {SIGTERM, SIGINT, SIGHUP};
+	const struct sigaction action = {.sa_handler = interrupt_programs, .sa_flags = SA_RESTART};
+	sigset_t none;
+
+	for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
+		sigaction(numbers[i], &action, NULL);
+	sigemptyset(&none); /* a thread of many runs takes no signals */
+	sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
 /* Up to the last /; "." without one. */
@@ -158,11 +184,62 @@ static _Noreturn void play_live(const struct scenario *scenario, const struct ru
 struct live {
 	struct inputs *inputs;
 	FILE *from;
-	pid_t process;
+	int pipe;      /* that `from` reads */
+	pid_t process; /* 0: it has been waited for */
+	const atomic_int *stop;
+	bool is_interrupted; /* the process has been asked to end */
+	int patience_ms;     /* that is left since then */
 	bool ended;
 	bool has_no_nodes; /* another process may do without */
 	struct live_keep *keep;
 };
+
+/* As read(2); after an interrupt, a process that does not answer in time counts as ended. */
+static ssize_t read_pipe(void *ctx, char *buffer, size_t size)
+{
+	struct live *live = ctx;
+	struct pollfd input = {.fd = live->pipe, .events = POLLIN};
+
+	for (;;) {
+		if (live->stop && atomic_load(live->stop) && !live->is_interrupted && live->process) {
+			live->is_interrupted = true;
+			kill(live->process, SIGTERM);
+		}
+		if (poll(&input, 1, live->stop ? POLL_MS : -1) > 0)
+			return read(live->pipe, buffer, size);
+		if (live->is_interrupted && (live->patience_ms -= POLL_MS) <= 0)
+			return 0;
+	}
+}
+
+/* Its status, as of waitpid(). */
+static int reap_process(struct live *live)
+{
+	int status = 0;
+
+	if (!live->process)
+		return 0;
+	kill(live->process, SIGKILL);
+	while (waitpid(live->process, &status, 0) < 0 && errno == EINTR)
+		;
+	live->process = 0;
+	return status;
+}
+
+/* Of a process that ended without a word. An internal error, which it has printed, ends this one too. */
+static void describe_loss(struct live *live, char *why, size_t why_size)
+{
+	const int status = reap_process(live);
+
+	if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_INTERNAL)
+		exit(EXIT_INTERNAL);
+	if (WIFSIGNALED(status))
+		snprintf(why, why_size, "the process that ran the programs has ended unexpectedly, by signal %d",
+			 WTERMSIG(status));
+	else
+		snprintf(why, why_size, "the process that ran the programs has ended unexpectedly%s",
+			 WEXITSTATUS(status) ? ", for lack of memory or file descriptors" : "");
+}
 
 static bool read_letter(struct live *live, struct letter *letter, char **data)
 {
@@ -175,20 +252,24 @@ static bool read_letter(struct live *live, struct letter *letter, char **data)
 	return fread(*data, letter->size, 1, live->from) == 1;
 }
 
-/* It ended without a word. */
-static void take_loss(struct live *live, uint64_t question, uint64_t now_ns)
-{
-	static const char why[] = "the process that ran the programs has ended unexpectedly";
-
-	inputs_add(live->inputs, question, 0,
-		   &(struct incoming){.time_ns = now_ns, .kind = IN_LOST, .data = why, .size = sizeof why - 1});
-	live->ended = true;
-}
-
 static void take_unkept(struct live *live, const char *why)
 {
 	if (!atomic_exchange(&live->keep->has_failed, true))
 		snprintf(live->keep->why, sizeof live->keep->why, "%s", why);
+}
+
+static void take_loss(struct live *live, uint64_t question, uint64_t now_ns)
+{
+	char why[256];
+
+	describe_loss(live, why, sizeof why);
+	inputs_add(live->inputs, question,
+		   live->inputs->count ? live->inputs->entries[live->inputs->count - 1].begun : 0,
+		   &(struct incoming){.time_ns = now_ns,
+				      .kind = IN_LOST,
+				      .number = live->is_interrupted ? LOST_INTERRUPTED : LOST_ERROR,
+				      .data = why,
+				      .size = strlen(why)});
 }
 
 /* The run knows all that it needs to; what the nodes wrote is copied meanwhile. */
@@ -197,12 +278,15 @@ static void wait_for_kept(struct live *live)
 	struct letter letter;
 	char *data;
 
+	live->patience_ms = KEEP_MS;
 	while (!live->ended && read_letter(live, &letter, &data)) {
 		if (letter.said == SAID_UNKEPT)
 			take_unkept(live, data);
 		live->ended = letter.said == SAID_END;
 		free(data);
 	}
+	if (!live->ended)
+		take_unkept(live, "the process that ran the programs ended before it had copied their files");
 }
 
 static void read_more(struct live *live, uint64_t question, uint64_t now_ns)
@@ -239,7 +323,8 @@ static bool replay_next(void *ctx, uint64_t question, uint64_t until_ns, struct 
 	uint64_t now_ns = inputs->count ? inputs->entries[inputs->count - 1].incoming.time_ns : 0;
 
 	(void)until_ns;
-	while (!live->ended && (!inputs->count || inputs->entries[inputs->count - 1].question < question))
+	while (!live->ended && live->process &&
+	       (!inputs->count || inputs->entries[inputs->count - 1].question < question))
 		read_more(live, question, now_ns);
 	found = inputs_find(inputs, question);
 	if (found)
@@ -254,7 +339,11 @@ static bool begin_live(struct live *live, char *why, size_t why_size)
 	bool ready = read_letter(live, &letter, &data) && letter.said == SAID_READY;
 
 	live->has_no_nodes = letter.said == SAID_NO_NODES;
-	(void)snprintf(why, why_size, "%s", data ? data : ready ? "" : "the process for the programs did not begin");
+	live->ended = !ready;
+	if (data || ready)
+		(void)snprintf(why, why_size, "%s", data ? data : "");
+	else
+		describe_loss(live, why, why_size);
 	free(data);
 	return ready;
 }
@@ -266,9 +355,8 @@ static void close_live(void *ctx)
 	if (live->keep)
 		wait_for_kept(live);
 	fclose(live->from);
-	kill(live->process, SIGKILL);
-	while (waitpid(live->process, NULL, 0) < 0 && errno == EINTR)
-		;
+	close(live->pipe);
+	(void)reap_process(live);
 	free(live);
 }
 
@@ -280,14 +368,11 @@ static struct live *start_live(const struct scenario *scenario, const struct run
 	pid_t parent = getpid();
 	int ends[2];
 
-	ALWAYS(pipe(ends) == 0);
+	ALWAYS(pipe2(ends, O_CLOEXEC) == 0);
 	live->process = fork();
 	ALWAYS(live->process >= 0);
 	if (live->process == 0) {
-		sigset_t none;
-
-		sigemptyset(&none); /* a thread of many runs takes no signals */
-		sigprocmask(SIG_SETMASK, &none, NULL);
+		catch_interrupts();
 		close(ends[0]);
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
 		if (getppid() != parent)
@@ -295,7 +380,10 @@ static struct live *start_live(const struct scenario *scenario, const struct run
 		play_live(scenario, options, *no_nodes, fdopen(ends[1], "w"));
 	}
 	close(ends[1]);
-	live->from = fdopen(ends[0], "r");
+	live->pipe = ends[0];
+	live->stop = options->stop;
+	live->patience_ms = ANSWER_MS;
+	live->from = fopencookie(live, "r", (cookie_io_functions_t){.read = read_pipe});
 	ALWAYS(live->from != NULL);
 	live->inputs = inputs;
 	live->keep = ((const struct live_settings *)options->program_settings)->keep;

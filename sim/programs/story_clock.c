@@ -281,6 +281,8 @@ bool clock_rest(struct clock *clock, uint64_t patience_ns)
 	for (;;) {
 		uint32_t changes = atomic_load(&clock->story->changes);
 
+		if (turns_are_interrupted())
+			return true;
 		if (!tasks_wait(&clock->tasks)) {
 			if (is_spinning(clock, real_now_ns() - begin_ns, patience_ns)) {
 				tasks_list(&clock->tasks);

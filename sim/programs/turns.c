@@ -369,6 +369,18 @@ static bool await_bell(struct shared *shared, uint32_t bell, uint64_t most_ns)
 	return is_rung;
 }
 
+static volatile sig_atomic_t is_interrupted;
+
+void turns_interrupt(void)
+{
+	is_interrupted = 1;
+}
+
+bool turns_are_interrupted(void)
+{
+	return is_interrupted;
+}
+
 static uint64_t worked_ns(pid_t process)
 {
 	struct timespec time = {0};
@@ -421,6 +433,8 @@ static bool await_turn(struct turns *turns, struct shared_thread *thread)
 			end_turn(turns, thread);
 			return true;
 		}
+		if (is_interrupted)
+			return false;
 		if (await_bell(shared, bell, look_ns) || !thread->process)
 			continue;
 		look_ns = 2 * look_ns < LOOK_MOST_NS ? 2 * look_ns : LOOK_MOST_NS;
@@ -551,11 +565,11 @@ bool turns_rest(struct turns *turns)
 	struct shared_thread *thread;
 
 	follow_up(turns); /* of turns_wake() */
-	while ((thread = pick_thread(turns))) {
+	while (!is_interrupted && (thread = pick_thread(turns))) {
 		(void)give_turn(turns, thread);
 		follow_up(turns);
 	}
-	return !turns->is_spun || !computes(turns);
+	return is_interrupted || !turns->is_spun || !computes(turns);
 }
 
 pid_t turns_spinner(struct turns *turns)

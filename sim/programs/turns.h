@@ -58,4 +58,8 @@ bool turns_wake(struct turns *turns);
 /* What somebody waits for, in words. False: nobody is there. */
 bool turns_tell_waiting(const struct turns *turns, char *text, size_t size);
 
+/* From now on this process waits for no program any more. Async-signal-safe. */
+void turns_interrupt(void);
+bool turns_are_interrupted(void);
+
 #endif

@@ -21,6 +21,11 @@ struct batch_work {
 	pthread_cond_t changed;
 };
 
+static bool is_interrupted(const struct batch *batch)
+{
+	return batch->options.stop && atomic_load(batch->options.stop);
+}
+
 /* With the lock held. */
 static void run_one(struct batch_work *work, uint32_t index)
 {
@@ -54,12 +59,14 @@ static void *worker(void *ctx)
 
 		while (work->retries)
 			pthread_cond_wait(&work->changed, &work->lock);
-		run_one(work, mine);
+		if (!is_interrupted(batch))
+			run_one(work, mine);
 		/* Real programs have effects, and must not run twice. */
 		if (work->results[mine].out_of_memory && !scenario_has_programs(batch->scenarios[mine]))
 			retry_alone(work, mine);
 		work->ended[mine] = true;
 		work->ended_count++;
+		pthread_cond_broadcast(&work->changed);
 	}
 	pthread_mutex_unlock(&work->lock);
 	return NULL;
@@ -79,7 +86,10 @@ static void hand_out(struct batch_work *work)
 			pthread_cond_wait(&work->changed, &work->lock);
 		}
 		pthread_mutex_unlock(&work->lock);
-		batch->done(batch->ctx, &work->results[i]);
+		if (work->results[i].scenario)
+			batch->done(batch->ctx, &work->results[i]);
+		else
+			batch->skipped(batch->ctx, batch->scenarios[i]);
 		run_result_free(&work->results[i]);
 		pthread_mutex_lock(&work->lock);
 	}
@@ -91,6 +101,10 @@ static void run_alone(const struct batch *batch)
 	for (uint32_t i = 0; i < batch->count; i++) {
 		struct run_result result;
 
+		if (is_interrupted(batch)) {
+			batch->skipped(batch->ctx, batch->scenarios[i]);
+			continue;
+		}
 		run_scenario(batch->scenarios[i], &batch->options, &result);
 		if (batch->progress)
 			batch->progress(batch->ctx, i + 1, batch->count);

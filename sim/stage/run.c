@@ -1,6 +1,7 @@
 /* A stage with a trace, watchers, and what is counted of its verdicts. */
 #include "sim/stage/run.h"
 
+#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -16,6 +17,14 @@ struct run {
 	struct stage stage;
 	struct choice_marks marks;
 	struct trace trace;
+	struct trace all_events;     /* only hashed; without a scenario: not at all */
+	const struct inputs *inputs; /* NULL: the run has no programs */
+	const atomic_int *stop;      /* NULL where started programs end the run: their inputs so far come first */
+	bool strict;
+	struct {
+		bool any_started, any_refused_unexpectedly;
+		char refusal[RUN_WORDS_MAX / 2]; /* the first */
+	} daemons;                               /* real ones */
 	struct {
 		const struct watcher *watcher;
 		void *ctx;
@@ -44,6 +53,15 @@ static void append_verdict(struct run_result *result, const struct verdict *verd
 	result->verdicts[result->verdict_count++] = *verdict;
 }
 
+/* It keeps its warning id or hazard number, by which reports name it. */
+static void apply_strict(struct verdict *verdict)
+{
+	if (verdict->kind == VERDICT_WARNING)
+		snprintf(verdict->expected, sizeof verdict->expected, "no warning (--strict)");
+	if (verdict->kind == VERDICT_WARNING || verdict->kind == VERDICT_HAZARD)
+		verdict->kind = VERDICT_EXPECTATION;
+}
+
 static void keep_verdict(void *ctx, const struct verdict *given)
 {
 	struct run *run = ctx;
@@ -54,9 +72,12 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 		verdict.kind = VERDICT_FINDING;
 		run->shown[verdict.rule] = true;
 	}
+	result->hazards += verdict.kind == VERDICT_HAZARD;
+	result->warnings += verdict.kind == VERDICT_WARNING;
+	if (run->strict)
+		apply_strict(&verdict);
 	result->failures += verdict_fails(&verdict);
 	result->findings += verdict.kind == VERDICT_FINDING;
-	result->hazards += verdict.kind == VERDICT_HAZARD;
 	result->inert += verdict.kind == VERDICT_INERT;
 	result->remarks += verdict.kind == VERDICT_REMARK;
 	result->vacuous = result->vacuous || verdict.kind == VERDICT_VACUOUS;
@@ -100,27 +121,93 @@ bool run_is_plain(const struct scenario *scenario, const struct run_options *opt
 	       !scenario->network.loss_ppm;
 }
 
+/* ---- runs that do not reach their end ---- */
+
+static void observe_daemons(struct run *run, const struct observation *observation)
+{
+	run->daemons.any_started = run->daemons.any_started || observation->kind == OBSERVE_NODE_UP;
+	if (observation->kind != OBSERVE_NODE_REFUSED || run->daemons.any_refused_unexpectedly ||
+	    run->scenario->steps[observation->step].expect.refused_count)
+		return;
+	run->daemons.any_refused_unexpectedly = true;
+	snprintf(run->daemons.refusal, sizeof run->daemons.refusal, "%s", observation->text);
+}
+
+static enum lost_reason reason_of_loss(const struct inputs *inputs)
+{
+	for (uint32_t i = inputs ? inputs->count : 0; i-- > 0;)
+		if (inputs->entries[i].incoming.kind == IN_LOST)
+			return (enum lost_reason)inputs->entries[i].incoming.number;
+	return LOST_STUCK;
+}
+
+static void describe_interruption(const struct run *run, char *text, size_t size)
+{
+	const uint32_t step = world_step(run->stage.world);
+	const uint64_t now_ms = world_now_ns(run->stage.world) / 1000000;
+	char number[STEP_NUMBER_MAX];
+
+	if (step >= run->scenario->step_count) {
+		snprintf(text, size, "votesim was interrupted");
+		return;
+	}
+	snprintf(text, size,
+		 "votesim was interrupted at %" PRIu64 ".%03" PRIu64
+		 " s of virtual time: step %s (%s) in line %u did not end",
+		 now_ms / 1000, now_ms % 1000, step_number(run->scenario, step, number),
+		 step_verb_name(&run->scenario->steps[step]), run->scenario->steps[step].at.line);
+}
+
+static void note_end(struct run *run)
+{
+	struct run_result *result = run->result;
+	const enum lost_reason lost = world_stuck(run->stage.world) ? reason_of_loss(run->inputs) : LOST_STUCK;
+	char text[RUN_WORDS_MAX];
+
+	result->stuck = world_stuck(run->stage.world);
+	result->stuck_step = world_step(run->stage.world);
+	result->interrupted = result->interrupted || lost == LOST_INTERRUPTED;
+	result->not_executed = lost == LOST_ERROR;
+	if (result->out_of_memory) {
+		result->stuck = without_memory;
+		return;
+	}
+	if (run->why_not[0]) {
+		result->stuck = run->why_not;
+		result->stuck_step = UINT32_MAX;
+		result->not_executed = !result->interrupted;
+	} else if (result->interrupted) {
+		describe_interruption(run, text, sizeof text);
+		result->stuck = text;
+	} else if (!result->not_executed && run->daemons.any_refused_unexpectedly && !run->daemons.any_started) {
+		snprintf(text, sizeof text, "no corosync daemon started: %s", run->daemons.refusal);
+		result->stuck = text;
+		result->stuck_step = UINT32_MAX;
+		result->not_executed = true;
+	} else if (!result->stuck || !run->inputs) {
+		return;
+	}
+	result->words = text_copy(result->stuck); /* it outlives the world */
+	result->stuck = result->words;
+}
+
 static void fill_in(struct run *run)
 {
 	struct run_result *result = run->result;
 
-	result->stuck = result->out_of_memory ? without_memory : world_stuck(run->stage.world);
-	if (run->why_not[0])
-		result->stuck = run->why_not;
-	if (result->stuck && (run->why_not[0] || run->programs)) {
-		result->words = strdup(result->stuck); /* it goes with the run */
-		result->stuck = result->words;
-	}
+	note_end(run);
 	result->events = world_events(run->stage.world);
 	result->virtual_ns = world_now_ns(run->stage.world);
 	result->failures += result->stuck != NULL;
 	trace_hash(&run->trace, result->hash);
+	if (run->all_events.scenario)
+		trace_hash(&run->all_events, result->events_hash);
 	if (run->trace.text) {
 		result->trace = run->trace.text;
 		result->trace_size = run->trace.size;
 		run->trace.text = NULL;
 	}
-	if (!result->out_of_memory && !run->why_not[0])
+	if (!result->not_executed && !result->out_of_memory && !result->interrupted)
 		findings_missing(run, result->virtual_ns);
 	result->callbacks = check_callbacks(run->stage.check);
 	result->expectations = check_expectations(run->stage.check);
@@ -156,6 +243,7 @@ static struct outside open_programs(struct run *run, const struct run_options *o
 {
 	struct outside outside = {0};
 
+	run->inputs = options->inputs;
 	if (options->inputs)
 		return inputs_outside(options->inputs);
 	if (!options->programs || !scenario_has_programs(run->scenario))
@@ -163,12 +251,26 @@ static struct outside open_programs(struct run *run, const struct run_options *o
 	run->started = options->programs->open(run->scenario, options, &run->result->inputs, &outside, run->why_not,
 					       sizeof run->why_not);
 	run->programs = run->started ? options->programs : NULL;
+	run->inputs = &run->result->inputs;
+	run->result->interrupted = !run->started && run->stop && atomic_load(run->stop);
+	run->stop = NULL;
 	if (run->started && run->why_not[0]) {
 		run->result->limits = strdup(run->why_not);
 		run->why_not[0] = '\0';
 	}
 	run->result->may_differ = run->started && !options->programs->repeats(run->scenario, options);
 	return outside;
+}
+
+static void observe_run(void *ctx, const struct world_view *view, const struct observation *observation)
+{
+	struct run *run = ctx;
+
+	trace_observe(&run->trace, view, observation);
+	if (run->all_events.scenario)
+		trace_observe(&run->all_events, view, observation);
+	if (run->scenario->daemons)
+		observe_daemons(run, observation);
 }
 
 static void open_stage(struct run *run, const struct run_options *options)
@@ -183,11 +285,14 @@ static void open_stage(struct run *run, const struct run_options *options)
 		.observers = observers,
 		.outside = open_programs(run, options),
 	};
+	const enum observer_sees sees = options->trace_all || options->hash_events ? SEES_MESSAGES : SEES_CLUSTER;
 
-	observers[plan.observer_count++] =
-		(struct observer){.ctx = &run->trace,
-				  .observe = trace_observe,
-				  .sees = options->trace_all ? SEES_MESSAGES : SEES_CLUSTER};
+	if (options->hash_events || run->scenario->daemons)
+		observers[plan.observer_count++] =
+			(struct observer){.ctx = run, .observe = observe_run, .sees = sees};
+	else
+		observers[plan.observer_count++] =
+			(struct observer){.ctx = &run->trace, .observe = trace_observe, .sees = sees};
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && run->watching[i].watcher; i++)
 		observers[plan.observer_count++] = (struct observer){.ctx = run->watching[i].ctx,
 								     .observe = run->watching[i].watcher->observe,
@@ -203,7 +308,11 @@ static void set_up(struct run *run, const struct run_options *options)
 	result->plain = run_is_plain(scenario, options) || (scenario->has_choices && !options->has_seed);
 	result->seed = options->has_seed ? options->seed : scenario->seed;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
-	trace_init(&run->trace, scenario, options->trace, options->trace_all, options->label);
+	run->stop = options->stop;
+	run->strict = options->strict;
+	trace_init(&run->trace, scenario, options->trace, options->trace && options->trace_all, options->label);
+	if (options->hash_events)
+		trace_init(&run->all_events, scenario, false, true, false);
 	add_watchers(run, options);
 	open_stage(run, options);
 	run->is_set_up = true;
@@ -215,6 +324,7 @@ static struct run *make_run(const struct scenario *scenario, struct run_result *
 
 	memset(result, 0, sizeof *result);
 	result->scenario = scenario;
+	result->stuck_step = UINT32_MAX;
 	run->scenario = scenario;
 	run->result = result;
 	return run;
@@ -231,6 +341,10 @@ struct run *run_begin(const struct scenario *scenario, const struct run_options 
 /* Nothing is played where its programs could not be started. */
 bool run_advance(struct run *run)
 {
+	if (run->stop && atomic_load_explicit(run->stop, memory_order_relaxed)) {
+		run->result->interrupted = true;
+		return false;
+	}
 	return !run->why_not[0] && stage_advance(&run->stage);
 }
 
@@ -256,6 +370,7 @@ void run_end(struct run *run)
 	if (run->programs)
 		run->programs->close(run->started);
 	trace_free(&run->trace);
+	trace_free(&run->all_events);
 	free(run->shown);
 	stage_close(&run->stage);
 	free(run);
@@ -293,6 +408,7 @@ void run_scenario(const struct scenario *scenario, const struct run_options *opt
 	result->stuck = without_memory;
 	memset(result->hash, '0', sizeof result->hash - 1);
 	MAYBE(memory_lasts(end_run, &whole));
+	result->not_executed = true;
 	result->failures += result->failures == 0;
 }
 

@@ -4,12 +4,21 @@
 #ifndef SIM_STAGE_RUN_H
 #define SIM_STAGE_RUN_H
 
+#include <stdatomic.h>
+
 #include "sim/stage/inputs.h"
 #include "sim/stage/stage.h"
 #include "sim/stage/trace.h"
 #include "sim/stage/watcher.h"
 
 #define RUN_WATCHERS_MAX 4u
+
+/* The `number` of an IN_LOST input: why the programs of a run cannot continue. */
+enum lost_reason {
+	LOST_STUCK,       /* by what they did: the run fails */
+	LOST_ERROR,       /* votesim could not start or keep them: the run has no verdict */
+	LOST_INTERRUPTED, /* see run_options.stop */
+};
 
 /* What starts the real programs of a scenario, and keeps what they do. */
 struct run_options;
@@ -28,6 +37,9 @@ struct run_options {
 	uint64_t seed;
 	bool trace; /* keep the text of the trace */
 	bool trace_all;
+	bool hash_events;                    /* compute run_result.events_hash */
+	bool strict;                         /* warnings and unexpected hazards are failures */
+	const atomic_int *stop;              /* the run is interrupted when this is not 0; NULL: never */
 	bool label;                          /* name the scenario in each line of the trace */
 	const struct run_programs *programs; /* NULL: no program is started */
 	const void *program_settings;
@@ -50,12 +62,16 @@ struct run_result {
 	uint32_t failures;        /* breaches and expectations */
 	uint32_t hazards;
 	uint32_t findings; /* breaches that the scenario is there to show */
+	uint32_t warnings;
 	uint32_t inert;
-	uint32_t remarks;   /* what real clusters do otherwise */
-	bool vacuous;       /* nothing was expected, and no client was told anything */
-	bool unheard;       /* no client was told anything, but expectations were checked */
-	bool mistaken;      /* nothing was run: the only verdict says what is wrong in the file */
-	const char *stuck;  /* NULL: the run came to its end */
+	uint32_t remarks;    /* what real clusters do otherwise */
+	bool vacuous;        /* nothing was expected, and no client was told anything */
+	bool unheard;        /* no client was told anything, but expectations were checked */
+	bool mistaken;       /* nothing was run: the only verdict says what is wrong in the file */
+	const char *stuck;   /* NULL: the run came to its end */
+	uint32_t stuck_step; /* the step that did not end; UINT32_MAX: none had begun */
+	bool not_executed; /* `stuck` is an error, and no verdict about the cluster: nothing started, or memory ran out */
+	bool interrupted;   /* by run_options.stop */
 	char *words;        /* that stuck may be; owned */
 	char *limits;       /* what the machine did not allow its programs; owned; NULL: nothing */
 	bool may_differ;    /* from the same run once more: real programs ran against a clock that moves */
@@ -64,8 +80,9 @@ struct run_result {
 	uint64_t expectations; /* things compared with what the scenario expects */
 	uint64_t events;
 	uint64_t virtual_ns;
-	char hash[33];
-	char *trace; /* owned; NULL unless kept */
+	char hash[33];        /* of what clients and programs saw */
+	char events_hash[33]; /* of all events; "": not computed */
+	char *trace;          /* owned; NULL unless kept */
 	size_t trace_size;
 	uint64_t *exercised;  /* per rule; owned */
 	struct inputs inputs; /* of the programs that were started; owned */
