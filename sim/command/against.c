@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/interrupt.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/tell/words/verdicts.h"
@@ -15,7 +17,10 @@ struct comparing {
 	const struct against *against;
 	struct run_result one; /* of the run whose other half comes next */
 	bool has_one;
-	uint32_t same, told_otherwise, differ;
+	uint32_t same, told_otherwise, differ, errors;
+	char *first_error; /* owned */
+	bool has_unexecuted;
+	const atomic_int *stop;
 };
 
 static bool is_same(const struct verdict *one, const struct verdict *other)
@@ -99,10 +104,59 @@ static void tell_own_failures(const char *program, const struct run_result *resu
 		printf("  only with %s: %s\n", program, result->stuck);
 }
 
+/* NULL: the run can be compared. A daemon that only one build refuses to start is a difference. */
+static char *comparison_error(const struct run_result *result, const struct run_result *other)
+{
+	char *error = startup_error(result), *other_error = startup_error(other);
+	bool is_error = result->not_executed || other_error;
+
+	free(other_error);
+	if (!error && result->stuck && other->stuck)
+		return text_copy(result->stuck);
+	if (is_error)
+		return error;
+	free(error);
+	return NULL;
+}
+
+static bool report_error(struct comparing *comparing, const struct run_result *result, const struct run_result *other)
+{
+	char *reason = comparison_error(result, other), *error;
+
+	if (!reason)
+		return false;
+	if (asprintf(&error, "with %s: %s", result->scenario->daemons, reason) < 0)
+		memory_out();
+	free(reason);
+	fputs("NOT COMPARED ", stdout);
+	put_run_title(stdout, result->scenario);
+	fputs(" (", stdout);
+	put_printable(stdout, result->scenario->path);
+	fputs(")\n  ", stdout);
+	put_printable(stdout, error);
+	putchar('\n');
+	comparing->has_unexecuted |= result->not_executed;
+	if (comparing->errors++)
+		free(error);
+	else
+		comparing->first_error = error;
+	return true;
+}
+
+static bool fails_to_start(const struct run_result *result)
+{
+	char *error = startup_error(result);
+	bool fails = error != NULL;
+
+	free(error);
+	return fails;
+}
+
 static void compare_results(struct comparing *comparing, const struct run_result *other)
 {
 	const struct run_result *one = &comparing->one;
-	bool differ = has_own_failure(one, other) || has_own_failure(other, one);
+	bool differ = has_own_failure(one, other) || has_own_failure(other, one) ||
+		      fails_to_start(one) != fails_to_start(other);
 
 	comparing->same += strcmp(one->hash, other->hash) == 0 && !differ;
 	comparing->told_otherwise += strcmp(one->hash, other->hash) != 0 && !differ;
@@ -130,33 +184,80 @@ static void take_result(void *ctx, struct run_result *result)
 		comparing->has_one = true;
 		return;
 	}
-	compare_results(comparing, result);
+	if (!atomic_load(comparing->stop) && !report_error(comparing, &comparing->one, result) &&
+	    !report_error(comparing, result, &comparing->one))
+		compare_results(comparing, result);
 	run_result_free(&comparing->one);
 	comparing->has_one = false;
 }
 
-int run_against(const struct against *against, const struct collection *collection)
+/* The summary counts what was not compared. */
+static void skip_run(void *ctx, const struct scenario *scenario)
 {
-	uint32_t count = collection->run_count;
+	(void)ctx;
+	(void)scenario;
+}
+
+/* Each run with both builds. */
+static void compare_runs(struct comparing *comparing, const struct scenario *const *scenarios, uint32_t count)
+{
+	const struct against *against = comparing->against;
 	struct scenario *both = allocate(2 * (size_t)count, sizeof *both);
 	const struct scenario **runs = allocate(2 * (size_t)count, sizeof *runs);
-	struct comparing comparing = {.against = against};
+	struct batch batch = {.scenarios = runs,
+			      .count = 2 * count,
+			      .jobs = against->jobs,
+			      .options = against->options,
+			      .done = take_result,
+			      .skipped = skip_run,
+			      .ctx = comparing};
 
 	for (uint32_t i = 0; i < 2 * count; i++) {
-		both[i] = *collection->runs[i / 2];
+		both[i] = *scenarios[i / 2];
 		both[i].daemons = i % 2 ? against->other : against->one;
 		runs[i] = &both[i];
 	}
-	batch_run(&(struct batch){.scenarios = runs,
-				  .count = 2 * count,
-				  .jobs = against->jobs,
-				  .options = against->options,
-				  .done = take_result,
-				  .ctx = &comparing});
+	batch.options.stop = comparing->stop;
+	run_watch(&batch.options, &startup_watcher, NULL);
+	batch_run(&batch);
+	if (comparing->has_one)
+		run_result_free(&comparing->one);
+	comparing->has_one = false;
 	free(both);
 	free(runs);
+}
+
+static int report_comparison(const struct comparing *comparing, uint32_t count)
+{
+	uint32_t compared = comparing->same + comparing->told_otherwise + comparing->differ;
+
 	printf("%u run%s with both: %u the same, %u with callbacks at other moments or in another order, %u that "
 	       "differ\n",
-	       count, count == 1 ? "" : "s", comparing.same, comparing.told_otherwise, comparing.differ);
-	return comparing.differ ? EXIT_FAILED : EXIT_HELD;
+	       compared, compared == 1 ? "" : "s", comparing->same, comparing->told_otherwise, comparing->differ);
+	if (count && compared == count)
+		return comparing->differ ? EXIT_FAILED : EXIT_HELD;
+	if (count)
+		printf("INCOMPLETE: %u of %u runs were not compared.\n", count - compared, count);
+	fputs("votesim: ", stderr);
+	put_printable(stderr, !count                         ? "there is no run to compare"
+			      : atomic_load(comparing->stop) ? "interrupted"
+							     : comparing->first_error);
+	fputc('\n', stderr);
+	return EXIT_USAGE;
+}
+
+int run_against(const struct against *against, const struct collection *collection)
+{
+	struct comparing comparing = {.against = against, .stop = interrupt_stops()};
+	uint32_t count = collection->run_count;
+	int status;
+
+	/* The first by itself: a build that does not start is reported at once. */
+	if (count)
+		compare_runs(&comparing, collection->runs, 1);
+	if (count > 1 && !comparing.has_unexecuted)
+		compare_runs(&comparing, collection->runs + 1, count - 1);
+	status = report_comparison(&comparing, count);
+	free(comparing.first_error);
+	return status;
 }

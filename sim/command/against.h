@@ -11,7 +11,8 @@ struct against {
 	struct run_options options; /* that start them */
 };
 
-/* The exit status: 1 when some run breaks a rule, or misses an expectation, with one of them alone. */
+/* The exit status: 1 when some run breaks a rule, or misses an expectation, with one of them alone; 2 when some run
+ * could not be compared, or there is none. */
 int run_against(const struct against *against, const struct collection *collection);
 
 #endif

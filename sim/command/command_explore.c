@@ -44,8 +44,9 @@ struct explore_command {
 	uint32_t versions;      /* of corosync, for a corosync.conf; 0: all that are released */
 	enum software software; /* that a page is for; SOFTWARE_COUNT: the file tells */
 	FILE *stats;
-	const char *corosync; /* the real one on every node; NULL: votesim's own */
-	const char *step;     /* with the real one: search there only; NULL: not given */
+	struct program_options programs; /* with the real corosync, if that is to run on every node */
+	const char *other_than_real;     /* an option that was given, and has no meaning with it; NULL: none was */
+	const char *step;                /* with the real one: search there only; NULL: not given */
 	bool progress;
 	struct explore_pace pace;
 	struct services_command services;
@@ -83,6 +84,21 @@ static int take_for(struct explore_command *command, const struct option_given *
 	return bad_value(given, SOFTWARE_NAMES);
 }
 
+static bool works_with_real(const struct option_given *given)
+{
+	switch (given->option) {
+	case OPTION_EXPLORE_REAL:
+	case OPTION_EXPLORE_STEP:
+	case OPTION_PROGRAMS:
+	case OPTION_OUTPUT_FOLDER:
+	case OPTION_SEARCH_JOBS:
+	case OPTION_COROSYNC:
+		return true;
+	default:
+		return false;
+	}
+}
+
 static int take_explore_option(void *ctx, const struct option_given *given)
 {
 	struct explore_command *command = ctx;
@@ -90,6 +106,8 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 
 	if (!option_is_of(given->option, COMMAND_SERVICES))
 		command->other_than_services = option_table[given->option].name;
+	if (!works_with_real(given))
+		command->other_than_real = option_table[given->option].name;
 	switch (given->option) {
 	case OPTION_OUTPUT_FOLDER:
 		command->folder = given->text;
@@ -138,8 +156,10 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		options->resume_path = given->text;
 		return 0;
 	case OPTION_EXPLORE_REAL:
-		command->corosync = real_corosync(given->text);
-		return command->corosync ? 0 : EXIT_USAGE;
+		command->programs.corosync = real_corosync(given->text);
+		return command->programs.corosync ? 0 : EXIT_USAGE;
+	case OPTION_PROGRAMS:
+		return take_program_option(&command->programs, given);
 	case OPTION_EXPLORE_STEP:
 		command->step = given->text;
 		return 0;
@@ -476,8 +496,10 @@ static int check_options(struct explore_command *command)
 {
 	if (command->format == FORMAT_BY_INPUT)
 		command->format = usual_format(command);
-	if (command->step && !command->corosync)
-		return usage_error("explore --step works only with --real");
+	if (!command->programs.corosync && (command->step || command->programs.allowed))
+		return usage_error("explore --%s works only with --real", command->step ? "step" : "programs");
+	if (command->programs.corosync && command->other_than_real)
+		return usage_error("explore --real does not work with --%s", command->other_than_real);
 	if (command->other && (command->format != FORMAT_PAGE || command->folder))
 		return usage_error("explore --compare prints a page: it does not work with --format list or json, or "
 				   "with --output");
@@ -561,7 +583,8 @@ static int check_node_count(const struct explore_command *command, const struct 
 
 int command_explore(int argc, char **argv)
 {
-	struct explore_command command = {.ways_max = PAGE_WAYS_DEFAULT, .software = SOFTWARE_COUNT};
+	struct explore_command command = {
+		.ways_max = PAGE_WAYS_DEFAULT, .software = SOFTWARE_COUNT, .programs = PROGRAM_OPTIONS_NONE};
 	struct scenario_set set;
 	int status = parse_explore(&command, argc, argv);
 
@@ -581,9 +604,9 @@ int command_explore(int argc, char **argv)
 			 : cluster_file_read_for(command.path, command.versions, &set);
 	if (status)
 		return status;
-	if (command.corosync) {
+	if (command.programs.corosync) {
 		status = explore_real(&(struct explore_real){.path = command.path,
-							     .corosync = command.corosync,
+							     .programs = &command.programs,
 							     .folder = command.folder,
 							     .step = command.step,
 							     .jobs = command.options.jobs ? command.options.jobs : 1},

@@ -12,6 +12,7 @@
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
 #include "sim/command/rooted_scenario.h"
+#include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/told_story.h"
 #include "sim/base/printable.h"
@@ -213,14 +214,22 @@ static int shrink_by_real_runs(struct shrink_command *command, const struct scen
 	int status;
 
 	start_programs(&command->programs, &command->options);
-	if (!shrink_real(scenario, &command->options, command->rule ? check_rule_find(command->rule) : UINT32_MAX,
-			 interrupt_stops(), &shrunk)) {
-		complain(scenario, "the run holds: there is nothing to shrink");
-		return EXIT_FAILED;
+	command->options.stop = interrupt_stops();
+	if (shrink_real(scenario, &command->options, command->rule ? check_rule_find(command->rule) : UINT32_MAX,
+			&shrunk)) {
+		fprintf(stderr, "%u step%s are left, of %u, after %u runs%s\n", shrunk.scenario.step_count,
+			shrunk.scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk.tests,
+			atomic_load(command->options.stop) ? "; interrupted: a smaller one may exist" : "");
+		status = put_real(command->output, &shrunk);
+	} else if (atomic_load(command->options.stop)) {
+		status = search_error(scenario, "interrupted before the scenario became smaller");
+	} else if (shrunk.error) {
+		status = search_error(scenario, shrunk.error);
+	} else {
+		complain(scenario, command->rule ? "the run does not break this rule: there is nothing to shrink"
+						 : "the run holds: there is nothing to shrink");
+		status = EXIT_FAILED;
 	}
-	fprintf(stderr, "%u step%s are left, of %u, after %u runs\n", shrunk.scenario.step_count,
-		shrunk.scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk.tests);
-	status = put_real(command->output, &shrunk);
 	shrunk_real_free(&shrunk);
 	return status;
 }

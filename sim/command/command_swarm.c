@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/command/clash.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
@@ -13,6 +14,7 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
+#include "sim/command/swarm_identity.h"
 #include "sim/command/swarm_programs.h"
 #include "sim/command/swarm_told.h"
 #include "sim/base/ensure.h"
@@ -47,6 +49,7 @@ struct swarm_command {
 	bool runs_given;
 	bool nodes_given, events_given;
 	uint32_t versions; /* of corosync, for a corosync.conf; 0: all that are released */
+	uint64_t identity;
 };
 
 struct listed_finding { /* a finding that is told, with those that are the same in a larger configuration */
@@ -180,6 +183,9 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (command->learns && (command->one_run || command->files.from))
 		return usage_error("swarm --learn is for many runs: leave out %s",
 				   command->one_run ? "--run" : "--tell");
+	if (command->files.to && ((command->path && same_file(command->files.to, command->path)) ||
+				  (command->cib && same_file(command->files.to, command->cib))))
+		return usage_error("--findings would overwrite %s, which is an input", command->files.to);
 	if (command->folder && (command->files.json || command->files.to))
 		return usage_error(
 			"swarm --output is for findings that are told as text; JSON has their scenarios in it");
@@ -387,6 +393,7 @@ static void tell_as_json(const struct swarm_command *command, const struct swarm
 			.name = listed[i].name,
 			.nodes = scenario ? scenario->node_count : 0,
 			.steps = scenario ? scenario->step_count : 0,
+			.knows_smallest = true,
 			.smallest = scenario && listed[i].shrunk.minimal,
 			.title = swarm_text_of(put_title, &put),
 			.came = swarm_text_of(put_what_came, &put),
@@ -441,6 +448,7 @@ static int tell_swarm(const struct swarm_command *command, const struct swarm *s
 		return defects ? EXIT_FAILED : EXIT_HELD;
 	}
 	tell_summary(swarm, listed, count);
+	swarm_print_incomplete(swarm);
 	if (!command->one_run)
 		tell_unexercised(swarm);
 	for (uint32_t i = 0; i < count; i++) {
@@ -498,7 +506,7 @@ static int check_before(const struct swarm_command *command, enum learned_kind k
 /* What the runs before have shown; to be freed in any case. 0, or EXIT_USAGE, told. */
 static int read_before(const struct swarm_command *command, enum learned_kind kind, struct swarm *before)
 {
-	int status = command->learns_from ? swarm_read_findings(command->learns_from, before) : 0;
+	int status = command->learns_from ? swarm_read_findings(command->learns_from, command->identity, before) : 0;
 
 	return status ? status : check_before(command, kind, before->runs);
 }
@@ -514,7 +522,7 @@ static int learn(const struct swarm_command *command, struct swarm *swarm)
 	return status;
 }
 
-/* 0, or EXIT_USAGE, told: what was found until memory ran out is there. */
+/* 0, or EXIT_USAGE, told. */
 static int play_swarm(const struct swarm_command *command, struct swarm *swarm)
 {
 	int status = 0;
@@ -529,12 +537,9 @@ static int play_swarm(const struct swarm_command *command, struct swarm *swarm)
 		return status;
 	if (!command->options.first && swarm->runs)
 		swarm->begins = LEARNS_CLUSTERS;
-	if (swarm->starved)
-		fputs("votesim: memory ran out; use fewer threads (-j) or fewer nodes (--nodes)\n", stderr);
-	else if (swarm->runs < command->options.count)
-		fprintf(stderr, "votesim: interrupted; to continue, use --first %llu\n",
-			(unsigned long long)(command->options.first + swarm->runs));
-	return swarm->starved ? EXIT_USAGE : 0;
+	swarm->identity = command->identity;
+	run_ranges_add(&swarm->wanted, command->options.first, command->options.first + command->options.count);
+	return 0;
 }
 
 static int conclude(const struct swarm_command *command, struct swarm *swarm)
@@ -556,18 +561,21 @@ static int conclude(const struct swarm_command *command, struct swarm *swarm)
 static int search_stories(struct swarm_command *command)
 {
 	struct swarm swarm = {0};
-	int status, told;
+	int status;
 
+	command->identity = swarm_identity(&command->options, command->options.draw.base, &command->programs.live);
 	command->options.stop = interrupt_stops();
 	if (command->folder && output_folder(command->folder) != 0)
 		return EXIT_USAGE;
 	command->options.progress = takes_escapes(2) ? show_progress : NULL;
-	status = command->files.from ? swarm_read_findings(command->files.from, &swarm) : play_swarm(command, &swarm);
-	if (!swarm.totals.exercised) /* there is nothing to tell */
+	status = command->files.from ? swarm_read_findings(command->files.from, command->identity, &swarm)
+				     : play_swarm(command, &swarm);
+	if (status)
 		return status;
-	told = command->files.to ? swarm_write_findings(command->files.to, &swarm) : conclude(command, &swarm);
+	status = command->files.to ? swarm_write_findings(command->files.to, &swarm) : conclude(command, &swarm);
+	status = swarm_status(&swarm, status, command->options.stop);
 	swarm_free(&swarm);
-	return status ? status : told;
+	return status;
 }
 
 /* A story with real programs stays as it is, and failures are drawn around it. */
@@ -597,13 +605,15 @@ static int search_story(struct swarm_command *command, const struct scenario *st
 	if (!story->daemons && (command->learns || command->run.count > 1))
 		return usage_error("swarm %s is for simulated clusters and for --real, and not for other programs",
 				   command->learns ? "--learn" : "--run K:E.L");
-	if (!command->programs.allowed)
+	/* With --cib all programs are Pacemaker's and votesim's. */
+	if (!command->programs.allowed && !command->cib && (story->program_count || story->pacemaker))
 		return usage_error("swarm: %s starts programs on your machine: read it, then allow that with "
 				   "--programs",
 				   command->path);
 	if (swarm.count > PROGRAM_RUNS_MAX)
 		return usage_error("swarm --runs with programs: at most %u", PROGRAM_RUNS_MAX);
 	command->options.count = swarm.count;
+	swarm.identity = command->identity = swarm_identity(&command->options, story, &command->programs.live);
 	if (command->learns)
 		status = read_before(command, LEARNS_DAEMONS, &before);
 	swarm.before = &before.sightings;
@@ -654,7 +664,8 @@ static int read_services(const struct swarm_command *command, struct scenario_se
 	}
 	to = open_memstream(&steps, &size);
 	ALWAYS(to != NULL);
-	fputs("  - start: all\n  - wait: 10s\n  - wait: 10s\n  - wait: 10s\npacemaker: {agents: stand-ins, cib: ", to);
+	fputs("  - start: all\n  - wait: 10s\n  - wait: 10s\n  - wait: 10s\npacemaker: {agents: stand-ins, cib: ",
+	      to);
 	yaml_put_text(whole, to);
 	fputs("}\n", to);
 	ALWAYS(fclose(to) == 0);
@@ -675,7 +686,6 @@ static int search_services(struct swarm_command *command)
 		return status;
 	if (command->programs.corosync)
 		status = take_real_corosync(&set.scenarios[0], command->programs.corosync);
-	command->programs.allowed = true; /* all are Pacemaker's and votesim's */
 	if (status == 0)
 		status = search_story(command, &set.scenarios[0]);
 	scenario_free(&set);
@@ -695,8 +705,6 @@ static int search_real(struct swarm_command *command)
 	status = take_real_corosync(&set.scenarios[0], command->programs.corosync);
 	if (!set.scenarios[0].network.jitter_ns)
 		set.scenarios[0].network.jitter_ns = JITTER_NS;
-	if (!set.scenarios[0].program_count && !set.scenarios[0].pacemaker)
-		command->programs.allowed = true;
 	if (status == 0)
 		status = search_story(command, &set.scenarios[0]);
 	scenario_free(&set);

@@ -7,15 +7,20 @@
 
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
+#include "sim/command/interrupt.h"
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
+#include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/packets.h"
 #include "sim/base/printable.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/base/shell_word.h"
+#include "sim/tell/words/verdicts.h"
+
+#define NEEDS_CHANGE "that needs a start, stop, resume, partition, heal or link after which a node is up"
 
 /* A node is cut off and returns, and another stops and returns. */
 static char *steps_for(const struct scenario *scenario)
@@ -42,8 +47,9 @@ static void show_progress(void *ctx, uint32_t step, uint32_t node, uint32_t pack
 	const struct scenario *scenario = ctx;
 	char number[STEP_NUMBER_MAX], id[NODE_ROOM];
 
-	printf("step %s (%s): node %s died after each of %u packets\n", step_number(scenario, step, number),
-	       verb_name(scenario->steps[step].verb), node_called(scenario, node, id), packets);
+	printf("step %s (%s): node %s died after each of %u packets%s\n", step_number(scenario, step, number),
+	       verb_name(scenario->steps[step].verb), node_called(scenario, node, id), packets,
+	       packets >= PACKETS_MAX ? ", which is the limit: later ones were not tried" : "");
 	fflush(stdout);
 }
 
@@ -92,9 +98,60 @@ static int tell_finding(const struct explore_real *command, const struct scenari
 	return 0;
 }
 
+static void print_summary(const struct packet_search *search)
+{
+	const struct scenario *scenario = search->scenario;
+	char number[STEP_NUMBER_MAX], id[NODE_ROOM];
+
+	printf("\n%u runs, %u finding%s\n", search->runs, search->finding_count,
+	       search->finding_count == 1 ? "" : "s");
+	if (search->interrupted)
+		puts("INCOMPLETE: the search was interrupted.");
+	if (search->error_count)
+		printf("INCOMPLETE: %u run%s did not end, and later packets were not tried.\n", search->error_count,
+		       search->error_count == 1 ? "" : "s");
+	for (uint32_t i = 0; i < search->error_count; i++) {
+		const struct packet_error *error = &search->errors[i];
+
+		printf("   step %s, node %s, packet %u: ", step_number(scenario, error->step, number),
+		       node_called(scenario, error->node, id), error->packet);
+		put_printable(stdout, error->reason);
+		putchar('\n');
+	}
+}
+
+static int report_search(const struct explore_real *command, const struct packet_search *search)
+{
+	const struct scenario *scenario = search->scenario;
+	struct verdicts verdicts;
+	int status = 0;
+
+	if (search->error)
+		return search_error(scenario, search->error);
+	if (!search->runs && !search->error_count && !search->interrupted)
+		return search_error(scenario, command->step ? "nothing to explore in this step: " NEEDS_CHANGE
+							    : "nothing to explore: " NEEDS_CHANGE);
+	if (search->finding_count && command->folder)
+		status = output_folder(command->folder);
+	for (uint32_t i = 0; i < search->finding_count && status == 0; i++)
+		status = tell_finding(command, scenario, &search->findings[i], i == 0);
+	if (status)
+		return status;
+	print_summary(search);
+	if (search->interrupted)
+		return search_error(scenario, "interrupted; --step K explores one step");
+	if (search->error_count)
+		return search_error(scenario, search->errors[0].reason);
+	if (!search->finding_count && search->baseline.failures) {
+		verdicts_init(&verdicts, true);
+		fputs("votesim: the scenario fails without any injected fault:\n", stderr);
+		verdicts_add(&verdicts, &search->baseline);
+	}
+	return search->finding_count || search->baseline.failures ? EXIT_FAILED : EXIT_HELD;
+}
+
 static int search_packets(const struct explore_real *command, const struct scenario *scenario)
 {
-	struct program_options programs = PROGRAM_OPTIONS_NONE;
 	char last[STEP_NUMBER_MAX];
 	struct packet_search search = {
 		.scenario = scenario,
@@ -102,28 +159,23 @@ static int search_packets(const struct explore_real *command, const struct scena
 		.progress = show_progress,
 		.ctx = (void *)scenario,
 	};
-	int status = 0, step = command->step ? scenario_find_step(scenario, command->step) : 0;
+	int status, step = command->step ? scenario_find_step(scenario, command->step) : 0;
 
+	if (!command->programs->allowed && (scenario->program_count || scenario->pacemaker))
+		return usage_error(
+			"explore: %s starts programs on your machine: read it, then allow that with --programs",
+			command->path);
+	if (check_users(&scenario, 1) != 0)
+		return EXIT_USAGE;
 	if (step < 0)
 		return usage_error("--step %s: the scenario has steps 0 to %s", command->step,
 				   step_number(scenario, scenario->step_count - 1, last));
 	search.first_step = (uint32_t)step;
 	search.last_step = command->step ? (uint32_t)step : scenario->step_count - 1;
-	start_programs(&programs, &search.options);
+	start_programs(command->programs, &search.options);
+	search.options.stop = interrupt_stops();
 	packets_search(&search);
-	if (search.stuck) {
-		fprintf(stderr, "votesim: %s\n", search.stuck);
-		status = EXIT_USAGE;
-	}
-	if (search.finding_count && command->folder)
-		status = output_folder(command->folder);
-	for (uint32_t i = 0; i < search.finding_count && status == 0; i++)
-		status = tell_finding(command, scenario, &search.findings[i], i == 0);
-	if (status == 0)
-		printf("\n%u runs, %u finding%s\n", search.runs, search.finding_count,
-		       search.finding_count == 1 ? "" : "s");
-	if (status == 0 && search.finding_count)
-		status = 1;
+	status = report_search(command, &search);
 	packets_free(&search);
 	return status;
 }
@@ -135,7 +187,7 @@ int explore_real(const struct explore_real *command, struct scenario *scenario)
 	int status;
 
 	if (is_scenario_path(command->path)) {
-		status = take_real_corosync(scenario, command->corosync);
+		status = take_real_corosync(scenario, command->programs->corosync);
 		return status ? status : search_packets(command, scenario);
 	}
 	steps = steps_for(scenario);
@@ -143,7 +195,7 @@ int explore_real(const struct explore_real *command, struct scenario *scenario)
 	free(steps);
 	if (status)
 		return status;
-	status = take_real_corosync(&set.scenarios[0], command->corosync);
+	status = take_real_corosync(&set.scenarios[0], command->programs->corosync);
 	if (status == 0)
 		status = search_packets(command, &set.scenarios[0]);
 	scenario_free(&set);

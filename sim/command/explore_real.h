@@ -4,13 +4,14 @@
 
 #include <stdint.h>
 
+#include "sim/command/program_options.h"
 #include "sim/scenario/scenario.h"
 
 struct explore_real {
-	const char *path;     /* a scenario, or a corosync.conf, which gets a story of its own */
-	const char *corosync; /* the program */
-	const char *folder;   /* for a scenario of each finding; NULL: the first is printed */
-	const char *step;     /* its number: search there only; NULL: everywhere */
+	const char *path;                       /* a scenario, or a corosync.conf, which gets a story of its own */
+	const struct program_options *programs; /* with the build of corosync */
+	const char *folder;                     /* for a scenario of each finding; NULL: the first is printed */
+	const char *step;                       /* its number: search there only; NULL: everywhere */
 	uint32_t jobs;
 };
 

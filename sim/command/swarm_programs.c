@@ -9,10 +9,12 @@
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
 #include "sim/command/rooted_scenario.h"
+#include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/scenario/write_scenario.h"
+#include "sim/search/explore/startup.h"
 #include "sim/search/swarm/draw_mishaps.h"
 #include "sim/search/swarm/swarm.h"
 #include "sim/base/thread.h"
@@ -26,6 +28,7 @@ struct one_run {
 	struct run_name name;
 	struct found *found; /* NULL: nothing */
 	bool played;
+	char *error; /* why it could not be executed; NULL: it was, or has not been tried */
 };
 
 struct struck { /* what comes of failures */
@@ -88,17 +91,20 @@ static void *play_program_stories(void *ctx)
 		struct sightings seen = {0};
 		struct mishaps mishaps;
 		struct found found;
+		bool is_executed;
 
 		pthread_mutex_unlock(&search->lock);
 		run->name = name_of(search, number);
 		around_draw(swarm->story, swarm->number, &run->name, &mishaps);
-		around_play(swarm->story, &search->base, &mishaps, &search->options, &found,
-			    swarm->learns && run->name.count == 1 ? &seen : NULL);
+		is_executed = around_play(swarm->story, &search->base, &mishaps, &search->options, &found,
+					  swarm->learns && run->name.count == 1 ? &seen : NULL);
 		if (found.kind != FOUND_NOTHING) {
 			run->found = allocate(1, sizeof found);
 			*run->found = found;
 		}
-		run->played = !is_stopped(search);
+		run->played = is_executed && !is_stopped(search);
+		if (!is_executed && !is_stopped(search))
+			run->error = text_copy(found.verdict.came);
 		pthread_mutex_lock(&search->lock);
 		search->done += run->played;
 		if (run->played)
@@ -170,6 +176,10 @@ static struct struck *find_struck(struct struck *struck, uint32_t count, const s
 
 static void add_up(const struct programs_search *search, struct swarm *found)
 {
+	uint64_t first = search->swarm->first;
+
+	found->identity = search->swarm->identity;
+	run_ranges_add(&found->wanted, first, first + search->swarm->count);
 	found->runs = search->done;
 	found->sightings = search->sightings;
 	found->begins = search->swarm->story->daemons && !search->swarm->first && search->done ? LEARNS_DAEMONS
@@ -177,7 +187,14 @@ static void add_up(const struct programs_search *search, struct swarm *found)
 	found->totals.exercised = allocate(check_rule_count, sizeof(uint64_t));
 	for (uint64_t i = 0; i < search->swarm->count; i++) {
 		const struct one_run *run = &search->runs[i];
+		struct swarm_error error = {.run = first + i};
 
+		if (run->played)
+			run_ranges_add(&found->done, first + i, first + i + 1);
+		if (run->error) {
+			(void)snprintf(error.reason, sizeof error.reason, "%s", run->error);
+			swarm_add_error(found, &error);
+		}
 		if (run->played && run->found)
 			swarm_add(found, &(struct swarm_finding){*run->found, 0, 1, run->name});
 	}
@@ -298,7 +315,7 @@ static int write_one(const struct programs_search *search, const struct struck *
 
 	ALWAYS(to != NULL);
 	fputs("run", to);
-	put_program_options(to, search->swarm->story);
+	print_run_options(to, search->swarm->story, search->swarm->programs);
 	fputc(' ', to);
 	ALWAYS(fclose(to) == 0);
 	(void)snprintf(name, sizeof name, "finding-%u", number);
@@ -319,7 +336,7 @@ static void put_command(const void *ctx, FILE *to)
 		fputs(" --cib ", to);
 		put_shell_word(to, swarm->cib);
 	}
-	put_program_options(to, swarm->story);
+	print_run_options(to, swarm->story, swarm->programs);
 	fputs(" --seed ", to);
 	put_shell_word(to, swarm->seed);
 	run_name_text(&written->struck->finding.run, name);
@@ -354,6 +371,18 @@ static void make_small(const struct programs_search *search, struct struck *stru
 		      repeats ? 1 : TRIES_WHERE_TIME_MOVES, search->swarm->stop, &struck->finding.found);
 }
 
+static uint32_t count_steps(const struct programs_search *search, const struct struck *struck)
+{
+	struct around_story made;
+	uint32_t count;
+
+	around_make(search->swarm->story, &search->base, &struck->mishaps, &made);
+	count = made.scenario.step_count;
+	around_story_free(&made);
+	return count;
+}
+
+/* Without "smallest": shrinking never tries to leave out the scenario's own steps. */
 static int tell_as_json(const struct programs_search *search, const struct swarm *found, struct struck *struck,
 			uint32_t count, bool repeats)
 {
@@ -370,11 +399,10 @@ static int tell_as_json(const struct programs_search *search, const struct swarm
 			.run = run_number(&struck[i].finding.run),
 			.earliest = run_number(&struck[i].finding.run),
 			.nodes = search->swarm->story->node_count,
-			.steps = search->swarm->story->step_count,
-			.smallest = repeats,
 		};
 
 		make_small(search, &struck[i], repeats);
+		told.steps = count_steps(search, &struck[i]);
 		(void)snprintf(name, sizeof name, "finding-%u", i + 1);
 		found_brief(search->swarm->story, &struck[i].finding.found, brief);
 		told.title = text_copy(brief);
@@ -402,6 +430,7 @@ static int tell_all(struct programs_search *search, struct swarm *found, struct 
 	       swarm->story->step_count);
 	put_run_title(stdout, swarm->story);
 	printf(": %u finding%s\n", count, count == 1 ? "" : "s");
+	swarm_print_incomplete(found);
 	if (!repeats)
 		puts("Its programs run against a clock that moves: a run may differ from the last.");
 	for (uint32_t i = 0; i < count && status == 0; i++) {
@@ -419,86 +448,90 @@ static int tell_all(struct programs_search *search, struct swarm *found, struct 
 
 /* ---- the whole ---- */
 
-/* A story that fails by itself says nothing about failures. */
-static int learn_ways(struct programs_search *search)
+/* The scenario without injected faults: unless it starts and passes, runs with faults show nothing. */
+static int run_baseline(struct programs_search *search)
 {
+	const struct swarm_programs *swarm = search->swarm;
 	struct verdicts verdicts;
 	struct run_result result;
+	char *error;
+	int status = 0;
 
-	around_learn(search->swarm->story, &search->options, &search->base, &result);
-	if (is_stopped(search)) {
-		fputs("votesim: interrupted before the first run\n", stderr);
+	around_learn(swarm->story, &search->options, &search->base, &result);
+	error = startup_error(&result);
+	if (is_stopped(search)) { /* a search goes on to report that it has no runs */
+		if (swarm->files->from)
+			status = search_error(swarm->story, "interrupted before the findings were reported");
+	} else if (error) {
+		status = search_error(swarm->story, error);
 	} else if (search->base.failed) {
 		verdicts_init(&verdicts, true);
 		fputs("votesim: the scenario fails before any failure is drawn around it:\n", stderr);
 		verdicts_add(&verdicts, &result);
+		status = EXIT_FAILED;
+	} else if (swarm->cib && !startup_has_resources(&result)) {
+		status = search_error(swarm->story, "Pacemaker starts no resource of this CIB, even without faults: "
+						    "votesim explore --cib shows why");
 	}
+	free(error);
 	run_result_free(&result);
-	return search->base.failed || is_stopped(search) ? EXIT_FAILED : 0;
-}
-
-/* Runs are played by several threads: those behind the first that was not are played again. */
-static void tell_interrupted(const struct programs_search *search)
-{
-	uint64_t next = 0;
-
-	while (next < search->swarm->count && search->runs[next].played)
-		next++;
-	if (next < search->swarm->count)
-		fprintf(stderr, "votesim: interrupted; to continue, use --first %" PRIu64 "\n",
-			search->swarm->first + next);
+	return status;
 }
 
 static void play_program_swarm(struct programs_search *search, struct swarm *found)
 {
 	search->runs = allocate(search->swarm->count, sizeof *search->runs);
 	play_all(search);
-	tell_interrupted(search);
 	add_up(search, found);
-	for (uint64_t i = 0; i < search->swarm->count; i++)
+	for (uint64_t i = 0; i < search->swarm->count; i++) {
 		free(search->runs[i].found);
+		free(search->runs[i].error);
+	}
 	free(search->runs);
 }
 
-static int play_and_tell(struct programs_search *search)
+static int play_and_tell(struct programs_search *search, struct swarm *found)
 {
 	const struct swarm_files *files = search->swarm->files;
-	struct swarm found = {0};
 	struct struck *struck;
-	int status = 0;
+	int status;
 
-	if (files->from)
-		status = swarm_read_findings(files->from, &found);
-	else
-		play_program_swarm(search, &found);
-	if (status)
-		return status;
+	if (!files->from)
+		play_program_swarm(search, found);
 	if (files->to) {
-		status = swarm_write_findings(files->to, &found);
+		status = swarm_write_findings(files->to, found);
 	} else {
-		struck = allocate(found.finding_count, sizeof *struck);
-		status = tell_all(search, &found, struck, gather_struck(search, &found, struck));
+		struck = allocate(found->finding_count, sizeof *struck);
+		status = tell_all(search, found, struck, gather_struck(search, found, struck));
 		free(struck);
 	}
-	swarm_free(&found);
-	return status;
+	return swarm_status(found, status, search->swarm->stop);
 }
 
 int swarm_programs(const struct swarm_programs *swarm)
 {
 	struct programs_search search = {.swarm = swarm};
+	struct swarm found = {0};
 	int status;
 
 	if (swarm->story->node_count > AROUND_NODES_MAX)
 		return usage_error("swarm draws failures around at most %u nodes", AROUND_NODES_MAX);
+	if (!around_can_inject(swarm->story))
+		return search_error(swarm->story,
+				    "no fault can be injected: that needs a step without at or after that "
+				    "begins while a node is up; add \"- wait: 10s\" at the end");
 	if (check_users(&swarm->story, 1) != 0)
 		return EXIT_USAGE;
 	if (swarm->folder && output_folder(swarm->folder) != 0)
 		return EXIT_USAGE;
 	start_programs(swarm->programs, &search.options);
-	status = learn_ways(&search);
+	search.options.stop = swarm->stop;
+	status = swarm->files->from ? swarm_read_findings(swarm->files->from, swarm->identity, &found) : 0;
 	if (status == 0)
-		status = play_and_tell(&search);
+		status = run_baseline(&search);
+	if (status == 0)
+		status = play_and_tell(&search, &found);
+	swarm_free(&found);
 	around_base_free(&search.base);
 	return status;
 }

@@ -14,13 +14,14 @@ struct swarm_programs {
 	const char *cib;           /* likewise, with a corosync.conf; NULL: it was not */
 	const char *seed, *folder; /* folder: NULL: findings are not written */
 	const struct swarm_files *files;
-	uint64_t number; /* of the seed */
+	uint64_t number;   /* of the seed */
+	uint64_t identity; /* swarm_identity() */
 	uint64_t first, count;
 	const struct run_name *only; /* play this one, whatever `first` says; NULL: any */
 	bool learns;
 	const struct sightings *before; /* what the runs before `first` showed; only where one learns */
 	uint32_t jobs;
-	const atomic_int *stop; /* no new runs are begun when this is no more 0; NULL: never */
+	const atomic_int *stop; /* ends the search, and the runs under way, when it is no longer 0 */
 };
 
 int swarm_programs(const struct swarm_programs *swarm);

@@ -1,5 +1,6 @@
 #include "sim/command/swarm_told.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -12,26 +13,45 @@
 #include "sim/search/swarm/findings_file.h"
 
 #define FILE_MAX (1024u << 20)
+#define ERRORS_PRINTED 5u
+#define OTHER_SEARCH "the seed, an option, an input file or the build of corosync differs"
 
 /* ---- files of findings ---- */
 
-int swarm_read_findings(const char *path, struct swarm *swarm)
+static int read_any_findings(const char *path, struct swarm *swarm)
 {
 	const char *why;
+	bool is_mixed;
 	uint32_t line;
 	size_t size;
 	char *text = file_read_bytes(path, FILE_MAX, false, &size, &why);
 
 	if (!text)
 		return usage_error("cannot read %s: %s", path, why);
-	line = findings_read(text, swarm);
+	line = findings_read(text, swarm, &is_mixed);
 	free(text);
 	if (!line)
 		return 0;
 	swarm_free(swarm);
+	if (is_mixed)
+		return usage_error(
+			"%s:%u: the findings from here on are of another search than those before: " OTHER_SEARCH,
+			path, line);
 	return usage_error("%s:%u: these are no whole findings of this version of votesim: let it play the runs anew "
 			   "(swarm --findings)",
 			   path, line);
+}
+
+int swarm_read_findings(const char *path, uint64_t identity, struct swarm *swarm)
+{
+	int status = read_any_findings(path, swarm);
+
+	if (status || swarm->identity == identity)
+		return status;
+	swarm_free(swarm);
+	return usage_error("%s has the findings of another search: " OTHER_SEARCH
+			   "; give the same as with --findings, or run the search again",
+			   path);
 }
 
 int swarm_write_findings(const char *path, const struct swarm *swarm)
@@ -47,13 +67,60 @@ int swarm_write_findings(const char *path, const struct swarm *swarm)
 int swarm_join_findings(const struct swarm_files *files)
 {
 	struct swarm swarm;
-	int status = swarm_read_findings(files->from, &swarm);
+	int status = read_any_findings(files->from, &swarm);
 
 	if (status)
 		return status;
-	status = swarm_write_findings(files->to, &swarm);
+	status = swarm_status(&swarm, swarm_write_findings(files->to, &swarm), NULL);
 	swarm_free(&swarm);
 	return status;
+}
+
+/* ---- runs that are missing ---- */
+
+static uint64_t count_missing(const struct swarm *swarm, uint64_t *first)
+{
+	*first = 0;
+	return run_ranges_missing(&swarm->wanted, &swarm->done, first);
+}
+
+void swarm_print_incomplete(const struct swarm *swarm)
+{
+	uint64_t first, missing = count_missing(swarm, &first);
+
+	if (!missing)
+		return;
+	printf("INCOMPLETE: %" PRIu64 " run%s not executed, the first of them run %" PRIu64 ".\n", missing,
+	       missing == 1 ? " was" : "s were", first);
+	for (uint32_t i = 0; i < swarm->error_count && i < ERRORS_PRINTED; i++) {
+		printf("   run %" PRIu64 ": ", swarm->errors[i].run);
+		put_printable(stdout, swarm->errors[i].reason);
+		putchar('\n');
+	}
+	if (swarm->error_count > ERRORS_PRINTED)
+		printf("   and %u more with an error: --format json lists all\n",
+		       swarm->error_count - ERRORS_PRINTED);
+}
+
+int swarm_status(const struct swarm *swarm, int status, const atomic_int *stop)
+{
+	uint64_t first, missing = count_missing(swarm, &first);
+
+	if (!missing && swarm->runs)
+		return status;
+	if (swarm->starved) {
+		fputs("votesim: memory ran out; use fewer threads (-j) or fewer nodes (--nodes)\n", stderr);
+	} else if (stop && atomic_load(stop)) {
+		fprintf(stderr, "votesim: interrupted; to continue, use --first %" PRIu64 "\n", first);
+	} else if (swarm->error_count) {
+		fprintf(stderr, "votesim: %u run%s could not be executed; run %" PRIu64 ": ", swarm->error_count,
+			swarm->error_count == 1 ? "" : "s", swarm->errors[0].run);
+		put_printable(stderr, swarm->errors[0].reason);
+		fputc('\n', stderr);
+	} else {
+		fprintf(stderr, "votesim: the search is incomplete; to continue, use --first %" PRIu64 "\n", first);
+	}
+	return EXIT_USAGE;
 }
 
 /* ---- words ---- */
@@ -97,10 +164,27 @@ static void put_rule(struct json *json, uint32_t rule, uint64_t tested)
 	json_close(json, '}');
 }
 
+static void write_missing(struct json *json, const struct swarm *swarm)
+{
+	uint64_t first, missing = count_missing(swarm, &first);
+
+	json_bool(json, "complete", !missing && swarm->runs);
+	json_number(json, "runs_not_executed", missing);
+	json_open(json, "errors", '[');
+	for (uint32_t i = 0; i < swarm->error_count; i++) {
+		json_open(json, NULL, '{');
+		json_number(json, "run", swarm->errors[i].run);
+		json_text(json, "reason", swarm->errors[i].reason);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
 void swarm_json_open(struct json *json, const struct swarm *swarm)
 {
 	json_open(json, NULL, '{');
 	json_number(json, "runs", swarm->runs);
+	write_missing(json, swarm);
 	if (swarm->totals.events) { /* of simulated clusters */
 		json_number(json, "events", swarm->totals.events);
 		json_number(json, "callbacks", swarm->totals.callbacks);
@@ -127,8 +211,9 @@ void swarm_json_put(struct json *json, const struct swarm_told *told)
 	if (told->scenario) {
 		json_number(json, "nodes", told->nodes);
 		json_number(json, "steps", told->steps);
-		json_bool(json, "smallest", told->smallest);
 	}
+	if (told->scenario && told->knows_smallest)
+		json_bool(json, "smallest", told->smallest);
 	json_text(json, "scenario", told->scenario);
 	json_close(json, '}');
 }

@@ -16,12 +16,17 @@ struct swarm_files {
 	bool json;        /* --format json */
 };
 
-/* Of swarm_files.from. 0, or EXIT_USAGE, told. */
-int swarm_read_findings(const char *path, struct swarm *swarm);
+/* Of swarm_files.from; those of a search with another identity are refused. 0, or EXIT_USAGE, told. */
+int swarm_read_findings(const char *path, uint64_t identity, struct swarm *swarm);
 /* To swarm_files.to. 0, or EXIT_USAGE, told. */
 int swarm_write_findings(const char *path, const struct swarm *swarm);
 /* Files of findings become one. */
 int swarm_join_findings(const struct swarm_files *files);
+
+/* Below the summary: the runs that were asked for and not executed, if there are any. */
+void swarm_print_incomplete(const struct swarm *swarm);
+/* The exit status: `status` if all runs were executed, else EXIT_USAGE, with the reason on stderr. stop: may be NULL. */
+int swarm_status(const struct swarm *swarm, int status, const atomic_int *stop);
 
 struct swarm_told { /* a finding in words; owned ones are given back by swarm_told_free() */
 	bool defect;
@@ -30,7 +35,7 @@ struct swarm_told { /* a finding in words; owned ones are given back by swarm_to
 	const char *features;   /* that it needs; NULL: nothing is known of that */
 	const char *name;       /* for a file */
 	uint32_t nodes, steps;  /* of the scenario */
-	bool smallest;
+	bool knows_smallest, smallest;
 	char *title, *came, *command, *scenario; /* owned; scenario NULL: there is none that shows it */
 };
 

@@ -1,12 +1,14 @@
 #include "sim/search/explore/packets.h"
 
+#include <stdatomic.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
 
-#define PACKETS_MAX 2000u
 #define AT_ONCE 8u /* runs for each thread: those behind the last packet that matters are in vain */
 
 /* ---- when things happened ---- */
@@ -144,19 +146,48 @@ static void keep_packet_verdict(struct packet_trial *trial, const struct verdict
 	};
 }
 
+static void keep_error(struct packet_trial *trial, const char *reason)
+{
+	struct packet_search *search = trial->search;
+	struct packet_error error = {.step = trial->step, .node = trial->node, .packet = trial->packet + 1};
+
+	(void)snprintf(error.reason, sizeof error.reason, "%s", reason);
+	search->errors = doubled(search->errors, search->error_count, sizeof error);
+	search->errors[search->error_count++] = error;
+	trial->is_over = true;
+}
+
+static bool is_interrupted(struct packet_search *search)
+{
+	search->interrupted = search->options.stop && atomic_load(search->options.stop);
+	return search->interrupted;
+}
+
 static void take_packet_run(void *ctx, struct run_result *result)
 {
 	struct packet_trial *trial = ctx;
 	const struct times *times = run_left(result, &times_watcher);
 	const struct verdict *breach = first_breach(result);
 
-	if (trial->is_over)
+	if (trial->is_over || is_interrupted(trial->search))
 		return;
+	if (result->not_executed || (result->stuck && !breach)) {
+		keep_error(trial, result->stuck);
+		return;
+	}
 	trial->packet++;
 	trial->search->runs++;
 	if (breach)
 		keep_packet_verdict(trial, breach);
 	trial->is_over = result->stuck || times->down_ns > times->began_ns[trial->step] + trial->settles_ns;
+}
+
+static void skip_packet_run(void *ctx, const struct scenario *scenario)
+{
+	const struct packet_trial *trial = ctx;
+
+	(void)scenario;
+	trial->search->interrupted = true;
 }
 
 static void try_node(struct packet_trial *trial)
@@ -165,12 +196,13 @@ static void try_node(struct packet_trial *trial)
 	uint32_t count = AT_ONCE * search->jobs;
 	struct scenario **stories = allocate(count, sizeof *stories);
 
-	while (!trial->is_over && trial->packet < PACKETS_MAX) {
+	while (!trial->is_over && trial->packet < PACKETS_MAX && !is_interrupted(search)) {
 		struct batch batch = {.scenarios = (const struct scenario *const *)stories,
 				      .count = count,
 				      .jobs = search->jobs,
 				      .options = search->options,
 				      .done = take_packet_run,
+				      .skipped = skip_packet_run,
 				      .ctx = trial};
 
 		for (uint32_t i = 0; i < count; i++)
@@ -181,7 +213,7 @@ static void try_node(struct packet_trial *trial)
 			free(stories[i]);
 	}
 	free(stories);
-	if (search->progress)
+	if (search->progress && trial->packet)
 		search->progress(search->ctx, trial->step, trial->node, trial->packet);
 }
 
@@ -189,14 +221,18 @@ void packets_search(struct packet_search *search)
 {
 	const struct scenario *scenario = search->scenario;
 	struct run_options options = search->options;
-	struct run_result plain;
 	const struct times *times;
 
 	run_watch(&options, &times_watcher, NULL);
-	run_scenario(scenario, &options, &plain);
-	times = run_left(&plain, &times_watcher);
-	search->stuck = plain.stuck ? text_copy(plain.stuck) : NULL;
-	for (uint32_t step = search->first_step; step <= search->last_step && !search->stuck; step++)
+	run_watch(&options, &startup_watcher, NULL);
+	run_scenario(scenario, &options, &search->baseline);
+	if (is_interrupted(search))
+		return;
+	times = run_left(&search->baseline, &times_watcher);
+	search->error = startup_error(&search->baseline);
+	if (!search->error && search->baseline.stuck)
+		search->error = text_copy(search->baseline.stuck);
+	for (uint32_t step = search->first_step; step <= search->last_step && !search->error; step++)
 		for (uint32_t node = 0; node < scenario->node_count; node++) {
 			struct packet_trial trial = {
 				search, step, node, 0, times->ended_ns[step] - times->began_ns[step], false};
@@ -205,7 +241,6 @@ void packets_search(struct packet_search *search)
 			    times->up[(size_t)step * scenario->node_count + node])
 				try_node(&trial);
 		}
-	run_result_free(&plain);
 }
 
 void packets_free(struct packet_search *search)
@@ -213,5 +248,7 @@ void packets_free(struct packet_search *search)
 	for (uint32_t i = 0; i < search->finding_count; i++)
 		free(search->findings[i].story);
 	free(search->findings);
-	free((char *)search->stuck);
+	free(search->errors);
+	free(search->error);
+	run_result_free(&search->baseline);
 }

@@ -7,11 +7,18 @@
 
 #include "sim/stage/run.h"
 
+#define PACKETS_MAX 2000u /* of a node in a step */
+
 struct packet_finding { /* of one rule, after packets in a row */
 	uint32_t step, node;
 	uint32_t first, last;   /* packets */
 	struct verdict verdict; /* of the first */
 	struct scenario *story; /* the whole scenario that shows it; owned */
+};
+
+struct packet_error { /* a run that could not be executed, or did not end: later packets were not tried */
+	uint32_t step, node, packet;
+	char reason[256];
 };
 
 struct packet_search {
@@ -23,10 +30,14 @@ struct packet_search {
 	void (*progress)(void *ctx, uint32_t step, uint32_t node, uint32_t packets);
 	void *ctx;
 	/* what came of it */
-	const char *stuck; /* NULL: the scenario itself came to its end */
+	char *error;                /* why the scenario itself did not start, or did not end; NULL: it did both */
+	struct run_result baseline; /* of the scenario itself */
 	uint32_t finding_count;
 	struct packet_finding *findings;
-	uint32_t runs;
+	uint32_t runs; /* that came to their end */
+	uint32_t error_count;
+	struct packet_error *errors;
+	bool interrupted; /* by options.stop */
 };
 
 void packets_search(struct packet_search *search);

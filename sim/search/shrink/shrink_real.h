@@ -5,19 +5,19 @@
 #ifndef SIM_SEARCH_SHRINK_SHRINK_REAL_H
 #define SIM_SEARCH_SHRINK_SHRINK_REAL_H
 
-#include <stdatomic.h>
-
 #include "sim/stage/run.h"
 
 struct shrunk_real {
 	struct scenario scenario; /* its steps are owned; all else is the whole one's */
 	struct verdict verdict;   /* what both show first */
 	uint32_t tests;
+	char *error; /* why the scenario as given did not start, or did not end; owned; NULL: none */
 };
 
-/* rule: UINT32_MAX: any. False: the scenario breaks none, and nothing is to be freed. */
+/* rule: UINT32_MAX: any. options->stop ends it early. False: the scenario breaks none, or has an error. To be freed
+ * in either case. */
 bool shrink_real(const struct scenario *scenario, const struct run_options *options, uint32_t rule,
-		 const atomic_int *stop, struct shrunk_real *shrunk);
+		 struct shrunk_real *shrunk);
 void shrunk_real_free(struct shrunk_real *shrunk);
 
 #endif

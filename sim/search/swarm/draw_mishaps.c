@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/choice_kind.h"
+#include "sim/search/explore/startup.h"
 #include "sim/search/swarm/daemon_sights.h"
 #include "sim/world/outside.h"
 #include "sim/world/rng.h"
@@ -264,10 +265,13 @@ void around_learn(const struct scenario *story, const struct run_options *option
 		  struct run_result *result)
 {
 	struct run_options watched = *options;
+	const struct around_watched *left;
 
 	run_watch(&watched, &watcher, &(struct watch_settings){NULL});
+	run_watch(&watched, &startup_watcher, NULL);
 	run_scenario(story, &watched, result);
-	*base = ((struct around_watched *)run_left(result, &watcher))->learnt;
+	left = run_left(result, &watcher);
+	*base = left ? left->learnt : (struct around_base){0};
 	base->failed = result->failures > 0;
 }
 
@@ -305,6 +309,14 @@ static bool has_room(const struct scenario *story, uint32_t before)
 {
 	return story->steps[before].settle && !story->steps[before].has_at && !story->steps[before].has_after &&
 	       nodes_up(story, before) != 0;
+}
+
+bool around_can_inject(const struct scenario *story)
+{
+	for (uint32_t i = 0; i < story->step_count; i++)
+		if (has_room(story, i))
+			return true;
+	return false;
 }
 
 static uint32_t random_below(uint64_t *random, uint32_t n)
@@ -611,26 +623,30 @@ static void look_at_return(const struct inputs *inputs, const struct mishap *mis
 		daemon_sights(inputs, (uint32_t)__builtin_ctz(mishap->nodes), begins + 1, mishap->kind, sightings);
 }
 
-void around_play(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
+bool around_play(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
 		 const struct run_options *options, struct found *found, struct sightings *sightings)
 {
 	struct run_options watched = *options;
 	struct around_story made;
 	struct run_result result;
+	bool is_executed;
 
 	around_make(story, base, mishaps, &made);
 	run_watch(&watched, &watcher, &(struct watch_settings){base});
 	run_scenario(&made.scenario, &watched, &result);
-	*found = ((struct around_watched *)run_left(&result, &watcher))->found;
+	is_executed = !result.not_executed && !result.interrupted;
+	*found = is_executed ? ((struct around_watched *)run_left(&result, &watcher))->found : (struct found){0};
 	if (found->kind == FOUND_NOTHING && result.stuck) {
-		*found = (struct found){
-			.kind = FOUND_RESTLESS, .rule = UINT32_MAX, .verdict.time_ns = result.virtual_ns};
+		*found = (struct found){.kind = is_executed ? FOUND_RESTLESS : FOUND_NOTHING,
+					.rule = UINT32_MAX,
+					.verdict.time_ns = result.virtual_ns};
 		(void)snprintf(found->verdict.came, sizeof found->verdict.came, "%s", result.stuck);
 	}
-	if (sightings && mishaps->count)
+	if (is_executed && sightings && mishaps->count)
 		look_at_return(&result.inputs, &mishaps->list[mishaps->count - 1], made.last, sightings);
 	run_result_free(&result);
 	around_story_free(&made);
+	return is_executed;
 }
 
 static bool is_stopped(const atomic_int *stop)

@@ -63,7 +63,10 @@ struct around_base {
 	bool failed;
 };
 
-/* Plays the story as it is. */
+/* Is there a step before which a fault can be injected? */
+bool around_can_inject(const struct scenario *story);
+
+/* Plays the story as it is; the result is one for startup_error(). */
 void around_learn(const struct scenario *story, const struct run_options *options, struct around_base *base,
 		  struct run_result *result);
 void around_base_free(struct around_base *base);
@@ -81,8 +84,9 @@ void around_make(const struct scenario *story, const struct around_base *base, c
 		 struct around_story *made);
 void around_story_free(struct around_story *made);
 
-/* Plays the story with them; what that found first, and what of real daemons it showed (NULL: nobody asks). */
-void around_play(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
+/* Plays the story with them; what that found first, and what of real daemons it showed (NULL: nobody asks).
+ * False: the run could not be executed, or was interrupted; nothing is found, and found->verdict.came has the reason. */
+bool around_play(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
 		 const struct run_options *options, struct found *found, struct sightings *sightings);
 /* Leaves out all that is not needed for it, by playing anew: up to `tries` times where a run may differ from the last,
  * and not once `stop` is set (NULL: it never is). */

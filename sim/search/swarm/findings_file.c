@@ -2,7 +2,8 @@
  * A line of totals, a line for each finding and each sighting, and "end", without which the file is not whole. With the
  * first run come the generations of a search that learns: first run, first that is not blind, end. A finding's line has
  * the name of its run, numbers, then texts as hexadecimal digits. The first line has the digest of the simulator's rules:
- * others would find something else.
+ * others would find something else. "search" has the identity of the search, "wanted" and "done" a range of runs each, and
+ * "error" a run that could not be executed. A search is complete when all wanted runs are done, in whichever of the files.
  */
 #include "sim/search/swarm/findings_file.h"
 
@@ -92,6 +93,24 @@ static void write_finding(struct swarm_finding finding, FILE *to)
 	fputc('\n', to);
 }
 
+static void write_ranges(const char *word, const struct run_ranges *ranges, FILE *to)
+{
+	for (uint32_t i = 0; i < ranges->count; i++)
+		fprintf(to, "%s %" PRIu64 " %" PRIu64 "\n", word, ranges->list[i].first, ranges->list[i].end);
+}
+
+static void write_extent(const struct swarm *swarm, FILE *to)
+{
+	fprintf(to, "search %" PRIu64 "\n", swarm->identity);
+	write_ranges("wanted", &swarm->wanted, to);
+	write_ranges("done", &swarm->done, to);
+	for (uint32_t i = 0; i < swarm->error_count; i++) {
+		fprintf(to, "error %" PRIu64, swarm->errors[i].run);
+		write_bytes(&(struct bytes){swarm->errors[i].reason, strlen(swarm->errors[i].reason)}, to);
+		fputc('\n', to);
+	}
+}
+
 void findings_write(const struct swarm *swarm, FILE *to)
 {
 	fprintf(to, FIRST_WORD " %.*s %" PRIu64 " %" PRIu64 " %" PRIu64 " %" PRIu64, (int)sizeof version_here.rules,
@@ -100,6 +119,7 @@ void findings_write(const struct swarm *swarm, FILE *to)
 	for (uint32_t i = 0; i < check_rule_count; i++)
 		fprintf(to, " %" PRIu64, swarm->totals.exercised[i]);
 	fputc('\n', to);
+	write_extent(swarm, to);
 	if (swarm->begins != LEARNS_NOTHING)
 		write_generations(swarm->begins, to);
 	for (uint32_t i = 0; i < swarm->finding_count; i++)
@@ -202,28 +222,81 @@ static bool take_totals(char *line, struct swarm *swarm)
 	return !line;
 }
 
-uint32_t findings_read(char *text, struct swarm *swarm)
+static bool parse_range(char *line, struct run_ranges *ranges)
 {
-	bool is_open = false, is_right = true;
+	uint64_t first, end;
+
+	if (!take_number(&line, UINT64_MAX, &first) || !take_number(&line, UINT64_MAX, &end) || line)
+		return false;
+	run_ranges_add(ranges, first, end);
+	return true;
+}
+
+static bool parse_error(char *line, struct swarm *swarm)
+{
+	struct swarm_error error = {0};
+
+	if (!take_number(&line, UINT64_MAX, &error.run) ||
+	    !take_bytes(&line, &(struct bytes){error.reason, sizeof error.reason - 1}) || line)
+		return false;
+	swarm_add_error(swarm, &error);
+	return true;
+}
+
+static bool parse_entry(const char *word, char *line, struct swarm *swarm)
+{
+	if (strcmp(word, GENERATION) == 0)
+		return true; /* known here */
+	if (strcmp(word, "wanted") == 0)
+		return parse_range(line, &swarm->wanted);
+	if (strcmp(word, "done") == 0)
+		return parse_range(line, &swarm->done);
+	if (strcmp(word, "error") == 0)
+		return parse_error(line, swarm);
+	if (strcmp(word, "sight") == 0)
+		return take_sighting(line, &swarm->sightings);
+	return strcmp(word, "finding") == 0 && take_finding(line, swarm);
+}
+
+/* Another file has them. */
+static void drop_errors_of_done_runs(struct swarm *swarm)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < swarm->error_count; i++)
+		if (!run_ranges_have(&swarm->done, swarm->errors[i].run))
+			swarm->errors[count++] = swarm->errors[i];
+	swarm->error_count = count;
+}
+
+uint32_t findings_read(char *text, struct swarm *swarm, bool *is_mixed)
+{
+	bool is_open = false, is_right = true, has_identity = false;
 	uint32_t number = 0;
 
 	memset(swarm, 0, sizeof *swarm);
+	*is_mixed = false;
 	swarm->totals.exercised = allocate(check_rule_count, sizeof(uint64_t));
 	while (is_right && text && *text) {
 		char *line = strsep(&text, "\n"), *word = strsep(&line, " ");
+		uint64_t identity = 0;
 
 		number++;
-		if (!is_open)
+		if (!is_open) {
 			is_right = is_open = strcmp(word, FIRST_WORD) == 0 && take_totals(line, swarm);
-		else if (strcmp(word, LAST_LINE) == 0 && !line)
+		} else if (strcmp(word, LAST_LINE) == 0 && !line) {
 			is_open = false;
-		else if (strcmp(word, GENERATION) == 0)
-			continue; /* known here */
-		else if (strcmp(word, "sight") == 0)
-			is_right = take_sighting(line, &swarm->sightings);
-		else
-			is_right = strcmp(word, "finding") == 0 && take_finding(line, swarm);
+		} else if (strcmp(word, "search") == 0) {
+			is_right = take_number(&line, UINT64_MAX, &identity) && !line;
+			*is_mixed = is_right && has_identity && identity != swarm->identity;
+			is_right = is_right && !*is_mixed;
+			swarm->identity = identity;
+			has_identity = true;
+		} else {
+			is_right = parse_entry(word, line, swarm);
+		}
 	}
 	sightings_join(&swarm->sightings, &(struct sightings){0});
+	drop_errors_of_done_runs(swarm);
 	return is_right && !is_open && number ? 0 : number ? number : 1;
 }

@@ -10,7 +10,8 @@
 #include "sim/search/swarm/swarm.h"
 
 void findings_write(const struct swarm *swarm, FILE *to);
-/* To be freed by swarm_free(). 0, or the number of the first line that is none of this version's findings. */
-uint32_t findings_read(char *text, struct swarm *swarm);
+/* To be freed by swarm_free(). 0, or the number of the first line that is none of this version's findings, or
+ * that names another search than the lines before it (is_mixed). */
+uint32_t findings_read(char *text, struct swarm *swarm, bool *is_mixed);
 
 #endif

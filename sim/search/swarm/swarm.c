@@ -80,6 +80,19 @@ void swarm_add(struct swarm *swarm, const struct swarm_finding *finding)
 	}
 }
 
+void swarm_add_error(struct swarm *swarm, const struct swarm_error *error)
+{
+	uint32_t at = swarm->error_count;
+
+	while (at && swarm->errors[at - 1].run > error->run)
+		at--;
+	if (at && swarm->errors[at - 1].run == error->run)
+		return;
+	swarm->errors = doubled(swarm->errors, swarm->error_count, sizeof *error);
+	memmove(&swarm->errors[at + 1], &swarm->errors[at], (swarm->error_count++ - at) * sizeof *error);
+	swarm->errors[at] = *error;
+}
+
 /* ---- runs ---- */
 
 struct worker {
@@ -95,7 +108,8 @@ struct worker {
 struct swarm_shared {
 	atomic_uint_fast64_t next, done;
 	atomic_bool starved;
-	pthread_mutex_t lock; /* of progress */
+	struct run_ranges *ranges; /* of the runs that are done */
+	pthread_mutex_t lock;      /* of these, and of progress */
 };
 
 static void take_found(void *ctx, const struct found *found)
@@ -161,15 +175,15 @@ static void one_run(struct worker *worker, uint64_t number)
 	}
 }
 
-static void tell_progress(struct worker *worker, uint64_t runs)
+static void finish_block(struct worker *worker, uint64_t first, uint64_t runs)
 {
 	const struct swarm_options *options = worker->options;
 	uint64_t done = atomic_fetch_add(&worker->shared->done, runs) + runs;
 
-	if (!options->progress)
-		return;
 	pthread_mutex_lock(&worker->shared->lock);
-	options->progress(options->ctx, done);
+	run_ranges_add(worker->shared->ranges, first, first + runs);
+	if (options->progress)
+		options->progress(options->ctx, done);
 	pthread_mutex_unlock(&worker->shared->lock);
 }
 
@@ -200,7 +214,7 @@ static void do_runs(void *ctx)
 
 		for (uint64_t i = 0; i < runs; i++)
 			one_run(worker, options->first + at + i);
-		tell_progress(worker, runs);
+		finish_block(worker, options->first + at, runs);
 	}
 	draw_close(worker->draw);
 	free(worker->seen);
@@ -224,6 +238,8 @@ static void collect_findings(struct swarm *swarm, const struct swarm *part)
 		swarm_add(swarm, &part->findings[i]);
 	add_totals(&swarm->totals, &part->totals);
 	sightings_join(&swarm->sightings, &part->sightings);
+	for (uint32_t i = 0; i < part->done.count; i++)
+		run_ranges_add(&swarm->done, part->done.list[i].first, part->done.list[i].end);
 	swarm->runs += part->runs;
 	swarm->starved = swarm->starved || part->starved;
 }
@@ -256,10 +272,11 @@ void swarm_play(const struct swarm_options *options, struct swarm *swarm)
 	uint32_t jobs = options->jobs < JOBS_MAX ? options->jobs : JOBS_MAX;
 	struct worker *workers = allocate(jobs, sizeof *workers);
 	pthread_t threads[JOBS_MAX];
-	struct swarm_shared shared;
+	struct swarm_shared shared = {.ranges = &swarm->done};
 
 	memset(swarm, 0, sizeof *swarm);
 	swarm->totals.exercised = allocate(check_rule_count, sizeof(uint64_t));
+	run_ranges_reserve(&swarm->done, jobs + 1); /* memory must not run out under the lock */
 	atomic_init(&shared.next, 0);
 	atomic_init(&shared.done, 0);
 	atomic_init(&shared.starved, false);
@@ -322,6 +339,9 @@ void swarm_learn(const struct swarm_options *options, const struct sightings *be
 void swarm_free(struct swarm *swarm)
 {
 	free(swarm->findings);
+	free(swarm->wanted.list);
+	free(swarm->done.list);
+	free(swarm->errors);
 	free(swarm->sightings.list);
 	free(swarm->totals.exercised);
 	memset(swarm, 0, sizeof *swarm);

@@ -14,6 +14,7 @@
 #include "sim/search/swarm/draw.h"
 #include "sim/search/swarm/features.h"
 #include "sim/search/swarm/learned.h"
+#include "sim/search/swarm/run_ranges.h"
 
 struct swarm_options {
 	struct draw_options draw;
@@ -35,11 +36,20 @@ struct swarm_finding {
 	struct run_name run; /* the first of these */
 };
 
+struct swarm_error { /* a run that could not be executed */
+	uint64_t run;
+	char reason[256];
+};
+
 struct swarm {
-	uint64_t runs;             /* from the first on; fewer than asked for when it was stopped */
-	bool starved;              /* because memory ran out */
-	struct find_totals totals; /* exercised: owned */
-	enum learned_kind begins;  /* it has the first run of such a search; LEARNS_NOTHING: it has not */
+	uint64_t identity;              /* of the search: sim/command/swarm_identity.h */
+	struct run_ranges wanted, done; /* runs that were asked for, and those that were run and checked */
+	uint32_t error_count;
+	struct swarm_error *errors; /* owned, by run */
+	uint64_t runs;              /* from the first on; fewer than asked for when it was stopped */
+	bool starved;               /* because memory ran out */
+	struct find_totals totals;  /* exercised: owned */
+	enum learned_kind begins;   /* it has the first run of such a search; LEARNS_NOTHING: it has not */
 	struct sightings
 		sightings; /* owned, sorted: what its runs showed that was not known; only where one learns */
 	uint32_t finding_count;
@@ -53,6 +63,8 @@ void swarm_play(const struct swarm_options *options, struct swarm *swarm);
  * options.first showed. */
 void swarm_learn(const struct swarm_options *options, const struct sightings *before, struct swarm *swarm);
 void swarm_add(struct swarm *swarm, const struct swarm_finding *finding);
+/* One for each run. */
+void swarm_add_error(struct swarm *swarm, const struct swarm_error *error);
 void swarm_conclude(const struct swarm_options *options, struct swarm *swarm);
 void swarm_free(struct swarm *swarm);
 

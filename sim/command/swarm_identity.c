@@ -1,0 +1,108 @@
+#include "sim/command/swarm_identity.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/xxhash.h"
+#include "sim/command/rooted_scenario.h"
+#include "sim/command/swarm_told.h"
+#include "sim/conf/conf.h"
+#include "sim/programs/node/sought.h"
+#include "sim/scenario/write_scenario.h"
+
+struct swarm_inputs {
+	const struct swarm_options *options;
+	const struct scenario *scenario;
+	const struct live_settings *live;
+};
+
+static void write_file_digest(const char *path, FILE *to)
+{
+	FILE *file = fopen(path, "rbe");
+	uint64_t digest = 0;
+	char block[16384];
+
+	if (!file)
+		return;
+	while (!feof(file) && !ferror(file)) {
+		size_t size = fread(block, 1, sizeof block, file);
+
+		digest = XXH3_64bits_withSeed(block, size, digest);
+	}
+	(void)fclose(file);
+	fprintf(to, "%" PRIx64 "\n", digest);
+}
+
+/* In a source tree the program is a script of libtool, and the binary is in .libs beside it. */
+static void write_build(const char *program, FILE *to)
+{
+	const char *slash = strrchr(program, '/');
+	char path[PATH_MAX];
+
+	if (!slash) {
+		if (sought_find(program, X_OK, path))
+			write_file_digest(path, to);
+		return;
+	}
+	write_file_digest(program, to);
+	if (snprintf(path, sizeof path, "%.*s/.libs%s", (int)(slash - program), program, slash) < PATH_MAX)
+		write_file_digest(path, to);
+}
+
+static void write_without_paths(const struct scenario *scenario, FILE *to)
+{
+	struct scenario copy = *scenario;
+	struct scenario_pacemaker pacemaker;
+
+	copy.name = "swarm";
+	copy.description = "";
+	if (scenario->pacemaker) {
+		struct rooted_scenario rooted;
+
+		rooted_make(scenario, &rooted);
+		write_file_digest(rooted.cib, to);
+		rooted_free(&rooted);
+		pacemaker = *scenario->pacemaker;
+		pacemaker.cib = "cib";
+		pacemaker.agents = pacemaker.agents ? "agents" : NULL;
+		copy.pacemaker = &pacemaker;
+	}
+	(void)scenario_write(&copy, NULL, to);
+	if (scenario->conf)
+		fputs(scenario->conf->text, to);
+}
+
+static void write_inputs(const void *ctx, FILE *to)
+{
+	const struct swarm_inputs *inputs = ctx;
+	const struct draw_options *draw = &inputs->options->draw;
+	const struct scenario *scenario = inputs->scenario;
+
+	fprintf(to, "%" PRIu64 "\n", inputs->options->seed);
+	if (scenario)
+		write_without_paths(scenario, to);
+	if (!scenario || !scenario_has_programs(scenario)) {
+		fprintf(to, "%u %u %u %d\n", draw->nodes_min, draw->nodes_max, draw->events_max,
+			draw->no_administrator);
+		return;
+	}
+	if (inputs->live->has_time && inputs->live->time != GROUND_STILL)
+		fprintf(to, "%d %u\n", (int)inputs->live->time, inputs->live->speed);
+	if (scenario->daemons)
+		write_build(scenario->daemons, to);
+}
+
+uint64_t swarm_identity(const struct swarm_options *options, const struct scenario *scenario,
+			const struct live_settings *live)
+{
+	char *text = swarm_text_of(write_inputs, &(struct swarm_inputs){options, scenario, live});
+	uint64_t digest = XXH3_64bits(text, strlen(text));
+
+	free(text);
+	return digest;
+}
