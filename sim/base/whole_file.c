@@ -400,6 +400,14 @@ void whole_file_fail(FILE *file, int why)
 	(*place_of(file))->why = why;
 }
 
+void whole_file_set_attribute(FILE *file, const char *name, const char *value)
+{
+	const struct whole *whole = *place_of(file);
+
+	if (!whole->direct)
+		MAYBE(fsetxattr(whole->descriptor, name, value, strlen(value), 0) == 0);
+}
+
 int whole_file_close(FILE *file)
 {
 	struct whole **at = place_of(file), *whole = *at;

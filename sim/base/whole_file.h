@@ -17,6 +17,8 @@
 
 /* NULL: errno says why. */
 FILE *whole_file_open(const char *path);
+/* Gives an open file an extended attribute, where its file system has them. */
+void whole_file_set_attribute(FILE *file, const char *name, const char *value);
 /* All of it is written, and waits for its name. Else -1, with errno of what failed first: nothing of it is left. */
 int whole_file_close(FILE *file);
 /* What was written is not all there was to write: whole_file_close() fails for this reason. */

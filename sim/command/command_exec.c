@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
@@ -42,7 +43,12 @@ static int take_exec_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_SEED:
 		return take_seed(given->text, &command->options);
+	case OPTION_STRICT:
+		command->options.strict = true;
+		return 0;
 	case OPTION_ONLY:
+		if (command->only)
+			return usage_error("exec takes one run: give --only once");
 		command->only = given->text;
 		return 0;
 	case OPTION_TRACE:
@@ -164,6 +170,7 @@ static int run_program(struct exec_command *command, const struct scenario *scen
 	run_watch(&command->options, &end_watcher, NULL);
 	command->programs.live.as_is = scenario->program_count - 1;
 	start_programs(&command->programs, &command->options);
+	command->options.stop = interrupt_stops();
 	run_scenario(scenario, &command->options, &result);
 	if (write_recording(&command->programs, &result, command->options.has_seed) != 0)
 		unwritten = true;
@@ -175,10 +182,10 @@ static int run_program(struct exec_command *command, const struct scenario *scen
 		fputs(run_left(&result, &table_watcher), stderr);
 	verdicts_add(&verdicts, &result);
 	end = run_left(&result, &end_watcher);
-	status = unwritten            ? EXIT_USAGE
-		 : end && end->status ? (int)end->status
-		 : result.failures    ? EXIT_FAILED
-				      : EXIT_HELD;
+	status = unwritten || result.not_executed ? EXIT_USAGE
+		 : end && end->status             ? (int)end->status
+		 : result.failures                ? EXIT_FAILED
+						  : EXIT_HELD;
 	run_result_free(&result);
 	return status;
 }

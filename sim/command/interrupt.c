@@ -6,11 +6,14 @@
 #include <signal.h>
 #include <stddef.h>
 #include <time.h>
+#include <unistd.h>
 
 /* Signals of one wish to end: a terminal and what runs votesim may both send one. timeout(1) sends two, on a busy machine
  * not at once. */
 #define ONE_INTERRUPT_NS 200000000ll
 #define ONE_SENDER_NS 1000000000ll
+/* After an interrupt that was put off: a command that is blocked, as on a pipe that nobody reads, still ends. */
+#define LAST_WORDS_S 30u
 
 static const int interrupts[] = {SIGINT, SIGTERM, SIGHUP}; /* may be put off */
 static const int endings[] = {SIGQUIT, SIGPIPE, SIGALRM, SIGUSR1, SIGUSR2, SIGXCPU, SIGVTALRM, SIGPROF};
@@ -45,6 +48,8 @@ static bool is_first(int number, const siginfo_t *info)
 	if (!atomic_exchange(&stopped, number)) {
 		stopped_at = now;
 		stopped_by = sender;
+		if (number == SIGTERM)
+			alarm(LAST_WORDS_S);
 		return true;
 	}
 	return (now.tv_sec - stopped_at.tv_sec) * 1000000000ll + now.tv_nsec - stopped_at.tv_nsec <
@@ -58,7 +63,7 @@ static void take_interrupt(int number, siginfo_t *info, void *context)
 		return;
 	if (cleaner)
 		cleaner();
-	end_by(number);
+	end_by(number == SIGALRM && atomic_load(&stopped) ? atomic_load(&stopped) : number);
 }
 
 static void catch_signals(const int *numbers, size_t count)
@@ -74,6 +79,7 @@ static void catch_signals(const int *numbers, size_t count)
 const atomic_int *interrupt_stops(void)
 {
 	waits = 1;
+	catch_signals(&(const int){SIGALRM}, 1);
 	catch_signals(interrupts, sizeof interrupts / sizeof *interrupts);
 	return &stopped;
 }

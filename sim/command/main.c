@@ -13,6 +13,7 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
+#include "sim/command/seed_list.h"
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
@@ -53,6 +54,13 @@ int cannot_write(const char *path)
 
 int take_seed(const char *text, struct run_options *options)
 {
+	if (seed_is_list(text))
+		return usage_error(
+			"--seed takes one seed; for one run with each of several, write: votesim run --seeds %s",
+			text);
+	if (options->has_seed)
+		fputs("votesim: --seed is given twice, and only the last counts; votesim run --seeds takes several\n",
+		      stderr);
 	if (!seed_from_text(text, &options->seed))
 		return usage_error("--seed wants a number or a text, not '%s'", text);
 	options->has_seed = true;
@@ -90,6 +98,9 @@ static int run_command_named(int argc, char **argv)
 		if (strcmp(argv[1], command_table[i].name) != 0)
 			continue;
 		asked = command_table[i].name;
+		if (i == COMMAND_FMT || i == COMMAND_NEW || i == COMMAND_RECORD || i == COMMAND_SHRINK ||
+		    i == COMMAND_EXPLAIN)
+			output_unguard();
 		return commands[i](argc - 1, argv + 1);
 	}
 	return unknown_command(argv[1]);

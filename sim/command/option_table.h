@@ -10,7 +10,7 @@
  *
  * value     NOTHING, TEXT("FILE"), NUMBER("N", lowest, highest), THREADS or ONE_OF("this|that").
  *           MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", lowest, highest) may be left out, and are given as --name=VALUE.
- * release   1, 2, or 3 for the next one. What was short for an option of an older release stays short for it.
+ * release   1 to 3, or 4 for the next one. What was short for an option of an older release stays short for it.
  * words     NULL: those of the next row are for both.
  */
 #ifndef COMMAND
@@ -64,6 +64,8 @@ OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "do these commands
 OPTION(REPLAY_JSON, "json", 0, NOTHING, 1, REPLAY, "answer in JSON, one object a line")
 OPTION(SEED, "seed", 0, TEXT("N"), 1, RUN | EXEC | SHRINK | REPLAY,
 	"play another order of events; the same number or text always gives the same order")
+OPTION(RUN_SEEDS, "seeds", 0, TEXT("A..B"), 4, RUN, "run each scenario once for each of these seeds: 1..100, or 3,7,20..25")
+OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "fail on a warning, on a hazard that the scenario does not expect, and when a run is left out")
 OPTION(TRACE, "trace", 0, TEXT("FILE"), 1, RUN | EXEC,
 	"write the trace, one JSON object a line ('-': to standard output)")
 OPTION(TRACE_ALL, "trace-all", 0, NOTHING, 1, RUN, "with every event, not only what clients see")
@@ -83,7 +85,8 @@ OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN,
 OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN,
 	"fail if less is covered; kinds: failures, tracking, pairs, rules, errors, configuration, history, ...")
 OPTION(ONLY, "only", 0, TEXT("NAME"), 1, RUN | EXEC | SHRINK | REPLAY,
-	"run only the scenario of this name, or one run of its matrix: \"name [variant]\"")
+	"run only the scenario of this name, or one run of its matrix: \"name [variant]\"; takes * and ?; for run, may be "
+	"given several times")
 OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | LINT, "run N scenarios at a time (default 1)")
 OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN, "print only failures and the summary")
 OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | EXEC, "draw each run as a table: rings, quorum, callbacks")
@@ -99,7 +102,7 @@ OPTION(SHRINK_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SHRINK,
 OPTION(EXPLORE_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, EXPLORE,
 	"with the real corosync on every node: let each die after each single packet of a change")
 OPTION(EXPLORE_STEP, "step", 0, TEXT("K"), 3, EXPLORE, "with --real: only in step K (default: in all that change the cluster)")
-OPTION(PROGRAMS, "programs", 0, NOTHING, 2, RUN | REPLAY | SHRINK,
+OPTION(PROGRAMS, "programs", 0, NOTHING, 2, RUN | REPLAY | SHRINK | EXPLORE,
 	"start the real programs that scenarios name, on virtual nodes of this machine")
 OPTION(PACEMAKER, "pacemaker", 0, TEXT("DIR"), 3, RUN | EXEC | REPLAY | SHRINK | SERVICES,
 	"with the Pacemaker of this folder, where its packages are unpacked, instead of this machine's")

@@ -16,6 +16,8 @@
 
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
+#include "sim/base/ensure.h"
+#include "sim/base/log_guard.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"
 #include "sim/base/whole_file.h"
@@ -114,12 +116,29 @@ int output_end(int status)
 	return status;
 }
 
+static FILE *unguarded_stdout;
+
+void output_unguard(void)
+{
+	if (unguarded_stdout && fflush(stdout) == 0)
+		stdout = unguarded_stdout;
+}
+
 void output_begin(void)
 {
+	static FILE *guarded[2]; /* for leak checkers, which do not look at the C library's variables */
+
 	for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; stream++)
 		if (fcntl(stream, F_GETFD) < 0) /* what is opened takes its number, and fails when it is used */
 			(void)open("/dev/null", stream == STDIN_FILENO ? O_WRONLY : O_RDONLY);
 	(void)signal(SIGXFSZ, SIG_IGN); /* a file that gets too large is an error as others are */
+	guarded[0] = log_guard_open(STDOUT_FILENO, isatty(STDOUT_FILENO) ? _IOLBF : _IOFBF);
+	guarded[1] = log_guard_open(STDERR_FILENO, _IONBF);
+	if (!guarded[0] || !guarded[1])
+		memory_out();
+	unguarded_stdout = stdout;
+	stdout = guarded[0];
+	stderr = guarded[1];
 }
 
 /* ---- what was there before ---- */

@@ -25,7 +25,10 @@ int output_name(void);
 int output_name_last(void);
 /* Standard output goes out and files take their names. The exit status: `status`, or EXIT_USAGE, told. */
 int output_end(int status);
-/* Before anything else: a standard stream that is closed does not become the first file that is opened. */
+/* Before anything else: a standard stream that is closed does not become the first file that is opened, and
+ * standard output and error pass through sim/base/log_guard.h. */
 void output_begin(void);
+/* Standard output carries a scenario or GitHub's commands, which must stay as they are. */
+void output_unguard(void);
 
 #endif

@@ -150,6 +150,8 @@ int refuse_programs(const struct program_options *options, struct collection *co
 		} else if (is_named(scenario, paths, path_count)) {
 			tell_refused(scenario);
 			return EXIT_USAGE;
+		} else {
+			collection_skip(collection, scenario, "it starts real programs, which --programs allows");
 		}
 	}
 	collection->run_count = left;

@@ -216,11 +216,14 @@ int use_real_corosync(struct collection *collection, const char *program, char *
 			collection->sets[i].scenarios[k].daemons = program;
 	for (uint32_t i = 0; i < total; i++) {
 		struct position at;
+		const char *obstacle = real_obstacle(collection->runs[i], &at);
 
-		if (real_obstacle(collection->runs[i], &at))
-			refused[i - left] = collection->runs[i];
-		else
+		if (!obstacle) {
 			collection->runs[left++] = collection->runs[i];
+			continue;
+		}
+		refused[i - left] = collection->runs[i];
+		collection_skip(collection, collection->runs[i], obstacle);
 	}
 	collection->run_count = left;
 	is_any_left = tell_left_out(collection, refused, total - left, paths, path_count);

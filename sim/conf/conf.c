@@ -641,6 +641,7 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 	free(text);
 	if (!done)
 		mistake_follows(reading);
+	conf->path = take_format(reading, "%s", path);
 }
 
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf)

@@ -114,6 +114,7 @@ struct conf {
 	uint64_t config_version;  /* of totem; 0: none is given */
 	const char *cluster_name; /* NULL: none is given */
 	const char *text;         /* the whole file; what follows a NUL is left out */
+	const char *path;         /* as it was opened; NULL: it was read from memory */
 };
 
 /* What is given of net or heuristics; NULL: nothing is. */

@@ -6,6 +6,7 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fnmatch.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -118,18 +119,69 @@ static void add_path(struct collection *collection, const char *path)
 		mistake_of(collection, path, "%s: no scenario (*.yaml, *.yml) in this folder", path);
 }
 
-static bool is_wanted(const struct scenario *scenario, const char *only)
+/* As fnmatch(), but brackets are plain text: they are part of the names of a matrix's runs. */
+static bool matches_pattern(const char *pattern, const char *text)
 {
-	size_t name_size = strlen(scenario->name);
+	char *escaped = allocate(2 * strlen(pattern) + 1, 1), *to = escaped;
+	bool matches;
 
-	if (!only || strcmp(only, scenario->name) == 0)
-		return true;
-	return strncmp(only, scenario->name, name_size) == 0 && strncmp(only + name_size, " [", 2) == 0 &&
-	       strncmp(only + name_size + 2, scenario->variant, strlen(scenario->variant)) == 0 &&
-	       strcmp(only + name_size + 2 + strlen(scenario->variant), "]") == 0;
+	for (; *pattern; pattern++) {
+		if (*pattern == '[' || *pattern == '\\')
+			*to++ = '\\';
+		*to++ = *pattern;
+	}
+	matches = fnmatch(escaped, text, 0) == 0;
+	free(escaped);
+	return matches;
 }
 
-static void read_file(struct collection *collection, const char *path, const char *only)
+static bool is_wanted(const struct scenario *scenario, const char *pattern, bool is_glob)
+{
+	char *title;
+	bool matches;
+
+	if (asprintf(&title, "%s [%s]", scenario->name, scenario->variant) < 0)
+		memory_out();
+	matches = is_glob ? matches_pattern(pattern, scenario->name) ||
+				    (*scenario->variant && matches_pattern(pattern, title))
+			  : strcmp(pattern, scenario->name) == 0 || strcmp(pattern, title) == 0;
+	free(title);
+	return matches;
+}
+
+/* A name that itself has a wildcard means that scenario alone. False: the pattern matches nothing. */
+static bool mark_wanted(const struct collection *collection, const char *pattern, bool *wanted)
+{
+	bool any = false;
+
+	for (int is_glob = 0; is_glob <= 1 && !any; is_glob++)
+		for (uint32_t i = 0; i < collection->run_count; i++)
+			if (is_wanted(collection->runs[i], pattern, is_glob))
+				any = wanted[i] = true;
+	return any;
+}
+
+static void keep_matching(struct collection *collection, const char *path, const char *const *patterns,
+			  uint32_t pattern_count)
+{
+	const bool all_read = collection->mistakes == 0;
+	bool *wanted = allocate(collection->run_count, sizeof *wanted);
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < pattern_count; i++) {
+		if (mark_wanted(collection, patterns[i], wanted) || !all_read)
+			continue;
+		fputs("votesim: ", stderr);
+		mistake_of(collection, path, "no scenario is named '%s' in what was given", patterns[i]);
+	}
+	for (uint32_t i = 0; i < collection->run_count; i++)
+		if (wanted[i])
+			collection->runs[kept++] = collection->runs[i];
+	collection->run_count = kept;
+	free(wanted);
+}
+
+static void read_file(struct collection *collection, const char *path)
 {
 	struct scenario_set *set = &collection->sets[collection->set_count];
 	struct scenario_mistakes mistakes;
@@ -149,8 +201,6 @@ static void read_file(struct collection *collection, const char *path, const cha
 	}
 	collection->set_count++;
 	for (uint32_t i = 0; i < set->count; i++) {
-		if (!is_wanted(&set->scenarios[i], only))
-			continue;
 		collection->runs = doubled(collection->runs, collection->run_count, sizeof *collection->runs);
 		collection->runs[collection->run_count++] = &set->scenarios[i];
 	}
@@ -163,17 +213,27 @@ void collect_files(struct collection *collection, char *const *paths, int path_c
 		add_path(collection, paths[i]);
 }
 
-void collect(struct collection *collection, char *const *paths, int path_count, const char *only)
+void collect_matching(struct collection *collection, char *const *paths, int path_count, const char *const *patterns,
+		      uint32_t pattern_count)
 {
 	collect_files(collection, paths, path_count);
 	collection->sets = calloc(collection->file_count + 1, sizeof *collection->sets);
 	ALWAYS(collection->sets != NULL);
 	for (uint32_t i = 0; i < collection->file_count; i++)
-		read_file(collection, collection->files[i], only);
-	if (only && collection->run_count == 0 && collection->mistakes == 0) {
-		fputs("votesim: ", stderr);
-		mistake_of(collection, paths[0], "no scenario is named '%s' in what was given", only);
-	}
+		read_file(collection, collection->files[i]);
+	if (pattern_count)
+		keep_matching(collection, paths[0], patterns, pattern_count);
+}
+
+void collect(struct collection *collection, char *const *paths, int path_count, const char *only)
+{
+	collect_matching(collection, paths, path_count, &only, only != NULL);
+}
+
+void collection_skip(struct collection *collection, const struct scenario *scenario, const char *reason)
+{
+	collection->skipped = doubled(collection->skipped, collection->skipped_count, sizeof *collection->skipped);
+	collection->skipped[collection->skipped_count++] = (struct skipped_run){scenario, reason};
 }
 
 void collection_free(struct collection *collection)
@@ -186,6 +246,10 @@ void collection_free(struct collection *collection)
 		free(collection->mistaken[i].path);
 		free(collection->mistaken[i].what);
 	}
+	for (uint32_t i = 0; i < collection->seeded_count; i++)
+		free((char *)(uintptr_t)collection->seeded[i].variant);
+	free(collection->seeded);
+	free(collection->skipped);
 	free(collection->mistaken);
 	free(collection->sets);
 	free(collection->files);

@@ -20,7 +20,6 @@ struct run {
 	struct trace all_events;     /* only hashed; without a scenario: not at all */
 	const struct inputs *inputs; /* NULL: the run has no programs */
 	const atomic_int *stop;      /* NULL where started programs end the run: their inputs so far come first */
-	bool strict;
 	struct {
 		bool any_started, any_refused_unexpectedly;
 		char refusal[RUN_WORDS_MAX / 2]; /* the first */
@@ -74,7 +73,7 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	}
 	result->hazards += verdict.kind == VERDICT_HAZARD;
 	result->warnings += verdict.kind == VERDICT_WARNING;
-	if (run->strict)
+	if (result->strict)
 		apply_strict(&verdict);
 	result->failures += verdict_fails(&verdict);
 	result->findings += verdict.kind == VERDICT_FINDING;
@@ -309,7 +308,7 @@ static void set_up(struct run *run, const struct run_options *options)
 	result->seed = options->has_seed ? options->seed : scenario->seed;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
-	run->strict = options->strict;
+	result->strict = options->strict;
 	trace_init(&run->trace, scenario, options->trace, options->trace && options->trace_all, options->label);
 	if (options->hash_events)
 		trace_init(&run->all_events, scenario, false, true, false);

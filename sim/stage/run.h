@@ -56,7 +56,8 @@ bool run_watches(const struct run_options *options, const struct watcher *watche
 struct run_result {
 	const struct scenario *scenario;
 	uint64_t seed;
-	bool plain; /* nothing but the scenario says how its choices fall */
+	bool plain;  /* nothing but the scenario says how its choices fall */
+	bool strict; /* as in its options */
 	uint32_t verdict_count;
 	struct verdict *verdicts; /* owned */
 	uint32_t failures;        /* breaches and expectations */

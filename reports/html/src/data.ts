@@ -1,11 +1,13 @@
 /** What the C side put into the page, and how its columns are read. */
 
 export interface Verdict {
-  kind: "breach" | "expectation" | "hazard" | "finding" | "inert" | "vacuous" | "mistake" | "remark";
+  kind: "breach" | "expectation" | "hazard" | "finding" | "inert" | "vacuous" | "mistake" | "remark" | "warning";
   rule?: string;
   says?: string;
   source?: string;
   hazard?: number;
+  /** its id, also of one that --strict made a failure */
+  warning?: string;
   line: number;
   column: number;
   step?: number;
@@ -47,6 +49,7 @@ export interface Summary {
   failed: number;
   with_finding: number;
   with_hazard: number;
+  with_warning: number;
   vacuous: number;
   inert: number;
   callbacks: number;
@@ -100,7 +103,7 @@ export interface Words {
 }
 
 interface Data {
-  results: { summary: Summary; runs: Result[]; not_run?: unknown[] };
+  results: { summary: Summary; runs: Result[]; not_run?: { scenario: string; variant: string; reason: string }[] };
   /** by run: what shows it at a terminal */
   commands: string[];
   sources: Record<string, string | null>;

@@ -75,16 +75,17 @@ function App() {
   });
 
   const { summary } = data.results;
+  const skipped = data.results.not_run ?? [];
   const many = results.length > 1;
   const mistakes = results.filter(mistakeOf).length;
-  const told = mistakes ? `nothing was run: ${mistakes === 1 ? "a mistake" : "mistakes"} in ${mistakes} of ${summary.files} ${summary.files === 1 ? "file" : "files"}` : summary.failed ? summary.runs === 1 ? "the run failed" : `${summary.failed} of ${summary.runs} runs failed` : summary.runs === 1 ? "the run held" : `all ${summary.runs} runs held`;
+  const told = mistakes ? `nothing was run: ${mistakes === 1 ? "a mistake" : "mistakes"} in ${mistakes} of ${summary.files} ${summary.files === 1 ? "file" : "files"}` : summary.failed ? summary.runs === 1 ? "the run failed" : `${summary.failed} of ${summary.runs} runs failed` : !summary.runs ? "nothing was run" : summary.runs === 1 ? "the run held" : `all ${summary.runs} runs held`;
   return (
     <>
       <a class="skip" href="#main" onClick={(e) => { e.preventDefault(); document.getElementById("main")!.focus(); }}>Skip to the run</a>
       <header class="top">
         <p class="brand"><a href="#overview">votesim</a></p>
-        <p class={`told ${summary.failed ? "failed" : "held"}`}><span aria-hidden="true">{summary.failed ? "✗" : "✓"} </span>{told}</p>
-        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.vacuous && `${summary.vacuous} without expectations`, `${summary.callbacks.toLocaleString("en")} callbacks judged`].filter(Boolean).join(" · ")}</p>
+        <p class={`told ${summary.failed || !summary.runs ? "failed" : "held"}`}><span aria-hidden="true">{summary.failed || !summary.runs ? "✗" : "✓"} </span>{told}</p>
+        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !mistakes && skipped.length && `${skipped.length} not run: ${[...new Set(skipped.map((run) => run.reason))].join("; ")}`, summary.vacuous && `${summary.vacuous} without expectations`, `${summary.callbacks.toLocaleString("en")} callbacks judged`].filter(Boolean).join(" · ")}</p>
         <span class="buttons">
           <button onClick={turn} aria-label="dark or light">◐</button>
           <button onClick={() => help.current?.showModal()} aria-label="keys">?</button>

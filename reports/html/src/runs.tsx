@@ -4,7 +4,7 @@ import { useVirtualizer } from "@tanstack/react-virtual";
 import { results, titleOf, wordsOf } from "./data";
 import { failsRun, LABELS, MEANINGS, SIGNS, wordOf, type Word } from "./verdicts";
 
-const ORDER: Word[] = ["failed", "finding", "hazard", "vacuous", "held"];
+const ORDER: Word[] = ["failed", "finding", "hazard", "warning", "vacuous", "held"];
 export const words = results.map(wordOf);
 
 export interface Filter {
@@ -20,7 +20,7 @@ export function filtered(filter: Filter): number[] {
     .filter((i) => {
       const result = results[i];
       if ((filter.word && words[i] !== filter.word) || (filter.theme && result.theme !== filter.theme)) return false;
-      const all = `${titleOf(result)} ${result.path} ${result.description} ${words[i]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
+      const all = `${titleOf(result)} ${result.path} ${result.description} ${words[i]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
       return parts.every((part) => all.includes(part));
     })
     .sort((a, b) => ORDER.indexOf(words[a]) - ORDER.indexOf(words[b]) || a - b);
@@ -116,11 +116,11 @@ const LISTED_MAX = 50;
 /** What is worth a look: the failures, each with what it says first, and where there are none the hazards and findings. */
 export function Worth({ hrefOf }: { hrefOf(run: number): string }) {
   const failed = results.map((_, i) => i).filter((i) => words[i] === "failed");
-  const list = failed.length ? failed : results.map((_, i) => i).filter((i) => words[i] === "finding" || words[i] === "hazard");
+  const list = failed.length ? failed : results.map((_, i) => i).filter((i) => words[i] === "finding" || words[i] === "hazard" || words[i] === "warning");
   if (!list.length) return null;
   return (
     <section aria-labelledby="worth">
-      <h2 id="worth">{failed.length ? "Failures" : "Hazards and findings"}</h2>
+      <h2 id="worth">{failed.length ? "Failures" : list.some((i) => words[i] === "warning") ? "Warnings, hazards and findings" : "Hazards and findings"}</h2>
       <ul class="worth">
         {list.slice(0, LISTED_MAX).map((i) => {
           const verdict = results[i].verdicts.find((v) => !failed.length || failsRun(v));

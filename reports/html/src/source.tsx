@@ -134,7 +134,7 @@ function Note({ run, verdict, chosen }: { run: Run; verdict: Verdict; chosen: bo
     <div class={`note ${failsRun(verdict) ? "bad" : kind}${chosen ? " chosen" : ""}`}>
       {verdict.expected && <p><b>{failsRun(verdict) ? "expected" : kind}</b> <span class="pre">{words.expected}</span></p>}
       <p><b>{verdict.expected ? "got" : kind}</b> <span class="pre">{came}</span></p>
-      {words.why && <p><b>why</b> <span class="pre">{words.why}</span></p>}
+      {words.why && <p><b>{verdict.warning ? "fix" : "why"}</b> <span class="pre">{words.why}</span></p>}
     </div>
   );
 }

@@ -131,7 +131,8 @@ function Notes({ run, onVerdict }: { run: Run; onVerdict(index: number): void })
 
 function headOf(verdict: Verdict): string {
   switch (verdict.kind) {
-    case "expectation": return "Not as expected";
+    case "expectation": return verdict.warning ? `Warning ${verdict.warning}, with --strict` : verdict.hazard ? `Hazard H${verdict.hazard}, with --strict` : "Not as expected";
+    case "warning": return `Warning ${verdict.warning}`;
     case "breach": return `Rule ${verdict.rule} was broken`;
     case "hazard": return `Hazard H${verdict.hazard}, which the manual admits`;
     case "finding": return `Known finding: ${verdict.rule}`;
@@ -170,7 +171,7 @@ function Card({ run, indexes, numbers, chosen, onVerdict }: { run: Run; indexes:
         <p class="same">{`${indexes.length} nodes alike:`} {indexes.map((i) => <button key={i} onClick={() => onVerdict(i)} aria-pressed={i === chosen} aria-label={`show node ${run.who(verdicts[i].node!)}`}>{`${signOf(verdicts[i], i, numbers)} node ${run.who(verdicts[i].node!)}`}</button>)}</p>
       )}
       <Compared run={run} verdict={verdict} />
-      {verdict.why && <p class="why"><b>why</b> {wordsOf(verdict).why}</p>}
+      {verdict.why && <p class="why"><b>{verdict.warning ? "fix" : "why"}</b> {wordsOf(verdict).why}</p>}
       {reasons.map((line) => <p key={line} class="why">{line}</p>)}
       <p class="where">{placeIn(run, verdict)}</p>
       {verdict.says && <p class="where"><b>{verdict.rule}:</b> {verdict.says} <i>{verdict.source}</i></p>}

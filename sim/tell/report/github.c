@@ -18,11 +18,12 @@ static const struct level {
 	enum note_kind last; /* the worst is what the level before leaves */
 } levels[] = {
 	{"error", "failures: the step's log has them all", NOTE_UNEXPECTED},
-	{"warning", "steps that changed nothing: votesim run -v shows them all", NOTE_WITHOUT_EFFECT},
+	{"warning", "hazards, warnings and steps that changed nothing: votesim run -v shows them all",
+	 NOTE_WITHOUT_EFFECT},
 	{"notice", "remarks: votesim run -v shows them all", NOTE_REMARK},
 };
 
-/* A command's text: '%' and ends of lines as their code; in a property, which is one line, ':' and ',', too. */
+/* A command's text: '%' and ends of lines as their code, and no "##["; in a property, which is one line, ':' and ',', too. */
 static void put_escaped(FILE *file, const char *text, const char *more)
 {
 	char *shown = *more ? printable_copy(text) : printable_lines_copy(text);
@@ -30,6 +31,8 @@ static void put_escaped(FILE *file, const char *text, const char *more)
 	for (const char *at = shown; *at; at++) {
 		if (*at == '%' || *at == '\n' || strchr(more, *at))
 			fprintf(file, "%%%02X", (unsigned)(unsigned char)*at);
+		else if (*at == '[' && at - shown >= 2 && at[-1] == '#' && at[-2] == '#')
+			fputs("\\u005b", file);
 		else
 			fputc(*at, file);
 	}
@@ -58,9 +61,11 @@ static void put_note(FILE *file, const char *command, const struct report_note *
 {
 	const struct verdict *verdict = note->verdict;
 	struct verdict_words words = verdict_words(note->run->scenario, verdict);
-	char *round = wording_round(note->run->scenario, verdict->step);
+	char *round = wording_round(note->run->scenario, verdict->step), label[NOTE_LABEL_MAX];
 
 	put_head(file, command, note->run, verdict);
+	if (*note_label(verdict, label))
+		fprintf(file, "%s: ", label);
 	if (words.expected[0]) {
 		put_escaped(file, "expected ", "");
 		put_escaped(file, words.expected, "");
@@ -101,6 +106,15 @@ static const struct report_note *put_level(FILE *file, const struct level *level
 	return note;
 }
 
+static void put_not_run(FILE *file, const struct results *results)
+{
+	fprintf(file, "::warning title=votesim::%u not run, such as ", results->unrun_count);
+	put_escaped(file, results->unrun[0].scenario->path, "");
+	fputs(": ", file);
+	put_escaped(file, results->unrun[0].reason, "");
+	fputc('\n', file);
+}
+
 void report_github(FILE *file, const struct results *results)
 {
 	uint64_t all[sizeof levels / sizeof *levels] = {0};
@@ -113,6 +127,10 @@ void report_github(FILE *file, const struct results *results)
 		all[2] += results->runs[i].remarks;
 	}
 	notes_collect(&notes, results);
+	for (uint32_t i = 0; i < notes.count; i++)
+		all[1] += notes.all[i].kind == NOTE_HAZARD || notes.all[i].kind == NOTE_WARNING;
+	if (results->unrun_count && !results->mistaken)
+		put_not_run(file, results);
 	notes_sort_worst_first(&notes);
 	next = notes.all;
 	for (size_t i = 0; notes.count && i < sizeof levels / sizeof *levels; i++)

@@ -17,13 +17,15 @@
 static void put_description(struct json *json, const char *title, const char *round, const struct report_note *note)
 {
 	struct verdict_words words = verdict_words(note->run->scenario, note->verdict);
-	char text[4096], *shown;
+	char text[4096], label[NOTE_LABEL_MAX], *shown;
+	const char *colon = *note_label(note->verdict, label) ? ": " : "";
 
 	if (words.expected[0])
-		snprintf(text, sizeof text, "%s%s%s: expected %s; got %s%s%s", title, *round ? ", " : "", round,
-			 words.expected, words.came, words.why[0] ? "; why: " : "", words.why);
+		snprintf(text, sizeof text, "%s%s%s: %s%sexpected %s; got %s%s%s", title, *round ? ", " : "", round,
+			 label, colon, words.expected, words.came, words.why[0] ? "; why: " : "", words.why);
 	else
-		snprintf(text, sizeof text, "%s%s%s: %s", title, *round ? ", " : "", round, words.came);
+		snprintf(text, sizeof text, "%s%s%s: %s%s%s%s%s", title, *round ? ", " : "", round, label, colon,
+			 words.came, words.why[0] ? "; " : "", words.why);
 	shown = printable_lines_copy(text);
 	json_text(json, "description", shown);
 	free(shown);
@@ -67,7 +69,7 @@ static void put_issue(struct json *json, struct texts *known, const struct repor
 	put_description(json, title, round, note);
 	json_text(json, "check_name", verdict->kind == VERDICT_REMARK ? "remark" : verdict_id(note->run, verdict));
 	put_fingerprint(json, known, path, title, round, verdict);
-	json_text(json, "severity", note_fails(note) ? "major" : "info");
+	json_text(json, "severity", note_fails(note) ? "major" : note->kind <= NOTE_WARNING ? "minor" : "info");
 	json_open(json, "location", '{');
 	json_text(json, "path", path);
 	json_open(json, "lines", '{');
@@ -77,6 +79,17 @@ static void put_issue(struct json *json, struct texts *known, const struct repor
 	json_close(json, '}');
 	free(path);
 	free(round);
+}
+
+/* As a warning at the scenario's first line. */
+static void put_skipped_issue(struct json *json, struct texts *known, const struct skipped_run *skipped)
+{
+	const struct run_result run = {.scenario = skipped->scenario};
+	struct verdict verdict = {
+		.kind = VERDICT_REMARK, .rule = UINT32_MAX, .step = UINT32_MAX, .at = skipped->scenario->at};
+
+	snprintf(verdict.came, sizeof verdict.came, "not run: %s", skipped->reason);
+	put_issue(json, known, &(struct report_note){.run = &run, .verdict = &verdict, .kind = NOTE_WARNING});
 }
 
 void report_gitlab(FILE *file, const struct results *results)
@@ -89,6 +102,8 @@ void report_gitlab(FILE *file, const struct results *results)
 	json_open(&json, NULL, '[');
 	for (uint32_t i = 0; i < notes.count; i++)
 		put_issue(&json, &known, &notes.all[i]);
+	for (uint32_t i = 0; i < results->unrun_count && !results->mistaken; i++)
+		put_skipped_issue(&json, &known, &results->unrun[i]);
 	json_close(&json, ']');
 	fputc('\n', file);
 	texts_free(&known);

@@ -40,8 +40,12 @@ static void put_xml(FILE *file, char c)
 /* Of one line or, as a verdict has them, of several. */
 static void put_shown(FILE *file, char *shown)
 {
-	for (const char *at = shown; *at; at++)
-		put_xml(file, *at);
+	for (const char *at = shown; *at; at++) {
+		if (*at == '#' && at[1] == '#') /* see sim/base/log_guard.h */
+			fputs("&#35;", file);
+		else
+			put_xml(file, *at);
+	}
 	free(shown);
 }
 
@@ -78,7 +82,11 @@ static void put_more(FILE *file, const struct run_result *result, const struct v
 
 static void put_failure(FILE *file, const struct run_result *result, const struct verdict *verdict)
 {
+	char label[NOTE_LABEL_MAX];
+
 	put_where(file, result, verdict);
+	if (*note_label(verdict, label))
+		fprintf(file, "%s: ", label);
 	if (verdict->expected[0]) {
 		fputs("expected: ", file);
 		put_lines(file, verdict->expected);
@@ -93,13 +101,13 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 }
 
 static void put_failures_head(FILE *file, const char *type, const struct run_result *result,
-			      const struct verdict *first)
+			      const struct verdict *first, bool is_end)
 {
 	fputs("      <failure type=\"", file);
 	put_text(file, type);
 	fputs("\" message=\"", file);
 	put_where(file, result, first);
-	put_lines(file, first->expected[0] ? first->expected : first->came);
+	put_lines(file, first->expected[0] && !first->warning && !is_end ? first->expected : first->came);
 	put_more(file, result, first, true);
 	if (result->failures > 1)
 		fprintf(file, " (and %u more)", result->failures - 1);
@@ -118,7 +126,8 @@ static void put_failures(FILE *file, const struct run_result *result)
 	for (uint32_t i = 0; !first && i < result->verdict_count; i++)
 		if (verdict_fails(&result->verdicts[i]))
 			first = &result->verdicts[i];
-	put_failures_head(file, first ? verdict_id(result, first) : "rest", result, first ? first : &end);
+	put_failures_head(file, first ? verdict_id(result, first) : run_end_id(result), result, first ? first : &end,
+			  !first && (result->interrupted || result->not_executed));
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		if (!verdict_fails(&result->verdicts[i]))
 			continue;
@@ -139,15 +148,25 @@ static void put_failures(FILE *file, const struct run_result *result)
 /* What is no failure, and worth a line. */
 static void put_note(FILE *file, const struct run_result *result, const struct verdict *verdict)
 {
-	if (verdict->kind == VERDICT_FINDING)
+	char label[NOTE_LABEL_MAX];
+
+	if (verdict->kind == VERDICT_HAZARD || verdict->kind == VERDICT_WARNING)
+		fprintf(file, "&#10;%s ", note_label(verdict, label));
+	else if (verdict->kind == VERDICT_FINDING)
 		fprintf(file, "&#10;finding %s ", check_rules[verdict->rule].id);
 	else if (verdict->kind == VERDICT_REMARK || verdict->kind == VERDICT_UNHEARD)
 		fputs("&#10;remark ", file);
+	else if (verdict->kind == VERDICT_INERT || verdict->kind == VERDICT_VACUOUS)
+		fputs(verdict->kind == VERDICT_INERT ? "&#10;no effect " : "&#10;no expectation ", file);
 	else
 		return;
 	put_where(file, result, verdict);
 	put_lines(file, verdict->came);
 	put_more(file, result, verdict, true);
+	if (verdict->kind == VERDICT_WARNING && verdict->why[0]) {
+		fputs("; ", file);
+		put_lines(file, verdict->why);
+	}
 }
 
 /* For readers a class is a package, a dot and a name: the file's ending goes, and no other dot stays. */
@@ -188,6 +207,10 @@ static void put_case(FILE *file, const struct run_result *result)
 	fprintf(file, "      <system-out>trace %s", result->hash);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		put_note(file, result, &result->verdicts[i]);
+	if (result->limits) {
+		fputs("&#10;note: ", file);
+		put_text(file, result->limits);
+	}
 	fputs("</system-out>\n    </testcase>\n", file);
 }
 
@@ -217,15 +240,17 @@ static uint32_t put_suite(FILE *file, const struct results *results, uint32_t fi
 /* The same of those that were not run. */
 static uint32_t put_unrun(FILE *file, const struct results *results, uint32_t first)
 {
-	const char *path = results->unrun[first]->path;
+	const char *path = results->unrun[first].scenario->path;
 	uint32_t end = first;
 
-	while (end < results->unrun_count && strcmp(results->unrun[end]->path, path) == 0)
+	while (end < results->unrun_count && strcmp(results->unrun[end].scenario->path, path) == 0)
 		end++;
 	put_suite_head(file, path, end - first, 0, end - first);
 	for (uint32_t i = first; i < end; i++) {
-		put_case_head(file, results->unrun[i]);
-		fputs("      <skipped message=\"" RESULTS_UNRUN "\"/>\n    </testcase>\n", file);
+		put_case_head(file, results->unrun[i].scenario);
+		fputs("      <skipped message=\"not run: ", file);
+		put_text(file, results->unrun[i].reason);
+		fputs("\"/>\n    </testcase>\n", file);
 	}
 	fputs("  </testsuite>\n", file);
 	return end;

@@ -19,6 +19,7 @@
 #define RUNS_SHOWN 50u
 #define FAILURES_SHOWN 20u /* of a run */
 #define REMARKS_SHOWN 50u
+#define SKIPPED_SHOWN 20u
 
 /* Text in a table or a heading: nothing in it is markup, or becomes a link. */
 static void put_plain(FILE *file, const char *text)
@@ -152,12 +153,15 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 {
 	const struct scenario *scenario = result->scenario;
 	struct verdict_words words = verdict_words(scenario, verdict);
+	char label[NOTE_LABEL_MAX];
 
 	fputs("\n- ", file);
 	put_plain(file, scenario->path);
 	if (verdict->at.line)
 		fprintf(file, ":%u:%u", verdict->at.line, verdict->at.column);
 	put_place(file, scenario, verdict);
+	if (*note_label(verdict, label))
+		fprintf(file, ", %s", label);
 	if (verdict->rule < check_rule_count)
 		fprintf(file, ", rule %s: %s", verdict_id(result, verdict), check_rules[verdict->rule].says);
 	fputs("\n\n", file);
@@ -192,11 +196,18 @@ static void put_run(FILE *file, const struct run_result *result)
 static void put_remark_line(FILE *file, const struct run_result *result, const struct verdict *verdict)
 {
 	struct verdict_words words = verdict_words(result->scenario, verdict);
+	char label[NOTE_LABEL_MAX];
 
 	fputs("- ", file);
 	put_plain(file, result->scenario->path);
 	fprintf(file, ":%u:%u: ", verdict->at.line, verdict->at.column);
+	if (*note_label(verdict, label))
+		fprintf(file, "%s: ", label);
 	put_plain(file, words.came);
+	if (verdict->kind == VERDICT_WARNING && words.why[0]) {
+		fputs("; ", file);
+		put_plain(file, words.why);
+	}
 	fputc('\n', file);
 	verdict_words_free(&words);
 }
@@ -239,7 +250,8 @@ static void put_failed_runs(FILE *file, size_t *room, const struct results *resu
 		fprintf(file, "\nand %u more\n", failed - shown);
 }
 
-static void put_remarks(FILE *file, size_t *room, const struct results *results)
+static void put_notes(FILE *file, size_t *room, const struct results *results, enum note_kind kind,
+		      const char *heading)
 {
 	uint32_t there = 0, shown = 0;
 
@@ -247,10 +259,10 @@ static void put_remarks(FILE *file, size_t *room, const struct results *results)
 		for (uint32_t k = 0; k < results->runs[i].verdict_count; k++) {
 			const struct verdict *verdict = &results->runs[i].verdicts[k];
 
-			if (verdict->kind != VERDICT_REMARK)
+			if (note_kind_of(verdict) != kind)
 				continue;
 			if (!there)
-				fputs("\n### Remarks\n\n", file);
+				fprintf(file, "\n### %s\n\n", heading);
 			if (there++ == shown && shown < REMARKS_SHOWN)
 				shown += put_part(file, room, &results->runs[i], verdict);
 		}
@@ -258,21 +270,58 @@ static void put_remarks(FILE *file, size_t *room, const struct results *results)
 		fprintf(file, "- and %u more\n", there - shown);
 }
 
-void report_markdown(FILE *file, const struct results *results)
+static void put_skipped(FILE *file, const struct results *results)
+{
+	fputs("\n### Not run\n\n", file);
+	for (uint32_t i = 0; i < results->unrun_count && i < SKIPPED_SHOWN; i++) {
+		char title[512];
+
+		run_title(results->unrun[i].scenario, title, sizeof title);
+		fputs("- ", file);
+		put_plain(file, title);
+		fputs(": ", file);
+		put_plain(file, results->unrun[i].reason);
+		fputc('\n', file);
+	}
+	if (results->unrun_count > SKIPPED_SHOWN)
+		fprintf(file, "- and %u more\n", results->unrun_count - SKIPPED_SHOWN);
+}
+
+static void put_headline(FILE *file, const struct results *results)
 {
 	const struct tally_of_runs tally = results_count_all(results);
+
+	if (tally.failed)
+		fprintf(file, "## votesim: %u of %u runs failed", tally.failed, tally.runs);
+	else if (tally.runs)
+		fprintf(file, "## votesim: all %u runs held", tally.runs);
+	else
+		fputs("## votesim: nothing was run", file);
+	if (tally.with_hazard)
+		fprintf(file, "; %u with a hazard", tally.with_hazard);
+	if (tally.with_warning)
+		fprintf(file, "; %u with a warning", tally.with_warning);
+	if (results->unrun_count)
+		fprintf(file, "; %u not run", results->unrun_count);
+	fputs("\n\n", file);
+}
+
+void report_markdown(FILE *file, const struct results *results)
+{
 	size_t room = PAGE_BYTES;
 
 	if (results->mistaken) {
 		fprintf(file, "## votesim: nothing was run, there %s in %u of %u files\n",
 			results->count == 1 ? "is a mistake" : "are mistakes", results->count, results->files);
 	} else {
-		if (tally.failed)
-			fprintf(file, "## votesim: %u of %u runs failed\n\n", tally.failed, tally.runs);
-		else
-			fprintf(file, "## votesim: all %u runs held\n\n", tally.runs);
+		put_headline(file, results);
 		put_themes(file, results);
 	}
 	put_failed_runs(file, &room, results);
-	put_remarks(file, &room, results);
+	if (results->unrun_count && !results->mistaken)
+		put_skipped(file, results);
+	put_notes(file, &room, results, NOTE_HAZARD, "Hazards");
+	put_notes(file, &room, results, NOTE_WARNING, "Warnings");
+	put_notes(file, &room, results, NOTE_WITHOUT_EFFECT, "Steps that changed nothing");
+	put_notes(file, &room, results, NOTE_REMARK, "Remarks");
 }

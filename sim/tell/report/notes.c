@@ -7,13 +7,17 @@
 
 #include "sim/base/ensure.h"
 
-static enum note_kind kind_of(const struct verdict *verdict)
+enum note_kind note_kind_of(const struct verdict *verdict)
 {
 	switch (verdict->kind) {
 	case VERDICT_BREACH:
 		return NOTE_BROKEN_RULE;
 	case VERDICT_EXPECTATION:
 		return NOTE_UNEXPECTED;
+	case VERDICT_HAZARD:
+		return NOTE_HAZARD;
+	case VERDICT_WARNING:
+		return NOTE_WARNING;
 	case VERDICT_INERT:
 		return NOTE_WITHOUT_EFFECT;
 	case VERDICT_REMARK:
@@ -21,6 +25,16 @@ static enum note_kind kind_of(const struct verdict *verdict)
 	default:
 		return NOTE_KINDS;
 	}
+}
+
+const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX])
+{
+	label[0] = '\0';
+	if (verdict->warning)
+		snprintf(label, NOTE_LABEL_MAX, "warning %s", warning_id((enum warning_kind)verdict->warning));
+	else if (verdict->hazard)
+		snprintf(label, NOTE_LABEL_MAX, "hazard H%u", verdict->hazard);
+	return label;
 }
 
 bool note_fails(const struct report_note *note)
@@ -33,7 +47,7 @@ enum note_kind worst_note(const struct run_result *run)
 	enum note_kind worst = run->stuck ? NOTE_NO_END : NOTE_KINDS;
 
 	for (uint32_t i = 0; i < run->verdict_count; i++) {
-		enum note_kind kind = kind_of(&run->verdicts[i]);
+		enum note_kind kind = note_kind_of(&run->verdicts[i]);
 
 		worst = kind < worst ? kind : worst;
 	}
@@ -49,6 +63,8 @@ struct verdict verdict_of_end(const struct run_result *run)
 				  .client = UINT32_MAX,
 				  .at = run->scenario->at};
 
+	if (run->stuck_step < run->scenario->step_count)
+		verdict.at = run->scenario->steps[run->stuck_step].at;
 	snprintf(verdict.expected, sizeof verdict.expected, "%s", run_end_expected(run));
 	snprintf(verdict.came, sizeof verdict.came, "%s", run->stuck);
 	return verdict;
@@ -63,7 +79,7 @@ static void collect_run(struct report_notes *notes, const struct run_result *run
 		enum note_kind kind = NOTE_NO_END;
 
 		if (i < run->verdict_count) {
-			kind = kind_of(verdict);
+			kind = note_kind_of(verdict);
 			if (kind == NOTE_KINDS)
 				continue;
 		} else {

@@ -1,5 +1,5 @@
 /*
- * What forges show beside the lines of scenarios: failures, steps that changed nothing, remarks.
+ * What forges show beside the lines of scenarios: failures, hazards, warnings, steps that changed nothing, remarks.
  */
 #ifndef SIM_TELL_REPORT_NOTES_H
 #define SIM_TELL_REPORT_NOTES_H
@@ -11,6 +11,8 @@ enum note_kind {
 	NOTE_BROKEN_RULE,
 	NOTE_NO_END, /* the run did not come to its end */
 	NOTE_UNEXPECTED,
+	NOTE_HAZARD,
+	NOTE_WARNING,
 	NOTE_WITHOUT_EFFECT,
 	NOTE_REMARK,
 	NOTE_KINDS
@@ -38,6 +40,11 @@ void notes_sort_worst_first(struct report_notes *notes);
 /* Is it a reason why the run failed? */
 bool note_fails(const struct report_note *note);
 
+/* NOTE_KINDS: it makes no note. */
+enum note_kind note_kind_of(const struct verdict *verdict);
+/* "hazard H3" or "warning long-cut", also of one that --strict made a failure; "" for other verdicts. */
+#define NOTE_LABEL_MAX 64
+const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX]);
 /* The worst of a run; NOTE_KINDS: there is none. */
 enum note_kind worst_note(const struct run_result *run);
 /* A run that did not come to its end, as a verdict. */

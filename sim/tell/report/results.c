@@ -54,8 +54,15 @@ void results_keep_mistakes(struct results *results, const struct collection *col
 	for (uint32_t i = 0; i < collection->mistakes; i++)
 		keep_mistake(results, &results->mistaken[i], &collection->mistaken[i], history);
 	results->files = collection->set_count + collection->mistakes;
-	results->unrun = collection->runs;
-	results->unrun_count = collection->run_count;
+	for (uint32_t i = 0; i < collection->run_count; i++)
+		results_skip(results,
+			     (struct skipped_run){collection->runs[i], "there is a mistake in another file"});
+}
+
+void results_skip(struct results *results, struct skipped_run skipped)
+{
+	results->unrun = doubled(results->unrun, results->unrun_count, sizeof *results->unrun);
+	results->unrun[results->unrun_count++] = skipped;
 }
 
 void results_free(struct results *results)
@@ -64,6 +71,7 @@ void results_free(struct results *results)
 		run_result_free(&results->runs[i]);
 	free(results->runs);
 	free(results->mistaken);
+	free(results->unrun);
 	memset(results, 0, sizeof *results);
 }
 
@@ -73,6 +81,7 @@ void results_count(struct tally_of_runs *tally, const struct run_result *result)
 	tally->failed += result->failures > 0;
 	tally->with_finding += result->findings > 0;
 	tally->with_hazard += result->hazards > 0;
+	tally->with_warning += result->warnings > 0;
 	tally->vacuous += result->vacuous;
 	tally->inert += result->inert;
 	tally->callbacks += result->callbacks;
@@ -91,7 +100,16 @@ const char *verdict_id(const struct run_result *result, const struct verdict *ve
 {
 	if (result->mistaken)
 		return "mistake";
+	if (verdict->warning)
+		return warning_id((enum warning_kind)verdict->warning);
 	return verdict->rule < check_rule_count ? check_rules[verdict->rule].id : "expectation";
+}
+
+const char *run_end_id(const struct run_result *result)
+{
+	if (result->interrupted)
+		return "interrupted";
+	return result->not_executed ? "not-executed" : "rest";
 }
 
 void results_theme(const struct scenario *scenario, char *theme, size_t size)

@@ -61,6 +61,8 @@ static void put_verdict(struct json *json, const struct run_result *result, cons
 	put_rule(json, verdict);
 	if (verdict->hazard)
 		json_number(json, "hazard", verdict->hazard);
+	if (verdict->warning)
+		json_text(json, "warning", warning_id((enum warning_kind)verdict->warning));
 	json_number(json, "line", verdict->at.line);
 	json_number(json, "column", verdict->at.column);
 	if (verdict->step < scenario->step_count)
@@ -109,10 +111,20 @@ static void put_run(struct json *json, const struct run_result *result, put_json
 	json_bool(json, "plain", result->plain);
 	json_number(json, "seed", result->seed);
 	json_text(json, "trace", result->hash);
+	if (result->events_hash[0])
+		json_text(json, "trace_all", result->events_hash);
 	json_number(json, "callbacks", result->callbacks);
 	json_number(json, "events", result->events);
 	json_number(json, "virtual_ns", result->virtual_ns);
 	put(json, "stuck", result->stuck);
+	if (result->stuck && result->stuck_step < scenario->step_count)
+		json_number(json, "stuck_step", result->stuck_step);
+	if (result->not_executed)
+		json_bool(json, "not_executed", true);
+	if (result->interrupted)
+		json_bool(json, "interrupted", true);
+	if (result->limits)
+		put(json, "limits", result->limits);
 	json_open(json, "verdicts", '[');
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		put_verdict(json, result, &result->verdicts[i], put);
@@ -131,6 +143,7 @@ static void put_summary(struct json *json, const struct results *results)
 	json_number(json, "failed", tally.failed);
 	json_number(json, "with_finding", tally.with_finding);
 	json_number(json, "with_hazard", tally.with_hazard);
+	json_number(json, "with_warning", tally.with_warning);
 	json_number(json, "vacuous", tally.vacuous);
 	json_number(json, "inert", tally.inert);
 	json_number(json, "callbacks", tally.callbacks);
@@ -143,13 +156,14 @@ static void put_unrun(struct json *json, const struct results *results, put_json
 {
 	json_open(json, "not_run", '[');
 	for (uint32_t i = 0; i < results->unrun_count; i++) {
-		const struct scenario *scenario = results->unrun[i];
+		const struct scenario *scenario = results->unrun[i].scenario;
 
 		json_open(json, NULL, '{');
 		put(json, "path", scenario->path);
 		json_number(json, "line", scenario->at.line);
 		put(json, "scenario", scenario->name);
 		put(json, "variant", scenario->variant ? scenario->variant : "");
+		put(json, "reason", results->unrun[i].reason);
 		json_close(json, '}');
 	}
 	json_close(json, ']');

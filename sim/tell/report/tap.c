@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/tell/report/notes.h"
 #include "sim/tell/report/report.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"
@@ -70,6 +71,10 @@ static void put_note(FILE *file, const char *what, const struct scenario *scenar
 
 	fprintf(file, "# %s, line %u: ", what, verdict->at.line);
 	put_harmless(file, words.came);
+	if (verdict->kind == VERDICT_WARNING && words.why[0]) {
+		fputs("; ", file);
+		put_harmless(file, words.why);
+	}
 	fputc('\n', file);
 	verdict_words_free(&words);
 }
@@ -78,9 +83,10 @@ static void put_comments(FILE *file, const struct run_result *result)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		const struct verdict *verdict = &result->verdicts[i];
+		char label[NOTE_LABEL_MAX];
 
-		if (verdict->kind == VERDICT_HAZARD)
-			fprintf(file, "# hazard H%u, line %u\n", verdict->hazard, verdict->at.line);
+		if (verdict->kind == VERDICT_HAZARD || verdict->kind == VERDICT_WARNING)
+			put_note(file, note_label(verdict, label), result->scenario, verdict);
 		else if (verdict->kind == VERDICT_FINDING)
 			fprintf(file, "# finding %s, line %u\n", verdict_id(result, verdict), verdict->at.line);
 		else if (verdict->kind == VERDICT_INERT)
@@ -104,7 +110,7 @@ static void put_run(FILE *file, const struct run_result *result, uint32_t number
 		if (verdict_fails(&result->verdicts[i]))
 			put_failure(file, result, &result->verdicts[i]);
 	if (result->stuck) {
-		fputs("    - rule: rest\n", file);
+		fprintf(file, "    - rule: %s\n", run_end_id(result));
 		put_text(file, "came", result->stuck);
 	}
 	fputs("  ...\n", file);
@@ -117,7 +123,7 @@ void report_tap(FILE *file, const struct results *results)
 		put_run(file, &results->runs[i], i + 1);
 	for (uint32_t i = 0; i < results->unrun_count; i++) {
 		fprintf(file, "ok %u - ", results->count + i + 1);
-		put_description(file, results->unrun[i]);
-		fputs(" # SKIP " RESULTS_UNRUN "\n", file);
+		put_description(file, results->unrun[i].scenario);
+		fprintf(file, " # SKIP not run: %s\n", results->unrun[i].reason);
 	}
 }

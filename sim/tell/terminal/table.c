@@ -524,6 +524,8 @@ static char *verdict_line(const struct scenario *scenario, const struct verdict 
 				words.came, words.why[0] ? "; why: " : "", words.why) > 0);
 	else if (verdict->kind == VERDICT_REMARK)
 		ALWAYS(asprintf(&text, "REMARK: %.*s", came, words.came) > 0);
+	else if (verdict->kind == VERDICT_WARNING)
+		ALWAYS(asprintf(&text, "WARNING: %.*s", came, words.came) > 0);
 	else if (verdict->kind == VERDICT_HAZARD)
 		ALWAYS(asprintf(&text, "HAZARD H%u: %.*s", verdict->hazard, came, words.came) > 0);
 	verdict_words_free(&words);

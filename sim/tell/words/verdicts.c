@@ -17,6 +17,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/tell/words/observations.h"
 #include "sim/base/shell_word.h"
+#include "sim/stage/collect.h"
 
 #define RED "\033[31m"
 #define GREEN "\033[32m"
@@ -142,11 +143,31 @@ void put_program_options(FILE *file, const struct scenario *scenario)
 		fputs(" --programs", file);
 }
 
+/* As --only knows the run: without what --seeds added to its variant. */
+static void title_without_seed(const struct run_result *result, char *title, size_t size)
+{
+	char suffix[64];
+	size_t length, suffix_length;
+
+	run_title(result->scenario, title, size);
+	length = strlen(title);
+	suffix_length =
+		(size_t)snprintf(suffix, sizeof suffix, SEED_VARIANT "%llu]", (unsigned long long)result->seed);
+	if (!result->scenario->variant || !*result->scenario->variant || length < suffix_length + 2 ||
+	    strcmp(title + length - suffix_length, suffix) != 0)
+		return;
+	length -= suffix_length + 2;
+	if (strncmp(title + length, ", ", 2) == 0)
+		strcpy(title + length, "]");
+	else if (strncmp(title + length, " [", 2) == 0)
+		title[length] = '\0';
+}
+
 void put_run_command(FILE *file, const struct run_result *result)
 {
 	char title[512];
 
-	run_title(result->scenario, title, sizeof title);
+	title_without_seed(result, title, sizeof title);
 	put_votesim(file, "run ");
 	put_shell_word(file, result->scenario->path);
 	fputs(" --only ", file);
@@ -154,6 +175,8 @@ void put_run_command(FILE *file, const struct run_result *result)
 	if (!result->plain)
 		fprintf(file, " --seed %llu", (unsigned long long)result->seed);
 	put_program_options(file, result->scenario);
+	if (result->strict)
+		fputs(" --strict", file);
 	fputs(" -v", file);
 }
 
@@ -202,7 +225,7 @@ static void put_words(FILE *file, const struct scenario *scenario, const struct 
 	else if (words.came[0])
 		put_indented(file, "got", words.came);
 	if (words.why[0])
-		put_wrapped(file, "why", words.why);
+		put_wrapped(file, verdict->warning ? "fix" : "why", words.why);
 	verdict_words_free(&words);
 }
 
@@ -220,6 +243,8 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 	paint_text(file, colour, fails ? RED : YELLOW, words[verdict->kind]);
 	if (verdict->hazard)
 		fprintf(file, " H%u", verdict->hazard);
+	if (verdict->warning)
+		fprintf(file, " [%s]", warning_id((enum warning_kind)verdict->warning));
 	fputc(' ', file);
 	put_run_title(file, result->scenario);
 	fputc('\n', file);
@@ -234,7 +259,7 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 /* Runs in which little was checked are told in a line of their own. */
 static bool is_shown(const struct verdicts *verdicts, const struct verdict *verdict)
 {
-	if (verdict_fails(verdict))
+	if (verdict_fails(verdict) || verdict->kind == VERDICT_WARNING)
 		return true;
 	return !verdicts->quiet && verdict->kind != VERDICT_VACUOUS && verdict->kind != VERDICT_UNHEARD;
 }
@@ -297,6 +322,8 @@ static void put_run(struct verdicts *verdicts, const struct run_result *result)
 		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  finding");
 	if (result->hazards)
 		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  hazard");
+	if (result->warnings)
+		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  warning");
 	if (result->remarks)
 		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  remark");
 	if (result->vacuous)
@@ -318,6 +345,13 @@ static void put_stuck(const struct verdicts *verdicts, const struct run_result *
 	fputc('\n', file);
 	put_indented(file, "expected", run_end_expected(result));
 	put_indented(file, "got", result->stuck);
+	if (result->stuck_step < result->scenario->step_count)
+		put_where(file, result->scenario,
+			  &(struct verdict){.at = result->scenario->steps[result->stuck_step].at,
+					    .step = result->stuck_step,
+					    .node = UINT32_MAX,
+					    .client = UINT32_MAX,
+					    .time_ns = result->virtual_ns});
 	put_reproduce(file, verdicts, result);
 }
 
@@ -328,6 +362,7 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 	verdicts->held += result->failures == 0;
 	verdicts->with_finding += result->findings > 0;
 	verdicts->with_hazard += result->hazards > 0;
+	verdicts->with_warning += result->warnings > 0;
 	verdicts->with_remark += result->remarks > 0;
 	verdicts->inert += result->inert;
 	verdicts->vacuous += result->vacuous;
@@ -401,8 +436,10 @@ void verdicts_end(struct verdicts *verdicts)
 		snprintf(text, sizeof text, "%u failed", verdicts->failed);
 		paint_text(out, verdicts->colour_out, RED, text);
 		fprintf(out, ", %u held", verdicts->held);
-	} else {
+	} else if (verdicts->runs) {
 		paint_text(out, verdicts->colour_out, GREEN, "all held");
+	} else {
+		paint_text(out, verdicts->colour_out, RED, "nothing was run");
 	}
 	fputs("; ", out);
 	if (verdicts->callbacks || !verdicts->expectations)
@@ -418,6 +455,10 @@ void verdicts_end(struct verdicts *verdicts)
 		put_count(out, verdicts->with_hazard, "run shows a documented hazard",
 			  "runs show a documented hazard");
 	}
+	if (verdicts->with_warning) {
+		fputs("; ", out);
+		put_count(out, verdicts->with_warning, "run has a warning", "runs have a warning");
+	}
 	if (verdicts->with_remark) {
 		fputs("; ", out);
 		put_count(out, verdicts->with_remark, "run has a remark", "runs have a remark");
@@ -430,5 +471,7 @@ void verdicts_end(struct verdicts *verdicts)
 		fputs("; ", out);
 		put_count(out, verdicts->inert, "step changed nothing", "steps changed nothing");
 	}
+	if (verdicts->not_run)
+		fprintf(out, "; %u not run", verdicts->not_run);
 	fputc('\n', out);
 }

@@ -16,7 +16,8 @@ struct verdicts {
 	bool colour_out, colour_err;
 	bool quiet;
 	const char *again; /* the command that brings such a run; NULL: votesim run, with the scenario's name */
-	uint32_t files, runs, held, failed, with_finding, with_hazard, with_remark, inert, vacuous;
+	uint32_t files, runs, held, failed, with_finding, with_hazard, with_warning, with_remark, inert, vacuous;
+	uint32_t not_run; /* set by the caller */
 	uint64_t callbacks, expectations;
 	uint32_t unheard;              /* runs without a callback, though something was checked */
 	char *mend_unheard;            /* what would change that, for the first of them; owned until verdicts_end */

@@ -1,0 +1,19 @@
+/* run --seeds: each selected scenario once for each of several seeds. */
+#ifndef SIM_COMMAND_SEED_LIST_H
+#define SIM_COMMAND_SEED_LIST_H
+
+#include "sim/stage/collect.h"
+
+struct seed_list {
+	uint64_t *seeds; /* owned */
+	uint32_t count;
+};
+
+/* Appends those of "1..100" or "3,7,20..25". 0, or EXIT_USAGE after an error message. */
+int seed_list_parse(struct seed_list *list, const char *text);
+/* Does this value of --seed look like several seeds? */
+bool seed_is_list(const char *text);
+/* Replaces each run by one for each seed. 0, or EXIT_USAGE after an error message. */
+int seed_list_expand(const struct seed_list *list, struct collection *collection);
+
+#endif
