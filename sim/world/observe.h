@@ -231,6 +231,9 @@ struct observer {
 	void *ctx;
 	void (*observe)(void *ctx, const struct world_view *view, const struct observation *observation);
 	enum observer_sees sees;
+	/* Optional. Called between any two events of a scenario with `always` or `within`; `now` has only the time and
+	 * the step. True: the step's `within` is not met yet, so the step goes on until its deadline. */
+	bool (*sample)(void *ctx, const struct world_view *view, const struct observation *now);
 };
 
 #endif

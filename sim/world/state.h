@@ -200,6 +200,8 @@ enum script_phase {
 struct script {
 	uint64_t began_ns; /* the step under way */
 	uint64_t until_ns; /* it is done not before; NEVER_NS while that is open */
+	uint64_t limit_ns; /* real programs may run until then before the script looks again; 0: no limit */
+	uint64_t poll_ns;  /* when real daemons are next asked for an `info` that is expected over time */
 	uint32_t step;
 	uint32_t part; /* of start: nodes booted so far; of restart: see restart.c */
 	uint32_t phase;
@@ -645,6 +647,10 @@ bool script_has_settled(struct world *world);
 void script_wait_until(struct world *world, uint64_t time_ns);
 /* For a step about the node that has a resource: none has. */
 void script_found_nobody(struct world *world);
+
+/* ---- program_runs.c ---- */
+/* When the first of the commands of `run` steps that still run reaches its time limit; NEVER_NS: none runs. */
+uint64_t commands_limit_ns(const struct world *world);
 
 /* ---- restart.c ---- */
 /* True: a machine has gone down or come up. */

@@ -534,6 +534,18 @@ static bool hear_outside(struct world *world, uint64_t until_ns)
 	return true;
 }
 
+/* A program that only sleeps in a loop causes no input and no event, so the script's time limit bounds the wait. */
+static bool await_outside(struct world *world)
+{
+	uint64_t limit_ns = state_of(world)->script.limit_ns;
+
+	if (limit_ns <= state_of(world)->now_ns || limit_ns >= next_event_ns(world))
+		return hear_outside(world, next_event_ns(world));
+	if (!hear_outside(world, limit_ns))
+		state_of(world)->now_ns = limit_ns;
+	return true;
+}
+
 bool world_advance(struct world *world)
 {
 	if (world->outside.next && hear_outside(world, state_of(world)->now_ns))
@@ -549,7 +561,7 @@ bool world_advance(struct world *world)
 		if (state_of(world)->script.phase == SCRIPT_OVER)
 			return false;
 	}
-	if (world->outside.next && hear_outside(world, next_event_ns(world)))
+	if (world->outside.next && await_outside(world))
 		return true;
 	if (queue_of(world)->count)
 		next_event(world);
