@@ -83,6 +83,16 @@ def test_a_cib_of_which_nothing_starts_is_an_error(program, tmp_path):
     assert_one_line_error(done, "Pacemaker starts no resource of this CIB")
 
 
+@pytest.mark.needs("Pacemaker")
+def test_swarm_names_what_it_does_not_simulate_of_a_cib(program, tmp_path):
+    (tmp_path / "c.conf").write_text(conf(2, two_node=1))
+    with open(f"{ROOT}/scenarios/pacemaker/database.xml", encoding="utf-8") as file:
+        remote = '<primitive id="far" class="ocf" provider="pacemaker" type="remote"/>'
+        (tmp_path / "cib.xml").write_text(file.read().replace("</resources>", f"{remote}</resources>"))
+    done = votesim(program, "swarm", "--cib", "cib.xml", "--runs", "1", "--format", "json", "c.conf", cwd=tmp_path, timeout=300)
+    assert any(warning.startswith("not simulated: ") and "far" in warning for warning in json.loads(done.stdout)["warnings"]), done.stdout
+
+
 @pytest.mark.parametrize("arguments, words", [
     (["--step", "1"], "nothing to explore in this step"),
     (["--format", "json"], "explore --real does not work with --format"),
@@ -145,7 +155,7 @@ def proc(pid: int, name: str) -> str:
 
 
 def wait_until(condition):
-    deadline = time.monotonic() + 120
+    deadline = time.monotonic() + 60
     while not (value := condition()):
         assert time.monotonic() < deadline
         time.sleep(0.005)
@@ -176,7 +186,7 @@ SPINS_AFTER_A_FAULT = with_program(f"while corosync-quorumtool -s >/dev/null; do
 
 
 @pytest.mark.parametrize("command, scenario, words", [
-    ("swarm --programs --runs 50 --format json", SPINS_AFTER_A_FAULT, '"complete":false'),
+    ("swarm --programs --runs 50 --format json", SPINS_AFTER_A_FAULT, '"complete": false'),
     ("swarm --programs", with_program(SPIN), "INCOMPLETE: 100 runs were not executed"),
     ("explore --real --programs", with_program(SPIN), "INCOMPLETE: the search was interrupted"),
     (f"run --programs --real --against={COROSYNC}", with_program(SPIN), "INCOMPLETE: 1 of 1 runs were not compared"),
@@ -195,11 +205,52 @@ def test_sigterm_ends_a_search_whose_run_never_ends(program, tmp_path, command, 
 def test_a_run_whose_process_is_lost_is_an_error_and_no_finding(program, tmp_path):
     (tmp_path / "s.yaml").write_text(SPINS_AFTER_A_FAULT)
     search = ("swarm", "--programs", "s.yaml")
-    with started(program, tmp_path, *search, "--run", "0", "--findings", "found") as process:
+    with started(program, tmp_path, *search, "--run", "3", "--findings", "found") as process:
         os.kill(spinning(process)[0], signal.SIGKILL)
         _, err = process.communicate(timeout=60)
-    assert process.returncode == 2 and err.startswith("votesim: 1 run could not be executed; run 0: the process that ran the programs"), err
+    assert process.returncode == 2 and err.startswith("votesim: 1 run could not be executed; run 3: the process that ran the programs"), err
     text = votesim(program, *search, "--tell", "found", cwd=tmp_path)
-    assert text.returncode == 2 and "0 findings\nINCOMPLETE: 1 run was not executed, the first of them run 0.\n   run 0: the process" in text.stdout
+    assert text.returncode == 2 and "0 findings\nINCOMPLETE: 1 run was not executed, the first of them run 3.\n   run 3: the process" in text.stdout
     result = json.loads(votesim(program, *search, "--tell", "found", "--format", "json", cwd=tmp_path).stdout)
-    assert (result["complete"], result["runs"], result["runs_not_executed"], [error["run"] for error in result["errors"]]) == (False, 0, 1, [0])
+    assert (result["complete"], result["runs"], result["runs_not_executed"], [error["run"] for error in result["errors"]]) == (False, 0, 1, [3])
+
+
+# ---- explore --cib ----
+
+SERVICES = ("explore", "corosync.conf", "--cib", "cib.xml", "--seeds", "1", "--depth", "1", "-j", "1")
+
+
+@pytest.fixture(name="services")
+def services_example(tmp_path):
+    for name in ("corosync.conf", "cib.xml"):
+        shutil.copy(f"{ROOT}/scenarios/services/{name}", tmp_path)
+    return tmp_path
+
+
+def with_pacemaker(process) -> list[int]:
+    """All processes of the run under way, once its Pacemaker has started."""
+    def look() -> list[int]:
+        found = descendants(process.pid)
+        return found if any("pacemaker-controld" in proc(pid, "cmdline") for pid in found) else []
+
+    return wait_until(look)
+
+
+@pytest.mark.needs("Pacemaker")
+def test_a_lost_run_of_services_is_an_error_and_saving_keeps_the_inputs(program, services):
+    before = (services / "cib.xml").read_text()
+    with started(program, services, *SERVICES, "--save", ".") as process:
+        os.kill(with_pacemaker(process)[0], signal.SIGKILL)
+        out, err = process.communicate(timeout=300)
+    assert process.returncode == 2 and "INCOMPLETE: 1 run could not be executed" in out and "DOES NOT" not in out, out + err
+    assert "./cib.xml was changed or is not votesim's" in err and (services / "cib.xml").read_text() == before
+
+
+@pytest.mark.needs("Pacemaker")
+def test_services_that_are_interrupted_in_the_first_run_say_so(program, services):
+    with started(program, services, *SERVICES, "--format", "json") as process:
+        processes = with_pacemaker(process)
+        process.terminate()
+        out, _ = process.communicate(timeout=60)
+    assert process.returncode == -signal.SIGTERM and json.loads(out)["interrupted"] is True
+    wait_until(lambda: all(not proc(pid, "cmdline") for pid in processes))

@@ -100,7 +100,8 @@ static void count_verdict(void *ctx, const struct verdict *verdict)
 	*failures += verdict_fails(verdict);
 }
 
-static void measure_bench(struct bench *bench)
+/* False: the run failed, and its figures mean nothing. */
+static bool measure_bench(struct bench *bench)
 {
 	struct stage stage = {0};
 	struct trace trace;
@@ -120,6 +121,7 @@ static void measure_bench(struct bench *bench)
 	start = seconds_now();
 	stage_run(&stage);
 	seconds = seconds_now() - start;
+	failures += world_stuck(stage.world) != NULL;
 	trace_hash(&trace, hash);
 	printf("{\"bench\": \"changes\", \"nodes\": %llu, \"changes\": %llu, \"checks\": %s, \"seconds\": %.6f, "
 	       "\"changes_per_second\": %.1f, \"events\": %llu, \"world_bytes\": %zu, \"judge_bytes\": %zu, "
@@ -129,6 +131,7 @@ static void measure_bench(struct bench *bench)
 	       world_bytes(stage.world), check_size(&bench->scenario), (unsigned long long)failures, hash);
 	trace_free(&trace);
 	stage_close(&stage);
+	return failures == 0;
 }
 
 static void free_bench(struct bench *bench)
@@ -171,7 +174,7 @@ int command_bench(int argc, char **argv)
 			"usage: votesim bench changes [--nodes 2..4096] [--changes 1..1000000] [--no-checks]");
 	make_cluster(&bench);
 	make_steps(&bench);
-	measure_bench(&bench);
+	status = measure_bench(&bench) ? EXIT_HELD : EXIT_FAILED;
 	free_bench(&bench);
-	return EXIT_HELD;
+	return status;
 }

@@ -5,7 +5,9 @@
 #include <time.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/interrupt.h"
 #include "sim/command/options.h"
+#include "sim/command/search_messages.h"
 #include "sim/record/explain/explain.h"
 #include "sim/base/amount.h"
 #include "sim/base/printable.h"
@@ -100,7 +102,9 @@ static void tell_where(const struct scenario *scenario, const struct recording *
 
 static void tell_limit(const struct explanation *explanation, const struct explain_limits *limits)
 {
-	if (explanation->full)
+	if (explanation->gave_up && atomic_load(limits->stop))
+		puts("  the search was interrupted");
+	else if (explanation->full)
 		printf("  there is no room for more states in --memory %llu\n",
 		       (unsigned long long)(limits->bytes >> 20));
 	else if (explanation->gave_up && explanation->states > limits->states)
@@ -153,9 +157,12 @@ static int explain_one(const struct scenario *scenario, const char *path, const 
 		return EXIT_USAGE;
 	}
 	left.bytes -= recording.bytes < left.bytes ? recording.bytes : left.bytes;
+	warn_of_programs(scenario);
+	left.stop = interrupt_stops();
 	explain(scenario, &recording, &left, &explanation);
 	took_ms = clock_ms() - began_ms;
-	status = tell_explanation(scenario, &recording, path, limits, &explanation);
+	left.bytes = limits->bytes; /* as it was given */
+	status = tell_explanation(scenario, &recording, path, &left, &explanation);
 	/* not beside the result, which is the same every time */
 	fprintf(stderr, "searched for %llu.%03llu s\n", (unsigned long long)(took_ms / 1000u),
 		(unsigned long long)(took_ms % 1000u));
@@ -190,7 +197,7 @@ static int take_explain_option(void *ctx, const struct option_given *given)
 
 int command_explain(int argc, char **argv)
 {
-	struct explain_command command = {.limits = {STATES, (uint64_t)MEMORY_MIB << 20}};
+	struct explain_command command = {.limits = {.states = STATES, .bytes = (uint64_t)MEMORY_MIB << 20}};
 	struct collection collection;
 	int status = take_options(COMMAND_EXPLAIN, argc, argv, take_explain_option, &command);
 

@@ -15,6 +15,7 @@
 #include "sim/command/options.h"
 #include "sim/command/output.h"
 #include "sim/command/real_corosync.h"
+#include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/events.h"
 #include "sim/search/explore/explore.h"
@@ -474,6 +475,7 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 	status = cluster_file_read_for(command->other, command->versions, &other);
 	if (status)
 		return status;
+	warn_of_programs(&other.scenarios[0]);
 	status = command_page(&page, scenario, &other.scenarios[0]);
 	scenario_free(&other);
 	return status;
@@ -565,6 +567,8 @@ static int explore_services(struct explore_command *command)
 	services->stop = interrupt_stops();
 	status = cluster_file_starts(command->path, &set.scenarios[0]);
 	if (status == 0)
+		status = require_votequorum(&set.scenarios[0]);
+	if (status == 0)
 		status = command_services(services, &set.scenarios[0]);
 	scenario_free(&set);
 	return status;
@@ -614,6 +618,7 @@ int command_explore(int argc, char **argv)
 		scenario_free(&set);
 		return status;
 	}
+	warn_of_programs(&set.scenarios[0]);
 	command.options.stop = interrupt_stops();
 	if (command.format != FORMAT_LIST && set.scenarios[0].node_count > QUICK_NODES) {
 		command.options.looks = interrupt_is_looked_at;
@@ -622,6 +627,8 @@ int command_explore(int argc, char **argv)
 	status = check_node_count(&command, &set.scenarios[0]);
 	if (status == 0 && command.format == FORMAT_LIST)
 		status = cluster_file_starts(command.path, &set.scenarios[0]);
+	if (status == 0 && command.format == FORMAT_LIST)
+		status = require_votequorum(&set.scenarios[0]);
 	if (status == 0)
 		status = open_outputs(&command);
 	if (status == 0)

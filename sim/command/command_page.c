@@ -6,95 +6,102 @@
 #include <stdlib.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/finding_files.h"
 #include "sim/command/output.h"
+#include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/tell/page/page_words.h"
 #include "sim/tell/page/web.h"
 #include "sim/tell/words/verdicts.h"
 
-static int write_finding(const char *path, const struct scenario *scenario, const struct explore_finding *finding,
-			 uint32_t number)
-{
-	FILE *file = output_open(path);
-
-	if (!file)
-		return cannot_write(path);
-	tell_scenario(scenario, finding, number, file);
-	return output_close(file, path);
-}
-
 /* ---- files: named first, since the page tells their names ---- */
 
-static void name_answer(const char *folder, struct page_answer *answer, uint32_t *number)
+struct page_files {
+	const char *folder;
+	uint32_t count;
+	struct page_file {
+		char **path; /* in the page */
+		char *text;
+	} * list;
+};
+
+struct page_scenario {
+	const struct scenario *scenario;
+	const struct explore_finding *finding;
+	uint32_t number;
+};
+
+static void write_scenario(const void *ctx, FILE *to)
+{
+	const struct page_scenario *written = ctx;
+
+	tell_scenario(written->scenario, written->finding, written->number, to);
+}
+
+static void add_file(struct page_files *files, const char *name, const struct page_scenario *scenario, char **path)
+{
+	char *text = written_text(write_scenario, scenario);
+
+	*path = finding_file_path(files->folder, name, text);
+	files->list = doubled(files->list, files->count, sizeof *files->list);
+	files->list[files->count++] = (struct page_file){path, text};
+}
+
+static void name_answer(struct page_files *files, const struct scenario *scenario, struct page_answer *answer)
 {
 	char name[TELL_NAME];
 
 	answer->files = allocate(answer->ways.count, sizeof *answer->files);
 	for (uint32_t i = 0; i < answer->ways.count; i++) {
-		if (answer->ways.ways[i].rule == WAY_RULE_LOSS)
-			continue;
-		tell_name(&answer->ways.ways[i].verdict, ++*number, name);
-		answer->files[i] = words_format("%s/%s.yaml", folder, name);
-	}
-}
-
-static void name_files(const char *folder, struct page *page)
-{
-	struct orders *orders = &page->orders;
-	uint32_t number = 0;
-
-	name_answer(folder, &page->answer, &number);
-	name_answer(folder, &page->unserved, &number);
-	orders->files = allocate(orders->count + 1, sizeof *orders->files);
-	for (uint32_t i = 0; i < orders->count; i++)
-		orders->files[i] = words_format("%s/found-in-some-orders-%u-%s.yaml", folder, i + 1,
-						check_rules[orders->all.findings[orders->found[i]].verdict.rule].id);
-}
-
-/* The first that fails ends it: the next ones would, too. What is not there is not named any more. */
-struct page_writing {
-	const struct scenario *scenario;
-	uint32_t number, failed;
-};
-
-static void write_file(struct page_writing *writing, char **path, const struct explore_finding *finding)
-{
-	if (!writing->failed && write_finding(*path, writing->scenario, finding, ++writing->number) == 0)
-		return;
-	writing->failed++;
-	free(*path);
-	*path = NULL;
-}
-
-static void write_answer(struct page_writing *writing, struct page_answer *answer)
-{
-	for (uint32_t i = 0; i < answer->ways.count; i++) {
 		const struct explore_finding finding = page_finding(&answer->ways.ways[i]);
 
-		if (answer->files[i])
-			write_file(writing, &answer->files[i], &finding);
+		if (answer->ways.ways[i].rule == WAY_RULE_LOSS)
+			continue;
+		tell_name(&answer->ways.ways[i].verdict, files->count + 1, name);
+		add_file(files, name, &(struct page_scenario){scenario, &finding, files->count + 1},
+			 &answer->files[i]);
 	}
 }
 
-static int write_files(const struct scenario *scenario, struct page *page)
+static void name_files(struct page_files *files, const struct scenario *scenario, struct page *page)
 {
 	struct scenario served = *scenario, called = *scenario; /* in some orders clients play the device */
-	struct page_writing writing = {.scenario = &served};
 	struct orders *orders = &page->orders;
 
 	served.device = page->served ? &page->device.conf : NULL;
 	called.device = NULL;
-	write_answer(&writing, &page->answer);
-	write_answer(&writing, &page->unserved);
-	writing.scenario = &called;
-	writing.number = 0;
-	for (uint32_t i = 0; i < orders->count; i++)
-		write_file(&writing, &orders->files[i], &orders->all.findings[orders->found[i]]);
-	if (writing.failed > 1)
-		fprintf(stderr, "votesim: %u more scenarios that the page names could not be written\n",
-			writing.failed - 1);
-	return writing.failed ? EXIT_USAGE : 0;
+	name_answer(files, &served, &page->answer);
+	name_answer(files, &served, &page->unserved);
+	orders->files = allocate(orders->count + 1, sizeof *orders->files);
+	for (uint32_t i = 0; i < orders->count; i++) {
+		const struct explore_finding *finding = &orders->all.findings[orders->found[i]];
+		char *name = words_format("found-in-some-orders-%u-%s", i + 1, check_rules[finding->verdict.rule].id);
+
+		add_file(files, name, &(struct page_scenario){&called, finding, i + 1}, &orders->files[i]);
+		free(name);
+	}
+}
+
+/* The first that fails ends it: the next ones would, too. What is not there is not named any more. Frees the list. */
+static int write_files(struct page_files *files)
+{
+	uint32_t failed = 0;
+
+	for (uint32_t i = 0; i < files->count; i++) {
+		const struct page_file *file = &files->list[i];
+
+		if (failed || finding_file_write(*file->path, file->text) != 0) {
+			failed++;
+			free(*file->path);
+			*file->path = NULL;
+		}
+		free(file->text);
+	}
+	free(files->list);
+	if (failed > 1)
+		fprintf(stderr, "votesim: %u more scenarios that the page names could not be written\n", failed - 1);
+	return failed ? EXIT_USAGE : 0;
 }
 
 /* ---- the page for browsers ---- */
@@ -137,16 +144,16 @@ static int status_of(const struct page *page)
 static int print_one(const struct page_command *command, const struct scenario *scenario, struct page *page)
 {
 	const struct page_look look = {wants_colour(1), command->ways_max};
-	int status = 0;
+	struct page_files files = {.folder = command->folder};
+	int status;
 
 	if (command->folder)
-		name_files(command->folder, page);
+		name_files(&files, scenario, page);
 	if (!command->json) {
 		page_print(page, &look, stdout);
 		(void)fflush(stdout);
 	}
-	if (command->folder)
-		status = write_files(scenario, page);
+	status = write_files(&files);
 	if (command->report_folder && write_report(command->report_folder, page, &look) != 0)
 		status = EXIT_USAGE;
 	if (command->json) /* for programs: what is not there has no name */
@@ -164,6 +171,12 @@ static void make_page(const struct page_command *command, const struct scenario 
 		fputs("\r\033[K", stderr);
 }
 
+static int report_starved(void)
+{
+	fputs("votesim: memory ran out; use fewer threads (-j), --depth N or --memory MIB\n", stderr);
+	return EXIT_USAGE;
+}
+
 int command_page(const struct page_command *command, const struct scenario *scenario, const struct scenario *other)
 {
 	const struct page_look look = {wants_colour(1), command->ways_max};
@@ -173,19 +186,20 @@ int command_page(const struct page_command *command, const struct scenario *scen
 	make_page(command, scenario, command->path, &page);
 	if (!other) {
 		status = print_one(command, scenario, &page);
-		if (page_starved(&page)) {
-			fputs("votesim: memory ran out; use fewer threads (-j), --depth N or --memory MIB\n", stderr);
-			status = EXIT_USAGE;
-		} else if (page_stopped(&page)) {
+		if (page_starved(&page))
+			status = report_starved();
+		else if (page_stopped(&page))
 			fputs("votesim: interrupted; a smaller --depth N takes less time\n", stderr);
-		}
 	} else {
 		make_page(command, other, command->other_path, &other_page);
-		if (page_stopped(&page) || page_stopped(&other_page)) /* what only one was asked is no difference */
+		status = page.refusal || other_page.refusal ? EXIT_USAGE : EXIT_HELD;
+		if (page_starved(&page) || page_starved(&other_page))
+			status = report_starved();
+		else if (page_stopped(&page) ||
+			 page_stopped(&other_page)) /* what only one was asked is no difference */
 			fputs("votesim: interrupted; there is nothing to compare yet\n", stderr);
 		else
 			page_compare(&page, &other_page, &look, stdout);
-		status = page.refusal || other_page.refusal ? EXIT_USAGE : EXIT_HELD;
 		page_free(&other_page);
 	}
 	page_free(&page);

@@ -7,9 +7,11 @@
 #include <unistd.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/finding_files.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
+#include "sim/command/search_messages.h"
 #include "sim/programs/cib/mend.h"
 #include "sim/base/ensure.h"
 #include "sim/outage/advise.h"
@@ -169,7 +171,6 @@ struct services_page {
 	bool is_resumed;   /* mended: without states of the moment */
 	char *mends;       /* "fencing, property no-quorum-policy=stop" */
 	FILE *file;
-	const struct tell_finding *finding;
 };
 
 static char *joined_name(const char *folder, const char *name)
@@ -181,67 +182,88 @@ static char *joined_name(const char *folder, const char *name)
 	return path;
 }
 
-/* 0 or EXIT_USAGE, told. */
-static int write_in(const char *folder, const char *name, void (*write)(void *page), struct services_page *page)
-{
-	char *path = joined_name(folder, name);
-	int status;
-
-	page->file = output_open(path);
-	status = page->file == NULL ? cannot_write(path) : output_write(page->file, path, write, page);
-	free(path);
-	return status;
-}
-
-static void write_report(void *ctx)
+static void write_html(void *ctx)
 {
 	struct services_page *page = ctx;
 
 	tell_html(&page->now, page->with, page->mends, page->file);
 }
 
-static void write_cib(void *ctx)
+/* 0 or EXIT_USAGE, told. */
+static int write_report(const char *folder, struct services_page *page)
 {
-	const struct services_page *page = ctx;
+	char *path = joined_name(folder, "services.html");
+	int status;
 
-	fputs(page->kept->outcome->cib_text, page->file);
+	page->file = output_open(path);
+	status = page->file == NULL ? cannot_write(path) : output_write(page->file, path, write_html, page);
+	free(path);
+	return status;
 }
 
-static void write_conf(void *ctx)
-{
-	const struct services_page *page = ctx;
+struct saved_scenario {
+	struct tell *tell;
+	struct tell_finding *finding; /* NULL: all that was survived */
+};
 
-	fputs(page->kept->outcome->conf_text, page->file);
+static void write_scenario(const void *ctx, FILE *to)
+{
+	const struct saved_scenario *saved = ctx;
+
+	if (saved->finding)
+		tell_write_scenario(saved->tell, saved->finding, to);
+	else
+		tell_write_survived(saved->tell, to);
 }
 
-static void write_scenario(void *ctx)
+static int save_scenario(const char *folder, const char *name, const struct saved_scenario *saved)
 {
-	struct services_page *page = ctx;
+	char *text = written_text(write_scenario, saved), *path = finding_file_path(folder, name, text);
+	int status = finding_file_write(path, text);
 
-	tell_write_scenario(page->kept, page->finding, page->file);
+	if (status == 0 && saved->finding)
+		saved->finding->file = tell_text(saved->tell, "%s", path);
+	free(path);
+	free(text);
+	return status;
 }
 
-static void write_survived(void *ctx)
+/* The scenarios name these two files, so they cannot have other names. Both are written, or neither. */
+static int save_inputs(const char *folder, const struct outcome *outcome)
 {
-	const struct services_page *page = ctx;
+	char *cib = joined_name(folder, "cib.xml"), *conf = joined_name(folder, "corosync.conf");
+	const char *conflict = finding_file_conflicts(cib, outcome->cib_text)     ? cib
+			       : finding_file_conflicts(conf, outcome->conf_text) ? conf
+										  : NULL;
+	int status = conflict ? EXIT_USAGE : finding_file_write(cib, outcome->cib_text);
 
-	tell_write_survived(page->kept, page->file);
+	if (status == 0)
+		status = finding_file_write(conf, outcome->conf_text);
+	if (conflict) {
+		fputs("votesim: --save: ", stderr);
+		put_printable(stderr, conflict);
+		fputs(" was changed or is not votesim's, and nothing is saved: remove it, or name another "
+		      "directory\n",
+		      stderr);
+	}
+	free(cib);
+	free(conf);
+	return status;
 }
 
 /* Each finding, what was survived, and the two files that all of them are played with. */
-static int save_services(const char *folder, struct services_page *page)
+static int save_services(const char *folder, struct tell *tell)
 {
-	int status = write_in(folder, "cib.xml", write_cib, page);
+	int status = save_inputs(folder, tell->outcome);
 
-	if (status == 0)
-		status = write_in(folder, "corosync.conf", write_conf, page);
-	for (uint32_t i = 0; i < page->kept->finding_count && status == 0; i++) {
-		page->finding = &page->kept->findings[i];
-		if (page->finding->file != NULL)
-			status = write_in(folder, strrchr(page->finding->file, '/') + 1, write_scenario, page);
+	for (uint32_t i = 0; i < tell->finding_count && status == 0; i++) {
+		const char *name = tell_file_name(tell, &tell->findings[i]);
+
+		if (name != NULL)
+			status = save_scenario(folder, name, &(struct saved_scenario){tell, &tell->findings[i]});
 	}
-	if (status == 0 && tell_count_survived(page->kept) != 0)
-		status = write_in(folder, "survived.yaml", write_survived, page);
+	if (status == 0 && tell_count_survived(tell) != 0)
+		status = save_scenario(folder, "survived", &(struct saved_scenario){tell, NULL});
 	return status;
 }
 
@@ -267,7 +289,14 @@ static int status_of(const struct services_page *page)
 {
 	const struct tell *tell = page->with ? page->with : &page->now;
 	const struct outcome_story *story;
+	const char *reason = NULL;
 
+	if (tell_count_errors(&page->now, &reason) || tell_count_errors(tell, &reason)) {
+		fputs("votesim: not all runs could be executed: ", stderr);
+		put_printable(stderr, reason);
+		fputc('\n', stderr);
+		return EXIT_USAGE;
+	}
 	if (tell_endless(tell, &story) != NULL)
 		return EXIT_FAILED;
 	if (tell->plays == tell->troubled) {
@@ -282,13 +311,12 @@ static int tell_all(const struct services_command *command, struct services_page
 	const struct outcome_story *story;
 	int status = 0;
 
-	if (command->save_folder != NULL) {
-		tell_name_files(page->kept, command->save_folder);
-		status = save_services(command->save_folder, page);
-	}
-	if (status == 0 && command->report_folder != NULL)
-		status = write_in(command->report_folder, "services.html", write_report, page);
-	if (page->now.plays > page->now.troubled || tell_endless(&page->now, &story) != NULL)
+	if (command->save_folder != NULL)
+		status = save_services(command->save_folder, page->kept);
+	if (command->report_folder != NULL && write_report(command->report_folder, page) != 0)
+		status = EXIT_USAGE;
+	if (page->now.plays > page->now.troubled || page->now.outcome->stopped ||
+	    tell_endless(&page->now, &story) != NULL)
 		print_services(command, page);
 	return status ? status : status_of(page);
 }

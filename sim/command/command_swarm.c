@@ -14,6 +14,7 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
+#include "sim/command/search_messages.h"
 #include "sim/command/swarm_identity.h"
 #include "sim/command/swarm_programs.h"
 #include "sim/command/swarm_told.h"
@@ -395,17 +396,17 @@ static void tell_as_json(const struct swarm_command *command, const struct swarm
 			.steps = scenario ? scenario->step_count : 0,
 			.knows_smallest = true,
 			.smallest = scenario && listed[i].shrunk.minimal,
-			.title = swarm_text_of(put_title, &put),
-			.came = swarm_text_of(put_what_came, &put),
-			.command = swarm_text_of(put_again, &put),
-			.scenario = scenario ? swarm_text_of(put_scenario, &listed[i]) : NULL,
+			.title = written_text(put_title, &put),
+			.came = written_text(put_what_came, &put),
+			.command = written_text(put_again, &put),
+			.scenario = scenario ? written_text(put_scenario, &listed[i]) : NULL,
 		};
 
 		features_name(listed[i].features, features);
 		swarm_json_put(&json, &told);
 		swarm_told_free(&told);
 	}
-	swarm_json_close(&json);
+	swarm_json_close(&json, "");
 }
 
 /* ---- the whole text ---- */
@@ -643,6 +644,8 @@ static int search_cluster(struct swarm_command *command)
 				set.scenarios[0].nodes[i].nodeid, command->path);
 	if (!status)
 		status = cluster_file_starts(command->path, &set.scenarios[0]);
+	if (!status)
+		status = require_votequorum(&set.scenarios[0]);
 	if (!status)
 		status = search_stories(command);
 	scenario_free(&set);

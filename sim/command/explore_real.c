@@ -7,10 +7,12 @@
 
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
+#include "sim/command/finding_files.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
+#include "sim/command/rooted_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/packets.h"
@@ -53,27 +55,32 @@ static void show_progress(void *ctx, uint32_t step, uint32_t node, uint32_t pack
 	fflush(stdout);
 }
 
+static void write_scenario(const void *scenario, FILE *to)
+{
+	struct rooted_scenario rooted;
+
+	rooted_make(scenario, &rooted);
+	(void)scenario_write(&rooted.scenario, NULL, to);
+	rooted_free(&rooted);
+}
+
 static int write_story(const struct explore_real *command, const struct packet_finding *finding)
 {
-	const char *rule = check_rules[finding->verdict.rule].id;
-	char *path;
-	FILE *file;
+	char name[128], *text = written_text(write_scenario, finding->story), *path;
+	int status;
 
-	if (asprintf(&path, "%s/found-%s-%u-%u-%u.yaml", command->folder, rule, finding->step, finding->node + 1,
-		     finding->first) < 0)
-		memory_out();
-	file = output_open(path);
-	if (!file) {
-		int status = cannot_write(path);
-
-		free(path);
-		return status;
+	(void)snprintf(name, sizeof name, "found-%s-%u-%u-%u", check_rules[finding->verdict.rule].id, finding->step,
+		       finding->node + 1, finding->first);
+	path = finding_file_path(command->folder, name, text);
+	status = finding_file_write(path, text);
+	if (status == 0) {
+		fputs("  ", stdout);
+		put_printable(stdout, path);
+		putchar('\n');
 	}
-	(void)scenario_write(finding->story, NULL, file);
-	fputs("  ", stdout);
-	put_printable(stdout, path);
-	putchar('\n');
-	return output_close(file, path);
+	free(path);
+	free(text);
+	return status;
 }
 
 static int tell_finding(const struct explore_real *command, const struct scenario *scenario,
@@ -93,8 +100,10 @@ static int tell_finding(const struct explore_real *command, const struct scenari
 		return write_story(command, finding);
 	if (!is_first)
 		return 0;
-	puts("This scenario shows it, with votesim run --real:\n");
-	(void)scenario_write(finding->story, NULL, stdout);
+	fputs("This scenario shows it, with votesim run", stdout);
+	print_run_options(stdout, scenario, command->programs);
+	puts(":\n");
+	write_scenario(finding->story, stdout);
 	return 0;
 }
 
@@ -124,6 +133,7 @@ static int report_search(const struct explore_real *command, const struct packet
 {
 	const struct scenario *scenario = search->scenario;
 	struct verdicts verdicts;
+	char *warnings;
 	int status = 0;
 
 	if (search->error)
@@ -140,6 +150,9 @@ static int report_search(const struct explore_real *command, const struct packet
 	print_summary(search);
 	if (search->interrupted)
 		return search_error(scenario, "interrupted; --step K explores one step");
+	warnings = baseline_warnings(&search->baseline);
+	print_warnings(warnings);
+	free(warnings);
 	if (search->error_count)
 		return search_error(scenario, search->errors[0].reason);
 	if (!search->finding_count && search->baseline.failures) {

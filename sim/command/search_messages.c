@@ -1,7 +1,15 @@
 #include "sim/command/search_messages.h"
 
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/command/commands.h"
+#include "sim/command/rooted_scenario.h"
+#include "sim/conf/conf.h"
+#include "sim/programs/cib/cib.h"
+#include "sim/programs/node/node_name.h"
 #include "sim/tell/words/verdicts.h"
 
 int search_error(const struct scenario *scenario, const char *reason)
@@ -25,4 +33,117 @@ void print_run_options(FILE *to, const struct scenario *scenario, const struct p
 		fprintf(to, " --speed %u.%03u", live->speed / 1000, live->speed % 1000);
 	else if (live->has_time)
 		fputs(live->time == GROUND_STILL ? " --time still" : " --time running", to);
+}
+
+char *written_text(void (*put)(const void *ctx, FILE *to), const void *ctx)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *to = open_memstream(&text, &size);
+
+	if (!to)
+		memory_out();
+	put(ctx, to);
+	if (fclose(to) != 0)
+		memory_out();
+	return text;
+}
+
+int require_votequorum(const struct scenario *scenario)
+{
+	if (!scenario->conf || scenario->conf->has_quorum || scenario->refusal)
+		return 0;
+	return search_error(scenario, "quorum.provider is missing, so corosync would run without votequorum: write "
+				      "'provider: corosync_votequorum' into the quorum section");
+}
+
+void warn_of_programs(const struct scenario *scenario)
+{
+	if (!scenario_has_programs(scenario))
+		return;
+	fputs("votesim: warning: ", stderr);
+	put_printable(stderr, scenario->path);
+	fputs(": its programs are not started, and the result says nothing about them: votesim swarm --programs "
+	      "tests them\n",
+	      stderr);
+}
+
+struct cib_notes_reading {
+	struct reading reading;
+	const struct scenario *scenario;
+	FILE *to;
+};
+
+static void write_unsimulated(void *ctx)
+{
+	struct cib_notes_reading *notes = ctx;
+	struct reading *reading = &notes->reading;
+	const struct scenario *scenario = notes->scenario;
+	struct cib_node *nodes = take(reading, scenario->node_count, sizeof *nodes);
+	char buffer[NODE_NAME_SIZE];
+	struct cib cib;
+
+	for (uint32_t i = 0; i < scenario->node_count; i++) {
+		const char *name = name_of_node(scenario, i, buffer);
+
+		nodes[i] = (struct cib_node){scenario->nodes[i].nodeid, take_text(reading, name, strlen(name))};
+	}
+	cib_read(reading, reading->path, &cib);
+	cib_rewrite(reading, &cib, nodes, scenario->node_count);
+	for (uint32_t i = 0; i < cib.note_count; i++) {
+		if (cib.notes[i].kind != CIB_LEFT_OUT)
+			continue;
+		fputs("not simulated: ", notes->to);
+		put_printable(notes->to, cib.notes[i].words);
+		fputc('\n', notes->to);
+	}
+}
+
+static void write_cib_warnings(const struct scenario *scenario, FILE *to)
+{
+	struct rooted_scenario rooted;
+	char message[1024];
+	struct cib_notes_reading notes = {
+		.reading = {.variant = "", .message = message, .message_size = sizeof message},
+		.scenario = scenario,
+		.to = to,
+	};
+
+	rooted_make(scenario, &rooted);
+	notes.reading.path = rooted.cib;
+	MAYBE(attempt(&notes.reading, write_unsimulated,
+		      &notes)); /* the run has reported a CIB that cannot be read */
+	arena_free(notes.reading.arena.blocks);
+	rooted_free(&rooted);
+}
+
+static void write_warnings(const void *ctx, FILE *to)
+{
+	const struct run_result *baseline = ctx;
+	const struct scenario_pacemaker *pacemaker = baseline->scenario->pacemaker;
+
+	for (uint32_t i = 0; i < baseline->verdict_count; i++) {
+		if (baseline->verdicts[i].kind != VERDICT_WARNING)
+			continue;
+		fprintf(to, "line %u: ", baseline->verdicts[i].at.line);
+		put_printable(to, baseline->verdicts[i].came);
+		fputc('\n', to);
+	}
+	if (pacemaker && pacemaker->stands_in)
+		write_cib_warnings(baseline->scenario, to);
+	if (baseline->limits) {
+		put_printable(to, baseline->limits);
+		fputc('\n', to);
+	}
+}
+
+char *baseline_warnings(const struct run_result *baseline)
+{
+	return written_text(write_warnings, baseline);
+}
+
+void print_warnings(const char *warnings)
+{
+	for (const char *end; (end = strchr(warnings, '\n')); warnings = end + 1)
+		printf("warning: %.*s\n", (int)(end - warnings), warnings);
 }

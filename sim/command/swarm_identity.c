@@ -10,7 +10,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/xxhash.h"
 #include "sim/command/rooted_scenario.h"
-#include "sim/command/swarm_told.h"
+#include "sim/command/search_messages.h"
 #include "sim/conf/conf.h"
 #include "sim/programs/node/sought.h"
 #include "sim/scenario/write_scenario.h"
@@ -100,7 +100,7 @@ static void write_inputs(const void *ctx, FILE *to)
 uint64_t swarm_identity(const struct swarm_options *options, const struct scenario *scenario,
 			const struct live_settings *live)
 {
-	char *text = swarm_text_of(write_inputs, &(struct swarm_inputs){options, scenario, live});
+	char *text = written_text(write_inputs, &(struct swarm_inputs){options, scenario, live});
 	uint64_t digest = XXH3_64bits(text, strlen(text));
 
 	free(text);

@@ -44,6 +44,7 @@ struct programs_search {
 	uint64_t next, end, done; /* end: of those that can be drawn now */
 	struct learned learned;
 	struct sightings sightings; /* what was new, of all that are played */
+	char *warnings;             /* of the baseline; owned */
 	bool shows_progress;
 	pthread_mutex_t lock;
 };
@@ -408,12 +409,12 @@ static int tell_as_json(const struct programs_search *search, const struct swarm
 		told.title = text_copy(brief);
 		told.came = found_and_why(search->swarm->story, &struck[i].finding.found,
 					  struck[i].finding.found.verdict.came);
-		told.command = swarm_text_of(put_command, &written);
-		told.scenario = swarm_text_of(put_story, &written);
+		told.command = written_text(put_command, &written);
+		told.scenario = written_text(put_story, &written);
 		swarm_json_put(&json, &told);
 		swarm_told_free(&told);
 	}
-	swarm_json_close(&json);
+	swarm_json_close(&json, search->warnings);
 	return count ? EXIT_FAILED : EXIT_HELD;
 }
 
@@ -431,6 +432,7 @@ static int tell_all(struct programs_search *search, struct swarm *found, struct 
 	put_run_title(stdout, swarm->story);
 	printf(": %u finding%s\n", count, count == 1 ? "" : "s");
 	swarm_print_incomplete(found);
+	print_warnings(search->warnings);
 	if (!repeats)
 		puts("Its programs run against a clock that moves: a run may differ from the last.");
 	for (uint32_t i = 0; i < count && status == 0; i++) {
@@ -473,6 +475,7 @@ static int run_baseline(struct programs_search *search)
 		status = search_error(swarm->story, "Pacemaker starts no resource of this CIB, even without faults: "
 						    "votesim explore --cib shows why");
 	}
+	search->warnings = status || is_stopped(search) ? text_copy("") : baseline_warnings(&result);
 	free(error);
 	run_result_free(&result);
 	return status;
@@ -520,7 +523,7 @@ int swarm_programs(const struct swarm_programs *swarm)
 		return search_error(swarm->story,
 				    "no fault can be injected: that needs a step without at or after that "
 				    "begins while a node is up; add \"- wait: 10s\" at the end");
-	if (check_users(&swarm->story, 1) != 0)
+	if (require_votequorum(swarm->story) != 0 || check_users(&swarm->story, 1) != 0)
 		return EXIT_USAGE;
 	if (swarm->folder && output_folder(swarm->folder) != 0)
 		return EXIT_USAGE;
@@ -532,6 +535,7 @@ int swarm_programs(const struct swarm_programs *swarm)
 	if (status == 0)
 		status = play_and_tell(&search, &found);
 	swarm_free(&found);
+	free(search.warnings);
 	around_base_free(&search.base);
 	return status;
 }

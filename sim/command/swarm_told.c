@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/laid_out.h"
@@ -135,18 +136,6 @@ void swarm_put_why(const char *why)
 
 /* ---- JSON ---- */
 
-char *swarm_text_of(void (*put)(const void *ctx, FILE *to), const void *ctx)
-{
-	char *text = NULL;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
-
-	ALWAYS(to != NULL);
-	put(ctx, to);
-	ALWAYS(fclose(to) == 0);
-	return text;
-}
-
 void swarm_told_free(struct swarm_told *told)
 {
 	free(told->title);
@@ -218,8 +207,15 @@ void swarm_json_put(struct json *json, const struct swarm_told *told)
 	json_close(json, '}');
 }
 
-void swarm_json_close(struct json *json)
+void swarm_json_close(struct json *json, const char *warnings)
 {
+	char *lines = text_copy(warnings);
+
+	json_close(json, ']');
+	json_open(json, "warnings", '[');
+	for (char *rest = lines; rest && *rest;)
+		json_text(json, NULL, strsep(&rest, "\n"));
+	free(lines);
 	json_close(json, ']');
 	json_close(json, '}');
 	fputc('\n', json->to);

@@ -45,9 +45,7 @@ void swarm_put_why(const char *why);
 void swarm_told_free(struct swarm_told *told);
 void swarm_json_open(struct json *json, const struct swarm *swarm);
 void swarm_json_put(struct json *json, const struct swarm_told *told);
-void swarm_json_close(struct json *json);
-
-/* What `put` writes, as a text to be freed. */
-char *swarm_text_of(void (*put)(const void *ctx, FILE *to), const void *ctx);
+/* warnings: each ends with a newline. */
+void swarm_json_close(struct json *json, const char *warnings);
 
 #endif

@@ -79,6 +79,7 @@ struct outcome_down { /* a node without power */
 struct outcome_play {
 	uint64_t seed;
 	const char *trouble; /* why it did not come to its end; NULL: it did */
+	bool not_executed;   /* that is an error of votesim or the machine, and says nothing about the cluster */
 	const char *remark;  /* what corosync says to its file, as "corosync-qdevice … ends: …"; NULL: nothing */
 	uint64_t end_ns;
 	uint64_t *event_ns; /* when each event of the story came */

@@ -249,6 +249,7 @@ static void take_play(struct outcome *outcome, struct outcome_story *story, cons
 	const char *trouble = result->words ? result->words : result->stuck;
 
 	play.seed = result->seed;
+	play.not_executed = result->not_executed;
 	play.trouble = trouble ? keep_outcome(outcome, trouble, strlen(trouble) + 1, 1) : NULL;
 	play.remark = play.remark ? keep_outcome(outcome, play.remark, strlen(play.remark) + 1, 1) : NULL;
 	play.event_ns = keep_outcome(outcome, play.event_ns, story->event_count, sizeof *play.event_ns);
@@ -261,27 +262,44 @@ static void take_play(struct outcome *outcome, struct outcome_story *story, cons
 	outcome->virtual_ns += play.end_ns;
 }
 
+/* Memory ran out, and the run has left nothing. */
+static void add_failed_play(struct outcome *outcome, struct outcome_story *story, uint64_t seed)
+{
+	uint64_t *event_ns = arena_alloc(&outcome->memory, story->event_count, sizeof *event_ns);
+
+	if (!event_ns)
+		memory_out();
+	memset(event_ns, 0, story->event_count * sizeof *event_ns);
+	story->plays[story->play_count++] = (struct outcome_play){
+		.seed = seed, .trouble = "memory ran out", .not_executed = true, .event_ns = event_ns};
+}
+
 static void play_story(struct playing *playing, uint32_t number, uint64_t seed)
 {
 	struct outcome *outcome = playing->outcome;
 	struct outcome_story *story = &outcome->stories[number];
 	const struct live_settings live = {.as_is = GROUND_NO_PROGRAM};
-	struct run_options options = {
-		.has_seed = true, .seed = seed, .programs = &live_programs, .program_settings = &live};
+	struct run_options options = {.has_seed = true,
+				      .seed = seed,
+				      .programs = &live_programs,
+				      .program_settings = &live,
+				      .stop = playing->plan->stop};
 	struct run_result result = {0};
 	struct scenario_set set;
 	struct attempted_story attempted = {playing, NULL, &options, &result, false};
 	const struct record_settings record = {outcome, story, &playing->scripts[number], &attempted.is_over};
+	bool has_result;
 
 	read_story(playing, story->scenario, &set);
 	attempted.scenario = set.scenarios;
 	run_watch(&options, &record_watcher, &record);
-	if (memory_lasts(run_story, &attempted)) {
-		pthread_mutex_lock(&playing->lock);
-		if (!is_over(playing))
-			take_play(outcome, story, &result);
-		pthread_mutex_unlock(&playing->lock);
-	}
+	has_result = memory_lasts(run_story, &attempted);
+	pthread_mutex_lock(&playing->lock);
+	if (!is_over(playing) && has_result)
+		take_play(outcome, story, &result);
+	else if (!is_over(playing))
+		add_failed_play(outcome, story, seed);
+	pthread_mutex_unlock(&playing->lock);
 	run_result_free(&result);
 	scenario_free(&set);
 }
@@ -428,7 +446,7 @@ bool outage_play(const struct outage_plan *plan, struct outcome *outcome, char *
 	open_conf(&playing);
 	play_all(&playing);
 	close(playing.conf);
-	outcome->stopped = playing.stops && !playing.is_hopeless;
+	outcome->stopped = is_over(&playing) && !playing.is_hopeless;
 	words = outcome->stopped ? NULL : outage_obstacle(outcome);
 	if (!words)
 		return true;

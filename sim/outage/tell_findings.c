@@ -423,12 +423,31 @@ uint32_t tell_count_mendable(const struct tell *tell)
 	return count;
 }
 
+static bool is_error(const struct outcome_play *play)
+{
+	return play->trouble != NULL && (play->not_executed || play->end_ns == 0);
+}
+
+uint32_t tell_count_errors(const struct tell *tell, const char **reason)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
+		const struct outcome_story *story = &tell->outcome->stories[i];
+
+		for (uint32_t j = 0; j < story->play_count; j++)
+			if (is_error(&story->plays[j]) && count++ == 0)
+				*reason = story->plays[j].trouble;
+	}
+	return count;
+}
+
 const struct outcome_play *tell_endless(const struct tell *tell, const struct outcome_story **story)
 {
 	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
 		*story = &tell->outcome->stories[i];
 		for (uint32_t j = 0; j < (*story)->play_count; j++)
-			if ((*story)->plays[j].trouble != NULL && (*story)->plays[j].end_ns != 0)
+			if ((*story)->plays[j].trouble != NULL && !is_error(&(*story)->plays[j]))
 				return &(*story)->plays[j];
 	}
 	return NULL;

@@ -40,8 +40,8 @@ void tell_html(struct tell *now, struct tell *mended, const char *mends, FILE *f
 
 /* ---- findings as scenarios ---- */
 
-/* Names the file in a folder of each finding that can be mended: a test of the others would fail for ever. */
-void tell_name_files(struct tell *tell, const char *folder);
+/* For its scenario, without .yaml. NULL: nothing can fix the finding, so its test would fail for ever. */
+const char *tell_file_name(struct tell *tell, const struct tell_finding *finding);
 /* The story of a finding, which fails as long as the finding is there. */
 void tell_write_scenario(struct tell *tell, const struct tell_finding *finding, FILE *file);
 /* All that came to a good end, as scenarios that hold; and how many there are. */

@@ -14,13 +14,12 @@
 /* Longer than any start and move of services that take a second, and shorter than the waiting in a story. */
 #define AWAY_MOST_NS (60ull * SECOND_NS)
 
-void tell_name_files(struct tell *tell, const char *folder)
+const char *tell_file_name(struct tell *tell, const struct tell_finding *finding)
 {
-	for (uint32_t i = 0; i < tell->finding_count; i++)
-		if (tell_is_mendable(&tell->findings[i]))
-			tell->findings[i].file = tell_text(tell, "%s/found-%s-%s.yaml", folder,
-							   tell_trouble_id(tell->findings[i].trouble),
-							   tell->outcome->stories[tell->findings[i].story].name);
+	if (!tell_is_mendable(finding))
+		return NULL;
+	return tell_text(tell, "found-%s-%s", tell_trouble_id(finding->trouble),
+			 tell->outcome->stories[finding->story].name);
 }
 
 /* ---- what is expected ---- */

@@ -125,6 +125,8 @@ static inline bool tell_is_mendable(const struct tell_finding *finding)
 	return !finding->waits && finding->trouble != TELL_RESTART;
 }
 uint32_t tell_count_mendable(const struct tell *tell);
+/* Runs that could not be executed; if there are any, *reason is that of the first. */
+uint32_t tell_count_errors(const struct tell *tell, const char **reason);
 /* The first play that the cluster itself kept from its end, as by a daemon that ends again and again; NULL: none. */
 const struct outcome_play *tell_endless(const struct tell *tell, const struct outcome_story **story);
 

@@ -182,17 +182,17 @@ static void a_timeline_tells_who_did_what(void **unused)
 	tell_free(&tell);
 }
 
-static void is_kept_as(struct tell *tell, uint32_t finding, const char *path, const char *expected)
+static void is_kept_as(struct tell *tell, uint32_t finding, const char *name, const char *expected)
 {
 	char *text;
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
 	assert_non_null(file);
-	if (path == NULL)
-		assert_null(tell->findings[finding].file);
+	if (name == NULL)
+		assert_null(tell_file_name(tell, &tell->findings[finding]));
 	else
-		assert_string_equal(tell->findings[finding].file, path);
+		assert_string_equal(tell_file_name(tell, &tell->findings[finding]), name);
 	tell_write_scenario(tell, &tell->findings[finding], file);
 	assert_int_equal(fclose(file), 0);
 	assert_string_equal(text, expected);
@@ -221,10 +221,9 @@ static void older_data_are_kept_as_a_scenario_too(void **unused)
 	with.stories = &told;
 	with.story_count = 1;
 	tell_make(&tell, &with);
-	tell_name_files(&tell, "out");
 	assert_int_equal(tell.finding_count, 1);
 	is_kept_as(
-		&tell, 0, "out/found-old-data-split.yaml",
+		&tell, 0, "found-old-data-split",
 		"# When the two nodes lose each other: bravo takes over disk with older data than alfa has.\n" STORY
 		"    expect: {never_twice: {disk: 1, fs: 1}, never_stale: [disk], away: {disk: {max: 1m}, fs: "
 		"{max: 1m}, "
@@ -379,8 +378,7 @@ static void findings_are_kept_as_scenarios_that_fail(void **unused)
 
 	(void)unused;
 	tell_make(&tell, &outcome);
-	tell_name_files(&tell, "out");
-	is_kept_as(&tell, 0, "out/found-twice-split.yaml",
+	is_kept_as(&tell, 0, "found-twice-split",
 		   "# When the two nodes lose each other: disk and fs run on alfa and bravo at the same time, for as "
 		   "long as "
 		   "that lasts.\n" STORY EXPECTED);

@@ -39,6 +39,17 @@ static void add_endless(struct short_lines *lines)
 				 play->trouble));
 }
 
+static void add_errors(struct short_lines *lines)
+{
+	const char *reason = NULL;
+	uint32_t count = tell_count_errors(lines->tell, &reason);
+
+	if (count)
+		add_short_line(lines, true,
+			       tell_text(lines->tell, "INCOMPLETE: %u run%s could not be executed: %s.", count,
+					 count == 1 ? "" : "s", reason));
+}
+
 /* Then not everything can come back. */
 static bool add_never(struct short_lines *lines)
 {
@@ -214,9 +225,10 @@ struct tell_line *tell_short(struct tell *tell, uint32_t *count)
 {
 	struct short_lines lines = {.tell = tell};
 
-	lines.lines = tell_room(tell, tell->group_count + TELL_TROUBLE_COUNT + 8, sizeof(*lines.lines));
+	lines.lines = tell_room(tell, tell->group_count + TELL_TROUBLE_COUNT + 9, sizeof(*lines.lines));
 	if (tell->outcome->stopped)
 		add_short_line(&lines, true, "INTERRUPTED: there may be more to find than this page tells.");
+	add_errors(&lines);
 	add_left_out(&lines);
 	add_endless(&lines);
 	add_findings(&lines, !add_never(&lines));

@@ -573,7 +573,8 @@ static enum verdict_of_search search_some(struct explain_search *search)
 		if (is_found(search, walk))
 			return SEARCH_FOUND;
 		note_best(search);
-		if (search->full || search->explanation->states + search->seen_count > search->limits->states)
+		if (search->full || search->explanation->states + search->seen_count > search->limits->states ||
+		    (search->limits->stop && atomic_load(search->limits->stop)))
 			return SEARCH_GAVE_UP;
 		if (search->furthest > search->blamed && search->budget != UINT32_MAX)
 			return SEARCH_FURTHER;

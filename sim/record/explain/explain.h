@@ -6,12 +6,15 @@
 #ifndef SIM_RECORD_EXPLAIN_EXPLAIN_H
 #define SIM_RECORD_EXPLAIN_EXPLAIN_H
 
+#include <stdatomic.h>
+
 #include "sim/record/explain/recording.h"
 #include "sim/world/world.h"
 
 struct explain_limits {
-	uint64_t states; /* different ones */
-	uint64_t bytes;  /* that the process may take */
+	uint64_t states;        /* different ones */
+	uint64_t bytes;         /* that the process may take */
+	const atomic_int *stop; /* the search gives up when this is not 0; NULL: never */
 };
 
 struct explained_choice { /* one that did not fall to the lowest */

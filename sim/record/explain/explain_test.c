@@ -62,7 +62,7 @@ static struct explanation explained_within(const char *scenario, const char *tra
 
 static struct explanation explained(const char *scenario, const char *trace, uint64_t states_max)
 {
-	return explained_within(scenario, trace, (struct explain_limits){states_max, 1u << 30});
+	return explained_within(scenario, trace, (struct explain_limits){.states = states_max, .bytes = 1u << 30});
 }
 
 static void the_plain_run_explains_itself(void **state)
@@ -165,7 +165,8 @@ static void little_memory_changes_no_answer(void **state)
 	for (uint64_t seed = 0; seed < 12; seed++) {
 		char *trace = record(race, choice_seeded, seed);
 		struct explanation wide = explained(race, trace, 2000);
-		struct explanation narrow = explained_within(race, trace, (struct explain_limits){2000, 0});
+		struct explanation narrow =
+			explained_within(race, trace, (struct explain_limits){.states = 2000, .bytes = 0});
 
 		assert_int_equal(narrow.found, wide.found);
 		assert_int_equal(narrow.runs, wide.runs);
@@ -186,7 +187,7 @@ static void memory_that_is_used_up(void **state)
 
 	(void)state;
 	spoil(trace, "\"node_expected_votes\":", '9');
-	explanation = explained_within(race, trace, (struct explain_limits){UINT64_MAX, 0});
+	explanation = explained_within(race, trace, (struct explain_limits){.states = UINT64_MAX, .bytes = 0});
 	assert_false(explanation.found);
 	assert_true(explanation.gave_up && explanation.full);
 	assert_in_range(explanation.matched, 1, UINT32_MAX); /* what was found so far */
