@@ -240,6 +240,8 @@ def with_pacemaker(process) -> list[int]:
 def test_a_lost_run_of_services_is_an_error_and_saving_keeps_the_inputs(program, services):
     before = (services / "cib.xml").read_text()
     with started(program, services, *SERVICES, "--save", ".") as process:
+        first = with_pacemaker(process)[0]
+        wait_until(lambda: first not in children(process.pid))
         os.kill(with_pacemaker(process)[0], signal.SIGKILL)
         out, err = process.communicate(timeout=300)
     assert process.returncode == 2 and "INCOMPLETE: 1 run could not be executed" in out and "DOES NOT" not in out, out + err
