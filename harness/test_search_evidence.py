@@ -104,6 +104,11 @@ def test_explore_with_real_daemons_does_not_pass_without_doing_what_was_asked(pr
     assert done.returncode == 2 and words in done.stderr, done.stderr
 
 
+def test_swarm_with_real_daemons_does_not_ignore_the_number_of_nodes(program):
+    done = votesim(program, "swarm", "--real", "--nodes", "5", "--runs", "1")
+    assert done.returncode == 2 and "does not work with --nodes" in done.stderr
+
+
 @pytest.mark.parametrize("command", ["swarm", "explore", "shrink"])
 def test_real_daemons_do_not_allow_the_programs_of_a_scenario(program, tmp_path, command):
     (tmp_path / "s.yaml").write_text(with_program("touch marker"))

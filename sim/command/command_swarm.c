@@ -175,6 +175,9 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 				   command->options.draw.events_max);
 	if (command->path && command->nodes_given)
 		return usage_error("swarm --nodes is for random clusters, and %s has its own nodes", command->path);
+	if (command->programs.corosync && command->nodes_given)
+		return usage_error("swarm --real does not work with --nodes: give a corosync.conf or a scenario for "
+				   "another cluster than three nodes");
 	if (command->versions && (!command->path || is_scenario_path(command->path)))
 		return usage_error("swarm --corosync needs a corosync.conf");
 	if (command->cib && (!command->path || is_scenario_path(command->path)))

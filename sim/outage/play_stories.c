@@ -249,7 +249,7 @@ static void take_play(struct outcome *outcome, struct outcome_story *story, cons
 	const char *trouble = result->words ? result->words : result->stuck;
 
 	play.seed = result->seed;
-	play.not_executed = result->not_executed;
+	play.not_executed = result->not_executed || (trouble && !play.end_ns);
 	play.trouble = trouble ? keep_outcome(outcome, trouble, strlen(trouble) + 1, 1) : NULL;
 	play.remark = play.remark ? keep_outcome(outcome, play.remark, strlen(play.remark) + 1, 1) : NULL;
 	play.event_ns = keep_outcome(outcome, play.event_ns, story->event_count, sizeof *play.event_ns);

@@ -423,11 +423,6 @@ uint32_t tell_count_mendable(const struct tell *tell)
 	return count;
 }
 
-static bool is_error(const struct outcome_play *play)
-{
-	return play->trouble != NULL && (play->not_executed || play->end_ns == 0);
-}
-
 uint32_t tell_count_errors(const struct tell *tell, const char **reason)
 {
 	uint32_t count = 0;
@@ -436,7 +431,7 @@ uint32_t tell_count_errors(const struct tell *tell, const char **reason)
 		const struct outcome_story *story = &tell->outcome->stories[i];
 
 		for (uint32_t j = 0; j < story->play_count; j++)
-			if (is_error(&story->plays[j]) && count++ == 0)
+			if (story->plays[j].not_executed && count++ == 0)
 				*reason = story->plays[j].trouble;
 	}
 	return count;
@@ -447,7 +442,8 @@ const struct outcome_play *tell_endless(const struct tell *tell, const struct ou
 	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
 		*story = &tell->outcome->stories[i];
 		for (uint32_t j = 0; j < (*story)->play_count; j++)
-			if ((*story)->plays[j].trouble != NULL && !is_error(&(*story)->plays[j]))
+			if ((*story)->plays[j].trouble != NULL && (*story)->plays[j].end_ns != 0 &&
+			    !(*story)->plays[j].not_executed)
 				return &(*story)->plays[j];
 	}
 	return NULL;
