@@ -9,7 +9,8 @@ import time
 import jsonschema
 import pytest
 
-from .support import ROOT, votesim
+from .schemas import strict
+from .support import votesim
 from .test_page import conf
 
 RUNS = 3000
@@ -23,8 +24,7 @@ def alone(program):
 
 def report(folder) -> dict:
     told = json.loads((folder / "report.json").read_text())
-    with open(f"{ROOT}/reports/campaign.schema.json", encoding="utf-8") as file:
-        jsonschema.validate(told, json.load(file))
+    jsonschema.validate(told, strict("campaign"))
     return told
 
 
@@ -62,10 +62,12 @@ def test_a_stopped_campaign_goes_on(program, tmp_path, alone, number):
         process.send_signal(number)
         said = process.communicate()[1]
         assert process.returncode == -number
-    assert not (tmp_path / "campaign/report.json").exists()
-    assert number == signal.SIGKILL or "the same command goes on from there" in said
+    if number != signal.SIGKILL:
+        partial = report(tmp_path / "campaign")
+        assert "the same command resumes the campaign" in said and not partial["complete"] and partial["error"] == f"interrupted by {number.name}"
+        assert partial["runs"] > 0 and partial["runs"] + sum(entry["runs"] for entry in partial["not_played"]) == RUNS
     again = votesim(program, *command[1:], cwd=tmp_path)
-    assert "votesim: goes on after " in again.stderr
+    assert "votesim: resuming after " in again.stderr
     assert report(tmp_path / "campaign")["findings"] == alone["findings"]
 
 
@@ -73,7 +75,7 @@ def test_a_folder_of_another_campaign_is_left_alone(program, tmp_path):
     votesim(program, "campaign", "--runs", "50", cwd=tmp_path)
     before = (tmp_path / "campaign/report.json").read_bytes()
     refused = votesim(program, "campaign", "--runs", "50", "--seed", "2", cwd=tmp_path)
-    assert refused.returncode == 2 and refused.stderr == "votesim: campaign has a campaign with other options (none): name another folder with --output\n"
+    assert refused.returncode == 2 and refused.stderr == "votesim: campaign has a campaign with other options (none): name another directory with --output\n"
     assert (tmp_path / "campaign/report.json").read_bytes() == before
 
 
@@ -82,6 +84,9 @@ def test_a_folder_of_another_campaign_is_left_alone(program, tmp_path):
     (["--for", "8"], "--for wants a time of a second or more, such as 8h, 30m or 90s, not '8'"),
     (["--runs", "10", "--nodes", "99"], "--nodes wants N or A..B, 1 to 32, not '99'"),
     (["--runs", "10", "missing.conf"], "missing.conf"),
+    (["--runs", "10", ""], "the name of a file is empty"),
+    (["--runs", "10", "--cib", ""], "--cib wants a file"),
+    (["--runs", "10", "/dev/null"], "save /dev/null to a regular file"),
 ])
 def test_what_cannot_be_is_told_before_anything_is_written(program, tmp_path, arguments, words):
     refused = votesim(program, "campaign", *arguments, cwd=tmp_path)
@@ -89,7 +94,7 @@ def test_what_cannot_be_is_told_before_anything_is_written(program, tmp_path, ar
 
 
 def test_names_of_users_stay_text(program, tmp_path):
-    """In the page, which shows them; the file and what it names travel to where it is played."""
+    """In the page, which shows them."""
     name = "<script>alert(1)<!--campaign-title-->\udce4\x1b[31m.yaml"
     (tmp_path / name).write_text("scenario: <b>x</b>\ncluster: {corosync_conf: corosync.conf}\nsteps: [start: all]\n")
     (tmp_path / "corosync.conf").write_text("totem {\n version: 2\n}\nnodelist {\n node {\n  ring0_addr: 10.0.0.1\n  nodeid: 1\n }\n node {\n"
@@ -117,7 +122,7 @@ def test_several_files_have_campaigns_of_their_own(program, tmp_path):
         assert one["findings"] == len(alone["findings"]) > 0
     page = (tmp_path / "campaign/report.html").read_text()
     assert '<a href="b%20%26%20c-corosync.conf/report.html">b &amp; c/corosync.conf</a>' in page
-    assert "goes on after 300 runs" in votesim(program, "campaign", "--runs", "300", *files, cwd=tmp_path).stderr
+    assert "resuming after 300 runs" in votesim(program, "campaign", "--runs", "300", *files, cwd=tmp_path).stderr
     for refused, words in (([files[0]], "has a campaign of several files"), ([files[0], "./a/corosync.conf"], "./a/corosync.conf is given twice"),
                            ([*files, "missing.conf"], "missing.conf")):
         run = votesim(program, "campaign", "--runs", "300", *refused, cwd=tmp_path)

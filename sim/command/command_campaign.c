@@ -1,17 +1,19 @@
 /*
- * votesim campaign: random stories for a night, on many machines. Programs of Python hand out the runs, each of which
- * votesim swarm plays; here the command line is read, and they are started.
+ * votesim campaign: overnight fuzzing, on many machines. This parses the command line and starts the Python programs of
+ * sim/search/campaign, which distribute ranges of runs to votesim swarm.
  */
 #include <errno.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/shell_word.h"
+#include "sim/command/campaign_inputs.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
 
@@ -51,16 +53,45 @@ static void add_option(struct words *words, const char *name, const char *value)
 	add_word(words, word);
 }
 
+static void add_number_option(struct words *words, const char *name, uint64_t number)
+{
+	char text[24];
+
+	(void)snprintf(text, sizeof text, "%llu", (unsigned long long)number);
+	add_option(words, name, text);
+}
+
+/* An empty value is what a shell makes of a variable that is not set. */
+static int take_text_option(struct campaign *campaign, const struct option_given *given, const char *wanted)
+{
+	if (!*given->text)
+		return bad_value(given, wanted);
+	add_option(&campaign->own, option_table[given->option].name, given->text);
+	return 0;
+}
+
+/* Other errors of a file are reported by swarm. */
+static int check_rereadable(const char *path)
+{
+	struct stat about;
+
+	if (!*path)
+		return usage_error("campaign: the name of a file is empty");
+	if (strcmp(path, "-") == 0)
+		return usage_error("campaign reads its file more than once: name one, not standard input");
+	if (stat(path, &about) == 0 && !S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode))
+		return usage_error("campaign reads its file more than once: save %s to a regular file", path);
+	return 0;
+}
+
 static int take_time(struct campaign *campaign, const struct option_given *given)
 {
 	const char *unit;
 	uint64_t ns;
-	char seconds[24];
 
 	if (amount_duration(given->text, &ns, &unit) != AMOUNT_OK || ns < NS_PER_SECOND)
 		return bad_value(given, "a time of a second or more, such as 8h, 30m or 90s");
-	(void)snprintf(seconds, sizeof seconds, "%llu", (unsigned long long)(ns / NS_PER_SECOND));
-	add_option(&campaign->own, "for", seconds);
+	add_number_option(&campaign->own, "for", ns / NS_PER_SECOND);
 	campaign->ends = true;
 	return 0;
 }
@@ -74,18 +105,17 @@ static int take_campaign_option(void *ctx, const struct option_given *given)
 		return take_time(campaign, given);
 	case OPTION_CAMPAIGN_RUNS:
 		campaign->ends = true;
-		/* fallthrough */
-	case OPTION_SCHEDULER:
-	case OPTION_CAMPAIGN_FOLDER:
-		if (!*given->text) /* as a shell gives a variable that is not set */
-			return bad_value(given, given->option == OPTION_SCHEDULER
-							? "an address, such as tcp://HOST:8786"
-							: "a folder");
-		/* fallthrough */
-	case OPTION_AROUND_CIB:
-	case OPTION_CAMPAIGN_JOBS:
-		add_option(&campaign->own, option_table[given->option].name, given->text);
+		add_number_option(&campaign->own, "runs", given->number);
 		return 0;
+	case OPTION_CAMPAIGN_JOBS:
+		add_number_option(&campaign->own, "jobs", given->number);
+		return 0;
+	case OPTION_SCHEDULER:
+		return take_text_option(campaign, given, "an address, such as tcp://HOST:8786");
+	case OPTION_CAMPAIGN_FOLDER:
+		return take_text_option(campaign, given, "a folder");
+	case OPTION_AROUND_CIB:
+		return take_text_option(campaign, given, "a file") ? EXIT_USAGE : check_rereadable(given->text);
 	default:
 		add_option(&campaign->swarm, option_table[given->option].name, given->text);
 		return 0;
@@ -137,11 +167,10 @@ static int check_and_start(struct campaign *campaign, int argc, char **argv)
 {
 	int status = take_options(COMMAND_CAMPAIGN, argc, argv, take_campaign_option, campaign);
 
+	for (int i = optind; i < argc && !status; i++)
+		status = check_rereadable(argv[i]);
 	if (status)
 		return status;
-	for (int i = optind; i < argc; i++)
-		if (strcmp(argv[i], "-") == 0)
-			return usage_error("campaign reads its file more than once: name one, not standard input");
 	if (!campaign->ends)
 		return usage_error("campaign wants to know its end: --runs N, or --for 8h");
 	for (int i = optind; i < argc; i++)
@@ -152,8 +181,11 @@ static int check_and_start(struct campaign *campaign, int argc, char **argv)
 int command_campaign(int argc, char **argv)
 {
 	struct campaign campaign = {.ends = false};
-	int status = check_and_start(&campaign, argc, argv);
+	int status;
 
+	if (argc > 1 && strcmp(argv[1], CAMPAIGN_DESCRIBE) == 0)
+		return campaign_describe_inputs(argc - 2, argv + 2);
+	status = check_and_start(&campaign, argc, argv);
 	free_words(&campaign.own);
 	free_words(&campaign.swarm);
 	return status;

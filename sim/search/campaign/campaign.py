@@ -7,178 +7,174 @@ usage: campaign.py --program=VOTESIM --called=NAME [--input=FILE]... [--runs=N] 
 from __future__ import annotations
 
 import argparse
-import hashlib
 import json
 import os
-import re
+import shlex
 import signal
-import subprocess
 import sys
-import tempfile
 import time
+from dataclasses import replace
 from typing import Any
 
 import clusters
 import report
-import votesim_shard
 from generations import Generations
-from hand_out import NO_END, Goal, HandOut
-from kept import Kept, Refused, printable
+from hand_out import Expected, Goal, HandOut, search_identity
+from inputs import Changed, Inputs
+from interrupts import Stopped
+from kept import Kept, State
 from machines import Machines, Scheduler, ThisMachine
+from ranges import NO_END, gaps
+from report import ERROR, FAILED, PASSED
+from terminal import Refused, StatusLine, count, say, warn, write
+from votesim_shard import Finished, Job, Scratch, one_line
 
-INPUT_MAX = 64 << 20  # bytes that travel with each range
-HELD, USAGE = 0, 2
-TELL_EVERY = 60.0  # seconds, where there is no terminal
-CIB_THERE = "cib/cib.xml"  # where workers have it
-
-
-class Stopped:
-    """The first signal ends the campaign in good order, the second at once."""
-
-    def __init__(self) -> None:
-        self.by = 0
-        for number in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-            signal.signal(number, self._take)
-
-    def _take(self, number: int, _frame: object) -> None:
-        self.by = number
-        signal.signal(number, signal.SIG_DFL)
-
-    def __call__(self) -> bool:
-        return self.by != 0
-
-    def end(self) -> None:
-        """So that whoever waits sees why the program ended."""
-        signal.signal(self.by, signal.SIG_DFL)
-        os.kill(os.getpid(), self.by)
+SHRINK_SECONDS = 2.0, 4.0  # after a signal: until shrinking is asked to end, and until it is killed
+PATH_OPTIONS = "--real=", "--share="
 
 
-class Progress:
-    """One line that changes, or on no terminal one a minute."""
+class SwarmFailed(Exception):
+    """Its own message has been printed."""
 
-    def __init__(self, of: str) -> None:
-        self.of = of
-        self.is_terminal = sys.stderr.isatty() and os.environ.get("TERM") != "dumb"
-        self.every = 0.5 if self.is_terminal else TELL_EVERY
-        self.next = time.monotonic() + self.every
-
-    def tell(self, line: str) -> None:
-        self.clear()
-        print(f"votesim: {printable(self.of + line)}", file=sys.stderr, flush=True)
-
-    def clear(self) -> None:
-        if self.is_terminal:
-            print("\r\033[K", end="", file=sys.stderr, flush=True)
-
-    def __call__(self, work: HandOut, seconds: float) -> None:
-        if time.monotonic() < self.next:
-            return
-        self.next = time.monotonic() + self.every
-        runs = work.kept.runs()
-        workers = [worker for worker in work.workers.values() if worker.state == "good"]
-        speed = sum(worker.speed * worker.jobs for worker in workers)
-        of = f" of {work.goal.runs:,}" if work.goal.runs != NO_END else ""
-        seconds_left = min(work.goal.seconds - seconds, work.left() / speed if speed else float("inf"))
-        left = f", {told_time(seconds_left)} left" if seconds_left != float("inf") else ""
-        line = f"{runs:,}{of} runs, {speed:,.0f} a second, {len(workers)} worker{'s' * (len(workers) != 1)}, {len(work.kept.causes)} kinds of findings{left}"
-        if self.is_terminal:
-            print(f"\r\033[K{printable(self.of)}{line}", end="", file=sys.stderr, flush=True)
-        else:
-            self.tell(line)
+    def __init__(self, status: int) -> None:
+        self.status = status
 
 
-def told_time(seconds: float) -> str:
-    whole = max(0, int(seconds))
-    hours, minutes = divmod(whole // 60, 60)
-    return f"{hours} h {minutes} min" if hours else f"{minutes} min" if minutes else f"{whole} s"
+class Campaign:
+    """Of one file, or of random clusters."""
 
+    def __init__(self, options: argparse.Namespace, stopped: Stopped) -> None:
+        self.options, self.stopped = options, stopped
+        self.line = StatusLine(f"{options.input}: " if len(options.inputs) > 1 else "")
+        self.file = ["--", options.input] if options.input else []
+        with Scratch() as scratch:
+            self.version = self._votesim(scratch, "--version").stdout.strip()
+            description = json.loads(self._votesim(scratch, "campaign", "--describe-inputs", *options.searched, *self.file).stdout)
+        self.inputs = Inputs(options.input, options.cib, description, options.top)
 
-# ---- inputs ----
+    def _votesim(self, scratch: Scratch, *arguments: str) -> Finished:
+        """A command that must succeed; its errors are the campaign's."""
+        done = scratch.run([self.options.called, *arguments], lambda: signal.SIGKILL if self.stopped() else 0, executable=self.options.program)
+        if done.status == PASSED:
+            return done
+        if done.status not in (FAILED, ERROR) or not done.stderr:
+            raise Refused(f"{self.line.prefix}the trial run failed: {done.reason()}")
+        write(sys.stderr, as_campaign(done.stderr))
+        raise SwarmFailed(done.status)
 
-def files_of(path: str) -> dict[str, tuple[bytes, int]]:
-    """The file, and what it names in its folder: these travel to the workers."""
-    folder = os.path.dirname(os.path.abspath(path))
-    with open(path, "rb") as file:
-        text = file.read()
-    names = [os.path.basename(path)]
-    if path.endswith((".yaml", ".yml")):
-        for word in sorted(set(re.findall(r"[\w.+@%/-]+", text.decode(errors="replace")))):
-            name = os.path.normpath(word)
-            if name.startswith(("/", "..")) or name == ".":
-                continue
-            there = os.path.join(folder, name)
-            if os.path.isfile(there):
-                names.append(name)
-            elif os.path.isdir(there):
-                names += [os.path.relpath(os.path.join(base, entry), folder) for base, _, entries in os.walk(there) for entry in entries]
-    files: dict[str, tuple[bytes, int]] = {}
-    for name in names:
-        there = os.path.join(folder, name)
-        if not os.path.isfile(there) or name in files:
-            continue
-        if sum(len(content) for content, _ in files.values()) + os.path.getsize(there) > INPUT_MAX:
-            raise Refused(f"{path} names more than {INPUT_MAX >> 20} MiB of files in its folder: put it into a folder with what it needs")
-        with open(there, "rb") as file:
-            files[name] = file.read(), os.stat(there).st_mode & 0o777
-    return files
+    def prepare(self) -> None:
+        """A trial run shows what is wrong with the file, an option or the build, before anything is written."""
+        options = self.options
+        self.job = self.inputs.copy(options.swarm) if options.scheduler else Job(tuple(options.searched), options.input)
+        with Scratch() as scratch:
+            done = self._votesim(scratch, "swarm", *options.searched, "--runs=1", f"--findings={scratch.file('findings')}", *self.file)
+            findings = scratch.read("findings")
+        write(sys.stderr, as_campaign(done.stderr))
+        self.inputs.drop_outputs()
+        generations = Generations(findings)
+        self.generations = generations if generations.all else None
+        self.expected = Expected(self.version, search_identity(findings), {label: self.inputs.digests[label] for label in self.inputs.builds})
+        same_anywhere = ["--real" if word.startswith("--real=") else word for word in options.swarm]  # a build is known by its digest
+        self.kept = Kept(options.output, options.program, State(self.version, same_anywhere, self.inputs.digests), self.inputs.difference)
 
+    def open(self) -> None:
+        self.kept.open()
+        self.kept.state.digests = self.inputs.keep_only(self.kept.state.digests)
 
-def all_files(options: argparse.Namespace) -> dict[str, tuple[bytes, int]]:
-    files = files_of(options.input) if options.input else {}
-    if options.cib:
-        with open(options.cib, "rb") as file:
-            files[CIB_THERE] = file.read(), 0o600  # it may have passwords
-    return files
+    def _check_inputs(self) -> None:
+        outputs = self.inputs.check()
+        if outputs:
+            self.kept.save()
+            others = f" and {count(len(outputs) - 1, 'other file')}" if len(outputs) > 1 else ""
+            self.line.note(f"{outputs[0]}{others} changed during the campaign: taken for output of its programs, and no longer checked")
 
+    def _execute(self, machines: Machines) -> None:
+        job = replace(self.job, learned=None if self.generations is None else "")
+        work = HandOut(machines, self.kept, job, self.expected, Goal(self.options.runs, self.options.seconds), self.stopped, self.line.note,
+                       self.generations, self._check_inputs)
+        try:
+            work.run(lambda: self.line.show(work.status()) if self.line.is_due() else None)
+        finally:
+            self.line.clear()
+            self.kept.save()
 
-def digest(files: dict[str, tuple[bytes, int]]) -> str:
-    whole = hashlib.sha256()
-    for name, (content, _) in sorted(files.items()):
-        whole.update(f"{name}\0{len(content)}\0".encode(errors="surrogateescape") + content)
-    return whole.hexdigest()
+    def _shrink_signal(self) -> int:
+        waited = time.monotonic() - self.stopped.since if self.stopped() else 0
+        return signal.SIGKILL if waited > SHRINK_SECONDS[1] else signal.SIGTERM if waited > SHRINK_SECONDS[0] else 0
 
-
-# ---- votesim here ----
-
-def swarm(options: argparse.Namespace, *more: str) -> list[str]:
-    return [options.called, "swarm", *options.searched, *more, *(["--", options.input] if options.input else [])]
-
-
-def try_here(options: argparse.Namespace) -> tuple[int, str, Generations | None]:
-    """A first run shows what is wrong with the file or an option. The exit status, the digest of votesim's rules, and the generations
-    in which a search learns; None: votesim cannot tell what such a run has covered."""
-    with tempfile.TemporaryDirectory(prefix="votesim-campaign-") as folder:
-        found = os.path.join(folder, "findings")
-        done = subprocess.run(swarm(options, "--runs=1", f"--findings={found}"), executable=options.program,
-                              stderr=subprocess.PIPE, text=True, errors="replace", check=False)
-        if done.returncode == 0:
-            with open(found, encoding="ascii") as file:
-                findings = file.read()
-            generations = Generations(findings)
-            return 0, findings.split(" ", 2)[1], generations if generations.all else None
-    sys.stderr.write(done.stderr.replace(" swarm --help'", " campaign --help'").replace("votesim: swarm", "votesim: campaign", 1))
-    return done.returncode if done.returncode > 0 else USAGE, "", None
-
-
-def make_small(options: argparse.Namespace, findings: str, stopped: Stopped) -> dict[str, Any] | None:
-    """The findings as votesim swarm tells them, each as a small scenario; None: that was stopped."""
-    with tempfile.TemporaryFile("w+", encoding="utf-8", errors="surrogateescape") as told:
-        command = swarm(options, f"--tell={findings}", "--format=json")
-        with subprocess.Popen(command, executable=options.program, stdout=told, start_new_session=True) as process:
-            while process.poll() is None:
-                if stopped():
-                    votesim_shard.end(process)
-                    process.wait()
-                    return None
-                time.sleep(0.02)
-        if process.returncode not in (0, 1):
-            raise Refused("votesim swarm could not tell what was found")
-        told.seek(0)
-        result: dict[str, Any] = json.load(told)
+    def _shrink(self) -> dict[str, Any]:
+        """The JSON of votesim swarm: the findings, each with a small scenario."""
+        if not self.kept.runs():
+            return {"runs": 0, "findings": []}
+        self._check_inputs()
+        command = [self.options.called, "swarm", *self.options.searched, f"--tell={self.kept.join()}", "--format=json", *self.file]
+        with Scratch() as scratch:
+            done = scratch.run(command, self._shrink_signal, executable=self.options.program)
+        self._check_inputs()
+        try:
+            result: dict[str, Any] = json.loads(done.stdout)
+        except ValueError:
+            result = {}
+        if not result or done.status not in (PASSED, FAILED) and not self.stopped():
+            raise Refused(f"the findings cannot be shrunk: {done.reason()}")
+        if result["runs"] != self.kept.runs():
+            raise Refused(f"{self.kept.parts} is damaged: it has the results of {count(result['runs'], 'run')}, not of {self.kept.runs():,}")
         return result
 
+    def _unshrunk(self) -> dict[str, Any]:
+        """In place of swarm's JSON: only the commands that show the findings."""
+        options = self.options
+        commands = [shlex.join([options.called, "swarm", *options.searched, f"--run={name}", *self.file[1:]]) for name in self.kept.finding_runs()]
+        return {"runs": self.kept.runs(), "findings": [], "unshrunk": commands}
 
-# ---- the whole ----
+    def _not_executed(self, error: str) -> list[tuple[int, int, str]]:
+        """With --for, runs that were never attempted are not missing."""
+        troubles = self.kept.troubles()
+        is_limited_by_runs = self.options.runs != NO_END and self.kept.state.seconds < self.options.seconds
+        taken = [*self.kept.done, *((first, end) for first, end, _ in troubles)]
+        why = "the campaign ended early" if error else "drawn from the results of earlier runs, which are missing"
+        return sorted([*troubles, *((*gap, why) for gap in gaps(taken, 0, self.options.runs if is_limited_by_runs else 0))])
+
+    def run(self, machines: Machines) -> tuple[int, str]:
+        """The exit status, and the error that ended the campaign early. Whatever results there are get a report."""
+        kept, error = self.kept, ""
+        for directory in self.inputs.too_large:
+            self.line.note(f"{directory} is large: only those of its files that commands name are checked for changes")
+        if kept.done:
+            self.line.note(f"resuming after {count(kept.runs(), 'run')}, which {self.options.output} has")
+        before = kept.runs(), kept.troubles()
+        try:
+            self._execute(machines)
+        except Changed as problem:
+            return ERROR, str(problem)
+        except Refused as problem:
+            error = str(problem)
+        has_nothing_new = (kept.runs(), kept.troubles()) == before and bool(kept.output.find("report", ".json") or not kept.runs())
+        if has_nothing_new and (error or self.stopped()):
+            return ERROR, error
+        if not error and not self.stopped() and kept.runs():
+            self.line.note(f"{count(kept.runs(), 'run')} executed; shrinking the findings")
+        try:
+            result = self._shrink()
+        except Changed as problem:
+            return ERROR, str(problem)
+        except Refused as problem:
+            error, result = error or str(problem), self._unshrunk()
+        if has_nothing_new and (error or self.stopped()):  # the earlier report is the better one
+            return ERROR, error
+        reason = f"interrupted by {signal.Signals(self.stopped.by).name}" if self.stopped() else error
+        return report.write(self.options, self.version, kept, result, self._not_executed(reason), reason), error
+
+
+def as_campaign(message: str) -> str:
+    return message.replace(" swarm --help'", " campaign --help'").replace("votesim: swarm", "votesim: campaign", 1)
+
+
+def with_absolute_path(word: str) -> str:
+    """Workers have another current directory."""
+    option, _, value = word.partition("=")
+    return f"{option}={os.path.realpath(value)}" if word.startswith(PATH_OPTIONS) and value and not os.path.isabs(value) else word
+
 
 def read_command_line() -> argparse.Namespace:
     parser = argparse.ArgumentParser(allow_abbrev=False)
@@ -190,87 +186,71 @@ def read_command_line() -> argparse.Namespace:
     parser.add_argument("--scheduler")
     parser.add_argument("--output", default="campaign")
     parser.add_argument("--jobs", type=int, default=len(os.sched_getaffinity(0)))
-    parser.add_argument("--cib", default="")
+    parser.add_argument("--cib")
     parser.add_argument("swarm", nargs="*")
     options = parser.parse_args()
+    options.swarm = [with_absolute_path(word) for word in options.swarm]
     options.searched = [*options.swarm, *([f"--cib={options.cib}"] if options.cib else [])]  # with the file as it is called here
+    options.input, options.top = "".join(options.inputs[:1]), options.output
     return options
 
 
-def play(options: argparse.Namespace, rules: str, generations: Generations | None, stopped: Stopped) -> int:
-    """The campaign of one file, or of random clusters."""
-    progress = Progress(f"{options.input}: " if len(options.inputs) > 1 else "")
-    files = all_files(options)
-    version = votesim_shard.version(options.program)
-    machines: Machines = ThisMachine(options.program, options.jobs)
-    if options.scheduler:
-        machines = Scheduler(options.scheduler)
-    try:
-        kept = Kept(options.output, options.program, {"votesim": f"{version}, rules {rules}", "options": options.swarm, "input": digest(files)})
-        kept.save()
-        if kept.done:
-            progress.tell(f"goes on after {kept.runs():,} runs, which {options.output} has")
-        arguments = (*options.swarm, *([f"--cib={CIB_THERE}"] if options.cib else []))
-        job = votesim_shard.Job(arguments, os.path.basename(options.input), files, 0, 1, 0, learned=None if generations is None else "")
-        work = HandOut(machines, kept, job, (version, rules), Goal(options.runs, options.seconds), stopped, progress.tell, generations)
-        try:
-            work.run(progress)
-        finally:
-            progress.clear()
-            kept.save()
-    finally:
-        machines.close()
-    result = None
-    if not stopped():
-        progress.tell(f"{kept.runs():,} runs are played; findings are made small")
-        result = make_small(options, kept.join(), stopped)
-    if result is None:
-        progress.tell(f"stopped after {kept.runs():,} runs; the same command goes on from there")
-        return USAGE
-    return report.write(options, version, kept, result)
+def run_all(options: argparse.Namespace, campaigns: list[Campaign], machines: Machines, stopped: Stopped) -> int:
+    """Nothing is written before all files and directories are known to be good."""
+    for campaign in campaigns:
+        campaign.prepare()
+    for campaign in campaigns:
+        campaign.open()
+    statuses: list[int] = []
+    error = ""
+    for campaign in campaigns:
+        if error or stopped():
+            break
+        if statuses:
+            say("")
+        status, error = campaign.run(machines)
+        statuses.append(status)
+    if len(campaigns) > 1:
+        clusters.write(options, campaigns[0].version, [(campaign.options.input, campaign.kept) for campaign in campaigns], statuses)
+    if stopped():
+        warn(f"stopped after {count(sum(campaign.kept.runs() for campaign in campaigns), 'run')}; the same command resumes the campaign")
+    elif error:
+        raise Refused(error)
+    return max(statuses, default=ERROR)
 
 
 def run(options: argparse.Namespace, stopped: Stopped) -> int:
-    """Nothing is played before all files are known to be good."""
-    if len(options.inputs) > 1:
-        campaigns = clusters.each(options)
-    else:
-        options.input = "".join(options.inputs)
-        campaigns = [options]
-    tried = []
-    for one in campaigns:
-        status, rules, generations = try_here(one)
-        if status:
-            return status
-        tried.append((one, rules, generations))
-    status = HELD
-    for number, (one, rules, generations) in enumerate(tried):
-        if number:
-            print()
-        came = play(one, rules, generations, stopped)
-        if came == USAGE:
-            return came
-        status = max(status, came)
-    if len(campaigns) > 1:
-        clusters.write(options, campaigns)
-    return status
+    campaigns = [Campaign(one, stopped) for one in (clusters.each(options) if len(options.inputs) > 1 else [options])]
+    machines: Machines = ThisMachine(options.program, options.jobs)
+    if options.scheduler:
+        machines = Scheduler(options.scheduler, stopped)
+    try:
+        return run_all(options, campaigns, machines, stopped)
+    finally:
+        machines.close()
 
 
 def main() -> int:
-    options = read_command_line()
+    """Python's own status for an exception is 1, which here would mean a finding."""
     stopped = Stopped()
+    options = read_command_line()
+    status, error = ERROR, ""
     try:
         status = run(options, stopped)
+    except SwarmFailed as failed:
+        status = failed.status
     except Refused as problem:
-        print(f"votesim: {printable(str(problem))}", file=sys.stderr)
-        status = USAGE
+        error = str(problem)
     except OSError as problem:
-        print(f"votesim: {printable(str(problem.filename or options.output))}: {problem.strerror}", file=sys.stderr)
-        status = USAGE
+        error = f"{problem.filename or options.output}: {problem.strerror or problem}"
+    except Exception as problem:
+        error = f"campaign: internal error: {one_line(repr(problem))}"
     if stopped():
         stopped.end()
+    if error:
+        warn(error)
     return status
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    os._exit(main())  # all output is flushed; Dask's exit handlers would wait for a scheduler that is gone

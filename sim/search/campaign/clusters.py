@@ -1,9 +1,10 @@
-"""A campaign of several files: each has a campaign of its own, in a folder of its own, and one report leads to all of them."""
+"""A campaign of several files: each has a campaign of its own, in a directory of its own, and one report leads to all of them."""
 
 from __future__ import annotations
 
 import argparse
 import copy
+import itertools
 import json
 import os
 import shlex
@@ -12,9 +13,11 @@ from html import escape
 from typing import Any
 from urllib.parse import quote
 
-from hand_out import NO_END
-from kept import STATE, Refused, printable, write_whole
-from report import count, fill, outlook, what_is_defect
+from kept import STATE, Kept
+from output import ELSEWHERE, Output
+from ranges import NO_END
+from report import ERROR, UNKNOWN_OUTLOOK, fill, outlook, what_is_defect
+from terminal import Refused, count, say
 
 
 def folders(paths: list[str]) -> list[str]:
@@ -32,44 +35,61 @@ def folders(paths: list[str]) -> list[str]:
 def each(options: argparse.Namespace) -> list[argparse.Namespace]:
     """The campaign of each file: so many runs each, or the time in equal parts."""
     if os.path.exists(os.path.join(options.output, STATE)):
-        raise Refused(f"{options.output} has the campaign of one file: name another folder with --output")
+        raise Refused(f"{options.output} has the campaign of one file: {ELSEWHERE}")
+    Output(options.output)  # refuses a foreign record before any run
     campaigns: list[argparse.Namespace] = []
     for path, folder in zip(options.inputs, folders(options.inputs)):
         if any(os.path.realpath(path) == os.path.realpath(other.input) for other in campaigns):
             raise Refused(f"{path} is given twice")
+        if os.path.isfile(os.path.join(options.output, folder)):  # the input itself, with -o .
+            folder += ".campaign"
         one = copy.copy(options)
         one.input, one.output, one.seconds = path, os.path.join(options.output, folder), options.seconds / len(options.inputs)
         campaigns.append(one)
     return campaigns
 
 
-def told(options: argparse.Namespace, campaigns: list[argparse.Namespace]) -> dict[str, Any]:
+def summary(path: str, kept: Kept, status: int) -> dict[str, Any]:
+    """Of one file, from its last report. One that was not reached before an error or a signal may have none."""
+    report: dict[str, Any] = {"runs": 0, "findings": [], "expected_new_findings": 0}
+    if name := kept.output.find("report", ".json"):
+        with open(kept.output.path(name), encoding="utf-8") as file:
+            report = json.load(file)
+    return {
+        "input": path,
+        "folder": os.path.basename(kept.directory),
+        "report": kept.output.find("report", ".html") or None,
+        "complete": status != ERROR,
+        "runs": report["runs"],
+        "findings": len(report["findings"]),
+        "defects": sum(found["defect"] for found in report["findings"]),
+        "expected_new_findings": report["expected_new_findings"],
+    }
+
+
+def as_json(options: argparse.Namespace, version: str, campaigns: list[tuple[str, Kept]], statuses: list[int]) -> dict[str, Any]:
     """report.json"""
-    reports = []
-    for one in campaigns:
-        with open(os.path.join(one.output, "report.json"), encoding="utf-8") as file:
-            reports.append(json.load(file))
+    rows = [summary(path, kept, status) for (path, kept), status in zip(campaigns, itertools.chain(statuses, itertools.repeat(ERROR)))]
     end = [f"--runs={options.runs}"] if options.runs != NO_END else [f"--for={options.seconds:.0f}s"]
     return {
-        "votesim": reports[0]["votesim"],
+        "votesim": version,
         "command": shlex.join([options.called, "campaign", *end, *options.searched, *options.inputs]),
-        "runs": sum(report["runs"] for report in reports),
-        "seconds": round(sum(report["seconds"] for report in reports), 1),
-        "expected_new_findings": sum(report["expected_new_findings"] for report in reports),
-        "campaigns": [{
-            "input": one.input,
-            "folder": os.path.basename(one.output),
-            "runs": report["runs"],
-            "findings": len(report["findings"]),
-            "defects": sum(found["defect"] for found in report["findings"]),
-            "expected_new_findings": report["expected_new_findings"],
-        } for one, report in zip(campaigns, reports)],
+        "complete": all(one["complete"] for one in rows),
+        "runs": sum(one["runs"] for one in rows),
+        "seconds": round(sum(kept.state.seconds for _, kept in campaigns), 1),
+        "expected_new_findings": sum(one["expected_new_findings"] for one in rows),
+        "campaigns": rows,
     }
 
 
 def row(one: dict[str, Any]) -> str:
     numbers = "".join(f'<td class="number">{one[key]:,}</td>' for key in ("runs", "findings", "defects", "expected_new_findings"))
-    return f'<tr><td><a href="{quote(os.fsencode(one["folder"]))}/report.html">{escape(one["input"])}</a></td>{numbers}</tr>'
+    name = f'<a href="{quote(os.fsencode(one["folder"]))}/{one["report"]}">{escape(one["input"])}</a>' if one["report"] else escape(one["input"])
+    return f"<tr><td>{name}</td>{numbers}</tr>" if one["complete"] else f'<tr class="never"><td>{name} (incomplete)</td>{numbers}</tr>'
+
+
+def incomplete(report: dict[str, Any]) -> str:
+    return f"Incomplete: {', '.join(one['input'] for one in report['campaigns'] if not one['complete'])}."
 
 
 def page(report: dict[str, Any]) -> str:
@@ -79,18 +99,22 @@ def page(report: dict[str, Any]) -> str:
         "title": f"Campaign: {len(report['campaigns'])} files",
         "command": escape(report["command"]),
         "summary": f"{count(report['runs'], 'run')} in {report['seconds']:,.0f} s: {count(found, 'finding')}, {what_is_defect(defects)}.",
-        "outlook": outlook(found, report["expected_new_findings"]),
+        "incomplete": "" if report["complete"] else f'<p class="never">{escape(incomplete(report))}</p>',
+        "outlook": outlook(found, report["expected_new_findings"]) if report["complete"] else UNKNOWN_OUTLOOK,
         "picture": "",
         "findings": f"<table><thead><tr><th>file</th>{heads}</tr></thead><tbody>{''.join(map(row, report['campaigns']))}</tbody></table>",
         "covered": "",
-        "not-played": "",
+        "not-executed": "",
         "version": escape(report["votesim"]),
     })
 
 
-def write(options: argparse.Namespace, campaigns: list[argparse.Namespace]) -> None:
-    """The report that leads to the others."""
-    report = told(options, campaigns)
-    write_whole(os.path.join(options.output, "report.json"), json.dumps(report, indent=1) + "\n")
-    write_whole(os.path.join(options.output, "report.html"), page(report))
-    print(printable(f"\nAll {len(campaigns)} files: {os.path.join(options.output, 'report.html')}"), flush=True)
+def write(options: argparse.Namespace, version: str, campaigns: list[tuple[str, Kept]], statuses: list[int]) -> None:
+    """The report that links to the others. `statuses` are of the campaigns that were reached."""
+    report, output = as_json(options, version, campaigns, statuses), Output(options.output)
+    output.add("report.json", json.dumps(report, indent=1) + "\n")
+    html = output.add("report.html", page(report))
+    output.commit()
+    if not report["complete"]:
+        say(f"\n{incomplete(report)}")
+    say(f"\nAll {len(campaigns)} files: {output.path(html)}")

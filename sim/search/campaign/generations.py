@@ -5,7 +5,9 @@ from __future__ import annotations
 
 from bisect import bisect_right
 from dataclasses import dataclass
-from typing import Iterable, Iterator
+from typing import Iterable
+
+from ranges import gaps
 
 
 @dataclass(frozen=True)
@@ -28,7 +30,7 @@ class Generations:
 
     def next_part(self, taken: Iterable[tuple[int, int]], played: int, end: int) -> tuple[int, int] | None:
         """The first runs before `end` that nobody has taken: all blind, or all near others. Those before `played` are played."""
-        for at, stop in gaps(taken, end):
+        for at, stop in gaps(taken, 0, end):
             while at < stop:
                 generation = self.of(at)
                 if at < generation.blind_end:
@@ -37,12 +39,3 @@ class Generations:
                     return at, min(stop, generation.end)
                 at = generation.end  # these have to wait
         return None
-
-
-def gaps(taken: Iterable[tuple[int, int]], end: int) -> Iterator[tuple[int, int]]:
-    """The runs before `end` that nobody has taken."""
-    at = 0
-    for begin, stop in [*sorted(taken), (end, end)]:
-        if at < begin:
-            yield at, begin
-        at = max(at, stop)

@@ -1,7 +1,7 @@
-"""The folder of a campaign: each result as it came, whole or not at all, and what is still to be played.
+"""A campaign's progress in its directory: each result as it came, whole or not at all, and the runs that failed to execute.
 
-campaign.json  what is played, for how long it has been, and which runs are in joined-N.findings
-parts/         results that came since: FIRST-RUNS.findings
+campaign.json               what is run, for how long it has been, and which runs are in parts/joined-N
+parts/FIRST-RUNS.findings   results that came since
 """
 
 from __future__ import annotations
@@ -10,127 +10,125 @@ import contextlib
 import fcntl
 import json
 import os
+import re
 import shlex
-import subprocess
 from dataclasses import asdict, dataclass, field
-from typing import Any
+from typing import Callable
+
+from output import ELSEWHERE, Output, write_whole
+from ranges import Range, add_range, gaps, overlaps
+from terminal import Refused
+from votesim_shard import Scratch
 
 JOIN_AT = 64  # results, which then become one file
-LAST_LINE = "end\n"
 STATE = "campaign.json"
-
-
-class Refused(Exception):
-    """What the user has to hear, in one line."""
-
-
-def printable(text: str) -> str:
-    """For a terminal, which does what control characters say."""
-    return "".join(c if c.isprintable() or c == "\n" else "?" for c in text)
-
-
-def write_whole(path: str, text: str) -> None:
-    """The file has all of it, or is as it was, whatever ends the program or the machine."""
-    beside = f"{path}.new"
-    with open(beside, "w", encoding="utf-8", errors="surrogateescape") as file:
-        file.write(text)
-        file.flush()
-        os.fsync(file.fileno())
-    os.replace(beside, path)
-
-
-def add_range(ranges: list[tuple[int, int]], first: int, end: int) -> list[tuple[int, int]]:
-    """With runs from first to before end; those that touch become one."""
-    merged: list[tuple[int, int]] = []
-    for begin, stop in sorted([*ranges, (first, end)]):
-        if merged and begin <= merged[-1][1]:
-            merged[-1] = (merged[-1][0], max(merged[-1][1], stop))
-        else:
-            merged.append((begin, stop))
-    return merged
-
-
-def has_runs(ranges: list[tuple[int, int]], first: int, end: int) -> bool:
-    """Any of these?"""
-    return any(first < stop and begin < end for begin, stop in ranges)
-
-
-def difference(key: str, before: dict[str, Any]) -> str:
-    if key == "options":
-        return f"with other options ({shlex.join(before.get(key, [])) or 'none'})"
-    return "of another version of votesim" if key == "votesim" else "of another file, or it has changed since"
+FORMAT = 2
+PART = re.compile(r"(\d+)-(\d+)\.findings")
+JOINED = re.compile(r"joined-\d+")
 
 
 @dataclass
 class State:
     """campaign.json"""
 
-    played: dict[str, Any]  # all that decides what a run is
+    votesim: str  # its version
+    options: list[str]
+    digests: dict[str, str]  # of inputs and builds, by label
+    format: int = FORMAT
     seconds: float = 0
     joined: int = 0  # the number of the file; 0: there is none yet
-    ranges: list[tuple[int, int]] = field(default_factory=list)  # of runs in it
-    troubles: dict[str, str] = field(default_factory=dict)  # runs that could not be played, and why
+    ranges: list[Range] = field(default_factory=list)  # of runs in it
+    troubles: list[tuple[int, int, str]] = field(default_factory=list)  # ranges whose last attempt failed, and why
 
 
 class Kept:
-    """Opens the folder, or makes it."""
+    """Checks the directory without changing it; open() then creates and locks it."""
 
-    def __init__(self, folder: str, program: str, played: dict[str, Any]) -> None:
-        self.folder, self.program = folder, program
-        self.parts = os.path.join(folder, "parts")
-        self.path = os.path.join(folder, STATE)
-        if os.path.exists(os.path.join(folder, "report.json")) and not os.path.exists(self.path):
-            raise Refused(f"{folder} has a campaign of several files, or something else: name another folder with --output")
+    def __init__(self, directory: str, program: str, fresh: State, difference: Callable[[dict[str, str]], str] = lambda _: "") -> None:
+        self.directory, self.program, self.fresh, self.difference = directory, program, fresh, difference
+        self.parts = os.path.join(directory, "parts")
+        self.path = os.path.join(directory, STATE)
+        self.state = self._read()
+        self.output = Output(directory)
+        self.done: list[Range] = []
+        self.waiting: dict[str, Range] = {}  # parts that are not joined yet, by path
+        self.causes: set[tuple[str, ...]] = set()
+
+    def open(self) -> None:
         try:
             os.makedirs(self.parts, exist_ok=True)
-            self._lock = open(os.path.join(folder, "lock"), "w", encoding="ascii")  # held until the program ends
+            self._lock = open(os.path.join(self.parts, ".lock"), "ab")  # held until the program ends
         except OSError as problem:
-            raise Refused(f"cannot write to {folder}: {problem.strerror}") from problem
+            raise Refused(f"cannot write to {self.directory}: {problem.strerror}") from problem
         try:
             fcntl.flock(self._lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError as problem:
-            raise Refused(f"another campaign is at work in {folder}: name another folder with --output") from problem
-        self.state = self._read(played)
+            raise Refused(f"another campaign is running in {self.directory}: {ELSEWHERE}") from problem
+        self.state = self._read()
+        self.output = Output(self.directory)
         self.done = self.state.ranges
-        self.waiting: list[str] = []  # parts that are not joined yet
-        self.causes: set[tuple[str, ...]] = set()
+        self.save()
         self._read_parts()
 
-    def _read(self, played: dict[str, Any]) -> State:
-        if not os.path.exists(self.path):
-            return State(played)
+    def _part_names(self) -> list[str]:
+        names = os.listdir(self.parts) if os.path.isdir(self.parts) else []
+        return sorted(name for name in names if PART.fullmatch(name) or JOINED.fullmatch(name))
+
+    def _read(self) -> State:
+        findings = os.path.join(self.directory, "findings")
+        if os.path.lexists(findings) and not os.path.isdir(findings):
+            raise Refused(f"{findings} is not a directory: {ELSEWHERE}")
+        if not os.path.lexists(self.path):
+            if os.path.lexists(os.path.join(self.directory, "report.json")):
+                raise Refused(f"{self.directory} has a campaign of several files, or another report.json: {ELSEWHERE}")
+            if self._part_names():
+                raise Refused(f"{self.parts} has results of an unknown campaign: {ELSEWHERE}")
+            return self.fresh
+        state = self._parse()
+        if not state.joined and not self._part_names():  # there is no result that could be mixed with others
+            return self.fresh
+        if state.options != self.fresh.options:
+            raise Refused(f"{self.directory} has a campaign with other options ({shlex.join(state.options) or 'none'}): {ELSEWHERE}")
+        if difference := self.difference(state.digests):
+            raise Refused(f"{self.directory} has a campaign {difference}: {ELSEWHERE}")
+        return state
+
+    def _parse(self) -> State:
         try:
             with open(self.path, encoding="utf-8") as file:
-                state = State(**json.load(file))
-        except (ValueError, TypeError) as problem:
-            raise Refused(f"{self.path} is no file of this version of votesim: name another folder with --output") from problem
-        for key, value in played.items():
-            if state.played.get(key) != value:
-                raise Refused(f"{self.folder} has a campaign {difference(key, state.played)}: name another folder with --output")
-        state.ranges = [(first, end) for first, end in state.ranges]
+                stored = json.load(file)
+            version = stored["votesim"] if "format" in stored else stored["played"]["votesim"].split(",")[0]
+            if stored.get("format") != FORMAT or version != self.fresh.votesim:
+                which = version if version != self.fresh.votesim else f"another build of {version}"
+                raise Refused(f"{self.directory} has a campaign of another version of votesim ({which}), which this one cannot resume. "
+                              f"Its report and findings are kept: {ELSEWHERE}")
+            state = State(**stored)
+            state.ranges = [(int(first), int(end)) for first, end in state.ranges]
+            state.troubles = [(int(first), int(end), why) for first, end, why in state.troubles]
+        except (ValueError, TypeError, KeyError, AttributeError) as problem:
+            raise Refused(f"{self.path} is damaged, or is not a campaign's file: {ELSEWHERE}") from problem
         return state
 
     def _read_parts(self) -> None:
-        """What is joined already was left when the program was ended just then."""
-        for name in os.listdir(self.folder):
-            if name.startswith("joined-") and name != os.path.basename(self._joined(self.state.joined)):
-                os.remove(os.path.join(self.folder, name))
+        """Parts that are joined already were left by a campaign that ended while it joined them."""
         if self.state.joined:
-            with open(self._joined(self.state.joined), encoding="ascii") as file:
-                self._note_causes(file.read())
-        for name in sorted(os.listdir(self.parts)):
-            path = os.path.join(self.parts, name)
-            try:
-                first, runs = (int(number) for number in name.removesuffix(".findings").split("-"))
-            except ValueError:
-                continue  # half-written
-            if has_runs(self.done, first, first + runs):
+            self._note_causes(self._text(self._joined(self.state.joined)))
+        for name in self._part_names():
+            path, part = os.path.join(self.parts, name), PART.fullmatch(name)
+            if part and not overlaps(self.done, int(part[1]), int(part[1]) + int(part[2])):
+                self._note_part(path, int(part[1]), int(part[2]), self._text(path))
+            elif path != self._joined(self.state.joined):
                 os.remove(path)
-                continue
-            with open(path, encoding="ascii") as file:
-                self._note_causes(file.read())
-            self.done = add_range(self.done, first, first + runs)
-            self.waiting.append(path)
+
+    @staticmethod
+    def _text(path: str) -> str:
+        with open(path, encoding="ascii", errors="ignore") as file:
+            return file.read()
+
+    def _note_part(self, path: str, first: int, runs: int, findings: str) -> None:
+        self.waiting[path] = first, first + runs
+        self.done = add_range(self.done, first, first + runs)
+        self._note_causes(findings)
 
     def _note_causes(self, findings: str) -> None:
         for line in findings.splitlines():
@@ -139,63 +137,64 @@ class Kept:
                 self.causes.add((*words[3:8], words[-1]))
 
     def _joined(self, number: int) -> str:
-        return os.path.join(self.folder, f"joined-{number}.findings")
+        return os.path.join(self.parts, f"joined-{number}")
 
     def runs(self) -> int:
+        """That were executed."""
         return sum(end - first for first, end in self.done)
 
     def all_before(self) -> int:
-        """The first run that is not played."""
+        """The first run that was not executed."""
         return self.done[0][1] if self.done and self.done[0][0] == 0 else 0
 
     def learned(self) -> str:
-        """All that was found, without the findings: what runs that are drawn near others need."""
-        with open(self.join(), encoding="ascii") as file:
-            return "".join(line for line in file if not line.startswith("finding "))
+        """All results without the findings: what runs that are drawn near others need."""
+        return "".join(line for line in self._text(self.join()).splitlines(keepends=True) if not line.startswith("finding "))
+
+    def finding_runs(self) -> list[str]:
+        """The names of runs that have a finding."""
+        names = (line.split(" ")[1] for line in self._text(self.join()).splitlines() if line.startswith("finding "))
+        return list(dict.fromkeys(names))
 
     def add(self, first: int, runs: int, findings: str) -> None:
-        """A result that is there already, because two workers played it, is not added again."""
-        if has_runs(self.done, first, first + runs):
+        """A result that is there already, because two workers executed it, is not added again."""
+        if overlaps(self.done, first, first + runs):
             return
         path = os.path.join(self.parts, f"{first}-{runs}.findings")
         write_whole(path, findings)
-        self.waiting.append(path)
-        self.done = add_range(self.done, first, first + runs)
-        self._note_causes(findings)
+        self._note_part(path, first, runs, findings)
         if len(self.waiting) >= JOIN_AT:
             self.join()
 
-    def add_trouble(self, run: int, why: str) -> None:
-        self.state.troubles[str(run)] = why
-        self.state.ranges = add_range(self.state.ranges, run, run + 1)
-        self.done = add_range(self.done, run, run + 1)
+    def troubles(self) -> list[tuple[int, int, str]]:
+        """The ranges that were attempted and still have no result, in order, each with its last reason."""
+        return sorted((*gap, why) for first, end, why in self.state.troubles for gap in gaps(self.done, first, end))
+
+    def add_trouble(self, first: int, end: int, why: str) -> None:
+        others = [(*gap, reason) for begin, stop, reason in self.state.troubles for gap in gaps([(first, end)], begin, stop)]
+        self.state.troubles = [*others, (first, end, why)]
         self.save()
 
     def save(self) -> None:
+        self.state.troubles = self.troubles()
         write_whole(self.path, json.dumps(asdict(self.state), indent=1) + "\n")
 
     def join(self) -> str:
-        """All that was found as one file; its path."""
+        """All results as one file; its path."""
         before, number = self.state.joined, self.state.joined + 1
         if not self.waiting and before:
             return self._joined(before)
-        paths = [self._joined(before)] if before else []
-        together = os.path.join(self.folder, "together")
-        with open(together, "wb") as file:
-            for path in [*paths, *self.waiting]:
-                with open(path, "rb") as part:
-                    file.write(part.read())
-        done = subprocess.run([self.program, "swarm", f"--tell={together}", f"--findings={self._joined(number)}"], capture_output=True, text=True,
-                              check=False, start_new_session=True)
-        if done.returncode != 0:
-            raise Refused(f"results cannot be added up: {done.stderr.strip() or done.returncode}")
-        for path in self.waiting:
-            first, runs = (int(word) for word in os.path.basename(path).removesuffix(".findings").split("-"))
-            self.state.ranges = add_range(self.state.ranges, first, first + runs)
-        self.state.joined = number
+        paths = [*([self._joined(before)] if before else []), *self.waiting]
+        with Scratch() as scratch:
+            together = scratch.write("together", "".join(map(self._text, paths)))
+            done = scratch.run([self.program, "swarm", f"--tell={together}", f"--findings={scratch.file('joined')}"])
+            if done.status != 0:
+                raise Refused(f"the results in {self.parts} cannot be added up: {done.reason()}")
+            write_whole(self._joined(number), scratch.read("joined"))
+        self.state.ranges, self.state.joined = self.done, number
         self.save()
-        for path in [*paths, *self.waiting, together]:
+        for path in paths:
             with contextlib.suppress(FileNotFoundError):
                 os.remove(path)
-        self.waiting = []
+        self.waiting = {}
         return self._joined(number)

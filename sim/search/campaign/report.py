@@ -7,21 +7,18 @@ import json
 import os
 import re
 import shlex
-import signal
-import sys
 from html import escape
 from typing import Any
 
-from kept import Kept, printable, write_whole
+from kept import Kept
+from ranges import NO_END, range_name
+from terminal import count, say
 
 TEMPLATE = os.path.join(os.path.dirname(os.path.abspath(__file__)), "report_page.html")
 WIDTH, HEIGHT, MARGIN = 720, 220, 44  # of the picture
-HELD, FAILED = 0, 1
-TOLD_HERE = 10
-
-
-def count(number: int, name: str) -> str:
-    return f"{number:,} {name}{'s' * (number != 1)}"
+PASSED, FAILED, ERROR = 0, 1, 2
+UNKNOWN_OUTLOOK = "That is not known until the campaign is complete."
+PRINTED = 10  # findings, and ranges that were not executed
 
 
 def new_in_as_many(findings: list[dict[str, Any]]) -> int:
@@ -29,24 +26,53 @@ def new_in_as_many(findings: list[dict[str, Any]]) -> int:
     return max(0, sum(1 if found["runs"] % 2 else -1 for found in findings if found["runs"] <= 4))  # more often: that varies much, and says little
 
 
-def told(result: dict[str, Any], kept: Kept, version: str, options: argparse.Namespace) -> dict[str, Any]:
+def as_json(options: argparse.Namespace, version: str, kept: Kept, result: dict[str, Any], missing: list[tuple[int, int, str]], error: str) -> dict[str, Any]:
     """report.json"""
-    again = [options.called, "campaign", f"--runs={kept.runs()}", *options.searched, *([options.input] if options.input else [])]
+    runs = options.runs if missing and options.runs != NO_END else max([kept.runs(), 1, *(end for _, end, _ in missing)])
+    again = [options.called, "campaign", f"--runs={runs}", *options.searched, *([options.input] if options.input else [])]
     return {
         "votesim": version,
         "input": options.input or None,
         "options": options.searched,
         "command": shlex.join(again),
+        "complete": not missing and not error and result["runs"] > 0,
+        "error": error or None,
         "runs": result["runs"],
         "seconds": round(kept.state.seconds, 1),
         "expected_new_findings": new_in_as_many(result["findings"]),
-        "not_played": [{"run": int(run), "why": why} for run, why in sorted(kept.state.troubles.items(), key=lambda item: int(item[0]))],
-        **{key: result[key] for key in ("events", "callbacks", "rules") if key in result},
+        "not_played": [{"run": first, "runs": end - first, "why": why} for first, end, why in missing],
+        **{key: result[key] for key in ("events", "callbacks", "rules", "unshrunk") if key in result},
         "findings": result["findings"],
     }
 
 
-# ---- the page ----
+def missing_runs(report: dict[str, Any]) -> list[str]:
+    """A line for each stretch of runs that were not executed for the same reason."""
+    stretches: list[tuple[int, int, str]] = []
+    for entry in report["not_played"]:
+        first, end, why = entry["run"], entry["run"] + entry["runs"], entry["why"]
+        if stretches and stretches[-1][1:] == (first, why):
+            first = stretches.pop()[0]
+        stretches.append((first, end, why))
+    return [f"{range_name(first, end)}: {why}" for first, end, why in stretches]
+
+
+def conclusion(report: dict[str, Any]) -> str:
+    """An incomplete campaign never says that nothing was found."""
+    if report["complete"]:
+        return outlook(len(report["findings"]), report["expected_new_findings"])
+    missing = sum(entry["runs"] for entry in report["not_played"])
+    reasons = [f"{count(missing, 'run')} not executed" if missing else "", report["error"]]
+    return f"Incomplete: {'; '.join(filter(None, reasons)) or 'no run was executed'}."
+
+
+def findings_count(report: dict[str, Any]) -> str:
+    if report.get("unshrunk"):
+        return f"findings not yet shrunk in {len(report['unshrunk']):,} of them"
+    return count(len(report["findings"]), "finding")
+
+
+# ---- report.html ----
 
 def picture(runs: int, findings: list[dict[str, Any]]) -> str:
     """How many findings there were after how many runs."""
@@ -71,14 +97,14 @@ def outlook(found: int, expected: int) -> str:
     return f"As many runs again would bring about {count(expected, 'new finding')}."
 
 
-def finding(number: int, found: dict[str, Any]) -> str:
+def finding(number: int, found: dict[str, Any], files: dict[str, str]) -> str:
     lines = [f'<li id="{escape(found["name"])}" class="{"bad" if found["defect"] else "known"}"><h3>{number}. {escape(found["title"])}</h3>']
     features = f"with {escape(found['features'])}; " if found["features"] else ""
-    small = f"; shown by {count(found['nodes'], 'node')} and {count(found['steps'], 'step')}" if found["scenario"] else ""
+    small = f"; shown by {count(found['nodes'], 'node')} and {count(found['steps'], 'step')}" if "nodes" in found and "steps" in found else ""
     lines.append(f'<p class="soft">{features}{count(found["runs"], "run")}{small}</p>')
     lines.append(f'<p class="came">{escape(found["came"])}</p><pre>{escape(found["command"])}</pre>')
     if found["scenario"]:
-        lines.append(f"<details><summary>The scenario: findings/{escape(found['name'])}.yaml</summary><pre>{escape(found['scenario'])}</pre></details>")
+        lines.append(f"<details><summary>The scenario: {escape(files[found['name']])}</summary><pre>{escape(found['scenario'])}</pre></details>")
     return "".join(lines) + "</li>"
 
 
@@ -88,16 +114,25 @@ def covered(report: dict[str, Any]) -> str:
     rows = "".join(f'<tr{"" if rule["tested"] else " class=never"}><td>{escape(rule["id"])}</td><td>{escape(rule["says"])}</td>'
                    f'<td class="number">{format(rule["tested"], ",") if rule["tested"] else "never"}</td></tr>' for rule in report["rules"])
     tested = sum(rule["tested"] > 0 for rule in report["rules"])
-    return (f'<section><h2>What was covered</h2><p>{report["events"]:,} events and {report["callbacks"]:,} callbacks were judged. '
-            f'{tested} of {len(report["rules"])} rules were put to the test.</p><details><summary>How often each rule was</summary>'
+    return (f'<section><h2>What was covered</h2><p>{report["events"]:,} events and {report["callbacks"]:,} callbacks were checked. '
+            f'{tested} of {len(report["rules"])} rules were exercised.</p><details><summary>How often each rule was</summary>'
             f'<table><thead><tr><th>rule</th><th>what it says</th><th class="number">tests</th></tr></thead><tbody>{rows}</tbody></table></details></section>')
 
 
-def not_played(report: dict[str, Any]) -> str:
-    if not report["not_played"]:
+def not_executed(lines: list[str]) -> str:
+    if not lines:
         return ""
-    items = "".join(f"<li>run {entry['run']}: {escape(entry['why'])}</li>" for entry in report["not_played"])
-    return f"<section><h2>Runs that could not be played</h2><ul>{items}</ul></section>"
+    items = "".join(f"<li>{escape(line)}</li>" for line in lines)
+    return f"<section><h2>Not executed</h2><ul>{items}</ul><p>The same command retries them.</p></section>"
+
+
+def findings_list(report: dict[str, Any]) -> str:
+    if report.get("unshrunk"):
+        commands = "".join(f"<pre>{escape(command)}</pre>" for command in report["unshrunk"])
+        return f"<p>These runs have findings. The campaign shrinks them when it is resumed.</p>{commands}"
+    if not report["findings"]:
+        return "<p>None.</p>" if report["complete"] else "<p>None in the runs that were executed.</p>"
+    return f"<ol>{''.join(finding(number, entry, report['files']) for number, entry in enumerate(report['findings'], 1))}</ol>"
 
 
 def what_is_defect(defects: int) -> str:
@@ -112,45 +147,51 @@ def fill(parts: dict[str, str]) -> str:
 
 def page(report: dict[str, Any]) -> str:
     found = report["findings"]
-    defects = sum(entry["defect"] for entry in found)
+    defects = "" if report.get("unshrunk") else f", {what_is_defect(sum(entry['defect'] for entry in found))}"
     what = os.path.basename(report["input"]) if report["input"] else "random clusters"
     return fill({
         "title": escape(f"Campaign: {what}"),
         "command": escape(report["command"]),
-        "summary": f"{count(report['runs'], 'run')} in {report['seconds']:,.0f} s: {count(len(found), 'finding')}, {what_is_defect(defects)}.",
-        "outlook": outlook(len(found), report["expected_new_findings"]),
+        "summary": f"{count(report['runs'], 'run')} in {report['seconds']:,.0f} s: {findings_count(report)}{defects}.",
+        "incomplete": "" if report["complete"] else f'<p class="never">{escape(conclusion(report))}</p>',
+        "outlook": conclusion(report) if report["complete"] else UNKNOWN_OUTLOOK,
         "picture": picture(report["runs"], found) if found else "",
-        "findings": f"<ol>{''.join(finding(number, entry) for number, entry in enumerate(found, 1))}</ol>" if found else "<p>None.</p>",
+        "findings": findings_list(report),
         "covered": covered(report),
-        "not-played": not_played(report),
+        "not-executed": not_executed(missing_runs(report)),
         "version": escape(report["votesim"]),
     })
 
 
 # ---- all of it ----
 
-def write(options: argparse.Namespace, version: str, kept: Kept, result: dict[str, Any]) -> int:
-    """Writes the files, and tells the most important of it. The exit status."""
-    report = told(result, kept, version, options)
-    folder = os.path.join(options.output, "findings")
-    os.makedirs(folder, exist_ok=True)
-    names = {f"{entry['name']}.yaml" for entry in report["findings"] if entry["scenario"]}
-    for name in set(os.listdir(folder)) - names:
-        if name.endswith(".yaml"):  # of fewer runs: they have other numbers now
-            os.remove(os.path.join(folder, name))
-    for entry in report["findings"]:
-        if entry["scenario"]:
-            write_whole(os.path.join(folder, f"{entry['name']}.yaml"), entry["scenario"])
-    write_whole(os.path.join(options.output, "report.json"), json.dumps(report, indent=1) + "\n")
-    write_whole(os.path.join(options.output, "report.html"), page(report))
-    signal.signal(signal.SIGPIPE, signal.SIG_DFL)  # whoever reads may have read enough
-    print(printable(f"{f'{options.input}: ' if len(options.inputs) > 1 else ''}{count(report['runs'], 'run')}, {count(len(report['findings']), 'finding')}. "
-                    f"{outlook(len(report['findings']), report['expected_new_findings'])}"))
-    for number, entry in enumerate(report["findings"][:TOLD_HERE], 1):
+def print_some(heading: str, lines: list[str]) -> None:
+    if lines:
+        more = [f"and {len(lines) - PRINTED:,} more, which are in the report"] if len(lines) > PRINTED else []
+        say("\n   ".join([f"\n{heading}:", *lines[:PRINTED], *more]))
+
+
+def print_summary(report: dict[str, Any], prefix: str, path: str) -> None:
+    say(f"{prefix}{count(report['runs'], 'run')}, {findings_count(report)}. {conclusion(report)}")
+    print_some("Not executed (the same command retries them)", missing_runs(report))
+    print_some("Runs with findings", report.get("unshrunk", []))
+    for number, entry in enumerate(report["findings"][:PRINTED], 1):
         features = f"with {entry['features']}; " if entry["features"] else ""
-        print(printable(f"\n{number}. {entry['title']}\n   {features}{count(entry['runs'], 'run')}; {entry['command']}"))
-    if len(report["findings"]) > TOLD_HERE:
-        print(f"\n{len(report['findings']) - TOLD_HERE} more are in the report.")
-    print(printable(f"\n{os.path.join(options.output, 'report.html')}"))
-    sys.stdout.flush()
-    return FAILED if any(entry["defect"] for entry in report["findings"]) else HELD
+        say(f"\n{number}. {entry['title']}\n   {features}{count(entry['runs'], 'run')}; {entry['command']}")
+    if len(report["findings"]) > PRINTED:
+        say(f"\n{len(report['findings']) - PRINTED} more are in the report.")
+    say(f"\n{path}")
+
+
+def write(options: argparse.Namespace, version: str, kept: Kept, result: dict[str, Any], missing: list[tuple[int, int, str]], error: str) -> int:
+    """Writes the files and prints a summary. The exit status."""
+    report, output = as_json(options, version, kept, result, missing, error), kept.output
+    report["files"] = {entry["name"]: output.add(f"findings/{entry['name']}.yaml", entry["scenario"]) for entry in report["findings"] if entry["scenario"]}
+    output.add("report.json", json.dumps(report, indent=1) + "\n")
+    html = output.add("report.html", page(report))
+    os.makedirs(output.path("findings"), exist_ok=True)
+    output.commit(keeps_older=bool(error))
+    print_summary(report, f"{options.input}: " if len(options.inputs) > 1 else "", output.path(html))
+    if not report["complete"]:
+        return ERROR
+    return FAILED if any(entry["defect"] for entry in report["findings"]) else PASSED

@@ -1,117 +1,223 @@
-"""What a worker does: it has votesim play a range of runs, and gives back what was found.
+"""What a worker does: it has votesim swarm execute a range of runs, and returns the findings.
 
-This file travels to the workers of Dask, so it needs nothing but Python's own library.
+This file is uploaded to Dask's workers, so it uses only Python's standard library and votesim_builds.py.
 """
 
 from __future__ import annotations
 
 import contextlib
+import json
 import os
+import platform
+import secrets
 import shutil
 import signal
 import subprocess
+import sys
 import tempfile
-import threading
+import time
 from dataclasses import dataclass, field
+from typing import Callable
+
+from votesim_builds import digest, find_builds
+
+POLL_SECONDS = 0.1
+REASON_MAX = 600  # characters
+
+# Reads process group ids, and cleans up at the end of its input: that comes however its parent ends, also by kill -9.
+JANITOR = """trap '' HUP INT TERM
+while read -r line; do group=$line; done
+[ -z "$group" ] || kill -s KILL -- "-$group"
+rm -rf -- "$1" || { sleep 1; chmod -R u+rwX -- "$1"; rm -rf -- "$1"; }"""
+# The child announces itself, so that there is no moment at which it runs unknown to the janitor.
+ANNOUNCE = 'echo $$ >&0 && exec "$@" </dev/null'
 
 
 @dataclass(frozen=True)
 class Job:
-    """A range of runs, and all that is needed to play them anywhere."""
+    """A range of runs, and all that is needed to execute them."""
 
     arguments: tuple[str, ...]  # of votesim swarm, without its file
-    input: str  # the file, by its name in `files`; "": there is none
-    files: dict[str, tuple[bytes, int]] = field(repr=False)  # what is in them, and their mode
-    first: int
-    runs: int
-    seconds: float  # that it may take
+    input: str  # "": there is none
+    files: dict[str, tuple[bytes | None, int]] | None = field(default=None, repr=False)  # content (None: a directory) and mode; None: run in place
+    first: int = 0
+    runs: int = 1
+    seconds: float = float("inf")  # time limit
     program: str = ""  # votesim; "": the worker's own
-    learned: str | None = field(default=None, repr=False)  # a file of findings, of the runs before; None: nobody learns
+    learned: str | None = field(default=None, repr=False)  # a findings file of earlier runs; None: the search does not learn
+    installed: tuple[str, ...] = ()  # programs that the worker must have itself
+    unchanged: dict[str, str] = field(default_factory=dict)  # digests by path, as the worker's probe found them
 
 
 @dataclass(frozen=True)
 class Result:
-    findings: str  # the file of votesim swarm --findings; "": it did not come to that
-    trouble: str = ""  # what came instead
+    findings: str  # the file of votesim swarm --findings; "": there is none
+    trouble: str = ""  # why not
+    seconds: float = 0
 
 
-_playing: set[subprocess.Popen[bytes]] = set()
-_lock = threading.Lock()
+@dataclass(frozen=True)
+class Probe:
+    """What a worker has, and whether it can execute a run."""
+
+    result: Result
+    version: str = ""
+    architecture: str = ""
+    builds: dict[str, tuple[str, str]] = field(default_factory=dict)  # path and digest, by label
 
 
-def end(process: subprocess.Popen[bytes]) -> None:
-    """With all that it started."""
-    with contextlib.suppress(ProcessLookupError):
-        os.killpg(process.pid, signal.SIGKILL)
+@dataclass(frozen=True)
+class Finished:
+    status: int
+    stdout: str
+    stderr: str
+
+    def reason(self) -> str:
+        """Why it failed, in one line."""
+        said = one_line(self.stderr).removeprefix("votesim: ")
+        if self.status >= 0:
+            return said or f"votesim exited with status {self.status}"
+        return f"votesim was ended by signal {-self.status} ({signal.strsignal(-self.status)}){': ' if said else ''}{said}"
 
 
-def end_all() -> None:
-    """Of this process."""
-    with _lock:
-        for process in _playing:
-            end(process)
+def one_line(text: str) -> str:
+    line = " ".join(text.split())
+    return line if len(line) <= REASON_MAX else f"{line[:REASON_MAX // 2]} ... {line[-REASON_MAX // 2:]}"
 
 
-def unpack(job: Job, folder: str) -> None:
-    for name, (content, mode) in job.files.items():
-        path = os.path.join(folder, name)
-        os.makedirs(os.path.dirname(path), exist_ok=True)
-        with open(path, "wb") as file:
-            file.write(content)
-        os.chmod(path, mode)
+class Scratch:
+    """A private temporary directory, and commands that run meanwhile. Neither outlives this process."""
 
-
-def run(command: list[str], folder: str, seconds: float) -> tuple[int, str]:
-    """The exit status, and what was said on standard error."""
-    with subprocess.Popen(command, cwd=folder, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, start_new_session=True) as process:
-        with _lock:
-            _playing.add(process)
+    def __enter__(self) -> Scratch:
+        self.path = os.path.abspath(os.path.join(tempfile.gettempdir(), f"votesim-campaign-{secrets.token_hex(12)}"))
+        read, self._pipe = os.pipe()
         try:
-            _, said = process.communicate(timeout=seconds)
-        except subprocess.TimeoutExpired:
-            end(process)
-            process.communicate()
-            return -1, f"no end within {seconds:.0f} s"
+            self._janitor = subprocess.Popen(["/bin/sh", "-c", JANITOR, "votesim-janitor", self.path], stdin=read, stdout=subprocess.DEVNULL,
+                                             stderr=subprocess.DEVNULL, cwd="/", env={"PATH": f"{os.defpath}:{os.environ.get('PATH', '')}"},
+                                             start_new_session=True)
         finally:
-            with _lock:
-                _playing.discard(process)
-    return process.returncode, said.decode(errors="replace").strip()
+            os.close(read)
+        try:
+            os.mkdir(self.path, 0o700)
+        except OSError:
+            self.__exit__()
+            raise
+        return self
+
+    def __exit__(self, *_problem: object) -> None:
+        os.close(self._pipe)
+        self._janitor.wait()
+
+    def file(self, name: str) -> str:
+        return os.path.join(self.path, name)
+
+    def read(self, name: str) -> str:
+        with open(self.file(name), encoding="ascii") as file:
+            return file.read()
+
+    def write(self, name: str, text: str) -> str:
+        with open(self.file(name), "w", encoding="ascii") as file:
+            file.write(text)
+        return self.file(name)
+
+    def _start(self, command: list[str], executable: str | None, directory: str | None) -> subprocess.Popen[bytes]:
+        if executable is None:
+            return subprocess.Popen(["/bin/sh", "-c", ANNOUNCE, "sh", *command], cwd=directory, stdin=self._pipe, stdout=subprocess.PIPE,
+                                    stderr=subprocess.PIPE, start_new_session=True)
+        process = subprocess.Popen(command, executable=executable, cwd=directory, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                                   stderr=subprocess.PIPE, start_new_session=True)  # sh cannot choose a program's argv[0]
+        os.write(self._pipe, b"%d\n" % process.pid)
+        return process
+
+    def run(self, command: list[str], signal_due: Callable[[], int] = lambda: 0, directory: str | None = None, executable: str | None = None) -> Finished:
+        """`signal_due` is polled: the signal to send to the command and all that it started, or 0."""
+        sent, out, err = 0, b"", b""
+        with self._start(command, executable, directory) as process:
+            while sent != signal.SIGKILL:
+                with contextlib.suppress(subprocess.TimeoutExpired):
+                    out, err = process.communicate(timeout=POLL_SECONDS)
+                    break
+                if (due := signal_due()) not in (0, sent):
+                    sent = due
+                    with contextlib.suppress(ProcessLookupError):
+                        os.killpg(process.pid, due)
+        os.write(self._pipe, b"\n")
+        return Finished(process.returncode, out.decode(errors="surrogateescape"), err.decode(errors="replace"))
 
 
-def write_beside(folder: str, text: str) -> str:
-    path = f"{folder}.learned"
-    with open(path, "w", encoding="ascii") as file:
-        file.write(text)
-    return path
+class TimeLimit:
+    """For Scratch.run(). Time in which this process was stopped does not count."""
+
+    def __init__(self, seconds: float, is_cancelled: Callable[[], bool]) -> None:
+        self.left, self.is_cancelled, self.last = seconds, is_cancelled, time.monotonic()
+
+    def __call__(self) -> int:
+        now = time.monotonic()
+        self.left -= min(now - self.last, 1.0)
+        self.last = now
+        return signal.SIGKILL if self.left < 0 or self.is_cancelled() else 0
 
 
-def play(job: Job) -> Result:
-    program = job.program or shutil.which(os.environ.get("VOTESIM", "votesim"))
+def is_cancelled_by_dask() -> bool:
+    """Dask cannot end a task's thread: it only marks the task, as when its client is gone."""
+    state = getattr(sys.modules.get("distributed.worker"), "thread_state", None)
+    try:
+        return state is not None and state.execution_state["worker"].state.tasks[state.key].state == "cancelled"
+    except (AttributeError, KeyError):
+        return False
+
+
+def unpack(job: Job, scratch: Scratch) -> str | None:
+    """The directory to run in; None: the current one."""
+    if job.files is None:
+        return None
+    root = scratch.file("inputs")
+    os.mkdir(root)
+    for name, (content, mode) in job.files.items():
+        path = os.path.normpath(os.path.join(root, name))
+        if os.path.commonpath([root, path]) != root:
+            raise ValueError(f"{name} is outside the worker's directory")
+        os.makedirs(path if content is None else os.path.dirname(path), exist_ok=True)
+        if content is not None:
+            with open(path, "wb") as file:
+                file.write(content)
+            os.chmod(path, mode)
+    return root
+
+
+def find_votesim(job: Job) -> str:
+    path = job.program or shutil.which(os.environ.get("VOTESIM", "votesim"))
+    return os.path.abspath(path) if path else ""
+
+
+def execute(job: Job, is_cancelled: Callable[[], bool] = is_cancelled_by_dask) -> Result:
+    program = find_votesim(job)
     if not program:
         return Result("", "votesim is not installed there (or not in PATH; VOTESIM=/path/to/votesim names it)")
-    with tempfile.TemporaryDirectory(prefix="votesim-campaign-") as folder:
-        story = os.path.join(folder, "story")
-        os.mkdir(story)
-        unpack(job, story)
-        found = os.path.join(folder, "findings")
-        command = [program, "swarm", *job.arguments, f"--first={job.first}", f"--runs={job.runs}", f"--findings={found}"]
+    began, limit = time.monotonic(), TimeLimit(job.seconds, is_cancelled)
+    with Scratch() as scratch:
+        command = [program, "swarm", *job.arguments, f"--first={job.first}", f"--runs={job.runs}", f"--findings={scratch.file('findings')}"]
         if job.learned is not None:
-            command.append(f"--learn={write_beside(story, job.learned)}" if job.learned else "--learn")
-        status, said = run([*command, "--", job.input] if job.input else command, story, job.seconds)
-        if status == 0:
-            with open(found, encoding="ascii") as file:
-                return Result(file.read())
-        return Result("", said or f"votesim ended with status {status}")
+            command.append(f"--learn={scratch.write('learned', job.learned)}" if job.learned else "--learn")
+        done = scratch.run([*command, "--", job.input] if job.input else command, limit, unpack(job, scratch))
+        changed = next((path for path, before in job.unchanged.items() if digest(path) != before), None)
+        if changed:
+            return Result("", f"{changed} has changed on the worker")
+        if done.status != 0:
+            return Result("", f"no end within {job.seconds:.0f} s" if limit.left < 0 else done.reason())
+        return Result(scratch.read("findings"), seconds=time.monotonic() - began)
 
 
-def version(program: str) -> str:
-    """What `votesim --version` says; "": it does not start."""
-    path = program or shutil.which(os.environ.get("VOTESIM", "votesim"))
-    if not path:
-        return ""
-    return subprocess.run([path, "--version"], capture_output=True, text=True, check=False, timeout=60).stdout.strip()
-
-
-def probe(job: Job) -> tuple[str, Result]:
-    """Can this worker play, and with which votesim?"""
-    return version(job.program), play(job)
+def probe(job: Job, is_cancelled: Callable[[], bool] = is_cancelled_by_dask) -> Probe:
+    """A job that runs in place has the coordinator's own builds: none are reported."""
+    program = find_votesim(job)
+    if not program or job.files is None:
+        return Probe(execute(job, is_cancelled))
+    with Scratch() as scratch:
+        limit = TimeLimit(job.seconds, is_cancelled)
+        version = scratch.run([program, "--version"], limit).stdout.strip()
+        done = scratch.run([program, "campaign", "--describe-inputs", *job.arguments, *(["--", job.input] if job.input else [])], limit, unpack(job, scratch))
+    if done.status != 0:
+        return Probe(Result("", "it has another build of votesim" if "--describe-inputs" in done.stderr else done.reason()), version)
+    builds = {label: (path, digest(path)) for label, path in find_builds(json.loads(done.stdout), job.installed).items()}
+    return Probe(execute(job, is_cancelled), version, platform.machine(), builds)

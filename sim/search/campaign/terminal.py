@@ -1,0 +1,78 @@
+"""Messages for the user. A campaign outlives its terminal, and whoever reads its output."""
+
+from __future__ import annotations
+
+import errno
+import os
+import sys
+import time
+from typing import TextIO
+
+STATUS_SECONDS = 60.0  # between status lines, where there is no terminal
+
+
+class Refused(Exception):
+    """An error for the user, in one line. The exit status is 2."""
+
+
+def printable(text: str) -> str:
+    """For a terminal, which obeys control characters."""
+    return "".join(c if c.isprintable() or c == "\n" else "?" for c in text)
+
+
+def write(stream: TextIO | None, text: str) -> None:
+    if stream is None:  # closed before the program started
+        return
+    try:
+        stream.write(text)
+        stream.flush()
+    except OSError as problem:
+        if stream is sys.stdout and problem.errno not in (errno.EPIPE, errno.EIO):
+            raise Refused(f"cannot write to standard output: {problem.strerror}") from problem
+
+
+def say(text: str) -> None:
+    write(sys.stdout, printable(text) + "\n")
+
+
+def warn(line: str) -> None:
+    write(sys.stderr, f"votesim: {printable(line)}\n")
+
+
+def count(number: int, name: str) -> str:
+    return f"{number:,} {name}{'s' * (number != 1)}"
+
+
+def duration(seconds: float) -> str:
+    whole = max(0, int(seconds))
+    hours, minutes = divmod(whole // 60, 60)
+    return f"{hours} h {minutes} min" if hours else f"{minutes} min" if minutes else f"{whole} s"
+
+
+class StatusLine:
+    """One line that changes; without a terminal, a line a minute."""
+
+    def __init__(self, prefix: str) -> None:
+        self.prefix = prefix
+        self.is_terminal = os.isatty(2) and os.environ.get("TERM") != "dumb"
+        self.every = 0.5 if self.is_terminal else STATUS_SECONDS
+        self.next = time.monotonic() + self.every
+
+    def note(self, line: str) -> None:
+        """A line that stays."""
+        self.clear()
+        warn(self.prefix + line)
+
+    def clear(self) -> None:
+        if self.is_terminal:
+            write(sys.stderr, "\r\033[K")
+
+    def is_due(self) -> bool:
+        return time.monotonic() >= self.next
+
+    def show(self, line: str) -> None:
+        self.next = time.monotonic() + self.every
+        if self.is_terminal:
+            write(sys.stderr, f"\r\033[K{printable(self.prefix + line)}")
+        else:
+            self.note(line)
