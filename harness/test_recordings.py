@@ -4,12 +4,13 @@ import os
 
 import pytest
 
+from .releases import TIMINGS, with_timing
 from .support import ROOT, votesim
 
 STORED = os.path.join(ROOT, "harness", "recordings")
 
 
-@pytest.mark.parametrize("name", sorted(os.listdir(STORED)))
+@pytest.mark.parametrize("name", sorted(name for name in os.listdir(STORED) if name.endswith(".recording")))
 def test_a_stored_recording_opens_and_holds(program, name):
     path = os.path.join(STORED, name)
     run = votesim(program, "run", path)
@@ -96,3 +97,54 @@ def test_what_goes_on_is_told_once(program, tmp_path, expected, promoted_at, wor
     run = votesim(program, "run", str(tmp_path / "s.recording"))
     assert (run.returncode, run.stderr.count("expected") - run.stderr.count("expected votes")) == ((1, 1) if words else (0, 0)), run.stderr
     assert words in run.stderr
+
+
+ONE_NODE = "scenario: s\ncluster: {nodes: 1}\npacemaker: {cib: x}\nsteps: [start: 1, wait: 5s]\n"
+
+
+@pytest.mark.parametrize("command", [["run"], ["replay", "-c", "end"]], ids=lambda command: command[0])
+def test_inputs_that_are_left_over_are_an_error(program, tmp_path, command):
+    """Pacemaker stays busy, so the first step never ends."""
+    (tmp_path / "r").write_bytes(recorded(ONE_NODE, [(2, 1, RESOURCE, 0, 1, RUNS, "database")]))
+    done = votesim(program, *command, "r", cwd=tmp_path)
+    assert (done.returncode, done.stdout) == (2, "")
+    assert done.stderr.startswith("r: the recording cannot be replayed whole: its scenario ends after 0 of its 1 inputs")
+
+
+def test_an_input_after_the_recorded_length_of_a_step_is_checked_in_that_step(program, tmp_path):
+    scenario = ONE_NODE.replace("wait: 5s", "{wait: 5s, expect: {resources: {database: []}}}")
+    (tmp_path / "r").write_bytes(recorded(scenario, [(1, 0.1, BUSY, 0, 0, 0, ""), (2, 9, RESOURCE, 0, 1, RUNS, "database")]))
+    done = votesim(program, "run", "r", cwd=tmp_path)
+    assert done.returncode == 1 and "at 9.000000 s" in done.stderr, done.stderr
+
+
+@pytest.mark.parametrize("damaged", [
+    (9, 1, BUSY, 0, 0, 0, ""),
+    (1, 1, BUSY, 2**32 - 1, 0, 0, ""),
+    (1, 1, RESOURCE, 0, 1, 99, "database"),
+    (1, 1, 4, 0, 0, 0, ""),
+    (1, 1, 9, 0, 0, 3, ""),
+], ids=["step", "node", "resource action", "program", "fencing action"])
+def test_an_input_that_names_what_is_not_there_is_an_error(program, tmp_path, damaged):
+    (tmp_path / "r").write_bytes(recorded(ONE_NODE, [damaged]))
+    done = votesim(program, "run", "r", cwd=tmp_path)
+    assert done.returncode == 2 and "r: the recording is cut off or damaged" in done.stderr
+
+
+@pytest.mark.needs("virtual nodes, and Debian's shell")
+@pytest.mark.parametrize("timing", TIMINGS)
+def test_what_programs_do_after_the_last_step_does_not_count_for_it(program, tmp_path, timing):
+    (tmp_path / "s.yaml").write_text("""scenario: s
+cluster: {nodes: 2}
+programs:
+  slow: {node: 1, run: "trap 'echo bye; sleep 1; exit 0' TERM; sleep 100 & wait"}
+steps:
+  - start: all
+  - run: slow
+  - crash: 2
+    expect: {output: {slow: [bye]}}
+""")
+    assert votesim(program, "run", "--programs", "--record", "r", "s.yaml", cwd=tmp_path).returncode == 1
+    (tmp_path / "r").write_bytes(with_timing((tmp_path / "r").read_bytes(), TIMINGS[timing]))
+    done = votesim(program, "run", "--trace", "-", "r", cwd=tmp_path)
+    assert done.returncode == 1 and 'slow prints a line with "bye"' in done.stderr and '"line":"bye"' in done.stdout

@@ -61,7 +61,18 @@ static bool next_input(void *ctx, uint64_t question, uint64_t until_ns, struct i
 	return found != NULL;
 }
 
+static bool no_input(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
+{
+	(void)ctx;
+	(void)question;
+	(void)until_ns;
+	(void)incoming;
+	return false;
+}
+
 struct outside inputs_outside(const struct inputs *inputs)
 {
+	if (inputs->anchored.entries)
+		return (struct outside){.next = no_input, .anchored = &inputs->anchored};
 	return (struct outside){.ctx = (void *)(uintptr_t)inputs, .next = next_input};
 }

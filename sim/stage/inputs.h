@@ -10,15 +10,10 @@
 #include "sim/scenario/scenario.h"
 #include "sim/world/outside.h"
 
-struct input_entry {
-	uint64_t question;
-	uint32_t begun;           /* steps of the scenario by then */
-	struct incoming incoming; /* its data are owned */
-};
-
 struct inputs { /* zeroed before first use */
 	uint32_t count, room;
-	struct input_entry *entries; /* by question */
+	struct input_entry *entries;     /* by question; their data are owned */
+	struct anchored_inputs anchored; /* of a recording with other timing; else without entries */
 };
 
 void inputs_add(struct inputs *inputs, uint64_t question, uint32_t begun, const struct incoming *incoming);

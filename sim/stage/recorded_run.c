@@ -8,9 +8,11 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/file_kind.h"
 #include "sim/scenario/write_scenario.h"
+#include "sim/stage/recorded_inputs.h"
 
 #define FIRST_LINE RECORDING_BEGINS RECORDING_FORM "\n"
 #define PART_MAX (64u << 20) /* bytes of one input or of the scenario */
+#define TIME_MAX_NS (1ull << 62)
 
 /* ---- writing ---- */
 
@@ -38,6 +40,8 @@ static void write_begins(const struct scenario *scenario, FILE *to)
 
 const char *recorded_run_write(const struct run_result *result, bool has_seed, FILE *to)
 {
+	const struct run_options options = {.has_seed = has_seed, .seed = result->seed};
+	uint32_t shutdown = recorded_inputs_shutdown(result->scenario, &options, &result->inputs);
 	const char *problem;
 	char *text = NULL;
 	size_t size = 0;
@@ -62,8 +66,9 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 		const struct input_entry *entry = &result->inputs.entries[i];
 		const struct incoming *incoming = &entry->incoming;
 
-		fprintf(to, "input %" PRIu64 " %u %" PRIu64 " %u %u %u %u %u %u %zu\n", entry->question, entry->begun,
-			incoming->time_ns, (unsigned)incoming->kind, incoming->node,
+		fprintf(to, "input %" PRIu64 " %u %" PRIu64 " %u %u %u %u %u %u %zu\n", entry->question,
+			i < shutdown ? entry->begun : result->scenario->step_count + 1, incoming->time_ns,
+			(unsigned)incoming->kind, incoming->node,
 			incoming->kind == IN_RESOURCE || incoming->kind == IN_TOLD
 				? incoming->program
 				: number_read_again(result->scenario, incoming->program),
@@ -102,14 +107,12 @@ static char *read_part(FILE *file, size_t size)
 	return NULL;
 }
 
-/* same_rules: was it written by a votesim like this one? */
-static bool read_head(FILE *file, struct recorded_run *run, char **yaml, size_t *size, bool *same_rules)
+static bool read_head(FILE *file, struct recorded_run *run, char **yaml, size_t *size)
 {
 	char line[64];
 
 	if (!fgets(line, sizeof line, file) || strcmp(line, FIRST_LINE) != 0 || !fgets(line, sizeof line, file))
 		return false;
-	*same_rules = strcmp(line, "rules " RULES_DIGEST "\n") == 0;
 	if (strncmp(line, "rules ", 6) != 0 || !fgets(line, sizeof line, file))
 		return false;
 	run->has_seed = sscanf(line, "seed %" SCNu64, &run->seed) == 1;
@@ -126,27 +129,56 @@ char *recorded_run_scenario(const char *path, size_t *size)
 	struct recorded_run run = {0};
 	FILE *file = fopen(path, "re");
 	char *yaml = NULL;
-	bool same_rules;
 
 	if (!file)
 		return NULL;
-	(void)read_head(file, &run, &yaml, size, &same_rules);
+	(void)read_head(file, &run, &yaml, size);
 	fclose(file);
 	return yaml;
 }
 
-static bool is_sound(const struct recorded_run *run, uint64_t question, const struct incoming *incoming)
+/* What the world uses as an index, for this kind of input. */
+static bool has_valid_indices(const struct scenario *scenario, const struct incoming *incoming)
+{
+	bool is_of_node = incoming->node < scenario->node_count;
+
+	switch (incoming->kind) {
+	case IN_CONNECT:
+	case IN_REQUEST:
+	case IN_CLOSE:
+		return is_of_node && incoming->connection < CONNECTIONS_MAX;
+	case IN_STARTED:
+	case IN_LINE:
+	case IN_ENDED:
+		return incoming->program < scenario->program_count;
+	case IN_POWER:
+		return is_of_node && incoming->number <= POWER_CYCLE && incoming->connection <= scenario->node_count;
+	case IN_RESOURCE:
+		return is_of_node && incoming->number <= RESOURCE_FAILS;
+	case IN_TOLD:
+		return is_of_node && (incoming->program < scenario->client_count || incoming->program == UINT32_MAX);
+	case IN_BUSY:
+	case IN_STOPPED:
+	case IN_DAEMON_ENDED:
+		return is_of_node;
+	case IN_LOG:
+	case IN_LOST:
+		return true;
+	}
+	return false;
+}
+
+static bool is_sound(const struct recorded_run *run, uint64_t question, uint32_t begun,
+		     const struct incoming *incoming)
 {
 	const struct scenario *scenario = &run->set.scenarios[0];
 	const struct input_entry *last = run->inputs.count ? &run->inputs.entries[run->inputs.count - 1] : NULL;
 
-	return incoming->kind >= IN_CONNECT && incoming->kind <= IN_DAEMON_ENDED &&
+	return has_valid_indices(scenario, incoming) && incoming->time_ns < TIME_MAX_NS && question < INT64_MAX / 2 &&
+	       begun <= scenario->step_count + 1 &&
 	       (incoming->node == UINT32_MAX ||
 		incoming->node < scenario->node_count + scenario_has_server_programs(scenario)) &&
-	       (incoming->program < scenario->program_count || incoming->kind == IN_RESOURCE ||
-		(incoming->kind == IN_TOLD && incoming->program < scenario->client_count) || incoming->program == 0 ||
-		incoming->program == UINT32_MAX) &&
-	       incoming->connection < CONNECTIONS_MAX + 1 && incoming->service < SERVICE_COUNT &&
+	       incoming->service < SERVICE_COUNT &&
 	       (!last || (last->question < question && last->incoming.time_ns <= incoming->time_ns));
 }
 
@@ -194,7 +226,7 @@ static bool read_input(FILE *file, struct recorded_run *run, bool *broken)
 		return false;
 	incoming.kind = (enum incoming_kind)kind;
 	incoming.service = (enum corosync_service)service;
-	if (!is_sound(run, question, &incoming) || !(data = read_part(file, incoming.size)))
+	if (!is_sound(run, question, begun, &incoming) || !(data = read_part(file, incoming.size)))
 		return false;
 	incoming.data = data;
 	inputs_add(&run->inputs, question, begun, &incoming);
@@ -209,58 +241,21 @@ static int refuse_recording(const char *path, const char *what, char *message, s
 	return -1;
 }
 
-/* ---- of another votesim ---- */
-
-struct by_time {
-	const struct inputs *from;
-	struct inputs *to;
-	uint32_t next;
-	uint32_t begun; /* steps, so far */
-};
-
-/* At its moment, and not before the step in which it came. */
-static bool next_by_time(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
+/* 0, or -1 with a message. */
+static int fit_inputs(const char *path, struct recorded_run *run, char *message, size_t message_size)
 {
-	struct by_time *by = ctx;
-	const struct input_entry *entry = &by->from->entries[by->next];
-
-	if (by->next == by->from->count || entry->incoming.time_ns > until_ns ||
-	    (entry->incoming.time_ns == until_ns && entry->begun > by->begun))
-		return false;
-	by->next++;
-	*incoming = entry->incoming;
-	inputs_add(by->to, question, by->begun, incoming);
-	return true;
-}
-
-static void count_steps(void *ctx, const struct world_view *view, const struct observation *observation)
-{
-	struct by_time *by = ctx;
-
-	(void)view;
-	by->begun += observation->kind == OBSERVE_STEP_BEGIN;
-}
-
-/* Finds at which questions of this world the inputs come. */
-static void ask_anew(struct recorded_run *run)
-{
-	const struct scenario *scenario = &run->set.scenarios[0];
 	const struct run_options options = {.has_seed = run->has_seed, .seed = run->seed};
-	struct inputs inputs = {0};
-	struct by_time by = {&run->inputs, &inputs, 0, 0};
-	struct choice_marks marks;
-	struct stage stage = {0};
+	uint32_t count = run->inputs.count,
+		 delivered = recorded_inputs_fit(run->set.scenarios, &options, &run->inputs);
 
-	stage_open(&stage, &(struct stage_plan){.scenario = scenario,
-						.choice = run_choice(scenario, &options, &marks),
-						.seed = run->has_seed ? run->seed : scenario->seed,
-						.observers = &(struct observer){.ctx = &by, .observe = count_steps},
-						.observer_count = 1,
-						.outside = {.ctx = &by, .next = next_by_time}});
-	stage_run(&stage);
-	stage_close(&stage);
-	inputs_free(&run->inputs);
-	run->inputs = inputs;
+	if (delivered == count)
+		return 0;
+	(void)snprintf(message, message_size,
+		       "%s: the recording cannot be replayed whole: its scenario ends after %u of its %u inputs; "
+		       "replay it with the votesim that made it, or record the run again",
+		       path, delivered, count);
+	recorded_run_free(run);
+	return -1;
 }
 
 int recorded_run_read(const char *path, struct recorded_run *run, char *message, size_t message_size)
@@ -268,13 +263,13 @@ int recorded_run_read(const char *path, struct recorded_run *run, char *message,
 	FILE *file = fopen(path, "re");
 	char *yaml = NULL;
 	size_t size = 0;
-	bool broken = false, same_rules = true;
+	bool broken = false;
 	int error;
 
 	memset(run, 0, sizeof *run);
 	if (!file)
 		return refuse_recording(path, strerror(errno), message, message_size);
-	if (!read_head(file, run, &yaml, &size, &same_rules)) {
+	if (!read_head(file, run, &yaml, &size)) {
 		fclose(file);
 		return refuse_recording(path, "the recording is cut off or damaged; record the run anew", message,
 					message_size);
@@ -286,11 +281,8 @@ int recorded_run_read(const char *path, struct recorded_run *run, char *message,
 	fclose(file);
 	if (error)
 		return -1;
-	if (!broken && run->set.count == 1) {
-		if (!same_rules)
-			ask_anew(run);
-		return 0;
-	}
+	if (!broken && run->set.count == 1)
+		return fit_inputs(path, run, message, message_size);
 	recorded_run_free(run);
 	return refuse_recording(path, "the recording is cut off or damaged; record the run anew", message,
 				message_size);

@@ -3,7 +3,7 @@
  * `votesim replay` take it as they take a scenario, and start no program.
  *
  *   votesim recording 1
- *   rules DIGEST          of the votesim that wrote it
+ *   rules DIGEST          of the votesim that wrote it; not needed for a replay
  *   seed N | no seed
  *   scenario BYTES        and so many bytes of YAML, then a line end
  *   daemons real                 the real corosync ran on every node
@@ -12,7 +12,8 @@
  *   ...
  *   end COUNT             of inputs
  *
- * By other rules the world has other questions: then the inputs come at their times, each in its step.
+ * STEPS counts the steps that had begun, and is one more after the end of the last. recorded_inputs.h has how a votesim
+ * with other timing replays the inputs.
  */
 #ifndef SIM_STAGE_RECORDED_RUN_H
 #define SIM_STAGE_RECORDED_RUN_H
@@ -35,7 +36,7 @@ struct recorded_run { /* where its scenario is stays as long as this */
 bool is_recorded_run(const char *path);
 /* Its scenario as text; NULL: there is none. The caller frees it. */
 char *recorded_run_scenario(const char *path, size_t *size);
-/* 0, or -1 with one message: "FILE: what is wrong". */
+/* 0: a run with its inputs delivers all of them. Else -1, with one message: "FILE: what is wrong". */
 int recorded_run_read(const char *path, struct recorded_run *run, char *message, size_t message_size);
 void recorded_run_free(struct recorded_run *run);
 

@@ -79,12 +79,28 @@ struct outgoing {
 	size_t size;
 };
 
+/* An input of a run, and where in the run it came. */
+struct input_entry {
+	uint64_t question;
+	uint32_t begun; /* steps of the scenario by then; in a recording one more once the last step has ended */
+	struct incoming incoming;
+};
+
+/* Those of a recording that was made with other timing: see playback.h. */
+struct anchored_inputs {
+	const struct input_entry *entries;
+	uint32_t count;
+	/* From this one on they may be a reaction to OUT_END, though `begun` does not say so; NULL: none. */
+	const struct input_entry *maybe_shutdown;
+};
+
 struct outside {
 	void *ctx;
 	/* The next thing that comes at until_ns or before; false: all wait, and nothing comes until then. question: how
 	 * often the world has asked: what keeps inputs needs nothing else to give them at the same place again. */
 	bool (*next)(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *input);
 	void (*put)(void *ctx, const struct outgoing *output); /* NULL: nobody is there */
+	const struct anchored_inputs *anchored; /* not NULL: the world delivers these, and next() gives none */
 };
 
 #endif

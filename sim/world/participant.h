@@ -40,6 +40,7 @@ enum participant_place {
 	PLACE_REAL_DEVICES,
 	PLACE_REAL_DAEMONS,
 	PLACE_REAL_ORDERS,
+	PLACE_PLAYBACK,
 	PLACE_COUNT
 };
 
@@ -95,6 +96,7 @@ extern const struct participant lossy_network;
 extern const struct participant real_daemons;
 extern const struct participant real_devices;
 extern const struct participant real_orders;
+extern const struct participant playback;
 
 /* What its join() has kept; NULL: it has no part in this scenario. */
 void *participant_own(const struct world *world, const struct participant *participant);

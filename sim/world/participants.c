@@ -8,7 +8,7 @@ static const struct participant *const all[] = {
 	[PLACE_PROCESS_GROUPS] = &process_groups, [PLACE_COROSYNC_SERVICES] = &corosync_services,
 	[PLACE_REAL_PROGRAMS] = &real_programs,   [PLACE_LOSSY_NETWORK] = &lossy_network,
 	[PLACE_REAL_DEVICES] = &real_devices,     [PLACE_REAL_DAEMONS] = &real_daemons,
-	[PLACE_REAL_ORDERS] = &real_orders,
+	[PLACE_REAL_ORDERS] = &real_orders,       [PLACE_PLAYBACK] = &playback,
 };
 _Static_assert(PLACE_COUNT <= PARTICIPANTS_MAX, "there is room for each in a world");
 

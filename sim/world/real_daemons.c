@@ -7,6 +7,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/network.h"
+#include "sim/world/playback.h"
 #include "sim/world/real_devices.h"
 
 /* Without a word, when all are on the ring to which they come. */
@@ -23,30 +24,31 @@ enum rest { RESTLESS, ASKED, AT_REST };
 enum real_event { LOOKS, HAVE_TOLD, SHOULD_HAVE_TOLD };
 
 struct real_state {
-	uint64_t since_ns;  /* of the last step that did something */
-	uint64_t spoken_ns; /* when something was last heard */
-	uint64_t asked_ns;  /* when all were last asked what they know */
-	uint64_t told_ns;   /* 1 + when they were last asked in the midst of a change */
-	uint32_t round;     /* answers of an older one mean nothing */
-	uint32_t awaited;   /* observers that have not answered */
-	uint32_t early; /* those that have, in a recording of another votesim, which gives answers by their time */
-	uint32_t rest;  /* enum rest */
-	uint32_t is_looking;   /* an event is under way that looks whether all is quiet */
-	uint32_t was_restless; /* before that step */
-	uint32_t is_overtaken; /* somebody was lost in the midst of a change */
-	uint32_t is_telling;   /* the answers to that question are on their way */
+	uint64_t since_ns;       /* of the last step that did something */
+	uint64_t spoken_ns;      /* when something was last heard */
+	uint64_t asked_ns;       /* when all were last asked what they know */
+	uint64_t told_ns;        /* 1 + when they were last asked in the midst of a change */
+	uint32_t round;          /* answers of an older one mean nothing */
+	uint32_t awaited;        /* observers that have not answered */
+	uint32_t recorded_round; /* with anchored inputs: the latest that was answered in this step; 0: none */
+	uint32_t rest;           /* enum rest */
+	uint32_t is_looking;     /* an event is under way that looks whether all is quiet */
+	uint32_t was_restless;   /* before that step */
+	uint32_t is_overtaken;   /* somebody was lost in the midst of a change */
+	uint32_t is_telling;     /* the answers to that question are on their way */
 };
 
 struct real_node {
-	struct vq_ring_id ring; /* seq 0: none yet */
-	uint8_t is_up;          /* it has taken its file, and serves clients */
+	struct vq_ring_id ring;  /* seq 0: none yet */
+	uint32_t recorded_round; /* with anchored inputs: the latest that it has answered */
+	uint8_t is_up;           /* it has taken its file, and serves clients */
 	uint8_t in_sync;
 	uint8_t quorate;
 	uint8_t is_held;   /* its sync, by a device */
 	uint8_t is_ending; /* its clients know that it stops: to them it has ended */
 	uint8_t is_to_die; /* after a packet that it has not sent yet */
 	uint8_t is_asked;  /* and has not answered */
-	uint8_t reserved;
+	uint8_t reserved[5];
 };
 
 struct known_info { /* how a node's daemon knows another */
@@ -245,6 +247,15 @@ static void tell_held(struct world *world, uint32_t node, bool is_held)
 	observe_node(world, OBSERVE_HELD, node, is_held, NULL);
 }
 
+/* With other timing the world asks at other moments than the recorded one did, and more or less often. Any answer in
+ * this step counts then, unless others have answered a later round. */
+static bool has_recorded_answer(const struct world *world, uint32_t node)
+{
+	uint32_t round = ring_is_whole(world)->recorded_round;
+
+	return round && real_node(world, node)->recorded_round == round;
+}
+
 static void put_questions(struct world *world)
 {
 	char text[ASK_BYTES];
@@ -255,7 +266,7 @@ static void put_questions(struct world *world)
 	ring_is_whole(world)->awaited = 0;
 	ring_is_whole(world)->asked_ns = state_of(world)->now_ns;
 	for (uint32_t node = 0; node < world->node_count; node++) {
-		if (!daemon_answers(world, node))
+		if (!daemon_answers(world, node) || has_recorded_answer(world, node))
 			continue;
 		ring_is_whole(world)->awaited++;
 		real_node(world, node)->is_asked = 1;
@@ -276,10 +287,6 @@ static void ask_all(struct world *world)
 		if (daemon_answers(world, node))
 			tell_held(world, node, real_node(world, node)->in_sync);
 	put_questions(world);
-	ring_is_whole(world)->awaited -= ring_is_whole(world)->early < ring_is_whole(world)->awaited
-						 ? ring_is_whole(world)->early
-						 : ring_is_whole(world)->awaited;
-	ring_is_whole(world)->early = 0;
 	if (!ring_is_whole(world)->awaited)
 		ring_is_whole(world)->rest = AT_REST;
 	world_reserve(world, 1, 0);
@@ -399,6 +406,8 @@ static void real_daemons_hear(struct world *world, enum node_news news, uint32_t
 
 static void daemons_step(struct world *world, const struct step *step)
 {
+	if (step->verb != VERB_NONE)
+		ring_is_whole(world)->recorded_round = 0;
 	if (step->verb != VERB_NONE && step->verb != VERB_WAIT)
 		act_as_taken(world, false);
 }
@@ -605,19 +614,29 @@ static void take_storm(struct world *world, uint32_t node, const char *line)
 	observe(world, &observation);
 }
 
+static void take_round(struct world *world, uint32_t node, uint32_t round)
+{
+	struct real_state *state = ring_is_whole(world);
+	bool is_awaited = round == state->round;
+
+	if (playback_is_on(world)) {
+		is_awaited = real_node(world, node)->is_asked;
+		real_node(world, node)->recorded_round = round;
+		if (round > state->recorded_round)
+			state->recorded_round = round;
+	}
+	real_node(world, node)->is_asked = 0;
+	if (is_awaited && state->rest == ASKED && --state->awaited == 0)
+		state->rest = AT_REST;
+}
+
 /* "group …", "info NODEID ERROR [INFO]", "asked ROUND", "storm …" */
 static bool take_answer(struct world *world, uint32_t node, const char *line)
 {
 	if (real_device_says(world, node, line))
 		return true;
 	if (next_word_is(&line, "asked")) {
-		uint64_t round = next_number(&line);
-
-		real_node(world, node)->is_asked = 0;
-		ring_is_whole(world)->early += round == ring_is_whole(world)->round + 1u;
-		if (round == ring_is_whole(world)->round && ring_is_whole(world)->rest == ASKED &&
-		    --ring_is_whole(world)->awaited == 0)
-			ring_is_whole(world)->rest = AT_REST;
+		take_round(world, node, (uint32_t)next_number(&line));
 		return true;
 	}
 	if (next_word_is(&line, "storm")) {
@@ -641,6 +660,12 @@ static bool take_answer(struct world *world, uint32_t node, const char *line)
 	return false;
 }
 
+bool real_daemon_announces_itself(const struct incoming *input)
+{
+	return input->kind == IN_TOLD && input->program == NONE && input->size == 4 &&
+	       memcmp(input->data, "here", 4) == 0;
+}
+
 static void daemons_input(struct world *world, const struct incoming *input)
 {
 	char *text;
@@ -655,7 +680,7 @@ static void daemons_input(struct world *world, const struct incoming *input)
 		real_daemon_ends(world, input->node, text);
 	else if (input->program != NONE)
 		real_client_says(world, input->node, input->program, text);
-	else if (strcmp(text, "here") == 0)
+	else if (real_daemon_announces_itself(input))
 		comes_up(world, input->node);
 	else if (!take_answer(world, input->node, text))
 		real_client_says(world, input->node, NONE, text);

@@ -28,6 +28,8 @@ void real_daemon_is_gone(struct world *world, uint32_t node);
 bool real_daemons_have_told(struct world *world);
 /* Timers may have changed what daemons know since they were asked: they are asked again, unless that was a moment ago. */
 void real_daemons_look_anew(struct world *world);
+/* Is this the first that is heard of a daemon after its start? */
+bool real_daemon_announces_itself(const struct incoming *input);
 bool real_daemon_is_in_sync(const struct world *world, uint32_t node);
 struct vq_ring_id real_daemon_ring(const struct world *world, uint32_t node);
 

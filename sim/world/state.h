@@ -20,7 +20,7 @@
 #define NONE UINT32_MAX
 #define NEVER_NS UINT64_MAX
 #define OBSERVERS_MAX 6u
-#define PARTICIPANTS_MAX 9u /* kinds */
+#define PARTICIPANTS_MAX 10u /* kinds */
 
 enum event_kind {
 	EVENT_ORDER = 1,    /* a: ring slot, b: its generation: order one pending message */

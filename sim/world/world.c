@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/playback.h"
 #include "sim/world/rng.h"
 #include "sim/world/real_daemons.h"
 
@@ -386,7 +387,7 @@ void observe(struct world *world, struct observation *observation)
 {
 	enum observer_sees sees = seen_by(observation->kind);
 
-	observation->time_ns = state_of(world)->now_ns;
+	observation->time_ns = world_now_ns(world);
 	observation->step = state_of(world)->script.step;
 	for (uint32_t i = 0; i < world->observer_count; i++)
 		if (world->observers[i].sees >= sees)
@@ -511,6 +512,8 @@ void world_open(struct world *world, struct outside outside)
 
 void world_put(struct world *world, const struct outgoing *output)
 {
+	if (playback_is_on(world))
+		playback_note_output(world, output);
 	if (world->outside.put)
 		world->outside.put(world->outside.ctx, output);
 }
@@ -539,6 +542,8 @@ static bool await_outside(struct world *world)
 {
 	uint64_t limit_ns = state_of(world)->script.limit_ns;
 
+	if (playback_is_on(world) && playback_deliver(world, next_event_ns(world)))
+		return true;
 	if (limit_ns <= state_of(world)->now_ns || limit_ns >= next_event_ns(world))
 		return hear_outside(world, next_event_ns(world));
 	if (!hear_outside(world, limit_ns))
@@ -555,7 +560,7 @@ bool world_advance(struct world *world)
 		membership_go_on(world);
 		return true;
 	}
-	if (!script_sleeps(world)) {
+	if (!script_sleeps(world) && !(playback_is_on(world) && playback_holds_script(world))) {
 		if (script_advance(world))
 			return true;
 		if (state_of(world)->script.phase == SCRIPT_OVER)
@@ -574,7 +579,7 @@ bool world_advance(struct world *world)
 
 uint64_t world_now_ns(const struct world *world)
 {
-	return state_of(world)->now_ns;
+	return playback_is_on(world) ? playback_now_ns(world) : state_of(world)->now_ns;
 }
 
 uint32_t world_step(const struct world *world)

@@ -50,8 +50,11 @@ uint64_t world_alike(const struct world *world);
 /* Do the next thing: an event, or the next part of the script. False: the run is over. */
 bool world_advance(struct world *world);
 
+/* With anchored inputs, on the recording's clock. */
 uint64_t world_now_ns(const struct world *world);
 uint32_t world_step(const struct world *world);
+/* Of the anchored inputs, which it must have. */
+uint32_t world_inputs_delivered(const struct world *world);
 /* Events handled so far. */
 uint64_t world_events(const struct world *world);
 /* Why the run ended early (it would not come to rest): NULL when it did not. There until the world is not. */
