@@ -261,3 +261,13 @@ def test_services_that_are_interrupted_in_the_first_run_say_so(program, services
         out, _ = process.communicate(timeout=60)
     assert process.returncode == -signal.SIGTERM and json.loads(out)["interrupted"] is True
     wait_until(lambda: all(not proc(pid, "cmdline") for pid in processes))
+
+
+@pytest.mark.needs("Pacemaker")
+def test_a_pacemaker_that_exits_at_once_is_an_error(program, tmp_path):
+    (tmp_path / "build/usr/sbin").mkdir(parents=True)
+    script(tmp_path / "build/usr/sbin/pacemakerd", "exit 100")
+    shutil.copy(f"{ROOT}/scenarios/pacemaker/database.xml", tmp_path)
+    (tmp_path / "s.yaml").write_text(TWO + "pacemaker: {cib: database.xml}\n")
+    done = votesim(program, "shrink", "--programs", "--pacemaker", "build", "s.yaml", cwd=tmp_path)
+    assert_one_line_error(done, "Pacemaker started on no node: pacemakerd has ended with status 100")

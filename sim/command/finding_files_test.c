@@ -1,0 +1,34 @@
+/* Names of findings have names of nodes and resources in them, which are the user's text. */
+#include "sim/command/finding_files.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdlib.h>
+
+#include <cmocka.h>
+
+#include "sim/command/commands.h"
+
+/* Instead of main.c's: nothing is written here. */
+int cannot_write(const char *path)
+{
+	fail_msg("cannot write %s", path);
+	return EXIT_USAGE;
+}
+
+static void a_name_stays_in_its_directory(void **state)
+{
+	char *path = finding_file_path("no/such/directory", "found-twice-crash-../../x", "");
+
+	(void)state;
+	assert_string_equal(path, "no/such/directory/found-twice-crash-.._.._x.yaml");
+	free(path);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {cmocka_unit_test(a_name_stays_in_its_directory)};
+
+	return cmocka_run_group_tests_name("finding_files", tests, NULL, NULL);
+}
