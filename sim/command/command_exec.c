@@ -168,6 +168,7 @@ static int run_program(struct exec_command *command, const struct scenario *scen
 	if (command->verbose)
 		run_watch(&command->options, &table_watcher, &table);
 	run_watch(&command->options, &end_watcher, NULL);
+	command->programs.live.programs_allowed = true;
 	command->programs.live.as_is = scenario->program_count - 1;
 	start_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();

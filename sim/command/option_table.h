@@ -113,6 +113,8 @@ OPTION(SPEED, "speed", 0, TEXT("N"), 2, RUN | EXEC | REPLAY | SHRINK | SWARM | C
 OPTION(RECORDING, "record", 0, TEXT("FILE"), 3, RUN | EXEC,
 	"keep all that real programs did, for votesim replay FILE")
 OPTION(KEEP, "keep", 0, TEXT("DIR"), 3, RUN | EXEC, "keep the files that they wrote on each node, in DIR/NODE")
+OPTION(SHARE, "share", 0, TEXT("DIR"), 4, RUN | EXEC | REPLAY | SHRINK | EXPLORE | SWARM | CAMPAIGN,
+	"let all nodes write through to this directory of the host; may be given several times")
 
 /* ---- files ---- */
 

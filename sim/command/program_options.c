@@ -10,7 +10,9 @@
 #include "sim/command/real_corosync.h"
 #include "sim/base/ensure.h"
 #include "sim/programs/cib/chosen_pacemaker.h"
+#include "sim/programs/node/keep.h"
 #include "sim/programs/node/node_name.h"
+#include "sim/programs/node/shared_directories.h"
 #include "sim/programs/node/users.h"
 #include "sim/base/printable.h"
 #include "sim/stage/recorded_run.h"
@@ -47,6 +49,13 @@ int take_pacemaker(const char *folder)
 	return usage_error("--pacemaker %s: %s", folder, why);
 }
 
+static int take_share(const char *directory)
+{
+	const char *why = shared_directories_add(directory);
+
+	return why ? usage_error("--share %s: %s", directory, why) : 0;
+}
+
 int take_program_option(struct program_options *options, const struct option_given *given)
 {
 	switch (given->option) {
@@ -55,7 +64,7 @@ int take_program_option(struct program_options *options, const struct option_giv
 		return options->corosync ? 0 : EXIT_USAGE;
 	case OPTION_PROGRAMS:
 	case OPTION_AROUND_PROGRAMS:
-		options->allowed = true;
+		options->allowed = options->live.programs_allowed = true;
 		return 0;
 	case OPTION_RECORDING:
 		options->record = given->text;
@@ -64,6 +73,8 @@ int take_program_option(struct program_options *options, const struct option_giv
 		options->keep.folder = given->text;
 		options->live.keep = &options->keep;
 		return 0;
+	case OPTION_SHARE:
+		return take_share(given->text);
 	case OPTION_PACEMAKER:
 		return take_pacemaker(given->text);
 	case OPTION_TIME:
@@ -211,10 +222,11 @@ int write_recording(struct program_options *options, const struct run_result *re
 static bool is_taken(const struct live_keep *keep, const struct scenario *scenario, uint32_t node)
 {
 	char name[NODE_NAME_SIZE], *run = live_run_name(scenario), *path;
+	char *directory = keep_file_name(name_of_node(scenario, node, name));
 	bool is_there;
 
 	if (asprintf(&path, "%s%s%s/%s", keep->folder, keep->is_by_run ? "/" : "", keep->is_by_run ? run : "",
-		     name_of_node(scenario, node, name)) < 0)
+		     directory) < 0)
 		memory_out();
 	is_there = access(path, F_OK) == 0;
 	if (is_there) {
@@ -225,6 +237,7 @@ static bool is_taken(const struct live_keep *keep, const struct scenario *scenar
 	}
 	free(path);
 	free(run);
+	free(directory);
 	return is_there;
 }
 

@@ -605,6 +605,15 @@ void conf_ask_text(struct reading *reading, const char *text, size_t size, struc
 	}
 }
 
+struct conf_map conf_keys_of(struct reading *reading, const char *text, enum corosync version)
+{
+	struct conf_file file = {
+		.reading = reading, .conf = take(reading, 1, sizeof(struct conf)), .version = version};
+
+	conf_read_lines(&file, text, strlen(text));
+	return file.map;
+}
+
 struct conf_source {
 	struct reading *reading;
 	struct conf *conf;

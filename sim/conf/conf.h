@@ -136,6 +136,9 @@ void conf_read(struct reading *reading, const char *path, struct position at, st
 /* The same of text in memory. */
 void conf_ask_text(struct reading *reading, const char *text, size_t size, struct conf *conf);
 
+/* Only the keys of a text, as one version reads them, whether or not it takes the file. */
+struct conf_map conf_keys_of(struct reading *reading, const char *text, enum corosync version);
+
 /* ---- a daemon that does not start with the file ---------------------------------- */
 
 /* By the words of its log, corosync's or corosync-qdevice's: a sentence or two; NULL: they are not known. */

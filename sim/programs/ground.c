@@ -19,6 +19,7 @@
 #include "sim/programs/node/proc.h"
 #include "sim/programs/preload/shared_page.h"
 #include "sim/programs/process.h"
+#include "sim/programs/self_reset.h"
 #include "sim/programs/server_machine.h"
 #include "sim/stage/run.h"
 #include "sim/world/participant.h"
@@ -252,6 +253,8 @@ static void ground_hears(struct ground *ground, enum node_news news, uint32_t no
 		power_off(ground, node);
 		node_files_lose_memory(node);
 	}
+	if (news == NODE_LOSES_POWER)
+		self_reset_clear(clock_power(ground->clock), node);
 	if (news == NODE_LOSES_POWER || news == NODE_DIES)
 		daemon_ends(ground, node);
 }
@@ -485,6 +488,24 @@ static bool collect_programs(struct ground *ground)
 	return is_any;
 }
 
+static bool collect_resets(struct ground *ground)
+{
+	struct incoming reset;
+	const char *cause = self_reset_next(clock_power(ground->clock), clock_now_ns(ground->clock), &reset);
+
+	if (!cause)
+		return false;
+	if (reset.node >= ground->scenario->node_count ||
+	    ground->scenario->nodes[reset.node].nodeid == SERVER_NODEID) {
+		lose_ground(ground, LOST_ERROR, "the quorum server's machine resets itself, which is not simulated");
+		return true;
+	}
+	tell_world(ground,
+		   (struct incoming){.kind = IN_LOG, .node = reset.node, .data = cause, .size = strlen(cause)});
+	tell_world(ground, reset);
+	return true;
+}
+
 /* What programs did in their turn; true: there was something, and it may have let them go on. */
 static bool collect_ended(struct ground *ground)
 {
@@ -503,7 +524,7 @@ static bool collect_ended(struct ground *ground)
 		tell_world(ground, incoming);
 		is_any = true;
 	}
-	return is_any;
+	return collect_resets(ground) || is_any;
 }
 
 /* The earliest moment at which something comes without the world. */
@@ -511,6 +532,8 @@ static uint64_t next_ns(const struct ground *ground)
 {
 	uint64_t due_ns = clock_next_ns(ground->clock);
 
+	if (self_reset_next_ns(clock_power(ground->clock)) < due_ns)
+		due_ns = self_reset_next_ns(clock_power(ground->clock));
 	if (ground->kill_ns && ground->kill_ns < due_ns)
 		due_ns = ground->kill_ns;
 	if (ground->network && network_next_ns(ground->network) < due_ns)
@@ -834,6 +857,7 @@ struct ground *ground_open(const struct scenario *of_nodes, const struct ground_
 	struct server_for_programs *server = server_open(machines);
 	struct ground *ground;
 	struct clock *clock;
+	const char *no_turns;
 
 	if (server)
 		scenario = server_scenario(server);
@@ -842,8 +866,14 @@ struct ground *ground_open(const struct scenario *of_nodes, const struct ground_
 		return NULL;
 	}
 	process_take_files();
-	if (!nodes_enter(&(struct node_files_plan){scenario, plan->folder, plan->keep, plan->no_nodes}, why,
-			 why_size))
+	if (!nodes_enter(
+		    &(struct node_files_plan){.scenario = scenario,
+					      .folder = plan->folder,
+					      .keep = plan->keep,
+					      .programs_allowed = plan->programs_allowed,
+					      .intercepts_calls = plan->time == GROUND_STILL && turns_way(&no_turns),
+					      .no_nodes = plan->no_nodes},
+		    why, why_size))
 		return NULL;
 	ground = allocate(1, sizeof *ground);
 	ground->scenario = scenario;

@@ -27,13 +27,14 @@ enum ground_time {
 
 struct ground_plan {
 	enum ground_time time;
-	uint32_t speed;       /* GROUND_PACED: thousandths of the clock's: 1000 is as fast as that */
-	uint64_t seed;        /* of what programs take for random */
-	struct choice choice; /* CHOOSE_PROGRAM, in still time; zeroed: they go on in turn */
-	const char *folder;   /* where programs begin that name none */
-	const char *keep;     /* a folder for ground_keep(); NULL: there is none */
-	const char *no_nodes; /* see nodes_are_refused(): why; NULL: they are tried */
-	uint32_t as_is;       /* the program that has votesim's own input and output; GROUND_NO_PROGRAM: none */
+	uint32_t speed;        /* GROUND_PACED: thousandths of the clock's: 1000 is as fast as that */
+	uint64_t seed;         /* of what programs take for random */
+	struct choice choice;  /* CHOOSE_PROGRAM, in still time; zeroed: they go on in turn */
+	const char *folder;    /* where programs begin that name none */
+	const char *keep;      /* a folder for ground_keep(); NULL: there is none */
+	const char *no_nodes;  /* see nodes_are_refused(): why; NULL: they are tried */
+	bool programs_allowed; /* see struct live_settings */
+	uint32_t as_is;        /* the program that has votesim's own input and output; GROUND_NO_PROGRAM: none */
 	/* In a node's own mount namespace as its machine comes up: what else it is to see there, on top of this machine's
 	 * files. NULL: nothing. False: why not. */
 	bool (*furnish)(void *ctx, uint32_t node, char *why, size_t why_size);

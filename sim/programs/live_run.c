@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/programs/node/keep.h"
 #include "sim/programs/node_namespaces.h"
 #include "sim/programs/turns.h"
 
@@ -139,6 +140,7 @@ static _Noreturn void play_live(const struct scenario *scenario, const struct ru
 		.seed = options->has_seed ? options->seed : scenario->seed,
 		.folder = folder_of(scenario->path),
 		.no_nodes = no_nodes,
+		.programs_allowed = settings->programs_allowed,
 		.as_is = settings->as_is,
 		.keep = settings->keep ? kept_folder(scenario, settings->keep) : NULL,
 	};
@@ -416,14 +418,14 @@ static bool repeats(const struct scenario *scenario, const struct run_options *o
 
 char *live_run_name(const struct scenario *scenario)
 {
-	char *name;
+	char *name, *file;
 
 	if (asprintf(&name, "%s%s%s%s", scenario->name, *scenario->variant ? " [" : "", scenario->variant,
 		     *scenario->variant ? "]" : "") < 0)
 		memory_out();
-	for (char *slash = name; (slash = strchr(slash, '/'));)
-		*slash = '_';
-	return name;
+	file = keep_file_name(name);
+	free(name);
+	return file;
 }
 
 const struct run_programs live_programs = {.open = open_live, .close = close_live, .repeats = repeats};

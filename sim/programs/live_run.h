@@ -20,6 +20,7 @@ struct live_settings {
 	bool has_time; /* false: still */
 	enum ground_time time;
 	uint32_t speed;
+	bool programs_allowed;  /* by the user: they may write to the user's directories */
 	uint32_t as_is;         /* the program that has votesim's own input and output; GROUND_NO_PROGRAM */
 	struct live_keep *keep; /* NULL: nothing is kept */
 };

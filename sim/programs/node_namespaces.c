@@ -19,10 +19,13 @@
 
 #include "sim/base/ensure.h"
 #include "sim/programs/allowed.h"
+#include "sim/programs/node/etc_files.h"
 #include "sim/programs/node/node_files.h"
 #include "sim/programs/node/interfaces.h"
+#include "sim/programs/node/shared_directories.h"
 #include "sim/programs/node/users.h"
 #include "sim/programs/nodes_plain.h"
+#include "sim/programs/plain_guard.h"
 #include "sim/programs/preload/shared_page.h"
 
 #define STACK_BYTES (256u << 10)
@@ -30,9 +33,15 @@
 #define FOLDER STORY_FOLDER
 
 #define UMASK 022
+#define ALL_IDS "0 0 4294967295"
+#define NODE_NAMESPACES \
+	(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET) /* that root on a node administers */
 
 static const struct scenario *scenario;
 static int own_network = -1;
+/* A user namespace below the run's. The kernel locks the mounts that are copied into it: root on a node cannot unmount what
+ * protects the host, make it writable, or mount a new /proc or /sys beside it. */
+static int nodes_users = -1;
 static mode_t users_umask; /* for programs; what votesim makes is for all users of a node */
 static char remark[1024];
 static bool is_refused;
@@ -64,15 +73,15 @@ static bool write_text(const char *path, const char *text)
 }
 
 /* Whoever may have all ids keeps them; only a process outside can say so. */
-static void map_all_ids(pid_t pid)
+static bool map_ids(pid_t pid, const char *ids)
 {
 	char path[64];
 
 	snprintf(path, sizeof path, "/proc/%d/uid_map", (int)pid);
-	if (!write_text(path, "0 0 4294967295"))
-		return;
+	if (!write_text(path, ids))
+		return false;
 	snprintf(path, sizeof path, "/proc/%d/gid_map", (int)pid);
-	(void)write_text(path, "0 0 4294967295");
+	return write_text(path, ids);
 }
 
 /* Others are root there, and have no other id. */
@@ -99,7 +108,7 @@ static pid_t begin_helper(pid_t pid, int go[2])
 		return helper;
 	close(go[1]);
 	if (read(go[0], &byte, 1) == 1)
-		map_all_ids(pid);
+		(void)map_ids(pid, ALL_IDS);
 	_exit(0);
 }
 
@@ -110,7 +119,7 @@ static bool enter_namespaces(void)
 	gid_t gid = getegid();
 	int go[2] = {-1, -1};
 	pid_t helper = uid == 0 ? begin_helper(getpid(), go) : -1;
-	bool is_in = unshare(CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC) == 0;
+	bool is_in = unshare(CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWIPC) == 0;
 	int error = errno;
 
 	if (is_in && helper > 0)
@@ -128,59 +137,100 @@ static bool enter_namespaces(void)
 
 static bool furnish_run(bool has_all_ids, char *why, size_t why_size)
 {
+	interfaces_prepare();
 	if (mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
 		return fail(why, why_size, "the run's own mounts cannot be had");
-	if (!node_files_open(has_all_ids, why, why_size))
-		return false;
-	if (mkdir(FOLDER, 0755) != 0 || mkdir(FOLDER "/" STORY_PROC, 0755) != 0 ||
-	    mount("/proc", FOLDER "/" STORY_PROC, NULL, MS_BIND | MS_REC, NULL) != 0)
-		return fail(why, why_size, "%s cannot be made", FOLDER);
-	return true;
+	return node_files_open(has_all_ids, why, why_size);
+}
+
+struct namespace_trial {
+	pid_t process;
+	int done[2]; /* a pipe: the child's namespaces have been taken */
+};
+
+static int open_namespace(pid_t process, const char *kind)
+{
+	char path[64];
+
+	snprintf(path, sizeof path, "/proc/%d/ns/%s", (int)process, kind);
+	return open(path, O_RDONLY | O_CLOEXEC);
 }
 
 static int try_namespaces(void *ctx)
 {
-	(void)ctx;
-	return unshare(CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET) == 0 ? 0 : errno;
+	const struct namespace_trial *trial = ctx;
+	char byte;
+
+	close(trial->done[1]);
+	(void)!read(trial->done[0], &byte, 1);
+	return unshare(CLONE_NEWPID | NODE_NAMESPACES) == 0 ? 0 : errno;
 }
 
 /*
  * Some limits hold for the nodes only: a child asks for what each of them needs, while the run's own files are made. It
- * runs in our memory, as a copy would take as long as the rest.
+ * runs in our memory, as a copy would take as long as the rest. Its user namespace becomes that of the nodes, and its
+ * network the run's: the nodes make interfaces whose far ends lie there.
  */
-static pid_t begin_trying(void)
+static bool begin_trying(struct namespace_trial *trial)
 {
 	static _Alignas(16) char stack[16384];
+	int error;
 
-	return clone(try_namespaces, stack + sizeof stack, CLONE_VM | SIGCHLD, NULL);
+	ALWAYS(pipe2(trial->done, O_CLOEXEC) == 0);
+	/* A node could mount its own view of the host's cgroups in one. */
+	(void)write_text("/proc/sys/user/max_cgroup_namespaces", "0");
+	trial->process =
+		clone(try_namespaces, stack + sizeof stack, CLONE_VM | CLONE_NEWUSER | CLONE_NEWNET | SIGCHLD, trial);
+	if (trial->process > 0 && (map_ids(trial->process, ALL_IDS) || map_ids(trial->process, "0 0 1"))) {
+		nodes_users = open_namespace(trial->process, "user");
+		own_network = open_namespace(trial->process, "net");
+	}
+	error = errno;
+	close(trial->done[0]);
+	close(trial->done[1]);
+	errno = error;
+	return nodes_users >= 0 && own_network >= 0 && setns(own_network, CLONE_NEWNET) == 0;
+}
+
+static bool refuse_nodes(int error, char *why, size_t why_size)
+{
+	errno = error;
+	if (error != ENOSPC)
+		return fail(why, why_size, "the nodes' own cannot be had");
+	snprintf(why, why_size, "the nodes' own cannot be had: there are as many as this machine allows");
+	return false;
 }
 
 static bool may_make_nodes(pid_t child, char *why, size_t why_size)
 {
 	int status = 0;
 
-	ALWAYS(child > 0 && waitpid(child, &status, 0) == child);
-	errno = WIFEXITED(status) ? WEXITSTATUS(status) : EPERM;
-	if (errno == ENOSPC)
-		snprintf(why, why_size, "the nodes' own cannot be had: there are as many as this machine allows");
-	return errno == ENOSPC ? false : errno == 0 || fail(why, why_size, "the nodes' own cannot be had");
+	ALWAYS(waitpid(child, &status, 0) == child);
+	return status == 0 || refuse_nodes(WIFEXITED(status) ? WEXITSTATUS(status) : EPERM, why, why_size);
 }
 
-static void tell_refusal(const char *reason)
+static void tell_refusal(const struct node_files_plan *plan)
 {
+	const char *reason = plan->no_nodes;
 	char connections[256];
+	const bool is_guarded = plan->intercepts_calls || plain_guard_covers_files();
 
 	allowed_connections(connections, sizeof connections);
 	snprintf(remark, sizeof remark,
 		 "user namespaces are forbidden here%s%s%s, so programs run beside this machine's own, without a "
-		 "name, files and a network of their nodes; allow them by %s%s%s",
-		 reason ? " (" : "", reason ? reason : "", reason ? ")" : "", allowed_namespaces_by(),
-		 *connections ? "; " : "", connections);
+		 "name, files and a network of their nodes: they can change this machine's files and reach its "
+		 "sockets, and %s; "
+		 "allow them by %s%s%s",
+		 reason ? " (" : "", reason ? reason : "", reason ? ")" : "",
+		 is_guarded ? "only reboots and writes to devices and kernel settings are refused"
+			    : "can write to its devices and kernel settings; only reboots are refused",
+		 allowed_namespaces_by(), *connections ? "; " : "", connections);
 }
 
 bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 {
-	pid_t parent = getppid(), tried;
+	static struct namespace_trial trial;
+	pid_t parent = getppid();
 	bool has_all_ids = geteuid() == 0;
 
 	scenario = plan->scenario;
@@ -189,7 +239,7 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 	if (!node_files_learn(plan, why, why_size))
 		return false;
 	if (plan->no_nodes || !enter_namespaces()) {
-		tell_refusal(plan->no_nodes);
+		tell_refusal(plan);
 		if (plan->keep) {
 			snprintf(why, why_size, "--keep wants nodes with files of their own: %s", remark);
 			return false;
@@ -198,14 +248,15 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 	}
 	if (is_refused)
 		return fail(why, why_size, "the user's id cannot be had in them");
-	own_network = open("/proc/self/ns/net", O_RDONLY | O_CLOEXEC);
-	interfaces_prepare();
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0)
 		return fail(why, why_size, "prctl");
 	if (getppid() != parent)
 		_exit(0);
-	tried = begin_trying();
-	is_refused = !furnish_run(has_all_ids, why, why_size) || !may_make_nodes(tried, why, why_size);
+	if (begin_trying(&trial))
+		is_refused =
+			!furnish_run(has_all_ids, why, why_size) || !may_make_nodes(trial.process, why, why_size);
+	else
+		is_refused = !refuse_nodes(errno, why, why_size);
 	return !is_refused;
 }
 
@@ -257,15 +308,18 @@ struct boot {
 
 static bool furnish_machine(const struct boot *boot, char *why, size_t why_size)
 {
-	if (sethostname(boot->name, strlen(boot->name)) != 0)
-		return fail(why, why_size, "node %s: its name cannot be set", boot->name);
-	if (!interfaces_make(scenario, boot->node))
-		return fail(why, why_size, "node %s: its network does not come up", boot->name);
-	/* Containers that hide parts of /proc allow no other one: programs see the machine's processes there. */
-	(void)mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL);
 	if (!node_files_place(boot->node, why, why_size))
 		return false;
-	return !boot->furnish || boot->furnish(boot->ctx, boot->node, why, why_size);
+	settings_place(scenario);
+	if (boot->furnish && !boot->furnish(boot->ctx, boot->node, why, why_size))
+		return false;
+	shared_tmp_hold();
+	if (setns(nodes_users, CLONE_NEWUSER) != 0 || unshare(NODE_NAMESPACES) != 0)
+		return fail(why, why_size, "node %s: its namespaces cannot be had", boot->name);
+	if (sethostname(boot->name, strlen(boot->name)) != 0)
+		return fail(why, why_size, "node %s: its name cannot be set", boot->name);
+	return interfaces_make(scenario, boot->node) ||
+	       fail(why, why_size, "node %s: its network does not come up", boot->name);
 }
 
 /* The machine lives as long as this process, which takes in the orphans of others. */
@@ -285,12 +339,11 @@ static int first_process(void *ctx)
 	sigprocmask(SIG_BLOCK, &children, NULL);
 	if (furnish_machine(boot, why, sizeof why))
 		why[0] = '\0';
+	prctl(PR_SET_PDEATHSIG, SIGKILL); /* new credentials may have cleared it */
 	is_heard = write(boot->word[1], why, strlen(why) + 1) > 0;
 	if (!is_heard) /* the run has ended before its end could be a signal here */
 		return 1;
-	if (node_files_hold() >= 0)
-		dup2(node_files_hold(), NODE_HELD);
-	syscall(SYS_close_range, NODE_HELD + (node_files_hold() >= 0), ~0u, 0u);
+	syscall(SYS_close_range, 0u, ~0u, 0u); /* /proc/1/fd would lead to the user's files */
 	for (;;) {
 		while (waitpid(-1, NULL, WNOHANG) > 0)
 			;
@@ -331,9 +384,7 @@ bool machine_on(struct machine *machine, const char *name, uint32_t node,
 		return false;
 	}
 	ALWAYS(pipe2(boot.word, O_CLOEXEC) == 0);
-	machine->first =
-		clone(first_process, stack + STACK_BYTES,
-		      CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET | SIGCHLD, &boot);
+	machine->first = clone(first_process, stack + STACK_BYTES, CLONE_NEWPID | CLONE_NEWNS | SIGCHLD, &boot);
 	free(stack);
 	close(boot.word[1]);
 	if (machine->first < 0) {
@@ -404,8 +455,7 @@ static int child_begins(void *ctx)
 static bool enter_machine(const struct machine *machine)
 {
 	char *folder = getcwd(NULL, 0);
-	bool is_there =
-		setns(machine->handle, CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET) == 0;
+	bool is_there = setns(machine->handle, CLONE_NEWUSER | CLONE_NEWPID | NODE_NAMESPACES) == 0;
 
 	if (is_there && folder)
 		(void)!chdir(folder);

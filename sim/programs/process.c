@@ -19,9 +19,10 @@
 
 #include "sim/base/ensure.h"
 #include "sim/programs/ground.h"
-#include "sim/programs/node/node_files.h"
+#include "sim/programs/node/shared_directories.h"
 #include "sim/programs/node/sought.h"
 #include "sim/programs/node/users.h"
+#include "sim/programs/plain_guard.h"
 #include "sim/programs/preload/reach.h"
 #include "sim/programs/preload/shared_page.h"
 #include "sim/programs/syscalls/shared.h"
@@ -165,7 +166,7 @@ static bool enter_folder(const char *folder)
 		return true;
 	if (chdir(folder) != 0)
 		return false;
-	node_files_stand();
+	shared_tmp_enter();
 	return true;
 }
 
@@ -195,6 +196,9 @@ static void begin_in_child(void *ctx)
 	else if (!node_user_become(plan->user))
 		snprintf(obstacle.words, sizeof obstacle.words, "%s cannot run as %s: %s", plan->arguments[0],
 			 plan->user, strerror(errno));
+	else if (nodes_remark() && !plain_guard_enter())
+		snprintf(obstacle.words, sizeof obstacle.words, "%s cannot be kept from this machine's devices: %s",
+			 plan->arguments[0], strerror(errno));
 	else
 		run_plan(plan, &obstacle);
 	(void)!write(start->word, &obstacle, sizeof obstacle);

@@ -18,6 +18,7 @@
 #include "sim/programs/clock_tasks.h"
 #include "sim/programs/node_namespaces.h"
 #include "sim/programs/preload/shared_page.h"
+#include "sim/programs/syscalls/shared.h"
 #include "sim/programs/timer_descriptors.h"
 #include "sim/programs/turns.h"
 
@@ -123,6 +124,11 @@ void clock_leave_out(struct clock *clock, pid_t pid)
 void clock_take_back(struct clock *clock, pid_t pid)
 {
 	tasks_take_back(&clock->tasks, pid);
+}
+
+struct power_state *clock_power(const struct clock *clock)
+{
+	return clock->turns ? &turns_shared(clock->turns)->power : &clock->story->power;
 }
 
 struct turns *clock_turns(const struct clock *clock)

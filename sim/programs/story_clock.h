@@ -63,4 +63,6 @@ bool clock_tell_waiting(struct clock *clock, char *text, size_t size);
 /* SIGTERM and the like, to every process of every program. */
 void clock_signal_all(struct clock *clock, int number);
 
+struct power_state *clock_power(const struct clock *clock);
+
 #endif

@@ -112,6 +112,19 @@ static bool write_program(const char *folder, const char *name, const char *from
 	return write_new_file(path, from, (size_t)(end - from), 0755) && chmod(path, 0755) == 0;
 }
 
+/* Its inode; 0: errno. */
+static uint64_t make_power_file(struct shared *shared, const char *folder, const char *name)
+{
+	char path[4096];
+	struct stat made;
+
+	snprintf(path, sizeof path, "%s/%s", folder, name);
+	if (!write_new_file(path, "", 0, 0600) || stat(path, &made) != 0)
+		return 0;
+	shared->power_files.device = made.st_dev;
+	return made.st_ino;
+}
+
 struct turns *turns_open(const char *folder, const char *prefix, uint64_t seed,
 			 uint32_t (*choose)(void *ctx, uint32_t n), void *ctx, char *why, size_t why_size)
 {
@@ -123,13 +136,18 @@ struct turns *turns_open(const char *folder, const char *prefix, uint64_t seed,
 	if (write_program(folder, SHARED_LIBRARY, turns_library, turns_library_end) &&
 	    write_program(folder, SHARED_HOST, turns_host, turns_host_end))
 		shared = make_shared(folder);
-	if (!shared) {
+	if (shared) {
+		shared->power_files.watchdog = make_power_file(shared, folder, SHARED_WATCHDOG);
+		shared->power_files.sysrq = make_power_file(shared, folder, SHARED_SYSRQ);
+	}
+	if (!shared || !shared->power_files.watchdog || !shared->power_files.sysrq) {
 		snprintf(why, why_size, "%s: the programs' clock cannot be written: %s", folder, strerror(errno));
 		return NULL;
 	}
 	clock_gettime(CLOCK_REALTIME, &now);
 	shared->begun_ns = (uint64_t)(now.tv_sec - 1) * SECOND_NS; /* files have a coarse clock */
 	shared->seed = seed;
+	shared->is_unisolated = *prefix != '\0';
 	shared->next_ns = SHARED_NEVER;
 	shared->by_filter = turns_way(&no_reason) == TURNS_BY_FILTER;
 	snprintf(shared->prefix, sizeof shared->prefix, "%s", prefix);
@@ -455,7 +473,8 @@ static bool may_go_on(const struct shared *shared, const struct shared_thread *t
 {
 	uint32_t state = atomic_load(&thread->state);
 
-	if (thread->is_paused || is_stopped(thread))
+	if (thread->is_paused || is_stopped(thread) ||
+	    (shared->power.is_used && shared->power.nodes[thread->node].request))
 		return false;
 	if (state != THREAD_WAITS)
 		return state == THREAD_IS_NEW;

@@ -7,16 +7,14 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
 
+#define COMMAND_KEYS "quorum.device.heuristics.exec_" /* corosync-qdevice runs the value of each key that begins so */
+#define COMMANDS_MAX 256u
+
 bool device_has_tls(const struct scenario *scenario)
 {
 	const char *given = conf_device_setting(scenario->device, "net.tls");
 
 	return given ? strcmp(given, "on") == 0 || strcmp(given, "required") == 0 : scenario->conf != NULL;
-}
-
-static bool is_key(const char *key, const char *colon, const char *name)
-{
-	return colon && *colon == ':' && strncmp(key, name, strlen(name)) == 0;
 }
 
 static bool some_take_time(const struct scenario *scenario)
@@ -27,30 +25,90 @@ static bool some_take_time(const struct scenario *scenario)
 	return false;
 }
 
+struct command_search {
+	struct reading reading;
+	const char *text, *harmless;
+	uint32_t version; /* enum corosync */
+	uint32_t line;    /* of a command other than the harmless one; 0: there is none */
+};
+
+static void search_command(void *ctx)
+{
+	struct command_search *search = ctx;
+	const struct conf_map map = conf_keys_of(&search->reading, search->text, (enum corosync)search->version);
+
+	for (uint32_t i = 0; i < map.room; i++) {
+		const struct conf_value *value = &map.slots[i];
+
+		if (value->path && strncmp(value->path, COMMAND_KEYS, strlen(COMMAND_KEYS)) == 0 &&
+		    strcmp(value->text, search->harmless) != 0)
+			search->line = value->line;
+	}
+}
+
+/* By the keys as any version of corosync reads them: a key may be dotted, and so may the name of a section. */
+static uint32_t line_of_command(const char *text, const char *harmless)
+{
+	struct command_search search = {.text = text, .harmless = harmless};
+	char message[256];
+
+	for (; search.version < COROSYNC_COUNT && !search.line; search.version++) {
+		search.reading = (struct reading){
+			.path = "", .variant = "", .message = message, .message_size = sizeof message};
+		if (!attempt(&search.reading, search_command, &search))
+			memory_out();
+		arena_free(search.reading.arena.blocks);
+	}
+	return search.line;
+}
+
+/* The text with another value in that line. */
+static char *with_value(char *text, uint32_t line, const char *value)
+{
+	const char *colon = text;
+	char *changed;
+
+	while (--line)
+		colon = strchr(colon, '\n') + 1;
+	colon = strchr(colon, ':');
+	if (asprintf(&changed, "%.*s: %s%s", (int)(colon - text), text, value, strchrnul(colon, '\n')) < 0)
+		memory_out();
+	free(text);
+	return changed;
+}
+
+/* Of a file that votesim has written, in which only the server has a host. */
+static char *without_tls(char *text)
+{
+	const char *key = strstr(text, " host: "), *line = key;
+	char *changed;
+
+	if (!key)
+		return text;
+	while (line > text && line[-1] != '\n')
+		line--;
+	if (asprintf(&changed, "%.*s\n%.*s tls: off%s", (int)(strchrnul(key, '\n') - text), text, (int)(key - line),
+		     line, strchrnul(key, '\n')) < 0)
+		memory_out();
+	free(text);
+	return changed;
+}
+
 char *device_conf(const struct scenario *scenario, char *text, size_t *size)
 {
 	static const char slow[] = "/bin/sh -c \"test ! -e " HEURISTICS_TAKE " || sleep $(cat " HEURISTICS_TAKE
 				   "); test ! -e " HEURISTICS_FAIL "\"";
-	bool is_silent = !scenario->conf && !conf_device_setting(scenario->device, "net.tls");
 	const char *command = some_take_time(scenario) ? slow : "/usr/bin/test ! -e " HEURISTICS_FAIL;
-	char *written = NULL;
-	FILE *to = open_memstream(&written, size);
-	size_t length;
+	uint32_t line;
 
-	ALWAYS(to != NULL);
-	for (const char *line = text; *line; line += length) {
-		const char *key = line + strspn(line, " \t"), *colon = strpbrk(key, ":\n");
-
-		length = strcspn(line, "\n");
-		length += line[length] == '\n';
-		if (is_key(key, colon, "exec_"))
-			fprintf(to, "%.*s: %s\n", (int)(colon - line), line, command);
+	if (!scenario->conf && !conf_device_setting(scenario->device, "net.tls"))
+		text = without_tls(text);
+	for (uint32_t count = 0; (line = line_of_command(text, command)); count++) {
+		if (count < COMMANDS_MAX)
+			text = with_value(text, line, command);
 		else
-			fwrite(line, 1, length, to);
-		if (is_silent && is_key(key, colon, "host:"))
-			fprintf(to, "%.*stls: off\n", (int)(key - line), line);
+			text[0] = '\0'; /* no daemon starts, which the run reports */
 	}
-	ALWAYS(fclose(to) == 0);
-	free(text);
-	return written;
+	*size = strlen(text);
+	return text;
 }

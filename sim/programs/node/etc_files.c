@@ -4,9 +4,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mount.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
 #include "sim/programs/node/device_conf.h"
 #include "sim/programs/node/keep.h"
 #include "sim/programs/node/node_name.h"
@@ -16,6 +18,8 @@
 #include "sim/scenario/write_conf.h"
 
 #define CONF "/etc/corosync/corosync.conf"
+#define KEY "/etc/corosync/authkey"
+#define KEY_BYTES 256u
 #define SERVER_ADDRESS "10.0.255.254" /* no node's */
 
 /* In the same file when it is there: programs of the node may have it open. */
@@ -132,13 +136,58 @@ static bool write_conf(const struct scenario *scenario, uint32_t node, uint32_t 
 }
 
 /* Every node has the same key, which corosync wants where the file asks for secrecy. */
+static void make_key(char key[KEY_BYTES])
+{
+	for (size_t i = 0; i < KEY_BYTES; i++)
+		key[i] = (char)(i * 167 + 13);
+}
+
 static bool write_key(const struct scenario *scenario, const char *store)
 {
-	char key[256];
+	char key[KEY_BYTES];
 
-	for (size_t i = 0; i < sizeof key; i++)
-		key[i] = (char)(i * 167 + 13);
-	return !scenario->daemons || write_file(store, "/etc/corosync/authkey", key, sizeof key);
+	make_key(key);
+	return !scenario->daemons || write_file(store, KEY, key, sizeof key);
+}
+
+/* A file that is there may be the user's real key, in a shared directory: it is covered, never written. */
+static void place_key(const char *path)
+{
+	char key[KEY_BYTES];
+
+	make_key(key);
+	if (access(path, F_OK) == 0) {
+		(void)mount(KEY, path, NULL, MS_BIND, NULL);
+		return;
+	}
+	if (tree_make_folders_above(path) && write_new_file(path, key, sizeof key, 0400))
+		keep_mark_given(path);
+}
+
+static bool is_log_path(const char *key)
+{
+	const char *last = strrchr(key, '.');
+
+	return strncmp(key, "logging.", strlen("logging.")) == 0 && strcmp(last, ".logfile") == 0;
+}
+
+/* What fails here, the daemon reports when it starts. */
+void settings_place(const struct scenario *scenario)
+{
+	const struct conf_map *map = scenario->daemons && scenario->conf ? &scenario->conf->map : NULL;
+
+	for (uint32_t i = 0; map && i < map->room; i++) {
+		const struct conf_value *value = &map->slots[i];
+
+		if (!value->path || !value->text || value->text[0] != '/')
+			continue;
+		if (strcmp(value->path, "totem.keyfile") == 0 && strcmp(value->text, KEY) != 0)
+			place_key(value->text);
+		else if (strcmp(value->path, "system.state_dir") == 0)
+			(void)tree_make_folders(value->text, 0755);
+		else if (is_log_path(value->path))
+			(void)tree_make_folders_above(value->text);
+	}
 }
 
 bool settings_write(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)

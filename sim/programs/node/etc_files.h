@@ -15,4 +15,7 @@ void settings_reload(const struct scenario *scenario, uint32_t node, uint32_t re
 /* Of the server that quorum devices ask. */
 const char *settings_server_address(const struct scenario *scenario);
 
+/* In the node's own tree: the key and the directories that the corosync.conf of a real daemon names. */
+void settings_place(const struct scenario *scenario);
+
 #endif

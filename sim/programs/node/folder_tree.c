@@ -10,17 +10,22 @@
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/sendfile.h>
-#include <sys/statvfs.h>
 #include <sys/xattr.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/programs/node/host_mounts.h"
+#include "sim/programs/node/keep.h"
 
-#define OWN_DEPTH 5u             /* folders of others that a node's root may write to, below a tree's top */
+/* Directories of others that a node's root may write to: how deep in /etc and /var, how deep and how many elsewhere. */
+#define OWN_SYSTEM_DEPTH 5u
+#define OWN_DEPTH 2u
+#define OWN_COUNT 64u
 #define COPY_BYTES (16ull << 20) /* of a folder or file: a larger one can only be read */
 #define COPY_ENTRIES 2000u       /* the same */
 #define TINY_BYTES 65536u
 #define TINY_ENTRIES 8u
+#define FEW_FILES 64u
 #define COPY_DEPTH 2u   /* above it, each folder is looked through on its own */
 #define PLAIN_MODE 0755 /* that a new folder can have at once, whatever votesim's umask on nodes is */
 #define TREE_OPAQUE "user.overlay.opaque"
@@ -29,11 +34,8 @@
 static struct {
 	bool has_all_ids;
 	char own[TREE_PATH_MAX]; /* folders in place of others': empty ones of the calling process's */
-	char **mounts;           /* where something is mounted */
-	size_t mount_count;
+	char home[PATH_MAX];     /* "": there is none */
 } machine;
-
-static bool has_overlay; /* one was mounted: where none can be, the folder is a special one */
 
 static bool join_tree_path(char room[TREE_PATH_MAX], const char *folder, const char *name)
 {
@@ -169,74 +171,31 @@ bool tree_copy_link(const char *path, const char *to, const struct stat *like)
 	       (!machine.has_all_ids || lchown(to, like->st_uid, like->st_gid) == 0);
 }
 
-/* ---- mounts ---- */
+/* ---- the top of the tree ---- */
 
-/* Blanks and backslashes stand there as octal numbers. */
-static char *take_path(const char *from)
+/* Programs expect to write anywhere in these: where there is no overlay, they are copied. */
+static bool is_system_tree(const char *path)
 {
-	char *path = allocate(strlen(from) + 1, 1), *to = path;
-
-	for (; *from && *from != ' '; from++) {
-		unsigned code;
-
-		if (*from == '\\' && sscanf(from + 1, "%3o", &code) == 1) {
-			*to++ = (char)code;
-			from += 3;
-		} else {
-			*to++ = *from;
-		}
-	}
-	return path;
+	return strcmp(path, "/etc") == 0 || strcmp(path, "/var") == 0 || strcmp(path, "/tmp") == 0;
 }
 
-static void read_mounts(void)
+/* Of these a node has nothing of the host's, or gets it later. */
+static bool is_placed_apart(const char *path)
 {
-	FILE *file = fopen("/proc/self/mountinfo", "re");
-	char *line = NULL;
-	size_t room = 0;
-	int at;
+	static const char *const apart[] = {"/dev", "/proc", "/run", "/sys", "/tmp"};
 
-	while (file && getline(&line, &room, file) > 0) {
-		at = 0;
-		(void)sscanf(line, "%*s %*s %*s %*s %n", &at);
-		if (!at)
-			continue;
-		machine.mounts = doubled(machine.mounts, machine.mount_count, sizeof *machine.mounts);
-		machine.mounts[machine.mount_count++] = take_path(line + at);
-	}
-	free(line);
-	if (file)
-		fclose(file);
-}
-
-static bool has_mounts(const char *path)
-{
-	size_t length = strlen(path);
-
-	for (size_t i = 0; i < machine.mount_count; i++)
-		if (strncmp(machine.mounts[i], path, length) == 0 && machine.mounts[i][length] == '/')
+	for (size_t i = 0; i < sizeof apart / sizeof *apart; i++)
+		if (strcmp(path, apart[i]) == 0)
 			return true;
 	return false;
 }
 
-/* Of a mount that is bound: what others have forbidden there stays so. */
-static unsigned long flags_of(const char *path)
+/* A file system that does not answer would stop every run. The user's home does answer. */
+static bool may_search(const char *path)
 {
-	struct statvfs found;
-	unsigned long flags = 0;
+	enum host_mount_kind kind = host_mount_at(path);
 
-	if (statvfs(path, &found) != 0)
-		return 0;
-	flags |= found.f_flag & ST_NOSUID ? MS_NOSUID : 0;
-	flags |= found.f_flag & ST_NODEV ? MS_NODEV : 0;
-	flags |= found.f_flag & ST_NOEXEC ? MS_NOEXEC : 0;
-	return flags;
-}
-
-static bool place_to_read(const char *path, const char *target)
-{
-	return mount(path, target, NULL, MS_BIND | MS_REC, NULL) == 0 &&
-	       mount(NULL, target, NULL, MS_REMOUNT | MS_BIND | MS_RDONLY | flags_of(target), NULL) == 0;
+	return kind != HOST_MOUNT_KERNEL && (kind != HOST_MOUNT_FOREIGN || path_is_within(machine.home, path));
 }
 
 /* ---- who has one id alone ---- */
@@ -249,52 +208,87 @@ static bool is_plain_leaf(const struct stat *folder)
 }
 
 /* Folders of others, down to a depth: theirs could not be written to, and neither could copies of them be made. */
-static void own_folders(const char *path, const char *own, uint32_t depth)
+static void own_folders(const char *path, const char *own, uint32_t depth, uint32_t *count)
 {
-	DIR *all = opendir(path);
 	struct dirent *entry;
+	DIR *all;
 
-	if (!all || access(path, X_OK) != 0) {
+	if (access(path, X_OK) != 0) {
 		/* What nobody there can see is no loss. */
 		if (setxattr(own, TREE_OPAQUE, "y", 1, 0) != 0)
 			rmdir(own);
-		if (all)
-			closedir(all);
 		return;
 	}
-	while (depth && (entry = readdir(all))) {
+	all = depth ? opendir(path) : NULL;
+	while (all && *count && (entry = readdir(all))) {
 		char below[TREE_PATH_MAX], own_below[TREE_PATH_MAX];
 		struct stat found;
 
 		if (entry->d_type != DT_DIR || is_dots(entry->d_name) ||
 		    !join_tree_path(below, path, entry->d_name) || !join_tree_path(own_below, own, entry->d_name) ||
-		    stat(below, &found) != 0)
+		    !may_search(below) || stat(below, &found) != 0 || (!found.st_uid && !found.st_gid))
 			continue;
+		--*count;
 		if (tree_make_like(own_below, &found) && !is_plain_leaf(&found))
-			own_folders(below, own_below, depth - 1);
+			own_folders(below, own_below, depth - 1, count);
 	}
-	closedir(all);
+	if (all)
+		closedir(all);
 }
 
-void tree_share(const char *path)
+static void own_tree(const char *path, uint32_t depth, uint32_t count)
 {
 	char own[TREE_PATH_MAX];
 
-	if (!machine.has_all_ids && snprintf(own, sizeof own, "%s%s", machine.own, path) < (int)sizeof own &&
-	    tree_make_folders(own, 0755))
-		own_folders(path, own, OWN_DEPTH);
+	if (snprintf(own, sizeof own, "%s%s", machine.own, path) < (int)sizeof own && tree_make_folders(own, 0755))
+		own_folders(path, own, depth, &count);
+}
+
+/* Who has one id alone could not write to the folders of others, though on the nodes that is root. */
+static void own_trees(void)
+{
+	DIR *all = opendir("/");
+	struct dirent *entry;
+
+	while (all && (entry = readdir(all))) {
+		char path[TREE_PATH_MAX];
+
+		if (entry->d_type != DT_DIR || is_dots(entry->d_name) || !join_tree_path(path, "", entry->d_name) ||
+		    is_placed_apart(path) || !may_search(path))
+			continue;
+		if (is_system_tree(path))
+			own_tree(path, OWN_SYSTEM_DEPTH, UINT32_MAX);
+		else
+			own_tree(path, strcmp(path, "/usr") == 0 ? 1 : OWN_DEPTH, OWN_COUNT);
+	}
+	if (all)
+		closedir(all);
+	if (access("/usr/local", F_OK) == 0)
+		own_tree("/usr/local", 1, OWN_COUNT);
+	if (machine.home[0])
+		(void)tree_make_path(machine.own, machine.home);
 }
 
 /* ---- one folder ---- */
 
 struct laying {
+	const char *store; /* what the node writes lies there, at the same path */
+	const char *root;  /* where the node's tree is put together */
 	const char *scratch;
 	uint32_t overlays;
-	bool is_first; /* time that the node has it */
+	bool is_first;    /* time that the node has it */
+	bool is_system;   /* see is_system_tree() */
+	bool has_overlay; /* one was mounted in this tree: where none can be, the folder is a special one */
 };
 
-static bool place_folder(struct laying *laying, const char *path, const char *upper, const char *target,
-			 uint32_t depth);
+static bool place_folder(struct laying *laying, const char *path, uint32_t depth);
+
+static bool paths_of(const struct laying *laying, const char *path, char upper[TREE_PATH_MAX],
+		     char target[TREE_PATH_MAX])
+{
+	errno = ENAMETOOLONG;
+	return join_tree_path(upper, laying->store, path + 1) && join_tree_path(target, laying->root, path + 1);
+}
 
 static bool overlay(struct laying *laying, const char *path, const char *upper, const char *target)
 {
@@ -309,41 +303,67 @@ static bool overlay(struct laying *laying, const char *path, const char *upper, 
 		 has_own ? ":" : "", path, upper, work);
 	if (mount("votesim", target, "overlay", MS_NOSUID | MS_NODEV, options) != 0)
 		return false;
-	has_overlay = true;
+	laying->has_overlay = true;
 	return true;
 }
 
-static void place_file(const struct laying *laying, const char *path, const char *to, const struct stat *found)
+static void place_file(const struct laying *laying, const char *path, const char *upper, const char *target,
+		       const struct stat *found)
 {
-	if ((uint64_t)found->st_size <= COPY_BYTES) {
+	if ((uint64_t)found->st_size <= (laying->is_system ? COPY_BYTES : TINY_BYTES)) {
 		if (laying->is_first)
-			(void)tree_copy_file(path, to, found); /* one that cannot be read is not there */
+			(void)tree_copy_file(path, upper, found); /* one that cannot be read is not there */
 		return;
 	}
-	close(open(to, O_CREAT | O_WRONLY | O_CLOEXEC, 0600));
-	place_to_read(path, to);
+	if (mknod(upper, S_IFREG, 0) == 0)
+		keep_mark_given(upper);
+	(void)host_mount_bind(path, path, target);
 }
 
-/* Folders within are had each in its own way. */
-static bool place_parts(struct laying *laying, const char *path, const char *upper, uint32_t depth)
+static bool place_entry(struct laying *laying, const char *path, unsigned char type, uint32_t depth)
 {
-	DIR *all = opendir(path);
+	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX];
+	struct stat found;
+
+	if (!paths_of(laying, path, upper, target))
+		return true;
+	if (is_placed_apart(path) || !may_search(path)) {
+		if (type != DT_DIR && !is_placed_apart(path))
+			return true;
+		if (mkdir(upper, 0755) == 0)
+			keep_mark_given(upper);
+		if (!is_placed_apart(path) && host_mount_at(path) == HOST_MOUNT_FOREIGN)
+			(void)host_mount_bind(path, path, target); /* FUSE may be for another user alone */
+		return true;
+	}
+	if (lstat(path, &found) != 0)
+		return true;
+	if (S_ISDIR(found.st_mode))
+		return tree_make_like(upper, &found) && place_folder(laying, path, depth);
+	if (S_ISREG(found.st_mode))
+		place_file(laying, path, upper, target, &found);
+	else if (S_ISLNK(found.st_mode) && laying->is_first)
+		(void)tree_copy_link(path, upper, &found);
+	return true;
+}
+
+/* Folders within are had each in its own way. depth: theirs, below the top of their tree. */
+static bool place_parts(struct laying *laying, const char *path, uint32_t depth)
+{
+	DIR *all = opendir(*path ? path : "/");
 	struct dirent *entry;
 	bool is_whole = all != NULL;
 
 	while (is_whole && (entry = readdir(all))) {
-		char from[TREE_PATH_MAX], to[TREE_PATH_MAX];
-		struct stat found;
+		char below[TREE_PATH_MAX];
 
-		if (is_dots(entry->d_name) || !join_tree_path(from, path, entry->d_name) ||
-		    !join_tree_path(to, upper, entry->d_name) || lstat(from, &found) != 0)
+		if (is_dots(entry->d_name) || !join_tree_path(below, path, entry->d_name))
 			continue;
-		if (S_ISDIR(found.st_mode))
-			is_whole = tree_make_like(to, &found) && place_folder(laying, from, to, to, depth + 1);
-		else if (S_ISREG(found.st_mode))
-			place_file(laying, from, to, &found);
-		else if (S_ISLNK(found.st_mode) && laying->is_first)
-			(void)tree_copy_link(from, to, &found);
+		if (!depth) {
+			laying->is_system = is_system_tree(below);
+			laying->has_overlay = false;
+		}
+		is_whole = place_entry(laying, below, entry->d_type, depth);
 	}
 	if (all)
 		closedir(all);
@@ -355,7 +375,7 @@ static bool is_small(const char *path, uint64_t *bytes, uint32_t *entries)
 {
 	DIR *all = opendir(path);
 	struct dirent *entry;
-	bool is_small_yet = true;
+	bool is_small_yet = all != NULL || access(path, X_OK) != 0; /* what cannot be listed may still be entered */
 
 	while (all && is_small_yet && (entry = readdir(all))) {
 		char below[TREE_PATH_MAX];
@@ -383,61 +403,78 @@ static bool is_tiny(const char *path)
 	return is_small(path, &bytes, &entries);
 }
 
-static bool is_to_be_copied(const char *path, uint32_t depth)
+static bool is_to_be_copied(const struct laying *laying, const char *path, uint32_t depth)
 {
 	uint64_t bytes = COPY_BYTES;
 	uint32_t entries = COPY_ENTRIES;
 
-	return !has_overlay && (depth < COPY_DEPTH || is_small(path, &bytes, &entries));
+	return laying->is_system && !laying->has_overlay && (depth < COPY_DEPTH || is_small(path, &bytes, &entries));
+}
+
+/* A file that is mounted in /usr/bin, as container engines do, must not make each node copy all of the others. */
+static bool has_few_files(const char *path)
+{
+	DIR *all = opendir(path);
+	struct dirent *entry;
+	uint32_t count = 0;
+
+	while (all && count <= FEW_FILES && (entry = readdir(all)))
+		count += entry->d_type != DT_DIR;
+	return all && closedir(all) == 0 && count <= FEW_FILES;
 }
 
 /* Folders in which something is mounted have no overlay: that would show what is below the mount. */
-static bool place_folder(struct laying *laying, const char *path, const char *upper, const char *target,
-			 uint32_t depth)
+static bool place_folder(struct laying *laying, const char *path, uint32_t depth)
 {
-	bool has_parts = has_mounts(path) || (depth && is_tiny(path));
+	const bool has_mounts = host_has_mounts_below(path);
+	const bool has_parts = has_mounts ? laying->is_system || has_few_files(path) : is_tiny(path);
+	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX];
 
-	if (!has_parts && overlay(laying, path, upper, target))
+	if (!paths_of(laying, path, upper, target))
+		return false;
+	if (!has_parts && !has_mounts && overlay(laying, path, upper, target))
 		return true;
-	if (access(path, R_OK | X_OK) != 0)
+	if (access(path, X_OK) != 0)
 		return true; /* nothing can be seen there */
-	if (!has_parts && !is_to_be_copied(path, depth))
-		return place_to_read(path, target);
-	return place_parts(laying, path, upper, depth) &&
-	       (upper == target || mount(upper, target, NULL, MS_BIND | MS_REC, NULL) == 0);
+	if (access(path, R_OK) != 0 || (!has_parts && !is_to_be_copied(laying, path, depth)))
+		return host_mount_bind(path, path, target);
+	return place_parts(laying, path, depth + 1);
 }
 
-/* Where what the node writes lies. */
-static bool make_upper(const char *path, const char *store, char upper[TREE_PATH_MAX])
+bool tree_place_root(const char *store, const char *root, const char *scratch, bool is_first)
 {
-	struct stat found;
+	struct laying laying = {.store = store, .root = root, .scratch = scratch, .is_first = is_first};
 
-	errno = ENAMETOOLONG;
-	return join_tree_path(upper, store, path + 1) && stat(path, &found) == 0 && tree_make_path(store, path) &&
-	       tree_make_like(upper, &found);
+	return mount(store, root, NULL, MS_BIND, NULL) == 0 && place_parts(&laying, "", 0);
 }
 
-bool tree_place(const char *path, const char *store, const char *scratch, bool is_first)
+bool tree_place(const char *path, const char *store, const char *root, const char *scratch)
 {
-	struct laying laying = {.scratch = scratch, .is_first = is_first};
-	char upper[TREE_PATH_MAX];
+	struct laying laying = {
+		.store = store, .root = root, .scratch = scratch, .is_first = true, .is_system = true};
+	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX];
+	struct stat found = {.st_mode = 01777};
+	const bool is_there = stat(path, &found) == 0;
 
-	return make_upper(path, store, upper) && place_folder(&laying, path, upper, path, 0);
-}
-
-void tree_try(const char *path, const char *store, const char *scratch)
-{
-	struct laying laying = {.scratch = scratch};
-	char upper[TREE_PATH_MAX];
-
-	if (!has_mounts(path) && make_upper(path, store, upper))
-		(void)overlay(&laying, path, upper, path);
+	if (!paths_of(&laying, path, upper, target) || !tree_make_like(upper, &found))
+		return false;
+	if (is_there && !host_has_mounts_below(path) && overlay(&laying, path, upper, target))
+		return true;
+	return mount(upper, target, NULL, MS_BIND, NULL) == 0 &&
+	       (access(path, R_OK) != 0 || place_parts(&laying, path, 1));
 }
 
 bool tree_prepare(bool has_all_ids, const char *own)
 {
+	const char *home = getenv("HOME");
+
 	machine.has_all_ids = has_all_ids;
 	snprintf(machine.own, sizeof machine.own, "%s", own);
-	read_mounts();
-	return tree_make_folders(own, 0755);
+	if (!home || *home != '/' || !realpath(home, machine.home))
+		machine.home[0] = '\0';
+	if (!tree_make_folders(own, 0755))
+		return false;
+	if (!has_all_ids)
+		own_trees();
+	return true;
 }

@@ -8,20 +8,18 @@
 
 #define TREE_PATH_MAX 2048u
 
-/* Once a run, in its own mount namespace. has_all_ids: the calling process may act as each user. own: a new folder for what
- * tree_share() makes. False: errno. */
+/* Once a run, in its own mount namespace. has_all_ids: the calling process may act as each user. own: a new directory.
+ * False: errno. */
 bool tree_prepare(bool has_all_ids, const char *own);
-/* Who has one id alone could not write to the folders of others, though on the nodes that is root: from now on these folders
- * are its own there. */
-void tree_share(const char *path);
 
 /*
- * Mounts the folder over itself, in the calling process's mount namespace. What the node writes lies in a folder of the same
- * path in `store`; scratch: an empty folder on the same file system. is_first: the node has not had it yet. False: errno.
+ * Mounts the host's whole tree at `root`, in the calling process's mount namespace; /dev, /proc, /run, /sys and /tmp stay
+ * empty. What the node writes lies at the same path in `store`; scratch: an empty directory on the same file system.
+ * is_first: the node has not had it yet. False: errno.
  */
-bool tree_place(const char *path, const char *store, const char *scratch, bool is_first);
-/* The same where it can be had as a whole, as a large one has to; else the folder stays the machine's. */
-void tree_try(const char *path, const char *store, const char *scratch);
+bool tree_place_root(const char *store, const char *root, const char *scratch, bool is_first);
+/* The same for one of those five, with an empty store of its own. */
+bool tree_place(const char *path, const char *store, const char *root, const char *scratch);
 
 /* Each folder of the path, from the first / on; those that are missing are made. False: errno. */
 bool tree_make_folders(const char *path, mode_t mode);

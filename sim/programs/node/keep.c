@@ -7,6 +7,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "sim/base/ensure.h"
 #include "sim/programs/node/folder_tree.h"
 
 /* No clock shows it: 2020-01-01 and a nanosecond. */
@@ -15,6 +16,17 @@ static const struct timespec given = {1577836800, 1};
 void keep_mark_given(const char *path)
 {
 	(void)utimensat(AT_FDCWD, path, (const struct timespec[2]){given, given}, AT_SYMLINK_NOFOLLOW);
+}
+
+char *keep_file_name(const char *name)
+{
+	char *file = text_copy(*name ? name : "_");
+	const bool is_dots = strcmp(file, ".") == 0 || strcmp(file, "..") == 0;
+
+	for (char *at = file; *at; at++)
+		if (is_dots || *at == '/')
+			*at = '_';
+	return file;
 }
 
 static bool is_given(const struct stat *found)

@@ -12,4 +12,7 @@ void keep_mark_given(const char *path);
  * when there is something. False: errno. */
 bool keep_written(const char *store, const char *to);
 
+/* A name as one component of a path, which stays below its directory; to be freed. */
+char *keep_file_name(const char *name);
+
 #endif

@@ -8,41 +8,27 @@
 #include <string.h>
 #include <sys/mount.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/programs/node/keep.h"
 #include "sim/programs/node/node_name.h"
-#include "sim/programs/node/proc.h"
+#include "sim/programs/node/host_mounts.h"
+#include "sim/programs/node/kernel_files.h"
+#include "sim/programs/node/shared_directories.h"
 #include "sim/programs/node/etc_files.h"
 #include "sim/programs/node/folder_tree.h"
-#include "sim/programs/node/users.h"
 #include "sim/programs/preload/shared_page.h"
 
 #define MEMORY "/dev/shm"     /* the run's own there; nodes see theirs instead */
 #define NODES MEMORY "/nodes" /* by index */
-#define WORKS NODES "/work"   /* the user's folders, by number */
-#define TEMPORARY "/tmp"
-#define OWN NODES "/own" /* see tree_share() */
-
-struct node_tree { /* what the machine has, and the node writes to */
-	const char *path;
-	bool is_memory; /* what the node wrote is lost with the power */
-	bool is_shared; /* folders of all users in it are the node's */
-	bool is_home;   /* of a user */
-};
-
-struct files_work { /* a folder in which programs begin: what they write there is for the user */
-	char *path;
-	int fd; /* -1: nodes see it anyway */
-};
+#define ROOT NODES "/root"    /* where each node, in its own mount namespace, puts its tree together */
+#define OWN NODES "/own"      /* see tree_prepare() */
 
 static struct {
-	struct node_tree *trees;
-	uint32_t tree_count;
-	struct files_work *works;
-	uint32_t work_count;
 	const struct scenario *scenario;
+	bool programs_allowed;
 	struct stored { /* by node */
 		uint32_t boots;
 		uint32_t reload;   /* its corosync.conf: as for scenario_conf() */
@@ -52,84 +38,11 @@ static struct {
 	} * nodes;
 	const char **apart;
 	size_t apart_count;
-	int keep;              /* a folder; -1: none */
-	int root, here;        /* the run's own folders, to come back to */
-	struct stat temporary; /* /tmp, when programs begin in it; st_ino 0: none does */
-	int held;              /* in a node's first process: the same */
-} files = {.root = -1, .keep = -1, .held = -1};
+	int keep;       /* a folder; -1: none */
+	int root, here; /* the run's own folders, to come back to */
+} files = {.root = -1, .keep = -1};
 
 /* ---- what there is ---- */
-
-static void add_tree(struct node_tree tree)
-{
-	files.trees = doubled(files.trees, files.tree_count, sizeof *files.trees);
-	files.trees[files.tree_count++] = tree;
-}
-
-static bool is_below(const char *path, const char *folder)
-{
-	size_t length = strlen(folder);
-
-	return strncmp(path, folder, length) == 0 && path[length] == '/';
-}
-
-static bool is_in(const char *path, const char *folder)
-{
-	return strcmp(path, folder) == 0 || is_below(path, folder);
-}
-
-static void take_work(const char *folder)
-{
-	char path[PATH_MAX];
-
-	if (!realpath(folder, path))
-		return;
-	for (uint32_t i = 0; i < files.work_count; i++)
-		if (is_in(path, files.works[i].path) && strcmp(files.works[i].path, TEMPORARY) != 0)
-			return;
-	files.works = reallocate(files.works, files.work_count + 1, sizeof *files.works);
-	files.works[files.work_count++] = (struct files_work){text_copy(path), -1};
-}
-
-static void take_works(const struct scenario *scenario, const char *folder)
-{
-	take_work(".");
-	take_work(folder);
-	for (uint32_t i = 0; i < scenario->program_count; i++) {
-		const char *own = scenario->programs[i].folder;
-		char *path;
-
-		if (!own)
-			continue;
-		if (asprintf(&path, "%s/%s", *own == '/' ? "" : folder, own) < 0)
-			memory_out();
-		take_work(path);
-		free(path);
-	}
-}
-
-static void look_for_temporary(void)
-{
-	for (uint32_t i = 0; i < files.work_count; i++)
-		if (strcmp(files.works[i].path, TEMPORARY) == 0)
-			(void)stat(TEMPORARY, &files.temporary);
-}
-
-/* A user's own folder, unless programs begin in it, or it is a part of what nodes have anyway. */
-static void take_home(const char *home)
-{
-	char path[PATH_MAX];
-
-	if (!home || *home != '/' || !realpath(home, path) || strcmp(path, "/") == 0)
-		return;
-	for (uint32_t i = 0; i < files.tree_count; i++)
-		if (is_in(path, files.trees[i].path) || is_in(files.trees[i].path, path))
-			return;
-	for (uint32_t i = 0; i < files.work_count; i++)
-		if (is_in(path, files.works[i].path))
-			return;
-	add_tree((struct node_tree){.path = text_copy(path), .is_home = true});
-}
 
 static bool fail_files(char *why, size_t why_size, const char *what)
 {
@@ -139,20 +52,11 @@ static bool fail_files(char *why, size_t why_size, const char *what)
 
 bool node_files_learn(const struct node_files_plan *plan, char *why, size_t why_size)
 {
-	static const struct node_tree trees[] = {
-		{"/etc", .is_shared = true}, {"/var", .is_shared = true}, {TEMPORARY, .is_memory = true}};
-
-	const struct scenario *scenario = plan->scenario;
-
-	files.scenario = scenario;
-	files.nodes = allocate(scenario->node_count, sizeof *files.nodes);
-	for (size_t i = 0; i < sizeof trees / sizeof *trees; i++)
-		add_tree(trees[i]);
-	take_works(scenario, plan->folder ? plan->folder : ".");
-	look_for_temporary();
-	take_home(getenv("HOME"));
-	for (uint32_t i = 0; i < scenario->program_count; i++)
-		take_home(node_user_home(scenario->programs[i].user));
+	files.scenario = plan->scenario;
+	files.programs_allowed = plan->programs_allowed;
+	files.nodes = allocate(plan->scenario->node_count, sizeof *files.nodes);
+	host_mounts_learn();
+	shared_directories_learn(plan->scenario, plan->folder ? plan->folder : ".", plan->programs_allowed);
 	if (plan->keep)
 		files.keep = open(plan->keep, O_PATH | O_DIRECTORY | O_CLOEXEC);
 	return !plan->keep || files.keep >= 0 || fail_files(why, why_size, plan->keep);
@@ -160,57 +64,23 @@ bool node_files_learn(const struct node_files_plan *plan, char *why, size_t why_
 
 /* ---- the run's own ---- */
 
-/* Would nodes have their own folder in its place? In /etc they do. */
-static bool is_hidden(const char *path)
-{
-	for (uint32_t i = 0; i < files.tree_count; i++)
-		if (is_below(path, files.trees[i].path))
-			return strcmp(files.trees[i].path, "/etc") != 0;
-	return is_below(path, MEMORY) || is_below(path, "/run");
-}
-
-/* Something may come before it from now on. */
-static void hold_works(void)
-{
-	for (uint32_t i = 0; i < files.work_count; i++)
-		if (is_hidden(files.works[i].path))
-			files.works[i].fd = open(files.works[i].path, O_PATH | O_DIRECTORY | O_CLOEXEC);
-}
-
-/* Each gets a place where all nodes find it. */
-static bool keep_works(void)
-{
-	for (uint32_t i = 0; i < files.work_count; i++) {
-		struct files_work *work = &files.works[i];
-		char from[64], to[64];
-
-		if (work->fd < 0)
-			continue;
-		snprintf(from, sizeof from, "/proc/self/fd/%d", work->fd);
-		snprintf(to, sizeof to, WORKS "/%u", i);
-		if (mkdir(to, 0700) != 0 || mount(from, to, NULL, MS_BIND | MS_REC, NULL) != 0)
-			return false;
-		close(work->fd);
-	}
-	return true;
-}
-
 bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 {
-	hold_works();
+	if (!host_mounts_protect())
+		return fail_files(why, why_size, "the host's files cannot be made read-only");
+	shared_directories_hold();
 	/* Large pages, where the kernel has them: libqb's channels take a tenth of the time. */
 	if (mount("votesim", MEMORY, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777,huge=within_size") != 0 &&
 	    mount("votesim", MEMORY, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777") != 0)
 		return fail_files(why, why_size, MEMORY ": the run's own cannot be mounted");
-	if (mkdir(NODES, 0755) != 0 || mkdir(WORKS, 0755) != 0 || !keep_works())
-		return fail_files(why, why_size, WORKS);
+	if (mkdir(STORY_FOLDER, 0755) != 0 || mkdir(NODES, 0755) != 0 || mkdir(ROOT, 0755) != 0)
+		return fail_files(why, why_size, NODES);
+	if (!shared_directories_stage(NODES "/shared"))
+		return fail_files(why, why_size, "the shared directories");
 	if (!tree_prepare(has_all_ids, OWN))
 		return fail_files(why, why_size, OWN);
-	if (!proc_prepare(NODES "/proc"))
-		return fail_files(why, why_size, NODES "/proc");
-	for (uint32_t i = 0; i < files.tree_count; i++)
-		if (files.trees[i].is_shared)
-			tree_share(files.trees[i].path);
+	if (!kernel_files_prepare(NODES "/kernel", files.programs_allowed))
+		return fail_files(why, why_size, "/proc");
 	files.root = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
 	files.here = open(".", O_PATH | O_DIRECTORY | O_CLOEXEC);
 	return (files.root >= 0 && files.here >= 0) || fail_files(why, why_size, "/");
@@ -331,105 +201,68 @@ void node_memory_leave(void)
 }
 
 /* Overlays want an empty folder each time. */
-static bool place_tree(uint32_t node, uint32_t number)
+static bool make_scratch(uint32_t node, const char *store, char scratch[NODE_PATH_MAX])
 {
-	const struct node_tree *tree = &files.trees[number];
-	char store[NODE_PATH_MAX], scratch[NODE_PATH_MAX], name[32];
+	char name[32];
 
-	if (access(tree->path, F_OK) != 0)
-		return true;
-	snprintf(name, sizeof name, "/%u-%u", files.nodes[node].boots, number);
+	snprintf(name, sizeof name, "/%u-%s", files.nodes[node].boots, store);
 	path_of(node, "scratch", name, scratch);
-	path_of(node, tree->is_memory ? "memory" : "disk", "", store);
-	if (!tree_make_folders(scratch, 0700))
-		return false;
-	if (!tree->is_home)
-		return tree_place(tree->path, store, scratch, tree->is_memory || files.nodes[node].boots == 1);
-	tree_try(tree->path, store, scratch);
-	return true;
+	return tree_make_folders(scratch, 0700);
+}
+
+static bool place_disk(uint32_t node)
+{
+	char store[NODE_PATH_MAX], scratch[NODE_PATH_MAX];
+
+	path_of(node, "disk", "", store);
+	return make_scratch(node, "disk", scratch) &&
+	       tree_place_root(store, ROOT, scratch, files.nodes[node].boots == 1);
+}
+
+static bool place_temporary(uint32_t node)
+{
+	char store[NODE_PATH_MAX], scratch[NODE_PATH_MAX];
+
+	path_of(node, "memory", "", store);
+	shared_tmp_place(ROOT);
+	return make_scratch(node, "memory", scratch) && tree_place("/tmp", store, ROOT, scratch);
 }
 
 /* A part of one of the node's stores, where it is to be seen. */
 static bool place_part(uint32_t node, const char *store, const char *path)
 {
-	char from[NODE_PATH_MAX];
+	char from[NODE_PATH_MAX], to[NODE_PATH_MAX];
 
 	path_of(node, store, path, from);
-	return mount(from, path, NULL, MS_BIND | MS_REC, NULL) == 0;
+	snprintf(to, sizeof to, ROOT "%s", path);
+	return (access(to, F_OK) == 0 || tree_make_folders(to, 0755)) && mount(from, to, NULL, MS_BIND, NULL) == 0;
 }
 
-static bool place_works(uint32_t node)
+/* The host's tree leaves the mount namespace, so that no path leads there. */
+static bool enter_root(void)
 {
-	for (uint32_t i = 0; i < files.work_count; i++) {
-		const struct files_work *work = &files.works[i];
-		char from[64], to[NODE_PATH_MAX];
-
-		if (work->fd < 0)
-			continue;
-		snprintf(from, sizeof from, WORKS "/%u", i);
-		snprintf(to, sizeof to, "%s", work->path);
-		if (is_below(work->path, MEMORY) || is_below(work->path, "/run"))
-			path_of(node, "memory", work->path, to);
-		if (!tree_make_folders(to, 0755) || mount(from, to, NULL, MS_BIND | MS_REC, NULL) != 0)
-			return false;
-	}
-	return true;
-}
-
-/* What votesim and programs share stays where it is, in the node's own memory. */
-static bool place_shared(uint32_t node)
-{
-	int fd = open(STORY_FOLDER, O_PATH | O_DIRECTORY | O_CLOEXEC);
-	char from[64];
-	bool is_whole;
-
-	snprintf(from, sizeof from, "/proc/self/fd/%d", fd);
-	is_whole = fd >= 0 && place_part(node, "memory", MEMORY) &&
-		   mount(from, STORY_FOLDER, NULL, MS_BIND | MS_REC, NULL) == 0;
-	if (fd >= 0)
-		close(fd);
-	return is_whole;
-}
-
-int node_files_hold(void)
-{
-	return files.held;
-}
-
-void node_files_stand(void)
-{
-	char here[NODE_PATH_MAX], path[64];
-	struct stat found;
-	int fd;
-
-	if (!files.temporary.st_ino || !getcwd(here, sizeof here) || strcmp(here, TEMPORARY) != 0)
-		return;
-	snprintf(path, sizeof path, "/proc/1/fd/%d", NODE_HELD);
-	fd = open(path, O_PATH | O_DIRECTORY | O_CLOEXEC);
-	if (fd < 0)
-		return;
-	if (fstat(fd, &found) == 0 && found.st_dev == files.temporary.st_dev &&
-	    found.st_ino == files.temporary.st_ino)
-		(void)!fchdir(fd);
-	close(fd);
+	if (chdir(ROOT) != 0 || syscall(SYS_pivot_root, ".", ".") != 0 || umount2(".", MNT_DETACH) != 0)
+		return false;
+	return chdir("/") == 0;
 }
 
 bool node_files_place(uint32_t node, char *why, size_t why_size)
 {
-	if (files.temporary.st_ino)
-		files.held = open(TEMPORARY, O_PATH | O_DIRECTORY | O_CLOEXEC);
-	proc_place();
-	for (uint32_t i = 0; i < files.tree_count; i++)
-		if (!place_tree(node, i))
-			return fail_files(why, why_size, files.trees[i].path);
+	if (!place_disk(node))
+		return fail_files(why, why_size, "a node's files");
+	if (!place_temporary(node) || !place_part(node, "memory", "/run") || !place_part(node, "memory", "/dev"))
+		return fail_files(why, why_size, "a node's /tmp, /run and /dev");
+	if (!kernel_files_place(ROOT))
+		return fail_files(why, why_size, "a node's /dev, /proc and /sys");
+	if (!shared_directories_place(ROOT))
+		return fail_files(why, why_size, "the shared directories");
 	for (size_t i = 0; i < files.apart_count; i++)
 		if (!place_part(node, "apart", files.apart[i]))
 			return fail_files(why, why_size, files.apart[i]);
-	if (!place_part(node, "memory", "/run"))
-		return fail_files(why, why_size, "/run");
-	if (!place_works(node))
-		return fail_files(why, why_size, "the folder in which programs begin");
-	return place_shared(node) || fail_files(why, why_size, MEMORY);
+	/* What votesim and programs share stays where it is. */
+	if (mount(STORY_FOLDER, ROOT STORY_FOLDER, NULL, MS_BIND | MS_REC, NULL) != 0)
+		return fail_files(why, why_size, STORY_FOLDER);
+	return enter_root() || fail_files(why, why_size, "a node's root directory");
 }
 
 /* ---- what stays ---- */
@@ -443,8 +276,10 @@ static bool keep_node(uint32_t node)
 {
 	static const char *const stores[] = {"disk", "apart"};
 	char path[NODE_PATH_MAX], to[NODE_PATH_MAX], name[NODE_NAME_SIZE];
+	char *directory = keep_file_name(name_of_node(files.scenario, node, name));
 
-	snprintf(to, sizeof to, "/proc/self/fd/%d/%s", files.keep, name_of_node(files.scenario, node, name));
+	snprintf(to, sizeof to, "/proc/self/fd/%d/%s", files.keep, directory);
+	free(directory);
 	for (size_t i = 0; i < sizeof stores / sizeof *stores; i++) {
 		path_of(node, stores[i], "", path);
 		if (!keep_written(path, to))

@@ -15,26 +15,23 @@
 
 struct node_files_plan {
 	const struct scenario *scenario;
-	const char *folder;   /* of the scenario's file; NULL: it has none */
-	const char *keep;     /* a folder for what each node wrote; NULL: that is gone with the run */
-	const char *no_nodes; /* why another process could not have them: none are tried; NULL: none has tried */
+	const char *folder;    /* of the scenario's file; NULL: it has none */
+	const char *keep;      /* a folder for what each node wrote; NULL: that is gone with the run */
+	bool programs_allowed; /* see shared_directories_learn() */
+	bool intercepts_calls; /* of programs */
+	const char *no_nodes;  /* why another process could not have them: none are tried; NULL: none has tried */
 };
 
-/* In this machine's own namespaces. Folders in which programs begin stay the user's own. False: why. */
+/* In this machine's own namespaces. False: why. */
 bool node_files_learn(const struct node_files_plan *plan, char *why, size_t why_size);
-/* In the run's own namespaces: memory of its own at /dev/shm, and nodes' files in it. False: why. */
+/* In the run's own namespaces: the host's files become read-only; memory of its own at /dev/shm, and nodes' files in it.
+ * False: why. */
 bool node_files_open(bool has_all_ids, char *why, size_t why_size);
 
 /* In the run's namespaces, before a node's machine comes up: its memory is empty. */
 bool node_files_boot(uint32_t node, char *why, size_t why_size);
-/* In those of the node. */
+/* In those of the node: its tree becomes the root of the calling process. */
 bool node_files_place(uint32_t node, char *why, size_t why_size);
-/* In its first process, which has this descriptor as NODE_HELD for as long as the node runs; -1: it is not needed. */
-#define NODE_HELD 3
-int node_files_hold(void);
-/* In a new process there, once it is in the folder in which it begins. When that is all of /tmp, the node has another in its
- * place; but what the process writes where it stands is for the user. */
-void node_files_stand(void);
 /* A step begins: it may change corosync.conf, or replace a disk. */
 void node_files_hear(const struct step *step);
 /* It has lost its power. */

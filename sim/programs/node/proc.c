@@ -118,13 +118,14 @@ bool proc_prepare(const char *in)
 	return uptime >= 0;
 }
 
-void proc_place(void)
+void proc_place(const char *root)
 {
 	for (size_t i = 0; i < FILE_COUNT; i++) {
-		char from[TREE_PATH_MAX + 16];
+		char from[TREE_PATH_MAX + 16], to[TREE_PATH_MAX];
 
+		snprintf(to, sizeof to, "%s%s", root, files[i].path);
 		snprintf(from, sizeof from, "%s/%s", folder, files[i].name);
-		(void)mount(from, files[i].path, NULL, MS_BIND, NULL);
+		(void)mount(from, to, NULL, MS_BIND, NULL);
 	}
 }
 

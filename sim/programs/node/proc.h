@@ -9,7 +9,7 @@
 /* Once a run: the files, in a new folder. False: errno. */
 bool proc_prepare(const char *folder);
 /* In a node's mount namespace: they take the place of the machine's, where that is allowed. */
-void proc_place(void);
+void proc_place(const char *root);
 /* So much of the story is over. */
 void proc_set_time(uint64_t now_ns);
 

@@ -9,6 +9,8 @@
 #include <stdatomic.h>
 #include <stdint.h>
 
+#include "sim/programs/syscalls/power_state.h"
+
 #define STORY_FOLDER "/dev/shm/votesim" /* the run's own */
 #define STORY_LIBRARY "clock.so"
 #define STORY_PAGE "clock"
@@ -84,6 +86,7 @@ struct shared_story {
 	_Atomic uint32_t is_waited; /* votesim waits for the next change */
 	_Atomic uint32_t orders;    /* numbers that were given to threads */
 	_Atomic uint32_t used;      /* places at or behind it were never taken */
+	struct power_state power;
 	struct story_thread threads[STORY_THREADS];
 	struct story_timer timers[STORY_TIMERS];
 };

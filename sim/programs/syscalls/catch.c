@@ -14,7 +14,9 @@
 #include "sim/programs/syscalls/descriptors.h"
 #include "sim/programs/syscalls/file_times.h"
 #include "sim/programs/syscalls/futexes.h"
+#include "sim/programs/syscalls/host_guard.h"
 #include "sim/programs/syscalls/noticing.h"
+#include "sim/programs/syscalls/power.h"
 #include "sim/programs/syscalls/processes.h"
 #include "sim/programs/syscalls/call_random.h"
 #include "sim/programs/syscalls/signals.h"
@@ -61,6 +63,7 @@ static void allow(struct sock_filter *filter, unsigned *count, uint64_t from, ui
 static const uint16_t caught[] = {
 	SYS_accept,
 	SYS_accept4,
+	SYS_access,
 	SYS_alarm,
 	SYS_bind,
 	SYS_clock_gettime,
@@ -86,6 +89,8 @@ static const uint16_t caught[] = {
 	SYS_execveat,
 	SYS_exit,
 	SYS_exit_group,
+	SYS_faccessat,
+	SYS_faccessat2,
 	SYS_fallocate,
 	SYS_fcntl,
 	SYS_fdatasync,
@@ -126,6 +131,7 @@ static const uint16_t caught[] = {
 	SYS_newfstatat,
 	SYS_open,
 	SYS_openat,
+	SYS_openat2,
 	SYS_pause,
 	SYS_pidfd_send_signal,
 	SYS_poll,
@@ -139,6 +145,7 @@ static const uint16_t caught[] = {
 	SYS_readlink,
 	SYS_readlinkat,
 	SYS_readv,
+	SYS_reboot,
 	SYS_recvfrom,
 	SYS_recvmmsg,
 	SYS_recvmsg,
@@ -304,8 +311,12 @@ static long answer_call(ucontext_t *context, long number, const long with[6])
 {
 	long got;
 
+	if (shared->is_unisolated && (got = host_guard_refusal(number, with)))
+		return got;
 	note_habit(number, with);
 	switch (number) {
+	case SYS_reboot:
+		return answer_reboot(with);
 	case SYS_clock_gettime:
 		return answer_clock(with[0], (void *)with[1]);
 	case SYS_gettimeofday:

@@ -13,6 +13,7 @@
 #include "sim/programs/syscalls/file_times.h"
 #include "sim/programs/syscalls/call_random.h"
 #include "sim/programs/syscalls/noticing.h"
+#include "sim/programs/syscalls/power.h"
 #include "sim/programs/syscalls/signals.h"
 #include "sim/programs/syscalls/sockets.h"
 #include "sim/programs/syscalls/call_timers.h"
@@ -54,7 +55,7 @@ static struct known look_at(long fd)
 	found.device = about.st_dev;
 	found.number = about.st_ino;
 	if (S_ISREG(about.st_mode) || S_ISDIR(about.st_mode))
-		found.kind = DESCRIPTOR_FILE;
+		found.kind = (uint8_t)power_file_kind(about.st_dev, about.st_ino);
 	if (!(about.st_mode & S_IFMT))
 		found.kind = DESCRIPTOR_EVENTS;
 	if (S_ISFIFO(about.st_mode))
@@ -343,6 +344,16 @@ static long answer_write(ucontext_t *context, long number, const long with[6])
 		file_changed(about.device, about.number);
 		stir_for_files();
 		return got;
+	case DESCRIPTOR_WATCHDOG:
+	case DESCRIPTOR_SYSRQ:
+		got = kernel_call(number, with[0], with[1], with[2], with[3], with[4], with[5]);
+		K(lseek, with[0], 0, SEEK_SET);
+		K(ftruncate, with[0], 0);
+		for (long i = 0; got > 0 && i < count; i++)
+			if (parts[i].iov_len)
+				power_file_written((enum descriptor_kind)about.kind, parts[i].iov_base,
+						   parts[i].iov_len);
+		return got;
 	case DESCRIPTOR_PIPE:
 	case DESCRIPTOR_OUTSIDE:
 		if (number != SYS_write || (size_t)with[2] > PIPE_PART || !is_ready(with[0], POLLOUT)) {
@@ -472,6 +483,11 @@ static long answer_open(ucontext_t *context, long number, const long with[6])
 		was_there = K(newfstatat, folder, path, &about, 0) == 0;
 	}
 	fd = K(openat, folder, path, flags, mode);
+	/* the kernel has looked at the path by now, and it is safe to read */
+	if ((fd == -ENOENT || fd == -EROFS) && power_file_path(path) != path)
+		return K(openat, AT_FDCWD, power_file_path(path), flags, mode);
+	if (fd >= 0 && !(flags & O_PATH))
+		power_file_opened(fd, path);
 	if (fd >= 0 && flags & (O_CREAT | O_TRUNC))
 		stir_for_files();
 	if (fd >= 0 && flags & O_CREAT && !was_there)
@@ -608,6 +624,11 @@ bool answer_descriptor(ucontext_t *context, long number, const long with[6], lon
 		stir();
 		tell_of_end();
 		*answer = kernel_call(number, with[0], with[1], with[2], 0, 0, 0);
+		return true;
+	case SYS_ioctl:
+		if (descriptor_kind(with[0]) != DESCRIPTOR_WATCHDOG)
+			return false;
+		*answer = answer_watchdog_ioctl((unsigned)with[1], (void *)with[2]);
 		return true;
 	case SYS_flock:
 		*answer = answer_flock(context, with);

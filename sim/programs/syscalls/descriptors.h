@@ -14,6 +14,8 @@ enum descriptor_kind {
 	DESCRIPTOR_RANDOM,
 	DESCRIPTOR_SILENT, /* such as /dev/null: the same */
 	DESCRIPTOR_EVENTS, /* of eventfd(), epoll_create() and their like */
+	DESCRIPTOR_WATCHDOG,
+	DESCRIPTOR_SYSRQ,
 };
 
 enum descriptor_kind descriptor_kind(long fd);

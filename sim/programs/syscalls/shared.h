@@ -12,16 +12,20 @@
 #include <stdint.h>
 
 #include "sim/programs/syscalls/places.h"
+#include "sim/programs/syscalls/power_state.h"
 
 #define SHARED_LIBRARY "turns.so"
 #define SHARED_HOST "host" /* the program in which statically linked ones are loaded */
 #define SHARED_PAGE "turns"
+/* Empty files that stand for devices: power.c knows them by their inodes. */
+#define SHARED_WATCHDOG "watchdog"
+#define SHARED_SYSRQ "sysrq-trigger"
 
 /* A variable of every program: its node's index. */
 #define SHARED_NODE "VOTESIM_NODE"
 
 #define SHARED_THREADS 4096u
-#define SHARED_NODES 512u
+#define SHARED_NODES POWER_NODES
 #define SHARED_TIMERS 1024u
 #define SHARED_FILES 32768u /* whose times are known; a power of two */
 #define SHARED_PIPES 512u
@@ -133,9 +137,14 @@ struct shared {
 	_Atomic uint32_t processor; /* on which all go on: 1 + its number; 0: on any */
 	uint64_t next_ns;           /* something happens that does not come from whoever has the turn */
 	uint64_t seed;
-	uint64_t begun_ns;  /* real time: files that are younger were changed by the story */
-	uint32_t used;      /* places at or behind it were never taken */
-	uint32_t by_filter; /* a seccomp filter catches calls, instead of user dispatch */
+	uint64_t begun_ns;      /* real time: files that are younger were changed by the story */
+	uint32_t used;          /* places at or behind it were never taken */
+	uint32_t by_filter;     /* a seccomp filter catches calls, instead of user dispatch */
+	uint32_t is_unisolated; /* nodes have no namespaces */
+	struct {
+		uint64_t device, watchdog, sysrq;
+	} power_files;
+	struct power_state power;
 	uint64_t futex_orders;
 	uint64_t calls;                    /* since votesim has moved the clock */
 	uint32_t drawn;                    /* by processes, as they begin: no two have the same random numbers */

@@ -555,6 +555,10 @@ bool answer_socket(ucontext_t *context, long number, const long with[6], long *a
 		*answer = open_socket(with[0], with[1], with[2]);
 		return true;
 	}
+	if (number == SYS_socket && with[0] == AF_VSOCK) { /* it belongs to no network namespace */
+		*answer = -EAFNOSUPPORT;
+		return true;
+	}
 	switch (number) {
 	case SYS_bind:
 	case SYS_connect:
