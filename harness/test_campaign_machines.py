@@ -45,8 +45,9 @@ class Cluster:
         self.processes.append(process)
         return process
 
-    def worker(self, **environment: str) -> subprocess.Popen:
-        return self.start("worker", self.address, "--host=127.0.0.1", "--nthreads=1", "--no-nanny", f"--local-directory={self.folder}", **environment)
+    def worker(self, *arguments: str, **environment: str) -> subprocess.Popen:
+        return self.start("worker", self.address, "--host=127.0.0.1", "--nthreads=1", "--no-nanny", f"--local-directory={self.folder}", *arguments,
+                          **environment)
 
     def end(self) -> None:
         for process in reversed(self.processes):
@@ -127,8 +128,8 @@ def refusal(program, tmp_path, cluster, *arguments):
 
 def test_a_worker_with_another_version_of_dask_is_one_line(program, tmp_path, cluster):
     preload = tmp_path / "other_version.py"
-    preload.write_text("import distributed\ndistributed.__version__ = '2020.1.0'\n")
-    cluster.worker(DASK_DISTRIBUTED__WORKER__PRELOAD=repr([str(preload)]))
+    preload.write_text("def dask_setup(worker):\n    worker.handlers['versions'] = lambda **_: {'packages': {'distributed': '2020.1.0'}}\n")
+    cluster.worker(f"--preload={preload}")
     assert " has Dask 2020.1.0, and here is " in refusal(program, tmp_path, cluster)
 
 

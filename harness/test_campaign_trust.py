@@ -210,7 +210,7 @@ def test_only_files_that_keys_name_are_copied_and_they_stay_inside(program, here
 scenario: secret  # secret
 cluster: {corosync_conf: ../../c.conf}
 programs:
-  one: {node: 1, run: "sh 'my agent.sh' --config=../tool.conf . >log # secret"}
+  one: {node: 1, run: "echo $#; sh 'my agent.sh' --config=../tool.conf . >log # secret"}
   two: {node: 1, run: [cat], folder: work}
 steps: [start: all, run: one, run: two]
 """)

@@ -360,7 +360,7 @@ class HandOut:
                     alone_until = now + WAIT_QUIETLY
                 elif now > alone_until:
                     alone_until = float("inf")
-                    self.note("the scheduler has no worker: waiting for one")
+                    self.note("the scheduler has no worker: waiting for one (a worker with another version of Dask may fail to register)")
                 show_status()
                 time.sleep(0.02)
         finally:

@@ -33,17 +33,18 @@ class Word:
 
 
 def shell_words(script: str) -> list[str]:
-    lexer = shlex.shlex(script.replace("\\\n", "").replace("\n", "\n;"), posix=True, punctuation_chars=True)
+    hidden = re.sub(r"(?<=[^\s;&|])#", "\0", script)  # to shlex, a # inside a word begins a comment, too
+    lexer = shlex.shlex(hidden.replace("\\\n", "").replace("\n", "\n;"), posix=True, punctuation_chars=True)
     lexer.whitespace_split = True
     try:
-        return list(lexer)
+        return [word.replace("\0", "#") for word in lexer]
     except ValueError:  # unbalanced quotes, as in a here-document
         return script.split()
 
 
 def words_of(arguments: list[str]) -> Iterator[Word]:
     """The words of a command that may be paths. The text of `sh -c` is split as the shell does."""
-    if len(arguments) > 2 and os.path.basename(arguments[0]) in SHELLS and arguments[1] == "-c":
+    if len(arguments) > 2 and os.path.basename(arguments[0]) in SHELLS and re.fullmatch(r"-[a-z]*c", arguments[1]):
         arguments = [*shell_words(arguments[2]), *arguments[3:]]
     begins, before = True, ""
     for text in arguments:
