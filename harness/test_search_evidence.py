@@ -130,12 +130,12 @@ def test_findings_of_another_build_are_refused(program, tmp_path):
 
 def test_json_states_the_steps_of_its_scenario_and_not_that_it_is_the_smallest(program, tmp_path):
     (tmp_path / "s.yaml").write_text(with_program("while corosync-quorumtool -s >/dev/null; do sleep 1; done; exit 7"))
-    done = votesim(program, "swarm", "--programs", "--time", "still", "--runs", "6", "--format", "json", "s.yaml", cwd=tmp_path)
+    done = votesim(program, "swarm", "--programs", "--time", "still", "--share", ".", "--runs", "6", "--format", "json", "s.yaml", cwd=tmp_path)
     result = json.loads(done.stdout)
     assert result["complete"] and result["findings"]
     for found in result["findings"]:
         assert found["steps"] == len(yaml.safe_load(found["scenario"])["steps"]) > 3 and "smallest" not in found
-        assert " --time still " in found["command"]
+        assert f" --share {tmp_path} --time still " in found["command"]
 
 
 # ---- runs that do not end ----
@@ -193,7 +193,7 @@ SPINS_AFTER_A_FAULT = with_program(f"while corosync-quorumtool -s >/dev/null; do
 @pytest.mark.parametrize("command, scenario, words", [
     ("swarm --programs --runs 50 --format json", SPINS_AFTER_A_FAULT, '"complete": false'),
     ("swarm --programs", with_program(SPIN), "INCOMPLETE: 100 runs were not executed"),
-    ("explore --real --programs", with_program(SPIN), "INCOMPLETE: the search was interrupted"),
+    ("explore --real --programs --share .", with_program(SPIN), "INCOMPLETE: the search was interrupted"),
     (f"run --programs --real --against={COROSYNC}", with_program(SPIN), "INCOMPLETE: 1 of 1 runs were not compared"),
     ("shrink --programs", with_program(SPIN), "interrupted before the scenario became smaller"),
 ], ids=["swarm", "swarm's baseline", "explore", "against", "shrink"])

@@ -48,6 +48,7 @@ struct explore_command {
 	struct program_options programs; /* with the real corosync, if that is to run on every node */
 	const char *other_than_real;     /* an option that was given, and has no meaning with it; NULL: none was */
 	const char *step;                /* with the real one: search there only; NULL: not given */
+	const char *needs_real;          /* an option that was given, and works only with --real; NULL: none was */
 	bool progress;
 	struct explore_pace pace;
 	struct services_command services;
@@ -91,6 +92,7 @@ static bool works_with_real(const struct option_given *given)
 	case OPTION_EXPLORE_REAL:
 	case OPTION_EXPLORE_STEP:
 	case OPTION_PROGRAMS:
+	case OPTION_SHARE:
 	case OPTION_OUTPUT_FOLDER:
 	case OPTION_SEARCH_JOBS:
 	case OPTION_COROSYNC:
@@ -160,9 +162,12 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		command->programs.corosync = real_corosync(given->text);
 		return command->programs.corosync ? 0 : EXIT_USAGE;
 	case OPTION_PROGRAMS:
+	case OPTION_SHARE:
+		command->needs_real = option_table[given->option].name;
 		return take_program_option(&command->programs, given);
 	case OPTION_EXPLORE_STEP:
 		command->step = given->text;
+		command->needs_real = option_table[given->option].name;
 		return 0;
 	case OPTION_STATS:
 		command->stats_path = given->text;
@@ -498,8 +503,8 @@ static int check_options(struct explore_command *command)
 {
 	if (command->format == FORMAT_BY_INPUT)
 		command->format = usual_format(command);
-	if (!command->programs.corosync && (command->step || command->programs.allowed))
-		return usage_error("explore --%s works only with --real", command->step ? "step" : "programs");
+	if (!command->programs.corosync && command->needs_real)
+		return usage_error("explore --%s works only with --real", command->needs_real);
 	if (command->programs.corosync && command->other_than_real)
 		return usage_error("explore --real does not work with --%s", command->other_than_real);
 	if (command->other && (command->format != FORMAT_PAGE || command->folder))

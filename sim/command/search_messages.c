@@ -5,11 +5,13 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/shell_word.h"
 #include "sim/command/commands.h"
 #include "sim/command/rooted_scenario.h"
 #include "sim/conf/conf.h"
 #include "sim/programs/cib/cib.h"
 #include "sim/programs/node/node_name.h"
+#include "sim/programs/node/shared_directories.h"
 #include "sim/tell/words/verdicts.h"
 
 int search_error(const struct scenario *scenario, const char *reason)
@@ -29,6 +31,10 @@ void print_run_options(FILE *to, const struct scenario *scenario, const struct p
 	put_program_options(to, scenario);
 	if (programs->allowed && !scenario->program_count && !scenario->pacemaker)
 		fputs(" --programs", to); /* for the commands of a corosync.conf */
+	for (uint32_t i = 0; shared_directories_given(i); i++) {
+		fputs(" --share ", to);
+		put_shell_word(to, shared_directories_given(i));
+	}
 	if (live->has_time && live->time == GROUND_PACED)
 		fprintf(to, " --speed %u.%03u", live->speed / 1000, live->speed % 1000);
 	else if (live->has_time)

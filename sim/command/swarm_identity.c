@@ -93,8 +93,10 @@ static void write_inputs(const void *ctx, FILE *to)
 	}
 	if (inputs->live->has_time && inputs->live->time != GROUND_STILL)
 		fprintf(to, "%d %u\n", (int)inputs->live->time, inputs->live->speed);
-	if (scenario->daemons)
-		write_build(scenario->daemons, to);
+	if (!scenario->daemons)
+		return;
+	fprintf(to, "%d\n", inputs->live->programs_allowed); /* the commands of a corosync.conf run only then */
+	write_build(scenario->daemons, to);
 }
 
 uint64_t swarm_identity(const struct swarm_options *options, const struct scenario *scenario,
