@@ -225,6 +225,42 @@ steps: [start: all, run: one, run: two]
         votesim_shard.unpack(votesim_shard.Job((), "", {"../x": (b"", 0o600)}), scratch)
 
 
+def test_a_changed_cib_or_agent_is_a_difference_and_absolute_paths_are_copied_inside(program, here, monkeypatch):
+    monkeypatch.syspath_prepend(PROGRAMS)
+    import inputs
+    (here / "agents").mkdir()
+    (here / "agents/mine").write_text("")
+    shutil.copy(f"{ROOT}/scenarios/pacemaker/database.xml", here / "my cib.xml")
+    (here / "s.yaml").write_text(SCENARIO.format(conf=here / "c.conf") + f"pacemaker: {{cib: '{here}/my cib.xml', agents: agents}}\n")
+    description = json.loads(votesim(program, "campaign", "--describe-inputs", "--", f"{here}/s.yaml").stdout)
+    description["builds"] = {}
+
+    def read():
+        return inputs.Inputs(f"{here}/s.yaml", None, description, f"{here}/campaign")
+
+    files = read().copy([]).files
+    assert files["votesim-inputs/cib"][0] == (here / "my cib.xml").read_bytes() and "agents/mine" in files
+    assert b"cib: 'votesim-inputs/cib'" in files["s.yaml"][0] and bytes(here) not in files["s.yaml"][0]
+    for name in ("my cib.xml", "agents/mine", "agents/new"):
+        before = read().digests
+        (here / name).write_text("changed")
+        assert f"{name} has changed since" in read().difference(before)
+
+
+@pytest.mark.needs("programs")
+def test_a_shared_directory_is_passed_on_as_an_absolute_path(program, here):
+    (here / "a").mkdir()
+    (here / "shared").mkdir()
+    (here / "a/s.yaml").write_text(SERVICE.format(conf="../c.conf", run=f"touch {here}/shared/marker; echo ready; sleep 1000"))
+    done = votesim(program, "campaign", "--programs", "--share", "../shared", "--runs=1", "s.yaml", cwd=here / "a")
+    assert f"--share={here}/shared" in report(here / "a/campaign")["options"] and (here / "shared/marker").exists(), done.stderr
+
+
+def test_names_do_not_become_commands_of_a_ci_runner(program, here):
+    done = votesim(program, "campaign", "--runs=1", "--output= ::error::##[error]", "c.conf", cwd=here)
+    assert done.stdout.endswith("\n \\x3a:error::##\\u005berror]/report.html\n")
+
+
 # ---- users' files ----
 
 def test_a_campaign_deletes_and_overwrites_only_what_it_wrote(program, here):

@@ -132,7 +132,7 @@ class Inputs:
                 below[:] = [entry for entry in below if entry not in ("parts", "findings")]
                 entries = [entry for entry in entries if not re.fullmatch(r"(campaign(-files)?|report(\.\d+)?)\.(json|html)", entry)]
             below[:] = [entry for entry in below if not self._is_skipped(os.path.join(directory, entry))]
-            inside = os.path.join(name, os.path.relpath(directory, top))
+            inside = name if directory == top else os.path.join(name, os.path.relpath(directory, top))
             directories.append(inside)
             for entry in entries:
                 path = os.path.join(directory, entry)

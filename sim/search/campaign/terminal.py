@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import errno
 import os
+import re
 import sys
 import time
 from typing import TextIO
@@ -20,11 +21,17 @@ def printable(text: str) -> str:
     return "".join(c if c.isprintable() or c == "\n" else "?" for c in text)
 
 
+def guarded(text: str) -> str:
+    """For CI runners, which obey commands in a job's output. The escapes are those of sim/base/log_guard.h."""
+    text = re.sub(r"(^|[\r\n])([^!-\x7f]*):(?=:)", r"\1\2\\x3a", text)
+    return re.sub(r"(##[a-z]*)\[", r"\1\\u005b", text)
+
+
 def write(stream: TextIO | None, text: str) -> None:
     if stream is None:  # closed before the program started
         return
     try:
-        stream.write(text)
+        stream.write(guarded(text))
         stream.flush()
     except OSError as problem:
         if stream is sys.stdout and problem.errno not in (errno.EPIPE, errno.EIO):
