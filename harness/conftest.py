@@ -1,6 +1,9 @@
 """What all tests share: the tiers, the builds that are made before the first test, the order of the tests, and their time limit."""
 
 import os
+import pwd
+import shutil
+import uuid
 
 import pytest
 
@@ -36,6 +39,36 @@ def pytest_configure(config: pytest.Config) -> None:
 def program() -> str:
     """The path of votesim as users have it; of another build where the environment says VOTESIM (coverage does)."""
     return os.environ.get("VOTESIM", os.path.join(support.ROOT, "votesim"))
+
+
+@pytest.fixture(params=["root", "nobody"])
+def user(request, program):
+    """A folder of the user's, and how the user calls votesim in it. The repo may be where others cannot read."""
+    folder = f"/tmp/votesim-machines-{uuid.uuid4().hex}"
+    os.mkdir(folder, 0o755)
+    shutil.copy(program, f"{folder}/votesim")
+    home = os.path.expanduser("~")
+    as_user, become = {}, []
+    if request.param != "root":
+        if os.geteuid() != 0:
+            pytest.skip("the other tests are an ordinary user's")
+        who = pwd.getpwnam(request.param)
+        os.chown(folder, who.pw_uid, who.pw_gid)
+        as_user = {"user": who.pw_uid, "group": who.pw_gid, "extra_groups": []}
+        become = ["setpriv", f"--reuid={who.pw_uid}", f"--regid={who.pw_gid}", "--clear-groups"]
+        home = f"/home/{os.path.basename(folder)}"
+        os.makedirs(home)
+        os.chown(home, who.pw_uid, who.pw_gid)
+
+    def call(*arguments, before=()):
+        """before: a command for root, which runs what stands behind it."""
+        command = [*before, *become, f"{folder}/votesim"] if before else f"{folder}/votesim"
+        return support.votesim(command, *arguments, cwd=folder, env={"PATH": os.environ["PATH"], "HOME": home}, **({} if before else as_user))
+
+    yield folder, call
+    shutil.rmtree(folder)
+    if request.param != "root":
+        os.rmdir(home)
 
 
 def group_of(item: pytest.Function) -> str:

@@ -7,10 +7,12 @@ and a seeded run's, in which everything that can be random is.
 
 import glob
 import hashlib
+import json
 import os
 import re
 import shutil
 import subprocess
+import tempfile
 import threading
 import time
 
@@ -35,14 +37,17 @@ def corpus() -> list[str]:
 
 
 def run(command: list[str], corpus: list[str], environment: dict | None = None, **options) -> dict[str, tuple]:
-    """By kind of run: exit status, hash and size of the trace, what else was printed (each run's own hash of its trace, too)."""
+    """By kind of run: exit status, hash and size of the trace, what else was printed, and each run's hash of all events."""
     results = {}
     for kind, arguments in RUNS.items():
-        done = subprocess.run([*command, "run", "--trace", "-", *arguments, *corpus], stdin=subprocess.DEVNULL,
-                              capture_output=True, timeout=600, env={**os.environ, **(environment or {})}, **options)
-        assert done.returncode in (0, 1), done.stderr.decode(errors="replace")[-3000:]
+        with tempfile.TemporaryDirectory() as directory:
+            done = subprocess.run([*command, "run", "--trace", "-", "--json", f"{directory}/json", *arguments, *corpus], stdin=subprocess.DEVNULL,
+                                  capture_output=True, timeout=600, env={**os.environ, **(environment or {})}, **options)
+            assert done.returncode in (0, 1), done.stderr.decode(errors="replace")[-3000:]
+            with open(f"{directory}/json", encoding="utf-8") as file:
+                events = [one["events_hash"] for one in json.load(file)["runs"]]
         told = done.stderr.replace(os.fsencode(command[-1]), b"votesim")  # a run is told to be made again by the program as it was called
-        results[kind] = (done.returncode, hashlib.sha256(done.stdout).hexdigest(), len(done.stdout), told)
+        results[kind] = (done.returncode, hashlib.sha256(done.stdout).hexdigest(), len(done.stdout), told, events)
     return results
 
 

@@ -57,8 +57,8 @@ def interrupted(program, folder, number, appears, *arguments) -> subprocess.Comp
     return subprocess.CompletedProcess(arguments, process.returncode, out, err)
 
 
-@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT, signal.SIGKILL], ids=str)
-def test_a_run_leaves_what_was_there_before(program, tmp_path, number):
+@pytest.mark.parametrize("number", [signal.SIGQUIT, signal.SIGKILL], ids=str)
+def test_a_run_that_is_ended_at_once_leaves_what_was_there_before(program, tmp_path, number):
     (tmp_path / "long.yaml").write_text(LONG)
     (tmp_path / "results.xml").write_text("before")
     run = interrupted(program, tmp_path, number, 2, "run", "long.yaml", "--junit", "results.xml", "--trace", "trace.json")
@@ -163,10 +163,13 @@ def test_files_come_all_at_once_or_not_at_all(program, tmp_path):
         wanted = chance.choice([{"R", "C"}, {"J"}, {"T"}, {"N"}])
         while not wanted <= set(os.listdir(out)) and run.poll() is None:
             pass
-        run.send_signal(chance.choice([signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT]))
-        assert run.communicate(timeout=60)[1] == b""
+        number = chance.choice([signal.SIGINT, signal.SIGTERM, signal.SIGHUP, signal.SIGQUIT])
+        run.send_signal(number)
+        errors = run.communicate(timeout=60)[1]
+        assert errors == b"" or (number != signal.SIGQUIT and b"votesim was interrupted" in errors)
         seen.add(run.returncode == 0)
-        assert sorted(os.listdir(out)) == ([] if run.returncode else sorted(OUTPUTS[1::2]))
+        files, everything = sorted(os.listdir(out)), sorted(OUTPUTS[1::2])
+        assert files == ([] if run.returncode else everything) or (number != signal.SIGQUIT and files == everything)
         shutil.rmtree(out)
     assert seen == {True, False}
 

@@ -15,36 +15,6 @@ pytestmark = pytest.mark.needs("namespaces, Debian's shell and tools")
 PLACES = ("/etc", "/var/lib", "/var/log", "/tmp", "/run", "/dev/shm", "$HOME")
 
 
-@pytest.fixture(params=["root", "nobody"])
-def user(request, program):
-    """A folder of the user's, and how the user calls votesim in it. The repo may be where others cannot read."""
-    folder = f"/tmp/votesim-machines-{uuid.uuid4().hex}"
-    os.mkdir(folder, 0o755)
-    shutil.copy(program, f"{folder}/votesim")
-    home = os.path.expanduser("~")
-    as_user, become = {}, []
-    if request.param != "root":
-        if os.geteuid() != 0:
-            pytest.skip("the other tests are an ordinary user's")
-        who = pwd.getpwnam(request.param)
-        os.chown(folder, who.pw_uid, who.pw_gid)
-        as_user = {"user": who.pw_uid, "group": who.pw_gid, "extra_groups": []}
-        become = ["setpriv", f"--reuid={who.pw_uid}", f"--regid={who.pw_gid}", "--clear-groups"]
-        home = f"/home/{os.path.basename(folder)}"
-        os.makedirs(home)
-        os.chown(home, who.pw_uid, who.pw_gid)
-
-    def call(*arguments, before=()):
-        """before: a command for root, which runs what stands behind it."""
-        command = [*before, *become, f"{folder}/votesim"] if before else f"{folder}/votesim"
-        return votesim(command, *arguments, cwd=folder, env={"PATH": os.environ["PATH"], "HOME": home}, **({} if before else as_user))
-
-    yield folder, call
-    shutil.rmtree(folder)
-    if request.param != "root":
-        os.rmdir(home)
-
-
 def story(folder: str, nodes: int, *steps: str) -> str:
     """A scenario's path."""
     path = f"{folder}/s.yaml"

@@ -40,9 +40,9 @@ def client_libraries():
 
 
 def test_the_examples_hold_and_come_out_the_same_each_time(program):
-    runs = {votesim(program, "run", "--programs", EXAMPLES).stdout for _ in range(3)}
-    assert len(runs) == 1
-    assert "2 runs of 1 file: all held" in runs.pop()
+    runs = [votesim(program, "run", "--programs", "--json", "-", EXAMPLES) for _ in range(3)]
+    assert len({run.stdout for run in runs}) == 1 and runs[0].stdout.count('"events_hash"') == 2
+    assert "2 runs of 1 file: all held" in runs[0].stderr
 
 
 def test_a_program_that_has_just_been_woken_does_not_count_as_waiting(program, tmp_path):

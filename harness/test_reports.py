@@ -56,7 +56,7 @@ def test_json_is_what_its_schema_says(reports):
     results = json.loads(reports["json"])
     jsonschema.validate(results, strict("results"))
     assert results["summary"] | {"callbacks": 0} == {
-        "files": 4, "runs": 4, "failed": 1, "with_finding": 0, "with_hazard": 1, "vacuous": 0, "inert": 1, "callbacks": 0}
+        "files": 4, "runs": 4, "failed": 1, "with_finding": 0, "with_hazard": 1, "with_warning": 0, "vacuous": 0, "inert": 1, "callbacks": 0}
     by_name = {run["scenario"]: run for run in results["runs"]}
     failed = by_name["fails # | <b>: 100%"]
     assert (failed["theme"], failed["failed"], failed["path"]) == ("bad,1", True, "bad,1/fails.yaml")
@@ -103,8 +103,8 @@ class Page(html.parser.HTMLParser):
 
 def test_markdown_reads_as_meant(reports):
     page = Page(MarkdownIt().enable("table").render(reports["markdown"]))
-    assert page.words["h2"] == ["votesim: 1 of 4 runs failed"]
-    assert page.words["h3"] == ["fails # | <b>: 100%"]
+    assert page.words["h2"] == ["votesim: 1 of 4 runs failed; 1 with a hazard"]
+    assert page.words["h3"] == ["fails # | <b>: 100%", "Hazards", "Steps that changed nothing"]
     assert page.words["td"][:3] == ["bad,1", "2", "1"] and page.words["td"][7:11] == ["good", "2", "0", "1"]
     assert page.words["code"][0].splitlines()[0] == "expected  node 1 is not quorate"
     assert any("step 2 (it | dies)" in text for text in page.words["p"] + page.words.get("li", []))
@@ -114,7 +114,7 @@ def test_markdown_reads_as_meant(reports):
 def test_github_shows_failures_beside_their_lines(reports):
     lines = reports["github"].splitlines()
     assert lines[0].startswith("::error file=bad%2C1/fails.yaml,line=8,col=24,title=fails # | <b>%3A 100%25::expected node 1 is not quorate%0Agot ")
-    assert [line.split(" ")[0] for line in lines] == ["::error", "::error", "::warning"]
+    assert [line.split(" ")[0] for line in lines] == ["::error", "::error", "::warning", "::warning"]
 
 
 MANY = """\
@@ -260,11 +260,11 @@ def test_paths_are_those_of_the_repository(program, tmp_path, root):
 
 def test_gitlab_finds_the_same_failure_again(reports, program, folder):
     issues = json.loads(reports["gitlab"])
-    assert [issue["severity"] for issue in issues] == ["major", "major", "info"]
-    assert issues[0]["location"] == {"path": "bad,1/fails.yaml", "lines": {"begin": 8}}
-    assert len({issue["fingerprint"] for issue in issues}) == 3
+    assert [issue["severity"] for issue in issues] == ["minor", "major", "major", "info"]
+    assert issues[1]["location"] == {"path": "bad,1/fails.yaml", "lines": {"begin": 8}}
+    assert len({issue["fingerprint"] for issue in issues}) == 4
     again = votesim(program, "run", "--gitlab", "-", "bad,1/fails.yaml", cwd=folder)
-    assert json.loads(again.stdout) == issues[:2]
+    assert json.loads(again.stdout) == issues[1:3]
 
 
 def test_people_read_the_names_of_nodes(program, tmp_path):

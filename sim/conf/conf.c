@@ -628,6 +628,39 @@ static void ask_file(void *context)
 	conf_ask_text(file->reading, file->text, file->size, file->conf);
 }
 
+/* Blanks, and what UTF-16 and a byte order mark put between letters. */
+static bool is_filler(char c)
+{
+	return c == ' ' || c == '\t' || c == '\0' || (unsigned char)c >= 0x80;
+}
+
+static bool begins_section(const char *line, const char *end, const char *name)
+{
+	for (; line < end && (is_filler(*line) || *name || *line == ':'); line++)
+		if (!is_filler(*line) && *name && (*line | 0x20) != *name++)
+			return false;
+	return !*name && (line == end || *line == '{' || *line == '.');
+}
+
+/* A scenario may name any file, and messages quote the lines that corosync refuses: of another file none may be quoted. */
+static bool is_other_file(const char *text, size_t size)
+{
+	const char *const end = text + size;
+	bool has_content = false;
+
+	for (const char *line = text, *next; line < end; line = next + 1) {
+		for (next = line; next < end && *next != '\n' && *next != '\r';)
+			next++;
+		while (line < next && is_filler(*line))
+			line++;
+		if (begins_section(line, next, "totem") || begins_section(line, next, "nodelist") ||
+		    begins_section(line, next, "quorum"))
+			return false;
+		has_content = has_content || (line < next && *line != '#');
+	}
+	return has_content;
+}
+
 void conf_ask(struct reading *reading, const char *path, struct position at, struct conf *conf)
 {
 	struct conf_source file = {reading, conf, NULL, 0};
@@ -641,6 +674,11 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 		mistake(reading, at, "%s", why);
 	if (text == NULL)
 		mistake(reading, at, "corosync_conf: %s: %s", name, why);
+	if (at.line != 0 && is_other_file(text, file.size)) {
+		free(text);
+		mistake(reading, at,
+			"corosync_conf: %s is no corosync.conf: it has no section totem, nodelist or quorum", name);
+	}
 	file.text = text;
 	reading->path = path;
 	reading->within = at;

@@ -13,6 +13,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/conf/conf.h"
 #include "sim/programs/daemon_process.h"
 #include "sim/programs/devices.h"
 #include "sim/programs/ground.h"
@@ -149,35 +150,43 @@ void daemons_cut(struct daemons *daemons, uint32_t node)
 			kill_talker(daemons, &daemons->clients[i]);
 }
 
-static void empty_folder(const struct machine *machine, const char *name)
+static void remove_files(const struct machine *machine, const char *directory, const char *prefix)
 {
-	char folder[64], path[PATH_MAX];
+	char path[PATH_MAX];
 	const struct dirent *entry;
 	DIR *all;
 
-	snprintf(folder, sizeof folder, "/proc/%ld/root%s", (long)machine->first, name);
-	all = machine->first ? opendir(folder) : NULL;
-	while (all && (entry = readdir(all))) {
-		snprintf(path, sizeof path, "%s/%s", folder, entry->d_name);
-		(void)unlink(path); /* folders stay */
-	}
+	snprintf(path, sizeof path, "/proc/%ld/root%s", (long)machine->first, directory);
+	all = machine->first ? opendir(path) : NULL;
+	while (all && (entry = readdir(all)))
+		if (strncmp(entry->d_name, prefix, strlen(prefix)) == 0)
+			(void)unlinkat(dirfd(all), entry->d_name, 0); /* folders stay */
 	if (all)
 		closedir(all);
 }
 
-/* What corosync keeps there: the number of its last ring, and expected votes that it tracks; and its log. */
-static void wipe_disk(const struct machine *machine)
+static const char *state_directory(const struct scenario *scenario)
 {
-	empty_folder(machine, "/var/lib/corosync");
-	empty_folder(machine, "/var/log/corosync");
+	const char *given = scenario->conf ? conf_map_text(&scenario->conf->map, "system.state_dir", "") : "";
+
+	return *given == '/' ? given : "/var/lib/corosync";
+}
+
+/* What corosync keeps there: the number of its last ring, and expected votes that it tracks; and its log. */
+static void wipe_disk(const struct machine *machine, const char *state)
+{
+	remove_files(machine, state, "ringid_");
+	remove_files(machine, state, "ev_tracking");
+	remove_files(machine, "/var/lib/corosync", "");
+	remove_files(machine, "/var/log/corosync", "");
 }
 
 /* As corosync tracks them: a number of four bytes. */
-static void store_votes(const struct machine *machine, uint32_t votes)
+static void store_votes(const struct machine *machine, const char *state, uint32_t votes)
 {
-	char path[64];
+	char path[PATH_MAX];
 
-	snprintf(path, sizeof path, "/proc/%ld/root/var/lib/corosync/ev_tracking", (long)machine->first);
+	snprintf(path, sizeof path, "/proc/%ld/root%s/ev_tracking", (long)machine->first, state);
 	if (machine->first)
 		(void)write_new_file(path, &votes, sizeof votes, 0600);
 }
@@ -197,9 +206,10 @@ static void begin_daemon(struct daemons *daemons, uint32_t node)
 	if (daemon->process.pid)
 		kill_daemon(daemons, node);
 	if (daemon->has_new_disk)
-		wipe_disk(&daemons->plan.machines[node]);
+		wipe_disk(&daemons->plan.machines[node], state_directory(daemons->plan.scenario));
 	if (daemon->stored_votes)
-		store_votes(&daemons->plan.machines[node], daemon->stored_votes);
+		store_votes(&daemons->plan.machines[node], state_directory(daemons->plan.scenario),
+			    daemon->stored_votes);
 	daemon->stored_votes = 0;
 	*daemon->words = *daemon->last = '\0';
 	daemon->stops = daemon->is_to_stop = daemon->has_new_disk = daemon->is_killed = false;

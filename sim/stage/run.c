@@ -7,6 +7,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
+#include "sim/stage/event_hash.h"
 #include "sim/stage/findings.h"
 
 #define VERDICTS_KEPT 1000u
@@ -17,9 +18,9 @@ struct run {
 	struct stage stage;
 	struct choice_marks marks;
 	struct trace trace;
-	struct trace all_events;     /* only hashed; without a scenario: not at all */
-	const struct inputs *inputs; /* NULL: the run has no programs */
-	const atomic_int *stop;      /* NULL where started programs end the run: their inputs so far come first */
+	struct event_hash *all_events; /* NULL: they are not hashed */
+	const struct inputs *inputs;   /* NULL: the run has no programs */
+	const atomic_int *stop;        /* NULL where started programs end the run: their inputs so far come first */
 	struct {
 		bool any_started, any_refused_unexpectedly;
 		char refusal[RUN_WORDS_MAX / 2]; /* the first */
@@ -199,8 +200,8 @@ static void fill_in(struct run *run)
 	result->virtual_ns = world_now_ns(run->stage.world);
 	result->failures += result->stuck != NULL;
 	trace_hash(&run->trace, result->hash);
-	if (run->all_events.scenario)
-		trace_hash(&run->all_events, result->events_hash);
+	if (run->all_events)
+		event_hash_end(run->all_events, result->hash, result->events_hash);
 	if (run->trace.text) {
 		result->trace = run->trace.text;
 		result->trace_size = run->trace.size;
@@ -266,8 +267,8 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 	struct run *run = ctx;
 
 	trace_observe(&run->trace, view, observation);
-	if (run->all_events.scenario)
-		trace_observe(&run->all_events, view, observation);
+	if (run->all_events)
+		event_hash_add(run->all_events, observation);
 	if (run->scenario->daemons)
 		observe_daemons(run, observation);
 }
@@ -309,9 +310,9 @@ static void set_up(struct run *run, const struct run_options *options)
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
 	result->strict = options->strict;
-	trace_init(&run->trace, scenario, options->trace, options->trace && options->trace_all, options->label);
+	trace_init(&run->trace, scenario, options->trace, options->trace_all, options->label);
 	if (options->hash_events)
-		trace_init(&run->all_events, scenario, false, true, false);
+		run->all_events = event_hash_new();
 	add_watchers(run, options);
 	open_stage(run, options);
 	run->is_set_up = true;
@@ -369,7 +370,8 @@ void run_end(struct run *run)
 	if (run->programs)
 		run->programs->close(run->started);
 	trace_free(&run->trace);
-	trace_free(&run->all_events);
+	event_hash_free(run->all_events);
+	run->all_events = NULL;
 	free(run->shown);
 	stage_close(&run->stage);
 	free(run);

@@ -478,7 +478,7 @@ void trace_init(struct trace *trace, const struct scenario *scenario, bool keep,
 	memset(trace, 0, sizeof *trace);
 	trace->scenario = scenario;
 	trace->keep = keep;
-	trace->all = all;
+	trace->all = all && keep;
 	trace->label = label && keep;
 	trace->pending = resized(NULL, PENDING_ROOM);
 	trace->hash_state = XXH3_createState();

@@ -31,7 +31,7 @@ void trace_init(struct trace *trace, const struct scenario *scenario, bool keep,
 void trace_free(struct trace *trace);
 /* struct observer.observe; ctx is the trace. */
 void trace_observe(void *ctx, const struct world_view *view, const struct observation *observation);
-/* XXH3 (128 bits) so far, as 32 hex digits: of the lines that bear on clients, or with `all` and without `keep` of all lines. */
+/* The hash (XXH3, 128 bits, of the lines that bear on clients) so far, as 32 hex digits. */
 void trace_hash(struct trace *trace, char hex[33]);
 
 #endif

@@ -23,6 +23,14 @@ static const struct level {
 	{"notice", "remarks: votesim run -v shows them all", NOTE_REMARK},
 };
 
+/* As in "##[" and "##vso[". */
+static bool follows_hashes(const char *text, const char *at)
+{
+	while (at > text && at[-1] >= 'a' && at[-1] <= 'z')
+		at--;
+	return at - text >= 2 && at[-1] == '#' && at[-2] == '#';
+}
+
 /* A command's text: '%' and ends of lines as their code, and no "##["; in a property, which is one line, ':' and ',', too. */
 static void put_escaped(FILE *file, const char *text, const char *more)
 {
@@ -31,7 +39,7 @@ static void put_escaped(FILE *file, const char *text, const char *more)
 	for (const char *at = shown; *at; at++) {
 		if (*at == '%' || *at == '\n' || strchr(more, *at))
 			fprintf(file, "%%%02X", (unsigned)(unsigned char)*at);
-		else if (*at == '[' && at - shown >= 2 && at[-1] == '#' && at[-2] == '#')
+		else if (*at == '[' && follows_hashes(shown, at))
 			fputs("\\u005b", file);
 		else
 			fputc(*at, file);

@@ -112,7 +112,7 @@ static void put_run(struct json *json, const struct run_result *result, put_json
 	json_number(json, "seed", result->seed);
 	json_text(json, "trace", result->hash);
 	if (result->events_hash[0])
-		json_text(json, "trace_all", result->events_hash);
+		json_text(json, "events_hash", result->events_hash);
 	json_number(json, "callbacks", result->callbacks);
 	json_number(json, "events", result->events);
 	json_number(json, "virtual_ns", result->virtual_ns);
