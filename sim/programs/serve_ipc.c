@@ -198,9 +198,11 @@ static void serve_scenario(const struct scenario *scenario, const char *prefix)
 
 	if (!serving.ipc)
 		fail_serving(why);
-	said = play_served(scenario, &serving, (struct outside){&serving, next_served, put_served}, &result);
+	said = play_served(scenario, &serving,
+			   (struct outside){.ctx = &serving, .next = next_served, .put = put_served}, &result);
 	ipc_destroy(serving.ipc);
-	said_again = play_served(scenario, &serving, (struct outside){&serving, next_again, put_again}, &again);
+	said_again = play_served(scenario, &serving,
+				 (struct outside){.ctx = &serving, .next = next_again, .put = put_again}, &again);
 	printf("played again: %s\n", XXH128_isEqual(said, said_again) && strcmp(result.hash, again.hash) == 0
 					     ? "the same"
 					     : "something else");
