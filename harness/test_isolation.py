@@ -92,8 +92,7 @@ def test_share_refuses_what_is_no_directory_for_data(program, tmp_path, director
 
 
 def test_starting_in_the_root_directory_does_not_share_the_host(program, tmp_path, markers):
-    step = f"run: {{node: 1, folder: /, command: 'rm {markers[0]}/marker {markers[3]}/marker'}}\n    expect: {{exit: 0}}"
-    passed(votesim(program, "run", "--programs", story(str(tmp_path), 1, step), cwd="/"))
+    passed(votesim(program, "exec", story(str(tmp_path), 1), "--node", "1", "--", "rm", "-v", *(f"{path}/marker" for path in markers), cwd="/"))
     assert untouched(*markers)
 
 
@@ -125,8 +124,9 @@ def test_no_socket_of_the_host_is_reached(user, markers):
 # ---- devices and kernel settings ----
 
 WRITABLE = (r"find /proc /sys /dev/shm/votesim/proc/ \( -regex '.*/proc/+[0-9]+' -o -path /proc/sys/net -o -path /proc/sys/user \) -prune "
-            "-o -type f -perm /222 -writable -print 2>/dev/null; find /dev -path /dev/shm -prune -o -type b,c -print | sort | xargs")
-DEVICES = "/dev/full /dev/null /dev/pts/ptmx /dev/random /dev/tty /dev/urandom /dev/zero\n"
+            "-o -type f -perm /222 -writable -print 2>/dev/null; "
+            "for d in /dev/* /dev/*/*; do test -b $d -o -c $d && echo $d; done | egrep -v '^/dev/(fd|std|full)' | xargs")
+DEVICES = "/dev/null /dev/ptmx /dev/random /dev/tty /dev/urandom /dev/zero /dev/pts/ptmx\n"
 
 
 @pytest.mark.parametrize("time_mode", ["still", "running"])
@@ -238,16 +238,18 @@ def test_no_heuristics_command_of_a_file_runs(program, tmp_path, in_quorum, in_d
     need("/usr/sbin/corosync-qdevice", "corosync-qdevice")
     device = (f"{in_quorum}\ndevice {{\nmodel: net\nvotes: 1\n{in_device}\nnet {{\nhost: 10.0.0.9\ntls: off\n}}\nheuristics {{\nmode: on\nexec_z: %s\n}}\n}}"
               ).replace("%s", "/usr/bin/touch /var/lib/ran")
-    passed(real(program, tmp_path, CONF % ("", device), "--real", "--keep", "kept", "--trace", "trace", "--trace-all"))
-    assert "heuristics" in (tmp_path / "trace").read_text().lower() and list(tmp_path.glob("kept/*/var/lib/ran")) == []
+    passed(real(program, tmp_path, CONF % ("", device), "--real", "--keep", "kept",
+                steps="  - start: all\n  - crash: 3\n    expect: {info: {1: {total_votes: 3}}}\n"))  # the device runs, and votes
+    assert list(tmp_path.glob("kept/*/var/lib/ran")) == []
 
 
-@pytest.mark.parametrize("scenario, node, path", [("s", "../../x", "s [n=1]/.._.._x"), ("..", "..", ".. [n=1]/__")])
-def test_names_stay_below_the_directory_of_keep(program, tmp_path, scenario, node, path):
-    (tmp_path / "s.yaml").write_text(f"scenario: '{scenario}'\nmatrix: {{n: [1, 2]}}\ncluster: {{nodes: [{{name: '{node}'}}]}}\nsteps:\n  - start: all\n"
-                                     "  - run: {node: 1, command: 'echo ${n} > /var/lib/mine'}\n    expect: {exit: 0}\n")
-    passed(votesim(program, "run", "--programs", "--keep", "a/b/kept", "s.yaml", cwd=tmp_path))
-    assert kept(str(tmp_path / "a")) == {f"b/kept/{path.replace('1', n)}/var/lib/mine": f"{n}\n" for n in "12"}
+@pytest.mark.parametrize("node, directory", [("../../x", ".._.._x"), ("..", "__")])
+def test_names_stay_below_the_directory_of_keep(program, tmp_path, node, directory):
+    (tmp_path / "c.conf").write_text((CONF % ("", "")).replace("name: node1", f"name: {node}"))
+    text = "scenario: '%s'\ncluster: {corosync_conf: c.conf}\nsteps:\n  - start: all\n  - run: {node: 1, command: 'echo mine > /var/lib/mine'}\n"
+    (tmp_path / "s.yaml").write_text(text % ".." + "---\n" + text % "../s")
+    passed(votesim(program, "run", "--programs", "--keep", "a/b/c/kept", "s.yaml", cwd=tmp_path))
+    assert kept(str(tmp_path / "a")) == {f"b/c/kept/{name}/{directory}/var/lib/mine": "mine\n" for name in ("__", ".._s")}
 
 
 # ---- runs that are not executed, or do not end ----

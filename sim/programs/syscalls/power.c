@@ -1,6 +1,7 @@
 #include "sim/programs/syscalls/power.h"
 
 #include <errno.h>
+#include <linux/futex.h>
 #include <linux/watchdog.h>
 
 #include "sim/programs/preload/shared_page.h"
@@ -57,7 +58,7 @@ long answer_watchdog_ioctl(unsigned request, void *argument)
 	}
 	if (_IOC_TYPE(request) != WATCHDOG_IOCTL_BASE)
 		return -ENOTTY;
-	if (!argument)
+	if (K(futex, argument, FUTEX_WAKE, 0) < 0) /* corosync passes a number where a pointer belongs */
 		return -EFAULT;
 	switch (request) {
 	case WDIOC_GETSUPPORT:
