@@ -238,7 +238,7 @@ def test_no_heuristics_command_of_a_file_runs(program, tmp_path, in_quorum, in_d
     need("/usr/sbin/corosync-qdevice", "corosync-qdevice")
     device = (f"{in_quorum}\ndevice {{\nmodel: net\nvotes: 1\n{in_device}\nnet {{\nhost: 10.0.0.9\ntls: off\n}}\nheuristics {{\nmode: on\nexec_z: %s\n}}\n}}"
               ).replace("%s", "/usr/bin/touch /var/lib/ran")
-    passed(real(program, tmp_path, CONF % ("", device), "--real", "--keep", "kept",
+    passed(real(program, tmp_path, CONF % ("    cluster_name: mine", device), "--real", "--keep", "kept",
                 steps="  - start: all\n  - crash: 3\n    expect: {info: {1: {total_votes: 3}}}\n"))  # the device runs, and votes
     assert list(tmp_path.glob("kept/*/var/lib/ran")) == []
 
