@@ -33,7 +33,7 @@ def test_a_resource_that_runs_twice_is_told(program, tmp_path):
 
 
 STARTS, RUNS, STOPPED, PROMOTES, PROMOTED = range(5)  # enum resource_deed
-BUSY, RESOURCE = 7, 10  # enum incoming_kind
+BUSY, RESOURCE, LOST = 7, 10, 12  # enum incoming_kind
 
 
 def recorded(scenario: str, inputs: list[tuple]) -> bytes:
@@ -104,11 +104,19 @@ ONE_NODE = "scenario: s\ncluster: {nodes: 1}\npacemaker: {cib: x}\nsteps: [start
 
 @pytest.mark.parametrize("command", [["run"], ["replay", "-c", "end"]], ids=lambda command: command[0])
 def test_inputs_that_are_left_over_are_an_error(program, tmp_path, command):
-    """Pacemaker stays busy, so the first step never ends."""
-    (tmp_path / "r").write_bytes(recorded(ONE_NODE, [(2, 1, RESOURCE, 0, 1, RUNS, "database")]))
+    """The run ends in its first step."""
+    (tmp_path / "r").write_bytes(recorded(ONE_NODE, [(1, 0.1, LOST, 0, 0, 0, "gone"), (2, 1, RESOURCE, 0, 1, RUNS, "database")]))
     done = votesim(program, *command, "r", cwd=tmp_path)
     assert (done.returncode, done.stdout) == (2, "")
-    assert done.stderr.startswith("r: the recording cannot be replayed whole: its scenario ends after 0 of its 1 inputs")
+    assert done.stderr.startswith("r: the recording cannot be replayed whole: its scenario ends after 1 of its 2 inputs")
+
+
+def test_a_step_does_not_wait_for_a_program_that_began_in_a_later_step(program, tmp_path):
+    """As with a node that was ready later than it is today."""
+    scenario = ONE_NODE.replace("wait: 5s", "{wait: 5s, expect: {resources: {database: [1]}}}")
+    (tmp_path / "r").write_bytes(recorded(scenario, [(2, 1, RESOURCE, 0, 1, RUNS, "database"), (2, 2, BUSY, 0, 0, 0, "")]))
+    done = votesim(program, "run", "r", cwd=tmp_path)
+    assert done.returncode == 0, done.stderr
 
 
 def test_an_input_after_the_recorded_length_of_a_step_is_checked_in_that_step(program, tmp_path):

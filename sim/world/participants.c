@@ -2,6 +2,7 @@
 #include "sim/world/participant.h"
 
 #include "sim/base/ensure.h"
+#include "sim/world/playback.h"
 
 static const struct participant *const all[] = {
 	[PLACE_QUORUM_DEVICES] = &quorum_devices, [PLACE_QUORUM_SERVICE] = &quorum_service,
@@ -68,7 +69,8 @@ void participants_begin(struct world *world)
 bool participants_rest(const struct world *world)
 {
 	EACH_WITH(world, i, rests)
-	if (!all[i]->rests(world))
+	if (!all[i]->rests(world) &&
+	    !(i == PLACE_REAL_PROGRAMS && playback_is_on(world) && playback_excuses_programs(world)))
 		return false;
 	return true;
 }

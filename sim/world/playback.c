@@ -164,6 +164,16 @@ bool playback_holds_script(const struct world *world)
 	       !(state_of(world)->now_ns >= state_of(world)->script.until_ns && follows_last_wait(world, entry));
 }
 
+bool playback_excuses_programs(const struct world *world)
+{
+	const struct scenario *scenario = world->scenario;
+	const struct input_entry *entry = next_entry(world);
+
+	if (!entry || is_in_this_step(world, entry) || entry->begun > scenario->step_count)
+		return false;
+	return scenario->steps[steps_begun(world)].settle && !(scenario->pacemaker && scenario->pacemaker->goes_on);
+}
+
 /* ---- causes ---- */
 
 /* A connection that was refused has no requests. */

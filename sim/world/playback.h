@@ -30,6 +30,8 @@ uint64_t playback_lag_ns(const struct world *world);
 bool playback_deliver(struct world *world, uint64_t until_ns);
 /* Must the script stay in its step? */
 bool playback_holds_script(const struct world *world);
+/* Does the recording show that the programs let this step end, whatever the world has asked of them early? */
+bool playback_excuses_programs(const struct world *world);
 /* The world has sent this to the programs. */
 void playback_note_output(struct world *world, const struct outgoing *output);
 /* The time on the recording's clock. */
