@@ -163,7 +163,7 @@ static int try_namespaces(void *ctx)
 
 	close(trial->done[1]);
 	(void)!read(trial->done[0], &byte, 1);
-	return unshare(CLONE_NEWPID | NODE_NAMESPACES) == 0 ? 0 : errno;
+	return unshare(CLONE_NEWPID | (NODE_NAMESPACES & ~CLONE_NEWNET)) == 0 ? 0 : errno;
 }
 
 /*
@@ -440,6 +440,9 @@ void machine_network_leave(void)
 struct birth {
 	void (*begin)(void *ctx);
 	void *ctx;
+	const struct machine *machine;
+	char *stack; /* the program's, until exec() */
+	pid_t pid;   /* or -errno */
 };
 
 static int child_begins(void *ctx)
@@ -464,45 +467,36 @@ static bool enter_machine(const struct machine *machine)
 }
 
 /* Only children of a process that has entered are there; the caller stays where it is, so another one does that. */
-static _Noreturn void bear(const struct machine *machine, struct birth *birth, int word)
+static int bear(void *ctx)
 {
-	char *stack = malloc(STACK_BYTES);
+	struct birth *birth = ctx;
 	pid_t pid = -1;
 
-	if (stack && enter_machine(machine))
-		pid = clone(child_begins, stack + STACK_BYTES, CLONE_PARENT | SIGCHLD, birth);
-	if (pid < 0)
-		pid = -errno;
-	(void)!write(word, &pid, sizeof pid);
-	_exit(0);
+	if (enter_machine(birth->machine))
+		pid = clone(child_begins, birth->stack + STACK_BYTES, CLONE_PARENT | SIGCHLD, birth);
+	birth->pid = pid < 0 ? -errno : pid;
+	return 0;
 }
 
 pid_t machine_fork(const struct machine *machine, void (*begin)(void *ctx), void *ctx)
 {
-	struct birth birth = {begin, ctx};
-	pid_t helper, pid = -EIO;
-	int word[2];
+	/* The helper runs in our memory while we wait: a copy would take as long as the program's own. */
+	static _Alignas(16) char helper_stack[32768], stack[STACK_BYTES];
+	struct birth birth = {begin, ctx, machine, stack, -EIO};
+	pid_t helper;
 
 	if (!machine->first) {
-		pid = fork();
-		if (pid == 0)
+		birth.pid = fork();
+		if (birth.pid == 0)
 			child_begins(&birth);
-		return pid;
+		return birth.pid;
 	}
-	ALWAYS(pipe2(word, O_CLOEXEC) == 0);
-	helper = fork();
-	if (helper == 0)
-		bear(machine, &birth, word[1]);
-	close(word[1]);
+	helper = clone(bear, helper_stack + sizeof helper_stack, CLONE_VM | CLONE_VFORK | SIGCHLD, &birth);
 	if (helper < 0)
-		pid = -errno;
-	else if (read(word[0], &pid, sizeof pid) != (ssize_t)sizeof pid)
-		pid = -EIO;
-	close(word[0]);
-	if (helper > 0)
-		waitpid(helper, NULL, 0);
-	if (pid > 0)
-		return pid;
-	errno = -pid;
+		return -1;
+	waitpid(helper, NULL, 0);
+	if (birth.pid > 0)
+		return birth.pid;
+	errno = -birth.pid;
 	return -1;
 }

@@ -24,7 +24,8 @@
 #define COPY_BYTES (16ull << 20) /* of a folder or file: a larger one can only be read */
 #define COPY_ENTRIES 2000u       /* the same */
 #define TINY_BYTES 65536u
-#define TINY_ENTRIES 8u
+#define TINY_ENTRIES 3u
+#define TINY_SUBDIRECTORIES 1u
 #define FEW_FILES 64u
 #define COPY_DEPTH 2u   /* above it, each folder is looked through on its own */
 #define PLAIN_MODE 0755 /* that a new folder can have at once, whatever votesim's umask on nodes is */
@@ -281,7 +282,7 @@ struct laying {
 	bool has_overlay; /* one was mounted in this tree: where none can be, the folder is a special one */
 };
 
-static bool place_folder(struct laying *laying, const char *path, uint32_t depth);
+static bool place_folder(struct laying *laying, const char *path, const struct stat *found, uint32_t depth);
 
 static bool paths_of(const struct laying *laying, const char *path, char upper[TREE_PATH_MAX],
 		     char target[TREE_PATH_MAX])
@@ -339,7 +340,7 @@ static bool place_entry(struct laying *laying, const char *path, unsigned char t
 	if (lstat(path, &found) != 0)
 		return true;
 	if (S_ISDIR(found.st_mode))
-		return tree_make_like(upper, &found) && place_folder(laying, path, depth);
+		return tree_make_like(upper, &found) && place_folder(laying, path, &found, depth);
 	if (S_ISREG(found.st_mode))
 		place_file(laying, path, upper, target, &found);
 	else if (S_ISLNK(found.st_mode) && laying->is_first)
@@ -395,12 +396,13 @@ static bool is_small(const char *path, uint64_t *bytes, uint32_t *entries)
 }
 
 /* That takes less time than an overlay. */
-static bool is_tiny(const char *path)
+static bool is_tiny(const char *path, const struct stat *found)
 {
 	uint64_t bytes = TINY_BYTES;
 	uint32_t entries = TINY_ENTRIES;
 
-	return is_small(path, &bytes, &entries);
+	/* most file systems count a directory's subdirectories, so that a large one need not be read */
+	return found->st_nlink <= 2 + TINY_SUBDIRECTORIES && is_small(path, &bytes, &entries);
 }
 
 static bool is_to_be_copied(const struct laying *laying, const char *path, uint32_t depth)
@@ -424,10 +426,10 @@ static bool has_few_files(const char *path)
 }
 
 /* Folders in which something is mounted have no overlay: that would show what is below the mount. */
-static bool place_folder(struct laying *laying, const char *path, uint32_t depth)
+static bool place_folder(struct laying *laying, const char *path, const struct stat *found, uint32_t depth)
 {
 	const bool has_mounts = host_has_mounts_below(path);
-	const bool has_parts = has_mounts ? laying->is_system || has_few_files(path) : is_tiny(path);
+	const bool has_parts = has_mounts ? laying->is_system || has_few_files(path) : is_tiny(path, found);
 	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX];
 
 	if (!paths_of(laying, path, upper, target))
