@@ -163,7 +163,8 @@ def test_time_without_a_worker_does_not_count(play):
         return now
 
     kept, told = play(machines, hand_out.Goal(seconds=3), clock=clock)
-    assert kept.runs() > 0 and kept.state.seconds == 3 and told == ["the scheduler has no worker: waiting for one (a worker with another version of Dask may fail to register)"]
+    assert kept.runs() > 0 and kept.state.seconds == 3
+    assert told == ["the scheduler has no worker: waiting for one (a worker with another version of Dask may fail to register)"]
 
 
 def test_a_range_that_fails_when_the_time_is_over_is_not_dropped(play):
