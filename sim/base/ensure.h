@@ -14,12 +14,16 @@
 
 #define EXIT_INTERNAL 3
 
-/* An internal error: exit status 3, never a verdict about the cluster. What failed for want of memory is none. */
+/* An internal error: exit status 3, never a verdict about the cluster. */
 _Noreturn void ensure_failed(const char *file, int line, const char *what);
+/* The same, unless errno says that memory or file descriptors ran out. */
+_Noreturn void ensure_not_got(const char *file, int line, const char *what);
 /* There is no memory for what was asked. */
 _Noreturn void memory_out(void);
 
 #define ALWAYS(condition) ((condition) ? (void)0 : ensure_failed(__FILE__, __LINE__, #condition))
+/* For the result of a call that sets errno when it lacks memory or a descriptor, such as asprintf() or pipe(). */
+#define ALWAYS_GETS(condition) ((condition) ? (void)0 : ensure_not_got(__FILE__, __LINE__, #condition))
 #define NEVER(condition) ((condition) ? ensure_failed(__FILE__, __LINE__, "never: " #condition) : (void)0)
 #define MAYBE(condition) ((void)(condition))
 

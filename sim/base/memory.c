@@ -78,8 +78,7 @@ void memory_out(void)
 	end_process(2);
 }
 
-/* Allocating functions leave ENOMEM, and it is taken back where memory ran out before. */
-void ensure_failed(const char *file, int line, const char *what)
+void ensure_not_got(const char *file, int line, const char *what)
 {
 	if (errno == ENOMEM)
 		memory_out();
@@ -87,6 +86,11 @@ void ensure_failed(const char *file, int line, const char *what)
 		fputs("votesim: too many open files: raise their limit, such as by ulimit -n 65536\n", stderr);
 		end_process(2);
 	}
+	ensure_failed(file, line, what);
+}
+
+void ensure_failed(const char *file, int line, const char *what)
+{
 	fprintf(stderr, "votesim: internal error at %s:%d: %s\n", file, line, what);
 	end_process(EXIT_INTERNAL);
 }

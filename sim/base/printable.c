@@ -220,9 +220,9 @@ static char *copy_of(const char *text, bool lines)
 	size_t size = 0;
 	FILE *to = open_memstream(&copy, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_printable_text(to, text, lines);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return copy;
 }
 

@@ -95,7 +95,7 @@ static void ask_votequorum(struct conf_asked *asked)
 	struct vq *vq = calloc(1, vq_size(&limits));
 
 	host.scratch = calloc(limits.nodes + 1, sizeof(*host.scratch));
-	ALWAYS(vq != NULL && host.scratch != NULL);
+	ALWAYS_GETS(vq != NULL && host.scratch != NULL);
 	asked->refusal = vq_start(vq, &limits, asked->conf.nodes[0].nodeid, &asked->conf.config, 0, &host, asked);
 	free(host.scratch);
 	free(vq);

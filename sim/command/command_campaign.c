@@ -32,7 +32,7 @@ struct campaign {
 static void add_word(struct words *words, char *word)
 {
 	words->list = realloc(words->list, (words->count + 2) * sizeof *words->list);
-	ALWAYS(words->list != NULL);
+	ALWAYS_GETS(words->list != NULL);
 	words->list[words->count++] = word;
 	words->list[words->count] = NULL;
 }

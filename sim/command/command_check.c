@@ -113,7 +113,7 @@ static bool is_conf(const char *path, const char *text, size_t size)
 	if (looks_like_corosync_conf(text, size) || (strlen(text) == size && is_empty_conf(path, text)))
 		return true;
 	plain = malloc(size + 1);
-	ALWAYS(plain != NULL);
+	ALWAYS_GETS(plain != NULL);
 	for (size_t i = 0; i < size; i++)
 		if (text[i] != '\0' && (unsigned char)text[i] < 0xfe)
 			plain[used++] = text[i] == '\r' ? '\n' : text[i];

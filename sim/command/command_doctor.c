@@ -97,8 +97,8 @@ static bool try(const struct trial *trial)
 
 	if (trial->real && !corosync)
 		return tell(trial->what, false, "corosync is not installed here: apt-get install corosync");
-	ALWAYS(scenario_parse(trial->scenario, strlen(trial->scenario), "doctor", &set, message, sizeof message) ==
-	       0);
+	ALWAYS_GETS(scenario_parse(trial->scenario, strlen(trial->scenario), "doctor", &set, message,
+				   sizeof message) == 0);
 	set.scenarios->daemons = corosync;
 	if (trial->cib)
 		((struct scenario_pacemaker *)(uintptr_t)set.scenarios->pacemaker)->cib_text = trial->cib;

@@ -231,13 +231,13 @@ static char *as_typed(int argc, char **argv)
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fputs("votesim", to);
 	for (int i = 0; i < argc; i++) {
 		fputc(' ', to);
 		put_shell_word(to, argv[i]);
 	}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
 

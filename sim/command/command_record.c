@@ -50,11 +50,11 @@ static bool is_name(const char *text)
 	FILE *to = open_memstream(&made, &size);
 	bool taken;
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fputs("scenario: ", to);
 	yaml_put_text(text, to);
 	fputs("\ncluster: {nodes: 1}\nsteps: [{start: all}]\n", to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	taken = scenario_parse(made, size, "--name", &set, message, sizeof message) == 0;
 	scenario_free(&set);
 	free(made);
@@ -186,15 +186,15 @@ static int record(struct record_command *command)
 	command->record.reading.message = command->message;
 	command->record.reading.message_size = sizeof command->message;
 	command->to = open_memstream(&command->text, &command->size);
-	ALWAYS(command->to != NULL);
+	ALWAYS_GETS(command->to != NULL);
 	if (attempt(&command->record.reading, record_logs, command)) {
-		ALWAYS(fflush(command->to) == 0);
+		ALWAYS_GETS(fflush(command->to) == 0);
 		status = put_made(command->output, command->force, command->text);
 	} else {
 		put_printable_first(stderr, command->message);
 		fputc('\n', stderr);
 	}
-	ALWAYS(fclose(command->to) == 0);
+	ALWAYS_GETS(fclose(command->to) == 0);
 	free(command->text);
 	for (uint32_t i = 0; i < command->confs_read; i++)
 		scenario_free(&command->confs[i]);

@@ -32,7 +32,7 @@ struct replay_command {
 static void keep_command(struct replay_command *command, const char *text)
 {
 	command->commands = realloc(command->commands, (command->command_count + 1) * sizeof *command->commands);
-	ALWAYS(command->commands != NULL);
+	ALWAYS_GETS(command->commands != NULL);
 	command->commands[command->command_count++] = text;
 }
 

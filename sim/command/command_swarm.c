@@ -669,12 +669,12 @@ static int read_services(const struct swarm_command *command, struct scenario_se
 		return EXIT_USAGE;
 	}
 	to = open_memstream(&steps, &size);
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fputs("  - start: all\n  - wait: 10s\n  - wait: 10s\n  - wait: 10s\npacemaker: {agents: stand-ins, cib: ",
 	      to);
 	yaml_put_text(whole, to);
 	fputs("}\n", to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	status = real_story(command->path, steps, set);
 	if (status == 0)
 		set->scenarios[0].name = "services";

@@ -32,7 +32,7 @@ static char *steps_for(const struct scenario *scenario)
 	char *text = NULL;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fputs("  - start: all\n", to);
 	if (scenario->node_count > 1) {
 		fprintf(to, "  - partition: [[%u], [", scenario->nodes[0].nodeid);
@@ -40,7 +40,7 @@ static char *steps_for(const struct scenario *scenario)
 			fprintf(to, i > 1 ? ", %u" : "%u", scenario->nodes[i].nodeid);
 		fprintf(to, "]]\n  - heal: all\n  - stop: %u\n  - start: %u\n", last, last);
 	}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
 

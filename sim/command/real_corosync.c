@@ -251,7 +251,7 @@ int real_story(const char *conf, const char *steps, struct scenario_set *set)
 	FILE *to = open_memstream(&text, &size);
 	int error;
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fputs("scenario: real daemons\ncluster: {", to);
 	if (conf) {
 		fputs("corosync_conf: ", to);
@@ -260,7 +260,7 @@ int real_story(const char *conf, const char *steps, struct scenario_set *set)
 		fputs("nodes: 3", to);
 	}
 	fprintf(to, "}\nsteps:\n%s", steps);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	error = scenario_parse(text, size, "", set, message, sizeof message);
 	free(text);
 	if (!error) {

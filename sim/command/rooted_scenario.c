@@ -13,7 +13,7 @@ static char *absolute(const char *scenario, const char *path)
 	char *folder = slash ? strndup(scenario, (size_t)(slash - scenario) + 1) : strdup("./");
 	char *joined, *whole;
 
-	ALWAYS(asprintf(&joined, "%s%s", path[0] == '/' ? "" : folder, path) > 0);
+	ALWAYS_GETS(asprintf(&joined, "%s%s", path[0] == '/' ? "" : folder, path) > 0);
 	whole = realpath(joined, NULL);
 	free(folder);
 	if (!whole)

@@ -235,7 +235,7 @@ static char *found_and_why(const struct scenario *scenario, const struct found *
 	struct verdict_words words = verdict_words(scenario, &found->verdict);
 	char *text;
 
-	ALWAYS(asprintf(&text, "%s%s%s", what, words.why[0] ? "\n" : "", words.why) >= 0);
+	ALWAYS_GETS(asprintf(&text, "%s%s%s", what, words.why[0] ? "\n" : "", words.why) >= 0);
 	verdict_words_free(&words);
 	return text;
 }
@@ -314,11 +314,11 @@ static int write_one(const struct programs_search *search, const struct struck *
 	FILE *to = open_memstream(&again, &size);
 	int status;
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fputs("run", to);
 	print_run_options(to, search->swarm->story, search->swarm->programs);
 	fputc(' ', to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	(void)snprintf(name, sizeof name, "finding-%u", number);
 	status = put_finding(search->swarm->folder, name, again, put_story,
 			     &(struct written_program_story){search, struck});

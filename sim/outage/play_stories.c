@@ -179,7 +179,7 @@ static void open_conf(struct playing *playing)
 	const char *text = playing->outcome->conf_text;
 
 	playing->conf = memfd_create("corosync.conf", MFD_CLOEXEC);
-	ALWAYS(playing->conf >= 0);
+	ALWAYS_GETS(playing->conf >= 0);
 	if (write(playing->conf, text, strlen(text)) != (ssize_t)strlen(text))
 		memory_out();
 }

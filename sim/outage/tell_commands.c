@@ -14,13 +14,13 @@ static const char *filled_command(struct tell *tell, const char *name, const cha
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_votesim(to, name);
 	for (; (*words)[0]; words++) {
 		fputs((*words)[0], to);
 		put_shell_word(to, (*words)[1]);
 	}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	kept = tell_text(tell, "%s", text);
 	free(text);
 	return kept;

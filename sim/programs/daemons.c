@@ -86,7 +86,7 @@ static void begin_talker(struct daemons *daemons, struct talker *talker, uint32_
 {
 	int ends[2];
 
-	ALWAYS(pipe2(ends, O_CLOEXEC) == 0);
+	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	talker->input = ends[1];
 	(void)daemon_process_begin(&daemons->build, &talker->process, node, arguments, &ends[0]);
 	close(ends[0]);

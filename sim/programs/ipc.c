@@ -259,7 +259,7 @@ static void watch_anew(struct ipc *ipc, const struct watch *watch, int how)
 {
 	struct epoll_event event = {.events = events_of(watch), .data.fd = watch->fd};
 
-	ALWAYS(epoll_ctl(ipc->epoll, how, watch->fd, &event) == 0);
+	ALWAYS_GETS(epoll_ctl(ipc->epoll, how, watch->fd, &event) == 0);
 }
 
 static int32_t add_watch(enum qb_loop_priority priority, int32_t fd, int32_t events, void *data,
@@ -692,7 +692,7 @@ static bool open_service(struct ipc *ipc, uint32_t node, enum corosync_service n
 	*service = (struct ipc_service){.node = node, .number = number};
 	snprintf(name, sizeof name, "%s%s", prefix, names[number]);
 	service->qb = call_qb_ipcs_create(name, (int32_t)number, QB_IPC_SHM, &service_handlers);
-	ALWAYS(service->qb != NULL);
+	ALWAYS_GETS(service->qb != NULL);
 	call_qb_ipcs_poll_handlers_set(service->qb, &poll_handlers);
 	ipc->adds = WATCH_LISTENER;
 	ipc->service = service;
@@ -792,7 +792,7 @@ struct ipc *ipc_create(char *why, size_t why_size)
 		return NULL;
 	active = allocate(1, sizeof *active);
 	active->epoll = epoll_create1(EPOLL_CLOEXEC);
-	ALWAYS(active->epoll >= 0);
+	ALWAYS_GETS(active->epoll >= 0);
 	active->memory = cpg_memory_create();
 	return active;
 }

@@ -370,9 +370,9 @@ static struct live *start_live(const struct scenario *scenario, const struct run
 	pid_t parent = getpid();
 	int ends[2];
 
-	ALWAYS(pipe2(ends, O_CLOEXEC) == 0);
+	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	live->process = fork();
-	ALWAYS(live->process >= 0);
+	ALWAYS_GETS(live->process >= 0);
 	if (live->process == 0) {
 		catch_interrupts();
 		close(ends[0]);
@@ -386,7 +386,7 @@ static struct live *start_live(const struct scenario *scenario, const struct run
 	live->stop = options->stop;
 	live->patience_ms = ANSWER_MS;
 	live->from = fopencookie(live, "r", (cookie_io_functions_t){.read = read_pipe});
-	ALWAYS(live->from != NULL);
+	ALWAYS_GETS(live->from != NULL);
 	live->inputs = inputs;
 	live->keep = ((const struct live_settings *)options->program_settings)->keep;
 	if (begin_live(live, why, why_size))

@@ -176,7 +176,7 @@ static bool begin_trying(struct namespace_trial *trial)
 	static _Alignas(16) char stack[16384];
 	int error;
 
-	ALWAYS(pipe2(trial->done, O_CLOEXEC) == 0);
+	ALWAYS_GETS(pipe2(trial->done, O_CLOEXEC) == 0);
 	/* A node could mount its own view of the host's cgroups in one. */
 	(void)write_text("/proc/sys/user/max_cgroup_namespaces", "0");
 	trial->process =
@@ -383,7 +383,7 @@ bool machine_on(struct machine *machine, const char *name, uint32_t node,
 		free(stack);
 		return false;
 	}
-	ALWAYS(pipe2(boot.word, O_CLOEXEC) == 0);
+	ALWAYS_GETS(pipe2(boot.word, O_CLOEXEC) == 0);
 	machine->first = clone(first_process, stack + STACK_BYTES, CLONE_NEWPID | CLONE_NEWNS | SIGCHLD, &boot);
 	free(stack);
 	close(boot.word[1]);
@@ -395,7 +395,7 @@ bool machine_on(struct machine *machine, const char *name, uint32_t node,
 	length = read(boot.word[0], told, sizeof told - 1);
 	close(boot.word[0]);
 	machine->handle = (int)syscall(SYS_pidfd_open, machine->first, 0);
-	ALWAYS(machine->handle >= 0);
+	ALWAYS_GETS(machine->handle >= 0);
 	if (length == 1)
 		return true;
 	snprintf(why, why_size, "%s", length > 0 ? told : "a node's first process has ended");
@@ -426,13 +426,13 @@ void machine_off(struct machine *machine)
 void machine_network_enter(const struct machine *machine)
 {
 	if (machine->first)
-		ALWAYS(setns(machine->handle, CLONE_NEWNET) == 0);
+		ALWAYS_GETS(setns(machine->handle, CLONE_NEWNET) == 0);
 }
 
 void machine_network_leave(void)
 {
 	if (own_network >= 0)
-		ALWAYS(setns(own_network, CLONE_NEWNET) == 0);
+		ALWAYS_GETS(setns(own_network, CLONE_NEWNET) == 0);
 }
 
 /* ---- a process on a machine ---- */

@@ -153,9 +153,9 @@ bool plain_enter(char *why, size_t why_size)
 		snprintf(why, why_size, "%s: %s", folder, strerror(errno));
 		return false;
 	}
-	ALWAYS(pipe2(ends, O_CLOEXEC) == 0);
+	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	keeper = fork();
-	ALWAYS(keeper >= 0);
+	ALWAYS_GETS(keeper >= 0);
 	if (keeper == 0)
 		keep_alive(ends[0]);
 	close(ends[0]);

@@ -215,7 +215,7 @@ static void watch_output(int fd)
 
 	if (all_outputs < 0)
 		all_outputs = epoll_create1(EPOLL_CLOEXEC);
-	ALWAYS(epoll_ctl(all_outputs, EPOLL_CTL_ADD, fd, &event) == 0);
+	ALWAYS_GETS(epoll_ctl(all_outputs, EPOLL_CTL_ADD, fd, &event) == 0);
 }
 
 /* To ask for an ended child takes the longer the more there are: so only after its signal, until there is none. */
@@ -254,7 +254,7 @@ static void open_outputs(struct process *process, struct start *start)
 		int ends[2] = {-1, -1};
 
 		if (!start->plan->as_is)
-			ALWAYS(pipe2(ends, O_CLOEXEC) == 0);
+			ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 		if (ends[0] >= 0) {
 			fcntl(ends[0], F_SETFL, O_NONBLOCK);
 			watch_output(ends[0]);
@@ -279,7 +279,7 @@ bool process_start(struct process *process, const struct machine *machine, const
 	int word[2];
 	pid_t pid;
 
-	ALWAYS(pipe2(word, O_CLOEXEC) == 0);
+	ALWAYS_GETS(pipe2(word, O_CLOEXEC) == 0);
 	start.word = word[1];
 	open_outputs(process, &start);
 	pid = machine_fork(machine, begin_in_child, &start);

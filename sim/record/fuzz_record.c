@@ -51,12 +51,12 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	input.record.reading.message = message;
 	input.record.reading.message_size = sizeof message;
 	input.to = open_memstream(&text, &text_size);
-	ALWAYS(input.to != NULL);
+	ALWAYS_GETS(input.to != NULL);
 	made = attempt(&input.record.reading, work, &input);
-	ALWAYS(fclose(input.to) == 0);
+	ALWAYS_GETS(fclose(input.to) == 0);
 	ALWAYS(made != (message[0] != 0));
 	if (made) {
-		ALWAYS(scenario_parse(text, text_size, "made.yaml", &set, message, sizeof message) == 0);
+		ALWAYS_GETS(scenario_parse(text, text_size, "made.yaml", &set, message, sizeof message) == 0);
 		if (!input.skeleton.unplayed) {
 			run_scenario(set.scenarios, &options, &result);
 			ALWAYS(result.failures == 0);

@@ -70,7 +70,7 @@ static bool play_skeleton(const char *text, size_t size, struct skeleton *skelet
 	uint32_t events = 0;
 	bool noted = false;
 
-	ALWAYS(scenario_parse(text, size, "recorded", &set, message, sizeof message) == 0);
+	ALWAYS_GETS(scenario_parse(text, size, "recorded", &set, message, sizeof message) == 0);
 	run = run_begin(set.scenarios, &options, &result);
 	while (events < skeleton->events_most && run_advance(run))
 		events++;
@@ -116,9 +116,9 @@ void proof_write(struct skeleton *skeleton, struct lives_story *story, const str
 		size_t size = 0;
 
 		proof.to = open_memstream(&text, &size);
-		ALWAYS(proof.to != NULL);
+		ALWAYS_GETS(proof.to != NULL);
 		written = attempt(reading, write_once, &proof);
-		ALWAYS(fclose(proof.to) == 0);
+		ALWAYS_GETS(fclose(proof.to) == 0);
 		again = written && play_skeleton(text, size, skeleton, story, members);
 		if (written && !again)
 			fwrite(text, 1, size, to);

@@ -42,14 +42,14 @@ static void words_open(struct skeleton_words *words)
 {
 	*words = (struct skeleton_words){0};
 	words->to = open_memstream(&words->text, &words->size);
-	ALWAYS(words->to != NULL);
+	ALWAYS_GETS(words->to != NULL);
 }
 
 static const char *words_close(struct skeleton_words *words, struct reading *reading)
 {
 	const char *kept;
 
-	ALWAYS(fclose(words->to) == 0);
+	ALWAYS_GETS(fclose(words->to) == 0);
 	kept = words->size ? take_text(reading, words->text, words->size) : NULL;
 	free(words->text);
 	return kept;
@@ -79,10 +79,10 @@ static void read_base(struct skeleton_maker *maker, const char *cluster, struct 
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fprintf(to, "scenario: recorded\n%ssteps:\n  - start: all\n", cluster);
 	fprintf(to, "  - trackstart: {node: %u, client: " CLIENT "}\n    settle: false\n", tracked);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	if (scenario_parse(text, size, "the logs' cluster", set, message, sizeof message) != 0) {
 		free(text);
 		maker->reading->path = "the logs";
@@ -431,7 +431,7 @@ static void write_steps(void *context)
 	add_steps(maker);
 	notes.head = head(maker);
 	notes.before_step = maker->comments;
-	ALWAYS(scenario_write(maker->scenario, &notes, writing->to) == NULL);
+	ALWAYS_GETS(scenario_write(maker->scenario, &notes, writing->to) == NULL);
 }
 
 void skeleton_write(const struct skeleton *skeleton, struct lives_story *story, const struct members *members,

@@ -23,7 +23,7 @@ static void add_file(struct collection *collection, const char *path)
 {
 	collection->files = doubled(collection->files, collection->file_count, sizeof *collection->files);
 	collection->files[collection->file_count] = strdup(path);
-	ALWAYS(collection->files[collection->file_count] != NULL);
+	ALWAYS_GETS(collection->files[collection->file_count] != NULL);
 	collection->file_count++;
 }
 
@@ -43,7 +43,7 @@ static void mistake(struct collection *collection, const char *path, struct posi
 		message += strspn(message, " ");
 	}
 	*mistaken = (struct mistaken){strdup(path), at, strdup(message)};
-	ALWAYS(mistaken->path != NULL && mistaken->what != NULL);
+	ALWAYS_GETS(mistaken->path != NULL && mistaken->what != NULL);
 }
 
 __attribute__((format(printf, 3, 4))) static void mistake_of(struct collection *collection, const char *path,
@@ -53,7 +53,7 @@ __attribute__((format(printf, 3, 4))) static void mistake_of(struct collection *
 	char *message;
 
 	va_start(arguments, format);
-	ALWAYS(vasprintf(&message, format, arguments) >= 0);
+	ALWAYS_GETS(vasprintf(&message, format, arguments) >= 0);
 	va_end(arguments);
 	mistake(collection, path, (struct position){0, 0}, message);
 	free(message);
@@ -80,7 +80,7 @@ static void add_entry(struct collection *collection, const char *folder, const c
 
 	if (name[0] == '.')
 		return;
-	ALWAYS(asprintf(&path, "%s%s%s", folder, folder[strlen(folder) - 1] == '/' ? "" : "/", name) > 0);
+	ALWAYS_GETS(asprintf(&path, "%s%s%s", folder, folder[strlen(folder) - 1] == '/' ? "" : "/", name) > 0);
 	if (stat(path, &status) == 0 && S_ISDIR(status.st_mode))
 		add_folder(collection, path, depth + 1);
 	else if (is_scenario_name(name))
@@ -218,7 +218,7 @@ void collect_matching(struct collection *collection, char *const *paths, int pat
 {
 	collect_files(collection, paths, path_count);
 	collection->sets = calloc(collection->file_count + 1, sizeof *collection->sets);
-	ALWAYS(collection->sets != NULL);
+	ALWAYS_GETS(collection->sets != NULL);
 	for (uint32_t i = 0; i < collection->file_count; i++)
 		read_file(collection, collection->files[i]);
 	if (pattern_count)

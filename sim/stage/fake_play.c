@@ -21,7 +21,7 @@ static const void *keep(struct play *play, const void *bytes, size_t size)
 	if (!bytes || !size)
 		return NULL;
 	copy = malloc(size);
-	ALWAYS(copy != NULL);
+	ALWAYS_GETS(copy != NULL);
 	memcpy(copy, bytes, size);
 	play->owned = grown_memory(play->owned, play->owned_count, &play->owned_room, sizeof *play->owned);
 	play->owned[play->owned_count++] = copy;

@@ -17,7 +17,7 @@ static void tell_unknown(const struct scenario *scenario, const struct finding *
 	const char *near;
 	FILE *to = fmemopen(message, size, "w");
 
-	ALWAYS(ids != NULL && to != NULL);
+	ALWAYS_GETS(ids != NULL && to != NULL);
 	for (uint32_t i = 0; i < check_rule_count; i++)
 		ids[i] = check_rules[i].id;
 	near = nearest_word(finding->rule, ids, check_rule_count);

@@ -14,7 +14,7 @@ void inputs_add(struct inputs *inputs, uint64_t question, uint32_t begun, const 
 	if (inputs->count == inputs->room) {
 		inputs->room = inputs->room ? 2 * inputs->room : 64;
 		inputs->entries = realloc(inputs->entries, inputs->room * sizeof *inputs->entries);
-		ALWAYS(inputs->entries != NULL);
+		ALWAYS_GETS(inputs->entries != NULL);
 	}
 	ALWAYS(inputs->count == 0 || inputs->entries[inputs->count - 1].question < question);
 	entry = &inputs->entries[inputs->count++];

@@ -47,9 +47,9 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 	size_t size = 0;
 	FILE *yaml = open_memstream(&text, &size);
 
-	ALWAYS(yaml != NULL);
+	ALWAYS_GETS(yaml != NULL);
 	problem = scenario_write(result->scenario, NULL, yaml);
-	ALWAYS(fclose(yaml) == 0);
+	ALWAYS_GETS(fclose(yaml) == 0);
 	fputs(FIRST_LINE "rules " RULES_DIGEST "\n", to);
 	if (has_seed)
 		fprintf(to, "seed %" PRIu64 "\n", result->seed);

@@ -372,7 +372,7 @@ static void put_event(struct trace_line *line, const struct trace *trace, const 
 static void *resized(void *memory, size_t size)
 {
 	memory = realloc(memory, size);
-	ALWAYS(memory != NULL);
+	ALWAYS_GETS(memory != NULL);
 	return memory;
 }
 
@@ -482,7 +482,7 @@ void trace_init(struct trace *trace, const struct scenario *scenario, bool keep,
 	trace->label = label && keep;
 	trace->pending = resized(NULL, PENDING_ROOM);
 	trace->hash_state = XXH3_createState();
-	ALWAYS(trace->hash_state != NULL);
+	ALWAYS_GETS(trace->hash_state != NULL);
 	XXH3_128bits_reset(trace->hash_state);
 }
 

@@ -24,7 +24,7 @@ int main(int argc, char **argv)
 		return 2;
 	}
 	queue = aligned_alloc(64, queue_size(pending + 1));
-	ALWAYS(queue);
+	ALWAYS_GETS(queue);
 	queue_init(queue, pending + 1);
 	for (uint32_t i = 0; i < pending; i++)
 		queue_push(queue, rng_next(&rng) >> 44, (struct event){.a = i});

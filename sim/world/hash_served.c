@@ -13,7 +13,7 @@ void world_hash_served(const struct world *world, uint64_t hash[2])
 	struct vq *scratch = malloc(world->core_size);
 	XXH128_hash_t digest;
 
-	ALWAYS(state != NULL && scratch != NULL);
+	ALWAYS_GETS(state != NULL && scratch != NULL);
 	ALWAYS(world_at_rest(world));
 	XXH3_128bits_reset(state);
 	for (uint32_t i = 0; i < world->node_count; i++) {

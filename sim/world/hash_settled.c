@@ -126,7 +126,7 @@ void world_hash_settled(const struct world *world, uint64_t hash[2])
 	XXH128_hash_t digest;
 	uint32_t seq_count;
 
-	ALWAYS(state != NULL && seqs != NULL && scratch != NULL);
+	ALWAYS_GETS(state != NULL && seqs != NULL && scratch != NULL);
 	ALWAYS(world_at_rest(world));
 	XXH3_128bits_reset(state);
 	seq_count = collect_seqs(world, seqs);

@@ -471,7 +471,7 @@ static void add_events(const struct world *world, XXH3_state_t *hash, bool whole
 	uint64_t stale_ns = 0, live_ns = 0; /* the last that is no timer: until then the script waits */
 	uint32_t count = 0;
 
-	ALWAYS(list != NULL);
+	ALWAYS_GETS(list != NULL);
 	for (uint32_t i = 0; i < queue->count; i++) {
 		uint64_t time_ns, order;
 		struct event event = queue_peek(queue, i, &time_ns, &order);
@@ -566,7 +566,7 @@ static void hash_all(const struct world *world, enum depth depth, uint64_t hash[
 	XXH3_state_t *state = XXH3_createState();
 	XXH128_hash_t digest;
 
-	ALWAYS(state != NULL);
+	ALWAYS_GETS(state != NULL);
 	XXH3_128bits_reset(state);
 	if (whole)
 		add_script(world, state);

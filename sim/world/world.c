@@ -133,7 +133,7 @@ static uint8_t *take_block(size_t size)
 {
 	uint8_t *block = aligned_alloc(64, size);
 
-	ALWAYS(block != NULL);
+	ALWAYS_GETS(block != NULL);
 	return block;
 }
 

@@ -108,13 +108,13 @@ static bool write_hosts(const struct scenario *scenario, const char *store)
 	FILE *to = open_memstream(&text, &size);
 	bool is_whole;
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fputs("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n", to);
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		if (scenario->nodes[node].nodeid != SERVER_NODEID)
 			put_node(to, scenario, node);
 	put_server(to, scenario);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	is_whole = write_file(store, "/etc/hosts", text, size);
 	free(text);
 	return is_whole;

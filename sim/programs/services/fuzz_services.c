@@ -186,7 +186,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	uint64_t told;
 
 	if (!set.count)
-		ALWAYS(scenario_parse(story, strlen(story), "fuzz.yaml", &set, message, sizeof message) == 0);
+		ALWAYS_GETS(scenario_parse(story, strlen(story), "fuzz.yaml", &set, message, sizeof message) == 0);
 	stage_open(&stage, &(struct stage_plan){.scenario = &set.scenarios[0], .choice = choice_plain});
 	programs.world = stage.world;
 	world_open(stage.world, (struct outside){.ctx = &programs, .next = next, .put = put});

@@ -670,7 +670,7 @@ static void keep_choices(struct explain_search *search)
 				continue;
 			explanation->choices = realloc(explanation->choices, (explanation->choice_count + 1) *
 										     sizeof *explanation->choices);
-			ALWAYS(explanation->choices != NULL);
+			ALWAYS_GETS(explanation->choices != NULL);
 			explanation->choices[explanation->choice_count++] = (struct explained_choice){
 				branch->time_ns, asked->step, asked->what, picked(asked), asked->n,
 			};

@@ -328,7 +328,7 @@ static void number_rings(struct recording *recording)
 	struct ring_name *names = calloc(recording->line_count + 1, sizeof *names);
 	uint32_t count = 0, distinct = 0;
 
-	ALWAYS(names != NULL);
+	ALWAYS_GETS(names != NULL);
 	for (uint32_t i = 0; i < recording->client_count; i++)
 		for (uint32_t k = 0; k < recording->streams[2 * i].count; k++) {
 			const struct recorded *line = &recording->streams[2 * i].lines[k];
@@ -425,7 +425,7 @@ int recording_read(const char *path, const struct scenario *scenario, size_t mos
 	recording->client_count = scenario->client_count;
 	recording->streams = calloc(2 * (size_t)scenario->client_count + 1, sizeof *recording->streams);
 	recording->watched = calloc(scenario->client_count + 1, sizeof *recording->watched);
-	ALWAYS(recording->streams != NULL && recording->watched != NULL);
+	ALWAYS_GETS(recording->streams != NULL && recording->watched != NULL);
 	good = read_lines(&reader) && is_of_use(&reader);
 	free(reader.text);
 	recording->memory = reader.kept.blocks;

@@ -49,7 +49,7 @@ static void note_question(struct critical_search *search, uint32_t n, uint32_t p
 	if (search->question_count == search->question_room) {
 		search->question_room = search->question_room ? 2 * search->question_room : 256;
 		search->questions = realloc(search->questions, search->question_room * sizeof *search->questions);
-		ALWAYS(search->questions != NULL);
+		ALWAYS_GETS(search->questions != NULL);
 	}
 	search->questions[search->question_count++] = (struct question){
 		n, picked, what, world_step(search->stage.world), world_now_ns(search->stage.world)};

@@ -41,7 +41,7 @@ static void date_verdicts(struct replay *replay, uint32_t *dated, uint64_t event
 	if (count == *dated)
 		return;
 	replay->verdict_events = realloc(replay->verdict_events, count * sizeof *replay->verdict_events);
-	ALWAYS(replay->verdict_events != NULL);
+	ALWAYS_GETS(replay->verdict_events != NULL);
 	while (*dated < count)
 		replay->verdict_events[(*dated)++] = event;
 }

@@ -226,7 +226,7 @@ static bool do_watch(struct session *session, const struct session_words *words)
 		strcat(strcat(path, i > 1 ? " " : ""), is_node ? id : word);
 	}
 	*watch = strdup(path);
-	ALWAYS(*watch != NULL);
+	ALWAYS_GETS(*watch != NULL);
 	session->watch_count++;
 	return true;
 }
@@ -609,7 +609,7 @@ static bool run_or_say(struct session *session, const char *text, size_t size)
 	char error[SESSION_ERROR_MAX];
 	bool done;
 
-	ALWAYS(copy != NULL && shown != NULL);
+	ALWAYS_GETS(copy != NULL && shown != NULL);
 	done = run_command(session, copy);
 	if (!done) {
 		char *begin = shown + strspn(shown, " \t");

@@ -29,9 +29,9 @@ static void put_step_text(struct json *json, const struct scenario *scenario, ui
 	size_t size = 0;
 	FILE *words = open_memstream(&text, &size);
 
-	ALWAYS(words != NULL);
+	ALWAYS_GETS(words != NULL);
 	wording_step(scenario, step, words);
-	ALWAYS(fclose(words) == 0);
+	ALWAYS_GETS(fclose(words) == 0);
 	json_text(json, "text", text);
 	free(text);
 }

@@ -43,7 +43,7 @@ static struct checkpoint_stream open_stream(FILE *file)
 {
 	struct checkpoint_stream stream = {.file = file, .hash = XXH3_createState()};
 
-	ALWAYS(stream.hash != NULL);
+	ALWAYS_GETS(stream.hash != NULL);
 	XXH3_128bits_reset(stream.hash);
 	return stream;
 }

@@ -103,7 +103,7 @@ static char *moment(const struct story_teller *teller)
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	for (uint32_t i = 0; i < teller->scenario->node_count; i++) {
 		uint32_t first = 0;
 
@@ -112,7 +112,7 @@ static char *moment(const struct story_teller *teller)
 		if (first == i)
 			put_group(teller, i, to);
 	}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
 
@@ -158,7 +158,7 @@ static char *head_of(const struct scenario *scenario, const struct found *found)
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	found_title(found, to);
 	fputc('\n', to);
 	put_lines("expected", words.expected, to);
@@ -172,7 +172,7 @@ static char *head_of(const struct scenario *scenario, const struct found *found)
 		fprintf(to, "rule      %s\n", check_rules[found->rule].id);
 		put_lines("source", check_rules[found->rule].source, to);
 	}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
 
@@ -189,10 +189,10 @@ static void mark_step(const struct scenario *scenario, struct told_story *story,
 	words = verdict_words(scenario, &found->verdict);
 	place = &story->after[found->verdict.step];
 	to = open_memstream(&text, &size);
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fprintf(to, "%s^ %s: %s\n", *place ? *place : "",
 		found->rule < check_rule_count ? check_rules[found->rule].id : "here", words.came);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	verdict_words_free(&words);
 	free(*place);
 	*place = text;
@@ -263,6 +263,6 @@ void story_write(const struct scenario *scenario, const struct found *found, FIL
 	struct told_story story;
 
 	story_make(scenario, found, &story);
-	ALWAYS(scenario_write(scenario, &story.notes, to) == NULL);
+	ALWAYS_GETS(scenario_write(scenario, &story.notes, to) == NULL);
 	story_free(&story);
 }

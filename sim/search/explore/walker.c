@@ -312,7 +312,7 @@ static void add_outcome(struct walker *walker, uint32_t event)
 	if (walker->seen && room != expansion->outcome_room) {
 		expansion->nodes =
 			realloc(expansion->nodes, (size_t)expansion->outcome_room * nodes * sizeof *expansion->nodes);
-		ALWAYS(expansion->nodes != NULL);
+		ALWAYS_GETS(expansion->nodes != NULL);
 	}
 	expansion->outcomes[at] = walker->outcomes[event];
 	if (walker->seen)
@@ -345,7 +345,7 @@ static uint32_t keep_departures(struct expansion *expansion, const uint32_t *lis
 	if (at + count > expansion->word_room) {
 		expansion->word_room = 2 * expansion->word_room + count + 64;
 		expansion->words = realloc(expansion->words, expansion->word_room * sizeof *expansion->words);
-		ALWAYS(expansion->words != NULL);
+		ALWAYS_GETS(expansion->words != NULL);
 	}
 	memcpy(expansion->words + at, list, count * sizeof *list);
 	expansion->word_count = at + count;

@@ -111,7 +111,7 @@ int main(int argc, char **argv)
 
 		(void)snprintf(text, sizeof text, "scenario: s\ncluster: {%s}\nsteps: [start: all]\n",
 			       defect->cluster);
-		ALWAYS(scenario_parse(text, strlen(text), "s.yaml", &set, message, sizeof message) == 0);
+		ALWAYS_GETS(scenario_parse(text, strlen(text), "s.yaml", &set, message, sizeof message) == 0);
 		printf("{\"bench\": \"learning\", \"defect\": \"%s\", \"seeds\": %u, \"runs\": %llu, ", defect->name,
 		       seeds, (unsigned long long)most);
 		printf("\"blind\": %llu, ",

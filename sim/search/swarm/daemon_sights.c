@@ -55,7 +55,7 @@ void daemon_sights(const struct inputs *inputs, uint32_t node, uint32_t step, ui
 		if (input->kind != IN_TOLD || input->node != node || input->program != UINT32_MAX)
 			continue;
 		line = strndup(input->data, input->size);
-		ALWAYS(line != NULL);
+		ALWAYS_GETS(line != NULL);
 		take_sent(line, step, (uint64_t)node << 32 | failure, sightings);
 		free(line);
 	}

@@ -69,7 +69,7 @@ void swarm_add(struct swarm *swarm, const struct swarm_finding *finding)
 
 	if (!known) {
 		swarm->findings = realloc(swarm->findings, (swarm->finding_count + 1) * sizeof *swarm->findings);
-		ALWAYS(swarm->findings != NULL);
+		ALWAYS_GETS(swarm->findings != NULL);
 		swarm->findings[swarm->finding_count++] = *finding;
 		return;
 	}

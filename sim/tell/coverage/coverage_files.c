@@ -201,9 +201,9 @@ void coverage_write_page(FILE *to, const struct coverage_total *total, const str
 	char *data;
 	FILE *memory = open_memstream(&data, &size);
 
-	ALWAYS(memory != NULL);
+	ALWAYS_GETS(memory != NULL);
 	coverage_write_json(memory, total, places);
-	ALWAYS(fclose(memory) == 0);
+	ALWAYS_GETS(fclose(memory) == 0);
 	page_fill(to, coverage_template, coverage_template_end, data, size);
 	free(data);
 }

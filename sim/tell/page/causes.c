@@ -69,7 +69,7 @@ char *cause_setting(const struct scenario *scenario, const char *key)
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_setting(scenario, key, to);
 	fclose(to);
 	return text;
@@ -82,7 +82,7 @@ char *cause_expand(const struct scenario *scenario, const char *text)
 	size_t size;
 	FILE *to = open_memstream(&expanded, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	while (*text) {
 		size_t plain = strcspn(text, "@"), length;
 		char name[32];

@@ -65,7 +65,7 @@ static void say_services(struct guide *guide, const struct page *page)
 	size_t size;
 	FILE *to = open_memstream(&command, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_votesim(to, "explore ");
 	put_shell_word(to, page->path);
 	fputs(" --cib cib.xml", to);

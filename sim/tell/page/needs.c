@@ -184,7 +184,7 @@ char *needs_says(const struct ways *ways, const struct scenario *scenario, uint3
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	for (uint32_t i = 0; i < ways->count; i++) {
 		if (!ways->ways[i].defect || ways->ways[i].rule != rule)
 			continue;

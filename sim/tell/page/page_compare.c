@@ -128,7 +128,7 @@ static char *votes_of(const struct page *page)
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	for (uint32_t node = 0; node < page->scenario->node_count; node++)
 		fprintf(to, "%s%u", node ? " " : "", classes_votes(&page->classes, node));
 	fclose(to);
@@ -141,7 +141,7 @@ static char *nodes_of(const struct page *page)
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	for (uint32_t node = 0; node < page->scenario->node_count; node++) {
 		fputs(node ? " " : "", to);
 		put_node(page->scenario, node, NAMES_BESIDE, to);

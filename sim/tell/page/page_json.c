@@ -264,7 +264,7 @@ static void put_steps(struct json *json, const struct page *page, const struct w
 		size_t size;
 		FILE *file = open_memstream(&text, &size);
 
-		ALWAYS(file != NULL);
+		ALWAYS_GETS(file != NULL);
 		tell_event(page->scenario, &way->steps[i], NAMES_BESIDE, file);
 		fclose(file);
 		json_text(json, NULL, text);

@@ -66,7 +66,7 @@ static void print_lost_splits(const struct printer *printer, uint32_t number)
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	for (uint32_t i = 0; i < printer->answer->ways.count && told < LOST_SPLITS_MAX; i++) {
 		const struct way *way = &printer->answer->ways.ways[i];
 

@@ -15,7 +15,7 @@ static void print_order_steps(const struct printer *printer, const struct step *
 		size_t size;
 		FILE *file = open_memstream(&text, &size);
 
-		ALWAYS(file != NULL);
+		ALWAYS_GETS(file != NULL);
 		tell_event(printer->page->scenario, steps[i], NAMES_INSTEAD, file);
 		fclose(file);
 		paper_put(&printer->paper, INK_PLAIN, 10, "       %u. %s", i + 1, text);

@@ -158,7 +158,7 @@ static char *says_causes(const struct page *page, const struct split_brain *foun
 	FILE *to = open_memstream(&text, &size);
 	const char *between = "";
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++) {
 		if (!(found->hazards >> hazard & 1))
 			continue;

@@ -23,7 +23,7 @@ static void print_nodes(const struct printer *printer)
 	FILE *file = open_memstream(&text, &size);
 	bool named = false;
 
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
 		const char *name = scenario->nodes[node].name;
 		uint32_t votes = classes_votes(&printer->page->classes, node);

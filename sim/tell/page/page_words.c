@@ -18,7 +18,7 @@ char *words_format(const char *format, ...)
 	char *text;
 
 	va_start(arguments, format);
-	ALWAYS(vasprintf(&text, format, arguments) >= 0);
+	ALWAYS_GETS(vasprintf(&text, format, arguments) >= 0);
 	va_end(arguments);
 	return text;
 }
@@ -53,7 +53,7 @@ char *words_one_node(const struct scenario *scenario, uint32_t node)
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	put_node(scenario, node, NAMES_INSTEAD, file);
 	fclose(file);
 	return text;
@@ -73,7 +73,7 @@ char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	memcpy(sorted, nodes, count * sizeof *nodes);
 	qsort(sorted, count, sizeof *sorted, by_index);
 	tell_nodes(scenario, &(struct index_list){count, sorted}, NAMES_INSTEAD, file);
@@ -151,7 +151,7 @@ char *words_who(const struct page *page, const struct survive_split *split)
 	FILE *file = open_memstream(&text, &size);
 	const char *between = "";
 
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	for (uint32_t rank = 0; rank < split->part_count; rank++) {
 		if (!split->wins[rank])
 			continue;
@@ -208,7 +208,7 @@ char *words_also(const struct way *way)
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	if (way->in_turn_too)
 		fputs("; also one after another", file);
 	if (way->stop_too)
@@ -278,7 +278,7 @@ char *words_verdict(const struct scenario *scenario, const struct verdict *verdi
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	if (verdict->node != UINT32_MAX && strncmp(verdict->came, "node ", 5) != 0) {
 		fputs("node ", file);
 		put_node(scenario, verdict->node, NAMES_INSTEAD, file);
@@ -335,7 +335,7 @@ char *words_came(const struct scenario *scenario, const struct way *way)
 		return words_verdict(scenario, &way->verdict);
 	members = allocate(scenario->node_count, sizeof *members);
 	file = open_memstream(&text, &size);
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	for (uint32_t side = 1;; side++) {
 		uint32_t count = members_of(scenario, way, side, members);
 

@@ -86,7 +86,7 @@ void paper_put(const struct paper *paper, enum ink ink, uint32_t indent, const c
 	char *text;
 
 	va_start(arguments, format);
-	ALWAYS(vasprintf(&text, format, arguments) >= 0);
+	ALWAYS_GETS(vasprintf(&text, format, arguments) >= 0);
 	va_end(arguments);
 	if (paper->form == PAPER_RECORDS) {
 		put_record(paper, ink, text);

@@ -20,7 +20,7 @@ void printer_steps(const struct printer *printer, const struct way *way)
 		size_t size;
 		FILE *file = open_memstream(&text, &size);
 
-		ALWAYS(file != NULL);
+		ALWAYS_GETS(file != NULL);
 		tell_event(printer->page->scenario, &way->steps[i], NAMES_INSTEAD, file);
 		fclose(file);
 		paper_put(&printer->paper, INK_PLAIN, 20, "       %s%u. %s",
@@ -41,7 +41,7 @@ void printer_command(const struct printer *printer, const char *path)
 	size_t size;
 	FILE *to = open_memstream(&command, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_votesim(to, "run ");
 	put_shell_word(to, path);
 	fclose(to);

@@ -313,7 +313,7 @@ static struct survive_split *split_of(struct survival_asker *asker, const uint32
 		    memcmp(survive->splits[i].parts, parts, part_count * sizeof *parts) == 0)
 			return &survive->splits[i];
 	survive->splits = realloc(survive->splits, (survive->split_count + 1) * sizeof *survive->splits);
-	ALWAYS(survive->splits != NULL);
+	ALWAYS_GETS(survive->splits != NULL);
 	split = &survive->splits[survive->split_count++];
 	memset(split, 0, sizeof *split);
 	split->part_count = part_count;

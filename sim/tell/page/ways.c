@@ -88,7 +88,7 @@ static void keep_state(struct way_finder *finder, uint64_t signature, const stru
 		finder->state_room = finder->state_room ? 2 * finder->state_room : 1024;
 		finder->states = realloc(finder->states, finder->state_room * sizeof *finder->states);
 		finder->nodes = realloc(finder->nodes, finder->state_room * finder->n * sizeof *finder->nodes);
-		ALWAYS(finder->states != NULL && finder->nodes != NULL);
+		ALWAYS_GETS(finder->states != NULL && finder->nodes != NULL);
 	}
 	finder->states[number] = (struct known_way){signature, visit->from, visit->event, visit->depth + 1,
 						    any_quorate(visit->nodes, finder->n)};
@@ -504,7 +504,7 @@ static char *tell_title(struct way_finder *finder, const struct classes *classes
 	size_t size;
 	FILE *to = open_memstream(&title, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	probe_restart(finder->probe);
 	for (uint32_t i = 0; i < way->step_count; i++) {
 		fputs(i ? ", then " : "", to);
@@ -599,7 +599,7 @@ static void try_alike(struct way_finder *finder, const struct failure_path *path
 		classes_free(&classes);
 	} else {
 		way->named = strdup(way->title);
-		ALWAYS(way->named != NULL);
+		ALWAYS_GETS(way->named != NULL);
 	}
 	choices_free(&choices);
 }
@@ -620,7 +620,7 @@ static void add_way(struct way_finder *finder, const struct candidate *candidate
 	struct way *way;
 
 	ways->ways = realloc(ways->ways, (ways->count + 1) * sizeof *ways->ways);
-	ALWAYS(ways->ways != NULL);
+	ALWAYS_GETS(ways->ways != NULL);
 	way = &ways->ways[ways->count++];
 	*way = (struct way){.rule = candidate->goal.rule,
 			    .hazard = candidate->goal.hazard,

@@ -153,7 +153,7 @@ struct records {
 static void records_open(struct records *records)
 {
 	records->paper = (struct paper){open_memstream(&records->text, &records->size), PAPER_RECORDS};
-	ALWAYS(records->paper.file != NULL);
+	ALWAYS_GETS(records->paper.file != NULL);
 }
 
 static void records_put(struct records *records, const struct web *web,

@@ -149,7 +149,7 @@ void web_draw_cluster(const struct web *web)
 	uint32_t height;
 
 	drawing.to = open_memstream(&drawn, &size);
-	ALWAYS(drawing.to != NULL);
+	ALWAYS_GETS(drawing.to != NULL);
 	height = n <= BOXES_MAX ? draw_boxes(&drawing, links) : draw_squares(&drawing);
 	height = draw_votes(&drawing, height + 18);
 	fclose(drawing.to);

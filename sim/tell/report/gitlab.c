@@ -43,12 +43,12 @@ static void put_fingerprint(struct json *json, struct texts *known, const char *
 		FILE *to = open_memstream(&text, &size);
 		XXH128_hash_t hash;
 
-		ALWAYS(to != NULL);
+		ALWAYS_GETS(to != NULL);
 		fprintf(to, "%s:%u:%u: %s: expected %s; came %s%s", path, verdict->at.line, verdict->at.column, title,
 			verdict->expected, verdict->came, round);
 		if (same)
 			fprintf(to, " #%u", same);
-		ALWAYS(fclose(to) == 0);
+		ALWAYS_GETS(fclose(to) == 0);
 		hash = XXH3_128bits(text, size);
 		free(text);
 		snprintf(fingerprint, sizeof fingerprint, "%016llx%016llx", (unsigned long long)hash.high64,

@@ -147,9 +147,9 @@ static void tell_reach(struct history *history, const struct world_view *view, c
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_groups(to, history->scenario, view);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	append_history(history, observation, text, size);
 	free(text);
 }

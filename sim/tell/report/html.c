@@ -49,7 +49,7 @@ static void put_varint(struct column *column, uint64_t number)
 	if (column->size + 10 > column->room) {
 		column->room = 2 * column->room + 64;
 		column->bytes = realloc(column->bytes, column->room);
-		ALWAYS(column->bytes != NULL);
+		ALWAYS_GETS(column->bytes != NULL);
 	}
 	for (; number >= 128; number >>= 7)
 		column->bytes[column->size++] = (unsigned char)(number | 128);
@@ -277,9 +277,9 @@ static void put_commands(struct json *json, const struct results *results)
 		char *command = NULL;
 		FILE *to = open_memstream(&command, &size);
 
-		ALWAYS(to != NULL);
+		ALWAYS_GETS(to != NULL);
 		put_run_command(to, &results->runs[i]);
-		ALWAYS(fclose(to) == 0);
+		ALWAYS_GETS(fclose(to) == 0);
 		json_text(json, NULL, command);
 		free(command);
 	}
@@ -337,9 +337,9 @@ void page_write(FILE *file, const struct results *results)
 	char *data = NULL;
 	FILE *to = open_memstream(&data, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_data(to, results);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	page_fill(file, report_template, report_template_end, data, size);
 	free(data);
 }

@@ -174,7 +174,7 @@ static void put_class(FILE *file, const char *path)
 {
 	char *class = strdup(path), *ending;
 
-	ALWAYS(class != NULL);
+	ALWAYS_GETS(class != NULL);
 	ending = strrchr(class, '.');
 	if (ending && ending > class && ending[-1] != '/' && !strchr(ending, '/'))
 		*ending = 0;

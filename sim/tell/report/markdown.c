@@ -141,9 +141,9 @@ static void put_place(FILE *file, const struct scenario *scenario, const struct 
 	if (verdict->step >= scenario->step_count)
 		return;
 	to = open_memstream(&place, &size);
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	wording_place(scenario, verdict->step, to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	fputs(", ", file);
 	put_plain(file, place);
 	free(place);
@@ -220,12 +220,12 @@ static bool put_part(FILE *file, size_t *room, const struct run_result *result, 
 	FILE *part = open_memstream(&text, &size);
 	bool fits;
 
-	ALWAYS(part != NULL);
+	ALWAYS_GETS(part != NULL);
 	if (verdict)
 		put_remark_line(part, result, verdict);
 	else
 		put_run(part, result);
-	ALWAYS(fclose(part) == 0);
+	ALWAYS_GETS(fclose(part) == 0);
 	fits = size <= *room;
 	if (fits) {
 		fwrite(text, 1, size, file);

@@ -92,7 +92,7 @@ char *repository_path(const char *path)
 	if (!rest)
 		rest = path_below(whole, here);
 	found = strdup(rest && *rest ? rest : path);
-	ALWAYS(found != NULL);
+	ALWAYS_GETS(found != NULL);
 	free(whole);
 	free(here);
 	return found;

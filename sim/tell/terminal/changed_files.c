@@ -37,7 +37,7 @@ uint64_t watch_look(char *const *paths, int count)
 		struct stat status;
 		char *copy = strdup(paths[i]);
 
-		ALWAYS(copy != NULL);
+		ALWAYS_GETS(copy != NULL);
 		if (stat(paths[i], &status) == 0 && S_ISDIR(status.st_mode))
 			nftw(paths[i], look_at, OPEN_FILES_MAX, FTW_PHYS);
 		else

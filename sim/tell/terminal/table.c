@@ -78,7 +78,7 @@ static void *begin_table(const struct scenario *scenario, const void *ctx)
 	}
 	table->columns = TIME_WIDTH + (uint64_t)scenario->node_count * table->cell_width <= table->width;
 	table->to = open_memstream(&table->text, &table->size);
-	ALWAYS(table->to != NULL);
+	ALWAYS_GETS(table->to != NULL);
 	return table;
 }
 
@@ -101,7 +101,7 @@ static void put_wrapped(struct run_table *table, uint32_t column, uint32_t inden
 		char *word = strndup(text, size), *shown;
 		uint32_t width;
 
-		ALWAYS(word != NULL);
+		ALWAYS_GETS(word != NULL);
 		shown = printable_copy(word);
 		width = (uint32_t)strlen(shown);
 		if (!first && column + 1 + width > table->width && !is_ci_command(word)) {
@@ -248,7 +248,7 @@ static void put_list(struct run_table *table)
 	size_t size;
 	FILE *line = open_memstream(&text, &size);
 
-	ALWAYS(line != NULL);
+	ALWAYS_GETS(line != NULL);
 	for (uint32_t node = 0; node < table->scenario->node_count; node++) {
 		const char *state;
 		char room[16];
@@ -362,7 +362,7 @@ static void put_step(struct run_table *table, uint32_t step)
 	size_t size;
 	FILE *line = open_memstream(&text, &size);
 
-	ALWAYS(line != NULL);
+	ALWAYS_GETS(line != NULL);
 	wording_step_number(table->scenario, step, line);
 	fputs("  ", line);
 	wording_step(table->scenario, step, line);
@@ -397,7 +397,7 @@ static uint32_t number_of(struct run_table *table, const struct observation *obs
 		    table->rings[i].id.seq == observation->ring.seq)
 			return i;
 	table->rings = realloc(table->rings, (table->ring_count + 1) * sizeof *table->rings);
-	ALWAYS(table->rings != NULL);
+	ALWAYS_GETS(table->rings != NULL);
 	ring = &table->rings[table->ring_count];
 	*ring = (struct ring){.id = observation->ring, .count = observation->count};
 	ring->members = allocate(ring->count, sizeof *ring->members);
@@ -519,15 +519,15 @@ static char *verdict_line(const struct scenario *scenario, const struct verdict 
 	char *text = NULL;
 
 	if (verdict_fails(verdict))
-		ALWAYS(asprintf(&text, "FAILED at line %u: expected %.*s%s%.*s%s%s", verdict->at.line, expected,
-				words.expected, whole ? "; got: " : " others, see below", whole ? came : 0,
-				words.came, words.why[0] ? "; why: " : "", words.why) > 0);
+		ALWAYS_GETS(asprintf(&text, "FAILED at line %u: expected %.*s%s%.*s%s%s", verdict->at.line, expected,
+				     words.expected, whole ? "; got: " : " others, see below", whole ? came : 0,
+				     words.came, words.why[0] ? "; why: " : "", words.why) > 0);
 	else if (verdict->kind == VERDICT_REMARK)
-		ALWAYS(asprintf(&text, "REMARK: %.*s", came, words.came) > 0);
+		ALWAYS_GETS(asprintf(&text, "REMARK: %.*s", came, words.came) > 0);
 	else if (verdict->kind == VERDICT_WARNING)
-		ALWAYS(asprintf(&text, "WARNING: %.*s", came, words.came) > 0);
+		ALWAYS_GETS(asprintf(&text, "WARNING: %.*s", came, words.came) > 0);
 	else if (verdict->kind == VERDICT_HAZARD)
-		ALWAYS(asprintf(&text, "HAZARD H%u: %.*s", verdict->hazard, came, words.came) > 0);
+		ALWAYS_GETS(asprintf(&text, "HAZARD H%u: %.*s", verdict->hazard, came, words.came) > 0);
 	verdict_words_free(&words);
 	return text;
 }

@@ -82,7 +82,7 @@ static char *copy_of(const char *text)
 {
 	char *copy = strdup(text);
 
-	ALWAYS(copy != NULL);
+	ALWAYS_GETS(copy != NULL);
 	return copy;
 }
 
@@ -95,7 +95,7 @@ static void add_fact(struct told_facts *facts, const char *key, const char *valu
 		if (list->count == list->room) {
 			list->room = list->room ? 2 * list->room : 256;
 			list->facts = realloc(list->facts, list->room * sizeof *list->facts);
-			ALWAYS(list->facts != NULL);
+			ALWAYS_GETS(list->facts != NULL);
 		}
 		list->facts[list->count++] = (struct told_fact){copy_of(facts->path), copy_of(value)};
 	}

@@ -201,10 +201,10 @@ char *wording_round(const struct scenario *scenario, uint32_t step)
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	if (step < scenario->step_count && scenario->steps[step].round)
 		wording_place(scenario, step, to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
 
@@ -524,9 +524,9 @@ char *wording_line(const struct scenario *scenario, const struct observation *ob
 	FILE *words = open_memstream(&text, &size);
 	bool worth;
 
-	ALWAYS(words != NULL);
+	ALWAYS_GETS(words != NULL);
 	worth = wording_observation(scenario, observation, words);
-	ALWAYS(fclose(words) == 0);
+	ALWAYS_GETS(fclose(words) == 0);
 	if (worth)
 		return text;
 	free(text);

@@ -279,9 +279,9 @@ static void remember_failed(struct verdicts *verdicts, const struct run_result *
 	if (verdicts->failed > VERDICTS_TITLES)
 		return;
 	to = open_memstream(&verdicts->titles[verdicts->failed - 1], &size);
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_file_and_title(to, result->scenario);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 }
 
 /* Where it could listen, and the line to write there. */
@@ -300,14 +300,14 @@ static void remember_unheard(struct verdicts *verdicts, const struct run_result 
 	words = verdict_words(result->scenario, verdict);
 	line = strstr(words.came, "- trackstart");
 	to = open_memstream(&verdicts->mend_unheard, &size);
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	if (line) {
 		fputs(" After ", to);
 		put_printable(to, result->scenario->path);
 		fprintf(to, ":%u one could listen:\n          %s", verdict->at.line, line);
 	}
 	verdict_words_free(&words);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 }
 
 static void put_run(struct verdicts *verdicts, const struct run_result *result)

@@ -251,7 +251,7 @@ bool fake_devices_begin(struct fake_devices *play, const char *line)
 	else
 		rules.tie_node = (uint32_t)strtoul(tie, NULL, 10) - first;
 	play->server = calloc(1, qnetd_size(play->node_count));
-	ALWAYS(play->server);
+	ALWAYS_GETS(play->server);
 	qnetd_init(play->server, &rules, play->node_count);
 	for (uint32_t node = 0; node < play->node_count; node++) {
 		play->ring[node] = ++play->rings; /* alone */
