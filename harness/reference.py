@@ -33,6 +33,7 @@ COMMON = ("node", "client", "dispatch", "callbacks", "slow", "in_callback", "lib
 
 EXPECTATIONS = [
     ("expect", "expect", "What must be so when the step is over. What is left out is not compared."),
+    ("always", "always", "At the top of a scenario, or in `expect`."),
     ("away", "away", ""),
     ("info", "info", "What getinfo answers at a node. Only the fields that are given are compared."),
     ("reply", "reply", "What the step's library call answers: an error, or an error and fields."),

@@ -18,6 +18,8 @@
 #include "sim/base/shell_word.h"
 #include "sim/tell/words/verdicts.h"
 
+#define WAIT_LIMIT_NS (24 * 3600 * 1000 * (uint64_t)SCENARIO_MS) /* of --wait, in virtual time */
+
 struct exec_command {
 	struct run_options options;
 	struct program_options programs;
@@ -25,7 +27,7 @@ struct exec_command {
 	FILE *trace;
 	const char *node; /* id or name; NULL: not given */
 	const char *step; /* its number; NULL: not given */
-	bool verbose;
+	bool verbose, waits;
 	char **words; /* the program and its arguments */
 	char *again;  /* the whole command, as a shell takes it */
 };
@@ -43,6 +45,9 @@ static int take_exec_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_SEED:
 		return take_seed(given->text, &command->options);
+	case OPTION_WAIT:
+		command->waits = true;
+		return 0;
 	case OPTION_STRICT:
 		command->options.strict = true;
 		return 0;
@@ -110,6 +115,8 @@ static int add_program(const struct exec_command *command, const struct scenario
 				   step_number(from, from->step_count - 1, last));
 	program.node = on_server ? SERVER_INDEX : (uint32_t)node;
 	scenario_add_program(from, &program, to);
+	if (command->waits)
+		scenario_await_added(to, WAIT_LIMIT_NS);
 	return 0;
 }
 

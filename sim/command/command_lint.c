@@ -27,14 +27,17 @@ struct lint_command {
 
 static int take_ignore(struct lint_command *command, const char *id)
 {
+	const char *ids[LINT_CHECK_COUNT];
 	char *list;
 
-	for (uint32_t i = 0; i < LINT_CHECK_COUNT; i++)
-		if (strcmp(lint_ids[i], id) == 0) {
+	for (uint32_t i = 0; i < LINT_CHECK_COUNT; i++) {
+		ids[i] = lint_id((enum lint_check)i);
+		if (strcmp(ids[i], id) == 0) {
 			command->ignored[i] = true;
 			return 0;
 		}
-	list = joined_words(lint_ids, LINT_CHECK_COUNT, ", ", ", ");
+	}
+	list = joined_words(ids, LINT_CHECK_COUNT, ", ", ", ");
 	fprintf(stderr, "votesim: the warnings are %s\n", list);
 	free(list);
 	return usage_error("--ignore wants the id of a warning, not '%s'", id);
@@ -77,7 +80,7 @@ static void print_json(const struct scenario *scenario, const struct lint_warnin
 	json_text(&json, "file", scenario->path);
 	json_number(&json, "line", warning->at.line);
 	json_number(&json, "column", warning->at.column);
-	json_text(&json, "id", lint_ids[warning->check]);
+	json_text(&json, "id", lint_id(warning->check));
 	json_text(&json, "scenario", scenario->name);
 	json_text(&json, "what", warning->what);
 	json_text(&json, "instead", warning->instead);
@@ -90,14 +93,16 @@ static void print_line(const struct scenario *scenario, const struct lint_warnin
 	put_printable_first(stdout, scenario->path);
 	printf(":%u:%u: warning: ", warning->at.line, warning->at.column);
 	put_printable(stdout, warning->what);
-	printf("; %s [%s]\n", warning->instead, lint_ids[warning->check]);
+	fputs("; ", stdout);
+	put_printable(stdout, warning->instead);
+	printf(" [%s]\n", lint_id(warning->check));
 }
 
 /* A scenario that means it has the warning's id among its tags. */
 static bool is_meant(const struct scenario *scenario, enum lint_check check)
 {
 	for (uint32_t i = 0; i < scenario->tag_count; i++)
-		if (strcmp(scenario->tags[i], lint_ids[check]) == 0)
+		if (strcmp(scenario->tags[i], lint_id(check)) == 0)
 			return true;
 	return false;
 }

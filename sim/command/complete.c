@@ -109,7 +109,7 @@ static void put_values(enum option_id option, char **words, int count)
 		break;
 	case OPTION_IGNORE:
 		for (uint32_t i = 0; i < LINT_CHECK_COUNT; i++)
-			puts(lint_ids[i]);
+			puts(lint_id((enum lint_check)i));
 		break;
 	case OPTION_SHRINK_RULE:
 		for (uint32_t i = 0; i < check_rule_count; i++)

@@ -59,6 +59,7 @@ COMMAND(BENCH, bench, "changes", "measure how fast votesim simulates changes of 
 
 OPTION(NODE, "node", 0, TEXT("N"), 2, EXEC, "the node that the program runs on: its id or its name")
 OPTION(STEP, "step", 0, TEXT("K"), 2, EXEC, "start the program with step K (default: when the node is ready)")
+OPTION(WAIT, "wait", 0, NOTHING, 4, EXEC, "keep the cluster running until the program exits, and return its status")
 OPTION(USER, "user", 0, TEXT("NAME"), 3, EXEC, "run it as this user of the node, not as root")
 OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "do these commands instead, separated by ';'")
 OPTION(REPLAY_JSON, "json", 0, NOTHING, 1, REPLAY, "answer in JSON, one object a line")

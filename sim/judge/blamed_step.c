@@ -123,6 +123,10 @@ static void tell_ended(const struct judge *judge, uint32_t count, uint32_t node,
 	} else if (ended != NOBODY && ended >= started) {
 		tell(why, "node " NODE_ID " is down since ", judge_id(judge, node));
 		tell_step(judge, why, ended, node);
+	} else if (judge->is_sampling && started == judge->check->step) {
+		tell(why, "node " NODE_ID " is down during ", judge_id(judge, node));
+		tell_step(judge, why, started, node);
+		tell(why, "; name only the nodes that stay up");
 	} else if (!judge_node(judge, node)->boot) {
 		tell(why, "node " NODE_ID " has refused to start in ", judge_id(judge, node));
 		tell_step(judge, why, started, NOBODY);
@@ -477,6 +481,28 @@ static void tell_tracking(const struct judge *judge, const struct callback_strea
 		tell(why, "%s tracks with CHANGES_ONLY, so it is told of the next change first", named->name);
 	else if (!just_now && kind != VQ_EXPECTED_VOTES && stream->rings == judge_node(judge, named->node)->rings)
 		tell(why, "node " NODE_ID " has formed no ring since this step began", judge_id(judge, named->node));
+}
+
+void why_no_connection(const struct judge *judge, uint32_t client, char why[WHY_MAX])
+{
+	const char *name = judge->scenario->clients[client].name;
+	uint32_t tracked = last_step(judge, DOES(VERB_TRACKSTART), NOBODY, client);
+	uint32_t closed = last_step(judge, DOES(VERB_KILL) | DOES(VERB_FINALIZE), NOBODY, client);
+	uint32_t node = judge->scenario->clients[client].node;
+	uint32_t ended = last_step(judge, DOES(VERB_STOP) | DOES(VERB_CRASH) | DOES(VERB_RESTART), node, NOBODY);
+
+	if (tracked == NOBODY) {
+		tell(why, "%s has not called trackstart so far", name);
+	} else if (closed != NOBODY && closed > tracked) {
+		tell(why, "%s lost its connection in ", name);
+		tell_step(judge, why, closed, NOBODY);
+	} else if (ended != NOBODY && ended > tracked) {
+		tell(why, "%s lost its connection in ", name);
+		tell_step(judge, why, ended, node);
+	} else {
+		tell(why, "%s has no connection that tracks since ", name);
+		tell_step(judge, why, tracked, NOBODY);
+	}
 }
 
 void why_no_callback(const struct judge *judge, const struct callbacks_expected *expected,

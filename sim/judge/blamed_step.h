@@ -12,6 +12,8 @@
 /* Of the first callback that did not come as expected. */
 void why_no_callback(const struct judge *judge, const struct callbacks_expected *expected,
 		     const struct callback_stream *stream, char why[WHY_MAX]);
+/* A client that has no connection, or has not called trackstart on it. */
+void why_no_connection(const struct judge *judge, uint32_t client, char why[WHY_MAX]);
 /* info: as the node answered, quorate or not, against what was expected; NULL: it gave no answer. */
 void why_quorate(const struct judge *judge, uint32_t node, const struct vq_info *info, char why[WHY_MAX]);
 /* Is a node down because a step took it down, or none has started it? */

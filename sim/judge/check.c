@@ -21,7 +21,7 @@ static struct check layout(const struct scenario *scenario)
 {
 	struct expect_sizes sizes = expect_measure(scenario);
 	struct check check;
-	uint32_t at = align8(sizeof check);
+	uint32_t at = align8(sizeof check), timed_bytes = sizes.is_timed ? (uint32_t)timed_size(scenario) : 0;
 
 	memset(&check, 0, sizeof check);
 	check.node_count = scenario->node_count;
@@ -55,6 +55,10 @@ static struct check layout(const struct scenario *scenario)
 	at = align8(at) + (uint32_t)libquorum_size(scenario);
 	check.groups_at = real_daemons_size(scenario) ? align8(at) : 0;
 	at = align8(at) + (uint32_t)real_daemons_size(scenario);
+	check.timed_at = timed_bytes ? align8(at) : 0;
+	at = align8(at) + timed_bytes;
+	check.listeners_at = sizes.streams ? align8(at) : 0;
+	at = align8(at) + (sizes.streams ? (uint32_t)listeners_size(scenario) : 0);
 	check.size = at;
 	check.has_onlookers = scenario->data_count || check.libquorum_at || check.groups_at;
 	return check;
@@ -157,7 +161,7 @@ static void node_up(const struct judge *judge)
 	read_file(judge);
 	node->boot++;
 	node->up = 1;
-	node->paused = node->in_sync = node->held = 0;
+	node->paused = node->in_sync = node->held = node->quorate = 0;
 	node->rings = 0;
 	memset(judge_ring(judge, judge->seen->node), 0, judge->check->words * 8);
 	inert_effect(judge, EFFECT_UP);
@@ -256,6 +260,8 @@ static void check_reply(const struct judge *judge)
 
 	if (!judge->seen->inside && (judge->seen->verb == VERB_DISPATCH || client->asked.step == judge->check->step))
 		expect_reply(judge);
+	if (judge->warns)
+		warn_of_reply(judge);
 	replies_reply(judge);
 	grammar_reply(judge);
 	client->fault = 0;
@@ -323,6 +329,12 @@ static void step_begin(const struct judge *judge)
 	if (check->step >= judge->scenario->step_count)
 		return;
 	step = &judge->scenario->steps[check->step];
+	if (check->timed_at)
+		timed_begin(judge);
+	if (judge->warns) {
+		warn_of_long_cut(judge);
+		listeners_begin(judge);
+	}
 	grammar_step(judge, step);
 	if (step->verb == VERB_FAULT)
 		judge_client(judge, step->client)->fault_step = 1 + check->step;
@@ -351,6 +363,8 @@ static void step_end(const struct judge *judge)
 	if (judge->seen->number == 1)
 		check_settled(*judge);
 	inert_end(judge);
+	if (judge->check->timed_at)
+		always_end(judge);
 	expect_end(judge);
 	judge->check->in_step = 0;
 }
@@ -371,6 +385,8 @@ static void observe_run(const struct judge *judge)
 		step_end(judge);
 		break;
 	case OBSERVE_RUN_END:
+		if (check->timed_at)
+			always_run_end(judge);
 		programs_run_end(judge);
 		inert_run_end(judge);
 		checked_run_end(judge);
@@ -409,6 +425,9 @@ static void observe_run(const struct judge *judge)
 		break;
 	case OBSERVE_HELD:
 		judge_node(judge, seen->node)->held = seen->number == 1;
+		break;
+	case OBSERVE_PRIMARY:
+		judge_node(judge, seen->node)->quorate = seen->number != 0;
 		break;
 	case OBSERVE_NOTICE:
 		expect_logged(judge);
@@ -497,7 +516,19 @@ static void judge_observation(void *ctx, const struct world_view *view, const st
 		twins_observe(judge);
 }
 
+static bool sample_cluster(void *ctx, const struct world_view *view, const struct observation *now)
+{
+	struct judge judge = *(const struct judge *)ctx;
+
+	judge.view = view;
+	judge.seen = now;
+	return timed_sample(&judge);
+}
+
 struct observer check_observe(struct judge *judge)
 {
-	return (struct observer){.ctx = judge, .observe = judge_observation, .sees = SEES_CORE};
+	return (struct observer){.ctx = judge,
+				 .observe = judge_observation,
+				 .sees = SEES_CORE,
+				 .sample = judge->check->timed_at ? sample_cluster : NULL};
 }

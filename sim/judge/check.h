@@ -57,11 +57,18 @@ struct verdict {
 /* The same places in words of the world, which stand in the trace, too: ids behind the word "node". */
 void remark_ids(const char *words, uint8_t ids[512 / 8]);
 
+/* `came` of a failed `always` begins so; its times end at the first ": ". */
+#define VIOLATION_BEGINS "violated from "
+
 /* Is this verdict why a run failed? */
 static inline bool verdict_fails(const struct verdict *verdict)
 {
 	return verdict->kind == VERDICT_BREACH || verdict->kind == VERDICT_EXPECTATION;
 }
+
+/* Does the scenario declare this VERDICT_HAZARD: by `split_brain: true`, by expecting the `quorate` in question, or by
+ * the hazard's number ("H2") among its tags? */
+bool hazard_is_expected(const struct scenario *scenario, const struct verdict *verdict);
 
 struct check;
 
@@ -81,7 +88,9 @@ struct judge {
 	/* the observation under judgement: the judge's own */
 	const struct world_view *view;
 	const struct observation *seen;
-	bool at_rest; /* the whole cluster is judged: who is out has been asked */
+	bool at_rest;     /* the whole cluster is judged: who is out has been asked */
+	bool is_sampling; /* between two events, for `always` and `within` */
+	bool warns;       /* report VERDICT_WARNING; searches leave it off */
 };
 /* The observer through whom it sees the run; the judge stays where it is. */
 struct observer check_observe(struct judge *judge);

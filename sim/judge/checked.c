@@ -35,7 +35,8 @@ uint32_t check_compares(const struct expectation *expect)
 	return expect->quorate_count + expect->members_count + expect->refused_count + expect->log_count +
 	       expect->has_split_brain + infos(expect) + streams(expect) + check_compares_reply(&expect->reply) +
 	       expect->output_count + expect->exit_count + expect->resource_count + expect->never_twice_count +
-	       expect->never_stale_count + expect->away_count;
+	       expect->never_stale_count + expect->away_count +
+	       (expect->always ? condition_count(expect->always) : 0);
 }
 
 void checked_step(const struct judge *judge, const struct expectation *expect)

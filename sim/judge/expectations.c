@@ -14,14 +14,19 @@
 
 struct expect_sizes expect_measure(const struct scenario *scenario)
 {
-	struct expect_sizes sizes = {0, 0, 0};
-	uint32_t i, k;
+	struct expect_sizes sizes = {0, 0, 0, scenario->step_count && scenario->steps[0].always_after};
+	uint32_t i, k, streams = 0; /* of a step and the bare `expect` steps after it */
 
 	for (i = 0; i < scenario->step_count; i++) {
 		const struct expectation *expect = &scenario->steps[i].expect;
 
-		if (expect->callbacks_count > sizes.streams)
-			sizes.streams = expect->callbacks_count;
+		streams = is_bare_expect(scenario, i) ? streams : 0;
+		if (!expect->at.line)
+			continue;
+		sizes.is_timed = sizes.is_timed || expect->always || expect->within_at.line;
+		streams += expect->callbacks_count;
+		if (streams > sizes.streams)
+			sizes.streams = streams;
 		for (k = 0; k < expect->callbacks_count; k++)
 			if (expect->callbacks[k].count + 2 > sizes.callbacks)
 				sizes.callbacks = expect->callbacks[k].count + 2;
@@ -178,23 +183,51 @@ static void match(const struct callbacks_expected *expected, struct callback_str
 		stream->wrong = stream->came + 1;
 }
 
-void expect_callback(const struct judge *judge)
+/* Matches the callback against a step's expectations of its client. False: there is none that covers it. */
+static bool feed_streams(const struct judge *judge, const struct expectation *expect, uint32_t first, bool skip_empty)
 {
-	const struct step *step = step_now(judge);
-	uint32_t i;
+	bool is_covered = false;
 
-	if (!step)
-		return;
-	for (i = 0; i < step->expect.callbacks_count; i++) {
-		struct callback_stream *stream = stream_of(judge, i);
+	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
+		struct callback_stream *stream = stream_of(judge, first + i);
 
-		if (step->expect.callbacks[i].client != judge->seen->client)
+		if (expect->callbacks[i].client != judge->seen->client || (skip_empty && !expect->callbacks[i].count))
 			continue;
-		match(&step->expect.callbacks[i], stream, judge->seen->notification);
+		match(&expect->callbacks[i], stream, judge->seen->notification);
 		if (stream->came < judge->check->seen_callbacks)
 			keep_callback(judge, stream, judge->seen->notification);
 		stream->came++;
+		is_covered = true;
 	}
+	return is_covered;
+}
+
+static bool expects_client(const struct expectation *expect, uint32_t client)
+{
+	for (uint32_t i = 0; i < expect->callbacks_count; i++)
+		if (expect->callbacks[i].client == client)
+			return true;
+	return false;
+}
+
+/* "Wait, then expect no callback" may mean "no more from here on": what came during the wait is only a warning. */
+void expect_callback(const struct judge *judge)
+{
+	const struct step *now = step_now(judge), *step = now;
+	uint32_t first = judge->check->first_stream;
+
+	if (!now)
+		return;
+	for (uint32_t next = judge->check->step + 1;
+	     !expects_client(&step->expect, judge->seen->client) && is_bare_expect(judge->scenario, next); next++)
+		first += step++->expect.callbacks_count;
+	if (!feed_streams(judge, &step->expect, first, step != now && now->verb == VERB_WAIT) && judge->warns)
+		listeners_unchecked(judge);
+}
+
+static bool stream_holds(const struct callbacks_expected *expected, const struct callback_stream *stream)
+{
+	return stream->matched == expected->count && (expected->subsequence || stream->came == expected->count);
 }
 
 /* ---- words ---- */
@@ -323,11 +356,11 @@ static void say_stream(const struct judge *judge, char text[512], const struct c
 
 static void callbacks_end(const struct judge *judge, uint32_t number, const struct callbacks_expected *expected)
 {
-	struct callback_stream *stream = stream_of(judge, number);
+	struct callback_stream *stream = stream_of(judge, judge->check->first_stream + number);
 	struct verdict verdict;
 	uint32_t i;
 
-	if (stream->matched == expected->count && (expected->subsequence || stream->came == expected->count))
+	if (stream_holds(expected, stream))
 		return;
 	judge_expectation(judge, &verdict,
 			  stream->matched < expected->count ? expected->patterns[stream->matched].at : expected->at,
@@ -348,198 +381,6 @@ static void callbacks_end(const struct judge *judge, uint32_t number, const stru
 	judge_tell(judge, &verdict);
 }
 
-/* ---- getinfo ---- */
-
-static void say_info_flags(char text[512], uint32_t flags)
-{
-	say(text, flags ? "flags" : "no flags");
-	for (uint32_t bit = 0; bit < 32; bit++) {
-		uint32_t flag = flags & (1u << bit);
-		const char *name = flag ? info_flag_name(flag) : NULL;
-
-		if (name)
-			say(text, " %s", name);
-		else if (flag)
-			say(text, " 0x%x", flag);
-	}
-}
-
-static void say_info_field(char text[512], const struct vq_info *info, enum info_field field)
-{
-	if (field == INFO_FLAGS) {
-		say_text(text, *text ? ", " : "");
-		say_info_flags(text, info->flags);
-	} else if (field == INFO_QDEVICE_NAME)
-		say(text, "%sqdevice_name \"%.254s\"", *text ? ", " : "", info->qdevice_name);
-	else
-		say(text, "%s%s %u", *text ? ", " : "", info_field_name(field), info_field_number(info, field));
-}
-
-static bool info_field_same(const struct vq_info *a, const struct vq_info *b, enum info_field field)
-{
-	switch (field) {
-	case INFO_NODE_ID:
-		return a->node_id == b->node_id;
-	case INFO_NODE_STATE:
-		return a->node_state == b->node_state;
-	case INFO_NODE_VOTES:
-		return a->node_votes == b->node_votes;
-	case INFO_NODE_EXPECTED_VOTES:
-		return a->node_expected_votes == b->node_expected_votes;
-	case INFO_HIGHEST_EXPECTED:
-		return a->highest_expected == b->highest_expected;
-	case INFO_TOTAL_VOTES:
-		return a->total_votes == b->total_votes;
-	case INFO_QUORUM:
-		return a->quorum == b->quorum;
-	case INFO_FLAGS:
-		return a->flags == b->flags;
-	case INFO_QDEVICE_VOTES:
-		return a->qdevice_votes == b->qdevice_votes;
-	case INFO_QDEVICE_NAME:
-		return !strncmp(a->qdevice_name, b->qdevice_name, VQ_NAME_MAX);
-	default:
-		return true;
-	}
-}
-
-/* The fields that were given and differ, on both sides; false: none. */
-static bool info_differences(const struct info_pattern *pattern, const struct vq_info *came, char expected[512],
-			     char got[512])
-{
-	enum info_field field;
-	bool any = false;
-
-	for (field = 0; field < INFO_FIELD_COUNT; field++) {
-		if (!((pattern->given >> field) & 1) || info_field_same(&pattern->info, came, field))
-			continue;
-		say_info_field(expected, &pattern->info, field);
-		say_info_field(got, came, field);
-		any = true;
-	}
-	return any;
-}
-
-static void info_end(const struct judge *judge, const struct info_pattern *pattern)
-{
-	uint32_t nodeid = judge->scenario->nodes[pattern->node].nodeid;
-	uint32_t of = pattern->of ? pattern->of : nodeid;
-	char expected[512] = "", came[512] = "";
-	struct verdict verdict;
-	struct vq_info info;
-	int error = judge->view->getinfo(judge->view->world, pattern->node, pattern->of, &info);
-
-	if (error == VQ_OK && !info_differences(pattern, &info, expected, came))
-		return;
-	judge_expectation(judge, &verdict, pattern->at, pattern->node, NOBODY);
-	say(verdict.expected, "getinfo of " NODE_ID " at node " NODE_ID ": %s", of, nodeid,
-	    *expected ? expected : "an answer");
-	say_text(verdict.came, error == VQ_OK ? came : say_error(error));
-	if (error != VQ_OK)
-		why_silent(judge, pattern->node, verdict.why);
-	judge_tell(judge, &verdict);
-}
-
-/* ---- quorate, members, split brain ---- */
-
-static void quorate_end(const struct judge *judge, const struct node_truth *truth)
-{
-	struct verdict verdict;
-	struct vq_info info;
-	int error = judge->view->getinfo(judge->view->world, truth->node, 0, &info);
-
-	if (error == VQ_OK ? !!(info.flags & VQ_INFO_QUORATE) == truth->quorate
-			   : !truth->quorate && why_down_as_told(judge, truth->node))
-		return;
-	judge_expectation(judge, &verdict, truth->at, truth->node, NOBODY);
-	say(verdict.expected, "node " NODE_ID " is %squorate", judge->scenario->nodes[truth->node].nodeid,
-	    truth->quorate ? "" : "not ");
-	if (error != VQ_OK)
-		say(verdict.came, "it gives no answer (%s): %s", say_error(error),
-		    judge_node(judge, truth->node)->up ? "its daemon does not run now" : "it is down");
-	else
-		say(verdict.came, "it is %squorate: %u %s there, quorum is %u",
-		    info.flags & VQ_INFO_QUORATE ? "" : "not ", info.total_votes,
-		    info.total_votes == 1 ? "vote is" : "votes are", info.quorum);
-	why_quorate(judge, truth->node, error == VQ_OK ? &info : NULL, verdict.why);
-	judge_tell(judge, &verdict);
-}
-
-static void members_end(const struct judge *judge, const struct node_truth *truth)
-{
-	char expected[512] = "", came[512] = "";
-	bool same = true;
-	struct verdict verdict;
-	struct vq_info info;
-	uint32_t i, next = 0, missing = NOBODY;
-
-	for (i = 0; i < judge->scenario->node_count; i++) {
-		uint32_t nodeid = judge->scenario->nodes[i].nodeid;
-		bool wanted = next < truth->count && truth->members[next] == nodeid;
-		bool is = judge->view->getinfo(judge->view->world, truth->node, nodeid, &info) == VQ_OK &&
-			  info.node_state == VQ_STATE_MEMBER;
-
-		next += wanted;
-		same = same && wanted == is;
-		if (wanted && !is && missing == NOBODY)
-			missing = i;
-		if (wanted)
-			say(expected, " " NODE_ID, nodeid);
-		if (is)
-			say(came, " " NODE_ID, nodeid);
-	}
-	if (same)
-		return;
-	judge_expectation(judge, &verdict, truth->at, truth->node, NOBODY);
-	say(verdict.expected, "members at node " NODE_ID ":%s", judge->scenario->nodes[truth->node].nodeid,
-	    *expected ? expected : " none");
-	say_text(verdict.came, *came ? came + 1 : "none");
-	if (missing != NOBODY)
-		why_no_member(judge, truth->node, missing, verdict.why);
-	judge_tell(judge, &verdict);
-}
-
-/* Two quorate nodes on different rings. Writes who. */
-static bool split_brain(const struct judge *judge, char came[512])
-{
-	uint32_t i, first = NOBODY;
-	struct vq_info info;
-
-	for (i = 0; i < judge->scenario->node_count; i++) {
-		const struct seen_node *node = judge_node(judge, i);
-
-		if (!node->up || node->paused || judge->view->getinfo(judge->view->world, i, 0, &info) != VQ_OK ||
-		    !(info.flags & VQ_INFO_QUORATE))
-			continue;
-		if (first == NOBODY) {
-			first = i;
-		} else if (!ring_equal(judge_node(judge, first)->ring, node->ring)) {
-			say(came, "node " NODE_ID " (members ", judge->scenario->nodes[first].nodeid);
-			say_set(came, judge, judge_ring(judge, first));
-			say(came, ") and node " NODE_ID " (members ", judge->scenario->nodes[i].nodeid);
-			say_set(came, judge, judge_ring(judge, i));
-			say(came, ") are both quorate");
-			return true;
-		}
-	}
-	say(came, first == NOBODY ? "no node is quorate" : "the quorate nodes are members of one ring");
-	return false;
-}
-
-static void split_brain_end(const struct judge *judge, const struct expectation *expect)
-{
-	char came[512] = "";
-	struct verdict verdict;
-
-	if (!expect->has_split_brain || split_brain(judge, came) == expect->split_brain)
-		return;
-	judge_expectation(judge, &verdict, expect->split_brain_at, NOBODY, NOBODY);
-	say(verdict.expected,
-	    expect->split_brain ? "two components that are both quorate" : "at most one quorate component");
-	say_text(verdict.came, came);
-	judge_tell(judge, &verdict);
-}
-
 /* ---- the step's own call, refused starts ---- */
 
 /* The call's own, or why no connection was made for it: then the call itself is not made. */
@@ -550,19 +391,13 @@ static bool answers_step(const struct observation *seen, const struct step *step
 	return seen->client == step->client && (seen->verb == step->verb || unconnected);
 }
 
-/* For the scenario, or for a remark on a change of votes that was refused (inert.c). */
-static bool is_answer_kept(const struct step *step)
-{
-	return step->expect.reply.at.line || step->verb == VERB_SETEXPECTED || step->verb == VERB_SETVOTES;
-}
-
 void expect_reply(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	const struct step *step = step_now(judge);
 	struct answer_seen *answer = &judge->check->answer;
 
-	if (!step || !is_answer_kept(step) || answer->came || !answers_step(seen, step))
+	if (!step || !step->expect.reply.at.line || answer->came || !answers_step(seen, step))
 		return;
 	answer->came = 1;
 	answer->error = (int32_t)seen->number;
@@ -606,6 +441,17 @@ static void say_reply_differences(const struct reply_pattern *pattern, const str
 	}
 }
 
+static bool reply_holds(const struct judge *judge, const struct reply_pattern *pattern)
+{
+	struct verdict verdict;
+
+	if (!pattern->at.line || !judge->check->answer.came)
+		return !pattern->at.line;
+	*verdict.expected = *verdict.came = 0;
+	say_reply_differences(pattern, &judge->check->answer, &verdict);
+	return !*verdict.came;
+}
+
 static void reply_end(const struct judge *judge, const struct step *step)
 {
 	const struct reply_pattern *pattern = &step->expect.reply;
@@ -630,9 +476,20 @@ static void reply_end(const struct judge *judge, const struct step *step)
 	judge_tell(judge, &verdict);
 }
 
-void expect_refused(const struct judge *judge)
+/* The step under way, or the bare `expect` after it that checks its refusals. */
+static const struct step *step_for_refusals(const struct judge *judge)
 {
 	const struct step *step = step_now(judge);
+
+	for (uint32_t next = judge->check->step + 1;
+	     step && !step->expect.refused_count && is_bare_expect(judge->scenario, next); next++)
+		step++;
+	return step;
+}
+
+void expect_refused(const struct judge *judge)
+{
+	const struct step *step = step_for_refusals(judge);
 	const char *text = judge->seen->text ? judge->seen->text : "";
 	const enum vq_refusal refusal = start_refusal(text);
 	size_t size = strlen(text);
@@ -668,7 +525,7 @@ static void refused_end(const struct judge *judge, uint32_t number, const struct
 }
 
 /* Nobody who has not said so wants a cluster that does not start. */
-static void refused_unexpectedly(const struct judge *judge, const struct step *step)
+static void refused_unexpectedly(const struct judge *judge)
 {
 	const struct check *check = judge->check;
 	const uint32_t node = check->refused_came - 1;
@@ -676,9 +533,11 @@ static void refused_unexpectedly(const struct judge *judge, const struct step *s
 				      ? judge->scenario->conf->refusals[0].instead
 				      : start_advice(check->refused_text);
 	bool is_up = check->node_count == 1; /* the one that is meant need not be told from others */
+	struct verdict verdict;
 	char text[512];
 
-	if (!check->refused_came || step->expect.refused_count)
+	if (!check->refused_came || step_for_refusals(judge)->expect.refused_count ||
+	    is_bare_expect(judge->scenario, check->step + 1))
 		return;
 	for (uint32_t i = 0; i < check->node_count; i++)
 		is_up |= judge_node(judge, i)->up;
@@ -691,6 +550,12 @@ static void refused_unexpectedly(const struct judge *judge, const struct step *s
 	if (instead)
 		say(text, "%sWhat to do: %s", start_advice_joint(check->refused_text), instead);
 	judge_note(judge, VERDICT_REMARK, check->step, "", text);
+	if (!judge_node(judge, node)->up && (!is_up || check->node_count == 1) && !judge->scenario->daemons &&
+	    judge_warning(judge, &verdict, WARNING_NO_NODE_STARTED, step->at)) {
+		say(verdict.came, "no node started, so later steps act on an empty cluster");
+		warning_tell(judge, &verdict,
+			     "correct the configuration, or expect 'refused' in this step if this is meant");
+	}
 }
 
 /* ---- the log ---- */
@@ -724,20 +589,28 @@ static bool is_of_a_notice(const char *line)
 	return false;
 }
 
+static const struct log_pattern *log_pattern_of(const struct step *step, uint32_t node)
+{
+	for (uint32_t i = 0; i < step->expect.log_count; i++)
+		if (step->expect.logs[i].node == node)
+			return &step->expect.logs[i];
+	return NULL;
+}
+
 /* Real daemons log much else: of their lines those that are expected come in this order. A notice may be several. */
 void expect_log_line(const struct judge *judge)
 {
 	const struct step *step = step_now(judge);
+	const struct log_pattern *pattern = step ? log_pattern_of(step, judge->seen->node) : NULL;
 	struct seen_node *node = judge_node(judge, judge->seen->node);
 
-	for (uint32_t i = 0; step && i < step->expect.log_count; i++) {
-		const struct log_pattern *pattern = &step->expect.logs[i];
-
-		if (pattern->node == judge->seen->node && node->found < pattern->count && node->found < UINT8_MAX &&
-		    strstr(judge->seen->text, pattern->lines[node->found]) &&
-		    is_of_a_notice(pattern->lines[node->found]) == (judge->seen->kind == OBSERVE_NOTICE))
-			node->found++;
-	}
+	for (uint32_t next = judge->check->step + 1; step && !pattern && is_bare_expect(judge->scenario, next);
+	     next++)
+		pattern = log_pattern_of(++step, judge->seen->node);
+	if (pattern && node->found < pattern->count && node->found < UINT8_MAX &&
+	    strstr(judge->seen->text, pattern->lines[node->found]) &&
+	    is_of_a_notice(pattern->lines[node->found]) == (judge->seen->kind == OBSERVE_NOTICE))
+		node->found++;
 }
 
 static bool is_expected_notice(const struct log_pattern *pattern, const char *notice)
@@ -793,56 +666,115 @@ static void log_end(const struct judge *judge, const struct log_pattern *pattern
 
 /* ---- a step ---- */
 
+/* For the step under way and the bare `expect` steps after it. */
+static void reset_streams(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+	uint32_t number = 0, step = judge->check->step;
+
+	judge->check->first_stream = 0;
+	if (!judge->check->stream_count || !step_now(judge))
+		return;
+	memset(stream_of(judge, 0), 0, (size_t)judge->check->stream_count * judge->check->stream_size);
+	do {
+		const struct expectation *expect = &scenario->steps[step].expect;
+
+		for (uint32_t i = 0; i < expect->callbacks_count; i++)
+			stream_of(judge, number++)->rings =
+				judge_node(judge, scenario->clients[expect->callbacks[i].client].node)->rings;
+	} while (is_bare_expect(scenario, ++step));
+}
+
+/* A bare `expect` keeps what the step before has not checked. */
 void expect_begin(const struct judge *judge)
 {
-	const struct step *step = step_now(judge);
-	uint32_t i;
+	struct check *check = judge->check;
+	const struct step *before = is_bare_expect(judge->scenario, check->step) ? step_now(judge) - 1 : NULL;
 
-	for (i = 0; i < judge->check->stream_count; i++)
-		memset(stream_of(judge, i), 0, judge->check->stream_size);
-	for (i = 0; step && i < step->expect.callbacks_count; i++)
-		stream_of(judge, i)->rings =
-			judge_node(judge, judge->scenario->clients[step->expect.callbacks[i].client].node)->rings;
-	memset(&judge->check->answer, 0, sizeof judge->check->answer);
-	judge->check->refused_bits = 0;
-	judge->check->refused_came = 0;
-	for (i = 0; i < judge->check->node_count; i++) {
+	if (before)
+		check->first_stream += before->expect.callbacks_count;
+	else
+		reset_streams(judge);
+	memset(&check->answer, 0, sizeof check->answer);
+	if (!before || before->expect.refused_count)
+		check->refused_bits = check->refused_came = 0;
+	for (uint32_t i = 0; i < check->node_count; i++) {
 		struct seen_node *node = judge_node(judge, i);
 
+		if (before && !log_pattern_of(before, i))
+			continue;
 		node->logged = node->found = 0;
 		memset(node->log, 0, sizeof node->log);
 	}
 }
 
+bool expect_events_hold(const struct judge *judge, uint32_t step)
+{
+	const struct expectation *expect = &judge->scenario->steps[step].expect;
+	uint32_t first = judge->check->first_stream;
+
+	for (uint32_t i = judge->check->step; i < step; i++)
+		first += judge->scenario->steps[i].expect.callbacks_count;
+	for (uint32_t i = 0; i < expect->callbacks_count; i++)
+		if (!stream_holds(&expect->callbacks[i], stream_of(judge, first + i)))
+			return false;
+	for (uint32_t i = 0; i < expect->refused_count && i < 32; i++)
+		if (!((judge->check->refused_bits >> i) & 1))
+			return false;
+	for (uint32_t i = 0; i < expect->log_count; i++)
+		if (!log_is_right(judge, &expect->logs[i]))
+			return false;
+	return reply_holds(judge, &expect->reply) && programs_hold(judge, step);
+}
+
+static void report_conditions(const struct judge *judge, const struct expectation *expect, uint32_t from, uint32_t to)
+{
+	for (uint32_t i = from; i < to; i++)
+		if (condition_truth(judge, expect, i) == IS_FALSE)
+			condition_report(judge, expect, i);
+}
+
+void expect_report(const struct judge *judge, const struct step *step)
+{
+	const struct expectation *expect = &step->expect;
+	const uint32_t of_nodes = expect->quorate_count + expect->members_count + expect->info_count;
+
+	for (uint32_t i = 0; i < expect->refused_count; i++)
+		refused_end(judge, i, &expect->refused[i]);
+	for (uint32_t i = 0; i < expect->log_count; i++)
+		log_end(judge, &expect->logs[i]);
+	reply_end(judge, step);
+	report_conditions(judge, expect, 0, of_nodes);
+	for (uint32_t i = 0; i < expect->callbacks_count; i++)
+		callbacks_end(judge, i, &expect->callbacks[i]);
+	programs_end(judge, expect);
+	report_conditions(judge, expect, of_nodes, condition_count(expect));
+}
+
+static void check_step(const struct judge *judge, const struct step *step)
+{
+	const struct expectation *expect = &step->expect;
+
+	checked_step(judge, expect);
+	if (expect->within_at.line)
+		within_end(judge, step);
+	else
+		expect_report(judge, step);
+	resources_end(judge, expect);
+	stale_end(judge, expect);
+	for (uint32_t i = 0; i < expect->callbacks_count && judge->warns; i++)
+		listeners_end(judge, &expect->callbacks[i], stream_of(judge, judge->check->first_stream + i)->came);
+}
+
 void expect_end(const struct judge *judge)
 {
 	const struct step *step = step_now(judge);
-	const struct expectation *expect;
-	uint32_t i;
 
-	if (step)
-		refused_unexpectedly(judge, step);
-	if (step && step->verb == VERB_RUN)
-		programs_step_end(judge, step);
-	if (!step || !step->expect.at.line)
+	if (!step)
 		return;
-	expect = &step->expect;
-	checked_step(judge, expect);
-	for (i = 0; i < expect->refused_count; i++)
-		refused_end(judge, i, &expect->refused[i]);
-	for (i = 0; i < expect->log_count; i++)
-		log_end(judge, &expect->logs[i]);
-	reply_end(judge, step);
-	for (i = 0; i < expect->quorate_count; i++)
-		quorate_end(judge, &expect->quorate[i]);
-	for (i = 0; i < expect->members_count; i++)
-		members_end(judge, &expect->members[i]);
-	for (i = 0; i < expect->info_count; i++)
-		info_end(judge, &expect->info[i]);
-	for (i = 0; i < expect->callbacks_count; i++)
-		callbacks_end(judge, i, &expect->callbacks[i]);
-	programs_end(judge, expect);
-	resources_end(judge, expect);
-	stale_end(judge, expect);
-	split_brain_end(judge, expect);
+	refused_unexpectedly(judge);
+	if (judge->check->programs_at)
+		programs_step_end(judge, step);
+	if (step->expect.at.line)
+		check_step(judge, step);
 }

@@ -119,26 +119,6 @@ static void tell_idle(const struct judge *judge, const struct step *step)
 	judge_note(judge, VERDICT_INERT, judge->check->step, "", came);
 }
 
-/* A call that was to change votes, and whose answer nobody looks at. */
-static void tell_refused_call(const struct judge *judge, const struct step *step)
-{
-	const struct answer_seen *answer = &judge->check->answer;
-	const char *error = vq_error_name(answer->error);
-	char came[512] = "";
-	struct vq_info info;
-
-	if ((step->verb != VERB_SETEXPECTED && step->verb != VERB_SETVOTES) || step->expect.reply.at.line ||
-	    !answer->came || answer->error == VQ_OK)
-		return;
-	say(came, "%s was refused: %s", verb_name(step->verb), error ? error : "?");
-	if (step->verb == VERB_SETEXPECTED && answer->error == VQ_ERR_INVALID_PARAM &&
-	    judge->view->getinfo(judge->view->world, judge->scenario->clients[step->client].node, 0, &info) ==
-		    VQ_OK &&
-	    step->request.votes < info.total_votes)
-		say(came, ". Expected votes cannot be fewer than those that are there, %u now", info.total_votes);
-	judge_note(judge, VERDICT_INERT, judge->check->step, "", came);
-}
-
 /* ---- the end of a step, and of the run ---- */
 
 /* A node that is down starts where the network has put it: that is an effect too. */
@@ -178,8 +158,6 @@ void inert_end(const struct judge *judge)
 
 	if (want == EFFECT_RING && goes_on_in_next_step(judge))
 		return;
-	if (step)
-		tell_refused_call(judge, step);
 	if (want == EFFECT_RING) {
 		if (!some_node_is_down(judge) && !(check->effects & EFFECT_RING) && !unnoticed_add(judge) &&
 		    !heals_a_link(judge, step))

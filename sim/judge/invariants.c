@@ -41,6 +41,9 @@ static bool split_is_wanted(const struct judge *judge)
 {
 	const struct step *step = judge_step(judge, judge->check->step);
 
+	for (uint32_t next = judge->check->step + 1;
+	     step && !step->expect.has_split_brain && is_bare_expect(judge->scenario, next); next++)
+		step++;
 	return step && step->expect.has_split_brain && step->expect.split_brain;
 }
 

@@ -36,11 +36,13 @@ struct seen_node {
 	uint32_t boot;
 	uint32_t rings; /* installed since boot */
 	uint8_t up, paused, in_sync;
-	uint8_t held;  /* its device holds the sync */
-	uint8_t wiped; /* its disk will be, when it ends */
-	uint8_t out;   /* judge_is_out(), while the cluster at rest is judged; 0 otherwise */
-	uint8_t refusal; /* enum vq_refusal: why it did not start; VQ_REFUSAL_COUNT: its file is refused before */
-	uint8_t reserved[3];
+	uint8_t held;       /* its device holds the sync */
+	uint8_t wiped;      /* its disk will be, when it ends */
+	uint8_t out;        /* judge_is_out(), while the cluster at rest is judged; 0 otherwise */
+	uint8_t refusal;    /* enum vq_refusal: why it did not start; VQ_REFUSAL_COUNT: its file is refused before */
+	uint8_t quorate;    /* as it last reported */
+	uint8_t is_started; /* and not stopped, by the steps so far; kept only for `always` */
+	uint8_t reserved;
 	uint8_t found;              /* of the lines that the step expects of a real daemon's log */
 	uint8_t logged;             /* lines since the step began */
 	uint8_t log[LOG_LINES_MAX]; /* the first of them: enum vq_notice */
@@ -116,6 +118,8 @@ struct quiet_faults {
 	uint32_t stays;       /* it was not so when the cluster had settled */
 };
 
+#define WARNINGS_KEPT 8u
+
 struct check {
 	/* what each observation asks for */
 	uint32_t has_onlookers; /* who judge every one */
@@ -125,11 +129,14 @@ struct check {
 	uint32_t activity; /* grows with whatever may change what a node would answer */
 	uint32_t node_count;
 	uint64_t callbacks;
-	uint64_t expectations;         /* things that were compared with what the scenario expects */
-	uint64_t began_ns;             /* the step under way */
-	uint64_t paths;                /* who reached whom when it began, where it is a network fault */
-	struct quiet_faults untold;    /* since the cluster last settled */
-	struct quiet_faults unnoticed; /* all before */
+	uint64_t expectations;          /* things that were compared with what the scenario expects */
+	uint64_t began_ns;              /* the step under way */
+	uint64_t paths;                 /* who reached whom when it began, where it is a network fault */
+	struct quiet_faults untold;     /* since the cluster last settled */
+	struct quiet_faults unnoticed;  /* all before */
+	uint64_t fault_began_ns;        /* the last step that is no `wait` */
+	uint64_t warned[WARNINGS_KEPT]; /* digests of the latest warnings' kinds and places */
+	uint64_t warning_count;
 	uint64_t rested_ns;
 	uint64_t remarked; /* the words of the last remark, as a number */
 	uint32_t client_count;
@@ -138,7 +145,10 @@ struct check {
 	uint32_t resources_at; /* what resources.c keeps; 0: no Pacemaker runs */
 	uint32_t stale_at;     /* what stale.c keeps */
 	uint32_t libquorum_at; /* what libquorum.c keeps; 0: no client links it */
+	uint32_t timed_at;     /* what over_time.c keeps; 0: the scenario has no `always` and no `within` */
+	uint32_t listeners_at; /* what warn_clients.c keeps; 0: no callbacks are expected */
 	uint32_t told_at, streams_at, size;
+	uint32_t first_stream; /* of the step under way */
 	uint32_t told_words;
 	uint32_t stream_count, stream_size, seen_size, seen_entries, seen_callbacks;
 	uint32_t step, in_step;
@@ -226,6 +236,12 @@ static inline const struct step *judge_step(const struct judge *judge, uint32_t 
 	return step < judge->scenario->step_count ? &judge->scenario->steps[step] : NULL;
 }
 
+/* A step of `expect` alone. It also checks what the steps before it, back to the last with a verb, left unchecked. */
+static inline bool is_bare_expect(const struct scenario *scenario, uint32_t step)
+{
+	return step > 0 && step < scenario->step_count && scenario->steps[step].verb == VERB_NONE;
+}
+
 bool judge_ask_out(const struct judge *judge, uint32_t node);
 /* Is it paused, or has its ring been lost to a path that is cut in one direction? What it sends waits. */
 static inline bool judge_is_out(const struct judge *judge, uint32_t node)
@@ -267,12 +283,50 @@ void say_text(char text[512], const char *words);
 void say_notification(char text[512], const struct judge *judge, uint32_t client,
 		      const struct vq_notification *notification);
 void say_set(char text[512], const struct judge *judge, const uint64_t *set);
+/* "8.5 s" */
+void say_seconds(char text[512], uint64_t ms);
 const char *say_error(int error);
 const char *say_state(uint32_t state);
+
+/* ---- warnings.c ---- */
+/* False: warnings are off, the scenario has the id among its tags, or it was reported for this place before. Otherwise
+ * fill in `came`, and call warning_tell(). */
+bool judge_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind, struct position at);
+void warning_tell(const struct judge *judge, struct verdict *verdict, const char *instead);
+void warn_of_long_cut(const struct judge *judge); /* a step begins */
+
+/* ---- warn_clients.c ---- */
+size_t listeners_size(const struct scenario *scenario);
+void listeners_begin(const struct judge *judge);
+/* A callback that no expectation covers. */
+void listeners_unchecked(const struct judge *judge);
+void listeners_end(const struct judge *judge, const struct callbacks_expected *expected, uint32_t came);
+void warn_of_reply(const struct judge *judge);
+
+/* ---- conditions.c: the keys that describe the cluster at one moment, numbered in one sequence ---- */
+enum truth { IS_FALSE, IS_TRUE, IS_UNKNOWN /* the node is in a sync: its answer would come after that */ };
+uint32_t condition_count(const struct expectation *expect);
+enum truth condition_truth(const struct judge *judge, const struct expectation *expect, uint32_t number);
+/* Reports one that is false. */
+void condition_report(const struct judge *judge, const struct expectation *expect, uint32_t number);
+/* The fields that were given and differ, on both sides; false: none. */
+bool info_differences(const struct info_pattern *pattern, const struct vq_info *came, char expected[512],
+		      char got[512]);
+
+/* ---- over_time.c: always, within ---- */
+size_t timed_size(const struct scenario *scenario);
+void timed_begin(const struct judge *judge);
+/* True: `within` is not met now. */
+bool timed_sample(const struct judge *judge);
+void always_end(const struct judge *judge);
+void always_run_end(const struct judge *judge);
+/* In place of expect_report(), for a step with `within`. */
+void within_end(const struct judge *judge, const struct step *step);
 
 /* ---- expectations.c ---- */
 struct expect_sizes {
 	uint32_t streams, callbacks, entries;
+	bool is_timed; /* there is an `always` or a `within` */
 };
 struct expect_sizes expect_measure(const struct scenario *scenario);
 void expect_begin(const struct judge *judge);
@@ -283,12 +337,18 @@ void expect_logged(const struct judge *judge);
 /* A line of a real daemon's log. */
 void expect_log_line(const struct judge *judge);
 void expect_end(const struct judge *judge);
+/* Have the callbacks, reply, refusals, log lines, output and exits of this step come so far? It may be a bare `expect`
+ * that has not begun yet. */
+bool expect_events_hold(const struct judge *judge, uint32_t step);
+/* Reports each key that `within` applies to and that does not hold. */
+void expect_report(const struct judge *judge, const struct step *step);
 
 /* ---- judge_programs.c: what is expected of real programs ---- */
 size_t programs_size(const struct scenario *scenario);
 void programs_begin(const struct judge *judge);
 void programs_observe(const struct judge *judge);
 void programs_step_end(const struct judge *judge, const struct step *step);
+bool programs_hold(const struct judge *judge, uint32_t step);
 void programs_end(const struct judge *judge, const struct expectation *expect);
 void programs_run_end(const struct judge *judge);
 
@@ -331,6 +391,8 @@ static inline bool lapse_take(struct lapse *lapse)
 size_t resources_size(const struct scenario *scenario);
 void resources_begin(const struct judge *judge);
 void resources_observe(const struct judge *judge);
+bool resource_is_placed(const struct judge *judge, const struct resource_pattern *pattern);
+void resource_report(const struct judge *judge, const struct resource_pattern *pattern);
 void resources_end(const struct judge *judge, const struct expectation *expect);
 
 /* ---- stale.c: what is expected of the data of promotable ones ---- */

@@ -1,6 +1,9 @@
 /* What scenarios expect of real programs: their lines and their exit status. */
+#include <signal.h>
+#include <stdio.h>
 #include <string.h>
 
+#include "sim/base/amount.h"
 #include "sim/judge/judge.h"
 #include "sim/world/observe.h"
 
@@ -13,7 +16,10 @@ struct seen_program {
 	uint32_t phase;
 	uint32_t status;
 	uint32_t step; /* 1 + that in which it began last; 0: none */
-	uint32_t reserved;
+	uint32_t node;
+	uint64_t started_ns;
+	uint32_t signal;     /* the last that a step has sent it; 0: none */
+	uint32_t lost_power; /* its node did, while it ran */
 };
 
 struct seen_line { /* for the words of a failed expectation */
@@ -22,21 +28,22 @@ struct seen_line { /* for the words of a failed expectation */
 };
 
 struct programs {
-	uint32_t lines; /* of all programs since the step began */
+	uint32_t lines;        /* of all programs since the step began */
+	uint32_t first_output; /* of the step under way, among those of all steps */
+	uint32_t is_over;      /* the steps are: programs are being ended */
 	uint32_t reserved;
 	struct seen_line last[LINES_KEPT];
 };
 
 /* ---- the block ---- */
 
-static uint32_t most_outputs(const struct scenario *scenario)
+static uint32_t outputs_of(const struct scenario *scenario, uint32_t from, uint32_t to)
 {
-	uint32_t most = 0;
+	uint32_t count = 0;
 
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].expect.output_count > most)
-			most = scenario->steps[i].expect.output_count;
-	return most;
+	for (uint32_t i = from; i < to; i++)
+		count += scenario->steps[i].expect.output_count;
+	return count;
 }
 
 size_t programs_size(const struct scenario *scenario)
@@ -44,7 +51,7 @@ size_t programs_size(const struct scenario *scenario)
 	if (!scenario_has_programs(scenario))
 		return 0;
 	return sizeof(struct programs) + scenario->program_count * sizeof(struct seen_program) +
-	       (most_outputs(scenario) + 1) / 2 * 2 * sizeof(uint32_t);
+	       (outputs_of(scenario, 0, scenario->step_count) + 1) / 2 * 2 * sizeof(uint32_t);
 }
 
 static struct programs *programs_of(const struct judge *judge)
@@ -57,10 +64,11 @@ static struct seen_program *program_of(const struct judge *judge, uint32_t progr
 	return (struct seen_program *)(void *)(programs_of(judge) + 1) + program;
 }
 
-/* How many of an expectation's lines have come, by its place in the step. */
-static uint32_t *matched_of(const struct judge *judge, uint32_t number)
+/* How many of an expectation's lines have come, by its place in the step under way or a later one. */
+static uint32_t *matched_of(const struct judge *judge, uint32_t step, uint32_t number)
 {
-	return (uint32_t *)(void *)program_of(judge, judge->scenario->program_count) + number;
+	return (uint32_t *)(void *)program_of(judge, judge->scenario->program_count) +
+	       programs_of(judge)->first_output + outputs_of(judge->scenario, judge->check->step, step) + number;
 }
 
 /* ---- lines ---- */
@@ -94,18 +102,45 @@ static bool is_awaited(const struct judge *judge, uint32_t step)
 	       scenario->steps[step + 1].verb == VERB_WAIT;
 }
 
-static void line_came(const struct judge *judge, const struct step *step)
+static bool expects_output(const struct step *step, uint32_t program)
+{
+	for (uint32_t i = 0; i < step->expect.output_count; i++)
+		if (step->expect.outputs[i].program == program)
+			return true;
+	return false;
+}
+
+/* Whose `output` counts a line that the program prints now: this step's, else that of one wait or bare `expect` after
+ * it. */
+static uint32_t step_for_output(const struct judge *judge, uint32_t program)
+{
+	uint32_t step = judge->check->step;
+	bool may_wait = true;
+
+	for (; !expects_output(&judge->scenario->steps[step], program); step++) {
+		if (may_wait && is_awaited(judge, step))
+			may_wait = false;
+		else if (!is_bare_expect(judge->scenario, step + 1))
+			break;
+	}
+	return step;
+}
+
+static void line_came(const struct judge *judge)
 {
 	struct programs *programs = programs_of(judge);
 	struct seen_line *kept = &programs->last[programs->lines++ % LINES_KEPT];
 	uint32_t program = (uint32_t)judge->seen->context;
+	const bool in_step = judge->check->in_step && judge_step(judge, judge->check->step);
+	const uint32_t number = in_step ? step_for_output(judge, program) : NOBODY;
+	const struct step *step = judge_step(judge, number);
 
 	memset(kept, 0, sizeof *kept);
 	kept->program = program;
 	memcpy(kept->text, judge->seen->text, strnlen(judge->seen->text, LINE_KEPT - 1));
 	for (uint32_t i = 0; step && i < step->expect.output_count; i++) {
 		const struct output_pattern *output = &step->expect.outputs[i];
-		uint32_t *matched = matched_of(judge, i);
+		uint32_t *matched = matched_of(judge, number, i);
 
 		if (output->program == program && *matched < output->count &&
 		    line_holds(judge->seen->text, output->lines[*matched]))
@@ -147,7 +182,7 @@ static void say_lines(char text[512], const struct judge *judge, uint32_t progra
 
 static void output_end(const struct judge *judge, uint32_t number, const struct output_pattern *output)
 {
-	uint32_t matched = *matched_of(judge, number);
+	uint32_t matched = *matched_of(judge, judge->check->step, number);
 	struct verdict verdict;
 
 	if (matched == output->count)
@@ -161,20 +196,32 @@ static void output_end(const struct judge *judge, uint32_t number, const struct 
 	judge_tell(judge, &verdict);
 }
 
+static bool exit_holds(const struct judge *judge, const struct exit_pattern *pattern)
+{
+	const struct seen_program *program = program_of(judge, pattern->program);
+
+	if (pattern->status == STATUS_RUNNING)
+		return program->phase == RUNS;
+	return program->phase == ENDED && (pattern->status == STATUS_ANY || program->status == pattern->status);
+}
+
 static void exit_end(const struct judge *judge, const struct exit_pattern *pattern)
 {
 	const struct seen_program *program = program_of(judge, pattern->program);
 	struct verdict verdict;
 
-	if (program->phase == ENDED && program->status == pattern->status)
+	if (exit_holds(judge, pattern))
 		return;
 	judge_expectation(judge, &verdict, pattern->at, node_of(judge, pattern->program), NOBODY);
-	say(verdict.expected, "%s ends with exit status %u", name_of(judge, pattern->program), pattern->status);
+	say(verdict.expected, "%s %s", name_of(judge, pattern->program),
+	    pattern->status == STATUS_RUNNING ? "is still running" : "ends");
+	if (pattern->status < STATUS_ANY)
+		say(verdict.expected, " with exit status %u", pattern->status);
 	if (program->phase == ENDED)
 		say(verdict.came, "exit status %u", program->status);
 	else
 		say(verdict.came, program->phase == RUNS ? "it still runs" : "it was not started");
-	if (program->phase == ENDED && program->status != pattern->status) {
+	if (program->phase == ENDED) {
 		say(verdict.came, "; ");
 		say_lines(verdict.came, judge, pattern->program);
 	}
@@ -189,13 +236,27 @@ static const char *say_not_run(uint32_t status)
 	return status == 127 ? "a program was not found" : status == 126 ? "a program may not be run" : NULL;
 }
 
-/* Does this step or a later one say how it ends? */
+/* That which a step expects of a program's exit; NULL: none. */
+static const struct exit_pattern *exit_expected(const struct step *step, uint32_t program)
+{
+	for (uint32_t i = 0; i < step->expect.exit_count; i++)
+		if (step->expect.exits[i].program == program)
+			return &step->expect.exits[i];
+	return NULL;
+}
+
+/* Is it the program of `votesim exec`, whose status becomes votesim's? */
+static bool is_of_exec(const struct judge *judge, uint32_t program)
+{
+	return judge->scenario->programs[program].begins != PROGRAM_BY_STEP;
+}
+
+/* Does this step or a later one say how it ends? The wait of `exec --wait` does not. */
 static bool is_end_expected(const struct judge *judge, uint32_t program)
 {
-	for (uint32_t i = judge->check->step; i < judge->scenario->step_count; i++)
-		for (uint32_t k = 0; k < judge->scenario->steps[i].expect.exit_count; k++)
-			if (judge->scenario->steps[i].expect.exits[k].program == program)
-				return true;
+	for (uint32_t i = judge->check->step; i < judge->scenario->step_count && !is_of_exec(judge, program); i++)
+		if (exit_expected(&judge->scenario->steps[i], program))
+			return true;
 	return false;
 }
 
@@ -213,7 +274,7 @@ static void ended_unrun(const struct judge *judge, uint32_t program)
 }
 
 /* A program that a step was to start: nothing runs where there is no power. */
-void programs_step_end(const struct judge *judge, const struct step *step)
+static void check_started(const struct judge *judge, const struct step *step)
 {
 	const struct seen_program *program = program_of(judge, step->program);
 	const struct scenario_program *named = &judge->scenario->programs[step->program];
@@ -257,15 +318,216 @@ void programs_run_end(const struct judge *judge)
 	}
 }
 
+/* ---- commands that do not end ---- */
+
+#define COMMAND_SHOWN 120
+
+/* A command by its text, any other by its name. */
+static void say_program(char text[512], const struct judge *judge, uint32_t number)
+{
+	const struct scenario_program *program = &judge->scenario->programs[number];
+	const char *const *words = program->arguments;
+	char line[512] = "";
+
+	if (program->name) {
+		say(text, "%s", program->name);
+		return;
+	}
+	if (strcmp(words[0], "/bin/sh") == 0 && words[1] && strcmp(words[1], "-c") == 0 && words[2])
+		words += 2;
+	for (; *words; words++)
+		say(line, "%s%s", *line ? " " : "", *words);
+	for (char *at = line; *at; at++)
+		if ((unsigned char)*at < ' ')
+			*at = ' ';
+	say(text, "the command '%.*s%s'", COMMAND_SHOWN, line, strlen(line) > COMMAND_SHOWN ? "..." : "");
+}
+
+/* True: it has run out of time, and the world ends the run. */
+static bool check_timeout(const struct judge *judge, uint32_t number)
+{
+	const struct scenario_program *program = &judge->scenario->programs[number];
+	const struct seen_program *seen = program_of(judge, number);
+	char limit[DURATION_TEXT];
+	struct verdict verdict;
+
+	if (program->name || seen->phase != RUNS ||
+	    judge->seen->time_ns < seen->started_ns + command_timeout_ns(program))
+		return false;
+	duration_text(command_timeout_ns(program), limit);
+	judge_expectation(judge, &verdict, program->at, seen->node, NOBODY);
+	verdict.step = seen->step - 1;
+	say_program(verdict.expected, judge, number);
+	say(verdict.expected, " ends within its timeout, %s of virtual time", limit);
+	say(verdict.came, "it is still running, so the run ends here; ");
+	say_lines(verdict.came, judge, number);
+	(void)snprintf(
+		verdict.why, sizeof verdict.why,
+		"if it needs longer, give it a timeout, as in 'run: {node: ..., command: ..., timeout: 2h}'; if "
+		"it is meant to keep running, name it under 'programs'");
+	judge_tell(judge, &verdict);
+	return true;
+}
+
+/* ---- results that nobody looks at ---- */
+
+/* Has a step expected anything of it since it started, or will one? */
+static bool is_checked(const struct judge *judge, uint32_t program)
+{
+	const struct scenario *scenario = judge->scenario;
+
+	for (uint32_t i = program_of(judge, program)->step - 1; i < scenario->step_count; i++)
+		if (expects_output(&scenario->steps[i], program) || exit_expected(&scenario->steps[i], program))
+			return true;
+	return false;
+}
+
+/* The same as is_end_expected(), but only until a step starts it again. */
+static bool is_status_checked(const struct judge *judge, uint32_t program)
+{
+	for (uint32_t i = judge->check->step; i < judge->scenario->step_count; i++) {
+		const struct step *step = &judge->scenario->steps[i];
+
+		if (i > judge->check->step && step->verb == VERB_RUN && step->program == program)
+			return false;
+		if (exit_expected(step, program))
+			return true;
+	}
+	return false;
+}
+
+static bool begin_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind,
+			  uint32_t program)
+{
+	const struct seen_program *seen = program_of(judge, program);
+	const struct step *step = judge_step(judge, seen->step - 1);
+
+	if (!judge_warning(judge, verdict, kind,
+			   step && !is_of_exec(judge, program) ? step->at : judge->scenario->programs[program].at))
+		return false;
+	verdict->node = seen->node;
+	say_program(verdict->came, judge, program);
+	return true;
+}
+
+/* "exit: {agent: 0}", or "exit: 0" for a command. */
+static void say_exit_key(char text[512], const struct judge *judge, uint32_t program, const char *status)
+{
+	const char *name = judge->scenario->programs[program].name;
+
+	if (name)
+		say(text, "'exit: {%.64s: %s}'", name, status);
+	else
+		say(text, "'exit: %s'", status);
+}
+
+static void warn_of_end(const struct judge *judge, uint32_t program)
+{
+	const struct seen_program *seen = program_of(judge, program);
+	const bool is_killed = seen->status > 128 && seen->status < 128 + NSIG;
+	char why[512] = "", status[16];
+	struct verdict verdict;
+
+	if (!seen->status || !seen->step || programs_of(judge)->is_over || is_of_exec(judge, program) ||
+	    is_status_checked(judge, program))
+		return;
+	if (is_killed && (seen->status == 128 + seen->signal || (seen->lost_power && is_checked(judge, program))))
+		return;
+	if (!begin_warning(judge, &verdict, is_killed ? WARNING_PROGRAM_KILLED : WARNING_PROGRAM_FAILED, program))
+		return;
+	if (is_killed && seen->lost_power)
+		say(verdict.came,
+		    " was killed when its node lost power, and no step expects its output or its status");
+	else if (is_killed)
+		say(verdict.came, " was killed by signal %u, and no step expects its status", seen->status - 128);
+	else
+		say(verdict.came, " failed with exit status %u, and no step expects its status", seen->status);
+	(void)snprintf(status, sizeof status, "%u", seen->status);
+	say(why, "expect ");
+	say_exit_key(why, judge, program, "0");
+	say(why, " if it must succeed, or ");
+	say_exit_key(why, judge, program, status);
+	say(why, " if this is meant; 'any' accepts every status");
+	warning_tell(judge, &verdict, why);
+}
+
+static void warn_of_running(const struct judge *judge, uint32_t program)
+{
+	char why[512] = "";
+	struct verdict verdict;
+
+	if (program_of(judge, program)->phase != RUNS || is_checked(judge, program) ||
+	    !begin_warning(judge, &verdict, WARNING_PROGRAM_RUNNING, program))
+		return;
+	say(verdict.came, " was still running when the last step ended, and was killed: its result is unknown");
+	if (is_of_exec(judge, program)) {
+		say(why,
+		    "use --wait to keep the cluster running until it exits; if it is meant to run to the end, add "
+		    "'tags: [program-running]' to the scenario");
+	} else {
+		say(why, "wait for it with 'within: 10m' and ");
+		say_exit_key(why, judge, program, "0");
+		say(why, "; if it is meant to run to the end, expect its output or ");
+		say_exit_key(why, judge, program, "running");
+	}
+	warning_tell(judge, &verdict, why);
+}
+
 /* ---- what the judge is told ---- */
+
+void programs_step_end(const struct judge *judge, const struct step *step)
+{
+	const struct scenario *scenario = judge->scenario;
+	const bool is_last = judge->check->step + 1 == scenario->step_count;
+	bool has_timed_out = false;
+
+	if (step->verb == VERB_RUN)
+		check_started(judge, step);
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		has_timed_out = check_timeout(judge, i) || has_timed_out;
+	programs_of(judge)->is_over = is_last || has_timed_out;
+	for (uint32_t i = 0; i < scenario->program_count && is_last && !has_timed_out && judge->warns; i++)
+		warn_of_running(judge, i);
+}
+
+bool programs_hold(const struct judge *judge, uint32_t step)
+{
+	const struct expectation *expect = &judge->scenario->steps[step].expect;
+
+	for (uint32_t i = 0; i < expect->output_count; i++)
+		if (*matched_of(judge, step, i) < expect->outputs[i].count)
+			return false;
+	for (uint32_t i = 0; i < expect->exit_count; i++)
+		if (!exit_holds(judge, &expect->exits[i]))
+			return false;
+	return true;
+}
+
+/* node: NOBODY for the server of quorum devices. */
+static void lose_power(const struct judge *judge, uint32_t node)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (program_of(judge, i)->phase == RUNS && program_of(judge, i)->node == node)
+			program_of(judge, i)->lost_power = 1;
+}
 
 void programs_begin(const struct judge *judge)
 {
-	if (!judge->check->programs_at || (judge->check->step && is_awaited(judge, judge->check->step - 1)))
+	const uint32_t number = judge->check->step;
+	const struct step *step = judge_step(judge, number);
+
+	if (!judge->check->programs_at || !step)
+		return;
+	if (step->verb == VERB_SIGNAL)
+		program_of(judge, step->program)->signal = (uint32_t)step->signal;
+	if (step->verb == VERB_CRASH && step->server)
+		lose_power(judge, NOBODY);
+	if (number)
+		programs_of(judge)->first_output += step[-1].expect.output_count;
+	if (number && (is_awaited(judge, number - 1) || is_bare_expect(judge->scenario, number)))
 		return;
 	programs_of(judge)->lines = 0;
 	memset(programs_of(judge)->last, 0, sizeof programs_of(judge)->last);
-	memset(matched_of(judge, 0), 0, most_outputs(judge->scenario) * sizeof(uint32_t));
 }
 
 void programs_observe(const struct judge *judge)
@@ -277,17 +539,24 @@ void programs_observe(const struct judge *judge)
 		return;
 	switch (judge->seen->kind) {
 	case OBSERVE_PROGRAM_STARTED:
-		*program_of(judge, program) = (struct seen_program){.phase = RUNS, .step = 1 + check->step};
+		*program_of(judge, program) = (struct seen_program){.phase = RUNS,
+								    .step = 1 + check->step,
+								    .node = judge->seen->node,
+								    .started_ns = judge->seen->time_ns};
 		break;
 	case OBSERVE_PROGRAM_LINE:
-		line_came(judge,
-			  check->in_step ? judge_step(judge, check->step + is_awaited(judge, check->step)) : NULL);
+		line_came(judge);
+		break;
+	case OBSERVE_POWER_LOST:
+		lose_power(judge, judge->seen->node);
 		break;
 	case OBSERVE_PROGRAM_ENDED:
 		program_of(judge, program)->phase = ENDED;
 		program_of(judge, program)->status = (uint32_t)judge->seen->number;
 		if (say_not_run((uint32_t)judge->seen->number) && !is_end_expected(judge, program))
 			ended_unrun(judge, program);
+		else if (judge->warns)
+			warn_of_end(judge, program);
 		break;
 	default:
 		break;

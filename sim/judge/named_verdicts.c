@@ -10,7 +10,7 @@ static char *named(const struct scenario *scenario, const char *words, const uin
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	for (size_t i = 0; words[i];) {
 		if (!(ids[i / 8] >> i % 8 & 1u)) {
 			fputc(words[i++], to);
@@ -19,7 +19,7 @@ static char *named(const struct scenario *scenario, const char *words, const uin
 		fputs(nodeid_called(scenario, (uint32_t)strtoul(words + i, &end, 10), id), to);
 		i = (size_t)(end - words);
 	}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
 
@@ -64,7 +64,7 @@ char *who_is_who(const struct scenario *scenario, const struct verdict *verdict)
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	find_named(scenario, verdict->expected, verdict->expected_ids, found);
 	find_named(scenario, verdict->came, verdict->came_ids, found);
 	find_named(scenario, verdict->why, verdict->why_ids, found);
@@ -73,7 +73,7 @@ char *who_is_who(const struct scenario *scenario, const struct verdict *verdict)
 			fprintf(to, "%s%u is %s", between, scenario->nodes[i].nodeid, scenario->nodes[i].called);
 			between = ", ";
 		}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	free(found);
 	return text;
 }

@@ -210,16 +210,32 @@ void resources_observe(const struct judge *judge)
 	}
 }
 
+static bool limits_absence(const struct expectation *expect, const struct seen_resource *resource)
+{
+	for (uint32_t i = 0; i < expect->away_count; i++)
+		if (!expect->away[i].name || strcmp(expect->away[i].name, resource->name) == 0)
+			return true;
+	return false;
+}
+
+/* A bare `expect` keeps what the step before has not checked; what that has reported is not reported again. */
 void resources_begin(const struct judge *judge)
 {
+	const uint32_t step = judge->check->step;
+	const bool is_bare = is_bare_expect(judge->scenario, step);
+
 	if (!judge->check->resources_at)
 		return;
 	EACH_RESOURCE(judge, i)
 	{
 		struct seen_resource *resource = resource_of(judge, i);
 
-		lapse_begin(&resource->twice);
-		see_spreads(judge, resource, true);
+		if (!is_bare) {
+			lapse_begin(&resource->twice);
+			see_spreads(judge, resource, true);
+		} else if (!limits_absence(&judge->scenario->steps[step - 1].expect, resource)) {
+			continue;
+		}
 		resource->away_for_ns = 0;
 		if (resource->away_ns)
 			resource->away_ns = 1 + judge->seen->time_ns;
@@ -239,18 +255,30 @@ static void say_nodes(char text[512], const struct judge *judge, const uint64_t 
 		say(text, "no node");
 }
 
-static void place_end(const struct judge *judge, const struct resource_pattern *pattern)
+/* NULL: there are too many resources to know. */
+static const uint64_t *nodes_running(const struct judge *judge, const char *name)
 {
-	const struct seen_resource *resource = find_resource(judge, pattern->name);
-	const uint64_t *runs = resource ? nodes_of(judge, resource, RUNNING) : NULL;
+	const struct seen_resource *resource = find_resource(judge, name);
+
+	return resource ? nodes_of(judge, resource, RUNNING) : NULL;
+}
+
+bool resource_is_placed(const struct judge *judge, const struct resource_pattern *pattern)
+{
+	const uint64_t *runs = nodes_running(judge, pattern->name);
 	uint32_t nodes[2], count = runs ? count_nodes(runs, judge->check->words, nodes) : 0;
 	bool same = count == pattern->nodes.count;
-	struct verdict verdict;
 
 	for (uint32_t i = 0; i < pattern->nodes.count; i++)
 		same = same && set_has(runs, pattern->nodes.index[i]);
-	if (same)
-		return;
+	return same;
+}
+
+void resource_report(const struct judge *judge, const struct resource_pattern *pattern)
+{
+	const uint64_t *runs = nodes_running(judge, pattern->name);
+	struct verdict verdict;
+
 	judge_expectation(judge, &verdict, pattern->at, NOBODY, NOBODY);
 	say(verdict.expected, "%s runs on ", pattern->name);
 	for (uint32_t i = 0; i < pattern->nodes.count; i++)
@@ -322,8 +350,6 @@ static void away_end(const struct judge *judge, const struct away_pattern *patte
 
 void resources_end(const struct judge *judge, const struct expectation *expect)
 {
-	for (uint32_t i = 0; i < expect->resource_count; i++)
-		place_end(judge, &expect->resources[i]);
 	for (uint32_t i = 0; i < expect->never_twice_count; i++)
 		twice_end(judge, &expect->never_twice[i]);
 	for (uint32_t i = 0; i < expect->away_count; i++) {

@@ -172,10 +172,11 @@ static struct liar run(const char *text, const struct lie *told)
 	liar.judge = (struct judge){
 		.check = malloc(check_size(play.scenario)), .scenario = play.scenario, .report = keep, .ctx = &liar};
 	check_init(liar.judge.check, play.scenario);
-	stage_open(&stage, &(struct stage_plan){.scenario = play.scenario,
-						.choice = choice_plain,
-						.observers = &(struct observer){&liar, see, SEES_CORE},
-						.observer_count = 1});
+	stage_open(&stage, &(struct stage_plan){
+				   .scenario = play.scenario,
+				   .choice = choice_plain,
+				   .observers = &(struct observer){.ctx = &liar, .observe = see, .sees = SEES_CORE},
+				   .observer_count = 1});
 	stage_run(&stage);
 	stage_close(&stage);
 	free(liar.judge.check);

@@ -47,6 +47,8 @@ void stale_observe(const struct judge *judge)
 
 void stale_begin(const struct judge *judge)
 {
+	if (is_bare_expect(judge->scenario, judge->check->step))
+		return;
 	for (uint32_t i = 0; i < judge->scenario->data_count; i++)
 		lapse_begin(data_of(judge, i));
 }

@@ -111,19 +111,6 @@ static uint64_t token_ms(const struct judge *judge, uint32_t step)
 	return least;
 }
 
-/* "0.5 s" */
-static void say_seconds(char text[512], uint64_t ms)
-{
-	uint32_t part = (uint32_t)(ms % 1000), places = 3;
-
-	for (; places && part % 10 == 0; places--)
-		part /= 10;
-	say(text, "%llu", (unsigned long long)(ms / 1000));
-	if (places)
-		say(text, ".%0*u", (int)places, part);
-	say(text, " s");
-}
-
 void unnoticed_run_end(const struct judge *judge)
 {
 	const struct quiet_faults *faults = &judge->check->unnoticed;

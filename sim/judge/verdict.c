@@ -31,6 +31,18 @@ void say_text(char text[512], const char *words)
 	memcpy(text + 508, "...", 4);
 }
 
+void say_seconds(char text[512], uint64_t ms)
+{
+	uint32_t part = (uint32_t)(ms % 1000), places = 3;
+
+	for (; places && part % 10 == 0; places--)
+		part /= 10;
+	say(text, "%llu", (unsigned long long)(ms / 1000));
+	if (places)
+		say(text, ".%0*u", (int)places, part);
+	say(text, " s");
+}
+
 const char *say_error(int error)
 {
 	switch (error) {

@@ -1,4 +1,14 @@
+/* Warnings: their ids, when one is left out, and cuts that last much longer than they read. */
 #include "sim/judge/warnings.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/amount.h"
+#include "sim/judge/judge.h"
+
+/* A cut is "much longer" if it lasts at least twice as long as it reads, and this much more. */
+#define LONG_CUT_EXCESS_NS (1000 * SCENARIO_MS)
 
 const char *warning_id(enum warning_kind warning)
 {
@@ -10,7 +20,173 @@ const char *warning_id(enum warning_kind warning)
 		[WARNING_LONG_CUT] = "long-cut",
 		[WARNING_PROGRAM_FAILED] = "program-failed",
 		[WARNING_PROGRAM_KILLED] = "program-killed",
+		[WARNING_PROGRAM_RUNNING] = "program-running",
+		[WARNING_NO_NODE_STARTED] = "no-node-started",
 	};
 
 	return ids[warning];
+}
+
+static bool has_tag(const struct scenario *scenario, const char *tag)
+{
+	for (uint32_t i = 0; i < scenario->tag_count; i++)
+		if (strcmp(scenario->tags[i], tag) == 0)
+			return true;
+	return false;
+}
+
+/* Each round of a repeat would bring the same warnings again. */
+static bool is_new(struct check *check, enum warning_kind kind, struct position at)
+{
+	uint64_t digest = digest_add(digest_add(kind, at.line), at.column);
+
+	for (uint32_t i = 0; i < WARNINGS_KEPT; i++)
+		if (check->warned[i] == digest)
+			return false;
+	check->warned[check->warning_count++ % WARNINGS_KEPT] = digest;
+	return true;
+}
+
+bool judge_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind, struct position at)
+{
+	if (!judge->warns || has_tag(judge->scenario, warning_id(kind)) || !is_new(judge->check, kind, at))
+		return false;
+	judge_expectation(judge, verdict, at, NOBODY, NOBODY);
+	verdict->kind = VERDICT_WARNING;
+	verdict->warning = kind;
+	return true;
+}
+
+void warning_tell(const struct judge *judge, struct verdict *verdict, const char *instead)
+{
+	(void)snprintf(verdict->why, sizeof verdict->why, "%s", instead);
+	judge_tell(judge, verdict);
+}
+
+/* ---- hazards that the scenario declares ---- */
+
+static bool expects_split(const struct expectation *expect)
+{
+	return expect && expect->has_split_brain && expect->split_brain;
+}
+
+static bool expects_quorate_of(const struct expectation *expect, uint32_t node)
+{
+	for (uint32_t i = 0; i < expect->quorate_count; i++)
+		if (expect->quorate[i].node == node)
+			return true;
+	return false;
+}
+
+bool hazard_is_expected(const struct scenario *scenario, const struct verdict *verdict)
+{
+	char tag[16];
+
+	(void)snprintf(tag, sizeof tag, "H%u", verdict->hazard);
+	if (has_tag(scenario, tag))
+		return true;
+	/* A split brain is reported only once in a run, so any later step may be the one that expects it. */
+	for (uint32_t i = verdict->step; i < scenario->step_count; i++) {
+		const struct expectation *expect = &scenario->steps[i].expect;
+
+		if (verdict->rule == RULE_I1 ? expects_split(expect) || expects_split(expect->always)
+					     : expects_quorate_of(expect, verdict->node))
+			return true;
+		if (verdict->rule != RULE_I1 && !is_bare_expect(scenario, i + 1))
+			break;
+	}
+	return false;
+}
+
+/* ---- fault, wait, repair ---- */
+
+static bool share_a_machine(const struct step *one, const struct step *other)
+{
+	for (uint32_t i = 0; i < one->nodes.count; i++)
+		if (index_list_has(&other->nodes, one->nodes.index[i]))
+			return true;
+	return (one->server && other->server) || one->located;
+}
+
+static bool harms_network(const struct step *step)
+{
+	return step->verb == VERB_PARTITION || (step->verb == VERB_LINK && step->link_has_up && !step->link_up);
+}
+
+/* What the fault is called in the warning; NULL: `repair` does not undo `fault`. */
+static const char *undone_fault(const struct step *fault, const struct step *repair)
+{
+	switch (repair->verb) {
+	case VERB_HEAL:
+		return harms_network(fault) ? "cut" : NULL;
+	case VERB_PARTITION:
+		return harms_network(fault) && repair->group_count == 1 ? "cut" : NULL;
+	case VERB_LINK:
+		return harms_network(fault) && repair->link_has_up && repair->link_up ? "cut" : NULL;
+	case VERB_RESUME:
+		return fault->verb == VERB_PAUSE && share_a_machine(fault, repair) ? "pause" : NULL;
+	case VERB_START:
+		return (fault->verb == VERB_CRASH || fault->verb == VERB_STOP) && share_a_machine(fault, repair)
+			       ? "downtime"
+			       : NULL;
+	case VERB_QDEVICE_RESUME:
+		return fault->verb == VERB_QDEVICE_PAUSE && share_a_machine(fault, repair) ? "pause" : NULL;
+	case VERB_QDEVICE_START:
+		return (fault->verb == VERB_QDEVICE_STOP || fault->verb == VERB_QDEVICE_KILL) &&
+				       share_a_machine(fault, repair)
+			       ? "downtime"
+			       : NULL;
+	default:
+		return NULL;
+	}
+}
+
+/* The step before the waits that precede `repair`, and how long they read. NULL: there is no wait, or the author has
+ * shown by an expectation or an `at` that the real length is known. */
+static const struct step *fault_before(const struct step *first, const struct step *repair, uint64_t *written_ns)
+{
+	const struct step *step = repair;
+
+	*written_ns = 0;
+	do {
+		if (step == first || step->has_at || step[-1].expect.at.line)
+			return NULL;
+		*written_ns += step->after_ns > step[-1].wait_ns ? step->after_ns : step[-1].wait_ns;
+	} while ((--step)->verb == VERB_WAIT);
+	return step + 1 == repair ? NULL : step;
+}
+
+static void check_cut(const struct judge *judge, const struct step *repair)
+{
+	const uint64_t real_ns = judge->seen->time_ns - judge->check->fault_began_ns;
+	uint64_t written_ns;
+	const struct step *fault = fault_before(judge->scenario->steps, repair, &written_ns);
+	const char *what = fault ? undone_fault(fault, repair) : NULL;
+	char written[DURATION_TEXT], instead[512] = "";
+	struct verdict verdict;
+
+	if (!what || real_ns < 2 * written_ns || real_ns < written_ns + LONG_CUT_EXCESS_NS ||
+	    !judge_warning(judge, &verdict, WARNING_LONG_CUT, fault[1].at))
+		return;
+	duration_text(written_ns, written);
+	verdict.step = (uint32_t)(fault + 1 - judge->scenario->steps);
+	say(verdict.came, "the %s lasted ", what);
+	say_seconds(verdict.came, (real_ns + 50 * SCENARIO_MS) / (100 * SCENARIO_MS) * 100);
+	say(verdict.came, ", not %s: a step begins only when the cluster has settled", written);
+	say(instead,
+	    "for a %s of %s, drop the wait and give the %s step 'after: %s'; if the long %s is meant, expect its "
+	    "effect "
+	    "in the %s step",
+	    what, written, step_verb_name(repair), written, what, step_verb_name(fault));
+	warning_tell(judge, &verdict, instead);
+}
+
+void warn_of_long_cut(const struct judge *judge)
+{
+	const struct step *step = judge_step(judge, judge->check->step);
+
+	if (step->verb == VERB_WAIT)
+		return;
+	check_cut(judge, step);
+	judge->check->fault_began_ns = judge->seen->time_ns;
 }

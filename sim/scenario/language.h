@@ -24,6 +24,7 @@ VOCABULARY(words_scenario, "the scenario",
 	{"network", WORD_OTHER, OPTIONAL},
 	{"programs", WORD_OTHER, OPTIONAL},
 	{"pacemaker", WORD_OTHER, OPTIONAL},
+	{"always", WORD_OTHER, OPTIONAL},
 	{"steps", WORD_OTHER, REQUIRED});
 VOCABULARY(words_cluster, "cluster",
 	{"nodes", WORD_OTHER, OPTIONAL},
@@ -204,7 +205,8 @@ VOCABULARY(words_program, "a program",
 VOCABULARY(words_run, "run",
 	{"node", WORD_OTHER, REQUIRED},
 	{"command", WORD_OTHER, REQUIRED},
-	{"user", WORD_TEXT, OPTIONAL});
+	{"user", WORD_TEXT, OPTIONAL},
+	{"timeout", WORD_DURATION, OPTIONAL});
 VOCABULARY(words_fail, "fail",
 	{"resource", WORD_TEXT, REQUIRED},
 	{"action", WORD_OTHER, OPTIONAL},
@@ -245,7 +247,15 @@ VOCABULARY(words_expect, "expect",
 	{"never_twice", WORD_OTHER, OPTIONAL},
 	{"never_stale", WORD_OTHER, OPTIONAL},
 	{"away", WORD_OTHER, OPTIONAL},
-	{"split_brain", WORD_BOOL, OPTIONAL});
+	{"split_brain", WORD_BOOL, OPTIONAL},
+	{"always", WORD_OTHER, OPTIONAL},
+	{"within", WORD_DURATION, OPTIONAL});
+VOCABULARY(words_always, "always",
+	{"quorate", WORD_OTHER, OPTIONAL},
+	{"members", WORD_OTHER, OPTIONAL},
+	{"info", WORD_OTHER, OPTIONAL},
+	{"split_brain", WORD_BOOL, OPTIONAL},
+	{"resources", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_info, "info",
 	{"node_id", WORD_NODEID, OPTIONAL},
 	{"node_state", WORD_OTHER, OPTIONAL},
@@ -511,6 +521,7 @@ static const struct vocabulary *const words_of_calls[] = {
 	{"kill", &words_kill}, \
 	{"inject", &words_inject}, \
 	{"expect", &words_expect}, \
+	{"always", &words_always}, \
 	{"info", &words_info}, \
 	{"reply", &words_reply}, \
 	{"ring", &words_ring}, \

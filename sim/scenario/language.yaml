@@ -99,6 +99,10 @@ types:
     called: text or list of texts
     says: A program and its arguments, or a text for the shell.
     value: "[text] 1.. | text"
+  exitStatus:
+    called: number, any or running
+    says: An exit status; `any` for a program that has ended, `running` for one that has not.
+    value: "0..255 | 'any' | 'running'"
   title:
     called: text
     says: A text that is not empty.
@@ -274,6 +278,14 @@ mappings:
           Run Pacemaker on every node, see
           .Sx REAL PROGRAMS .
         default: no Pacemaker
+      always:
+        value: always
+        says: What must hold at every moment, from the end of the first step to the end of the run.
+        examples: [{split_brain: false}]
+        manual: |
+          What must hold at every moment, from the end of the first step to the end of the run, see
+          .Sx EXPECTATIONS .
+        default: nothing
       steps:
         value: "[step | 'heal'] 1..10000"
         called: list
@@ -1628,6 +1640,13 @@ mappings:
           The user that the command runs as, as
           .Cm user
           of a program.
+      timeout:
+        value: duration
+        says: The virtual time after which a command that still runs fails the step and ends the run; 10m when left out.
+        examples: [2h]
+        manual: |
+          The virtual time after which a command that still runs fails the step and ends the run.
+        default: "10m, or the step's within if that is longer"
 
   fail:
     title: fail
@@ -1799,7 +1818,7 @@ mappings:
   expect:
     title: expect
     says: What must be once the step is done.
-    rules: {minProperties: 1}
+    rules: {minProperties: 1, dependencies: {within: {minProperties: 2}}}
     keys:
       quorate:
         value: "{nodes: switch}"
@@ -1872,15 +1891,19 @@ mappings:
           Other lines may stand between them, and several spaces count as one.
           A list without a program is for the command of this step.
       exit:
-        value: "{name: number} | number"
-        called: mapping of programs to numbers, or a number
-        says: "By program: the exit status of a program that has ended. A number alone is about the step's own command."
-        examples: [{agent: 0}, 0]
+        value: "{name: exitStatus} | exitStatus"
+        called: mapping of programs to statuses, or a status
+        says: "By program: the exit status of a program that has ended, `any` if every status will do, or `running` if it has not ended. A status alone is about the step's own command."
+        examples: [{agent: 0}, 0, {agent: running}]
         group: Real programs
         manual: |
           The exit status of a program that has ended.
           If a signal has ended the program, the status is 128 plus the number of the signal.
-          A number without a program is for the command of this step.
+          .Cm any
+          accepts every status, and
+          .Cm running
+          expects that the program has not ended.
+          A status without a program is for the command of this step.
       resources:
         value: "{name: nodes}"
         called: mapping of resources to nodes
@@ -1925,6 +1948,60 @@ mappings:
         examples: [false]
         manual: |
           Whether two parts of the cluster are quorate at the same time.
+      always:
+        value: always
+        called: mapping
+        says: What must hold at every moment of the step; beside a `repeat`, of all its steps. A failure names the first moment and how long the violation lasted.
+        examples: [{quorate: {1: true}}]
+        manual: |
+          What must hold at every moment of the step; beside a
+          .Cm repeat ,
+          of all its steps.
+          It takes
+          .Cm quorate , members , info , split_brain
+          and
+          .Cm resources .
+          A node that is down is not quorate, has no members and answers no getinfo.
+          A failure names the first moment and how long the violation lasted.
+      within:
+        value: duration
+        says: The other keys become true at most so long after the step began, and are still true at its end. The step waits for them.
+        examples: [10s]
+        manual: |
+          The other keys become true at most so long after the step began, and are still true at its end.
+          The step waits for them, for
+          .Cm output
+          and
+          .Cm exit
+          too, unless the next step has a time of its own.
+          A failure says how long it took; to find that out, the step waits up to a minute longer.
+
+  always:
+    title: always
+    says: What must hold at every moment.
+    rules: {minProperties: 1}
+    keys:
+      quorate:
+        value: "{nodes: switch}"
+        says: "By node: is the node quorate? One that is down is not, even during its own `restart`. `all` is every node that was started and not stopped, as of each step."
+        examples: [{1: true, 2: true}]
+      members:
+        value: "{nodes: idList}"
+        says: "By node: the members of its ring. A node that is down has none."
+        examples: [{1: [1, 2, 3]}]
+      info:
+        value: "{node: info | [info]}"
+        says: "By node: what getinfo answers there. A node that is down gives no answer, which is a violation."
+        examples: [{1: {quorum: 2}}]
+      split_brain:
+        value: boolean
+        says: Whether two parts of the cluster are quorate at once. While rings change, two quorate nodes count only if neither has the other as a member.
+        examples: [false]
+      resources:
+        value: "{name: nodes}"
+        says: "By resource of Pacemaker: the nodes that the resource runs on."
+        examples: [{service: [3]}]
+        group: Real programs
 
   info_keys: # in the order of enum info_field
     says: The fields of struct votequorum_info.

@@ -27,7 +27,15 @@ struct scenario_program {
 	const char *const *variables; /* NAME=VALUE, besides those that there are; NULL behind the last */
 	const char *folder;           /* where it begins; NULL: in the folder of the scenario file */
 	const char *user;             /* whom it runs as on its node; NULL: whoever runs votesim */
+	uint64_t timeout_ns;          /* of a command, in virtual time; 0: COMMAND_TIMEOUT_NS */
 };
+
+#define COMMAND_TIMEOUT_NS 600000000000ull /* 10 minutes */
+
+static inline uint64_t command_timeout_ns(const struct scenario_program *program)
+{
+	return program->timeout_ns ? program->timeout_ns : COMMAND_TIMEOUT_NS;
+}
 
 /* Three words, the last a number? */
 bool program_is_duration(const char *text);

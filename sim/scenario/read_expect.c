@@ -55,19 +55,21 @@ static int by_node(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
-/* `all` stands for the nodes that the script has running here and that are not named beside it. */
+/* `all` stands for the nodes that the script has running here and that are not named beside it. In the top-level
+ * `always` these change from step to step, so the checker decides. */
 static uint32_t add_all(struct reader *reader, const struct tree *key, const struct node_truth *truth,
 			const bool *named, struct node_truth *to)
 {
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < reader->scenario->node_count; i++) {
-		if (!reader->running[i] || named[i])
+		if ((!reader->running[i] && !reader->spans_steps) || named[i])
 			continue;
 		to[count] = *truth;
+		to[count].if_started = reader->spans_steps;
 		to[count++].node = i;
 	}
-	if (count == 0)
+	if (count == 0 && !reader->spans_steps)
 		mistake(&reader->reading, key->at, "all: no node is running here");
 	return count;
 }
@@ -470,6 +472,80 @@ static void read_logs(struct reader *reader, const struct tree *tree, struct exp
 	expect->logs = logs;
 }
 
+/* ---- always, within ------------------------------------------------------------------------ */
+
+#define CONDITION_KEYS "quorate, members, info, split_brain or resources"
+
+/* The keys that describe the cluster at one moment. */
+static void read_conditions(struct reader *reader, const struct fields *fields, struct expectation *expect)
+{
+	const struct field *given;
+
+	if ((given = field(fields, "quorate")) != NULL)
+		expect->quorate_count = read_truths(reader, given->tree, "quorate", &expect->quorate);
+	if ((given = field(fields, "members")) != NULL)
+		expect->members_count = read_truths(reader, given->tree, "members", &expect->members);
+	if ((given = field(fields, "info")) != NULL)
+		read_infos(reader, given->tree, expect);
+	if ((given = field(fields, "resources")) != NULL)
+		read_resources(reader, given->tree, expect);
+	if ((given = field(fields, "split_brain")) != NULL) {
+		expect->has_split_brain = true;
+		expect->split_brain = given->number != 0;
+		expect->split_brain_at = given->tree->at;
+	}
+}
+
+static const struct expectation *read_always(struct reader *reader, const struct tree *tree)
+{
+	struct expectation *always = take(&reader->reading, 1, sizeof(*always));
+	struct fields fields;
+
+	if (tree->kind != TREE_MAP && !tree_is_null(tree))
+		expected(reader, tree, "always", "a mapping such as {split_brain: false}");
+	for (uint32_t i = 0; i < tree->count; i++) {
+		const struct tree *key = tree->items[2 * i];
+
+		if (vocabulary_has(&words_expect, key->text) && !vocabulary_has(&words_always, key->text))
+			mistake(&reader->reading, key->at,
+				"always: '%s' is not a state of the cluster: write it directly under a step's "
+				"'expect'; "
+				"'always' takes " CONDITION_KEYS,
+				key->text);
+	}
+	always->at = tree->at;
+	if (tree->count > 0) {
+		fields_read(reader, &words_always, tree, &fields);
+		read_conditions(reader, &fields, always);
+	}
+	if (!expectation_can_come_true(always))
+		mistake(&reader->reading, tree->at, "always: nothing is expected: give it " CONDITION_KEYS);
+	return always;
+}
+
+static void read_within(struct reader *reader, const struct field *within, struct step *step)
+{
+	struct expectation *expect = &step->expect;
+
+	if (!expectation_can_come_true(expect))
+		mistake(&reader->reading, within->tree->at,
+			"within: nothing is expected to become true: add a key such as quorate, members, output or "
+			"exit beside it");
+	expect->within_at = within->tree->at;
+	expect->within_ns = within->number;
+	if (step->verb == VERB_RUN)
+		allow_command(reader, step, expect->within_ns);
+}
+
+void read_top_always(struct reader *reader, const struct tree *tree)
+{
+	struct step *first = (struct step *)(uintptr_t)reader->scenario->steps;
+
+	reader->takes_server = false;
+	reader->spans_steps = true;
+	first->always_after = read_always(reader, tree);
+}
+
 void read_expect(struct reader *reader, const struct tree *tree, struct step *step)
 {
 	struct expectation *expect = &step->expect;
@@ -480,12 +556,7 @@ void read_expect(struct reader *reader, const struct tree *tree, struct step *st
 	if (tree->count == 0)
 		mistake(&reader->reading, tree->at, "expect: nothing is expected");
 	expect->at = tree->at;
-	if ((given = field(&fields, "quorate")) != NULL)
-		expect->quorate_count = read_truths(reader, given->tree, "quorate", &expect->quorate);
-	if ((given = field(&fields, "members")) != NULL)
-		expect->members_count = read_truths(reader, given->tree, "members", &expect->members);
-	if ((given = field(&fields, "info")) != NULL)
-		read_infos(reader, given->tree, expect);
+	read_conditions(reader, &fields, expect);
 	if (field(&fields, "callbacks") != NULL || field(&fields, "callbacks_include") != NULL)
 		read_callbacks(reader, &fields, expect);
 	if ((given = field(&fields, "reply")) != NULL)
@@ -498,17 +569,14 @@ void read_expect(struct reader *reader, const struct tree *tree, struct step *st
 		read_outputs(reader, given->tree, step);
 	if ((given = field(&fields, "exit")) != NULL)
 		read_exits(reader, given->tree, step);
-	if ((given = field(&fields, "resources")) != NULL)
-		read_resources(reader, given->tree, step);
 	if ((given = field(&fields, "never_twice")) != NULL)
 		read_never_twice(reader, given->tree, step);
 	if ((given = field(&fields, "never_stale")) != NULL)
 		read_never_stale(reader, given->tree, step);
 	if ((given = field(&fields, "away")) != NULL)
 		read_away(reader, given->tree, step);
-	if ((given = field(&fields, "split_brain")) != NULL) {
-		expect->has_split_brain = true;
-		expect->split_brain = given->number != 0;
-		expect->split_brain_at = given->tree->at;
-	}
+	if ((given = field(&fields, "always")) != NULL)
+		expect->always = read_always(reader, given->tree);
+	if ((given = field(&fields, "within")) != NULL)
+		read_within(reader, given, step);
 }

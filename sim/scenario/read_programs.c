@@ -1,6 +1,7 @@
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_programs.h"
 
+#include <ctype.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -187,6 +188,15 @@ static uint32_t find_program(struct reader *reader, const struct tree *name)
 	mistake_word(&reader->reading, name->at, "program", name->text, words, count);
 }
 
+static uint64_t read_timeout(struct reader *reader, const struct field *timeout)
+{
+	if (timeout == NULL)
+		return 0;
+	if (timeout->number == 0)
+		mistake(&reader->reading, timeout->tree->at, "timeout: it cannot be 0: write a duration such as 2h");
+	return timeout->number;
+}
+
 void read_run_step(struct reader *reader, const struct tree *value, struct step *step)
 {
 	struct scenario_program *program;
@@ -206,13 +216,24 @@ void read_run_step(struct reader *reader, const struct tree *value, struct step 
 	reader->takes_server = reader->names_program_node = false;
 	program->arguments = read_arguments(reader, field(&fields, "command")->tree, "command");
 	program->user = read_user(reader, field(&fields, "user"));
+	program->timeout_ns = read_timeout(reader, field(&fields, "timeout"));
 	step->program = reader->scenario->program_count - 1;
+}
+
+void allow_command(struct reader *reader, const struct step *step, uint64_t within_ns)
+{
+	struct scenario_program *program =
+		(struct scenario_program *)(uintptr_t)&reader->scenario->programs[step->program];
+
+	if (program->name == NULL && program->timeout_ns == 0 && within_ns > COMMAND_TIMEOUT_NS)
+		program->timeout_ns = within_ns;
 }
 
 /* ---- resources that fail ---- */
 
 /* A step "fail" is a command for the stand-ins: sim/programs/agent/action_orders.c. */
 #define FAILER "votesim-agent"
+#define FAILER_TIMEOUT_NS (6 * COMMAND_TIMEOUT_NS) /* it waits for a monitor, whose interval may be long */
 
 static const char *read_times(struct reader *reader, const struct field *times)
 {
@@ -269,6 +290,7 @@ void read_fail_step(struct reader *reader, const struct tree *value, struct step
 	arguments[4] = times;
 	arguments[5] = "wait"; /* the step lasts until a monitor has found it */
 	program->arguments = arguments;
+	program->timeout_ns = FAILER_TIMEOUT_NS;
 	step->verb = VERB_RUN;
 	step->program = reader->scenario->program_count - 1;
 }
@@ -417,6 +439,17 @@ void read_outputs(struct reader *reader, const struct tree *tree, struct step *s
 	step->expect.outputs = outputs;
 }
 
+static uint32_t read_status(struct reader *reader, const struct tree *tree)
+{
+	if (tree->kind != TREE_SCALAR || !isalpha((unsigned char)tree->text[0]))
+		return (uint32_t)read_number(reader, tree, "exit", 0, 255);
+	if (strcmp(tree->text, "any") == 0)
+		return STATUS_ANY;
+	if (strcmp(tree->text, "running") != 0)
+		expected(reader, tree, "exit", "a number from 0 to 255, any or running");
+	return STATUS_RUNNING;
+}
+
 void read_exits(struct reader *reader, const struct tree *tree, struct step *step)
 {
 	uint32_t count = tree->kind == TREE_MAP ? tree->count : 1;
@@ -424,13 +457,11 @@ void read_exits(struct reader *reader, const struct tree *tree, struct step *ste
 
 	if (tree->kind != TREE_MAP) {
 		need_run(reader, tree, step, "exit", "{agent: 0}");
-		exits[0] = (struct exit_pattern){tree->at, step->program,
-						 (uint32_t)read_number(reader, tree, "exit", 0, 255)};
+		exits[0] = (struct exit_pattern){tree->at, step->program, read_status(reader, tree)};
 	}
 	for (uint32_t i = 0; tree->kind == TREE_MAP && i < count; i++)
-		exits[i] =
-			(struct exit_pattern){tree->items[2 * i]->at, find_program(reader, tree->items[2 * i]),
-					      (uint32_t)read_number(reader, tree->items[2 * i + 1], "exit", 0, 255)};
+		exits[i] = (struct exit_pattern){tree->items[2 * i]->at, find_program(reader, tree->items[2 * i]),
+						 read_status(reader, tree->items[2 * i + 1])};
 	step->expect.exit_count = count;
 	step->expect.exits = exits;
 }
@@ -442,7 +473,7 @@ static void need_pacemaker(struct reader *reader, const struct tree *tree, const
 			"%s: no Pacemaker runs here: add 'pacemaker: {cib: FILE}' to the scenario", key);
 }
 
-void read_resources(struct reader *reader, const struct tree *tree, struct step *step)
+void read_resources(struct reader *reader, const struct tree *tree, struct expectation *expect)
 {
 	struct resource_pattern *resources = take(&reader->reading, tree->count + 1, sizeof(*resources));
 
@@ -453,8 +484,8 @@ void read_resources(struct reader *reader, const struct tree *tree, struct step 
 		resources[i].name = read_one_line(reader, tree->items[2 * i], "resources");
 		resources[i].nodes = read_nodes(reader, tree->items[2 * i + 1], "resources");
 	}
-	step->expect.resource_count = tree->count;
-	step->expect.resources = resources;
+	expect->resource_count = tree->count;
+	expect->resources = resources;
 }
 
 /* {max: 30s}, or by resource: {database: {max: 30s}} */
@@ -555,6 +586,15 @@ static const struct scenario_client *with_real_clients(const struct scenario *fr
 	return clients;
 }
 
+/* With room for the step of scenario_await_added(), and behind it for that step's expectation. */
+static struct step *with_room_to_wait(const struct scenario *from)
+{
+	struct step *steps = allocate(1, (from->step_count + 1) * sizeof(*steps) + sizeof(struct exit_pattern));
+
+	memcpy(steps, from->steps, from->step_count * sizeof(*steps));
+	return steps;
+}
+
 void scenario_add_program(const struct scenario *from, const struct scenario_program *program, struct scenario *to)
 {
 	struct scenario_program *programs = allocate(from->program_count + 1, sizeof(*programs));
@@ -565,10 +605,28 @@ void scenario_add_program(const struct scenario *from, const struct scenario_pro
 	programs[to->program_count++] = *program;
 	to->programs = programs;
 	to->clients = with_real_clients(from, program->node, &to->client_count);
+	to->steps = with_room_to_wait(from);
+}
+
+void scenario_await_added(struct scenario *scenario, uint64_t limit_ns)
+{
+	struct step *step = (struct step *)(uintptr_t)&scenario->steps[scenario->step_count++];
+	struct exit_pattern *ends = (struct exit_pattern *)(void *)(step + 1);
+	const struct position at = scenario->at;
+
+	*ends = (struct exit_pattern){at, scenario->program_count - 1, STATUS_ANY};
+	*step = (struct step){
+		.verb = VERB_WAIT,
+		.at = at,
+		.name = "wait until the program exits",
+		.settle = true,
+		.expect = {.at = at, .exit_count = 1, .exits = ends, .within_at = at, .within_ns = limit_ns},
+	};
 }
 
 void scenario_free_added(struct scenario *scenario)
 {
 	free((void *)(uintptr_t)scenario->programs);
 	free((void *)(uintptr_t)scenario->clients);
+	free((void *)(uintptr_t)scenario->steps);
 }

@@ -106,19 +106,12 @@ static _Noreturn void refuse_text(struct reader *reader, const struct tree *tree
 		       size + 2 + strlen(rest)));
 }
 
-static bool is_word(const struct vocabulary *words, const char *text)
-{
-	for (uint32_t i = 0; i < words->count; i++)
-		if (strcmp(words->words[i].name, text) == 0)
-			return true;
-	return false;
-}
-
 /* The first key of the mapping that belongs to the call, and not to a step. */
 static const struct tree *key_of_call(const struct tree *map, const struct vocabulary *call)
 {
 	for (uint32_t i = 0; map->kind == TREE_MAP && i < map->count; i++)
-		if (!is_word(&words_step, map->items[2 * i]->text) && is_word(call, map->items[2 * i]->text))
+		if (!vocabulary_has(&words_step, map->items[2 * i]->text) &&
+		    vocabulary_has(call, map->items[2 * i]->text))
 			return map->items[2 * i];
 	return NULL;
 }
@@ -218,7 +211,7 @@ static void follow_machines(struct reader *reader, const struct step *step)
 static void refuse_since_begin(struct reader *reader, const struct tree *expect)
 {
 	static const char *const keys[] = {"callbacks", "callbacks_include", "log",         "refused", "output",
-					   "away",      "never_twice",       "never_stale", "reply"};
+					   "away",      "never_twice",       "never_stale", "reply",   "within"};
 
 	for (size_t i = 0; expect->kind == TREE_MAP && i < sizeof keys / sizeof *keys; i++)
 		if (tree_get(expect, keys[i]) != NULL)

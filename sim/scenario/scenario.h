@@ -188,6 +188,7 @@ struct node_truth { /* quorate, members by node */
 	struct position at;
 	uint32_t node;
 	bool quorate;
+	bool if_started; /* `all` in the top-level `always`: it applies while the steps have the node running */
 	uint32_t count;
 	const uint32_t *members; /* nodeids, ascending */
 };
@@ -226,10 +227,13 @@ struct output_pattern { /* lines of a program since the step began, others may s
 	const char *const *lines; /* of each a part; blanks count as one */
 };
 
+#define STATUS_ANY 256u     /* `exit: any`: it has ended */
+#define STATUS_RUNNING 257u /* `exit: running`: it has not */
+
 struct exit_pattern {
 	struct position at;
 	uint32_t program;
-	uint32_t status;
+	uint32_t status; /* or one of the two above */
 };
 
 struct resource_pattern {
@@ -275,7 +279,18 @@ struct expectation {
 	bool has_split_brain;
 	bool split_brain;
 	struct position split_brain_at;
+	const struct expectation *always; /* only quorate, members, info, split_brain and resources; NULL: none */
+	struct position within_at;        /* line 0: no `within` */
+	uint64_t within_ns;
 };
+
+/* Is there a key that `within` can wait for? */
+static inline bool expectation_can_come_true(const struct expectation *expect)
+{
+	return expect->quorate_count || expect->members_count || expect->info_count || expect->callbacks_count ||
+	       expect->refused_count || expect->log_count || expect->output_count || expect->exit_count ||
+	       expect->resource_count || expect->reply.at.line || expect->has_split_brain;
+}
 
 struct injected;
 
@@ -365,6 +380,9 @@ struct step {
 	int signal;
 
 	struct expectation expect;
+	/* The top-level `always`, kept in the first step: it holds from the end of that step on, and a search that
+	 * replaces the steps must not inherit it. NULL: none. */
+	const struct expectation *always_after;
 };
 
 /* Is the server in this group of a partition? */
@@ -498,6 +516,9 @@ static inline bool scenario_has_knet(const struct scenario *scenario)
 }
 /* The same scenario with one real program more; both outlive `to`, which scenario_free_added() ends. */
 void scenario_add_program(const struct scenario *from, const struct scenario_program *program, struct scenario *to);
+/* Appends a step to a result of scenario_add_program(): it waits for the added program to exit, with any status, and
+ * fails if that takes longer than limit_ns. */
+void scenario_await_added(struct scenario *scenario, uint64_t limit_ns);
 void scenario_free_added(struct scenario *scenario);
 /* Do real programs take part in it? */
 bool scenario_has_programs(const struct scenario *scenario);

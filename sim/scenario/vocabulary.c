@@ -197,3 +197,11 @@ void scenario_dump_vocabulary(FILE *to)
 	dump_core_names(to);
 	fprintf(to, "}}\n");
 }
+
+bool vocabulary_has(const struct vocabulary *words, const char *text)
+{
+	for (uint32_t i = 0; i < words->count; i++)
+		if (strcmp(words->words[i].name, text) == 0)
+			return true;
+	return false;
+}

@@ -43,7 +43,7 @@ struct vocabulary {
 extern const struct vocabulary words_scenario, words_cluster, words_node, words_quorum, words_device, words_net,
 	words_heuristics, words_totem, words_network, words_choices, words_repeat, words_start, words_stop,
 	words_crash, words_restart, words_link, words_reload, words_program, words_run, words_fail, words_pacemaker,
-	words_away, words_fault, words_kill, words_inject, words_expect, words_info, words_reply,
+	words_away, words_fault, words_kill, words_inject, words_expect, words_always, words_info, words_reply,
 	words_nodelist_callback, words_quorum_callback, words_expected_votes_callback, words_ring, words_outcome;
 
 /* The keys of a step: verbs and what modifies them. */
@@ -71,5 +71,7 @@ bool name_value(const struct names *names, const char *text, uint32_t *value);
 
 /* Everything above as one JSON object. */
 void scenario_dump_vocabulary(FILE *to);
+
+bool vocabulary_has(const struct vocabulary *words, const char *text);
 
 #endif

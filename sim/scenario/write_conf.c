@@ -162,7 +162,7 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 	char *text = NULL;
 
 	writer.to = open_memstream(&text, size);
-	ALWAYS(writer.to != NULL);
+	ALWAYS_GETS(writer.to != NULL);
 	if (scenario->conf != NULL && reload == 0) {
 		fputs(scenario->conf->text, writer.to);
 	} else if (conf.config != NULL) {
@@ -179,6 +179,6 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 		put_quorum(&writer, &conf);
 		put_nodelist(&writer, scenario, conf.config);
 	}
-	ALWAYS(fclose(writer.to) == 0);
+	ALWAYS_GETS(fclose(writer.to) == 0);
 	return text;
 }

@@ -6,26 +6,52 @@
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_programs.h"
 
-static void write_truths(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
+/* NULL: it is part of an `all` that has been written. */
+static const char *truth_key(const struct scenario *scenario, const struct node_truth *truth, bool *has_all,
+			     char key[NODE_ROOM])
 {
-	char key[NODE_ROOM];
+	if (!truth->if_started)
+		return node_called(scenario, truth->node, key);
+	if (*has_all)
+		return NULL;
+	*has_all = true;
+	return "all";
+}
 
-	if (expect->quorate_count) {
-		yaml_open(yaml, "quorate", '{');
-		for (uint32_t i = 0; i < expect->quorate_count; i++)
-			yaml_bool(yaml, node_called(scenario, expect->quorate[i].node, key),
-				  expect->quorate[i].quorate);
-		yaml_close(yaml, '}');
+static void write_quorate(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
+{
+	char id[NODE_ROOM];
+	bool has_all = false;
+
+	if (!expect->quorate_count)
+		return;
+	yaml_open(yaml, "quorate", '{');
+	for (uint32_t i = 0; i < expect->quorate_count; i++) {
+		const char *key = truth_key(scenario, &expect->quorate[i], &has_all, id);
+
+		if (key)
+			yaml_bool(yaml, key, expect->quorate[i].quorate);
 	}
+	yaml_close(yaml, '}');
+}
+
+static void write_members(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
+{
+	char id[NODE_ROOM];
+	bool has_all = false;
+
 	if (!expect->members_count)
 		return;
 	yaml_open(yaml, "members", '{');
 	for (uint32_t i = 0; i < expect->members_count; i++) {
 		const struct node_truth *truth = &expect->members[i];
+		const char *key = truth_key(scenario, truth, &has_all, id);
 
-		yaml_open(yaml, node_called(scenario, truth->node, key), '[');
+		if (!key)
+			continue;
+		yaml_open(yaml, key, '[');
 		for (uint32_t j = 0; j < truth->count; j++)
-			yaml_word(yaml, NULL, nodeid_called(scenario, truth->members[j], key));
+			yaml_word(yaml, NULL, nodeid_called(scenario, truth->members[j], id));
 		yaml_close(yaml, ']');
 	}
 	yaml_close(yaml, '}');
@@ -208,12 +234,12 @@ static void write_logs(struct yaml *yaml, const struct scenario *scenario, const
 	yaml_close(yaml, '}');
 }
 
-void write_expect(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
+static void write_keys(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
 {
 	char key[NODE_ROOM];
 
-	yaml_open(yaml, "expect", '{');
-	write_truths(yaml, scenario, expect);
+	write_quorate(yaml, scenario, expect);
+	write_members(yaml, scenario, expect);
 	write_info(yaml, scenario, expect);
 	write_callbacks(yaml, scenario, expect, false);
 	write_callbacks(yaml, scenario, expect, true);
@@ -229,5 +255,22 @@ void write_expect(struct yaml *yaml, const struct scenario *scenario, const stru
 	write_program_expect(yaml, scenario, expect);
 	if (expect->has_split_brain)
 		yaml_bool(yaml, "split_brain", expect->split_brain);
+}
+
+void write_always(struct yaml *yaml, const struct scenario *scenario, const struct expectation *always)
+{
+	yaml_open(yaml, "always", '{');
+	write_keys(yaml, scenario, always);
+	yaml_close(yaml, '}');
+}
+
+void write_expect(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
+{
+	yaml_open(yaml, "expect", '{');
+	if (expect->always)
+		write_always(yaml, scenario, expect->always);
+	if (expect->within_at.line)
+		yaml_duration(yaml, "within", expect->within_ns);
+	write_keys(yaml, scenario, expect);
 	yaml_close(yaml, '}');
 }

@@ -7,5 +7,6 @@
 
 /* "expect: {...}" */
 void write_expect(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect);
+void write_always(struct yaml *yaml, const struct scenario *scenario, const struct expectation *always);
 
 #endif

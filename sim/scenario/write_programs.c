@@ -14,7 +14,7 @@ static char *key_of(const char *name)
 	size_t size;
 	FILE *to = open_memstream(&key, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	yaml_put_text(name, to);
 	fclose(to);
 	return key;
@@ -146,6 +146,8 @@ void write_program_step(struct yaml *yaml, const struct scenario *scenario, cons
 		write_texts(yaml, "command", program->arguments);
 		if (program->user)
 			yaml_text(yaml, "user", program->user);
+		if (program->timeout_ns)
+			yaml_duration(yaml, "timeout", program->timeout_ns);
 		yaml_close(yaml, '}');
 	}
 }
@@ -171,17 +173,31 @@ static void write_outputs(struct yaml *yaml, const struct scenario *scenario, co
 		yaml_close(yaml, '}');
 }
 
+/* NULL: it is a number. */
+static const char *status_word(uint32_t status)
+{
+	return status == STATUS_ANY ? "any" : status == STATUS_RUNNING ? "running" : NULL;
+}
+
+static void write_status(struct yaml *yaml, const char *key, uint32_t status)
+{
+	if (status_word(status))
+		yaml_word(yaml, key, status_word(status));
+	else
+		yaml_number(yaml, key, status);
+}
+
 static void write_exits(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
 {
 	if (!scenario->programs[expect->exits[0].program].name) {
-		yaml_number(yaml, "exit", expect->exits[0].status);
+		write_status(yaml, "exit", expect->exits[0].status);
 		return;
 	}
 	yaml_open(yaml, "exit", '{');
 	for (uint32_t i = 0; i < expect->exit_count; i++) {
 		char *key = key_of(scenario->programs[expect->exits[i].program].name);
 
-		yaml_number(yaml, key, expect->exits[i].status);
+		write_status(yaml, key, expect->exits[i].status);
 		free(key);
 	}
 	yaml_close(yaml, '}');
@@ -283,6 +299,8 @@ void dump_programs(struct json *json, const struct scenario *scenario)
 			json_text(json, "folder", program->folder);
 			if (program->user != NULL)
 				json_text(json, "user", program->user);
+			if (program->timeout_ns)
+				json_number(json, "timeout_ns", program->timeout_ns);
 			json_close(json, '}');
 		}
 		json_close(json, ']');
@@ -342,7 +360,10 @@ void dump_program_expect(struct json *json, const struct scenario *scenario, con
 			json_open(json, "exit", '[');
 		json_open(json, NULL, '{');
 		json_number(json, "program", expect->exits[i].program);
-		json_number(json, "status", expect->exits[i].status);
+		if (status_word(expect->exits[i].status))
+			json_text(json, "status", status_word(expect->exits[i].status));
+		else
+			json_number(json, "status", expect->exits[i].status);
 		json_close(json, '}');
 	}
 	if (expect->exit_count)

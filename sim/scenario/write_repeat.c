@@ -45,10 +45,10 @@ static char *round_text(const struct scenario_writing *writing, uint32_t from, u
 	size_t size = 0;
 
 	apart.yaml.to = open_memstream(&text, &size);
-	ALWAYS(apart.yaml.to != NULL);
+	ALWAYS_GETS(apart.yaml.to != NULL);
 	apart.indent += 6;
 	write_steps(&apart, from, to, round_of(&writing->scenario->steps[from], repeat));
-	ALWAYS(fclose(apart.yaml.to) == 0);
+	ALWAYS_GETS(fclose(apart.yaml.to) == 0);
 	return text;
 }
 
@@ -69,7 +69,8 @@ static bool write_repeat(struct scenario_writing *writing, uint32_t from, uint32
 		free(text);
 		times++;
 	}
-	alike = alike && times > 1;
+	/* `always` beside a repeat covers all its steps, so even a single round stays a repeat */
+	alike = alike && (times > 1 || (next < to && writing->scenario->steps[next].expect.always));
 	if (alike)
 		fprintf(writing->yaml.to, "%*s- repeat:\n%*stimes: %u\n%*ssteps:\n%s", (int)writing->indent, "",
 			(int)writing->indent + 4, "", times, (int)writing->indent + 4, "", first);

@@ -10,6 +10,7 @@
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
 #include "sim/scenario/vocabulary.h"
+#include "sim/scenario/write_expect.h"
 #include "sim/scenario/write_programs.h"
 #include "sim/scenario/writer.h"
 
@@ -444,6 +445,11 @@ static void write_head(struct scenario_writing *writing)
 	write_totem_line(writing);
 	write_network(writing);
 	write_programs(&writing->yaml, scenario);
+	if (scenario->step_count && scenario->steps[0].always_after) {
+		writing->yaml.comma = false;
+		write_always(&writing->yaml, scenario, scenario->steps[0].always_after);
+		fputc('\n', to);
+	}
 }
 
 /* ---- reload --------------------------------------------------------------------------- */

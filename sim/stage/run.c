@@ -74,7 +74,7 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	}
 	result->hazards += verdict.kind == VERDICT_HAZARD;
 	result->warnings += verdict.kind == VERDICT_WARNING;
-	if (result->strict)
+	if (result->strict && !(verdict.kind == VERDICT_HAZARD && hazard_is_expected(run->scenario, &verdict)))
 		apply_strict(&verdict);
 	result->failures += verdict_fails(&verdict);
 	result->findings += verdict.kind == VERDICT_FINDING;
@@ -298,6 +298,7 @@ static void open_stage(struct run *run, const struct run_options *options)
 								     .observe = run->watching[i].watcher->observe,
 								     .sees = run->watching[i].watcher->sees};
 	stage_open(&run->stage, &plan);
+	run->stage.judge.warns = true;
 }
 
 static void set_up(struct run *run, const struct run_options *options)

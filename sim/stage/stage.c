@@ -15,6 +15,21 @@ static void add_judge(struct stage *stage, check_report *report, void *ctx)
 	stage_observe(stage, check_observe(&stage->judge));
 }
 
+static void ignore_verdict(void *ctx, const struct verdict *verdict)
+{
+	(void)ctx;
+	(void)verdict;
+}
+
+/* A step with `within` ends when the checker says so: without one it would be another run. */
+static bool needs_checker(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].expect.within_at.line)
+			return true;
+	return false;
+}
+
 void stage_open(struct stage *stage, const struct stage_plan *plan)
 {
 	stage->scenario = plan->scenario;
@@ -27,6 +42,8 @@ void stage_open(struct stage *stage, const struct stage_plan *plan)
 		stage_observe(stage, plan->observers[i]);
 	if (plan->report)
 		add_judge(stage, plan->report, plan->ctx);
+	else if (needs_checker(plan->scenario))
+		add_judge(stage, ignore_verdict, NULL);
 }
 
 void stage_close(struct stage *stage)

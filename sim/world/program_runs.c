@@ -10,7 +10,7 @@ enum program_phase { PROGRAM_NEW, PROGRAM_ASKED /* to start */, PROGRAM_RUNS, PR
 enum node_stop { STOP_NONE, STOP_ASKED = 1, STOP_WIPES = 2, STOP_GRANTED = 4 };
 
 struct places { /* what does not change: where things lie in the block */
-	size_t programs_at, nodes_at, resources_at;
+	size_t limits_at, programs_at, nodes_at, resources_at;
 };
 
 struct program_state {
@@ -48,6 +48,14 @@ static struct program_state *program_of(const struct world *world, uint32_t prog
 	return (struct program_state *)(void *)(world->block + places->programs_at) + program;
 }
 
+/* When a command that runs reaches its time limit. */
+static uint64_t *limit_of(const struct world *world, uint32_t program)
+{
+	const struct places *places = participant_own(world, &real_programs);
+
+	return (uint64_t *)(void *)(world->block + places->limits_at) + program;
+}
+
 static struct node_programs *on_node(const struct world *world, uint32_t node)
 {
 	const struct places *places = participant_own(world, &real_programs);
@@ -62,6 +70,8 @@ static size_t programs_join(struct world *world, size_t at, void **own)
 	if (!scenario_has_programs(world->scenario))
 		return at;
 	places = allocate(1, sizeof *places);
+	places->limits_at = at;
+	at += world->scenario->program_count * sizeof(uint64_t);
 	places->programs_at = at;
 	at += world->scenario->program_count * sizeof(struct program_state);
 	places->nodes_at = at;
@@ -127,6 +137,17 @@ static bool is_awaited(const struct world *world, uint32_t program)
 		return true;
 	return phase == PROGRAM_RUNS &&
 	       (world->scenario->programs[program].name == NULL || state_of(world)->script.phase >= SCRIPT_ENDS);
+}
+
+uint64_t commands_limit_ns(const struct world *world)
+{
+	uint64_t first_ns = NEVER_NS;
+
+	for (uint32_t i = 0; i < world->scenario->program_count; i++)
+		if (!world->scenario->programs[i].name && program_of(world, i)->phase == PROGRAM_RUNS &&
+		    *limit_of(world, i) < first_ns)
+			first_ns = *limit_of(world, i);
+	return first_ns;
 }
 
 static bool programs_rest(const struct world *world)
@@ -385,6 +406,8 @@ static void programs_input(struct world *world, const struct incoming *input)
 	switch (input->kind) {
 	case IN_STARTED:
 		program_of(world, input->program)->phase = PROGRAM_RUNS;
+		*limit_of(world, input->program) =
+			state_of(world)->now_ns + command_timeout_ns(&world->scenario->programs[input->program]);
 		tell_of_program(world, OBSERVE_PROGRAM_STARTED, input);
 		break;
 	case IN_LINE:

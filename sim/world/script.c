@@ -13,6 +13,7 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
 #include "sim/world/lossy.h"
+#include "sim/world/playback.h"
 
 /* A cluster that is still busy after so much virtual time will not come to rest.
  * With thousands of nodes a single change of rings takes hours. */
@@ -20,6 +21,11 @@
 /* Pacemaker may fence a node, or start a service, again and again. */
 #define PACEMAKER_REST_NS (1800000 * SCENARIO_MS)
 #define GOES_ON_NS (600000 * SCENARIO_MS)
+/* A step waits this much longer than its `within`, so that a failure can say how long it did take. */
+#define OVERTIME_NS (60000 * SCENARIO_MS)
+/* Real daemons notify of quorum and membership, but have to be polled for the other fields of getinfo. */
+#define POLL_UNSETTLED_NS (100 * SCENARIO_MS)
+#define POLL_SETTLED_NS (1000 * SCENARIO_MS)
 
 static uint64_t changes_ns(const struct world *world)
 {
@@ -238,6 +244,64 @@ void script_act(struct world *world, uint32_t index, const struct step *step)
 	}
 }
 
+/* ---- always, within ---- */
+
+static bool is_sampled(const struct world *world)
+{
+	for (uint32_t i = 0; i < world->observer_count; i++)
+		if (world->observers[i].sample)
+			return true;
+	return false;
+}
+
+/* How long after its beginning the current step gives up on its `within`; 0: it has none. */
+static uint64_t patience_ns(const struct world *world)
+{
+	const struct expectation *expect = &step_of(world, state_of(world)->script.step)->expect;
+
+	return expect->within_at.line ? expect->within_ns + OVERTIME_NS : 0;
+}
+
+/* True: the step's `within` is not met yet, and the step waits for it. */
+static bool sample(const struct world *world)
+{
+	const struct state *state = state_of(world);
+	const struct observation now = {.step = state->script.step, .time_ns = world_now_ns(world)};
+	bool is_unmet = false;
+
+	for (uint32_t i = 0; i < world->observer_count; i++)
+		if (world->observers[i].sample)
+			is_unmet =
+				world->observers[i].sample(world->observers[i].ctx, &world->view, &now) || is_unmet;
+	return is_unmet && state->now_ns < state->script.began_ns + patience_ns(world);
+}
+
+static bool expects_info_over_time(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		const struct step *step = &scenario->steps[i];
+
+		if ((step->always_after && step->always_after->info_count) ||
+		    (step->expect.always && step->expect.always->info_count) ||
+		    (step->expect.within_at.line && step->expect.info_count))
+			return true;
+	}
+	return false;
+}
+
+static void poll_real_daemons(struct world *world)
+{
+	uint64_t now_ns = state_of(world)->now_ns;
+	uint64_t period_ns = world_at_rest(world) ? POLL_SETTLED_NS : POLL_UNSETTLED_NS;
+	uint64_t due_ns = state_of(world)->script.poll_ns;
+
+	if ((now_ns < due_ns && due_ns <= now_ns + period_ns) || !expects_info_over_time(world->scenario))
+		return;
+	(void)real_daemons_have_told(world);
+	state_of(world)->script.poll_ns = now_ns + period_ns;
+	event_push(world, now_ns + period_ns, (struct event){.kind = EVENT_UNTIL});
+}
+
 /* ---- when ---- */
 
 bool script_has_settled(struct world *world)
@@ -273,6 +337,8 @@ static void begin_step(struct world *world)
 	act_step(world, script->step);
 	if (step->verb == VERB_WAIT)
 		script_wait_until(world, state_of(world)->script.began_ns + step->wait_ns);
+	if (step->expect.within_at.line)
+		event_push(world, state_of(world)->now_ns + patience_ns(world), (struct event){.kind = EVENT_UNTIL});
 }
 
 /* Nodes start one after the other, each settled before the next. True: it has started one. */
@@ -313,7 +379,7 @@ static bool own_moment(const struct world *world, uint32_t index, uint64_t *time
 	const struct step *step = step_of(world, index);
 
 	if (step->has_at)
-		*time_ns = step->at_ns;
+		*time_ns = step->at_ns + playback_lag_ns(world);
 	else if (step->has_after)
 		*time_ns = state_of(world)->script.began_ns + step->after_ns;
 	else
@@ -321,12 +387,19 @@ static bool own_moment(const struct world *world, uint32_t index, uint64_t *time
 	return true;
 }
 
-/* For how long may a step wait until the cluster rests? */
+/* For how long may a step wait until the cluster rests? Time that the scenario itself allows is added. */
 static uint64_t rest_ns(const struct world *world)
 {
-	const struct scenario_pacemaker *pacemaker = world->scenario->pacemaker;
+	const struct scenario *scenario = world->scenario;
+	const struct scenario_pacemaker *pacemaker = scenario->pacemaker;
+	uint64_t timeout_ns = 0;
 
-	return !pacemaker ? REST_NS : pacemaker->goes_on ? GOES_ON_NS : PACEMAKER_REST_NS;
+	if (pacemaker && pacemaker->goes_on)
+		return GOES_ON_NS;
+	for (uint32_t i = 0; i < scenario->program_count; i++)
+		if (scenario->programs[i].timeout_ns > timeout_ns)
+			timeout_ns = scenario->programs[i].timeout_ns;
+	return (pacemaker ? PACEMAKER_REST_NS : REST_NS) + timeout_ns + patience_ns(world);
 }
 
 /* So long after the moment that it waited for it should have come to rest. */
@@ -380,15 +453,15 @@ static bool is_due(struct world *world, uint32_t index)
 }
 
 /* Is the step under way done, so that the next may begin? */
-static bool may_go_on(struct world *world)
+static bool may_go_on(struct world *world, bool awaits_within)
 {
 	uint32_t next = state_of(world)->script.step + 1;
 
 	if (!started(world) || !reached(world))
 		return false;
 	if (next == world->scenario->step_count)
-		return has_waited(world);
-	return is_due(world, next);
+		return !awaits_within && has_waited(world);
+	return !(awaits_within && step_of(world, next)->settle) && is_due(world, next);
 }
 
 static void finish_step(struct world *world)
@@ -462,13 +535,13 @@ static void tell_remarks(struct world *world, uint32_t index)
 		       "mended, each time others; here those that hear each other stay together");
 }
 
-static void end_step(struct world *world)
+static void end_step(struct world *world, bool is_last)
 {
 	struct script *script = &state_of(world)->script;
 
 	tell_remarks(world, script->step);
 	tell_step(world, OBSERVE_STEP_END);
-	if (script->step + 1 == world->scenario->step_count) {
+	if (is_last) {
 		script->phase = SCRIPT_ENDS;
 		if (!participants_end(world))
 			finish_step(world);
@@ -494,7 +567,7 @@ static void fall_asleep(struct world *world)
 	const struct script *script = &state_of(world)->script;
 	uint64_t most_ns = rest_ns(world);
 
-	if (world->outside.next || daemons_are_real(world) || !started(world))
+	if (daemons_are_real(world) || !started(world))
 		return;
 	if (world->lossy && world->lossy->calm_ns < most_ns)
 		most_ns = world->lossy->calm_ns;
@@ -504,14 +577,58 @@ static void fall_asleep(struct world *world)
 		world->sleep = (struct script_sleep){rest_due_ns(script) + most_ns, true};
 }
 
+/* Programs that poll in a loop never cause an event, so the world must be told when to look again. */
+static void limit_programs(struct world *world)
+{
+	uint64_t command_ns = commands_limit_ns(world);
+	uint64_t restless_ns =
+		rest_due_ns(&state_of(world)->script) + rest_ns(world) + changes_ns(world) + OVERTIME_NS;
+
+	state_of(world)->script.limit_ns = command_ns < restless_ns ? command_ns : restless_ns;
+}
+
+/* By a recording that has inputs left for this step. */
+static bool is_held(const struct world *world)
+{
+	return playback_is_on(world) && playback_holds_script(world);
+}
+
+static bool advance_step(struct world *world)
+{
+	const bool samples = is_sampled(world), awaits_within = samples && sample(world);
+	/* the checker reports it; later steps would only fail in its wake */
+	const bool has_timed_out = world->outside.next && state_of(world)->now_ns >= commands_limit_ns(world);
+
+	if (start_next(world))
+		return true;
+	if (is_held(world))
+		return false;
+	if (has_timed_out || may_go_on(world, awaits_within)) {
+		end_step(world, has_timed_out || state_of(world)->script.step + 1 == world->scenario->step_count);
+		return state_of(world)->script.phase != SCRIPT_OVER;
+	}
+	if (is_restless(world))
+		give_up(world);
+	else if (world->outside.next)
+		limit_programs(world);
+	else if (!samples)
+		fall_asleep(world);
+	if (samples && daemons_are_real(world))
+		poll_real_daemons(world);
+	return false;
+}
+
 /* True: the script did something. False: it waits for the next event, or is over. */
 bool script_advance(struct world *world)
 {
 	struct state *state = state_of(world);
 
 	world->sleep.until_ns = 0;
+	state->script.limit_ns = 0;
 	if (world->lossy)
 		lossy_note_rest(world);
+	if (state->script.phase != SCRIPT_DURING && is_held(world))
+		return false;
 	switch (state->script.phase) {
 	case SCRIPT_BEFORE:
 		if (world->scenario->step_count == 0)
@@ -522,17 +639,7 @@ bool script_advance(struct world *world)
 			begin_step(world);
 		return state_of(world)->script.phase != SCRIPT_OVER;
 	case SCRIPT_DURING:
-		if (start_next(world))
-			return true;
-		if (may_go_on(world)) {
-			end_step(world);
-			return state_of(world)->script.phase != SCRIPT_OVER;
-		}
-		if (is_restless(world))
-			give_up(world);
-		else
-			fall_asleep(world);
-		return false;
+		return advance_step(world);
 	case SCRIPT_ENDS:
 		if (participants_rest(world) || state->stuck != STUCK_NOT)
 			finish_step(world);

@@ -560,7 +560,7 @@ bool world_advance(struct world *world)
 		membership_go_on(world);
 		return true;
 	}
-	if (!script_sleeps(world) && !(playback_is_on(world) && playback_holds_script(world))) {
+	if (!script_sleeps(world)) {
 		if (script_advance(world))
 			return true;
 		if (state_of(world)->script.phase == SCRIPT_OVER)

@@ -65,15 +65,59 @@ static void keep_missed(const struct verdict *missed, struct expectation *expect
 	expect->has_split_brain = expect->has_split_brain && here(missed, expect->split_brain_at);
 }
 
+/* Of an `always` the condition that was violated; NULL: it is not there. `all` at the top level keeps its neighbours,
+ * which it would otherwise stand for. */
+static const struct expectation *only_violated(struct draft *draft, const struct verdict *missed,
+					       const struct expectation *always)
+{
+	struct expectation *left;
+
+	if (!always)
+		return NULL;
+	left = copy_draft(draft, always, 1, sizeof *left);
+	keep_missed(missed, left);
+	if ((left->quorate_count && left->quorate->if_started) || (left->members_count && left->members->if_started))
+		return always;
+	return expectation_can_come_true(left) ? left : NULL;
+}
+
+/* The `always` of a repeat or of a later bare `expect` moves to the step in which it was violated. */
+static void keep_missed_of_step(struct draft *draft, const struct verdict *missed)
+{
+	struct expectation *expect = &draft->steps[missed->step].expect;
+	const struct expectation *always = NULL;
+
+	draft->steps[0].always_after = only_violated(draft, missed, draft->steps[0].always_after);
+	for (uint32_t i = missed->step; i < draft->scenario.step_count && !always; i++)
+		always = only_violated(draft, missed, draft->steps[i].expect.always);
+	if (!here(missed, expect->within_at))
+		keep_missed(missed, expect);
+	if (!expectation_can_come_true(expect))
+		*expect = (struct expectation){.at = always ? always->at : (struct position){0}};
+	expect->always = always;
+}
+
+/* A bare `expect` covers what the steps before it leave unchecked, and `within` makes a step last longer. */
+static bool bears_on(const struct draft *draft, uint32_t step, uint32_t missed)
+{
+	uint32_t last = step;
+
+	while (last < missed && draft->steps[last + 1].verb == VERB_NONE)
+		last++;
+	return last == missed || draft->steps[step].expect.within_at.line;
+}
+
 void edit_only_missed(struct draft *draft, const struct verdict *verdict)
 {
+	keep_missed_of_step(draft, verdict);
 	draft->scenario.step_count = verdict->step + 1;
 	for (uint32_t i = 0; i < verdict->step; i++) {
 		struct step *step = &draft->steps[i];
 
+		if (bears_on(draft, i, verdict->step))
+			continue;
 		memset(&step->expect, 0, sizeof step->expect);
 		if (step->verb == VERB_NONE)
 			step->verb = VERB_WAIT; /* of no time: the moments of those behind it hang on it */
 	}
-	keep_missed(verdict, &draft->steps[verdict->step].expect);
 }

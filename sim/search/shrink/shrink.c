@@ -64,9 +64,9 @@ static bool adopt_smaller(struct shrinking *shrinking, const struct scenario *sc
 	size_t size;
 	FILE *file = open_memstream(&text, &size);
 
-	ALWAYS(file != NULL);
+	ALWAYS_GETS(file != NULL);
 	problem = scenario_write(scenario, NULL, file);
-	ALWAYS(fclose(file) == 0);
+	ALWAYS_GETS(fclose(file) == 0);
 	if (problem || scenario_parse(text, size, "shrunk", &set, message, sizeof message) != 0) {
 		free(text);
 		return false;
@@ -88,7 +88,7 @@ static bool accept_smaller(struct shrinking *shrinking, const struct cause *caus
 	if (shrinking->draft.scenario.choice_count <= CHOICES_WRITTEN)
 		return adopt_smaller(shrinking, &shrinking->draft.scenario);
 	shrinking->kept = realloc(shrinking->kept, (shrinking->kept_count + 1) * sizeof *shrinking->kept);
-	ALWAYS(shrinking->kept != NULL);
+	ALWAYS_GETS(shrinking->kept != NULL);
 	shrinking->kept[shrinking->kept_count++] = shrinking->draft;
 	shrinking->now = shrinking->draft.scenario;
 	shrinking->cause = *cause;

@@ -14,7 +14,7 @@ static void *take_draft_memory(struct draft *draft, size_t count, size_t size)
 	return memory;
 }
 
-static void *copy_draft(struct draft *draft, const void *from, size_t count, size_t size)
+void *copy_draft(struct draft *draft, const void *from, size_t count, size_t size)
 {
 	void *to = take_draft_memory(draft, count, size);
 
@@ -184,24 +184,43 @@ static void logs_without(const struct dropping *dropping, struct expectation *ex
 	expect->log_count = kept;
 }
 
-static bool expects_anything(const struct expectation *expect)
+/* Leaves what the reader accepts: no `within` alone, no empty `expect`. */
+static void tidy(struct expectation *expect)
 {
-	return expect->quorate_count || expect->members_count || expect->info_count || expect->callbacks_count ||
-	       expect->refused_count || expect->log_count || expect->reply.at.line || expect->has_split_brain;
+	if (expectation_can_come_true(expect))
+		return;
+	*expect = expect->always ? (struct expectation){.at = expect->at, .always = expect->always}
+				 : (struct expectation){0};
+}
+
+static void conditions_without(const struct dropping *dropping, struct expectation *expect)
+{
+	truths_without(dropping, &expect->quorate_count, &expect->quorate);
+	truths_without(dropping, &expect->members_count, &expect->members);
+	info_without(dropping, expect);
+}
+
+static const struct expectation *always_without(const struct dropping *dropping, const struct expectation *always)
+{
+	struct expectation *left;
+
+	if (!always)
+		return NULL;
+	left = copy_draft(dropping->draft, always, 1, sizeof *left);
+	conditions_without(dropping, left);
+	return expectation_can_come_true(left) ? left : NULL;
 }
 
 static void expect_without(const struct dropping *dropping, struct expectation *expect)
 {
 	if (!expect->at.line)
 		return;
-	truths_without(dropping, &expect->quorate_count, &expect->quorate);
-	truths_without(dropping, &expect->members_count, &expect->members);
-	info_without(dropping, expect);
+	conditions_without(dropping, expect);
 	callbacks_without(dropping, expect);
 	refused_without(dropping, expect);
 	logs_without(dropping, expect);
-	if (!expects_anything(expect))
-		memset(expect, 0, sizeof *expect);
+	expect->always = always_without(dropping, expect->always);
+	tidy(expect);
 }
 
 static bool uses_client(enum verb verb)
@@ -259,6 +278,7 @@ static bool step_without(const struct dropping *dropping, struct step *step)
 	bool had_nodes = step->nodes.count > 0;
 
 	expect_without(dropping, &step->expect);
+	step->always_after = always_without(dropping, step->always_after);
 	step->nodes = list_without(dropping, &step->nodes);
 	step->fails = list_without(dropping, &step->fails);
 	if (had_nodes && !step->nodes.count && !step->server)
@@ -318,7 +338,8 @@ static bool names_ids(const struct vq_config *config)
 
 static bool expects_ids(const struct expectation *expect)
 {
-	return expect->members_count || expect->info_count || expect->callbacks_count || expect->reply.at.line;
+	return expect &&
+	       (expect->members_count || expect->info_count || expect->callbacks_count || expect->reply.at.line);
 }
 
 static bool has_ids_elsewhere(const struct draft *draft)
@@ -331,7 +352,8 @@ static bool has_ids_elsewhere(const struct draft *draft)
 	for (uint32_t s = 0; s < scenario->step_count; s++) {
 		const struct step *step = &draft->steps[s];
 
-		if (expects_ids(&step->expect) || step->ring_given)
+		if (expects_ids(&step->expect) || expects_ids(step->expect.always) ||
+		    expects_ids(step->always_after) || step->ring_given)
 			return true;
 		for (uint32_t i = 0; step->verb == VERB_RELOAD && i < scenario->node_count; i++)
 			if (names_ids(step->configs[i]))
@@ -661,8 +683,7 @@ bool edit_expect(struct draft *draft, uint32_t number, uint32_t n)
 	default:
 		changed = SET(expect->reply.at.line, 0);
 	}
-	if (!expects_anything(expect))
-		memset(expect, 0, sizeof *expect);
+	tidy(expect);
 	if (draft->steps[number].verb == VERB_NONE && !expect->at.line) {
 		edit_drop_steps(draft, number, 1);
 		return draft->scenario.step_count > 0;

@@ -41,7 +41,7 @@ static void put_lines(int from)
 	size_t room = 0;
 	ssize_t size;
 
-	ALWAYS(lines != NULL);
+	ALWAYS_GETS(lines != NULL);
 	while ((size = getline(&line, &room, lines)) > 0) {
 		line[size - (line[size - 1] == '\n')] = '\0';
 		put_printable_first(stdout, line);
@@ -60,8 +60,8 @@ static int begin_diff(char *const *arguments, pid_t *child, int *from)
 
 	if (pipe2(ends, O_CLOEXEC) != 0)
 		return errno;
-	ALWAYS(posix_spawn_file_actions_init(&actions) == 0 &&
-	       posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO) == 0);
+	ALWAYS_GETS(posix_spawn_file_actions_init(&actions) == 0 &&
+		    posix_spawn_file_actions_adddup2(&actions, ends[1], STDOUT_FILENO) == 0);
 	why = posix_spawnp(child, "diff", &actions, NULL, arguments, environ);
 	posix_spawn_file_actions_destroy(&actions);
 	(void)close(ends[1]);
@@ -77,10 +77,10 @@ static int run_diff(const char *path, int before, int after)
 	pid_t child;
 	int from = -1, why, status = 0;
 
-	ALWAYS(asprintf(&files[0], "/proc/self/fd/%d", before) > 0 &&
-	       asprintf(&files[1], "/proc/self/fd/%d", after) > 0);
+	ALWAYS_GETS(asprintf(&files[0], "/proc/self/fd/%d", before) > 0 &&
+		    asprintf(&files[1], "/proc/self/fd/%d", after) > 0);
 	labels[0] = printable_copy(path);
-	ALWAYS(asprintf(&labels[1], "%s (formatted)", labels[0]) > 0);
+	ALWAYS_GETS(asprintf(&labels[1], "%s (formatted)", labels[0]) > 0);
 	char *const arguments[] = {"diff",    "-u", "--label", labels[0], "--label",
 				   labels[1], "--", files[0],  files[1],  NULL};
 

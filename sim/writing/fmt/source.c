@@ -93,7 +93,7 @@ static struct source_place place_of(const struct build *build, yaml_mark_t mark)
 
 static void open_parser(struct build *build)
 {
-	ALWAYS(yaml_parser_initialize(&build->parser));
+	ALWAYS_GETS(yaml_parser_initialize(&build->parser));
 	yaml_parser_set_encoding(&build->parser, YAML_UTF8_ENCODING);
 	yaml_parser_set_input_string(&build->parser, (const unsigned char *)build->source->text, build->source->size);
 }
@@ -199,7 +199,7 @@ static void scan(struct build *build)
 		yaml_token_t token;
 		uint32_t start, end;
 
-		ALWAYS(yaml_parser_scan(&build->parser, &token)); /* the reader has read it */
+		ALWAYS_GETS(yaml_parser_scan(&build->parser, &token)); /* the reader has read it */
 		start = build->offsets[token.start_mark.index];
 		end = build->offsets[token.end_mark.index];
 		add_comments(build, done, start);
@@ -219,7 +219,7 @@ static void scan(struct build *build)
 static void advance_source(struct build *build)
 {
 	yaml_event_delete(&build->event);
-	ALWAYS(yaml_parser_parse(&build->parser, &build->event));
+	ALWAYS_GETS(yaml_parser_parse(&build->parser, &build->event));
 }
 
 static const char *name_of(struct build *build, const yaml_char_t *name)

@@ -10,7 +10,7 @@
 
 #include "sim/base/ensure.h"
 
-const char *const lint_ids[LINT_CHECK_COUNT] = {
+static const char *const own_ids[LINT_OF_RUN] = {
 	[LINT_NO_DESCRIPTION] = "no-description",
 	[LINT_NAME_TWICE] = "name-twice",
 	[LINT_EXPECTS_NOTHING] = "expects-nothing",
@@ -24,6 +24,11 @@ const char *const lint_ids[LINT_CHECK_COUNT] = {
 	[LINT_VACUOUS] = "vacuous",
 	[LINT_SETTING] = "setting",
 };
+
+const char *lint_id(enum lint_check check)
+{
+	return check < LINT_OF_RUN ? own_ids[check] : warning_id((enum warning_kind)(check - LINT_OF_RUN + 1));
+}
 
 static bool is_at(const struct lint_warning *warning, enum lint_check check, struct position at)
 {
@@ -47,9 +52,10 @@ void lint_add(struct lint *lint, enum lint_check check, struct position at, cons
 	if (has_finding(lint, check, at))
 		return;
 	lint->warnings = realloc(lint->warnings, (lint->count + 1) * sizeof *lint->warnings);
-	ALWAYS(lint->warnings != NULL);
+	ALWAYS_GETS(lint->warnings != NULL);
 	warning = &lint->warnings[lint->count++];
-	*warning = (struct lint_warning){.check = check, .at = at, .instead = instead};
+	*warning = (struct lint_warning){.check = check, .at = at};
+	(void)snprintf(warning->instead, sizeof warning->instead, "%s", instead);
 	va_start(arguments, what);
 	vsnprintf(warning->what, sizeof warning->what, what, arguments);
 	va_end(arguments);
@@ -69,7 +75,7 @@ static int by_place(const void *a, const void *b)
 static bool expects_nothing(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].expect.at.line)
+		if (scenario->steps[i].expect.at.line || scenario->steps[i].always_after)
 			return false;
 	return scenario->finding_count == 0;
 }

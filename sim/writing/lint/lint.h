@@ -7,7 +7,6 @@
 
 #include "sim/stage/run.h"
 
-/* in the order of lint_ids */
 enum lint_check {
 	LINT_NO_DESCRIPTION,
 	LINT_NAME_TWICE,
@@ -21,16 +20,17 @@ enum lint_check {
 	LINT_INERT_FAULT,
 	LINT_VACUOUS,
 	LINT_SETTING,
-	LINT_CHECK_COUNT
+	LINT_OF_RUN, /* the first of the warnings that `run` prints too, in the order of enum warning_kind */
+	LINT_CHECK_COUNT = LINT_OF_RUN + WARNING_COUNT - 1
 };
 /* "no-description", ...: stable */
-extern const char *const lint_ids[LINT_CHECK_COUNT];
+const char *lint_id(enum lint_check check);
 
 struct lint_warning {
 	enum lint_check check;
 	struct position at;
 	char what[1024];
-	const char *instead; /* what to do instead */
+	char instead[512]; /* what to do instead */
 };
 
 struct lint {

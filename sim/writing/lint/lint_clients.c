@@ -15,6 +15,8 @@ static bool callbacks_expected_of(const struct scenario *scenario, uint32_t clie
 /* The rules judge its callbacks all the same, so it says something as long as anything else is expected. */
 static bool something_expected_from(const struct scenario *scenario, uint32_t step)
 {
+	if (scenario->steps[0].always_after)
+		return true;
 	for (; step < scenario->step_count; step++)
 		if (check_compares(&scenario->steps[step].expect))
 			return true;

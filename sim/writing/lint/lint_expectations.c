@@ -28,27 +28,11 @@ static void empty_parts(struct lint *lint, const struct scenario *scenario, cons
 
 /* ---- that cannot fail ---- */
 
-static bool ever_tracks(const struct scenario *scenario, uint32_t client)
-{
-	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (scenario->steps[i].verb == VERB_TRACKSTART && scenario->steps[i].client == client)
-			return true;
-	return false;
-}
-
 static void cannot_fail(struct lint *lint, const struct scenario *scenario, const struct expectation *expect)
 {
 	if (expect->has_split_brain && !expect->split_brain && scenario->node_count == 1)
 		lint_add(lint, LINT_CANNOT_FAIL, expect->split_brain_at, "leave it out",
 			 "one node alone has no split brain");
-	for (uint32_t i = 0; i < expect->callbacks_count; i++) {
-		const struct callbacks_expected *callbacks = &expect->callbacks[i];
-
-		if (!callbacks->subsequence && !callbacks->count && !ever_tracks(scenario, callbacks->client))
-			lint_add(lint, LINT_CANNOT_FAIL, callbacks->at, "let it call trackstart, or leave it out",
-				 "no callbacks of %s: this client never calls trackstart, so there are none",
-				 scenario->clients[callbacks->client].name);
-	}
 }
 
 /* ---- that were met a moment ago ---- */
@@ -113,7 +97,7 @@ static void repeated(struct lint *lint, const struct scenario *scenario, uint32_
 {
 	const struct expectation *now = &scenario->steps[step].expect;
 
-	if (!ends_settled(scenario, step))
+	if (!ends_settled(scenario, step) || now->within_at.line)
 		return;
 	while (step > 0 && only_looks(&scenario->steps[step])) {
 		const struct expectation *before = &scenario->steps[--step].expect;
@@ -126,8 +110,28 @@ static void repeated(struct lint *lint, const struct scenario *scenario, uint32_
 	}
 }
 
+static void lint_always(struct lint *lint, const struct scenario *scenario, const struct expectation *always)
+{
+	if (!always)
+		return;
+	empty_parts(lint, scenario, always);
+	cannot_fail(lint, scenario, always);
+}
+
+/* The top-level one begins when the first step ends. */
+static void lint_top_always(struct lint *lint, const struct scenario *scenario)
+{
+	const struct expectation *always = scenario->steps[0].always_after;
+
+	lint_always(lint, scenario, always);
+	if (always && scenario->step_count == 1)
+		lint_add(lint, LINT_CANNOT_FAIL, always->at, "add the steps that it should hold through",
+			 "always begins when the first step ends, and there is no other step");
+}
+
 void lint_expectations(struct lint *lint, const struct scenario *scenario)
 {
+	lint_top_always(lint, scenario);
 	for (uint32_t i = 0; i < scenario->step_count; i++) {
 		const struct expectation *expect = &scenario->steps[i].expect;
 
@@ -139,6 +143,7 @@ void lint_expectations(struct lint *lint, const struct scenario *scenario)
 			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->at, "say what is expected, or leave it out",
 				 "expect names nothing to compare");
 		cannot_fail(lint, scenario, expect);
+		lint_always(lint, scenario, expect->always);
 		repeated(lint, scenario, i);
 	}
 }

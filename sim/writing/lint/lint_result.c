@@ -1,5 +1,5 @@
 /*
- * What only a run tells: faults that changed nothing, trackers that were told nothing.
+ * What only a run tells: its own warnings, faults that changed nothing, trackers that were told nothing.
  */
 #include "sim/writing/lint/lint.h"
 #include "sim/judge/named_verdicts.h"
@@ -13,6 +13,15 @@ static bool is_idle(const struct lint *lint, struct position at)
 	return false;
 }
 
+static void add_warning(struct lint *lint, const struct scenario *scenario, const struct verdict *verdict)
+{
+	struct verdict_words words = verdict_words(scenario, verdict);
+
+	lint_add(lint, (enum lint_check)(LINT_OF_RUN + verdict->warning - 1), verdict->at, words.why, "%s",
+		 words.came);
+	verdict_words_free(&words);
+}
+
 void lint_result(struct lint *lint, const struct scenario *scenario, const struct run_result *result)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
@@ -20,6 +29,8 @@ void lint_result(struct lint *lint, const struct scenario *scenario, const struc
 		struct verdict_words words;
 		const struct step *step;
 
+		if (verdict->kind == VERDICT_WARNING)
+			add_warning(lint, scenario, verdict);
 		if (verdict->kind != VERDICT_INERT || verdict->step >= scenario->step_count)
 			continue;
 		step = &scenario->steps[verdict->step];

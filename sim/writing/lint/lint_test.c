@@ -40,7 +40,7 @@ static void expect_told(const char *text, const char *told)
 		size_t size = strlen(got);
 
 		snprintf(got + size, sizeof got - size, "%s%u:%u %s", i ? ", " : "", lint.warnings[i].at.line,
-			 lint.warnings[i].at.column, lint_ids[lint.warnings[i].check]);
+			 lint.warnings[i].at.column, lint_id(lint.warnings[i].check));
 		assert_true(lint.warnings[i].what[0] && lint.warnings[i].instead[0]);
 	}
 	assert_string_equal(got, told);

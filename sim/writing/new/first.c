@@ -38,7 +38,7 @@ static FILE *open_step(struct first_story *story, size_t *size)
 {
 	FILE *to = open_memstream(&story->steps[story->count++], size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	return to;
 }
 
@@ -48,7 +48,7 @@ static void add_to_story(struct first_story *story, const char *text)
 	FILE *to = open_step(story, &size);
 
 	fputs(text, to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 }
 
 static void add_about(struct first_story *story, const struct scenario *cluster, const char *verb, uint32_t node)
@@ -58,7 +58,7 @@ static void add_about(struct first_story *story, const struct scenario *cluster,
 
 	fprintf(to, "%s: ", verb);
 	put_node(cluster, node, to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 }
 
 static uint32_t tried(const struct scenario *cluster)
@@ -89,7 +89,7 @@ static void split_cluster(struct first_story *story, const struct scenario *clus
 		put_node(cluster, node, to);
 	}
 	fputs("]]", to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	add_to_story(story, "heal: all");
 }
 
@@ -146,7 +146,7 @@ static char *write_stories(const struct first *first, const struct first_story *
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	fputs("# First scenarios for this cluster. What they expect is what the file leads to today: check that it "
 	      "is what\n"
 	      "# you want. When one fails later, a change of the file has changed it.\n",
@@ -166,7 +166,7 @@ static char *write_stories(const struct first *first, const struct first_story *
 				fprintf(to, "    expect: {quorate: %s}\n", stories[i].expects[k]);
 		}
 	}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
 
@@ -202,7 +202,7 @@ static void see_first_run(void *ctx, const struct world_view *view, const struct
 	if (!count[0] && !count[1])
 		return;
 	to = open_memstream(&seen->story->expects[observation->step], &size);
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	if (!count[0] || !count[1])
 		fprintf(to, "{all: %s", count[1] ? "true" : "false");
 	for (uint32_t node = 0; node < node_count && count[0] && count[1]; node++) {
@@ -214,7 +214,7 @@ static void see_first_run(void *ctx, const struct world_view *view, const struct
 		between = ", ";
 	}
 	fputc('}', to);
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 }
 
 /* Runs each story of the text. */

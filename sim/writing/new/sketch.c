@@ -171,7 +171,7 @@ static void step_end(struct sketch_seen *seen, const struct world_view *view, ui
 	struct yaml yaml = {to, false};
 	struct vq_info info;
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	for (uint32_t node = 0; node < seen->sketch->nodes; node++) {
 		up[node] = seen->plan->steps[step].paused != node + 1 &&
 			   view->getinfo(view->world, node, 0, &info) == VQ_OK;
@@ -186,7 +186,7 @@ static void step_end(struct sketch_seen *seen, const struct world_view *view, ui
 		fprintf(to, "      reply: %s\n", vq_error_name(seen->reply));
 	if (seen->sketch->has_hole && seen->refusal[0])
 		put_refusal(seen, to);
-	ALWAYS(fclose(to) == 0 && fclose(seen->callbacks) == 0);
+	ALWAYS_GETS(fclose(to) == 0 && fclose(seen->callbacks) == 0);
 	seen->callbacks = NULL;
 	if (!seen->told)
 		seen->steps[step].callbacks[0] = 0;
@@ -215,7 +215,7 @@ static void see_sketch_run(void *ctx, const struct world_view *view, const struc
 		seen->told = 0;
 		seen->reply = 0;
 		seen->callbacks = open_memstream(&seen->steps[observation->step].callbacks, &seen->callbacks_size);
-		ALWAYS(seen->callbacks != NULL && fputc(' ', seen->callbacks) == ' ');
+		ALWAYS_GETS(seen->callbacks != NULL && fputc(' ', seen->callbacks) == ' ');
 		return;
 	case OBSERVE_CALLBACK:
 		if (observation->client != seen->watcher)
@@ -317,7 +317,7 @@ static char *write_text(const struct sketch *sketch, const struct sketch_plan *p
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	ALWAYS(to != NULL);
+	ALWAYS_GETS(to != NULL);
 	put_head(sketch, plan, result, to);
 	fputs("steps: # each begins when the cluster has settled\n", to);
 	for (uint32_t i = 0; i < plan->count; i++) {
@@ -331,7 +331,7 @@ static char *write_text(const struct sketch *sketch, const struct sketch_plan *p
 							  : "",
 				   !sketch->no_client && i >= plan->client_from, to);
 	}
-	ALWAYS(fclose(to) == 0);
+	ALWAYS_GETS(fclose(to) == 0);
 	return text;
 }
 

@@ -1,0 +1,372 @@
+/*
+ * The expectations that describe the cluster at one moment: quorate, members, info, resources, split_brain. They are
+ * checked when a step ends, and sampled between events for `always` and `within`.
+ */
+#include <string.h>
+
+#include "sim/judge/blamed_step.h"
+
+#define RINGS_COMPARED 16u
+
+static int getinfo(const struct judge *judge, uint32_t node, uint32_t of, struct vq_info *info)
+{
+	return judge->view->getinfo(judge->view->world, node, of, info);
+}
+
+/* Real daemons are asked only now and then. In between, their notifications are more recent than their answers. */
+static bool goes_by_notifications(const struct judge *judge)
+{
+	return judge->is_sampling && judge->scenario->daemons;
+}
+
+static bool is_in_flux(const struct judge *judge)
+{
+	return judge->is_sampling && !judge->view->settled(judge->view->world);
+}
+
+/* ---- getinfo ---- */
+
+static void say_info_flags(char text[512], uint32_t flags)
+{
+	say(text, flags ? "flags" : "no flags");
+	for (uint32_t bit = 0; bit < 32; bit++) {
+		uint32_t flag = flags & (1u << bit);
+		const char *name = flag ? info_flag_name(flag) : NULL;
+
+		if (name)
+			say(text, " %s", name);
+		else if (flag)
+			say(text, " 0x%x", flag);
+	}
+}
+
+static void say_info_field(char text[512], const struct vq_info *info, enum info_field field)
+{
+	if (field == INFO_FLAGS) {
+		say_text(text, *text ? ", " : "");
+		say_info_flags(text, info->flags);
+	} else if (field == INFO_QDEVICE_NAME)
+		say(text, "%sqdevice_name \"%.254s\"", *text ? ", " : "", info->qdevice_name);
+	else
+		say(text, "%s%s %u", *text ? ", " : "", info_field_name(field), info_field_number(info, field));
+}
+
+static bool info_field_same(const struct vq_info *a, const struct vq_info *b, enum info_field field)
+{
+	switch (field) {
+	case INFO_NODE_ID:
+		return a->node_id == b->node_id;
+	case INFO_NODE_STATE:
+		return a->node_state == b->node_state;
+	case INFO_NODE_VOTES:
+		return a->node_votes == b->node_votes;
+	case INFO_NODE_EXPECTED_VOTES:
+		return a->node_expected_votes == b->node_expected_votes;
+	case INFO_HIGHEST_EXPECTED:
+		return a->highest_expected == b->highest_expected;
+	case INFO_TOTAL_VOTES:
+		return a->total_votes == b->total_votes;
+	case INFO_QUORUM:
+		return a->quorum == b->quorum;
+	case INFO_FLAGS:
+		return a->flags == b->flags;
+	case INFO_QDEVICE_VOTES:
+		return a->qdevice_votes == b->qdevice_votes;
+	case INFO_QDEVICE_NAME:
+		return !strncmp(a->qdevice_name, b->qdevice_name, VQ_NAME_MAX);
+	default:
+		return true;
+	}
+}
+
+bool info_differences(const struct info_pattern *pattern, const struct vq_info *came, char expected[512],
+		      char got[512])
+{
+	enum info_field field;
+	bool any = false;
+
+	for (field = 0; field < INFO_FIELD_COUNT; field++) {
+		if (!((pattern->given >> field) & 1) || info_field_same(&pattern->info, came, field))
+			continue;
+		say_info_field(expected, &pattern->info, field);
+		say_info_field(got, came, field);
+		any = true;
+	}
+	return any;
+}
+
+static bool info_holds(const struct judge *judge, const struct info_pattern *pattern)
+{
+	struct vq_info info;
+
+	if (getinfo(judge, pattern->node, pattern->of, &info) != VQ_OK)
+		return false;
+	for (enum info_field field = 0; field < INFO_FIELD_COUNT; field++)
+		if ((pattern->given >> field) & 1 && !info_field_same(&pattern->info, &info, field))
+			return false;
+	return true;
+}
+
+static void info_report(const struct judge *judge, const struct info_pattern *pattern)
+{
+	uint32_t nodeid = judge_id(judge, pattern->node);
+	char expected[512] = "", came[512] = "";
+	struct verdict verdict;
+	struct vq_info info;
+	int error = getinfo(judge, pattern->node, pattern->of, &info);
+
+	if (error == VQ_OK)
+		(void)info_differences(pattern, &info, expected, came);
+	judge_expectation(judge, &verdict, pattern->at, pattern->node, NOBODY);
+	say(verdict.expected, "getinfo of " NODE_ID " at node " NODE_ID ": %s", pattern->of ? pattern->of : nodeid,
+	    nodeid, *expected ? expected : "an answer");
+	say_text(verdict.came, error == VQ_OK ? came : say_error(error));
+	if (error != VQ_OK)
+		why_silent(judge, pattern->node, verdict.why);
+	judge_tell(judge, &verdict);
+}
+
+/* ---- quorate ---- */
+
+static bool is_quorate(const struct judge *judge, uint32_t node)
+{
+	struct vq_info info;
+
+	if (goes_by_notifications(judge))
+		return judge_node(judge, node)->up && judge_node(judge, node)->quorate;
+	return getinfo(judge, node, 0, &info) == VQ_OK && info.flags & VQ_INFO_QUORATE;
+}
+
+/* When a step ends, a node that is down though no step took it down is neither quorate nor inquorate. */
+static bool quorate_holds(const struct judge *judge, const struct node_truth *truth)
+{
+	struct vq_info info;
+
+	if (!judge->is_sampling && getinfo(judge, truth->node, 0, &info) != VQ_OK)
+		return !truth->quorate && why_down_as_told(judge, truth->node);
+	return is_quorate(judge, truth->node) == truth->quorate;
+}
+
+static void quorate_report(const struct judge *judge, const struct node_truth *truth)
+{
+	bool is_up = judge_node(judge, truth->node)->up;
+	struct verdict verdict;
+	struct vq_info info;
+	int error = getinfo(judge, truth->node, 0, &info);
+
+	judge_expectation(judge, &verdict, truth->at, truth->node, NOBODY);
+	say(verdict.expected, "node " NODE_ID " is %squorate", judge_id(judge, truth->node),
+	    truth->quorate ? "" : "not ");
+	if (is_up && goes_by_notifications(judge)) {
+		say(verdict.came, "it is %squorate", truth->quorate ? "not " : "");
+	} else if (error != VQ_OK) {
+		say(verdict.came, "it gives no answer (%s): %s", say_error(error),
+		    is_up ? "its daemon does not run now" : "it is down");
+		why_quorate(judge, truth->node, NULL, verdict.why);
+	} else {
+		say(verdict.came, "it is %squorate: %u %s there, quorum is %u", truth->quorate ? "not " : "",
+		    info.total_votes, info.total_votes == 1 ? "vote is" : "votes are", info.quorum);
+		why_quorate(judge, truth->node, &info, verdict.why);
+	}
+	judge_tell(judge, &verdict);
+}
+
+/* ---- members ---- */
+
+static bool has_member(const struct judge *judge, uint32_t node, uint32_t other)
+{
+	struct vq_info info;
+
+	if (goes_by_notifications(judge))
+		return judge_node(judge, node)->up && set_has(judge_ring(judge, node), other);
+	return getinfo(judge, node, judge_id(judge, other), &info) == VQ_OK && info.node_state == VQ_STATE_MEMBER;
+}
+
+static bool members_hold(const struct judge *judge, const struct node_truth *truth)
+{
+	for (uint32_t i = 0, next = 0; i < judge->scenario->node_count; i++) {
+		bool wanted = next < truth->count && truth->members[next] == judge_id(judge, i);
+
+		if (wanted != has_member(judge, truth->node, i))
+			return false;
+		next += wanted;
+	}
+	return true;
+}
+
+static void members_report(const struct judge *judge, const struct node_truth *truth)
+{
+	char expected[512] = "", came[512] = "";
+	struct verdict verdict;
+	uint32_t next = 0, missing = NOBODY;
+
+	for (uint32_t i = 0; i < judge->scenario->node_count; i++) {
+		uint32_t nodeid = judge_id(judge, i);
+		bool wanted = next < truth->count && truth->members[next] == nodeid;
+		bool is = has_member(judge, truth->node, i);
+
+		next += wanted;
+		if (wanted && !is && missing == NOBODY)
+			missing = i;
+		if (wanted)
+			say(expected, " " NODE_ID, nodeid);
+		if (is)
+			say(came, " " NODE_ID, nodeid);
+	}
+	judge_expectation(judge, &verdict, truth->at, truth->node, NOBODY);
+	say(verdict.expected, "members at node " NODE_ID ":%s", judge_id(judge, truth->node),
+	    *expected ? expected : " none");
+	say_text(verdict.came, *came ? came + 1 : "none");
+	if (missing != NOBODY)
+		why_no_member(judge, truth->node, missing, verdict.why);
+	judge_tell(judge, &verdict);
+}
+
+/* ---- split brain ---- */
+
+/* Nodes install a new ring one after the other, and one that is cut off learns it only when its token times out. So
+ * while the cluster is in flux, different rings are a split only if each node knows that the other is gone. */
+static bool are_split(const struct judge *judge, uint32_t a, uint32_t b, bool in_flux)
+{
+	return !in_flux || (!set_has(judge_ring(judge, a), b) && !set_has(judge_ring(judge, b), a));
+}
+
+/* Two quorate nodes on different rings. Otherwise pair[0] is a quorate node, or NOBODY. */
+static bool find_split(const struct judge *judge, uint32_t pair[2])
+{
+	const bool in_flux = is_in_flux(judge);
+	uint32_t firsts[RINGS_COMPARED], count = 0; /* a quorate node of each ring */
+
+	pair[0] = NOBODY;
+	for (uint32_t i = 0; i < judge->scenario->node_count; i++) {
+		const struct seen_node *node = judge_node(judge, i);
+		uint32_t k = 0;
+
+		if (!node->up || node->paused || (in_flux && node->in_sync) || !is_quorate(judge, i))
+			continue;
+		for (; k < count && !judge_same_ring(judge, firsts[k], i); k++)
+			if (are_split(judge, firsts[k], i, in_flux)) {
+				pair[0] = firsts[k];
+				pair[1] = i;
+				return true;
+			}
+		if (k == count && count < RINGS_COMPARED)
+			firsts[count++] = i;
+		pair[0] = i;
+	}
+	return false;
+}
+
+static enum truth split_brain_truth(const struct judge *judge, const struct expectation *expect)
+{
+	uint32_t pair[2];
+
+	return find_split(judge, pair) == expect->split_brain ? IS_TRUE : IS_FALSE;
+}
+
+static void split_brain_report(const struct judge *judge, const struct expectation *expect)
+{
+	struct verdict verdict;
+	uint32_t pair[2];
+
+	judge_expectation(judge, &verdict, expect->split_brain_at, NOBODY, NOBODY);
+	say(verdict.expected,
+	    expect->split_brain ? "two components that are both quorate" : "at most one quorate component");
+	if (find_split(judge, pair)) {
+		say(verdict.came, "node " NODE_ID " (members ", judge_id(judge, pair[0]));
+		say_set(verdict.came, judge, judge_ring(judge, pair[0]));
+		say(verdict.came, ") and node " NODE_ID " (members ", judge_id(judge, pair[1]));
+		say_set(verdict.came, judge, judge_ring(judge, pair[1]));
+		say(verdict.came, ") are both quorate");
+	} else {
+		say(verdict.came,
+		    pair[0] == NOBODY ? "no node is quorate" : "the quorate nodes are members of one ring");
+	}
+	judge_tell(judge, &verdict);
+}
+
+/* ---- all of them, by number ---- */
+
+enum condition_kind { OF_QUORATE, OF_MEMBERS, OF_INFO, OF_RESOURCE, OF_SPLIT_BRAIN };
+
+/* Turns `number` into the index within its kind. */
+static enum condition_kind kind_of(const struct expectation *expect, uint32_t *number)
+{
+	const uint32_t counts[] = {expect->quorate_count, expect->members_count, expect->info_count,
+				   expect->resource_count};
+	enum condition_kind kind = OF_QUORATE;
+
+	for (; kind < OF_SPLIT_BRAIN && *number >= counts[kind]; kind++)
+		*number -= counts[kind];
+	return kind;
+}
+
+uint32_t condition_count(const struct expectation *expect)
+{
+	return expect->quorate_count + expect->members_count + expect->info_count + expect->resource_count +
+	       expect->has_split_brain;
+}
+
+/* `all` leaves out the nodes that a step has stopped, unless that leaves none. */
+static bool is_left_out(const struct judge *judge, const struct node_truth *truth)
+{
+	if (!truth->if_started || judge_node(judge, truth->node)->is_started)
+		return false;
+	for (uint32_t i = 0; i < judge->scenario->node_count; i++)
+		if (judge_node(judge, i)->is_started)
+			return true;
+	return false;
+}
+
+static bool is_unknown(const struct judge *judge, uint32_t node)
+{
+	return judge_node(judge, node)->in_sync && is_in_flux(judge);
+}
+
+static enum truth node_truth(const struct judge *judge, const struct node_truth *truth,
+			     bool (*holds)(const struct judge *, const struct node_truth *))
+{
+	if (is_left_out(judge, truth))
+		return IS_TRUE;
+	if (is_unknown(judge, truth->node))
+		return IS_UNKNOWN;
+	return holds(judge, truth) ? IS_TRUE : IS_FALSE;
+}
+
+enum truth condition_truth(const struct judge *judge, const struct expectation *expect, uint32_t number)
+{
+	switch (kind_of(expect, &number)) {
+	case OF_QUORATE:
+		return node_truth(judge, &expect->quorate[number], quorate_holds);
+	case OF_MEMBERS:
+		return node_truth(judge, &expect->members[number], members_hold);
+	case OF_INFO:
+		if (is_unknown(judge, expect->info[number].node))
+			return IS_UNKNOWN;
+		return info_holds(judge, &expect->info[number]) ? IS_TRUE : IS_FALSE;
+	case OF_RESOURCE:
+		return resource_is_placed(judge, &expect->resources[number]) ? IS_TRUE : IS_FALSE;
+	default:
+		return split_brain_truth(judge, expect);
+	}
+}
+
+void condition_report(const struct judge *judge, const struct expectation *expect, uint32_t number)
+{
+	switch (kind_of(expect, &number)) {
+	case OF_QUORATE:
+		quorate_report(judge, &expect->quorate[number]);
+		break;
+	case OF_MEMBERS:
+		members_report(judge, &expect->members[number]);
+		break;
+	case OF_INFO:
+		info_report(judge, &expect->info[number]);
+		break;
+	case OF_RESOURCE:
+		resource_report(judge, &expect->resources[number]);
+		break;
+	default:
+		split_brain_report(judge, expect);
+	}
+}

@@ -1,0 +1,372 @@
+/*
+ * `always` and `within`. The world lets the checker sample the cluster between any two events (struct observer).
+ *
+ * Several `always` can be in force at once, each in a watch of its own: the top-level one, the step's, and one for each
+ * repeat around the step.
+ */
+#include <string.h>
+
+#include "sim/base/amount.h"
+#include "sim/judge/judge.h"
+
+enum { WATCH_RUN, WATCH_STEP, WATCH_REPEAT /* the outermost */ };
+enum watch_phase { WATCH_IDLE, WATCH_HOLDS, WATCH_VIOLATED, WATCH_RECOVERED };
+
+struct always_watch {
+	struct verdict verdict; /* of the first violation, as it was at its first moment */
+	uint64_t recovered_ns;
+	uint32_t owner;     /* the step that has this `always` */
+	uint32_t after;     /* the first step that it does not cover */
+	uint32_t phase;     /* enum watch_phase */
+	uint32_t condition; /* that was violated first */
+	uint32_t again;     /* how often that was violated later */
+	uint32_t is_false;  /* it is now */
+};
+
+struct timed {
+	uint64_t within_from_ns; /* since when `within` counts */
+	uint64_t true_ns;        /* since when its keys hold; NEVER_NS: they do not */
+	uint32_t within_after;   /* 1 + the step that has it; 0: none is in force */
+	uint32_t was_true;       /* its keys have held at some time */
+	uint32_t watch_count;
+	uint32_t reserved;
+	struct always_watch watches[];
+};
+
+static uint32_t depth_of(const struct round *round)
+{
+	uint32_t depth = 0;
+
+	for (; round; round = round->of->outer)
+		depth++;
+	return depth;
+}
+
+static uint32_t count_watches(const struct scenario *scenario)
+{
+	uint32_t count = WATCH_REPEAT;
+
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		const struct step *step = &scenario->steps[i];
+
+		if (step->closes && step->expect.always && WATCH_REPEAT + depth_of(step->round) >= count)
+			count = WATCH_REPEAT + depth_of(step->round) + 1;
+	}
+	return count;
+}
+
+size_t timed_size(const struct scenario *scenario)
+{
+	return sizeof(struct timed) + count_watches(scenario) * sizeof(struct always_watch);
+}
+
+static struct timed *timed_of(const struct judge *judge)
+{
+	return (struct timed *)(void *)((char *)judge->check + judge->check->timed_at);
+}
+
+static const struct expectation *watched(const struct judge *judge, uint32_t number)
+{
+	const struct step *owner = &judge->scenario->steps[timed_of(judge)->watches[number].owner];
+
+	return number == WATCH_RUN ? owner->always_after : owner->expect.always;
+}
+
+/* "12.345 s" */
+static void say_time(char text[512], uint64_t ns)
+{
+	say(text, "%llu.%03u s", (unsigned long long)(ns / (1000 * SCENARIO_MS)),
+	    (uint32_t)(ns / SCENARIO_MS % 1000));
+}
+
+/* ---- what is in force ---- */
+
+static void open_watch(struct always_watch *watch, uint32_t owner, uint32_t after, bool has_always)
+{
+	memset(watch, 0, sizeof *watch);
+	watch->owner = owner;
+	watch->after = after;
+	watch->phase = has_always ? WATCH_HOLDS : WATCH_IDLE;
+}
+
+static bool has_own_always(const struct step *step)
+{
+	return step->expect.always && !step->closes;
+}
+
+static void watch_step(const struct judge *judge, uint32_t step)
+{
+	const struct step *steps = judge->scenario->steps;
+	struct always_watch *watch = &timed_of(judge)->watches[WATCH_STEP];
+
+	if (step < watch->after)
+		return;
+	while (!has_own_always(&steps[step]) && is_bare_expect(judge->scenario, step + 1))
+		step++;
+	open_watch(watch, step, step + 1, has_own_always(&steps[step]));
+}
+
+static bool is_inside(const struct step *step, const struct repeated *repeat)
+{
+	for (const struct round *round = step->round; round; round = round->of->outer)
+		if (round->of == repeat)
+			return true;
+	return false;
+}
+
+/* What is expected beside a repeat is in a step that follows its last round. */
+static void watch_repeats(const struct judge *judge, uint32_t step)
+{
+	const struct scenario *scenario = judge->scenario;
+	struct timed *timed = timed_of(judge);
+
+	for (const struct round *round = scenario->steps[step].round; round; round = round->of->outer) {
+		uint32_t number = WATCH_REPEAT + depth_of(round) - 1, end = step;
+		bool has_always;
+
+		if (number >= timed->watch_count || step < timed->watches[number].after)
+			continue;
+		while (end < scenario->step_count && is_inside(&scenario->steps[end], round->of))
+			end++;
+		has_always = end < scenario->step_count && scenario->steps[end].closes == round->of &&
+			     scenario->steps[end].expect.always;
+		open_watch(&timed->watches[number], end, end + has_always, has_always);
+	}
+}
+
+/* The `within` of a bare `expect` counts from the step before, unless the scenario lets time pass between them. */
+static void start_within(const struct judge *judge, uint32_t step)
+{
+	const struct step *steps = judge->scenario->steps;
+	struct timed *timed = timed_of(judge);
+
+	if (step < timed->within_after)
+		return;
+	while (!steps[step].expect.within_at.line && steps[step].verb != VERB_WAIT &&
+	       is_bare_expect(judge->scenario, step + 1) && !steps[step + 1].has_at && !steps[step + 1].has_after)
+		step++;
+	timed->within_after = steps[step].expect.within_at.line ? step + 1 : 0;
+	timed->within_from_ns = judge->seen->time_ns;
+	timed->true_ns = NEVER_NS;
+	timed->was_true = 0;
+}
+
+static void follow_machines(const struct judge *judge, const struct step *step)
+{
+	const bool comes_up = step->verb == VERB_START || step->verb == VERB_RESTART;
+
+	for (uint32_t i = 0;
+	     i < step->nodes.count && (comes_up || step->verb == VERB_STOP || step->verb == VERB_CRASH); i++)
+		judge_node(judge, step->nodes.index[i])->is_started = comes_up;
+}
+
+void timed_begin(const struct judge *judge)
+{
+	const uint32_t step = judge->check->step;
+
+	if (!timed_of(judge)->watch_count)
+		timed_of(judge)->watch_count = count_watches(judge->scenario);
+	follow_machines(judge, &judge->scenario->steps[step]);
+	watch_step(judge, step);
+	watch_repeats(judge, step);
+	start_within(judge, step);
+}
+
+/* ---- sampling ---- */
+
+static void keep_verdict(void *ctx, const struct verdict *verdict)
+{
+	*(struct verdict *)ctx = *verdict;
+}
+
+static void find_violation(const struct judge *judge, struct always_watch *watch, const struct expectation *always)
+{
+	struct judge keeper = *judge;
+
+	for (uint32_t i = 0; i < condition_count(always); i++) {
+		if (condition_truth(judge, always, i) != IS_FALSE)
+			continue;
+		keeper.report = keep_verdict;
+		keeper.ctx = &watch->verdict;
+		condition_report(&keeper, always, i);
+		watch->phase = WATCH_VIOLATED;
+		watch->condition = i;
+		watch->is_false = 1;
+		return;
+	}
+}
+
+static void sample_watch(const struct judge *judge, uint32_t number)
+{
+	struct always_watch *watch = &timed_of(judge)->watches[number];
+	enum truth truth;
+
+	if (watch->phase == WATCH_IDLE)
+		return;
+	if (watch->phase == WATCH_HOLDS) {
+		find_violation(judge, watch, watched(judge, number));
+		return;
+	}
+	truth = condition_truth(judge, watched(judge, number), watch->condition);
+	if (truth == IS_UNKNOWN)
+		return;
+	watch->again += truth == IS_FALSE && !watch->is_false;
+	watch->is_false = truth == IS_FALSE;
+	if (truth == IS_TRUE && watch->phase == WATCH_VIOLATED) {
+		watch->phase = WATCH_RECOVERED;
+		watch->recovered_ns = judge->seen->time_ns;
+	}
+}
+
+static enum truth within_truth(const struct judge *judge, uint32_t step)
+{
+	const struct expectation *expect = &judge->scenario->steps[step].expect;
+	enum truth all = expect_events_hold(judge, step) ? IS_TRUE : IS_FALSE;
+
+	for (uint32_t i = 0; i < condition_count(expect) && all != IS_FALSE; i++) {
+		enum truth truth = condition_truth(judge, expect, i);
+
+		all = truth == IS_TRUE ? all : truth;
+	}
+	return all;
+}
+
+bool timed_sample(const struct judge *judge)
+{
+	struct timed *timed = timed_of(judge);
+	struct judge sampler = *judge;
+	enum truth truth;
+
+	sampler.is_sampling = true;
+	for (uint32_t i = 0; i < timed->watch_count; i++)
+		sample_watch(&sampler, i);
+	if (!timed->within_after)
+		return false;
+	truth = within_truth(&sampler, timed->within_after - 1);
+	if (truth == IS_FALSE)
+		timed->true_ns = NEVER_NS;
+	else if (truth == IS_TRUE && timed->true_ns == NEVER_NS)
+		timed->true_ns = judge->seen->time_ns;
+	timed->was_true |= truth == IS_TRUE;
+	return timed->true_ns == NEVER_NS;
+}
+
+/* ---- failures ---- */
+
+/* Puts words before a text whose node ids are marked in `ids`. */
+static void prepend(char text[512], uint8_t ids[512 / 8], const char *words)
+{
+	const size_t size = strlen(words);
+	uint8_t moved[512 / 8] = {0};
+	char whole[512] = "";
+
+	say(whole, "%s%s", words, text);
+	memcpy(text, whole, sizeof whole);
+	for (size_t i = 0; i + size < 500; i++)
+		if (ids[i / 8] >> i % 8 & 1)
+			moved[(i + size) / 8] |= (uint8_t)(1u << (i + size) % 8);
+	memcpy(ids, moved, sizeof moved);
+}
+
+static void report_violation(const struct judge *judge, struct always_watch *watch, const char *scope)
+{
+	struct verdict *verdict = &watch->verdict;
+	const bool lasts = watch->phase == WATCH_VIOLATED;
+	char when[512] = VIOLATION_BEGINS;
+
+	say_time(when, verdict->time_ns);
+	say(when, " on, for ");
+	say_time(when, (lasts ? judge->seen->time_ns : watch->recovered_ns) - verdict->time_ns);
+	if (lasts)
+		say(when, ", until the %s ended", scope);
+	if (watch->again)
+		say(when, ", and %u more time%s later", watch->again, watch->again == 1 ? "" : "s");
+	say(when, ": ");
+	prepend(verdict->came, verdict->came_ids, when);
+	prepend(verdict->expected, verdict->expected_ids, "always: ");
+	if (judge->report)
+		judge->report(judge->ctx, verdict);
+	watch->phase = WATCH_IDLE;
+}
+
+static void end_watches(const struct judge *judge, bool is_cut_short)
+{
+	struct timed *timed = timed_of(judge);
+
+	for (uint32_t i = 0; i < timed->watch_count; i++) {
+		struct always_watch *watch = &timed->watches[i];
+
+		if (!is_cut_short && judge->check->step + 1 != watch->after)
+			continue;
+		if (watch->phase >= WATCH_VIOLATED)
+			report_violation(judge, watch,
+					 i == WATCH_RUN || is_cut_short ? "run"
+					 : i == WATCH_STEP              ? "step"
+									: "repeat");
+		watch->phase = WATCH_IDLE;
+	}
+}
+
+void always_end(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+
+	if (judge->check->step == 0 && scenario->steps[0].always_after) {
+		open_watch(&timed_of(judge)->watches[WATCH_RUN], 0, scenario->step_count, true);
+		judge->check->expectations += condition_count(scenario->steps[0].always_after);
+	}
+	(void)timed_sample(judge);
+	end_watches(judge, false);
+}
+
+void always_run_end(const struct judge *judge)
+{
+	end_watches(judge, true);
+}
+
+struct missed_within {
+	const struct judge *judge;
+	const char *limit;
+	uint32_t count;
+};
+
+static void report_never_true(void *ctx, const struct verdict *given)
+{
+	struct missed_within *missed = ctx;
+	const struct judge *judge = missed->judge;
+	struct verdict verdict = *given;
+	char words[512] = "";
+
+	say(words, "it %s true; after ", timed_of(judge)->was_true ? "did not stay" : "never became");
+	say_time(words, judge->seen->time_ns - timed_of(judge)->within_from_ns);
+	say(words, strchr(verdict.came, '\n') ? ":\n" : ": ");
+	prepend(verdict.came, verdict.came_ids, words);
+	prepend(verdict.expected, verdict.expected_ids, missed->limit);
+	missed->count++;
+	if (judge->report)
+		judge->report(judge->ctx, &verdict);
+}
+
+void within_end(const struct judge *judge, const struct step *step)
+{
+	const struct timed *timed = timed_of(judge);
+	const uint64_t took_ns =
+		(timed->true_ns == NEVER_NS ? judge->seen->time_ns : timed->true_ns) - timed->within_from_ns;
+	char duration[DURATION_TEXT], limit[512] = "";
+	struct missed_within missed = {judge, limit, 0};
+	struct judge wrapped = *judge;
+	struct verdict verdict;
+
+	duration_text(step->expect.within_ns, duration);
+	say(limit, "within %s: ", duration);
+	wrapped.report = report_never_true;
+	wrapped.ctx = &missed;
+	expect_report(&wrapped, step);
+	if (missed.count || took_ns <= step->expect.within_ns)
+		return;
+	judge_expectation(judge, &verdict, step->expect.within_at, NOBODY, NOBODY);
+	say(verdict.expected, "%sthe step's expectations become true", limit);
+	say(verdict.came, "it took ");
+	say_time(verdict.came, took_ns);
+	judge_tell(judge, &verdict);
+}

@@ -1,0 +1,232 @@
+/* Warnings about a scenario's clients: errors that no step expects, and callback expectations that prove nothing. */
+#include <string.h>
+
+#include "sim/judge/blamed_step.h"
+
+#define CALLBACKS_NAMED 4u
+
+struct unchecked_callback {
+	uint32_t step;
+	uint16_t kind, quorate;
+};
+
+struct listener {
+	struct unchecked_callback first[CALLBACKS_NAMED];
+	uint32_t unchecked;   /* callbacks that no expectation has covered */
+	uint8_t is_followed;  /* its latest expectation was an exact `callbacks` */
+	uint8_t has_tracked;  /* it has called trackstart on its current connection */
+	uint8_t could_listen; /* it had such a connection in the time that its next expectation covers */
+	uint8_t reserved;
+};
+
+size_t listeners_size(const struct scenario *scenario)
+{
+	return scenario->client_count * sizeof(struct listener);
+}
+
+static struct listener *listener_of(const struct judge *judge, uint32_t client)
+{
+	return (struct listener *)(void *)((char *)judge->check + judge->check->listeners_at) + client;
+}
+
+static bool calls(const struct step *step, uint32_t client)
+{
+	return step && verb_is_call(step->verb) && step->client == client;
+}
+
+static bool starts_tracking(const struct step *step, uint32_t client)
+{
+	return calls(step, client) && step->verb == VERB_TRACKSTART;
+}
+
+static void begin_client_warning(const struct judge *judge, struct verdict *verdict, uint32_t client)
+{
+	verdict->client = client;
+	verdict->node = judge->scenario->clients[client].node;
+}
+
+/* ---- refused calls ---- */
+
+/* A `fault` step has asked for the error; a non-blocking dispatch says by TRY_AGAIN that nothing was queued. */
+static bool is_error_meant(const struct judge *judge, const struct step *step)
+{
+	const struct seen_client *client = judge_client(judge, judge->seen->client);
+
+	if (judge->seen->verb != VERB_DISPATCH)
+		return client->fault != 0;
+	return client->dispatch_fault ||
+	       (step->dispatch_type == VQ_DISPATCH_ONE_NONBLOCKING && judge->seen->number == VQ_ERR_TRY_AGAIN);
+}
+
+/* Another client of the node that has called trackstart; NULL: none has. */
+static const char *other_tracker(const struct judge *judge, uint32_t client)
+{
+	const struct scenario *scenario = judge->scenario;
+
+	for (uint32_t i = judge->check->step; i-- > 0;) {
+		const struct step *step = &scenario->steps[i];
+
+		if (step->verb == VERB_TRACKSTART &&
+		    scenario->clients[step->client].node == scenario->clients[client].node)
+			return step->client != client ? scenario->clients[step->client].name : NULL;
+	}
+	return NULL;
+}
+
+static void say_refusal(const struct judge *judge, const struct step *step, char came[512])
+{
+	const int error = (int)judge->seen->number;
+	const char *tracker = step->verb == VERB_TRACKSTOP ? other_tracker(judge, step->client) : NULL;
+	char why[WHY_MAX] = "";
+	struct vq_info info;
+
+	say(came, "%s of client %s was refused with %s, and the step expects no reply", verb_name(step->verb),
+	    judge->scenario->clients[step->client].name, say_error(error));
+	why_reply(judge, step->client, error, why);
+	if (*why)
+		say(came, ": %s", why);
+	else if (tracker && error == VQ_ERR_NOT_EXIST)
+		say(came, ": the tracker on this node is 'client: %s', and it still tracks", tracker);
+	else if (step->verb == VERB_SETEXPECTED && error == VQ_ERR_INVALID_PARAM &&
+		 judge->view->getinfo(judge->view->world, judge->seen->node, 0, &info) == VQ_OK &&
+		 step->request.votes < info.total_votes)
+		say(came, ": expected votes cannot be fewer than those that are there, %u now", info.total_votes);
+}
+
+void warn_of_reply(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	const uint32_t number =
+		seen->verb == VERB_DISPATCH ? seen->step : judge_client(judge, seen->client)->asked.step;
+	const struct step *step = judge_step(judge, number);
+	char instead[512] = "";
+	struct verdict verdict;
+
+	if (judge->check->listeners_at && seen->verb == VERB_TRACKSTART && seen->number == VQ_OK)
+		listener_of(judge, seen->client)->has_tracked = listener_of(judge, seen->client)->could_listen = 1;
+	if (seen->number == VQ_OK || seen->automatic || seen->inside || !calls(step, seen->client) ||
+	    (seen->verb != step->verb && seen->verb != VERB_INITIALIZE) ||
+	    check_compares_reply(&step->expect.reply) || is_error_meant(judge, step) ||
+	    !judge_warning(judge, &verdict, WARNING_REFUSED_CALL, step->at))
+		return;
+	begin_client_warning(judge, &verdict, seen->client);
+	verdict.step = number;
+	say_refusal(judge, step, verdict.came);
+	say(instead, "correct the call and add 'expect: {reply: OK}', or add 'expect: {reply: %s}' if this is meant",
+	    say_error((int)seen->number));
+	warning_tell(judge, &verdict, instead);
+}
+
+/* ---- callbacks ---- */
+
+static bool is_connected(const struct judge *judge, uint32_t number)
+{
+	const struct seen_client *client = judge_client(judge, number);
+	const struct seen_node *node = judge_node(judge, judge->scenario->clients[number].node);
+
+	return (client->handle == HANDLE_OPEN || client->lingers) && node->up && client->boot == node->boot;
+}
+
+static bool expects_callbacks(const struct step *step, uint32_t client)
+{
+	for (uint32_t i = 0; i < step->expect.callbacks_count; i++)
+		if (step->expect.callbacks[i].client == client)
+			return true;
+	return false;
+}
+
+void listeners_begin(const struct judge *judge)
+{
+	const struct step *step = judge_step(judge, judge->check->step);
+	const bool is_bare = is_bare_expect(judge->scenario, judge->check->step);
+
+	for (uint32_t i = 0; i < judge->check->client_count && judge->check->listeners_at; i++) {
+		struct listener *listener = listener_of(judge, i);
+
+		listener->has_tracked = (listener->has_tracked && is_connected(judge, i)) || starts_tracking(step, i);
+		if (!is_bare || expects_callbacks(step - 1, i))
+			listener->could_listen = listener->has_tracked;
+		/* Before its first expectation only the step before a wait matters: that reads as if it were covered. */
+		if (!listener->is_followed && !is_bare && step->verb != VERB_WAIT)
+			listener->unchecked = 0;
+	}
+}
+
+/* The snapshot that trackstart itself delivers surprises nobody. */
+void listeners_unchecked(const struct judge *judge)
+{
+	struct listener *listener = listener_of(judge, judge->seen->client);
+	const struct vq_notification *callback = judge->seen->notification;
+
+	if (starts_tracking(judge_step(judge, judge->check->step), judge->seen->client))
+		return;
+	if (listener->unchecked < CALLBACKS_NAMED)
+		listener->first[listener->unchecked] = (struct unchecked_callback){
+			judge->check->step, (uint16_t)callback->kind, (uint16_t)callback->quorate};
+	listener->unchecked++;
+}
+
+static void say_unchecked(const struct judge *judge, const struct listener *listener, char came[512])
+{
+	const uint32_t named = listener->unchecked < CALLBACKS_NAMED ? listener->unchecked : CALLBACKS_NAMED;
+	char number[STEP_NUMBER_MAX];
+
+	for (uint32_t i = 0; i < named; i++) {
+		const struct unchecked_callback *callback = &listener->first[i];
+
+		say(came, i ? ", " : ": ");
+		if (callback->kind == VQ_QUORUM)
+			say(came, "quorum (quorate %u)", callback->quorate);
+		else
+			say(came, callback->kind == VQ_NODELIST ? "nodelist" : "expected_votes");
+		if (i + 1 == named || callback[1].step != callback->step)
+			say(came, " in step %s (%s)", step_number(judge->scenario, callback->step, number),
+			    step_verb_name(&judge->scenario->steps[callback->step]));
+	}
+	if (listener->unchecked > named)
+		say(came, ", and %u more", listener->unchecked - named);
+}
+
+static void warn_of_unchecked(const struct judge *judge, const struct callbacks_expected *expected)
+{
+	const struct listener *listener = listener_of(judge, expected->client);
+	struct verdict verdict;
+
+	if (!judge_warning(judge, &verdict, WARNING_UNCHECKED_CALLBACKS, expected->at))
+		return;
+	begin_client_warning(judge, &verdict, expected->client);
+	say(verdict.came, "%s got %u callback%s before this expectation that no step checks",
+	    judge->scenario->clients[expected->client].name, listener->unchecked,
+	    listener->unchecked == 1 ? "" : "s");
+	say_unchecked(judge, listener, verdict.came);
+	warning_tell(
+		judge, &verdict,
+		"expect them in the step that delivers them, with 'callbacks' or, more loosely, 'callbacks_include'");
+}
+
+static void warn_of_no_connection(const struct judge *judge, const struct callbacks_expected *expected)
+{
+	const struct step *step = judge_step(judge, judge->check->step);
+	char why[WHY_MAX] = "";
+	struct verdict verdict;
+
+	if ((calls(step, expected->client) && step->expect.reply.at.line) ||
+	    !judge_warning(judge, &verdict, WARNING_NO_CONNECTION, expected->at))
+		return;
+	begin_client_warning(judge, &verdict, expected->client);
+	why_no_connection(judge, expected->client, why);
+	say(verdict.came, "the empty list of callbacks cannot fail: %s", why);
+	warning_tell(judge, &verdict, "let the client call trackstart before this step, or drop the expectation");
+}
+
+void listeners_end(const struct judge *judge, const struct callbacks_expected *expected, uint32_t came)
+{
+	struct listener *listener = listener_of(judge, expected->client);
+
+	if (!expected->subsequence && listener->unchecked)
+		warn_of_unchecked(judge, expected);
+	else if (!expected->count && !came && !listener->could_listen)
+		warn_of_no_connection(judge, expected);
+	listener->unchecked = 0;
+	listener->is_followed = !expected->subsequence;
+}
