@@ -53,7 +53,7 @@ steps:
 ---
 scenario: clients-killed-after-library
 description: A client that met LIBRARY for once still has its connection. When it is killed that goes with it, and nothing is queued there any more.
-tags: [clients]
+tags: [clients, no-connection]
 cluster:
   nodes: 2
 steps:

@@ -1,7 +1,7 @@
 # A client that finalizes in its callback: that dispatch says BAD_HANDLE, and nothing more comes.
 scenario: finalize-inside-callback
 description: The first of two queued notifications is the last that the client is told.
-tags: [clients]
+tags: [clients, no-connection]
 matrix: {type: [ALL, ONE, ONE_NONBLOCKING, BLOCKING]}
 cluster: {nodes: 3}
 steps:

@@ -1,6 +1,6 @@
 scenario: client-killed
 description: A client dies without a word; the daemon forgets its tracking, tells the others as before, and a new process on the same node starts from nothing.
-tags: [clients, kill]
+tags: [clients, kill, no-connection]
 cluster: {nodes: 3}
 steps:
   - start: all

@@ -1,6 +1,6 @@
 scenario: daemon-crashed
 description: With the daemon gone every call that needs it and dispatch are LIBRARY, what needs no daemon is OK; a new connection to the next daemon is told everything again.
-tags: [errors, dispatch]
+tags: [errors, dispatch, no-connection]
 cluster: {nodes: 3}
 steps:
   - start: all

@@ -1,6 +1,6 @@
 scenario: daemon-not-running
 description: A client that comes before its daemon is told LIBRARY, and is served once the daemon runs.
-tags: [errors]
+tags: [errors, no-connection]
 cluster: {nodes: 3}
 steps:
   - start: [1, 2]

@@ -3,7 +3,7 @@
 # recordings client-finalize-while-*.
 scenario: finalize-does-not-wake-a-dispatch
 description: A program ends its handle while another of its threads waits in dispatch. Every other call is BAD_HANDLE at once; the dispatch is told the next notification, that one only, and then it says BAD_HANDLE.
-tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize]
+tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize, no-connection]
 matrix: {type: [BLOCKING, ONE]}
 cluster: {nodes: 3}
 steps:
@@ -55,7 +55,7 @@ steps:
 ---
 scenario: finalize-while-dispatching-call-inside
 description: The last callback calls with the handle that is gone.
-tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize]
+tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize, no-connection]
 matrix:
   type: [BLOCKING, ONE]
 cluster: {nodes: 2}
@@ -72,7 +72,7 @@ steps:
 ---
 scenario: finalize-while-dispatching-for-nothing
 description: Without a tracker, or after trackstop, nothing wakes the dispatch but the end of its daemon, which it hears of as LIBRARY; the handle stays bad.
-tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize]
+tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize, unchecked-callbacks]
 matrix:
   type: [BLOCKING, ONE]
   end: [crash, stop]
@@ -98,7 +98,7 @@ steps:
 ---
 scenario: finalize-while-dispatching-by-the-manual
 description: Without the quirk finalize ends the dispatch that waits, and nothing more is told.
-tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize]
+tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize, no-connection]
 matrix: {type: [BLOCKING, ONE]}
 cluster: {nodes: 2, quirks: {dispatch-outlives-finalize: false}}
 steps:

@@ -1,6 +1,6 @@
 scenario: finalized-handle
 description: After votequorum_finalize every call with that handle is BAD_HANDLE, no callback comes any more, and a new handle starts from nothing.
-tags: [errors, dispatch]
+tags: [errors, dispatch, no-connection]
 cluster: {nodes: 3}
 steps:
   - start: all

@@ -28,7 +28,7 @@ steps:
 ---
 scenario: qdevice-registers-while-another-does
 description: Two nodes register at the same time under two names. The first message names the device for all, and the node that asked for the other name is told that there is one.
-tags: [errors, qdevice]
+tags: [errors, qdevice, refused-call]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
   - start: all

@@ -1,7 +1,7 @@
 # votequorum(5), auto_tie_breaker: of two halves the one with the tie breaker stays.
 scenario: feature-tie-breaker-lowest
 description: When eight nodes fall into two halves the one with the lowest id stays quorate and the other does not, with auto_tie_breaker_node given as lowest or not at all.
-tags: [features, auto-tie-breaker, manual]
+tags: [features, auto-tie-breaker, manual, unchecked-callbacks]
 matrix:
   config:
     - {expected_votes: 8, auto_tie_breaker: 1, auto_tie_breaker_node: lowest} # example configuration 1
@@ -79,7 +79,7 @@ steps:
 # the cluster before the split) then the second node ID will be checked for".
 scenario: feature-tie-breaker-list
 description: A list of tie breakers is evaluated in order, and a later node counts only when those before it were not in the cluster before the split.
-tags: [features, auto-tie-breaker, manual]
+tags: [features, auto-tie-breaker, manual, unchecked-callbacks]
 cluster:
   nodes: 8
   quorum: {expected_votes: 8, auto_tie_breaker: 1, auto_tie_breaker_node: 3 1 5}

@@ -43,7 +43,7 @@ steps:
 ---
 scenario: feature-expected-votes-overrides-the-nodelist
 description: quorum.expected_votes overrides the nodelist's sum, here with 5 for three nodes, so that all three are needed until an administrator says 3.
-tags: [features, expected-votes, setexpected, setting]
+tags: [features, expected-votes, setexpected, setting, unchecked-callbacks]
 cluster:
   nodes: 3
   quorum: {expected_votes: 5}

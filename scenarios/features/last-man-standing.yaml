@@ -2,7 +2,7 @@
 # step. The window of 10 s begins with the new ring.
 scenario: feature-last-man-standing-chain
 description: With last_man_standing the manual's eight nodes lose six in a cascade and stay quorate with two, for after each window expected votes follow those who are left.
-tags: [features, last-man-standing, manual]
+tags: [features, last-man-standing, manual, unchecked-callbacks]
 cluster:
   nodes: 8
   quorum: {expected_votes: 8, last_man_standing: 1}
@@ -58,7 +58,7 @@ steps:
 # cluster, the auto_tie_breaker feature must also be enabled."
 scenario: feature-last-man-standing-with-tie-breaker
 description: With last_man_standing and auto_tie_breaker half of the cluster may fail at a time, down to a single node that is quorate alone.
-tags: [features, last-man-standing, auto-tie-breaker, manual]
+tags: [features, last-man-standing, auto-tie-breaker, manual, unchecked-callbacks]
 cluster:
   nodes: 8
   quorum: {expected_votes: 8, last_man_standing: 1, auto_tie_breaker: 1}
@@ -91,7 +91,7 @@ steps:
 # "It is essential to enable WFA when using LMS." Recording lms-wfa-5.
 scenario: feature-last-man-standing-with-wait-for-all
 description: With wait_for_all a cluster that has shrunk by last_man_standing grows again as nodes come back to it, and a last node that lost all others at once waits for them.
-tags: [features, last-man-standing, wait-for-all, manual]
+tags: [features, last-man-standing, wait-for-all, manual, unchecked-callbacks]
 cluster:
   nodes: 5
   quorum: {last_man_standing: 1, last_man_standing_window: 2000, wait_for_all: 1}
@@ -124,7 +124,7 @@ steps:
 # A second loss inside the window begins a new one.
 scenario: feature-last-man-standing-window-begins-anew
 description: Nodes lost one after the other within the window make it begin again, so expected votes fall once, for all of them, a full window after the last loss.
-tags: [features, last-man-standing, timing]
+tags: [features, last-man-standing, timing, unchecked-callbacks]
 cluster:
   nodes: 8
   quorum: {last_man_standing: 1, last_man_standing_window: 20000} # example configuration 2

@@ -84,7 +84,7 @@ steps:
 # corosync.conf(5), quorum.cancel_wait_for_all; recordings wfa-cancel-*.
 scenario: feature-cancel-wait-for-all
 description: Cancelling wait_for_all lets a partition with a majority start without the missing nodes, gives a minority nothing, and reaches all members of the partition but nobody beyond.
-tags: [features, wait-for-all, cancel-wait-for-all]
+tags: [features, wait-for-all, cancel-wait-for-all, unchecked-callbacks]
 cluster:
   nodes: 5
   quorum: {wait_for_all: 1}
@@ -129,7 +129,7 @@ steps:
 # Recordings wfa-cancel-after-*: the file is read again before the cancelling is sent.
 scenario: cancel-comes-after-what-is-read-again
 description: Cancelling wait_for_all makes a node read its configuration again first, so that what an administrator had set is gone before anybody may be quorate by it.
-tags: [features, wait-for-all, cancel-wait-for-all]
+tags: [features, wait-for-all, cancel-wait-for-all, unchecked-callbacks]
 cluster: {nodes: 4, quorum: {wait_for_all: 1}}
 steps:
   - start: [1, 2]

@@ -2,7 +2,7 @@
 # scenario's callbacks are listed by client.
 scenario: flags-several-trackers-come-and-go
 description: Trackers of one daemon that stop, restart, finalize or die do not disturb the others, who each hear every change once and under their own context.
-tags: [flags, several-trackers, trackstop, finalize, kill]
+tags: [flags, several-trackers, trackstop, finalize, kill, no-connection]
 cluster:
   nodes: 3
 steps:

@@ -1,7 +1,7 @@
 # What a program hears whose own daemon ends: nothing but LIBRARY.
 scenario: flags-tracker-on-a-node-that-goes
 description: Trackers on a node that stops or crashes get no last callback but a LIBRARY error, and their subscriptions do not come back with the daemon.
-tags: [flags, trackstart, daemon-gone]
+tags: [flags, trackstart, daemon-gone, no-connection]
 matrix:
   # stop is a clean shutdown, after which the others see what they see of a crash
   how: [stop, crash]

@@ -1,6 +1,6 @@
 scenario: defect-restarted-node-is-quorate-alone
 description: Confirmed on real daemons (3.1.7) - an administrator raises expected votes to 5, two of three nodes are lost, one comes back with its file's 3; on one ring the old node is not quorate (2 of 5) and the new one is (2 of 3), and so they stay. Nobody's hazard, a breach of I2.
-tags: [defect, I2, setexpected]
+tags: [defect, I2, setexpected, unchecked-callbacks]
 cluster: {nodes: 3}
 steps:
   - start: all

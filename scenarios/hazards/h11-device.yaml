@@ -1,6 +1,6 @@
 scenario: hazard-h11-no-poll
 description: No poll within the timeout, and the half that lived on the device's vote is inquorate although it is all there; the registration stays (votequorum_qdevice_poll(3)).
-tags: [hazard, H11, qdevice, timeout]
+tags: [hazard, H11, qdevice, timeout, unchecked-callbacks]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 3s, sync_timeout: 5s}}}
 totem: {token: 500ms}
 steps:

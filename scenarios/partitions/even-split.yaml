@@ -1,6 +1,6 @@
 scenario: partition-even-split
 description: Two halves of an even cluster are both inquorate without a tie breaker, for half of the votes is no majority, and one vote more on either side decides.
-tags: [partitions, majority, even]
+tags: [partitions, majority, even, unchecked-callbacks]
 cluster:
   nodes: 4
 steps:

@@ -1,7 +1,7 @@
 # Recordings votes-all-zero-but-one, votes-zero-alone.
 scenario: partition-nodes-without-votes
 description: Where one node has the only vote the others are quorate in its company alone, and any number of nodes without a vote is not quorate.
-tags: [partitions, votes]
+tags: [partitions, votes, unchecked-callbacks]
 cluster:
   nodes:
     - {nodeid: 1, quorum_votes: 1}

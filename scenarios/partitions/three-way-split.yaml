@@ -1,6 +1,6 @@
 scenario: partition-three-way-split
 description: Of three partitions at most one has a majority, and when none has, nobody is quorate until two of them meet again.
-tags: [partitions, majority, three-way]
+tags: [partitions, majority, three-way, unchecked-callbacks]
 cluster:
   nodes: 7
 steps:

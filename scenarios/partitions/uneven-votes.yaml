@@ -1,7 +1,7 @@
 # Recording votes-uneven.
 scenario: partition-uneven-votes
 description: Votes and not nodes make the majority, so one node of three votes outvotes three nodes with two between them, and a node without votes neither helps nor harms.
-tags: [partitions, votes]
+tags: [partitions, votes, unchecked-callbacks]
 cluster:
   nodes:
     - {nodeid: 1, quorum_votes: 3}

@@ -48,7 +48,7 @@ steps:
 ---
 scenario: served-reload-lowers-its-timeout
 description: corosync takes the new timeout of 3 s at once. The device votes each 5 s, as it has read the old one of 10 s when it started. The lone node's quorum goes and comes until the device is started anew.
-tags: [qdevice, qnetd, reload]
+tags: [qdevice, qnetd, reload, unchecked-callbacks]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 10000}}}
 totem: {token: 1000, token_coefficient: 0}
 steps:

@@ -6,10 +6,10 @@ steps:
   - start: all
   - trackstart: {node: db1, client: app}
   - restart: {node: db2, down: 2m}
-    expect: {quorate: {db1: true, db2: true, db3: true}}
+    expect: {quorate: {db1: true, db2: true, db3: true}, always: {quorate: {db1: true, db3: true}}}
   - restart: {node: db3, down: 2m}
-    expect: {quorate: {all: true}}
+    expect: {quorate: {all: true}, always: {quorate: {db1: true, db2: true}}}
   - crash: db1
-    expect: {quorate: {db2: true, db3: true}}
+    expect: {always: {quorate: {db2: true, db3: true}}}
   - start: db1
-    expect: {quorate: {all: true}}
+    expect: {quorate: {all: true}, always: {quorate: {db2: true, db3: true}}}

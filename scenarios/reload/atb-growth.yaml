@@ -1,6 +1,6 @@
 scenario: reload-atb-grows
 description: Growing 2, 3, 4 nodes by reload the tie breaker goes off with the odd number and comes back with the even one, at old nodes as at new ones (recorded, reload-atb-grow-2-3-4).
-tags: [reload, auto_tie_breaker, setting]
+tags: [reload, auto_tie_breaker, setting, unchecked-callbacks]
 cluster: {nodes: 2, quorum: {auto_tie_breaker: 1}}
 steps:
   - start: [1, 2]

@@ -20,7 +20,7 @@ steps:
 ---
 scenario: reload-takes-the-device-sync-timeout-out
 description: The device's sync_timeout of 2 s is gone from the new file; when a node crashes the sync waits 30 s for a poll, and only then are trackers told that quorum is lost.
-tags: [reload, qdevice, timers]
+tags: [reload, qdevice, timers, unchecked-callbacks]
 cluster:
   nodes: 3
   quorum: {device: {model: net, votes: 1, timeout: 25s, sync_timeout: 2000}}

@@ -13,7 +13,6 @@
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
-#include "sim/command/seed_list.h"
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 #include "sim/base/printable.h"

@@ -41,7 +41,8 @@ int seed_list_parse(struct seed_list *list, const char *text)
 
 	do {
 		if (!parse_seed_range(&at, &first, &last))
-			return usage_error("--seeds wants numbers and ranges, such as 1..100 or 3,7,20..25, not '%s'", text);
+			return usage_error("--seeds wants numbers and ranges, such as 1..100 or 3,7,20..25, not '%s'",
+					   text);
 		if (last - first >= SEEDED_RUNS_MAX - list->count)
 			return usage_error("--seeds %s: at most %u seeds; votesim swarm is for longer searches", text,
 					   SEEDED_RUNS_MAX);
@@ -53,19 +54,14 @@ int seed_list_parse(struct seed_list *list, const char *text)
 	return 0;
 }
 
-bool seed_is_list(const char *text)
-{
-	return *text >= '0' && *text <= '9' && !text[strspn(text, "0123456789.,")] &&
-	       (strstr(text, "..") || strchr(text, ','));
-}
-
 int seed_list_expand(const struct seed_list *list, struct collection *collection)
 {
 	const uint64_t count = (uint64_t)collection->run_count * list->count;
 
 	if (count > SEEDED_RUNS_MAX)
-		return usage_error("--seeds: %u scenarios with %u seeds each are more than %u runs: select some with --only",
-				   collection->run_count, list->count, SEEDED_RUNS_MAX);
+		return usage_error(
+			"--seeds: %u scenarios with %u seeds each are more than %u runs: select some with --only",
+			collection->run_count, list->count, SEEDED_RUNS_MAX);
 	collection->seeded = allocate(count, sizeof *collection->seeded);
 	for (uint32_t i = 0; i < count; i++) {
 		struct scenario *copy = &collection->seeded[i];

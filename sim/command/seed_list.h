@@ -11,8 +11,6 @@ struct seed_list {
 
 /* Appends those of "1..100" or "3,7,20..25". 0, or EXIT_USAGE after an error message. */
 int seed_list_parse(struct seed_list *list, const char *text);
-/* Does this value of --seed look like several seeds? */
-bool seed_is_list(const char *text);
 /* Replaces each run by one for each seed. 0, or EXIT_USAGE after an error message. */
 int seed_list_expand(const struct seed_list *list, struct collection *collection);
 

@@ -550,8 +550,8 @@ static void refused_unexpectedly(const struct judge *judge)
 	if (instead)
 		say(text, "%sWhat to do: %s", start_advice_joint(check->refused_text), instead);
 	judge_note(judge, VERDICT_REMARK, check->step, "", text);
-	if (!judge_node(judge, node)->up && (!is_up || check->node_count == 1) && !judge->scenario->daemons &&
-	    judge_warning(judge, &verdict, WARNING_NO_NODE_STARTED, step->at)) {
+	if ((!is_up || check->node_count == 1) && !judge->scenario->daemons &&
+	    judge_warning(judge, &verdict, WARNING_NO_NODE_STARTED, judge_step(judge, check->step)->at)) {
 		say(verdict.came, "no node started, so later steps act on an empty cluster");
 		warning_tell(judge, &verdict,
 			     "correct the configuration, or expect 'refused' in this step if this is meant");

@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <string.h>
 
 /* A text of decimal digits that fits 64 bits is that number; any other text is
  * hashed (FNV-1a). False: the text is empty. */
@@ -23,6 +24,13 @@ static inline bool seed_from_text(const char *text, uint64_t *seed)
 	}
 	*seed = is_number ? number : hash;
 	return text[0] != 0;
+}
+
+/* Does it look like several seeds, as "1..100" does? */
+static inline bool seed_is_list(const char *text)
+{
+	return *text >= '0' && *text <= '9' && !text[strspn(text, "0123456789.,")] &&
+	       (strstr(text, "..") || strchr(text, ','));
 }
 
 #endif

@@ -10,7 +10,7 @@ static void *take_draft_memory(struct draft *draft, size_t count, size_t size)
 {
 	void *memory = arena_alloc(&draft->arena, count, size);
 
-	ALWAYS(memory != NULL);
+	ALWAYS_GETS(memory != NULL);
 	return memory;
 }
 
