@@ -27,7 +27,7 @@ jobs:
       - name: play scenarios on this build
         run: |
           cd /tmp/votesim/scenarios
-          votesim run -j 4 -q --real="$GITHUB_WORKSPACE" --junit "$GITHUB_WORKSPACE/votesim.xml" partitions/minority-loses-quorum.yaml partitions/rolling-restart.yaml partitions/three-way-split.yaml partitions/boot-apart-and-merge.yaml partitions/even-split.yaml recipes/rolling-reboot.yaml
+          votesim run -j 4 -q --strict --real="$GITHUB_WORKSPACE" --junit "$GITHUB_WORKSPACE/votesim.xml" partitions/minority-loses-quorum.yaml partitions/rolling-restart.yaml partitions/three-way-split.yaml partitions/boot-apart-and-merge.yaml partitions/even-split.yaml recipes/rolling-reboot.yaml
       # A node returns, and each node dies once after each packet that it sends meanwhile.
       - name: search for a packet after which no node may die
         if: always()

@@ -19,7 +19,7 @@ jobs:
           VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }}
       - name: run the scenarios with their programs
         run: |
-          votesim run --programs -j 2 -q --junit votesim.xml --github - scenarios/
+          votesim run --programs -j 2 -q --strict --junit votesim.xml --github - scenarios/
       - uses: actions/upload-artifact@v4
         if: always()
         with:

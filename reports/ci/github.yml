@@ -16,7 +16,7 @@ jobs:
           VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }}
       # The page has a command for each hole. With --coverage-min rules=50 the job fails, too, when too little is covered.
       - name: run the scenarios
-        run: votesim run -j 4 -q --junit votesim.xml --markdown votesim.md --github - --coverage votesim-coverage scenarios/
+        run: votesim run -j 4 -q --strict --junit votesim.xml --markdown votesim.md --github - --coverage votesim-coverage scenarios/
       - name: show the summary
         if: always()
         run: cat votesim.md >> "$GITHUB_STEP_SUMMARY"

@@ -7,7 +7,7 @@ votesim:
     - git clone --depth 1 "$VOTESIM_REPOSITORY" /tmp/votesim
     - make -C /tmp/votesim -j "$(nproc)" install
   script:
-    - votesim run --programs -j 2 -q --junit votesim.xml --gitlab votesim-quality.json scenarios/
+    - votesim run --programs -j 2 -q --strict --junit votesim.xml --gitlab votesim-quality.json scenarios/
   artifacts:
     when: always
     reports:

@@ -7,7 +7,7 @@ votesim:
     - make -C /tmp/votesim -j "$(nproc)" install
   script:
     # The page has a command for each hole. With --coverage-min rules=50 the job fails, too, when too little is covered.
-    - votesim run -j 4 -q --junit votesim.xml --gitlab votesim-quality.json --coverage votesim-coverage scenarios/
+    - votesim run -j 4 -q --strict --junit votesim.xml --gitlab votesim-quality.json --coverage votesim-coverage scenarios/
   artifacts:
     when: always
     paths: [votesim-coverage]

@@ -3,6 +3,7 @@
 scenario: partition-direct-move
 description: A node that moves from one partition straight to the other turns the majority over, and at no time are both sides quorate.
 tags: [partitions, direct-move]
+always: {split_brain: false}
 cluster:
   nodes: 5
 steps:

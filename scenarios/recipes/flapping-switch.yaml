@@ -11,8 +11,9 @@ steps:
         - partition: [[db1], [db2, db3]]
         - heal: all
           after: 500ms
+    expect: {always: {quorate: {all: true}}}
   - wait: 5s
-    expect: {quorate: {all: true}}
+    expect: {always: {quorate: {all: true}}}
   - partition: [[db1], [db2, db3]]
     expect: {quorate: {db1: false, db2: true, db3: true}}
   - heal: all

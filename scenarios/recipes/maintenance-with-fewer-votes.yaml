@@ -5,9 +5,9 @@ cluster: {nodes: [n1, n2, n3, n4, n5]}
 steps:
   - start: all
   - stop: [n4, n5]
-    expect: {quorate: {n1: true, n2: true, n3: true}}
+    expect: {always: {quorate: {n1: true, n2: true, n3: true}}}
   - setexpected: {node: n1, votes: 3}
   - crash: n3
-    expect: {quorate: {n1: true, n2: true}}
+    expect: {always: {quorate: {n1: true, n2: true}}}
   - start: [n3, n4, n5]
     expect: {quorate: {all: true}}
