@@ -11,6 +11,7 @@ import pytest
 
 from .schemas import strict
 from .support import votesim
+from .test_interrupted import heed_signals
 from .test_page import conf
 
 RUNS = 3000
@@ -55,7 +56,7 @@ def test_findings_of_parts_are_told_as_one(program, tmp_path):
 def test_a_stopped_campaign_goes_on(program, tmp_path, alone, number):
     """It is stopped once it has results, and has more to do."""
     command = [os.path.abspath(program), "campaign", f"--runs={RUNS}", "--jobs=1"]
-    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True, preexec_fn=heed_signals) as process:
         parts = tmp_path / "campaign/parts"
         while process.poll() is None and not (parts.is_dir() and any(name.endswith(".findings") for name in os.listdir(parts))):
             time.sleep(0.01)

@@ -23,7 +23,7 @@ def test_a_broken_core_makes_the_library_fail(name, parts):
     program = f"{mutants.build(name)}/votesim"
     for part in parts:
         run = votesim(program, "run", "-q", part)
-        if run.returncode:
+        if run.returncode and "nothing was run" not in run.stdout:
             break
     assert run.returncode == 1, run.stdout[-2000:] + run.stderr[-2000:]
     assert "expected" in run.stderr.lower()

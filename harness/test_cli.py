@@ -129,7 +129,7 @@ def test_help_of_one_command(program, command):
     (["explor", "x"], "no command 'explor': did you mean 'explore'?"),
     (["explore", "--dept=3", "--deepth", "3", "x"], "unknown option '--deepth': did you mean '--depth'?"),
     (["run", "--traceall", "x"], "unknown option '--traceall': did you mean '--trace-all'?"),
-    (["explore", "--s", "3", "x"], "option '--s' may be short for --step, --states, --stats, --symmetry, --seeds, --save"),
+    (["explore", "--s", "3", "x"], "option '--s' may be short for --step, --share, --states, --stats, --symmetry, --seeds, --save"),
     (["run", "-qx", "x"], "unknown option '-x'"),
     (["run", "--quiet=3", "x"], "option '--quiet' takes no value"),
     (["explore", "--depth", "x"], "--depth wants a number, 1 to 64, not 'x'"),

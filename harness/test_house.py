@@ -61,7 +61,8 @@ def test_arrows_point_one_way():
         assert not [name for name in includes(path) if name.startswith(("harness/", "reports/"))], path
     for path in sources("sim/judge"):
         if not path.endswith("_test.c"):
-            known = ("sim/judge/", "sim/world/observe.h", "sim/scenario/scenario.h", "sim/conf/conf.h", "core/votequorum.h", "sim/base/ensure.h")
+            known = ("sim/judge/", "sim/world/observe.h", "sim/scenario/scenario.h", "sim/conf/conf.h", "core/votequorum.h", "sim/base/ensure.h",
+                     "sim/base/amount.h")
             assert [name for name in includes(path) if "/" in name and not name.startswith(known)] == [], path
 
 

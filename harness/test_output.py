@@ -135,7 +135,7 @@ def test_a_cluster_that_does_not_start_is_told_once(program, tmp_path):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2, quorum: {two_node: 1, device: {model: net, votes: 1}}}\n"
                                      "steps:\n  - start: all\n  - crash: 1\n  - stop: 2\n")
     out = votesim(program, "run", "s.yaml", cwd=tmp_path).stdout
-    assert out.count("  note ") == 1 and "no node starts: " in out and "What to do: Remove two_node" in out
+    assert out.count("  note ") == 2 and out.count("no node starts: ") == out.count("[no-node-started]") == 1 and "What to do: Remove two_node" in out
 
 
 def test_expected_votes_that_are_refused_are_told(program, tmp_path):
@@ -144,7 +144,7 @@ def test_expected_votes_that_are_refused_are_told(program, tmp_path):
     for votes, told in ((1, True), (2, False)):
         (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 5}\n" + steps % votes)
         out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
-        assert ("setexpected was refused: INVALID_PARAM. Expected votes cannot be fewer than those that are there, 2 now" in out) == told
+        assert ("refused with INVALID_PARAM" in out and "votes cannot be fewer than those that are there, 2 now" in out) == told
 
 
 def test_devices_that_end_for_one_reason_are_told_once(program, tmp_path):

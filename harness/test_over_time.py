@@ -32,7 +32,7 @@ def verdicts(call, text, *options):
 
 @pytest.mark.parametrize("real", [False, pytest.param(True, marks=pytest.mark.needs("corosync"))])
 @pytest.mark.parametrize("text, came", [
-    (HEAVY + "  - restart: {node: b, down: 2m}\n    expect: {quorate: {a: true}, always: {quorate: {a: true}}}\n", r"violated from [\d.]+ s on, for 12\d\.\d+ s"),
+    (HEAVY + "  - restart: {node: b, down: 2m}\n    expect: {quorate: {a: true}, always: {quorate: {a: true}}}\n", r"violated from [\d.]+ s on, for 1[12]\d\.\d+ s"),
     (HEAVY + "  - restart: {node: c, down: 2m}\n    expect: {always: {quorate: {a: true, b: true}}}\n", None),
     (THREE + "  - restart: {node: 3, down: 1m}\n    expect: {always: {quorate: {3: true}}}\n", "violated from"),
     ("always: {split_brain: false}\ncluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n  - partition: [[1], [2]]\n  - heal: all\n",

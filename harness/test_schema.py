@@ -402,7 +402,7 @@ def test_the_examples_are_read(schema, program, tmp_path):
             call = {"trackstart": {"node": 1, "client": "a"}}
             if name in ("output", "exit") and "agent" not in str(example):
                 call = {"run": {"node": 1, "command": "true"}}
-            steps = [{"start": "all"}, {**call, "expect": {name: example}}]
+            steps = [{"start": "all"}, {**call, "expect": {name: example, **({"reply": "OK"} if name == "within" else {})}}]
             taken += is_read(program, tmp_path, {"scenario": "s", "cluster": {"nodes": 3}, **PROGRAMS, "steps": steps})
     assert taken > 75
 

@@ -1,9 +1,8 @@
 # Recording split-direct-move. Whether the two sides first close their ranks or form
 # the new rings at once varies from run to run, so only what must come is asked for.
 scenario: partition-direct-move
-description: A node that moves from one partition straight to the other turns the majority over, and at no time are both sides quorate.
+description: A node that moves from one partition straight to the other turns the majority over, and once the cluster has settled only one side is quorate. Until the side that it left notices, both are.
 tags: [partitions, direct-move]
-always: {split_brain: false}
 cluster:
   nodes: 5
 steps:

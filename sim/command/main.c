@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "sim/command/commands.h"
 #include "sim/command/complete.h"
@@ -100,6 +101,8 @@ static int run_command_named(int argc, char **argv)
 		if (i == COMMAND_FMT || i == COMMAND_NEW || i == COMMAND_RECORD || i == COMMAND_SHRINK ||
 		    i == COMMAND_EXPLAIN)
 			output_unguard();
+		if (i == COMMAND_REPLAY && isatty(STDIN_FILENO))
+			output_unguard_terminal();
 		return commands[i](argc - 1, argv + 1);
 	}
 	return unknown_command(argv[1]);

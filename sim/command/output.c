@@ -116,12 +116,18 @@ int output_end(int status)
 	return status;
 }
 
-static FILE *unguarded_stdout;
+static FILE *unguarded_stdout, *unguarded_stderr;
 
 void output_unguard(void)
 {
 	if (unguarded_stdout && fflush(stdout) == 0)
 		stdout = unguarded_stdout;
+}
+
+void output_unguard_terminal(void)
+{
+	output_unguard();
+	stderr = unguarded_stderr;
 }
 
 void output_begin(void)
@@ -137,6 +143,7 @@ void output_begin(void)
 	if (!guarded[0] || !guarded[1])
 		memory_out();
 	unguarded_stdout = stdout;
+	unguarded_stderr = stderr;
 	stdout = guarded[0];
 	stderr = guarded[1];
 }

@@ -29,14 +29,14 @@ static struct listener *listener_of(const struct judge *judge, uint32_t client)
 	return (struct listener *)(void *)((char *)judge->check + judge->check->listeners_at) + client;
 }
 
-static bool calls(const struct step *step, uint32_t client)
+static bool is_call_of(const struct step *step, uint32_t client)
 {
 	return step && verb_is_call(step->verb) && step->client == client;
 }
 
 static bool starts_tracking(const struct step *step, uint32_t client)
 {
-	return calls(step, client) && step->verb == VERB_TRACKSTART;
+	return is_call_of(step, client) && step->verb == VERB_TRACKSTART;
 }
 
 static void begin_client_warning(const struct judge *judge, struct verdict *verdict, uint32_t client)
@@ -104,7 +104,7 @@ void warn_of_reply(const struct judge *judge)
 
 	if (judge->check->listeners_at && seen->verb == VERB_TRACKSTART && seen->number == VQ_OK)
 		listener_of(judge, seen->client)->has_tracked = listener_of(judge, seen->client)->could_listen = 1;
-	if (seen->number == VQ_OK || seen->automatic || seen->inside || !calls(step, seen->client) ||
+	if (seen->number == VQ_OK || seen->automatic || seen->inside || !is_call_of(step, seen->client) ||
 	    (seen->verb != step->verb && seen->verb != VERB_INITIALIZE) ||
 	    check_compares_reply(&step->expect.reply) || is_error_meant(judge, step) ||
 	    !judge_warning(judge, &verdict, WARNING_REFUSED_CALL, step->at))
@@ -210,7 +210,7 @@ static void warn_of_no_connection(const struct judge *judge, const struct callba
 	char why[WHY_MAX] = "";
 	struct verdict verdict;
 
-	if ((calls(step, expected->client) && step->expect.reply.at.line) ||
+	if ((is_call_of(step, expected->client) && step->expect.reply.at.line) ||
 	    !judge_warning(judge, &verdict, WARNING_NO_CONNECTION, expected->at))
 		return;
 	begin_client_warning(judge, &verdict, expected->client);
@@ -225,7 +225,7 @@ void listeners_end(const struct judge *judge, const struct callbacks_expected *e
 
 	if (!expected->subsequence && listener->unchecked)
 		warn_of_unchecked(judge, expected);
-	else if (!expected->count && !came && !listener->could_listen)
+	else if (!expected->subsequence && !expected->count && !came && !listener->could_listen)
 		warn_of_no_connection(judge, expected);
 	listener->unchecked = 0;
 	listener->is_followed = !expected->subsequence;

@@ -2,7 +2,7 @@
 #ifndef SIM_PROGRAMS_SELF_RESET_H
 #define SIM_PROGRAMS_SELF_RESET_H
 
-#include "sim/programs/syscalls/power_state.h"
+#include "sim/programs/preload/power_state.h"
 #include "sim/world/outside.h"
 
 /* When the next watchdog fires; UINT64_MAX: none is armed. */

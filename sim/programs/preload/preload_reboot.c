@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "sim/programs/preload/preload_thread.h"
-#include "sim/programs/syscalls/shared.h"
+#include "sim/programs/preload/shared_page.h"
 
 EXPORT int reboot(int howto)
 {

@@ -9,13 +9,16 @@
 #include <stdatomic.h>
 #include <stdint.h>
 
-#include "sim/programs/syscalls/power_state.h"
+#include "sim/programs/preload/power_state.h"
 
 #define STORY_FOLDER "/dev/shm/votesim" /* the run's own */
 #define STORY_LIBRARY "clock.so"
 #define STORY_PAGE "clock"
 #define STORY_TIMER "timer-%u" /* a pipe */
 #define STORY_PROC "proc"      /* where process ids are as votesim has them */
+
+/* A variable of every program: its node's index. */
+#define SHARED_NODE "VOTESIM_NODE"
 
 /* A variable of programs on nodes without namespaces: what stands before the names of corosync's sockets there. */
 #define STORY_SOCKETS "VOTESIM_SOCKETS"

@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #include "sim/programs/syscalls/places.h"
-#include "sim/programs/syscalls/power_state.h"
+#include "sim/programs/preload/shared_page.h"
 
 #define SHARED_LIBRARY "turns.so"
 #define SHARED_HOST "host" /* the program in which statically linked ones are loaded */
@@ -20,9 +20,6 @@
 /* Empty files that stand for devices: power.c knows them by their inodes. */
 #define SHARED_WATCHDOG "watchdog"
 #define SHARED_SYSRQ "sysrq-trigger"
-
-/* A variable of every program: its node's index. */
-#define SHARED_NODE "VOTESIM_NODE"
 
 #define SHARED_THREADS 4096u
 #define SHARED_NODES POWER_NODES

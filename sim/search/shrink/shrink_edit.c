@@ -185,7 +185,7 @@ static void logs_without(const struct dropping *dropping, struct expectation *ex
 }
 
 /* Leaves what the reader accepts: no `within` alone, no empty `expect`. */
-static void tidy(struct expectation *expect)
+static void tidy_edit(struct expectation *expect)
 {
 	if (expectation_can_come_true(expect))
 		return;
@@ -220,7 +220,7 @@ static void expect_without(const struct dropping *dropping, struct expectation *
 	refused_without(dropping, expect);
 	logs_without(dropping, expect);
 	expect->always = always_without(dropping, expect->always);
-	tidy(expect);
+	tidy_edit(expect);
 }
 
 static bool uses_client(enum verb verb)
@@ -683,7 +683,7 @@ bool edit_expect(struct draft *draft, uint32_t number, uint32_t n)
 	default:
 		changed = SET(expect->reply.at.line, 0);
 	}
-	tidy(expect);
+	tidy_edit(expect);
 	if (draft->steps[number].verb == VERB_NONE && !expect->at.line) {
 		edit_drop_steps(draft, number, 1);
 		return draft->scenario.step_count > 0;

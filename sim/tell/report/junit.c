@@ -150,8 +150,8 @@ static void put_note(FILE *file, const struct run_result *result, const struct v
 {
 	char label[NOTE_LABEL_MAX];
 
-	if (verdict->kind == VERDICT_HAZARD || verdict->kind == VERDICT_WARNING)
-		fprintf(file, "&#10;%s ", note_label(verdict, label));
+	if (!verdict_fails(verdict) && *note_label(verdict, label))
+		fprintf(file, "&#10;%s ", label);
 	else if (verdict->kind == VERDICT_FINDING)
 		fprintf(file, "&#10;finding %s ", check_rules[verdict->rule].id);
 	else if (verdict->kind == VERDICT_REMARK || verdict->kind == VERDICT_UNHEARD)

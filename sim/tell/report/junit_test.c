@@ -98,7 +98,7 @@ static void failures(void **state)
 		 "&quot;c&quot;&#10;&#10;"
 		 "&lt;&amp;&quot;&gt;.yaml:1:1: expected: x&#10;got: y&#10;&#10;"
 		 "&lt;&amp;&quot;&gt;.yaml:2:1: expected: the cluster settles&#10;got: still &lt;busy&gt;</failure>\n"
-		 "      <system-out>trace " HASH "</system-out>\n"
+		 "      <system-out>trace " HASH "&#10;no effect &lt;&amp;&quot;&gt;.yaml: </system-out>\n"
 		 "    </testcase>\n  </testsuite>\n</testsuites>\n");
 	assert_xml(&result, 1, expected);
 }

@@ -345,7 +345,7 @@ static void put_stuck(const struct verdicts *verdicts, const struct run_result *
 	fputc('\n', file);
 	put_indented(file, "expected", run_end_expected(result));
 	put_indented(file, "got", result->stuck);
-	if (result->stuck_step < result->scenario->step_count)
+	if (result->stuck_step < result->scenario->step_count && result->scenario->steps[result->stuck_step].at.line)
 		put_where(file, result->scenario,
 			  &(struct verdict){.at = result->scenario->steps[result->stuck_step].at,
 					    .step = result->stuck_step,

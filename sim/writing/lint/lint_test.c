@@ -83,7 +83,7 @@ static void expectations_that_cannot_fail(void **state)
 {
 	(void)state;
 	expect_told(HEAD TRACK STEP("getinfo: {node: 2, client: b}") QUORATE STEP("expect: {callbacks: {b: []}}"),
-		    "9:26 cannot-fail");
+		    "9:26 no-connection");
 	expect_told("scenario: t\ndescription: d\ncluster: {nodes: 1}\nsteps:\n  - start: all\n" TRACK STEP(
 			    "expect: {split_brain: false}"),
 		    "7:27 cannot-fail");

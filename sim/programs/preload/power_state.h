@@ -1,6 +1,6 @@
 /* What programs do to the power of their own node, in the memory that they share with votesim. */
-#ifndef SIM_PROGRAMS_SYSCALLS_POWER_STATE_H
-#define SIM_PROGRAMS_SYSCALLS_POWER_STATE_H
+#ifndef SIM_PROGRAMS_PRELOAD_POWER_STATE_H
+#define SIM_PROGRAMS_PRELOAD_POWER_STATE_H
 
 #include <linux/reboot.h>
 #include <stdint.h>
