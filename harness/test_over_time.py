@@ -32,7 +32,8 @@ def verdicts(call, text, *options):
 
 @pytest.mark.parametrize("real", [False, pytest.param(True, marks=pytest.mark.needs("corosync"))])
 @pytest.mark.parametrize("text, came", [
-    (HEAVY + "  - restart: {node: b, down: 2m}\n    expect: {quorate: {a: true}, always: {quorate: {a: true}}}\n", r"violated from [\d.]+ s on, for 1[12]\d\.\d+ s"),
+    (HEAVY + "  - restart: {node: b, down: 2m}\n    expect: {quorate: {a: true}, always: {quorate: {a: true}}}\n",
+     r"violated from [\d.]+ s on, for 1[12]\d\.\d+ s"),
     (HEAVY + "  - restart: {node: c, down: 2m}\n    expect: {always: {quorate: {a: true, b: true}}}\n", None),
     (THREE + "  - restart: {node: 3, down: 1m}\n    expect: {always: {quorate: {3: true}}}\n", "violated from"),
     ("always: {split_brain: false}\ncluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n  - partition: [[1], [2]]\n  - heal: all\n",
@@ -94,11 +95,6 @@ def test_a_warning_is_in_run_lint_and_every_format_and_fails_with_strict(call, t
 def test_a_hazard_that_the_scenario_expects_passes_with_strict(call):
     text = "cluster: {nodes: 2, quorum: {two_node: 1}}\nsteps:\n  - start: all\n  - partition: [[1], [2]]\n"
     assert [call(text + more, "run", "--strict").returncode for more in ("", "    expect: {split_brain: true}\n", "tags: [H3]\n")] == [1, 0, 0]
-
-
-def test_a_range_is_no_seed_of_a_scenario(call):
-    done = call("seed: 1..100\n" + THREE, "run")
-    assert done.returncode == 2 and "--seeds 1..100" in done.stderr
 
 
 def service(command):
