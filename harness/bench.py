@@ -162,12 +162,19 @@ def processor_s(command: list[str], folder: str) -> float | None:
     return float(told[1]) / 1e3 if told else None
 
 
+def node_starts(nodes: int) -> str:
+    """A scenario that does little but start its nodes."""
+    return f"scenario: s\ncluster: {{nodes: {nodes}}}\nsteps:\n  - start: all\n" + "".join(
+        f"  - run: {{node: {node}, command: [/bin/true]}}\n" for node in range(1, nodes + 1))
+
+
 def programs(times: int) -> list[dict]:
     """Real programs on virtual nodes, on all cores; nothing where corosync's client library or Pacemaker is not to be had."""
     rows = []
     with tempfile.TemporaryDirectory() as folder:
         subprocess.run(["cc", "-O2", f"{ROOT}/scenarios/programs/poll.c", "-lvotequorum", "-o", f"{folder}/poll"], check=True, capture_output=True)
-        cases = [("a client", clients(3, 1), "< 0.02 s", "--programs"), ("128 clients on 16 nodes", clients(16, 128), "", "--programs")]
+        cases = [("a client", clients(3, 1), "< 0.02 s", "--programs"), ("128 clients on 16 nodes", clients(16, 128), "", "--programs"),
+                 ("16 nodes that run /bin/true", node_starts(16), "", "--programs")]
         if os.path.exists("/usr/sbin/corosync"):
             for transport, asked in (("udpu", "< 0.3 s"), ("knet", "< 1 s")):
                 with open(f"{folder}/{transport}.conf", "w", encoding="utf-8") as file:

@@ -67,7 +67,7 @@ int swarm_write_findings(const char *path, const struct swarm *swarm)
 
 int swarm_join_findings(const struct swarm_files *files)
 {
-	struct swarm swarm;
+	struct swarm swarm = {0};
 	int status = read_any_findings(files->from, &swarm);
 
 	if (status)

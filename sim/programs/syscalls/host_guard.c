@@ -30,7 +30,7 @@ static bool is_host_control(const char *path)
 static bool is_refused_file(long directory, const char *path, bool writes)
 {
 	const long fd = K(openat, directory, path, O_PATH | O_CLOEXEC);
-	char link[32], resolved[PATH_MAX];
+	char link[32], resolved[PATH_MAX] = "";
 	struct stat about = {0};
 	long size;
 
