@@ -322,34 +322,34 @@ static bool furnish_machine(const struct boot *boot, char *why, size_t why_size)
 	       fail(why, why_size, "node %s: its network does not come up", boot->name);
 }
 
-/* The machine lives as long as this process, which takes in the orphans of others. */
+/*
+ * The machine lives as long as this process, which takes in the orphans of others. It runs in our memory, as a copy would
+ * be a tenth of a node's start. So we wait until it has reported, and from then on it makes no call that can set errno.
+ */
 static int first_process(void *ctx)
 {
 	const struct boot *boot = ctx;
 	char why[512] = "";
-	sigset_t children;
-	int number;
-	bool is_heard;
+	sigset_t all;
 
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	prctl(PR_SET_NAME, "votesim-node");
 	close(boot->word[0]);
-	sigemptyset(&children);
-	sigaddset(&children, SIGCHLD);
-	sigprocmask(SIG_BLOCK, &children, NULL);
+	sigfillset(&all);
+	sigprocmask(SIG_BLOCK, &all, NULL);
+	signal(SIGCHLD, SIG_IGN); /* the kernel reaps them */
 	if (furnish_machine(boot, why, sizeof why))
 		why[0] = '\0';
 	prctl(PR_SET_PDEATHSIG, SIGKILL); /* new credentials may have cleared it */
-	is_heard = write(boot->word[1], why, strlen(why) + 1) > 0;
-	if (!is_heard) /* the run has ended before its end could be a signal here */
+	/* /proc/1/fd would lead to the user's files */
+	dup2(boot->word[1], STDIN_FILENO);
+	syscall(SYS_close_range, 1u, ~0u, 0u);
+	if (syscall(SYS_write, STDIN_FILENO, why, strlen(why) + 1) <=
+	    0) /* the run has ended before its end could be a signal here */
 		return 1;
-	syscall(SYS_close_range, 0u, ~0u, 0u); /* /proc/1/fd would lead to the user's files */
-	for (;;) {
-		while (waitpid(-1, NULL, WNOHANG) > 0)
-			;
-		sigwait(&children, &number);
-	}
-	return 0;
+	syscall(SYS_close, STDIN_FILENO);
+	for (;;)
+		syscall(SYS_ppoll, NULL, 0, NULL, NULL, 0);
 }
 
 /* Programs of all users load the library and write to the page. */
@@ -369,26 +369,23 @@ bool machine_on(struct machine *machine, const char *name, uint32_t node,
 		size_t why_size)
 {
 	struct boot boot = {.name = name, .node = node, .furnish = furnish, .ctx = ctx};
-	char *stack = allocate(1, STACK_BYTES);
 	char told[512] = "";
 	ssize_t length;
 
 	*machine = (struct machine){.is_on = true, .node = node};
 	share_with_users();
-	if (remark[0]) {
-		free(stack);
+	if (remark[0])
 		return true;
-	}
-	if (!node_files_boot(node, why, why_size)) {
-		free(stack);
+	if (!node_files_boot(node, why, why_size))
 		return false;
-	}
+	machine->stack = reallocate(NULL, 1, STACK_BYTES);
 	ALWAYS_GETS(pipe2(boot.word, O_CLOEXEC) == 0);
-	machine->first = clone(first_process, stack + STACK_BYTES, CLONE_NEWPID | CLONE_NEWNS | SIGCHLD, &boot);
-	free(stack);
+	machine->first = clone(first_process, machine->stack + STACK_BYTES,
+			       CLONE_VM | CLONE_NEWPID | CLONE_NEWNS | SIGCHLD, &boot);
 	close(boot.word[1]);
 	if (machine->first < 0) {
 		close(boot.word[0]);
+		free(machine->stack);
 		*machine = (struct machine){0};
 		return fail(why, why_size, "node %s: its namespaces cannot be had", name);
 	}
@@ -419,6 +416,7 @@ void machine_off(struct machine *machine)
 	if (machine->first) {
 		waitpid(machine->first, NULL, 0);
 		close(machine->handle);
+		free(machine->stack);
 	}
 	*machine = (struct machine){0};
 }

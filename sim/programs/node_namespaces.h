@@ -14,6 +14,7 @@ struct machine {
 	uint32_t node;
 	pid_t first; /* its first process; 0: there are no namespaces */
 	int handle;  /* of that process */
+	char *stack; /* its stack; owned */
 };
 
 /* The calling process leaves this machine's namespaces, and ends when its parent does. False: why. */
