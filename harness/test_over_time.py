@@ -97,6 +97,11 @@ def test_a_hazard_that_the_scenario_expects_passes_with_strict(call):
     assert [call(text + more, "run", "--strict").returncode for more in ("", "    expect: {split_brain: true}\n", "tags: [H3]\n")] == [1, 0, 0]
 
 
+def test_a_scenario_that_new_writes_has_no_warning(program, tmp_path):
+    assert votesim(program, "new", "--fault", "power", "--fault", "crash", "-o", "s.yaml", cwd=tmp_path).returncode == 0
+    assert votesim(program, "run", "--strict", "s.yaml", cwd=tmp_path).returncode == 0
+
+
 def service(command):
     return f"programs:\n  p: {{node: 1, run: [sh, -c, '{command}']}}\n" + THREE + "  - run: p\n"
 

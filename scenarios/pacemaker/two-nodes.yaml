@@ -1,6 +1,6 @@
 scenario: pacemaker-two-nodes-without-fencing
 description: The network between two nodes fails. Each starts what the other still runs - the database runs twice until the network is back.
-tags: [programs]
+tags: [programs, H3]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 pacemaker: {cib: database.xml}
 steps:

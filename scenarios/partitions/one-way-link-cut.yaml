@@ -87,7 +87,7 @@ steps:
 ---
 scenario: partition-one-way-link-cut-of-two
 description: With two nodes who is not heard is alone, again and again, and who hears nobody is alone once; two_node lets both go on.
-tags: [partitions, link]
+tags: [partitions, link, H3]
 cluster:
   nodes: 2
   quorum: {two_node: "${two_node}"}

@@ -18,6 +18,7 @@
 struct seen_step {
 	char *expect; /* lines of YAML below `expect:`; "" without any; owned */
 	char *callbacks;
+	bool was_disconnected; /* the client, when the step began: an empty list could not fail */
 };
 
 struct sketch_seen {
@@ -31,9 +32,11 @@ struct sketch_seen {
 	bool tracking;
 	uint32_t member_count[SKETCH_NODES_MAX]; /* of the node's last ring */
 	uint32_t members[SKETCH_NODES_MAX][SKETCH_NODES_MAX];
-	char refusal[256]; /* a node's, at its start */
-	uint32_t refused;  /* its id */
-	uint32_t watcher;  /* the client's index */
+	char refusal[256];     /* a node's, at its start */
+	uint32_t refused;      /* its id */
+	uint32_t watcher_node; /* 1 + that of its connection; 0: it has none */
+	bool is_disconnected;  /* it had one */
+	uint32_t watcher;      /* the client's index */
 };
 
 /* ---- looking on ---- */
@@ -214,6 +217,7 @@ static void see_sketch_run(void *ctx, const struct world_view *view, const struc
 	case OBSERVE_STEP_BEGIN:
 		seen->told = 0;
 		seen->reply = 0;
+		seen->steps[observation->step].was_disconnected = seen->is_disconnected;
 		seen->callbacks = open_memstream(&seen->steps[observation->step].callbacks, &seen->callbacks_size);
 		ALWAYS_GETS(seen->callbacks != NULL && fputc(' ', seen->callbacks) == ' ');
 		return;
@@ -226,7 +230,15 @@ static void see_sketch_run(void *ctx, const struct world_view *view, const struc
 	case OBSERVE_RING:
 		take_ring(seen, observation);
 		return;
+	case OBSERVE_NODE_DOWN:
+		seen->is_disconnected = seen->is_disconnected || seen->watcher_node == observation->node + 1;
+		return;
 	case OBSERVE_REPLY:
+		if (observation->client == seen->watcher && observation->verb == VERB_TRACKSTART &&
+		    observation->number == VQ_OK) {
+			seen->watcher_node = observation->node + 1;
+			seen->is_disconnected = false;
+		}
 		if (!seen->reply && !observation->automatic && !observation->inside &&
 		    is_of(seen->plan->steps[observation->step].text, observation->verb))
 			seen->reply = (int)observation->number;
@@ -300,6 +312,7 @@ static void put_head(const struct sketch *sketch, const struct sketch_plan *plan
 
 static void put_expect(const struct seen_step *step, const char *comment, bool tracking, FILE *to)
 {
+	tracking = tracking && (step->callbacks[0] || !step->was_disconnected);
 	if (!step->expect[0] && !tracking)
 		return;
 	fprintf(to, "    expect:\n%s", step->expect);
