@@ -47,7 +47,8 @@ static void put_reason(const char *words)
 	char *shown = printable_copy(words), *rest = shown;
 
 	for (const char *word = strsep(&rest, " "); word; word = strsep(&rest, " ")) {
-		if (column && column + 1 + strlen(word) > COLUMNS) {
+		/* The remedy begins a line, so that its command can be copied whole. */
+		if (column && (column + 1 + strlen(word) > COLUMNS || strcmp(word, "allow") == 0)) {
 			putchar('\n');
 			column = 0;
 		}
