@@ -272,7 +272,7 @@ def test_a_known_assertion_says_what_it_is(run):
 
 def test_a_daemon_that_refuses_its_file_is_told_with_its_words(run, tmp_path):
     (tmp_path / "c.conf").write_text(CONF % ("", "    auto_tie_breaker: 1\n    last_man_standing: 1"), encoding="utf-8")
-    said = run("scenario: refused\ncluster: {corosync_conf: c.conf}\nsteps:\n  - start: all\n")
+    said = run("scenario: refused\ncluster: {corosync_conf: c.conf}\nsteps:\n  - start: all\n", status=2)
     assert "no node starts: configuration error: auto_tie_breaker & last_man_standing" in " ".join(said.split())
 
 
