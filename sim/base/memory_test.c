@@ -15,21 +15,45 @@
 #define EXIT_CONTINUED 77
 #define WORDS_SIZE 256
 
-static int stale_errno;
+static const char *this_program;
 
-/* The exit status of a child that calls `part`, and what it printed. */
-static int status_of_child(void (*part)(void), char words[WORDS_SIZE])
+static void fork_and_run_out(void *ctx)
+{
+	pid_t child = fork();
+
+	if (child == 0)
+		memory_out();
+	waitpid(child, ctx, 0);
+}
+
+/* In a program of its own: valgrind would replace the status of a mere child, which ends with its parent's memory. */
+static int run_part(const char *part, int stale_errno)
+{
+	int status = 0;
+
+	errno = stale_errno;
+	if (strcmp(part, "assert") == 0)
+		ALWAYS(stale_errno == 0);
+	if (strcmp(part, "get") == 0)
+		ALWAYS_GETS(stale_errno == 0);
+	return memory_lasts(fork_and_run_out, &status) ? WEXITSTATUS(status) : EXIT_CONTINUED;
+}
+
+/* Its exit status, and what it printed. */
+static int status_of_part(const char *part, int stale_errno, char words[WORDS_SIZE])
 {
 	int ends[2], status = 0;
+	char number[16];
 	ssize_t size;
 	pid_t child;
 
+	(void)snprintf(number, sizeof number, "%d", stale_errno);
 	assert_int_equal(pipe(ends), 0);
 	child = fork();
 	if (child == 0) {
 		dup2(ends[1], STDERR_FILENO);
-		part();
-		_exit(EXIT_CONTINUED);
+		execl(this_program, this_program, part, number, (char *)NULL);
+		_exit(EXIT_FAILURE);
 	}
 	close(ends[1]);
 	assert_int_equal(waitpid(child, &status, 0), child);
@@ -39,18 +63,6 @@ static int status_of_child(void (*part)(void), char words[WORDS_SIZE])
 	return WEXITSTATUS(status);
 }
 
-static void fail_assertion(void)
-{
-	errno = stale_errno;
-	ALWAYS(stale_errno == 0);
-}
-
-static void fail_to_get(void)
-{
-	errno = stale_errno;
-	ALWAYS_GETS(stale_errno == 0);
-}
-
 static void a_stale_errno_hides_no_assertion(void **state)
 {
 	static const int errors[] = {ENOMEM, EMFILE, ENFILE};
@@ -58,39 +70,31 @@ static void a_stale_errno_hides_no_assertion(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof errors / sizeof *errors; i++) {
-		stale_errno = errors[i];
-		assert_int_equal(status_of_child(fail_assertion, words), EXIT_INTERNAL);
+		assert_int_equal(status_of_part("assert", errors[i], words), EXIT_INTERNAL);
 		assert_non_null(strstr(words, "internal error at sim/base/memory_test.c:"));
-		assert_int_equal(status_of_child(fail_to_get, words), 2);
+		assert_int_equal(status_of_part("get", errors[i], words), 2);
 		assert_null(strstr(words, "internal error"));
 	}
-	stale_errno = EINVAL;
-	assert_int_equal(status_of_child(fail_to_get, words), EXIT_INTERNAL);
-}
-
-static void fork_and_run_out(void *ctx)
-{
-	char words[WORDS_SIZE];
-
-	*(int *)ctx = status_of_child(memory_out, words);
+	assert_int_equal(status_of_part("get", EINVAL, words), EXIT_INTERNAL);
 }
 
 static void a_child_does_not_return_into_its_parents_work(void **state)
 {
-	int status = 0;
+	char words[WORDS_SIZE];
 
 	(void)state;
-	if (!memory_lasts(fork_and_run_out, &status))
-		_exit(EXIT_CONTINUED);
-	assert_int_equal(status, 2);
+	assert_int_equal(status_of_part("fork", 0, words), 2);
 }
 
-int main(void)
+int main(int argc, char **argv)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_stale_errno_hides_no_assertion),
 		cmocka_unit_test(a_child_does_not_return_into_its_parents_work),
 	};
 
+	if (argc == 3)
+		return run_part(argv[1], (int)strtol(argv[2], NULL, 10));
+	this_program = argv[0];
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

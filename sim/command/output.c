@@ -22,6 +22,8 @@
 #include "sim/base/printable.h"
 #include "sim/base/whole_file.h"
 
+static FILE *unguarded_stdout, *unguarded_stderr, *guarded[2];
+
 FILE *output_open(const char *path)
 {
 	return whole_file_open(path);
@@ -113,10 +115,12 @@ int output_end(int status)
 		status = EXIT_USAGE;
 	if (status >= EXIT_USAGE)
 		whole_folders_undo();
+	stdout = unguarded_stdout;
+	stderr = unguarded_stderr;
+	(void)fclose(guarded[0]);
+	(void)fclose(guarded[1]);
 	return status;
 }
-
-static FILE *unguarded_stdout, *unguarded_stderr;
 
 void output_unguard(void)
 {
@@ -132,8 +136,6 @@ void output_unguard_terminal(void)
 
 void output_begin(void)
 {
-	static FILE *guarded[2]; /* for leak checkers, which do not look at the C library's variables */
-
 	for (int stream = STDIN_FILENO; stream <= STDERR_FILENO; stream++)
 		if (fcntl(stream, F_GETFD) < 0) /* what is opened takes its number, and fails when it is used */
 			(void)open("/dev/null", stream == STDIN_FILENO ? O_WRONLY : O_RDONLY);
