@@ -9,6 +9,7 @@
 
 #include "sim/command/new_cell.h"
 #include "sim/command/options.h"
+#include "sim/command/output.h"
 #include "sim/tell/coverage/cells.h"
 #include "sim/tell/coverage/total.h"
 #include "sim/judge/check.h"
@@ -71,6 +72,7 @@ static void put_scenarios(char **words, int count)
 	struct collection collection;
 	struct stat file;
 
+	output_unguard_terminal();
 	if (!freopen("/dev/null", "w", stderr))
 		return;
 	for (int i = 0; i < count; i++) {

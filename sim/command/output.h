@@ -30,7 +30,7 @@ int output_end(int status);
 void output_begin(void);
 /* Standard output carries a scenario or GitHub's commands, which must stay as they are. */
 void output_unguard(void);
-/* Both streams, for a line editor: it needs their descriptors. */
+/* Both streams, for a line editor or a shell's completion, which need their descriptors. */
 void output_unguard_terminal(void);
 
 #endif

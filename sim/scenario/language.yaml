@@ -2001,7 +2001,6 @@ mappings:
         value: "{name: nodes}"
         says: "By resource of Pacemaker: the nodes that the resource runs on."
         examples: [{service: [3]}]
-        group: Real programs
 
   info_keys: # in the order of enum info_field
     says: The fields of struct votequorum_info.
