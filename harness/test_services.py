@@ -136,7 +136,10 @@ def test_quorumtool_changes_votes(serve):
     with serve(scenario([])) as nodes:
         assert nodes.run(1, ["corosync-quorumtool", "-e", "5"]) == (0, [])
         assert nodes.run(2, ["corosync-quorumtool", "-v", "2"]) == (0, [])
-        _, said = nodes.run(3, ["corosync-quorumtool", "-s"])
+        for _ in range(20):  # setvotes returns before the other nodes have its message
+            _, said = nodes.run(3, ["corosync-quorumtool", "-s"])
+            if "Total votes:      4" in said:
+                break
         assert {"Expected votes:   5", "Total votes:      4", "         2          2 node2"} <= set(said)
         status, said = nodes.run(1, ["corosync-quorumtool", "-e", "1"])
         assert status == 1 and "CS_ERR_INVALID_PARAM" in said[0]
