@@ -71,10 +71,10 @@ FUZZERS := $(foreach s,$(SOURCES),$(if $(filter fuzz_%,$(notdir $s)),$s))
 BENCHES := $(foreach s,$(SOURCES),$(if $(filter bench_%,$(notdir $s)),$s))
 FAKES   := $(foreach s,$(SOURCES),$(if $(filter fake_%,$(notdir $s)),$s))
 TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
-PRELOAD := $(filter sim/programs/preload/%,$(SOURCES))
-TURNS   := $(filter-out %/host.c,$(filter sim/programs/syscalls/%,$(SOURCES)))
+PRELOAD := $(filter sim/machine/preload/%,$(SOURCES))
+TURNS   := $(filter-out %/host.c,$(filter sim/machine/syscalls/%,$(SOURCES)))
 LIBRARY := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/reach.c,$(PRELOAD)) \
-	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/host.c sim/programs/daemon_client.c sim/command/main.c,$(SOURCES))
+	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/host.c sim/programs/corosync/daemon_client.c sim/command/main.c,$(SOURCES))
 CORE    := $(filter core/%,$(LIBRARY))
 SIM     := $(filter sim/%,$(LIBRARY))
 
@@ -116,9 +116,9 @@ $(call objects,$(TESTS) $(FAKES) $(TOOLS)): private OPT = $(TEST_OPT)
 # Other people's programs link the core's library, with any compiler: it has object code beside what LTO reads.
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
-# A search that is kept on disk is of use to the same rules only: of all that neither draws, tells nor reads them.
-TELLING = command outage programs/agent programs/cib record search/shrink search/swarm tell writing
-RULES := $(filter-out $(TELLING:%=sim/%/%),$(LIBRARY) $(sort $(shell find core sim -name '*.h')))
+# A checkpoint is valid only for the same simulation rules: a digest of every source that can change a run.
+NOT_RULES = cib command programs/agent record report search/outage search/shrink search/survey search/swarm writing
+RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(LIBRARY) $(sort $(shell find core sim -name '*.h')))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@
 KNOW_RULES = $(BUILD)/sim/search/explore/version.o $(BUILD)/sim/stage/recorded_run.o
@@ -126,10 +126,10 @@ $(KNOW_RULES): $(BUILD)/rules.h
 $(KNOW_RULES): private override CPPFLAGS += -include $(BUILD)/rules.h
 
 # They have the templates of HTML pages in them.
-$(BUILD)/sim/tell/report/html.o: reports/html/dist/report.html
-$(BUILD)/sim/tell/coverage/coverage_files.o: reports/coverage/coverage.html
-$(BUILD)/sim/outage/tell_html.o: reports/services.html
-$(BUILD)/sim/tell/page/web.o: reports/cluster.html
+$(BUILD)/sim/report/formats/html.o: reports/html/dist/report.html
+$(BUILD)/sim/report/coverage/coverage_files.o: reports/coverage/coverage.html
+$(BUILD)/sim/report/services/tell_html.o: reports/services.html
+$(BUILD)/sim/report/cluster/web.o: reports/cluster.html
 
 # What is loaded before the programs on virtual nodes lies in votesim. No sanitizer of votesim's goes there.
 # The C library's headers would define some of the functions that it replaces, but for __NO_INLINE__.
@@ -140,27 +140,27 @@ $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	$(call say,CC)$(CC) $(PIC_FLAGS) -D_GNU_SOURCE -O2 -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I. -MMD -MP -c -o $@ $<
 $(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) -lpthread -ldl
-$(BUILD)/sim/programs/story_clock.o: $(BUILD)/preload.so
-$(BUILD)/sim/programs/story_clock.o: private override CPPFLAGS += -DSTORY_LIBRARY_FILE='"$(BUILD)/preload.so"'
+$(BUILD)/sim/machine/story_clock.o: $(BUILD)/preload.so
+$(BUILD)/sim/machine/story_clock.o: private override CPPFLAGS += -DSTORY_LIBRARY_FILE='"$(BUILD)/preload.so"'
 
 # It catches system calls, so it calls no C library. On other processors than x86-64 there is none.
 TURNS_OBJECTS = $(if $(ON_X86_64),$(patsubst %.c,$(BUILD)/pic/%.o,$(TURNS)))
 TURNS_LDFLAGS = -nostdlib -shared -Wl,-z,initfirst,-z,now,-z,noexecstack
-$(BUILD)/pic/sim/programs/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fno-stack-protector \
+$(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fno-stack-protector \
 	$(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns)
 $(BUILD)/turns.so: $(TURNS_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(if $(ON_X86_64),$(CC) $(TURNS_LDFLAGS) -o $@ $(TURNS_OBJECTS),: > $@)
-$(BUILD)/turns-host: sim/programs/syscalls/host.c $(BUILD)/flags
+$(BUILD)/turns-host: sim/machine/syscalls/host.c $(BUILD)/flags
 	$(call say,LINK)$(CC) -O2 -Wall -Wextra $(STRICT) -o $@ $<
-$(BUILD)/sim/programs/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
-$(BUILD)/sim/programs/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE='"$(BUILD)/turns.so"' \
+$(BUILD)/sim/machine/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
+$(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE='"$(BUILD)/turns.so"' \
 	-DTURNS_HOST_FILE='"$(BUILD)/turns-host"'
 
 # A client beside each real corosync: a program as any other.
-$(BUILD)/daemon-client: sim/programs/daemon_client.c core/votequorum.h $(BUILD)/flags
+$(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c core/votequorum.h $(BUILD)/flags
 	$(call say,LINK)$(CC) -std=gnu17 -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $< -lpthread -ldl
-$(BUILD)/sim/programs/daemons.o: $(BUILD)/daemon-client
-$(BUILD)/sim/programs/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
+$(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
+$(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
 # Plays a scripted time for programs on virtual nodes: for harness/test_ground.py.
 $(BUILD)/ground: harness/ground/play.c $(LIBRARIES)
@@ -172,9 +172,9 @@ $(BUILD)/core/%_test: $(BUILD)/core/%_test.o $(BUILD)/libfakes.a $(BUILD)/libvot
 $(BUILD)/sim/%_test: $(BUILD)/sim/%_test.o $(BUILD)/libfakes.a $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka $(LDLIBS)
 # valgrind takes what libxml2's libraries keep for a leak, unless they are there from the start.
-$(BUILD)/sim/programs/cib/%_test: private LDLIBS += $(if $(XML_FLAGS),-Wl$(comma)--no-as-needed -lxml2)
+$(BUILD)/sim/cib/%_test: private LDLIBS += $(if $(XML_FLAGS),-Wl$(comma)--no-as-needed -lxml2)
 
-$(SERVER_PROGRAMS): $(BUILD)/%: $(BUILD)/sim/programs/%.o $(LIBRARIES)
+$(SERVER_PROGRAMS): $(BUILD)/%: $(BUILD)/sim/programs/corosync/%.o $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
 
 $(foreach bench,$(BENCHES:.c=),$(eval $(BUILD)/$(notdir $(bench)): $(BUILD)/$(bench).o))

@@ -43,7 +43,7 @@ $(BUILD)/prelinked.o: $(BUILD)/sim/command/main.o $(LIBRARIES)
 # What a machine without libxml2's headers compiles.
 test-programs: $(BUILD)/without-libxml2.o
 $(BUILD)/without-libxml2.o: private XML_FLAGS =
-$(BUILD)/without-libxml2.o: sim/programs/cib/xml.c $(BUILD)/sim/programs/cib/xml.o
+$(BUILD)/without-libxml2.o: sim/cib/xml.c $(BUILD)/sim/cib/xml.o
 	$(call say,CC)$(COMPILE) -c -o $@ $<
 
 .PHONY: build-sanitized build-fuzzers build-release build-bench build-clang build-i386 build-s390x

@@ -61,7 +61,7 @@ quorum {
 """
 
 # Every command in the sources of the pages, as it is typed: for a CIB, for a running cluster, for a corosync.conf.
-SOURCES = ("sim/outage/tell_advice.c", "sim/tell/page/guide_pacemaker.c")
+SOURCES = ("sim/report/services/tell_advice.c", "sim/report/cluster/guide_pacemaker.c")
 FOR_CIB = {
     "pcs property set no-quorum-policy=stop": "",
     "pcs property set placement-strategy=default": "",
@@ -117,7 +117,7 @@ def test_settings_are_mended_as_told(tmp_path):
     need("pcs", "pcs")
     need("crm", "crmsh")
     (tmp_path / "cib.xml").write_text(CIB)
-    done = subprocess.run([f"{ROOT}/build/sim/programs/cib/tool_cib", "notes", tmp_path / "cib.xml", "1=alfa", "2=bravo"],
+    done = subprocess.run([f"{ROOT}/build/sim/cib/tool_cib", "notes", tmp_path / "cib.xml", "1=alfa", "2=bravo"],
                           capture_output=True, text=True, check=True)
     commands = sorted(set(told(done.stdout)))
     assert len(commands) >= 12 and {command.split()[0] for command in commands} == {"pcs", "crm", "crm_ticket"}

@@ -91,7 +91,7 @@ def built(tmp_path_factory) -> str:
 @pytest.mark.parametrize("source, also", [
     ("sim/command/main.c", []),
     ("core/quorum.c", ["sim/search/explore/version.c", "sim/stage/recorded_run.c"]),
-    ("sim/programs/syscalls/turn.c", ["sim/programs/turns.c"]),
+    ("sim/machine/syscalls/turn.c", ["sim/machine/turns.c"]),
 ])
 def test_an_edit_compiles_its_file_and_those_that_embed_it(built, source, also):
     assert compiles(built) == {}

@@ -70,7 +70,7 @@ NEW = """<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoc
 @pytest.fixture(scope="session")
 def tool() -> str:
     """The path of tool_cib."""
-    return f"{ROOT}/build/sim/programs/cib/tool_cib"
+    return f"{ROOT}/build/sim/cib/tool_cib"
 
 
 def told(tool, part, path):

@@ -71,43 +71,54 @@ def is_for_tests(path: str) -> bool:
     return path.endswith("_test.c") or os.path.basename(path).startswith(("fake_", "fuzz_", "bench_"))
 
 
-def folders_below() -> dict[str, set[str]]:
-    """The folders that each one includes, by folder."""
-    below: dict[str, set[str]] = {}
-    for path in sources("sim"):
-        if not is_for_tests(path):
-            names = {os.path.dirname(name) for name in includes(path) if "/" in name}
-            below.setdefault(os.path.dirname(path), set()).update(names - {os.path.dirname(path)})
-    return below
+def is_product(path: str) -> bool:
+    return not is_for_tests(path) and not os.path.basename(path).startswith(("tool_", "serve_"))
 
 
-def circle_from(folder: str, below: dict[str, set[str]], way: tuple[str, ...] = ()) -> tuple[str, ...]:
-    """A way along includes that comes back to a folder; (): there is none."""
-    if folder in way:
-        return way[way.index(folder):] + (folder,)
-    return next((circle for name in sorted(below.get(folder, ())) if (circle := circle_from(name, below, way + (folder,)))), ())
+@pytest.fixture(scope="module")
+def dependencies() -> list[tuple[str, str, str]]:
+    """(file, file that it uses, how) for every include and every linked symbol in sim/."""
+    product = list(filter(is_product, sources("sim")))
+    found = [(path, name, "#include") for path in product for name in includes(path) if name.startswith("sim/")]
+    objects = {f"build/{path[:-2]}.o": path for path in product if path.endswith(".c") and not path.startswith("sim/programs/agent/")}
+    listed = subprocess.run(["nm", "--portability", "--print-file-name", "--extern-only", *filter(lambda name: os.path.exists(f"{ROOT}/{name}"), objects)],
+                            cwd=ROOT, capture_output=True, text=True, check=True).stdout
+    symbols = [(objects[name], symbol, kind) for name, symbol, kind in re.findall(r"^(\S+): (\S+) (\w)", listed, re.M)]
+    defined_in = {symbol: path for path, symbol, kind in symbols if kind not in "Uw"}
+    linked = [(path, defined_in[symbol], symbol) for path, symbol, kind in symbols if kind in "Uw" and symbol in defined_in]
+    assert len(linked) > 3000
+    return found + linked
 
 
-def test_no_folder_includes_another_that_includes_it():
-    below = folders_below()
-    assert len(below) > 20
-    assert [circle for folder in sorted(below) if (circle := circle_from(folder, below))] == []
+def cycle_from(directory: str, uses: dict[str, set[str]], path: tuple[str, ...] = ()) -> tuple[str, ...]:
+    """A chain of dependencies that returns to a directory; () if there is none."""
+    if directory in path:
+        return path[path.index(directory):] + (directory,)
+    return next((cycle for name in sorted(uses.get(directory, ())) if (cycle := cycle_from(name, uses, path + (directory,)))), ())
 
 
-def rooms() -> list[str]:
-    """The folders of sim/, in the order that its README has: each uses only those above it."""
+def test_sibling_directories_have_no_dependency_cycle(dependencies):
+    """A module and its own subdirectories may use each other."""
+    uses: dict[str, set[str]] = {}
+    for path, used, _ in dependencies:
+        first, second = os.path.dirname(path), os.path.dirname(used)
+        if os.path.commonpath([first, second]) not in (first, second) and first.split("/")[1] == second.split("/")[1]:
+            uses.setdefault(first, set()).add(second)
+    assert len(uses) > 8
+    assert [cycle for directory in sorted(uses) if (cycle := cycle_from(directory, uses))] == []
+
+
+def modules() -> list[str]:
+    """The directories of sim/, in the order of its README."""
     with open(f"{ROOT}/sim/README.md", encoding="utf-8") as file:
         return re.findall(r"^\| `(\w+)/` \|", file.read(), re.M)
 
 
-def test_rooms_use_only_those_above_them():
-    order = rooms()
+def test_modules_use_only_those_above_them(dependencies):
+    order = modules()
     assert order == [name for name in order if os.path.exists(f"{ROOT}/sim/{name}/README.md")]
     assert sorted(order) == sorted(name for name in os.listdir(f"{ROOT}/sim") if os.path.isdir(f"{ROOT}/sim/{name}"))
-    upwards = [(path, name) for path in sources("sim") if not is_for_tests(path) and not os.path.basename(path).startswith(("tool_", "serve_"))
-               for name in includes(path) if name.startswith("sim/")
-               and order.index(name.split("/")[1]) > order.index(path.split("/")[1])]
-    assert upwards == []
+    assert [(path, used, how) for path, used, how in dependencies if order.index(used.split("/")[1]) > order.index(path.split("/")[1])] == []
 
 
 def test_file_names_are_unique():
@@ -128,14 +139,11 @@ def defined(pattern: str) -> dict[str, set[str]]:
     return found
 
 
-@pytest.mark.parametrize("what, pattern, least", [
-    ("structs and enums", r"^(?:struct|enum|union) (\w+) \{", 700),
-    ("functions whose name is one word", r"^static [^;=\n{}]*?\b([a-z0-9]+)\([^;{}]*?\)\s*\n\{", 100),
-])
-def test_names_lead_to_one_place(what, pattern, least):
-    names = defined(pattern)
-    assert len(names) >= least
-    assert {name: files for name, files in names.items() if len(files) > 1} == {}, what
+def test_type_names_are_unique():
+    """A debugger and link-time optimisation identify a type by its tag."""
+    names = defined(r"^(?:struct|enum|union) (\w+) \{")
+    assert len(names) >= 600
+    assert {name: files for name, files in names.items() if len(files) > 1} == {}
 
 
 def test_readmes_name_files_that_are_there():

@@ -1,6 +1,6 @@
 """What lies on top of a node's agents: a folder with stand-ins at the places where Pacemaker looks for agents.
 
-Those that a CIB names are made by sim/programs/cib/tool_cib; here is what every node needs beside them.
+Those that a CIB names are made by sim/cib/tool_cib; here is what every node needs beside them.
 """
 
 import contextlib

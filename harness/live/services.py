@@ -120,7 +120,7 @@ def find_builds() -> Builds:
     program = os.environ.get("VOTESIM")
     if program:
         return Builds(os.path.abspath(program), os.path.dirname(os.path.abspath(program)))
-    make("all", "build/sim/programs/cib/tool_cib")
+    make("all", "build/sim/cib/tool_cib")
     return Builds(os.path.join(ROOT, "votesim"), os.path.join(ROOT, "build"))
 
 

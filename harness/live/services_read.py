@@ -154,7 +154,7 @@ def _furnish(scenario: dict[str, Any], written: dict[str, Any], to: str, builds:
         return Furniture(names, agents, f"{to}/cib.xml", are_real=True)
 
     def tool(part: str) -> str:
-        return subprocess.run([f"{builds.folder}/sim/programs/cib/tool_cib", part, os.path.join(beside, pacemaker["cib"]),
+        return subprocess.run([f"{builds.folder}/sim/cib/tool_cib", part, os.path.join(beside, pacemaker["cib"]),
                                *(f"{nodeid}={name}" for nodeid, name in names.items())], check=True, capture_output=True, text=True).stdout
 
     tool(f"make:{agents}:{stand_in}")

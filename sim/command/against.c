@@ -11,7 +11,7 @@
 #include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
 #include "sim/judge/named_verdicts.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/verdicts.h"
 
 struct comparing {
 	const struct against *against;

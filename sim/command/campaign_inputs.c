@@ -12,8 +12,8 @@
 #include "sim/command/options.h"
 #include "sim/command/real_corosync.h"
 #include "sim/conf/conf.h"
-#include "sim/programs/daemon_process.h"
-#include "sim/programs/node/sought.h"
+#include "sim/programs/corosync/daemon_process.h"
+#include "sim/machine/node/sought.h"
 
 struct campaign_inputs {
 	const char *path;     /* NULL: random clusters */

@@ -12,7 +12,7 @@
 #include "sim/command/options.h"
 #include "sim/command/real_corosync.h"
 #include "sim/programs/live_run.h"
-#include "sim/programs/turns.h"
+#include "sim/machine/turns.h"
 
 #define COLUMNS 80u
 #define WORDS_AT 6u

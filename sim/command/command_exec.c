@@ -14,9 +14,9 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"
-#include "sim/tell/terminal/table.h"
+#include "sim/report/terminal/table.h"
 #include "sim/base/shell_word.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/verdicts.h"
 
 #define WAIT_LIMIT_NS (24 * 3600 * 1000 * (uint64_t)SCENARIO_MS) /* of --wait, in virtual time */
 

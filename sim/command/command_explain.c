@@ -12,7 +12,7 @@
 #include "sim/base/amount.h"
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"
-#include "sim/tell/words/observations.h"
+#include "sim/report/words/observations.h"
 
 #define STATES 500000u
 #define MEMORY_MIB 1024u

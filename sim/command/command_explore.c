@@ -22,12 +22,12 @@
 #include "sim/search/explore/served_search.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/search/explore/version.h"
-#include "sim/tell/page/causes.h"
+#include "sim/search/survey/causes.h"
 #include "sim/conf/conf.h"
-#include "sim/tell/terminal/explore_pace.h"
+#include "sim/report/terminal/explore_pace.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/base/shell_word.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/verdicts.h"
 
 #define DEPTH_DEFAULT 4u
 #define TIMED_STATES_MAX 20000u

@@ -11,9 +11,9 @@
 #include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/breach_story.h"
-#include "sim/tell/page/page_words.h"
-#include "sim/tell/page/web.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/cluster/page_words.h"
+#include "sim/report/cluster/web.h"
+#include "sim/report/words/verdicts.h"
 
 /* ---- files: named first, since the page tells their names ---- */
 

@@ -4,7 +4,7 @@
 #ifndef SIM_COMMAND_COMMAND_PAGE_H
 #define SIM_COMMAND_COMMAND_PAGE_H
 
-#include "sim/tell/page/page.h"
+#include "sim/report/cluster/page.h"
 
 #define PAGE_WAYS_DEFAULT 6u
 

@@ -16,7 +16,7 @@
 #include "sim/base/printable.h"
 #include "sim/stage/collect.h"
 #include "sim/stage/recorded_run.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/verdicts.h"
 
 #define TITLES_TOLD 8u
 

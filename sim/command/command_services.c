@@ -12,15 +12,15 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/search_messages.h"
-#include "sim/programs/cib/mend.h"
+#include "sim/cib/mend.h"
 #include "sim/base/ensure.h"
-#include "sim/outage/advise.h"
-#include "sim/outage/tell_page.h"
-#include "sim/outage/tell_words.h"
+#include "sim/search/outage/advise.h"
+#include "sim/report/services/tell_page.h"
+#include "sim/report/services/tell_words.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
-#include "sim/tell/terminal/explore_pace.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/terminal/explore_pace.h"
+#include "sim/report/words/verdicts.h"
 
 #define SEEDS_DEFAULT 3u
 #define JOBS_MAX 256u

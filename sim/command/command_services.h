@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 #include "sim/command/options.h"
-#include "sim/outage/outcome.h"
+#include "sim/search/outage/outcome.h"
 
 #define SERVICES_MENDS_MAX 16u
 #define SERVICES_EVENTS_MAX 2u

@@ -29,7 +29,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/yaml_text.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/verdicts.h"
 
 #define RUNS_DEFAULT 20000u
 #define EVENTS_DEFAULT 8u

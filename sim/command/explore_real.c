@@ -20,7 +20,7 @@
 #include "sim/scenario/write_scenario.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/base/shell_word.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/verdicts.h"
 
 #define NEEDS_CHANGE "that needs a start, stop, resume, partition, heal or link after which a node is up"
 

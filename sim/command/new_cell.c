@@ -9,7 +9,7 @@
 
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
-#include "sim/tell/coverage/cells.h"
+#include "sim/report/coverage/cells.h"
 #include "sim/base/ensure.h"
 #include "sim/scenario/vocabulary.h"
 

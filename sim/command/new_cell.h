@@ -8,7 +8,7 @@
 #include <stdint.h>
 
 #include "sim/command/options.h"
-#include "sim/tell/coverage/cells.h"
+#include "sim/report/coverage/cells.h"
 #include "sim/writing/new/sketch.h"
 
 /* Names of trackstart's flags, with commas. 0, or EXIT_USAGE, told. */

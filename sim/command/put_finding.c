@@ -8,7 +8,7 @@
 #include "sim/command/finding_files.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/shell_word.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/verdicts.h"
 
 int put_finding(const char *folder, const char *name, const char *how, void (*put)(const void *finding, FILE *to),
 		const void *finding)

@@ -9,10 +9,10 @@
 #include "sim/command/commands.h"
 #include "sim/command/rooted_scenario.h"
 #include "sim/conf/conf.h"
-#include "sim/programs/cib/cib.h"
-#include "sim/programs/node/node_name.h"
-#include "sim/programs/node/shared_directories.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/cib/cib.h"
+#include "sim/machine/node/node_name.h"
+#include "sim/machine/node/shared_directories.h"
+#include "sim/report/words/verdicts.h"
 
 int search_error(const struct scenario *scenario, const char *reason)
 {

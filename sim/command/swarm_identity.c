@@ -12,7 +12,7 @@
 #include "sim/command/rooted_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/conf/conf.h"
-#include "sim/programs/node/sought.h"
+#include "sim/machine/node/sought.h"
 #include "sim/scenario/write_scenario.h"
 
 struct swarm_inputs {

@@ -19,7 +19,7 @@
 #include "sim/search/swarm/swarm.h"
 #include "sim/base/thread.h"
 #include "sim/base/shell_word.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/verdicts.h"
 
 #define JOBS_MAX 256u
 #define TRIES_WHERE_TIME_MOVES 3u

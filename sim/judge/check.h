@@ -50,7 +50,7 @@ struct verdict {
 	char expected[512]; /* in words; several lines allowed */
 	char came[512];
 	char why[256]; /* a reason that is known; "": none is */
-	/* Where a node's id begins in these words, a bit for each byte: people may read its name there (sim/tell/words). */
+	/* Where a node's id begins in these words, a bit for each byte: people may read its name there (sim/report/words). */
 	uint8_t expected_ids[512 / 8], came_ids[512 / 8], why_ids[256 / 8];
 };
 

@@ -15,7 +15,6 @@
 #include "sim/world/choice.h"
 #include "sim/world/outside.h"
 
-#define GROUND_LINE_MAX 4096u         /* bytes of a line of output; a longer one comes in pieces */
 #define GROUND_OUTPUT_MAX (64u << 20) /* bytes of a program's whole output; one that prints more ends the run */
 #define GROUND_NO_PROGRAM UINT32_MAX
 

@@ -14,9 +14,9 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/programs/node/keep.h"
-#include "sim/programs/node_namespaces.h"
-#include "sim/programs/turns.h"
+#include "sim/machine/node/keep.h"
+#include "sim/machine/node_namespaces.h"
+#include "sim/machine/turns.h"
 
 #define POLL_MS 50
 /* After an interrupt, the time that the process with the programs has to answer, and to copy the nodes' files. */

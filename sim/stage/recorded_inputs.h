@@ -2,7 +2,7 @@
  * Fits the inputs of a recording to this votesim, whose timing may differ from that of the one that recorded them.
  *
  * A trial run offers each input at its recorded question. If all of them then come at their recorded times and in their
- * recorded steps, the replay is exact. Otherwise the inputs are anchored to their steps and causes: sim/world/playback.h.
+ * recorded steps, the replay is exact. Otherwise the inputs are anchored to their steps and causes: sim/world/real/playback.h.
  */
 #ifndef SIM_STAGE_RECORDED_INPUTS_H
 #define SIM_STAGE_RECORDED_INPUTS_H

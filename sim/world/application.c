@@ -15,7 +15,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/quorum_service.h"
-#include "sim/world/real_daemons.h"
+#include "sim/world/real/real_daemons.h"
 
 #define WAKE_CHOICES 4u
 #define WAKE_STEP_NS 100000u

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/real_daemons.h"
+#include "sim/world/real/real_daemons.h"
 
 /* A clean stop takes this long beyond the time its last message needs, and a ring of the others forms 50 ms later. */
 #define STOP_NS 1000000u

@@ -3,7 +3,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/qdevice.h"
+#include "sim/world/qnetd/qdevice.h"
 #include "sim/world/state.h"
 #include "sim/base/xxhash.h"
 

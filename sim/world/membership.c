@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/real_daemons.h"
+#include "sim/world/real/real_daemons.h"
 
 #define CONTACT_LATE 3u /* joins were lost: it takes as long as a lost member */
 #define STAGES_MAX 3u   /* rings on the way to one of all, at most */

@@ -89,8 +89,8 @@ struct participant { /* join, free, hash and hear; the rest may be NULL for thos
 
 extern const struct participant quorum_devices;
 extern const struct participant quorum_service;
-extern const struct participant process_groups;    /* sim/programs/services/cpg_groups.c */
-extern const struct participant corosync_services; /* sim/programs/services */
+extern const struct participant process_groups;    /* sim/world/services/cpg_groups.c */
+extern const struct participant corosync_services; /* sim/world/services */
 extern const struct participant real_programs;
 extern const struct participant lossy_network;
 extern const struct participant real_daemons;

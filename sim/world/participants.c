@@ -2,7 +2,7 @@
 #include "sim/world/participant.h"
 
 #include "sim/base/ensure.h"
-#include "sim/world/playback.h"
+#include "sim/world/real/playback.h"
 
 static const struct participant *const all[] = {
 	[PLACE_QUORUM_DEVICES] = &quorum_devices, [PLACE_QUORUM_SERVICE] = &quorum_service,

@@ -7,7 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/lossy.h"
 #include "sim/world/network.h"
-#include "sim/world/real_devices.h"
+#include "sim/world/real/real_devices.h"
 
 /* A packet lost this often in a row counts as delivered by a last resend: totem
  * would have lost its token long before, which scenarios say with `up: false`. */

@@ -4,7 +4,7 @@
  * A step begins when the cluster has settled, or at the moment it names; it ends
  * when the next one is about to begin.
  */
-#include "sim/world/real_daemons.h"
+#include "sim/world/real/real_daemons.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +13,7 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
 #include "sim/world/lossy.h"
-#include "sim/world/playback.h"
+#include "sim/world/real/playback.h"
 
 /* A cluster that is still busy after so much virtual time will not come to rest.
  * With thousands of nodes a single change of rings takes hours. */

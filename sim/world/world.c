@@ -7,9 +7,9 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/playback.h"
+#include "sim/world/real/playback.h"
 #include "sim/world/rng.h"
-#include "sim/world/real_daemons.h"
+#include "sim/world/real/real_daemons.h"
 
 #define UNIT 16u
 

@@ -95,7 +95,7 @@ static int place_of_node(void)
 static int score_of_follower(const struct played_resource *resource)
 {
 	const struct promotion_scores *scores = scores_of(resource->agent);
-	const char *first = variable("OCF_RESKEY_votesim_primary"); /* sim/programs/cib/primaries.c */
+	const char *first = variable("OCF_RESKEY_votesim_primary"); /* sim/cib/primaries.c */
 	char data[AGENT_LINE_MAX];
 	int place = place_of_node();
 

@@ -4,12 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/programs/cib/cib.h"
-#include "sim/programs/cib/mend.h"
-#include "sim/programs/cib/xml.h"
+#include "sim/cib/cib.h"
+#include "sim/cib/mend.h"
+#include "sim/cib/xml.h"
 #include "sim/base/ensure.h"
 #include "sim/programs/pacemaker/pacemaker_files.h"
-#include "sim/programs/node/node_name.h"
+#include "sim/machine/node/node_name.h"
 #include "sim/base/text_file.h"
 
 #define BYTES_MAX (64u << 20)

@@ -4,7 +4,7 @@
 
 #include <stddef.h>
 
-#include "sim/programs/cib/cib.h"
+#include "sim/cib/cib.h"
 #include "sim/scenario/scenario.h"
 
 struct disk_cib { /* zeroed before first use */

@@ -5,7 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/judge/data_copies.h"
-#include "sim/programs/node/node_name.h"
+#include "sim/machine/node/node_name.h"
 
 enum quorum { QUORUM_UNKNOWN, QUORUM_YES, QUORUM_NO };
 

@@ -12,11 +12,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/programs/cib/chosen_pacemaker.h"
-#include "sim/programs/cib/mend.h"
+#include "sim/cib/chosen_pacemaker.h"
+#include "sim/cib/mend.h"
 #include "sim/base/new_file.h"
-#include "sim/programs/node/node_files.h"
-#include "sim/programs/node/keep.h"
+#include "sim/machine/node/node_files.h"
+#include "sim/machine/node/keep.h"
 #include "sim/base/text_file.h"
 
 #define AGENTS "/usr/lib/ocf/resource.d" /* where Pacemaker looks for resource agents, */

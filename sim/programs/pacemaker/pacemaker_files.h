@@ -6,9 +6,9 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "sim/programs/node/node_files.h"
+#include "sim/machine/node/node_files.h"
 #include "sim/programs/pacemaker/disk_cib.h"
-#include "sim/programs/preload/shared_page.h"
+#include "sim/machine/preload/shared_page.h"
 
 #define PACEMAKER_FOLDER STORY_FOLDER "/pacemaker"
 #define PACEMAKER_SOCKET PACEMAKER_FOLDER "/votesim" /* where agents ask */

@@ -11,7 +11,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/programs/agent/agent.h"
-#include "sim/programs/node/node_name.h"
+#include "sim/machine/node/node_name.h"
 
 #define CUT_NS 2000000000ull /* from a fencing agent's request until the power is gone */
 #define WORDS_MAX 8u

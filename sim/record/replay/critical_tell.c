@@ -4,8 +4,8 @@
 #include <string.h>
 
 #include "sim/base/json_text.h"
-#include "sim/tell/words/facts.h"
-#include "sim/tell/words/observations.h"
+#include "sim/report/words/facts.h"
+#include "sim/report/words/observations.h"
 
 static const char *choice_words(uint32_t what)
 {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/tell/words/observations.h"
+#include "sim/report/words/observations.h"
 #include "sim/world/look_inside.h"
 
 #define TEXT(array, index) ((index) < sizeof(array) / sizeof(array)[0] ? (array)[index] : NULL)

@@ -8,7 +8,7 @@
 #define SIM_RECORD_REPLAY_MOMENT_H
 
 #include "sim/record/replay/replay.h"
-#include "sim/tell/words/facts.h"
+#include "sim/report/words/facts.h"
 
 /* Names of the bits of struct vq_message.flags. */
 extern const char *const moment_flag_names[8];

@@ -5,7 +5,7 @@
 #define SIM_RECORD_REPLAY_SESSION_H
 
 #include "sim/record/replay/replay.h"
-#include "sim/tell/words/facts.h"
+#include "sim/report/words/facts.h"
 
 #define SESSION_WATCHES_MAX 8u
 #define SESSION_ERROR_MAX 400u

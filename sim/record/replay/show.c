@@ -10,8 +10,8 @@
 #include "sim/base/printable.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
-#include "sim/tell/words/observations.h"
-#include "sim/tell/words/verdicts.h"
+#include "sim/report/words/observations.h"
+#include "sim/report/words/verdicts.h"
 #include "sim/world/look_inside.h"
 
 static void put_seconds(uint64_t time_ns, FILE *to)

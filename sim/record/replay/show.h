@@ -5,7 +5,7 @@
 #define SIM_RECORD_REPLAY_SHOW_H
 
 #include "sim/record/replay/replay.h"
-#include "sim/tell/words/facts.h"
+#include "sim/report/words/facts.h"
 
 /* "event 57 of 340, 8.580800 s, step 2 (partition 1 2 | 3), settled" */
 void show_where(const struct replay *replay, FILE *to);

@@ -5,7 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/json_text.h"
-#include "sim/tell/words/observations.h"
+#include "sim/report/words/observations.h"
 
 static struct json begin_answer(FILE *to, const char *key)
 {

@@ -22,7 +22,7 @@ struct probe_service {                    /* quorum devices that vote by themsel
 	bool lost;                        /* once all nodes are up the server dies, for good */
 };
 /* The same with corosync-qdevice on each node and corosync-qnetd beside them, which go by their own clocks
- * (sim/world/qdevice.h). NULL: there are none, as above. */
+ * (sim/world/qnetd/qdevice.h). NULL: there are none, as above. */
 struct probe *probe_create_with_device(const struct scenario *scenario, const struct probe_service *service,
 				       uint32_t steps_max);
 /* device: what devices read of the files; NULL: there are none. `watch` is told all that happens. */

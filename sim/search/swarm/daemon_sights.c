@@ -5,7 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/xxhash.h"
-#include "sim/world/real_daemons.h"
+#include "sim/world/real/real_daemons.h"
 
 #define AT_REST 2u /* kinds: the token, and what looks for other rings */
 

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "sim/writing/lint/lint.h"
-#include "sim/tell/page/page_settings.h"
+#include "sim/report/cluster/page_settings.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
 

@@ -9,7 +9,7 @@
 
 #include "core/votequorum.h"
 #include "sim/judge/check.h"
-#include "sim/tell/coverage/cells_words.h"
+#include "sim/report/coverage/cells_words.h"
 #include "sim/base/ensure.h"
 #include "sim/scenario/scenario.h"
 

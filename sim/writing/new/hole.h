@@ -1,10 +1,10 @@
 /*
- * A scenario for one cell of the coverage tables (sim/tell/coverage): the steps that fill it.
+ * A scenario for one cell of the coverage tables (sim/report/coverage): the steps that fill it.
  */
 #ifndef SIM_WRITING_NEW_HOLE_H
 #define SIM_WRITING_NEW_HOLE_H
 
-#include "sim/tell/coverage/cells.h"
+#include "sim/report/coverage/cells.h"
 #include "sim/writing/new/sketch_plan.h"
 
 /* What a cell needs, filled into the sketch: nodes, name, flags. 0, or -1: it cannot be filled, see message. */

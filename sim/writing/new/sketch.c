@@ -7,8 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/tell/coverage/total.h"
-#include "sim/tell/coverage/cells_watch.h"
+#include "sim/report/coverage/total.h"
+#include "sim/report/coverage/cells_watch.h"
 #include "sim/base/ensure.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/base/yaml_text.h"

@@ -32,7 +32,7 @@ struct sketch {
 	bool flags_given;
 	uint32_t flags;   /* VQ_TRACK_*; 0: CURRENT and CHANGES */
 	const char *name; /* NULL: made from the rest */
-	bool has_hole;    /* it is to fill this cell of the coverage tables, see sim/tell/coverage/cells.h */
+	bool has_hole;    /* it is to fill this cell of the coverage tables, see sim/report/coverage/cells.h */
 	uint32_t hole;
 };
 

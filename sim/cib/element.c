@@ -1,0 +1,201 @@
+/* The tree of a CIB: looking, changing, writing. */
+#include "sim/cib/element.h"
+
+#include <string.h>
+
+static struct cib_attribute *find_attribute(const struct cib_element *element, const char *name)
+{
+	struct cib_attribute *attribute = element->attributes;
+
+	while (attribute != NULL && strcmp(attribute->name, name) != 0)
+		attribute = attribute->next;
+	return attribute;
+}
+
+const char *cib_get(const struct cib_element *element, const char *name)
+{
+	const struct cib_attribute *attribute = find_attribute(element, name);
+
+	return attribute == NULL ? "" : attribute->value;
+}
+
+bool cib_has(const struct cib_element *element, const char *name)
+{
+	return find_attribute(element, name) != NULL;
+}
+
+bool cib_is(const struct cib_element *element, const char *name)
+{
+	return strcmp(element->name, name) == 0;
+}
+
+bool cib_is_below(const struct cib_element *element, const char *name)
+{
+	while (element != NULL && !cib_is(element, name))
+		element = element->parent;
+	return element != NULL;
+}
+
+struct cib_element *cib_child(const struct cib_element *element, const char *name)
+{
+	struct cib_element *child = element->first;
+
+	while (child != NULL && !cib_is(child, name))
+		child = child->next;
+	return child;
+}
+
+struct cib_element *cib_behind(const struct cib_element *element, const struct cib_element *top)
+{
+	while (element != top && element->next == NULL)
+		element = element->parent;
+	return element == top ? NULL : element->next;
+}
+
+struct cib_element *cib_following(const struct cib_element *element, const struct cib_element *top)
+{
+	return element->first != NULL ? element->first : cib_behind(element, top);
+}
+
+struct cib_element *cib_by_id(const struct cib_element *top, const char *id)
+{
+	struct cib_element *element = cib_following(top, top);
+
+	while (element != NULL && strcmp(cib_get(element, "id"), id) != 0)
+		element = cib_following(element, top);
+	return element;
+}
+
+static void link_last(struct cib_element *element, struct cib_element *parent)
+{
+	element->parent = parent;
+	element->next = NULL;
+	element->before = parent->last;
+	if (parent->last != NULL)
+		parent->last->next = element;
+	else
+		parent->first = element;
+	parent->last = element;
+}
+
+struct cib_element *cib_add(struct reading *reading, struct cib_element *parent, const char *name, uint32_t line)
+{
+	struct cib_element *element = take(reading, 1, sizeof(*element));
+
+	element->name = name;
+	element->line = line;
+	if (parent != NULL)
+		link_last(element, parent);
+	return element;
+}
+
+void cib_set(struct reading *reading, struct cib_element *element, const char *name, const char *value)
+{
+	struct cib_attribute *attribute = find_attribute(element, name), **end = &element->attributes;
+
+	if (attribute == NULL) {
+		attribute = take(reading, 1, sizeof(*attribute));
+		attribute->name = name;
+		while (*end != NULL)
+			end = &(*end)->next;
+		*end = attribute;
+	}
+	attribute->value = value;
+}
+
+void cib_unset(struct cib_element *element, const char *name)
+{
+	struct cib_attribute **at = &element->attributes;
+
+	while (*at != NULL && strcmp((*at)->name, name) != 0)
+		at = &(*at)->next;
+	if (*at != NULL)
+		*at = (*at)->next;
+}
+
+void cib_remove(struct cib_element *element)
+{
+	struct cib_element *parent = element->parent;
+
+	*(element->before != NULL ? &element->before->next : &parent->first) = element->next;
+	*(element->next != NULL ? &element->next->before : &parent->last) = element->before;
+}
+
+void cib_move(struct cib_element *element, struct cib_element *parent)
+{
+	cib_remove(element);
+	link_last(element, parent);
+}
+
+void cib_set_pair(struct reading *reading, struct cib_element *element, const char *set, const char *name,
+		  const char *value)
+{
+	struct cib_element *pairs = cib_child(element, set), *pair;
+
+	if (pairs == NULL || cib_has(pairs, "id-ref")) {
+		pairs = cib_add(reading, element, set, 0);
+		cib_set(reading, pairs, "id", take_format(reading, "%s-votesim-%s", cib_get(element, "id"), set));
+	}
+	for (pair = pairs->first; pair != NULL; pair = pair->next)
+		if (strcmp(cib_get(pair, "name"), name) == 0)
+			break;
+	if (pair == NULL) {
+		pair = cib_add(reading, pairs, "nvpair", 0);
+		cib_set(reading, pair, "id", take_format(reading, "%s-%s", cib_get(pairs, "id"), name));
+		cib_set(reading, pair, "name", name);
+	}
+	cib_set(reading, pair, "value", value);
+}
+
+static void put_value(FILE *to, const char *value)
+{
+	for (; *value != '\0'; value++) {
+		if (strchr("&<>\"", *value) != NULL)
+			(void)fputs(*value == '&'   ? "&amp;"
+				    : *value == '<' ? "&lt;"
+				    : *value == '>' ? "&gt;"
+						    : "&quot;",
+				    to);
+		else if ((unsigned char)*value < ' ')
+			(void)fprintf(to, "&#%d;", *value);
+		else
+			(void)fputc(*value, to);
+	}
+}
+
+static void put_tag(FILE *to, const struct cib_element *element, uint32_t *line)
+{
+	for (; *line < element->line; ++*line)
+		(void)fputc('\n', to);
+	(void)fprintf(to, "<%s", element->name);
+	for (const struct cib_attribute *attribute = element->attributes; attribute; attribute = attribute->next) {
+		(void)fprintf(to, " %s=\"", attribute->name);
+		put_value(to, attribute->value);
+		(void)fputc('"', to);
+	}
+	(void)fputs(element->first == NULL ? "/>" : ">", to);
+}
+
+void cib_write(FILE *to, const struct cib_element *element)
+{
+	const struct cib_element *top = element;
+	uint32_t line = 1;
+
+	put_tag(to, element, &line);
+	while (element != top || element->first != NULL) {
+		if (element->first != NULL) {
+			element = element->first;
+			put_tag(to, element, &line);
+			continue;
+		}
+		while (element != top && element->next == NULL) {
+			element = element->parent;
+			(void)fprintf(to, "</%s>", element->name);
+		}
+		if (element == top)
+			break;
+		element = element->next;
+		put_tag(to, element, &line);
+	}
+	(void)fputc('\n', to);
+}

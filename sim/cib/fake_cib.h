@@ -1,0 +1,37 @@
+/* For tests: a CIB from text in memory, with nodes alfa (1) and bravo (2) in corosync.conf. */
+#ifndef SIM_CIB_FAKE_CIB_H
+#define SIM_CIB_FAKE_CIB_H
+
+#include "sim/cib/cib.h"
+
+#define CIB(configuration)                                                    \
+	"<cib validate-with=\"pacemaker-3.7\" epoch=\"1\" num_updates=\"0\" " \
+	"admin_epoch=\"0\">\n<configuration>" configuration "</configuration><status/></cib>\n"
+#define NODES "<nodes><node id=\"1\" uname=\"alfa\"/><node id=\"2\" uname=\"bravo\"/></nodes>"
+#define OPTIONS(pairs) "<crm_config><cluster_property_set id=\"o\">" pairs "</cluster_property_set></crm_config>"
+#define UNFENCED OPTIONS("<nvpair id=\"o-s\" name=\"stonith-enabled\" value=\"false\"/>")
+#define RUNS(resources, constraints) \
+	UNFENCED NODES "<resources>" resources "</resources><constraints>" constraints "</constraints>"
+#define SINGLE(id, type) "<primitive id=\"" id "\" class=\"ocf\" provider=\"heartbeat\" type=\"" type "\"/>"
+
+struct fake_cib {
+	struct reading reading;
+	struct cib cib;
+	struct cib_node nodes[2];
+	char message[1024]; /* "": nothing was wrong */
+	const char *path;
+	bool rewrites;
+	void (*look)(struct fake_cib *fake);
+};
+
+/* Read the text, rewrite it where `rewrites` says so, and look at it; then all is freed but the message. */
+void fake_cib_try(struct fake_cib *fake, const char *text, size_t size);
+/* The same of a text that must be right: cib_read() alone, or cib_rewrite() too. */
+void fake_cib_read(const char *text, void (*look)(struct fake_cib *fake));
+void fake_cib_rewrite(const char *text, void (*look)(struct fake_cib *fake));
+/* The CIB as XML on one line, to be freed. */
+char *fake_cib_written(const struct cib *cib);
+/* The first note of that code; fails when there is none. */
+const struct cib_note *fake_cib_note(const struct cib *cib, const char *code);
+
+#endif

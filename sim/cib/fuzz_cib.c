@@ -1,0 +1,148 @@
+/*
+ * Fuzzing what is made of a CIB: whatever the tree, it is rewritten and listed, or there is one message.
+ *
+ * Bytes build the tree from words that CIBs have: as text hardly an input would be XML, and where crm_verify is missing
+ * any tree comes through.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/cib/cib.h"
+#include "sim/cib/hide.h"
+#include "sim/base/ensure.h"
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);
+
+static const char *const elements[] = {"nodes",
+				       "node",
+				       "resources",
+				       "primitive",
+				       "group",
+				       "clone",
+				       "master",
+				       "bundle",
+				       "docker",
+				       "network",
+				       "template",
+				       "constraints",
+				       "rsc_location",
+				       "rsc_colocation",
+				       "rsc_order",
+				       "rsc_ticket",
+				       "resource_set",
+				       "resource_ref",
+				       "rule",
+				       "date_expression",
+				       "meta_attributes",
+				       "instance_attributes",
+				       "utilization",
+				       "crm_config",
+				       "cluster_property_set",
+				       "nvpair",
+				       "alerts",
+				       "alert",
+				       "tag",
+				       "obj_ref",
+				       "rsc_defaults",
+				       "op"};
+static const char *const attributes[] = {"id",       "id-ref",   "name",     "value",     "uname",
+					 "class",    "provider", "type",     "template",  "rsc",
+					 "with-rsc", "first",    "then",     "node",      "ticket",
+					 "score",    "image",    "replicas", "operation", "with-rsc-role"};
+static const char *const values[] = {"a",
+				     "b",
+				     "c",
+				     "alfa",
+				     "bravo",
+				     "1",
+				     "2",
+				     "ocf",
+				     "pacemaker",
+				     "remote",
+				     "stonith",
+				     "systemd",
+				     "fence_sbd",
+				     "external/x",
+				     "remote-node",
+				     "standby",
+				     "on",
+				     "off",
+				     "stonith-enabled",
+				     "is-managed",
+				     "target-role",
+				     "Stopped",
+				     "last-lrm-refresh",
+				     "placement-strategy",
+				     "container-attribute-target",
+				     "stonith-watchdog-timeout",
+				     "pcmk_host_list",
+				     "cli-ban-a",
+				     "Master",
+				     "-INFINITY",
+				     "9999999999999",
+				     ""};
+
+#define PICK(list, byte) (list)[(byte) % (sizeof(list) / sizeof(*(list)))]
+
+struct input {
+	struct reading reading;
+	const uint8_t *data;
+	size_t size;
+};
+
+/* Two bytes a step: a new element inside, an attribute, or back to the parent. */
+static struct cib_element *build(struct input *input)
+{
+	struct reading *reading = &input->reading;
+	struct cib_element *root = cib_add(reading, NULL, "cib", 1),
+			   *top = cib_add(reading, root, "configuration", 1), *at = top;
+
+	for (size_t i = 0; i + 1 < input->size; i += 2) {
+		uint8_t what = input->data[i], which = input->data[i + 1];
+
+		if (what < 64)
+			at = cib_add(reading, at, PICK(elements, which), (uint32_t)i);
+		else if (what < 80)
+			at = at == top ? top : at->parent;
+		else
+			cib_set(reading, at, PICK(attributes, what), PICK(values, which));
+	}
+	return root;
+}
+
+static void make(void *context)
+{
+	struct input *input = context;
+	struct cib_node nodes[] = {{1, "alfa"}, {2, "10.0.0.2"}};
+	struct cib cib = {.root = build(input)};
+	struct cib_services services;
+	struct cib_agents agents;
+
+	cib_hide(cib.root);
+	cib_rewrite(&input->reading, &cib, nodes, 2);
+	for (const struct cib_element *at = cib.root; at != NULL; at = cib_following(at, cib.root))
+		ALWAYS(!cib_is(at, "bundle") && !cib_is(at, "alert"));
+	for (uint32_t i = 0; i < cib.note_count; i++)
+		ALWAYS(cib.notes[i].words != NULL && cib.notes[i].id != NULL);
+	cib_services(&input->reading, &cib, 2, &services);
+	for (uint32_t i = 0; i < services.count; i++)
+		ALWAYS(services.services[i].together < services.together_count &&
+		       services.services[i].copies_max <= 2);
+	cib_agents(&input->reading, &cib, &agents);
+}
+
+int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
+{
+	char message[256] = "";
+	struct input input = {
+		.reading = {.path = "fuzz.xml", .variant = "", .message = message, .message_size = sizeof(message)},
+		.data = data,
+		.size = size};
+
+	if (attempt(&input.reading, make, &input))
+		ALWAYS(message[0] == '\0');
+	else
+		ALWAYS(strncmp(message, "fuzz.xml:", 9) == 0);
+	arena_free(input.reading.arena.blocks);
+	return 0;
+}

@@ -1,0 +1,94 @@
+/*
+ * Primaries start where people have them. Which node that is the file tells by what each node did last, as long as it has
+ * a status. Without one, as crmsh saves it, only SAP HANA's agents leave a trace: the time when a node was the primary.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/cib/note.h"
+#include "sim/cib/rewrite.h"
+
+/* Is the resource promoted there? Nodes keep its last action, or what they found when they looked for it. */
+static bool is_promotion(const struct cib_element *operation)
+{
+	const char *id = cib_get(operation, "id"), *end = strstr(id, "_last_0"),
+		   *result = cib_get(operation, "rc-code");
+
+	if (end == NULL || strcmp(end, "_last_0") != 0)
+		return false;
+	return strcmp(cib_get(operation, "operation"), "promote") == 0 ? strcmp(result, "0") == 0
+								       : strcmp(result, "8") == 0;
+}
+
+static bool is_known(const struct cib *cib, const char *resource)
+{
+	for (uint32_t i = 0; i < cib->primary_count; i++)
+		if (strcmp(cib->primaries[i].resource, resource) == 0)
+			return true;
+	return false;
+}
+
+static void keep_primary(struct reading *reading, struct cib *cib, const char *resource, const char *node)
+{
+	const char *id = take_text(reading, resource, cib_copy_name_length(resource));
+
+	if (*node == '\0' || is_known(cib, id))
+		return;
+	cib->primaries = cib_grow(reading, cib->primaries, cib->primary_count, sizeof(*cib->primaries));
+	cib->primaries[cib->primary_count++] = (struct cib_primary){id, node};
+}
+
+/* ---- SAP HANA ---- */
+
+/* The node with the latest time in the attribute lpa_SID_lpt: followers have small numbers there. "": none has one. */
+static const char *latest_primary(struct reading *reading, const struct cib *cib, const char *sid)
+{
+	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
+	char *name = (char *)(uintptr_t)take_format(reading, "lpa_%s_lpt", sid);
+	unsigned long long latest = 0;
+	const char *latest_node = "";
+
+	for (char *at = name; *at != '\0'; at++)
+		if (*at >= 'A' && *at <= 'Z')
+			*at = (char)(*at - 'A' + 'a');
+	for (const struct cib_element *node = nodes == NULL ? NULL : nodes->first; node != NULL; node = node->next) {
+		unsigned long long time = strtoull(cib_value(cib, node, "instance_attributes", name), NULL, 10);
+
+		if (time > latest) {
+			latest = time;
+			latest_node = cib_get(node, "uname");
+		}
+	}
+	return latest_node;
+}
+
+void cib_take_primaries(struct reading *reading, struct cib *cib)
+{
+	const struct cib_element *status = cib_child(cib->root, "status");
+
+	for (const struct cib_element *at = status->first; at != NULL; at = cib_following(at, status))
+		if (cib_is(at, "lrm_rsc_op") && is_promotion(at) && cib_is_below(at, "node_state")) {
+			const struct cib_element *state = at;
+
+			while (!cib_is(state, "node_state"))
+				state = state->parent;
+			keep_primary(reading, cib, cib_get(at->parent, "id"), cib_get(state, "uname"));
+		}
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root))
+		if (cib_is(at, "primitive") && strncmp(cib_inherited(cib, at, "type"), "SAPHana", 7) == 0 &&
+		    cib_is_promoted_somewhere(cib, at))
+			keep_primary(reading, cib, cib_get(at, "id"),
+				     latest_primary(reading, cib, cib_value(cib, at, "instance_attributes", "SID")));
+}
+
+void cib_keep_primaries(struct reading *reading, const struct cib *cib, const struct cib_node *nodes, uint32_t count)
+{
+	for (uint32_t i = 0; i < cib->primary_count; i++) {
+		struct cib_element *resource = cib_by_id(cib->root, cib->primaries[i].resource);
+
+		for (uint32_t node = 0; node < count && resource != NULL && cib_is(resource, "primitive"); node++)
+			if (strcmp(nodes[node].name, cib->primaries[i].node) == 0)
+				cib_set_pair(reading, resource, "instance_attributes", "votesim_primary",
+					     nodes[node].name);
+	}
+}

@@ -1,0 +1,122 @@
+/* A file becomes a CIB without passwords and without status. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/cib/foreign.h"
+#include "sim/cib/hide.h"
+#include "sim/cib/note.h"
+#include "sim/cib/verify.h"
+#include "sim/cib/xml.h"
+#include "sim/base/text_file.h"
+
+#define BYTES_MAX (64u << 20)
+
+struct cib_source {
+	struct reading *reading;
+	struct cib *cib;
+	char *text;
+	size_t size;
+};
+
+/* The tag <cib; tools may have put words and other elements before it. */
+static char *find_begin(char *text, const char *end)
+{
+	while ((text = memmem(text, (size_t)(end - text), "<cib", 4)) != NULL) {
+		if (text + 4 < end && strchr(" \t\r\n/>", text[4]) != NULL)
+			return text;
+		text += 4;
+	}
+	return NULL;
+}
+
+static void parse_cib(void *context)
+{
+	struct cib_source *source = context;
+	char *end = source->text + source->size, *begin = find_begin(source->text, end), *close = end;
+
+	if (begin == NULL)
+		foreign_refuse(source->reading, source->text, source->size);
+	for (char *at = source->text; at < begin; at++)
+		if (*at != '\n')
+			*at = ' ';
+	while ((close = memrchr(begin, '<', (size_t)(close - begin))) != NULL && close > begin)
+		if (end - close >= 6 && memcmp(close, "</cib>", 6) == 0) {
+			end = close + 6;
+			break;
+		}
+	source->cib->root = xml_read(source->reading, source->text, (size_t)(end - source->text));
+}
+
+static void take_ticket(struct reading *reading, struct cib *cib, const struct cib_element *ticket)
+{
+	cib->tickets = cib_grow(reading, cib->tickets, cib->ticket_count, sizeof(*cib->tickets));
+	cib->tickets[cib->ticket_count++] = (struct cib_ticket){
+		cib_get(ticket, "id"), cib_yes(cib_get(ticket, "granted")), cib_yes(cib_get(ticket, "standby"))};
+}
+
+/* Of its resource the cluster keeps the last action on each node, and how long that took. */
+static void take_deed(struct reading *reading, struct cib *cib, const struct cib_element *operation)
+{
+	int32_t ms = cib_number(cib_get(operation, "exec-time"), 0);
+
+	if (ms > 0 && strcmp(cib_get(operation, "rc-code"), "0") == 0)
+		cib_keep_deed(reading, &cib->deeds, &cib->deed_count,
+			      (struct cib_deed){cib_get(operation->parent, "id"), cib_get(operation, "operation"),
+						(uint32_t)ms});
+}
+
+/* Pacemaker does not look at it when it starts. */
+static void take_status(struct reading *reading, struct cib *cib)
+{
+	struct cib_element *status = cib_child(cib->root, "status");
+
+	if (status == NULL)
+		status = cib_add(reading, cib->root, "status", 0);
+	cib->has_status = status->first != NULL;
+	for (const struct cib_element *at = status->first; at != NULL; at = cib_following(at, status)) {
+		if (cib_is(at, "ticket_state"))
+			take_ticket(reading, cib, at);
+		else if (cib_is(at, "lrm_rsc_op"))
+			take_deed(reading, cib, at);
+	}
+	cib_take_primaries(reading, cib);
+	while (status->first != NULL)
+		cib_remove(status->first);
+}
+
+/* Before crm_verify is asked, which takes half a minute for 30000. */
+static void refuse_many(struct reading *reading, const struct cib *cib)
+{
+	uint32_t count = 0;
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root))
+		count += cib_is(at, "primitive");
+	if (count > CIB_RESOURCES_MAX)
+		mistake(reading, (struct position){0, 0},
+			"this CIB has %u resources, and at most %u can be played: leave out some that are alike",
+			count, CIB_RESOURCES_MAX);
+}
+
+void cib_read(struct reading *reading, const char *path, struct cib *cib)
+{
+	struct cib_source source = {.reading = reading, .cib = cib};
+	const char *why;
+	bool whole;
+
+	*cib = (struct cib){0};
+	source.text = file_read(path, BYTES_MAX, false, &source.size, &why);
+	if (source.text == NULL)
+		mistake(reading, (struct position){0, 0}, "%s", why);
+	whole = attempt(reading, parse_cib, &source);
+	free(source.text);
+	if (!whole)
+		mistake_follows(reading);
+	if (cib_child(cib->root, "configuration") == NULL)
+		mistake(reading, (struct position){cib->root->line, 0},
+			"this CIB has no configuration; save it anew: cibadmin --query > cib.xml");
+	refuse_many(reading, cib);
+	cib->has_new_names = cib_use_old_fencing_names(reading, cib->root);
+	take_status(reading, cib);
+	cib_hide(cib->root);
+	cib_verify(reading, cib);
+}

@@ -1,0 +1,78 @@
+/* People's CIB becomes that of virtual nodes. */
+#include "sim/cib/rewrite.h"
+
+#include <string.h>
+
+#include "sim/cib/note.h"
+
+/* Has it lost what it cannot do without? `lost`: what was removed from it last. */
+static bool is_empty(const struct cib_element *element, const struct cib_element *lost)
+{
+	static const char *const containers[] = {"group", "clone", "master", "resource_set", "tag"};
+
+	if (cib_is(lost, "resource_set")) /* of a constraint */
+		return cib_child(element, "resource_set") == NULL;
+	for (size_t i = 0; i < sizeof(containers) / sizeof(*containers); i++)
+		if (cib_is(element, containers[i]))
+			return cib_child(element, "primitive") == NULL && cib_child(element, "group") == NULL &&
+			       cib_child(element, "resource_ref") == NULL && cib_child(element, "obj_ref") == NULL;
+	return false;
+}
+
+static bool refers(const struct cib_element *element, const char *id)
+{
+	static const char *const references[] = {"rsc", "with-rsc", "first", "then", "template", "reference"};
+
+	for (size_t i = 0; i < sizeof(references) / sizeof(*references); i++)
+		if (strcmp(cib_get(element, references[i]), id) == 0)
+			return true;
+	return (cib_is(element, "resource_ref") || cib_is(element, "obj_ref")) &&
+	       strcmp(cib_get(element, "id"), id) == 0;
+}
+
+void cib_remove_all(struct cib *cib, struct cib_element *element)
+{
+	const char *id = cib_get(element, "id");
+	bool is_reference = cib_is(element, "resource_ref") || cib_is(element, "obj_ref");
+
+	cib_remove(element);
+	if (is_empty(element->parent, element))
+		cib_remove_all(cib, element->parent);
+	if (*id == '\0' || is_reference)
+		return;
+	for (struct cib_element *at = cib->root; at != NULL;) {
+		if (!refers(at, id)) {
+			at = cib_following(at, cib->root);
+			continue;
+		}
+		cib_remove_all(cib, at);
+		at = cib->root; /* more than that may have gone */
+	}
+}
+
+/* A feature set that is newer than this machine's Pacemaker would keep its controllers from starting. */
+static void drop_traces(struct cib *cib)
+{
+	static const char *const traces[] = {"dc-uuid",       "cib-last-written", "update-origin",
+					     "update-client", "update-user",      "crm_feature_set"};
+	struct cib_element *refresh;
+
+	for (size_t i = 0; i < sizeof(traces) / sizeof(*traces); i++)
+		cib_unset(cib->root, traces[i]);
+	while ((refresh = (struct cib_element *)cib_option(cib, "last-lrm-refresh")) != NULL)
+		cib_remove(refresh);
+}
+
+void cib_rewrite(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
+{
+	cib_drop_remotes(reading, cib);
+	cib_name_nodes(reading, cib, nodes, count);
+	cib_tell_settings(reading, cib);
+	cib_keep_tickets(reading, cib);
+	cib_tell_fencing(reading, cib);
+	cib_change_resources(reading, cib);
+	cib_keep_primaries(reading, cib, nodes, count);
+	cib_drop_dates(reading, cib);
+	cib_drop_alerts(reading, cib);
+	drop_traces(cib);
+}

@@ -1,0 +1,87 @@
+/* Remote nodes need a daemon and a network that virtual nodes do not have: the cluster goes on as if they were down. */
+#include <string.h>
+
+#include "sim/cib/note.h"
+#include "sim/cib/rewrite.h"
+
+/* Its agent may be that of a template. */
+static bool is_connection(const struct cib *cib, const struct cib_element *element)
+{
+	return cib_is(element, "primitive") && strcmp(cib_inherited(cib, element, "class"), "ocf") == 0 &&
+	       strcmp(cib_inherited(cib, element, "provider"), "pacemaker") == 0 &&
+	       strcmp(cib_inherited(cib, element, "type"), "remote") == 0;
+}
+
+/* Constraints, fencing levels and the like that are about that node. */
+static void forget_node(struct cib *cib, const char *name)
+{
+	struct cib_element *next;
+
+	if (*name == '\0')
+		return;
+	for (struct cib_element *at = cib->root; at != NULL; at = next) {
+		next = cib_following(at, cib->root);
+		if (strcmp(cib_get(at, "node"), name) == 0 || strcmp(cib_get(at, "target"), name) == 0 ||
+		    (cib_is(at, "node") && strcmp(cib_get(at, "uname"), name) == 0)) {
+			next = cib_behind(at, cib->root);
+			cib_remove(at);
+		}
+	}
+}
+
+static void drop_connection(struct reading *reading, struct cib *cib, struct cib_element *connection)
+{
+	const char *name = cib_get(connection, "id");
+
+	cib_note(reading, cib,
+		 (struct cib_note){
+			 .kind = CIB_LEFT_OUT,
+			 .code = "remote-node",
+			 .id = name,
+			 .line = connection->line,
+			 .words = take_format(
+				 reading, "The remote node %s is not simulated: what runs there is down.", name)});
+	cib_remove_all(cib, connection);
+	forget_node(cib, name);
+}
+
+/* The machine stays a resource: it can run twice as any other. */
+static void drop_guest_node(struct reading *reading, struct cib *cib, struct cib_element *pair)
+{
+	struct cib_element *set = pair->parent, *next;
+	const char *name = cib_get(pair, "value"), *machine = cib_get(set->parent, "id");
+
+	cib_note(reading, cib,
+		 (struct cib_note){.kind = CIB_LEFT_OUT,
+				   .code = "guest-node",
+				   .id = machine,
+				   .line = pair->line,
+				   .words = take_format(
+					   reading, "%s runs as a resource, but is no node: what runs on %s is down.",
+					   machine, name)});
+	for (pair = set->first; pair != NULL; pair = next) {
+		next = pair->next;
+		if (strncmp(cib_get(pair, "name"), "remote-", 7) == 0)
+			cib_remove(pair);
+	}
+	forget_node(cib, name);
+}
+
+void cib_drop_remotes(struct reading *reading, struct cib *cib)
+{
+	struct cib_element *at = cib->root;
+
+	while (at != NULL) {
+		bool guest = cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "remote-node") == 0;
+
+		if (!guest && !is_connection(cib, at)) {
+			at = cib_following(at, cib->root);
+			continue;
+		}
+		if (guest)
+			drop_guest_node(reading, cib, at);
+		else
+			drop_connection(reading, cib, at);
+		at = cib->root;
+	}
+}

@@ -1,0 +1,13 @@
+/* A built program or library that lies in votesim, to be written where programs on virtual nodes find it. */
+#ifndef SIM_MACHINE_INCLUDED_H
+#define SIM_MACHINE_INCLUDED_H
+
+#define INCLUDE_FILE(name, path)                         \
+	__asm__(".pushsection .rodata\n"                 \
+		".global " #name "\n"                    \
+		".global " #name "_end\n" #name ":\n"    \
+		".incbin \"" path "\"\n" #name "_end:\n" \
+		".popsection\n");                        \
+	extern const char name[], name##_end[];
+
+#endif

@@ -1,0 +1,207 @@
+#include "sim/machine/node/etc_files.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mount.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
+#include "sim/machine/node/device_conf.h"
+#include "sim/machine/node/keep.h"
+#include "sim/machine/node/node_name.h"
+#include "sim/machine/node/folder_tree.h"
+#include "sim/scenario/network_address.h"
+#include "sim/conf/conf.h"
+#include "sim/scenario/write_conf.h"
+
+#define CONF "/etc/corosync/corosync.conf"
+#define KEY "/etc/corosync/authkey"
+#define KEY_BYTES 256u
+#define SERVER_ADDRESS "10.0.255.254" /* no node's */
+
+/* In the same file when it is there: programs of the node may have it open. */
+static bool write_file(const char *store, const char *path, const char *text, size_t size)
+{
+	char whole[TREE_PATH_MAX];
+	bool is_whole;
+	int fd;
+
+	snprintf(whole, sizeof whole, "%s%s", store, path);
+	if (!tree_make_path(store, path))
+		return false;
+	fd = open(whole, O_CREAT | O_WRONLY | O_TRUNC | O_CLOEXEC, 0644);
+	is_whole = fd >= 0 && write(fd, text, size) == (ssize_t)size;
+	if (fd >= 0)
+		close(fd);
+	keep_mark_given(whole);
+	return is_whole;
+}
+
+/* ---- /etc/hosts ---- */
+
+static void put_node(FILE *to, const struct scenario *scenario, uint32_t node)
+{
+	const char *name = scenario->nodes[node].name;
+	char own[NODE_NAME_SIZE];
+
+	snprintf(own, sizeof own, "node%u", scenario->nodes[node].nodeid);
+	for (uint32_t link = 0; link < network_links(scenario); link++) {
+		const char *given = network_address_given(scenario, node, link);
+		struct network_address address = network_address_of(scenario, node, link), read;
+
+		if (link && !given)
+			continue;
+		fprintf(to, "%s", address.text);
+		if (given && !network_address_read(&read, given))
+			fprintf(to, " %s", given);
+		if (!link && name && !network_address_read(&read, name) && (!given || strcmp(given, name) != 0))
+			fprintf(to, " %s", name);
+		fprintf(to, link ? " %s-link%u\n" : " %s\n", own, link);
+	}
+}
+
+/* NULL: none is given. */
+static const struct conf_device *device_of_files(const struct scenario *scenario)
+{
+	const struct conf_device *device = scenario_device(scenario);
+
+	return scenario->device || scenario->real_device || (device && device->setting_count) ? device : NULL;
+}
+
+static const char *host_of(const struct conf_device *device)
+{
+	const char *host = device ? conf_device_setting(device, "net.host") : NULL;
+
+	return host ? host : CONF_SERVER;
+}
+
+const char *settings_server_address(const struct scenario *scenario)
+{
+	const char *host = host_of(device_of_files(scenario));
+	struct network_address read;
+
+	return network_address_read(&read, host) ? host : SERVER_ADDRESS;
+}
+
+/* What devices ask; its own address when a file has that. */
+static void put_server(FILE *to, const struct scenario *scenario)
+{
+	const struct conf_device *device = device_of_files(scenario);
+	const char *host = host_of(device);
+	struct network_address read;
+
+	if (!device)
+		return;
+	if (network_address_read(&read, host))
+		fprintf(to, "%s " CONF_SERVER "\n", host);
+	else
+		fprintf(to, SERVER_ADDRESS " %s%s\n", host, strcmp(host, CONF_SERVER) == 0 ? "" : " " CONF_SERVER);
+}
+
+static bool write_hosts(const struct scenario *scenario, const char *store)
+{
+	char *text = NULL;
+	size_t size;
+	FILE *to = open_memstream(&text, &size);
+	bool is_whole;
+
+	ALWAYS_GETS(to != NULL);
+	fputs("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n", to);
+	for (uint32_t node = 0; node < scenario->node_count; node++)
+		if (scenario->nodes[node].nodeid != SERVER_NODEID)
+			put_node(to, scenario, node);
+	put_server(to, scenario);
+	ALWAYS_GETS(fclose(to) == 0);
+	is_whole = write_file(store, "/etc/hosts", text, size);
+	free(text);
+	return is_whole;
+}
+
+/* ---- the others ---- */
+
+static bool write_conf(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
+{
+	bool is_whole;
+	size_t size;
+	char *text = conf_write(scenario, node, reload, &size);
+
+	if (scenario->daemons && scenario_is_served(scenario))
+		text = device_conf(scenario, text, &size);
+	is_whole = write_file(store, CONF, text, size);
+	free(text);
+	return is_whole;
+}
+
+/* Every node has the same key, which corosync wants where the file asks for secrecy. */
+static void make_key(char key[KEY_BYTES])
+{
+	for (size_t i = 0; i < KEY_BYTES; i++)
+		key[i] = (char)(i * 167 + 13);
+}
+
+static bool write_key(const struct scenario *scenario, const char *store)
+{
+	char key[KEY_BYTES];
+
+	make_key(key);
+	return !scenario->daemons || write_file(store, KEY, key, sizeof key);
+}
+
+/* A file that is there may be the user's real key, in a shared directory: it is covered, never written. */
+static void place_key(const char *path)
+{
+	char key[KEY_BYTES];
+
+	make_key(key);
+	if (access(path, F_OK) == 0) {
+		(void)mount(KEY, path, NULL, MS_BIND, NULL);
+		return;
+	}
+	if (tree_make_folders_above(path) && write_new_file(path, key, sizeof key, 0400))
+		keep_mark_given(path);
+}
+
+static bool is_log_path(const char *key)
+{
+	const char *last = strrchr(key, '.');
+
+	return strncmp(key, "logging.", strlen("logging.")) == 0 && strcmp(last, ".logfile") == 0;
+}
+
+/* What fails here, the daemon reports when it starts. */
+void settings_place(const struct scenario *scenario)
+{
+	const struct conf_map *map = scenario->daemons && scenario->conf ? &scenario->conf->map : NULL;
+
+	for (uint32_t i = 0; map && i < map->room; i++) {
+		const struct conf_value *value = &map->slots[i];
+
+		if (!value->path || !value->text || value->text[0] != '/')
+			continue;
+		if (strcmp(value->path, "totem.keyfile") == 0 && strcmp(value->text, KEY) != 0)
+			place_key(value->text);
+		else if (strcmp(value->path, "system.state_dir") == 0)
+			(void)tree_make_folders(value->text, 0755);
+		else if (is_log_path(value->path))
+			(void)tree_make_folders_above(value->text);
+	}
+}
+
+bool settings_write(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
+{
+	char name[NODE_NAME_SIZE], line[512], id[64];
+	int length = snprintf(line, sizeof line, "%s\n", name_of_node(scenario, node, name));
+
+	snprintf(id, sizeof id, "766f746573696d00%016x\n", scenario->nodes[node].nodeid);
+	return write_file(store, "/etc/hostname", line, (size_t)length) &&
+	       write_file(store, "/etc/machine-id", id, strlen(id)) && write_hosts(scenario, store) &&
+	       write_key(scenario, store) && write_conf(scenario, node, reload, store);
+}
+
+void settings_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
+{
+	(void)write_conf(scenario, node, reload, store); /* a node may have a folder in its place */
+}

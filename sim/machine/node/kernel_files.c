@@ -1,0 +1,177 @@
+#include "sim/machine/node/kernel_files.h"
+
+#include <ctype.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/mount.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/node/host_mounts.h"
+#include "sim/machine/node/keep.h"
+#include "sim/machine/node/proc.h"
+#include "sim/machine/preload/shared_page.h"
+#include "sim/machine/syscalls/shared.h"
+
+#define HOST_PROC STORY_FOLDER "/" STORY_PROC /* read-only */
+#define KERNEL_PATH_MAX 512
+
+static struct {
+	char terminals[KERNEL_PATH_MAX]; /* a devpts of the run's; "": there is none */
+	bool has_terminal;
+	char **settings; /* what is writable below /proc and not the node's own */
+	size_t setting_count;
+} kernel;
+
+static bool bind_below(const char *source, const char *root, const char *path)
+{
+	char target[KERNEL_PATH_MAX];
+
+	(void)snprintf(target, sizeof target, "%s%s", root, path);
+	return mount(source, target, NULL, MS_BIND | MS_REC, NULL) == 0;
+}
+
+/* ---- /proc ---- */
+
+/* What belongs to a namespace, and directories with nothing to write. */
+static bool is_left_open(const char *path)
+{
+	static const char *const open[] = {"/proc/sys/net", "/proc/sys/user", "/proc/sysvipc", "/proc/tty"};
+
+	for (size_t i = 0; i < sizeof open / sizeof *open; i++)
+		if (strcmp(path, open[i]) == 0)
+			return true;
+	return false;
+}
+
+static bool find_settings(const char *directory)
+{
+	DIR *all = opendir(directory);
+	const struct dirent *entry;
+
+	while (all && (entry = readdir(all)) && !isdigit((unsigned char)entry->d_name[0])) { /* processes come last */
+		char path[KERNEL_PATH_MAX];
+		struct stat found;
+
+		(void)snprintf(path, sizeof path, "%s/%s", directory, entry->d_name);
+		if (entry->d_name[0] == '.' || entry->d_type == DT_LNK || is_left_open(path) ||
+		    strcmp(path, "/proc/sys") == 0)
+			continue;
+		if (entry->d_type != DT_DIR && lstat(path, &found) == 0 && !(found.st_mode & 0222))
+			continue;
+		kernel.settings = doubled(kernel.settings, kernel.setting_count, sizeof *kernel.settings);
+		kernel.settings[kernel.setting_count++] = text_copy(path);
+	}
+	return all && closedir(all) == 0;
+}
+
+static bool place_proc(const char *root)
+{
+	char path[KERNEL_PATH_MAX];
+
+	(void)snprintf(path, sizeof path, "%s/proc", root);
+	/* Containers that hide parts of /proc allow no other one: programs see the machine's processes there. */
+	if (mount("proc", path, "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) != 0 &&
+	    !bind_below("/proc", root, "/proc"))
+		return false;
+	for (size_t i = 0; i < kernel.setting_count; i++) {
+		(void)snprintf(path, sizeof path, HOST_PROC "%s", kernel.settings[i] + strlen("/proc"));
+		if (!bind_below(path, root, kernel.settings[i]) && errno != ENOENT)
+			return false;
+	}
+	return true;
+}
+
+/* ---- /dev ---- */
+
+static bool place_device(const char *source, const char *root, const char *path)
+{
+	char target[KERNEL_PATH_MAX];
+
+	(void)snprintf(target, sizeof target, "%s%s", root, path);
+	if (mknod(target, S_IFREG, 0) != 0)
+		return false;
+	keep_mark_given(target);
+	return mount(source, target, NULL, MS_BIND, NULL) == 0;
+}
+
+static bool link_device(const char *to, const char *root, const char *path)
+{
+	char link[KERNEL_PATH_MAX];
+
+	(void)snprintf(link, sizeof link, "%s%s", root, path);
+	if (symlink(to, link) != 0)
+		return false;
+	keep_mark_given(link);
+	return true;
+}
+
+static bool place_terminals(const char *root)
+{
+	char path[KERNEL_PATH_MAX];
+
+	if (kernel.has_terminal && access("/dev/tty", F_OK) == 0 && !place_device("/dev/tty", root, "/dev/tty"))
+		return false;
+	if (!kernel.terminals[0])
+		return true;
+	(void)snprintf(path, sizeof path, "%s/dev/pts", root);
+	return mkdir(path, 0755) == 0 && bind_below(kernel.terminals, root, "/dev/pts") &&
+	       link_device("pts/ptmx", root, "/dev/ptmx");
+}
+
+/* Where system calls are not intercepted, it cannot be opened: a program must not believe that it has armed one. */
+static bool place_watchdog(const char *root, const char *path)
+{
+	static const char emulated[] = STORY_FOLDER "/" SHARED_WATCHDOG;
+
+	return link_device(access(emulated, F_OK) == 0 ? emulated : "/proc/no-watchdog-in-running-time", root, path);
+}
+
+static bool place_devices(const char *root)
+{
+	static const char *const devices[] = {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"};
+	static const char *const links[][2] = {
+		{"/proc/self/fd", "/dev/fd"},
+		{"/proc/self/fd/0", "/dev/stdin"},
+		{"/proc/self/fd/1", "/dev/stdout"},
+		{"/proc/self/fd/2", "/dev/stderr"},
+	};
+
+	for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
+		if (!place_device(devices[i], root, devices[i]) && errno != ENOENT)
+			return false;
+	for (size_t i = 0; i < sizeof links / sizeof *links; i++)
+		if (!link_device(links[i][0], root, links[i][1]))
+			return false;
+	return place_watchdog(root, "/dev/watchdog") && place_watchdog(root, "/dev/watchdog0") &&
+	       place_terminals(root);
+}
+
+/* ---- the whole ---- */
+
+bool kernel_files_prepare(const char *directory, bool has_terminal)
+{
+	char path[KERNEL_PATH_MAX];
+
+	if (mkdir(directory, 0755) != 0 || mkdir(HOST_PROC, 0755) != 0 || !bind_below("/proc", "", HOST_PROC))
+		return false;
+	host_mount_unprotect_one("/proc"); /* the run itself sets the limits of its nodes' networks */
+	kernel.has_terminal = has_terminal;
+	(void)snprintf(kernel.terminals, sizeof kernel.terminals, "%s/pts", directory);
+	if (mkdir(kernel.terminals, 0755) != 0 || mount("devpts", kernel.terminals, "devpts", MS_NOSUID | MS_NOEXEC,
+							"newinstance,ptmxmode=0666,mode=0620") != 0)
+		kernel.terminals[0] = '\0';
+	(void)snprintf(path, sizeof path, "%s/proc", directory);
+	return find_settings("/proc") && (find_settings("/proc/sys") || errno == ENOENT) && proc_prepare(path) &&
+	       host_mount_bind(path, path, path);
+}
+
+bool kernel_files_place(const char *root)
+{
+	if (!place_proc(root) || !place_devices(root) || (!bind_below("/sys", root, "/sys") && errno != ENOENT))
+		return false;
+	proc_place(root);
+	return true;
+}

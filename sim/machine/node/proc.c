@@ -1,0 +1,145 @@
+#include "sim/machine/node/proc.h"
+
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/preload/shared_page.h"
+
+#define HUNDREDTH_NS 10000000ull
+#define UPTIME "uptime"
+
+static char folder[TREE_PATH_MAX];
+static int uptime = -1;
+static uint64_t shown; /* hundredths of a second */
+
+static bool write_file(const char *name, void (*put)(FILE *to))
+{
+	char path[TREE_PATH_MAX + 16];
+	FILE *to;
+
+	snprintf(path, sizeof path, "%s/%s", folder, name);
+	to = fopen(path, "we");
+	if (!to)
+		return false;
+	put(to);
+	return fclose(to) == 0;
+}
+
+static void put_stat(FILE *to)
+{
+	static const char *const names[1 + STORY_PROCESSORS] = {"cpu", "cpu0", "cpu1"};
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		fprintf(to, "%-4s 0 0 0 %llu 0 0 0 0 0 0\n", names[i], STORY_UPTIME_NS / HUNDREDTH_NS);
+	fprintf(to, "intr 0\nctxt 0\nbtime %llu\nprocesses 1\nprocs_running 1\nprocs_blocked 0\nsoftirq 0\n",
+		(STORY_EPOCH_NS - STORY_UPTIME_NS) / 1000000000u);
+}
+
+/* The machine's first processor, as what it can do is not hidden, without its speed at the moment. */
+static void put_processor(FILE *to, uint32_t number)
+{
+	FILE *from = fopen("/proc/cpuinfo", "re");
+	char line[8192];
+
+	fprintf(to, "processor\t: %u\n", number);
+	while (from && fgets(line, sizeof line, from) && *line != '\n')
+		if (strncmp(line, "processor", 9) != 0 && strncmp(line, "cpu MHz", 7) != 0)
+			fputs(line, to);
+	fputc('\n', to);
+	if (from)
+		fclose(from);
+}
+
+static void put_processors(FILE *to)
+{
+	for (uint32_t i = 0; i < STORY_PROCESSORS; i++)
+		put_processor(to, i);
+}
+
+static void put_online(FILE *to)
+{
+	fprintf(to, "0-%u\n", STORY_PROCESSORS - 1);
+}
+
+static void put_memory(FILE *to)
+{
+	const unsigned long long all = STORY_MEMORY_BYTES / 1024, unused = STORY_UNUSED_BYTES / 1024;
+
+	fprintf(to,
+		"MemTotal:       %llu kB\nMemFree:        %llu kB\nMemAvailable:   %llu kB\nBuffers:        0 kB\n"
+		"Cached:         0 kB\nSwapCached:     0 kB\nShmem:          0 kB\nSReclaimable:   0 kB\n"
+		"SwapTotal:      0 kB\nSwapFree:       0 kB\nHugePages_Total: 0\nHugePages_Free:  0\n"
+		"Hugepagesize:   2048 kB\n",
+		all, unused, unused);
+}
+
+static void put_load(FILE *to)
+{
+	fputs("0.00 0.00 0.00 1/100 1\n", to);
+}
+
+static void put_uptime(FILE *to)
+{
+	fprintf(to, "%llu.00 %llu.00\n", STORY_UPTIME_NS / 1000000000u, STORY_UPTIME_NS / 1000000000u);
+}
+
+static const struct {
+	const char *name, *path;
+	void (*put)(FILE *to);
+} files[] = {
+	{"stat", "/proc/stat", put_stat},
+	{"loadavg", "/proc/loadavg", put_load},
+	{UPTIME, "/proc/uptime", put_uptime},
+	{"meminfo", "/proc/meminfo", put_memory},
+	{"cpuinfo", "/proc/cpuinfo", put_processors},
+	{"online", "/sys/devices/system/cpu/online", put_online},
+	{"present", "/sys/devices/system/cpu/present", put_online},
+	{"possible", "/sys/devices/system/cpu/possible", put_online},
+};
+#define FILE_COUNT (sizeof files / sizeof *files)
+
+bool proc_prepare(const char *in)
+{
+	char path[TREE_PATH_MAX + 16];
+
+	snprintf(folder, sizeof folder, "%s", in);
+	snprintf(path, sizeof path, "%s/" UPTIME, folder);
+	if (mkdir(folder, 0755) != 0)
+		return false;
+	for (size_t i = 0; i < FILE_COUNT; i++)
+		if (!write_file(files[i].name, files[i].put))
+			return false;
+	uptime = open(path, O_WRONLY | O_CLOEXEC);
+	return uptime >= 0;
+}
+
+void proc_place(const char *root)
+{
+	for (size_t i = 0; i < FILE_COUNT; i++) {
+		char from[TREE_PATH_MAX + 16], to[TREE_PATH_MAX];
+
+		snprintf(to, sizeof to, "%s%s", root, files[i].path);
+		snprintf(from, sizeof from, "%s/%s", folder, files[i].name);
+		(void)mount(from, to, NULL, MS_BIND, NULL);
+	}
+}
+
+void proc_set_time(uint64_t now_ns)
+{
+	uint64_t hundredths = (STORY_UPTIME_NS + now_ns) / HUNDREDTH_NS;
+	char text[64];
+	int size;
+
+	if (uptime < 0 || hundredths == shown)
+		return;
+	shown = hundredths;
+	size = snprintf(text, sizeof text, "%llu.%02llu %llu.%02llu\n", (unsigned long long)(hundredths / 100),
+			(unsigned long long)(hundredths % 100), (unsigned long long)(hundredths / 100),
+			(unsigned long long)(hundredths % 100));
+	(void)!pwrite(uptime, text, (size_t)size, 0);
+}

@@ -1,0 +1,192 @@
+#include "sim/machine/node/shared_directories.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <sys/mount.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/node/host_mounts.h"
+#include "sim/machine/preload/shared_page.h"
+
+#define TEMPORARY "/tmp"
+#define STAGED_PATH_MAX 96
+
+enum sharing {
+	SHARING_WRITABLE,
+	SHARING_READ_ONLY, /* the node's own /run or /dev/shm would hide it */
+	SHARING_TMP,       /* see shared_tmp_place() */
+};
+
+struct shared_directory {
+	char *path;
+	enum sharing sharing;
+	int fd;
+	char staged[STAGED_PATH_MAX];
+};
+
+static struct {
+	char **given;
+	uint32_t given_count;
+	struct shared_directory *all;
+	uint32_t count;
+	struct stat tmp; /* st_ino 0: no program starts there */
+	int tmp_fd;
+} directories = {.tmp_fd = -1};
+
+/* A node does not work, or is not isolated, without its own. */
+static bool is_node_directory(const char *path)
+{
+	static const char *const own[] = {"/", "/etc", "/usr", "/var", "/run", "/dev/shm"};
+
+	for (size_t i = 0; i < sizeof own / sizeof *own; i++)
+		if (strcmp(path, own[i]) == 0)
+			return true;
+	return path_is_within(path, "/proc") || path_is_within(path, "/sys") || path_is_within(path, STORY_FOLDER) ||
+	       (path_is_within(path, "/dev") && !path_is_within(path, "/dev/shm"));
+}
+
+const char *shared_directories_add(const char *directory)
+{
+	char path[PATH_MAX];
+	struct stat found;
+
+	if (!realpath(directory, path) || stat(path, &found) != 0)
+		return strerror(errno);
+	if (!S_ISDIR(found.st_mode))
+		return "this is no directory: name the one that the file is in";
+	if (is_node_directory(path))
+		return "each node has its own: name a directory for the programs' data";
+	directories.given = doubled(directories.given, directories.given_count, sizeof *directories.given);
+	directories.given[directories.given_count++] = text_copy(path);
+	return NULL;
+}
+
+const char *shared_directories_given(uint32_t index)
+{
+	return index < directories.given_count ? directories.given[index] : NULL;
+}
+
+static void add_shared(const char *path, enum sharing sharing)
+{
+	for (uint32_t i = 0; i < directories.count; i++) {
+		const struct shared_directory *known = &directories.all[i];
+
+		if (known->sharing == SHARING_WRITABLE ? path_is_within(path, known->path)
+						       : strcmp(path, known->path) == 0)
+			return;
+	}
+	directories.all = doubled(directories.all, directories.count, sizeof *directories.all);
+	directories.all[directories.count++] = (struct shared_directory){.path = text_copy(path), .sharing = sharing};
+}
+
+static void add_start_directory(const char *directory, bool programs_allowed)
+{
+	char path[PATH_MAX];
+
+	if (!realpath(directory, path) || is_node_directory(path) || path_is_within(path, "/etc"))
+		return;
+	if (programs_allowed)
+		add_shared(path, strcmp(path, TEMPORARY) == 0 ? SHARING_TMP : SHARING_WRITABLE);
+	else if (path_is_within(path, "/run") || path_is_within(path, "/dev/shm"))
+		add_shared(path, SHARING_READ_ONLY);
+}
+
+void shared_directories_learn(const struct scenario *scenario, const char *scenario_directory, bool programs_allowed)
+{
+	programs_allowed = programs_allowed &&
+			   (scenario->program_count || (scenario->pacemaker && !scenario->pacemaker->stands_in));
+	for (uint32_t i = 0; i < directories.given_count; i++)
+		add_shared(directories.given[i], SHARING_WRITABLE);
+	add_start_directory(".", programs_allowed);
+	add_start_directory(scenario_directory, programs_allowed);
+	for (uint32_t i = 0; i < scenario->program_count; i++) {
+		const char *own = scenario->programs[i].folder;
+		char *path;
+
+		if (!own)
+			continue;
+		if (asprintf(&path, "%s/%s", *own == '/' ? "" : scenario_directory, own) < 0)
+			memory_out();
+		add_start_directory(path, programs_allowed);
+		free(path);
+	}
+}
+
+void shared_directories_hold(void)
+{
+	for (uint32_t i = 0; i < directories.count; i++)
+		directories.all[i].fd = open(directories.all[i].path, O_PATH | O_DIRECTORY | O_CLOEXEC);
+}
+
+bool shared_directories_stage(const char *staging)
+{
+	for (uint32_t i = 0; i < directories.count; i++) {
+		struct shared_directory *shared = &directories.all[i];
+		char source[64];
+
+		if (shared->fd < 0) /* no directory: the program that was to start there says so */
+			continue;
+		(void)snprintf(source, sizeof source, "/proc/self/fd/%d", shared->fd);
+		(void)snprintf(shared->staged, sizeof shared->staged, "%s/%u", staging, i);
+		if (!tree_make_folders(shared->staged, 0700) ||
+		    !host_mount_bind(shared->path, source, shared->staged))
+			return false;
+		if (shared->sharing != SHARING_READ_ONLY)
+			host_mount_unprotect(shared->staged);
+		if (shared->sharing == SHARING_TMP)
+			(void)fstat(shared->fd, &directories.tmp);
+		close(shared->fd);
+	}
+	return true;
+}
+
+static bool bind_shared(const struct shared_directory *shared, const char *root, char target[TREE_PATH_MAX])
+{
+	errno = ENAMETOOLONG;
+	return snprintf(target, TREE_PATH_MAX, "%s%s", root, shared->path) < (int)TREE_PATH_MAX &&
+	       (access(target, F_OK) == 0 || tree_make_folders(target, 0755)) &&
+	       mount(shared->staged, target, NULL, MS_BIND | MS_REC, NULL) == 0;
+}
+
+bool shared_directories_place(const char *root)
+{
+	char target[TREE_PATH_MAX];
+
+	for (uint32_t i = 0; i < directories.count; i++) {
+		const struct shared_directory *shared = &directories.all[i];
+
+		if (shared->staged[0] && shared->sharing != SHARING_TMP && !bind_shared(shared, root, target))
+			return false;
+	}
+	return true;
+}
+
+void shared_tmp_place(const char *root)
+{
+	char target[TREE_PATH_MAX];
+
+	for (uint32_t i = 0; i < directories.count; i++)
+		if (directories.all[i].sharing == SHARING_TMP && bind_shared(&directories.all[i], root, target))
+			directories.tmp_fd = open(target, O_PATH | O_DIRECTORY | O_CLOEXEC);
+}
+
+void shared_tmp_hold(void)
+{
+	if (directories.tmp_fd >= 0)
+		(void)!fchdir(directories.tmp_fd);
+}
+
+void shared_tmp_enter(void)
+{
+	static const char held[] = "/proc/1/cwd";
+	char here[PATH_MAX];
+	struct stat found;
+
+	if (directories.tmp.st_ino && getcwd(here, sizeof here) && strcmp(here, TEMPORARY) == 0 &&
+	    stat(held, &found) == 0 && found.st_dev == directories.tmp.st_dev &&
+	    found.st_ino == directories.tmp.st_ino)
+		(void)!chdir(held);
+}

@@ -1,0 +1,47 @@
+/* What programs do to the power of their own node, in the memory that they share with votesim. */
+#ifndef SIM_MACHINE_PRELOAD_POWER_STATE_H
+#define SIM_MACHINE_PRELOAD_POWER_STATE_H
+
+#include <linux/reboot.h>
+#include <stdint.h>
+
+#define POWER_NODES 512u
+
+enum power_request {
+	POWER_REQUEST_NONE,
+	POWER_REQUEST_REBOOT,
+	POWER_REQUEST_POWER_OFF,
+	POWER_REQUEST_SYSRQ_REBOOT,
+	POWER_REQUEST_SYSRQ_POWER_OFF,
+	POWER_REQUEST_WATCHDOG,
+	POWER_REQUEST_COUNT,
+};
+
+struct node_power {
+	_Atomic uint32_t request; /* enum power_request: nothing on the node runs any more */
+	uint32_t is_reported;     /* to the world */
+	uint32_t watchdog_s;      /* 0: the driver's default */
+	uint64_t watchdog_ns;     /* when it fires; 0: it is not armed */
+};
+
+struct power_state {
+	_Atomic uint32_t is_used; /* else all that follows is zero */
+	struct node_power nodes[POWER_NODES];
+};
+
+/* Of a command of reboot(2). */
+static inline enum power_request power_request_of(uint32_t command)
+{
+	switch (command) {
+	case LINUX_REBOOT_CMD_RESTART:
+	case LINUX_REBOOT_CMD_RESTART2:
+		return POWER_REQUEST_REBOOT;
+	case LINUX_REBOOT_CMD_HALT:
+	case LINUX_REBOOT_CMD_POWER_OFF:
+		return POWER_REQUEST_POWER_OFF;
+	default:
+		return POWER_REQUEST_NONE;
+	}
+}
+
+#endif

@@ -1,0 +1,139 @@
+/* What time is it? All that programs ask is answered by the story's time. */
+#include "sim/machine/preload/preload_thread.h"
+#include "sim/machine/preload/preload_waits.h"
+
+#include <errno.h>
+#include <sys/time.h>
+#include <sys/timeb.h>
+#include <sys/times.h>
+#include <unistd.h>
+
+/* At one moment: a program that reads on waits for the clock to move, and goes on with that when it has moved a little. */
+#define READS_MAX 2000u
+#define READS_MORE 50u
+#define STEP_FIRST_NS 50000ull
+#define STEP_LAST_NS 1000000ull
+
+/* Time that passes for those who look at the clock until it has moved. */
+static uint64_t look_at_clock(void)
+{
+	static _Thread_local uint64_t last_ns, step_ns = STEP_FIRST_NS;
+	static _Thread_local uint32_t reads;
+	uint64_t now_ns = story_now_ns();
+
+	if (now_ns != last_ns) {
+		if (now_ns != last_ns + step_ns)
+			step_ns = STEP_FIRST_NS;
+		else if (step_ns < STEP_LAST_NS)
+			step_ns *= 2;
+		last_ns = now_ns;
+		reads = 0;
+	} else if (++reads >= (step_ns > STEP_FIRST_NS ? READS_MORE : READS_MAX) &&
+		   atomic_load(&my_place()->phase) % STORY_PHASES == STORY_RUNS) {
+		int error = errno;
+
+		sleep_until(now_ns + step_ns);
+		errno = error;
+		return story_now_ns();
+	}
+	return now_ns;
+}
+
+static void put_ns(uint64_t ns, struct timespec *time)
+{
+	time->tv_sec = (time_t)(ns / SECOND_NS);
+	time->tv_nsec = (long)(ns % SECOND_NS);
+}
+
+/* What a clock shows when the story begins; STORY_NEVER: it is none of the story's. */
+static uint64_t base_of(clockid_t clock)
+{
+	switch (clock) {
+	case CLOCK_REALTIME:
+	case CLOCK_REALTIME_COARSE:
+	case CLOCK_REALTIME_ALARM:
+	case CLOCK_TAI:
+		return STORY_EPOCH_NS;
+	case CLOCK_MONOTONIC:
+	case CLOCK_MONOTONIC_RAW:
+	case CLOCK_MONOTONIC_COARSE:
+	case CLOCK_BOOTTIME:
+	case CLOCK_BOOTTIME_ALARM:
+		return STORY_UPTIME_NS;
+	case CLOCK_PROCESS_CPUTIME_ID:
+	case CLOCK_THREAD_CPUTIME_ID:
+		return story->has_turns ? 0 : STORY_NEVER;
+	default:
+		return STORY_NEVER;
+	}
+}
+
+uint64_t clock_to_story(clockid_t clock, const struct timespec *time)
+{
+	uint64_t ns = ns_of(time), base_ns = base_of(clock);
+
+	if (base_ns == STORY_NEVER || ns <= base_ns)
+		return 0;
+	return ns == STORY_NEVER ? ns : ns - base_ns;
+}
+
+EXPORT int clock_gettime(clockid_t clock, struct timespec *time)
+{
+	if (!story || base_of(clock) == STORY_NEVER)
+		return REAL(clock_gettime)(clock, time);
+	put_ns(base_of(clock) + look_at_clock(), time);
+	return 0;
+}
+
+EXPORT int timespec_get(struct timespec *time, int base)
+{
+	if (!story || base != TIME_UTC)
+		return REAL(timespec_get)(time, base);
+	put_ns(STORY_EPOCH_NS + look_at_clock(), time);
+	return base;
+}
+
+EXPORT int gettimeofday(struct timeval *restrict time, void *restrict zone)
+{
+	struct timespec now;
+
+	if (!story)
+		return REAL(gettimeofday)(time, zone);
+	put_ns(STORY_EPOCH_NS + look_at_clock(), &now);
+	time->tv_sec = now.tv_sec;
+	time->tv_usec = now.tv_nsec / 1000;
+	return 0;
+}
+
+EXPORT time_t time(time_t *seconds)
+{
+	time_t now;
+
+	if (!story)
+		return REAL(time)(seconds);
+	now = (time_t)((STORY_EPOCH_NS + look_at_clock()) / SECOND_NS);
+	if (seconds)
+		*seconds = now;
+	return now;
+}
+
+EXPORT clock_t clock(void)
+{
+	if (!story || !story->has_turns)
+		return REAL(clock)();
+	return (clock_t)(look_at_clock() / (SECOND_NS / CLOCKS_PER_SEC));
+}
+
+EXPORT clock_t times(struct tms *used)
+{
+	clock_t now;
+
+	if (!story)
+		return REAL(times)(used);
+	now = (clock_t)((STORY_UPTIME_NS + look_at_clock()) / (SECOND_NS / (uint64_t)sysconf(_SC_CLK_TCK)));
+	if (used && story->has_turns)
+		*used = (struct tms){0};
+	else if (used)
+		REAL(times)(used);
+	return now;
+}

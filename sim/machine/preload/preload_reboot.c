@@ -1,0 +1,23 @@
+/* reboot(2) resets the node. Without namespaces it goes to the kernel, for which the program has no capability. */
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/reboot.h>
+#include <unistd.h>
+
+#include "sim/machine/preload/preload_thread.h"
+#include "sim/machine/preload/shared_page.h"
+
+EXPORT int reboot(int howto)
+{
+	const enum power_request request = power_request_of((uint32_t)howto);
+	const char *node = getenv(SHARED_NODE);
+	const unsigned long index = node ? strtoul(node, NULL, 10) : POWER_NODES;
+
+	if (!story || getenv(STORY_SOCKETS) || index >= POWER_NODES || request == POWER_REQUEST_NONE ||
+	    geteuid() != 0)
+		return REAL(reboot)(howto);
+	story->power.nodes[index].request = request;
+	story->power.is_used = 1;
+	for (;;)
+		pause();
+}

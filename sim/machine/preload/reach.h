@@ -1,0 +1,12 @@
+/* Does a program take a library that is loaded before it? For votesim and the library itself. */
+#ifndef SIM_MACHINE_PRELOAD_REACH_H
+#define SIM_MACHINE_PRELOAD_REACH_H
+
+#include <stdbool.h>
+
+/* Where it does not take one: why, as in "./agent WHY". NULL: it does, or cannot be run at all. */
+const char *reach_refusal(const char *path);
+/* The same for a name that is looked up in PATH when it has no slash. */
+const char *reach_refusal_by_name(const char *name);
+
+#endif

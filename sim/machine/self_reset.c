@@ -1,0 +1,49 @@
+#include "sim/machine/self_reset.h"
+
+#include <string.h>
+
+static const struct {
+	enum power power;
+	const char *cause;
+} causes[POWER_REQUEST_COUNT] = {
+	[POWER_REQUEST_REBOOT] = {POWER_CYCLE, "votesim: reboot(2) resets the node"},
+	[POWER_REQUEST_POWER_OFF] = {POWER_OFF, "votesim: reboot(2) turns the node off"},
+	[POWER_REQUEST_SYSRQ_REBOOT] = {POWER_CYCLE, "votesim: /proc/sysrq-trigger resets the node"},
+	[POWER_REQUEST_SYSRQ_POWER_OFF] = {POWER_OFF, "votesim: /proc/sysrq-trigger turns the node off"},
+	[POWER_REQUEST_WATCHDOG] = {POWER_CYCLE, "votesim: the watchdog resets the node"},
+};
+
+uint64_t self_reset_next_ns(const struct power_state *power)
+{
+	uint64_t next_ns = UINT64_MAX;
+
+	for (uint32_t i = 0; power->is_used && i < POWER_NODES; i++)
+		if (power->nodes[i].watchdog_ns && !power->nodes[i].request && power->nodes[i].watchdog_ns < next_ns)
+			next_ns = power->nodes[i].watchdog_ns;
+	return next_ns;
+}
+
+const char *self_reset_next(struct power_state *power, uint64_t now_ns, struct incoming *incoming)
+{
+	for (uint32_t i = 0; power->is_used && i < POWER_NODES; i++) {
+		struct node_power *node = &power->nodes[i];
+		uint32_t request = node->request;
+
+		if (!request && node->watchdog_ns && node->watchdog_ns <= now_ns)
+			node->request = request = POWER_REQUEST_WATCHDOG;
+		if (!request || request >= POWER_REQUEST_COUNT || node->is_reported)
+			continue;
+		node->is_reported = 1;
+		/* It boots again also if its corosync was not running. */
+		*incoming = (struct incoming){
+			.kind = IN_POWER, .node = i, .program = UINT32_MAX, .number = causes[request].power};
+		return causes[request].cause;
+	}
+	return NULL;
+}
+
+void self_reset_clear(struct power_state *power, uint32_t node)
+{
+	if (power->is_used && node < POWER_NODES)
+		memset(&power->nodes[node], 0, sizeof power->nodes[node]);
+}

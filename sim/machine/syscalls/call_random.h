@@ -1,0 +1,11 @@
+/* Random numbers, which are the same on each run. */
+#ifndef SIM_MACHINE_SYSCALLS_CALL_RANDOM_H
+#define SIM_MACHINE_SYSCALLS_CALL_RANDOM_H
+
+#include <stddef.h>
+
+/* The calling process draws others than any before it. */
+void begin_random(void);
+long answer_random(void *to, size_t size);
+
+#endif

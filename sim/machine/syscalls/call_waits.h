@@ -1,0 +1,10 @@
+/* Calls that wait for time, for one of several things, or for other processes. */
+#ifndef SIM_MACHINE_SYSCALLS_CALL_WAITS_H
+#define SIM_MACHINE_SYSCALLS_CALL_WAITS_H
+
+#include "sim/machine/syscalls/turn.h"
+
+/* False: not such a call. */
+bool answer_waiting(ucontext_t *context, long number, const long with[6], long *answer);
+
+#endif

@@ -1,0 +1,134 @@
+#include "sim/machine/syscalls/power.h"
+
+#include <errno.h>
+#include <linux/futex.h>
+#include <linux/watchdog.h>
+
+#include "sim/machine/preload/shared_page.h"
+
+/* As the kernel's softdog has them. */
+#define WATCHDOG_DEFAULT_S 60
+#define WATCHDOG_MAX_S 65535
+
+static struct node_power *own_power(void)
+{
+	shared->power.is_used = 1;
+	return &shared->power.nodes[node];
+}
+
+static _Noreturn void request_power(enum power_request request)
+{
+	own_power()->request = request;
+	for (;;)
+		give_turn(SHARED_NEVER, WAIT_TIME, "for its node's reset");
+}
+
+long answer_reboot(const long with[6])
+{
+	const uint32_t command = (uint32_t)with[2];
+
+	if (shared->is_unisolated || K(geteuid) != 0)
+		return -EPERM;
+	if ((uint32_t)with[0] != LINUX_REBOOT_MAGIC1)
+		return -EINVAL;
+	if (power_request_of(command) != POWER_REQUEST_NONE)
+		request_power(power_request_of(command));
+	return command == LINUX_REBOOT_CMD_CAD_ON || command == LINUX_REBOOT_CMD_CAD_OFF ? 0 : -EINVAL;
+}
+
+/* ---- the watchdog ---- */
+
+static int watchdog_timeout_s(void)
+{
+	return own_power()->watchdog_s ? (int)own_power()->watchdog_s : WATCHDOG_DEFAULT_S;
+}
+
+static void feed_watchdog(void)
+{
+	own_power()->watchdog_ns = after_ns((uint64_t)watchdog_timeout_s() * SECOND_NS);
+}
+
+long answer_watchdog_ioctl(unsigned request, void *argument)
+{
+	int *number = argument;
+
+	if (request == WDIOC_KEEPALIVE) {
+		feed_watchdog();
+		return 0;
+	}
+	if (_IOC_TYPE(request) != WATCHDOG_IOCTL_BASE)
+		return -ENOTTY;
+	if (K(futex, argument, FUTEX_WAKE, 0) < 0) /* corosync passes a number where a pointer belongs */
+		return -EFAULT;
+	switch (request) {
+	case WDIOC_GETSUPPORT:
+		*(struct watchdog_info *)argument = (struct watchdog_info){
+			WDIOF_SETTIMEOUT | WDIOF_KEEPALIVEPING | WDIOF_MAGICCLOSE, 0, "Software Watchdog"};
+		return 0;
+	case WDIOC_GETSTATUS:
+	case WDIOC_GETBOOTSTATUS:
+		*number = 0;
+		return 0;
+	case WDIOC_SETOPTIONS:
+		if (*number & WDIOS_DISABLECARD)
+			own_power()->watchdog_ns = 0;
+		if (*number & WDIOS_ENABLECARD)
+			feed_watchdog();
+		return 0;
+	case WDIOC_SETTIMEOUT:
+		if (*number < 1 || *number > WATCHDOG_MAX_S)
+			return -EINVAL;
+		own_power()->watchdog_s = (uint32_t)*number;
+		if (own_power()->watchdog_ns)
+			feed_watchdog();
+		return 0;
+	case WDIOC_GETTIMEOUT:
+		*number = watchdog_timeout_s();
+		return 0;
+	default:
+		return -EOPNOTSUPP;
+	}
+}
+
+/* ---- their files ---- */
+
+enum descriptor_kind power_file_kind(uint64_t device, uint64_t inode)
+{
+	if (device != shared->power_files.device)
+		return DESCRIPTOR_FILE;
+	if (inode == shared->power_files.watchdog)
+		return DESCRIPTOR_WATCHDOG;
+	return inode == shared->power_files.sysrq ? DESCRIPTOR_SYSRQ : DESCRIPTOR_FILE;
+}
+
+/* Not every kernel has the trigger, so nothing can be mounted in its place. */
+const char *power_file_path(const char *path)
+{
+	return !shared->is_unisolated && text_is(path, "/proc/sysrq-trigger") ? STORY_FOLDER "/" SHARED_SYSRQ : path;
+}
+
+void power_file_opened(long fd, const char *path)
+{
+	const char *name = path + text_size(path);
+
+	while (name > path && name[-1] != '/')
+		name--;
+	if (text_begins(name, SHARED_WATCHDOG) && descriptor_kind(fd) == DESCRIPTOR_WATCHDOG)
+		feed_watchdog();
+}
+
+void power_file_written(enum descriptor_kind kind, const char *bytes, size_t size)
+{
+	if (kind == DESCRIPTOR_SYSRQ) {
+		if (bytes[0] == 'b' || bytes[0] == 'c')
+			request_power(POWER_REQUEST_SYSRQ_REBOOT);
+		if (bytes[0] == 'o')
+			request_power(POWER_REQUEST_SYSRQ_POWER_OFF);
+		return;
+	}
+	feed_watchdog();
+	/* The magic character takes effect here; a driver waits for the close that follows it. */
+	for (size_t i = 0; i < size; i++)
+		if (bytes[i] == 'V')
+			own_power()->watchdog_ns = 0;
+}

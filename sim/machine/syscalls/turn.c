@@ -1,0 +1,169 @@
+/* Places of threads in the shared page, and turns: taken when votesim gives them, given back to wait. */
+#include "sim/machine/syscalls/turn.h"
+
+#include <linux/futex.h>
+#include <sys/mman.h>
+
+#include "sim/machine/syscalls/futexes.h"
+#include "sim/machine/syscalls/call_timers.h"
+
+#define STACK_BYTES (64u << 10)
+
+struct shared *shared;
+uint32_t node;
+
+/* By place; a place's memory stays for the next thread there. */
+static struct own *owns[SHARED_THREADS];
+static bool has_own;
+
+/* 0: a program begins. */
+static uint32_t own_image(void)
+{
+	return has_own ? me()->image : 0;
+}
+
+struct shared_thread *new_thread(uint32_t pid)
+{
+	for (uint32_t i = 0; i < SHARED_THREADS; i++) {
+		struct shared_thread *thread = &shared->threads[i];
+		uint32_t free = THREAD_FREE;
+
+		if (!atomic_compare_exchange_strong(&thread->state, &free, THREAD_IS_MADE))
+			continue;
+		memset((char *)thread + offsetof(struct shared_thread, go), 0,
+		       sizeof *thread - offsetof(struct shared_thread, go));
+		thread->node = node;
+		thread->pid = pid;
+		thread->kind = WAIT_ANYTHING;
+		thread->is_stirred = 1;
+		thread->processor = atomic_load(&shared->processor);
+		thread->image = own_image();
+		thread->process_bit = has_own ? me()->process_bit : 0;
+		thread->line = has_own ? me()->line : 0;
+		if (shared->used <= i)
+			shared->used = i + 1;
+		atomic_store(&thread->state, THREAD_IS_NEW);
+		return thread;
+	}
+	die("more than 4096 threads on virtual nodes at once");
+}
+
+struct shared_thread *new_process(uint32_t pid)
+{
+	struct shared_thread *thread = new_thread(pid);
+
+	thread->process_bit = 1ull << shared->processes++ % 64;
+	thread->line |= thread->process_bit;
+	return thread;
+}
+
+void become(struct shared_thread *thread)
+{
+	struct own **place = &owns[thread - shared->threads];
+	long memory;
+
+	if (!*place) {
+		memory = K(mmap, 0, STACK_BYTES, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+		if (memory < 0 && memory > -4096)
+			die("no memory for a thread");
+		*place = (struct own *)memory;
+	}
+	**place = (struct own){.self = *place, .thread = thread, .stack = (char *)*place + STACK_BYTES};
+	K(arch_prctl, 0x1001 /* ARCH_SET_GS */, *place);
+	has_own = true;
+}
+
+void stir_process(uint32_t pid)
+{
+	for (uint32_t i = 0; i < shared->used; i++)
+		if (shared->threads[i].node == node && (!pid || shared->threads[i].pid == pid))
+			shared->threads[i].is_stirred = 1;
+}
+
+void stir_image(void)
+{
+	for (uint32_t i = 0; i < shared->used; i++)
+		if (shared->threads[i].node == node && shared->threads[i].image == me()->image &&
+		    waits_for_input(&shared->threads[i]))
+			shared->threads[i].is_stirred = 1;
+}
+
+void stir_heirs(uint64_t process_bit)
+{
+	for (uint32_t i = 0; i < shared->used; i++)
+		if (is_heir(&shared->threads[i], node, process_bit) && waits_for_input(&shared->threads[i]))
+			shared->threads[i].is_stirred = 1;
+}
+
+void ring_bell(void)
+{
+	atomic_fetch_add(&shared->bell, 1);
+	if (atomic_load(&shared->is_waited))
+		K(futex, &shared->bell, FUTEX_WAKE, 1);
+}
+
+void end_turn(enum thread_state state)
+{
+	atomic_store(&me()->state, state);
+	ring_bell();
+}
+
+/* Threads of ours that the kernel has ended: now whoever joins them may hear of it. */
+static void tell_ends(void)
+{
+	for (uint32_t i = 0; i < shared->used; i++) {
+		struct shared_thread *thread = &shared->threads[i];
+
+		if (thread->node != node || thread->pid != me()->pid || atomic_load(&thread->state) != THREAD_IS_GONE)
+			continue;
+		if (thread->tid_at) {
+			*(volatile uint32_t *)thread->tid_at = 0;
+			futex_wake(thread->tid_at, false, ALL_BITS, UINT32_MAX);
+			futex_wake(thread->tid_at, true, ALL_BITS, UINT32_MAX);
+		}
+		shared->gone[node]--;
+		atomic_store(&thread->state, THREAD_FREE);
+	}
+}
+
+/* See one_processor.h. */
+static void follow(struct shared_thread *thread)
+{
+	uint32_t which = atomic_load(&shared->processor);
+	uint8_t set[128] = {0};
+
+	if (which)
+		set[(which - 1) / 8 % sizeof set] = (uint8_t)(1 << (which - 1) % 8);
+	else
+		memset(set, 0xff, sizeof set);
+	K(sched_setaffinity, 0, sizeof set, set);
+	thread->processor = which;
+}
+
+void take_turn(void)
+{
+	struct shared_thread *thread = me();
+
+	while (!atomic_load(&thread->go))
+		K(futex, &thread->go, FUTEX_WAIT, 0);
+	atomic_store(&thread->go, 0);
+	own()->calls = own()->looks = 0;
+	if (thread->processor != atomic_load(&shared->processor))
+		follow(thread);
+	if (shared->gone[node])
+		tell_ends();
+	if (next_timer_ns() <= now_ns())
+		fire_timers();
+}
+
+void give_turn(uint64_t until_ns, enum wait_kind kind, const char *what)
+{
+	struct shared_thread *thread = me();
+	uint64_t timer_ns = next_timer_ns();
+
+	thread->until_ns = timer_ns < until_ns ? timer_ns : until_ns;
+	thread->kind = kind;
+	text_add(thread->what, thread->what + sizeof thread->what, what);
+	end_turn(THREAD_WAITS);
+	take_turn();
+}

@@ -1,0 +1,97 @@
+/* Pacemaker, as its manual and those of pcs and sbd have it. */
+#include "sim/report/cluster/guide.h"
+
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
+#include "sim/report/cluster/page.h"
+#include "sim/report/cluster/page_words.h"
+#include "sim/conf/conf.h"
+#include "sim/base/shell_word.h"
+
+static void say_alone(struct guide *guide, const struct page *page)
+{
+	struct guide_row *row;
+
+	if (survive_count(&page->answer.survive) + 1 >= page->scenario->node_count)
+		return;
+	row = guide_add(
+		guide, "alone", "one node is left",
+		words_format("To let it work without the others, type this there. Only when the others are surely "
+			     "off: else services can run twice."));
+	guide_command(row, words_format("pcs quorum expected-votes 1"));
+}
+
+static void say_device(struct guide *guide, const struct page *page)
+{
+	struct guide_row *row;
+
+	if (page->settings.device_votes || page->scenario->node_count % 2 || !page->classes.equal_votes)
+		return;
+	row = guide_add(
+		guide, "device", "one more vote",
+		words_format(
+			"A quorum device on a machine that is no node lets one half go on when the network splits "
+			"into halves. Type the first command on that machine, the second on one node."));
+	guide_command(row, words_format("pcs qdevice setup model net --enable --start"));
+	guide_command(row, words_format("pcs quorum device add model net host=ADDRESS algorithm=ffsplit"));
+}
+
+/* In a sync that a device holds up corosync answers nobody. */
+static void say_watchdog(struct guide *guide, const struct page *page)
+{
+	const struct vq_config *config = page->scenario->nodes[0].config;
+	uint32_t sync_ms = config->given & VQ_KEY_DEVICE_SYNC_TIMEOUT ? config->device_sync_timeout_ms
+								      : VQ_DEVICE_SYNC_TIMEOUT_MS;
+	char *time;
+
+	if (!page->served)
+		return;
+	time = words_seconds(sync_ms * SCENARIO_MS, sync_ms * SCENARIO_MS);
+	guide_add(guide, "watchdog", "sbd",
+		  words_format("If sbd runs here, its watchdog must wait longer than the quorum device may hold up a "
+			       "change of "
+			       "members: SBD_WATCHDOG_TIMEOUT (5 s if nobody set it) longer than sync_timeout, %s.",
+			       time));
+	free(time);
+}
+
+static void say_services(struct guide *guide, const struct page *page)
+{
+	struct guide_row *row =
+		guide_add(guide, "services", "your services",
+			  words_format("What failures do to them is told with the configuration of Pacemaker:"));
+	char *command;
+	size_t size;
+	FILE *to = open_memstream(&command, &size);
+
+	ALWAYS_GETS(to != NULL);
+	put_votesim(to, "explore ");
+	put_shell_word(to, page->path);
+	fputs(" --cib cib.xml", to);
+	fclose(to);
+	guide_command(row, words_format("pcs cluster cib cib.xml"));
+	guide_command(row, command);
+}
+
+void guide_pacemaker(struct guide *guide, const struct page *page)
+{
+	struct guide_row *row;
+
+	if (page->scenario->node_count < 2)
+		return;
+	guide_add(guide, "no-quorum", "no quorum",
+		  words_format(
+			  "Pacemaker stops the services on a node without quorum, if no-quorum-policy does not say "
+			  "otherwise."));
+	guide_add(guide, "node-fails", "a node fails",
+		  words_format(
+			  "The part with quorum turns the node off by its fencing device, and only then starts the "
+			  "node's services elsewhere."));
+	say_watchdog(guide, page);
+	row = guide_add(guide, "status", "who has quorum", words_format("This shows it:"));
+	guide_command(row, words_format("corosync-quorumtool -s"));
+	say_alone(guide, page);
+	say_device(guide, page);
+	say_services(guide, page);
+}

@@ -1,0 +1,246 @@
+/*
+ * The page's parts, in the order in which they need each other.
+ */
+#include "sim/report/cluster/page.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/judge/rules.h"
+#include "sim/base/ensure.h"
+#include "sim/search/explore/probe.h"
+#include "sim/search/survey/causes.h"
+#include "sim/report/cluster/helps.h"
+#include "sim/search/survey/needs.h"
+#include "sim/report/cluster/page_words.h"
+#include "sim/report/cluster/pauses.h"
+#include "sim/base/printable.h"
+
+/* One answer in the making. What the cluster survives comes first for all: a search that is interrupted is the last. */
+struct answer_asking {
+	struct page_answer *answer;
+	const struct page *page;
+	struct probe_service service;
+	struct probe *probe;
+};
+
+static const struct probe_service *service_of(const struct answer_asking *asking)
+{
+	return asking->page->served ? &asking->service : NULL;
+}
+
+static void ask_survive(struct answer_asking *asking)
+{
+	const struct scenario *scenario = asking->page->scenario;
+	uint32_t ways_steps = ways_steps_max(scenario->node_count);
+	uint32_t survive_steps = survive_steps_max(scenario->node_count);
+
+	asking->probe = probe_create_with_device(scenario, service_of(asking),
+						 ways_steps > survive_steps ? ways_steps : survive_steps);
+	survive_ask(&asking->answer->survive, scenario, &asking->page->classes, asking->probe);
+}
+
+static void ask_ways(struct answer_asking *asking, const struct explore_options *options)
+{
+	const struct page *page = asking->page;
+	struct page_answer *answer = asking->answer;
+
+	ways_find(&answer->ways, page->scenario, &page->classes, &answer->survive, asking->probe, service_of(asking),
+		  options);
+	needs_find(&answer->ways, page->scenario, service_of(asking));
+	probe_destroy(asking->probe);
+}
+
+static void answer_free(struct page_answer *answer)
+{
+	for (uint32_t i = 0; answer->files && i < answer->ways.count; i++)
+		free(answer->files[i]);
+	free(answer->files);
+	survive_free(&answer->survive);
+	ways_free(&answer->ways);
+}
+
+/* With the vote of a quorum device that works. */
+static bool starts_quorate(const struct page *page)
+{
+	const struct probe_service service = {&page->device.conf, false};
+	struct probe *probe = probe_create_with_device(page->scenario, &service, 1);
+	bool quorate = probe_quorate(probe) > 0;
+
+	probe_destroy(probe);
+	return quorate;
+}
+
+static void read_settings(struct page *page)
+{
+	struct probe *probe = probe_create(page->scenario, 1);
+	const char *refusal = probe_refusal(probe, &page->refused);
+
+	if (refusal) {
+		page->refusal = words_format("%s", refusal);
+	} else {
+		device_read(&page->device, page->scenario);
+		classes_make(&page->classes, page->scenario, probe);
+		settings_make(&page->settings, page->scenario, &page->classes, &page->device, probe);
+		page->served = page->settings.device_votes && !page->device.refusal;
+		if (page->served)
+			page->settings.starts_quorate = starts_quorate(page);
+	}
+	probe_destroy(probe);
+}
+
+/* As messages and rings mostly come. */
+static void make_usual(struct page *page, const struct scenario *scenario, const char *path,
+		       const struct explore_options *options)
+{
+	struct answer_asking served = {&page->answer, page, {&page->device.conf, false}, NULL};
+	struct answer_asking unserved = {&page->unserved, page, {&page->device.conf, true}, NULL};
+
+	memset(page, 0, sizeof *page);
+	page->path = path;
+	page->shown_path = printable_copy(path);
+	page->scenario = scenario;
+	read_settings(page);
+	if (page->refusal || !page->settings.starts_quorate)
+		return;
+	faults_ask(&page->faults, scenario, page->served ? &page->device.conf : NULL);
+	if (page->served)
+		surprises_find(&page->surprises, scenario, &page->device.conf, &page->faults);
+	ask_survive(&served);
+	if (page->served) {
+		ask_survive(&unserved);
+		page->help = device_helps(page);
+	}
+	ask_ways(&served, options);
+	if (page->served)
+		ask_ways(&unserved, options);
+}
+
+void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
+		   const struct explore_options *options)
+{
+	struct explore_options usual = *options;
+
+	usual.interleavings = 0;
+	make_usual(page, scenario, path, &usual);
+	page->software = software;
+	if (page->refusal || !page->settings.starts_quorate)
+		return;
+	pauses_warn(page);
+	guide_make(&page->guide, page);
+	if (options->interleavings)
+		orders_find(&page->orders, scenario, options);
+}
+
+void page_free(struct page *page)
+{
+	free(page->refusal);
+	free(page->shown_path);
+	classes_free(&page->classes);
+	answer_free(&page->answer);
+	answer_free(&page->unserved);
+	surprises_free(&page->surprises);
+	guide_free(&page->guide);
+	orders_free(&page->orders);
+	memset(page, 0, sizeof *page);
+}
+
+static uint32_t count_ways(const struct page_answer *answer, bool defects)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < answer->ways.count; i++)
+		count += answer->ways.ways[i].rule != WAY_RULE_LOSS && answer->ways.ways[i].defect == defects;
+	return count;
+}
+
+uint32_t page_count(const struct page *page, bool defects)
+{
+	uint32_t count = count_ways(&page->answer, defects) + count_ways(&page->unserved, defects);
+
+	for (uint32_t i = 0; i < page->orders.count; i++)
+		count += (page->orders.all.findings[page->orders.found[i]].verdict.hazard == 0) == defects;
+	return count;
+}
+
+bool page_is_split_brain_too(const struct page_answer *answer, const struct way *way)
+{
+	for (uint32_t i = 0; i < answer->ways.count; i++)
+		if (way->rule != RULE_I1 && answer->ways.ways[i].rule == RULE_I1 &&
+		    strcmp(answer->ways.ways[i].title, way->title) == 0)
+			return true;
+	return false;
+}
+
+static const struct verdict *defect_of(const struct page_answer *answer, uint32_t rule)
+{
+	for (uint32_t i = 0; i < answer->ways.count; i++) {
+		const struct way *way = &answer->ways.ways[i];
+
+		if (way->rule == rule && way->defect && !page_is_split_brain_too(answer, way))
+			return &way->verdict;
+	}
+	return NULL;
+}
+
+static const struct verdict *defect_of_orders(const struct orders *orders, uint32_t rule)
+{
+	for (uint32_t i = 0; i < orders->count; i++) {
+		const struct verdict *verdict = &orders->all.findings[orders->found[i]].verdict;
+
+		if (verdict->rule == rule && verdict->kind == VERDICT_BREACH)
+			return verdict;
+	}
+	return NULL;
+}
+
+const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved)
+{
+	const struct verdict *defect = defect_of(&page->answer, rule);
+
+	if (!defect)
+		defect = defect_of_orders(&page->orders, rule);
+	*unserved = !defect;
+	return defect ? defect : defect_of(&page->unserved, rule);
+}
+
+/* Proxmox VE has no fencing but the loss of quorum. */
+char *page_advice(const struct page *page, uint32_t hazard)
+{
+	if (page->software == SOFTWARE_PROXMOX && hazard == HAZARD_TWO_NODE)
+		return cause_expand(
+			page->scenario,
+			"Remove @two_node, and give the cluster a third vote: a QDevice (see \"On Proxmox VE\").");
+	return hazard_advice(page->scenario, hazard);
+}
+
+uint32_t page_hazards_not_met(const struct page *page)
+{
+	uint32_t hazards = page->settings.hazards;
+
+	for (uint32_t i = 0; i < page->answer.ways.count; i++)
+		if (page->answer.ways.ways[i].rule == RULE_I1)
+			hazards &= ~(1u << page->answer.ways.ways[i].hazard);
+	return hazards;
+}
+
+bool page_starved(const struct page *page)
+{
+	return page->answer.ways.exploration.starved || page->unserved.ways.exploration.starved ||
+	       page->orders.all.starved;
+}
+
+bool page_stopped(const struct page *page)
+{
+	return page->answer.ways.exploration.stopped || page->unserved.ways.exploration.stopped ||
+	       page->orders.all.stopped;
+}
+
+struct explore_finding page_finding(const struct way *way)
+{
+	return (struct explore_finding){
+		.verdict = way->verdict,
+		.step_count = way->script ? way->script_count : way->step_count,
+		.steps = way->script ? way->script : way->steps,
+	};
+}

@@ -1,0 +1,85 @@
+/*
+ * The page for administrators: what failures do to a cluster, asked of nothing but its
+ * configuration. What it says does not depend on the time or the machine.
+ */
+#ifndef SIM_REPORT_CLUSTER_PAGE_H
+#define SIM_REPORT_CLUSTER_PAGE_H
+
+#include <stdio.h>
+
+#include "sim/search/survey/page_device.h"
+#include "sim/search/survey/faults.h"
+#include "sim/report/cluster/guide.h"
+#include "sim/search/survey/event_orders.h"
+#include "sim/report/cluster/page_settings.h"
+#include "sim/report/cluster/software.h"
+#include "sim/report/cluster/surprises.h"
+#include "sim/search/survey/survive.h"
+#include "sim/search/survey/ways.h"
+
+struct page_answer { /* what failures do */
+	struct survive survive;
+	struct ways ways;
+	char **files; /* by way: the scenario written for it, or NULL; owned; NULL: none were written */
+};
+
+enum help {             /* of a quorum device to its cluster */
+	    HELP_SOME,  /* some failure is survived with it alone, as far as is known */
+	    HELP_NONE,  /* what the cluster survives it survives without, too */
+	    HELP_HARMS, /* and less, once the device's server is gone */
+};
+
+struct page {
+	const char *path; /* of the configuration */
+	char *shown_path; /* the same as it may be shown; owned */
+	const struct scenario *scenario;
+	char *refusal;    /* corosync would not start, in its words; then all below is empty; NULL: it does */
+	uint32_t refused; /* the node */
+	struct page_device device;
+	struct page_settings settings;
+	struct classes classes;
+	struct page_answer answer;
+	bool served;                 /* a quorum device works, and counts in the answer */
+	enum help help;              /* of that device */
+	struct page_answer unserved; /* the answer while its server does not; empty unless served */
+	struct faults faults;        /* how long each stops the cluster */
+	struct surprises surprises;  /* of a quorum device; empty unless served */
+	enum software software;      /* that runs on the cluster */
+	struct guide guide;          /* what that means to its owners */
+	struct orders orders;        /* empty unless options->interleavings asked for it */
+};
+
+/* scenario: its cluster, totem and network count; it and path must outlive the page. */
+void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
+		   const struct explore_options *options);
+void page_free(struct page *page);
+/* Ways that are not mere losses of quorum: defects, else hazards. */
+uint32_t page_count(const struct page *page, bool defects);
+/* A way to a split brain by the same events is what matters of a breach of another rule. */
+bool page_is_split_brain_too(const struct page_answer *answer, const struct way *way);
+/* The first defect of that rule, but for those; NULL: there is none. unserved: it comes only while the quorum device's
+ * server does not answer. */
+const struct verdict *page_defect(const struct page *page, uint32_t rule, bool *unserved);
+/* What to do about a hazard where this software runs. The caller's to free(). */
+char *page_advice(const struct page *page, uint32_t hazard);
+/* Of settings.hazards those that no way shows. */
+uint32_t page_hazards_not_met(const struct page *page);
+/* By options->stop: it does not tell all. */
+bool page_stopped(const struct page *page);
+/* Was it so because memory ran out? */
+bool page_starved(const struct page *page);
+/* A way as exploration would have found it; what it points to is the page's. */
+struct explore_finding page_finding(const struct way *way);
+
+struct page_look {
+	bool colours;
+	uint32_t ways_max; /* told of each kind; 0: all */
+};
+/* At most 80 columns. */
+void page_print(const struct page *page, const struct page_look *look, FILE *file);
+/* What is different between two. */
+void page_compare(const struct page *a, const struct page *b, const struct page_look *look, FILE *file);
+/* One line of JSON for programs. */
+void page_json(const struct page *page, FILE *file);
+
+#endif

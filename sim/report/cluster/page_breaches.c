@@ -1,0 +1,158 @@
+/* Rules that are broken: what must not be, what brings it, what to do. */
+#include "sim/report/cluster/printer.h"
+
+#include <stdlib.h>
+
+#include "sim/judge/rules.h"
+#include "sim/base/ensure.h"
+#include "sim/search/survey/causes.h"
+#include "sim/search/survey/needs.h"
+#include "sim/report/cluster/page_short.h"
+#include "sim/report/cluster/page_words.h"
+
+static void print_breach(const struct printer *printer, uint32_t way_number, uint32_t number)
+{
+	const struct page_answer *answer = printer->answer;
+	const struct way *way = &answer->ways.ways[way_number];
+	char *also = words_also(way), *came;
+
+	if (way->defect)
+		paper_put(&printer->paper, INK_RED, 5, " %2u. DEFECT of corosync: %s%s", number, way->named, also);
+	else
+		paper_put(&printer->paper, INK_YELLOW, 5, " %2u. hazard H%u: %s%s", number, way->hazard, way->named,
+			  also);
+	printer_steps(printer, way);
+	came = words_came(printer->page->scenario, way);
+	paper_put(&printer->paper, INK_PLAIN, 7, "     then %s", came);
+	if (answer->files && answer->files[way_number])
+		printer_command(printer, answer->files[way_number]);
+	free(also);
+	free(came);
+}
+
+/* Ways of one rule and hazard; most: at most so many, 0: all. Returns how many there are. */
+static uint32_t print_breaches(const struct printer *printer, uint32_t rule, uint32_t hazard, bool defect,
+			       uint32_t most)
+{
+	const struct ways *ways = &printer->answer->ways;
+	uint32_t told = 0, all = 0;
+
+	for (uint32_t i = 0; i < ways->count; i++) {
+		const struct way *way = &ways->ways[i];
+
+		if (way->rule != rule || way->defect != defect || way->hazard != hazard ||
+		    page_is_split_brain_too(printer->answer, way))
+			continue;
+		if (all++ == 0 && rule != RULE_I1)
+			paper_put(&printer->paper, INK_PLAIN, 2, "  %s.", words_broken(rule));
+		if (!most || told < most)
+			print_breach(printer, i, ++told);
+	}
+	printer_untold(printer, all - told);
+	return all;
+}
+
+/* What brings it, and what to do. */
+static void print_hazard(const struct printer *printer, uint32_t hazard, const char *lead)
+{
+	char *says = hazard_says(printer->page->scenario, hazard), *advice = page_advice(printer->page, hazard);
+
+	paper_put(&printer->paper, INK_PLAIN, 4, "  H%u%s: %s", hazard, lead, says);
+	paper_put(&printer->paper, INK_BOLD, 4, "  What to do: %s", advice);
+	free(says);
+	free(advice);
+}
+
+static const char fencing[] = "Only fencing keeps the parts from using the same data.";
+
+/* What brings a defect, and what to do. */
+static void print_defect(const struct printer *printer, uint32_t rule, const char *advice)
+{
+	char *needs = needs_says(&printer->answer->ways, printer->page->scenario, rule);
+
+	paper_put(&printer->paper, INK_PLAIN, 4,
+		  "  corosync 3.1.7 does this, and its manual does not allow it.%s%s%s",
+		  *needs ? " It happens only with " : "", needs, *needs ? "." : "");
+	paper_put(&printer->paper, INK_BOLD, 4, "  What to do: %s%s", advice,
+		  *needs ? " Without that setting the same failures do no such harm; --compare tells what else "
+			   "changes."
+			 : "");
+	free(needs);
+}
+
+static uint32_t print_split_brains(const struct printer *printer)
+{
+	uint32_t most = printer->look->ways_max, all = print_breaches(printer, RULE_I1, 0, true, most);
+
+	if (all)
+		print_defect(printer, RULE_I1, fencing);
+	for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++) {
+		if (!print_breaches(printer, RULE_I1, hazard, false, most))
+			continue;
+		all++;
+		print_hazard(printer, hazard, "");
+	}
+	return all;
+}
+
+void page_put_split_brain(const struct printer *printer)
+{
+	uint32_t not_met = page_hazards_not_met(printer->page), all;
+
+	printer_heading(printer, "Split brain: two parts quorate at the same time");
+	all = print_split_brains(printer);
+	for (uint32_t hazard = 1; hazard <= HAZARD_MAX; hazard++)
+		if (not_met >> hazard & 1)
+			print_hazard(printer, hazard, ", which nothing that was tried shows");
+	if (!all)
+		page_put_no_split_brain(printer->page, &printer->paper, "  ");
+}
+
+static bool has_split_brain(const struct page_answer *answer)
+{
+	for (uint32_t i = 0; i < answer->ways.count; i++)
+		if (answer->ways.ways[i].rule == RULE_I1)
+			return true;
+	return false;
+}
+
+void page_put_split_brain_if_any(const struct printer *printer, const char *which)
+{
+	char *text = words_format("Split brain%s", which);
+
+	if (has_split_brain(printer->answer)) {
+		printer_heading(printer, text);
+		(void)print_split_brains(printer);
+	}
+	free(text);
+}
+
+static bool has_others(const struct page_answer *answer)
+{
+	for (uint32_t i = 0; i < answer->ways.count; i++)
+		if (answer->ways.ways[i].rule != WAY_RULE_LOSS && answer->ways.ways[i].rule != RULE_I1 &&
+		    !page_is_split_brain_too(answer, &answer->ways.ways[i]))
+			return true;
+	return false;
+}
+
+void page_put_others(const struct printer *printer, const char *which)
+{
+	uint32_t most = printer->look->ways_max;
+	char *text = words_format("Other rules that were broken%s", which);
+
+	if (has_others(printer->answer))
+		printer_heading(printer, text);
+	free(text);
+	for (uint32_t rule = 0; rule < check_rule_count; rule++) {
+		if (rule == RULE_I1)
+			continue;
+		if (print_breaches(printer, rule, 0, true, most))
+			print_defect(printer, rule,
+				     rule == RULE_I3 ? fencing
+						     : "Compare corosync-quorumtool -s on all nodes, not on one.");
+		for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++)
+			if (print_breaches(printer, rule, hazard, false, most))
+				print_hazard(printer, hazard, "");
+	}
+}

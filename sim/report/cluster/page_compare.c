@@ -1,0 +1,701 @@
+/*
+ * Two pages side by side: A is the first, B the second. What is the same is not told,
+ * but that it is.
+ */
+#include "sim/report/cluster/page.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/judge/rules.h"
+#include "sim/conf/conf.h"
+#include "sim/base/ensure.h"
+#include "sim/search/explore/unique_names.h"
+#include "sim/search/survey/causes.h"
+#include "sim/report/cluster/page_faults.h"
+#include "sim/report/cluster/page_short.h"
+#include "sim/report/cluster/page_words.h"
+#include "sim/report/cluster/paper.h"
+
+#define LABEL_COLUMNS 41u
+#define SIDE_COLUMNS 19u
+
+struct pair {
+	const struct page *pages[2];
+	const struct page_answer *answers[2]; /* that are compared */
+	const struct page_look *look;
+	struct paper paper;
+	const char *which;     /* behind each heading */
+	const char *heading;   /* of the part that is still to be begun; NULL: it was */
+	bool only_differences; /* what is the same is not told */
+	bool told;             /* something was */
+};
+
+static void tell_heading(struct pair *pair)
+{
+	if (!pair->heading)
+		return;
+	fputs("\n", pair->paper.file);
+	paper_put(&pair->paper, INK_BOLD, 0, "%s%s", pair->heading, pair->which);
+	pair->heading = NULL;
+	pair->told = true;
+}
+
+/* Where only differences are told, a part begins with the first of them. */
+static void compared_heading(struct pair *pair, const char *text)
+{
+	pair->heading = text;
+	if (!pair->only_differences)
+		tell_heading(pair);
+}
+
+/* One line when the two differ. Takes both texts. True: they differ. */
+static bool print_row(struct pair *pair, const char *label, char *a, char *b)
+{
+	bool differ = strcmp(a, b) != 0;
+
+	if (differ) {
+		char *left = words_format("  %-*s%-*s", (int)LABEL_COLUMNS, label, (int)SIDE_COLUMNS - 1, a);
+
+		tell_heading(pair);
+		paper_row(&pair->paper, left, LABEL_COLUMNS + SIDE_COLUMNS + 2, b);
+		free(left);
+	}
+	free(a);
+	free(b);
+	return differ;
+}
+
+/* The same of texts that may be long: a line for each side. */
+static bool print_long(struct pair *pair, const char *label, char *a, char *b)
+{
+	bool differ = strcmp(a, b) != 0;
+
+	if (strlen(a) < SIDE_COLUMNS && strlen(b) < SIDE_COLUMNS)
+		return print_row(pair, label, a, b);
+	if (differ) {
+		tell_heading(pair);
+		paper_put(&pair->paper, INK_PLAIN, 2, "  %s", label);
+		paper_put(&pair->paper, INK_PLAIN, 7, "    A: %s", a);
+		paper_put(&pair->paper, INK_PLAIN, 7, "    B: %s", b);
+	}
+	free(a);
+	free(b);
+	return differ;
+}
+
+static void say_same(struct pair *pair, bool differ)
+{
+	if (!differ && !pair->only_differences)
+		paper_put(&pair->paper, INK_PLAIN, 2, "  the same");
+}
+
+/* ---- settings ---- */
+
+static char *value_of(const struct page *page, const char *key)
+{
+	for (uint32_t i = 0; i < page->settings.setting_count; i++)
+		if (strcmp(page->settings.settings[i].key, key) == 0)
+			return words_format("%s", page->settings.settings[i].value);
+	return words_format("-");
+}
+
+static bool has_setting(const struct page *page, const char *key)
+{
+	for (uint32_t i = 0; i < page->settings.setting_count; i++)
+		if (strcmp(page->settings.settings[i].key, key) == 0)
+			return true;
+	return false;
+}
+
+static char *number_text(uint32_t value)
+{
+	return words_format("%u", value);
+}
+
+static uint32_t window_ms(const struct page *page)
+{
+	const struct vq_config *config = page->scenario->nodes[0].config;
+
+	return config->given & VQ_KEY_LAST_MAN_STANDING_WINDOW ? config->last_man_standing_window_ms
+							       : VQ_LAST_MAN_STANDING_WINDOW_MS;
+}
+
+/* "1 1 3": by node */
+static char *votes_of(const struct page *page)
+{
+	char *text;
+	size_t size;
+	FILE *to = open_memstream(&text, &size);
+
+	ALWAYS_GETS(to != NULL);
+	for (uint32_t node = 0; node < page->scenario->node_count; node++)
+		fprintf(to, "%s%u", node ? " " : "", classes_votes(&page->classes, node));
+	fclose(to);
+	return text;
+}
+
+static char *nodes_of(const struct page *page)
+{
+	char *text;
+	size_t size;
+	FILE *to = open_memstream(&text, &size);
+
+	ALWAYS_GETS(to != NULL);
+	for (uint32_t node = 0; node < page->scenario->node_count; node++) {
+		fputs(node ? " " : "", to);
+		put_node(page->scenario, node, NAMES_BESIDE, to);
+	}
+	fclose(to);
+	return text;
+}
+
+static bool compare_nodes(struct pair *pair)
+{
+	const struct page *a = pair->pages[0], *b = pair->pages[1];
+	bool differ;
+
+	if (a->scenario->node_count != b->scenario->node_count)
+		return print_row(pair, "nodes", number_text(a->scenario->node_count),
+				 number_text(b->scenario->node_count));
+	differ = print_long(pair, "nodes", nodes_of(a), nodes_of(b));
+	return print_long(pair, "votes of each node", votes_of(a), votes_of(b)) || differ;
+}
+
+static char *device_setting(const struct page *page, enum vq_key key, uint32_t value, uint32_t usual)
+{
+	const struct vq_config *config = page->scenario->nodes[0].config;
+
+	return page->settings.device_votes ? number_text(config->given & (uint32_t)key ? value : usual)
+					   : words_format("-");
+}
+
+static char *device_word(const struct page *page, const char *word)
+{
+	return words_format("%s", page->settings.device_votes ? word : "-");
+}
+
+static char *device_starts(const struct page *page)
+{
+	return device_word(page, page->device.refusal ? "NO" : "yes");
+}
+
+static char *device_connects(const struct page *page)
+{
+	return page->settings.device_votes
+		       ? number_text((uint32_t)device_connect_ms(page->scenario, &page->device.conf))
+		       : words_format("-");
+}
+
+static char *device_host(const struct page *page)
+{
+	const char *host = conf_device_setting(&page->device.conf, "net.host");
+
+	return device_word(page, host ? host : "-");
+}
+
+static bool is_last_man(const struct page *page)
+{
+	return strcmp(page->device.conf.algorithm, "lms") == 0;
+}
+
+static bool is_ffsplit(const struct page *page)
+{
+	return strcmp(page->device.conf.algorithm, "ffsplit") == 0;
+}
+
+enum device_reads { READS_AT_RELOAD, READS_AT_START, WANTS_LIKE_OTHERS /* that are connected */ };
+
+/* What devices that run make of a reload from A to B. */
+static void say_reload(struct pair *pair, enum device_reads reads)
+{
+	static const char *const words[] = {
+		[READS_AT_RELOAD] = "corosync-qdevice takes this at a reload: nothing has to be restarted.",
+		[READS_AT_START] = "corosync-qdevice reads this when it starts: after a reload restart it on each "
+				   "node.",
+		[WANTS_LIKE_OTHERS] =
+			"The server wants one algorithm and one tie_breaker of all devices: after a reload stop "
+			"corosync-qdevice on each node, then start it on each. The vote is gone meanwhile.",
+	};
+	const struct page *a = pair->pages[0], *b = pair->pages[1];
+	bool ends = is_ffsplit(a) &&
+		    (b->settings.device_votes != 1 || b->settings.total_votes != b->scenario->node_count);
+	const char *says = words[reads];
+
+	if (!a->settings.device_votes || a->device.refusal)
+		return;
+	if (ends)
+		says = "A reload from A to B ends corosync-qdevice on all nodes: with ffsplit everybody has one "
+		       "vote.";
+	else if (!b->settings.device_votes)
+		says = "After a reload from A to B corosync-qdevice still runs, without a vote: stop it on each "
+		       "node.";
+	paper_put(&pair->paper, INK_YELLOW, 4, "  ! %s", says);
+}
+
+static bool compare_devices(struct pair *pair)
+{
+	const struct page *a = pair->pages[0], *b = pair->pages[1];
+	const struct vq_config *one = a->scenario->nodes[0].config, *other = b->scenario->nodes[0].config;
+	bool read, differ, alike; /* what differs, by when it is read */
+
+	if (!a->settings.device_votes && !b->settings.device_votes)
+		return false;
+	read = print_row(pair, "votes of the device", number_text(a->settings.device_votes),
+			 number_text(b->settings.device_votes));
+	differ = print_row(pair, "corosync-qdevice starts", device_starts(a), device_starts(b));
+	differ |= print_row(pair, "device.net.host", device_host(a), device_host(b));
+	alike = print_row(pair, "device.net.algorithm", device_word(a, a->device.conf.algorithm),
+			  device_word(b, b->device.conf.algorithm));
+	alike |= print_row(pair, "device.net.tie_breaker", device_word(a, a->device.conf.tie_breaker),
+			   device_word(b, b->device.conf.tie_breaker));
+	differ |= print_row(pair, "keep_active_partition_tie_breaker",
+			    device_word(a, a->device.rules.keep ? "on" : "off"),
+			    device_word(b, b->device.rules.keep ? "on" : "off"));
+	read |= print_row(pair, "heuristics", device_word(a, a->device.conf.heuristics ? "run" : "off"),
+			  device_word(b, b->device.conf.heuristics ? "run" : "off"));
+	differ |= print_row(pair, "device.timeout, ms",
+			    device_setting(a, VQ_KEY_DEVICE_TIMEOUT, one->device_timeout_ms, VQ_DEVICE_TIMEOUT_MS),
+			    device_setting(b, VQ_KEY_DEVICE_TIMEOUT, other->device_timeout_ms, VQ_DEVICE_TIMEOUT_MS));
+	differ |= print_row(
+		pair, "device.sync_timeout, ms",
+		device_setting(a, VQ_KEY_DEVICE_SYNC_TIMEOUT, one->device_sync_timeout_ms, VQ_DEVICE_SYNC_TIMEOUT_MS),
+		device_setting(b, VQ_KEY_DEVICE_SYNC_TIMEOUT, other->device_sync_timeout_ms,
+			       VQ_DEVICE_SYNC_TIMEOUT_MS));
+	differ |= print_row(pair, "device.net.connect_timeout, ms", device_connects(a), device_connects(b));
+	differ |= is_last_man(a) && one->wait_for_all != other->wait_for_all; /* that has a row */
+	if (read || differ || alike)
+		say_reload(pair, alike ? WANTS_LIKE_OTHERS : differ ? READS_AT_START : READS_AT_RELOAD);
+	return read || differ || alike;
+}
+
+static void compare_settings(struct pair *pair)
+{
+	const struct page *a = pair->pages[0], *b = pair->pages[1];
+	bool differ;
+
+	compared_heading(pair, "Settings in force that differ");
+	differ = compare_nodes(pair);
+	differ |= print_row(pair, "votes of all nodes", number_text(a->settings.total_votes),
+			    number_text(b->settings.total_votes));
+	differ |= print_row(pair, "expected votes", number_text(a->settings.expected_votes),
+			    number_text(b->settings.expected_votes));
+	differ |= print_row(pair, "quorum", number_text(a->settings.quorum), number_text(b->settings.quorum));
+	for (uint32_t side = 0; side < 2; side++)
+		for (uint32_t i = 0; i < pair->pages[side]->settings.setting_count; i++) {
+			const char *key = pair->pages[side]->settings.settings[i].key;
+
+			if (side == 0 || !has_setting(a, key))
+				differ |= print_row(pair, key, value_of(a, key), value_of(b, key));
+		}
+	if (has_setting(a, "last_man_standing") && has_setting(b, "last_man_standing"))
+		differ |= print_row(pair, "last_man_standing_window, ms", number_text(window_ms(a)),
+				    number_text(window_ms(b)));
+	differ |= print_row(pair, "token, ms", number_text((uint32_t)scenario_token_ms(a->scenario)),
+			    number_text((uint32_t)scenario_token_ms(b->scenario)));
+	differ |= print_row(pair, "consensus, ms", number_text((uint32_t)scenario_consensus_ms(a->scenario)),
+			    number_text((uint32_t)scenario_consensus_ms(b->scenario)));
+	differ |= compare_devices(pair);
+	say_same(pair, differ);
+}
+
+/* "... (line 17)": where a setting stands is no difference. */
+static bool is_same_but_lines(const char *a, const char *b)
+{
+	for (; *a && *a == *b; a++, b++)
+		if (strncmp(a + 1, "ine ", 4) == 0 && strncmp(b + 1, "ine ", 4) == 0) {
+			a += 4 + strspn(a + 5, "0123456789, ");
+			b += 4 + strspn(b + 5, "0123456789, ");
+		}
+	return *a == *b;
+}
+
+static bool warns(const struct page *page, const char *says)
+{
+	for (uint32_t i = 0; i < page->settings.warning_count; i++)
+		if (is_same_but_lines(page->settings.warnings[i].says, says))
+			return true;
+	return false;
+}
+
+static void compare_warnings(struct pair *pair)
+{
+	bool any = false;
+
+	for (uint32_t side = 0; side < 2; side++)
+		for (uint32_t i = 0; i < pair->pages[side]->settings.warning_count; i++) {
+			const char *says = pair->pages[side]->settings.warnings[i].says;
+
+			if (warns(pair->pages[1 - side], says))
+				continue;
+			if (!any)
+				compared_heading(pair, "Warnings");
+			any = true;
+			paper_put(&pair->paper, INK_YELLOW, 6, "  %s ! %s", side ? "B" : "A", says);
+		}
+}
+
+/* ---- what they survive ---- */
+
+static char *survived(struct pair *pair, uint32_t side, enum survive_kind kind)
+{
+	const struct survive_row *row = &pair->answers[side]->survive.rows[kind];
+	char *always, *text;
+
+	if (!row->asked)
+		return words_format("not asked");
+	always = words_survived(row->always, pair->pages[side]->scenario->node_count);
+	text = row->best > row->always ? words_format("%s, best %u", always, row->best) : words_format("%s", always);
+	free(always);
+	return text;
+}
+
+static char *come_back(struct pair *pair, uint32_t side)
+{
+	const struct survive_row *row = &pair->answers[side]->survive.rows[SURVIVE_RETURN];
+	uint32_t n = pair->pages[side]->scenario->node_count;
+
+	if (!row->asked)
+		return words_format("not asked");
+	if (row->best > n)
+		return words_format("not even all");
+	if (row->best == row->always)
+		return row->best == n ? words_format("all %u", n) : words_format("any %u", row->best);
+	return words_format("any %u, best %u", row->always, row->best);
+}
+
+static char *rolling(struct pair *pair, uint32_t side)
+{
+	if (!pair->pages[side]->settings.starts_quorate)
+		return words_format("never quorate");
+	return words_format(pair->answers[side]->survive.rolling_lost == UINT32_MAX ? "keeps quorum"
+										    : "loses quorum");
+}
+
+static void compare_survives(struct pair *pair)
+{
+	static const struct {
+		enum survive_kind kind;
+		const char *label;
+	} rows[] = {
+		{SURVIVE_CRASH_AT_ONCE, "nodes crash at once"},
+		{SURVIVE_CRASH_IN_TURN, "nodes crash with no time between"},
+		{SURVIVE_CRASH_WITH_TIME, "nodes crash with a minute between"},
+		{SURVIVE_STOP_IN_TURN, "nodes are stopped with no time between"},
+		{SURVIVE_STOP_WITH_TIME, "nodes are stopped with a minute between"},
+	};
+	bool differ = false;
+
+	compared_heading(pair, "Survived failures that differ");
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
+		differ |= print_row(pair, rows[i].label, survived(pair, 0, rows[i].kind),
+				    survived(pair, 1, rows[i].kind));
+	differ |= print_row(pair, "rolling restart, one node at a time", rolling(pair, 0), rolling(pair, 1));
+	differ |= print_row(pair, "all nodes lose power: quorate again with", come_back(pair, 0), come_back(pair, 1));
+	say_same(pair, differ);
+}
+
+static const struct survive_split *split_like(const struct page_answer *answer, const struct survive_split *split)
+{
+	for (uint32_t i = 0; i < answer->survive.split_count; i++) {
+		const struct survive_split *other = &answer->survive.splits[i];
+
+		if (other->part_count == split->part_count &&
+		    memcmp(other->parts, split->parts, split->part_count * sizeof *split->parts) == 0)
+			return other;
+	}
+	return NULL;
+}
+
+static char *who_compared(const struct page *page, const struct survive_split *split)
+{
+	return split->split == split->tried ? words_format("SPLIT BRAIN") : words_who(page, split);
+}
+
+/* Splits of these sizes that only one of them can have are not told, and are no sameness either. */
+static void compare_splits(struct pair *pair)
+{
+	const struct survive *one = &pair->answers[0]->survive;
+	uint32_t both = 0;
+	bool differ = false;
+
+	for (uint32_t i = 0; i < one->split_count; i++)
+		both += split_like(pair->answers[1], &one->splits[i]) != NULL;
+	if (!both)
+		return;
+	compared_heading(pair, "Splits after which different parts go on");
+	for (uint32_t i = 0; i < one->split_count; i++) {
+		const struct survive_split *other = split_like(pair->answers[1], &one->splits[i]);
+		char *label;
+
+		if (!other)
+			continue;
+		label = words_parts(&one->splits[i]);
+		differ |= print_long(pair, label, who_compared(pair->pages[0], &one->splits[i]),
+				     who_compared(pair->pages[1], other));
+		free(label);
+	}
+	if (!differ && !pair->only_differences &&
+	    (both < one->split_count || both < pair->answers[1]->survive.split_count))
+		paper_put(&pair->paper, INK_PLAIN, 2, "  the same for splits that both can have");
+	else
+		say_same(pair, differ);
+}
+
+/* ---- faults ---- */
+
+static char *fault_of(const struct pair *pair, uint32_t side, enum fault fault)
+{
+	const struct page *page = pair->pages[side];
+
+	return faults_says(page, fault, pair->answers[side] == &page->unserved);
+}
+
+static void compare_faults(struct pair *pair)
+{
+	const struct page *a = pair->pages[0], *b = pair->pages[1];
+	bool differ = false;
+
+	if ((!a->served && !b->served) || a->scenario->node_count != b->scenario->node_count)
+		return;
+	compared_heading(pair, "Which nodes go on after a failure, and when");
+	for (enum fault fault = 0; fault < FAULT_COUNT; fault++) {
+		char *label = faults_label(fault, a->scenario->node_count);
+
+		differ |= print_long(pair, label, fault_of(pair, 0, fault), fault_of(pair, 1, fault));
+		free(label);
+	}
+	say_same(pair, differ);
+}
+
+static bool surprises(const struct page *page, const char *id)
+{
+	for (uint32_t i = 0; i < page->surprises.count; i++)
+		if (strcmp(page->surprises.all[i].id, id) == 0)
+			return true;
+	return false;
+}
+
+static void compare_surprises(struct pair *pair)
+{
+	pair->heading = "What may surprise with only one of the two";
+	for (uint32_t side = 0; side < 2; side++)
+		for (uint32_t i = 0; i < pair->pages[side]->surprises.count; i++) {
+			const struct surprise *surprise = &pair->pages[side]->surprises.all[i];
+
+			if (surprises(pair->pages[1 - side], surprise->id))
+				continue;
+			tell_heading(pair);
+			paper_put(&pair->paper, INK_PLAIN, 6, "  %s - %s", side ? "B" : "A", surprise->says);
+		}
+}
+
+/* ---- ways ---- */
+
+enum sort { SORT_LOSS, SORT_SPLIT, SORT_OTHER };
+
+static bool is_of(const struct way *way, enum sort sort)
+{
+	return way->rule == WAY_RULE_LOSS ? sort == SORT_LOSS
+					  : (way->rule == RULE_I1) == (sort == SORT_SPLIT) && sort != SORT_LOSS;
+}
+
+/* All that is told of it. */
+static char *says_way(const struct page *page, const struct way *way)
+{
+	char *also = words_also(way), *then, *text;
+
+	if (way->rule == WAY_RULE_LOSS) {
+		then = words_back(page, way);
+		text = words_format("%s%s: %s", way->named, also, then);
+	} else {
+		then = words_came(page->scenario, way);
+		text = words_format("%s%s: then %s", way->named, also, then);
+	}
+	free(also);
+	free(then);
+	return text;
+}
+
+static bool has_way(struct pair *pair, uint32_t side, const struct way *way, const char *says)
+{
+	const struct ways *ways = &pair->answers[side]->ways;
+	bool has = false;
+
+	for (uint32_t i = 0; i < ways->count && !has; i++) {
+		const struct way *other = &ways->ways[i];
+		char *text;
+
+		if (other->rule != way->rule || other->hazard != way->hazard || other->defect != way->defect)
+			continue;
+		text = says_way(pair->pages[side], other);
+		has = strcmp(text, says) == 0;
+		free(text);
+	}
+	return has;
+}
+
+static void print_way(struct pair *pair, const struct page *page, const struct way *way, const char *says)
+{
+	char *brief;
+
+	if (way->rule == WAY_RULE_LOSS) {
+		paper_put(&pair->paper, INK_PLAIN, 6, "    - %s", says);
+	} else if (way->defect) {
+		paper_put(&pair->paper, INK_RED, 6, "    - DEFECT of corosync: %s. %s.", says,
+			  words_broken(way->rule));
+	} else {
+		brief = hazard_brief(page->scenario, way->hazard);
+		paper_put(&pair->paper, INK_YELLOW, 6, "    - hazard H%u, by %s: %s. %s.", way->hazard, brief, says,
+			  words_broken(way->rule));
+		free(brief);
+	}
+}
+
+static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
+{
+	const struct ways *ways = &pair->answers[side]->ways;
+	uint32_t all = 0, told = 0;
+
+	for (uint32_t i = 0; i < ways->count; i++) {
+		const struct way *way = &ways->ways[i];
+		char *says;
+
+		if (!is_of(way, sort))
+			continue;
+		says = says_way(pair->pages[side], way);
+		if (!has_way(pair, 1 - side, way, says)) {
+			if (all++ == 0) {
+				tell_heading(pair);
+				paper_put(&pair->paper, INK_PLAIN, 2, "  only with %s", side ? "B" : "A");
+			}
+			if (!pair->look->ways_max || told < pair->look->ways_max) {
+				print_way(pair, pair->pages[side], way, says);
+				told++;
+			}
+		}
+		free(says);
+	}
+	if (told < all)
+		paper_put(&pair->paper, INK_PLAIN, 4, "    ... and %u more (--ways 0 shows all)", all - told);
+	return all > 0;
+}
+
+static uint32_t count_of(const struct page_answer *answer, enum sort sort)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < answer->ways.count; i++)
+		count += is_of(&answer->ways.ways[i], sort);
+	return count;
+}
+
+static void compare_ways(struct pair *pair, enum sort sort, const char *text)
+{
+	bool any = count_of(pair->answers[0], sort) || count_of(pair->answers[1], sort), differ;
+
+	if (sort == SORT_OTHER && !any)
+		return;
+	compared_heading(pair, text);
+	differ = print_only(pair, 0, sort);
+	differ |= print_only(pair, 1, sort);
+	if (any || sort == SORT_LOSS)
+		say_same(pair, differ);
+}
+
+/* What was not found, and how far was looked, which is not the same for both. */
+static void say_no_split_brain(struct pair *pair)
+{
+	for (uint32_t side = 0; side < 2; side++) {
+		const struct page *page = pair->pages[side];
+		const char *lead = side ? "  B: " : "  A: ";
+
+		if (!page->settings.starts_quorate)
+			continue;
+		page_put_hazards(page, &pair->paper, lead);
+		if (!count_of(pair->answers[side], SORT_SPLIT))
+			page_put_no_split_brain(page, &pair->paper, lead);
+	}
+}
+
+/* What they do when the server of a quorum device does not answer. */
+static void compare_unserved(const struct pair *pair)
+{
+	bool a = pair->pages[0]->served, b = pair->pages[1]->served;
+	struct pair other = *pair;
+
+	if (!a && !b)
+		return;
+	other.only_differences = true;
+	other.which = a && b ? " without the device's vote"
+		      : a    ? ", A without its device's vote"
+			     : ", B without its device's vote";
+	other.told = false;
+	for (uint32_t side = 0; side < 2; side++)
+		if (pair->pages[side]->served)
+			other.answers[side] = &pair->pages[side]->unserved;
+	compare_survives(&other);
+	compare_splits(&other);
+	compare_faults(&other);
+	compare_ways(&other, SORT_LOSS, "Ways to lose quorum");
+	compare_ways(&other, SORT_SPLIT, "Split brain");
+	compare_ways(&other, SORT_OTHER, "Other rules that were broken");
+	if (other.told)
+		return;
+	fputs("\n", pair->paper.file);
+	paper_put(&pair->paper, INK_PLAIN, 0, "%s",
+		  a && b ? "While the quorum devices cast no vote, A and B do the same."
+		  : a    ? "While the quorum device of A casts no vote, A does the same as B."
+			 : "While the quorum device of B casts no vote, B does the same as A.");
+}
+
+static bool can_compare(struct pair *pair)
+{
+	bool can = true;
+
+	for (uint32_t side = 0; side < 2; side++) {
+		const struct page *page = pair->pages[side];
+		const char *instead = page->refusal ? start_advice(page->refusal) : NULL;
+
+		if (page->refusal)
+			paper_put(&pair->paper, INK_RED, 2, "corosync would not start with %s: %s", page->shown_path,
+				  page->refusal);
+		if (instead)
+			paper_put(&pair->paper, INK_BOLD, 2, "What to do: %s", instead);
+		can = can && !page->refusal;
+	}
+	return can;
+}
+
+void page_compare(const struct page *a, const struct page *b, const struct page_look *look, FILE *file)
+{
+	struct pair pair = {.pages = {a, b},
+			    .answers = {&a->answer, &b->answer},
+			    .look = look,
+			    .paper = {file, look->colours},
+			    .which = ""};
+
+	if (!can_compare(&pair))
+		return;
+	paper_put(&pair.paper, INK_BOLD, 0, "What changes between two configurations");
+	fputs("\n", file);
+	for (uint32_t side = 0; side < 2; side++)
+		paper_put(&pair.paper, INK_PLAIN, 5, "  %s: %s%s", side ? "B" : "A", pair.pages[side]->shown_path,
+			  pair.pages[side]->settings.starts_quorate ? ""
+								    : " (NEVER QUORATE, even with all nodes up)");
+	fputs("\n  ", file);
+	paper_cell(&pair.paper, "", LABEL_COLUMNS);
+	paper_cell(&pair.paper, "A", SIDE_COLUMNS);
+	fputs("B\n", file);
+	compare_settings(&pair);
+	compare_warnings(&pair);
+	compare_survives(&pair);
+	compare_splits(&pair);
+	compare_faults(&pair);
+	compare_surprises(&pair);
+	compare_ways(&pair, SORT_LOSS, "Ways to lose quorum");
+	compare_ways(&pair, SORT_SPLIT, "Split brain");
+	say_no_split_brain(&pair);
+	compare_ways(&pair, SORT_OTHER, "Other rules that were broken");
+	compare_unserved(&pair);
+}

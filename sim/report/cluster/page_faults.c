@@ -1,0 +1,183 @@
+#include "sim/report/cluster/page_faults.h"
+
+#include <stdlib.h>
+
+#include "sim/report/cluster/page_words.h"
+#include "sim/report/cluster/printer.h"
+
+#define LABEL_COLUMNS 36u
+#define NAMED_MAX 3u /* nodes of a part that are all named */
+
+char *faults_label(enum fault fault, uint32_t node_count)
+{
+	uint32_t first = faults_first_part(node_count);
+
+	switch (fault) {
+	case FAULT_POWER_LOSS:
+		return words_format("a node loses power");
+	case FAULT_SPLIT:
+		return words_format("the network splits %u | %u", first, node_count - first);
+	case FAULT_CUT_OFF:
+		return words_format("a node loses all its network");
+	case FAULT_STOP:
+		return words_format("a node is stopped cleanly");
+	case FAULT_BOOT_APART:
+		return words_format("parts %u | %u boot apart", first, node_count - first);
+	case FAULT_SERVER_ENDS:
+		return words_format("the device's server ends");
+	default:
+		return words_format("the device's server falls silent");
+	}
+}
+
+static char *says_part(const struct page *page, uint32_t first, uint32_t count)
+{
+	uint32_t nodes[NAMED_MAX] = {0};
+	char *one, *text;
+
+	for (uint32_t i = 0; i < count && i < NAMED_MAX; i++)
+		nodes[i] = first + i;
+	if (count <= NAMED_MAX)
+		return words_nodes(page->scenario, nodes, count);
+	one = words_one_node(page->scenario, first);
+	text = words_format("the %u with node %s", count, one);
+	free(one);
+	return text;
+}
+
+static char *says_who(const struct page *page, enum fault fault, enum who who)
+{
+	uint32_t n = page->scenario->node_count, first = faults_first_part(n);
+
+	switch (who) {
+	case WHO_FIRST_PART:
+		return says_part(page, 0, first);
+	case WHO_SECOND_PART:
+		return says_part(page, first, n - first);
+	case WHO_OTHERS:
+		return words_format("the others");
+	case WHO_SOME:
+		return words_format("one node of a part");
+	case WHO_BOTH_PARTS:
+		return words_format("BOTH PARTS");
+	case WHO_BOOTS_FIRST:
+		return words_format("the part that is up first");
+	case WHO_DEPENDS:
+		return words_format(fault_hits_node(fault) ? "the others" : "not always the same");
+	default:
+		return words_format("nobody");
+	}
+}
+
+#define AT_ONCE_NS (50 * SCENARIO_MS)
+
+static char *says_after(const struct span *span)
+{
+	char *time, *text;
+
+	if (span->most_ns < AT_ONCE_NS)
+		return words_format("at once");
+	time = words_seconds(span->least_ns, span->most_ns);
+	text = words_format("after %s", time);
+	free(time);
+	return text;
+}
+
+/* Of a server that is lost while nothing else fails. */
+static char *says_server(const struct fault_told *told)
+{
+	char *after, *text;
+
+	if (told->who == WHO_NOBODY)
+		return words_format("nobody");
+	if (!told->until_off.count)
+		return words_format("all; its vote still counts");
+	after = says_after(&told->until_off);
+	text = words_format("all; its vote is gone %s", after);
+	free(after);
+	return text;
+}
+
+/* ", but perhaps not when it is node alpha" */
+static char *says_exception(const struct page *page, enum fault fault, const struct fault_told *told)
+{
+	char *node, *text;
+
+	if (told->who != WHO_DEPENDS || !fault_hits_node(fault))
+		return words_format("%s", "");
+	node = words_one_node(page->scenario, told->fatal);
+	text = words_format(", but perhaps not when it is node %s", node);
+	free(node);
+	return text;
+}
+
+char *faults_says(const struct page *page, enum fault fault, bool alone)
+{
+	const struct fault_told *told = &(alone ? page->faults.alone : page->faults.served)[fault];
+	char *who, *after, *exception, *text;
+
+	if (!told->asked)
+		return words_format("-");
+	if (fault == FAULT_SERVER_ENDS || fault == FAULT_SERVER_SILENT)
+		return says_server(told);
+	who = says_who(page, fault, told->who);
+	if (!told->until_on.count)
+		return who;
+	after = says_after(&told->until_on);
+	exception = says_exception(page, fault, told);
+	text = words_format("%s %s%s", who, after, exception);
+	free(who);
+	free(after);
+	free(exception);
+	return text;
+}
+
+static void print_fault(const struct printer *printer, enum fault fault, bool alone)
+{
+	char *name = faults_label(fault, printer->page->scenario->node_count);
+	char *label = words_format("%s%s", alone ? "    " : "  ", name);
+	char *says = faults_says(printer->page, fault, alone);
+
+	paper_row(&printer->paper, label, LABEL_COLUMNS, says);
+	free(name);
+	free(label);
+	free(says);
+}
+
+static bool all_stop_alone(const struct faults *faults)
+{
+	for (enum fault fault = 0; fault < FAULT_SERVER_ENDS; fault++)
+		if (faults->alone[fault].who != WHO_NOBODY)
+			return false;
+	return true;
+}
+
+void page_put_faults(const struct printer *printer)
+{
+	const struct faults *faults = &printer->page->faults;
+
+	if (!faults->served[FAULT_POWER_LOSS].asked)
+		return;
+	printer_heading(printer, "Which nodes go on after a failure, and when, with the quorum device");
+	for (enum fault fault = 0; fault < FAULT_COUNT; fault++)
+		print_fault(printer, fault, false);
+	if (all_stop_alone(faults)) {
+		paper_put(&printer->paper, INK_PLAIN, 2,
+			  "  Once the server is gone, any other of these failures stops all nodes.");
+		return;
+	}
+	paper_put(&printer->paper, INK_PLAIN, 2, "  once the server is gone:");
+	for (enum fault fault = 0; fault < FAULT_SERVER_ENDS; fault++)
+		print_fault(printer, fault, true);
+}
+
+void page_put_surprises(const struct printer *printer)
+{
+	const struct surprises *surprises = &printer->page->surprises;
+
+	if (!surprises->count)
+		return;
+	printer_heading(printer, "What may surprise with the quorum device");
+	for (uint32_t i = 0; i < surprises->count; i++)
+		paper_put(&printer->paper, INK_PLAIN, 4, "  - %s", surprises->all[i].says);
+}

@@ -1,0 +1,138 @@
+/* Ways to lose quorum. Those that have something in common are told as one. */
+#include "sim/report/cluster/printer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/report/cluster/page_words.h"
+
+#define LOST_SPLITS_MAX 6u
+
+static void print_loss(const struct printer *printer, const struct way *way, uint32_t number)
+{
+	char *also = words_also(way), *back = words_back(printer->page, way);
+
+	paper_put(&printer->paper, INK_PLAIN, 5, " %2u. %s%s", number, way->named, also);
+	if (way->alike_same < way->alike || way->step_count > 1)
+		printer_steps(printer, way);
+	paper_put(&printer->paper, way->back == BACK_NEVER ? INK_RED : INK_PLAIN, 7, "     %s", back);
+	free(also);
+	free(back);
+}
+
+enum loss { LOSS_STUCK, LOSS_SPLIT, LOSS_OTHER, LOSS_NO_MAJORITY, LOSS_NONE }; /* as they are told */
+
+static bool is_told_as_one(enum loss loss)
+{
+	return loss == LOSS_SPLIT || loss == LOSS_NO_MAJORITY;
+}
+
+/* A cluster of plain majority loses quorum when no part has it: that is told once. */
+static enum loss loss_of(const struct page *page, const struct way *way)
+{
+	static const uint32_t features =
+		VQ_INFO_TWONODE | VQ_INFO_LAST_MAN_STANDING | VQ_INFO_AUTO_TIE_BREAKER | VQ_INFO_ALLOW_DOWNSCALE;
+	bool simple = way->alike_same == way->alike;
+
+	if (way->rule != WAY_RULE_LOSS)
+		return LOSS_NONE;
+	if (way->back == BACK_NEVER)
+		return LOSS_STUCK;
+	if (simple && way->step_count == 1 && way->steps[0].verb == VERB_PARTITION && way->back == BACK_HEAL)
+		return LOSS_SPLIT;
+	if (simple && way->step_count > 1 && !(page->settings.flags & features) &&
+	    way->votes_left < page->settings.quorum)
+		return LOSS_NO_MAJORITY;
+	return LOSS_OTHER;
+}
+
+static uint32_t count_losses(const struct printer *printer, enum loss loss)
+{
+	const struct ways *ways = &printer->answer->ways;
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < ways->count; i++)
+		count += loss_of(printer->page, &ways->ways[i]) == loss;
+	return count;
+}
+
+/* All splits that lose quorum, as one way. */
+static void print_lost_splits(const struct printer *printer, uint32_t number)
+{
+	static const char begin[] = "the network splits ";
+	uint32_t count = count_losses(printer, LOSS_SPLIT), told = 0;
+	char *text;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+
+	ALWAYS_GETS(file != NULL);
+	for (uint32_t i = 0; i < printer->answer->ways.count && told < LOST_SPLITS_MAX; i++) {
+		const struct way *way = &printer->answer->ways.ways[i];
+
+		if (loss_of(printer->page, way) != LOSS_SPLIT)
+			continue;
+		ALWAYS(strncmp(way->title, begin, strlen(begin)) == 0);
+		fprintf(file, "%s%s", told++ ? ", or " : "", way->title + strlen(begin));
+	}
+	if (told < count)
+		fprintf(file, ", or in %u more ways (see the splits above)", count - told);
+	fclose(file);
+	paper_put(&printer->paper, INK_PLAIN, 5, " %2u. %s%s", number, begin, text);
+	paper_put(&printer->paper, INK_PLAIN, 7, "     quorum is back when the network heals");
+	free(text);
+}
+
+/* Ways that have nothing in common but that a majority is missing. */
+static void print_no_majority(const struct printer *printer, uint32_t number)
+{
+	paper_put(&printer->paper, INK_PLAIN, 5,
+		  " %2u. crashes, stops and splits together (%u kinds): always when the nodes that are up and "
+		  "together have fewer than %u votes",
+		  number, count_losses(printer, LOSS_NO_MAJORITY), printer->page->settings.quorum);
+}
+
+/* Of one kind, after `told` ways of others; how many are told now. */
+static uint32_t print_losses_of(const struct printer *printer, enum loss loss, uint32_t told)
+{
+	const struct ways *ways = &printer->answer->ways;
+	uint32_t most = printer->look->ways_max;
+
+	for (uint32_t i = 0; i < ways->count && (!most || told < most); i++) {
+		if (loss_of(printer->page, &ways->ways[i]) != loss)
+			continue;
+		told++;
+		if (loss == LOSS_SPLIT)
+			print_lost_splits(printer, told);
+		else if (loss == LOSS_NO_MAJORITY)
+			print_no_majority(printer, told);
+		else
+			print_loss(printer, &ways->ways[i], told);
+		if (is_told_as_one(loss))
+			break;
+	}
+	return told;
+}
+
+void page_put_losses(const struct printer *printer, const char *which)
+{
+	uint32_t stuck = count_losses(printer, LOSS_STUCK), told = 0, all = 0;
+	char *text = words_format("Ways to lose quorum%s: no part goes on", which);
+
+	printer_heading(printer, text);
+	free(text);
+	if (stuck)
+		paper_put(
+			&printer->paper, INK_RED, 2,
+			"  %u of these %s not end: with all nodes up and the network whole there is still no quorum.",
+			stuck, stuck == 1 ? "does" : "do");
+	for (enum loss loss = 0; loss < LOSS_NONE; loss++) {
+		uint32_t count = count_losses(printer, loss);
+
+		all += is_told_as_one(loss) && count ? 1 : count;
+		told = print_losses_of(printer, loss, told);
+	}
+	printer_untold(printer, all - told);
+	if (!all)
+		paper_put(&printer->paper, INK_GREEN, 2, "  None was found.");
+}

@@ -1,0 +1,389 @@
+/*
+ * What is in force is asked of a running node: corosync switches some settings off.
+ */
+#include "sim/report/cluster/page_settings.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/search/survey/causes.h"
+#include "sim/conf/conf_values.h"
+
+struct settings_writer {
+	struct page_settings *settings;
+	const struct scenario *scenario;
+	const struct vq_config *config; /* of the first node */
+	const struct classes *classes;
+	const struct page_device *device;
+	uint32_t n;
+	uint32_t notices;
+};
+
+static void add_setting(struct settings_writer *writer, const char *key, const char *value, const char *format, ...)
+	__attribute__((format(printf, 4, 5)));
+static void add_setting(struct settings_writer *writer, const char *key, const char *value, const char *format, ...)
+{
+	struct setting *setting = &writer->settings->settings[writer->settings->setting_count++];
+	va_list arguments;
+
+	ALWAYS(writer->settings->setting_count <= SETTINGS_MAX);
+	setting->key = key;
+	(void)snprintf(setting->value, sizeof setting->value, "%s", value);
+	va_start(arguments, format);
+	(void)vsnprintf(setting->says, sizeof setting->says, format, arguments);
+	va_end(arguments);
+}
+
+static void add_warning(struct page_settings *settings, const struct scenario *scenario, const char *id,
+			const char *format, va_list arguments)
+{
+	struct warning *warning = &settings->warnings[settings->warning_count++];
+	char *expanded = cause_expand(scenario, format);
+
+	ALWAYS(settings->warning_count <= WARNINGS_MAX);
+	warning->id = id;
+	(void)vsnprintf(warning->says, sizeof warning->says, expanded, arguments);
+	free(expanded);
+}
+
+void settings_warn(struct page_settings *settings, const struct scenario *scenario, const char *id,
+		   const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	add_warning(settings, scenario, id, format, arguments);
+	va_end(arguments);
+}
+
+bool settings_wait_undone(const struct page_settings *settings, const struct scenario *scenario)
+{
+	const struct vq_config *config = scenario->nodes[0].config;
+
+	return settings->flags & VQ_INFO_WAIT_FOR_ALL && config->given & VQ_KEY_EXPECTED_VOTES &&
+	       config->expected_votes && config->expected_votes < settings->total_votes;
+}
+
+static void warn(struct settings_writer *writer, const char *id, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+static void warn(struct settings_writer *writer, const char *id, const char *format, ...)
+{
+	va_list arguments;
+
+	va_start(arguments, format);
+	add_warning(writer->settings, writer->scenario, id, format, arguments);
+	va_end(arguments);
+}
+
+static bool has_flag(const struct settings_writer *writer, uint32_t flag)
+{
+	return writer->settings->flags & flag;
+}
+
+/* ---- what is in force ---- */
+
+static void say_last_man(struct settings_writer *writer)
+{
+	uint32_t window_ms = conf_in_force(writer->config, VQ_KEY_LAST_MAN_STANDING_WINDOW);
+
+	add_setting(
+		writer, "last_man_standing", "1",
+		"%u%s (last_man_standing_window) after nodes are lost, expected votes and quorum are lowered to the "
+		"nodes that are left",
+		window_ms % 1000 ? window_ms : window_ms / 1000, window_ms % 1000 ? " ms" : " s");
+}
+
+static void say_tie_breaker(struct settings_writer *writer)
+{
+	const char *who = writer->config->auto_tie_breaker_node;
+
+	if (who && strcmp(who, "highest") != 0 && strcmp(who, "lowest") != 0)
+		add_setting(writer, "auto_tie_breaker", who,
+			    "with exactly half of the votes a part stays quorate when it has the first of nodes %s "
+			    "that was "
+			    "there before",
+			    who);
+	else
+		add_setting(writer, "auto_tie_breaker", who ? who : "lowest",
+			    "with exactly half of the votes a part stays quorate when it has the %s node id of those "
+			    "that "
+			    "were together before",
+			    who ? who : "lowest");
+}
+
+static void say_device(struct settings_writer *writer)
+{
+	const struct page_device *device = writer->device;
+	bool ties = device->rules.algorithm != QNETD_TEST;
+
+	add_setting(writer, "device", writer->config->device_model, "a quorum device with %u vote%s%s%s%s%s%s",
+		    writer->settings->device_votes, writer->settings->device_votes == 1 ? "" : "s",
+		    device->refusal ? ", without effect: corosync-qdevice does not start" : ", algorithm ",
+		    device->refusal ? "" : device->conf.algorithm, device->refusal || !ties ? "" : ", tie breaker ",
+		    device->refusal || !ties          ? ""
+		    : device->rules.tie == QNETD_NODE ? "node "
+						      : "",
+		    device->refusal || !ties ? "" : device->conf.tie_breaker);
+}
+
+static void say_expected_votes(struct settings_writer *writer)
+{
+	char value[16];
+
+	(void)snprintf(value, sizeof value, "%u", writer->config->expected_votes);
+	add_setting(
+		writer, "expected_votes", value, "%s",
+		writer->config->expected_votes < writer->settings->total_votes
+			? "until a node has met the others it expects this number of votes, not those of the nodelist"
+			: "more than the nodes have: the missing votes count as failed");
+}
+
+static void say_settings(struct settings_writer *writer)
+{
+	if (has_flag(writer, VQ_INFO_TWONODE) && writer->n == 2)
+		add_setting(writer, "two_node", "1", "quorum is 1: each of the two nodes goes on alone");
+	else if (has_flag(writer, VQ_INFO_TWONODE))
+		add_setting(writer, "two_node", "1",
+			    "quorum is 1 wherever no more than two nodes are together: they go on alone");
+	if (settings_wait_undone(writer->settings, writer->scenario))
+		add_setting(
+			writer, "wait_for_all", "1",
+			"a node that starts waits for no more than %u vote%s, because of expected_votes, not for all "
+			"nodes",
+			writer->config->expected_votes, writer->config->expected_votes == 1 ? "" : "s");
+	else if (has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
+		add_setting(writer, "wait_for_all", "1",
+			    "%sa node that starts becomes quorate only once all nodes have been visible at the same "
+			    "time, or "
+			    "when it joins a quorate part",
+			    writer->config->given & VQ_KEY_WAIT_FOR_ALL ? "" : "switched on by two_node: ");
+	if (has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER))
+		say_tie_breaker(writer);
+	if (has_flag(writer, VQ_INFO_LAST_MAN_STANDING))
+		say_last_man(writer);
+	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++)
+		if (key->says && conf_number(key, writer->config))
+			add_setting(writer, key->name, "1", "%s", key->says);
+	if (writer->settings->device_votes)
+		say_device(writer);
+	if (writer->config->given & VQ_KEY_EXPECTED_VOTES &&
+	    writer->config->expected_votes != writer->settings->total_votes)
+		say_expected_votes(writer);
+}
+
+/* ---- what is warned of ---- */
+
+static void warn_of_two_node(struct settings_writer *writer)
+{
+	if (!writer->config->two_node)
+		return;
+	if (writer->notices & 1u << VQ_NOTICE_TWO_NODE_AND_TIE_BREAKER) {
+		warn(writer, "two-node-off",
+		     "@two_node is not in force: @auto_tie_breaker switches it off. Remove one of them.");
+		return;
+	}
+	if (writer->n != 2)
+		warn(writer, "two-node-size",
+		     "@two_node is set for %u node%s. votequorum(5) has it for two nodes only; corosync still lets "
+		     "one or two nodes of this cluster be quorate by themselves. Remove it.",
+		     writer->n, writer->n == 1 ? "" : "s");
+	else
+		warn(writer, "two-node-fencing",
+		     "@two_node: when the network between the nodes fails, both go on. Only fencing keeps them from "
+		     "using the same data. Quorum does not protect this cluster.");
+	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
+		warn(writer, "two-node-wait",
+		     "@wait_for_all with two_node: a node that boots and does not see the other goes on at once. "
+		     "votequorum(5): two_node \"automatically enables wait_for_all\", which this file overrides. "
+		     "Remove that line.");
+}
+
+static void warn_of_last_man(struct settings_writer *writer)
+{
+	if (!writer->config->last_man_standing)
+		return;
+	if (writer->notices & 1u << VQ_NOTICE_LAST_MAN_OFF_VOTES) {
+		warn(writer, "last-man-votes",
+		     "@last_man_standing is not in force: \"each node must vote 1\" (votequorum(5)), and here some "
+		     "have other votes: @quorum_votes.");
+		return;
+	}
+	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
+		warn(writer, "last-man-wait",
+		     "@last_man_standing without wait_for_all. votequorum(5): \"It is essential to enable WFA when "
+		     "using LMS in High Availability clusters.\" Write wait_for_all: 1 beside it.");
+	if (!has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER))
+		warn(writer, "last-man-tie",
+		     "@last_man_standing without auto_tie_breaker stops at two nodes: when one of the last two fails "
+		     "the other is not quorate (votequorum(5)).");
+}
+
+static void warn_of_ties(struct settings_writer *writer)
+{
+	bool even = writer->settings->expected_votes % 2 == 0;
+
+	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_OFF_ODD)
+		warn(writer, "tie-breaker-odd",
+		     "@auto_tie_breaker is not in force: with an odd number of votes and no wait_for_all corosync "
+		     "switches it off. Remove it: an odd number of votes has no two equal halves.");
+	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_UNUSED)
+		warn(writer, "tie-breaker-unused",
+		     "auto_tie_breaker_node is set without auto_tie_breaker, and does nothing. Write "
+		     "auto_tie_breaker: 1 "
+		     "beside it, or remove it.");
+	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_INVALID)
+		warn(writer, "tie-breaker-node",
+		     "@auto_tie_breaker is not in force: corosync cannot read auto_tie_breaker_node. Write lowest, "
+		     "highest, or ids of nodes with blanks between: names do not count there.");
+	if (even && writer->n > 1 && writer->settings->expected_votes == writer->settings->total_votes &&
+	    !has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) && !has_flag(writer, VQ_INFO_TWONODE) &&
+	    !writer->settings->device_votes)
+		warn(writer, "even-votes",
+		     "%u votes, an even number, and nothing that breaks a tie: after a split into two halves nobody "
+		     "is "
+		     "quorate. An odd number of votes, auto_tie_breaker or a quorum device changes that.",
+		     writer->settings->expected_votes);
+}
+
+static void warn_of_expected_votes(struct settings_writer *writer)
+{
+	const struct page_settings *settings = writer->settings;
+	uint32_t there = settings->total_votes + settings->device_votes;
+	bool given = writer->config->given & VQ_KEY_EXPECTED_VOTES && writer->config->expected_votes;
+
+	if (settings->expected_votes > there)
+		warn(writer, "expected-more",
+		     "@expected_votes is more than the %u votes that there are: the missing ones count as failed at "
+		     "all "
+		     "times. Remove it: corosync counts the votes in the nodelist by itself.",
+		     there);
+	else if (given && writer->config->expected_votes < settings->total_votes)
+		warn(writer, "expected-less",
+		     "@expected_votes is less than the %u votes that the nodes have. Nodes that start without the "
+		     "others "
+		     "expect no more than these, and can be quorate with too few. Remove it: corosync counts "
+		     "the "
+		     "votes in the nodelist by itself.",
+		     settings->total_votes);
+}
+
+static void warn_of_votes(struct settings_writer *writer)
+{
+	const struct page_settings *settings = writer->settings;
+
+	warn_of_expected_votes(writer);
+	for (uint32_t i = 0; i < writer->classes->count; i++) {
+		const struct node_class *class = &writer->classes->class[i];
+
+		if (class->size == 1 && class->votes >= settings->quorum && writer->n > 1 &&
+		    !has_flag(writer, VQ_INFO_TWONODE))
+			warn(writer, "one-decides",
+			     "One node has %u of %u votes, quorum by itself: without it nobody is quorate.",
+			     class->votes, settings->expected_votes);
+	}
+}
+
+static void warn_of_device(struct settings_writer *writer)
+{
+	if (!writer->settings->device_votes || writer->device->refusal)
+		return;
+	if (writer->device->rules.algorithm == QNETD_LMS && writer->config->given & VQ_KEY_DEVICE_VOTES &&
+	    writer->config->device_votes + 1 < writer->n)
+		warn(writer, "device-votes",
+		     "@votes of the device with the algorithm lms: the last node alone is not quorate. Leave the "
+		     "line out, and "
+		     "the device has %u.",
+		     writer->n - 1);
+	if (!writer->scenario->conf /* whose remarks have that */ && writer->device->rules.algorithm == QNETD_LMS &&
+	    writer->device->rules.tie == QNETD_LOWEST && writer->device->rules.small_ids == 0)
+		warn(writer, "device-ids",
+		     "The algorithm lms with tie_breaker: lowest looks at ids below %u only, and all nodes have "
+		     "larger "
+		     "ones: of two equal parts neither goes on. Write tie_breaker: highest, or give the nodes small "
+		     "ids.",
+		     QNETD_ID_UNSEEN);
+	if (writer->device->conf.heuristics)
+		warn(writer, "device-heuristics",
+		     "The quorum device runs heuristics. Of two equal parts the one with more nodes that pass them "
+		     "goes "
+		     "on; the tie breaker counts when both have the same number. This page assumes that all nodes "
+		     "pass.");
+	if (writer->device->rules.algorithm == QNETD_TEST)
+		warn(writer, "device-test",
+		     "The quorum device's algorithm is test: its server gives the vote to every part. Use ffsplit.");
+}
+
+static void warn_of_others(struct settings_writer *writer)
+{
+	const struct scenario *scenario = writer->scenario;
+	bool differ = false;
+
+	if (has_flag(writer, VQ_INFO_ALLOW_DOWNSCALE))
+		warn(writer, "downscale",
+		     "@allow_downscale. votequorum(5): \"THIS FEATURE IS INCOMPLETE AND CURRENTLY UNSUPPORTED.\" "
+		     "Remove "
+		     "it.");
+	for (uint32_t node = 1; node < writer->n; node++)
+		differ = differ || scenario->nodes[node].config != scenario->nodes[0].config;
+	if (differ)
+		warn(writer, "files-differ",
+		     "The nodes have different configurations. votequorum(5) wants the same on all nodes.");
+	writer->settings->hazards |= differ ? 1u << HAZARD_FILES_DIFFER : 0;
+}
+
+/* Are there votes for two parts that both have what the file calls a majority? */
+static bool expects_too_few(const struct settings_writer *writer)
+{
+	uint32_t expected = writer->config->expected_votes;
+
+	return writer->config->given & VQ_KEY_EXPECTED_VOTES && expected &&
+	       2 * ((uint64_t)expected / 2 + 1) <= writer->settings->total_votes;
+}
+
+static uint32_t hazards_of(const struct settings_writer *writer)
+{
+	bool last_man = has_flag(writer, VQ_INFO_LAST_MAN_STANDING) && !has_flag(writer, VQ_INFO_WAIT_FOR_ALL);
+	uint32_t two_node = writer->n == 2 ? HAZARD_TWO_NODE : writer->n > 2 ? HAZARD_TWO_NODE_OF_MORE : 0;
+
+	return (last_man ? 1u << HAZARD_LAST_MAN : 0) |
+	       (has_flag(writer, VQ_INFO_ALLOW_DOWNSCALE) ? 1u << HAZARD_DOWNSCALE : 0) |
+	       (has_flag(writer, VQ_INFO_TWONODE) && two_node ? 1u << two_node : 0) |
+	       (expects_too_few(writer) ? 1u << HAZARD_EXPECTED_VOTES : 0);
+}
+
+void settings_make(struct page_settings *settings, const struct scenario *scenario, const struct classes *classes,
+		   const struct page_device *device, const struct probe *probe)
+{
+	struct settings_writer writer = {settings,
+					 scenario,
+					 scenario->nodes[0].config,
+					 classes,
+					 device,
+					 scenario->node_count,
+					 probe_notices(probe)};
+	struct vq_info info = {0};
+
+	memset(settings, 0, sizeof *settings);
+	ALWAYS(probe_getinfo(probe, 0, &info));
+	settings->expected_votes = info.highest_expected;
+	settings->total_votes = info.total_votes;
+	settings->quorum = info.quorum;
+	settings->flags = info.flags;
+	settings->starts_quorate = info.flags & VQ_INFO_QUORATE;
+	if (writer.config->device_model && writer.config->device_model[0])
+		settings->device_votes =
+			info.highest_expected > info.total_votes ? info.highest_expected - info.total_votes : 0;
+	settings->hazards = hazards_of(&writer);
+	say_settings(&writer);
+	for (uint32_t i = 0; i < scenario->remark_count; i++)
+		warn(&writer, "file", "%s", scenario->remarks[i]);
+	warn_of_two_node(&writer);
+	warn_of_last_man(&writer);
+	warn_of_ties(&writer);
+	warn_of_votes(&writer);
+	warn_of_device(&writer);
+	warn_of_others(&writer);
+}

@@ -1,0 +1,156 @@
+/* Tables: failures that it survives, splits and who goes on. */
+#include "sim/report/cluster/printer.h"
+
+#include <stdlib.h>
+
+#include "sim/report/cluster/page_words.h"
+
+#define FAILURE_COLUMNS 41u
+#define COUNT_COLUMNS 12u
+#define BEST_COLUMNS 10u
+#define SPLIT_ROWS_MAX 12u /* more are told as ranges */
+
+/* ---- what it survives ---- */
+
+static void print_columns(const struct printer *printer, const char *label, const char *count, const char *best,
+			  const char *lost)
+{
+	char *left = words_format("  %-*s%-*s%-*s", (int)FAILURE_COLUMNS, label, (int)COUNT_COLUMNS, count,
+				  (int)BEST_COLUMNS - 1, best);
+
+	paper_row(&printer->paper, left, 2 + FAILURE_COLUMNS + COUNT_COLUMNS + BEST_COLUMNS, lost);
+	free(left);
+}
+
+static void print_failure(const struct printer *printer, const char *label, const struct survive_row *row)
+{
+	const struct scenario *scenario = printer->page->scenario;
+	char *always = words_survived(row->always, scenario->node_count), *best, *lost;
+
+	best = row->best == row->always ? words_format("the same") : words_format("%u", row->best);
+	lost = row->lost_count ? words_names(scenario, row->lost, row->lost_count) : words_format("-");
+	print_columns(printer, label, always, best, lost);
+	free(always);
+	free(best);
+	free(lost);
+}
+
+static bool same_answer(const struct survive_row *a, const struct survive_row *b)
+{
+	return a->always == b->always && a->best == b->best;
+}
+
+/* With and without a minute between, on one line where it is the same. */
+static void print_in_turn(const struct printer *printer, const char *what, const struct survive_row *quick,
+			  const struct survive_row *with_time)
+{
+	char *label;
+
+	if (!quick->asked)
+		return;
+	if (same_answer(quick, with_time)) {
+		label = words_format("nodes %s one after another", what);
+		print_failure(printer, label, quick);
+	} else {
+		label = words_format("nodes %s with no time between", what);
+		print_failure(printer, label, quick);
+		free(label);
+		label = words_format("nodes %s with a minute between", what);
+		print_failure(printer, label, with_time);
+	}
+	free(label);
+}
+
+static void print_rolling(const struct printer *printer, const struct survive *survive)
+{
+	bool keeps = survive->rolling_lost == UINT32_MAX;
+	char *node = keeps ? NULL : words_one_node(printer->page->scenario, survive->rolling_lost);
+	char *says =
+		keeps ? words_format("keeps quorum") : words_format("LOSES QUORUM when node %s is stopped", node);
+
+	paper_row(&printer->paper, "  rolling restart, one node at a time", 2 + FAILURE_COLUMNS, says);
+	free(node);
+	free(says);
+}
+
+static char *return_of(const struct survive_row *row, uint32_t n)
+{
+	if (row->best > n)
+		return words_format("NOT EVEN ALL nodes back");
+	if (row->best == n)
+		return n == 2 ? words_format("both nodes back, not one")
+			      : words_format("all %u nodes back, not fewer", n);
+	if (row->best == row->always)
+		return words_format("any %u back", row->best);
+	return words_format("any %u back; %u are enough if they are the right ones", row->always, row->best);
+}
+
+static void print_return(const struct printer *printer, const struct survive *survive)
+{
+	char *says = return_of(&survive->rows[SURVIVE_RETURN], printer->page->scenario->node_count);
+
+	paper_row(&printer->paper, "  all nodes lose power: quorate again with", 2 + FAILURE_COLUMNS, says);
+	free(says);
+}
+
+/* which: "", or of what quorum device. */
+void page_put_survives(const struct printer *printer, const struct survive *survive, const char *which)
+{
+	const struct survive_row *rows = survive->rows;
+	char *text = words_format("Survived failures%s: some part stays quorate", which);
+
+	printer_heading(printer, text);
+	free(text);
+	if (printer->page->scenario->node_count == 1) {
+		paper_put(&printer->paper, INK_PLAIN, 2, "  none: there is only one node");
+		return;
+	}
+	print_columns(printer, "from all nodes up", "always", "at best", "lost with");
+	print_failure(printer, "nodes crash at once", &rows[SURVIVE_CRASH_AT_ONCE]);
+	print_in_turn(printer, "crash", &rows[SURVIVE_CRASH_IN_TURN], &rows[SURVIVE_CRASH_WITH_TIME]);
+	print_in_turn(printer, "are stopped", &rows[SURVIVE_STOP_IN_TURN], &rows[SURVIVE_STOP_WITH_TIME]);
+	print_rolling(printer, survive);
+	print_return(printer, survive);
+}
+
+/* ---- splits ---- */
+
+static void print_split_range(const struct printer *printer, const struct survive_split *first,
+			      const struct survive_split *last)
+{
+	char *from = words_parts(first), *to = words_parts(last), *who = words_who(printer->page, first);
+	char *label = first == last ? words_format("  %s", from) : words_format("  %s  to  %s", from, to);
+
+	if (first != last) {
+		free(who);
+		who = words_who_of_range(first);
+	}
+	paper_row(&printer->paper, label, FAILURE_COLUMNS + 2, who);
+	free(from);
+	free(to);
+	free(who);
+	free(label);
+}
+
+void page_put_splits(const struct printer *printer, const struct survive *survive, const char *which)
+{
+	bool ranges = survive->split_count > SPLIT_ROWS_MAX;
+	char *text = words_format("When the network splits, which part goes on%s", which);
+
+	if (survive->split_count)
+		printer_heading(printer, text);
+	free(text);
+	if (!survive->split_count)
+		return;
+	paper_put(&printer->paper, INK_PLAIN, 2, "  %s in each part, from all nodes up",
+		  printer->page->classes.equal_votes ? "nodes" : "votes");
+	for (uint32_t i = 0; i < survive->split_count;) {
+		uint32_t last = i;
+
+		while (ranges && last + 1 < survive->split_count &&
+		       words_same_kind(&survive->splits[i], &survive->splits[last + 1]))
+			last++;
+		print_split_range(printer, &survive->splits[i], &survive->splits[last]);
+		i = last + 1;
+	}
+}

@@ -1,0 +1,404 @@
+/*
+ * Words for counts, nodes, splits and ways.
+ */
+#include "sim/report/cluster/page_words.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/judge/rules.h"
+#include "sim/base/ensure.h"
+#include "sim/search/explore/breach_story.h"
+#include "sim/report/cluster/paper.h"
+
+char *words_format(const char *format, ...)
+{
+	va_list arguments;
+	char *text;
+
+	va_start(arguments, format);
+	ALWAYS_GETS(vasprintf(&text, format, arguments) >= 0);
+	va_end(arguments);
+	return text;
+}
+
+#define SHORT_TENTHS 100u /* from then on tenths of seconds are not told */
+
+static char *put_seconds(uint64_t tenths, bool whole)
+{
+	if (whole)
+		return words_format("%u", (uint32_t)((tenths + 5) / 10));
+	return tenths % 10 ? words_format("%u.%u", (uint32_t)(tenths / 10), (uint32_t)(tenths % 10))
+			   : words_format("%u", (uint32_t)(tenths / 10));
+}
+
+char *words_seconds(uint64_t least_ns, uint64_t most_ns)
+{
+	const uint64_t tenth_ns = 100 * SCENARIO_MS;
+	uint64_t least = (least_ns + tenth_ns / 2) / tenth_ns, most = (most_ns + tenth_ns / 2) / tenth_ns;
+	char *from = put_seconds(least, most >= SHORT_TENTHS), *to = put_seconds(most, most >= SHORT_TENTHS);
+	char *text = strcmp(from, to) == 0 ? words_format("%s s", to) : words_format("%s to %s s", from, to);
+
+	free(from);
+	free(to);
+	return text;
+}
+
+/* ---- nodes ---- */
+
+char *words_one_node(const struct scenario *scenario, uint32_t node)
+{
+	char *text;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+
+	ALWAYS_GETS(file != NULL);
+	put_node(scenario, node, NAMES_INSTEAD, file);
+	fclose(file);
+	return text;
+}
+
+static int by_index(const void *a, const void *b)
+{
+	uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
+
+	return (x > y) - (x < y);
+}
+
+char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32_t count)
+{
+	uint32_t *sorted = allocate(count, sizeof *sorted);
+	char *text;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+
+	ALWAYS_GETS(file != NULL);
+	memcpy(sorted, nodes, count * sizeof *nodes);
+	qsort(sorted, count, sizeof *sorted, by_index);
+	tell_nodes(scenario, &(struct index_list){count, sorted}, NAMES_INSTEAD, file);
+	fclose(file);
+	free(sorted);
+	return text;
+}
+
+char *words_nodes(const struct scenario *scenario, const uint32_t *nodes, uint32_t count)
+{
+	char *names = words_names(scenario, nodes, count);
+	char *text = words_format("%s %s", count == 1 ? "node" : "nodes", names);
+
+	free(names);
+	return text;
+}
+
+char *words_survived(uint32_t count, uint32_t node_count)
+{
+	if (count == 0)
+		return words_format("none");
+	if (count + 1 == node_count && count > 1)
+		return words_format("all but one");
+	return words_format("any %u of %u", count, node_count);
+}
+
+/* ---- splits ---- */
+
+char *words_parts(const struct survive_split *split)
+{
+	if (split->part_count == 2)
+		return words_format("%u | %u", split->parts[0], split->parts[1]);
+	return words_format("%u | %u | %u", split->parts[0], split->parts[1], split->parts[2]);
+}
+
+static bool is_tied(const struct survive_split *split, uint32_t rank)
+{
+	return rank + 1 < split->part_count && split->parts[rank] == split->parts[rank + 1];
+}
+
+static uint32_t in_every(const struct page *page, const struct survive_split *split)
+{
+	for (uint32_t node = 0; node < page->scenario->node_count; node++)
+		if (split->in_every[node])
+			return node;
+	return UINT32_MAX;
+}
+
+static void put_winner(const struct page *page, const struct survive_split *split, uint32_t rank, FILE *file)
+{
+	uint32_t node = in_every(page, split);
+	bool sometimes = split->wins[rank] < split->tried && node != UINT32_MAX;
+
+	if (!sometimes && is_tied(split, rank) && node == UINT32_MAX) {
+		fprintf(file, "one of the %u", split->parts[rank]);
+		return;
+	}
+	fprintf(file, "the %u", split->parts[rank]);
+	if (!sometimes && !is_tied(split, rank))
+		return;
+	fputs(sometimes ? " if it has node " : " with node ", file);
+	put_node(page->scenario, node, NAMES_INSTEAD, file);
+}
+
+static void put_share(uint32_t count, uint32_t tried, FILE *file)
+{
+	if (count < tried)
+		fprintf(file, " (%u of %u)", count, tried);
+}
+
+char *words_who(const struct page *page, const struct survive_split *split)
+{
+	char *text;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+	const char *between = "";
+
+	ALWAYS_GETS(file != NULL);
+	for (uint32_t rank = 0; rank < split->part_count; rank++) {
+		if (!split->wins[rank])
+			continue;
+		fputs(between, file);
+		put_winner(page, split, rank, file);
+		put_share(split->wins[rank], split->tried, file);
+		between = ", ";
+	}
+	if (split->split) {
+		fprintf(file, "%sMORE THAN ONE PART: split brain", between);
+		put_share(split->split, split->tried, file);
+		between = ", ";
+	}
+	if (split->none) {
+		fprintf(file, "%snobody", between);
+		put_share(split->none, split->tried, file);
+	}
+	fclose(file);
+	return text;
+}
+
+char *words_who_of_range(const struct survive_split *split)
+{
+	if (split->none == split->tried)
+		return words_format("nobody");
+	if (split->split == split->tried)
+		return words_format("MORE THAN ONE PART: split brain");
+	return words_format("the largest part");
+}
+
+bool words_same_kind(const struct survive_split *a, const struct survive_split *b)
+{
+	if (a->part_count != b->part_count)
+		return false;
+	if (a->none == a->tried && b->none == b->tried)
+		return true;
+	return a->wins[0] == a->tried && b->wins[0] == b->tried && !is_tied(a, 0) && !is_tied(b, 0);
+}
+
+/* ---- ways ---- */
+
+static uint32_t count_nodes(const struct way *way)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < way->step_count; i++)
+		count += way->steps[i].nodes.count;
+	return count;
+}
+
+char *words_also(const struct way *way)
+{
+	char *text;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+
+	ALWAYS_GETS(file != NULL);
+	if (way->in_turn_too)
+		fputs("; also one after another", file);
+	if (way->stop_too)
+		fputs(count_nodes(way) == 1 ? "; a clean stop does the same" : "; clean stops do the same", file);
+	if (way->alike_known ? way->alike_others : way->alike_same < way->alike)
+		fprintf(file, "; %s: %u of %u choices%s",
+			way->alike_known ? "with some other nodes, too" : "only with some nodes", way->alike_same,
+			way->alike, way->alike_known ? "" : " tried");
+	fclose(file);
+	if (text[0] == ';') { /* " (also ...; ...)" */
+		char *inner = text;
+
+		text = words_format(" (%s)", inner + 2);
+		free(inner);
+	}
+	return text;
+}
+
+static uint32_t members_of(const struct scenario *scenario, const struct way *way, uint32_t side, uint32_t *members)
+{
+	uint32_t count = 0;
+
+	for (uint32_t node = 0; node < scenario->node_count; node++)
+		if (way->side[node] == side)
+			members[count++] = node;
+	return count;
+}
+
+/* The first place behind "node " or "members "; NULL: there is none. */
+static const char *next_ids(const char *text)
+{
+	static const char *const before[] = {"node ", "members "};
+	const char *next = NULL;
+
+	for (size_t i = 0; i < sizeof before / sizeof *before; i++) {
+		const char *found = strstr(text, before[i]);
+
+		if (found && (!next || found + strlen(before[i]) < next))
+			next = found + strlen(before[i]);
+	}
+	return next;
+}
+
+/* The judge's words have ids: "node 3" becomes "node gamma". */
+static void put_named(const struct scenario *scenario, const char *text, FILE *file)
+{
+	for (const char *next; (next = next_ids(text)) != NULL;) {
+		fwrite(text, 1, (size_t)(next - text), file);
+		for (text = next; *text >= '0' && *text <= '9';) {
+			char *end;
+			int node = scenario_node_index(scenario, (uint32_t)strtoull(text, &end, 10));
+
+			if (node < 0)
+				break;
+			put_node(scenario, (uint32_t)node, NAMES_INSTEAD, file);
+			text = end;
+			if (text[0] == ' ' && text[1] >= '0' && text[1] <= '9')
+				fputc(*text++, file);
+		}
+	}
+	fputs(text, file);
+}
+
+char *words_verdict(const struct scenario *scenario, const struct verdict *verdict)
+{
+	char *text;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+
+	ALWAYS_GETS(file != NULL);
+	if (verdict->node != UINT32_MAX && strncmp(verdict->came, "node ", 5) != 0) {
+		fputs("node ", file);
+		put_node(scenario, verdict->node, NAMES_INSTEAD, file);
+		fputs(verdict->rule == RULE_I3 ? " is " : ": ", file);
+	}
+	put_named(scenario, verdict->came, file);
+	fclose(file);
+	if (verdict->hazard && strstr(text, " (hazard H")) /* the page has words of its own for that */
+		*strstr(text, " (hazard H") = 0;
+	return text;
+}
+
+const char *words_broken(uint32_t rule)
+{
+	switch (rule) {
+	case RULE_I1:
+		return "Two parts can have quorum at the same time";
+	case RULE_I2:
+		return "Members of one partition can disagree about quorum";
+	case RULE_I3:
+		return "A tie breaker can give quorum to one side while the other side has the votes for it, too";
+	case RULE_I7:
+		return "A majority can stay without quorum";
+	default:
+		return "Corosync can contradict its manual";
+	}
+}
+
+char *words_how_far(const struct ways *ways)
+{
+	const struct exploration *exploration = &ways->exploration;
+	bool all = ways->all_events;
+	const char *tried = all ? "" : " that were tried (not all there are)";
+
+	if (exploration->exhausted)
+		return words_format("in %s of failures and recoveries%s", all ? "any sequence" : "the sequences",
+				    tried);
+	if (exploration->depth_done == 0)
+		return NULL;
+	if (exploration->depth_done == 1)
+		return words_format("by %s%s", all ? "any single failure" : "the single failures", tried);
+	return words_format("in %s of up to %u failures and recoveries%s", all ? "any sequence" : "the sequences",
+			    exploration->depth_done, tried);
+}
+
+char *words_came(const struct scenario *scenario, const struct way *way)
+{
+	uint32_t *members;
+	char *text, *group;
+	size_t size;
+	FILE *file;
+
+	if (way->rule != RULE_I1)
+		return words_verdict(scenario, &way->verdict);
+	members = allocate(scenario->node_count, sizeof *members);
+	file = open_memstream(&text, &size);
+	ALWAYS_GETS(file != NULL);
+	for (uint32_t side = 1;; side++) {
+		uint32_t count = members_of(scenario, way, side, members);
+
+		if (count == 0)
+			break;
+		group = words_nodes(scenario, members, count);
+		fprintf(file, "%s%s %s quorate", side > 1 ? ", and " : "", group, count == 1 ? "is" : "are");
+		free(group);
+	}
+	fclose(file);
+	free(members);
+	return text;
+}
+
+/* Does it come while the quorum device's server does not answer? */
+static bool is_unserved(const struct page *page, const struct way *way)
+{
+	for (uint32_t i = 0; i < page->unserved.ways.count; i++)
+		if (&page->unserved.ways.ways[i] == way)
+			return true;
+	return false;
+}
+
+char *words_back(const struct page *page, const struct way *way)
+{
+	char *node, *text;
+
+	switch (way->back) {
+	case BACK_TIME:
+		return words_format("quorum is back after a minute");
+	case BACK_HEAL:
+		return words_format("quorum is back when the network heals");
+	case BACK_START_ONE:
+		return words_format(count_nodes(way) == 1
+					    ? "quorum is back when the node starts again"
+					    : "quorum is back when any one of these nodes starts again");
+	case BACK_START_SOME:
+		node = words_one_node(page->scenario, way->back_node);
+		text = words_format("quorum is back when node %s starts again; not with any other alone", node);
+		free(node);
+		return text;
+	case BACK_START_ALL:
+		return words_format("quorum is back when all of these nodes have started again");
+	case BACK_BOTH:
+		return words_format("quorum is back when the network is whole and all nodes have started again");
+	default:
+		return words_format(
+			"STAYS WITHOUT QUORUM with the network whole and all nodes started again, until %san "
+			"administrator acts",
+			is_unserved(page, way) ? "the quorum device votes again or " : "");
+	}
+}
+
+char *words_depth(const struct exploration *exploration)
+{
+	bool part = exploration->cut || exploration->stopped;
+
+	if (exploration->exhausted)
+		return words_format("all, of any length");
+	if (part && exploration->depth_done == 0)
+		return words_format("part of those of one event");
+	if (part)
+		return words_format("all of up to %u event%s, and part of those of %u", exploration->depth_done,
+				    exploration->depth_done == 1 ? "" : "s", exploration->depth_done + 1);
+	return words_format("all of up to %u events", exploration->depth_done);
+}

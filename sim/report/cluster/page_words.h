@@ -1,0 +1,44 @@
+/*
+ * Small pieces of text that the page and the comparison share. What is returned is
+ * the caller's to free().
+ */
+#ifndef SIM_REPORT_CLUSTER_PAGE_WORDS_H
+#define SIM_REPORT_CLUSTER_PAGE_WORDS_H
+
+#include <stdio.h>
+
+#include "sim/report/cluster/page.h"
+
+char *words_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* "2.2 s", "4 to 12 s" */
+char *words_seconds(uint64_t least_ns, uint64_t most_ns);
+/* What people call it: "alpha" */
+char *words_one_node(const struct scenario *scenario, uint32_t node);
+/* "alpha beta", "1-16" */
+char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32_t count);
+/* "nodes alpha beta" */
+char *words_nodes(const struct scenario *scenario, const uint32_t *nodes, uint32_t count);
+/* "any 2 of 5", "none", "all but one" */
+char *words_survived(uint32_t count, uint32_t node_count);
+/* "3 | 2" */
+char *words_parts(const struct survive_split *split);
+/* Who goes on: "the 3", "nobody", ... */
+char *words_who(const struct page *page, const struct survive_split *split);
+/* The same for several splits that are of one kind. */
+char *words_who_of_range(const struct survive_split *split);
+bool words_same_kind(const struct survive_split *a, const struct survive_split *b);
+/* "; whichever nodes they are; ..." */
+char *words_also(const struct way *way);
+/* What a breach is: who is quorate, or the judge's words, with names for ids. */
+char *words_came(const struct scenario *scenario, const struct way *way);
+char *words_verdict(const struct scenario *scenario, const struct verdict *verdict);
+/* What a broken rule means to who runs the cluster. */
+const char *words_broken(uint32_t rule);
+/* "in any sequence of up to 3 failures and recoveries"; NULL: not even all single ones were tried. */
+char *words_how_far(const struct ways *ways);
+/* How quorum comes back. */
+char *words_back(const struct page *page, const struct way *way);
+/* "all of up to 3 events" */
+char *words_depth(const struct exploration *exploration);
+
+#endif

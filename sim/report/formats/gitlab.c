@@ -1,0 +1,111 @@
+/* GitLab's code quality report. GitLab shows one issue of those with the same fingerprint, and calls an issue new that had none before. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/report/formats/notes.h"
+#include "sim/report/formats/report.h"
+#include "sim/report/formats/repository.h"
+#include "sim/base/text_set.h"
+#include "sim/base/json_text.h"
+#include "sim/base/printable.h"
+#include "sim/judge/named_verdicts.h"
+#include "sim/report/words/observations.h"
+#include "sim/report/words/verdicts.h"
+#include "sim/base/xxhash.h"
+
+static void put_description(struct json *json, const char *title, const char *round, const struct report_note *note)
+{
+	struct verdict_words words = verdict_words(note->run->scenario, note->verdict);
+	char text[4096], label[NOTE_LABEL_MAX], *shown;
+	const char *colon = *note_label(note->verdict, label) ? ": " : "";
+
+	if (words.expected[0])
+		snprintf(text, sizeof text, "%s%s%s: %s%sexpected %s; got %s%s%s", title, *round ? ", " : "", round,
+			 label, colon, words.expected, words.came, words.why[0] ? "; why: " : "", words.why);
+	else
+		snprintf(text, sizeof text, "%s%s%s: %s%s%s%s%s", title, *round ? ", " : "", round, label, colon,
+			 words.came, words.why[0] ? "; " : "", words.why);
+	shown = printable_lines_copy(text);
+	json_text(json, "description", shown);
+	free(shown);
+	verdict_words_free(&words);
+}
+
+/* The same finding has the same in two pipelines, whatever words are around it. known: all that came before. */
+static void put_fingerprint(struct json *json, struct texts *known, const char *path, const char *title,
+			    const char *round, const struct verdict *verdict)
+{
+	char *text = NULL, fingerprint[33];
+	size_t size = 0;
+
+	for (uint32_t before = known->count, same = 0; known->count == before; same++) {
+		FILE *to = open_memstream(&text, &size);
+		XXH128_hash_t hash;
+
+		ALWAYS_GETS(to != NULL);
+		fprintf(to, "%s:%u:%u: %s: expected %s; came %s%s", path, verdict->at.line, verdict->at.column, title,
+			verdict->expected, verdict->came, round);
+		if (same)
+			fprintf(to, " #%u", same);
+		ALWAYS_GETS(fclose(to) == 0);
+		hash = XXH3_128bits(text, size);
+		free(text);
+		snprintf(fingerprint, sizeof fingerprint, "%016llx%016llx", (unsigned long long)hash.high64,
+			 (unsigned long long)hash.low64);
+		texts_number(known, fingerprint, sizeof fingerprint);
+	}
+	json_text(json, "fingerprint", fingerprint);
+}
+
+static void put_issue(struct json *json, struct texts *known, const struct report_note *note)
+{
+	const struct verdict *verdict = note->verdict;
+	char title[512], *round = wording_round(note->run->scenario, verdict->step);
+	char *path = repository_path(note->run->scenario->path);
+
+	run_title(note->run->scenario, title, sizeof title);
+	json_open(json, NULL, '{');
+	put_description(json, title, round, note);
+	json_text(json, "check_name", verdict->kind == VERDICT_REMARK ? "remark" : verdict_id(note->run, verdict));
+	put_fingerprint(json, known, path, title, round, verdict);
+	json_text(json, "severity", note_fails(note) ? "major" : note->kind <= NOTE_WARNING ? "minor" : "info");
+	json_open(json, "location", '{');
+	json_text(json, "path", path);
+	json_open(json, "lines", '{');
+	json_number(json, "begin", verdict->at.line ? verdict->at.line : 1);
+	json_close(json, '}');
+	json_close(json, '}');
+	json_close(json, '}');
+	free(path);
+	free(round);
+}
+
+/* As a warning at the scenario's first line. */
+static void put_skipped_issue(struct json *json, struct texts *known, const struct skipped_run *skipped)
+{
+	const struct run_result run = {.scenario = skipped->scenario};
+	struct verdict verdict = {
+		.kind = VERDICT_REMARK, .rule = UINT32_MAX, .step = UINT32_MAX, .at = skipped->scenario->at};
+
+	snprintf(verdict.came, sizeof verdict.came, "not run: %s", skipped->reason);
+	put_issue(json, known, &(struct report_note){.run = &run, .verdict = &verdict, .kind = NOTE_WARNING});
+}
+
+void report_gitlab(FILE *file, const struct results *results)
+{
+	struct json json = {.to = file};
+	struct texts known = {0};
+	struct report_notes notes;
+
+	notes_collect(&notes, results);
+	json_open(&json, NULL, '[');
+	for (uint32_t i = 0; i < notes.count; i++)
+		put_issue(&json, &known, &notes.all[i]);
+	for (uint32_t i = 0; i < results->unrun_count && !results->mistaken; i++)
+		put_skipped_issue(&json, &known, &results->unrun[i]);
+	json_close(&json, ']');
+	fputc('\n', file);
+	texts_free(&known);
+	notes_free(&notes);
+}

@@ -1,0 +1,242 @@
+/*
+ * An observation is told in the middle of what a node does, so what came of it is
+ * asked for when the next observation comes, and of every node when a step ends.
+ */
+#include "sim/report/formats/history.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+
+static void append_history(struct history *history, const struct observation *at, const char *text, size_t size)
+{
+	history->events = doubled(history->events, history->count, sizeof *history->events);
+	history->events[history->count++] = (struct history_event){
+		.time_ns = at->time_ns,
+		.step = at->step,
+		.node = at->node,
+		.client = at->client,
+		.text = texts_number(&history->texts, text, size),
+	};
+}
+
+/* The words of the trace: what follows a line's head, up to its brace. NULL: the trace says nothing of it. */
+static char *words_of(struct history *history, const struct world_view *view, const struct observation *observation,
+		      size_t *size)
+{
+	struct trace *trace = &history->trace;
+	size_t skip;
+
+	trace->size = 0;
+	trace_observe(trace, view, observation);
+	if (trace->size == 0)
+		return NULL;
+	skip = trace->head_size + strlen(",");
+	*size = trace->size - skip - strlen("}\n");
+	return trace->text + skip;
+}
+
+/* ---- states of nodes ---- */
+
+/* A getinfo's words without those that are the same at all times, so that nodes in the same state share a text. */
+static void tell_state(struct history *history, const struct world_view *view, const struct observation *at,
+		       const struct vq_info *info)
+{
+	static const char before[] = "\"event\":\"state\",", first[] = "\"node_votes\"";
+	const struct vq_reply reply = {.error = VQ_OK, .info = *info};
+	struct observation told = {
+		.kind = OBSERVE_REPLY,
+		.node = at->node,
+		.client = UINT32_MAX,
+		.verb = VERB_GETINFO,
+		.number = VQ_OK,
+		.reply = &reply,
+	};
+	size_t size, skip;
+	char *words = words_of(history, view, &told, &size), *fields;
+
+	ALWAYS(words != NULL);
+	fields = memmem(words, size, first, strlen(first));
+	ALWAYS(fields != NULL && (size_t)(fields - words) >= strlen(before));
+	skip = (size_t)(fields - words) - strlen(before);
+	memcpy(words + skip, before, strlen(before));
+	append_history(history, at, words + skip, size - skip);
+}
+
+static void ask_state(struct history *history, const struct world_view *view, uint32_t node, uint64_t time_ns,
+		      uint32_t step)
+{
+	const struct observation at = {.time_ns = time_ns, .step = step, .node = node, .client = UINT32_MAX};
+	struct vq_info *last = &history->last[node];
+	struct vq_info info;
+
+	memset(&info, 0, sizeof info);
+	if (view->getinfo(view->world, node, 0, &info) != VQ_OK) {
+		last->node_id = 0;
+		return;
+	}
+	if (memcmp(&info, last, sizeof info) == 0)
+		return;
+	*last = info;
+	tell_state(history, view, &at, &info);
+}
+
+static void ask_states(struct history *history, const struct world_view *view, const struct observation *observation)
+{
+	if (history->touched != UINT32_MAX)
+		ask_state(history, view, history->touched, history->touched_ns, history->touched_step);
+	history->touched = observation->node;
+	history->touched_ns = observation->time_ns;
+	history->touched_step = observation->step;
+	if (observation->kind != OBSERVE_STEP_END && observation->kind != OBSERVE_RUN_END)
+		return;
+	for (uint32_t node = 0; node < history->scenario->node_count; node++)
+		ask_state(history, view, node, observation->time_ns, observation->step);
+}
+
+/* ---- who reaches whom ---- */
+
+/* Marks all that can be reached from a node, over others; false when not each of them reaches each directly. */
+static bool mark_group(const struct world_view *view, uint32_t node_count, uint32_t first, uint32_t *group,
+		       uint32_t *found)
+{
+	uint64_t pairs = 0, count = 1;
+
+	found[0] = first;
+	group[first] = first + 1;
+	for (uint64_t done = 0; done < count; done++)
+		for (uint32_t other = 0; other < node_count; other++) {
+			if (other == found[done] || !view->reaches(view->world, found[done], other))
+				continue;
+			pairs++;
+			if (group[other])
+				continue;
+			group[other] = first + 1;
+			found[count++] = other;
+		}
+	return pairs == count * (count - 1);
+}
+
+static void put_groups(FILE *to, const struct scenario *scenario, const struct world_view *view)
+{
+	uint32_t *group = allocate(scenario->node_count, sizeof *group);
+	uint32_t *found = allocate(scenario->node_count, sizeof *found);
+	bool whole = true;
+
+	fputs("\"event\":\"reach\",\"groups\":[", to);
+	for (uint32_t first = 0; first < scenario->node_count; first++) {
+		if (group[first])
+			continue;
+		whole = mark_group(view, scenario->node_count, first, group, found) && whole;
+		fprintf(to, "%s[%u", first ? "," : "", scenario->nodes[first].nodeid);
+		for (uint32_t other = first + 1; other < scenario->node_count; other++)
+			if (group[other] == first + 1)
+				fprintf(to, ",%u", scenario->nodes[other].nodeid);
+		fputc(']', to);
+	}
+	fprintf(to, "],\"whole\":%d", whole);
+	free(group);
+	free(found);
+}
+
+static void tell_reach(struct history *history, const struct world_view *view, const struct observation *observation)
+{
+	char *text = NULL;
+	size_t size = 0;
+	FILE *to = open_memstream(&text, &size);
+
+	ALWAYS_GETS(to != NULL);
+	put_groups(to, history->scenario, view);
+	ALWAYS_GETS(fclose(to) == 0);
+	append_history(history, observation, text, size);
+	free(text);
+}
+
+/* ---- all ---- */
+
+static bool is_message(const struct observation *observation)
+{
+	return observation->kind == OBSERVE_SENT || observation->kind == OBSERVE_DELIVERED ||
+	       observation->kind == OBSERVE_TIMER;
+}
+
+/* From the first that is left out on none of its kind is kept: there are no gaps. */
+static bool is_left_out(struct history *history, const struct observation *observation)
+{
+	if (is_message(observation)) {
+		if (history->messages_end_ns == UINT64_MAX && history->count >= HISTORY_WITH_MESSAGES_MAX)
+			history->messages_end_ns = observation->time_ns;
+		return history->messages_end_ns != UINT64_MAX;
+	}
+	if (history->end_ns == UINT64_MAX && history->count >= HISTORY_MAX)
+		history->end_ns = observation->time_ns;
+	return history->end_ns != UINT64_MAX;
+}
+
+static void history_observe(void *ctx, const struct world_view *view, const struct observation *observation)
+{
+	struct history *history = ctx;
+	const char *words;
+	size_t size;
+
+	if (is_left_out(history, observation))
+		return;
+	ask_states(history, view, observation);
+	if (observation->kind == OBSERVE_REACH) {
+		tell_reach(history, view, observation);
+		return;
+	}
+	words = words_of(history, view, observation, &size);
+	if (words)
+		append_history(history, observation, words, size);
+}
+
+static void *begin_history(const struct scenario *scenario, const void *settings)
+{
+	struct history *history = allocate(1, sizeof *history);
+
+	(void)settings;
+	history->scenario = scenario;
+	history->touched = UINT32_MAX;
+	history->messages_end_ns = history->end_ns = UINT64_MAX;
+	history->last = allocate(scenario->node_count + 1, sizeof *history->last);
+	trace_init(&history->trace, scenario, true, true, false);
+	return history;
+}
+
+bool history_is_whole(const struct history *history, char *what, size_t size)
+{
+	bool all = history->end_ns != UINT64_MAX;
+	uint64_t end_ns = all ? history->end_ns : history->messages_end_ns;
+
+	if (end_ns == UINT64_MAX)
+		return true;
+	snprintf(what, size, "so much happens in it that %s from %llu.%06llu s on %s left out",
+		 all ? "all" : "messages between nodes", (unsigned long long)(end_ns / 1000000000u),
+		 (unsigned long long)(end_ns % 1000000000u / 1000u), all ? "is" : "are");
+	return false;
+}
+
+static void *end_history(void *ctx)
+{
+	return ctx;
+}
+
+static void free_history(void *left)
+{
+	struct history *history = left;
+
+	free(history->events);
+	free(history->last);
+	texts_free(&history->texts);
+	trace_free(&history->trace);
+	free(history);
+}
+
+const struct watcher history_watcher = {.sees = SEES_MESSAGES,
+					.begin = begin_history,
+					.observe = history_observe,
+					.end = end_history,
+					.free = free_history};

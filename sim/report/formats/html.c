@@ -1,0 +1,345 @@
+/*
+ * The page is a template with one hole: all that is known goes into it as JSON. What
+ * happened in a run goes as columns of numbers, each the difference to the one before,
+ * repeats counted: no library is needed to read or write them, and the bytes are the
+ * same on every machine.
+ */
+#include "sim/report/formats/html.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "sim/base/ensure.h"
+#include "sim/report/formats/history.h"
+#include "sim/report/formats/report.h"
+#include "sim/base/text_file.h"
+#include "sim/base/json_text.h"
+#include "sim/base/printable.h"
+#include "sim/stage/recorded_run.h"
+#include "sim/report/words/verdicts.h"
+
+#define SOURCE_MAX (64u << 20)
+
+/* The template, from reports/html/src, as built by `make report-template`. */
+__asm__(".pushsection .rodata\n"
+	".global report_template\n"
+	".global report_template_end\n"
+	"report_template:\n"
+	".incbin \"reports/html/dist/report.html\"\n"
+	"report_template_end:\n"
+	".byte 0\n"
+	".popsection\n");
+extern const char report_template[], report_template_end[];
+
+static const char hole[] = "<!--votesim-data-->";
+
+/* ---- columns ---- */
+
+struct column {
+	unsigned char *bytes; /* owned */
+	size_t size, room;
+	uint64_t last, step; /* step: the difference that is being repeated */
+	uint64_t repeats;
+};
+
+static void put_varint(struct column *column, uint64_t number)
+{
+	if (column->size + 10 > column->room) {
+		column->room = 2 * column->room + 64;
+		column->bytes = realloc(column->bytes, column->room);
+		ALWAYS_GETS(column->bytes != NULL);
+	}
+	for (; number >= 128; number >>= 7)
+		column->bytes[column->size++] = (unsigned char)(number | 128);
+	column->bytes[column->size++] = (unsigned char)number;
+}
+
+/* A difference: its sign in the second bit, in the lowest whether a count of further repeats follows. */
+static void end_repeats(struct column *column)
+{
+	int64_t step = (int64_t)column->step;
+	uint64_t zigzag = step < 0 ? 2 * (uint64_t)-step - 1 : 2 * (uint64_t)step;
+
+	if (column->repeats == 0)
+		return;
+	put_varint(column, 2 * zigzag + (column->repeats > 1));
+	if (column->repeats > 1)
+		put_varint(column, column->repeats - 2);
+	column->repeats = 0;
+}
+
+static void column_add(struct column *column, uint64_t number)
+{
+	uint64_t step = number - column->last;
+
+	if (column->repeats && step != column->step)
+		end_repeats(column);
+	column->step = step;
+	column->last = number;
+	column->repeats++;
+}
+
+static void column_end(struct column *column, struct json *json, const char *name)
+{
+	end_repeats(column);
+	json_base64(json, name, column->bytes, column->size);
+	free(column->bytes);
+}
+
+/* ---- runs ---- */
+
+enum { COLUMN_TIME, COLUMN_STEP, COLUMN_NODE, COLUMN_CLIENT, COLUMN_TEXT, COLUMN_COUNT };
+
+static void put_events(struct json *json, const struct history *history, struct texts *texts)
+{
+	static const char *const names[] = {"t", "step", "node", "client", "text"};
+	struct column columns[COLUMN_COUNT] = {{0}};
+	uint32_t *numbers = allocate(history->texts.count + 1u, sizeof *numbers);
+	char left_out[HISTORY_WORDS];
+
+	for (uint32_t i = 0; i < history->texts.count; i++) {
+		size_t size;
+		const char *text = texts_get(&history->texts, i, &size);
+
+		numbers[i] = texts_number(texts, text, size);
+	}
+	for (uint64_t i = 0; i < history->count; i++) {
+		const struct history_event *event = &history->events[i];
+
+		column_add(&columns[COLUMN_TIME], event->time_ns);
+		column_add(&columns[COLUMN_STEP], event->step);
+		column_add(&columns[COLUMN_NODE], event->node + 1u); /* 0: none */
+		column_add(&columns[COLUMN_CLIENT], event->client + 1u);
+		column_add(&columns[COLUMN_TEXT], numbers[event->text]);
+	}
+	json_number(json, "count", history->count);
+	if (!history_is_whole(history, left_out, sizeof left_out))
+		json_text(json, "left_out", left_out);
+	for (uint32_t i = 0; i < COLUMN_COUNT; i++)
+		column_end(&columns[i], json, names[i]);
+	free(numbers);
+}
+
+static void put_scenario(struct json *json, const struct scenario *scenario)
+{
+	char number[STEP_NUMBER_MAX];
+
+	json_open(json, "nodes", '[');
+	for (uint32_t i = 0; i < scenario->node_count; i++)
+		json_number(json, NULL, scenario->nodes[i].nodeid);
+	json_close(json, ']');
+	json_open(json, "names", '['); /* by node; null: people know its id */
+	for (uint32_t i = 0; i < scenario->node_count; i++)
+		json_text(json, NULL, scenario->nodes[i].called);
+	json_close(json, ']');
+	json_open(json, "clients", '[');
+	for (uint32_t i = 0; i < scenario->client_count; i++) {
+		json_open(json, NULL, '{');
+		json_shown_text(json, "name", scenario->clients[i].name);
+		json_number(json, "node", scenario->clients[i].node);
+		if (scenario->clients[i].real)
+			json_bool(json, "real", true);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+	json_open(json, "steps", '[');
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		const struct step *step = &scenario->steps[i];
+
+		json_open(json, NULL, '{');
+		json_text(json, "verb", verb_name(step->verb));
+		json_shown_text(json, "name", step->name);
+		json_number(json, "line", step->at.line);
+		if (scenario->has_repeats)
+			json_text(json, "number", step_number(scenario, i, number));
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+static void put_histories(struct json *json, const struct results *results, struct texts *texts)
+{
+	json_open(json, "histories", '[');
+	for (uint32_t i = 0; i < results->count; i++) {
+		const struct history *history = run_left(&results->runs[i], &history_watcher);
+
+		ALWAYS(history != NULL);
+		json_open(json, NULL, '{');
+		put_scenario(json, results->runs[i].scenario);
+		put_events(json, history, texts);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+/* ---- all ---- */
+
+/* Ends of lines and tabs of other systems and editors: nothing that has to be seen. */
+static void make_plain(char *text)
+{
+	char *to = text;
+
+	for (const char *at = text; *at; at++)
+		if (at[0] != '\r' || at[1] != '\n')
+			*to++ = *at == '\t' ? ' ' : *at;
+	*to = 0;
+}
+
+/* Each file once, as it stands on disk; null: it cannot be read again, as standard input cannot. */
+static void put_sources(struct json *json, const struct results *results)
+{
+	const char *last = NULL;
+
+	json_open(json, "sources", '{');
+	for (uint32_t i = 0; i < results->count; i++) {
+		const char *path = results->runs[i].scenario->path, *why;
+		char *text = NULL, *shown;
+		size_t size;
+
+		if (last && strcmp(last, path) == 0)
+			continue;
+		last = path;
+		if (is_recorded_run(path))
+			text = recorded_run_scenario(path, &size);
+		else if (strcmp(path, "-") != 0)
+			text = file_read(path, SOURCE_MAX, true, &size, &why);
+		if (text)
+			make_plain(text);
+		shown = printable_copy(path);
+		json_shown_text(json, shown, text);
+		free(shown);
+		free(text);
+	}
+	json_close(json, '}');
+}
+
+/* The bytes of a row of "\u00NN", which is how a trace writes what is not ASCII; at: behind the last one. */
+static void put_bytes(FILE *to, const char **at, const char *end)
+{
+	char bytes[TRACE_TEXT_MAX + 1], *shown;
+	size_t count = 0;
+	unsigned byte;
+
+	while (end - *at >= 6 && memcmp(*at, "\\u00", 4) == 0 && count < TRACE_TEXT_MAX &&
+	       sscanf(*at + 4, "%2x", &byte) == 1) {
+		bytes[count++] = (char)byte;
+		*at += 6;
+	}
+	ALWAYS(count > 0);
+	bytes[count] = 0;
+	shown = printable_copy(bytes);
+	for (const char *c = shown; *c; c++) {
+		if (*c == '\\')
+			fputc('\\', to);
+		fputc(*c, to);
+	}
+	free(shown);
+}
+
+/* The words of a trace line, as people may see them. */
+static void put_words(FILE *to, const char *text, size_t size)
+{
+	const char *end = text + size;
+
+	while (text < end) {
+		if (*text == '\\' && text + 1 < end && text[1] == 'u') {
+			put_bytes(to, &text, end);
+			continue;
+		}
+		if (*text == '\\' && text + 1 < end)
+			fputc(*text++, to);
+		fputc(*text++, to);
+	}
+}
+
+static void put_texts(struct json *json, const struct texts *texts)
+{
+	json_open(json, "texts", '[');
+	for (uint32_t i = 0; i < texts->count; i++) {
+		size_t size;
+		const char *text = texts_get(texts, i, &size);
+
+		fputs(i ? ",\n{" : "\n{", json->to);
+		put_words(json->to, text, size);
+		fputc('}', json->to);
+	}
+	json_close(json, ']');
+}
+
+/* By run: how to see it at a terminal. */
+static void put_commands(struct json *json, const struct results *results)
+{
+	json_open(json, "commands", '[');
+	for (uint32_t i = 0; i < results->count; i++) {
+		size_t size = 0;
+		char *command = NULL;
+		FILE *to = open_memstream(&command, &size);
+
+		ALWAYS_GETS(to != NULL);
+		put_run_command(to, &results->runs[i]);
+		ALWAYS_GETS(fclose(to) == 0);
+		json_text(json, NULL, command);
+		free(command);
+	}
+	json_close(json, ']');
+}
+
+static void put_data(FILE *to, const struct results *results)
+{
+	struct json json = {.to = to};
+	struct texts texts = {0};
+
+	fputs("{\"results\":", to);
+	put_results(&json, results, json_shown_text);
+	json.comma = true;
+	put_commands(&json, results);
+	put_sources(&json, results);
+	put_histories(&json, results, &texts);
+	put_texts(&json, &texts);
+	fputc('}', to);
+	texts_free(&texts);
+}
+
+/* In a script element nothing may look like its end, or like a comment. */
+static void put_harmless(FILE *file, const char *text, size_t size)
+{
+	const char *end = text + size;
+
+	while (text < end) {
+		const char *next = memchr(text, '<', (size_t)(end - text));
+
+		fwrite(text, 1, (size_t)((next ? next : end) - text), file);
+		if (!next)
+			return;
+		fputs("\\u003c", file);
+		text = next + 1;
+	}
+}
+
+void page_fill(FILE *file, const char *template, const char *end, const char *data, size_t size)
+{
+	const char *at = memmem(template, (size_t)(end - template), hole, strlen(hole));
+
+	ALWAYS(at != NULL);
+	fwrite(template, 1, (size_t)(at - template), file);
+	fputs("<script type=\"application/json\" id=\"votesim-data\">", file);
+	put_harmless(file, data, size);
+	fputs("</script>", file);
+	at += strlen(hole);
+	fwrite(at, 1, (size_t)(end - at), file);
+}
+
+void page_write(FILE *file, const struct results *results)
+{
+	size_t size = 0;
+	char *data = NULL;
+	FILE *to = open_memstream(&data, &size);
+
+	ALWAYS_GETS(to != NULL);
+	put_data(to, results);
+	ALWAYS_GETS(fclose(to) == 0);
+	page_fill(file, report_template, report_template_end, data, size);
+	free(data);
+}

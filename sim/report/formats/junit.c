@@ -1,0 +1,272 @@
+/*
+ * The form that Jenkins, GitLab and GitHub's actions read. No times: the same
+ * bytes for the same runs.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/report/formats/notes.h"
+#include "sim/report/formats/report.h"
+#include "sim/report/formats/repository.h"
+#include "sim/base/printable.h"
+#include "sim/judge/named_verdicts.h"
+#include "sim/report/words/observations.h"
+#include "sim/report/words/verdicts.h"
+
+static void put_xml(FILE *file, char c)
+{
+	switch (c) {
+	case '<':
+		fputs("&lt;", file);
+		break;
+	case '>':
+		fputs("&gt;", file);
+		break;
+	case '&':
+		fputs("&amp;", file);
+		break;
+	case '"':
+		fputs("&quot;", file);
+		break;
+	case '\n':
+		fputs("&#10;", file);
+		break;
+	default:
+		fputc(c, file);
+	}
+}
+
+/* Of one line or, as a verdict has them, of several. */
+static void put_shown(FILE *file, char *shown)
+{
+	for (const char *at = shown; *at; at++) {
+		if (*at == '#' && at[1] == '#') /* see sim/base/log_guard.h */
+			fputs("&#35;", file);
+		else
+			put_xml(file, *at);
+	}
+	free(shown);
+}
+
+static void put_text(FILE *file, const char *text)
+{
+	put_shown(file, printable_copy(text));
+}
+
+static void put_lines(FILE *file, const char *text)
+{
+	put_shown(file, printable_lines_copy(text));
+}
+
+static void put_where(FILE *file, const struct run_result *result, const struct verdict *verdict)
+{
+	put_text(file, result->scenario->path);
+	if (verdict->at.line)
+		fprintf(file, ":%u:%u", verdict->at.line, verdict->at.column);
+	fputs(": ", file);
+}
+
+/* What ids and line do not say: who is meant, and in which round it happened. */
+static void put_more(FILE *file, const struct run_result *result, const struct verdict *verdict, bool line)
+{
+	char *names = who_is_who(result->scenario, verdict), *round = wording_round(result->scenario, verdict->step);
+
+	if (*names)
+		fprintf(file, line ? " (%s)" : "&#10;%s", names);
+	if (*round)
+		fputs(line ? ", " : "&#10;", file);
+	put_shown(file, round);
+	free(names);
+}
+
+static void put_failure(FILE *file, const struct run_result *result, const struct verdict *verdict)
+{
+	char label[NOTE_LABEL_MAX];
+
+	put_where(file, result, verdict);
+	if (*note_label(verdict, label))
+		fprintf(file, "%s: ", label);
+	if (verdict->expected[0]) {
+		fputs("expected: ", file);
+		put_lines(file, verdict->expected);
+		fputs("&#10;got: ", file);
+	}
+	put_lines(file, verdict->came);
+	if (verdict->why[0]) {
+		fputs("&#10;why: ", file);
+		put_lines(file, verdict->why);
+	}
+	put_more(file, result, verdict, false);
+}
+
+static void put_failures_head(FILE *file, const char *type, const struct run_result *result,
+			      const struct verdict *first, bool is_end)
+{
+	fputs("      <failure type=\"", file);
+	put_text(file, type);
+	fputs("\" message=\"", file);
+	put_where(file, result, first);
+	put_lines(file, first->expected[0] && !first->warning && !is_end ? first->expected : first->came);
+	put_more(file, result, first, true);
+	if (result->failures > 1)
+		fprintf(file, " (and %u more)", result->failures - 1);
+	fputs("\">", file);
+}
+
+/* Readers show one element of a run, or its text alone: it has all failures, the first of them in its attributes, too. */
+static void put_failures(FILE *file, const struct run_result *result)
+{
+	const struct verdict end = result->stuck ? verdict_of_end(result) : (struct verdict){0};
+	const struct verdict *first = NULL;
+	uint32_t told = result->stuck != NULL;
+
+	if (!result->failures)
+		return;
+	for (uint32_t i = 0; !first && i < result->verdict_count; i++)
+		if (verdict_fails(&result->verdicts[i]))
+			first = &result->verdicts[i];
+	put_failures_head(file, first ? verdict_id(result, first) : run_end_id(result), result, first ? first : &end,
+			  !first && (result->interrupted || result->not_executed));
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		if (!verdict_fails(&result->verdicts[i]))
+			continue;
+		if (&result->verdicts[i] != first)
+			fputs("&#10;&#10;", file);
+		put_failure(file, result, &result->verdicts[i]);
+		told++;
+	}
+	if (result->failures > told)
+		fprintf(file, "&#10;&#10;and %u more", result->failures - told);
+	if (result->stuck) {
+		fputs(first ? "&#10;&#10;" : "", file);
+		put_failure(file, result, &end);
+	}
+	fputs("</failure>\n", file);
+}
+
+/* What is no failure, and worth a line. */
+static void put_note(FILE *file, const struct run_result *result, const struct verdict *verdict)
+{
+	char label[NOTE_LABEL_MAX];
+
+	if (!verdict_fails(verdict) && *note_label(verdict, label))
+		fprintf(file, "&#10;%s ", label);
+	else if (verdict->kind == VERDICT_FINDING)
+		fprintf(file, "&#10;finding %s ", check_rules[verdict->rule].id);
+	else if (verdict->kind == VERDICT_REMARK || verdict->kind == VERDICT_UNHEARD)
+		fputs("&#10;remark ", file);
+	else if (verdict->kind == VERDICT_INERT || verdict->kind == VERDICT_VACUOUS)
+		fputs(verdict->kind == VERDICT_INERT ? "&#10;no effect " : "&#10;no expectation ", file);
+	else
+		return;
+	put_where(file, result, verdict);
+	put_lines(file, verdict->came);
+	put_more(file, result, verdict, true);
+	if (verdict->kind == VERDICT_WARNING && verdict->why[0]) {
+		fputs("; ", file);
+		put_lines(file, verdict->why);
+	}
+}
+
+/* For readers a class is a package, a dot and a name: the file's ending goes, and no other dot stays. */
+static void put_class(FILE *file, const char *path)
+{
+	char *class = strdup(path), *ending;
+
+	ALWAYS_GETS(class != NULL);
+	ending = strrchr(class, '.');
+	if (ending && ending > class && ending[-1] != '/' && !strchr(ending, '/'))
+		*ending = 0;
+	for (char *at = class; *at; at++)
+		if (*at == '.')
+			*at = '_';
+	put_text(file, class);
+	free(class);
+}
+
+static void put_case_head(FILE *file, const struct scenario *scenario)
+{
+	char title[512], *path = repository_path(scenario->path);
+
+	run_title(scenario, title, sizeof title);
+	fputs("    <testcase classname=\"", file);
+	put_class(file, path);
+	fputs("\" name=\"", file);
+	put_text(file, title);
+	fputs("\" file=\"", file);
+	put_text(file, path);
+	fputs("\">\n", file);
+	free(path);
+}
+
+static void put_case(FILE *file, const struct run_result *result)
+{
+	put_case_head(file, result->scenario);
+	put_failures(file, result);
+	fprintf(file, "      <system-out>trace %s", result->hash);
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		put_note(file, result, &result->verdicts[i]);
+	if (result->limits) {
+		fputs("&#10;note: ", file);
+		put_text(file, result->limits);
+	}
+	fputs("</system-out>\n    </testcase>\n", file);
+}
+
+static void put_suite_head(FILE *file, const char *path, uint32_t tests, uint32_t failed, uint32_t skipped)
+{
+	fputs("  <testsuite name=\"", file);
+	put_text(file, path);
+	fprintf(file, "\" tests=\"%u\" failures=\"%u\" errors=\"0\" skipped=\"%u\">\n", tests, failed, skipped);
+}
+
+/* The runs of one file, from `first` on; returns the first of the next. */
+static uint32_t put_suite(FILE *file, const struct results *results, uint32_t first)
+{
+	const char *path = results->runs[first].scenario->path;
+	struct tally_of_runs tally = {0};
+	uint32_t end = first;
+
+	while (end < results->count && strcmp(results->runs[end].scenario->path, path) == 0)
+		results_count(&tally, &results->runs[end++]);
+	put_suite_head(file, path, tally.runs, tally.failed, 0);
+	for (uint32_t i = first; i < end; i++)
+		put_case(file, &results->runs[i]);
+	fputs("  </testsuite>\n", file);
+	return end;
+}
+
+/* The same of those that were not run. */
+static uint32_t put_unrun(FILE *file, const struct results *results, uint32_t first)
+{
+	const char *path = results->unrun[first].scenario->path;
+	uint32_t end = first;
+
+	while (end < results->unrun_count && strcmp(results->unrun[end].scenario->path, path) == 0)
+		end++;
+	put_suite_head(file, path, end - first, 0, end - first);
+	for (uint32_t i = first; i < end; i++) {
+		put_case_head(file, results->unrun[i].scenario);
+		fputs("      <skipped message=\"not run: ", file);
+		put_text(file, results->unrun[i].reason);
+		fputs("\"/>\n    </testcase>\n", file);
+	}
+	fputs("  </testsuite>\n", file);
+	return end;
+}
+
+void report_junit(FILE *file, const struct results *results)
+{
+	const struct tally_of_runs tally = results_count_all(results);
+
+	fprintf(file,
+		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"votesim\" tests=\"%u\" "
+		"failures=\"%u\">\n",
+		tally.runs + results->unrun_count, tally.failed);
+	for (uint32_t i = 0; i < results->count;)
+		i = put_suite(file, results, i);
+	for (uint32_t i = 0; i < results->unrun_count;)
+		i = put_unrun(file, results, i);
+	fputs("</testsuites>\n", file);
+}

@@ -1,0 +1,327 @@
+/*
+ * What stands on a job's page: what held, by theme, and each failure with where it is.
+ * GitHub shows nothing of a summary above a megabyte: each part is put together in memory,
+ * the worst first, and stands there if there is room; what has none is counted.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/report/formats/notes.h"
+#include "sim/report/formats/report.h"
+#include "sim/base/printable.h"
+#include "sim/judge/named_verdicts.h"
+#include "sim/report/words/observations.h"
+#include "sim/report/words/verdicts.h"
+
+#define PAGE_BYTES 900000u /* of 1,048,576, which the summary may share with others of its step */
+#define THEMES_SHOWN 100u
+#define RUNS_SHOWN 50u
+#define FAILURES_SHOWN 20u /* of a run */
+#define REMARKS_SHOWN 50u
+#define SKIPPED_SHOWN 20u
+
+/* Text in a table or a heading: nothing in it is markup, or becomes a link. */
+static void put_plain(FILE *file, const char *text)
+{
+	char *shown = printable_copy(text);
+
+	for (const char *at = shown; *at; at++) {
+		bool address = strncmp(at, "://", 3) == 0 || (at - shown >= 3 && strncmp(at - 3, "www.", 4) == 0);
+
+		if (address || strchr("\\`*_{}[]<>()#+-!|~&", *at))
+			fputc('\\', file);
+		fputc(*at, file);
+	}
+	free(shown);
+}
+
+/* Every line of it as code, indented. */
+static void put_code(FILE *file, const char *label, const char *text)
+{
+	char *shown = printable_lines_copy(text);
+
+	fprintf(file, "      %-9s ", label);
+	for (const char *at = shown; *at; at++) {
+		fputc(*at, file);
+		if (*at == '\n')
+			fputs("                ", file);
+	}
+	fputc('\n', file);
+	free(shown);
+}
+
+struct theme {
+	char name[256];
+	struct tally_of_runs tally;
+};
+
+static int by_name(const void *a, const void *b)
+{
+	return strcmp(((const struct theme *)a)->name, ((const struct theme *)b)->name);
+}
+
+static int by_failures(const void *a, const void *b)
+{
+	const bool left = ((const struct theme *)a)->tally.failed > 0,
+		   right = ((const struct theme *)b)->tally.failed > 0;
+
+	return left != right ? right - left : by_name(a, b);
+}
+
+static void add_tally(struct tally_of_runs *sum, const struct tally_of_runs *tally)
+{
+	sum->runs += tally->runs;
+	sum->failed += tally->failed;
+	sum->with_hazard += tally->with_hazard;
+	sum->with_finding += tally->with_finding;
+	sum->vacuous += tally->vacuous;
+	sum->callbacks += tally->callbacks;
+}
+
+static void put_tally(FILE *file, const struct tally_of_runs *tally)
+{
+	fprintf(file, " | %u | %u | %u | %u | %u | %llu |\n", tally->runs, tally->failed, tally->with_hazard,
+		tally->with_finding, tally->vacuous, (unsigned long long)tally->callbacks);
+}
+
+/* Each theme once; returns how many there are. */
+static uint32_t count_themes(const struct results *results, struct theme *themes)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < results->count; i++) {
+		results_theme(results->runs[i].scenario, themes[i].name, sizeof themes[i].name);
+		results_count(&themes[i].tally, &results->runs[i]);
+	}
+	if (results->count)
+		qsort(themes, results->count, sizeof *themes, by_name);
+	for (uint32_t i = 0; i < results->count; i++) {
+		if (count && strcmp(themes[count - 1].name, themes[i].name) == 0)
+			add_tally(&themes[count - 1].tally, &themes[i].tally);
+		else
+			themes[count++] = themes[i];
+	}
+	if (count > THEMES_SHOWN)
+		qsort(themes, count, sizeof *themes, by_failures);
+	return count;
+}
+
+static void put_themes(FILE *file, const struct results *results)
+{
+	struct theme *themes = allocate(results->count, sizeof *themes);
+	struct tally_of_runs rest = {0};
+	uint32_t count = count_themes(results, themes);
+
+	fputs("| theme | runs | failed | hazard | finding | expects nothing | callbacks judged |\n"
+	      "| --- | ---: | ---: | ---: | ---: | ---: | ---: |\n",
+	      file);
+	for (uint32_t i = 0; i < count; i++) {
+		if (i >= THEMES_SHOWN) {
+			add_tally(&rest, &themes[i].tally);
+			continue;
+		}
+		fputs("| ", file);
+		put_plain(file, *themes[i].name ? themes[i].name : "(no folder)");
+		put_tally(file, &themes[i].tally);
+	}
+	if (count > THEMES_SHOWN) {
+		fprintf(file, "| and %u more", count - THEMES_SHOWN);
+		put_tally(file, &rest);
+	}
+	free(themes);
+}
+
+static void put_place(FILE *file, const struct scenario *scenario, const struct verdict *verdict)
+{
+	char *place = NULL;
+	size_t size = 0;
+	FILE *to;
+
+	if (verdict->step >= scenario->step_count)
+		return;
+	to = open_memstream(&place, &size);
+	ALWAYS_GETS(to != NULL);
+	wording_place(scenario, verdict->step, to);
+	ALWAYS_GETS(fclose(to) == 0);
+	fputs(", ", file);
+	put_plain(file, place);
+	free(place);
+}
+
+static void put_failure(FILE *file, const struct run_result *result, const struct verdict *verdict)
+{
+	const struct scenario *scenario = result->scenario;
+	struct verdict_words words = verdict_words(scenario, verdict);
+	char label[NOTE_LABEL_MAX];
+
+	fputs("\n- ", file);
+	put_plain(file, scenario->path);
+	if (verdict->at.line)
+		fprintf(file, ":%u:%u", verdict->at.line, verdict->at.column);
+	put_place(file, scenario, verdict);
+	if (*note_label(verdict, label))
+		fprintf(file, ", %s", label);
+	if (verdict->rule < check_rule_count)
+		fprintf(file, ", rule %s: %s", verdict_id(result, verdict), check_rules[verdict->rule].says);
+	fputs("\n\n", file);
+	if (words.expected[0])
+		put_code(file, "expected", words.expected);
+	put_code(file, result->mistaken ? "mistake" : "got", words.came);
+	if (words.why[0])
+		put_code(file, "why", words.why);
+	verdict_words_free(&words);
+}
+
+static void put_run(FILE *file, const struct run_result *result)
+{
+	char title[512];
+	uint32_t told = 0;
+
+	run_title(result->scenario, title, sizeof title);
+	fputs("\n### ", file);
+	put_plain(file, title);
+	fputc('\n', file);
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (verdict_fails(&result->verdicts[i]) && ++told <= FAILURES_SHOWN)
+			put_failure(file, result, &result->verdicts[i]);
+	if (told > FAILURES_SHOWN)
+		fprintf(file, "\n- and %u more\n", result->failures - (result->stuck != NULL) - FAILURES_SHOWN);
+	if (result->stuck) {
+		fprintf(file, "\n- %s\n\n", run_end_expected(result));
+		put_code(file, "got", result->stuck);
+	}
+}
+
+static void put_remark_line(FILE *file, const struct run_result *result, const struct verdict *verdict)
+{
+	struct verdict_words words = verdict_words(result->scenario, verdict);
+	char label[NOTE_LABEL_MAX];
+
+	fputs("- ", file);
+	put_plain(file, result->scenario->path);
+	fprintf(file, ":%u:%u: ", verdict->at.line, verdict->at.column);
+	if (*note_label(verdict, label))
+		fprintf(file, "%s: ", label);
+	put_plain(file, words.came);
+	if (verdict->kind == VERDICT_WARNING && words.why[0]) {
+		fputs("; ", file);
+		put_plain(file, words.why);
+	}
+	fputc('\n', file);
+	verdict_words_free(&words);
+}
+
+/* A run that failed, or, with a verdict, a remark. False: there is no room. */
+static bool put_part(FILE *file, size_t *room, const struct run_result *result, const struct verdict *verdict)
+{
+	char *text = NULL;
+	size_t size = 0;
+	FILE *part = open_memstream(&text, &size);
+	bool fits;
+
+	ALWAYS_GETS(part != NULL);
+	if (verdict)
+		put_remark_line(part, result, verdict);
+	else
+		put_run(part, result);
+	ALWAYS_GETS(fclose(part) == 0);
+	fits = size <= *room;
+	if (fits) {
+		fwrite(text, 1, size, file);
+		*room -= size;
+	}
+	free(text);
+	return fits;
+}
+
+static void put_failed_runs(FILE *file, size_t *room, const struct results *results)
+{
+	uint32_t failed = 0, shown = 0;
+
+	for (enum note_kind kind = 0; kind <= NOTE_KINDS; kind++)
+		for (uint32_t i = 0; i < results->count; i++) {
+			const struct run_result *run = &results->runs[i];
+
+			if (run->failures && worst_note(run) == kind && failed++ == shown && shown < RUNS_SHOWN)
+				shown += put_part(file, room, run, NULL);
+		}
+	if (failed > shown)
+		fprintf(file, "\nand %u more\n", failed - shown);
+}
+
+static void put_notes(FILE *file, size_t *room, const struct results *results, enum note_kind kind,
+		      const char *heading)
+{
+	uint32_t there = 0, shown = 0;
+
+	for (uint32_t i = 0; i < results->count; i++)
+		for (uint32_t k = 0; k < results->runs[i].verdict_count; k++) {
+			const struct verdict *verdict = &results->runs[i].verdicts[k];
+
+			if (note_kind_of(verdict) != kind)
+				continue;
+			if (!there)
+				fprintf(file, "\n### %s\n\n", heading);
+			if (there++ == shown && shown < REMARKS_SHOWN)
+				shown += put_part(file, room, &results->runs[i], verdict);
+		}
+	if (there > shown)
+		fprintf(file, "- and %u more\n", there - shown);
+}
+
+static void put_skipped(FILE *file, const struct results *results)
+{
+	fputs("\n### Not run\n\n", file);
+	for (uint32_t i = 0; i < results->unrun_count && i < SKIPPED_SHOWN; i++) {
+		char title[512];
+
+		run_title(results->unrun[i].scenario, title, sizeof title);
+		fputs("- ", file);
+		put_plain(file, title);
+		fputs(": ", file);
+		put_plain(file, results->unrun[i].reason);
+		fputc('\n', file);
+	}
+	if (results->unrun_count > SKIPPED_SHOWN)
+		fprintf(file, "- and %u more\n", results->unrun_count - SKIPPED_SHOWN);
+}
+
+static void put_headline(FILE *file, const struct results *results)
+{
+	const struct tally_of_runs tally = results_count_all(results);
+
+	if (tally.failed)
+		fprintf(file, "## votesim: %u of %u runs failed", tally.failed, tally.runs);
+	else if (tally.runs)
+		fprintf(file, "## votesim: all %u runs held", tally.runs);
+	else
+		fputs("## votesim: nothing was run", file);
+	if (tally.with_hazard)
+		fprintf(file, "; %u with a hazard", tally.with_hazard);
+	if (tally.with_warning)
+		fprintf(file, "; %u with a warning", tally.with_warning);
+	if (results->unrun_count)
+		fprintf(file, "; %u not run", results->unrun_count);
+	fputs("\n\n", file);
+}
+
+void report_markdown(FILE *file, const struct results *results)
+{
+	size_t room = PAGE_BYTES;
+
+	if (results->mistaken) {
+		fprintf(file, "## votesim: nothing was run, there %s in %u of %u files\n",
+			results->count == 1 ? "is a mistake" : "are mistakes", results->count, results->files);
+	} else {
+		put_headline(file, results);
+		put_themes(file, results);
+	}
+	put_failed_runs(file, &room, results);
+	if (results->unrun_count && !results->mistaken)
+		put_skipped(file, results);
+	put_notes(file, &room, results, NOTE_HAZARD, "Hazards");
+	put_notes(file, &room, results, NOTE_WARNING, "Warnings");
+	put_notes(file, &room, results, NOTE_WITHOUT_EFFECT, "Steps that changed nothing");
+	put_notes(file, &room, results, NOTE_REMARK, "Remarks");
+}

@@ -1,0 +1,131 @@
+/* Collecting what is told beside lines, and which of it is told first where a forge does not show all. */
+#include "sim/report/formats/notes.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+
+enum note_kind note_kind_of(const struct verdict *verdict)
+{
+	switch (verdict->kind) {
+	case VERDICT_BREACH:
+		return NOTE_BROKEN_RULE;
+	case VERDICT_EXPECTATION:
+		return NOTE_UNEXPECTED;
+	case VERDICT_HAZARD:
+		return NOTE_HAZARD;
+	case VERDICT_WARNING:
+		return NOTE_WARNING;
+	case VERDICT_INERT:
+		return NOTE_WITHOUT_EFFECT;
+	case VERDICT_REMARK:
+		return NOTE_REMARK;
+	default:
+		return NOTE_KINDS;
+	}
+}
+
+const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX])
+{
+	label[0] = '\0';
+	if (verdict->warning)
+		snprintf(label, NOTE_LABEL_MAX, "warning %s", warning_id((enum warning_kind)verdict->warning));
+	else if (verdict->hazard)
+		snprintf(label, NOTE_LABEL_MAX, "hazard H%u", verdict->hazard);
+	return label;
+}
+
+bool note_fails(const struct report_note *note)
+{
+	return note->kind <= NOTE_UNEXPECTED;
+}
+
+enum note_kind worst_note(const struct run_result *run)
+{
+	enum note_kind worst = run->stuck ? NOTE_NO_END : NOTE_KINDS;
+
+	for (uint32_t i = 0; i < run->verdict_count; i++) {
+		enum note_kind kind = note_kind_of(&run->verdicts[i]);
+
+		worst = kind < worst ? kind : worst;
+	}
+	return worst;
+}
+
+struct verdict verdict_of_end(const struct run_result *run)
+{
+	struct verdict verdict = {.kind = VERDICT_EXPECTATION,
+				  .rule = UINT32_MAX,
+				  .step = UINT32_MAX,
+				  .node = UINT32_MAX,
+				  .client = UINT32_MAX,
+				  .at = run->scenario->at};
+
+	if (run->stuck_step < run->scenario->step_count)
+		verdict.at = run->scenario->steps[run->stuck_step].at;
+	snprintf(verdict.expected, sizeof verdict.expected, "%s", run_end_expected(run));
+	snprintf(verdict.came, sizeof verdict.came, "%s", run->stuck);
+	return verdict;
+}
+
+static void collect_run(struct report_notes *notes, const struct run_result *run)
+{
+	uint32_t before[NOTE_KINDS] = {0};
+
+	for (uint32_t i = 0; i < run->verdict_count + (run->stuck != NULL); i++) {
+		const struct verdict *verdict = &run->verdicts[i];
+		enum note_kind kind = NOTE_NO_END;
+
+		if (i < run->verdict_count) {
+			kind = note_kind_of(verdict);
+			if (kind == NOTE_KINDS)
+				continue;
+		} else {
+			struct verdict *end = allocate(1, sizeof *end);
+
+			*end = verdict_of_end(run);
+			notes->ends =
+				grown_memory(notes->ends, notes->end_count, &notes->end_room, sizeof *notes->ends);
+			notes->ends[notes->end_count++] = end;
+			verdict = end;
+		}
+		notes->all = grown_memory(notes->all, notes->count, &notes->room, sizeof *notes->all);
+		notes->all[notes->count] = (struct report_note){run, verdict, kind, before[kind]++, notes->count};
+		notes->count++;
+	}
+}
+
+void notes_collect(struct report_notes *notes, const struct results *results)
+{
+	memset(notes, 0, sizeof *notes);
+	for (uint32_t i = 0; i < results->count; i++)
+		collect_run(notes, &results->runs[i]);
+}
+
+void notes_free(struct report_notes *notes)
+{
+	for (uint32_t i = 0; i < notes->end_count; i++)
+		free(notes->ends[i]);
+	free(notes->ends);
+	free(notes->all);
+	memset(notes, 0, sizeof *notes);
+}
+
+static int worse(const void *left, const void *right)
+{
+	const struct report_note *a = left, *b = right;
+
+	if (a->kind != b->kind)
+		return a->kind < b->kind ? -1 : 1;
+	if (a->before != b->before)
+		return a->before < b->before ? -1 : 1;
+	return a->number < b->number ? -1 : 1;
+}
+
+void notes_sort_worst_first(struct report_notes *notes)
+{
+	if (notes->count)
+		qsort(notes->all, notes->count, sizeof *notes->all, worse);
+}

@@ -1,0 +1,123 @@
+/* Keeping results and counting them. */
+#include "sim/report/formats/results.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/report/formats/history.h"
+#include "sim/base/printable.h"
+
+void results_keep(struct results *results, struct run_result *result)
+{
+	results->runs = grown_memory(results->runs, results->count, &results->room, sizeof *results->runs);
+	results->runs[results->count++] = *result;
+	memset(result, 0, sizeof *result);
+}
+
+/* The file bears its own name: whatever its scenario is called cannot be trusted. */
+static void keep_mistake(struct results *results, struct scenario *scenario, const struct mistaken *mistaken,
+			 bool history)
+{
+	const char *folder = strrchr(mistaken->path, '/');
+	size_t size = utf8_cut(mistaken->what, strlen(mistaken->what), sizeof((struct verdict *)0)->came - 4);
+	struct verdict verdict = {.kind = VERDICT_EXPECTATION,
+				  .rule = UINT32_MAX,
+				  .step = UINT32_MAX,
+				  .node = UINT32_MAX,
+				  .client = UINT32_MAX,
+				  .at = mistaken->at};
+	struct run_result result = {.scenario = scenario, .plain = true, .mistaken = true, .failures = 1};
+	struct trace nothing;
+
+	*scenario = (struct scenario){.path = mistaken->path,
+				      .name = folder && folder[1] ? folder + 1 : mistaken->path,
+				      .variant = "",
+				      .at = mistaken->at};
+	snprintf(verdict.came, sizeof verdict.came, "%.*s%s", (int)size, mistaken->what,
+		 mistaken->what[size] ? "..." : "");
+	result.verdicts = allocate(1, sizeof verdict);
+	result.verdicts[0] = verdict;
+	result.verdict_count = 1;
+	trace_init(&nothing, scenario, false, false, false);
+	trace_hash(&nothing, result.hash);
+	trace_free(&nothing);
+	if (history)
+		result.left[0] = (struct run_left){&history_watcher, history_watcher.begin(scenario, NULL)};
+	results_keep(results, &result);
+}
+
+void results_keep_mistakes(struct results *results, const struct collection *collection, bool history)
+{
+	results->mistaken = allocate(collection->mistakes, sizeof *results->mistaken);
+	for (uint32_t i = 0; i < collection->mistakes; i++)
+		keep_mistake(results, &results->mistaken[i], &collection->mistaken[i], history);
+	results->files = collection->set_count + collection->mistakes;
+	for (uint32_t i = 0; i < collection->run_count; i++)
+		results_skip(results,
+			     (struct skipped_run){collection->runs[i], "there is a mistake in another file"});
+}
+
+void results_skip(struct results *results, struct skipped_run skipped)
+{
+	results->unrun = doubled(results->unrun, results->unrun_count, sizeof *results->unrun);
+	results->unrun[results->unrun_count++] = skipped;
+}
+
+void results_free(struct results *results)
+{
+	for (uint32_t i = 0; i < results->count; i++)
+		run_result_free(&results->runs[i]);
+	free(results->runs);
+	free(results->mistaken);
+	free(results->unrun);
+	memset(results, 0, sizeof *results);
+}
+
+void results_count(struct tally_of_runs *tally, const struct run_result *result)
+{
+	tally->runs++;
+	tally->failed += result->failures > 0;
+	tally->with_finding += result->findings > 0;
+	tally->with_hazard += result->hazards > 0;
+	tally->with_warning += result->warnings > 0;
+	tally->vacuous += result->vacuous;
+	tally->inert += result->inert;
+	tally->callbacks += result->callbacks;
+}
+
+struct tally_of_runs results_count_all(const struct results *results)
+{
+	struct tally_of_runs tally = {0};
+
+	for (uint32_t i = 0; i < results->count; i++)
+		results_count(&tally, &results->runs[i]);
+	return tally;
+}
+
+const char *verdict_id(const struct run_result *result, const struct verdict *verdict)
+{
+	if (result->mistaken)
+		return "mistake";
+	if (verdict->warning)
+		return warning_id((enum warning_kind)verdict->warning);
+	return verdict->rule < check_rule_count ? check_rules[verdict->rule].id : "expectation";
+}
+
+const char *run_end_id(const struct run_result *result)
+{
+	if (result->interrupted)
+		return "interrupted";
+	return result->not_executed ? "not-executed" : "rest";
+}
+
+void results_theme(const struct scenario *scenario, char *theme, size_t size)
+{
+	const char *end = strrchr(scenario->path, '/');
+	const char *start = end;
+
+	while (start && start > scenario->path && start[-1] != '/')
+		start--;
+	snprintf(theme, size, "%.*s", end ? (int)(end - start) : 0, end ? start : "");
+}

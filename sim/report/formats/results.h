@@ -1,0 +1,41 @@
+/*
+ * The results of all runs, kept until the last has ended, and what is counted of them.
+ */
+#ifndef SIM_REPORT_FORMATS_RESULTS_H
+#define SIM_REPORT_FORMATS_RESULTS_H
+
+#include "sim/stage/collect.h"
+#include "sim/stage/run.h"
+
+struct results {
+	struct run_result *runs; /* owned; in the order of the scenarios */
+	uint32_t count, room;
+	uint32_t files;            /* scenario files */
+	struct scenario *mistaken; /* stands for each file with an error; then nothing is run; owned */
+	struct skipped_run *unrun; /* owned */
+	uint32_t unrun_count;
+};
+
+struct tally_of_runs {
+	uint32_t runs, failed, with_finding, with_hazard, with_warning, vacuous, inert;
+	uint64_t callbacks;
+};
+
+/* Takes what the result owns; it is empty afterwards. */
+void results_keep(struct results *results, struct run_result *result);
+/* A failed run for each file that has a mistake. history: of nothing, as the HTML report wants it. */
+void results_keep_mistakes(struct results *results, const struct collection *collection, bool history);
+void results_skip(struct results *results, struct skipped_run skipped);
+void results_free(struct results *results);
+
+void results_count(struct tally_of_runs *tally, const struct run_result *result);
+struct tally_of_runs results_count_all(const struct results *results);
+
+/* The id of the rule or of the warning, or "expectation", or "mistake" of a file in which there is one. */
+const char *verdict_id(const struct run_result *result, const struct verdict *verdict);
+/* The same for a run that is stuck: "rest", "not-executed" or "interrupted". */
+const char *run_end_id(const struct run_result *result);
+/* The theme of a scenario: the folder that it lies in ("" for none). size: of the text, with its end. */
+void results_theme(const struct scenario *scenario, char *theme, size_t size);
+
+#endif

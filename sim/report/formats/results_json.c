@@ -1,0 +1,200 @@
+/* Everything that the other formats say, for programs: reports/results.schema.json. */
+#include <stdlib.h>
+#include <string.h>
+#include <string.h>
+
+#include "sim/report/formats/report.h"
+#include "sim/base/json_text.h"
+#include "sim/base/printable.h"
+#include "sim/judge/named_verdicts.h"
+#include "sim/report/words/verdicts.h"
+
+static const char *kind_name(const struct run_result *result, const struct verdict *verdict)
+{
+	static const char *const names[] = {
+		[VERDICT_BREACH] = "breach", [VERDICT_HAZARD] = "hazard",   [VERDICT_EXPECTATION] = "expectation",
+		[VERDICT_INERT] = "inert",   [VERDICT_VACUOUS] = "vacuous", [VERDICT_FINDING] = "finding",
+		[VERDICT_REMARK] = "remark", [VERDICT_UNHEARD] = "remark",  [VERDICT_WARNING] = "warning",
+	};
+
+	return result->mistaken ? "mistake" : names[verdict->kind];
+}
+
+static void put_rule(struct json *json, const struct verdict *verdict)
+{
+	const struct rule *rule;
+
+	if (verdict->rule >= check_rule_count)
+		return;
+	rule = &check_rules[verdict->rule];
+	json_text(json, "rule", rule->id);
+	json_text(json, "says", rule->says);
+	json_text(json, "source", rule->source);
+}
+
+/* The same words for people, where they differ. */
+static void put_named(struct json *json, const struct scenario *scenario, const struct verdict *verdict,
+		      put_json_text *put)
+{
+	struct verdict_words words = verdict_words(scenario, verdict);
+
+	if (strcmp(words.expected, verdict->expected) || strcmp(words.came, verdict->came) ||
+	    strcmp(words.why, verdict->why)) {
+		json_open(json, "named", '{');
+		put(json, "expected", words.expected);
+		put(json, "came", words.came);
+		if (words.why[0])
+			put(json, "why", words.why);
+		json_close(json, '}');
+	}
+	verdict_words_free(&words);
+}
+
+static void put_verdict(struct json *json, const struct run_result *result, const struct verdict *verdict,
+			put_json_text *put)
+{
+	const struct scenario *scenario = result->scenario;
+	char number[STEP_NUMBER_MAX];
+
+	json_open(json, NULL, '{');
+	json_text(json, "kind", kind_name(result, verdict));
+	put_rule(json, verdict);
+	if (verdict->hazard)
+		json_number(json, "hazard", verdict->hazard);
+	if (verdict->warning)
+		json_text(json, "warning", warning_id((enum warning_kind)verdict->warning));
+	json_number(json, "line", verdict->at.line);
+	json_number(json, "column", verdict->at.column);
+	if (verdict->step < scenario->step_count)
+		json_number(json, "step", verdict->step);
+	if (verdict->step < scenario->step_count && scenario->has_repeats)
+		json_text(json, "step_number", step_number(scenario, verdict->step, number));
+	if (verdict->node < scenario->node_count)
+		json_number(json, "node", scenario->nodes[verdict->node].nodeid);
+	if (verdict->node < scenario->node_count && scenario->nodes[verdict->node].called)
+		json_text(json, "node_name", scenario->nodes[verdict->node].called);
+	if (verdict->client < scenario->client_count)
+		put(json, "client", scenario->clients[verdict->client].name);
+	json_number(json, "time_ns", verdict->time_ns);
+	put(json, "expected", verdict->expected);
+	put(json, "came", verdict->came);
+	if (verdict->why[0])
+		put(json, "why", verdict->why);
+	put_named(json, scenario, verdict, put);
+	json_close(json, '}');
+}
+
+static void put_exercised(struct json *json, const struct run_result *result)
+{
+	json_open(json, "exercised", '{');
+	for (uint32_t rule = 0; result->exercised && rule < check_rule_count; rule++)
+		if (result->exercised[rule])
+			json_number(json, check_rules[rule].id, result->exercised[rule]);
+	json_close(json, '}');
+}
+
+static void put_run(struct json *json, const struct run_result *result, put_json_text *put)
+{
+	const struct scenario *scenario = result->scenario;
+	char theme[256];
+
+	results_theme(scenario, theme, sizeof theme);
+	json_open(json, NULL, '{');
+	put(json, "path", scenario->path);
+	json_number(json, "line", scenario->at.line);
+	put(json, "theme", theme);
+	put(json, "scenario", scenario->name);
+	put(json, "variant", scenario->variant ? scenario->variant : "");
+	put(json, "description", scenario->description ? scenario->description : "");
+	json_bool(json, "failed", result->failures > 0);
+	json_bool(json, "vacuous", result->vacuous);
+	json_bool(json, "plain", result->plain);
+	json_number(json, "seed", result->seed);
+	json_text(json, "trace", result->hash);
+	if (result->events_hash[0])
+		json_text(json, "events_hash", result->events_hash);
+	json_number(json, "callbacks", result->callbacks);
+	json_number(json, "events", result->events);
+	json_number(json, "virtual_ns", result->virtual_ns);
+	put(json, "stuck", result->stuck);
+	if (result->stuck && result->stuck_step < scenario->step_count)
+		json_number(json, "stuck_step", result->stuck_step);
+	if (result->not_executed)
+		json_bool(json, "not_executed", true);
+	if (result->interrupted)
+		json_bool(json, "interrupted", true);
+	if (result->limits)
+		put(json, "limits", result->limits);
+	json_open(json, "verdicts", '[');
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		put_verdict(json, result, &result->verdicts[i], put);
+	json_close(json, ']');
+	put_exercised(json, result);
+	json_close(json, '}');
+}
+
+static void put_summary(struct json *json, const struct results *results)
+{
+	const struct tally_of_runs tally = results_count_all(results);
+
+	json_open(json, "summary", '{');
+	json_number(json, "files", results->files);
+	json_number(json, "runs", tally.runs);
+	json_number(json, "failed", tally.failed);
+	json_number(json, "with_finding", tally.with_finding);
+	json_number(json, "with_hazard", tally.with_hazard);
+	json_number(json, "with_warning", tally.with_warning);
+	json_number(json, "vacuous", tally.vacuous);
+	json_number(json, "inert", tally.inert);
+	json_number(json, "callbacks", tally.callbacks);
+	if (results->unrun_count)
+		json_number(json, "not_run", results->unrun_count);
+	json_close(json, '}');
+}
+
+static void put_unrun(struct json *json, const struct results *results, put_json_text *put)
+{
+	json_open(json, "not_run", '[');
+	for (uint32_t i = 0; i < results->unrun_count; i++) {
+		const struct scenario *scenario = results->unrun[i].scenario;
+
+		json_open(json, NULL, '{');
+		put(json, "path", scenario->path);
+		json_number(json, "line", scenario->at.line);
+		put(json, "scenario", scenario->name);
+		put(json, "variant", scenario->variant ? scenario->variant : "");
+		put(json, "reason", results->unrun[i].reason);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
+void json_shown_text(struct json *json, const char *key, const char *text)
+{
+	char *shown = text ? printable_lines_copy(text) : NULL;
+
+	json_text(json, key, shown);
+	free(shown);
+}
+
+void put_results(struct json *json, const struct results *results, put_json_text *put)
+{
+	json_open(json, NULL, '{');
+	json_number(json, "format", 2); /* reports/results.schema.json */
+	put_summary(json, results);
+	json_open(json, "runs", '[');
+	for (uint32_t i = 0; i < results->count; i++)
+		put_run(json, &results->runs[i], put);
+	json_close(json, ']');
+	if (results->unrun_count)
+		put_unrun(json, results, put);
+	json_close(json, '}');
+}
+
+void report_json(FILE *file, const struct results *results)
+{
+	struct json json = {.to = file};
+
+	put_results(&json, results, json_text);
+	fputc('\n', file);
+}

@@ -1,0 +1,477 @@
+/*
+ * Failures go to standard error in one form: first what was expected, then what
+ * was got instead, then where, then how to see it again. Sentences are broken at WIDTH
+ * whatever the terminal's width, so that two people who look at one run see the same.
+ */
+#include "sim/report/words/verdicts.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/ioctl.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/laid_out.h"
+#include "sim/judge/rules.h"
+#include "sim/base/printable.h"
+#include "sim/judge/named_verdicts.h"
+#include "sim/report/words/observations.h"
+#include "sim/base/shell_word.h"
+#include "sim/stage/collect.h"
+
+#define RED "\033[31m"
+#define GREEN "\033[32m"
+#define YELLOW "\033[33m"
+#define BOLD "\033[1m"
+#define PLAIN "\033[0m"
+#define WIDTH 100
+#define LABEL 12u /* columns before what a label is about */
+
+bool takes_escapes(int fd)
+{
+	const char *term = getenv("TERM");
+
+	return isatty(fd) && !(term && strcmp(term, "dumb") == 0);
+}
+
+uint32_t terminal_width(int fd)
+{
+	const char *given = getenv("COLUMNS");
+	unsigned long columns = given ? strtoul(given, NULL, 10) : 0;
+	struct winsize size;
+
+	if (!isatty(fd))
+		return WIDTH;
+	if (!columns && ioctl(fd, TIOCGWINSZ, &size) == 0)
+		columns = size.ws_col;
+	if (!columns)
+		return WIDTH;
+	return columns < TERMINAL_WIDTH_MIN ? TERMINAL_WIDTH_MIN : columns > 1000 ? 1000 : (uint32_t)columns;
+}
+
+bool wants_colour(int fd)
+{
+	const char *no_color = getenv("NO_COLOR");
+
+	return takes_escapes(fd) && !(no_color && no_color[0]);
+}
+
+void verdicts_init(struct verdicts *verdicts, bool quiet)
+{
+	*verdicts = (struct verdicts){
+		.out = stdout,
+		.err = stderr,
+		.colour_out = wants_colour(1),
+		.colour_err = wants_colour(2),
+		.quiet = quiet,
+	};
+}
+
+void run_title(const struct scenario *scenario, char *title, size_t size)
+{
+	bool variant = scenario->variant && scenario->variant[0];
+
+	snprintf(title, size, "%s%s%s%s", scenario->name, variant ? " [" : "", variant ? scenario->variant : "",
+		 variant ? "]" : "");
+}
+
+void put_run_title(FILE *file, const struct scenario *scenario)
+{
+	put_printable(file, scenario->name);
+	if (!scenario->variant || !scenario->variant[0])
+		return;
+	fputs(" [", file);
+	put_printable(file, scenario->variant);
+	fputc(']', file);
+}
+
+static void paint_text(FILE *file, bool colour, const char *code, const char *text)
+{
+	if (colour)
+		fprintf(file, "%s%s%s", code, text, PLAIN);
+	else
+		fputs(text, file);
+}
+
+/* Text of several lines, the later ones under the first. */
+static void put_indented(FILE *file, const char *label, const char *text)
+{
+	char *shown = printable_lines_copy(text);
+
+	fprintf(file, "  %-10s", label);
+	put_lines_under(file, shown, LABEL);
+	free(shown);
+}
+
+/* A sentence, broken between words. */
+static void put_wrapped(FILE *file, const char *label, const char *text)
+{
+	put_wrapped_words(file, text, (size_t)fprintf(file, "  %-10s", label), LABEL, WIDTH);
+}
+
+static void put_where(FILE *file, const struct scenario *scenario, const struct verdict *verdict)
+{
+	char id[NODE_ROOM];
+
+	fprintf(file, "  %-10s", "where");
+	put_printable(file, scenario->path);
+	fprintf(file, ":%u:%u", verdict->at.line, verdict->at.column);
+	if (verdict->step < scenario->step_count) {
+		fputs(", ", file);
+		wording_place(scenario, verdict->step, file);
+	}
+	if (verdict->node < scenario->node_count)
+		fprintf(file, ", node %s", node_called(scenario, verdict->node, id));
+	if (verdict->client < scenario->client_count) {
+		fputs(", client ", file);
+		put_printable(file, scenario->clients[verdict->client].name);
+	}
+	fprintf(file, ", at %llu.%06llu s\n", (unsigned long long)(verdict->time_ns / 1000000000u),
+		(unsigned long long)(verdict->time_ns % 1000000000u / 1000u));
+}
+
+void put_program_options(FILE *file, const struct scenario *scenario)
+{
+	if (scenario->daemons) {
+		fputs(" --real", file);
+		if (strchr(scenario->daemons, '/')) {
+			fputc('=', file);
+			put_shell_word(file, scenario->daemons);
+		}
+	}
+	if (scenario->program_count || scenario->pacemaker)
+		fputs(" --programs", file);
+}
+
+/* As --only knows the run: without what --seeds added to its variant. */
+static void title_without_seed(const struct run_result *result, char *title, size_t size)
+{
+	char suffix[64];
+	size_t length, suffix_length;
+
+	run_title(result->scenario, title, size);
+	length = strlen(title);
+	suffix_length =
+		(size_t)snprintf(suffix, sizeof suffix, SEED_VARIANT "%llu]", (unsigned long long)result->seed);
+	if (!result->scenario->variant || !*result->scenario->variant || length < suffix_length + 2 ||
+	    strcmp(title + length - suffix_length, suffix) != 0)
+		return;
+	length -= suffix_length + 2;
+	if (strncmp(title + length, ", ", 2) == 0)
+		strcpy(title + length, "]");
+	else if (strncmp(title + length, " [", 2) == 0)
+		title[length] = '\0';
+}
+
+void put_run_command(FILE *file, const struct run_result *result)
+{
+	char title[512];
+
+	title_without_seed(result, title, sizeof title);
+	put_votesim(file, "run ");
+	put_shell_word(file, result->scenario->path);
+	fputs(" --only ", file);
+	put_shell_word(file, title);
+	if (!result->plain)
+		fprintf(file, " --seed %llu", (unsigned long long)result->seed);
+	put_program_options(file, result->scenario);
+	if (result->strict)
+		fputs(" --strict", file);
+	fputs(" -v", file);
+}
+
+static void put_reproduce(FILE *file, const struct verdicts *verdicts, const struct run_result *result)
+{
+	fprintf(file, "  %-10s", "reproduce");
+	if (verdicts->again)
+		fputs(verdicts->again, file);
+	else
+		put_run_command(file, result);
+	fputc('\n', file);
+}
+
+static void put_rule(FILE *file, const struct verdict *verdict)
+{
+	const struct rule *rule;
+	char text[1024];
+
+	if (verdict->rule >= check_rule_count)
+		return;
+	rule = &check_rules[verdict->rule];
+	snprintf(text, sizeof text, "%s: %s", rule->id, rule->says);
+	put_wrapped(file, "rule", text);
+	put_wrapped(file, "source", rule->source);
+}
+
+/* What brings it, and who says so: it is no defect. */
+static void put_hazard(FILE *file, uint32_t number)
+{
+	char text[1024];
+
+	if (number >= HAZARD_COUNT || !check_hazards[number].says)
+		return;
+	snprintf(text, sizeof text, "%s; %s", check_hazards[number].says, check_hazards[number].source);
+	put_wrapped(file, "hazard", text);
+}
+
+static void put_words(FILE *file, const struct scenario *scenario, const struct verdict *verdict)
+{
+	struct verdict_words words = verdict_words(scenario, verdict);
+
+	if (words.expected[0])
+		put_indented(file, "expected", words.expected);
+	if (!verdict_fails(verdict) && !words.expected[0])
+		put_wrapped(file, "note", words.came);
+	else if (words.came[0])
+		put_indented(file, "got", words.came);
+	if (words.why[0])
+		put_wrapped(file, verdict->warning ? "fix" : "why", words.why);
+	verdict_words_free(&words);
+}
+
+static void put_verdict(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
+{
+	static const char *const words[] = {
+		[VERDICT_BREACH] = "FAILED",   [VERDICT_HAZARD] = "HAZARD",       [VERDICT_EXPECTATION] = "FAILED",
+		[VERDICT_INERT] = "no effect", [VERDICT_VACUOUS] = "no callback", [VERDICT_FINDING] = "FINDING",
+		[VERDICT_REMARK] = "remark",   [VERDICT_WARNING] = "warning",
+	};
+	bool fails = verdict_fails(verdict);
+	FILE *file = fails ? verdicts->err : verdicts->out;
+	bool colour = fails ? verdicts->colour_err : verdicts->colour_out;
+
+	paint_text(file, colour, fails ? RED : YELLOW, words[verdict->kind]);
+	if (verdict->hazard)
+		fprintf(file, " H%u", verdict->hazard);
+	if (verdict->warning)
+		fprintf(file, " [%s]", warning_id((enum warning_kind)verdict->warning));
+	fputc(' ', file);
+	put_run_title(file, result->scenario);
+	fputc('\n', file);
+	put_words(file, result->scenario, verdict);
+	put_rule(file, verdict);
+	put_hazard(file, verdict->hazard);
+	put_where(file, result->scenario, verdict);
+	if (fails)
+		put_reproduce(file, verdicts, result);
+}
+
+/* Runs in which little was checked are told in a line of their own. */
+static bool is_shown(const struct verdicts *verdicts, const struct verdict *verdict)
+{
+	if (verdict_fails(verdict) || verdict->kind == VERDICT_WARNING)
+		return true;
+	return !verdicts->quiet && verdict->kind != VERDICT_VACUOUS && verdict->kind != VERDICT_UNHEARD;
+}
+
+static void put_file_and_title(FILE *file, const struct scenario *scenario)
+{
+	put_printable(file, scenario->path);
+	fputs(": ", file);
+	put_run_title(file, scenario);
+}
+
+static void remember_failed(struct verdicts *verdicts, const struct run_result *result)
+{
+	size_t size = 0;
+	FILE *to;
+
+	if (verdicts->failed > VERDICTS_TITLES)
+		return;
+	to = open_memstream(&verdicts->titles[verdicts->failed - 1], &size);
+	ALWAYS_GETS(to != NULL);
+	put_file_and_title(to, result->scenario);
+	ALWAYS_GETS(fclose(to) == 0);
+}
+
+/* Where it could listen, and the line to write there. */
+static void remember_unheard(struct verdicts *verdicts, const struct run_result *result)
+{
+	const struct verdict *verdict = result->verdicts;
+	struct verdict_words words;
+	const char *line;
+	size_t size = 0;
+	FILE *to;
+
+	if (verdicts->unheard++)
+		return;
+	while (verdict->kind != VERDICT_UNHEARD)
+		verdict++;
+	words = verdict_words(result->scenario, verdict);
+	line = strstr(words.came, "- trackstart");
+	to = open_memstream(&verdicts->mend_unheard, &size);
+	ALWAYS_GETS(to != NULL);
+	if (line) {
+		fputs(" After ", to);
+		put_printable(to, result->scenario->path);
+		fprintf(to, ":%u one could listen:\n          %s", verdict->at.line, line);
+	}
+	verdict_words_free(&words);
+	ALWAYS_GETS(fclose(to) == 0);
+}
+
+static void put_run(struct verdicts *verdicts, const struct run_result *result)
+{
+	if (result->failures)
+		paint_text(verdicts->out, verdicts->colour_out, RED, "failed");
+	else
+		paint_text(verdicts->out, verdicts->colour_out, GREEN, "held  ");
+	fprintf(verdicts->out, "  %s  ", result->hash);
+	put_file_and_title(verdicts->out, result->scenario);
+	if (result->findings)
+		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  finding");
+	if (result->hazards)
+		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  hazard");
+	if (result->warnings)
+		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  warning");
+	if (result->remarks)
+		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  remark");
+	if (result->vacuous)
+		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  no step expects anything");
+	if (result->inert)
+		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  a step changed nothing");
+	if (result->may_differ)
+		fputs("  programs ran against a clock that moves: the next run may differ", verdicts->out);
+	fputc('\n', verdicts->out);
+}
+
+static void put_stuck(const struct verdicts *verdicts, const struct run_result *result)
+{
+	FILE *file = verdicts->err;
+
+	paint_text(file, verdicts->colour_err, RED, "FAILED");
+	fputc(' ', file);
+	put_run_title(file, result->scenario);
+	fputc('\n', file);
+	put_indented(file, "expected", run_end_expected(result));
+	put_indented(file, "got", result->stuck);
+	if (result->stuck_step < result->scenario->step_count && result->scenario->steps[result->stuck_step].at.line)
+		put_where(file, result->scenario,
+			  &(struct verdict){.at = result->scenario->steps[result->stuck_step].at,
+					    .step = result->stuck_step,
+					    .node = UINT32_MAX,
+					    .client = UINT32_MAX,
+					    .time_ns = result->virtual_ns});
+	put_reproduce(file, verdicts, result);
+}
+
+void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
+{
+	verdicts->runs++;
+	verdicts->failed += result->failures > 0;
+	verdicts->held += result->failures == 0;
+	verdicts->with_finding += result->findings > 0;
+	verdicts->with_hazard += result->hazards > 0;
+	verdicts->with_warning += result->warnings > 0;
+	verdicts->with_remark += result->remarks > 0;
+	verdicts->inert += result->inert;
+	verdicts->vacuous += result->vacuous;
+	verdicts->callbacks += result->callbacks;
+	verdicts->expectations += result->expectations;
+	if (result->failures)
+		remember_failed(verdicts, result);
+	else if (result->unheard)
+		remember_unheard(verdicts, result);
+	if (!verdicts->quiet)
+		put_run(verdicts, result);
+	fflush(verdicts->out);
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (is_shown(verdicts, &result->verdicts[i]))
+			put_verdict(verdicts, result, &result->verdicts[i]);
+	if (result->limits && !verdicts->limits_told) {
+		fprintf(verdicts->err, "votesim: %s\n", result->limits);
+		verdicts->limits_told = true;
+	}
+	if (result->stuck)
+		put_stuck(verdicts, result);
+}
+
+static void put_count(FILE *file, uint64_t count, const char *one, const char *many)
+{
+	fprintf(file, "%llu %s", (unsigned long long)count, count == 1 ? one : many);
+}
+
+/* What failed, once more, where many lines of what held have come between. */
+static void put_failed(struct verdicts *verdicts)
+{
+	uint32_t kept = verdicts->failed < VERDICTS_TITLES ? verdicts->failed : VERDICTS_TITLES;
+
+	for (uint32_t i = 0; i < kept; i++) {
+		if (verdicts->runs > 1 && !verdicts->quiet) {
+			paint_text(verdicts->out, verdicts->colour_out, RED, "failed");
+			fprintf(verdicts->out, "  %s\n", verdicts->titles[i]);
+		}
+		free(verdicts->titles[i]);
+	}
+	if (verdicts->failed > kept && !verdicts->quiet)
+		fprintf(verdicts->out, "failed  and %u more\n", verdicts->failed - kept);
+}
+
+/* Once for all runs: it is advice, and no fault of theirs. */
+static void put_unheard(struct verdicts *verdicts)
+{
+	if (verdicts->unheard && !verdicts->quiet && !verdicts->failed) {
+		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "remark");
+		fputs("  ", verdicts->out);
+		if (verdicts->unheard > 1)
+			fprintf(verdicts->out, "in %u runs ", verdicts->unheard);
+		fprintf(verdicts->out, "no client was told anything, so no callback was judged.%s\n",
+			verdicts->mend_unheard);
+	}
+	free(verdicts->mend_unheard);
+	verdicts->mend_unheard = NULL;
+}
+
+void verdicts_end(struct verdicts *verdicts)
+{
+	FILE *out = verdicts->out;
+
+	put_unheard(verdicts);
+	put_failed(verdicts);
+	put_count(out, verdicts->runs, "run of ", "runs of ");
+	put_count(out, verdicts->files, "file: ", "files: ");
+	if (verdicts->failed) {
+		char text[32];
+
+		snprintf(text, sizeof text, "%u failed", verdicts->failed);
+		paint_text(out, verdicts->colour_out, RED, text);
+		fprintf(out, ", %u held", verdicts->held);
+	} else if (verdicts->runs) {
+		paint_text(out, verdicts->colour_out, GREEN, "all held");
+	} else {
+		paint_text(out, verdicts->colour_out, RED, "nothing was run");
+	}
+	fputs("; ", out);
+	if (verdicts->callbacks || !verdicts->expectations)
+		put_count(out, verdicts->callbacks, "callback judged", "callbacks judged");
+	else
+		put_count(out, verdicts->expectations, "expectation judged", "expectations judged");
+	if (verdicts->with_finding) {
+		fputs("; ", out);
+		put_count(out, verdicts->with_finding, "run shows a known finding", "runs show a known finding");
+	}
+	if (verdicts->with_hazard) {
+		fputs("; ", out);
+		put_count(out, verdicts->with_hazard, "run shows a documented hazard",
+			  "runs show a documented hazard");
+	}
+	if (verdicts->with_warning) {
+		fputs("; ", out);
+		put_count(out, verdicts->with_warning, "run has a warning", "runs have a warning");
+	}
+	if (verdicts->with_remark) {
+		fputs("; ", out);
+		put_count(out, verdicts->with_remark, "run has a remark", "runs have a remark");
+	}
+	if (verdicts->vacuous) {
+		fputs("; ", out);
+		put_count(out, verdicts->vacuous, "run expects nothing", "runs expect nothing");
+	}
+	if (verdicts->inert) {
+		fputs("; ", out);
+		put_count(out, verdicts->inert, "step changed nothing", "steps changed nothing");
+	}
+	if (verdicts->not_run)
+		fprintf(out, "; %u not run", verdicts->not_run);
+	fputc('\n', out);
+}

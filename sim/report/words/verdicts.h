@@ -1,0 +1,49 @@
+/*
+ * What a person reads at a terminal or in a CI log: a line for each run, failures
+ * with expected, got, where and how to reproduce, and the summary.
+ */
+#ifndef SIM_REPORT_WORDS_VERDICTS_H
+#define SIM_REPORT_WORDS_VERDICTS_H
+
+#include <stdio.h>
+
+#include "sim/stage/run.h"
+
+#define VERDICTS_TITLES 20u
+
+struct verdicts {
+	FILE *out, *err;
+	bool colour_out, colour_err;
+	bool quiet;
+	const char *again; /* the command that brings such a run; NULL: votesim run, with the scenario's name */
+	uint32_t files, runs, held, failed, with_finding, with_hazard, with_warning, with_remark, inert, vacuous;
+	uint32_t not_run; /* set by the caller */
+	uint64_t callbacks, expectations;
+	uint32_t unheard;              /* runs without a callback, though something was checked */
+	char *mend_unheard;            /* what would change that, for the first of them; owned until verdicts_end */
+	bool limits_told;              /* what the machine does not allow programs: once */
+	char *titles[VERDICTS_TITLES]; /* of the first runs that failed; owned until verdicts_end */
+};
+
+void verdicts_init(struct verdicts *verdicts, bool quiet);
+void verdicts_add(struct verdicts *verdicts, const struct run_result *result);
+void verdicts_end(struct verdicts *verdicts);
+
+#define TERMINAL_WIDTH_MIN 40u
+/* Columns of the terminal, or of COLUMNS, from TERMINAL_WIDTH_MIN on; 100 where there is none. */
+uint32_t terminal_width(int fd);
+/* Is it a terminal that understands escape sequences? */
+bool takes_escapes(int fd);
+/* The same, and nobody set NO_COLOR. */
+bool wants_colour(int fd);
+
+/* "minority [two_node=1]" */
+void run_title(const struct scenario *scenario, char *title, size_t size);
+/* The same, as people may see it. */
+void put_run_title(FILE *file, const struct scenario *scenario);
+/* " --real" and " --programs", as its runs want them. */
+void put_program_options(FILE *file, const struct scenario *scenario);
+/* What to type to see such a run. */
+void put_run_command(FILE *file, const struct run_result *result);
+
+#endif

@@ -1,0 +1,77 @@
+#include "sim/world/services/cmap_list.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+
+void list_put(struct key_list *list, const char *name, uint32_t type, const void *bytes, uint32_t size)
+{
+	struct own_key *key;
+
+	list->keys = grown_memory(list->keys, list->count, &list->room, sizeof *list->keys);
+	key = &list->keys[list->count++];
+	memset(key, 0, sizeof *key);
+	snprintf(key->name, sizeof key->name, "%s", name);
+	key->type = type;
+	key->size = size < sizeof key->bytes ? size : (uint32_t)sizeof key->bytes;
+	memcpy(key->bytes, bytes, key->size);
+}
+
+void list_text(struct key_list *list, const char *name, const char *text)
+{
+	list_put(list, name, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);
+}
+
+void list_u8(struct key_list *list, const char *name, bool value)
+{
+	list_put(list, name, VALUE_U8, &(uint8_t){value}, 1);
+}
+
+void list_u32(struct key_list *list, const char *name, uint32_t value)
+{
+	list_put(list, name, VALUE_U32, &value, sizeof value);
+}
+
+void list_u64(struct key_list *list, const char *name, uint64_t value)
+{
+	list_put(list, name, VALUE_U64, &value, sizeof value);
+}
+
+static int compare_keys(const void *one, const void *other)
+{
+	return strcmp(((const struct own_key *)one)->name, ((const struct own_key *)other)->name);
+}
+
+void list_sort(struct key_list *list)
+{
+	if (list->count)
+		qsort(list->keys, list->count, sizeof *list->keys, compare_keys);
+}
+
+const struct own_key *list_find(const struct key_list *list, const char *name)
+{
+	uint32_t low = 0, high = list->count;
+
+	while (low < high) {
+		uint32_t middle = low + (high - low) / 2;
+		int order = strcmp(list->keys[middle].name, name);
+
+		if (order == 0)
+			return &list->keys[middle];
+		if (order < 0)
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return NULL;
+}
+
+const char *key_name(const char *before, uint32_t number, const char *after)
+{
+	static _Thread_local char name[KEY_ROOM];
+
+	snprintf(name, sizeof name, "%s%u%s", before, number, after);
+	return name;
+}

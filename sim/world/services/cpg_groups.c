@@ -1,0 +1,215 @@
+/* Who is in which closed process group, as each node knows it. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/world/services/cpg.h"
+#include "sim/world/quorum_service.h"
+
+struct group_room { /* what does not change */
+	size_t nodes_at, gone_at;
+	size_t gone_size; /* bytes of a node: one bit for each other */
+};
+
+struct cpg_node {
+	uint64_t on_the_way; /* bytes */
+	uint32_t processes;  /* references */
+	uint32_t named;
+};
+
+static const struct group_room *group_places(const struct world *world)
+{
+	return participant_own(world, &process_groups);
+}
+
+static struct cpg_node *cpg_node(const struct world *world, uint32_t node)
+{
+	return (struct cpg_node *)(void *)(world->block + group_places(world)->nodes_at) + node;
+}
+
+static uint8_t *group_gone(const struct world *world, uint32_t node)
+{
+	return world->block + group_places(world)->gone_at + node * group_places(world)->gone_size;
+}
+
+/* ---- lists of processes ---- */
+
+int cpg_compare(const struct cpg_group *one, const struct cpg_group *other)
+{
+	int order = memcmp(one->name, other->name, sizeof one->name);
+
+	return order ? order : (one->length > other->length) - (one->length < other->length);
+}
+
+struct cpg_process *cpg_process_at(const struct world *world, uint32_t reference)
+{
+	return pool_at(world, reference);
+}
+
+uint32_t cpg_first(const struct world *world, uint32_t node)
+{
+	return cpg_node(world, node)->processes;
+}
+
+uint32_t cpg_first_named(const struct world *world, uint32_t node)
+{
+	return cpg_node(world, node)->named;
+}
+
+static bool comes_before(const struct cpg_process *one, const struct cpg_process *other)
+{
+	return one->node != other->node ? one->node < other->node : one->pid <= other->pid;
+}
+
+static void insert(struct world *world, uint32_t *first, const struct cpg_process *process)
+{
+	uint32_t reference = pool_take(world, sizeof *process), *link = first;
+
+	while (*link && comes_before(cpg_process_at(world, *link), process))
+		link = &cpg_process_at(world, *link)->next;
+	*cpg_process_at(world, reference) = *process;
+	cpg_process_at(world, reference)->next = *link;
+	*link = reference;
+}
+
+static void free_list(struct world *world, uint32_t *first)
+{
+	while (*first) {
+		uint32_t reference = *first;
+
+		*first = cpg_process_at(world, reference)->next;
+		pool_free(world, reference, sizeof(struct cpg_process));
+	}
+}
+
+uint32_t cpg_find(const struct world *world, uint32_t reference, uint32_t of, uint32_t pid,
+		  const struct cpg_group *group)
+{
+	for (; reference; reference = cpg_process_at(world, reference)->next) {
+		const struct cpg_process *process = cpg_process_at(world, reference);
+
+		if (process->node == of && process->pid == pid && cpg_compare(&process->group, group) == 0)
+			break;
+	}
+	return reference;
+}
+
+bool cpg_knows_some(const struct world *world, uint32_t node, uint32_t of, const struct cpg_group *group)
+{
+	for (uint32_t reference = cpg_first(world, node); reference;
+	     reference = cpg_process_at(world, reference)->next) {
+		const struct cpg_process *process = cpg_process_at(world, reference);
+
+		if (process->node == of && cpg_compare(&process->group, group) == 0)
+			return true;
+	}
+	return false;
+}
+
+void cpg_add(struct world *world, uint32_t node, const struct cpg_process *process)
+{
+	insert(world, &cpg_node(world, node)->processes, process);
+}
+
+void cpg_name(struct world *world, uint32_t node, const struct cpg_process *process)
+{
+	insert(world, &cpg_node(world, node)->named, process);
+}
+
+void cpg_remove(struct world *world, uint32_t node, const struct cpg_process *process)
+{
+	uint32_t *link = &cpg_node(world, node)->processes;
+	uint32_t reference = cpg_find(world, *link, process->node, process->pid, &process->group);
+
+	ALWAYS(reference != 0);
+	while (*link != reference)
+		link = &cpg_process_at(world, *link)->next;
+	*link = cpg_process_at(world, reference)->next;
+	pool_free(world, reference, sizeof *process);
+}
+
+void cpg_forget_named(struct world *world, uint32_t node)
+{
+	free_list(world, &cpg_node(world, node)->named);
+}
+
+uint64_t *cpg_on_the_way(const struct world *world, uint32_t node)
+{
+	return &cpg_node(world, node)->on_the_way;
+}
+
+/* ---- nodes that went ---- */
+
+bool cpg_is_gone(const struct world *world, uint32_t node, uint32_t other)
+{
+	return group_gone(world, node)[other / 8] >> other % 8 & 1;
+}
+
+void cpg_note_gone(struct world *world, uint32_t node)
+{
+	for (uint32_t other = 0; other < world->node_count; other++)
+		if (quorum_lists(world, node, QUORUM_LEFT, other))
+			group_gone(world, node)[other / 8] |= (uint8_t)(1u << other % 8);
+}
+
+void cpg_forget_gone(struct world *world, uint32_t node)
+{
+	memset(group_gone(world, node), 0, group_places(world)->gone_size);
+}
+
+/* ---- a participant of the run ---- */
+
+static size_t groups_join(struct world *world, size_t at, void **own)
+{
+	struct group_room *places;
+
+	if (!scenario_serves_programs(world->scenario))
+		return at;
+	places = allocate(1, sizeof *places);
+	places->nodes_at = at;
+	places->gone_at = at + world->node_count * sizeof(struct cpg_node);
+	places->gone_size = (world->node_count + 7) / 8;
+	*own = places;
+	return (places->gone_at + world->node_count * places->gone_size + 63) & ~(size_t)63;
+}
+
+static void hash_list(const struct world *world, XXH3_state_t *hash, uint32_t reference)
+{
+	for (; reference; reference = cpg_process_at(world, reference)->next) {
+		struct cpg_process process = *cpg_process_at(world, reference);
+
+		process.next = 1;
+		XXH3_128bits_update(hash, &process, sizeof process);
+	}
+	XXH3_128bits_update(hash, &reference, sizeof reference);
+}
+
+static void groups_hash(const struct world *world, XXH3_state_t *hash)
+{
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		hash_list(world, hash, cpg_first(world, node));
+		hash_list(world, hash, cpg_first_named(world, node));
+		XXH3_128bits_update(hash, cpg_on_the_way(world, node), sizeof(uint64_t));
+	}
+	XXH3_128bits_update(hash, group_gone(world, 0), world->node_count * group_places(world)->gone_size);
+	cpg_hash_connections(world, hash);
+}
+
+static void groups_hear(struct world *world, enum node_news news, uint32_t node)
+{
+	if (news != NODE_DIES && news != NODE_LOSES_POWER)
+		return;
+	free_list(world, &cpg_node(world, node)->processes);
+	cpg_forget_named(world, node);
+	cpg_forget_gone(world, node);
+	*cpg_on_the_way(world, node) = 0;
+}
+
+const struct participant process_groups = {
+	.place = PLACE_PROCESS_GROUPS,
+	.join = groups_join,
+	.free = free,
+	.hash = groups_hash,
+	.hear = groups_hear,
+	.sync = cpg_sync,
+};

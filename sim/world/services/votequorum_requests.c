@@ -1,0 +1,249 @@
+/*
+ * votequorum as libvotequorum meets it: a client of the scenario stands for each connection, and observers see its
+ * calls, answers and callbacks as any other's. An event counts as told when it goes out.
+ */
+#include <errno.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/world/services/services.h"
+#include "sim/world/services/wire.h"
+
+enum { /* ids of answers and events */
+       ANSWER_STATUS = 0,
+       ANSWER_INFO = 1,
+       EVENT_QUORUM = 3,
+       EVENT_EXPECTED_VOTES = 4,
+       EVENT_NODELIST = 5,
+};
+
+#define REQUESTS 10      /* ids are enum vq_op - 1 */
+#define INFO_BYTES 320u  /* of the answer */
+#define INFO_MEANT 291u  /* bytes of struct vq_info that have a meaning */
+#define QUORUM_BYTES 48u /* without its list, as the next two */
+#define NODELIST_BYTES 56u
+#define EXPECTED_BYTES 40u
+
+/* ---- what observers see ---- */
+
+static enum verb verb_of(uint32_t op)
+{
+	return (enum verb)(VERB_GETINFO + op - VQ_OP_GETINFO);
+}
+
+static void see_call(struct world *world, uint32_t client, enum verb verb, const struct vq_request *request)
+{
+	observe(world, &(struct observation){.kind = OBSERVE_CALL,
+					     .node = world->scenario->clients[client].node,
+					     .client = client,
+					     .verb = verb,
+					     .request = request});
+}
+
+static void see_reply(struct world *world, uint32_t client, enum verb verb, const struct vq_reply *reply)
+{
+	observe(world, &(struct observation){.kind = OBSERVE_REPLY,
+					     .node = world->scenario->clients[client].node,
+					     .client = client,
+					     .verb = verb,
+					     .number = (uint64_t)reply->error,
+					     .reply = verb == VERB_GETINFO ? reply : NULL});
+}
+
+static void see_notification(struct world *world, uint32_t client, enum observation_kind kind,
+			     const struct vq_notification *notification)
+{
+	observe(world, &(struct observation){.kind = kind,
+					     .node = world->scenario->clients[client].node,
+					     .client = client,
+					     .notification = notification});
+}
+
+/* ---- connections ---- */
+
+static uint32_t free_client(const struct world *world, uint32_t node)
+{
+	for (uint32_t i = 0; i < world->client_count; i++)
+		if (world->scenario->clients[i].real && world->scenario->clients[i].node == node &&
+		    client_of(world, i)->phase != CLIENT_OPEN)
+			return i;
+	return NONE;
+}
+
+static int votequorum_open(struct world *world, uint32_t connection)
+{
+	static const struct vq_reply good = {.error = VQ_OK};
+	uint32_t node = connection_of(world, connection)->node, client = free_client(world, node);
+
+	if (client == NONE)
+		return ENOSPC;
+	connection_stand_for(world, connection, client);
+	client_of(world, client)->phase = CLIENT_OPEN;
+	client_of(world, client)->boots = node_of(world, node)->boots;
+	see_call(world, client, VERB_INITIALIZE, NULL);
+	core_open(world, node, client_of(world, client)->connection);
+	see_reply(world, client, VERB_INITIALIZE, &good);
+	return 0;
+}
+
+/* Whether the program ended or called votequorum_finalize(), its daemon cannot tell. */
+static void votequorum_close(struct world *world, uint32_t connection)
+{
+	static const struct vq_reply good = {.error = VQ_OK};
+	uint32_t client = connection_of(world, connection)->client;
+
+	see_call(world, client, VERB_FINALIZE, NULL);
+	core_close(world, connection_of(world, connection)->node, client_of(world, client)->connection);
+	client_of(world, client)->phase = CLIENT_FINALIZED;
+	see_reply(world, client, VERB_FINALIZE, &good);
+}
+
+static void votequorum_hears(struct world *world, enum node_news news, uint32_t node)
+{
+	if (news != NODE_DIES && news != NODE_LOSES_POWER)
+		return;
+	for (uint32_t i = connection_next(world, SERVICE_VOTEQUORUM, node, NONE); i != NONE;
+	     i = connection_next(world, SERVICE_VOTEQUORUM, node, i))
+		client_of(world, connection_of(world, i)->client)->phase = CLIENT_GONE;
+}
+
+/* ---- requests ---- */
+
+/* What follows a name is whatever the program had in its memory. */
+static void read_name(const unsigned char *bytes, size_t at, char name[VQ_NAME_MAX])
+{
+	memcpy(name, bytes + at, strnlen((const char *)bytes + at, VQ_NAME_MAX - 1));
+}
+
+static void read_request(const unsigned char *bytes, struct vq_request *request)
+{
+	request->op = wire_u32(bytes, 0) + 1;
+	switch (request->op) {
+	case VQ_OP_GETINFO:
+		request->nodeid = wire_u32(bytes, 16);
+		return;
+	case VQ_OP_SETEXPECTED:
+		request->votes = wire_u32(bytes, 16);
+		return;
+	case VQ_OP_SETVOTES:
+		request->votes = wire_u32(bytes, 16);
+		request->nodeid = wire_u32(bytes, 20);
+		return;
+	case VQ_OP_TRACKSTART:
+		request->context = wire_u64(bytes, 16);
+		request->flags = wire_u32(bytes, 24);
+		return;
+	case VQ_OP_TRACKSTOP:
+		return;
+	default:
+		read_name(bytes, 16, request->name);
+	}
+	if (request->op == VQ_OP_QDEVICE_UPDATE) {
+		read_name(bytes, 271, request->new_name);
+	} else if (request->op == VQ_OP_QDEVICE_POLL) {
+		request->cast_vote = wire_u32(bytes, 272);
+		request->ring.nodeid = wire_u32(bytes, 280);
+		request->ring.seq = wire_u64(bytes, 288);
+	} else if (request->op == VQ_OP_QDEVICE_MASTER_WINS) {
+		request->allow = wire_u32(bytes, 272);
+	}
+}
+
+static void answer_votequorum(struct world *world, uint32_t connection, enum verb verb, const struct vq_reply *reply)
+{
+	unsigned char bytes[INFO_BYTES] = {0};
+
+	see_reply(world, connection_of(world, connection)->client, verb, reply);
+	if (verb != VERB_GETINFO) {
+		connection_answer_status(world, connection, ANSWER_STATUS, reply->error);
+		return;
+	}
+	wire_set_header(bytes, ANSWER_INFO, sizeof bytes, reply->error);
+	memcpy(bytes + WIRE_ANSWER_SIZE, &reply->info, INFO_MEANT);
+	connection_answer(world, connection, bytes, sizeof bytes);
+}
+
+static void votequorum_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
+{
+	uint32_t node = connection_of(world, connection)->node, client = connection_of(world, connection)->client;
+	struct vq_request request = {0};
+	struct vq_reply reply = {0};
+
+	(void)size;
+	read_request(bytes, &request);
+	see_call(world, client, verb_of(request.op), &request);
+	if (daemon_request(world, node, client_of(world, client)->connection, &request, &reply) == VQ_OK)
+		answer_votequorum(world, connection, verb_of(request.op), &reply);
+	else
+		connection_later(world, connection);
+}
+
+/* Of a registration alone. */
+void votequorum_answer(struct world *world, uint32_t client, const struct vq_reply *reply)
+{
+	answer_votequorum(world, connection_of_client(world, client), VERB_QDEVICE_REGISTER, reply);
+}
+
+/* ---- events ---- */
+
+static void tell_quorum(struct world *world, uint32_t connection, const struct vq_notification *notification)
+{
+	size_t size = QUORUM_BYTES + notification->count * sizeof(struct vq_entry);
+	unsigned char *bytes = allocate(1, size);
+
+	wire_set_header(bytes, EVENT_QUORUM, size, VQ_OK);
+	wire_set_u32(bytes, 24, notification->quorate);
+	wire_set_u64(bytes, 32, notification->context);
+	wire_set_u32(bytes, 40, notification->count);
+	memcpy(bytes + QUORUM_BYTES, notification->entries, notification->count * sizeof(struct vq_entry));
+	connection_tell(world, connection, bytes, size);
+	free(bytes);
+}
+
+static void tell_nodelist(struct world *world, uint32_t connection, const struct vq_notification *notification)
+{
+	size_t size = NODELIST_BYTES + notification->count * sizeof(uint32_t);
+	unsigned char *bytes = allocate(1, size);
+
+	wire_set_header(bytes, EVENT_NODELIST, size, VQ_OK);
+	wire_set_u64(bytes, 24, notification->context);
+	wire_set_u32(bytes, 32, notification->ring.nodeid);
+	wire_set_u64(bytes, 40, notification->ring.seq);
+	wire_set_u32(bytes, 48, notification->count);
+	for (uint32_t i = 0; i < notification->count; i++)
+		wire_set_u32(bytes, NODELIST_BYTES + i * sizeof(uint32_t), notification->entries[i].nodeid);
+	connection_tell(world, connection, bytes, size);
+	free(bytes);
+}
+
+static void tell_expected_votes(struct world *world, uint32_t connection, const struct vq_notification *notification)
+{
+	unsigned char bytes[EXPECTED_BYTES] = {0};
+
+	wire_set_header(bytes, EVENT_EXPECTED_VOTES, sizeof bytes, VQ_OK);
+	wire_set_u64(bytes, 24, notification->context);
+	wire_set_u32(bytes, 32, notification->expected_votes);
+	connection_tell(world, connection, bytes, sizeof bytes);
+}
+
+void votequorum_notify(struct world *world, uint32_t client, const struct vq_notification *notification)
+{
+	uint32_t connection = connection_of_client(world, client);
+
+	see_notification(world, client, OBSERVE_QUEUED, notification);
+	if (notification->kind == VQ_QUORUM)
+		tell_quorum(world, connection, notification);
+	else if (notification->kind == VQ_NODELIST)
+		tell_nodelist(world, connection, notification);
+	else
+		tell_expected_votes(world, connection, notification);
+	see_notification(world, client, OBSERVE_CALLBACK, notification);
+}
+
+const struct service_kind service_votequorum = {
+	.request_count = REQUESTS,
+	.open = votequorum_open,
+	.close = votequorum_close,
+	.request = votequorum_request,
+	.hear = votequorum_hears,
+};

@@ -1,0 +1,73 @@
+/* Numbers within the bytes that client libraries and services send each other, which are the machine's own. */
+#ifndef SIM_WORLD_SERVICES_WIRE_H
+#define SIM_WORLD_SERVICES_WIRE_H
+
+#include <stdint.h>
+#include <string.h>
+
+#define WIRE_REQUEST_SIZE 16u /* of a request's header: id, size */
+#define WIRE_ANSWER_SIZE 24u  /* of an answer's or an event's: id, size, error */
+
+static inline uint32_t wire_u32(const void *bytes, size_t at)
+{
+	uint32_t value;
+
+	memcpy(&value, (const unsigned char *)bytes + at, sizeof value);
+	return value;
+}
+
+static inline uint64_t wire_u64(const void *bytes, size_t at)
+{
+	uint64_t value;
+
+	memcpy(&value, (const unsigned char *)bytes + at, sizeof value);
+	return value;
+}
+
+static inline void wire_set_u32(void *bytes, size_t at, uint32_t value)
+{
+	memcpy((unsigned char *)bytes + at, &value, sizeof value);
+}
+
+static inline void wire_set_u64(void *bytes, size_t at, uint64_t value)
+{
+	memcpy((unsigned char *)bytes + at, &value, sizeof value);
+}
+
+#define WIRE_WHO_PID 4u /* of what is told of a program that connects: its process id as it knows it, then its name */
+
+/* Between the numbers of a request's header lies whatever was in the program's memory: other bytes on each run. */
+static inline void wire_clear_gaps(void *request, size_t size)
+{
+	if (size < WIRE_REQUEST_SIZE)
+		return;
+	wire_set_u32(request, 4, 0);
+	wire_set_u32(request, 12, 0);
+}
+
+/* The header of an answer or an event. */
+static inline void wire_set_header(void *bytes, uint32_t id, size_t size, int error)
+{
+	wire_set_u32(bytes, 0, id);
+	wire_set_u32(bytes, 8, (uint32_t)size);
+	wire_set_u32(bytes, 16, (uint32_t)error);
+}
+
+/* The name of a key of cmap: its length, then up to 255 bytes and a zero. */
+#define WIRE_KEY_ROOM 256u
+
+static inline void wire_set_key(void *bytes, size_t at, const char *key)
+{
+	size_t length = strlen(key);
+
+	memcpy((unsigned char *)bytes + at, &(uint16_t){(uint16_t)length}, 2);
+	memcpy((unsigned char *)bytes + at + 8, key, length + 1);
+}
+
+static inline void wire_key(const void *bytes, size_t at, char key[WIRE_KEY_ROOM])
+{
+	memcpy(key, (const unsigned char *)bytes + at + 8, WIRE_KEY_ROOM - 1);
+	key[WIRE_KEY_ROOM - 1] = 0;
+}
+
+#endif
