@@ -55,7 +55,7 @@ PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
 RELEASE = $(BUILD)/release
 # Builds targets on all processors, unless the caller has said how many, with one line of progress.
 PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS))
-BUILD_QUIETLY = $(if $(V),,harness/progress.sh) $(MAKE) $(PARALLEL)
+BUILD_QUIETLY = $(if $(V),,harness/make/progress.sh) $(MAKE) $(PARALLEL)
 
 # ---- what is there ------------------------------------------------------------
 # NAME_test.c is a cmocka program, serve_NAME.c one that tests talk to, tool_NAME.c
@@ -162,7 +162,7 @@ $(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c core/votequorum.h 
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
-# Plays a scripted time for programs on virtual nodes: for harness/test_ground.py.
+# Plays a scripted time for programs on virtual nodes: for harness/tests/programs/test_ground.py.
 $(BUILD)/ground: harness/ground/play.c $(LIBRARIES)
 	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $@ $^ $(LDLIBS)
 
@@ -210,7 +210,7 @@ MAKE_RELEASE = BUILD=$(RELEASE) CONFIG=release
 release:  ## the fully optimised build that is installed and packaged: build/release/votesim
 	+@$(BUILD_QUIETLY) $(MAKE_RELEASE) all
 
-include harness/builds.mk
+include harness/make/builds.mk
 
 # ---- what people call ---------------------------------------------------------
 
@@ -239,7 +239,7 @@ test-gate:  ## what CI adds to `make test`: sanitizers; programs, Pacemaker and 
 # One worker more than there are processors: it waits for daemons in real time.
 test-all:  ## every test: also valgrind, other machines, browsers, packages, Debian 13, real time (root)
 	@harness/setup.sh run test test-gate test-all
-	@harness/npm.sh
+	@harness/make/npm.sh
 	+@$(BUILD_QUIETLY) $(ALL_BUILDS)
 	@$(PYTEST) -n $$(($(JOBS) + 1)) --fail-on-skip
 
@@ -258,20 +258,20 @@ check-format:  ## is every C file as .clang-format would have it?
 REPORT = reports/html
 report-template:  ## build the template of the HTML report anew, with npm
 	@harness/setup.sh npm
-	@harness/npm.sh $(REPORT)
+	@harness/make/npm.sh $(REPORT)
 	cd $(REPORT) && npm run --silent check && npm run --silent build
 
 test-report:  ## the HTML report in a browser
 	@harness/setup.sh run test report
 	+@$(BUILD_QUIETLY) all
-	@harness/npm.sh $(REPORT)
-	$(PYTHON) -m pytest -q harness/test_html.py
+	@harness/make/npm.sh $(REPORT)
+	$(PYTHON) -m pytest -q harness/tests/reports/test_html.py
 
 report-screenshots:  ## the HTML report's screenshots anew: look at each before it is committed
 	@harness/setup.sh run test screenshots
-	@harness/npm.sh $(REPORT)
+	@harness/make/npm.sh $(REPORT)
 	+@$(BUILD_QUIETLY) all
-	VOTESIM_SCREENSHOTS=renew $(PYTHON) -m pytest -q harness/test_html.py -k in_a_browser
+	VOTESIM_SCREENSHOTS=renew $(PYTHON) -m pytest -q harness/tests/reports/test_html.py -k in_a_browser
 	pngquant --force --ext .png --nofs 48 $(REPORT)/screenshots/*.png
 
 coverage:  ## lines and branches, and what the scenarios cover: build/coverage/
@@ -288,13 +288,13 @@ fuzz-corpus:  ## the same, then harness/corpus made anew from what they reach
 
 bench:  ## medians of what is worth measuring, explore beside SPIN; BENCH=parts
 	@harness/setup.sh run bench report
-	@harness/npm.sh $(REPORT)
+	@harness/make/npm.sh $(REPORT)
 	+@$(BUILD_QUIETLY) build-bench
 	$(PYTHON) -m harness.bench $(BENCH)
 
 compare:  ## what a change changes: the working tree beside BASE=REV; COMPARE=parts (long)
 	@harness/setup.sh run test
-	$(PYTHON) -m harness.compare_revisions $(BASE) $(COMPARE)
+	$(PYTHON) -m harness.compare.revisions $(BASE) $(COMPARE)
 
 mutants:  ## broken cores: who catches which
 	@harness/setup.sh run test
@@ -308,11 +308,11 @@ mutants-all:  ## cores broken in every place that a rule finds: who catches whic
 
 conform:  ## the scenario library on real daemons in virtual time, compared with the simulator; CONFORM=options
 	@harness/setup.sh run corosync
-	$(PYTHON) -m harness.virtual_conform $(CONFORM)
+	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
 
 conform-live:  ## the same in real time, which has the last word (root, long)
 	@harness/setup.sh run live
-	$(PYTHON) -m harness.conform $(CONFORM)
+	$(PYTHON) -m harness.conform.real_time $(CONFORM)
 
 truth:  ## record every case of TRUTH (harness/truth) on real daemons, and say what differs and why (root, 30 min)
 	@harness/setup.sh run live
@@ -321,7 +321,7 @@ truth:  ## record every case of TRUTH (harness/truth) on real daemons, and say w
 	@for cases in $(TRUTH); do \
 		$(PYTHON) -m harness.live.record $$cases -o $(BUILD)/live/$$(basename $$cases) -j $$((2 * $(JOBS))) --compare || true; \
 	done
-	$(PYTHON) -m harness.truth_status --seconds 30 --new $(foreach cases,$(TRUTH),$(BUILD)/live/$(notdir $(cases)))
+	$(PYTHON) -m harness.truth.status --seconds 30 --new $(foreach cases,$(TRUTH),$(BUILD)/live/$(notdir $(cases)))
 
 conf-verdicts:  ## what corosync says to a thousand corosync.conf, kept in harness/conf (root)
 	@harness/setup.sh run live

@@ -93,13 +93,13 @@ def need(program: str, package: str) -> None:
 def _npm_went_without(folder: str) -> str | None:
     """Why a folder has no packages; None when it has them. Asked once a process: a registry out of reach takes a while to say so."""
     with lock("npm"):
-        done = subprocess.run(["harness/npm.sh", folder], cwd=ROOT, capture_output=True, text=True)
+        done = subprocess.run(["harness/make/npm.sh", folder], cwd=ROOT, capture_output=True, text=True)
     assert done.returncode == 0, done.stderr
     return None if os.path.exists(f"{ROOT}/{folder}/node_modules/.made-from.json") else done.stderr.strip().removeprefix("npm: ")
 
 
 def npm(folder: str) -> str:
-    """The path of a folder whose packages harness/npm.sh has installed; skips the test where they are not to be had."""
+    """The path of a folder whose packages harness/make/npm.sh has installed; skips the test where they are not to be had."""
     import pytest
     reason = _npm_went_without(folder)
     if reason:

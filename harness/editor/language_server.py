@@ -11,7 +11,7 @@ ANSWER_S = 60
 
 
 class Editor:
-    """One server with open documents; a context manager. `folder`: where harness/npm.sh has installed the server."""
+    """One server with open documents; a context manager. `folder`: where harness/make/npm.sh has installed the server."""
 
     def __init__(self, folder: str, settings: dict):
         self.settings = settings

@@ -1,6 +1,6 @@
 /*
  * A host that counts notices in an array as long as its header says, and a reload that a check refuses. Compiled with each
- * released header and linked with today's library by harness/test_headers.py.
+ * released header and linked with today's library by harness/tests/simulator/test_headers.py.
  */
 #include <stdio.h>
 #include <stdlib.h>

@@ -3,7 +3,7 @@
 usage: python3 -m harness.live.services SCENARIO... [--only NAME] [--seeds N] [-j CLUSTERS] [-o PAGE] [--keep DIR]
 
 SCENARIO is a file or a folder: scenarios with `pacemaker: {cib: ...}`, as `votesim explore --cib --save` writes them, or
-configurations for harness/cibs.py. Compared after each step that gives the cluster time: where each resource runs, whether one ran
+configurations for harness/conform/cibs.py. Compared after each step that gives the cluster time: where each resource runs, whether one ran
 on more nodes than it may since the step before, and who was fenced.
 
 Races differ in life: votesim plays N seeds (3), and up to 12 where none does as the daemons did; daemons then play once more. Each

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 import yaml
 
-from .. import cibs
+from harness.conform import cibs
 from . import player, processes
 from .agents import link_fencers, watch_agents
 from .pacemakers import Furniture
@@ -58,7 +58,7 @@ def _has_pacemaker(path: str) -> bool:
 
 
 def _scenario_files(path: str, folder: str) -> Iterator[str]:
-    """The file, or those of a folder that have a CIB; configurations for harness/cibs.py become scenarios in `folder`."""
+    """The file, or those of a folder that have a CIB; configurations for harness/conform/cibs.py become scenarios in `folder`."""
     above, wanted = (path, sorted(os.listdir(path))) if os.path.isdir(path) else (os.path.dirname(path) or ".", [os.path.basename(path)])
     found = False
     for name in [name for name in wanted if name.endswith(".yaml") or not os.path.isdir(path)]:

@@ -3,7 +3,7 @@
 import re
 from typing import Any, NamedTuple
 
-from .. import cibs
+from harness.conform import cibs
 from .services_read import Story
 
 OR = "<br>*or*<br>"

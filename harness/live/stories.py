@@ -3,7 +3,7 @@
     echo '{"name": "mine", "nodes": 2, "device": {"votes": 1}, "token": 1000, "steps": [["start", 1, 2], ["power_off", 1]]}' |
         python3 -m harness.live.stories
 
-reads stories, a line each, of nodes, device and steps as harness/qnetd_stories.py has them, plays them on real daemons, and
+reads stories, a line each, of nodes, device and steps as harness/qnetd/stories.py has them, plays them on real daemons, and
 writes them with what each running node said after each step.
 """
 
@@ -15,7 +15,8 @@ from typing import Any
 
 import yaml
 
-from .. import expanded, qnetd_stories, watched
+from harness.conform import expanded, watched
+from harness.qnetd import stories as qnetd_stories
 from . import player
 
 QUORATE = 2

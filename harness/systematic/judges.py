@@ -16,8 +16,8 @@ import shutil
 import subprocess
 import tempfile
 
-from .. import explored
-from .. import truth_to_scenario as truth
+from harness.compare import explored
+from harness.truth import to_scenario as truth
 from ..mutants import failures
 from ..support import ROOT, scenario_files
 from . import points, schemata

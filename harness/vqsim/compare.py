@@ -14,7 +14,7 @@ import os
 import sys
 import time
 
-from harness import expanded, results as telling
+from harness.conform import expanded, results as telling
 from harness.live import cleanup, processes
 from harness.live.cluster import Configuration
 from harness.live.player import quorum_lines
@@ -211,7 +211,7 @@ def differences(program: str, run: dict) -> list[str]:
 
 
 def compare_all(program: str, runs: list[dict], verbose: bool) -> list[dict]:
-    """The result of each run (harness/results.py), said as it comes."""
+    """The result of each run (harness/conform/results.py), said as it comes."""
     came = []
     progress = telling.Progress(len(runs))
     for run in runs:

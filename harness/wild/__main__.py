@@ -29,7 +29,7 @@ import re
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
-from harness import truth_to_scenario as truth
+from harness.truth import to_scenario as truth
 from harness.live import cleanup, processes
 from harness.live.pool import Pool
 from harness.support import ROOT, make

@@ -3,7 +3,7 @@
 import os
 import subprocess
 
-from harness import truth_to_scenario as truth
+from harness.truth import to_scenario as truth
 from harness.support import votesim
 
 ORDER = ["same", "explained", "settled", "different", "skipped"]

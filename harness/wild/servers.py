@@ -18,8 +18,8 @@ import sys
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable, Iterator
 
-from harness import qnetd_real
-from harness.qnetd_cases import case_lines
+from harness.qnetd import real as qnetd_real
+from harness.qnetd.cases import case_lines
 from harness.support import BUILD, ROOT, make
 
 Case = dict[str, Any]

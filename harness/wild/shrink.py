@@ -3,7 +3,7 @@
 import json
 import os
 
-from harness import truth_to_scenario as truth
+from harness.truth import to_scenario as truth
 from harness.live.pool import Pool
 
 from . import judge

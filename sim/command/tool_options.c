@@ -1,5 +1,5 @@
 /*
- * For harness/manual.py: option_table.h as JSON, a line for each row.
+ * For harness/generate/manual.py: option_table.h as JSON, a line for each row.
  */
 #include "sim/command/options.h"
 #include "sim/base/json_text.h"

@@ -1,6 +1,6 @@
 /*
  * corosync.conf: what it says, who refuses it and why, what is remarked. Whether each key and each check is as corosync
- * has it, harness/test_conf.py holds against a thousand files that were put to it.
+ * has it, harness/tests/language/test_conf.py holds against a thousand files that were put to it.
  */
 #include <setjmp.h>
 #include <stdarg.h>

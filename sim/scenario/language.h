@@ -1,4 +1,4 @@
-/* Made of language.yaml by `python3 -m harness.language`; for vocabulary.c alone. */
+/* Made of language.yaml by `python3 -m harness.generate.language`; for vocabulary.c alone. */
 #ifndef SIM_SCENARIO_LANGUAGE_H
 #define SIM_SCENARIO_LANGUAGE_H
 

@@ -1,4 +1,4 @@
-# The language of scenarios: every key, once. `python3 -m harness.language` makes of this file
+# The language of scenarios: every key, once. `python3 -m harness.generate.language` makes of this file
 #   sim/scenario/language.h            the tables that the reader reads mappings by
 #   scenarios/schema.json              the schema for editors
 #   scenarios/REFERENCE.md             every key with an example

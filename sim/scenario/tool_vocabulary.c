@@ -1,4 +1,4 @@
-/* For harness/language.py and tests: the reader's tables of words as JSON. */
+/* For harness/generate/language.py and tests: the reader's tables of words as JSON. */
 #include "sim/scenario/vocabulary.h"
 
 int main(void)

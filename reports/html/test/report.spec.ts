@@ -1,12 +1,12 @@
 /**
  * The report as people use it, from real runs in the folder $VOTESIM_REPORTS: out/deep (a failing run and one with nasty
- * names), big (384 nodes) and library (the whole scenario library and the failing run). See harness/test_html.py.
+ * names), big (384 nodes) and library (the whole scenario library and the failing run). See harness/tests/reports/test_html.py.
  */
 import { expect, test, type Page } from "@playwright/test";
 import { violations } from "./accessible.mjs";
 
 const folder = process.env.VOTESIM_REPORTS;
-if (!folder) throw new Error("VOTESIM_REPORTS names no folder: python3 -m pytest harness/test_html.py");
+if (!folder) throw new Error("VOTESIM_REPORTS names no folder: python3 -m pytest harness/tests/reports/test_html.py");
 
 const address = (report: string, hash = "") => `file://${folder}/${report}/index.html${hash}`;
 

@@ -1,5 +1,5 @@
 /*
- * Quorum devices that vote by themselves, where harness/test_qnetd.py does not look: copies of a world,
+ * Quorum devices that vote by themselves, where harness/tests/simulator/test_qnetd.py does not look: copies of a world,
  * and how long a device sleeps.
  */
 #include <setjmp.h>

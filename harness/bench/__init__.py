@@ -1,0 +1,382 @@
+"""Measures what is worth measuring, and prints medians with the command that gave each.
+
+usage: python3 -m harness.bench [--times N] [--json FILE] [PART...]
+
+Reports only: no test depends on a time. What each number stands beside is in the column `asked`; 94 and 45 changes a
+second are corosync-vqsim 3.1.7 at 3 and 32 nodes on the machine where that was measured.
+
+votesim explore runs the whole votequorum of every node, with rings, messages and the judge, and stands beside SPIN on a
+model written by hand (harness/spin/cluster.pml) that searches the same events: once a model that answers the question
+"is at most one component quorate?" and no other, once one that also keeps what the daemons remember, which makes about
+as many states as explore's. Bytes a state: what the process takes at its peak, less what it takes for one event.
+
+An event tried is run through the cores of all nodes, or what came of the same nodes before is known
+(sim/search/explore/walker.h). The engine's rates count the events tried in a second of CPU, once so and once with --run-all,
+where each is run.
+"""
+
+import argparse
+import json
+import math
+import os
+import re
+import shutil
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+
+from harness import spin
+from harness.support import ROOT, make
+
+RELEASE = "build/release"
+PROGRAM = os.environ.get("VOTESIM", f"{RELEASE}/votesim")
+SMALL = """\
+scenario: small
+cluster: {nodes: 3}
+steps:
+  - start: all
+  - partition: [[1, 2], [3]]
+    expect: {quorate: {1: true, 3: false}}
+"""
+SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
+PARTS = ["changes", "queue", "start_up", "library", "random_runs", "learning", "engine", "exploration", "programs", "pages"]
+LONG = ["learning_real"]  # an hour or more: only when it is named
+REAL_RUNS_MOST = 400
+STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
+VQSIM_CHANGES_PER_S = {3: 94, 32: 45}
+
+
+def pinned(command: list[str]) -> list[str]:
+    """The command, kept to one core."""
+    return ["taskset", "-c", "0", *command]
+
+
+def output_of(command: list[str]) -> dict:
+    """The last line that the command prints, which is JSON. Raises CalledProcessError, ValueError."""
+    done = subprocess.run(pinned(command), cwd=ROOT, capture_output=True, text=True, check=True)
+    return json.loads(done.stdout.strip().splitlines()[-1])
+
+
+def median_of(command: list[str], key: str, times: int) -> float:
+    """Median of the number named `key` in what the command prints, over `times` runs."""
+    return statistics.median(float(output_of(command)[key]) for _ in range(times))
+
+
+def wall_s(command: list[str], times: int) -> float:
+    """Median seconds from start to end of a command."""
+    taken = []
+    for _ in range(times):
+        begin = time.perf_counter()
+        subprocess.run(pinned(command), cwd=ROOT, check=True, capture_output=True)
+        taken.append(time.perf_counter() - begin)
+    return statistics.median(taken)
+
+
+def slope(points: list[tuple[int, float]]) -> float:
+    """The exponent of growth: least squares on logarithms."""
+    xs, ys = [math.log(x) for x, _ in points], [math.log(y) for _, y in points]
+    x_mean, y_mean = statistics.mean(xs), statistics.mean(ys)
+    return sum((x - x_mean) * (y - y_mean) for x, y in zip(xs, ys)) / sum((x - x_mean) ** 2 for x in xs)
+
+
+def changes(times: int) -> list[dict]:
+    """Membership changes of a settled cluster, every node tracked, checks on, by size; memory of the world; growth."""
+    rows, cost = [], []
+    asked = {3: ">= 100000 /s", 32: ">= 3000 /s", 384: "< 0.2 s each"}
+    for size in SIZES:
+        count = max(10, min(20000, 2_000_000 // size**2))
+        command = [PROGRAM, "bench", "changes", "--nodes", str(size), "--changes", str(count)]
+        results = [output_of(command) for _ in range(times)]
+        rate = statistics.median(float(result["changes_per_second"]) for result in results)
+        cost.append((size, 1.0 / rate))
+        beside = f", {rate / VQSIM_CHANGES_PER_S[size]:.0f} x vqsim" if size in VQSIM_CHANGES_PER_S else ""
+        rows.append(row(f"changes of {size} nodes", f"{rate:,.0f} /s ({1e3 / rate:.3g} ms each{beside})", asked.get(size, ""), command, rate))
+        if "world_bytes" in results[0]:
+            rows.append(row(f"world of {size} nodes", f"{results[0]['world_bytes'] / 1024:,.0f} KiB", "", command, results[0]["world_bytes"]))
+    growth = slope([point for point in cost if point[0] >= 32])
+    rows.append(row("growth of a change's cost", f"nodes^{growth:.2f} from 32 to 384 nodes", "<= nodes^2", [PROGRAM, "bench", "changes", "..."], growth))
+    return rows
+
+
+def queue(times: int) -> list[dict]:
+    """Events through the queue with 4096 pending."""
+    rate = median_of([f"{RELEASE}/bench_queue"], "events_per_second", times)
+    return [row("event queue, 4096 pending", f"{rate / 1e6:.1f} M events/s", ">= 10 M /s", [f"{RELEASE}/bench_queue"], rate)]
+
+
+def start_up(times: int) -> list[dict]:
+    """A whole `votesim run` of one small scenario."""
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write(SMALL)
+        file.flush()
+        taken = wall_s([PROGRAM, "run", file.name], max(times, 21))
+    nothing = wall_s(["/bin/true"], max(times, 21))
+    return [row("run of one small scenario", f"{taken * 1e3:.2f} ms (of which a process: {nothing * 1e3:.2f} ms)", "< 5 ms",
+                [PROGRAM, "run", "small.yaml"], taken)]
+
+
+def library(times: int) -> list[dict]:
+    """The whole scenario library."""
+    return [row("the scenario library", f"{wall_s([PROGRAM, 'run', 'scenarios/'], times) * 1e3:.0f} ms", "", [PROGRAM, "run", "scenarios/"], 0)]
+
+
+def split(nodes: int) -> str:
+    """A scenario of so many nodes in which half are cut off and come back, and an expectation fails at the end."""
+    return (f"scenario: split-{nodes}\ncluster: {{nodes: {nodes}, capacity: {max(nodes, 384)}}}\nsteps:\n  - start: {{nodes: all, together: true}}\n"
+            f"  - trackstart: {{node: 1, client: one, flags: [CHANGES]}}\n  - partition: [{list(range(1, nodes // 2 + 1))}]\n  - heal: all\n"
+            f"  - crash: {nodes}\n    expect: {{quorate: {{1: false}}}}\n")
+
+
+def clients(nodes: int, count: int) -> str:
+    """A scenario in which so many clients, ./poll, go through a split: 17 s of story with 3 nodes."""
+    named = "".join(f"  c{i}: {{node: {i % nodes + 1}, run: [./poll]}}\n" for i in range(count))
+    started = "".join(f"  - run: c{i}\n" for i in range(count))
+    return (f"scenario: clients-{count}\ncluster: {{nodes: {nodes}}}\nprograms:\n{named}steps:\n  - start: all\n{started}  - wait: 3s\n"
+            f"  - partition: [{list(range(1, nodes // 2 + 2))}]\n  - wait: 3s\n  - heal: all\n  - wait: 3s\n")
+
+
+def pacemakers(nodes: int) -> str:
+    """A scenario of more than two minutes: the node with the service is cut off, comes back, and the next one crashes."""
+    return (f"scenario: pacemaker-{nodes}\ncluster: {{nodes: {nodes}}}\npacemaker: {{cib: {ROOT}/scenarios/pacemaker/database.xml, fencing: votesim}}\n"
+            f"steps:\n  - start: {{nodes: all, together: true}}\n    expect: {{resources: {{database: [1]}}}}\n"
+            f"  - partition: [[1]]\n  - wait: 30s\n  - heal: all\n  - crash: 2\n  - wait: 30s\n")
+
+
+def daemons(transport: str) -> str:
+    """A scenario of a minute in which three nodes form a ring and keep it; where its corosync.conf stands beside it."""
+    return (f"scenario: real-{transport}\ncluster: {{corosync_conf: {transport}.conf}}\n"
+            "steps:\n  - start: {nodes: all, together: true}\n    expect: {quorate: {all: true}}\n  - wait: 57s\n")
+
+
+def conf_of_daemons(transport: str) -> str:
+    nodes = "".join(f"    node {{\n        ring0_addr: 10.0.0.{node}\n        nodeid: {node}\n    }}\n" for node in (1, 2, 3))
+    return f"totem {{\n    version: 2\n    transport: {transport}\n}}\nnodelist {{\n{nodes}}}\nquorum {{\n    provider: corosync_votequorum\n}}\n"
+
+
+def processor_s(command: list[str], folder: str) -> float | None:
+    """User and system time of a command and all that it starts, killed ones too; None where perf cannot tell."""
+    done = subprocess.run(["perf", "stat", "-x,", "-e", "task-clock", *command], cwd=folder, capture_output=True, text=True, check=False)
+    told = re.search(r"^([\d.]+),msec,task-clock", done.stderr, re.M)
+    return float(told[1]) / 1e3 if told else None
+
+
+def node_starts(nodes: int) -> str:
+    """A scenario that does little but start its nodes."""
+    return f"scenario: s\ncluster: {{nodes: {nodes}}}\nsteps:\n  - start: all\n" + "".join(
+        f"  - run: {{node: {node}, command: [/bin/true]}}\n" for node in range(1, nodes + 1))
+
+
+def programs(times: int) -> list[dict]:
+    """Real programs on virtual nodes, on all cores; nothing where corosync's client library or Pacemaker is not to be had."""
+    rows = []
+    with tempfile.TemporaryDirectory() as folder:
+        subprocess.run(["cc", "-O2", f"{ROOT}/scenarios/programs/poll.c", "-lvotequorum", "-o", f"{folder}/poll"], check=True, capture_output=True)
+        cases = [("a client", clients(3, 1), "< 0.02 s", "--programs"), ("128 clients on 16 nodes", clients(16, 128), "", "--programs"),
+                 ("16 nodes that run /bin/true", node_starts(16), "", "--programs")]
+        if os.path.exists("/usr/sbin/corosync"):
+            for transport, asked in (("udpu", "< 0.3 s"), ("knet", "< 1 s")):
+                with open(f"{folder}/{transport}.conf", "w", encoding="utf-8") as file:
+                    file.write(conf_of_daemons(transport))
+                cases.append((f"3 real corosyncs, {transport}", daemons(transport), asked, "--real"))
+        if os.path.exists("/usr/sbin/pacemakerd"):
+            cases += [("3 nodes with Pacemaker", pacemakers(3), "< 3.5 s", "--programs"), ("8 nodes with Pacemaker", pacemakers(8), "< 15 s", "--programs")]
+        for what, text, asked, how in cases:
+            with open(f"{folder}/s.yaml", "w", encoding="utf-8") as file:
+                file.write(text)
+            command, taken = [os.path.join(ROOT, PROGRAM), "run", how, "s.yaml"], []
+            for _ in range(times):
+                begin = time.perf_counter()
+                subprocess.run(command, cwd=folder, check=True, capture_output=True)
+                taken.append(time.perf_counter() - begin)
+            subprocess.run([*command, "--trace-all", "--trace", "trace"], cwd=folder, check=True, capture_output=True)
+            with open(f"{folder}/trace", encoding="utf-8") as trace:
+                story_s = json.loads(trace.readlines()[-1])["t"] / 1e9
+            used = processor_s(command, folder) if shutil.which("perf") else None
+            seconds = statistics.median(taken)
+            rows.append(row(what, f"{seconds:.3g} s for {story_s:.0f} s of story" + (f", processors {used:.3g} s" if used else ""), asked,
+                            [PROGRAM, *command[1:]], seconds))
+    return rows
+
+
+def pages(times: int) -> list[dict]:
+    """How long the HTML report takes to load and to answer, in Debian's Chromium, on as many cores as there are; nothing where that is not to be had."""
+    modules = f"{ROOT}/reports/html/node_modules"
+    if not os.path.isdir(modules) or not shutil.which("chromium"):
+        print("pages: not measured: chromium or npm's packages are not here (make bench installs them)", file=sys.stderr)
+        return []
+    rows, files = [], []
+    with tempfile.TemporaryDirectory() as folder:
+        for name, text in (("small.yaml", SMALL.replace("3: false", "3: true")), ("384.yaml", split(384)), ("500.yaml", split(500))):
+            with open(f"{folder}/{name}", "w", encoding="utf-8") as file:
+                file.write(text)
+            subprocess.run([PROGRAM, "run", "--report", f"{folder}/{name}.d", f"{folder}/{name}"], cwd=ROOT, capture_output=True, check=False)
+            files.append(f"{folder}/{name}.d/index.html")
+        subprocess.run([PROGRAM, "run", "--report", f"{folder}/library", "scenarios/"], cwd=ROOT, capture_output=True, check=True)
+        files.append(f"{folder}/library/index.html")
+        done = subprocess.run(["node", "test/times.mjs", str(times), *files], cwd=f"{ROOT}/reports/html", capture_output=True, text=True, check=True)
+        names = ["a failing run of 3 nodes"] + [f"{nodes} nodes, {events_in(file) / 1e6:.1f} M events" for nodes, file in ((384, files[1]), (500, files[2]))] + ["the scenario library"]
+    for name, asked, taken in zip(names, ("< 1 s", "< 1 s", "< 3 s", "< 1 s"), json.loads(done.stdout)):
+        load = taken.pop("load")
+        acts = ", ".join(f"{what} {ms:.0f}" for what, ms in taken.items())
+        rows.append(row(f"report: {name}", f"load {load:.0f} ms" + (f"; {acts} ms" if acts else ""), f"{asked}; each < 50 ms", ["node", "test/times.mjs", str(times), "index.html"], load))
+    return rows
+
+
+def events_in(file: str) -> int:
+    """How many events the only run of a report has."""
+    with open(file, encoding="utf-8") as page:
+        return int(re.search(r'"histories":\s*\[.*?"count":\s*(\d+)', page.read(), re.S).group(1))
+
+
+def searched(what: str, command: list[str], small: list[str], times: int, search) -> dict:
+    """A row for one searching program: the median run of `command`, `small` being the same of one event."""
+    runs = sorted((search(pinned(command)) for _ in range(times)), key=lambda run: run.seconds)
+    run = runs[len(runs) // 2]
+    taken = run.peak_bytes - search(pinned(small)).peak_bytes
+    each = f"{taken / run.states:,.0f} B/state, " if run.states >= STATES_THAT_TELL_BYTES else ""
+    found = f"two quorate after {run.shortest} events" if run.breaches else "never two quorate"
+    return row(what, f"{run.states / run.seconds:,.0f} states/s, {run.transitions / run.seconds:,.0f} events/s, {each}"
+               f"{run.seconds:.2f} s for {run.states:,} states{'' if run.exhausted else ' (to the bound)'}; {found}", "", command, run.seconds)
+
+
+def random_runs(times: int) -> list[dict]:
+    """Whole random scenarios, made, run and judged, on one core and on all; nothing when this votesim makes none."""
+    if "votesim swarm" not in subprocess.run([PROGRAM, "--help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout:
+        return []
+    cores, rows = os.cpu_count() or 1, []
+    for threads in sorted({1, cores}):
+        command, rates = [PROGRAM, "swarm", "--runs", str(20000 * threads), "--seed", "1", "-j", str(threads)], []
+        for _ in range(times):
+            output, status, seconds, _ = spin.measure(pinned(command) if threads == 1 else command)
+            done = re.search(r"^(\d+) runs?,", output, re.M)
+            if status not in (0, 1) or not done:
+                raise ValueError(f"{' '.join(command)}: {output[-2000:]}")
+            rates.append(int(done.group(1)) / seconds)
+        rate = statistics.median(rates)
+        rows.append(row(f"random scenarios, {threads} thread{'s' * (threads > 1)}", f"{rate:,.0f} /s, what is found shrunk",
+                        ">= 20000 /s", command, rate))
+    return rows
+
+
+def learning(times: int) -> list[dict]:
+    """Runs until a known defect is found, drawn blindly and by a search that learns."""
+    command, rows = [f"{RELEASE}/bench_learning", str(4 * times)], []
+    for line in subprocess.run(pinned(command), cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines():
+        found = json.loads(line)
+        rows.append(row(found["defect"], f"{found['learns']:,} runs, drawn blindly {found['blind']:,}", "fewer", command, found["learns"]))
+    return rows
+
+
+def runs_until_ghost(seed: int, learns: bool, folder: str) -> int:
+    """Runs of the real corosync until a dead node's process stays in its group; REAL_RUNS_MOST: it was not found in as many."""
+    known, run, part = f"{folder}/known", 0, 16
+    with open(known, "w", encoding="ascii") as before:
+        while run < REAL_RUNS_MOST:
+            options = ["--seed", str(seed), "--first", str(run), "--runs", str(part), "--findings", f"{folder}/found"]
+            if learns:
+                options.append(f"--learn={known}" if run else "--learn")
+            subprocess.run([PROGRAM, "swarm", "--real", "-j", "2", *options], cwd=ROOT, check=True)
+            with open(f"{folder}/found", encoding="ascii") as file:
+                found = file.read()
+            ghosts = [line.split(" ")[1] for line in found.splitlines() if line.startswith("finding ") and b"a process group with".hex() in line]
+            if ghosts:
+                return 1 + min(int(name.split(".")[-1]) for name in ghosts)
+            before.write(found)
+            before.flush()
+            run += part
+    return REAL_RUNS_MOST
+
+
+def learning_real(times: int) -> list[dict]:
+    """The same for a known defect of corosync 3.1.7, with the real corosync on every node."""
+    command, rows = [PROGRAM, "swarm", "--real"], []
+    with tempfile.TemporaryDirectory() as folder:
+        for learns in (True, False):
+            runs = [runs_until_ghost(seed, learns, folder) for seed in range(1, 2 * times + 1)]
+            rows.append(row(f"a process that stays in its group: {'learns' if learns else 'drawn blindly'}",
+                            f"{statistics.median(runs):g} runs: {' '.join(str(count) for count in runs)}", "fewer",
+                            [*command, "--learn"] if learns else command, statistics.median(runs)))
+    return rows
+
+
+def engine(times: int) -> list[dict]:
+    """Events a CPU second of votesim explore, all sequences of 7: each with what came of it in real cores with the judge on, run once
+    or, with --run-all, every time."""
+    rows = []
+    with tempfile.TemporaryDirectory() as folder:
+        for nodes in (4, 5):
+            for what, more, asked in (("events", [], ">= 500000 /s, < 60 s"), ("events, each run", ["--run-all"], "")):
+                stats = f"{folder}/{nodes}.json"
+                command = [*spin.explore_command(spin.Cluster(nodes), 7, PROGRAM), *more]
+                runs = []
+                for _ in range(times):
+                    subprocess.run(pinned([*command, "--stats", stats]), cwd=ROOT, check=True, capture_output=True)
+                    with open(stats, encoding="utf-8") as file:
+                        runs.append(json.load(file))
+                run = sorted(runs, key=lambda each: each["transitions_a_cpu_second"])[len(runs) // 2]
+                rows.append(row(f"{nodes} nodes: {what}", f"{run['transitions_a_cpu_second']:,} /s, {run['seconds']:.2f} s for all", asked,
+                                command, run["transitions_a_cpu_second"]))
+    return rows
+
+
+def exploration(times: int) -> list[dict]:
+    """votesim explore beside SPIN: the same cluster, the same events from the same start, to the same number of events."""
+    rows, events = [], 4
+    if not shutil.which("spin"):
+        print("spin is not here: votesim explore stands alone (apt-get install spin)", file=sys.stderr)
+    for tie_breaker in (False, True):
+        name = f"{'tie breaker' if tie_breaker else 'majority'} of 4, {events} events"
+        cluster = spin.Cluster(4, tie_breaker)
+        rows.append(searched(f"{name}: explore", spin.explore_command(cluster, events, PROGRAM), spin.explore_command(cluster, 1, PROGRAM),
+                             times, spin.search_world))
+        if not shutil.which("spin"):
+            continue
+        for memory, bound, told in ((True, events, "SPIN, memory"), (False, events, "SPIN, question"), (False, 100, "SPIN, no bound")):
+            model = spin.Cluster(4, tie_breaker, memory)
+            states = spin.search_model(spin.pan_command(model, bound)).states
+            rows.append(searched(f"{name if bound == events else name.split(',')[0]}: {told}", spin.pan_command(model, bound, states),
+                                 spin.pan_command(model, 1, states), times, spin.search_model))
+    return rows
+
+
+def table(rows: list[dict]) -> str:
+    """The rows in columns as wide as they need, the command under what it measured when it would be far to the right."""
+    lines = [("what", "measured", "asked", "command")] + [(r["what"], r["measured"], r["asked"], r["command"]) for r in rows]
+    widths = [max(len(line[i]) for line in lines if len(line[1]) <= 70) for i in range(3)]
+    widths[0] = max(len(line[0]) for line in lines)
+    told = []
+    for line in lines:
+        if len(line[1]) <= 70:
+            told.append("  ".join([*(cell.ljust(width) for cell, width in zip(line, widths)), line[3]]))
+        else:
+            told += [f"{line[0].ljust(widths[0])}  {line[1]}", f"{'':{widths[0]}}  by {line[3]}"]
+    return "\n".join(line.rstrip() for line in told)
+
+
+def row(what: str, measured: str, asked: str, command: list[str], value: float) -> dict:
+    return {"what": what, "measured": measured, "asked": asked, "command": " ".join(command), "value": value}
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--times", type=int, default=5)
+    parser.add_argument("--json", help="also write the rows here")
+    parser.add_argument("only", nargs="*", metavar="PART", help=f"only these, of {', '.join(PARTS + LONG)}")
+    options = parser.parse_args()
+    if unknown := [part for part in options.only if part not in PARTS + LONG]:
+        parser.error(f"no part named {unknown[0]}; they are {', '.join(PARTS + LONG)}")
+    make("build-bench")
+    rows = []
+    for part in [globals()[name] for name in options.only or PARTS]:
+        try:
+            rows += part(options.times)
+        except (OSError, ValueError, KeyError, subprocess.CalledProcessError) as why:
+            print(f"{part.__name__}: not measured: {why}{getattr(why, 'stderr', None) or ''}", file=sys.stderr)
+    print(f"medians of {options.times} runs; one core each; threads, programs and pages on all")
+    print(table(rows))
+    if options.json:
+        with open(options.json, "w", encoding="utf-8") as file:
+            json.dump(rows, file, indent=1)
+    return 0

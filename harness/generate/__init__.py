@@ -1,0 +1,1 @@
+"""Generators of committed sources and documentation."""

@@ -1,0 +1,320 @@
+"""Writes what lists the words of the scenario language, from sim/scenario/language.yaml: the tables of the reader, the
+schema for editors, scenarios/REFERENCE.md and the lists of votesim-scenario.5.
+
+usage: python3 -m harness.generate.language [--check]
+
+--check writes nothing; exit status 1 when a file is not what would be written. Needs python3-yaml.
+"""
+
+import argparse
+import json
+import re
+import subprocess
+import sys
+from typing import Any, Callable
+
+import yaml
+
+from . import keys_manual
+from .reference import Reference
+from harness.support import ROOT, make
+
+Json = dict[str, Any]
+SOURCE = f"{ROOT}/sim/scenario/language.yaml"
+
+# How the reader takes a value of a type; what is not here is read by code of its own.
+READ = {"text": "TEXT", "title": "TEXT", "clientName": "TEXT", "deviceName": "TEXT", "userName": "TEXT", "nodeName": "TEXT",
+        "boolean": "BOOL", "switch": "SWITCH", "number": "NUMBER", "number64": "NUMBER64", "duration": "DURATION", "millis": "MILLIS",
+        "ratio": "RATIO", "nodeid": "NODEID", "id": "NODE", "nodes": "NODES", "machines": "NODES"}
+
+
+# What may stand in a step beside its verb. The reader finds verbs behind these, by their number.
+MODIFIERS = ("name", "at", "after", "settle", "repeat")
+
+
+def core_schema(node: yaml.Node) -> Any:
+    """A composed node as data, scalars by YAML 1.2's core schema, keys as text: as editors hand it to a schema."""
+    if isinstance(node, yaml.MappingNode):
+        return {key.value: core_schema(value) for key, value in node.value}
+    if isinstance(node, yaml.SequenceNode):
+        return [core_schema(item) for item in node.value]
+    text = node.value
+    if node.style:
+        return text
+    if text in ("", "~", "null", "Null", "NULL"):
+        return None
+    if text in ("true", "True", "TRUE", "false", "False", "FALSE"):
+        return text.lower() == "true"
+    for pattern, base in ((r"[-+]?[0-9]+", 10), (r"0o[0-7]+", 8), (r"0x[0-9a-fA-F]+", 16)):
+        if re.fullmatch(pattern, text):
+            return int(text[2:] if base != 10 else text, base)
+    if re.fullmatch(r"[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?", text):
+        return float(text)
+    return text
+
+
+def language() -> Json:
+    with open(SOURCE, encoding="utf-8") as file:
+        found: Json = core_schema(yaml.compose(file, Loader=yaml.CSafeLoader))
+    return found
+
+
+def keys_of(words: Json, name: str) -> Json:
+    """The keys of a mapping, with those that it begins with."""
+    mapping = words["mappings"].get(name) or words["calls"].get(name) or words["parts"][name]
+    first = keys_of(words, mapping["begins_with"]) if "begins_with" in mapping else {}
+    return {**first, **mapping.get("keys", {})}
+
+
+# ---- the reader's tables ----
+
+TABLES_HEAD = """\
+/* Made of language.yaml by `python3 -m harness.generate.language`; for vocabulary.c alone. */
+#ifndef SIM_SCENARIO_LANGUAGE_H
+#define SIM_SCENARIO_LANGUAGE_H
+
+#include "sim/scenario/vocabulary.h"
+
+/* clang-format off */
+#define COUNT(array) (uint32_t)(sizeof(array) / sizeof(*(array)))
+#define VOCABULARY(variable, title, ...) \\
+\tstatic const struct word variable##_list[] = {__VA_ARGS__}; \\
+\tconst struct vocabulary variable = {title, variable##_list, COUNT(variable##_list)}
+#define FIRST_VERB 5u /* among the keys of a step */
+"""
+
+
+def reader_tables(words: Json) -> str:
+    lines = [TABLES_HEAD]
+    for name, mapping in (words["mappings"] | words["calls"]).items():
+        if "title" not in mapping:
+            continue
+        lines.append(f'VOCABULARY(words_{name}, "{mapping["title"]}",')
+        for key, described in sorted(keys_of(words, name).items(), key=lambda item: name == "step" and item[0] not in MODIFIERS):
+            read = described["read"].upper() if "read" in described else READ.get(described["value"], "OTHER")
+            place = f"[FIRST_VERB + VERB_{'NONE' if key == 'expect' else key.upper()}] = " if name == "step" and key not in MODIFIERS else ""
+            lines.append(f'\t{place}{{"{key}", WORD_{read}, {"REQUIRED" if described.get("required") else "OPTIONAL"}}},')
+        lines[-1] = lines[-1].removesuffix(",") + ");"
+    lines += ["", "static const struct vocabulary *const words_of_calls[] = {", *(f"\t&words_{name}," for name in words["calls"]), "};", ""]
+    lines += ["#define MAPPINGS \\", *(f'\t{{"{name}", &words_{name}}}, \\' for name, mapping in words["mappings"].items() if "title" in mapping)]
+    return "\n".join(lines).removesuffix(", \\") + "\n\n#endif\n"
+
+
+# ---- the schema ----
+
+PLACEHOLDER = r"\$\{[A-Za-z_][A-Za-z0-9_.-]*\}"
+NODE = rf"[0-9]+|0x[0-9a-fA-F]+|0o[0-7]+|[^ ,;#]*[A-Za-z][^ ,;#]*|.*{PLACEHOLDER}.*"
+NUMBER_MAX = 2**32 - 1
+
+
+def reference(name: str) -> Json:
+    return {"$ref": f"#/definitions/{name}"}
+
+
+class Schema:
+    def __init__(self, words: Json, names: Json):
+        self.words, self.names = words, names
+
+    # Values, in the notation that language.yaml explains.
+
+    def value(self, text: str) -> Json:
+        self.tokens = re.findall(r"'[^']*'|\.\.|[0-9]+|[A-Za-z_]\w*|[][{}:,|]", text)
+        found = self.alternatives()
+        assert not self.tokens, f"{text}: not understood from {self.tokens[0]} on"
+        return found
+
+    def next_is(self, token: str) -> bool:
+        if not self.tokens or self.tokens[0] != token:
+            return False
+        self.tokens.pop(0)
+        return True
+
+    def alternatives(self) -> Json:
+        choices = [self.choice()]
+        while self.next_is("|"):
+            choices.append(self.choice())
+        plain: list[Json] = []
+        for choice in choices:  # words side by side are one list
+            if "enum" in choice and plain and "enum" in plain[-1]:
+                plain[-1]["enum"] += choice["enum"]
+            else:
+                plain.append(choice)
+        if len(plain) == 1 and "$ref" in plain[0]:
+            return plain[0]
+        takes_placeholder = any("$ref" in choice for choice in plain)
+        return {"anyOf": plain + ([] if takes_placeholder else [reference("placeholder")])}
+
+    def choice(self) -> Json:
+        if self.next_is("["):
+            items = [self.alternatives()]
+            while self.next_is(","):
+                items.append(self.alternatives())
+            self.tokens.remove("]")
+            if len(items) > 1:
+                return {"type": "array", "items": items, "minItems": len(items), "maxItems": len(items)}
+            return {"type": "array", "items": items[0], **self.count("minItems", "maxItems")}
+        if self.next_is("{"):
+            keys = self.mapped(self.tokens.pop(0))
+            self.tokens.remove(":")
+            values = self.alternatives()
+            self.tokens.remove("}")
+            return {"type": "object", **keys, "additionalProperties": values, **self.count("minProperties", "maxProperties")}
+        if limits := self.count("minimum", "maximum"):
+            return {"type": "integer", **limits}
+        word = self.tokens.pop(0)
+        if word.startswith("'"):
+            return {"enum": [word.strip("'")]}
+        return {"type": "null"} if word == "null" else {} if word == "any" else reference(self.definition(word))
+
+    def count(self, least: str, most: str) -> Json:
+        """2..768, 1.. or ..768; nothing when none of these comes next."""
+        if ".." not in self.tokens[:2] or (self.tokens[0] != ".." and not self.tokens[0].isdigit()):
+            return {}
+        limits = {}
+        if self.tokens[0].isdigit():
+            limits[least] = int(self.tokens.pop(0))
+        self.tokens.pop(0)
+        if self.tokens and self.tokens[0].isdigit():
+            limits[most] = int(self.tokens.pop(0))
+        return limits
+
+    def mapped(self, kind: str) -> Json:
+        """What the keys of a mapping may be."""
+        if kind == "name":
+            return {}
+        if kind == "quirk":
+            return {"propertyNames": {"anyOf": [{"enum": list(self.names["quirks"])}, {"pattern": PLACEHOLDER}]}}
+        patterns = {"node": f"^({NODE})$", "nodes": f"^(all|{NODE})$", "variable": "^[A-Za-z_][A-Za-z0-9_.-]*$", "choice": rf"^([+]?[0-9]+|all)$|{PLACEHOLDER}"}
+        return {"propertyNames": {"pattern": patterns[kind]}}
+
+    # Definitions
+
+    def definition(self, name: str) -> str:
+        """Its name in the schema: the calls' own begin with call_."""
+        if name in self.words["calls"]:
+            return f"call_{name}"
+        assert name in self.words["types"] or name in self.words["mappings"] or name in self.words["parts"], f"{name} is no type and no mapping"
+        return re.sub(r"_(\w)", lambda letter: letter[1].upper(), name)
+
+    def type(self, described: Json) -> Json:
+        if "value" in described:
+            return {"$comment": described["says"], **self.value(described["value"])}
+        if "names" in described:
+            return {"$comment": described["says"], "anyOf": [*self.spellings(described), reference("placeholder")]}
+        fragment = {key: value.replace("${}", PLACEHOLDER) if key == "pattern" else value for key, value in described["json"].items()}
+        if "items" in fragment:
+            fragment["items"] = reference(fragment["items"])
+        return {"$comment": described["says"], **fragment}
+
+    def spellings(self, described: Json) -> list[Json]:
+        """A name as it is, as C has it, and its number."""
+        names = self.names[described["names"]]
+        listed = described.get("only", list(names))
+        if described["names"] != "errors":
+            return [{"enum": listed}, {"type": "string", "pattern": f"^{described['prefix']}({'|'.join(listed)})$"},
+                    {"type": "integer", "minimum": 0, "maximum": NUMBER_MAX}]
+        errors = "|".join(name for name in listed if name != "OK")
+        pattern = f"^CS_(OK|ERR_({errors}))$" if "OK" in listed else f"^CS_ERR_({errors})$"
+        return [{"enum": listed}, {"type": "string", "pattern": pattern}, {"enum": [names[name] for name in listed]}]
+
+    def key(self, described: Json) -> Json:
+        value = self.value(described["value"])
+        return {"description": described["says"], **({"allOf": [value]} if "$ref" in value else value), "examples": described["examples"]}
+
+    def mapping(self, name: str) -> Json:
+        mapping = self.words["mappings"].get(name) or self.words["calls"].get(name) or self.words["parts"][name]
+        keys = keys_of(self.words, name)
+        required = [key for key, described in keys.items() if described.get("required")]
+        rules = dict(mapping.get("rules", {})) | (one_verb(list(keys)) if name == "step" else {})
+        properties = {key: self.key(described) for key, described in keys.items()}
+        for key, part in rules.get("then", {}).get("properties", {}).items():
+            part |= {"description": keys[key]["says"], "examples": keys[key]["examples"][:1]}
+        return {"type": "object", "additionalProperties": False, **({"required": required} if required else {}), "properties": properties,
+                **rules, "patternProperties": {**rules.get("patternProperties", {}), PLACEHOLDER: {}}}
+
+    def whole(self) -> Json:
+        words = self.words
+        top = self.mapping("scenario")
+        del top["patternProperties"]
+        definitions: Json = {"placeholder": {
+            "description": "A value of the matrix; between braces or brackets in quotes, so that any YAML program can read it: \"${name}\".",
+            "type": "string", "pattern": PLACEHOLDER}}
+        definitions |= {name: self.type(described) for name, described in words["types"].items()}
+        for name, mapping in (words["mappings"] | words["calls"] | words["parts"]).items():
+            if name == "scenario" or name.endswith("_keys"):
+                continue
+            short = self.value(mapping["short"]) if "short" in mapping else {"anyOf": []}
+            others = [part for part in short.get("anyOf", [short]) if part != reference("placeholder")]
+            definitions[self.definition(name)] = {"$comment": mapping["says"], "anyOf": [*others, self.mapping(name), reference("placeholder")]}
+        return {"$schema": "http://json-schema.org/draft-07/schema#", "title": "votesim scenario",
+                "description": words["mappings"]["scenario"]["says"], **top, "definitions": definitions}
+
+
+def one_verb(keys: list[str]) -> Json:
+    """A step has one verb or a repeat, or only expects."""
+    verbs = [{"required": [key]} for key in keys if key not in ("name", "at", "after", "settle", "expect")]
+    return {"dependencies": {"at": {"not": {"required": ["after"]}}}, "oneOf": [*verbs, {"required": ["expect"], "not": {"anyOf": verbs}}]}
+
+
+def names_of_the_core() -> Json:
+    """Names of errors, flags, states and quirks, from the reader and the core."""
+    make("build/sim/scenario/tool_vocabulary")
+    told = subprocess.run([f"{ROOT}/build/sim/scenario/tool_vocabulary"], capture_output=True, text=True, check=True).stdout
+    names: Json = json.loads(told)["names"]
+    return names
+
+
+def schema() -> Json:
+    return Schema(language(), names_of_the_core()).whole()
+
+
+# ---- all files ----
+
+def groups_of_steps() -> dict[str, list[str]]:
+    """The keys of a step by what they are about."""
+    groups: dict[str, list[str]] = {}
+    for key, described in language()["mappings"]["step"]["keys"].items():
+        groups.setdefault(described.get("group", ""), []).append(key)
+    return groups
+
+
+def manual() -> str:
+    with open(f"{ROOT}/sim/command/man/votesim-scenario.5", encoding="utf-8") as file:
+        return keys_manual.written(file.read(), language(), Schema(language(), names_of_the_core()).value)
+
+
+# What tells the names is built with the tables, so these come first.
+MADE: dict[str, Callable[[], str]] = {
+    "sim/scenario/language.h": lambda: reader_tables(language()),
+    "scenarios/schema.json": lambda: json.dumps(schema(), indent=1, ensure_ascii=False) + "\n",
+    "scenarios/REFERENCE.md": lambda: Reference(schema(), groups_of_steps()).text(),
+    "sim/command/man/votesim-scenario.5": manual,
+}
+
+
+def made_anew(path: str) -> str | None:
+    """What the file should be; None: it is so."""
+    text = MADE[path]()
+    with open(f"{ROOT}/{path}", encoding="utf-8") as file:
+        return None if file.read() == text else text
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--check", action="store_true")
+    check = parser.parse_args().check
+    others = 0
+    for path in MADE:
+        text = made_anew(path)
+        if text is None:
+            continue
+        others += 1
+        print(f"{path} is not made of language.yaml" if check else f"{path} is written")
+        if not check:
+            with open(f"{ROOT}/{path}", "w", encoding="utf-8") as file:
+                file.write(text)
+    return 1 if check and others else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

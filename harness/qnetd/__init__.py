@@ -1,0 +1,1 @@
+"""Tools for the real corosync-qnetd and its recordings."""

@@ -1,0 +1,1 @@
+"""Recordings and scenario libraries of earlier releases."""

@@ -1,0 +1,91 @@
+"""votesim explain as people call it: it keeps to its limits, and says what it cannot read. What it finds: test_truth.py."""
+
+import re
+import subprocess
+import sys
+
+import pytest
+
+from harness.support import votesim
+
+LARGE = """\
+scenario: large
+cluster: {nodes: 120}
+steps:
+  - start: {nodes: all, together: true}
+  - trackstart: {node: 1, client: a}
+  - partition: [[1, 2]]
+"""
+
+SMALL = """\
+scenario: small
+cluster: {nodes: 6, quorum: {last_man_standing: 1}}
+steps:
+  - start: {nodes: all, together: true}
+  - trackstart: {node: 1, client: a}
+  - trackstart: {node: 2, client: b}
+  - partition: [[1, 2, 3, 4], [5, 6]]
+  - heal: all
+  - partition: [[1, 2], [3, 4, 5, 6]]
+  - heal: all
+"""
+
+
+def recorded(program, tmp_path, text, *options):
+    """A scenario, and the trace of its run as a recording."""
+    scenario, recording = tmp_path / "s.yaml", tmp_path / "s.jsonl"
+    scenario.write_text(text, encoding="utf-8")
+    done = votesim(program, "run", "-q", *options, "--trace", str(recording), str(scenario))
+    assert done.returncode == 0, done.stderr
+    return scenario, recording
+
+
+# A process counts what its parent took when it was forked: pytest, with all that it holds, is not to be that parent.
+MEASURE = """\
+import os, sys
+_, status, usage = os.wait4(os.posix_spawn(sys.argv[1], sys.argv[1:], os.environ), 0)
+print(os.waitstatus_to_exitcode(status), usage.ru_maxrss // 1024, file=sys.stderr)
+"""
+
+
+def measured(*command):
+    """(What a program prints, its exit status, how many MiB it took at most)."""
+    done = subprocess.run([sys.executable, "-SEc", MEASURE, *command], capture_output=True, text=True, check=True)
+    status, mib = done.stderr.splitlines()[-1].split()
+    return done.stdout, int(status), int(mib)
+
+
+@pytest.mark.parametrize("changed", [False, True], ids=["found", "not found"])
+def test_a_large_cluster_keeps_to_its_memory(changed, program, tmp_path):
+    """Each place where something was chosen once kept a copy of the world."""
+    scenario, recording = recorded(program, tmp_path, LARGE)
+    if changed:
+        recording.write_text(recording.read_text(encoding="utf-8").replace('"members":[1,2]', '"members":[1,3]'), encoding="utf-8")
+    printed, status, mib = measured(program, "explain", str(scenario), "--recording", str(recording), "--memory", "64", "--states", "1500")
+    assert status == changed and printed.startswith("given up after" if changed else "explained: "), printed
+    assert mib <= 64, f"{mib} MiB"
+
+
+@pytest.mark.needs("time")
+def test_a_limit_of_memory_is_told_with_what_was_found(program, tmp_path):
+    scenario, recording = recorded(program, tmp_path, SMALL, "--seed", "4")
+    head, found, tail = recording.read_text(encoding="utf-8").rpartition('"quorate":1')
+    recording.write_text(f'{head}{found[:-1]}0{tail}', encoding="utf-8")
+    printed, status, mib = measured(program, "explain", str(scenario), "--recording", str(recording), "--memory", "64", "--states", "1000000000")
+    assert status == 1 and mib <= 64
+    assert "there is no room for more states in --memory 64\n" in printed
+    assert re.search(r"^given up after \d+ runs, \d+ states; the best run gave 29 of 30 lines\n", printed), printed
+
+
+@pytest.mark.parametrize("text, words", [
+    ("", "r.jsonl: the recording is empty"),
+    ("scenario: s\n", "r.jsonl:1:1: expected a JSON object on each line of a recording, as votesim run --trace writes them"),
+    ('{"name": "package"}\n', "r.jsonl:1:1: expected 'callback', 'reply', 'refused' or 'event' in each line of a recording; "
+     "a later votesim may have written others"),
+    ('{"t":0,"step":0,"event":"step_begin"}\n', "r.jsonl: the recording has no callback or answer that can be compared with a run"),
+])
+def test_what_is_no_recording_is_refused(text, words, program, tmp_path):
+    (tmp_path / "s.yaml").write_text(SMALL, encoding="utf-8")
+    (tmp_path / "r.jsonl").write_text(text, encoding="utf-8")
+    done = votesim(program, "explain", "s.yaml", "--recording", "r.jsonl", cwd=tmp_path)
+    assert (done.returncode, done.stdout, done.stderr) == (2, "", words + "\n")

@@ -1,0 +1,202 @@
+"""A run whose expectations were met has held, whoever tells of it: run, lint, every report, the sample jobs for CI.
+
+The scenarios are those that people write first: no client listens, and some faults are too short to be noticed.
+"""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+
+import pytest
+import yaml
+from lxml import etree
+
+from harness.support import ROOT, votesim
+
+FIRST = {
+    "rolling": """\
+scenario: rolling-reboot
+description: Three nodes are rebooted one after the other; the others keep quorum.
+cluster: {nodes: 3}
+steps:
+  - start: all
+  - stop: 1
+    expect: {quorate: {all: true}}
+  - start: 1
+    after: 2m
+  - stop: 2
+    expect: {members: {1: [1, 3]}}
+""",
+    "maintenance": """\
+scenario: maintenance
+description: Two of five nodes are taken away; expected votes are lowered.
+cluster: {nodes: 5}
+steps:
+  - start: all
+  - stop: [4, 5]
+  - setexpected: {node: 1, votes: 3}
+    expect: {reply: OK, info: {1: {quorum: 2}}}
+""",
+    "flap": """\
+scenario: flapping-switch
+description: The switch drops all ports for half a second, twice.
+cluster: {nodes: 3}
+steps:
+  - start: all
+  - partition: [[1], [2], [3]]
+  - heal: all
+    after: 500ms
+  - partition: [[1], [2], [3]]
+    after: 500ms
+  - heal: all
+    after: 500ms
+    expect: {quorate: {all: true}}
+""",
+    "link-flap": """\
+scenario: flapping-link
+description: One path fails for a second.
+cluster: {nodes: 2, quorum: {two_node: 1}}
+steps:
+  - start: all
+  - link: {from: 1, to: 2, up: false}
+  - link: {from: 1, to: 2, up: true}
+    after: 1s
+    expect: {split_brain: false}
+""",
+}
+FORMATS = ["junit", "json", "tap", "markdown", "github", "gitlab"]
+
+
+def write(folder, texts: dict[str, str]) -> None:
+    folder.mkdir(exist_ok=True)
+    for name, text in texts.items():
+        (folder / f"{name}.yaml").write_text(text)
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("held")
+    write(folder / "scenarios", FIRST)
+    return folder
+
+
+def test_they_hold_and_lint_has_nothing_to_say(program, folder):
+    run = votesim(program, "run", "scenarios", cwd=folder)
+    assert (run.returncode, run.stderr) == (0, "")
+    assert "no effect" not in run.stdout and "changed nothing" not in run.stdout
+    assert run.stdout.splitlines()[-1] == "4 runs of 4 files: all held; 9 expectations judged; 2 runs have a remark"
+    lint = votesim(program, "lint", "scenarios", cwd=folder)
+    assert (lint.returncode, lint.stdout, lint.stderr) == (0, "", "")
+
+
+def test_one_remark_has_the_line_that_lets_a_client_listen(program, folder, tmp_path):
+    """Written where the remark says, it does."""
+    out = votesim(program, "run", "scenarios/rolling.yaml", cwd=folder).stdout
+    line, step = re.search(r"^remark  no client was told anything, so no callback was judged\. "
+                           r"After scenarios/rolling\.yaml:(\d+) one could listen:\n +(- trackstart: .*)$", out, re.M).groups()
+    lines = FIRST["rolling"].splitlines()
+    lines.insert(int(line), f"  {step}")
+    (tmp_path / "s.yaml").write_text("\n".join(lines) + "\n")
+    mended = votesim(program, "run", "s.yaml", cwd=tmp_path)
+    assert mended.returncode == 0 and "remark" not in mended.stdout and " 8 callbacks judged" in mended.stdout
+    together = votesim(program, "run", "scenarios", cwd=folder).stdout
+    assert together.count("no client was told anything") == 1 and "in 4 runs no client" in together
+    assert "no client" not in votesim(program, "run", "-q", "scenarios", cwd=folder).stdout
+
+
+def test_one_cut_in_many_steps_has_one_remark(program, tmp_path):
+    """Two sites that still reach an arbiter, cut path by path."""
+    cuts = "".join(f"  - link: {{between: [{a}, {b}], up: false}}\n" for a in (1, 2) for b in (3, 4))
+    (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 5}}\nsteps:\n  - start: all\n{cuts}    expect: {{quorate: {{5: true}}}}\n")
+    out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
+    assert out.count("what comes of such a cut cannot be foretold") == 1
+    assert "no node noticed steps 1 to 4: here the ring goes on without these paths" in out
+
+
+def test_a_flap_is_one_plain_note_with_its_reason(program, folder):
+    out = " ".join(votesim(program, "run", "scenarios/flap.yaml", cwd=folder).stdout.split())
+    assert out.count("remark flapping-switch note") == 1
+    assert "no node noticed steps 1 to 4: the longest cut lasted 0.5 s, and a ring waits 3.65 s for its token (totem.token)" in out
+
+
+def test_every_report_says_that_they_held(program, folder):
+    options = [option for name in FORMATS for option in (f"--{name}", name)]
+    assert votesim(program, "run", *options, "--report", "page", "--coverage", "covered", "scenarios", cwd=folder).returncode == 0
+    reports = {name: (folder / name).read_text() for name in FORMATS}
+    results = json.loads(reports["json"])
+    assert (results["summary"]["failed"], results["summary"]["vacuous"], results["summary"]["inert"]) == (0, 0, 0)
+    assert {verdict["kind"] for run in results["runs"] for verdict in run["verdicts"]} == {"remark"}
+    assert not etree.fromstring(reports["junit"].encode()).findall(".//failure")
+    assert "not ok" not in reports["tap"] and reports["markdown"].startswith("## votesim: all 4 runs held\n")
+    assert {line.split()[0] for line in reports["github"].splitlines()} == {"::notice"}
+    assert {issue["severity"] for issue in json.loads(reports["gitlab"])} == {"info"}
+
+
+def commands_of(path: str) -> list[str]:
+    """The lines of a sample job that call votesim."""
+    with open(f"{ROOT}/reports/ci/{path}", encoding="utf-8") as file:
+        example = yaml.safe_load(file)
+    if "jobs" in example:
+        scripts = [step["run"] for job in example["jobs"].values() for step in job["steps"] if "run" in step]
+    else:
+        scripts = example["votesim"]["script"]
+    return [line for script in scripts for line in script.splitlines() if line.startswith("votesim ")]
+
+
+def first_of_the_guides() -> dict[str, str]:
+    """The first scenarios that a reader of the guide and of the README saves."""
+    texts = {}
+    for page, count in (("scenarios/GUIDE.md", 3), ("README.md", 1)):
+        with open(f"{ROOT}/{page}", encoding="utf-8") as file:
+            found = re.findall(r"```yaml (\S+)\.yaml\n(.*?)```", file.read(), re.S)
+        texts |= dict(found[:count])
+    assert len(texts) == 4
+    return texts
+
+
+@pytest.mark.parametrize("path", ["github.yml", "gitlab.yml"])
+@pytest.mark.parametrize("what, texts, status", [
+    ("first scenarios", FIRST, 0),
+    ("the guide's", first_of_the_guides(), 0),
+    ("one that fails", FIRST | {"fails": FIRST["rolling"].replace("[1, 3]", "[1]")}, 1),
+    ("a mistake", FIRST | {"typo": FIRST["rolling"].replace("stop:", "stopp:")}, 2),
+])
+def test_the_sample_jobs_for_ci_do_what_they_say(program, tmp_path, path, what, texts, status):
+    """They write what the rest of the job collects, also when a file has a mistake."""
+    write(tmp_path / "scenarios", texts)
+    (tmp_path / "bin").mkdir()
+    shutil.copy(program, tmp_path / "bin/votesim")
+    environment = os.environ | {"PATH": f"{tmp_path}/bin:{os.environ['PATH']}"}
+    command, = commands_of(path)
+    done = subprocess.run(["sh", "-c", command], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+    assert done.returncode == status, what + done.stdout + done.stderr
+    written = {entry.name for entry in tmp_path.iterdir()} - {"scenarios", "bin"}
+    with open(f"{ROOT}/reports/ci/{path}", encoding="utf-8") as file:
+        text = file.read()
+    assert "votesim-coverage" in written and all(text.count(name) >= 2 for name in written)
+    assert bool(etree.parse(tmp_path / "votesim.xml").findall(".//failure")) == (status != 0)
+
+
+# ---- how to see it again ----
+
+FAILS = "scenario: it's\ncluster: {nodes: 2}\nsteps:\n  - start: all\n    expect: {quorate: {1: false}}\n"
+
+
+@pytest.mark.parametrize("called", ["./votesim", "votesim", "{folder}/votesim", "./my tools/votesim"])
+def test_what_reproduces_a_failure_names_the_program_as_it_was_called(program, tmp_path, called):
+    """Pasted into the same shell, it draws the run."""
+    (tmp_path / "s.yaml").write_text(FAILS)
+    (tmp_path / "my tools").mkdir()
+    for folder in ("", "my tools"):
+        shutil.copy(program, tmp_path / folder / "votesim")
+    called = called.format(folder=tmp_path)
+    shell = {"cwd": tmp_path, "env": os.environ | {"PATH": f"{tmp_path}:{os.environ['PATH']}"}, "capture_output": True, "text": True, "check": False}
+    first = subprocess.run([called, "run", "--report", "page", "s.yaml"], **shell)
+    command = re.search(r"^  reproduce (.*)$", first.stderr, re.M).group(1)
+    assert command == f"{called if ' ' not in called else repr(called)} run s.yaml --only 'it'\\''s' -v"
+    again = subprocess.run(command, shell=True, **shell)
+    assert again.returncode == 1 and "step 0 start 1 2\n" in again.stdout and again.stderr == first.stderr
+    page = (tmp_path / "page/index.html").read_text()
+    assert json.loads(re.search(r'"commands": (\[.*?\]),', page).group(1)) == [command]

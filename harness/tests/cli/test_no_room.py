@@ -1,0 +1,121 @@
+"""No room: a disk that is full and memory that runs out are told as that, and what was found is told nevertheless.
+
+A file that may grow no further stands for a full disk: any write fails, for anybody, on any file system. One test has a real one.
+"""
+
+import os
+import resource
+import signal
+import subprocess
+
+import pytest
+
+from harness.support import votesim
+from harness.tests.reports.test_page import conf
+
+STORY = """scenario: {name}
+cluster: {{nodes: 3}}
+steps:
+  - start: all
+  - trackstart: {{node: 1, client: a}}
+  - crash: 2
+    expect: {{quorate: {{1: {quorate}}}}}
+"""
+# Each notification waits in the daemon for a client that never takes it.
+HOARD = "scenario: hoard\ncluster: {nodes: 3}\nsteps:\n  - start: all\n" + "".join(
+    f"  - trackstart: {{node: 1, client: c{client}, dispatch: manual}}\n" for client in range(1000)) + "  - crash: 2\n  - start: 2\n" * 1000
+
+
+def no_room() -> None:
+    signal.signal(signal.SIGXFSZ, signal.SIG_DFL)
+    resource.setrlimit(resource.RLIMIT_FSIZE, (0, resource.RLIM_INFINITY))
+
+
+def little_memory() -> None:
+    resource.setrlimit(resource.RLIMIT_AS, (100 << 20, resource.RLIM_INFINITY))
+
+
+@pytest.fixture
+def folder(tmp_path):
+    (tmp_path / "a.yaml").write_text(STORY.format(name="a", quorate="true"))
+    (tmp_path / "wrong.yaml").write_text(STORY.format(name="wrong", quorate="false"))
+    (tmp_path / "c.conf").write_text(conf(4, last_man_standing=1, auto_tie_breaker=1))
+    (tmp_path / "old").write_text("good\n")
+    return tmp_path
+
+
+@pytest.mark.parametrize("command, options", [
+    ("run a.yaml", "--junit old"),
+    ("run a.yaml", "--trace old --json new --report r --coverage c"),
+    ("explore --depth 3 c.conf", "--output found"),
+    ("explore --format list --depth 2 c.conf", "--stats old"),
+    ("explore --format list --depth 2 c.conf", "--resume old.kept"),
+    ("shrink wrong.yaml", "-o old"),
+    ("new --nodes 3", "--force -o old"),
+], ids=str)
+def test_the_answer_comes_nevertheless(program, folder, command, options):
+    before = sorted(os.listdir(folder))
+    answer = votesim(program, *command.split(), cwd=folder).stdout
+    run = votesim(program, *command.split(), *options.split(), cwd=folder, preexec_fn=no_room)
+    assert run.returncode == 2
+    paths = [line.split(": ")[1].removeprefix("cannot write ") for line in run.stderr.splitlines() if "cannot write" in line]
+    assert paths and len(paths) == len(set(paths)) and run.stderr.count("File too large") == len(paths)
+    # the page names files it was asked for, a run what it covers
+    assert answer.splitlines()[:2] == run.stdout.splitlines()[:2] and len(run.stdout.splitlines()) >= 0.9 * len(answer.splitlines())
+    assert sorted(os.listdir(folder)) == before and (folder / "old").read_text() == "good\n"
+
+
+@pytest.mark.parametrize("command", ["run a.yaml", "run -q a.yaml --trace - --junit new", "explore --depth 3 c.conf", "new --nodes 3", "--help"])
+def test_standard_output_that_takes_nothing_is_told_once(program, folder, command):
+    for redirection, why in (("> /dev/full", "No space left on device"), (">&-", "Bad file descriptor")):
+        shell = ["sh", "-c", f'exec "$@" {redirection}', "sh"]
+        run = subprocess.run([*shell, program, *command.split()], cwd=folder, stderr=subprocess.PIPE, text=True)
+        assert run.returncode == 2 and run.stderr.count("cannot write to standard output") == 1
+        assert f"votesim: cannot write to standard output: {why}\n" in run.stderr
+    assert not (folder / "new").exists() or (folder / "new").read_text().startswith("<?xml")
+
+
+@pytest.mark.needs("root")
+def test_a_full_disk_keeps_what_it_has(program, folder):
+    """On a file system of its own, of one page: in a mount namespace, which is gone with the command."""
+    script = 'mount -t tmpfs -o size=4k none disk && cd disk && echo good > J && exec "$@"'
+    (folder / "disk").mkdir()
+    within = ["unshare", "-m", "sh", "-c", f"{script}; status=$?; cat J; ls -A; exit $status".replace("exec ", ""), "sh"]
+    if subprocess.run(["unshare", "-m", "true"], capture_output=True).returncode:
+        pytest.skip("mount namespaces are for root")
+    run = votesim([*within, program], "run", "../a.yaml", "--junit", "J", cwd=folder)
+    assert run.returncode == 2 and run.stderr == "votesim: cannot write J: No space left on device\n"
+    assert run.stdout.splitlines()[1:] == ["1 run of 1 file: all held; 4 callbacks judged", "good", "J"]
+
+
+@pytest.mark.parametrize("jobs", ["1", "3"])
+def test_a_run_without_memory_costs_only_itself(program, folder, jobs):
+    (folder / "b.yaml").write_text(HOARD)
+    (folder / "wrong.yaml").rename(folder / "z.yaml")
+    run = votesim(program, "run", "-j", jobs, "--junit", "J", "a.yaml", "b.yaml", "z.yaml", cwd=folder, preexec_fn=little_memory)
+    assert run.returncode == 2 and "internal error" not in run.stderr
+    assert "FAILED hoard" in run.stderr and "memory ran out" in run.stderr and "FAILED wrong" in run.stderr
+    assert run.stdout.endswith("3 runs of 3 files: 2 failed, 1 held; 8 callbacks judged\n")
+    assert "memory ran out" in (folder / "J").read_text()
+
+
+def test_runs_that_fit_in_memory_only_one_at_a_time_pass(program, folder):
+    start = HOARD[:HOARD.index("  - crash")]
+    (folder / "b.yaml").write_text("matrix: {ms: [1, 2, 3, 4, 5, 6, 7, 8]}\n" + start + "  - wait: ${ms}ms\n" + "  - crash: 2\n  - start: 2\n" * 25)
+    run = votesim(program, "run", "-q", "-j", "3", "b.yaml", cwd=folder, preexec_fn=little_memory)
+    assert run.returncode == 0 and run.stdout.startswith("8 runs of 1 file: all held"), run.stderr
+
+
+@pytest.mark.parametrize("jobs", ["1", "3"])
+def test_a_search_without_memory_tells_what_it_has_found(program, folder, jobs):
+    """With a little more memory each time, until there is enough to find something."""
+    (folder / "c.conf").write_text(conf(5, last_man_standing=1, wait_for_all=1))
+    for limit in range(12 << 20, 64 << 20, 1 << 20):
+        run = votesim(program, "explore", "--format", "list", "--depth", "64", "--states", "100000000", "-j", jobs, "c.conf", cwd=folder,
+                      preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (limit, resource.RLIM_INFINITY)))
+        assert run.returncode in (2, 127), run  # 127: not even the program was loaded
+        assert not run.stdout or "then memory ran out" in run.stdout
+        if "\n1. " in run.stdout:
+            break
+    assert run.stderr == "votesim: memory ran out; use fewer threads (-j) or set a limit (--memory MIB)\n"
+    assert "\n1. " in run.stdout

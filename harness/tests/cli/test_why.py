@@ -1,0 +1,152 @@
+"""A missed expectation, and a rule that corosync itself breaks, say why, where that is known: each reason, from a run in which it is the reason."""
+
+import json
+
+import pytest
+
+from harness.support import votesim
+
+START = "start: all"
+TRACK = "trackstart: {node: 1, client: a}"
+ONE = "{callbacks: {a: [nodelist]}}"
+DEVICE = "{nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 1s}}}"
+SERVED = "{nodes: 2, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}, qnetd: true}"
+REGISTER = "qdevice_register: {node: 1, client: q, name: Q}"
+
+# cluster, steps, what the last of them expects, why that did not come
+REASONS = {
+    "lost its daemon": ("{nodes: 3}", [START, TRACK, "stop: 1", "start: 1", "crash: 2"], ONE,
+                        "a lost its daemon in step 2 (stop 1) and did not track again"),
+    "killed": ("{nodes: 3}", [START, TRACK, "kill: {node: 1, client: a}", "crash: 2"], ONE, "a was killed in step 2 (kill)"),
+    "never tracked": ("{nodes: 3}", [START, "getinfo: {node: 1, client: a}", "crash: 2"], ONE, "a has not tracked so far (trackstart)"),
+    "stopped tracking": ("{nodes: 3}", [START, TRACK, "trackstop: {node: 1, client: a}", "crash: 2"], ONE,
+                         "a does not track any more since step 2 (trackstop)"),
+    "stops in its callback": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, in_callback: trackstop}", "crash: 2"], ONE,
+                              "a stops tracking in its first callback (in_callback: trackstop)"),
+    "node never started": ("{nodes: 3}", ["start: [2, 3]", TRACK], ONE, "a got no OK from trackstart in step 1 (trackstart): node 1 was never started"),
+    "told once": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: [CURRENT]}", "crash: 2"], ONE,
+                  "a tracks with CURRENT alone, so it was told once, in step 1 (trackstart)"),
+    "changes only": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: [CHANGES_ONLY]}"], ONE,
+                     "a tracks with CHANGES_ONLY, so it is told of the next change first"),
+    "does not dispatch": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, dispatch: manual}"], ONE,
+                          "2 notifications wait for a, which dispatches only when a step says so (dispatch: manual)"),
+    "no callback": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, callbacks: [quorum]}"], ONE, "a has no nodelist callback"),
+    "paused": ("{nodes: 3}", [START, TRACK, "pause: 1", "crash: 2"], ONE, "node 1 is paused since step 2 (pause 1)"),
+    "no ring": ("{nodes: 3}", [START, TRACK, "wait: 1s"], ONE, "node 1 has formed no ring since this step began"),
+    "a sync that is held": (DEVICE.replace("1s", "30s, sync_timeout: 60s"), [START, TRACK, REGISTER, "qdevice_poll: {node: 1, client: q, name: Q}", "crash: 2"],
+                            "{callbacks: {a: [nodelist, quorum]}}",
+                            "the sync of node 1 has not ended: the quorum device of node 1 holds it until it is polled"),
+    "no device": (DEVICE, [START, "crash: 2"], "{quorate: {1: true}}", "no device votes at node 1: none is registered there. "
+                  "With 'qnetd: true' in cluster it votes by itself; else it does what the steps qdevice_register and qdevice_poll say"),
+    "a device not polled": (DEVICE, [START, REGISTER, "crash: 2"], "{quorate: {1: true}}",
+                            "no device votes at node 1: it is registered there and has not been polled in time (qdevice_poll)"),
+    "a device that casts no vote": (DEVICE.replace("1s", "60s"), [START, REGISTER, "crash: 2", "qdevice_poll: {node: 1, client: q, name: Q, cast_vote: 0}"],
+                                    "{quorate: {1: true}}", "no device votes at node 1: its last poll cast no vote"),
+    "a device that a client took away": (DEVICE, [START, REGISTER, "qdevice_unregister: {node: 1, client: q, name: Q}", "crash: 2"], "{quorate: {1: true}}",
+                                         "no device votes at node 1: it is not registered there any more since step 2 (qdevice_unregister)"),
+    "a device that was stopped": (SERVED, [START, "stop: 2", "qdevice_stop: 1", "wait: 1s"], "{quorate: {1: true}}",
+                                  "no device votes at node 1: it is down since step 2 (qdevice_stop 1)"),
+    "a device that does not start": (SERVED.replace("votes: 1, ", ""), [START, "crash: 1"], "{quorate: {2: true}}",
+                                     "no device votes at node 2: corosync-qdevice has ended there by itself: 50:50 split algorithm works only if "
+                                     "quorum.device.votes configuration key is set to 1!"),
+    "a device without its server": (SERVED, [START, "crash: qnetd", "stop: 2"], "{quorate: {1: true}}",
+                                    "no device votes at node 1: its server is down since step 1 (crash)"),
+    "a device whose server votes for others": (SERVED, [START, "partition: [[1], [2]]"], "{quorate: {2: true}}",
+                                               "no device votes at node 2: its server votes for node 1 and those with it"),
+    "waits for all": ("{nodes: 3, quorum: {wait_for_all: 1}}", ["start: [1, 2]"], "{quorate: {1: true}}",
+                      "wait_for_all: node 1 has not seen all nodes at once since it started"),
+    "two_node": ("{nodes: 2, quorum: {two_node: 1}}", [START, "crash: 2"], "{quorate: {1: false}}", "two_node: one vote is enough"),
+    "a tie breaker": ("{nodes: 4, quorum: {auto_tie_breaker: 1}}", [START, "partition: [[1, 2], [3, 4]]"], "{quorate: {1: false}}",
+                      "auto_tie_breaker: half of the votes are enough for its side"),
+    "a half without the tie breaker": ("{nodes: 4, quorum: {auto_tie_breaker: 1}}", [START, "crash: [1, 2]"], "{quorate: {3: true}}",
+                                       "auto_tie_breaker: of two halves the one with the tie breaker goes on, and this one is without it"),
+    "too many lost within the window": ("{nodes: 5, quorum: {last_man_standing: 1, wait_for_all: 1}}", [START, "crash: [3, 4, 5]"], "{quorate: {1: true}}",
+                                        "last_man_standing lowers expected votes only in a part that has kept quorum, 10000 ms after it has lost nodes "
+                                        "(last_man_standing_window)"),
+    "the last man without a tie breaker": ("{nodes: 3, quorum: {last_man_standing: 1, wait_for_all: 1}}", [START, "crash: 3", "wait: 1m", "crash: 2"],
+                                           "{quorate: {1: true}}", "last_man_standing lowers expected votes to 1 only with auto_tie_breaker"),
+    "a node with many votes": ("{nodes: [{nodeid: 1, quorum_votes: 3}, 2, 3]}", [START, "crash: 1"], "{quorate: {2: true}}",
+                               "node 1, which is not here, has 3 votes"),
+    "more votes expected": ("{nodes: 3}", [START, "reload: {nodes: 5}", "crash: 1"], "{quorate: {2: true}}", "5 votes are expected since step 1 (reload)"),
+    "a node that is down": ("{nodes: 3}", [START, "crash: 2"], "{quorate: {2: true}}", "node 2 is down since step 1 (crash 2)"),
+    "a daemon that is refused": ("{nodes: 3, quorum: {expected_votes: 0}, nodelist: false}", ["start: 1"], "{quorate: {1: true}}",
+                                 "node 1 has refused to start in step 0 (start): configuration error: nodelist or quorum.expected_votes must be configured!"),
+    "a member that is down": ("{nodes: 3}", [START, "crash: 2"], "{members: {1: [1, 2, 3]}}", "node 2 is down since step 1 (crash 2)"),
+    "a member that is cut off": ("{nodes: 3}", [START, "partition: [[1, 2], [3]]"], "{members: {1: [1, 2, 3]}}",
+                                 "the network between nodes 1 and 3 is cut"),
+    "a member whose file was never read": ("{nodes: 1}", ["start: 1", "reload: {nodes: 2, on: [2]}", "start: 2"], "{members: {1: [1, 2]}}",
+                                           "node 1 does not know node 2: it has read no corosync.conf that lists that node"),
+    "getinfo of a node that is down": ("{nodes: 3}", [START, "crash: 2"], "{info: {2: {total_votes: 3}}}", "node 2 is down since step 1 (crash 2)"),
+    "a call to a daemon that is down": ("{nodes: 3}", [START, TRACK, "crash: 1", "getinfo: {node: 1, client: a}"], "{reply: {total_votes: 3}}",
+                                        "node 1 is down since step 2 (crash 1)"),
+    "a handle that was given up": ("{nodes: 3}", [START, TRACK, "finalize: {node: 1, client: a}", "trackstop: {node: 1, client: a}"], "{reply: OK}",
+                                   "a gave up its handle in step 2 (finalize)"),
+    "a call to a paused daemon": ("{nodes: 3}", [START, TRACK, "pause: 1", "getinfo: {node: 1, client: a}"], "{reply: OK}",
+                                  "node 1 is paused since step 2 (pause 1)"),
+    "a fault": ("{nodes: 3}", [START, TRACK, "fault: {node: 1, client: a, error: TRY_AGAIN}", "getinfo: {node: 1, client: a}"], "{reply: OK}",
+                "a was to meet it by step 2 (fault)"),
+}
+
+KNOWN = "a known defect of corosync (defects.md)"
+UNHEARD = (f"node {{}} does not hear node {{}}, which hears it. Node {{}} is told nothing of the ring that forms without it, and stays quorate: {KNOWN} "
+           "with transport udpu, not with knet")
+
+# cluster, steps, the rule that the last of them breaks, why
+DEFECTS = {
+    "the lowest node is not heard": ("{nodes: 3}", [START, "link: {from: 1, to: 2, up: false}"], "I1", UNHEARD.format(2, 1, 1)),
+    "a node with most votes is not heard": ("{nodes: [1, {nodeid: 2, quorum_votes: 4}, 3]}", [START, "link: {from: 2, to: 3, up: false}"], "I1",
+                                            UNHEARD.format(3, 2, 1)),
+    "two tie breakers": ("{nodes: 4, quorum: {auto_tie_breaker: 1}}", [START, "partition: [[1], [2, 3, 4]]", "partition: [[1, 3], [2, 4]]"], "I1",
+                         f"auto_tie_breaker: each part finds a tie breaker of its own: {KNOWN}"),
+    "one finds its tie breaker": ("{nodes: 4, quorum: {auto_tie_breaker: 1}}", [START, "partition: [[1], [2, 3, 4]]", "partition: [[1, 3], [2, 4]]"], "I2",
+                                  f"auto_tie_breaker: node 1 finds its tie breaker here, node 3 looks for another one: {KNOWN}"),
+    "the last man": ("{nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}}",
+                     [START, "partition: [[1, 2, 3], [4]]", "wait: 1m", "partition: [[1, 2], [3, 4]]"], "I1",
+                     f"last_man_standing has lowered expected votes to 3 at node 1, where 2 are enough now: {KNOWN}"),
+    "one waits for all": ("{nodes: 3, quorum: {wait_for_all: 1}}", [START, "partition: [[1], [2, 3]]", "partition: [[1, 3], [2]]"], "I2",
+                          f"wait_for_all: node 3 waits until it sees all nodes, node 1 does not: {KNOWN}"),
+    "votes that an administrator has set": ("{nodes: 3}", [START, "partition: [[2], [1, 3]]", "setvotes: {node: 2, client: c, of: 2, votes: 6}"], "I1", None),
+}
+
+
+def first_verdict(program, folder, cluster: str, steps: list[str], expect: str) -> dict:
+    lines = [f"  - {step}" for step in steps]
+    (folder / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps:\n" + "\n".join(lines) + f"\n    expect: {expect}\n")
+    done = votesim(program, "run", "-q", "--json", "r.json", "s.yaml", cwd=folder)
+    assert done.returncode == 1, done.stderr
+    verdict = next(verdict for verdict in json.loads((folder / "r.json").read_text())["runs"][0]["verdicts"] if verdict["kind"] == "expectation")
+    assert ("\n  why       " in done.stderr) == ("why" in verdict)
+    return verdict
+
+
+@pytest.mark.parametrize("reason", REASONS)
+def test_it_says_why(program, tmp_path, reason):
+    cluster, steps, expect, why = REASONS[reason]
+    assert first_verdict(program, tmp_path, cluster, steps, expect).get("why") == why
+
+
+@pytest.mark.parametrize("defect", DEFECTS)
+def test_a_defect_of_corosync_says_why(program, tmp_path, defect):
+    cluster, steps, rule, why = DEFECTS[defect]
+    (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps:\n" + "".join(f"  - {step}\n" for step in steps))
+    votesim(program, "run", "-q", "--json", "r.json", "s.yaml", cwd=tmp_path)
+    verdicts = json.loads((tmp_path / "r.json").read_text())["runs"][0]["verdicts"]
+    assert [verdict.get("why") for verdict in verdicts if verdict["rule"] == rule] == [why]
+
+
+def test_searches_say_why(program, tmp_path):
+    """The finding, its scenario, and what other programs are told."""
+    told = votesim(program, "swarm", "--run", "347", cwd=tmp_path).stdout
+    found = json.loads(votesim(program, "swarm", "--run", "347", "--format", "json", cwd=tmp_path).stdout)["findings"][0]
+    why = UNHEARD.format(2, 1, 1)
+    assert why in " ".join(told.split()) and f"# why       {why}\n" in told
+    assert found["came"].endswith(f"\n{why}")
+
+
+def test_what_is_not_known_is_not_told(program, tmp_path):
+    assert "why" not in first_verdict(program, tmp_path, "{nodes: 3}", [START, "crash: [2, 3]"], "{quorate: {1: true}}")
+
+
+def test_a_call_that_failed_has_no_fields(program, tmp_path):
+    verdict = first_verdict(program, tmp_path, "{nodes: 3}", [START, TRACK, "crash: 1", "getinfo: {node: 1, client: a}"], "{reply: {total_votes: 3}}")
+    assert verdict["came"].strip() == "LIBRARY"

@@ -1,0 +1,1 @@
+"""The scenario language, corosync.conf, and the tools for authors."""

@@ -1,0 +1,233 @@
+"""votesim says of a corosync.conf what real corosync said, in its words."""
+
+import json
+import subprocess
+
+import pytest
+
+from harness.conf import ask, verdicts
+from harness.conf.generate import cases, conf
+from harness.support import in_real_time
+
+
+@pytest.fixture(scope="module")
+def answers(program, tmp_path_factory):
+    """What votesim says to every file that is kept, as corosync 3.1.7."""
+    folder = tmp_path_factory.mktemp("conf")
+    paths = [folder / f"{number:04}.conf" for number, _ in enumerate(verdicts.read())]
+    for path, kept in zip(paths, verdicts.read()):
+        path.write_bytes(kept.case.text.encode("latin-1"))
+    done = subprocess.run([program, "check", "--json", "--corosync", "3.1.7", *map(str, paths)], capture_output=True, text=True, check=False)
+    assert done.stderr == ""
+    return [json.loads(line) for line in done.stdout.splitlines()]
+
+
+def test_verdicts_are_those_of_corosync(answers):
+    kept = verdicts.read()
+    assert len(answers) == len(kept) >= 300
+    different = []
+    for (case, verdict), answer in zip(kept, answers):
+        refusals = [refusal for refusal in answer["refusals"] if not refusal["at_start"]]
+        said = "\n".join(refusal["logged"] for refusal in refusals)
+        if verdict.taken() == bool(refusals) or (not verdict.crashed() and said != verdict.words):
+            different.append(f"{case.name}: expected {verdict.status} {verdict.words!r}, got {said!r}")
+    assert different == []
+
+
+def test_both_kinds_of_verdicts_are_kept():
+    taken = sum(kept.verdict.taken() for kept in verdicts.read())
+    assert 100 < taken < len(verdicts.read()) - 100
+
+
+def test_files_are_those_of_the_generator():
+    """Who changes it asks corosync anew: python3 -m harness.conf.verdicts."""
+    assert [kept.case for kept in verdicts.read()] == cases()
+
+
+@in_real_time(ask.why_unavailable())
+def test_corosync_still_says_so():
+    with ask.Machine() as machine:
+        for case, verdict in verdicts.read()[::50]:
+            answer = machine.ask(case.text.encode("latin-1"))
+            assert answer.status == verdict.status, case.name
+            assert answer.crashed() or answer.words == verdict.words, case.name
+
+
+# ---- votesim check -------------------------------------------------------------------
+
+PLAIN = conf()
+BY_VERSION = conf(quorum="votes: 1\u00a0")
+
+
+def check(program, tmp_path, text, *options, stdin=False):
+    path = tmp_path / "corosync.conf"
+    path.write_bytes(text.encode("latin-1"))
+    with path.open("rb") as file:
+        return subprocess.run([program, "check", *options, "-" if stdin else path.name], cwd=tmp_path, stdin=file, capture_output=True, text=True, check=False)
+
+
+def test_a_file_that_corosync_takes(program, tmp_path):
+    done = check(program, tmp_path, PLAIN)
+    assert (done.returncode, done.stderr) == (0, "")
+    assert done.stdout.splitlines() == ["corosync.conf: corosync 3.1.7 to 3.1.10 start with this file", "  2 nodes: 1 (anna), 2 (bert)"]
+    assert check(program, tmp_path, PLAIN, stdin=True).stdout.startswith("-: corosync 3.1.7 to 3.1.10 start with this file\n")
+
+
+def test_a_file_that_corosync_refuses(program, tmp_path):
+    done = check(program, tmp_path, conf("token: 100"))
+    assert (done.returncode, done.stdout) == (2, "")
+    assert done.stderr.splitlines() == [
+        "corosync.conf:3: corosync 3.1.7 to 3.1.10 do not start with this file: Not appropriate token or token_retransmits_before_loss_const value set",
+        "  the token in force, here 100 ms, must be 126 ms at least"]
+
+
+def test_who_refuses_is_said(program, tmp_path):
+    done = check(program, tmp_path, BY_VERSION)
+    assert done.returncode == 2
+    assert "corosync.conf:18: corosync 3.1.7 does not start with this file: " in done.stderr
+    assert "corosync 3.1.9 and 3.1.10 start with it" in done.stderr
+    assert check(program, tmp_path, BY_VERSION, "--corosync", "3.1.7").returncode == 2
+    assert check(program, tmp_path, BY_VERSION, "--corosync", "3.1.9").returncode == 0
+    udpu = conf("transport: udpu")
+    assert "the next version of corosync will not start with it: line 3" in check(program, tmp_path, udpu).stdout
+    assert check(program, tmp_path, udpu, "--corosync", "next").returncode == 2
+    assert "--corosync wants 3.1.7, 3.1.9, 3.1.10 or next, not '3.0'" in check(program, tmp_path, udpu, "--corosync", "3.0").stderr
+
+
+def test_votequorum_is_asked_too(program, tmp_path):
+    done = check(program, tmp_path, conf(quorum="two_node: 1;device {;model: net;votes: 1;}"))
+    assert done.returncode == 2
+    assert "two_node and quorum device cannot be configured at the same time!" in done.stderr
+
+
+DEVICE = "device {;model: net;%snet {;host: 10.0.0.9;algorithm: ffsplit;};}"
+SETTINGS_THAT_EXCLUDE_EACH_OTHER = [
+    # quorum section, what to do, the section after that
+    ("two_node: 1;" + DEVICE % "votes: 1;", "Remove two_node", DEVICE % "votes: 1;"),
+    ("last_man_standing: 1;" + DEVICE % "votes: 1;", "Remove last_man_standing", DEVICE % "votes: 1;"),
+    ("auto_tie_breaker: 1;" + DEVICE % "votes: 1;", "Remove auto_tie_breaker", DEVICE % "votes: 1;"),
+    ("allow_downscale: 1;" + DEVICE % "votes: 1;", "Remove allow_downscale", DEVICE % "votes: 1;"),
+    ("expected_votes: 2;" + DEVICE % "", "Remove expected_votes", DEVICE % "votes: 1;"),
+    ("expected_votes: 2;" + DEVICE % "votes: 3;", "Remove expected_votes", DEVICE % "votes: 1;"),
+]
+
+
+@pytest.mark.parametrize("quorum, says, instead", SETTINGS_THAT_EXCLUDE_EACH_OTHER)
+@pytest.mark.parametrize("command", ["check", "explore"])
+def test_what_to_do_helps(program, tmp_path, command, quorum, says, instead):
+    """corosync's words do not tell which of the two settings has to go."""
+    totem = "cluster_name: demo"
+    (tmp_path / "corosync.conf").write_text(conf(totem, quorum=quorum))
+    done = subprocess.run([program, command, "corosync.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    told = done.stdout + done.stderr
+    assert done.returncode == 2 and "configuration error: " in told
+    assert says in told and ("corosync.conf:19: " in told or "What to do in line 19: " in told), told
+    (tmp_path / "corosync.conf").write_text(conf(totem, quorum=instead))
+    assert check(program, tmp_path, conf(totem, quorum=instead)).returncode == 0
+    assert "ends at its start" not in check(program, tmp_path, conf(totem, quorum=instead)).stdout
+
+
+@pytest.mark.parametrize("net, says", [
+    ("algorithm: 50:50", "Unknown decision algorithm 50:50\n  Write algorithm: ffsplit or algorithm: lms.\n"),
+    ("keep_active_partition_tie_breaker: maybe", "tie_breaker value is not valid.\n  Write on or off.\n"),
+    ("connect_timeout: 5", "in range <1000,120000>\n  Write milliseconds: 5000 for 5 s.\n"),
+])
+def test_what_to_do_for_a_device_that_ends(program, tmp_path, net, says):
+    done = check(program, tmp_path, conf("cluster_name: demo", quorum=DEVICE.replace("algorithm: ffsplit", net) % "votes: 1;"))
+    assert says in done.stdout
+
+
+def test_features_that_are_off_are_not_listed(program, tmp_path):
+    done = check(program, tmp_path, conf(quorum="auto_tie_breaker: 1;auto_tie_breaker_node: anna"))
+    assert "quorum with" not in done.stdout and "auto_tie_breaker is disabled" in done.stdout
+
+
+def test_files_are_known_by_what_they_hold(program, tmp_path):
+    (tmp_path / "a.yaml").write_text(PLAIN)
+    (tmp_path / "b.conf").write_text("scenario: s\ncluster: {nodes: 2}\nsteps: [{start: all}]\n")
+    (tmp_path / "c.conf").write_text(conf(quorum="quorum_vote: 1"))
+    done = subprocess.run([program, "check", "a.yaml", "b.conf", "c.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert (done.returncode, done.stderr) == (0, "")
+    assert "a.yaml: corosync 3.1.7 to 3.1.10 start with this file" in done.stdout
+    assert "line 18: corosync knows no setting 'quorum_vote' in quorum and passes over it." in done.stdout
+    assert done.stdout.endswith("1 scenario in 1 file: all valid\n")
+
+
+def test_json_has_all_of_it(program, tmp_path):
+    done = check(program, tmp_path, BY_VERSION, "--json")
+    answer = json.loads(done.stdout)
+    assert (answer["corosync_conf"], answer["taken"], answer["corosync"]) == ("corosync.conf", False, ["3.1.7", "3.1.9", "3.1.10"])
+    assert [(refusal["corosync"], refusal["line"]) for refusal in answer["refusals"]] == [(["3.1.7"], 18)]
+    assert [(node["nodeid"], node["name"], node["votes"]) for node in answer["nodes"]] == [(1, "anna", 1), (2, "bert", 1)]
+
+
+def test_without_a_provider_there_is_no_quorum(program, tmp_path):
+    done = check(program, tmp_path, PLAIN.replace("provider", "provdier"))
+    assert done.stdout.splitlines()[0] == "corosync.conf: corosync 3.1.7 to 3.1.10 start with this file, but the cluster has NO QUORUM"
+    assert "Is 'provider' meant?" in done.stdout
+
+
+def test_one_line_is_known_as_a_corosync_conf(program, tmp_path):
+    done = check(program, tmp_path, PLAIN.replace("\n", " "))
+    assert done.stderr.splitlines() == [
+        "corosync.conf:1: corosync 3.1.7 to 3.1.10 do not start with this file: Extra characters after opening bracket '{'",
+        "  each setting stands on a line of its own, and so does '}'"]
+
+
+def test_what_pcs_writes_gets_no_word(program, tmp_path):
+    done = check(program, tmp_path, conf("cluster_name: hacluster;transport: knet;crypto_cipher: aes256;crypto_hash: sha256;cluster_uuid: e810db3a45da"))
+    assert len(done.stdout.splitlines()) == 2
+
+
+def test_nodes_on_link_1_alone_run(program, tmp_path):
+    """As real daemons do where each machine has its node's name."""
+    nodes = tuple(f"name: n{i};nodeid: {i};ring1_addr: 10.8.1.{i}" for i in (1, 2, 3))
+    (tmp_path / "corosync.conf").write_text(conf(nodes=nodes))
+    (tmp_path / "run.yaml").write_text("scenario: s\ncluster: {corosync_conf: corosync.conf}\nsteps:\n  - start: all\n    expect: {quorate: {all: true}}\n")
+    done = subprocess.run([program, "run", "run.yaml"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert (done.returncode, done.stderr) == (0, "")
+
+
+@pytest.mark.parametrize("totem, splits", [("transport: udpu", True), ("transport: knet", False), ("", False)])
+def test_a_path_fails_in_one_direction_with_udpu_only(program, tmp_path, totem, splits):
+    """Knet gives it up in both, and is what corosync uses where the file names no transport. Random stories know that, too."""
+    nodes = tuple(f"nodeid: {i};ring0_addr: 10.0.0.{i}" for i in (1, 2, 3))
+    (tmp_path / "c.conf").write_text(conf(totem=totem, nodes=nodes))
+    (tmp_path / "s.yaml").write_text(f"""scenario: s
+cluster: {{corosync_conf: c.conf}}
+steps:
+  - start: all
+  - link: {{from: 1, to: 2, up: false}}
+    expect: {{split_brain: {str(splits).lower()}}}
+""")
+    done = subprocess.run([program, "run", "s.yaml"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+    found = subprocess.run([program, "swarm", "--runs", "300", "c.conf"], cwd=tmp_path, capture_output=True, text=True, check=False).stdout
+    assert ("with a path cut in one direction" in found) == splits
+
+
+@pytest.mark.parametrize("command", ["check", "explore"])
+def test_utf_16_is_named(program, tmp_path, command):
+    (tmp_path / "corosync.conf").write_bytes(PLAIN.encode("utf-16"))
+    done = subprocess.run([program, command, "corosync.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)
+    assert done.returncode == 2
+    assert "Line too long" in done.stderr
+    assert "the file is UTF-16: save it as UTF-8" in done.stderr
+
+
+@pytest.mark.parametrize("quorum, says", [
+    ("two_nodes: 1", "corosync knows no setting 'two_nodes' in quorum and passes over it. Is 'two_node' meant?"),
+    ("last_man_standing: 1;last_man_standing_window: 20", "last_man_standing_window: 20 is in milliseconds. Write 20000 for 20 s."),
+])
+def test_a_slip_that_makes_another_cluster_is_said_first(program, tmp_path, quorum, says):
+    """By each command that shows what the cluster does."""
+    (tmp_path / "corosync.conf").write_text(conf(quorum=quorum))
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {corosync_conf: corosync.conf}\nsteps:\n  - start: all\n")
+
+    def told(command, name):
+        done = subprocess.run([program, command, name], cwd=tmp_path, capture_output=True, text=True, check=False)
+        return " ".join(done.stdout.split())
+
+    assert f"In short Line {17 + len(quorum.split(';'))}: {says}" in told("explore", "corosync.conf")
+    assert says in told("run", "s.yaml")
+    assert says in told("lint", "s.yaml")

@@ -1,0 +1,124 @@
+"""votesim new as people call it: options, files that are there, and the questions at a terminal."""
+
+import os
+import pty
+import subprocess
+
+import pytest
+
+from harness.support import votesim
+
+
+def test_what_is_written_holds_and_has_no_warnings(program, tmp_path):
+    made = votesim(program, "new", "--nodes", "5", "--fault", "crash", "--fault", "partition", "-o", "s.yaml", cwd=tmp_path)
+    assert (made.returncode, made.stdout, made.stderr) == (0, "", "wrote s.yaml; next: votesim run s.yaml\n")
+    run = votesim(program, "run", "s.yaml", cwd=tmp_path)
+    assert run.returncode == 0 and "majority-crash-partition" in run.stdout
+    lint = votesim(program, "lint", "s.yaml", cwd=tmp_path)
+    assert (lint.returncode, lint.stdout) == (0, "")
+
+
+def test_options_are_what_is_written(program):
+    text = votesim(program, "new", "--feature", "last_man_standing", "--fault", "stop", "--client", "--flags", "CHANGES_ONLY",
+                   "--name", "mine").stdout
+    assert "scenario: mine\n" in text and "last_man_standing: 1" in text and "- stop: 3" in text and "flags: [CHANGES_ONLY]" in text
+    assert "watcher" not in votesim(program, "new", "--no-client").stdout
+
+
+def test_the_same_again(program):
+    assert votesim(program, "new", "--nodes", "4").stdout == votesim(program, "new", "--nodes", "4").stdout != ""
+
+
+def test_a_file_is_left_alone_without_force(program, tmp_path):
+    (tmp_path / "s.yaml").write_text("precious")
+    made = votesim(program, "new", "--nodes", "2", "-o", "s.yaml", cwd=tmp_path)
+    assert (made.returncode, (tmp_path / "s.yaml").read_text()) == (2, "precious")
+    assert "s.yaml exists already: --force writes over it" in made.stderr
+    assert votesim(program, "new", "--nodes", "2", "-o", "s.yaml", "--force", cwd=tmp_path).returncode == 0
+    assert votesim(program, "run", "s.yaml", cwd=tmp_path).returncode == 0
+
+
+@pytest.mark.parametrize("arguments, told", [
+    ([], "new wants --nodes, --feature or --fault, or a terminal to ask at"),
+    (["--nodes", "0"], "--nodes wants a number, 1 to 32, not '0'"),
+    (["--nodes", "3", "--feature", "two_node"], "two_node is for 2 nodes, not 3"),
+    (["--nodes", "1", "--fault", "partition"], "one node cannot be split"),
+    (["--feature", "magic"], "--feature wants one of none, two_node"),
+    (["--fault", "flood"], "--fault wants one of crash, stop"),
+    (["--fault", "stop"] * 9, "at most 8 faults"),
+    (["--flags", "SOMETIMES"], "--flags wants CURRENT, CHANGES or CHANGES_ONLY, with commas, not 'SOMETIMES'"),
+    (["--flags", ","], "--flags wants"),
+    (["--no-client", "--flags", "CHANGES"], "--flags needs a client"),
+    (["--name", ""], "--name wants a name"),
+    (["--name"], "option '--name' wants a value"),
+    (["--what"], "unknown option '--what'"),
+    (["--nodes", "3", "s.yaml"], "new takes a corosync.conf, not the scenario 's.yaml'"),
+    (["--nodes", "3", "-o", "none/s.yaml"], "cannot write none/s.yaml"),
+])
+def test_bad_usage_writes_nothing(program, tmp_path, arguments, told):
+    made = votesim(program, "new", *arguments, cwd=tmp_path)
+    assert (made.returncode, made.stdout) == (2, "")
+    assert told in made.stderr and list(tmp_path.iterdir()) == []
+
+
+def conf(names, quorum=""):
+    nodes = "".join(f"  node {{\n    ring0_addr: 10.0.0.{i}\n    nodeid: {i}\n    name: {name}\n  }}\n" for i, name in enumerate(names, 1))
+    return f"totem {{\n  version: 2\n  cluster_name: prod\n}}\nnodelist {{\n{nodes}}}\nquorum {{\n  provider: corosync_votequorum\n{quorum}}}\n"
+
+
+DEVICE = "  device {\n    model: net\n    votes: 1\n    net {\n      host: 10.0.0.9\n      algorithm: ffsplit\n    }\n  }\n"
+
+
+@pytest.mark.parametrize("names, quorum, stories", [
+    (["alone"], "", 2),
+    (["db1", "db2"], "  two_node: 1\n", 3),
+    (["db1", "db2"], DEVICE, 4),
+    (["db1", "db2", "db3", "db4"], "  wait_for_all: 1\n  last_man_standing: 1\n", 3),
+    (["db1", "db2", "db3", "db4"], "  auto_tie_breaker: 1\n", 3),
+    ([f"web{i}" for i in range(1, 13)], "", 3),
+])
+def test_first_scenarios_of_ones_own_cluster(program, tmp_path, names, quorum, stories):
+    (tmp_path / "corosync.conf").write_text(conf(names, quorum))
+    (tmp_path / "tests").mkdir()
+    made = votesim(program, "new", "corosync.conf", "-o", "tests/first.yaml", cwd=tmp_path)
+    assert (made.returncode, made.stderr) == (0, "wrote tests/first.yaml; next: votesim run tests/first.yaml\n")
+    text = (tmp_path / "tests/first.yaml").read_text()
+    assert text.count("scenario: ") == stories and f"crash: {names[0]}\n" in text and "../corosync.conf" in text
+    assert ("crash: qnetd" in text) == (quorum == DEVICE)
+    run = votesim(program, "run", "tests/first.yaml", cwd=tmp_path)
+    assert run.returncode == 0 and f"{stories} runs of 1 file: all held" in run.stdout
+    lint = votesim(program, "lint", "tests/first.yaml", cwd=tmp_path)
+    assert (lint.returncode, lint.stdout) == (0, "")
+
+
+def test_first_scenarios_fail_when_the_file_gets_worse(program, tmp_path):
+    (tmp_path / "corosync.conf").write_text(conf(["db1", "db2", "db3"]))
+    assert votesim(program, "new", "corosync.conf", "-o", "first.yaml", cwd=tmp_path).returncode == 0
+    (tmp_path / "corosync.conf").write_text(conf(["db1", "db2", "db3"], "  expected_votes: 5\n"))
+    assert votesim(program, "run", "first.yaml", cwd=tmp_path).returncode == 1
+
+
+@pytest.mark.parametrize("arguments, told", [
+    (["none.conf"], "none.conf"),
+    (["corosync.conf", "other.conf"], "new takes one corosync.conf, not 'other.conf', too"),
+    (["corosync.conf", "--nodes", "3"], "with a corosync.conf new takes -o and --force only"),
+    (["bad.conf"], "bad.conf"),
+])
+def test_bad_usage_with_a_corosync_conf(program, tmp_path, arguments, told):
+    (tmp_path / "corosync.conf").write_text(conf(["db1", "db2"]))
+    (tmp_path / "bad.conf").write_text("totem {\n")
+    made = votesim(program, "new", *arguments, "-o", "first.yaml", cwd=tmp_path)
+    assert (made.returncode, made.stdout) == (2, "") and told in made.stderr
+    assert not (tmp_path / "first.yaml").exists()
+
+
+def test_at_a_terminal_it_asks(program, tmp_path):
+    master, slave = pty.openpty()
+    process = subprocess.Popen([program, "new"], stdin=slave, stdout=subprocess.PIPE, stderr=subprocess.PIPE, cwd=tmp_path)
+    os.close(slave)
+    os.write(master, b"two_node\n\ncrash\n\n\nmine.yaml\n")
+    out, err = process.communicate(timeout=60)
+    os.close(master)
+    assert (process.returncode, out) == (0, b"")
+    assert b"How many nodes? [2]" in err and b"Name of the scenario? [two-node-crash]" in err
+    assert votesim(program, "run", "mine.yaml", cwd=tmp_path).returncode == 0

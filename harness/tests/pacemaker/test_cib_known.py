@@ -1,0 +1,66 @@
+"""CIBs whose outcome was seen elsewhere come out the same. They stay where they are: VOTESIM_CIBS names their folder."""
+
+import os
+import shutil
+
+import pytest
+
+from harness.conform import cibs
+from harness.support import missing
+
+FOLDER = os.environ.get("VOTESIM_CIBS", "")
+
+EXPECTED = """# pair: where everything was
+step 0 start: all
+    nowhere: db ip
+step 1 wait: 60s | alfa,bravo: quorate, all online
+    alfa*,bravo: db
+    alfa: ip
+step 2 partition: [[1], [2]]
+    alfa*,bravo: db
+step 3 wait: 120s
+    alfa*,bravo*: db
+    alfa,bravo: ip
+nodes went down: alfa at 277; bravo at 463
+twice: db is promoted on alfa and bravo from 69 for 122 s
+twice: ip runs on alfa and bravo from 70 for 119 s
+away: db from 23 for 3 s
+"""
+
+
+def _on(*nodes, promoted=()):
+    return [(frozenset(nodes), frozenset(promoted))]
+
+
+def test_expectations_are_read():
+    outcome = cibs.expected(EXPECTED)
+    both = frozenset({"alfa", "bravo"})
+    assert outcome.after == {1: {"db": _on("alfa", "bravo", promoted=["alfa"]), "ip": _on("alfa")},
+                             3: {"db": _on("alfa", "bravo", promoted=["alfa", "bravo"]), "ip": _on("alfa", "bravo")}}
+    assert outcome.twice == {("db", both), ("ip", both)}
+    assert outcome.down == ["alfa", "bravo"]
+
+
+def test_what_a_race_decides_is_not_expected():
+    outcome = cibs.expected(EXPECTED + "a second run: OTHER [2, 3]  down ['alfa', 'bravo'] / ['bravo', 'bravo']\n")
+    assert set(outcome.after) == {1}
+    assert cibs.differences(outcome, outcome._replace(down=["bravo", "bravo"])) == []
+    assert cibs.differences(outcome, outcome._replace(down=["alfa", "alfa"])) == ["expected alfa,bravo to go down, got alfa,alfa"]
+
+
+def test_each_difference_is_told():
+    wanted = cibs.expected(EXPECTED)
+    got = cibs.Outcome({**wanted.after, 1: {**wanted.after[1], "ip": _on("bravo")}}, frozenset(), ["alfa"])
+    assert cibs.differences(wanted, wanted) == []
+    assert cibs.differences(wanted, got) == [
+        "step 1: expected ip on alfa, got bravo", "expected db twice, on alfa,bravo, got it once",
+        "expected ip twice, on alfa,bravo, got it once", "expected alfa,bravo to go down, got alfa"]
+
+
+@pytest.mark.needs("Pacemaker")
+@pytest.mark.skipif(not FOLDER, reason="VOTESIM_CIBS names no folder")
+@pytest.mark.parametrize("name", cibs.names_in(FOLDER) if FOLDER else [])
+def test_a_known_cib_comes_out_the_same(program, name):
+    if not shutil.which("pacemakerd", path="/usr/sbin"):
+        missing("Pacemaker", "pacemaker")
+    assert cibs.compare(FOLDER, name) == []

@@ -1,0 +1,138 @@
+"""Services of a cluster on real corosync and Pacemaker, with stand-ins for all agents.
+
+Each node has namespaces of its own, so nothing of the machine's is started or changed, and all ends with the test.
+"""
+
+import os
+import signal
+import subprocess
+import sys
+import time
+from pathlib import Path
+
+import pytest
+
+from harness.live import services
+from harness.live.pacemakers import Pacemakers, why_unavailable
+from harness.live.processes import held
+from harness.live.services_read import Builds, Story, read_stories
+from harness.live.services_tell import Row, play_of
+from harness.support import ROOT
+from harness.tests.real.test_killed import ENDED_TIMEOUT_S, GONE_TIMEOUT_S, MARK, gone, marked
+
+pytestmark = [pytest.mark.real_time, pytest.mark.skipif(why_unavailable() is not None, reason=why_unavailable() or "")]
+
+TIMEOUT_S = 90.0
+
+FENCED = """
+<cib validate-with="pacemaker-3.0" epoch="1" num_updates="0" admin_epoch="0">
+ <configuration>
+  <crm_config><cluster_property_set id="options">
+   <nvpair id="option-1" name="stonith-action" value="off"/><nvpair id="option-2" name="dc-deadtime" value="2s"/>
+  </cluster_property_set></crm_config>
+  <nodes><node id="alfa" uname="alfa"/><node id="bravo" uname="bravo"/></nodes>
+  <resources>
+   <primitive id="boards" class="stonith" type="fence_ipmilan"><instance_attributes id="boards-p">
+    <nvpair id="boards-1" name="pcmk_host_list" value="alfa bravo"/><nvpair id="boards-2" name="password" value="hunter2"/>
+   </instance_attributes></primitive>
+   <clone id="gateway-clone"><primitive id="gateway" class="ocf" provider="pacemaker" type="ping">
+    <instance_attributes id="gateway-p"><nvpair id="gateway-1" name="host_list" value="192.0.2.1"/></instance_attributes>
+   </primitive></clone>
+   <master id="db-master"><primitive id="db" class="ocf" provider="heartbeat" type="pgsqlms"/></master>
+   <primitive id="web" class="systemd" type="nginx@shop"/>
+  </resources>
+  <constraints>
+   <rsc_location id="needs-gateway" rsc="web"><rule id="rule" score="-INFINITY" boolean-op="or">
+    <expression id="rule-1" attribute="pingd" operation="not_defined"/><expression id="rule-2" attribute="pingd" operation="lt" value="1"/>
+   </rule></rsc_location>
+   <rsc_colocation id="together" rsc="web" with-rsc="db-master" with-rsc-role="Master" score="INFINITY"/>
+  </constraints>
+ </configuration>
+ <status/>
+</cib>
+"""
+
+WATCHED = """
+<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0">
+ <configuration>
+  <crm_config><cluster_property_set id="options">
+   <nvpair id="option-1" name="stonith-watchdog-timeout" value="10s"/><nvpair id="option-2" name="dc-deadtime" value="2s"/>
+  </cluster_property_set></crm_config>
+  <nodes/>
+  <resources><primitive id="ip" class="ocf" provider="heartbeat" type="IPaddr2"/></resources>
+  <constraints/>
+ </configuration>
+ <status/>
+</cib>
+"""
+
+SCENARIO = """
+scenario: story
+tags: [programs]
+cluster: {corosync_conf: corosync.conf}
+pacemaker: {cib: cib.xml, agents: stand-ins}
+steps:
+  - start: {nodes: all, together: true}
+"""
+
+
+def write(folder: Path, names: list[str], cib: str, steps: str) -> str:
+    """A story with nodes of these names and a CIB as a user has it; its path."""
+    nodes = "".join(f"node {{\n nodeid: {nodeid}\n name: {name}\n ring0_addr: 192.0.2.{nodeid}\n}}\n" for nodeid, name in enumerate(names, 1))
+    two_node = " two_node: 1\n" if len(names) == 2 else ""
+    (folder / "corosync.conf").write_text(f"totem {{\n version: 2\n token: 1000\n}}\nnodelist {{\n{nodes}}}\n"
+                                          f"quorum {{\n provider: corosync_votequorum\n{two_node}}}\n")
+    (folder / "cib.xml").write_text(cib)
+    (folder / "story.yaml").write_text(SCENARIO + steps)
+    return str(folder / "story.yaml")
+
+
+def read(program: str, folder: Path, *what: str | list[str]) -> Story:
+    """The same, ready to be played."""
+    [story] = read_stories(write(folder, *what), str(folder), Builds(program, f"{ROOT}/build"))
+    return story
+
+
+def test_real_daemons_do_what_votesim_does(program, tmp_path):
+    """They promote, follow the gateway's attribute, and fence a node that crashes before the other takes over."""
+    story = read(program, tmp_path, ["alfa", "bravo"], FENCED, "  - crash: {primary: db}\n")
+    with open(story.furniture.cib, encoding="utf-8") as cib:
+        assert "hunter2" not in cib.read()
+    trace = services.on_daemons(story.scenario, story.furniture)["trace"]
+    real, simulated = (play_of(story.scenario["steps"], story.furniture.names, events).rows
+                       for events in (trace, services.in_votesim(program, story.scenario, 1)))
+    alfa, bravo, both = frozenset({"alfa"}), frozenset({"bravo"}), frozenset({"alfa", "bravo"})
+    assert real == simulated == [
+        Row({"db": (both, alfa), "gateway": (both, frozenset()), "web": (alfa, frozenset())}, frozenset(), ()),
+        Row({"db": (bravo, bravo), "gateway": (bravo, frozenset()), "web": (bravo, frozenset())}, frozenset(), ("alfa",))]
+    fenced = next(number for number, event in enumerate(trace) if "fenced" in event)
+    assert not [event for event in trace[:fenced] if event.get("state") == "promotes" and event["node"] == 2]
+
+
+def test_a_watchdog_resets_a_node_without_quorum(program, tmp_path):
+    """Pacemaker takes the stand-in for sbd, and starts what the lost node ran when the watchdog has done its work."""
+    story = read(program, tmp_path, ["alfa", "bravo", "charly"], WATCHED, "")
+    with held(), Pacemakers(story.scenario, story.furniture) as machines:
+        machines.play()
+        lost = machines.node_with(has="ip")
+        assert lost
+        machines.cluster.partition([[lost]])
+        assert machines.until(lambda: machines.node_with(has="ip") not in (None, lost), TIMEOUT_S), machines.trace
+        assert {"node": lost, "fenced": "reboot"}.items() <= next(event for event in machines.trace if "fenced" in event).items()
+
+
+@pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
+def test_nothing_stays_of_a_comparison_that_is_ended(tmp_path_factory, how):
+    """Neither when it may take its daemons down, nor when it is killed."""
+    tmp_path = tmp_path_factory.mktemp("e")  # a socket's path must be short
+    path, mark = write(tmp_path, ["alfa", "bravo"], FENCED, "  - wait: 300s\n"), f"services-{how}-{os.getpid()}"
+    with subprocess.Popen([sys.executable, "-m", services.MODULE, path], cwd=ROOT, env={**os.environ, MARK: mark, "TMPDIR": str(tmp_path)},
+                          stdout=subprocess.DEVNULL) as comparison:
+        end = time.monotonic() + TIMEOUT_S
+        while not {"corosync", "pacemaker-contr"} <= set(marked(mark).values()):
+            assert comparison.poll() is None and time.monotonic() < end, "no daemons have started"
+            time.sleep(0.1)
+        comparison.send_signal(how)
+        comparison.wait(ENDED_TIMEOUT_S)
+    assert gone(lambda: marked(mark), GONE_TIMEOUT_S) == {}
+    assert how == signal.SIGKILL or not list(tmp_path.glob("votesim-*"))

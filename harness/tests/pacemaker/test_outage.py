@@ -1,0 +1,71 @@
+"""Failures of a small cluster with a CIB of its own: what becomes of its services, played by a real Pacemaker."""
+
+import os
+import shutil
+import subprocess
+
+import pytest
+
+from harness.conform.cibs import corosync_conf
+from harness.support import ROOT, missing
+
+pytestmark = pytest.mark.needs("Pacemaker")
+
+CIB = """<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0">
+ <configuration>
+  <crm_config><cluster_property_set id="options">
+   <nvpair id="options-1" name="stonith-enabled" value="false"/>
+  </cluster_property_set></crm_config>
+  <nodes><node id="1" uname="alfa"/><node id="2" uname="bravo"/></nodes>
+  <resources>
+   <clone id="db-clone"><meta_attributes id="db-meta"><nvpair id="db-meta-1" name="promotable" value="true"/></meta_attributes>
+    <primitive id="db" class="ocf" provider="heartbeat" type="pgsqlms"/></clone>
+   <primitive id="ip" class="ocf" provider="heartbeat" type="IPaddr2"/>
+  </resources>
+  <constraints>
+   <rsc_colocation id="together" rsc="ip" with-rsc="db-clone" with-rsc-role="Promoted" score="INFINITY"/>
+  </constraints>
+ </configuration>
+ <status/>
+</cib>
+"""
+
+
+@pytest.fixture(scope="module")
+def player(tmp_path_factory):
+    """tool_play beside the stand-in that it needs, and the two files of a cluster."""
+    if not shutil.which("pacemakerd", path="/usr/sbin"):
+        missing("Pacemaker", "pacemaker")
+    folder = tmp_path_factory.mktemp("outage")
+    for name in ("sim/search/outage/tool_play", "votesim-agent", "preload.so"):
+        shutil.copy(os.path.join(ROOT, "build", name), folder)
+    (folder / "cib.xml").write_text(CIB)
+    (folder / "corosync.conf").write_text(corosync_conf(["alfa", "bravo"], {"two_node": 1}))
+    return folder
+
+
+def first_story(folder, *mends):
+    """What the first story of all comes to: a split. The others are not waited for."""
+    with subprocess.Popen([f"{folder}/tool_play", f"{folder}/corosync.conf", f"{folder}/cib.xml", "1", "1", "1", *mends],
+                          stdout=subprocess.PIPE, text=True) as tool:
+        lines = [tool.stdout.readline(), tool.stdout.readline()]
+        while (line := tool.stdout.readline()).startswith("  "):
+            lines.append(line)
+        tool.kill()
+    assert lines[1].endswith(" split seed 1\n"), lines
+    return [line.split() for line in lines[2:]]
+
+
+def test_without_fencing_services_run_twice(player):
+    told = first_story(player)
+    twice = {line[1]: (float(line[3]) - float(line[2]), line[4:]) for line in told if line[0] == "twice"}
+    assert set(twice) == {"db", "ip"}
+    assert all(seconds > 60 and nodes == ["alfa", "bravo"] for seconds, nodes in twice.values())
+    assert ["stale", "db"] in [line[:2] for line in told]
+
+
+def test_with_fencing_they_do_not(player):
+    told = first_story(player, "fencing")
+    assert [line[1:2] + line[4:] for line in told if line[0] == "down"] == [["bravo", "fenced", "by", "alfa"]] or \
+        [line[1:2] + line[4:] for line in told if line[0] == "down"] == [["alfa", "fenced", "by", "bravo"]]
+    assert not [line for line in told if line[0] == "twice"]

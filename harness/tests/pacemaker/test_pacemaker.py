@@ -1,0 +1,204 @@
+"""A whole Pacemaker on virtual nodes, as its users meet it: the examples, agents of one's own, a CIB that it refuses, and what
+stays behind when votesim is killed. Needs Pacemaker and libqb.
+"""
+
+import os
+import random
+import shutil
+import subprocess
+import time
+
+import pytest
+
+from harness.support import ROOT, missing, votesim
+from harness.tests.reports.test_page import conf
+
+pytestmark = pytest.mark.needs("Pacemaker")
+
+FOLDER = os.path.join(ROOT, "scenarios", "pacemaker")
+MARK = "VOTESIM_TEST_MARK"
+GONE_S = 10.0
+
+AGENT = """\
+#!/bin/sh
+case $1 in
+start) echo "started by $(id -u)" > /run/mine;;
+stop) rm -f /run/mine;;
+monitor) test -e /run/mine || exit 7;;
+meta-data) echo '<resource-agent name="mine"><version>1.0</version><parameters/><actions>
+    <action name="start" timeout="20"/><action name="stop" timeout="20"/><action name="monitor" timeout="20"/>
+    <action name="meta-data" timeout="5"/></actions></resource-agent>';;
+*) exit 3;;
+esac
+"""
+WITH_AGENT = """\
+scenario: own-agent
+cluster: {nodes: 1}
+pacemaker: {cib: cib.xml, agents: agents}
+steps:
+  - start: all
+    expect: {resources: {database: [1]}}
+  - run: {node: 1, command: cat /run/mine}
+    expect: {output: [started by 0], exit: 0}
+"""
+
+
+@pytest.fixture(autouse=True)
+def pacemaker():
+    if not os.path.exists("/usr/sbin/pacemakerd") or not shutil.which("crm_mon", path="/usr/sbin:/usr/bin"):
+        missing("Pacemaker", "pacemaker pacemaker-cli-utils")
+
+
+def write_cib(folder, change=lambda text: text):
+    with open(os.path.join(FOLDER, "database.xml"), encoding="utf-8") as file:
+        (folder / "cib.xml").write_text(change(file.read()))
+
+
+@pytest.mark.parametrize("time_mode", ["running", "still"])
+def test_the_examples_hold(program, time_mode):
+    done = votesim(program, "run", "--programs", "--time", time_mode, FOLDER, timeout=500)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert ": all held" in done.stdout
+
+
+def test_a_story_can_be_looked_at_faster_than_life(program, tmp_path):
+    """Pacemaker's daemons need a while to begin: the clock does not run away meanwhile, or they would be started again and again."""
+    write_cib(tmp_path)
+    (tmp_path / "s.yaml").write_text("""\
+scenario: paced
+cluster: {nodes: 3}
+pacemaker: {cib: cib.xml, fencing: votesim}
+steps:
+  - start: {nodes: all, together: true}
+    expect: {resources: {database: [1]}}
+  - wait: 20s
+  - stop: 1
+    expect: {resources: {database: [2]}, never_twice: [database]}
+""")
+    begin = time.monotonic()
+    done = votesim(program, "run", "--programs", "--speed", "20", str(tmp_path / "s.yaml"), timeout=300)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert time.monotonic() - begin > 1
+
+
+def test_a_story_shows_who_decides_who_is_fenced_and_why(program):
+    done = votesim(program, "run", "--programs", "-v", "--only", "pacemaker-two-nodes-with-fencing", FOLDER, timeout=300)
+    for words in ("Taking over DC status", "database starts on node 1", "node2 will be fenced: peer is no longer part of the cluster",
+                  "node 2 is fenced (reboot)"):
+        assert words in " ".join(done.stdout.split()), done.stdout
+
+
+def test_a_campaign_finds_the_service_that_runs_twice(program, tmp_path):
+    """Without fencing, once the network between two nodes has failed. The CIB is in another folder, and travels."""
+    (tmp_path / "its cib").mkdir()
+    shutil.copy(os.path.join(FOLDER, "database.xml"), tmp_path / "its cib")
+    (tmp_path / "corosync.conf").write_text(conf(2, two_node=1))
+    done = votesim(program, "campaign", "--cib", "its cib/database.xml", "--runs", "3", "corosync.conf", cwd=tmp_path, timeout=300)
+    assert done.returncode == 1 and "1. database runs on nodes 1 and 2 at once\n" in done.stdout, done.stdout + done.stderr
+    assert " swarm --cib 'its cib/database.xml' --programs --seed 0 --run 2 corosync.conf\n" in done.stdout
+    shown = votesim(program, "run", "--programs", "campaign/findings/finding-1.yaml", cwd=tmp_path, timeout=300)
+    assert shown.returncode == 1 and "expected  database runs on one node at most\n" in shown.stderr
+
+
+STAYS_OFF = """\
+<cib crm_feature_set="3.16.0" validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0"><configuration>
+<crm_config><cluster_property_set id="c"><nvpair id="c1" name="stonith-action" value="off"/></cluster_property_set></crm_config><nodes/>
+<resources>
+<primitive id="power" class="stonith" type="fence_ipmilan">
+<instance_attributes id="p"><nvpair id="p1" name="ip" value="10.0.0.9"/></instance_attributes></primitive>
+<primitive id="database" class="ocf" provider="pacemaker" type="Dummy"/>
+</resources>
+<constraints><rsc_location id="l" rsc="database" node="host-2" score="-INFINITY"/></constraints>
+</configuration><status/></cib>
+"""
+
+
+def test_a_service_that_does_not_come_back_is_found(program, tmp_path):
+    """Its only node is turned off, and stays so."""
+    (tmp_path / "cib.xml").write_text(STAYS_OFF)
+    (tmp_path / "corosync.conf").write_text(conf(2, names=True, two_node=1))
+    done = votesim(program, "swarm", "--cib", "cib.xml", "--runs", "3", "--output", "found", "corosync.conf", cwd=tmp_path, timeout=300)
+    assert "1. database does not come back: it runs on no node once all failures have ended\n" in done.stdout, done.stdout + done.stderr
+    shown = votesim(program, "run", "--programs", "found/finding-1.yaml", cwd=tmp_path, timeout=300)
+    assert shown.returncode == 1 and "and is not back\n" in shown.stderr
+
+
+def test_agents_of_ones_own_run_on_the_nodes(program, tmp_path):
+    write_cib(tmp_path, lambda text: text.replace('provider="pacemaker" type="Dummy"', 'provider="own" type="mine"'))
+    (tmp_path / "agents" / "own").mkdir(parents=True)
+    agent = tmp_path / "agents" / "own" / "mine"
+    agent.write_text(AGENT)
+    agent.chmod(0o755)
+    (tmp_path / "s.yaml").write_text(WITH_AGENT)
+    done = votesim(program, "run", "--programs", str(tmp_path / "s.yaml"), timeout=300)
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert not os.path.exists("/run/mine")
+
+
+@pytest.mark.parametrize("change, words", [
+    (lambda text: "primitive database ocf:pacemaker:Dummy\n", "cib.xml"),
+    (lambda text: text.replace("<nodes/>", "<knots/>"), "cib.xml"),
+    (lambda text: text.replace("</cib>", ""), "cib.xml"),
+])
+def test_a_file_that_is_no_cib_is_refused_in_one_line(program, tmp_path, change, words):
+    write_cib(tmp_path, change)
+    (tmp_path / "s.yaml").write_text(WITH_AGENT.replace(", agents: agents", ""))
+    done = votesim(program, "run", "--programs", str(tmp_path / "s.yaml"))
+    assert done.returncode != 0
+    assert words in done.stderr and "pacemakerd has ended" not in done.stderr, done.stderr
+
+
+def marked(mark: str) -> list[str]:
+    """Processes that have the mark in their environment."""
+    found = []
+    for pid in filter(str.isdigit, os.listdir("/proc")):
+        try:
+            with open(f"/proc/{pid}/environ", "rb") as file:
+                if f"{MARK}={mark}".encode() in file.read().split(b"\0"):
+                    found.append(pid)
+        except OSError:
+            continue
+    return found
+
+
+def test_killed_at_any_moment_nothing_stays(program):
+    draw = random.Random(20261223)
+    mounts = open("/proc/self/mountinfo", encoding="utf-8").read()
+    for moment in range(10):
+        mark = f"{os.getpid()}-{moment}"
+        run = subprocess.Popen([program, "run", "--programs", os.path.join(FOLDER, "three-nodes.yaml")], env={**os.environ, MARK: mark},
+                               stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        time.sleep(draw.uniform(0.02, 4))
+        assert marked(mark)
+        run.kill()
+        run.wait()
+        end = time.monotonic() + GONE_S
+        while marked(mark) and time.monotonic() < end:
+            time.sleep(0.05)
+        assert marked(mark) == []
+    assert open("/proc/self/mountinfo", encoding="utf-8").read() == mounts
+    assert not os.path.exists("/dev/shm/votesim")
+
+
+def test_the_pacemaker_of_a_folder_goes_before_the_machines(program, tmp_path):
+    """Its daemon runs, and its tools are those of the nodes."""
+    folder = tmp_path / "other" / "usr" / "sbin"
+    folder.mkdir(parents=True)
+    shutil.copy("/usr/sbin/pacemakerd", folder)
+    (folder / "crm_mon").write_text("#!/bin/sh\necho the other one\n")
+    (folder / "crm_mon").chmod(0o755)
+    (tmp_path / "cib.xml").write_text('<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>'
+                                      '<nodes/><resources/><constraints/></configuration><status/></cib>')
+    (tmp_path / "other.yaml").write_text("""\
+scenario: another-pacemaker
+cluster: {nodes: 1}
+pacemaker: {cib: cib.xml}
+steps:
+  - start: all
+  - run: {node: 1, command: /usr/sbin/crm_mon}
+    expect: {output: [the other one], exit: 0}
+""")
+    done = votesim(program, "run", "--programs", "--pacemaker", "other", "other.yaml", cwd=tmp_path, timeout=100)
+    assert done.returncode == 0, done.stderr
+    done = votesim(program, "run", "--programs", "--pacemaker", "cib.xml", "other.yaml", cwd=tmp_path, timeout=100)
+    assert done.returncode == 2 and "there is no usr/sbin/pacemakerd in it" in done.stderr

@@ -1,0 +1,1 @@
+"""Real programs on virtual nodes."""

@@ -1,0 +1,97 @@
+"""What machines forbid: each refusal is imitated for one votesim alone, which finds it out beforehand, goes another way, and says
+what allows the rest."""
+
+import os
+
+import pytest
+
+from harness.support import CLEAN, missing, need, votesim
+
+pytestmark = pytest.mark.needs("Debian's shell, corosync and namespaces")
+
+STORY = "scenario: s\ncluster: {nodes: 2}\nsteps:\n  - start: all\n  - wait: 1s\n"
+
+
+def limited(kind: str) -> list[str]:
+    return ["unshare", "-Urm", "sh", "-c", f'echo 0 > /proc/sys/user/max_{kind}_namespaces; exec "$@"', "sh"]
+
+
+SMALL = ["unshare", "-Urm", "sh", "-c", 'mount -t tmpfs -o size=64m shm /dev/shm; echo 0 > /proc/sys/user/max_user_namespaces; exec "$@"', "sh"]
+# A root of its own, with all that the machine has.
+CHROOT = ["unshare", "-m", "sh", "-c", """
+mount --make-rprivate /
+mount -t tmpfs root /mnt
+for path in /*; do
+    if [ -L "$path" ]; then cp -P "$path" /mnt; elif [ -d "$path" ] && [ "$path" != /mnt ]; then mkdir "/mnt$path"; mount --rbind "$path" "/mnt$path"; fi
+done
+exec chroot /mnt sh -c 'cd "$0"; exec "$@"' "$PWD" "$@"
+""", "sh"]
+ORDINARY = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"]
+# Ubuntu 24.04 gives ordinary users namespaces in which they may do nothing.
+UBUNTU = [*ORDINARY, "strace", "-f", "-o", "/dev/null", "-P", "/proc/self/uid_map", "-e", "inject=openat:error=EPERM"]
+# Docker's defaults: root without most of its rights, and a filter of system calls.
+CAPABILITIES = "-all,+" + ",+".join("chown dac_override fowner fsetid kill setgid setuid setpcap net_bind_service net_raw sys_chroot mknod audit_write "
+                                    "setfcap".split())
+FEW_RIGHTS = ["setpriv", f"--inh-caps={CAPABILITIES}", f"--bounding-set={CAPABILITIES}"]
+DOCKER = [*FEW_RIGHTS, "strace", "-f", "-o", "/dev/null",
+          "-e", "trace=unshare,mount,umount2,setns,pidfd_getfd,sethostname,clone3",
+          "-e", "inject=unshare,mount,umount2,setns,pidfd_getfd,sethostname:error=EPERM", "-e", "inject=clone3:error=ENOSYS"]
+# The same with seccomp=unconfined and apparmor=unconfined: parts of /proc are covered, or cannot be written.
+COVERED = ["unshare", "-m", "sh", "-ec", """
+mount --make-rprivate /
+mount --bind /dev/null /proc/timer_list
+for path in /proc/bus /proc/fs /proc/irq /proc/sys /sys; do mount --bind $path $path; mount -o remount,bind,ro $path; done
+exec "$@"
+""", "sh", *FEW_RIGHTS]
+REFUSALS = {f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_namespaces=10000") for kind in ("user", "mnt", "net", "ipc", "pid", "uts")} | {
+    "a small /dev/shm": (SMALL, "/dev/shm has room for 20 connections to corosync at a time; more: docker run --shm-size=1g"),
+    "a chroot": (CHROOT, "systemd-nspawn in place of chroot"),
+    "Docker": (DOCKER, "seccomp"),
+    "Ubuntu 24.04": (UBUNTU, "the user's id cannot be had in them: Operation not permitted"),
+}
+
+
+@pytest.fixture(name="folder")
+def folder_for_all(program, tmp_path_factory):
+    """With a votesim that every user can run."""
+    folder = tmp_path_factory.mktemp("doctor")
+    for path in (folder, *folder.parents[:2]):
+        os.chmod(path, 0o755)
+    with open(program, "rb") as file:
+        (folder / "votesim").write_bytes(file.read())
+    (folder / "votesim").chmod(0o755)
+    (folder / "s.yaml").write_text(STORY)
+    return folder
+
+
+@pytest.mark.parametrize("name", REFUSALS)
+def test_programs_reach_corosync_whatever_is_refused(folder, name):
+    need("strace", "strace")
+    if not os.path.exists("/usr/sbin/corosync-quorumtool"):
+        missing("corosync-quorumtool", "corosync")
+    if os.geteuid() != 0:
+        pytest.skip("machines are imitated by root")
+    before, allows = REFUSALS[name]
+    done = votesim([*before, "./votesim"], "exec", "s.yaml", "--node", "1", "--", "corosync-quorumtool", "-s", cwd=folder, env=CLEAN)
+    assert "Quorum provider:  corosync_votequorum" in done.stdout, done.stderr
+    assert "votesim: user namespaces are forbidden here" in done.stderr and allows in done.stderr
+
+
+def test_the_doctor_says_in_one_screen_what_allows_the_rest(program):
+    need("corosync", "corosync")
+    done = votesim([*SMALL, program], "doctor", env=CLEAN)
+    lines = done.stdout.splitlines()
+    assert done.returncode == 1 and done.stderr == "" and len(lines) <= 24 and max(map(len, lines)) <= 80
+    assert [line.split()[0] for line in lines if line[:1] not in ("", " ")] == ["What", "yes", "part", "NO", "NO", "yes"]
+    assert done.stdout.count("sysctl user.max_user_namespaces=10000") == 1 and done.stdout.count("see above") == 2
+
+
+@pytest.mark.parametrize("before", [[], COVERED], ids=["here", "a container that was allowed what the doctor names"])
+def test_the_doctor_finds_nothing_where_all_works(program, before):
+    need("corosync", "corosync")
+    need("pacemakerd", "pacemaker")
+    if before and os.geteuid() != 0:
+        pytest.skip("machines are imitated by root")
+    done = votesim([*before, program], "doctor")
+    assert (done.returncode, done.stderr) == (0, ""), done.stdout
+    assert [line.split()[0] for line in done.stdout.splitlines()[2:]] == ["yes"] * 5

@@ -1,0 +1,399 @@
+"""Simulated nodes serve corosync's own tools and client libraries: what these are told, byte by byte, and as real daemons told them."""
+
+import os
+import re
+import select
+import subprocess
+import time
+
+import pytest
+
+from harness.live import late, processes
+from harness.services import examples, stories
+from harness.services.stories import CLIENT, scenario, served
+from harness.support import BUILD, ROOT, in_real_time, missing, need
+
+PACKAGES = "libqb-dev libvotequorum-dev libcmap4 libcfg7 libquorum5 corosync"
+
+pytestmark = pytest.mark.needs("corosync's tools and client libraries")
+
+
+@pytest.fixture(scope="module")
+def serve():
+    """served() of a scenario's text."""
+    if not os.path.exists("/usr/include/qb/qbipcc.h") or not os.path.exists("/usr/include/corosync/votequorum.h"):
+        missing("libqb's or votequorum's header", PACKAGES)
+    need("corosync-quorumtool", PACKAGES)
+    if subprocess.run([*stories.unshare(), "true"], capture_output=True).returncode:
+        pytest.skip("no network namespaces here, in which clients meet simulated nodes alone")
+    meet = stories.build_meet()
+    return lambda text: served(os.path.join(BUILD, "serve_ipc"), meet, text)
+
+
+def lines_until(process, last: str) -> list[str]:
+    """What a program prints up to a line that holds `last`."""
+    said = []
+    while not said or last not in said[-1]:
+        line = process.stdout.readline()
+        assert line, said
+        said.append(line.rstrip())
+    return said
+
+
+def is_silent(process) -> bool:
+    return not select.select([process.stdout], [], [], 0.5)[0]
+
+
+# ---- as real daemons
+
+@pytest.mark.parametrize("story", stories.STORIES)
+def test_clients_are_told_what_real_daemons_tell(serve, story):
+    lines = stories.told(story)
+    with serve(scenario([])) as nodes:
+        status, said = nodes.run(1, stories.client_of(story), stories.calls(lines))
+        whole = nodes.end()
+    assert status == 0
+    assert said == lines
+    assert "played again: the same" in whole
+
+
+@pytest.mark.parametrize("story", stories.STORIES)
+@in_real_time(processes.why_unavailable())
+def test_real_daemons_tell_it_still(story):
+    lines = stories.told(story)
+    assert stories.on_real_daemons(lines, stories.client_of(story)) == lines
+
+
+def test_the_examples_print_what_they_print_on_real_daemons(program):
+    assert examples.on_virtual_nodes(program) == examples.read()
+
+
+def test_the_page_shows_how_much_is_compared_with_real_daemons():
+    calls = sum(not line.startswith("  ") for story in stories.STORIES for line in stories.told(story))
+    with open(os.path.join(ROOT, "scenarios", "PROGRAMS.md"), encoding="utf-8") as file:
+        page = file.read()
+    assert examples.table(examples.read()) in page
+    assert f" {calls} calls of libcmap, " in page
+
+
+@in_real_time(processes.why_unavailable())
+def test_real_daemons_make_the_examples_print_it_still():
+    def attempt():
+        printed = examples.on_real_daemons()
+        return 0, "" if printed == examples.read() else examples.written(printed)
+    late.judged(attempt)
+
+
+# ---- tools
+
+QUORUM = """\
+Quorum information
+------------------
+Date:             DATE
+Quorum provider:  corosync_votequorum
+Nodes:            {nodes}
+Node ID:          1
+Ring ID:          1.{ring}
+Quorate:          {quorate}
+
+Votequorum information
+----------------------
+Expected votes:   3
+Highest expected: 3
+Total votes:      {nodes}
+Quorum:           2 {blocked}
+Flags:            {flags}
+
+Membership information
+----------------------
+    Nodeid      Votes Name
+"""
+
+
+def without_date(lines: list[str]) -> str:
+    return re.sub(r"(Date: +).*", r"\1DATE", "".join(line + "\n" for line in lines))
+
+
+def test_quorumtool(serve):
+    whole = QUORUM.format(nodes=3, ring="d", quorate="Yes", blocked=" ", flags="Quorate ")
+    members = ["         1          1 node1 (local)", "         2          1 node2", "         3          1 node3"]
+    with serve(scenario(["crash: [2, 3]"])) as nodes:
+        status, said = nodes.run(1, ["corosync-quorumtool", "-s"])
+        assert (status, without_date(said)) == (0, whole + "".join(line + "\n" for line in members))
+        status, said = nodes.run(1, ["corosync-quorumtool", "-l"])
+        assert (status, said[-3:]) == (0, members)
+        status, said = nodes.run(1, ["corosync-quorumtool", "-i", "-l"])
+        assert (status, [line.split()[2] for line in said[-3:]]) == (0, ["10.0.0.1", "10.0.0.2", "10.0.0.3"])
+        assert nodes.run(1, ["corosync-quorumtool", "-f"]) == (0, [])
+        nodes.step()
+        status, said = nodes.run(1, ["corosync-quorumtool", "-s"])
+        alone = QUORUM.format(nodes=1, ring="11", quorate="No", blocked="Activity blocked", flags="")
+        assert (status, without_date(said)) == (2, alone + members[0] + "\n")
+        assert nodes.run(2, ["corosync-quorumtool", "-s"]) == (1, ["Cannot initialize CMAP service"])
+
+
+def test_quorumtool_changes_votes(serve):
+    with serve(scenario([])) as nodes:
+        assert nodes.run(1, ["corosync-quorumtool", "-e", "5"]) == (0, [])
+        assert nodes.run(2, ["corosync-quorumtool", "-v", "2"]) == (0, [])
+        for _ in range(20):  # setvotes returns before the other nodes have its message
+            _, said = nodes.run(3, ["corosync-quorumtool", "-s"])
+            if "Total votes:      4" in said:
+                break
+        assert {"Expected votes:   5", "Total votes:      4", "         2          2 node2"} <= set(said)
+        status, said = nodes.run(1, ["corosync-quorumtool", "-e", "1"])
+        assert status == 1 and "CS_ERR_INVALID_PARAM" in said[0]
+
+
+def test_quorumtool_follows_changes(serve):
+    with serve(scenario(["partition: [[1], [2, 3]]", "heal: all", "crash: 1"])) as nodes:
+        monitor = nodes.start(1, ["stdbuf", "-oL", "corosync-quorumtool", "-m"])
+        rounds = [lines_until(monitor, "node3")]
+        nodes.step()
+        rounds.append(lines_until(monitor, "node1"))
+        nodes.step()
+        rounds.append(lines_until(monitor, "node3"))
+        told = [[line.split()[-1] for line in said if line.startswith(("Nodes:", "Ring ID:", "Quorate:"))] for said in rounds]
+        assert told == [["3", "1.d", "Yes"], ["1", "1.11", "No"], ["3", "1.15", "Yes"]]
+        nodes.step()
+        assert "CS_ERR_LIBRARY" in monitor.communicate(timeout=60)[0]
+
+
+def test_cmapctl_and_cfgtool(serve):
+    with serve(scenario([])) as nodes:
+        status, said = nodes.run(1, ["corosync-cmapctl", "nodelist.node.1"])
+        assert (status, said) == (0, ["nodelist.node.1.name (str) = node2", "nodelist.node.1.nodeid (u32) = 2", "nodelist.node.1.ring0_addr (str) = 10.0.0.2"])
+        assert nodes.run(1, ["corosync-cmapctl", "-s", "my.key", "str", "a word"])[0] == 0
+        assert nodes.run(1, ["corosync-cmapctl", "-g", "my.key"]) == (0, ["my.key (str) = a word"])
+        assert nodes.run(2, ["corosync-cmapctl", "-g", "my.key"]) == (1, ["Can't get key my.key. Error CS_ERR_NOT_EXIST"])
+        assert nodes.run(1, ["corosync-cmapctl", "-s", "nodelist.x", "u8", "1"]) == (1, ["Failed to set key nodelist.x. Error CS_ERR_ACCESS"])
+        status, said = nodes.run(2, ["corosync-cfgtool", "-s"])
+        assert (status, said) == (0, ["Local node ID 2, transport knet", "LINK ID 0 udp", "\taddr\t= 10.0.0.2", "\tstatus:",
+                                      "\t\tnodeid:          1:\tconnected", "\t\tnodeid:          2:\tlocalhost", "\t\tnodeid:          3:\tconnected"])
+        assert nodes.run(2, ["corosync-cfgtool", "-a", "3"]) == (0, ["10.0.0.3"])
+        assert nodes.run(2, ["corosync-cfgtool", "-k", "3"]) == (0, ["Killing node 3"])
+        assert nodes.run(2, ["corosync-cfgtool", "-H"]) == (0, ["Shutting down corosync"])
+        assert nodes.run(1, ["corosync-quorumtool", "-s"])[0] == 2
+
+
+# ---- clients of one's own
+
+@pytest.fixture(scope="module")
+def watcher(serve, tmp_path_factory) -> str:
+    """A client in C that waits in poll()."""
+    path = tmp_path_factory.mktemp("watcher") / "watcher"
+    subprocess.run(["gcc", "-Wall", "-Wextra", "-Werror", "-o", path, os.path.join(stories.FOLDER, "watcher.c"), "-lvotequorum"], check=True)
+    return str(path)
+
+
+def test_a_client_that_polls(serve, watcher):
+    with serve(scenario(["partition: [[1], [2, 3]]", "heal: all", "crash: 1"])) as nodes:
+        process = nodes.start(1, [watcher])
+        told = lines_until(process, "context 42")
+        for _ in range(2):
+            nodes.step()
+            told += lines_until(process, "context 42")
+        nodes.step()
+        told += process.communicate(timeout=60)[0].splitlines()
+        whole = nodes.end()
+    assert told[:-1] == ["quorate 1 context 42: 2=1 3=1 1=1", "quorate 0 context 42: 2=2 3=2 1=1", "quorate 1 context 42: 2=1 3=1 1=1"]
+    # POLLIN with POLLHUP; on a busy machine the power fails while the client still reads: POLLIN alone.
+    assert told[-1] in ("ended: events 17, error 2", "ended: events 1, error 2")
+    assert {"verdicts 0", "callbacks 6", "played again: the same"} <= set(whole)
+    assert process.returncode == 0
+
+
+def test_a_paused_daemon_answers_when_it_goes_on(serve):
+    with serve(scenario(["pause: 1", "resume: 1"])) as nodes:
+        first = nodes.start(1, CLIENT)
+        first.stdin.write("cfg local\nvotequorum getinfo 0\n")
+        first.stdin.flush()
+        lines_until(first, "votequorum getinfo")
+        nodes.step()
+        second = nodes.start(1, CLIENT)
+        for process in (first, second):
+            process.stdin.write("cfg local\n")
+            process.stdin.flush()
+        assert is_silent(first)
+        nodes.step()
+        assert first.communicate(timeout=60)[0] == "cfg local: 1 1\n"
+        assert second.communicate(timeout=60)[0] == "cfg local: 1 1\n"
+
+
+DEVICE = """\
+scenario: held
+description: The device of node 1 holds a sync.
+cluster:
+  nodes: 3
+  quorum: {device: {model: net, votes: 1, sync_timeout: 20000}}
+  qnetd: false
+programs:
+  one: {node: 1, run: ['true']}
+steps:
+  - start: all
+  - qdevice_register: {node: 1, client: device, name: device}
+  - qdevice_poll: {node: 1, client: device, name: device, cast_vote: true}
+  - crash: 3
+  - wait: 30s
+"""
+
+
+def test_services_wait_for_a_sync_but_votequorum(serve):
+    """Connections that were there before it wait; one that is made meanwhile is served."""
+    with serve(DEVICE) as nodes:
+        nodes.step()
+        nodes.step()
+        client = nodes.start(1, CLIENT)
+        client.stdin.write("cfg local\nvotequorum getinfo 0\n")
+        client.stdin.flush()
+        lines_until(client, "votequorum getinfo")
+        nodes.step()
+        client.stdin.write("votequorum getinfo 3\ncfg local\n")
+        client.stdin.flush()
+        assert "'state': 2" in lines_until(client, "votequorum getinfo 3")[-1]
+        assert nodes.run(1, CLIENT, "cfg local\n") == (0, ["cfg local: 1 1"])
+        assert is_silent(client)
+        nodes.step()
+        assert client.communicate(timeout=60)[0] == "cfg local: 1 1\n"
+
+
+def test_a_shutdown_may_be_refused(serve):
+    """By those that track it; who does not answer within 5 s refuses it, too."""
+    with serve(scenario(["wait: 6s"])) as nodes:
+        tracker = nodes.start(1, CLIENT)
+        tracker.stdin.write("cfg track\n")
+        tracker.stdin.flush()
+        lines_until(tracker, "cfg track")
+        asker = nodes.start(1, CLIENT)
+        asker.stdin.write("cfg shutdown 0\ncfg shutdown 0\ncfg local\n")
+        asker.stdin.flush()
+        time.sleep(0.3)
+        assert nodes.run(1, CLIENT, "cfg shutdown 0\n") == (0, ["cfg shutdown 0: 14"])
+        tracker.stdin.write("dispatch cfg\ncfg reply 0\n")
+        tracker.stdin.flush()
+        assert lines_until(tracker, "cfg reply") == ["  cfg shutdown 0", "dispatch cfg: 1", "cfg reply 0: 1"]
+        assert lines_until(asker, "cfg shutdown") == ["cfg shutdown 0: 10"]
+        assert is_silent(asker)
+        nodes.step()
+        assert lines_until(asker, "cfg local") == ["cfg shutdown 0: 10", "cfg local: 1 1"]
+        tracker.communicate("exit\n")
+        asker.communicate("cfg shutdown 0\ncfg local\n")
+        assert nodes.run(1, CLIENT, "cfg local\n") == (0, ["cfg local: 9 0"])
+
+
+def test_how_long_a_shutdown_waits_for_answers(serve):
+    """A program may change that; the usual 5 s would not be over."""
+    with serve(scenario(["wait: 2s"])) as nodes:
+        tracker = nodes.start(1, CLIENT)
+        tracker.stdin.write("cfg track\n")
+        tracker.stdin.flush()
+        lines_until(tracker, "cfg track")
+        asker = nodes.start(1, CLIENT)
+        asker.stdin.write("cmap set cfg.shutdown_timeout u32 1500\ncfg shutdown 0\n")
+        asker.stdin.flush()
+        lines_until(asker, "cmap set")
+        assert is_silent(asker)
+        nodes.step()
+        assert lines_until(asker, "cfg shutdown") == ["cfg shutdown 0: 10"]
+
+
+# ---- limits
+
+def test_a_slow_reader_is_told_everything_in_order(serve):
+    """Its channel holds 1 MiB; what finds it full is kept."""
+    asks = 700  # each brings a nodelist and a quorum notification, 1.3 KB together
+    with serve(scenario([], nodes=100, serving=1)) as nodes:
+        text = "".join(f"votequorum trackstart {i} 1\n" for i in range(asks)) + "dispatch votequorum\nsleep 0.2\ndispatch votequorum\n"
+        _, said = nodes.run(1, CLIENT, text)
+    contexts = [int(line.split()[2]) for line in said if line.startswith("  votequorum")]
+    assert contexts == [i for i in range(asks) for _ in range(2)]
+
+
+def test_128_clients_at_once(serve):
+    """That many has a node room for; the next is told that there is none."""
+    code = ("import ctypes; l = ctypes.CDLL('libvotequorum.so.8'); h = [ctypes.c_uint64() for _ in range(129)];"
+            "print([l.votequorum_initialize(ctypes.byref(x), None) for x in h]); print(l.votequorum_finalize(h[5]));"
+            "print(l.votequorum_initialize(ctypes.byref(h[128]), None))")
+    with serve(scenario([], serving=1)) as nodes:
+        status, said = nodes.run(1, [CLIENT[0], "-c", code])
+    assert (status, said) == (0, [str([1] * 128 + [15]), "1", "1"])
+
+
+RAW = """\
+import ctypes, sys
+l = ctypes.CDLL("libqb.so.100")
+l.qb_ipcc_connect.restype = ctypes.c_void_p
+for service in ("cmap", "cfg", "cpg", "quorum", "votequorum"):
+    c = ctypes.c_void_p(l.qb_ipcc_connect(service.encode(), 1 << 20))
+    for id, size, told in ((99, 16, 16), (-5, 16, 16), (0x7fffffff, 24, 24), (99, 16, 0x7fffffff), (99, 64, -1)):
+        request = id.to_bytes(4, sys.byteorder, signed=True) + bytes(4) + told.to_bytes(4, sys.byteorder, signed=True) + bytes(size - 12)
+        sent = l.qb_ipcc_send(c, request, ctypes.c_size_t(size))
+        answer = ctypes.create_string_buffer(1 << 20)
+        got = l.qb_ipcc_recv(c, answer, ctypes.c_size_t(1 << 20), 2000)
+        print(service, got, answer.raw[:got].hex() if got > 0 else "")
+    l.qb_ipcc_disconnect(c)
+"""
+
+
+def test_requests_that_no_library_sends(serve):
+    """Unknown ids, and sizes that are not theirs: a bare header with error 7, and everybody else is served."""
+    bare = "0000000000000000" "1800000000000000" "0700000000000000"
+    with serve(scenario([])) as nodes:
+        status, said = nodes.run(1, [CLIENT[0], "-c", RAW])
+        assert (status, said) == (0, [f"{service} 24 {bare}" for service in ("cmap", "cfg", "cpg", "quorum", "votequorum") for _ in range(5)])
+        assert nodes.run(1, CLIENT, "votequorum getinfo 0\n")[0] == 0
+
+
+def test_the_same_bytes_on_each_run(serve, tmp_path):
+    """Of calls after which nothing travels on the ring: whether that is there before the next call is the machine's matter here."""
+    heard = []
+    for i in range(3):
+        path = tmp_path / str(i)
+        with serve(scenario([])) as nodes:
+            for story in ("keys", "tracks"):
+                nodes.run(1, CLIENT, stories.calls(stories.told(story)), heard=str(path))
+        heard.append([line for line in path.read_text().splitlines() if " > " not in line])
+    assert len(heard[0]) > 200 and heard[0] == heard[1] == heard[2]
+
+
+STRANGERS = """\
+import socket, sys, time
+kept = []
+for i in range(50):
+    for text in (b"", b"x", bytes(24), b"\\xff" * 4 + bytes(4) + b"\\xff" * 8, b"GET / HTTP/1.1\\r\\n\\r\\n" * 100):
+        s = socket.socket(socket.AF_UNIX)
+        s.connect(b"\\0votequorum".ljust(108, b"\\0"))
+        try:
+            s.send(text)
+        except OSError:
+            pass
+        if i % 2:
+            kept.append(s)
+        else:
+            s.close()
+print(len(kept), flush=True)
+sys.stdin.read()
+"""
+
+
+def test_strangers_at_the_socket(serve):
+    """What speaks another language, or says nothing, costs nobody else anything, and leaves nothing behind."""
+    with serve(scenario([])) as nodes:
+        def descriptors() -> int:
+            """When the server has taken note of all clients that have ended."""
+            counts = [-1]
+            while counts[-5:] != 5 * counts[-1:]:
+                counts.append(len(os.listdir(f"/proc/{nodes.server.pid}/fd")))
+                time.sleep(0.05)
+            return counts[-1]
+
+        nodes.run(1, CLIENT, "votequorum getinfo 0\n")
+        before = descriptors()
+        stranger = nodes.start(1, [CLIENT[0], "-c", STRANGERS])
+        assert lines_until(stranger, "125") == ["125"]
+        assert nodes.run(1, CLIENT, "cfg local\nvotequorum getinfo 9\n") == (0, ["cfg local: 1 1", "votequorum getinfo 9: 12"])
+        stranger.communicate()
+        for _ in range(20):
+            nodes.run(1, CLIENT, "votequorum getinfo 0\ncmap get x\nquorum getquorate\n")
+        assert descriptors() == before
+        assert "played again: the same" in nodes.end()

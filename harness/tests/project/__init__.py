@@ -1,0 +1,1 @@
+"""The build, packaging, documentation and the test suite itself."""

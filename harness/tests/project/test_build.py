@@ -1,0 +1,134 @@
+"""The build: what it prints, what an edit costs, and that nothing it makes is committed."""
+
+import contextlib
+import fnmatch
+import glob
+import os
+import pty
+import re
+import subprocess
+
+import pytest
+
+from harness.support import ROOT
+
+ALONE = {**os.environ, "MAKEFLAGS": ""}
+CACHE_DIRECTORIES = ["__pycache__", ".*cache", "node_modules", "*.egg-info", "test-results"]
+PRODUCTS = ["build/*", "votesim", "*.[oad]", "*.so", "*.pyc", "*.gcda", "*.gcno", "*.class", "*.deb", "*.orig", "*.rej", "*.swp", "*~",
+            "compile_commands.json", "*/compile_commands.json"]
+MAGIC = (b"\x7fELF", b"!<arch>\n")
+
+
+def git(*arguments: str, cwd=ROOT) -> list[str]:
+    return subprocess.run(["git", *arguments], cwd=cwd, capture_output=True, text=True, check=True).stdout.splitlines()
+
+
+def tracked_products(root) -> list[str]:
+    """Files in git that are caches or build products: by name, by their first bytes, or since .gitignore names them."""
+    def is_product(path: str) -> bool:
+        if any(fnmatch.filter(path.split("/")[:-1], pattern) for pattern in CACHE_DIRECTORIES):
+            return True
+        with contextlib.suppress(FileNotFoundError, IsADirectoryError), open(f"{root}/{path}", "rb") as file:
+            if file.read(8).startswith(MAGIC):
+                return True
+        return any(fnmatch.fnmatchcase(path, pattern) for pattern in PRODUCTS)
+    ignored = git("ls-files", "--cached", "--ignored", "--exclude-per-directory=.gitignore", cwd=root)
+    return sorted({*ignored, *filter(is_product, git("ls-files", cwd=root))})
+
+
+@pytest.mark.needs("a git checkout")
+def test_no_cache_or_build_product_is_tracked():
+    assert "Makefile" in git("ls-files")
+    assert tracked_products(ROOT) == []
+
+
+def test_tracked_caches_and_build_products_are_found(tmp_path):
+    bad = {".mypy_cache/3.11/a.json": b"{}", "harness/__pycache__/a": b"", "sim/a.o": b"", "sim/program": b"\x7fELF", "out/log": b""}
+    for path, content in {**bad, ".gitignore": b"/out/\n", "sim/cache.c": b"int a;\n"}.items():
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).write_bytes(content)
+    git("init", "-q", cwd=tmp_path)
+    git("add", "--force", ".", cwd=tmp_path)
+    assert tracked_products(tmp_path) == sorted(bad)
+
+
+def commands(*arguments: str) -> list[str]:
+    """What make would do."""
+    return subprocess.run(["make", "-n", "V=1", *arguments], cwd=ROOT, capture_output=True, text=True, check=True, env=ALONE).stdout.splitlines()
+
+
+def compiles(*arguments: str) -> dict[str, str]:
+    """The command for each C file."""
+    return {line.split()[-1]: line for line in commands(*arguments) if " -c -o " in line}
+
+
+def test_only_the_release_build_has_lto(tmp_path):
+    plain, release = (compiles(f"BUILD={tmp_path}", target) for target in ("all", "release"))
+    assert len(plain) > 400 and plain.keys() == release.keys()
+    assert [source for source, line in plain.items() if "lto" in line.replace(str(tmp_path), "")] == []
+    assert " -O2 " in plain["sim/world/world.c"] and " -O3 -flto" in release["sim/world/world.c"]
+    assert " -O2 -flto" in release["sim/command/main.c"] and "-ffat-lto-objects" in release["core/quorum.c"]
+
+
+def test_opt_sets_the_level_of_every_file(tmp_path):
+    lines = compiles(f"BUILD={tmp_path}", "OPT=-O0", "all")
+    assert [re.findall(r" -O\w", lines[source]) for source in ("core/quorum.c", "sim/command/main.c")] == [[" -O0"]] * 2
+
+
+@pytest.fixture(scope="module")
+def built(tmp_path_factory) -> str:
+    """The variable for a build directory whose files are all up to date, and empty."""
+    build = tmp_path_factory.mktemp("build")
+    for source in glob.glob("core/*.c", root_dir=ROOT) + glob.glob("sim/**/*.c", root_dir=ROOT, recursive=True):
+        for objects in (build, build / "pic"):
+            (objects / source).parent.mkdir(parents=True, exist_ok=True)
+    subprocess.run(["make", f"BUILD={build}", f"{build}/flags", f"{build}/members", f"{build}/include/votequorum-core/votequorum.h"],
+                   cwd=ROOT, capture_output=True, check=True, env=ALONE)
+    subprocess.run(["make", "--touch", f"BUILD={build}"], cwd=ROOT, capture_output=True, check=True, env=ALONE)
+    return f"BUILD={build}"
+
+
+@pytest.mark.parametrize("source, also", [
+    ("sim/command/main.c", []),
+    ("core/quorum.c", ["sim/search/explore/version.c", "sim/stage/recorded_run.c"]),
+    ("sim/machine/syscalls/turn.c", ["sim/machine/turns.c"]),
+])
+def test_an_edit_compiles_its_file_and_those_that_embed_it(built, source, also):
+    assert compiles(built) == {}
+    assert sorted(compiles(built, f"--what-if={source}")) == sorted([source, *also])
+
+
+def test_other_flags_compile_everything_again(built):
+    assert len(compiles(built, "CPPFLAGS=-DOTHER")) > 400
+
+
+STEPS = "all: a b c\na b c:\n\t@echo '  CC\t$@'; $(THEN)\n"
+
+
+def progress(tmp_path, *arguments: str, **streams) -> subprocess.CompletedProcess:
+    (tmp_path / "Makefile").write_text(STEPS)
+    return subprocess.run([f"{ROOT}/harness/make/progress.sh", "make", "--no-print-directory", *arguments], cwd=tmp_path, text=True, env=ALONE,
+                          **streams or {"capture_output": True})
+
+
+def test_a_log_gets_one_line_of_progress_and_none_when_all_is_built(tmp_path):
+    assert re.fullmatch(r"Building 3 files \.{20} done in \d+ s\n", progress(tmp_path, "THEN=touch $@").stdout)
+    again = progress(tmp_path, "THEN=touch $@")
+    assert (again.returncode, again.stdout, again.stderr) == (0, "", "")
+
+
+def test_a_terminal_gets_a_counter(tmp_path):
+    ours, theirs = pty.openpty()
+    progress(tmp_path, stdout=theirs)
+    os.close(theirs)
+    shown = b""
+    with contextlib.suppress(OSError):
+        while part := os.read(ours, 4096):
+            shown += part
+    os.close(ours)
+    assert b"Building: 2 of 3 files\r" in shown and shown.count(b"\n") == 1
+
+
+def test_errors_of_the_build_are_shown_and_fail_it(tmp_path):
+    done = progress(tmp_path, "THEN=echo a.c:1: error >&2; false")
+    assert done.returncode == 2 and "a.c:1: error" in done.stderr and done.stdout.endswith(" failed\n")

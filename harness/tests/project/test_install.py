@@ -1,0 +1,278 @@
+"""Installing, as people do it who package votesim or write programs on its core, and the examples for CI."""
+
+import contextlib
+import os
+import pathlib
+import pty
+import re
+import select
+import shutil
+import subprocess
+import time
+
+import pytest
+import yaml
+
+from harness.support import BUILD, ROOT, votesim
+
+pytestmark = [pytest.mark.full("an installation"), pytest.mark.builds("build-release")]
+
+HOST = """
+#include <stdio.h>
+#include <votequorum-core/votequorum.h>
+int main(void)
+{
+	const struct vq_limits limits = {.nodes = 3, .connections = 1};
+	printf("%d\\n", vq_size(&limits) > 0);
+	return 0;
+}
+"""
+
+
+def need(program: str) -> str:
+    path = shutil.which(program)
+    if not path:
+        pytest.skip(f"{program} is not installed")
+    return path
+
+
+def make(*arguments: str, **environment: str) -> str:
+    """What a target that is under test prints."""
+    done = subprocess.run(["make", "--no-print-directory", *arguments], cwd=ROOT, capture_output=True, text=True,
+                          env={**os.environ, "MAKEFLAGS": "", **environment})
+    assert done.returncode == 0, done.stdout[-2000:] + done.stderr[-2000:]
+    return done.stdout
+
+
+@pytest.fixture(scope="module")
+def stage(tmp_path_factory):
+    """A folder into which `make install` has put everything, with the prefix /opt/votesim."""
+    folder = tmp_path_factory.mktemp("stage")
+    make("install", f"DESTDIR={folder}", "prefix=/opt/votesim")
+    return folder
+
+
+def test_install_writes_below_destdir_and_uninstall_takes_all_of_it(stage, tmp_path):
+    assert [entry.name for entry in stage.iterdir()] == ["opt"]
+    copy = tmp_path / "stage"
+    shutil.copytree(stage, copy)
+    make("uninstall", f"DESTDIR={copy}", "prefix=/opt/votesim")
+    assert [path for path in copy.rglob("*") if path.is_file()] == []
+
+
+def test_the_installed_program_runs_the_installed_scenarios(stage):
+    share = stage / "opt/votesim/share/votesim"
+    done = votesim(str(stage / "opt/votesim/bin/votesim"), "run", "-q", "scenarios/flags", cwd=share)
+    assert done.returncode == 0 and "all held" in done.stdout
+    schemas = [name for name in os.listdir(f"{ROOT}/reports") if name.endswith((".json", ".xsd"))]
+    assert sorted(path.name for path in share.iterdir()) == sorted([*schemas, "scenarios"])
+
+
+def test_installing_says_one_line(tmp_path):
+    """So it has nothing to build either."""
+    assert re.fullmatch(rf"votesim [\d.]+ is installed in {tmp_path}/usr/local\n", make("install", f"DESTDIR={tmp_path}"))
+
+
+def sections(path) -> list[str]:
+    return re.findall(r"\] (\.\S+)", subprocess.run(["readelf", "-SW", path], capture_output=True, text=True, check=True).stdout)
+
+
+def test_what_is_installed_is_the_release_build(stage):
+    assert (stage / "opt/votesim/bin/votesim").read_bytes() == pathlib.Path(BUILD, "release/votesim").read_bytes()
+    assert any(name.startswith(".gnu.lto_") for name in sections(f"{BUILD}/release/sim/world/world.o"))
+
+
+def test_the_installed_library_has_object_code_and_nothing_for_one_compiler(stage, tmp_path):
+    library = stage / "opt/votesim/lib/libvotequorum_core.a"
+    assert [name for name in sections(library) if "lto_" in name] == []
+    (tmp_path / "host.c").write_text(HOST)
+    subprocess.run([need("clang"), f"-I{stage}/opt/votesim/include", "host.c", library, "-o", "host"], cwd=tmp_path, check=True)
+    assert subprocess.run([tmp_path / "host"], capture_output=True, text=True, check=True).stdout == "1\n"
+
+
+def links(page: pathlib.Path) -> list[str]:
+    """What the page links to, but for addresses of the net."""
+    found = [link.partition("#")[0] for link in re.findall(r"\]\(([^)\s]+)\)", page.read_text(encoding="utf-8"))]
+    return [link for link in found if link and ":" not in link]
+
+
+def dead_links(folder: pathlib.Path) -> list[tuple[str, str]]:
+    return [(str(page), link) for page in sorted(folder.rglob("*.md")) for link in links(page) if not (page.parent / link).exists()]
+
+
+def test_pages_that_installed_pages_link_to_are_installed(stage):
+    folder = stage / "opt/votesim/share/doc/votesim"
+    wanted = {link for link in links(pathlib.Path(ROOT, "README.md")) if link.endswith(".md")}
+    assert wanted and [link for link in wanted if not (folder / link).is_file()] == []
+    assert (folder / "scenarios" / "GUIDE.md").is_file()
+    assert dead_links(folder) == []
+    assert (folder / "LICENSE").read_text().startswith("BSD 2-Clause License")
+
+
+@pytest.mark.parametrize("header", ["<votequorum-core/votequorum.h>", '"core/votequorum.h"', '"votequorum.h"'])
+def test_a_program_finds_the_core_by_pkg_config(stage, tmp_path, header):
+    """By each name that released pages have used."""
+    need("pkg-config")
+    (tmp_path / "host.c").write_text(HOST.replace("<votequorum-core/votequorum.h>", header))
+    environment = os.environ | {"PKG_CONFIG_PATH": f"{stage}/opt/votesim/lib/pkgconfig", "PKG_CONFIG_SYSROOT_DIR": str(stage)}
+    flags = subprocess.run(["pkg-config", "--cflags", "--libs", "votequorum-core >= 0.1"], env=environment,
+                           capture_output=True, text=True, check=True).stdout.split()
+    subprocess.run(["cc", "-Wall", "-Werror", "host.c", *flags, "-o", "host"], cwd=tmp_path, check=True)
+    assert subprocess.run([tmp_path / "host"], capture_output=True, text=True, check=True).stdout == "1\n"
+
+
+def test_a_program_finds_the_core_by_cmake(stage, tmp_path):
+    need("cmake")
+    (tmp_path / "host.c").write_text(HOST)
+    (tmp_path / "CMakeLists.txt").write_text(
+        "cmake_minimum_required(VERSION 3.13)\nproject(host C)\nfind_package(votequorum-core 0.1 REQUIRED)\n"
+        "add_executable(host host.c)\ntarget_link_libraries(host votequorum-core::votequorum-core)\n")
+    subprocess.run(["cmake", "-B", "build", f"-DCMAKE_PREFIX_PATH={stage}/opt/votesim"], cwd=tmp_path, check=True, capture_output=True)
+    subprocess.run(["cmake", "--build", "build"], cwd=tmp_path, check=True, capture_output=True)
+    assert subprocess.run([tmp_path / "build/host"], capture_output=True, text=True, check=True).stdout == "1\n"
+
+
+def test_one_version_is_everywhere_and_none_that_was_released(stage, program):
+    version = votesim(program, "--version").stdout.split()[1]
+    lib = stage / "opt/votesim/lib"
+    assert f"\nVersion: {version}\n" in (lib / "pkgconfig/votequorum-core.pc").read_text()
+    assert f'set(PACKAGE_VERSION "{version}")' in (lib / "cmake/votequorum-core/votequorum-core-config-version.cmake").read_text()
+    assert version not in os.listdir(f"{ROOT}/harness/headers")
+
+
+def complete(program, *words: str) -> list[str]:
+    """What bash offers for the last of the words."""
+    quoted = " ".join(f"'{word}'" for word in words)
+    script = (f"PATH={os.path.dirname(os.path.abspath(program))}:$PATH; . {ROOT}/sim/command/completion/votesim.bash; COMP_WORDS=(votesim {quoted}); "
+              f"COMP_CWORD={len(words)}; _votesim; printf '%s\\n' \"${{COMPREPLY[@]}}\"")
+    done = subprocess.run(["bash", "-c", script], capture_output=True, text=True, check=True)
+    assert done.stderr == ""
+    return sorted(filter(None, done.stdout.split("\n")))
+
+
+def test_bash_completes_what_help_tells_of(program):
+    text = votesim(program, "--help").stdout
+    commands = set(re.findall(r"^  votesim ([a-z]+)", text, re.M))
+    assert commands >= {"run", "check", "explore", "explain"}
+    assert commands <= set(complete(program, ""))
+    assert complete(program, "ch") == ["check"]
+    assert "--junit" in complete(program, "run", "--") and "--depth" not in complete(program, "run", "--")
+    assert complete(program, "run", "--ju") == ["--junit"] and "--depth" in complete(program, "explore", "--d")
+    of_run = text[text.index("\n  votesim run "):].split("\n  votesim ")[1]
+    told = set(re.findall(r"(?<![\w-])--?[a-z][a-z-]*", of_run))
+    assert told == set(complete(program, "run", "-"))
+
+
+# What is typed, and what may stand there; [] for what the shell completes by itself: a file, or nothing.
+VALUES = [
+    ("explore --format ", ["json", "list", "page"]),
+    ("explore --format=p", ["page"]),
+    ("check --corosync 3.1.1", ["3.1.10"]),
+    ("new --event crash --dispatch ONE", ["ONE", "ONE_NONBLOCKING"]),
+    ("new --flags CURRENT,CHANGES_", ["CURRENT,CHANGES_ONLY"]),
+    ("run --coverage-min tr", ["tracking="]),
+    ("lint --ignore inert", ["inert-fault"]),
+    ("run --time ", ["running", "still"]),
+    ("explore --fencing-network ", ["own", "same"]),
+    ("new --fault p", ["partition", "pause", "power"]),
+    ("new --event crash --feature auto", ["auto_tie_breaker", "auto_tie_breaker_highest", "auto_tie_breaker_list"]),
+    ("shrink --rule last", ["last-man-standing"]),
+    ("run scenarios/flags/changes.yaml --only ", ["flags-changes"]),
+    ("new -o ", []),
+    ("run --trace ", []),
+    ("swarm --nodes ", []),
+]
+
+
+@pytest.mark.parametrize("typed, values", VALUES, ids=[typed for typed, _ in VALUES])
+def test_bash_completes_values(program, typed, values):
+    there = sorted(os.listdir(ROOT))
+    assert complete(program, *re.split(r" |(?<==)|(?==)", typed)) == values
+    assert sorted(os.listdir(ROOT)) == there, "asking for values has written something"
+
+
+# A shell at a terminal that keeps what it would offer, and ends at the first completion.
+ZSH = """\
+PROMPT=ready
+fpath=({folder} $fpath)
+path=({program} $path)
+autoload -Uz compinit && compinit -u -D
+compadd() {{
+    [[ ${{@[1,(i)(-|--)]}} == *-(O|A|D)\\ * ]] || {{ local -a found; builtin compadd -A found "$@"; print -rl -- $found >> caught }}
+    builtin compadd "$@"
+}}
+finish() {{ print -r -- END >> caught; exit }}
+comppostfuncs=(finish)
+bindkey '^I' complete-word
+zstyle ':completion:*' insert-tab false
+"""
+
+
+@pytest.fixture
+def zsh_completes(program, tmp_path):
+    """What zsh offers when the tabulator key comes behind this line."""
+    shell = need("zsh")
+    caught = tmp_path / "caught"
+    (tmp_path / ".zshrc").write_text(ZSH.format(folder=f"{ROOT}/sim/command/completion", program=os.path.dirname(os.path.abspath(program))))
+
+    def ended() -> bool:
+        return caught.exists() and caught.read_text().endswith("END\n")
+
+    def run(line: str) -> list[str]:
+        caught.unlink(missing_ok=True)
+        ours, theirs = pty.openpty()
+        environment = {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "ZDOTDIR": str(tmp_path), "TERM": "dumb", "LC_ALL": "C"}
+        process = subprocess.Popen([shell, "-d", "-i"], stdin=theirs, stdout=theirs, stderr=theirs, cwd=tmp_path, start_new_session=True,
+                                   env=environment)
+        os.close(theirs)
+        shown, typed, until_s = b"", False, time.monotonic() + 60
+        while time.monotonic() < until_s and not ended() and process.poll() is None:
+            if select.select([ours], [], [], 0.05)[0]:
+                with contextlib.suppress(OSError):
+                    shown += os.read(ours, 4096)
+            if b"ready" in shown and not typed:
+                os.write(ours, f"{line}\t".encode())
+                typed = True
+        process.kill()
+        process.wait()
+        os.close(ours)
+        assert ended(), shown
+        return sorted(caught.read_text().splitlines()[:-1])
+    return run
+
+
+def test_zsh_completes_what_help_tells_of(program, zsh_completes, tmp_path):
+    commands = set(re.findall(r"^  votesim ([a-z]+)", votesim(program, "--help").stdout, re.M))
+    assert commands >= {"run", "fmt"} and commands <= set(zsh_completes("votesim "))
+    assert zsh_completes("votesim fm") == ["fmt"]
+    assert zsh_completes("votesim run --ju") == ["--junit"]
+    assert zsh_completes("votesim fmt --") == complete(program, "fmt", "--") == ["--check", "--diff"]
+    (tmp_path / "first.yaml").touch()
+    assert zsh_completes("votesim check fi") == ["first.yaml"]
+
+
+def test_zsh_completes_values(zsh_completes, tmp_path):
+    (tmp_path / "scenarios").symlink_to(f"{ROOT}/scenarios")
+    for typed, values in VALUES:
+        if values:
+            # Of a list the shell is offered what is behind the last comma.
+            assert zsh_completes(f"votesim {typed}") == [value.rpartition(",")[2] for value in values], typed
+    (tmp_path / "first.yaml").touch()
+    assert zsh_completes("votesim new -o fi") == ["first.yaml"]
+
+
+def test_the_debian_packages_pass_lintian_and_work(tmp_path):
+    need("lintian")
+    need("dh")
+    make("deb", f"BUILD={tmp_path}/build", DEBFULLNAME="Ada Example", DEBEMAIL="ada@example.org")
+    packages = sorted(path.name.split("_")[0] for path in (tmp_path / "build/deb").glob("*.deb"))
+    assert [name for name in packages if not name.endswith("-dbgsym")] == ["libvotequorum-core-dev", "votesim"]
+    package, = (tmp_path / "build/deb").glob("votesim_*.deb")
+    fields = subprocess.run(["dpkg-deb", "-f", package, "Maintainer"], capture_output=True, text=True, check=True)
+    assert fields.stdout == "Ada Example <ada@example.org>\n"
+    assert "-flto" in (tmp_path / "build/deb/build.log").read_text()
+    subprocess.run(["dpkg-deb", "-x", package, tmp_path / "root"], check=True)
+    usr = tmp_path / "root/usr"
+    assert (usr / "share/doc/votesim/scenarios/GUIDE.md").is_file()
+    assert dead_links(usr) == [] and [path for path in usr.rglob("*") if not path.exists()] == []
+    assert "all held" in votesim(str(usr / "bin/votesim"), "run", "-q", "scenarios/flags", cwd=usr / "share/votesim").stdout

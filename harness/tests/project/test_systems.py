@@ -1,0 +1,35 @@
+"""What the build does on systems that are not here."""
+
+import subprocess
+import sys
+
+import pytest
+
+from harness.support import ROOT
+from harness.systems import NO_SYSTEM
+
+
+@pytest.mark.parametrize("version, stops", [("12", True), ("14", True), ("15.2.1", False)])
+def test_what_later_compilers_warn_of_stops_nobodys_build(tmp_path, version, stops):
+    compiler = tmp_path / "cc"
+    compiler.write_text(f"#!/bin/sh\necho {version}\n")
+    compiler.chmod(0o755)
+    done = subprocess.run(["make", "-n", "V=1", f"CC={compiler}", f"BUILD={tmp_path}/build", f"{tmp_path}/build/core/quorum.o"], cwd=ROOT,
+                          capture_output=True, text=True, check=True)
+    assert f"{compiler} -std=c17" in done.stdout and ("-Werror" in done.stdout) == stops
+
+
+def test_systems_without_apt_go_on_with_what_they_have():
+    done = subprocess.run(["/bin/sh", f"{ROOT}/harness/setup.sh", "run", "test"], env={"PATH": "/nowhere"}, capture_output=True, text=True, check=False)
+    assert (done.returncode, done.stdout) == (0, "")
+    assert done.stderr == "setup: there is no apt-get here, so nothing is installed; which packages are needed: reports/manual/install.md\n"
+
+
+@pytest.mark.full("root, and Debian's packages")
+@pytest.mark.time_limit(2400)
+def test_a_fresh_debian_13_gives_what_this_machine_gives():
+    done = subprocess.run([sys.executable, "-m", "harness.systems", "here", "debian-13"], cwd=ROOT, capture_output=True, text=True)
+    if done.returncode == NO_SYSTEM:
+        pytest.skip(f"there is no Debian 13, or no Pacemaker to compare it with: {' '.join(done.stdout.split())[-500:]}")
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert "the same on here and debian-13" in done.stdout

@@ -1,0 +1,1 @@
+"""Real corosync daemons, in virtual and in real time."""

@@ -1,0 +1,87 @@
+"""A corosync that somebody has changed: its source tree as `make` leaves it, nothing installed, judged beside the installed one."""
+
+import os
+import re
+import shutil
+import subprocess
+
+import pytest
+
+from harness.support import need, votesim
+
+pytestmark = pytest.mark.needs("corosync")
+
+COROSYNC = shutil.which("corosync", path=f"{os.environ['PATH']}:/usr/sbin:/sbin") or "corosync"
+CUT_OFF = """scenario: node 3 is cut off
+cluster: {nodes: 3}
+steps:
+  - start: all
+  - partition: [[1, 2], [3]]
+    expect: {quorate: {1: true, 3: false}}
+"""
+# What was changed: each timer takes four times as long, so that nobody notices the cut in time.
+SLOW = """#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <stdint.h>
+typedef int32_t add(void *loop, int priority, uint64_t ns, void *data, void (*call)(void *), void *timer);
+int32_t qb_loop_timer_add(void *loop, int priority, uint64_t ns, void *data, void (*call)(void *), void *timer)
+{
+    return ((add *)dlsym(RTLD_NEXT, "qb_loop_timer_add"))(loop, priority, 4 * ns, data, call, timer);
+}
+"""
+# libtool leaves this in place of a program whose libraries are not installed yet.
+WRAPPER = """#! /bin/bash
+here=$(cd "$(dirname "$0")" && pwd)
+LD_LIBRARY_PATH="%s/common_lib/.libs:$LD_LIBRARY_PATH"
+export LD_LIBRARY_PATH
+exec "$here/.libs/corosync" "$@"
+"""
+
+
+def libraries() -> dict[str, str]:
+    """Where those of corosync are installed, by name."""
+    told = subprocess.run(["/sbin/ldconfig", "-p"], capture_output=True, text=True, check=True).stdout
+    return dict(re.findall(r"^\t(lib(?:corosync_common|votequorum|cpg|cfg|cmap|quorum)\.so\.\d+) .*=> (\S+)$", told, re.MULTILINE))
+
+
+@pytest.fixture(name="tree", scope="module")
+def source_tree(tmp_path_factory):
+    """Built, with a change."""
+    need(COROSYNC, "corosync")
+    need("patchelf", "patchelf")
+    tree = tmp_path_factory.mktemp("corosync")
+    for folder in ("exec/.libs", "lib/.libs", "common_lib/.libs"):
+        (tree / folder).mkdir(parents=True)
+    for name, path in libraries().items():
+        shutil.copy(path, tree / ("common_lib" if "common" in name else "lib") / ".libs" / name)
+    (tree / "slow.c").write_text(SLOW, encoding="utf-8")
+    subprocess.run(["gcc", "-shared", "-fPIC", "-o", "common_lib/.libs/libslow.so", "slow.c"], cwd=tree, check=True)
+    shutil.copy(COROSYNC, tree / "exec/.libs/corosync")
+    subprocess.run(["patchelf", "--add-needed", "libslow.so", "exec/.libs/corosync"], cwd=tree, check=True)
+    (tree / "exec/corosync").write_text(WRAPPER % tree, encoding="utf-8")
+    (tree / "exec/corosync").chmod(0o755)
+    (tree / "s.yaml").write_text(CUT_OFF, encoding="utf-8")
+    return tree
+
+
+@pytest.mark.parametrize("name", [".", "./exec/corosync", "exec/.libs/corosync"])
+def test_a_build_is_judged_where_it_was_built(program, tree, name):
+    done = votesim(program, "run", f"--real={name}", "s.yaml", cwd=tree)
+    assert done.returncode == 1 and re.search(r"expected +node 3 is not quorate\n +got +it is quorate: 3 votes", done.stderr), done.stderr
+
+
+def test_two_builds_beside_each_other(program, tree):
+    """Each failure stands under the build that has it, with the remark that says why."""
+    done = votesim(program, "run", "--real", "--against=.", "s.yaml", cwd=tree)
+    assert done.returncode == 1 and re.search(
+        r"^DIFFERS node 3 is cut off \(s\.yaml\)\n  only with \S+/exec/corosync\n    line 6\n      expected  node 3 is not quorate\n", done.stdout), done.stdout
+    assert "note      no ring has formed since step 1" in done.stdout and "0 the same" in done.stdout
+
+
+def test_a_build_that_was_configured_for_other_folders(program, tree):
+    """As ./configure does without options: its file would be in /usr/local/etc."""
+    with open(COROSYNC, "rb") as file:
+        (tree / "elsewhere").write_bytes(file.read().replace(b"/etc/corosync/", b"/opt/corosync/"))
+    (tree / "elsewhere").chmod(0o755)
+    done = votesim(program, "run", "--real=elsewhere", "s.yaml", cwd=tree)
+    assert "build it with ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var" in " ".join(done.stdout.split()), done.stdout

@@ -1,0 +1,102 @@
+"""How: scenarios with a server of quorum devices are watched, and played with the real programs where these are."""
+
+import os
+import signal
+import subprocess
+import sys
+
+import pytest
+
+from harness.conform import real_time as conform, expanded, watched
+from harness.live import device_steps, devices, late, player, processes
+from harness.support import ROOT, in_real_time
+from harness.tests.real.test_conform import as_played, read_one
+from harness.tests.real.test_killed import GONE_TIMEOUT_S, MARK, gone, marked
+
+WHY_NOT = processes.why_unavailable() or devices.why_unavailable()
+LIVE = in_real_time(WHY_NOT)
+QUORATE = 2
+BEGIN_TIMEOUT_S = 20.0
+SERVED = "cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}\n"
+HALVES = "scenario: halves\n" + SERVED + "steps: [{start: all}, {partition: [[1], [2]]}]\n"
+
+
+def looks_after(run, number):
+    """The watchers' questions between this step of a run and the next that is the scenario's own."""
+    own = [index for index, step in enumerate(run["steps"]) if step.get("client") != watched.WATCH]
+    return range(own[number] + 1, [*own, len(run["steps"])][number + 1])
+
+
+def test_watchers_see_what_each_step_expects(program, tmp_path):
+    """Their questions come when the expectations of the library are judged, also of steps that end at a moment."""
+    seen = 0
+    for run in expanded.read(program, ["scenarios/qdevice"]):
+        if "qnetd" not in run["cluster"]:
+            assert watched.watched(run) is run
+            continue
+        with_watchers = watched.watched(run)
+        path = tmp_path / "watched.yaml"
+        path.write_text(expanded.scenario(with_watchers), encoding="utf-8")
+        replies = [line for line in expanded.trace(program, str(path)) if line.get("reply") == "getinfo" and line["client"] == watched.WATCH]
+        for number, step in enumerate(run["steps"]):
+            expected = {int(node): quorate for node, quorate in step.get("expect", {}).get("quorate", {}).items()}
+            said = {line["node"]: bool(line["flags"] & QUORATE) for line in replies if line["step"] in looks_after(with_watchers, number)}
+            assert {node: said.get(node) for node in expected} == expected, f"{expanded.title(run)}, step {number}"
+            seen += len(expected)
+    assert seen > 50
+
+
+@pytest.mark.parametrize("fault, told", [("kill: 1", True), ("partition: [[1], [2]]", True), ("crash: 1", False), ("partition: [[1], [2, qnetd]]", False)])
+def test_who_waits_for_a_silence_may_be_later(program, tmp_path, fault, told):
+    """By a heartbeat, 8 s, and only where somebody is silent."""
+    text = f"scenario: late\n{SERVED}steps:\n  - start: all\n  - trackstart: {{node: 2, client: a}}\n  - {fault}\n"
+    run = read_one(program, tmp_path / "late.yaml", text)
+    played = as_played(expanded.trace(program, run["path"]))
+    for line in played["lines"]:
+        line["t"] += 5e9 * (line["step"] == 2)
+    verdict, why, _ = conform.judge(program, run, played, 5)
+    assert verdict == ("different" if told else "same"), why
+
+
+@pytest.mark.parametrize("steps, in_halves", [
+    ("{link: {from: 1, to: qnetd, up: false}}, {link: {from: qnetd, to: 1, up: false}, settle: false}", False),
+    ("{link: {from: 1, to: qnetd, up: false}}, {link: {from: qnetd, to: 1, up: false}}", True),
+    ("{link: {from: 1, to: qnetd, up: false}}", True),
+    ("{link: {from: 1, to: qnetd, up: false}}, {link: {from: qnetd, to: 2, up: false}, settle: false}", True),
+    ("{link: {from: 1, to: qnetd, latency: 5ms}}, {link: {from: qnetd, to: 1, latency: 5ms}, settle: false}", True),
+])
+def test_links_to_the_server_that_a_bridge_cannot_make_have_a_wire(program, tmp_path, monkeypatch, steps, in_halves):
+    run = read_one(program, tmp_path / "links.yaml", f"scenario: links\n{SERVED}steps: [{{start: all}}, {steps}]\n")
+    assert device_steps.links_in_halves(run["steps"]) == in_halves
+    monkeypatch.setattr(devices, "why_unavailable", lambda: None)
+    assert player.why_not(run) is None
+    monkeypatch.setattr(devices, "why_unavailable", lambda: "no such programs")
+    assert player.why_not(run) == "no such programs"
+
+
+@LIVE
+def test_real_devices_vote_as_the_simulators(program, tmp_path):
+    """And they are not those of a cluster with another tie breaker."""
+    run = watched.watched(read_one(program, tmp_path / "halves.yaml", HALVES))
+    other = {**run, "cluster": {**run["cluster"], "qnetd": {"net.tie_breaker": "highest"}}}
+
+    def attempt():
+        played = player.play(run, speed=conform.speed_of(run, 5 if os.path.exists(player.FAKETIME) else 1))
+        verdicts = [conform.judge(program, asked, played, 1) for asked in (run, other)]
+        good = [verdict for verdict, _, _ in verdicts] == ["same", "different"] and not played["complaints"]
+        return played["late_ms"] / 1000, "" if good else f"{verdicts} {played['complaints']}"
+    late.judged(attempt)
+
+
+@LIVE
+def test_devices_and_their_server_die_with_a_killed_run(program, tmp_path):
+    (tmp_path / "halves.yaml").write_text(HALVES, encoding="utf-8")
+    mark = f"served-{os.getpid()}"
+    environment = {**os.environ, MARK: mark, "TMPDIR": str(tmp_path), "VOTESIM": program}
+    run = subprocess.Popen([sys.executable, "-m", "harness.conform.real_time", str(tmp_path / "halves.yaml")], cwd=ROOT, env=environment,
+                           stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True)
+    wanted = {name[:15] for name in (devices.DEVICE, devices.SERVER)}  # as the kernel cuts names
+    assert gone(lambda: wanted - set(marked(mark).values()), BEGIN_TIMEOUT_S) == set(), "they never ran"
+    run.send_signal(signal.SIGKILL)
+    run.wait()
+    assert gone(lambda: marked(mark), GONE_TIMEOUT_S) == {}

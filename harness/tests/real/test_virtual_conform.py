@@ -1,0 +1,73 @@
+"""How: some short scenarios on the installed corosync in virtual time, compared with the simulator by harness.conform.virtual_time; and what that
+says of runs that cannot be played. `make conform` plays the whole library."""
+
+import json
+import shutil
+
+import pytest
+
+from harness.conform import real_time as conform, virtual_time as virtual_conform
+from harness.support import ROOT
+
+SMOKE = [
+    "partitions/minority-loses-quorum", "flags/queued-before-trackstop", "errors/unknown-node", "errors/refused-node-among-others",
+    "clients/slow", "errors/daemon-not-running", "errors/refused-by-totem", "features/stored-expected-votes", "reload/staggered",
+    "partitions/pause-and-crash-of-another",
+]
+
+
+def results(program: str, path, *arguments: str) -> tuple[int, list[dict]]:
+    """The exit status, and the result of each run."""
+    status = virtual_conform.main([*arguments, "--votesim", program, "--json", str(path)])
+    return status, json.loads(path.read_text())["results"]
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
+def test_real_daemons_say_the_same(program, tmp_path):
+    paths = [f"{ROOT}/scenarios/{name}.yaml" for name in SMOKE]
+    status, came = results(program, tmp_path / "results.json", "--variants", "1", *paths)
+    assert (status, {result["verdict"] for result in came}) == (0, {"same"})
+    assert {result["path"] for result in came} == set(paths)
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
+def test_what_differs_is_told(program, tmp_path, monkeypatch, capsys):
+    """Of daemons that say something else."""
+    as_played = virtual_conform.as_played
+    monkeypatch.setattr(virtual_conform, "as_played", lambda trace: as_played([
+        {**line, "quorate": 0} if line.get("callback") == "quorum" else line for line in trace]))
+    status, (result,) = results(program, tmp_path / "results.json", "--variants", "1", "--seconds", "0.1", f"{ROOT}/scenarios/flags/current-once.yaml")
+    assert (status, result["verdict"]) == (1, "different")
+    assert '"quorate": 0' in result["why"] and '"quorate": 1' in result["why"]
+    assert "different" in capsys.readouterr().out
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
+def test_runs_that_take_too_long_are_ended(program, tmp_path):
+    status, (result,) = results(program, tmp_path / "results.json", "--limit", "0.05", f"{ROOT}/scenarios/partitions/minority-loses-quorum.yaml")
+    assert (status, result["verdict"], result["why"]) == (1, "different", "not over after 0.05 s, and ended")
+
+
+def test_what_no_daemon_can_play_is_skipped_with_the_reason(tmp_path):
+    """By a stand-in for votesim, whose words these are."""
+    program = tmp_path / "votesim"
+    program.write_text("#!/bin/sh\necho \"a.yaml:9:5: not with --real: a message that no daemon sends\" >&2\nexit 2\n")
+    program.chmod(0o755)
+    with pytest.raises(virtual_conform.Unplayable) as refused:
+        virtual_conform.output_of([str(program)], 10, conform.Searches())
+    assert refused.value.judgement.verdict == "skipped" and refused.value.judgement.why == "a message that no daemon sends"
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
+def test_scenarios_with_real_programs_are_skipped(program, tmp_path):
+    status, came = results(program, tmp_path / "results.json", f"{ROOT}/scenarios/programs")
+    assert (status, {result["verdict"] for result in came}) == (0, {"skipped"})
+
+
+def test_a_missing_daemon_is_told(program, capsys):
+    assert virtual_conform.main(["--corosync", "/no/such/corosync", "--votesim", program]) == 2
+    assert capsys.readouterr().err == "conform: /no/such/corosync: no such program\n"

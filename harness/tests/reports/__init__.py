@@ -1,0 +1,1 @@
+"""Report formats, coverage, and the reports for administrators."""

@@ -1,0 +1,1 @@
+"""Random search, shrinking and campaigns."""

@@ -1,0 +1,202 @@
+"""votesim campaign on workers of a Dask scheduler, which die, hang and have other versions."""
+
+import json
+import os
+import signal
+import subprocess
+import time
+
+import pytest
+
+from harness.support import missing, votesim
+from .test_campaign import report
+from .test_campaign_trust import SERVICE, TWO_NODES, another_build, processes_with, wait_until
+
+PYTHON = os.environ.get("VOTESIM_DASK_PYTHON", "/usr/bin/python3")  # for another version of Dask; put its directory first in PATH, too
+RUNS = 10000
+
+pytestmark = pytest.mark.full("python3-distributed")
+
+
+class Cluster:
+    """A scheduler and workers on loopback, each a process of its own."""
+
+    def __init__(self, folder, program: str) -> None:
+        if subprocess.run([PYTHON, "-c", "import distributed"], capture_output=True, check=False).returncode:
+            missing("Dask", "python3-distributed")
+        self.folder, self.processes = folder, []
+        self.temporary = folder / "tmp"
+        self.temporary.mkdir()
+        self.environment = {**os.environ, "VOTESIM": os.path.abspath(program), "TMPDIR": str(self.temporary)}
+        about = folder / "scheduler.json"
+        self.start("scheduler", "--host=127.0.0.1", "--port=0", f"--scheduler-file={about}")
+        deadline = time.monotonic() + 60
+        while not about.exists() or not about.read_text().strip():
+            assert time.monotonic() < deadline, (folder / "0.log").read_text()
+            time.sleep(0.05)
+        self.address = json.loads(about.read_text())["address"]
+
+    def start(self, what: str, *arguments: str, **environment: str) -> subprocess.Popen:
+        number = len(self.processes)
+        with open(self.folder / f"{number}.log", "w") as log:
+            process = subprocess.Popen([PYTHON, "-m", f"distributed.cli.dask_{what}", "--no-dashboard", "--dashboard-address=127.0.0.1:0",
+                                        *arguments], cwd=self.folder,
+                                       stdout=log, stderr=log, env=self.environment | environment)
+        self.processes.append(process)
+        return process
+
+    def worker(self, *arguments: str, **environment: str) -> subprocess.Popen:
+        return self.start("worker", self.address, "--host=127.0.0.1", "--nthreads=1", "--no-nanny", f"--local-directory={self.folder}", *arguments,
+                          **environment)
+
+    def end(self) -> None:
+        for process in reversed(self.processes):
+            process.kill()
+            process.wait()
+
+
+@pytest.fixture
+def cluster(program, tmp_path):
+    folder = tmp_path / "cluster"
+    folder.mkdir()
+    made = Cluster(folder, program)
+    yield made
+    made.end()
+
+
+def wait_for_results(folder, process, count: int) -> None:
+    """Until so many ranges have come."""
+    while process.poll() is None and not (folder.is_dir() and sum(name.endswith(".findings") for name in os.listdir(folder)) >= count):
+        time.sleep(0.01)
+
+
+def test_findings_stay_the_same_when_a_worker_dies_and_the_campaign_is_stopped(program, tmp_path, cluster):
+    workers = [cluster.worker() for _ in range(4)]
+    command = [os.path.abspath(program), "campaign", f"--runs={RUNS}", f"--scheduler={cluster.address}"]
+    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+        wait_for_results(tmp_path / "campaign/parts", process, 2)
+        workers[0].kill()
+        wait_for_results(tmp_path / "campaign/parts", process, 6)
+        process.send_signal(signal.SIGINT)
+        said = process.communicate()[1]
+    assert process.returncode == -signal.SIGINT and "the same command resumes the campaign" in said
+    again = votesim(program, *command[1:], cwd=tmp_path)
+    alone = json.loads(votesim(program, "swarm", "--learn", f"--runs={RUNS}", "--format=json").stdout)
+    told = json.loads((tmp_path / "campaign/report.json").read_text())
+    assert "resuming after" in again.stderr
+    assert [told[key] for key in ("runs", "events", "rules", "findings")] == [alone[key] for key in ("runs", "events", "rules", "findings")]
+
+
+def test_a_worker_with_another_version_is_named(program, tmp_path, cluster):
+    old = tmp_path / "old"
+    old.write_text("#!/bin/sh\n[ \"$1\" = --version ] && echo votesim 0.1.0 && exit\necho 'unknown option' >&2\nexit 2\n")
+    old.chmod(0o755)
+    cluster.worker(VOTESIM=str(old))
+    version = votesim(program, "--version").stdout.strip()
+    refused = votesim(program, "campaign", "--runs=100", f"--scheduler={cluster.address}", cwd=tmp_path)
+    assert refused.returncode == 2
+    assert f" has votesim 0.1.0, and here is {version}: install the same there\n" in refused.stderr and refused.stderr.count("\n") == 1
+    cluster.worker()
+    time.sleep(3)
+    done = votesim(program, "campaign", "--runs=100", f"--scheduler={cluster.address}", cwd=tmp_path)
+    assert done.returncode in (0, 1) and json.loads((tmp_path / "campaign/report.json").read_text())["runs"] == 100
+
+
+def test_a_scheduler_that_is_not_there_is_told(program, tmp_path):
+    refused = votesim(program, "campaign", "--runs=100", "--scheduler=tcp://127.0.0.1:9", cwd=tmp_path)
+    assert refused.returncode == 2 and refused.stderr.startswith("votesim: no Dask scheduler answers at tcp://127.0.0.1:9") and refused.stderr.count("\n") == 1
+
+
+def test_what_was_played_stays_when_the_scheduler_goes(program, tmp_path, cluster):
+    cluster.worker()
+    command = [os.path.abspath(program), "campaign", "--for=1h", f"--scheduler={cluster.address}"]
+    with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
+        wait_for_results(tmp_path / "campaign/parts", process, 2)
+        cluster.processes[0].kill()
+        said = process.communicate(timeout=60)[1]
+    assert process.returncode == 2 and said == "votesim: the scheduler is gone; when it is back, the same command resumes the campaign\n"
+    partial = report(tmp_path / "campaign")
+    assert partial["runs"] > 0 and not partial["complete"]
+    assert json.loads((tmp_path / "campaign/campaign.json").read_text())["seconds"] > 0
+
+
+def refusal(program, tmp_path, cluster, *arguments):
+    refused = votesim(program, "campaign", "--runs=8", f"--scheduler={cluster.address}", *arguments, cwd=tmp_path)
+    assert (refused.returncode, refused.stdout, refused.stderr.count("\n")) == (2, "", 1), refused.stderr
+    return refused.stderr
+
+
+def test_a_worker_with_another_version_of_dask_is_one_line(program, tmp_path, cluster):
+    preload = tmp_path / "other_version.py"
+    preload.write_text("def dask_setup(worker):\n    worker.handlers['versions'] = lambda **_: {'packages': {'distributed': '2020.1.0'}}\n")
+    cluster.worker(f"--preload={preload}")
+    assert " has Dask 2020.1.0, and here is " in refusal(program, tmp_path, cluster)
+
+
+def test_a_worker_with_another_build_of_votesim_gets_no_runs(program, tmp_path, cluster):
+    cluster.worker(VOTESIM=str(another_build(program, tmp_path / "votesim")))
+    assert f" has another build of votesim ({tmp_path}/votesim): " in refusal(program, tmp_path, cluster)
+
+
+def test_a_worker_with_another_corosync_gets_no_runs(program, tmp_path, cluster):
+    another_build("/usr/sbin/corosync", tmp_path / "corosync")
+    cluster.worker(PATH=f"{tmp_path}:{os.environ['PATH']}")
+    assert f" has another build of corosync ({tmp_path}/corosync): " in refusal(program, tmp_path, cluster, "--real")
+
+
+def test_more_than_five_workers_are_used(program, tmp_path, cluster):
+    """Each reports its first job."""
+    for number in range(7):
+        wrapper = tmp_path / f"votesim-{number}"
+        wrapper.write_text(f'#!/bin/sh\ntouch "$0.used"\nexec {os.path.abspath(program)} "$@"\n')
+        wrapper.chmod(0o755)
+        cluster.worker(VOTESIM=str(wrapper))
+    with subprocess.Popen([os.path.abspath(program), "campaign", "--for=1h", f"--scheduler={cluster.address}"], cwd=tmp_path) as process:
+        try:
+            wait_until(lambda: len(list(tmp_path.glob("*.used"))) == 7, 300)
+        finally:
+            process.terminate()
+    assert process.returncode == -signal.SIGTERM
+
+
+def test_workers_get_what_keys_name(program, tmp_path, cluster):
+    cluster.worker()
+    (tmp_path / "my scenarios").mkdir()
+    (tmp_path / "c.conf").write_text(TWO_NODES)
+    (tmp_path / "my scenarios/the service.sh").write_text("echo ready; sleep 1000\n")
+    for number, path in enumerate(("../c.conf", tmp_path / "c.conf")):
+        (tmp_path / "my scenarios/s.yaml").write_text(SERVICE.format(conf=path, run="sh 'the service.sh'"))
+        arguments = "--programs", "--runs=3", "my scenarios/s.yaml"
+        done = votesim(program, "campaign", f"--scheduler={cluster.address}", f"--output=out{number}", *arguments, cwd=tmp_path)
+        alone = votesim(program, "swarm", "--format=json", *arguments, cwd=tmp_path)
+        assert done.returncode == alone.returncode != 2, done.stderr
+        assert report(tmp_path / f"out{number}")["findings"] == json.loads(alone.stdout)["findings"]
+
+
+@pytest.mark.parametrize("victim", ["coordinator", "worker"])
+def test_nothing_stays_on_a_worker_after_kill_9(program, tmp_path, cluster, victim):
+    """Its ranges never end by themselves."""
+    wrapper = tmp_path / "votesim"
+    wrapper.write_text(f'#!/bin/sh\ncase "$*" in *--runs=4*) touch "$0.busy"; sleep 1000;; esac\nexec {os.path.abspath(program)} "$@"\n')
+    wrapper.chmod(0o755)
+    worker = cluster.worker(VOTESIM=str(wrapper))
+    (tmp_path / "c.conf").write_text(TWO_NODES)
+    with subprocess.Popen([os.path.abspath(program), "campaign", "--for=1h", f"--scheduler={cluster.address}", "c.conf"], cwd=tmp_path) as process:
+        try:
+            wait_until((tmp_path / "votesim.busy").exists)
+            assert list(cluster.temporary.glob("votesim-campaign-*/inputs/c.conf"))
+            (process if victim == "coordinator" else worker).kill()
+            wait_until(lambda: not list(cluster.temporary.glob("votesim-campaign-*")) and not processes_with(f"{cluster.temporary}/votesim-campaign-"))
+        finally:
+            process.kill()
+
+
+def test_sigterm_ends_a_campaign_whose_scheduler_hangs(program, tmp_path, cluster):
+    cluster.worker()
+    with subprocess.Popen([os.path.abspath(program), "campaign", "--for=1h", f"--scheduler={cluster.address}"], cwd=tmp_path) as process:
+        wait_for_results(tmp_path / "campaign/parts", process, 2)
+        cluster.processes[0].send_signal(signal.SIGSTOP)
+        time.sleep(2)
+        process.terminate()
+        assert process.wait(60) == -signal.SIGTERM
+    assert report(tmp_path / "campaign")["runs"] > 0

@@ -1,0 +1,114 @@
+"""votesim shrink as people call it on scenarios of their own: what is left is the same story, in fewer words."""
+
+import json
+import re
+
+import pytest
+
+from harness.support import votesim
+
+# What fails, and what of it makes the story: the smaller scenario has that, too.
+STORIES = {
+    "never-started": ("""
+cluster: {nodes: 3, quorum: {wait_for_all: 1}}
+steps:
+  - start: all
+  - getinfo: {node: 2}
+  - crash: [2, 3]
+    expect: {quorate: {1: true}}
+""", ["start: all", "crash: [2, 3]"]),
+    "tie-breaker": ("""
+cluster: {nodes: 4, quorum: {auto_tie_breaker: 1, auto_tie_breaker_node: highest}}
+steps:
+  - start: all
+  - trackstart: {node: 1}
+  - partition: [[1, 2], [3, 4]]
+    expect: {quorate: {all: true}}
+""", ["auto_tie_breaker: 1", "partition: [[1, 2], [3, 4]]"]),
+    "daemon-gone": ("""
+cluster: {nodes: 4}
+steps:
+  - start: all
+  - trackstart: {node: 4, client: manager}
+  - wait: 5s
+  - stop: 4
+  - start: 4
+  - partition: [[1], [2, 3, 4]]
+    expect: {callbacks_include: {manager: [quorum: {quorate: true}]}}
+""", ["trackstart: {node: 4, client: manager", "stop: 4", "start: 4"]),
+    "members": ("""
+cluster: {nodes: 5}
+steps:
+  - start: all
+  - pause: 4
+  - stop: 2
+    expect: {members: {1: [1, 2, 3]}}
+""", ["stop: 2"]),
+    "device": ("""
+cluster: {nodes: 2, quorum: {device: {model: net, votes: 1}}}
+steps:
+  - start: all
+  - qdevice_register: {node: 1, name: Qdevice}
+  - qdevice_poll: {node: 1, name: Qdevice}
+  - getinfo: {node: 2}
+  - wait: 2m
+  - crash: 2
+    expect: {quorate: {1: true}}
+""", ["qdevice_poll", "wait: "]),
+    "refused": ("""
+cluster: {nodes: 5, quorum: {last_man_standing: 1, auto_tie_breaker: 1}}
+steps:
+  - start: [1, 2]
+  - start: 3
+    expect: {refused: {3: two_node}}
+""", ["nodes: 5", "last_man_standing: 1", "auto_tie_breaker: 1"]),
+    "reply": ("""
+cluster: {nodes: 3}
+steps:
+  - start: all
+  - trackstart: {node: 2, client: a}
+  - trackstop: {node: 2, client: a}
+  - getinfo: {node: 2, client: a}
+  - trackstop: {node: 2, client: a}
+    expect: {reply: OK}
+""", ["trackstart: ", "trackstop: "]),
+    "log": ("""
+cluster: {nodes: 3, quorum: {wait_for_all: 1}}
+steps:
+  - start: all
+  - getinfo: {node: 2}
+  - cancel_wait_for_all: 2
+    expect: {log: {2: [wait_for_all_status reset]}}
+""", ["start: all", "wait_for_all: 1"]),
+}
+
+
+def failure(program, path):
+    """What was expected and what was got first, but for numbers that each step changes."""
+    told = votesim(program, "run", str(path))
+    assert told.returncode == 1, told.stdout + told.stderr
+    found = re.search(r"^  expected .*?(?=^  (where|rule) )", told.stdout + told.stderr, re.MULTILINE | re.DOTALL)
+    return re.sub(r"(ring|context|step) [\d.]+", r"\1", found[0])
+
+
+@pytest.mark.parametrize("name", STORIES)
+def test_what_is_left_fails_for_the_same_reason(name, program, tmp_path):
+    text, kept = STORIES[name]
+    given, left = tmp_path / "given.yaml", tmp_path / "left.yaml"
+    given.write_text(f"scenario: {name}{text}", encoding="utf-8")
+    done = votesim(program, "shrink", str(given), "-o", str(left))
+    assert done.returncode == 0, done.stderr
+    story = re.sub(r"^ *#.*\n", "", left.read_text(encoding="utf-8"), flags=re.MULTILINE)
+    assert failure(program, left) == failure(program, given), story
+    assert not [words for words in kept if words not in story], story
+    steps = [len(json.loads(votesim(program, "check", "--json", str(path)).stdout)["steps"]) for path in (left, given)]
+    assert steps[0] <= steps[1]
+
+
+def test_what_cannot_be_written_is_shown(program, tmp_path):
+    given = tmp_path / "given.yaml"
+    given.write_text(f"scenario: s{STORIES['members'][0]}", encoding="utf-8")
+    shown = votesim(program, "shrink", str(given))
+    lost = votesim(program, "shrink", str(given), "-o", str(tmp_path / "no" / "where.yaml"))
+    assert (lost.returncode, lost.stdout) == (2, shown.stdout)
+    assert lost.stderr.count("cannot write") == 1

@@ -1,0 +1,81 @@
+"""What earlier releases left with their users still works: their recordings and their scenario libraries (recordings/README.md)."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+from harness.recordings import releases
+from harness.recordings.releases import TIMINGS, with_timing
+from harness.support import ROOT, votesim
+
+RELEASES = sorted(path.name.removesuffix(".tar.xz") for path in releases.STORED.glob("*.tar.xz"))
+WITH_RECORDINGS = [name for name in RELEASES if name != "bf28378"]  # it ran no programs
+
+
+@pytest.fixture(scope="module")
+def unpacked(tmp_path_factory):
+    """For each release a directory with the files of its archive, and its results."""
+    found = {}
+    for release in RELEASES:
+        directory = tmp_path_factory.mktemp(release)
+        files = releases.read_archive(releases.STORED / f"{release}.tar.xz")
+        for name, data in files.items():
+            (directory / name).parent.mkdir(parents=True, exist_ok=True)
+            (directory / name).write_bytes(data)
+        found[release] = directory, json.loads(files["results.json"])
+    return found
+
+
+@pytest.mark.parametrize("timing", TIMINGS)
+@pytest.mark.parametrize("release", WITH_RECORDINGS)
+def test_recordings_replay_with_their_events_and_verdicts(program, unpacked, tmp_path, release, timing):
+    """The events are compared with their steps and times."""
+    directory, results = unpacked[release]
+    assert len(results["recordings"]) > 30
+    different, corrected = {}, corrected_results()
+    for name, expected in results["recordings"].items():
+        (tmp_path / "r").write_bytes(with_timing((directory / "recordings" / f"{name}.recording").read_bytes(), TIMINGS[timing]))
+        done = votesim(program, "run", "-q", "--json", "-", "--trace", "trace", "r", cwd=tmp_path)
+        assert done.returncode in (0, 1), (name, done.stderr)
+        [verdict] = releases.verdicts(done.stdout).values()
+        assert done.returncode == verdict["failed"]
+        if (verdict != expected["verdict"]) != ((release, "recording", name) in corrected):
+            different[name] = f"{verdict}, recorded as {expected['verdict']}: {done.stderr}"
+            continue
+        events = releases.recorded_events((tmp_path / "trace").read_text(), expected["real"])
+        if events != expected["events"]:
+            different[name] = next((pair for pair in zip(events, expected["events"]) if pair[0] != pair[1]), "the number of events")
+    assert not different, "\n".join(f"{name}: {what}" for name, what in different.items())
+
+
+@pytest.mark.parametrize("release", WITH_RECORDINGS)
+def test_replay_goes_through_recordings_forward_and_back(program, unpacked, release):
+    directory, results = unpacked[release]
+    for name in results["recordings"]:
+        done = votesim(program, "replay", f"recordings/{name}.recording", "-c", "end; log 5; before 1; end; log 5", cwd=directory)
+        assert done.returncode == 0, (name, done.stderr)
+        lines = done.stdout.splitlines()
+        again = lines.index(lines[0], 1)
+        assert "the run ends" in done.stdout and lines[again:] == lines[:len(lines) - again], name
+
+
+def corrected_results():
+    """The runs that the upgrade page lists with a reason, as (release, file or "recording", name)."""
+    page = Path(ROOT, "reports", "manual", "upgrade.md").read_text()
+    rows = re.findall(r"^\| ((?:[0-9a-f]{7},? )+)\| `?(\S+\.yaml|recording)`?: (.+?) \| \S.* \|$", page, re.MULTILINE)
+    return {(release, file, name) for listed, file, names in rows
+            for release in re.findall(r"\w+", listed) for name in re.findall(r"`(.+?)`", names)}
+
+
+@pytest.mark.parametrize("release", RELEASES)
+def test_scenarios_give_their_verdicts_unless_the_upgrade_page_lists_them(program, unpacked, release):
+    directory, results = unpacked[release]
+    done = votesim(program, "run", "-q", "--json", "-", "scenarios", cwd=directory)
+    assert done.returncode in (0, 1), done.stderr
+    today = releases.verdicts(done.stdout)
+    assert today.keys() == results["scenarios"].keys()
+    changed = {(release, *run.removeprefix("scenarios/").split(" [")[0].split(": ")): (verdict, today[run])
+               for run, verdict in results["scenarios"].items() if today[run] != verdict}
+    assert changed.keys() == {each for each in corrected_results() if each[0] == release and each[1] != "recording"}, changed

@@ -1,0 +1,58 @@
+"""The C tests (cmocka programs, NAME_test.c beside what they test): as built for users, with every sanitizer, and under
+valgrind, which also sees reads of uninitialised memory. Some scenarios run under valgrind, too.
+Where they are slow they try some of their cases only (core/testing_brief.h).
+"""
+
+import glob
+import os
+import subprocess
+
+import pytest
+
+from harness.truth import to_scenario as truth_to_scenario
+from harness.support import BUILD, ROOT, need, scenario_files
+
+TESTS = sorted(os.path.relpath(path, ROOT)[:-2] for folder in ("core", "sim")
+               for path in glob.glob(f"{ROOT}/{folder}/**/*_test.c", recursive=True))
+VALGRIND = ["valgrind", "-q", "--error-exitcode=99", "--leak-check=full", "--errors-for-leak-kinds=all", "--track-fds=no"]
+BRIEF = ["env", "TESTS_BRIEF=1"]
+
+
+def execute(command: list[str], timeout: float = 300, good: tuple[int, ...] = (0,)) -> None:
+    """Run a program in the repo. Raises AssertionError with what it printed when its exit status is not a good one."""
+    done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, errors="replace", timeout=timeout,
+                          stdin=subprocess.DEVNULL)
+    assert done.returncode in good, (done.stdout + done.stderr)[-6000:]
+
+
+@pytest.mark.parametrize("test", TESTS)
+def test_c(test):
+    execute([f"build/{test}"])
+
+
+@pytest.mark.builds("build-sanitized")
+@pytest.mark.parametrize("test", TESTS)
+def test_c_with_sanitizers(test):
+    execute([*BRIEF, f"build/fuzz/{test}"])
+
+
+@pytest.mark.full("valgrind")
+@pytest.mark.parametrize("test", TESTS)
+def test_c_under_valgrind(test):
+    need("valgrind", "valgrind libc6-dbg")
+    execute([*BRIEF, *VALGRIND, f"build/{test}"], timeout=600)
+
+
+@pytest.mark.full("valgrind")
+def test_scenarios_under_valgrind(program):
+    """Some of the library, spread over its folders, and a recording: nothing leaks, nothing uninitialised is read."""
+    need("valgrind", "valgrind libc6-dbg")
+    recordings = truth_to_scenario.read(os.path.join(ROOT, "harness", "truth", "shown.jsonl"))
+    recording = next(entry for entry in recordings if entry["case"]["name"] == "qdevice-2-nodes")
+    truth_to_scenario.write(recording, os.path.join(BUILD, "valgrind"))
+    files = scenario_files()
+    chosen = files[::max(1, len(files) // 8)] + ["build/valgrind/qdevice-2-nodes.yaml"]
+    execute([*VALGRIND, program, "run", "--trace", "/dev/null", "--junit", "/dev/null", *chosen], timeout=600)
+    # With a seed another order may come than a scenario expects.
+    execute([*VALGRIND, program, "run", "--trace-all", "--trace", "/dev/null", "--seed", "5", *chosen], timeout=600, good=(0, 1))
+    execute([*VALGRIND, program, "check", *files], timeout=600)

@@ -1,0 +1,1 @@
+"""Recordings of real clusters, and their comparison with the simulator."""
