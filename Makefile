@@ -221,10 +221,10 @@ run:  ## install what is missing, build, run the whole scenario library
 	@./votesim run -q -j $(JOBS) scenarios/
 	@echo "votesim works. What next? Failures of your own cluster:  ./votesim explore corosync.conf"
 	@echo "                          First scenarios for it:        ./votesim new corosync.conf"
-	@echo "                          How to write more:             scenarios/GUIDE.md"
+	@echo "                          How to write more:             reports/manual/guide.md"
 
 # The tiers of harness/README.md. The durations of each run are left in build/durations/.
-PYTEST = VOTESIM_BUILT=1 $(PYTHON) -m pytest --dist loadgroup --durations-file=$(BUILD)/durations/$@.tsv harness
+PYTEST = VOTESIM_BUILT=1 $(PYTHON) -m pytest --dist loadgroup --durations-file=$(BUILD)/durations/$@.tsv harness/tests
 
 test:  ## install what is missing, run the tests that need nothing but votesim
 	@harness/setup.sh run test

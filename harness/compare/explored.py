@@ -1,4 +1,4 @@
-"""What `votesim explore` finds in configurations that people use, as a Markdown table (sim/search/explore/FOUND.md).
+"""What `votesim explore` finds in configurations that people use, as a Markdown table (reports/results/explored.md).
 
 usage: python3 -m harness.compare.explored [--interleavings] [VOTESIM]
 

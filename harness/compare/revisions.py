@@ -115,12 +115,13 @@ def findings(tree: str, base: str) -> list[str]:
 
 def explored(tree: str, base: str) -> list[str]:
     """The table of harness/compare/explored.py; how long each took is another every time."""
-    return [TIME.sub("|", line) for line in run([sys.executable, "-m", "harness.compare.explored", f"{tree}/votesim"], base).stdout.splitlines()]
+    return [TIME.sub("|", line) for line in run([sys.executable, "-m", "harness.compare.explored", f"{tree}/votesim"], ROOT).stdout.splitlines()]
 
 
 def recordings(tree: str, _: str) -> list[str]:
     """What harness/truth/status.py says when nothing is listed yet."""
-    program = "import harness.truth.status as s, sys; s.listed = dict; sys.argv = ['', '--seconds', '60']; sys.exit(s.main())"
+    module = "harness.truth.status" if os.path.exists(f"{tree}/harness/truth/status.py") else "harness.truth_status"  # up to da89496
+    program = f"import {module} as s, sys; s.listed = dict; sys.argv = ['', '--seconds', '60']; sys.exit(s.main())"
     return sorted(run([sys.executable, "-c", program], tree).stdout.splitlines())
 
 
@@ -219,7 +220,7 @@ def main() -> int:
     try:
         base, tree = tree_of(options.base), tree_of(options.of)
     except NotThere as why:
-        print(f"compare_revisions: {why}", file=sys.stderr)
+        print(f"compare: {why}", file=sys.stderr)
         return 2
     differs: dict[str, list[str]] = {}
     for part in wanted:

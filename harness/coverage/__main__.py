@@ -49,7 +49,7 @@ def commands(program: str) -> list[list[str]]:
               [program, "run", "--trace-all", "--trace", "/dev/null", *(f"scenarios/{name}" for name in SMALL)],
               [program, "check", "scenarios/"], [program, "check", "--json", "scenarios/"],
               [program, "bench", "changes", "--nodes", "3", "--changes", "20"]]
-    tests += [[sys.executable, "-m", "pytest", "-k", NOT_AGAIN, f"harness/test_{name}.py"] for name in MEASURED]
+    tests += [[sys.executable, "-m", "pytest", "-k", NOT_AGAIN, *glob.glob(f"{ROOT}/harness/tests/*/test_{name}.py")] for name in MEASURED]
     return tests
 
 

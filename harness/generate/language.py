@@ -1,5 +1,5 @@
 """Writes what lists the words of the scenario language, from sim/scenario/language.yaml: the tables of the reader, the
-schema for editors, scenarios/REFERENCE.md and the lists of votesim-scenario.5.
+schema for editors, reports/manual/reference.md and the lists of votesim-scenario.5.
 
 usage: python3 -m harness.generate.language [--check]
 
@@ -287,7 +287,7 @@ def manual() -> str:
 MADE: dict[str, Callable[[], str]] = {
     "sim/scenario/language.h": lambda: reader_tables(language()),
     "scenarios/schema.json": lambda: json.dumps(schema(), indent=1, ensure_ascii=False) + "\n",
-    "scenarios/REFERENCE.md": lambda: Reference(schema(), groups_of_steps()).text(),
+    "reports/manual/reference.md": lambda: Reference(schema(), groups_of_steps()).text(),
     "sim/command/man/votesim-scenario.5": manual,
 }
 

@@ -1,4 +1,4 @@
-"""scenarios/REFERENCE.md, every key of the scenario language, made of the schema. `python3 -m harness.generate.language` writes both."""
+"""reports/manual/reference.md, every key of the scenario language, made of the schema. `python3 -m harness.generate.language` writes both."""
 
 import json
 import re
@@ -6,7 +6,7 @@ import re
 HEAD = """\
 # Every key of a scenario
 
-Each key with its values and an example. [GUIDE.md](GUIDE.md) shows how to use them. `python3 -m harness.generate.language` makes this page from `sim/scenario/language.yaml`.
+Each key with its values and an example. [guide.md](guide.md) shows how to use them. `python3 -m harness.generate.language` makes this page from `sim/scenario/language.yaml`.
 
 - **Bold** keys must be given. Where no default is named, nothing is set, asked or compared when you leave the key out.
 - A `${name}` of the `matrix` may stand wherever a value may. Between braces or brackets put it in quotes: `"${name}"`.

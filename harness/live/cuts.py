@@ -1,4 +1,4 @@
-"""Single directions of paths that are cut: what totem makes of them, as recorded (../truth/FINDINGS.md, 51).
+"""Single directions of paths that are cut: what totem makes of them, as recorded (../truth/BEHAVIOUR.md, 51).
 
 The token goes round the members ascending. Nothing here comes from the simulator: it is what waiting for a cluster needs.
 """

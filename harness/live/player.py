@@ -99,7 +99,7 @@ def why_not_compared(scenario: dict) -> str | None:
     if cuts_unforeseen(scenario):
         return "paths cut so that totem does something else each time, and the simulator divides"
     if begins_anew_while_waiting(scenario):
-        return "a second handle of a client while a dispatch waits on its first: the simulator's clients have one (FINDINGS.md, 54)"
+        return "a second handle of a client while a dispatch waits on its first: the simulator's clients have one (BEHAVIOUR.md, 54)"
     return None
 
 

@@ -1,7 +1,7 @@
 """What `votesim explore two-node-with-ffsplit.conf` says on its page, each statement held against real daemons.
 
     python3 -m harness.live.statements                                           # a line for each
-    python3 -m harness.live.statements --page harness/live/CONFORMANCE.md        # and into its table there
+    python3 -m harness.live.statements --page reports/results/conformance.md        # and into its table there
 
 For each there is a story that real corosync, corosync-qdevice and corosync-qnetd play. The words are looked for on the page as
 it is now: one that it has no more is told as an error, so that the page cannot change behind this list. Exit status 1 when

@@ -104,7 +104,7 @@ def on_virtual_nodes(program: str) -> Printed:
     return printed
 
 
-# ---- the file, and the table of scenarios/PROGRAMS.md
+# ---- the file, and the table of reports/manual/programs.md
 
 WORDS = ["three nodes run", "nodes 1 and 2 lose node 3", "the network is whole again", "node 2 crashes", "node 2 is back", "corosync stops on node 3"]
 TELLING = re.compile(r"Nodes:.*|Quorate:.*|quorate.*|not quorate.*|quorum lost.*|corosync is gone.*|Unable.*")

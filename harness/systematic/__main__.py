@@ -10,7 +10,7 @@ where it stopped, and what is known of a file of the core holds until that file 
 judge, the scenarios or the fuzzers.
 
 harness/mutants/survivors.txt says of each mutant that nobody kills why it lives. The exit status is 1 when one is
-missing there, or one is there that is killed. --write writes the table, harness/mutants/SYSTEMATIC.md.
+missing there, or one is there that is killed. --write writes the table, reports/results/mutants.md.
 """
 
 import argparse
@@ -28,7 +28,7 @@ def main() -> int:
     parser.add_argument("-k", "--only", default="", help="mutants whose name has this text")
     parser.add_argument("--rules", action="store_true", help="look until a rule kills")
     parser.add_argument("--again", choices=["survivors", "all"], help="forget what is known of them")
-    parser.add_argument("--write", action="store_true", help="write harness/mutants/SYSTEMATIC.md")
+    parser.add_argument("--write", action="store_true", help="write reports/results/mutants.md")
     options = parser.parse_args()
     walks = points.walk()
     mutants = [mutant for walk in walks for mutant in walk.mutants]

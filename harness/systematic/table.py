@@ -16,7 +16,7 @@ from ..support import ROOT
 from . import points, results
 
 REASONS = os.path.join(ROOT, "harness", "mutants", "survivors.txt")
-TABLE = os.path.join(ROOT, "harness", "mutants", "SYSTEMATIC.md")
+TABLE = os.path.join(ROOT, "reports", "results", "mutants.md")
 VERDICTS = ("equivalent", "beyond", "hole")
 SAME = ("equivalent", "The compiler makes the same code of both (gcc -O2).")
 
@@ -175,6 +175,6 @@ def markdown(mutants: list[points.Mutant], store: results.Store, why: dict) -> s
 
 
 def write(mutants: list[points.Mutant], store: results.Store, why: dict) -> None:
-    """Write the page to harness/mutants/SYSTEMATIC.md."""
+    """Write the page to reports/results/mutants.md."""
     with open(TABLE, "w", encoding="utf-8") as file:
         file.write(markdown(mutants, store, why))

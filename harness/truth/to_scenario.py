@@ -491,7 +491,7 @@ def from_trace(conversion: Conversion, text: str) -> list[dict]:
 def certain_from(conversion: Conversion, client: str, callbacks: list[dict]) -> int:
     """Index of the first of a probe's callbacks that does not depend on when it connected: the first after the ring on
     which its node's start settled, expected votes that were told before the next ring's nodelist included
-    (FINDINGS.md, 33). 0 for other clients."""
+    (BEHAVIOUR.md, 33). 0 for other clients."""
     if client not in conversion.settled:
         return 0
     members, started = conversion.settled[client], conversion.started[client]

@@ -1,4 +1,4 @@
-# harness/truth/FINDINGS.md, 66 and 67: what a reload that corosync refuses leaves behind.
+# harness/truth/BEHAVIOUR.md, 66 and 67: what a reload that corosync refuses leaves behind.
 scenario: defect-refused-reload-silences-the-end-of-the-wait
 description: |
   Confirmed on real daemons (3.1.7): a reload meets a typo in corosync.conf and is refused, the typo is put right, and ending the wait for all nodes has no effect.

@@ -1,4 +1,4 @@
-# harness/truth/FINDINGS.md, 65: on real daemons 3 of 7 such calls were undone, and the cluster lost quorum for good.
+# harness/truth/BEHAVIOUR.md, 65: on real daemons 3 of 7 such calls were undone, and the cluster lost quorum for good.
 scenario: defect-setvotes-undone
 description: Confirmed on real daemons (3.1.7) - votes are set, and answered with OK, while the device of that node polls for the first time; what the node still says of itself undoes them, more votes are expected than there are, and no node is quorate though all are there.
 tags: [defect, setvotes, qdevice, quirk, own-nodeinfo-undoes]

@@ -1,5 +1,5 @@
 # A daemon talks only to those on the nodelist that it has read, and hears no others
-# (harness/truth/FINDINGS.md, 55).
+# (harness/truth/BEHAVIOUR.md, 55).
 scenario: reload-new-node-that-others-do-not-list
 description: A third node is in the files, but the first two have not read theirs again. It stays alone until they do.
 tags: [reload]

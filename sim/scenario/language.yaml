@@ -1,7 +1,7 @@
 # The language of scenarios: every key, once. `python3 -m harness.generate.language` makes of this file
 #   sim/scenario/language.h            the tables that the reader reads mappings by
 #   scenarios/schema.json              the schema for editors
-#   scenarios/REFERENCE.md             every key with an example
+#   reports/manual/reference.md             every key with an example
 #   sim/command/man/votesim-scenario.5         its lists of keys
 #
 # A mapping has

@@ -148,7 +148,7 @@ def commands_of(path: str) -> list[str]:
 def first_of_the_guides() -> dict[str, str]:
     """The first scenarios that a reader of the guide and of the README saves."""
     texts = {}
-    for page, count in (("scenarios/GUIDE.md", 3), ("README.md", 1)):
+    for page, count in (("reports/manual/guide.md", 3), ("README.md", 1)):
         with open(f"{ROOT}/{page}", encoding="utf-8") as file:
             found = re.findall(r"```yaml (\S+)\.yaml\n(.*?)```", file.read(), re.S)
         texts |= dict(found[:count])

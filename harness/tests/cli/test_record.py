@@ -507,7 +507,7 @@ def await_rings(cluster, *groups: list[int]) -> None:
     time.sleep(1)
 
 
-# The rings of the session below, by node, when no others are formed on the way (harness/truth/FINDINGS.md, 37: any time they may).
+# The rings of the session below, by node, when no others are formed on the way (harness/truth/BEHAVIOUR.md, 37: any time they may).
 TOGETHER = [[1, 2, 3], [1, 2], [1, 2, 3], [1, 2]]
 SESSION = {1: [[1], [1, 2], *TOGETHER], 2: [[2], [1, 2], *TOGETHER], 3: [[3], [1, 2, 3], [3], [1, 2, 3]]}
 SESSIONS_MAX = 4

@@ -12,7 +12,7 @@ FILES = sorted(glob.glob(f"{ROOT}/scenarios/recipes/*.yaml"))
 
 
 def test_the_page_shows_each_file_as_it_is():
-    with open(f"{ROOT}/scenarios/RECIPES.md", encoding="utf-8") as file:
+    with open(f"{ROOT}/reports/manual/recipes.md", encoding="utf-8") as file:
         shown = dict(re.findall(r"^```yaml (\S+)\n(.*?)^```$", file.read(), re.M | re.S))
     assert len(FILES) == 5
     for path in FILES:

@@ -356,7 +356,7 @@ def test_lists_of_words_are_made_of_language_yaml(path):
 
 
 def test_the_reference_has_every_key_and_no_link_into_nothing(vocabulary):
-    with open(f"{ROOT}/scenarios/REFERENCE.md", encoding="utf-8") as file:
+    with open(f"{ROOT}/reports/manual/reference.md", encoding="utf-8") as file:
         text = file.read()
     for place, words in vocabulary["mappings"].items():
         assert [name for name in words if f"`{name}`" not in text] == [], place

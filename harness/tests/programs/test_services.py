@@ -70,7 +70,7 @@ def test_the_examples_print_what_they_print_on_real_daemons(program):
 
 def test_the_page_shows_how_much_is_compared_with_real_daemons():
     calls = sum(not line.startswith("  ") for story in stories.STORIES for line in stories.told(story))
-    with open(os.path.join(ROOT, "scenarios", "PROGRAMS.md"), encoding="utf-8") as file:
+    with open(os.path.join(ROOT, "reports", "manual", "programs.md"), encoding="utf-8") as file:
         page = file.read()
     assert examples.table(examples.read()) in page
     assert f" {calls} calls of libcmap, " in page

@@ -273,6 +273,6 @@ def test_the_debian_packages_pass_lintian_and_work(tmp_path):
     assert "-flto" in (tmp_path / "build/deb/build.log").read_text()
     subprocess.run(["dpkg-deb", "-x", package, tmp_path / "root"], check=True)
     usr = tmp_path / "root/usr"
-    assert (usr / "share/doc/votesim/scenarios/GUIDE.md").is_file()
+    assert (usr / "share/doc/votesim/reports/manual/guide.md").is_file()
     assert dead_links(usr) == [] and [path for path in usr.rglob("*") if not path.exists()] == []
     assert "all held" in votesim(str(usr / "bin/votesim"), "run", "-q", "scenarios/flags", cwd=usr / "share/votesim").stdout

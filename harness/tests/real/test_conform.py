@@ -81,7 +81,7 @@ def test_what_daemons_cannot_play_is_told(program):
 
 
 def test_a_second_handle_while_a_dispatch_waits_on_the_first_is_not_played(program, tmp_path):
-    """FINDINGS.md, 54; without the wait, or once something was told in between, daemons and the simulator do the same."""
+    """BEHAVIOUR.md, 54; without the wait, or once something was told in between, daemons and the simulator do the same."""
     text = """
 scenario: waits
 description: A program ends its handle while another of its threads waits.
@@ -101,7 +101,7 @@ steps:
 
 
 def test_the_merge_of_eight_is_explained(program, tmp_path):
-    """The recording that was open longest (harness/live/CONFORMANCE.md)."""
+    """The recording that was open longest (reports/results/conformance.md)."""
     run = next(run for run in expanded.read(program, ["scenarios/features/auto-tie-breaker.yaml"])
                if expanded.title(run) == "feature-tie-breaker-lowest [config={auto_tie_breaker:1}]")
     run["totem"]["token_ms"] = 600

@@ -9,8 +9,7 @@ import time
 import pytest
 
 from harness.live import compare, late, processes, recorder
-
-ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+from harness.support import ROOT
 SHOWN = os.path.join(ROOT, "harness", "truth", "shown.jsonl")
 
 pytestmark = [pytest.mark.real_time, pytest.mark.skipif(processes.why_unavailable() is not None, reason=processes.why_unavailable() or "")]

@@ -85,7 +85,7 @@ def own_build(folder, corosync: str, before: str = "") -> str:
 
 
 def test_a_scenario_of_the_guide_holds_and_is_the_same_each_time(run):
-    text = next(text for language, _, text in blocks("scenarios/GUIDE.md") if language == "yaml" and "callbacks:" in text)
+    text = next(text for language, _, text in blocks("reports/manual/guide.md") if language == "yaml" and "callbacks:" in text)
     traces = [run(text, "--real", "--trace", "-", "--trace-all") for _ in range(2)]
     assert "Corosync Cluster Engine" in traces[0] and "all held" in traces[0]
     assert traces[0] == traces[1]

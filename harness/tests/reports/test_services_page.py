@@ -70,7 +70,7 @@ def test_the_page_in_a_browser(tell, tmp_path):
 
 @pytest.fixture(scope="module")
 def played(program, tmp_path_factory):
-    """The example of scenarios/SERVICES.md, with a password; explored once with all that is written."""
+    """The example of reports/manual/services.md, with a password; explored once with all that is written."""
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
     folder = tmp_path_factory.mktemp("services")
@@ -139,6 +139,6 @@ def test_what_cannot_be_asked_is_told(program, arguments, words):
 
 
 def test_links_of_the_chapter_lead_somewhere():
-    with open(f"{ROOT}/scenarios/SERVICES.md", encoding="utf-8") as file:
+    with open(f"{ROOT}/reports/manual/services.md", encoding="utf-8") as file:
         links = re.findall(r"\]\(([^)#]+)\)", file.read())
     assert links and [link for link in links if not os.path.exists(f"{ROOT}/scenarios/{link}")] == []

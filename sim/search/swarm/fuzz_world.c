@@ -6,7 +6,7 @@
  * The oracles are the assertions of world, core and judge, and two of its own: a run
  * ends, and from a snapshot taken on the way it ends in the same state again; and the
  * judge: a breach is a crash, and comes with the scenario that shows it. Not so what real
- * corosync breaks, too (FOUND.md).
+ * corosync breaks, too (reports/results/explored.md).
  * VOTESIM_FUZZ_TRACE=1 shows scenario and trace of any input.
  */
 #include <stdio.h>
@@ -93,7 +93,7 @@ static bool counts_nodes_without_votes(const struct scenario *scenario)
 }
 
 /* What real daemons do as well: two quorate parts, members of one ring that disagree, ties that are none, two
- * assertions, and a registration that is never answered (harness/truth/FINDINGS.md, 44 to 47, 58 and 59). */
+ * assertions, and a registration that is never answered (harness/truth/BEHAVIOUR.md, 44 to 47, 58 and 59). */
 static bool daemons_break(const struct run *run, const struct verdict *verdict)
 {
 	static const char *const rules[] = {"I1", "I2", "I3", "no-abort"};
