@@ -140,8 +140,8 @@ $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 	$(call say,CC)$(CC) $(PIC_FLAGS) -D_GNU_SOURCE -O2 -fPIC -fvisibility=hidden -Wall -Wextra -Wshadow $(STRICT) -I. -MMD -MP -c -o $@ $<
 $(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) -lpthread -ldl
-$(BUILD)/sim/machine/story_clock.o: $(BUILD)/preload.so
-$(BUILD)/sim/machine/story_clock.o: private override CPPFLAGS += -DSTORY_LIBRARY_FILE='"$(BUILD)/preload.so"'
+$(BUILD)/sim/machine/preload_engine.o: $(BUILD)/preload.so
+$(BUILD)/sim/machine/preload_engine.o: private override CPPFLAGS += -DSTORY_LIBRARY_FILE='"$(BUILD)/preload.so"'
 
 # It catches system calls, so it calls no C library. On other processors than x86-64 there is none.
 TURNS_OBJECTS = $(if $(ON_X86_64),$(patsubst %.c,$(BUILD)/pic/%.o,$(TURNS)))
@@ -162,8 +162,8 @@ $(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c core/votequorum.h 
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
-# Plays a scripted time for programs on virtual nodes: for harness/tests/programs/test_ground.py.
-$(BUILD)/ground: harness/ground/play.c $(LIBRARIES)
+# Plays a scripted time for programs on virtual nodes: for harness/tests/programs/test_backend.py.
+$(BUILD)/ground: harness/backend/driver.c $(LIBRARIES)
 	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $@ $^ $(LDLIBS)
 
 # A core test links the core alone: nothing in core/ may need the simulator.

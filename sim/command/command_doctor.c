@@ -88,7 +88,7 @@ static bool tell_result(const struct trial *trial, const struct run_result *resu
 
 static bool try(const struct trial *trial)
 {
-	const struct live_settings settings = {.as_is = GROUND_NO_PROGRAM};
+	const struct live_settings settings = {.foreground_program = BACKEND_NO_PROGRAM};
 	const struct run_options options = {.programs = &live_programs, .program_settings = &settings};
 	const char *corosync = trial->real ? real_corosync(NULL) : NULL;
 	struct run_result result;

@@ -67,7 +67,7 @@ static int take_exec_option(void *ctx, const struct option_given *given)
 		command->verbose = true;
 		return 0;
 	default:
-		return take_program_option(&command->programs, given);
+		return parse_program_option(&command->programs, given);
 	}
 }
 
@@ -176,13 +176,13 @@ static int run_program(struct exec_command *command, const struct scenario *scen
 		run_watch(&command->options, &table_watcher, &table);
 	run_watch(&command->options, &end_watcher, NULL);
 	command->programs.live.programs_allowed = true;
-	command->programs.live.as_is = scenario->program_count - 1;
-	start_programs(&command->programs, &command->options);
+	command->programs.live.foreground_program = scenario->program_count - 1;
+	enable_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();
 	run_scenario(scenario, &command->options, &result);
 	if (write_recording(&command->programs, &result, command->options.has_seed) != 0)
 		unwritten = true;
-	if (close_kept(&command->programs) != 0)
+	if (check_kept_files(&command->programs) != 0)
 		unwritten = true;
 	if (command->trace)
 		fwrite(result.trace, 1, result.trace_size, command->trace);
@@ -221,7 +221,7 @@ static int run_one(struct exec_command *command, const struct collection *collec
 		status = command->trace ? 0 : cannot_write(command->trace_path);
 	}
 	if (status == 0)
-		status = open_kept(&command->programs, &(const struct scenario *){&scenario}, 1);
+		status = open_keep_directory(&command->programs, &(const struct scenario *){&scenario}, 1);
 	if (status == 0)
 		status = open_recording(&command->programs, &(const struct scenario *){&scenario}, 1);
 	if (status == 0)

@@ -164,7 +164,7 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 	case OPTION_PROGRAMS:
 	case OPTION_SHARE:
 		command->needs_real = option_table[given->option].name;
-		return take_program_option(&command->programs, given);
+		return parse_program_option(&command->programs, given);
 	case OPTION_EXPLORE_STEP:
 		command->step = given->text;
 		command->needs_real = option_table[given->option].name;

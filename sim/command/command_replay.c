@@ -53,7 +53,7 @@ static int take_replay_option(void *ctx, const struct option_given *given)
 		keep_command(command, given->text);
 		return 0;
 	default:
-		return take_program_option(&command->programs, given);
+		return parse_program_option(&command->programs, given);
 	}
 }
 
@@ -187,7 +187,7 @@ int command_replay(int argc, char **argv)
 	if (status == 0 && is_recorded_run(argv[optind])) {
 		status = replay_recorded(&command, argv[optind]);
 	} else if (status == 0) {
-		start_programs(&command.programs, &command.options);
+		enable_programs(&command.programs, &command.options);
 		collect(&collection, argv + optind, 1, command.only);
 		if (collection.mistakes)
 			status = EXIT_USAGE;

@@ -44,7 +44,7 @@ int take_services_option(struct services_command *command, const struct option_g
 		command->cib_path = given->text;
 		return 0;
 	case OPTION_PACEMAKER:
-		return take_pacemaker(given->text);
+		return parse_pacemaker_option(given->text);
 	case OPTION_TRY:
 		return take_mend(command, given->text);
 	case OPTION_DURATIONS:

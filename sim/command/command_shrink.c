@@ -11,7 +11,7 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
-#include "sim/command/rooted_scenario.h"
+#include "sim/command/absolute_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/told_story.h"
@@ -68,7 +68,7 @@ static int take_shrink_option(void *ctx, const struct option_given *given)
 		command->output = given->text;
 		return 0;
 	default:
-		return take_program_option(&command->programs, given);
+		return parse_program_option(&command->programs, given);
 	}
 }
 
@@ -198,13 +198,13 @@ static int shrink_scenario(struct shrink_command *command, const struct scenario
 static int put_real(const char *path, const struct shrunk_real *shrunk)
 {
 	FILE *to = path && strcmp(path, "-") != 0 ? output_open(path) : stdout;
-	struct rooted_scenario rooted;
+	struct absolute_scenario rooted;
 
 	if (!to)
 		return cannot_write(path);
-	rooted_make(&shrunk->scenario, &rooted);
+	absolute_scenario_init(&shrunk->scenario, &rooted);
 	(void)scenario_write(&rooted.scenario, NULL, to);
-	rooted_free(&rooted);
+	absolute_scenario_free(&rooted);
 	return to == stdout ? 0 : output_close(to, path);
 }
 
@@ -213,7 +213,7 @@ static int shrink_by_real_runs(struct shrink_command *command, const struct scen
 	struct shrunk_real shrunk;
 	int status;
 
-	start_programs(&command->programs, &command->options);
+	enable_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();
 	if (shrink_real(scenario, &command->options, command->rule ? check_rule_find(command->rule) : UINT32_MAX,
 			&shrunk)) {

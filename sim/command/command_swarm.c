@@ -153,7 +153,7 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 		command->files.json = given->number == 1;
 		return 0;
 	default:
-		return take_program_option(&command->programs, given);
+		return parse_program_option(&command->programs, given);
 	}
 }
 
@@ -610,7 +610,8 @@ static int search_story(struct swarm_command *command, const struct scenario *st
 		return usage_error("swarm %s is for simulated clusters and for --real, and not for other programs",
 				   command->learns ? "--learn" : "--run K:E.L");
 	/* With --cib all programs are Pacemaker's and votesim's. */
-	if (!command->programs.allowed && !command->cib && (story->program_count || story->pacemaker))
+	if (!command->programs.live.programs_allowed && !command->cib &&
+	    (story->program_count || story->pacemaker))
 		return usage_error("swarm: %s starts programs on your machine: read it, then allow that with "
 				   "--programs",
 				   command->path);

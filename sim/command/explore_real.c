@@ -12,7 +12,7 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
-#include "sim/command/rooted_scenario.h"
+#include "sim/command/absolute_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/packets.h"
@@ -57,11 +57,11 @@ static void show_progress(void *ctx, uint32_t step, uint32_t node, uint32_t pack
 
 static void write_scenario(const void *scenario, FILE *to)
 {
-	struct rooted_scenario rooted;
+	struct absolute_scenario rooted;
 
-	rooted_make(scenario, &rooted);
+	absolute_scenario_init(scenario, &rooted);
 	(void)scenario_write(&rooted.scenario, NULL, to);
-	rooted_free(&rooted);
+	absolute_scenario_free(&rooted);
 }
 
 static int write_story(const struct explore_real *command, const struct packet_finding *finding)
@@ -174,7 +174,7 @@ static int search_packets(const struct explore_real *command, const struct scena
 	};
 	int status, step = command->step ? scenario_find_step(scenario, command->step) : 0;
 
-	if (!command->programs->allowed && (scenario->program_count || scenario->pacemaker))
+	if (!command->programs->live.programs_allowed && (scenario->program_count || scenario->pacemaker))
 		return usage_error(
 			"explore: %s starts programs on your machine: read it, then allow that with --programs",
 			command->path);
@@ -185,7 +185,7 @@ static int search_packets(const struct explore_real *command, const struct scena
 				   step_number(scenario, scenario->step_count - 1, last));
 	search.first_step = (uint32_t)step;
 	search.last_step = command->step ? (uint32_t)step : scenario->step_count - 1;
-	start_programs(command->programs, &search.options);
+	enable_programs(command->programs, &search.options);
 	search.options.stop = interrupt_stops();
 	packets_search(&search);
 	status = report_search(command, &search);

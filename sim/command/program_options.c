@@ -26,7 +26,7 @@ static int take_speed(struct live_settings *live, const char *text)
 	if (end == text || *end || !(speed >= 0.1 && speed <= 1000))
 		return usage_error("--speed wants a number, 0.1 to 1000, not '%s'", text);
 	live->has_time = true;
-	live->time = GROUND_PACED;
+	live->time = TIME_MODE_PACED;
 	live->speed = (uint32_t)(speed * 1000 + 0.5);
 	return 0;
 }
@@ -36,11 +36,11 @@ static int take_time(struct live_settings *live, const char *text)
 	if (strcmp(text, "still") != 0 && strcmp(text, "running") != 0)
 		return usage_error("--time wants still or running, not '%s'; --speed 1 follows the clock", text);
 	live->has_time = true;
-	live->time = strcmp(text, "still") == 0 ? GROUND_STILL : GROUND_RUNNING;
+	live->time = strcmp(text, "still") == 0 ? TIME_MODE_STILL : TIME_MODE_RUNNING;
 	return 0;
 }
 
-int take_pacemaker(const char *folder)
+int parse_pacemaker_option(const char *folder)
 {
 	char why[256];
 
@@ -56,7 +56,7 @@ static int take_share(const char *directory)
 	return why ? usage_error("--share %s: %s", directory, why) : 0;
 }
 
-int take_program_option(struct program_options *options, const struct option_given *given)
+int parse_program_option(struct program_options *options, const struct option_given *given)
 {
 	switch (given->option) {
 	case OPTION_REAL:
@@ -64,19 +64,19 @@ int take_program_option(struct program_options *options, const struct option_giv
 		return options->corosync ? 0 : EXIT_USAGE;
 	case OPTION_PROGRAMS:
 	case OPTION_AROUND_PROGRAMS:
-		options->allowed = options->live.programs_allowed = true;
+		options->live.programs_allowed = true;
 		return 0;
 	case OPTION_RECORDING:
 		options->record = given->text;
 		return 0;
 	case OPTION_KEEP:
-		options->keep.folder = given->text;
+		options->keep.directory = given->text;
 		options->live.keep = &options->keep;
 		return 0;
 	case OPTION_SHARE:
 		return take_share(given->text);
 	case OPTION_PACEMAKER:
-		return take_pacemaker(given->text);
+		return parse_pacemaker_option(given->text);
 	case OPTION_TIME:
 		return take_time(&options->live, given->text);
 	case OPTION_SPEED:
@@ -151,7 +151,7 @@ int refuse_programs(const struct program_options *options, struct collection *co
 {
 	uint32_t left = 0, total = collection->run_count;
 
-	if (options->allowed)
+	if (options->live.programs_allowed)
 		return check_users(collection->runs, total);
 	for (uint32_t i = 0; i < total; i++) {
 		const struct scenario *scenario = collection->runs[i];
@@ -172,7 +172,7 @@ int refuse_programs(const struct program_options *options, struct collection *co
 	return 0;
 }
 
-void start_programs(const struct program_options *options, struct run_options *run)
+void enable_programs(const struct program_options *options, struct run_options *run)
 {
 	run->programs = &live_programs;
 	run->program_settings = &options->live;
@@ -225,8 +225,8 @@ static bool is_taken(const struct live_keep *keep, const struct scenario *scenar
 	char *directory = keep_file_name(name_of_node(scenario, node, name));
 	bool is_there;
 
-	if (asprintf(&path, "%s%s%s/%s", keep->folder, keep->is_by_run ? "/" : "", keep->is_by_run ? run : "",
-		     directory) < 0)
+	if (asprintf(&path, "%s%s%s/%s", keep->directory, keep->has_run_directories ? "/" : "",
+		     keep->has_run_directories ? run : "", directory) < 0)
 		memory_out();
 	is_there = access(path, F_OK) == 0;
 	if (is_there) {
@@ -241,30 +241,30 @@ static bool is_taken(const struct live_keep *keep, const struct scenario *scenar
 	return is_there;
 }
 
-int open_kept(struct program_options *options, const struct scenario *const *runs, uint32_t count)
+int open_keep_directory(struct program_options *options, const struct scenario *const *runs, uint32_t count)
 {
 	uint32_t with_programs = 0;
 
-	if (!options->keep.folder)
+	if (!options->keep.directory)
 		return 0;
 	for (uint32_t i = 0; i < count; i++)
 		with_programs += scenario_has_programs(runs[i]);
 	if (!with_programs)
 		return usage_error("--keep wants a run with real programs: only these write files");
-	options->keep.is_by_run = count > 1;
+	options->keep.has_run_directories = count > 1;
 	for (uint32_t i = 0; i < count; i++)
 		for (uint32_t node = 0; scenario_has_programs(runs[i]) && node < runs[i]->node_count; node++)
 			if (is_taken(&options->keep, runs[i], node))
 				return EXIT_USAGE;
-	return output_folder(options->keep.folder);
+	return output_folder(options->keep.directory);
 }
 
-int close_kept(const struct program_options *options)
+int check_kept_files(const struct program_options *options)
 {
 	if (!options->keep.has_failed)
 		return 0;
 	fputs("votesim: --keep: not all that the nodes wrote is in ", stderr);
-	put_printable(stderr, options->keep.folder);
+	put_printable(stderr, options->keep.directory);
 	fputs(": ", stderr);
 	put_printable(stderr, options->keep.why);
 	fputc('\n', stderr);

@@ -7,7 +7,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/command/commands.h"
-#include "sim/command/rooted_scenario.h"
+#include "sim/command/absolute_scenario.h"
 #include "sim/conf/conf.h"
 #include "sim/cib/cib.h"
 #include "sim/machine/node/node_name.h"
@@ -29,16 +29,16 @@ void print_run_options(FILE *to, const struct scenario *scenario, const struct p
 	const struct live_settings *live = &programs->live;
 
 	put_program_options(to, scenario);
-	if (programs->allowed && !scenario->program_count && !scenario->pacemaker)
+	if (programs->live.programs_allowed && !scenario->program_count && !scenario->pacemaker)
 		fputs(" --programs", to); /* for the commands of a corosync.conf */
 	for (uint32_t i = 0; shared_directories_given(i); i++) {
 		fputs(" --share ", to);
 		put_shell_word(to, shared_directories_given(i));
 	}
-	if (live->has_time && live->time == GROUND_PACED)
+	if (live->has_time && live->time == TIME_MODE_PACED)
 		fprintf(to, " --speed %u.%03u", live->speed / 1000, live->speed % 1000);
 	else if (live->has_time)
-		fputs(live->time == GROUND_STILL ? " --time still" : " --time running", to);
+		fputs(live->time == TIME_MODE_STILL ? " --time still" : " --time running", to);
 }
 
 char *written_text(void (*put)(const void *ctx, FILE *to), const void *ctx)
@@ -107,7 +107,7 @@ static void write_unsimulated(void *ctx)
 
 static void write_cib_warnings(const struct scenario *scenario, FILE *to)
 {
-	struct rooted_scenario rooted;
+	struct absolute_scenario rooted;
 	char message[1024];
 	struct cib_notes_reading notes = {
 		.reading = {.variant = "", .message = message, .message_size = sizeof message},
@@ -115,12 +115,12 @@ static void write_cib_warnings(const struct scenario *scenario, FILE *to)
 		.to = to,
 	};
 
-	rooted_make(scenario, &rooted);
+	absolute_scenario_init(scenario, &rooted);
 	notes.reading.path = rooted.cib;
 	MAYBE(attempt(&notes.reading, write_unsimulated,
 		      &notes)); /* the run has reported a CIB that cannot be read */
 	arena_free(notes.reading.arena.blocks);
-	rooted_free(&rooted);
+	absolute_scenario_free(&rooted);
 }
 
 static void write_warnings(const void *ctx, FILE *to)

@@ -9,7 +9,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/xxhash.h"
-#include "sim/command/rooted_scenario.h"
+#include "sim/command/absolute_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/conf/conf.h"
 #include "sim/machine/node/sought.h"
@@ -62,11 +62,11 @@ static void write_without_paths(const struct scenario *scenario, FILE *to)
 	copy.name = "swarm";
 	copy.description = "";
 	if (scenario->pacemaker) {
-		struct rooted_scenario rooted;
+		struct absolute_scenario rooted;
 
-		rooted_make(scenario, &rooted);
+		absolute_scenario_init(scenario, &rooted);
 		write_file_digest(rooted.cib, to);
-		rooted_free(&rooted);
+		absolute_scenario_free(&rooted);
 		pacemaker = *scenario->pacemaker;
 		pacemaker.cib = "cib";
 		pacemaker.agents = pacemaker.agents ? "agents" : NULL;
@@ -91,7 +91,7 @@ static void write_inputs(const void *ctx, FILE *to)
 			draw->no_administrator);
 		return;
 	}
-	if (inputs->live->has_time && inputs->live->time != GROUND_STILL)
+	if (inputs->live->has_time && inputs->live->time != TIME_MODE_STILL)
 		fprintf(to, "%d %u\n", (int)inputs->live->time, inputs->live->speed);
 	if (!scenario->daemons)
 		return;

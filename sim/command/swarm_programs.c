@@ -8,7 +8,7 @@
 
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
-#include "sim/command/rooted_scenario.h"
+#include "sim/command/absolute_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
@@ -272,7 +272,7 @@ static void write_scenario(const struct programs_search *search, const struct st
 	static const char drawn[] = "drawn:";
 	const struct resource_pattern resource = {.name = struck->finding.found.subject};
 	const struct away_pattern away = {.name = struck->finding.found.subject};
-	struct rooted_scenario rooted;
+	struct absolute_scenario rooted;
 	struct around_story made;
 	struct step *steps;
 	const char **notes;
@@ -282,7 +282,7 @@ static void write_scenario(const struct programs_search *search, const struct st
 	notes = allocate(made.scenario.step_count, sizeof *notes);
 	for (uint32_t i = 0; i < made.scenario.step_count; i++)
 		notes[i] = made.drawn[i] && (i == 0 || !made.drawn[i - 1]) ? drawn : NULL;
-	rooted_make(&made.scenario, &rooted);
+	absolute_scenario_init(&made.scenario, &rooted);
 	steps = steps_that_expect(&made, &struck->finding.found, &resource, &away);
 	rooted.scenario.steps = steps;
 	found_brief(&made.scenario, &struck->finding.found, brief);
@@ -291,7 +291,7 @@ static void write_scenario(const struct programs_search *search, const struct st
 	free(head);
 	free(notes);
 	free(steps);
-	rooted_free(&rooted);
+	absolute_scenario_free(&rooted);
 	around_story_free(&made);
 }
 
@@ -527,7 +527,7 @@ int swarm_programs(const struct swarm_programs *swarm)
 		return EXIT_USAGE;
 	if (swarm->folder && output_folder(swarm->folder) != 0)
 		return EXIT_USAGE;
-	start_programs(swarm->programs, &search.options);
+	enable_programs(swarm->programs, &search.options);
 	search.options.stop = swarm->stop;
 	status = swarm->files->from ? swarm_read_findings(swarm->files->from, swarm->identity, &found) : 0;
 	if (status == 0)

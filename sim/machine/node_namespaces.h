@@ -34,7 +34,7 @@ const char *nodes_prefix(void);
 /* What stands before the names of corosync's sockets on the node; "" where it has a network. */
 const char *machine_prefix(const struct machine *machine, char *room, size_t size);
 
-/* furnish: see struct ground_plan; NULL: nothing. */
+/* furnish: see struct backend_plan; NULL: nothing. */
 bool machine_on(struct machine *machine, const char *name, uint32_t node,
 		bool (*furnish)(void *ctx, uint32_t node, char *why, size_t why_size), void *ctx, char *why,
 		size_t why_size);

@@ -39,7 +39,7 @@ void process_by_turns(bool by_turns)
 
 static struct rlimit files_before; /* of open files; zero: it was left as it is */
 
-void process_take_files(void)
+void process_prepare_parent(void)
 {
 	struct rlimit most;
 	sigset_t child;
@@ -71,7 +71,7 @@ static void take_descriptors(const struct start *start)
 {
 	int nothing;
 
-	if (start->plan->as_is)
+	if (start->plan->inherits_stdio)
 		return;
 	nothing = start->plan->input ? *start->plan->input : open("/dev/null", O_RDONLY);
 	dup2(nothing, STDIN_FILENO);
@@ -107,7 +107,7 @@ static void take_variables(const struct process_plan *plan, const struct machine
 	prefix = machine_prefix(machine, room, sizeof room);
 	if (*prefix)
 		setenv(STORY_SOCKETS, prefix, 1);
-	if (!plan->as_is)
+	if (!plan->inherits_stdio)
 		setenv("PYTHONUNBUFFERED", "1", 0);
 }
 
@@ -176,7 +176,7 @@ static void begin_in_child(void *ctx)
 	struct obstacle obstacle = {0};
 
 	take_descriptors(start);
-	if (!plan->as_is) /* a signal to its group ends no others, and Ctrl-C at the terminal is for votesim alone */
+	if (!plan->inherits_stdio) /* a signal to its group ends no others, and Ctrl-C at the terminal is for votesim alone */
 		setpgid(0, 0);
 	take_signals();
 	node_user_environment(plan->user);
@@ -185,13 +185,13 @@ static void begin_in_child(void *ctx)
 		setrlimit(RLIMIT_NOFILE, &files_before);
 	if (has_turns) /* the loader gives those with others' rights no library */
 		prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-	if (plan->same_addresses)
+	if (plan->disables_aslr)
 		personality(ADDR_NO_RANDOMIZE);
 	syscall(SYS_close_range, 3u, ~0u, CLOSE_RANGE_CLOEXEC);
 	obstacle.status = EXIT_NOT_RUN;
-	if (!enter_folder(plan->base) || !enter_folder(plan->folder))
+	if (!enter_folder(plan->base_directory) || !enter_folder(plan->directory))
 		snprintf(obstacle.words, sizeof obstacle.words, "%s begins in the folder %s: %s", plan->arguments[0],
-			 plan->folder ? plan->folder : plan->base, strerror(errno));
+			 plan->directory ? plan->directory : plan->base_directory, strerror(errno));
 	else if (!node_user_become(plan->user))
 		snprintf(obstacle.words, sizeof obstacle.words, "%s cannot run as %s: %s", plan->arguments[0],
 			 plan->user, strerror(errno));
@@ -234,7 +234,7 @@ static bool has_ended_child(void)
 	return is_any;
 }
 
-bool process_any_news(void)
+bool process_any_activity(void)
 {
 	struct epoll_event event;
 
@@ -252,7 +252,7 @@ static void open_outputs(struct process *process, struct start *start)
 	for (int i = 0; i < 2; i++) {
 		int ends[2] = {-1, -1};
 
-		if (!start->plan->as_is)
+		if (!start->plan->inherits_stdio)
 			ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 		if (ends[0] >= 0) {
 			fcntl(ends[0], F_SETFL, O_NONBLOCK);
@@ -351,7 +351,7 @@ bool process_read(struct process *process, void (*tell)(void *ctx, uint32_t outp
 	return is_any;
 }
 
-bool process_ended(struct process *process, bool wait, int *status)
+bool process_reap(struct process *process, bool wait, int *status)
 {
 	int how;
 
@@ -362,8 +362,8 @@ bool process_ended(struct process *process, bool wait, int *status)
 	return true;
 }
 
-void process_forget(struct process *process, void (*tell)(void *ctx, uint32_t output, const char *line, size_t size),
-		    void *ctx)
+void process_close_output(struct process *process,
+			  void (*tell)(void *ctx, uint32_t output, const char *line, size_t size), void *ctx)
 {
 	for (uint32_t i = 0; i < 2; i++) {
 		if (process->outputs[i].size && tell)

@@ -20,8 +20,8 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
-#include "sim/machine/included.h"
-#include "sim/machine/one_processor.h"
+#include "sim/machine/embedded_file.h"
+#include "sim/machine/cpu_pinning.h"
 #include "sim/machine/stopped_processes.h"
 #include "sim/machine/syscalls/shared.h"
 
@@ -32,8 +32,8 @@
 #define BEGIN_NS (20 * SECOND_NS)
 
 /* What is loaded before programs, and the program that stands for static ones, as the Makefile builds them. */
-INCLUDE_FILE(turns_library, TURNS_LIBRARY_FILE)
-INCLUDE_FILE(turns_host, TURNS_HOST_FILE)
+EMBED_FILE(turns_library, TURNS_LIBRARY_FILE)
+EMBED_FILE(turns_host, TURNS_HOST_FILE)
 
 struct turns {
 	struct shared *shared;

@@ -35,7 +35,7 @@ struct letter { /* from the process with the programs; size bytes follow */
 /* ---- the process with the programs ---- */
 
 struct host {
-	struct ground *ground;
+	struct backend *ground;
 	uint32_t begun;
 	bool is_prompt; /* the run follows in real time, too */
 	FILE *to;
@@ -55,7 +55,7 @@ static bool next_letter(void *ctx, uint64_t question, uint64_t until_ns, struct 
 {
 	struct host *host = ctx;
 
-	if (!ground_next(host->ground, question, until_ns, incoming))
+	if (!backend_next(host->ground, question, until_ns, incoming))
 		return false;
 	say_letter(host->to,
 		   (struct letter){.question = question,
@@ -77,7 +77,7 @@ static void put_outgoing(void *ctx, const struct outgoing *outgoing)
 {
 	const struct host *host = ctx;
 
-	ground_put(host->ground, outgoing);
+	backend_send(host->ground, outgoing);
 }
 
 static void count_steps(void *ctx, const struct world_view *view, const struct observation *observation)
@@ -120,10 +120,10 @@ static char *kept_folder(const struct scenario *scenario, const struct live_keep
 {
 	char *name, *path;
 
-	if (!keep->is_by_run)
-		return text_copy(keep->folder);
+	if (!keep->has_run_directories)
+		return text_copy(keep->directory);
 	name = live_run_name(scenario);
-	if (asprintf(&path, "%s/%s", keep->folder, name) < 0)
+	if (asprintf(&path, "%s/%s", keep->directory, name) < 0)
 		memory_out();
 	(void)mkdir(path, 0755); /* who opens it tells */
 	free(name);
@@ -134,17 +134,17 @@ static _Noreturn void play_live(const struct scenario *scenario, const struct ru
 				const char *no_nodes, FILE *to)
 {
 	const struct live_settings *settings = options->program_settings;
-	struct ground_plan ground = {
-		.time = live_time(scenario, settings),
+	struct backend_plan ground = {
+		.time = live_time_mode(scenario, settings),
 		.speed = settings->speed,
 		.seed = options->has_seed ? options->seed : scenario->seed,
-		.folder = folder_of(scenario->path),
-		.no_nodes = no_nodes,
+		.directory = folder_of(scenario->path),
+		.namespace_error = no_nodes,
 		.programs_allowed = settings->programs_allowed,
-		.as_is = settings->as_is,
-		.keep = settings->keep ? kept_folder(scenario, settings->keep) : NULL,
+		.foreground_program = settings->foreground_program,
+		.keep_directory = settings->keep ? kept_folder(scenario, settings->keep) : NULL,
 	};
-	struct host host = {.is_prompt = ground.time != GROUND_STILL, .to = to};
+	struct host host = {.is_prompt = ground.time != TIME_MODE_STILL, .to = to};
 	struct choice_marks turn_marks;
 	struct observer observers[2] = {{.ctx = &host, .observe = count_steps}};
 	struct choice_marks marks;
@@ -160,7 +160,7 @@ static _Noreturn void play_live(const struct scenario *scenario, const struct ru
 	char why[1024] = "";
 
 	ground.choice = run_choice(scenario, options, &turn_marks);
-	host.ground = ground_open(scenario, &ground, why, sizeof why);
+	host.ground = backend_open(scenario, &ground, why, sizeof why);
 	if (!host.ground) {
 		say_letter(to,
 			   (struct letter){.said = nodes_are_refused() ? SAID_NO_NODES : SAID_WHY_NOT,
@@ -168,16 +168,16 @@ static _Noreturn void play_live(const struct scenario *scenario, const struct ru
 			   why, true);
 		_exit(0);
 	}
-	if (ground_remark(host.ground))
-		(void)snprintf(why, sizeof why, "%s", ground_remark(host.ground));
+	if (backend_warning(host.ground))
+		(void)snprintf(why, sizeof why, "%s", backend_warning(host.ground));
 	say_letter(to, (struct letter){.said = SAID_READY, .size = strlen(why)}, why, true);
-	observers[1] = ground_observer(host.ground);
+	observers[1] = backend_observer(host.ground);
 	stage_open(&stage, &plan);
 	stage_run(&stage);
-	if (ground.keep && !ground_keep(host.ground, why, sizeof why))
+	if (ground.keep_directory && !backend_keep_files(host.ground, why, sizeof why))
 		say_letter(to, (struct letter){.said = SAID_UNKEPT, .size = strlen(why)}, why, true);
 	say_letter(to, (struct letter){.said = SAID_END, .question = world_events(stage.world)}, "", true);
-	ground_close(host.ground);
+	backend_close(host.ground);
 	_exit(0);
 }
 
@@ -362,7 +362,7 @@ static void close_live(void *ctx)
 	free(live);
 }
 
-/* NULL: why; `no_nodes` is for the next process that tries, as for struct ground_plan. */
+/* NULL: why; `no_nodes` is for the next process that tries, as for struct backend_plan. */
 static struct live *start_live(const struct scenario *scenario, const struct run_options *options,
 			       struct inputs *inputs, char **no_nodes, char *why, size_t why_size)
 {
@@ -413,7 +413,7 @@ static void *open_live(const struct scenario *scenario, const struct run_options
 
 static bool repeats(const struct scenario *scenario, const struct run_options *options)
 {
-	return live_time(scenario, options->program_settings) == GROUND_STILL;
+	return live_time_mode(scenario, options->program_settings) == TIME_MODE_STILL;
 }
 
 char *live_run_name(const struct scenario *scenario)
@@ -430,11 +430,11 @@ char *live_run_name(const struct scenario *scenario)
 
 const struct run_programs live_programs = {.open = open_live, .close = close_live, .repeats = repeats};
 
-enum ground_time live_time(const struct scenario *scenario, const struct live_settings *settings)
+enum time_mode live_time_mode(const struct scenario *scenario, const struct live_settings *settings)
 {
 	const char *why;
 
 	if (settings->has_time)
 		return settings->time;
-	return scenario->pacemaker && !turns_way(&why) ? GROUND_RUNNING : GROUND_STILL;
+	return scenario->pacemaker && !turns_way(&why) ? TIME_MODE_RUNNING : TIME_MODE_STILL;
 }

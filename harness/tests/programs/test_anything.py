@@ -7,8 +7,8 @@ import subprocess
 
 import pytest
 
-from harness.support import BUILD, GROUND, ROOT, need, votesim
-from .test_ground import ground, said
+from harness.support import BUILD, BACKEND_DRIVER, ROOT, need, votesim
+from .test_backend import ground, said
 
 pytestmark = pytest.mark.needs("languages, a database, corosync's quorum device")
 
@@ -74,7 +74,7 @@ def test_it_does_what_it_does_elsewhere(command, lines):
 @pytest.mark.parametrize("without, remark", [("dispatch", ""), ("filter", "system calls of programs cannot be caught here")])
 def test_where_the_kernel_lacks_a_way_there_is_another(without, remark):
     refuses = made("refuse", "gcc", "-O1", "refuse.c", "-o", f"{MADE}/refuse")
-    done = subprocess.run([refuses, without, GROUND, "--", "sh", "-c", "sleep 2; date +%s"], capture_output=True, text=True, timeout=60)
+    done = subprocess.run([refuses, without, BACKEND_DRIVER, "--", "sh", "-c", "sleep 2; date +%s"], capture_output=True, text=True, timeout=60)
     assert said(done.stdout.splitlines()) == ["1893456002"]
     assert remark in done.stderr and bool(done.stderr) == bool(remark)
 

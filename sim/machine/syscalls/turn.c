@@ -126,7 +126,7 @@ static void tell_ends(void)
 	}
 }
 
-/* See one_processor.h. */
+/* See cpu_pinning.h. */
 static void follow(struct shared_thread *thread)
 {
 	uint32_t which = atomic_load(&shared->processor);

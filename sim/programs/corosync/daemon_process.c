@@ -13,7 +13,7 @@
 
 void daemon_process_forget(struct process *process)
 {
-	process_forget(process, NULL, NULL);
+	process_close_output(process, NULL, NULL);
 }
 
 static bool has_library(const char *folder, const char *name)
@@ -67,8 +67,8 @@ bool daemon_process_begin(const struct daemon_build *build, struct process *proc
 	struct process_plan plan = {
 		.arguments = arguments,
 		.variables = variables,
-		.base = daemons->folder,
-		.same_addresses = daemons->same_addresses,
+		.base_directory = daemons->folder,
+		.disables_aslr = daemons->same_addresses,
 		.input = input,
 	};
 	char why[WHY_BYTES];
@@ -82,9 +82,9 @@ bool daemon_process_begin(const struct daemon_build *build, struct process *proc
 							       .size = strlen(why)});
 		return false;
 	}
-	clock_reads(daemons->clock, process->outputs[0].fd);
-	clock_reads(daemons->clock, process->outputs[1].fd);
-	clock_expect(daemons->clock, process->pid);
+	engine_add_output_pipe(daemons->clock, process->outputs[0].fd);
+	engine_add_output_pipe(daemons->clock, process->outputs[1].fd);
+	engine_add_process(daemons->clock, process->pid);
 	return true;
 }
 
@@ -94,6 +94,6 @@ void daemon_process_kill(const struct daemon_build *build, struct process *proce
 
 	if (!process->pid)
 		return;
-	clock_signal(build->plan->clock, process->pid, SIGKILL);
-	(void)process_ended(process, true, &status);
+	engine_signal(build->plan->clock, process->pid, SIGKILL);
+	(void)process_reap(process, true, &status);
 }

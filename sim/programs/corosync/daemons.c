@@ -16,10 +16,10 @@
 #include "sim/conf/conf.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
-#include "sim/programs/ground.h"
-#include "sim/machine/included.h"
+#include "sim/programs/backend.h"
+#include "sim/machine/embedded_file.h"
 
-INCLUDE_FILE(daemon_client, DAEMON_CLIENT_FILE)
+EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
 #define CLIENT "client"
 
 #define WORDS_MAX 512u
@@ -131,7 +131,7 @@ static void forget_daemon(struct daemons *daemons, uint32_t node)
 	kill_talker(daemons, &daemons->daemons[node].observer);
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
 		if (daemons->plan.scenario->clients[i].node == node && daemons->clients[i].process.pid)
-			clock_signal(daemons->plan.clock, daemons->clients[i].process.pid, SIGURG);
+			engine_signal(daemons->plan.clock, daemons->clients[i].process.pid, SIGURG);
 }
 
 static void kill_daemon(struct daemons *daemons, uint32_t node)
@@ -245,7 +245,7 @@ void daemons_close(struct daemons *daemons)
 void daemons_kill(struct daemons *daemons, uint32_t node)
 {
 	daemons->daemons[node].is_killed = true;
-	clock_pause(daemons->plan.clock, daemons->daemons[node].process.pid, true);
+	engine_pause(daemons->plan.clock, daemons->daemons[node].process.pid, true);
 }
 
 static void say_daemon_line(struct daemons *daemons, const struct talker *talker, uint32_t node, const char *text,
@@ -258,7 +258,7 @@ static void say_daemon_line(struct daemons *daemons, const struct talker *talker
 	memcpy(line, text, size);
 	line[size] = '\n';
 	(void)!write(talker->input, line, size + 1);
-	clock_stir(daemons->plan.clock, node);
+	engine_wake_node(daemons->plan.clock, node);
 }
 
 /* Its device needs it, and ends before it. */
@@ -270,7 +270,7 @@ static void stop_daemon(struct daemons *daemons, uint32_t node)
 		return;
 	daemon->is_to_stop = false;
 	if (daemon->process.pid)
-		clock_signal(daemons->plan.clock, daemon->process.pid, SIGTERM);
+		engine_signal(daemons->plan.clock, daemon->process.pid, SIGTERM);
 }
 
 void daemons_hear(struct daemons *daemons, enum node_news news, uint32_t node)
@@ -299,7 +299,7 @@ void daemons_hear(struct daemons *daemons, enum node_news news, uint32_t node)
 		break;
 	case NODE_PAUSES:
 	case NODE_RESUMES:
-		clock_pause(daemons->plan.clock, daemon->process.pid, news == NODE_PAUSES);
+		engine_pause(daemons->plan.clock, daemon->process.pid, news == NODE_PAUSES);
 		break;
 	case NODE_RELOADS:
 		say_daemon_line(daemons, &daemon->observer, node, reload, sizeof reload - 1);
@@ -315,10 +315,10 @@ void daemons_hear(struct daemons *daemons, enum node_news news, uint32_t node)
 void daemons_say(struct daemons *daemons, const struct outgoing *outgoing)
 {
 	static const char about_device[] = "device ";
-	struct talker *talker = outgoing->program == GROUND_NO_PROGRAM ? &daemons->daemons[outgoing->node].observer
-								       : &daemons->clients[outgoing->program];
+	struct talker *talker = outgoing->program == BACKEND_NO_PROGRAM ? &daemons->daemons[outgoing->node].observer
+									: &daemons->clients[outgoing->program];
 
-	if (daemons->devices && outgoing->program == GROUND_NO_PROGRAM && outgoing->size > sizeof about_device - 1 &&
+	if (daemons->devices && outgoing->program == BACKEND_NO_PROGRAM && outgoing->size > sizeof about_device - 1 &&
 	    memcmp(outgoing->data, about_device, sizeof about_device - 1) == 0) {
 		devices_tell(daemons->devices, outgoing->node,
 			     (const char *)outgoing->data + sizeof about_device - 1);
@@ -328,7 +328,7 @@ void daemons_say(struct daemons *daemons, const struct outgoing *outgoing)
 		kill_talker(daemons, talker);
 		return;
 	}
-	if (talker->input < 0 && outgoing->program != GROUND_NO_PROGRAM)
+	if (talker->input < 0 && outgoing->program != BACKEND_NO_PROGRAM)
 		begin_client(daemons, outgoing->program);
 	say_daemon_line(daemons, talker, outgoing->node, outgoing->data, outgoing->size);
 }
@@ -337,7 +337,7 @@ void daemons_say(struct daemons *daemons, const struct outgoing *outgoing)
 
 struct daemon_speaker {
 	struct daemons *daemons;
-	uint32_t node, client; /* GROUND_NO_PROGRAM: the observer */
+	uint32_t node, client; /* BACKEND_NO_PROGRAM: the observer */
 };
 
 static void take_line(void *ctx, uint32_t output, const char *line, size_t size)
@@ -403,7 +403,7 @@ static bool collect_talker(struct daemons *daemons, struct talker *talker, uint3
 	bool is_any = process_read(&talker->process, take_line, &speaker);
 	int status;
 
-	if (!process_ended(&talker->process, false, &status))
+	if (!process_reap(&talker->process, false, &status))
 		return is_any;
 	process_read(&talker->process, take_line, &speaker);
 	stop_talker(talker);
@@ -431,18 +431,18 @@ static void tell_end(struct daemons *daemons, uint32_t node, int status)
 static bool collect_daemon(struct daemons *daemons, uint32_t node)
 {
 	struct daemon *daemon = &daemons->daemons[node];
-	struct daemon_speaker speaker = {daemons, node, GROUND_NO_PROGRAM};
+	struct daemon_speaker speaker = {daemons, node, BACKEND_NO_PROGRAM};
 	bool is_any = process_read(&daemon->process, take_log, &speaker);
 	int status;
 
-	is_any = collect_talker(daemons, &daemon->observer, node, GROUND_NO_PROGRAM) || is_any;
+	is_any = collect_talker(daemons, &daemon->observer, node, BACKEND_NO_PROGRAM) || is_any;
 	if (daemon->is_killed) {
 		kill_daemon(daemons, node);
 		daemon->is_killed = false;
 		tell_end(daemons, node, 128 + SIGKILL);
 		return true;
 	}
-	if (!process_ended(&daemon->process, false, &status))
+	if (!process_reap(&daemon->process, false, &status))
 		return is_any;
 	process_read(&daemon->process, take_log, &speaker);
 	forget_daemon(daemons, node);

@@ -8,7 +8,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#include "sim/machine/story_clock.h"
+#include "sim/machine/engine.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/world/outside.h"
 #include "sim/world/participant.h"
@@ -16,7 +16,7 @@
 struct daemons_plan {
 	const struct scenario *scenario;
 	const struct machine *machines;
-	struct clock *clock;
+	struct engine *clock;
 	const char *folder; /* seen from which a path to corosync is meant */
 	bool same_addresses;
 	void (*tell)(void *ctx, const struct incoming *incoming);

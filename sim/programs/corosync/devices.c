@@ -10,7 +10,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/programs/corosync/daemon_process.h"
-#include "sim/programs/ground.h"
+#include "sim/programs/backend.h"
 #include "sim/machine/node/device_conf.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/etc_files.h"
@@ -178,7 +178,7 @@ static void end_real_device(const struct devices *devices, uint32_t node, int si
 	pid_t pid = devices->devices[node].process.pid;
 
 	if (pid)
-		clock_signal(devices->build->plan->clock, pid, signal);
+		engine_signal(devices->build->plan->clock, pid, signal);
 }
 
 void devices_tell(struct devices *devices, uint32_t node, const char *what)
@@ -191,7 +191,7 @@ void devices_tell(struct devices *devices, uint32_t node, const char *what)
 		end_real_device(devices, node, SIGKILL);
 	} else if (strcmp(what, "pause") == 0 || strcmp(what, "resume") == 0) {
 		if (devices->devices[node].process.pid)
-			clock_pause(devices->build->plan->clock, devices->devices[node].process.pid, *what == 'p');
+			engine_pause(devices->build->plan->clock, devices->devices[node].process.pid, *what == 'p');
 	} else { /* "fail" or "pass 2.500000000": after so many seconds */
 		const char *takes = strchr(what, ' ');
 
@@ -213,7 +213,7 @@ bool devices_hear(struct devices *devices, enum node_news news, uint32_t node)
 	else if (news == NODE_DIES)
 		end_real_device(devices, node, SIGKILL);
 	else if (news == NODE_PAUSES || news == NODE_RESUMES)
-		clock_pause(devices->build->plan->clock, devices->devices[node].process.pid, news == NODE_PAUSES);
+		engine_pause(devices->build->plan->clock, devices->devices[node].process.pid, news == NODE_PAUSES);
 	return true;
 }
 
@@ -242,7 +242,7 @@ static void tell_device_news(const struct device_speaker *speaker, enum incoming
 	plan->tell(plan->ctx,
 		   &(struct incoming){.kind = kind,
 				      .node = speaker->node == speaker->devices->server ? UINT32_MAX : speaker->node,
-				      .program = GROUND_NO_PROGRAM,
+				      .program = BACKEND_NO_PROGRAM,
 				      .data = text,
 				      .size = strlen(text)});
 }
@@ -340,7 +340,7 @@ bool devices_collect(struct devices *devices)
 		struct process *process = &devices->devices[i].process;
 
 		is_any = process_read(process, take_log, &speaker) || is_any;
-		if (!process_ended(process, false, &status))
+		if (!process_reap(process, false, &status))
 			continue;
 		process_read(process, take_log, &speaker);
 		daemon_process_forget(process);

@@ -99,8 +99,8 @@ void pacemaker_cut(struct pacemaker *pacemaker, uint32_t node)
 	int status;
 
 	if (place->process.pid)
-		process_ended(&place->process, true, &status);
-	process_forget(&place->process, NULL, NULL);
+		process_reap(&place->process, true, &status);
+	process_close_output(&place->process, NULL, NULL);
 	node_log_read(place->log);
 	place->has_power = place->stops = place->is_busy = false;
 }
@@ -125,8 +125,8 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 	const struct process_plan plan = {
 		.arguments = pacemaker->watchdog_s ? arguments : arguments + 2,
 		.variables = variables,
-		.base = "/",
-		.same_addresses = pacemaker->plan.same_addresses,
+		.base_directory = "/",
+		.disables_aslr = pacemaker->plan.same_addresses,
 	};
 	struct pacemaker_place *place = &pacemaker->places[node];
 	int status;
@@ -200,9 +200,9 @@ static bool collect_node(struct pacemaker *pacemaker, uint32_t node, bool has_ne
 		return false;
 	is_any = has_news && process_read(&place->process, tell_line, &speaker);
 	node_log_read(place->log);
-	if (!has_news || !process_ended(&place->process, false, &status))
+	if (!has_news || !process_reap(&place->process, false, &status))
 		return is_any;
-	process_forget(&place->process, tell_line, &speaker);
+	process_close_output(&place->process, tell_line, &speaker);
 	node_log_read(place->log);
 	tell_end(pacemaker, node, status);
 	tell_stopped(pacemaker, node);

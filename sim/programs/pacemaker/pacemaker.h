@@ -28,7 +28,7 @@ struct pacemaker_plan {
 /* NULL: why, in one line. */
 struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *why, size_t why_size);
 void pacemaker_close(struct pacemaker *pacemaker);
-/* struct ground_plan's furnish; ctx is the pacemaker. */
+/* struct backend_plan's furnish; ctx is the pacemaker. */
 bool pacemaker_furnish(void *ctx, uint32_t node, char *why, size_t why_size);
 
 /* pacemakerd begins there, unless it runs. False: why. */
@@ -45,7 +45,7 @@ void pacemaker_cut(struct pacemaker *pacemaker, uint32_t node);
 
 /* The cluster tells it something: it will have to decide. */
 void pacemaker_stir(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns);
-/* Tells what has come since; `has_news`: process_any_news(). True: there was something, and it may have let programs go on. */
+/* Tells what has come since; `has_news`: process_any_activity(). True: there was something, and it may have let programs go on. */
 bool pacemaker_collect(struct pacemaker *pacemaker, bool has_news, uint64_t now_ns);
 /* When something comes that no program does. */
 uint64_t pacemaker_due_ns(const struct pacemaker *pacemaker);

@@ -278,7 +278,7 @@ static void play_story(struct playing *playing, uint32_t number, uint64_t seed)
 {
 	struct outcome *outcome = playing->outcome;
 	struct outcome_story *story = &outcome->stories[number];
-	const struct live_settings live = {.as_is = GROUND_NO_PROGRAM};
+	const struct live_settings live = {.foreground_program = BACKEND_NO_PROGRAM};
 	struct run_options options = {.has_seed = true,
 				      .seed = seed,
 				      .programs = &live_programs,

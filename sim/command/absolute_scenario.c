@@ -1,4 +1,4 @@
-#include "sim/command/rooted_scenario.h"
+#include "sim/command/absolute_scenario.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,9 +22,9 @@ static char *absolute(const char *scenario, const char *path)
 	return whole;
 }
 
-void rooted_make(const struct scenario *scenario, struct rooted_scenario *rooted)
+void absolute_scenario_init(const struct scenario *scenario, struct absolute_scenario *rooted)
 {
-	*rooted = (struct rooted_scenario){.scenario = *scenario, .folder = absolute(scenario->path, ".")};
+	*rooted = (struct absolute_scenario){.scenario = *scenario, .folder = absolute(scenario->path, ".")};
 	rooted->programs = allocate(scenario->program_count + 1, sizeof *rooted->programs);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		rooted->programs[i] = scenario->programs[i];
@@ -41,7 +41,7 @@ void rooted_make(const struct scenario *scenario, struct rooted_scenario *rooted
 	rooted->scenario.pacemaker = &rooted->pacemaker;
 }
 
-void rooted_free(struct rooted_scenario *rooted)
+void absolute_scenario_free(struct absolute_scenario *rooted)
 {
 	free(rooted->programs);
 	free(rooted->folder);

@@ -1,5 +1,5 @@
 /* The page that programs share with votesim, and what /proc tells of their threads. */
-#include "sim/machine/story_clock.h"
+#include "sim/machine/engine.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -15,7 +15,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
-#include "sim/machine/clock_tasks.h"
+#include "sim/machine/preload_tasks.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/shared.h"
@@ -37,7 +37,7 @@ __asm__(".pushsection .rodata\n"
 	".popsection\n");
 extern const char story_library[], story_library_end[];
 
-struct clock {
+struct engine {
 	struct turns *turns; /* NULL: what follows is used instead */
 	struct shared_story *story;
 	char *folder; /* where that lies */
@@ -70,11 +70,11 @@ static uint64_t real_now_ns(void)
 	return (uint64_t)now.tv_sec * 1000000000u + (uint64_t)now.tv_nsec;
 }
 
-struct clock *clock_open(const char *folder, uint64_t seed, uint32_t speed, uint32_t (*choose)(void *ctx, uint32_t n),
-			 void *ctx, char *why, size_t why_size)
+struct engine *clock_open(const char *folder, uint64_t seed, uint32_t speed,
+			  uint32_t (*choose)(void *ctx, uint32_t n), void *ctx, char *why, size_t why_size)
 {
 	char path[4096];
-	struct clock *clock;
+	struct engine *clock;
 	struct shared_story *story = NULL;
 	const char *no_reason;
 
@@ -104,7 +104,7 @@ struct clock *clock_open(const char *folder, uint64_t seed, uint32_t speed, uint
 	return clock;
 }
 
-void clock_close(struct clock *clock)
+void clock_close(struct engine *clock)
 {
 	if (!clock)
 		return;
@@ -116,56 +116,56 @@ void clock_close(struct clock *clock)
 	free(clock);
 }
 
-void clock_leave_out(struct clock *clock, pid_t pid)
+void clock_leave_out(struct engine *clock, pid_t pid)
 {
 	tasks_leave_out(&clock->tasks, pid);
 }
 
-void clock_take_back(struct clock *clock, pid_t pid)
+void clock_take_back(struct engine *clock, pid_t pid)
 {
 	tasks_take_back(&clock->tasks, pid);
 }
 
-struct power_state *clock_power(const struct clock *clock)
+struct power_state *clock_power(const struct engine *clock)
 {
 	return clock->turns ? &turns_shared(clock->turns)->power : &clock->story->power;
 }
 
-struct turns *clock_turns(const struct clock *clock)
+struct turns *clock_turns(const struct engine *clock)
 {
 	return clock->turns;
 }
 
-bool clock_has_turns(const struct clock *clock)
+bool clock_has_turns(const struct engine *clock)
 {
 	return clock->turns != NULL;
 }
 
-void clock_stir(struct clock *clock, uint32_t node)
+void engine_wake_node(struct engine *clock, uint32_t node)
 {
 	if (clock->turns)
 		turns_stir(clock->turns, node);
 }
 
-void clock_stir_client(struct clock *clock, uint32_t node, pid_t process)
+void clock_stir_client(struct engine *clock, uint32_t node, pid_t process)
 {
 	if (clock->turns)
 		turns_stir_client(clock->turns, node, process);
 }
 
-void clock_reads(struct clock *clock, int pipe)
+void engine_add_output_pipe(struct engine *clock, int pipe)
 {
 	if (clock->turns)
 		turns_reads(clock->turns, pipe);
 }
 
-void clock_forget(struct clock *clock, uint32_t node)
+void clock_forget(struct engine *clock, uint32_t node)
 {
 	if (clock->turns)
 		turns_forget(clock->turns, node);
 }
 
-void clock_signal(struct clock *clock, pid_t pid, int number)
+void engine_signal(struct engine *clock, pid_t pid, int number)
 {
 	if (clock->turns)
 		turns_signal(clock->turns, pid, number);
@@ -173,14 +173,14 @@ void clock_signal(struct clock *clock, pid_t pid, int number)
 		kill(pid, number);
 }
 
-void clock_expect(struct clock *clock, pid_t pid)
+void engine_add_process(struct engine *clock, pid_t pid)
 {
 	if (clock->turns && pid > 0)
 		turns_expect(clock->turns, pid);
 	clock->tasks.is_listed = false;
 }
 
-uint64_t clock_now_ns(const struct clock *clock)
+uint64_t engine_now_ns(const struct engine *clock)
 {
 	const struct shared_story *story = clock->story;
 	uint64_t passed_ns;
@@ -192,7 +192,7 @@ uint64_t clock_now_ns(const struct clock *clock)
 	       passed_ns % STORY_SPEED_ONE * story->speed / STORY_SPEED_ONE;
 }
 
-void clock_set(struct clock *clock, uint64_t now_ns)
+void clock_set(struct engine *clock, uint64_t now_ns)
 {
 	struct shared_story *story = clock->story;
 
@@ -200,7 +200,7 @@ void clock_set(struct clock *clock, uint64_t now_ns)
 		turns_set(clock->turns, now_ns);
 		return;
 	}
-	if (now_ns <= clock_now_ns(clock))
+	if (now_ns <= engine_now_ns(clock))
 		return;
 	atomic_fetch_add(&story->version, 1);
 	story->now_ns = now_ns;
@@ -210,7 +210,7 @@ void clock_set(struct clock *clock, uint64_t now_ns)
 
 /* ---- turns ---- */
 
-static void wait_for_change(struct clock *clock, uint32_t changes, uint64_t most_ns)
+static void wait_for_change(struct engine *clock, uint32_t changes, uint64_t most_ns)
 {
 	struct timespec time = {.tv_sec = (time_t)(most_ns / 1000000000u), .tv_nsec = (long)(most_ns % 1000000000u)};
 
@@ -225,7 +225,7 @@ static enum story_phase phase_of(const struct story_thread *place)
 }
 
 /* False: it went on by itself meanwhile. */
-static bool go_on(struct clock *clock, struct story_thread *place, uint32_t phase)
+static bool go_on(struct engine *clock, struct story_thread *place, uint32_t phase)
 {
 	atomic_store(&clock->story->turn, (uint32_t)(place - clock->story->threads));
 	if (!atomic_compare_exchange_strong(&place->phase, &phase, phase - phase % STORY_PHASES))
@@ -235,7 +235,7 @@ static bool go_on(struct clock *clock, struct story_thread *place, uint32_t phas
 }
 
 /* Whoever our signal has not reached, though it sleeps, gets it again. */
-static bool signal_again(struct clock *clock)
+static bool signal_again(struct engine *clock)
 {
 	bool is_any = false;
 
@@ -251,7 +251,7 @@ static bool signal_again(struct clock *clock)
 }
 
 /* Of those that ask for their turn the one that began first has it. */
-static bool give_turn(struct clock *clock)
+static bool give_turn(struct engine *clock)
 {
 	struct story_thread *first = NULL;
 
@@ -268,14 +268,14 @@ static bool give_turn(struct clock *clock)
  * A machine may be so busy, or its disk so slow, that a program gets nowhere for long: that is none of its doing. Once it
  * has spun the clock moves with the real one.
  */
-static bool is_spinning(const struct clock *clock, uint64_t waited_ns, uint64_t patience_ns)
+static bool is_spinning(const struct engine *clock, uint64_t waited_ns, uint64_t patience_ns)
 {
 	bool by_clock = clock->tasks.is_busy_by_clock || clock->has_spun;
 
 	return (by_clock ? waited_ns : clock->tasks.busy_ns) > patience_ns || waited_ns > STUCK_NS;
 }
 
-bool clock_rest(struct clock *clock, uint64_t patience_ns)
+bool clock_rest(struct engine *clock, uint64_t patience_ns)
 {
 	uint64_t begin_ns = real_now_ns();
 	uint64_t pause_ns = LOOK_FIRST_NS;
@@ -310,25 +310,25 @@ bool clock_rest(struct clock *clock, uint64_t patience_ns)
 	}
 }
 
-bool clock_rests(struct clock *clock)
+bool clock_rests(struct engine *clock)
 {
 	return tasks_wait(&clock->tasks) && !signal_again(clock);
 }
 
-void clock_wait(struct clock *clock, uint64_t until_ns)
+void clock_wait(struct engine *clock, uint64_t until_ns)
 {
 	uint32_t changes = atomic_load(&clock->story->changes);
-	uint64_t now_ns = clock_now_ns(clock), left_ns = until_ns > now_ns ? until_ns - now_ns : 0;
+	uint64_t now_ns = engine_now_ns(clock), left_ns = until_ns > now_ns ? until_ns - now_ns : 0;
 
 	left_ns = left_ns / clock->story->speed * STORY_SPEED_ONE;
 	wait_for_change(clock, changes, left_ns < LOOK_LAST_NS ? left_ns : LOOK_LAST_NS);
 }
 
 /* In small steps, so that little passes when somebody goes on meanwhile, maybe without a word. */
-bool clock_pace(struct clock *clock, uint64_t until_ns, uint32_t speed)
+bool clock_pace(struct engine *clock, uint64_t until_ns, uint32_t speed)
 {
 	uint32_t changes = atomic_load(&clock->story->changes);
-	uint64_t now_ns = clock_now_ns(clock), next_ns = now_ns + PACE_NS;
+	uint64_t now_ns = engine_now_ns(clock), next_ns = now_ns + PACE_NS;
 
 	if (until_ns <= now_ns)
 		return true;
@@ -350,7 +350,7 @@ static bool waits_for_time(const struct story_thread *place)
 	return (phase == STORY_SLEEPS || phase == STORY_WAITS) && atomic_load(&place->until_ns) != STORY_NEVER;
 }
 
-static struct task *next_task(const struct clock *clock)
+static struct task *next_task(const struct engine *clock)
 {
 	struct task *next = NULL;
 
@@ -368,7 +368,7 @@ static struct task *next_task(const struct clock *clock)
 	return next;
 }
 
-static struct story_timer *next_timer(const struct clock *clock)
+static struct story_timer *next_timer(const struct engine *clock)
 {
 	struct story_timer *next = NULL;
 
@@ -392,7 +392,7 @@ static uint64_t timer_ns(const struct story_timer *timer)
 	return timer ? atomic_load(&timer->until_ns) : STORY_NEVER;
 }
 
-uint64_t clock_next_ns(const struct clock *clock)
+uint64_t clock_next_ns(const struct engine *clock)
 {
 	uint64_t by_task, by_timer;
 
@@ -403,7 +403,7 @@ uint64_t clock_next_ns(const struct clock *clock)
 	return by_task < by_timer ? by_task : by_timer;
 }
 
-static void ring_timer(struct clock *clock, struct story_timer *timer)
+static void ring_timer(struct engine *clock, struct story_timer *timer)
 {
 	pid_t pid = (pid_t)atomic_load(&timer->pid);
 	siginfo_t info = {.si_signo = timer->number, .si_code = SI_TIMER};
@@ -425,7 +425,7 @@ static void ring_timer(struct clock *clock, struct story_timer *timer)
 }
 
 /* A wait that has only just begun may be another one than that whose time has come. */
-static void wake_task(struct clock *clock, struct task *task, uint64_t now_ns)
+static void wake_task(struct engine *clock, struct task *task, uint64_t now_ns)
 {
 	uint32_t phase = atomic_load(&task->place->phase);
 
@@ -442,7 +442,7 @@ static void wake_task(struct clock *clock, struct task *task, uint64_t now_ns)
 	}
 }
 
-bool clock_wake(struct clock *clock)
+bool clock_wake(struct engine *clock)
 {
 	struct story_timer *timer;
 	struct task *task;
@@ -452,7 +452,7 @@ bool clock_wake(struct clock *clock)
 		return turns_wake(clock->turns);
 	timer = next_timer(clock);
 	task = next_task(clock);
-	now_ns = clock_now_ns(clock);
+	now_ns = engine_now_ns(clock);
 	if (timer && timer_ns(timer) <= now_ns && timer_ns(timer) <= task_ns(task))
 		ring_timer(clock, timer);
 	else if (task && task_ns(task) <= now_ns)
@@ -464,14 +464,14 @@ bool clock_wake(struct clock *clock)
 
 /* ---- all of them ---- */
 
-bool clock_tell_waiting(struct clock *clock, char *text, size_t size)
+bool clock_tell_waiting(struct engine *clock, char *text, size_t size)
 {
 	if (clock->turns)
 		return turns_tell_waiting(clock->turns, text, size);
 	return tasks_tell(&clock->tasks, text, size);
 }
 
-void clock_pause(struct clock *clock, pid_t pid, bool is_paused)
+void engine_pause(struct engine *clock, pid_t pid, bool is_paused)
 {
 	if (clock->turns)
 		turns_pause(clock->turns, pid, is_paused);
@@ -479,7 +479,7 @@ void clock_pause(struct clock *clock, pid_t pid, bool is_paused)
 		kill(pid, is_paused ? SIGSTOP : SIGCONT);
 }
 
-void clock_signal_all(struct clock *clock, int number)
+void clock_signal_all(struct engine *clock, int number)
 {
 	if (clock->turns)
 		turns_signal_all(clock->turns, number);

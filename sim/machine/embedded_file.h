@@ -1,8 +1,8 @@
 /* A built program or library that lies in votesim, to be written where programs on virtual nodes find it. */
-#ifndef SIM_MACHINE_INCLUDED_H
-#define SIM_MACHINE_INCLUDED_H
+#ifndef SIM_MACHINE_EMBEDDED_FILE_H
+#define SIM_MACHINE_EMBEDDED_FILE_H
 
-#define INCLUDE_FILE(name, path)                         \
+#define EMBED_FILE(name, path)                           \
 	__asm__(".pushsection .rodata\n"                 \
 		".global " #name "\n"                    \
 		".global " #name "_end\n" #name ":\n"    \

@@ -2,8 +2,8 @@
  * One thread of all goes on at a time, so one processor is enough, and a thread is woken several times as fast there as
  * on another one, which may sleep. votesim stays on a processor, and each thread follows as it has its turn.
  */
-#ifndef SIM_MACHINE_ONE_PROCESSOR_H
-#define SIM_MACHINE_ONE_PROCESSOR_H
+#ifndef SIM_MACHINE_CPU_PINNING_H
+#define SIM_MACHINE_CPU_PINNING_H
 
 #include <sched.h>
 #include <stdbool.h>

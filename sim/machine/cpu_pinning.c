@@ -1,4 +1,4 @@
-#include "sim/machine/one_processor.h"
+#include "sim/machine/cpu_pinning.h"
 
 #include <stdatomic.h>
 #include <time.h>

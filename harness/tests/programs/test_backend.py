@@ -1,6 +1,6 @@
 """Real programs on virtual nodes, without a world: their time, their turns, what they see, what is left of them.
 
-harness/ground/play.c runs programs and lets time pass as its command line says.
+harness/backend/driver.c runs programs and lets time pass as its command line says.
 """
 
 import concurrent.futures
@@ -18,7 +18,7 @@ import uuid
 
 import pytest
 
-from harness.support import BUILD, GROUND, ROOT, need
+from harness.support import BUILD, BACKEND_DRIVER, ROOT, need
 
 pytestmark = pytest.mark.needs("a compiler, Debian's shell and tools")
 
@@ -33,14 +33,14 @@ def clients() -> str:
     os.makedirs(folder, exist_ok=True)
     for name, source, options in (("waits", "waits", []), ("crowd", "crowd", []), ("relay", "relay", []), ("waits-static", "waits", ["-static"])):
         whole = f"{folder}/{name}-{uuid.uuid4().hex}"
-        subprocess.run(["gcc", "-O1", "-D_GNU_SOURCE", *options, f"{ROOT}/harness/ground/{source}.c", "-o", whole, "-lpthread"], check=True)
+        subprocess.run(["gcc", "-O1", "-D_GNU_SOURCE", *options, f"{ROOT}/harness/backend/{source}.c", "-o", whole, "-lpthread"], check=True)
         os.replace(whole, f"{folder}/{name}")
     return folder
 
 
 def ground(*arguments: str, before: tuple = (), **options) -> list[str]:
     """What the programs did, a line each: MOMENT_MS PROGRAM WHAT."""
-    done = subprocess.run([*before, GROUND, *arguments], capture_output=True, text=True, timeout=120, stdin=subprocess.DEVNULL, **options)
+    done = subprocess.run([*before, BACKEND_DRIVER, *arguments], capture_output=True, text=True, timeout=120, stdin=subprocess.DEVNULL, **options)
     assert done.returncode in (0, 1), done.stderr
     return done.stdout.splitlines()
 
@@ -86,7 +86,7 @@ def test_every_timed_wait_is_one_for_the_storys_time(clients):
     assert lines[-1] == "8000.001000 0 ended 0"
 
 
-@pytest.mark.parametrize("options", [("-r",), ("-p", "-s", "8000")])
+@pytest.mark.parametrize("options", [("-r",), ("-s", "8000")])
 def test_a_clock_that_moves_ends_every_wait(clients, options):
     """None ends too early, all come to the same, and the whole takes a part of the time."""
     begin = time.monotonic()
@@ -129,7 +129,7 @@ def test_who_waits_notices_what_others_do():
     """At once, without anything else that happens on the node: from another thread, and from a child."""
     things = ["eventfd", "a socket joins an epoll", "room to write", "a lock, by close()", "a file that is written to", "a datagram"]
     noticed = [f"thread: {thing}" for thing in things] + [f"child: {thing}" for thing in things if "lock" not in thing]
-    assert said(ground("--", sys.executable, f"{ROOT}/harness/ground/notice.py")) == [f"{what} {second}.0" for second, what in enumerate(noticed, 1)]
+    assert said(ground("--", sys.executable, f"{ROOT}/harness/backend/notice.py")) == [f"{what} {second}.0" for second, what in enumerate(noticed, 1)]
 
 
 # ---- the same on each run ---------------------------------------------------------
@@ -236,7 +236,7 @@ killed -9 31""".splitlines()
 
 def test_programs_stop_and_continue_each_other():
     for _ in range(5):
-        assert said(ground("--", sys.executable, f"{ROOT}/harness/ground/stops.py")) == STOPS
+        assert said(ground("--", sys.executable, f"{ROOT}/harness/backend/stops.py")) == STOPS
 
 
 # ---- ends ---------------------------------------------------------------------------
@@ -282,7 +282,7 @@ def test_nothing_stays_of_a_run_that_is_killed(clients, before):
     for _ in range(10):
         mark = uuid.uuid4().hex
         command = f"(setsid sleep 1000 {mark} &); while {clients}/crowd; do sleep 0.001; done"
-        process = subprocess.Popen([*before, GROUND, "10000000", "--", "sh", "-c", command, "--", f"{clients}/crowd", mark], stdout=subprocess.DEVNULL,
+        process = subprocess.Popen([*before, BACKEND_DRIVER, "10000000", "--", "sh", "-c", command, "--", f"{clients}/crowd", mark], stdout=subprocess.DEVNULL,
                                    stderr=subprocess.DEVNULL, env={**os.environ, "MARK": mark})
         time.sleep(moments.uniform(0, 0.4))
         process.send_signal(signal.SIGKILL)
@@ -324,7 +324,7 @@ def test_an_ordinary_user_gets_the_same(clients, tmp_path):
     if os.geteuid() != 0:
         pytest.skip("the other tests are an ordinary user's")
     nobody = pwd.getpwnam("nobody")
-    with open(GROUND, "rb") as file:  # the repo may be where others cannot read
+    with open(BACKEND_DRIVER, "rb") as file:  # the repo may be where others cannot read
         program = f"/tmp/ground-{uuid.uuid4().hex}"
         with open(program, "wb") as copy:
             copy.write(file.read())
@@ -342,7 +342,7 @@ def test_an_ordinary_user_gets_the_same(clients, tmp_path):
 
 
 def test_without_user_namespaces_programs_run_beside_the_machines_own(clients):
-    done = subprocess.run([*FORBIDDEN, GROUND, "--", f"{clients}/waits"], capture_output=True, text=True, timeout=60)
+    done = subprocess.run([*FORBIDDEN, BACKEND_DRIVER, "--", f"{clients}/waits"], capture_output=True, text=True, timeout=60)
     assert len(done.stderr.splitlines()) == 1 and "user.max_user_namespaces" in done.stderr
     assert said(done.stdout.splitlines()) == WAITS
 

@@ -1,5 +1,5 @@
 /* Who has a turn on the virtual nodes, and when: what programs do becomes what the world hears, one thing at a time. */
-#include "sim/programs/ground.h"
+#include "sim/programs/backend.h"
 
 #include <errno.h>
 #include <signal.h>
@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/story_clock.h"
+#include "sim/machine/engine.h"
 #include "sim/programs/corosync/daemons.h"
 #include "sim/programs/corosync/devices.h"
 #include "sim/programs/corosync/ipc.h"
@@ -43,13 +43,13 @@ struct held_outgoing { /* what corosync says, until the node has its turn */
 	char data[];
 };
 
-struct ground {
+struct backend {
 	const struct scenario *scenario;
 	struct server_for_programs *server; /* NULL: no program runs there */
 	uint32_t node_count;                /* without that; with real devices' server */
-	struct ground_plan plan;
+	struct backend_plan plan;
 	uint64_t streams[CHOOSE_KIND_COUNT];
-	struct clock *clock;
+	struct engine *clock;
 	struct ipc *ipc;             /* NULL: libqb is not there */
 	char no_ipc[WHY_BYTES];      /* and what to install */
 	struct daemons *daemons;     /* NULL: votesim has a corosync of its own */
@@ -75,7 +75,7 @@ struct ground {
 
 /* ---- what the world hears ---- */
 
-static void tell_world(struct ground *ground, struct incoming incoming)
+static void tell_world(struct backend *ground, struct incoming incoming)
 {
 	struct ground_news *news = allocate(1, sizeof *news + incoming.size);
 
@@ -90,7 +90,7 @@ static void tell_world(struct ground *ground, struct incoming incoming)
 	ground->last = news;
 }
 
-static bool take_news(struct ground *ground, struct incoming *incoming)
+static bool take_news(struct backend *ground, struct incoming *incoming)
 {
 	free(ground->given);
 	ground->given = ground->first;
@@ -100,7 +100,7 @@ static bool take_news(struct ground *ground, struct incoming *incoming)
 	if (!ground->first)
 		ground->last = NULL;
 	*incoming = ground->given->incoming;
-	incoming->time_ns = clock_now_ns(ground->clock);
+	incoming->time_ns = engine_now_ns(ground->clock);
 	if (incoming->time_ns > ground->until_ns)
 		incoming->time_ns = ground->until_ns;
 	if (incoming->time_ns < ground->from_ns)
@@ -109,18 +109,18 @@ static bool take_news(struct ground *ground, struct incoming *incoming)
 	return true;
 }
 
-static uint32_t node_of_program(const struct ground *ground, uint32_t program)
+static uint32_t node_of_program(const struct backend *ground, uint32_t program)
 {
 	return ground->node_of[program];
 }
 
-static void lose_ground(struct ground *ground, enum lost_reason reason, const char *why)
+static void lose_ground(struct backend *ground, enum lost_reason reason, const char *why)
 {
 	tell_world(ground, (struct incoming){.kind = IN_LOST, .number = reason, .data = why, .size = strlen(why)});
 }
 
 struct program_speaker {
-	struct ground *ground;
+	struct backend *ground;
 	uint32_t program;
 };
 
@@ -130,12 +130,13 @@ static void tell_line(void *ctx, uint32_t output, const char *line, size_t size)
 	uint64_t *printed = &speaker->ground->printed[speaker->program];
 	char why[WHY_BYTES];
 
-	if (*printed > GROUND_OUTPUT_MAX)
+	if (*printed > BACKEND_OUTPUT_MAX)
 		return;
 	*printed += size + 1;
-	if (*printed > GROUND_OUTPUT_MAX) {
+	if (*printed > BACKEND_OUTPUT_MAX) {
 		snprintf(why, sizeof why, "'%s' has printed more than %u MiB",
-			 speaker->ground->scenario->programs[speaker->program].arguments[0], GROUND_OUTPUT_MAX >> 20);
+			 speaker->ground->scenario->programs[speaker->program].arguments[0],
+			 BACKEND_OUTPUT_MAX >> 20);
 		lose_ground(speaker->ground, LOST_STUCK, why);
 		return;
 	}
@@ -147,7 +148,7 @@ static void tell_line(void *ctx, uint32_t output, const char *line, size_t size)
 						      .size = size});
 }
 
-static void tell_end(struct ground *ground, uint32_t program, int status)
+static void tell_end(struct backend *ground, uint32_t program, int status)
 {
 	tell_world(ground, (struct incoming){.kind = IN_ENDED,
 					     .node = node_of_program(ground, program),
@@ -157,7 +158,7 @@ static void tell_end(struct ground *ground, uint32_t program, int status)
 
 /* ---- machines ---- */
 
-static bool has_programs(const struct ground *ground, uint32_t node)
+static bool has_programs(const struct backend *ground, uint32_t node)
 {
 	for (uint32_t i = 0; i < ground->scenario->program_count; i++)
 		if (node_of_program(ground, i) == node)
@@ -165,7 +166,7 @@ static bool has_programs(const struct ground *ground, uint32_t node)
 	return ground->scenario->pacemaker != NULL || (ground->daemons && scenario_is_served(ground->scenario));
 }
 
-static bool power_on(struct ground *ground, uint32_t node, char *why, size_t why_size)
+static bool power_on(struct backend *ground, uint32_t node, char *why, size_t why_size)
 {
 	struct machine *machine = &ground->machines[node];
 	char name[NODE_NAME_SIZE];
@@ -183,7 +184,7 @@ static bool power_on(struct ground *ground, uint32_t node, char *why, size_t why
 }
 
 /* All are dead before their connections end: a lost connection is something that programs act on. */
-static void power_off(struct ground *ground, uint32_t node)
+static void power_off(struct backend *ground, uint32_t node)
 {
 	struct machine *machine = &ground->machines[node];
 	int status;
@@ -196,10 +197,10 @@ static void power_off(struct ground *ground, uint32_t node)
 	for (uint32_t i = 0; i < ground->scenario->program_count; i++) {
 		struct program_speaker speaker = {ground, i};
 
-		if (node_of_program(ground, i) != node || !process_ended(&ground->processes[i], true, &status))
+		if (node_of_program(ground, i) != node || !process_reap(&ground->processes[i], true, &status))
 			continue;
 		process_read(&ground->processes[i], tell_line, &speaker);
-		process_forget(&ground->processes[i], tell_line, &speaker);
+		process_close_output(&ground->processes[i], tell_line, &speaker);
 		tell_end(ground, i, status);
 	}
 	if (ground->pacemaker && node < ground->node_count)
@@ -211,7 +212,7 @@ static void power_off(struct ground *ground, uint32_t node)
 	clock_forget(ground->clock, node);
 }
 
-static void daemon_begins(struct ground *ground, uint32_t node)
+static void daemon_begins(struct backend *ground, uint32_t node)
 {
 	char why[WHY_BYTES] = "", prefix[64];
 	bool is_open;
@@ -232,15 +233,15 @@ static void daemon_begins(struct ground *ground, uint32_t node)
 		lose_ground(ground, LOST_ERROR, why);
 }
 
-static void daemon_ends(struct ground *ground, uint32_t node)
+static void daemon_ends(struct backend *ground, uint32_t node)
 {
 	if (ground->ipc && has_programs(ground, node) && !ground->daemons && node < ground->node_count)
 		ipc_close(ground->ipc, node);
 }
 
-static void ground_hears(struct ground *ground, enum node_news news, uint32_t node)
+static void ground_hears(struct backend *ground, enum node_news news, uint32_t node)
 {
-	clock_stir(ground->clock, node);
+	engine_wake_node(ground->clock, node);
 	if (news == NODE_BOOTS || news == NODE_LOSES_POWER)
 		ground->has_power[node] = news == NODE_BOOTS;
 	if (news == NODE_BOOTS)
@@ -261,17 +262,17 @@ static void ground_hears(struct ground *ground, enum node_news news, uint32_t no
 
 /* ---- programs ---- */
 
-static void start_on_ground(struct ground *ground, uint32_t program, uint32_t node)
+static void start_on_ground(struct backend *ground, uint32_t program, uint32_t node)
 {
 	const struct scenario_program *scenario = &ground->scenario->programs[program];
 	struct process_plan plan = {
 		.arguments = scenario->arguments,
 		.variables = scenario->variables,
-		.base = ground->plan.folder,
-		.folder = scenario->folder,
+		.base_directory = ground->plan.directory,
+		.directory = scenario->folder,
 		.user = scenario->user,
-		.as_is = program == ground->plan.as_is,
-		.same_addresses = ground->plan.time == GROUND_STILL,
+		.inherits_stdio = program == ground->plan.foreground_program,
+		.disables_aslr = ground->plan.time == TIME_MODE_STILL,
 	};
 	struct program_speaker speaker = {ground, program};
 	char why[WHY_BYTES] = "";
@@ -281,9 +282,9 @@ static void start_on_ground(struct ground *ground, uint32_t program, uint32_t no
 		process_start(&ground->processes[program], &ground->machines[node], &plan, &status, why, sizeof why);
 
 	ground->node_of[program] = node;
-	for (uint32_t i = 0; i < 2 && runs && program != ground->plan.as_is; i++)
-		clock_reads(ground->clock, ground->processes[program].outputs[i].fd);
-	clock_expect(ground->clock, runs ? ground->processes[program].pid : 0);
+	for (uint32_t i = 0; i < 2 && runs && program != ground->plan.foreground_program; i++)
+		engine_add_output_pipe(ground->clock, ground->processes[program].outputs[i].fd);
+	engine_add_process(ground->clock, runs ? ground->processes[program].pid : 0);
 	tell_world(ground, (struct incoming){.kind = IN_STARTED, .node = node, .program = program});
 	if (runs)
 		return;
@@ -291,23 +292,23 @@ static void start_on_ground(struct ground *ground, uint32_t program, uint32_t no
 	tell_end(ground, program, status);
 }
 
-static void start_pacemaker(struct ground *ground, uint32_t node)
+static void start_pacemaker(struct backend *ground, uint32_t node)
 {
 	char why[WHY_BYTES] = "";
 
 	if (!pacemaker_start(ground->pacemaker, node, &ground->machines[node], why, sizeof why))
 		lose_ground(ground, LOST_ERROR, why);
-	clock_expect(ground->clock, pacemaker_process(ground->pacemaker, node));
+	engine_add_process(ground->clock, pacemaker_process(ground->pacemaker, node));
 }
 
-static void signal_program(struct ground *ground, uint32_t program, int number)
+static void signal_program(struct backend *ground, uint32_t program, int number)
 {
 	if (ground->processes[program].pid)
-		clock_signal(ground->clock, ground->processes[program].pid, number);
+		engine_signal(ground->clock, ground->processes[program].pid, number);
 }
 
 /* Where Pacemaker runs, the end of its node is its end, too: nothing is to be moved away any more. */
-static void end_programs(struct ground *ground, int number)
+static void end_programs(struct backend *ground, int number)
 {
 	if (!ground->pacemaker && !ground->daemons) {
 		clock_signal_all(ground->clock, number);
@@ -319,7 +320,7 @@ static void end_programs(struct ground *ground, int number)
 
 /* ---- what corosync says waits for the node's turn ---- */
 
-static void hold_outgoing(struct ground *ground, const struct outgoing *outgoing)
+static void hold_outgoing(struct backend *ground, const struct outgoing *outgoing)
 {
 	struct held_outgoing *held = allocate(1, sizeof *held + outgoing->size), **last = &ground->held;
 
@@ -333,7 +334,7 @@ static void hold_outgoing(struct ground *ground, const struct outgoing *outgoing
 }
 
 /* The node that has its turn keeps it while there is something for it. */
-static bool give_turn(struct ground *ground)
+static bool give_turn(struct backend *ground)
 {
 	struct held_outgoing *held = ground->held;
 	uint32_t node;
@@ -344,7 +345,7 @@ static bool give_turn(struct ground *ground)
 		held = held->next;
 	node = held ? ground->turn : ground->held->outgoing.node;
 	ground->turn = node;
-	proc_set_time(clock_now_ns(ground->clock));
+	proc_set_time(engine_now_ns(ground->clock));
 	for (struct held_outgoing **at = &ground->held; (held = *at);) {
 		if (held->outgoing.node != node) {
 			at = &held->next;
@@ -361,7 +362,7 @@ static bool give_turn(struct ground *ground)
 
 /* For searches that learn from real daemons: as a step begins, the last datagram of each kind that the node has sent in the one
  * before. */
-static void tell_sent(struct ground *ground, uint32_t node, uint32_t step)
+static void tell_sent(struct backend *ground, uint32_t node, uint32_t step)
 {
 	struct datagrams_sent sent = network_take_sent(ground->network, node);
 	char line[16 + DATAGRAM_KINDS_MAX * 22];
@@ -373,12 +374,12 @@ static void tell_sent(struct ground *ground, uint32_t node, uint32_t step)
 	if (sent.count)
 		tell_world(ground, (struct incoming){.kind = IN_TOLD,
 						     .node = node,
-						     .program = GROUND_NO_PROGRAM,
+						     .program = BACKEND_NO_PROGRAM,
 						     .data = line,
 						     .size = size});
 }
 
-static void see_step(struct ground *ground, const struct step *step)
+static void see_step(struct backend *ground, const struct step *step)
 {
 	daemons_see(ground->daemons, step);
 	for (uint32_t i = 0; i < ground->node_count && ground->scenario->daemons; i++)
@@ -389,7 +390,7 @@ static void see_step(struct ground *ground, const struct step *step)
 
 static void see_for_programs(void *ctx, const struct world_view *view, const struct observation *observation)
 {
-	struct ground *ground = ctx;
+	struct backend *ground = ctx;
 
 	ground->view = *view;
 	if (observation->kind == OBSERVE_STEP_BEGIN && observation->step < ground->scenario->step_count)
@@ -404,13 +405,13 @@ static void see_for_programs(void *ctx, const struct world_view *view, const str
 		pacemaker_see(ground->pacemaker, view, observation);
 }
 
-struct observer ground_observer(struct ground *ground)
+struct observer backend_observer(struct backend *ground)
 {
 	return (struct observer){.ctx = ground, .observe = see_for_programs, .sees = SEES_CLUSTER};
 }
 
 /* A client may be there before its daemon. */
-static void say_to_daemons(struct ground *ground, const struct outgoing *outgoing)
+static void say_to_daemons(struct backend *ground, const struct outgoing *outgoing)
 {
 	char why[WHY_BYTES] = "";
 
@@ -422,15 +423,15 @@ static void say_to_daemons(struct ground *ground, const struct outgoing *outgoin
 
 /* ---- struct outside ---- */
 
-void ground_put(void *ctx, const struct outgoing *outgoing)
+void backend_send(void *ctx, const struct outgoing *outgoing)
 {
-	struct ground *ground = ctx;
+	struct backend *ground = ctx;
 
 	ground->rests = false;
 	switch (outgoing->kind) {
 	case OUT_EVENT:
 		if (ground->pacemaker)
-			pacemaker_stir(ground->pacemaker, outgoing->node, clock_now_ns(ground->clock));
+			pacemaker_stir(ground->pacemaker, outgoing->node, engine_now_ns(ground->clock));
 		/* fall through */
 	case OUT_ACCEPT:
 	case OUT_ANSWER:
@@ -442,7 +443,7 @@ void ground_put(void *ctx, const struct outgoing *outgoing)
 		ground_hears(ground, (enum node_news)outgoing->number, outgoing->node);
 		break;
 	case OUT_START:
-		if (outgoing->program == GROUND_NO_PROGRAM)
+		if (outgoing->program == BACKEND_NO_PROGRAM)
 			start_pacemaker(ground, outgoing->node);
 		else
 			start_on_ground(ground, outgoing->program, outgoing->node);
@@ -461,12 +462,12 @@ void ground_put(void *ctx, const struct outgoing *outgoing)
 		break;
 	case OUT_END:
 		end_programs(ground, SIGTERM);
-		ground->kill_ns = clock_now_ns(ground->clock) + GRACE_NS;
+		ground->kill_ns = engine_now_ns(ground->clock) + GRACE_NS;
 		break;
 	}
 }
 
-static bool collect_programs(struct ground *ground)
+static bool collect_programs(struct backend *ground)
 {
 	bool is_any = false;
 	int status;
@@ -475,23 +476,23 @@ static bool collect_programs(struct ground *ground)
 		struct program_speaker speaker = {ground, i};
 
 		if (process_read(&ground->processes[i], tell_line, &speaker)) {
-			clock_stir(ground->clock, node_of_program(ground, i)); /* its pipe has room again */
+			engine_wake_node(ground->clock, node_of_program(ground, i)); /* its pipe has room again */
 			is_any = true;
 		}
-		if (!process_ended(&ground->processes[i], false, &status))
+		if (!process_reap(&ground->processes[i], false, &status))
 			continue;
 		process_read(&ground->processes[i], tell_line, &speaker);
-		process_forget(&ground->processes[i], tell_line, &speaker);
+		process_close_output(&ground->processes[i], tell_line, &speaker);
 		tell_end(ground, i, status);
 		is_any = true;
 	}
 	return is_any;
 }
 
-static bool collect_resets(struct ground *ground)
+static bool collect_resets(struct backend *ground)
 {
 	struct incoming reset;
-	const char *cause = self_reset_next(clock_power(ground->clock), clock_now_ns(ground->clock), &reset);
+	const char *cause = self_reset_next(clock_power(ground->clock), engine_now_ns(ground->clock), &reset);
 
 	if (!cause)
 		return false;
@@ -507,14 +508,14 @@ static bool collect_resets(struct ground *ground)
 }
 
 /* What programs did in their turn; true: there was something, and it may have let them go on. */
-static bool collect_ended(struct ground *ground)
+static bool collect_ended(struct backend *ground)
 {
 	struct incoming incoming;
-	bool has_news = process_any_news() || ground->has_death, is_any = has_news && collect_programs(ground);
+	bool has_news = process_any_activity() || ground->has_death, is_any = has_news && collect_programs(ground);
 
-	if (ground->pacemaker && pacemaker_collect(ground->pacemaker, has_news, clock_now_ns(ground->clock))) {
+	if (ground->pacemaker && pacemaker_collect(ground->pacemaker, has_news, engine_now_ns(ground->clock))) {
 		for (uint32_t i = 0; i < ground->scenario->node_count; i++)
-			clock_stir(ground->clock, i); /* agents have their answers */
+			engine_wake_node(ground->clock, i); /* agents have their answers */
 		is_any = true;
 	}
 	if (ground->daemons && has_news && daemons_collect(ground->daemons))
@@ -528,7 +529,7 @@ static bool collect_ended(struct ground *ground)
 }
 
 /* The earliest moment at which something comes without the world. */
-static uint64_t next_ns(const struct ground *ground)
+static uint64_t next_ns(const struct backend *ground)
 {
 	uint64_t due_ns = clock_next_ns(ground->clock);
 
@@ -544,13 +545,13 @@ static uint64_t next_ns(const struct ground *ground)
 }
 
 /* False: there is nothing whose moment has come. */
-static bool obey_world(struct ground *ground)
+static bool obey_world(struct backend *ground)
 {
 	ground->rests = false;
-	proc_set_time(clock_now_ns(ground->clock));
+	proc_set_time(engine_now_ns(ground->clock));
 	if (ground->network && network_deliver(ground->network))
 		return true;
-	if (!ground->kill_ns || ground->kill_ns > clock_now_ns(ground->clock))
+	if (!ground->kill_ns || ground->kill_ns > engine_now_ns(ground->clock))
 		return clock_wake(ground->clock);
 	ground->kill_ns = 0;
 	end_programs(ground, SIGKILL);
@@ -558,7 +559,7 @@ static bool obey_world(struct ground *ground)
 }
 
 /* Somebody waits, and nothing will ever come: neither from the world nor by a clock. */
-static bool is_lost(struct ground *ground, uint64_t until_ns)
+static bool is_lost(struct backend *ground, uint64_t until_ns)
 {
 	char why[WHY_BYTES];
 
@@ -570,7 +571,7 @@ static bool is_lost(struct ground *ground, uint64_t until_ns)
 }
 
 /* The next moment comes, when that is at until_ns or before; false: the world's is the next. */
-static bool go_on(struct ground *ground, uint64_t until_ns)
+static bool go_on(struct backend *ground, uint64_t until_ns)
 {
 	uint64_t due_ns = next_ns(ground);
 
@@ -587,7 +588,7 @@ static bool go_on(struct ground *ground, uint64_t until_ns)
 }
 
 /* The program that it belongs to says so; a child's is not known. */
-static void tell_spinner(struct ground *ground)
+static void tell_spinner(struct backend *ground)
 {
 	static const char words[] =
 		"votesim: this program computes on and on without any system call, so the story goes on "
@@ -603,9 +604,9 @@ static void tell_spinner(struct ground *ground)
 }
 
 /* Somebody has computed for so long that it seems to wait for the clock: from now on that moves meanwhile. */
-static bool creep(struct ground *ground, uint64_t until_ns)
+static bool creep(struct backend *ground, uint64_t until_ns)
 {
-	uint64_t now_ns = clock_now_ns(ground->clock);
+	uint64_t now_ns = engine_now_ns(ground->clock);
 
 	ground->is_spun = true;
 	tell_spinner(ground);
@@ -621,7 +622,7 @@ static bool creep(struct ground *ground, uint64_t until_ns)
 }
 
 /* False: nothing comes until until_ns. */
-static bool go_on_still(struct ground *ground, uint64_t until_ns)
+static bool go_on_still(struct backend *ground, uint64_t until_ns)
 {
 	if (!ground->rests) {
 		if (!clock_rest(ground->clock, ground->is_spun ? CREEP_NS : PATIENCE_NS))
@@ -634,19 +635,19 @@ static bool go_on_still(struct ground *ground, uint64_t until_ns)
 }
 
 /* Faster than the real clock the story's goes only while all wait: else programs would seem slower than they are. */
-static bool may_jump(const struct ground *ground)
+static bool may_jump(const struct backend *ground)
 {
-	return ground->plan.time == GROUND_RUNNING || ground->plan.speed > STORY_SPEED_ONE;
+	return ground->plan.time == TIME_MODE_RUNNING || ground->plan.speed > STORY_SPEED_ONE;
 }
 
 /* True: the moment may come, as whoever looks on at a pace has waited for it. */
-static bool is_time_for(const struct ground *ground, uint64_t moment_ns)
+static bool is_time_for(const struct backend *ground, uint64_t moment_ns)
 {
-	return ground->plan.time == GROUND_RUNNING || moment_ns == UINT64_MAX ||
+	return ground->plan.time == TIME_MODE_RUNNING || moment_ns == UINT64_MAX ||
 	       clock_pace(ground->clock, moment_ns, ground->plan.speed);
 }
 
-static bool go_on_moving(struct ground *ground, uint64_t until_ns)
+static bool go_on_moving(struct backend *ground, uint64_t until_ns)
 {
 	uint64_t due_ns;
 
@@ -654,7 +655,7 @@ static bool go_on_moving(struct ground *ground, uint64_t until_ns)
 		;
 	if (collect_ended(ground) || obey_world(ground))
 		return true;
-	if (clock_now_ns(ground->clock) >= until_ns)
+	if (engine_now_ns(ground->clock) >= until_ns)
 		return false;
 	due_ns = next_ns(ground);
 	if (due_ns > until_ns)
@@ -665,9 +666,9 @@ static bool go_on_moving(struct ground *ground, uint64_t until_ns)
 	return true;
 }
 
-bool ground_next(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
+bool backend_next(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
 {
-	struct ground *ground = ctx;
+	struct backend *ground = ctx;
 
 	(void)question;
 	ground->until_ns = until_ns;
@@ -680,8 +681,8 @@ bool ground_next(void *ctx, uint64_t question, uint64_t until_ns, struct incomin
 			lose_ground(ground, LOST_INTERRUPTED, "votesim was interrupted");
 			continue;
 		}
-		if (ground->plan.time == GROUND_STILL ? go_on_still(ground, until_ns)
-						      : go_on_moving(ground, until_ns))
+		if (ground->plan.time == TIME_MODE_STILL ? go_on_still(ground, until_ns)
+							 : go_on_moving(ground, until_ns))
 			continue;
 		if (until_ns != UINT64_MAX)
 			ground->from_ns = until_ns;
@@ -694,7 +695,7 @@ bool ground_next(void *ctx, uint64_t question, uint64_t until_ns, struct incomin
 
 static struct network_way way_between(void *ctx, uint32_t from, uint32_t to)
 {
-	const struct ground *ground = ctx;
+	const struct backend *ground = ctx;
 
 	if (ground->server && (from == server_index(ground->server) || to == server_index(ground->server)))
 		return server_way(ground->server, from, to);
@@ -704,14 +705,14 @@ static struct network_way way_between(void *ctx, uint32_t from, uint32_t to)
 
 static bool has_power(void *ctx, uint32_t node)
 {
-	const struct ground *ground = ctx;
+	const struct backend *ground = ctx;
 
 	return ground->machines[node].is_on || ground->has_power[node];
 }
 
 static uint32_t draw_for_network(void *ctx, uint32_t n, bool is_loss)
 {
-	struct ground *ground = ctx;
+	struct backend *ground = ctx;
 
 	return (uint32_t)rng_below(&ground->streams[is_loss ? CHOOSE_LOSS : CHOOSE_JITTER], n);
 }
@@ -733,7 +734,7 @@ static uint32_t storm_of(const struct scenario *scenario)
 
 static void die_with_node(void *ctx, uint32_t node)
 {
-	struct ground *ground = ctx;
+	struct backend *ground = ctx;
 
 	if (ground->daemons)
 		daemons_kill(ground->daemons, node);
@@ -742,7 +743,7 @@ static void die_with_node(void *ctx, uint32_t node)
 
 static enum packet_fate fate(void *ctx)
 {
-	struct ground *ground = ctx;
+	struct backend *ground = ctx;
 	const struct choice *choice = &ground->plan.choice;
 
 	return ground->daemons && choice->choose ? (enum packet_fate)choice->choose(choice->ctx, ground->streams,
@@ -752,19 +753,19 @@ static enum packet_fate fate(void *ctx)
 
 static void tell_storm(void *ctx, uint32_t node, uint32_t packets)
 {
-	struct ground *ground = ctx;
+	struct backend *ground = ctx;
 	char line[64];
 
 	if (ground->daemons)
 		tell_world(ground, (struct incoming){.kind = IN_TOLD,
 						     .node = node,
-						     .program = GROUND_NO_PROGRAM,
+						     .program = BACKEND_NO_PROGRAM,
 						     .data = line,
 						     .size = (size_t)snprintf(line, sizeof line, "storm %u %u",
 									      packets, storm_of(ground->scenario))});
 }
 
-static void open_network(struct ground *ground)
+static void open_network(struct backend *ground)
 {
 	if (clock_turns(ground->clock))
 		ground->network = network_open(&(struct network_plan){.scenario = ground->scenario,
@@ -784,18 +785,18 @@ static void open_network(struct ground *ground)
 
 static uint32_t choose_thread(void *ctx, uint32_t n)
 {
-	struct ground *ground = ctx;
+	struct backend *ground = ctx;
 	const struct choice *choice = &ground->plan.choice;
 
 	return choice->choose ? choice->choose(choice->ctx, ground->streams, n, CHOOSE_PROGRAM) : 0;
 }
 
-static uint32_t speed_of(const struct ground_plan *plan)
+static uint32_t speed_of(const struct backend_plan *plan)
 {
 	switch (plan->time) {
-	case GROUND_STILL:
+	case TIME_MODE_STILL:
 		return 0;
-	case GROUND_PACED:
+	case TIME_MODE_PACED:
 		return plan->speed < STORY_SPEED_ONE ? plan->speed : STORY_SPEED_ONE;
 	default:
 		return STORY_SPEED_ONE;
@@ -807,7 +808,7 @@ static void hear_others(void *ctx, const struct incoming *incoming)
 	tell_world(ctx, *incoming);
 }
 
-static bool open_pacemaker(struct ground *ground, const struct scenario *scenario, char *why, size_t why_size)
+static bool open_pacemaker(struct backend *ground, const struct scenario *scenario, char *why, size_t why_size)
 {
 	if (!ground->scenario->pacemaker)
 		return true;
@@ -817,8 +818,8 @@ static bool open_pacemaker(struct ground *ground, const struct scenario *scenari
 	}
 	ground->pacemaker =
 		pacemaker_open(&(struct pacemaker_plan){.scenario = scenario,
-							.folder = ground->plan.folder,
-							.same_addresses = ground->plan.time == GROUND_STILL,
+							.folder = ground->plan.directory,
+							.same_addresses = ground->plan.time == TIME_MODE_STILL,
 							.tell = hear_others,
 							.ctx = ground},
 			       why, why_size);
@@ -827,7 +828,7 @@ static bool open_pacemaker(struct ground *ground, const struct scenario *scenari
 	return ground->pacemaker != NULL;
 }
 
-static bool open_daemons(struct ground *ground, const struct scenario *scenario, char *why, size_t why_size)
+static bool open_daemons(struct backend *ground, const struct scenario *scenario, char *why, size_t why_size)
 {
 	if (!ground->scenario->daemons)
 		return true;
@@ -842,7 +843,7 @@ static bool open_daemons(struct ground *ground, const struct scenario *scenario,
 	ground->daemons = daemons_open(&(struct daemons_plan){.scenario = scenario,
 							      .machines = ground->machines,
 							      .clock = ground->clock,
-							      .folder = ground->plan.folder,
+							      .folder = ground->plan.directory,
 							      .same_addresses = true,
 							      .tell = hear_others,
 							      .ctx = ground},
@@ -850,13 +851,13 @@ static bool open_daemons(struct ground *ground, const struct scenario *scenario,
 	return ground->daemons != NULL;
 }
 
-struct ground *ground_open(const struct scenario *of_nodes, const struct ground_plan *plan, char *why,
-			   size_t why_size)
+struct backend *backend_open(const struct scenario *of_nodes, const struct backend_plan *plan, char *why,
+			     size_t why_size)
 {
 	const struct scenario *machines = scenario_with_server(of_nodes), *scenario = machines;
 	struct server_for_programs *server = server_open(machines);
-	struct ground *ground;
-	struct clock *clock;
+	struct backend *ground;
+	struct engine *clock;
 	const char *no_turns;
 
 	if (server)
@@ -865,15 +866,15 @@ struct ground *ground_open(const struct scenario *of_nodes, const struct ground_
 		server_close(server);
 		return NULL;
 	}
-	process_take_files();
-	if (!nodes_enter(
-		    &(struct node_files_plan){.scenario = scenario,
-					      .folder = plan->folder,
-					      .keep = plan->keep,
-					      .programs_allowed = plan->programs_allowed,
-					      .intercepts_calls = plan->time == GROUND_STILL && turns_way(&no_turns),
-					      .no_nodes = plan->no_nodes},
-		    why, why_size))
+	process_prepare_parent();
+	if (!nodes_enter(&(struct node_files_plan){.scenario = scenario,
+						   .folder = plan->directory,
+						   .keep = plan->keep_directory,
+						   .programs_allowed = plan->programs_allowed,
+						   .intercepts_calls =
+							   plan->time == TIME_MODE_STILL && turns_way(&no_turns),
+						   .no_nodes = plan->namespace_error},
+			 why, why_size))
 		return NULL;
 	ground = allocate(1, sizeof *ground);
 	ground->scenario = scenario;
@@ -906,11 +907,11 @@ struct ground *ground_open(const struct scenario *of_nodes, const struct ground_
 		ground->processes[i] = NO_PROCESS;
 	if (open_daemons(ground, machines, why, why_size) && open_pacemaker(ground, machines, why, why_size))
 		return ground;
-	ground_close(ground);
+	backend_close(ground);
 	return NULL;
 }
 
-static void drop_news(struct ground *ground)
+static void drop_news(struct backend *ground)
 {
 	struct incoming incoming;
 
@@ -924,18 +925,18 @@ static void drop_news(struct ground *ground)
 	}
 }
 
-const char *ground_remark(const struct ground *ground)
+const char *backend_warning(const struct backend *ground)
 {
 	const char *why = NULL;
 
 	if (!ground->ipc)
 		return ground->no_ipc;
-	if (!nodes_remark() && ground->plan.time == GROUND_STILL)
+	if (!nodes_remark() && ground->plan.time == TIME_MODE_STILL)
 		(void)turns_way(&why);
 	return nodes_remark() ? nodes_remark() : why;
 }
 
-bool ground_keep(struct ground *ground, char *why, size_t why_size)
+bool backend_keep_files(struct backend *ground, char *why, size_t why_size)
 {
 	for (uint32_t i = 0; i < ground->scenario->node_count; i++) {
 		power_off(ground, i);
@@ -944,7 +945,7 @@ bool ground_keep(struct ground *ground, char *why, size_t why_size)
 	return node_files_keep(why, why_size);
 }
 
-void ground_close(struct ground *ground)
+void backend_close(struct backend *ground)
 {
 	if (!ground)
 		return;

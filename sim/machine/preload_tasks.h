@@ -1,6 +1,6 @@
 /* The threads of all programs, as /proc and their places in the story show them. */
-#ifndef SIM_MACHINE_CLOCK_TASKS_H
-#define SIM_MACHINE_CLOCK_TASKS_H
+#ifndef SIM_MACHINE_PRELOAD_TASKS_H
+#define SIM_MACHINE_PRELOAD_TASKS_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Who is there, and do all wait? What /proc shows of each thread, without being fooled by what wakes meanwhile. */
-#include "sim/machine/clock_tasks.h"
+#include "sim/machine/preload_tasks.h"
 
 #include <dirent.h>
 #include <fcntl.h>
