@@ -1,9 +1,9 @@
-"""Writes what sim/command/man/votesim.1 has of the table of options: the synopsis, the head of each option, and its range.
+"""Generates the parts of votesim.1 that come from the option table: the synopsis, and each option's heading and range.
 
 usage: python3 -m harness.generate.manual [--check]
 
-What stands below an option's head is written by hand. A new option gets the words of --help there. --check writes
-nothing; exit status 1 when the page is not what would be written.
+The description under a heading is written by hand; a new option starts with its --help text. --check writes nothing, and exits with
+status 1 if the page is out of date.
 """
 
 import argparse
@@ -16,14 +16,14 @@ from dataclasses import dataclass
 from harness.support import ROOT, make
 
 PAGE = f"{ROOT}/sim/command/man/votesim.1"
-NO_LIMIT = 2**32 - 1  # and above: nobody needs to be told
+NO_LIMIT = 2**32 - 1  # limits from here up are not printed
 AS_FOR_RUN = "As for\n.Cm run .\n"
 
 
 @dataclass(frozen=True)
 class Command:
     name: str
-    takes: str
+    operands: str
     bit: int
 
 
@@ -32,17 +32,17 @@ class Option:
     name: str
     letter: str | None
     value: str | None
-    may_lack: bool
+    optional: bool
     limits: tuple[int, int] | None
     commands: int
-    says: str
+    help_text: str
 
     def argument(self) -> str:
-        """The value as mdoc sets it: KIND=PERCENT|FILE is `Ar KIND Ns = Ns Ar PERCENT | FILE`."""
+        """The value in mdoc markup: KIND=PERCENT|FILE is `Ar KIND Ns = Ns Ar PERCENT | FILE`."""
         return f"Ar {self.value.replace('=', ' Ns = Ns Ar ').replace('|', ' | ')}" if self.value else ""
 
     def by_name(self) -> str:
-        if self.may_lack:
+        if self.optional:
             return f"Fl -{self.name} Ns Op = Ns {self.argument()}"
         return f"Fl -{self.name} {self.argument()}".rstrip()
 
@@ -53,15 +53,15 @@ class Option:
         return f"{self.by_letter()} , {self.by_name()}" if self.letter else self.by_name()
 
     def text(self) -> str:
-        """The words of --help, a sentence a line, and the range."""
-        words = self.says[0].upper() + self.says[1:].rstrip(".") + "."
+        """The help text, one sentence per line, and the range."""
+        words = self.help_text[0].upper() + self.help_text[1:].rstrip(".") + "."
         limits = f"{self.value} is {self.limits[0]} to {self.limits[1]}.\n" if self.limits else ""
         return re.sub(r"([a-z)])\. (?=[A-Z])", r"\1.\n", words) + "\n" + limits
 
 
 @dataclass
 class Item:
-    """An entry of a list: `.It`, and what stands below it."""
+    """A list entry: the `.It` line and its body."""
 
     head: str
     body: str
@@ -75,24 +75,24 @@ class Item:
 
 def table() -> tuple[list[Command], list[Option]]:
     make("build/sim/command/tool_options")
-    told = subprocess.run([f"{ROOT}/build/sim/command/tool_options"], capture_output=True, text=True, check=True).stdout
-    rows = [json.loads(line) for line in told.splitlines()]
+    output = subprocess.run([f"{ROOT}/build/sim/command/tool_options"], capture_output=True, text=True, check=True).stdout
+    rows = [json.loads(line) for line in output.splitlines()]
     commands = [row for row in rows if "command" in row]
     options: list[Option] = []
-    says = ""
+    help_text = ""
     for row in reversed([row for row in rows if "option" in row]):
-        says = row["says"] or says  # an option without words shares those of the next
+        help_text = row["help"] or help_text  # an option without help text shares the next one's
         limits = (row["low"], row["high"]) if row["number"] and row["high"] < NO_LIMIT else None
-        options.insert(0, Option(row["option"], row["letter"], row["value"], row["may_lack"], limits, row["commands"], says))
-    return [Command(row["command"], row["takes"], 1 << i) for i, row in enumerate(commands)], options
+        options.insert(0, Option(row["option"], row["letter"], row["value"], row["optional"], limits, row["commands"], help_text))
+    return [Command(row["command"], row["operands"], 1 << i) for i, row in enumerate(commands)], options
 
 
 # ---- the synopsis ----
 
-def operands(takes: str) -> list[str]:
-    """`SCENARIO --node N -- PROGRAM [ARG...]`, a macro a line."""
+def operands(usage: str) -> list[str]:
+    """Converts `SCENARIO --node N -- PROGRAM [ARG...]` to one macro per line."""
     lines: list[str] = []
-    for word in takes.split():
+    for word in usage.split():
         plain = word.strip("[]").replace("...", " ...")
         if word.startswith("-"):
             lines.append(f".Fl {word[1:]}")
@@ -106,18 +106,18 @@ def operands(takes: str) -> list[str]:
 def synopsis(commands: list[Command], options: list[Option]) -> str:
     lines = []
     for command in commands:
-        needed = re.findall(r"--([a-z-]+)", command.takes)
+        needed = re.findall(r"--([a-z-]+)", command.operands)
         lines += [".Nm", f".Cm {command.name}"]
         lines += [f".Op {option.by_letter() if option.letter else option.by_name()}" for option in options
                   if option.commands & command.bit and option.name not in needed]
-        lines += operands(command.takes)
+        lines += operands(command.operands)
     return "\n".join([*lines, ".Nm", ".Fl -help | -version", ""])
 
 
 # ---- the lists ----
 
 def split(lines: list[str]) -> list[str | Item]:
-    """Items of options, and all that is between them."""
+    """Splits a section into option entries and the lines between them."""
     parts: list[str | Item] = []
     depth, item = 0, None
     for line in lines:
@@ -135,7 +135,7 @@ def split(lines: list[str]) -> list[str | Item]:
 
 
 def item_text(item: Item, options: list[Option]) -> str:
-    """With the head and the range as they are now."""
+    """The entry, with its heading and range updated."""
     body = item.body
     if len(options) == 1 and options[0].limits:
         body = re.sub(r"\b\d+ to \d+\b", "{} to {}".format(*options[0].limits), body, count=1)
@@ -143,29 +143,29 @@ def item_text(item: Item, options: list[Option]) -> str:
 
 
 def section(lines: list[str], command: Command, run: Command, options: list[Option]) -> str:
-    """What is said of one command, with the options that the table gives it."""
-    theirs = {option.name: option for option in options if option.commands & command.bit}
-    if not theirs:
+    """One command's section, updated to list exactly the command's options."""
+    own = {option.name: option for option in options if option.commands & command.bit}
+    if not own:
         return "".join(lines)
     parts = split(lines)
     items = [part for part in parts if isinstance(part, Item)]
-    told = {name for item in items if not item.is_as_for_run() for name in item.names()}
-    told |= set(re.findall(r"--([a-z-]+)", command.takes))
+    described = {name for item in items if not item.is_as_for_run() for name in item.names()}
+    described |= set(re.findall(r"--([a-z-]+)", command.operands))
     last = items[-1]
-    shared = [option.name for option in theirs.values() if command != run and option.commands & run.bit and option.name not in told]
+    shared = [option.name for option in own.values() if command != run and option.commands & run.bit and option.name not in described]
     if shared and not last.is_as_for_run():
         parts.insert(parts.index(last) + 1, Item("", AS_FOR_RUN))
     place = parts.index(items[0])
-    for option in theirs.values():
-        if option.name not in told and option.name not in shared:
+    for option in own.values():
+        if option.name not in described and option.name not in shared:
             parts.insert(place, Item(option.head(), option.text()))
         place = next((i + 1 for i, part in enumerate(parts) if isinstance(part, Item) and option.name in part.names()), place)
     text = ""
     for part in parts:
         if isinstance(part, str):
             text += part
-        elif names := shared if part.is_as_for_run() else [name for name in part.names() if name in theirs]:
-            text += item_text(part, [theirs[name] for name in names])
+        elif names := shared if part.is_as_for_run() else [name for name in part.names() if name in own]:
+            text += item_text(part, [own[name] for name in names])
     return text
 
 
@@ -174,11 +174,11 @@ def command_of(heading: str, commands: list[Command]) -> Command | None:
     words = heading.split()
     if words[:2] != [".Ss", "votesim"]:
         return None
-    return next(command for command in commands if command.name == words[2] and all(word in command.takes for word in words[3:]))
+    return next(command for command in commands if command.name == words[2] and all(word in command.operands for word in words[3:]))
 
 
 def written(page: str) -> str:
-    """What the page should be."""
+    """The page with its generated parts updated."""
     commands, options = table()
     page = re.sub(r"(?<=^\.Sh SYNOPSIS\n).*?(?=^\.Sh )", lambda _: synopsis(commands, options), page, flags=re.M | re.S)
     parts = re.split(r"^(?=\.S[sh] )", page, flags=re.M)

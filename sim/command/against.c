@@ -13,17 +13,17 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/verdicts.h"
 
-struct comparing {
+struct build_comparison {
 	const struct against *against;
-	struct run_result one; /* of the run whose other half comes next */
-	bool has_one;
-	uint32_t same, told_otherwise, differ, errors;
+	struct run_result pending; /* the first build's result, until the second build's arrives */
+	bool has_pending;
+	uint32_t same, reordered, differ, errors;
 	char *first_error; /* owned */
 	bool has_unexecuted;
 	const atomic_int *stop;
 };
 
-static bool is_same(const struct verdict *one, const struct verdict *other)
+static bool same_verdict(const struct verdict *one, const struct verdict *other)
 {
 	return one->kind == other->kind && one->rule == other->rule && one->at.line == other->at.line &&
 	       one->at.column == other->at.column && one->node == other->node;
@@ -32,17 +32,17 @@ static bool is_same(const struct verdict *one, const struct verdict *other)
 static bool has_same_verdict(const struct run_result *result, const struct verdict *verdict)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (is_same(&result->verdicts[i], verdict))
+		if (same_verdict(&result->verdicts[i], verdict))
 			return true;
 	return false;
 }
 
-static bool fails_alone(const struct verdict *verdict, const struct run_result *other)
+static bool fails_only_here(const struct verdict *verdict, const struct run_result *other)
 {
 	return verdict_fails(verdict) && !has_same_verdict(other, verdict);
 }
 
-static bool is_stuck_alone(const struct run_result *result, const struct run_result *other)
+static bool is_stuck_only_here(const struct run_result *result, const struct run_result *other)
 {
 	return result->stuck && !other->stuck;
 }
@@ -50,15 +50,15 @@ static bool is_stuck_alone(const struct run_result *result, const struct run_res
 static bool has_own_failure(const struct run_result *result, const struct run_result *other)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (fails_alone(&result->verdicts[i], other))
+		if (fails_only_here(&result->verdicts[i], other))
 			return true;
-	return is_stuck_alone(result, other);
+	return is_stuck_only_here(result, other);
 }
 
-/* Lists of callbacks have a line for each. */
-static void put_below(const char *what, const char *text)
+/* Indents continuation lines: a list of callbacks has one per line. */
+static void print_labelled(const char *label, const char *text)
 {
-	printf("      %s", what);
+	printf("      %s", label);
 	for (; *text; text++) {
 		putchar(*text);
 		if (*text == '\n')
@@ -67,40 +67,40 @@ static void put_below(const char *what, const char *text)
 	putchar('\n');
 }
 
-/* A remark says why: a build does not start, or has not noticed a failure. */
-static void tell_own_verdict(const struct run_result *result, const struct verdict *verdict)
+/* Remarks are printed too, since they explain a failure: a build did not start, or did not detect a fault. */
+static void print_verdict(const struct run_result *result, const struct verdict *verdict)
 {
 	struct verdict_words words = verdict_words(result->scenario, verdict);
 
 	printf("    line %u\n", verdict->at.line);
 	if (verdict_fails(verdict)) {
-		put_below("expected  ", words.expected);
-		put_below("got       ", words.came);
+		print_labelled("expected  ", words.expected);
+		print_labelled("got       ", words.came);
 	} else {
-		put_below("note      ", words.came);
+		print_labelled("note      ", words.came);
 	}
 	verdict_words_free(&words);
 }
 
-static void tell_own_failures(const char *program, const struct run_result *result, const struct run_result *other)
+static void print_own_failures(const char *program, const struct run_result *result, const struct run_result *other)
 {
-	bool is_titled = false;
+	bool has_heading = false;
 
 	for (uint32_t i = 0; i < result->verdict_count; i++) {
 		const struct verdict *verdict = &result->verdicts[i];
 		bool is_own_remark = verdict->kind == VERDICT_REMARK && !has_same_verdict(other, verdict);
 
-		if (!fails_alone(verdict, other) && !is_own_remark)
+		if (!fails_only_here(verdict, other) && !is_own_remark)
 			continue;
-		if (!is_titled) {
+		if (!has_heading) {
 			fputs("  only with ", stdout);
 			put_printable(stdout, program);
 			putchar('\n');
-			is_titled = true;
+			has_heading = true;
 		}
-		tell_own_verdict(result, verdict);
+		print_verdict(result, verdict);
 	}
-	if (is_stuck_alone(result, other))
+	if (is_stuck_only_here(result, other))
 		printf("  only with %s: %s\n", program, result->stuck);
 }
 
@@ -119,7 +119,8 @@ static char *comparison_error(const struct run_result *result, const struct run_
 	return NULL;
 }
 
-static bool report_error(struct comparing *comparing, const struct run_result *result, const struct run_result *other)
+static bool report_error(struct build_comparison *comparison, const struct run_result *result,
+			 const struct run_result *other)
 {
 	char *reason = comparison_error(result, other), *error;
 
@@ -135,11 +136,11 @@ static bool report_error(struct comparing *comparing, const struct run_result *r
 	fputs(")\n  ", stdout);
 	put_printable(stdout, error);
 	putchar('\n');
-	comparing->has_unexecuted |= result->not_executed;
-	if (comparing->errors++)
+	comparison->has_unexecuted |= result->not_executed;
+	if (comparison->errors++)
 		free(error);
 	else
-		comparing->first_error = error;
+		comparison->first_error = error;
 	return true;
 }
 
@@ -152,15 +153,15 @@ static bool fails_to_start(const struct run_result *result)
 	return fails;
 }
 
-static void compare_results(struct comparing *comparing, const struct run_result *other)
+static void compare_results(struct build_comparison *comparison, const struct run_result *other)
 {
-	const struct run_result *one = &comparing->one;
+	const struct run_result *one = &comparison->pending;
 	bool differ = has_own_failure(one, other) || has_own_failure(other, one) ||
 		      fails_to_start(one) != fails_to_start(other);
 
-	comparing->same += strcmp(one->hash, other->hash) == 0 && !differ;
-	comparing->told_otherwise += strcmp(one->hash, other->hash) != 0 && !differ;
-	comparing->differ += differ;
+	comparison->same += strcmp(one->hash, other->hash) == 0 && !differ;
+	comparison->reordered += strcmp(one->hash, other->hash) != 0 && !differ;
+	comparison->differ += differ;
 	if (!differ)
 		return;
 	fputs("DIFFERS ", stdout);
@@ -168,27 +169,27 @@ static void compare_results(struct comparing *comparing, const struct run_result
 	fputs(" (", stdout);
 	put_printable(stdout, one->scenario->path);
 	fputs(")\n", stdout);
-	tell_own_failures(comparing->against->one, one, other);
-	tell_own_failures(comparing->against->other, other, one);
+	print_own_failures(comparison->against->one, one, other);
+	print_own_failures(comparison->against->other, other, one);
 	fflush(stdout);
 }
 
-/* Each run comes twice, one after the other. */
-static void take_result(void *ctx, struct run_result *result)
+/* Results arrive in pairs: the first build's, then the second's. */
+static void on_result(void *ctx, struct run_result *result)
 {
-	struct comparing *comparing = ctx;
+	struct build_comparison *comparison = ctx;
 
-	if (!comparing->has_one) {
-		comparing->one = *result;
-		memset(result, 0, sizeof *result); /* it is kept */
-		comparing->has_one = true;
+	if (!comparison->has_pending) {
+		comparison->pending = *result;
+		memset(result, 0, sizeof *result); /* take ownership */
+		comparison->has_pending = true;
 		return;
 	}
-	if (!atomic_load(comparing->stop) && !report_error(comparing, &comparing->one, result) &&
-	    !report_error(comparing, result, &comparing->one))
-		compare_results(comparing, result);
-	run_result_free(&comparing->one);
-	comparing->has_one = false;
+	if (!atomic_load(comparison->stop) && !report_error(comparison, &comparison->pending, result) &&
+	    !report_error(comparison, result, &comparison->pending))
+		compare_results(comparison, result);
+	run_result_free(&comparison->pending);
+	comparison->has_pending = false;
 }
 
 /* The summary counts what was not compared. */
@@ -198,66 +199,66 @@ static void skip_run(void *ctx, const struct scenario *scenario)
 	(void)scenario;
 }
 
-/* Each run with both builds. */
-static void compare_runs(struct comparing *comparing, const struct scenario *const *scenarios, uint32_t count)
+/* Runs each scenario with both builds. */
+static void compare_runs(struct build_comparison *comparison, const struct scenario *const *scenarios, uint32_t count)
 {
-	const struct against *against = comparing->against;
+	const struct against *against = comparison->against;
 	struct scenario *both = allocate(2 * (size_t)count, sizeof *both);
 	const struct scenario **runs = allocate(2 * (size_t)count, sizeof *runs);
 	struct batch batch = {.scenarios = runs,
 			      .count = 2 * count,
 			      .jobs = against->jobs,
 			      .options = against->options,
-			      .done = take_result,
+			      .done = on_result,
 			      .skipped = skip_run,
-			      .ctx = comparing};
+			      .ctx = comparison};
 
 	for (uint32_t i = 0; i < 2 * count; i++) {
 		both[i] = *scenarios[i / 2];
 		both[i].daemons = i % 2 ? against->other : against->one;
 		runs[i] = &both[i];
 	}
-	batch.options.stop = comparing->stop;
+	batch.options.stop = comparison->stop;
 	run_watch(&batch.options, &startup_watcher, NULL);
 	batch_run(&batch);
-	if (comparing->has_one)
-		run_result_free(&comparing->one);
-	comparing->has_one = false;
+	if (comparison->has_pending)
+		run_result_free(&comparison->pending);
+	comparison->has_pending = false;
 	free(both);
 	free(runs);
 }
 
-static int report_comparison(const struct comparing *comparing, uint32_t count)
+static int report_comparison(const struct build_comparison *comparison, uint32_t count)
 {
-	uint32_t compared = comparing->same + comparing->told_otherwise + comparing->differ;
+	uint32_t compared = comparison->same + comparison->reordered + comparison->differ;
 
-	printf("%u run%s with both: %u the same, %u with callbacks at other moments or in another order, %u that "
-	       "differ\n",
-	       compared, compared == 1 ? "" : "s", comparing->same, comparing->told_otherwise, comparing->differ);
+	printf("%u run%s compared: %u identical, %u with different callback timing or order, %u with different "
+	       "results\n",
+	       compared, compared == 1 ? "" : "s", comparison->same, comparison->reordered, comparison->differ);
 	if (count && compared == count)
-		return comparing->differ ? EXIT_FAILED : EXIT_HELD;
+		return comparison->differ ? EXIT_FAILED : EXIT_HELD;
 	if (count)
 		printf("INCOMPLETE: %u of %u runs were not compared.\n", count - compared, count);
 	fputs("votesim: ", stderr);
-	put_printable(stderr, !count                         ? "there is no run to compare"
-			      : atomic_load(comparing->stop) ? "interrupted"
-							     : comparing->first_error);
+	put_printable(stderr, !count                          ? "there is no run to compare"
+			      : atomic_load(comparison->stop) ? "interrupted"
+							      : comparison->first_error);
 	fputc('\n', stderr);
 	return EXIT_USAGE;
 }
 
 int run_against(const struct against *against, const struct collection *collection)
 {
-	struct comparing comparing = {.against = against, .stop = interrupt_stops()};
+	struct build_comparison comparison = {.against = against, .stop = interrupt_stops()};
 	uint32_t count = collection->run_count;
 	int status;
 
-	/* The first by itself: a build that does not start is reported at once. */
+	/* Run the first scenario alone, so that a build that does not start is reported at once. */
 	if (count)
-		compare_runs(&comparing, collection->runs, 1);
-	if (count > 1 && !comparing.has_unexecuted)
-		compare_runs(&comparing, collection->runs + 1, count - 1);
-	status = report_comparison(&comparing, count);
-	free(comparing.first_error);
+		compare_runs(&comparison, collection->runs, 1);
+	if (count > 1 && !comparison.has_unexecuted)
+		compare_runs(&comparison, collection->runs + 1, count - 1);
+	status = report_comparison(&comparison, count);
+	free(comparison.first_error);
 	return status;
 }

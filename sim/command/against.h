@@ -1,4 +1,4 @@
-/* --real=A --against=B: which runs come out otherwise with another build of corosync, such as after an upgrade. */
+/* --real=A --against=B: reports the runs whose results differ between two builds of corosync. */
 #ifndef SIM_COMMAND_AGAINST_H
 #define SIM_COMMAND_AGAINST_H
 
@@ -6,13 +6,15 @@
 #include "sim/stage/run.h"
 
 struct against {
-	const char *one, *other; /* programs */
+	const char *one, *other; /* paths of the two builds */
 	uint32_t jobs;
-	struct run_options options; /* that start them */
+	struct run_options options; /* for both builds */
 };
 
-/* The exit status: 1 when some run breaks a rule, or misses an expectation, with one of them alone; 2 when some run
- * could not be compared, or there is none. */
+/*
+ * Returns the exit status: 1 if a run violates a rule or fails an expectation with only one of the builds; 2 if a run
+ * could not be compared, or there are no runs.
+ */
 int run_against(const struct against *against, const struct collection *collection);
 
 #endif

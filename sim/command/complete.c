@@ -1,5 +1,5 @@
 /*
- * Completion in shells: commands, options and words as option_table.h has them, or where such words have a table of their own.
+ * Shell completion. Commands, options and most values come from option_table.h; other values have their own tables.
  */
 #include "sim/command/complete.h"
 
@@ -19,7 +19,7 @@
 #include "sim/writing/new/sketch.h"
 #include "sim/stage/collect.h"
 
-static void put_commands(void)
+static void print_commands(void)
 {
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++)
 		if (command_table[i].says)
@@ -27,7 +27,7 @@ static void put_commands(void)
 	puts("--version\n--help");
 }
 
-static void put_options(enum command command)
+static void print_options(enum command command)
 {
 	for (uint32_t i = 0; i < OPTION_COUNT; i++) {
 		if (!option_table[i].name || !command_has(command, i))
@@ -38,8 +38,8 @@ static void put_options(enum command command)
 	}
 }
 
-/* "3.1.7, 3.1.9 or next", or "page|list|json" where these are words and no names of values, as N and FILE are. */
-static void put_listed(const char *list)
+/* Splits "3.1.7, 3.1.9 or next" or "page|list|json". Prints nothing for placeholders such as N and FILE. */
+static void print_choices(const char *list)
 {
 	if (strpbrk(list, "ABCDEFGHIJKLMNOPQRSTUVWXYZ=") || !strpbrk(list, "|,"))
 		return;
@@ -52,13 +52,13 @@ static void put_listed(const char *list)
 	}
 }
 
-static void put_sketched(const struct sketch_word *words)
+static void print_sketch_words(const struct sketch_word *words)
 {
 	for (; words->name; words++)
 		puts(words->name);
 }
 
-static void put_axis(enum option_id option)
+static void print_axis_values(enum option_id option)
 {
 	const struct coverage_axis *axis = new_cell_axis(option);
 
@@ -66,8 +66,8 @@ static void put_axis(enum option_id option)
 		puts(axis->words[i].name);
 }
 
-/* Of the files that are named already; what is wrong with them is not for now. */
-static void put_scenarios(char **words, int count)
+/* The scenarios in the files already on the command line. Errors in those files are suppressed. */
+static void print_scenario_names(char **words, int count)
 {
 	struct collection collection;
 	struct stat file;
@@ -86,7 +86,7 @@ static void put_scenarios(char **words, int count)
 	}
 }
 
-static bool is_among(char **words, int count, const char *word)
+static bool contains_word(char **words, int count, const char *word)
 {
 	for (int i = 0; i < count; i++)
 		if (strcmp(words[i], word) == 0)
@@ -94,16 +94,16 @@ static bool is_among(char **words, int count, const char *word)
 	return false;
 }
 
-/* What the last of the words takes. */
-static void put_values(enum option_id option, char **words, int count)
+/* The values of the option that is the last word. */
+static void print_option_values(enum option_id option, char **words, int count)
 {
 	switch (option) {
 	case OPTION_ONLY:
-		put_scenarios(words, count - 1);
+		print_scenario_names(words, count - 1);
 		break;
 	case OPTION_COROSYNC:
 	case OPTION_CHECK_COROSYNC:
-		put_listed(COROSYNC_NAMES);
+		print_choices(COROSYNC_NAMES);
 		break;
 	case OPTION_COVERAGE_MIN:
 		for (uint32_t i = 0; i < COVERAGE_MEASURES; i++)
@@ -118,24 +118,24 @@ static void put_values(enum option_id option, char **words, int count)
 			puts(check_rules[i].id);
 		break;
 	case OPTION_FAULT:
-		put_sketched(sketch_faults);
+		print_sketch_words(sketch_faults);
 		break;
 	case OPTION_FLAGS:
 		for (uint32_t i = 0; i < names_track_flags.count; i++)
 			puts(names_track_flags.list[i].name);
 		break;
 	case OPTION_FEATURE:
-		if (!is_among(words, count, "--event")) {
-			put_sketched(sketch_features);
+		if (!contains_word(words, count, "--event")) {
+			print_sketch_words(sketch_features);
 			break;
 		}
-		put_axis(option);
+		print_axis_values(option);
 		break;
 	default:
 		if (new_cell_axis(option))
-			put_axis(option);
+			print_axis_values(option);
 		else if (option_table[option].value.name)
-			put_listed(option_table[option].value.name);
+			print_choices(option_table[option].value.name);
 	}
 }
 
@@ -145,7 +145,7 @@ void complete(char **words, int count)
 	const char *last = count > 0 ? words[count - 1] : "";
 
 	if (count == 0) {
-		put_commands();
+		print_commands();
 		return;
 	}
 	while (command < COMMAND_COUNT && strcmp(command_table[command].name, words[0]) != 0)
@@ -153,15 +153,15 @@ void complete(char **words, int count)
 	if (command == COMMAND_COUNT)
 		return;
 	if (last[0] != '-') {
-		put_options(command);
+		print_options(command);
 		return;
 	}
 	for (uint32_t i = 0; i < OPTION_COUNT; i++) {
 		const struct option_row *row = &option_table[i];
-		bool is_it = last[1] == '-' ? row->name && strcmp(last + 2, row->name) == 0
-					    : row->letter && last[1] == row->letter && !last[2];
+		bool matches = last[1] == '-' ? row->name && strcmp(last + 2, row->name) == 0
+					      : row->letter && last[1] == row->letter && !last[2];
 
-		if (is_it && command_has(command, i))
-			put_values(i, words, count);
+		if (matches && command_has(command, i))
+			print_option_values(i + row->is_alias, words, count);
 	}
 }

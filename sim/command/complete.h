@@ -1,10 +1,11 @@
-/* What may stand next on a command line, for completion in shells (sim/command/completion). */
+/* Candidates for the next word of a command line, for the shell scripts in sim/command/completion. */
 #ifndef SIM_COMMAND_COMPLETE_H
 #define SIM_COMMAND_COMPLETE_H
 
-/* Prints one a line: the commands, when there are no words yet; behind an option the words that it takes, and nothing
- * where these are files or numbers; else the options of the command. words: those behind `votesim`, without the last,
- * which is being typed. */
+/*
+ * Prints one candidate per line: the commands if there are no words yet; after an option, its values (nothing for
+ * files and numbers); otherwise the command's options. `words` are the arguments before the one being typed.
+ */
 void complete(char **words, int count);
 
 #endif

@@ -14,14 +14,14 @@
 
 static const char begin[] = "votesim: see what a corosync cluster does when nodes fail or the network splits\n"
 			    "\n"
-			    "Begin with 'votesim explore corosync.conf' or 'votesim new corosync.conf'.\n"
+			    "Start with 'votesim explore corosync.conf' or 'votesim new corosync.conf'.\n"
 			    "'votesim COMMAND --help' shows one command only.\n"
 			    "\n";
 static const char end[] = "  votesim --version, --help\n"
 			  "\n"
-			  "Exit status: 0 all held, 1 an expectation or a rule failed, 2 bad usage or bad\n"
+			  "Exit status: 0 all passed, 1 an expectation or a rule failed, 2 bad usage or bad\n"
 			  "input, 3 an internal error. See votesim(1), and votesim-scenario(5) for the\n"
-			  "language.\n";
+			  "scenario language.\n";
 
 /* Behind what stands in the line already, up to `column`, and below it. */
 static void put_words(const char *words, size_t column)

@@ -55,14 +55,13 @@ int cannot_write(const char *path)
 int take_seed(const char *text, struct run_options *options)
 {
 	if (seed_is_list(text))
-		return usage_error(
-			"--seed takes one seed; for one run with each of several, write: votesim run --seeds %s",
-			text);
+		return usage_error("--seed takes one seed; to run several, use: votesim run --seeds %s", text);
 	if (options->has_seed)
-		fputs("votesim: --seed is given twice, and only the last counts; votesim run --seeds takes several\n",
+		fputs("votesim: --seed is given twice; only the last one is used (for several seeds, use votesim run "
+		      "--seeds)\n",
 		      stderr);
 	if (!seed_from_text(text, &options->seed))
-		return usage_error("--seed wants a number or a text, not '%s'", text);
+		return usage_error("--seed expects a number or a string, not '%s'", text);
 	options->has_seed = true;
 	return 0;
 }
@@ -83,9 +82,9 @@ static int unknown_command(const char *word)
 			names[count++] = command_table[i].name;
 	near = nearest_word(word, names, count);
 	if (near)
-		return usage_error("no command '%s': did you mean '%s'?", word, near);
+		return usage_error("unknown command '%s': did you mean '%s'?", word, near);
 	list = joined_words(names, count, ", ", " and ");
-	usage_error("no command '%s'; there are %s", word, list);
+	usage_error("unknown command '%s'; the commands are %s", word, list);
 	free(list);
 	return EXIT_USAGE;
 }
@@ -111,7 +110,7 @@ static int run_command_named(int argc, char **argv)
 /* Where nobody has known what to do without it. What was told and written until then stays. */
 static int out_of_memory(void)
 {
-	fputs("votesim: memory ran out before the end", stderr);
+	fputs("votesim: memory ran out", stderr);
 	fputs(asked && strcmp(asked, "explore") == 0 ? "; use --memory MIB or fewer threads (-j)\n"
 						     : "; use fewer threads (-j) or a smaller cluster\n",
 	      stderr);
@@ -139,7 +138,7 @@ int main(int argc, char **argv)
 		program_called = argv[0];
 	output_begin();
 	if (argc < 2)
-		return usage_error("a command is missing");
+		return usage_error("no command given");
 	if (strcmp(argv[1], "--complete") == 0)
 		complete(argv + 2, argc - 2);
 	else if (wants_help(argc, argv))

@@ -7,13 +7,13 @@
 #include "sim/writing/new/sketch.h"
 #include "sim/search/swarm/draw.h"
 
-enum { /* RUN is the bit of COMMAND_RUN */
+enum { /* RUN is 1 << COMMAND_RUN, and so on */
 #define COMMAND(id, ...) id = 1 << COMMAND_##id,
 #include "sim/command/option_table.h"
 };
 
 const struct command_row command_table[COMMAND_COUNT] = {
-#define COMMAND(id, name, takes, says) [COMMAND_##id] = {#name, takes, says},
+#define COMMAND(id, name, operands, help) [COMMAND_##id] = {#name, operands, help},
 #include "sim/command/option_table.h"
 };
 
@@ -28,9 +28,10 @@ const struct command_row command_table[COMMAND_COUNT] = {
 /* clang-format on */
 
 const struct option_row option_table[OPTION_COUNT] = {
-#define OPTION(id, name, letter, value, release, commands, says) \
-	[OPTION_##id] = {name, letter, value, release, commands, says},
-#define TITLE(id, commands, says) [TITLE_##id] = {NULL, 0, NOTHING, 0, commands, says},
+#define OPTION(id, name, letter, value, release, commands, help) \
+	[OPTION_##id] = {name, letter, value, release, commands, help},
+#define ALIAS(id, name, value, release, commands) [OPTION_##id] = {name, 0, value, release, commands, NULL, true},
+#define TITLE(id, commands, help) [TITLE_##id] = {NULL, 0, NOTHING, 0, commands, help},
 #include "sim/command/option_table.h"
 };
 

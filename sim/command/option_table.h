@@ -1,17 +1,18 @@
 /*
- * Every command, and every option with all that is known of it. The reading of options, --help, completion in shells
- * and the lists of votesim.1 are made of these rows. Who includes this file defines what becomes of a row.
+ * All commands and options, as X macros. Option parsing, --help, shell completion and the option lists of votesim.1
+ * are generated from these rows. The including file defines the macros that it needs.
  *
- * A new option is a row here, and a `case OPTION_ID:` where its commands take their options.
+ * To add an option, add a row here and a `case OPTION_ID:` to the option handler of each of its commands.
  *
- * COMMAND  id, name, what it takes, what --help says (NULL: it is another way to use the command of this name)
- * OPTION   id, name, letter or 0, its value, the release that it came with, its commands, what --help says
- * TITLE    id, its commands, a line of --help above the options that follow
+ * COMMAND  id, name, operands, help text (NULL: a second form of the command with the same name)
+ * OPTION   id, name, short option or 0, value, release, commands, help text (NULL: shared with the next row)
+ * ALIAS    id, name, value, release, commands: another name for the option in the next row, which handlers receive
+ * TITLE    id, commands, a heading in --help for the options that follow
  *
- * value     NOTHING, TEXT("FILE"), NUMBER("N", lowest, highest), THREADS or ONE_OF("this|that").
- *           MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", lowest, highest) may be left out, and are given as --name=VALUE.
- * release   1 to 3, or 4 for the next one. What was short for an option of an older release stays short for it.
- * words     NULL: those of the next row are for both.
+ * value    NOTHING, TEXT("FILE"), NUMBER("N", min, max), THREADS or ONE_OF("this|that").
+ *          MAYBE_TEXT("FILE") and MAYBE_NUMBER("N", min, max) are optional values, given as --name=VALUE.
+ * release  the release that added the option: 1 to 3, or 4 for the next. An ambiguous abbreviation resolves to the
+ *          oldest option, so new options do not break existing command lines.
  */
 #ifndef COMMAND
 #define COMMAND(...)
@@ -19,224 +20,233 @@
 #ifndef OPTION
 #define OPTION(...)
 #endif
+#ifndef ALIAS
+#define ALIAS(id, name, value, release, commands) OPTION(id, name, 0, value, release, commands, NULL)
+#endif
 #ifndef TITLE
 #define TITLE(...)
 #endif
 /* clang-format off */
 
-COMMAND(RUN, run, "SCENARIO...",
-	"run scenarios (files, or folders of *.yaml), and judge every callback and every answer")
-COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "play the scenario with a program of yours on a node")
+COMMAND(RUN, run, "SCENARIO...", "run scenarios (files, or directories of *.yaml) and check every callback and reply")
+COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "run a scenario with your own program on one node")
 COMMAND(CHECK, check, "FILE...",
-	"check files and run nothing: is the scenario valid, does corosync start with the corosync.conf?")
+	"validate scenarios, or check whether corosync starts with a corosync.conf; runs nothing")
 COMMAND(LINT, lint, "SCENARIO...",
-	"warn of what is legal but likely wrong, such as expectations that cannot fail; exit status 1 if there are "
-	"warnings")
+	"warn about valid but suspicious scenarios, such as expectations that cannot fail; exit status 1 if there "
+	"are warnings")
 COMMAND(FMT, fmt, "SCENARIO...",
-	"give scenario files a uniform layout, and keep comments; '-': from standard input to standard output")
+	"format scenario files, keeping comments; '-' reads standard input and writes standard output")
 COMMAND(NEW, new, "[CONF]",
-	"write first scenarios for the cluster of a corosync.conf. Without CONF: write a first scenario, whose "
-	"expectations are what a run shows; without options, too, ask at the terminal")
+	"generate starter scenarios for a corosync.conf. Without CONF: generate one scenario, with expectations "
+	"taken from a run; interactive if no option is given")
 COMMAND(RECORD, record, "LOG...",
-	"make a scenario from corosync's logs, one of each node; ID=LOG names the node of a log")
+	"build a scenario from corosync logs, one per node; ID=LOG names the node that wrote a log")
 COMMAND(EXPLORE, explore, "CONF",
-	"show what failures do to the cluster of a corosync.conf; with a scenario (*.yaml): list the rules that can"
-	" be broken")
+	"analyse how the cluster of a corosync.conf behaves under failures; for a scenario (*.yaml), list the rules "
+	"that can be violated")
 COMMAND(SERVICES, explore, "CONF --cib CIB", NULL)
-COMMAND(SWARM, swarm, "[CONF]",
-	"play random stories of failures and client calls, on random clusters or yours; make findings small")
+COMMAND(SWARM, swarm, "[CONF]", "run random fault sequences and shrink the failures, on random clusters or on yours")
 COMMAND(CAMPAIGN, campaign, "[CONF...]",
-	"play random stories for a night, on all cores or on many machines; stopped, it goes on where it was")
+	"overnight fuzzing, on all cores or on many machines; resumes after an interruption")
 COMMAND(SHRINK, shrink, "SCENARIO", "find the smallest scenario that still fails for the same reason")
 COMMAND(EXPLAIN, explain, "SCENARIO --recording FILE",
 	"find an order of events that gives exactly this recorded trace")
 COMMAND(REPLAY, replay, "SCENARIO",
-	"go through a run, forward and back; commands come from a prompt or a pipe, 'help' lists them")
-COMMAND(DOCTOR, doctor, "", "try what works on this machine, and say what allows the rest")
-COMMAND(BENCH, bench, "changes", "measure how fast votesim simulates changes of membership")
+	"step through a run, forward and backward; reads commands from a prompt or a pipe ('help' lists them)")
+COMMAND(DOCTOR, doctor, "", "check which features work on this host, and how to enable the others")
+COMMAND(BENCH, bench, "changes", "measure how fast votesim simulates membership changes")
 
 /* ---- runs ---- */
 
-OPTION(NODE, "node", 0, TEXT("N"), 2, EXEC, "the node that the program runs on: its id or its name")
-OPTION(STEP, "step", 0, TEXT("K"), 2, EXEC, "start the program with step K (default: when the node is ready)")
+OPTION(NODE, "node", 0, TEXT("N"), 2, EXEC, "the node to run the program on, by id or name")
+OPTION(STEP, "step", 0, TEXT("K"), 2, EXEC, "start the program at step K (default: when the node is ready)")
 OPTION(WAIT, "wait", 0, NOTHING, 4, EXEC, "keep the cluster running until the program exits, and return its status")
-OPTION(USER, "user", 0, TEXT("NAME"), 3, EXEC, "run it as this user of the node, not as root")
-OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "do these commands instead, separated by ';'")
-OPTION(REPLAY_JSON, "json", 0, NOTHING, 1, REPLAY, "answer in JSON, one object a line")
+OPTION(USER, "user", 0, TEXT("NAME"), 3, EXEC, "run the program as this user of the node (default: root)")
+OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "run these commands, separated by ';', and exit")
+OPTION(REPLAY_JSON, "json", 0, NOTHING, 1, REPLAY, "print JSON, one object per line")
 OPTION(SEED, "seed", 0, TEXT("N"), 1, RUN | EXEC | SHRINK | REPLAY,
-	"play another order of events; the same number or text always gives the same order")
+	"randomise the order of events; the same number or text always gives the same order")
 OPTION(RUN_SEEDS, "seeds", 0, TEXT("A..B"), 4, RUN, "run each scenario once for each of these seeds: 1..100, or 3,7,20..25")
-OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "fail on a warning, on a hazard that the scenario does not expect, and when a run is left out")
+OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unexpected hazards and skipped runs")
 OPTION(TRACE, "trace", 0, TEXT("FILE"), 1, RUN | EXEC,
-	"write the trace, one JSON object a line ('-': to standard output)")
-OPTION(TRACE_ALL, "trace-all", 0, NOTHING, 1, RUN, "with every event, not only what clients see")
+	"write the trace, one JSON object per line ('-': standard output)")
+OPTION(TRACE_ALL, "trace-all", 0, NOTHING, 1, RUN, "trace every event, not only what clients see")
 OPTION(JUNIT, "junit", 0, TEXT("FILE"), 1, RUN, NULL)
 OPTION(JSON, "json", 0, TEXT("FILE"), 1, RUN, NULL)
 OPTION(TAP, "tap", 0, TEXT("FILE"), 1, RUN, NULL)
-OPTION(MARKDOWN, "markdown", 0, TEXT("FILE"), 1, RUN, "write the verdicts in this format ('-': to standard output)")
+OPTION(MARKDOWN, "markdown", 0, TEXT("FILE"), 1, RUN, "write the results in this format ('-': standard output)")
 OPTION(GITHUB, "github", 0, TEXT("FILE"), 1, RUN, NULL)
 OPTION(GITLAB, "gitlab", 0, TEXT("FILE"), 1, RUN,
-	"write failures for display beside the lines of the scenario: GitHub's commands, GitLab's code quality "
+	"write failures as annotations of the scenario's lines: GitHub workflow commands, or a GitLab code quality "
 	"report")
 OPTION(REPORT, "report", 0, TEXT("DIR"), 1, RUN,
-	"write DIR/index.html, a page with the failures, a diagram of each run, and each node at any moment")
+	"write an HTML report to DIR/index.html: failures, a diagram of each run, and each node's state over time")
 OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN,
-	"write DIR/coverage.html and .json: what your scenarios try and what they do not try yet, with commands "
-	"that write the missing scenarios")
+	"write DIR/coverage.html and .json: what your scenarios cover, and commands that generate the missing "
+	"scenarios")
 OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN,
-	"fail if less is covered; kinds: failures, tracking, pairs, rules, errors, configuration, history, ...")
+	"fail if coverage is lower; kinds: failures, tracking, pairs, rules, errors, configuration, history, ...")
 OPTION(ONLY, "only", 0, TEXT("NAME"), 1, RUN | EXEC | SHRINK | REPLAY,
-	"run only the scenario of this name, or one run of its matrix: \"name [variant]\"; takes * and ?; for run, may be "
-	"given several times")
-OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | LINT, "run N scenarios at a time (default 1)")
+	"select a scenario by name, or one run of its matrix as \"name [variant]\"; accepts * and ?; run accepts it "
+	"several times")
+OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | LINT, "run N scenarios in parallel (default 1)")
 OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN, "print only failures and the summary")
-OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | EXEC, "draw each run as a table: rings, quorum, callbacks")
+OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | EXEC, "print each run as a table: rings, quorum, callbacks")
 OPTION(WATCH, "watch", 0, NOTHING, 1, RUN, "run again whenever a file changes")
 OPTION(REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, RUN | EXEC | REPLAY,
-	"run the real corosync on every node, in virtual time: the installed one, or a build of yours")
+	"run the real corosync on every node, in virtual time: the installed one, or your own build")
 OPTION(SWARM_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SWARM,
-	"with the real corosync on every node: 100 runs with failures around the steps of a scenario, or on your cluster")
+	"use the real corosync: 100 runs that inject faults between the steps of a scenario, or into your cluster")
 OPTION(AGAINST, "against", 0, TEXT("PROGRAM"), 3, RUN,
-	"with --real: play each run with this build of corosync, too, and show which come out otherwise")
+	"with --real: also run against this build of corosync and report the differences")
 OPTION(SHRINK_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SHRINK,
-	"with the real corosync on every node, as the scenario was run")
+	"use the real corosync, for a scenario that fails with run --real")
 OPTION(EXPLORE_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, EXPLORE,
-	"with the real corosync on every node: let each die after each single packet of a change")
-OPTION(EXPLORE_STEP, "step", 0, TEXT("K"), 3, EXPLORE, "with --real: only in step K (default: in all that change the cluster)")
+	"use the real corosync: crash each node after each packet of a membership change")
+OPTION(EXPLORE_STEP, "step", 0, TEXT("K"), 3, EXPLORE,
+	"with --real: explore only step K (default: every step that changes the cluster)")
 OPTION(PROGRAMS, "programs", 0, NOTHING, 2, RUN | REPLAY | SHRINK | EXPLORE,
-	"start the real programs that scenarios name, on virtual nodes of this machine")
+	"start the real programs that scenarios name, on virtual nodes on this host")
 OPTION(PACEMAKER, "pacemaker", 0, TEXT("DIR"), 3, RUN | EXEC | REPLAY | SHRINK | SERVICES,
-	"with the Pacemaker of this folder, where its packages are unpacked, instead of this machine's")
+	"use the Pacemaker packages unpacked in this directory instead of the host's")
 OPTION(TIME, "time", 0, TEXT("still|running"), 2, RUN | EXEC | REPLAY | SHRINK | SWARM | CAMPAIGN,
-	"while real programs compute, their clock stands (default) or goes on")
+	"whether virtual time stops (still, the default) or advances (running) while real programs compute")
 OPTION(SPEED, "speed", 0, TEXT("N"), 2, RUN | EXEC | REPLAY | SHRINK | SWARM | CAMPAIGN,
-	"their clock is the machine's, and N times as fast while all of them wait")
+	"make virtual time follow the host's clock, N times as fast while all programs are idle")
 OPTION(RECORDING, "record", 0, TEXT("FILE"), 3, RUN | EXEC,
-	"keep all that real programs did, for votesim replay FILE")
-OPTION(KEEP, "keep", 0, TEXT("DIR"), 3, RUN | EXEC, "keep the files that they wrote on each node, in DIR/NODE")
+	"record everything that the real programs do, for votesim replay FILE")
+OPTION(KEEP, "keep", 0, TEXT("DIR"), 3, RUN | EXEC,
+	"keep the files that real programs write on each node, in DIR/NODE")
 OPTION(SHARE, "share", 0, TEXT("DIR"), 4, RUN | EXEC | REPLAY | SHRINK | EXPLORE | SWARM | CAMPAIGN,
-	"let all nodes write through to this directory of the host; may be given several times")
+	"let all nodes write to this host directory; may be repeated")
 
 /* ---- files ---- */
 
-OPTION(CHECK_JSON, "json", 0, NOTHING, 2, CHECK, "print what was read, one JSON object a line")
+OPTION(CHECK_JSON, "json", 0, NOTHING, 2, CHECK, "print the parsed files, one JSON object per line")
 OPTION(CHECK_COROSYNC, "corosync", 0, TEXT("VERSION"), 2, CHECK, "check for 3.1.7, 3.1.9, 3.1.10 or next")
-OPTION(LINT_JSON, "json", 0, NOTHING, 1, LINT, "print one JSON object a line")
-OPTION(IGNORE, "ignore", 0, TEXT("ID"), 1, LINT, "leave out warnings of this id")
+OPTION(LINT_JSON, "json", 0, NOTHING, 1, LINT, "print one JSON object per line")
+OPTION(IGNORE, "ignore", 0, TEXT("ID"), 1, LINT, "suppress the warnings with this id")
 OPTION(FMT_CHECK, "check", 0, NOTHING, 1, FMT,
-	"write nothing, list the files that would change; exit status 1 if there are any")
-OPTION(DIFF, "diff", 0, NOTHING, 1, FMT, "write nothing, show what would change")
+	"only list the files that would change; exit status 1 if there are any")
+OPTION(DIFF, "diff", 0, NOTHING, 1, FMT, "only show what would change")
 
 /* ---- new scenarios ---- */
 
-OPTION(SKETCH_NODES, "nodes", 0, NUMBER("N", 1, SKETCH_NODES_MAX), 1, NEW, "how many nodes (default 3)")
+OPTION(SKETCH_NODES, "nodes", 0, NUMBER("N", 1, SKETCH_NODES_MAX), 1, NEW, "number of nodes (default 3)")
 OPTION(FEATURE, "feature", 0, TEXT("FEATURE"), 1, NEW,
 	"none, two_node, wait_for_all, auto_tie_breaker, last_man_standing, allow_downscale or device")
 OPTION(FAULT, "fault", 0, TEXT("FAULT"), 1, NEW,
-	"crash, stop, partition, pause, power or server; may be given several times: one after the other")
+	"crash, stop, partition, pause, power or server; repeat it for a sequence of faults")
 OPTION(CLIENT, "client", 0, NOTHING, 1, NEW, NULL)
-OPTION(NO_CLIENT, "no-client", 0, NOTHING, 1, NEW, "with a client on node 1 that subscribes (default), or without")
-OPTION(FLAGS, "flags", 0, TEXT("FLAG,..."), 1, NEW, "flags of the client: CURRENT, CHANGES, CHANGES_ONLY")
-OPTION(LIVE, "live", 0, NOTHING, 1, RECORD,
-	"instead of logs, follow the corosync of this machine until you interrupt votesim")
-OPTION(SECONDS, "seconds", 0, NUMBER("N", 1, 31536000), 1, RECORD, "with --live: end after N seconds")
-OPTION(CONF, "conf", 0, TEXT("FILE"), 1, RECORD,
-	"the corosync.conf of the cluster; give it once more for each reload")
+OPTION(NO_CLIENT, "no-client", 0, NOTHING, 1, NEW, "include a tracking client on node 1 (default), or not")
+OPTION(FLAGS, "flags", 0, TEXT("FLAG,..."), 1, NEW, "the client's tracking flags: CURRENT, CHANGES, CHANGES_ONLY")
+OPTION(LIVE, "live", 0, NOTHING, 1, RECORD, "follow this host's corosync until interrupted, instead of reading logs")
+OPTION(SECONDS, "seconds", 0, NUMBER("N", 1, 31536000), 1, RECORD, "with --live: stop after N seconds")
+OPTION(CONF, "conf", 0, TEXT("FILE"), 1, RECORD, "the cluster's corosync.conf; repeat it for each reload")
 OPTION(NAME, "name", 0, TEXT("NAME"), 1, NEW | RECORD, "the name of the scenario")
 OPTION(OUTPUT, "output", 'o', TEXT("FILE"), 1, NEW | RECORD | SHRINK, "write the scenario to this file")
-OPTION(FORCE, "force", 0, NOTHING, 1, NEW | RECORD, "write over a file that exists")
-TITLE(CELLS, NEW, "To fill a gap in coverage; the coverage page of votesim run shows these commands:")
+OPTION(FORCE, "force", 0, NOTHING, 1, NEW | RECORD, "overwrite an existing file")
+TITLE(CELLS, NEW, "To fill a coverage gap (the coverage report shows the full command):")
 OPTION(EVENT, "event", 0, TEXT("EVENT"), 1, NEW, NULL)
-OPTION(DISPATCH, "dispatch", 0, TEXT("TYPE"), 1, NEW, "a tracker meets this (see --feature, --flags)")
+OPTION(DISPATCH, "dispatch", 0, TEXT("TYPE"), 1, NEW, "a tracking client sees this event (see --feature, --flags)")
 OPTION(CALL, "call", 0, TEXT("CALL"), 1, NEW, NULL)
-OPTION(ERROR, "error", 0, TEXT("ERROR"), 1, NEW, "a call gets this answer")
+OPTION(ERROR, "error", 0, TEXT("ERROR"), 1, NEW, "this library call returns this error")
 OPTION(CELL_CHECK, "check", 0, TEXT("CHECK"), 1, NEW, NULL)
-OPTION(STAGE, "stage", 0, TEXT("start|reload|running"), 1, NEW, "a check of the configuration fails")
-OPTION(CELL_RULE, "rule", 0, TEXT("ID"), 1, NEW, "a rule is put to the test")
-OPTION(ROW, "row", 0, TEXT("N"), 1, NEW, "a defect that corosync had")
-OPTION(NEWS, "news", 0, TEXT("NEWS"), 2, NEW, NULL)
-OPTION(MODEL, "model", 0, TEXT("0|1"), 2, NEW, "a client of libquorum is told this")
+OPTION(STAGE, "stage", 0, TEXT("start|reload|running"), 1, NEW, "this configuration check fails at this stage")
+OPTION(CELL_RULE, "rule", 0, TEXT("ID"), 1, NEW, "exercise this rule")
+OPTION(ROW, "row", 0, TEXT("N"), 1, NEW, "a regression from corosync's history")
+ALIAS(NOTIFICATION, "notification", TEXT("KIND"), 4, NEW)
+OPTION(NEWS, "news", 0, TEXT("KIND"), 2, NEW, NULL)
+OPTION(MODEL, "model", 0, TEXT("0|1"), 2, NEW, "a libquorum client gets this callback or reply")
 OPTION(DEVICE, "device", 0, TEXT("EVENT"), 2, NEW, NULL)
-OPTION(ALGORITHM, "algorithm", 0, TEXT("ffsplit|lms|2nodelms|test"), 2, NEW, "this happens to quorum devices")
+OPTION(ALGORITHM, "algorithm", 0, TEXT("ffsplit|lms|2nodelms|test"), 2, NEW, "this quorum device event occurs")
 
 /* ---- searches ---- */
 
-OPTION(COMPARE, "compare", 0, TEXT("CONF"), 1, EXPLORE, "show what changes with another configuration")
+OPTION(COMPARE, "compare", 0, TEXT("CONF"), 1, EXPLORE, "report the differences from another configuration")
 OPTION(COROSYNC, "corosync", 0, TEXT("VERSION"), 2, RECORD | EXPLORE | SERVICES | SWARM | CAMPAIGN,
-	"read corosync.conf as this version does")
+	"parse corosync.conf as this version of corosync does")
 OPTION(FOR, "for", 0, TEXT("proxmox|pacemaker|none"), 3, EXPLORE,
-	"what runs on the cluster (default: as the file shows)")
-OPTION(PAGE, "report", 0, TEXT("DIR"), 3, EXPLORE | SERVICES, "write the page for browsers, to send to others")
+	"what runs on the cluster (default: detected from the file)")
+OPTION(PAGE, "report", 0, TEXT("DIR"), 3, EXPLORE | SERVICES, "write the report as a self-contained HTML file in DIR")
 OPTION(FORMAT, "format", 0, ONE_OF("page|list|json"), 1, EXPLORE | SERVICES,
-	"a page, a list of broken rules, or the page as JSON")
-OPTION(WAYS, "ways", 0, NUMBER("N", 0, UINT32_MAX), 1, EXPLORE, "at most N ways of each kind (default 6, 0: all)")
+	"the report as text (page), a list of violated rules, or the report as JSON")
+ALIAS(EXAMPLES, "examples", NUMBER("N", 0, UINT32_MAX), 4, EXPLORE)
+OPTION(WAYS, "ways", 0, NUMBER("N", 0, UINT32_MAX), 1, EXPLORE,
+	"show at most N examples of each failure mode (default 6, 0: all)")
 OPTION(DEPTH, "depth", 'd', NUMBER("N", 1, EXPLORE_DEPTH_MAX), 1, EXPLORE | SERVICES,
-	"try all sequences of up to N events (default: as many as some seconds allow; for a list: 4)")
-OPTION(RUNS, "runs", 0, NUMBER("N", 1, 1000000000000), 1, SWARM, "play N stories (default 20000)")
-OPTION(FIRST, "first", 0, NUMBER("K", 0, 1000000000000), 1, SWARM, "begin with story number K")
-OPTION(ONE_RUN, "run", 0, TEXT("K"), 1, SWARM, "play only the story of this number or name")
+	"try all sequences of up to N events (default: as many as take a few seconds; for a list: 4)")
+OPTION(RUNS, "runs", 0, NUMBER("N", 1, 1000000000000), 1, SWARM, "run N fault sequences (default 20000)")
+OPTION(FIRST, "first", 0, NUMBER("K", 0, 1000000000000), 1, SWARM, "start at run number K")
+OPTION(ONE_RUN, "run", 0, TEXT("K"), 1, SWARM, "repeat only the run with this number or name")
 OPTION(LEARN, "learn", 0, MAYBE_TEXT("FILE"), 3, SWARM,
-	"go on from where stories showed something new; FILE has the findings of those before")
+	"guided search: extend the runs that reached new states; FILE holds the findings of earlier runs")
 OPTION(CAMPAIGN_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, CAMPAIGN,
-	"with the real corosync on every node, failures around the steps of a scenario, or on your cluster")
+	"use the real corosync: inject faults between the steps of a scenario, or into your cluster")
 OPTION(CAMPAIGN_PROGRAMS, "programs", 0, NOTHING, 3, CAMPAIGN,
-	"with a scenario that has real programs: keep its steps, and draw failures around them")
-OPTION(CAMPAIGN_RUNS, "runs", 0, NUMBER("N", 1, 1000000000000), 3, CAMPAIGN, "until N stories are played")
-OPTION(CAMPAIGN_FOR, "for", 0, TEXT("TIME"), 3, CAMPAIGN, "for this time: 8h, 30m; what was stopped goes on for the rest of it")
+	"for a scenario with real programs: keep its steps and inject random faults between them")
+OPTION(CAMPAIGN_RUNS, "runs", 0, NUMBER("N", 1, 1000000000000), 3, CAMPAIGN, "stop after N runs in total")
+OPTION(CAMPAIGN_FOR, "for", 0, TEXT("TIME"), 3, CAMPAIGN,
+	"stop after this time, such as 8h or 30m; a resumed campaign runs for the remainder")
 OPTION(SCHEDULER, "scheduler", 0, TEXT("ADDRESS"), 3, CAMPAIGN,
-	"on the workers of this Dask scheduler, tcp://HOST:8786, instead of this machine")
+	"run on the workers of this Dask scheduler (tcp://HOST:8786) instead of this host")
 OPTION(CAMPAIGN_FOLDER, "output", 'o', TEXT("DIR"), 3, CAMPAIGN,
-	"keep results and the report in this folder (default: campaign)")
-OPTION(CAMPAIGN_JOBS, "jobs", 'j', THREADS, 3, CAMPAIGN, "play N stories at a time on this machine (default: all cores)")
-OPTION(SWARM_SEED, "seed", 0, TEXT("N"), 1, SWARM | CAMPAIGN, "play other stories")
-OPTION(SWARM_NODES, "nodes", 0, TEXT("N|A..B"), 1, SWARM | CAMPAIGN, "nodes of a random cluster (default 2..5)")
+	"directory for the results and the report (default: campaign)")
+OPTION(CAMPAIGN_JOBS, "jobs", 'j', THREADS, 3, CAMPAIGN, "number of parallel runs on this host (default: all cores)")
+OPTION(SWARM_SEED, "seed", 0, TEXT("N"), 1, SWARM | CAMPAIGN, "random seed, a number or any text (default 0)")
+OPTION(SWARM_NODES, "nodes", 0, TEXT("N|A..B"), 1, SWARM | CAMPAIGN, "size of the random clusters (default 2..5)")
 OPTION(EVENTS, "events", 0, NUMBER("N", 1, DRAW_EVENTS_MAX), 1, SWARM | CAMPAIGN,
-	"up to N failures and calls in a story (default 8)")
+	"at most N faults and calls per run (default 8)")
 OPTION(NO_ADMINISTRATOR, "no-administrator", 0, NOTHING, 1, SWARM | CAMPAIGN,
-	"without reloads, setvotes, setexpected and the like")
+	"no administrative operations: reloads, setvotes, setexpected and the like")
 OPTION(OUTPUT_FOLDER, "output", 'o', TEXT("DIR"), 1, EXPLORE | SWARM, "write a scenario for each finding")
 OPTION(SEARCH_JOBS, "jobs", 'j', THREADS, 1, EXPLORE | SERVICES | SWARM, "use N threads (default 1)")
 OPTION(AROUND_PROGRAMS, "programs", 0, NOTHING, 2, SWARM,
-	"with a scenario that has real programs: keep its steps, and play 100 runs with failures around them")
-OPTION(SWARM_FORMAT, "format", 0, ONE_OF("text|json"), 3, SWARM, "the result as text, or as JSON with every scenario")
+	"for a scenario with real programs: 100 runs that keep its steps and inject random faults between them")
+OPTION(SWARM_FORMAT, "format", 0, ONE_OF("text|json"), 3, SWARM,
+	"print the result as text, or as JSON that includes every scenario")
 OPTION(FINDINGS, "findings", 0, TEXT("FILE"), 3, SWARM,
-	"instead of telling what was found, write it to FILE; votesim campaign adds such files up")
-OPTION(TELL, "tell", 0, TEXT("FILE"), 3, SWARM, "play nothing, and tell what is in FILE: such files, one behind the other")
+	"save the findings to FILE instead of printing them; votesim campaign merges such files")
+ALIAS(LOAD, "load", TEXT("FILE"), 4, SWARM)
+OPTION(TELL, "tell", 0, TEXT("FILE"), 3, SWARM,
+	"run nothing; print the findings in FILE, one or more concatenated --findings files")
 OPTION(AROUND_CIB, "cib", 0, TEXT("CIB"), 2, SWARM | CAMPAIGN,
-	"with a corosync.conf: run Pacemaker with stand-ins for the services of this CIB, and tell which of them run "
-	"twice or do not come back")
+	"with a corosync.conf: run Pacemaker with stub agents for this CIB, and report resources that run twice or "
+	"do not recover")
 OPTION(STATES, "states", 0, NUMBER("N", 1, 1000000000), 1, EXPLORE, "keep at most N states (default 2000000)")
-OPTION(MEMORY, "memory", 0, NUMBER("MIB", 64, 16777216), 1, EXPLORE, "keep as many states as fit into MIB mebibytes")
+OPTION(MEMORY, "memory", 0, NUMBER("MIB", 64, 16777216), 1, EXPLORE, "keep as many states as fit in MIB mebibytes")
 OPTION(INTERLEAVINGS, "interleavings", 0, MAYBE_NUMBER("RUNS", 1, 100000000), 1, EXPLORE,
-	"try other orders of messages, too, with at most RUNS runs for each event (default 1000)")
-TITLE(LIST, EXPLORE, "Only for a list:")
-OPTION(STATS, "stats", 0, TEXT("FILE"), 1, EXPLORE, "write figures about the search as JSON")
-OPTION(RESUME, "resume", 0, TEXT("FILE"), 1, EXPLORE, "save the search to this file, and continue from it")
-OPTION(ADMIN, "admin", 0, NOTHING, 1, EXPLORE, "try an administrator's calls, too")
-OPTION(EXACT, "exact", 0, NOTHING, 1, EXPLORE, "keep states apart even if they cannot go on differently")
+	"also try other message orders, with at most RUNS runs per event (default 1000)")
+TITLE(LIST, EXPLORE, "Only with --format list:")
+OPTION(STATS, "stats", 0, TEXT("FILE"), 1, EXPLORE, "write search statistics as JSON")
+OPTION(RESUME, "resume", 0, TEXT("FILE"), 1, EXPLORE, "checkpoint the search to this file, and resume from it")
+OPTION(ADMIN, "admin", 0, NOTHING, 1, EXPLORE, "also try administrative operations")
+OPTION(EXACT, "exact", 0, NOTHING, 1, EXPLORE, "do not merge states that behave identically")
 OPTION(RUN_ALL, "run-all", 0, NOTHING, 1, EXPLORE, "simulate every event, even if its result is known")
 OPTION(SYMMETRY, "symmetry", 0, NOTHING, 1, EXPLORE, "treat equal nodes as interchangeable")
-TITLE(SERVICES, SERVICES, "What failures do to services of Pacemaker:")
+TITLE(SERVICES, SERVICES, "How failures affect Pacemaker resources:")
 OPTION(CIB, "cib", 0, TEXT("CIB"), 2, SERVICES,
-	"show this for the services of this CIB; with -j (default: all cores), --depth 1|2, --format page|json, "
+	"analyse the resources of this CIB; accepts -j (default: all cores), --depth 1|2, --format page|json, "
 	"--report, --corosync and these:")
 OPTION(TRY, "try", 0, TEXT("WHAT"), 2, SERVICES,
-	"also show what would change with fencing, 'property NAME=VALUE', 'clear RESOURCE' or 'delay NODE=SECONDS'")
-OPTION(SEEDS, "seeds", 0, NUMBER("N", 1, 100), 2, SERVICES, "play each failure N times (default 3)")
-OPTION(SAVE, "save", 0, TEXT("DIR"), 2, SERVICES, "write a scenario for each problem, as a test")
-OPTION(DURATIONS, "durations", 0, TEXT("FILE"), 2, SERVICES, "how long your services take to start and stop")
+	"also show the effect of a change: fencing, 'property NAME=VALUE', 'clear RESOURCE' or 'delay NODE=SECONDS'")
+OPTION(SEEDS, "seeds", 0, NUMBER("N", 1, 100), 2, SERVICES, "run each failure N times (default 3)")
+OPTION(SAVE, "save", 0, TEXT("DIR"), 2, SERVICES, "write a regression scenario for each problem")
+OPTION(DURATIONS, "durations", 0, TEXT("FILE"), 2, SERVICES, "how long your resources take to start and stop")
 OPTION(FENCING_NETWORK, "fencing-network", 0, ONE_OF("own|same"), 2, SERVICES,
-	"same: a split also cuts the way to fencing devices")
-OPTION(SHRINK_RULE, "rule", 0, TEXT("ID"), 1, SHRINK, "look at failures of this rule only")
-OPTION(EXPLAINED, "recording", 0, TEXT("FILE"), 1, EXPLAIN, "the recording, in the format of the trace")
+	"same: a partition also cuts off the fencing devices")
+OPTION(SHRINK_RULE, "rule", 0, TEXT("ID"), 1, SHRINK, "shrink only violations of this rule")
+OPTION(EXPLAINED, "recording", 0, TEXT("FILE"), 1, EXPLAIN, "the recording, in trace format")
 OPTION(EXPLAIN_STATES, "states", 0, NUMBER("N", 1, 1000000000), 1, EXPLAIN, "give up after N states (default 500000)")
 OPTION(EXPLAIN_MEMORY, "memory", 0, NUMBER("MIB", 64, 16777216), 2, EXPLAIN,
 	"give up beyond MIB mebibytes (default 1024)")
-OPTION(BENCH_NODES, "nodes", 0, NUMBER("N", 2, 4096), 1, BENCH, "how many nodes (default 3)")
-OPTION(CHANGES, "changes", 0, NUMBER("N", 1, 1000000), 1, BENCH, "how many changes (default 20000)")
-OPTION(NO_CHECKS, "no-checks", 0, NOTHING, 1, BENCH, "without the judge")
+OPTION(BENCH_NODES, "nodes", 0, NUMBER("N", 2, 4096), 1, BENCH, "number of nodes (default 3)")
+OPTION(CHANGES, "changes", 0, NUMBER("N", 1, 1000000), 1, BENCH, "number of membership changes (default 20000)")
+OPTION(NO_CHECKS, "no-checks", 0, NOTHING, 1, BENCH, "disable the checker")
 
 /* clang-format on */
 #undef COMMAND
 #undef OPTION
+#undef ALIAS
 #undef TITLE

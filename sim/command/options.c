@@ -69,7 +69,7 @@ static int unknown_name(enum command command, const char *given)
 			longer[longer_count++] = names[i];
 	if (longer_count > 1) {
 		list = joined_words(longer, longer_count, ", --", ", --");
-		usage_error("option '--%s' may be short for --%s", word, list);
+		usage_error("option '--%s' is ambiguous: it could be --%s", word, list);
 		free(list);
 		return EXIT_USAGE;
 	}
@@ -82,15 +82,15 @@ static int unknown_name(enum command command, const char *given)
 int bad_value(const struct option_given *given, const char *wants)
 {
 	if (given->letter)
-		return usage_error("-%c wants %s, not '%s'", given->letter, wants, given->text);
-	return usage_error("--%s wants %s, not '%s'", option_table[given->option].name, wants, given->text);
+		return usage_error("-%c expects %s, not '%s'", given->letter, wants, given->text);
+	return usage_error("--%s expects %s, not '%s'", option_table[given->option].name, wants, given->text);
 }
 
 int wants_one_of(const char *option, const char *const *words, uint32_t count, const char *value)
 {
 	char *list = joined_words(words, count, ", ", ", ");
 
-	usage_error("--%s wants one of %s, not '%s'", option, list, value);
+	usage_error("--%s expects one of %s, not '%s'", option, list, value);
 	free(list);
 	return EXIT_USAGE;
 }
@@ -152,6 +152,7 @@ static int take_value(struct option_given *given, take_option *use, void *ctx)
 		status = read_number(given);
 	else if (given->text && value->one_of)
 		status = read_word(given);
+	given->option += option_table[given->option].is_alias;
 	return status ? status : use(ctx, given);
 }
 
@@ -189,7 +190,7 @@ static int take_short_form(enum command command, int argc, char **argv, struct o
 	if (equals)
 		given->text = equals + 1;
 	else if (value->name && !value->may_lack && optind == argc)
-		return usage_error("option '%s' wants a value", word);
+		return usage_error("option '%s' requires a value", word);
 	else if (value->name && !value->may_lack)
 		given->text = argv[optind++];
 	return 0;
@@ -211,7 +212,7 @@ static int find_option(enum command command, int argc, char **argv, int found, s
 	bool is_long = strncmp(word, "--", 2) == 0;
 
 	if (found == ':')
-		return usage_error("option '%s' wants a value", word);
+		return usage_error("option '%s' requires a value", word);
 	if (found == '?' && is_long && optopt == 0)
 		return take_short_form(command, argc, argv, given);
 	if (found == '?' && is_long)

@@ -43,6 +43,7 @@ struct option_row {
 	uint32_t release;  /* that it came with */
 	uint32_t commands; /* bits, 1 << COMMAND_RUN */
 	const char *says;  /* NULL: the same as the next one */
+	bool is_alias;     /* for the option in the next row */
 };
 
 extern const struct command_row command_table[COMMAND_COUNT];
@@ -62,9 +63,9 @@ struct option_given { /* an option on the command line */
 typedef int take_option(void *ctx, const struct option_given *given);
 /* Hands over each option of the command in turn; optind is the first of the other arguments then. */
 int take_options(enum command command, int argc, char **argv, take_option *use, void *ctx);
-/* Tell of a value that cannot be, "--NAME wants WANTS, not 'VALUE'"; EXIT_USAGE. */
+/* Tell of a value that cannot be, "--NAME expects WANTS, not 'VALUE'"; EXIT_USAGE. */
 int bad_value(const struct option_given *given, const char *wants);
-/* The same, "--NAME wants one of WORDS, not 'VALUE'". */
+/* The same, "--NAME expects one of WORDS, not 'VALUE'". */
 int wants_one_of(const char *option, const char *const *words, uint32_t count, const char *value);
 /* The value of --corosync. 0, or EXIT_USAGE, told. */
 int take_corosync(const struct option_given *given, uint32_t *versions);

@@ -41,11 +41,11 @@ int seed_list_parse(struct seed_list *list, const char *text)
 
 	do {
 		if (!parse_seed_range(&at, &first, &last))
-			return usage_error("--seeds wants numbers and ranges, such as 1..100 or 3,7,20..25, not '%s'",
-					   text);
+			return usage_error(
+				"--seeds expects numbers and ranges, such as 1..100 or 3,7,20..25, not '%s'", text);
 		if (last - first >= SEEDED_RUNS_MAX - list->count)
-			return usage_error("--seeds %s: at most %u seeds; votesim swarm is for longer searches", text,
-					   SEEDED_RUNS_MAX);
+			return usage_error("--seeds %s: at most %u seeds; use votesim swarm for longer searches",
+					   text, SEEDED_RUNS_MAX);
 		for (uint64_t i = 0; i <= last - first; i++) {
 			list->seeds = doubled(list->seeds, list->count, sizeof *list->seeds);
 			list->seeds[list->count++] = first + i;

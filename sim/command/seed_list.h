@@ -9,9 +9,9 @@ struct seed_list {
 	uint32_t count;
 };
 
-/* Appends those of "1..100" or "3,7,20..25". 0, or EXIT_USAGE after an error message. */
+/* Appends the seeds of "1..100" or "3,7,20..25". Returns 0, or EXIT_USAGE after printing an error. */
 int seed_list_parse(struct seed_list *list, const char *text);
-/* Replaces each run by one for each seed. 0, or EXIT_USAGE after an error message. */
+/* Replaces each run with one run per seed. Returns 0, or EXIT_USAGE after printing an error. */
 int seed_list_expand(const struct seed_list *list, struct collection *collection);
 
 #endif

@@ -1,21 +1,19 @@
-/*
- * For harness/generate/manual.py: option_table.h as JSON, a line for each row.
- */
+/* Prints option_table.h as JSON, one line per row, for harness/generate/manual.py. */
 #include "sim/command/options.h"
 #include "sim/base/json_text.h"
 
-static void put_command(const struct command_row *row)
+static void print_command(const struct command_row *row)
 {
 	struct json json = {.to = stdout};
 
 	json_open(&json, NULL, '{');
 	json_text(&json, "command", row->name);
-	json_text(&json, "takes", row->takes);
+	json_text(&json, "operands", row->takes);
 	json_close(&json, '}');
 	putchar('\n');
 }
 
-static void put_option(const struct option_row *row)
+static void print_option(const struct option_row *row)
 {
 	struct json json = {.to = stdout};
 
@@ -23,12 +21,12 @@ static void put_option(const struct option_row *row)
 	json_text(&json, "option", row->name);
 	json_text(&json, "letter", row->letter ? (char[]){row->letter, 0} : NULL);
 	json_text(&json, "value", row->value.name);
-	json_bool(&json, "may_lack", row->value.may_lack);
+	json_bool(&json, "optional", row->value.may_lack);
 	json_bool(&json, "number", row->value.number_of != NULL);
 	json_number(&json, "low", row->value.low);
 	json_number(&json, "high", row->value.high);
 	json_number(&json, "commands", row->commands);
-	json_text(&json, "says", row->says);
+	json_text(&json, "help", row->says);
 	json_close(&json, '}');
 	putchar('\n');
 }
@@ -36,9 +34,9 @@ static void put_option(const struct option_row *row)
 int main(void)
 {
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++)
-		put_command(&command_table[i]);
+		print_command(&command_table[i]);
 	for (uint32_t i = 0; i < OPTION_COUNT; i++)
 		if (option_table[i].name)
-			put_option(&option_table[i]);
+			print_option(&option_table[i]);
 	return 0;
 }

@@ -85,7 +85,7 @@ static void suggest_tracker(const struct judge *judge)
 
 	while (step < scenario->step_count && (node = started_by(scenario, &scenario->steps[step])) == NOBODY)
 		step++;
-	say(came, "no client was told anything, so no callback was judged");
+	say(came, "no client received a callback, so none was checked");
 	if (node != NOBODY)
 		say(came, "; after this step one could listen: - trackstart: {node: " NODE_ID "}",
 		    scenario->nodes[node].nodeid);

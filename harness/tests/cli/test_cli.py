@@ -126,13 +126,13 @@ def test_help_of_one_command(program, command):
 
 
 @pytest.mark.parametrize("arguments, message", [
-    (["explor", "x"], "no command 'explor': did you mean 'explore'?"),
+    (["explor", "x"], "unknown command 'explor': did you mean 'explore'?"),
     (["explore", "--dept=3", "--deepth", "3", "x"], "unknown option '--deepth': did you mean '--depth'?"),
     (["run", "--traceall", "x"], "unknown option '--traceall': did you mean '--trace-all'?"),
-    (["explore", "--s", "3", "x"], "option '--s' may be short for --step, --share, --states, --stats, --symmetry, --seeds, --save"),
+    (["explore", "--s", "3", "x"], "option '--s' is ambiguous: it could be --step, --share, --states, --stats, --symmetry, --seeds, --save"),
     (["run", "-qx", "x"], "unknown option '-x'"),
     (["run", "--quiet=3", "x"], "option '--quiet' takes no value"),
-    (["explore", "--depth", "x"], "--depth wants a number, 1 to 64, not 'x'"),
+    (["explore", "--depth", "x"], "--depth expects a number, 1 to 64, not 'x'"),
     (["shrink", "x", "--rule", "I22"], "no rule has the id 'I22': did you mean 'I2'?"),
     *[([command, "--bogus"], "unknown option '--bogus'") for command in COMMANDS],
 ])
@@ -162,7 +162,7 @@ def test_an_option_whose_value_may_be_left_out(program, folder):
                                       "nodelist {\n node {\n  ring0_addr: a\n  nodeid: 1\n }\n}\n")
     runs = [votesim(program, "explore", option, "pair.conf", cwd=folder) for option in ("--interleavings", "--interleavings=1000")]
     assert runs[0].returncode == 0 and runs[0].stdout == runs[1].stdout
-    assert "--interleavings wants a number, 1 to 100000000, not 'x'" in votesim(program, "explore", "--interleavings=x", "pair.conf", cwd=folder).stderr
+    assert "--interleavings expects a number, 1 to 100000000, not 'x'" in votesim(program, "explore", "--interleavings=x", "pair.conf", cwd=folder).stderr
 
 
 @pytest.mark.parametrize("short, long", [
@@ -180,6 +180,8 @@ def test_an_option_whose_value_may_be_left_out(program, folder):
     (["run", "--re", "no/folder", "--s", "7"], ["run", "--report", "no/folder", "--seed", "7"]),
     (["swarm", "--s", "7", "--runs", "200"], ["swarm", "--seed", "7", "--runs", "200"]),
     (["replay", "--s", "7"], ["replay", "--seed", "7"]),
+    (["explore", "--exa", "--depth", "1"], ["explore", "--exact", "--depth", "1"]),
+    (["swarm", "--l", "--runs", "200"], ["swarm", "--learn", "--runs", "200"]),
 ])
 def test_short_forms_mean_what_they_always_did(program, folder, short, long):
     """Options that came later begin alike, and take nothing away from them."""
@@ -187,7 +189,21 @@ def test_short_forms_mean_what_they_always_did(program, folder, short, long):
     (folder / "no").write_text("a file, where a folder is wanted")
     runs = [votesim(program, *arguments, "s.yaml", cwd=folder) for arguments in (short, long)]
     assert (runs[0].returncode, runs[0].stdout, runs[0].stderr) == (runs[1].returncode, runs[1].stdout, runs[1].stderr)
-    assert "may be short for" not in runs[0].stderr
+    assert "is ambiguous" not in runs[0].stderr
+
+
+@pytest.mark.parametrize("command, alias, released, value", [
+    (["swarm"], "--load", "--tell", "found"),
+    (["explore", "s.yaml", "--format", "page", "--depth", "2"], "--examples", "--ways", "1"),
+    (["new"], "--notification", "--news", "snapshot"),
+])
+def test_an_alias_means_the_same_as_the_released_spelling(program, folder, command, alias, released, value):
+    (folder / "s.yaml").write_text(HOLDS)
+    votesim(program, "swarm", "--runs", "20", "--findings", "found", cwd=folder)
+    runs = [votesim(program, *command, option, value, cwd=folder) for option in (alias, released)]
+    assert runs[0].returncode in (0, 1) and runs[0].stdout
+    assert (runs[0].returncode, runs[0].stdout) == (runs[1].returncode, runs[1].stdout)
+    assert re.search(rf"^ +{alias} \w+, {released} ", votesim(program, command[0], "--help").stdout, re.M)
 
 
 def test_version(program):
@@ -537,7 +553,7 @@ def test_a_finding_fails_nothing(program, tmp_path):
     run = votesim(program, "run", "s.yaml", "--junit", "j.xml", cwd=tmp_path)
     assert (run.returncode, run.stderr) == (0, "")
     assert re.match(r"held    [0-9a-f]{32}  s.yaml: shows  finding\nFINDING shows\n  expected  nodes 1 and 2", run.stdout)
-    assert run.stdout.endswith("all held; 7 callbacks judged; 1 run shows a known finding\n")
+    assert run.stdout.endswith("all passed; 7 callbacks checked; 1 run shows a known finding\n")
     suites = ET.parse(tmp_path / "j.xml").getroot()
     assert suites.get("failures") == "0"
     assert "\nfinding I2 s.yaml:9:5: node 1 is not quorate" in suites.find(".//system-out").text
@@ -595,7 +611,7 @@ def test_a_file_in_a_folder_of_the_run_is_not_written_twice(program, folder, tmp
 @pytest.mark.parametrize("name", ["-", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"])
 def test_words_leave_standard_output_to_what_was_asked_for_there(program, folder, name):
     run = votesim(program, "run", "--json", name, str(folder / "holds.yaml"))
-    assert run.returncode == 0 and json.loads(run.stdout)["summary"]["runs"] == 1 and "all held" in run.stderr
+    assert run.returncode == 0 and json.loads(run.stdout)["summary"]["runs"] == 1 and "all passed" in run.stderr
 
 
 def test_check_tells_programs_what_pacemaker_is_to_run(program, tmp_path):

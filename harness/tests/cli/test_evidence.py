@@ -85,8 +85,8 @@ def test_seeds_makes_one_run_for_each_seed_and_each_can_be_reproduced(run):
 @pytest.mark.parametrize("options, words", [
     (["--seed", "1..100"], "votesim run --seeds 1..100"),
     (["--seed", "1,2"], "votesim run --seeds 1,2"),
-    (["--seeds", "9..1"], "--seeds wants numbers and ranges"),
-    (["--seeds", "1,"], "--seeds wants numbers and ranges"),
+    (["--seeds", "9..1"], "--seeds expects numbers and ranges"),
+    (["--seeds", "1,"], "--seeds expects numbers and ranges"),
     (["--seeds", "0..18446744073709551615"], "at most 100000 seeds"),
     (["--seeds", "1..2", "--seed", "3"], "exclude each other"),
 ])

@@ -86,7 +86,7 @@ def test_they_hold_and_lint_has_nothing_to_say(program, folder):
     run = votesim(program, "run", "scenarios", cwd=folder)
     assert (run.returncode, run.stderr) == (0, "")
     assert "no effect" not in run.stdout and "changed nothing" not in run.stdout
-    assert run.stdout.splitlines()[-1] == "4 runs of 4 files: all held; 9 expectations judged; 2 runs have a remark"
+    assert run.stdout.splitlines()[-1] == "4 runs of 4 files: all passed; 9 expectations checked; 2 runs have a remark"
     lint = votesim(program, "lint", "scenarios", cwd=folder)
     assert (lint.returncode, lint.stdout, lint.stderr) == (0, "", "")
 
@@ -94,13 +94,13 @@ def test_they_hold_and_lint_has_nothing_to_say(program, folder):
 def test_one_remark_has_the_line_that_lets_a_client_listen(program, folder, tmp_path):
     """Written where the remark says, it does."""
     out = votesim(program, "run", "scenarios/rolling.yaml", cwd=folder).stdout
-    line, step = re.search(r"^remark  no client was told anything, so no callback was judged\. "
-                           r"After scenarios/rolling\.yaml:(\d+) one could listen:\n +(- trackstart: .*)$", out, re.M).groups()
+    line, step = re.search(r"^remark  no client received a callback, so none was checked\. "
+                           r"To track changes, add this step after scenarios/rolling\.yaml:(\d+):\n +(- trackstart: .*)$", out, re.M).groups()
     lines = FIRST["rolling"].splitlines()
     lines.insert(int(line), f"  {step}")
     (tmp_path / "s.yaml").write_text("\n".join(lines) + "\n")
     mended = votesim(program, "run", "s.yaml", cwd=tmp_path)
-    assert mended.returncode == 0 and "remark" not in mended.stdout and " 8 callbacks judged" in mended.stdout
+    assert mended.returncode == 0 and "remark" not in mended.stdout and " 8 callbacks checked" in mended.stdout
     together = votesim(program, "run", "scenarios", cwd=folder).stdout
     assert together.count("no client was told anything") == 1 and "in 4 runs no client" in together
     assert "no client" not in votesim(program, "run", "-q", "scenarios", cwd=folder).stdout

@@ -85,7 +85,7 @@ def test_a_full_disk_keeps_what_it_has(program, folder):
         pytest.skip("mount namespaces are for root")
     run = votesim([*within, program], "run", "../a.yaml", "--junit", "J", cwd=folder)
     assert run.returncode == 2 and run.stderr == "votesim: cannot write J: No space left on device\n"
-    assert run.stdout.splitlines()[1:] == ["1 run of 1 file: all held; 4 callbacks judged", "good", "J"]
+    assert run.stdout.splitlines()[1:] == ["1 run of 1 file: all passed; 4 callbacks checked", "good", "J"]
 
 
 @pytest.mark.parametrize("jobs", ["1", "3"])
@@ -95,7 +95,7 @@ def test_a_run_without_memory_costs_only_itself(program, folder, jobs):
     run = votesim(program, "run", "-j", jobs, "--junit", "J", "a.yaml", "b.yaml", "z.yaml", cwd=folder, preexec_fn=little_memory)
     assert run.returncode == 2 and "internal error" not in run.stderr
     assert "FAILED hoard" in run.stderr and "memory ran out" in run.stderr and "FAILED wrong" in run.stderr
-    assert run.stdout.endswith("3 runs of 3 files: 2 failed, 1 held; 8 callbacks judged\n")
+    assert run.stdout.endswith("3 runs of 3 files: 2 failed, 1 passed; 8 callbacks checked\n")
     assert "memory ran out" in (folder / "J").read_text()
 
 
@@ -103,7 +103,7 @@ def test_runs_that_fit_in_memory_only_one_at_a_time_pass(program, folder):
     start = HOARD[:HOARD.index("  - crash")]
     (folder / "b.yaml").write_text("matrix: {ms: [1, 2, 3, 4, 5, 6, 7, 8]}\n" + start + "  - wait: ${ms}ms\n" + "  - crash: 2\n  - start: 2\n" * 25)
     run = votesim(program, "run", "-q", "-j", "3", "b.yaml", cwd=folder, preexec_fn=little_memory)
-    assert run.returncode == 0 and run.stdout.startswith("8 runs of 1 file: all held"), run.stderr
+    assert run.returncode == 0 and run.stdout.startswith("8 runs of 1 file: all passed"), run.stderr
 
 
 @pytest.mark.parametrize("jobs", ["1", "3"])

@@ -36,7 +36,7 @@ def run(program, folder, *arguments: str, **options):
 def test_failed_runs_are_told_once_more_before_the_summary(program, folder):
     lines = run(program, folder, ".").stdout.splitlines()
     assert lines[-2] == "failed  ./fails.yaml: fails"
-    assert lines[-1].startswith("4 runs of 4 files: 1 failed, 3 held; ")
+    assert lines[-1].startswith("4 runs of 4 files: 1 failed, 3 passed; ")
 
 
 def test_a_single_run_is_not_told_twice(program, folder):

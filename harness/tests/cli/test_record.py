@@ -403,7 +403,7 @@ def test_the_same_logs_in_another_order(program):
     (["1=two.log", "--conf", "none.conf"], "none.conf"),
     (["--live", "1=two.log"], "votesim: record takes logs or --live, not both: '1=two.log'\n"),
     (["--seconds", "3", "two.log"], "votesim: --seconds is for --live\n"),
-    (["--seconds", "0", "--live"], "votesim: --seconds wants a number, 1 to 31536000, not '0'\n"),
+    (["--seconds", "0", "--live"], "votesim: --seconds expects a number, 1 to 31536000, not '0'\n"),
     (["--corosync", "9", "two.log"], "votesim: --corosync wants"),
     (["--name", "", "two.log"], "votesim: --name wants a name: one line of words, without ${...}\n"),
     (["--name", "two\nlines", "two.log"], "votesim: --name wants a name: one line of words, without ${...}\n"),

@@ -241,8 +241,8 @@ def test_a_mistake_in_a_script_is_one_line_and_status_2(program, file, command, 
     ([], "replay wants one scenario file"),
     (["a.yaml", "b.yaml"], "replay wants one scenario file"),
     (["--jobs", "2", "a.yaml"], "unknown option '--jobs'"),
-    (["a.yaml", "--command"], "option '--command' wants a value"),
-    (["a.yaml", "--seed", ""], "--seed wants a number or a text"),
+    (["a.yaml", "--command"], "option '--command' requires a value"),
+    (["a.yaml", "--seed", ""], "--seed expects a number or a string"),
 ])
 def test_bad_usage(program, arguments, words):
     done = votesim(program, "replay", *arguments)

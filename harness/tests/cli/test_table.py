@@ -135,10 +135,10 @@ def test_watch_runs_again_when_a_file_changes(program, tmp_path):
         return text.count("waiting for a change") == 2
 
     text = at_terminal(program, tmp_path, ["run", "--watch", name], 80, until=until)
-    assert "all held" in text and text.rindex("1 failed") > text.index("all held")
+    assert "all passed" in text and text.rindex("1 failed") > text.index("all passed")
 
 
 def test_watch_does_not_take_standard_input(program, tmp_path):
     command = [program] if isinstance(program, str) else list(program)
     done = subprocess.run([*command, "run", "--watch", "-"], cwd=tmp_path, capture_output=True, text=True, input="")
-    assert done.returncode == 2 and "--watch wants files or folders" in done.stderr
+    assert done.returncode == 2 and "--watch requires files or directories" in done.stderr

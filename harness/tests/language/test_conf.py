@@ -91,7 +91,7 @@ def test_who_refuses_is_said(program, tmp_path):
     udpu = conf("transport: udpu")
     assert "the next version of corosync will not start with it: line 3" in check(program, tmp_path, udpu).stdout
     assert check(program, tmp_path, udpu, "--corosync", "next").returncode == 2
-    assert "--corosync wants 3.1.7, 3.1.9, 3.1.10 or next, not '3.0'" in check(program, tmp_path, udpu, "--corosync", "3.0").stderr
+    assert "--corosync expects 3.1.7, 3.1.9, 3.1.10 or next, not '3.0'" in check(program, tmp_path, udpu, "--corosync", "3.0").stderr
 
 
 def test_votequorum_is_asked_too(program, tmp_path):

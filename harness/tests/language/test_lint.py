@@ -121,8 +121,8 @@ def test_threads_change_nothing(lint):
 @pytest.mark.parametrize("arguments, told", [
     ([], "lint wants scenario files or folders"),
     (["--ignore", "nonsense", "a.yaml"], "--ignore wants the id of a warning, not 'nonsense'"),
-    (["--ignore"], "option '--ignore' wants a value"),
-    (["-j", "0", "a.yaml"], "-j wants a number of threads"),
+    (["--ignore"], "option '--ignore' requires a value"),
+    (["-j", "0", "a.yaml"], "-j expects a number of threads"),
     (["--what", "a.yaml"], "unknown option '--what'"),
     (["none.yaml"], "none.yaml"),
     (["a.yaml", "bad.yaml"], "bad.yaml:1:1"),

@@ -40,17 +40,17 @@ def test_a_file_is_left_alone_without_force(program, tmp_path):
 
 @pytest.mark.parametrize("arguments, told", [
     ([], "new wants --nodes, --feature or --fault, or a terminal to ask at"),
-    (["--nodes", "0"], "--nodes wants a number, 1 to 32, not '0'"),
+    (["--nodes", "0"], "--nodes expects a number, 1 to 32, not '0'"),
     (["--nodes", "3", "--feature", "two_node"], "two_node is for 2 nodes, not 3"),
     (["--nodes", "1", "--fault", "partition"], "one node cannot be split"),
-    (["--feature", "magic"], "--feature wants one of none, two_node"),
-    (["--fault", "flood"], "--fault wants one of crash, stop"),
+    (["--feature", "magic"], "--feature expects one of none, two_node"),
+    (["--fault", "flood"], "--fault expects one of crash, stop"),
     (["--fault", "stop"] * 9, "at most 8 faults"),
     (["--flags", "SOMETIMES"], "--flags wants CURRENT, CHANGES or CHANGES_ONLY, with commas, not 'SOMETIMES'"),
     (["--flags", ","], "--flags wants"),
     (["--no-client", "--flags", "CHANGES"], "--flags needs a client"),
     (["--name", ""], "--name wants a name"),
-    (["--name"], "option '--name' wants a value"),
+    (["--name"], "option '--name' requires a value"),
     (["--what"], "unknown option '--what'"),
     (["--nodes", "3", "s.yaml"], "new takes a corosync.conf, not the scenario 's.yaml'"),
     (["--nodes", "3", "-o", "none/s.yaml"], "cannot write none/s.yaml"),
@@ -86,7 +86,7 @@ def test_first_scenarios_of_ones_own_cluster(program, tmp_path, names, quorum, s
     assert text.count("scenario: ") == stories and f"crash: {names[0]}\n" in text and "../corosync.conf" in text
     assert ("crash: qnetd" in text) == (quorum == DEVICE)
     run = votesim(program, "run", "tests/first.yaml", cwd=tmp_path)
-    assert run.returncode == 0 and f"{stories} runs of 1 file: all held" in run.stdout
+    assert run.returncode == 0 and f"{stories} runs of 1 file: all passed" in run.stdout
     lint = votesim(program, "lint", "tests/first.yaml", cwd=tmp_path)
     assert (lint.returncode, lint.stdout) == (0, "")
 

@@ -58,7 +58,7 @@ def write_cib(folder, change=lambda text: text):
 def test_the_examples_hold(program, time_mode):
     done = votesim(program, "run", "--programs", "--time", time_mode, FOLDER, timeout=500)
     assert done.returncode == 0, done.stdout + done.stderr
-    assert ": all held" in done.stdout
+    assert ": all passed" in done.stdout
 
 
 def test_a_story_can_be_looked_at_faster_than_life(program, tmp_path):

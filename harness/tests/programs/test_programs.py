@@ -42,7 +42,7 @@ def client_libraries():
 def test_the_examples_hold_and_come_out_the_same_each_time(program):
     runs = [votesim(program, "run", "--programs", "--json", "-", EXAMPLES) for _ in range(3)]
     assert len({run.stdout for run in runs}) == 1 and runs[0].stdout.count('"events_hash"') == 2
-    assert "2 runs of 1 file: all held" in runs[0].stderr
+    assert "2 runs of 1 file: all passed" in runs[0].stderr
 
 
 def test_a_program_that_has_just_been_woken_does_not_count_as_waiting(program, tmp_path):
@@ -105,11 +105,11 @@ def test_a_recording_needs_no_programs(program, tmp_path):
     assert shown.returncode == 0, shown.stderr
     assert "agent on node 3: works" in shown.stdout
     again = votesim(program, "run", "--report", str(tmp_path / "page"), recording)
-    assert again.returncode == 0 and "1 run of 1 file: all held" in again.stdout
+    assert again.returncode == 0 and "1 run of 1 file: all passed" in again.stdout
     assert "scenario: gives-up" in (tmp_path / "page" / "index.html").read_text()
     other = tmp_path / "other.recording"
     other.write_bytes(re.sub(rb"^rules \w+$", b"rules of-another-votesim", open(recording, "rb").read(), count=1, flags=re.M))
-    assert "1 run of 1 file: all held" in votesim(program, "run", str(other)).stdout
+    assert "1 run of 1 file: all passed" in votesim(program, "run", str(other)).stdout
     with open(recording, "rb") as file:
         whole = file.read()
     with open(recording, "wb") as file:
@@ -170,7 +170,7 @@ def test_the_examples_for_ci_run_programs(program, tmp_path, path):
     (tmp_path / "scenarios" / "s.yaml").write_text(GIVES_UP)
     (tmp_path / "votesim").symlink_to(os.path.abspath(program))
     done = votesim(["sh", "-c"], f"./{command}", cwd=tmp_path)
-    assert done.returncode == 0 and "1 run of 1 file: all held" in done.stdout + done.stderr
+    assert done.returncode == 0 and "1 run of 1 file: all passed" in done.stdout + done.stderr
     assert (tmp_path / "votesim.xml").read_text().count("<testcase") == 1
 
 

@@ -14,7 +14,7 @@ STORED = os.path.join(ROOT, "harness", "recordings")
 def test_a_stored_recording_opens_and_holds(program, name):
     path = os.path.join(STORED, name)
     run = votesim(program, "run", path)
-    assert (run.returncode, "1 run of 1 file: all held" in run.stdout) == (0, True), run.stdout + run.stderr
+    assert (run.returncode, "1 run of 1 file: all passed" in run.stdout) == (0, True), run.stdout + run.stderr
     shown = votesim(program, "replay", path, "-c", "end; log 5")
     assert shown.returncode == 0 and "the run ends" in shown.stdout
 

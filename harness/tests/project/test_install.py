@@ -63,7 +63,7 @@ def test_install_writes_below_destdir_and_uninstall_takes_all_of_it(stage, tmp_p
 def test_the_installed_program_runs_the_installed_scenarios(stage):
     share = stage / "opt/votesim/share/votesim"
     done = votesim(str(stage / "opt/votesim/bin/votesim"), "run", "-q", "scenarios/flags", cwd=share)
-    assert done.returncode == 0 and "all held" in done.stdout
+    assert done.returncode == 0 and "all passed" in done.stdout
     schemas = [name for name in os.listdir(f"{ROOT}/reports") if name.endswith((".json", ".xsd"))]
     assert sorted(path.name for path in share.iterdir()) == sorted([*schemas, "scenarios"])
 
@@ -275,4 +275,4 @@ def test_the_debian_packages_pass_lintian_and_work(tmp_path):
     usr = tmp_path / "root/usr"
     assert (usr / "share/doc/votesim/reports/manual/guide.md").is_file()
     assert dead_links(usr) == [] and [path for path in usr.rglob("*") if not path.exists()] == []
-    assert "all held" in votesim(str(usr / "bin/votesim"), "run", "-q", "scenarios/flags", cwd=usr / "share/votesim").stdout
+    assert "all passed" in votesim(str(usr / "bin/votesim"), "run", "-q", "scenarios/flags", cwd=usr / "share/votesim").stdout

@@ -49,4 +49,4 @@ def test_without_a_terminal_it_says_what_to_install(user):
 def test_make_run_ends_with_a_screen(program):
     done = subprocess.run(["make", "run"], cwd=ROOT, capture_output=True, text=True)
     assert done.returncode == 0
-    assert "all held" in done.stdout and len(done.stdout.splitlines()) < 24
+    assert "all passed" in done.stdout and len(done.stdout.splitlines()) < 24

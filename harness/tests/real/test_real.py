@@ -87,7 +87,7 @@ def own_build(folder, corosync: str, before: str = "") -> str:
 def test_a_scenario_of_the_guide_holds_and_is_the_same_each_time(run):
     text = next(text for language, _, text in blocks("reports/manual/guide.md") if language == "yaml" and "callbacks:" in text)
     traces = [run(text, "--real", "--trace", "-", "--trace-all") for _ in range(2)]
-    assert "Corosync Cluster Engine" in traces[0] and "all held" in traces[0]
+    assert "Corosync Cluster Engine" in traces[0] and "all passed" in traces[0]
     assert traces[0] == traces[1]
 
 
@@ -168,7 +168,7 @@ def test_the_whole_cluster_is_judged(run):
 def test_a_node_taken_off_the_nodelist_stays_on_its_ring(run):
     text = "scenario: off\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - reload: {nodes: 2}\n" \
            "    expect: {members: {1: [1, 2], 3: [1, 2, 3]}}\n"
-    assert "all held" in run(text)
+    assert "all passed" in run(text)
 
 
 def test_a_slow_client_tells_of_rings_that_are_gone(run):
@@ -180,7 +180,7 @@ def test_a_slow_client_tells_of_rings_that_are_gone(run):
     expect: {quorate: {1: false}}
   - wait: 1m
 """
-    assert "all held" in run(text)
+    assert "all passed" in run(text)
 
 
 def test_the_log_of_a_step(run):
@@ -200,7 +200,7 @@ steps:
   - wait: 1s
     settle: false
 """
-    assert "all held" in run(text % "odd number of nodes")
+    assert "all passed" in run(text % "odd number of nodes")
     assert 'no line with "Nobody says this"' in " ".join(run(text % "Nobody says this", status=1).split())
 
 
@@ -213,7 +213,7 @@ def test_a_program_beside_real_daemons_reads_its_input(program, tmp_path):
 
 def test_choices_say_what_befalls_a_packet(run):
     """When each is lost nobody finds anybody, though the network is whole."""
-    assert "all held" in run("choices: {packet: {90: 1, 95: 2, 99: 5}}\n" + THREE)
+    assert "all passed" in run("choices: {packet: {90: 1, 95: 2, 99: 5}}\n" + THREE)
     assert "rule      one-ring" in run("choices: {packet: {all: 1}}\n" + THREE, status=1)
 
 
@@ -229,8 +229,8 @@ def test_what_no_daemon_does_is_refused_by_name(run, program, tmp_path, text, sa
     folder = votesim(program, "run", "--real", ".", cwd=tmp_path)
     assert folder.returncode == 0 and "left out 1 run that no real daemon can play" in folder.stderr
     both = run(text + "---\n" + THREE)
-    assert said in both and "left out 1 run that no real daemon can play\n" in both and "1 run of 1 file: all held" in both
-    assert "1 run of 2 files: all held" in folder.stdout
+    assert said in both and "left out 1 run that no real daemon can play\n" in both and "1 run of 1 file: all passed" in both
+    assert "1 run of 2 files: all passed" in folder.stdout
 
 
 @pytest.mark.parametrize("build, said", [("missing", "this is no program that can be run"), (".", "there is no corosync in this folder")])
@@ -261,7 +261,7 @@ def test_what_is_lost_while_processes_join_their_group_comes_later(run):
     """It is sent again when the token comes, which an idle ring keeps: no group is judged before."""
     said = run("scenario: lost\nmatrix: {packet: [60, 62, 64, 66, 68, 70, 72, 74]}\nchoices: {packet: {\"${packet}\": 1}}\n"
                "cluster: {nodes: 2}\nsteps:\n  - start: all\n")
-    assert "8 runs of 1 file: all held" in said
+    assert "8 runs of 1 file: all passed" in said
 
 
 def test_a_known_assertion_says_what_it_is(run):
@@ -286,7 +286,7 @@ steps:
   - partition: [[1], [2, 3]]
     expect: {quorate: {1: false, 2: true, 3: true}}
 """, "--real", "--trace", "-", "--trace-all")
-    assert "all held" in said and "Initializing transport (Kronosnet)" in said and "crypto" in said
+    assert "all passed" in said and "Initializing transport (Kronosnet)" in said and "crypto" in said
     assert re.search(r"link: 1", said)
 
 
@@ -295,7 +295,7 @@ def test_real_devices_ask_a_real_server(program):
     """The same expectations as of simulated ones."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-halves.yaml", "scenarios/qdevice/served-node-lost.yaml")
-    assert done.returncode == 0 and "12 runs of 2 files: all held" in done.stdout, done.stdout
+    assert done.returncode == 0 and "12 runs of 2 files: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
@@ -303,7 +303,7 @@ def test_a_real_device_finds_its_way_back(program):
     """What is expected at a moment is what daemons say at that moment, whatever follows."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-far-server.yaml")
-    assert done.returncode == 0 and "8 runs of 1 file: all held" in done.stdout, done.stdout
+    assert done.returncode == 0 and "8 runs of 1 file: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
@@ -311,7 +311,7 @@ def test_real_devices_differ_and_hang(program):
     """The same expectations again, also where heuristics take time and a reload changes what devices read."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-own-settings.yaml", "scenarios/qdevice/served-hangs.yaml")
-    assert done.returncode == 0 and "11 runs of 2 files: all held" in done.stdout, done.stdout
+    assert done.returncode == 0 and "11 runs of 2 files: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
@@ -319,7 +319,7 @@ def test_real_devices_that_fail_are_started_again(program):
     """As systemd does, until it gives up: simulated ones, too."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-reloads.yaml")
-    assert done.returncode == 0 and "6 runs of 1 file: all held" in done.stdout, done.stdout
+    assert done.returncode == 0 and "6 runs of 1 file: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
@@ -344,7 +344,7 @@ steps:
   - kill: qnetd
     expect: {info: {1: {total_votes: 3}}}
 """)
-    assert "all held" in said and "remark" not in said
+    assert "all passed" in said and "remark" not in said
 
 
 def test_the_search_after_each_packet_ends_with_a_count(program, tmp_path):
@@ -387,7 +387,7 @@ def test_the_job_for_corosync_s_own_ci(program, tmp_path, corosync):
     (tmp_path / "s.yaml").write_text(ONE_OF_TWO, encoding="utf-8")
     search = re.sub(r"--step \d+ (.*) \S+$", r"--step 0 \1 s.yaml", search.strip())
     places = {**os.environ, "GITHUB_WORKSPACE": str(tmp_path), "PATH": f"{tmp_path}:{os.environ['PATH']}"}
-    for command, said in ((play, "7 runs of 6 files: all held"), (search, " runs, 0 findings")):
+    for command, said in ((play, "7 runs of 6 files: all passed"), (search, " runs, 0 findings")):
         done = subprocess.run(["sh", "-ec", command], cwd=tmp_path, env=places, capture_output=True, text=True, check=False)
         assert done.returncode == 0 and said in done.stdout, command + done.stdout + done.stderr
     assert (tmp_path / "votesim.xml").read_text(encoding="utf-8").count("<testcase") == 7

@@ -189,7 +189,7 @@ def folder(tmp_path_factory):
 @pytest.fixture(scope="module")
 def page(program, folder):
     run = votesim(program, "run", "-j", "2", "--report", "out/deep", "splits", "calm", cwd=folder)
-    assert run.returncode == 1 and "1 failed, 1 held" in run.stdout
+    assert run.returncode == 1 and "1 failed, 1 passed" in run.stdout
     assert os.listdir(folder / "out" / "deep") == ["index.html"]
     return folder / "out" / "deep" / "index.html"
 
@@ -271,7 +271,7 @@ def test_the_report_changes_no_word_on_the_terminal(program, folder):
     ("splits/first.yaml", "cannot write into splits/first.yaml: Not a directory"),
     ("splits/first.yaml/deep", "cannot write into splits/first.yaml/deep: Not a directory"),
     ("/proc/none", "cannot write into /proc/none: No such file or directory"),
-    ("-", "--report wants a folder, not '-'"), ("", "--report wants a folder, not ''"),
+    ("-", "--report expects a directory, not '-'"), ("", "--report expects a directory, not ''"),
     ("x" * 5000, "File name too long"),
 ])
 def test_a_folder_that_cannot_be_written_is_told_before_anything_runs(program, folder, where, why):

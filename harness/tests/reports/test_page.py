@@ -610,8 +610,8 @@ def test_a_cluster_that_is_never_quorate(program, tmp_path):
 @pytest.mark.parametrize("words, why", [
     (["--compare", "three.conf", "--format", "json"], "--compare prints a page"),
     (["--compare", "three.conf", "--output", "x"], "--compare prints a page"),
-    (["--format", "xml"], "--format wants page, list or json, not 'xml'"),
-    (["--ways", "x"], "--ways wants a number, 0 to 4294967295, not 'x'"),
+    (["--format", "xml"], "--format expects page, list or json, not 'xml'"),
+    (["--ways", "x"], "--ways expects a number, 0 to 4294967295, not 'x'"),
     (["--compare", "none.conf"], "none.conf"),
 ])
 def test_bad_usage(program, desk, words, why):
@@ -681,7 +681,7 @@ def test_where_a_setting_stands_is_no_difference(program, tmp_path):
 def test_one_version_of_corosync_can_be_asked(program, desk):
     page = votesim(program, "explore", "--corosync", "3.1.9", "three.conf", cwd=desk)
     assert in_short(page).startswith("corosync 3.1.9 starts with this file. ")
-    assert "wants 3.1.7, 3.1.9, 3.1.10 or next" in votesim(program, "explore", "--corosync", "2", "three.conf", cwd=desk).stderr
+    assert "expects 3.1.7, 3.1.9, 3.1.10 or next" in votesim(program, "explore", "--corosync", "2", "three.conf", cwd=desk).stderr
 
 
 def test_a_configuration_compared_with_itself(program, desk):

@@ -303,7 +303,7 @@ def test_a_run_that_never_rests_is_told_in_every_format(program, tmp_path):
 def test_standard_output_takes_one_of_them(program, folder, name):
     done = votesim(program, "run", f"--{name}", "-", "good", cwd=folder)
     assert done.returncode == 0 and done.stdout != "" or name == "github"
-    assert "2 runs of 2 files: all held" in done.stderr
+    assert "2 runs of 2 files: all passed" in done.stderr
     both = votesim(program, "run", f"--{name}", "-", "--trace", "-", "good", cwd=folder)
     assert both.returncode == 2 and "standard output" in both.stderr and both.stdout == ""
 

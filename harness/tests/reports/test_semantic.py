@@ -168,7 +168,7 @@ def test_a_threshold_that_is_missed_fails(program, small, minimum, told):
     (["--coverage-min", "rules=101"], "rules wants a percentage, 0 to 100 with one decimal at most, not '101'"),
     (["--coverage-min", "rules=5.55"], "not '5.55'"), (["--coverage-min", "rules="], "not ''"),
     (["--coverage-min", "none"], "cannot read 'none'"), (["--coverage-min", "bad"], "bad:2: KIND=PERCENT is wanted, not 'rules'"),
-    (["--coverage", "-"], "--coverage wants a folder, not '-'"), (["--coverage", "bad"], "cannot write into bad: Not a directory"),
+    (["--coverage", "-"], "--coverage expects a directory, not '-'"), (["--coverage", "bad"], "cannot write into bad: Not a directory"),
 ])
 def test_bad_usage_runs_nothing(program, small, tmp_path, arguments, told):
     (tmp_path / "s.yaml").write_text(SCENARIO)
@@ -178,7 +178,7 @@ def test_bad_usage_runs_nothing(program, small, tmp_path, arguments, told):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    (["--event", "flood"], "--event wants one of trackstart, track-again"), (["--event", "crash", "--feature", "magic"], "--feature wants one of none, two_node"),
+    (["--event", "flood"], "--event expects one of trackstart, track-again"), (["--event", "crash", "--feature", "magic"], "--feature wants one of none, two_node"),
     (["--event", "crash", "--rule", "I1"], "only one of --event, --call, --check, --rule, --row, --news and --device"), (["--call", "getinfo"], "--error is missing"),
     (["--dispatch", "ONE"], "--dispatch is for --event"), (["--event", "crash", "--nodes", "3"], "--no-client do not work with --event"),
     (["--event", "crash", "--flags", "SOME"], "--flags wants CURRENT"), (["--row", "60"], "--row wants one of 1, 2"),

@@ -129,7 +129,7 @@ def test_no_password_is_written(played):
     (["--cib", "cib.xml", "--ways", "3"], "--cib does not work with --ways"),
     (["--cib", "cib.xml", "--depth", "3"], "--cib wants --depth 1 or 2, not 3"),
     (["--cib", "cib.xml", "--format", "list"], "--cib prints a page or json, but no list"),
-    (["--cib", "cib.xml", "--fencing-network", "none"], "--fencing-network wants own or same, not 'none'"),
+    (["--cib", "cib.xml", "--fencing-network", "none"], "--fencing-network expects own or same, not 'none'"),
     (["--cib", "missing.xml"], "missing.xml"),
 ])
 def test_what_cannot_be_asked_is_told(program, arguments, words):

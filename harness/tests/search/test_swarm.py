@@ -120,7 +120,7 @@ def test_a_search_that_learns_goes_on_and_its_runs_have_names(program, tmp_path)
 
 
 @pytest.mark.parametrize("arguments, words", [
-    (["--run", "1.x"], "--run wants the number of a run, 0 to 1000000000000, or the name of one that goes on from another, such as 24:3.9013, not '1.x'"),
+    (["--run", "1.x"], "--run expects the number of a run, 0 to 1000000000000, or the name of one that goes on from another, such as 24:3.9013, not '1.x'"),
     (["--run", "1:8.2"], "swarm --run: that run goes on after 8 events, and --events 8 is the end"),
     (["--learn", "--run", "3"], "swarm --learn is for many runs: leave out --run"),
     (["--learn", "--first", "500"], "swarm --learn --first 500 needs the findings of the runs before: --learn=FILE"),
@@ -245,9 +245,9 @@ def test_shrink_writes_what_is_left(program, tmp_path):
 
 
 @pytest.mark.parametrize("arguments,message", [
-    (["swarm", "--runs", "0"], "--runs wants a number, 1 to 1000000000000, not '0'"),
-    (["swarm", "--nodes", "5..2"], "--nodes wants N or A..B, 1 to 32, not '5..2'"),
-    (["swarm", "--nodes", "33"], "--nodes wants N or A..B, 1 to 32, not '33'"),
+    (["swarm", "--runs", "0"], "--runs expects a number, 1 to 1000000000000, not '0'"),
+    (["swarm", "--nodes", "5..2"], "--nodes expects N or A..B, 1 to 32, not '5..2'"),
+    (["swarm", "--nodes", "33"], "--nodes expects N or A..B, 1 to 32, not '33'"),
     (["swarm", "--nodes", "3", "corosync.conf"], "corosync.conf has its own nodes"),
     (["swarm", "none.conf"], "none.conf: "),
     (["swarm", "a", "b"], "swarm wants at most one corosync.conf"),

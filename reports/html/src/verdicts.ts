@@ -27,5 +27,5 @@ export const MEANINGS: Record<Word, string> = {
   hazard: "shows a hazard that the manual admits",
   warning: "has a check that cannot fail, or an outcome that nothing checks",
   vacuous: "no step expects anything",
-  held: "all held",
+  held: "all passed",
 };

@@ -332,7 +332,7 @@ export function RunView({ index, chosen, onChosen, link }: { index: number; chos
           <dl>
             <div><dt>choices</dt><dd>{result.plain ? "plain: each fell to the lowest" : `drawn from seed ${result.seed}`}</dd></div>
             <div><dt>trace</dt><dd><code>{result.trace}</code></dd></div>
-            <div><dt>callbacks judged</dt><dd>{result.callbacks}</dd></div>
+            <div><dt>callbacks checked</dt><dd>{result.callbacks}</dd></div>
             <div><dt>virtual time</dt><dd>{seconds(result.virtual_ns)}</dd></div>
           </dl>
         </details>

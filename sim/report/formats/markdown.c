@@ -113,7 +113,7 @@ static void put_themes(FILE *file, const struct results *results)
 	struct tally_of_runs rest = {0};
 	uint32_t count = count_themes(results, themes);
 
-	fputs("| theme | runs | failed | hazard | finding | expects nothing | callbacks judged |\n"
+	fputs("| theme | runs | failed | hazard | finding | expects nothing | callbacks checked |\n"
 	      "| --- | ---: | ---: | ---: | ---: | ---: | ---: |\n",
 	      file);
 	for (uint32_t i = 0; i < count; i++) {

@@ -302,9 +302,9 @@ static void remember_unheard(struct verdicts *verdicts, const struct run_result 
 	to = open_memstream(&verdicts->mend_unheard, &size);
 	ALWAYS_GETS(to != NULL);
 	if (line) {
-		fputs(" After ", to);
+		fputs(" To track changes, add this step after ", to);
 		put_printable(to, result->scenario->path);
-		fprintf(to, ":%u one could listen:\n          %s", verdict->at.line, line);
+		fprintf(to, ":%u:\n          %s", verdict->at.line, line);
 	}
 	verdict_words_free(&words);
 	ALWAYS_GETS(fclose(to) == 0);
@@ -331,7 +331,7 @@ static void put_run(struct verdicts *verdicts, const struct run_result *result)
 	if (result->inert)
 		paint_text(verdicts->out, verdicts->colour_out, YELLOW, "  a step changed nothing");
 	if (result->may_differ)
-		fputs("  programs ran against a clock that moves: the next run may differ", verdicts->out);
+		fputs("  programs ran with a running clock: the next run may differ", verdicts->out);
 	fputc('\n', verdicts->out);
 }
 
@@ -415,7 +415,7 @@ static void put_unheard(struct verdicts *verdicts)
 		fputs("  ", verdicts->out);
 		if (verdicts->unheard > 1)
 			fprintf(verdicts->out, "in %u runs ", verdicts->unheard);
-		fprintf(verdicts->out, "no client was told anything, so no callback was judged.%s\n",
+		fprintf(verdicts->out, "no client received a callback, so none was checked.%s\n",
 			verdicts->mend_unheard);
 	}
 	free(verdicts->mend_unheard);
@@ -435,17 +435,17 @@ void verdicts_end(struct verdicts *verdicts)
 
 		snprintf(text, sizeof text, "%u failed", verdicts->failed);
 		paint_text(out, verdicts->colour_out, RED, text);
-		fprintf(out, ", %u held", verdicts->held);
+		fprintf(out, ", %u passed", verdicts->held);
 	} else if (verdicts->runs) {
-		paint_text(out, verdicts->colour_out, GREEN, "all held");
+		paint_text(out, verdicts->colour_out, GREEN, "all passed");
 	} else {
 		paint_text(out, verdicts->colour_out, RED, "nothing was run");
 	}
 	fputs("; ", out);
 	if (verdicts->callbacks || !verdicts->expectations)
-		put_count(out, verdicts->callbacks, "callback judged", "callbacks judged");
+		put_count(out, verdicts->callbacks, "callback checked", "callbacks checked");
 	else
-		put_count(out, verdicts->expectations, "expectation judged", "expectations judged");
+		put_count(out, verdicts->expectations, "expectation checked", "expectations checked");
 	if (verdicts->with_finding) {
 		fputs("; ", out);
 		put_count(out, verdicts->with_finding, "run shows a known finding", "runs show a known finding");

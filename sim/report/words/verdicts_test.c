@@ -86,7 +86,7 @@ static void what_holds(void **state)
 	verdicts_end(&printed.verdicts);
 	close_printed(&printed,
 		      "held    " HASH "  dir/file.yaml: one\n"
-		      "1 run of 1 file: all held; 1 callback judged\n",
+		      "1 run of 1 file: all passed; 1 callback checked\n",
 		      "");
 }
 
@@ -104,7 +104,7 @@ static void what_fails(void **state)
 	verdicts_end(&printed.verdicts);
 	close_printed(&printed,
 		      "failed  " HASH "  dir/file.yaml: one\n"
-		      "1 run of 1 file: 1 failed, 0 held; 0 callbacks judged\n",
+		      "1 run of 1 file: 1 failed, 0 passed; 0 callbacks checked\n",
 		      "FAILED one\n"
 		      "  expected  node 1 quorate\n            and more\n"
 		      "  got       node 1 not quorate\n\n" WHERE
@@ -136,7 +136,7 @@ static void a_rule_that_is_broken(void **state)
 	verdicts_end(&printed.verdicts);
 	fclose(printed.verdicts.out);
 	fclose(printed.verdicts.err);
-	assert_string_equal(printed.out, "1 run of 1 file: 1 failed, 0 held; 0 callbacks judged\n");
+	assert_string_equal(printed.out, "1 run of 1 file: 1 failed, 0 passed; 0 callbacks checked\n");
 	free(printed.out);
 	free(printed.err);
 }
@@ -165,7 +165,7 @@ static void hazards_and_notes(void **state)
 		"HAZARD H3 one\n  expected  one side quorate\n  got       two\n"
 		"  hazard    two_node, one node on each side; votequorum(5): quorum is set artificially to 1\n" WHERE
 		"no effect one\n  expected  a change\n  got       none\n" WHERE
-		"1 run of 1 file: all held; 0 callbacks judged; 1 run shows a documented hazard; 1 run expects "
+		"1 run of 1 file: all passed; 0 callbacks checked; 1 run shows a documented hazard; 1 run expects "
 		"nothing; 1 step changed nothing\n",
 		"");
 }
@@ -186,7 +186,7 @@ static void quiet_keeps_to_failures(void **state)
 	verdicts_add(&printed.verdicts, &result);
 	verdicts_end(&printed.verdicts);
 	close_printed(&printed,
-		      "2 runs of 1 file: all held; 0 callbacks judged; 2 runs show a documented hazard; "
+		      "2 runs of 1 file: all passed; 0 callbacks checked; 2 runs show a documented hazard; "
 		      "4 steps changed nothing\n",
 		      "");
 }
@@ -208,7 +208,7 @@ static void colours(void **state)
 		      "\033[32mheld  \033[0m  " HASH "  dir/file.yaml: one\n"
 		      "\033[31mfailed\033[0m  " HASH "  dir/file.yaml: one\n"
 		      "\033[31mfailed\033[0m  dir/file.yaml: one\n"
-		      "2 runs of 1 file: \033[31m1 failed\033[0m, 1 held; 0 callbacks judged\n",
+		      "2 runs of 1 file: \033[31m1 failed\033[0m, 1 held; 0 callbacks checked\n",
 		      "\033[31mFAILED\033[0m one\n  expected  x\n  got       y\n" WHERE
 		      "  reproduce votesim run dir/file.yaml --only one -v\n");
 }
@@ -230,7 +230,7 @@ static void how_to_reproduce(void **state)
 	open_printed(&printed, true, false);
 	verdicts_add(&printed.verdicts, &result);
 	verdicts_end(&printed.verdicts);
-	close_printed(&printed, "1 run of 1 file: 1 failed, 0 held; 0 callbacks judged\n",
+	close_printed(&printed, "1 run of 1 file: 1 failed, 0 passed; 0 callbacks checked\n",
 		      "FAILED it's $HOME [n=1]\n  expected  the cluster settles\n  got       it did not\n"
 		      "  reproduce votesim run '' --only 'it'\\''s $HOME [n=1]' --seed 42 -v\n");
 }
@@ -281,7 +281,7 @@ static void the_failed_ones_at_the_end(void **state)
 	     line = strchr(line, '\n') + 1)
 		size += strlen("failed  dir/file.yaml: one\n");
 	assert_string_equal(printed.out + size,
-			    "failed  and 3 more\n23 runs of 1 file: 23 failed, 0 held; 0 callbacks judged\n");
+			    "failed  and 3 more\n23 runs of 1 file: 23 failed, 0 passed; 0 callbacks checked\n");
 	fclose(printed.verdicts.out);
 	fclose(printed.verdicts.err);
 	free(printed.out);
