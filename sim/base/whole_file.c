@@ -16,7 +16,7 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#include "sim/base/hidden_name.h"
+#include "sim/base/temp_file.h"
 #include "sim/base/ensure.h"
 
 #define ACL "system.posix_acl_access"

@@ -14,7 +14,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/writing/new/ask.h"
-#include "sim/writing/new/first.h"
+#include "sim/writing/new/starter.h"
 #include "sim/writing/new/sketch.h"
 
 struct new_command {

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/base/laid_out.h"
+#include "sim/base/text_wrap.h"
 #include "sim/command/options.h"
 
 #define WORDS_AT 29u /* the column */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/laid_out.h"
+#include "sim/base/text_wrap.h"
 #include "sim/base/printable.h"
 #include "sim/base/text_file.h"
 #include "sim/command/commands.h"

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/laid_out.h"
+#include "sim/base/text_wrap.h"
 #include "sim/record/replay/moment.h"
 #include "sim/base/printable.h"
 #include "sim/scenario/node_lists.h"

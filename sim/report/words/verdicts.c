@@ -11,7 +11,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/laid_out.h"
+#include "sim/base/text_wrap.h"
 #include "sim/judge/rules.h"
 #include "sim/base/printable.h"
 #include "sim/judge/named_verdicts.h"

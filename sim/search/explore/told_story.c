@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/laid_out.h"
+#include "sim/base/text_wrap.h"
 #include "sim/search/explore/unique_names.h"
 #include "sim/search/explore/tie.h"
 #include "sim/stage/run.h"

@@ -1,7 +1,7 @@
 /* The first scenarios for the cluster of a corosync.conf: what happens to it when nodes, the network or the server of
  * its quorum device fail. What is expected is taken from runs. */
-#ifndef SIM_WRITING_NEW_FIRST_H
-#define SIM_WRITING_NEW_FIRST_H
+#ifndef SIM_WRITING_NEW_STARTER_H
+#define SIM_WRITING_NEW_STARTER_H
 
 #include "sim/scenario/scenario.h"
 

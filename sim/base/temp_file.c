@@ -1,5 +1,5 @@
 /* Locks end with their process, whatever ends it, and are seen from other containers, too. */
-#include "sim/base/hidden_name.h"
+#include "sim/base/temp_file.h"
 
 #include <dirent.h>
 #include <fcntl.h>

@@ -1,6 +1,6 @@
 /* Text in columns, as terminals show it. */
-#ifndef SIM_BASE_LAID_OUT_H
-#define SIM_BASE_LAID_OUT_H
+#ifndef SIM_BASE_TEXT_WRAP_H
+#define SIM_BASE_TEXT_WRAP_H
 
 #include <stddef.h>
 #include <stdio.h>

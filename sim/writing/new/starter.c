@@ -1,7 +1,7 @@
 /*
  * A story is a list of steps with a place for what each expects. It is run without that; what is seen then is filled in.
  */
-#include "sim/writing/new/first.h"
+#include "sim/writing/new/starter.h"
 
 #include <stdio.h>
 #include <stdlib.h>

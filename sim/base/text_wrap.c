@@ -1,4 +1,4 @@
-#include "sim/base/laid_out.h"
+#include "sim/base/text_wrap.h"
 
 #include <string.h>
 

@@ -2,8 +2,8 @@
  * Hidden names beside a file that is being replaced. Who uses one holds a lock on the file, so that what a killed
  * program has left can be told from what another one is about to rename.
  */
-#ifndef SIM_BASE_HIDDEN_NAME_H
-#define SIM_BASE_HIDDEN_NAME_H
+#ifndef SIM_BASE_TEMP_FILE_H
+#define SIM_BASE_TEMP_FILE_H
 
 #include <stdint.h>
 
