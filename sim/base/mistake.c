@@ -68,7 +68,7 @@ static bool is_before(struct position a, struct position b)
 }
 
 /* Where it belongs in their order; one that does not fit pushes out the last. NULL: there is no room, or it is known. */
-static struct scenario_mistake *find_room(struct scenario_mistakes *all, struct position at)
+static struct scenario_error *find_room(struct scenario_errors *all, struct position at)
 {
 	uint32_t place = 0;
 
@@ -76,11 +76,11 @@ static struct scenario_mistake *find_room(struct scenario_mistakes *all, struct 
 		place++;
 	if (place < all->count && !is_before(at, all->list[place].at))
 		return NULL;
-	if (all->count == SCENARIO_MISTAKES_MAX)
-		all->untold++;
-	if (place == SCENARIO_MISTAKES_MAX)
+	if (all->count == SCENARIO_ERRORS_MAX)
+		all->omitted++;
+	if (place == SCENARIO_ERRORS_MAX)
 		return NULL;
-	all->count += all->count < SCENARIO_MISTAKES_MAX;
+	all->count += all->count < SCENARIO_ERRORS_MAX;
 	memmove(&all->list[place + 1], &all->list[place], (all->count - 1 - place) * sizeof(*all->list));
 	all->list[place].at = at;
 	return &all->list[place];
@@ -89,7 +89,7 @@ static struct scenario_mistake *find_room(struct scenario_mistakes *all, struct 
 void mistake(struct reading *reading, struct position at, const char *format, ...)
 {
 	struct position in_file = reading->within.line != 0 ? reading->within : at;
-	struct scenario_mistake *one = reading->all != NULL ? find_room(reading->all, in_file) : NULL;
+	struct scenario_error *one = reading->all != NULL ? find_room(reading->all, in_file) : NULL;
 	va_list arguments;
 
 	if (one != NULL) {

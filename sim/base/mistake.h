@@ -30,8 +30,8 @@ struct reading {
 	const char *advice;     /* of the part being read: said behind every mistake in it; NULL: nothing */
 	struct escape *escape;  /* innermost */
 	bool failed;
-	struct position first;         /* of the message kept */
-	struct scenario_mistakes *all; /* NULL: nobody asks for more than the first */
+	struct position first;       /* of the message kept */
+	struct scenario_errors *all; /* NULL: nobody asks for more than the first */
 	char *message;
 	size_t message_size;
 };

@@ -1,23 +1,23 @@
-/* Where something stands in a file, and the mistakes that were found in one. */
+/* A position in a file, and the list of errors found in a file. */
 #ifndef SIM_BASE_POSITION_H
 #define SIM_BASE_POSITION_H
 
 #include <stdint.h>
 
-struct position { /* 1-based; line 0: nowhere */
+struct position { /* 1-based; line 0 means no position */
 	uint32_t line;
 	uint32_t column;
 };
 
-#define SCENARIO_MISTAKES_MAX 10u
+#define SCENARIO_ERRORS_MAX 10u
 
-struct scenario_mistakes { /* of one file, by their place; each a message like the one above */
+struct scenario_errors { /* of one file, sorted by position */
 	uint32_t count;
-	uint32_t untold; /* there are more */
-	struct scenario_mistake {
+	uint32_t omitted; /* errors that did not fit in the list */
+	struct scenario_error {
 		struct position at;
 		char message[2048];
-	} list[SCENARIO_MISTAKES_MAX];
+	} list[SCENARIO_ERRORS_MAX];
 };
 
 #endif

@@ -72,7 +72,7 @@ static void put_unit(char *to, uint32_t unit, unsigned capitals)
 	memcpy(to, text, SURROGATES_SIZE / 2);
 }
 
-size_t surrogates_show(const char *text, size_t size, size_t at, char *to, size_t *used)
+size_t surrogates_restore(const char *text, size_t size, size_t at, char *to, size_t *used)
 {
 	uint32_t c = 0;
 

@@ -16,7 +16,7 @@
 
 #define PREFIX ".votesim-"
 
-char *beside_name(const char *path, uint32_t number)
+char *temp_file_name(const char *path, uint32_t number)
 {
 	char *parts = text_copy(path), *name;
 
@@ -27,7 +27,7 @@ char *beside_name(const char *path, uint32_t number)
 }
 
 /* Some file systems have no locks: there nothing is ever taken for left. */
-void beside_hold(int descriptor)
+void temp_file_lock(int descriptor)
 {
 	MAYBE(flock(descriptor, LOCK_EX) == 0);
 }
@@ -59,7 +59,7 @@ static void remove_left(int folder, const char *name)
 	(void)close(file);
 }
 
-void beside_tidy(const char *path)
+void temp_file_remove_stale(const char *path)
 {
 	char *parts = text_copy(path);
 	DIR *folder = opendir(dirname(parts));

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-void put_wrapped_words(FILE *to, const char *words, size_t column, size_t indent, size_t width)
+void print_wrapped(FILE *to, const char *words, size_t column, size_t indent, size_t width)
 {
 	while (*words) {
 		size_t size = strcspn(words, " ");
@@ -18,7 +18,7 @@ void put_wrapped_words(FILE *to, const char *words, size_t column, size_t indent
 	fputc('\n', to);
 }
 
-void put_lines_under(FILE *to, const char *text, size_t indent)
+void print_hanging_indent(FILE *to, const char *text, size_t indent)
 {
 	for (; *text; text++) {
 		fputc(*text, to);

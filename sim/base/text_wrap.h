@@ -1,13 +1,13 @@
-/* Text in columns, as terminals show it. */
+/* Wrapping and indenting of terminal text. */
 #ifndef SIM_BASE_TEXT_WRAP_H
 #define SIM_BASE_TEXT_WRAP_H
 
 #include <stddef.h>
 #include <stdio.h>
 
-/* Words from `column` on, in lines of `width` columns; the later lines begin at `indent`. */
-void put_wrapped_words(FILE *to, const char *words, size_t column, size_t indent, size_t width);
-/* Text of several lines behind `indent` columns, the later lines under the first. */
-void put_lines_under(FILE *to, const char *text, size_t indent);
+/* Prints `words` from `column`, wrapped at `width` columns. Continuation lines start at `indent`. */
+void print_wrapped(FILE *to, const char *words, size_t column, size_t indent, size_t width);
+/* Prints `text` and a newline. Every line but the first is indented by `indent` columns. */
+void print_hanging_indent(FILE *to, const char *text, size_t indent);
 
 #endif

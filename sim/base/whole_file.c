@@ -481,7 +481,7 @@ static int open_held(const char *path)
 
 	if (descriptor < 0)
 		return -1;
-	beside_hold(descriptor);
+	temp_file_lock(descriptor);
 	if (fstat(descriptor, &file) == 0 && file.st_nlink > 0)
 		return descriptor;
 	(void)close(descriptor); /* it was taken for one that a killed program had left */
@@ -514,7 +514,7 @@ static int put_beside(const struct whole *whole, const char *path, const struct 
 	if (whole->in_its_disk) {
 		if (old)
 			take_after(whole->descriptor, whole->path, old);
-		beside_hold(whole->descriptor);
+		temp_file_lock(whole->descriptor);
 		if (link_to(whole->descriptor, path) == 0)
 			return 0;
 		if (errno == EEXIST || lacks_room(errno))
@@ -531,7 +531,7 @@ static int replace_file(const struct whole *whole, const struct stat *old)
 
 	errno = EEXIST;
 	for (uint32_t i = 0; status != 0 && errno == EEXIST; i++) {
-		char *beside = beside_name(whole->path, i);
+		char *beside = temp_file_name(whole->path, i);
 		int copy;
 
 		status = put_beside(whole, beside, old, &copy);
@@ -624,7 +624,7 @@ int whole_file_close_named(FILE *file)
 		return -1;
 	if (direct)
 		return 0;
-	beside_tidy(whole->path);
+	temp_file_remove_stale(whole->path);
 	hold_signals(&before);
 	status = name(whole);
 	let_signals(&before);
@@ -646,7 +646,7 @@ static void tidy(void)
 	for (const struct whole *whole = files; whole; whole = whole->next) {
 		if (!waits_for_end(whole) || (last && same_folder(last->path, whole->path)))
 			continue;
-		beside_tidy(whole->path);
+		temp_file_remove_stale(whole->path);
 		last = whole;
 	}
 }

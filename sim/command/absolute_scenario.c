@@ -28,8 +28,8 @@ void absolute_scenario_init(const struct scenario *scenario, struct absolute_sce
 	rooted->programs = allocate(scenario->program_count + 1, sizeof *rooted->programs);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		rooted->programs[i] = scenario->programs[i];
-		if (!rooted->programs[i].folder && rooted->programs[i].name)
-			rooted->programs[i].folder = rooted->folder;
+		if (!rooted->programs[i].directory && rooted->programs[i].name)
+			rooted->programs[i].directory = rooted->folder;
 	}
 	rooted->scenario.programs = rooted->programs;
 	if (!scenario->pacemaker)

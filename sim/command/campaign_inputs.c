@@ -113,7 +113,7 @@ static void print_path_keys(struct json *json, const struct scenario *scenario)
 		json_open(json, NULL, '{');
 		print_word_list(json, "arguments", scenario->programs[i].arguments);
 		print_word_list(json, "variables", scenario->programs[i].variables);
-		json_text(json, "folder", scenario->programs[i].folder);
+		json_text(json, "folder", scenario->programs[i].directory);
 		json_close(json, '}');
 	}
 	json_close(json, ']');

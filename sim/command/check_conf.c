@@ -400,7 +400,7 @@ int check_conf(const struct conf_question *question, const char *path, const cha
 		.text = text,
 		.size = size,
 		.reading = {.path = path, .variant = "", .message = message, .message_size = sizeof message},
-		.conf = {.capacity = VQ_PROCESSORS_MAX, .totem = TOTEM_USUAL},
+		.conf = {.capacity = VQ_PROCESSORS_MAX, .totem = TOTEM_DEFAULTS},
 		.judged = question->versions ? question->versions : COROSYNC_RELEASED,
 	};
 	int status = EXIT_USAGE;

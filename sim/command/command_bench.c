@@ -49,7 +49,7 @@ static void make_cluster(struct bench *bench)
 		.nodes = nodes,
 		.client_count = n,
 		.clients = clients,
-		.totem = TOTEM_USUAL,
+		.totem = TOTEM_DEFAULTS,
 		.network = {.latency_ns = 100000},
 	};
 }

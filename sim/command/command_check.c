@@ -72,15 +72,15 @@ static void check_folder(struct check_command *command, char *path)
 
 static void check_scenario(struct check_command *command, const char *path, const char *text, size_t size)
 {
-	struct scenario_mistakes mistakes;
+	struct scenario_errors mistakes;
 	struct scenario_set set;
 	char message[2048];
 
 	if (scenario_parse_all(text, size, path, &set, &mistakes) != 0) {
 		for (uint32_t i = 0; i < mistakes.count; i++)
 			tell_checked(command, mistakes.list[i].message);
-		if (mistakes.untold) {
-			(void)snprintf(message, sizeof message, "%s: and %u more mistakes", path, mistakes.untold);
+		if (mistakes.omitted) {
+			(void)snprintf(message, sizeof message, "%s: and %u more mistakes", path, mistakes.omitted);
 			tell_checked(command, message);
 		}
 		return;

@@ -101,10 +101,10 @@ static int add_program(const struct exec_command *command, const struct scenario
 	struct scenario_program program = {
 		.name = command->words[0],
 		.at = from->at,
-		.begins = command->step || on_server ? PROGRAM_WITH_STEP : PROGRAM_WITH_NODE,
+		.trigger = command->step || on_server ? PROGRAM_WITH_STEP : PROGRAM_WITH_NODE,
 		.step = (uint32_t)step,
 		.arguments = (const char *const *)command->words,
-		.folder = ".",
+		.directory = ".",
 		.user = command->user,
 	};
 

@@ -179,7 +179,7 @@ static int write_first(const struct new_command *command)
 {
 	char name[PATH_MAX], message[2048], *text;
 	struct scenario_set set;
-	struct first first = {.conf = name, .path = command->output ? command->output : "first.yaml"};
+	struct starter_request first = {.conf = name, .path = command->output ? command->output : "first.yaml"};
 	int status = cluster_file_read(command->conf, &set);
 
 	if (status)
@@ -187,7 +187,7 @@ static int write_first(const struct new_command *command)
 	name_from(command->output, command->conf, name);
 	first.cluster = &set.scenarios[0];
 	status = cluster_file_starts(command->conf, first.cluster);
-	text = status ? NULL : first_write(&first, message, sizeof message);
+	text = status ? NULL : starter_write(&first, message, sizeof message);
 	if (text)
 		status = put_made(command->output, command->force, text);
 	else if (status == 0)

@@ -31,7 +31,7 @@ static void put_words(const char *words, size_t column)
 		column = 0;
 	}
 	printf("%*s", (int)(WORDS_AT - column), "");
-	put_wrapped_words(stdout, words, WORDS_AT, WORDS_AT, COLUMNS);
+	print_wrapped(stdout, words, WORDS_AT, WORDS_AT, COLUMNS);
 }
 
 /* "-j N, --jobs N", behind others in the line; the column after that. */

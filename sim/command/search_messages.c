@@ -135,7 +135,7 @@ static void write_warnings(const void *ctx, FILE *to)
 		put_printable(to, baseline->verdicts[i].came);
 		fputc('\n', to);
 	}
-	if (pacemaker && pacemaker->stands_in)
+	if (pacemaker && pacemaker->stub_agents)
 		write_cib_warnings(baseline->scenario, to);
 	if (baseline->limits) {
 		put_printable(to, baseline->limits);

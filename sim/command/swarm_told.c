@@ -131,7 +131,7 @@ void swarm_put_why(const char *why)
 	if (!*why)
 		return;
 	fputs("   ", stdout);
-	put_wrapped_words(stdout, why, 3, 3, 100);
+	print_wrapped(stdout, why, 3, 3, 100);
 }
 
 /* ---- JSON ---- */

@@ -192,7 +192,7 @@ void conf_each_quorum(const struct vq_config *config, void (*put)(void *ctx, con
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
 		char number[16];
 
-		if (!conf_gives(config, key))
+		if (!conf_is_set(config, key))
 			continue;
 		if (key->kind != CONF_TEXT)
 			(void)snprintf(number, sizeof(number), "%u", conf_number(key, config));
@@ -245,7 +245,7 @@ static void take_totem(struct conf_file *file)
 		if (number != 0 || key->zero_counts)
 			conf_set_number(key, totem, number);
 	}
-	totem->unwatched = strcmp(conf_map_text(&file->map, "totem.transport", "knet"), "knet") != 0;
+	totem->no_heartbeats = strcmp(conf_map_text(&file->map, "totem.transport", "knet"), "knet") != 0;
 	token = (counted > 2 ? counted - 2 : 0) - (listed > 2 ? listed - 2 : 0);
 	token = totem->token_ms + token * totem->token_coefficient_ms;
 	totem->token_ms = token < 1 ? 1 : token > UINT32_MAX ? UINT32_MAX : (uint32_t)token;

@@ -38,7 +38,7 @@ void conf_brackets_open(struct conf_brackets *brackets, struct reading *reading,
 	}
 }
 
-const char *conf_brackets_open_end(const struct conf_brackets *brackets, struct reading *reading)
+const char *conf_brackets_unclosed_hint(const struct conf_brackets *brackets, struct reading *reading)
 {
 	if (brackets->inside == NULL)
 		return "each '{' wants a '}' on a line of its own";
@@ -47,7 +47,7 @@ const char *conf_brackets_open_end(const struct conf_brackets *brackets, struct 
 			   brackets->inside, brackets->inside_line, brackets->outside_line);
 }
 
-const char *conf_brackets_early(const struct conf_brackets *brackets, struct reading *reading)
+const char *conf_brackets_extra_hint(const struct conf_brackets *brackets, struct reading *reading)
 {
 	const char *dot = brackets->bare == NULL ? NULL : strrchr(brackets->bare, '.');
 

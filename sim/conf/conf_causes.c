@@ -58,7 +58,7 @@ static const char *comment_in(const char *value)
 	return NULL;
 }
 
-const char *conf_behind_value(struct reading *reading, const char *value)
+const char *conf_value_hint(struct reading *reading, const char *value)
 {
 	const char *comment = comment_in(value);
 	size_t size = strlen(value);
@@ -112,5 +112,5 @@ const char *conf_cause(struct reading *reading, const char *text, size_t size, u
 		return cause;
 	text = line_at(text, size, line, &length);
 	cause = hidden_in_line(text, length);
-	return cause != NULL ? cause : conf_behind_value(reading, value_of(reading, text, length));
+	return cause != NULL ? cause : conf_value_hint(reading, value_of(reading, text, length));
 }

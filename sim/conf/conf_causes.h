@@ -1,14 +1,12 @@
-/* Why a line of a corosync.conf is not read as it looks. */
+/* Explains why corosync rejects a line of corosync.conf that looks correct. */
 #ifndef SIM_CONF_CONF_CAUSES_H
 #define SIM_CONF_CONF_CAUSES_H
 
 #include "sim/base/mistake.h"
 
-/* Of a line that corosync refuses (0: the whole file): what does not show in it, or what stands behind its value; NULL:
- * nothing of that kind. */
+/* Returns a hint about invisible characters or trailing text in a rejected line (0: the whole file), or NULL. */
 const char *conf_cause(struct reading *reading, const char *text, size_t size, uint32_t line);
-/* "'# upstairs' is part of the value: ...": a comment, a sign or quotation marks that are taken for part of it; NULL: there
- * is none. */
-const char *conf_behind_value(struct reading *reading, const char *value);
+/* Returns a hint if `value` includes a comment, a trailing ';' or ',', or quotes; else NULL. */
+const char *conf_value_hint(struct reading *reading, const char *value);
 
 #endif

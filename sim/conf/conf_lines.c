@@ -343,7 +343,7 @@ static void note_behind_value(struct conf_lines *lines, const char *name, const 
 
 	if (!conf_notes(lines->file) || strcmp(name, "key") == 0)
 		return;
-	says = conf_behind_value(lines->file->reading, text);
+	says = conf_value_hint(lines->file->reading, text);
 	if (says != NULL)
 		conf_note(lines->file, lines->line, "%s", says);
 }
@@ -568,7 +568,7 @@ static void close_section(struct conf_lines *lines)
 
 	if (lines->depth == 0) {
 		refuse_bracket(lines, lines->brackets.bare_line,
-			       conf_brackets_early(&lines->brackets, lines->file->reading),
+			       conf_brackets_extra_hint(&lines->brackets, lines->file->reading),
 			       "Unexpected closing brace");
 		return;
 	}
@@ -654,5 +654,5 @@ void conf_read_lines(struct conf_file *file, const char *text, size_t size)
 	}
 	if (lines.depth > 0)
 		refuse_bracket(&lines, lines.brackets.inside_line,
-			       conf_brackets_open_end(&lines.brackets, file->reading), "Missing closing brace");
+			       conf_brackets_unclosed_hint(&lines.brackets, file->reading), "Missing closing brace");
 }

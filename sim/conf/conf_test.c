@@ -42,7 +42,7 @@ static bool asked(struct input *input, const char *text, size_t size, uint32_t v
 	input->reading.variant = "";
 	input->reading.message = input->message;
 	input->reading.message_size = sizeof(input->message);
-	input->conf.totem = TOTEM_USUAL;
+	input->conf.totem = TOTEM_DEFAULTS;
 	input->conf.capacity = VQ_PROCESSORS_MAX;
 	input->conf.versions = versions;
 	input->text = text;
@@ -622,7 +622,7 @@ static void a_device_that_does_not_start(void **state)
 
 static void times_hang_on_the_number_of_nodes(void **state)
 {
-	struct totem totem = TOTEM_USUAL;
+	struct totem totem = TOTEM_DEFAULTS;
 	char logged[CONF_WORDS_MAX];
 
 	(void)state;
@@ -636,13 +636,13 @@ static void times_hang_on_the_number_of_nodes(void **state)
 	totem.token_retransmit_ms = 30;
 	totem.token_ms = 60;
 	assert_true(totem_taken(&totem, 2, logged));
-	totem = TOTEM_USUAL;
+	totem = TOTEM_DEFAULTS;
 	totem.retransmits = 100;
 	assert_false(totem_taken(&totem, 2, logged));
-	totem = TOTEM_USUAL;
+	totem = TOTEM_DEFAULTS;
 	totem.hold_ms = 13;
 	assert_false(totem_taken(&totem, 2, logged));
-	totem = TOTEM_USUAL;
+	totem = TOTEM_DEFAULTS;
 	totem.join_ms = 3601;
 	assert_false(totem_taken(&totem, 2, logged));
 	assert_string_equal(logged,

@@ -31,18 +31,18 @@ void conf_set_text(const struct conf_key *key, void *values, const char *text)
 
 /* ---- votequorum's keys ---- */
 
-bool conf_gives(const struct vq_config *config, const struct conf_key *key)
+bool conf_is_set(const struct vq_config *config, const struct conf_key *key)
 {
 	return config->given & (uint32_t)key->bit;
 }
 
-uint32_t conf_in_force(const struct vq_config *config, enum vq_key bit)
+uint32_t conf_effective(const struct vq_config *config, enum vq_key bit)
 {
 	const struct conf_key *key = conf_quorum.first;
 
 	while (key->bit != bit)
 		key++;
-	return conf_gives(config, key) ? conf_number(key, config) : key->usual;
+	return conf_is_set(config, key) ? conf_number(key, config) : key->usual;
 }
 
 void conf_copy(struct vq_config *to, const struct vq_config *from, uint32_t keys)
@@ -57,7 +57,7 @@ void conf_copy(struct vq_config *to, const struct vq_config *from, uint32_t keys
 			conf_set_number(key, to, conf_number(key, from));
 }
 
-void conf_leave_out(struct vq_config *config, uint32_t keys)
+void conf_unset(struct vq_config *config, uint32_t keys)
 {
 	const struct vq_config none = {0};
 
@@ -69,7 +69,7 @@ static bool same_text(const char *a, const char *b)
 	return strcmp(a != NULL ? a : "", b != NULL ? b : "") == 0;
 }
 
-uint32_t conf_alike(const struct vq_config *a, const struct vq_config *b)
+uint32_t conf_equal_keys(const struct vq_config *a, const struct vq_config *b)
 {
 	uint32_t alike = a->given & b->given;
 

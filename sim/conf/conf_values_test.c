@@ -31,7 +31,7 @@ static void check(const struct conf_key *key, const struct vq_config *config, co
 {
 	const void *values = is_totems(key) ? (const void *)totem : config;
 
-	assert_true(is_totems(key) || conf_gives(config, key));
+	assert_true(is_totems(key) || conf_is_set(config, key));
 	if (key->kind == CONF_TEXT)
 		assert_string_equal(conf_text(key, values), value_of(key));
 	else
@@ -76,7 +76,7 @@ static void ask(void *context)
 
 static void in_the_file_of_a_node(const struct conf_key *key, const struct scenario *scenario)
 {
-	struct asked asked = {.conf = {.capacity = 2, .totem = TOTEM_USUAL}};
+	struct asked asked = {.conf = {.capacity = 2, .totem = TOTEM_DEFAULTS}};
 	size_t size;
 	char *text = conf_write(scenario, 0, 0, &size);
 
@@ -134,19 +134,19 @@ static void a_file_without_some_keys(void **state)
 	struct vq_config config = given;
 
 	(void)state;
-	conf_leave_out(&config, VQ_KEY_TWO_NODE | VQ_KEY_DEVICE_MODEL | VQ_KEY_WAIT_FOR_ALL);
+	conf_unset(&config, VQ_KEY_TWO_NODE | VQ_KEY_DEVICE_MODEL | VQ_KEY_WAIT_FOR_ALL);
 	assert_int_equal(config.given, VQ_KEY_VOTES);
 	assert_int_equal(config.two_node, 0);
 	assert_null(config.device_model);
 	assert_int_equal(config.votes, 3);
 	assert_int_equal(config.node_count, 2);
-	assert_int_equal(conf_alike(&config, &given), VQ_KEY_VOTES);
+	assert_int_equal(conf_equal_keys(&config, &given), VQ_KEY_VOTES);
 	conf_copy(&config, &given, VQ_KEY_DEVICE_MODEL);
 	assert_int_equal(config.given, VQ_KEY_VOTES | VQ_KEY_DEVICE_MODEL);
-	assert_int_equal(conf_in_force(&config, VQ_KEY_DEVICE_TIMEOUT), VQ_DEVICE_TIMEOUT_MS);
-	assert_int_equal(conf_in_force(&config, VQ_KEY_VOTES), 3);
+	assert_int_equal(conf_effective(&config, VQ_KEY_DEVICE_TIMEOUT), VQ_DEVICE_TIMEOUT_MS);
+	assert_int_equal(conf_effective(&config, VQ_KEY_VOTES), 3);
 	config.votes = 4;
-	assert_int_equal(conf_alike(&config, &given), VQ_KEY_DEVICE_MODEL);
+	assert_int_equal(conf_equal_keys(&config, &given), VQ_KEY_DEVICE_MODEL);
 }
 
 static void what_stands_where(void **state)

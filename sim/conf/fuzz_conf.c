@@ -30,7 +30,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	input.reading.message = message;
 	input.reading.message_size = sizeof(message);
 	input.conf.capacity = VQ_PROCESSORS_MAX;
-	input.conf.totem = TOTEM_USUAL;
+	input.conf.totem = TOTEM_DEFAULTS;
 	input.conf.versions = (1u << COROSYNC_COUNT) - 1;
 	input.text = (const char *)data;
 	input.size = size;

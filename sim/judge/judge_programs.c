@@ -248,7 +248,7 @@ static const struct exit_pattern *exit_expected(const struct step *step, uint32_
 /* Is it the program of `votesim exec`, whose status becomes votesim's? */
 static bool is_of_exec(const struct judge *judge, uint32_t program)
 {
-	return judge->scenario->programs[program].begins != PROGRAM_BY_STEP;
+	return judge->scenario->programs[program].trigger != PROGRAM_BY_STEP;
 }
 
 /* Does this step or a later one say how it ends? The wait of `exec --wait` does not. */
@@ -304,7 +304,7 @@ void programs_run_end(const struct judge *judge)
 		struct verdict verdict;
 		uint32_t nodeid;
 
-		if (program->begins != PROGRAM_WITH_NODE || program_of(judge, i)->phase != NOT_STARTED)
+		if (program->trigger != PROGRAM_WITH_NODE || program_of(judge, i)->phase != NOT_STARTED)
 			continue;
 		nodeid = judge->scenario->nodes[program->node].nodeid;
 		judge_expectation(judge, &verdict, program->at, program->node, NOBODY);

@@ -269,7 +269,7 @@ static void start_on_ground(struct backend *ground, uint32_t program, uint32_t n
 		.arguments = scenario->arguments,
 		.variables = scenario->variables,
 		.base_directory = ground->plan.directory,
-		.directory = scenario->folder,
+		.directory = scenario->directory,
 		.user = scenario->user,
 		.inherits_stdio = program == ground->plan.foreground_program,
 		.disables_aslr = ground->plan.time == TIME_MODE_STILL,

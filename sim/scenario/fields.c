@@ -268,7 +268,7 @@ struct index_list read_nodes(struct reader *reader, const struct tree *tree, con
 	if (tree->kind == TREE_SCALAR && strcmp(tree->text, "all") == 0)
 		return all_nodes(reader);
 	if (tree->kind != TREE_LIST && !names_server(reader, tree) && !find_nodeid(reader, tree, key, &nodeid))
-		refuse_node(reader, tree, key, "all, a node, or a list of nodes");
+		reject_unknown_node(reader, tree, key, "all, a node, or a list of nodes");
 	list.index = take(&reader->reading, count + 1, sizeof(*list.index));
 	for (uint32_t i = 0; i < count; i++) {
 		const struct tree *item = tree->kind == TREE_LIST ? tree->items[i] : tree;
@@ -469,7 +469,7 @@ static const char *of_a_node(struct reader *reader, const char *text, const stru
 						{"expected_votes", "highest_expected"},
 						{"highest_expected", "highest_expected"},
 						{"node_expected_votes", "node_expected_votes"}};
-	const char *node = first_node(reader);
+	const char *node = example_node(reader);
 
 	for (size_t i = 0; is_number(value) && i < sizeof fields / sizeof *fields; i++)
 		if (strcmp(text, fields[i][0]) == 0)
@@ -506,7 +506,7 @@ static const char *meant_form(struct reader *reader, const struct vocabulary *wo
 	if (strcmp(text, "down") == 0 && value->kind == TREE_SCALAR &&
 	    amount_duration(value->text, &ns, &unit) == AMOUNT_OK)
 		return take_format(&reader->reading, "it stands in a restart: write 'restart: {node: %s, down: %s}'",
-				   first_node(reader), value->text);
+				   example_node(reader), value->text);
 	return NULL;
 }
 
@@ -520,10 +520,11 @@ static const char *change_of(struct reader *reader, const struct tree *key, cons
 	const char *text = value->kind == TREE_SCALAR && value->size > 0 ? value->text : "...";
 
 	if (strcmp(key->text, "expected_votes") == 0)
-		return take_format(&reader->reading, "setexpected: {node: %s, votes: %s}", first_node(reader), text);
+		return take_format(&reader->reading, "setexpected: {node: %s, votes: %s}", example_node(reader),
+				   text);
 	if (strcmp(key->text, "votes") == 0 || strcmp(key->text, "quorum_votes") == 0)
-		return take_format(&reader->reading, "setvotes: {node: %s, of: %s, votes: %s}", first_node(reader),
-				   first_node(reader), text);
+		return take_format(&reader->reading, "setvotes: {node: %s, of: %s, votes: %s}", example_node(reader),
+				   example_node(reader), text);
 	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++)
 		for (uint32_t w = 0; w < sections[i].words->count; w++)
 			if (strcmp(sections[i].words->words[w].name, key->text) == 0)
@@ -538,7 +539,7 @@ static _Noreturn void unknown_key(struct reader *reader, const struct vocabulary
 	const char *change = words == &words_step ? change_of(reader, key, value) : NULL;
 	const char *form = meant_form(reader, words, key->text, value);
 	const char *verb = words == &words_step ? meant_verb(key->text) : NULL;
-	const char *groups = verb != NULL && strcmp(verb, "partition") == 0 ? meant_groups(reader, value) : NULL;
+	const char *groups = verb != NULL && strcmp(verb, "partition") == 0 ? suggest_groups(reader, value) : NULL;
 	const char *names[WORDS_MAX];
 
 	for (uint32_t i = 0; i < words->count; i++)
@@ -586,7 +587,7 @@ static bool is_node_key(const char *name)
  * call, or the value says nothing. */
 static const char *as_call(struct reader *reader, const struct vocabulary *words, const struct tree *value)
 {
-	const char *list = "", *node = first_node(reader);
+	const char *list = "", *node = example_node(reader);
 	const bool is_plain = value->kind == TREE_SCALAR && value->size > 0 && value->size < 64;
 	const bool is_all = is_plain && strcmp(value->text, "all") == 0;
 	bool is_call = false, has_value = false; /* beside nodes */

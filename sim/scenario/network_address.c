@@ -6,7 +6,7 @@
 
 #include "sim/conf/conf.h"
 
-bool network_address_read(struct network_address *address, const char *text)
+bool network_address_parse(struct network_address *address, const char *text)
 {
 	address->is_ipv6 = inet_pton(AF_INET, text, address->bytes) != 1;
 	if (address->is_ipv6 && inet_pton(AF_INET6, text, address->bytes) != 1)
@@ -15,7 +15,7 @@ bool network_address_read(struct network_address *address, const char *text)
 	return true;
 }
 
-const char *network_address_given(const struct scenario *scenario, uint32_t node, uint32_t link)
+const char *network_address_configured(const struct scenario *scenario, uint32_t node, uint32_t link)
 {
 	const struct conf *conf = scenario->conf;
 	const struct conf_value *value = NULL;
@@ -30,22 +30,22 @@ uint32_t network_links(const struct scenario *scenario)
 {
 	uint32_t links = NETWORK_LINKS_MAX;
 
-	while (links > 1 && network_address_given(scenario, 0, links - 1) == NULL)
+	while (links > 1 && network_address_configured(scenario, 0, links - 1) == NULL)
 		links--;
 	return links;
 }
 
 struct network_address network_address_of(const struct scenario *scenario, uint32_t node, uint32_t link)
 {
-	const char *given = network_address_given(scenario, node, link);
+	const char *given = network_address_configured(scenario, node, link);
 	struct network_address address = {0};
 	char text[NETWORK_ADDRESS_TEXT];
 
 	if (given == NULL && link == 0)
 		given = scenario->nodes[node].name;
-	if (given != NULL && network_address_read(&address, given))
+	if (given != NULL && network_address_parse(&address, given))
 		return address;
 	(void)snprintf(text, sizeof(text), "10.%u.%u.%u", link & 0xffu, (node + 1) >> 8 & 0xffu, (node + 1) & 0xffu);
-	(void)network_address_read(&address, text);
+	(void)network_address_parse(&address, text);
 	return address;
 }

@@ -1,4 +1,4 @@
-/* The addresses of nodes, as their corosync.conf has them. */
+/* The network addresses of nodes. */
 #ifndef SIM_SCENARIO_NETWORK_ADDRESS_H
 #define SIM_SCENARIO_NETWORK_ADDRESS_H
 
@@ -9,17 +9,17 @@
 
 struct network_address {
 	bool is_ipv6;
-	uint8_t bytes[16]; /* of IPv4 four */
+	uint8_t bytes[16]; /* IPv4 uses the first four */
 	char text[NETWORK_ADDRESS_TEXT];
 };
 
-/* False: it is something else, such as a name. */
-bool network_address_read(struct network_address *address, const char *text);
-/* How the user's own file names the node on a link: an address, or a name that stands for one; NULL: it does not. */
-const char *network_address_given(const struct scenario *scenario, uint32_t node, uint32_t link);
-/* How many links each node has, one at least. */
+/* Returns false if `text` is not an IP address (a host name, for example). */
+bool network_address_parse(struct network_address *address, const char *text);
+/* The node's ringN_addr in the user's corosync.conf (an address or a host name), or NULL. */
+const char *network_address_configured(const struct scenario *scenario, uint32_t node, uint32_t link);
+/* The number of links per node, at least one. */
 uint32_t network_links(const struct scenario *scenario);
-/* That of a node on a link. Where no file and no name says one it is of 10.LINK.0.0/16, by the node's index. */
+/* A node's address on a link. Unless the file or the node's name is an address, it is 10.LINK.0.0 + index + 1. */
 struct network_address network_address_of(const struct scenario *scenario, uint32_t node, uint32_t link);
 
 #endif

@@ -1,6 +1,6 @@
 #include "sim/scenario/node_lists.h"
 
-void put_nodeids(const struct scenario *scenario, const uint32_t *nodeids, uint32_t count, FILE *to)
+void print_nodeids(const struct scenario *scenario, const uint32_t *nodeids, uint32_t count, FILE *to)
 {
 	char id[NODE_ROOM];
 
@@ -10,7 +10,7 @@ void put_nodeids(const struct scenario *scenario, const uint32_t *nodeids, uint3
 		while (last + 1 < count && nodeid_follows(scenario, nodeids[last], nodeids[last + 1]))
 			last++;
 		fprintf(to, "%s%s", i ? " " : "", nodeid_called(scenario, nodeids[i], id));
-		if (last - i < NODE_ROW_MIN - 1)
+		if (last - i < NODE_RANGE_MIN - 1)
 			continue;
 		fprintf(to, "..%s", nodeid_called(scenario, nodeids[last], id));
 		i = last;

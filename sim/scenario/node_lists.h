@@ -1,4 +1,4 @@
-/* Lists of nodes as people read them: by name where they have one, else by id. */
+/* Prints lists of nodes: by name if they have one, else by id. */
 #ifndef SIM_SCENARIO_NODE_LISTS_H
 #define SIM_SCENARIO_NODE_LISTS_H
 
@@ -6,9 +6,9 @@
 
 #include "sim/scenario/scenario.h"
 
-#define NODE_ROW_MIN 8u /* so many ids in a row are told by the first and the last */
+#define NODE_RANGE_MIN 8u /* this many consecutive nodes are printed as a range */
 
-/* With a space between, many in a row as "db4..db384"; "none" when there are none. */
-void put_nodeids(const struct scenario *scenario, const uint32_t *nodeids, uint32_t count, FILE *to);
+/* Separated by spaces, with ranges such as "db4..db384". An empty list is printed as "none". */
+void print_nodeids(const struct scenario *scenario, const uint32_t *nodeids, uint32_t count, FILE *to);
 
 #endif

@@ -42,7 +42,7 @@ const char *read_new_name(struct reader *reader, const struct tree *tree)
 	return text;
 }
 
-void name_node(struct reader *reader, const char *name, uint32_t nodeid)
+void add_node_name(struct reader *reader, const char *name, uint32_t nodeid)
 {
 	if (reader->name_count == reader->name_room) {
 		uint32_t room = reader->name_room == 0 ? 16 : 2 * reader->name_room;
@@ -58,7 +58,7 @@ void name_node(struct reader *reader, const char *name, uint32_t nodeid)
 
 /* ---- meaning ------------------------------------------------------------------------------- */
 
-uint32_t named_node(struct reader *reader, const struct tree *tree, const char *key)
+uint32_t nodeid_by_name(struct reader *reader, const struct tree *tree, const char *key)
 {
 	uint32_t nodeid = 0;
 
@@ -130,7 +130,7 @@ static bool is_no_name(const struct tree *tree)
 	       strpbrk(tree->text, " ,;#") != NULL;
 }
 
-void refuse_node(struct reader *reader, const struct tree *tree, const char *key, const char *what)
+void reject_unknown_node(struct reader *reader, const struct tree *tree, const char *key, const char *what)
 {
 	static const char *const all[] = {"all"};
 	const char *shown, *meant;
@@ -160,7 +160,7 @@ bool find_nodeid(struct reader *reader, const struct tree *tree, const char *key
 	bool is_id =
 		tree->kind == TREE_SCALAR && !tree->text_only && amount_integer(tree->text, &number) != AMOUNT_NONE;
 
-	*nodeid = named_node(reader, tree, key);
+	*nodeid = nodeid_by_name(reader, tree, key);
 	if (is_id && (*nodeid == 0 || scenario_node_index(reader->scenario, (uint32_t)number) >= 0))
 		*nodeid = (uint32_t)read_number(reader, tree, key, 0, UINT32_MAX);
 	else if (*nodeid == 0)
@@ -173,7 +173,7 @@ uint32_t read_nodeid(struct reader *reader, const struct tree *tree, const char 
 	uint32_t nodeid;
 
 	if (!find_nodeid(reader, tree, key, &nodeid))
-		refuse_node(reader, tree, key, "a node's id or name");
+		reject_unknown_node(reader, tree, key, "a node's id or name");
 	return nodeid;
 }
 
@@ -186,7 +186,7 @@ static int by_name(const void *a, const void *b)
 	return strcmp(x->name, y->name);
 }
 
-const char *first_node(struct reader *reader)
+const char *example_node(struct reader *reader)
 {
 	return reader->scenario->node_count > 0 ? called(reader, 0) : "1";
 }
@@ -215,7 +215,7 @@ static void leave_domain_out(struct reader *reader)
 	}
 }
 
-void call_nodes(struct reader *reader)
+void set_display_names(struct reader *reader)
 {
 	struct node_name *names = take(&reader->reading, reader->name_count + 1, sizeof(*names));
 	uint32_t count = reader->name_count;

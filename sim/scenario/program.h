@@ -1,4 +1,4 @@
-/* Real programs that a scenario names, and Pacemaker. */
+/* The real programs of a scenario, and its Pacemaker settings. */
 #ifndef SIM_SCENARIO_PROGRAM_H
 #define SIM_SCENARIO_PROGRAM_H
 
@@ -7,26 +7,26 @@
 
 #include "sim/base/position.h"
 
-/* Connections to votequorum that real programs of one node may have at once: a client of the scenario for each. */
+/* Maximum simultaneous votequorum connections of one node's real programs. Each takes a scenario client. */
 #define PROGRAM_CLIENTS_PER_NODE 128u
 
-enum program_begins {
-	PROGRAM_BY_STEP,   /* run: */
-	PROGRAM_WITH_NODE, /* as soon as its node's corosync serves it, for the first time */
-	PROGRAM_WITH_STEP, /* when the step `step` begins */
+enum program_trigger {
+	PROGRAM_BY_STEP,   /* by a `run` step */
+	PROGRAM_WITH_NODE, /* the first time that its node's corosync accepts clients */
+	PROGRAM_WITH_STEP, /* when step number `step` starts */
 };
 
 struct scenario_program {
-	const char *name; /* NULL: a command of one step, which ends by itself */
+	const char *name; /* NULL: the command of a single step, which exits by itself */
 	struct position at;
 	uint32_t node;
-	const struct located *located; /* instead; NULL: the node is known */
-	enum program_begins begins;
+	const struct located *located; /* if not NULL, replaces `node` */
+	enum program_trigger trigger;
 	uint32_t step;
-	const char *const *arguments; /* the program first; NULL behind the last */
-	const char *const *variables; /* NAME=VALUE, besides those that there are; NULL behind the last */
-	const char *folder;           /* where it begins; NULL: in the folder of the scenario file */
-	const char *user;             /* whom it runs as on its node; NULL: whoever runs votesim */
+	const char *const *arguments; /* argv, NULL-terminated */
+	const char *const *variables; /* additional NAME=VALUE pairs, NULL-terminated */
+	const char *directory;        /* working directory; NULL: that of the scenario file */
+	const char *user;             /* user name on its node; NULL: the default */
 	uint64_t timeout_ns;          /* of a command, in virtual time; 0: COMMAND_TIMEOUT_NS */
 };
 
@@ -37,29 +37,29 @@ static inline uint64_t command_timeout_ns(const struct scenario_program *program
 	return program->timeout_ns ? program->timeout_ns : COMMAND_TIMEOUT_NS;
 }
 
-/* Three words, the last a number? */
+/* Does `text` have the form "RESOURCE ACTION SECONDS"? */
 bool program_is_duration(const char *text);
 #define PROGRAM_DURATION "RESOURCE ACTION SECONDS, as in \"db start 45\" or \"heartbeat:pgsqlms * 2.5\""
 
-#define PROGRAM_STAND_INS "stand-ins" /* as agents: a folder of that name is ./stand-ins */
+#define PROGRAM_STUB_AGENTS "stand-ins" /* value of `agents`; a directory of that name is ./stand-ins */
 
-struct located { /* "the node that has a resource": known only as its step begins */
+struct located { /* "the node that runs a resource", resolved when the step starts */
 	const char *resource;
-	bool primary;    /* its primary copy */
-	uint32_t number; /* of the resource, among those that the scenario locates so */
+	bool primary;    /* its promoted instance */
+	uint32_t number; /* index among the resources that the scenario locates */
 };
 
 struct scenario_pacemaker {
 	struct position at;
-	const char *cib;      /* path of its file */
-	const char *cib_text; /* what that holds, for nodes of this scenario already; NULL: it has to be read */
-	bool fences;          /* by a device of votesim's own */
-	bool stands_in;       /* for all agents of the CIB, so that any CIB runs */
-	bool goes_on;         /* with its steps though the cluster does not come to rest */
-	const char *agents;   /* a folder of the user's; NULL: none */
+	const char *cib;         /* path of the CIB file */
+	const char *cib_text;    /* its contents, already adapted to this scenario's nodes; NULL: read the file */
+	bool fences;             /* use votesim's own fencing device */
+	bool stub_agents;        /* replace all resource agents with stubs, so that any CIB runs */
+	bool continue_unsettled; /* run the remaining steps even if the cluster does not settle */
+	const char *agents;      /* directory of the user's resource agents, or NULL */
 	uint32_t duration_count;
 	const char *const
-		*durations; /* of stand-ins' actions: "RESOURCE ACTION SECONDS"; the first that fits counts */
+		*durations; /* of stub agents' actions: "RESOURCE ACTION SECONDS"; the first match applies */
 };
 
 #endif

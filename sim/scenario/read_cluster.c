@@ -65,7 +65,7 @@ static void read_listed_name(struct reader *reader, const struct tree *tree, str
 {
 	to->name = read_new_name(reader, tree);
 	if (to->nodeid == 0)
-		to->nodeid = named_node(reader, tree, "nodes");
+		to->nodeid = nodeid_by_name(reader, tree, "nodes");
 	if (to->nodeid == 0 && highest_id == UINT32_MAX)
 		mistake(&reader->reading, tree->at, "nodes: no id is left for %s: write {nodeid: …, name: %s}",
 			to->name, to->name);
@@ -121,7 +121,7 @@ static void take_name(struct reader *reader, const struct listed_node *node)
 			mistake(&reader->reading, node->at, "name: node %u is %s, and %s", known->nodeid, known->name,
 				same_name ? "no other can have that name" : "keeps that name");
 	}
-	name_node(reader, node->name, node->nodeid);
+	add_node_name(reader, node->name, node->nodeid);
 }
 
 /* What to do about too many nodes; "" when nothing can be done. */
@@ -284,7 +284,7 @@ static void place_machines(struct reader *reader, const struct node_listing *lis
 	}
 	qsort(reader->nodes, scenario->node_count, sizeof(*reader->nodes), by_nodeid);
 	scenario->nodes = reader->nodes;
-	call_nodes(reader);
+	set_display_names(reader);
 	reader->files = take(&reader->reading, scenario->node_count, sizeof(*reader->files));
 	reader->devices = take(&reader->reading, scenario->node_count, sizeof(*reader->devices));
 	reader->running = take(&reader->reading, scenario->node_count, sizeof(*reader->running));
@@ -479,7 +479,7 @@ static struct node_listing conf_nodes(struct reader *reader, const struct conf *
 		list.node[i] = (struct listed_node){at,   conf->nodes[i].nodeid, conf->nodes[i].votes, true,
 						    NULL, conf->names[i]};
 		if (conf->names[i] != NULL)
-			name_node(reader, conf->names[i], conf->nodes[i].nodeid);
+			add_node_name(reader, conf->names[i], conf->nodes[i].nodeid);
 	}
 	return list;
 }
@@ -684,7 +684,7 @@ static void read_new_file(void *context)
 	if (totem != NULL) {
 		struct totem *times = take(&reader->reading, 1, sizeof(*times));
 
-		*times = TOTEM_USUAL;
+		*times = TOTEM_DEFAULTS;
 		read_totem(reader, totem->tree, times);
 		reader->totem = times;
 	}

@@ -25,7 +25,8 @@ static void put_device_key(struct reader *reader, struct conf_map *map, const ch
 /* The file has the id of the tie breaker. */
 static const char *text_of(struct reader *reader, const struct word *word, const struct field *given)
 {
-	uint32_t nodeid = strcmp(word->name, "tie_breaker") == 0 ? named_node(reader, given->tree, word->name) : 0;
+	uint32_t nodeid =
+		strcmp(word->name, "tie_breaker") == 0 ? nodeid_by_name(reader, given->tree, word->name) : 0;
 
 	return nodeid != 0 ? take_format(&reader->reading, "%u", nodeid) : given->text;
 }

@@ -534,7 +534,7 @@ static void read_within(struct reader *reader, const struct field *within, struc
 	expect->within_at = within->tree->at;
 	expect->within_ns = within->number;
 	if (step->verb == VERB_RUN)
-		allow_command(reader, step, expect->within_ns);
+		extend_command_timeout(reader, step, expect->within_ns);
 }
 
 void read_top_always(struct reader *reader, const struct tree *tree)

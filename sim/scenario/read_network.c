@@ -23,7 +23,7 @@ static const char *as_group(struct reader *reader, const char *text, size_t size
 	return take_format(&reader->reading, "[%s]", group);
 }
 
-const char *meant_groups(struct reader *reader, const struct tree *value)
+const char *suggest_groups(struct reader *reader, const struct tree *value)
 {
 	const bool all = value->count == reader->scenario->node_count; /* then each of them is on its own */
 	const char *groups = "", *between = "";
@@ -54,7 +54,7 @@ const char *meant_groups(struct reader *reader, const struct tree *value)
 /* Nodes where groups of nodes are wanted. */
 static void refuse_bare_nodes(struct reader *reader, const struct tree *value)
 {
-	const char *groups = meant_groups(reader, value);
+	const char *groups = suggest_groups(reader, value);
 
 	if (groups != NULL)
 		mistake(&reader->reading, value->at,

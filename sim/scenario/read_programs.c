@@ -100,7 +100,7 @@ void read_programs(struct reader *reader, const struct tree *tree)
 		if (field(&fields, "env") != NULL)
 			program->variables = read_variables(reader, field(&fields, "env")->tree);
 		if (field(&fields, "folder") != NULL)
-			program->folder = field(&fields, "folder")->text;
+			program->directory = field(&fields, "folder")->text;
 		program->user = read_user(reader, field(&fields, "user"));
 	}
 }
@@ -151,7 +151,7 @@ static void refuse_command(struct reader *reader, const struct tree *text)
 {
 	static const char *const expected[] = {"pvecm expected ", "pvecm e ", "corosync-quorumtool -e ",
 					       "pcs quorum expected-votes "};
-	const char *node = first_node(reader);
+	const char *node = example_node(reader);
 
 	for (size_t i = 0; i < sizeof(expected) / sizeof(*expected); i++)
 		if (strncmp(text->text, expected[i], strlen(expected[i])) == 0)
@@ -220,7 +220,7 @@ void read_run_step(struct reader *reader, const struct tree *value, struct step 
 	step->program = reader->scenario->program_count - 1;
 }
 
-void allow_command(struct reader *reader, const struct step *step, uint64_t within_ns)
+void extend_command_timeout(struct reader *reader, const struct step *step, uint64_t within_ns)
 {
 	struct scenario_program *program =
 		(struct scenario_program *)(uintptr_t)&reader->scenario->programs[step->program];
@@ -266,10 +266,10 @@ void read_fail_step(struct reader *reader, const struct tree *value, struct step
 	const char **arguments = take(&reader->reading, 7, sizeof(*arguments)), *action = "monitor", *times = "1";
 	struct fields fields;
 
-	if (reader->scenario->pacemaker == NULL || !reader->scenario->pacemaker->stands_in)
+	if (reader->scenario->pacemaker == NULL || !reader->scenario->pacemaker->stub_agents)
 		mistake(&reader->reading, value->at,
 			"fail: only stand-ins fail when they are told: add 'pacemaker: {cib: FILE, "
-			"agents: " PROGRAM_STAND_INS "}' to the scenario");
+			"agents: " PROGRAM_STUB_AGENTS "}' to the scenario");
 	if (value->kind == TREE_MAP) {
 		fields_read(reader, &words_fail, value, &fields);
 		located->resource = read_one_line(reader, field(&fields, "resource")->tree, "resource");
@@ -334,9 +334,9 @@ static void read_durations(struct reader *reader, const struct tree *tree, struc
 {
 	const char **durations;
 
-	if (!pacemaker->stands_in)
+	if (!pacemaker->stub_agents)
 		mistake(&reader->reading, tree->at,
-			"durations: agents of yours take their own time; only agents: " PROGRAM_STAND_INS
+			"durations: agents of yours take their own time; only agents: " PROGRAM_STUB_AGENTS
 			" can be told");
 	expect_list(reader, tree, "durations", "texts: " PROGRAM_DURATION);
 	durations = take(&reader->reading, tree->count + 1, sizeof(*durations));
@@ -364,8 +364,8 @@ void read_pacemaker(struct reader *reader, const struct tree *tree)
 			 "votesim, for a device of votesim's own, or cib, for those of the CIB");
 	pacemaker->fences = fencing != NULL && strcmp(fencing->text, "votesim") == 0;
 	pacemaker->agents = field(&fields, "agents") != NULL ? field(&fields, "agents")->text : NULL;
-	pacemaker->stands_in = pacemaker->agents != NULL && strcmp(pacemaker->agents, PROGRAM_STAND_INS) == 0;
-	if (pacemaker->stands_in)
+	pacemaker->stub_agents = pacemaker->agents != NULL && strcmp(pacemaker->agents, PROGRAM_STUB_AGENTS) == 0;
+	if (pacemaker->stub_agents)
 		pacemaker->agents = NULL;
 	if (field(&fields, "durations") != NULL)
 		read_durations(reader, field(&fields, "durations")->tree, pacemaker);

@@ -8,7 +8,7 @@
 /* `lowest`, `highest`, an id or a list of ids: as the text corosync.conf would have. */
 static const char *read_tie_breaker_node(struct reader *reader, const struct tree *tree)
 {
-	uint32_t id = named_node(reader, tree, "auto_tie_breaker_node");
+	uint32_t id = nodeid_by_name(reader, tree, "auto_tie_breaker_node");
 	const char *text = "";
 
 	if (id != 0)

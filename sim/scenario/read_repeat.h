@@ -1,4 +1,4 @@
-/* Steps that are repeated: one list of all that happens, in its order. */
+/* Expands `repeat` steps into one flat list, in execution order. */
 #ifndef SIM_SCENARIO_READ_REPEAT_H
 #define SIM_SCENARIO_READ_REPEAT_H
 
@@ -6,11 +6,11 @@
 
 struct flat_step {
 	const struct tree *tree;
-	const struct tree *next;   /* what stands behind it in its list; NULL: nothing */
-	const struct tree *moment; /* the step `repeat` that begins with it, and may say when; NULL: none */
-	const struct round *round; /* that it happens in; NULL: it stands in no repeat */
+	const struct tree *next;   /* the next item of the same list, or NULL */
+	const struct tree *moment; /* the `repeat` that starts with this step and sets its timing, or NULL */
+	const struct round *round; /* NULL outside a repeat */
 	const struct repeated
-		*closes; /* not NULL: `tree` is a step `repeat`, of which only what it expects is left */
+		*closes; /* if not NULL, `tree` is a `repeat`, and only its `expect` remains to be parsed */
 };
 
 /* Fills reader->flat, and reader->flat_trees with the same steps as a list. */

@@ -512,7 +512,7 @@ bool scenario_is_served(const struct scenario *scenario);
  * scenario without such a file makes of a cut was recorded with udpu. */
 static inline bool scenario_has_knet(const struct scenario *scenario)
 {
-	return scenario->conf && !scenario->totem.unwatched;
+	return scenario->conf && !scenario->totem.no_heartbeats;
 }
 /* The same scenario with one real program more; both outlive `to`, which scenario_free_added() ends. */
 void scenario_add_program(const struct scenario *from, const struct scenario_program *program, struct scenario *to);
@@ -579,9 +579,9 @@ int scenario_parse(const char *text, size_t size, const char *path, struct scena
 		   size_t message_size);
 
 /* As the two above, with all that is wrong in the file. */
-int scenario_read_all(const char *path, struct scenario_set *set, struct scenario_mistakes *mistakes);
+int scenario_read_all(const char *path, struct scenario_set *set, struct scenario_errors *mistakes);
 int scenario_parse_all(const char *text, size_t size, const char *path, struct scenario_set *set,
-		       struct scenario_mistakes *mistakes);
+		       struct scenario_errors *mistakes);
 
 /* A corosync.conf ("-": standard input) instead of a scenario: its cluster, named after
  * the path, and one step, start: all. versions: of corosync (conf.h; 0: all that are released). */

@@ -103,12 +103,12 @@ static void put_node(struct conf_writer *writer, const struct scenario *scenario
 
 	(void)snprintf(own, sizeof(own), "node%u", listed->nodeid);
 	for (uint32_t link = 0; link < network_links(scenario); link++) {
-		given = network_address_given(scenario, (uint32_t)node, link);
+		given = network_address_configured(scenario, (uint32_t)node, link);
 		(void)snprintf(path, sizeof(path), "nodelist.node.ring%u_addr", link);
 		put_key(writer, path,
 			given != NULL ? given : network_address_of(scenario, (uint32_t)node, link).text);
 	}
-	if (name == NULL || !network_address_read(&address, name))
+	if (name == NULL || !network_address_parse(&address, name))
 		put_key(writer, "nodelist.node.name", name != NULL ? name : own);
 	put_number(writer, "nodelist.node.nodeid", listed->nodeid, 0);
 	put_number(writer, "nodelist.node.quorum_votes", listed->votes, 1);

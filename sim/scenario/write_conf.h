@@ -1,4 +1,4 @@
-/* The corosync.conf of a scenario's nodes, as text. */
+/* Generates the corosync.conf of a scenario's node. */
 #ifndef SIM_SCENARIO_WRITE_CONF_H
 #define SIM_SCENARIO_WRITE_CONF_H
 
@@ -6,11 +6,13 @@
 
 #include "sim/scenario/scenario.h"
 
-/* Where devices look for the quorum devices' server when nobody says where that is. */
+/* The default host name of the quorum server. */
 #define CONF_SERVER "qnetd"
 
-/* The file that a node has; `reload` as for scenario_conf(). The user's own as it stands, until a reload changes it: then with
- * what that changes. To be freed. */
+/*
+ * Returns a node's corosync.conf, which the caller frees. `reload` is as for scenario_conf(). A file supplied by the
+ * user is returned verbatim until a reload changes it.
+ */
 char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload, size_t *size);
 
 #endif

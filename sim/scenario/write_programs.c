@@ -71,8 +71,8 @@ static void write_program(struct yaml *yaml, const struct scenario *scenario, co
 	write_texts(yaml, "run", program->arguments);
 	if (program->variables)
 		write_variables(yaml, program->variables);
-	if (program->folder)
-		yaml_text(yaml, "folder", program->folder);
+	if (program->directory)
+		yaml_text(yaml, "folder", program->directory);
 	if (program->user)
 		yaml_text(yaml, "user", program->user);
 	yaml_close(yaml, '}');
@@ -86,8 +86,8 @@ static void write_pacemaker(struct yaml *yaml, const struct scenario_pacemaker *
 	yaml_text(yaml, "cib", pacemaker->cib);
 	if (pacemaker->fences)
 		yaml_word(yaml, "fencing", "votesim");
-	if (pacemaker->stands_in)
-		yaml_word(yaml, "agents", PROGRAM_STAND_INS);
+	if (pacemaker->stub_agents)
+		yaml_word(yaml, "agents", PROGRAM_STUB_AGENTS);
 	if (pacemaker->duration_count) {
 		yaml_open(yaml, "durations", '[');
 		for (uint32_t i = 0; i < pacemaker->duration_count; i++)
@@ -296,7 +296,7 @@ void dump_programs(struct json *json, const struct scenario *scenario)
 				json_number(json, "node", scenario->nodes[program->node].nodeid);
 			dump_texts(json, "run", program->arguments);
 			dump_texts(json, "env", program->variables);
-			json_text(json, "folder", program->folder);
+			json_text(json, "folder", program->directory);
 			if (program->user != NULL)
 				json_text(json, "user", program->user);
 			if (program->timeout_ns)
@@ -310,7 +310,7 @@ void dump_programs(struct json *json, const struct scenario *scenario)
 		json_text(json, "cib", scenario->pacemaker->cib);
 		json_bool(json, "fences", scenario->pacemaker->fences);
 		json_text(json, "agents",
-			  scenario->pacemaker->stands_in ? PROGRAM_STAND_INS : scenario->pacemaker->agents);
+			  scenario->pacemaker->stub_agents ? PROGRAM_STUB_AGENTS : scenario->pacemaker->agents);
 		json_open(json, "durations", '[');
 		for (uint32_t i = 0; i < scenario->pacemaker->duration_count; i++)
 			json_text(json, NULL, scenario->pacemaker->durations[i]);

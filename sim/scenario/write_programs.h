@@ -1,4 +1,4 @@
-/* Real programs of a scenario, as YAML and as JSON. */
+/* Writes a scenario's real programs as YAML (write_*) and as JSON (dump_*). */
 #ifndef SIM_SCENARIO_WRITE_PROGRAMS_H
 #define SIM_SCENARIO_WRITE_PROGRAMS_H
 
@@ -6,13 +6,13 @@
 #include "sim/scenario/scenario.h"
 #include "sim/base/yaml_text.h"
 
-/* The keys `programs` and `pacemaker`, each on a line of its own. */
+/* The top-level keys `programs` and `pacemaker`. */
 void write_programs(struct yaml *yaml, const struct scenario *scenario);
-/* A step `run` or `signal`. */
+/* A `run` or `signal` step. */
 void write_program_step(struct yaml *yaml, const struct scenario *scenario, const struct step *step);
 /* {has: RESOURCE} */
 void write_located(struct yaml *yaml, const char *key, const struct located *located);
-/* What is expected of them. */
+/* Expectations about programs and resources. */
 void write_program_expect(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect);
 
 void dump_programs(struct json *json, const struct scenario *scenario);

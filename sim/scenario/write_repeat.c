@@ -27,7 +27,7 @@ static const struct round *round_of(const struct step *step, const struct repeat
 	return round;
 }
 
-static uint32_t end_of_round(const struct scenario_writing *writing, uint32_t from, uint32_t to,
+static uint32_t end_of_round(const struct scenario_writer *writing, uint32_t from, uint32_t to,
 			     const struct repeated *repeat)
 {
 	const struct round *round = round_of(&writing->scenario->steps[from], repeat);
@@ -37,10 +37,10 @@ static uint32_t end_of_round(const struct scenario_writing *writing, uint32_t fr
 	return from;
 }
 
-static char *round_text(const struct scenario_writing *writing, uint32_t from, uint32_t to,
+static char *round_text(const struct scenario_writer *writing, uint32_t from, uint32_t to,
 			const struct repeated *repeat)
 {
-	struct scenario_writing apart = *writing;
+	struct scenario_writer apart = *writing;
 	char *text = NULL;
 	size_t size = 0;
 
@@ -53,7 +53,7 @@ static char *round_text(const struct scenario_writing *writing, uint32_t from, u
 }
 
 /* As one step, when all rounds that are left are alike; false: they are not, or there is one alone. */
-static bool write_repeat(struct scenario_writing *writing, uint32_t from, uint32_t to, const struct repeated *repeat)
+static bool write_repeat(struct scenario_writer *writing, uint32_t from, uint32_t to, const struct repeated *repeat)
 {
 	uint32_t end = end_of_round(writing, from, to, repeat), next = end, times = 1;
 	char *first = round_text(writing, from, end, repeat);
@@ -89,7 +89,7 @@ static bool write_repeat(struct scenario_writing *writing, uint32_t from, uint32
 	return alike;
 }
 
-void write_steps(struct scenario_writing *writing, uint32_t from, uint32_t to, const struct round *list)
+void write_steps(struct scenario_writer *writing, uint32_t from, uint32_t to, const struct round *list)
 {
 	while (from < to) {
 		const struct repeated *repeat = repeat_of(&writing->scenario->steps[from], list);

@@ -17,7 +17,7 @@
 /* ---- corosync.conf ------------------------------------------------------------------- */
 
 /* The keys of `wanted`, each of which is given. */
-static void write_keys(struct scenario_writing *writing, const struct vq_config *config, uint32_t wanted)
+static void write_keys(struct scenario_writer *writing, const struct vq_config *config, uint32_t wanted)
 {
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++)
 		if (!(wanted & (uint32_t)key->bit))
@@ -44,7 +44,7 @@ static bool is_given_beside(const struct settings_written *written, const struct
 }
 
 /* Those of net or heuristics; their keys are sorted. */
-static void write_settings(struct scenario_writing *writing, const struct settings_written *written,
+static void write_settings(struct scenario_writer *writing, const struct settings_written *written,
 			   const char *section)
 {
 	const struct conf_device *device = written->device;
@@ -69,7 +69,7 @@ static void write_settings(struct scenario_writing *writing, const struct settin
 		yaml_close(&writing->yaml, '}');
 }
 
-static void write_quorum(struct scenario_writing *writing, const struct vq_config *config, uint32_t wanted,
+static void write_quorum(struct scenario_writer *writing, const struct vq_config *config, uint32_t wanted,
 			 const struct settings_written *settings)
 {
 	const uint32_t device = wanted & conf_device_keys(), last = wanted & VQ_KEY_AUTO_TIE_BREAKER_NODE;
@@ -110,7 +110,7 @@ struct own_part { /* of a node's file */
 };
 
 /* `known`: its name alone says which node it is. */
-static void write_node(struct scenario_writing *writing, uint32_t nodeid, uint32_t votes, const struct own_part *part,
+static void write_node(struct scenario_writer *writing, uint32_t nodeid, uint32_t votes, const struct own_part *part,
 		       bool known)
 {
 	bool own = part->keys || part->settings.device != NULL;
@@ -145,7 +145,7 @@ struct files {
 	const struct step *reload;             /* that they come with; NULL: they are there at the start */
 };
 
-static struct files files_of(struct scenario_writing *writing, const struct vq_config *const *config,
+static struct files files_of(struct scenario_writer *writing, const struct vq_config *const *config,
 			     const struct step *reload)
 {
 	struct files files = {.config = config, .reload = reload};
@@ -159,7 +159,7 @@ static struct files files_of(struct scenario_writing *writing, const struct vq_c
 		}
 		if (!same_list(files.list, config[i]))
 			writing->problem = "the nodelists of its nodes differ";
-		files.common &= conf_alike(files.list, config[i]);
+		files.common &= conf_equal_keys(files.list, config[i]);
 		if (scenario_is_served(writing->scenario) && files.usual == NULL)
 			files.usual = scenario_node_device(writing->scenario, i, reload);
 	}
@@ -172,7 +172,7 @@ static uint32_t own_keys(const struct files *files, uint32_t node)
 }
 
 /* A setting that all others have cannot be left out for one. */
-static struct own_part own_part(struct scenario_writing *writing, const struct files *files, uint32_t node)
+static struct own_part own_part(struct scenario_writer *writing, const struct files *files, uint32_t node)
 {
 	struct own_part part = {.config = files->config[node], .keys = own_keys(files, node)};
 	const struct conf_device *device;
@@ -189,7 +189,7 @@ static struct own_part own_part(struct scenario_writing *writing, const struct f
 	return part;
 }
 
-static bool has_own_part(struct scenario_writing *writing, const struct files *files, uint32_t node)
+static bool has_own_part(struct scenario_writer *writing, const struct files *files, uint32_t node)
 {
 	const struct own_part part = own_part(writing, files, node);
 
@@ -206,7 +206,7 @@ static bool is_listed(const struct vq_config *list, uint32_t nodeid)
 
 /* Is it, in a list that begins the scenario, the node that a name alone would be there? In a reload all but new nodes are
  * known. */
-static bool is_known(const struct scenario_writing *writing, uint32_t nodeid, bool begins, uint32_t *highest)
+static bool is_known(const struct scenario_writer *writing, uint32_t nodeid, bool begins, uint32_t *highest)
 {
 	int node = scenario_node_index(writing->scenario, nodeid);
 	bool next = nodeid == *highest + 1;
@@ -216,7 +216,7 @@ static bool is_known(const struct scenario_writing *writing, uint32_t nodeid, bo
 }
 
 /* The list of a file; without one, the nodes that are there. */
-static void write_nodes(struct scenario_writing *writing, const struct files *files, bool begins)
+static void write_nodes(struct scenario_writer *writing, const struct files *files, bool begins)
 {
 	const struct vq_config *list = files->list;
 	uint32_t highest = 0;
@@ -246,7 +246,7 @@ static void write_nodes(struct scenario_writing *writing, const struct files *fi
 
 /* ---- what stands before the steps ------------------------------------------------------ */
 
-static void write_quirks(struct scenario_writing *writing)
+static void write_quirks(struct scenario_writer *writing)
 {
 	uint32_t off = writing->scenario->quirks_off;
 
@@ -262,7 +262,7 @@ static void write_quirks(struct scenario_writing *writing)
 	fputc('\n', writing->yaml.to);
 }
 
-static bool is_counted(struct scenario_writing *writing, const struct files *files)
+static bool is_counted(struct scenario_writer *writing, const struct files *files)
 {
 	const struct vq_config *list = files->list;
 
@@ -277,19 +277,19 @@ static bool is_counted(struct scenario_writing *writing, const struct files *fil
 	return true;
 }
 
-static void begin_line(struct scenario_writing *writing, const char *key)
+static void begin_line(struct scenario_writer *writing, const char *key)
 {
 	writing->yaml.comma = false;
 	yaml_open(&writing->yaml, key, '{');
 }
 
-static void end_line(struct scenario_writing *writing)
+static void end_line(struct scenario_writer *writing)
 {
 	yaml_close(&writing->yaml, '}');
 	fputc('\n', writing->yaml.to);
 }
 
-static void write_stored(struct scenario_writing *writing)
+static void write_stored(struct scenario_writer *writing)
 {
 	const struct scenario *scenario = writing->scenario;
 	char id[NODE_ROOM];
@@ -309,7 +309,7 @@ static void write_stored(struct scenario_writing *writing)
 		end_line(writing);
 }
 
-static void write_cluster(struct scenario_writing *writing)
+static void write_cluster(struct scenario_writer *writing)
 {
 	const struct scenario *scenario = writing->scenario;
 	const struct vq_config *config[4096];
@@ -346,7 +346,7 @@ static void write_cluster(struct scenario_writing *writing)
 	write_quirks(writing);
 }
 
-static void write_totem_keys(struct scenario_writing *writing, const struct totem *totem, bool times)
+static void write_totem_keys(struct scenario_writer *writing, const struct totem *totem, bool times)
 {
 	for (const struct conf_key *key = conf_totem.first; key < conf_totem.end; key++) {
 		uint32_t value = conf_number(key, totem);
@@ -360,7 +360,7 @@ static void write_totem_keys(struct scenario_writing *writing, const struct tote
 	}
 }
 
-static void write_totem(struct scenario_writing *writing, const struct totem *totem)
+static void write_totem(struct scenario_writer *writing, const struct totem *totem)
 {
 	yaml_open(&writing->yaml, "totem", '{');
 	write_totem_keys(writing, totem, true);
@@ -368,9 +368,9 @@ static void write_totem(struct scenario_writing *writing, const struct totem *to
 	yaml_close(&writing->yaml, '}');
 }
 
-static void write_totem_line(struct scenario_writing *writing)
+static void write_totem_line(struct scenario_writer *writing)
 {
-	const struct totem usual = TOTEM_USUAL;
+	const struct totem usual = TOTEM_DEFAULTS;
 
 	if (memcmp(&writing->scenario->totem, &usual, sizeof usual) == 0)
 		return;
@@ -379,7 +379,7 @@ static void write_totem_line(struct scenario_writing *writing)
 	fputc('\n', writing->yaml.to);
 }
 
-static void write_network(struct scenario_writing *writing)
+static void write_network(struct scenario_writer *writing)
 {
 	const struct network *network = &writing->scenario->network;
 
@@ -395,7 +395,7 @@ static void write_network(struct scenario_writing *writing)
 	end_line(writing);
 }
 
-static void write_choices(struct scenario_writing *writing)
+static void write_choices(struct scenario_writer *writing)
 {
 	const struct scenario *scenario = writing->scenario;
 
@@ -416,7 +416,7 @@ static void write_choices(struct scenario_writing *writing)
 	end_line(writing);
 }
 
-static void write_head(struct scenario_writing *writing)
+static void write_head(struct scenario_writer *writing)
 {
 	const struct scenario *scenario = writing->scenario;
 	FILE *to = writing->yaml.to;
@@ -455,7 +455,7 @@ static void write_head(struct scenario_writing *writing)
 /* ---- reload --------------------------------------------------------------------------- */
 
 /* All that have a file, ascending: who reloads when nothing is said. */
-static bool is_everybody(const struct scenario_writing *writing, const struct step *step)
+static bool is_everybody(const struct scenario_writer *writing, const struct step *step)
 {
 	uint32_t place = 0;
 
@@ -468,7 +468,7 @@ static bool is_everybody(const struct scenario_writing *writing, const struct st
 	return place == step->nodes.count;
 }
 
-void write_reload(struct scenario_writing *writing, const struct step *step)
+void write_reload(struct scenario_writer *writing, const struct step *step)
 {
 	struct files files = files_of(writing, step->configs, step);
 	bool has_new = files.usual != NULL && !conf_same_settings(files.usual, writing->scenario->device);
@@ -505,7 +505,7 @@ static void put_comment(const char *text, const char *indent, FILE *to)
 
 const char *scenario_write(const struct scenario *scenario, const struct write_notes *notes, FILE *to)
 {
-	struct scenario_writing writing = {{to, false}, scenario, NULL, notes && notes->key_a_line, 2};
+	struct scenario_writer writing = {{to, false}, scenario, NULL, notes && notes->key_a_line, 2};
 	bool has_words = notes && (notes->before_step || notes->after_step);
 
 	if (notes)

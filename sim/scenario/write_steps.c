@@ -7,7 +7,7 @@
 #include "sim/scenario/write_programs.h"
 #include "sim/scenario/writer.h"
 
-void write_ids(struct scenario_writing *writing, const char *key, const struct index_list *nodes, bool server)
+void write_ids(struct scenario_writer *writing, const char *key, const struct index_list *nodes, bool server)
 {
 	yaml_open(&writing->yaml, key, '[');
 	for (uint32_t i = 0; i < nodes->count; i++)
@@ -18,7 +18,7 @@ void write_ids(struct scenario_writing *writing, const char *key, const struct i
 }
 
 /* Every node, in order; in a start, all must have a file. */
-static bool is_all(const struct scenario_writing *writing, const struct step *step)
+static bool is_all(const struct scenario_writer *writing, const struct step *step)
 {
 	bool starts = step->verb == VERB_START || step->verb == VERB_RESTART;
 
@@ -30,7 +30,7 @@ static bool is_all(const struct scenario_writing *writing, const struct step *st
 	return true;
 }
 
-static void write_some_nodes(struct scenario_writing *writing, const struct step *step, const char *key)
+static void write_some_nodes(struct scenario_writer *writing, const struct step *step, const char *key)
 {
 	if (step->server && step->nodes.count == 0)
 		yaml_word(&writing->yaml, key, "qnetd");
@@ -42,7 +42,7 @@ static void write_some_nodes(struct scenario_writing *writing, const struct step
 		write_ids(writing, key, &step->nodes, step->server);
 }
 
-static void write_machines(struct scenario_writing *writing, const struct step *step)
+static void write_machines(struct scenario_writer *writing, const struct step *step)
 {
 	if (!step->together && !step->wipe && !step->has_down && !step->packet) {
 		write_some_nodes(writing, step, step_verb_name(step));
@@ -59,7 +59,7 @@ static void write_machines(struct scenario_writing *writing, const struct step *
 	yaml_close(&writing->yaml, '}');
 }
 
-static void write_groups(struct scenario_writing *writing, const struct step *step, const char *key)
+static void write_groups(struct scenario_writer *writing, const struct step *step, const char *key)
 {
 	yaml_open(&writing->yaml, key, '[');
 	for (uint32_t i = 0; i < step->group_count; i++)
@@ -67,7 +67,7 @@ static void write_groups(struct scenario_writing *writing, const struct step *st
 	yaml_close(&writing->yaml, ']');
 }
 
-static void write_end(struct scenario_writing *writing, const char *key, uint32_t node)
+static void write_end(struct scenario_writer *writing, const char *key, uint32_t node)
 {
 	if (node == SERVER_INDEX)
 		yaml_word(&writing->yaml, key, "qnetd");
@@ -75,7 +75,7 @@ static void write_end(struct scenario_writing *writing, const char *key, uint32_
 		write_one_node(writing, key, node);
 }
 
-static void write_heuristics(struct scenario_writing *writing, const struct step *step)
+static void write_heuristics(struct scenario_writer *writing, const struct step *step)
 {
 	yaml_open(&writing->yaml, "heuristics", '{');
 	for (uint32_t i = 0; i < step->nodes.count; i++) {
@@ -98,7 +98,7 @@ static void write_heuristics(struct scenario_writing *writing, const struct step
 	yaml_close(&writing->yaml, '}');
 }
 
-static void write_link(struct scenario_writing *writing, const struct step *step)
+static void write_link(struct scenario_writer *writing, const struct step *step)
 {
 	yaml_open(&writing->yaml, "link", '{');
 	if (step->both_ways) {
@@ -122,7 +122,7 @@ static void write_link(struct scenario_writing *writing, const struct step *step
 /* ---- clients ------------------------------------------------------------------------- */
 
 /* Its options, where it is used first. */
-static void write_options(struct scenario_writing *writing, const struct scenario_client *client)
+static void write_options(struct scenario_writer *writing, const struct scenario_client *client)
 {
 	if (client->library == LIBRARY_QUORUM)
 		yaml_word(&writing->yaml, "library", client_library_name(client->library));
@@ -155,7 +155,7 @@ static bool is_same_step(const struct step *before, const struct step *step)
 	       before->at.column == step->at.column;
 }
 
-static void write_client(struct scenario_writing *writing, const struct step *step)
+static void write_client(struct scenario_writer *writing, const struct step *step)
 {
 	const struct scenario_client *client = &writing->scenario->clients[step->client];
 	const struct step *before = writing->scenario->steps;
@@ -169,7 +169,7 @@ static void write_client(struct scenario_writing *writing, const struct step *st
 		write_options(writing, client);
 }
 
-static void write_flags(struct scenario_writing *writing, const char *key, uint32_t flags, const struct names *names)
+static void write_flags(struct scenario_writer *writing, const char *key, uint32_t flags, const struct names *names)
 {
 	uint32_t known = 0;
 
@@ -186,7 +186,7 @@ static void write_flags(struct scenario_writing *writing, const char *key, uint3
 	yaml_close(&writing->yaml, ']');
 }
 
-static void write_name(struct scenario_writing *writing, const char *key, uint32_t value, const struct names *names)
+static void write_name(struct scenario_writer *writing, const char *key, uint32_t value, const struct names *names)
 {
 	for (uint32_t i = 0; i < names->count; i++)
 		if (names->list[i].value == value) {
@@ -196,7 +196,7 @@ static void write_name(struct scenario_writing *writing, const char *key, uint32
 	yaml_number(&writing->yaml, key, value);
 }
 
-static void write_poll_ring(struct scenario_writing *writing, const struct step *step)
+static void write_poll_ring(struct scenario_writer *writing, const struct step *step)
 {
 	if (step->ring_given) {
 		yaml_open(&writing->yaml, "ring", '{');
@@ -208,7 +208,7 @@ static void write_poll_ring(struct scenario_writing *writing, const struct step 
 }
 
 /* A number of a call, unless it is what the reader takes when there is none. */
-static void write_argument(struct scenario_writing *writing, const struct step *step, const struct word *word)
+static void write_argument(struct scenario_writer *writing, const struct step *step, const struct word *word)
 {
 	const struct vq_request *request = &step->request;
 	const struct {
@@ -228,7 +228,7 @@ static void write_argument(struct scenario_writing *writing, const struct step *
 			yaml_number(&writing->yaml, word->name, numbers[i].value);
 }
 
-static void write_call(struct scenario_writing *writing, const struct step *step)
+static void write_call(struct scenario_writer *writing, const struct step *step)
 {
 	const struct vocabulary *words = words_call(step->verb);
 
@@ -253,7 +253,7 @@ static void write_call(struct scenario_writing *writing, const struct step *step
 	yaml_close(&writing->yaml, '}');
 }
 
-static void write_fault(struct scenario_writing *writing, const struct step *step)
+static void write_fault(struct scenario_writer *writing, const struct step *step)
 {
 	yaml_open(&writing->yaml, verb_name(step->verb), '{');
 	write_client(writing, step);
@@ -266,7 +266,7 @@ static void write_fault(struct scenario_writing *writing, const struct step *ste
 }
 
 /* About the node that has a resource. */
-static void write_on_located(struct scenario_writing *writing, const struct step *step)
+static void write_on_located(struct scenario_writer *writing, const struct step *step)
 {
 	if (step->verb != VERB_PARTITION) {
 		write_located(&writing->yaml, step_verb_name(step), step->located);
@@ -277,7 +277,7 @@ static void write_on_located(struct scenario_writing *writing, const struct step
 	yaml_close(&writing->yaml, ']');
 }
 
-static void write_verb(struct scenario_writing *writing, const struct step *step)
+static void write_verb(struct scenario_writer *writing, const struct step *step)
 {
 	if (step->located) {
 		write_on_located(writing, step);
@@ -344,7 +344,7 @@ static void write_verb(struct scenario_writing *writing, const struct step *step
 /* ---- steps --------------------------------------------------------------------------- */
 
 /* Where each key has a line of its own, the next one begins. */
-static void next_key(struct scenario_writing *writing)
+static void next_key(struct scenario_writer *writing)
 {
 	if (!writing->key_a_line)
 		return;
@@ -352,7 +352,7 @@ static void next_key(struct scenario_writing *writing)
 	writing->yaml.comma = false;
 }
 
-static void write_moment(struct scenario_writing *writing, const struct step *step)
+static void write_moment(struct scenario_writer *writing, const struct step *step)
 {
 	bool timed = step->has_at || step->has_after;
 
@@ -370,7 +370,7 @@ static void write_moment(struct scenario_writing *writing, const struct step *st
 	}
 }
 
-void write_step(struct scenario_writing *writing, const struct step *step)
+void write_step(struct scenario_writer *writing, const struct step *step)
 {
 	/* alone on its line a verb needs no braces */
 	bool bare = writing->key_a_line ||

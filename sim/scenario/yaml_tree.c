@@ -112,7 +112,7 @@ char *tree_show_references(struct reading *reading, const char *text, size_t siz
 	for (size_t i = 0; i < size;) {
 		bool open = size - i >= HIDDEN && memcmp(text + i, OPEN, HIDDEN) == 0;
 		bool close = size - i >= HIDDEN && memcmp(text + i, CLOSE, HIDDEN) == 0;
-		size_t more = surrogates_show(text, size, i, to, &used);
+		size_t more = surrogates_restore(text, size, i, to, &used);
 
 		if (more) {
 			i += more;

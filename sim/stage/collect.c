@@ -184,14 +184,14 @@ static void keep_matching(struct collection *collection, const char *path, const
 static void read_file(struct collection *collection, const char *path)
 {
 	struct scenario_set *set = &collection->sets[collection->set_count];
-	struct scenario_mistakes mistakes;
+	struct scenario_errors mistakes;
 	char message[MESSAGE_ROOM];
 
 	if (scenario_read_all(path, set, &mistakes) != 0) {
 		for (uint32_t i = 0; i < mistakes.count; i++)
 			mistake(collection, path, mistakes.list[i].at, mistakes.list[i].message);
-		if (mistakes.untold)
-			mistake_of(collection, path, "%s: and %u more mistakes", path, mistakes.untold);
+		if (mistakes.omitted)
+			mistake_of(collection, path, "%s: and %u more mistakes", path, mistakes.omitted);
 		return;
 	}
 	if (findings_check(set, message, sizeof message) != 0) {

@@ -33,9 +33,9 @@ static uint32_t number_read_again(const struct scenario *scenario, uint32_t prog
 static void write_begins(const struct scenario *scenario, FILE *to)
 {
 	for (uint32_t i = 0; i < scenario->program_count; i++)
-		if (scenario->programs[i].begins != PROGRAM_BY_STEP)
+		if (scenario->programs[i].trigger != PROGRAM_BY_STEP)
 			fprintf(to, "begins %u %u %u\n", number_read_again(scenario, i),
-				(unsigned)scenario->programs[i].begins, scenario->programs[i].step);
+				(unsigned)scenario->programs[i].trigger, scenario->programs[i].step);
 }
 
 const char *recorded_run_write(const struct run_result *result, bool has_seed, FILE *to)
@@ -191,7 +191,7 @@ static bool read_begins(struct recorded_run *run, const char *line)
 	if (sscanf(line, "begins %u %u %u", &program, &when, &step) != 3 || program >= scenario->program_count ||
 	    when > PROGRAM_WITH_STEP)
 		return false;
-	programs[program].begins = (enum program_begins)when;
+	programs[program].trigger = (enum program_trigger)when;
 	programs[program].step = step;
 	return true;
 }

@@ -176,7 +176,7 @@ static void udpu_bears_more(void **state)
 	(void)state;
 	play_read(&play, CLUSTER(3) "totem: {token: 1s, token_coefficient: 0ms}\nnetwork: {loss: 20%}\n" STEPS STEP(
 				 "start: all") STEP("wait: 1500s"));
-	((struct scenario *)(uintptr_t)play.scenario)->totem.unwatched = 1;
+	((struct scenario *)(uintptr_t)play.scenario)->totem.no_heartbeats = 1;
 	look(play.scenario, 0, &looks);
 	scenario_free(&play.set);
 	assert_int_equal(looks.quorate, looks.all);

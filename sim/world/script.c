@@ -394,7 +394,7 @@ static uint64_t rest_ns(const struct world *world)
 	const struct scenario_pacemaker *pacemaker = scenario->pacemaker;
 	uint64_t timeout_ns = 0;
 
-	if (pacemaker && pacemaker->goes_on)
+	if (pacemaker && pacemaker->continue_unsettled)
 		return GOES_ON_NS;
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (scenario->programs[i].timeout_ns > timeout_ns)
@@ -419,8 +419,8 @@ static bool has_waited(struct world *world)
 {
 	const struct scenario_pacemaker *pacemaker = world->scenario->pacemaker;
 
-	return script_has_settled(world) ||
-	       (pacemaker && pacemaker->goes_on && state_of(world)->stuck == STUCK_NOT && is_restless(world));
+	return script_has_settled(world) || (pacemaker && pacemaker->continue_unsettled &&
+					     state_of(world)->stuck == STUCK_NOT && is_restless(world));
 }
 
 /* Where nothing waits until all has settled, daemons have not been asked yet what is expected of them. */

@@ -49,15 +49,15 @@ static void put_node(FILE *to, const struct scenario *scenario, uint32_t node)
 
 	snprintf(own, sizeof own, "node%u", scenario->nodes[node].nodeid);
 	for (uint32_t link = 0; link < network_links(scenario); link++) {
-		const char *given = network_address_given(scenario, node, link);
+		const char *given = network_address_configured(scenario, node, link);
 		struct network_address address = network_address_of(scenario, node, link), read;
 
 		if (link && !given)
 			continue;
 		fprintf(to, "%s", address.text);
-		if (given && !network_address_read(&read, given))
+		if (given && !network_address_parse(&read, given))
 			fprintf(to, " %s", given);
-		if (!link && name && !network_address_read(&read, name) && (!given || strcmp(given, name) != 0))
+		if (!link && name && !network_address_parse(&read, name) && (!given || strcmp(given, name) != 0))
 			fprintf(to, " %s", name);
 		fprintf(to, link ? " %s-link%u\n" : " %s\n", own, link);
 	}
@@ -83,7 +83,7 @@ const char *settings_server_address(const struct scenario *scenario)
 	const char *host = host_of(device_of_files(scenario));
 	struct network_address read;
 
-	return network_address_read(&read, host) ? host : SERVER_ADDRESS;
+	return network_address_parse(&read, host) ? host : SERVER_ADDRESS;
 }
 
 /* What devices ask; its own address when a file has that. */
@@ -95,7 +95,7 @@ static void put_server(FILE *to, const struct scenario *scenario)
 
 	if (!device)
 		return;
-	if (network_address_read(&read, host))
+	if (network_address_parse(&read, host))
 		fprintf(to, "%s " CONF_SERVER "\n", host);
 	else
 		fprintf(to, SERVER_ADDRESS " %s%s\n", host, strcmp(host, CONF_SERVER) == 0 ? "" : " " CONF_SERVER);

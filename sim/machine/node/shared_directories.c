@@ -97,13 +97,13 @@ static void add_start_directory(const char *directory, bool programs_allowed)
 void shared_directories_learn(const struct scenario *scenario, const char *scenario_directory, bool programs_allowed)
 {
 	programs_allowed = programs_allowed &&
-			   (scenario->program_count || (scenario->pacemaker && !scenario->pacemaker->stands_in));
+			   (scenario->program_count || (scenario->pacemaker && !scenario->pacemaker->stub_agents));
 	for (uint32_t i = 0; i < directories.given_count; i++)
 		add_shared(directories.given[i], SHARING_WRITABLE);
 	add_start_directory(".", programs_allowed);
 	add_start_directory(scenario_directory, programs_allowed);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
-		const char *own = scenario->programs[i].folder;
+		const char *own = scenario->programs[i].directory;
 		char *path;
 
 		if (!own)

@@ -105,7 +105,7 @@ static void make_disk_cib(void *ctx)
 {
 	struct disk_cib_making *making = ctx;
 	const struct scenario_pacemaker *pacemaker = making->scenario->pacemaker;
-	struct cib_element *root = pacemaker->stands_in ? rewrite(making) : take_as_it_is(making), *status;
+	struct cib_element *root = pacemaker->stub_agents ? rewrite(making) : take_as_it_is(making), *status;
 	char room[NODE_NAME_SIZE];
 	FILE *to;
 
@@ -118,8 +118,8 @@ static void make_disk_cib(void *ctx)
 	if (pacemaker->fences)
 		cib_add_fencing(&making->reading, root,
 				making->scenario->node_count == 2 ? name_of_node(making->scenario, 0, room) : NULL);
-	making->disk->stands_in = pacemaker->stands_in;
-	if (pacemaker->stands_in)
+	making->disk->stands_in = pacemaker->stub_agents;
+	if (pacemaker->stub_agents)
 		cib_agents(&making->reading, &(struct cib){.root = root}, &making->disk->agents);
 	to = open_memstream(&making->disk->text, &making->disk->size);
 	if (!to)

@@ -227,7 +227,7 @@ static void fence_as_asked(struct requests *requests, int fd, uint32_t node, cha
 						     : strcmp(action, "off") == 0 ? POWER_OFF
 										  : POWER_CYCLE,
 					    .of_storage = is_fabric,
-					    .wakes = has_mains && requests->plan.scenario->pacemaker->stands_in,
+					    .wakes = has_mains && requests->plan.scenario->pacemaker->stub_agents,
 					    .fd = fd});
 }
 

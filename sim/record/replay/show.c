@@ -112,7 +112,7 @@ static void put_lines(FILE *to, const char *label, const char *text)
 	char *shown = printable_lines_copy(text);
 
 	fprintf(to, "  %-10s", label);
-	put_lines_under(to, shown, 12);
+	print_hanging_indent(to, shown, 12);
 	free(shown);
 }
 
@@ -171,7 +171,7 @@ static void put_reached(const struct replay *replay, uint32_t node, FILE *to)
 		if (look_reaches(replay->stage.world, node, i))
 			ids[count++] = id_of(replay, i);
 	if (count)
-		put_nodeids(replay->scenario, ids, count, to);
+		print_nodeids(replay->scenario, ids, count, to);
 	else
 		fputs("nobody", to);
 	free(ids);
@@ -183,7 +183,7 @@ static void put_core_members(const struct replay *replay, const struct vq *vq, c
 
 	for (uint32_t i = 0; i < look->member_count; i++)
 		ids[i] = vq_look_member(vq, i);
-	put_nodeids(replay->scenario, ids, look->member_count, to);
+	print_nodeids(replay->scenario, ids, look->member_count, to);
 	free(ids);
 }
 
@@ -348,7 +348,7 @@ static void show_ring(const struct replay *replay, const struct look_node *node,
 	for (uint32_t i = 0; i < ring.member_count; i++)
 		ids[i] = id_of(replay, ring.members[i]);
 	fprintf(to, "  ring                %u.%llu: ", ring.id.nodeid, (unsigned long long)ring.id.seq);
-	put_nodeids(replay->scenario, ids, ring.member_count, to);
+	print_nodeids(replay->scenario, ids, ring.member_count, to);
 	fprintf(to, "%s\n", ring.whole ? "" : " (a member is missing: no message is delivered)");
 	free(ids);
 }
@@ -474,7 +474,7 @@ static void who_component(const struct replay *replay, uint32_t first, bool *don
 		quorate += vq ? vq_quorate(vq) : is_quorate(replay, i, &info);
 	}
 	fputs("  together: ", to);
-	put_nodeids(replay->scenario, ids, count, to);
+	print_nodeids(replay->scenario, ids, count, to);
 	free(ids);
 	if (quorate == count)
 		fputs("; quorate\n", to);

@@ -87,7 +87,7 @@ static bool has_flag(const struct settings_writer *writer, uint32_t flag)
 
 static void say_last_man(struct settings_writer *writer)
 {
-	uint32_t window_ms = conf_in_force(writer->config, VQ_KEY_LAST_MAN_STANDING_WINDOW);
+	uint32_t window_ms = conf_effective(writer->config, VQ_KEY_LAST_MAN_STANDING_WINDOW);
 
 	add_setting(
 		writer, "last_man_standing", "1",

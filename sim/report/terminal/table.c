@@ -279,7 +279,7 @@ static void put_new_rings(struct run_table *table)
 		paint_table(table, DIM);
 		fprintf(table->to, "%*sring %s is %u.%llu: ", (int)TIME_WIDTH, "", ring_letters(i, letters),
 			ring->id.nodeid, (unsigned long long)ring->id.seq);
-		put_nodeids(table->scenario, ring->members, ring->count, table->to);
+		print_nodeids(table->scenario, ring->members, ring->count, table->to);
 		fputc('\n', table->to);
 		paint_table(table, PLAIN);
 	}

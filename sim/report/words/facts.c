@@ -213,7 +213,7 @@ char *fact_ids(const uint32_t *ids, uint32_t count)
 		while (last + 1 < count && ids[last + 1] == ids[last] + 1)
 			last++;
 		size += (size_t)sprintf(text + size, "%s%u", i ? " " : "", ids[i]);
-		if (last - i < NODE_ROW_MIN - 1)
+		if (last - i < NODE_RANGE_MIN - 1)
 			continue;
 		size += (size_t)sprintf(text + size, "..%u", ids[last]);
 		i = last;

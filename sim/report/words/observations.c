@@ -40,7 +40,7 @@ static void put_nodes(const struct scenario *scenario, const struct index_list *
 		ids[i] = scenario->nodes[nodes->index[i]].nodeid;
 	if (nodes->count) {
 		fputc(' ', to);
-		put_nodeids(scenario, ids, nodes->count, to);
+		print_nodeids(scenario, ids, nodes->count, to);
 	}
 	free(ids);
 }
@@ -224,7 +224,7 @@ void wording_members(const struct scenario *scenario, const struct vq_entry *ent
 
 	for (uint32_t i = 0; i < count; i++)
 		ids[i] = entries[i].nodeid;
-	put_nodeids(scenario, ids, count, to);
+	print_nodeids(scenario, ids, count, to);
 	free(ids);
 }
 
@@ -351,7 +351,7 @@ static void put_node_event(const struct scenario *scenario, const struct observa
 	case OBSERVE_RING:
 		fprintf(to, "installs ring %u.%llu: ", observation->ring.nodeid,
 			(unsigned long long)observation->ring.seq);
-		put_nodeids(scenario, observation->nodes, observation->count, to);
+		print_nodeids(scenario, observation->nodes, observation->count, to);
 		break;
 	case OBSERVE_ACTIVATED:
 		fprintf(to, "has finished the sync of ring %u.%llu", observation->ring.nodeid,

@@ -99,14 +99,14 @@ static void put_indented(FILE *file, const char *label, const char *text)
 	char *shown = printable_lines_copy(text);
 
 	fprintf(file, "  %-10s", label);
-	put_lines_under(file, shown, LABEL);
+	print_hanging_indent(file, shown, LABEL);
 	free(shown);
 }
 
 /* A sentence, broken between words. */
 static void put_wrapped(FILE *file, const char *label, const char *text)
 {
-	put_wrapped_words(file, text, (size_t)fprintf(file, "  %-10s", label), LABEL, WIDTH);
+	print_wrapped(file, text, (size_t)fprintf(file, "  %-10s", label), LABEL, WIDTH);
 }
 
 static void put_where(FILE *file, const struct scenario *scenario, const struct verdict *verdict)

@@ -110,7 +110,7 @@ static uint32_t votes_of(const struct scenario *scenario, uint32_t node)
 	for (uint32_t i = 0; i < config->node_count; i++)
 		if (config->nodes[i].nodeid == scenario->nodes[node].nodeid)
 			return config->nodes[i].votes;
-	return conf_in_force(config, VQ_KEY_VOTES);
+	return conf_effective(config, VQ_KEY_VOTES);
 }
 
 static void add_set_votes(struct event_maker *maker, const struct scenario *scenario, uint32_t node, uint32_t votes)

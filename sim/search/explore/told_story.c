@@ -148,7 +148,7 @@ static void watch_story(void *ctx, const struct world_view *view, const struct o
 static void put_lines(const char *label, const char *text, FILE *to)
 {
 	fprintf(to, "%-9s ", label);
-	put_lines_under(to, text, 10);
+	print_hanging_indent(to, text, 10);
 }
 
 static char *head_of(const struct scenario *scenario, const struct found *found)

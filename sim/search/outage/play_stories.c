@@ -202,7 +202,7 @@ static void read_story(const struct playing *playing, const char *kept, struct s
 	scenario = set->scenarios;
 	pacemaker = (struct scenario_pacemaker *)(uintptr_t)scenario->pacemaker;
 	pacemaker->cib_text = playing->outcome->cib_text;
-	pacemaker->goes_on = true;
+	pacemaker->continue_unsettled = true;
 	nodes = (struct scenario_node *)(uintptr_t)scenario->nodes;
 	for (uint32_t i = 0; i < scenario->node_count; i++)
 		nodes[i].name = playing->outcome->nodes[i];

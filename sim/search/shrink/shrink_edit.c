@@ -418,7 +418,7 @@ bool edit_renumber(struct draft *draft)
 bool edit_scenario(struct draft *draft, uint32_t n)
 {
 	struct scenario *scenario = &draft->scenario;
-	const struct totem usual = TOTEM_USUAL;
+	const struct totem usual = TOTEM_DEFAULTS;
 
 	switch (n) {
 	case 0:
@@ -482,7 +482,7 @@ static const struct vq_config *simpler_config(struct draft *draft, const struct 
 		return config;
 	simpler = copy_draft(draft, config, 1, sizeof *simpler);
 	if (n < EDIT_CONFIG_EVEN_VOTES) {
-		conf_leave_out(simpler, 1u << n);
+		conf_unset(simpler, 1u << n);
 		return simpler;
 	}
 	bool changed = false, even = n == EDIT_CONFIG_EVEN_VOTES;

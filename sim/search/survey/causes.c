@@ -55,7 +55,7 @@ static void put_setting(const struct scenario *scenario, const char *name, FILE 
 		return;
 	}
 	fputs(name, to);
-	if (!key || !conf_gives(config, key))
+	if (!key || !conf_is_set(config, key))
 		return;
 	fprintf(to, ": %u", conf_number(key, config));
 	line = scenario->conf ? conf_line(scenario->conf, key->bit) : 0;

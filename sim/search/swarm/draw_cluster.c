@@ -183,7 +183,7 @@ void draw_cluster(struct draw *draw)
 	struct scenario_node *nodes = draw_take(draw, count, sizeof *nodes);
 	const struct vq_config *config;
 
-	scenario->totem = TOTEM_USUAL;
+	scenario->totem = TOTEM_DEFAULTS;
 	scenario->totem.token_ms = 1000;
 	scenario->network.latency_ns = 100000;
 	scenario->capacity = VQ_PROCESSORS_MAX;

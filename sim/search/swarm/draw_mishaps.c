@@ -500,7 +500,7 @@ static void put_restarts(struct around_making *making, const struct mishap *mish
 	for (uint32_t i = 0; i < making->story->program_count; i++) {
 		const struct scenario_program *program = &making->story->programs[i];
 
-		if (runs[i] && program->begins == PROGRAM_BY_STEP && program->node != SERVER_INDEX &&
+		if (runs[i] && program->trigger == PROGRAM_BY_STEP && program->node != SERVER_INDEX &&
 		    mishap->nodes >> program->node & 1)
 			put_step(making, VERB_RUN)->program = i;
 	}
@@ -560,7 +560,7 @@ static const struct scenario_program *move_programs(const struct around_making *
 	if (story->program_count)
 		memcpy(programs, story->programs, story->program_count * sizeof *programs);
 	for (uint32_t i = 0; i < story->program_count; i++)
-		if (programs[i].begins == PROGRAM_WITH_STEP)
+		if (programs[i].trigger == PROGRAM_WITH_STEP)
 			programs[i].step = making->places[programs[i].step];
 	return programs;
 }

@@ -172,7 +172,8 @@ bool playback_excuses_programs(const struct world *world)
 	if (!entry || is_in_this_step(world, entry) || entry->begun > scenario->step_count ||
 	    state_of(world)->stuck != STUCK_NOT)
 		return false;
-	return scenario->steps[steps_begun(world)].settle && !(scenario->pacemaker && scenario->pacemaker->goes_on);
+	return scenario->steps[steps_begun(world)].settle &&
+	       !(scenario->pacemaker && scenario->pacemaker->continue_unsettled);
 }
 
 /* ---- causes ---- */

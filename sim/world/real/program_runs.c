@@ -197,12 +197,12 @@ static void start_program(struct world *world, uint32_t program)
 }
 
 /* Those that no step starts. */
-static void start_others(struct world *world, enum program_begins when, uint32_t number)
+static void start_others(struct world *world, enum program_trigger when, uint32_t number)
 {
 	for (uint32_t i = 0; i < world->scenario->program_count; i++) {
 		const struct scenario_program *program = &world->scenario->programs[i];
 
-		if (program->begins == when && program_of(world, i)->phase == PROGRAM_NEW &&
+		if (program->trigger == when && program_of(world, i)->phase == PROGRAM_NEW &&
 		    number == (when == PROGRAM_WITH_NODE ? program->node : program->step))
 			start_program(world, i);
 	}

@@ -18,7 +18,7 @@ void cmap_quorum_keys(const struct vq_config *config, void *ctx,
 		uint32_t number = key->kind == CONF_TEXT ? 0 : conf_number(key, config);
 		uint8_t byte = (uint8_t)number;
 
-		if (!conf_gives(config, key))
+		if (!conf_is_set(config, key))
 			continue;
 		if (text)
 			put(ctx, key->path, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);
@@ -64,7 +64,7 @@ static bool read(const struct world *world, uint32_t node, const char *name, enu
 
 static void read_all(const struct world *world, uint32_t node, struct vq_config *config, char words[][KEY_ROOM])
 {
-	conf_leave_out(config, UINT32_MAX);
+	conf_unset(config, UINT32_MAX);
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
 		char *text = words[key - conf_quorum.first];
 		uint32_t number = 0;

@@ -6,7 +6,7 @@
 
 bool node_has_link(const struct world *world, uint32_t node, uint32_t link)
 {
-	return link == 0 || network_address_given(world->scenario, node, link);
+	return link == 0 || network_address_configured(world->scenario, node, link);
 }
 
 struct address link_address(const struct world *world, uint32_t node, uint32_t link)
@@ -32,5 +32,5 @@ void node_name(const struct world *world, uint32_t node, char name[256])
 	if (!given)
 		snprintf(name, 256, "node%u", world->scenario->nodes[node].nodeid);
 	else
-		snprintf(name, 256, "%s", network_address_read(&address, given) ? "" : given);
+		snprintf(name, 256, "%s", network_address_parse(&address, given) ? "" : given);
 }

@@ -118,7 +118,7 @@ static void lint_seconds(struct lint *lint, const struct scenario *scenario)
 	const struct vq_config *config = scenario->nodes[0].config;
 
 	for (const struct conf_key *key = conf_quorum.first; config != NULL && key < conf_quorum.end; key++) {
-		if (!key->is_time || !conf_gives(config, key) || conf_number(key, config) == 0 ||
+		if (!key->is_time || !conf_is_set(config, key) || conf_number(key, config) == 0 ||
 		    conf_number(key, config) > CONF_SECONDS_LIKELY)
 			continue;
 		lint_add(lint, LINT_SETTING, scenario->at, "write seconds with their unit, as in 20s",

@@ -139,7 +139,7 @@ static uint32_t tell_stories(struct first_story stories[4], const struct scenari
 
 /* ---- text ---- */
 
-static char *write_stories(const struct first *first, const struct first_story *stories, uint32_t count,
+static char *write_stories(const struct starter_request *first, const struct first_story *stories, uint32_t count,
 			   const struct run_result *results)
 {
 	char *text;
@@ -218,7 +218,7 @@ static void see_first_run(void *ctx, const struct world_view *view, const struct
 }
 
 /* Runs each story of the text. */
-static int run_stories(const struct first *first, const char *text, struct first_story *stories,
+static int run_stories(const struct starter_request *first, const char *text, struct first_story *stories,
 		       struct run_result *results, struct scenario_set *set, char *message, size_t message_size)
 {
 	const struct run_options options = {0};
@@ -238,7 +238,7 @@ static int run_stories(const struct first *first, const char *text, struct first
 	return 0;
 }
 
-char *first_write(const struct first *first, char *message, size_t message_size)
+char *starter_write(const struct starter_request *first, char *message, size_t message_size)
 {
 	struct first_story stories[4];
 	struct run_result results[4] = {0};

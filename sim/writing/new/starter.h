@@ -1,17 +1,19 @@
-/* The first scenarios for the cluster of a corosync.conf: what happens to it when nodes, the network or the server of
- * its quorum device fail. What is expected is taken from runs. */
+/*
+ * Generates starter scenarios for the cluster of a corosync.conf: failures of nodes, of the network and of the quorum
+ * server. The expectations are taken from actual runs.
+ */
 #ifndef SIM_WRITING_NEW_STARTER_H
 #define SIM_WRITING_NEW_STARTER_H
 
 #include "sim/scenario/scenario.h"
 
-struct first {
-	const struct scenario *cluster; /* as the file has it */
-	const char *conf;               /* the path of the file, as the scenarios name it */
-	const char *path;               /* where the scenarios will be: conf is relative to that */
+struct starter_request {
+	const struct scenario *cluster; /* parsed from the corosync.conf */
+	const char *conf;               /* its path, as the scenarios refer to it */
+	const char *path;               /* the output file; `conf` is relative to its directory */
 };
 
-/* Their text, owned by the caller; each holds when run. NULL: it cannot be, see message. */
-char *first_write(const struct first *first, char *message, size_t message_size);
+/* Returns YAML scenarios that pass, which the caller frees. On error, returns NULL and fills `message`. */
+char *starter_write(const struct starter_request *request, char *message, size_t message_size);
 
 #endif
