@@ -4,6 +4,7 @@ Only marker files and access(2) are used. A test writes to a node's sysrq trigge
 that the path is not the host's.
 """
 
+import concurrent.futures
 import json
 import os
 import pathlib
@@ -47,7 +48,7 @@ def markers():
         directory.chmod(0o777)
     yield made
     for directory in made:
-        shutil.rmtree(directory)
+        shutil.rmtree(directory, ignore_errors=True)  # a test may have removed it
 
 
 def untouched(*directories):
@@ -74,6 +75,92 @@ def test_each_node_has_its_own_layer_of_the_whole_tree(user, markers):
     passed(call("run", "--programs", "--keep", "kept", story(folder, 2, *steps)))
     assert untouched(*markers) and not os.path.exists("/new")
     assert kept(f"{folder}/kept") == {f"node1{path}/new": "one\n" for path in ["", *markers]}
+
+
+LARGE = "host\n" * 20000  # too large to be copied
+
+
+def fill(directory):
+    """Too many entries for a copy: a first boot mounts an overlay."""
+    for number in range(5):
+        (directory / f"extra{number}").write_text("host\n")
+
+
+def restart(user, before, on_host, after, *output, crash="crash: [1]"):
+    """Runs `before` on a node, then on_host(), then `after` on the restarted node. Returns the files of --keep."""
+    folder, call = user
+    pause = f"set -e; {before}; touch paused; while ! test -e resume; do :; done"  # the current directory is shared
+    path = story(folder, 1, run(1, pause), crash, "start: [1]", run(1, f'echo "[$( ({after}) 2>&1 | xargs)]"', f"[{' '.join(output)}]"))
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        done = pool.submit(call, "run", "--programs", "--keep", "kept", path)
+        try:
+            while not done.done() and not os.path.exists(f"{folder}/paused"):
+                time.sleep(0.01)
+            on_host()
+        finally:
+            pathlib.Path(folder, "resume").touch()
+    passed(done.result())
+    return kept(f"{folder}/kept")
+
+
+def test_a_copied_directory_stays_a_copy_when_the_host_fills_it(user, markers):
+    top = markers[-1]
+    assert restart(user, f"rm {top}/marker; echo one > {top}/new", lambda: fill(top), f"ls {top}", "new") == {f"node1{top}/new": "one\n"}
+
+
+@pytest.mark.parametrize("remove", [lambda top: [path.unlink() for path in top.glob("extra*")], shutil.rmtree], ids=["empties", "removes"])
+def test_an_overlay_stays_an_overlay_whatever_the_host_removes(user, markers, remove):
+    top = markers[-1]
+    fill(top)
+    restart(user, f"rm {top}/marker; echo one > {top}/new", lambda: remove(top), f"ls {top}", "new")
+
+
+@pytest.mark.parametrize("command, output", [("true", []), ("echo file > sub", ["sub", "file"]), ("ln -s /etc/hostname sub", ["sub", "node1"])],
+                         ids=["removed", "a file", "a link"])
+def test_a_copied_directory_that_a_node_removed_does_not_return(user, markers, command, output):
+    top = markers[-1]
+    (top / "sub").mkdir()
+    (top / "marker").rename(top / "sub/marker")
+    restart(user, f"(cd {top}; rm -r sub; {command})", lambda: None, f"cd {top}; ls; test ! -e sub || cat sub", *output)
+
+
+@pytest.mark.parametrize("first, second, command, output", [
+    ("host\n", LARGE, "echo one > marker", ["4", "marker"]),
+    ("host\n", LARGE, "rm marker", []),
+    (LARGE, "host\n", "true", ["5", "marker"]),
+    (LARGE, None, "true", []),
+], ids=["written", "removed", "shrinks", "vanishes"])
+def test_a_file_stays_a_copy_or_a_bind_mount_when_its_size_changes(user, markers, first, second, command, output):
+    """In a directory that contains a mount, each file is copied or bind-mounted by itself."""
+    folder, call = user
+    top = markers[-1]
+    (top / "mount").mkdir()
+    (top / "marker").write_text(first)
+    before = ["unshare", "-m", "sh", "-c", 'mount -t tmpfs empty "$0/mount"; exec "$@"', str(top)]
+    restart((folder, lambda *arguments: call(*arguments, before=before)), f"(cd {top}; {command})",
+            lambda: (top / "marker").write_text(second) if second else (top / "marker").unlink(),
+            f"cd {top}; test ! -e marker || wc -c marker", *output)
+
+
+def test_a_mount_moves_with_a_directory_that_the_node_renamed(user, markers):
+    folder, call = user
+    top = markers[-1]
+    (top / "old/mount").mkdir(parents=True)
+    before = ["unshare", "-m", "sh", "-c", 'mount -t tmpfs full "$0"; (cd "$0"; touch a b c d); exec "$@"', f"{top}/old/mount"]
+    restart((folder, lambda *arguments: call(*arguments, before=before)), f"rm {top}/old/mount/a; mv {top}/old {top}/new", lambda: None,
+            f"ls {top}; ls {top}/new/mount", "marker", "new", "b", "c", "d")
+
+
+def test_a_wiped_disk_starts_from_the_current_files_of_the_host(user, markers):
+    top = markers[-1]
+    found = restart(user, f"rm {top}/marker; echo one > {top}/old", lambda: fill(top), f"cd {top}; echo two > new; cat marker extra0 new; ls | wc -l",
+                    "host", "host", "two", "7", crash="crash: {nodes: [1], wipe: true}")
+    assert found == {f"node1{top}/new": "two\n"}
+
+
+def test_keep_ignores_copies_of_files_that_the_host_has_removed(user, markers):
+    """Tests that run in parallel rely on this: each removes its marker directories while the nodes of others have copies."""
+    assert restart(user, "echo one > /new", lambda: shutil.rmtree(markers[-1]), "true") == {"node1/new": "one\n"}
 
 
 def test_share_writes_through_and_nothing_beside_it(user, markers):

@@ -112,8 +112,7 @@ def test_files_are_a_nodes_own_whatever_is_mounted_where(user, tmp_path, before)
                  run(2, f"{look}; true", "0", "node2"))
     done = call("run", "--programs", "--keep", "kept", path, before=["unshare", "-m", "sh", "-c", before, str(tmp_path)])
     assert done.returncode == 0, done.stderr
-    # others may have removed their files from /tmp since a copy was made
-    assert [name for name in kept(f"{folder}/kept") if not name.endswith("/mine") and "/tmp/" not in name] == ["node1/etc/hosts"]
+    assert [name for name in kept(f"{folder}/kept") if not name.endswith("/mine")] == ["node1/etc/hosts"]
     assert not os.path.exists("/var/cache/mine") and not (tmp_path / "mine").exists()
 
 

@@ -277,9 +277,9 @@ struct laying {
 	const char *root;  /* where the node's tree is put together */
 	const char *scratch;
 	uint32_t overlays;
-	bool is_first;    /* time that the node has it */
-	bool is_system;   /* see is_system_tree() */
-	bool has_overlay; /* one was mounted in this tree: where none can be, the folder is a special one */
+	struct tree_layout *layout; /* records the mounts; NULL for a tree that does not survive a restart */
+	bool is_system;             /* see is_system_tree() */
+	bool has_overlay;           /* one was mounted in this tree: where none can be, the folder is a special one */
 };
 
 static bool place_folder(struct laying *laying, const char *path, const struct stat *found, uint32_t depth);
@@ -291,6 +291,33 @@ static bool paths_of(const struct laying *laying, const char *path, char upper[T
 	return join_tree_path(upper, laying->store, path + 1) && join_tree_path(target, laying->root, path + 1);
 }
 
+struct tree_mount {
+	char *path;      /* on the host */
+	bool is_overlay; /* else a read-only bind mount */
+	dev_t device;    /* of the mount point in the store */
+	ino_t inode;
+};
+
+static void record_mount(const struct laying *laying, const char *path, const char *upper, bool is_overlay)
+{
+	struct tree_layout *layout = laying->layout;
+	struct stat status;
+
+	if (!layout || lstat(upper, &status) != 0)
+		return;
+	layout->mounts = doubled(layout->mounts, layout->count, sizeof *layout->mounts);
+	layout->mounts[layout->count++] =
+		(struct tree_mount){text_copy(path), is_overlay, status.st_dev, status.st_ino};
+}
+
+static bool bind_read_only(const struct laying *laying, const char *path, const char *upper, const char *target)
+{
+	if (!host_mount_bind(path, path, target))
+		return errno == ENOENT; /* the host has just removed it */
+	record_mount(laying, path, upper, false);
+	return true;
+}
+
 static bool overlay(struct laying *laying, const char *path, const char *upper, const char *target)
 {
 	char options[4 * TREE_PATH_MAX], work[TREE_PATH_MAX], own[TREE_PATH_MAX];
@@ -298,7 +325,8 @@ static bool overlay(struct laying *laying, const char *path, const char *upper, 
 		       !machine.has_all_ids && access(own, F_OK) == 0;
 
 	snprintf(work, sizeof work, "%s/%u", laying->scratch, laying->overlays++);
-	if (strpbrk(path, ":,\\") || mkdir(work, 0700) != 0)
+	errno = EINVAL;
+	if (strpbrk(path, ":,\\") || strpbrk(upper, ":,\\") || mkdir(work, 0700) != 0)
 		return false;
 	snprintf(options, sizeof options, "lowerdir=%s%s%s,upperdir=%s,workdir=%s,userxattr", has_own ? own : "",
 		 has_own ? ":" : "", path, upper, work);
@@ -312,13 +340,13 @@ static void place_file(const struct laying *laying, const char *path, const char
 		       const struct stat *found)
 {
 	if ((uint64_t)found->st_size <= (laying->is_system ? COPY_BYTES : TINY_BYTES)) {
-		if (laying->is_first)
-			(void)tree_copy_file(path, upper, found); /* one that cannot be read is not there */
+		if (tree_copy_file(path, upper, found)) /* one that cannot be read is not there */
+			keep_record_copy(upper, found);
 		return;
 	}
 	if (mknod(upper, S_IFREG, 0) == 0)
 		keep_mark_given(upper);
-	(void)host_mount_bind(path, path, target);
+	(void)bind_read_only(laying, path, upper, target);
 }
 
 static bool place_entry(struct laying *laying, const char *path, unsigned char type, uint32_t depth)
@@ -334,17 +362,19 @@ static bool place_entry(struct laying *laying, const char *path, unsigned char t
 		if (mkdir(upper, 0755) == 0)
 			keep_mark_given(upper);
 		if (!is_placed_apart(path) && host_mount_at(path) == HOST_MOUNT_FOREIGN)
-			(void)host_mount_bind(path, path, target); /* FUSE may be for another user alone */
+			(void)bind_read_only(laying, path, upper, target); /* FUSE may be for another user alone */
 		return true;
 	}
 	if (lstat(path, &found) != 0)
 		return true;
-	if (S_ISDIR(found.st_mode))
+	if (S_ISDIR(found.st_mode)) {
+		keep_record_copy(upper, &found);
 		return tree_make_like(upper, &found) && place_folder(laying, path, &found, depth);
+	}
 	if (S_ISREG(found.st_mode))
 		place_file(laying, path, upper, target, &found);
-	else if (S_ISLNK(found.st_mode) && laying->is_first)
-		(void)tree_copy_link(path, upper, &found);
+	else if (S_ISLNK(found.st_mode) && tree_copy_link(path, upper, &found))
+		keep_record_copy(upper, &found);
 	return true;
 }
 
@@ -353,9 +383,9 @@ static bool place_parts(struct laying *laying, const char *path, uint32_t depth)
 {
 	DIR *all = opendir(*path ? path : "/");
 	struct dirent *entry;
-	bool is_whole = all != NULL;
+	bool is_whole = all || errno == ENOENT; /* the host may have just removed it */
 
-	while (is_whole && (entry = readdir(all))) {
+	while (all && is_whole && (entry = readdir(all))) {
 		char below[TREE_PATH_MAX];
 
 		if (is_dots(entry->d_name) || !join_tree_path(below, path, entry->d_name))
@@ -434,26 +464,98 @@ static bool place_folder(struct laying *laying, const char *path, const struct s
 
 	if (!paths_of(laying, path, upper, target))
 		return false;
-	if (!has_parts && !has_mounts && overlay(laying, path, upper, target))
+	if (!has_parts && !has_mounts && overlay(laying, path, upper, target)) {
+		record_mount(laying, path, upper, true);
 		return true;
+	}
 	if (access(path, X_OK) != 0)
 		return true; /* nothing can be seen there */
 	if (access(path, R_OK) != 0 || (!has_parts && !is_to_be_copied(laying, path, depth)))
-		return host_mount_bind(path, path, target);
+		return bind_read_only(laying, path, upper, target);
 	return place_parts(laying, path, depth + 1);
 }
 
-bool tree_place_root(const char *store, const char *root, const char *scratch, bool is_first)
-{
-	struct laying laying = {.store = store, .root = root, .scratch = scratch, .is_first = is_first};
+/* ---- later boots ---- */
 
-	return mount(store, root, NULL, MS_BIND, NULL) == 0 && place_parts(&laying, "", 0);
+static bool is_mount_point(const char *path, const struct tree_mount *recorded)
+{
+	struct stat status;
+
+	return lstat(path, &status) == 0 && status.st_dev == recorded->device && status.st_ino == recorded->inode;
+}
+
+/* A node cannot remove a mount point, but it can rename a directory above one. */
+static bool find_mount_point(const char *directory, const struct tree_mount *recorded, char path[TREE_PATH_MAX])
+{
+	DIR *dir = opendir(directory);
+	const struct dirent *entry;
+	bool is_found = false;
+
+	while (dir && !is_found && (entry = readdir(dir))) {
+		char child[TREE_PATH_MAX];
+
+		if (is_dots(entry->d_name) || !join_tree_path(child, directory, entry->d_name))
+			continue;
+		is_found = is_mount_point(child, recorded);
+		if (is_found)
+			memcpy(path, child, sizeof child);
+		else if (entry->d_type == DT_DIR)
+			is_found = find_mount_point(child, recorded, path);
+	}
+	if (dir)
+		closedir(dir);
+	return is_found;
+}
+
+static bool repeat_mount(struct laying *laying, const struct tree_mount *recorded)
+{
+	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX], empty[TREE_PATH_MAX];
+	const char *path = recorded->path;
+
+	if (!paths_of(laying, path, upper, target))
+		return false;
+	if (!is_mount_point(upper, recorded) &&
+	    (!find_mount_point(laying->store, recorded, upper) ||
+	     !join_tree_path(target, laying->root, upper + strlen(laying->store) + 1)))
+		return true;
+	if (recorded->is_overlay ? overlay(laying, path, upper, target) : host_mount_bind(path, path, target))
+		return true;
+	if (errno != ENOENT && errno != ENOTDIR && errno != EINVAL)
+		return false;
+	/* The host has removed or replaced it. The node keeps what it wrote there, and its whiteouts stay hidden. */
+	if (!recorded->is_overlay)
+		return remove(upper) == 0;
+	return join_tree_path(empty, laying->scratch, "empty") && tree_make_folders(empty, 0755) &&
+	       overlay(laying, empty, upper, target);
+}
+
+bool tree_place_root(const char *store, const char *root, const char *scratch, struct tree_layout *layout)
+{
+	struct laying laying = {.store = store, .root = root, .scratch = scratch, .layout = layout};
+
+	if (mount(store, root, NULL, MS_BIND, NULL) != 0)
+		return false;
+	if (!layout->is_decided) {
+		layout->is_decided = true;
+		return place_parts(&laying, "", 0);
+	}
+	for (size_t i = 0; i < layout->count; i++)
+		if (!repeat_mount(&laying, &layout->mounts[i]))
+			return false;
+	return true;
+}
+
+void tree_layout_reset(struct tree_layout *layout)
+{
+	for (size_t i = 0; i < layout->count; i++)
+		free(layout->mounts[i].path);
+	free(layout->mounts);
+	*layout = (struct tree_layout){0};
 }
 
 bool tree_place(const char *path, const char *store, const char *root, const char *scratch)
 {
-	struct laying laying = {
-		.store = store, .root = root, .scratch = scratch, .is_first = true, .is_system = true};
+	struct laying laying = {.store = store, .root = root, .scratch = scratch, .is_system = true};
 	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX];
 	struct stat found = {.st_mode = 01777};
 	const bool is_there = stat(path, &found) == 0;

@@ -8,6 +8,16 @@
 
 #define TREE_PATH_MAX 2048u
 
+/* The mounts that a node's first boot chose. They belong to its disk: later boots repeat them, and copy nothing. */
+struct tree_layout {
+	bool is_decided;
+	struct tree_mount *mounts;
+	size_t count;
+};
+
+/* For a wiped disk. */
+void tree_layout_reset(struct tree_layout *layout);
+
 /* Once a run, in its own mount namespace. has_all_ids: the calling process may act as each user. own: a new directory.
  * False: errno. */
 bool tree_prepare(bool has_all_ids, const char *own);
@@ -15,9 +25,9 @@ bool tree_prepare(bool has_all_ids, const char *own);
 /*
  * Mounts the host's whole tree at `root`, in the calling process's mount namespace; /dev, /proc, /run, /sys and /tmp stay
  * empty. What the node writes lies at the same path in `store`; scratch: an empty directory on the same file system.
- * is_first: the node has not had it yet. False: errno.
+ * False: errno.
  */
-bool tree_place_root(const char *store, const char *root, const char *scratch, bool is_first);
+bool tree_place_root(const char *store, const char *root, const char *scratch, struct tree_layout *layout);
 /* The same for one of those five, with an empty store of its own. */
 bool tree_place(const char *path, const char *store, const char *root, const char *scratch);
 

@@ -3,6 +3,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <search.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -16,6 +17,38 @@ static const struct timespec given = {1577836800, 1};
 void keep_mark_given(const char *path)
 {
 	(void)utimensat(AT_FDCWD, path, (const struct timespec[2]){given, given}, AT_SYMLINK_NOFOLLOW);
+}
+
+struct host_copy {
+	const char *path; /* in a node's store */
+	struct stat original;
+};
+
+static void *copies; /* a tsearch(3) tree of struct host_copy */
+
+static int compare_copies(const void *left, const void *right)
+{
+	return strcmp(((const struct host_copy *)left)->path, ((const struct host_copy *)right)->path);
+}
+
+static struct host_copy *find_copy(const char *path)
+{
+	struct host_copy *const *found = tfind(&(struct host_copy){.path = path}, &copies, compare_copies);
+
+	return found ? *found : NULL;
+}
+
+void keep_record_copy(const char *path, const struct stat *original)
+{
+	struct host_copy *copy = find_copy(path);
+
+	if (!copy) {
+		copy = allocate(1, sizeof *copy);
+		copy->path = text_copy(path);
+		if (!tsearch(copy, &copies, compare_copies))
+			memory_out();
+	}
+	copy->original = *original;
 }
 
 char *keep_file_name(const char *name)
@@ -34,18 +67,22 @@ static bool is_given(const struct stat *found)
 	return found->st_mtim.tv_sec == given.tv_sec && found->st_mtim.tv_nsec == given.tv_nsec;
 }
 
-/* Overlays copy a file before it is written to, also when nothing comes of that. */
-static bool is_machines(const char *path, const struct stat *found)
+static bool is_same(const struct stat *copy, const struct stat *original)
 {
-	struct stat machine;
+	if (S_ISDIR(copy->st_mode))
+		return S_ISDIR(original->st_mode);
+	return original->st_mode == copy->st_mode && tree_has_owner_of(copy, original) &&
+	       original->st_size == copy->st_size && original->st_mtim.tv_sec == copy->st_mtim.tv_sec &&
+	       original->st_mtim.tv_nsec == copy->st_mtim.tv_nsec;
+}
 
-	if (lstat(path, &machine) != 0)
-		return false;
-	if (S_ISDIR(found->st_mode))
-		return S_ISDIR(machine.st_mode);
-	return machine.st_mode == found->st_mode && tree_has_owner_of(found, &machine) &&
-	       machine.st_size == found->st_size && machine.st_mtim.tv_sec == found->st_mtim.tv_sec &&
-	       machine.st_mtim.tv_nsec == found->st_mtim.tv_nsec;
+/* Copies are made at boot, and by overlayfs when a file is opened for writing, even if nothing is written. */
+static bool is_unchanged_copy(const char *store_path, const char *host_path, const struct stat *found)
+{
+	const struct host_copy *copy = find_copy(store_path);
+	struct stat host;
+
+	return (copy && is_same(found, &copy->original)) || (lstat(host_path, &host) == 0 && is_same(found, &host));
 }
 
 /* Sockets, pipes and the marks of what was removed are nothing to keep. */
@@ -75,7 +112,7 @@ static bool keep_entry(const char *from, size_t store_length, const char *to)
 		errno = ENAMETOOLONG;
 		return false;
 	}
-	if (!is_given(&found) && !is_machines(path, &found) && !copy_kept(from, target, &found))
+	if (!is_given(&found) && !is_unchanged_copy(from, path, &found) && !copy_kept(from, target, &found))
 		return false;
 	return !S_ISDIR(found.st_mode) || keep_folder(from, store_length, to);
 }

@@ -31,6 +31,7 @@ static struct {
 	bool programs_allowed;
 	struct stored { /* by node */
 		uint32_t boots;
+		struct tree_layout layout;
 		uint32_t reload;   /* its corosync.conf: as for scenario_conf() */
 		bool is_old;       /* that file is written once others have read theirs */
 		bool has_new_disk; /* when it boots next */
@@ -130,13 +131,14 @@ bool node_files_boot(uint32_t node, char *why, size_t why_size)
 	if (state->has_new_disk) {
 		path_of(node, "disk", "", path);
 		tree_remove(path);
-		state->boots = 0;
+		tree_layout_reset(&state->layout);
 	}
 	state->has_new_disk = state->has_lost_memory = false;
 	path_of(node, "memory", "", path);
 	tree_remove(path);
 	path_of(node, "disk", "", path);
-	if (!state->boots++ && !settings_write(files.scenario, node, state->reload, path))
+	state->boots++;
+	if (!state->layout.is_decided && !settings_write(files.scenario, node, state->reload, path))
 		return fail_files(why, why_size, "a node's /etc");
 	return make_memory(node) || fail_files(why, why_size, "a node's memory");
 }
@@ -216,7 +218,7 @@ static bool place_disk(uint32_t node)
 
 	path_of(node, "disk", "", store);
 	return make_scratch(node, "disk", scratch) &&
-	       tree_place_root(store, ROOT, scratch, files.nodes[node].boots == 1);
+	       tree_place_root(store, ROOT, scratch, &files.nodes[node].layout);
 }
 
 static bool place_temporary(uint32_t node)
