@@ -29,7 +29,7 @@ from harness.live import compare
 from harness.support import ROOT, make, votesim
 
 KEPT = os.path.join(ROOT, "harness", "truth", "*.jsonl")
-FILE = os.path.join(ROOT, "harness", "truth_status.txt")
+FILE = os.path.join(ROOT, "harness", "truth", "status.txt")
 FOLDER = os.path.join(ROOT, "build", "truth")
 ORDER = ["unsayable", "open", "explained", "exact"]
 

@@ -76,7 +76,7 @@ def test_the_list_names_tests_and_reasons_that_exist():
     assert 0 < len(skips.allowed()) <= 5
     for pattern, reason in skips.allowed():
         file, _, test = pattern.partition("::")
-        with open(f"{ROOT}/harness/{file}", encoding="utf-8") as source:
+        with open(glob.glob(f"{ROOT}/harness/tests/*/{file}")[0], encoding="utf-8") as source:
             text = source.read()
         assert f"def {test.rstrip('*')}(" in text and f'"{reason}"' in text, pattern
 
