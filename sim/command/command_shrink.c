@@ -18,7 +18,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
 #include "sim/scenario/write_scenario.h"
-#include "sim/search/shrink/shrink.h"
+#include "sim/search/shrink/shrink_simulated.h"
 #include "sim/search/shrink/shrink_real.h"
 #include "sim/stage/collect.h"
 #include "sim/stage/run.h"

@@ -15,7 +15,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/explore/startup.h"
-#include "sim/search/swarm/draw_mishaps.h"
+#include "sim/search/swarm/inject.h"
 #include "sim/search/swarm/swarm.h"
 #include "sim/base/thread.h"
 #include "sim/base/shell_word.h"

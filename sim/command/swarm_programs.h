@@ -5,7 +5,7 @@
 #include <stdatomic.h>
 
 #include "sim/command/program_options.h"
-#include "sim/command/swarm_told.h"
+#include "sim/command/swarm_output.h"
 
 struct swarm_programs {
 	const struct scenario *story;

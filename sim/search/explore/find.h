@@ -2,7 +2,7 @@
 #ifndef SIM_SEARCH_EXPLORE_FIND_H
 #define SIM_SEARCH_EXPLORE_FIND_H
 
-#include "sim/search/explore/found.h"
+#include "sim/search/explore/search_finding.h"
 #include "sim/stage/stage.h"
 
 struct find_totals {

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/search/explore/found.h"
+#include "sim/search/explore/search_finding.h"
 #include "sim/search/explore/startup.h"
 
 static bool is_stopped(const struct run_options *options)

@@ -2,7 +2,7 @@
  * What a search or a person has found becomes small, and still shows the same for the
  * same reason.
  */
-#include "sim/search/shrink/shrink.h"
+#include "sim/search/shrink/shrink_simulated.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

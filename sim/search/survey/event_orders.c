@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/search/explore/found.h"
+#include "sim/search/explore/search_finding.h"
 
 struct origin { /* of a state: by which event it came first */
 	uint64_t from;

@@ -13,7 +13,7 @@
 #include "sim/search/shrink/cause.h"
 #include "sim/search/swarm/draw.h"
 #include "sim/search/swarm/features.h"
-#include "sim/search/swarm/learned.h"
+#include "sim/search/swarm/learning.h"
 #include "sim/search/swarm/run_ranges.h"
 
 struct swarm_options {

@@ -2,8 +2,8 @@
  * What a search finds, whichever search it is: when two findings are the same, and what a finding is called, in words and in
  * the name of the scenario that shows it.
  */
-#ifndef SIM_SEARCH_EXPLORE_FOUND_H
-#define SIM_SEARCH_EXPLORE_FOUND_H
+#ifndef SIM_SEARCH_EXPLORE_SEARCH_FINDING_H
+#define SIM_SEARCH_EXPLORE_SEARCH_FINDING_H
 
 #include <stdio.h>
 

@@ -1,4 +1,4 @@
-#include "sim/search/explore/found.h"
+#include "sim/search/explore/search_finding.h"
 
 #include <string.h>
 

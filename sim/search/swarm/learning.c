@@ -1,5 +1,5 @@
 /* A generation has an eighth to a quarter of all runs before it, so that many machines seldom wait for the last of its runs. */
-#include "sim/search/swarm/learned.h"
+#include "sim/search/swarm/learning.h"
 
 #include <stdlib.h>
 #include <string.h>

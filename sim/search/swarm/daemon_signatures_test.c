@@ -1,6 +1,6 @@
 /* What a search learns from real daemons, without any: what their runs say, and when nodes die then. */
 #include "core/testing_brief.h"
-#include "sim/search/swarm/daemon_sights.h"
+#include "sim/search/swarm/daemon_signatures.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "sim/search/swarm/draw_mishaps.h"
+#include "sim/search/swarm/inject.h"
 
 static void tell(struct inputs *inputs, uint32_t node, const char *line)
 {

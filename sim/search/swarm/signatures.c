@@ -1,5 +1,5 @@
 /* Nodes are counted, not named: a cluster that has lost node 2 is like one that has lost node 3. */
-#include "sim/search/swarm/sights.h"
+#include "sim/search/swarm/signatures.h"
 
 #include "sim/world/look_inside.h"
 

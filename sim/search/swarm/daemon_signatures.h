@@ -3,10 +3,10 @@
  * until it has nothing new to say. Their length tells kinds apart: totem's token, its join, the messages of a sync. In later
  * runs nodes die after one of these.
  */
-#ifndef SIM_SEARCH_SWARM_DAEMON_SIGHTS_H
-#define SIM_SEARCH_SWARM_DAEMON_SIGHTS_H
+#ifndef SIM_SEARCH_SWARM_DAEMON_SIGNATURES_H
+#define SIM_SEARCH_SWARM_DAEMON_SIGNATURES_H
 
-#include "sim/search/swarm/learned.h"
+#include "sim/search/swarm/learning.h"
 #include "sim/stage/inputs.h"
 
 /* Of a node in a step of the run, in which it returns after that kind of failure. The sighting has no run yet; its events are these

@@ -8,7 +8,7 @@
  * of all comes the order of messages that real daemons have, so that what is left is
  * mostly a story that they can play.
  */
-#include "sim/search/shrink/shrink.h"
+#include "sim/search/shrink/shrink_simulated.h"
 
 #include <stdio.h>
 #include <string.h>

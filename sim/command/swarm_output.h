@@ -2,8 +2,8 @@
  * What all searches of votesim swarm tell alike: reasons, the result as JSON, and findings as files that are told later,
  * together with those of other machines.
  */
-#ifndef SIM_COMMAND_SWARM_TOLD_H
-#define SIM_COMMAND_SWARM_TOLD_H
+#ifndef SIM_COMMAND_SWARM_OUTPUT_H
+#define SIM_COMMAND_SWARM_OUTPUT_H
 
 #include <stdio.h>
 

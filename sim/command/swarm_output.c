@@ -1,4 +1,4 @@
-#include "sim/command/swarm_told.h"
+#include "sim/command/swarm_output.h"
 
 #include <inttypes.h>
 #include <stdlib.h>

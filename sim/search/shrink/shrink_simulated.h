@@ -6,8 +6,8 @@
  * Every accepted form was written as YAML, read again and run, so what is left is a
  * file that shows the same thing by itself.
  */
-#ifndef SIM_SEARCH_SHRINK_SHRINK_H
-#define SIM_SEARCH_SHRINK_SHRINK_H
+#ifndef SIM_SEARCH_SHRINK_SHRINK_SIMULATED_H
+#define SIM_SEARCH_SHRINK_SHRINK_SIMULATED_H
 
 #include <stdatomic.h>
 

@@ -2,8 +2,8 @@
  * What a run has shown of a cluster after each of its events: who is with whom, and what each makes of it. A sight is a small
  * number, a hash of that. A search that learns asks which sights are new, or came after fewer events than before.
  */
-#ifndef SIM_SEARCH_SWARM_SIGHTS_H
-#define SIM_SEARCH_SWARM_SIGHTS_H
+#ifndef SIM_SEARCH_SWARM_SIGNATURES_H
+#define SIM_SEARCH_SWARM_SIGNATURES_H
 
 #include "sim/search/swarm/draw.h"
 #include "sim/world/observe.h"

@@ -3,13 +3,13 @@
  * crashes, is stopped or paused, or the network splits. Each failure is over, and the cluster has settled, before the
  * next step of the story begins: what that expects must still come.
  */
-#ifndef SIM_SEARCH_SWARM_DRAW_MISHAPS_H
-#define SIM_SEARCH_SWARM_DRAW_MISHAPS_H
+#ifndef SIM_SEARCH_SWARM_INJECT_H
+#define SIM_SEARCH_SWARM_INJECT_H
 
 #include <stdatomic.h>
 
-#include "sim/search/explore/found.h"
-#include "sim/search/swarm/learned.h"
+#include "sim/search/explore/search_finding.h"
+#include "sim/search/swarm/learning.h"
 #include "sim/stage/run.h"
 
 #define AROUND_MISHAPS_MAX 3u

@@ -3,11 +3,11 @@
  * blindly. The others go back to where a run of an earlier generation showed something new, and draw from there. So a run
  * depends on its number, the seed and the generations before its own, never on who played what, or when.
  */
-#ifndef SIM_SEARCH_SWARM_LEARNED_H
-#define SIM_SEARCH_SWARM_LEARNED_H
+#ifndef SIM_SEARCH_SWARM_LEARNING_H
+#define SIM_SEARCH_SWARM_LEARNING_H
 
 #include "sim/search/swarm/run_name.h"
-#include "sim/search/swarm/sights.h"
+#include "sim/search/swarm/signatures.h"
 
 /* ---- what runs showed ---- */
 

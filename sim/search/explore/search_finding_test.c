@@ -1,5 +1,5 @@
 /* When are two findings the same, and what are they called? */
-#include "sim/search/explore/found.h"
+#include "sim/search/explore/search_finding.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,4 +1,4 @@
-#include "sim/search/swarm/draw_mishaps.h"
+#include "sim/search/swarm/inject.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -7,7 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/choice_kind.h"
 #include "sim/search/explore/startup.h"
-#include "sim/search/swarm/daemon_sights.h"
+#include "sim/search/swarm/daemon_signatures.h"
 #include "sim/world/outside.h"
 #include "sim/world/rng.h"
 

@@ -1,4 +1,4 @@
-#include "sim/search/swarm/daemon_sights.h"
+#include "sim/search/swarm/daemon_signatures.h"
 
 #include <stdlib.h>
 #include <string.h>
