@@ -157,7 +157,7 @@ static int explain_one(const struct scenario *scenario, const char *path, const 
 		return EXIT_USAGE;
 	}
 	left.bytes -= recording.bytes < left.bytes ? recording.bytes : left.bytes;
-	warn_of_programs(scenario);
+	warn_about_programs(scenario);
 	left.stop = interrupt_stops();
 	explain(scenario, &recording, &left, &explanation);
 	took_ms = clock_ms() - began_ms;

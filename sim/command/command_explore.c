@@ -210,11 +210,11 @@ static void tell_cause(const struct scenario *scenario, uint32_t hazard)
 static void tell_finding(const struct scenario *scenario, const struct explore_finding *finding, uint32_t number)
 {
 	const struct verdict *verdict = &finding->verdict;
-	const struct found found = explore_found(finding);
+	const struct search_finding found = explore_found(finding);
 	struct verdict_words words = verdict_words(scenario, verdict);
 
 	printf("\n%u. ", number);
-	found_title(&found, stdout);
+	finding_print_title(&found, stdout);
 	printf("\n   from all nodes up, in %u event%s:\n", finding->step_count, finding->step_count == 1 ? "" : "s");
 	tell_way(scenario, finding);
 	printf("   then: %s\n", words.came);
@@ -480,7 +480,7 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 	status = cluster_file_read_for(command->other, command->versions, &other);
 	if (status)
 		return status;
-	warn_of_programs(&other.scenarios[0]);
+	warn_about_programs(&other.scenarios[0]);
 	status = command_page(&page, scenario, &other.scenarios[0]);
 	scenario_free(&other);
 	return status;
@@ -623,7 +623,7 @@ int command_explore(int argc, char **argv)
 		scenario_free(&set);
 		return status;
 	}
-	warn_of_programs(&set.scenarios[0]);
+	warn_about_programs(&set.scenarios[0]);
 	command.options.stop = interrupt_stops();
 	if (command.format != FORMAT_LIST && set.scenarios[0].node_count > QUICK_NODES) {
 		command.options.looks = interrupt_is_looked_at;

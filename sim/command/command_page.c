@@ -41,7 +41,7 @@ static void write_scenario(const void *ctx, FILE *to)
 
 static void add_file(struct page_files *files, const char *name, const struct page_scenario *scenario, char **path)
 {
-	char *text = written_text(write_scenario, scenario);
+	char *text = print_to_string(write_scenario, scenario);
 
 	*path = finding_file_path(files->folder, name, text);
 	files->list = doubled(files->list, files->count, sizeof *files->list);

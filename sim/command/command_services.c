@@ -218,7 +218,7 @@ static void write_scenario(const void *ctx, FILE *to)
 
 static int save_scenario(const char *folder, const char *name, const struct saved_scenario *saved)
 {
-	char *text = written_text(write_scenario, saved), *path = finding_file_path(folder, name, text);
+	char *text = print_to_string(write_scenario, saved), *path = finding_file_path(folder, name, text);
 	int status = finding_file_write(path, text);
 
 	if (status == 0 && saved->finding)

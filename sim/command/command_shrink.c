@@ -29,7 +29,7 @@ struct shrink_command {
 	struct run_options options; /* only the seed */
 	const char *only, *output;
 	const char *rule; /* NULL: any */
-	struct found target;
+	struct search_finding target;
 	bool has_target;
 	struct program_options programs;
 };
@@ -84,10 +84,10 @@ static int parse_shrink(struct shrink_command *command, int argc, char **argv)
 }
 
 /* The first failure; else the first hazard. */
-static void take_target(void *ctx, const struct found *found)
+static void take_target(void *ctx, const struct search_finding *found)
 {
 	struct shrink_command *command = ctx;
-	bool fails = found->kind != FOUND_HAZARD, has_failure = command->target.kind != FOUND_HAZARD;
+	bool fails = found->kind != FINDING_HAZARD, has_failure = command->target.kind != FINDING_HAZARD;
 
 	if (command->rule &&
 	    (found->rule >= check_rule_count || strcmp(check_rules[found->rule].id, command->rule) != 0))

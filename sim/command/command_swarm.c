@@ -206,9 +206,9 @@ static void shrink_one(const struct swarm_command *command, struct listed_findin
 	struct draw *draw = draw_open(&command->options.draw);
 	const struct drawn *drawn = draw_run(draw, command->options.seed, &finding->run);
 	struct draft draft = {0};
-	char what[FOUND_NAME];
+	char what[FINDING_NAME_SIZE];
 
-	found_name(&finding->found, what); /* all that one run finds differs in this: no two have the same name */
+	finding_slug(&finding->found, what); /* all that one run finds differs in this: no two have the same name */
 	(void)snprintf(listed->name, sizeof listed->name, "swarm-%s-%llu", what,
 		       (unsigned long long)run_number(&finding->run));
 	snprintf(listed->description, sizeof listed->description,
@@ -278,7 +278,7 @@ static uint32_t make_list(const struct swarm_command *command, const struct swar
 static void put_command(const struct swarm_command *command, const struct run_name *run, FILE *to)
 {
 	const struct draw_options *draw = &command->options.draw;
-	char name[RUN_NAME_TEXT];
+	char name[RUN_NAME_SIZE];
 
 	put_votesim(to, "swarm --seed ");
 	put_shell_word(to, command->seed);
@@ -316,12 +316,12 @@ static void put_came(const struct scenario *scenario, const struct verdict *verd
 
 static void tell_one(const struct swarm_command *command, const struct listed_finding *listed, uint32_t number)
 {
-	const struct found *found = &listed->finding.found;
+	const struct search_finding *found = &listed->finding.found;
 	char features[256];
 
 	features_name(listed->features, features);
 	printf("\n%u. ", number);
-	found_title(found, stdout);
+	finding_print_title(found, stdout);
 	printf("\n   with %s; %llu run%s\n", features, (unsigned long long)listed->runs,
 	       listed->runs == 1 ? "" : "s");
 	if (listed->is_shrunk) {
@@ -350,7 +350,7 @@ struct put { /* a finding, and the search that it is of */
 
 static void put_title(const void *ctx, FILE *to)
 {
-	found_title(&((const struct put *)ctx)->listed->finding.found, to);
+	finding_print_title(&((const struct put *)ctx)->listed->finding.found, to);
 }
 
 static void put_again(const void *ctx, FILE *to)
@@ -389,7 +389,7 @@ static void tell_as_json(const struct swarm_command *command, const struct swarm
 		const struct scenario *scenario = listed[i].is_shrunk ? &listed[i].shrunk.set.scenarios[0] : NULL;
 		const struct put put = {command, &listed[i]};
 		struct swarm_told told = {
-			.defect = found_is_defect(&listed[i].finding.found),
+			.defect = finding_is_defect(&listed[i].finding.found),
 			.runs = listed[i].runs,
 			.run = run_number(&listed[i].finding.run),
 			.earliest = listed[i].earliest,
@@ -399,10 +399,10 @@ static void tell_as_json(const struct swarm_command *command, const struct swarm
 			.steps = scenario ? scenario->step_count : 0,
 			.knows_smallest = true,
 			.smallest = scenario && listed[i].shrunk.minimal,
-			.title = written_text(put_title, &put),
-			.came = written_text(put_what_came, &put),
-			.command = written_text(put_again, &put),
-			.scenario = scenario ? written_text(put_scenario, &listed[i]) : NULL,
+			.title = print_to_string(put_title, &put),
+			.came = print_to_string(put_what_came, &put),
+			.command = print_to_string(put_again, &put),
+			.scenario = scenario ? print_to_string(put_scenario, &listed[i]) : NULL,
 		};
 
 		features_name(listed[i].features, features);
@@ -419,8 +419,8 @@ static void tell_summary(const struct swarm *swarm, const struct listed_finding 
 	uint32_t defects = 0, hazards = 0;
 
 	for (uint32_t i = 0; i < count; i++) {
-		defects += found_is_defect(&listed[i].finding.found);
-		hazards += listed[i].finding.found.kind == FOUND_HAZARD;
+		defects += finding_is_defect(&listed[i].finding.found);
+		hazards += listed[i].finding.found.kind == FINDING_HAZARD;
 	}
 	printf("%llu run%s, %llu events, %llu callbacks judged: %u defect%s, %u hazard%s that the manual admits, %u "
 	       "other reason%s for no quorum.\n",
@@ -444,7 +444,7 @@ static void tell_unexercised(const struct swarm *swarm)
 static int tell_swarm(const struct swarm_command *command, const struct swarm *swarm,
 		      const struct listed_finding *listed, uint32_t count)
 {
-	bool defects = count > 0 && found_is_defect(&listed[0].finding.found);
+	bool defects = count > 0 && finding_is_defect(&listed[0].finding.found);
 	int status = 0;
 
 	if (command->files.json) {
@@ -484,7 +484,7 @@ static void show_progress(void *ctx, uint64_t done)
 }
 
 /* How many runs must be known before those that are asked for? */
-static uint64_t runs_needed(enum learned_kind kind, uint64_t first, uint64_t count)
+static uint64_t runs_needed(enum learning_kind kind, uint64_t first, uint64_t count)
 {
 	struct generation begins = generation_of(kind, first), ends = generation_of(kind, first + count - 1);
 
@@ -494,7 +494,7 @@ static uint64_t runs_needed(enum learned_kind kind, uint64_t first, uint64_t cou
 }
 
 /* 0, or EXIT_USAGE, told. */
-static int check_before(const struct swarm_command *command, enum learned_kind kind, uint64_t runs)
+static int check_before(const struct swarm_command *command, enum learning_kind kind, uint64_t runs)
 {
 	uint64_t needed = runs_needed(kind, command->options.first, command->options.count);
 
@@ -508,7 +508,7 @@ static int check_before(const struct swarm_command *command, enum learned_kind k
 }
 
 /* What the runs before have shown; to be freed in any case. 0, or EXIT_USAGE, told. */
-static int read_before(const struct swarm_command *command, enum learned_kind kind, struct swarm *before)
+static int read_before(const struct swarm_command *command, enum learning_kind kind, struct swarm *before)
 {
 	int status = command->learns_from ? swarm_read_findings(command->learns_from, command->identity, before) : 0;
 
@@ -518,7 +518,7 @@ static int read_before(const struct swarm_command *command, enum learned_kind ki
 static int learn(const struct swarm_command *command, struct swarm *swarm)
 {
 	struct swarm before = {0};
-	int status = read_before(command, LEARNS_CLUSTERS, &before);
+	int status = read_before(command, LEARNING_SIMULATED, &before);
 
 	if (!status)
 		swarm_learn(&command->options, &before.sightings, swarm);
@@ -540,7 +540,7 @@ static int play_swarm(const struct swarm_command *command, struct swarm *swarm)
 	if (status)
 		return status;
 	if (!command->options.first && swarm->runs)
-		swarm->begins = LEARNS_CLUSTERS;
+		swarm->begins = LEARNING_SIMULATED;
 	swarm->identity = command->identity;
 	run_ranges_add(&swarm->wanted, command->options.first, command->options.first + command->options.count);
 	return 0;
@@ -610,8 +610,7 @@ static int search_story(struct swarm_command *command, const struct scenario *st
 		return usage_error("swarm %s is for simulated clusters and for --real, and not for other programs",
 				   command->learns ? "--learn" : "--run K:E.L");
 	/* With --cib all programs are Pacemaker's and votesim's. */
-	if (!command->programs.live.programs_allowed && !command->cib &&
-	    (story->program_count || story->pacemaker))
+	if (!command->programs.live.programs_allowed && !command->cib && (story->program_count || story->pacemaker))
 		return usage_error("swarm: %s starts programs on your machine: read it, then allow that with "
 				   "--programs",
 				   command->path);
@@ -620,7 +619,7 @@ static int search_story(struct swarm_command *command, const struct scenario *st
 	command->options.count = swarm.count;
 	swarm.identity = command->identity = swarm_identity(&command->options, story, &command->programs.live);
 	if (command->learns)
-		status = read_before(command, LEARNS_DAEMONS, &before);
+		status = read_before(command, LEARNING_DAEMONS, &before);
 	swarm.before = &before.sightings;
 	if (!status)
 		status = swarm_programs(&swarm);

@@ -66,7 +66,7 @@ static void write_scenario(const void *scenario, FILE *to)
 
 static int write_story(const struct explore_real *command, const struct packet_finding *finding)
 {
-	char name[128], *text = written_text(write_scenario, finding->story), *path;
+	char name[128], *text = print_to_string(write_scenario, finding->story), *path;
 	int status;
 
 	(void)snprintf(name, sizeof name, "found-%s-%u-%u-%u", check_rules[finding->verdict.rule].id, finding->step,

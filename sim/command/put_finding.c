@@ -13,7 +13,7 @@
 int put_finding(const char *folder, const char *name, const char *how, void (*put)(const void *finding, FILE *to),
 		const void *finding)
 {
-	char *text = written_text(put, finding), *path = finding_file_path(folder, name, text);
+	char *text = print_to_string(put, finding), *path = finding_file_path(folder, name, text);
 	int status = finding_file_write(path, text);
 
 	if (status == 0) {

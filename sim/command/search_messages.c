@@ -41,7 +41,7 @@ void print_run_options(FILE *to, const struct scenario *scenario, const struct p
 		fputs(live->time == TIME_MODE_STILL ? " --time still" : " --time running", to);
 }
 
-char *written_text(void (*put)(const void *ctx, FILE *to), const void *ctx)
+char *print_to_string(void (*put)(const void *ctx, FILE *to), const void *ctx)
 {
 	char *text = NULL;
 	size_t size;
@@ -63,7 +63,7 @@ int require_votequorum(const struct scenario *scenario)
 				      "'provider: corosync_votequorum' into the quorum section");
 }
 
-void warn_of_programs(const struct scenario *scenario)
+void warn_about_programs(const struct scenario *scenario)
 {
 	if (!scenario_has_programs(scenario))
 		return;
@@ -145,7 +145,7 @@ static void write_warnings(const void *ctx, FILE *to)
 
 char *baseline_warnings(const struct run_result *baseline)
 {
-	return written_text(write_warnings, baseline);
+	return print_to_string(write_warnings, baseline);
 }
 
 void print_warnings(const char *warnings)

@@ -9,11 +9,11 @@ int search_error(const struct scenario *scenario, const char *reason);
 /* The options that a command needs to run this scenario as the search did, each after a blank. */
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs);
 /* What `put` writes, as a text to be freed. */
-char *written_text(void (*put)(const void *ctx, FILE *to), const void *ctx);
+char *print_to_string(void (*put)(const void *ctx, FILE *to), const void *ctx);
 /* A search of simulated votequorum says nothing about a cluster without it. 0, or EXIT_USAGE after a message. */
 int require_votequorum(const struct scenario *scenario);
 /* For commands that use only the simulated cluster of a scenario: a warning if it has programs or Pacemaker. */
-void warn_of_programs(const struct scenario *scenario);
+void warn_about_programs(const struct scenario *scenario);
 /* A line for each limit of what runs around this baseline check: its warnings, parts of its CIB that are not
  * simulated, and what the machine does not allow. To be freed. */
 char *baseline_warnings(const struct run_result *baseline);

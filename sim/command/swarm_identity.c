@@ -102,7 +102,7 @@ static void write_inputs(const void *ctx, FILE *to)
 uint64_t swarm_identity(const struct swarm_options *options, const struct scenario *scenario,
 			const struct live_settings *live)
 {
-	char *text = written_text(write_inputs, &(struct swarm_inputs){options, scenario, live});
+	char *text = print_to_string(write_inputs, &(struct swarm_inputs){options, scenario, live});
 	uint64_t digest = XXH3_64bits(text, strlen(text));
 
 	free(text);

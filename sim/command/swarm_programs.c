@@ -26,25 +26,25 @@
 
 struct one_run {
 	struct run_name name;
-	struct found *found; /* NULL: nothing */
+	struct search_finding *found; /* NULL: nothing */
 	bool played;
 	char *error; /* why it could not be executed; NULL: it was, or has not been tried */
 };
 
 struct struck { /* what comes of failures */
 	struct swarm_finding finding;
-	struct mishaps mishaps;
+	struct inject_plan mishaps;
 };
 
 struct programs_search {
 	const struct swarm_programs *swarm;
 	struct run_options options;
-	struct around_base base;
+	struct inject_baseline base;
 	struct one_run *runs;
 	uint64_t next, end, done; /* end: of those that can be drawn now */
-	struct learned learned;
-	struct sightings sightings; /* what was new, of all that are played */
-	char *warnings;             /* of the baseline; owned */
+	struct learning learned;
+	struct discoveries sightings; /* what was new, of all that are played */
+	char *warnings;               /* of the baseline; owned */
 	bool shows_progress;
 	pthread_mutex_t lock;
 };
@@ -67,16 +67,16 @@ static struct run_name name_of(const struct programs_search *search, uint64_t nu
 	const struct swarm_programs *swarm = search->swarm;
 
 	return swarm->only     ? *swarm->only
-	       : swarm->learns ? learned_run(&search->learned, swarm->first + number)
-			       : run_blind(swarm->first + number);
+	       : swarm->learns ? learning_run_name(&search->learned, swarm->first + number)
+			       : run_name_random(swarm->first + number);
 }
 
-static void keep_new(struct programs_search *search, uint64_t run, const struct sightings *seen)
+static void keep_new(struct programs_search *search, uint64_t run, const struct discoveries *seen)
 {
 	for (uint32_t i = 0; i < seen->count; i++)
 		if (seen->list[i].events < search->learned.known[seen->list[i].sight])
-			sightings_add(&search->sightings,
-				      (struct sighting){seen->list[i].sight, seen->list[i].events, run});
+			discoveries_add(&search->sightings,
+					(struct discovery){seen->list[i].sight, seen->list[i].events, run});
 }
 
 /* The programs of a run that was interrupted may have been, too: what it shows says nothing. */
@@ -89,17 +89,17 @@ static void *play_program_stories(void *ctx)
 	while (search->next < search->end && !is_stopped(search)) {
 		uint64_t number = search->next++;
 		struct one_run *run = &search->runs[number];
-		struct sightings seen = {0};
-		struct mishaps mishaps;
-		struct found found;
+		struct discoveries seen = {0};
+		struct inject_plan mishaps;
+		struct search_finding found;
 		bool is_executed;
 
 		pthread_mutex_unlock(&search->lock);
 		run->name = name_of(search, number);
-		around_draw(swarm->story, swarm->number, &run->name, &mishaps);
-		is_executed = around_play(swarm->story, &search->base, &mishaps, &search->options, &found,
-					  swarm->learns && run->name.count == 1 ? &seen : NULL);
-		if (found.kind != FOUND_NOTHING) {
+		inject_draw(swarm->story, swarm->number, &run->name, &mishaps);
+		is_executed = inject_run(swarm->story, &search->base, &mishaps, &search->options, &found,
+					 swarm->learns && run->name.count == 1 ? &seen : NULL);
+		if (found.kind != FINDING_NONE) {
 			run->found = allocate(1, sizeof found);
 			*run->found = found;
 		}
@@ -135,20 +135,20 @@ static void play_until(struct programs_search *search, uint64_t end)
 static void play_and_learn(struct programs_search *search)
 {
 	const struct swarm_programs *swarm = search->swarm;
-	struct sightings all = {0};
+	struct discoveries all = {0};
 
-	sightings_join(&all, swarm->before);
-	learned_begin(&search->learned, LEARNS_DAEMONS, swarm->number, &all, swarm->first);
+	discoveries_merge(&all, swarm->before);
+	learning_init(&search->learned, LEARNING_DAEMONS, swarm->number, &all, swarm->first);
 	while (search->next < swarm->count && !is_stopped(search)) {
 		uint64_t end = search->learned.next.end - swarm->first;
 
 		play_until(search, end < swarm->count ? end : swarm->count);
-		sightings_join(&search->sightings, &(struct sightings){0});
-		sightings_join(&all, &search->sightings);
+		discoveries_merge(&search->sightings, &(struct discoveries){0});
+		discoveries_merge(&all, &search->sightings);
 		if (search->next == end)
-			learned_go_on(&search->learned, &all);
+			learning_advance(&search->learned, &all);
 	}
-	learned_free(&search->learned);
+	learning_free(&search->learned);
 	free(all.list);
 }
 
@@ -167,10 +167,10 @@ static void play_all(struct programs_search *search)
 
 /* ---- findings ---- */
 
-static struct struck *find_struck(struct struck *struck, uint32_t count, const struct found *found)
+static struct struck *find_struck(struct struck *struck, uint32_t count, const struct search_finding *found)
 {
 	for (uint32_t i = 0; i < count; i++)
-		if (found_same(&struck[i].finding.found, found))
+		if (finding_same(&struck[i].finding.found, found))
 			return &struck[i];
 	return NULL;
 }
@@ -183,8 +183,8 @@ static void add_up(const struct programs_search *search, struct swarm *found)
 	run_ranges_add(&found->wanted, first, first + search->swarm->count);
 	found->runs = search->done;
 	found->sightings = search->sightings;
-	found->begins = search->swarm->story->daemons && !search->swarm->first && search->done ? LEARNS_DAEMONS
-											       : LEARNS_NOTHING;
+	found->begins = search->swarm->story->daemons && !search->swarm->first && search->done ? LEARNING_DAEMONS
+											       : LEARNING_NONE;
 	found->totals.exercised = allocate(check_rule_count, sizeof(uint64_t));
 	for (uint64_t i = 0; i < search->swarm->count; i++) {
 		const struct one_run *run = &search->runs[i];
@@ -224,13 +224,13 @@ static uint32_t gather_struck(const struct programs_search *search, struct swarm
 			continue;
 		}
 		struck[count].finding = *finding;
-		around_draw(search->swarm->story, search->swarm->number, &finding->run, &struck[count++].mishaps);
+		inject_draw(search->swarm->story, search->swarm->number, &finding->run, &struck[count++].mishaps);
 	}
 	return count;
 }
 
 /* To be freed: what was found, and the reason below it, where one is known. */
-static char *found_and_why(const struct scenario *scenario, const struct found *found, const char *what)
+static char *found_and_why(const struct scenario *scenario, const struct search_finding *found, const char *what)
 {
 	struct verdict_words words = verdict_words(scenario, &found->verdict);
 	char *text;
@@ -241,7 +241,7 @@ static char *found_and_why(const struct scenario *scenario, const struct found *
 }
 
 /* The steps, to be freed, with what makes the scenario fail until what it shows is mended. */
-static struct step *steps_that_expect(const struct around_story *made, const struct found *found,
+static struct step *steps_that_expect(const struct inject_scenario *made, const struct search_finding *found,
 				      const struct resource_pattern *resource, const struct away_pattern *away)
 {
 	uint32_t count = made->scenario.step_count;
@@ -253,12 +253,12 @@ static struct step *steps_that_expect(const struct around_story *made, const str
 
 		steps[i] = made->scenario.steps[i];
 		struck |= made->drawn[i];
-		if (found->kind == FOUND_TWICE && struck && !expect->never_twice_count) {
+		if (found->kind == FINDING_MULTIPLE_ACTIVE && struck && !expect->never_twice_count) {
 			expect->at = (struct position){.line = 1};
 			expect->never_twice = resource;
 			expect->never_twice_count = 1;
 		}
-		if (found->kind == FOUND_GONE && i + 1 == count && !expect->away_count) {
+		if (found->kind == FINDING_NOT_RECOVERED && i + 1 == count && !expect->away_count) {
 			expect->at = (struct position){.line = 1};
 			expect->away = away;
 			expect->away_count = 1;
@@ -273,26 +273,26 @@ static void write_scenario(const struct programs_search *search, const struct st
 	const struct resource_pattern resource = {.name = struck->finding.found.subject};
 	const struct away_pattern away = {.name = struck->finding.found.subject};
 	struct absolute_scenario rooted;
-	struct around_story made;
+	struct inject_scenario made;
 	struct step *steps;
 	const char **notes;
-	char brief[FOUND_BRIEF], *head;
+	char brief[FINDING_SUMMARY_SIZE], *head;
 
-	around_make(search->swarm->story, &search->base, &struck->mishaps, &made);
+	inject_scenario_build(search->swarm->story, &search->base, &struck->mishaps, &made);
 	notes = allocate(made.scenario.step_count, sizeof *notes);
 	for (uint32_t i = 0; i < made.scenario.step_count; i++)
 		notes[i] = made.drawn[i] && (i == 0 || !made.drawn[i - 1]) ? drawn : NULL;
 	absolute_scenario_init(&made.scenario, &rooted);
 	steps = steps_that_expect(&made, &struck->finding.found, &resource, &away);
 	rooted.scenario.steps = steps;
-	found_brief(&made.scenario, &struck->finding.found, brief);
+	finding_summary(&made.scenario, &struck->finding.found, brief);
 	head = found_and_why(&made.scenario, &struck->finding.found, brief);
 	scenario_write(&rooted.scenario, &(struct write_notes){.head = head, .before_step = notes}, to);
 	free(head);
 	free(notes);
 	free(steps);
 	absolute_scenario_free(&rooted);
-	around_story_free(&made);
+	inject_scenario_free(&made);
 }
 
 struct written_program_story { /* a finding, and the search that its scenario is made of */
@@ -330,7 +330,7 @@ static void put_command(const void *ctx, FILE *to)
 {
 	const struct written_program_story *written = ctx;
 	const struct swarm_programs *swarm = written->search->swarm;
-	char name[RUN_NAME_TEXT];
+	char name[RUN_NAME_SIZE];
 
 	put_votesim(to, "swarm");
 	if (swarm->cib) {
@@ -352,10 +352,10 @@ static void tell_struck(const struct programs_search *search, const struct struc
 {
 	const struct swarm_finding *finding = &struck->finding;
 	struct verdict_words words = verdict_words(search->swarm->story, &finding->found.verdict);
-	char brief[FOUND_BRIEF];
+	char brief[FINDING_SUMMARY_SIZE];
 
 	printf("\n%u. ", number);
-	found_brief(search->swarm->story, &finding->found, brief);
+	finding_summary(search->swarm->story, &finding->found, brief);
 	put_printable(stdout, brief);
 	putchar('\n');
 	swarm_put_why(words.why);
@@ -374,12 +374,12 @@ static void make_small(const struct programs_search *search, struct struck *stru
 
 static uint32_t count_steps(const struct programs_search *search, const struct struck *struck)
 {
-	struct around_story made;
+	struct inject_scenario made;
 	uint32_t count;
 
-	around_make(search->swarm->story, &search->base, &struck->mishaps, &made);
+	inject_scenario_build(search->swarm->story, &search->base, &struck->mishaps, &made);
 	count = made.scenario.step_count;
-	around_story_free(&made);
+	inject_scenario_free(&made);
 	return count;
 }
 
@@ -388,7 +388,7 @@ static int tell_as_json(const struct programs_search *search, const struct swarm
 			uint32_t count, bool repeats)
 {
 	struct json json = {.to = stdout};
-	char brief[FOUND_BRIEF], name[32];
+	char brief[FINDING_SUMMARY_SIZE], name[32];
 
 	swarm_json_open(&json, found);
 	for (uint32_t i = 0; i < count; i++) {
@@ -405,12 +405,12 @@ static int tell_as_json(const struct programs_search *search, const struct swarm
 		make_small(search, &struck[i], repeats);
 		told.steps = count_steps(search, &struck[i]);
 		(void)snprintf(name, sizeof name, "finding-%u", i + 1);
-		found_brief(search->swarm->story, &struck[i].finding.found, brief);
+		finding_summary(search->swarm->story, &struck[i].finding.found, brief);
 		told.title = text_copy(brief);
 		told.came = found_and_why(search->swarm->story, &struck[i].finding.found,
 					  struck[i].finding.found.verdict.came);
-		told.command = written_text(put_command, &written);
-		told.scenario = written_text(put_story, &written);
+		told.command = print_to_string(put_command, &written);
+		told.scenario = print_to_string(put_story, &written);
 		swarm_json_put(&json, &told);
 		swarm_told_free(&told);
 	}
@@ -459,7 +459,7 @@ static int run_baseline(struct programs_search *search)
 	char *error;
 	int status = 0;
 
-	around_learn(swarm->story, &search->options, &search->base, &result);
+	inject_run_baseline(swarm->story, &search->options, &search->base, &result);
 	error = startup_error(&result);
 	if (is_stopped(search)) { /* a search goes on to report that it has no runs */
 		if (swarm->files->from)
@@ -517,9 +517,9 @@ int swarm_programs(const struct swarm_programs *swarm)
 	struct swarm found = {0};
 	int status;
 
-	if (swarm->story->node_count > AROUND_NODES_MAX)
-		return usage_error("swarm draws failures around at most %u nodes", AROUND_NODES_MAX);
-	if (!around_can_inject(swarm->story))
+	if (swarm->story->node_count > INJECT_NODES_MAX)
+		return usage_error("swarm draws failures around at most %u nodes", INJECT_NODES_MAX);
+	if (!inject_is_possible(swarm->story))
 		return search_error(swarm->story,
 				    "no fault can be injected: that needs a step without at or after that "
 				    "begins while a node is up; add \"- wait: 10s\" at the end");
@@ -536,6 +536,6 @@ int swarm_programs(const struct swarm_programs *swarm)
 		status = play_and_tell(&search, &found);
 	swarm_free(&found);
 	free(search.warnings);
-	around_base_free(&search.base);
+	inject_baseline_free(&search.base);
 	return status;
 }

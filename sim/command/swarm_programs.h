@@ -19,7 +19,7 @@ struct swarm_programs {
 	uint64_t first, count;
 	const struct run_name *only; /* play this one, whatever `first` says; NULL: any */
 	bool learns;
-	const struct sightings *before; /* what the runs before `first` showed; only where one learns */
+	const struct discoveries *before; /* what the runs before `first` showed; only where one learns */
 	uint32_t jobs;
 	const atomic_int *stop; /* ends the search, and the runs under way, when it is no longer 0 */
 };

@@ -224,22 +224,22 @@ static void take_choices(struct telling *telling, const struct explore_finding *
 	telling->scenario.choice_count = finding->choice_count + 1;
 }
 
-struct found explore_found(const struct explore_finding *finding)
+struct search_finding explore_found(const struct explore_finding *finding)
 {
 	const struct verdict *verdict = &finding->verdict;
 
-	return (struct found){.kind = verdict->hazard ? FOUND_HAZARD : FOUND_BREACH,
-			      .rule = verdict->rule,
-			      .hazard = verdict->hazard,
-			      .verdict = *verdict};
+	return (struct search_finding){.kind = verdict->hazard ? FINDING_HAZARD : FINDING_VIOLATION,
+				       .rule = verdict->rule,
+				       .hazard = verdict->hazard,
+				       .verdict = *verdict};
 }
 
 void tell_name(const struct verdict *verdict, uint32_t number, char name[TELL_NAME])
 {
-	const struct found found = explore_found(&(struct explore_finding){.verdict = *verdict});
-	char what[FOUND_NAME];
+	const struct search_finding found = explore_found(&(struct explore_finding){.verdict = *verdict});
+	char what[FINDING_NAME_SIZE];
 
-	found_name(&found, what);
+	finding_slug(&found, what);
 	(void)snprintf(name, TELL_NAME, "found-%u-%s", number, what);
 }
 
@@ -258,7 +258,7 @@ void tell_scenario(const struct scenario *scenario, const struct explore_finding
 		   FILE *file)
 {
 	struct telling telling = {.scenario = *scenario};
-	struct found found = explore_found(finding);
+	struct search_finding found = explore_found(finding);
 
 	telling.scenario.tag_count = telling.scenario.finding_count = telling.scenario.client_count = 0;
 	telling.scenario.has_seed = false;

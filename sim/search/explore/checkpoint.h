@@ -12,7 +12,7 @@
 #include "sim/search/explore/walker.h"
 
 struct checkpoint_finding {
-	struct breach shown;
+	struct violation_key shown;
 	uint32_t state, event; /* that showed it first */
 	uint32_t reserved;
 	uint64_t more;

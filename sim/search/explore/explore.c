@@ -38,19 +38,19 @@ struct failure_search {
 
 /* ---- findings ---- */
 
-static struct explore_finding *same_finding(const struct exploration *exploration, const struct breach *shown)
+static struct explore_finding *same_finding(const struct exploration *exploration, const struct violation_key *shown)
 {
 	for (uint32_t i = 0; i < exploration->finding_count; i++)
-		if (breach_same(*shown, breach_of(&exploration->findings[i].verdict)))
+		if (violation_key_same(*shown, violation_key_of(&exploration->findings[i].verdict)))
 			return &exploration->findings[i];
 	return NULL;
 }
 
-static const struct verdict *verdict_of(const struct expansion *expansion, const struct breach *shown)
+static const struct verdict *verdict_of(const struct expansion *expansion, const struct violation_key *shown)
 {
 	uint32_t i = 0;
 
-	while (!breach_same(*shown, breach_of(&expansion->told[i].verdict)))
+	while (!violation_key_same(*shown, violation_key_of(&expansion->told[i].verdict)))
 		ALWAYS(++i < expansion->told_count);
 	return &expansion->told[i].verdict;
 }
@@ -99,7 +99,7 @@ static struct explore_finding *new_finding(struct failure_search *search, const 
 		reallocate(exploration->findings, exploration->finding_count + 1, sizeof *exploration->findings);
 	search->firsts = reallocate(search->firsts, exploration->finding_count + 1, sizeof *search->firsts);
 	search->firsts[exploration->finding_count] = (struct checkpoint_finding){
-		.shown = breach_of(verdict),
+		.shown = violation_key_of(verdict),
 		.state = outcome->state,
 		.event = outcome->event,
 	};
@@ -114,7 +114,7 @@ static uint64_t take_findings(struct failure_search *search, const struct expans
 	uint64_t bits = 0;
 
 	for (uint32_t i = 0; i < outcome->shown_count; i++) {
-		const struct breach *shown = &expansion->shown[outcome->shown_first + i];
+		const struct violation_key *shown = &expansion->shown[outcome->shown_first + i];
 		struct explore_finding *finding = same_finding(search->exploration, shown);
 		uint64_t number;
 

@@ -98,7 +98,7 @@ struct explore_finding { /* the shortest way to one kind of breach */
 };
 
 /* What the manual does not admit is a defect, known quirks included. */
-struct found explore_found(const struct explore_finding *finding);
+struct search_finding explore_found(const struct explore_finding *finding);
 
 /* Ways are many: UINT64_MAX says that many or more. */
 static inline uint64_t explore_sum_ways(uint64_t a, uint64_t b)

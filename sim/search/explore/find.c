@@ -37,23 +37,23 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 {
 	struct finding_run *run = ctx;
 	const struct world_view view = world_view(run->stage.world);
-	struct found found = {.rule = UINT32_MAX, .verdict = *verdict};
+	struct search_finding found = {.rule = UINT32_MAX, .verdict = *verdict};
 
 	switch (verdict->kind) {
 	case VERDICT_BREACH:
 	case VERDICT_HAZARD:
-		found.kind = verdict->kind == VERDICT_BREACH ? FOUND_BREACH : FOUND_HAZARD;
+		found.kind = verdict->kind == VERDICT_BREACH ? FINDING_VIOLATION : FINDING_HAZARD;
 		found.rule = verdict->rule;
 		found.hazard = verdict->hazard;
 		run->breached = run->breached || verdict->kind == VERDICT_BREACH;
 		break;
 	case VERDICT_EXPECTATION:
-		found.kind = FOUND_EXPECTATION;
+		found.kind = FINDING_EXPECTATION;
 		if (!wants_quorum(run, verdict))
 			break;
 		if (run->breached)
 			return;
-		found.kind = FOUND_NO_QUORUM;
+		found.kind = FINDING_NO_QUORUM;
 		found.why = why_not_quorate(run->scenario, &view, verdict->node, run->refusals, &found.refusal,
 					    found.reason);
 		if (found.why == WHY_REFUSED && run->refusals[verdict->node])
@@ -79,7 +79,7 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 
 static void restless(struct finding_run *run, const struct world *world)
 {
-	struct found found = {.kind = FOUND_RESTLESS, .rule = UINT32_MAX};
+	struct search_finding found = {.kind = FINDING_UNSETTLED, .rule = UINT32_MAX};
 
 	found.verdict.step = world_step(world);
 	found.verdict.time_ns = world_now_ns(world);
@@ -133,11 +133,11 @@ void find_watched(const struct scenario *scenario, struct choice choice, uint64_
 struct looking {
 	find_wanted *is_wanted;
 	const void *ctx;
-	struct found *first;
+	struct search_finding *first;
 	bool shown;
 };
 
-static void look_for_wanted(void *ctx, const struct found *found)
+static void look_for_wanted(void *ctx, const struct search_finding *found)
 {
 	struct looking *looking = ctx;
 
@@ -148,7 +148,7 @@ static void look_for_wanted(void *ctx, const struct found *found)
 }
 
 bool find_first(const struct scenario *scenario, struct choice choice, uint64_t seed, find_wanted *is_wanted,
-		const void *ctx, struct found *first)
+		const void *ctx, struct search_finding *first)
 {
 	struct looking looking = {is_wanted, ctx, first, false};
 	struct finding_run run = {

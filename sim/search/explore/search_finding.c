@@ -5,7 +5,7 @@
 #include "sim/judge/rules.h"
 #include "sim/judge/named_verdicts.h"
 
-bool found_same_words(const char *a, const char *b)
+bool finding_same_text(const char *a, const char *b)
 {
 	for (;; a++, b++) {
 		a += strspn(a, "0123456789");
@@ -17,64 +17,65 @@ bool found_same_words(const char *a, const char *b)
 	}
 }
 
-bool found_same(const struct found *a, const struct found *b)
+bool finding_same(const struct search_finding *a, const struct search_finding *b)
 {
 	if (a->kind != b->kind || a->rule != b->rule || a->hazard != b->hazard || a->why != b->why ||
 	    a->refusal != b->refusal)
 		return false;
 	if (*a->subject || *b->subject)
 		return strcmp(a->subject, b->subject) == 0;
-	return a->kind != FOUND_EXPECTATION || (found_same_words(a->verdict.expected, b->verdict.expected) &&
-						found_same_words(a->verdict.came, b->verdict.came));
+	return a->kind != FINDING_EXPECTATION || (finding_same_text(a->verdict.expected, b->verdict.expected) &&
+						  finding_same_text(a->verdict.came, b->verdict.came));
 }
 
-bool found_is_defect(const struct found *found)
+bool finding_is_defect(const struct search_finding *found)
 {
-	return found->kind == FOUND_BREACH || found->kind == FOUND_RESTLESS || found->kind == FOUND_EXPECTATION ||
-	       (found->kind == FOUND_NO_QUORUM && found->why == WHY_UNKNOWN);
+	return found->kind == FINDING_VIOLATION || found->kind == FINDING_UNSETTLED ||
+	       found->kind == FINDING_EXPECTATION || (found->kind == FINDING_NO_QUORUM && found->why == WHY_UNKNOWN);
 }
 
-void found_title(const struct found *found, FILE *to)
+void finding_print_title(const struct search_finding *found, FILE *to)
 {
-	if (found->kind == FOUND_HAZARD && found->hazard)
+	if (found->kind == FINDING_HAZARD && found->hazard)
 		fprintf(to, "hazard H%u, which %s, broken rule: %s", found->hazard,
 			found->hazard < HAZARD_EXPECTED_VOTES ? "the manual admits" : "a setting asks for",
 			check_rules[found->rule].says);
-	else if (found->kind == FOUND_HAZARD)
+	else if (found->kind == FINDING_HAZARD)
 		fprintf(to, "hazard of a known quirk, broken rule: %s", check_rules[found->rule].says);
-	else if (found->kind == FOUND_BREACH)
+	else if (found->kind == FINDING_VIOLATION)
 		fprintf(to, "DEFECT, broken rule: %s", check_rules[found->rule].says);
-	else if (found->kind == FOUND_NO_QUORUM && found->why == WHY_REFUSED)
+	else if (found->kind == FINDING_NO_QUORUM && found->why == WHY_REFUSED)
 		fprintf(to, "no quorum: Corosync does not start: %s.",
 			vq_refusal_message((enum vq_refusal)found->refusal));
-	else if (found->kind == FOUND_NO_QUORUM)
-		fprintf(to, "%s: expected quorum, but %s.", found_is_defect(found) ? "DEFECT" : "no quorum",
+	else if (found->kind == FINDING_NO_QUORUM)
+		fprintf(to, "%s: expected quorum, but %s.", finding_is_defect(found) ? "DEFECT" : "no quorum",
 			why_name((enum why)found->why));
-	else if (found->kind == FOUND_RESTLESS)
+	else if (found->kind == FINDING_UNSETTLED)
 		fputs("DEFECT: After all failures have ended, the cluster settles.", to);
 	else
 		fputs("an expectation fails", to);
 }
 
-void found_brief(const struct scenario *scenario, const struct found *found, char text[FOUND_BRIEF])
+void finding_summary(const struct scenario *scenario, const struct search_finding *found,
+		     char text[FINDING_SUMMARY_SIZE])
 {
 	struct verdict_words words = verdict_words(scenario, &found->verdict);
 
 	if (*words.expected)
-		(void)snprintf(text, FOUND_BRIEF, "expected %.480s; got %.480s", words.expected, words.came);
+		(void)snprintf(text, FINDING_SUMMARY_SIZE, "expected %.480s; got %.480s", words.expected, words.came);
 	else
-		(void)snprintf(text, FOUND_BRIEF, "%s", words.came);
+		(void)snprintf(text, FINDING_SUMMARY_SIZE, "%s", words.came);
 	verdict_words_free(&words);
 }
 
-void found_name(const struct found *found, char name[FOUND_NAME])
+void finding_slug(const struct search_finding *found, char name[FINDING_NAME_SIZE])
 {
-	if (found->kind == FOUND_NO_QUORUM)
-		(void)snprintf(name, FOUND_NAME, "no-quorum-%s", why_slug((enum why)found->why));
-	else if (found->kind == FOUND_HAZARD)
-		(void)snprintf(name, FOUND_NAME, "%s-hazard-H%u", check_rules[found->rule].id, found->hazard);
-	else if (found->kind == FOUND_BREACH)
-		(void)snprintf(name, FOUND_NAME, "%s", check_rules[found->rule].id);
+	if (found->kind == FINDING_NO_QUORUM)
+		(void)snprintf(name, FINDING_NAME_SIZE, "no-quorum-%s", why_slug((enum why)found->why));
+	else if (found->kind == FINDING_HAZARD)
+		(void)snprintf(name, FINDING_NAME_SIZE, "%s-hazard-H%u", check_rules[found->rule].id, found->hazard);
+	else if (found->kind == FINDING_VIOLATION)
+		(void)snprintf(name, FINDING_NAME_SIZE, "%s", check_rules[found->rule].id);
 	else
-		(void)snprintf(name, FOUND_NAME, "restless");
+		(void)snprintf(name, FINDING_NAME_SIZE, "restless");
 }

@@ -10,19 +10,19 @@
 #include "sim/search/explore/quorate_why.h"
 #include "sim/judge/check.h"
 
-enum found_kind {
-	FOUND_NOTHING,
-	FOUND_BREACH,      /* of a rule: a defect */
-	FOUND_HAZARD,      /* likewise, where the manual admits it */
-	FOUND_NO_QUORUM,   /* quorum was expected of a node, and why says why it has none */
-	FOUND_EXPECTATION, /* something else was expected */
-	FOUND_RESTLESS,    /* the cluster does not come to rest */
-	FOUND_EXIT,        /* a real program ended otherwise than without failures */
-	FOUND_TWICE,       /* a resource ran on more nodes than it may */
-	FOUND_GONE,        /* a resource runs nowhere in the end, and did so without failures */
+enum search_finding_kind {
+	FINDING_NONE,
+	FINDING_VIOLATION,       /* of a rule: a defect */
+	FINDING_HAZARD,          /* likewise, where the manual admits it */
+	FINDING_NO_QUORUM,       /* quorum was expected of a node, and why says why it has none */
+	FINDING_EXPECTATION,     /* something else was expected */
+	FINDING_UNSETTLED,       /* the cluster does not come to rest */
+	FINDING_EXIT,            /* a real program ended otherwise than without failures */
+	FINDING_MULTIPLE_ACTIVE, /* a resource ran on more nodes than it may */
+	FINDING_NOT_RECOVERED,   /* a resource runs nowhere in the end, and did so without failures */
 };
 
-struct found {
+struct search_finding {
 	uint32_t kind;
 	uint32_t rule;    /* breach, hazard; else UINT32_MAX */
 	uint32_t hazard;  /* its number, 0: none */
@@ -34,32 +34,33 @@ struct found {
 };
 
 /* The same in other clothes? Numbers in the words of expectations do not count. */
-bool found_same(const struct found *a, const struct found *b);
+bool finding_same(const struct search_finding *a, const struct search_finding *b);
 /* All but the numbers in them. */
-bool found_same_words(const char *a, const char *b);
+bool finding_same_text(const char *a, const char *b);
 /* Is it a defect, not one of the things that the manual, the configuration or a client explains? */
-bool found_is_defect(const struct found *found);
+bool finding_is_defect(const struct search_finding *found);
 /* "hazard H3, which the manual admits, broken rule: At most ...", "DEFECT, broken rule: ...". */
-void found_title(const struct found *found, FILE *to);
+void finding_print_title(const struct search_finding *found, FILE *to);
 /* "expected ...; got ...", and just what happened where nothing else was expected. */
-#define FOUND_BRIEF 1024u
-void found_brief(const struct scenario *scenario, const struct found *found, char text[FOUND_BRIEF]);
+#define FINDING_SUMMARY_SIZE 1024u
+void finding_summary(const struct scenario *scenario, const struct search_finding *found,
+		     char text[FINDING_SUMMARY_SIZE]);
 /* "I1-hazard-H3", "no-quorum-two-node": the part of a scenario's name that says what it shows. */
-#define FOUND_NAME 48u
-void found_name(const struct found *found, char name[FOUND_NAME]);
+#define FINDING_NAME_SIZE 48u
+void finding_slug(const struct search_finding *found, char name[FINDING_NAME_SIZE]);
 
 /* ---- broken rules, of which a search keeps very many ---- */
 
-struct breach { /* what makes them the same */
+struct violation_key { /* what makes them the same */
 	uint32_t kind, rule, hazard;
 };
 
-static inline struct breach breach_of(const struct verdict *verdict)
+static inline struct violation_key violation_key_of(const struct verdict *verdict)
 {
-	return (struct breach){verdict->kind, verdict->rule, verdict->hazard};
+	return (struct violation_key){verdict->kind, verdict->rule, verdict->hazard};
 }
 
-static inline bool breach_same(struct breach a, struct breach b)
+static inline bool violation_key_same(struct violation_key a, struct violation_key b)
 {
 	return a.kind == b.kind && a.rule == b.rule && a.hazard == b.hazard;
 }

@@ -126,7 +126,8 @@ static uint64_t keep_findings(struct served_search *search, uint32_t known, cons
 
 		*breached = *breached || verdicts[i].kind == VERDICT_BREACH;
 		while (at < exploration->finding_count &&
-		       !breach_same(breach_of(&exploration->findings[at].verdict), breach_of(&verdicts[i])))
+		       !violation_key_same(violation_key_of(&exploration->findings[at].verdict),
+					   violation_key_of(&verdicts[i])))
 			at++;
 		if (at == exploration->finding_count) {
 			exploration->findings = doubled(exploration->findings, at, sizeof *exploration->findings);

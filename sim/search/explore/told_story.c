@@ -151,7 +151,7 @@ static void put_lines(const char *label, const char *text, FILE *to)
 	print_hanging_indent(to, text, 10);
 }
 
-static char *head_of(const struct scenario *scenario, const struct found *found)
+static char *head_of(const struct scenario *scenario, const struct search_finding *found)
 {
 	struct verdict_words words = verdict_words(scenario, &found->verdict);
 	char *text;
@@ -159,7 +159,7 @@ static char *head_of(const struct scenario *scenario, const struct found *found)
 	FILE *to = open_memstream(&text, &size);
 
 	ALWAYS_GETS(to != NULL);
-	found_title(found, to);
+	finding_print_title(found, to);
 	fputc('\n', to);
 	put_lines("expected", words.expected, to);
 	put_lines("got", words.came, to);
@@ -177,7 +177,7 @@ static char *head_of(const struct scenario *scenario, const struct found *found)
 }
 
 /* Where it was found, behind what is told there. */
-static void mark_step(const struct scenario *scenario, struct told_story *story, const struct found *found)
+static void mark_step(const struct scenario *scenario, struct told_story *story, const struct search_finding *found)
 {
 	struct verdict_words words;
 	char *text, **place;
@@ -218,7 +218,7 @@ static void free_ties(struct story_teller *teller)
 	free(teller->ties);
 }
 
-void story_make(const struct scenario *scenario, const struct found *found, struct told_story *story)
+void story_make(const struct scenario *scenario, const struct search_finding *found, struct told_story *story)
 {
 	struct story_teller teller = {.scenario = scenario, .story = story};
 	const struct run_options options = {0};
@@ -258,7 +258,7 @@ void story_free(struct told_story *story)
 	memset(story, 0, sizeof *story);
 }
 
-void story_write(const struct scenario *scenario, const struct found *found, FILE *to)
+void story_write(const struct scenario *scenario, const struct search_finding *found, FILE *to)
 {
 	struct told_story story;
 

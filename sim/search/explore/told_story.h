@@ -19,10 +19,10 @@ struct told_story {
 
 /* Runs the scenario as `votesim run` does without options. found: what it shows; NULL:
  * nothing is told of that. */
-void story_make(const struct scenario *scenario, const struct found *found, struct told_story *story);
+void story_make(const struct scenario *scenario, const struct search_finding *found, struct told_story *story);
 void story_free(struct told_story *story);
 
 /* The scenario as YAML, with its story. */
-void story_write(const struct scenario *scenario, const struct found *found, FILE *to);
+void story_write(const struct scenario *scenario, const struct search_finding *found, FILE *to);
 
 #endif

@@ -51,7 +51,7 @@ struct walker {
 
 /* ---- what is found ---- */
 
-static void add_shown(struct expansion *expansion, struct breach shown)
+static void add_shown(struct expansion *expansion, struct violation_key shown)
 {
 	expansion->shown =
 		grown_memory(expansion->shown, expansion->shown_count, &expansion->shown_room, sizeof shown);
@@ -65,7 +65,8 @@ static void keep_told(struct walker *walker, const struct verdict *verdict)
 	struct first_breach *told = expansion->told;
 	uint32_t i = 0;
 
-	while (i < expansion->told_count && !breach_same(breach_of(verdict), breach_of(&told[i].verdict)))
+	while (i < expansion->told_count &&
+	       !violation_key_same(violation_key_of(verdict), violation_key_of(&told[i].verdict)))
 		i++;
 	if (i < expansion->told_count && (told[i].state != walker->state || told[i].event <= walker->event))
 		return;
@@ -87,7 +88,7 @@ static void take_verdict(void *ctx, const struct verdict *verdict)
 	if (!outcome->shown_count)
 		outcome->shown_first = walker->expansion->shown_count;
 	outcome->shown_count++;
-	add_shown(walker->expansion, breach_of(verdict));
+	add_shown(walker->expansion, violation_key_of(verdict));
 	keep_told(walker, verdict);
 }
 

@@ -76,11 +76,11 @@ static bool same_words(const char *a, const char *b)
 	return (!size && !length) || (words_among(a, b) && words_among(b, a));
 }
 
-bool cause_alike(const struct found *a, const struct found *b)
+bool cause_alike(const struct search_finding *a, const struct search_finding *b)
 {
-	if (!found_same(a, b))
+	if (!finding_same(a, b))
 		return false;
-	if (a->kind != FOUND_BREACH && a->kind != FOUND_HAZARD && a->kind != FOUND_RESTLESS)
+	if (a->kind != FINDING_VIOLATION && a->kind != FINDING_HAZARD && a->kind != FINDING_UNSETTLED)
 		return true;
 	return same_words(a->verdict.expected, b->verdict.expected) && same_words(a->verdict.came, b->verdict.came);
 }
@@ -126,7 +126,7 @@ static bool same_letters(const struct verdict *a, const struct verdict *b)
 	}
 }
 
-static bool is_told(const void *ctx, const struct found *found)
+static bool is_told(const void *ctx, const struct search_finding *found)
 {
 	const struct cause *wanted = ctx;
 
@@ -135,7 +135,7 @@ static bool is_told(const void *ctx, const struct found *found)
 }
 
 bool cause_told(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct cause *wanted,
-		struct found *found)
+		struct search_finding *found)
 {
 	return find_first(scenario, choice, seed, is_told, wanted, found);
 }
@@ -338,15 +338,15 @@ static void observe_cause(void *ctx, const struct world_view *view, const struct
 	}
 }
 
-void cause_read(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct found *found,
-		bool person, struct cause *cause)
+void cause_read(const struct scenario *scenario, struct choice choice, uint64_t seed,
+		const struct search_finding *found, bool person, struct cause *cause)
 {
 	struct cause_watch watch = {.scenario = scenario, .cause = cause};
 	struct stage stage = {0};
 
 	memset(cause, 0, sizeof *cause);
 	cause->found = *found;
-	cause->person = person && (found->kind == FOUND_EXPECTATION || found->kind == FOUND_NO_QUORUM);
+	cause->person = person && (found->kind == FINDING_EXPECTATION || found->kind == FINDING_NO_QUORUM);
 	if (!cause->person)
 		return;
 	cause->node_count = scenario->node_count;

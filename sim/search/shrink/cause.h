@@ -15,7 +15,7 @@
 #include "sim/search/explore/find.h"
 
 struct cause {
-	struct found found;
+	struct search_finding found;
 	bool person; /* it is a person's expectation that was missed; else nothing below counts */
 	uint32_t node_count;
 	struct fate { /* all zero: it has no say in this */
@@ -35,14 +35,14 @@ struct cause {
 };
 
 /* As far as two findings tell without their runs. */
-bool cause_alike(const struct found *a, const struct found *b);
+bool cause_alike(const struct search_finding *a, const struct search_finding *b);
 
 /* `found` in this run, which it is found in. person: see above; a breach never is. */
-void cause_read(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct found *found,
-		bool person, struct cause *cause);
+void cause_read(const struct scenario *scenario, struct choice choice, uint64_t seed,
+		const struct search_finding *found, bool person, struct cause *cause);
 /* Does this run show, by its words, what `wanted` is? found: as it showed here. */
 bool cause_told(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct cause *wanted,
-		struct found *found);
+		struct search_finding *found);
 /* Has everybody that is left fared as before? `left` may have fewer nodes, or other ids for the same. */
 bool cause_same_way(const struct cause *cause, const struct cause *left);
 

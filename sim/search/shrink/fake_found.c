@@ -31,18 +31,18 @@ void parse(const char *text, struct scenario_set *set)
 		fail_msg("%s\n%s", message, text);
 }
 
-void take_first(void *ctx, const struct found *found)
+void take_first(void *ctx, const struct search_finding *found)
 {
-	struct found *first = ctx;
+	struct search_finding *first = ctx;
 
 	if (!first->kind)
 		*first = *found;
 }
 
-struct found first_found(const struct scenario *scenario)
+struct search_finding first_found(const struct scenario *scenario)
 {
 	const struct run_options options = {0};
-	struct found found = {0};
+	struct search_finding found = {0};
 	struct choice_marks marks;
 
 	find(scenario, run_choice(scenario, &options, &marks), scenario->seed, take_first, &found, NULL);

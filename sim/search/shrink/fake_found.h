@@ -10,9 +10,9 @@
 void parse(const char *text, struct scenario_set *set);
 /* The caller frees it. */
 char *written(const struct scenario *scenario);
-/* A find_report that keeps the first in a struct found whose kind was 0. */
-void take_first(void *ctx, const struct found *found);
+/* A find_report that keeps the first in a struct search_finding whose kind was 0. */
+void take_first(void *ctx, const struct search_finding *found);
 /* By its own choices; kind 0: nothing. */
-struct found first_found(const struct scenario *scenario);
+struct search_finding first_found(const struct scenario *scenario);
 
 #endif

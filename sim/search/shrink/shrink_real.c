@@ -33,7 +33,7 @@ static bool is_same(const struct verdict *one, const struct verdict *other)
 	return one->kind == other->kind && one->rule == other->rule &&
 	       (one->kind != VERDICT_EXPECTATION ||
 		(one->at.line == other->at.line && one->at.column == other->at.column &&
-		 found_same_words(one->came, other->came)));
+		 finding_same_text(one->came, other->came)));
 }
 
 static bool still_shows(const struct scenario *scenario, const struct run_options *options,

@@ -28,7 +28,7 @@ struct shrinking {
 	struct draft draft;
 	struct draft *kept; /* drafts that it points into, before it can be written */
 	uint32_t kept_count;
-	struct found found; /* what the form under test showed */
+	struct search_finding found; /* what the form under test showed */
 	uint64_t tests, tests_max;
 	const atomic_int *stop;
 };
@@ -389,7 +389,7 @@ static void draft_first(struct shrinking *shrinking, const struct scenario *scen
 
 /* As it is written; of a person's expectations the one that was missed. */
 static bool begin_shrinking(struct shrinking *shrinking, const struct scenario *scenario, struct choice choice,
-			    uint64_t seed, const struct found *target, const struct shrink_options *options)
+			    uint64_t seed, const struct search_finding *target, const struct shrink_options *options)
 {
 	draft_first(shrinking, scenario, options);
 	cause_read(scenario, choice, seed, target, options->person, &shrinking->cause);
@@ -422,7 +422,7 @@ static void settle_order(struct shrinking *shrinking)
 	attempt(shrinking);
 }
 
-bool shrink(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct found *target,
+bool shrink(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct search_finding *target,
 	    const struct shrink_options *options, struct shrunk *shrunk)
 {
 	struct shrinking shrinking = {.tests_max = options->tests_max, .stop = options->stop};

@@ -14,10 +14,10 @@
 #include "sim/search/shrink/cause.h"
 
 struct shrunk {
-	struct scenario_set set; /* of one scenario */
-	struct found found;      /* what it shows, as its run tells it */
-	uint64_t tests;          /* forms that were run */
-	bool minimal;            /* false: the budget of tests was used up first, or it was stopped */
+	struct scenario_set set;     /* of one scenario */
+	struct search_finding found; /* what it shows, as its run tells it */
+	uint64_t tests;              /* forms that were run */
+	bool minimal;                /* false: the budget of tests was used up first, or it was stopped */
 };
 
 struct shrink_options {
@@ -30,7 +30,7 @@ struct shrink_options {
 
 /* `scenario`, run with these choices and seed, shows `target`. False: its run, written
  * as a scenario of its own, does not. */
-bool shrink(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct found *target,
+bool shrink(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct search_finding *target,
 	    const struct shrink_options *options, struct shrunk *shrunk);
 void shrunk_free(struct shrunk *shrunk);
 

@@ -23,7 +23,7 @@ static void assert_shrinks(const char *text, const char *left)
 	const struct run_options plain = {0};
 	struct scenario_set set;
 	struct shrunk shrunk;
-	struct found target;
+	struct search_finding target;
 	struct choice_marks marks;
 	char *came;
 
@@ -75,7 +75,7 @@ static void choices_that_matter_are_written_down(void **state)
 		"a}\n- partition: [[1, 2], [3, 4]]\n- {heal: all, expect: {callbacks: {a: [nodelist: "
 		"{members: [1, 2, 3, 4]}, quorum]}}}\n";
 	const struct shrink_options options = {"s", "", true, 20000, NULL};
-	struct found target = {0};
+	struct search_finding target = {0};
 	struct scenario_set set;
 	struct shrunk shrunk;
 	uint64_t seed = 0;
@@ -116,7 +116,7 @@ static void who_is_stopped_tries_no_more(void **state)
 	const struct shrink_options options = {"s", "", true, 20000, &stop};
 	struct scenario_set set;
 	struct shrunk shrunk;
-	struct found target;
+	struct search_finding target;
 
 	(void)state;
 	parse("scenario: s\ncluster: {nodes: 3}\nsteps:\n- start: all\n- {crash: [2, 3], expect: {quorate: {1: "

@@ -67,7 +67,7 @@ static void take_visit(void *ctx, const struct explore_visit *visit)
 static bool is_usual(const struct exploration *usual, const struct verdict *verdict)
 {
 	for (uint32_t i = 0; i < usual->finding_count; i++)
-		if (breach_same(breach_of(&usual->findings[i].verdict), breach_of(verdict)))
+		if (violation_key_same(violation_key_of(&usual->findings[i].verdict), violation_key_of(verdict)))
 			return true;
 	return false;
 }

@@ -27,11 +27,11 @@
 #define STATES_DEFAULT 2000000u
 
 /* The goal of ways after which nobody is quorate. */
-static const struct breach the_loss = {.rule = WAY_RULE_LOSS};
+static const struct violation_key the_loss = {.rule = WAY_RULE_LOSS};
 
 struct candidate {
 	uint64_t signature;
-	struct breach goal; /* what a way must come to */
+	struct violation_key goal; /* what a way must come to */
 	struct failure_path path;
 };
 
@@ -96,21 +96,23 @@ static void keep_state(struct way_finder *finder, uint64_t signature, const stru
 }
 
 /* Is none of the first `count` candidates of that goal? */
-static bool is_new_goal(const struct way_finder *finder, const struct breach *goal, uint32_t count)
+static bool is_new_goal(const struct way_finder *finder, const struct violation_key *goal, uint32_t count)
 {
 	for (uint32_t i = 0; i < count; i++)
-		if (breach_same(finder->candidates[i].goal, *goal))
+		if (violation_key_same(finder->candidates[i].goal, *goal))
 			return false;
 	return true;
 }
 
 /* There is room for one of each goal, however many were kept of others. */
-static struct candidate *new_candidate(struct way_finder *finder, uint64_t signature, const struct breach *goal)
+static struct candidate *new_candidate(struct way_finder *finder, uint64_t signature,
+				       const struct violation_key *goal)
 {
 	struct candidate *candidate;
 
 	for (uint32_t i = 0; i < finder->candidate_count; i++)
-		if (finder->candidates[i].signature == signature && breach_same(finder->candidates[i].goal, *goal))
+		if (finder->candidates[i].signature == signature &&
+		    violation_key_same(finder->candidates[i].goal, *goal))
 			return NULL;
 	if (finder->candidate_count >= CANDIDATES_MAX && !is_new_goal(finder, goal, finder->candidate_count)) {
 		finder->ways->dropped++;
@@ -139,7 +141,7 @@ static void walk_back(struct way_finder *finder, uint64_t state, struct failure_
 }
 
 static void keep_candidate(struct way_finder *finder, const struct explore_visit *visit, uint64_t signature,
-			   const struct breach *goal)
+			   const struct violation_key *goal)
 {
 	struct candidate *candidate = new_candidate(finder, signature, goal);
 
@@ -164,7 +166,7 @@ static void take_visit(void *ctx, const struct explore_visit *visit)
 							     &finder->nodes[visit->from * finder->n]));
 	for (uint32_t i = 0; i < exploration->finding_count && i < EXPLORE_FINDINGS_TOLD; i++) {
 		const struct verdict *verdict = &exploration->findings[i].verdict;
-		const struct breach goal = breach_of(verdict);
+		const struct violation_key goal = violation_key_of(verdict);
 
 		if (visit->findings >> i & 1)
 			keep_candidate(finder, visit, signature, &goal);
@@ -177,7 +179,7 @@ static void take_visit(void *ctx, const struct explore_visit *visit)
 
 /* ---- does a path come to that? ---- */
 
-static bool is_reached(struct way_finder *finder, const struct breach *goal)
+static bool is_reached(struct way_finder *finder, const struct violation_key *goal)
 {
 	if (goal->rule == WAY_RULE_LOSS)
 		return probe_quorate(finder->probe) == 0;
@@ -185,7 +187,7 @@ static bool is_reached(struct way_finder *finder, const struct breach *goal)
 }
 
 /* How many steps it takes, 0: it does not come to that. */
-static uint32_t steps_to(struct way_finder *finder, const struct failure_path *path, const struct breach *goal)
+static uint32_t steps_to(struct way_finder *finder, const struct failure_path *path, const struct violation_key *goal)
 {
 	void *memory;
 	struct step *steps = path_steps(path, &memory);
@@ -205,7 +207,7 @@ static uint32_t steps_to(struct way_finder *finder, const struct failure_path *p
 
 /* ---- lessening ---- */
 
-static bool accept_way(struct way_finder *finder, struct failure_path *path, const struct breach *goal)
+static bool accept_way(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
 {
 	uint32_t count = steps_to(finder, &finder->trial, goal);
 
@@ -216,7 +218,7 @@ static bool accept_way(struct way_finder *finder, struct failure_path *path, con
 	return true;
 }
 
-static bool drop_a_step(struct way_finder *finder, struct failure_path *path, const struct breach *goal)
+static bool drop_a_step(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
 {
 	for (uint32_t at = 0; at < path->count && path->count > 1; at++) {
 		path_copy(&finder->trial, path);
@@ -241,7 +243,7 @@ static uint32_t count_marked(const uint32_t *marks, uint32_t n)
 }
 
 /* In large clusters only the highest node of a set: any of them would do. */
-static bool drop_a_node(struct way_finder *finder, struct failure_path *path, const struct breach *goal)
+static bool drop_a_node(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
 {
 	for (uint32_t at = 0; at < path->count; at++) {
 		if (path->verbs[at] == VERB_PARTITION || count_marked(path_marks(path, at), finder->n) < 2)
@@ -258,7 +260,7 @@ static bool drop_a_node(struct way_finder *finder, struct failure_path *path, co
 	return false;
 }
 
-static bool crash_instead(struct way_finder *finder, struct failure_path *path, const struct breach *goal)
+static bool crash_instead(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
 {
 	for (uint32_t at = 0; at < path->count; at++) {
 		if (path->verbs[at] != VERB_STOP)
@@ -271,7 +273,7 @@ static bool crash_instead(struct way_finder *finder, struct failure_path *path, 
 	return false;
 }
 
-static bool crash_at_once(struct way_finder *finder, struct failure_path *path, const struct breach *goal)
+static bool crash_at_once(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
 {
 	for (uint32_t at = 0; at + 1 < path->count; at++) {
 		uint32_t *marks;
@@ -302,7 +304,7 @@ static uint32_t count_parts(const uint32_t *marks, uint32_t n)
 	return most + 1;
 }
 
-static bool join_two_parts(struct way_finder *finder, struct failure_path *path, const struct breach *goal)
+static bool join_two_parts(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
 {
 	for (uint32_t at = 0; at < path->count; at++) {
 		uint32_t parts = count_parts(path_marks(path, at), finder->n);
@@ -324,7 +326,7 @@ static bool join_two_parts(struct way_finder *finder, struct failure_path *path,
 	return false;
 }
 
-static void lessen(struct way_finder *finder, struct failure_path *path, const struct breach *goal)
+static void lessen(struct way_finder *finder, struct failure_path *path, const struct violation_key *goal)
 {
 	while (drop_a_step(finder, path, goal) || crash_instead(finder, path, goal) ||
 	       crash_at_once(finder, path, goal) || drop_a_node(finder, path, goal) ||
@@ -368,7 +370,8 @@ static uint32_t weight_of(const struct failure_path *path)
 }
 
 /* Nodes that crash at once: the same one after another, in the order of their ids? */
-static bool comes_in_turn_too(struct way_finder *finder, const struct failure_path *path, const struct breach *goal)
+static bool comes_in_turn_too(struct way_finder *finder, const struct failure_path *path,
+			      const struct violation_key *goal)
 {
 	bool several = false;
 
@@ -397,7 +400,8 @@ static bool comes_in_turn_too(struct way_finder *finder, const struct failure_pa
 	return several && steps_to(finder, &finder->trial, goal) == finder->trial.count;
 }
 
-static bool comes_by_stop_too(struct way_finder *finder, const struct failure_path *path, const struct breach *goal)
+static bool comes_by_stop_too(struct way_finder *finder, const struct failure_path *path,
+			      const struct violation_key *goal)
 {
 	bool any = false;
 
@@ -525,7 +529,7 @@ static void keep_script(struct way_finder *finder, struct way *way)
 }
 
 /* Run it once more: the words of it, the judge's, and the way back. */
-static void run_way(struct way_finder *finder, const struct failure_path *path, const struct breach *goal,
+static void run_way(struct way_finder *finder, const struct failure_path *path, const struct violation_key *goal,
 		    struct way *way)
 {
 	struct probe_mark *end;
@@ -565,7 +569,7 @@ static bool is_told(const struct ways *ways)
 
 struct like { /* whether a path comes to a goal, for alike_nodes.h */
 	struct way_finder *finder;
-	const struct breach *goal;
+	const struct violation_key *goal;
 };
 
 static bool comes_to_the_same(void *ctx, const struct failure_path *path)
@@ -576,7 +580,7 @@ static bool comes_to_the_same(void *ctx, const struct failure_path *path)
 }
 
 /* Which like nodes can take each other's places? */
-static void try_alike(struct way_finder *finder, const struct failure_path *path, const struct breach *goal,
+static void try_alike(struct way_finder *finder, const struct failure_path *path, const struct violation_key *goal,
 		      struct way *way)
 {
 	bool few = finder->n <= SURVIVE_ALL_NODES;
@@ -662,7 +666,7 @@ static void lessen_all(struct way_finder *finder)
 		candidate->signature = signature_of(finder, &candidate->path);
 		for (uint32_t k = 0; k < i && !known; k++)
 			known = finder->candidates[k].signature == candidate->signature &&
-				breach_same(finder->candidates[k].goal, candidate->goal);
+				violation_key_same(finder->candidates[k].goal, candidate->goal);
 		if (!known)
 			add_way(finder, candidate);
 	}
@@ -682,7 +686,7 @@ static void sort_ways(struct ways *ways)
 
 /* ---- what is known before exploration ---- */
 
-static void seed_with(struct way_finder *finder, const struct step *step, const struct breach *goal)
+static void seed_with(struct way_finder *finder, const struct step *step, const struct violation_key *goal)
 {
 	struct failure_path path;
 	struct candidate *candidate;
@@ -706,7 +710,7 @@ static void seed_split_brain(struct way_finder *finder, const struct step *step)
 	probe_restart(finder->probe);
 	probe_do(finder->probe, step);
 	for (uint32_t i = 0; i < 2 * (HAZARD_MAX + 1); i++) {
-		const struct breach goal = {i % 2 ? VERDICT_BREACH : VERDICT_HAZARD, RULE_I1, i / 2};
+		const struct violation_key goal = {i % 2 ? VERDICT_BREACH : VERDICT_HAZARD, RULE_I1, i / 2};
 
 		if (probe_verdict(finder->probe, goal))
 			seed_with(finder, step, &goal);

@@ -22,7 +22,8 @@ static void make(const char *cluster, uint32_t depth, struct scenario_set *set, 
 
 	if (scenario_parse(text, (size_t)size, "ways_test.yaml", set, message, sizeof message) != 0)
 		fail_msg("%s", message);
-	page_make_for(page, set->scenarios, "ways_test.yaml", software_of(set->scenarios, "ways_test.yaml"), &options);
+	page_make_for(page, set->scenarios, "ways_test.yaml", software_of(set->scenarios, "ways_test.yaml"),
+		      &options);
 }
 
 static void forget(struct scenario_set *set, struct page *page)
@@ -44,7 +45,7 @@ static const struct way *way_of(const struct page *page, const char *title)
 static bool comes_to_it(const struct page *page, const struct way *way, uint32_t without)
 {
 	struct probe *probe = probe_create(page->scenario, way->step_count);
-	struct breach goal = {way->defect ? VERDICT_BREACH : VERDICT_HAZARD, way->rule, way->hazard};
+	struct violation_key goal = {way->defect ? VERDICT_BREACH : VERDICT_HAZARD, way->rule, way->hazard};
 	bool comes;
 
 	for (uint32_t i = 0; i < way->step_count; i++)

@@ -17,21 +17,21 @@ static const struct known_defect {
 	uint32_t kind, hazard, features;
 	const char *rule;
 } known_defects[] = {
-	{"two quorate parts: allow_downscale", "nodes: 5, quorum: {allow_downscale: 1}", FOUND_HAZARD, 2,
+	{"two quorate parts: allow_downscale", "nodes: 5, quorum: {allow_downscale: 1}", FINDING_HAZARD, 2,
 	 FEATURE_ALLOW_DOWNSCALE, "I1"},
-	{"two quorate parts: last_man_standing", "nodes: 4, quorum: {last_man_standing: 1}", FOUND_HAZARD, 1,
+	{"two quorate parts: last_man_standing", "nodes: 4, quorum: {last_man_standing: 1}", FINDING_HAZARD, 1,
 	 FEATURE_LAST_MAN_STANDING, "I1"},
 	{"two quorate parts: last_man_standing, wait_for_all",
-	 "nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}", FOUND_BREACH, 0,
+	 "nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}", FINDING_VIOLATION, 0,
 	 FEATURE_LAST_MAN_STANDING | FEATURE_WAIT_FOR_ALL, "I1"},
-	{"two quorate parts: auto_tie_breaker", "nodes: 4, quorum: {auto_tie_breaker: 1}", FOUND_BREACH, 0,
+	{"two quorate parts: auto_tie_breaker", "nodes: 4, quorum: {auto_tie_breaker: 1}", FINDING_VIOLATION, 0,
 	 FEATURE_AUTO_TIE_BREAKER, "I1"},
-	{"one ring, two answers: allow_downscale", "nodes: 5, quorum: {allow_downscale: 1}", FOUND_HAZARD, 2,
+	{"one ring, two answers: allow_downscale", "nodes: 5, quorum: {allow_downscale: 1}", FINDING_HAZARD, 2,
 	 FEATURE_ALLOW_DOWNSCALE, "I2"},
 	{"one ring, two answers: last_man_standing, wait_for_all",
-	 "nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}", FOUND_BREACH, 0,
+	 "nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}", FINDING_VIOLATION, 0,
 	 FEATURE_LAST_MAN_STANDING | FEATURE_WAIT_FOR_ALL, "I2"},
-	{"one ring, two answers: wait_for_all", "nodes: 4, quorum: {wait_for_all: 1}", FOUND_BREACH, 0,
+	{"one ring, two answers: wait_for_all", "nodes: 4, quorum: {wait_for_all: 1}", FINDING_VIOLATION, 0,
 	 FEATURE_WAIT_FOR_ALL, "I2"},
 };
 
@@ -39,7 +39,7 @@ static bool shows(const struct swarm *swarm, const struct known_defect *defect, 
 {
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
 		const struct swarm_finding *finding = &swarm->findings[i];
-		const struct found *found = &finding->found;
+		const struct search_finding *found = &finding->found;
 
 		if (found->kind != defect->kind || found->hazard != defect->hazard ||
 		    finding->features != defect->features || strcmp(check_rules[found->rule].id, defect->rule) != 0)
@@ -56,19 +56,19 @@ static uint64_t runs_until(const struct known_defect *defect, const struct scena
 {
 	struct swarm_options options = {
 		.draw = {.base = base, .events_max = 8, .no_administrator = true}, .seed = seed, .jobs = 1};
-	struct sightings sightings = {0};
+	struct discoveries sightings = {0};
 	bool is_found = false;
 	uint64_t run = most;
 
 	while (options.first < most && !is_found) {
 		struct swarm swarm;
 
-		options.count = generation_of(LEARNS_CLUSTERS, options.first).end - options.first;
+		options.count = generation_of(LEARNING_SIMULATED, options.first).end - options.first;
 		if (learns)
 			swarm_learn(&options, &sightings, &swarm);
 		else
 			swarm_play(&options, &swarm);
-		sightings_join(&sightings, &swarm.sightings);
+		discoveries_merge(&sightings, &swarm.sightings);
 		is_found = shows(&swarm, defect, &run);
 		options.first += options.count;
 		swarm_free(&swarm);

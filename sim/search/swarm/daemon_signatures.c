@@ -31,7 +31,7 @@ static uint32_t last_news(const char *line)
 }
 
 /* "sent STEP SIZE NUMBER…": told as that step begins, of the one before */
-static void take_sent(const char *line, uint32_t step, uint64_t return_of, struct sightings *sightings)
+static void take_sent(const char *line, uint32_t step, uint64_t return_of, struct discoveries *sightings)
 {
 	uint64_t sight[] = {return_of, 0};
 
@@ -41,12 +41,12 @@ static void take_sent(const char *line, uint32_t step, uint64_t return_of, struc
 	if (sight[1] > RUN_EVENTS_MAX)
 		sight[1] = RUN_EVENTS_MAX;
 	if (sight[1])
-		sightings_add(sightings, (struct sighting){XXH3_64bits(sight, sizeof sight) % SEEN_SIGHTS,
-							   (uint32_t)sight[1], 0});
+		discoveries_add(sightings, (struct discovery){XXH3_64bits(sight, sizeof sight) % SIGNATURE_COUNT,
+							      (uint32_t)sight[1], 0});
 }
 
-void daemon_sights(const struct inputs *inputs, uint32_t node, uint32_t step, uint32_t failure,
-		   struct sightings *sightings)
+void daemon_signature_add(const struct inputs *inputs, uint32_t node, uint32_t step, uint32_t failure,
+			  struct discoveries *sightings)
 {
 	for (uint32_t i = 0; i < inputs->count; i++) {
 		const struct incoming *input = &inputs->entries[i].incoming;

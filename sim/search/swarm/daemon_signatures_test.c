@@ -18,12 +18,12 @@ static void tell(struct inputs *inputs, uint32_t node, const char *line)
 			   .kind = IN_TOLD, .node = node, .program = UINT32_MAX, .data = line, .size = strlen(line)});
 }
 
-static struct sighting only_sight(const struct inputs *inputs, uint32_t node, uint32_t failure)
+static struct discovery only_sight(const struct inputs *inputs, uint32_t node, uint32_t failure)
 {
-	struct sightings seen = {0};
-	struct sighting sighting;
+	struct discoveries seen = {0};
+	struct discovery sighting;
 
-	daemon_sights(inputs, node, 4, failure, &seen);
+	daemon_signature_add(inputs, node, 4, failure, &seen);
 	assert_int_equal(seen.count, 1);
 	sighting = seen.list[0];
 	free(seen.list);
@@ -33,9 +33,9 @@ static struct sighting only_sight(const struct inputs *inputs, uint32_t node, ui
 /* The token and the search for other rings never end: the third from the end is the last news. */
 static void a_return_is_over_when_nothing_new_is_said(void **state)
 {
-	struct sightings seen = {0};
+	struct discoveries seen = {0};
 	struct inputs inputs = {0};
-	struct sighting sighting;
+	struct discovery sighting;
 
 	(void)state;
 	tell(&inputs, 2, "sent 4 57 9 29 8 45 7"); /* in the step before */
@@ -43,11 +43,11 @@ static void a_return_is_over_when_nothing_new_is_said(void **state)
 	tell(&inputs, 2, "sent 5 45 4 57 63 125 6 615 13 270 24 173 31 29 65");
 	tell(&inputs, 1, "sent 5 45 4 57 63 173 31 29 65");
 	tell(&inputs, 0, "sent 5 57 27 29 5"); /* others went on with their ring */
-	sighting = only_sight(&inputs, 2, MISHAP_CRASH);
+	sighting = only_sight(&inputs, 2, INJECT_CRASH);
 	assert_int_equal(sighting.events, 31);
-	assert_int_not_equal(sighting.sight, only_sight(&inputs, 2, MISHAP_SPLIT).sight);
-	assert_int_not_equal(sighting.sight, only_sight(&inputs, 1, MISHAP_CRASH).sight);
-	daemon_sights(&inputs, 0, 4, MISHAP_CRASH, &seen);
+	assert_int_not_equal(sighting.sight, only_sight(&inputs, 2, INJECT_PARTITION).sight);
+	assert_int_not_equal(sighting.sight, only_sight(&inputs, 1, INJECT_CRASH).sight);
+	daemon_signature_add(&inputs, 0, 4, INJECT_CRASH, &seen);
 	assert_int_equal(seen.count, 0);
 	inputs_free(&inputs);
 }
@@ -65,12 +65,12 @@ static void nodes_die_while_they_say_something_new(void **state)
 	assert_int_equal(scenario_parse(text, strlen(text), "s.yaml", &set, message, sizeof message), 0);
 	set.scenarios[0].daemons = "corosync";
 	for (uint64_t run = 0; run < 200; run++) {
-		struct run_name blind = run_blind(run), name = run_blind(24);
-		struct mishaps from, to;
+		struct run_name blind = run_name_random(run), name = run_name_random(24);
+		struct inject_plan from, to;
 
-		assert_true(run_branch(&name, 43, run, &name));
-		around_draw(&set.scenarios[0], 5, &blind, &from);
-		around_draw(&set.scenarios[0], 5, &name, &to);
+		assert_true(run_name_branch(&name, 43, run, &name));
+		inject_draw(&set.scenarios[0], 5, &blind, &from);
+		inject_draw(&set.scenarios[0], 5, &name, &to);
 		assert_int_equal(to.count, from.count);
 		for (uint32_t i = 0; i < to.count; i++) {
 			assert_int_equal(to.list[i].kind, from.list[i].kind);

@@ -119,12 +119,12 @@ void features_leave_out(struct draft *draft, uint32_t features)
 }
 
 uint32_t features_needed(const struct scenario *scenario, struct choice choice, uint64_t seed,
-			 const struct found *found)
+			 const struct search_finding *found)
 {
 	const struct cause cause = {.found = *found};
 	uint32_t all = features_of(scenario), needless = 0;
 	struct draft draft = {0};
-	struct found again;
+	struct search_finding again;
 
 	for (uint32_t feature = 1u << (FEATURE_COUNT - 1); feature; feature >>= 1) {
 		if (!(all & feature))

@@ -31,6 +31,6 @@ void features_name(uint32_t features, char text[256]);
 void features_leave_out(struct draft *draft, uint32_t features);
 /* Of the features of a scenario that shows `found`: those without which it does not. */
 uint32_t features_needed(const struct scenario *scenario, struct choice choice, uint64_t seed,
-			 const struct found *found);
+			 const struct search_finding *found);
 
 #endif

@@ -34,7 +34,7 @@ struct parts { /* of a finding */
 
 static struct parts parts_of(struct swarm_finding *finding)
 {
-	struct found *found = &finding->found;
+	struct search_finding *found = &finding->found;
 	struct verdict *verdict = &found->verdict;
 
 	return (struct parts){
@@ -69,7 +69,7 @@ static void write_bytes(const struct bytes *bytes, FILE *to)
 }
 
 /* For those who share the runs out: which of them need others. */
-static void write_generations(enum learned_kind kind, FILE *to)
+static void write_generations(enum learning_kind kind, FILE *to)
 {
 	for (struct generation next = generation_of(kind, 0); next.first < RUN_NUMBER_MAX;
 	     next = generation_of(kind, next.end))
@@ -80,7 +80,7 @@ static void write_generations(enum learned_kind kind, FILE *to)
 static void write_finding(struct swarm_finding finding, FILE *to)
 {
 	struct parts parts = parts_of(&finding);
-	char run[RUN_NAME_TEXT];
+	char run[RUN_NAME_SIZE];
 
 	run_name_text(&finding.run, run);
 	fprintf(to, "finding %s", run);
@@ -120,7 +120,7 @@ void findings_write(const struct swarm *swarm, FILE *to)
 		fprintf(to, " %" PRIu64, swarm->totals.exercised[i]);
 	fputc('\n', to);
 	write_extent(swarm, to);
-	if (swarm->begins != LEARNS_NOTHING)
+	if (swarm->begins != LEARNING_NONE)
 		write_generations(swarm->begins, to);
 	for (uint32_t i = 0; i < swarm->finding_count; i++)
 		write_finding(swarm->findings[i], to);
@@ -195,14 +195,14 @@ static bool take_finding(char *line, struct swarm *swarm)
 	return true;
 }
 
-static bool take_sighting(char *line, struct sightings *sightings)
+static bool take_sighting(char *line, struct discoveries *sightings)
 {
 	uint64_t sight, events, run;
 
-	if (!take_number(&line, SEEN_SIGHTS - 1, &sight) || !take_number(&line, RUN_EVENTS_MAX, &events) ||
+	if (!take_number(&line, SIGNATURE_COUNT - 1, &sight) || !take_number(&line, RUN_EVENTS_MAX, &events) ||
 	    !take_number(&line, RUN_NUMBER_MAX, &run) || line)
 		return false;
-	sightings_add(sightings, (struct sighting){(uint32_t)sight, (uint32_t)events, run});
+	discoveries_add(sightings, (struct discovery){(uint32_t)sight, (uint32_t)events, run});
 	return true;
 }
 
@@ -264,7 +264,7 @@ static void drop_errors_of_done_runs(struct swarm *swarm)
 	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < swarm->error_count; i++)
-		if (!run_ranges_have(&swarm->done, swarm->errors[i].run))
+		if (!run_ranges_contain(&swarm->done, swarm->errors[i].run))
 			swarm->errors[count++] = swarm->errors[i];
 	swarm->error_count = count;
 }
@@ -296,7 +296,7 @@ uint32_t findings_read(char *text, struct swarm *swarm, bool *is_mixed)
 			is_right = parse_entry(word, line, swarm);
 		}
 	}
-	sightings_join(&swarm->sightings, &(struct sightings){0});
+	discoveries_merge(&swarm->sightings, &(struct discoveries){0});
 	drop_errors_of_done_runs(swarm);
 	return is_right && !is_open && number ? 0 : number ? number : 1;
 }

@@ -17,20 +17,20 @@
 /* ---- what happens in a run ---- */
 
 struct watch_settings {
-	const struct around_base *base; /* NULL: the story itself is played */
+	const struct inject_baseline *base; /* NULL: the story itself is played */
 };
 
 #define RESOURCES_MAX 256u
 
 struct around_watched {
 	const struct scenario *scenario;
-	const struct around_base *base;
-	struct found found;
-	struct around_base learnt;
+	const struct inject_baseline *base;
+	struct search_finding found;
+	struct inject_baseline learnt;
 	uint8_t *runs; /* by program */
 	uint8_t *signalled;
 	uint8_t *dark; /* by node */
-	struct around_resource resources[RESOURCES_MAX];
+	struct inject_resource resources[RESOURCES_MAX];
 	uint32_t resource_count;
 	bool is_over;
 };
@@ -57,7 +57,7 @@ static void *watch_begin(const struct scenario *scenario, const void *settings)
 
 static bool is_new(const struct around_watched *watched)
 {
-	return watched->base && watched->found.kind == FOUND_NOTHING && !watched->is_over;
+	return watched->base && watched->found.kind == FINDING_NONE && !watched->is_over;
 }
 
 static const char *program_name(const struct scenario *scenario, uint32_t program)
@@ -70,7 +70,7 @@ static const char *program_name(const struct scenario *scenario, uint32_t progra
 static void program_ended(struct around_watched *watched, const struct observation *observation)
 {
 	uint32_t program = (uint32_t)observation->context, status = (uint32_t)observation->number;
-	struct found *found = &watched->found;
+	struct search_finding *found = &watched->found;
 	bool is_dark = observation->node < watched->scenario->node_count && watched->dark[observation->node];
 
 	watched->runs[program] = 0;
@@ -79,14 +79,15 @@ static void program_ended(struct around_watched *watched, const struct observati
 	if (!is_new(watched) || status == 0 || is_dark || watched->signalled[program] ||
 	    watched->base->statuses[program] == status)
 		return;
-	*found = (struct found){.kind = FOUND_EXIT, .rule = UINT32_MAX, .verdict.time_ns = observation->time_ns};
+	*found = (struct search_finding){
+		.kind = FINDING_EXIT, .rule = UINT32_MAX, .verdict.time_ns = observation->time_ns};
 	(void)snprintf(found->subject, sizeof found->subject, "program %u, status %u", program, status);
 	(void)snprintf(found->verdict.came, sizeof found->verdict.came, "%s ends with exit status %u",
 		       program_name(watched->scenario, program), status);
 }
 
 /* NULL: there is none of this name. */
-static struct around_resource *find_resource(struct around_resource *resources, uint32_t count, const char *name)
+static struct inject_resource *find_resource(struct inject_resource *resources, uint32_t count, const char *name)
 {
 	for (uint32_t i = 0; i < count; i++)
 		if (strcmp(resources[i].name, name) == 0)
@@ -94,23 +95,23 @@ static struct around_resource *find_resource(struct around_resource *resources, 
 	return NULL;
 }
 
-static struct around_resource *take_resource(struct around_watched *watched, const char *name)
+static struct inject_resource *take_resource(struct around_watched *watched, const char *name)
 {
-	struct around_resource *known = find_resource(watched->resources, watched->resource_count, name);
+	struct inject_resource *known = find_resource(watched->resources, watched->resource_count, name);
 
 	if (known || watched->resource_count == RESOURCES_MAX)
 		return known;
 	known = &watched->resources[watched->resource_count++];
-	(void)snprintf(known->name, AROUND_RESOURCE_NAME, "%s", name);
+	(void)snprintf(known->name, INJECT_RESOURCE_NAME_SIZE, "%s", name);
 	return known;
 }
 
 static void resource_acts(struct around_watched *watched, const struct observation *observation)
 {
-	struct around_resource *resource = take_resource(watched, observation->text);
-	const struct around_resource *before;
+	struct inject_resource *resource = take_resource(watched, observation->text);
+	const struct inject_resource *before;
 	bool promotes = observation->number == RESOURCE_PROMOTES;
-	struct found *found = &watched->found;
+	struct search_finding *found = &watched->found;
 	uint32_t bit = 1u << observation->node, nodes, others, is;
 	char ids[2][NODE_ROOM];
 
@@ -133,7 +134,8 @@ static void resource_acts(struct around_watched *watched, const struct observati
 	before = find_resource(watched->base->resources, watched->base->resource_count, resource->name);
 	if (before && before->twice)
 		return;
-	*found = (struct found){.kind = FOUND_TWICE, .rule = UINT32_MAX, .verdict.time_ns = observation->time_ns};
+	*found = (struct search_finding){
+		.kind = FINDING_MULTIPLE_ACTIVE, .rule = UINT32_MAX, .verdict.time_ns = observation->time_ns};
 	(void)snprintf(found->subject, sizeof found->subject, "%s", observation->text);
 	(void)snprintf(found->verdict.came, sizeof found->verdict.came, "%s %s on nodes %s and %s at once",
 		       observation->text, promotes ? "is promoted" : "runs",
@@ -144,16 +146,17 @@ static void resource_acts(struct around_watched *watched, const struct observati
 /* All failures have ended, and the cluster has settled. */
 static void look_for_gone(struct around_watched *watched, uint64_t now_ns)
 {
-	struct found *found = &watched->found;
+	struct search_finding *found = &watched->found;
 
 	for (uint32_t i = 0; i < watched->base->resource_count && is_new(watched); i++) {
-		const struct around_resource *before = &watched->base->resources[i];
-		const struct around_resource *resource =
+		const struct inject_resource *before = &watched->base->resources[i];
+		const struct inject_resource *resource =
 			find_resource(watched->resources, watched->resource_count, before->name);
 
 		if (!before->on || (resource && resource->on))
 			continue;
-		*found = (struct found){.kind = FOUND_GONE, .rule = UINT32_MAX, .verdict.time_ns = now_ns};
+		*found = (struct search_finding){
+			.kind = FINDING_NOT_RECOVERED, .rule = UINT32_MAX, .verdict.time_ns = now_ns};
 		(void)snprintf(found->subject, sizeof found->subject, "%s", before->name);
 		(void)snprintf(found->verdict.came, sizeof found->verdict.came,
 			       "%s does not come back: it runs on no node once all failures have ended",
@@ -224,16 +227,17 @@ static void watch_observe(void *ctx, const struct world_view *view, const struct
 static void watch_judged(void *ctx, const struct verdict *verdict)
 {
 	struct around_watched *watched = ctx;
-	struct found *found = &watched->found;
+	struct search_finding *found = &watched->found;
 
 	if (!verdict_fails(verdict))
 		return;
 	watched->learnt.failed = true;
-	if (!watched->base || found->kind != FOUND_NOTHING)
+	if (!watched->base || found->kind != FINDING_NONE)
 		return;
-	*found = (struct found){.kind = verdict->kind == VERDICT_BREACH ? FOUND_BREACH : FOUND_EXPECTATION,
-				.rule = verdict->rule,
-				.verdict = *verdict};
+	*found = (struct search_finding){.kind = verdict->kind == VERDICT_BREACH ? FINDING_VIOLATION
+										 : FINDING_EXPECTATION,
+					 .rule = verdict->rule,
+					 .verdict = *verdict};
 	(void)snprintf(found->subject, sizeof found->subject, "line %u, column %u", verdict->at.line,
 		       verdict->at.column);
 }
@@ -261,8 +265,8 @@ static const struct watcher watcher = {
 	.free = watch_free,
 };
 
-void around_learn(const struct scenario *story, const struct run_options *options, struct around_base *base,
-		  struct run_result *result)
+void inject_run_baseline(const struct scenario *story, const struct run_options *options,
+			 struct inject_baseline *base, struct run_result *result)
 {
 	struct run_options watched = *options;
 	const struct around_watched *left;
@@ -271,11 +275,11 @@ void around_learn(const struct scenario *story, const struct run_options *option
 	run_watch(&watched, &startup_watcher, NULL);
 	run_scenario(story, &watched, result);
 	left = run_left(result, &watcher);
-	*base = left ? left->learnt : (struct around_base){0};
+	*base = left ? left->learnt : (struct inject_baseline){0};
 	base->failed = result->failures > 0;
 }
 
-void around_base_free(struct around_base *base)
+void inject_baseline_free(struct inject_baseline *base)
 {
 	free(base->runs);
 	free(base->statuses);
@@ -311,7 +315,7 @@ static bool has_room(const struct scenario *story, uint32_t before)
 	       nodes_up(story, before) != 0;
 }
 
-bool around_can_inject(const struct scenario *story)
+bool inject_is_possible(const struct scenario *story)
 {
 	for (uint32_t i = 0; i < story->step_count; i++)
 		if (has_room(story, i))
@@ -331,23 +335,23 @@ static uint32_t one_of(uint64_t *random, uint32_t nodes)
 	return nodes & -nodes;
 }
 
-static struct mishap draw_one(const struct scenario *story, uint32_t before, uint64_t *random)
+static struct inject_fault draw_one(const struct scenario *story, uint32_t before, uint64_t *random)
 {
 	static const uint32_t lasts_ms[] = {0, 0, 1, 300, 2000, 5000, 30000};
 	uint32_t up = nodes_up(story, before);
-	struct mishap mishap = {
-		.kind = (enum mishap_kind)random_below(random, story->node_count < 2 ? MISHAP_SPLIT
-							       : story->daemons      ? MISHAP_REAL_COUNT
-										     : MISHAP_KIND_COUNT),
+	struct inject_fault mishap = {
+		.kind = (enum inject_kind)random_below(random, story->node_count < 2 ? INJECT_PARTITION
+							       : story->daemons      ? INJECT_REAL_COUNT
+										     : INJECT_SIMULATED_COUNT),
 		.before = before,
 		.lasts_ns = lasts_ms[random_below(random, sizeof lasts_ms / sizeof *lasts_ms)] * SCENARIO_MS,
 	};
 
 	if (story->daemons && random_below(random, 2))
 		mishap.packet = 1 + random_below(random, PACKETS_OF_A_RETURN);
-	if (mishap.kind != MISHAP_SPLIT) {
+	if (mishap.kind != INJECT_PARTITION) {
 		mishap.nodes = one_of(random, up);
-		if (mishap.kind == MISHAP_DEAF)
+		if (mishap.kind == INJECT_ONE_WAY)
 			mishap.unheard = one_of(random, (uint32_t)((1ull << story->node_count) - 1) & ~mishap.nodes);
 		return mishap;
 	}
@@ -358,31 +362,31 @@ static struct mishap draw_one(const struct scenario *story, uint32_t before, uin
 }
 
 /* Some turns in a row, early in the run as often as late: most races are between programs that begin. */
-static void draw_turns(uint64_t random, struct mishaps *mishaps)
+static void draw_turns(uint64_t random, struct inject_plan *mishaps)
 {
 	uint32_t first = random_below(&random, 2u << random_below(&random, 14));
 
-	for (uint32_t i = 0; i < AROUND_TURNS_MAX; i++)
+	for (uint32_t i = 0; i < INJECT_CHOICES_MAX; i++)
 		if (random_below(&random, 2))
 			mishaps->turns[mishaps->turn_count++] =
 				(struct choice_made){CHOOSE_PROGRAM, first + i, 1 + random_below(&random, 3)};
 }
 
 /* A few of some in a row: a change of rings is over within some hundred packets. */
-static void draw_packets(uint64_t random, struct mishaps *mishaps)
+static void draw_packets(uint64_t random, struct inject_plan *mishaps)
 {
 	uint32_t first = random_below(&random, 2u << random_below(&random, 12)), row = 1 + random_below(&random, 8);
 
-	for (uint32_t i = 0; i < AROUND_TURNS_MAX / 2; i++)
-		if (random_below(&random, row) == 0 && mishaps->turn_count < AROUND_TURNS_MAX)
+	for (uint32_t i = 0; i < INJECT_CHOICES_MAX / 2; i++)
+		if (random_below(&random, row) == 0 && mishaps->turn_count < INJECT_CHOICES_MAX)
 			mishaps->turns[mishaps->turn_count++] = (struct choice_made){
 				CHOOSE_PACKET, first + i, 1 + random_below(&random, PACKET_FATE_COUNT - 1)};
 }
 
-static void draw_blindly(const struct scenario *story, uint64_t seed, uint64_t run, struct mishaps *mishaps)
+static void draw_blindly(const struct scenario *story, uint64_t seed, uint64_t run, struct inject_plan *mishaps)
 {
 	uint64_t random = rng_stream(seed, (uint32_t)run);
-	uint32_t wanted = 1 + random_below(&random, AROUND_MISHAPS_MAX), rooms = 0;
+	uint32_t wanted = 1 + random_below(&random, INJECT_FAULTS_MAX), rooms = 0;
 
 	mishaps->count = mishaps->turn_count = 0;
 	if (run % 2 && !story->has_seed && !story->has_choices) /* the others are the story's own */
@@ -402,7 +406,7 @@ static void draw_blindly(const struct scenario *story, uint64_t seed, uint64_t r
 
 /* Each node that returns dies after one of its first packets. */
 static void draw_deaths(const struct scenario *story, uint64_t seed, uint32_t packets, uint64_t run,
-			struct mishaps *mishaps)
+			struct inject_plan *mishaps)
 {
 	uint64_t random = rng_stream(seed + 3, (uint32_t)run);
 
@@ -411,7 +415,7 @@ static void draw_deaths(const struct scenario *story, uint64_t seed, uint32_t pa
 		mishaps->list[i].packet = 1 + random_below(&random, packets);
 }
 
-void around_draw(const struct scenario *story, uint64_t seed, const struct run_name *run, struct mishaps *mishaps)
+void inject_draw(const struct scenario *story, uint64_t seed, const struct run_name *run, struct inject_plan *mishaps)
 {
 	if (run->count == 1)
 		draw_blindly(story, seed, run_number(run), mishaps);
@@ -423,8 +427,8 @@ void around_draw(const struct scenario *story, uint64_t seed, const struct run_n
 
 struct around_making {
 	const struct scenario *story;
-	const struct around_base *base;
-	struct around_story *made;
+	const struct inject_baseline *base;
+	struct inject_scenario *made;
 	struct step *steps;
 	uint32_t *places; /* of the story's steps among those made */
 	uint32_t count;
@@ -441,22 +445,22 @@ static struct step *put_step(struct around_making *making, enum verb verb)
 
 static struct index_list list_of(uint32_t nodes)
 {
-	struct index_list list = {0, allocate(AROUND_NODES_MAX, sizeof(uint32_t))};
+	struct index_list list = {0, allocate(INJECT_NODES_MAX, sizeof(uint32_t))};
 
-	for (uint32_t node = 0; node < AROUND_NODES_MAX; node++)
+	for (uint32_t node = 0; node < INJECT_NODES_MAX; node++)
 		if (nodes >> node & 1)
 			list.index[list.count++] = node;
 	return list;
 }
 
-static void lasts(struct step *end, const struct mishap *mishap)
+static void lasts(struct step *end, const struct inject_fault *mishap)
 {
 	end->has_after = mishap->lasts_ns > 0;
 	end->after_ns = mishap->lasts_ns;
 	end->settle = mishap->lasts_ns == 0;
 }
 
-static void put_split(struct around_making *making, const struct mishap *mishap)
+static void put_split(struct around_making *making, const struct inject_fault *mishap)
 {
 	struct step *split = put_step(making, VERB_PARTITION), *end;
 	struct index_list *groups = allocate(2, sizeof *groups);
@@ -479,7 +483,7 @@ static void put_split(struct around_making *making, const struct mishap *mishap)
 	lasts(end, mishap);
 }
 
-static void put_deaf(struct around_making *making, const struct mishap *mishap)
+static void put_deaf(struct around_making *making, const struct inject_fault *mishap)
 {
 	struct step *link = put_step(making, VERB_LINK), *end;
 
@@ -493,7 +497,7 @@ static void put_deaf(struct around_making *making, const struct mishap *mishap)
 }
 
 /* What a supervisor does: programs that a power loss has ended run again. */
-static void put_restarts(struct around_making *making, const struct mishap *mishap)
+static void put_restarts(struct around_making *making, const struct inject_fault *mishap)
 {
 	const uint8_t *runs = making->base->runs + (size_t)mishap->before * making->story->program_count;
 
@@ -507,7 +511,7 @@ static void put_restarts(struct around_making *making, const struct mishap *mish
 }
 
 /* It dies in the midst of its return, and returns once more. */
-static void put_death(struct around_making *making, const struct mishap *mishap)
+static void put_death(struct around_making *making, const struct inject_fault *mishap)
 {
 	uint32_t node = mishap->nodes & -mishap->nodes;
 	struct step *step = put_step(making, VERB_CRASH);
@@ -519,21 +523,21 @@ static void put_death(struct around_making *making, const struct mishap *mishap)
 	put_step(making, VERB_START)->nodes = list_of(node);
 }
 
-static void put_mishap(struct around_making *making, const struct mishap *mishap)
+static void put_mishap(struct around_making *making, const struct inject_fault *mishap)
 {
 	static const enum verb begins[] = {
-		[MISHAP_CRASH] = VERB_CRASH,
-		[MISHAP_KILL] = VERB_CRASH,
-		[MISHAP_STOP] = VERB_STOP,
-		[MISHAP_PAUSE] = VERB_PAUSE,
+		[INJECT_CRASH] = VERB_CRASH,
+		[INJECT_KILL] = VERB_CRASH,
+		[INJECT_STOP] = VERB_STOP,
+		[INJECT_PAUSE] = VERB_PAUSE,
 	};
 	struct step *step;
 
-	if (mishap->kind == MISHAP_DEAF) {
+	if (mishap->kind == INJECT_ONE_WAY) {
 		put_deaf(making, mishap);
 		return;
 	}
-	if (mishap->kind == MISHAP_SPLIT) {
+	if (mishap->kind == INJECT_PARTITION) {
 		put_split(making, mishap);
 		if (mishap->packet)
 			put_death(making, mishap);
@@ -541,13 +545,13 @@ static void put_mishap(struct around_making *making, const struct mishap *mishap
 	}
 	step = put_step(making, begins[mishap->kind]);
 	step->nodes = list_of(mishap->nodes);
-	step->process = mishap->kind == MISHAP_KILL;
-	step = put_step(making, mishap->kind == MISHAP_PAUSE ? VERB_RESUME : VERB_START);
+	step->process = mishap->kind == INJECT_KILL;
+	step = put_step(making, mishap->kind == INJECT_PAUSE ? VERB_RESUME : VERB_START);
 	step->nodes = list_of(mishap->nodes);
 	lasts(step, mishap);
 	if (mishap->packet)
 		put_death(making, mishap);
-	if (mishap->kind == MISHAP_CRASH)
+	if (mishap->kind == INJECT_CRASH)
 		put_restarts(making, mishap);
 }
 
@@ -565,8 +569,8 @@ static const struct scenario_program *move_programs(const struct around_making *
 	return programs;
 }
 
-void around_make(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
-		 struct around_story *made)
+void inject_scenario_build(const struct scenario *story, const struct inject_baseline *base,
+			   const struct inject_plan *mishaps, struct inject_scenario *made)
 {
 	size_t room = story->step_count + (size_t)mishaps->count * (STEPS_FOR_ONE + story->program_count);
 	struct around_making making = {.story = story, .base = base, .made = made};
@@ -596,7 +600,7 @@ void around_make(const struct scenario *story, const struct around_base *base, c
 	memcpy(made->turns, mishaps->turns, sizeof made->turns);
 }
 
-void around_story_free(struct around_story *made)
+void inject_scenario_free(struct inject_scenario *made)
 {
 	const struct step *steps = made->scenario.steps;
 
@@ -616,36 +620,38 @@ void around_story_free(struct around_story *made)
 /* ---- playing ---- */
 
 /* The step behind a failure ends it. */
-static void look_at_return(const struct inputs *inputs, const struct mishap *mishap, uint32_t begins,
-			   struct sightings *sightings)
+static void look_at_return(const struct inputs *inputs, const struct inject_fault *mishap, uint32_t begins,
+			   struct discoveries *sightings)
 {
-	if (mishap->kind != MISHAP_DEAF && !mishap->packet)
-		daemon_sights(inputs, (uint32_t)__builtin_ctz(mishap->nodes), begins + 1, mishap->kind, sightings);
+	if (mishap->kind != INJECT_ONE_WAY && !mishap->packet)
+		daemon_signature_add(inputs, (uint32_t)__builtin_ctz(mishap->nodes), begins + 1, mishap->kind,
+				     sightings);
 }
 
-bool around_play(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
-		 const struct run_options *options, struct found *found, struct sightings *sightings)
+bool inject_run(const struct scenario *story, const struct inject_baseline *base, const struct inject_plan *mishaps,
+		const struct run_options *options, struct search_finding *found, struct discoveries *sightings)
 {
 	struct run_options watched = *options;
-	struct around_story made;
+	struct inject_scenario made;
 	struct run_result result;
 	bool is_executed;
 
-	around_make(story, base, mishaps, &made);
+	inject_scenario_build(story, base, mishaps, &made);
 	run_watch(&watched, &watcher, &(struct watch_settings){base});
 	run_scenario(&made.scenario, &watched, &result);
 	is_executed = !result.not_executed && !result.interrupted;
-	*found = is_executed ? ((struct around_watched *)run_left(&result, &watcher))->found : (struct found){0};
-	if (found->kind == FOUND_NOTHING && result.stuck) {
-		*found = (struct found){.kind = is_executed ? FOUND_RESTLESS : FOUND_NOTHING,
-					.rule = UINT32_MAX,
-					.verdict.time_ns = result.virtual_ns};
+	*found = is_executed ? ((struct around_watched *)run_left(&result, &watcher))->found
+			     : (struct search_finding){0};
+	if (found->kind == FINDING_NONE && result.stuck) {
+		*found = (struct search_finding){.kind = is_executed ? FINDING_UNSETTLED : FINDING_NONE,
+						 .rule = UINT32_MAX,
+						 .verdict.time_ns = result.virtual_ns};
 		(void)snprintf(found->verdict.came, sizeof found->verdict.came, "%s", result.stuck);
 	}
 	if (is_executed && sightings && mishaps->count)
 		look_at_return(&result.inputs, &mishaps->list[mishaps->count - 1], made.last, sightings);
 	run_result_free(&result);
-	around_story_free(&made);
+	inject_scenario_free(&made);
 	return is_executed;
 }
 
@@ -654,15 +660,15 @@ static bool is_stopped(const atomic_int *stop)
 	return stop && atomic_load(stop);
 }
 
-static bool still_shows(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
-			const struct run_options *options, uint32_t tries, const atomic_int *stop,
-			struct found *found)
+static bool still_shows(const struct scenario *story, const struct inject_baseline *base,
+			const struct inject_plan *mishaps, const struct run_options *options, uint32_t tries,
+			const atomic_int *stop, struct search_finding *found)
 {
 	for (uint32_t i = 0; i < tries && !is_stopped(stop); i++) {
-		struct found again;
+		struct search_finding again;
 
-		around_play(story, base, mishaps, options, &again, NULL);
-		if (!found_same(&again, found) || is_stopped(stop)) /* an interrupt ends programs, too */
+		inject_run(story, base, mishaps, options, &again, NULL);
+		if (!finding_same(&again, found) || is_stopped(stop)) /* an interrupt ends programs, too */
 			continue;
 		*found = again;
 		return true;
@@ -670,12 +676,13 @@ static bool still_shows(const struct scenario *story, const struct around_base *
 	return false;
 }
 
-void around_shrink(const struct scenario *story, const struct around_base *base, struct mishaps *mishaps,
-		   const struct run_options *options, uint32_t tries, const atomic_int *stop, struct found *found)
+void around_shrink(const struct scenario *story, const struct inject_baseline *base, struct inject_plan *mishaps,
+		   const struct run_options *options, uint32_t tries, const atomic_int *stop,
+		   struct search_finding *found)
 {
 	/* A race may need no failure. */
 	for (uint32_t i = 0; i < mishaps->count && mishaps->count + mishaps->turn_count > 1;) {
-		struct mishaps fewer = *mishaps;
+		struct inject_plan fewer = *mishaps;
 
 		memmove(&fewer.list[i], &fewer.list[i + 1], (--fewer.count - i) * sizeof *fewer.list);
 		if (still_shows(story, base, &fewer, options, tries, stop, found))
@@ -684,7 +691,7 @@ void around_shrink(const struct scenario *story, const struct around_base *base,
 			i++;
 	}
 	for (uint32_t i = 0, left = mishaps->turn_count; i < left;) {
-		struct mishaps fewer = *mishaps;
+		struct inject_plan fewer = *mishaps;
 
 		memmove(&fewer.turns[i], &fewer.turns[i + 1], (--fewer.turn_count - i) * sizeof *fewer.turns);
 		if (still_shows(story, base, &fewer, options, tries, stop, found))
@@ -693,7 +700,7 @@ void around_shrink(const struct scenario *story, const struct around_base *base,
 			i++;
 	}
 	for (uint32_t i = 0; i < mishaps->count; i++) { /* calm is easier to follow than haste */
-		struct mishaps calmer = *mishaps;
+		struct inject_plan calmer = *mishaps;
 
 		calmer.list[i].packet = 0;
 		if (mishaps->list[i].packet && still_shows(story, base, &calmer, options, tries, stop, found))

@@ -12,51 +12,52 @@
 #include "sim/search/swarm/learning.h"
 #include "sim/stage/run.h"
 
-#define AROUND_MISHAPS_MAX 3u
-#define AROUND_NODES_MAX 32u
+#define INJECT_FAULTS_MAX 3u
+#define INJECT_NODES_MAX 32u
 
-enum mishap_kind {
-	MISHAP_CRASH,
-	MISHAP_KILL,
-	MISHAP_STOP,
-	MISHAP_PAUSE,
-	MISHAP_SPLIT,
-	MISHAP_KIND_COUNT,
-	MISHAP_DEAF = MISHAP_KIND_COUNT, /* of real daemons: a node hears another no more, which still hears it */
-	MISHAP_REAL_COUNT,
+enum inject_kind {
+	INJECT_CRASH,
+	INJECT_KILL,
+	INJECT_STOP,
+	INJECT_PAUSE,
+	INJECT_PARTITION,
+	INJECT_SIMULATED_COUNT,
+	INJECT_ONE_WAY =
+		INJECT_SIMULATED_COUNT, /* of real daemons: a node hears another no more, which still hears it */
+	INJECT_REAL_COUNT,
 };
 
-struct mishap {
-	enum mishap_kind kind;
+struct inject_fault {
+	enum inject_kind kind;
 	uint32_t before;   /* the step of the story that comes after it */
 	uint32_t nodes;    /* a bit for each: whom it strikes, or who is on one side of the split */
-	uint32_t unheard;  /* of MISHAP_DEAF: a bit for whom the other does not hear */
+	uint32_t unheard;  /* of INJECT_ONE_WAY: a bit for whom the other does not hear */
 	uint64_t lasts_ns; /* 0: until the cluster has settled */
 	uint32_t packet;   /* of real daemons: one of the nodes dies after so many of its return; 0: none does */
 };
 
-#define AROUND_TURNS_MAX 24u
+#define INJECT_CHOICES_MAX 24u
 
-struct mishaps {
+struct inject_plan {
 	uint32_t count;
-	struct mishap list[AROUND_MISHAPS_MAX];
+	struct inject_fault list[INJECT_FAULTS_MAX];
 	uint32_t
 		turn_count; /* threads of programs that go on before their turn, then packets between real daemons that
 			      * are lost, late or come twice; both by number */
-	struct choice_made turns[AROUND_TURNS_MAX];
+	struct choice_made turns[INJECT_CHOICES_MAX];
 };
 
-#define AROUND_RESOURCE_NAME 64u
+#define INJECT_RESOURCE_NAME_SIZE 64u
 
-struct around_resource {
-	char name[AROUND_RESOURCE_NAME];
+struct inject_resource {
+	char name[INJECT_RESOURCE_NAME_SIZE];
 	uint32_t on, promoted; /* a bit for each node */
 	bool twice;            /* it ran on more nodes than it may */
 };
 
 /* What the story does when nothing strikes it. */
-struct around_base {
-	struct around_resource *resources; /* as its end leaves them */
+struct inject_baseline {
+	struct inject_resource *resources; /* as its end leaves them */
 	uint32_t resource_count;
 	uint8_t *runs;      /* by step, then program: does it run as the step begins? */
 	uint32_t *statuses; /* by program: with which it ended; UINT32_MAX: it did not */
@@ -64,33 +65,35 @@ struct around_base {
 };
 
 /* Is there a step before which a fault can be injected? */
-bool around_can_inject(const struct scenario *story);
+bool inject_is_possible(const struct scenario *story);
 
 /* Plays the story as it is; the result is one for startup_error(). */
-void around_learn(const struct scenario *story, const struct run_options *options, struct around_base *base,
-		  struct run_result *result);
-void around_base_free(struct around_base *base);
+void inject_run_baseline(const struct scenario *story, const struct run_options *options,
+			 struct inject_baseline *base, struct run_result *result);
+void inject_baseline_free(struct inject_baseline *base);
 
 /* What a run's name stands for: run_name.h */
-void around_draw(const struct scenario *story, uint64_t seed, const struct run_name *run, struct mishaps *mishaps);
-/* The story with them; drawn: by step, whether it was put in. Both are to be freed by around_story_free(). */
-struct around_story {
+void inject_draw(const struct scenario *story, uint64_t seed, const struct run_name *run,
+		 struct inject_plan *mishaps);
+/* The story with them; drawn: by step, whether it was put in. Both are to be freed by inject_scenario_free(). */
+struct inject_scenario {
 	struct scenario scenario;
 	bool *drawn;
 	uint32_t last; /* the step with which the last failure begins */
-	struct choice_made turns[AROUND_TURNS_MAX];
+	struct choice_made turns[INJECT_CHOICES_MAX];
 };
-void around_make(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
-		 struct around_story *made);
-void around_story_free(struct around_story *made);
+void inject_scenario_build(const struct scenario *story, const struct inject_baseline *base,
+			   const struct inject_plan *mishaps, struct inject_scenario *made);
+void inject_scenario_free(struct inject_scenario *made);
 
 /* Plays the story with them; what that found first, and what of real daemons it showed (NULL: nobody asks).
  * False: the run could not be executed, or was interrupted; nothing is found, and found->verdict.came has the reason. */
-bool around_play(const struct scenario *story, const struct around_base *base, const struct mishaps *mishaps,
-		 const struct run_options *options, struct found *found, struct sightings *sightings);
+bool inject_run(const struct scenario *story, const struct inject_baseline *base, const struct inject_plan *mishaps,
+		const struct run_options *options, struct search_finding *found, struct discoveries *sightings);
 /* Leaves out all that is not needed for it, by playing anew: up to `tries` times where a run may differ from the last,
  * and not once `stop` is set (NULL: it never is). */
-void around_shrink(const struct scenario *story, const struct around_base *base, struct mishaps *mishaps,
-		   const struct run_options *options, uint32_t tries, const atomic_int *stop, struct found *found);
+void around_shrink(const struct scenario *story, const struct inject_baseline *base, struct inject_plan *mishaps,
+		   const struct run_options *options, uint32_t tries, const atomic_int *stop,
+		   struct search_finding *found);
 
 #endif

@@ -11,7 +11,7 @@
 
 /* ---- sightings ---- */
 
-void sightings_add(struct sightings *sightings, struct sighting sighting)
+void discoveries_add(struct discoveries *sightings, struct discovery sighting)
 {
 	sightings->list = grown_memory(sightings->list, sightings->count, &sightings->room, sizeof *sightings->list);
 	sightings->list[sightings->count++] = sighting;
@@ -19,24 +19,24 @@ void sightings_add(struct sightings *sightings, struct sighting sighting)
 
 static int by_run(const void *x, const void *y)
 {
-	const struct sighting *a = x, *b = y;
+	const struct discovery *a = x, *b = y;
 
 	if (a->run != b->run)
 		return a->run < b->run ? -1 : 1;
 	return (a->sight > b->sight) - (a->sight < b->sight);
 }
 
-void sightings_join(struct sightings *sightings, const struct sightings *more)
+void discoveries_merge(struct discoveries *sightings, const struct discoveries *more)
 {
-	uint8_t *known = memset(allocate(SEEN_SIGHTS, 1), SEEN_NEVER, SEEN_SIGHTS);
+	uint8_t *known = memset(allocate(SIGNATURE_COUNT, 1), SIGNATURE_UNSEEN, SIGNATURE_COUNT);
 	uint32_t kept = 0;
 
 	for (uint32_t i = 0; i < more->count; i++)
-		sightings_add(sightings, more->list[i]);
+		discoveries_add(sightings, more->list[i]);
 	if (sightings->count)
 		qsort(sightings->list, sightings->count, sizeof *sightings->list, by_run);
 	for (uint32_t i = 0; i < sightings->count; i++) {
-		const struct sighting sighting = sightings->list[i];
+		const struct discovery sighting = sightings->list[i];
 
 		if (sighting.events >= known[sighting.sight])
 			continue;
@@ -49,9 +49,9 @@ void sightings_join(struct sightings *sightings, const struct sightings *more)
 
 /* ---- generations ---- */
 
-static const uint32_t smallest[] = {[LEARNS_CLUSTERS] = 128, [LEARNS_DAEMONS] = 16};
+static const uint32_t smallest[] = {[LEARNING_SIMULATED] = 128, [LEARNING_DAEMONS] = 16};
 
-static struct generation generation_at(enum learned_kind kind, uint64_t first)
+static struct generation generation_at(enum learning_kind kind, uint64_t first)
 {
 	uint64_t size = smallest[kind];
 
@@ -60,7 +60,7 @@ static struct generation generation_at(enum learned_kind kind, uint64_t first)
 	return (struct generation){first, first + size, first ? first + size / BLIND_PART : first + size};
 }
 
-struct generation generation_of(enum learned_kind kind, uint64_t run)
+struct generation generation_of(enum learning_kind kind, uint64_t run)
 {
 	struct generation generation = generation_at(kind, 0);
 
@@ -69,20 +69,20 @@ struct generation generation_of(enum learned_kind kind, uint64_t run)
 	return generation;
 }
 
-struct run_name learned_run(const struct learned *learned, uint64_t run)
+struct run_name learning_run_name(const struct learning *learned, uint64_t run)
 {
 	uint64_t random = rng_stream(learned->seed, 65) ^ run * 0xda942042e4dd58b5u;
 	const struct branch *branch;
 	struct run_name name;
 
 	if (run < learned->next.blind_end || !learned->count)
-		return run_blind(run);
+		return run_name_random(run);
 	branch = &learned->branches[rng_below(&random, learned->count)];
-	return run_branch(&branch->run, branch->events, run, &name) ? name : run_blind(run);
+	return run_name_branch(&branch->run, branch->events, run, &name) ? name : run_name_random(run);
 }
 
 /* In place of a longer way to the same. */
-static void add_branch(struct learned *learned, const struct branch *branch, bool is_known)
+static void add_branch(struct learning *learned, const struct branch *branch, bool is_known)
 {
 	for (uint32_t i = 0; is_known && i < learned->count; i++)
 		if (learned->branches[i].sight == branch->sight) {
@@ -94,39 +94,39 @@ static void add_branch(struct learned *learned, const struct branch *branch, boo
 	learned->branches[learned->count++] = *branch;
 }
 
-void learned_go_on(struct learned *learned, const struct sightings *sightings)
+void learning_advance(struct learning *learned, const struct discoveries *sightings)
 {
 	struct run_name *runs = allocate(sightings->count, sizeof *runs);
 
 	for (uint32_t i = 0; i < sightings->count; i++)
 		if (sightings->list[i].run >= learned->next.first && sightings->list[i].run < learned->next.end)
-			runs[i] = learned_run(learned, sightings->list[i].run);
+			runs[i] = learning_run_name(learned, sightings->list[i].run);
 	for (uint32_t i = 0; i < sightings->count; i++) {
-		const struct sighting *sighting = &sightings->list[i];
+		const struct discovery *sighting = &sightings->list[i];
 
 		if (!runs[i].count)
 			continue;
 		add_branch(learned, &(struct branch){sighting->sight, sighting->events, runs[i]},
-			   learned->known[sighting->sight] != SEEN_NEVER);
+			   learned->known[sighting->sight] != SIGNATURE_UNSEEN);
 		learned->known[sighting->sight] = (uint8_t)sighting->events;
 	}
 	learned->next = generation_at(learned->kind, learned->next.end);
 	free(runs);
 }
 
-void learned_begin(struct learned *learned, enum learned_kind kind, uint64_t seed, const struct sightings *sightings,
-		   uint64_t run)
+void learning_init(struct learning *learned, enum learning_kind kind, uint64_t seed,
+		   const struct discoveries *sightings, uint64_t run)
 {
 	memset(learned, 0, sizeof *learned);
-	memset(learned->known, SEEN_NEVER, sizeof learned->known);
+	memset(learned->known, SIGNATURE_UNSEEN, sizeof learned->known);
 	learned->kind = kind;
 	learned->seed = seed;
 	learned->next = generation_at(kind, 0);
 	while (learned->next.end <= run)
-		learned_go_on(learned, sightings);
+		learning_advance(learned, sightings);
 }
 
-void learned_free(struct learned *learned)
+void learning_free(struct learning *learned)
 {
 	free(learned->branches);
 	memset(learned, 0, sizeof *learned);

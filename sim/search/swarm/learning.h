@@ -11,39 +11,39 @@
 
 /* ---- what runs showed ---- */
 
-struct sighting {
+struct discovery {
 	uint32_t sight;
 	uint32_t events; /* so many the run had had; no run before had shown it after so few */
 	uint64_t run;
 };
 
-struct sightings {
+struct discoveries {
 	uint32_t count, room;
-	struct sighting *list; /* owned */
+	struct discovery *list; /* owned */
 };
-void sightings_add(struct sightings *sightings, struct sighting sighting);
+void discoveries_add(struct discoveries *sightings, struct discovery sighting);
 /* Those of both, by run. */
-void sightings_join(struct sightings *sightings, const struct sightings *more);
+void discoveries_merge(struct discoveries *sightings, const struct discoveries *more);
 
 /* ---- generations ---- */
 
-enum learned_kind {
-	LEARNS_NOTHING,
-	LEARNS_CLUSTERS, /* simulated ones */
-	LEARNS_DAEMONS,  /* real ones, whose runs take a thousand times as long: there are fewer */
+enum learning_kind {
+	LEARNING_NONE,
+	LEARNING_SIMULATED, /* simulated ones */
+	LEARNING_DAEMONS,   /* real ones, whose runs take a thousand times as long: there are fewer */
 };
 
 struct generation { /* of these runs */
 	uint64_t first, end;
 	uint64_t blind_end; /* those before are drawn blindly: they need nothing of other runs */
 };
-struct generation generation_of(enum learned_kind kind, uint64_t run);
+struct generation generation_of(enum learning_kind kind, uint64_t run);
 
-struct learned {
-	enum learned_kind kind;
+struct learning {
+	enum learning_kind kind;
 	uint64_t seed;
 	struct generation next;
-	uint8_t known[SEEN_SIGHTS]; /* by sight: after how many events; SEEN_NEVER */
+	uint8_t known[SIGNATURE_COUNT]; /* by sight: after how many events; SIGNATURE_UNSEEN */
 	uint32_t count, room;
 	struct branch { /* where runs can go on from; one for each sight */
 		uint32_t sight, events;
@@ -52,12 +52,12 @@ struct learned {
 };
 
 /* As the generation of this run begins. The sightings, which were joined, may be of later runs, too. */
-void learned_begin(struct learned *learned, enum learned_kind kind, uint64_t seed, const struct sightings *sightings,
-		   uint64_t run);
+void learning_init(struct learning *learned, enum learning_kind kind, uint64_t seed,
+		   const struct discoveries *sightings, uint64_t run);
 /* The next generation is played, and is among the sightings, too. */
-void learned_go_on(struct learned *learned, const struct sightings *sightings);
-void learned_free(struct learned *learned);
+void learning_advance(struct learning *learned, const struct discoveries *sightings);
+void learning_free(struct learning *learned);
 /* Of the next generation. */
-struct run_name learned_run(const struct learned *learned, uint64_t run);
+struct run_name learning_run_name(const struct learning *learned, uint64_t run);
 
 #endif

@@ -19,7 +19,7 @@ static void a_name_is_read_as_it_is_written(void **state)
 	static const char *const bad[] = {"",        ".",     "1.2",     "1:2",       "1:2.",          ".1",
 					  "1:2:3.4", "1:x.2", "1:2.3:4", "1:3.2:3.4", "1000000000001", "1:201.2"};
 	struct run_name name;
-	char text[RUN_NAME_TEXT];
+	char text[RUN_NAME_SIZE];
 
 	(void)state;
 	for (uint32_t i = 0; i < sizeof good / sizeof *good; i++) {
@@ -34,22 +34,22 @@ static void a_name_is_read_as_it_is_written(void **state)
 
 static void a_name_has_only_what_is_left_of_each(void **state)
 {
-	struct run_name name = run_blind(24);
-	char text[RUN_NAME_TEXT];
+	struct run_name name = run_name_random(24);
+	char text[RUN_NAME_SIZE];
 
 	(void)state;
-	assert_true(run_branch(&name, 3, 100, &name) && run_branch(&name, 5, 200, &name));
+	assert_true(run_name_branch(&name, 3, 100, &name) && run_name_branch(&name, 5, 200, &name));
 	run_name_text(&name, text);
 	assert_string_equal(text, "24:3.100:5.200");
-	assert_true(run_branch(&name, 4, 300, &name));
+	assert_true(run_name_branch(&name, 4, 300, &name));
 	run_name_text(&name, text);
 	assert_string_equal(text, "24:3.100:4.300");
-	assert_true(run_branch(&name, 0, 400, &name));
+	assert_true(run_name_branch(&name, 0, 400, &name));
 	run_name_text(&name, text);
 	assert_string_equal(text, "24:0.400");
 	for (uint32_t i = 1; i < RUN_PARTS_MAX - 1; i++)
-		assert_true(run_branch(&name, i, i, &name));
-	assert_false(run_branch(&name, RUN_PARTS_MAX, 1, &name));
+		assert_true(run_name_branch(&name, i, i, &name));
+	assert_false(run_name_branch(&name, RUN_PARTS_MAX, 1, &name));
 }
 
 /* Until then they are one story, and whatever was drawn before, the name gives it again. */
@@ -60,7 +60,7 @@ static void a_run_goes_on_from_another(void **state)
 
 	(void)state;
 	for (uint64_t run = 0; run < 200; run++) {
-		struct run_name name = run_blind(run), branch;
+		struct run_name name = run_name_random(run), branch;
 		const struct drawn *drawn = draw_run(draw, 5, &name);
 		uint32_t until = drawn->event_count / 2, steps = drawn->steps_after[until];
 		char *story, *other, *again;
@@ -68,7 +68,7 @@ static void a_run_goes_on_from_another(void **state)
 
 		((struct scenario *)(uintptr_t)&drawn->scenario)->step_count = steps;
 		story = written(&drawn->scenario);
-		assert_true(run_branch(&name, until, 1000 + run, &branch));
+		assert_true(run_name_branch(&name, until, 1000 + run, &branch));
 		other = written(&draw_run(draw, 5, &branch)->scenario);
 		while (story[shared] && story[shared] == other[shared])
 			shared++;
@@ -86,7 +86,7 @@ static void a_run_goes_on_from_another(void **state)
 	draw_close(draw);
 }
 
-static void follow_generations(enum learned_kind kind)
+static void follow_generations(enum learning_kind kind)
 {
 	uint64_t run = 0;
 
@@ -106,11 +106,12 @@ static void follow_generations(enum learned_kind kind)
 static void generations_follow_each_other(void **state)
 {
 	(void)state;
-	follow_generations(LEARNS_CLUSTERS);
-	follow_generations(LEARNS_DAEMONS);
+	follow_generations(LEARNING_SIMULATED);
+	follow_generations(LEARNING_DAEMONS);
 }
 
-static void learn(uint64_t first, uint64_t count, uint32_t jobs, const struct sightings *before, struct swarm *swarm)
+static void learn(uint64_t first, uint64_t count, uint32_t jobs, const struct discoveries *before,
+		  struct swarm *swarm)
 {
 	const struct swarm_options options = {.draw = small, .seed = 1, .first = first, .count = count, .jobs = jobs};
 
@@ -136,12 +137,12 @@ static void the_same_whoever_plays_and_when(void **state)
 	struct swarm whole, threads, begun, rest;
 
 	(void)state;
-	learn(0, runs, 1, &(struct sightings){0}, &whole);
-	learn(0, runs, 3, &(struct sightings){0}, &threads);
+	learn(0, runs, 1, &(struct discoveries){0}, &whole);
+	learn(0, runs, 3, &(struct discoveries){0}, &threads);
 	assert_same(&whole, &threads);
-	learn(0, runs / 2, 1, &(struct sightings){0}, &begun);
+	learn(0, runs / 2, 1, &(struct discoveries){0}, &begun);
 	learn(runs / 2, runs / 2, 2, &begun.sightings, &rest);
-	sightings_join(&rest.sightings, &begun.sightings);
+	discoveries_merge(&rest.sightings, &begun.sightings);
 	rest.totals.events += begun.totals.events;
 	for (uint32_t i = 0; i < begun.finding_count; i++)
 		swarm_add(&rest, &begun.findings[i]);

@@ -7,12 +7,12 @@
 
 #include "sim/base/amount.h"
 
-struct run_name run_blind(uint64_t run)
+struct run_name run_name_random(uint64_t run)
 {
 	return (struct run_name){1, {{run, 0}}};
 }
 
-bool run_branch(const struct run_name *from, uint32_t until, uint64_t run, struct run_name *name)
+bool run_name_branch(const struct run_name *from, uint32_t until, uint64_t run, struct run_name *name)
 {
 	*name = *from;
 	while (name->count > 1 && name->parts[name->count - 2].until >= until)
@@ -29,19 +29,19 @@ uint64_t run_number(const struct run_name *name)
 	return name->parts[name->count - 1].run;
 }
 
-void run_name_text(const struct run_name *name, char text[RUN_NAME_TEXT])
+void run_name_text(const struct run_name *name, char text[RUN_NAME_SIZE])
 {
 	size_t used = 0;
 
 	for (uint32_t i = 0; i + 1 < name->count; i++)
-		used += (size_t)snprintf(text + used, RUN_NAME_TEXT - used, "%" PRIu64 ":%" PRIu32 ".",
+		used += (size_t)snprintf(text + used, RUN_NAME_SIZE - used, "%" PRIu64 ":%" PRIu32 ".",
 					 name->parts[i].run, name->parts[i].until);
-	(void)snprintf(text + used, RUN_NAME_TEXT - used, "%" PRIu64, run_number(name));
+	(void)snprintf(text + used, RUN_NAME_SIZE - used, "%" PRIu64, run_number(name));
 }
 
 bool run_name_parse(const char *text, struct run_name *name)
 {
-	char copy[RUN_NAME_TEXT], *rest = copy, *word;
+	char copy[RUN_NAME_SIZE], *rest = copy, *word;
 	uint64_t before = 0, until;
 
 	memset(name, 0, sizeof *name);

@@ -15,7 +15,7 @@
 #define RUN_PARTS_MAX 16u
 #define RUN_NUMBER_MAX 1000000000000u
 #define RUN_EVENTS_MAX 200u
-#define RUN_NAME_TEXT (RUN_PARTS_MAX * 18u) /* bytes of the longest, with the final NUL */
+#define RUN_NAME_SIZE (RUN_PARTS_MAX * 18u) /* bytes of the longest, with the final NUL */
 
 struct run_name {
 	uint32_t count; /* >= 1 */
@@ -25,11 +25,11 @@ struct run_name {
 	} parts[RUN_PARTS_MAX];
 };
 
-struct run_name run_blind(uint64_t run);
+struct run_name run_name_random(uint64_t run);
 /* As the other one until it has had so many events. False: it would have too many parts. */
-bool run_branch(const struct run_name *from, uint32_t until, uint64_t run, struct run_name *name);
+bool run_name_branch(const struct run_name *from, uint32_t until, uint64_t run, struct run_name *name);
 uint64_t run_number(const struct run_name *name);
-void run_name_text(const struct run_name *name, char text[RUN_NAME_TEXT]);
+void run_name_text(const struct run_name *name, char text[RUN_NAME_SIZE]);
 bool run_name_parse(const char *text, struct run_name *name);
 
 #endif

@@ -31,7 +31,7 @@ void run_ranges_add(struct run_ranges *ranges, uint64_t first, uint64_t end)
 	ranges->count = ranges->count + 1 - (to - from);
 }
 
-bool run_ranges_have(const struct run_ranges *ranges, uint64_t run)
+bool run_ranges_contain(const struct run_ranges *ranges, uint64_t run)
 {
 	for (uint32_t i = 0; i < ranges->count; i++)
 		if (ranges->list[i].first <= run && run < ranges->list[i].end)

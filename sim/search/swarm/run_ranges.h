@@ -15,7 +15,7 @@ struct run_ranges {
 /* Adding allocates nothing while there are at most so many ranges. */
 void run_ranges_reserve(struct run_ranges *ranges, uint32_t capacity);
 void run_ranges_add(struct run_ranges *ranges, uint64_t first, uint64_t end);
-bool run_ranges_have(const struct run_ranges *ranges, uint64_t run);
+bool run_ranges_contain(const struct run_ranges *ranges, uint64_t run);
 /* How many runs of `wanted` are not in `done`; if any, *first is the lowest. */
 uint64_t run_ranges_missing(const struct run_ranges *wanted, const struct run_ranges *done, uint64_t *first);
 

@@ -23,7 +23,7 @@ static uint64_t add_random(struct run_ranges *ranges, uint64_t *random)
 	for (uint32_t i = 1; i < ranges->count; i++)
 		assert_true(ranges->list[i - 1].end < ranges->list[i].first);
 	for (uint32_t run = 0; run < 64; run++)
-		assert_int_equal(run_ranges_have(ranges, run), bits >> run & 1);
+		assert_int_equal(run_ranges_contain(ranges, run), bits >> run & 1);
 	return bits;
 }
 

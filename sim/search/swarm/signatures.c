@@ -35,7 +35,7 @@ static bool has_links(const struct scenario *scenario, uint32_t step)
 }
 
 /* Has an event ended with this step, and can another come? */
-static bool ends_event(struct seen *seen, uint32_t step)
+static bool ends_event(struct signature_tracker *seen, uint32_t step)
 {
 	const struct drawn *drawn = seen->drawn;
 
@@ -46,7 +46,7 @@ static bool ends_event(struct seen *seen, uint32_t step)
 
 static void look_at_cluster(void *ctx, const struct world_view *view, const struct observation *observation)
 {
-	struct seen *seen = ctx;
+	struct signature_tracker *seen = ctx;
 	uint64_t hash = 0;
 	uint32_t sight;
 
@@ -55,7 +55,7 @@ static void look_at_cluster(void *ctx, const struct world_view *view, const stru
 		return;
 	for (uint32_t i = 0; i < seen->drawn->scenario.node_count; i++)
 		hash += sight_of_node(view->world, i);
-	sight = (uint32_t)(mixed(2, hash) >> 40) % SEEN_SIGHTS;
+	sight = (uint32_t)(mixed(2, hash) >> 40) % SIGNATURE_COUNT;
 	if (seen->events >= seen->known[sight])
 		return;
 	seen->known[sight] = (uint8_t)seen->events;
@@ -63,13 +63,13 @@ static void look_at_cluster(void *ctx, const struct world_view *view, const stru
 	seen->list[seen->count++].events = seen->events;
 }
 
-void seen_begin(struct seen *seen, const struct drawn *drawn)
+void signature_tracker_start(struct signature_tracker *seen, const struct drawn *drawn)
 {
 	seen->drawn = drawn;
 	seen->events = seen->count = 0;
 }
 
-struct observer seen_observer(struct seen *seen)
+struct observer signature_tracker_observer(struct signature_tracker *seen)
 {
 	return (struct observer){.ctx = seen, .observe = look_at_cluster};
 }

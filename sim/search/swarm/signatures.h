@@ -8,22 +8,22 @@
 #include "sim/search/swarm/draw.h"
 #include "sim/world/observe.h"
 
-#define SEEN_SIGHTS (1u << 16)
-#define SEEN_NEVER 255u
-#define SEEN_MOST (RUN_EVENTS_MAX + 1) /* of one run */
+#define SIGNATURE_COUNT (1u << 16)
+#define SIGNATURE_UNSEEN 255u
+#define SIGNATURES_PER_RUN_MAX (RUN_EVENTS_MAX + 1) /* of one run */
 
-struct seen {
-	uint8_t known[SEEN_SIGHTS]; /* by sight: after how many events; SEEN_NEVER */
-	uint32_t events_max;        /* of a run: after these nothing can come */
-	const struct drawn *drawn;  /* whose run it is */
-	uint32_t events;            /* that are over, or will be next */
-	uint32_t count;             /* of new sights */
+struct signature_tracker {
+	uint8_t known[SIGNATURE_COUNT]; /* by sight: after how many events; SIGNATURE_UNSEEN */
+	uint32_t events_max;            /* of a run: after these nothing can come */
+	const struct drawn *drawn;      /* whose run it is */
+	uint32_t events;                /* that are over, or will be next */
+	uint32_t count;                 /* of new sights */
 	struct {
 		uint32_t sight, events;
-	} list[SEEN_MOST];
+	} list[SIGNATURES_PER_RUN_MAX];
 };
 
-void seen_begin(struct seen *seen, const struct drawn *drawn);
-struct observer seen_observer(struct seen *seen);
+void signature_tracker_start(struct signature_tracker *seen, const struct drawn *drawn);
+struct observer signature_tracker_observer(struct signature_tracker *seen);
 
 #endif

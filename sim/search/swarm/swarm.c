@@ -37,7 +37,7 @@ static int by_importance(const void *x, const void *y)
 {
 	const struct swarm_finding *a = x, *b = y;
 	const uint64_t keys[][2] = {
-		{found_is_defect(&b->found), found_is_defect(&a->found)},
+		{finding_is_defect(&b->found), finding_is_defect(&a->found)},
 		{a->found.kind, b->found.kind},
 		{a->found.rule, b->found.rule},
 		{a->found.hazard, b->found.hazard},
@@ -55,7 +55,7 @@ static int by_importance(const void *x, const void *y)
 	return 0;
 }
 
-static struct swarm_finding *look_up(const struct swarm *swarm, const struct found *found, uint32_t features)
+static struct swarm_finding *look_up(const struct swarm *swarm, const struct search_finding *found, uint32_t features)
 {
 	for (uint32_t i = 0; i < swarm->finding_count; i++)
 		if (swarm->findings[i].features == features && cause_alike(&swarm->findings[i].found, found))
@@ -100,8 +100,8 @@ struct worker {
 	struct swarm swarm;
 	struct draw *draw;
 	uint32_t told; /* findings of the run under way, each once */
-	struct found tellings[TELLINGS_MAX];
-	struct seen *seen; /* only where one learns */
+	struct search_finding tellings[TELLINGS_MAX];
+	struct signature_tracker *seen; /* only where one learns */
 	struct swarm_shared *shared;
 };
 
@@ -112,7 +112,7 @@ struct swarm_shared {
 	pthread_mutex_t lock;      /* of these, and of progress */
 };
 
-static void take_found(void *ctx, const struct found *found)
+static void take_found(void *ctx, const struct search_finding *found)
 {
 	struct worker *worker = ctx;
 
@@ -133,31 +133,31 @@ static void add_totals(struct find_totals *sum, const struct find_totals *part)
 }
 
 /* Its reason is known: one of all runs with the same features stands for them. */
-static bool has_reason(const struct found *found)
+static bool has_reason(const struct search_finding *found)
 {
-	return found->kind == FOUND_NO_QUORUM && !found_is_defect(found);
+	return found->kind == FINDING_NO_QUORUM && !finding_is_defect(found);
 }
 
 /* What is new of it? */
 static void look_at_run(struct worker *worker, const struct drawn *drawn, uint64_t run)
 {
-	struct seen *seen = worker->seen;
-	struct observer watcher = seen_observer(seen);
+	struct signature_tracker *seen = worker->seen;
+	struct observer watcher = signature_tracker_observer(seen);
 
-	seen_begin(seen, drawn);
+	signature_tracker_start(seen, drawn);
 	find_watched(&drawn->scenario, choice_at_rates(&drawn->rates), drawn->seed, take_found, worker,
 		     &worker->swarm.totals, &watcher);
 	for (uint32_t i = 0; i < seen->count; i++)
-		sightings_add(&worker->swarm.sightings,
-			      (struct sighting){seen->list[i].sight, seen->list[i].events, run});
+		discoveries_add(&worker->swarm.sightings,
+				(struct discovery){seen->list[i].sight, seen->list[i].events, run});
 }
 
 static void one_run(struct worker *worker, uint64_t number)
 {
 	const struct swarm_options *options = worker->options;
 	struct run_name run = options->only      ? *options->only
-			      : options->learned ? learned_run(options->learned, number)
-						 : run_blind(number);
+			      : options->learned ? learning_run_name(options->learned, number)
+						 : run_name_random(number);
 	const struct drawn *drawn = draw_run(worker->draw, options->seed, &run);
 	struct choice choice = choice_at_rates(&drawn->rates);
 
@@ -167,7 +167,7 @@ static void one_run(struct worker *worker, uint64_t number)
 	else
 		find(&drawn->scenario, choice, drawn->seed, take_found, worker, &worker->swarm.totals);
 	for (uint32_t i = 0; i < worker->told; i++) {
-		const struct found *found = &worker->tellings[i];
+		const struct search_finding *found = &worker->tellings[i];
 		uint32_t features = has_reason(found) ? features_of(&drawn->scenario)
 						      : features_needed(&drawn->scenario, choice, drawn->seed, found);
 
@@ -237,7 +237,7 @@ static void collect_findings(struct swarm *swarm, const struct swarm *part)
 	for (uint32_t i = 0; i < part->finding_count; i++)
 		swarm_add(swarm, &part->findings[i]);
 	add_totals(&swarm->totals, &part->totals);
-	sightings_join(&swarm->sightings, &part->sightings);
+	discoveries_merge(&swarm->sightings, &part->sightings);
 	for (uint32_t i = 0; i < part->done.count; i++)
 		run_ranges_add(&swarm->done, part->done.list[i].first, part->done.list[i].end);
 	swarm->runs += part->runs;
@@ -307,17 +307,17 @@ void swarm_conclude(const struct swarm_options *options, struct swarm *swarm)
 		qsort(swarm->findings, swarm->finding_count, sizeof *swarm->findings, by_importance);
 }
 
-void swarm_learn(const struct swarm_options *options, const struct sightings *before, struct swarm *swarm)
+void swarm_learn(const struct swarm_options *options, const struct discoveries *before, struct swarm *swarm)
 {
 	struct swarm_options generation = *options;
 	uint64_t end = options->first + options->count;
-	struct sightings all = {0};
-	struct learned learned;
+	struct discoveries all = {0};
+	struct learning learned;
 
 	memset(swarm, 0, sizeof *swarm);
 	swarm->totals.exercised = allocate(check_rule_count, sizeof(uint64_t));
-	sightings_join(&all, before);
-	learned_begin(&learned, LEARNS_CLUSTERS, options->seed, before, options->first);
+	discoveries_merge(&all, before);
+	learning_init(&learned, LEARNING_SIMULATED, options->seed, before, options->first);
 	generation.learned = &learned;
 	while (generation.first < end) {
 		struct swarm part;
@@ -325,14 +325,14 @@ void swarm_learn(const struct swarm_options *options, const struct sightings *be
 		generation.count = (end < learned.next.end ? end : learned.next.end) - generation.first;
 		swarm_play(&generation, &part);
 		generation.first += part.runs;
-		sightings_join(&all, &part.sightings);
+		discoveries_merge(&all, &part.sightings);
 		collect_findings(swarm, &part);
 		swarm_free(&part);
 		if (generation.first < learned.next.end || swarm->starved)
 			break; /* that was all, or it was stopped */
-		learned_go_on(&learned, &all);
+		learning_advance(&learned, &all);
 	}
-	learned_free(&learned);
+	learning_free(&learned);
 	free(all.list);
 }
 

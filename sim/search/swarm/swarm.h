@@ -19,21 +19,21 @@
 struct swarm_options {
 	struct draw_options draw;
 	uint64_t seed;
-	uint64_t first, count;         /* runs */
-	uint32_t jobs;                 /* threads; >= 1 */
-	const struct run_name *only;   /* play this one, whatever `first` says; may be NULL */
-	const struct learned *learned; /* the runs are some of its next generation; NULL: each is drawn blindly */
-	const atomic_int *stop;        /* no new runs are begun when this is no more 0; NULL: never */
+	uint64_t first, count;          /* runs */
+	uint32_t jobs;                  /* threads; >= 1 */
+	const struct run_name *only;    /* play this one, whatever `first` says; may be NULL */
+	const struct learning *learned; /* the runs are some of its next generation; NULL: each is drawn blindly */
+	const atomic_int *stop;         /* no new runs are begun when this is no more 0; NULL: never */
 	/* Called now and then by one thread at a time; may be NULL. */
 	void (*progress)(void *ctx, uint64_t done);
 	void *ctx;
 };
 
 struct swarm_finding {
-	struct found found;  /* of its first run */
-	uint32_t features;   /* that it needs, one way to it at least */
-	uint64_t runs;       /* that show it */
-	struct run_name run; /* the first of these */
+	struct search_finding found; /* of its first run */
+	uint32_t features;           /* that it needs, one way to it at least */
+	uint64_t runs;               /* that show it */
+	struct run_name run;         /* the first of these */
 };
 
 struct swarm_error { /* a run that could not be executed */
@@ -49,8 +49,8 @@ struct swarm {
 	uint64_t runs;              /* from the first on; fewer than asked for when it was stopped */
 	bool starved;               /* because memory ran out */
 	struct find_totals totals;  /* exercised: owned */
-	enum learned_kind begins;   /* it has the first run of such a search; LEARNS_NOTHING: it has not */
-	struct sightings
+	enum learning_kind begins;  /* it has the first run of such a search; LEARNING_NONE: it has not */
+	struct discoveries
 		sightings; /* owned, sorted: what its runs showed that was not known; only where one learns */
 	uint32_t finding_count;
 	struct swarm_finding *findings; /* owned; defects first, then by kind, rule, hazard, fewest features;
@@ -61,7 +61,7 @@ struct swarm {
 void swarm_play(const struct swarm_options *options, struct swarm *swarm);
 /* Likewise, but generation after generation, each of which learns from those before. before: what the runs before
  * options.first showed. */
-void swarm_learn(const struct swarm_options *options, const struct sightings *before, struct swarm *swarm);
+void swarm_learn(const struct swarm_options *options, const struct discoveries *before, struct swarm *swarm);
 void swarm_add(struct swarm *swarm, const struct swarm_finding *finding);
 /* One for each run. */
 void swarm_add_error(struct swarm *swarm, const struct swarm_error *error);

@@ -115,7 +115,7 @@ static const struct swarm_finding *finding_of(const struct swarm *swarm, uint32_
 					      uint32_t hazard)
 {
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
-		const struct found *found = &swarm->findings[i].found;
+		const struct search_finding *found = &swarm->findings[i].found;
 
 		if (found->kind == kind && found->hazard == hazard && strcmp(check_rules[found->rule].id, rule) == 0)
 			return &swarm->findings[i];
@@ -144,12 +144,12 @@ static void assert_finds(const char *quorum, uint32_t kind, uint32_t hazard)
 static void known_findings_are_found(void **state)
 {
 	(void)state;
-	assert_finds("{nodes: 2, quorum: {two_node: 1}}", FOUND_HAZARD, 3);
+	assert_finds("{nodes: 2, quorum: {two_node: 1}}", FINDING_HAZARD, 3);
 	if (is_brief())
 		return;
-	assert_finds("{nodes: 4, quorum: {last_man_standing: 1}}", FOUND_HAZARD, 1);
-	assert_finds("{nodes: 3, quorum: {two_node: 1}}", FOUND_BREACH, 0);
-	assert_finds("{nodes: 4, quorum: {auto_tie_breaker: 1}}", FOUND_BREACH, 0);
+	assert_finds("{nodes: 4, quorum: {last_man_standing: 1}}", FINDING_HAZARD, 1);
+	assert_finds("{nodes: 3, quorum: {two_node: 1}}", FINDING_VIOLATION, 0);
+	assert_finds("{nodes: 4, quorum: {auto_tie_breaker: 1}}", FINDING_VIOLATION, 0);
 }
 
 /* ---- the judge ---- */
@@ -181,7 +181,7 @@ static void what_was_told_wrongly_is_told_no_more(void **state)
 	(void)state;
 	for (uint32_t i = 0; i < sizeof texts / sizeof *texts; i++) {
 		struct scenario_set set;
-		struct found found;
+		struct search_finding found;
 		char text[1024];
 
 		(void)snprintf(text, sizeof text, "scenario: s\n%s", texts[i]);
@@ -197,14 +197,14 @@ static void what_was_told_wrongly_is_told_no_more(void **state)
 static void lowered_elsewhere_is_the_same_hazard(void **state)
 {
 	struct scenario_set set;
-	struct found found;
+	struct search_finding found;
 
 	(void)state;
 	parse("scenario: s\ncluster: {nodes: 5, quorum: {last_man_standing: 1}}\nsteps:\n- start: all\n"
 	      "- partition: [[1, 4, 5], [2, 3]]\n- wait: 11s\n- stop: 1\n- partition: [[1, 3, 4], [2, 5]]\n",
 	      &set);
 	found = first_found(&set.scenarios[0]);
-	assert_int_equal(found.kind, FOUND_HAZARD);
+	assert_int_equal(found.kind, FINDING_HAZARD);
 	assert_int_equal(found.hazard, 1);
 	scenario_free(&set);
 }
@@ -214,7 +214,7 @@ static void lowered_elsewhere_is_the_same_hazard(void **state)
 static void a_story_says_who_believes_what(void **state)
 {
 	struct scenario_set set;
-	struct found found;
+	struct search_finding found;
 	struct told_story story;
 
 	(void)state;
@@ -305,16 +305,16 @@ static void why_there_is_no_quorum(void **state)
 	(void)state;
 	for (uint32_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		struct scenario_set set;
-		struct found found;
+		struct search_finding found;
 		char text[512];
 
 		(void)snprintf(text, sizeof text, "scenario: s\n%s", cases[i].text);
 		parse(text, &set);
 		found = first_found(&set.scenarios[0]);
-		assert_int_equal(found.kind, FOUND_NO_QUORUM);
+		assert_int_equal(found.kind, FINDING_NO_QUORUM);
 		assert_string_equal(found.reason, cases[i].reason);
 		assert_int_equal(found.why, cases[i].why);
-		assert_false(found_is_defect(&found));
+		assert_false(finding_is_defect(&found));
 		scenario_free(&set);
 	}
 }
