@@ -80,7 +80,7 @@ class Furniture(NamedTuple):
     agents: str            # a folder of stand-ins, see agents.py
     cib: str               # the file with which each node begins
     watchdog_s: int = 0    # 0: no sbd runs
-    orders: str = ""       # durations and failures, as sim/programs/agent/action_orders.c has them
+    orders: str = ""       # durations and failures, as sim/programs/agent/action_overrides.c has them
     are_real: bool = False  # resource agents do their work, and are watched
 
 

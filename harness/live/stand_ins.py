@@ -1,4 +1,4 @@
-"""What stand-ins for agents ask (sim/programs/agent/agent.h): their lines, and whose data are the newest."""
+"""What stand-ins for agents ask (sim/programs/agent/agent_protocol.h): their lines, and whose data are the newest."""
 
 import contextlib
 import os

@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 
 #define SBD "usr/sbin/sbd"
 #define WATCHDOG_MS 5000u /* sbd's own, when the file leaves it to sbd */

@@ -1,7 +1,7 @@
 /* What a CIB runs: which of it may run where at the same time, and what moves together. */
 #include <string.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 
 struct listing {
 	const struct cib *cib;

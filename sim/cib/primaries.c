@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
 /* Is the resource promoted there? Nodes keep its last action, or what they found when they looked for it. */

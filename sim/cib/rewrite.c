@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 
 /* Has it lost what it cannot do without? `lost`: what was removed from it last. */
 static bool is_empty(const struct cib_element *element, const struct cib_element *lost)

@@ -1,7 +1,7 @@
 /* Remote nodes need a daemon and a network that virtual nodes do not have: the cluster goes on as if they were down. */
 #include <string.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
 /* Its agent may be that of a template. */

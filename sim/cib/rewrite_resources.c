@@ -1,7 +1,7 @@
 /* Resources that need a container engine, systemd or init scripts become OCF agents, which the stand-in can be. */
 #include <string.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
 /* ---- bundles ---- */

@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
 static bool is_granted(const struct cib *cib, const char *ticket)

@@ -10,8 +10,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "sim/cib/chosen_pacemaker.h"
-#include "sim/cib/note.h"
+#include "sim/cib/pacemaker_install.h"
+#include "sim/cib/cib_values.h"
 #include "sim/base/ensure.h"
 
 #define WORDS_MAX 65536u

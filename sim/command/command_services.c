@@ -12,7 +12,7 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/search_messages.h"
-#include "sim/cib/mend.h"
+#include "sim/cib/what_if.h"
 #include "sim/base/ensure.h"
 #include "sim/search/outage/advise.h"
 #include "sim/report/services/tell_page.h"

@@ -9,7 +9,7 @@
 #include "sim/command/output.h"
 #include "sim/command/real_corosync.h"
 #include "sim/base/ensure.h"
-#include "sim/cib/chosen_pacemaker.h"
+#include "sim/cib/pacemaker_install.h"
 #include "sim/machine/node/keep.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/shared_directories.h"

@@ -231,7 +231,7 @@ void extend_command_timeout(struct reader *reader, const struct step *step, uint
 
 /* ---- resources that fail ---- */
 
-/* A step "fail" is a command for the stand-ins: sim/programs/agent/action_orders.c. */
+/* A step "fail" is a command for the stand-ins: sim/programs/agent/action_overrides.c. */
 #define FAILER "votesim-agent"
 #define FAILER_TIMEOUT_NS (6 * COMMAND_TIMEOUT_NS) /* it waits for a monitor, whose interval may be long */
 

@@ -5,8 +5,8 @@
 #include <string.h>
 #include <sys/auxv.h>
 
-#include "sim/programs/agent/agent.h"
-#include "sim/programs/agent/parts.h"
+#include "sim/programs/agent/agent_protocol.h"
+#include "sim/programs/agent/stub_agent.h"
 
 /* sbd is an agent, too: as such it is told its action by an option or on standard input. */
 static bool is_daemon(const char *name, int count, char **arguments)

@@ -8,8 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/programs/agent/agent.h"
-#include "sim/programs/agent/parts.h"
+#include "sim/programs/agent/agent_protocol.h"
+#include "sim/programs/agent/stub_agent.h"
 
 static const char *folder(void)
 {

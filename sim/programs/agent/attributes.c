@@ -7,8 +7,8 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "sim/programs/agent/agent.h"
-#include "sim/programs/agent/parts.h"
+#include "sim/programs/agent/agent_protocol.h"
+#include "sim/programs/agent/stub_agent.h"
 
 extern char **environ;
 

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/programs/agent/agent.h"
+#include "sim/programs/agent/agent_protocol.h"
 #include "sim/programs/agent/fence_devices.h"
-#include "sim/programs/agent/parts.h"
+#include "sim/programs/agent/stub_agent.h"
 
 enum { FENCE_OK, FENCE_FAILED, FENCE_OFF }; /* exit statuses; a node that is off is no failure */
 

@@ -7,8 +7,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "sim/programs/agent/agent.h"
-#include "sim/programs/agent/parts.h"
+#include "sim/programs/agent/agent_protocol.h"
+#include "sim/programs/agent/stub_agent.h"
 
 #define PID_FILE "/run/sbd.pid" /* where Pacemaker looks */
 #define USUAL_TIMEOUT "5"

@@ -8,14 +8,14 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/programs/agent/agent.h"
-#include "sim/cib/chosen_pacemaker.h"
+#include "sim/programs/agent/agent_protocol.h"
+#include "sim/cib/pacemaker_install.h"
 #include "sim/machine/node/node_name.h"
-#include "sim/programs/pacemaker/disk_cib.h"
-#include "sim/programs/pacemaker/logged_facts.h"
+#include "sim/programs/pacemaker/initial_cib.h"
+#include "sim/programs/pacemaker/cluster_facts.h"
 #include "sim/programs/pacemaker/pacemaker_files.h"
-#include "sim/programs/pacemaker/logs.h"
-#include "sim/programs/pacemaker/requests.h"
+#include "sim/programs/pacemaker/node_log.h"
+#include "sim/programs/pacemaker/agent_requests.h"
 #include "sim/machine/process.h"
 
 #define PROGRAM "/usr/sbin/pacemakerd"

@@ -12,8 +12,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/cib/chosen_pacemaker.h"
-#include "sim/cib/mend.h"
+#include "sim/cib/pacemaker_install.h"
+#include "sim/cib/what_if.h"
 #include "sim/base/new_file.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/machine/node/keep.h"

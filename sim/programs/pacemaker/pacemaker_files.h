@@ -7,7 +7,7 @@
 #include <stdint.h>
 
 #include "sim/machine/node/node_files.h"
-#include "sim/programs/pacemaker/disk_cib.h"
+#include "sim/programs/pacemaker/initial_cib.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define PACEMAKER_FOLDER STORY_FOLDER "/pacemaker"

@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 #include "sim/report/services/tell_words.h"
 
 static bool has_note(const struct tell *tell, const char *code)

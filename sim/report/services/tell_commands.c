@@ -3,7 +3,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/report/services/tell_words.h"
-#include "sim/cib/chosen_pacemaker.h"
+#include "sim/cib/pacemaker_install.h"
 #include "sim/base/shell_word.h"
 
 /* words: each behind what stands before it; ends with NULL. */

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/cib/chosen_pacemaker.h"
+#include "sim/cib/pacemaker_install.h"
 
 #define SERVICES_NAMED 4u
 

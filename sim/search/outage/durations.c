@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/cib/note.h"
+#include "sim/cib/cib_values.h"
 #include "sim/base/text_file.h"
 
 #define BYTES_MAX (512u << 20)

@@ -5,8 +5,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#include "sim/cib/mend.h"
-#include "sim/cib/note.h"
+#include "sim/cib/what_if.h"
+#include "sim/cib/cib_values.h"
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 #include "sim/search/outage/durations.h"

@@ -1,0 +1,186 @@
+/*
+ * What would act on the user's machine or by its calendar. A rule's date is an answer of its own: it is that of the day on
+ * which the file was last written, at all times, and it is no special hour.
+ */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "sim/cib/cib_values.h"
+#include "sim/cib/rewrite.h"
+
+#define LONG_AGO "2000-01-01"
+#define OTHERWISE "2026-12-23" /* the day of a file that does not say when it was written */
+
+/* ---- the day of the file ---- */
+
+/* Seconds since 1970, from "2028-01-01", "2028-01-01 12:00:00Z", "2028-01-01T12:00:00+01:00"; false: it is no date. */
+static bool read_date(const char *text, int64_t *seconds)
+{
+	struct tm date = {0};
+	int size = 0, hours = 0, minutes = 0;
+	const char *zone;
+
+	if (sscanf(text, "%4d-%2d-%2d%n", &date.tm_year, &date.tm_mon, &date.tm_mday, &size) != 3 &&
+	    sscanf(text, "%4d%2d%2d%n", &date.tm_year, &date.tm_mon, &date.tm_mday, &size) != 3)
+		return false;
+	text += size;
+	(void)sscanf(text, "%*1[ T]%2d:%2d:%2d", &date.tm_hour, &date.tm_min, &date.tm_sec);
+	zone = strpbrk(text, "+-");
+	if (zone != NULL)
+		(void)sscanf(zone + 1, "%2d:%2d", &hours, &minutes);
+	date.tm_year -= 1900;
+	date.tm_mon--;
+	*seconds = timegm(&date) - (zone != NULL && *zone == '-' ? -1 : 1) * (hours * 3600 + minutes * 60);
+	return true;
+}
+
+/* "Wed Dec 23 22:15:53 2026" becomes 2026-12-23. */
+static const char *day_of(struct reading *reading, const struct cib *cib)
+{
+	static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
+	char month[4];
+	const char *found;
+	int day, year;
+
+	if (sscanf(cib_get(cib->root, "cib-last-written"), "%*s %3s %d %*s %d", month, &day, &year) != 3 ||
+	    (found = strstr(months, month)) == NULL)
+		return OTHERWISE;
+	return take_format(reading, "%04d-%02d-%02d", year, (int)(found - months) / 3 + 1, day);
+}
+
+/* ---- rules ---- */
+
+static int64_t add_duration(int64_t from, const struct cib_element *duration)
+{
+	static const struct {
+		const char *name;
+		int64_t seconds;
+	} units[] = {{"years", 31557600}, {"months", 2629800}, {"weeks", 604800}, {"days", 86400},
+		     {"hours", 3600},     {"minutes", 60},     {"seconds", 1}};
+
+	for (size_t i = 0; i < sizeof(units) / sizeof(*units); i++)
+		from += atoll(cib_get(duration, units[i].name)) * units[i].seconds;
+	return from;
+}
+
+/* "2026", "9-16", "2026-" */
+static bool is_in_range(const char *range, int number)
+{
+	char *rest;
+	long from = strtol(range, &rest, 10), to;
+
+	if (*rest != '-')
+		return rest != range && number == from;
+	to = strtol(rest + 1, &rest, 10);
+	return number >= from && (to == 0 || number <= to);
+}
+
+/* By its days: of what goes by the hour nothing holds. */
+static bool is_such_a_day(const struct cib_element *spec, int64_t now)
+{
+	const time_t seconds = (time_t)now;
+	struct tm day;
+	bool is_any = false;
+
+	if (spec == NULL || gmtime_r(&seconds, &day) == NULL)
+		return false;
+	for (const struct cib_attribute *at = spec->attributes; at != NULL; at = at->next) {
+		const char *name = at->name;
+		int number = strcmp(name, "years") == 0       ? day.tm_year + 1900
+			     : strcmp(name, "months") == 0    ? day.tm_mon + 1
+			     : strcmp(name, "monthdays") == 0 ? day.tm_mday
+			     : strcmp(name, "yeardays") == 0  ? day.tm_yday + 1
+			     : strcmp(name, "weekdays") == 0  ? (day.tm_wday + 6) % 7 + 1
+							      : -1;
+
+		if (strcmp(name, "id") == 0)
+			continue;
+		if (!is_in_range(at->value, number))
+			return false;
+		is_any = true;
+	}
+	return is_any;
+}
+
+bool cib_date_is_due(struct reading *reading, const struct cib *cib, const struct cib_element *date)
+{
+	const char *operation = cib_get(date, "operation");
+	const struct cib_element *duration = cib_child(date, "duration");
+	int64_t now, start, end;
+	bool begins = read_date(cib_get(date, "start"), &start), ends = read_date(cib_get(date, "end"), &end);
+
+	if (!read_date(day_of(reading, cib), &now))
+		return false;
+	if (strcmp(operation, "date_spec") == 0)
+		return is_such_a_day(cib_child(date, "date_spec"), now);
+	if (!ends && begins && duration != NULL) {
+		end = add_duration(start, duration);
+		ends = true;
+	}
+	if (strcmp(operation, "lt") == 0)
+		return ends && now < end;
+	if (strcmp(operation, "gt") == 0)
+		return begins && now > start;
+	return (begins || ends) && (!begins || now >= start) && (!ends || now <= end);
+}
+
+/* The constraint, set or rule that people know it by. */
+static const char *owner(const struct cib_element *date)
+{
+	const struct cib_element *at = date;
+
+	while (cib_is(at, "date_expression") || cib_is(at, "rule"))
+		at = at->parent;
+	return cib_get(at, "id");
+}
+
+void cib_drop_dates(struct reading *reading, struct cib *cib)
+{
+	for (struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root)) {
+		bool due, is_hourly;
+
+		if (!cib_is(at, "date_expression"))
+			continue;
+		is_hourly = cib_child(at, "date_spec") != NULL && cib_has(cib_child(at, "date_spec"), "hours");
+		due = cib_date_is_due(reading, cib, at);
+		cib_note(reading, cib,
+			 (struct cib_note){.kind = CIB_CHANGED,
+					   .code = "date",
+					   .id = owner(at),
+					   .line = at->line,
+					   .words = take_format(reading,
+								"The rule with a date in %s counts as %s at all "
+								"times%s%s.",
+								owner(at), due ? "in effect" : "not in effect",
+								is_hourly ? "" : ", as on ",
+								is_hourly ? "" : day_of(reading, cib))});
+		while (at->first != NULL)
+			cib_remove(at->first);
+		cib_unset(at, "start");
+		cib_unset(at, "end");
+		cib_set(reading, at, "operation", due ? "gt" : "lt");
+		cib_set(reading, at, due ? "start" : "end", LONG_AGO);
+	}
+}
+
+void cib_drop_alerts(struct reading *reading, struct cib *cib)
+{
+	struct cib_element *next;
+
+	for (struct cib_element *at = cib->root; at != NULL; at = next) {
+		next = cib_following(at, cib->root);
+		if (!cib_is(at, "alert"))
+			continue;
+		next = cib_behind(at, cib->root);
+		cib_remove(at);
+		cib_note(reading, cib,
+			 (struct cib_note){
+				 .kind = CIB_LEFT_OUT,
+				 .code = "alert",
+				 .id = cib_get(at, "id"),
+				 .line = at->line,
+				 .words = take_format(reading, "The alert %s is not run.", cib_get(at, "id"))});
+	}
+}

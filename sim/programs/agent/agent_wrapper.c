@@ -1,0 +1,67 @@
+/* A real resource agent at work, watched: where it runs is known from when a start begins until a stop has ended. */
+#include <errno.h>
+#include <limits.h>
+#include <spawn.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "sim/programs/agent/agent_protocol.h"
+#include "sim/programs/agent/stub_agent.h"
+
+extern char **environ;
+
+/* Does the action change where the resource is, or where it is promoted? */
+static bool moves(const char *action)
+{
+	static const char *const actions[] = {"start", "stop", "promote", "demote", "migrate_to", "migrate_from"};
+
+	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++)
+		if (strcmp(action, actions[i]) == 0)
+			return true;
+	return false;
+}
+
+/* A monitor that comes again and again, and may find that the resource has died. */
+static bool watches(const char *action)
+{
+	const char *interval = getenv("OCF_RESKEY_CRM_meta_interval");
+
+	return strcmp(action, "monitor") == 0 && interval != NULL && atoi(interval) > 0;
+}
+
+static int run_agent(const char *path, char **arguments)
+{
+	pid_t child;
+	int status;
+
+	if (posix_spawn(&child, path, NULL, NULL, arguments, environ) != 0)
+		return OCF_ERR_INSTALLED;
+	while (waitpid(child, &status, 0) < 0)
+		if (errno != EINTR)
+			return OCF_ERR_GENERIC;
+	return WIFEXITED(status) ? WEXITSTATUS(status) : OCF_ERR_GENERIC;
+}
+
+int watch_resource(const char *folder, const char *name, char **arguments)
+{
+	const char *action = arguments[0] != NULL && arguments[1] != NULL ? arguments[1] : "";
+	char path[PATH_MAX], id[256];
+	int status;
+
+	(void)snprintf(path, sizeof(path), "%s/%s", folder, name);
+	arguments[0] = path;
+	if (!moves(action) && !watches(action)) {
+		(void)execv(path, arguments);
+		return OCF_ERR_INSTALLED;
+	}
+	resource_id(id, sizeof(id));
+	if (moves(action))
+		note(id, action, "begins", 0);
+	status = run_agent(path, arguments);
+	if (moves(action) || status == OCF_NOT_RUNNING)
+		note(id, action, "ends", status);
+	return status;
+}

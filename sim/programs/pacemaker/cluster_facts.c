@@ -1,0 +1,172 @@
+#include "sim/programs/pacemaker/cluster_facts.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/judge/data_copies.h"
+#include "sim/machine/node/node_name.h"
+
+enum quorum { QUORUM_UNKNOWN, QUORUM_YES, QUORUM_NO };
+
+struct known_resource {
+	char *name;
+	struct copies *copies;
+	uint32_t primary; /* the last one; UINT32_MAX: none yet */
+};
+
+struct facts {
+	const struct scenario *scenario;
+	enum quorum *quorum; /* by node, as the next one */
+	bool *has_mains;
+	bool *is_condemned; /* it is to reset itself */
+	uint32_t resource_count;
+	struct known_resource *resources; /* that agents have told of */
+};
+
+struct facts *facts_new(const struct scenario *scenario)
+{
+	struct facts *facts = allocate(1, sizeof *facts);
+
+	facts->scenario = scenario;
+	facts->quorum = allocate(scenario->node_count, sizeof *facts->quorum);
+	facts->has_mains = allocate(scenario->node_count, sizeof *facts->has_mains);
+	facts->is_condemned = allocate(scenario->node_count, sizeof *facts->is_condemned);
+	for (uint32_t i = 0; i < scenario->node_count; i++)
+		facts->has_mains[i] = true;
+	return facts;
+}
+
+void facts_free(struct facts *facts)
+{
+	if (!facts)
+		return;
+	for (uint32_t i = 0; i < facts->resource_count; i++) {
+		free(facts->resources[i].name);
+		free(facts->resources[i].copies);
+	}
+	free(facts->resources);
+	free(facts->quorum);
+	free(facts->has_mains);
+	free(facts->is_condemned);
+	free(facts);
+}
+
+static void see_step(struct facts *facts, const struct step *step)
+{
+	if (step->verb != VERB_CRASH || step->nodes.count < facts->scenario->node_count)
+		return;
+	for (uint32_t i = 0; i < facts->scenario->node_count; i++)
+		facts->has_mains[i] = false;
+}
+
+static const char *after(const char *text, const char *words)
+{
+	const char *at = strstr(text, words);
+
+	return at ? at + strlen(words) : NULL;
+}
+
+/* "Waiting 10s for NODE to self-fence": with the same CIB the node itself knows. "pacemakerd has ended with status 100" */
+static void see_log(struct facts *facts, const struct world_view *view, const struct observation *observation)
+{
+	const char *status = after(observation->text, "pacemakerd has ended with status ");
+	const char *waits = after(observation->text, "Waiting "), *name = waits ? after(waits, " for ") : NULL;
+	const char *end = name ? strstr(name, " to self-fence") : NULL;
+	char room[NODE_NAME_SIZE];
+
+	if (status && strcmp(status, "0") != 0)
+		facts->is_condemned[observation->node] = true;
+	for (uint32_t node = 0; end && node < facts->scenario->node_count; node++) {
+		const char *other = name_of_node(facts->scenario, node, room);
+
+		if (strlen(other) == (size_t)(end - name) && strncmp(other, name, (size_t)(end - name)) == 0 &&
+		    view->reaches(view->world, observation->node, node))
+			facts->is_condemned[node] = true;
+	}
+}
+
+/* NULL: no agent has told of it yet. */
+static struct known_resource *find_resource(const struct facts *facts, const char *resource)
+{
+	for (uint32_t i = 0; i < facts->resource_count; i++)
+		if (strcmp(facts->resources[i].name, resource) == 0)
+			return &facts->resources[i];
+	return NULL;
+}
+
+static void meet_resource(struct facts *facts, const struct world_view *view, const char *name)
+{
+	struct copies *copies = allocate(1, copies_size(facts->scenario->node_count));
+
+	copies_init(copies, facts->scenario->node_count);
+	copies_see(copies, name, view, &(struct observation){.kind = OBSERVE_REACH});
+	facts->resources = doubled(facts->resources, facts->resource_count, sizeof *facts->resources);
+	facts->resources[facts->resource_count++] = (struct known_resource){text_copy(name), copies, UINT32_MAX};
+}
+
+static void see_copies(struct facts *facts, const struct world_view *view, const struct observation *observation)
+{
+	if (observation->kind == OBSERVE_RESOURCE && observation->number != RESOURCE_FAILS &&
+	    !find_resource(facts, observation->text))
+		meet_resource(facts, view, observation->text);
+	for (uint32_t i = 0; i < facts->resource_count; i++)
+		copies_see(facts->resources[i].copies, facts->resources[i].name, view, observation);
+	if (observation->kind == OBSERVE_RESOURCE && observation->number == RESOURCE_PROMOTED)
+		find_resource(facts, observation->text)->primary = observation->node;
+}
+
+void facts_see(struct facts *facts, const struct world_view *view, const struct observation *observation)
+{
+	switch (observation->kind) {
+	case OBSERVE_STEP_BEGIN:
+		see_step(facts, &facts->scenario->steps[observation->step]);
+		break;
+	case OBSERVE_NODE_UP:
+		facts->has_mains[observation->node] = true;
+		facts->is_condemned[observation->node] = false;
+		break;
+	case OBSERVE_LOG:
+		see_log(facts, view, observation);
+		break;
+	case OBSERVE_NODE_DOWN:
+		facts->quorum[observation->node] = QUORUM_UNKNOWN;
+		facts->is_condemned[observation->node] |= observation->number != DOWN_STOP;
+		break;
+	case OBSERVE_PRIMARY:
+		facts->quorum[observation->node] = observation->number ? QUORUM_YES : QUORUM_NO;
+		break;
+	default:
+		break;
+	}
+	see_copies(facts, view, observation);
+}
+
+bool facts_is_sound(const struct facts *facts, uint32_t node)
+{
+	return facts->quorum[node] == QUORUM_YES && !facts->is_condemned[node];
+}
+
+bool facts_is_unsound(const struct facts *facts, uint32_t node)
+{
+	return facts->quorum[node] == QUORUM_NO || facts->is_condemned[node];
+}
+
+bool facts_has_mains(const struct facts *facts, uint32_t node)
+{
+	return facts->has_mains[node];
+}
+
+bool facts_is_older(const struct facts *facts, const char *resource, uint32_t node)
+{
+	const struct known_resource *known = find_resource(facts, resource);
+
+	return known && copies_is_older(known->copies, node);
+}
+
+uint32_t facts_last_primary(const struct facts *facts, const char *resource)
+{
+	const struct known_resource *known = find_resource(facts, resource);
+
+	return known ? known->primary : UINT32_MAX;
+}
