@@ -80,11 +80,11 @@ static int compare_paths(const void *one, const void *other)
 void cib_agents(struct reading *reading, const struct cib *cib, struct cib_agents *agents)
 {
 	struct agent_list list = {reading, agents};
-	const struct cib_element *timeout = cib_option(cib, "stonith-watchdog-timeout");
+	const struct cib_element *timeout = cib_property(cib, "stonith-watchdog-timeout");
 	int32_t wanted = timeout == NULL ? 0 : cib_number(cib_get(timeout, "value"), 0);
 
 	*agents = (struct cib_agents){0};
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root))
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		if ((cib_is(at, "primitive") || cib_is(at, "template")) && cib_has(at, "class"))
 			add_agent(&list, at);
 	if (wanted != 0) {
@@ -135,7 +135,7 @@ static int make_agent(const char *program, char *path, bool is_daemon)
 	return is_daemon ? copy_program(program, path) : symlink(program, path);
 }
 
-int cib_agents_make(const struct cib_agents *agents, const char *folder, const char *program)
+int cib_agents_install(const struct cib_agents *agents, const char *folder, const char *program)
 {
 	int wrong = 0;
 

@@ -1,54 +1,53 @@
 /*
- * People's own CIBs, for virtual nodes: read, told about, and rewritten so that Pacemaker runs with stand-ins for all
- * that the CIB starts.
+ * Reads a user's Pacemaker CIB, notes what the user should know about it, and rewrites it so that Pacemaker can run
+ * it on virtual nodes with stub agents.
  *
- * Everything lies in the memory of the reading. Call these functions in attempt(): what is wrong is a mistake.
+ * All memory belongs to the struct reading. Call these functions inside attempt(): an input error does not return.
  */
 #ifndef SIM_CIB_CIB_H
 #define SIM_CIB_CIB_H
 
 #include "sim/cib/element.h"
 
-/* ---- what people are told ---- */
+/* ---- notes for the user ---- */
 
 enum cib_note_kind {
-	CIB_SETTING,  /* changes every answer */
-	CIB_CHANGED,  /* takes part in another form */
-	CIB_LEFT_OUT, /* is not simulated */
+	CIB_SETTING, /* a setting that affects every result */
+	CIB_CHANGED, /* simulated in a different form */
+	CIB_NOT_SIMULATED,
 };
 
 struct cib_note {
 	enum cib_note_kind kind;
-	const char *code;        /* what it is about; stable, for programs: "stonith-enabled" */
-	const char *called;      /* that option as the user's file has it: "fencing-enabled"; NULL: as the code */
-	const char *id;          /* of the resource, node, constraint, …; "": the whole cluster */
-	uint32_t line;           /* in the user's file; 0: nothing stands there */
-	const char *words;       /* sentences */
-	const char *pcs, *crmsh; /* the command that mends it, in either shell; NULL: there is none */
-	struct cib_element
-		*moment;   /* of a state of the moment, as standby: what ends it when it is gone; else NULL */
-	const char *later; /* what sets such a state while the cluster runs; NULL: it is the same from the start */
+	const char *code;     /* stable identifier for programs: "stonith-enabled" */
+	const char *spelling; /* the property as the user's file spells it; NULL: same as code */
+	const char *id;       /* of the resource, node, constraint, …; "": the whole cluster */
+	uint32_t line;        /* in the user's file; 0: none */
+	const char *text;
+	const char *pcs, *crmsh;       /* the command that fixes it; NULL: none */
+	struct cib_element *temporary; /* the element that sets a temporary state; else NULL */
+	const char *set_command;       /* sets that state on a running cluster; NULL: it applies from the start */
 };
 
-/* What crm_verify says to the file as it is. */
+/* The result of crm_verify on the user's CIB, before it is rewritten. */
 struct cib_verdict {
-	bool asked;        /* false: there is no crm_verify here */
-	bool errors;       /* Pacemaker starts with it all the same */
-	const char *words; /* its own, a line each; "": it has nothing to say */
+	bool ran;           /* false: crm_verify is not installed */
+	bool errors;        /* errors that do not prevent Pacemaker from starting */
+	const char *output; /* one message per line; may be empty */
 };
 
 /* ---- the file ---- */
 
-struct cib_ticket { /* as it was when the file was saved */
+struct cib_ticket { /* its state when the file was saved */
 	const char *id;
 	bool granted, standby;
 };
 
-struct cib_primary { /* the node where it was promoted when the file was saved */
+struct cib_primary { /* where a resource was promoted when the file was saved */
 	const char *resource, *node;
 };
 
-struct cib_deed { /* how long an action of a resource took at most, as far as the cluster remembers */
+struct cib_op_duration { /* the longest recorded duration of a resource's operation */
 	const char *resource, *action;
 	uint32_t ms;
 };
@@ -56,97 +55,98 @@ struct cib_deed { /* how long an action of a resource took at most, as far as th
 struct cib {
 	struct cib_element *root;
 	struct cib_verdict verdict;
-	bool has_status; /* false: it was saved without, so that it does not say what is granted */
-	uint32_t note_count, ticket_count, primary_count, deed_count;
+	bool has_status; /* false: the status section is empty, so ticket states are unknown */
+	uint32_t note_count, ticket_count, primary_count, duration_count;
 	struct cib_note *notes;
 	struct cib_ticket *tickets;
 	struct cib_primary *primaries;
-	struct cib_deed *deeds;
-	bool has_new_names; /* the file says fencing-enabled and the like */
+	struct cib_op_duration *durations;
+	bool has_new_names; /* the file uses fencing-* instead of stonith-* */
 };
 
-#define CIB_RESOURCES_MAX 1000u /* Pacemaker starts each one by a program of its own, in every run */
+#define CIB_RESOURCES_MAX 1000u /* every run starts one agent process per resource */
 
-/* Read a file ("-": standard input), hide its passwords, take its status, and ask crm_verify. */
+/* Reads a file ("-": standard input), extracts its status section, redacts parameters and runs crm_verify. */
 void cib_read(struct reading *reading, const char *path, struct cib *cib);
-/* Call fencing-enabled and its like stonith-enabled, as Pacemakers before 3.0.2 do. False: nothing was called so. */
+/* Renames fencing-* properties to stonith-*, their names before Pacemaker 3.0.2. Returns whether there were any. */
 bool cib_use_old_fencing_names(struct reading *reading, struct cib_element *root);
-/* An option, or a command that sets one, by the name that the user's file has for it. */
-const char *cib_with_users_names(struct reading *reading, const struct cib *cib, const char *words);
+/* Respells a stonith-* property name in `text` as fencing-* if the user's file does. */
+const char *cib_user_spelling(struct reading *reading, const struct cib *cib, const char *text);
 
 /* ---- for virtual nodes ---- */
 
 struct cib_node {
-	uint32_t id; /* corosync's */
-	const char *
-		name; /* of corosync.conf, an address where it has none; cib_rewrite() puts there what the node is called */
+	uint32_t id;      /* corosync's node id */
+	const char *name; /* from corosync.conf (may be an address); cib_rewrite() sets the uname */
 };
 
-/* Make it the CIB that these nodes start with. The notes tell what was changed, and the settings that change every answer. */
+/* Turns the CIB into the one that these nodes start with. Adds a note for each change and each important setting. */
 void cib_rewrite(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count);
 
 /*
- * States of the moment: standby, maintenance, bans, resources that are stopped or not managed, tickets. They are notes of
- * the rewritten CIB. cib_end_moments() takes them out of it, with their notes. cib_put_off_moments() takes out only what
- * keeps Pacemaker from starting what ran already, and leaves the commands that set it then.
+ * Temporary states are standby, maintenance, bans, stopped or unmanaged resources, and revoked tickets. cib_rewrite()
+ * adds a note for each. cib_clear_temporary_state() removes the states and their notes. cib_defer_temporary_state()
+ * removes only those that would prevent the initial start of resources; the caller restores them afterwards with each
+ * note's set_command.
  */
-bool cib_has_moments(const struct cib *cib);
-void cib_end_moments(struct cib *cib);
-void cib_put_off_moments(struct cib *cib);
+bool cib_has_temporary_state(const struct cib *cib);
+void cib_clear_temporary_state(struct cib *cib);
+void cib_defer_temporary_state(struct cib *cib);
 
-/* Does the device of this type take the storage away, and not the power? */
+/* Whether this fence agent cuts access to storage instead of power. */
 bool cib_is_fabric(const char *type);
-/* The id of a fencing device that ends the node; NULL: none does. */
-const char *cib_device_of(const struct cib *cib, const char *node);
-/* The next one behind that device, which may be NULL: the first. */
-const char *cib_next_device_of(const struct cib *cib, const char *device, const char *node);
+/* The id of the first fencing device that can fence the node, or NULL. */
+const char *cib_fence_device(const struct cib *cib, const char *node);
+/* The next such device after `device`; the first if `device` is NULL. */
+const char *cib_next_fence_device(const struct cib *cib, const char *device, const char *node);
 
-/* ---- what there is to watch ---- */
+/* ---- services to monitor ---- */
 
 enum cib_service_kind {
-	CIB_SINGLE,     /* runs on one node: more is twice */
-	CIB_CLONE,      /* runs on many: never twice */
-	CIB_PROMOTABLE, /* runs on many: twice when promoted on more than promoted_max */
+	CIB_SINGLE,     /* must be active on at most one node */
+	CIB_CLONE,      /* may be active on any number of nodes */
+	CIB_PROMOTABLE, /* a clone that must be promoted on at most promoted_max nodes */
 };
 
 struct cib_service {
-	const char *id;    /* of the primitive: what agents are told, without ":N" */
+	const char *id;    /* of the primitive, without the instance suffix ":N" */
 	const char *agent; /* "ocf:heartbeat:IPaddr2"; "ocf:systemd:nginx" for a unit */
-	const char *top;   /* id of the outermost group or clone that has it; its own when none has */
+	const char *top;   /* id of the outermost enclosing group or clone, else its own */
 	enum cib_service_kind kind;
-	uint32_t copies_max;   /* nodes that may run it */
-	uint32_t promoted_max; /* nodes where it may be promoted; 0 unless promotable */
-	uint32_t together;     /* what moves together has the same number: from 0, in the order of the file */
+	uint32_t instances_max; /* number of nodes that may run it */
+	uint32_t promoted_max;  /* 0 unless promotable */
+	uint32_t colocation;    /* services that move together share this number; from 0, in file order */
 	uint32_t line;
-	uint32_t monitor_ms; /* how often it is looked after; 0: never */
+	uint32_t monitor_ms; /* monitor interval; 0: no monitor */
 };
 
 struct cib_services {
-	uint32_t count, together_count;
+	uint32_t count, colocation_count;
 	struct cib_service *services;
 };
 
-/* Services of a CIB that was rewritten for so many nodes, in the order of the file; fencing devices are none. */
+/* Lists the primitives of a rewritten CIB in file order, except fencing devices. `nodes` is the cluster size. */
 void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes, struct cib_services *services);
-/* Is it twice, running on `running` nodes and promoted on `promoted` of them? */
-bool cib_is_twice(const struct cib_service *service, uint32_t running, uint32_t promoted);
+/* Whether it is a violation to be active on `running` nodes and promoted on `promoted` of them. */
+bool cib_is_multiple_active(const struct cib_service *service, uint32_t running, uint32_t promoted);
 
-/* ---- what nodes need to run it ---- */
+/* ---- agents that the nodes need ---- */
 
 struct cib_agents {
 	uint32_t count;
-	const char *
-		*paths; /* where Pacemaker looks for agents, from the node's root: each is a link to the stand-in */
-	bool sbd;       /* /usr/sbin/sbd runs on each node, before Pacemaker */
-	bool sbd_disks; /* and has disks: others turn a node off by these */
-	bool fabric;    /* a device takes the storage away, and not the power */
+	const char **paths;   /* relative to the node's root; each becomes a link to the stub agent */
+	bool sbd;             /* /usr/sbin/sbd runs on each node, before Pacemaker */
+	bool sbd_disks;       /* sbd has shared disks, through which nodes fence each other */
+	bool fabric;          /* some device does fabric fencing */
 	uint32_t watchdog_ms; /* SBD_WATCHDOG_TIMEOUT; 0: no watchdog */
 };
 
-/* The agents that a rewritten CIB starts, sorted, none twice. */
+/* Lists the agents that a rewritten CIB uses, sorted and without duplicates. */
 void cib_agents(struct reading *reading, const struct cib *cib, struct cib_agents *agents);
-/* Make that folder: a link to `program`, which nodes find there, under each path, and a copy as /usr/sbin/sbd. 0, or -1 with
- * errno. */
-int cib_agents_make(const struct cib_agents *agents, const char *folder, const char *program);
+/*
+ * Creates each path below `directory` as a symlink to `program`, and usr/sbin/sbd as a copy of it. Returns 0, or -1
+ * with errno set.
+ */
+int cib_agents_install(const struct cib_agents *agents, const char *directory, const char *program);
 
 #endif

@@ -42,15 +42,15 @@ static void fill_clone(const struct listing *listing, const struct cib_element *
 	const struct cib_element *clone = clone_of(primitive);
 	int32_t number;
 
-	service->copies_max = 1;
+	service->instances_max = 1;
 	if (clone == NULL)
 		return;
-	service->kind =
-		cib_is(clone, "master") || cib_yes(cib_value(listing->cib, clone, "meta_attributes", "promotable"))
-			? CIB_PROMOTABLE
-			: CIB_CLONE;
+	service->kind = cib_is(clone, "master") ||
+					cib_is_true(cib_value(listing->cib, clone, "meta_attributes", "promotable"))
+				? CIB_PROMOTABLE
+				: CIB_CLONE;
 	number = clone_number(listing->cib, clone, primitive, copies, (int32_t)listing->nodes);
-	service->copies_max = number < 0 || (uint32_t)number > listing->nodes ? listing->nodes : (uint32_t)number;
+	service->instances_max = number < 0 || (uint32_t)number > listing->nodes ? listing->nodes : (uint32_t)number;
 	if (service->kind == CIB_PROMOTABLE) {
 		number = clone_number(listing->cib, clone, primitive, promoted, 1);
 		service->promoted_max = number < 0 ? 0 : (uint32_t)number;
@@ -77,8 +77,8 @@ static void join_services(struct cib_services *services, uint32_t one, uint32_t 
 	uint32_t least = one < other ? one : other, most = one < other ? other : one;
 
 	for (uint32_t i = 0; i < services->count; i++)
-		if (services->services[i].together == most)
-			services->services[i].together = least;
+		if (services->services[i].colocation == most)
+			services->services[i].colocation = least;
 }
 
 /* The first service of the resource of that id, which may be a group or a clone; NULL: there is none. */
@@ -87,7 +87,7 @@ static struct cib_service *service_in(const struct listing *listing, const char 
 	const struct cib_element *resource = *id == '\0' ? NULL : cib_by_id(listing->cib->root, id), *at = resource;
 
 	while (at != NULL && !cib_is(at, "primitive"))
-		at = cib_following(at, resource);
+		at = cib_walk(at, resource);
 	for (uint32_t i = 0; at != NULL && i < listing->services->count; i++)
 		if (listing->primitives[i] == at)
 			return &listing->services->services[i];
@@ -108,14 +108,14 @@ static void join_pair(const struct listing *listing, const char *one, const char
 	const struct cib_service *first = service_in(listing, one), *second = service_in(listing, other);
 
 	if (has_place(first, one_role) && has_place(second, other_role))
-		join_services(listing->services, first->together, second->together);
+		join_services(listing->services, first->colocation, second->colocation);
 }
 
 static void join_sets(const struct listing *listing, const struct cib_element *constraint)
 {
 	const struct cib_element *before = NULL;
 
-	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_following(at, constraint)) {
+	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint)) {
 		if (!cib_is(at, "resource_ref"))
 			continue;
 		if (before != NULL)
@@ -129,7 +129,7 @@ static void join_constraints(const struct listing *listing)
 {
 	const struct cib_element *root = listing->cib->root;
 
-	for (const struct cib_element *at = root; at != NULL; at = cib_following(at, root)) {
+	for (const struct cib_element *at = root; at != NULL; at = cib_walk(at, root)) {
 		if (!cib_is(at, "rsc_colocation") || cib_number(cib_get(at, "score"), 1000000) <= 0)
 			continue;
 		join_sets(listing, at);
@@ -142,22 +142,23 @@ static void join_groups(struct cib_services *services)
 {
 	for (uint32_t i = 1; i < services->count; i++)
 		if (strcmp(services->services[i].top, services->services[i - 1].top) == 0)
-			join_services(services, services->services[i].together, services->services[i - 1].together);
+			join_services(services, services->services[i].colocation,
+				      services->services[i - 1].colocation);
 }
 
 /* Numbers without gaps, in the order of the file. */
 static void renumber(struct cib_services *services)
 {
-	services->together_count = 0;
+	services->colocation_count = 0;
 	for (uint32_t i = 0; i < services->count; i++) {
-		uint32_t number = services->services[i].together;
+		uint32_t number = services->services[i].colocation;
 
-		if (number < services->together_count)
+		if (number < services->colocation_count)
 			continue;
 		for (uint32_t j = i; j < services->count; j++)
-			if (services->services[j].together == number)
-				services->services[j].together = services->together_count;
-		services->together_count++;
+			if (services->services[j].colocation == number)
+				services->services[j].colocation = services->colocation_count;
+		services->colocation_count++;
 	}
 }
 
@@ -167,7 +168,7 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
 
 	*services = (struct cib_services){0};
-	for (const struct cib_element *at = resources; at != NULL; at = cib_following(at, resources)) {
+	for (const struct cib_element *at = resources; at != NULL; at = cib_walk(at, resources)) {
 		struct cib_service *service;
 
 		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") == 0)
@@ -181,7 +182,7 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 						.agent = agent_of(reading, cib, at),
 						.top = top_of(at),
 						.monitor_ms = cib_monitor_ms(cib, at),
-						.together = services->count,
+						.colocation = services->count,
 						.line = at->line};
 		fill_clone(&listing, at, service);
 		services->count++;
@@ -191,7 +192,7 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 	renumber(services);
 }
 
-bool cib_is_twice(const struct cib_service *service, uint32_t running, uint32_t promoted)
+bool cib_is_multiple_active(const struct cib_service *service, uint32_t running, uint32_t promoted)
 {
 	return service->kind == CIB_SINGLE ? running > 1
 					   : service->kind == CIB_PROMOTABLE && promoted > service->promoted_max;

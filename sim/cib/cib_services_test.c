@@ -36,22 +36,22 @@ static void look_for_services(struct fake_cib *fake)
 
 	cib_services(&fake->reading, &fake->cib, 2, &services);
 	assert_int_equal(services.count, 5);
-	assert_int_equal(services.together_count, 3);
+	assert_int_equal(services.colocation_count, 3);
 	for (uint32_t i = 0; i < services.count; i++) {
 		assert_string_equal(services.services[i].id, expected[i].id);
 		assert_string_equal(services.services[i].agent, expected[i].agent);
 		assert_string_equal(services.services[i].top, expected[i].top);
 		assert_int_equal(services.services[i].kind, expected[i].kind);
-		assert_int_equal(services.services[i].copies_max, expected[i].copies_max);
+		assert_int_equal(services.services[i].instances_max, expected[i].instances_max);
 		assert_int_equal(services.services[i].promoted_max, expected[i].promoted_max);
-		assert_int_equal(services.services[i].together, expected[i].together);
+		assert_int_equal(services.services[i].colocation, expected[i].colocation);
 		assert_int_equal(services.services[i].monitor_ms, expected[i].monitor_ms);
 	}
-	assert_true(cib_is_twice(&services.services[1], 2, 0));
-	assert_false(cib_is_twice(&services.services[1], 1, 0));
-	assert_true(cib_is_twice(&services.services[0], 2, 2));
-	assert_false(cib_is_twice(&services.services[0], 2, 1));
-	assert_false(cib_is_twice(&services.services[4], 3, 0));
+	assert_true(cib_is_multiple_active(&services.services[1], 2, 0));
+	assert_false(cib_is_multiple_active(&services.services[1], 1, 0));
+	assert_true(cib_is_multiple_active(&services.services[0], 2, 2));
+	assert_false(cib_is_multiple_active(&services.services[0], 2, 1));
+	assert_false(cib_is_multiple_active(&services.services[4], 3, 0));
 }
 
 static void services_are_listed_with_what_twice_means(void **state)
@@ -75,7 +75,7 @@ static void look_for_links(struct fake_cib *fake)
 	assert_int_equal(agents.watchdog_ms, 10000);
 
 	assert_non_null(mkdtemp(folder));
-	assert_int_equal(cib_agents_make(&agents, folder, "/bin/true"), 0);
+	assert_int_equal(cib_agents_install(&agents, folder, "/bin/true"), 0);
 	(void)snprintf(path, sizeof(path), "%s/%s", folder, paths[0]);
 	assert_int_equal(readlink(path, target, sizeof(target) - 1), strlen("/bin/true"));
 	assert_string_equal(target, "/bin/true");

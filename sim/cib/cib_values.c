@@ -33,14 +33,14 @@ static bool is_one_of(const char *value, const char *const *words)
 	return *words != NULL;
 }
 
-bool cib_yes(const char *value)
+bool cib_is_true(const char *value)
 {
 	static const char *const words[] = {"true", "on", "yes", "y", "1", NULL};
 
 	return is_one_of(value, words);
 }
 
-bool cib_no(const char *value)
+bool cib_is_false(const char *value)
 {
 	static const char *const words[] = {"false", "off", "no", "n", "0", NULL};
 
@@ -112,7 +112,7 @@ static const struct cib_element *in_sets(const struct cib *cib, const struct cib
 	return NULL;
 }
 
-const struct cib_element *cib_option(const struct cib *cib, const char *name)
+const struct cib_element *cib_property(const struct cib *cib, const char *name)
 {
 	const struct cib_element *configuration = cib_child(cib->root, "configuration");
 	const struct cib_element *options = configuration == NULL ? NULL : cib_child(configuration, "crm_config");
@@ -149,15 +149,14 @@ uint32_t cib_timeout_ms(const struct cib *cib, const struct cib_element *resourc
 
 	if (*timeout == '\0')
 		timeout = own_timeout(template_of(cib, resource), action);
-	for (const struct cib_element *at = defaults; at != NULL && *timeout == '\0';
-	     at = cib_following(at, defaults))
+	for (const struct cib_element *at = defaults; at != NULL && *timeout == '\0'; at = cib_walk(at, defaults))
 		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "timeout") == 0)
 			timeout = cib_get(at, "value");
 	ms = cib_time_ms(timeout);
 	return ms ? ms : TIMEOUT_MS;
 }
 
-bool cib_is_promoted_somewhere(const struct cib *cib, const struct cib_element *resource)
+bool cib_is_promotable(const struct cib *cib, const struct cib_element *resource)
 {
 	const struct cib_element *at = resource->parent;
 
@@ -168,10 +167,10 @@ bool cib_is_promoted_somewhere(const struct cib *cib, const struct cib_element *
 		if (cib_number(cib_get(engine, "promoted-max"), 0) + cib_number(cib_get(engine, "masters"), 0) > 0)
 			return true;
 	return cib_is(at, "master") ||
-	       (cib_is(at, "clone") && cib_yes(cib_value(cib, at, "meta_attributes", "promotable")));
+	       (cib_is(at, "clone") && cib_is_true(cib_value(cib, at, "meta_attributes", "promotable")));
 }
 
-const char *cib_primary_role(const struct cib *cib)
+const char *cib_promoted_role(const struct cib *cib)
 {
 	unsigned major = 0, minor = 0;
 
@@ -195,7 +194,7 @@ static uint32_t own_monitor_ms(const struct cib_element *resource, bool promoted
 	     at = at->next) {
 		uint32_t ms = cib_time_ms(cib_get(at, "interval"));
 
-		if (strcmp(cib_get(at, "name"), "monitor") == 0 && ms != 0 && !cib_no(cib_get(at, "enabled")) &&
+		if (strcmp(cib_get(at, "name"), "monitor") == 0 && ms != 0 && !cib_is_false(cib_get(at, "enabled")) &&
 		    is_of_role(cib_get(at, "role"), promoted) && (least == 0 || ms < least))
 			least = ms;
 	}
@@ -204,7 +203,7 @@ static uint32_t own_monitor_ms(const struct cib_element *resource, bool promoted
 
 uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resource)
 {
-	bool promoted = cib_is_promoted_somewhere(cib, resource);
+	bool promoted = cib_is_promotable(cib, resource);
 	uint32_t ms = own_monitor_ms(resource, promoted);
 
 	return ms ? ms : own_monitor_ms(template_of(cib, resource), promoted);

@@ -1,50 +1,51 @@
-/* Notes of a CIB, and values as Pacemaker reads them. */
+/* Reads values from a CIB as Pacemaker does, and appends to the lists in struct cib. */
 #ifndef SIM_CIB_CIB_VALUES_H
 #define SIM_CIB_CIB_VALUES_H
 
 #include "sim/cib/cib.h"
 
-/* Nothing is copied. */
+/* Appends a note. Its strings are not copied. */
 void cib_note(struct reading *reading, struct cib *cib, struct cib_note note);
-/* Room for one more in a list in the memory of the reading; NULL list: the first. */
+/* Returns `list` (NULL if empty) with capacity for one more item. */
 void *cib_grow(struct reading *reading, void *list, uint32_t count, size_t size);
 
-/* A start, stop, promotion or demotion; of each resource the longest is kept. Copies of a clone count as one. */
-void cib_keep_deed(struct reading *reading, struct cib_deed **deeds, uint32_t *count, struct cib_deed deed);
+/* Keeps the longest start, stop, promote and demote of each resource, over all of its clone instances. */
+void cib_record_duration(struct reading *reading, struct cib_op_duration **durations, uint32_t *count,
+			 struct cib_op_duration duration);
 
-/* How long the id of a resource is without ":N", the number of a clone's copy. */
-size_t cib_copy_name_length(const char *resource);
+/* The length of a resource id without the clone instance suffix ":N". */
+size_t cib_base_id_length(const char *resource);
 
-/* Note where resources are promoted, while the status is there and parameters have their values. */
-void cib_take_primaries(struct reading *reading, struct cib *cib);
+/* Records where resources are promoted. Call it before the status is dropped and parameters are redacted. */
+void cib_find_primaries(struct reading *reading, struct cib *cib);
 
-/* A name as a shell takes it: in quotes where it needs them. */
+/* The name, quoted for a shell if necessary. */
 const char *cib_shell_word(struct reading *reading, const char *name);
 
-/* What Pacemaker takes for yes and for no, in any case of letters. */
-bool cib_yes(const char *value);
-bool cib_no(const char *value);
-/* "10", "10s", "2min", "500ms" */
+/* Pacemaker's boolean spellings, case-insensitive. */
+bool cib_is_true(const char *value);
+bool cib_is_false(const char *value);
+/* Parses "10", "10s", "2min" or "500ms". */
 uint32_t cib_time_ms(const char *value);
-/* A whole number, INFINITY as 1000000; `otherwise` when there is none. */
-int32_t cib_number(const char *value, int32_t otherwise);
+/* Parses an integer or score; INFINITY is 1000000. */
+int32_t cib_number(const char *value, int32_t fallback);
 
 /* An attribute of a resource, or of its template: its class, type or provider. */
 const char *cib_inherited(const struct cib *cib, const struct cib_element *resource, const char *name);
-/* nvpair that is in force for an option of the cluster; NULL: its default is. */
-const struct cib_element *cib_option(const struct cib *cib, const char *name);
-/* Of an element's own sets and those of its template; NULL: none gives it. */
+/* The nvpair that sets a cluster property, or NULL. */
+const struct cib_element *cib_property(const struct cib *cib, const char *name);
+/* The nvpair in the element's own sets, else in its template's, or NULL. */
 const struct cib_element *cib_pair(const struct cib *cib, const struct cib_element *element, const char *set,
 				   const char *name);
-/* How long Pacemaker lets an action of a resource take. */
+/* The effective timeout of a resource's operation. */
 uint32_t cib_timeout_ms(const struct cib *cib, const struct cib_element *resource, const char *action);
-/* Is it promoted on some nodes? */
-bool cib_is_promoted_somewhere(const struct cib *cib, const struct cib_element *resource);
-/* What the role is called in this file: "Promoted", or "Master" before Pacemaker 2.1. */
-const char *cib_primary_role(const struct cib *cib);
-/* How often Pacemaker looks after a resource that runs, and after a promotable one where it is promoted; 0: never. */
+/* Whether the resource is part of a promotable clone or bundle. */
+bool cib_is_promotable(const struct cib *cib, const struct cib_element *resource);
+/* The role's name in this file's schema: "Promoted", or "Master" before Pacemaker 2.1. */
+const char *cib_promoted_role(const struct cib *cib);
+/* The shortest monitor interval, for a promotable resource that of the promoted role; 0: no monitor. */
 uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resource);
-/* The value of such a pair, or "". */
+/* The value of cib_pair(), or "". */
 const char *cib_value(const struct cib *cib, const struct cib_element *element, const char *set, const char *name);
 
 #endif

@@ -29,7 +29,7 @@ bool cib_is(const struct cib_element *element, const char *name)
 	return strcmp(element->name, name) == 0;
 }
 
-bool cib_is_below(const struct cib_element *element, const char *name)
+bool cib_is_within(const struct cib_element *element, const char *name)
 {
 	while (element != NULL && !cib_is(element, name))
 		element = element->parent;
@@ -45,24 +45,24 @@ struct cib_element *cib_child(const struct cib_element *element, const char *nam
 	return child;
 }
 
-struct cib_element *cib_behind(const struct cib_element *element, const struct cib_element *top)
+struct cib_element *cib_walk_past(const struct cib_element *element, const struct cib_element *top)
 {
 	while (element != top && element->next == NULL)
 		element = element->parent;
 	return element == top ? NULL : element->next;
 }
 
-struct cib_element *cib_following(const struct cib_element *element, const struct cib_element *top)
+struct cib_element *cib_walk(const struct cib_element *element, const struct cib_element *top)
 {
-	return element->first != NULL ? element->first : cib_behind(element, top);
+	return element->first != NULL ? element->first : cib_walk_past(element, top);
 }
 
 struct cib_element *cib_by_id(const struct cib_element *top, const char *id)
 {
-	struct cib_element *element = cib_following(top, top);
+	struct cib_element *element = cib_walk(top, top);
 
 	while (element != NULL && strcmp(cib_get(element, "id"), id) != 0)
-		element = cib_following(element, top);
+		element = cib_walk(element, top);
 	return element;
 }
 

@@ -1,7 +1,7 @@
 /*
- * A CIB as a tree of elements with attributes, in the memory of a reading.
+ * A CIB as a tree of elements with attributes, allocated from a struct reading.
  *
- * Text between elements is not kept: a CIB has none.
+ * Text nodes are dropped: a CIB has none.
  */
 #ifndef SIM_CIB_ELEMENT_H
 #define SIM_CIB_ELEMENT_H
@@ -19,41 +19,44 @@ struct cib_element {
 	struct cib_element *parent, *first, *last, *before, *next;
 	struct cib_attribute *attributes;
 	const char *name;
-	uint32_t line; /* where it begins in the user's file; 0: it does not stand there */
+	uint32_t line; /* of its start tag in the user's file; 0: added by votesim */
 };
 
-/* ---- looking ---- */
+/* ---- queries ---- */
 
-/* The value of an attribute; "": there is none. */
+/* The value of an attribute, or "" if it is absent. */
 const char *cib_get(const struct cib_element *element, const char *name);
 bool cib_has(const struct cib_element *element, const char *name);
 bool cib_is(const struct cib_element *element, const char *name);
-/* Is it, or something around it, of that name? */
-bool cib_is_below(const struct cib_element *element, const char *name);
-/* The first child of that name; NULL: there is none. */
+/* Whether the element or one of its ancestors has that name. */
+bool cib_is_within(const struct cib_element *element, const char *name);
+/* The first child with that name, or NULL. */
 struct cib_element *cib_child(const struct cib_element *element, const char *name);
-/* The element that follows in the file, inside of `top`; NULL: it was the last. */
-struct cib_element *cib_following(const struct cib_element *element, const struct cib_element *top);
-/* The same without what is inside of `element`. */
-struct cib_element *cib_behind(const struct cib_element *element, const struct cib_element *top);
-/* The element inside of `top` with that id. */
+/* The next element in document order within `top`, or NULL. */
+struct cib_element *cib_walk(const struct cib_element *element, const struct cib_element *top);
+/* Like cib_walk(), but skips the descendants of `element`. */
+struct cib_element *cib_walk_past(const struct cib_element *element, const struct cib_element *top);
+/* The descendant of `top` with that id, or NULL. */
 struct cib_element *cib_by_id(const struct cib_element *top, const char *id);
 
-/* ---- changing ---- */
+/* ---- changes ---- */
 
 struct cib_element *cib_add(struct reading *reading, struct cib_element *parent, const char *name, uint32_t line);
 void cib_set(struct reading *reading, struct cib_element *element, const char *name, const char *value);
 void cib_unset(struct cib_element *element, const char *name);
 void cib_remove(struct cib_element *element);
-/* Put it, with all that is inside, behind the last child of `parent`. */
+/* Makes the element the last child of `parent`. */
 void cib_move(struct cib_element *element, struct cib_element *parent);
-/* nvpair `name`=`value` in the first set of that name (meta_attributes, instance_attributes), made where there is none. */
+/* Sets an nvpair in the element's first `set` (meta_attributes, instance_attributes), creating both if needed. */
 void cib_set_pair(struct reading *reading, struct cib_element *element, const char *set, const char *name,
 		  const char *value);
 
-/* ---- writing ---- */
+/* ---- output ---- */
 
-/* As XML, each element on its line of the user's file as far as that is possible: what is said of it holds there. */
-void cib_write(FILE *to, const struct cib_element *element);
+/*
+ * Writes XML. Elements keep their line numbers where possible, so that crm_verify's messages apply to the user's
+ * file.
+ */
+void cib_write(FILE *out, const struct cib_element *element);
 
 #endif

@@ -18,20 +18,20 @@ struct fake_cib {
 	struct reading reading;
 	struct cib cib;
 	struct cib_node nodes[2];
-	char message[1024]; /* "": nothing was wrong */
+	char message[1024]; /* the error, or "" */
 	const char *path;
 	bool rewrites;
 	void (*look)(struct fake_cib *fake);
 };
 
-/* Read the text, rewrite it where `rewrites` says so, and look at it; then all is freed but the message. */
+/* Reads the text, rewrites it if `rewrites` is set, and calls check(). Frees everything but the message. */
 void fake_cib_try(struct fake_cib *fake, const char *text, size_t size);
-/* The same of a text that must be right: cib_read() alone, or cib_rewrite() too. */
+/* The same for a text that must be valid: cib_read() only, or followed by cib_rewrite(). */
 void fake_cib_read(const char *text, void (*look)(struct fake_cib *fake));
 void fake_cib_rewrite(const char *text, void (*look)(struct fake_cib *fake));
-/* The CIB as XML on one line, to be freed. */
+/* The CIB as XML on one line. The caller frees it. */
 char *fake_cib_written(const struct cib *cib);
-/* The first note of that code; fails when there is none. */
+/* The first note with that code. Fails the test if there is none. */
 const struct cib_note *fake_cib_note(const struct cib *cib, const char *code);
 
 #endif

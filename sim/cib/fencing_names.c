@@ -20,7 +20,7 @@ static bool is_option(const struct cib_element *element)
 
 static struct cib_element *option(struct cib_element *root, const char *name)
 {
-	for (struct cib_element *at = root; at != NULL; at = cib_following(at, root))
+	for (struct cib_element *at = root; at != NULL; at = cib_walk(at, root))
 		if (is_option(at) && strcmp(cib_get(at, "name"), name) == 0)
 			return at;
 	return NULL;
@@ -30,7 +30,7 @@ bool cib_use_old_fencing_names(struct reading *reading, struct cib_element *root
 {
 	bool were_new = false;
 
-	for (struct cib_element *at = root; at != NULL; at = cib_following(at, root)) {
+	for (struct cib_element *at = root; at != NULL; at = cib_walk(at, root)) {
 		const char *name = cib_get(at, "name");
 		struct cib_element *outdone;
 
@@ -45,7 +45,7 @@ bool cib_use_old_fencing_names(struct reading *reading, struct cib_element *root
 	return were_new;
 }
 
-const char *cib_with_users_names(struct reading *reading, const struct cib *cib, const char *words)
+const char *cib_user_spelling(struct reading *reading, const struct cib *cib, const char *words)
 {
 	const char *name = words == NULL || !cib->has_new_names ? NULL : strstr(words, OLD);
 

@@ -77,12 +77,12 @@ static bool ends_in_words(const struct cib *cib, const struct cib_element *devic
 static const struct cib_element *next_device(const struct cib *cib, const struct cib_element *at)
 {
 	do
-		at = cib_following(at, cib->root);
+		at = cib_walk(at, cib->root);
 	while (at != NULL && !is_device(cib, at));
 	return at;
 }
 
-const char *cib_next_device_of(const struct cib *cib, const char *device, const char *node)
+const char *cib_next_fence_device(const struct cib *cib, const char *device, const char *node)
 {
 	const struct cib_element *at = device ? cib_by_id(cib->root, device) : cib->root;
 
@@ -92,16 +92,16 @@ const char *cib_next_device_of(const struct cib *cib, const char *device, const 
 	return NULL;
 }
 
-const char *cib_device_of(const struct cib *cib, const char *node)
+const char *cib_fence_device(const struct cib *cib, const char *node)
 {
-	return cib_next_device_of(cib, NULL, node);
+	return cib_next_fence_device(cib, NULL, node);
 }
 
 static void tell_node(struct reading *reading, struct cib *cib, const struct cib_element *node)
 {
 	const char *name = cib_get(node, "uname");
 
-	if (cib_device_of(cib, name) != NULL)
+	if (cib_fence_device(cib, name) != NULL)
 		return;
 	cib_note(reading, cib,
 		 (struct cib_note){
@@ -109,7 +109,7 @@ static void tell_node(struct reading *reading, struct cib *cib, const struct cib
 			 .code = "not-fenced",
 			 .id = name,
 			 .line = node->line,
-			 .words = take_format(
+			 .text = take_format(
 				 reading,
 				 "No fencing device ends %s: when it is out of reach, what ran there stays down.",
 				 name)});
@@ -132,44 +132,44 @@ static void tell_device(struct reading *reading, struct cib *cib, const struct c
 	int which = helper(cib, device);
 
 	if (cib_is_fabric(cib_inherited(cib, device, "type")))
-		cib_note(reading, cib,
-			 (struct cib_note){
-				 .kind = CIB_CHANGED,
-				 .code = "fabric-fencing",
-				 .id = id,
-				 .line = device->line,
-				 .words = take_format(reading,
-						      "%s turns no node off: it takes its storage away. What "
-						      "needs that dies there; addresses and the rest go on.",
-						      id)});
+		cib_note(
+			reading, cib,
+			(struct cib_note){.kind = CIB_CHANGED,
+					  .code = "fabric-fencing",
+					  .id = id,
+					  .line = device->line,
+					  .text = take_format(reading,
+							      "%s turns no node off: it takes its storage away. What "
+							      "needs that dies there; addresses and the rest go on.",
+							      id)});
 	if (ends_in_words(cib, device))
 		cib_note(reading, cib,
 			 (struct cib_note){.kind = CIB_SETTING,
 					   .code = "fencing-for-tests",
 					   .id = id,
 					   .line = device->line,
-					   .words = take_format(
+					   .text = take_format(
 						   reading,
 						   "%s says that a node is off, and turns none off: %s is for tests. "
 						   "Services can run on both sides. Put a real device in its place.",
 						   id, cib_inherited(cib, device, "type"))});
 	if (which >= 0 && helpers[which].words != NULL)
 		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_LEFT_OUT,
+			 (struct cib_note){.kind = CIB_NOT_SIMULATED,
 					   .code = "device-helper",
 					   .id = id,
 					   .line = device->line,
-					   .words = take_format(reading, helpers[which].words, id)});
+					   .text = take_format(reading, helpers[which].words, id)});
 	if (which < 0 && !names_nodes(cib, device))
 		cib_note(reading, cib,
 			 (struct cib_note){.kind = CIB_CHANGED,
 					   .code = "device-nodes",
 					   .id = id,
 					   .line = device->line,
-					   .words = take_format(reading,
-								"%s has no list of nodes (pcmk_host_list): here it "
-								"knows them by their names.",
-								id)});
+					   .text = take_format(reading,
+							       "%s has no list of nodes (pcmk_host_list): here it "
+							       "knows them by their names.",
+							       id)});
 }
 
 /* Pacemaker takes one such device, of this name; at any other its fencer aborts, whether fencing is on or not. */
@@ -183,30 +183,30 @@ static void tell_watchdogs(struct reading *reading, struct cib *cib, bool has_ti
 		    (has_timeout && strcmp(id, "watchdog") == 0))
 			continue;
 		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_SETTING,
-					   .code = "fence-watchdog",
-					   .id = id,
-					   .line = device->line,
-					   .words = take_format(
-						   reading,
-						   "%s makes the fencer of Pacemaker 2.1.5 and 3.0.0 end again and "
-						   "again: a fence_watchdog must be called watchdog, and needs "
-						   "stonith-watchdog-timeout. With that option the watchdog works "
-						   "without any device. The page without it: --try 'without %s'",
-						   id, id),
-					   .pcs = take_format(reading, "pcs stonith delete %s", word),
-					   .crmsh = take_format(reading, "crm configure delete %s", word)});
+			 (struct cib_note){
+				 .kind = CIB_SETTING,
+				 .code = "fence-watchdog",
+				 .id = id,
+				 .line = device->line,
+				 .text = take_format(reading,
+						     "%s makes the fencer of Pacemaker 2.1.5 and 3.0.0 end again and "
+						     "again: a fence_watchdog must be called watchdog, and needs "
+						     "stonith-watchdog-timeout. With that option the watchdog works "
+						     "without any device. The page without it: --try 'without %s'",
+						     id, id),
+				 .pcs = take_format(reading, "pcs stonith delete %s", word),
+				 .crmsh = take_format(reading, "crm configure delete %s", word)});
 	}
 }
 
-void cib_tell_fencing(struct reading *reading, struct cib *cib)
+void cib_note_fencing(struct reading *reading, struct cib *cib)
 {
-	const struct cib_element *enabled = cib_option(cib, "stonith-enabled");
-	const struct cib_element *watchdog = cib_option(cib, "stonith-watchdog-timeout");
+	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
+	const struct cib_element *watchdog = cib_property(cib, "stonith-watchdog-timeout");
 	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
 
 	tell_watchdogs(reading, cib, watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0);
-	if (enabled != NULL && cib_no(cib_get(enabled, "value")))
+	if (enabled != NULL && cib_is_false(cib_get(enabled, "value")))
 		return;
 	if (watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0)
 		return;
@@ -215,8 +215,8 @@ void cib_tell_fencing(struct reading *reading, struct cib *cib)
 			 (struct cib_note){.kind = CIB_SETTING,
 					   .code = "no-fencing-device",
 					   .id = "",
-					   .words = "Fencing is on and there is no fencing device: Pacemaker starts "
-						    "no resource."});
+					   .text = "Fencing is on and there is no fencing device: Pacemaker starts "
+						   "no resource."});
 		return;
 	}
 	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next)

@@ -118,16 +118,16 @@ static void make(void *context)
 	struct cib_services services;
 	struct cib_agents agents;
 
-	cib_hide(cib.root);
+	cib_redact(cib.root);
 	cib_rewrite(&input->reading, &cib, nodes, 2);
-	for (const struct cib_element *at = cib.root; at != NULL; at = cib_following(at, cib.root))
+	for (const struct cib_element *at = cib.root; at != NULL; at = cib_walk(at, cib.root))
 		ALWAYS(!cib_is(at, "bundle") && !cib_is(at, "alert"));
 	for (uint32_t i = 0; i < cib.note_count; i++)
-		ALWAYS(cib.notes[i].words != NULL && cib.notes[i].id != NULL);
+		ALWAYS(cib.notes[i].text != NULL && cib.notes[i].id != NULL);
 	cib_services(&input->reading, &cib, 2, &services);
 	for (uint32_t i = 0; i < services.count; i++)
-		ALWAYS(services.services[i].together < services.together_count &&
-		       services.services[i].copies_max <= 2);
+		ALWAYS(services.services[i].colocation < services.colocation_count &&
+		       services.services[i].instances_max <= 2);
 	cib_agents(&input->reading, &cib, &agents);
 }
 

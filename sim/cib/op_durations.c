@@ -13,7 +13,7 @@ static bool is_timed(const char *action)
 	return false;
 }
 
-size_t cib_copy_name_length(const char *resource)
+size_t cib_base_id_length(const char *resource)
 {
 	const char *colon = strrchr(resource, ':');
 
@@ -23,14 +23,15 @@ size_t cib_copy_name_length(const char *resource)
 	return (size_t)(colon - resource);
 }
 
-void cib_keep_deed(struct reading *reading, struct cib_deed **deeds, uint32_t *count, struct cib_deed deed)
+void cib_record_duration(struct reading *reading, struct cib_op_duration **deeds, uint32_t *count,
+			 struct cib_op_duration deed)
 {
-	size_t length = cib_copy_name_length(deed.resource);
+	size_t length = cib_base_id_length(deed.resource);
 
 	if (!is_timed(deed.action))
 		return;
 	for (uint32_t i = 0; i < *count; i++) {
-		struct cib_deed *known = &(*deeds)[i];
+		struct cib_op_duration *known = &(*deeds)[i];
 
 		if (strlen(known->resource) != length || memcmp(known->resource, deed.resource, length) != 0 ||
 		    strcmp(known->action, deed.action) != 0)

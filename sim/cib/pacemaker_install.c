@@ -15,7 +15,7 @@ static struct {
 	char variables[2][PATH_MAX + 96];
 } chosen;
 
-const char *pacemaker_folder(void)
+const char *pacemaker_root(void)
 {
 	return *chosen.folder ? chosen.folder : NULL;
 }
@@ -46,7 +46,7 @@ static void find_libraries(void)
 	}
 }
 
-bool pacemaker_choose(const char *folder, char *why, size_t why_size)
+bool pacemaker_set_root(const char *folder, char *why, size_t why_size)
 {
 	char program[PATH_MAX + 64];
 
@@ -70,7 +70,7 @@ bool pacemaker_choose(const char *folder, char *why, size_t why_size)
 	return true;
 }
 
-void pacemaker_tool_variables(const char *variables[PACEMAKER_VARIABLES + 1])
+void pacemaker_tool_env(const char *variables[PACEMAKER_ENV_MAX + 1])
 {
 	uint32_t count = 0;
 
@@ -85,7 +85,7 @@ void pacemaker_tool_variables(const char *variables[PACEMAKER_VARIABLES + 1])
 	variables[count] = NULL;
 }
 
-void pacemaker_tool(const char *const arguments[], const char *words[PACEMAKER_WORDS_MAX])
+void pacemaker_tool_argv(const char *const arguments[], const char *words[PACEMAKER_ARGV_MAX])
 {
 	uint32_t count = 0;
 
@@ -99,7 +99,7 @@ void pacemaker_tool(const char *const arguments[], const char *words[PACEMAKER_W
 		words[count++] = chosen.tool;
 		arguments++;
 	}
-	while (*arguments && count + 1 < PACEMAKER_WORDS_MAX)
+	while (*arguments && count + 1 < PACEMAKER_ARGV_MAX)
 		words[count++] = *arguments++;
 	words[count] = NULL;
 }

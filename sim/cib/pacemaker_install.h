@@ -1,4 +1,4 @@
-/* Whose Pacemaker runs on virtual nodes: this machine's, or that of a folder (--pacemaker DIR). */
+/* Which Pacemaker installation runs on virtual nodes: the host's, or the one in --pacemaker DIR. */
 #ifndef SIM_CIB_PACEMAKER_INSTALL_H
 #define SIM_CIB_PACEMAKER_INSTALL_H
 
@@ -6,18 +6,18 @@
 #include <stddef.h>
 #include <stdint.h>
 
-/* From now on, for the whole process: a system in a folder, or packages unpacked there. False: why it cannot be. */
-bool pacemaker_choose(const char *folder, char *why, size_t why_size);
-/* NULL: this machine's. */
-const char *pacemaker_folder(void);
+/* Selects a root file system or a tree of unpacked packages, for the whole process. */
+bool pacemaker_set_root(const char *directory, char *error, size_t error_size);
+/* NULL for the host's installation. */
+const char *pacemaker_root(void);
 
-#define PACEMAKER_WORDS_MAX 12u
+#define PACEMAKER_ARGV_MAX 12u
 
-/* The command line of one of its tools, and its environment: it may need libraries of its own. All end with NULL. */
-#define PACEMAKER_VARIABLES 2u
-void pacemaker_tool_variables(const char *variables[PACEMAKER_VARIABLES + 1]);
-void pacemaker_tool(const char *const arguments[], const char *words[PACEMAKER_WORDS_MAX]);
-/* Where its schemas are. */
+/* The environment and command line to run one of its tools with its own libraries. All arrays end with NULL. */
+#define PACEMAKER_ENV_MAX 2u
+void pacemaker_tool_env(const char *env[PACEMAKER_ENV_MAX + 1]);
+void pacemaker_tool_argv(const char *const arguments[], const char *argv[PACEMAKER_ARGV_MAX]);
+/* Its schema directory. */
 const char *pacemaker_schemas(void);
 
 #endif

@@ -30,7 +30,7 @@ static bool is_known(const struct cib *cib, const char *resource)
 
 static void keep_primary(struct reading *reading, struct cib *cib, const char *resource, const char *node)
 {
-	const char *id = take_text(reading, resource, cib_copy_name_length(resource));
+	const char *id = take_text(reading, resource, cib_base_id_length(resource));
 
 	if (*node == '\0' || is_known(cib, id))
 		return;
@@ -62,21 +62,21 @@ static const char *latest_primary(struct reading *reading, const struct cib *cib
 	return latest_node;
 }
 
-void cib_take_primaries(struct reading *reading, struct cib *cib)
+void cib_find_primaries(struct reading *reading, struct cib *cib)
 {
 	const struct cib_element *status = cib_child(cib->root, "status");
 
-	for (const struct cib_element *at = status->first; at != NULL; at = cib_following(at, status))
-		if (cib_is(at, "lrm_rsc_op") && is_promotion(at) && cib_is_below(at, "node_state")) {
+	for (const struct cib_element *at = status->first; at != NULL; at = cib_walk(at, status))
+		if (cib_is(at, "lrm_rsc_op") && is_promotion(at) && cib_is_within(at, "node_state")) {
 			const struct cib_element *state = at;
 
 			while (!cib_is(state, "node_state"))
 				state = state->parent;
 			keep_primary(reading, cib, cib_get(at->parent, "id"), cib_get(state, "uname"));
 		}
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root))
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		if (cib_is(at, "primitive") && strncmp(cib_inherited(cib, at, "type"), "SAPHana", 7) == 0 &&
-		    cib_is_promoted_somewhere(cib, at))
+		    cib_is_promotable(cib, at))
 			keep_primary(reading, cib, cib_get(at, "id"),
 				     latest_primary(reading, cib, cib_value(cib, at, "instance_attributes", "SID")));
 }

@@ -35,7 +35,7 @@ static void parse_cib(void *context)
 	char *end = source->text + source->size, *begin = find_begin(source->text, end), *close = end;
 
 	if (begin == NULL)
-		foreign_refuse(source->reading, source->text, source->size);
+		cib_reject_wrong_format(source->reading, source->text, source->size);
 	for (char *at = source->text; at < begin; at++)
 		if (*at != '\n')
 			*at = ' ';
@@ -50,8 +50,9 @@ static void parse_cib(void *context)
 static void take_ticket(struct reading *reading, struct cib *cib, const struct cib_element *ticket)
 {
 	cib->tickets = cib_grow(reading, cib->tickets, cib->ticket_count, sizeof(*cib->tickets));
-	cib->tickets[cib->ticket_count++] = (struct cib_ticket){
-		cib_get(ticket, "id"), cib_yes(cib_get(ticket, "granted")), cib_yes(cib_get(ticket, "standby"))};
+	cib->tickets[cib->ticket_count++] =
+		(struct cib_ticket){cib_get(ticket, "id"), cib_is_true(cib_get(ticket, "granted")),
+				    cib_is_true(cib_get(ticket, "standby"))};
 }
 
 /* Of its resource the cluster keeps the last action on each node, and how long that took. */
@@ -60,9 +61,9 @@ static void take_deed(struct reading *reading, struct cib *cib, const struct cib
 	int32_t ms = cib_number(cib_get(operation, "exec-time"), 0);
 
 	if (ms > 0 && strcmp(cib_get(operation, "rc-code"), "0") == 0)
-		cib_keep_deed(reading, &cib->deeds, &cib->deed_count,
-			      (struct cib_deed){cib_get(operation->parent, "id"), cib_get(operation, "operation"),
-						(uint32_t)ms});
+		cib_record_duration(reading, &cib->durations, &cib->duration_count,
+				    (struct cib_op_duration){cib_get(operation->parent, "id"),
+							     cib_get(operation, "operation"), (uint32_t)ms});
 }
 
 /* Pacemaker does not look at it when it starts. */
@@ -73,13 +74,13 @@ static void take_status(struct reading *reading, struct cib *cib)
 	if (status == NULL)
 		status = cib_add(reading, cib->root, "status", 0);
 	cib->has_status = status->first != NULL;
-	for (const struct cib_element *at = status->first; at != NULL; at = cib_following(at, status)) {
+	for (const struct cib_element *at = status->first; at != NULL; at = cib_walk(at, status)) {
 		if (cib_is(at, "ticket_state"))
 			take_ticket(reading, cib, at);
 		else if (cib_is(at, "lrm_rsc_op"))
 			take_deed(reading, cib, at);
 	}
-	cib_take_primaries(reading, cib);
+	cib_find_primaries(reading, cib);
 	while (status->first != NULL)
 		cib_remove(status->first);
 }
@@ -89,7 +90,7 @@ static void refuse_many(struct reading *reading, const struct cib *cib)
 {
 	uint32_t count = 0;
 
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root))
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		count += cib_is(at, "primitive");
 	if (count > CIB_RESOURCES_MAX)
 		mistake(reading, (struct position){0, 0},
@@ -117,6 +118,6 @@ void cib_read(struct reading *reading, const char *path, struct cib *cib)
 	refuse_many(reading, cib);
 	cib->has_new_names = cib_use_old_fencing_names(reading, cib->root);
 	take_status(reading, cib);
-	cib_hide(cib->root);
+	cib_redact(cib->root);
 	cib_verify(reading, cib);
 }

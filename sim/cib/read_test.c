@@ -144,10 +144,10 @@ static void look_for_status(struct fake_cib *fake)
 	assert_string_equal(cib->tickets[0].id, "north");
 	assert_true(cib->tickets[0].granted);
 	assert_null(cib_child(cib->root, "status")->first);
-	assert_int_equal(cib->deed_count, 1);
-	assert_string_equal(cib->deeds[0].resource, "db");
-	assert_string_equal(cib->deeds[0].action, "start");
-	assert_int_equal(cib->deeds[0].ms, 45000);
+	assert_int_equal(cib->duration_count, 1);
+	assert_string_equal(cib->durations[0].resource, "db");
+	assert_string_equal(cib->durations[0].action, "start");
+	assert_int_equal(cib->durations[0].ms, 45000);
 }
 
 static void tickets_and_durations_are_taken_from_the_status(void **state)

@@ -27,14 +27,14 @@ static void empty(struct cib_element *element)
 			attribute->value = "";
 }
 
-void cib_hide(struct cib_element *root)
+void cib_redact(struct cib_element *root)
 {
-	for (struct cib_element *at = root; at != NULL; at = cib_following(at, root)) {
+	for (struct cib_element *at = root; at != NULL; at = cib_walk(at, root)) {
 		cib_unset(at, "description");
 		if (cib_is(at, "recipient"))
 			empty(at);
 		else if (cib_is(at, "nvpair") && !is_kept(cib_get(at, "name")) &&
-			 cib_is_below(at, "instance_attributes") && !cib_is_below(at, "nodes"))
+			 cib_is_within(at, "instance_attributes") && !cib_is_within(at, "nodes"))
 			empty(at);
 	}
 }

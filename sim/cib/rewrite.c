@@ -30,22 +30,22 @@ static bool refers(const struct cib_element *element, const char *id)
 	       strcmp(cib_get(element, "id"), id) == 0;
 }
 
-void cib_remove_all(struct cib *cib, struct cib_element *element)
+void cib_remove_with_references(struct cib *cib, struct cib_element *element)
 {
 	const char *id = cib_get(element, "id");
 	bool is_reference = cib_is(element, "resource_ref") || cib_is(element, "obj_ref");
 
 	cib_remove(element);
 	if (is_empty(element->parent, element))
-		cib_remove_all(cib, element->parent);
+		cib_remove_with_references(cib, element->parent);
 	if (*id == '\0' || is_reference)
 		return;
 	for (struct cib_element *at = cib->root; at != NULL;) {
 		if (!refers(at, id)) {
-			at = cib_following(at, cib->root);
+			at = cib_walk(at, cib->root);
 			continue;
 		}
-		cib_remove_all(cib, at);
+		cib_remove_with_references(cib, at);
 		at = cib->root; /* more than that may have gone */
 	}
 }
@@ -59,20 +59,20 @@ static void drop_traces(struct cib *cib)
 
 	for (size_t i = 0; i < sizeof(traces) / sizeof(*traces); i++)
 		cib_unset(cib->root, traces[i]);
-	while ((refresh = (struct cib_element *)cib_option(cib, "last-lrm-refresh")) != NULL)
+	while ((refresh = (struct cib_element *)cib_property(cib, "last-lrm-refresh")) != NULL)
 		cib_remove(refresh);
 }
 
 void cib_rewrite(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
 {
 	cib_drop_remotes(reading, cib);
-	cib_name_nodes(reading, cib, nodes, count);
-	cib_tell_settings(reading, cib);
-	cib_keep_tickets(reading, cib);
-	cib_tell_fencing(reading, cib);
-	cib_change_resources(reading, cib);
+	cib_assign_node_ids(reading, cib, nodes, count);
+	cib_note_settings(reading, cib);
+	cib_freeze_tickets(reading, cib);
+	cib_note_fencing(reading, cib);
+	cib_convert_resources(reading, cib);
 	cib_keep_primaries(reading, cib, nodes, count);
-	cib_drop_dates(reading, cib);
+	cib_freeze_dates(reading, cib);
 	cib_drop_alerts(reading, cib);
 	drop_traces(cib);
 }

@@ -1,31 +1,32 @@
-/* The parts of cib_rewrite(), in their order. */
+/* The passes of cib_rewrite(). */
 #ifndef SIM_CIB_REWRITE_H
 #define SIM_CIB_REWRITE_H
 
 #include "sim/cib/cib.h"
 
-/* Settings that change every answer, while the file is as the user has it. */
-void cib_tell_settings(struct reading *reading, struct cib *cib);
-/* Fencing: nodes that no device ends, devices that say of nobody whose they are. */
-void cib_tell_fencing(struct reading *reading, struct cib *cib);
+/* Notes the settings that affect every result. Must run before resources and dates are rewritten. */
+void cib_note_settings(struct reading *reading, struct cib *cib);
+/* Notes nodes that no device can fence, and devices that are simulated differently. */
+void cib_note_fencing(struct reading *reading, struct cib *cib);
 
-/* Remote nodes and guest nodes, and what names them; what runs there is down, as if they were. */
+/* Removes remote and guest nodes and all references to them, as if they were down. */
 void cib_drop_remotes(struct reading *reading, struct cib *cib);
-/* The ids that corosync gives; a mistake when the files have other nodes. */
-void cib_name_nodes(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count);
-/* Bundles as clones, units and init scripts as OCF agents. */
-void cib_change_resources(struct reading *reading, struct cib *cib);
-/* Tickets that are granted stay so; what waits for another stays down. */
-void cib_keep_tickets(struct reading *reading, struct cib *cib);
-/* What was promoted on one of these nodes is promoted there first: its stand-in is told. */
+/* Gives the CIB's nodes corosync's ids. It is an input error if the two files list different nodes. */
+void cib_assign_node_ids(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count);
+/* Turns bundles into clones, and systemd units and init scripts into OCF agents. */
+void cib_convert_resources(struct reading *reading, struct cib *cib);
+/* Removes the constraints on granted tickets. Resources that need any other ticket stay stopped. */
+void cib_freeze_tickets(struct reading *reading, struct cib *cib);
+/* Passes each resource's last promoted node to its stub agent, which then prefers that node. */
 void cib_keep_primaries(struct reading *reading, const struct cib *cib, const struct cib_node *nodes, uint32_t count);
-/* Dates: the cluster's clock shows another time. Alerts: they are programs of the user's. */
-void cib_drop_dates(struct reading *reading, struct cib *cib);
-/* Is the date_expression true on the day of the file? */
-bool cib_date_is_due(struct reading *reading, const struct cib *cib, const struct cib_element *date);
+/* Makes each date_expression constant, because virtual time is unrelated to the calendar. */
+void cib_freeze_dates(struct reading *reading, struct cib *cib);
+/* Whether the date_expression is true on the day the file was last written. */
+bool cib_date_holds(struct reading *reading, const struct cib *cib, const struct cib_element *date);
+/* Alert agents are the user's programs, and are never run. */
 void cib_drop_alerts(struct reading *reading, struct cib *cib);
 
-/* Remove an element, whatever refers to it, and containers that are empty then. */
-void cib_remove_all(struct cib *cib, struct cib_element *element);
+/* Removes an element, everything that refers to it, and any container that becomes empty. */
+void cib_remove_with_references(struct cib *cib, struct cib_element *element);
 
 #endif

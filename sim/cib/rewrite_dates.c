@@ -104,7 +104,7 @@ static bool is_such_a_day(const struct cib_element *spec, int64_t now)
 	return is_any;
 }
 
-bool cib_date_is_due(struct reading *reading, const struct cib *cib, const struct cib_element *date)
+bool cib_date_holds(struct reading *reading, const struct cib *cib, const struct cib_element *date)
 {
 	const char *operation = cib_get(date, "operation");
 	const struct cib_element *duration = cib_child(date, "duration");
@@ -136,26 +136,26 @@ static const char *owner(const struct cib_element *date)
 	return cib_get(at, "id");
 }
 
-void cib_drop_dates(struct reading *reading, struct cib *cib)
+void cib_freeze_dates(struct reading *reading, struct cib *cib)
 {
-	for (struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root)) {
+	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		bool due, is_hourly;
 
 		if (!cib_is(at, "date_expression"))
 			continue;
 		is_hourly = cib_child(at, "date_spec") != NULL && cib_has(cib_child(at, "date_spec"), "hours");
-		due = cib_date_is_due(reading, cib, at);
+		due = cib_date_holds(reading, cib, at);
 		cib_note(reading, cib,
 			 (struct cib_note){.kind = CIB_CHANGED,
 					   .code = "date",
 					   .id = owner(at),
 					   .line = at->line,
-					   .words = take_format(reading,
-								"The rule with a date in %s counts as %s at all "
-								"times%s%s.",
-								owner(at), due ? "in effect" : "not in effect",
-								is_hourly ? "" : ", as on ",
-								is_hourly ? "" : day_of(reading, cib))});
+					   .text = take_format(reading,
+							       "The rule with a date in %s counts as %s at all "
+							       "times%s%s.",
+							       owner(at), due ? "in effect" : "not in effect",
+							       is_hourly ? "" : ", as on ",
+							       is_hourly ? "" : day_of(reading, cib))});
 		while (at->first != NULL)
 			cib_remove(at->first);
 		cib_unset(at, "start");
@@ -170,17 +170,17 @@ void cib_drop_alerts(struct reading *reading, struct cib *cib)
 	struct cib_element *next;
 
 	for (struct cib_element *at = cib->root; at != NULL; at = next) {
-		next = cib_following(at, cib->root);
+		next = cib_walk(at, cib->root);
 		if (!cib_is(at, "alert"))
 			continue;
-		next = cib_behind(at, cib->root);
+		next = cib_walk_past(at, cib->root);
 		cib_remove(at);
 		cib_note(reading, cib,
 			 (struct cib_note){
-				 .kind = CIB_LEFT_OUT,
+				 .kind = CIB_NOT_SIMULATED,
 				 .code = "alert",
 				 .id = cib_get(at, "id"),
 				 .line = at->line,
-				 .words = take_format(reading, "The alert %s is not run.", cib_get(at, "id"))});
+				 .text = take_format(reading, "The alert %s is not run.", cib_get(at, "id"))});
 	}
 }

@@ -121,7 +121,7 @@ static void adopt_node(struct pairing *pairing, uint32_t i)
 	cib_set(pairing->reading, partner, "id", take_format(pairing->reading, "%u", node->id));
 }
 
-void cib_name_nodes(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
+void cib_assign_node_ids(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
 {
 	struct cib_element *configuration = cib_child(cib->root, "configuration");
 	struct pairing pairing = {reading, cib_child(configuration, "nodes"), nodes, count,

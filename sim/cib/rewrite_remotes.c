@@ -20,10 +20,10 @@ static void forget_node(struct cib *cib, const char *name)
 	if (*name == '\0')
 		return;
 	for (struct cib_element *at = cib->root; at != NULL; at = next) {
-		next = cib_following(at, cib->root);
+		next = cib_walk(at, cib->root);
 		if (strcmp(cib_get(at, "node"), name) == 0 || strcmp(cib_get(at, "target"), name) == 0 ||
 		    (cib_is(at, "node") && strcmp(cib_get(at, "uname"), name) == 0)) {
-			next = cib_behind(at, cib->root);
+			next = cib_walk_past(at, cib->root);
 			cib_remove(at);
 		}
 	}
@@ -35,13 +35,13 @@ static void drop_connection(struct reading *reading, struct cib *cib, struct cib
 
 	cib_note(reading, cib,
 		 (struct cib_note){
-			 .kind = CIB_LEFT_OUT,
+			 .kind = CIB_NOT_SIMULATED,
 			 .code = "remote-node",
 			 .id = name,
 			 .line = connection->line,
-			 .words = take_format(
-				 reading, "The remote node %s is not simulated: what runs there is down.", name)});
-	cib_remove_all(cib, connection);
+			 .text = take_format(reading, "The remote node %s is not simulated: what runs there is down.",
+					     name)});
+	cib_remove_with_references(cib, connection);
 	forget_node(cib, name);
 }
 
@@ -52,11 +52,11 @@ static void drop_guest_node(struct reading *reading, struct cib *cib, struct cib
 	const char *name = cib_get(pair, "value"), *machine = cib_get(set->parent, "id");
 
 	cib_note(reading, cib,
-		 (struct cib_note){.kind = CIB_LEFT_OUT,
+		 (struct cib_note){.kind = CIB_NOT_SIMULATED,
 				   .code = "guest-node",
 				   .id = machine,
 				   .line = pair->line,
-				   .words = take_format(
+				   .text = take_format(
 					   reading, "%s runs as a resource, but is no node: what runs on %s is down.",
 					   machine, name)});
 	for (pair = set->first; pair != NULL; pair = next) {
@@ -75,7 +75,7 @@ void cib_drop_remotes(struct reading *reading, struct cib *cib)
 		bool guest = cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "remote-node") == 0;
 
 		if (!guest && !is_connection(cib, at)) {
-			at = cib_following(at, cib->root);
+			at = cib_walk(at, cib->root);
 			continue;
 		}
 		if (guest)

@@ -55,14 +55,14 @@ static void change_bundle(struct reading *reading, struct cib *cib, struct cib_e
 	const char *per_host = attribute(engine, "replicas-per-host", NULL, "1");
 	bool own_address = network != NULL && cib_has(network, "ip-range-start");
 
-	cib_note(reading, cib,
-		 (struct cib_note){.kind = CIB_CHANGED,
-				   .code = "bundle",
-				   .id = id,
-				   .line = bundle->line,
-				   .words = take_format(reading, "The bundle %s runs as a clone of %s%s.", id,
-							replicas,
-							own_address ? ", without addresses of its own" : "")});
+	cib_note(
+		reading, cib,
+		(struct cib_note){.kind = CIB_CHANGED,
+				  .code = "bundle",
+				  .id = id,
+				  .line = bundle->line,
+				  .text = take_format(reading, "The bundle %s runs as a clone of %s%s.", id, replicas,
+						      own_address ? ", without addresses of its own" : "")});
 	bundle->name = "clone";
 	lay_out_clone(reading, bundle, primitive);
 	cib_set_pair(reading, bundle, "meta_attributes", "clone-max", replicas);
@@ -101,8 +101,8 @@ static void change_class(struct reading *reading, struct cib *cib, struct cib_el
 					   .code = "class",
 					   .id = id,
 					   .line = element->line,
-					   .words = take_format(reading, "%s (%s:%s) runs as an OCF agent.", id,
-								class, cib_get(element, "type"))});
+					   .text = take_format(reading, "%s (%s:%s) runs as an OCF agent.", id, class,
+							       cib_get(element, "type"))});
 	cib_set(reading, element, "provider", class);
 	cib_set(reading, element, "class", "ocf");
 }
@@ -113,7 +113,7 @@ static bool is_for_bundles(const struct cib_element *element)
 	return cib_is(element, "nvpair") && strcmp(cib_get(element, "name"), "container-attribute-target") == 0;
 }
 
-void cib_change_resources(struct reading *reading, struct cib *cib)
+void cib_convert_resources(struct reading *reading, struct cib *cib)
 {
 	struct cib_element *next;
 
@@ -122,7 +122,7 @@ void cib_change_resources(struct reading *reading, struct cib *cib)
 			change_bundle(reading, cib, at);
 		if (cib_has(at, "class"))
 			change_class(reading, cib, at);
-		next = cib_following(at, cib->root);
+		next = cib_walk(at, cib->root);
 		if (is_for_bundles(at))
 			cib_remove(at);
 	}

@@ -94,7 +94,7 @@ static void look_for_agents(struct fake_cib *fake)
 {
 	expect_part(&fake->cib, "id=\"web\" class=\"ocf\" type=\"nginx@a\" provider=\"systemd\"");
 	expect_part(&fake->cib, "id=\"old\" class=\"ocf\" type=\"nfs\" provider=\"lsb\"");
-	assert_string_equal(fake_cib_note(&fake->cib, "class")->words, "web (systemd:nginx@a) runs as an OCF agent.");
+	assert_string_equal(fake_cib_note(&fake->cib, "class")->text, "web (systemd:nginx@a) runs as an OCF agent.");
 	assert_int_equal(fake_cib_note(&fake->cib, "class")->kind, CIB_CHANGED);
 }
 
@@ -115,7 +115,7 @@ static void look_for_clones(struct fake_cib *fake)
 	expect_part(&fake->cib, "name=\"clone-max\" value=\"3\"");
 	expect_part(&fake->cib, "name=\"promoted-max\" value=\"1\"");
 	expect_part(&fake->cib, "<primitive id=\"web-bundle-container\"");
-	assert_string_equal(fake_cib_note(&fake->cib, "bundle")->words,
+	assert_string_equal(fake_cib_note(&fake->cib, "bundle")->text,
 			    "The bundle db-bundle runs as a clone of 3, without addresses of its own.");
 }
 
@@ -140,8 +140,8 @@ static void look_for_remotes(struct fake_cib *fake)
 	expect_none(&fake->cib, "remote-");
 	expect_part(&fake->cib, "<primitive id=\"vm\"");
 	expect_part(&fake->cib, "<rsc_location id=\"l2\"");
-	assert_int_equal(fake_cib_note(&fake->cib, "remote-node")->kind, CIB_LEFT_OUT);
-	assert_string_equal(fake_cib_note(&fake->cib, "guest-node")->words,
+	assert_int_equal(fake_cib_note(&fake->cib, "remote-node")->kind, CIB_NOT_SIMULATED);
+	assert_string_equal(fake_cib_note(&fake->cib, "guest-node")->text,
 			    "vm runs as a resource, but is no node: what runs on inner is down.");
 }
 
@@ -195,9 +195,9 @@ static void look_for_dates(struct fake_cib *fake)
 	expect_part(&fake->cib, "<date_expression id=\"d3\" operation=\"lt\" end=\"2000-01-01\"/>");
 	expect_part(&fake->cib, "<date_expression id=\"d4\" operation=\"gt\" start=\"2000-01-01\"/>");
 	expect_part(&fake->cib, "<date_expression id=\"d5\" operation=\"lt\" end=\"2000-01-01\"/>");
-	assert_string_equal(fake_cib_note(&fake->cib, "date")->words,
+	assert_string_equal(fake_cib_note(&fake->cib, "date")->text,
 			    "The rule with a date in l1 counts as in effect at all times, as on 2026-12-23.");
-	assert_string_equal(fake_cib_note(&fake->cib, "alert")->words, "The alert mail is not run.");
+	assert_string_equal(fake_cib_note(&fake->cib, "alert")->text, "The alert mail is not run.");
 }
 
 static void look_for_traces(struct fake_cib *fake)
@@ -253,7 +253,7 @@ static void dates_and_alerts_are_taken_out(void **state)
 /* A ban whose time is over is none, whatever the clock of the cluster shows. */
 static void look_for_bans(struct fake_cib *fake)
 {
-	assert_string_equal(fake_cib_note(&fake->cib, "cli-ban")->words,
+	assert_string_equal(fake_cib_note(&fake->cib, "cli-ban")->text,
 			    "Left by a \"ban\" or \"move\": ip never runs on bravo.");
 	expect_part(&fake->cib, "<date_expression id=\"d1\" operation=\"gt\" start=\"2000-01-01\"/>");
 	expect_part(&fake->cib, "<date_expression id=\"d2\" operation=\"lt\" end=\"2000-01-01\"/>");
@@ -261,9 +261,9 @@ static void look_for_bans(struct fake_cib *fake)
 
 static void look_for_moments(struct fake_cib *fake)
 {
-	assert_true(cib_has_moments(&fake->cib));
-	cib_end_moments(&fake->cib);
-	assert_false(cib_has_moments(&fake->cib));
+	assert_true(cib_has_temporary_state(&fake->cib));
+	cib_clear_temporary_state(&fake->cib);
+	assert_false(cib_has_temporary_state(&fake->cib));
 	expect_none(&fake->cib, "maintenance-mode");
 	expect_none(&fake->cib, "cli-ban-ip-1");
 }
@@ -271,10 +271,10 @@ static void look_for_moments(struct fake_cib *fake)
 /* Maintenance begins when all runs; a ban is there from the start. */
 static void look_for_put_off(struct fake_cib *fake)
 {
-	cib_put_off_moments(&fake->cib);
+	cib_defer_temporary_state(&fake->cib);
 	expect_none(&fake->cib, "maintenance-mode");
 	expect_part(&fake->cib, "cli-ban-ip-1");
-	assert_string_equal(fake_cib_note(&fake->cib, "maintenance-mode")->later,
+	assert_string_equal(fake_cib_note(&fake->cib, "maintenance-mode")->set_command,
 			    "crm_attribute --type crm_config --name maintenance-mode --update true");
 }
 

@@ -21,7 +21,7 @@ static struct cib_note ticket_note(struct reading *reading, const struct cib *ci
 	struct cib_note note = {.kind = CIB_CHANGED, .code = "ticket", .id = ticket, .line = constraint->line};
 
 	if (is_granted(cib, ticket)) {
-		note.words =
+		note.text =
 			take_format(reading,
 				    "The ticket %s counts as granted at all times%s. After a power loss yours may "
 				    "have to be granted again.",
@@ -29,11 +29,11 @@ static struct cib_note ticket_note(struct reading *reading, const struct cib *ci
 		return note;
 	}
 	note.kind = CIB_SETTING;
-	note.moment = constraint;
-	note.words = take_format(reading,
-				 "The ticket %s was not granted when the file was saved: what needs it stays "
-				 "down.",
-				 ticket);
+	note.temporary = constraint;
+	note.text = take_format(reading,
+				"The ticket %s was not granted when the file was saved: what needs it stays "
+				"down.",
+				ticket);
 	note.pcs = note.crmsh =
 		take_format(reading, "crm_ticket --ticket %s --grant --force", cib_shell_word(reading, ticket));
 	return note;
@@ -48,19 +48,19 @@ static bool is_told(const struct cib *cib, const char *ticket)
 	return false;
 }
 
-void cib_keep_tickets(struct reading *reading, struct cib *cib)
+void cib_freeze_tickets(struct reading *reading, struct cib *cib)
 {
 	struct cib_element *next;
 
 	for (struct cib_element *at = cib->root; at != NULL; at = next) {
-		next = cib_following(at, cib->root);
+		next = cib_walk(at, cib->root);
 		if (!cib_is(at, "rsc_ticket"))
 			continue;
 		if (!is_told(cib, cib_get(at, "ticket")))
 			cib_note(reading, cib, ticket_note(reading, cib, at));
 		if (!is_granted(cib, cib_get(at, "ticket")))
 			continue;
-		next = cib_behind(at, cib->root);
+		next = cib_walk_past(at, cib->root);
 		cib_remove(at);
 	}
 }

@@ -31,33 +31,33 @@ static bool is_unpromoted(const char *value)
 }
 
 static const struct setting_row rows[] = {
-	{IN_OPTIONS, "stonith-enabled", cib_no,
+	{IN_OPTIONS, "stonith-enabled", cib_is_false,
 	 "Nobody makes sure that a node out of reach is off: services can run on both sides. "
 	 "Once the cluster has fencing devices:",
 	 "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true", NULL},
 	{IN_OPTIONS, "no-quorum-policy", is_ignore,
 	 "A part of the cluster without quorum goes on: only fencing keeps services from running twice.",
 	 "pcs property set no-quorum-policy=stop", "crm configure property no-quorum-policy=stop", NULL},
-	{IN_OPTIONS, "startup-fencing", cib_no,
+	{IN_OPTIONS, "startup-fencing", cib_is_false,
 	 "A node that starts alone does not fence the others first: services can run there, too.",
 	 "pcs property set startup-fencing=true", "crm configure property startup-fencing=true", NULL},
-	{IN_OPTIONS, "enable-startup-probes", cib_no,
+	{IN_OPTIONS, "enable-startup-probes", cib_is_false,
 	 "What runs already when Pacemaker starts is not found, and started once more.",
 	 "pcs property set enable-startup-probes=true", "crm configure property enable-startup-probes=true", NULL},
-	{IN_OPTIONS, "symmetric-cluster", cib_no,
+	{IN_OPTIONS, "symmetric-cluster", cib_is_false,
 	 "A resource runs only where a constraint lets it, and without one nowhere.",
 	 "pcs constraint location RESOURCE prefers NODE=0", "crm configure location NAME RESOURCE 0: NODE", NULL},
-	{IN_OPTIONS, "maintenance-mode", cib_yes, "Pacemaker starts, stops and moves nothing, whatever fails.", NULL,
-	 NULL, "crm_attribute --type crm_config --name maintenance-mode --update true"},
-	{IN_OPTIONS, "stop-all-resources", cib_yes, "No resource runs.", NULL, NULL, NULL},
-	{IN_RESOURCE, "is-managed", cib_no, "Pacemaker neither starts, stops nor moves @.", NULL, NULL,
+	{IN_OPTIONS, "maintenance-mode", cib_is_true, "Pacemaker starts, stops and moves nothing, whatever fails.",
+	 NULL, NULL, "crm_attribute --type crm_config --name maintenance-mode --update true"},
+	{IN_OPTIONS, "stop-all-resources", cib_is_true, "No resource runs.", NULL, NULL, NULL},
+	{IN_RESOURCE, "is-managed", cib_is_false, "Pacemaker neither starts, stops nor moves @.", NULL, NULL,
 	 "crm_resource --resource @ --meta --set-parameter is-managed --parameter-value false"},
-	{IN_RESOURCE, "maintenance", cib_yes, "Pacemaker leaves @ alone, and does not see when it fails.", NULL, NULL,
-	 "crm_resource --resource @ --meta --set-parameter maintenance --parameter-value true"},
+	{IN_RESOURCE, "maintenance", cib_is_true, "Pacemaker leaves @ alone, and does not see when it fails.", NULL,
+	 NULL, "crm_resource --resource @ --meta --set-parameter maintenance --parameter-value true"},
 	{IN_RESOURCE, "target-role", is_stopped, "@ is stopped.", NULL, NULL, NULL},
 	{IN_RESOURCE, "target-role", is_unpromoted, "@ is promoted nowhere.", NULL, NULL, NULL},
-	{IN_NODE, "standby", cib_yes, "The node @ runs no resources.", NULL, NULL, NULL},
-	{IN_NODE, "maintenance", cib_yes, "Pacemaker starts, stops and moves nothing on node @.", NULL, NULL,
+	{IN_NODE, "standby", cib_is_true, "The node @ runs no resources.", NULL, NULL, NULL},
+	{IN_NODE, "maintenance", cib_is_true, "Pacemaker starts, stops and moves nothing on node @.", NULL, NULL,
 	 "crm_attribute --node @ --name maintenance --update true"},
 };
 
@@ -114,21 +114,20 @@ static void tell_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 			 (struct cib_note){
 				 .kind = CIB_SETTING,
 				 .code = row->name,
-				 .called = cib_with_users_names(reading, cib, row->name),
+				 .spelling = cib_user_spelling(reading, cib, row->name),
 				 .id = whose,
 				 .line = pair->line,
-				 .words = fill_command(reading, row->words, all ? "any resource" : whose),
+				 .text = fill_command(reading, row->words, all ? "any resource" : whose),
 				 .pcs = row->pcs == NULL
 						? NULL
-						: fill_command(reading, cib_with_users_names(reading, cib, row->pcs),
+						: fill_command(reading, cib_user_spelling(reading, cib, row->pcs),
 							       cib_shell_word(reading, whose)),
 				 .crmsh = row->crmsh == NULL
 						  ? NULL
-						  : fill_command(reading,
-								 cib_with_users_names(reading, cib, row->crmsh),
+						  : fill_command(reading, cib_user_spelling(reading, cib, row->crmsh),
 								 cib_shell_word(reading, whose)),
-				 .moment = row->pcs == NULL ? pair : NULL,
-				 .later = set_later(reading, row, whose)});
+				 .temporary = row->pcs == NULL ? pair : NULL,
+				 .set_command = set_later(reading, row, whose)});
 	}
 }
 
@@ -137,7 +136,7 @@ static void tell_misplaced(struct reading *reading, struct cib *cib, const struc
 {
 	const char *resource = cib_get(pair->parent->parent, "id"), *word = cib_shell_word(reading, resource);
 
-	if (strcmp(cib_get(pair, "name"), "container-attribute-target") != 0 || cib_is_below(pair, "bundle"))
+	if (strcmp(cib_get(pair, "name"), "container-attribute-target") != 0 || cib_is_within(pair, "bundle"))
 		return;
 	cib_note(reading, cib,
 		 (struct cib_note){
@@ -145,10 +144,10 @@ static void tell_misplaced(struct reading *reading, struct cib *cib, const struc
 			 .code = "container-attribute-target",
 			 .id = resource,
 			 .line = pair->line,
-			 .words = take_format(reading,
-					      "This setting makes Pacemaker's scheduler crash: %s is in no bundle. "
-					      "It is left out here.",
-					      resource),
+			 .text = take_format(reading,
+					     "This setting makes Pacemaker's scheduler crash: %s is in no bundle. "
+					     "It is left out here.",
+					     resource),
 			 .pcs = take_format(reading, "pcs resource meta %s container-attribute-target=", word),
 			 .crmsh = take_format(reading, "crm resource meta %s delete container-attribute-target",
 					      word)});
@@ -157,7 +156,7 @@ static void tell_misplaced(struct reading *reading, struct cib *cib, const struc
 /* The node that a rule names: "#uname eq alfa"; "": it names none. */
 static const char *node_of_rule(const struct cib_element *constraint)
 {
-	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_following(at, constraint))
+	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint))
 		if (cib_is(at, "expression") && strcmp(cib_get(at, "attribute"), "#uname") == 0 &&
 		    strcmp(cib_get(at, "operation"), "eq") == 0)
 			return cib_get(at, "value");
@@ -167,8 +166,8 @@ static const char *node_of_rule(const struct cib_element *constraint)
 /* A lifetime that is over. */
 static bool is_over(struct reading *reading, const struct cib *cib, const struct cib_element *constraint)
 {
-	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_following(at, constraint))
-		if (cib_is(at, "date_expression") && !cib_date_is_due(reading, cib, at))
+	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint))
+		if (cib_is(at, "date_expression") && !cib_date_holds(reading, cib, at))
 			return true;
 	return false;
 }
@@ -184,21 +183,20 @@ static void tell_constraint(struct reading *reading, struct cib *cib, struct cib
 		return;
 	if (*node == '\0') /* a rule says which */
 		node = *node_of_rule(constraint) == '\0' ? "its node" : node_of_rule(constraint);
-	cib_note(
-		reading, cib,
-		(struct cib_note){
-			.kind = CIB_SETTING,
-			.code = prefers ? "cli-prefer" : "cli-ban",
-			.id = id,
-			.line = constraint->line,
-			.words = prefers ? take_format(reading,
+	cib_note(reading, cib,
+		 (struct cib_note){
+			 .kind = CIB_SETTING,
+			 .code = prefers ? "cli-prefer" : "cli-ban",
+			 .id = id,
+			 .line = constraint->line,
+			 .text = prefers ? take_format(reading,
 						       "Left by a \"move\": whenever %s returns, %s goes back to it.",
 						       node, resource)
 					 : take_format(reading, "Left by a \"ban\" or \"move\": %s never runs on %s.",
 						       resource, node),
-			.pcs = take_format(reading, "pcs resource clear %s", cib_shell_word(reading, resource)),
-			.crmsh = take_format(reading, "crm resource clear %s", cib_shell_word(reading, resource)),
-			.moment = constraint});
+			 .pcs = take_format(reading, "pcs resource clear %s", cib_shell_word(reading, resource)),
+			 .crmsh = take_format(reading, "crm resource clear %s", cib_shell_word(reading, resource)),
+			 .temporary = constraint});
 }
 
 static bool is_end(const char *action)
@@ -217,36 +215,35 @@ static void tell_order(struct reading *reading, struct cib *cib, const struct ci
 	other = *other == '\0' ? one : other;
 	kind = *kind == '\0' ? "Mandatory" : kind;
 	if (*first == '\0' || *then == '\0' || is_end(one) == is_end(other) || strcmp(kind, "Serialize") == 0 ||
-	    cib_no(cib_get(order, "symmetrical")))
+	    cib_is_false(cib_get(order, "symmetrical")))
 		return;
 	first = cib_shell_word(reading, first);
 	then = cib_shell_word(reading, then);
-	cib_note(
-		reading, cib,
-		(struct cib_note){
-			.kind = CIB_SETTING,
-			.code = "two-way-order",
-			.id = id,
-			.line = order->line,
-			.words = take_format(reading,
+	cib_note(reading, cib,
+		 (struct cib_note){
+			 .kind = CIB_SETTING,
+			 .code = "two-way-order",
+			 .id = id,
+			 .line = order->line,
+			 .text = take_format(reading,
 					     "%s also holds the other way round: %s stops only after %s has started. "
 					     "Pacemaker may wait for itself, and move nothing.",
 					     id, cib_get(order, "first"), cib_get(order, "then")),
-			.pcs = take_format(reading,
-					   "pcs constraint delete %s && pcs constraint order %s %s then %s %s "
-					   "kind=%s symmetrical=false id=%s",
-					   word, one, first, other, then, kind, word),
-			.crmsh = take_format(reading,
-					     "crm configure delete %s && crm configure order %s %s: %s:%s %s:%s "
-					     "symmetrical=false",
-					     word, word, kind, first, one, then, other)});
+			 .pcs = take_format(reading,
+					    "pcs constraint delete %s && pcs constraint order %s %s then %s %s "
+					    "kind=%s symmetrical=false id=%s",
+					    word, one, first, other, then, kind, word),
+			 .crmsh = take_format(reading,
+					      "crm configure delete %s && crm configure order %s %s: %s:%s %s:%s "
+					      "symmetrical=false",
+					      word, word, kind, first, one, then, other)});
 }
 
 /* A node without the capacity that a resource asks for never runs it. */
 static void tell_capacity(struct reading *reading, struct cib *cib, const struct cib_element *need)
 {
 	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
-	const struct cib_element *strategy = cib_option(cib, "placement-strategy");
+	const struct cib_element *strategy = cib_property(cib, "placement-strategy");
 	const char *name = cib_get(need, "name"), *resource = cib_get(need->parent->parent, "id");
 
 	if (strategy == NULL || strcmp(cib_get(strategy, "value"), "default") == 0 ||
@@ -263,9 +260,9 @@ static void tell_capacity(struct reading *reading, struct cib *cib, const struct
 				 .code = "utilization",
 				 .id = resource,
 				 .line = need->line,
-				 .words = take_format(reading,
-						      "%s never runs on %s, which does not say how much %s it has.",
-						      resource, uname, name),
+				 .text = take_format(reading,
+						     "%s never runs on %s, which does not say how much %s it has.",
+						     resource, uname, name),
 				 .pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", word, name),
 				 .crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", word, name)});
 	}
@@ -280,9 +277,9 @@ static void tell_monitors(struct reading *reading, struct cib *cib, bool promote
 	const char *names = "", *word;
 	uint32_t count = 0;
 
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root)) {
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") == 0 ||
-		    cib_monitor_ms(cib, at) != 0 || cib_is_promoted_somewhere(cib, at) != promoted)
+		    cib_monitor_ms(cib, at) != 0 || cib_is_promotable(cib, at) != promoted)
 			continue;
 		first = count++ ? first : at;
 		if (count <= NAMED_MAX)
@@ -299,15 +296,15 @@ static void tell_monitors(struct reading *reading, struct cib *cib, bool promote
 			 .code = promoted ? "no-monitor-of-primary" : "no-monitor",
 			 .id = cib_get(first, "id"),
 			 .line = first->line,
-			 .words = take_format(
+			 .text = take_format(
 				 reading,
 				 promoted ? "Nobody notices when a primary fails, as it has no monitor of its "
 					    "own, with role=%2$s: %1$s."
 					  : "Nobody notices when one of these fails, as it has no monitor: "
 					    "%1$s.",
-				 names, cib_primary_role(cib)),
+				 names, cib_promoted_role(cib)),
 			 .pcs = promoted ? take_format(reading, "pcs resource op add %s monitor interval=9s role=%s",
-						       word, cib_primary_role(cib))
+						       word, cib_promoted_role(cib))
 					 : take_format(reading, "pcs resource op add %s monitor interval=10s", word),
 			 .crmsh = take_format(reading,
 					      promoted ? "crm configure monitor %s:Master 9s"
@@ -315,9 +312,9 @@ static void tell_monitors(struct reading *reading, struct cib *cib, bool promote
 					      word)});
 }
 
-void cib_tell_settings(struct reading *reading, struct cib *cib)
+void cib_note_settings(struct reading *reading, struct cib *cib)
 {
-	for (struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root)) {
+	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		if (cib_is(at, "rsc_location"))
 			tell_constraint(reading, cib, at);
 		else if (cib_is(at, "rsc_order"))

@@ -20,7 +20,7 @@ static void expect(const struct cib *cib, const char *code, uint32_t line, const
 
 	assert_int_equal(note->kind, CIB_SETTING);
 	assert_int_equal(note->line, line);
-	assert_string_equal(note->words, words);
+	assert_string_equal(note->text, words);
 	if (pcs == NULL) {
 		assert_null(note->pcs);
 		assert_null(note->crmsh);
@@ -116,7 +116,7 @@ static void look_for_new_names(struct fake_cib *fake)
 	       "Nobody makes sure that a node out of reach is off: services can run on both sides. Once the "
 	       "cluster has fencing devices:",
 	       "pcs property set fencing-enabled=true", "crm configure property fencing-enabled=true");
-	assert_string_equal(fake_cib_note(&fake->cib, "stonith-enabled")->called, "fencing-enabled");
+	assert_string_equal(fake_cib_note(&fake->cib, "stonith-enabled")->spelling, "fencing-enabled");
 	assert_non_null(strstr(text, "id=\"p2\" name=\"stonith-enabled\" value=\"false\""));
 	assert_null(strstr(text, "id=\"p1\""));
 	free(text);
@@ -134,7 +134,7 @@ static void look_for_resources(struct fake_cib *fake)
 {
 	expect(&fake->cib, "target-role", 4, "ip is stopped.", NULL, NULL);
 	expect(&fake->cib, "is-managed", 5, "Pacemaker neither starts, stops nor moves any resource.", NULL, NULL);
-	assert_string_equal(fake_cib_note(&fake->cib, "is-managed")->later,
+	assert_string_equal(fake_cib_note(&fake->cib, "is-managed")->set_command,
 			    "crm_attribute --type rsc_defaults --name is-managed --update false");
 	expect(&fake->cib, "standby", 3, "The node alfa runs no resources.", NULL, NULL);
 	expect(&fake->cib, "cli-ban", 4, "Left by a \"ban\" or \"move\": ip never runs on bravo.",
@@ -199,9 +199,9 @@ static void what_makes_pacemaker_crash_is_told(void **state)
 
 static void look_for_no_device(struct fake_cib *fake)
 {
-	assert_string_equal(fake_cib_note(&fake->cib, "no-fencing-device")->words,
+	assert_string_equal(fake_cib_note(&fake->cib, "no-fencing-device")->text,
 			    "Fencing is on and there is no fencing device: Pacemaker starts no resource.");
-	assert_true(!fake->cib.verdict.asked || fake->cib.verdict.errors);
+	assert_true(!fake->cib.verdict.ran || fake->cib.verdict.errors);
 }
 
 static void look_for_unfenced(struct fake_cib *fake)
@@ -233,7 +233,7 @@ static void nodes_that_nobody_fences_are_told(void **state)
 
 static void look_for_helper(struct fake_cib *fake)
 {
-	assert_string_equal(fake_cib_note(&fake->cib, "device-helper")->words,
+	assert_string_equal(fake_cib_note(&fake->cib, "device-helper")->text,
 			    "f never succeeds here: no node writes a dump.");
 	assert_string_equal(fake_cib_note(&fake->cib, "not-fenced")->id, "alfa");
 }
@@ -249,7 +249,7 @@ static void a_device_that_cuts_nothing_fences_nobody(void **state)
 static void look_for_dummy(struct fake_cib *fake)
 {
 	assert_string_equal(
-		fake_cib_note(&fake->cib, "fencing-for-tests")->words,
+		fake_cib_note(&fake->cib, "fencing-for-tests")->text,
 		"f says that a node is off, and turns none off: fence_dummy is for tests. Services can run on "
 		"both sides. Put a real device in its place.");
 }
@@ -264,11 +264,11 @@ static void a_device_that_only_says_so_is_told(void **state)
 
 static void look_for_each_device(struct fake_cib *fake)
 {
-	const char *first = cib_device_of(&fake->cib, "alfa");
+	const char *first = cib_fence_device(&fake->cib, "alfa");
 
 	assert_string_equal(first, "f");
-	assert_string_equal(cib_next_device_of(&fake->cib, first, "alfa"), "g");
-	assert_null(cib_next_device_of(&fake->cib, "g", "alfa"));
+	assert_string_equal(cib_next_fence_device(&fake->cib, first, "alfa"), "g");
+	assert_null(cib_next_fence_device(&fake->cib, "g", "alfa"));
 }
 
 static void each_device_of_a_node_is_found(void **state)

@@ -3,10 +3,10 @@
 
 #include "sim/cib/cib.h"
 
-bool cib_has_moments(const struct cib *cib)
+bool cib_has_temporary_state(const struct cib *cib)
 {
 	for (uint32_t i = 0; i < cib->note_count; i++)
-		if (cib->notes[i].moment != NULL)
+		if (cib->notes[i].temporary != NULL)
 			return true;
 	return false;
 }
@@ -17,34 +17,34 @@ static void drop_ticket(const struct cib *cib, const char *ticket)
 	struct cib_element *next;
 
 	for (struct cib_element *at = cib->root; at != NULL; at = next) {
-		next = cib_behind(at, cib->root);
+		next = cib_walk_past(at, cib->root);
 		if (!cib_is(at, "rsc_ticket"))
-			next = cib_following(at, cib->root);
+			next = cib_walk(at, cib->root);
 		else if (strcmp(cib_get(at, "ticket"), ticket) == 0)
 			cib_remove(at);
 	}
 }
 
-void cib_end_moments(struct cib *cib)
+void cib_clear_temporary_state(struct cib *cib)
 {
 	uint32_t kept = 0;
 
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		const struct cib_note *note = &cib->notes[i];
 
-		if (note->moment != NULL && cib_is(note->moment, "rsc_ticket"))
+		if (note->temporary != NULL && cib_is(note->temporary, "rsc_ticket"))
 			drop_ticket(cib, note->id);
-		else if (note->moment != NULL)
-			cib_remove(note->moment);
+		else if (note->temporary != NULL)
+			cib_remove(note->temporary);
 		else
 			cib->notes[kept++] = cib->notes[i];
 	}
 	cib->note_count = kept;
 }
 
-void cib_put_off_moments(struct cib *cib)
+void cib_defer_temporary_state(struct cib *cib)
 {
 	for (uint32_t i = 0; i < cib->note_count; i++)
-		if (cib->notes[i].later != NULL)
-			cib_remove(cib->notes[i].moment);
+		if (cib->notes[i].set_command != NULL)
+			cib_remove(cib->notes[i].temporary);
 }

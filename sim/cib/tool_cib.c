@@ -29,7 +29,7 @@ static void put_notes(const struct cib *cib)
 		const struct cib_note *note = &cib->notes[i];
 
 		(void)printf("%s %s %u ", kinds[note->kind], note->code, note->line);
-		put_printable(stdout, note->words);
+		put_printable(stdout, note->text);
 		(void)printf("\n");
 		if (note->pcs != NULL)
 			(void)printf("    %s\n    %s\n", note->pcs, note->crmsh);
@@ -46,8 +46,8 @@ static void put_services(struct question *question, const struct cib *cib)
 		const struct cib_service *service = &services.services[i];
 
 		(void)printf("%s %s %s %s copies %u promoted %u together %u\n", service->id, service->agent,
-			     service->top, kinds[service->kind], service->copies_max, service->promoted_max,
-			     service->together);
+			     service->top, kinds[service->kind], service->instances_max, service->promoted_max,
+			     service->colocation);
 	}
 }
 
@@ -59,7 +59,7 @@ static void put_agents(struct question *question, const struct cib *cib)
 	cib_agents(&question->reading, cib, &agents);
 	if (folder != NULL) {
 		*program = '\0';
-		question->status = cib_agents_make(&agents, folder + 1, program + 1) == 0 ? 0 : 1;
+		question->status = cib_agents_install(&agents, folder + 1, program + 1) == 0 ? 0 : 1;
 		return;
 	}
 	for (uint32_t i = 0; i < agents.count; i++)
@@ -75,8 +75,8 @@ static void answer(void *context)
 
 	cib_read(&question->reading, question->path, &cib);
 	if (strcmp(question->part, "verdict") == 0) {
-		(void)printf("%s%s\n%s", cib.verdict.asked ? "asked" : "not asked",
-			     cib.verdict.errors ? ", errors" : "", cib.verdict.words);
+		(void)printf("%s%s\n%s", cib.verdict.ran ? "asked" : "not asked",
+			     cib.verdict.errors ? ", errors" : "", cib.verdict.output);
 		return;
 	}
 	cib_rewrite(&question->reading, &cib, question->nodes, question->count);

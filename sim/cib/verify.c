@@ -60,9 +60,9 @@ static void forget_nodes(struct cib *cib)
 /* The question is its standard input. */
 static bool start_verifier(struct hearing *hearing, const char *const tool[], pid_t *child)
 {
-	const char *environment[3 + PACEMAKER_VARIABLES + 1] = {"LC_ALL=C", "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
-								"CIB_file=/proc/self/fd/0"};
-	const char *words[PACEMAKER_WORDS_MAX];
+	const char *environment[3 + PACEMAKER_ENV_MAX + 1] = {"LC_ALL=C", "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
+							      "CIB_file=/proc/self/fd/0"};
+	const char *words[PACEMAKER_ARGV_MAX];
 	char *const *arguments = (char *const *)(uintptr_t)words, *const * variables;
 	char path[64];
 	posix_spawn_file_actions_t files;
@@ -73,8 +73,8 @@ static bool start_verifier(struct hearing *hearing, const char *const tool[], pi
 	    posix_spawn_file_actions_adddup2(&files, hearing->answer, STDOUT_FILENO) != 0 ||
 	    posix_spawn_file_actions_adddup2(&files, hearing->answer, STDERR_FILENO) != 0)
 		memory_out();
-	pacemaker_tool(tool, words);
-	pacemaker_tool_variables(environment + 3);
+	pacemaker_tool_argv(tool, words);
+	pacemaker_tool_env(environment + 3);
 	variables = (char *const *)(uintptr_t)environment;
 	wrong = posix_spawnp(child, arguments[0], &files, NULL, arguments, variables);
 	if (wrong != 0) { /* an ordinary user may not look there */
@@ -202,10 +202,10 @@ static void refuse_newer(struct reading *reading, const struct cib *cib)
 	mistake(reading, (struct position){cib->root->line, 0},
 		"this CIB is of a newer Pacemaker than the one %s: its schema is %s, which %s, "
 		"and the newest one there is pacemaker-%u.%u%s",
-		pacemaker_folder() ? "of --pacemaker" : "that is installed here", name,
+		pacemaker_root() ? "of --pacemaker" : "that is installed here", name,
 		asked / 1000 >= 4 ? "Pacemaker 3.0 and later know" : "later versions of Pacemaker 2.1 know",
 		newest / 1000, newest % 1000,
-		pacemaker_folder() ? "" : "; --pacemaker DIR takes another one than this machine's");
+		pacemaker_root() ? "" : "; --pacemaker DIR takes another one than this machine's");
 }
 
 void cib_verify(struct reading *reading, struct cib *cib)
@@ -224,7 +224,7 @@ void cib_verify(struct reading *reading, struct cib *cib)
 	if (!whole)
 		mistake_follows(reading);
 	forget_nodes(cib);
-	cib->verdict = (struct cib_verdict){.asked = hearing.there, .words = ""};
+	cib->verdict = (struct cib_verdict){.ran = hearing.there, .output = ""};
 	if (!hearing.there)
 		return;
 	cib->verdict.errors = strstr(hearing.words, "Errors found") != NULL ||
@@ -233,9 +233,9 @@ void cib_verify(struct reading *reading, struct cib *cib)
 		refuse_newer(reading, cib);
 		refuse_cib(reading, worth(reading, hearing.words));
 	}
-	cib->verdict.words = worth(reading, hearing.words);
+	cib->verdict.output = worth(reading, hearing.words);
 	if (WIFSIGNALED(hearing.status))
-		cib->verdict.words = take_format(
+		cib->verdict.output = take_format(
 			reading, "%scrm_verify was ended by signal %d: Pacemaker's scheduler may be, too\n",
-			cib->verdict.words, WTERMSIG(hearing.status));
+			cib->verdict.output, WTERMSIG(hearing.status));
 }

@@ -1,10 +1,10 @@
-/* What Pacemaker's own crm_verify says to a CIB. */
+/* Checks a CIB with Pacemaker's crm_verify. */
 #ifndef SIM_CIB_VERIFY_H
 #define SIM_CIB_VERIFY_H
 
 #include "sim/cib/cib.h"
 
-/* A mistake when Pacemaker would not start with the CIB. Passwords must be hidden by now: it may repeat what it reads. */
+/* Fills cib->verdict; an input error if Pacemaker would reject the CIB. Redact first: crm_verify may echo values. */
 void cib_verify(struct reading *reading, struct cib *cib);
 
 #endif

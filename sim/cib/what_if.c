@@ -19,7 +19,7 @@ static void set_option(struct reading *reading, struct cib_element *root, const 
 
 	if (cib_child(config, "cluster_property_set") == NULL)
 		cib_set(reading, cib_add(reading, config, "cluster_property_set", 0), "id", "votesim-properties");
-	for (struct cib_element *pair = config->first; pair != NULL; pair = cib_following(pair, config))
+	for (struct cib_element *pair = config->first; pair != NULL; pair = cib_walk(pair, config))
 		if (cib_is(pair, "nvpair") && strcmp(cib_get(pair, "name"), name) == 0)
 			cib_set(reading, pair, "value", value);
 	cib_set_pair(reading, config, "cluster_property_set", name, value);
@@ -33,8 +33,8 @@ static void let_run_anywhere(struct reading *reading, struct cib_element *root, 
 	const struct cib_element *nodes = part_to_mend(reading, configuration, "nodes"), *at = root;
 
 	while (at != NULL && !(cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "symmetric-cluster") == 0 &&
-			       cib_no(cib_get(at, "value"))))
-		at = cib_following(at, root);
+			       cib_is_false(cib_get(at, "value"))))
+		at = cib_walk(at, root);
 	for (const struct cib_element *node = at == NULL ? NULL : nodes->first; node != NULL; node = node->next) {
 		struct cib_element *location = cib_add(reading, constraints, "rsc_location", 0);
 
@@ -54,7 +54,7 @@ void cib_add_fencing(struct reading *reading, struct cib_element *root, const ch
 			 "primitive", 0);
 	cib_set(reading, device, "id", "votesim-fencing");
 	cib_set(reading, device, "class", "stonith");
-	cib_set(reading, device, "type", CIB_OWN_FENCER);
+	cib_set(reading, device, "type", CIB_STUB_FENCE_AGENT);
 	/* Two nodes that fence each other at the same time both go down. */
 	if (first != NULL)
 		cib_set_pair(reading, device, "instance_attributes", "pcmk_delay_base",
@@ -81,8 +81,8 @@ static const char *split_mend(struct reading *reading, const char *mend, const c
 	const char *equal = strchr(words, '=');
 
 	if (equal == NULL || equal == words || equal[1] == '\0')
-		mistake(reading, (struct position){0, 0}, "expected a change to try such as %s, got %s", CIB_MENDS,
-			quoted(reading, mend, strlen(mend)));
+		mistake(reading, (struct position){0, 0}, "expected a change to try such as %s, got %s",
+			CIB_CHANGES_USAGE, quoted(reading, mend, strlen(mend)));
 	*name = take_text(reading, words, (size_t)(equal - words));
 	return equal + 1;
 }
@@ -92,9 +92,9 @@ static void clear_bans(struct reading *reading, struct cib *cib, const char *res
 	bool is_any = false;
 
 	for (struct cib_element *at = cib->root, *next; at != NULL; at = next) {
-		next = cib_behind(at, cib->root);
+		next = cib_walk_past(at, cib->root);
 		if (!cib_is(at, "rsc_location")) {
-			next = cib_following(at, cib->root);
+			next = cib_walk(at, cib->root);
 			continue;
 		}
 		if (strncmp(cib_get(at, "id"), "cli-", 4) != 0 || strcmp(cib_get(at, "rsc"), resource) != 0)
@@ -114,7 +114,7 @@ static void delay(struct reading *reading, struct cib *cib, const char *node, co
 	const struct cib_element *random;
 	bool is_any = false;
 
-	for (struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root)) {
+	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		if (!cib_is(at, "primitive") || strcmp(cib_get(at, "class"), "stonith") != 0)
 			continue;
 		cib_set_pair(reading, at, "instance_attributes", "pcmk_delay_base",
@@ -131,7 +131,7 @@ static void delay(struct reading *reading, struct cib *cib, const char *node, co
 
 static void interleave(struct reading *reading, const struct cib *cib)
 {
-	for (struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root))
+	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		if (cib_is(at, "clone") || cib_is(at, "master"))
 			cib_set_pair(reading, at, "meta_attributes", "interleave", "true");
 }
@@ -163,11 +163,11 @@ static void mend_monitor(struct reading *reading, struct cib *cib, const char *r
 	cib_set(reading, operation, "id", take_format(reading, "votesim-%s-monitor", resource));
 	cib_set(reading, operation, "name", "monitor");
 	cib_set(reading, operation, "interval", take_format(reading, "%ss", interval));
-	if (cib_is_promoted_somewhere(cib, mended))
-		cib_set(reading, operation, "role", cib_primary_role(cib));
+	if (cib_is_promotable(cib, mended))
+		cib_set(reading, operation, "role", cib_promoted_role(cib));
 }
 
-void cib_mend(struct reading *reading, struct cib *cib, const char *mend)
+void cib_apply_change(struct reading *reading, struct cib *cib, const char *mend)
 {
 	const char *name, *value;
 
@@ -181,7 +181,7 @@ void cib_mend(struct reading *reading, struct cib *cib, const char *mend)
 	} else if (strcmp(mend, "interleave") == 0) {
 		interleave(reading, cib);
 	} else if (strncmp(mend, "without ", 8) == 0) {
-		cib_remove_all(cib, find_to_mend(reading, cib, mend + 8));
+		cib_remove_with_references(cib, find_to_mend(reading, cib, mend + 8));
 	} else if (strncmp(mend, "one-way ", 8) == 0) {
 		one_way(reading, cib, mend + 8);
 	} else if (strncmp(mend, "monitor ", 8) == 0) {

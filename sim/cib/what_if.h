@@ -1,30 +1,29 @@
-/* Changes to a CIB that people want to try: what would become of it then? */
+/* What-if changes to a CIB: the arguments of `votesim services --try`. */
 #ifndef SIM_CIB_WHAT_IF_H
 #define SIM_CIB_WHAT_IF_H
 
 #include "sim/cib/cib.h"
 
-#define CIB_MENDS                                                                                            \
+#define CIB_CHANGES_USAGE                                                                                    \
 	"fencing, interleave, resume, \"property NAME=VALUE\", \"clear RESOURCE\", \"delay NODE=SECONDS\", " \
 	"\"monitor RESOURCE=SECONDS\", \"one-way ORDER\", \"without RESOURCE\""
-#define CIB_RESUME "resume" /* cib_end_moments(), which comes after cib_rewrite() */
+#define CIB_RESUME "resume" /* handled by cib_clear_temporary_state(), after cib_rewrite() */
 
 /*
- * Between cib_read() and cib_rewrite(). In words:
- *   fencing                 a device that ends any node, and with two nodes a delay for the first
- *   property NAME=VALUE     an option of the cluster
- *   clear RESOURCE          constraints that a "move" or a "ban" has left
- *   delay NODE=SECONDS      who fences this node waits so long
- *   interleave              copies of clones wait for those on their own node alone
- *   monitor RESOURCE=SECONDS  how often it is looked after
- *   without RESOURCE        it is taken out, with all that names it
- *   one-way ORDER           the constraint of that id does not hold the other way round
- * A mistake when there is nothing of the kind.
+ * Applies one change. Call it between cib_read() and cib_rewrite(). An unknown change or id is an input error.
+ *   fencing                   add a device that fences any node; with two nodes, delay fencing of the first
+ *   property NAME=VALUE       set a cluster property
+ *   clear RESOURCE            remove the constraints left by a "move" or "ban"
+ *   delay NODE=SECONDS        delay fencing of this node
+ *   interleave                set interleave=true on every clone
+ *   monitor RESOURCE=SECONDS  add a recurring monitor
+ *   without RESOURCE          remove the resource and all references to it
+ *   one-way ORDER             set symmetrical=false on an ordering constraint
  */
-void cib_mend(struct reading *reading, struct cib *cib, const char *mend);
-/* The device of "fencing": agents of this type are the stand-in's. first: NULL: no node gets a delay. */
+void cib_apply_change(struct reading *reading, struct cib *cib, const char *change);
+/* Enables fencing and adds a stub device. Fencing of the node `first` is delayed, unless it is NULL. */
 void cib_add_fencing(struct reading *reading, struct cib_element *root, const char *first);
 
-#define CIB_OWN_FENCER "fence_votesim"
+#define CIB_STUB_FENCE_AGENT "fence_votesim"
 
 #endif

@@ -17,7 +17,7 @@ static const char *const *tried; /* NULL behind the last */
 static void mend_all(struct fake_cib *fake)
 {
 	for (const char *const *mend = tried; *mend != NULL; mend++)
-		cib_mend(&fake->reading, &fake->cib, *mend);
+		cib_apply_change(&fake->reading, &fake->cib, *mend);
 }
 
 /* The CIB with those changes, on one line; to be freed. */
@@ -47,7 +47,7 @@ static void fencing_ends_any_node(void **state)
 	MEND(CIB(RUNS(SINGLE("ip", "IPaddr2"), "")), "fencing");
 	assert_has("name=\"stonith-enabled\" value=\"true\"");
 	assert_null(strstr(mended, "value=\"false\""));
-	assert_has("class=\"stonith\" type=\"" CIB_OWN_FENCER "\"");
+	assert_has("class=\"stonith\" type=\"" CIB_STUB_FENCE_AGENT "\"");
 	assert_has("name=\"pcmk_delay_base\" value=\"alfa:5s\"");
 	free(mended);
 }

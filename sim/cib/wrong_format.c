@@ -62,7 +62,7 @@ static uint32_t find_word_line(const char *text, const char *end, const char *wo
 	return 0;
 }
 
-void foreign_refuse(struct reading *reading, const char *text, size_t size)
+void cib_reject_wrong_format(struct reading *reading, const char *text, size_t size)
 {
 	const char *end = text + size;
 

@@ -349,7 +349,7 @@ static int play_mended(const struct services_command *command, struct outage_pla
 	static const char *const resume[] = {CIB_RESUME};
 	int status;
 
-	page->is_resumed = command->mend_count == 0 && cib_has_moments(&now->cib);
+	page->is_resumed = command->mend_count == 0 && cib_has_temporary_state(&now->cib);
 	if (now->stopped || (command->mend_count == 0 && !page->is_resumed))
 		return 0;
 	plan->is_brief = false;

@@ -44,7 +44,7 @@ int parse_pacemaker_option(const char *folder)
 {
 	char why[256];
 
-	if (pacemaker_choose(folder, why, sizeof why))
+	if (pacemaker_set_root(folder, why, sizeof why))
 		return 0;
 	return usage_error("--pacemaker %s: %s", folder, why);
 }

@@ -97,10 +97,10 @@ static void write_unsimulated(void *ctx)
 	cib_read(reading, reading->path, &cib);
 	cib_rewrite(reading, &cib, nodes, scenario->node_count);
 	for (uint32_t i = 0; i < cib.note_count; i++) {
-		if (cib.notes[i].kind != CIB_LEFT_OUT)
+		if (cib.notes[i].kind != CIB_NOT_SIMULATED)
 			continue;
 		fputs("not simulated: ", notes->to);
-		put_printable(notes->to, cib.notes[i].words);
+		put_printable(notes->to, cib.notes[i].text);
 		fputc('\n', notes->to);
 	}
 }

@@ -204,7 +204,7 @@ static void power_off(struct backend *ground, uint32_t node)
 		tell_end(ground, i, status);
 	}
 	if (ground->pacemaker && node < ground->node_count)
-		pacemaker_cut(ground->pacemaker, node);
+		pacemaker_node_killed(ground->pacemaker, node);
 	if (ground->daemons && node < ground->node_count)
 		daemons_cut(ground->daemons, node);
 	clock_take_back(ground->clock, machine->first);
@@ -298,7 +298,7 @@ static void start_pacemaker(struct backend *ground, uint32_t node)
 
 	if (!pacemaker_start(ground->pacemaker, node, &ground->machines[node], why, sizeof why))
 		lose_ground(ground, LOST_ERROR, why);
-	engine_add_process(ground->clock, pacemaker_process(ground->pacemaker, node));
+	engine_add_process(ground->clock, pacemaker_pid(ground->pacemaker, node));
 }
 
 static void signal_program(struct backend *ground, uint32_t program, int number)
@@ -352,8 +352,8 @@ static bool give_turn(struct backend *ground)
 			continue;
 		}
 		*at = held->next;
-		clock_stir_client(ground->clock, node, ipc_process(ground->ipc, &held->outgoing));
-		ipc_put(ground->ipc, &held->outgoing);
+		clock_stir_client(ground->clock, node, ipc_client_pid(ground->ipc, &held->outgoing));
+		ipc_send(ground->ipc, &held->outgoing);
 		free(held);
 	}
 	ground->rests = false;
@@ -402,7 +402,7 @@ static void see_for_programs(void *ctx, const struct world_view *view, const str
 	    observation->step < ground->scenario->step_count)
 		see_step(ground, &ground->scenario->steps[observation->step]);
 	if (ground->pacemaker)
-		pacemaker_see(ground->pacemaker, view, observation);
+		pacemaker_observe(ground->pacemaker, view, observation);
 }
 
 struct observer backend_observer(struct backend *ground)
@@ -431,7 +431,7 @@ void backend_send(void *ctx, const struct outgoing *outgoing)
 	switch (outgoing->kind) {
 	case OUT_EVENT:
 		if (ground->pacemaker)
-			pacemaker_stir(ground->pacemaker, outgoing->node, engine_now_ns(ground->clock));
+			pacemaker_wake(ground->pacemaker, outgoing->node, engine_now_ns(ground->clock));
 		/* fall through */
 	case OUT_ACCEPT:
 	case OUT_ANSWER:
@@ -539,8 +539,8 @@ static uint64_t next_ns(const struct backend *ground)
 		due_ns = ground->kill_ns;
 	if (ground->network && network_next_ns(ground->network) < due_ns)
 		due_ns = network_next_ns(ground->network);
-	if (ground->pacemaker && pacemaker_due_ns(ground->pacemaker) < due_ns)
-		due_ns = pacemaker_due_ns(ground->pacemaker);
+	if (ground->pacemaker && pacemaker_deadline_ns(ground->pacemaker) < due_ns)
+		due_ns = pacemaker_deadline_ns(ground->pacemaker);
 	return due_ns;
 }
 
@@ -816,14 +816,13 @@ static bool open_pacemaker(struct backend *ground, const struct scenario *scenar
 		snprintf(why, why_size, "Pacemaker needs nodes of its own: %s", nodes_remark());
 		return false;
 	}
-	ground->pacemaker =
-		pacemaker_open(&(struct pacemaker_plan){.scenario = scenario,
-							.folder = ground->plan.directory,
-							.same_addresses = ground->plan.time == TIME_MODE_STILL,
-							.tell = hear_others,
-							.ctx = ground},
-			       why, why_size);
-	ground->plan.furnish = pacemaker_furnish;
+	ground->pacemaker = pacemaker_open(&(struct pacemaker_plan){.scenario = scenario,
+								    .directory = ground->plan.directory,
+								    .no_aslr = ground->plan.time == TIME_MODE_STILL,
+								    .emit = hear_others,
+								    .ctx = ground},
+					   why, why_size);
+	ground->plan.furnish = pacemaker_mount;
 	ground->plan.ctx = ground->pacemaker;
 	return ground->pacemaker != NULL;
 }

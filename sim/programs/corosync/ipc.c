@@ -648,7 +648,7 @@ static void hold_service(struct ipc *ipc, uint32_t node, enum corosync_service n
 	}
 }
 
-void ipc_put(struct ipc *ipc, const struct outgoing *outgoing)
+void ipc_send(struct ipc *ipc, const struct outgoing *outgoing)
 {
 	struct ipc_connection *connection =
 		outgoing->connection < CONNECTIONS_MAX ? &ipc->connections[outgoing->connection] : NULL;
@@ -663,7 +663,7 @@ void ipc_put(struct ipc *ipc, const struct outgoing *outgoing)
 		send_event(ipc, connection, outgoing->data, outgoing->size);
 }
 
-pid_t ipc_process(const struct ipc *ipc, const struct outgoing *outgoing)
+pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing)
 {
 	return outgoing->kind != OUT_HOLD && outgoing->connection < CONNECTIONS_MAX
 		       ? ipc->connections[outgoing->connection].process
@@ -819,7 +819,7 @@ int ipc_fd(const struct ipc *ipc)
 	return ipc->epoll;
 }
 
-bool ipc_is_behind(const struct ipc *ipc)
+bool ipc_has_backlog(const struct ipc *ipc)
 {
 	return ipc->behind != 0;
 }
@@ -862,13 +862,13 @@ bool ipc_next(struct ipc *ipc, struct incoming *incoming)
 	return false;
 }
 
-void ipc_put(struct ipc *ipc, const struct outgoing *outgoing)
+void ipc_send(struct ipc *ipc, const struct outgoing *outgoing)
 {
 	(void)ipc;
 	(void)outgoing;
 }
 
-pid_t ipc_process(const struct ipc *ipc, const struct outgoing *outgoing)
+pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing)
 {
 	(void)ipc;
 	(void)outgoing;
@@ -881,7 +881,7 @@ int ipc_fd(const struct ipc *ipc)
 	return -1;
 }
 
-bool ipc_is_behind(const struct ipc *ipc)
+bool ipc_has_backlog(const struct ipc *ipc)
 {
 	(void)ipc;
 	return false;

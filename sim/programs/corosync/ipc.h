@@ -1,9 +1,9 @@
 /*
- * corosync's sockets on virtual nodes: real client libraries connect to libqb's own server, and what they do and get
- * goes through here as bytes. Nothing here knows what the bytes mean.
+ * The IPC sockets of simulated corosync daemons on virtual nodes. Real client libraries connect to a real libqb
+ * server; their requests, and the world's responses and events, pass through here as opaque bytes.
  *
- * One server has the sockets of all nodes. It has neither thread nor loop: who runs the programs asks it for what
- * comes next, and hands it what corosync says. libqb is loaded by the first server. One server at a time.
+ * One struct ipc serves all nodes, and only one may exist at a time. It has no thread or main loop: the caller polls
+ * it with ipc_next() and feeds it with ipc_send().
  */
 #ifndef SIM_PROGRAMS_COROSYNC_IPC_H
 #define SIM_PROGRAMS_COROSYNC_IPC_H
@@ -17,32 +17,33 @@
 
 struct ipc;
 
-/* NULL: libqb is not there; why says what to install. */
-struct ipc *ipc_create(char *why, size_t why_size);
-/* Nothing of it stays: no socket, no file in /dev/shm. */
+/* Loads libqb. Returns NULL if it is missing; `error` says what to install. */
+struct ipc *ipc_create(char *error, size_t error_size);
+/* Leaves no socket and no file in /dev/shm behind. */
 void ipc_destroy(struct ipc *ipc);
 
-/* The node's daemon begins: its sockets, in the network namespace of the calling thread. prefix: before each of
- * their names, "" for none. False: why. */
-bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *why, size_t why_size);
-/* It has ended, and with it all connections to the node: programs see that at once, the world is told of none. */
+/* Creates the node's sockets in the calling thread's network namespace. `prefix` is prepended to their names. */
+bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *error, size_t error_size);
+/* Closes the node's sockets and connections. Clients notice at once; the world gets no IN_CLOSE. */
 void ipc_close(struct ipc *ipc, uint32_t node);
 
 /*
- * The next thing that programs have done: IN_CONNECT, IN_REQUEST, IN_CLOSE, without a time. False: nothing is there
- * now. Never waits. The data is valid until the next call of any function here. A connection stays undecided, and
- * the program in its *_initialize(), until OUT_ACCEPT comes.
+ * Returns the next IN_CONNECT, IN_REQUEST or IN_CLOSE, without a time, or false if none is pending. Never blocks. The
+ * data is valid until the next ipc_*() call. A connecting client stays blocked in its *_initialize() until OUT_ACCEPT
+ * is sent.
  */
 bool ipc_next(struct ipc *ipc, struct incoming *incoming);
-/* OUT_ACCEPT, OUT_ANSWER, OUT_EVENT, OUT_HOLD; anything else is ignored, and so is what is for a connection that is gone. */
-void ipc_put(struct ipc *ipc, const struct outgoing *outgoing);
+/* Handles OUT_ACCEPT, OUT_ANSWER, OUT_EVENT and OUT_HOLD. Ignores other kinds, and closed connections. */
+void ipc_send(struct ipc *ipc, const struct outgoing *outgoing);
 
-/* The process that has connected, for votesim; 0: nobody alone has the connection, or it is gone. */
-pid_t ipc_process(const struct ipc *ipc, const struct outgoing *outgoing);
+/* The recipient's pid in votesim's namespace; 0 if the output is not for a single connection. */
+pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing);
 
-/* Readable when ipc_next() has something to look at: for poll(). */
+/* A descriptor for poll() that is readable when ipc_next() has work. */
 int ipc_fd(const struct ipc *ipc);
-/* Events wait for room in their channel: ipc_next() sends them once a program has read, which ipc_fd() does not tell. */
-bool ipc_is_behind(const struct ipc *ipc);
+/*
+ * Whether events are queued behind a full channel. ipc_next() retries them, but ipc_fd() does not signal when it can.
+ */
+bool ipc_has_backlog(const struct ipc *ipc);
 
 #endif

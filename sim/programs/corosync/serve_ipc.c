@@ -101,7 +101,7 @@ static bool next_served(void *ctx, uint64_t question, uint64_t until_ns, struct 
 		if (!waits_for_clients(serving))
 			return false;
 		tell_step(serving);
-		if (poll(wanted, 2, ipc_is_behind(serving->ipc) ? BEHIND_MS : -1) < 0 && errno != EINTR)
+		if (poll(wanted, 2, ipc_has_backlog(serving->ipc) ? BEHIND_MS : -1) < 0 && errno != EINTR)
 			fail_serving("poll() fails");
 		if (!wanted[1].revents)
 			continue;
@@ -139,7 +139,7 @@ static void put_served(void *ctx, const struct outgoing *output)
 	if (output->kind == OUT_STOP)
 		serving->stops[output->node] = true;
 	else if (output->kind != OUT_NODE)
-		ipc_put(serving->ipc, output);
+		ipc_send(serving->ipc, output);
 	else if (output->number == NODE_BOOTS)
 		open_node(serving, output->node);
 	else if (output->number == NODE_DIES || output->number == NODE_LOSES_POWER)

@@ -44,7 +44,7 @@ struct pacemaker {
 
 static void tell_pacemaker_news(const struct pacemaker *pacemaker, struct incoming incoming)
 {
-	pacemaker->plan.tell(pacemaker->plan.ctx, &incoming);
+	pacemaker->plan.emit(pacemaker->plan.ctx, &incoming);
 }
 
 static void tell_asked(void *ctx, const struct incoming *incoming)
@@ -72,12 +72,13 @@ static void tell_stopped(struct pacemaker *pacemaker, uint32_t node)
 	pacemaker->places[node].stops = false;
 }
 
-void pacemaker_see(struct pacemaker *pacemaker, const struct world_view *view, const struct observation *observation)
+void pacemaker_observe(struct pacemaker *pacemaker, const struct world_view *view,
+		       const struct observation *observation)
 {
 	facts_see(pacemaker->facts, view, observation);
 }
 
-pid_t pacemaker_process(const struct pacemaker *pacemaker, uint32_t node)
+pid_t pacemaker_pid(const struct pacemaker *pacemaker, uint32_t node)
 {
 	return pacemaker->places[node].process.pid;
 }
@@ -93,7 +94,7 @@ void pacemaker_stop(struct pacemaker *pacemaker, uint32_t node)
 		tell_stopped(pacemaker, node);
 }
 
-void pacemaker_cut(struct pacemaker *pacemaker, uint32_t node)
+void pacemaker_node_killed(struct pacemaker *pacemaker, uint32_t node)
 {
 	struct pacemaker_place *place = &pacemaker->places[node];
 	int status;
@@ -126,7 +127,7 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 		.arguments = pacemaker->watchdog_s ? arguments : arguments + 2,
 		.variables = variables,
 		.base_directory = "/",
-		.disables_aslr = pacemaker->plan.same_addresses,
+		.disables_aslr = pacemaker->plan.no_aslr,
 	};
 	struct pacemaker_place *place = &pacemaker->places[node];
 	int status;
@@ -146,7 +147,7 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 	return process_start(&place->process, machine, &plan, &status, why, why_size);
 }
 
-bool pacemaker_furnish(void *ctx, uint32_t node, char *why, size_t why_size)
+bool pacemaker_mount(void *ctx, uint32_t node, char *why, size_t why_size)
 {
 	(void)ctx;
 	(void)node;
@@ -167,7 +168,7 @@ static void look_whether_busy(struct pacemaker *pacemaker, uint32_t node, uint64
 	tell_pacemaker_news(pacemaker, (struct incoming){.kind = IN_BUSY, .node = node, .number = is_busy});
 }
 
-void pacemaker_stir(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns)
+void pacemaker_wake(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns)
 {
 	pacemaker->places[node].stirred_ns = now_ns;
 	look_whether_busy(pacemaker, node, now_ns);
@@ -243,7 +244,7 @@ bool pacemaker_collect(struct pacemaker *pacemaker, bool has_news, uint64_t now_
 	return is_any;
 }
 
-uint64_t pacemaker_due_ns(const struct pacemaker *pacemaker)
+uint64_t pacemaker_deadline_ns(const struct pacemaker *pacemaker)
 {
 	uint64_t due_ns = requests_due_ns(pacemaker->requests);
 
@@ -280,8 +281,8 @@ static char *path_from(const char *folder, const char *path)
 static bool furnish_run(const struct pacemaker_plan *plan, struct cib_agents *needed, char *why, size_t why_size)
 {
 	const struct scenario_pacemaker *scenario = plan->scenario->pacemaker;
-	char *path = path_from(plan->folder, scenario->cib);
-	char *agents = scenario->agents ? path_from(plan->folder, scenario->agents) : NULL;
+	char *path = path_from(plan->directory, scenario->cib);
+	char *agents = scenario->agents ? path_from(plan->directory, scenario->agents) : NULL;
 	struct disk_cib cib = {0};
 	bool is_whole = disk_cib_make(&cib, plan->scenario, path, why, why_size) &&
 			furniture_make(plan->scenario, &cib, agents, why, why_size);
@@ -299,7 +300,7 @@ struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *why, s
 	struct pacemaker *pacemaker;
 	struct cib_agents needed;
 
-	if (!pacemaker_folder() && access(PROGRAM, X_OK) != 0) {
+	if (!pacemaker_root() && access(PROGRAM, X_OK) != 0) {
 		snprintf(why, why_size, "Pacemaker is not installed here: apt-get install pacemaker");
 		return NULL;
 	}
@@ -322,7 +323,7 @@ struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *why, s
 	pacemaker->places = allocate(plan->scenario->node_count, sizeof *pacemaker->places);
 	for (uint32_t node = 0; node < plan->scenario->node_count; node++) {
 		pacemaker->places[node].process = NO_PROCESS;
-		pacemaker->places[node].log = node_log_open(node, plan->tell, plan->ctx);
+		pacemaker->places[node].log = node_log_open(node, plan->emit, plan->ctx);
 	}
 	return pacemaker;
 }

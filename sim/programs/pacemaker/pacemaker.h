@@ -1,8 +1,8 @@
 /*
- * Pacemaker on virtual nodes: what it finds there, its begin and its end, and what becomes known of it: where each
- * resource runs, who is fenced, what its logs say.
+ * Runs Pacemaker on virtual nodes, and reports to the world where resources run, which nodes are fenced, and what
+ * Pacemaker logs.
  *
- * Opened in the process that has the run's own namespaces. Nothing here waits.
+ * Open it in the process that owns the run's namespaces. No function here blocks.
  */
 #ifndef SIM_PROGRAMS_PACEMAKER_PACEMAKER_H
 #define SIM_PROGRAMS_PACEMAKER_PACEMAKER_H
@@ -19,35 +19,39 @@ struct pacemaker;
 
 struct pacemaker_plan {
 	const struct scenario *scenario;
-	const char *folder;                                       /* of the scenario's file */
-	bool same_addresses;                                      /* in memory, on each run */
-	void (*tell)(void *ctx, const struct incoming *incoming); /* it has no time yet */
+	const char *directory;                                    /* of the scenario file */
+	bool no_aslr;                                             /* disable address space randomization */
+	void (*emit)(void *ctx, const struct incoming *incoming); /* the callee sets the time */
 	void *ctx;
 };
 
-/* NULL: why, in one line. */
-struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *why, size_t why_size);
+/* Returns NULL on failure, with a one-line error. */
+struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *error, size_t error_size);
 void pacemaker_close(struct pacemaker *pacemaker);
-/* struct backend_plan's furnish; ctx is the pacemaker. */
-bool pacemaker_furnish(void *ctx, uint32_t node, char *why, size_t why_size);
+/* Hook that mounts Pacemaker's files in a node's mount namespace; ctx is the struct pacemaker. */
+bool pacemaker_mount(void *ctx, uint32_t node, char *error, size_t error_size);
 
-/* pacemakerd begins there, unless it runs. False: why. */
-bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct machine *machine, char *why,
-		     size_t why_size);
-/* What can be seen from outside the nodes, for those that ask. */
-void pacemaker_see(struct pacemaker *pacemaker, const struct world_view *view, const struct observation *observation);
-/* It is to end, and moves its resources away before: IN_STOPPED tells when it has. */
-/* pacemakerd's id on the node; 0: it does not run. */
-pid_t pacemaker_process(const struct pacemaker *pacemaker, uint32_t node);
+/* Starts pacemakerd on the node unless it is running. */
+bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct machine *machine, char *error,
+		     size_t error_size);
+/* Updates the cluster state from which requests of stub agents are answered. */
+void pacemaker_observe(struct pacemaker *pacemaker, const struct world_view *view,
+		       const struct observation *observation);
+/* The pid of pacemakerd on the node; 0 if it is not running. */
+pid_t pacemaker_pid(const struct pacemaker *pacemaker, uint32_t node);
+/* Requests a clean shutdown, which moves resources away first. IN_STOPPED follows when pacemakerd has exited. */
 void pacemaker_stop(struct pacemaker *pacemaker, uint32_t node);
-/* Everything on the node was killed. */
-void pacemaker_cut(struct pacemaker *pacemaker, uint32_t node);
+/* Call after all processes on the node were killed. */
+void pacemaker_node_killed(struct pacemaker *pacemaker, uint32_t node);
 
-/* The cluster tells it something: it will have to decide. */
-void pacemaker_stir(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns);
-/* Tells what has come since; `has_news`: process_any_activity(). True: there was something, and it may have let programs go on. */
-bool pacemaker_collect(struct pacemaker *pacemaker, bool has_news, uint64_t now_ns);
-/* When something comes that no program does. */
-uint64_t pacemaker_due_ns(const struct pacemaker *pacemaker);
+/* Marks the node's Pacemaker as busy, because corosync has sent it something to react to. */
+void pacemaker_wake(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns);
+/*
+ * Emits pending inputs. `has_events` is the result of process_any_activity(). Returns true if anything happened that may
+ * have unblocked a process.
+ */
+bool pacemaker_collect(struct pacemaker *pacemaker, bool has_events, uint64_t now_ns);
+/* The next time at which pacemaker_collect() has work even if no process runs. */
+uint64_t pacemaker_deadline_ns(const struct pacemaker *pacemaker);
 
 #endif

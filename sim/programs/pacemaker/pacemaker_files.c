@@ -174,7 +174,7 @@ static bool link_providers(const char *from)
 /* Whatever the CIB names is there, and nothing else. */
 static bool link_stand_ins(const struct cib_agents *agents, char *why, size_t why_size)
 {
-	if (!make_folders(PACEMAKER_FOLDER AGENTS) || cib_agents_make(agents, PACEMAKER_FOLDER, STAND_IN) != 0)
+	if (!make_folders(PACEMAKER_FOLDER AGENTS) || cib_agents_install(agents, PACEMAKER_FOLDER, STAND_IN) != 0)
 		return fail(why, why_size, "stand-ins for agents");
 	return true;
 }
@@ -193,7 +193,7 @@ static bool link_fencers(char *why, size_t why_size)
 	DIR *files;
 	struct dirent *file;
 	bool is_whole = make_folders(PACEMAKER_FOLDER FENCERS) &&
-			link_entry(PACEMAKER_FOLDER FENCERS, CIB_OWN_FENCER, STAND_IN) &&
+			link_entry(PACEMAKER_FOLDER FENCERS, CIB_STUB_FENCE_AGENT, STAND_IN) &&
 			link_entry(PACEMAKER_FOLDER FENCERS, FURNITURE_ORDERER, STAND_IN);
 
 	files = is_whole ? opendir(FENCERS) : NULL;
@@ -233,7 +233,7 @@ static bool make_disk(uint32_t node, const struct disk_cib *cib)
 /* With another Pacemaker its files go before the machine's, and its libraries, too. */
 static bool place_machine(char *why, size_t why_size)
 {
-	const char *other = pacemaker_folder();
+	const char *other = pacemaker_root();
 	char layers[PATH_SIZE + 64];
 
 	if (!make_folders(MACHINE "/usr"))
@@ -296,7 +296,7 @@ bool furniture_place(char *why, size_t why_size)
 		return fail(why, why_size, "/run");
 	keep_mark_given("/run/resource-agents");
 	keep_mark_given("/run/crm");
-	if (pacemaker_folder() && !place_link(MACHINE "/usr", "/usr", why, why_size))
+	if (pacemaker_root() && !place_link(MACHINE "/usr", "/usr", why, why_size))
 		return false;
 	/* Last of all: programs are looked for below it. */
 	return place_link(PACEMAKER_FOLDER "/passwd", "/etc/passwd", why, why_size) &&

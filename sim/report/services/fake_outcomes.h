@@ -18,28 +18,28 @@ static struct cib_service services[] = {
 		  .agent = "ocf:linbit:drbd",
 		  .top = "ms_disk",
 		  .kind = CIB_PROMOTABLE,
-		  .copies_max = 2,
+		  .instances_max = 2,
 		  .promoted_max = 1},
-	[FS] = {.id = "fs", .agent = "ocf:heartbeat:Filesystem", .top = "fs", .kind = CIB_SINGLE, .copies_max = 1},
+	[FS] = {.id = "fs", .agent = "ocf:heartbeat:Filesystem", .top = "fs", .kind = CIB_SINGLE, .instances_max = 1},
 	[EXPORT] = {.id = "export",
 		    .agent = "ocf:heartbeat:exportfs",
 		    .top = "cl_export",
 		    .kind = CIB_CLONE,
-		    .copies_max = 2,
-		    .together = 1},
+		    .instances_max = 2,
+		    .colocation = 1},
 };
 
 static struct cib_element no_cib = {.name = "cib"}; /* without a fencing device, too */
 static struct cib_note notes[] = {
 	{.kind = CIB_SETTING,
 	 .code = "stonith-enabled",
-	 .called = "fencing-enabled",
+	 .spelling = "fencing-enabled",
 	 .id = "",
 	 .line = 8,
-	 .words = "Nobody makes sure that a node out of reach is off.",
+	 .text = "Nobody makes sure that a node out of reach is off.",
 	 .pcs = "pcs property set fencing-enabled=true",
 	 .crmsh = "crm configure property fencing-enabled=true"},
-	{.kind = CIB_LEFT_OUT, .code = "alert", .id = "mail", .line = 90, .words = "The alert mail is left out."},
+	{.kind = CIB_NOT_SIMULATED, .code = "alert", .id = "mail", .line = 90, .text = "The alert mail is left out."},
 };
 
 /* ---- a split that lasts 60 s: both go on; after it alfa's copy is given up ---- */
@@ -155,8 +155,8 @@ static struct outcome outcome_of(struct outcome_story *told, uint32_t count, boo
 		.cib_path = "cib.xml",
 		.node_count = 2,
 		.nodes = {"alfa.example.net", "bravo.example.net"},
-		.cib = {.root = &no_cib, .note_count = COUNT(notes), .notes = notes, .verdict = {.words = ""}},
-		.services = {.count = COUNT(services), .together_count = 2, .services = services},
+		.cib = {.root = &no_cib, .note_count = COUNT(notes), .notes = notes, .verdict = {.output = ""}},
+		.services = {.count = COUNT(services), .colocation_count = 2, .services = services},
 		.fences = fences,
 		.story_count = count,
 		.stories = told,

@@ -93,10 +93,10 @@ static uint32_t winner_of(const struct tell *tell)
 
 static bool ends_node(const struct cib *cib, const char *device, const char *node)
 {
-	const char *at = cib_device_of(cib, node);
+	const char *at = cib_fence_device(cib, node);
 
 	while (at != NULL && strcmp(at, device) != 0)
-		at = cib_next_device_of(cib, at, node);
+		at = cib_next_fence_device(cib, at, node);
 	return at != NULL;
 }
 
@@ -106,8 +106,8 @@ static const char *let_devices_wait(struct tell *tell, uint32_t winner)
 	const struct outcome *outcome = tell->outcome;
 	const char *name = outcome->nodes[winner], *text = "";
 
-	for (const char *device = cib_device_of(&outcome->cib, name); device != NULL;
-	     device = cib_next_device_of(&outcome->cib, device, name))
+	for (const char *device = cib_fence_device(&outcome->cib, name); device != NULL;
+	     device = cib_next_fence_device(&outcome->cib, device, name))
 		text = tell_text(tell,
 				 ends_node(&outcome->cib, device, outcome->nodes[!winner])
 					 ? "%s%spcs stonith update %s %s'pcmk_delay_base=%s:10s'"
@@ -163,7 +163,7 @@ static void about_restart(struct tell *tell, const struct tell_finding *finding,
 			const struct cib_element *clone = cib_by_id(cib->root, service->top);
 
 			if (service->kind != CIB_CLONE || clone == NULL || strcmp(service->top, name) == 0 ||
-			    cib_yes(cib_value(cib, clone, "meta_attributes", "interleave")))
+			    cib_is_true(cib_value(cib, clone, "meta_attributes", "interleave")))
 				continue;
 			name = service->top;
 			command = tell_text(tell, "%s%spcs resource meta %s interleave=true", command,
@@ -235,7 +235,7 @@ static const struct cib_element *giving_up(const struct tell *tell, const char *
 	static const char *const reactions[] = {"ignore", "block", "stop"};
 	const struct cib_element *top = cib_by_id(tell->outcome->cib.root, service);
 
-	for (const struct cib_element *at = top; at != NULL; at = cib_following(at, top))
+	for (const struct cib_element *at = top; at != NULL; at = cib_walk(at, top))
 		for (size_t i = 0; cib_is(at, "op") && i < sizeof(reactions) / sizeof(*reactions); i++)
 			if (strcmp(cib_get(at, "name"), "monitor") == 0 &&
 			    strcmp(cib_get(at, "on-fail"), reactions[i]) == 0)
@@ -256,7 +256,7 @@ static struct tell_advice about_failure(struct tell *tell, const struct outage_e
 					    "after replicas alone. Give it one:",
 					    service->id),
 				  tell_text(tell, "pcs resource op add %s monitor interval=9s role=%s", service->id,
-					    cib_primary_role(&tell->outcome->cib)),
+					    cib_promoted_role(&tell->outcome->cib)),
 				  tell_text(tell, "monitor %s=9", service->id));
 	if (service->monitor_ms == 0)
 		return beforehand(
@@ -287,7 +287,7 @@ static bool is_held_back(const struct tell *tell)
 	for (uint32_t i = 0; i < tell->outcome->cib.note_count; i++) {
 		const struct cib_note *note = &tell->outcome->cib.notes[i];
 
-		if (note->moment != NULL && strncmp(note->code, "cli-", 4) != 0)
+		if (note->temporary != NULL && strncmp(note->code, "cli-", 4) != 0)
 			return true;
 	}
 	return false;
@@ -295,7 +295,7 @@ static bool is_held_back(const struct tell *tell)
 
 static bool has_second_level(const struct cib *cib)
 {
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root))
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		if (cib_is(at, "fencing-level") && atoi(cib_get(at, "index")) > 1)
 			return true;
 	return false;
@@ -304,10 +304,10 @@ static bool has_second_level(const struct cib *cib)
 /* As far as constraints say that without a rule. */
 static bool may_run(const struct cib *cib, const struct cib_service *service, const char *node)
 {
-	const struct cib_element *symmetric = cib_option(cib, "symmetric-cluster");
+	const struct cib_element *symmetric = cib_property(cib, "symmetric-cluster");
 	bool may = symmetric == NULL || strcmp(cib_get(symmetric, "value"), "false") != 0;
 
-	for (const struct cib_element *at = cib->root; at != NULL; at = cib_following(at, cib->root)) {
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		const char *score = cib_get(at, "score");
 
 		if (!cib_is(at, "rsc_location") || strcmp(cib_get(at, "node"), node) != 0 ||
@@ -414,7 +414,7 @@ static bool has_utilization(const struct tell *tell, const struct tell_finding *
 /* Whether nodes are too small is told by a trial: without the strategy Pacemaker does not look. */
 static void about_room(const struct tell *tell, const struct tell_finding *finding, struct advices *advices)
 {
-	const struct cib_element *strategy = cib_option(&tell->outcome->cib, "placement-strategy");
+	const struct cib_element *strategy = cib_property(&tell->outcome->cib, "placement-strategy");
 
 	if (!finding->waits && strategy != NULL && strcmp(cib_get(strategy, "value"), "default") != 0 &&
 	    has_utilization(tell, finding))
@@ -537,8 +537,8 @@ const char *tell_chance(struct tell *tell)
 	const struct outcome *outcome = tell->outcome;
 
 	for (uint32_t node = 0; outcome->node_count == 2 && node < 2; node++)
-		for (const char *device = cib_device_of(&outcome->cib, outcome->nodes[node]); device != NULL;
-		     device = cib_next_device_of(&outcome->cib, device, outcome->nodes[node]))
+		for (const char *device = cib_fence_device(&outcome->cib, outcome->nodes[node]); device != NULL;
+		     device = cib_next_fence_device(&outcome->cib, device, outcome->nodes[node]))
 			if (has_random_delay(outcome, device))
 				return tell_text(
 					tell,

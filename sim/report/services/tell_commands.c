@@ -30,7 +30,7 @@ static const char *filled_command(struct tell *tell, const char *name, const cha
 const char *tell_try_command(struct tell *tell, const struct tell_advice *advice)
 {
 	const struct outcome *outcome = tell->outcome;
-	const char *folder = pacemaker_folder();
+	const char *folder = pacemaker_root();
 	const char *words[OUTAGE_MENDS_MAX + TELL_ADVICES_MAX + 4][2] = {{" ", outcome->conf_path},
 									 {" --cib ", outcome->cib_path}};
 	uint32_t count = 2;
@@ -53,7 +53,7 @@ const char *tell_try_command(struct tell *tell, const struct tell_advice *advice
 
 const char *tell_test_command(struct tell *tell, const struct tell_finding *finding)
 {
-	const char *folder = pacemaker_folder();
+	const char *folder = pacemaker_root();
 	const char *const words[][2] = {{" ", finding->file}, {folder ? " --pacemaker " : NULL, folder}, {NULL}};
 
 	return finding->file ? filled_command(tell, "run --programs", words) : NULL;

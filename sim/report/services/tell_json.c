@@ -33,12 +33,12 @@ static void put_notes(struct json *json, const char *key, const struct tell *tel
 		json_text(json, "code", note->code);
 		json_text(json, "id", note->id);
 		json_number(json, "line", note->line);
-		json_text(json, "text", note->words);
+		json_text(json, "text", note->text);
 		if (settings) {
-			json_text(json, "called", note->called ? note->called : note->code);
+			json_text(json, "called", note->spelling ? note->spelling : note->code);
 			json_text(json, "pcs", note->pcs);
 			json_text(json, "crmsh", note->crmsh);
-			json_bool(json, "for_now", note->moment != NULL);
+			json_bool(json, "for_now", note->temporary != NULL);
 		}
 		json_close(json, '}');
 	}

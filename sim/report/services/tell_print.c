@@ -31,8 +31,8 @@ static void put_setting(struct tell *tell, const struct paper *paper, const stru
 	const char *line = note->line ? tell_text(tell, " (line %u)", note->line) : "";
 
 	paper_put(paper, INK_YELLOW, 4, "  ! %s%s: %s",
-		  tell_text(tell, "%s", note->called ? note->called : note->code), line,
-		  tell_text(tell, "%s", note->words));
+		  tell_text(tell, "%s", note->spelling ? note->spelling : note->code), line,
+		  tell_text(tell, "%s", note->text));
 	if (note->pcs == NULL)
 		return;
 	put_command(paper, tell_text(tell, "%s", note->pcs));
@@ -48,7 +48,7 @@ static void put_notes(struct tell *tell, const struct paper *paper, const char *
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		const struct cib_note *note = &cib->notes[i];
 
-		if (note->kind != CIB_SETTING || (note->moment != NULL) != moments)
+		if (note->kind != CIB_SETTING || (note->temporary != NULL) != moments)
 			continue;
 		if (!is_any)
 			services_heading(paper, title);
@@ -283,7 +283,7 @@ static void put_not_simulated(struct tell *tell, const struct paper *paper)
 		paper_put(paper, INK_PLAIN, 2, "  %s", tell_trust(tell, i));
 	for (uint32_t i = 0; i < cib->note_count; i++)
 		if (cib->notes[i].kind != CIB_SETTING)
-			paper_put(paper, INK_PLAIN, 4, "  - %s", tell_text(tell, "%s", cib->notes[i].words));
+			paper_put(paper, INK_PLAIN, 4, "  - %s", tell_text(tell, "%s", cib->notes[i].text));
 }
 
 static bool is_saved(const struct tell *tell)

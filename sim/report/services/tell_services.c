@@ -137,7 +137,7 @@ static struct tell_group *group_of(struct tell *tell, const struct cib_service *
 		struct tell_group *group = &tell->groups[i];
 
 		if (group->everywhere == everywhere &&
-		    (everywhere || services[group->services[0]].together == service->together))
+		    (everywhere || services[group->services[0]].colocation == service->colocation))
 			return group;
 	}
 	tell->groups[tell->group_count].services =

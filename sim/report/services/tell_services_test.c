@@ -414,7 +414,7 @@ static void what_was_survived_is_kept_too(void **unused)
 enum { CHARLIE = 2 };
 
 static struct cib_service web = {
-	.id = "web", .agent = "ocf:heartbeat:apache", .top = "web", .kind = CIB_SINGLE, .copies_max = 1};
+	.id = "web", .agent = "ocf:heartbeat:apache", .top = "web", .kind = CIB_SINGLE, .instances_max = 1};
 static uint64_t minute_ns[] = {S(60), S(120)};
 static struct outcome_stay moved[] = {{0, ALFA, S(10), S(70), false}, {0, BRAVO, S(72), S(200), false}},
 			   stayed[] = {{0, ALFA, S(10), S(200), false}};
@@ -427,8 +427,8 @@ static struct outcome outcome_of_three(struct outcome_story *told, uint32_t coun
 				.cib_path = "cib.xml",
 				.node_count = 3,
 				.nodes = {"10.0.0.1", "10.0.0.2", "10.0.0.3"},
-				.cib = {.root = &no_cib, .verdict = {.words = ""}},
-				.services = {.count = 1, .together_count = 1, .services = &web},
+				.cib = {.root = &no_cib, .verdict = {.output = ""}},
+				.services = {.count = 1, .colocation_count = 1, .services = &web},
 				.fences = true,
 				.story_count = count,
 				.stories = told};
@@ -556,7 +556,7 @@ static void copies_that_restart_on_healthy_nodes_are_told(void **unused)
 					   .agent = "ocf:pacemaker:controld",
 					   .top = "lock-clone",
 					   .kind = CIB_CLONE,
-					   .copies_max = 3};
+					   .instances_max = 3};
 	static struct cib_element root = {.name = "cib"};
 	static struct outcome_stay stays[] = {{0, BRAVO, S(10), S(130), false}, {0, BRAVO, S(133), S(200), false}};
 	static struct outcome_play play = {
@@ -587,8 +587,11 @@ static void what_never_ran_is_told_once(void **unused)
 
 	(void)unused;
 	memcpy(more, services, sizeof(services));
-	more[COUNT(services)] = (struct cib_service){
-		.id = "mail", .agent = "ocf:x:y", .top = "fs", .copies_max = 1, .together = services[FS].together};
+	more[COUNT(services)] = (struct cib_service){.id = "mail",
+						     .agent = "ocf:x:y",
+						     .top = "fs",
+						     .instances_max = 1,
+						     .colocation = services[FS].colocation};
 	outcome.services = (struct cib_services){COUNT(more), 2, more};
 	tell_make(&tell, &outcome);
 	assert_string_equal(tell_services(&tell, &tell.groups[0]), "disk and fs");
@@ -655,7 +658,7 @@ static void of_many_services_some_are_named(void **unused)
 	(void)unused;
 	for (uint32_t i = 0; i < COUNT(ids); i++) {
 		many[i] = (struct cib_service){
-			.id = ids[i], .agent = "ocf:x:y", .top = ids[i], .copies_max = 1, .together = i};
+			.id = ids[i], .agent = "ocf:x:y", .top = ids[i], .instances_max = 1, .colocation = i};
 		twices[i] = (struct outcome_twice){i, 3, S(68), S(120), false};
 		stays[i] = (struct outcome_stay){i, ALFA, S(10), S(200), false};
 	}

@@ -477,7 +477,7 @@ const char *tell_remark(struct tell *tell)
 
 const char *tell_verdict(struct tell *tell)
 {
-	const char *words = tell->outcome->cib.verdict.words ? tell->outcome->cib.verdict.words : "";
+	const char *words = tell->outcome->cib.verdict.output ? tell->outcome->cib.verdict.output : "";
 	char *kept = tell_room(tell, strlen(words) + 1, 1), *end = kept;
 
 	while (*words != '\0') {
@@ -500,7 +500,7 @@ const char *tell_trust(struct tell *tell, uint32_t number)
 			tell,
 			"Pacemaker is real%s%s. Services and fencing devices are stand-ins: nothing of yours "
 			"was started.",
-			pacemaker_folder() ? ", and that of " : "", pacemaker_folder() ? pacemaker_folder() : "");
+			pacemaker_root() ? ", and that of " : "", pacemaker_root() ? pacemaker_root() : "");
 	if (number == 2)
 		return "A service that fails is away until a monitor notices that: up to one monitor interval more "
 		       "or "

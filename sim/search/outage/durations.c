@@ -35,7 +35,7 @@ static void add_told_duration(struct reading *reading, struct outcome *outcome, 
 }
 
 /* Fencing devices are no services, and a log may tell of some that are gone. */
-static void add_deed(struct reading *reading, struct outcome *outcome, const struct cib_deed *deed)
+static void add_deed(struct reading *reading, struct outcome *outcome, const struct cib_op_duration *deed)
 {
 	if (names_any(deed->resource, &outcome->services))
 		add_told_duration(reading, outcome,
@@ -96,15 +96,16 @@ static bool read_line(const char *line, struct timed_deed *deed)
 /* False: it is no log. */
 static bool learn_from_log(struct reading *reading, struct outcome *outcome, char *text)
 {
-	struct cib_deed *deeds = NULL;
+	struct cib_op_duration *deeds = NULL;
 	uint32_t count = 0;
 
 	for (char *rest = text, *line; (line = strsep(&rest, "\n")) != NULL;) {
 		struct timed_deed deed;
 
 		if (read_line(line, &deed) || read_old_line(line, &deed))
-			cib_keep_deed(reading, &deeds, &count,
-				      (struct cib_deed){deed.resource, deed.action, read_readable_ms(deed.time)});
+			cib_record_duration(
+				reading, &deeds, &count,
+				(struct cib_op_duration){deed.resource, deed.action, read_readable_ms(deed.time)});
 		if (rest)
 			rest[-1] = '\n';
 	}
@@ -174,7 +175,7 @@ static const char *other_options(struct reading *reading, const struct cib_eleme
 {
 	const char *options = "";
 
-	for (const struct cib_element *at = resource->first; at; at = cib_following(at, resource)) {
+	for (const struct cib_element *at = resource->first; at; at = cib_walk(at, resource)) {
 		if (!cib_is(at, "op") || strcmp(cib_get(at, "name"), action) != 0)
 			continue;
 		for (const struct cib_attribute *given = at->attributes; given; given = given->next)
@@ -204,9 +205,9 @@ static void tell_timeouts(struct reading *reading, struct outcome *outcome, cons
 				 .code = "timeout",
 				 .id = service->id,
 				 .line = service->line,
-				 .words = take_format(reading,
-						      "%s takes %.0f s to %s, and Pacemaker gives up after %u s.",
-						      service->id, seconds, actions[i], timeout_ms / 1000),
+				 .text = take_format(reading,
+						     "%s takes %.0f s to %s, and Pacemaker gives up after %u s.",
+						     service->id, seconds, actions[i], timeout_ms / 1000),
 				 .pcs = take_format(reading, "pcs resource update %s op %s timeout=%.0fs%s",
 						    cib_shell_word(reading, service->id), actions[i], 2 * seconds,
 						    other_options(reading, resource, actions[i])),
@@ -236,8 +237,8 @@ void durations_read(struct reading *reading, struct outcome *outcome, const char
 		reading->path = before;
 	}
 	outcome->told_count = outcome->duration_count;
-	for (uint32_t i = 0; i < outcome->cib.deed_count; i++)
-		add_deed(reading, outcome, &outcome->cib.deeds[i]);
+	for (uint32_t i = 0; i < outcome->cib.duration_count; i++)
+		add_deed(reading, outcome, &outcome->cib.durations[i]);
 	for (uint32_t i = 0; i < outcome->services.count && outcome->duration_count; i++)
 		tell_timeouts(reading, outcome, &outcome->services.services[i]);
 }
@@ -249,13 +250,13 @@ uint32_t durations_more_s(const struct outcome *outcome)
 	const struct cib_services *services = &outcome->services;
 	double most = 0;
 
-	for (uint32_t group = 0; group < services->together_count; group++) {
+	for (uint32_t group = 0; group < services->colocation_count; group++) {
 		double sum = 0;
 
 		for (uint32_t i = 0; i < services->count; i++) {
 			const struct cib_service *service = &services->services[i];
 
-			for (uint32_t k = 0; service->together == group && k < ACTIONS_OF(service); k++)
+			for (uint32_t k = 0; service->colocation == group && k < ACTIONS_OF(service); k++)
 				sum += seconds_of(outcome, service, actions[k]) - USUAL_S;
 		}
 		most = sum > most ? sum : most;

@@ -14,14 +14,14 @@
 static struct cib_service services[] = {
 	{.id = "db", .agent = "ocf:heartbeat:pgsqlms", .kind = CIB_PROMOTABLE},
 	{.id = "ip", .agent = "ocf:heartbeat:IPaddr2", .kind = CIB_SINGLE},
-	{.id = "web", .agent = "ocf:heartbeat:apache", .kind = CIB_SINGLE, .together = 1},
+	{.id = "web", .agent = "ocf:heartbeat:apache", .kind = CIB_SINGLE, .colocation = 1},
 };
 static struct cib_attribute db_id = {.name = "id", .value = "db"};
 static struct cib_element root, configuration, db;
 static struct cib_element root = {.first = &configuration, .name = "cib"},
 			  configuration = {.parent = &root, .first = &db, .name = "configuration"},
 			  db = {.parent = &configuration, .attributes = &db_id, .name = "primitive"};
-static struct cib_deed deeds[] = {{"ip", "start", 1500}, {"fence", "start", 400}};
+static struct cib_op_duration deeds[] = {{"ip", "start", 1500}, {"fence", "start", 400}};
 
 struct trying {
 	struct reading reading;
@@ -44,8 +44,8 @@ static void expect(const char *file, const char *expected, uint32_t more_s, cons
 {
 	struct trying trying = {
 		.outcome = {.cib_path = "cib.xml",
-			    .cib = {.root = &root, .deed_count = 2, .deeds = deeds},
-			    .services = {.count = 3, .together_count = 2, .services = services}},
+			    .cib = {.root = &root, .duration_count = 2, .durations = deeds},
+			    .services = {.count = 3, .colocation_count = 2, .services = services}},
 	};
 	char got[1024] = "";
 
@@ -65,7 +65,7 @@ static void expect(const char *file, const char *expected, uint32_t more_s, cons
 		assert_int_equal(durations_more_s(&trying.outcome), more_s);
 		assert_int_equal(trying.outcome.cib.note_count, timeout != NULL);
 		if (timeout)
-			assert_string_equal(trying.outcome.cib.notes[0].words, timeout);
+			assert_string_equal(trying.outcome.cib.notes[0].text, timeout);
 	} else {
 		strcpy(got, trying.message + strlen(trying.path));
 	}

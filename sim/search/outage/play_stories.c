@@ -62,7 +62,7 @@ static bool can_fence(const struct cib *cib)
 {
 	bool is_any = false;
 
-	for (const struct cib_element *at = cib->root; at; at = cib_following(at, cib->root)) {
+	for (const struct cib_element *at = cib->root; at; at = cib_walk(at, cib->root)) {
 		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "stonith-enabled") == 0 &&
 		    strcmp(cib_get(at, "value"), "false") == 0)
 			return false;
@@ -118,13 +118,13 @@ static void prepare(void *ctx)
 		if (strcmp(preparing->plan->mends[i], CIB_RESUME) == 0)
 			resumes = true;
 		else
-			cib_mend(reading, &outcome->cib, preparing->plan->mends[i]);
+			cib_apply_change(reading, &outcome->cib, preparing->plan->mends[i]);
 	cib_rewrite(reading, &outcome->cib, nodes, cluster->node_count);
-	outcome->is_brief = preparing->plan->is_brief && cib_has_moments(&outcome->cib);
+	outcome->is_brief = preparing->plan->is_brief && cib_has_temporary_state(&outcome->cib);
 	if (resumes)
-		cib_end_moments(&outcome->cib);
+		cib_clear_temporary_state(&outcome->cib);
 	else
-		cib_put_off_moments(&outcome->cib);
+		cib_defer_temporary_state(&outcome->cib);
 	cib_services(reading, &outcome->cib, cluster->node_count, &outcome->services);
 	outcome->node_count = cluster->node_count;
 	for (uint32_t i = 0; i < cluster->node_count; i++)

@@ -100,7 +100,7 @@ static void follow_twice(struct service_record *record, uint32_t service)
 	const struct cib_service *told = &record->settings->outcome->services.services[service];
 	uint32_t on = (uint32_t)__builtin_popcount(state->on),
 		 promoted = (uint32_t)__builtin_popcount(state->promoted);
-	bool is_twice = cib_is_twice(told, on, promoted);
+	bool is_twice = cib_is_multiple_active(told, on, promoted);
 
 	if (is_twice && state->twice == NONE) {
 		play->twices = doubled(play->twices, play->twice_count, sizeof *play->twices);

@@ -14,8 +14,8 @@ enum { DB, IP };
 enum { CUT_STEP = 2, LAST_STEP = 4 };
 
 static struct cib_service services[] = {
-	[DB] = {.id = "db", .kind = CIB_PROMOTABLE, .copies_max = 2, .promoted_max = 1},
-	[IP] = {.id = "ip", .kind = CIB_SINGLE, .copies_max = 1},
+	[DB] = {.id = "db", .kind = CIB_PROMOTABLE, .instances_max = 2, .promoted_max = 1},
+	[IP] = {.id = "ip", .kind = CIB_SINGLE, .instances_max = 1},
 };
 static const struct outage_event events[] = {{.kind = OUTAGE_HALVES, .node = OUTAGE_NOBODY, .part = 1}};
 static const struct outcome outcome = {.node_count = 2, .services = {.count = 2, .services = services}};

@@ -183,10 +183,10 @@ static void put_moments(struct story_writing *writing)
 	bool is_any = false;
 
 	for (uint32_t i = 0; i < cib->note_count; i++) {
-		if (cib->notes[i].later == NULL)
+		if (cib->notes[i].set_command == NULL)
 			continue;
 		fprintf(writing->to, "  - run: {node: %u, command: ", id_of(writing, 0));
-		yaml_put_text(cib->notes[i].later, writing->to);
+		yaml_put_text(cib->notes[i].set_command, writing->to);
 		fputs("}\n    settle: false\n", writing->to);
 		writing->step++;
 		is_any = true;
@@ -392,7 +392,7 @@ static uint32_t service_of(const struct cib_services *services, uint32_t togethe
 	uint32_t found = OUTAGE_NOBODY;
 
 	for (uint32_t i = 0; i < services->count; i++)
-		if (services->services[i].together == together && services->services[i].kind != CIB_CLONE &&
+		if (services->services[i].colocation == together && services->services[i].kind != CIB_CLONE &&
 		    (found == OUTAGE_NOBODY || services->services[i].monitor_ms ||
 		     !services->services[found].monitor_ms))
 			found = i;
@@ -417,7 +417,7 @@ static void add_other_stops(struct story_making *making)
 		const struct cib_service *service = &services->services[i];
 
 		if (service->kind == CIB_CLONE || service->monitor_ms == 0 ||
-		    service_of(services, service->together) == i)
+		    service_of(services, service->colocation) == i)
 			continue;
 		added++;
 		add_stop_failure(making, i);
@@ -428,7 +428,7 @@ static void add_services(struct story_making *making)
 {
 	const struct cib_services *services = &making->outcome->services;
 
-	for (uint32_t group = 0, added = 0; group < services->together_count && added < GROUPS_MAX; group++) {
+	for (uint32_t group = 0, added = 0; group < services->colocation_count && added < GROUPS_MAX; group++) {
 		uint32_t service = service_of(services, group);
 		const char *id = service == OUTAGE_NOBODY ? "" : services->services[service].id;
 

@@ -9,8 +9,8 @@
 
 #include <cmocka.h>
 
-static struct cib_service services[] = {{.id = "ip", .kind = CIB_SINGLE, .copies_max = 1},
-					{.id = "clock", .kind = CIB_CLONE, .copies_max = 3, .together = 1}};
+static struct cib_service services[] = {{.id = "ip", .kind = CIB_SINGLE, .instances_max = 1},
+					{.id = "clock", .kind = CIB_CLONE, .instances_max = 3, .colocation = 1}};
 static const char cluster[] = "scenario: t\ncluster: {nodes: 3}\nsteps:\n  - start: all\n";
 
 /* The same without its files. */
@@ -46,7 +46,7 @@ static void stories_are_scenarios(void **state)
 	char message[1024];
 	struct outcome outcome = {.node_count = 3,
 				  .nodes = {"alfa", "bravo", "charlie"},
-				  .services = {.count = 2, .together_count = 2, .services = services},
+				  .services = {.count = 2, .colocation_count = 2, .services = services},
 				  .fences = true};
 	struct outage_plan plan = {.events = 2, .seeds = 1};
 	const struct story_script *scripts;
@@ -73,10 +73,10 @@ static void stories_are_scenarios(void **state)
 /* A page comes in minutes: of a large cluster the rarer failures are left out, and counted. */
 static void what_would_take_too_long_is_left_out(void **state)
 {
-	struct cib_service many[40] = {{.id = "ip", .kind = CIB_SINGLE, .copies_max = 1}};
+	struct cib_service many[40] = {{.id = "ip", .kind = CIB_SINGLE, .instances_max = 1}};
 	struct outcome all = {.node_count = 3,
 			      .nodes = {"alfa", "bravo", "charlie"},
-			      .services = {.count = 40, .together_count = 1, .services = many},
+			      .services = {.count = 40, .colocation_count = 1, .services = many},
 			      .fences = true};
 	struct outcome quick = all;
 	struct outage_plan plan = {.events = 2, .seeds = 3};
