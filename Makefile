@@ -72,9 +72,9 @@ BENCHES := $(foreach s,$(SOURCES),$(if $(filter bench_%,$(notdir $s)),$s))
 FAKES   := $(foreach s,$(SOURCES),$(if $(filter fake_%,$(notdir $s)),$s))
 TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
 PRELOAD := $(filter sim/machine/preload/%,$(SOURCES))
-TURNS   := $(filter-out %/host.c,$(filter sim/machine/syscalls/%,$(SOURCES)))
-LIBRARY := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/reach.c,$(PRELOAD)) \
-	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/host.c sim/programs/corosync/daemon_client.c sim/command/main.c,$(SOURCES))
+TURNS   := $(filter-out %/static_loader.c,$(filter sim/machine/syscalls/%,$(SOURCES)))
+LIBRARY := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/preloadable.c,$(PRELOAD)) \
+	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/static_loader.c sim/programs/corosync/daemon_client.c sim/command/main.c,$(SOURCES))
 CORE    := $(filter core/%,$(LIBRARY))
 SIM     := $(filter sim/%,$(LIBRARY))
 
@@ -150,7 +150,7 @@ $(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fn
 	$(if $(findstring clang,$(CC)),,-fno-tree-loop-distribute-patterns)
 $(BUILD)/turns.so: $(TURNS_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(if $(ON_X86_64),$(CC) $(TURNS_LDFLAGS) -o $@ $(TURNS_OBJECTS),: > $@)
-$(BUILD)/turns-host: sim/machine/syscalls/host.c $(BUILD)/flags
+$(BUILD)/turns-host: sim/machine/syscalls/static_loader.c $(BUILD)/flags
 	$(call say,LINK)$(CC) -O2 -Wall -Wextra $(STRICT) -o $@ $<
 $(BUILD)/sim/machine/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
 $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE='"$(BUILD)/turns.so"' \

@@ -13,7 +13,7 @@
 #include "sim/command/real_corosync.h"
 #include "sim/conf/conf.h"
 #include "sim/programs/corosync/daemon_process.h"
-#include "sim/machine/node/sought.h"
+#include "sim/machine/node/program_lookup.h"
 
 struct campaign_inputs {
 	const char *path;     /* NULL: random clusters */

@@ -10,7 +10,7 @@
 #include "sim/command/real_corosync.h"
 #include "sim/base/ensure.h"
 #include "sim/cib/pacemaker_install.h"
-#include "sim/machine/node/keep.h"
+#include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/users.h"

@@ -9,7 +9,7 @@
 
 #include "sim/command/commands.h"
 #include "sim/base/ensure.h"
-#include "sim/machine/node/sought.h"
+#include "sim/machine/node/program_lookup.h"
 #include "sim/conf/conf.h"
 #include "sim/base/printable.h"
 #include "sim/base/yaml_text.h"

@@ -12,7 +12,7 @@
 #include "sim/command/absolute_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/conf/conf.h"
-#include "sim/machine/node/sought.h"
+#include "sim/machine/node/program_lookup.h"
 #include "sim/scenario/write_scenario.h"
 
 struct swarm_inputs {

@@ -11,7 +11,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/machine/addresses.h"
-#include "sim/machine/syscalls/shared.h"
+#include "sim/machine/syscalls/shared_state.h"
 
 #define SECOND_NS 1000000000ull
 #define PPM 1000000u

@@ -18,7 +18,7 @@
 #include "sim/machine/preload_tasks.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/shared.h"
+#include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/timer_descriptors.h"
 #include "sim/machine/turns.h"
 

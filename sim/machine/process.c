@@ -19,12 +19,12 @@
 
 #include "sim/base/ensure.h"
 #include "sim/machine/node/shared_directories.h"
-#include "sim/machine/node/sought.h"
+#include "sim/machine/node/program_lookup.h"
 #include "sim/machine/node/users.h"
-#include "sim/machine/plain_guard.h"
-#include "sim/machine/preload/reach.h"
+#include "sim/machine/unisolated_guard.h"
+#include "sim/machine/preload/preloadable.h"
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/shared.h"
+#include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/syscalls/static_program.h"
 
 #define EXIT_NOT_FOUND 127

@@ -2,7 +2,7 @@
 #ifndef SIM_MACHINE_STOPPED_PROCESSES_H
 #define SIM_MACHINE_STOPPED_PROCESSES_H
 
-#include "sim/machine/syscalls/shared.h"
+#include "sim/machine/syscalls/shared_state.h"
 
 /* Returns when every stop that comes is there, and every one that ends is over, and their parents have been told. */
 void stops_await(struct shared *shared);

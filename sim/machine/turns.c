@@ -23,7 +23,7 @@
 #include "sim/machine/embedded_file.h"
 #include "sim/machine/cpu_pinning.h"
 #include "sim/machine/stopped_processes.h"
-#include "sim/machine/syscalls/shared.h"
+#include "sim/machine/syscalls/shared_state.h"
 
 #define SECOND_NS 1000000000ull
 #define LOOK_NS 2000000u            /* until the first look whether a thread in its turn is still alive, */

@@ -16,7 +16,7 @@
 #include "sim/machine/node_namespaces.h"
 #include "sim/programs/pacemaker/pacemaker.h"
 #include "sim/machine/node/node_name.h"
-#include "sim/machine/node/proc.h"
+#include "sim/machine/node/proc_files.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/process.h"
 #include "sim/machine/self_reset.h"

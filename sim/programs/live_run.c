@@ -14,7 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/keep.h"
+#include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/turns.h"
 

@@ -8,12 +8,12 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/host_mounts.h"
-#include "sim/machine/node/keep.h"
-#include "sim/machine/node/proc.h"
+#include "sim/machine/node/keep_files.h"
+#include "sim/machine/node/proc_files.h"
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/shared.h"
+#include "sim/machine/syscalls/shared_state.h"
 
 #define HOST_PROC STORY_FOLDER "/" STORY_PROC /* read-only */
 #define KERNEL_PATH_MAX 512

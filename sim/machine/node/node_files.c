@@ -12,13 +12,13 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/keep.h"
+#include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/kernel_files.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/etc_files.h"
-#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define MEMORY "/dev/shm"     /* the run's own there; nodes see theirs instead */

@@ -7,7 +7,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/preload/shared_page.h"
 

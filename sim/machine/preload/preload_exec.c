@@ -15,7 +15,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "sim/machine/preload/reach.h"
+#include "sim/machine/preload/preloadable.h"
 #include "sim/machine/preload/preload_thread.h"
 
 #define ARGUMENTS_MAX 1024 /* of those that are given one by one */

@@ -6,7 +6,7 @@
 #include <sys/times.h>
 
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/call_random.h"
+#include "sim/machine/syscalls/random_calls.h"
 
 /* Who looks at the clock so often in a turn waits for it: then it goes on, as looking takes a while. */
 #define LOOKS_FREE 5000u

@@ -11,12 +11,12 @@
 #include <sys/uio.h>
 
 #include "sim/machine/syscalls/file_times.h"
-#include "sim/machine/syscalls/call_random.h"
-#include "sim/machine/syscalls/noticing.h"
+#include "sim/machine/syscalls/random_calls.h"
+#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/power.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
-#include "sim/machine/syscalls/call_timers.h"
+#include "sim/machine/syscalls/timer_calls.h"
 
 #define KNOWN_MAX 4096
 #define AT_ONCE (4l << 20) /* bytes: for channels of libqb the kernel takes less time so */

@@ -7,12 +7,12 @@
 #include <sys/wait.h>
 
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/catch.h"
-#include "sim/machine/syscalls/call_random.h"
-#include "sim/machine/syscalls/noticing.h"
+#include "sim/machine/syscalls/intercept.h"
+#include "sim/machine/syscalls/random_calls.h"
+#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/static_program.h"
-#include "sim/machine/syscalls/call_timers.h"
+#include "sim/machine/syscalls/timer_calls.h"
 
 #define PATH_BYTES 4096
 #define PRELOAD "LD_PRELOAD="

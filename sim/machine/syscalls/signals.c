@@ -2,7 +2,7 @@
 
 #include <errno.h>
 
-#include "sim/machine/syscalls/stops.h"
+#include "sim/machine/syscalls/job_control.h"
 
 #define RESTORER 0x04000000ul /* SA_RESTORER */
 

@@ -9,7 +9,7 @@
 #include <sys/time.h>
 
 #include "sim/machine/syscalls/descriptors.h"
-#include "sim/machine/syscalls/noticing.h"
+#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/signals.h"
 
 /* Nothing else uses that option of a local socket, and it stays with the socket, whoever has it. */

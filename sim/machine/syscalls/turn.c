@@ -5,7 +5,7 @@
 #include <sys/mman.h>
 
 #include "sim/machine/syscalls/futexes.h"
-#include "sim/machine/syscalls/call_timers.h"
+#include "sim/machine/syscalls/timer_calls.h"
 
 #define STACK_BYTES (64u << 10)
 

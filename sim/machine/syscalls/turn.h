@@ -6,7 +6,7 @@
 #include <ucontext.h>
 
 #include "sim/machine/syscalls/kernel.h"
-#include "sim/machine/syscalls/shared.h"
+#include "sim/machine/syscalls/shared_state.h"
 
 #define SECOND_NS 1000000000ull
 #define MILLISECOND_NS 1000000ull

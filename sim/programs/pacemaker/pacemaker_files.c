@@ -16,7 +16,7 @@
 #include "sim/cib/what_if.h"
 #include "sim/base/new_file.h"
 #include "sim/machine/node/node_files.h"
-#include "sim/machine/node/keep.h"
+#include "sim/machine/node/keep_files.h"
 #include "sim/base/text_file.h"
 
 #define AGENTS "/usr/lib/ocf/resource.d" /* where Pacemaker looks for resource agents, */

@@ -1,4 +1,4 @@
-#include "sim/machine/node/keep.h"
+#include "sim/machine/node/keep_files.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -9,7 +9,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/node/overlay_tree.h"
 
 /* No clock shows it: 2020-01-01 and a nanosecond. */
 static const struct timespec given = {1577836800, 1};

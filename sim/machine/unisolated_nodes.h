@@ -1,6 +1,6 @@
 /* Nodes where no namespaces can be had: their programs run beside this machine's own. */
-#ifndef SIM_MACHINE_NODES_PLAIN_H
-#define SIM_MACHINE_NODES_PLAIN_H
+#ifndef SIM_MACHINE_UNISOLATED_NODES_H
+#define SIM_MACHINE_UNISOLATED_NODES_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,6 +1,6 @@
 /* alarm(), setitimer(), POSIX timers and timerfd, in the story's time. */
-#ifndef SIM_MACHINE_SYSCALLS_CALL_TIMERS_H
-#define SIM_MACHINE_SYSCALLS_CALL_TIMERS_H
+#ifndef SIM_MACHINE_SYSCALLS_TIMER_CALLS_H
+#define SIM_MACHINE_SYSCALLS_TIMER_CALLS_H
 
 #include "sim/machine/syscalls/turn.h"
 

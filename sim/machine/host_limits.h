@@ -1,6 +1,6 @@
 /* What a machine forbids that virtual nodes are made of, and the line that allows it. */
-#ifndef SIM_MACHINE_ALLOWED_H
-#define SIM_MACHINE_ALLOWED_H
+#ifndef SIM_MACHINE_HOST_LIMITS_H
+#define SIM_MACHINE_HOST_LIMITS_H
 
 #include <stddef.h>
 

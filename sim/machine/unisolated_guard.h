@@ -2,8 +2,8 @@
  * What the kernel refuses to programs on nodes without namespaces, whether or not their system calls are intercepted
  * (syscalls/host_guard.h).
  */
-#ifndef SIM_MACHINE_PLAIN_GUARD_H
-#define SIM_MACHINE_PLAIN_GUARD_H
+#ifndef SIM_MACHINE_UNISOLATED_GUARD_H
+#define SIM_MACHINE_UNISOLATED_GUARD_H
 
 #include <stdbool.h>
 

@@ -1,4 +1,4 @@
-#include "sim/machine/node/proc.h"
+#include "sim/machine/node/proc_files.h"
 
 #include <fcntl.h>
 #include <stdio.h>
@@ -7,7 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define HUNDREDTH_NS 10000000ull

@@ -1,5 +1,5 @@
 /* Overlays of this machine's folders; where the kernel has none for a folder, copies of what it holds. */
-#include "sim/machine/node/folder_tree.h"
+#include "sim/machine/node/overlay_tree.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -15,7 +15,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/machine/node/host_mounts.h"
-#include "sim/machine/node/keep.h"
+#include "sim/machine/node/keep_files.h"
 
 /* Directories of others that a node's root may write to: how deep in /etc and /var, how deep and how many elsewhere. */
 #define OWN_SYSTEM_DEPTH 5u

@@ -1,4 +1,4 @@
-#include "sim/machine/plain_guard.h"
+#include "sim/machine/unisolated_guard.h"
 
 #include <dirent.h>
 #include <fcntl.h>

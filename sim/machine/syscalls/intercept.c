@@ -1,4 +1,4 @@
-#include "sim/machine/syscalls/catch.h"
+#include "sim/machine/syscalls/intercept.h"
 
 #include <elf.h>
 #include <errno.h>
@@ -15,15 +15,15 @@
 #include "sim/machine/syscalls/file_times.h"
 #include "sim/machine/syscalls/futexes.h"
 #include "sim/machine/syscalls/host_guard.h"
-#include "sim/machine/syscalls/noticing.h"
+#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/power.h"
 #include "sim/machine/syscalls/processes.h"
-#include "sim/machine/syscalls/call_random.h"
+#include "sim/machine/syscalls/random_calls.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/static_program.h"
-#include "sim/machine/syscalls/call_timers.h"
-#include "sim/machine/syscalls/call_waits.h"
+#include "sim/machine/syscalls/timer_calls.h"
+#include "sim/machine/syscalls/blocking_calls.h"
 
 #define CALLS_MOST 500u    /* in a turn: then others have theirs */
 #define CALLS_FREE 300000u /* of all programs: then time passes as they work, for who waits for that in a loop */

@@ -1,4 +1,4 @@
-#include "sim/machine/syscalls/call_random.h"
+#include "sim/machine/syscalls/random_calls.h"
 
 #include "sim/machine/syscalls/turn.h"
 

@@ -1,7 +1,7 @@
 /* What /proc and /sys say of the machine is the story's: how long it runs, that it has nothing else to do, how large it is.
  * Programs go by that: Pacemaker does as many things at once as there are processors, twice. */
-#ifndef SIM_MACHINE_NODE_PROC_H
-#define SIM_MACHINE_NODE_PROC_H
+#ifndef SIM_MACHINE_NODE_PROC_FILES_H
+#define SIM_MACHINE_NODE_PROC_FILES_H
 
 #include <stdbool.h>
 #include <stdint.h>

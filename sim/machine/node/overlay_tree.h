@@ -1,6 +1,6 @@
 /* A folder of this machine's as a node has it: everything is there, and what the node writes lies elsewhere. */
-#ifndef SIM_MACHINE_NODE_FOLDER_TREE_H
-#define SIM_MACHINE_NODE_FOLDER_TREE_H
+#ifndef SIM_MACHINE_NODE_OVERLAY_TREE_H
+#define SIM_MACHINE_NODE_OVERLAY_TREE_H
 
 #include <stdbool.h>
 #include <stddef.h>

@@ -1,5 +1,5 @@
 /* Programs of nodes without namespaces are found by a variable that they have; a keeper ends them with the run. */
-#include "sim/machine/nodes_plain.h"
+#include "sim/machine/unisolated_nodes.h"
 
 #include <dirent.h>
 #include <errno.h>

@@ -1,4 +1,4 @@
-#include "sim/machine/syscalls/noticing.h"
+#include "sim/machine/syscalls/wakeups.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -5,13 +5,13 @@
  * One thread of all goes on at a time, so whoever has the turn may change anything here. Only `state`, `go`, `alive`
  * and `bell` are looked at by others meanwhile.
  */
-#ifndef SIM_MACHINE_SYSCALLS_SHARED_H
-#define SIM_MACHINE_SYSCALLS_SHARED_H
+#ifndef SIM_MACHINE_SYSCALLS_SHARED_STATE_H
+#define SIM_MACHINE_SYSCALLS_SHARED_STATE_H
 
 #include <stdatomic.h>
 #include <stdint.h>
 
-#include "sim/machine/syscalls/places.h"
+#include "sim/machine/syscalls/endpoint.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define SHARED_LIBRARY "turns.so"

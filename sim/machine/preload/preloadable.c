@@ -1,5 +1,5 @@
 /* Programs that the loader gives no library: static ones, and those that run with others' rights. */
-#include "sim/machine/preload/reach.h"
+#include "sim/machine/preload/preloadable.h"
 
 #include <elf.h>
 #include <fcntl.h>

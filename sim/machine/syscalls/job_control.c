@@ -1,4 +1,4 @@
-#include "sim/machine/syscalls/stops.h"
+#include "sim/machine/syscalls/job_control.h"
 
 #include <errno.h>
 #include <fcntl.h>

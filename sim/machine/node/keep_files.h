@@ -1,6 +1,6 @@
 /* What a node wrote, copied to where its user finds it. */
-#ifndef SIM_MACHINE_NODE_KEEP_H
-#define SIM_MACHINE_NODE_KEEP_H
+#ifndef SIM_MACHINE_NODE_KEEP_FILES_H
+#define SIM_MACHINE_NODE_KEEP_FILES_H
 
 #include <stdbool.h>
 #include <sys/stat.h>

@@ -1,6 +1,6 @@
 /* Who may notice what: calls and datagrams wake no others, for whom a look would be in vain. */
-#ifndef SIM_MACHINE_SYSCALLS_NOTICING_H
-#define SIM_MACHINE_SYSCALLS_NOTICING_H
+#ifndef SIM_MACHINE_SYSCALLS_WAKEUPS_H
+#define SIM_MACHINE_SYSCALLS_WAKEUPS_H
 
 #include <poll.h>
 

@@ -1,4 +1,4 @@
-#include "sim/machine/syscalls/call_waits.h"
+#include "sim/machine/syscalls/blocking_calls.h"
 
 #include <errno.h>
 #include <poll.h>
@@ -8,9 +8,9 @@
 #include <sys/time.h>
 
 #include "sim/machine/syscalls/clocks.h"
-#include "sim/machine/syscalls/noticing.h"
+#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/signals.h"
-#include "sim/machine/syscalls/stops.h"
+#include "sim/machine/syscalls/job_control.h"
 
 #define SPINS_FREE 3u
 #define SPIN_NS 50000u

@@ -1,6 +1,6 @@
 /* Random numbers, which are the same on each run. */
-#ifndef SIM_MACHINE_SYSCALLS_CALL_RANDOM_H
-#define SIM_MACHINE_SYSCALLS_CALL_RANDOM_H
+#ifndef SIM_MACHINE_SYSCALLS_RANDOM_CALLS_H
+#define SIM_MACHINE_SYSCALLS_RANDOM_CALLS_H
 
 #include <stddef.h>
 

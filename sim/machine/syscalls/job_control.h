@@ -1,6 +1,6 @@
 /* Job control: processes that stop each other or themselves, as signal(7) has it. The kernel stops them; votesim waits for that. */
-#ifndef SIM_MACHINE_SYSCALLS_STOPS_H
-#define SIM_MACHINE_SYSCALLS_STOPS_H
+#ifndef SIM_MACHINE_SYSCALLS_JOB_CONTROL_H
+#define SIM_MACHINE_SYSCALLS_JOB_CONTROL_H
 
 #include "sim/machine/syscalls/turn.h"
 

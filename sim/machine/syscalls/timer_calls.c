@@ -1,4 +1,4 @@
-#include "sim/machine/syscalls/call_timers.h"
+#include "sim/machine/syscalls/timer_calls.h"
 
 #include <errno.h>
 #include <poll.h>

@@ -1,6 +1,6 @@
 /* Does a program take a library that is loaded before it? For votesim and the library itself. */
-#ifndef SIM_MACHINE_PRELOAD_REACH_H
-#define SIM_MACHINE_PRELOAD_REACH_H
+#ifndef SIM_MACHINE_PRELOAD_PRELOADABLE_H
+#define SIM_MACHINE_PRELOAD_PRELOADABLE_H
 
 #include <stdbool.h>
 

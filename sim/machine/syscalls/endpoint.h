@@ -3,8 +3,8 @@
  * (AF_UNIX) with such names: what is for the same node finds its way by itself, and what is for another one reaches
  * votesim, which has a socket with the name of the other end.
  */
-#ifndef SIM_MACHINE_SYSCALLS_PLACES_H
-#define SIM_MACHINE_SYSCALLS_PLACES_H
+#ifndef SIM_MACHINE_SYSCALLS_ENDPOINT_H
+#define SIM_MACHINE_SYSCALLS_ENDPOINT_H
 
 #include <stdbool.h>
 #include <stdint.h>

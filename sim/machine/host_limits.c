@@ -1,4 +1,4 @@
-#include "sim/machine/allowed.h"
+#include "sim/machine/host_limits.h"
 
 #include <fcntl.h>
 #include <sched.h>

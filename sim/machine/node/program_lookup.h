@@ -1,6 +1,6 @@
 /* Why a program could not be run, in words: what was sought on its node, and where. */
-#ifndef SIM_MACHINE_NODE_SOUGHT_H
-#define SIM_MACHINE_NODE_SOUGHT_H
+#ifndef SIM_MACHINE_NODE_PROGRAM_LOOKUP_H
+#define SIM_MACHINE_NODE_PROGRAM_LOOKUP_H
 
 #include <limits.h>
 #include <stdbool.h>

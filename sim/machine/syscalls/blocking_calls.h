@@ -1,6 +1,6 @@
 /* Calls that wait for time, for one of several things, or for other processes. */
-#ifndef SIM_MACHINE_SYSCALLS_CALL_WAITS_H
-#define SIM_MACHINE_SYSCALLS_CALL_WAITS_H
+#ifndef SIM_MACHINE_SYSCALLS_BLOCKING_CALLS_H
+#define SIM_MACHINE_SYSCALLS_BLOCKING_CALLS_H
 
 #include "sim/machine/syscalls/turn.h"
 
