@@ -56,7 +56,7 @@ static void print_program_path(struct json *json, const char *key, const char *p
 {
 	char path[PATH_MAX];
 
-	if (sought_find(program, X_OK, path))
+	if (program_lookup(program, X_OK, path))
 		json_text(json, key, path);
 }
 

@@ -110,7 +110,7 @@ static void tell_refused(const struct scenario *scenario)
 /* Where the name stands has been told. */
 static int no_user(const char *name)
 {
-	char *meant = node_user_meant(name);
+	char *meant = node_user_suggestion(name);
 
 	fputs("this machine has no user '", stderr);
 	put_printable(stderr, name);

@@ -57,7 +57,7 @@ const char *real_corosync(const char *given)
 	char path[PATH_MAX];
 	const char *found;
 
-	if (!given && sought_find("corosync", X_OK, path))
+	if (!given && program_lookup("corosync", X_OK, path))
 		return "corosync";
 	if (!given) {
 		fputs("votesim: --real: corosync is not installed: install it, or name a build with --real=PROGRAM\n",
@@ -132,7 +132,7 @@ static const char *real_obstacle(const struct scenario *scenario, struct positio
 		return "quirks are off, and every daemon has them all: leave out quirks and profile, or run without "
 		       "--real";
 	if (scenario_is_served(scenario) &&
-	    !(sought_find("corosync-qdevice", X_OK, path) && sought_find("corosync-qnetd", X_OK, path)))
+	    !(program_lookup("corosync-qdevice", X_OK, path) && program_lookup("corosync-qnetd", X_OK, path)))
 		return "its quorum devices need the packages corosync-qdevice and corosync-qnetd";
 	if (links_libquorum(scenario))
 		return "clients of libquorum are simulated: start a program of yours that links it, by votesim exec "

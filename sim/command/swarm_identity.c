@@ -45,7 +45,7 @@ static void write_build(const char *program, FILE *to)
 	char path[PATH_MAX];
 
 	if (!slash) {
-		if (sought_find(program, X_OK, path))
+		if (program_lookup(program, X_OK, path))
 			write_file_digest(path, to);
 		return;
 	}

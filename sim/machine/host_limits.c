@@ -59,7 +59,7 @@ static bool is_chroot(void)
 	return child > 0 && waitpid(child, &status, 0) == child && WIFEXITED(status) && WEXITSTATUS(status) == 1;
 }
 
-const char *allowed_namespaces_by(void)
+const char *host_namespaces_advice(void)
 {
 	const char *limit = limit_at_zero();
 
@@ -77,7 +77,7 @@ const char *allowed_namespaces_by(void)
 	       "seccomp and AppArmor profiles";
 }
 
-void allowed_connections(char *words, size_t size)
+void host_shm_advice(char *words, size_t size)
 {
 	struct statvfs about;
 	unsigned long long free_bytes = 0;

@@ -5,8 +5,8 @@
 #include <stddef.h>
 
 /* "sysctl kernel.apparmor_restrict_unprivileged_userns=0", or "A, B or C" where nothing tells which. */
-const char *allowed_namespaces_by(void);
+const char *host_namespaces_advice(void);
 /* /dev/shm, where each connection to corosync takes 3 MB; "": there is room for many. */
-void allowed_connections(char *words, size_t size);
+void host_shm_advice(char *words, size_t size);
 
 #endif

@@ -30,7 +30,7 @@
 
 #define STACK_BYTES (256u << 10)
 
-#define FOLDER STORY_FOLDER
+#define FOLDER RUN_DIRECTORY
 
 #define UMASK 022
 #define ALL_IDS "0 0 4294967295"
@@ -211,11 +211,11 @@ static bool may_make_nodes(pid_t child, char *why, size_t why_size)
 
 static void tell_refusal(const struct node_files_plan *plan)
 {
-	const char *reason = plan->no_nodes;
+	const char *reason = plan->namespace_error;
 	char connections[256];
-	const bool is_guarded = plan->intercepts_calls || plain_guard_covers_files();
+	const bool is_guarded = plan->intercepts_calls || unisolated_guard_covers_files();
 
-	allowed_connections(connections, sizeof connections);
+	host_shm_advice(connections, sizeof connections);
 	snprintf(remark, sizeof remark,
 		 "user namespaces are forbidden here%s%s%s, so programs run beside this machine's own, without a "
 		 "name, files and a network of their nodes: they can change this machine's files and reach its "
@@ -224,7 +224,7 @@ static void tell_refusal(const struct node_files_plan *plan)
 		 reason ? " (" : "", reason ? reason : "", reason ? ")" : "",
 		 is_guarded ? "only reboots and writes to devices and kernel settings are refused"
 			    : "can write to its devices and kernel settings; only reboots are refused",
-		 allowed_namespaces_by(), *connections ? "; " : "", connections);
+		 host_namespaces_advice(), *connections ? "; " : "", connections);
 }
 
 bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
@@ -238,9 +238,9 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 	node_users_learn(plan->scenario);
 	if (!node_files_learn(plan, why, why_size))
 		return false;
-	if (plan->no_nodes || !enter_namespaces()) {
+	if (plan->namespace_error || !enter_namespaces()) {
 		tell_refusal(plan);
-		if (plan->keep) {
+		if (plan->keep_directory) {
 			snprintf(why, why_size, "--keep wants nodes with files of their own: %s", remark);
 			return false;
 		}
@@ -260,7 +260,7 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 	return !is_refused;
 }
 
-bool nodes_are_refused(void)
+bool nodes_setup_was_denied(void)
 {
 	return is_refused;
 }
@@ -271,27 +271,27 @@ void nodes_leave(void)
 		plain_leave();
 }
 
-const char *nodes_remark(void)
+const char *nodes_isolation_warning(void)
 {
 	return remark[0] ? remark : NULL;
 }
 
-pid_t nodes_keeper(void)
+pid_t nodes_cleanup_pid(void)
 {
 	return remark[0] ? plain_keeper() : 0;
 }
 
-const char *nodes_folder(void)
+const char *nodes_run_directory(void)
 {
 	return remark[0] ? plain_folder() : FOLDER;
 }
 
-const char *nodes_prefix(void)
+const char *nodes_socket_prefix(void)
 {
 	return remark[0] ? plain_prefixes() : "";
 }
 
-const char *machine_prefix(const struct machine *machine, char *room, size_t size)
+const char *machine_socket_prefix(const struct machine *machine, char *room, size_t size)
 {
 	return remark[0] ? plain_prefix(machine->node, room, size) : "";
 }
@@ -357,16 +357,16 @@ static void share_with_users(void)
 {
 	char path[4096];
 
-	chmod(nodes_folder(), 0755);
-	snprintf(path, sizeof path, "%s/" STORY_LIBRARY, nodes_folder());
+	chmod(nodes_run_directory(), 0755);
+	snprintf(path, sizeof path, "%s/" PRELOAD_LIBRARY, nodes_run_directory());
 	chmod(path, 0755);
-	snprintf(path, sizeof path, "%s/" STORY_PAGE, nodes_folder());
+	snprintf(path, sizeof path, "%s/" PRELOAD_PAGE, nodes_run_directory());
 	chmod(path, 0666);
 }
 
-bool machine_on(struct machine *machine, const char *name, uint32_t node,
-		bool (*furnish)(void *ctx, uint32_t node, char *why, size_t why_size), void *ctx, char *why,
-		size_t why_size)
+bool machine_boot(struct machine *machine, const char *name, uint32_t node,
+		  bool (*furnish)(void *ctx, uint32_t node, char *why, size_t why_size), void *ctx, char *why,
+		  size_t why_size)
 {
 	struct boot boot = {.name = name, .node = node, .furnish = furnish, .ctx = ctx};
 	char told[512] = "";
@@ -380,10 +380,10 @@ bool machine_on(struct machine *machine, const char *name, uint32_t node,
 		return false;
 	machine->stack = reallocate(NULL, 1, STACK_BYTES);
 	ALWAYS_GETS(pipe2(boot.word, O_CLOEXEC) == 0);
-	machine->first = clone(first_process, machine->stack + STACK_BYTES,
-			       CLONE_VM | CLONE_NEWPID | CLONE_NEWNS | SIGCHLD, &boot);
+	machine->init_pid = clone(first_process, machine->stack + STACK_BYTES,
+				  CLONE_VM | CLONE_NEWPID | CLONE_NEWNS | SIGCHLD, &boot);
 	close(boot.word[1]);
-	if (machine->first < 0) {
+	if (machine->init_pid < 0) {
 		close(boot.word[0]);
 		free(machine->stack);
 		*machine = (struct machine){0};
@@ -391,31 +391,31 @@ bool machine_on(struct machine *machine, const char *name, uint32_t node,
 	}
 	length = read(boot.word[0], told, sizeof told - 1);
 	close(boot.word[0]);
-	machine->handle = (int)syscall(SYS_pidfd_open, machine->first, 0);
-	ALWAYS_GETS(machine->handle >= 0);
+	machine->init_pidfd = (int)syscall(SYS_pidfd_open, machine->init_pid, 0);
+	ALWAYS_GETS(machine->init_pidfd >= 0);
 	if (length == 1)
 		return true;
 	snprintf(why, why_size, "%s", length > 0 ? told : "a node's first process has ended");
-	machine_cut(machine);
-	machine_off(machine);
+	machine_kill(machine);
+	machine_reap(machine);
 	return false;
 }
 
-void machine_cut(const struct machine *machine)
+void machine_kill(const struct machine *machine)
 {
 	char prefix[64];
 
-	if (machine->first)
-		kill(machine->first, SIGKILL);
+	if (machine->init_pid)
+		kill(machine->init_pid, SIGKILL);
 	else if (machine->is_on)
 		plain_kill(plain_prefix(machine->node, prefix, sizeof prefix));
 }
 
-void machine_off(struct machine *machine)
+void machine_reap(struct machine *machine)
 {
-	if (machine->first) {
-		waitpid(machine->first, NULL, 0);
-		close(machine->handle);
+	if (machine->init_pid) {
+		waitpid(machine->init_pid, NULL, 0);
+		close(machine->init_pidfd);
 		free(machine->stack);
 	}
 	*machine = (struct machine){0};
@@ -423,8 +423,8 @@ void machine_off(struct machine *machine)
 
 void machine_network_enter(const struct machine *machine)
 {
-	if (machine->first)
-		ALWAYS_GETS(setns(machine->handle, CLONE_NEWNET) == 0);
+	if (machine->init_pid)
+		ALWAYS_GETS(setns(machine->init_pidfd, CLONE_NEWNET) == 0);
 }
 
 void machine_network_leave(void)
@@ -456,7 +456,7 @@ static int child_begins(void *ctx)
 static bool enter_machine(const struct machine *machine)
 {
 	char *folder = getcwd(NULL, 0);
-	bool is_there = setns(machine->handle, CLONE_NEWUSER | CLONE_NEWPID | NODE_NAMESPACES) == 0;
+	bool is_there = setns(machine->init_pidfd, CLONE_NEWUSER | CLONE_NEWPID | NODE_NAMESPACES) == 0;
 
 	if (is_there && folder)
 		(void)!chdir(folder);
@@ -483,7 +483,7 @@ pid_t machine_fork(const struct machine *machine, void (*begin)(void *ctx), void
 	struct birth birth = {begin, ctx, machine, stack, -EIO};
 	pid_t helper;
 
-	if (!machine->first) {
+	if (!machine->init_pid) {
 		birth.pid = fork();
 		if (birth.pid == 0)
 			child_begins(&birth);

@@ -41,7 +41,7 @@ struct network_parcel {
 	enum kind kind;
 	uint32_t from, to;
 	uint64_t due_ns, sent_ns, resend_ns;
-	struct socket_place source, target;
+	struct socket_endpoint source, target;
 	struct network_stream *stream; /* NULL: a datagram's */
 	uint32_t end;                  /* of it, that is reached */
 	int number;
@@ -59,7 +59,7 @@ struct network_stream {
 		uint64_t last_ns; /* when what was sent last to it arrives */
 		size_t coming;    /* bytes on their way to it */
 	} ends[2];
-	struct socket_place source, target;
+	struct socket_endpoint source, target;
 	bool is_open;
 };
 
@@ -67,7 +67,7 @@ struct counterpart { /* votesim's socket with the name of a place on another nod
 	struct counterpart *next;
 	uint32_t node; /* on which it is */
 	uint32_t to;   /* the node of the place */
-	struct socket_place place;
+	struct socket_endpoint place;
 	int fd;
 };
 
@@ -89,17 +89,17 @@ struct programs_network {
 
 /* ---- sockets on a node ---- */
 
-static uint32_t name_on(const struct programs_network *network, uint32_t node, const struct socket_place *place,
+static uint32_t name_on(const struct programs_network *network, uint32_t node, const struct socket_endpoint *place,
 			struct sockaddr_un *name)
 {
 	char prefix[sizeof network->shared->prefix + 16] = "";
 
 	if (network->shared->prefix[0])
 		snprintf(prefix, sizeof prefix, "%s%u-", network->shared->prefix, node);
-	return place_name(place, prefix, name);
+	return endpoint_to_name(place, prefix, name);
 }
 
-static int open_on(const struct programs_network *network, uint32_t node, const struct socket_place *place)
+static int open_on(const struct programs_network *network, uint32_t node, const struct socket_endpoint *place)
 {
 	struct sockaddr_un name = {0};
 	uint32_t size = name_on(network, node, place, &name);
@@ -115,7 +115,7 @@ static int open_on(const struct programs_network *network, uint32_t node, const 
 	return fd;
 }
 
-static bool is_same(const struct socket_place *one, const struct socket_place *other)
+static bool is_same(const struct socket_endpoint *one, const struct socket_endpoint *other)
 {
 	return memcmp(one->address, other->address, sizeof one->address) == 0 && one->port == other->port &&
 	       one->is_stream == other->is_stream;
@@ -130,7 +130,7 @@ static uint32_t node_at(const struct programs_network *network, const uint8_t ad
 }
 
 static struct counterpart *counterpart_of(struct programs_network *network, uint32_t node,
-					  const struct socket_place *place)
+					  const struct socket_endpoint *place)
 {
 	struct counterpart **all = &network->counterparts[node], *found = *all;
 
@@ -153,15 +153,14 @@ static struct counterpart *counterpart_of(struct programs_network *network, uint
 static void show_address(const struct programs_network *network, uint32_t node, const uint8_t to[16],
 			 uint8_t address[16])
 {
-	const uint8_t *own =
-		place_is_any(address) ? shared_own_address(network->shared, node, place_is_v4(to)) : NULL;
+	const uint8_t *own = ip_is_any(address) ? shared_node_address(network->shared, node, ip_is_v4(to)) : NULL;
 
 	if (own)
 		memcpy(address, own, 16);
 }
 
 /* Who listens there listens at that address, or at all. */
-static bool name_listener(struct socket_place *place, int way)
+static bool name_listener(struct socket_endpoint *place, int way)
 {
 	static const uint8_t any4[16] = {[10] = 0xff, [11] = 0xff};
 
@@ -316,8 +315,8 @@ static uint64_t arrival_ns(struct programs_network *network, const struct networ
 	return due_ns + late_ns;
 }
 
-static void send_datagram(struct programs_network *network, uint32_t from, const struct socket_place *source,
-			  const struct socket_place *target, const void *bytes, size_t size)
+static void send_datagram(struct programs_network *network, uint32_t from, const struct socket_endpoint *source,
+			  const struct socket_endpoint *target, const void *bytes, size_t size)
 {
 	static const uint64_t late_ns[PACKET_FATE_COUNT] = {
 		[PACKET_LATE] = SECOND_NS / 1000, [PACKET_LATER] = SECOND_NS / 10, [PACKET_LATEST] = SECOND_NS};
@@ -374,9 +373,10 @@ static void close_end(struct end *end)
 /* The program finds that out as its socket ends while votesim has left something unread there. */
 static void refuse_stream(struct programs_network *network, struct network_stream *stream, int error)
 {
-	struct shared_refusal *refusal = &network->shared->refusals[stream->source.port % SHARED_REFUSALS];
+	struct shared_connect_error *refusal =
+		&network->shared->connect_errors[stream->source.port % SHARED_CONNECT_ERRORS];
 
-	*refusal = (struct shared_refusal){stream->ends[0].node, stream->source.port, (uint32_t)error};
+	*refusal = (struct shared_connect_error){stream->ends[0].node, stream->source.port, (uint32_t)error};
 	close_end(&stream->ends[0]);
 }
 
@@ -404,11 +404,11 @@ static void take_call(struct programs_network *network, const struct counterpart
 	struct sockaddr_un name = {0};
 	socklen_t size = sizeof name;
 	struct network_stream *stream;
-	struct socket_place source;
+	struct socket_endpoint source;
 	int fd;
 
 	while ((fd = accept4(counterpart->fd, (struct sockaddr *)&name, &size, SOCK_CLOEXEC | SOCK_NONBLOCK)) >= 0) {
-		if (!place_of_name(&name, size, &source)) {
+		if (!endpoint_from_name(&name, size, &source)) {
 			close(fd);
 			continue;
 		}
@@ -431,7 +431,7 @@ static void take_call(struct programs_network *network, const struct counterpart
 static int reach_listener(const struct programs_network *network, const struct network_stream *stream)
 {
 	uint32_t node = stream->ends[1].node;
-	struct socket_place place = stream->target;
+	struct socket_endpoint place = stream->target;
 	int fd, error = ECONNREFUSED;
 	struct sockaddr_un name = {0};
 
@@ -494,13 +494,13 @@ static void read_datagrams(struct programs_network *network, const struct counte
 	static char bytes[65536];
 	struct sockaddr_un name = {0};
 	socklen_t size = sizeof name;
-	struct socket_place source;
+	struct socket_endpoint source;
 	uint32_t count = 0;
 	ssize_t got;
 
 	while ((got = recvfrom(counterpart->fd, bytes, sizeof bytes, MSG_DONTWAIT, (struct sockaddr *)&name,
 			       &size)) >= 0) {
-		if (place_of_name(&name, size, &source)) {
+		if (endpoint_from_name(&name, size, &source)) {
 			show_address(network, counterpart->node, counterpart->place.address, source.address);
 			send_datagram(network, counterpart->node, &source, &counterpart->place, bytes, (size_t)got);
 		}
@@ -519,14 +519,14 @@ static bool was_sent_to(const struct shared *shared, uint32_t node)
 static void collect_streams(struct programs_network *network)
 {
 	struct shared *shared = network->shared;
-	uint32_t node = shared->has_sent - 1;
+	uint32_t node = shared->sender - 1;
 
-	for (; shared->wish_count; shared->wish_count--) {
-		uint32_t last = shared->wish_count - 1;
+	for (; shared->proxy_request_count; shared->proxy_request_count--) {
+		uint32_t last = shared->proxy_request_count - 1;
 
-		counterpart_of(network, shared->wishes[last].node, &shared->wishes[last].place);
+		counterpart_of(network, shared->proxy_requests[last].node, &shared->proxy_requests[last].endpoint);
 	}
-	for (const struct counterpart *one = shared->has_sent ? network->counterparts[node] : NULL; one;
+	for (const struct counterpart *one = shared->sender ? network->counterparts[node] : NULL; one;
 	     one = one->next) {
 		if (one->fd < 0 || !was_sent_to(shared, one->to))
 			continue;
@@ -539,14 +539,14 @@ static void collect_streams(struct programs_network *network)
 		for (uint32_t end = 0; end < 2; end++)
 			if (read_end(network, stream, end))
 				turns_stir(network->plan.turns, stream->ends[end].node);
-	shared->has_sent = shared->sent_anywhere = 0;
+	shared->sender = shared->sent_anywhere = 0;
 	memset(shared->sent_to, 0, sizeof shared->sent_to);
 }
 
 static void bring_datagram(struct programs_network *network, const struct network_parcel *parcel)
 {
 	const struct counterpart *from;
-	struct socket_place place = parcel->target;
+	struct socket_endpoint place = parcel->target;
 	struct sockaddr_un name = {0};
 
 	if (!network->plan.machines[parcel->to].is_on)
@@ -612,7 +612,7 @@ static bool bring(struct programs_network *network, struct network_parcel *parce
 	case CARRIES_ANSWER:
 		take_filling(stream->ends[0].fd);
 		stream->is_open = true;
-		network->shared->has_sent = 1 + parcel->from;
+		network->shared->sender = 1 + parcel->from;
 		return true;
 	case CARRIES_REFUSAL:
 		refuse_stream(network, stream, parcel->number);

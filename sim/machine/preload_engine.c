@@ -39,7 +39,7 @@ extern const char story_library[], story_library_end[];
 
 struct engine {
 	struct turns *turns; /* NULL: what follows is used instead */
-	struct shared_story *story;
+	struct preload_page *story;
 	char *folder; /* where that lies */
 	struct tasks tasks;
 	bool has_spun; /* somebody has computed for too long, and does so still */
@@ -47,16 +47,16 @@ struct engine {
 
 /* ---- the page ---- */
 
-static struct shared_story *make_story(const char *folder)
+static struct preload_page *make_story(const char *folder)
 {
 	char path[4096];
 	void *memory = MAP_FAILED;
 	int fd;
 
-	snprintf(path, sizeof path, "%s/" STORY_PAGE, folder);
+	snprintf(path, sizeof path, "%s/" PRELOAD_PAGE, folder);
 	fd = open(path, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0600);
-	if (fd >= 0 && ftruncate(fd, sizeof(struct shared_story)) == 0)
-		memory = mmap(NULL, sizeof(struct shared_story), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	if (fd >= 0 && ftruncate(fd, sizeof(struct preload_page)) == 0)
+		memory = mmap(NULL, sizeof(struct preload_page), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	if (fd >= 0)
 		close(fd);
 	return memory == MAP_FAILED ? NULL : memory;
@@ -75,18 +75,18 @@ struct engine *clock_open(const char *folder, uint64_t seed, uint32_t speed,
 {
 	char path[4096];
 	struct engine *clock;
-	struct shared_story *story = NULL;
+	struct preload_page *story = NULL;
 	const char *no_reason;
 
 	if (!speed && turns_way(&no_reason)) {
 		clock = allocate(1, sizeof *clock);
-		clock->turns = turns_open(folder, nodes_prefix(), seed, choose, ctx, why, why_size);
+		clock->turns = turns_open(folder, nodes_socket_prefix(), seed, choose, ctx, why, why_size);
 		if (clock->turns)
 			return clock;
 		free(clock);
 		return NULL;
 	}
-	snprintf(path, sizeof path, "%s/" STORY_LIBRARY, folder);
+	snprintf(path, sizeof path, "%s/" PRELOAD_LIBRARY, folder);
 	if (write_new_file(path, story_library, (size_t)(story_library_end - story_library), 0700))
 		story = make_story(folder);
 	if (!story) {
@@ -182,19 +182,19 @@ void engine_add_process(struct engine *clock, pid_t pid)
 
 uint64_t engine_now_ns(const struct engine *clock)
 {
-	const struct shared_story *story = clock->story;
+	const struct preload_page *story = clock->story;
 	uint64_t passed_ns;
 
 	if (clock->turns)
 		return turns_now_ns(clock->turns);
 	passed_ns = story->speed ? real_now_ns() - story->since_ns : 0;
-	return story->now_ns + passed_ns / STORY_SPEED_ONE * story->speed +
-	       passed_ns % STORY_SPEED_ONE * story->speed / STORY_SPEED_ONE;
+	return story->now_ns + passed_ns / PRELOAD_SPEED_ONE * story->speed +
+	       passed_ns % PRELOAD_SPEED_ONE * story->speed / PRELOAD_SPEED_ONE;
 }
 
 void clock_set(struct engine *clock, uint64_t now_ns)
 {
-	struct shared_story *story = clock->story;
+	struct preload_page *story = clock->story;
 
 	if (clock->turns) {
 		turns_set(clock->turns, now_ns);
@@ -214,21 +214,21 @@ static void wait_for_change(struct engine *clock, uint32_t changes, uint64_t mos
 {
 	struct timespec time = {.tv_sec = (time_t)(most_ns / 1000000000u), .tv_nsec = (long)(most_ns % 1000000000u)};
 
-	atomic_store(&clock->story->is_waited, 1);
+	atomic_store(&clock->story->scheduler_sleeps, 1);
 	(void)syscall(SYS_futex, &clock->story->changes, FUTEX_WAIT, changes, &time, NULL, 0);
-	atomic_store(&clock->story->is_waited, 0);
+	atomic_store(&clock->story->scheduler_sleeps, 0);
 }
 
-static enum story_phase phase_of(const struct story_thread *place)
+static enum preload_phase phase_of(const struct preload_thread *place)
 {
-	return place ? (enum story_phase)(atomic_load(&place->phase) % STORY_PHASES) : STORY_RUNS;
+	return place ? (enum preload_phase)(atomic_load(&place->phase) % PRELOAD_PHASES) : PRELOAD_RUNNING;
 }
 
 /* False: it went on by itself meanwhile. */
-static bool go_on(struct engine *clock, struct story_thread *place, uint32_t phase)
+static bool go_on(struct engine *clock, struct preload_thread *place, uint32_t phase)
 {
 	atomic_store(&clock->story->turn, (uint32_t)(place - clock->story->threads));
-	if (!atomic_compare_exchange_strong(&place->phase, &phase, phase - phase % STORY_PHASES))
+	if (!atomic_compare_exchange_strong(&place->phase, &phase, phase - phase % PRELOAD_PHASES))
 		return false;
 	(void)syscall(SYS_futex, &place->phase, FUTEX_WAKE, 1, NULL, NULL, 0);
 	return true;
@@ -244,7 +244,7 @@ static bool signal_again(struct engine *clock)
 
 		if (!task->place || !atomic_load(&task->place->is_due) || atomic_load(&task->place->was_signalled))
 			continue;
-		(void)syscall(SYS_tgkill, task->pid, task->tid, STORY_SIGNAL);
+		(void)syscall(SYS_tgkill, task->pid, task->tid, PRELOAD_SIGNAL);
 		is_any = true;
 	}
 	return is_any;
@@ -253,12 +253,12 @@ static bool signal_again(struct engine *clock)
 /* Of those that ask for their turn the one that began first has it. */
 static bool give_turn(struct engine *clock)
 {
-	struct story_thread *first = NULL;
+	struct preload_thread *first = NULL;
 
 	for (uint32_t i = 0; i < clock->tasks.count; i++) {
-		struct story_thread *place = clock->tasks.list[i].place;
+		struct preload_thread *place = clock->tasks.list[i].place;
 
-		if (phase_of(place) == STORY_ASKS && (!first || place->order < first->order))
+		if (phase_of(place) == PRELOAD_RUNNABLE && (!first || place->order < first->order))
 			first = place;
 	}
 	return first && go_on(clock, first, atomic_load(&first->phase));
@@ -320,7 +320,7 @@ void clock_wait(struct engine *clock, uint64_t until_ns)
 	uint32_t changes = atomic_load(&clock->story->changes);
 	uint64_t now_ns = engine_now_ns(clock), left_ns = until_ns > now_ns ? until_ns - now_ns : 0;
 
-	left_ns = left_ns / clock->story->speed * STORY_SPEED_ONE;
+	left_ns = left_ns / clock->story->speed * PRELOAD_SPEED_ONE;
 	wait_for_change(clock, changes, left_ns < LOOK_LAST_NS ? left_ns : LOOK_LAST_NS);
 }
 
@@ -334,7 +334,7 @@ bool clock_pace(struct engine *clock, uint64_t until_ns, uint32_t speed)
 		return true;
 	if (next_ns > until_ns)
 		next_ns = until_ns;
-	wait_for_change(clock, changes, (next_ns - now_ns) * STORY_SPEED_ONE / speed);
+	wait_for_change(clock, changes, (next_ns - now_ns) * PRELOAD_SPEED_ONE / speed);
 	if (changes != atomic_load(&clock->story->changes) || !tasks_wait(&clock->tasks))
 		return false;
 	clock_set(clock, next_ns);
@@ -343,11 +343,12 @@ bool clock_pace(struct engine *clock, uint64_t until_ns, uint32_t speed)
 
 /* ---- moments ---- */
 
-static bool waits_for_time(const struct story_thread *place)
+static bool waits_for_time(const struct preload_thread *place)
 {
-	enum story_phase phase = phase_of(place);
+	enum preload_phase phase = phase_of(place);
 
-	return (phase == STORY_SLEEPS || phase == STORY_WAITS) && atomic_load(&place->until_ns) != STORY_NEVER;
+	return (phase == PRELOAD_SLEEPING || phase == PRELOAD_BLOCKED) &&
+	       atomic_load(&place->until_ns) != PRELOAD_NEVER;
 }
 
 static struct task *next_task(const struct engine *clock)
@@ -368,14 +369,14 @@ static struct task *next_task(const struct engine *clock)
 	return next;
 }
 
-static struct story_timer *next_timer(const struct engine *clock)
+static struct preload_timer *next_timer(const struct engine *clock)
 {
-	struct story_timer *next = NULL;
+	struct preload_timer *next = NULL;
 
-	for (uint32_t i = 0; i < STORY_TIMERS; i++) {
-		struct story_timer *timer = &clock->story->timers[i];
+	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++) {
+		struct preload_timer *timer = &clock->story->timers[i];
 
-		if (atomic_load(&timer->pid) && atomic_load(&timer->until_ns) != STORY_NEVER &&
+		if (atomic_load(&timer->pid) && atomic_load(&timer->until_ns) != PRELOAD_NEVER &&
 		    (!next || atomic_load(&timer->until_ns) < atomic_load(&next->until_ns)))
 			next = timer;
 	}
@@ -384,12 +385,12 @@ static struct story_timer *next_timer(const struct engine *clock)
 
 static uint64_t task_ns(const struct task *task)
 {
-	return task ? atomic_load(&task->place->until_ns) : STORY_NEVER;
+	return task ? atomic_load(&task->place->until_ns) : PRELOAD_NEVER;
 }
 
-static uint64_t timer_ns(const struct story_timer *timer)
+static uint64_t timer_ns(const struct preload_timer *timer)
 {
-	return timer ? atomic_load(&timer->until_ns) : STORY_NEVER;
+	return timer ? atomic_load(&timer->until_ns) : PRELOAD_NEVER;
 }
 
 uint64_t clock_next_ns(const struct engine *clock)
@@ -403,20 +404,20 @@ uint64_t clock_next_ns(const struct engine *clock)
 	return by_task < by_timer ? by_task : by_timer;
 }
 
-static void ring_timer(struct engine *clock, struct story_timer *timer)
+static void ring_timer(struct engine *clock, struct preload_timer *timer)
 {
 	pid_t pid = (pid_t)atomic_load(&timer->pid);
 	siginfo_t info = {.si_signo = timer->number, .si_code = SI_TIMER};
 	bool is_there = tasks_have(&clock->tasks, pid);
 
 	atomic_store(&timer->until_ns,
-		     timer->interval_ns ? atomic_load(&timer->until_ns) + timer->interval_ns : STORY_NEVER);
+		     timer->interval_ns ? atomic_load(&timer->until_ns) + timer->interval_ns : PRELOAD_NEVER);
 	info.si_value.sival_ptr = (void *)(uintptr_t)timer->value;
-	if (is_there && timer->kind == STORY_DESCRIPTOR)
+	if (is_there && timer->kind == PRELOAD_TIMER_EVENTFD)
 		is_there = timer_rings_descriptor(pid, timer->number);
-	else if (is_there && timer->kind == STORY_PIPE)
+	else if (is_there && timer->kind == PRELOAD_TIMER_PIPE)
 		is_there = timer_rings_pipe(clock->folder, (uint32_t)(timer - clock->story->timers));
-	else if (is_there && timer->kind == STORY_ALARM)
+	else if (is_there && timer->kind == PRELOAD_TIMER_ALARM)
 		kill(pid, timer->number);
 	else if (is_there && timer->number)
 		(void)syscall(SYS_rt_sigqueueinfo, pid, timer->number, &info);
@@ -431,12 +432,12 @@ static void wake_task(struct engine *clock, struct task *task, uint64_t now_ns)
 
 	if (atomic_load(&task->place->until_ns) > now_ns)
 		return;
-	if (phase % STORY_PHASES == STORY_SLEEPS) {
+	if (phase % PRELOAD_PHASES == PRELOAD_SLEEPING) {
 		go_on(clock, task->place, phase);
-	} else if (phase % STORY_PHASES == STORY_WAITS) {
+	} else if (phase % PRELOAD_PHASES == PRELOAD_BLOCKED) {
 		atomic_store(&task->place->is_due, 1);
 		if (go_on(clock, task->place, phase))
-			(void)syscall(SYS_tgkill, task->pid, task->tid, STORY_SIGNAL);
+			(void)syscall(SYS_tgkill, task->pid, task->tid, PRELOAD_SIGNAL);
 		else
 			atomic_store(&task->place->is_due, 0);
 	}
@@ -444,7 +445,7 @@ static void wake_task(struct engine *clock, struct task *task, uint64_t now_ns)
 
 bool clock_wake(struct engine *clock)
 {
-	struct story_timer *timer;
+	struct preload_timer *timer;
 	struct task *task;
 	uint64_t now_ns;
 

@@ -68,9 +68,9 @@ void tasks_take_back(struct tasks *tasks, pid_t pid)
 }
 
 /* A thread finds its place after it was first seen, and may leave it before it ends. */
-static struct story_thread *place_of(const struct tasks *tasks, struct task *task)
+static struct preload_thread *place_of(const struct tasks *tasks, struct task *task)
 {
-	uint32_t used = atomic_load(&tasks->story->used), tid = (uint32_t)task->tid;
+	uint32_t used = atomic_load(&tasks->story->slots_used), tid = (uint32_t)task->tid;
 
 	if (task->place && atomic_load(&task->place->tid) == tid)
 		return task->place;
@@ -84,9 +84,9 @@ static struct story_thread *place_of(const struct tasks *tasks, struct task *tas
 /* Says so, and has not gone on since; whoever else is there may do anything. */
 static bool says_it_waits(const struct tasks *tasks, struct task *task)
 {
-	const struct story_thread *place = place_of(tasks, task);
+	const struct preload_thread *place = place_of(tasks, task);
 
-	return place && atomic_load(&place->phase) % STORY_PHASES != STORY_RUNS;
+	return place && atomic_load(&place->phase) % PRELOAD_PHASES != PRELOAD_RUNNING;
 }
 
 /* Has no thread of the process had a chance to begin another one, or a child, since these were listed? */
@@ -101,7 +101,7 @@ static bool is_known(const struct tasks *tasks, pid_t pid)
 			continue;
 		if (task->listing == tasks->listing)
 			return true;
-		if (task->is_gone || !says_it_waits(tasks, task) || task->births != atomic_load(&task->place->births))
+		if (task->is_gone || !says_it_waits(tasks, task) || task->births != atomic_load(&task->place->spawns))
 			return false;
 		is_there = true;
 	}
@@ -138,7 +138,7 @@ static void list_process(struct tasks *tasks, pid_t pid)
 		if (task->pid != pid)
 			continue;
 		task->listing = tasks->listing;
-		task->births = place_of(tasks, task) ? atomic_load(&task->place->births) : UINT32_MAX;
+		task->births = place_of(tasks, task) ? atomic_load(&task->place->spawns) : UINT32_MAX;
 	}
 	snprintf(path, sizeof path, "/proc/%d/task", (int)pid);
 	folder = opendir(path);
@@ -188,7 +188,7 @@ static void forget_ended(struct tasks *tasks)
 static bool list_tasks(struct tasks *tasks)
 {
 	tasks->has_new = false;
-	tasks->births = atomic_load(&tasks->story->births);
+	tasks->births = atomic_load(&tasks->story->spawns);
 	tasks->listing++;
 	forget_ended(tasks);
 	list_children(tasks, getpid(), getpid());
@@ -208,7 +208,7 @@ void tasks_list(struct tasks *tasks)
 /* Places of those that ended without a word; only while all wait. */
 static void free_places(struct tasks *tasks)
 {
-	uint32_t used = atomic_load(&tasks->story->used);
+	uint32_t used = atomic_load(&tasks->story->slots_used);
 
 	for (uint32_t i = 0; i < used; i++) {
 		uint32_t tid = atomic_load(&tasks->story->threads[i].tid), k = 0;
@@ -455,7 +455,7 @@ static bool do_silent_wait_still(struct tasks *tasks)
 bool tasks_wait(struct tasks *tasks)
 {
 	uint32_t changes = atomic_load(&tasks->story->changes);
-	uint32_t births = atomic_load(&tasks->story->births);
+	uint32_t births = atomic_load(&tasks->story->spawns);
 	bool has_silent;
 
 	if (!do_silent_wait(tasks, &has_silent) || !do_others_wait(tasks))
@@ -467,7 +467,7 @@ bool tasks_wait(struct tasks *tasks)
 	}
 	if (has_silent && !do_silent_wait_still(tasks))
 		return false;
-	return changes == atomic_load(&tasks->story->changes) && births == atomic_load(&tasks->story->births);
+	return changes == atomic_load(&tasks->story->changes) && births == atomic_load(&tasks->story->spawns);
 }
 
 /* ---- in words ---- */

@@ -17,7 +17,7 @@ struct task { /* a thread of a program */
 	pid_t pid, tid;
 	int files[PROC_FILES];              /* -1: not open */
 	uint64_t runs;                      /* how often it got a processor */
-	struct story_thread *place;         /* NULL: it has none */
+	struct preload_thread *place;       /* NULL: it has none */
 	uint32_t slept_in;                  /* the phase of its place in which it was seen asleep, */
 	char slept_where[SLEEP_NAME_BYTES]; /* and the kernel's name for where; "": it was not */
 	uint32_t births;                    /* of its place, when its children were listed */
@@ -26,7 +26,7 @@ struct task { /* a thread of a program */
 };
 
 struct tasks {
-	struct shared_story *story;
+	struct preload_page *story;
 	struct task *list;
 	uint32_t count, room;
 	uint32_t births;  /* of the story, when they were listed */

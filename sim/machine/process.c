@@ -64,7 +64,7 @@ struct start {
 
 struct obstacle { /* why a program does not run */
 	int status;
-	char words[SOUGHT_WORDS];
+	char words[EXEC_ERROR_SIZE];
 };
 
 static void take_descriptors(const struct start *start)
@@ -99,14 +99,14 @@ static void take_variables(const struct process_plan *plan, const struct machine
 	for (size_t i = 0; plan->variables && plan->variables[i]; i++)
 		putenv((char *)plan->variables[i]);
 	before = getenv("LD_PRELOAD");
-	snprintf(value, sizeof value, "%s/%s%s%s", nodes_folder(), has_turns ? SHARED_LIBRARY : STORY_LIBRARY,
-		 before && *before ? ":" : "", before ? before : "");
+	snprintf(value, sizeof value, "%s/%s%s%s", nodes_run_directory(),
+		 has_turns ? SHARED_LIBRARY : PRELOAD_LIBRARY, before && *before ? ":" : "", before ? before : "");
 	setenv("LD_PRELOAD", value, 1);
 	snprintf(value, sizeof value, "%u", machine->node);
-	setenv(SHARED_NODE, value, 1);
-	prefix = machine_prefix(machine, room, sizeof room);
+	setenv(ENV_NODE_INDEX, value, 1);
+	prefix = machine_socket_prefix(machine, room, sizeof room);
 	if (*prefix)
-		setenv(STORY_SOCKETS, prefix, 1);
+		setenv(ENV_SOCKET_PREFIX, prefix, 1);
 	if (!plan->inherits_stdio)
 		setenv("PYTHONUNBUFFERED", "1", 0);
 }
@@ -120,7 +120,7 @@ static bool become_program(const char *const *arguments)
 	enum program_kind kind = PROGRAM_DYNAMIC;
 	size_t count = 0;
 
-	if (has_turns && sought_find(arguments[0], X_OK, path))
+	if (has_turns && program_lookup(arguments[0], X_OK, path))
 		kind = program_kind(AT_FDCWD, path);
 	if (kind == PROGRAM_FOREIGN)
 		return false;
@@ -128,8 +128,8 @@ static bool become_program(const char *const *arguments)
 		while (arguments[count])
 			count++;
 		given = allocate(count + STATIC_ARGUMENTS, sizeof *given);
-		snprintf(host, sizeof host, "%s/" SHARED_HOST, nodes_folder());
-		if (host_arguments(AT_FDCWD, path, (char **)arguments, count, given, room))
+		snprintf(host, sizeof host, "%s/" SHARED_STATIC_LOADER, nodes_run_directory());
+		if (static_loader_arguments(AT_FDCWD, path, (char **)arguments, count, given, room))
 			execv(host, given);
 		return true;
 	}
@@ -141,7 +141,7 @@ static bool become_program(const char *const *arguments)
 static void run_plan(const struct process_plan *plan, struct obstacle *obstacle)
 {
 	const char *program = plan->arguments[0];
-	const char *refusal = nodes_remark() && !has_turns ? reach_refusal_by_name(program) : NULL;
+	const char *refusal = nodes_isolation_warning() && !has_turns ? preload_obstacle_in_path(program) : NULL;
 
 	obstacle->status = EXIT_NOT_RUN;
 	if (refusal) {
@@ -156,7 +156,7 @@ static void run_plan(const struct process_plan *plan, struct obstacle *obstacle)
 	}
 	if (errno == ENOENT)
 		obstacle->status = EXIT_NOT_FOUND;
-	sought_tell(program, errno, obstacle->words);
+	program_exec_error(program, errno, obstacle->words);
 }
 
 static bool enter_folder(const char *folder)
@@ -195,7 +195,7 @@ static void begin_in_child(void *ctx)
 	else if (!node_user_become(plan->user))
 		snprintf(obstacle.words, sizeof obstacle.words, "%s cannot run as %s: %s", plan->arguments[0],
 			 plan->user, strerror(errno));
-	else if (nodes_remark() && !plain_guard_enter())
+	else if (nodes_isolation_warning() && !unisolated_guard_enter())
 		snprintf(obstacle.words, sizeof obstacle.words, "%s cannot be kept from this machine's devices: %s",
 			 plan->arguments[0], strerror(errno));
 	else

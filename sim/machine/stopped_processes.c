@@ -54,49 +54,49 @@ static bool are_all(uint32_t process, bool stopped)
 static void await(struct shared_thread *thread)
 {
 	const struct timespec look = {.tv_nsec = LOOK_NS};
-	bool ends = atomic_load(&thread->stop) == STOP_ENDS;
+	bool ends = atomic_load(&thread->stop) == STOP_CONTINUING;
 
-	for (uint32_t i = 0; i < LOOKS_MOST && !are_all(thread->process, !ends); i++) {
-		if (atomic_load(&thread->stop) == STOP_DID_NOT)
+	for (uint32_t i = 0; i < LOOKS_MOST && !are_all(thread->host_pid, !ends); i++) {
+		if (atomic_load(&thread->stop) == STOP_IGNORED)
 			break;
 		nanosleep(&look, NULL);
 	}
-	if (ends || atomic_load(&thread->stop) == STOP_DID_NOT) {
-		thread->is_stirred = 1;
+	if (ends || atomic_load(&thread->stop) == STOP_IGNORED) {
+		thread->must_recheck = 1;
 		atomic_store(&thread->stop, STOP_NONE);
 	} else {
 		thread->was_stopped = 1;
-		atomic_store(&thread->stop, STOP_IS);
+		atomic_store(&thread->stop, STOP_STOPPED);
 	}
 }
 
 void stops_await(struct shared *shared)
 {
 	shared->has_stops = 0;
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 		uint32_t stop = atomic_load(&thread->stop);
 
-		if (atomic_load(&thread->state) == THREAD_FREE || stop == STOP_NONE || stop == STOP_IS)
+		if (atomic_load(&thread->state) == THREAD_FREE || stop == STOP_NONE || stop == STOP_STOPPED)
 			continue;
 		await(thread);
-		for (uint32_t other = 0; other < shared->used; other++) /* its parent looks again */
+		for (uint32_t other = 0; other < shared->slots_used; other++) /* its parent looks again */
 			if (shared->threads[other].node == thread->node)
-				shared->threads[other].is_stirred = 1;
+				shared->threads[other].must_recheck = 1;
 	}
 }
 
 void stops_expect(struct shared *shared, uint32_t process, int number)
 {
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
-		if (atomic_load(&thread->state) == THREAD_FREE || thread->process != process)
+		if (atomic_load(&thread->state) == THREAD_FREE || thread->host_pid != process)
 			continue;
 		if (number == SIGSTOP && atomic_load(&thread->stop) == STOP_NONE)
-			atomic_store(&thread->stop, STOP_COMES);
-		else if (number == SIGCONT && atomic_load(&thread->stop) == STOP_IS)
-			atomic_store(&thread->stop, STOP_ENDS);
+			atomic_store(&thread->stop, STOP_REQUESTED);
+		else if (number == SIGCONT && atomic_load(&thread->stop) == STOP_STOPPED)
+			atomic_store(&thread->stop, STOP_CONTINUING);
 		else
 			continue;
 		shared->has_stops = 1;

@@ -11,7 +11,7 @@ void stops_expect(struct shared *shared, uint32_t process, int number);
 /* Is the thread's process stopped? */
 static inline bool is_stopped(const struct shared_thread *thread)
 {
-	return atomic_load(&thread->stop) == STOP_IS;
+	return atomic_load(&thread->stop) == STOP_STOPPED;
 }
 
 #endif

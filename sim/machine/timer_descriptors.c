@@ -61,7 +61,7 @@ bool timer_rings_pipe(const char *folder, uint32_t timer)
 	bool is_written;
 	int fd;
 
-	(void)snprintf(path, sizeof path, "%s/" STORY_TIMER, folder, timer);
+	(void)snprintf(path, sizeof path, "%s/" PRELOAD_TIMER_FIFO, folder, timer);
 	fd = open(path, O_RDWR | O_NONBLOCK | O_CLOEXEC);
 	if (fd < 0)
 		return false;

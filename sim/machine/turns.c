@@ -134,7 +134,7 @@ struct turns *turns_open(const char *folder, const char *prefix, uint64_t seed,
 	const char *no_reason;
 
 	if (write_program(folder, SHARED_LIBRARY, turns_library, turns_library_end) &&
-	    write_program(folder, SHARED_HOST, turns_host, turns_host_end))
+	    write_program(folder, SHARED_STATIC_LOADER, turns_host, turns_host_end))
 		shared = make_shared(folder);
 	if (shared) {
 		shared->power_files.watchdog = make_power_file(shared, folder, SHARED_WATCHDOG);
@@ -145,17 +145,17 @@ struct turns *turns_open(const char *folder, const char *prefix, uint64_t seed,
 		return NULL;
 	}
 	clock_gettime(CLOCK_REALTIME, &now);
-	shared->begun_ns = (uint64_t)(now.tv_sec - 1) * SECOND_NS; /* files have a coarse clock */
+	shared->real_start_ns = (uint64_t)(now.tv_sec - 1) * SECOND_NS; /* files have a coarse clock */
 	shared->seed = seed;
 	shared->is_unisolated = *prefix != '\0';
 	shared->next_ns = SHARED_NEVER;
-	shared->by_filter = turns_way(&no_reason) == TURNS_BY_FILTER;
+	shared->uses_seccomp = turns_way(&no_reason) == TURNS_BY_FILTER;
 	snprintf(shared->prefix, sizeof shared->prefix, "%s", prefix);
 	turns = allocate(1, sizeof *turns);
 	turns->shared = shared;
 	turns->choose = choose;
 	turns->ctx = ctx;
-	processor_keep(&turns->processor, &shared->processor);
+	processor_keep(&turns->processor, &shared->cpu);
 	return turns;
 }
 
@@ -198,44 +198,44 @@ static uint32_t stirs_for(const struct shared *shared, const struct shared_threa
 {
 	switch (thread->kind) {
 	case WAIT_PIPE:
-		return shared->pipe_stirs[thread->node];
+		return shared->pipe_wakeups[thread->node];
 	case WAIT_INPUT:
-		return shared->stirs[thread->node];
+		return shared->wakeups[thread->node];
 	default:
-		return shared->stirs[thread->node] + shared->room_stirs[thread->node];
+		return shared->wakeups[thread->node] + shared->writer_wakeups[thread->node];
 	}
 }
 
 static void stir_node(struct shared *shared, uint32_t node)
 {
-	for (uint32_t i = 0; i < shared->used; i++)
+	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node)
-			shared->threads[i].is_stirred = 1;
+			shared->threads[i].must_recheck = 1;
 }
 
 static void stir_clients(struct shared *shared, uint32_t node, uint64_t process_bit)
 {
-	for (uint32_t i = 0; i < shared->used; i++)
-		if (is_heir(&shared->threads[i], node, process_bit) &&
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (is_process_or_descendant(&shared->threads[i], node, process_bit) &&
 		    (waits_for_input(&shared->threads[i]) || shared->threads[i].kind == WAIT_SHARED_FUTEX))
-			shared->threads[i].is_stirred = 1;
+			shared->threads[i].must_recheck = 1;
 }
 
 void turns_stir_client(struct turns *turns, uint32_t node, pid_t process)
 {
 	struct shared *shared = turns->shared;
-	uint64_t process_bit = shared->habits[node].hand_on || shared->habits[node].want_signals ? ALL_PROCESSES : 0;
+	uint64_t process_bit = shared->usage[node].passes_fds || shared->usage[node].uses_sigio ? ALL_PROCESSES : 0;
 
-	for (uint32_t i = 0; i < shared->used && !process_bit; i++)
-		if (process && shared->threads[i].node == node && shared->threads[i].process == (uint32_t)process)
+	for (uint32_t i = 0; i < shared->slots_used && !process_bit; i++)
+		if (process && shared->threads[i].node == node && shared->threads[i].host_pid == (uint32_t)process)
 			process_bit = shared->threads[i].process_bit;
 	stir_clients(shared, node, process_bit ? process_bit : ALL_PROCESSES);
 }
 
 void turns_stir(struct turns *turns, uint32_t node)
 {
-	turns->shared->stirs[node]++;
-	turns->shared->pipe_stirs[node]++;
+	turns->shared->wakeups[node]++;
+	turns->shared->pipe_wakeups[node]++;
 	stir_clients(turns->shared, node, ALL_PROCESSES);
 }
 
@@ -243,10 +243,10 @@ void turns_stir_port(struct turns *turns, uint32_t node, uint16_t port)
 {
 	struct shared *shared = turns->shared;
 
-	for (uint32_t i = 0; i < shared->used; i++)
+	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && waits_for_input(&shared->threads[i]) &&
 		    shared->threads[i].ports & port_bit(port))
-			shared->threads[i].is_stirred = 1;
+			shared->threads[i].must_recheck = 1;
 }
 
 void turns_reads(struct turns *turns, int pipe)
@@ -254,8 +254,8 @@ void turns_reads(struct turns *turns, int pipe)
 	struct shared *shared = turns->shared;
 	struct stat about;
 
-	if (shared->outside_pipe_count < SHARED_PIPES && fstat(pipe, &about) == 0)
-		shared->outside_pipes[shared->outside_pipe_count++] = about.st_ino;
+	if (shared->output_pipe_count < SHARED_PIPES && fstat(pipe, &about) == 0)
+		shared->output_pipes[shared->output_pipe_count++] = about.st_ino;
 }
 
 /* ---- ends ---- */
@@ -291,16 +291,16 @@ static void bury_thread(struct turns *turns, const struct shared_thread *thread)
 	struct shared *shared = turns->shared;
 	uint32_t node = thread->node, pid = thread->pid;
 
-	await_death((pid_t)thread->process);
-	for (uint32_t i = 0; i < shared->used; i++) {
+	await_death((pid_t)thread->host_pid);
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *other = &shared->threads[i];
 
 		if (other->node != node || other->pid != pid)
 			continue;
-		shared->gone[node] -= atomic_load(&other->state) == THREAD_IS_GONE;
+		shared->exited_threads[node] -= atomic_load(&other->state) == THREAD_EXITED;
 		atomic_store(&other->state, THREAD_FREE);
 	}
-	shared->has_sent = 1 + node; /* its connections have ended */
+	shared->sender = 1 + node; /* its connections have ended */
 	stir_node(shared, node);
 }
 
@@ -311,8 +311,8 @@ static void see_off(struct turns *turns, struct shared_thread *thread)
 
 	while ((alive = atomic_load(&thread->alive)))
 		(void)syscall(SYS_futex, &thread->alive, FUTEX_WAIT, alive, NULL, NULL, 0);
-	turns->shared->gone[thread->node]++;
-	atomic_store(&thread->state, THREAD_IS_GONE);
+	turns->shared->exited_threads[thread->node]++;
+	atomic_store(&thread->state, THREAD_EXITED);
 	stir_node(turns->shared, thread->node);
 }
 
@@ -320,13 +320,13 @@ void turns_forget(struct turns *turns, uint32_t node)
 {
 	struct shared *shared = turns->shared;
 
-	for (uint32_t i = 0; i < shared->used; i++)
+	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node)
 			atomic_store(&shared->threads[i].state, THREAD_FREE);
 	for (uint32_t i = 0; i < SHARED_TIMERS; i++)
 		if (shared->timers[i].node == node)
 			shared->timers[i].pid = 0;
-	shared->gone[node] = 0;
+	shared->exited_threads[node] = 0;
 }
 
 static bool is_there(const struct shared_thread *thread)
@@ -342,23 +342,23 @@ void turns_signal(struct turns *turns, pid_t pid, int number)
 	kill(pid, number);
 	if (shared->has_stops)
 		stops_await(shared);
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
-		if (!is_there(thread) || thread->process != (uint32_t)pid)
+		if (!is_there(thread) || thread->host_pid != (uint32_t)pid)
 			continue;
-		thread->is_stirred = 1;
+		thread->must_recheck = 1;
 		if (number == SIGKILL)
-			atomic_store(&thread->state, THREAD_ENDS_ALL);
+			atomic_store(&thread->state, THREAD_PROCESS_EXITING);
 	}
 }
 
 void turns_pause(struct turns *turns, pid_t pid, bool is_paused)
 {
-	for (uint32_t i = 0; i < turns->shared->used; i++)
-		if (is_there(&turns->shared->threads[i]) && turns->shared->threads[i].process == (uint32_t)pid) {
+	for (uint32_t i = 0; i < turns->shared->slots_used; i++)
+		if (is_there(&turns->shared->threads[i]) && turns->shared->threads[i].host_pid == (uint32_t)pid) {
 			turns->shared->threads[i].is_paused = is_paused;
-			turns->shared->threads[i].is_stirred = 1;
+			turns->shared->threads[i].must_recheck = 1;
 		}
 }
 
@@ -366,10 +366,10 @@ void turns_signal_all(struct turns *turns, int number)
 {
 	struct shared *shared = turns->shared;
 
-	for (uint32_t i = 0; i < shared->used; i++)
+	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (is_there(&shared->threads[i]) && shared->threads[i].tid == shared->threads[i].pid &&
-		    shared->threads[i].process && atomic_load(&shared->threads[i].state) != THREAD_ENDS_ALL)
-			turns_signal(turns, (pid_t)shared->threads[i].process, number);
+		    shared->threads[i].host_pid && atomic_load(&shared->threads[i].state) != THREAD_PROCESS_EXITING)
+			turns_signal(turns, (pid_t)shared->threads[i].host_pid, number);
 }
 
 /* ---- turns ---- */
@@ -379,11 +379,11 @@ static bool await_bell(struct shared *shared, uint32_t bell, uint64_t most_ns)
 	struct timespec time = {.tv_sec = (time_t)(most_ns / SECOND_NS), .tv_nsec = (long)(most_ns % SECOND_NS)};
 	bool is_rung = true;
 
-	atomic_store(&shared->is_waited, 1);
-	if (atomic_load(&shared->bell) == bell)
-		is_rung = syscall(SYS_futex, &shared->bell, FUTEX_WAIT, bell, &time, NULL, 0) == 0 ||
+	atomic_store(&shared->scheduler_sleeps, 1);
+	if (atomic_load(&shared->doorbell) == bell)
+		is_rung = syscall(SYS_futex, &shared->doorbell, FUTEX_WAIT, bell, &time, NULL, 0) == 0 ||
 			  errno != ETIMEDOUT;
-	atomic_store(&shared->is_waited, 0);
+	atomic_store(&shared->scheduler_sleeps, 0);
 	return is_rung;
 }
 
@@ -411,10 +411,10 @@ static uint64_t next_ns(const struct shared *shared, const struct shared_thread 
 {
 	uint64_t next = SHARED_NEVER;
 
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		const struct shared_thread *thread = &shared->threads[i];
 
-		if (thread != but && atomic_load(&thread->state) == THREAD_WAITS && !thread->is_paused &&
+		if (thread != but && atomic_load(&thread->state) == THREAD_BLOCKED && !thread->is_paused &&
 		    !is_stopped(thread) && thread->until_ns < next)
 			next = thread->until_ns;
 	}
@@ -425,15 +425,15 @@ static void end_turn(struct turns *turns, struct shared_thread *thread)
 {
 	struct shared *shared = turns->shared;
 
-	if (atomic_load(&thread->state) == THREAD_ENDS_ALL)
+	if (atomic_load(&thread->state) == THREAD_PROCESS_EXITING)
 		bury_thread(turns, thread);
-	else if (atomic_load(&thread->state) == THREAD_LEAVES)
+	else if (atomic_load(&thread->state) == THREAD_EXITING)
 		see_off(turns, thread);
 	if (shared->has_stops) {
 		stops_await(shared);
 		turns->next = (uint32_t)(thread - shared->threads); /* it has only sent a signal */
 	}
-	thread->seen = stirs_for(shared, thread);
+	thread->seen_wakeups = stirs_for(shared, thread);
 }
 
 /* False: it still computes, and others may go on. */
@@ -444,24 +444,24 @@ static bool await_turn(struct turns *turns, struct shared_thread *thread)
 	uint64_t since_ns = 0;
 
 	for (;;) {
-		uint32_t bell = atomic_load(&shared->bell);
+		uint32_t bell = atomic_load(&shared->doorbell);
 		uint64_t so_far_ns;
 
-		if (atomic_load(&thread->state) != THREAD_RUNS) {
+		if (atomic_load(&thread->state) != THREAD_RUNNING) {
 			end_turn(turns, thread);
 			return true;
 		}
 		if (is_interrupted)
 			return false;
-		if (await_bell(shared, bell, look_ns) || !thread->process)
+		if (await_bell(shared, bell, look_ns) || !thread->host_pid)
 			continue;
 		look_ns = 2 * look_ns < LOOK_MOST_NS ? 2 * look_ns : LOOK_MOST_NS;
-		if (is_dead((pid_t)thread->process)) {
-			if (atomic_load(&thread->state) == THREAD_RUNS)
+		if (is_dead((pid_t)thread->host_pid)) {
+			if (atomic_load(&thread->state) == THREAD_RUNNING)
 				bury_thread(turns, thread);
 			continue;
 		}
-		so_far_ns = worked_ns((pid_t)thread->process);
+		so_far_ns = worked_ns((pid_t)thread->host_pid);
 		if (!since_ns)
 			since_ns = so_far_ns + 1;
 		if (so_far_ns + 1 - since_ns > COMPUTE_NS)
@@ -476,12 +476,12 @@ static bool may_go_on(const struct shared *shared, const struct shared_thread *t
 	if (thread->is_paused || is_stopped(thread) ||
 	    (shared->power.is_used && shared->power.nodes[thread->node].request))
 		return false;
-	if (state != THREAD_WAITS)
-		return state == THREAD_IS_NEW;
-	return thread->until_ns <= atomic_load(&shared->now_ns) || thread->is_stirred ||
+	if (state != THREAD_BLOCKED)
+		return state == THREAD_NEW;
+	return thread->until_ns <= atomic_load(&shared->now_ns) || thread->must_recheck ||
 	       ((thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX) && thread->is_woken) ||
 	       ((thread->kind == WAIT_ANYTHING || thread->kind == WAIT_INPUT || thread->kind == WAIT_PIPE) &&
-		thread->seen != stirs_for(shared, thread));
+		thread->seen_wakeups != stirs_for(shared, thread));
 }
 
 static bool give_turn(struct turns *turns, struct shared_thread *thread)
@@ -490,19 +490,19 @@ static bool give_turn(struct turns *turns, struct shared_thread *thread)
 	bool is_over;
 
 	shared->next_ns = next_ns(shared, thread);
-	thread->is_stirred = 0;
-	atomic_store(&thread->state, THREAD_RUNS);
-	atomic_store(&thread->go, 1);
-	(void)syscall(SYS_futex, &thread->go, FUTEX_WAKE, 1, NULL, NULL, 0);
+	thread->must_recheck = 0;
+	atomic_store(&thread->state, THREAD_RUNNING);
+	atomic_store(&thread->has_turn, 1);
+	(void)syscall(SYS_futex, &thread->has_turn, FUTEX_WAKE, 1, NULL, NULL, 0);
 	processor_sleep(&turns->processor);
 	is_over = await_turn(turns, thread);
 	processor_wake(&turns->processor);
 	if (is_over)
 		return true;
 	processor_leave(&turns->processor);
-	thread->is_expelled = 1;
+	thread->is_preempted = 1;
 	turns->is_spun = true;
-	turns->spinner = (pid_t)thread->process;
+	turns->spinner = (pid_t)thread->host_pid;
 	return false;
 }
 
@@ -511,10 +511,10 @@ void turns_expect(struct turns *turns, pid_t pid)
 	struct shared *shared = turns->shared;
 
 	for (uint64_t waited_ns = 0; waited_ns < BEGIN_NS;) {
-		uint32_t bell = atomic_load(&shared->bell);
+		uint32_t bell = atomic_load(&shared->doorbell);
 
-		for (uint32_t i = 0; i < shared->used; i++)
-			if (is_there(&shared->threads[i]) && shared->threads[i].process == (uint32_t)pid)
+		for (uint32_t i = 0; i < shared->slots_used; i++)
+			if (is_there(&shared->threads[i]) && shared->threads[i].host_pid == (uint32_t)pid)
 				return;
 		if (is_dead(pid))
 			return;
@@ -529,12 +529,12 @@ static bool computes(struct turns *turns)
 	struct shared *shared = turns->shared;
 	bool is_any = false;
 
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
-		if (!thread->is_expelled || atomic_load(&thread->state) != THREAD_RUNS)
+		if (!thread->is_preempted || atomic_load(&thread->state) != THREAD_RUNNING)
 			continue;
-		if (is_dead((pid_t)thread->process))
+		if (is_dead((pid_t)thread->host_pid))
 			bury_thread(turns, thread);
 		else
 			is_any = true;
@@ -547,7 +547,7 @@ static bool computes(struct turns *turns)
 static struct shared_thread *pick_thread(struct turns *turns)
 {
 	struct shared *shared = turns->shared;
-	uint32_t used = shared->used, count = 0, picked;
+	uint32_t used = shared->slots_used, count = 0, picked;
 
 	for (uint32_t i = 0; i < used; i++)
 		count += may_go_on(shared, &shared->threads[i]);
@@ -566,8 +566,8 @@ static struct shared_thread *pick_thread(struct turns *turns)
 
 static void bury_all(struct turns *turns)
 {
-	for (uint32_t i = 0; i < turns->shared->used; i++)
-		if (atomic_load(&turns->shared->threads[i].state) == THREAD_ENDS_ALL)
+	for (uint32_t i = 0; i < turns->shared->slots_used; i++)
+		if (atomic_load(&turns->shared->threads[i].state) == THREAD_PROCESS_EXITING)
 			bury_thread(turns, &turns->shared->threads[i]);
 }
 
@@ -575,7 +575,7 @@ static void bury_all(struct turns *turns)
 static void follow_up(struct turns *turns)
 {
 	bury_all(turns);
-	if (turns->serve && (turns->shared->wish_count || turns->shared->has_sent))
+	if (turns->serve && (turns->shared->proxy_request_count || turns->shared->sender))
 		turns->serve(turns->serve_ctx);
 }
 
@@ -619,19 +619,19 @@ bool turns_tell_waiting(const struct turns *turns, char *text, size_t size)
 	char path[64], name[32] = "";
 	FILE *file;
 
-	for (uint32_t i = shared->used; i-- > 0;) {
+	for (uint32_t i = shared->slots_used; i-- > 0;) {
 		const struct shared_thread *thread = &shared->threads[i];
 
-		if (atomic_load(&thread->state) != THREAD_WAITS)
+		if (atomic_load(&thread->state) != THREAD_BLOCKED)
 			continue;
-		snprintf(path, sizeof path, "/proc/%u/comm", thread->process);
+		snprintf(path, sizeof path, "/proc/%u/comm", thread->host_pid);
 		file = fopen(path, "re");
 		if (file && fgets(name, sizeof name, file))
 			name[strcspn(name, "\n")] = '\0';
 		if (file)
 			fclose(file);
 		snprintf(text, size, "'%s' waits %s, and nothing in the story brings that", name,
-			 is_stopped(thread) ? "for SIGCONT, as it was stopped" : thread->what);
+			 is_stopped(thread) ? "for SIGCONT, as it was stopped" : thread->wait_reason);
 		return true;
 	}
 	return false;

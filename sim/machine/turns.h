@@ -18,7 +18,7 @@ enum turns_way {                        /* of catching system calls */
 };
 /* 0: this machine allows neither, and why says that. */
 enum turns_way turns_way(const char **why);
-/* folder: of the run's own, where programs find the library. prefix: see nodes_prefix(). choose: 0 .. n - 1: who of those that can go on does, in
+/* folder: of the run's own, where programs find the library. prefix: see nodes_socket_prefix(). choose: 0 .. n - 1: who of those that can go on does, in
  * turn; n > 1. NULL: why. */
 struct turns *turns_open(const char *folder, const char *prefix, uint64_t seed,
 			 uint32_t (*choose)(void *ctx, uint32_t n), void *ctx, char *why, size_t why_size);

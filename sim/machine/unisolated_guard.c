@@ -14,7 +14,7 @@
 #define ACCESS_REFER (1ull << 13)
 #define ACCESS_HANDLED (LANDLOCK_ACCESS_FS_WRITE_FILE | ACCESS_REFER)
 
-bool plain_guard_covers_files(void)
+bool unisolated_guard_covers_files(void)
 {
 	return syscall(SYS_landlock_create_ruleset, NULL, 0, LANDLOCK_CREATE_RULESET_VERSION) >= 2;
 }
@@ -75,8 +75,8 @@ static bool drop_capabilities(void)
 	return syscall(SYS_capset, &header, sets) == 0;
 }
 
-bool plain_guard_enter(void)
+bool unisolated_guard_enter(void)
 {
 	return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 && drop_capabilities() &&
-	       (!plain_guard_covers_files() || restrict_files());
+	       (!unisolated_guard_covers_files() || restrict_files());
 }

@@ -8,9 +8,9 @@
 #include <stdbool.h>
 
 /* Can the kernel refuse writes to devices and kernel settings? That takes Landlock. */
-bool plain_guard_covers_files(void);
+bool unisolated_guard_covers_files(void);
 /* In a program's process, before exec(): it loses the capabilities that administer the host, and cannot write to /sys, to
  * /proc or to a device, but for null, zero and terminals. False: errno. */
-bool plain_guard_enter(void);
+bool unisolated_guard_enter(void);
 
 #endif

@@ -85,7 +85,7 @@ void plain_kill(const char *prefix)
 {
 	char variable[128];
 
-	snprintf(variable, sizeof variable, STORY_SOCKETS "=%s", prefix);
+	snprintf(variable, sizeof variable, ENV_SOCKET_PREFIX "=%s", prefix);
 	signal_all(variable, SIGSTOP);
 	while (signal_all(variable, SIGKILL))
 		usleep(1000);

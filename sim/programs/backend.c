@@ -173,11 +173,11 @@ static bool power_on(struct backend *ground, uint32_t node, char *why, size_t wh
 
 	if (machine->is_on)
 		return true;
-	if (!machine_on(machine, name_of_node(ground->scenario, node, name), node, ground->plan.furnish,
-			ground->plan.ctx, why, why_size))
+	if (!machine_boot(machine, name_of_node(ground->scenario, node, name), node, ground->plan.furnish,
+			  ground->plan.ctx, why, why_size))
 		return false;
-	if (machine->first)
-		clock_leave_out(ground->clock, machine->first);
+	if (machine->init_pid)
+		clock_leave_out(ground->clock, machine->init_pid);
 	if (ground->network)
 		network_node_on(ground->network, node);
 	return true;
@@ -193,7 +193,7 @@ static void power_off(struct backend *ground, uint32_t node)
 		return;
 	if (ground->network)
 		network_node_off(ground->network, node);
-	machine_cut(machine);
+	machine_kill(machine);
 	for (uint32_t i = 0; i < ground->scenario->program_count; i++) {
 		struct program_speaker speaker = {ground, i};
 
@@ -207,8 +207,8 @@ static void power_off(struct backend *ground, uint32_t node)
 		pacemaker_node_killed(ground->pacemaker, node);
 	if (ground->daemons && node < ground->node_count)
 		daemons_cut(ground->daemons, node);
-	clock_take_back(ground->clock, machine->first);
-	machine_off(machine);
+	clock_take_back(ground->clock, machine->init_pid);
+	machine_reap(machine);
 	clock_forget(ground->clock, node);
 }
 
@@ -226,8 +226,8 @@ static void daemon_begins(struct backend *ground, uint32_t node)
 	if (!ground->ipc || ground->daemons || node >= ground->node_count)
 		return;
 	machine_network_enter(&ground->machines[node]);
-	is_open = ipc_open(ground->ipc, node, machine_prefix(&ground->machines[node], prefix, sizeof prefix), why,
-			   sizeof why);
+	is_open = ipc_open(ground->ipc, node, machine_socket_prefix(&ground->machines[node], prefix, sizeof prefix),
+			   why, sizeof why);
 	machine_network_leave();
 	if (!is_open)
 		lose_ground(ground, LOST_ERROR, why);
@@ -394,7 +394,7 @@ static void see_for_programs(void *ctx, const struct world_view *view, const str
 
 	ground->view = *view;
 	if (observation->kind == OBSERVE_STEP_BEGIN && observation->step < ground->scenario->step_count)
-		node_files_hear(&ground->scenario->steps[observation->step]);
+		node_files_on_step(&ground->scenario->steps[observation->step]);
 	if (ground->server && observation->kind == OBSERVE_STEP_BEGIN &&
 	    observation->step < ground->scenario->step_count)
 		server_see(ground->server, &ground->scenario->steps[observation->step]);
@@ -637,7 +637,7 @@ static bool go_on_still(struct backend *ground, uint64_t until_ns)
 /* Faster than the real clock the story's goes only while all wait: else programs would seem slower than they are. */
 static bool may_jump(const struct backend *ground)
 {
-	return ground->plan.time == TIME_MODE_RUNNING || ground->plan.speed > STORY_SPEED_ONE;
+	return ground->plan.time == TIME_MODE_RUNNING || ground->plan.speed > PRELOAD_SPEED_ONE;
 }
 
 /* True: the moment may come, as whoever looks on at a pace has waited for it. */
@@ -797,9 +797,9 @@ static uint32_t speed_of(const struct backend_plan *plan)
 	case TIME_MODE_STILL:
 		return 0;
 	case TIME_MODE_PACED:
-		return plan->speed < STORY_SPEED_ONE ? plan->speed : STORY_SPEED_ONE;
+		return plan->speed < PRELOAD_SPEED_ONE ? plan->speed : PRELOAD_SPEED_ONE;
 	default:
-		return STORY_SPEED_ONE;
+		return PRELOAD_SPEED_ONE;
 	}
 }
 
@@ -812,8 +812,8 @@ static bool open_pacemaker(struct backend *ground, const struct scenario *scenar
 {
 	if (!ground->scenario->pacemaker)
 		return true;
-	if (nodes_remark()) {
-		snprintf(why, why_size, "Pacemaker needs nodes of its own: %s", nodes_remark());
+	if (nodes_isolation_warning()) {
+		snprintf(why, why_size, "Pacemaker needs nodes of its own: %s", nodes_isolation_warning());
 		return false;
 	}
 	ground->pacemaker = pacemaker_open(&(struct pacemaker_plan){.scenario = scenario,
@@ -831,8 +831,8 @@ static bool open_daemons(struct backend *ground, const struct scenario *scenario
 {
 	if (!ground->scenario->daemons)
 		return true;
-	if (nodes_remark()) {
-		snprintf(why, why_size, "the real corosync needs nodes of its own: %s", nodes_remark());
+	if (nodes_isolation_warning()) {
+		snprintf(why, why_size, "the real corosync needs nodes of its own: %s", nodes_isolation_warning());
 		return false;
 	}
 	if (!clock_has_turns(ground->clock)) {
@@ -867,12 +867,12 @@ struct backend *backend_open(const struct scenario *of_nodes, const struct backe
 	}
 	process_prepare_parent();
 	if (!nodes_enter(&(struct node_files_plan){.scenario = scenario,
-						   .folder = plan->directory,
-						   .keep = plan->keep_directory,
+						   .directory = plan->directory,
+						   .keep_directory = plan->keep_directory,
 						   .programs_allowed = plan->programs_allowed,
 						   .intercepts_calls =
 							   plan->time == TIME_MODE_STILL && turns_way(&no_turns),
-						   .no_nodes = plan->namespace_error},
+						   .namespace_error = plan->namespace_error},
 			 why, why_size))
 		return NULL;
 	ground = allocate(1, sizeof *ground);
@@ -882,13 +882,13 @@ struct backend *backend_open(const struct scenario *of_nodes, const struct backe
 	ground->plan = *plan;
 	for (uint32_t i = 0; i < CHOOSE_KIND_COUNT; i++)
 		ground->streams[i] = rng_choices(plan->seed, (enum choice_kind)i);
-	clock = clock_open(nodes_folder(), plan->seed, speed_of(plan), choose_thread, ground, why, why_size);
+	clock = clock_open(nodes_run_directory(), plan->seed, speed_of(plan), choose_thread, ground, why, why_size);
 	if (!clock) {
 		free(ground);
 		return NULL;
 	}
-	if (nodes_keeper())
-		clock_leave_out(clock, nodes_keeper());
+	if (nodes_cleanup_pid())
+		clock_leave_out(clock, nodes_cleanup_pid());
 	process_by_turns(clock_has_turns(clock));
 	ground->clock = clock;
 	ground->ipc = ipc_create(ground->no_ipc, sizeof ground->no_ipc);
@@ -930,9 +930,9 @@ const char *backend_warning(const struct backend *ground)
 
 	if (!ground->ipc)
 		return ground->no_ipc;
-	if (!nodes_remark() && ground->plan.time == TIME_MODE_STILL)
+	if (!nodes_isolation_warning() && ground->plan.time == TIME_MODE_STILL)
 		(void)turns_way(&why);
-	return nodes_remark() ? nodes_remark() : why;
+	return nodes_isolation_warning() ? nodes_isolation_warning() : why;
 }
 
 bool backend_keep_files(struct backend *ground, char *why, size_t why_size)

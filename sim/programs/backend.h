@@ -31,7 +31,7 @@ struct backend_plan {
 	struct choice choice;        /* CHOOSE_PROGRAM, in still time; zeroed: they go on in turn */
 	const char *directory;       /* where programs begin that name none */
 	const char *keep_directory;  /* a folder for backend_keep_files(); NULL: there is none */
-	const char *namespace_error; /* see nodes_are_refused(): why; NULL: they are tried */
+	const char *namespace_error; /* see nodes_setup_was_denied(): why; NULL: they are tried */
 	bool programs_allowed;       /* see struct live_settings */
 	uint32_t
 		foreground_program; /* the program that has votesim's own input and output; BACKEND_NO_PROGRAM: none */

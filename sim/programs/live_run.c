@@ -163,7 +163,7 @@ static _Noreturn void play_live(const struct scenario *scenario, const struct ru
 	host.ground = backend_open(scenario, &ground, why, sizeof why);
 	if (!host.ground) {
 		say_letter(to,
-			   (struct letter){.said = nodes_are_refused() ? SAID_NO_NODES : SAID_WHY_NOT,
+			   (struct letter){.said = nodes_setup_was_denied() ? SAID_NO_NODES : SAID_WHY_NOT,
 					   .size = strlen(why)},
 			   why, true);
 		_exit(0);

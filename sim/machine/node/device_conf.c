@@ -96,9 +96,9 @@ static char *without_tls(char *text)
 
 char *device_conf(const struct scenario *scenario, char *text, size_t *size)
 {
-	static const char slow[] = "/bin/sh -c \"test ! -e " HEURISTICS_TAKE " || sleep $(cat " HEURISTICS_TAKE
-				   "); test ! -e " HEURISTICS_FAIL "\"";
-	const char *command = some_take_time(scenario) ? slow : "/usr/bin/test ! -e " HEURISTICS_FAIL;
+	static const char slow[] = "/bin/sh -c \"test ! -e " HEURISTICS_DELAY_FILE
+				   " || sleep $(cat " HEURISTICS_DELAY_FILE "); test ! -e " HEURISTICS_FAIL_FILE "\"";
+	const char *command = some_take_time(scenario) ? slow : "/usr/bin/test ! -e " HEURISTICS_FAIL_FILE;
 	uint32_t line;
 
 	if (!scenario->conf && !conf_device_setting(scenario->device, "net.tls"))

@@ -8,9 +8,9 @@
 #include "sim/scenario/scenario.h"
 
 /* The commands of its heuristics fail while this file is there: steps say what they come to. */
-#define HEURISTICS_FAIL "/run/votesim-heuristics-fail"
+#define HEURISTICS_FAIL_FILE "/run/votesim-heuristics-fail"
 /* Seconds that they take; no such file: no time. */
-#define HEURISTICS_TAKE "/run/votesim-heuristics-take"
+#define HEURISTICS_DELAY_FILE "/run/votesim-heuristics-take"
 
 /* Does it speak to its server by TLS? A file of the user's says so, or says nothing; a cluster of a scenario's own has no need. */
 bool device_has_tls(const struct scenario *scenario);

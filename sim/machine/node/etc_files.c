@@ -78,7 +78,7 @@ static const char *host_of(const struct conf_device *device)
 	return host ? host : CONF_SERVER;
 }
 
-const char *settings_server_address(const struct scenario *scenario)
+const char *etc_qnetd_address(const struct scenario *scenario)
 {
 	const char *host = host_of(device_of_files(scenario));
 	struct network_address read;

@@ -13,7 +13,7 @@ bool settings_write(const struct scenario *scenario, uint32_t node, uint32_t rel
 void settings_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store);
 
 /* Of the server that quorum devices ask. */
-const char *settings_server_address(const struct scenario *scenario);
+const char *etc_qnetd_address(const struct scenario *scenario);
 
 /* In the node's own tree: the key and the directories that the corosync.conf of a real daemon names. */
 void settings_place(const struct scenario *scenario);

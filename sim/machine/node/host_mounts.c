@@ -23,7 +23,7 @@ struct mount_change {
 	uint64_t set, clear, propagation, userns_fd; /* MS_RDONLY and MS_NODEV have the same values there */
 };
 
-#define SOCKET_MASK STORY_FOLDER "/masked-socket"
+#define SOCKET_MASK RUN_DIRECTORY "/masked-socket"
 
 struct host_mount {
 	char *path;

@@ -15,7 +15,7 @@
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/shared_state.h"
 
-#define HOST_PROC STORY_FOLDER "/" STORY_PROC /* read-only */
+#define HOST_PROC RUN_DIRECTORY "/" HOST_PROC_NAME /* read-only */
 #define KERNEL_PATH_MAX 512
 
 static struct {
@@ -124,7 +124,7 @@ static bool place_terminals(const char *root)
 /* Where system calls are not intercepted, it cannot be opened: a program must not believe that it has armed one. */
 static bool place_watchdog(const char *root, const char *path)
 {
-	static const char emulated[] = STORY_FOLDER "/" SHARED_WATCHDOG;
+	static const char emulated[] = RUN_DIRECTORY "/" SHARED_WATCHDOG;
 
 	return link_device(access(emulated, F_OK) == 0 ? emulated : "/proc/no-watchdog-in-running-time", root, path);
 }

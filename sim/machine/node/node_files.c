@@ -57,10 +57,10 @@ bool node_files_learn(const struct node_files_plan *plan, char *why, size_t why_
 	files.programs_allowed = plan->programs_allowed;
 	files.nodes = allocate(plan->scenario->node_count, sizeof *files.nodes);
 	host_mounts_learn();
-	shared_directories_learn(plan->scenario, plan->folder ? plan->folder : ".", plan->programs_allowed);
-	if (plan->keep)
-		files.keep = open(plan->keep, O_PATH | O_DIRECTORY | O_CLOEXEC);
-	return !plan->keep || files.keep >= 0 || fail_files(why, why_size, plan->keep);
+	shared_directories_learn(plan->scenario, plan->directory ? plan->directory : ".", plan->programs_allowed);
+	if (plan->keep_directory)
+		files.keep = open(plan->keep_directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+	return !plan->keep_directory || files.keep >= 0 || fail_files(why, why_size, plan->keep_directory);
 }
 
 /* ---- the run's own ---- */
@@ -74,7 +74,7 @@ bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 	if (mount("votesim", MEMORY, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777,huge=within_size") != 0 &&
 	    mount("votesim", MEMORY, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777") != 0)
 		return fail_files(why, why_size, MEMORY ": the run's own cannot be mounted");
-	if (mkdir(STORY_FOLDER, 0755) != 0 || mkdir(NODES, 0755) != 0 || mkdir(ROOT, 0755) != 0)
+	if (mkdir(RUN_DIRECTORY, 0755) != 0 || mkdir(NODES, 0755) != 0 || mkdir(ROOT, 0755) != 0)
 		return fail_files(why, why_size, NODES);
 	if (!shared_directories_stage(NODES "/shared"))
 		return fail_files(why, why_size, "the shared directories");
@@ -94,13 +94,13 @@ static void path_of(uint32_t node, const char *store, const char *path, char roo
 	snprintf(room, NODE_PATH_MAX, NODES "/%u/%s%s", node, store, path);
 }
 
-void node_files_set_apart(const char *folder)
+void node_files_add_private(const char *folder)
 {
 	files.apart = doubled(files.apart, files.apart_count, sizeof *files.apart);
 	files.apart[files.apart_count++] = folder;
 }
 
-void node_apart_path(uint32_t node, const char *path, char room[NODE_PATH_MAX])
+void node_private_path(uint32_t node, const char *path, char room[NODE_PATH_MAX])
 {
 	path_of(node, "apart", path, room);
 }
@@ -111,7 +111,7 @@ static bool make_memory(uint32_t node)
 	static const struct {
 		const char *path;
 		mode_t mode;
-	} folders[] = {{MEMORY, 01777}, {STORY_FOLDER, 0755}, {"/run", 0755}, {"/run/lock", 01777}};
+	} folders[] = {{MEMORY, 01777}, {RUN_DIRECTORY, 0755}, {"/run", 0755}, {"/run/lock", 01777}};
 	char path[NODE_PATH_MAX];
 
 	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
@@ -171,7 +171,7 @@ static void reload_files(const struct step *step)
 	}
 }
 
-void node_files_hear(const struct step *step)
+void node_files_on_step(const struct step *step)
 {
 	if (files.root < 0)
 		return;
@@ -262,8 +262,8 @@ bool node_files_place(uint32_t node, char *why, size_t why_size)
 		if (!place_part(node, "apart", files.apart[i]))
 			return fail_files(why, why_size, files.apart[i]);
 	/* What votesim and programs share stays where it is. */
-	if (mount(STORY_FOLDER, ROOT STORY_FOLDER, NULL, MS_BIND | MS_REC, NULL) != 0)
-		return fail_files(why, why_size, STORY_FOLDER);
+	if (mount(RUN_DIRECTORY, ROOT RUN_DIRECTORY, NULL, MS_BIND | MS_REC, NULL) != 0)
+		return fail_files(why, why_size, RUN_DIRECTORY);
 	return enter_root() || fail_files(why, why_size, "a node's root directory");
 }
 

@@ -15,11 +15,12 @@
 
 struct node_files_plan {
 	const struct scenario *scenario;
-	const char *folder;    /* of the scenario's file; NULL: it has none */
-	const char *keep;      /* a folder for what each node wrote; NULL: that is gone with the run */
-	bool programs_allowed; /* see shared_directories_learn() */
-	bool intercepts_calls; /* of programs */
-	const char *no_nodes;  /* why another process could not have them: none are tried; NULL: none has tried */
+	const char *directory;      /* of the scenario's file; NULL: it has none */
+	const char *keep_directory; /* a folder for what each node wrote; NULL: that is gone with the run */
+	bool programs_allowed;      /* see shared_directories_learn() */
+	bool intercepts_calls;      /* of programs */
+	const char
+		*namespace_error; /* why another process could not have them: none are tried; NULL: none has tried */
 };
 
 /* In this machine's own namespaces. False: why. */
@@ -33,7 +34,7 @@ bool node_files_boot(uint32_t node, char *why, size_t why_size);
 /* In those of the node: its tree becomes the root of the calling process. */
 bool node_files_place(uint32_t node, char *why, size_t why_size);
 /* A step begins: it may change corosync.conf, or replace a disk. */
-void node_files_hear(const struct step *step);
+void node_files_on_step(const struct step *step);
 /* It has lost its power. */
 void node_files_lose_memory(uint32_t node);
 /* When nothing runs any more: what each node wrote, into the plan's folder. False: why. */
@@ -46,8 +47,8 @@ void node_memory_leave(void);
 
 /* Before any node boots: this folder of the machine's is nobody else's business; each node has one of its own in its place, on
  * its disk. */
-void node_files_set_apart(const char *folder);
+void node_files_add_private(const char *folder);
 /* Where a file in such a folder lies, as the run's process sees that. */
-void node_apart_path(uint32_t node, const char *path, char room[NODE_PATH_MAX]);
+void node_private_path(uint32_t node, const char *path, char room[NODE_PATH_MAX]);
 
 #endif

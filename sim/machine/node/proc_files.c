@@ -32,12 +32,12 @@ static bool write_file(const char *name, void (*put)(FILE *to))
 
 static void put_stat(FILE *to)
 {
-	static const char *const names[1 + STORY_PROCESSORS] = {"cpu", "cpu0", "cpu1"};
+	static const char *const names[1 + NODE_CPU_COUNT] = {"cpu", "cpu0", "cpu1"};
 
 	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-		fprintf(to, "%-4s 0 0 0 %llu 0 0 0 0 0 0\n", names[i], STORY_UPTIME_NS / HUNDREDTH_NS);
+		fprintf(to, "%-4s 0 0 0 %llu 0 0 0 0 0 0\n", names[i], VIRTUAL_UPTIME_NS / HUNDREDTH_NS);
 	fprintf(to, "intr 0\nctxt 0\nbtime %llu\nprocesses 1\nprocs_running 1\nprocs_blocked 0\nsoftirq 0\n",
-		(STORY_EPOCH_NS - STORY_UPTIME_NS) / 1000000000u);
+		(VIRTUAL_EPOCH_NS - VIRTUAL_UPTIME_NS) / 1000000000u);
 }
 
 /* The machine's first processor, as what it can do is not hidden, without its speed at the moment. */
@@ -57,18 +57,18 @@ static void put_processor(FILE *to, uint32_t number)
 
 static void put_processors(FILE *to)
 {
-	for (uint32_t i = 0; i < STORY_PROCESSORS; i++)
+	for (uint32_t i = 0; i < NODE_CPU_COUNT; i++)
 		put_processor(to, i);
 }
 
 static void put_online(FILE *to)
 {
-	fprintf(to, "0-%u\n", STORY_PROCESSORS - 1);
+	fprintf(to, "0-%u\n", NODE_CPU_COUNT - 1);
 }
 
 static void put_memory(FILE *to)
 {
-	const unsigned long long all = STORY_MEMORY_BYTES / 1024, unused = STORY_UNUSED_BYTES / 1024;
+	const unsigned long long all = NODE_MEMORY_BYTES / 1024, unused = NODE_FREE_BYTES / 1024;
 
 	fprintf(to,
 		"MemTotal:       %llu kB\nMemFree:        %llu kB\nMemAvailable:   %llu kB\nBuffers:        0 kB\n"
@@ -85,7 +85,7 @@ static void put_load(FILE *to)
 
 static void put_uptime(FILE *to)
 {
-	fprintf(to, "%llu.00 %llu.00\n", STORY_UPTIME_NS / 1000000000u, STORY_UPTIME_NS / 1000000000u);
+	fprintf(to, "%llu.00 %llu.00\n", VIRTUAL_UPTIME_NS / 1000000000u, VIRTUAL_UPTIME_NS / 1000000000u);
 }
 
 static const struct {
@@ -131,7 +131,7 @@ void proc_place(const char *root)
 
 void proc_set_time(uint64_t now_ns)
 {
-	uint64_t hundredths = (STORY_UPTIME_NS + now_ns) / HUNDREDTH_NS;
+	uint64_t hundredths = (VIRTUAL_UPTIME_NS + now_ns) / HUNDREDTH_NS;
 	char text[64];
 	int size;
 

@@ -12,12 +12,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-__attribute__((format(printf, 2, 3))) static void tell(char words[SOUGHT_WORDS], const char *format, ...)
+__attribute__((format(printf, 2, 3))) static void tell(char words[EXEC_ERROR_SIZE], const char *format, ...)
 {
 	va_list values;
 
 	va_start(values, format);
-	vsnprintf(words, SOUGHT_WORDS, format, values);
+	vsnprintf(words, EXEC_ERROR_SIZE, format, values);
 	va_end(values);
 }
 
@@ -49,7 +49,7 @@ static bool read_elf(int fd, const char *head, char name[PATH_MAX])
 }
 
 /* The program is there, and what is to run it is not. */
-static bool tell_interpreter(const char *path, char words[SOUGHT_WORDS])
+static bool tell_interpreter(const char *path, char words[EXEC_ERROR_SIZE])
 {
 	char head[PATH_MAX] = "", name[PATH_MAX] = "";
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
@@ -72,7 +72,7 @@ static bool tell_interpreter(const char *path, char words[SOUGHT_WORDS])
 	return is_script || is_elf;
 }
 
-bool sought_find(const char *program, int mode, char path[PATH_MAX])
+bool program_lookup(const char *program, int mode, char path[PATH_MAX])
 {
 	const char *folders = getenv("PATH");
 
@@ -91,13 +91,13 @@ bool sought_find(const char *program, int mode, char path[PATH_MAX])
 	return false;
 }
 
-void sought_tell(const char *program, int error, char words[SOUGHT_WORDS])
+void program_exec_error(const char *program, int error, char words[EXEC_ERROR_SIZE])
 {
 	const char *folders = getenv("PATH");
 	char path[PATH_MAX];
 	struct stat found;
 
-	if (!sought_find(program, F_OK, path))
+	if (!program_lookup(program, F_OK, path))
 		tell(words, "%s: not found in any folder of PATH: %s", program, folders ? folders : "/bin:/usr/bin");
 	else if (stat(path, &found) == 0 && S_ISDIR(found.st_mode))
 		tell(words, "%s: this is a folder", path);

@@ -6,13 +6,13 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define SOUGHT_WORDS 1024u
+#define EXEC_ERROR_SIZE 1024u
 
 /* In the process that was to become it, with the errno of exec(). */
-void sought_tell(const char *program, int error, char words[SOUGHT_WORDS]);
+void program_exec_error(const char *program, int error, char words[EXEC_ERROR_SIZE]);
 
 /* Where execvp() finds it: the first file of that name in a folder of PATH that access() allows in that mode; a name with
  * a / is a path already. False: there is none. */
-bool sought_find(const char *program, int mode, char path[PATH_MAX]);
+bool program_lookup(const char *program, int mode, char path[PATH_MAX]);
 
 #endif

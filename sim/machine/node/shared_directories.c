@@ -44,7 +44,7 @@ static bool is_node_directory(const char *path)
 	for (size_t i = 0; i < sizeof own / sizeof *own; i++)
 		if (strcmp(path, own[i]) == 0)
 			return true;
-	return path_is_within(path, "/proc") || path_is_within(path, "/sys") || path_is_within(path, STORY_FOLDER) ||
+	return path_is_within(path, "/proc") || path_is_within(path, "/sys") || path_is_within(path, RUN_DIRECTORY) ||
 	       (path_is_within(path, "/dev") && !path_is_within(path, "/dev/shm"));
 }
 

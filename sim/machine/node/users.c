@@ -60,7 +60,7 @@ bool node_user_exists(const char *name)
 	return find_user(name) != NULL;
 }
 
-char *node_user_meant(const char *name)
+char *node_user_suggestion(const char *name)
 {
 	const struct passwd *one;
 	char **names = NULL, *meant;

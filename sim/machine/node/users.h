@@ -13,7 +13,7 @@
 /* Is there a user of that name, or with that number? */
 bool node_user_exists(const char *name);
 /* The name that somebody meant; NULL: none is near. To be freed. */
-char *node_user_meant(const char *name);
+char *node_user_suggestion(const char *name);
 
 /* While this machine's own services can be asked: all that programs of the scenario will need. */
 void node_users_learn(const struct scenario *scenario);

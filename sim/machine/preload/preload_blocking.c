@@ -20,15 +20,15 @@
 /* ---- children ---- */
 
 /* Asks without waiting first. */
-#define WAIT_FOR_CHILD(type, now, waits, is_none)                               \
-	({                                                                      \
-		type result_ = (now);                                           \
-		if (is_none) {                                                  \
-			struct story_thread *thread_ = wait_begin(STORY_NEVER); \
-			result_ = (waits);                                      \
-			wait_end(thread_);                                      \
-		}                                                               \
-		result_;                                                        \
+#define WAIT_FOR_CHILD(type, now, waits, is_none)                                   \
+	({                                                                          \
+		type result_ = (now);                                               \
+		if (is_none) {                                                      \
+			struct preload_thread *thread_ = wait_begin(PRELOAD_NEVER); \
+			result_ = (waits);                                          \
+			wait_end(thread_);                                          \
+		}                                                                   \
+		result_;                                                            \
 	})
 
 EXPORT pid_t wait4(pid_t pid, int *status, int options, struct rusage *usage)
@@ -82,7 +82,7 @@ static uint64_t limit_of(int fd, int which)
 	socklen_t size = sizeof time;
 
 	if (!limits || getsockopt(fd, SOL_SOCKET, which, &time, &size) != 0 || (!time.tv_sec && !time.tv_usec))
-		return STORY_NEVER;
+		return PRELOAD_NEVER;
 	asked = fd >= LIMITS_MAX ? time : which == SO_RCVTIMEO ? limits[fd].read : limits[fd].write;
 	if (asked.tv_sec || asked.tv_usec)
 		time = asked;
@@ -109,7 +109,7 @@ static bool wait_for(int fd, short events, int which)
 		return true;
 	until_ns = limit_of(fd, which);
 	while (!is_ready(fd, events)) {
-		struct story_thread *thread = wait_begin(until_ns);
+		struct preload_thread *thread = wait_begin(until_ns);
 		int ready = REAL(poll)(&wanted, 1, -1);
 
 		if (wait_end(thread) && !is_ready(fd, events)) {
@@ -184,7 +184,7 @@ EXPORT int sigtimedwait(const sigset_t *restrict signals, siginfo_t *restrict in
 			const struct timespec *restrict time)
 {
 	static const struct timespec none;
-	struct story_thread *thread;
+	struct preload_thread *thread;
 	int number;
 
 	if (!story || (time && !is_time(time)))
@@ -192,7 +192,7 @@ EXPORT int sigtimedwait(const sigset_t *restrict signals, siginfo_t *restrict in
 	number = REAL(sigtimedwait)(signals, info, &none);
 	if (number > 0 || errno != EAGAIN || (time && ns_of(time) == 0))
 		return number;
-	thread = wait_begin(time ? story_after_ns(ns_of(time)) : STORY_NEVER);
+	thread = wait_begin(time ? story_after_ns(ns_of(time)) : PRELOAD_NEVER);
 	number = REAL(sigtimedwait)(signals, info, NULL);
 	if (wait_end(thread) && number < 0)
 		number = REAL(sigtimedwait)(signals, info, &none);
@@ -225,8 +225,8 @@ static long futex(const long with[6])
 {
 	long operation = with[1] & FUTEX_CMD_MASK;
 	const struct timespec *time = (const struct timespec *)with[3];
-	struct story_thread *thread;
-	uint64_t until_ns = STORY_NEVER;
+	struct preload_thread *thread;
+	uint64_t until_ns = PRELOAD_NEVER;
 	long result;
 
 	if (time && operation == FUTEX_WAIT)

@@ -29,7 +29,7 @@ static uint64_t look_at_clock(void)
 		last_ns = now_ns;
 		reads = 0;
 	} else if (++reads >= (step_ns > STEP_FIRST_NS ? READS_MORE : READS_MAX) &&
-		   atomic_load(&my_place()->phase) % STORY_PHASES == STORY_RUNS) {
+		   atomic_load(&my_place()->phase) % PRELOAD_PHASES == PRELOAD_RUNNING) {
 		int error = errno;
 
 		sleep_until(now_ns + step_ns);
@@ -45,7 +45,7 @@ static void put_ns(uint64_t ns, struct timespec *time)
 	time->tv_nsec = (long)(ns % SECOND_NS);
 }
 
-/* What a clock shows when the story begins; STORY_NEVER: it is none of the story's. */
+/* What a clock shows when the story begins; PRELOAD_NEVER: it is none of the story's. */
 static uint64_t base_of(clockid_t clock)
 {
 	switch (clock) {
@@ -53,18 +53,18 @@ static uint64_t base_of(clockid_t clock)
 	case CLOCK_REALTIME_COARSE:
 	case CLOCK_REALTIME_ALARM:
 	case CLOCK_TAI:
-		return STORY_EPOCH_NS;
+		return VIRTUAL_EPOCH_NS;
 	case CLOCK_MONOTONIC:
 	case CLOCK_MONOTONIC_RAW:
 	case CLOCK_MONOTONIC_COARSE:
 	case CLOCK_BOOTTIME:
 	case CLOCK_BOOTTIME_ALARM:
-		return STORY_UPTIME_NS;
+		return VIRTUAL_UPTIME_NS;
 	case CLOCK_PROCESS_CPUTIME_ID:
 	case CLOCK_THREAD_CPUTIME_ID:
-		return story->has_turns ? 0 : STORY_NEVER;
+		return story->has_turns ? 0 : PRELOAD_NEVER;
 	default:
-		return STORY_NEVER;
+		return PRELOAD_NEVER;
 	}
 }
 
@@ -72,14 +72,14 @@ uint64_t clock_to_story(clockid_t clock, const struct timespec *time)
 {
 	uint64_t ns = ns_of(time), base_ns = base_of(clock);
 
-	if (base_ns == STORY_NEVER || ns <= base_ns)
+	if (base_ns == PRELOAD_NEVER || ns <= base_ns)
 		return 0;
-	return ns == STORY_NEVER ? ns : ns - base_ns;
+	return ns == PRELOAD_NEVER ? ns : ns - base_ns;
 }
 
 EXPORT int clock_gettime(clockid_t clock, struct timespec *time)
 {
-	if (!story || base_of(clock) == STORY_NEVER)
+	if (!story || base_of(clock) == PRELOAD_NEVER)
 		return REAL(clock_gettime)(clock, time);
 	put_ns(base_of(clock) + look_at_clock(), time);
 	return 0;
@@ -89,7 +89,7 @@ EXPORT int timespec_get(struct timespec *time, int base)
 {
 	if (!story || base != TIME_UTC)
 		return REAL(timespec_get)(time, base);
-	put_ns(STORY_EPOCH_NS + look_at_clock(), time);
+	put_ns(VIRTUAL_EPOCH_NS + look_at_clock(), time);
 	return base;
 }
 
@@ -99,7 +99,7 @@ EXPORT int gettimeofday(struct timeval *restrict time, void *restrict zone)
 
 	if (!story)
 		return REAL(gettimeofday)(time, zone);
-	put_ns(STORY_EPOCH_NS + look_at_clock(), &now);
+	put_ns(VIRTUAL_EPOCH_NS + look_at_clock(), &now);
 	time->tv_sec = now.tv_sec;
 	time->tv_usec = now.tv_nsec / 1000;
 	return 0;
@@ -111,7 +111,7 @@ EXPORT time_t time(time_t *seconds)
 
 	if (!story)
 		return REAL(time)(seconds);
-	now = (time_t)((STORY_EPOCH_NS + look_at_clock()) / SECOND_NS);
+	now = (time_t)((VIRTUAL_EPOCH_NS + look_at_clock()) / SECOND_NS);
 	if (seconds)
 		*seconds = now;
 	return now;
@@ -130,7 +130,7 @@ EXPORT clock_t times(struct tms *used)
 
 	if (!story)
 		return REAL(times)(used);
-	now = (clock_t)((STORY_UPTIME_NS + look_at_clock()) / (SECOND_NS / (uint64_t)sysconf(_SC_CLK_TCK)));
+	now = (clock_t)((VIRTUAL_UPTIME_NS + look_at_clock()) / (SECOND_NS / (uint64_t)sysconf(_SC_CLK_TCK)));
 	if (used && story->has_turns)
 		*used = (struct tms){0};
 	else if (used)

@@ -21,7 +21,7 @@
 #define ARGUMENTS_MAX 1024 /* of those that are given one by one */
 
 /* Variables that a program hands on, even when it gives others to whom it starts. */
-static const char *const names[] = {"LD_PRELOAD", STORY_SOCKETS};
+static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX};
 #define KEPT (sizeof names / sizeof *names)
 static char *kept[KEPT]; /* NAME=VALUE, as the program found them; NULL: it did not */
 
@@ -45,7 +45,7 @@ void keep_variables(void)
 /* What stands before the names of corosync's sockets; NULL: the node has a network. */
 static const char *sockets(void)
 {
-	return kept[1] ? kept[1] + sizeof STORY_SOCKETS : NULL;
+	return kept[1] ? kept[1] + sizeof ENV_SOCKET_PREFIX : NULL;
 }
 
 static bool is_refused(const char *name, const char *why)
@@ -80,7 +80,7 @@ static char *const *with_ours(char *const variables[])
 
 EXPORT int execve(const char *path, char *const arguments[], char *const variables[])
 {
-	if (is_refused(path, sockets() ? reach_refusal(path) : NULL))
+	if (is_refused(path, sockets() ? preload_obstacle(path) : NULL))
 		return -1;
 	somebody_is_born();
 	return REAL(execve)(path, arguments, with_ours(variables));
@@ -93,7 +93,7 @@ EXPORT int execv(const char *path, char *const arguments[])
 
 EXPORT int execvpe(const char *name, char *const arguments[], char *const variables[])
 {
-	if (is_refused(name, sockets() ? reach_refusal_by_name(name) : NULL))
+	if (is_refused(name, sockets() ? preload_obstacle_in_path(name) : NULL))
 		return -1;
 	somebody_is_born();
 	return REAL(execvpe)(name, arguments, with_ours(variables));
@@ -109,7 +109,7 @@ EXPORT int fexecve(int fd, char *const arguments[], char *const variables[])
 	char path[64];
 
 	snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
-	if (is_refused(arguments[0], sockets() ? reach_refusal(path) : NULL))
+	if (is_refused(arguments[0], sockets() ? preload_obstacle(path) : NULL))
 		return -1;
 	somebody_is_born();
 	return REAL(fexecve)(fd, arguments, with_ours(variables));
@@ -172,7 +172,7 @@ EXPORT int posix_spawn(pid_t *pid, const char *path, const posix_spawn_file_acti
 {
 	int error;
 
-	if (is_refused(path, sockets() ? reach_refusal(path) : NULL))
+	if (is_refused(path, sockets() ? preload_obstacle(path) : NULL))
 		return EACCES;
 	somebody_is_born();
 	error = REAL(posix_spawn)(pid, path, actions, attributes, arguments, with_ours(variables));
@@ -185,7 +185,7 @@ EXPORT int posix_spawnp(pid_t *pid, const char *name, const posix_spawn_file_act
 {
 	int error;
 
-	if (is_refused(name, sockets() ? reach_refusal_by_name(name) : NULL))
+	if (is_refused(name, sockets() ? preload_obstacle_in_path(name) : NULL))
 		return EACCES;
 	somebody_is_born();
 	error = REAL(posix_spawnp)(pid, name, actions, attributes, arguments, with_ours(variables));

@@ -61,7 +61,7 @@ static int wait_until_posted(sem_t *semaphore)
 static int wait_for_semaphore(sem_t *semaphore, uint64_t until_ns)
 {
 	while (sem_trywait(semaphore) != 0) {
-		struct story_thread *thread = wait_begin(until_ns);
+		struct preload_thread *thread = wait_begin(until_ns);
 		int error = wait_until_posted(semaphore);
 
 		if (wait_end(thread))
@@ -92,7 +92,7 @@ EXPORT int sem_timedwait(sem_t *semaphore, const struct timespec *time)
 
 EXPORT int sem_wait(sem_t *semaphore)
 {
-	return story ? wait_for_semaphore(semaphore, STORY_NEVER) : REAL(sem_wait)(semaphore);
+	return story ? wait_for_semaphore(semaphore, PRELOAD_NEVER) : REAL(sem_wait)(semaphore);
 }
 
 /* ---- locks ---- */
@@ -110,7 +110,7 @@ static int wait_for_lock(pthread_mutex_t *mutex)
 	int result;
 
 	do {
-		struct story_thread *thread = wait_begin(STORY_NEVER);
+		struct preload_thread *thread = wait_begin(PRELOAD_NEVER);
 		int taken = 1;
 
 		if (atomic_compare_exchange_strong(word, &taken, 2) || taken == 2)
@@ -184,7 +184,7 @@ static void lock_again(void *mutex)
 static int wait_for_condition(pthread_cond_t *condition, pthread_mutex_t *mutex, uint64_t until_ns)
 {
 	uint32_t number = atomic_load(number_of(condition));
-	struct story_thread *thread;
+	struct preload_thread *thread;
 	bool is_due;
 	int type, error;
 
@@ -206,7 +206,7 @@ EXPORT int pthread_cond_wait(pthread_cond_t *restrict condition, pthread_mutex_t
 {
 	if (!story)
 		return REAL_OF(pthread_cond_wait, "GLIBC_2.3.2")(condition, mutex);
-	return wait_for_condition(condition, mutex, STORY_NEVER);
+	return wait_for_condition(condition, mutex, PRELOAD_NEVER);
 }
 
 EXPORT int pthread_cond_clockwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex,
@@ -269,7 +269,7 @@ EXPORT int pthread_rwlock_timedwrlock(pthread_rwlock_t *restrict lock, const str
 
 EXPORT int pthread_join(pthread_t other, void **result)
 {
-	struct story_thread *thread;
+	struct preload_thread *thread;
 	int error;
 
 	if (!story || !story->has_turns)
@@ -277,7 +277,7 @@ EXPORT int pthread_join(pthread_t other, void **result)
 	error = pthread_tryjoin_np(other, result);
 	if (error != EBUSY)
 		return error;
-	thread = wait_begin(STORY_NEVER);
+	thread = wait_begin(PRELOAD_NEVER);
 	error = REAL(pthread_join)(other, result);
 	wait_end(thread);
 	return error;

@@ -10,10 +10,10 @@
 EXPORT int reboot(int howto)
 {
 	const enum power_request request = power_request_of((uint32_t)howto);
-	const char *node = getenv(SHARED_NODE);
+	const char *node = getenv(ENV_NODE_INDEX);
 	const unsigned long index = node ? strtoul(node, NULL, 10) : POWER_NODES;
 
-	if (!story || getenv(STORY_SOCKETS) || index >= POWER_NODES || request == POWER_REQUEST_NONE ||
+	if (!story || getenv(ENV_SOCKET_PREFIX) || index >= POWER_NODES || request == POWER_REQUEST_NONE ||
 	    geteuid() != 0)
 		return REAL(reboot)(howto);
 	story->power.nodes[index].request = request;

@@ -102,19 +102,19 @@ EXPORT int sigaction(int number, const struct sigaction *restrict action, struct
 
 	if (!story || !action)
 		return REAL(sigaction)(number, action, before);
-	if (number == STORY_SIGNAL) {
+	if (number == PRELOAD_SIGNAL) {
 		if (before)
 			*before = (struct sigaction){.sa_handler = SIG_DFL};
 		return 0;
 	}
 	copy = *action;
-	sigdelset(&copy.sa_mask, STORY_SIGNAL);
+	sigdelset(&copy.sa_mask, PRELOAD_SIGNAL);
 	return REAL(sigaction)(number, &copy, before);
 }
 
 EXPORT sighandler_t signal(int number, sighandler_t handler)
 {
-	return story && number == STORY_SIGNAL ? SIG_DFL : REAL(signal)(number, handler);
+	return story && number == PRELOAD_SIGNAL ? SIG_DFL : REAL(signal)(number, handler);
 }
 
 EXPORT int pthread_sigmask(int how, const sigset_t *restrict mask, sigset_t *restrict before)
@@ -123,7 +123,7 @@ EXPORT int pthread_sigmask(int how, const sigset_t *restrict mask, sigset_t *res
 
 	if (story && mask && how != SIG_UNBLOCK) {
 		copy = *mask;
-		sigdelset(&copy, STORY_SIGNAL);
+		sigdelset(&copy, PRELOAD_SIGNAL);
 		mask = &copy;
 	}
 	return REAL(pthread_sigmask)(how, mask, before);

@@ -14,13 +14,13 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-struct shared_story *story;
+struct preload_page *story;
 char story_folder[PATH_MAX];
-static char proc_path[PATH_MAX + sizeof "/" STORY_PROC "/thread-self"];
+static char proc_path[PATH_MAX + sizeof "/" HOST_PROC_NAME "/thread-self"];
 static bool has_own_ids; /* of a namespace: the same on each run */
-static _Thread_local struct story_thread *mine;
+static _Thread_local struct preload_thread *mine;
 static _Thread_local uint32_t wait_phase; /* of its last wait */
-static struct story_thread nowhere;       /* for those that find no place: votesim sees them wait without a reason */
+static struct preload_thread nowhere;     /* for those that find no place: votesim sees them wait without a reason */
 
 /* ---- what is below ---- */
 
@@ -44,7 +44,7 @@ static void futex_wake(_Atomic uint32_t *word)
 static void tell_votesim(void)
 {
 	atomic_fetch_add(&story->changes, 1);
-	if (atomic_load(&story->is_waited))
+	if (atomic_load(&story->scheduler_sleeps))
 		futex_wake(&story->changes);
 }
 
@@ -73,7 +73,8 @@ uint64_t story_now_ns(void)
 	if (speed) {
 		uint64_t passed_ns = real_now_ns() - since_ns;
 
-		now_ns += passed_ns / STORY_SPEED_ONE * speed + passed_ns % STORY_SPEED_ONE * speed / STORY_SPEED_ONE;
+		now_ns += passed_ns / PRELOAD_SPEED_ONE * speed +
+			  passed_ns % PRELOAD_SPEED_ONE * speed / PRELOAD_SPEED_ONE;
 	}
 	return now_ns;
 }
@@ -82,15 +83,15 @@ uint64_t story_after_ns(uint64_t ns)
 {
 	uint64_t now_ns = story_now_ns();
 
-	return ns < STORY_NEVER - now_ns ? now_ns + ns : STORY_NEVER;
+	return ns < PRELOAD_NEVER - now_ns ? now_ns + ns : PRELOAD_NEVER;
 }
 
 uint64_t ns_of(const struct timespec *time)
 {
 	if (time->tv_sec < 0)
 		return 0;
-	if ((uint64_t)time->tv_sec >= STORY_NEVER / SECOND_NS)
-		return STORY_NEVER;
+	if ((uint64_t)time->tv_sec >= PRELOAD_NEVER / SECOND_NS)
+		return PRELOAD_NEVER;
 	return (uint64_t)time->tv_sec * SECOND_NS + (uint64_t)time->tv_nsec;
 }
 
@@ -110,19 +111,19 @@ static bool read_ids(uint32_t *pid, uint32_t *tid)
 	return sscanf(link, "%u/task/%u", pid, tid) == 2;
 }
 
-static struct story_thread *find_place(uint32_t tid)
+static struct preload_thread *find_place(uint32_t tid)
 {
-	uint32_t used = atomic_load(&story->used);
+	uint32_t used = atomic_load(&story->slots_used);
 
 	for (uint32_t i = 0; i < used; i++) /* it had one before exec() */
 		if (atomic_load(&story->threads[i].tid) == tid)
 			return &story->threads[i];
-	for (uint32_t i = 0; i < STORY_THREADS; i++) {
+	for (uint32_t i = 0; i < PRELOAD_THREADS; i++) {
 		uint32_t nobody = 0;
 
 		if (!atomic_compare_exchange_strong(&story->threads[i].tid, &nobody, tid))
 			continue;
-		while (used <= i && !atomic_compare_exchange_weak(&story->used, &used, i + 1))
+		while (used <= i && !atomic_compare_exchange_weak(&story->slots_used, &used, i + 1))
 			;
 		return &story->threads[i];
 	}
@@ -134,7 +135,7 @@ uint32_t new_order(void)
 	return atomic_fetch_add(&story->orders, 1) + 1;
 }
 
-struct story_thread *my_place(void)
+struct preload_thread *my_place(void)
 {
 	uint32_t pid, tid;
 
@@ -147,7 +148,7 @@ struct story_thread *my_place(void)
 		mine->order = (uint32_t)gettid();
 	else if (!mine->order)
 		mine->order = new_order();
-	atomic_fetch_and(&mine->phase, ~(uint32_t)(STORY_PHASES - 1));
+	atomic_fetch_and(&mine->phase, ~(uint32_t)(PRELOAD_PHASES - 1));
 	return mine;
 }
 
@@ -165,24 +166,25 @@ void somebody_is_born(void)
 {
 	if (!story)
 		return;
-	atomic_fetch_add(&my_place()->births, 1);
-	atomic_fetch_add(&story->births, 1);
+	atomic_fetch_add(&my_place()->spawns, 1);
+	atomic_fetch_add(&story->spawns, 1);
 }
 
 /* ---- turns and waits ---- */
 
-static uint32_t enter(struct story_thread *thread, enum story_phase phase)
+static uint32_t enter(struct preload_thread *thread, enum preload_phase phase)
 {
-	uint32_t before = atomic_load(&thread->phase), now = before - before % STORY_PHASES + STORY_PHASES + phase;
+	uint32_t before = atomic_load(&thread->phase),
+		 now = before - before % PRELOAD_PHASES + PRELOAD_PHASES + phase;
 
 	atomic_store(&thread->phase, now);
 	tell_votesim();
 	return now;
 }
 
-static void ask_for_turn(struct story_thread *thread)
+static void ask_for_turn(struct preload_thread *thread)
 {
-	uint32_t phase = enter(thread, story->has_turns ? STORY_ASKS : STORY_RUNS);
+	uint32_t phase = enter(thread, story->has_turns ? PRELOAD_RUNNABLE : PRELOAD_RUNNING);
 
 	while (story->has_turns && atomic_load(&thread->phase) == phase)
 		futex_wait(&thread->phase, phase);
@@ -206,9 +208,9 @@ void thread_begins(uint32_t order)
 	ask_for_turn(my_place());
 }
 
-static struct story_thread *begin_wait(enum story_phase phase, uint64_t until_ns)
+static struct preload_thread *begin_wait(enum preload_phase phase, uint64_t until_ns)
 {
-	struct story_thread *thread = my_place();
+	struct preload_thread *thread = my_place();
 
 	atomic_store(&thread->until_ns, until_ns);
 	atomic_store(&thread->is_due, 0);
@@ -217,16 +219,16 @@ static struct story_thread *begin_wait(enum story_phase phase, uint64_t until_ns
 	return thread;
 }
 
-struct story_thread *wait_begin(uint64_t until_ns)
+struct preload_thread *wait_begin(uint64_t until_ns)
 {
-	return begin_wait(STORY_WAITS, until_ns);
+	return begin_wait(PRELOAD_BLOCKED, until_ns);
 }
 
-static bool end_thread(struct story_thread *thread)
+static bool end_thread(struct preload_thread *thread)
 {
 	int error = errno;
 	uint32_t phase = wait_phase;
-	bool is_due = !atomic_compare_exchange_strong(&thread->phase, &phase, phase - phase % STORY_PHASES);
+	bool is_due = !atomic_compare_exchange_strong(&thread->phase, &phase, phase - phase % PRELOAD_PHASES);
 
 	if (!is_due)
 		ask_for_turn(thread);
@@ -235,7 +237,7 @@ static bool end_thread(struct story_thread *thread)
 }
 
 /* Our signal has come, or comes: not later, when it would end something else. */
-bool wait_end(struct story_thread *thread)
+bool wait_end(struct preload_thread *thread)
 {
 	if (!end_thread(thread))
 		return false;
@@ -247,7 +249,7 @@ bool wait_end(struct story_thread *thread)
 
 bool sleep_until(uint64_t until_ns)
 {
-	struct story_thread *thread = begin_wait(STORY_SLEEPS, until_ns);
+	struct preload_thread *thread = begin_wait(PRELOAD_SLEEPING, until_ns);
 	uint32_t phase = wait_phase;
 	int type;
 
@@ -274,14 +276,14 @@ static void take_signal(void)
 	sigset_t ours;
 
 	sigemptyset(&ours);
-	sigaddset(&ours, STORY_SIGNAL);
-	REAL(sigaction)(STORY_SIGNAL, &action, NULL);
+	sigaddset(&ours, PRELOAD_SIGNAL);
+	REAL(sigaction)(PRELOAD_SIGNAL, &action, NULL);
 	REAL(pthread_sigmask)(SIG_UNBLOCK, &ours, NULL);
 }
 
-static struct shared_story *map_story(void)
+static struct preload_page *map_story(void)
 {
-	char path[PATH_MAX + sizeof "/" STORY_PAGE];
+	char path[PATH_MAX + sizeof "/" PRELOAD_PAGE];
 	Dl_info library;
 	const char *name;
 	void *memory;
@@ -290,12 +292,12 @@ static struct shared_story *map_story(void)
 	if (!dladdr(&story, &library) || !(name = strrchr(library.dli_fname, '/')))
 		return NULL;
 	snprintf(story_folder, sizeof story_folder, "%.*s", (int)(name - library.dli_fname), library.dli_fname);
-	snprintf(path, sizeof path, "%s/" STORY_PAGE, story_folder);
-	snprintf(proc_path, sizeof proc_path, "%s/" STORY_PROC "/thread-self", story_folder);
+	snprintf(path, sizeof path, "%s/" PRELOAD_PAGE, story_folder);
+	snprintf(proc_path, sizeof proc_path, "%s/" HOST_PROC_NAME "/thread-self", story_folder);
 	fd = open(path, O_RDWR | O_CLOEXEC);
 	if (fd < 0)
 		return NULL;
-	memory = mmap(NULL, sizeof(struct shared_story), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	memory = mmap(NULL, sizeof(struct preload_page), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	close(fd);
 	return memory == MAP_FAILED ? NULL : memory;
 }
@@ -310,8 +312,8 @@ static void print_line_by_line(void)
 /* Those of the program that this process was before, but for the one that stays. */
 static void drop_timers(void)
 {
-	for (uint32_t i = 0; i < STORY_TIMERS; i++)
-		if (story->timers[i].kind == STORY_POSIX &&
+	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++)
+		if (story->timers[i].kind == PRELOAD_TIMER_POSIX &&
 		    atomic_load(&story->timers[i].pid) == atomic_load(&my_place()->pid))
 			atomic_store(&story->timers[i].pid, 0);
 }

@@ -33,7 +33,7 @@ void *newest(const char *name, const char *version);
 #define SECOND_NS 1000000000ull
 
 /* NULL: no story is there, and everything is as it would be without this library. */
-extern struct shared_story *story;
+extern struct preload_page *story;
 extern char story_folder[]; /* where its file lies */
 
 uint64_t story_now_ns(void);
@@ -42,7 +42,7 @@ uint64_t story_after_ns(uint64_t ns);
 uint64_t ns_of(const struct timespec *time);
 
 /* The calling thread's own place. */
-struct story_thread *my_place(void);
+struct preload_thread *my_place(void);
 /* Who begins a thread or process gives it its number, so that those are the same on each run. */
 uint32_t new_order(void);
 /* The calling thread is new here: it goes on when its turn comes. order: 0: nobody gave it a number. */
@@ -60,8 +60,8 @@ void take_turn_back(void);
  * A wait: begin, a call that waits without a limit of its own, end. Our signal ends the call when the time has come;
  * end says whether it has, and leaves errno as it was.
  */
-struct story_thread *wait_begin(uint64_t until_ns);
-bool wait_end(struct story_thread *thread);
+struct preload_thread *wait_begin(uint64_t until_ns);
+bool wait_end(struct preload_thread *thread);
 /* False: a signal came first. */
 bool sleep_until(uint64_t until_ns);
 

@@ -19,17 +19,17 @@
 
 #define DESCRIPTORS_MAX 65536
 
-static struct story_timer *take_timer(enum story_timer_kind kind, int number)
+static struct preload_timer *take_timer(enum preload_timer_kind kind, int number)
 {
 	uint32_t pid = atomic_load(&my_place()->pid);
 
-	for (uint32_t i = 0; i < STORY_TIMERS; i++) {
-		struct story_timer *timer = &story->timers[i];
+	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++) {
+		struct preload_timer *timer = &story->timers[i];
 		uint32_t nobody = 0;
 
 		if (!atomic_compare_exchange_strong(&timer->pid, &nobody, pid))
 			continue;
-		atomic_store(&timer->until_ns, STORY_NEVER);
+		atomic_store(&timer->until_ns, PRELOAD_NEVER);
 		timer->interval_ns = 0;
 		timer->kind = kind;
 		timer->number = number;
@@ -40,9 +40,9 @@ static struct story_timer *take_timer(enum story_timer_kind kind, int number)
 	return NULL;
 }
 
-static void free_timer(struct story_timer *timer)
+static void free_timer(struct preload_timer *timer)
 {
-	atomic_store(&timer->until_ns, STORY_NEVER);
+	atomic_store(&timer->until_ns, PRELOAD_NEVER);
 	atomic_store(&timer->pid, 0);
 }
 
@@ -52,16 +52,16 @@ static void put_ns(uint64_t ns, struct timespec *time)
 	time->tv_nsec = (long)(ns % SECOND_NS);
 }
 
-static void tell_timer(const struct story_timer *timer, struct itimerspec *left)
+static void tell_timer(const struct preload_timer *timer, struct itimerspec *left)
 {
-	uint64_t until_ns = timer ? atomic_load(&timer->until_ns) : STORY_NEVER, now_ns = story_now_ns();
-	uint64_t left_ns = until_ns == STORY_NEVER ? 0 : until_ns > now_ns ? until_ns - now_ns : 1;
+	uint64_t until_ns = timer ? atomic_load(&timer->until_ns) : PRELOAD_NEVER, now_ns = story_now_ns();
+	uint64_t left_ns = until_ns == PRELOAD_NEVER ? 0 : until_ns > now_ns ? until_ns - now_ns : 1;
 
 	put_ns(left_ns, &left->it_value);
 	put_ns(timer ? timer->interval_ns : 0, &left->it_interval);
 }
 
-static int set_timer(struct story_timer *timer, clockid_t clock, bool absolute, const struct itimerspec *to,
+static int set_timer(struct preload_timer *timer, clockid_t clock, bool absolute, const struct itimerspec *to,
 		     struct itimerspec *before)
 {
 	if (!is_time(&to->it_value) || !is_time(&to->it_interval)) {
@@ -72,7 +72,7 @@ static int set_timer(struct story_timer *timer, clockid_t clock, bool absolute, 
 		tell_timer(timer, before);
 	timer->interval_ns = ns_of(&to->it_interval);
 	if (ns_of(&to->it_value) == 0)
-		atomic_store(&timer->until_ns, STORY_NEVER);
+		atomic_store(&timer->until_ns, PRELOAD_NEVER);
 	else
 		atomic_store(&timer->until_ns,
 			     absolute ? clock_to_story(clock, &to->it_value) : story_after_ns(ns_of(&to->it_value)));
@@ -81,20 +81,20 @@ static int set_timer(struct story_timer *timer, clockid_t clock, bool absolute, 
 
 /* ---- one of each process that brings SIGALRM, and stays when it becomes another program ---- */
 
-static struct story_timer *alarm_timer(void)
+static struct preload_timer *alarm_timer(void)
 {
 	uint32_t pid = atomic_load(&my_place()->pid);
 
-	for (uint32_t i = 0; i < STORY_TIMERS; i++)
-		if (atomic_load(&story->timers[i].pid) == pid && story->timers[i].kind == STORY_ALARM)
+	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++)
+		if (atomic_load(&story->timers[i].pid) == pid && story->timers[i].kind == PRELOAD_TIMER_ALARM)
 			return &story->timers[i];
-	return take_timer(STORY_ALARM, SIGALRM);
+	return take_timer(PRELOAD_TIMER_ALARM, SIGALRM);
 }
 
 EXPORT int setitimer(__itimer_which_t which, const struct itimerval *restrict to, struct itimerval *restrict before)
 {
 	struct itimerspec time, left;
-	struct story_timer *timer;
+	struct preload_timer *timer;
 
 	if (!story || which != ITIMER_REAL)
 		return REAL(setitimer)(which, to, before);
@@ -136,11 +136,11 @@ EXPORT unsigned alarm(unsigned seconds)
 
 /* ---- a timer that ends in a descriptor, which votesim writes to ---- */
 
-static int open_pipe(const struct story_timer *timer, bool closes, bool waits)
+static int open_pipe(const struct preload_timer *timer, bool closes, bool waits)
 {
-	char path[PATH_MAX + sizeof "/" STORY_TIMER + 10];
+	char path[PATH_MAX + sizeof "/" PRELOAD_TIMER_FIFO + 10];
 
-	(void)snprintf(path, sizeof path, "%s/" STORY_TIMER, story_folder, (unsigned)(timer - story->timers));
+	(void)snprintf(path, sizeof path, "%s/" PRELOAD_TIMER_FIFO, story_folder, (unsigned)(timer - story->timers));
 	(void)unlink(path); /* another's, which is gone */
 	if (mkfifo(path, 0600) != 0)
 		return -1;
@@ -148,11 +148,11 @@ static int open_pipe(const struct story_timer *timer, bool closes, bool waits)
 }
 
 /* Returns the descriptor; -1, and no timer, when there is none. */
-static int take_descriptor(struct story_timer **timer, bool closes, bool waits)
+static int take_descriptor(struct preload_timer **timer, bool closes, bool waits)
 {
 	int fd = -1;
 
-	*timer = take_timer(story->has_pipes ? STORY_PIPE : STORY_DESCRIPTOR, 0);
+	*timer = take_timer(story->has_pipes ? PRELOAD_TIMER_PIPE : PRELOAD_TIMER_EVENTFD, 0);
 	if (!*timer)
 		return -1;
 	if (story->has_pipes)
@@ -170,7 +170,7 @@ static int take_descriptor(struct story_timer **timer, bool closes, bool waits)
 /* ---- timers of POSIX ---- */
 
 struct own_timer { /* what a timer_t points to */
-	struct story_timer *timer;
+	struct preload_timer *timer;
 	clockid_t clock;
 	bool has_thread;
 	pthread_t thread;
@@ -210,13 +210,13 @@ EXPORT int timer_create(clockid_t clock, struct sigevent *restrict what, timer_t
 	if (own->what.sigev_notify == SIGEV_THREAD)
 		begin_calls(own);
 	else
-		own->timer =
-			take_timer(STORY_POSIX, own->what.sigev_notify == SIGEV_NONE ? 0 : own->what.sigev_signo);
+		own->timer = take_timer(PRELOAD_TIMER_POSIX,
+					own->what.sigev_notify == SIGEV_NONE ? 0 : own->what.sigev_signo);
 	if (!own->timer) {
 		free(own);
 		return -1;
 	}
-	if (own->timer->kind == STORY_POSIX)
+	if (own->timer->kind == PRELOAD_TIMER_POSIX)
 		own->timer->value = (uint64_t)(uintptr_t)(what ? what->sigev_value.sival_ptr : (void *)own);
 	*id = (timer_t)own;
 	return 0;
@@ -265,7 +265,7 @@ EXPORT int timer_delete(timer_t id)
 /* ---- descriptors that become readable: votesim writes to them ---- */
 
 struct descriptor {
-	struct story_timer *timer;
+	struct preload_timer *timer;
 	clockid_t clock;
 };
 
@@ -273,7 +273,7 @@ static struct descriptor *descriptors; /* by number */
 
 EXPORT int timerfd_create(clockid_t clock, int flags)
 {
-	struct story_timer *timer;
+	struct preload_timer *timer;
 	int fd;
 
 	if (!story)

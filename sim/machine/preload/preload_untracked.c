@@ -86,7 +86,7 @@ EXPORT int sigsuspend(const sigset_t *mask)
 	sigset_t copy = *mask;
 
 	if (story)
-		sigdelset(&copy, STORY_SIGNAL);
+		sigdelset(&copy, PRELOAD_SIGNAL);
 	return THEN_TAKE_TURN(REAL(sigsuspend)(&copy));
 }
 

@@ -74,25 +74,25 @@ EXPORT unsigned sleep(unsigned seconds)
 /* Until when a call waits that has this limit. */
 static uint64_t limit_ms(int ms)
 {
-	return ms < 0 ? STORY_NEVER : story_after_ns((uint64_t)ms * 1000000);
+	return ms < 0 ? PRELOAD_NEVER : story_after_ns((uint64_t)ms * 1000000);
 }
 
 static uint64_t limit(const struct timespec *time)
 {
-	return time ? story_after_ns(ns_of(time)) : STORY_NEVER;
+	return time ? story_after_ns(ns_of(time)) : PRELOAD_NEVER;
 }
 
 /* Asks once without waiting, then waits; `none` is what a call says that has waited in vain. */
-#define WAIT(until_ns, now, waits)                                           \
-	({                                                                   \
-		int result_ = (now);                                         \
-		if (result_ == 0) {                                          \
-			struct story_thread *thread_ = wait_begin(until_ns); \
-			result_ = (waits);                                   \
-			if (wait_end(thread_))                               \
-				result_ = (now);                             \
-		}                                                            \
-		result_;                                                     \
+#define WAIT(until_ns, now, waits)                                             \
+	({                                                                     \
+		int result_ = (now);                                           \
+		if (result_ == 0) {                                            \
+			struct preload_thread *thread_ = wait_begin(until_ns); \
+			result_ = (waits);                                     \
+			if (wait_end(thread_))                                 \
+				result_ = (now);                               \
+		}                                                              \
+		result_;                                                       \
 	})
 
 /* A program that asks again and again without waiting lets others go on, and time pass. */
@@ -120,7 +120,7 @@ static const sigset_t *without_ours(const sigset_t *mask, sigset_t *copy)
 	if (!mask)
 		return NULL;
 	*copy = *mask;
-	sigdelset(copy, STORY_SIGNAL);
+	sigdelset(copy, PRELOAD_SIGNAL);
 	return copy;
 }
 

@@ -68,24 +68,24 @@ static const char *refusal_for(const char *path, int scripts)
 	return why;
 }
 
-const char *reach_refusal(const char *path)
+const char *preload_obstacle(const char *path)
 {
 	return refusal_for(path, SCRIPTS_MAX);
 }
 
-const char *reach_refusal_by_name(const char *name)
+const char *preload_obstacle_in_path(const char *name)
 {
 	const char *folders = getenv("PATH");
 	char path[PATH_MAX];
 
 	if (strchr(name, '/'))
-		return reach_refusal(name);
+		return preload_obstacle(name);
 	for (folders = folders ? folders : "/bin:/usr/bin"; *folders;) {
 		size_t length = strcspn(folders, ":");
 
 		snprintf(path, sizeof path, "%.*s/%s", (int)length, folders, name);
 		if (access(path, X_OK) == 0)
-			return reach_refusal(path);
+			return preload_obstacle(path);
 		folders += length + (folders[length] == ':');
 	}
 	return NULL;

@@ -5,8 +5,8 @@
 #include <stdbool.h>
 
 /* Where it does not take one: why, as in "./agent WHY". NULL: it does, or cannot be run at all. */
-const char *reach_refusal(const char *path);
+const char *preload_obstacle(const char *path);
 /* The same for a name that is looked up in PATH when it has no slash. */
-const char *reach_refusal_by_name(const char *name);
+const char *preload_obstacle_in_path(const char *name);
 
 #endif

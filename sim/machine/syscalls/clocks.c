@@ -18,8 +18,8 @@ static uint64_t base_ns(long clock)
 {
 	return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI ||
 			       clock == CLOCK_REALTIME_ALARM
-		       ? STORY_EPOCH_NS
-		       : STORY_UPTIME_NS;
+		       ? VIRTUAL_EPOCH_NS
+		       : VIRTUAL_UPTIME_NS;
 }
 
 uint64_t moment_ns(long clock, const struct __kernel_timespec *time)
@@ -89,7 +89,7 @@ long answer_times(void *times)
 {
 	if (times)
 		memset(times, 0, sizeof(struct tms));
-	return (long)((STORY_UPTIME_NS + now_ns()) / 10000000);
+	return (long)((VIRTUAL_UPTIME_NS + now_ns()) / 10000000);
 }
 
 long answer_rusage(void *usage)

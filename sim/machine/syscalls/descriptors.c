@@ -32,8 +32,8 @@ static struct known {
 
 static bool is_outside_pipe(uint64_t number)
 {
-	for (uint32_t i = 0; i < shared->outside_pipe_count; i++)
-		if (shared->outside_pipes[i] == number)
+	for (uint32_t i = 0; i < shared->output_pipe_count; i++)
+		if (shared->output_pipes[i] == number)
 			return true;
 	return false;
 }
@@ -371,7 +371,7 @@ static long answer_write(ucontext_t *context, long number, const long with[6])
 		break;
 	}
 	got = kernel_call(number, with[0], with[1], with[2], with[3], with[4], with[5]);
-	if (about.kind == DESCRIPTOR_EVENTS && !shared->habits[node].hand_on)
+	if (about.kind == DESCRIPTOR_EVENTS && !shared->usage[node].passes_fds)
 		stir_image();
 	else if (about.kind != DESCRIPTOR_OUTSIDE && about.kind != DESCRIPTOR_SILENT)
 		stir();

@@ -11,13 +11,13 @@
 #include <sys/socket.h>
 #include <sys/un.h>
 
-struct socket_place {
+struct socket_endpoint {
 	uint8_t address[16]; /* of IPv6; one of IPv4 as ::ffff:a.b.c.d */
 	uint16_t port;
 	bool is_stream; /* TCP; else UDP */
 };
 
-static inline bool place_is_v4(const uint8_t address[16])
+static inline bool ip_is_v4(const uint8_t address[16])
 {
 	for (int i = 0; i < 12; i++)
 		if (address[i] != (i < 10 ? 0 : 0xff))
@@ -32,16 +32,17 @@ static inline uint64_t port_bit(uint16_t port)
 }
 
 /* All addresses of a node: 0.0.0.0 or ::. */
-static inline bool place_is_any(const uint8_t address[16])
+static inline bool ip_is_any(const uint8_t address[16])
 {
-	for (int i = place_is_v4(address) ? 12 : 0; i < 16; i++)
+	for (int i = ip_is_v4(address) ? 12 : 0; i < 16; i++)
 		if (address[i])
 			return false;
 	return true;
 }
 
 /* prefix: "" where the node has a network namespace of its own. Its size as the kernel wants it. */
-static inline uint32_t place_name(const struct socket_place *place, const char *prefix, struct sockaddr_un *name)
+static inline uint32_t endpoint_to_name(const struct socket_endpoint *place, const char *prefix,
+					struct sockaddr_un *name)
 {
 	static const char digits[] = "0123456789abcdef";
 	char *at = name->sun_path;
@@ -69,7 +70,7 @@ static inline unsigned place_digit(char digit)
 }
 
 /* False: it is no such name. */
-static inline bool place_of_name(const struct sockaddr_un *name, uint32_t size, struct socket_place *place)
+static inline bool endpoint_from_name(const struct sockaddr_un *name, uint32_t size, struct socket_endpoint *place)
 {
 	const uint32_t length = 1 + 2 * 16 + 4, head = (uint32_t)(name->sun_path - (const char *)name);
 	uint8_t digits[2 * 16 + 4];

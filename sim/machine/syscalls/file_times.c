@@ -28,7 +28,7 @@ static struct shared_file *file_of(uint64_t device, uint64_t number, bool make)
 	for (uint64_t i = 0; i < TRIES; i++) {
 		struct shared_file *file = &shared->files[(from + i) % SHARED_FILES];
 
-		if (file->device == device && file->number == number && file->changed_ns)
+		if (file->device == device && file->inode == number && file->changed_ns)
 			return file;
 		if (!oldest || file->changed_ns < oldest->changed_ns)
 			oldest = file;
@@ -41,7 +41,7 @@ static struct shared_file *file_of(uint64_t device, uint64_t number, bool make)
 
 void file_changed(uint64_t device, uint64_t number)
 {
-	file_of(device, number, true)->changed_ns = STORY_EPOCH_NS + now_ns();
+	file_of(device, number, true)->changed_ns = VIRTUAL_EPOCH_NS + now_ns();
 }
 
 static void note_file_time(long folder, const char *path)
@@ -70,14 +70,14 @@ void path_changed(long folder, const char *path)
 /* Real times since the run began become the story's. */
 static void tell_times(uint64_t device, uint64_t number, struct __kernel_timespec *const times[3])
 {
-	struct __kernel_timespec story = time_of(STORY_EPOCH_NS);
+	struct __kernel_timespec story = time_of(VIRTUAL_EPOCH_NS);
 	bool is_known = false;
 
 	for (int i = 0; i < 3; i++) {
 		uint64_t ns = ns_of(times[i]);
 		const struct shared_file *file;
 
-		if (ns < shared->begun_ns || ns >= STORY_EPOCH_NS)
+		if (ns < shared->real_start_ns || ns >= VIRTUAL_EPOCH_NS)
 			continue;
 		if (!is_known && (file = file_of(device, number, false)))
 			story = time_of(file->changed_ns);

@@ -18,13 +18,13 @@ static struct shared_thread *first_at(uint64_t key, uint32_t bits)
 {
 	struct shared_thread *first = NULL;
 
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
 		if (thread->futex != key || thread->is_woken || thread->node != node ||
 		    !(thread->futex_bits & bits) || (!(key & IS_SHARED) && thread->pid != me()->pid))
 			continue;
-		if (atomic_load(&thread->state) == THREAD_WAITS &&
+		if (atomic_load(&thread->state) == THREAD_BLOCKED &&
 		    (!first || thread->futex_order < first->futex_order))
 			first = thread;
 	}

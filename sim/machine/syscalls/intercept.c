@@ -39,7 +39,7 @@ extern char __ehdr_start[] __attribute__((visibility("hidden"))), etext[] __attr
 
 void catch_begins(void)
 {
-	if (!shared->by_filter)
+	if (!shared->uses_seccomp)
 		K(prctl, PR_SET_SYSCALL_USER_DISPATCH, 1 /* on */, __ehdr_start, etext - __ehdr_start, 0);
 }
 
@@ -255,9 +255,9 @@ static long answer_sysinfo(struct sysinfo *about)
 	long got = K(sysinfo, about); /* false addresses are the kernel's to refuse */
 
 	if (got == 0)
-		*about = (struct sysinfo){.uptime = (long)((STORY_UPTIME_NS + now_ns()) / SECOND_NS),
-					  .totalram = STORY_MEMORY_BYTES,
-					  .freeram = STORY_UNUSED_BYTES,
+		*about = (struct sysinfo){.uptime = (long)((VIRTUAL_UPTIME_NS + now_ns()) / SECOND_NS),
+					  .totalram = NODE_MEMORY_BYTES,
+					  .freeram = NODE_FREE_BYTES,
 					  .procs = 1,
 					  .mem_unit = 1};
 	return got;
@@ -433,8 +433,8 @@ __attribute__((used, visibility("hidden"))) void answer_caught(ucontext_t *conte
 
 	own()->blocked = *(uint64_t *)(void *)&context->uc_sigmask;
 	me()->ports = ALL_PORTS;
-	if (me()->is_expelled) { /* others went on meanwhile */
-		me()->is_expelled = 0;
+	if (me()->is_preempted) { /* others went on meanwhile */
+		me()->is_preempted = 0;
 		give_turn(now_ns(), WAIT_TIME, "for its turn");
 	}
 	shared->calls++;
@@ -467,14 +467,15 @@ static struct shared_thread *place_before(uint32_t pid)
 {
 	struct shared_thread *kept = NULL;
 
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
 		if (thread->node == node && thread->pid == pid &&
-		    (atomic_load(&thread->state) == THREAD_RUNS || thread->is_spawned))
+		    (atomic_load(&thread->state) == THREAD_RUNNING || thread->is_spawned))
 			kept = thread;
 	}
-	for (uint32_t i = 0; kept && i < shared->used; i++) { /* its other threads have ended with the program */
+	for (uint32_t i = 0; kept && i < shared->slots_used;
+	     i++) { /* its other threads have ended with the program */
 		struct shared_thread *thread = &shared->threads[i];
 
 		if (thread != kept && thread->node == node && thread->pid == pid)
@@ -531,7 +532,7 @@ static bool is_host(const uint64_t *auxiliary)
 	for (; *auxiliary; auxiliary += 2)
 		if (*auxiliary == AT_EXECFN)
 			return text_is((const char *)auxiliary[1],
-				       beside_library(path, path + sizeof path, SHARED_HOST));
+				       beside_library(path, path + sizeof path, SHARED_STATIC_LOADER));
 	return false;
 }
 
@@ -543,27 +544,27 @@ __attribute__((constructor)) static void begin(int count, char **arguments, char
 	bool has_turn;
 
 	(void)count;
-	if (!variable_of(variables, SHARED_NODE))
+	if (!variable_of(variables, ENV_NODE_INDEX))
 		return;
 	keep_variables(variables);
 	shared = map_shared();
 	if (!shared)
 		die("a program has lost its way to the story's clock");
-	node = (uint32_t)text_number(variable_of(variables, SHARED_NODE));
+	node = (uint32_t)text_number(variable_of(variables, ENV_NODE_INDEX));
 	while (*auxiliary++)
 		;
 	kept = place_before(pid);
 	has_turn = kept && !kept->is_spawned;
 	become(kept ? kept : new_process(pid));
 	me()->tid = pid;
-	me()->process = process_outside();
+	me()->host_pid = process_outside();
 	if (!has_turn) {
 		ring_bell();
 		take_turn();
 	}
 	me()->is_spawned = 0;
 	me()->image = ++shared->images;
-	me()->tid_at = 0;
+	me()->clear_tid = 0;
 	atomic_store(&me()->alive, 0);
 	drop_timers(pid, true);
 	begin_random();
@@ -571,7 +572,7 @@ __attribute__((constructor)) static void begin(int count, char **arguments, char
 	replace_vdso(auxiliary);
 	catch_calls(on_call);
 	catch_begins();
-	if (shared->by_filter && !kept)
+	if (shared->uses_seccomp && !kept)
 		install_filter(linker);
 	if (kept) {
 		leave_line();

@@ -32,7 +32,7 @@ long receiver(long number, const long with[6])
 {
 	if (number == SYS_pidfd_send_signal)
 		return process_of(with[0]);
-	for (uint32_t i = 0; i < shared->used && number == SYS_tkill; i++)
+	for (uint32_t i = 0; i < shared->slots_used && number == SYS_tkill; i++)
 		if (shared->threads[i].node == node && shared->threads[i].tid == (uint32_t)with[0])
 			return (long)shared->threads[i].pid;
 	return (int)with[0]; /* programs leave the upper half of a register as it is */
@@ -43,7 +43,7 @@ static void await_birth(const struct shared_thread *thread)
 {
 	const struct __kernel_timespec look = {0, 100000};
 
-	for (int i = 0; i < 10000 && !*(const volatile uint32_t *)&thread->process; i++)
+	for (int i = 0; i < 10000 && !*(const volatile uint32_t *)&thread->host_pid; i++)
 		K(nanosleep, &look, 0);
 }
 
@@ -51,12 +51,12 @@ void for_receivers(long pid, void (*meet)(struct shared_thread *thread))
 {
 	uint32_t group = (uint32_t)(pid == 0 ? K(getpgid, 0) : pid < -1 ? -pid : 0);
 
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 		uint32_t state = atomic_load(&thread->state);
 
 		if (thread->node != node ||
-		    (state != THREAD_WAITS && state != THREAD_IS_NEW && thread->pid != me()->pid))
+		    (state != THREAD_BLOCKED && state != THREAD_NEW && thread->pid != me()->pid))
 			continue;
 		if (pid > 0 ? thread->pid != (uint32_t)pid : group && K(getpgid, thread->pid) != (long)group)
 			continue;
@@ -71,15 +71,15 @@ static void expect_stop(struct shared_thread *thread)
 {
 	if (atomic_load(&thread->stop) != STOP_NONE || K(kill, thread->pid, 0) != 0)
 		return;
-	atomic_store(&thread->stop, STOP_COMES);
+	atomic_store(&thread->stop, STOP_REQUESTED);
 	shared->has_stops = 1;
 }
 
 static void expect_go_on(struct shared_thread *thread)
 {
-	if (atomic_load(&thread->stop) != STOP_IS || K(kill, thread->pid, 0) != 0)
+	if (atomic_load(&thread->stop) != STOP_STOPPED || K(kill, thread->pid, 0) != 0)
 		return;
-	atomic_store(&thread->stop, STOP_ENDS);
+	atomic_store(&thread->stop, STOP_CONTINUING);
 	shared->has_stops = 1;
 }
 
@@ -90,8 +90,8 @@ static void begin_stop(void)
 
 	thread->until_ns = now_ns();
 	thread->kind = WAIT_TIME;
-	text_add(thread->what, thread->what + sizeof thread->what, "for its turn");
-	end_turn(THREAD_WAITS);
+	text_add(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, "for its turn");
+	end_turn(THREAD_BLOCKED);
 }
 
 long stop_or_continue(long number, const long with[6], bool stops)
@@ -121,18 +121,18 @@ void stop_by(int number)
 {
 	uint64_t signal = SIGNAL_BIT(number);
 
-	for (uint32_t i = 0; i < shared->used; i++)
+	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && shared->threads[i].pid == me()->pid)
-			atomic_store(&shared->threads[i].stop, STOP_MAY_COME);
+			atomic_store(&shared->threads[i].stop, STOP_POSSIBLE);
 	shared->has_stops = 1;
 	begin_stop();
 	K(rt_sigprocmask, SIG_UNBLOCK, &signal, 0, 8);
 	K(rt_sigprocmask, SIG_BLOCK, &signal, 0, 8);
-	for (uint32_t i = 0; i < shared->used; i++) {
-		uint32_t expected = STOP_MAY_COME;
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		uint32_t expected = STOP_POSSIBLE;
 
 		if (shared->threads[i].node == node && shared->threads[i].pid == me()->pid)
-			atomic_compare_exchange_strong(&shared->threads[i].stop, &expected, STOP_DID_NOT);
+			atomic_compare_exchange_strong(&shared->threads[i].stop, &expected, STOP_IGNORED);
 	}
 	take_turn();
 }

@@ -104,7 +104,7 @@ enum descriptor_kind power_file_kind(uint64_t device, uint64_t inode)
 /* Not every kernel has the trigger, so nothing can be mounted in its place. */
 const char *power_file_path(const char *path)
 {
-	return !shared->is_unisolated && text_is(path, "/proc/sysrq-trigger") ? STORY_FOLDER "/" SHARED_SYSRQ : path;
+	return !shared->is_unisolated && text_is(path, "/proc/sysrq-trigger") ? RUN_DIRECTORY "/" SHARED_SYSRQ : path;
 }
 
 void power_file_opened(long fd, const char *path)

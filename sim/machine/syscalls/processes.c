@@ -16,8 +16,8 @@
 
 #define PATH_BYTES 4096
 #define PRELOAD "LD_PRELOAD="
-#define NODE SHARED_NODE "="
-#define SOCKETS STORY_SOCKETS "=" /* by which those are found that are to end with the run */
+#define NODE ENV_NODE_INDEX "="
+#define SOCKETS ENV_SOCKET_PREFIX "=" /* by which those are found that are to end with the run */
 
 static char library[256], node_text[32], sockets_text[96];
 
@@ -31,8 +31,8 @@ const char *variable_of(char **variables, const char *name)
 
 void keep_variables(char **variables)
 {
-	const char *preload = variable_of(variables, "LD_PRELOAD"), *of_node = variable_of(variables, SHARED_NODE);
-	const char *sockets = variable_of(variables, STORY_SOCKETS);
+	const char *preload = variable_of(variables, "LD_PRELOAD"), *of_node = variable_of(variables, ENV_NODE_INDEX);
+	const char *sockets = variable_of(variables, ENV_SOCKET_PREFIX);
 	char *to = library;
 
 	while (preload && *preload && *preload != ':' && *preload != ' ' && to < library + sizeof library - 1)
@@ -103,7 +103,7 @@ void child_begins(struct child *child)
 
 		K(sigaltstack, &none, 0);
 		own()->spawned->pid = (uint32_t)K(getpid);
-		own()->spawned->process = process_outside();
+		own()->spawned->host_pid = process_outside();
 	}
 	catch_begins();
 	K(rt_sigprocmask, SIG_SETMASK, &blocked, 0, 8);
@@ -132,8 +132,8 @@ static long begin_thread(const greg_t *registers, const long with[6])
 	struct child *child =
 		child_on(with[1], registers, thread, flags & CLONE_CHILD_SETTID ? (uint32_t *)with[3] : NULL);
 
-	thread->process = me()->process;
-	thread->tid_at = flags & CLONE_CHILD_CLEARTID ? (uint64_t)with[3] : 0;
+	thread->host_pid = me()->host_pid;
+	thread->clear_tid = flags & CLONE_CHILD_CLEARTID ? (uint64_t)with[3] : 0;
 	atomic_store(&thread->alive, 1);
 	tid = clone_child((flags | CLONE_CHILD_CLEARTID) & ~CLONE_CHILD_SETTID, child, with[2], (long)&thread->alive,
 			  with[4]);
@@ -180,7 +180,7 @@ static long begin_process(greg_t *registers, const long with[6])
 		return pid;
 	become(thread);
 	me()->pid = me()->tid = (uint32_t)K(getpid);
-	me()->process = process_outside();
+	me()->host_pid = process_outside();
 	drop_timers(me()->pid, false);
 	take_turn();
 	begin_random();
@@ -264,8 +264,8 @@ long answer_exec(long folder, const char *path, char **arguments, char **variabl
 	thread->blocked = own()->blocked;
 	stir();
 	tell_of_end();
-	if (kind == PROGRAM_STATIC && host_arguments(folder, path, arguments, argument_count, given, room))
-		return K(execve, beside_library(host, host + sizeof host, SHARED_HOST), given, kept);
+	if (kind == PROGRAM_STATIC && static_loader_arguments(folder, path, arguments, argument_count, given, room))
+		return K(execve, beside_library(host, host + sizeof host, SHARED_STATIC_LOADER), given, kept);
 	return K(execveat, folder, path, arguments, kept, flags);
 }
 
@@ -273,12 +273,12 @@ long answer_exec(long folder, const char *path, char **arguments, char **variabl
 
 static bool is_last(void)
 {
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 		uint32_t state = atomic_load(&thread->state);
 
 		if (thread != me() && thread->node == node && thread->pid == me()->pid &&
-		    (state == THREAD_WAITS || state == THREAD_IS_NEW))
+		    (state == THREAD_BLOCKED || state == THREAD_NEW))
 			return false;
 	}
 	return true;
@@ -292,7 +292,7 @@ _Noreturn void answer_exit(long number, long status)
 			kernel_call(number, status, 0, 0, 0, 0, 0);
 	}
 	stir();
-	end_turn(number == SYS_exit && !is_last() ? THREAD_LEAVES : THREAD_ENDS_ALL);
+	end_turn(number == SYS_exit && !is_last() ? THREAD_EXITING : THREAD_PROCESS_EXITING);
 	for (;;)
 		kernel_call(number, status, 0, 0, 0, 0, 0);
 }

@@ -13,7 +13,7 @@ static uint64_t mixed(uint64_t number) /* splitmix64 */
 
 void begin_random(void)
 {
-	state = mixed(shared->seed + 0x9e3779b97f4a7c15ull * ++shared->drawn);
+	state = mixed(shared->seed + 0x9e3779b97f4a7c15ull * ++shared->random_streams);
 }
 
 long answer_random(void *to, size_t size)

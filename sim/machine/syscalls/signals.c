@@ -82,7 +82,7 @@ static void end_by(void)
 {
 	uint64_t none = 0;
 
-	end_turn(THREAD_ENDS_ALL);
+	end_turn(THREAD_PROCESS_EXITING);
 	K(rt_sigprocmask, SIG_SETMASK, &none, 0, 8);
 }
 
@@ -201,7 +201,7 @@ long answer_sigaltstack(ucontext_t *context, const stack_t *stack, stack_t *old)
 static void expect_end(struct shared_thread *thread)
 {
 	if (thread->pid != me()->pid)
-		atomic_store(&thread->state, THREAD_ENDS_ALL);
+		atomic_store(&thread->state, THREAD_PROCESS_EXITING);
 }
 
 static void note_stop(struct shared_thread *thread)

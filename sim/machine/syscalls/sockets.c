@@ -28,13 +28,13 @@ static const uint8_t loopback4[16] = {[10] = 0xff, [11] = 0xff, [12] = 127, [15]
 
 static bool is_loopback(const uint8_t address[16])
 {
-	return (place_is_v4(address) && address[12] == 127) || memcmp(address, loopback6, 16) == 0;
+	return (ip_is_v4(address) && address[12] == 127) || memcmp(address, loopback6, 16) == 0;
 }
 
 /* Whose is it? UINT32_MAX: nobody's. */
 static uint32_t node_at(const uint8_t address[16])
 {
-	if (place_is_any(address) || is_loopback(address))
+	if (ip_is_any(address) || is_loopback(address))
 		return node;
 	for (uint32_t i = 0; i < shared->address_count; i++)
 		if (memcmp(shared->addresses[i].bytes, address, 16) == 0)
@@ -42,7 +42,7 @@ static uint32_t node_at(const uint8_t address[16])
 	return UINT32_MAX;
 }
 
-static bool read_address(const struct sockaddr *from, size_t size, uint32_t mark, struct socket_place *place)
+static bool read_address(const struct sockaddr *from, size_t size, uint32_t mark, struct socket_endpoint *place)
 {
 	const struct sockaddr_in *in4 = (const void *)from;
 	const struct sockaddr_in6 *in6 = (const void *)from;
@@ -63,7 +63,7 @@ static bool read_address(const struct sockaddr *from, size_t size, uint32_t mark
 }
 
 /* As accept(2) has it: cut where there is no room, and the size that it would have. */
-static void write_address(const struct socket_place *place, uint32_t mark, void *to, uint32_t *size)
+static void write_address(const struct socket_endpoint *place, uint32_t mark, void *to, uint32_t *size)
 {
 	struct sockaddr_in in4 = {.sin_family = AF_INET, .sin_port = htons(place->port)};
 	struct sockaddr_in6 in6 = {.sin6_family = AF_INET6, .sin6_port = htons(place->port)};
@@ -78,11 +78,10 @@ static void write_address(const struct socket_place *place, uint32_t mark, void 
 }
 
 /* Who is at all addresses, and on the same node, has been heard by its loopback. */
-static void write_peer(struct socket_place *place, uint32_t mark, void *to, uint32_t *size)
+static void write_peer(struct socket_endpoint *place, uint32_t mark, void *to, uint32_t *size)
 {
-	if (place_is_any(place->address))
-		memcpy(place->address, mark & SOCKET_IS_V6 && !place_is_v4(place->address) ? loopback6 : loopback4,
-		       16);
+	if (ip_is_any(place->address))
+		memcpy(place->address, mark & SOCKET_IS_V6 && !ip_is_v4(place->address) ? loopback6 : loopback4, 16);
 	write_address(place, mark, to, size);
 }
 
@@ -94,12 +93,12 @@ static void add_prefix(char *to, const char *end)
 		text_add(text_add_number(text_add(to, end, shared->prefix), end, node), end, "-");
 }
 
-static uint32_t name_of(const struct socket_place *place, struct sockaddr_un *name)
+static uint32_t name_of(const struct socket_endpoint *place, struct sockaddr_un *name)
 {
 	char prefix[sizeof shared->prefix + 12];
 
 	add_prefix(prefix, prefix + sizeof prefix);
-	return place_name(place, prefix, name);
+	return endpoint_to_name(place, prefix, name);
 }
 
 /* ---- sockets ---- */
@@ -151,20 +150,20 @@ static long open_socket(long domain, long type, long protocol)
 	return fd;
 }
 
-static bool own_place(long fd, struct socket_place *place)
+static bool own_place(long fd, struct socket_endpoint *place)
 {
 	struct sockaddr_un name = {0};
 	socklen_t size = sizeof name;
 
-	return K(getsockname, fd, &name, &size) == 0 && place_of_name(&name, size, place);
+	return K(getsockname, fd, &name, &size) == 0 && endpoint_from_name(&name, size, place);
 }
 
-static bool peer_place(long fd, struct socket_place *place)
+static bool peer_place(long fd, struct socket_endpoint *place)
 {
 	struct sockaddr_un name = {0};
 	socklen_t size = sizeof name;
 
-	return K(getpeername, fd, &name, &size) == 0 && place_of_name(&name, size, place);
+	return K(getpeername, fd, &name, &size) == 0 && endpoint_from_name(&name, size, place);
 }
 
 bool socket_peer(long fd, uint32_t *pid)
@@ -182,12 +181,12 @@ bool socket_peer(long fd, uint32_t *pid)
 
 uint64_t socket_ports(long fd)
 {
-	struct socket_place place;
+	struct socket_endpoint place;
 
 	return own_place(fd, &place) ? port_bit(place.port) : ALL_PORTS;
 }
 
-static long bind_place(long fd, struct socket_place *place)
+static long bind_place(long fd, struct socket_endpoint *place)
 {
 	struct sockaddr_un name = {0};
 	long got = -EADDRINUSE;
@@ -206,7 +205,7 @@ static long bind_place(long fd, struct socket_place *place)
 
 static long answer_bind(long fd, uint32_t mark, const struct sockaddr *address, size_t size)
 {
-	struct socket_place place;
+	struct socket_endpoint place;
 
 	if (!read_address(address, size, mark, &place))
 		return -EINVAL;
@@ -219,15 +218,15 @@ static long answer_bind(long fd, uint32_t mark, const struct sockaddr *address, 
 static void own_address(const uint8_t from[16], uint8_t own[16])
 {
 	const uint8_t *address =
-		place_is_any(from) || is_loopback(from) ? NULL : shared_own_address(shared, node, place_is_v4(from));
+		ip_is_any(from) || is_loopback(from) ? NULL : shared_node_address(shared, node, ip_is_v4(from));
 
-	memcpy(own, address ? address : place_is_v4(from) ? loopback4 : loopback6, 16);
+	memcpy(own, address ? address : ip_is_v4(from) ? loopback4 : loopback6, 16);
 }
 
 /* A socket that has no place gets one, at all of the node's addresses, to which its peer can answer. */
 static void take_place(long fd, uint32_t mark)
 {
-	struct socket_place place = {.is_stream = mark & SOCKET_IS_STREAM};
+	struct socket_endpoint place = {.is_stream = mark & SOCKET_IS_STREAM};
 
 	if (own_place(fd, &place))
 		return;
@@ -240,15 +239,15 @@ static void take_place(long fd, uint32_t mark)
 
 /* On the same node somebody listens there, or at all addresses. True: the call with that name went through. */
 static long call_by_name(long (*call)(void *ctx, const struct sockaddr_un *name, uint32_t size), void *ctx,
-			 struct socket_place place)
+			 struct socket_endpoint place)
 {
 	const uint8_t *const alike[] = {place.address, any4, any6};
 	struct sockaddr_un name = {0};
-	struct socket_place other = place;
+	struct socket_endpoint other = place;
 	long got = -ECONNREFUSED;
 
-	if (place_is_any(place.address))
-		memcpy(other.address, place_is_v4(place.address) ? loopback4 : loopback6, 16);
+	if (ip_is_any(place.address))
+		memcpy(other.address, ip_is_v4(place.address) ? loopback4 : loopback6, 16);
 	for (int i = 0; i < 3 && got == -ECONNREFUSED; i++) {
 		if (i)
 			memcpy(other.address, alike[i], 16);
@@ -258,10 +257,10 @@ static long call_by_name(long (*call)(void *ctx, const struct sockaddr_un *name,
 }
 
 /* votesim has a socket with the name of each place on other nodes that somebody here speaks to. */
-static void wish_for(const struct socket_place *place)
+static void wish_for(const struct socket_endpoint *place)
 {
-	shared->wishes[shared->wish_count].node = node;
-	shared->wishes[shared->wish_count++].place = *place;
+	shared->proxy_requests[shared->proxy_request_count].node = node;
+	shared->proxy_requests[shared->proxy_request_count++].endpoint = *place;
 	give_turn(now_ns(), WAIT_TIME, "for the network");
 }
 
@@ -277,14 +276,14 @@ static void fill_socket(long fd)
 
 	for (uint32_t done = 0; done < FILLING; done += sizeof filling)
 		K(sendto, fd, filling, sizeof filling, MSG_DONTWAIT | MSG_NOSIGNAL, 0, 0);
-	shared->has_sent = 1 + node;
+	shared->sender = 1 + node;
 	shared->sent_anywhere = 1;
 }
 
 /* How has it come out? */
 static long end_connecting(long fd, uint32_t mark)
 {
-	struct socket_place place;
+	struct socket_endpoint place;
 	int error = 0;
 	socklen_t size = sizeof error;
 
@@ -293,7 +292,8 @@ static long end_connecting(long fd, uint32_t mark)
 	if (!error)
 		return 0;
 	if (own_place(fd, &place)) {
-		const struct shared_refusal *refusal = &shared->refusals[place.port % SHARED_REFUSALS];
+		const struct shared_connect_error *refusal =
+			&shared->connect_errors[place.port % SHARED_CONNECT_ERRORS];
 
 		if (refusal->node == node && refusal->port == place.port)
 			return -(long)refusal->error;
@@ -301,7 +301,7 @@ static long end_connecting(long fd, uint32_t mark)
 	return -error;
 }
 
-static long connect_far(ucontext_t *context, long fd, uint32_t mark, const struct socket_place *place)
+static long connect_far(ucontext_t *context, long fd, uint32_t mark, const struct socket_endpoint *place)
 {
 	struct sockaddr_un name = {0};
 	long got = K(connect, fd, &name, name_of(place, &name));
@@ -325,7 +325,7 @@ static long connect_far(ucontext_t *context, long fd, uint32_t mark, const struc
 
 static long answer_connect(ucontext_t *context, long fd, uint32_t mark, const struct sockaddr *address, size_t size)
 {
-	struct socket_place place;
+	struct socket_endpoint place;
 	uint32_t to;
 	long got;
 
@@ -355,7 +355,7 @@ long receive_named(long fd, uint32_t mark, struct msghdr *message, long flags)
 {
 	struct sockaddr_un name = {0};
 	struct msghdr inner = *message;
-	struct socket_place place;
+	struct socket_endpoint place;
 	long got;
 
 	inner.msg_name = message->msg_name ? &name : NULL;
@@ -365,7 +365,7 @@ long receive_named(long fd, uint32_t mark, struct msghdr *message, long flags)
 		return got;
 	message->msg_flags = inner.msg_flags;
 	message->msg_controllen = 0;
-	if (message->msg_name && place_of_name(&name, inner.msg_namelen, &place))
+	if (message->msg_name && endpoint_from_name(&name, inner.msg_namelen, &place))
 		write_peer(&place, mark, message->msg_name, &message->msg_namelen);
 	else
 		message->msg_namelen = 0;
@@ -393,13 +393,13 @@ long send_named(long fd, uint32_t mark, const struct msghdr *message, long flags
 {
 	struct sending sending = {fd, flags | MSG_NOSIGNAL, *message};
 	struct sockaddr_un name = {0};
-	struct socket_place place;
+	struct socket_endpoint place;
 	size_t whole = 0;
 	uint32_t to;
 	long got;
 
 	sending.message.msg_controllen = 0;
-	shared->has_sent = 1 + node;
+	shared->sender = 1 + node;
 	if (!message->msg_name || mark & SOCKET_IS_STREAM) {
 		shared->sent_anywhere = 1;
 		sending.message.msg_name = NULL;
@@ -429,7 +429,7 @@ long send_named(long fd, uint32_t mark, const struct msghdr *message, long flags
 			wish_for(&place);
 			got = send_by_name(&sending, &name, name_of(&place, &name));
 		}
-		shared->has_sent = 1 + node;
+		shared->sender = 1 + node;
 		shared->sent_to[to / 64] |= 1ull << to % 64;
 	}
 	return got == -ECONNREFUSED ? (long)whole : got; /* nobody is there, which UDP does not tell */
@@ -438,7 +438,7 @@ long send_named(long fd, uint32_t mark, const struct msghdr *message, long flags
 long answer_accept(long fd, uint32_t mark, struct sockaddr *address, uint32_t *size, long flags)
 {
 	long accepted = K(accept4, fd, 0, 0, flags);
-	struct socket_place place;
+	struct socket_endpoint place;
 
 	if (accepted < 0)
 		return accepted;
@@ -453,13 +453,13 @@ long answer_accept(long fd, uint32_t mark, struct sockaddr *address, uint32_t *s
 /* At all of the node's addresses: its peer sees one of them. */
 static long answer_getsockname(long fd, uint32_t mark, void *to, uint32_t *size)
 {
-	struct socket_place place = {0}, peer;
+	struct socket_endpoint place = {0}, peer;
 
 	if (!own_place(fd, &place))
 		memcpy(place.address, mark & SOCKET_IS_V6 ? any6 : any4, 16);
-	else if (place_is_any(place.address) && peer_place(fd, &peer))
+	else if (ip_is_any(place.address) && peer_place(fd, &peer))
 		own_address(peer.address, place.address);
-	else if (place_is_any(place.address) && towards_of(fd)->is_known)
+	else if (ip_is_any(place.address) && towards_of(fd)->is_known)
 		own_address(towards_of(fd)->address, place.address);
 	write_address(&place, mark, to, size);
 	return 0;
@@ -467,7 +467,7 @@ static long answer_getsockname(long fd, uint32_t mark, void *to, uint32_t *size)
 
 static long answer_getpeername(long fd, uint32_t mark, void *to, uint32_t *size)
 {
-	struct socket_place place;
+	struct socket_endpoint place;
 
 	if (mark & SOCKET_CONNECTS || !peer_place(fd, &place))
 		return -ENOTCONN;

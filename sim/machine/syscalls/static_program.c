@@ -126,8 +126,8 @@ static bool read_head(const char *path, char *head, size_t room)
 	return size > 0;
 }
 
-bool host_arguments(long folder, const char *path, char **arguments, size_t count, char **given,
-		    char room[STATIC_BYTES])
+bool static_loader_arguments(long folder, const char *path, char **arguments, size_t count, char **given,
+			     char room[STATIC_BYTES])
 {
 	char *program = room, *head = room + PATH_MAX, *interpreter, *argument;
 	size_t at = 0;

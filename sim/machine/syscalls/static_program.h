@@ -21,8 +21,8 @@ enum program_kind {
 enum program_kind program_kind(long folder, const char *path);
 /* For the host: itself, the program's path, then its arguments as the kernel would give them. room has what they
  * point to. False: no path of it is known. */
-bool host_arguments(long folder, const char *path, char **arguments, size_t count, char **given,
-		    char room[STATIC_BYTES]);
+bool static_loader_arguments(long folder, const char *path, char **arguments, size_t count, char **given,
+			     char room[STATIC_BYTES]);
 
 /* The static program that this process stands for; NULL: none. */
 const char *static_program(void);

@@ -28,21 +28,21 @@ struct shared_thread *new_thread(uint32_t pid)
 		struct shared_thread *thread = &shared->threads[i];
 		uint32_t free = THREAD_FREE;
 
-		if (!atomic_compare_exchange_strong(&thread->state, &free, THREAD_IS_MADE))
+		if (!atomic_compare_exchange_strong(&thread->state, &free, THREAD_RESERVED))
 			continue;
-		memset((char *)thread + offsetof(struct shared_thread, go), 0,
-		       sizeof *thread - offsetof(struct shared_thread, go));
+		memset((char *)thread + offsetof(struct shared_thread, has_turn), 0,
+		       sizeof *thread - offsetof(struct shared_thread, has_turn));
 		thread->node = node;
 		thread->pid = pid;
 		thread->kind = WAIT_ANYTHING;
-		thread->is_stirred = 1;
-		thread->processor = atomic_load(&shared->processor);
+		thread->must_recheck = 1;
+		thread->cpu = atomic_load(&shared->cpu);
 		thread->image = own_image();
 		thread->process_bit = has_own ? me()->process_bit : 0;
-		thread->line = has_own ? me()->line : 0;
-		if (shared->used <= i)
-			shared->used = i + 1;
-		atomic_store(&thread->state, THREAD_IS_NEW);
+		thread->lineage = has_own ? me()->lineage : 0;
+		if (shared->slots_used <= i)
+			shared->slots_used = i + 1;
+		atomic_store(&thread->state, THREAD_NEW);
 		return thread;
 	}
 	die("more than 4096 threads on virtual nodes at once");
@@ -53,7 +53,7 @@ struct shared_thread *new_process(uint32_t pid)
 	struct shared_thread *thread = new_thread(pid);
 
 	thread->process_bit = 1ull << shared->processes++ % 64;
-	thread->line |= thread->process_bit;
+	thread->lineage |= thread->process_bit;
 	return thread;
 }
 
@@ -75,31 +75,32 @@ void become(struct shared_thread *thread)
 
 void stir_process(uint32_t pid)
 {
-	for (uint32_t i = 0; i < shared->used; i++)
+	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && (!pid || shared->threads[i].pid == pid))
-			shared->threads[i].is_stirred = 1;
+			shared->threads[i].must_recheck = 1;
 }
 
 void stir_image(void)
 {
-	for (uint32_t i = 0; i < shared->used; i++)
+	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && shared->threads[i].image == me()->image &&
 		    waits_for_input(&shared->threads[i]))
-			shared->threads[i].is_stirred = 1;
+			shared->threads[i].must_recheck = 1;
 }
 
 void stir_heirs(uint64_t process_bit)
 {
-	for (uint32_t i = 0; i < shared->used; i++)
-		if (is_heir(&shared->threads[i], node, process_bit) && waits_for_input(&shared->threads[i]))
-			shared->threads[i].is_stirred = 1;
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (is_process_or_descendant(&shared->threads[i], node, process_bit) &&
+		    waits_for_input(&shared->threads[i]))
+			shared->threads[i].must_recheck = 1;
 }
 
 void ring_bell(void)
 {
-	atomic_fetch_add(&shared->bell, 1);
-	if (atomic_load(&shared->is_waited))
-		K(futex, &shared->bell, FUTEX_WAKE, 1);
+	atomic_fetch_add(&shared->doorbell, 1);
+	if (atomic_load(&shared->scheduler_sleeps))
+		K(futex, &shared->doorbell, FUTEX_WAKE, 1);
 }
 
 void end_turn(enum thread_state state)
@@ -111,17 +112,17 @@ void end_turn(enum thread_state state)
 /* Threads of ours that the kernel has ended: now whoever joins them may hear of it. */
 static void tell_ends(void)
 {
-	for (uint32_t i = 0; i < shared->used; i++) {
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
-		if (thread->node != node || thread->pid != me()->pid || atomic_load(&thread->state) != THREAD_IS_GONE)
+		if (thread->node != node || thread->pid != me()->pid || atomic_load(&thread->state) != THREAD_EXITED)
 			continue;
-		if (thread->tid_at) {
-			*(volatile uint32_t *)thread->tid_at = 0;
-			futex_wake(thread->tid_at, false, ALL_BITS, UINT32_MAX);
-			futex_wake(thread->tid_at, true, ALL_BITS, UINT32_MAX);
+		if (thread->clear_tid) {
+			*(volatile uint32_t *)thread->clear_tid = 0;
+			futex_wake(thread->clear_tid, false, ALL_BITS, UINT32_MAX);
+			futex_wake(thread->clear_tid, true, ALL_BITS, UINT32_MAX);
 		}
-		shared->gone[node]--;
+		shared->exited_threads[node]--;
 		atomic_store(&thread->state, THREAD_FREE);
 	}
 }
@@ -129,7 +130,7 @@ static void tell_ends(void)
 /* See cpu_pinning.h. */
 static void follow(struct shared_thread *thread)
 {
-	uint32_t which = atomic_load(&shared->processor);
+	uint32_t which = atomic_load(&shared->cpu);
 	uint8_t set[128] = {0};
 
 	if (which)
@@ -137,20 +138,20 @@ static void follow(struct shared_thread *thread)
 	else
 		memset(set, 0xff, sizeof set);
 	K(sched_setaffinity, 0, sizeof set, set);
-	thread->processor = which;
+	thread->cpu = which;
 }
 
 void take_turn(void)
 {
 	struct shared_thread *thread = me();
 
-	while (!atomic_load(&thread->go))
-		K(futex, &thread->go, FUTEX_WAIT, 0);
-	atomic_store(&thread->go, 0);
+	while (!atomic_load(&thread->has_turn))
+		K(futex, &thread->has_turn, FUTEX_WAIT, 0);
+	atomic_store(&thread->has_turn, 0);
 	own()->calls = own()->looks = 0;
-	if (thread->processor != atomic_load(&shared->processor))
+	if (thread->cpu != atomic_load(&shared->cpu))
 		follow(thread);
-	if (shared->gone[node])
+	if (shared->exited_threads[node])
 		tell_ends();
 	if (next_timer_ns() <= now_ns())
 		fire_timers();
@@ -163,7 +164,7 @@ void give_turn(uint64_t until_ns, enum wait_kind kind, const char *what)
 
 	thread->until_ns = timer_ns < until_ns ? timer_ns : until_ns;
 	thread->kind = kind;
-	text_add(thread->what, thread->what + sizeof thread->what, what);
-	end_turn(THREAD_WAITS);
+	text_add(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, what);
+	end_turn(THREAD_BLOCKED);
 	take_turn();
 }

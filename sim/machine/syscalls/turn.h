@@ -55,28 +55,28 @@ static inline uint64_t after_ns(uint64_t ns)
 /* A call that others on the node may notice: they look again. */
 static inline void stir(void)
 {
-	shared->stirs[node]++;
-	shared->pipe_stirs[node]++;
+	shared->wakeups[node]++;
+	shared->pipe_wakeups[node]++;
 }
 /* A call that brings nothing to those who read a pipe. */
 static inline void stir_but_pipes(void)
 {
-	shared->stirs[node]++;
+	shared->wakeups[node]++;
 }
 /* One after which only who writes may go on. */
 static inline void stir_writers(void)
 {
-	shared->room_stirs[node]++;
+	shared->writer_wakeups[node]++;
 }
 /* A connection to another node may have ended: votesim looks. */
 static inline void tell_of_end(void)
 {
-	shared->has_sent = 1 + node;
+	shared->sender = 1 + node;
 }
 /* Something has happened to a file or a folder. */
 static inline void stir_for_files(void)
 {
-	if (shared->habits[node].watch_files)
+	if (shared->usage[node].watches_files)
 		stir();
 }
 /* Something has come for descriptors that the process has, or has left to others. */
@@ -110,7 +110,7 @@ static inline enum wait_kind wait_at_ports(enum wait_kind kind, uint64_t ports)
 /* Of a wait for a signal. */
 static inline enum wait_kind wait_for_signal(void)
 {
-	return wait_at_ports(WAIT_INPUT, shared->habits[node].want_signals ? ALL_PORTS : 0);
+	return wait_at_ports(WAIT_INPUT, shared->usage[node].uses_sigio ? ALL_PORTS : 0);
 }
 
 /*

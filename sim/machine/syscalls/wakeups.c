@@ -38,7 +38,7 @@ static bool passes_descriptors(const struct msghdr *message)
 
 static void hand_on(void)
 {
-	shared->habits[node].hand_on = 1;
+	shared->usage[node].passes_fds = 1;
 	forget_epolls();
 }
 
@@ -48,7 +48,7 @@ void note_habit(long number, const long with[6])
 	case SYS_eventfd:
 	case SYS_eventfd2:
 		if (number == SYS_eventfd || !(with[1] & EFD_CLOEXEC))
-			shared->habits[node].hand_on = 1;
+			shared->usage[node].passes_fds = 1;
 		break;
 	case SYS_dup:
 	case SYS_dup2:
@@ -58,20 +58,20 @@ void note_habit(long number, const long with[6])
 		break;
 	case SYS_fcntl:
 		if (with[1] == F_SETOWN || with[1] == F_SETOWN_EX)
-			shared->habits[node].want_signals = 1;
+			shared->usage[node].uses_sigio = 1;
 		if ((with[1] == F_DUPFD || with[1] == F_DUPFD_CLOEXEC || (with[1] == F_SETFD && !with[2])) &&
 		    descriptor_kind(with[0]) == DESCRIPTOR_EVENTS)
 			hand_on();
 		break;
 	case SYS_ioctl:
 		if (with[1] == FIOSETOWN || with[1] == SIOCSPGRP)
-			shared->habits[node].want_signals = 1;
+			shared->usage[node].uses_sigio = 1;
 		if (with[1] == FIONCLEX)
 			hand_on();
 		break;
 	case SYS_inotify_init:
 	case SYS_inotify_init1:
-		shared->habits[node].watch_files = 1;
+		shared->usage[node].watches_files = 1;
 		break;
 	case SYS_sendmsg:
 		if (passes_descriptors((const struct msghdr *)with[1]))
@@ -155,7 +155,7 @@ enum wait_kind poll_wait(const struct pollfd *all, long count)
 
 enum wait_kind epoll_wait_kind(long epoll)
 {
-	return wait_at_ports(shared->habits[node].epoll_room ? WAIT_ANYTHING : WAIT_INPUT, ports_of(epoll));
+	return wait_at_ports(shared->usage[node].uses_epollout ? WAIT_ANYTHING : WAIT_INPUT, ports_of(epoll));
 }
 
 enum wait_kind descriptor_wait(long fd, short events)
@@ -167,7 +167,7 @@ enum wait_kind descriptor_wait(long fd, short events)
 
 enum wait_kind lock_wait(void)
 {
-	shared->habits[node].watch_files = 1;
+	shared->usage[node].watches_files = 1;
 	return WAIT_ANYTHING;
 }
 
@@ -182,7 +182,7 @@ static uint64_t look_at_peer(long fd)
 
 	if (!socket_peer(fd, &peer) || K(getsockopt, fd, SOL_SOCKET, SO_ACCEPTCONN, &listens, &size) != 0 || listens)
 		return ALL_PROCESSES;
-	for (uint32_t i = 0; peer && i < shared->used; i++)
+	for (uint32_t i = 0; peer && i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && shared->threads[i].pid == peer)
 			return shared->threads[i].process_bit;
 	return peer ? ALL_PROCESSES : 0;
@@ -239,15 +239,14 @@ void leave_line(void)
 		size = K(getdents64, folder, entries, sizeof entries);
 	while (size > 0 && !lists_news(entries, size));
 	if (size == 0)
-		me()->line = me()->process_bit;
+		me()->lineage = me()->process_bit;
 	forget_descriptor(folder);
 	K(close, folder);
 }
 
 void stir_peer(long fd)
 {
-	uint64_t peer =
-		shared->habits[node].hand_on || shared->habits[node].want_signals ? ALL_PROCESSES : peer_of(fd);
+	uint64_t peer = shared->usage[node].passes_fds || shared->usage[node].uses_sigio ? ALL_PROCESSES : peer_of(fd);
 
 	if (peer == ALL_PROCESSES)
 		stir_but_pipes();
@@ -264,8 +263,8 @@ static long control_epoll(const long with[6])
 
 	if (got != 0 || with[1] == EPOLL_CTL_DEL)
 		return got;
-	if (event->events & EPOLLOUT && !shared->habits[node].epoll_room) {
-		shared->habits[node].epoll_room = 1;
+	if (event->events & EPOLLOUT && !shared->usage[node].uses_epollout) {
+		shared->usage[node].uses_epollout = 1;
 		stir();
 	}
 	if (epoll < HEARD_MAX && heard[epoll].is_known) {

@@ -57,7 +57,7 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 	struct daemons *daemons = allocate(1, sizeof *daemons);
 
 	daemons->plan = *plan;
-	snprintf(daemons->client, sizeof daemons->client, "%s/" CLIENT, nodes_folder());
+	snprintf(daemons->client, sizeof daemons->client, "%s/" CLIENT, nodes_run_directory());
 	if (!write_new_file(daemons->client, daemon_client, (size_t)(daemon_client_end - daemon_client), 0755) ||
 	    chmod(daemons->client, 0755) != 0) {
 		snprintf(why, why_size, "%s cannot be written: %s", daemons->client, strerror(errno));
@@ -156,8 +156,8 @@ static void remove_files(const struct machine *machine, const char *directory, c
 	const struct dirent *entry;
 	DIR *all;
 
-	snprintf(path, sizeof path, "/proc/%ld/root%s", (long)machine->first, directory);
-	all = machine->first ? opendir(path) : NULL;
+	snprintf(path, sizeof path, "/proc/%ld/root%s", (long)machine->init_pid, directory);
+	all = machine->init_pid ? opendir(path) : NULL;
 	while (all && (entry = readdir(all)))
 		if (strncmp(entry->d_name, prefix, strlen(prefix)) == 0)
 			(void)unlinkat(dirfd(all), entry->d_name, 0); /* folders stay */
@@ -186,8 +186,8 @@ static void store_votes(const struct machine *machine, const char *state, uint32
 {
 	char path[PATH_MAX];
 
-	snprintf(path, sizeof path, "/proc/%ld/root%s/ev_tracking", (long)machine->first, state);
-	if (machine->first)
+	snprintf(path, sizeof path, "/proc/%ld/root%s/ev_tracking", (long)machine->init_pid, state);
+	if (machine->init_pid)
 		(void)write_new_file(path, &votes, sizeof votes, 0600);
 }
 

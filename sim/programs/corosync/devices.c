@@ -47,7 +47,7 @@ const struct scenario *scenario_with_server(const struct scenario *scenario)
 	nodes[scenario->node_count] = (struct scenario_node){
 		.nodeid = SERVER_NODEID,
 		.config = nodes[0].config,
-		.name = settings_server_address(scenario),
+		.name = etc_qnetd_address(scenario),
 	};
 	whole->nodes = nodes;
 	whole->node_count++;
@@ -64,7 +64,7 @@ struct devices *devices_open(const struct daemon_build *build)
 	devices = allocate(1, sizeof *devices);
 	devices->build = build;
 	devices->server = scenario->node_count - 1;
-	snprintf(devices->certificates, sizeof devices->certificates, "%s/certificates", nodes_folder());
+	snprintf(devices->certificates, sizeof devices->certificates, "%s/certificates", nodes_run_directory());
 	devices->devices = allocate(scenario->node_count, sizeof *devices->devices);
 	for (uint32_t i = 0; i < scenario->node_count; i++)
 		devices->devices[i].process = NO_PROCESS;
@@ -85,7 +85,7 @@ void devices_close(struct devices *devices)
 
 static void path_on(const struct devices *devices, uint32_t node, const char *path, char room[128])
 {
-	snprintf(room, 128, "/proc/%ld/root%s", (long)devices->build->plan->machines[node].first, path);
+	snprintf(room, 128, "/proc/%ld/root%s", (long)devices->build->plan->machines[node].init_pid, path);
 }
 
 /* As the commands of its heuristics find it: node/device_conf.c. */
@@ -94,12 +94,12 @@ static void mark_heuristics(const struct devices *devices, uint32_t node)
 	const char *takes = devices->devices[node].takes;
 	char path[128];
 
-	path_on(devices, node, HEURISTICS_FAIL, path);
+	path_on(devices, node, HEURISTICS_FAIL_FILE, path);
 	if (devices->devices[node].fails)
 		(void)write_new_file(path, "", 0, 0644);
 	else
 		(void)unlink(path);
-	path_on(devices, node, HEURISTICS_TAKE, path);
+	path_on(devices, node, HEURISTICS_DELAY_FILE, path);
 	if (*takes)
 		(void)write_new_file(path, takes, strlen(takes), 0644);
 	else

@@ -35,7 +35,7 @@ struct server_for_programs *server_open(const struct scenario *scenario)
 	server->nodes[server->index] = (struct scenario_node){
 		.nodeid = SERVER_NODEID,
 		.config = scenario->nodes[0].config,
-		.name = settings_server_address(scenario),
+		.name = etc_qnetd_address(scenario),
 	};
 	server->scenario.nodes = server->nodes;
 	server->programs = allocate(scenario->program_count, sizeof *server->programs);

@@ -211,7 +211,7 @@ static bool link_fencers(char *why, size_t why_size)
 
 void furniture_log_path(uint32_t node, char path[NODE_PATH_MAX])
 {
-	node_apart_path(node, LOGS "/pacemaker.log", path);
+	node_private_path(node, LOGS "/pacemaker.log", path);
 }
 
 /* On its disk, which outlasts its crashes. */
@@ -222,11 +222,11 @@ static bool make_disk(uint32_t node, const struct disk_cib *cib)
 	char path[NODE_PATH_MAX];
 
 	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-		node_apart_path(node, folders[i], path);
+		node_private_path(node, folders[i], path);
 		if (!make_folders(path) || chmod(path, 0750) != 0)
 			return false;
 	}
-	node_apart_path(node, STATE "/cib/cib.xml", path);
+	node_private_path(node, STATE "/cib/cib.xml", path);
 	return write_new_file(path, cib->text, cib->size, 0600);
 }
 
@@ -276,8 +276,8 @@ bool furniture_make(const struct scenario *scenario, const struct disk_cib *cib,
 		return fail(why, why_size, PACEMAKER_FOLDER);
 	if (!place_machine(why, why_size))
 		return false;
-	node_files_set_apart(STATE);
-	node_files_set_apart(LOGS);
+	node_files_add_private(STATE);
+	node_files_add_private(LOGS);
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		if (!make_disk(node, cib))
 			return fail(why, why_size, STATE);

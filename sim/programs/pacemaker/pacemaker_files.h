@@ -10,7 +10,7 @@
 #include "sim/programs/pacemaker/initial_cib.h"
 #include "sim/machine/preload/shared_page.h"
 
-#define PACEMAKER_FOLDER STORY_FOLDER "/pacemaker"
+#define PACEMAKER_FOLDER RUN_DIRECTORY "/pacemaker"
 #define PACEMAKER_SOCKET PACEMAKER_FOLDER "/votesim" /* where agents ask */
 #define PACEMAKER_ORDERS PACEMAKER_FOLDER "/orders"  /* beside the stand-in */
 #define PACEMAKER_REAL PACEMAKER_FOLDER "/agents"    /* resource agents as they are, by PROVIDER/TYPE */
