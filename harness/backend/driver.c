@@ -26,14 +26,14 @@ static void print_input(const struct incoming *incoming)
 {
 	static const char *const words[] = {
 		[IN_CONNECT] = "connects", [IN_REQUEST] = "asks", [IN_CLOSE] = "closes",    [IN_STARTED] = "started",
-		[IN_LINE] = "line",        [IN_ENDED] = "ended",  [IN_STOPPED] = "stopped", [IN_LOST] = "lost"};
+		[IN_LINE] = "line",        [IN_EXITED] = "ended",  [IN_STOPPED] = "stopped", [IN_LOST] = "lost"};
 
 	running += incoming->kind == IN_STARTED;
-	running -= incoming->kind == IN_ENDED;
+	running -= incoming->kind == IN_EXITED;
 	printf("%llu.%06llu %u %s", (unsigned long long)(incoming->time_ns / 1000000),
 	       (unsigned long long)(incoming->time_ns % 1000000), incoming->program, words[incoming->kind]);
-	if (incoming->kind == IN_LINE || incoming->kind == IN_ENDED)
-		printf(" %u", incoming->number);
+	if (incoming->kind == IN_LINE || incoming->kind == IN_EXITED)
+		printf(" %u", incoming->kind == IN_LINE ? incoming->stream : incoming->exit_status);
 	if (incoming->size && incoming->kind != IN_REQUEST)
 		printf(" %.*s", (int)incoming->size, (const char *)incoming->data);
 	putchar('\n');

@@ -45,7 +45,7 @@ static int parse_inputs(struct campaign_inputs *inputs, int count, char *const *
 			return EXIT_USAGE;
 		if (!is_option(words[i], "--real"))
 			continue;
-		inputs->corosync = real_corosync(value ? value + 1 : NULL);
+		inputs->corosync = real_corosync_find(value ? value + 1 : NULL);
 		if (!inputs->corosync)
 			return EXIT_USAGE;
 	}

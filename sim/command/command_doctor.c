@@ -90,7 +90,7 @@ static bool try(const struct trial *trial)
 {
 	const struct live_settings settings = {.foreground_program = BACKEND_NO_PROGRAM};
 	const struct run_options options = {.programs = &live_programs, .program_settings = &settings};
-	const char *corosync = trial->real ? real_corosync(NULL) : NULL;
+	const char *corosync = trial->real ? real_corosync_find(NULL) : NULL;
 	struct run_result result;
 	struct scenario_set set;
 	char message[1024];

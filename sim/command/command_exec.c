@@ -208,8 +208,8 @@ static int run_one(struct exec_command *command, const struct collection *collec
 				   collection->run_count);
 	status = check_users(collection->runs, 1);
 	if (status == 0 && command->programs.corosync)
-		status = take_real_corosync((struct scenario *)(uintptr_t)collection->runs[0],
-					    command->programs.corosync);
+		status = real_corosync_use((struct scenario *)(uintptr_t)collection->runs[0],
+					   command->programs.corosync);
 	if (status == 0)
 		status = check_user(command->user);
 	if (status == 0)

@@ -159,7 +159,7 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		options->resume_path = given->text;
 		return 0;
 	case OPTION_EXPLORE_REAL:
-		command->programs.corosync = real_corosync(given->text);
+		command->programs.corosync = real_corosync_find(given->text);
 		return command->programs.corosync ? 0 : EXIT_USAGE;
 	case OPTION_PROGRAMS:
 	case OPTION_SHARE:

@@ -184,7 +184,7 @@ int command_replay(int argc, char **argv)
 	struct collection collection;
 	int status = parse_replay(&command, argc, argv);
 
-	if (status == 0 && is_recorded_run(argv[optind])) {
+	if (status == 0 && recorded_run_detect(argv[optind])) {
 		status = replay_recorded(&command, argv[optind]);
 	} else if (status == 0) {
 		enable_programs(&command.programs, &command.options);
@@ -196,7 +196,7 @@ int command_replay(int argc, char **argv)
 		else if (collection.run_count != 1)
 			status = too_many(&collection, argv[optind]);
 		else if (command.programs.corosync)
-			status = use_real_corosync(&collection, command.programs.corosync, argv + optind, 1);
+			status = real_corosync_use_for_all(&collection, command.programs.corosync, argv + optind, 1);
 		if (status == 0)
 			status = run_session(&command, collection.runs[0]);
 		collection_free(&collection);

@@ -56,7 +56,7 @@ static int take_shrink_option(void *ctx, const struct option_given *given)
 	case OPTION_SEED:
 		return take_seed(given->text, &command->options);
 	case OPTION_SHRINK_REAL:
-		command->programs.corosync = real_corosync(given->text);
+		command->programs.corosync = real_corosync_find(given->text);
 		return command->programs.corosync ? 0 : EXIT_USAGE;
 	case OPTION_ONLY:
 		command->only = given->text;
@@ -240,7 +240,7 @@ static int shrink_run(struct shrink_command *command, struct collection *collect
 	int status = refuse_programs(&command->programs, collection, paths, 1);
 
 	if (status == 0 && command->programs.corosync)
-		status = use_real_corosync(collection, command->programs.corosync, paths, 1);
+		status = real_corosync_use_for_all(collection, command->programs.corosync, paths, 1);
 	if (status)
 		return status;
 	if (scenario_has_programs(collection->runs[0]))

@@ -103,7 +103,7 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 
 	switch (given->option) {
 	case OPTION_SWARM_REAL:
-		command->programs.corosync = real_corosync(given->text);
+		command->programs.corosync = real_corosync_find(given->text);
 		return command->programs.corosync ? 0 : EXIT_USAGE;
 	case OPTION_AROUND_CIB:
 		command->cib = given->text;
@@ -675,7 +675,7 @@ static int read_services(const struct swarm_command *command, struct scenario_se
 	yaml_put_text(whole, to);
 	fputs("}\n", to);
 	ALWAYS_GETS(fclose(to) == 0);
-	status = real_story(command->path, steps, set);
+	status = real_corosync_scenario(command->path, steps, set);
 	if (status == 0)
 		set->scenarios[0].name = "services";
 	free(steps);
@@ -691,7 +691,7 @@ static int search_services(struct swarm_command *command)
 	if (status)
 		return status;
 	if (command->programs.corosync)
-		status = take_real_corosync(&set.scenarios[0], command->programs.corosync);
+		status = real_corosync_use(&set.scenarios[0], command->programs.corosync);
 	if (status == 0)
 		status = search_story(command, &set.scenarios[0]);
 	scenario_free(&set);
@@ -704,11 +704,12 @@ static int search_real(struct swarm_command *command)
 	bool is_story = command->path && is_scenario_path(command->path);
 	struct scenario_set set;
 	int status = is_story ? cluster_file_read_for(command->path, command->versions, &set)
-			      : real_story(command->path, "  - start: all\n  - wait: 1s\n  - wait: 1s\n", &set);
+			      : real_corosync_scenario(command->path, "  - start: all\n  - wait: 1s\n  - wait: 1s\n",
+						       &set);
 
 	if (status)
 		return status;
-	status = take_real_corosync(&set.scenarios[0], command->programs.corosync);
+	status = real_corosync_use(&set.scenarios[0], command->programs.corosync);
 	if (!set.scenarios[0].network.jitter_ns)
 		set.scenarios[0].network.jitter_ns = JITTER_NS;
 	if (status == 0)

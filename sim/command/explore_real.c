@@ -200,15 +200,15 @@ int explore_real(const struct explore_real *command, struct scenario *scenario)
 	int status;
 
 	if (is_scenario_path(command->path)) {
-		status = take_real_corosync(scenario, command->programs->corosync);
+		status = real_corosync_use(scenario, command->programs->corosync);
 		return status ? status : search_packets(command, scenario);
 	}
 	steps = steps_for(scenario);
-	status = real_story(command->path, steps, &set);
+	status = real_corosync_scenario(command->path, steps, &set);
 	free(steps);
 	if (status)
 		return status;
-	status = take_real_corosync(&set.scenarios[0], command->programs->corosync);
+	status = real_corosync_use(&set.scenarios[0], command->programs->corosync);
 	if (status == 0)
 		status = search_packets(command, &set.scenarios[0]);
 	scenario_free(&set);

@@ -60,7 +60,7 @@ int parse_program_option(struct program_options *options, const struct option_gi
 {
 	switch (given->option) {
 	case OPTION_REAL:
-		options->corosync = real_corosync(given->text);
+		options->corosync = real_corosync_find(given->text);
 		return options->corosync ? 0 : EXIT_USAGE;
 	case OPTION_PROGRAMS:
 	case OPTION_AROUND_PROGRAMS:

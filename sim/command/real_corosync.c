@@ -52,7 +52,7 @@ static bool is_folder(const char *path)
 	return stat(path, &about) == 0 && S_ISDIR(about.st_mode);
 }
 
-const char *real_corosync(const char *given)
+const char *real_corosync_find(const char *given)
 {
 	char path[PATH_MAX];
 	const char *found;
@@ -205,7 +205,7 @@ static bool tell_left_out(const struct collection *collection, const struct scen
 	return is_any_left;
 }
 
-int use_real_corosync(struct collection *collection, const char *program, char *const *paths, int path_count)
+int real_corosync_use_for_all(struct collection *collection, const char *program, char *const *paths, int path_count)
 {
 	uint32_t left = 0, total = collection->run_count;
 	const struct scenario **refused = allocate(total + 1, sizeof *refused);
@@ -231,7 +231,7 @@ int use_real_corosync(struct collection *collection, const char *program, char *
 	return is_any_left ? 0 : EXIT_USAGE;
 }
 
-int take_real_corosync(struct scenario *scenario, const char *program)
+int real_corosync_use(struct scenario *scenario, const char *program)
 {
 	struct position at;
 	const char *words;
@@ -244,7 +244,7 @@ int take_real_corosync(struct scenario *scenario, const char *program)
 	return EXIT_USAGE;
 }
 
-int real_story(const char *conf, const char *steps, struct scenario_set *set)
+int real_corosync_scenario(const char *conf, const char *steps, struct scenario_set *set)
 {
 	char message[2048], *text = NULL;
 	size_t size;

@@ -4,15 +4,23 @@
 
 #include "sim/stage/collect.h"
 
-/* The program that --real names (NULL: the installed one), as nodes find it; NULL: told that there is none. */
-const char *real_corosync(const char *given);
-/* Its runs get real daemons. What no daemon can be made to do is refused, told, where its file was named, and left out where it only
- * stands in a folder. 0 or EXIT_USAGE. */
-int use_real_corosync(struct collection *collection, const char *program, char *const *paths, int path_count);
+/*
+ * Resolves the argument of --real (NULL: the installed corosync) to a program. Prints an error and returns NULL if
+ * there is none.
+ */
+const char *real_corosync_find(const char *given);
+/*
+ * Makes all runs of the collection use this corosync, and skips those that real daemons cannot perform. For a file
+ * that `paths` names, prints why. Returns EXIT_USAGE if such a file has no run left, else 0.
+ */
+int real_corosync_use_for_all(struct collection *collection, const char *program, char *const *paths, int path_count);
 
-/* The same for one scenario that was named. */
-int take_real_corosync(struct scenario *scenario, const char *program);
-/* A story of these steps (YAML) for the cluster of a corosync.conf; NULL: for three nodes. 0, or EXIT_USAGE, told. */
-int real_story(const char *conf, const char *steps, struct scenario_set *set);
+/* The same for a single scenario. */
+int real_corosync_use(struct scenario *scenario, const char *program);
+/*
+ * Parses a scenario of these steps (YAML) for the cluster of a corosync.conf, or for three nodes if conf is NULL.
+ * Returns 0, or prints an error and returns EXIT_USAGE.
+ */
+int real_corosync_scenario(const char *conf, const char *steps, struct scenario_set *set);
 
 #endif

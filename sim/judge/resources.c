@@ -77,7 +77,7 @@ static uint32_t count_nodes(const uint64_t *set, uint32_t words, uint32_t first[
 	return count;
 }
 
-static void set_drop(uint64_t *set, uint32_t node)
+static void set_subtract(uint64_t *set, uint32_t node)
 {
 	set[node / 64] &= ~(UINT64_C(1) << (node % 64));
 }
@@ -154,7 +154,7 @@ static void become(const struct judge *judge, struct seen_resource *resource, ui
 		if (is >> where & 1)
 			set_add(nodes_of(judge, resource, where), node);
 		else
-			set_drop(nodes_of(judge, resource, where), node);
+			set_subtract(nodes_of(judge, resource, where), node);
 	watch_twice(judge, resource);
 	see_spreads(judge, resource, false);
 	watch_absence(judge, resource);

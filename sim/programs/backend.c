@@ -10,7 +10,6 @@
 #include "sim/base/ensure.h"
 #include "sim/machine/engine.h"
 #include "sim/programs/corosync/daemons.h"
-#include "sim/programs/corosync/devices.h"
 #include "sim/programs/corosync/ipc.h"
 #include "sim/machine/node_network.h"
 #include "sim/machine/node_namespaces.h"
@@ -45,8 +44,7 @@ struct held_outgoing { /* what corosync says, until the node has its turn */
 
 struct backend {
 	const struct scenario *scenario;
-	struct server_for_programs *server; /* NULL: no program runs there */
-	uint32_t node_count;                /* without that; with real devices' server */
+	uint32_t node_count; /* includes the quorum server only if it runs for real quorum devices */
 	struct backend_plan plan;
 	uint64_t streams[CHOOSE_KIND_COUNT];
 	struct engine *clock;
@@ -116,7 +114,8 @@ static uint32_t node_of_program(const struct backend *ground, uint32_t program)
 
 static void lose_ground(struct backend *ground, enum lost_reason reason, const char *why)
 {
-	tell_world(ground, (struct incoming){.kind = IN_LOST, .number = reason, .data = why, .size = strlen(why)});
+	tell_world(ground,
+		   (struct incoming){.kind = IN_LOST, .lost_reason = reason, .data = why, .size = strlen(why)});
 }
 
 struct program_speaker {
@@ -143,17 +142,17 @@ static void tell_line(void *ctx, uint32_t output, const char *line, size_t size)
 	tell_world(speaker->ground, (struct incoming){.kind = IN_LINE,
 						      .node = node_of_program(speaker->ground, speaker->program),
 						      .program = speaker->program,
-						      .number = output + 1,
+						      .stream = output + 1,
 						      .data = line,
 						      .size = size});
 }
 
 static void tell_end(struct backend *ground, uint32_t program, int status)
 {
-	tell_world(ground, (struct incoming){.kind = IN_ENDED,
+	tell_world(ground, (struct incoming){.kind = IN_EXITED,
 					     .node = node_of_program(ground, program),
 					     .program = program,
-					     .number = (uint32_t)status});
+					     .exit_status = (uint32_t)status});
 }
 
 /* ---- machines ---- */
@@ -206,7 +205,7 @@ static void power_off(struct backend *ground, uint32_t node)
 	if (ground->pacemaker && node < ground->node_count)
 		pacemaker_node_killed(ground->pacemaker, node);
 	if (ground->daemons && node < ground->node_count)
-		daemons_cut(ground->daemons, node);
+		daemons_power_off(ground->daemons, node);
 	clock_take_back(ground->clock, machine->init_pid);
 	machine_reap(machine);
 	clock_forget(ground->clock, node);
@@ -249,7 +248,7 @@ static void ground_hears(struct backend *ground, enum node_news news, uint32_t n
 	if (ground->daemons && news == NODE_BOOTS)
 		network_kill_after(ground->network, node, 0);
 	if (ground->daemons && node < ground->node_count)
-		daemons_hear(ground->daemons, news, node);
+		daemons_node_event(ground->daemons, news, node);
 	if (news == NODE_LOSES_POWER && (!ground->daemons || has_programs(ground, node))) {
 		power_off(ground, node);
 		node_files_lose_memory(node);
@@ -360,30 +359,11 @@ static bool give_turn(struct backend *ground)
 	return true;
 }
 
-/* For searches that learn from real daemons: as a step begins, the last datagram of each kind that the node has sent in the one
- * before. */
-static void tell_sent(struct backend *ground, uint32_t node, uint32_t step)
-{
-	struct datagrams_sent sent = network_take_sent(ground->network, node);
-	char line[16 + DATAGRAM_KINDS_MAX * 22];
-	size_t size = (size_t)snprintf(line, sizeof line, "sent %u", step);
-
-	for (uint32_t i = 0; i < sent.count; i++)
-		size += (size_t)snprintf(line + size, sizeof line - size, " %u %u", sent.last[i].size,
-					 sent.last[i].number);
-	if (sent.count)
-		tell_world(ground, (struct incoming){.kind = IN_TOLD,
-						     .node = node,
-						     .program = BACKEND_NO_PROGRAM,
-						     .data = line,
-						     .size = size});
-}
-
 static void see_step(struct backend *ground, const struct step *step)
 {
-	daemons_see(ground->daemons, step);
-	for (uint32_t i = 0; i < ground->node_count && ground->scenario->daemons; i++)
-		tell_sent(ground, i, (uint32_t)(step - ground->scenario->steps));
+	daemons_step_begins(ground->daemons, step);
+	for (uint32_t i = 0; i < ground->node_count; i++)
+		daemons_report_sent(ground->daemons, i, step, network_take_sent(ground->network, i));
 	for (uint32_t i = 0; i < step->nodes.count && step->packet; i++)
 		network_kill_after(ground->network, step->nodes.index[i], step->packet);
 }
@@ -395,9 +375,6 @@ static void see_for_programs(void *ctx, const struct world_view *view, const str
 	ground->view = *view;
 	if (observation->kind == OBSERVE_STEP_BEGIN && observation->step < ground->scenario->step_count)
 		node_files_on_step(&ground->scenario->steps[observation->step]);
-	if (ground->server && observation->kind == OBSERVE_STEP_BEGIN &&
-	    observation->step < ground->scenario->step_count)
-		server_see(ground->server, &ground->scenario->steps[observation->step]);
 	if (ground->daemons && observation->kind == OBSERVE_STEP_BEGIN &&
 	    observation->step < ground->scenario->step_count)
 		see_step(ground, &ground->scenario->steps[observation->step]);
@@ -416,7 +393,7 @@ static void say_to_daemons(struct backend *ground, const struct outgoing *outgoi
 	char why[WHY_BYTES] = "";
 
 	if (power_on(ground, outgoing->node, why, sizeof why))
-		daemons_say(ground->daemons, outgoing);
+		daemons_send(ground->daemons, outgoing);
 	else
 		lose_ground(ground, LOST_ERROR, why);
 }
@@ -434,13 +411,13 @@ void backend_send(void *ctx, const struct outgoing *outgoing)
 			pacemaker_wake(ground->pacemaker, outgoing->node, engine_now_ns(ground->clock));
 		/* fall through */
 	case OUT_ACCEPT:
-	case OUT_ANSWER:
+	case OUT_REPLY:
 	case OUT_HOLD:
 		if (ground->ipc)
 			hold_outgoing(ground, outgoing);
 		break;
 	case OUT_NODE:
-		ground_hears(ground, (enum node_news)outgoing->number, outgoing->node);
+		ground_hears(ground, (enum node_news)outgoing->node_event, outgoing->node);
 		break;
 	case OUT_START:
 		if (outgoing->program == BACKEND_NO_PROGRAM)
@@ -449,7 +426,7 @@ void backend_send(void *ctx, const struct outgoing *outgoing)
 			start_on_ground(ground, outgoing->program, outgoing->node);
 		break;
 	case OUT_SIGNAL:
-		signal_program(ground, outgoing->program, (int)outgoing->number);
+		signal_program(ground, outgoing->program, (int)outgoing->signal);
 		break;
 	case OUT_STOP:
 		if (ground->pacemaker)
@@ -457,7 +434,7 @@ void backend_send(void *ctx, const struct outgoing *outgoing)
 		else
 			tell_world(ground, (struct incoming){.kind = IN_STOPPED, .node = outgoing->node});
 		break;
-	case OUT_TELL:
+	case OUT_COMMAND:
 		say_to_daemons(ground, outgoing);
 		break;
 	case OUT_END:
@@ -697,8 +674,6 @@ static struct network_way way_between(void *ctx, uint32_t from, uint32_t to)
 {
 	const struct backend *ground = ctx;
 
-	if (ground->server && (from == server_index(ground->server) || to == server_index(ground->server)))
-		return server_way(ground->server, from, to);
 	return ground->view.world ? ground->view.way(ground->view.world, from, to)
 				  : (struct network_way){.is_open = true, .latency_ns = 100000};
 }
@@ -754,15 +729,9 @@ static enum packet_fate fate(void *ctx)
 static void tell_storm(void *ctx, uint32_t node, uint32_t packets)
 {
 	struct backend *ground = ctx;
-	char line[64];
 
 	if (ground->daemons)
-		tell_world(ground, (struct incoming){.kind = IN_TOLD,
-						     .node = node,
-						     .program = BACKEND_NO_PROGRAM,
-						     .data = line,
-						     .size = (size_t)snprintf(line, sizeof line, "storm %u %u",
-									      packets, storm_of(ground->scenario))});
+		daemons_report_storm(ground->daemons, node, packets, storm_of(ground->scenario));
 }
 
 static void open_network(struct backend *ground)
@@ -841,10 +810,9 @@ static bool open_daemons(struct backend *ground, const struct scenario *scenario
 	}
 	ground->daemons = daemons_open(&(struct daemons_plan){.scenario = scenario,
 							      .machines = ground->machines,
-							      .clock = ground->clock,
-							      .folder = ground->plan.directory,
-							      .same_addresses = true,
-							      .tell = hear_others,
+							      .engine = ground->clock,
+							      .directory = ground->plan.directory,
+							      .on_input = hear_others,
 							      .ctx = ground},
 				       why, why_size);
 	return ground->daemons != NULL;
@@ -853,18 +821,14 @@ static bool open_daemons(struct backend *ground, const struct scenario *scenario
 struct backend *backend_open(const struct scenario *of_nodes, const struct backend_plan *plan, char *why,
 			     size_t why_size)
 {
-	const struct scenario *machines = scenario_with_server(of_nodes), *scenario = machines;
-	struct server_for_programs *server = server_open(machines);
+	const struct scenario *machines = server_machine_for_devices(of_nodes);
+	const struct scenario *scenario = server_machine_for_programs(machines, why, why_size);
 	struct backend *ground;
 	struct engine *clock;
 	const char *no_turns;
 
-	if (server)
-		scenario = server_scenario(server);
-	if (server && !server_is_apart(server, why, why_size)) {
-		server_close(server);
+	if (!scenario)
 		return NULL;
-	}
 	process_prepare_parent();
 	if (!nodes_enter(&(struct node_files_plan){.scenario = scenario,
 						   .directory = plan->directory,
@@ -877,7 +841,6 @@ struct backend *backend_open(const struct scenario *of_nodes, const struct backe
 		return NULL;
 	ground = allocate(1, sizeof *ground);
 	ground->scenario = scenario;
-	ground->server = server;
 	ground->node_count = machines->node_count;
 	ground->plan = *plan;
 	for (uint32_t i = 0; i < CHOOSE_KIND_COUNT; i++)
@@ -894,8 +857,8 @@ struct backend *backend_open(const struct scenario *of_nodes, const struct backe
 	ground->ipc = ipc_create(ground->no_ipc, sizeof ground->no_ipc);
 	ground->machines = allocate(scenario->node_count, sizeof *ground->machines);
 	ground->has_power = allocate(scenario->node_count, sizeof *ground->has_power);
-	if (server)
-		ground->has_power[server_index(server)] = true;
+	if (scenario_has_server_programs(of_nodes))
+		ground->has_power[of_nodes->node_count] = true;
 	open_network(ground);
 	ground->node_of = allocate(scenario->program_count, sizeof *ground->node_of);
 	for (uint32_t i = 0; i < scenario->program_count; i++)
@@ -962,6 +925,5 @@ void backend_close(struct backend *ground)
 	free(ground->processes);
 	free(ground->printed);
 	free(ground->node_of);
-	server_close(ground->server);
 	free(ground);
 }

@@ -152,7 +152,7 @@ static _Noreturn void play_live(const struct scenario *scenario, const struct ru
 		.scenario = scenario,
 		.choice = run_choice(scenario, options, &marks),
 		.seed = ground.seed,
-		.outside = {.ctx = &host, .next = next_letter, .put = put_outgoing},
+		.outside = {.ctx = &host, .next = next_letter, .send = put_outgoing},
 		.observers = observers,
 		.observer_count = 2,
 	};
@@ -266,10 +266,10 @@ static void take_loss(struct live *live, uint64_t question, uint64_t now_ns)
 
 	describe_loss(live, why, sizeof why);
 	inputs_add(live->inputs, question,
-		   live->inputs->count ? live->inputs->entries[live->inputs->count - 1].begun : 0,
+		   live->inputs->count ? live->inputs->entries[live->inputs->count - 1].steps_begun : 0,
 		   &(struct incoming){.time_ns = now_ns,
 				      .kind = IN_LOST,
-				      .number = live->is_interrupted ? LOST_INTERRUPTED : LOST_ERROR,
+				      .lost_reason = live->is_interrupted ? LOST_INTERRUPTED : LOST_ERROR,
 				      .data = why,
 				      .size = strlen(why)});
 }
@@ -326,7 +326,7 @@ static bool replay_next(void *ctx, uint64_t question, uint64_t until_ns, struct 
 
 	(void)until_ns;
 	while (!live->ended && live->process &&
-	       (!inputs->count || inputs->entries[inputs->count - 1].question < question))
+	       (!inputs->count || inputs->entries[inputs->count - 1].query < question))
 		read_more(live, question, now_ns);
 	found = inputs_find(inputs, question);
 	if (found)

@@ -11,12 +11,12 @@ void inputs_add(struct inputs *inputs, uint64_t question, uint32_t begun, const 
 	struct input_entry *entry;
 	void *data = NULL;
 
-	if (inputs->count == inputs->room) {
-		inputs->room = inputs->room ? 2 * inputs->room : 64;
-		inputs->entries = realloc(inputs->entries, inputs->room * sizeof *inputs->entries);
+	if (inputs->count == inputs->capacity) {
+		inputs->capacity = inputs->capacity ? 2 * inputs->capacity : 64;
+		inputs->entries = realloc(inputs->entries, inputs->capacity * sizeof *inputs->entries);
 		ALWAYS_GETS(inputs->entries != NULL);
 	}
-	ALWAYS(inputs->count == 0 || inputs->entries[inputs->count - 1].question < question);
+	ALWAYS(inputs->count == 0 || inputs->entries[inputs->count - 1].query < question);
 	entry = &inputs->entries[inputs->count++];
 	*entry = (struct input_entry){question, begun, *incoming};
 	if (incoming->size) {
@@ -33,12 +33,12 @@ const struct incoming *inputs_find(const struct inputs *inputs, uint64_t questio
 	while (low < high) {
 		uint32_t middle = low + (high - low) / 2;
 
-		if (inputs->entries[middle].question < question)
+		if (inputs->entries[middle].query < question)
 			low = middle + 1;
 		else
 			high = middle;
 	}
-	if (low == inputs->count || inputs->entries[low].question != question)
+	if (low == inputs->count || inputs->entries[low].query != question)
 		return NULL;
 	return &inputs->entries[low].incoming;
 }

@@ -1,7 +1,4 @@
-/*
- * All that real programs did in a run, and at which question of the world: enough to play the run once more
- * without them.
- */
+/* The inputs of a run: everything that its real programs did, which is enough to replay it without them. */
 #ifndef SIM_STAGE_INPUTS_H
 #define SIM_STAGE_INPUTS_H
 
@@ -11,17 +8,17 @@
 #include "sim/world/outside.h"
 
 struct inputs { /* zeroed before first use */
-	uint32_t count, room;
-	struct input_entry *entries;     /* by question; their data are owned */
-	struct anchored_inputs anchored; /* of a recording with other timing; else without entries */
+	uint32_t count, capacity;
+	struct input_entry *entries;     /* sorted by query; each owns its data */
+	struct anchored_inputs anchored; /* set only for a recording with different timing */
 };
 
-void inputs_add(struct inputs *inputs, uint64_t question, uint32_t begun, const struct incoming *incoming);
-/* What came at that question; NULL: nothing. */
-const struct incoming *inputs_find(const struct inputs *inputs, uint64_t question);
+void inputs_add(struct inputs *inputs, uint64_t query, uint32_t steps_begun, const struct incoming *incoming);
+/* The input that this query returned, or NULL. */
+const struct incoming *inputs_find(const struct inputs *inputs, uint64_t query);
 void inputs_free(struct inputs *inputs);
 
-/* It outlives what it is handed to. */
+/* Replays the inputs, which must outlive the world. */
 struct outside inputs_outside(const struct inputs *inputs);
 
 #endif

@@ -50,12 +50,12 @@ static bool next_exact(void *ctx, uint64_t question, uint64_t until_ns, struct i
 	if (trial->has_diverged || trial->delivered == trial->inputs->count)
 		return false;
 	entry = &trial->inputs->entries[trial->delivered];
-	if (entry->question != question)
+	if (entry->query != question)
 		return false;
 	trial->has_diverged = entry->incoming.time_ns < world_now_ns(trial->stage.world) ||
 			      entry->incoming.time_ns > until_ns ||
-			      (entry->begun != trial->begun &&
-			       !(trial->is_after_last && entry->begun > trial->stage.scenario->step_count));
+			      (entry->steps_begun != trial->begun &&
+			       !(trial->is_after_last && entry->steps_begun > trial->stage.scenario->step_count));
 	if (trial->has_diverged)
 		return false;
 	*incoming = entry->incoming;
@@ -69,7 +69,7 @@ static void try_exact(const struct scenario *scenario, const struct run_options 
 	struct choice_marks marks;
 
 	open_trial(&trial->stage, scenario, options, &marks,
-		   (struct outside){.ctx = trial, .next = next_exact, .put = note_shutdown});
+		   (struct outside){.ctx = trial, .next = next_exact, .send = note_shutdown});
 	stage_observe(&trial->stage, (struct observer){.ctx = trial, .observe = count_steps});
 	while (!trial->has_diverged && trial->delivered < trial->inputs->count && stage_advance(&trial->stage))
 		;
@@ -109,7 +109,7 @@ static bool is_ended_by_a_step(const struct scenario *scenario, const struct inc
 
 static bool is_killed_at_shutdown(const struct scenario *scenario, const struct incoming *input, uint32_t signal)
 {
-	return input->kind == IN_ENDED && input->number == KILLED_BY(signal) &&
+	return input->kind == IN_EXITED && input->number == KILLED_BY(signal) &&
 	       scenario->programs[input->program].name && !is_ended_by_a_step(scenario, input);
 }
 
@@ -118,7 +118,7 @@ static uint32_t burst_start(const struct inputs *inputs, uint32_t index)
 {
 	const struct input_entry *entries = inputs->entries;
 
-	while (index > 0 && entries[index - 1].question + 1 == entries[index].question)
+	while (index > 0 && entries[index - 1].query + 1 == entries[index].query)
 		index--;
 	return index;
 }
@@ -130,7 +130,7 @@ static uint32_t find_shutdown(const struct scenario *scenario, const struct inpu
 	uint32_t last = inputs->count - 1, found = inputs->count;
 	bool is_forced = is_killed_at_shutdown(scenario, &entries[last].incoming, SIGKILL);
 
-	for (uint32_t i = inputs->count; i-- > 0 && entries[i].begun == scenario->step_count;) {
+	for (uint32_t i = inputs->count; i-- > 0 && entries[i].steps_begun == scenario->step_count;) {
 		uint64_t before_end_ns = entries[last].incoming.time_ns - entries[i].incoming.time_ns;
 
 		if (before_end_ns > RECORDED_GRACE_NS)
@@ -149,11 +149,11 @@ static void mark_shutdown(const struct scenario *scenario, struct inputs *inputs
 	const struct input_entry *last = &inputs->entries[inputs->count - 1];
 	uint32_t first;
 
-	if (!scenario->step_count || last->begun != scenario->step_count)
+	if (!scenario->step_count || last->steps_begun != scenario->step_count)
 		return;
 	first = find_shutdown(scenario, inputs);
 	for (uint32_t i = first; i < inputs->count; i++)
-		inputs->entries[i].begun++;
+		inputs->entries[i].steps_begun++;
 	if (first == inputs->count && scenario->steps[scenario->step_count - 1].verb == VERB_WAIT)
 		inputs->anchored.maybe_shutdown = &inputs->entries[burst_start(inputs, inputs->count - 1)];
 }

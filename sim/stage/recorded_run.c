@@ -66,10 +66,10 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 		const struct input_entry *entry = &result->inputs.entries[i];
 		const struct incoming *incoming = &entry->incoming;
 
-		fprintf(to, "input %" PRIu64 " %u %" PRIu64 " %u %u %u %u %u %u %zu\n", entry->question,
-			i < shutdown ? entry->begun : result->scenario->step_count + 1, incoming->time_ns,
+		fprintf(to, "input %" PRIu64 " %u %" PRIu64 " %u %u %u %u %u %u %zu\n", entry->query,
+			i < shutdown ? entry->steps_begun : result->scenario->step_count + 1, incoming->time_ns,
 			(unsigned)incoming->kind, incoming->node,
-			incoming->kind == IN_RESOURCE || incoming->kind == IN_TOLD
+			incoming->kind == IN_RESOURCE || incoming->kind == IN_CLIENT_MESSAGE
 				? incoming->program
 				: number_read_again(result->scenario, incoming->program),
 			incoming->connection, (unsigned)incoming->service, incoming->number, incoming->size);
@@ -82,7 +82,7 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 
 /* ---- reading ---- */
 
-bool is_recorded_run(const char *path)
+bool recorded_run_detect(const char *path)
 {
 	char first[sizeof FIRST_LINE] = "";
 	FILE *file = strcmp(path, "-") == 0 ? NULL : fopen(path, "re");
@@ -149,17 +149,17 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 		return is_of_node && incoming->connection < CONNECTIONS_MAX;
 	case IN_STARTED:
 	case IN_LINE:
-	case IN_ENDED:
+	case IN_EXITED:
 		return incoming->program < scenario->program_count;
 	case IN_POWER:
 		return is_of_node && incoming->number <= POWER_CYCLE && incoming->connection <= scenario->node_count;
 	case IN_RESOURCE:
 		return is_of_node && incoming->number <= RESOURCE_FAILS;
-	case IN_TOLD:
+	case IN_CLIENT_MESSAGE:
 		return is_of_node && (incoming->program < scenario->client_count || incoming->program == UINT32_MAX);
 	case IN_BUSY:
 	case IN_STOPPED:
-	case IN_DAEMON_ENDED:
+	case IN_DAEMON_EXITED:
 		return is_of_node;
 	case IN_LOG:
 	case IN_LOST:
@@ -179,7 +179,7 @@ static bool is_sound(const struct recorded_run *run, uint64_t question, uint32_t
 	       (incoming->node == UINT32_MAX ||
 		incoming->node < scenario->node_count + scenario_has_server_programs(scenario)) &&
 	       incoming->service < SERVICE_COUNT &&
-	       (!last || (last->question < question && last->incoming.time_ns <= incoming->time_ns));
+	       (!last || (last->query < question && last->incoming.time_ns <= incoming->time_ns));
 }
 
 static bool read_begins(struct recorded_run *run, const char *line)

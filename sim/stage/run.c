@@ -137,7 +137,7 @@ static enum lost_reason reason_of_loss(const struct inputs *inputs)
 {
 	for (uint32_t i = inputs ? inputs->count : 0; i-- > 0;)
 		if (inputs->entries[i].incoming.kind == IN_LOST)
-			return (enum lost_reason)inputs->entries[i].incoming.number;
+			return inputs->entries[i].incoming.lost_reason;
 	return LOST_STUCK;
 }
 

@@ -13,13 +13,6 @@
 
 #define RUN_WATCHERS_MAX 4u
 
-/* The `number` of an IN_LOST input: why the programs of a run cannot continue. */
-enum lost_reason {
-	LOST_STUCK,       /* by what they did: the run fails */
-	LOST_ERROR,       /* votesim could not start or keep them: the run has no verdict */
-	LOST_INTERRUPTED, /* see run_options.stop */
-};
-
 /* What starts the real programs of a scenario, and keeps what they do. */
 struct run_options;
 struct run_programs {

@@ -117,7 +117,7 @@ static void a_list_is_followed_then_the_lowest(void **state)
 {
 	const uint32_t taken[] = {2, 0, 9, 1};
 	uint32_t asked[5] = {0};
-	struct choice_list list = {.taken = taken, .taken_count = 4, .asked = asked, .asked_room = 5};
+	struct choice_list list = {.taken = taken, .taken_count = 4, .asked = asked, .asked_capacity = 5};
 	const uint32_t n[] = {3, 2, 4, 2, 5, 6}, come[] = {2, 0, 3, 1, 0, 0}; /* 9 of 4: the highest there is */
 
 	(void)state;

@@ -45,12 +45,12 @@ BY_WORDS bool find_active(const struct world *world, uint32_t words, uint64_t *a
 BY_WORDS const uint64_t *take_partition(const struct world *world, uint32_t words, uint64_t *left)
 {
 	uint32_t first = set_next(words, left, 0);
-	uint64_t *part = reach_scratch(world, words, SET_PART);
+	uint64_t *part = reach_scratch(world, words, SET_COMPONENT);
 
 	if (first == NONE)
 		return NULL;
-	set_both(words, part, left, reach_row(world, words, REACH_GROUP, first));
-	set_drop(words, left, part);
+	set_intersect(words, part, left, reach_row(world, words, REACH_GROUP, first));
+	set_subtract(words, left, part);
 	return part;
 }
 
@@ -60,17 +60,17 @@ BY_WORDS void find_hearing(const struct world *world, uint32_t words, const uint
 	EACH_IN(words, part, node)
 	{
 		uint64_t *sends = reach_row(world, words, REACH_SENDS_NOW, node),
-			 *meets = reach_row(world, words, REACH_MEETS_NOW, node);
+			 *meets = reach_row(world, words, REACH_MUTUAL_NOW, node);
 
-		set_both(words, sends, part, reach_row(world, words, REACH_SENDS, node));
-		set_both(words, meets, part, reach_row(world, words, REACH_MEETS, node));
+		set_intersect(words, sends, part, reach_row(world, words, REACH_SENDS, node));
+		set_intersect(words, meets, part, reach_row(world, words, REACH_MUTUAL, node));
 		for (uint32_t other = 0; other < world->node_count && !alike; other++)
-			if (set_has(sends, other) && !list_each_other(world, node, other)) {
-				set_put(sends, other, false);
-				set_put(meets, other, false);
+			if (set_has(sends, other) && !nodes_list_each_other(world, node, other)) {
+				set_assign(sends, other, false);
+				set_assign(meets, other, false);
 			}
-		set_put(sends, node, true);
-		set_put(meets, node, true);
+		set_assign(sends, node, true);
+		set_assign(meets, node, true);
 	}
 }
 
@@ -81,7 +81,7 @@ BY_WORDS const uint64_t *heard_by(const struct world *world, uint32_t words, uin
 
 BY_WORDS const uint64_t *met_by(const struct world *world, uint32_t words, uint32_t node)
 {
-	return reach_row(world, words, REACH_MEETS_NOW, node);
+	return reach_row(world, words, REACH_MUTUAL_NOW, node);
 }
 
 /* The next of the set, the lowest after the highest; the node itself if it is in it. */
@@ -97,7 +97,7 @@ BY_WORDS uint32_t next_round(uint32_t words, const uint64_t *set, uint32_t node)
 BY_WORDS bool all_hear_all(const struct world *world, uint32_t words, const uint64_t *part)
 {
 	EACH_IN(words, part, node)
-	if (set_lacks(words, reach_row(world, words, REACH_SENDS, node), part))
+	if (set_lacks_any(words, reach_row(world, words, REACH_SENDS, node), part))
 		return false;
 	return true;
 }
@@ -109,7 +109,7 @@ BY_WORDS uint32_t find_unheard(const struct world *world, uint32_t words, const 
 
 	EACH_IN(words, part, node)
 	{
-		if (!set_lacks(words, heard_by(world, words, node), part))
+		if (!set_lacks_any(words, heard_by(world, words, node), part))
 			continue;
 		if (found != NONE)
 			return SEVERAL;
@@ -163,9 +163,9 @@ BY_WORDS void divide_at(struct world *world, uint32_t words, const uint64_t *par
 	uint64_t *alone = reach_scratch(world, words, SET_CLIQUE), *others = reach_scratch(world, words, SET_REST);
 
 	memset(alone, 0, words * sizeof *alone);
-	set_put(alone, node, true);
+	set_assign(alone, node, true);
 	memcpy(others, part, words * sizeof *others);
-	set_put(others, node, false);
+	set_assign(others, node, false);
 	if (set_next(words, part, 0) == node) {
 		put_together(world, words, others, PACE_CONSENSUS_AND_TOKEN);
 		leave_waiting(world, words, alone);
@@ -187,11 +187,11 @@ BY_WORDS bool is_disturbed(const struct world *world, uint32_t words, const uint
 	EACH_IN(words, part, node)
 	{
 		if (!set_has(clique, node)) {
-			disturbed = disturbed || set_shares(words, heard_by(world, words, node), clique);
+			disturbed = disturbed || set_overlaps(words, heard_by(world, words, node), clique);
 			continue;
 		}
-		heard = heard || set_lacks(words, clique, heard_by(world, words, node));
-		called = called || set_lacks(words, clique, met_by(world, words, node));
+		heard = heard || set_lacks_any(words, clique, heard_by(world, words, node));
+		called = called || set_lacks_any(words, clique, met_by(world, words, node));
 	}
 	return (disturbed && !heard) || (called && world->lossy);
 }
@@ -245,18 +245,18 @@ BY_WORDS const uint64_t *take_clique(const struct world *world, uint32_t words, 
 	memset(clique, 0, words * sizeof *clique);
 	memcpy(rest, left, words * sizeof *rest);
 	for (uint32_t node; (node = next_round(words, rest, caller)) != NONE;) {
-		set_put(clique, node, true);
-		set_both(words, rest, rest, met_by(world, words, node));
-		set_put(rest, node, false);
+		set_assign(clique, node, true);
+		set_intersect(words, rest, rest, met_by(world, words, node));
+		set_assign(rest, node, false);
 	}
-	set_drop(words, left, clique);
+	set_subtract(words, left, clique);
 	return clique;
 }
 
 /* The caller takes all that reach each other, then the next that is left. */
 BY_WORDS void find_cliques(struct world *world, uint32_t words, const uint64_t *part)
 {
-	uint64_t *left = reach_scratch(world, words, SET_LEFT);
+	uint64_t *left = reach_scratch(world, words, SET_REMAINING);
 	uint32_t caller = find_caller(world, words, part);
 
 	memcpy(left, part, words * sizeof *left);
@@ -329,7 +329,7 @@ bool is_cut_unforeseen(struct world *world)
 
 	if (!world->links_at)
 		return false;
-	reach_know(world);
+	reach_update(world);
 	left = reach_scratch(world, words, SET_ACTIVE);
 	(void)find_active(world, words, left);
 	while ((part = take_partition(world, words, left)) != NULL) {
@@ -366,7 +366,7 @@ BY_WORDS bool divide(struct world *world, uint32_t words, const uint64_t *part, 
 /* Nothing where the same nodes are active as last time, and all that was found then stays so. */
 BY_WORDS void find(struct world *world, uint32_t words)
 {
-	uint64_t *left = reach_scratch(world, words, SET_ACTIVE), *settled = reach_scratch(world, words, SET_SETTLED);
+	uint64_t *left = reach_scratch(world, words, SET_ACTIVE), *settled = reach_scratch(world, words, SET_CACHED);
 	bool alike = find_active(world, words, left), again = false;
 	const uint64_t *part;
 
@@ -377,12 +377,12 @@ BY_WORDS void find(struct world *world, uint32_t words)
 	while ((part = take_partition(world, words, left)) != NULL)
 		again = !divide(world, words, part, alike) || again;
 	if (again)
-		reach_unsettle(world);
+		reach_forget_components(world);
 }
 
 void find_components(struct world *world)
 {
-	reach_know(world);
+	reach_update(world);
 	if (set_words(world) == 1)
 		find(world, 1);
 	else

@@ -8,7 +8,7 @@ static uint32_t choose_from_list(void *ctx, uint64_t *streams, uint32_t n, enum 
 
 	(void)streams;
 	(void)what;
-	if (list->asked && index < list->asked_room)
+	if (list->asked && index < list->asked_capacity)
 		list->asked[index] = n;
 	return taken < n ? taken : n - 1;
 }

@@ -8,13 +8,13 @@
 
 #include "sim/world/choice.h"
 
-/* Follows a list, then chooses 0. Records how many alternatives each question had. */
+/* Follows a list, then chooses 0. Records how many alternatives each choice had. */
 struct choice_list {
 	const uint32_t *taken; /* the list to follow */
 	uint32_t taken_count;
-	uint32_t asked_count; /* questions so far */
-	uint32_t *asked;      /* n of each question, up to asked_room; may be NULL */
-	uint32_t asked_room;
+	uint32_t asked_count; /* choices so far */
+	uint32_t *asked;      /* the alternatives of each choice, up to asked_capacity; may be NULL */
+	uint32_t asked_capacity;
 };
 struct choice choice_from_list(struct choice_list *list);
 

@@ -41,7 +41,7 @@ static const struct beat_path *path_of(const struct world *world, uint32_t node,
 {
 	const struct beat_path *path = &world->lossy->paths[(size_t)node * world->node_count + other];
 
-	reach_know(world);
+	reach_update(world);
 	if (path->network != world->lossy->networks)
 		find_path(world, node, other);
 	return path;

@@ -1,4 +1,4 @@
-/* One direction of the path between two machines, as the steps of a scenario leave it. Flat: it lies in the block. */
+/* One direction of the link between two machines. It is stored in the block. */
 #ifndef SIM_WORLD_LINK_H
 #define SIM_WORLD_LINK_H
 
@@ -9,16 +9,16 @@
 struct link {
 	uint64_t latency_ns;
 	uint32_t loss_ppm;
-	uint32_t down; /* enum cut */
+	uint32_t down; /* bits of enum cut_reason */
 };
 
-enum cut {
+enum cut_reason {
 	CUT_BY_STEP = 1, /* link: {up: false} */
-	CUT_APART = 2,   /* a partition whose groups overlap has its ends in no group together */
+	CUT_APART = 2,   /* a partition with overlapping groups has no group that contains both ends */
 };
 
-/* As it is before any step, and after `heal`. */
-static inline struct link link_whole(const struct network *network)
+/* The state before the first step, and after `heal`. */
+static inline struct link link_default(const struct network *network)
 {
 	return (struct link){.latency_ns = network->latency_ns, .loss_ppm = network->loss_ppm};
 }
@@ -28,7 +28,7 @@ static inline bool link_is_open(const struct link *link)
 	return !link->down && link->loss_ppm < PPM;
 }
 
-/* What a step says of it. */
+/* Applies a `link` step. */
 static inline void link_set(struct link *link, const struct step *step)
 {
 	if (step->link_has_loss)

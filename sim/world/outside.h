@@ -1,6 +1,6 @@
 /*
- * What real programs on the nodes and the world say to each other. Inputs come in, each at its moment; outputs go
- * out. The inputs of a run, fed once more, bring the same run without any program.
+ * The interface between the world and the real programs on its nodes. Programs produce inputs, each at a virtual time, and
+ * the world sends them outputs. Feeding the same inputs again reproduces the run without any program (real/README.md).
  */
 #ifndef SIM_WORLD_OUTSIDE_H
 #define SIM_WORLD_OUTSIDE_H
@@ -11,96 +11,137 @@
 
 #include "sim/world/observe.h"
 
-enum corosync_service { /* of corosync, by its number there */
-			SERVICE_CMAP = 0,
-			SERVICE_CFG = 1,
-			SERVICE_CPG = 2,
-			SERVICE_QUORUM = 3,
-			SERVICE_VOTEQUORUM = 5,
-			SERVICE_COUNT
+/* corosync's own service ids. */
+enum corosync_service {
+	SERVICE_CMAP = 0,
+	SERVICE_CFG = 1,
+	SERVICE_CPG = 2,
+	SERVICE_QUORUM = 3,
+	SERVICE_VOTEQUORUM = 5,
+	SERVICE_COUNT
 };
 
-#define CONNECTIONS_MAX 4096u /* of real programs at once: their numbers are below it */
+#define CONNECTIONS_MAX 4096u /* IPC connections that are open at the same time; their numbers are below this */
 
+#define CLIENT_MONITOR UINT32_MAX /* as `client`: the monitor process beside a real daemon (real/client_protocol.h) */
+#define REBOOT_ALWAYS UINT32_MAX  /* as `reboot_mode`: also boot a node whose corosync was not running */
+
+/* Why the programs of a run cannot continue. */
+enum lost_reason {
+	LOST_STUCK,       /* their own behaviour: the run fails */
+	LOST_ERROR,       /* votesim could not start or supervise them: the run has no verdict */
+	LOST_INTERRUPTED, /* see run_options.stop */
+};
+
+/* Recordings store these values. Each comment lists the members of struct incoming that the kind uses. */
 enum incoming_kind {
-	/* connections to corosync's services */
-	IN_CONNECT = 1, /* node, service; connection: a number that no open one has; data: whose it is, if known */
-	IN_REQUEST,     /* connection; data: the whole request; the next comes after its answer */
-	IN_CLOSE,       /* connection: from now on its number may be used again */
-	/* programs: by their index in the scenario */
-	IN_STARTED, /* program */
-	IN_LINE,    /* program; data: a line of its output, without its end; number: 1 output, 2 errors */
-	IN_ENDED,   /* program; number: exit status, 128 + the signal for one that a signal ended */
-	IN_BUSY,    /* node; number: 1: its programs do what the next step waits for, 0: they are done */
-	IN_STOPPED, /* node: after OUT_STOP its programs have ended, and corosync may stop */
-	IN_POWER, /* node; number: enum power: fencing; program: UINT32_MAX: a reboot starts a node that is down, too;
-		     * connection: 1 + the node that asked, 0: none did */
-	IN_RESOURCE, /* node; number: enum resource_deed; data: the resource's name; program: on how many nodes at once */
-	IN_LOG,      /* node; data: a line of its logs */
-	IN_LOST,     /* data: why no program can go on: the run ends here, and fails */
+	/* IPC with the simulated corosync */
+	IN_CONNECT = 1, /* node, service, connection: an unused number; data: the peer's identity, if known */
+	IN_REQUEST,     /* connection; data: one whole request; the next one follows its reply */
+	IN_CLOSE,       /* connection, whose number is now free */
+	/* programs */
+	IN_STARTED,  /* node, program */
+	IN_LINE,     /* node, program, stream; data: a line of output without its newline */
+	IN_EXITED,   /* node, program, exit_status */
+	IN_BUSY,     /* node, is_busy: the next step has to wait for its Pacemaker */
+	IN_STOPPED,  /* node: after OUT_STOP its programs have exited, so corosync may stop */
+	IN_POWER,    /* node, power, reboot_mode, requester_plus_one: fencing, or a node that resets itself */
+	IN_RESOURCE, /* node, resource_event, instances_max; data: the resource's name */
+	IN_LOG,      /* node, is_notable; data: a log line */
+	IN_LOST,     /* lost_reason; data: the error message; the run ends here */
 	/* real daemons */
-	IN_TOLD, /* node; program: the client that says so, UINT32_MAX: the observer beside its daemon; data: a line */
-	IN_DAEMON_ENDED, /* node; number: exit status; data: what it said last of why */
+	IN_CLIENT_MESSAGE, /* node, client; data: a message of real/client_protocol.h in its text form */
+	IN_DAEMON_EXITED,  /* node, exit_status; data: its last error message */
 };
 
+/* A recording stores each union as one column, named after the union's first member. */
 struct incoming {
-	uint64_t time_ns; /* not before the last, not after the moment that was asked for */
+	uint64_t time_ns; /* not before the previous input, and not after the query's until_ns */
 	enum incoming_kind kind;
 	uint32_t node; /* index */
-	uint32_t program;
-	uint32_t connection;
+	union {
+		uint32_t program;       /* index in the scenario */
+		uint32_t client;        /* index in the scenario, or CLIENT_MONITOR */
+		uint32_t instances_max; /* on how many nodes the resource may be in this state at once */
+		uint32_t reboot_mode;   /* REBOOT_ALWAYS; any other value leaves a node down that was down */
+	};
+	union {
+		uint32_t connection;
+		uint32_t requester_plus_one; /* 1 + the node that requested the fencing; 0: none did */
+	};
 	enum corosync_service service;
-	uint32_t number;
+	union {
+		uint32_t number;      /* only for code that copies an input of any kind */
+		uint32_t stream;      /* 1: standard output, 2: standard error */
+		uint32_t exit_status; /* 128 + N after signal N */
+		uint32_t is_busy;
+		uint32_t is_notable; /* worth showing to the user */
+		enum power power;
+		enum resource_deed resource_event;
+		enum lost_reason lost_reason;
+	};
 	const void *data;
 	size_t size;
 };
 
+/* Each comment lists the members of struct outgoing that the kind uses. */
 enum outgoing_kind {
-	OUT_ACCEPT = 1, /* connection; number: 0, or the errno with which it is refused */
-	OUT_ANSWER,     /* connection; data: to its request */
-	OUT_EVENT,      /* connection; data */
-	OUT_HOLD,       /* node, service; number: 1: calls have to wait (a sync is under way), 0: no more */
-	OUT_NODE,       /* node; number: enum node_news (participant.h) */
-	OUT_START,      /* program */
-	OUT_SIGNAL,     /* program; number */
-	OUT_STOP,       /* node: its programs are to end before corosync does */
-	OUT_END,        /* the story is over: every program is to end */
-	OUT_TELL, /* node; program: a client, or UINT32_MAX as above; data: a command; none: the client is to die */
+	OUT_ACCEPT = 1, /* node, service, connection, error */
+	OUT_REPLY,      /* node, service, connection; data: the reply to its request */
+	OUT_EVENT,      /* node, service, connection; data */
+	OUT_HOLD,       /* node, service, is_held: requests have to wait, as during a sync */
+	OUT_NODE,       /* node, node_event */
+	OUT_START,      /* node, program; UINT32_MAX: the node's Pacemaker */
+	OUT_SIGNAL,     /* node, program, signal */
+	OUT_STOP,       /* node: stop its programs, because corosync is about to stop */
+	OUT_END,        /* the last step has ended: stop all programs */
+	OUT_COMMAND,    /* node, client; data: a command of real/client_protocol.h */
 };
 
 struct outgoing {
 	enum outgoing_kind kind;
 	uint32_t node;
-	uint32_t program;
+	union {
+		uint32_t program;
+		uint32_t client;
+	};
 	uint32_t connection;
 	enum corosync_service service;
-	uint32_t number;
+	union {
+		uint32_t number; /* only for code that copies an output of any kind */
+		uint32_t error;  /* the errno with which the connection is refused; 0: it is accepted */
+		uint32_t is_held;
+		uint32_t node_event; /* enum node_news (participant.h) */
+		uint32_t signal;
+	};
 	const void *data; /* valid during the call */
 	size_t size;
 };
 
-/* An input of a run, and where in the run it came. */
+/* An input and its position in the run. */
 struct input_entry {
-	uint64_t question;
-	uint32_t begun; /* steps of the scenario by then; in a recording one more once the last step has ended */
+	uint64_t query;       /* the call of outside.next() that returned it */
+	uint32_t steps_begun; /* by then; in a recording one more after the last step has ended */
 	struct incoming incoming;
 };
 
-/* Those of a recording that was made with other timing: see playback.h. */
+/* The inputs of a recording that was made with different timing: see real/playback.h. */
 struct anchored_inputs {
 	const struct input_entry *entries;
 	uint32_t count;
-	/* From this one on they may be a reaction to OUT_END, though `begun` does not say so; NULL: none. */
+	/* This entry and the later ones may be reactions to OUT_END, although their step count does not show it; or NULL. */
 	const struct input_entry *maybe_shutdown;
 };
 
 struct outside {
 	void *ctx;
-	/* The next thing that comes at until_ns or before; false: all wait, and nothing comes until then. question: how
-	 * often the world has asked: what keeps inputs needs nothing else to give them at the same place again. */
-	bool (*next)(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *input);
-	void (*put)(void *ctx, const struct outgoing *output); /* NULL: nobody is there */
-	const struct anchored_inputs *anchored; /* not NULL: the world delivers these, and next() gives none */
+	/*
+	 * Returns the next input that occurs by until_ns; false if all programs stay blocked until then. `query` counts the
+	 * calls. The world is deterministic, so a replay only has to return each input at the same query.
+	 */
+	bool (*next)(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input);
+	void (*send)(void *ctx, const struct outgoing *output); /* NULL: outputs are dropped */
+	const struct anchored_inputs *anchored; /* if set, the world delivers these itself, and next() returns none */
 };
 
 #endif

@@ -7,7 +7,8 @@
 #include "sim/base/ensure.h"
 #include "sim/world/lossy.h"
 #include "sim/world/network.h"
-#include "sim/world/real/real_devices.h"
+#include "sim/world/real/real_daemons.h"
+#include "sim/world/server_links.h"
 
 /* A packet lost this often in a row counts as delivered by a last resend: totem
  * would have lost its token long before, which scenarios say with `up: false`. */
@@ -55,8 +56,10 @@ struct network_way way_between_nodes(const struct world *world, uint32_t from, u
 {
 	const struct network *network = &world->scenario->network;
 
-	if (from == world->node_count || to == world->node_count)
-		return real_server_way(world, from, to);
+	if (to == world->node_count)
+		return server_link_now(world, from, TO_SERVER);
+	if (from == world->node_count)
+		return server_link_now(world, to, FROM_SERVER);
 
 	struct network_way way = {
 		.is_open = node_of(world, from)->group == node_of(world, to)->group && link_carries(world, from, to),
@@ -74,7 +77,7 @@ struct network_way way_between_nodes(const struct world *world, uint32_t from, u
 
 /* With transport udpu a daemon sends to those on its nodelist, and drops what comes from others (recording
  * new-node-that-others-do-not-know). Whom a reload took off while it ran is out of totem in another way: daemon.c. */
-bool list_each_other(const struct world *world, uint32_t node, uint32_t other)
+bool nodes_list_each_other(const struct world *world, uint32_t node, uint32_t other)
 {
 	const struct node_state *a = node_of(world, node), *b = node_of(world, other);
 
@@ -98,7 +101,7 @@ static void find_group(const struct world *world, uint32_t node)
 	}
 	memset(set, 0, set_words(world) * sizeof *set);
 	for (uint32_t other = node; other < world->node_count; other++)
-		set_put(set, other, node_of(world, other)->group == group);
+		set_assign(set, other, node_of(world, other)->group == group);
 }
 
 /* As long as no path is known to be cut. */
@@ -108,7 +111,7 @@ static void find_usual_rows(const struct world *world, uint32_t node)
 
 	find_group(world, node);
 	memcpy(reach_row(world, set_words(world), REACH_SENDS, node), group, set_words(world) * sizeof *group);
-	memcpy(reach_row(world, set_words(world), REACH_MEETS, node), group, set_words(world) * sizeof *group);
+	memcpy(reach_row(world, set_words(world), REACH_MUTUAL, node), group, set_words(world) * sizeof *group);
 }
 
 static void find_path(const struct world *world, uint32_t node, uint32_t other)
@@ -118,13 +121,13 @@ static void find_path(const struct world *world, uint32_t node, uint32_t other)
 	bool there = is_open && carries_totem(world, node, other),
 	     back = is_open && carries_totem(world, other, node);
 
-	set_put(reach_row(world, set_words(world), REACH_SENDS, node), other, there);
-	set_put(reach_row(world, set_words(world), REACH_SENDS, other), node, back);
-	set_put(reach_row(world, set_words(world), REACH_MEETS, node), other, there && back);
-	set_put(reach_row(world, set_words(world), REACH_MEETS, other), node, there && back);
+	set_assign(reach_row(world, set_words(world), REACH_SENDS, node), other, there);
+	set_assign(reach_row(world, set_words(world), REACH_SENDS, other), node, back);
+	set_assign(reach_row(world, set_words(world), REACH_MUTUAL, node), other, there && back);
+	set_assign(reach_row(world, set_words(world), REACH_MUTUAL, other), node, there && back);
 }
 
-void reach_find(const struct world *world)
+void reach_compute(const struct world *world)
 {
 	struct world *scratch = (struct world *)(uintptr_t)world;
 
@@ -134,7 +137,7 @@ void reach_find(const struct world *world)
 	scratch->is_reach_known = true;
 	if (world->lossy)
 		world->lossy->networks++;
-	reach_unsettle(world);
+	reach_forget_components(world);
 	for (uint32_t node = 0; node < world->node_count; node++)
 		find_usual_rows(world, node);
 	for (uint32_t node = 0; (world->links_at || world->lossy) && node < world->node_count; node++)
@@ -147,12 +150,12 @@ void reach_path_changed(struct world *world, uint32_t node, uint32_t other)
 	if (!world->is_reach_known)
 		return;
 	find_path(world, node, other);
-	reach_unsettle(world);
+	reach_forget_components(world);
 }
 
 bool link_up(const struct world *world, uint32_t from, uint32_t to)
 {
-	return set_has(reach_of(world, REACH_SENDS, from), to) && list_each_other(world, from, to);
+	return set_has(reach_of(world, REACH_SENDS, from), to) && nodes_list_each_other(world, from, to);
 }
 
 bool nodes_reach(const struct world *world, uint32_t node, uint32_t other)
@@ -160,7 +163,7 @@ bool nodes_reach(const struct world *world, uint32_t node, uint32_t other)
 	if (!node_active(world, node) || !node_active(world, other))
 		return false;
 	return node == other ||
-	       (set_has(reach_of(world, REACH_MEETS, node), other) && list_each_other(world, node, other));
+	       (set_has(reach_of(world, REACH_MUTUAL, node), other) && nodes_list_each_other(world, node, other));
 }
 
 /* Until one comes of those that are sent again. */
@@ -252,6 +255,7 @@ void network_partition(struct world *world, const struct step *step)
 		number_groups(world, step);
 	if (world->links_at)
 		cut_apart(world, step, overlap);
+	server_links_change(world, step);
 	network_changed(world, step);
 }
 
@@ -262,7 +266,8 @@ void network_heal(struct world *world)
 	if (world->links_at)
 		for (uint32_t i = 0; i < world->node_count; i++)
 			for (uint32_t k = 0; k < world->node_count; k++)
-				*link_of(world, i, k) = link_whole(&world->scenario->network);
+				*link_of(world, i, k) = link_default(&world->scenario->network);
+	server_links_change(world, NULL);
 	network_changed(world, NULL);
 }
 
@@ -287,6 +292,7 @@ void network_link(struct world *world, const struct step *step)
 	struct path_linking linking = {world, step, false};
 
 	link_each_way(step, set_way, &linking);
+	server_links_change(world, step);
 	if (linking.changed)
 		network_changed(world, step);
 	else

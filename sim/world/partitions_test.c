@@ -220,7 +220,7 @@ static void assert_network_is_known(struct world *world)
 		return;
 	for (uint32_t node = 0; node < 4; node++)
 		memcpy(known[node], reach_row(world, 1, REACH_GROUP, node), sizeof known[node]);
-	reach_find(world);
+	reach_compute(world);
 	for (uint32_t node = 0; node < 4; node++)
 		assert_memory_equal(known[node], reach_row(world, 1, REACH_GROUP, node), sizeof known[node]);
 }

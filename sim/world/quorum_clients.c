@@ -18,7 +18,7 @@ static uint32_t tracker_before(const struct world *world, uint32_t node, uint32_
 	uint32_t found = NONE, last = 0;
 
 	for (uint32_t i = 0; i < world->client_count; i++) {
-		uint32_t other = clients[i].turn;
+		uint32_t other = clients[i].track_order;
 
 		if (other <= last || other >= turn || scenario_client(world, i)->node != node)
 			continue;
@@ -43,13 +43,13 @@ static void tell_quorum(struct world *world, uint32_t client)
 {
 	uint32_t node = scenario_client(world, client)->node;
 	const struct quorum_state *state = quorum_state_of(world, node);
-	struct vq_notification quorum = {.kind = VQ_QUORUM, .ring = state->told_ring, .quorate = state->primary};
+	struct vq_notification quorum = {.kind = VQ_QUORUM, .ring = state->reported_ring, .quorate = state->primary};
 	struct vq_entry *entries = allocate(world->node_count, sizeof *entries);
 
 	if (scenario_client(world, client)->model == 0)
 		quorum.ring.nodeid = 0;
 	for (uint32_t other = 0; other < world->node_count; other++)
-		if (quorum_lists(world, node, QUORUM_TOLD, other))
+		if (quorum_lists(world, node, QUORUM_REPORTED, other))
 			entries[quorum.count++] =
 				(struct vq_entry){world->scenario->nodes[other].nodeid, VQ_STATE_MEMBER};
 	tell_quorum_client(world, client, quorum, entries);
@@ -101,7 +101,7 @@ void quorum_clients_sync(struct world *world, enum sync_news news, uint32_t node
 		return;
 	}
 	for (uint32_t i = tracker_before(world, node, NONE); i != NONE;
-	     i = tracker_before(world, node, quorum_client_of(world, i)->turn))
+	     i = tracker_before(world, node, quorum_client_of(world, i)->track_order))
 		if (scenario_client(world, i)->model == 1)
 			tell_nodelist(world, i, true);
 }
@@ -109,7 +109,7 @@ void quorum_clients_sync(struct world *world, enum sync_news news, uint32_t node
 void quorum_clients_primary(struct world *world, uint32_t node)
 {
 	for (uint32_t i = tracker_before(world, node, NONE); i != NONE;
-	     i = tracker_before(world, node, quorum_client_of(world, i)->turn))
+	     i = tracker_before(world, node, quorum_client_of(world, i)->track_order))
 		tell_quorum(world, i);
 }
 
@@ -135,12 +135,12 @@ static int start_tracking(struct world *world, uint32_t client, uint32_t flags)
 			tell_nodelist(world, client, false);
 		tell_quorum(world, client);
 	}
-	if (tracker->turn)
+	if (tracker->track_order)
 		return VQ_ERR_EXIST;
 	if (!(flags & (VQ_TRACK_CHANGES | VQ_TRACK_CHANGES_ONLY)))
 		return VQ_OK;
 	newest = tracker_before(world, scenario_client(world, client)->node, NONE);
-	tracker->turn = newest == NONE ? 1 : quorum_client_of(world, newest)->turn + 1;
+	tracker->track_order = newest == NONE ? 1 : quorum_client_of(world, newest)->track_order + 1;
 	return VQ_OK;
 }
 
@@ -151,7 +151,7 @@ void quorum_client_request(struct world *world, uint32_t client, const struct vq
 	if (request->op == VQ_OP_TRACKSTART)
 		reply->error = start_tracking(world, client, request->flags);
 	else if (request->op == VQ_OP_TRACKSTOP)
-		quorum_client_of(world, client)->turn = 0;
+		quorum_client_of(world, client)->track_order = 0;
 	else if (quorum_state_of(world, scenario_client(world, client)->node)->primary)
 		reply->info.flags = VQ_INFO_QUORATE;
 }

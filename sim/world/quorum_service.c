@@ -61,12 +61,13 @@ uint32_t quorum_list_ids(const struct world *world, uint32_t node, enum quorum_l
 	return count;
 }
 
-bool quorum_came_along(const struct world *world, uint32_t node, uint32_t other)
+bool quorum_has_same_previous_ring(const struct world *world, uint32_t node, uint32_t other)
 {
 	const struct quorum_state *here = state_at(world, node), *there = state_at(world, other);
 
 	/* the members of a ring are told of it one by one */
-	return here->came_from == (there->generation == here->generation ? there->came_from : there->generation);
+	return here->previous_generation ==
+	       (there->generation == here->generation ? there->previous_generation : there->generation);
 }
 
 /* ---- what it is told ---- */
@@ -77,7 +78,7 @@ static void begin_sync(struct world *world, uint32_t node)
 	const struct ring_state *ring = ring_of(world, slot);
 	struct quorum_state *state = state_at(world, node);
 
-	state->came_from = state->generation;
+	state->previous_generation = state->generation;
 	state->generation = ring->generation;
 	state->ring = ring->id;
 	memset(list_of(world, node, QUORUM_MEMBERS), 0, quorum_places(world)->list_size);
@@ -86,7 +87,7 @@ static void begin_sync(struct world *world, uint32_t node)
 	for (uint32_t other = 0; other < world->node_count; other++) {
 		bool is_member = quorum_lists(world, node, QUORUM_MEMBERS, other);
 		bool was_member = quorum_lists(world, node, QUORUM_SYNCED, other);
-		bool left = was_member && !(is_member && quorum_came_along(world, node, other));
+		bool left = was_member && !(is_member && quorum_has_same_previous_ring(world, node, other));
 
 		enlist(world, node, QUORUM_LEFT, other, left);
 		enlist(world, node, QUORUM_JOINED, other, is_member && (left || !was_member));
@@ -110,10 +111,10 @@ static void set_primary(struct world *world, uint32_t node, bool quorate)
 
 	vq_look(core, &look);
 	state_at(world, node)->primary = quorate;
-	state_at(world, node)->told_ring = look.ring;
-	memset(list_of(world, node, QUORUM_TOLD), 0, quorum_places(world)->list_size);
+	state_at(world, node)->reported_ring = look.ring;
+	memset(list_of(world, node, QUORUM_REPORTED), 0, quorum_places(world)->list_size);
 	for (uint32_t i = 0; i < look.member_count; i++)
-		enlist(world, node, QUORUM_TOLD,
+		enlist(world, node, QUORUM_REPORTED,
 		       (uint32_t)scenario_node_index(world->scenario, vq_look_member(core, i)), true);
 	quorum_clients_primary(world, node);
 }
@@ -173,7 +174,7 @@ static void quorum_hash(const struct world *world, XXH3_state_t *hash)
 		struct quorum_state state = *state_at(world, node);
 
 		state.generation = lowest_from(world, state.generation);
-		state.came_from = lowest_from(world, state.came_from);
+		state.previous_generation = lowest_from(world, state.previous_generation);
 		XXH3_128bits_update(hash, &state, sizeof state);
 	}
 	XXH3_128bits_update(hash, quorum_client_of(world, 0), world->client_count * sizeof(struct quorum_client));

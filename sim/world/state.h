@@ -304,6 +304,7 @@ struct world {
 	struct vq_host host; /* what every core is called with */
 	size_t core_size, library_size;
 	size_t nodes_at, rings_at, members_at, clients_at, cores_at, libraries_at, links_at; /* links_at 0: none */
+	size_t server_links_at; /* 0: there is no quorum server */
 	struct block_parts parts;
 	void *participants[PARTICIPANTS_MAX]; /* what each keeps outside of the block; NULL: it has no part */
 	uint32_t taking_part;                 /* a bit for each that does */

@@ -9,6 +9,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/rng.h"
+#include "sim/world/server_links.h"
 #include "sim/world/real/real_daemons.h"
 
 #define UNIT 16u
@@ -76,6 +77,10 @@ static void lay_out(struct world *world)
 		world->links_at = at;
 		at += rounded(n * n * sizeof(struct link));
 	}
+	if (scenario_is_served(scenario) || scenario_has_server_programs(scenario)) {
+		world->server_links_at = at;
+		at += rounded(n * sizeof(struct server_links));
+	}
 	world->cores_at = at;
 	at += rounded(n * world->core_size);
 	world->libraries_at = at;
@@ -91,7 +96,7 @@ static void init_links(struct world *world)
 	if (!world->links_at)
 		return;
 	for (size_t i = 0; i < count; i++)
-		links[i] = link_whole(&world->scenario->network);
+		links[i] = link_default(&world->scenario->network);
 }
 
 /* What one event can need: every client of a node told six times, a message to
@@ -171,6 +176,7 @@ static void init_block(struct world *world, uint64_t seed)
 			node->timers[timer].due_ns = NEVER_NS;
 	}
 	init_links(world);
+	server_links_change(world, NULL);
 	participants_begin(world);
 }
 
@@ -514,8 +520,8 @@ void world_put(struct world *world, const struct outgoing *output)
 {
 	if (playback_is_on(world))
 		playback_note_output(world, output);
-	if (world->outside.put)
-		world->outside.put(world->outside.ctx, output);
+	if (world->outside.send)
+		world->outside.send(world->outside.ctx, output);
 }
 
 /* What real programs do until then comes first. */

@@ -6,8 +6,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "sim/stage/run.h"
-
 #define LOADER "ld-linux-x86-64.so.2"
 #define WHY_BYTES 512u
 
@@ -67,24 +65,24 @@ bool daemon_process_begin(const struct daemon_build *build, struct process *proc
 	struct process_plan plan = {
 		.arguments = arguments,
 		.variables = variables,
-		.base_directory = daemons->folder,
-		.disables_aslr = daemons->same_addresses,
+		.base_directory = daemons->directory,
+		.disables_aslr = true,
 		.input = input,
 	};
 	char why[WHY_BYTES];
 	int status;
 
 	if (!process_start(process, &daemons->machines[node], &plan, &status, why, sizeof why)) {
-		daemons->tell(daemons->ctx, &(struct incoming){.kind = IN_LOST,
-							       .node = node,
-							       .number = LOST_ERROR,
-							       .data = why,
-							       .size = strlen(why)});
+		daemons->on_input(daemons->ctx, &(struct incoming){.kind = IN_LOST,
+								   .node = node,
+								   .lost_reason = LOST_ERROR,
+								   .data = why,
+								   .size = strlen(why)});
 		return false;
 	}
-	engine_add_output_pipe(daemons->clock, process->outputs[0].fd);
-	engine_add_output_pipe(daemons->clock, process->outputs[1].fd);
-	engine_add_process(daemons->clock, process->pid);
+	engine_add_output_pipe(daemons->engine, process->outputs[0].fd);
+	engine_add_output_pipe(daemons->engine, process->outputs[1].fd);
+	engine_add_process(daemons->engine, process->pid);
 	return true;
 }
 
@@ -94,6 +92,6 @@ void daemon_process_kill(const struct daemon_build *build, struct process *proce
 
 	if (!process->pid)
 		return;
-	engine_signal(build->plan->clock, process->pid, SIGKILL);
+	engine_signal(build->plan->engine, process->pid, SIGKILL);
 	(void)process_reap(process, true, &status);
 }

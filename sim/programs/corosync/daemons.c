@@ -16,7 +16,6 @@
 #include "sim/conf/conf.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
-#include "sim/programs/backend.h"
 #include "sim/machine/embedded_file.h"
 
 EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
@@ -131,7 +130,7 @@ static void forget_daemon(struct daemons *daemons, uint32_t node)
 	kill_talker(daemons, &daemons->daemons[node].observer);
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
 		if (daemons->plan.scenario->clients[i].node == node && daemons->clients[i].process.pid)
-			engine_signal(daemons->plan.clock, daemons->clients[i].process.pid, SIGURG);
+			engine_signal(daemons->plan.engine, daemons->clients[i].process.pid, SIGURG);
 }
 
 static void kill_daemon(struct daemons *daemons, uint32_t node)
@@ -140,7 +139,7 @@ static void kill_daemon(struct daemons *daemons, uint32_t node)
 	forget_daemon(daemons, node);
 }
 
-void daemons_cut(struct daemons *daemons, uint32_t node)
+void daemons_power_off(struct daemons *daemons, uint32_t node)
 {
 	if (daemons->devices)
 		devices_cut(daemons->devices, node);
@@ -218,7 +217,7 @@ static void begin_daemon(struct daemons *daemons, uint32_t node)
 		begin_talker(daemons, &daemon->observer, node, observer);
 }
 
-void daemons_see(struct daemons *daemons, const struct step *step)
+void daemons_step_begins(struct daemons *daemons, const struct step *step)
 {
 	for (uint32_t i = 0; i < step->nodes.count && step->wipe; i++)
 		daemons->daemons[step->nodes.index[i]].has_new_disk = true;
@@ -245,7 +244,7 @@ void daemons_close(struct daemons *daemons)
 void daemons_kill(struct daemons *daemons, uint32_t node)
 {
 	daemons->daemons[node].is_killed = true;
-	engine_pause(daemons->plan.clock, daemons->daemons[node].process.pid, true);
+	engine_pause(daemons->plan.engine, daemons->daemons[node].process.pid, true);
 }
 
 static void say_daemon_line(struct daemons *daemons, const struct talker *talker, uint32_t node, const char *text,
@@ -258,7 +257,7 @@ static void say_daemon_line(struct daemons *daemons, const struct talker *talker
 	memcpy(line, text, size);
 	line[size] = '\n';
 	(void)!write(talker->input, line, size + 1);
-	engine_wake_node(daemons->plan.clock, node);
+	engine_wake_node(daemons->plan.engine, node);
 }
 
 /* Its device needs it, and ends before it. */
@@ -270,10 +269,10 @@ static void stop_daemon(struct daemons *daemons, uint32_t node)
 		return;
 	daemon->is_to_stop = false;
 	if (daemon->process.pid)
-		engine_signal(daemons->plan.clock, daemon->process.pid, SIGTERM);
+		engine_signal(daemons->plan.engine, daemon->process.pid, SIGTERM);
 }
 
-void daemons_hear(struct daemons *daemons, enum node_news news, uint32_t node)
+void daemons_node_event(struct daemons *daemons, enum node_news news, uint32_t node)
 {
 	static const char reload[] = "reload", cancel[] = "cancel_wait_for_all";
 	struct daemon *daemon = &daemons->daemons[node];
@@ -299,7 +298,7 @@ void daemons_hear(struct daemons *daemons, enum node_news news, uint32_t node)
 		break;
 	case NODE_PAUSES:
 	case NODE_RESUMES:
-		engine_pause(daemons->plan.clock, daemon->process.pid, news == NODE_PAUSES);
+		engine_pause(daemons->plan.engine, daemon->process.pid, news == NODE_PAUSES);
 		break;
 	case NODE_RELOADS:
 		say_daemon_line(daemons, &daemon->observer, node, reload, sizeof reload - 1);
@@ -312,13 +311,13 @@ void daemons_hear(struct daemons *daemons, enum node_news news, uint32_t node)
 	}
 }
 
-void daemons_say(struct daemons *daemons, const struct outgoing *outgoing)
+void daemons_send(struct daemons *daemons, const struct outgoing *outgoing)
 {
 	static const char about_device[] = "device ";
-	struct talker *talker = outgoing->program == BACKEND_NO_PROGRAM ? &daemons->daemons[outgoing->node].observer
-									: &daemons->clients[outgoing->program];
+	struct talker *talker = outgoing->client == CLIENT_MONITOR ? &daemons->daemons[outgoing->node].observer
+								   : &daemons->clients[outgoing->client];
 
-	if (daemons->devices && outgoing->program == BACKEND_NO_PROGRAM && outgoing->size > sizeof about_device - 1 &&
+	if (daemons->devices && outgoing->client == CLIENT_MONITOR && outgoing->size > sizeof about_device - 1 &&
 	    memcmp(outgoing->data, about_device, sizeof about_device - 1) == 0) {
 		devices_tell(daemons->devices, outgoing->node,
 			     (const char *)outgoing->data + sizeof about_device - 1);
@@ -328,8 +327,8 @@ void daemons_say(struct daemons *daemons, const struct outgoing *outgoing)
 		kill_talker(daemons, talker);
 		return;
 	}
-	if (talker->input < 0 && outgoing->program != BACKEND_NO_PROGRAM)
-		begin_client(daemons, outgoing->program);
+	if (talker->input < 0 && outgoing->client != CLIENT_MONITOR)
+		begin_client(daemons, outgoing->client);
 	say_daemon_line(daemons, talker, outgoing->node, outgoing->data, outgoing->size);
 }
 
@@ -337,7 +336,7 @@ void daemons_say(struct daemons *daemons, const struct outgoing *outgoing)
 
 struct daemon_speaker {
 	struct daemons *daemons;
-	uint32_t node, client; /* BACKEND_NO_PROGRAM: the observer */
+	uint32_t node, client; /* CLIENT_MONITOR: the observer */
 };
 
 static void take_line(void *ctx, uint32_t output, const char *line, size_t size)
@@ -345,11 +344,12 @@ static void take_line(void *ctx, uint32_t output, const char *line, size_t size)
 	const struct daemon_speaker *speaker = ctx;
 
 	if (output == 0)
-		speaker->daemons->plan.tell(speaker->daemons->plan.ctx, &(struct incoming){.kind = IN_TOLD,
-											   .node = speaker->node,
-											   .program = speaker->client,
-											   .data = line,
-											   .size = size});
+		speaker->daemons->plan.on_input(speaker->daemons->plan.ctx,
+						&(struct incoming){.kind = IN_CLIENT_MESSAGE,
+								   .node = speaker->node,
+								   .client = speaker->client,
+								   .data = line,
+								   .size = size});
 }
 
 /* What libqb says as a daemon that dies saves its last messages: "Ringbuffer: ", " ->size [2098176 words]", " =>used …". */
@@ -392,7 +392,7 @@ static void take_log(void *ctx, uint32_t output, const char *line, size_t size)
 
 	(void)output;
 	keep_complaint(&speaker->daemons->daemons[speaker->node], line, size);
-	speaker->daemons->plan.tell(
+	speaker->daemons->plan.on_input(
 		speaker->daemons->plan.ctx,
 		&(struct incoming){.kind = IN_LOG, .node = speaker->node, .data = line, .size = size});
 }
@@ -421,21 +421,21 @@ static void tell_end(struct daemons *daemons, uint32_t node, int status)
 			 status > 128 ? status - 128 : status);
 		words = number;
 	}
-	daemons->plan.tell(daemons->plan.ctx, &(struct incoming){.kind = IN_DAEMON_ENDED,
-								 .node = node,
-								 .number = (uint32_t)status,
-								 .data = words,
-								 .size = strlen(words)});
+	daemons->plan.on_input(daemons->plan.ctx, &(struct incoming){.kind = IN_DAEMON_EXITED,
+								     .node = node,
+								     .exit_status = (uint32_t)status,
+								     .data = words,
+								     .size = strlen(words)});
 }
 
 static bool collect_daemon(struct daemons *daemons, uint32_t node)
 {
 	struct daemon *daemon = &daemons->daemons[node];
-	struct daemon_speaker speaker = {daemons, node, BACKEND_NO_PROGRAM};
+	struct daemon_speaker speaker = {daemons, node, CLIENT_MONITOR};
 	bool is_any = process_read(&daemon->process, take_log, &speaker);
 	int status;
 
-	is_any = collect_talker(daemons, &daemon->observer, node, BACKEND_NO_PROGRAM) || is_any;
+	is_any = collect_talker(daemons, &daemon->observer, node, CLIENT_MONITOR) || is_any;
 	if (daemon->is_killed) {
 		kill_daemon(daemons, node);
 		daemon->is_killed = false;
@@ -462,4 +462,25 @@ bool daemons_collect(struct daemons *daemons)
 		is_any = collect_talker(daemons, &daemons->clients[i], daemons->plan.scenario->clients[i].node, i) ||
 			 is_any;
 	return is_any;
+}
+
+void daemons_report_sent(struct daemons *daemons, uint32_t node, const struct step *step, struct datagrams_sent sent)
+{
+	char line[16 + DATAGRAM_KINDS_MAX * 22];
+	size_t size =
+		(size_t)snprintf(line, sizeof line, "sent %u", (uint32_t)(step - daemons->plan.scenario->steps));
+
+	for (uint32_t i = 0; i < sent.count; i++)
+		size += (size_t)snprintf(line + size, sizeof line - size, " %u %u", sent.last[i].size,
+					 sent.last[i].number);
+	if (sent.count)
+		take_line(&(struct daemon_speaker){daemons, node, CLIENT_MONITOR}, 0, line, size);
+}
+
+void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit)
+{
+	char line[64];
+	size_t size = (size_t)snprintf(line, sizeof line, "storm %u %u", packets, limit);
+
+	take_line(&(struct daemon_speaker){daemons, node, CLIENT_MONITOR}, 0, line, size);
 }

@@ -1,6 +1,6 @@
 /*
- * The real corosync on virtual nodes: the daemon, an observer beside each that tells what it says of the cluster, and a
- * process for each client of the scenario.
+ * Runs the real corosync on virtual nodes: the daemon, a monitor process beside it that reports its view of the cluster,
+ * and one process for each client of the scenario.
  */
 #ifndef SIM_PROGRAMS_COROSYNC_DAEMONS_H
 #define SIM_PROGRAMS_COROSYNC_DAEMONS_H
@@ -10,35 +10,39 @@
 
 #include "sim/machine/engine.h"
 #include "sim/machine/node_namespaces.h"
-#include "sim/world/outside.h"
+#include "sim/machine/node_network.h"
 #include "sim/world/participant.h"
 
 struct daemons_plan {
 	const struct scenario *scenario;
 	const struct machine *machines;
-	struct engine *clock;
-	const char *folder; /* seen from which a path to corosync is meant */
-	bool same_addresses;
-	void (*tell)(void *ctx, const struct incoming *incoming);
+	struct engine *engine;
+	const char *directory; /* a relative path to corosync starts here */
+	void (*on_input)(void *ctx, const struct incoming *incoming);
 	void *ctx;
 };
 
 struct daemons;
 
-/* NULL: why not. */
+/* NULL on error, with the message in `why`. */
 struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t why_size);
 void daemons_close(struct daemons *daemons);
-/* The node's machine is on, unless that is what happens to it. */
-void daemons_hear(struct daemons *daemons, enum node_news news, uint32_t node);
-/* The node's machine goes off, and waits for its processes to be gone. */
-void daemons_cut(struct daemons *daemons, uint32_t node);
-/* A step begins: it may replace disks. */
-void daemons_see(struct daemons *daemons, const struct step *step);
-/* The node's daemon is to have no turn any more, and is dead for the world when that next hears of it. */
+/* OUT_NODE. For NODE_BOOTS the caller has powered the machine on. */
+void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t node);
+/* OUT_COMMAND */
+void daemons_send(struct daemons *daemons, const struct outgoing *outgoing);
+/* Kills and reaps all processes of the node. */
+void daemons_power_off(struct daemons *daemons, uint32_t node);
+/* Notes which disks the step wipes. */
+void daemons_step_begins(struct daemons *daemons, const struct step *step);
+/* Freezes the node's daemon at once; the next daemons_collect() kills it and reports that. */
 void daemons_kill(struct daemons *daemons, uint32_t node);
-/* OUT_TELL */
-void daemons_say(struct daemons *daemons, const struct outgoing *outgoing);
-/* True: there was something. */
+/* Turns the output and the exits of the processes into inputs. Returns whether there were any. */
 bool daemons_collect(struct daemons *daemons);
+
+/* At the start of a step: the datagrams that the node sent during the previous one, from which searches learn. */
+void daemons_report_sent(struct daemons *daemons, uint32_t node, const struct step *step, struct datagrams_sent sent);
+/* The node has sent `packets` within a second, which is more than `limit`. */
+void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit);
 
 #endif

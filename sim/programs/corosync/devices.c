@@ -10,7 +10,6 @@
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/programs/corosync/daemon_process.h"
-#include "sim/programs/backend.h"
 #include "sim/machine/node/device_conf.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/etc_files.h"
@@ -32,27 +31,6 @@ struct devices {
 	uint32_t server;
 	char certificates[PATH_MAX]; /* a folder that all machines see */
 };
-
-const struct scenario *scenario_with_server(const struct scenario *scenario)
-{
-	struct scenario_node *nodes;
-	struct scenario *whole;
-
-	if (!scenario->daemons || !scenario_is_served(scenario))
-		return scenario;
-	whole = allocate(1, sizeof *whole);
-	nodes = allocate(scenario->node_count + 1, sizeof *nodes);
-	*whole = *scenario;
-	memcpy(nodes, scenario->nodes, scenario->node_count * sizeof *nodes);
-	nodes[scenario->node_count] = (struct scenario_node){
-		.nodeid = SERVER_NODEID,
-		.config = nodes[0].config,
-		.name = etc_qnetd_address(scenario),
-	};
-	whole->nodes = nodes;
-	whole->node_count++;
-	return whole;
-}
 
 struct devices *devices_open(const struct daemon_build *build)
 {
@@ -178,7 +156,7 @@ static void end_real_device(const struct devices *devices, uint32_t node, int si
 	pid_t pid = devices->devices[node].process.pid;
 
 	if (pid)
-		engine_signal(devices->build->plan->clock, pid, signal);
+		engine_signal(devices->build->plan->engine, pid, signal);
 }
 
 void devices_tell(struct devices *devices, uint32_t node, const char *what)
@@ -191,7 +169,7 @@ void devices_tell(struct devices *devices, uint32_t node, const char *what)
 		end_real_device(devices, node, SIGKILL);
 	} else if (strcmp(what, "pause") == 0 || strcmp(what, "resume") == 0) {
 		if (devices->devices[node].process.pid)
-			engine_pause(devices->build->plan->clock, devices->devices[node].process.pid, *what == 'p');
+			engine_pause(devices->build->plan->engine, devices->devices[node].process.pid, *what == 'p');
 	} else { /* "fail" or "pass 2.500000000": after so many seconds */
 		const char *takes = strchr(what, ' ');
 
@@ -213,7 +191,7 @@ bool devices_hear(struct devices *devices, enum node_news news, uint32_t node)
 	else if (news == NODE_DIES)
 		end_real_device(devices, node, SIGKILL);
 	else if (news == NODE_PAUSES || news == NODE_RESUMES)
-		engine_pause(devices->build->plan->clock, devices->devices[node].process.pid, news == NODE_PAUSES);
+		engine_pause(devices->build->plan->engine, devices->devices[node].process.pid, news == NODE_PAUSES);
 	return true;
 }
 
@@ -239,12 +217,13 @@ static void tell_device_news(const struct device_speaker *speaker, enum incoming
 {
 	const struct daemons_plan *plan = speaker->devices->build->plan;
 
-	plan->tell(plan->ctx,
-		   &(struct incoming){.kind = kind,
-				      .node = speaker->node == speaker->devices->server ? UINT32_MAX : speaker->node,
-				      .program = BACKEND_NO_PROGRAM,
-				      .data = text,
-				      .size = strlen(text)});
+	plan->on_input(
+		plan->ctx,
+		&(struct incoming){.kind = kind,
+				   .node = speaker->node == speaker->devices->server ? UINT32_MAX : speaker->node,
+				   .client = CLIENT_MONITOR,
+				   .data = text,
+				   .size = strlen(text)});
 }
 
 /* "vote = ACK", and a line later "ring id = (1.19)" */
@@ -264,7 +243,7 @@ static void take_answer(const struct device_speaker *speaker, const char *text)
 	if (!ring || !*device->vote || sscanf(ring, "  ring id = (%x.%llx)", &nodeid, &seq) != 2)
 		return;
 	snprintf(line, sizeof line, "device answer %s %u %llu", device->vote, nodeid, seq);
-	tell_device_news(speaker, IN_TOLD, line);
+	tell_device_news(speaker, IN_CLIENT_MESSAGE, line);
 	*device->vote = '\0';
 }
 
@@ -287,7 +266,7 @@ static void take_debug(const struct device_speaker *speaker, const char *text)
 
 		if (!at || !strstr(at, all[i].end))
 			continue;
-		tell_device_news(speaker, IN_TOLD, all[i].news);
+		tell_device_news(speaker, IN_CLIENT_MESSAGE, all[i].news);
 		return;
 	}
 	take_answer(speaker, text);
@@ -327,7 +306,7 @@ static void tell_end(const struct device_speaker *speaker, int status)
 	else
 		snprintf(line, sizeof line, "device ended %s %d", status > 128 ? "signal" : "exit status",
 			 status > 128 ? status - 128 : status);
-	tell_device_news(speaker, IN_TOLD, line);
+	tell_device_news(speaker, IN_CLIENT_MESSAGE, line);
 }
 
 bool devices_collect(struct devices *devices)

@@ -10,9 +10,6 @@
 struct devices;
 struct daemon_build;
 
-/* The same scenario with the server's machine behind its nodes, or itself when no device asks a server. It lives as long as the
- * process. */
-const struct scenario *scenario_with_server(const struct scenario *scenario);
 /* NULL: no device asks a server. */
 struct devices *devices_open(const struct daemon_build *build);
 void devices_close(struct devices *devices);

@@ -654,10 +654,10 @@ void ipc_send(struct ipc *ipc, const struct outgoing *outgoing)
 		outgoing->connection < CONNECTIONS_MAX ? &ipc->connections[outgoing->connection] : NULL;
 
 	if (outgoing->kind == OUT_HOLD)
-		hold_service(ipc, outgoing->node, outgoing->service, outgoing->number != 0);
+		hold_service(ipc, outgoing->node, outgoing->service, outgoing->is_held);
 	else if (outgoing->kind == OUT_ACCEPT && connection && connection->phase == PHASE_ASKS)
-		decide_connection(ipc, connection, (int)outgoing->number);
-	else if (outgoing->kind == OUT_ANSWER && connection && connection->phase == PHASE_OPEN)
+		decide_connection(ipc, connection, (int)outgoing->error);
+	else if (outgoing->kind == OUT_REPLY && connection && connection->phase == PHASE_OPEN)
 		call_qb_ipcs_response_send(connection->qb, outgoing->data, outgoing->size);
 	else if (outgoing->kind == OUT_EVENT && connection && connection->phase == PHASE_OPEN)
 		send_event(ipc, connection, outgoing->data, outgoing->size);

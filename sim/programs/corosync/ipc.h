@@ -33,7 +33,7 @@ void ipc_close(struct ipc *ipc, uint32_t node);
  * is sent.
  */
 bool ipc_next(struct ipc *ipc, struct incoming *incoming);
-/* Handles OUT_ACCEPT, OUT_ANSWER, OUT_EVENT and OUT_HOLD. Ignores other kinds, and closed connections. */
+/* Handles OUT_ACCEPT, OUT_REPLY, OUT_EVENT and OUT_HOLD. Ignores other kinds, and closed connections. */
 void ipc_send(struct ipc *ipc, const struct outgoing *outgoing);
 
 /* The recipient's pid in votesim's namespace; 0 if the output is not for a single connection. */

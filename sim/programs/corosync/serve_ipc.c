@@ -140,9 +140,9 @@ static void put_served(void *ctx, const struct outgoing *output)
 		serving->stops[output->node] = true;
 	else if (output->kind != OUT_NODE)
 		ipc_send(serving->ipc, output);
-	else if (output->number == NODE_BOOTS)
+	else if (output->node_event == NODE_BOOTS)
 		open_node(serving, output->node);
-	else if (output->number == NODE_DIES || output->number == NODE_LOSES_POWER)
+	else if (output->node_event == NODE_DIES || output->node_event == NODE_LOSES_POWER)
 		ipc_close(serving->ipc, output->node);
 }
 
@@ -199,10 +199,10 @@ static void serve_scenario(const struct scenario *scenario, const char *prefix)
 	if (!serving.ipc)
 		fail_serving(why);
 	said = play_served(scenario, &serving,
-			   (struct outside){.ctx = &serving, .next = next_served, .put = put_served}, &result);
+			   (struct outside){.ctx = &serving, .next = next_served, .send = put_served}, &result);
 	ipc_destroy(serving.ipc);
 	said_again = play_served(scenario, &serving,
-				 (struct outside){.ctx = &serving, .next = next_again, .put = put_again}, &again);
+				 (struct outside){.ctx = &serving, .next = next_again, .send = put_again}, &again);
 	printf("played again: %s\n", XXH128_isEqual(said, said_again) && strcmp(result.hash, again.hash) == 0
 					     ? "the same"
 					     : "something else");

@@ -104,8 +104,8 @@ static void tell_deed(const struct requests *requests, uint32_t node, enum resou
 {
 	requests->plan.tell(requests->plan.ctx, &(struct incoming){.kind = IN_RESOURCE,
 								   .node = node,
-								   .program = copies,
-								   .number = deed,
+								   .instances_max = copies,
+								   .resource_event = deed,
 								   .data = text,
 								   .size = strlen(text)});
 }
@@ -244,11 +244,12 @@ static bool cut_next(struct requests *requests)
 			cut_storage(requests, &cut);
 			return true;
 		}
-		requests->plan.tell(requests->plan.ctx, &(struct incoming){.kind = IN_POWER,
-									   .node = cut.node,
-									   .program = cut.wakes ? NOBODY : 0,
-									   .connection = 1 + cut.by,
-									   .number = cut.power});
+		requests->plan.tell(requests->plan.ctx,
+				    &(struct incoming){.kind = IN_POWER,
+						       .node = cut.node,
+						       .reboot_mode = cut.wakes ? REBOOT_ALWAYS : 0,
+						       .requester_plus_one = 1 + cut.by,
+						       .power = cut.power});
 		answer_agent(cut.fd, "ok");
 		return true;
 	}
@@ -331,11 +332,10 @@ static void take_line(struct requests *requests, int fd, char *line)
 	} else if (is_request(&words, "fence")) {
 		fence_as_asked(requests, fd, node, words.word + 2);
 	} else if (is_request(&words, "reset")) {
-		requests->plan.tell(requests->plan.ctx,
-				    &(struct incoming){.kind = IN_POWER,
-						       .node = node,
-						       .program = NOBODY, /* it has power: it boots */
-						       .number = POWER_CYCLE});
+		requests->plan.tell(requests->plan.ctx, &(struct incoming){.kind = IN_POWER,
+									   .node = node,
+									   .reboot_mode = REBOOT_ALWAYS,
+									   .power = POWER_CYCLE});
 		answer_agent(fd, "ok");
 	} else if (is_request(&words, "reach")) {
 		answer_agent(fd, "yes");

@@ -37,11 +37,11 @@ static void tell(void *ctx, const struct incoming *incoming)
 
 	if (incoming->kind == IN_POWER)
 		snprintf(here->told + size, sizeof here->told - size, "power %u %s\n", incoming->node,
-			 power_name((enum power)incoming->number));
+			 power_name(incoming->power));
 	else
 		snprintf(here->told + size, sizeof here->told - size, "%u %.*s %s\n", incoming->node,
 			 (int)incoming->size, (const char *)incoming->data,
-			 resource_deed_name((enum resource_deed)incoming->number));
+			 resource_deed_name(incoming->resource_event));
 }
 
 static int open_here(void **state)

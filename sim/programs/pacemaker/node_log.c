@@ -107,7 +107,7 @@ static void take_line(struct node_log *log)
 		cut_details(words);
 	log->tell(log->ctx, &(struct incoming){.kind = IN_LOG,
 					       .node = log->node,
-					       .number = matters(words),
+					       .is_notable = matters(words),
 					       .data = words,
 					       .size = strlen(words)});
 	log->size = 0;

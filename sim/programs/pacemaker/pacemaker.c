@@ -62,7 +62,7 @@ static void tell_end(const struct pacemaker *pacemaker, uint32_t node, int statu
 	tell_pacemaker_news(
 		pacemaker,
 		(struct incoming){
-			.kind = IN_LOG, .node = node, .number = status != 0, .data = text, .size = strlen(text)});
+			.kind = IN_LOG, .node = node, .is_notable = status != 0, .data = text, .size = strlen(text)});
 }
 
 static void tell_stopped(struct pacemaker *pacemaker, uint32_t node)
@@ -165,7 +165,7 @@ static void look_whether_busy(struct pacemaker *pacemaker, uint32_t node, uint64
 		return;
 	place->is_busy = is_busy;
 	node_log_rests(place->log);
-	tell_pacemaker_news(pacemaker, (struct incoming){.kind = IN_BUSY, .node = node, .number = is_busy});
+	tell_pacemaker_news(pacemaker, (struct incoming){.kind = IN_BUSY, .node = node, .is_busy = is_busy});
 }
 
 void pacemaker_wake(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns)

@@ -201,7 +201,7 @@ static void put_sources(struct json *json, const struct results *results)
 		if (last && strcmp(last, path) == 0)
 			continue;
 		last = path;
-		if (is_recorded_run(path))
+		if (recorded_run_detect(path))
 			text = recorded_run_scenario(path, &size);
 		else if (strcmp(path, "-") != 0)
 			text = file_read(path, SOURCE_MAX, true, &size, &why);

@@ -594,7 +594,7 @@ static void naive_add(struct naive *naive)
 static void naive_event(struct naive *naive, const struct step *event)
 {
 	uint32_t taken[NAIVE_QUESTIONS] = {0}, asked[NAIVE_QUESTIONS];
-	struct choice_list list = {.taken = taken, .asked = asked, .asked_room = NAIVE_QUESTIONS};
+	struct choice_list list = {.taken = taken, .asked = asked, .asked_capacity = NAIVE_QUESTIONS};
 
 	naive->steps[1] = *event;
 	for (;;) {

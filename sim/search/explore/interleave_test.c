@@ -137,7 +137,7 @@ static uint64_t count_from_here(struct trial *trial);
 static uint64_t count_from_fork(struct trial *trial, const struct stage_copy *here, bool breached)
 {
 	uint32_t taken[QUESTIONS_MAX] = {0}, asked[QUESTIONS_MAX], last = 1;
-	struct choice_list list = {.taken = taken, .asked = asked, .asked_room = QUESTIONS_MAX};
+	struct choice_list list = {.taken = taken, .asked = asked, .asked_capacity = QUESTIONS_MAX};
 	uint64_t ways = 0;
 
 	while (last && trial->known_count <= trial->known_limit) {

@@ -52,7 +52,7 @@ void daemon_signature_add(const struct inputs *inputs, uint32_t node, uint32_t s
 		const struct incoming *input = &inputs->entries[i].incoming;
 		char *line;
 
-		if (input->kind != IN_TOLD || input->node != node || input->program != UINT32_MAX)
+		if (input->kind != IN_CLIENT_MESSAGE || input->node != node || input->client != CLIENT_MONITOR)
 			continue;
 		line = strndup(input->data, input->size);
 		ALWAYS_GETS(line != NULL);

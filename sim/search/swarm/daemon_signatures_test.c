@@ -14,8 +14,11 @@
 static void tell(struct inputs *inputs, uint32_t node, const char *line)
 {
 	inputs_add(inputs, inputs->count, 0,
-		   &(struct incoming){
-			   .kind = IN_TOLD, .node = node, .program = UINT32_MAX, .data = line, .size = strlen(line)});
+		   &(struct incoming){.kind = IN_CLIENT_MESSAGE,
+				      .node = node,
+				      .client = CLIENT_MONITOR,
+				      .data = line,
+				      .size = strlen(line)});
 }
 
 static struct discovery only_sight(const struct inputs *inputs, uint32_t node, uint32_t failure)

@@ -47,7 +47,7 @@ void hash_devices(const struct world *world, XXH3_state_t *hash)
 		add_device(world, hash, node);
 	XXH3_128bits_update(hash, device_members(world, 0), world->node_count * member_bytes(world));
 	XXH3_128bits_update(hash, server_of(world), sizeof(struct server_state));
-	XXH3_128bits_update(hash, server_ways_of(world), world->node_count * sizeof(struct server_ways));
+	XXH3_128bits_update(hash, server_links_of(world), world->node_count * sizeof(struct server_links));
 	XXH3_128bits_update(hash, qnetd_of(world), qnetd_size(world->node_count));
 }
 
@@ -66,7 +66,7 @@ void hash_devices_settled(const struct world *world, XXH3_state_t *hash)
 		XXH3_128bits_update(hash, &device->takes_ns, sizeof device->takes_ns);
 		XXH3_128bits_update(hash, &device->file, sizeof device->file);
 	}
-	XXH3_128bits_update(hash, server_ways_of(world), world->node_count * sizeof(struct server_ways));
+	XXH3_128bits_update(hash, server_links_of(world), world->node_count * sizeof(struct server_links));
 }
 
 bool device_event_is_stale(const struct world *world, struct event event)

@@ -10,7 +10,7 @@
 #include "sim/world/qnetd/device_starts.h"
 #include "sim/world/qnetd/qnetd_answers.h"
 #include "sim/world/participant.h"
-#include "sim/world/qnetd/server_ways.h"
+#include "sim/world/server_links.h"
 
 enum device_timer {
 	DEVICE_CAST,     /* votes once more */
@@ -136,12 +136,12 @@ struct device_settings {
 	struct device_times times;
 };
 
-struct qdevices {                                                     /* what does not change */
-	size_t devices_at, members_at, server_at, qnetd_at, ways_at; /* in the block */
-	struct qnetd_rules rules;                                     /* of scenario_device() */
-	struct device_settings *settings;                             /* by node: scratch */
-	struct step *poll;                                            /* the call that devices make most: scratch */
-	uint32_t clients[];                                           /* by node */
+struct qdevices {                                           /* what does not change */
+	size_t devices_at, members_at, server_at, qnetd_at; /* in the block */
+	struct qnetd_rules rules;                           /* of scenario_device() */
+	struct device_settings *settings;                   /* by node: scratch */
+	struct step *poll;                                  /* the call that devices make most: scratch */
+	uint32_t clients[];                                 /* by node */
 };
 
 static inline const struct qdevices *devices(const struct world *world)
@@ -162,11 +162,6 @@ static inline struct device_state *device_of(const struct world *world, uint32_t
 static inline struct server_state *server_of(const struct world *world)
 {
 	return (struct server_state *)(void *)(world->block + devices(world)->server_at);
-}
-
-static inline struct server_ways *server_ways_of(const struct world *world)
-{
-	return (struct server_ways *)(void *)(world->block + devices(world)->ways_at);
 }
 
 static inline struct qnetd *qnetd_of(const struct world *world)
@@ -217,19 +212,19 @@ static inline const struct device_settings *device_settings(const struct world *
 }
 
 /* ---- server_path.c ---- */
-bool path_carries(const struct world *world, uint32_t node, enum way_to way);
+bool path_carries(const struct world *world, uint32_t node, enum server_direction way);
 bool path_is_whole(const struct world *world, uint32_t node);
 /* Do answers come before the device gives up? */
 bool path_is_in_time(const struct world *world, uint32_t node);
 /* Is something under way? */
 bool path_moves(const struct world *world, uint32_t node);
 /* members: with PARCEL_RING and PARCEL_LISTS, else NULL */
-void path_send(struct world *world, uint32_t node, enum way_to way, const struct server_parcel *parcel,
+void path_send(struct world *world, uint32_t node, enum server_direction way, const struct server_parcel *parcel,
 	       const uint64_t *members);
 /* What waits for a path that carries again goes on. */
 void paths_go_on(struct world *world);
 /* A machine lost power: what it had not sent yet is gone. */
-void path_forget(struct world *world, uint32_t node, enum way_to way);
+void path_forget(struct world *world, uint32_t node, enum server_direction way);
 /* Its device opens another connection, or none: what was lost of the one before does not come again. */
 void path_abandon(struct world *world, uint32_t node);
 /* Does the server's machine take its connections? Its silence has other ends than a refusal. */
@@ -259,7 +254,7 @@ static inline bool device_hangs(const struct world *world, uint32_t node)
 
 /* ---- what its files call of each other, and qdevices.c of them ---- */
 enum device_event {
-	DEVICE_PARCEL, /* a: node, b: enum way_to, c: parcels' moves: what its device and the server say reaches the other */
+	DEVICE_PARCEL, /* a: node, b: enum server_direction, c: parcels' moves: what its device and the server say reaches the other */
 	DEVICE_TIMER,        /* a: node, b: enum device_timer, c: generation */
 	DEVICE_SERVER_DROPS, /* a: node, b: connection: has its device been silent for too long? */
 	DEVICE_SERVER_WAITS, /* a: node, b: qnetd_timer() */
@@ -301,8 +296,6 @@ void server_drop(struct world *world, uint32_t node, uint32_t connection);
 void server_wait_over(struct world *world, uint32_t node, uint32_t timer);
 
 /* ---- server_path.c: from each device to the server and back ---- */
-/* What a step does to the network; NULL: all is mended. */
-void paths_change(struct world *world, const struct step *step);
 /* DEVICE_PARCEL */
 void path_arrive(struct world *world, uint32_t node, uint32_t way, uint32_t event);
 

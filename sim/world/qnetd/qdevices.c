@@ -42,8 +42,6 @@ static size_t qdevices_join(struct world *world, size_t at, void **own)
 	at += n * member_bytes(world);
 	devices->server_at = at;
 	at += sizeof(struct server_state) + n * sizeof(struct server_client);
-	devices->ways_at = at;
-	at += n * sizeof(struct server_ways);
 	devices->qnetd_at = at;
 	return (at + qnetd_size(world->node_count) + 63) & ~(size_t)63;
 }
@@ -64,7 +62,7 @@ static void begin_qdevices(struct world *world)
 			device_of(world, node)->due_ns[timer] = NEVER_NS;
 	qnetd_init(qnetd_of(world), &devices(world)->rules, world->node_count);
 	server_of(world)->up = 1;
-	paths_change(world, NULL);
+	paths_go_on(world);
 }
 
 /* ---- do they rest? ---- */
@@ -240,7 +238,7 @@ static void qdevices_step(struct world *world, const struct step *step)
 static void qdevices_network(struct world *world, const struct step *step)
 {
 	if (!step || step->server)
-		paths_change(world, step);
+		paths_go_on(world);
 }
 
 void device_expect(struct world *world, uint64_t time_ns, enum device_event what, uint32_t node, uint32_t number,

@@ -13,12 +13,12 @@
 #define ROUNDS_TO_CONNECT 3u
 #define MEMBER_WORDS_MAX ((QNETD_NODES_MAX + 63) / 64)
 
-static const struct link *link_of(const struct world *world, uint32_t node, enum way_to way)
+static const struct link *link_of(const struct world *world, uint32_t node, enum server_direction way)
 {
-	return &server_ways_of(world)[node].links[way];
+	return &server_links_of(world)[node].links[way];
 }
 
-static struct parcels *parcels_of(const struct world *world, uint32_t node, enum way_to way)
+static struct parcels *parcels_of(const struct world *world, uint32_t node, enum server_direction way)
 {
 	return way == TO_SERVER ? &device_of(world, node)->to_server : &device_of(world, node)->from_server;
 }
@@ -41,9 +41,9 @@ static size_t parcel_bytes(const struct world *world)
 	return sizeof(struct server_parcel) + member_bytes(world);
 }
 
-bool path_carries(const struct world *world, uint32_t node, enum way_to way)
+bool path_carries(const struct world *world, uint32_t node, enum server_direction way)
 {
-	return !device_of(world, node)->elsewhere && server_way_carries(&server_ways_of(world)[node], way);
+	return !device_of(world, node)->elsewhere && server_link_is_open(world, node, way);
 }
 
 bool path_is_whole(const struct world *world, uint32_t node)
@@ -70,7 +70,7 @@ bool path_moves(const struct world *world, uint32_t node)
 }
 
 /* Nobody connects to whom he does not hear, nor to a machine without power. */
-static bool gets_through(const struct world *world, uint32_t node, enum way_to way,
+static bool gets_through(const struct world *world, uint32_t node, enum server_direction way,
 			 const struct server_parcel *parcel)
 {
 	if (way == TO_SERVER && server_of(world)->no_machine)
@@ -79,7 +79,7 @@ static bool gets_through(const struct world *world, uint32_t node, enum way_to w
 }
 
 /* Does the one who is to hear read at all? A machine without power neither does. */
-static bool is_read(const struct world *world, uint32_t node, enum way_to way)
+static bool is_read(const struct world *world, uint32_t node, enum server_direction way)
 {
 	return way == TO_SERVER ? !server_of(world)->paused : !device_hangs(world, node);
 }
@@ -90,7 +90,8 @@ static uint64_t patience_ns(const struct world *world, uint32_t node, const stru
 }
 
 /* How long it takes, when it is not lost. */
-static uint64_t way_ns(struct world *world, uint32_t node, enum way_to way, const struct server_parcel *parcel)
+static uint64_t way_ns(struct world *world, uint32_t node, enum server_direction way,
+		       const struct server_parcel *parcel)
 {
 	uint64_t rounds = parcel->kind == PARCEL_HELLO ? ROUNDS_TO_CONNECT - 1 : 0;
 
@@ -98,7 +99,7 @@ static uint64_t way_ns(struct world *world, uint32_t node, enum way_to way, cons
 }
 
 /* When it arrives, by chance at another of TCP's attempts. */
-static uint64_t draw_arrival_ns(struct world *world, uint32_t node, enum way_to way,
+static uint64_t draw_arrival_ns(struct world *world, uint32_t node, enum server_direction way,
 				const struct server_parcel *parcel)
 {
 	uint32_t loss_ppm = link_of(world, node, way)->loss_ppm;
@@ -125,7 +126,7 @@ static uint64_t next_attempt_ns(const struct world *world, uint32_t node, const 
 }
 
 /* The first parcel comes next, unless it has to wait. */
-static void expect_first(struct world *world, uint32_t node, enum way_to way)
+static void expect_first(struct world *world, uint32_t node, enum server_direction way)
 {
 	struct parcels *parcels = parcels_of(world, node, way);
 	uint64_t now_ns = state_of(world)->now_ns, arrival_ns;
@@ -143,7 +144,7 @@ static void expect_first(struct world *world, uint32_t node, enum way_to way)
 	device_expect(world, arrival_ns > now_ns ? arrival_ns : now_ns, DEVICE_PARCEL, node, way, parcels->events);
 }
 
-void path_send(struct world *world, uint32_t node, enum way_to way, const struct server_parcel *parcel,
+void path_send(struct world *world, uint32_t node, enum server_direction way, const struct server_parcel *parcel,
 	       const uint64_t *members)
 {
 	uint64_t copy[MEMBER_WORDS_MAX];
@@ -185,7 +186,7 @@ static void drop_first(struct world *world, struct parcels *parcels)
 	pool_free(world, reference, parcel_bytes(world));
 }
 
-void path_forget(struct world *world, uint32_t node, enum way_to way)
+void path_forget(struct world *world, uint32_t node, enum server_direction way)
 {
 	struct parcels *parcels = parcels_of(world, node, way);
 
@@ -196,14 +197,14 @@ void path_forget(struct world *world, uint32_t node, enum way_to way)
 void path_abandon(struct world *world, uint32_t node)
 {
 	for (uint32_t way = TO_SERVER; way <= FROM_SERVER; way++) {
-		struct parcels *parcels = parcels_of(world, node, (enum way_to)way);
+		struct parcels *parcels = parcels_of(world, node, (enum server_direction)way);
 
 		if (parcels->first && parcel_at(world, parcels->first)->lost)
 			parcels->moves = 0;
 		while (parcels->first && parcel_at(world, parcels->first)->lost)
 			drop_first(world, parcels);
 		if (!parcels->moves)
-			expect_first(world, node, (enum way_to)way);
+			expect_first(world, node, (enum server_direction)way);
 	}
 }
 
@@ -223,7 +224,7 @@ static void find_again(struct world *world, struct parcels *parcels)
 
 void path_arrive(struct world *world, uint32_t node, uint32_t direction, uint32_t event)
 {
-	enum way_to way = (enum way_to)direction;
+	enum server_direction way = (enum server_direction)direction;
 	struct parcels *parcels = parcels_of(world, node, way);
 	uint64_t members[MEMBER_WORDS_MAX];
 	struct server_parcel *first, parcel;
@@ -253,12 +254,6 @@ void paths_go_on(struct world *world)
 {
 	for (uint32_t node = 0; node < world->node_count; node++)
 		for (uint32_t way = TO_SERVER; way <= FROM_SERVER; way++)
-			if (!parcels_of(world, node, (enum way_to)way)->moves)
-				expect_first(world, node, (enum way_to)way);
-}
-
-void paths_change(struct world *world, const struct step *step)
-{
-	server_ways_change(server_ways_of(world), world->node_count, &world->scenario->network, step);
-	paths_go_on(world);
+			if (!parcels_of(world, node, (enum server_direction)way)->moves)
+				expect_first(world, node, (enum server_direction)way);
 }

@@ -128,8 +128,7 @@ static bool step_has_parts_left(const struct world *world)
 /* Positive: the recorded world asked so many more questions between the last input and this one. */
 static int64_t missing_questions(const struct world *world, const struct input_entry *entry)
 {
-	uint64_t recorded =
-		playback_of(world)->delivered ? entry->question - entry[-1].question : entry->question + 1;
+	uint64_t recorded = playback_of(world)->delivered ? entry->query - entry[-1].query : entry->query + 1;
 
 	return (int64_t)(recorded - (state_of(world)->questions - playback_of(world)->last_question));
 }
@@ -149,7 +148,7 @@ static bool follows_last_wait(const struct world *world, const struct input_entr
 
 static bool is_in_this_step(const struct world *world, const struct input_entry *entry)
 {
-	return entry && entry->begun <= steps_begun(world);
+	return entry && entry->steps_begun <= steps_begun(world);
 }
 
 bool playback_holds_script(const struct world *world)
@@ -169,7 +168,7 @@ bool playback_excuses_programs(const struct world *world)
 	const struct scenario *scenario = world->scenario;
 	const struct input_entry *entry = next_entry(world);
 
-	if (!entry || is_in_this_step(world, entry) || entry->begun > scenario->step_count ||
+	if (!entry || is_in_this_step(world, entry) || entry->steps_begun > scenario->step_count ||
 	    state_of(world)->stuck != STUCK_NOT)
 		return false;
 	return scenario->steps[steps_begun(world)].settle &&
@@ -207,9 +206,9 @@ static bool has_cause(const struct world *world, const struct input_entry *entry
 		return *node_requests(world, input->node) & REQUESTED_PACEMAKER;
 	case IN_STOPPED:
 		return *node_requests(world, input->node) & REQUESTED_STOP;
-	case IN_TOLD:
+	case IN_CLIENT_MESSAGE:
 		return node->up || !real_daemon_announces_itself(input);
-	case IN_DAEMON_ENDED:
+	case IN_DAEMON_EXITED:
 		return node->up || !step_has_parts_left(world);
 	default:
 		return true;
@@ -218,7 +217,7 @@ static bool has_cause(const struct world *world, const struct input_entry *entry
 
 void playback_note_output(struct world *world, const struct outgoing *output)
 {
-	if (output->kind == OUT_ACCEPT || output->kind == OUT_ANSWER)
+	if (output->kind == OUT_ACCEPT || output->kind == OUT_REPLY)
 		*unanswered(world, output->connection) = 0;
 	else if (output->kind == OUT_START && output->program != NONE)
 		*start_requested(world, output->program) = 1;
@@ -246,7 +245,7 @@ static int64_t missing_events(const struct world *world, const struct input_entr
 
 static int64_t early_events(const struct world *world, const struct input_entry *entry)
 {
-	return entry->begun == playback_of(world)->last_step ? playback_of(world)->early_events : 0;
+	return entry->steps_begun == playback_of(world)->last_step ? playback_of(world)->early_events : 0;
 }
 
 /* next_ns: of the next event. */
@@ -286,10 +285,10 @@ static void count_early_events(struct world *world, const struct input_entry *en
 	if (missing >= MANY_EVENTS)
 		early = early > missing ? early - missing : 0;
 	else if (-missing >= MANY_EVENTS && state_of(world)->now_ns <= due_ns(world, entry) &&
-		 entry->begun == playback_of(world)->last_step)
+		 entry->steps_begun == playback_of(world)->last_step)
 		early -= missing;
 	playback_of(world)->early_events = early;
-	playback_of(world)->last_step = entry->begun;
+	playback_of(world)->last_step = entry->steps_begun;
 	playback_of(world)->last_question = state_of(world)->questions;
 }
 

@@ -413,7 +413,7 @@ static void programs_input(struct world *world, const struct incoming *input)
 	case IN_LINE:
 		tell_of_program(world, OBSERVE_PROGRAM_LINE, input);
 		break;
-	case IN_ENDED:
+	case IN_EXITED:
 		program_of(world, input->program)->phase = PROGRAM_ENDED;
 		tell_of_program(world, OBSERVE_PROGRAM_ENDED, input);
 		break;

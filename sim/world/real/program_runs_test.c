@@ -30,7 +30,7 @@ static bool next_given(void *ctx, uint64_t question, uint64_t until_ns, struct i
 static bool is_up_at_the_end(const char *text)
 {
 	const struct incoming reboot = {
-		.kind = IN_POWER, .time_ns = 10000 * SCENARIO_MS, .node = 1, .number = POWER_CYCLE};
+		.kind = IN_POWER, .time_ns = 10000 * SCENARIO_MS, .node = 1, .power = POWER_CYCLE};
 	struct given given = {.inputs = &reboot, .count = 1};
 	struct play play;
 	bool is_up;

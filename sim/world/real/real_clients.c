@@ -116,7 +116,7 @@ void real_client_step(struct world *world, uint32_t index)
 	uint32_t node = world->scenario->clients[step->client].node;
 	char text[COMMAND_BYTES];
 	struct outgoing outgoing = {
-		.kind = OUT_TELL, .node = node, .program = step->client, .connection = NONE, .data = text};
+		.kind = OUT_COMMAND, .node = node, .program = step->client, .connection = NONE, .data = text};
 
 	if (step->verb == VERB_KILL) {
 		client_of(world, step->client)->phase = CLIENT_FRESH;

@@ -270,7 +270,7 @@ static void put_questions(struct world *world)
 			continue;
 		ring_is_whole(world)->awaited++;
 		real_node(world, node)->is_asked = 1;
-		world_put(world, &(struct outgoing){.kind = OUT_TELL,
+		world_put(world, &(struct outgoing){.kind = OUT_COMMAND,
 						    .node = node,
 						    .program = NONE,
 						    .connection = NONE,
@@ -538,7 +538,7 @@ static void take_ring(struct world *world, uint32_t node, const struct vq_notifi
 
 		if (index < 0)
 			continue;
-		set_put(members_known(world, node), (uint32_t)index, true);
+		set_assign(members_known(world, node), (uint32_t)index, true);
 		world->ids[observation.count++] = notification->entries[i].nodeid;
 	}
 	qsort(world->ids, observation.count, sizeof *world->ids, by_number);
@@ -596,7 +596,7 @@ static void take_group(struct world *world, uint32_t node, const char *line)
 		int index = scenario_node_index(world->scenario, nodeid);
 
 		if (index >= 0)
-			set_put(group_known(world, node), (uint32_t)index, true);
+			set_assign(group_known(world, node), (uint32_t)index, true);
 		world->ids[observation.count++] = nodeid;
 	}
 	qsort(world->ids, observation.count, sizeof *world->ids, by_number);
@@ -662,7 +662,7 @@ static bool take_answer(struct world *world, uint32_t node, const char *line)
 
 bool real_daemon_announces_itself(const struct incoming *input)
 {
-	return input->kind == IN_TOLD && input->program == NONE && input->size == 4 &&
+	return input->kind == IN_CLIENT_MESSAGE && input->program == NONE && input->size == 4 &&
 	       memcmp(input->data, "here", 4) == 0;
 }
 
@@ -670,13 +670,13 @@ static void daemons_input(struct world *world, const struct incoming *input)
 {
 	char *text;
 
-	if (input->kind != IN_TOLD && input->kind != IN_DAEMON_ENDED)
+	if (input->kind != IN_CLIENT_MESSAGE && input->kind != IN_DAEMON_EXITED)
 		return;
 	world_reserve(world, world->for_event.events, world->for_event.pool_bytes);
 	text = allocate(input->size + 1, 1);
 	if (input->size)
 		memcpy(text, input->data, input->size);
-	if (input->kind == IN_DAEMON_ENDED)
+	if (input->kind == IN_DAEMON_EXITED)
 		real_daemon_ends(world, input->node, text);
 	else if (input->program != NONE)
 		real_client_says(world, input->node, input->program, text);

@@ -28,7 +28,7 @@ struct node_device {
 };
 
 struct device_room {
-	size_t server_at, devices_at, ways_at;
+	size_t server_at, devices_at;
 };
 
 static const struct device_room *device_places(const struct world *world)
@@ -46,11 +46,6 @@ static struct node_device *device_at(const struct world *world, uint32_t node)
 	return (struct node_device *)(void *)(world->block + device_places(world)->devices_at) + node;
 }
 
-static struct server_ways *ways_of(const struct world *world)
-{
-	return (struct server_ways *)(void *)(world->block + device_places(world)->ways_at);
-}
-
 static size_t devices_join(struct world *world, size_t at, void **own)
 {
 	struct device_room *places;
@@ -60,36 +55,15 @@ static size_t devices_join(struct world *world, size_t at, void **own)
 	places = allocate(1, sizeof *places);
 	places->server_at = at;
 	places->devices_at = at + sizeof(struct server_machine);
-	places->ways_at = places->devices_at + world->node_count * sizeof(struct node_device);
 	*own = places;
-	return (places->ways_at + world->node_count * sizeof(struct server_ways) + 63) & ~(size_t)63;
+	return (places->devices_at + world->node_count * sizeof(struct node_device) + 63) & ~(size_t)63;
 }
 
 static void devices_hash(const struct world *world, XXH3_state_t *hash)
 {
 	XXH3_128bits_update(hash, world->block + device_places(world)->server_at,
 			    sizeof(struct server_machine) + world->node_count * sizeof(struct node_device));
-	XXH3_128bits_update(hash, ways_of(world), world->node_count * sizeof(struct server_ways));
-}
-
-/* ---- the way to the server ---- */
-
-struct network_way real_server_way(const struct world *world, uint32_t from, uint32_t to)
-{
-	bool is_to = to == world->node_count;
-
-	return server_way_now(&ways_of(world)[is_to ? from : to], is_to ? TO_SERVER : FROM_SERVER,
-			      &world->scenario->network);
-}
-
-static void devices_network(struct world *world, const struct step *step)
-{
-	server_ways_change(ways_of(world), world->node_count, &world->scenario->network, step);
-}
-
-static void devices_begin(struct world *world)
-{
-	devices_network(world, NULL);
+	XXH3_128bits_update(hash, server_links_of(world), world->node_count * sizeof(struct server_links));
 }
 
 /* ---- the server ---- */
@@ -100,7 +74,7 @@ static void tell_server(struct world *world, enum node_news news)
 					    .node = world->node_count,
 					    .program = NONE,
 					    .connection = NONE,
-					    .number = (uint32_t)news});
+					    .node_event = news});
 }
 
 static void start_server(struct world *world)
@@ -156,7 +130,7 @@ static void step_on_server(struct world *world, const struct step *step)
 
 static void tell_device(struct world *world, uint32_t node, const char *words)
 {
-	world_put(world, &(struct outgoing){.kind = OUT_TELL,
+	world_put(world, &(struct outgoing){.kind = OUT_COMMAND,
 					    .node = node,
 					    .program = NONE,
 					    .connection = NONE,
@@ -348,8 +322,8 @@ static bool device_rests(const struct world *world, uint32_t node)
 {
 	const struct node_device *own = device_at(world, node);
 	bool answers = server(world)->up && !server(world)->paused &&
-		       real_server_way(world, node, world->node_count).is_open &&
-		       real_server_way(world, world->node_count, node).is_open;
+		       server_link_now(world, node, TO_SERVER).is_open &&
+		       server_link_now(world, node, FROM_SERVER).is_open;
 
 	if (state_of(world)->now_ns < own->restless_ns)
 		return false;
@@ -390,12 +364,10 @@ static bool devices_own(const struct world *world, uint32_t client)
 const struct participant real_devices = {
 	.place = PLACE_REAL_DEVICES,
 	.join = devices_join,
-	.begin = devices_begin,
 	.free = free,
 	.hash = devices_hash,
 	.hear = real_devices_hear,
 	.step = devices_step,
-	.network = devices_network,
 	.event = devices_event,
 	.is_stale = event_is_old,
 	.owns = devices_own,

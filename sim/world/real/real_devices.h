@@ -10,7 +10,5 @@ bool real_device_says(struct world *world, uint32_t node, const char *line);
 bool real_devices_rest(const struct world *world);
 /* How long devices and server may be silent before one of them acts; 0: there are none. */
 uint64_t real_devices_slowest_ns(const struct world *world);
-/* From a node to the server's machine, or back. */
-struct network_way real_server_way(const struct world *world, uint32_t from, uint32_t to);
 
 #endif

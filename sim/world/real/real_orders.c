@@ -158,7 +158,7 @@ static void hear_log(struct world *world, uint32_t node, const char *line)
 static void orders_input(struct world *world, const struct incoming *input)
 {
 	char *text;
-	bool is_log = input->kind == IN_LOG, is_word = input->kind == IN_TOLD && input->program == NONE;
+	bool is_log = input->kind == IN_LOG, is_word = input->kind == IN_CLIENT_MESSAGE && input->program == NONE;
 
 	if (input->node >= world->node_count || !(is_log || is_word))
 		return;

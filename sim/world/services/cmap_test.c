@@ -32,7 +32,7 @@ static const struct told *ask(struct programs *programs, uint32_t connection, en
 		wire_set_u64(request, 288, CLIENT);
 	}
 	programs_ask(programs, connection, request, size);
-	return programs_read(programs, connection, OUT_ANSWER);
+	return programs_read(programs, connection, OUT_REPLY);
 }
 
 static void is_answer(const struct told *told, uint32_t id, uint32_t size, uint32_t error)
@@ -184,7 +184,7 @@ static const struct told *ask_cfg(struct programs *programs, uint32_t connection
 	wire_set_u32(request, 16, number);
 	wire_set_u32(request, 24, 1);
 	programs_ask(programs, connection, request, sizeof request);
-	return programs_read(programs, connection, OUT_ANSWER);
+	return programs_read(programs, connection, OUT_REPLY);
 }
 
 static void addresses_and_links_are_told(void **state)

@@ -94,14 +94,14 @@ static void iterate(struct story *story, uint32_t client, uint32_t type, const c
 	put_group(request, group);
 	wire_set_u32(request, 152, type);
 	ask(story, client, 5, request, 160);
-	told = programs_read(&story->programs, story->connections[client], OUT_ANSWER);
+	told = programs_read(&story->programs, story->connections[client], OUT_REPLY);
 	number = wire_u64(told->bytes, 24);
 	write(story, "%c: %u:", story->names[client], wire_u32(told->bytes, 16));
 	do {
 		memset(request, 0, sizeof request);
 		wire_set_u64(request, 16, number);
 		ask(story, client, 6, request, 24);
-		told = programs_read(&story->programs, story->connections[client], OUT_ANSWER);
+		told = programs_read(&story->programs, story->connections[client], OUT_REPLY);
 		assert_int_equal(told->size, 168);
 		if (wire_u32(told->bytes, 16) == VQ_OK)
 			write(story, " %s %u/%c", (const char *)told->bytes + 32, wire_u32(told->bytes, 160),
@@ -195,7 +195,7 @@ static void write_told(struct story *story)
 	const struct told *told;
 
 	for (uint32_t i = 0; i < story->count; i++) {
-		while ((told = programs_read(&story->programs, story->connections[i], OUT_ANSWER)) != NULL) {
+		while ((told = programs_read(&story->programs, story->connections[i], OUT_REPLY)) != NULL) {
 			write(story, "%c: %u", story->names[i], wire_u32(told->bytes, 16));
 			if (told->size == 9248)
 				write_processes(story, told, 32, wire_u32(told->bytes, 24), "");
@@ -449,7 +449,7 @@ static void refuses(struct programs *programs, uint32_t connection, unsigned cha
 	const struct told *told;
 
 	programs_ask(programs, connection, request, size);
-	told = programs_read(programs, connection, OUT_ANSWER);
+	told = programs_read(programs, connection, OUT_REPLY);
 	assert_non_null(told);
 	assert_int_equal(wire_u32(told->bytes, 16), error);
 }

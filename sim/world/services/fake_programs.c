@@ -41,15 +41,15 @@ static void put(void *ctx, const struct outgoing *output)
 	if (output->kind == OUT_STOP)
 		say(programs, (struct incoming){.kind = IN_STOPPED, .node = output->node});
 	if (output->kind == OUT_HOLD && output->service == SERVICE_CPG)
-		programs->cpg_held = output->number != 0;
-	if (output->kind != OUT_ACCEPT && output->kind != OUT_ANSWER && output->kind != OUT_EVENT)
+		programs->cpg_held = output->is_held;
+	if (output->kind != OUT_ACCEPT && output->kind != OUT_REPLY && output->kind != OUT_EVENT)
 		return;
 	programs->told =
 		grown_memory(programs->told, programs->told_count, &programs->told_room, sizeof *programs->told);
 	told = &programs->told[programs->told_count++];
 	*told = (struct told){.connection = output->connection,
 			      .kind = output->kind,
-			      .number = output->number,
+			      .number = output->error,
 			      .bytes = allocate(output->size + 1, 1),
 			      .size = output->size};
 	if (output->size)
@@ -69,7 +69,7 @@ void programs_open(struct programs *programs, uint32_t nodes, const char *steps)
 	(void)sprintf(text + used, "steps:\n%s", steps);
 	play_open(&programs->play, text, choice_plain, 0, true);
 	free(text);
-	world_open(programs->play.world, (struct outside){.ctx = programs, .next = next, .put = put});
+	world_open(programs->play.world, (struct outside){.ctx = programs, .next = next, .send = put});
 }
 
 void programs_close(struct programs *programs)

@@ -8,7 +8,7 @@
 
 struct told { /* to a connection */
 	uint32_t connection;
-	enum outgoing_kind kind; /* OUT_ACCEPT, OUT_ANSWER, OUT_EVENT */
+	enum outgoing_kind kind; /* OUT_ACCEPT, OUT_REPLY, OUT_EVENT */
 	uint32_t number;
 	unsigned char *bytes;
 	size_t size;

@@ -139,7 +139,7 @@ static bool next(void *ctx, uint64_t question, uint64_t until_ns, struct incomin
 
 static void hear_of_node(struct programs *programs, const struct outgoing *output)
 {
-	if (output->number != NODE_DIES && output->number != NODE_LOSES_POWER)
+	if (output->node_event != NODE_DIES && output->node_event != NODE_LOSES_POWER)
 		return;
 	for (uint32_t i = 0; i < CONNECTIONS; i++)
 		if (programs->nodes[i] == output->node)
@@ -156,9 +156,9 @@ static void put(void *ctx, const struct outgoing *output)
 		programs->stops[output->node] = true;
 	else if (output->kind == OUT_NODE)
 		hear_of_node(programs, output);
-	else if (output->kind == OUT_ACCEPT && output->number)
+	else if (output->kind == OUT_ACCEPT && output->error)
 		programs->is_open[output->connection] = false;
-	if (output->kind != OUT_ANSWER && output->kind != OUT_EVENT)
+	if (output->kind != OUT_REPLY && output->kind != OUT_EVENT)
 		return;
 	ALWAYS(programs->is_open[output->connection]);
 	ALWAYS(output->size >= WIRE_ANSWER_SIZE && wire_u32(output->data, 8) == output->size);
@@ -189,7 +189,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		ALWAYS_GETS(scenario_parse(story, strlen(story), "fuzz.yaml", &set, message, sizeof message) == 0);
 	stage_open(&stage, &(struct stage_plan){.scenario = &set.scenarios[0], .choice = choice_plain});
 	programs.world = stage.world;
-	world_open(stage.world, (struct outside){.ctx = &programs, .next = next, .put = put});
+	world_open(stage.world, (struct outside){.ctx = &programs, .next = next, .send = put});
 	while (programs.size > size / 2 && stage_advance(&stage))
 		;
 	stage_save(&stage, &copy);

@@ -72,12 +72,12 @@ static void tell_quorum(struct world *world, uint32_t connection)
 	const struct quorum_state *state = quorum_state_of(world, node);
 	size_t count_at = model ? 48 : 40;
 	unsigned char *bytes = allocate(count_at + 8 + 4 * world->node_count, 1);
-	uint32_t count = quorum_list_ids(world, node, QUORUM_TOLD, ids_at(bytes, count_at + 4));
+	uint32_t count = quorum_list_ids(world, node, QUORUM_REPORTED, ids_at(bytes, count_at + 4));
 
 	wire_set_u32(bytes, 24, state->primary);
 	if (model)
-		wire_set_u32(bytes, 32, state->told_ring.nodeid);
-	wire_set_u64(bytes, model ? 40 : 32, state->told_ring.seq);
+		wire_set_u32(bytes, 32, state->reported_ring.nodeid);
+	wire_set_u64(bytes, model ? 40 : 32, state->reported_ring.seq);
 	wire_set_u32(bytes, count_at, count);
 	tell_event(world, connection, model ? QUORUM_MODEL_1 : QUORUM_MODEL_0, bytes, count_at + 8 + 4 * count);
 }

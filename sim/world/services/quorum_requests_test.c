@@ -19,7 +19,7 @@ static const struct told *ask(struct programs *programs, uint32_t connection, ui
 	wire_set_u32(request, 8, size);
 	wire_set_u32(request, 16, number);
 	programs_ask(programs, connection, request, size);
-	return programs_read(programs, connection, OUT_ANSWER);
+	return programs_read(programs, connection, OUT_REPLY);
 }
 
 static void answers(struct programs *programs, uint32_t connection, uint32_t id, uint32_t size, uint32_t number,

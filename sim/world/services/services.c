@@ -146,7 +146,7 @@ static void put_to_connection(struct world *world, enum outgoing_kind kind, uint
 void connection_answer(struct world *world, uint32_t connection, const void *bytes, size_t size)
 {
 	connection_counts(world, connection)->answers++;
-	put_to_connection(world, OUT_ANSWER, connection, bytes, size);
+	put_to_connection(world, OUT_REPLY, connection, bytes, size);
 	if (connection_of(world, connection)->awaits)
 		go_on_soon(world, connection_of(world, connection)->node, 0);
 	connection_of(world, connection)->awaits = 0;
@@ -324,7 +324,7 @@ static void decide_asked(struct world *world, uint32_t number)
 					    .node = connection->node,
 					    .service = (enum corosync_service)connection->service,
 					    .connection = number,
-					    .number = (uint32_t)error});
+					    .error = (uint32_t)error});
 	if (!error)
 		stats_connection(world, number, true);
 }
@@ -521,7 +521,7 @@ void service_hold(struct world *world, enum corosync_service service, uint32_t n
 					    .node = node,
 					    .service = service,
 					    .connection = NONE,
-					    .number = reasons != 0});
+					    .is_held = reasons != 0});
 	if (!reasons && why == HOLD_FULL) /* after a sync those of all services go on together */
 		go_on_soon(world, node, 0);
 }

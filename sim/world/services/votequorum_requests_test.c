@@ -35,7 +35,7 @@ static void put_name(struct request *request, size_t at, const char *name)
 static const struct told *ask(struct programs *programs, uint32_t connection, const struct request *request)
 {
 	programs_ask(programs, connection, request->bytes, request->size);
-	return programs_read(programs, connection, OUT_ANSWER);
+	return programs_read(programs, connection, OUT_REPLY);
 }
 
 static void is_status(const struct told *answer, int error)
@@ -167,8 +167,8 @@ static void a_registration_is_answered_late(void **state)
 	programs_ask(&programs, connection, name.bytes, name.size);
 	programs_ask(&programs, connection, info.bytes, info.size);
 	stage_run(&programs.play.stage);
-	is_status(programs_read(&programs, connection, OUT_ANSWER), VQ_OK);
-	answer = programs_read(&programs, connection, OUT_ANSWER);
+	is_status(programs_read(&programs, connection, OUT_REPLY), VQ_OK);
+	answer = programs_read(&programs, connection, OUT_REPLY);
 	assert_non_null(answer);
 	assert_int_equal(answer->size, 320);
 	assert_true(wire_u32(answer->bytes, 52) & VQ_INFO_QDEVICE_REGISTERED);
