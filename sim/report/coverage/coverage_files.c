@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/report/coverage/page_link.h"
-#include "sim/report/coverage/tried.h"
+#include "sim/report/coverage/relative_link.h"
+#include "sim/report/coverage/coverage_summary.h"
 #include "sim/base/ensure.h"
 #include "sim/report/formats/html.h"
 #include "sim/base/json_text.h"

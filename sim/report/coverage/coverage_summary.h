@@ -1,6 +1,6 @@
 /* What the user's own scenarios tried, and what they did not: a few lines for a terminal. */
-#ifndef SIM_REPORT_COVERAGE_TRIED_H
-#define SIM_REPORT_COVERAGE_TRIED_H
+#ifndef SIM_REPORT_COVERAGE_COVERAGE_SUMMARY_H
+#define SIM_REPORT_COVERAGE_COVERAGE_SUMMARY_H
 
 #include <stdio.h>
 

@@ -1,5 +1,5 @@
 /* Links from one folder to a file in another. */
-#include "sim/report/coverage/page_link.h"
+#include "sim/report/coverage/relative_link.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,6 +1,6 @@
 /* Links between pages in folders. */
-#ifndef SIM_REPORT_COVERAGE_PAGE_LINK_H
-#define SIM_REPORT_COVERAGE_PAGE_LINK_H
+#ifndef SIM_REPORT_COVERAGE_RELATIVE_LINK_H
+#define SIM_REPORT_COVERAGE_RELATIVE_LINK_H
 
 #include <stddef.h>
 

@@ -1,5 +1,5 @@
 /* Features that no scenario has are not asked for: a user has one configuration, not all that there are. */
-#include "sim/report/coverage/tried.h"
+#include "sim/report/coverage/coverage_summary.h"
 
 #include "sim/report/coverage/cells_words.h"
 #include "sim/base/shell_word.h"

@@ -1,5 +1,5 @@
 /* The way up to the folder that both are in, then down. */
-#include "sim/report/coverage/page_link.h"
+#include "sim/report/coverage/relative_link.h"
 
 #include <stdio.h>
 #include <string.h>
