@@ -34,7 +34,7 @@ int refuse_clash(const struct named_output *outputs, uint32_t count, const struc
 			continue;
 		for (uint32_t f = 0; f < collection->file_count; f++)
 			if (same_file(outputs[i].path, collection->files[f]))
-				return usage_error("%s would write over %s, which is to be read", outputs[i].option,
+				return usage_error("%s would overwrite %s, which is an input", outputs[i].option,
 						   collection->files[f]);
 		for (uint32_t j = 0; j < i; j++)
 			if (is_file(&outputs[j]) && same_file(outputs[i].path, outputs[j].path))

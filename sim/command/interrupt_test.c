@@ -17,8 +17,8 @@ static void pause_ms(long ms)
 	(void)nanosleep(&time, NULL);
 }
 
-/* A process that looks for interrupts, and never comes to its end. */
-static pid_t searching(void)
+/* A child that handles interrupts as a search does, but never finishes. */
+static pid_t start_endless_search(void)
 {
 	int ready[2];
 	char byte;
@@ -38,7 +38,7 @@ static pid_t searching(void)
 	return child;
 }
 
-static void send_from_another(pid_t to, int number)
+static void signal_from_other_process(pid_t to, int number)
 {
 	pid_t sender = fork();
 
@@ -49,9 +49,9 @@ static void send_from_another(pid_t to, int number)
 	assert_int_equal(waitpid(sender, NULL, 0), sender);
 }
 
-static void a_second_wish_ends_it_at_once(void **state)
+static void a_second_interrupt_exits_at_once(void **state)
 {
-	pid_t search = searching();
+	pid_t search = start_endless_search();
 	int status;
 
 	(void)state;
@@ -60,7 +60,7 @@ static void a_second_wish_ends_it_at_once(void **state)
 	assert_int_equal(kill(search, SIGTERM), 0); /* as timeout(1) does */
 	pause_ms(300);
 	assert_int_equal(waitpid(search, &status, WNOHANG), 0);
-	send_from_another(search, SIGTERM);
+	signal_from_other_process(search, SIGTERM);
 	assert_int_equal(waitpid(search, &status, 0), search);
 	assert_true(WIFSIGNALED(status) && WTERMSIG(status) == SIGTERM);
 }
@@ -68,7 +68,7 @@ static void a_second_wish_ends_it_at_once(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_second_wish_ends_it_at_once),
+		cmocka_unit_test(a_second_interrupt_exits_at_once),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

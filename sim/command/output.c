@@ -75,7 +75,7 @@ int output_folder(const char *path)
 	if (whole_folder_make(path) == 0)
 		return 0;
 	why = strerror(errno);
-	fputs("votesim: cannot write into ", stderr);
+	fputs("votesim: cannot write to directory ", stderr);
 	put_printable(stderr, path);
 	fprintf(stderr, ": %s\n", why);
 	return EXIT_USAGE;
@@ -177,7 +177,7 @@ void output_tell_older(const char *path, const char *prefix)
 		free(entries);
 	if (!older)
 		return;
-	fputs("votesim: still there from an earlier search: ", stderr);
+	fputs("votesim: left over from an earlier search: ", stderr);
 	put_printable(stderr, first);
 	if (older > 1)
 		fprintf(stderr, " and %d more", older - 1);

@@ -121,21 +121,21 @@ static void tell_ended(const struct judge *judge, uint32_t count, uint32_t node,
 	if (started == NOBODY) {
 		tell(why, "node " NODE_ID " was never started", judge_id(judge, node));
 	} else if (ended != NOBODY && ended >= started) {
-		tell(why, "node " NODE_ID " is down since ", judge_id(judge, node));
+		tell(why, "node " NODE_ID " has been down since ", judge_id(judge, node));
 		tell_step(judge, why, ended, node);
 	} else if (judge->is_sampling && started == judge->check->step) {
 		tell(why, "node " NODE_ID " is down during ", judge_id(judge, node));
 		tell_step(judge, why, started, node);
 		tell(why, "; name only the nodes that stay up");
 	} else if (!judge_node(judge, node)->boot) {
-		tell(why, "node " NODE_ID " has refused to start in ", judge_id(judge, node));
+		tell(why, "node " NODE_ID " refused to start in ", judge_id(judge, node));
 		tell_step(judge, why, started, NOBODY);
 		if (judge->scenario->refusal && judge->scenario->conf)
 			tell(why, ": %s", judge->scenario->conf->refusals[0].words);
 		else if (judge_node(judge, node)->refusal < VQ_REFUSAL_COUNT)
 			tell(why, ": %s", vq_refusal_message((enum vq_refusal)judge_node(judge, node)->refusal));
 	} else {
-		tell(why, "the daemon of node " NODE_ID " has ended by itself", judge_id(judge, node));
+		tell(why, "the daemon of node " NODE_ID " exited on its own", judge_id(judge, node));
 	}
 }
 
@@ -148,7 +148,7 @@ static void tell_silent(const struct judge *judge, uint32_t count, uint32_t node
 	if (!seen->up) {
 		tell_ended(judge, count, node, why);
 	} else if (seen->paused && paused != NOBODY) {
-		tell(why, "node " NODE_ID " is paused since ", judge_id(judge, node));
+		tell(why, "node " NODE_ID " has been paused since ", judge_id(judge, node));
 		tell_step(judge, why, paused, node);
 	}
 }
@@ -186,11 +186,11 @@ static void tell_played_device(const struct judge *judge, uint32_t node, const s
 	uint32_t ended = last_step_of_client(judge, DOES(VERB_QDEVICE_UNREGISTER), node);
 
 	if (!(info->flags & VQ_INFO_QDEVICE_REGISTERED) && ended != NOBODY) {
-		tell(why, "it is not registered there any more since ");
+		tell(why, "it was unregistered there in ");
 		tell_step(judge, why, ended, NOBODY);
 	} else if (!(info->flags & VQ_INFO_QDEVICE_REGISTERED)) {
-		tell(why, "none is registered there. With 'qnetd: true' in cluster it votes by itself; else it does "
-			  "what the steps qdevice_register and qdevice_poll say");
+		tell(why, "none is registered there. With 'qnetd: true' in cluster it votes automatically; otherwise "
+			  "it needs qdevice_register and qdevice_poll steps");
 	} else if (!(info->flags & VQ_INFO_QDEVICE_ALIVE)) {
 		tell(why, "it is registered there and has not been polled in time (qdevice_poll)");
 	} else {
@@ -204,7 +204,7 @@ static void tell_favoured(const struct judge *judge, char why[WHY_MAX])
 	for (uint32_t i = 0; i < judge->check->node_count; i++) {
 		if (!judge_node(judge, i)->up || !judge_node(judge, i)->given.ring.nodeid)
 			continue;
-		tell(why, "its server votes for node " NODE_ID " and those with it", judge_id(judge, i));
+		tell(why, "its server votes for node " NODE_ID "'s partition", judge_id(judge, i));
 		return;
 	}
 	tell(why, "its server has not given it the vote");
@@ -223,20 +223,20 @@ static void tell_served_device(const struct judge *judge, uint32_t node, const s
 	uint32_t resumed = last_step(judge, DOES(VERB_QDEVICE_RESUME) | DOES(VERB_QDEVICE_START), node, NOBODY);
 
 	if (ended != NOBODY && (started == NOBODY || ended > started)) {
-		tell(why, "it is down since ");
+		tell(why, "it has been down since ");
 		tell_step(judge, why, ended, node);
 	} else if (paused != NOBODY && (resumed == NOBODY || paused > resumed)) {
-		tell(why, "it hangs since ");
+		tell(why, "it has been hung since ");
 		tell_step(judge, why, paused, node);
 	} else if (refusal) {
-		tell(why, "corosync-qdevice has ended there by itself: %s", refusal);
+		tell(why, "corosync-qdevice exited on that node: %s", refusal);
 	} else if (!(info->flags & VQ_INFO_QDEVICE_REGISTERED)) {
-		tell(why, "corosync-qdevice has ended there by itself");
+		tell(why, "corosync-qdevice exited on that node");
 	} else if (server != NOBODY) {
-		tell(why, "its server is down since ");
+		tell(why, "its server has been down since ");
 		tell_step(judge, why, server, NOBODY);
 	} else if (!judge_node(judge, node)->given.connected) {
-		tell(why, "it does not reach its server");
+		tell(why, "it cannot reach its server");
 	} else {
 		tell_favoured(judge, why);
 	}
@@ -286,15 +286,14 @@ static bool tell_feature(const struct judge *judge, uint32_t node, const struct 
 									  : VQ_LAST_MAN_STANDING_WINDOW_MS;
 
 	if (info->flags & VQ_INFO_AUTO_TIE_BREAKER && info->total_votes * 2 == info->highest_expected)
-		tell(why, "auto_tie_breaker: of two halves the one with the tie breaker goes on, and this one is "
-			  "without it");
+		tell(why, "auto_tie_breaker: in an even split the half with the tie breaker stays quorate, and this "
+			  "half does not have it");
 	else if (info->flags & VQ_INFO_LAST_MAN_STANDING && info->total_votes == 1 && info->highest_expected == 2)
 		tell(why, "last_man_standing lowers expected votes to 1 only with auto_tie_breaker");
 	else if (info->flags & VQ_INFO_LAST_MAN_STANDING)
 		tell(why,
-		     "last_man_standing lowers expected votes only in a part that has kept quorum, %u ms after it "
-		     "has "
-		     "lost nodes (last_man_standing_window)",
+		     "last_man_standing lowers expected votes only in a partition that stayed quorate, %u ms after "
+		     "it lost nodes (last_man_standing_window)",
 		     window);
 	return *why;
 }
@@ -317,7 +316,7 @@ static bool tell_heavy_node(const struct judge *judge, uint32_t node, char why[W
 	}
 	if (heavy == NULL || here * 2 <= config->node_count)
 		return false;
-	tell(why, "node " NODE_ID ", which is not here, has %u votes", heavy->nodeid, heavy->votes);
+	tell(why, "node " NODE_ID ", which is absent, has %u votes", heavy->nodeid, heavy->votes);
 	return true;
 }
 
@@ -332,7 +331,7 @@ static void tell_more_expected(const struct judge *judge, uint32_t node, const s
 	if (reload == NOBODY || !config || first.expected_votes >= info->highest_expected ||
 	    info->total_votes * 2 <= first.expected_votes)
 		return;
-	tell(why, "%u votes are expected since ", info->highest_expected);
+	tell(why, "expected votes have been %u since ", info->highest_expected);
 	tell_step(judge, why, reload, NOBODY);
 }
 
@@ -412,7 +411,7 @@ static bool tell_lost(const struct judge *judge, uint32_t client, uint32_t since
 		return true;
 	}
 	if (judge_client(judge, client)->boot && (!node->up || judge_client(judge, client)->boot != node->boot)) {
-		tell(why, "%s lost its daemon, which ended by itself,", named->name);
+		tell(why, "%s lost its daemon, which exited on its own,", named->name);
 		return true;
 	}
 	return false;
@@ -425,12 +424,12 @@ static void tell_untracked(const struct judge *judge, uint32_t client, uint32_t 
 	uint32_t ended = last_step(judge, DOES(VERB_TRACKSTOP) | DOES(VERB_FINALIZE), NOBODY, client);
 
 	if (ended != NOBODY && ended > tracked) {
-		tell(why, "%s does not track any more since ", named->name);
+		tell(why, "%s stopped tracking in ", named->name);
 		tell_step(judge, why, ended, NOBODY);
 	} else if (tell_lost(judge, client, tracked, why)) {
 		tell(why, " and did not track again");
 	} else if (once && tracked != judge->check->step) {
-		tell(why, "%s tracks with CURRENT alone, so it was told once, in ", named->name);
+		tell(why, "%s tracks with CURRENT only, so it got a single snapshot, in ", named->name);
 		tell_step(judge, why, tracked, NOBODY);
 	} else if (named->in_callback == VERB_TRACKSTOP || named->in_callback == VERB_FINALIZE) {
 		tell(why, "%s stops tracking in its first callback (in_callback: %s)", named->name,
@@ -453,10 +452,10 @@ static bool tell_waiting(const struct judge *judge, uint32_t client, char why[WH
 
 	if (!waiting)
 		return false;
-	tell(why, "%u %s for %s, which ", waiting, waiting == 1 ? "notification waits" : "notifications wait",
-	     named->name);
+	tell(why, "%u %s for %s, which ", waiting,
+	     waiting == 1 ? "notification is queued" : "notifications are queued", named->name);
 	if (named->manual)
-		tell(why, "dispatches only when a step says so (dispatch: manual)");
+		tell(why, "dispatches only in a dispatch step (dispatch: manual)");
 	else if (named->slow_ns)
 		tell(why, "has not read yet (slow)");
 	else
@@ -478,7 +477,7 @@ static void tell_tracking(const struct judge *judge, const struct callback_strea
 	if (*why || tell_sync(judge, named->node, why))
 		return;
 	if (just_now && !(flags & (VQ_TRACK_CURRENT | VQ_TRACK_CHANGES)))
-		tell(why, "%s tracks with CHANGES_ONLY, so it is told of the next change first", named->name);
+		tell(why, "%s tracks with CHANGES_ONLY, so it gets no callback until the next change", named->name);
 	else if (!just_now && kind != VQ_EXPECTED_VOTES && stream->rings == judge_node(judge, named->node)->rings)
 		tell(why, "node " NODE_ID " has formed no ring since this step began", judge_id(judge, named->node));
 }
@@ -492,7 +491,7 @@ void why_no_connection(const struct judge *judge, uint32_t client, char why[WHY_
 	uint32_t ended = last_step(judge, DOES(VERB_STOP) | DOES(VERB_CRASH) | DOES(VERB_RESTART), node, NOBODY);
 
 	if (tracked == NOBODY) {
-		tell(why, "%s has not called trackstart so far", name);
+		tell(why, "%s has not called trackstart yet", name);
 	} else if (closed != NOBODY && closed > tracked) {
 		tell(why, "%s lost its connection in ", name);
 		tell_step(judge, why, closed, NOBODY);
@@ -500,7 +499,7 @@ void why_no_connection(const struct judge *judge, uint32_t client, char why[WHY_
 		tell(why, "%s lost its connection in ", name);
 		tell_step(judge, why, ended, node);
 	} else {
-		tell(why, "%s has no connection that tracks since ", name);
+		tell(why, "%s has had no tracking connection since ", name);
 		tell_step(judge, why, tracked, NOBODY);
 	}
 }
@@ -523,8 +522,8 @@ void why_no_callback(const struct judge *judge, const struct callbacks_expected 
 		tell(why, "%s was killed in ", named->name);
 		tell_step(judge, why, killed, NOBODY);
 	} else if (tracked == NOBODY) {
-		tell(why, "%s has not tracked so far (trackstart)", named->name);
-	} else if (judge->scenario->daemons) {
+		tell(why, "%s has not called trackstart yet", named->name);
+	} else if (!judge->check->sees_messages) {
 		return; /* no twin knows what a real one does */
 	} else if (twin_tracks(twins_look(judge, named->node), client)) {
 		tell_tracking(judge, stream, client, kind, tracked, why);
@@ -549,10 +548,10 @@ void why_reply(const struct judge *judge, uint32_t client, int error, char why[W
 		return;
 	if (fault != NOBODY && fault + 1 == judge->check->step &&
 	    judge->scenario->steps[fault].fault_error == error) {
-		tell(why, "%s was to meet it by ", named->name);
+		tell(why, "%s had this error injected in ", named->name);
 		tell_step(judge, why, fault, NOBODY);
 	} else if (error == VQ_ERR_BAD_HANDLE && finalized != NOBODY) {
-		tell(why, "%s gave up its handle in ", named->name);
+		tell(why, "%s closed its handle in ", named->name);
 		tell_step(judge, why, finalized, NOBODY);
 	} else if (error == VQ_ERR_LIBRARY || error == VQ_ERR_TRY_AGAIN) {
 		why_silent(judge, named->node, why);

@@ -17,6 +17,15 @@ static uint32_t align8(size_t size)
 	return (uint32_t)((size + 7) & ~(size_t)7);
 }
 
+/* Simulated daemons are transparent. Of real ones the checker sees only client traffic, logs and polled state. */
+static void set_visibility(struct check *check, const struct scenario *scenario)
+{
+	if (scenario->daemons)
+		return;
+	check->sees_messages = check->sees_live_state = check->sees_exact_log = 1;
+	check->sees_ring_attempts = check->sees_only_refusals = 1;
+}
+
 static struct check layout(const struct scenario *scenario)
 {
 	struct expect_sizes sizes = expect_measure(scenario);
@@ -24,6 +33,7 @@ static struct check layout(const struct scenario *scenario)
 	uint32_t at = align8(sizeof check), timed_bytes = sizes.is_timed ? (uint32_t)timed_size(scenario) : 0;
 
 	memset(&check, 0, sizeof check);
+	set_visibility(&check, scenario);
 	check.node_count = scenario->node_count;
 	check.client_count = scenario->client_count;
 	check.words = (scenario->node_count + 63) / 64;
@@ -53,8 +63,8 @@ static struct check layout(const struct scenario *scenario)
 	at = align8(at) + (uint32_t)stale_size(scenario);
 	check.libquorum_at = libquorum_size(scenario) ? align8(at) : 0;
 	at = align8(at) + (uint32_t)libquorum_size(scenario);
-	check.groups_at = real_daemons_size(scenario) ? align8(at) : 0;
-	at = align8(at) + (uint32_t)real_daemons_size(scenario);
+	check.groups_at = check.sees_messages ? 0 : align8(at);
+	at = align8(at) + (check.groups_at ? (uint32_t)real_daemons_size(scenario) : 0);
 	check.timed_at = timed_bytes ? align8(at) : 0;
 	at = align8(at) + timed_bytes;
 	check.listeners_at = sizes.streams ? align8(at) : 0;
@@ -465,7 +475,7 @@ static void observe_others(const struct judge *judge)
 		judge_remark(judge);
 	if (kind == OBSERVE_DEVICE) {
 		inert_server(judge);
-		served_observe(judge);
+		qnetd_rules_observe(judge);
 	}
 	if (kind >= OBSERVE_PROGRAM_STARTED && kind <= OBSERVE_LOG) {
 		programs_observe(judge);

@@ -1,7 +1,4 @@
-/*
- * How much of a run was checked: what its steps expect, and the callbacks of clients. A run without callbacks is told
- * how to get some.
- */
+/* Counts the expectations that a run checked, and suggests a tracker if the run had no callbacks. */
 #include "sim/judge/judge.h"
 
 /* ---- what an `expect` compares ---- */
@@ -11,7 +8,7 @@ bool check_compares_reply(const struct reply_pattern *reply)
 	return reply->error || reply->has_context || reply->has_dispatched || reply->has_quorate || reply->info.given;
 }
 
-static uint32_t infos(const struct expectation *expect)
+static uint32_t count_info_patterns(const struct expectation *expect)
 {
 	uint32_t count = 0;
 
@@ -21,7 +18,7 @@ static uint32_t infos(const struct expectation *expect)
 }
 
 /* callbacks_include without a callback always holds. */
-static uint32_t streams(const struct expectation *expect)
+static uint32_t count_callback_patterns(const struct expectation *expect)
 {
 	uint32_t count = 0;
 
@@ -33,9 +30,9 @@ static uint32_t streams(const struct expectation *expect)
 uint32_t check_compares(const struct expectation *expect)
 {
 	return expect->quorate_count + expect->members_count + expect->refused_count + expect->log_count +
-	       expect->has_split_brain + infos(expect) + streams(expect) + check_compares_reply(&expect->reply) +
-	       expect->output_count + expect->exit_count + expect->resource_count + expect->never_twice_count +
-	       expect->never_stale_count + expect->away_count +
+	       expect->has_split_brain + count_info_patterns(expect) + count_callback_patterns(expect) +
+	       check_compares_reply(&expect->reply) + expect->output_count + expect->exit_count +
+	       expect->resource_count + expect->never_twice_count + expect->never_stale_count + expect->away_count +
 	       (expect->always ? condition_count(expect->always) : 0);
 }
 
@@ -54,7 +51,7 @@ static bool has_node(const struct step *step, uint32_t node)
 	return false;
 }
 
-static bool is_taken_away(const struct scenario *scenario, uint32_t node)
+static bool is_ever_stopped(const struct scenario *scenario, uint32_t node)
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++) {
 		const struct step *step = &scenario->steps[i];
@@ -66,13 +63,13 @@ static bool is_taken_away(const struct scenario *scenario, uint32_t node)
 	return false;
 }
 
-/* A node that the step starts, one that is there until the end if there is any; NOBODY: it starts none. */
-static uint32_t started_by(const struct scenario *scenario, const struct step *step)
+/* A node that the step starts, preferably one that stays up to the end; NOBODY if it starts none. */
+static uint32_t node_started_by(const struct scenario *scenario, const struct step *step)
 {
 	if (step->verb != VERB_START || !step->nodes.count)
 		return NOBODY;
 	for (uint32_t i = 0; i < step->nodes.count; i++)
-		if (!is_taken_away(scenario, step->nodes.index[i]))
+		if (!is_ever_stopped(scenario, step->nodes.index[i]))
 			return step->nodes.index[i];
 	return step->nodes.index[0];
 }
@@ -83,11 +80,11 @@ static void suggest_tracker(const struct judge *judge)
 	uint32_t step = 0, node = NOBODY;
 	char came[512] = "";
 
-	while (step < scenario->step_count && (node = started_by(scenario, &scenario->steps[step])) == NOBODY)
+	while (step < scenario->step_count && (node = node_started_by(scenario, &scenario->steps[step])) == NOBODY)
 		step++;
 	say(came, "no client received a callback, so none was checked");
 	if (node != NOBODY)
-		say(came, "; after this step one could listen: - trackstart: {node: " NODE_ID "}",
+		say(came, "; to track changes, add after this step: - trackstart: {node: " NODE_ID "}",
 		    scenario->nodes[node].nodeid);
 	judge_note(judge, VERDICT_UNHEARD, node != NOBODY ? step : judge->seen->step, "", came);
 }
@@ -102,5 +99,5 @@ void checked_run_end(const struct judge *judge)
 		suggest_tracker(judge);
 	else
 		judge_note(judge, VERDICT_VACUOUS, judge->seen->step, "a step that expects something",
-			   "no step does, and no client was told anything");
+			   "no step does, and no client received a callback");
 }

@@ -13,20 +13,20 @@ static int getinfo(const struct judge *judge, uint32_t node, uint32_t of, struct
 	return judge->view->getinfo(judge->view->world, node, of, info);
 }
 
-/* Real daemons are asked only now and then. In between, their notifications are more recent than their answers. */
-static bool goes_by_notifications(const struct judge *judge)
+/* Real daemons are polled only occasionally. Between polls, their notifications are more recent than getinfo. */
+static bool uses_notifications(const struct judge *judge)
 {
-	return judge->is_sampling && judge->scenario->daemons;
+	return judge->is_sampling && !judge->check->sees_live_state;
 }
 
-static bool is_in_flux(const struct judge *judge)
+static bool is_unsettled(const struct judge *judge)
 {
 	return judge->is_sampling && !judge->view->settled(judge->view->world);
 }
 
 /* ---- getinfo ---- */
 
-static void say_info_flags(char text[512], uint32_t flags)
+static void append_info_flags(char text[512], uint32_t flags)
 {
 	say(text, flags ? "flags" : "no flags");
 	for (uint32_t bit = 0; bit < 32; bit++) {
@@ -40,11 +40,11 @@ static void say_info_flags(char text[512], uint32_t flags)
 	}
 }
 
-static void say_info_field(char text[512], const struct vq_info *info, enum info_field field)
+static void append_info_field(char text[512], const struct vq_info *info, enum info_field field)
 {
 	if (field == INFO_FLAGS) {
 		say_text(text, *text ? ", " : "");
-		say_info_flags(text, info->flags);
+		append_info_flags(text, info->flags);
 	} else if (field == INFO_QDEVICE_NAME)
 		say(text, "%sqdevice_name \"%.254s\"", *text ? ", " : "", info->qdevice_name);
 	else
@@ -88,8 +88,8 @@ bool info_differences(const struct info_pattern *pattern, const struct vq_info *
 	for (field = 0; field < INFO_FIELD_COUNT; field++) {
 		if (!((pattern->given >> field) & 1) || info_field_same(&pattern->info, came, field))
 			continue;
-		say_info_field(expected, &pattern->info, field);
-		say_info_field(got, came, field);
+		append_info_field(expected, &pattern->info, field);
+		append_info_field(got, came, field);
 		any = true;
 	}
 	return any;
@@ -132,12 +132,12 @@ static bool is_quorate(const struct judge *judge, uint32_t node)
 {
 	struct vq_info info;
 
-	if (goes_by_notifications(judge))
+	if (uses_notifications(judge))
 		return judge_node(judge, node)->up && judge_node(judge, node)->quorate;
 	return getinfo(judge, node, 0, &info) == VQ_OK && info.flags & VQ_INFO_QUORATE;
 }
 
-/* When a step ends, a node that is down though no step took it down is neither quorate nor inquorate. */
+/* At the end of a step, a node that is down although no step stopped it is neither quorate nor inquorate. */
 static bool quorate_holds(const struct judge *judge, const struct node_truth *truth)
 {
 	struct vq_info info;
@@ -157,15 +157,15 @@ static void quorate_report(const struct judge *judge, const struct node_truth *t
 	judge_expectation(judge, &verdict, truth->at, truth->node, NOBODY);
 	say(verdict.expected, "node " NODE_ID " is %squorate", judge_id(judge, truth->node),
 	    truth->quorate ? "" : "not ");
-	if (is_up && goes_by_notifications(judge)) {
+	if (is_up && uses_notifications(judge)) {
 		say(verdict.came, "it is %squorate", truth->quorate ? "not " : "");
 	} else if (error != VQ_OK) {
-		say(verdict.came, "it gives no answer (%s): %s", say_error(error),
-		    is_up ? "its daemon does not run now" : "it is down");
+		say(verdict.came, "it does not respond (%s): %s", say_error(error),
+		    is_up ? "its daemon is not running" : "it is down");
 		why_quorate(judge, truth->node, NULL, verdict.why);
 	} else {
-		say(verdict.came, "it is %squorate: %u %s there, quorum is %u", truth->quorate ? "not " : "",
-		    info.total_votes, info.total_votes == 1 ? "vote is" : "votes are", info.quorum);
+		say(verdict.came, "it is %squorate: %u %s present, quorum is %u", truth->quorate ? "not " : "",
+		    info.total_votes, info.total_votes == 1 ? "vote" : "votes", info.quorum);
 		why_quorate(judge, truth->node, &info, verdict.why);
 	}
 	judge_tell(judge, &verdict);
@@ -177,7 +177,7 @@ static bool has_member(const struct judge *judge, uint32_t node, uint32_t other)
 {
 	struct vq_info info;
 
-	if (goes_by_notifications(judge))
+	if (uses_notifications(judge))
 		return judge_node(judge, node)->up && set_has(judge_ring(judge, node), other);
 	return getinfo(judge, node, judge_id(judge, other), &info) == VQ_OK && info.node_state == VQ_STATE_MEMBER;
 }
@@ -203,14 +203,14 @@ static void members_report(const struct judge *judge, const struct node_truth *t
 	for (uint32_t i = 0; i < judge->scenario->node_count; i++) {
 		uint32_t nodeid = judge_id(judge, i);
 		bool wanted = next < truth->count && truth->members[next] == nodeid;
-		bool is = has_member(judge, truth->node, i);
+		bool is_member = has_member(judge, truth->node, i);
 
 		next += wanted;
-		if (wanted && !is && missing == NOBODY)
+		if (wanted && !is_member && missing == NOBODY)
 			missing = i;
 		if (wanted)
 			say(expected, " " NODE_ID, nodeid);
-		if (is)
+		if (is_member)
 			say(came, " " NODE_ID, nodeid);
 	}
 	judge_expectation(judge, &verdict, truth->at, truth->node, NOBODY);
@@ -224,34 +224,36 @@ static void members_report(const struct judge *judge, const struct node_truth *t
 
 /* ---- split brain ---- */
 
-/* Nodes install a new ring one after the other, and one that is cut off learns it only when its token times out. So
- * while the cluster is in flux, different rings are a split only if each node knows that the other is gone. */
-static bool are_split(const struct judge *judge, uint32_t a, uint32_t b, bool in_flux)
+/*
+ * Nodes install a new ring one after the other, and an isolated node finds out only when its token times out. So
+ * until the cluster settles, different rings are a split only if each node knows that the other is gone.
+ */
+static bool are_split(const struct judge *judge, uint32_t a, uint32_t b, bool unsettled)
 {
-	return !in_flux || (!set_has(judge_ring(judge, a), b) && !set_has(judge_ring(judge, b), a));
+	return !unsettled || (!set_has(judge_ring(judge, a), b) && !set_has(judge_ring(judge, b), a));
 }
 
-/* Two quorate nodes on different rings. Otherwise pair[0] is a quorate node, or NOBODY. */
+/* Finds two quorate nodes on different rings. If there are none, pair[0] is a quorate node, or NOBODY. */
 static bool find_split(const struct judge *judge, uint32_t pair[2])
 {
-	const bool in_flux = is_in_flux(judge);
-	uint32_t firsts[RINGS_COMPARED], count = 0; /* a quorate node of each ring */
+	const bool unsettled = is_unsettled(judge);
+	uint32_t representatives[RINGS_COMPARED], count = 0; /* a quorate node of each ring */
 
 	pair[0] = NOBODY;
 	for (uint32_t i = 0; i < judge->scenario->node_count; i++) {
 		const struct seen_node *node = judge_node(judge, i);
 		uint32_t k = 0;
 
-		if (!node->up || node->paused || (in_flux && node->in_sync) || !is_quorate(judge, i))
+		if (!node->up || node->paused || (unsettled && node->in_sync) || !is_quorate(judge, i))
 			continue;
-		for (; k < count && !judge_same_ring(judge, firsts[k], i); k++)
-			if (are_split(judge, firsts[k], i, in_flux)) {
-				pair[0] = firsts[k];
+		for (; k < count && !judge_same_ring(judge, representatives[k], i); k++)
+			if (are_split(judge, representatives[k], i, unsettled)) {
+				pair[0] = representatives[k];
 				pair[1] = i;
 				return true;
 			}
 		if (k == count && count < RINGS_COMPARED)
-			firsts[count++] = i;
+			representatives[count++] = i;
 		pair[0] = i;
 	}
 	return false;
@@ -285,7 +287,7 @@ static void split_brain_report(const struct judge *judge, const struct expectati
 	judge_tell(judge, &verdict);
 }
 
-/* ---- all of them, by number ---- */
+/* ---- conditions by index ---- */
 
 enum condition_kind { OF_QUORATE, OF_MEMBERS, OF_INFO, OF_RESOURCE, OF_SPLIT_BRAIN };
 
@@ -307,8 +309,8 @@ uint32_t condition_count(const struct expectation *expect)
 	       expect->has_split_brain;
 }
 
-/* `all` leaves out the nodes that a step has stopped, unless that leaves none. */
-static bool is_left_out(const struct judge *judge, const struct node_truth *truth)
+/* `all` excludes the nodes that a step has stopped, unless all nodes are stopped. */
+static bool is_excluded(const struct judge *judge, const struct node_truth *truth)
 {
 	if (!truth->if_started || judge_node(judge, truth->node)->is_started)
 		return false;
@@ -320,13 +322,13 @@ static bool is_left_out(const struct judge *judge, const struct node_truth *trut
 
 static bool is_unknown(const struct judge *judge, uint32_t node)
 {
-	return judge_node(judge, node)->in_sync && is_in_flux(judge);
+	return judge_node(judge, node)->in_sync && is_unsettled(judge);
 }
 
 static enum truth node_truth(const struct judge *judge, const struct node_truth *truth,
 			     bool (*holds)(const struct judge *, const struct node_truth *))
 {
-	if (is_left_out(judge, truth))
+	if (is_excluded(judge, truth))
 		return IS_TRUE;
 	if (is_unknown(judge, truth->node))
 		return IS_UNKNOWN;

@@ -1,25 +1,20 @@
-/* Copies as counts of writes: how many of each writer's a copy has. */
+/* Each copy is a version vector: the number of writes that it has from each node. */
 #include "sim/judge/data_copies.h"
 
 #include <string.h>
 
 struct copies {
-	uint64_t written_ns; /* until then */
+	uint64_t written_ns; /* writes up to this time are counted */
 	uint32_t nodes;
-	uint32_t numbers[]; /* by node: its part, its use, a new part; then by node and writer: the writes */
+	uint32_t numbers[]; /* arrays by node: partition, role, scratch; then a version vector per node */
 };
 
-static uint32_t *parts_of(struct copies *copies)
-{
-	return copies->numbers;
-}
-
-static uint32_t part_of(const struct copies *copies, uint32_t node)
+static uint32_t partition_of(const struct copies *copies, uint32_t node)
 {
 	return copies->numbers[node];
 }
 
-static uint32_t use_of(const struct copies *copies, uint32_t node)
+static uint32_t role_of(const struct copies *copies, uint32_t node)
 {
 	return copies->numbers[copies->nodes + node];
 }
@@ -60,34 +55,35 @@ static void copy_writes(struct copies *copies, uint32_t from, uint32_t to)
 	       copies->nodes * sizeof(uint32_t));
 }
 
-/* The first primary that the node reaches; copies->nodes: there is none. */
+/* The first primary that the node reaches; copies->nodes if there is none. */
 static uint32_t primary_of(const struct copies *copies, uint32_t node)
 {
 	uint32_t primary = 0;
 
-	while (primary < copies->nodes &&
-	       (use_of(copies, primary) != COPY_PRIMARY || part_of(copies, primary) != part_of(copies, node)))
+	while (primary < copies->nodes && (role_of(copies, primary) != COPY_PRIMARY ||
+					   partition_of(copies, primary) != partition_of(copies, node)))
 		primary++;
 	return primary;
 }
 
-/* Of those in reach that run it, and have all that the node has; the node: there is none. */
+/* The reachable node that runs the resource and has the newest superset of this node's writes; else this node. */
 static uint32_t newest_of(const struct copies *copies, uint32_t node)
 {
 	uint32_t newest = node;
 
 	for (uint32_t other = 0; other < copies->nodes; other++)
-		if (use_of(copies, other) != COPY_IDLE && part_of(copies, other) == part_of(copies, node) &&
-		    has_more(copies, other, newest) && !has_more(copies, newest, other))
+		if (role_of(copies, other) != COPY_IDLE &&
+		    partition_of(copies, other) == partition_of(copies, node) && has_more(copies, other, newest) &&
+		    !has_more(copies, newest, other))
 			newest = other;
 	return newest;
 }
 
-/* All that run it have what the primary in reach has; primaries of one part write as one. */
+/* Copies each primary's writes to the running nodes in its partition. Several primaries there write as one. */
 static void replicate(struct copies *copies)
 {
 	for (uint32_t node = 0; node < copies->nodes; node++) {
-		uint32_t primary = use_of(copies, node) == COPY_IDLE ? copies->nodes : primary_of(copies, node);
+		uint32_t primary = role_of(copies, node) == COPY_IDLE ? copies->nodes : primary_of(copies, node);
 
 		if (primary < copies->nodes && primary != node)
 			copy_writes(copies, primary, node);
@@ -97,59 +93,59 @@ static void replicate(struct copies *copies)
 void copies_write(struct copies *copies)
 {
 	for (uint32_t node = 0; node < copies->nodes; node++)
-		if (use_of(copies, node) == COPY_PRIMARY && primary_of(copies, node) == node)
+		if (role_of(copies, node) == COPY_PRIMARY && primary_of(copies, node) == node)
 			copies->numbers[writes_at(copies, node) + node]++;
 	replicate(copies);
 }
 
-void copies_use(struct copies *copies, uint32_t node, enum copy_use use)
+void copies_set_role(struct copies *copies, uint32_t node, enum copy_role role)
 {
-	if (use == COPY_PRIMARY) /* it gets what it lacks first, where somebody in reach has that */
+	if (role == COPY_PRIMARY) /* it catches up first, if it can */
 		copy_writes(copies, newest_of(copies, node), node);
-	copies->numbers[copies->nodes + node] = use;
+	copies->numbers[copies->nodes + node] = role;
 	replicate(copies);
 }
 
-void copies_reach(struct copies *copies, const uint32_t *parts)
+void copies_set_partitions(struct copies *copies, const uint32_t *partitions)
 {
-	memcpy(parts_of(copies), parts, copies->nodes * sizeof(*parts));
+	memcpy(copies->numbers, partitions, copies->nodes * sizeof(*partitions));
 	replicate(copies);
 }
 
-/* ---- what is seen of a run ---- */
+/* ---- observations ---- */
 
-static void see_reach(struct copies *copies, const struct world_view *view)
+static void update_partitions(struct copies *copies, const struct world_view *view)
 {
-	uint32_t *parts = copies->numbers + 2 * copies->nodes;
+	uint32_t *partitions = copies->numbers + 2 * copies->nodes;
 
 	for (uint32_t node = 0; node < copies->nodes; node++) {
-		parts[node] = 0;
-		while (parts[node] < node && !view->reaches(view->world, node, parts[node]))
-			parts[node]++;
+		partitions[node] = 0;
+		while (partitions[node] < node && !view->reaches(view->world, node, partitions[node]))
+			partitions[node]++;
 	}
-	copies_reach(copies, parts);
+	copies_set_partitions(copies, partitions);
 }
 
-static void see_deed(struct copies *copies, uint32_t node, enum resource_deed deed)
+static void apply_operation(struct copies *copies, uint32_t node, enum resource_deed operation)
 {
-	switch (deed) {
+	switch (operation) {
 	case RESOURCE_RUNS:
 	case RESOURCE_DEMOTED:
-		copies_use(copies, node, COPY_FOLLOWS);
+		copies_set_role(copies, node, COPY_SECONDARY);
 		break;
 	case RESOURCE_PROMOTED:
-		copies_use(copies, node, COPY_PRIMARY);
+		copies_set_role(copies, node, COPY_PRIMARY);
 		break;
 	case RESOURCE_STOPPED:
-		copies_use(copies, node, COPY_IDLE);
+		copies_set_role(copies, node, COPY_IDLE);
 		break;
 	default:
 		break;
 	}
 }
 
-void copies_see(struct copies *copies, const char *resource, const struct world_view *view,
-		const struct observation *observation)
+void copies_observe(struct copies *copies, const char *resource, const struct world_view *view,
+		    const struct observation *observation)
 {
 	if (observation->time_ns > copies->written_ns) {
 		copies_write(copies);
@@ -157,30 +153,29 @@ void copies_see(struct copies *copies, const char *resource, const struct world_
 	}
 	switch (observation->kind) {
 	case OBSERVE_NODE_DOWN:
-		copies_use(copies, observation->node,
-			   COPY_IDLE); /* what it wrote until then has reached the others */
-		see_reach(copies, view);
+		copies_set_role(copies, observation->node, COPY_IDLE); /* its writes are already replicated */
+		update_partitions(copies, view);
 		break;
-	case OBSERVE_RING: /* a node that has come up is in reach by now */
+	case OBSERVE_RING: /* a node that has started is reachable by now */
 	case OBSERVE_REACH:
-		see_reach(copies, view);
+		update_partitions(copies, view);
 		break;
 	case OBSERVE_RESOURCE:
 		if (strcmp(observation->text, resource) == 0)
-			see_deed(copies, observation->node, (enum resource_deed)observation->number);
+			apply_operation(copies, observation->node, (enum resource_deed)observation->number);
 		break;
 	default:
 		break;
 	}
 }
 
-/* ---- what is so ---- */
+/* ---- queries ---- */
 
 bool copies_is_older(const struct copies *copies, uint32_t node)
 {
 	for (uint32_t other = 0; other < copies->nodes; other++)
-		if (use_of(copies, other) != COPY_IDLE && part_of(copies, other) == part_of(copies, node) &&
-		    has_more(copies, other, node))
+		if (role_of(copies, other) != COPY_IDLE &&
+		    partition_of(copies, other) == partition_of(copies, node) && has_more(copies, other, node))
 			return true;
 	return false;
 }
@@ -188,7 +183,7 @@ bool copies_is_older(const struct copies *copies, uint32_t node)
 bool copies_find_stale(const struct copies *copies, uint32_t *primary, uint32_t *newer)
 {
 	for (*primary = 0; *primary < copies->nodes; (*primary)++)
-		for (*newer = 0; use_of(copies, *primary) == COPY_PRIMARY && *newer < copies->nodes; (*newer)++)
+		for (*newer = 0; role_of(copies, *primary) == COPY_PRIMARY && *newer < copies->nodes; (*newer)++)
 			if (has_more(copies, *newer, *primary))
 				return true;
 	return false;

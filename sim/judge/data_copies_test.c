@@ -1,6 +1,4 @@
-/*
- * Whose data is the newest, through the failures that people fear.
- */
+/* Which node has the newest data after typical failures. */
 #include "sim/judge/data_copies.h"
 
 #include <setjmp.h>
@@ -14,22 +12,22 @@ enum { ALFA, BRAVO, NODES };
 
 static const uint32_t together[NODES] = {0, 0}, apart[NODES] = {0, 1};
 
-/* alfa is primary, bravo follows. */
-static int begin(void **state)
+/* alfa is primary, bravo secondary. */
+static int setup(void **state)
 {
 	struct copies *copies = malloc(copies_size(NODES));
 
 	assert_non_null(copies);
 	copies_init(copies, NODES);
-	copies_use(copies, ALFA, COPY_FOLLOWS);
-	copies_use(copies, BRAVO, COPY_FOLLOWS);
-	copies_use(copies, ALFA, COPY_PRIMARY);
+	copies_set_role(copies, ALFA, COPY_SECONDARY);
+	copies_set_role(copies, BRAVO, COPY_SECONDARY);
+	copies_set_role(copies, ALFA, COPY_PRIMARY);
 	copies_write(copies);
 	*state = copies;
 	return 0;
 }
 
-static int end(void **state)
+static int teardown(void **state)
 {
 	free(*state);
 	return 0;
@@ -42,46 +40,46 @@ static bool is_stale(const struct copies *copies)
 	return copies_find_stale(copies, &primary, &newer);
 }
 
-static void a_follower_has_all(void **state)
+static void a_secondary_is_up_to_date(void **state)
 {
 	struct copies *copies = *state;
 
-	copies_use(copies, ALFA, COPY_IDLE); /* it crashes */
-	copies_use(copies, BRAVO, COPY_PRIMARY);
+	copies_set_role(copies, ALFA, COPY_IDLE); /* it crashes */
+	copies_set_role(copies, BRAVO, COPY_PRIMARY);
 	assert_false(is_stale(copies));
-	copies_use(copies, ALFA, COPY_FOLLOWS);
+	copies_set_role(copies, ALFA, COPY_SECONDARY);
 	assert_false(copies_is_older(copies, ALFA));
 	assert_false(is_stale(copies));
 }
 
-static void who_was_away_has_older_data(void **state)
+static void a_node_that_was_down_has_older_data(void **state)
 {
 	struct copies *copies = *state;
 	uint32_t primary, newer;
 
-	copies_use(copies, BRAVO, COPY_IDLE);
+	copies_set_role(copies, BRAVO, COPY_IDLE);
 	copies_write(copies);
-	copies_use(copies, ALFA, COPY_IDLE); /* wrote alone until then */
-	copies_use(copies, BRAVO, COPY_FOLLOWS);
-	assert_false(copies_is_older(copies, BRAVO)); /* there is nobody to tell it */
-	assert_false(is_stale(copies));               /* and nobody is promoted */
-	copies_use(copies, BRAVO, COPY_PRIMARY);
+	copies_set_role(copies, ALFA, COPY_IDLE); /* it was the only node with the last write */
+	copies_set_role(copies, BRAVO, COPY_SECONDARY);
+	assert_false(copies_is_older(copies, BRAVO)); /* alfa is down, so bravo cannot know */
+	assert_false(is_stale(copies));               /* no node is promoted yet */
+	copies_set_role(copies, BRAVO, COPY_PRIMARY);
 	assert_true(copies_find_stale(copies, &primary, &newer));
 	assert_int_equal(primary, BRAVO);
 	assert_int_equal(newer, ALFA);
 }
 
-/* Then both run it again, and none is promoted. */
+/* Afterwards both nodes are secondaries. */
 static void bravo_misses_a_write(struct copies *copies)
 {
-	copies_use(copies, BRAVO, COPY_IDLE);
+	copies_set_role(copies, BRAVO, COPY_IDLE);
 	copies_write(copies);
-	copies_use(copies, ALFA, COPY_IDLE);
-	copies_use(copies, BRAVO, COPY_FOLLOWS);
-	copies_use(copies, ALFA, COPY_FOLLOWS);
+	copies_set_role(copies, ALFA, COPY_IDLE);
+	copies_set_role(copies, BRAVO, COPY_SECONDARY);
+	copies_set_role(copies, ALFA, COPY_SECONDARY);
 }
 
-static void an_agent_hears_of_newer_data_in_reach(void **state)
+static void newer_data_on_a_reachable_node_is_detected(void **state)
 {
 	struct copies *copies = *state;
 
@@ -95,55 +93,55 @@ static void a_copy_catches_up_before_it_is_promoted(void **state)
 	struct copies *copies = *state;
 
 	bravo_misses_a_write(copies);
-	copies_use(copies, BRAVO, COPY_PRIMARY);
+	copies_set_role(copies, BRAVO, COPY_PRIMARY);
 	assert_false(is_stale(copies));
 }
 
-static void a_primary_that_is_cut_off_goes_on(void **state)
+static void an_isolated_primary_keeps_writing(void **state)
 {
 	struct copies *copies = *state;
 
-	copies_reach(copies, apart);
+	copies_set_partitions(copies, apart);
 	copies_write(copies);
-	assert_false(is_stale(copies)); /* bravo only follows */
-	copies_use(copies, BRAVO, COPY_PRIMARY);
+	assert_false(is_stale(copies)); /* bravo is still a secondary */
+	copies_set_role(copies, BRAVO, COPY_PRIMARY);
 	assert_true(is_stale(copies));
-	copies_reach(copies, together); /* one side's are gone */
+	copies_set_partitions(copies, together); /* one side's writes are discarded */
 	assert_false(is_stale(copies));
 }
 
-/* Both lose their power at once: nothing was written between them. */
-static void what_ends_together_has_the_same(void **state)
+/* Both nodes lose power at once, so neither misses a write. */
+static void nodes_that_stop_together_have_the_same_data(void **state)
 {
 	struct copies *copies = *state;
 
-	copies_use(copies, BRAVO, COPY_IDLE);
-	copies_use(copies, ALFA, COPY_IDLE);
-	copies_use(copies, BRAVO, COPY_PRIMARY);
+	copies_set_role(copies, BRAVO, COPY_IDLE);
+	copies_set_role(copies, ALFA, COPY_IDLE);
+	copies_set_role(copies, BRAVO, COPY_PRIMARY);
 	assert_false(is_stale(copies));
 }
 
-static void two_primaries_together_are_one(void **state)
+static void two_connected_primaries_write_as_one(void **state)
 {
 	struct copies *copies = *state;
 
-	copies_use(copies, BRAVO, COPY_PRIMARY);
-	copies_use(copies, ALFA, COPY_IDLE);
+	copies_set_role(copies, BRAVO, COPY_PRIMARY);
+	copies_set_role(copies, ALFA, COPY_IDLE);
 	assert_false(is_stale(copies));
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, begin, end)
+#define TEST(name) cmocka_unit_test_setup_teardown(name, setup, teardown)
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		TEST(a_follower_has_all),
-		TEST(who_was_away_has_older_data),
-		TEST(an_agent_hears_of_newer_data_in_reach),
+		TEST(a_secondary_is_up_to_date),
+		TEST(a_node_that_was_down_has_older_data),
+		TEST(newer_data_on_a_reachable_node_is_detected),
 		TEST(a_copy_catches_up_before_it_is_promoted),
-		TEST(a_primary_that_is_cut_off_goes_on),
-		TEST(what_ends_together_has_the_same),
-		TEST(two_primaries_together_are_one),
+		TEST(an_isolated_primary_keeps_writing),
+		TEST(nodes_that_stop_together_have_the_same_data),
+		TEST(two_connected_primaries_write_as_one),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

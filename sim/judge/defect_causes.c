@@ -7,10 +7,10 @@
 
 #define KNOWN "a known defect of corosync (defects.md)"
 
-/* ---- a path that is cut in one direction ---- */
+/* ---- one-way link failures ---- */
 
-/* Does the second hear the first no more, while the first hears it? */
-static bool is_unheard(const struct judge *judge, uint32_t from, uint32_t to)
+/* Is the link down from `from` to `to`, but up in the other direction? */
+static bool is_cut_one_way(const struct judge *judge, uint32_t from, uint32_t to)
 {
 	const struct world_view *view = judge->view;
 
@@ -18,8 +18,8 @@ static bool is_unheard(const struct judge *judge, uint32_t from, uint32_t to)
 	       view->way(view->world, to, from).is_open;
 }
 
-/* `left` believes to be on a ring with `other`, which has formed one without it. */
-static bool tell_unheard(const struct judge *judge, uint32_t left, uint32_t other, struct verdict *verdict)
+/* `left` still believes that it shares a ring with `other`, which has formed a ring without it. */
+static bool explain_one_way_cut(const struct judge *judge, uint32_t left, uint32_t other, struct verdict *verdict)
 {
 	const uint64_t *ring = judge_ring(judge, left);
 
@@ -27,12 +27,12 @@ static bool tell_unheard(const struct judge *judge, uint32_t left, uint32_t othe
 		return false;
 	for (uint32_t from = 0; from < judge->check->node_count; from++)
 		for (uint32_t to = 0; to < judge->check->node_count; to++) {
-			if (!set_has(ring, from) || !set_has(ring, to) || !is_unheard(judge, from, to))
+			if (!set_has(ring, from) || !set_has(ring, to) || !is_cut_one_way(judge, from, to))
 				continue;
 			(void)snprintf(verdict->why, sizeof verdict->why,
 				       "node " NODE_ID " does not hear node " NODE_ID
 				       ", which hears it. Node " NODE_ID
-				       " is told nothing of the ring that forms without it, and stays quorate: " KNOWN
+				       " never learns of the ring that forms without it, and stays quorate: " KNOWN
 				       " with transport udpu, not with knet",
 				       judge_id(judge, to), judge_id(judge, from), judge_id(judge, left));
 			return true;
@@ -42,37 +42,37 @@ static bool tell_unheard(const struct judge *judge, uint32_t left, uint32_t othe
 
 /* ---- settings ---- */
 
-static bool has_tie_broken(const struct judge *judge, uint32_t node)
+static bool is_quorate_by_tie_breaker(const struct judge *judge, uint32_t node)
 {
-	const struct twin *twin = twins_look(judge, node);
+	const struct twin *model = twins_look(judge, node);
 
-	return twin->quorate && twin->tie != TWIN_TIE_NONE && twin_total_votes(twin) < twin->quorum;
+	return model->quorate && model->tie != TWIN_TIE_NONE && twin_total_votes(model) < model->quorum;
 }
 
-static bool tell_ties(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
+static bool explain_two_tie_breakers(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
-	if (!has_tie_broken(judge, a) || !has_tie_broken(judge, b))
+	if (!is_quorate_by_tie_breaker(judge, a) || !is_quorate_by_tie_breaker(judge, b))
 		return false;
 	(void)snprintf(verdict->why, sizeof verdict->why,
-		       "auto_tie_breaker: each part finds a tie breaker of its own: " KNOWN);
+		       "auto_tie_breaker: each partition uses a different tie-breaker node: " KNOWN);
 	return true;
 }
 
-static bool tell_lowered(const struct judge *judge, uint32_t node, struct verdict *verdict)
+static bool explain_lowered_votes(const struct judge *judge, uint32_t node, struct verdict *verdict)
 {
-	const struct twin *twin = twins_look(judge, node);
-	uint32_t expected = twin_own(twin)->expected_votes;
+	const struct twin *model = twins_look(judge, node);
+	uint32_t expected = twin_own(model)->expected_votes;
 
-	if (!twin->last_man || expected >= judge_node(judge, node)->file.expected_votes)
+	if (!model->last_man || expected >= judge_node(judge, node)->file.expected_votes)
 		return false;
 	(void)snprintf(verdict->why, sizeof verdict->why,
 		       "last_man_standing has lowered expected votes to %u at node " NODE_ID
 		       ", where %u are enough now: " KNOWN,
-		       expected, judge_id(judge, node), twin->quorum);
+		       expected, judge_id(judge, node), model->quorum);
 	return true;
 }
 
-static bool tell_waiting(const struct judge *judge, uint32_t waits, uint32_t other, struct verdict *verdict)
+static bool explain_wait_for_all(const struct judge *judge, uint32_t waits, uint32_t other, struct verdict *verdict)
 {
 	if (!twins_look(judge, waits)->waits_for_all || twins_look(judge, other)->waits_for_all)
 		return false;
@@ -83,45 +83,49 @@ static bool tell_waiting(const struct judge *judge, uint32_t waits, uint32_t oth
 	return true;
 }
 
-static bool tell_one_tie(const struct judge *judge, uint32_t quorate, uint32_t other, struct verdict *verdict)
+static bool explain_different_tie_breakers(const struct judge *judge, uint32_t quorate, uint32_t other,
+					   struct verdict *verdict)
 {
-	if (!has_tie_broken(judge, quorate))
+	if (!is_quorate_by_tie_breaker(judge, quorate))
 		return false;
 	(void)snprintf(verdict->why, sizeof verdict->why,
-		       "auto_tie_breaker: node " NODE_ID " finds its tie breaker here, node " NODE_ID
-		       " looks for another one: " KNOWN,
+		       "auto_tie_breaker: node " NODE_ID " sees its tie-breaker node, but node " NODE_ID
+		       " uses a different one: " KNOWN,
 		       judge_id(judge, quorate), judge_id(judge, other));
 	return true;
 }
 
-/* ---- all ---- */
+/* ---- entry points ---- */
 
-/* What an administrator has set may be the reason, too: then none is known. */
+/* After an administrator has changed votes, that may be the cause, so no setting is blamed. */
 void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
-	if (tell_unheard(judge, a, b, verdict) || tell_unheard(judge, b, a, verdict) || judge->check->administered)
+	if (explain_one_way_cut(judge, a, b, verdict) || explain_one_way_cut(judge, b, a, verdict) ||
+	    judge->check->administered)
 		return;
-	(void)(tell_ties(judge, a, b, verdict) || tell_lowered(judge, a, verdict) || tell_lowered(judge, b, verdict));
+	(void)(explain_two_tie_breakers(judge, a, b, verdict) || explain_lowered_votes(judge, a, verdict) ||
+	       explain_lowered_votes(judge, b, verdict));
 }
 
 void why_members_disagree(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
 	if (judge->check->administered)
 		return;
-	(void)(tell_waiting(judge, a, b, verdict) || tell_waiting(judge, b, a, verdict) ||
-	       tell_one_tie(judge, a, b, verdict) || tell_one_tie(judge, b, a, verdict));
+	(void)(explain_wait_for_all(judge, a, b, verdict) || explain_wait_for_all(judge, b, a, verdict) ||
+	       explain_different_tie_breakers(judge, a, b, verdict) ||
+	       explain_different_tie_breakers(judge, b, a, verdict));
 }
 
-void why_aborted(const char *words, struct verdict *verdict)
+void why_aborted(const char *message, struct verdict *verdict)
 {
 	static const struct {
 		const char *assertion, *cause;
 	} known[] = {
-		{"sender_node != NULL", "it heard of the quorum device of a node that it had not met yet"},
-		{"!cluster_is_quorate", "it was told to wait for all nodes while it was quorate"},
+		{"sender_node != NULL", "it received a quorum device message from a node that it did not know yet"},
+		{"!cluster_is_quorate", "wait_for_all was activated while it was quorate"},
 	};
 
-	for (uint32_t i = 0; words && i < sizeof known / sizeof *known; i++)
-		if (strstr(words, known[i].assertion))
+	for (uint32_t i = 0; message && i < sizeof known / sizeof *known; i++)
+		if (strstr(message, known[i].assertion))
 			(void)snprintf(verdict->why, sizeof verdict->why, "%s: " KNOWN, known[i].cause);
 }

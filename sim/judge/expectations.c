@@ -238,7 +238,7 @@ static void say_changes(char text[512], const char *what, const uint32_t *ids, u
 	for (uint32_t i = 0; i < count; i++)
 		say(text, " " NODE_ID, ids[i]);
 	if (!count)
-		say(text, " nobody");
+		say(text, " none");
 }
 
 static void say_entries(char text[512], const struct callback_pattern *pattern)
@@ -301,11 +301,11 @@ static void say_differences(char text[512], uint32_t bad)
 		     {PATTERN_NODES, "nodes"},
 		     {PATTERN_NODES_ORDERED, "nodes or their order"},
 		     {PATTERN_EXPECTED_VOTES, "expected_votes"}};
-	const char *between = "   <- other ";
+	const char *between = "   <- different ";
 	size_t i;
 
 	if (bad == UINT32_MAX) {
-		say(text, "   <- another kind");
+		say(text, "   <- different kind");
 		return;
 	}
 	for (i = 0; i < sizeof names / sizeof *names; i++)
@@ -373,7 +373,7 @@ static void callbacks_end(const struct judge *judge, uint32_t number, const stru
 		say(verdict.expected, "\n%u ", i + 1);
 		say_pattern(verdict.expected, &expected->patterns[i]);
 		if (expected->subsequence && i == stream->matched)
-			say(verdict.expected, "   <- this did not come");
+			say(verdict.expected, "   <- missing");
 	}
 	say_stream(judge, verdict.came, expected, stream);
 	if (stream->matched < expected->count)
@@ -467,7 +467,7 @@ static void reply_end(const struct judge *judge, const struct step *step)
 			return;
 	} else {
 		say(verdict.expected, " %s", pattern->error ? say_error(pattern->error) : "any");
-		say(verdict.came, "no answer came");
+		say(verdict.came, "no reply arrived");
 	}
 	why_reply(judge, step->client, answer->came ? answer->error : 0, verdict.why);
 	memmove(verdict.expected + 10, verdict.expected, sizeof verdict.expected - 10);
@@ -550,11 +550,11 @@ static void refused_unexpectedly(const struct judge *judge)
 	if (instead)
 		say(text, "%sWhat to do: %s", start_advice_joint(check->refused_text), instead);
 	judge_note(judge, VERDICT_REMARK, check->step, "", text);
-	if ((!is_up || check->node_count == 1) && !judge->scenario->daemons &&
+	if ((!is_up || check->node_count == 1) && check->sees_only_refusals &&
 	    judge_warning(judge, &verdict, WARNING_NO_NODE_STARTED, judge_step(judge, check->step)->at)) {
 		say(verdict.came, "no node started, so later steps act on an empty cluster");
-		warning_tell(judge, &verdict,
-			     "correct the configuration, or expect 'refused' in this step if this is meant");
+		warning_report(judge, &verdict,
+			       "correct the configuration, or expect 'refused' in this step if this is intended");
 	}
 }
 
@@ -634,7 +634,7 @@ static bool log_is_right(const struct judge *judge, const struct log_pattern *pa
 {
 	const struct seen_node *node = judge_node(judge, pattern->node);
 
-	if (judge->scenario->daemons)
+	if (!judge->check->sees_exact_log)
 		return real_log_is_right(node, pattern);
 	for (uint32_t i = 0; i < node->logged && i < pattern->count; i++)
 		if (!strstr(was_logged(node, i), pattern->lines[i]))
@@ -656,7 +656,7 @@ static void log_end(const struct judge *judge, const struct log_pattern *pattern
 	say(verdict.expected, pattern->count ? "" : " nothing");
 	for (uint32_t i = 0; i < node->logged; i++)
 		say(verdict.came, "%s%s", i ? "; " : "", was_logged(node, i));
-	if (judge->scenario->daemons && node->found < pattern->count)
+	if (!judge->check->sees_exact_log && node->found < pattern->count)
 		say(verdict.came, "%sno line%s with \"%s\"", node->logged ? "; " : "",
 		    node->found ? " after that" : "", pattern->lines[node->found]);
 	else

@@ -28,7 +28,7 @@ static const struct {
 } runs[] = {
 	{THREE "    expect: {quorate: {2: true}}\n", QUIET, "", ""},
 	{THREE "    expect: {quorate: {2: false}}\n", VERDICT_EXPECTATION, "node 2 is not quorate",
-	 "it is quorate: 3 votes are there, quorum is 2"},
+	 "it is quorate: 3 votes present, quorum is 2"},
 	{THREE "  - crash: 2\n    expect: {quorate: {2: true}}\n", VERDICT_EXPECTATION, "node 2 is quorate",
 	 "it is down"},
 	/* a node that a step took down, or none started, is not quorate */
@@ -48,7 +48,7 @@ static const struct {
 	{THREE "  - getinfo: {node: 1, client: a, of: 9}\n    expect: {reply: OK}\n", VERDICT_EXPECTATION,
 	 "the reply: OK", "NOT_EXIST"},
 	{THREE "  - pause: 1\n  - getinfo: {node: 1, client: a}\n    expect: {reply: OK}\n", VERDICT_EXPECTATION,
-	 "the reply: OK", "no answer came"},
+	 "the reply: OK", "no reply arrived"},
 	/* a client that cannot connect is answered by why not */
 	{THREE "  - crash: 1\n  - getinfo: {node: 1, client: a}\n    expect: {reply: ACCESS}\n", VERDICT_EXPECTATION,
 	 "the reply: ACCESS", "LIBRARY"},
@@ -63,18 +63,17 @@ static const struct {
 	/* callbacks: exactly these, or among others */
 	{SNAPSHOT ": {a: [nodelist: {members: [3, 1, 2]}, quorum: {quorate: true}]}}\n", QUIET, "", ""},
 	{SNAPSHOT ": {a: [nodelist, quorum: {context: 9, quorate: false}]}}\n", VERDICT_EXPECTATION,
-	 "2 quorum context 9 quorate 0", "<- other context, quorate"},
+	 "2 quorum context 9 quorate 0", "<- different context, quorate"},
 	{SNAPSHOT ": {a: [nodelist]}}\n", VERDICT_EXPECTATION, "1 nodelist", "<- not expected"},
 	{SNAPSHOT ": {a: [nodelist, quorum: {nodes: [[3, member], [1, member], [2, member]]}]}}\n",
-	 VERDICT_EXPECTATION, "nodes in this order 3:member", "<- other nodes or their order"},
+	 VERDICT_EXPECTATION, "nodes in this order 3:member", "<- different nodes or their order"},
 	{SNAPSHOT "_include: {a: [quorum: {quorate: true}]}}\n", QUIET, "", ""},
-	{SNAPSHOT "_include: {a: [quorum: {quorate: false}]}}\n", VERDICT_EXPECTATION, "<- this did not come",
-	 "2 quorum"},
+	{SNAPSHOT "_include: {a: [quorum: {quorate: false}]}}\n", VERDICT_EXPECTATION, "<- missing", "2 quorum"},
 	{SNAPSHOT ": {a: [nodelist, quorum]}}\n  - wait: 1s\n    expect: {callbacks: {a: [nodelist]}}\n",
 	 VERDICT_EXPECTATION, "callbacks of a", "none"},
 	/* the server of quorum devices, and paths to it, are on no ring */
 	{SERVED "  - kill: 2\n  - partition: [[1], [2, qnetd]]\n  - crash: qnetd\n", QUIET, "", ""},
-	{SERVED "  - crash: qnetd\n  - crash: qnetd\n", VERDICT_INERT, "", "the server does not run"},
+	{SERVED "  - crash: qnetd\n  - crash: qnetd\n", VERDICT_INERT, "", "the server is not running"},
 	/* how much was checked */
 	{THREE, VERDICT_VACUOUS, "a step that expects something", "no step does"},
 	{THREE "  - initialize: {node: 1, client: a}\n    expect: {callbacks_include: {a: []}}\n", VERDICT_VACUOUS,
@@ -82,13 +81,13 @@ static const struct {
 	{THREE "  - crash: 3\n    expect: {quorate: {1: true}}\n", VERDICT_UNHEARD, "", "- trackstart: {node: 1}"},
 	{THREE "  - crash: 1\n    expect: {quorate: {2: true}}\n", VERDICT_UNHEARD, "", "- trackstart: {node: 2}"},
 	/* steps that changed nothing, and why */
-	{TOLD "  - heal: all\n", VERDICT_INERT, "", "the network is whole already"},
+	{TOLD "  - heal: all\n", VERDICT_INERT, "", "the network is not partitioned"},
 	{TOLD "  - partition: [[1], [2, 3]]\n  - partition: [[2, 3], [1]]\n", VERDICT_INERT, "", "split so already"},
-	{TOLD "  - link: {from: 1, to: 2, up: true}\n", VERDICT_INERT, "", "this path is whole already"},
-	{TOLD "  - start: 1\n", VERDICT_INERT, "", "node 1 runs already"},
+	{TOLD "  - link: {from: 1, to: 2, up: true}\n", VERDICT_INERT, "", "this link is already up"},
+	{TOLD "  - start: 1\n", VERDICT_INERT, "", "node 1 is already running"},
 	{TOLD "  - resume: 1\n", VERDICT_INERT, "", "node 1 is not paused"},
-	{TOLD "  - pause: 3\n  - pause: 3\n", VERDICT_INERT, "", "node 3 is paused since step 2 (pause 3)"},
-	{TOLD "  - crash: 3\n  - stop: 3\n", VERDICT_INERT, "", "node 3 is down since step 2 (crash 3)"},
+	{TOLD "  - pause: 3\n  - pause: 3\n", VERDICT_INERT, "", "node 3 has been paused since step 2 (pause 3)"},
+	{TOLD "  - crash: 3\n  - stop: 3\n", VERDICT_INERT, "", "node 3 has been down since step 2 (crash 3)"},
 	{"scenario: t\ncluster: {nodes: 3}\nsteps:\n  - start: 1\n  - trackstart: {node: 1}\n  - crash: 2\n",
 	 VERDICT_INERT, "", "node 2 was never started"},
 	/* network faults that no ring notices: one remark for all of them */

@@ -126,7 +126,7 @@ static void dispatch_miscounted(const struct judge *judge, const char *expected)
 	if (!judge_breach(judge, &verdict, RULE_DISPATCH_COUNT, judge->seen->node, judge->seen->client))
 		return;
 	say_text(verdict.expected, expected);
-	say(verdict.came, "%s, %u notifications were taken, %u said to be, %u are left",
+	say(verdict.came, "%s, %u notifications were dispatched, %u reported, %u remain queued",
 	    say_error((int)judge->seen->number), client->dispatch_taken, judge->seen->count,
 	    client->queued - client->taken);
 	judge_tell(judge, &verdict);
@@ -143,20 +143,20 @@ static void dispatch_over(const struct judge *judge, struct seen_client *client)
 		return; /* finalized inside, or the connection broke: other rules */
 	judge_exercise(judge, RULE_DISPATCH_COUNT);
 	if (judge->seen->count != client->dispatch_taken)
-		dispatch_miscounted(judge, "dispatch says how many notifications it took");
+		dispatch_miscounted(judge, "dispatch reports how many notifications it delivered");
 	else if (type == 0 || type > VQ_DISPATCH_ONE_NONBLOCKING)
 		error == VQ_ERR_INVALID_PARAM && !client->dispatch_taken
 			? (void)0
 			: dispatch_miscounted(judge, "INVALID_PARAM for a dispatch type that does not exist");
 	else if (type == VQ_DISPATCH_ALL && (error != VQ_OK || left))
-		dispatch_miscounted(judge, "CS_DISPATCH_ALL takes all that is waiting");
+		dispatch_miscounted(judge, "CS_DISPATCH_ALL delivers all queued notifications");
 	else if (type == VQ_DISPATCH_ONE && (error != VQ_OK || client->dispatch_taken != 1))
-		dispatch_miscounted(judge, "CS_DISPATCH_ONE takes one");
+		dispatch_miscounted(judge, "CS_DISPATCH_ONE delivers one notification");
 	else if (type == VQ_DISPATCH_ONE_NONBLOCKING &&
 		 (client->dispatch_taken != (error == VQ_OK) || (error == VQ_ERR_TRY_AGAIN && left) ||
 		  (error != VQ_OK && error != VQ_ERR_TRY_AGAIN)))
-		dispatch_miscounted(judge,
-				    "CS_DISPATCH_ONE_NONBLOCKING takes one, or says TRY_AGAIN when there is none");
+		dispatch_miscounted(judge, "CS_DISPATCH_ONE_NONBLOCKING delivers one notification, or returns "
+					   "TRY_AGAIN if none is queued");
 }
 
 /* Of a finalized handle: a dispatch that waits keeps the connection, unless it is the one that calls. */
@@ -293,7 +293,7 @@ static void take_from_queue(const struct judge *judge, struct seen_client *clien
 	if (client->taken != client->queued)
 		return;
 	if (client->taken_chain != client->queued_chain && !client->lost)
-		out_of_order(judge, "what was queued, in order; the last of it being");
+		out_of_order(judge, "the queued notifications in order, ending with");
 	client->taken_chain = client->queued_chain;
 	client->lost = 0;
 }
@@ -314,7 +314,8 @@ void grammar_taken(const struct judge *judge)
 	judge_exercise(judge, RULE_IN_DISPATCH);
 	if (!client->dispatching && judge->scenario->clients[seen->client].manual)
 		judge_say(judge, RULE_IN_DISPATCH, seen->node, seen->client,
-			  "callbacks come from inside votequorum_dispatch()", "a callback came outside of it");
+			  "callbacks are called from inside votequorum_dispatch()",
+			  "a callback was called outside it");
 	judge_exercise(judge, RULE_NULL_CALLBACK);
 	if ((seen->kind == OBSERVE_CALLBACK) != wanted)
 		judge_say(judge, RULE_NULL_CALLBACK, seen->node, seen->client,

@@ -77,7 +77,7 @@ static void say_nodes(const struct judge *judge, const struct step *step, char c
 	if (*why)
 		say_text(came, why);
 	else if (step->verb == VERB_START)
-		say(came, "node " NODE_ID " runs already", judge->scenario->nodes[node].nodeid);
+		say(came, "node " NODE_ID " is already running", judge->scenario->nodes[node].nodeid);
 	else
 		say(came, "node " NODE_ID " is not paused", judge->scenario->nodes[node].nodeid);
 }
@@ -103,17 +103,17 @@ static void tell_idle(const struct judge *judge, const struct step *step)
 	if (were_refused(judge, step))
 		return;
 	if (step->verb == VERB_KILL)
-		say(came, "client %s does not run", judge->scenario->clients[step->client].name);
+		say(came, "client %s is not running", judge->scenario->clients[step->client].name);
 	else if (step->verb == VERB_HEAL)
-		say(came, "the network is whole already");
+		say(came, "the network is not partitioned");
 	else if (step->verb == VERB_PARTITION)
-		say(came, "the network is split so already");
+		say(came, "the network is already partitioned this way");
 	else if (step->verb == VERB_LINK)
-		say(came, step->link_up ? "this path is whole already" : "this path is cut already");
+		say(came, step->link_up ? "this link is already up" : "this link is already down");
 	else if (step->nodes.count)
 		say_nodes(judge, step, came);
 	else if (step->server)
-		say(came, step->verb == VERB_START ? "the server runs already" : "the server does not run");
+		say(came, step->verb == VERB_START ? "the server is already running" : "the server is not running");
 	else
 		say(came, "it changed nothing");
 	judge_note(judge, VERDICT_INERT, judge->check->step, "", came);
@@ -179,6 +179,6 @@ void inert_run_end(const struct judge *judge)
 
 		if (client->fault_step)
 			judge_note(judge, VERDICT_INERT, client->fault_step - 1,
-				   "a library call that meets the fault", "no such call was made");
+				   "a library call that hits the injected fault", "no such call was made");
 	}
 }

@@ -236,11 +236,11 @@ void invariants_settled(const struct judge *judge)
 	if (!judge->view || !judge->view->getinfo ||
 	    (check->rested == check->activity && check->rested_ns == judge->seen->time_ns))
 		return;
-	for (i = 0; i < check->node_count && judge->scenario->daemons; i++)
-		real_twins_settle(judge, i);
+	for (i = 0; i < check->node_count && !check->sees_messages; i++)
+		real_model_refresh(judge, i);
 	for (i = 0; i < check->node_count; i++)
 		if (judge_stands(judge, i)) {
-			if (!judge->scenario->daemons)
+			if (check->sees_messages)
 				twins_ask(judge, i, (i + judge->seen->step) % check->node_count);
 			agree(judge, i);
 			tie_is_safe(judge, i);

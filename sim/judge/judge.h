@@ -122,9 +122,16 @@ struct quiet_faults {
 
 struct check {
 	/* what each observation asks for */
-	uint32_t has_onlookers; /* who judge every one */
-	uint32_t twins_at;      /* what twin_comparison.c keeps */
-	uint32_t groups_at;     /* what judge_real_daemons.c keeps; 0: daemons are simulated */
+	uint8_t has_onlookers; /* who judge every one */
+	/* What the checker can observe; see set_visibility() in check.c. */
+	uint8_t sees_messages;           /* all input of each votequorum, so the reference model runs in lockstep */
+	uint16_t sees_live_state : 1;    /* getinfo is current between any two events */
+	uint16_t sees_exact_log : 1;     /* a node's log has only votequorum's notices, so they can be counted */
+	uint16_t sees_ring_attempts : 1; /* no new ring means that no node is trying to form one */
+	uint16_t sees_only_refusals : 1; /* a daemon that does not start has refused its configuration */
+	uint16_t reserved : 12;
+	uint32_t twins_at;  /* what twin_comparison.c keeps */
+	uint32_t groups_at; /* what real_daemon_rules.c keeps; 0: daemons are simulated */
 	uint32_t nodes_at, rings_at, clients_at;
 	uint32_t activity; /* grows with whatever may change what a node would answer */
 	uint32_t node_count;
@@ -141,7 +148,7 @@ struct check {
 	uint64_t remarked; /* the words of the last remark, as a number */
 	uint32_t client_count;
 	uint32_t words;        /* of a node set */
-	uint32_t programs_at;  /* what judge_programs.c keeps; 0: no real program takes part */
+	uint32_t programs_at;  /* what program_expectations.c keeps; 0: no real program takes part */
 	uint32_t resources_at; /* what resources.c keeps; 0: no Pacemaker runs */
 	uint32_t stale_at;     /* what stale.c keeps */
 	uint32_t libquorum_at; /* what libquorum.c keeps; 0: no client links it */
@@ -290,9 +297,9 @@ const char *say_state(uint32_t state);
 
 /* ---- warnings.c ---- */
 /* False: warnings are off, the scenario has the id among its tags, or it was reported for this place before. Otherwise
- * fill in `came`, and call warning_tell(). */
+ * fill in `came`, and call warning_report(). */
 bool judge_warning(const struct judge *judge, struct verdict *verdict, enum warning_kind kind, struct position at);
-void warning_tell(const struct judge *judge, struct verdict *verdict, const char *instead);
+void warning_report(const struct judge *judge, struct verdict *verdict, const char *instead);
 void warn_of_long_cut(const struct judge *judge); /* a step begins */
 
 /* ---- warn_clients.c ---- */
@@ -343,7 +350,7 @@ bool expect_events_hold(const struct judge *judge, uint32_t step);
 /* Reports each key that `within` applies to and that does not hold. */
 void expect_report(const struct judge *judge, const struct step *step);
 
-/* ---- judge_programs.c: what is expected of real programs ---- */
+/* ---- program_expectations.c: what is expected of real programs ---- */
 size_t programs_size(const struct scenario *scenario);
 void programs_begin(const struct judge *judge);
 void programs_observe(const struct judge *judge);
@@ -432,13 +439,13 @@ static inline bool is_of_libquorum(const struct judge *judge, uint32_t client)
 	return client_links_libquorum(judge->scenario, client);
 }
 
-/* ---- judge_real_daemons.c: what only real daemons can break ---- */
+/* ---- real_daemon_rules.c: what only real daemons can break ---- */
 size_t real_daemons_size(const struct scenario *scenario);
 void real_daemons_observe(const struct judge *judge);
 void real_daemons_settled(const struct judge *judge);
 
-/* ---- judge_server.c: whom the server of quorum devices votes for ---- */
-void served_observe(const struct judge *judge);
+/* ---- qnetd_rules.c: whom the server of quorum devices votes for ---- */
+void qnetd_rules_observe(const struct judge *judge);
 
 /* ---- unnoticed.c: network faults that change no ring ---- */
 void unnoticed_begin(const struct judge *judge);

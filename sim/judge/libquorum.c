@@ -1,31 +1,31 @@
-/* What the quorum service tells and answers to clients of libquorum. */
+/* Checks the notifications and replies that libquorum clients get from the quorum service. */
 #include "sim/judge/judge.h"
 
 #include <string.h>
 
-struct quorum_node_told { /* by votequorum, to its quorum service; a node set follows: the ring's members then */
+struct libquorum_node { /* what votequorum last reported; followed by a node set, the ring's members at that time */
 	uint32_t quorate;
 	uint32_t reserved;
 };
 
-struct quorum_client_told { /* a node set follows: members of its last nodelist; then boots of every node at that time */
+struct libquorum_client { /* followed by a node set, the members in its last nodelist, and each node's boot count then */
 	uint8_t tracks;
-	uint8_t knows; /* a nodelist from which changes can be counted */
-	uint8_t heard; /* whether it is quorate */
+	uint8_t has_baseline; /* it has had a nodelist that later changes are relative to */
+	uint8_t has_quorate;  /* it has had a quorum notification */
 	uint8_t quorate;
 	uint8_t reserved[4];
 };
 
-/* ---- the block ---- */
+/* ---- state ---- */
 
 static size_t node_size(uint32_t node_count)
 {
-	return sizeof(struct quorum_node_told) + (node_count + 63) / 64 * 8;
+	return sizeof(struct libquorum_node) + (node_count + 63) / 64 * 8;
 }
 
 static size_t client_size(uint32_t node_count)
 {
-	return sizeof(struct quorum_client_told) + (node_count + 63) / 64 * 8 + (node_count + 1) / 2 * 8;
+	return sizeof(struct libquorum_client) + (node_count + 63) / 64 * 8 + (node_count + 1) / 2 * 8;
 }
 
 size_t libquorum_size(const struct scenario *scenario)
@@ -37,169 +37,175 @@ size_t libquorum_size(const struct scenario *scenario)
 	return 0;
 }
 
-static struct quorum_node_told *told_node(const struct judge *judge, uint32_t node)
+static struct libquorum_node *node_state(const struct judge *judge, uint32_t node)
 {
-	return (struct quorum_node_told *)(void *)((char *)judge->check + judge->check->libquorum_at +
-						   node * node_size(judge->check->node_count));
+	return (struct libquorum_node *)(void *)((char *)judge->check + judge->check->libquorum_at +
+						 node * node_size(judge->check->node_count));
 }
 
-static struct quorum_client_told *told_client(const struct judge *judge, uint32_t client)
+static struct libquorum_client *client_state(const struct judge *judge, uint32_t client)
 {
 	uint32_t nodes = judge->check->node_count;
 
-	return (struct quorum_client_told *)(void *)((char *)judge->check + judge->check->libquorum_at +
-						     nodes * node_size(nodes) + client * client_size(nodes));
+	return (struct libquorum_client *)(void *)((char *)judge->check + judge->check->libquorum_at +
+						   nodes * node_size(nodes) + client * client_size(nodes));
 }
 
-static uint64_t *ring_told(struct quorum_node_told *node)
+static uint64_t *reported_ring(struct libquorum_node *node)
 {
 	return (uint64_t *)(void *)(node + 1);
 }
 
-static uint64_t *members_told(struct quorum_client_told *client)
+static uint64_t *last_members(struct libquorum_client *client)
 {
 	return (uint64_t *)(void *)(client + 1);
 }
 
-static uint32_t *boots_told(const struct judge *judge, struct quorum_client_told *client)
+static uint32_t *last_boots(const struct judge *judge, struct libquorum_client *client)
 {
-	return (uint32_t *)(void *)(members_told(client) + judge->check->words);
+	return (uint32_t *)(void *)(last_members(client) + judge->check->words);
 }
 
 /* ---- nodelists ---- */
 
-/* What a nodelist must say of a node in its entry's state; UINT32_MAX: any news, nothing was known before. */
-static uint32_t news_due(const struct judge *judge, struct quorum_client_told *client, uint32_t node, bool snapshot)
+/* The state that the node's entry in a nodelist must have; UINT32_MAX if more than one state is acceptable. */
+static uint32_t expected_entry_state(const struct judge *judge, struct libquorum_client *client, uint32_t node,
+				     bool snapshot)
 {
-	bool is = set_has(judge_ring(judge, judge->seen->node), node), was = set_has(members_told(client), node);
+	bool is_member = set_has(judge_ring(judge, judge->seen->node), node),
+	     was_member = set_has(last_members(client), node);
 
 	if (snapshot)
 		return 0;
-	if (!client->knows)
+	if (!client->has_baseline)
 		return UINT32_MAX;
-	if (is && was) /* it may have been away meanwhile: that is told as both */
-		return boots_told(judge, client)[node] == judge_node(judge, node)->boot ? UINT32_MAX
+	if (is_member && was_member) /* a node that restarted meanwhile is listed as both left and joined */
+		return last_boots(judge, client)[node] == judge_node(judge, node)->boot ? UINT32_MAX
 											: ENTRY_JOINED | ENTRY_LEFT;
-	return is ? ENTRY_JOINED : was ? ENTRY_LEFT | ENTRY_GONE : 0;
+	return is_member ? ENTRY_JOINED : was_member ? ENTRY_LEFT | ENTRY_GONE : 0;
 }
 
-static bool is_right(const struct judge *judge, struct quorum_client_told *client, uint32_t node, bool snapshot)
+static bool is_entry_correct(const struct judge *judge, struct libquorum_client *client, uint32_t node, bool snapshot)
 {
-	const struct vq_notification *told = judge->seen->notification;
-	uint32_t nodeid = judge->scenario->nodes[node].nodeid, due = news_due(judge, client, node, snapshot), i = 0;
-	bool is = set_has(judge_ring(judge, judge->seen->node), node);
+	const struct vq_notification *notification = judge->seen->notification;
+	uint32_t nodeid = judge->scenario->nodes[node].nodeid,
+		 expected = expected_entry_state(judge, client, node, snapshot), i = 0;
+	bool is_member = set_has(judge_ring(judge, judge->seen->node), node);
 
-	while (i < told->count && told->entries[i].nodeid != nodeid)
+	while (i < notification->count && notification->entries[i].nodeid != nodeid)
 		i++;
-	if (i == told->count)
-		return !is && (due == 0 || due == UINT32_MAX);
-	if (is == ((told->entries[i].state & ENTRY_GONE) != 0))
+	if (i == notification->count)
+		return !is_member && (expected == 0 || expected == UINT32_MAX);
+	if (is_member == ((notification->entries[i].state & ENTRY_GONE) != 0))
 		return false;
-	if (due != UINT32_MAX)
-		return told->entries[i].state == due;
-	return !client->knows || told->entries[i].state == 0 || told->entries[i].state == (ENTRY_JOINED | ENTRY_LEFT);
+	if (expected != UINT32_MAX)
+		return notification->entries[i].state == expected;
+	return !client->has_baseline || notification->entries[i].state == 0 ||
+	       notification->entries[i].state == (ENTRY_JOINED | ENTRY_LEFT);
 }
 
-static void judge_quorum_nodelist(const struct judge *judge, struct quorum_client_told *client)
+static void check_nodelist(const struct judge *judge, struct libquorum_client *client)
 {
 	const struct observation *seen = judge->seen;
 	bool snapshot = judge_client(judge, seen->client)->asked.verb == VERB_TRACKSTART;
 	struct verdict verdict;
-	bool right = true;
+	bool correct = true;
 
 	judge_exercise(judge, RULE_LIBQUORUM_LISTS);
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
-		right = right && is_right(judge, client, node, snapshot);
-		boots_told(judge, client)[node] = judge_node(judge, node)->boot;
+		correct = correct && is_entry_correct(judge, client, node, snapshot);
+		last_boots(judge, client)[node] = judge_node(judge, node)->boot;
 	}
-	memcpy(members_told(client), judge_ring(judge, seen->node), judge->check->words * 8);
-	/* a snapshot in a sync may come before or after its list of changes */
-	client->knows = !snapshot || !judge_node(judge, seen->node)->in_sync;
-	if (right || !judge_breach(judge, &verdict, RULE_LIBQUORUM_LISTS, seen->node, seen->client))
+	memcpy(last_members(client), judge_ring(judge, seen->node), judge->check->words * 8);
+	/* a snapshot during a sync may arrive before or after that sync's list of changes */
+	client->has_baseline = !snapshot || !judge_node(judge, seen->node)->in_sync;
+	if (correct || !judge_breach(judge, &verdict, RULE_LIBQUORUM_LISTS, seen->node, seen->client))
 		return;
 	say(verdict.expected, "members ");
 	say_set(verdict.expected, judge, judge_ring(judge, seen->node));
-	say(verdict.expected,
-	    snapshot ? ", and nobody who joined or left" : ", and who joined and left since the last");
+	say(verdict.expected, snapshot ? ", with empty joined and left lists"
+				       : ", and the nodes that joined or left since the last nodelist");
 	say_notification(verdict.came, judge, seen->client, seen->notification);
 	judge_tell(judge, &verdict);
 }
 
 /* ---- quorum ---- */
 
-static void judge_quorum_told(const struct judge *judge, struct quorum_client_told *client)
+static void check_quorum_notification(const struct judge *judge, struct libquorum_client *client)
 {
-	const struct vq_notification *told = judge->seen->notification;
-	struct quorum_node_told *node = told_node(judge, judge->seen->node);
-	bool right = told->quorate == node->quorate;
+	const struct vq_notification *notification = judge->seen->notification;
+	struct libquorum_node *node = node_state(judge, judge->seen->node);
+	bool correct = notification->quorate == node->quorate;
 	struct verdict verdict;
 	uint32_t members = 0;
 
 	judge_exercise(judge, RULE_LIBQUORUM_QUORATE);
 	for (uint32_t i = 0; i < judge->check->node_count; i++)
-		members += set_has(ring_told(node), i);
-	for (uint32_t i = 0; i < told->count; i++) {
-		uint32_t index = judge_index(judge, told->entries[i].nodeid);
+		members += set_has(reported_ring(node), i);
+	for (uint32_t i = 0; i < notification->count; i++) {
+		uint32_t index = judge_index(judge, notification->entries[i].nodeid);
 
-		right = right && index != NOBODY && set_has(ring_told(node), index);
+		correct = correct && index != NOBODY && set_has(reported_ring(node), index);
 	}
-	client->heard = 1;
-	client->quorate = told->quorate != 0;
-	if ((right && told->count == members) ||
+	client->has_quorate = 1;
+	client->quorate = notification->quorate != 0;
+	if ((correct && notification->count == members) ||
 	    !judge_breach(judge, &verdict, RULE_LIBQUORUM_QUORATE, judge->seen->node, judge->seen->client))
 		return;
 	say(verdict.expected, "quorate %u, members ", node->quorate);
-	say_set(verdict.expected, judge, ring_told(node));
-	say_notification(verdict.came, judge, judge->seen->client, told);
+	say_set(verdict.expected, judge, reported_ring(node));
+	say_notification(verdict.came, judge, judge->seen->client, notification);
 	judge_tell(judge, &verdict);
 }
 
-static void judge_primary(const struct judge *judge)
+static void record_quorate(const struct judge *judge)
 {
-	struct quorum_node_told *node = told_node(judge, judge->seen->node);
+	struct libquorum_node *node = node_state(judge, judge->seen->node);
 
 	node->quorate = judge->seen->number != 0;
-	memcpy(ring_told(node), judge_ring(judge, judge->seen->node), judge->check->words * 8);
+	memcpy(reported_ring(node), judge_ring(judge, judge->seen->node), judge->check->words * 8);
 }
 
-/* Who tracks has been told it all. */
-static void at_rest(const struct judge *judge)
+/* Once the cluster has settled, every tracker must have the current quorum state. */
+static void check_settled_trackers(const struct judge *judge)
 {
 	for (uint32_t i = 0; i < judge->check->client_count; i++) {
-		const struct quorum_client_told *client = told_client(judge, i);
+		const struct libquorum_client *client = client_state(judge, i);
 		uint32_t node = judge->scenario->clients[i].node;
 
-		if (!is_of_libquorum(judge, i) || !client->tracks || !client->heard || !judge_node(judge, node)->up ||
-		    judge_node(judge, node)->in_sync)
+		if (!is_of_libquorum(judge, i) || !client->tracks || !client->has_quorate ||
+		    !judge_node(judge, node)->up || judge_node(judge, node)->in_sync)
 			continue;
 		judge_exercise(judge, RULE_LIBQUORUM_QUORATE);
-		if (client->quorate != told_node(judge, node)->quorate)
-			judge_say(judge, RULE_LIBQUORUM_QUORATE, node, i, "a tracker is told whenever that changes",
-				  "the last that it was told is not so any more");
+		if (client->quorate != node_state(judge, node)->quorate)
+			judge_say(judge, RULE_LIBQUORUM_QUORATE, node, i,
+				  "a tracker is notified whenever quorate changes",
+				  "its last notification is out of date");
 	}
 }
 
-/* ---- answers ---- */
+/* ---- replies ---- */
 
-static void judge_quorum_answer(const struct judge *judge, struct quorum_client_told *client)
+static void check_reply(const struct judge *judge, struct libquorum_client *client)
 {
 	const struct observation *seen = judge->seen;
 	const struct step *step = judge_step(judge, judge_client(judge, seen->client)->asked.step);
-	int error = (int)seen->number, due = VQ_OK;
+	int error = (int)seen->number, expected = VQ_OK;
 	bool quorate = seen->reply && seen->reply->info.flags & VQ_INFO_QUORATE;
 
 	if ((seen->verb == VERB_FINALIZE || seen->verb == VERB_INITIALIZE) && error == VQ_OK)
-		*client = (struct quorum_client_told){0};
+		*client = (struct libquorum_client){0};
 	if ((seen->verb != VERB_TRACKSTART && seen->verb != VERB_TRACKSTOP && seen->verb != VERB_GETQUORATE) ||
 	    (error != VQ_OK && error != VQ_ERR_EXIST) || judge_client(judge, seen->client)->fault)
-		return; /* what the connection answers is judged elsewhere */
+		return; /* replies.c checks connection errors */
 	judge_exercise(judge, RULE_LIBQUORUM_REPLY);
 	if (seen->verb == VERB_TRACKSTART && client->tracks)
-		due = VQ_ERR_EXIST;
-	if (error != due)
-		judge_say(judge, RULE_LIBQUORUM_REPLY, seen->node, seen->client, say_error(due), say_error(error));
-	else if (seen->verb == VERB_GETQUORATE && quorate != told_node(judge, seen->node)->quorate)
-		judge_say(judge, RULE_LIBQUORUM_REPLY, seen->node, seen->client, "what votequorum has said last",
+		expected = VQ_ERR_EXIST;
+	if (error != expected)
+		judge_say(judge, RULE_LIBQUORUM_REPLY, seen->node, seen->client, say_error(expected),
+			  say_error(error));
+	else if (seen->verb == VERB_GETQUORATE && quorate != node_state(judge, seen->node)->quorate)
+		judge_say(judge, RULE_LIBQUORUM_REPLY, seen->node, seen->client, "votequorum's latest quorum state",
 			  quorate ? "quorate" : "not quorate");
 	if (seen->verb == VERB_TRACKSTOP)
 		client->tracks = 0;
@@ -211,21 +217,21 @@ static void judge_quorum_answer(const struct judge *judge, struct quorum_client_
 void libquorum_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
-	struct quorum_client_told *client;
+	struct libquorum_client *client;
 
 	if (seen->kind == OBSERVE_PRIMARY)
-		judge_primary(judge);
+		record_quorate(judge);
 	else if (seen->kind == OBSERVE_STEP_END && seen->number == 1)
-		at_rest(judge);
+		check_settled_trackers(judge);
 	if (!is_of_libquorum(judge, seen->client))
 		return;
-	client = told_client(judge, seen->client);
+	client = client_state(judge, seen->client);
 	if (seen->kind == OBSERVE_QUEUED && seen->notification->kind == VQ_NODELIST)
-		judge_quorum_nodelist(judge, client);
+		check_nodelist(judge, client);
 	else if (seen->kind == OBSERVE_QUEUED)
-		judge_quorum_told(judge, client);
+		check_quorum_notification(judge, client);
 	else if (seen->kind == OBSERVE_REPLY)
-		judge_quorum_answer(judge, client);
+		check_reply(judge, client);
 	else if (seen->kind == OBSERVE_CLIENT_DIED)
-		*client = (struct quorum_client_told){0};
+		*client = (struct libquorum_client){0};
 }

@@ -4,7 +4,7 @@
 
 #include "sim/base/ensure.h"
 
-static char *named(const struct scenario *scenario, const char *words, const uint8_t *ids)
+static char *with_node_names(const struct scenario *scenario, const char *words, const uint8_t *ids)
 {
 	char *text = NULL, *end, id[NODE_ROOM];
 	size_t size = 0;
@@ -23,13 +23,13 @@ static char *named(const struct scenario *scenario, const char *words, const uin
 	return text;
 }
 
-void put_remark(const struct scenario *scenario, const char *words, FILE *to)
+void remark_print(const struct scenario *scenario, const char *words, FILE *to)
 {
 	uint8_t ids[512 / 8];
 	char *text;
 
 	remark_ids(words, ids);
-	text = named(scenario, words, ids);
+	text = with_node_names(scenario, words, ids);
 	fputs(text, to);
 	free(text);
 }
@@ -37,14 +37,14 @@ void put_remark(const struct scenario *scenario, const char *words, FILE *to)
 struct verdict_words verdict_words(const struct scenario *scenario, const struct verdict *verdict)
 {
 	return (struct verdict_words){
-		.expected = named(scenario, verdict->expected, verdict->expected_ids),
-		.came = named(scenario, verdict->came, verdict->came_ids),
-		.why = named(scenario, verdict->why, verdict->why_ids),
+		.expected = with_node_names(scenario, verdict->expected, verdict->expected_ids),
+		.came = with_node_names(scenario, verdict->came, verdict->came_ids),
+		.why = with_node_names(scenario, verdict->why, verdict->why_ids),
 	};
 }
 
-/* By node: does its id stand in the words, and has it a name? */
-static void find_named(const struct scenario *scenario, const char *words, const uint8_t *ids, bool *found)
+/* Sets found[node] for each node that has a name and whose id appears in the text. */
+static void mark_named_nodes(const struct scenario *scenario, const char *words, const uint8_t *ids, bool *found)
 {
 	for (size_t i = 0; words[i]; i++) {
 		int node = ids[i / 8] >> i % 8 & 1u
@@ -56,22 +56,22 @@ static void find_named(const struct scenario *scenario, const char *words, const
 	}
 }
 
-char *who_is_who(const struct scenario *scenario, const struct verdict *verdict)
+char *verdict_node_legend(const struct scenario *scenario, const struct verdict *verdict)
 {
 	bool *found = allocate(scenario->node_count, sizeof *found);
-	const char *between = "node ";
+	const char *separator = "node ";
 	char *text = NULL;
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
 	ALWAYS_GETS(to != NULL);
-	find_named(scenario, verdict->expected, verdict->expected_ids, found);
-	find_named(scenario, verdict->came, verdict->came_ids, found);
-	find_named(scenario, verdict->why, verdict->why_ids, found);
+	mark_named_nodes(scenario, verdict->expected, verdict->expected_ids, found);
+	mark_named_nodes(scenario, verdict->came, verdict->came_ids, found);
+	mark_named_nodes(scenario, verdict->why, verdict->why_ids, found);
 	for (uint32_t i = 0; i < scenario->node_count; i++)
 		if (found[i]) {
-			fprintf(to, "%s%u is %s", between, scenario->nodes[i].nodeid, scenario->nodes[i].called);
-			between = ", ";
+			fprintf(to, "%s%u is %s", separator, scenario->nodes[i].nodeid, scenario->nodes[i].called);
+			separator = ", ";
 		}
 	ALWAYS_GETS(fclose(to) == 0);
 	free(found);

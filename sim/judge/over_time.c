@@ -1,8 +1,8 @@
 /*
  * `always` and `within`. The world lets the checker sample the cluster between any two events (struct observer).
  *
- * Several `always` can be in force at once, each in a watch of its own: the top-level one, the step's, and one for each
- * repeat around the step.
+ * Several `always` can be active at once, each with its own watch: the top-level one, the step's, and one for each
+ * enclosing repeat.
  */
 #include <string.h>
 
@@ -18,16 +18,16 @@ struct always_watch {
 	uint32_t owner;     /* the step that has this `always` */
 	uint32_t after;     /* the first step that it does not cover */
 	uint32_t phase;     /* enum watch_phase */
-	uint32_t condition; /* that was violated first */
-	uint32_t again;     /* how often that was violated later */
-	uint32_t is_false;  /* it is now */
+	uint32_t condition; /* index of the condition that was violated first */
+	uint32_t repeats;   /* number of later violations of that condition */
+	uint32_t is_false;  /* that condition is false now */
 };
 
 struct timed {
-	uint64_t within_from_ns; /* since when `within` counts */
-	uint64_t true_ns;        /* since when its keys hold; NEVER_NS: they do not */
-	uint32_t within_after;   /* 1 + the step that has it; 0: none is in force */
-	uint32_t was_true;       /* its keys have held at some time */
+	uint64_t within_from_ns; /* start of the `within` period */
+	uint64_t true_ns;        /* when its conditions last became true; NEVER_NS: they are false */
+	uint32_t within_after;   /* 1 + the step that has the `within`; 0: none is active */
+	uint32_t was_true;       /* its conditions were true at some time */
 	uint32_t watch_count;
 	uint32_t reserved;
 	struct always_watch watches[];
@@ -73,13 +73,13 @@ static const struct expectation *watched(const struct judge *judge, uint32_t num
 }
 
 /* "12.345 s" */
-static void say_time(char text[512], uint64_t ns)
+static void append_time(char text[512], uint64_t ns)
 {
 	say(text, "%llu.%03u s", (unsigned long long)(ns / (1000 * SCENARIO_MS)),
 	    (uint32_t)(ns / SCENARIO_MS % 1000));
 }
 
-/* ---- what is in force ---- */
+/* ---- active watches ---- */
 
 static void open_watch(struct always_watch *watch, uint32_t owner, uint32_t after, bool has_always)
 {
@@ -114,7 +114,7 @@ static bool is_inside(const struct step *step, const struct repeated *repeat)
 	return false;
 }
 
-/* What is expected beside a repeat is in a step that follows its last round. */
+/* A repeat's own `expect` is stored in a step that follows its last round. */
 static void watch_repeats(const struct judge *judge, uint32_t step)
 {
 	const struct scenario *scenario = judge->scenario;
@@ -151,7 +151,7 @@ static void start_within(const struct judge *judge, uint32_t step)
 	timed->was_true = 0;
 }
 
-static void follow_machines(const struct judge *judge, const struct step *step)
+static void track_started_nodes(const struct judge *judge, const struct step *step)
 {
 	const bool comes_up = step->verb == VERB_START || step->verb == VERB_RESTART;
 
@@ -166,7 +166,7 @@ void timed_begin(const struct judge *judge)
 
 	if (!timed_of(judge)->watch_count)
 		timed_of(judge)->watch_count = count_watches(judge->scenario);
-	follow_machines(judge, &judge->scenario->steps[step]);
+	track_started_nodes(judge, &judge->scenario->steps[step]);
 	watch_step(judge, step);
 	watch_repeats(judge, step);
 	start_within(judge, step);
@@ -210,7 +210,7 @@ static void sample_watch(const struct judge *judge, uint32_t number)
 	truth = condition_truth(judge, watched(judge, number), watch->condition);
 	if (truth == IS_UNKNOWN)
 		return;
-	watch->again += truth == IS_FALSE && !watch->is_false;
+	watch->repeats += truth == IS_FALSE && !watch->is_false;
 	watch->is_false = truth == IS_FALSE;
 	if (truth == IS_TRUE && watch->phase == WATCH_VIOLATED) {
 		watch->phase = WATCH_RECOVERED;
@@ -253,15 +253,15 @@ bool timed_sample(const struct judge *judge)
 
 /* ---- failures ---- */
 
-/* Puts words before a text whose node ids are marked in `ids`. */
-static void prepend(char text[512], uint8_t ids[512 / 8], const char *words)
+/* Prepends to a text, and shifts the marks of its node ids in `ids` to match. */
+static void prepend(char text[512], uint8_t ids[512 / 8], const char *prefix)
 {
-	const size_t size = strlen(words);
+	const size_t size = strlen(prefix);
 	uint8_t moved[512 / 8] = {0};
-	char whole[512] = "";
+	char joined[512] = "";
 
-	say(whole, "%s%s", words, text);
-	memcpy(text, whole, sizeof whole);
+	say(joined, "%s%s", prefix, text);
+	memcpy(text, joined, sizeof joined);
 	for (size_t i = 0; i + size < 500; i++)
 		if (ids[i / 8] >> i % 8 & 1)
 			moved[(i + size) / 8] |= (uint8_t)(1u << (i + size) % 8);
@@ -274,13 +274,13 @@ static void report_violation(const struct judge *judge, struct always_watch *wat
 	const bool lasts = watch->phase == WATCH_VIOLATED;
 	char when[512] = VIOLATION_BEGINS;
 
-	say_time(when, verdict->time_ns);
+	append_time(when, verdict->time_ns);
 	say(when, " on, for ");
-	say_time(when, (lasts ? judge->seen->time_ns : watch->recovered_ns) - verdict->time_ns);
+	append_time(when, (lasts ? judge->seen->time_ns : watch->recovered_ns) - verdict->time_ns);
 	if (lasts)
 		say(when, ", until the %s ended", scope);
-	if (watch->again)
-		say(when, ", and %u more time%s later", watch->again, watch->again == 1 ? "" : "s");
+	if (watch->repeats)
+		say(when, ", and %u more time%s later", watch->repeats, watch->repeats == 1 ? "" : "s");
 	say(when, ": ");
 	prepend(verdict->came, verdict->came_ids, when);
 	prepend(verdict->expected, verdict->expected_ids, "always: ");
@@ -335,12 +335,12 @@ static void report_never_true(void *ctx, const struct verdict *given)
 	struct missed_within *missed = ctx;
 	const struct judge *judge = missed->judge;
 	struct verdict verdict = *given;
-	char words[512] = "";
+	char prefix[512] = "";
 
-	say(words, "it %s true; after ", timed_of(judge)->was_true ? "did not stay" : "never became");
-	say_time(words, judge->seen->time_ns - timed_of(judge)->within_from_ns);
-	say(words, strchr(verdict.came, '\n') ? ":\n" : ": ");
-	prepend(verdict.came, verdict.came_ids, words);
+	say(prefix, "it %s true; after ", timed_of(judge)->was_true ? "did not stay" : "never became");
+	append_time(prefix, judge->seen->time_ns - timed_of(judge)->within_from_ns);
+	say(prefix, strchr(verdict.came, '\n') ? ":\n" : ": ");
+	prepend(verdict.came, verdict.came_ids, prefix);
 	prepend(verdict.expected, verdict.expected_ids, missed->limit);
 	missed->count++;
 	if (judge->report)
@@ -367,6 +367,6 @@ void within_end(const struct judge *judge, const struct step *step)
 	judge_expectation(judge, &verdict, step->expect.within_at, NOBODY, NOBODY);
 	say(verdict.expected, "%sthe step's expectations become true", limit);
 	say(verdict.came, "it took ");
-	say_time(verdict.came, took_ns);
+	append_time(verdict.came, took_ns);
 	judge_tell(judge, &verdict);
 }

@@ -1,4 +1,4 @@
-/* What scenarios expect of real programs: their lines and their exit status. */
+/* Checks the `output` and `exit` expectations of real programs, and warns about results that no step checks. */
 #include <signal.h>
 #include <stdio.h>
 #include <string.h>
@@ -8,36 +8,36 @@
 #include "sim/world/observe.h"
 
 #define LINES_KEPT 4u
-#define LINE_KEPT 200u
+#define LINE_BYTES 200u
 
-enum seen_phase { NOT_STARTED, RUNS, ENDED };
+enum seen_phase { NOT_STARTED, RUNNING, EXITED };
 
 struct seen_program {
 	uint32_t phase;
 	uint32_t status;
-	uint32_t step; /* 1 + that in which it began last; 0: none */
+	uint32_t step; /* 1 + the step in which it last started; 0: none */
 	uint32_t node;
 	uint64_t started_ns;
-	uint32_t signal;     /* the last that a step has sent it; 0: none */
-	uint32_t lost_power; /* its node did, while it ran */
+	uint32_t signal;     /* the last signal that a step sent it; 0: none */
+	uint32_t lost_power; /* its node lost power while it was running */
 };
 
-struct seen_line { /* for the words of a failed expectation */
+struct seen_line { /* quoted when an expectation fails */
 	uint32_t program;
-	char text[LINE_KEPT];
+	char text[LINE_BYTES];
 };
 
 struct programs {
-	uint32_t lines;        /* of all programs since the step began */
-	uint32_t first_output; /* of the step under way, among those of all steps */
-	uint32_t is_over;      /* the steps are: programs are being ended */
+	uint32_t lines;        /* printed by all programs since the step started */
+	uint32_t first_output; /* index of the current step's first `output` among all steps' */
+	uint32_t is_over;      /* the last step has ended: programs are being killed */
 	uint32_t reserved;
 	struct seen_line last[LINES_KEPT];
 };
 
-/* ---- the block ---- */
+/* ---- state ---- */
 
-static uint32_t outputs_of(const struct scenario *scenario, uint32_t from, uint32_t to)
+static uint32_t count_outputs(const struct scenario *scenario, uint32_t from, uint32_t to)
 {
 	uint32_t count = 0;
 
@@ -51,7 +51,7 @@ size_t programs_size(const struct scenario *scenario)
 	if (!scenario_has_programs(scenario))
 		return 0;
 	return sizeof(struct programs) + scenario->program_count * sizeof(struct seen_program) +
-	       (outputs_of(scenario, 0, scenario->step_count) + 1) / 2 * 2 * sizeof(uint32_t);
+	       (count_outputs(scenario, 0, scenario->step_count) + 1) / 2 * 2 * sizeof(uint32_t);
 }
 
 static struct programs *programs_of(const struct judge *judge)
@@ -64,37 +64,37 @@ static struct seen_program *program_of(const struct judge *judge, uint32_t progr
 	return (struct seen_program *)(void *)(programs_of(judge) + 1) + program;
 }
 
-/* How many of an expectation's lines have come, by its place in the step under way or a later one. */
+/* The count of matched lines for `output` expectation `number` of the current step or a later one. */
 static uint32_t *matched_of(const struct judge *judge, uint32_t step, uint32_t number)
 {
 	return (uint32_t *)(void *)program_of(judge, judge->scenario->program_count) +
-	       programs_of(judge)->first_output + outputs_of(judge->scenario, judge->check->step, step) + number;
+	       programs_of(judge)->first_output + count_outputs(judge->scenario, judge->check->step, step) + number;
 }
 
 /* ---- lines ---- */
 
-/* Does a line hold the words? Blanks count as one. */
-static bool line_holds(const char *line, const char *words)
+/* Substring search in which any run of blanks matches any other. */
+static bool line_contains(const char *line, const char *text)
 {
 	for (; *line; line++) {
-		const char *at = line, *word = words;
+		const char *at = line, *wanted = text;
 
-		for (; *word; word++, at++) {
-			if (*word == ' ' && (*at == ' ' || *at == '\t')) {
+		for (; *wanted; wanted++, at++) {
+			if (*wanted == ' ' && (*at == ' ' || *at == '\t')) {
 				at += strspn(at, " \t") - 1;
-				word += strspn(word, " ") - 1;
-			} else if (*word != *at) {
+				wanted += strspn(wanted, " ") - 1;
+			} else if (*wanted != *at) {
 				break;
 			}
 		}
-		if (!*word)
+		if (!*wanted)
 			return true;
 	}
-	return !*words;
+	return !*text;
 }
 
-/* What came of a step may be expected by the wait behind it. */
-static bool is_awaited(const struct judge *judge, uint32_t step)
+/* A step without `output` leaves its lines to a `wait` that follows it. */
+static bool defers_output_to_wait(const struct judge *judge, uint32_t step)
 {
 	const struct scenario *scenario = judge->scenario;
 
@@ -110,15 +110,17 @@ static bool expects_output(const struct step *step, uint32_t program)
 	return false;
 }
 
-/* Whose `output` counts a line that the program prints now: this step's, else that of one wait or bare `expect` after
- * it. */
+/*
+ * The step whose `output` applies to a line printed now: the current step, or else a following `wait` (at most one)
+ * or bare `expect`.
+ */
 static uint32_t step_for_output(const struct judge *judge, uint32_t program)
 {
 	uint32_t step = judge->check->step;
 	bool may_wait = true;
 
 	for (; !expects_output(&judge->scenario->steps[step], program); step++) {
-		if (may_wait && is_awaited(judge, step))
+		if (may_wait && defers_output_to_wait(judge, step))
 			may_wait = false;
 		else if (!is_bare_expect(judge->scenario, step + 1))
 			break;
@@ -126,7 +128,7 @@ static uint32_t step_for_output(const struct judge *judge, uint32_t program)
 	return step;
 }
 
-static void line_came(const struct judge *judge)
+static void record_line(const struct judge *judge)
 {
 	struct programs *programs = programs_of(judge);
 	struct seen_line *kept = &programs->last[programs->lines++ % LINES_KEPT];
@@ -137,13 +139,13 @@ static void line_came(const struct judge *judge)
 
 	memset(kept, 0, sizeof *kept);
 	kept->program = program;
-	memcpy(kept->text, judge->seen->text, strnlen(judge->seen->text, LINE_KEPT - 1));
+	memcpy(kept->text, judge->seen->text, strnlen(judge->seen->text, LINE_BYTES - 1));
 	for (uint32_t i = 0; step && i < step->expect.output_count; i++) {
 		const struct output_pattern *output = &step->expect.outputs[i];
 		uint32_t *matched = matched_of(judge, number, i);
 
 		if (output->program == program && *matched < output->count &&
-		    line_holds(judge->seen->text, output->lines[*matched]))
+		    line_contains(judge->seen->text, output->lines[*matched]))
 			++*matched;
 	}
 }
@@ -155,32 +157,32 @@ static const char *name_of(const struct judge *judge, uint32_t program)
 	return name ? name : "the command";
 }
 
-/* NOBODY: it is not known yet, or the server of quorum devices. */
+/* NOBODY if the node is chosen at run time, or the program runs on the quorum server. */
 static uint32_t node_of(const struct judge *judge, uint32_t program)
 {
-	const struct scenario_program *named = &judge->scenario->programs[program];
+	const struct scenario_program *declared = &judge->scenario->programs[program];
 
-	return named->located || named->node == SERVER_INDEX ? NOBODY : named->node;
+	return declared->located || declared->node == SERVER_INDEX ? NOBODY : declared->node;
 }
 
-static void say_lines(char text[512], const struct judge *judge, uint32_t program)
+static void append_last_lines(char text[512], const struct judge *judge, uint32_t program)
 {
 	const struct programs *programs = programs_of(judge);
-	uint32_t first = programs->lines > LINES_KEPT ? programs->lines - LINES_KEPT : 0, said = 0;
+	uint32_t first = programs->lines > LINES_KEPT ? programs->lines - LINES_KEPT : 0, printed = 0;
 
 	for (uint32_t i = first; i < programs->lines; i++) {
 		const struct seen_line *line = &programs->last[i % LINES_KEPT];
 
 		if (line->program != program)
 			continue;
-		say(text, "%s\"%s\"", said ? ", " : "its last lines: ", line->text);
-		said++;
+		say(text, "%s\"%s\"", printed ? ", " : "its last lines: ", line->text);
+		printed++;
 	}
-	if (!said)
+	if (!printed)
 		say(text, program_of(judge, program)->phase == NOT_STARTED ? "it was not started" : "no line");
 }
 
-static void output_end(const struct judge *judge, uint32_t number, const struct output_pattern *output)
+static void check_output(const struct judge *judge, uint32_t number, const struct output_pattern *output)
 {
 	uint32_t matched = *matched_of(judge, judge->check->step, number);
 	struct verdict verdict;
@@ -192,7 +194,7 @@ static void output_end(const struct judge *judge, uint32_t number, const struct 
 	    output->lines[matched]);
 	if (matched)
 		say(verdict.expected, " after one with \"%s\"", output->lines[matched - 1]);
-	say_lines(verdict.came, judge, output->program);
+	append_last_lines(verdict.came, judge, output->program);
 	judge_tell(judge, &verdict);
 }
 
@@ -201,11 +203,11 @@ static bool exit_holds(const struct judge *judge, const struct exit_pattern *pat
 	const struct seen_program *program = program_of(judge, pattern->program);
 
 	if (pattern->status == STATUS_RUNNING)
-		return program->phase == RUNS;
-	return program->phase == ENDED && (pattern->status == STATUS_ANY || program->status == pattern->status);
+		return program->phase == RUNNING;
+	return program->phase == EXITED && (pattern->status == STATUS_ANY || program->status == pattern->status);
 }
 
-static void exit_end(const struct judge *judge, const struct exit_pattern *pattern)
+static void check_exit(const struct judge *judge, const struct exit_pattern *pattern)
 {
 	const struct seen_program *program = program_of(judge, pattern->program);
 	struct verdict verdict;
@@ -217,26 +219,26 @@ static void exit_end(const struct judge *judge, const struct exit_pattern *patte
 	    pattern->status == STATUS_RUNNING ? "is still running" : "ends");
 	if (pattern->status < STATUS_ANY)
 		say(verdict.expected, " with exit status %u", pattern->status);
-	if (program->phase == ENDED)
+	if (program->phase == EXITED)
 		say(verdict.came, "exit status %u", program->status);
 	else
-		say(verdict.came, program->phase == RUNS ? "it still runs" : "it was not started");
-	if (program->phase == ENDED) {
+		say(verdict.came, program->phase == RUNNING ? "it is still running" : "it was not started");
+	if (program->phase == EXITED) {
 		say(verdict.came, "; ");
-		say_lines(verdict.came, judge, pattern->program);
+		append_last_lines(verdict.came, judge, pattern->program);
 	}
 	judge_tell(judge, &verdict);
 }
 
-/* ---- programs that did not run at all ---- */
+/* ---- programs that could not be executed ---- */
 
-/* With what shells, and votesim, say that a program did not run; NULL: it is another status. */
-static const char *say_not_run(uint32_t status)
+/* The meaning of the statuses 126 and 127, as shells and votesim use them; NULL for any other. */
+static const char *exec_failure_reason(uint32_t status)
 {
-	return status == 127 ? "a program was not found" : status == 126 ? "a program may not be run" : NULL;
+	return status == 127 ? "a program was not found" : status == 126 ? "a program could not be executed" : NULL;
 }
 
-/* That which a step expects of a program's exit; NULL: none. */
+/* The step's `exit` expectation for the program, or NULL. */
 static const struct exit_pattern *exit_expected(const struct step *step, uint32_t program)
 {
 	for (uint32_t i = 0; i < step->expect.exit_count; i++)
@@ -246,55 +248,56 @@ static const struct exit_pattern *exit_expected(const struct step *step, uint32_
 }
 
 /* Is it the program of `votesim exec`, whose status becomes votesim's? */
-static bool is_of_exec(const struct judge *judge, uint32_t program)
+static bool is_exec_program(const struct judge *judge, uint32_t program)
 {
 	return judge->scenario->programs[program].trigger != PROGRAM_BY_STEP;
 }
 
-/* Does this step or a later one say how it ends? The wait of `exec --wait` does not. */
-static bool is_end_expected(const struct judge *judge, uint32_t program)
+/* Does this or a later step expect an exit status? The step that `exec --wait` adds does not count. */
+static bool is_exit_expected(const struct judge *judge, uint32_t program)
 {
-	for (uint32_t i = judge->check->step; i < judge->scenario->step_count && !is_of_exec(judge, program); i++)
+	for (uint32_t i = judge->check->step; i < judge->scenario->step_count && !is_exec_program(judge, program);
+	     i++)
 		if (exit_expected(&judge->scenario->steps[i], program))
 			return true;
 	return false;
 }
 
-static void ended_unrun(const struct judge *judge, uint32_t program)
+static void report_exec_failure(const struct judge *judge, uint32_t program)
 {
 	uint32_t status = program_of(judge, program)->status;
 	struct verdict verdict;
 
 	judge_expectation(judge, &verdict, judge->scenario->programs[program].at, judge->seen->node, NOBODY);
-	say(verdict.expected, "%s does not end with %u, which means that %s", name_of(judge, program), status,
-	    say_not_run(status));
+	say(verdict.expected, "%s does not exit with %u, which means that %s", name_of(judge, program), status,
+	    exec_failure_reason(status));
 	say(verdict.came, "exit status %u; ", status);
-	say_lines(verdict.came, judge, program);
+	append_last_lines(verdict.came, judge, program);
 	judge_tell(judge, &verdict);
 }
 
-/* A program that a step was to start: nothing runs where there is no power. */
+/* A `run` step fails if its program did not start, for example because the node has no power. */
 static void check_started(const struct judge *judge, const struct step *step)
 {
 	const struct seen_program *program = program_of(judge, step->program);
-	const struct scenario_program *named = &judge->scenario->programs[step->program];
+	const struct scenario_program *declared = &judge->scenario->programs[step->program];
 	struct verdict verdict;
 
-	if (!judge->view->has_programs(judge->view->world) || program->phase == RUNS ||
+	if (!judge->view->has_programs(judge->view->world) || program->phase == RUNNING ||
 	    program->step == 1 + judge->check->step)
 		return;
 	judge_expectation(judge, &verdict, step->at, node_of(judge, step->program), NOBODY);
 	say(verdict.expected, "%s starts", name_of(judge, step->program));
-	if (named->located)
-		say(verdict.came, "no node has %s", named->located->resource);
-	else if (named->node == SERVER_INDEX)
+	if (declared->located)
+		say(verdict.came, "no node has %s", declared->located->resource);
+	else if (declared->node == SERVER_INDEX)
 		say(verdict.came, "the server has no power");
 	else
-		say(verdict.came, "node " NODE_ID " has no power", judge->scenario->nodes[named->node].nodeid);
+		say(verdict.came, "node " NODE_ID " has no power", judge->scenario->nodes[declared->node].nodeid);
 	judge_tell(judge, &verdict);
 }
 
-/* One that was to start as soon as its node is ready. */
+/* Reports the programs that should have started with their node, but never did. */
 void programs_run_end(const struct judge *judge)
 {
 	if (!judge->check->programs_at || !judge->view->has_programs(judge->view->world))
@@ -318,32 +321,32 @@ void programs_run_end(const struct judge *judge)
 	}
 }
 
-/* ---- commands that do not end ---- */
+/* ---- command timeouts ---- */
 
 #define COMMAND_SHOWN 120
 
-/* A command by its text, any other by its name. */
-static void say_program(char text[512], const struct judge *judge, uint32_t number)
+/* A named program's name, or an unnamed command's text. */
+static void append_program_name(char text[512], const struct judge *judge, uint32_t number)
 {
 	const struct scenario_program *program = &judge->scenario->programs[number];
-	const char *const *words = program->arguments;
+	const char *const *argv = program->arguments;
 	char line[512] = "";
 
 	if (program->name) {
 		say(text, "%s", program->name);
 		return;
 	}
-	if (strcmp(words[0], "/bin/sh") == 0 && words[1] && strcmp(words[1], "-c") == 0 && words[2])
-		words += 2;
-	for (; *words; words++)
-		say(line, "%s%s", *line ? " " : "", *words);
+	if (strcmp(argv[0], "/bin/sh") == 0 && argv[1] && strcmp(argv[1], "-c") == 0 && argv[2])
+		argv += 2;
+	for (; *argv; argv++)
+		say(line, "%s%s", *line ? " " : "", *argv);
 	for (char *at = line; *at; at++)
 		if ((unsigned char)*at < ' ')
 			*at = ' ';
 	say(text, "the command '%.*s%s'", COMMAND_SHOWN, line, strlen(line) > COMMAND_SHOWN ? "..." : "");
 }
 
-/* True: it has run out of time, and the world ends the run. */
+/* Returns true if the command has timed out, in which case the world ends the run. */
 static bool check_timeout(const struct judge *judge, uint32_t number)
 {
 	const struct scenario_program *program = &judge->scenario->programs[number];
@@ -351,16 +354,16 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 	char limit[DURATION_TEXT];
 	struct verdict verdict;
 
-	if (program->name || seen->phase != RUNS ||
+	if (program->name || seen->phase != RUNNING ||
 	    judge->seen->time_ns < seen->started_ns + command_timeout_ns(program))
 		return false;
 	duration_text(command_timeout_ns(program), limit);
 	judge_expectation(judge, &verdict, program->at, seen->node, NOBODY);
 	verdict.step = seen->step - 1;
-	say_program(verdict.expected, judge, number);
-	say(verdict.expected, " ends within its timeout, %s of virtual time", limit);
+	append_program_name(verdict.expected, judge, number);
+	say(verdict.expected, " exits within its timeout, %s of virtual time", limit);
 	say(verdict.came, "it is still running, so the run ends here; ");
-	say_lines(verdict.came, judge, number);
+	append_last_lines(verdict.came, judge, number);
 	(void)snprintf(
 		verdict.why, sizeof verdict.why,
 		"if it needs longer, give it a timeout, as in 'run: {node: ..., command: ..., timeout: 2h}'; if "
@@ -369,9 +372,9 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 	return true;
 }
 
-/* ---- results that nobody looks at ---- */
+/* ---- unchecked results ---- */
 
-/* Has a step expected anything of it since it started, or will one? */
+/* Does any step since the program's start, or any later step, expect its output or status? */
 static bool is_checked(const struct judge *judge, uint32_t program)
 {
 	const struct scenario *scenario = judge->scenario;
@@ -382,7 +385,7 @@ static bool is_checked(const struct judge *judge, uint32_t program)
 	return false;
 }
 
-/* The same as is_end_expected(), but only until a step starts it again. */
+/* Like is_exit_expected(), but only up to the step that restarts the program. */
 static bool is_status_checked(const struct judge *judge, uint32_t program)
 {
 	for (uint32_t i = judge->check->step; i < judge->scenario->step_count; i++) {
@@ -403,15 +406,16 @@ static bool begin_warning(const struct judge *judge, struct verdict *verdict, en
 	const struct step *step = judge_step(judge, seen->step - 1);
 
 	if (!judge_warning(judge, verdict, kind,
-			   step && !is_of_exec(judge, program) ? step->at : judge->scenario->programs[program].at))
+			   step && !is_exec_program(judge, program) ? step->at
+								    : judge->scenario->programs[program].at))
 		return false;
 	verdict->node = seen->node;
-	say_program(verdict->came, judge, program);
+	append_program_name(verdict->came, judge, program);
 	return true;
 }
 
 /* "exit: {agent: 0}", or "exit: 0" for a command. */
-static void say_exit_key(char text[512], const struct judge *judge, uint32_t program, const char *status)
+static void append_exit_key(char text[512], const struct judge *judge, uint32_t program, const char *status)
 {
 	const char *name = judge->scenario->programs[program].name;
 
@@ -421,14 +425,14 @@ static void say_exit_key(char text[512], const struct judge *judge, uint32_t pro
 		say(text, "'exit: %s'", status);
 }
 
-static void warn_of_end(const struct judge *judge, uint32_t program)
+static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 {
 	const struct seen_program *seen = program_of(judge, program);
 	const bool is_killed = seen->status > 128 && seen->status < 128 + NSIG;
 	char why[512] = "", status[16];
 	struct verdict verdict;
 
-	if (!seen->status || !seen->step || programs_of(judge)->is_over || is_of_exec(judge, program) ||
+	if (!seen->status || !seen->step || programs_of(judge)->is_over || is_exec_program(judge, program) ||
 	    is_status_checked(judge, program))
 		return;
 	if (is_killed && (seen->status == 128 + seen->signal || (seen->lost_power && is_checked(judge, program))))
@@ -444,36 +448,36 @@ static void warn_of_end(const struct judge *judge, uint32_t program)
 		say(verdict.came, " failed with exit status %u, and no step expects its status", seen->status);
 	(void)snprintf(status, sizeof status, "%u", seen->status);
 	say(why, "expect ");
-	say_exit_key(why, judge, program, "0");
+	append_exit_key(why, judge, program, "0");
 	say(why, " if it must succeed, or ");
-	say_exit_key(why, judge, program, status);
-	say(why, " if this is meant; 'any' accepts every status");
-	warning_tell(judge, &verdict, why);
+	append_exit_key(why, judge, program, status);
+	say(why, " if this is intended; 'any' accepts every status");
+	warning_report(judge, &verdict, why);
 }
 
-static void warn_of_running(const struct judge *judge, uint32_t program)
+static void warn_still_running(const struct judge *judge, uint32_t program)
 {
 	char why[512] = "";
 	struct verdict verdict;
 
-	if (program_of(judge, program)->phase != RUNS || is_checked(judge, program) ||
+	if (program_of(judge, program)->phase != RUNNING || is_checked(judge, program) ||
 	    !begin_warning(judge, &verdict, WARNING_PROGRAM_RUNNING, program))
 		return;
 	say(verdict.came, " was still running when the last step ended, and was killed: its result is unknown");
-	if (is_of_exec(judge, program)) {
+	if (is_exec_program(judge, program)) {
 		say(why,
 		    "use --wait to keep the cluster running until it exits; if it is meant to run to the end, add "
 		    "'tags: [program-running]' to the scenario");
 	} else {
 		say(why, "wait for it with 'within: 10m' and ");
-		say_exit_key(why, judge, program, "0");
+		append_exit_key(why, judge, program, "0");
 		say(why, "; if it is meant to run to the end, expect its output or ");
-		say_exit_key(why, judge, program, "running");
+		append_exit_key(why, judge, program, "running");
 	}
-	warning_tell(judge, &verdict, why);
+	warning_report(judge, &verdict, why);
 }
 
-/* ---- what the judge is told ---- */
+/* ---- entry points ---- */
 
 void programs_step_end(const struct judge *judge, const struct step *step)
 {
@@ -487,7 +491,7 @@ void programs_step_end(const struct judge *judge, const struct step *step)
 		has_timed_out = check_timeout(judge, i) || has_timed_out;
 	programs_of(judge)->is_over = is_last || has_timed_out;
 	for (uint32_t i = 0; i < scenario->program_count && is_last && !has_timed_out && judge->warns; i++)
-		warn_of_running(judge, i);
+		warn_still_running(judge, i);
 }
 
 bool programs_hold(const struct judge *judge, uint32_t step)
@@ -503,11 +507,11 @@ bool programs_hold(const struct judge *judge, uint32_t step)
 	return true;
 }
 
-/* node: NOBODY for the server of quorum devices. */
+/* `node` is NOBODY for the quorum server. */
 static void lose_power(const struct judge *judge, uint32_t node)
 {
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
-		if (program_of(judge, i)->phase == RUNS && program_of(judge, i)->node == node)
+		if (program_of(judge, i)->phase == RUNNING && program_of(judge, i)->node == node)
 			program_of(judge, i)->lost_power = 1;
 }
 
@@ -524,7 +528,7 @@ void programs_begin(const struct judge *judge)
 		lose_power(judge, NOBODY);
 	if (number)
 		programs_of(judge)->first_output += step[-1].expect.output_count;
-	if (number && (is_awaited(judge, number - 1) || is_bare_expect(judge->scenario, number)))
+	if (number && (defers_output_to_wait(judge, number - 1) || is_bare_expect(judge->scenario, number)))
 		return;
 	programs_of(judge)->lines = 0;
 	memset(programs_of(judge)->last, 0, sizeof programs_of(judge)->last);
@@ -539,24 +543,24 @@ void programs_observe(const struct judge *judge)
 		return;
 	switch (judge->seen->kind) {
 	case OBSERVE_PROGRAM_STARTED:
-		*program_of(judge, program) = (struct seen_program){.phase = RUNS,
+		*program_of(judge, program) = (struct seen_program){.phase = RUNNING,
 								    .step = 1 + check->step,
 								    .node = judge->seen->node,
 								    .started_ns = judge->seen->time_ns};
 		break;
 	case OBSERVE_PROGRAM_LINE:
-		line_came(judge);
+		record_line(judge);
 		break;
 	case OBSERVE_POWER_LOST:
 		lose_power(judge, judge->seen->node);
 		break;
 	case OBSERVE_PROGRAM_ENDED:
-		program_of(judge, program)->phase = ENDED;
+		program_of(judge, program)->phase = EXITED;
 		program_of(judge, program)->status = (uint32_t)judge->seen->number;
-		if (say_not_run((uint32_t)judge->seen->number) && !is_end_expected(judge, program))
-			ended_unrun(judge, program);
+		if (exec_failure_reason((uint32_t)judge->seen->number) && !is_exit_expected(judge, program))
+			report_exec_failure(judge, program);
 		else if (judge->warns)
-			warn_of_end(judge, program);
+			warn_unchecked_exit(judge, program);
 		break;
 	default:
 		break;
@@ -566,7 +570,7 @@ void programs_observe(const struct judge *judge)
 void programs_end(const struct judge *judge, const struct expectation *expect)
 {
 	for (uint32_t i = 0; i < expect->output_count; i++)
-		output_end(judge, i, &expect->outputs[i]);
+		check_output(judge, i, &expect->outputs[i]);
 	for (uint32_t i = 0; i < expect->exit_count; i++)
-		exit_end(judge, &expect->exits[i]);
+		check_exit(judge, &expect->exits[i]);
 }

@@ -1,49 +1,50 @@
 /*
- * The server of quorum devices: one part of the cluster has its vote at a time. Judged by what it says to devices
- * and they to it, each vote for the ring that it was given for; a vote ends with that ring.
+ * Checks that the quorum server gives its vote to one partition at a time, from the messages between server and
+ * devices. A vote is given for one ring, and ends with that ring.
  *
- * A device that the server does not hear any more may keep the vote for a while, and nobody can take it back.
+ * A device that has lost its connection may keep the vote for a while, since the server cannot withdraw it.
  */
 #include <string.h>
 
 #include "sim/judge/judge.h"
 #include "sim/conf/conf.h"
 
-/* In force at the server: all devices that it takes ask for the same. */
+/* The server accepts only devices that request the same algorithm. */
 static bool algorithm_is(const struct judge *judge, enum qnetd_algorithm algorithm)
 {
 	return judge->check->server_algorithm == algorithm;
 }
 
-static bool has_vote(const struct judge *judge, uint32_t number)
+static bool has_vote(const struct judge *judge, uint32_t node_index)
 {
-	const struct seen_node *node = judge_node(judge, number);
+	const struct seen_node *node = judge_node(judge, node_index);
 
 	return node->up && node->given.ring.nodeid && ring_equal(node->given.ring, node->ring);
 }
 
 /*
- * lms and 2nodelms judge each node by itself, and leave the vote where it is when they would judge otherwise by now:
- * real servers do so, and hazard H11 tells what comes of it. What they have heard since decides. 2nodelms does not even
- * wait until a node has left the ring that both had.
+ * lms and 2nodelms decide for each node separately, and do not revisit a vote when later events would change the
+ * decision. Real servers do this too; hazard H11 describes the result. So a vote is excused if the server has had
+ * news since it gave it. 2nodelms does not even wait until a node has left the ring that both nodes shared.
  */
-static bool is_asked_no_more(const struct judge *judge, uint32_t other, uint32_t number)
+static bool is_outdated_vote(const struct judge *judge, uint32_t other, uint32_t node_index)
 {
 	if (algorithm_is(judge, QNETD_FFSPLIT))
 		return false;
 	return judge_node(judge, other)->given.news != judge->check->server_news ||
-	       (algorithm_is(judge, QNETD_2NODELMS) && set_has(judge_ring(judge, other), number));
+	       (algorithm_is(judge, QNETD_2NODELMS) && set_has(judge_ring(judge, other), node_index));
 }
 
-static void two_have_it(const struct judge *judge, uint32_t other, uint32_t number)
+static void report_double_vote(const struct judge *judge, uint32_t other, uint32_t node_index)
 {
 	struct verdict verdict;
 
-	if (is_asked_no_more(judge, other, number) || !judge_breach(judge, &verdict, RULE_ONE_PART, NOBODY, NOBODY))
+	if (is_outdated_vote(judge, other, node_index) ||
+	    !judge_breach(judge, &verdict, RULE_ONE_PART, NOBODY, NOBODY))
 		return;
 	say(verdict.expected, "the vote of the server for one part of the cluster");
-	say(verdict.came, "node " NODE_ID ", with members ", judge->scenario->nodes[number].nodeid);
-	say_set(verdict.came, judge, judge_ring(judge, number));
+	say(verdict.came, "node " NODE_ID ", with members ", judge->scenario->nodes[node_index].nodeid);
+	say_set(verdict.came, judge, judge_ring(judge, node_index));
 	say(verdict.came, ", is given it while node " NODE_ID ", with members ",
 	    judge->scenario->nodes[other].nodeid);
 	say_set(verdict.came, judge, judge_ring(judge, other));
@@ -51,28 +52,28 @@ static void two_have_it(const struct judge *judge, uint32_t other, uint32_t numb
 	judge_tell(judge, &verdict);
 }
 
-static void gets(const struct judge *judge, uint32_t number)
+static void on_vote_granted(const struct judge *judge, uint32_t node_index)
 {
-	struct seen_node *node = judge_node(judge, number);
-	bool is_apart = false;
+	struct seen_node *node = judge_node(judge, node_index);
+	bool is_partitioned = false;
 
 	node->given.ring = judge->seen->ring;
 	node->given.news = judge->check->server_news;
-	if (algorithm_is(judge, QNETD_TEST) || !has_vote(judge, number))
+	if (algorithm_is(judge, QNETD_TEST) || !has_vote(judge, node_index))
 		return;
 	for (uint32_t other = 0; other < judge->check->node_count; other++) {
-		if (!judge_node(judge, other)->given.connected || judge_same_ring(judge, number, other))
+		if (!judge_node(judge, other)->given.connected || judge_same_ring(judge, node_index, other))
 			continue;
-		is_apart = true;
+		is_partitioned = true;
 		if (has_vote(judge, other))
-			two_have_it(judge, other, number);
+			report_double_vote(judge, other, node_index);
 	}
-	if (is_apart)
+	if (is_partitioned)
 		judge_exercise(judge, RULE_ONE_PART);
 }
 
-/* Its ring alone is no news to 2nodelms, which asks nobody else. What was said to a connection that had ended is void. */
-static void hear_device(const struct judge *judge, struct vote_given *given)
+/* For 2nodelms, a new ring alone changes no other node's vote. A vote sent on a closed connection is void. */
+static void on_device_message(const struct judge *judge, struct vote_given *given)
 {
 	bool is_ring = judge->seen->context == SAYS_RING && judge->seen->count == given->heuristics;
 
@@ -91,27 +92,27 @@ static void forget_vote(const struct judge *judge, struct vote_given *given)
 	judge->check->server_news++;
 }
 
-void served_observe(const struct judge *judge)
+void qnetd_rules_observe(const struct judge *judge)
 {
-	uint32_t number = judge->seen->node;
-	struct vote_given *given = number == NOBODY ? NULL : &judge_node(judge, number)->given;
+	uint32_t node_index = judge->seen->node;
+	struct vote_given *given = node_index == NOBODY ? NULL : &judge_node(judge, node_index)->given;
 
 	switch ((enum device_deed)judge->seen->number) {
 	case DEVICE_FINDS_SERVER:
 		judge->check->server_algorithm = (uint32_t)judge->seen->context;
 		break;
 	case DEVICE_GETS_VOTE:
-		gets(judge, number);
+		on_vote_granted(judge, node_index);
 		break;
 	case DEVICE_GETS_NO_VOTE:
-		if (!algorithm_is(judge, QNETD_FFSPLIT)) /* which waits until the device has heard that */
+		if (!algorithm_is(judge, QNETD_FFSPLIT)) /* ffsplit waits for the device's acknowledgement */
 			given->ring = (struct vq_ring_id){0};
 		break;
 	case DEVICE_CASTS_NO_VOTE:
 		given->ring = (struct vq_ring_id){0};
 		break;
 	case DEVICE_IS_HEARD:
-		hear_device(judge, given);
+		on_device_message(judge, given);
 		break;
 	case DEVICE_ENDS:
 	case DEVICE_LOSES_SERVER:

@@ -1,32 +1,33 @@
 /*
- * The twin of a real daemon hears none of the messages between daemons. It reads the same files, and once the cluster has
- * settled it takes over what its daemon says in getinfo: so the whole cluster is judged as a simulated one.
+ * The reference model of a real daemon sees none of the messages between daemons. It reads the same configuration,
+ * and once the cluster has settled it copies the daemon's state from getinfo. The cluster-wide invariants can then be
+ * checked as for simulated daemons.
  */
 #include "sim/judge/twin_comparison.h"
 
-/* ---- what it reads ---- */
+/* ---- configuration and administrative calls ---- */
 
-static void start_beside(const struct judge *judge, struct twin *twin)
+static void start_model(const struct judge *judge, struct twin *model)
 {
-	struct twin_acts unseen = {0};
+	struct twin_acts ignored = {0};
 
-	(void)twin_start(twin, &unseen, judge->seen->config, 0);
+	(void)twin_start(model, &ignored, judge->seen->config, 0);
 	twins_wake(judge, judge->seen->node, true);
 }
 
-static void reload_beside(const struct judge *judge, struct twin *twin)
+static void reload_model(const struct judge *judge, struct twin *model)
 {
-	uint32_t expected_votes = twin_own(twin)->expected_votes;
-	uint32_t wanted = judge_file(judge->seen->config, twin->nodeid).expected_votes;
-	struct twin_acts unseen = {0};
+	uint32_t expected_votes = twin_own(model)->expected_votes;
+	uint32_t wanted = judge_file(judge->seen->config, model->nodeid).expected_votes;
+	struct twin_acts ignored = {0};
 
-	twin_reload(twin, &unseen, judge->seen->config);
-	judge->check->administered |= twin_own(twin)->expected_votes != expected_votes;
+	twin_reload(model, &ignored, judge->seen->config);
+	judge->check->administered |= twin_own(model)->expected_votes != expected_votes;
 	judge->check->lowered |= wanted && wanted < expected_votes;
 }
 
-/* An administrator has changed votes, or expected votes. */
-static void note_votes_set(const struct judge *judge, const struct twin *twin)
+/* Records a successful setvotes or setexpected. */
+static void note_votes_set(const struct judge *judge, const struct twin *model)
 {
 	const struct step *step = judge_step(judge, judge->seen->step);
 	enum verb verb = judge->seen->verb;
@@ -35,10 +36,10 @@ static void note_votes_set(const struct judge *judge, const struct twin *twin)
 		return;
 	judge->check->administered = 1;
 	judge->check->lowered |= verb == VERB_SETEXPECTED && step && step->verb == verb &&
-				 step->request.votes < twin_own(twin)->expected_votes;
+				 step->request.votes < twin_own(model)->expected_votes;
 }
 
-void real_twins_observe(const struct judge *judge)
+void real_model_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 
@@ -46,11 +47,11 @@ void real_twins_observe(const struct judge *judge)
 		return;
 	switch (seen->kind) {
 	case OBSERVE_NODE_UP:
-		start_beside(judge, twin_beside(judge, seen->node));
+		start_model(judge, twin_beside(judge, seen->node));
 		break;
 	case OBSERVE_RELOADED:
 		if (twins_agree(judge, seen->node))
-			reload_beside(judge, twin_beside(judge, seen->node));
+			reload_model(judge, twin_beside(judge, seen->node));
 		break;
 	case OBSERVE_REPLY:
 		note_votes_set(judge, twin_beside(judge, seen->node));
@@ -64,7 +65,7 @@ void real_twins_observe(const struct judge *judge)
 	}
 }
 
-/* ---- what its daemon says ---- */
+/* ---- state from getinfo ---- */
 
 static uint8_t record_flags(uint32_t info_flags)
 {
@@ -74,37 +75,37 @@ static uint8_t record_flags(uint32_t info_flags)
 			 (info_flags & VQ_INFO_QDEVICE_MASTER_WINS ? TWIN_DEVICE_WINS : 0));
 }
 
-static void take_settings(struct twin *twin, const struct vq_info *info)
+static void copy_settings(struct twin *model, const struct vq_info *info)
 {
-	twin->quorate = (info->flags & VQ_INFO_QUORATE) != 0;
-	twin->quorum = info->quorum;
-	twin->device_votes = info->qdevice_votes;
-	twin->two_node = (info->flags & VQ_INFO_TWONODE) != 0;
-	twin->wait_for_all = (info->flags & VQ_INFO_WAIT_FOR_ALL) != 0;
-	twin->last_man = (info->flags & VQ_INFO_LAST_MAN_STANDING) != 0;
-	twin->downscale = (info->flags & VQ_INFO_ALLOW_DOWNSCALE) != 0;
-	twin->waits_for_all = twin->wait_for_all && !twin->quorate && info->total_votes >= info->quorum;
+	model->quorate = (info->flags & VQ_INFO_QUORATE) != 0;
+	model->quorum = info->quorum;
+	model->device_votes = info->qdevice_votes;
+	model->two_node = (info->flags & VQ_INFO_TWONODE) != 0;
+	model->wait_for_all = (info->flags & VQ_INFO_WAIT_FOR_ALL) != 0;
+	model->last_man = (info->flags & VQ_INFO_LAST_MAN_STANDING) != 0;
+	model->downscale = (info->flags & VQ_INFO_ALLOW_DOWNSCALE) != 0;
+	model->waits_for_all = model->wait_for_all && !model->quorate && info->total_votes >= info->quorum;
 }
 
-void real_twins_settle(const struct judge *judge, uint32_t node)
+void real_model_refresh(const struct judge *judge, uint32_t node)
 {
-	struct twin *twin = twin_beside(judge, node);
+	struct twin *model = twin_beside(judge, node);
 	struct vq_info info;
 
 	if (!twins_agree(judge, node))
 		return;
-	twin->ring_size = 0;
-	for (uint32_t i = 0; i < twin->record_count; i++) {
-		struct twin_record *record = twin_record(twin, i);
-		int error = judge->view->getinfo(judge->view->world, node, twin_ids(twin)[i], &info);
+	model->ring_size = 0;
+	for (uint32_t i = 0; i < model->record_count; i++) {
+		struct twin_record *record = twin_record(model, i);
+		int error = judge->view->getinfo(judge->view->world, node, twin_ids(model)[i], &info);
 
-		twin->ring_size += set_has(judge_ring(judge, node), i);
+		model->ring_size += set_has(judge_ring(judge, node), i);
 		if (error == VQ_OK)
-			twin_change(twin, record, info.node_votes, info.node_expected_votes, (uint8_t)info.node_state,
-				    record_flags(info.flags));
+			twin_change(model, record, info.node_votes, info.node_expected_votes,
+				    (uint8_t)info.node_state, record_flags(info.flags));
 		else
-			twin_change(twin, record, record->votes, record->expected_votes, 0, record->flags);
+			twin_change(model, record, record->votes, record->expected_votes, 0, record->flags);
 		if (i == node && error == VQ_OK)
-			take_settings(twin, &info);
+			copy_settings(model, &info);
 	}
 }

@@ -1,21 +1,23 @@
-/* What only real daemons can break: rings and process groups, as all members see them once the cluster has settled. */
+/*
+ * Rules that only real daemons can violate: no packet storms, and, once settled, consistent rings and process groups.
+ */
 #include "sim/judge/judge.h"
 
 #include <string.h>
 
 size_t real_daemons_size(const struct scenario *scenario)
 {
-	return scenario->daemons ? (size_t)scenario->node_count * ((scenario->node_count + 63) / 64) * 8 : 0;
+	return (size_t)scenario->node_count * ((scenario->node_count + 63) / 64) * 8;
 }
 
-/* Who has a process in the group, as the node sees that; nobody: it has not said yet. */
+/* The set of nodes with a process in the group, as this node sees it; empty until the node reports it. */
 static uint64_t *group_of(const struct judge *judge, uint32_t node)
 {
 	return (uint64_t *)(void *)((char *)judge->check + judge->check->groups_at) +
 	       (size_t)node * judge->check->words;
 }
 
-static void sends_too_much(const struct judge *judge)
+static void report_storm(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	struct verdict verdict;
@@ -37,7 +39,7 @@ void real_daemons_observe(const struct judge *judge)
 	if (seen->node >= judge->check->node_count)
 		return;
 	if (seen->kind == OBSERVE_STORM)
-		sends_too_much(judge);
+		report_storm(judge);
 	if (seen->kind == OBSERVE_LOG || seen->kind == OBSERVE_NOTICE)
 		expect_log_line(judge);
 	group = group_of(judge, seen->node);
@@ -48,34 +50,33 @@ void real_daemons_observe(const struct judge *judge)
 		set_add(group, judge_index(judge, seen->nodes[i]));
 }
 
-static void say_nodes(const struct judge *judge, char text[512], const uint64_t *set)
+static void append_nodes(const struct judge *judge, char text[512], const uint64_t *set)
 {
 	for (uint32_t i = 0; i < judge->check->node_count; i++)
 		if (set_has(set, i))
 			say(text, " " NODE_ID, judge->scenario->nodes[i].nodeid);
 }
 
-static void group_is_the_ring(const struct judge *judge, uint32_t node)
+static void check_group_matches_ring(const struct judge *judge, uint32_t node)
 {
 	const uint64_t *group = group_of(judge, node), *ring = judge_ring(judge, node);
 	struct verdict verdict;
 
-	if (!set_has(group, node) ||
-	    judge_node(judge, node)->in_sync) /* a sync that is held tells groups nothing yet */
+	if (!set_has(group, node) || judge_node(judge, node)->in_sync) /* groups are updated only after the sync */
 		return;
 	judge_exercise(judge, RULE_PROCESS_GROUP);
 	if (memcmp(group, ring, judge->check->words * 8) == 0 ||
 	    !judge_breach(judge, &verdict, RULE_PROCESS_GROUP, node, NOBODY))
 		return;
 	say(verdict.expected, "a process group with one process on each node has those of the ring's members:");
-	say_nodes(judge, verdict.expected, ring);
+	append_nodes(judge, verdict.expected, ring);
 	say(verdict.came, "node " NODE_ID " sees processes on", judge->scenario->nodes[node].nodeid);
-	say_nodes(judge, verdict.came, group);
+	append_nodes(judge, verdict.came, group);
 	judge_tell(judge, &verdict);
 }
 
-/* Do both hear each other, and the same others? Then nothing keeps them apart. */
-static bool belong_together(const struct judge *judge, uint32_t one, uint32_t other)
+/* Do the nodes reach each other and the same other nodes? Then they must form one ring. */
+static bool have_same_reach(const struct judge *judge, uint32_t one, uint32_t other)
 {
 	const struct world_view *view = judge->view;
 
@@ -87,11 +88,11 @@ static bool belong_together(const struct judge *judge, uint32_t one, uint32_t ot
 	return true;
 }
 
-static void are_on_one_ring(const struct judge *judge, uint32_t one, uint32_t other)
+static void check_same_ring(const struct judge *judge, uint32_t one, uint32_t other)
 {
 	struct verdict verdict;
 
-	if (!belong_together(judge, one, other))
+	if (!have_same_reach(judge, one, other))
 		return;
 	judge_exercise(judge, RULE_ONE_RING);
 	if (judge_same_ring(judge, one, other) || !judge_breach(judge, &verdict, RULE_ONE_RING, one, NOBODY))
@@ -116,9 +117,9 @@ void real_daemons_settled(const struct judge *judge)
 	for (uint32_t i = 0; i < judge->check->node_count; i++) {
 		if (!is_on_a_ring(judge, i))
 			continue;
-		group_is_the_ring(judge, i);
+		check_group_matches_ring(judge, i);
 		for (uint32_t k = i + 1; k < judge->check->node_count; k++)
 			if (is_on_a_ring(judge, k))
-				are_on_one_ring(judge, i, k);
+				check_same_ring(judge, i, k);
 	}
 }

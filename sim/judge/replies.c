@@ -116,7 +116,8 @@ static void lingering_ends(const struct judge *judge, const struct seen_client *
 		demand(judge, RULE_HANDLE, VQ_ERR_LIBRARY);
 	else
 		judge_say(judge, RULE_HANDLE, judge->seen->node, judge->seen->client,
-			  "a dispatch that waits goes on when its handle is finalized, until it is told something",
+			  "a blocked dispatch stays blocked after its handle is finalized, until a notification "
+			  "arrives",
 			  say_error((int)judge->seen->number));
 }
 
@@ -203,6 +204,5 @@ void replies_reply(const struct judge *judge)
 	demand(judge, rule_of(seen->verb), asked->must);
 	if (seen->verb == VERB_GETINFO && asked->must == VQ_OK && seen->reply &&
 	    digest_of(&seen->reply->info) != asked->info)
-		judge_say(judge, RULE_GETINFO, seen->node, seen->client, "what the daemon has answered",
-			  "something else");
+		judge_say(judge, RULE_GETINFO, seen->node, seen->client, "the daemon's reply", "something else");
 }

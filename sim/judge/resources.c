@@ -1,36 +1,36 @@
-/* What scenarios expect of Pacemaker's resources: where they run, that they never run twice, how long they are away. */
+/* Checks expectations about Pacemaker resources: where they run, that they never run twice, and their downtime. */
 #include <string.h>
 
 #include "sim/judge/judge.h"
 
-#define RESOURCES_MAX 128u /* that are known by name */
+#define RESOURCES_MAX 128u /* tracked resources */
 #define NAME_MAX_BYTES 64u
 
-struct spread { /* on how many nodes at once at most, in this step */
+struct spread { /* the largest number of nodes that had the resource at once in this step */
 	uint32_t count, nodes[2];
-	uint32_t told; /* so many by a step before; it has lasted since */
+	uint32_t reported; /* the count that an earlier step reported, if the excess has lasted since */
 	uint64_t from_ns;
 };
 
-struct seen_resource { /* node sets follow, by enum where */
+struct seen_resource { /* followed by one node set for each enum resource_set */
 	char name[NAME_MAX_BYTES];
 	struct lapse twice; /* it was on more nodes than the CIB allows */
 	struct spread on, promoted;
-	uint64_t away_ns;                 /* 1 + since when it has served nobody; 0: it does, or never did */
-	uint64_t away_for_ns;             /* the longest time of this step */
-	uint32_t copies, promoted_copies; /* that may be at once; 0: not known */
-	uint8_t has_served;
-	uint8_t away_told; /* by a step before; it has gone on since */
+	uint64_t down_since_ns; /* 1 + the time at which it became unavailable; 0: it is available, or never was */
+	uint64_t downtime_ns;   /* the longest downtime in this step */
+	uint32_t copies, promoted_copies; /* instances allowed at once; 0: unknown */
+	uint8_t was_available;
+	uint8_t downtime_reported; /* an earlier step reported the current downtime */
 	uint8_t reserved[6];
 };
 
-enum where { ON, RUNNING, PROMOTED, PRIMARY, WHERE_COUNT }; /* the bits of enum resource_is */
+enum resource_set { ON, RUNNING, PROMOTED, PRIMARY, SET_COUNT }; /* the bits of enum resource_is */
 
-/* ---- the block ---- */
+/* ---- state ---- */
 
 static size_t resource_size(uint32_t node_count)
 {
-	return sizeof(struct seen_resource) + WHERE_COUNT * ((node_count + 63) / 64) * sizeof(uint64_t);
+	return sizeof(struct seen_resource) + SET_COUNT * ((node_count + 63) / 64) * sizeof(uint64_t);
 }
 
 size_t resources_size(const struct scenario *scenario)
@@ -44,12 +44,12 @@ static struct seen_resource *resource_of(const struct judge *judge, uint32_t num
 						number * resource_size(judge->check->node_count));
 }
 
-static uint64_t *nodes_of(const struct judge *judge, const struct seen_resource *resource, enum where where)
+static uint64_t *nodes_of(const struct judge *judge, const struct seen_resource *resource, enum resource_set set_kind)
 {
-	return (uint64_t *)(void *)(uintptr_t)(resource + 1) + where * judge->check->words;
+	return (uint64_t *)(void *)(uintptr_t)(resource + 1) + set_kind * judge->check->words;
 }
 
-/* NULL: there is no room for one more. */
+/* Finds or adds the resource. NULL if the table is full. */
 static struct seen_resource *find_resource(const struct judge *judge, const char *name)
 {
 	for (uint32_t i = 0; i < RESOURCES_MAX; i++) {
@@ -82,100 +82,101 @@ static void set_subtract(uint64_t *set, uint32_t node)
 	set[node / 64] &= ~(UINT64_C(1) << (node % 64));
 }
 
-/* ---- what becomes of them ---- */
+/* ---- state changes ---- */
 
 static bool is_promotable(const struct seen_resource *resource)
 {
 	return resource->promoted_copies > 0;
 }
 
-/* Of a promotable one several may run, and fewer be promoted. */
+/* A promotable resource may run on several nodes; its limit applies to the promoted instances. */
 static void watch_twice(const struct judge *judge, struct seen_resource *resource)
 {
-	uint32_t most = is_promotable(resource) ? resource->promoted_copies : resource->copies, nodes[2];
+	uint32_t limit = is_promotable(resource) ? resource->promoted_copies : resource->copies, nodes[2];
 	const uint64_t *set = nodes_of(judge, resource, is_promotable(resource) ? PROMOTED : ON);
-	bool is_twice = count_nodes(set, judge->check->words, nodes) > (most ? most : 1);
+	bool is_twice = count_nodes(set, judge->check->words, nodes) > (limit ? limit : 1);
 
 	lapse_see(&resource->twice, is_twice, judge->seen->time_ns, nodes);
 }
 
-/* begins: a step, with what the one before has left. */
-static void see_spread(const struct judge *judge, struct spread *spread, const uint64_t *set, bool begins)
+/* During a step, keeps the maximum. When a step begins, drops to the current count. */
+static void update_spread(const struct judge *judge, struct spread *spread, const uint64_t *set, bool step_begins)
 {
 	uint32_t nodes[2] = {0}, count = count_nodes(set, judge->check->words, nodes);
 
-	if (begins ? count < spread->count : count > spread->count)
-		*spread =
-			(struct spread){count, {nodes[0], nodes[1]}, begins ? 0 : spread->told, judge->seen->time_ns};
+	if (step_begins ? count < spread->count : count > spread->count)
+		*spread = (struct spread){
+			count, {nodes[0], nodes[1]}, step_begins ? 0 : spread->reported, judge->seen->time_ns};
 }
 
-static void see_spreads(const struct judge *judge, struct seen_resource *resource, bool begins)
+static void update_spreads(const struct judge *judge, struct seen_resource *resource, bool step_begins)
 {
-	see_spread(judge, &resource->on, nodes_of(judge, resource, ON), begins);
-	see_spread(judge, &resource->promoted, nodes_of(judge, resource, PROMOTED), begins);
+	update_spread(judge, &resource->on, nodes_of(judge, resource, ON), step_begins);
+	update_spread(judge, &resource->promoted, nodes_of(judge, resource, PROMOTED), step_begins);
 }
 
-static void end_absence(struct seen_resource *resource, uint64_t now_ns)
+static void record_downtime(struct seen_resource *resource, uint64_t now_ns)
 {
-	uint64_t away_for_ns = resource->away_ns && !resource->away_told ? now_ns + 1 - resource->away_ns : 0;
+	uint64_t downtime_ns =
+		resource->down_since_ns && !resource->downtime_reported ? now_ns + 1 - resource->down_since_ns : 0;
 
-	if (away_for_ns > resource->away_for_ns)
-		resource->away_for_ns = away_for_ns;
+	if (downtime_ns > resource->downtime_ns)
+		resource->downtime_ns = downtime_ns;
 }
 
-static void watch_absence(const struct judge *judge, struct seen_resource *resource)
+static void watch_availability(const struct judge *judge, struct seen_resource *resource)
 {
 	uint32_t nodes[2];
-	bool serves = count_nodes(nodes_of(judge, resource, is_promotable(resource) ? PRIMARY : RUNNING),
-				  judge->check->words, nodes) > 0;
+	bool is_available = count_nodes(nodes_of(judge, resource, is_promotable(resource) ? PRIMARY : RUNNING),
+					judge->check->words, nodes) > 0;
 
-	if (serves) {
-		end_absence(resource, judge->seen->time_ns);
-		resource->away_ns = 0;
-		resource->away_told = 0;
-		resource->has_served = 1;
-	} else if (resource->has_served && !resource->away_ns) {
-		resource->away_ns = 1 + judge->seen->time_ns;
+	if (is_available) {
+		record_downtime(resource, judge->seen->time_ns);
+		resource->down_since_ns = 0;
+		resource->downtime_reported = 0;
+		resource->was_available = 1;
+	} else if (resource->was_available && !resource->down_since_ns) {
+		resource->down_since_ns = 1 + judge->seen->time_ns;
 	}
 }
 
 static uint32_t state_at(const struct judge *judge, const struct seen_resource *resource, uint32_t node)
 {
-	uint32_t is = 0;
+	uint32_t state = 0;
 
-	for (enum where where = ON; where < WHERE_COUNT; where++)
-		is |= (uint32_t)set_has(nodes_of(judge, resource, where), node) << where;
-	return is;
+	for (enum resource_set set_kind = ON; set_kind < SET_COUNT; set_kind++)
+		state |= (uint32_t)set_has(nodes_of(judge, resource, set_kind), node) << set_kind;
+	return state;
 }
 
-static void become(const struct judge *judge, struct seen_resource *resource, uint32_t node, uint32_t is)
+static void set_state(const struct judge *judge, struct seen_resource *resource, uint32_t node, uint32_t state)
 {
-	for (enum where where = ON; where < WHERE_COUNT; where++)
-		if (is >> where & 1)
-			set_add(nodes_of(judge, resource, where), node);
+	for (enum resource_set set_kind = ON; set_kind < SET_COUNT; set_kind++)
+		if (state >> set_kind & 1)
+			set_add(nodes_of(judge, resource, set_kind), node);
 		else
-			set_subtract(nodes_of(judge, resource, where), node);
+			set_subtract(nodes_of(judge, resource, set_kind), node);
 	watch_twice(judge, resource);
-	see_spreads(judge, resource, false);
-	watch_absence(judge, resource);
+	update_spreads(judge, resource, false);
+	watch_availability(judge, resource);
 }
 
-static void judge_action(const struct judge *judge, struct seen_resource *resource)
+static void apply_operation(const struct judge *judge, struct seen_resource *resource)
 {
-	uint32_t node = judge->seen->node, most = (uint32_t)judge->seen->context;
-	enum resource_deed deed = (enum resource_deed)judge->seen->number;
+	uint32_t node = judge->seen->node, limit = (uint32_t)judge->seen->context;
+	enum resource_deed operation = (enum resource_deed)judge->seen->number;
 
-	if (deed == RESOURCE_STARTS)
-		resource->copies = most;
-	if (deed == RESOURCE_PROMOTES)
-		resource->promoted_copies = most ? most : 1;
-	become(judge, resource, node, resource_after(state_at(judge, resource, node), deed));
+	if (operation == RESOURCE_STARTS)
+		resource->copies = limit;
+	if (operation == RESOURCE_PROMOTES)
+		resource->promoted_copies = limit ? limit : 1;
+	set_state(judge, resource, node, resource_after(state_at(judge, resource, node), operation));
 }
 
-/* Of what fails only a check says something new: "NAME check". */
-static bool name_seen(const struct observation *seen, char name[NAME_MAX_BYTES])
+/* Of the failed operations only "NAME check" changes the state. Returns false for the others. */
+static bool parse_resource_name(const struct observation *seen, char name[NAME_MAX_BYTES])
 {
-	size_t length = strlen(seen->text), most = NAME_MAX_BYTES - 1;
+	size_t length = strlen(seen->text), limit = NAME_MAX_BYTES - 1;
 
 	if (seen->number == RESOURCE_FAILS) {
 		length = strcspn(seen->text, " ");
@@ -183,11 +184,11 @@ static bool name_seen(const struct observation *seen, char name[NAME_MAX_BYTES])
 			return false;
 	}
 	memset(name, 0, NAME_MAX_BYTES);
-	memcpy(name, seen->text, length < most ? length : most);
+	memcpy(name, seen->text, length < limit ? length : limit);
 	return true;
 }
 
-/* Of those that are known so far. */
+/* Iterates over the resources seen so far. */
 #define EACH_RESOURCE(judge, i) for (uint32_t i = 0; i < RESOURCES_MAX && resource_of(judge, i)->name[0]; i++)
 
 void resources_observe(const struct judge *judge)
@@ -197,20 +198,20 @@ void resources_observe(const struct judge *judge)
 
 	if (!judge->check->resources_at)
 		return;
-	if (judge->seen->kind == OBSERVE_RESOURCE && name_seen(judge->seen, name)) {
+	if (judge->seen->kind == OBSERVE_RESOURCE && parse_resource_name(judge->seen, name)) {
 		resource = find_resource(judge, name);
 		if (resource)
-			judge_action(judge, resource);
+			apply_operation(judge, resource);
 	}
 	if (judge->seen->kind != OBSERVE_POWER_LOST)
 		return;
 	EACH_RESOURCE(judge, i)
 	{
-		become(judge, resource_of(judge, i), judge->seen->node, 0);
+		set_state(judge, resource_of(judge, i), judge->seen->node, 0);
 	}
 }
 
-static bool limits_absence(const struct expectation *expect, const struct seen_resource *resource)
+static bool limits_downtime(const struct expectation *expect, const struct seen_resource *resource)
 {
 	for (uint32_t i = 0; i < expect->away_count; i++)
 		if (!expect->away[i].name || strcmp(expect->away[i].name, resource->name) == 0)
@@ -218,7 +219,7 @@ static bool limits_absence(const struct expectation *expect, const struct seen_r
 	return false;
 }
 
-/* A bare `expect` keeps what the step before has not checked; what that has reported is not reported again. */
+/* A bare `expect` inherits what the previous step did not check, but does not report anything twice. */
 void resources_begin(const struct judge *judge)
 {
 	const uint32_t step = judge->check->step;
@@ -232,30 +233,30 @@ void resources_begin(const struct judge *judge)
 
 		if (!is_bare) {
 			lapse_begin(&resource->twice);
-			see_spreads(judge, resource, true);
-		} else if (!limits_absence(&judge->scenario->steps[step - 1].expect, resource)) {
+			update_spreads(judge, resource, true);
+		} else if (!limits_downtime(&judge->scenario->steps[step - 1].expect, resource)) {
 			continue;
 		}
-		resource->away_for_ns = 0;
-		if (resource->away_ns)
-			resource->away_ns = 1 + judge->seen->time_ns;
+		resource->downtime_ns = 0;
+		if (resource->down_since_ns)
+			resource->down_since_ns = 1 + judge->seen->time_ns;
 	}
 }
 
-/* ---- what is expected ---- */
+/* ---- expectations ---- */
 
-static void say_nodes(char text[512], const struct judge *judge, const uint64_t *set)
+static void append_nodes(char text[512], const struct judge *judge, const uint64_t *set)
 {
-	uint32_t said = 0;
+	uint32_t printed = 0;
 
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (set_has(set, node))
-			say(text, "%s" NODE_ID, said++ ? ", " : "", judge->scenario->nodes[node].nodeid);
-	if (!said)
+			say(text, "%s" NODE_ID, printed++ ? ", " : "", judge->scenario->nodes[node].nodeid);
+	if (!printed)
 		say(text, "no node");
 }
 
-/* NULL: there are too many resources to know. */
+/* NULL if the resource table is full. */
 static const uint64_t *nodes_running(const struct judge *judge, const char *name)
 {
 	const struct seen_resource *resource = find_resource(judge, name);
@@ -288,12 +289,12 @@ void resource_report(const struct judge *judge, const struct resource_pattern *p
 		say(verdict.expected, "no node");
 	say(verdict.came, "%s runs on ", pattern->name);
 	if (runs)
-		say_nodes(verdict.came, judge, runs);
+		append_nodes(verdict.came, judge, runs);
 	judge_tell(judge, &verdict);
 }
 
-static void tell_twice(const struct judge *judge, const struct resource_pattern *pattern, bool is_promoted,
-		       const struct spread *spread)
+static void report_twice(const struct judge *judge, const struct resource_pattern *pattern, bool is_promoted,
+			 const struct spread *spread)
 {
 	const struct scenario_node *nodes = judge->scenario->nodes;
 	bool is_many = spread->count > 2;
@@ -313,7 +314,7 @@ static void tell_twice(const struct judge *judge, const struct resource_pattern 
 	judge_tell(judge, &verdict);
 }
 
-static void twice_end(const struct judge *judge, const struct resource_pattern *pattern)
+static void check_never_twice(const struct judge *judge, const struct resource_pattern *pattern)
 {
 	struct seen_resource *resource = find_resource(judge, pattern->name);
 	bool is_promoted = resource && is_promotable(resource);
@@ -322,41 +323,42 @@ static void twice_end(const struct judge *judge, const struct resource_pattern *
 	if (!resource)
 		return;
 	spread = is_promoted ? &resource->promoted : &resource->on;
-	if (pattern->most && spread->count > pattern->most && spread->count > spread->told) {
-		spread->told = spread->count;
-		tell_twice(judge, pattern, is_promoted, spread);
+	if (pattern->most && spread->count > pattern->most && spread->count > spread->reported) {
+		spread->reported = spread->count;
+		report_twice(judge, pattern, is_promoted, spread);
 	} else if (!pattern->most && lapse_take(&resource->twice)) {
 		const struct lapse *twice = &resource->twice;
 
-		tell_twice(judge, pattern, is_promoted,
-			   &(struct spread){2, {twice->nodes[0], twice->nodes[1]}, 0, twice->from_ns});
+		report_twice(judge, pattern, is_promoted,
+			     &(struct spread){2, {twice->nodes[0], twice->nodes[1]}, 0, twice->from_ns});
 	}
 }
 
-static void away_end(const struct judge *judge, const struct away_pattern *pattern, struct seen_resource *resource)
+static void check_downtime(const struct judge *judge, const struct away_pattern *pattern,
+			   struct seen_resource *resource)
 {
 	struct verdict verdict;
 
-	end_absence(resource, judge->seen->time_ns);
-	if (resource->away_for_ns <= pattern->max_ns)
+	record_downtime(resource, judge->seen->time_ns);
+	if (resource->downtime_ns <= pattern->max_ns)
 		return;
-	resource->away_told = resource->away_ns != 0;
+	resource->downtime_reported = resource->down_since_ns != 0;
 	judge_expectation(judge, &verdict, pattern->at, NOBODY, NOBODY);
 	say(verdict.expected, "%s is away for %.3f s at most", resource->name, (double)pattern->max_ns / 1e9);
-	say(verdict.came, "%s was away for %.3f s%s", resource->name, (double)resource->away_for_ns / 1e9,
-	    resource->away_ns ? " when the step ended, and is not back" : "");
+	say(verdict.came, "%s was away for %.3f s%s", resource->name, (double)resource->downtime_ns / 1e9,
+	    resource->down_since_ns ? " when the step ended, and is not back" : "");
 	judge_tell(judge, &verdict);
 }
 
 void resources_end(const struct judge *judge, const struct expectation *expect)
 {
 	for (uint32_t i = 0; i < expect->never_twice_count; i++)
-		twice_end(judge, &expect->never_twice[i]);
+		check_never_twice(judge, &expect->never_twice[i]);
 	for (uint32_t i = 0; i < expect->away_count; i++) {
 		const struct away_pattern *pattern = &expect->away[i];
 
 		EACH_RESOURCE(judge, k)
 		if (!pattern->name || strcmp(resource_of(judge, k)->name, pattern->name) == 0)
-			away_end(judge, pattern, resource_of(judge, k));
+			check_downtime(judge, pattern, resource_of(judge, k));
 	}
 }

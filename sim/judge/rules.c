@@ -22,52 +22,53 @@ const struct rule check_rules[] = {
 		     "A tie breaker never gives quorum to one side while the other side can reach quorum by its own "
 		     "votes.",
 		     MAN_5 "the cluster can suffer up to 50% of the nodes failing at the same time"},
-	[RULE_I4] = {"I4", RULE_ALWAYS, "A node's quorum is the number of votes that the rules ask for.",
+	[RULE_I4] = {"I4", RULE_ALWAYS, "A node's quorum is the number of votes that its configuration requires.",
 		     MAN_5 "simple majority calculation (50% of the votes + 1)"},
 	[RULE_I5] = {"I5", RULE_ALWAYS,
-		     "Outside a sync getinfo, the last quorum notification and corosync's quorum service say the "
-		     "same about quorum.",
+		     "Outside a sync, getinfo, the last quorum notification and corosync's quorum service agree "
+		     "about quorum.",
 		     MAN_START "every time the quorum status changes the notification is queued"},
-	[RULE_I6] = {"I6", RULE_ALWAYS, "Expected votes fall only for a reason that is known.",
+	[RULE_I6] = {"I6", RULE_ALWAYS, "Expected votes decrease only for a documented reason.",
 		     MAN_5 "the general behaviour of votequorum is to never decrease expected votes or quorum"},
 	[RULE_I7] = {"I7", RULE_EVENTUALLY,
-		     "Nodes that are together with a majority of the configured votes are quorate, unless a setting "
+		     "A partition with a majority of the configured votes is quorate, unless a setting "
 		     "may withhold quorum.",
 		     MAN_5 "to switch a cluster from inquorate to quorate as soon as possible"},
 	[RULE_I8] = {"I8", RULE_ALWAYS,
-		     "Ring numbers grow at every node, and a ring has the same members at each of them.",
+		     "Ring sequence numbers increase at every node, and a ring has the same members at each of them.",
 		     "observed: two-node (rings 5, 9, 13, 17, 21, after a restart 26)"},
 	[RULE_I9] = {"I9", RULE_ALWAYS,
-		     "A nodelist notification comes once in a sync, a quorum notification only outside a sync.",
+		     "A nodelist notification is sent once per sync, a quorum notification only outside a sync.",
 		     MAN_INIT "the 'nodelist' callback is sent at the start of a cluster state transition; the "
 			      "'quorum' callback is sent after it has completed"},
-	[RULE_I10] = {"I10", RULE_ALWAYS, "A client that has not subscribed, or is gone, is told nothing.",
+	[RULE_I10] = {"I10", RULE_ALWAYS,
+		      "A client that has not subscribed, or has disconnected, gets no notifications.",
 		      "votequorum_trackstop(3): disable callbacks notification; votequorum_finalize(3): no more "
 		      "callbacks will be dispatched"},
 
 	[RULE_SNAPSHOT] = {"snapshot", RULE_ALWAYS,
 			   "trackstart with CURRENT or CHANGES queues one nodelist and one quorum notification for "
-			   "its connection before it answers, EXIST or not; other flags queue nothing.",
+			   "its connection before it returns, even with EXIST; other flags queue nothing.",
 			   "observed: flags-all-values (steps 1 to 9, 13, 14, 17)"},
 	[RULE_TRACKSTART_REPLY] = {"trackstart-reply", RULE_ALWAYS,
-				   "trackstart answers OK, or EXIST when the connection tracks already.",
+				   "trackstart returns OK, or EXIST if the connection is already tracking.",
 				   "observed: flags-all-values (steps 12 to 20)"},
 	[RULE_TRACKSTOP_REPLY] = {"trackstop-reply", RULE_ALWAYS,
-				  "trackstop answers OK when the connection tracks, else NOT_EXIST.",
+				  "trackstop returns OK if the connection is tracking, otherwise NOT_EXIST.",
 				  "observed: flags-all-values (steps 22 to 30)"},
 	[RULE_CONTEXT] =
 		{"tracker-context", RULE_ALWAYS,
 		 "A notification has the context of its tracker; a snapshot has the one given to trackstart.",
 		 MAN_START "the context option allows one to set a tracking context"},
-	[RULE_EVERY_TRACKER] = {"every-tracker", RULE_ALWAYS, "Every tracker of the node is told of a change.",
+	[RULE_EVERY_TRACKER] = {"every-tracker", RULE_ALWAYS, "Every tracker on the node is notified of a change.",
 				MAN_START "every time ... changes, the notification is queued"},
-	[RULE_NEWEST_FIRST] = {"newest-first", RULE_ALWAYS, "Trackers are told in turn, the newest first, each once.",
+	[RULE_NEWEST_FIRST] = {"newest-first", RULE_ALWAYS, "Trackers are notified once each, newest first.",
 			       "undocumented: how corosync 3.1.7 serves them"},
-	[RULE_SAME_NEWS] = {"same-news", RULE_ALWAYS, "All trackers of a node are told the same.",
+	[RULE_SAME_NEWS] = {"same-news", RULE_ALWAYS, "All trackers on a node get the same notification.",
 			    "observed: flags-expected-votes-change (step 9)"},
 
 	[RULE_IN_ORDER] = {"in-order", RULE_ALWAYS,
-			   "What is queued for a connection is delivered, in that order, once.",
+			   "A connection's notifications are delivered in order, exactly once.",
 			   MAN_START "the notification is dispatched via votequorum_dispatch()"},
 	[RULE_IN_DISPATCH] = {"in-dispatch", RULE_ALWAYS, "Callbacks are called inside votequorum_dispatch() only.",
 			      MAN_INIT "the callback is called from the votequorum_dispatch() function"},
@@ -75,23 +76,24 @@ const struct rule check_rules[] = {
 				"A notification whose callback is NULL is dropped, any other is delivered.",
 				MAN_INIT "the callbacks argument"},
 	[RULE_DISPATCH_COUNT] = {"dispatch-count", RULE_ALWAYS,
-				 "Dispatch takes as many notifications as its type says.",
+				 "Dispatch delivers as many notifications as its type specifies.",
 				 "votequorum_dispatch(3): the dispatch values have the following meanings"},
 	[RULE_NODELIST_EACH_RING] = {"nodelist-each-ring", RULE_ALWAYS,
-				     "In each sync trackers are told the new node list first.",
+				     "In each sync, trackers get the new node list first.",
 				     MAN_INIT "the 'nodelist' callback is sent at the start of a cluster state "
 					      "transition"},
-	[RULE_QUORUM_EACH_RING] = {"quorum-each-ring", RULE_ALWAYS,
-				   "A quorum notification comes after each sync, whether quorum has changed or not, "
-				   "and when quorum changes outside a sync.",
-				   MAN_INIT "the 'quorum' callback is sent after the cluster state transition has "
-					    "completed"},
+	[RULE_QUORUM_EACH_RING] =
+		{"quorum-each-ring", RULE_ALWAYS,
+		 "A quorum notification is sent after each sync, whether quorum has changed or not, "
+		 "and when quorum changes outside a sync.",
+		 MAN_INIT "the 'quorum' callback is sent after the cluster state transition has "
+			  "completed"},
 	[RULE_QUORUM_ON_CHANGE] = {"quorum-on-change", RULE_ALWAYS,
-				   "Outside a sync a quorum notification comes only when quorate has changed.",
+				   "Outside a sync, a quorum notification is sent only when quorate has changed.",
 				   MAN_INIT "quorum callbacks will not be sent for qdevice up and down events unless "
 					    "they affect quorum"},
 	[RULE_PRIMARY_TOLD] = {"primary-told", RULE_ALWAYS,
-			       "corosync's quorum service is told the result of each sync.",
+			       "corosync's quorum service is notified of the result of each sync.",
 			       "votequorum_overview(3): receive notifications of quorum state changes"},
 
 	[RULE_NODELIST] = {"nodelist", RULE_ALWAYS,
@@ -112,30 +114,29 @@ const struct rule check_rules[] = {
 				MAN_INIT "as well as information about the quorum device attached (if any)"},
 	[RULE_EXPECTED_VOTES_TOLD] =
 		{"expected-votes-told", RULE_ALWAYS,
-		 "Trackers are told when expected votes change, with the value that getinfo then has.",
+		 "Trackers are notified when expected votes change, with the value that getinfo then returns.",
 		 MAN_INIT "every time the expected votes are changed, the callback is called"},
 
-	[RULE_MAJORITY] = {"majority", RULE_ALWAYS,
-			   "A part of the cluster is quorate if and only if its votes reach quorum.",
+	[RULE_MAJORITY] = {"majority", RULE_ALWAYS, "A partition is quorate if and only if its votes reach quorum.",
 			   MAN_5 "as soon as 5 (or more) nodes are visible to each other, the partition becomes "
 				 "quorate"},
 	[RULE_TWO_NODE] = {"two-node", RULE_ALWAYS, "With two_node and at most two members quorum is 1.",
 			   MAN_5 "enabling two_node: 1, quorum is set artificially to 1"},
-	[RULE_WAIT_FOR_ALL] =
-		{"wait-for-all", RULE_ALWAYS,
-		 "With wait_for_all a node becomes quorate first when all have been visible at once, or "
-		 "from a member that is quorate.",
-		 MAN_5 "the cluster will be quorate for the first time only after all nodes have been "
-		       "visible at least once at the same time"},
+	[RULE_WAIT_FOR_ALL] = {"wait-for-all", RULE_ALWAYS,
+			       "With wait_for_all, a node first becomes quorate only after it has seen all nodes at "
+			       "once, or by joining a quorate member.",
+			       MAN_5 "the cluster will be quorate for the first time only after all nodes have been "
+				     "visible at least once at the same time"},
 	[RULE_TIE_BREAKER] = {"tie-breaker", RULE_ALWAYS,
-			      "Half of the votes are quorate with the node that breaks the tie, and not without it.",
+			      "A partition with half of the votes is quorate only if it has the tie-breaker node.",
 			      MAN_5 "the set of nodes that are still in contact with the node that has the lowest "
 				    "nodeid will remain quorate"},
-	[RULE_LAST_MAN] = {"last-man-standing", RULE_ALWAYS,
-			   "When nodes are lost, the quorate part lowers expected votes and quorum to the nodes that "
-			   "are left, after last_man_standing_window and not earlier.",
-			   MAN_5 "after last_man_standing_window timer expires, expected_votes and quorum are "
-				 "recalculated"},
+	[RULE_LAST_MAN] =
+		{"last-man-standing", RULE_ALWAYS,
+		 "When nodes are lost, the quorate partition lowers expected votes and quorum to the nodes that "
+		 "are left, after last_man_standing_window and not earlier.",
+		 MAN_5 "after last_man_standing_window timer expires, expected_votes and quorum are "
+		       "recalculated"},
 	[RULE_DEVICE_VOTES] = {"device-votes", RULE_ALWAYS,
 			       "The device's votes count at a node exactly while the device casts them there.",
 			       "votequorum_qdevice_poll(3): if cast_vote is 1 then the votes for the device are "
@@ -158,20 +159,19 @@ const struct rule check_rules[] = {
 				"refuse-device-without-votes, refuse-atb-lms-odd"},
 	[RULE_DEVICE_HOLDS] =
 		{"device-holds-sync", RULE_ALWAYS,
-		 "A sync ends only when the living device of every member has polled, or its sync_timeout is over, "
-		 "or its daemon is told to stop.",
+		 "A sync ends only when each member's live device has polled, its sync_timeout has expired, or its "
+		 "daemon is being stopped.",
 		 "votequorum_overview(3): corosync stands in synchronization phase until qdevice on all "
 		 "nodes votes or timeout expires"},
 
 	[RULE_ONE_PART] =
 		{"one-part", RULE_ALWAYS,
-		 "The server of quorum devices gives its vote to one part of the cluster, and takes it back "
-		 "there before it gives it to another.",
+		 "The quorum server gives its vote to one partition, and withdraws it before giving it to another.",
 		 "corosync-qdevice(8): it provides exactly one vote to the partition with the highest number "
 		 "of active nodes"},
 	[RULE_DOWNSCALE] = {"downscale", RULE_ALWAYS,
 			    "With allow_downscale a clean stop lowers expected votes to the votes that are left, and "
-			    "quorum with them, but not below what the configured expected votes ask for.",
+			    "quorum with them, but not below what the configured expected votes require.",
 			    MAN_5
 			    "both expected votes and quorum are recalculated when a node leaves the cluster in a "
 			    "clean state down to configured expected_votes"},
@@ -179,43 +179,48 @@ const struct rule check_rules[] = {
 			   "undocumented: the daemon asserts that a quorate node waits for no other node (quirk "
 			   "wfa-assert), and that it knows the node whose device a message is about"},
 
-	[RULE_GETINFO] = {"getinfo", RULE_ALWAYS,
-			  "getinfo answers for every known node, and says of it what the rules say.",
-			  MAN_INFO "the members starting node_ hold information specific to the requested nodeid"},
-	[RULE_SETEXPECTED] = {"setexpected", RULE_ALWAYS,
-			      "setexpected refuses what is below the votes present or makes the cluster inquorate.",
-			      "votequorum_setexpected(3): it is not possible to set expected votes up so that it "
-			      "makes the cluster inquorate"},
+	[RULE_GETINFO] =
+		{"getinfo", RULE_ALWAYS,
+		 "getinfo succeeds for every known node, and returns the values that the other rules require.",
+		 MAN_INFO "the members starting node_ hold information specific to the requested nodeid"},
+	[RULE_SETEXPECTED] =
+		{"setexpected", RULE_ALWAYS,
+		 "setexpected refuses a value that is below the votes present or makes the cluster inquorate.",
+		 "votequorum_setexpected(3): it is not possible to set expected votes up so that it "
+		 "makes the cluster inquorate"},
 	[RULE_SETVOTES] = {"setvotes", RULE_ALWAYS,
 			   "setvotes refuses unknown nodes, and votes that make the cluster inquorate.",
 			   "votequorum_setvotes(3): it is not possible to change the number of node votes such that "
 			   "the cluster goes inquorate"},
-	[RULE_QDEVICE] = {"qdevice-reply", RULE_ALWAYS, "The qdevice calls answer as their preconditions say.",
+	[RULE_QDEVICE] = {"qdevice-reply", RULE_ALWAYS,
+			  "The qdevice calls return the error that their preconditions specify.",
 			  "observed: qdevice-api-errors"},
 	[RULE_HANDLE] = {"handle", RULE_ALWAYS,
-			 "A call whose handle is not open answers BAD_HANDLE; when the daemon is gone, LIBRARY.",
+			 "A call whose handle is not open returns BAD_HANDLE; when the daemon is gone, LIBRARY.",
 			 "votequorum_finalize(3): the handle may not be used again by applications"},
 	[RULE_FAULT_PASSED_ON] = {"fault-passed-on", RULE_ALWAYS,
-				  "An error of the transport is what the library call returns.",
+				  "A library call returns any transport error to its caller.",
 				  "votequorum_*(3): ERRORS"},
 	[RULE_LIBRARY_CONTEXT] = {"library-context", RULE_ALWAYS,
 				  "context_get returns what context_set stored, and nothing else touches it.",
 				  "votequorum_context_set(3): will not be touched by the library"},
 
 	[RULE_LIBQUORUM_LISTS] = {"libquorum-lists", RULE_ALWAYS,
-				  "libquorum's nodelist has the members of the newest ring; from one to the next who "
-				  "left goes and who joined comes, and who started anew is in both lists.",
+				  "libquorum's nodelist has the members of the newest ring; its left and joined "
+				  "lists give the difference from the previous one, and a restarted node is in both.",
 				  "quorum_initialize(3): quorum_nodelist_fn_t; observed: corosync 3.1.7"},
-	[RULE_LIBQUORUM_QUORATE] = {"libquorum-quorate", RULE_ALWAYS,
-				    "libquorum tells what votequorum has said last, and the members of that ring.",
-				    "quorum_trackstart(3); observed: corosync 3.1.7"},
-	[RULE_LIBQUORUM_REPLY] = {"libquorum-reply", RULE_ALWAYS,
-				  "quorum_trackstart answers EXIST when the connection tracks already, "
-				  "quorum_trackstop always OK, quorum_getquorate what votequorum has said last.",
-				  "observed: corosync 3.1.7"},
+	[RULE_LIBQUORUM_QUORATE] =
+		{"libquorum-quorate", RULE_ALWAYS,
+		 "libquorum delivers votequorum's latest quorum state, and the members of that ring.",
+		 "quorum_trackstart(3); observed: corosync 3.1.7"},
+	[RULE_LIBQUORUM_REPLY] =
+		{"libquorum-reply", RULE_ALWAYS,
+		 "quorum_trackstart returns EXIST if the connection is already tracking, quorum_trackstop always "
+		 "returns OK, and quorum_getquorate returns votequorum's latest quorum state.",
+		 "observed: corosync 3.1.7"},
 	[RULE_MESSAGES] = {"messages", RULE_ALWAYS,
-			   "A node tells the others about itself in each sync and at each change, and passes on what "
-			   "it is asked to.",
+			   "A node broadcasts its state in each sync and on each change, and broadcasts the changes "
+			   "that clients request.",
 			   "undocumented: what all recordings have in common"},
 
 	[RULE_SYNC_ENDS] = {"sync-ends", RULE_EVENTUALLY,
@@ -223,23 +228,22 @@ const struct rule check_rules[] = {
 			    MAN_INIT "the 'quorum' callback is sent after the cluster state transition has "
 				     "completed"},
 	[RULE_ANSWERED] = {"answered", RULE_EVENTUALLY,
-			   "A running daemon answers each library call of a living client.",
+			   "A running daemon answers each library call of a live client.",
 			   "votequorum_*(3): RETURN VALUE"},
-	[RULE_TRACKER_TOLD] = {"tracker-told", RULE_SOMETIMES, "Some client is told something.",
+	[RULE_TRACKER_TOLD] = {"tracker-told", RULE_SOMETIMES, "At least one client gets a callback.",
 			       MAN_START "enable callbacks notification"},
 	[RULE_PROCESS_GROUP] =
 		{"process-group", RULE_EVENTUALLY,
 		 "Once a cluster of real daemons has settled, all members of a ring see the same processes in "
 		 "a process group: those on the members, and no others.",
 		 "cpg_overview(8): distributed closed process groups with virtual synchrony"},
-	[RULE_ONE_RING] =
-		{"one-ring", RULE_EVENTUALLY,
-		 "Once a cluster of real daemons has had the time to settle, nodes that hear each other, and the "
-		 "same others, are on one ring.",
-		 "corosync.conf(5): merge, how long to wait before checking for a partition"},
+	[RULE_ONE_RING] = {"one-ring", RULE_EVENTUALLY,
+			   "Once a cluster of real daemons has had time to settle, nodes that reach each other and "
+			   "the same other nodes are on one ring.",
+			   "corosync.conf(5): merge, how long to wait before checking for a partition"},
 	[RULE_NO_STORM] = {"no-storm", RULE_ALWAYS,
-			   "Real daemons send as often as the token goes round, and not without pause.",
-			   "corosync.conf(5): hold, join, merge, how often what is sent"},
+			   "Real daemons send at the pace of the token, and never flood the network.",
+			   "corosync.conf(5): hold, join and merge, the intervals between messages"},
 };
 
 const uint32_t check_rule_count = RULE_COUNT;

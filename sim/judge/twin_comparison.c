@@ -557,8 +557,8 @@ void twins_observe(const struct judge *judge)
 		deliver_to_twin(judge, twins);
 		return;
 	}
-	if (judge->check->groups_at) {
-		real_twins_observe(judge);
+	if (!judge->check->sees_messages) {
+		real_model_observe(judge);
 		return;
 	}
 	switch (seen->kind) {
@@ -627,5 +627,5 @@ void twins_ask(const struct judge *judge, uint32_t node, uint32_t of)
 	if (error == VQ_OK)
 		check_info(judge, twin, nodeid, &info);
 	else
-		differ(judge, RULE_GETINFO, "getinfo of a node that it knows is answered", say_error(error));
+		differ(judge, RULE_GETINFO, "getinfo succeeds for a known node", say_error(error));
 }

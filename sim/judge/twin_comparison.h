@@ -17,10 +17,10 @@ void twins_wake(const struct judge *judge, uint32_t node, bool awake);
 /* At rest: a node must say of another, or of itself, what its twin says. */
 void twins_ask(const struct judge *judge, uint32_t node, uint32_t of);
 
-/* ---- real_twins.c ---- */
-void real_twins_observe(const struct judge *judge);
+/* ---- real_daemon_model.c ---- */
+void real_model_observe(const struct judge *judge);
 /* At rest: the twin is from now on as its daemon says of itself. */
-void real_twins_settle(const struct judge *judge, uint32_t node);
+void real_model_refresh(const struct judge *judge, uint32_t node);
 
 /* ---- twins_rules.c ---- */
 enum twins_audience { TWINS_SNAPSHOT, TWINS_FIRST, TWINS_REPEATED }; /* one client; the newest tracker; the others */

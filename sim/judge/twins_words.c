@@ -36,8 +36,7 @@ static void say_message(char text[512], const struct twin_act *act)
 
 	const char *name = vq_message_name(act->number);
 
-	say(text, "%s a message: %s", act->kind == TWIN_SENDS ? "sends" : "cannot send",
-	    name ? name : "one that nobody understands");
+	say(text, "%s a message: %s", act->kind == TWIN_SENDS ? "sends" : "cannot send", name ? name : "malformed");
 	if (act->number == VQ_MESSAGE_NODEINFO || act->number == VQ_MESSAGE_NODE_VOTES)
 		say_voter(text, act);
 	if (act->number == VQ_MESSAGE_NODEINFO)
@@ -63,10 +62,10 @@ void twins_say_act(char text[512], const struct judge *judge, const struct twin_
 		say_message(text, act);
 		break;
 	case TWIN_TELLS:
-		say(text, "tells client %s ", judge->scenario->clients[act->client].name);
+		say(text, "notifies client %s: ", judge->scenario->clients[act->client].name);
 		break;
 	case TWIN_PRIMARY:
-		say(text, "tells the layers beside it that it is %squorate", act->value ? "" : "not ");
+		say(text, "reports to corosync's quorum service that it is %squorate", act->value ? "" : "not ");
 		break;
 	case TWIN_LOGS:
 		say(text, "logs: %s", vq_notice_message((enum vq_notice)act->number));
@@ -78,7 +77,7 @@ void twins_say_act(char text[512], const struct judge *judge, const struct twin_
 		say(text, "answers %s with %s", say_op(act->number), say_error((int)act->value));
 		break;
 	case TWIN_PROCESSED:
-		say(text, "is done with its part of the sync");
+		say(text, "finishes its part of the sync");
 		break;
 	case TWIN_STARTS_TIMER:
 		say(text, "starts %s for %u ms", twins_say_timer(act->number), act->value);

@@ -1,14 +1,14 @@
 /*
- * Network faults that no ring notices: paths that are cut for less time than a token may be away, and paths that a
- * ring does without. They are told once, in a remark at the end of the run.
+ * Network faults that cause no membership change: cuts shorter than the token timeout, and cuts of links that the
+ * ring does not need. They are reported once, in a remark at the end of the run.
  */
 #include <string.h>
 
 #include "sim/judge/judge.h"
 
-/* ---- did the step change a path? ---- */
+/* ---- did the step change connectivity? ---- */
 
-static uint64_t paths_now(const struct judge *judge)
+static uint64_t connectivity_digest(const struct judge *judge)
 {
 	const struct world_view *view = judge->view;
 	uint64_t digest = 0;
@@ -19,8 +19,8 @@ static uint64_t paths_now(const struct judge *judge)
 	return digest;
 }
 
-/* Is a single direction as an earlier step has left it? */
-static bool link_is_so(const struct judge *judge, const struct step *step)
+/* Does this one-way `link` step leave the link as earlier steps set it? */
+static bool link_is_unchanged(const struct judge *judge, const struct step *step)
 {
 	for (uint32_t i = judge->check->step; i-- > 0;) {
 		const struct step *before = &judge->scenario->steps[i];
@@ -38,21 +38,21 @@ static bool changes_paths(const struct judge *judge, const struct step *step, ui
 {
 	bool one_way = step->verb == VERB_LINK && !step->group_count;
 
-	return one_way ? !link_is_so(judge, step) : now != judge->check->paths;
+	return one_way ? !link_is_unchanged(judge, step) : now != judge->check->paths;
 }
 
-/* ---- in the order of the run ---- */
+/* ---- entry points ---- */
 
 void unnoticed_begin(const struct judge *judge)
 {
-	judge->check->paths = paths_now(judge);
+	judge->check->paths = connectivity_digest(judge);
 }
 
 bool unnoticed_add(const struct judge *judge)
 {
 	struct check *check = judge->check;
 	struct quiet_faults *faults = &check->untold;
-	uint64_t now = paths_now(judge);
+	uint64_t now = connectivity_digest(judge);
 
 	if (!changes_paths(judge, &judge->scenario->steps[check->step], now))
 		return false;
@@ -91,9 +91,9 @@ void unnoticed_settled(const struct judge *judge)
 	memset(more, 0, sizeof *more);
 }
 
-/* ---- words ---- */
+/* ---- the remark ---- */
 
-/* How long a ring waits for its token, by the files that nodes had at this step. */
+/* The smallest token timeout of any node, in the configuration in effect at this step. */
 static uint64_t token_ms(const struct judge *judge, uint32_t step)
 {
 	const struct scenario *scenario = judge->scenario;
@@ -121,16 +121,17 @@ void unnoticed_run_end(const struct judge *judge)
 	if (!faults->first)
 		return;
 	token = token_ms(judge, faults->first - 1);
-	say(came, judge->scenario->daemons ? "no ring has formed since " : "no node noticed ");
+	say(came, judge->check->sees_ring_attempts ? "no node noticed " : "no ring has formed since ");
 	if (faults->last > faults->first)
 		say(came, "steps %s to %s: ", step_number(judge->scenario, faults->first - 1, first),
 		    step_number(judge->scenario, faults->last - 1, last));
 	else
 		say(came, "step %s: ", step_number(judge->scenario, faults->first - 1, first));
-	if (judge->scenario->daemons && faults->stays) {
-		say(came, "the old one goes on without these paths, or its nodes look for another in vain");
+	if (!judge->check->sees_ring_attempts && faults->stays) {
+		say(came,
+		    "either the old ring works without these links, or its nodes keep failing to form a new one");
 	} else if (faults->stays || faults->longest_ns > token * SCENARIO_MS) {
-		say(came, "%sthe ring goes on without these paths", judge->check->remarked ? "here " : "");
+		say(came, "%sthe ring works without these links", judge->check->remarked ? "here " : "");
 	} else {
 		say(came, faults->cuts > 1 ? "the longest cut lasted " : "the cut lasted ");
 		say_seconds(came, faults->longest_ns / SCENARIO_MS);

@@ -12,10 +12,10 @@ struct unchecked_callback {
 
 struct listener {
 	struct unchecked_callback first[CALLBACKS_NAMED];
-	uint32_t unchecked;   /* callbacks that no expectation has covered */
-	uint8_t is_followed;  /* its latest expectation was an exact `callbacks` */
-	uint8_t has_tracked;  /* it has called trackstart on its current connection */
-	uint8_t could_listen; /* it had such a connection in the time that its next expectation covers */
+	uint32_t unchecked;         /* callbacks that no expectation has covered */
+	uint8_t is_checked_exactly; /* its latest expectation was an exact `callbacks` */
+	uint8_t has_tracked;        /* it has called trackstart on its current connection */
+	uint8_t could_listen;       /* it was tracking during the period that its next expectation covers */
 	uint8_t reserved;
 };
 
@@ -47,8 +47,8 @@ static void begin_client_warning(const struct judge *judge, struct verdict *verd
 
 /* ---- refused calls ---- */
 
-/* A `fault` step has asked for the error; a non-blocking dispatch says by TRY_AGAIN that nothing was queued. */
-static bool is_error_meant(const struct judge *judge, const struct step *step)
+/* The error was injected by a `fault` step, or is a non-blocking dispatch's TRY_AGAIN for an empty queue. */
+static bool is_error_intended(const struct judge *judge, const struct step *step)
 {
 	const struct seen_client *client = judge_client(judge, judge->seen->client);
 
@@ -58,7 +58,7 @@ static bool is_error_meant(const struct judge *judge, const struct step *step)
 	       (step->dispatch_type == VQ_DISPATCH_ONE_NONBLOCKING && judge->seen->number == VQ_ERR_TRY_AGAIN);
 }
 
-/* Another client of the node that has called trackstart; NULL: none has. */
+/* The client that last called trackstart on this node, if it is a different client; else NULL. */
 static const char *other_tracker(const struct judge *judge, uint32_t client)
 {
 	const struct scenario *scenario = judge->scenario;
@@ -73,7 +73,7 @@ static const char *other_tracker(const struct judge *judge, uint32_t client)
 	return NULL;
 }
 
-static void say_refusal(const struct judge *judge, const struct step *step, char came[512])
+static void describe_refusal(const struct judge *judge, const struct step *step, char came[512])
 {
 	const int error = (int)judge->seen->number;
 	const char *tracker = step->verb == VERB_TRACKSTOP ? other_tracker(judge, step->client) : NULL;
@@ -86,11 +86,11 @@ static void say_refusal(const struct judge *judge, const struct step *step, char
 	if (*why)
 		say(came, ": %s", why);
 	else if (tracker && error == VQ_ERR_NOT_EXIST)
-		say(came, ": the tracker on this node is 'client: %s', and it still tracks", tracker);
+		say(came, ": the tracker on this node is 'client: %s', and it is still tracking", tracker);
 	else if (step->verb == VERB_SETEXPECTED && error == VQ_ERR_INVALID_PARAM &&
 		 judge->view->getinfo(judge->view->world, judge->seen->node, 0, &info) == VQ_OK &&
 		 step->request.votes < info.total_votes)
-		say(came, ": expected votes cannot be fewer than those that are there, %u now", info.total_votes);
+		say(came, ": expected votes cannot be lower than the votes present, %u now", info.total_votes);
 }
 
 void warn_of_reply(const struct judge *judge)
@@ -99,22 +99,22 @@ void warn_of_reply(const struct judge *judge)
 	const uint32_t number =
 		seen->verb == VERB_DISPATCH ? seen->step : judge_client(judge, seen->client)->asked.step;
 	const struct step *step = judge_step(judge, number);
-	char instead[512] = "";
+	char fix[512] = "";
 	struct verdict verdict;
 
 	if (judge->check->listeners_at && seen->verb == VERB_TRACKSTART && seen->number == VQ_OK)
 		listener_of(judge, seen->client)->has_tracked = listener_of(judge, seen->client)->could_listen = 1;
 	if (seen->number == VQ_OK || seen->automatic || seen->inside || !is_call_of(step, seen->client) ||
 	    (seen->verb != step->verb && seen->verb != VERB_INITIALIZE) ||
-	    check_compares_reply(&step->expect.reply) || is_error_meant(judge, step) ||
+	    check_compares_reply(&step->expect.reply) || is_error_intended(judge, step) ||
 	    !judge_warning(judge, &verdict, WARNING_REFUSED_CALL, step->at))
 		return;
 	begin_client_warning(judge, &verdict, seen->client);
 	verdict.step = number;
-	say_refusal(judge, step, verdict.came);
-	say(instead, "correct the call and add 'expect: {reply: OK}', or add 'expect: {reply: %s}' if this is meant",
+	describe_refusal(judge, step, verdict.came);
+	say(fix, "correct the call and add 'expect: {reply: OK}', or add 'expect: {reply: %s}' if this is intended",
 	    say_error((int)seen->number));
-	warning_tell(judge, &verdict, instead);
+	warning_report(judge, &verdict, fix);
 }
 
 /* ---- callbacks ---- */
@@ -146,13 +146,16 @@ void listeners_begin(const struct judge *judge)
 		listener->has_tracked = (listener->has_tracked && is_connected(judge, i)) || starts_tracking(step, i);
 		if (!is_bare || expects_callbacks(step - 1, i))
 			listener->could_listen = listener->has_tracked;
-		/* Before its first expectation only the step before a wait matters: that reads as if it were covered. */
-		if (!listener->is_followed && !is_bare && step->verb != VERB_WAIT)
+		/*
+		 * Until its first exact expectation, only callbacks of the step before a `wait` count: the wait
+		 * appears to cover them.
+		 */
+		if (!listener->is_checked_exactly && !is_bare && step->verb != VERB_WAIT)
 			listener->unchecked = 0;
 	}
 }
 
-/* The snapshot that trackstart itself delivers surprises nobody. */
+/* The snapshot that trackstart itself delivers needs no expectation. */
 void listeners_unchecked(const struct judge *judge)
 {
 	struct listener *listener = listener_of(judge, judge->seen->client);
@@ -166,7 +169,7 @@ void listeners_unchecked(const struct judge *judge)
 	listener->unchecked++;
 }
 
-static void say_unchecked(const struct judge *judge, const struct listener *listener, char came[512])
+static void describe_unchecked(const struct judge *judge, const struct listener *listener, char came[512])
 {
 	const uint32_t named = listener->unchecked < CALLBACKS_NAMED ? listener->unchecked : CALLBACKS_NAMED;
 	char number[STEP_NUMBER_MAX];
@@ -198,8 +201,8 @@ static void warn_of_unchecked(const struct judge *judge, const struct callbacks_
 	say(verdict.came, "%s got %u callback%s before this expectation that no step checks",
 	    judge->scenario->clients[expected->client].name, listener->unchecked,
 	    listener->unchecked == 1 ? "" : "s");
-	say_unchecked(judge, listener, verdict.came);
-	warning_tell(
+	describe_unchecked(judge, listener, verdict.came);
+	warning_report(
 		judge, &verdict,
 		"expect them in the step that delivers them, with 'callbacks' or, more loosely, 'callbacks_include'");
 }
@@ -216,7 +219,8 @@ static void warn_of_no_connection(const struct judge *judge, const struct callba
 	begin_client_warning(judge, &verdict, expected->client);
 	why_no_connection(judge, expected->client, why);
 	say(verdict.came, "the empty list of callbacks cannot fail: %s", why);
-	warning_tell(judge, &verdict, "let the client call trackstart before this step, or drop the expectation");
+	warning_report(judge, &verdict,
+		       "call trackstart for this client before this step, or remove the expectation");
 }
 
 void listeners_end(const struct judge *judge, const struct callbacks_expected *expected, uint32_t came)
@@ -228,5 +232,5 @@ void listeners_end(const struct judge *judge, const struct callbacks_expected *e
 	else if (!expected->subsequence && !expected->count && !came && !listener->could_listen)
 		warn_of_no_connection(judge, expected);
 	listener->unchecked = 0;
-	listener->is_followed = !expected->subsequence;
+	listener->is_checked_exactly = !expected->subsequence;
 }

@@ -1,4 +1,7 @@
-/* Warnings: their ids, when one is left out, and cuts that last much longer than they read. */
+/*
+ * Warning ids, suppression of warnings, and the warning about faults that last much longer than the scenario
+ * suggests.
+ */
 #include "sim/judge/warnings.h"
 
 #include <stdio.h>
@@ -7,7 +10,7 @@
 #include "sim/base/amount.h"
 #include "sim/judge/judge.h"
 
-/* A cut is "much longer" if it lasts at least twice as long as it reads, and this much more. */
+/* A fault is "much longer" if it lasts at least twice its written duration, and at least this much longer. */
 #define LONG_CUT_EXCESS_NS (1000 * SCENARIO_MS)
 
 const char *warning_id(enum warning_kind warning)
@@ -35,7 +38,7 @@ static bool has_tag(const struct scenario *scenario, const char *tag)
 	return false;
 }
 
-/* Each round of a repeat would bring the same warnings again. */
+/* Suppresses duplicates, which each round of a repeat would produce. */
 static bool is_new(struct check *check, enum warning_kind kind, struct position at)
 {
 	uint64_t digest = digest_add(digest_add(kind, at.line), at.column);
@@ -57,9 +60,9 @@ bool judge_warning(const struct judge *judge, struct verdict *verdict, enum warn
 	return true;
 }
 
-void warning_tell(const struct judge *judge, struct verdict *verdict, const char *instead)
+void warning_report(const struct judge *judge, struct verdict *verdict, const char *fix)
 {
-	(void)snprintf(verdict->why, sizeof verdict->why, "%s", instead);
+	(void)snprintf(verdict->why, sizeof verdict->why, "%s", fix);
 	judge_tell(judge, verdict);
 }
 
@@ -100,7 +103,7 @@ bool hazard_is_expected(const struct scenario *scenario, const struct verdict *v
 
 /* ---- fault, wait, repair ---- */
 
-static bool share_a_machine(const struct step *one, const struct step *other)
+static bool share_a_node(const struct step *one, const struct step *other)
 {
 	for (uint32_t i = 0; i < one->nodes.count; i++)
 		if (index_list_has(&other->nodes, one->nodes.index[i]))
@@ -108,7 +111,7 @@ static bool share_a_machine(const struct step *one, const struct step *other)
 	return (one->server && other->server) || one->located;
 }
 
-static bool harms_network(const struct step *step)
+static bool cuts_network(const struct step *step)
 {
 	return step->verb == VERB_PARTITION || (step->verb == VERB_LINK && step->link_has_up && !step->link_up);
 }
@@ -118,22 +121,22 @@ static const char *undone_fault(const struct step *fault, const struct step *rep
 {
 	switch (repair->verb) {
 	case VERB_HEAL:
-		return harms_network(fault) ? "cut" : NULL;
+		return cuts_network(fault) ? "cut" : NULL;
 	case VERB_PARTITION:
-		return harms_network(fault) && repair->group_count == 1 ? "cut" : NULL;
+		return cuts_network(fault) && repair->group_count == 1 ? "cut" : NULL;
 	case VERB_LINK:
-		return harms_network(fault) && repair->link_has_up && repair->link_up ? "cut" : NULL;
+		return cuts_network(fault) && repair->link_has_up && repair->link_up ? "cut" : NULL;
 	case VERB_RESUME:
-		return fault->verb == VERB_PAUSE && share_a_machine(fault, repair) ? "pause" : NULL;
+		return fault->verb == VERB_PAUSE && share_a_node(fault, repair) ? "pause" : NULL;
 	case VERB_START:
-		return (fault->verb == VERB_CRASH || fault->verb == VERB_STOP) && share_a_machine(fault, repair)
+		return (fault->verb == VERB_CRASH || fault->verb == VERB_STOP) && share_a_node(fault, repair)
 			       ? "downtime"
 			       : NULL;
 	case VERB_QDEVICE_RESUME:
-		return fault->verb == VERB_QDEVICE_PAUSE && share_a_machine(fault, repair) ? "pause" : NULL;
+		return fault->verb == VERB_QDEVICE_PAUSE && share_a_node(fault, repair) ? "pause" : NULL;
 	case VERB_QDEVICE_START:
 		return (fault->verb == VERB_QDEVICE_STOP || fault->verb == VERB_QDEVICE_KILL) &&
-				       share_a_machine(fault, repair)
+				       share_a_node(fault, repair)
 			       ? "downtime"
 			       : NULL;
 	default:
@@ -141,8 +144,10 @@ static const char *undone_fault(const struct step *fault, const struct step *rep
 	}
 }
 
-/* The step before the waits that precede `repair`, and how long they read. NULL: there is no wait, or the author has
- * shown by an expectation or an `at` that the real length is known. */
+/*
+ * Returns the step before the waits that precede `repair`, and their written duration. NULL if there is no wait, or
+ * if an expectation or an `at` shows that the author knows the actual duration.
+ */
 static const struct step *fault_before(const struct step *first, const struct step *repair, uint64_t *written_ns)
 {
 	const struct step *step = repair;
@@ -158,27 +163,27 @@ static const struct step *fault_before(const struct step *first, const struct st
 
 static void check_cut(const struct judge *judge, const struct step *repair)
 {
-	const uint64_t real_ns = judge->seen->time_ns - judge->check->fault_began_ns;
+	const uint64_t actual_ns = judge->seen->time_ns - judge->check->fault_began_ns;
 	uint64_t written_ns;
 	const struct step *fault = fault_before(judge->scenario->steps, repair, &written_ns);
 	const char *what = fault ? undone_fault(fault, repair) : NULL;
-	char written[DURATION_TEXT], instead[512] = "";
+	char written[DURATION_TEXT], fix[512] = "";
 	struct verdict verdict;
 
-	if (!what || real_ns < 2 * written_ns || real_ns < written_ns + LONG_CUT_EXCESS_NS ||
+	if (!what || actual_ns < 2 * written_ns || actual_ns < written_ns + LONG_CUT_EXCESS_NS ||
 	    !judge_warning(judge, &verdict, WARNING_LONG_CUT, fault[1].at))
 		return;
 	duration_text(written_ns, written);
 	verdict.step = (uint32_t)(fault + 1 - judge->scenario->steps);
 	say(verdict.came, "the %s lasted ", what);
-	say_seconds(verdict.came, (real_ns + 50 * SCENARIO_MS) / (100 * SCENARIO_MS) * 100);
+	say_seconds(verdict.came, (actual_ns + 50 * SCENARIO_MS) / (100 * SCENARIO_MS) * 100);
 	say(verdict.came, ", not %s: a step begins only when the cluster has settled", written);
-	say(instead,
-	    "for a %s of %s, drop the wait and give the %s step 'after: %s'; if the long %s is meant, expect its "
+	say(fix,
+	    "for a %s of %s, drop the wait and give the %s step 'after: %s'; if the long %s is intended, expect its "
 	    "effect "
 	    "in the %s step",
 	    what, written, step_verb_name(repair), written, what, step_verb_name(fault));
-	warning_tell(judge, &verdict, instead);
+	warning_report(judge, &verdict, fix);
 }
 
 void warn_of_long_cut(const struct judge *judge)

@@ -1,4 +1,7 @@
-/* Warnings: a check that cannot fail, or an outcome that nobody looked at. They fail a run only with --strict. */
+/*
+ * Warnings about an expectation that cannot fail, or a result that no step checks. They fail a run only with
+ * --strict.
+ */
 #ifndef SIM_JUDGE_WARNINGS_H
 #define SIM_JUDGE_WARNINGS_H
 

@@ -364,7 +364,7 @@ def test_a_scenario_is_not_written_over(program, folder, option):
     (folder / "link").symlink_to("holds.yaml")
     for name in ("holds.yaml", "./holds.yaml", "link"):
         run = votesim(program, "run", "holds.yaml", option, name, cwd=folder)
-        assert run.returncode == 2 and f"{option} would write over holds.yaml" in run.stderr
+        assert run.returncode == 2 and f"{option} would overwrite holds.yaml" in run.stderr
         assert (folder / "holds.yaml").read_text() == HOLDS
 
 
@@ -372,7 +372,7 @@ def test_nor_is_what_a_search_reads(program, folder):
     """The same slip with shrink and explore."""
     for arguments in (["shrink", "fails.yaml", "-o", "./fails.yaml"], ["explore", "fails.yaml", "--stats", "fails.yaml"]):
         run = votesim(program, *arguments, cwd=folder)
-        assert run.returncode == 2 and "would write over fails.yaml" in run.stderr
+        assert run.returncode == 2 and "would overwrite fails.yaml" in run.stderr
         assert (folder / "fails.yaml").read_text() == FAILS
 
 

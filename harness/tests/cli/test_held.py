@@ -112,7 +112,7 @@ def test_one_cut_in_many_steps_has_one_remark(program, tmp_path):
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 5}}\nsteps:\n  - start: all\n{cuts}    expect: {{quorate: {{5: true}}}}\n")
     out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
     assert out.count("what comes of such a cut cannot be foretold") == 1
-    assert "no node noticed steps 1 to 4: here the ring goes on without these paths" in out
+    assert "no node noticed steps 1 to 4: here the ring works without these links" in out
 
 
 def test_a_flap_is_one_plain_note_with_its_reason(program, folder):
@@ -129,7 +129,7 @@ def test_every_report_says_that_they_held(program, folder):
     assert (results["summary"]["failed"], results["summary"]["vacuous"], results["summary"]["inert"]) == (0, 0, 0)
     assert {verdict["kind"] for run in results["runs"] for verdict in run["verdicts"]} == {"remark"}
     assert not etree.fromstring(reports["junit"].encode()).findall(".//failure")
-    assert "not ok" not in reports["tap"] and reports["markdown"].startswith("## votesim: all 4 runs held\n")
+    assert "not ok" not in reports["tap"] and reports["markdown"].startswith("## votesim: all 4 runs passed\n")
     assert {line.split()[0] for line in reports["github"].splitlines()} == {"::notice"}
     assert {issue["severity"] for issue in json.loads(reports["gitlab"])} == {"info"}
 

@@ -73,7 +73,7 @@ def test_an_inert_fault_says_which(program, folder):
 
 
 def test_one_vote_is_there(program, folder):
-    assert "got       it is quorate: 1 vote is there, quorum is 1\n" in run(program, folder, "fails.yaml").stderr
+    assert "got       it is quorate: 1 vote present, quorum is 1\n" in run(program, folder, "fails.yaml").stderr
 
 
 @pytest.mark.parametrize("words", [["--help"], ["-h"], ["help"], ["run", "--help"], ["check", "--help"], ["explore", "-h"],
@@ -108,8 +108,8 @@ def test_callbacks_that_come_late_have_their_time(program, tmp_path):
     """A client that reads after 30 s: the line above says 8.58 s."""
     lines = table(program, tmp_path, "  - trackstart: {node: 1, client: a, slow: 30s}\n  - crash: 3\n    settle: false\n  - wait: 60s\n")
     told = [i for i, line in enumerate(lines) if "client a is told" in line]
-    assert lines[told[0]].startswith("   30.550700 client a is told nodelist")
-    assert lines[told[1]].startswith("             client a is told quorate")  # at the same time
+    assert lines[told[0]].startswith("   30.550700 client a receives nodelist")
+    assert lines[told[1]].startswith("             client a receives quorate")  # at the same time
     assert re.match(r"    8\.58\d+ C Q     C Q     down", lines[told[0] - 1])
 
 
@@ -119,7 +119,7 @@ def test_a_node_that_is_quorate_in_a_sync_that_does_not_end_says_so(program, tmp
                   "  - partition: [[1, 2], [3]]\n  - qdevice_poll: {node: 3, client: q, name: Q, cast_vote: 0}\n"
                   "  - heal: all\n    expect: {quorate: {3: false}}\n", "{nodes: 3, quorum: {device: {model: net, votes: 1}}}")
     last = next(i for i, line in enumerate(lines) if "FAILED" in line)
-    assert re.match(r"    8\.78\d+ D q     D q     D q", lines[last - 2]) and lines[last - 1].strip() == "q: quorate while it syncs"
+    assert re.match(r"    8\.78\d+ D q     D q     D q", lines[last - 2]) and lines[last - 1].strip() == "q: quorate during a sync"
     assert "it is quorate: 3 votes" in lines[last]
 
 

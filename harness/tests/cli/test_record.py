@@ -166,7 +166,7 @@ def test_what_comes_out_otherwise_says_so(program, tmp_path):
     log = tmp_path / "votes.log"
     log.write_text("".join(open(path, encoding="utf-8").read() for path in logs_of("crash")[:1]).replace("non-primary", "primary"))
     text = open(record(program, tmp_path, f"1={log}", *confs_of("crash")), encoding="utf-8").read()
-    assert re.search(r"# GUESS: the logs do not say everything that matters here.*\n +# The logs say: node 1 is quorate\n +# The run shows: it is not quorate: 1 vote is there, quorum is 2\n", text)
+    assert re.search(r"# GUESS: the logs do not say everything that matters here.*\n +# The logs say: node 1 is quorate\n +# The run shows: it is not quorate: 1 vote present, quorum is 2\n", text)
     assert run(program, str(tmp_path / "recorded.yaml")).returncode == 0
 
 

@@ -34,20 +34,20 @@ def test_without_warnings_nothing_is_said(lint):
 def test_a_warning_is_a_line_with_its_place_and_what_to_do(lint):
     run = lint({"a.yaml": HEAD + BODY + IDLE}, "a.yaml")
     assert (run.returncode, run.stderr) == (1, "")
-    assert run.stdout == "a.yaml:9:5: warning: heal: the network is whole already; leave it out, or split the network first [idle-step]\n"
+    assert run.stdout == "a.yaml:9:5: warning: heal: the network is not partitioned; leave it out, or split the network first [idle-step]\n"
 
 
 def test_nodes_have_their_names(lint):
     text = (HEAD + BODY).replace("nodes: 3", "nodes: [db1, db2, db3]")
     run = lint({"a.yaml": text.replace("quorate: {1: true}", "quorate: {1: true}, info: {db2: {}}") + "  - stop: db3\n"}, "a.yaml")
-    assert "info of node db2 names no field" in run.stdout and "stop: node db3 is down since step 2 (crash db3)" in run.stdout
+    assert "info of node db2 names no field" in run.stdout and "stop: node db3 has been down since step 2 (crash db3)" in run.stdout
 
 
 def test_json_has_the_same(lint):
     run = lint({"a.yaml": HEAD + BODY + IDLE}, "--json", "a.yaml")
     assert run.returncode == 1
     assert json.loads(run.stdout) == {"file": "a.yaml", "line": 9, "column": 5, "id": "idle-step", "scenario": "one",
-                                      "what": "heal: the network is whole already",
+                                      "what": "heal: the network is not partitioned",
                                       "instead": "leave it out, or split the network first"}
 
 

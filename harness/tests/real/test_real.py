@@ -267,7 +267,7 @@ def test_what_is_lost_while_processes_join_their_group_comes_later(run):
 def test_a_known_assertion_says_what_it_is(run):
     with open(f"{ROOT}/scenarios/hazards/defect-two-reloads-abort.yaml", encoding="utf-8") as file:
         said = " ".join(run(file.read()).split())
-    assert "Assertion `!cluster_is_quorate' failed. why it was told to wait for all nodes while it was quorate: a known defect of corosync" in said
+    assert "Assertion `!cluster_is_quorate' failed. why wait_for_all was activated while it was quorate: a known defect of corosync" in said
 
 
 def test_a_daemon_that_refuses_its_file_is_told_with_its_words(run, tmp_path):

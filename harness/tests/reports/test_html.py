@@ -268,9 +268,9 @@ def test_the_report_changes_no_word_on_the_terminal(program, folder):
 
 
 @pytest.mark.parametrize("where, why", [
-    ("splits/first.yaml", "cannot write into splits/first.yaml: Not a directory"),
-    ("splits/first.yaml/deep", "cannot write into splits/first.yaml/deep: Not a directory"),
-    ("/proc/none", "cannot write into /proc/none: No such file or directory"),
+    ("splits/first.yaml", "cannot write to directory splits/first.yaml: Not a directory"),
+    ("splits/first.yaml/deep", "cannot write to directory splits/first.yaml/deep: Not a directory"),
+    ("/proc/none", "cannot write to directory /proc/none: No such file or directory"),
     ("-", "--report expects a directory, not '-'"), ("", "--report expects a directory, not ''"),
     ("x" * 5000, "File name too long"),
 ])

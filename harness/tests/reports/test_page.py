@@ -233,7 +233,7 @@ def test_files_of_an_earlier_search_are_told(program, desk, tmp_path):
     second = votesim(program, "explore", "two.conf", "--output", str(out), cwd=desk)
     older = sorted(written - set(re.findall(r"votesim run \S+/(\S+)\n", second.stdout)))
     assert first.stderr == "" and len(older) > 1
-    assert second.stderr == f"votesim: still there from an earlier search: {out}/{older[0]} and {len(older) - 1} more\n"
+    assert second.stderr == f"votesim: left over from an earlier search: {out}/{older[0]} and {len(older) - 1} more\n"
 
 
 def in_short(page: subprocess.CompletedProcess) -> str:

@@ -160,7 +160,7 @@ def test_github_gets_as_many_annotations_as_it_shows(many):
     errors = [(properties, message) for command, properties, message in commands if command == "error"]
     assert [command for command, _, _ in commands] == ["error"] * 10 + ["warning"] * 10
     assert [properties["title"] for properties, _ in errors[:6]] == ["many [client=one]", "many [client=two]", "many [client=three]"] * 2
-    assert errors[9] == ({"title": "votesim"}, "and 5991 more failures: the step's log has them all")
+    assert errors[9] == ({"title": "votesim"}, "and 5991 more failures: see the job log")
     assert errors[0][0]["file"] == "many.yaml"
 
 

@@ -164,11 +164,11 @@ def test_a_threshold_that_is_missed_fails(program, small, minimum, told):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    (["--coverage-min", "rule=5"], "there is no 'rule'; there are tracking, rules, errors, configuration, history, libquorum, devices, failures, pairs"),
-    (["--coverage-min", "rules=101"], "rules wants a percentage, 0 to 100 with one decimal at most, not '101'"),
+    (["--coverage-min", "rule=5"], "unknown kind 'rule'; the kinds are tracking, rules, errors, configuration, history, libquorum, devices, failures, pairs"),
+    (["--coverage-min", "rules=101"], "rules expects a percentage, 0 to 100 with at most one decimal, not '101'"),
     (["--coverage-min", "rules=5.55"], "not '5.55'"), (["--coverage-min", "rules="], "not ''"),
-    (["--coverage-min", "none"], "cannot read 'none'"), (["--coverage-min", "bad"], "bad:2: KIND=PERCENT is wanted, not 'rules'"),
-    (["--coverage", "-"], "--coverage expects a directory, not '-'"), (["--coverage", "bad"], "cannot write into bad: Not a directory"),
+    (["--coverage-min", "none"], "cannot read 'none'"), (["--coverage-min", "bad"], "bad:2: expected KIND=PERCENT, not 'rules'"),
+    (["--coverage", "-"], "--coverage expects a directory, not '-'"), (["--coverage", "bad"], "cannot write to directory bad: Not a directory"),
 ])
 def test_bad_usage_runs_nothing(program, small, tmp_path, arguments, told):
     (tmp_path / "s.yaml").write_text(SCENARIO)
@@ -192,7 +192,7 @@ def test_the_summary_begins_with_what_the_own_scenarios_tried(program, tmp_path)
     (tmp_path / "mine.yaml").write_text("scenario: mine\ncluster: {nodes: 3, quorum: {wait_for_all: 1}}\nsteps:\n  - start: all\n"
                                         "  - trackstart: {node: 1}\n  - partition: [[1], [2, 3]]\n")
     done, data = cover(program, tmp_path, "mine.yaml")
-    assert done.stdout.partition("what your scenarios tried\n")[2].splitlines()[:5] == [
+    assert done.stdout.partition("what your scenarios cover\n")[2].splitlines()[:5] == [
         "  with wait_for_all: the network splits",
         "    not yet: a node crashes, a node stops, a node hangs, all nodes lose power",
         "  your clients saw: quorum lost",
@@ -213,7 +213,7 @@ def test_each_failure_has_a_command_that_tries_it(program, small, tmp_path):
 
 def test_the_summary_says_what_is_missing(small):
     _, _, done = small
-    assert "\ncoverage of all that votequorum can do\n  tracking " in done.stdout and done.stdout.endswith(": out/coverage.html\n")
+    assert "\ncoverage of all votequorum behaviour\n  tracking " in done.stdout and done.stdout.endswith(": out/coverage.html\n")
 
 
 def test_the_page_needs_nothing_but_itself_and_links_lead_somewhere(program, small, tmp_path):

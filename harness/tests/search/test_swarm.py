@@ -70,7 +70,7 @@ def test_files_of_another_seed_are_told(program, tmp_path):
     (tmp_path / "found").mkdir()
     (tmp_path / "found" / "swarm-I1-7000.yaml").write_text("")
     search = ("swarm", "--runs", "300", "--output", "found")
-    assert votesim(program, *search, cwd=tmp_path).stderr == "votesim: still there from an earlier search: found/swarm-I1-7000.yaml\n"
+    assert votesim(program, *search, cwd=tmp_path).stderr == "votesim: left over from an earlier search: found/swarm-I1-7000.yaml\n"
 
 
 def make_folder(path):

@@ -39,7 +39,7 @@ test("a failing run says at once what was expected, what was got and where", asy
   await expect(page.locator("h1")).toHaveText(/failed minority-loses-quorum/);
   const card = page.locator(".card").first();
   await expect(card).toContainText("node 3 is quorate");
-  await expect(card).toContainText("it is not quorate: 1 vote is there, quorum is 2");
+  await expect(card).toContainText("it is not quorate: 1 vote present, quorum is 2");
   const [, when] = await failureTime(page);
   await expect(card).toContainText(`splits/first.yaml:11:35, step 2 (partition), node 3, at ${when}`);
   await expect(card).toBeInViewport();
@@ -377,7 +377,7 @@ test("384 nodes: only what is in sight is drawn", async ({ page }) => {
 
 test("a node that is quorate in a sync that does not end is quorate everywhere", async ({ page }) => {
   await open(page, "held");
-  await expect(page.locator(".card").first()).toContainText("it is quorate: 3 votes are there, quorum is 3");
+  await expect(page.locator(".card").first()).toContainText("it is quorate: 3 votes present, quorum is 3");
   const row = page.getByRole("table", { name: /^State of every node/ }).getByRole("row").nth(3);
   await expect(row).toContainText("syncing");
   await expect(row).toContainText("✓ quorate");

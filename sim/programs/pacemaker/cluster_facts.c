@@ -100,7 +100,7 @@ static void meet_resource(struct facts *facts, const struct world_view *view, co
 	struct copies *copies = allocate(1, copies_size(facts->scenario->node_count));
 
 	copies_init(copies, facts->scenario->node_count);
-	copies_see(copies, name, view, &(struct observation){.kind = OBSERVE_REACH});
+	copies_observe(copies, name, view, &(struct observation){.kind = OBSERVE_REACH});
 	facts->resources = doubled(facts->resources, facts->resource_count, sizeof *facts->resources);
 	facts->resources[facts->resource_count++] = (struct known_resource){text_copy(name), copies, UINT32_MAX};
 }
@@ -111,7 +111,7 @@ static void see_copies(struct facts *facts, const struct world_view *view, const
 	    !find_resource(facts, observation->text))
 		meet_resource(facts, view, observation->text);
 	for (uint32_t i = 0; i < facts->resource_count; i++)
-		copies_see(facts->resources[i].copies, facts->resources[i].name, view, observation);
+		copies_observe(facts->resources[i].copies, facts->resources[i].name, view, observation);
 	if (observation->kind == OBSERVE_RESOURCE && observation->number == RESOURCE_PROMOTED)
 		find_resource(facts, observation->text)->primary = observation->node;
 }

@@ -225,7 +225,7 @@ static void tell_holes(FILE *to, const struct coverage_total *total, enum covera
 			continue;
 		told++;
 		coverage_place(cell, place);
-		fputs(told == 1 ? "    not: " : ", ", to);
+		fputs(told == 1 ? "    missing: " : ", ", to);
 		for (uint32_t i = 0; i < table->axis_count; i++)
 			fprintf(to, "%s%s", i ? " " : "", table->axes[i]->words[place[i]].name);
 	}
@@ -239,8 +239,8 @@ void coverage_tell(FILE *to, const struct coverage_total *total, const char *pag
 					 COVERAGE_ERRORS,    COVERAGE_CONFIGURATION, COVERAGE_HISTORY,
 					 COVERAGE_LIBQUORUM, COVERAGE_SERVED,        COVERAGE_FAILURES};
 
-	coverage_tell_tried(to, total);
-	fputs("coverage of all that votequorum can do\n", to);
+	coverage_print_summary(to, total);
+	fputs("coverage of all votequorum behaviour\n", to);
 	for (uint32_t i = 0; i < sizeof order / sizeof *order; i++) {
 		struct coverage_share share = coverage_share(total, order[i]);
 		uint32_t permille = coverage_permille(share);
@@ -248,11 +248,11 @@ void coverage_tell(FILE *to, const struct coverage_total *total, const char *pag
 		fprintf(to, "  %-14s %3u.%u %%  %u of %u", coverage_measures[order[i]], permille / 10, permille % 10,
 			share.filled, share.all - share.never);
 		if (order[i] == COVERAGE_PAIRS)
-			fputs(": each flags, event, feature and dispatch type with each other", to);
+			fputs(": pairwise combinations of flags, event, feature and dispatch type", to);
 		fputc('\n', to);
 		if (order[i] != COVERAGE_PAIRS && order[i] != COVERAGE_TRACKING)
 			tell_holes(to, total, (enum coverage_kind)order[i], share);
 	}
 	if (page_path)
-		fprintf(to, "  all of it, and a command for each hole: %s\n", page_path);
+		fprintf(to, "  full report, with a command for each gap: %s\n", page_path);
 }

@@ -1,4 +1,4 @@
-/* What the user's own scenarios tried, and what they did not: a few lines for a terminal. */
+/* A short terminal summary of what the user's scenarios cover and what they miss. */
 #ifndef SIM_REPORT_COVERAGE_COVERAGE_SUMMARY_H
 #define SIM_REPORT_COVERAGE_COVERAGE_SUMMARY_H
 
@@ -6,6 +6,6 @@
 
 #include "sim/report/coverage/total.h"
 
-void coverage_tell_tried(FILE *to, const struct coverage_total *total);
+void coverage_print_summary(FILE *to, const struct coverage_total *total);
 
 #endif

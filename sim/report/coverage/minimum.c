@@ -38,15 +38,16 @@ static int read_one(struct coverage_minimum *minimum, char *text, char *message,
 		}
 		permille = read_permille(equals + 1);
 		if (permille < 0) {
-			snprintf(message, size, "%s wants a percentage, 0 to 100 with one decimal at most, not '%s'",
-				 text, equals + 1);
+			snprintf(message, size,
+				 "%s expects a percentage, 0 to 100 with at most one decimal, not '%s'", text,
+				 equals + 1);
 			return -1;
 		}
 		minimum->asked[i] = true;
 		minimum->permille[i] = (uint32_t)permille;
 		return 0;
 	}
-	snprintf(message, size, "there is no '%s'; there are %s", text, list);
+	snprintf(message, size, "unknown kind '%s'; the kinds are %s", text, list);
 	return -1;
 }
 
@@ -75,7 +76,7 @@ static int read_lines(struct coverage_minimum *minimum, const char *path, char *
 		if (!strip(line))
 			continue;
 		if (!strchr(line, '='))
-			snprintf(wrong, sizeof wrong, "KIND=PERCENT is wanted, not '%s'", line);
+			snprintf(wrong, sizeof wrong, "expected KIND=PERCENT, not '%s'", line);
 		else if (read_one(minimum, line, wrong, sizeof wrong) == 0)
 			continue;
 		snprintf(message, size, "%s:%u: %s", path, number, wrong);
@@ -92,8 +93,8 @@ int coverage_minimum_read(struct coverage_minimum *minimum, const char *text, ch
 	int status;
 
 	if (!copy) {
-		snprintf(message, size, "--coverage-min wants KIND=PERCENT or a file of such lines: cannot read '%s'",
-			 text);
+		snprintf(message, size,
+			 "--coverage-min expects KIND=PERCENT or a file of such lines: cannot read '%s'", text);
 		return -1;
 	}
 	status = strchr(text, '=') ? read_one(minimum, copy, message, size)
@@ -114,7 +115,7 @@ bool coverage_minimum_reached(const struct coverage_minimum *minimum, const stru
 		if (!minimum->asked[i] || 1000ull * share.filled >= (uint64_t)minimum->permille[i] * can)
 			continue;
 		reached = false;
-		fprintf(to, "votesim: coverage of %s is %u.%u %% (%u of %u), asked for are %u.%u %%\n",
+		fprintf(to, "votesim: coverage of %s is %u.%u %% (%u of %u), below the required %u.%u %%\n",
 			coverage_measures[i], permille / 10, permille % 10, share.filled, can,
 			minimum->permille[i] / 10, minimum->permille[i] % 10);
 	}

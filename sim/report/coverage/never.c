@@ -48,15 +48,16 @@ enum {
 	{                                                         \
 		COVERAGE_ERRORS, {call, error, 0, 0}, why, source \
 	}
-#define ASKS_NOBODY(call, error) \
-	CALL(call, error, "the library answers by itself", "votequorum_context_get(3), votequorum_context_set(3)")
+#define ASKS_NOBODY(call, error)                                              \
+	CALL(call, error, "the library handles this call without the daemon", \
+	     "votequorum_context_get(3), votequorum_context_set(3)")
 #define ASKS_NOBODY_ALL(call)                                                                              \
 	ASKS_NOBODY(call, LIBRARY), ASKS_NOBODY(call, TRY_AGAIN), ASKS_NOBODY(call, INVALID_PARAM),        \
 		ASKS_NOBODY(call, NO_MEMORY), ASKS_NOBODY(call, ACCESS), ASKS_NOBODY(call, NOT_EXIST),     \
 		ASKS_NOBODY(call, EXIST), ASKS_NOBODY(call, INTERRUPT), ASKS_NOBODY(call, NAME_NOT_FOUND), \
 		ASKS_NOBODY(call, NO_RESOURCES), ASKS_NOBODY(call, NOT_SUPPORTED), ASKS_NOBODY(call, MESSAGE_ERROR)
 #define CLOSES(error) \
-	CALL(FINALIZE, error, "an open handle is closed, whatever becomes of the daemon", "votequorum_finalize(3)")
+	CALL(FINALIZE, error, "closing an open handle succeeds whatever the daemon's state", "votequorum_finalize(3)")
 
 #define NO_NODE(call) \
 	CALL(call, NAME_NOT_FOUND, "only setvotes changes a node by its id", "votequorum_setvotes(3): ERRORS")
@@ -65,10 +66,10 @@ enum {
 	CALL(call, NO_RESOURCES, "it sends nothing to the other nodes, so totem's full queue does not stop it", \
 	     "votequorum_setvotes(3): ERRORS")
 
-#define TELLS_NOBODY(call)                                                                      \
-	CALL(call, NO_RESOURCES,                                                                \
-	     "totem's full queue makes a registration TRY_AGAIN, and is told to no other call " \
-	     "of a device",                                                                     \
+#define TELLS_NOBODY(call)                                                                                      \
+	CALL(call, NO_RESOURCES,                                                                                \
+	     "totem's full queue makes a registration return TRY_AGAIN, and is not reported by any other call " \
+	     "of a device",                                                                                     \
 	     "corosync 3.1.7")
 
 /* ---- checks of the configuration ---- */
@@ -91,10 +92,10 @@ enum { TIE_NODE_INVALID = 9, LAST_MAN_OFF = 12, BARRIER_NOT_STORED, RELOAD_KEPT,
 #define NO_LISTS "model 0 has no nodelist callback", "quorum_initialize(3): quorum_callbacks_t"
 /* ---- the server of quorum devices ---- */
 
-#define VOTES_FOR_ALL(event)                                                                                  \
-	{                                                                                                     \
-		COVERAGE_SERVED, {event, COVERAGE_ALGORITHM_TEST, 0, 0}, "the algorithm test refuses nobody", \
-			"corosync-qdevice(8): test and 2nodelms are mainly for developers"                    \
+#define VOTES_FOR_ALL(event)                                                                                        \
+	{                                                                                                           \
+		COVERAGE_SERVED, {event, COVERAGE_ALGORITHM_TEST, 0, 0}, "the test algorithm never refuses a vote", \
+			"corosync-qdevice(8): test and 2nodelms are mainly for developers"                          \
 	}
 
 #define NO_SERVER(setting)                                                                                   \
@@ -162,9 +163,9 @@ const struct coverage_never coverage_nevers[] = {
 	NOT_RUNNING(8),
 	CHECK(TIE_NODE_INVALID, STAGE_RELOAD, "auto_tie_breaker_node is read at a start only"),
 	CHECK(TIE_NODE_INVALID, STAGE_RUNNING, "auto_tie_breaker_node is read at a start only"),
-	CHECK(LAST_MAN_OFF, STAGE_START, "the daemon sees votes in the messages that come once it runs"),
-	CHECK(LAST_MAN_OFF, STAGE_RELOAD, "the daemon sees votes in the messages that come after it"),
-	CHECK(BARRIER_NOT_STORED, STAGE_RELOAD, "expected votes stay what is tracked until messages come after it"),
+	CHECK(LAST_MAN_OFF, STAGE_START, "the daemon sees votes in the messages that arrive after it has started"),
+	CHECK(LAST_MAN_OFF, STAGE_RELOAD, "the daemon sees votes in the messages that arrive after the reload"),
+	CHECK(BARRIER_NOT_STORED, STAGE_RELOAD, "the tracked expected votes apply until later messages arrive"),
 	NOT_AT_START(RELOAD_KEPT),
 	NOT_AT_START(RELOAD_TWO_NODE_OFF),
 	NOT_AT_START(DEVICE_BARRED),
@@ -173,11 +174,10 @@ const struct coverage_never coverage_nevers[] = {
 	{COVERAGE_LIBQUORUM, {NEWS_RESTARTED, 0, 0, 0}, NO_LISTS},
 	ROW(15, "there is no votequorum without the provider, and no core to ask",
 	    "corosync.conf(5): quorum.provider"),
-	ROW(31, "the order in which services unload is the daemon's around votequorum",
+	ROW(31, "the order in which services unload is decided by the daemon, outside votequorum",
 	    "scenarios/regressions/README.md"),
 	ROW(33, "no client can cause it; the fuzzers of core/ send it", "scenarios/regressions/README.md"),
-	ROW(36, "events of a map that is being replaced are the daemon's around votequorum",
-	    "scenarios/regressions/README.md"),
+	ROW(36, "the daemon replaces its configuration map outside votequorum", "scenarios/regressions/README.md"),
 	ROW(53, "the parser counts the nodes of a list without ids before votequorum starts",
 	    "scenarios/regressions/README.md"),
 };

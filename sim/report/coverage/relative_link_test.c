@@ -1,4 +1,4 @@
-/* Links from one folder to a file in another. */
+/* Relative links from a directory to a file. */
 #include "sim/report/coverage/relative_link.h"
 
 #include <setjmp.h>
@@ -6,10 +6,10 @@
 
 #include <cmocka.h>
 
-static void from_a_folder_to_a_file(void **state)
+static void from_a_directory_to_a_file(void **state)
 {
 	static const struct {
-		const char *folder, *file, *link;
+		const char *directory, *file, *link;
 	} rows[] = {
 		{"/a/out", "/a/out/index.html", "index.html"},
 		{"/a/out", "/a/page/index.html", "../page/index.html"},
@@ -23,14 +23,14 @@ static void from_a_folder_to_a_file(void **state)
 
 	(void)state;
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-		coverage_link(link, sizeof link, rows[i].folder, rows[i].file);
+		coverage_link(link, sizeof link, rows[i].directory, rows[i].file);
 		assert_string_equal(link, rows[i].link);
 	}
 }
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(from_a_folder_to_a_file)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(from_a_directory_to_a_file)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,4 +1,7 @@
-/* GitHub's workflow commands. A step's page shows ten of each level: the worst come first, and the last says how many more there are. */
+/*
+ * GitHub workflow commands. GitHub shows ten annotations per level and job step, so the most severe come first and
+ * the last one counts the rest.
+ */
 #include <stdlib.h>
 #include <string.h>
 
@@ -10,20 +13,20 @@
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
 
-#define SHOWN 10u      /* of a level, in a step */
-#define TITLE_MAX 250u /* GitHub takes 255 characters */
+#define SHOWN 10u      /* per level and job step */
+#define TITLE_MAX 250u /* GitHub's limit is 255 characters */
 
 static const struct level {
 	const char *command, *more;
-	enum note_kind last; /* the worst is what the level before leaves */
+	enum note_kind last; /* the least severe kind at this level */
 } levels[] = {
-	{"error", "failures: the step's log has them all", NOTE_UNEXPECTED},
+	{"error", "failures: see the job log", NOTE_FAILED_EXPECTATION},
 	{"warning", "hazards, warnings and steps that changed nothing: votesim run -v shows them all",
 	 NOTE_WITHOUT_EFFECT},
 	{"notice", "remarks: votesim run -v shows them all", NOTE_REMARK},
 };
 
-/* As in "##[" and "##vso[". */
+/* Matches the prefixes of "##[" and "##vso[", which CI runners treat as commands. */
 static bool follows_hashes(const char *text, const char *at)
 {
 	while (at > text && at[-1] >= 'a' && at[-1] <= 'z')
@@ -31,13 +34,16 @@ static bool follows_hashes(const char *text, const char *at)
 	return at - text >= 2 && at[-1] == '#' && at[-2] == '#';
 }
 
-/* A command's text: '%' and ends of lines as their code, and no "##["; in a property, which is one line, ':' and ',', too. */
-static void put_escaped(FILE *file, const char *text, const char *more)
+/*
+ * Percent-encodes '%', newlines and the characters in `special` (":," in a property, which is one line), and defuses
+ * "##[".
+ */
+static void write_escaped(FILE *file, const char *text, const char *special)
 {
-	char *shown = *more ? printable_copy(text) : printable_lines_copy(text);
+	char *shown = *special ? printable_copy(text) : printable_lines_copy(text);
 
 	for (const char *at = shown; *at; at++) {
-		if (*at == '%' || *at == '\n' || strchr(more, *at))
+		if (*at == '%' || *at == '\n' || strchr(special, *at))
 			fprintf(file, "%%%02X", (unsigned)(unsigned char)*at);
 		else if (*at == '[' && follows_hashes(shown, at))
 			fputs("\\u005b", file);
@@ -47,7 +53,8 @@ static void put_escaped(FILE *file, const char *text, const char *more)
 	free(shown);
 }
 
-static void put_head(FILE *file, const char *command, const struct run_result *run, const struct verdict *verdict)
+static void write_command_head(FILE *file, const char *command, const struct run_result *run,
+			       const struct verdict *verdict)
 {
 	char title[512], *shown, *path = repository_path(run->scenario->path);
 
@@ -55,71 +62,74 @@ static void put_head(FILE *file, const char *command, const struct run_result *r
 	shown = printable_copy(title);
 	shown[utf8_cut(shown, strlen(shown), TITLE_MAX)] = 0;
 	fprintf(file, "::%s file=", command);
-	put_escaped(file, path, ":,");
+	write_escaped(file, path, ":,");
 	free(path);
 	if (verdict->at.line)
 		fprintf(file, ",line=%u,col=%u", verdict->at.line, verdict->at.column);
 	fputs(",title=", file);
-	put_escaped(file, shown, ":,");
+	write_escaped(file, shown, ":,");
 	free(shown);
 	fputs("::", file);
 }
 
-static void put_note(FILE *file, const char *command, const struct report_note *note)
+static void write_note(FILE *file, const char *command, const struct report_note *note)
 {
 	const struct verdict *verdict = note->verdict;
 	struct verdict_words words = verdict_words(note->run->scenario, verdict);
 	char *round = wording_round(note->run->scenario, verdict->step), label[NOTE_LABEL_MAX];
 
-	put_head(file, command, note->run, verdict);
+	write_command_head(file, command, note->run, verdict);
 	if (*note_label(verdict, label))
 		fprintf(file, "%s: ", label);
 	if (words.expected[0]) {
-		put_escaped(file, "expected ", "");
-		put_escaped(file, words.expected, "");
-		put_escaped(file, "\ngot ", "");
+		write_escaped(file, "expected ", "");
+		write_escaped(file, words.expected, "");
+		write_escaped(file, "\ngot ", "");
 	}
-	put_escaped(file, words.came, "");
+	write_escaped(file, words.came, "");
 	if (words.why[0]) {
-		put_escaped(file, "\nwhy ", "");
-		put_escaped(file, words.why, "");
+		write_escaped(file, "\nwhy ", "");
+		write_escaped(file, words.why, "");
 	}
 	verdict_words_free(&words);
 	if (*round) {
-		put_escaped(file, "\nin ", "");
-		put_escaped(file, round, "");
+		write_escaped(file, "\nin ", "");
+		write_escaped(file, round, "");
 	}
 	free(round);
 	if (verdict->rule < check_rule_count) {
-		put_escaped(file, "\nrule ", "");
-		put_escaped(file, verdict_id(note->run, verdict), "");
-		put_escaped(file, ": ", "");
-		put_escaped(file, check_rules[verdict->rule].says, "");
+		write_escaped(file, "\nrule ", "");
+		write_escaped(file, verdict_id(note->run, verdict), "");
+		write_escaped(file, ": ", "");
+		write_escaped(file, check_rules[verdict->rule].says, "");
 	}
 	fputc('\n', file);
 }
 
-/* The notes of a level stand one after the other. all: with those that the results have not kept. Returns the first of the next level. */
-static const struct report_note *put_level(FILE *file, const struct level *level, uint64_t all,
-					   const struct report_note *note, const struct report_note *end)
+/*
+ * Writes the consecutive notes of one level, and returns the first note of the next. `all` also counts notes that the
+ * results did not keep.
+ */
+static const struct report_note *write_level(FILE *file, const struct level *level, uint64_t all,
+					     const struct report_note *note, const struct report_note *end)
 {
-	const uint32_t most = all > SHOWN ? SHOWN - 1 : SHOWN;
+	const uint32_t limit = all > SHOWN ? SHOWN - 1 : SHOWN;
 
 	for (uint32_t shown = 0; note < end && note->kind <= level->last; note++)
-		if (shown++ < most)
-			put_note(file, level->command, note);
+		if (shown++ < limit)
+			write_note(file, level->command, note);
 	if (all > SHOWN)
 		fprintf(file, "::%s title=votesim::and %llu more %s\n", level->command,
-			(unsigned long long)(all - most), level->more);
+			(unsigned long long)(all - limit), level->more);
 	return note;
 }
 
-static void put_not_run(FILE *file, const struct results *results)
+static void write_not_run(FILE *file, const struct results *results)
 {
 	fprintf(file, "::warning title=votesim::%u not run, such as ", results->unrun_count);
-	put_escaped(file, results->unrun[0].scenario->path, "");
+	write_escaped(file, results->unrun[0].scenario->path, "");
 	fputs(": ", file);
-	put_escaped(file, results->unrun[0].reason, "");
+	write_escaped(file, results->unrun[0].reason, "");
 	fputc('\n', file);
 }
 
@@ -138,10 +148,10 @@ void report_github(FILE *file, const struct results *results)
 	for (uint32_t i = 0; i < notes.count; i++)
 		all[1] += notes.all[i].kind == NOTE_HAZARD || notes.all[i].kind == NOTE_WARNING;
 	if (results->unrun_count && !results->mistaken)
-		put_not_run(file, results);
+		write_not_run(file, results);
 	notes_sort_worst_first(&notes);
 	next = notes.all;
 	for (size_t i = 0; notes.count && i < sizeof levels / sizeof *levels; i++)
-		next = put_level(file, &levels[i], all[i], next, notes.all + notes.count);
+		next = write_level(file, &levels[i], all[i], next, notes.all + notes.count);
 	notes_free(&notes);
 }

@@ -1,4 +1,7 @@
-/* GitLab's code quality report. GitLab shows one issue of those with the same fingerprint, and calls an issue new that had none before. */
+/*
+ * GitLab's code quality report. GitLab merges issues with equal fingerprints, and marks an issue as new if the
+ * previous pipeline did not have its fingerprint.
+ */
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,7 +17,7 @@
 #include "sim/report/words/verdicts.h"
 #include "sim/base/xxhash.h"
 
-static void put_description(struct json *json, const char *title, const char *round, const struct report_note *note)
+static void write_description(struct json *json, const char *title, const char *round, const struct report_note *note)
 {
 	struct verdict_words words = verdict_words(note->run->scenario, note->verdict);
 	char text[4096], label[NOTE_LABEL_MAX], *shown;
@@ -32,9 +35,12 @@ static void put_description(struct json *json, const char *title, const char *ro
 	verdict_words_free(&words);
 }
 
-/* The same finding has the same in two pipelines, whatever words are around it. known: all that came before. */
-static void put_fingerprint(struct json *json, struct texts *known, const char *path, const char *title,
-			    const char *round, const struct verdict *verdict)
+/*
+ * The fingerprint depends only on the finding, so it is stable across pipelines. Duplicates of one in `known` get a
+ * counter.
+ */
+static void write_fingerprint(struct json *json, struct texts *known, const char *path, const char *title,
+			      const char *round, const struct verdict *verdict)
 {
 	char *text = NULL, fingerprint[33];
 	size_t size = 0;
@@ -58,7 +64,7 @@ static void put_fingerprint(struct json *json, struct texts *known, const char *
 	json_text(json, "fingerprint", fingerprint);
 }
 
-static void put_issue(struct json *json, struct texts *known, const struct report_note *note)
+static void write_issue(struct json *json, struct texts *known, const struct report_note *note)
 {
 	const struct verdict *verdict = note->verdict;
 	char title[512], *round = wording_round(note->run->scenario, verdict->step);
@@ -66,9 +72,9 @@ static void put_issue(struct json *json, struct texts *known, const struct repor
 
 	run_title(note->run->scenario, title, sizeof title);
 	json_open(json, NULL, '{');
-	put_description(json, title, round, note);
+	write_description(json, title, round, note);
 	json_text(json, "check_name", verdict->kind == VERDICT_REMARK ? "remark" : verdict_id(note->run, verdict));
-	put_fingerprint(json, known, path, title, round, verdict);
+	write_fingerprint(json, known, path, title, round, verdict);
 	json_text(json, "severity", note_fails(note) ? "major" : note->kind <= NOTE_WARNING ? "minor" : "info");
 	json_open(json, "location", '{');
 	json_text(json, "path", path);
@@ -81,15 +87,15 @@ static void put_issue(struct json *json, struct texts *known, const struct repor
 	free(round);
 }
 
-/* As a warning at the scenario's first line. */
-static void put_skipped_issue(struct json *json, struct texts *known, const struct skipped_run *skipped)
+/* A skipped run becomes a warning at the scenario's first line. */
+static void write_skipped_issue(struct json *json, struct texts *known, const struct skipped_run *skipped)
 {
 	const struct run_result run = {.scenario = skipped->scenario};
 	struct verdict verdict = {
 		.kind = VERDICT_REMARK, .rule = UINT32_MAX, .step = UINT32_MAX, .at = skipped->scenario->at};
 
 	snprintf(verdict.came, sizeof verdict.came, "not run: %s", skipped->reason);
-	put_issue(json, known, &(struct report_note){.run = &run, .verdict = &verdict, .kind = NOTE_WARNING});
+	write_issue(json, known, &(struct report_note){.run = &run, .verdict = &verdict, .kind = NOTE_WARNING});
 }
 
 void report_gitlab(FILE *file, const struct results *results)
@@ -101,9 +107,9 @@ void report_gitlab(FILE *file, const struct results *results)
 	notes_collect(&notes, results);
 	json_open(&json, NULL, '[');
 	for (uint32_t i = 0; i < notes.count; i++)
-		put_issue(&json, &known, &notes.all[i]);
+		write_issue(&json, &known, &notes.all[i]);
 	for (uint32_t i = 0; i < results->unrun_count && !results->mistaken; i++)
-		put_skipped_issue(&json, &known, &results->unrun[i]);
+		write_skipped_issue(&json, &known, &results->unrun[i]);
 	json_close(&json, ']');
 	fputc('\n', file);
 	texts_free(&known);

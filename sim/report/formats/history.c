@@ -213,9 +213,9 @@ bool history_is_whole(const struct history *history, char *what, size_t size)
 
 	if (end_ns == UINT64_MAX)
 		return true;
-	snprintf(what, size, "so much happens in it that %s from %llu.%06llu s on %s left out",
-		 all ? "all" : "messages between nodes", (unsigned long long)(end_ns / 1000000000u),
-		 (unsigned long long)(end_ns % 1000000000u / 1000u), all ? "is" : "are");
+	snprintf(what, size, "the run is too long, so %s after %llu.%06llu s are omitted",
+		 all ? "all events" : "messages between nodes", (unsigned long long)(end_ns / 1000000000u),
+		 (unsigned long long)(end_ns % 1000000000u / 1000u));
 	return false;
 }
 

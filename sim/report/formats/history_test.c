@@ -36,13 +36,13 @@ static void messages_end_first_and_then_all(void **state)
 	see(history, OBSERVE_SENT, 1500000000);
 	see(history, OBSERVE_DELIVERED, 1600000000);
 	assert_int_equal(history->count, HISTORY_WITH_MESSAGES_MAX);
-	assert_left_out(history, "so much happens in it that messages between nodes from 1.500000 s on are left out");
+	assert_left_out(history, "the run is too long, so messages between nodes after 1.500000 s are omitted");
 	history->count = HISTORY_MAX;
 	see(history, OBSERVE_STEP_BEGIN, 2000000000);
 	history->count = 0; /* there are no gaps */
 	see(history, OBSERVE_STEP_END, 3000000000);
 	assert_int_equal(history->count, 0);
-	assert_left_out(history, "so much happens in it that all from 2.000000 s on is left out");
+	assert_left_out(history, "the run is too long, so all events after 2.000000 s are omitted");
 	history_watcher.free(history_watcher.end(history));
 }
 

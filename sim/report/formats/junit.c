@@ -70,7 +70,8 @@ static void put_where(FILE *file, const struct run_result *result, const struct 
 /* What ids and line do not say: who is meant, and in which round it happened. */
 static void put_more(FILE *file, const struct run_result *result, const struct verdict *verdict, bool line)
 {
-	char *names = who_is_who(result->scenario, verdict), *round = wording_round(result->scenario, verdict->step);
+	char *names = verdict_node_legend(result->scenario, verdict),
+	     *round = wording_round(result->scenario, verdict->step);
 
 	if (*names)
 		fprintf(file, line ? " (%s)" : "&#10;%s", names);
@@ -117,7 +118,7 @@ static void put_failures_head(FILE *file, const char *type, const struct run_res
 /* Readers show one element of a run, or its text alone: it has all failures, the first of them in its attributes, too. */
 static void put_failures(FILE *file, const struct run_result *result)
 {
-	const struct verdict end = result->stuck ? verdict_of_end(result) : (struct verdict){0};
+	const struct verdict end = result->stuck ? verdict_of_unfinished_run(result) : (struct verdict){0};
 	const struct verdict *first = NULL;
 	uint32_t told = result->stuck != NULL;
 

@@ -122,7 +122,7 @@ static void put_themes(FILE *file, const struct results *results)
 			continue;
 		}
 		fputs("| ", file);
-		put_plain(file, *themes[i].name ? themes[i].name : "(no folder)");
+		put_plain(file, *themes[i].name ? themes[i].name : "(no directory)");
 		put_tally(file, &themes[i].tally);
 	}
 	if (count > THEMES_SHOWN) {
@@ -294,7 +294,7 @@ static void put_headline(FILE *file, const struct results *results)
 	if (tally.failed)
 		fprintf(file, "## votesim: %u of %u runs failed", tally.failed, tally.runs);
 	else if (tally.runs)
-		fprintf(file, "## votesim: all %u runs held", tally.runs);
+		fprintf(file, "## votesim: all %u runs passed", tally.runs);
 	else
 		fputs("## votesim: nothing was run", file);
 	if (tally.with_hazard)
@@ -312,7 +312,7 @@ void report_markdown(FILE *file, const struct results *results)
 
 	if (results->mistaken) {
 		fprintf(file, "## votesim: nothing was run, there %s in %u of %u files\n",
-			results->count == 1 ? "is a mistake" : "are mistakes", results->count, results->files);
+			results->count == 1 ? "is an error" : "are errors", results->count, results->files);
 	} else {
 		put_headline(file, results);
 		put_themes(file, results);

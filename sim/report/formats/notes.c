@@ -1,4 +1,4 @@
-/* Collecting what is told beside lines, and which of it is told first where a forge does not show all. */
+/* Collects annotations, and sorts them so that the most severe survive a CI server's limits. */
 #include "sim/report/formats/notes.h"
 
 #include <stdio.h>
@@ -11,9 +11,9 @@ enum note_kind note_kind_of(const struct verdict *verdict)
 {
 	switch (verdict->kind) {
 	case VERDICT_BREACH:
-		return NOTE_BROKEN_RULE;
+		return NOTE_VIOLATION;
 	case VERDICT_EXPECTATION:
-		return NOTE_UNEXPECTED;
+		return NOTE_FAILED_EXPECTATION;
 	case VERDICT_HAZARD:
 		return NOTE_HAZARD;
 	case VERDICT_WARNING:
@@ -39,12 +39,12 @@ const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX]
 
 bool note_fails(const struct report_note *note)
 {
-	return note->kind <= NOTE_UNEXPECTED;
+	return note->kind <= NOTE_FAILED_EXPECTATION;
 }
 
 enum note_kind worst_note(const struct run_result *run)
 {
-	enum note_kind worst = run->stuck ? NOTE_NO_END : NOTE_KINDS;
+	enum note_kind worst = run->stuck ? NOTE_UNFINISHED : NOTE_KINDS;
 
 	for (uint32_t i = 0; i < run->verdict_count; i++) {
 		enum note_kind kind = note_kind_of(&run->verdicts[i]);
@@ -54,7 +54,7 @@ enum note_kind worst_note(const struct run_result *run)
 	return worst;
 }
 
-struct verdict verdict_of_end(const struct run_result *run)
+struct verdict verdict_of_unfinished_run(const struct run_result *run)
 {
 	struct verdict verdict = {.kind = VERDICT_EXPECTATION,
 				  .rule = UINT32_MAX,
@@ -72,11 +72,11 @@ struct verdict verdict_of_end(const struct run_result *run)
 
 static void collect_run(struct report_notes *notes, const struct run_result *run)
 {
-	uint32_t before[NOTE_KINDS] = {0};
+	uint32_t rank[NOTE_KINDS] = {0};
 
 	for (uint32_t i = 0; i < run->verdict_count + (run->stuck != NULL); i++) {
 		const struct verdict *verdict = &run->verdicts[i];
-		enum note_kind kind = NOTE_NO_END;
+		enum note_kind kind = NOTE_UNFINISHED;
 
 		if (i < run->verdict_count) {
 			kind = note_kind_of(verdict);
@@ -85,14 +85,14 @@ static void collect_run(struct report_notes *notes, const struct run_result *run
 		} else {
 			struct verdict *end = allocate(1, sizeof *end);
 
-			*end = verdict_of_end(run);
-			notes->ends =
-				grown_memory(notes->ends, notes->end_count, &notes->end_room, sizeof *notes->ends);
-			notes->ends[notes->end_count++] = end;
+			*end = verdict_of_unfinished_run(run);
+			notes->unfinished = grown_memory(notes->unfinished, notes->unfinished_count,
+							 &notes->unfinished_capacity, sizeof *notes->unfinished);
+			notes->unfinished[notes->unfinished_count++] = end;
 			verdict = end;
 		}
-		notes->all = grown_memory(notes->all, notes->count, &notes->room, sizeof *notes->all);
-		notes->all[notes->count] = (struct report_note){run, verdict, kind, before[kind]++, notes->count};
+		notes->all = grown_memory(notes->all, notes->count, &notes->capacity, sizeof *notes->all);
+		notes->all[notes->count] = (struct report_note){run, verdict, kind, rank[kind]++, notes->count};
 		notes->count++;
 	}
 }
@@ -106,26 +106,26 @@ void notes_collect(struct report_notes *notes, const struct results *results)
 
 void notes_free(struct report_notes *notes)
 {
-	for (uint32_t i = 0; i < notes->end_count; i++)
-		free(notes->ends[i]);
-	free(notes->ends);
+	for (uint32_t i = 0; i < notes->unfinished_count; i++)
+		free(notes->unfinished[i]);
+	free(notes->unfinished);
 	free(notes->all);
 	memset(notes, 0, sizeof *notes);
 }
 
-static int worse(const void *left, const void *right)
+static int compare_severity(const void *left, const void *right)
 {
 	const struct report_note *a = left, *b = right;
 
 	if (a->kind != b->kind)
 		return a->kind < b->kind ? -1 : 1;
-	if (a->before != b->before)
-		return a->before < b->before ? -1 : 1;
+	if (a->rank != b->rank)
+		return a->rank < b->rank ? -1 : 1;
 	return a->number < b->number ? -1 : 1;
 }
 
 void notes_sort_worst_first(struct report_notes *notes)
 {
 	if (notes->count)
-		qsort(notes->all, notes->count, sizeof *notes->all, worse);
+		qsort(notes->all, notes->count, sizeof *notes->all, compare_severity);
 }

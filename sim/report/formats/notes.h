@@ -1,16 +1,17 @@
 /*
- * What forges show beside the lines of scenarios: failures, hazards, warnings, steps that changed nothing, remarks.
+ * The annotations that GitHub and GitLab show next to scenario lines: failures, hazards, warnings, steps that changed
+ * nothing, and remarks.
  */
 #ifndef SIM_REPORT_FORMATS_NOTES_H
 #define SIM_REPORT_FORMATS_NOTES_H
 
 #include "sim/report/formats/results.h"
 
-/* The worst first. */
+/* In order of decreasing severity. */
 enum note_kind {
-	NOTE_BROKEN_RULE,
-	NOTE_NO_END, /* the run did not come to its end */
-	NOTE_UNEXPECTED,
+	NOTE_VIOLATION,
+	NOTE_UNFINISHED, /* the run did not finish */
+	NOTE_FAILED_EXPECTATION,
 	NOTE_HAZARD,
 	NOTE_WARNING,
 	NOTE_WITHOUT_EFFECT,
@@ -22,32 +23,32 @@ struct report_note {
 	const struct run_result *run;
 	const struct verdict *verdict;
 	enum note_kind kind;
-	uint32_t before; /* notes of the same run and kind */
+	uint32_t rank;   /* number of earlier notes of the same run and kind */
 	uint32_t number; /* in the order of the runs */
 };
 
 struct report_notes {
 	struct report_note *all; /* owned; in the order of the runs */
-	uint32_t count, room;
-	struct verdict **ends; /* owned; of runs that did not come to their end */
-	uint32_t end_count, end_room;
+	uint32_t count, capacity;
+	struct verdict **unfinished; /* owned; the verdicts made for runs that did not finish */
+	uint32_t unfinished_count, unfinished_capacity;
 };
 
 void notes_collect(struct report_notes *notes, const struct results *results);
 void notes_free(struct report_notes *notes);
-/* By kind, and one note of each run before the second of any. */
+/* Sorts by severity; within a kind, every run's first note precedes any run's second. */
 void notes_sort_worst_first(struct report_notes *notes);
 /* Is it a reason why the run failed? */
 bool note_fails(const struct report_note *note);
 
-/* NOTE_KINDS: it makes no note. */
+/* NOTE_KINDS if the verdict gets no annotation. */
 enum note_kind note_kind_of(const struct verdict *verdict);
-/* "hazard H3" or "warning long-cut", also of one that --strict made a failure; "" for other verdicts. */
+/* "hazard H3" or "warning long-cut", even if --strict made it a failure; "" for other verdicts. */
 #define NOTE_LABEL_MAX 64
 const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX]);
-/* The worst of a run; NOTE_KINDS: there is none. */
+/* The most severe kind in a run; NOTE_KINDS if it has no notes. */
 enum note_kind worst_note(const struct run_result *run);
-/* A run that did not come to its end, as a verdict. */
-struct verdict verdict_of_end(const struct run_result *run);
+/* Describes a run that did not finish as a failed expectation. */
+struct verdict verdict_of_unfinished_run(const struct run_result *run);
 
 #endif

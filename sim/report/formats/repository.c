@@ -1,6 +1,6 @@
 /*
- * Where a file is in its repository. The root is where CI says that it is, else the
- * nearest folder above the file with a .git: a job's container may have the files alone.
+ * The repository's root is taken from the CI environment first, because a job's container may have the files without
+ * .git. Otherwise it is the nearest ancestor directory that has a .git.
  */
 #include "sim/report/formats/repository.h"
 
@@ -12,8 +12,8 @@
 
 #include "sim/base/ensure.h"
 
-/* Without "." and "..", and with one slash between names. The path begins with a slash, and is changed in place. */
-static void straighten(char *path)
+/* Removes ".", ".." and repeated slashes from an absolute path, in place. */
+static void normalize_path(char *path)
 {
 	char *end = path;
 
@@ -35,65 +35,65 @@ static void straighten(char *path)
 	*end = 0;
 }
 
-static char *joined_folder(const char *folder, const char *path)
+static char *join_path(const char *directory, const char *path)
 {
-	size_t size = strlen(folder) + strlen(path) + 2;
-	char *whole = allocate(size, 1);
+	size_t size = strlen(directory) + strlen(path) + 2;
+	char *absolute = allocate(size, 1);
 
-	snprintf(whole, size, "%s/%s", folder, path);
-	straighten(whole);
-	return whole;
+	snprintf(absolute, size, "%s/%s", directory, path);
+	normalize_path(absolute);
+	return absolute;
 }
 
-/* What stands behind the folder; NULL: the file is elsewhere. */
-static const char *path_below(const char *whole, const char *folder)
+/* The part of `absolute` below the directory; NULL if it is not inside it. */
+static const char *path_below(const char *absolute, const char *directory)
 {
 	size_t size;
-	char *straight;
+	char *normalized;
 	const char *rest = NULL;
 
-	if (!folder || *folder != '/')
+	if (!directory || *directory != '/')
 		return NULL;
-	straight = joined_folder(folder, "");
-	size = strlen(straight);
-	if (strncmp(whole, straight, size) == 0 && whole[size] == '/')
-		rest = whole + size + 1;
-	free(straight);
+	normalized = join_path(directory, "");
+	size = strlen(normalized);
+	if (strncmp(absolute, normalized, size) == 0 && absolute[size] == '/')
+		rest = absolute + size + 1;
+	free(normalized);
 	return rest;
 }
 
-static const char *below_git(const char *whole)
+static const char *path_below_git_root(const char *absolute)
 {
-	for (size_t size = strlen(whole); size-- > 0;) {
+	for (size_t size = strlen(absolute); size-- > 0;) {
 		char *git;
-		bool there;
+		bool exists;
 
-		if (whole[size] != '/')
+		if (absolute[size] != '/')
 			continue;
 		git = allocate(size + sizeof "/.git", 1);
-		snprintf(git, size + sizeof "/.git", "%.*s/.git", (int)size, whole);
-		there = access(git, F_OK) == 0;
+		snprintf(git, size + sizeof "/.git", "%.*s/.git", (int)size, absolute);
+		exists = access(git, F_OK) == 0;
 		free(git);
-		if (there)
-			return whole + size + 1;
+		if (exists)
+			return absolute + size + 1;
 	}
 	return NULL;
 }
 
 char *repository_path(const char *path)
 {
-	char *here = getcwd(NULL, 0), *whole = joined_folder(*path == '/' || !here ? "" : here, path), *found;
-	const char *rest = path_below(whole, getenv("GITHUB_WORKSPACE"));
+	char *cwd = getcwd(NULL, 0), *absolute = join_path(*path == '/' || !cwd ? "" : cwd, path), *found;
+	const char *rest = path_below(absolute, getenv("GITHUB_WORKSPACE"));
 
 	if (!rest)
-		rest = path_below(whole, getenv("CI_PROJECT_DIR"));
+		rest = path_below(absolute, getenv("CI_PROJECT_DIR"));
 	if (!rest)
-		rest = below_git(whole);
+		rest = path_below_git_root(absolute);
 	if (!rest)
-		rest = path_below(whole, here);
+		rest = path_below(absolute, cwd);
 	found = strdup(rest && *rest ? rest : path);
 	ALWAYS_GETS(found != NULL);
-	free(whole);
-	free(here);
+	free(absolute);
+	free(cwd);
 	return found;
 }

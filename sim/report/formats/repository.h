@@ -1,10 +1,10 @@
-/*
- * Files as forges know them: by their paths in the repository.
- */
+/* GitHub and GitLab identify a file by its path in the repository. */
 #ifndef SIM_REPORT_FORMATS_REPOSITORY_H
 #define SIM_REPORT_FORMATS_REPOSITORY_H
 
-/* The path from the repository's root, to be freed; outside of any repository, from the current folder. */
+/*
+ * The path relative to the repository's root, or outside a repository to the current directory. The caller frees it.
+ */
 char *repository_path(const char *path);
 
 #endif

@@ -55,8 +55,7 @@ void results_keep_mistakes(struct results *results, const struct collection *col
 		keep_mistake(results, &results->mistaken[i], &collection->mistaken[i], history);
 	results->files = collection->set_count + collection->mistakes;
 	for (uint32_t i = 0; i < collection->run_count; i++)
-		results_skip(results,
-			     (struct skipped_run){collection->runs[i], "there is a mistake in another file"});
+		results_skip(results, (struct skipped_run){collection->runs[i], "another file has an error"});
 }
 
 void results_skip(struct results *results, struct skipped_run skipped)

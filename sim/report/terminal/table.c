@@ -295,7 +295,7 @@ static void explain_keeps(struct run_table *table)
 		return;
 	table->keeps_told = true;
 	paint_table(table, DIM);
-	put_below(table, "q: quorate while it syncs");
+	put_below(table, "q: quorate during a sync");
 	paint_table(table, PLAIN);
 }
 

@@ -340,13 +340,13 @@ static void put_node_event(const struct scenario *scenario, const struct observa
 		fputs("is paused", to);
 		break;
 	case OBSERVE_NODE_RESUMED:
-		fputs("goes on", to);
+		fputs("resumes", to);
 		break;
 	case OBSERVE_RELOADED:
-		fputs("has read its configuration anew", to);
+		fputs("has reloaded its configuration", to);
 		break;
 	case OBSERVE_CANCEL_WFA:
-		fputs("is told to cancel wait_for_all", to);
+		fputs("cancels wait_for_all", to);
 		break;
 	case OBSERVE_RING:
 		fprintf(to, "installs ring %u.%llu: ", observation->ring.nodeid,
@@ -358,13 +358,13 @@ static void put_node_event(const struct scenario *scenario, const struct observa
 			(unsigned long long)observation->ring.seq);
 		break;
 	case OBSERVE_HELD:
-		fputs(observation->number ? "holds the sync for its device" : "lets the sync go on", to);
+		fputs(observation->number ? "holds the sync for its device" : "releases the sync", to);
 		break;
 	case OBSERVE_PRIMARY:
-		fputs(observation->number ? "says that it is quorate" : "says that it is not quorate", to);
+		fputs(observation->number ? "reports that it is quorate" : "reports that it is not quorate", to);
 		break;
 	case OBSERVE_NOTICE:
-		fputs("notes: ", to);
+		fputs("logs: ", to);
 		put_printable(to, observation->text ? observation->text : "");
 		break;
 	case OBSERVE_STORED:
@@ -411,17 +411,18 @@ static void put_client_event(const struct scenario *scenario, const struct obser
 			observation->inside ? " from inside its callback" : "");
 		break;
 	case OBSERVE_FAULT:
-		fprintf(to, "meets %s in %s", vq_error_name((int)observation->number), verb_name(observation->verb));
+		fprintf(to, "gets injected error %s in %s", vq_error_name((int)observation->number),
+			verb_name(observation->verb));
 		break;
 	case OBSERVE_REPLY:
 		put_reply(observation, to);
 		break;
 	case OBSERVE_QUEUED:
-		fputs("will be told ", to);
+		fputs("has a queued notification: ", to);
 		wording_notification(scenario, observation->notification, to);
 		break;
 	case OBSERVE_CALLBACK:
-		fputs("is told ", to);
+		fputs("receives ", to);
 		wording_notification(scenario, observation->notification, to);
 		break;
 	case OBSERVE_CONSUMED:
@@ -483,7 +484,7 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 		put_client_event(scenario, observation, to);
 		return true;
 	case OBSERVE_REMARK:
-		put_remark(scenario, observation->text, to);
+		remark_print(scenario, observation->text, to);
 		return true;
 	case OBSERVE_PROGRAM_STARTED:
 	case OBSERVE_PROGRAM_LINE:
@@ -500,7 +501,7 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 			power_name((enum power)observation->number));
 		return true;
 	case OBSERVE_POWER_LOST:
-		fprintf(to, "node %s has lost its power", node_called(scenario, observation->node, id));
+		fprintf(to, "node %s has lost power", node_called(scenario, observation->node, id));
 		return true;
 	case OBSERVE_LOG:
 		fprintf(to, "node %s logs: ", node_called(scenario, observation->node, id));

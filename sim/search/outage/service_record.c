@@ -252,7 +252,7 @@ static void see_copies(struct service_record *record, const struct world_view *v
 	for (uint32_t i = 0; i < services->count; i++) {
 		if (!record->states[i].copies)
 			continue;
-		copies_see(record->states[i].copies, services->services[i].id, view, seen);
+		copies_observe(record->states[i].copies, services->services[i].id, view, seen);
 		follow_data(record, i);
 	}
 }
