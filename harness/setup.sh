@@ -3,9 +3,9 @@
 # usage: harness/setup.sh TASK…     (run, test, test-gate, test-all, clang, libclang, lint, coverage, format, bench,
 # deb, corosync, systems, live, report, npm, screenshots)
 #
-# One dpkg-query when nothing is missing; nothing at all on systems without Debian's packages. sudo asks for the password
+# Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
 # where there is a terminal. Without root and sudo, or when apt-get fails, one line says what to install. Test-only packages
-# that Debian does not give here are left out; the tests that need them then fail in CI and in `make test-all`.
+# that are unavailable are skipped; the tests that need them then fail in CI and in `make test-all`.
 set -eu
 
 packages_of() {
@@ -39,7 +39,7 @@ packages_of() {
 }
 
 if ! command -v dpkg-query >/dev/null; then
-	echo "setup: there is no apt-get here, so nothing is installed; which packages are needed: reports/manual/install.md" >&2
+	echo "setup: apt-get not found, so nothing was installed; see reports/manual/install.md for the required packages" >&2
 	exit 0
 fi
 
@@ -64,9 +64,9 @@ if [ "$(id -u)" != 0 ]; then
 	command -v sudo >/dev/null || fail "not root, and there is no sudo"
 	root="sudo -n"
 	if ! sudo -n true 2>/dev/null; then
-		(: </dev/tty) 2>/dev/null || fail "sudo wants a password, and there is no terminal to ask at"
+		(: </dev/tty) 2>/dev/null || fail "sudo needs a password, but there is no terminal"
 		echo "setup: sudo asks for your password, to install $missing"
-		sudo -v || fail "sudo refuses"
+		sudo -v || fail "sudo denied access"
 		root=sudo
 	fi
 fi
@@ -86,7 +86,7 @@ if ! $root apt-get update -q >"$log" 2>&1; then
 	fail "apt-get update failed"
 fi
 install $missing && exit 0
-# One by one: what tests can do without is left out, and they say so.
+# Install one by one, skipping unavailable test-only packages.
 needed=" $(packages_of run) $(packages_of test) "
 for package in $missing; do
 	install "$package" && continue
@@ -94,5 +94,5 @@ for package in $missing; do
 		grep -E '^(E|W):' "$log" >&2 || tail -n 3 "$log" >&2
 		fail "apt-get install $package failed" ;;
 	esac
-	echo "setup: not to be had: $package" >&2
+	echo "setup: package not available: $package" >&2
 done

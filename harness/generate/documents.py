@@ -15,12 +15,9 @@ import tempfile
 
 from harness.support import ROOT, make
 
-DOCUMENTS = [
-    "README.md", "reports/manual/your-cluster.md", "reports/manual/proxmox.md", "reports/manual/hazards.md", "reports/manual/defects.md",
-    "reports/manual/failures.md", "reports/manual/checks.md", "reports/manual/ci.md", "reports/manual/real-corosync.md", "reports/manual/campaign.md",
-    "reports/manual/library.md", "reports/manual/install.md", "reports/manual/glossary.md",
-    "reports/results/accuracy.md", "reports/results/performance.md", "reports/manual/guide.md", "reports/manual/recipes.md", "reports/manual/programs.md", "reports/manual/services.md",
-]
+# The reference is generated, and test_schema.py checks its examples.
+DOCUMENTS = ["README.md", "reports/results/accuracy.md", "reports/results/performance.md",
+             *sorted(f"reports/manual/{page.name}" for page in pathlib.Path(ROOT, "reports/manual").glob("*.md") if page.name != "reference.md")]
 SHELL_TIMEOUT_S = 600  # a page about services is two minutes' work for a machine that has nothing else to do
 CONSOLE = re.compile(r"^```console\n(.*?)^```$", re.M | re.S)
 

@@ -104,7 +104,7 @@ def test_pages_that_installed_pages_link_to_are_installed(stage):
     folder = stage / "opt/votesim/share/doc/votesim"
     wanted = {link for link in links(pathlib.Path(ROOT, "README.md")) if link.endswith(".md")}
     assert wanted and [link for link in wanted if not (folder / link).is_file()] == []
-    assert (folder / "scenarios" / "GUIDE.md").is_file()
+    assert links(folder / "scenarios" / "GUIDE.md") == ["../reports/manual/guide.md"]  # a path of earlier releases
     assert dead_links(folder) == []
     assert (folder / "LICENSE").read_text().startswith("BSD 2-Clause License")
 

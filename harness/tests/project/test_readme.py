@@ -1,10 +1,9 @@
 """README.md and the pages that it names are run: their examples are saved under the names they bear, their console blocks are typed in,
-in order, and what they show is compared (hashes of traces aside). Commands of `sh` blocks are run too, those of make only looked up.
+in order, and what they show is compared, trace hashes included. Commands of `sh` blocks are run too, those of make only looked up.
 `python3 -m harness.generate.documents` writes anew what console blocks show.
 """
 
 import itertools
-import os
 import re
 import shutil
 import subprocess
@@ -14,7 +13,6 @@ import pytest
 from harness.generate.documents import DOCUMENTS, blocks, lay_desk, needs_cluster, needs_corosync, needs_pacemaker, read, shell, typed
 from harness.support import ROOT, missing, need, scenario_files
 
-HASH = re.compile(r"\b[0-9a-f]{32}\b")
 SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")
 
 
@@ -62,8 +60,7 @@ def searches(document: str) -> bool:
 
 
 def plain(text: str, document: str) -> list[str]:
-    """What is the same each time: a real Pacemaker takes a second more or less, and lines break elsewhere then."""
-    text = HASH.sub("HASH", text)
+    """Durations with Pacemaker depend on its version, and they move the line breaks."""
     return SECONDS.sub("N s", " ".join(text.split())).split() if needs_pacemaker(document) else text.splitlines()
 
 
@@ -110,16 +107,3 @@ def test_commands_work(command, desk):
     done = shell(command, desk)
     # whether the library holds is for other tests to say
     assert done.returncode in ((0, 1) if "scenarios/" in command else (0,)), done.stdout
-
-
-def test_links_lead_somewhere(document):
-    folder = os.path.join(ROOT, os.path.dirname(document))
-    for target in re.findall(r"\]\(([^)#]+)", read(document)):
-        assert target.startswith("https://") or os.path.exists(os.path.join(folder, target)), target
-
-
-def test_links_to_sections_lead_there(document):
-    for target, section in re.findall(r"\]\(([^)#:]*)#([^)]+)\)", read(document)):
-        page = os.path.normpath(os.path.join(os.path.dirname(document), target)) if target else document
-        headings = re.findall(r"^#+ (.*)$", read(page), re.M)
-        assert section in {re.sub(r"[^\w -]", "", heading).lower().replace(" ", "-") for heading in headings}, f"{target}#{section}"

@@ -22,7 +22,7 @@ def test_what_later_compilers_warn_of_stops_nobodys_build(tmp_path, version, sto
 def test_systems_without_apt_go_on_with_what_they_have():
     done = subprocess.run(["/bin/sh", f"{ROOT}/harness/setup.sh", "run", "test"], env={"PATH": "/nowhere"}, capture_output=True, text=True, check=False)
     assert (done.returncode, done.stdout) == (0, "")
-    assert done.stderr == "setup: there is no apt-get here, so nothing is installed; which packages are needed: reports/manual/install.md\n"
+    assert done.stderr == "setup: apt-get not found, so nothing was installed; see reports/manual/install.md for the required packages\n"
 
 
 @pytest.mark.full("root, and Debian's packages")
