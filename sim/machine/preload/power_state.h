@@ -1,4 +1,4 @@
-/* What programs do to the power of their own node, in the memory that they share with votesim. */
+/* Reset and power-off requests of programs, and each node's watchdog. Part of the shared memory of both engines. */
 #ifndef SIM_MACHINE_PRELOAD_POWER_STATE_H
 #define SIM_MACHINE_PRELOAD_POWER_STATE_H
 
@@ -18,18 +18,18 @@ enum power_request {
 };
 
 struct node_power {
-	_Atomic uint32_t request; /* enum power_request: nothing on the node runs any more */
-	uint32_t is_reported;     /* to the world */
+	_Atomic uint32_t request; /* enum power_request; once set, the node runs no more */
+	uint32_t is_reported;     /* to the simulated cluster */
 	uint32_t watchdog_s;      /* 0: the driver's default */
-	uint64_t watchdog_ns;     /* when it fires; 0: it is not armed */
+	uint64_t watchdog_ns;     /* when it fires; 0: not armed */
 };
 
 struct power_state {
-	_Atomic uint32_t is_used; /* else all that follows is zero */
+	_Atomic uint32_t is_used; /* 0: `nodes` is all zeros */
 	struct node_power nodes[POWER_NODES];
 };
 
-/* Of a command of reboot(2). */
+/* Maps a command of reboot(2). */
 static inline enum power_request power_request_of(uint32_t command)
 {
 	switch (command) {

@@ -1,4 +1,7 @@
-/* Calls that wait for others without a limit, so that programs go on one at a time; and those made by number. */
+/*
+ * Announces the waits of wait(), read(), accept(), sigwait() and the like, so that votesim can run another thread.
+ * Also interposes syscall(), through which some runtimes bypass libc's wrappers.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <linux/futex.h>
@@ -19,13 +22,13 @@
 
 /* ---- children ---- */
 
-/* Asks without waiting first. */
-#define WAIT_FOR_CHILD(type, now, waits, is_none)                                   \
+/* Tries the non-blocking form first. */
+#define WAIT_FOR_CHILD(type, nonblocking, blocking, found_none)                     \
 	({                                                                          \
-		type result_ = (now);                                               \
-		if (is_none) {                                                      \
+		type result_ = (nonblocking);                                       \
+		if (found_none) {                                                   \
 			struct preload_thread *thread_ = wait_begin(PRELOAD_NEVER); \
-			result_ = (waits);                                          \
+			result_ = (blocking);                                       \
 			wait_end(thread_);                                          \
 		}                                                                   \
 		result_;                                                            \
@@ -33,7 +36,7 @@
 
 EXPORT pid_t wait4(pid_t pid, int *status, int options, struct rusage *usage)
 {
-	if (!story || !story->has_turns || options & WNOHANG)
+	if (!page || !page->has_turns || options & WNOHANG)
 		return REAL(wait4)(pid, status, options, usage);
 	return WAIT_FOR_CHILD(pid_t, REAL(wait4)(pid, status, options | WNOHANG, usage),
 			      REAL(wait4)(pid, status, options, usage), result_ == 0);
@@ -56,11 +59,11 @@ EXPORT pid_t wait(int *status)
 
 EXPORT int waitid(idtype_t type, id_t id, siginfo_t *info, int options)
 {
-	siginfo_t own;
+	siginfo_t buffer;
 
-	if (!story || !story->has_turns || options & WNOHANG)
+	if (!page || !page->has_turns || options & WNOHANG)
 		return REAL(waitid)(type, id, info, options);
-	info = info ? info : &own;
+	info = info ? info : &buffer;
 	info->si_pid = 0;
 	return WAIT_FOR_CHILD(int, REAL(waitid)(type, id, info, options | WNOHANG),
 			      REAL(waitid)(type, id, info, options), result_ == 0 && info->si_pid == 0);
@@ -68,25 +71,25 @@ EXPORT int waitid(idtype_t type, id_t id, siginfo_t *info, int options)
 
 /* ---- descriptors ---- */
 
-#define LIMITS_MAX 65536
+#define TIMEOUT_FDS 65536
 
-struct limit { /* of a socket, as it was asked for: Linux rounds that by the machine's ticks */
+struct socket_timeouts { /* as requested: Linux rounds them to ticks */
 	struct timeval read, write;
 };
 
-static struct limit *limits; /* by descriptor; NULL: no socket was given one */
+static struct socket_timeouts *timeouts; /* by descriptor; NULL: none was ever set */
 
-static uint64_t limit_of(int fd, int which)
+static uint64_t socket_deadline_ns(int fd, int option)
 {
-	struct timeval time = {0}, asked;
+	struct timeval time = {0}, requested;
 	socklen_t size = sizeof time;
 
-	if (!limits || getsockopt(fd, SOL_SOCKET, which, &time, &size) != 0 || (!time.tv_sec && !time.tv_usec))
+	if (!timeouts || getsockopt(fd, SOL_SOCKET, option, &time, &size) != 0 || (!time.tv_sec && !time.tv_usec))
 		return PRELOAD_NEVER;
-	asked = fd >= LIMITS_MAX ? time : which == SO_RCVTIMEO ? limits[fd].read : limits[fd].write;
-	if (asked.tv_sec || asked.tv_usec)
-		time = asked;
-	return story_after_ns((uint64_t)time.tv_sec * SECOND_NS + (uint64_t)time.tv_usec * 1000);
+	requested = fd >= TIMEOUT_FDS ? time : option == SO_RCVTIMEO ? timeouts[fd].read : timeouts[fd].write;
+	if (requested.tv_sec || requested.tv_usec)
+		time = requested;
+	return virtual_after_ns((uint64_t)time.tv_sec * SECOND_NS + (uint64_t)time.tv_usec * 1000);
 }
 
 static bool is_ready(int fd, short events)
@@ -94,20 +97,22 @@ static bool is_ready(int fd, short events)
 	return REAL(poll)(&(struct pollfd){.fd = fd, .events = events}, 1, 0) != 0;
 }
 
-/* Waits until the descriptor is ready, where the call itself would wait; others may be faster, and take what came. False:
- * it may not wait any longer. */
-static bool wait_for(int fd, short events, int which)
+/*
+ * Waits for readiness if the call would block; another reader may still take the data first. False: the socket's
+ * timeout expired.
+ */
+static bool wait_until_ready(int fd, short events, int option)
 {
 	struct pollfd wanted = {.fd = fd, .events = events};
 	int error = errno, flags;
 	uint64_t until_ns;
 
-	if (!story || !(story->has_turns || limits) || is_ready(fd, events))
+	if (!page || !(page->has_turns || timeouts) || is_ready(fd, events))
 		return true;
 	flags = fcntl(fd, F_GETFL);
 	if (flags < 0 || flags & O_NONBLOCK)
 		return true;
-	until_ns = limit_of(fd, which);
+	until_ns = socket_deadline_ns(fd, option);
 	while (!is_ready(fd, events)) {
 		struct preload_thread *thread = wait_begin(until_ns);
 		int ready = REAL(poll)(&wanted, 1, -1);
@@ -116,7 +121,7 @@ static bool wait_for(int fd, short events, int which)
 			errno = EAGAIN;
 			return false;
 		}
-		if (ready < 0) /* by a signal: the call itself knows whether it goes on after that */
+		if (ready < 0) /* a signal: the real call decides whether to restart */
 			break;
 	}
 	errno = error;
@@ -125,30 +130,30 @@ static bool wait_for(int fd, short events, int which)
 
 EXPORT int setsockopt(int fd, int level, int option, const void *value, socklen_t size)
 {
-	if (story && level == SOL_SOCKET && (option == SO_RCVTIMEO || option == SO_SNDTIMEO) && !limits)
-		limits = calloc(LIMITS_MAX, sizeof *limits);
-	if (limits && level == SOL_SOCKET && fd >= 0 && fd < LIMITS_MAX && size == sizeof(struct timeval)) {
+	if (page && level == SOL_SOCKET && (option == SO_RCVTIMEO || option == SO_SNDTIMEO) && !timeouts)
+		timeouts = calloc(TIMEOUT_FDS, sizeof *timeouts);
+	if (timeouts && level == SOL_SOCKET && fd >= 0 && fd < TIMEOUT_FDS && size == sizeof(struct timeval)) {
 		if (option == SO_RCVTIMEO)
-			memcpy(&limits[fd].read, value, size);
+			memcpy(&timeouts[fd].read, value, size);
 		else if (option == SO_SNDTIMEO)
-			memcpy(&limits[fd].write, value, size);
+			memcpy(&timeouts[fd].write, value, size);
 	}
 	return REAL(setsockopt)(fd, level, option, value, size);
 }
 
 EXPORT ssize_t read(int fd, void *bytes, size_t size)
 {
-	return wait_for(fd, POLLIN, SO_RCVTIMEO) ? REAL(read)(fd, bytes, size) : -1;
+	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? REAL(read)(fd, bytes, size) : -1;
 }
 
-EXPORT ssize_t readv(int fd, const struct iovec *parts, int count)
+EXPORT ssize_t readv(int fd, const struct iovec *iov, int count)
 {
-	return wait_for(fd, POLLIN, SO_RCVTIMEO) ? REAL(readv)(fd, parts, count) : -1;
+	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? REAL(readv)(fd, iov, count) : -1;
 }
 
 EXPORT ssize_t recv(int fd, void *bytes, size_t size, int flags)
 {
-	if (!(flags & MSG_DONTWAIT) && !wait_for(fd, POLLIN, SO_RCVTIMEO))
+	if (!(flags & MSG_DONTWAIT) && !wait_until_ready(fd, POLLIN, SO_RCVTIMEO))
 		return -1;
 	return REAL(recv)(fd, bytes, size, flags);
 }
@@ -156,26 +161,26 @@ EXPORT ssize_t recv(int fd, void *bytes, size_t size, int flags)
 EXPORT ssize_t recvfrom(int fd, void *restrict bytes, size_t size, int flags, struct sockaddr *restrict from,
 			socklen_t *restrict from_size)
 {
-	if (!(flags & MSG_DONTWAIT) && !wait_for(fd, POLLIN, SO_RCVTIMEO))
+	if (!(flags & MSG_DONTWAIT) && !wait_until_ready(fd, POLLIN, SO_RCVTIMEO))
 		return -1;
 	return REAL(recvfrom)(fd, bytes, size, flags, from, from_size);
 }
 
 EXPORT ssize_t recvmsg(int fd, struct msghdr *message, int flags)
 {
-	if (!(flags & MSG_DONTWAIT) && !wait_for(fd, POLLIN, SO_RCVTIMEO))
+	if (!(flags & MSG_DONTWAIT) && !wait_until_ready(fd, POLLIN, SO_RCVTIMEO))
 		return -1;
 	return REAL(recvmsg)(fd, message, flags);
 }
 
 EXPORT int accept(int fd, struct sockaddr *restrict from, socklen_t *restrict size)
 {
-	return wait_for(fd, POLLIN, SO_RCVTIMEO) ? REAL(accept)(fd, from, size) : -1;
+	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? REAL(accept)(fd, from, size) : -1;
 }
 
 EXPORT int accept4(int fd, struct sockaddr *restrict from, socklen_t *restrict size, int flags)
 {
-	return wait_for(fd, POLLIN, SO_RCVTIMEO) ? REAL(accept4)(fd, from, size, flags) : -1;
+	return wait_until_ready(fd, POLLIN, SO_RCVTIMEO) ? REAL(accept4)(fd, from, size, flags) : -1;
 }
 
 /* ---- signals ---- */
@@ -183,32 +188,32 @@ EXPORT int accept4(int fd, struct sockaddr *restrict from, socklen_t *restrict s
 EXPORT int sigtimedwait(const sigset_t *restrict signals, siginfo_t *restrict info,
 			const struct timespec *restrict time)
 {
-	static const struct timespec none;
+	static const struct timespec zero;
 	struct preload_thread *thread;
 	int number;
 
-	if (!story || (time && !is_time(time)))
+	if (!page || (time && !is_valid_timespec(time)))
 		return REAL(sigtimedwait)(signals, info, time);
-	number = REAL(sigtimedwait)(signals, info, &none);
-	if (number > 0 || errno != EAGAIN || (time && ns_of(time) == 0))
+	number = REAL(sigtimedwait)(signals, info, &zero);
+	if (number > 0 || errno != EAGAIN || (time && timespec_to_ns(time) == 0))
 		return number;
-	thread = wait_begin(time ? story_after_ns(ns_of(time)) : PRELOAD_NEVER);
+	thread = wait_begin(time ? virtual_after_ns(timespec_to_ns(time)) : PRELOAD_NEVER);
 	number = REAL(sigtimedwait)(signals, info, NULL);
 	if (wait_end(thread) && number < 0)
-		number = REAL(sigtimedwait)(signals, info, &none);
+		number = REAL(sigtimedwait)(signals, info, &zero);
 	return number;
 }
 
 EXPORT int sigwaitinfo(const sigset_t *restrict signals, siginfo_t *restrict info)
 {
-	return story ? sigtimedwait(signals, info, NULL) : REAL(sigwaitinfo)(signals, info);
+	return page ? sigtimedwait(signals, info, NULL) : REAL(sigwaitinfo)(signals, info);
 }
 
 EXPORT int sigwait(const sigset_t *restrict signals, int *restrict number)
 {
 	int result;
 
-	if (!story)
+	if (!page)
 		return REAL(sigwait)(signals, number);
 	do
 		result = sigtimedwait(signals, NULL, NULL);
@@ -219,26 +224,26 @@ EXPORT int sigwait(const sigset_t *restrict signals, int *restrict number)
 	return 0;
 }
 
-/* ---- calls by number, as some languages' libraries make them ---- */
+/* ---- syscall() ---- */
 
-static long futex(const long with[6])
+static long futex(const long args[6])
 {
-	long operation = with[1] & FUTEX_CMD_MASK;
-	const struct timespec *time = (const struct timespec *)with[3];
+	long operation = args[1] & FUTEX_CMD_MASK;
+	const struct timespec *time = (const struct timespec *)args[3];
 	struct preload_thread *thread;
 	uint64_t until_ns = PRELOAD_NEVER;
 	long result;
 
 	if (time && operation == FUTEX_WAIT)
-		until_ns = story_after_ns(ns_of(time));
+		until_ns = virtual_after_ns(timespec_to_ns(time));
 	else if (time)
-		until_ns = clock_to_story(with[1] & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC, time);
-	if (*(volatile int *)with[0] != (int)with[2]) {
+		until_ns = clock_to_virtual(args[1] & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC, time);
+	if (*(volatile int *)args[0] != (int)args[2]) {
 		errno = EAGAIN;
 		return -1;
 	}
 	thread = wait_begin(until_ns);
-	result = REAL(syscall)(SYS_futex, with[0], with[1], with[2], NULL, with[4], with[5]);
+	result = REAL(syscall)(SYS_futex, args[0], args[1], args[2], NULL, args[4], args[5]);
 	if (wait_end(thread) && result != 0) {
 		errno = ETIMEDOUT;
 		return -1;
@@ -246,40 +251,40 @@ static long futex(const long with[6])
 	return result;
 }
 
-/* True: it was one that asks for time or waits. */
-static bool call_kernel(long number, const long with[6], long *result)
+/* False: the call needs no emulation. */
+static bool emulate_syscall(long number, const long args[6], long *result)
 {
 	switch (number) {
 	case SYS_futex:
-		if ((with[1] & FUTEX_CMD_MASK) != FUTEX_WAIT && (with[1] & FUTEX_CMD_MASK) != FUTEX_WAIT_BITSET)
+		if ((args[1] & FUTEX_CMD_MASK) != FUTEX_WAIT && (args[1] & FUTEX_CMD_MASK) != FUTEX_WAIT_BITSET)
 			return false;
-		*result = futex(with);
+		*result = futex(args);
 		return true;
 	case SYS_clock_gettime:
-		*result = clock_gettime((clockid_t)with[0], (struct timespec *)with[1]);
+		*result = clock_gettime((clockid_t)args[0], (struct timespec *)args[1]);
 		return true;
 	case SYS_gettimeofday:
-		*result = gettimeofday((struct timeval *)with[0], (void *)with[1]);
+		*result = gettimeofday((struct timeval *)args[0], (void *)args[1]);
 		return true;
 	case SYS_nanosleep:
-		*result = nanosleep((const struct timespec *)with[0], (struct timespec *)with[1]);
+		*result = nanosleep((const struct timespec *)args[0], (struct timespec *)args[1]);
 		return true;
 	case SYS_clock_nanosleep:
-		errno = clock_nanosleep((clockid_t)with[0], (int)with[1], (const struct timespec *)with[2],
-					(struct timespec *)with[3]);
+		errno = clock_nanosleep((clockid_t)args[0], (int)args[1], (const struct timespec *)args[2],
+					(struct timespec *)args[3]);
 		*result = errno ? -1 : 0;
 		return true;
 	case SYS_getrandom:
-		*result = getrandom((void *)with[0], (size_t)with[1], (unsigned)with[2]);
+		*result = getrandom((void *)args[0], (size_t)args[1], (unsigned)args[2]);
 		return true;
 #ifdef SYS_time
 	case SYS_time:
-		*result = time((time_t *)with[0]);
+		*result = time((time_t *)args[0]);
 		return true;
 #endif
 #ifdef SYS_poll
 	case SYS_poll:
-		*result = poll((struct pollfd *)with[0], (nfds_t)with[1], (int)with[2]);
+		*result = poll((struct pollfd *)args[0], (nfds_t)args[1], (int)args[2]);
 		return true;
 #endif
 	default:
@@ -289,20 +294,20 @@ static bool call_kernel(long number, const long with[6], long *result)
 
 EXPORT long syscall(long number, ...)
 {
-	long with[6], result;
-	va_list values;
+	long args[6], result;
+	va_list ap;
 
-	va_start(values, number);
+	va_start(ap, number);
 	for (int i = 0; i < 6; i++)
-		with[i] = va_arg(values, long);
-	va_end(values);
-	if (story && call_kernel(number, with, &result))
+		args[i] = va_arg(ap, long);
+	va_end(ap);
+	if (page && emulate_syscall(number, args, &result))
 		return result;
 	if (number == SYS_clone
 #ifdef SYS_clone3
 	    || number == SYS_clone3
 #endif
 	)
-		somebody_is_born();
-	return REAL(syscall)(number, with[0], with[1], with[2], with[3], with[4], with[5]);
+		count_spawn();
+	return REAL(syscall)(number, args[0], args[1], args[2], args[3], args[4], args[5]);
 }

@@ -1,4 +1,4 @@
-/* What time is it? All that programs ask is answered by the story's time. */
+/* Makes libc's clock functions return virtual time. */
 #include "sim/machine/preload/preload_thread.h"
 #include "sim/machine/preload/preload_waits.h"
 
@@ -8,18 +8,18 @@
 #include <sys/times.h>
 #include <unistd.h>
 
-/* At one moment: a program that reads on waits for the clock to move, and goes on with that when it has moved a little. */
+/* A thread that reads the same time this often is busy-waiting, and sleeps for one step. */
 #define READS_MAX 2000u
-#define READS_MORE 50u
+#define READS_MAX_REPEATED 50u
 #define STEP_FIRST_NS 50000ull
 #define STEP_LAST_NS 1000000ull
 
-/* Time that passes for those who look at the clock until it has moved. */
-static uint64_t look_at_clock(void)
+/* The step doubles while the thread keeps busy-waiting. */
+static uint64_t read_clock(void)
 {
 	static _Thread_local uint64_t last_ns, step_ns = STEP_FIRST_NS;
 	static _Thread_local uint32_t reads;
-	uint64_t now_ns = story_now_ns();
+	uint64_t now_ns = virtual_now_ns();
 
 	if (now_ns != last_ns) {
 		if (now_ns != last_ns + step_ns)
@@ -28,25 +28,25 @@ static uint64_t look_at_clock(void)
 			step_ns *= 2;
 		last_ns = now_ns;
 		reads = 0;
-	} else if (++reads >= (step_ns > STEP_FIRST_NS ? READS_MORE : READS_MAX) &&
-		   atomic_load(&my_place()->phase) % PRELOAD_PHASES == PRELOAD_RUNNING) {
+	} else if (++reads >= (step_ns > STEP_FIRST_NS ? READS_MAX_REPEATED : READS_MAX) &&
+		   atomic_load(&my_slot()->phase) % PRELOAD_PHASES == PRELOAD_RUNNING) {
 		int error = errno;
 
 		sleep_until(now_ns + step_ns);
 		errno = error;
-		return story_now_ns();
+		return virtual_now_ns();
 	}
 	return now_ns;
 }
 
-static void put_ns(uint64_t ns, struct timespec *time)
+static void timespec_from_ns(uint64_t ns, struct timespec *time)
 {
 	time->tv_sec = (time_t)(ns / SECOND_NS);
 	time->tv_nsec = (long)(ns % SECOND_NS);
 }
 
-/* What a clock shows when the story begins; PRELOAD_NEVER: it is none of the story's. */
-static uint64_t base_of(clockid_t clock)
+/* The clock's value at virtual time 0; PRELOAD_NEVER: the clock is not virtualized. */
+static uint64_t clock_base_ns(clockid_t clock)
 {
 	switch (clock) {
 	case CLOCK_REALTIME:
@@ -62,15 +62,15 @@ static uint64_t base_of(clockid_t clock)
 		return VIRTUAL_UPTIME_NS;
 	case CLOCK_PROCESS_CPUTIME_ID:
 	case CLOCK_THREAD_CPUTIME_ID:
-		return story->has_turns ? 0 : PRELOAD_NEVER;
+		return page->has_turns ? 0 : PRELOAD_NEVER;
 	default:
 		return PRELOAD_NEVER;
 	}
 }
 
-uint64_t clock_to_story(clockid_t clock, const struct timespec *time)
+uint64_t clock_to_virtual(clockid_t clock, const struct timespec *time)
 {
-	uint64_t ns = ns_of(time), base_ns = base_of(clock);
+	uint64_t ns = timespec_to_ns(time), base_ns = clock_base_ns(clock);
 
 	if (base_ns == PRELOAD_NEVER || ns <= base_ns)
 		return 0;
@@ -79,17 +79,17 @@ uint64_t clock_to_story(clockid_t clock, const struct timespec *time)
 
 EXPORT int clock_gettime(clockid_t clock, struct timespec *time)
 {
-	if (!story || base_of(clock) == PRELOAD_NEVER)
+	if (!page || clock_base_ns(clock) == PRELOAD_NEVER)
 		return REAL(clock_gettime)(clock, time);
-	put_ns(base_of(clock) + look_at_clock(), time);
+	timespec_from_ns(clock_base_ns(clock) + read_clock(), time);
 	return 0;
 }
 
 EXPORT int timespec_get(struct timespec *time, int base)
 {
-	if (!story || base != TIME_UTC)
+	if (!page || base != TIME_UTC)
 		return REAL(timespec_get)(time, base);
-	put_ns(VIRTUAL_EPOCH_NS + look_at_clock(), time);
+	timespec_from_ns(VIRTUAL_EPOCH_NS + read_clock(), time);
 	return base;
 }
 
@@ -97,9 +97,9 @@ EXPORT int gettimeofday(struct timeval *restrict time, void *restrict zone)
 {
 	struct timespec now;
 
-	if (!story)
+	if (!page)
 		return REAL(gettimeofday)(time, zone);
-	put_ns(VIRTUAL_EPOCH_NS + look_at_clock(), &now);
+	timespec_from_ns(VIRTUAL_EPOCH_NS + read_clock(), &now);
 	time->tv_sec = now.tv_sec;
 	time->tv_usec = now.tv_nsec / 1000;
 	return 0;
@@ -109,9 +109,9 @@ EXPORT time_t time(time_t *seconds)
 {
 	time_t now;
 
-	if (!story)
+	if (!page)
 		return REAL(time)(seconds);
-	now = (time_t)((VIRTUAL_EPOCH_NS + look_at_clock()) / SECOND_NS);
+	now = (time_t)((VIRTUAL_EPOCH_NS + read_clock()) / SECOND_NS);
 	if (seconds)
 		*seconds = now;
 	return now;
@@ -119,19 +119,19 @@ EXPORT time_t time(time_t *seconds)
 
 EXPORT clock_t clock(void)
 {
-	if (!story || !story->has_turns)
+	if (!page || !page->has_turns)
 		return REAL(clock)();
-	return (clock_t)(look_at_clock() / (SECOND_NS / CLOCKS_PER_SEC));
+	return (clock_t)(read_clock() / (SECOND_NS / CLOCKS_PER_SEC));
 }
 
 EXPORT clock_t times(struct tms *used)
 {
 	clock_t now;
 
-	if (!story)
+	if (!page)
 		return REAL(times)(used);
-	now = (clock_t)((VIRTUAL_UPTIME_NS + look_at_clock()) / (SECOND_NS / (uint64_t)sysconf(_SC_CLK_TCK)));
-	if (used && story->has_turns)
+	now = (clock_t)((VIRTUAL_UPTIME_NS + read_clock()) / (SECOND_NS / (uint64_t)sysconf(_SC_CLK_TCK)));
+	if (used && page->has_turns)
 		*used = (struct tms){0};
 	else if (used)
 		REAL(times)(used);

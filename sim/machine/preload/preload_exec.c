@@ -1,7 +1,6 @@
 /*
- * Programs that become others: the library stays with them, whatever variables they are given. Beside the machine's own
- * programs, where nodes have no namespaces, those that it cannot reach are refused: they would meet the machine's own
- * corosync.
+ * Keeps the library loaded across exec(), whatever environment is passed. On nodes without namespaces, it refuses
+ * programs that ignore LD_PRELOAD, because they would connect to the host's corosync.
  */
 #include <errno.h>
 #include <limits.h>
@@ -18,112 +17,112 @@
 #include "sim/machine/preload/preloadable.h"
 #include "sim/machine/preload/preload_thread.h"
 
-#define ARGUMENTS_MAX 1024 /* of those that are given one by one */
+#define ARGUMENTS_MAX 1024 /* for execl() and its variants */
 
-/* Variables that a program hands on, even when it gives others to whom it starts. */
+/* Passed on even if the program supplies a different environment. */
 static const char *const names[] = {"LD_PRELOAD", ENV_SOCKET_PREFIX};
-#define KEPT (sizeof names / sizeof *names)
-static char *kept[KEPT]; /* NAME=VALUE, as the program found them; NULL: it did not */
+#define SAVED_COUNT (sizeof names / sizeof *names)
+static char *saved[SAVED_COUNT]; /* NAME=VALUE at program start; NULL: unset */
 
-static char *find_variable(char *const variables[], const char *name)
+static char *find_variable(char *const envp[], const char *name)
 {
 	size_t length = strlen(name);
 
-	for (size_t i = 0; variables && variables[i]; i++)
-		if (strncmp(variables[i], name, length) == 0 && variables[i][length] == '=')
-			return variables[i];
+	for (size_t i = 0; envp && envp[i]; i++)
+		if (strncmp(envp[i], name, length) == 0 && envp[i][length] == '=')
+			return envp[i];
 	return NULL;
 }
 
-void keep_variables(void)
+void save_environment(void)
 {
-	for (size_t i = 0; i < KEPT; i++)
+	for (size_t i = 0; i < SAVED_COUNT; i++)
 		if (find_variable(environ, names[i]))
-			kept[i] = strdup(find_variable(environ, names[i]));
+			saved[i] = strdup(find_variable(environ, names[i]));
 }
 
-/* What stands before the names of corosync's sockets; NULL: the node has a network. */
-static const char *sockets(void)
+/* NULL: the node has its own network namespace. */
+static const char *socket_prefix(void)
 {
-	return kept[1] ? kept[1] + sizeof ENV_SOCKET_PREFIX : NULL;
+	return saved[1] ? saved[1] + sizeof ENV_SOCKET_PREFIX : NULL;
 }
 
-static bool is_refused(const char *name, const char *why)
+static bool is_refused(const char *name, const char *obstacle)
 {
-	if (!sockets() || !why)
+	if (!socket_prefix() || !obstacle)
 		return false;
-	fprintf(stderr, "votesim: %s %s, and would meet this machine's own corosync: refused\n", name, why);
+	fprintf(stderr, "votesim: %s %s, and would meet this machine's own corosync: refused\n", name, obstacle);
 	errno = EACCES;
 	return true;
 }
 
-/* The same variables, and ours where they are missing. What is new is never freed: the program ends, or nearly so. */
-static char *const *with_ours(char *const variables[])
+/* Adds the saved variables that are missing. The new array is leaked, as exec() usually follows. */
+static char *const *with_saved_variables(char *const envp[])
 {
 	size_t count = 0, missing = 0;
-	char **more;
+	char **extended;
 
-	for (size_t i = 0; i < KEPT; i++)
-		missing += kept[i] && !find_variable(variables, names[i]);
-	while (variables && variables[count])
+	for (size_t i = 0; i < SAVED_COUNT; i++)
+		missing += saved[i] && !find_variable(envp, names[i]);
+	while (envp && envp[count])
 		count++;
-	more = missing ? calloc(count + missing + 1, sizeof *more) : NULL;
-	if (!more)
-		return variables;
+	extended = missing ? calloc(count + missing + 1, sizeof *extended) : NULL;
+	if (!extended)
+		return envp;
 	if (count)
-		memcpy(more, variables, count * sizeof *more);
-	for (size_t i = 0; i < KEPT; i++)
-		if (kept[i] && !find_variable(variables, names[i]))
-			more[count++] = kept[i];
-	return more;
+		memcpy(extended, envp, count * sizeof *extended);
+	for (size_t i = 0; i < SAVED_COUNT; i++)
+		if (saved[i] && !find_variable(envp, names[i]))
+			extended[count++] = saved[i];
+	return extended;
 }
 
-EXPORT int execve(const char *path, char *const arguments[], char *const variables[])
+EXPORT int execve(const char *path, char *const argv[], char *const envp[])
 {
-	if (is_refused(path, sockets() ? preload_obstacle(path) : NULL))
+	if (is_refused(path, socket_prefix() ? preload_obstacle(path) : NULL))
 		return -1;
-	somebody_is_born();
-	return REAL(execve)(path, arguments, with_ours(variables));
+	count_spawn();
+	return REAL(execve)(path, argv, with_saved_variables(envp));
 }
 
-EXPORT int execv(const char *path, char *const arguments[])
+EXPORT int execv(const char *path, char *const argv[])
 {
-	return execve(path, arguments, environ);
+	return execve(path, argv, environ);
 }
 
-EXPORT int execvpe(const char *name, char *const arguments[], char *const variables[])
+EXPORT int execvpe(const char *name, char *const argv[], char *const envp[])
 {
-	if (is_refused(name, sockets() ? preload_obstacle_in_path(name) : NULL))
+	if (is_refused(name, socket_prefix() ? preload_obstacle_in_path(name) : NULL))
 		return -1;
-	somebody_is_born();
-	return REAL(execvpe)(name, arguments, with_ours(variables));
+	count_spawn();
+	return REAL(execvpe)(name, argv, with_saved_variables(envp));
 }
 
-EXPORT int execvp(const char *name, char *const arguments[])
+EXPORT int execvp(const char *name, char *const argv[])
 {
-	return execvpe(name, arguments, environ);
+	return execvpe(name, argv, environ);
 }
 
-EXPORT int fexecve(int fd, char *const arguments[], char *const variables[])
+EXPORT int fexecve(int fd, char *const argv[], char *const envp[])
 {
 	char path[64];
 
 	snprintf(path, sizeof path, "/proc/self/fd/%d", fd);
-	if (is_refused(arguments[0], sockets() ? preload_obstacle(path) : NULL))
+	if (is_refused(argv[0], socket_prefix() ? preload_obstacle(path) : NULL))
 		return -1;
-	somebody_is_born();
-	return REAL(fexecve)(fd, arguments, with_ours(variables));
+	count_spawn();
+	return REAL(fexecve)(fd, argv, with_saved_variables(envp));
 }
 
-/* The arguments that are given one by one; false: too many. */
-static bool read_arguments(const char *first, va_list values, char *arguments[])
+/* Collects the variadic arguments. False: too many. */
+static bool read_arguments(const char *first, va_list ap, char *argv[])
 {
 	size_t count = 0;
 
-	arguments[0] = (char *)first;
-	while (arguments[count] && count < ARGUMENTS_MAX)
-		arguments[++count] = va_arg(values, char *);
-	if (!arguments[count])
+	argv[0] = (char *)first;
+	while (argv[count] && count < ARGUMENTS_MAX)
+		argv[++count] = va_arg(ap, char *);
+	if (!argv[count])
 		return true;
 	errno = E2BIG;
 	return false;
@@ -131,71 +130,71 @@ static bool read_arguments(const char *first, va_list values, char *arguments[])
 
 EXPORT int execl(const char *path, const char *first, ...)
 {
-	char *arguments[ARGUMENTS_MAX + 1];
-	va_list values;
+	char *argv[ARGUMENTS_MAX + 1];
+	va_list ap;
 	bool is_read;
 
-	va_start(values, first);
-	is_read = read_arguments(first, values, arguments);
-	va_end(values);
-	return is_read ? execve(path, arguments, environ) : -1;
+	va_start(ap, first);
+	is_read = read_arguments(first, ap, argv);
+	va_end(ap);
+	return is_read ? execve(path, argv, environ) : -1;
 }
 
 EXPORT int execlp(const char *name, const char *first, ...)
 {
-	char *arguments[ARGUMENTS_MAX + 1];
-	va_list values;
+	char *argv[ARGUMENTS_MAX + 1];
+	va_list ap;
 	bool is_read;
 
-	va_start(values, first);
-	is_read = read_arguments(first, values, arguments);
-	va_end(values);
-	return is_read ? execvpe(name, arguments, environ) : -1;
+	va_start(ap, first);
+	is_read = read_arguments(first, ap, argv);
+	va_end(ap);
+	return is_read ? execvpe(name, argv, environ) : -1;
 }
 
 EXPORT int execle(const char *path, const char *first, ...)
 {
-	char *arguments[ARGUMENTS_MAX + 1], **variables = NULL;
-	va_list values;
+	char *argv[ARGUMENTS_MAX + 1], **envp = NULL;
+	va_list ap;
 	bool is_read;
 
-	va_start(values, first);
-	is_read = read_arguments(first, values, arguments);
+	va_start(ap, first);
+	is_read = read_arguments(first, ap, argv);
 	if (is_read)
-		variables = va_arg(values, char **);
-	va_end(values);
-	return is_read ? execve(path, arguments, variables) : -1;
+		envp = va_arg(ap, char **);
+	va_end(ap);
+	return is_read ? execve(path, argv, envp) : -1;
 }
 
 EXPORT int posix_spawn(pid_t *pid, const char *path, const posix_spawn_file_actions_t *actions,
-		       const posix_spawnattr_t *attributes, char *const arguments[], char *const variables[])
+		       const posix_spawnattr_t *attributes, char *const argv[], char *const envp[])
 {
 	int error;
 
-	if (is_refused(path, sockets() ? preload_obstacle(path) : NULL))
+	if (is_refused(path, socket_prefix() ? preload_obstacle(path) : NULL))
 		return EACCES;
-	somebody_is_born();
-	error = REAL(posix_spawn)(pid, path, actions, attributes, arguments, with_ours(variables));
-	somebody_is_born();
+	count_spawn();
+	error = REAL(posix_spawn)(pid, path, actions, attributes, argv, with_saved_variables(envp));
+	count_spawn();
 	return error;
 }
 
 EXPORT int posix_spawnp(pid_t *pid, const char *name, const posix_spawn_file_actions_t *actions,
-			const posix_spawnattr_t *attributes, char *const arguments[], char *const variables[])
+			const posix_spawnattr_t *attributes, char *const argv[], char *const envp[])
 {
 	int error;
 
-	if (is_refused(name, sockets() ? preload_obstacle_in_path(name) : NULL))
+	if (is_refused(name, socket_prefix() ? preload_obstacle_in_path(name) : NULL))
 		return EACCES;
-	somebody_is_born();
-	error = REAL(posix_spawnp)(pid, name, actions, attributes, arguments, with_ours(variables));
-	somebody_is_born();
+	count_spawn();
+	error = REAL(posix_spawnp)(pid, name, actions, attributes, argv, with_saved_variables(envp));
+	count_spawn();
 	return error;
 }
 
-/* ---- corosync's sockets, where nodes have no network of their own ---- */
+/* ---- corosync's sockets on nodes without namespaces ---- */
 
-static bool is_of_corosync(const char *name)
+static bool is_corosync_socket(const char *name)
 {
 	static const char *const services[] = {"cmap", "cfg", "cpg", "quorum", "votequorum"};
 
@@ -207,18 +206,18 @@ static bool is_of_corosync(const char *name)
 
 EXPORT int connect(int fd, const struct sockaddr *address, socklen_t size)
 {
-	struct sockaddr_un own = {0};
-	const char *prefix = sockets();
+	struct sockaddr_un prefixed = {0};
+	const char *prefix = socket_prefix();
 
-	if (!prefix || size > sizeof own || size <= offsetof(struct sockaddr_un, sun_path) + 1 ||
+	if (!prefix || size > sizeof prefixed || size <= offsetof(struct sockaddr_un, sun_path) + 1 ||
 	    address->sa_family != AF_UNIX)
 		return REAL(connect)(fd, address, size);
-	memcpy(&own, address, size);
-	own.sun_path[sizeof own.sun_path - 1] = '\0';
-	if (own.sun_path[0] != '\0' || !is_of_corosync(own.sun_path + 1))
+	memcpy(&prefixed, address, size);
+	prefixed.sun_path[sizeof prefixed.sun_path - 1] = '\0';
+	if (prefixed.sun_path[0] != '\0' || !is_corosync_socket(prefixed.sun_path + 1))
 		return REAL(connect)(fd, address, size);
-	memset(own.sun_path, 0, sizeof own.sun_path);
-	snprintf(own.sun_path + 1, sizeof own.sun_path - 1, "%s%s", prefix,
+	memset(prefixed.sun_path, 0, sizeof prefixed.sun_path);
+	snprintf(prefixed.sun_path + 1, sizeof prefixed.sun_path - 1, "%s%s", prefix,
 		 ((const struct sockaddr_un *)(const void *)address)->sun_path + 1);
-	return REAL(connect)(fd, (const struct sockaddr *)&own, sizeof own);
+	return REAL(connect)(fd, (const struct sockaddr *)&prefixed, sizeof prefixed);
 }

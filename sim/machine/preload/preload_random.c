@@ -1,4 +1,4 @@
-/* Random numbers that are the same on each run: drawn from the seed, the node's name and the thread's place there. */
+/* Deterministic random numbers, derived from the seed, the node's name and the thread's order. */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -12,43 +12,43 @@
 
 #include "sim/machine/preload/preload_thread.h"
 
-#define DEVICE_BYTES (64u << 10) /* of what a program finds in /dev/urandom each time it opens that */
+#define DEVICE_BYTES (64u << 10) /* readable from each open of /dev/urandom */
 
-static uint64_t mix(uint64_t number) /* splitmix64 */
+static uint64_t splitmix64(uint64_t number)
 {
 	number = (number ^ number >> 30) * 0xbf58476d1ce4e5b9ull;
 	number = (number ^ number >> 27) * 0x94d049bb133111ebull;
 	return number ^ number >> 31;
 }
 
-static uint64_t first_state(void)
+static uint64_t initial_state(void)
 {
 	char name[HOST_NAME_MAX + 1] = "";
-	uint64_t state = mix(story->seed) ^ my_place()->order;
+	uint64_t state = splitmix64(page->seed) ^ my_slot()->order;
 
 	gethostname(name, sizeof name - 1);
 	for (const char *at = name; *at; at++)
-		state = mix(state + (unsigned char)*at);
+		state = splitmix64(state + (unsigned char)*at);
 	return state;
 }
 
-static uint64_t draw_random(void)
+static uint64_t next_random(void)
 {
 	static _Thread_local uint64_t state;
-	static _Thread_local pid_t whose; /* a child draws others than its parent */
+	static _Thread_local pid_t owner; /* a forked child gets a new stream */
 
-	if (whose != gettid()) {
-		whose = gettid();
-		state = first_state();
+	if (owner != gettid()) {
+		owner = gettid();
+		state = initial_state();
 	}
 	state += 0x9e3779b97f4a7c15ull;
-	return mix(state);
+	return splitmix64(state);
 }
 
-static void draw_bytes(void *bytes, size_t size)
+static void fill_random(void *bytes, size_t size)
 {
 	for (size_t i = 0; i < size; i += sizeof(uint64_t)) {
-		uint64_t number = draw_random();
+		uint64_t number = next_random();
 
 		memcpy((char *)bytes + i, &number, size - i < sizeof number ? size - i : sizeof number);
 	}
@@ -56,21 +56,21 @@ static void draw_bytes(void *bytes, size_t size)
 
 EXPORT ssize_t getrandom(void *bytes, size_t size, unsigned flags)
 {
-	if (!story)
+	if (!page)
 		return REAL(getrandom)(bytes, size, flags);
-	draw_bytes(bytes, size);
+	fill_random(bytes, size);
 	return (ssize_t)size;
 }
 
 EXPORT int getentropy(void *bytes, size_t size)
 {
-	if (!story || size > 256)
+	if (!page || size > 256)
 		return REAL(getentropy)(bytes, size);
-	draw_bytes(bytes, size);
+	fill_random(bytes, size);
 	return 0;
 }
 
-/* ---- those of glibc 2.36 and later, which older ones need not have ---- */
+/* ---- new in glibc 2.36, so declared here ---- */
 
 EXPORT void arc4random_buf(void *bytes, size_t size);
 EXPORT uint32_t arc4random(void);
@@ -78,8 +78,8 @@ EXPORT uint32_t arc4random_uniform(uint32_t limit);
 
 void arc4random_buf(void *bytes, size_t size)
 {
-	if (story)
-		draw_bytes(bytes, size);
+	if (page)
+		fill_random(bytes, size);
 	else
 		while (getentropy(bytes, size < 256 ? size : 256) == 0 && size > 256) {
 			bytes = (char *)bytes + 256;
@@ -108,7 +108,7 @@ static int open_random(int flags)
 	int fd = bytes ? memfd_create("random", flags & O_CLOEXEC ? MFD_CLOEXEC : 0) : -1;
 
 	if (fd >= 0) {
-		draw_bytes(bytes, DEVICE_BYTES);
+		fill_random(bytes, DEVICE_BYTES);
 		if (write(fd, bytes, DEVICE_BYTES) != (ssize_t)DEVICE_BYTES || lseek(fd, 0, SEEK_SET) != 0) {
 			close(fd);
 			fd = -1;
@@ -120,11 +120,11 @@ static int open_random(int flags)
 
 static bool is_random(const char *path)
 {
-	return story && path && path[0] == '/' && path[1] == 'd' &&
+	return page && path && path[0] == '/' && path[1] == 'd' &&
 	       (strcmp(path, "/dev/urandom") == 0 || strcmp(path, "/dev/random") == 0);
 }
 
-/* The mode that stands behind the flags where a file may be made. */
+/* The optional mode argument of open(2). */
 #define MODE(flags)                                      \
 	({                                               \
 		mode_t mode_ = 0;                        \
@@ -144,12 +144,12 @@ static bool is_random(const char *path)
                                                                                              \
 		return is_random(path) ? open_random(flags) : REAL(name)(path, flags, mode); \
 	}
-#define OPENAT(name)                                                                                 \
-	EXPORT int name(int folder, const char *path, int flags, ...)                                \
-	{                                                                                            \
-		mode_t mode = MODE(flags);                                                           \
-                                                                                                     \
-		return is_random(path) ? open_random(flags) : REAL(name)(folder, path, flags, mode); \
+#define OPENAT(name)                                                                                \
+	EXPORT int name(int dirfd, const char *path, int flags, ...)                                \
+	{                                                                                           \
+		mode_t mode = MODE(flags);                                                          \
+                                                                                                    \
+		return is_random(path) ? open_random(flags) : REAL(name)(dirfd, path, flags, mode); \
 	}
 
 OPEN(open)

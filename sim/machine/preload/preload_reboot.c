@@ -1,4 +1,6 @@
-/* reboot(2) resets the node. Without namespaces it goes to the kernel, for which the program has no capability. */
+/*
+ * reboot() resets the node. Without namespaces the call goes to the kernel, which refuses it for lack of capability.
+ */
 #include <errno.h>
 #include <stdlib.h>
 #include <sys/reboot.h>
@@ -13,11 +15,11 @@ EXPORT int reboot(int howto)
 	const char *node = getenv(ENV_NODE_INDEX);
 	const unsigned long index = node ? strtoul(node, NULL, 10) : POWER_NODES;
 
-	if (!story || getenv(ENV_SOCKET_PREFIX) || index >= POWER_NODES || request == POWER_REQUEST_NONE ||
+	if (!page || getenv(ENV_SOCKET_PREFIX) || index >= POWER_NODES || request == POWER_REQUEST_NONE ||
 	    geteuid() != 0)
 		return REAL(reboot)(howto);
-	story->power.nodes[index].request = request;
-	story->power.is_used = 1;
+	page->power.nodes[index].request = request;
+	page->power.is_used = 1;
 	for (;;)
 		pause();
 }

@@ -1,4 +1,4 @@
-/* Threads and processes that begin, and what they may do to our signal. */
+/* Gives new threads and processes a slot, and keeps programs from blocking or handling PRELOAD_SIGNAL. */
 #include <errno.h>
 #include <pthread.h>
 #include <signal.h>
@@ -10,75 +10,75 @@
 
 /* ---- threads ---- */
 
-struct beginning {
-	void *(*work)(void *ctx);
+struct thread_start {
+	void *(*routine)(void *ctx);
 	void *ctx;
 	uint32_t order;
 };
 
-static pthread_key_t ending;
-static pthread_once_t has_key = PTHREAD_ONCE_INIT;
+static pthread_key_t exit_key;
+static pthread_once_t key_once = PTHREAD_ONCE_INIT;
 
-static void see_thread_end(void *thread)
+static void on_thread_exit(void *thread)
 {
 	(void)thread;
-	thread_ends();
+	detach_thread();
 }
 
 static void make_key(void)
 {
-	pthread_key_create(&ending, see_thread_end);
+	pthread_key_create(&exit_key, on_thread_exit);
 }
 
-static void *begin_born_thread(void *ctx)
+static void *start_thread(void *ctx)
 {
-	struct beginning beginning = *(struct beginning *)ctx;
+	struct thread_start start = *(struct thread_start *)ctx;
 
 	free(ctx);
-	thread_begins(beginning.order);
-	pthread_once(&has_key, make_key);
-	pthread_setspecific(ending, &ending);
-	return beginning.work(beginning.ctx);
+	attach_thread(start.order);
+	pthread_once(&key_once, make_key);
+	pthread_setspecific(exit_key, &exit_key);
+	return start.routine(start.ctx);
 }
 
-EXPORT int pthread_create(pthread_t *thread, const pthread_attr_t *attributes, void *(*work)(void *ctx), void *ctx)
+EXPORT int pthread_create(pthread_t *thread, const pthread_attr_t *attributes, void *(*routine)(void *ctx), void *ctx)
 {
-	struct beginning *beginning;
+	struct thread_start *start;
 	int error;
 
-	if (!story || !(beginning = malloc(sizeof *beginning)))
-		return REAL(pthread_create)(thread, attributes, work, ctx);
-	*beginning = (struct beginning){work, ctx, new_order()};
-	somebody_is_born();
-	error = REAL(pthread_create)(thread, attributes, begin_born_thread, beginning);
-	somebody_is_born();
+	if (!page || !(start = malloc(sizeof *start)))
+		return REAL(pthread_create)(thread, attributes, routine, ctx);
+	*start = (struct thread_start){routine, ctx, next_order()};
+	count_spawn();
+	error = REAL(pthread_create)(thread, attributes, start_thread, start);
+	count_spawn();
 	if (error)
-		free(beginning);
+		free(start);
 	return error;
 }
 
 /* ---- processes ---- */
 
-/* glibc forks by itself, too: for daemon(), forkpty() and others. */
+/* Fork handlers also cover the forks inside glibc: daemon(), forkpty() and others. */
 static _Thread_local uint32_t child_order;
 
 static void before_fork(void)
 {
-	child_order = new_order();
-	somebody_is_born();
+	child_order = next_order();
+	count_spawn();
 }
 
-static void begin_child(void)
+static void after_fork_in_child(void)
 {
-	thread_begins(child_order);
+	attach_thread(child_order);
 }
 
-void follow_forks(void)
+void register_fork_handlers(void)
 {
-	pthread_atfork(before_fork, somebody_is_born, begin_child);
+	pthread_atfork(before_fork, count_spawn, after_fork_in_child);
 }
 
-/* A child that has its parent's memory would have its place, too. */
+/* A child that shared its parent's memory would share its slot too. */
 EXPORT pid_t vfork(void)
 {
 	return fork();
@@ -88,50 +88,50 @@ EXPORT FILE *popen(const char *command, const char *type)
 {
 	FILE *file;
 
-	somebody_is_born();
+	count_spawn();
 	file = REAL(popen)(command, type);
-	somebody_is_born();
+	count_spawn();
 	return file;
 }
 
-/* ---- our signal is never blocked, and nobody else's ---- */
+/* ---- PRELOAD_SIGNAL is reserved ---- */
 
-EXPORT int sigaction(int number, const struct sigaction *restrict action, struct sigaction *restrict before)
+EXPORT int sigaction(int number, const struct sigaction *restrict action, struct sigaction *restrict old)
 {
 	struct sigaction copy;
 
-	if (!story || !action)
-		return REAL(sigaction)(number, action, before);
+	if (!page || !action)
+		return REAL(sigaction)(number, action, old);
 	if (number == PRELOAD_SIGNAL) {
-		if (before)
-			*before = (struct sigaction){.sa_handler = SIG_DFL};
+		if (old)
+			*old = (struct sigaction){.sa_handler = SIG_DFL};
 		return 0;
 	}
 	copy = *action;
 	sigdelset(&copy.sa_mask, PRELOAD_SIGNAL);
-	return REAL(sigaction)(number, &copy, before);
+	return REAL(sigaction)(number, &copy, old);
 }
 
 EXPORT sighandler_t signal(int number, sighandler_t handler)
 {
-	return story && number == PRELOAD_SIGNAL ? SIG_DFL : REAL(signal)(number, handler);
+	return page && number == PRELOAD_SIGNAL ? SIG_DFL : REAL(signal)(number, handler);
 }
 
-EXPORT int pthread_sigmask(int how, const sigset_t *restrict mask, sigset_t *restrict before)
+EXPORT int pthread_sigmask(int how, const sigset_t *restrict mask, sigset_t *restrict old)
 {
 	sigset_t copy;
 
-	if (story && mask && how != SIG_UNBLOCK) {
+	if (page && mask && how != SIG_UNBLOCK) {
 		copy = *mask;
 		sigdelset(&copy, PRELOAD_SIGNAL);
 		mask = &copy;
 	}
-	return REAL(pthread_sigmask)(how, mask, before);
+	return REAL(pthread_sigmask)(how, mask, old);
 }
 
-EXPORT int sigprocmask(int how, const sigset_t *restrict mask, sigset_t *restrict before)
+EXPORT int sigprocmask(int how, const sigset_t *restrict mask, sigset_t *restrict old)
 {
-	int error = pthread_sigmask(how, mask, before);
+	int error = pthread_sigmask(how, mask, old);
 
 	if (!error)
 		return 0;

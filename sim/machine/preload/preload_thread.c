@@ -1,4 +1,4 @@
-/* The calling thread's place in the story, and its waits. */
+/* Thread slots, virtual time and the wait protocol of the preload library, and its constructor. */
 #include "sim/machine/preload/preload_thread.h"
 
 #include <errno.h>
@@ -14,17 +14,17 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-struct preload_page *story;
-char story_folder[PATH_MAX];
+struct preload_page *page;
+char run_directory[PATH_MAX];
 static char proc_path[PATH_MAX + sizeof "/" HOST_PROC_NAME "/thread-self"];
-static bool has_own_ids; /* of a namespace: the same on each run */
-static _Thread_local struct preload_thread *mine;
-static _Thread_local uint32_t wait_phase; /* of its last wait */
-static struct preload_thread nowhere;     /* for those that find no place: votesim sees them wait without a reason */
+static bool has_pid_namespace; /* then tids are the same in every run */
+static _Thread_local struct preload_thread *own_slot;
+static _Thread_local uint32_t wait_phase;   /* of its last wait */
+static struct preload_thread overflow_slot; /* used when all slots are taken: votesim sees no announced waits */
 
-/* ---- what is below ---- */
+/* ---- primitives ---- */
 
-void *newest(const char *name, const char *version)
+void *versioned_symbol(const char *name, const char *version)
 {
 	void *function = dlvsym(RTLD_NEXT, name, version);
 
@@ -41,11 +41,11 @@ static void futex_wake(_Atomic uint32_t *word)
 	(void)REAL(syscall)(SYS_futex, word, FUTEX_WAKE, 1, NULL, NULL, 0);
 }
 
-static void tell_votesim(void)
+static void notify_votesim(void)
 {
-	atomic_fetch_add(&story->changes, 1);
-	if (atomic_load(&story->scheduler_sleeps))
-		futex_wake(&story->changes);
+	atomic_fetch_add(&page->changes, 1);
+	if (atomic_load(&page->scheduler_sleeps))
+		futex_wake(&page->changes);
 }
 
 /* ---- time ---- */
@@ -55,38 +55,38 @@ static uint64_t real_now_ns(void)
 	struct timespec now;
 
 	REAL(clock_gettime)(CLOCK_MONOTONIC, &now);
-	return ns_of(&now);
+	return timespec_to_ns(&now);
 }
 
-uint64_t story_now_ns(void)
+uint64_t virtual_now_ns(void)
 {
 	uint32_t version, speed;
 	uint64_t now_ns, since_ns;
 
 	do {
-		version = atomic_load(&story->version);
-		speed = story->speed;
-		now_ns = *(volatile uint64_t *)&story->now_ns;
-		since_ns = *(volatile uint64_t *)&story->since_ns;
+		version = atomic_load(&page->version);
+		speed = page->speed;
+		now_ns = *(volatile uint64_t *)&page->now_ns;
+		since_ns = *(volatile uint64_t *)&page->since_ns;
 		atomic_thread_fence(memory_order_seq_cst);
-	} while (version & 1 || version != atomic_load(&story->version));
+	} while (version & 1 || version != atomic_load(&page->version));
 	if (speed) {
-		uint64_t passed_ns = real_now_ns() - since_ns;
+		uint64_t elapsed_ns = real_now_ns() - since_ns;
 
-		now_ns += passed_ns / PRELOAD_SPEED_ONE * speed +
-			  passed_ns % PRELOAD_SPEED_ONE * speed / PRELOAD_SPEED_ONE;
+		now_ns += elapsed_ns / PRELOAD_SPEED_ONE * speed +
+			  elapsed_ns % PRELOAD_SPEED_ONE * speed / PRELOAD_SPEED_ONE;
 	}
 	return now_ns;
 }
 
-uint64_t story_after_ns(uint64_t ns)
+uint64_t virtual_after_ns(uint64_t ns)
 {
-	uint64_t now_ns = story_now_ns();
+	uint64_t now_ns = virtual_now_ns();
 
 	return ns < PRELOAD_NEVER - now_ns ? now_ns + ns : PRELOAD_NEVER;
 }
 
-uint64_t ns_of(const struct timespec *time)
+uint64_t timespec_to_ns(const struct timespec *time)
 {
 	if (time->tv_sec < 0)
 		return 0;
@@ -95,9 +95,9 @@ uint64_t ns_of(const struct timespec *time)
 	return (uint64_t)time->tv_sec * SECOND_NS + (uint64_t)time->tv_nsec;
 }
 
-/* ---- places ---- */
+/* ---- slots ---- */
 
-/* As votesim has them: this program may be in a namespace where they are others. True: it is. */
+/* The ids in votesim's pid namespace. False: the program is in that namespace itself. */
 static bool read_ids(uint32_t *pid, uint32_t *tid)
 {
 	char link[64];
@@ -111,111 +111,110 @@ static bool read_ids(uint32_t *pid, uint32_t *tid)
 	return sscanf(link, "%u/task/%u", pid, tid) == 2;
 }
 
-static struct preload_thread *find_place(uint32_t tid)
+static struct preload_thread *find_slot(uint32_t tid)
 {
-	uint32_t used = atomic_load(&story->slots_used);
+	uint32_t used = atomic_load(&page->slots_used);
 
-	for (uint32_t i = 0; i < used; i++) /* it had one before exec() */
-		if (atomic_load(&story->threads[i].tid) == tid)
-			return &story->threads[i];
+	for (uint32_t i = 0; i < used; i++) /* its slot before exec() */
+		if (atomic_load(&page->threads[i].tid) == tid)
+			return &page->threads[i];
 	for (uint32_t i = 0; i < PRELOAD_THREADS; i++) {
-		uint32_t nobody = 0;
+		uint32_t unused = 0;
 
-		if (!atomic_compare_exchange_strong(&story->threads[i].tid, &nobody, tid))
+		if (!atomic_compare_exchange_strong(&page->threads[i].tid, &unused, tid))
 			continue;
-		while (used <= i && !atomic_compare_exchange_weak(&story->slots_used, &used, i + 1))
+		while (used <= i && !atomic_compare_exchange_weak(&page->slots_used, &used, i + 1))
 			;
-		return &story->threads[i];
+		return &page->threads[i];
 	}
-	return &nowhere;
+	return &overflow_slot;
 }
 
-uint32_t new_order(void)
+uint32_t next_order(void)
 {
-	return atomic_fetch_add(&story->orders, 1) + 1;
+	return atomic_fetch_add(&page->orders, 1) + 1;
 }
 
-struct preload_thread *my_place(void)
+struct preload_thread *my_slot(void)
 {
 	uint32_t pid, tid;
 
-	if (mine)
-		return mine;
-	has_own_ids = read_ids(&pid, &tid);
-	mine = find_place(tid);
-	atomic_store(&mine->pid, pid);
-	if (has_own_ids)
-		mine->order = (uint32_t)gettid();
-	else if (!mine->order)
-		mine->order = new_order();
-	atomic_fetch_and(&mine->phase, ~(uint32_t)(PRELOAD_PHASES - 1));
-	return mine;
+	if (own_slot)
+		return own_slot;
+	has_pid_namespace = read_ids(&pid, &tid);
+	own_slot = find_slot(tid);
+	atomic_store(&own_slot->pid, pid);
+	if (has_pid_namespace)
+		own_slot->order = (uint32_t)gettid();
+	else if (!own_slot->order)
+		own_slot->order = next_order();
+	atomic_fetch_and(&own_slot->phase, ~(uint32_t)(PRELOAD_PHASES - 1));
+	return own_slot;
 }
 
-void thread_ends(void)
+void detach_thread(void)
 {
-	if (!mine)
+	if (!own_slot)
 		return;
-	mine->order = 0;
-	atomic_store(&mine->tid, 0);
-	mine = NULL;
-	tell_votesim();
+	own_slot->order = 0;
+	atomic_store(&own_slot->tid, 0);
+	own_slot = NULL;
+	notify_votesim();
 }
 
-void somebody_is_born(void)
+void count_spawn(void)
 {
-	if (!story)
+	if (!page)
 		return;
-	atomic_fetch_add(&my_place()->spawns, 1);
-	atomic_fetch_add(&story->spawns, 1);
+	atomic_fetch_add(&my_slot()->spawns, 1);
+	atomic_fetch_add(&page->spawns, 1);
 }
 
 /* ---- turns and waits ---- */
 
-static uint32_t enter(struct preload_thread *thread, enum preload_phase phase)
+static uint32_t enter_phase(struct preload_thread *thread, enum preload_phase phase)
 {
-	uint32_t before = atomic_load(&thread->phase),
-		 now = before - before % PRELOAD_PHASES + PRELOAD_PHASES + phase;
+	uint32_t old = atomic_load(&thread->phase), now = old - old % PRELOAD_PHASES + PRELOAD_PHASES + phase;
 
 	atomic_store(&thread->phase, now);
-	tell_votesim();
+	notify_votesim();
 	return now;
 }
 
-static void ask_for_turn(struct preload_thread *thread)
+static void request_turn(struct preload_thread *thread)
 {
-	uint32_t phase = enter(thread, story->has_turns ? PRELOAD_RUNNABLE : PRELOAD_RUNNING);
+	uint32_t phase = enter_phase(thread, page->has_turns ? PRELOAD_RUNNABLE : PRELOAD_RUNNING);
 
-	while (story->has_turns && atomic_load(&thread->phase) == phase)
+	while (page->has_turns && atomic_load(&thread->phase) == phase)
 		futex_wait(&thread->phase, phase);
 }
 
-void take_turn_back(void)
+void reacquire_turn(void)
 {
 	int error = errno;
 
-	if (story && story->has_turns && my_place() != &nowhere &&
-	    atomic_load(&story->turn) != (uint32_t)(mine - story->threads))
-		ask_for_turn(mine);
+	if (page && page->has_turns && my_slot() != &overflow_slot &&
+	    atomic_load(&page->turn) != (uint32_t)(own_slot - page->threads))
+		request_turn(own_slot);
 	errno = error;
 }
 
-void thread_begins(uint32_t order)
+void attach_thread(uint32_t order)
 {
-	mine = NULL; /* a child has its parent's */
-	if (!has_own_ids && order)
-		my_place()->order = order;
-	ask_for_turn(my_place());
+	own_slot = NULL; /* a forked child inherits its parent's */
+	if (!has_pid_namespace && order)
+		my_slot()->order = order;
+	request_turn(my_slot());
 }
 
 static struct preload_thread *begin_wait(enum preload_phase phase, uint64_t until_ns)
 {
-	struct preload_thread *thread = my_place();
+	struct preload_thread *thread = my_slot();
 
 	atomic_store(&thread->until_ns, until_ns);
 	atomic_store(&thread->is_due, 0);
 	atomic_store(&thread->was_signalled, 0);
-	wait_phase = enter(thread, phase);
+	wait_phase = enter_phase(thread, phase);
 	return thread;
 }
 
@@ -224,22 +223,22 @@ struct preload_thread *wait_begin(uint64_t until_ns)
 	return begin_wait(PRELOAD_BLOCKED, until_ns);
 }
 
-static bool end_thread(struct preload_thread *thread)
+static bool leave_wait(struct preload_thread *thread)
 {
 	int error = errno;
 	uint32_t phase = wait_phase;
 	bool is_due = !atomic_compare_exchange_strong(&thread->phase, &phase, phase - phase % PRELOAD_PHASES);
 
 	if (!is_due)
-		ask_for_turn(thread);
+		request_turn(thread);
 	errno = error;
 	return is_due;
 }
 
-/* Our signal has come, or comes: not later, when it would end something else. */
+/* After a timeout, waits for PRELOAD_SIGNAL, so that it cannot interrupt a later call. */
 bool wait_end(struct preload_thread *thread)
 {
-	if (!end_thread(thread))
+	if (!leave_wait(thread))
 		return false;
 	while (!atomic_load(&thread->was_signalled))
 		sched_yield();
@@ -258,30 +257,30 @@ bool sleep_until(uint64_t until_ns)
 		if (REAL(syscall)(SYS_futex, &thread->phase, FUTEX_WAIT, phase, NULL, NULL, 0) < 0 && errno == EINTR)
 			break;
 	pthread_setcanceltype(type, NULL);
-	return end_thread(thread);
+	return leave_wait(thread);
 }
 
-/* ---- as the program begins ---- */
+/* ---- program start ---- */
 
 static void on_signal(int number)
 {
 	(void)number;
-	if (mine)
-		atomic_store(&mine->was_signalled, 1);
+	if (own_slot)
+		atomic_store(&own_slot->was_signalled, 1);
 }
 
-static void take_signal(void)
+static void install_timeout_handler(void)
 {
 	struct sigaction action = {.sa_handler = on_signal};
-	sigset_t ours;
+	sigset_t signals;
 
-	sigemptyset(&ours);
-	sigaddset(&ours, PRELOAD_SIGNAL);
+	sigemptyset(&signals);
+	sigaddset(&signals, PRELOAD_SIGNAL);
 	REAL(sigaction)(PRELOAD_SIGNAL, &action, NULL);
-	REAL(pthread_sigmask)(SIG_UNBLOCK, &ours, NULL);
+	REAL(pthread_sigmask)(SIG_UNBLOCK, &signals, NULL);
 }
 
-static struct preload_page *map_story(void)
+static struct preload_page *map_page(void)
 {
 	char path[PATH_MAX + sizeof "/" PRELOAD_PAGE];
 	Dl_info library;
@@ -289,11 +288,11 @@ static struct preload_page *map_story(void)
 	void *memory;
 	int fd;
 
-	if (!dladdr(&story, &library) || !(name = strrchr(library.dli_fname, '/')))
+	if (!dladdr(&page, &library) || !(name = strrchr(library.dli_fname, '/')))
 		return NULL;
-	snprintf(story_folder, sizeof story_folder, "%.*s", (int)(name - library.dli_fname), library.dli_fname);
-	snprintf(path, sizeof path, "%s/" PRELOAD_PAGE, story_folder);
-	snprintf(proc_path, sizeof proc_path, "%s/" HOST_PROC_NAME "/thread-self", story_folder);
+	snprintf(run_directory, sizeof run_directory, "%.*s", (int)(name - library.dli_fname), library.dli_fname);
+	snprintf(path, sizeof path, "%s/" PRELOAD_PAGE, run_directory);
+	snprintf(proc_path, sizeof proc_path, "%s/" HOST_PROC_NAME "/thread-self", run_directory);
 	fd = open(path, O_RDWR | O_CLOEXEC);
 	if (fd < 0)
 		return NULL;
@@ -302,40 +301,40 @@ static struct preload_page *map_story(void)
 	return memory == MAP_FAILED ? NULL : memory;
 }
 
-/* What a program prints is seen as it prints it, though nobody looks at a terminal. */
-static void print_line_by_line(void)
+/* As on a terminal, so that votesim sees each line when it is printed. */
+static void line_buffer_stdout(void)
 {
 	if (!isatty(STDOUT_FILENO))
 		setvbuf(stdout, NULL, _IOLBF, 0);
 }
 
-/* Those of the program that this process was before, but for the one that stays. */
+/* POSIX timers do not survive exec(). */
 static void drop_timers(void)
 {
 	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++)
-		if (story->timers[i].kind == PRELOAD_TIMER_POSIX &&
-		    atomic_load(&story->timers[i].pid) == atomic_load(&my_place()->pid))
-			atomic_store(&story->timers[i].pid, 0);
+		if (page->timers[i].kind == PRELOAD_TIMER_POSIX &&
+		    atomic_load(&page->timers[i].pid) == atomic_load(&my_slot()->pid))
+			atomic_store(&page->timers[i].pid, 0);
 }
 
-__attribute__((constructor)) static void program_begins(void)
+__attribute__((constructor)) static void init_process(void)
 {
 	int error = errno;
 
-	story = map_story();
-	if (story) {
+	page = map_page();
+	if (page) {
 		drop_timers();
-		take_signal();
-		print_line_by_line();
-		keep_variables();
-		follow_forks();
-		thread_begins(0);
+		install_timeout_handler();
+		line_buffer_stdout();
+		save_environment();
+		register_fork_handlers();
+		attach_thread(0);
 	}
 	errno = error;
 }
 
-__attribute__((destructor)) static void program_ends(void)
+__attribute__((destructor)) static void exit_process(void)
 {
-	if (story)
-		tell_votesim();
+	if (page)
+		notify_votesim();
 }

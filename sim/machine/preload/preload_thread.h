@@ -1,4 +1,4 @@
-/* A program's threads as votesim sees them: each has a place in the story, where it says what it waits for. */
+/* The core of the preload library: each thread has a slot in the shared page, where it announces its waits. */
 #ifndef SIM_MACHINE_PRELOAD_PRELOAD_THREAD_H
 #define SIM_MACHINE_PRELOAD_PRELOAD_THREAD_H
 
@@ -11,7 +11,7 @@
 
 #define EXPORT __attribute__((visibility("default")))
 
-/* What a function of ours stands before. */
+/* The libc function that ours interposes. */
 #define REAL(name)                                                                \
 	({                                                                        \
 		static __typeof__(&name) real_##name;                             \
@@ -20,49 +20,48 @@
 		real_##name;                                                      \
 	})
 
-/* The same where libraries have an older function of that name, too. */
-#define REAL_OF(name, version)                                                   \
-	({                                                                       \
-		static __typeof__(&name) real_##name;                            \
-		if (!real_##name)                                                \
-			real_##name = (__typeof__(&name))newest(#name, version); \
-		real_##name;                                                     \
+/* The same, for a symbol that also has an older version. */
+#define REAL_VERSION(name, version)                                                        \
+	({                                                                                 \
+		static __typeof__(&name) real_##name;                                      \
+		if (!real_##name)                                                          \
+			real_##name = (__typeof__(&name))versioned_symbol(#name, version); \
+		real_##name;                                                               \
 	})
-void *newest(const char *name, const char *version);
+void *versioned_symbol(const char *name, const char *version);
 
 #define SECOND_NS 1000000000ull
 
-/* NULL: no story is there, and everything is as it would be without this library. */
-extern struct preload_page *story;
-extern char story_folder[]; /* where its file lies */
+/* NULL: not on a virtual node, so every function passes through to libc. */
+extern struct preload_page *page;
+extern char run_directory[];
 
-uint64_t story_now_ns(void);
-/* When so much time has passed; never, where that is too much. */
-uint64_t story_after_ns(uint64_t ns);
-uint64_t ns_of(const struct timespec *time);
+uint64_t virtual_now_ns(void);
+/* The deadline `ns` from now; PRELOAD_NEVER if that would overflow. */
+uint64_t virtual_after_ns(uint64_t ns);
+uint64_t timespec_to_ns(const struct timespec *time);
 
-/* The calling thread's own place. */
-struct preload_thread *my_place(void);
-/* Who begins a thread or process gives it its number, so that those are the same on each run. */
-uint32_t new_order(void);
-/* The calling thread is new here: it goes on when its turn comes. order: 0: nobody gave it a number. */
-void thread_begins(uint32_t order);
-void thread_ends(void);
-void somebody_is_born(void);
-/* preload_exec.c, births.c: as the program begins */
-void keep_variables(void);
-void follow_forks(void);
+struct preload_thread *my_slot(void);
+/* The parent numbers each new thread or process, so that the numbers are the same in every run. */
+uint32_t next_order(void);
+/* Gives a new thread its slot, and waits for its turn. order 0: the parent assigned none. */
+void attach_thread(uint32_t order);
+void detach_thread(void);
+void count_spawn(void);
+/* Called at program start: preload_exec.c, preload_spawn.c. */
+void save_environment(void);
+void register_fork_handlers(void);
 
-/* The calling thread may have slept where nobody saw that it waits: others may have had their turn since. */
-void take_turn_back(void);
+/* Call it after a function that may have blocked unannounced: votesim may have given the turn to another thread. */
+void reacquire_turn(void);
 
 /*
- * A wait: begin, a call that waits without a limit of its own, end. Our signal ends the call when the time has come;
- * end says whether it has, and leaves errno as it was.
+ * Put these around a call that blocks without a timeout. At the deadline, votesim interrupts it with PRELOAD_SIGNAL.
+ * wait_end() returns whether the deadline has passed, and preserves errno.
  */
 struct preload_thread *wait_begin(uint64_t until_ns);
 bool wait_end(struct preload_thread *thread);
-/* False: a signal came first. */
+/* False: interrupted by a signal. */
 bool sleep_until(uint64_t until_ns);
 
 #endif

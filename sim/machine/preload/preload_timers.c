@@ -1,4 +1,7 @@
-/* Timers that end in a signal, a call or a readable descriptor. votesim keeps them, and sends what they bring. */
+/*
+ * alarm(), POSIX timers and timerfd. They live in the shared page; votesim sends the signal or writes to the
+ * descriptor.
+ */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -19,15 +22,15 @@
 
 #define DESCRIPTORS_MAX 65536
 
-static struct preload_timer *take_timer(enum preload_timer_kind kind, int number)
+static struct preload_timer *alloc_timer(enum preload_timer_kind kind, int number)
 {
-	uint32_t pid = atomic_load(&my_place()->pid);
+	uint32_t pid = atomic_load(&my_slot()->pid);
 
 	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++) {
-		struct preload_timer *timer = &story->timers[i];
-		uint32_t nobody = 0;
+		struct preload_timer *timer = &page->timers[i];
+		uint32_t unused = 0;
 
-		if (!atomic_compare_exchange_strong(&timer->pid, &nobody, pid))
+		if (!atomic_compare_exchange_strong(&timer->pid, &unused, pid))
 			continue;
 		atomic_store(&timer->until_ns, PRELOAD_NEVER);
 		timer->interval_ns = 0;
@@ -46,119 +49,119 @@ static void free_timer(struct preload_timer *timer)
 	atomic_store(&timer->pid, 0);
 }
 
-static void put_ns(uint64_t ns, struct timespec *time)
+static void timespec_from_ns(uint64_t ns, struct timespec *time)
 {
 	time->tv_sec = (time_t)(ns / SECOND_NS);
 	time->tv_nsec = (long)(ns % SECOND_NS);
 }
 
-static void tell_timer(const struct preload_timer *timer, struct itimerspec *left)
+static void get_timer(const struct preload_timer *timer, struct itimerspec *remaining)
 {
-	uint64_t until_ns = timer ? atomic_load(&timer->until_ns) : PRELOAD_NEVER, now_ns = story_now_ns();
-	uint64_t left_ns = until_ns == PRELOAD_NEVER ? 0 : until_ns > now_ns ? until_ns - now_ns : 1;
+	uint64_t until_ns = timer ? atomic_load(&timer->until_ns) : PRELOAD_NEVER, now_ns = virtual_now_ns();
+	uint64_t remaining_ns = until_ns == PRELOAD_NEVER ? 0 : until_ns > now_ns ? until_ns - now_ns : 1;
 
-	put_ns(left_ns, &left->it_value);
-	put_ns(timer ? timer->interval_ns : 0, &left->it_interval);
+	timespec_from_ns(remaining_ns, &remaining->it_value);
+	timespec_from_ns(timer ? timer->interval_ns : 0, &remaining->it_interval);
 }
 
-static int set_timer(struct preload_timer *timer, clockid_t clock, bool absolute, const struct itimerspec *to,
-		     struct itimerspec *before)
+static int set_timer(struct preload_timer *timer, clockid_t clock, bool absolute, const struct itimerspec *setting,
+		     struct itimerspec *old)
 {
-	if (!is_time(&to->it_value) || !is_time(&to->it_interval)) {
+	if (!is_valid_timespec(&setting->it_value) || !is_valid_timespec(&setting->it_interval)) {
 		errno = EINVAL;
 		return -1;
 	}
-	if (before)
-		tell_timer(timer, before);
-	timer->interval_ns = ns_of(&to->it_interval);
-	if (ns_of(&to->it_value) == 0)
+	if (old)
+		get_timer(timer, old);
+	timer->interval_ns = timespec_to_ns(&setting->it_interval);
+	if (timespec_to_ns(&setting->it_value) == 0)
 		atomic_store(&timer->until_ns, PRELOAD_NEVER);
 	else
-		atomic_store(&timer->until_ns,
-			     absolute ? clock_to_story(clock, &to->it_value) : story_after_ns(ns_of(&to->it_value)));
+		atomic_store(&timer->until_ns, absolute ? clock_to_virtual(clock, &setting->it_value)
+							: virtual_after_ns(timespec_to_ns(&setting->it_value)));
 	return 0;
 }
 
-/* ---- one of each process that brings SIGALRM, and stays when it becomes another program ---- */
+/* ---- ITIMER_REAL: one per process, survives exec() ---- */
 
 static struct preload_timer *alarm_timer(void)
 {
-	uint32_t pid = atomic_load(&my_place()->pid);
+	uint32_t pid = atomic_load(&my_slot()->pid);
 
 	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++)
-		if (atomic_load(&story->timers[i].pid) == pid && story->timers[i].kind == PRELOAD_TIMER_ALARM)
-			return &story->timers[i];
-	return take_timer(PRELOAD_TIMER_ALARM, SIGALRM);
+		if (atomic_load(&page->timers[i].pid) == pid && page->timers[i].kind == PRELOAD_TIMER_ALARM)
+			return &page->timers[i];
+	return alloc_timer(PRELOAD_TIMER_ALARM, SIGALRM);
 }
 
-EXPORT int setitimer(__itimer_which_t which, const struct itimerval *restrict to, struct itimerval *restrict before)
+EXPORT int setitimer(__itimer_which_t which, const struct itimerval *restrict setting, struct itimerval *restrict old)
 {
-	struct itimerspec time, left;
+	struct itimerspec time, remaining;
 	struct preload_timer *timer;
 
-	if (!story || which != ITIMER_REAL)
-		return REAL(setitimer)(which, to, before);
+	if (!page || which != ITIMER_REAL)
+		return REAL(setitimer)(which, setting, old);
 	timer = alarm_timer();
 	if (!timer)
 		return -1;
-	time = (struct itimerspec){{to->it_interval.tv_sec, to->it_interval.tv_usec * 1000},
-				   {to->it_value.tv_sec, to->it_value.tv_usec * 1000}};
-	if (set_timer(timer, CLOCK_MONOTONIC, false, &time, &left) != 0)
+	time = (struct itimerspec){{setting->it_interval.tv_sec, setting->it_interval.tv_usec * 1000},
+				   {setting->it_value.tv_sec, setting->it_value.tv_usec * 1000}};
+	if (set_timer(timer, CLOCK_MONOTONIC, false, &time, &remaining) != 0)
 		return -1;
-	if (before)
-		*before = (struct itimerval){{left.it_interval.tv_sec, left.it_interval.tv_nsec / 1000},
-					     {left.it_value.tv_sec, left.it_value.tv_nsec / 1000}};
+	if (old)
+		*old = (struct itimerval){{remaining.it_interval.tv_sec, remaining.it_interval.tv_nsec / 1000},
+					  {remaining.it_value.tv_sec, remaining.it_value.tv_nsec / 1000}};
 	return 0;
 }
 
 EXPORT int getitimer(__itimer_which_t which, struct itimerval *time)
 {
-	struct itimerspec left;
+	struct itimerspec remaining;
 
-	if (!story || which != ITIMER_REAL)
+	if (!page || which != ITIMER_REAL)
 		return REAL(getitimer)(which, time);
-	tell_timer(alarm_timer(), &left);
-	*time = (struct itimerval){{left.it_interval.tv_sec, left.it_interval.tv_nsec / 1000},
-				   {left.it_value.tv_sec, left.it_value.tv_nsec / 1000}};
+	get_timer(alarm_timer(), &remaining);
+	*time = (struct itimerval){{remaining.it_interval.tv_sec, remaining.it_interval.tv_nsec / 1000},
+				   {remaining.it_value.tv_sec, remaining.it_value.tv_nsec / 1000}};
 	return 0;
 }
 
 EXPORT unsigned alarm(unsigned seconds)
 {
-	struct itimerval time = {.it_value.tv_sec = seconds}, before = {0};
+	struct itimerval time = {.it_value.tv_sec = seconds}, old = {0};
 
-	if (!story)
+	if (!page)
 		return REAL(alarm)(seconds);
-	if (setitimer(ITIMER_REAL, &time, &before) != 0)
+	if (setitimer(ITIMER_REAL, &time, &old) != 0)
 		return 0;
-	return (unsigned)before.it_value.tv_sec + (before.it_value.tv_usec > 0);
+	return (unsigned)old.it_value.tv_sec + (old.it_value.tv_usec > 0);
 }
 
-/* ---- a timer that ends in a descriptor, which votesim writes to ---- */
+/* ---- timers that votesim fires by writing to a descriptor ---- */
 
-static int open_pipe(const struct preload_timer *timer, bool closes, bool waits)
+static int open_pipe(const struct preload_timer *timer, bool is_cloexec, bool is_blocking)
 {
 	char path[PATH_MAX + sizeof "/" PRELOAD_TIMER_FIFO + 10];
 
-	(void)snprintf(path, sizeof path, "%s/" PRELOAD_TIMER_FIFO, story_folder, (unsigned)(timer - story->timers));
-	(void)unlink(path); /* another's, which is gone */
+	(void)snprintf(path, sizeof path, "%s/" PRELOAD_TIMER_FIFO, run_directory, (unsigned)(timer - page->timers));
+	(void)unlink(path); /* left by the slot's previous timer */
 	if (mkfifo(path, 0600) != 0)
 		return -1;
-	return open(path, O_RDWR | (closes ? O_CLOEXEC : 0) | (waits ? 0 : O_NONBLOCK));
+	return open(path, O_RDWR | (is_cloexec ? O_CLOEXEC : 0) | (is_blocking ? 0 : O_NONBLOCK));
 }
 
-/* Returns the descriptor; -1, and no timer, when there is none. */
-static int take_descriptor(struct preload_timer **timer, bool closes, bool waits)
+/* On failure, returns -1 and sets *timer to NULL. */
+static int alloc_timer_fd(struct preload_timer **timer, bool is_cloexec, bool is_blocking)
 {
 	int fd = -1;
 
-	*timer = take_timer(story->has_pipes ? PRELOAD_TIMER_PIPE : PRELOAD_TIMER_EVENTFD, 0);
+	*timer = alloc_timer(page->has_pipes ? PRELOAD_TIMER_PIPE : PRELOAD_TIMER_EVENTFD, 0);
 	if (!*timer)
 		return -1;
-	if (story->has_pipes)
-		fd = open_pipe(*timer, closes, waits);
+	if (page->has_pipes)
+		fd = open_pipe(*timer, is_cloexec, is_blocking);
 	else
-		fd = eventfd(0, (closes ? EFD_CLOEXEC : 0) | (waits ? 0 : EFD_NONBLOCK));
+		fd = eventfd(0, (is_cloexec ? EFD_CLOEXEC : 0) | (is_blocking ? 0 : EFD_NONBLOCK));
 	(*timer)->number = fd;
 	if (fd < 0) {
 		free_timer(*timer);
@@ -167,120 +170,123 @@ static int take_descriptor(struct preload_timer **timer, bool closes, bool waits
 	return fd;
 }
 
-/* ---- timers of POSIX ---- */
+/* ---- POSIX timers ---- */
 
-struct own_timer { /* what a timer_t points to */
+struct posix_timer { /* what a timer_t points to */
 	struct preload_timer *timer;
 	clockid_t clock;
 	bool has_thread;
 	pthread_t thread;
 	int event; /* read by the thread */
-	struct sigevent what;
+	struct sigevent notification;
 };
 
-static void *call_each_time(void *ctx)
+static void *run_notifications(void *ctx)
 {
-	struct own_timer *own = ctx;
-	uint64_t times;
+	struct posix_timer *posix = ctx;
+	uint64_t expirations;
 
-	while (read(own->event, &times, sizeof times) == (ssize_t)sizeof times)
-		while (times--)
-			own->what.sigev_notify_function(own->what.sigev_value);
+	while (read(posix->event, &expirations, sizeof expirations) == (ssize_t)sizeof expirations)
+		while (expirations--)
+			posix->notification.sigev_notify_function(posix->notification.sigev_value);
 	return NULL;
 }
 
-static bool begin_calls(struct own_timer *own)
+static bool start_notification_thread(struct posix_timer *posix)
 {
-	own->event = take_descriptor(&own->timer, true, true);
-	own->has_thread = own->event >= 0 && pthread_create(&own->thread, NULL, call_each_time, own) == 0;
-	return own->has_thread;
+	posix->event = alloc_timer_fd(&posix->timer, true, true);
+	posix->has_thread = posix->event >= 0 && pthread_create(&posix->thread, NULL, run_notifications, posix) == 0;
+	return posix->has_thread;
 }
 
-EXPORT int timer_create(clockid_t clock, struct sigevent *restrict what, timer_t *restrict id)
+EXPORT int timer_create(clockid_t clock, struct sigevent *restrict notification, timer_t *restrict id)
 {
-	struct own_timer *own;
+	struct posix_timer *posix;
 
-	if (!story || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID)
-		return REAL(timer_create)(clock, what, id);
-	own = calloc(1, sizeof *own);
-	if (!own)
+	if (!page || clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID)
+		return REAL(timer_create)(clock, notification, id);
+	posix = calloc(1, sizeof *posix);
+	if (!posix)
 		return -1;
-	own->clock = clock;
-	own->what = what ? *what : (struct sigevent){.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGALRM};
-	if (own->what.sigev_notify == SIGEV_THREAD)
-		begin_calls(own);
+	posix->clock = clock;
+	posix->notification = notification ? *notification
+					   : (struct sigevent){.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGALRM};
+	if (posix->notification.sigev_notify == SIGEV_THREAD)
+		start_notification_thread(posix);
 	else
-		own->timer = take_timer(PRELOAD_TIMER_POSIX,
-					own->what.sigev_notify == SIGEV_NONE ? 0 : own->what.sigev_signo);
-	if (!own->timer) {
-		free(own);
+		posix->timer = alloc_timer(PRELOAD_TIMER_POSIX, posix->notification.sigev_notify == SIGEV_NONE
+									? 0
+									: posix->notification.sigev_signo);
+	if (!posix->timer) {
+		free(posix);
 		return -1;
 	}
-	if (own->timer->kind == PRELOAD_TIMER_POSIX)
-		own->timer->value = (uint64_t)(uintptr_t)(what ? what->sigev_value.sival_ptr : (void *)own);
-	*id = (timer_t)own;
+	if (posix->timer->kind == PRELOAD_TIMER_POSIX)
+		posix->timer->value =
+			(uint64_t)(uintptr_t)(notification ? notification->sigev_value.sival_ptr : (void *)posix);
+	*id = (timer_t)posix;
 	return 0;
 }
 
-EXPORT int timer_settime(timer_t id, int flags, const struct itimerspec *restrict to,
-			 struct itimerspec *restrict before)
+EXPORT int timer_settime(timer_t id, int flags, const struct itimerspec *restrict setting,
+			 struct itimerspec *restrict old)
 {
-	struct own_timer *own = (struct own_timer *)id;
+	struct posix_timer *posix = (struct posix_timer *)id;
 
-	if (!story)
-		return REAL(timer_settime)(id, flags, to, before);
-	return set_timer(own->timer, own->clock, flags & TIMER_ABSTIME, to, before);
+	if (!page)
+		return REAL(timer_settime)(id, flags, setting, old);
+	return set_timer(posix->timer, posix->clock, flags & TIMER_ABSTIME, setting, old);
 }
 
-EXPORT int timer_gettime(timer_t id, struct itimerspec *left)
+EXPORT int timer_gettime(timer_t id, struct itimerspec *remaining)
 {
-	if (!story)
-		return REAL(timer_gettime)(id, left);
-	tell_timer(((struct own_timer *)id)->timer, left);
+	if (!page)
+		return REAL(timer_gettime)(id, remaining);
+	get_timer(((struct posix_timer *)id)->timer, remaining);
 	return 0;
 }
 
 EXPORT int timer_getoverrun(timer_t id)
 {
-	return story ? 0 : REAL(timer_getoverrun)(id);
+	return page ? 0 : REAL(timer_getoverrun)(id);
 }
 
 EXPORT int timer_delete(timer_t id)
 {
-	struct own_timer *own = (struct own_timer *)id;
+	struct posix_timer *posix = (struct posix_timer *)id;
 
-	if (!story)
+	if (!page)
 		return REAL(timer_delete)(id);
-	free_timer(own->timer);
-	if (own->has_thread) {
-		pthread_cancel(own->thread);
-		if (!pthread_equal(own->thread, pthread_self()))
-			pthread_join(own->thread, NULL);
-		close(own->event);
+	free_timer(posix->timer);
+	if (posix->has_thread) {
+		pthread_cancel(posix->thread);
+		if (!pthread_equal(posix->thread, pthread_self()))
+			pthread_join(posix->thread, NULL);
+		close(posix->event);
 	}
-	free(own);
+	free(posix);
 	return 0;
 }
 
-/* ---- descriptors that become readable: votesim writes to them ---- */
+/* ---- timerfd ---- */
 
-struct descriptor {
+struct timerfd_entry {
 	struct preload_timer *timer;
 	clockid_t clock;
 };
 
-static struct descriptor *descriptors; /* by number */
+static struct timerfd_entry *descriptors; /* by file descriptor */
 
 EXPORT int timerfd_create(clockid_t clock, int flags)
 {
 	struct preload_timer *timer;
 	int fd;
 
-	if (!story)
+	if (!page)
 		return REAL(timerfd_create)(clock, flags);
 	if (!descriptors)
 		descriptors = calloc(DESCRIPTORS_MAX, sizeof *descriptors);
-	fd = take_descriptor(&timer, flags & TFD_CLOEXEC, !(flags & TFD_NONBLOCK));
+	fd = alloc_timer_fd(&timer, flags & TFD_CLOEXEC, !(flags & TFD_NONBLOCK));
 	if (fd < 0)
 		return -1;
 	if (!descriptors || fd >= DESCRIPTORS_MAX) {
@@ -289,11 +295,11 @@ EXPORT int timerfd_create(clockid_t clock, int flags)
 		errno = EMFILE;
 		return -1;
 	}
-	descriptors[fd] = (struct descriptor){timer, clock};
+	descriptors[fd] = (struct timerfd_entry){timer, clock};
 	return fd;
 }
 
-static struct descriptor *descriptor_of(int fd)
+static struct timerfd_entry *descriptor_of(int fd)
 {
 	if (descriptors && fd >= 0 && fd < DESCRIPTORS_MAX && descriptors[fd].timer)
 		return &descriptors[fd];
@@ -301,39 +307,39 @@ static struct descriptor *descriptor_of(int fd)
 	return NULL;
 }
 
-EXPORT int timerfd_settime(int fd, int flags, const struct itimerspec *to, struct itimerspec *before)
+EXPORT int timerfd_settime(int fd, int flags, const struct itimerspec *setting, struct itimerspec *old)
 {
-	struct descriptor *descriptor;
+	struct timerfd_entry *descriptor;
 	struct pollfd ready = {.fd = fd, .events = POLLIN};
-	uint64_t times;
+	uint64_t expirations;
 
-	if (!story)
-		return REAL(timerfd_settime)(fd, flags, to, before);
+	if (!page)
+		return REAL(timerfd_settime)(fd, flags, setting, old);
 	descriptor = descriptor_of(fd);
 	if (!descriptor)
 		return -1;
-	if (REAL(poll)(&ready, 1, 0) == 1) /* what it has brought before counts no more */
-		(void)!REAL(read)(fd, &times, sizeof times);
-	return set_timer(descriptor->timer, descriptor->clock, flags & TFD_TIMER_ABSTIME, to, before);
+	if (REAL(poll)(&ready, 1, 0) == 1) /* discard earlier expirations */
+		(void)!REAL(read)(fd, &expirations, sizeof expirations);
+	return set_timer(descriptor->timer, descriptor->clock, flags & TFD_TIMER_ABSTIME, setting, old);
 }
 
-EXPORT int timerfd_gettime(int fd, struct itimerspec *left)
+EXPORT int timerfd_gettime(int fd, struct itimerspec *remaining)
 {
-	struct descriptor *descriptor;
+	struct timerfd_entry *descriptor;
 
-	if (!story)
-		return REAL(timerfd_gettime)(fd, left);
+	if (!page)
+		return REAL(timerfd_gettime)(fd, remaining);
 	descriptor = descriptor_of(fd);
 	if (!descriptor)
 		return -1;
-	tell_timer(descriptor->timer, left);
+	get_timer(descriptor->timer, remaining);
 	return 0;
 }
 
 EXPORT int close(int fd)
 {
-	if (story && descriptors && fd >= 0 && fd < DESCRIPTORS_MAX && descriptors[fd].timer) {
-		if (atomic_load(&descriptors[fd].timer->pid) == atomic_load(&my_place()->pid)) /* else its parent's */
+	if (page && descriptors && fd >= 0 && fd < DESCRIPTORS_MAX && descriptors[fd].timer) {
+		if (atomic_load(&descriptors[fd].timer->pid) == atomic_load(&my_slot()->pid)) /* else inherited */
 			free_timer(descriptors[fd].timer);
 		descriptors[fd].timer = NULL;
 	}

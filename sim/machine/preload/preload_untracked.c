@@ -1,4 +1,4 @@
-/* Calls that may wait inside glibc, where nobody sees it: whoever comes back from one goes on when its turn comes. */
+/* Functions that can block inside glibc without announcing it. On return, the thread waits for its turn again. */
 #include <pthread.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -10,10 +10,10 @@
 
 #include "sim/machine/preload/preload_thread.h"
 
-#define THEN_TAKE_TURN(call)                     \
+#define THEN_REACQUIRE_TURN(call)                \
 	({                                       \
 		__typeof__(call) result_ = call; \
-		take_turn_back();                \
+		reacquire_turn();                \
 		result_;                         \
 	})
 
@@ -21,106 +21,106 @@
 
 EXPORT char *fgets(char *restrict text, int size, FILE *restrict file)
 {
-	return THEN_TAKE_TURN(REAL(fgets)(text, size, file));
+	return THEN_REACQUIRE_TURN(REAL(fgets)(text, size, file));
 }
 
 EXPORT size_t fread(void *restrict bytes, size_t size, size_t count, FILE *restrict file)
 {
-	return THEN_TAKE_TURN(REAL(fread)(bytes, size, count, file));
+	return THEN_REACQUIRE_TURN(REAL(fread)(bytes, size, count, file));
 }
 
-EXPORT ssize_t getline(char **restrict line, size_t *restrict room, FILE *restrict file)
+EXPORT ssize_t getline(char **restrict line, size_t *restrict capacity, FILE *restrict file)
 {
-	return THEN_TAKE_TURN(REAL(getline)(line, room, file));
+	return THEN_REACQUIRE_TURN(REAL(getline)(line, capacity, file));
 }
 
-EXPORT ssize_t getdelim(char **restrict line, size_t *restrict room, int end, FILE *restrict file)
+EXPORT ssize_t getdelim(char **restrict line, size_t *restrict capacity, int end, FILE *restrict file)
 {
-	return THEN_TAKE_TURN(REAL(getdelim)(line, room, end, file));
+	return THEN_REACQUIRE_TURN(REAL(getdelim)(line, capacity, end, file));
 }
 
 EXPORT int fgetc(FILE *file)
 {
-	return THEN_TAKE_TURN(REAL(fgetc)(file));
+	return THEN_REACQUIRE_TURN(REAL(fgetc)(file));
 }
 
 #undef getc
 EXPORT int getc(FILE *file)
 {
-	return THEN_TAKE_TURN(REAL(getc)(file));
+	return THEN_REACQUIRE_TURN(REAL(getc)(file));
 }
 
 #undef getchar
 EXPORT int getchar(void)
 {
-	return THEN_TAKE_TURN(REAL(getchar)());
+	return THEN_REACQUIRE_TURN(REAL(getchar)());
 }
 
-EXPORT int vfscanf(FILE *restrict file, const char *restrict format, va_list values)
+EXPORT int vfscanf(FILE *restrict file, const char *restrict format, va_list ap)
 {
-	return THEN_TAKE_TURN(REAL(vfscanf)(file, format, values));
+	return THEN_REACQUIRE_TURN(REAL(vfscanf)(file, format, ap));
 }
 
 /* ---- children that glibc waits for ---- */
 
 EXPORT int system(const char *command)
 {
-	somebody_is_born();
-	return THEN_TAKE_TURN(REAL(system)(command));
+	count_spawn();
+	return THEN_REACQUIRE_TURN(REAL(system)(command));
 }
 
 EXPORT int pclose(FILE *file)
 {
-	return THEN_TAKE_TURN(REAL(pclose)(file));
+	return THEN_REACQUIRE_TURN(REAL(pclose)(file));
 }
 
-/* ---- signals, locks of files and others, full pipes ---- */
+/* ---- signals, locks and full pipes ---- */
 
 EXPORT int pause(void)
 {
-	return THEN_TAKE_TURN(REAL(pause)());
+	return THEN_REACQUIRE_TURN(REAL(pause)());
 }
 
 EXPORT int sigsuspend(const sigset_t *mask)
 {
 	sigset_t copy = *mask;
 
-	if (story)
+	if (page)
 		sigdelset(&copy, PRELOAD_SIGNAL);
-	return THEN_TAKE_TURN(REAL(sigsuspend)(&copy));
+	return THEN_REACQUIRE_TURN(REAL(sigsuspend)(&copy));
 }
 
 EXPORT int flock(int fd, int operation)
 {
-	return THEN_TAKE_TURN(REAL(flock)(fd, operation));
+	return THEN_REACQUIRE_TURN(REAL(flock)(fd, operation));
 }
 
 EXPORT int lockf(int fd, int operation, off_t size)
 {
-	return THEN_TAKE_TURN(REAL(lockf)(fd, operation, size));
+	return THEN_REACQUIRE_TURN(REAL(lockf)(fd, operation, size));
 }
 
 EXPORT int pthread_barrier_wait(pthread_barrier_t *barrier)
 {
-	return THEN_TAKE_TURN(REAL(pthread_barrier_wait)(barrier));
+	return THEN_REACQUIRE_TURN(REAL(pthread_barrier_wait)(barrier));
 }
 
 EXPORT int pthread_rwlock_rdlock(pthread_rwlock_t *lock)
 {
-	return THEN_TAKE_TURN(REAL(pthread_rwlock_rdlock)(lock));
+	return THEN_REACQUIRE_TURN(REAL(pthread_rwlock_rdlock)(lock));
 }
 
 EXPORT int pthread_rwlock_wrlock(pthread_rwlock_t *lock)
 {
-	return THEN_TAKE_TURN(REAL(pthread_rwlock_wrlock)(lock));
+	return THEN_REACQUIRE_TURN(REAL(pthread_rwlock_wrlock)(lock));
 }
 
 EXPORT ssize_t write(int fd, const void *bytes, size_t size)
 {
-	return THEN_TAKE_TURN(REAL(write)(fd, bytes, size));
+	return THEN_REACQUIRE_TURN(REAL(write)(fd, bytes, size));
 }
 
-EXPORT ssize_t writev(int fd, const struct iovec *parts, int count)
+EXPORT ssize_t writev(int fd, const struct iovec *iov, int count)
 {
-	return THEN_TAKE_TURN(REAL(writev)(fd, parts, count));
+	return THEN_REACQUIRE_TURN(REAL(writev)(fd, iov, count));
 }

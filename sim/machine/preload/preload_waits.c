@@ -1,4 +1,4 @@
-/* Every timed wait, made one for the story's time. */
+/* Sleeps, poll, select and epoll, with timeouts in virtual time. */
 #include "sim/machine/preload/preload_waits.h"
 
 #include <errno.h>
@@ -13,39 +13,40 @@
 
 /* ---- sleeping ---- */
 
-static int sleep_or_tell(uint64_t until_ns, struct timespec *left)
+static int sleep_interruptibly(uint64_t until_ns, struct timespec *remaining)
 {
 	uint64_t now_ns;
 
 	if (sleep_until(until_ns))
 		return 0;
-	now_ns = story_now_ns();
-	if (left) {
-		uint64_t left_ns = until_ns > now_ns ? until_ns - now_ns : 0;
+	now_ns = virtual_now_ns();
+	if (remaining) {
+		uint64_t remaining_ns = until_ns > now_ns ? until_ns - now_ns : 0;
 
-		left->tv_sec = (time_t)(left_ns / SECOND_NS);
-		left->tv_nsec = (long)(left_ns % SECOND_NS);
+		remaining->tv_sec = (time_t)(remaining_ns / SECOND_NS);
+		remaining->tv_nsec = (long)(remaining_ns % SECOND_NS);
 	}
 	return EINTR;
 }
 
-bool is_time(const struct timespec *time)
+bool is_valid_timespec(const struct timespec *time)
 {
 	return time->tv_sec >= 0 && time->tv_nsec >= 0 && time->tv_nsec < (long)SECOND_NS;
 }
 
-EXPORT int clock_nanosleep(clockid_t clock, int flags, const struct timespec *time, struct timespec *left)
+EXPORT int clock_nanosleep(clockid_t clock, int flags, const struct timespec *time, struct timespec *remaining)
 {
-	if (!story || !is_time(time) || clock == CLOCK_THREAD_CPUTIME_ID || clock == CLOCK_PROCESS_CPUTIME_ID)
-		return REAL(clock_nanosleep)(clock, flags, time, left);
+	if (!page || !is_valid_timespec(time) || clock == CLOCK_THREAD_CPUTIME_ID ||
+	    clock == CLOCK_PROCESS_CPUTIME_ID)
+		return REAL(clock_nanosleep)(clock, flags, time, remaining);
 	if (flags & TIMER_ABSTIME)
-		return sleep_or_tell(clock_to_story(clock, time), NULL);
-	return sleep_or_tell(story_after_ns(ns_of(time)), left);
+		return sleep_interruptibly(clock_to_virtual(clock, time), NULL);
+	return sleep_interruptibly(virtual_after_ns(timespec_to_ns(time)), remaining);
 }
 
-EXPORT int nanosleep(const struct timespec *time, struct timespec *left)
+EXPORT int nanosleep(const struct timespec *time, struct timespec *remaining)
 {
-	int error = clock_nanosleep(CLOCK_MONOTONIC, 0, time, left);
+	int error = clock_nanosleep(CLOCK_MONOTONIC, 0, time, remaining);
 
 	if (!error)
 		return 0;
@@ -62,60 +63,58 @@ EXPORT int usleep(useconds_t us)
 
 EXPORT unsigned sleep(unsigned seconds)
 {
-	struct timespec time = {.tv_sec = seconds}, left = {0};
+	struct timespec time = {.tv_sec = seconds}, remaining = {0};
 
-	if (nanosleep(&time, &left) == 0)
+	if (nanosleep(&time, &remaining) == 0)
 		return 0;
-	return (unsigned)left.tv_sec + (left.tv_nsec >= (long)SECOND_NS / 2);
+	return (unsigned)remaining.tv_sec + (remaining.tv_nsec >= (long)SECOND_NS / 2);
 }
 
 /* ---- descriptors ---- */
 
-/* Until when a call waits that has this limit. */
-static uint64_t limit_ms(int ms)
+static uint64_t deadline_after_ms(int ms)
 {
-	return ms < 0 ? PRELOAD_NEVER : story_after_ns((uint64_t)ms * 1000000);
+	return ms < 0 ? PRELOAD_NEVER : virtual_after_ns((uint64_t)ms * 1000000);
 }
 
-static uint64_t limit(const struct timespec *time)
+static uint64_t deadline_after(const struct timespec *time)
 {
-	return time ? story_after_ns(ns_of(time)) : PRELOAD_NEVER;
+	return time ? virtual_after_ns(timespec_to_ns(time)) : PRELOAD_NEVER;
 }
 
-/* Asks once without waiting, then waits; `none` is what a call says that has waited in vain. */
-#define WAIT(until_ns, now, waits)                                             \
+/* Tries the non-blocking form, then blocks, and tries once more after a timeout. */
+#define WAIT(until_ns, nonblocking, blocking)                                  \
 	({                                                                     \
-		int result_ = (now);                                           \
+		int result_ = (nonblocking);                                   \
 		if (result_ == 0) {                                            \
 			struct preload_thread *thread_ = wait_begin(until_ns); \
-			result_ = (waits);                                     \
+			result_ = (blocking);                                  \
 			if (wait_end(thread_))                                 \
-				result_ = (now);                               \
+				result_ = (nonblocking);                       \
 		}                                                              \
 		result_;                                                       \
 	})
 
-/* A program that asks again and again without waiting lets others go on, and time pass. */
-static void only_asks(void)
+/* Counts as a clock read, so that a busy-polling thread eventually sleeps and lets time pass. */
+static void count_busy_poll(void)
 {
-	struct timespec now;
+	struct timespec nonblocking;
 
-	clock_gettime(CLOCK_MONOTONIC, &now);
+	clock_gettime(CLOCK_MONOTONIC, &nonblocking);
 }
 
 EXPORT int poll(struct pollfd *fds, nfds_t count, int ms)
 {
-	if (!story)
+	if (!page)
 		return REAL(poll)(fds, count, ms);
 	if (ms == 0) {
-		only_asks();
+		count_busy_poll();
 		return REAL(poll)(fds, count, 0);
 	}
-	return WAIT(limit_ms(ms), REAL(poll)(fds, count, 0), REAL(poll)(fds, count, -1));
+	return WAIT(deadline_after_ms(ms), REAL(poll)(fds, count, 0), REAL(poll)(fds, count, -1));
 }
 
-/* Our signal is never blocked. */
-static const sigset_t *without_ours(const sigset_t *mask, sigset_t *copy)
+static const sigset_t *without_timeout_signal(const sigset_t *mask, sigset_t *copy)
 {
 	if (!mask)
 		return NULL;
@@ -126,31 +125,31 @@ static const sigset_t *without_ours(const sigset_t *mask, sigset_t *copy)
 
 EXPORT int ppoll(struct pollfd *fds, nfds_t count, const struct timespec *time, const sigset_t *mask)
 {
-	static const struct timespec none;
+	static const struct timespec zero;
 	sigset_t copy;
 
-	if (!story || (time && !is_time(time)))
+	if (!page || (time && !is_valid_timespec(time)))
 		return REAL(ppoll)(fds, count, time, mask);
-	mask = without_ours(mask, &copy);
-	if (time && ns_of(time) == 0) {
-		only_asks();
-		return REAL(ppoll)(fds, count, &none, mask);
+	mask = without_timeout_signal(mask, &copy);
+	if (time && timespec_to_ns(time) == 0) {
+		count_busy_poll();
+		return REAL(ppoll)(fds, count, &zero, mask);
 	}
-	return WAIT(limit(time), REAL(ppoll)(fds, count, &none, mask), REAL(ppoll)(fds, count, NULL, mask));
+	return WAIT(deadline_after(time), REAL(ppoll)(fds, count, &zero, mask), REAL(ppoll)(fds, count, NULL, mask));
 }
 
 EXPORT int epoll_pwait(int epoll, struct epoll_event *events, int count, int ms, const sigset_t *mask)
 {
 	sigset_t copy;
 
-	if (!story)
+	if (!page)
 		return REAL(epoll_pwait)(epoll, events, count, ms, mask);
-	mask = without_ours(mask, &copy);
+	mask = without_timeout_signal(mask, &copy);
 	if (ms == 0) {
-		only_asks();
+		count_busy_poll();
 		return REAL(epoll_pwait)(epoll, events, count, 0, mask);
 	}
-	return WAIT(limit_ms(ms), REAL(epoll_pwait)(epoll, events, count, 0, mask),
+	return WAIT(deadline_after_ms(ms), REAL(epoll_pwait)(epoll, events, count, 0, mask),
 		    REAL(epoll_pwait)(epoll, events, count, -1, mask));
 }
 
@@ -164,76 +163,77 @@ EXPORT int epoll_pwait2(int epoll, struct epoll_event *events, int count, const 
 {
 	sigset_t copy;
 
-	if (!story || (time && !is_time(time)))
+	if (!page || (time && !is_valid_timespec(time)))
 		return REAL(epoll_pwait2)(epoll, events, count, time, mask);
-	if (time && ns_of(time) == 0)
+	if (time && timespec_to_ns(time) == 0)
 		return epoll_pwait(epoll, events, count, 0, mask);
-	mask = without_ours(mask, &copy);
-	return WAIT(limit(time), REAL(epoll_pwait)(epoll, events, count, 0, mask),
+	mask = without_timeout_signal(mask, &copy);
+	return WAIT(deadline_after(time), REAL(epoll_pwait)(epoll, events, count, 0, mask),
 		    REAL(epoll_pwait)(epoll, events, count, -1, mask));
 }
 
-struct preload_sets { /* of select(), which writes over what it is asked for */
+struct preload_sets { /* select() overwrites its input, so a retry needs a copy */
 	fd_set *read, *write, *except;
 	size_t bytes;
-	unsigned char asked[3][FD_SETSIZE / 8];
+	unsigned char saved[3][FD_SETSIZE / 8];
 };
 
-static void keep_sets(struct preload_sets *sets)
+static void save_sets(struct preload_sets *sets)
 {
-	fd_set *const of[3] = {sets->read, sets->write, sets->except};
+	fd_set *const all[3] = {sets->read, sets->write, sets->except};
 
 	for (int i = 0; i < 3; i++)
-		if (of[i])
-			memcpy(sets->asked[i], of[i], sets->bytes);
+		if (all[i])
+			memcpy(sets->saved[i], all[i], sets->bytes);
 }
 
 static int select_again(int count, struct preload_sets *sets, const struct timespec *time, const sigset_t *mask)
 {
-	fd_set *const of[3] = {sets->read, sets->write, sets->except};
+	fd_set *const all[3] = {sets->read, sets->write, sets->except};
 
 	for (int i = 0; i < 3; i++)
-		if (of[i])
-			memcpy(of[i], sets->asked[i], sets->bytes);
+		if (all[i])
+			memcpy(all[i], sets->saved[i], sets->bytes);
 	return REAL(pselect)(count, sets->read, sets->write, sets->except, time, mask);
 }
 
 EXPORT int pselect(int count, fd_set *read, fd_set *write, fd_set *except, const struct timespec *time,
 		   const sigset_t *mask)
 {
-	static const struct timespec none;
+	static const struct timespec zero;
 	struct preload_sets sets = {.read = read, .write = write, .except = except};
 	sigset_t copy;
 
-	if (!story || count < 0 || count > FD_SETSIZE || (time && !is_time(time)))
+	if (!page || count < 0 || count > FD_SETSIZE || (time && !is_valid_timespec(time)))
 		return REAL(pselect)(count, read, write, except, time, mask);
 	sets.bytes = ((size_t)count + 8 * sizeof(long) - 1) / (8 * sizeof(long)) * sizeof(long);
-	keep_sets(&sets);
-	mask = without_ours(mask, &copy);
-	if (time && ns_of(time) == 0) {
-		only_asks();
-		return select_again(count, &sets, &none, mask);
+	save_sets(&sets);
+	mask = without_timeout_signal(mask, &copy);
+	if (time && timespec_to_ns(time) == 0) {
+		count_busy_poll();
+		return select_again(count, &sets, &zero, mask);
 	}
-	return WAIT(limit(time), select_again(count, &sets, &none, mask), select_again(count, &sets, NULL, mask));
+	return WAIT(deadline_after(time), select_again(count, &sets, &zero, mask),
+		    select_again(count, &sets, NULL, mask));
 }
 
-/* Linux tells what is left of the time. */
+/* Linux updates the timeout to the time remaining. */
 EXPORT int select(int count, fd_set *read, fd_set *write, fd_set *except, struct timeval *time)
 {
-	struct timespec limited;
-	uint64_t begin_ns, passed_ns, ns;
+	struct timespec timeout;
+	uint64_t start_ns, elapsed_ns, ns;
 	int result;
 
-	if (!story || (time && (time->tv_sec < 0 || time->tv_usec < 0)))
+	if (!page || (time && (time->tv_sec < 0 || time->tv_usec < 0)))
 		return REAL(select)(count, read, write, except, time);
 	if (!time)
 		return pselect(count, read, write, except, NULL, NULL);
-	limited = (struct timespec){.tv_sec = time->tv_sec + time->tv_usec / 1000000,
+	timeout = (struct timespec){.tv_sec = time->tv_sec + time->tv_usec / 1000000,
 				    .tv_nsec = time->tv_usec % 1000000 * 1000};
-	begin_ns = story_now_ns();
-	result = pselect(count, read, write, except, &limited, NULL);
-	passed_ns = story_now_ns() - begin_ns;
-	ns = ns_of(&limited) > passed_ns ? ns_of(&limited) - passed_ns : 0;
+	start_ns = virtual_now_ns();
+	result = pselect(count, read, write, except, &timeout, NULL);
+	elapsed_ns = virtual_now_ns() - start_ns;
+	ns = timespec_to_ns(&timeout) > elapsed_ns ? timespec_to_ns(&timeout) - elapsed_ns : 0;
 	time->tv_sec = (time_t)(ns / SECOND_NS);
 	time->tv_usec = (suseconds_t)(ns % SECOND_NS / 1000);
 	return result;

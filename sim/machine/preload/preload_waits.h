@@ -1,4 +1,4 @@
-/* Moments that programs name by a clock, and waits that others are made of. */
+/* Helpers for the absolute timeouts that programs pass. */
 #ifndef SIM_MACHINE_PRELOAD_PRELOAD_WAITS_H
 #define SIM_MACHINE_PRELOAD_PRELOAD_WAITS_H
 
@@ -6,8 +6,8 @@
 #include <stdint.h>
 #include <time.h>
 
-/* When the clock shows that. */
-uint64_t clock_to_story(clockid_t clock, const struct timespec *time);
-bool is_time(const struct timespec *time);
+/* The virtual time at which `clock` shows `time`. */
+uint64_t clock_to_virtual(clockid_t clock, const struct timespec *time);
+bool is_valid_timespec(const struct timespec *time);
 
 #endif

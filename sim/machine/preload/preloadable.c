@@ -1,4 +1,3 @@
-/* Programs that the loader gives no library: static ones, and those that run with others' rights. */
 #include "sim/machine/preload/preloadable.h"
 
 #include <elf.h>
@@ -12,12 +11,12 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
-#define SCRIPTS_MAX 5 /* that are run by one another */
+#define SCRIPTS_MAX 5 /* nested interpreters */
 
-static const char *refusal_of_elf(int fd, const char *head, ssize_t size)
+static const char *elf_obstacle(int fd, const char *head, ssize_t size)
 {
 	ElfW(Ehdr) header;
-	ElfW(Phdr) part;
+	ElfW(Phdr) segment;
 
 	if (size < (ssize_t)sizeof header)
 		return NULL;
@@ -27,13 +26,13 @@ static const char *refusal_of_elf(int fd, const char *head, ssize_t size)
 	for (unsigned i = 0; i < header.e_phnum; i++) {
 		off_t at = (off_t)(header.e_phoff + (ElfW(Off))i * header.e_phentsize);
 
-		if (pread(fd, &part, sizeof part, at) == (ssize_t)sizeof part && part.p_type == PT_INTERP)
+		if (pread(fd, &segment, sizeof segment, at) == (ssize_t)sizeof segment && segment.p_type == PT_INTERP)
 			return NULL;
 	}
 	return "is linked statically";
 }
 
-/* The program that a script names in its first line. */
+/* Parses the #! line. */
 static bool read_interpreter(const char *head, char *path, size_t size)
 {
 	size_t begin = 2 + strspn(head + 2, " \t"), length = strcspn(head + begin, " \t\r\n");
@@ -45,48 +44,48 @@ static bool read_interpreter(const char *head, char *path, size_t size)
 	return true;
 }
 
-static const char *refusal_for(const char *path, int scripts)
+static const char *find_obstacle(const char *path, int scripts)
 {
 	char head[PATH_MAX] = "", interpreter[PATH_MAX];
 	int fd = open(path, O_RDONLY | O_CLOEXEC);
-	struct stat state;
-	const char *why = NULL;
+	struct stat status;
+	const char *obstacle = NULL;
 	ssize_t size;
 
 	if (fd < 0)
 		return NULL;
 	size = pread(fd, head, sizeof head - 1, 0);
-	if (fstat(fd, &state) == 0 && state.st_mode & (S_ISUID | S_ISGID))
-		why = "runs with its owner's rights";
+	if (fstat(fd, &status) == 0 && status.st_mode & (S_ISUID | S_ISGID))
+		obstacle = "runs with its owner's rights";
 	else if (fgetxattr(fd, "security.capability", NULL, 0) > 0)
-		why = "runs with rights of its own";
+		obstacle = "runs with rights of its own";
 	else if (size > SELFMAG && memcmp(head, ELFMAG, SELFMAG) == 0)
-		why = refusal_of_elf(fd, head, size);
+		obstacle = elf_obstacle(fd, head, size);
 	else if (scripts && read_interpreter(head, interpreter, sizeof interpreter))
-		why = refusal_for(interpreter, scripts - 1);
+		obstacle = find_obstacle(interpreter, scripts - 1);
 	close(fd);
-	return why;
+	return obstacle;
 }
 
 const char *preload_obstacle(const char *path)
 {
-	return refusal_for(path, SCRIPTS_MAX);
+	return find_obstacle(path, SCRIPTS_MAX);
 }
 
 const char *preload_obstacle_in_path(const char *name)
 {
-	const char *folders = getenv("PATH");
+	const char *directories = getenv("PATH");
 	char path[PATH_MAX];
 
 	if (strchr(name, '/'))
 		return preload_obstacle(name);
-	for (folders = folders ? folders : "/bin:/usr/bin"; *folders;) {
-		size_t length = strcspn(folders, ":");
+	for (directories = directories ? directories : "/bin:/usr/bin"; *directories;) {
+		size_t length = strcspn(directories, ":");
 
-		snprintf(path, sizeof path, "%.*s/%s", (int)length, folders, name);
+		snprintf(path, sizeof path, "%.*s/%s", (int)length, directories, name);
 		if (access(path, X_OK) == 0)
 			return preload_obstacle(path);
-		folders += length + (folders[length] == ':');
+		directories += length + (directories[length] == ':');
 	}
 	return NULL;
 }

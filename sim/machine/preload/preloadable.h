@@ -1,12 +1,15 @@
-/* Does a program take a library that is loaded before it? For votesim and the library itself. */
+/*
+ * Does LD_PRELOAD work for a program? It does not for static, setuid or foreign ones. Linked into both votesim and
+ * the library.
+ */
 #ifndef SIM_MACHINE_PRELOAD_PRELOADABLE_H
 #define SIM_MACHINE_PRELOAD_PRELOADABLE_H
 
 #include <stdbool.h>
 
-/* Where it does not take one: why, as in "./agent WHY". NULL: it does, or cannot be run at all. */
+/* Why it does not, as a phrase that follows the program's name. NULL: it works, or the program cannot run at all. */
 const char *preload_obstacle(const char *path);
-/* The same for a name that is looked up in PATH when it has no slash. */
+/* The same, but a name without a slash is looked up in PATH. */
 const char *preload_obstacle_in_path(const char *name);
 
 #endif

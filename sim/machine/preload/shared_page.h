@@ -1,6 +1,7 @@
 /*
- * What votesim and the programs on its nodes share: the story's time, and each thread that waits for it. A page of
- * memory, mapped by every program; what a thread needs of it lies beside the library that is loaded before it.
+ * The memory that the preload engine shares with its programs: virtual time, thread slots and timers. Each program
+ * maps it from the directory that holds the library. The paths, variables and node properties here apply to both
+ * engines.
  */
 #ifndef SIM_MACHINE_PRELOAD_SHARED_PAGE_H
 #define SIM_MACHINE_PRELOAD_SHARED_PAGE_H
@@ -11,16 +12,16 @@
 
 #include "sim/machine/preload/power_state.h"
 
-#define RUN_DIRECTORY "/dev/shm/votesim" /* the run's own */
+#define RUN_DIRECTORY "/dev/shm/votesim" /* private to the run */
 #define PRELOAD_LIBRARY "clock.so"
 #define PRELOAD_PAGE "clock"
-#define PRELOAD_TIMER_FIFO "timer-%u" /* a pipe */
-#define HOST_PROC_NAME "proc"         /* where process ids are as votesim has them */
+#define PRELOAD_TIMER_FIFO "timer-%u" /* the FIFO of a PRELOAD_TIMER_PIPE */
+#define HOST_PROC_NAME "proc"         /* a /proc with votesim's pids */
 
-/* A variable of every program: its node's index. */
+/* Set for every program. */
 #define ENV_NODE_INDEX "VOTESIM_NODE"
 
-/* A variable of programs on nodes without namespaces: what stands before the names of corosync's sockets there. */
+/* Set on nodes without namespaces: the prefix of corosync's socket names there. */
 #define ENV_SOCKET_PREFIX "VOTESIM_SOCKETS"
 
 #define PRELOAD_THREADS 4096u
@@ -28,67 +29,67 @@
 #define PRELOAD_NEVER UINT64_MAX
 #define PRELOAD_SPEED_ONE 1000u
 
-/* The story begins on 2030-01-01, an hour after the machines were switched on. */
+/* Virtual time starts on 2030-01-01, an hour after the nodes booted. */
 #define VIRTUAL_EPOCH_NS (1893456000ull * 1000000000ull)
 #define VIRTUAL_UPTIME_NS (3600ull * 1000000000ull)
-/* Each node has as much, whatever this machine has. */
+/* The same on every node, whatever the host has. */
 #define NODE_CPU_COUNT 2u
 #define NODE_MEMORY_BYTES (4ull << 30)
 #define NODE_FREE_BYTES (3ull << 30)
 
-/* Ends a wait whose time has come. Nothing else uses it on Linux. */
+/* Interrupts a wait at its deadline. Nothing else uses it on Linux. */
 #define PRELOAD_SIGNAL SIGSTKFLT
 
-enum preload_phase { /* the lowest bits of a thread's phase; the others count its waits, so that no two are taken for one */
-		     PRELOAD_RUNNING,
-		     PRELOAD_SLEEPING, /* for its time alone */
-		     PRELOAD_BLOCKED,  /* for something else, too */
-		     PRELOAD_RUNNABLE, /* can go on, and asks for its turn */
-		     PRELOAD_PHASES,
+enum preload_phase {
+	PRELOAD_RUNNING,
+	PRELOAD_SLEEPING, /* until a deadline */
+	PRELOAD_BLOCKED,  /* until an event or a deadline */
+	PRELOAD_RUNNABLE, /* waits for its turn */
+	PRELOAD_PHASES,
 };
 
 struct preload_thread {
-	_Atomic uint32_t tid;   /* as votesim has it; 0: this place is free */
-	_Atomic uint32_t phase; /* a futex */
+	_Atomic uint32_t tid;   /* in votesim's namespace; 0: the slot is free */
+	_Atomic uint32_t phase; /* a futex: enum preload_phase in the low bits, a wait counter above */
 	_Atomic uint32_t is_due;
 	_Atomic uint32_t was_signalled;
 	_Atomic uint64_t until_ns;
 	_Atomic uint32_t pid;
-	uint32_t order;          /* of those on its node: its id there, or a number of its own */
-	_Atomic uint32_t spawns; /* changes before and after it begins a thread or process */
+	uint32_t order;          /* orders threads deterministically: the tid on its node, or next_order() */
+	_Atomic uint32_t spawns; /* changes before and after it creates a thread or process */
 };
 
 enum preload_timer_kind {
-	PRELOAD_TIMER_ALARM,   /* number: a signal; stays when the process becomes another program */
+	PRELOAD_TIMER_ALARM,   /* number: a signal; survives exec() */
 	PRELOAD_TIMER_POSIX,   /* number: a signal, or 0: none */
 	PRELOAD_TIMER_EVENTFD, /* number: an eventfd */
-	PRELOAD_TIMER_PIPE,    /* its file has the number of its place */
+	PRELOAD_TIMER_PIPE,    /* its FIFO is named after the slot's index */
 };
 
 struct preload_timer {
-	_Atomic uint32_t pid; /* whose, as votesim has it; 0: this place is free */
+	_Atomic uint32_t pid; /* the owner, in votesim's namespace; 0: the slot is free */
 	uint32_t kind;
 	_Atomic uint64_t until_ns;
-	uint64_t interval_ns; /* 0: once */
-	uint64_t value;       /* that comes with the signal */
+	uint64_t interval_ns; /* 0: one-shot */
+	uint64_t value;       /* the signal's si_value */
 	int32_t number;
 	uint32_t reserved;
 };
 
 struct preload_page {
-	_Atomic uint32_t version; /* odd: the next three change */
-	uint32_t speed;           /* of the story's time, in thousandths; 0: it stands until votesim moves it */
-	uint64_t now_ns;          /* when the real clock showed since_ns */
+	_Atomic uint32_t version; /* a seqlock for the next three members */
+	uint32_t speed;           /* of virtual time, in thousandths; 0: only votesim advances it */
+	uint64_t now_ns;          /* virtual time at the real time since_ns */
 	uint64_t since_ns;
 	uint64_t seed;
-	uint32_t has_turns;                /* one thread at a time goes on */
-	uint32_t has_pipes;                /* votesim cannot write to an eventfd of a program */
-	_Atomic uint32_t turn;             /* whose it is, by place */
-	_Atomic uint32_t spawns;           /* of all threads */
-	_Atomic uint32_t changes;          /* a futex: a thread has begun to wait, or has ended that */
-	_Atomic uint32_t scheduler_sleeps; /* votesim waits for the next change */
-	_Atomic uint32_t orders;           /* numbers that were given to threads */
-	_Atomic uint32_t slots_used;       /* places at or behind it were never taken */
+	uint32_t has_turns;                /* only one thread runs at a time */
+	uint32_t has_pipes;                /* votesim cannot write to programs' eventfds */
+	_Atomic uint32_t turn;             /* the slot that has the turn */
+	_Atomic uint32_t spawns;           /* the sum over all threads */
+	_Atomic uint32_t changes;          /* a futex: a thread has started or finished a wait */
+	_Atomic uint32_t scheduler_sleeps; /* on `changes` */
+	_Atomic uint32_t orders;           /* the counter of next_order() */
+	_Atomic uint32_t slots_used;       /* slots from this index on were never used */
 	struct power_state power;
 	struct preload_thread threads[PRELOAD_THREADS];
 	struct preload_timer timers[PRELOAD_TIMERS];

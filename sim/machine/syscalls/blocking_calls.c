@@ -12,313 +12,322 @@
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/job_control.h"
 
-#define SPINS_FREE 3u
-#define SPIN_NS 50000u
-#define OPERATIONS_MAX 64
+#define FREE_EMPTY_POLLS 3u
+#define POLL_DELAY_NS 50000u
+#define SEMOPS_MAX 64
 
 static uint64_t after_ms(long ms)
 {
 	return (int)ms < 0 ? SHARED_NEVER : after_ns((uint64_t)(int)ms * MILLISECOND_NS);
 }
 
-/* An event loop that rounds down how long it waits asks again and again until the last part of a millisecond is over. Once it
- * has done so its waits end as late as in life. */
-static uint64_t soon_after_ms(long ms)
+/*
+ * An event loop that rounds its timeout down to milliseconds wakes early, then busy-polls for the remainder. Once a
+ * thread has done that, its timeouts are extended by just under a millisecond, much as real timers fire late.
+ */
+static uint64_t epoll_deadline_ns(long ms)
 {
-	return (int)ms > 0 && own()->rounds_down ? after_ns((uint64_t)(int)ms * MILLISECOND_NS + MILLISECOND_NS - 1)
-						 : after_ms(ms);
+	return (int)ms > 0 && thread_data()->rounds_down
+		       ? after_ns((uint64_t)(int)ms * MILLISECOND_NS + MILLISECOND_NS - 1)
+		       : after_ms(ms);
 }
 
-static uint64_t after_time(const struct __kernel_timespec *time)
+static uint64_t after_timespec(const struct __kernel_timespec *time)
 {
-	return time ? after_ns(ns_of(time)) : SHARED_NEVER;
+	return time ? after_ns(timespec_to_ns(time)) : SHARED_NEVER;
 }
 
-/* ---- one of several things ---- */
+/* ---- poll, select, epoll ---- */
 
-/* Who asks again and again without waiting waits for time to pass: how long; 0: it does not. */
-static uint64_t spin_ns(long got, bool waits)
+/* A thread that keeps polling with a zero timeout is waiting for time to pass. Returns how long to delay it, or 0. */
+static uint64_t busy_poll_delay_ns(long result, bool may_block)
 {
-	struct own *mine = own();
+	struct thread_data *data = thread_data();
 
-	if (got || waits) {
-		mine->spins = 0;
-		mine->was_in_time = !got;
+	if (result || may_block) {
+		data->empty_polls = 0;
+		data->last_wait_timed_out = !result;
 		return 0;
 	}
-	if (++mine->spins <= SPINS_FREE)
+	if (++data->empty_polls <= FREE_EMPTY_POLLS)
 		return 0;
-	mine->rounds_down |= mine->was_in_time;
-	return (uint64_t)SPIN_NS << (mine->spins < SPINS_FREE + 3 ? mine->spins - SPINS_FREE : 3);
+	data->rounds_down |= data->last_wait_timed_out;
+	return (uint64_t)POLL_DELAY_NS << (data->empty_polls < FREE_EMPTY_POLLS + 3
+						   ? data->empty_polls - FREE_EMPTY_POLLS
+						   : 3);
 }
 
-/* blocked: signals during the call; NULL: the program's own. */
-#define AWAIT_ONE_OF(context, look, until, blocked, kind)                                                \
-	({                                                                                               \
-		uint64_t moment_ = (until), kept_ = own()->blocked;                                      \
-		const uint64_t *set_ = (blocked);                                                        \
-		bool waits_ = moment_ > now_ns();                                                        \
-		if (set_)                                                                                \
-			own()->blocked = *set_;                                                          \
-		enum wait_end how_ = AWAIT((got = (look)) != 0, moment_, kind, "for something to come"); \
-		own()->blocked = kept_;                                                                  \
-		uint64_t spin_ = spin_ns(got, waits_);                                                   \
-		if (spin_)                                                                               \
-			give_turn(after_ns(spin_), kind, "for time to pass");                            \
-		how_ == WAIT_SIGNAL ? ended_under(context, set_) : got;                                  \
+/* blocked: the signal mask during the call; NULL: unchanged. Assigns to the caller's `result`. */
+#define AWAIT_EVENTS(context, check, until, blocked, kind)                                        \
+	({                                                                                        \
+		uint64_t deadline_ = (until), saved_ = thread_data()->blocked;                    \
+		const uint64_t *set_ = (blocked);                                                 \
+		bool may_block_ = deadline_ > now_ns();                                           \
+		if (set_)                                                                         \
+			thread_data()->blocked = *set_;                                           \
+		enum wait_result outcome_ =                                                       \
+			AWAIT((result = (check)) != 0, deadline_, kind, "for an event"); \
+		thread_data()->blocked = saved_;                                                  \
+		uint64_t delay_ = busy_poll_delay_ns(result, may_block_);                         \
+		if (delay_)                                                                       \
+			yield_turn(after_ns(delay_), kind, "for time to pass");                   \
+		outcome_ == WAIT_SIGNAL ? eintr_with_mask(context, set_) : result;                \
 	})
 
-static long await_poll(ucontext_t *context, struct pollfd *all, long count, uint64_t until_ns,
+static long await_poll(ucontext_t *context, struct pollfd *items, long count, uint64_t until_ns,
 		       const uint64_t *blocked)
 {
-	long got = 0;
+	long result = 0;
 
-	return AWAIT_ONE_OF(context, K(poll, all, count, 0), until_ns, blocked, poll_wait(all, count));
+	return AWAIT_EVENTS(context, K(poll, items, count, 0), until_ns, blocked, poll_wait_kind(items, count));
 }
 
-static long await_epoll(ucontext_t *context, long fd, long events, long most, uint64_t until_ns,
+static long await_epoll(ucontext_t *context, long fd, long events, long max_count, uint64_t until_ns,
 			const uint64_t *blocked)
 {
-	long got = 0;
+	long result = 0;
 
-	note_wait();
-	return AWAIT_ONE_OF(context,
-			    (got = K(epoll_pwait, fd, events, most, 0, 0, 8)) || ENDED_BY_STOP(got) ? got : 0,
-			    until_ns, blocked, epoll_wait_kind(fd));
+	clear_was_stopped();
+	return AWAIT_EVENTS(
+		context,
+		(result = K(epoll_pwait, fd, events, max_count, 0, 0, 8)) || INTERRUPTED_BY_STOP(result) ? result : 0,
+		until_ns, blocked, epoll_wait_kind(fd));
 }
 
 struct select_sets {
 	long count;
 	uint64_t *sets[3];
-	uint64_t kept[3][128];
+	uint64_t saved[3][128];
 	size_t size;
 };
 
-static long look_at_sets(struct select_sets *sets)
+static long check_sets(struct select_sets *sets)
 {
-	struct timeval none = {0};
+	struct timeval zero = {0};
 
 	for (int i = 0; i < 3; i++)
 		if (sets->sets[i])
-			memcpy(sets->sets[i], sets->kept[i], sets->size);
-	return K(select, sets->count, sets->sets[0], sets->sets[1], sets->sets[2], &none);
+			memcpy(sets->sets[i], sets->saved[i], sets->size);
+	return K(select, sets->count, sets->sets[0], sets->sets[1], sets->sets[2], &zero);
 }
 
-static long await_select(ucontext_t *context, const long with[6], uint64_t until_ns, const uint64_t *blocked)
+static long await_select(ucontext_t *context, const long args[6], uint64_t until_ns, const uint64_t *blocked)
 {
-	struct select_sets sets = {.count = with[0], .sets = {(void *)with[1], (void *)with[2], (void *)with[3]}};
-	long got = 0;
+	struct select_sets sets = {.count = args[0], .sets = {(void *)args[1], (void *)args[2], (void *)args[3]}};
+	long result = 0;
 
-	sets.size = (size_t)(with[0] + 63) / 64 * 8;
-	if (with[0] < 0 || sets.size > sizeof sets.kept[0])
+	sets.size = (size_t)(args[0] + 63) / 64 * 8;
+	if (args[0] < 0 || sets.size > sizeof sets.saved[0])
 		return -EINVAL;
 	for (int i = 0; i < 3; i++)
 		if (sets.sets[i])
-			memcpy(sets.kept[i], sets.sets[i], sets.size);
-	return AWAIT_ONE_OF(context, look_at_sets(&sets), until_ns, blocked,
-			    sets.sets[1] ? WAIT_ANYTHING : WAIT_INPUT);
+			memcpy(sets.saved[i], sets.sets[i], sets.size);
+	return AWAIT_EVENTS(context, check_sets(&sets), until_ns, blocked, sets.sets[1] ? WAIT_ANYTHING : WAIT_INPUT);
 }
 
-static uint64_t left_ns(uint64_t until_ns)
+static uint64_t remaining_ns(uint64_t until_ns)
 {
 	return until_ns > now_ns() ? until_ns - now_ns() : 0;
 }
 
-static long answer_select(ucontext_t *context, const long with[6])
+static long handle_select(ucontext_t *context, const long args[6])
 {
-	struct timeval *time = (void *)with[4];
+	struct timeval *time = (void *)args[4];
 	uint64_t until_ns =
 		time ? after_ns((uint64_t)time->tv_sec * SECOND_NS + (uint64_t)time->tv_usec * 1000) : SHARED_NEVER;
-	long got = await_select(context, with, until_ns, NULL);
+	long result = await_select(context, args, until_ns, NULL);
 
 	if (time)
-		*time = (struct timeval){(time_t)(left_ns(until_ns) / SECOND_NS),
-					 (long)(left_ns(until_ns) % SECOND_NS / 1000)};
-	return got;
+		*time = (struct timeval){(time_t)(remaining_ns(until_ns) / SECOND_NS),
+					 (long)(remaining_ns(until_ns) % SECOND_NS / 1000)};
+	return result;
 }
 
-static long answer_with_time(ucontext_t *context, long number, const long with[6])
+static long handle_ppoll_or_pselect(ucontext_t *context, long number, const long args[6])
 {
 	bool is_poll = number == SYS_ppoll;
-	struct __kernel_timespec *time = (void *)(is_poll ? with[2] : with[4]);
-	uint64_t until_ns = after_time(time);
+	struct __kernel_timespec *time = (void *)(is_poll ? args[2] : args[4]);
+	uint64_t until_ns = after_timespec(time);
 	const struct {
 		const uint64_t *blocked;
 		size_t size;
-	} *signals = (void *)with[5]; /* of pselect6() */
-	long got = is_poll ? await_poll(context, (void *)with[0], with[1], until_ns, (void *)with[3])
-			   : await_select(context, with, until_ns, signals ? signals->blocked : NULL);
+	} *signals = (void *)args[5]; /* of pselect6() */
+	long result = is_poll ? await_poll(context, (void *)args[0], args[1], until_ns, (void *)args[3])
+			      : await_select(context, args, until_ns, signals ? signals->blocked : NULL);
 
 	if (time)
-		*time = time_of(left_ns(until_ns));
-	return got;
+		*time = timespec_from_ns(remaining_ns(until_ns));
+	return result;
 }
 
-/* ---- time, and signals ---- */
+/* ---- sleeps and signal waits ---- */
 
-static long answer_sleep(long number, const long with[6])
+static long handle_sleep(long number, const long args[6])
 {
-	bool is_plain = number == SYS_nanosleep, is_absolute = !is_plain && with[1] & TIMER_ABSTIME;
-	const struct __kernel_timespec *time = (void *)(is_plain ? with[0] : with[2]);
-	struct __kernel_timespec *left = (void *)(is_plain ? with[1] : with[3]);
-	uint64_t until_ns = is_absolute ? moment_ns(with[0], time) : after_ns(ns_of(time));
-	enum wait_end end;
+	bool is_nanosleep = number == SYS_nanosleep, is_absolute = !is_nanosleep && args[1] & TIMER_ABSTIME;
+	const struct __kernel_timespec *time = (void *)(is_nanosleep ? args[0] : args[2]);
+	struct __kernel_timespec *remaining = (void *)(is_nanosleep ? args[1] : args[3]);
+	uint64_t until_ns = is_absolute ? deadline_ns(args[0], time) : after_ns(timespec_to_ns(time));
+	enum wait_result outcome;
 
 	if (time->tv_sec < 0 || (uint64_t)time->tv_nsec >= SECOND_NS)
 		return -EINVAL;
-	end = AWAIT(false, until_ns, WAIT_TIME, "for time to pass");
-	if (end == WAIT_SIGNAL && left && !is_absolute)
-		*left = time_of(left_ns(until_ns));
-	return end == WAIT_SIGNAL ? -EINTR : 0;
+	outcome = AWAIT(false, until_ns, WAIT_TIME, "for time to pass");
+	if (outcome == WAIT_SIGNAL && remaining && !is_absolute)
+		*remaining = timespec_from_ns(remaining_ns(until_ns));
+	return outcome == WAIT_SIGNAL ? -EINTR : 0;
 }
 
-static long answer_sigwait(const long with[6])
+static long handle_sigtimedwait(const long args[6])
 {
-	struct __kernel_timespec none = {0};
-	uint64_t set = *(uint64_t *)with[0], kept = own()->blocked;
-	long got = 0;
-	enum wait_end end;
+	struct __kernel_timespec zero = {0};
+	uint64_t set = *(uint64_t *)args[0], saved = thread_data()->blocked;
+	long result = 0;
+	enum wait_result outcome;
 
-	own()->blocked |= set;
-	note_wait();
-	end = AWAIT((got = K(rt_sigtimedwait, &set, with[1], &none, 8)) != -EAGAIN || ENDED_BY_STOP(got),
-		    after_time((void *)with[2]), wait_for_signal(), "for a signal");
-	own()->blocked = kept;
-	return end == WAIT_SIGNAL ? -EINTR : got;
+	thread_data()->blocked |= set;
+	clear_was_stopped();
+	outcome = AWAIT((result = K(rt_sigtimedwait, &set, args[1], &zero, 8)) != -EAGAIN ||
+				INTERRUPTED_BY_STOP(result),
+			after_timespec((void *)args[2]), signal_wait_kind(), "for a signal");
+	thread_data()->blocked = saved;
+	return outcome == WAIT_SIGNAL ? -EINTR : result;
 }
 
-static long answer_sigsuspend(ucontext_t *context, const uint64_t *blocked)
+static long handle_sigsuspend(ucontext_t *context, const uint64_t *blocked)
 {
-	uint64_t kept = own()->blocked;
+	uint64_t saved = thread_data()->blocked;
 
-	own()->blocked = *blocked;
-	AWAIT(false, SHARED_NEVER, wait_for_signal(), "for a signal");
-	own()->blocked = kept;
-	return ended_under(context, blocked);
+	thread_data()->blocked = *blocked;
+	AWAIT(false, SHARED_NEVER, signal_wait_kind(), "for a signal");
+	thread_data()->blocked = saved;
+	return eintr_with_mask(context, blocked);
 }
 
-/* ---- System V's and POSIX' queues and semaphores ---- */
+/* ---- semaphores and message queues ---- */
 
-struct operation { /* sembuf */
+struct semaphore_op { /* struct sembuf */
 	uint16_t number;
-	int16_t by, flags;
+	int16_t delta, flags;
 };
 
-static long answer_semaphores(long number, const long with[6])
+static long handle_semop(long number, const long args[6])
 {
-	struct operation *all = (void *)with[1], patient[OPERATIONS_MAX];
+	struct semaphore_op *items = (void *)args[1], nonblocking[SEMOPS_MAX];
 	bool may_wait = true;
-	long got = 0;
-	enum wait_end end;
+	long result = 0;
+	enum wait_result outcome;
 
-	if ((size_t)with[2] > OPERATIONS_MAX)
+	if ((size_t)args[2] > SEMOPS_MAX)
 		return -E2BIG;
-	for (long i = 0; i < with[2]; i++) {
-		may_wait &= !(all[i].flags & IPC_NOWAIT);
-		patient[i] = all[i];
-		patient[i].flags |= IPC_NOWAIT;
+	for (long i = 0; i < args[2]; i++) {
+		may_wait &= !(items[i].flags & IPC_NOWAIT);
+		nonblocking[i] = items[i];
+		nonblocking[i].flags |= IPC_NOWAIT;
 	}
-	note_wait();
-	end = AWAIT((got = K(semop, with[0], patient, with[2])) != -EAGAIN || ENDED_BY_STOP(got),
-		    !may_wait                  ? 0
-		    : number == SYS_semtimedop ? after_time((void *)with[3])
-					       : SHARED_NEVER,
-		    WAIT_ANYTHING, "for a semaphore");
-	stir();
-	return end == WAIT_SIGNAL ? -EINTR : got;
+	clear_was_stopped();
+	outcome = AWAIT((result = K(semop, args[0], nonblocking, args[2])) != -EAGAIN || INTERRUPTED_BY_STOP(result),
+			!may_wait                  ? 0
+			: number == SYS_semtimedop ? after_timespec((void *)args[3])
+						   : SHARED_NEVER,
+			WAIT_ANYTHING, "for a semaphore");
+	wake_node();
+	return outcome == WAIT_SIGNAL ? -EINTR : result;
 }
 
-static long answer_messages(ucontext_t *context, long number, const long with[6])
+static long handle_sysv_message(ucontext_t *context, long number, const long args[6])
 {
 	bool reads = number == SYS_msgrcv;
-	long flags = reads ? with[4] : with[3], got = 0;
-	enum wait_end end = AWAIT((got = reads ? K(msgrcv, with[0], with[1], with[2], with[3], flags | IPC_NOWAIT)
-					       : K(msgsnd, with[0], with[1], with[2], flags | IPC_NOWAIT)) !=
-					  (reads ? -ENOMSG : -EAGAIN),
-				  flags & IPC_NOWAIT ? 0 : SHARED_NEVER, WAIT_ANYTHING, "for a message");
+	long flags = reads ? args[4] : args[3], result = 0;
+	enum wait_result outcome =
+		AWAIT((result = reads ? K(msgrcv, args[0], args[1], args[2], args[3], flags | IPC_NOWAIT)
+				      : K(msgsnd, args[0], args[1], args[2], flags | IPC_NOWAIT)) !=
+			      (reads ? -ENOMSG : -EAGAIN),
+		      flags & IPC_NOWAIT ? 0 : SHARED_NEVER, WAIT_ANYTHING, "for a message");
 
-	stir();
-	return end == WAIT_SIGNAL ? ended_by_signal(context, number) : got;
+	wake_node();
+	return outcome == WAIT_SIGNAL ? restart_or_eintr(context, number) : result;
 }
 
-static long answer_queue(ucontext_t *context, long number, const long with[6])
+static long handle_mq_call(ucontext_t *context, long number, const long args[6])
 {
 	struct __kernel_timespec past = {0};
-	const struct __kernel_timespec *time = (void *)with[4];
-	long got = 0;
-	enum wait_end end =
-		AWAIT((got = kernel_call(number, with[0], with[1], with[2], with[3], (long)&past, 0)) != -ETIMEDOUT,
-		      time ? moment_ns(CLOCK_REALTIME, time) : SHARED_NEVER, WAIT_ANYTHING, "for a message");
+	const struct __kernel_timespec *time = (void *)args[4];
+	long result = 0;
+	enum wait_result outcome = AWAIT(
+		(result = kernel_call(number, args[0], args[1], args[2], args[3], (long)&past, 0)) != -ETIMEDOUT,
+		time ? deadline_ns(CLOCK_REALTIME, time) : SHARED_NEVER, WAIT_ANYTHING, "for a message");
 
-	stir();
-	return end == WAIT_SIGNAL ? ended_by_signal(context, number) : got;
+	wake_node();
+	return outcome == WAIT_SIGNAL ? restart_or_eintr(context, number) : result;
 }
 
-static long answer_events(const long with[6])
+static long handle_io_getevents(const long args[6])
 {
-	struct __kernel_timespec none = {0};
-	long got = 0;
+	struct __kernel_timespec zero = {0};
+	long result = 0;
 
-	AWAIT((got = K(io_getevents, with[0], with[1], with[2], with[3], &none)) != 0 || !with[1],
-	      after_time((void *)with[4]), WAIT_TIME, "for a disk");
-	return got;
+	AWAIT((result = K(io_getevents, args[0], args[1], args[2], args[3], &zero)) != 0 || !args[1],
+	      after_timespec((void *)args[4]), WAIT_TIME, "for asynchronous I/O");
+	return result;
 }
 
-bool answer_waiting(ucontext_t *context, long number, const long with[6], long *answer)
+bool handle_blocking_call(ucontext_t *context, long number, const long args[6], long *result)
 {
 	switch (number) {
 	case SYS_nanosleep:
 	case SYS_clock_nanosleep:
-		*answer = answer_sleep(number, with);
+		*result = handle_sleep(number, args);
 		return true;
 	case SYS_poll:
-		*answer = await_poll(context, (void *)with[0], with[1], after_ms(with[2]), NULL);
+		*result = await_poll(context, (void *)args[0], args[1], after_ms(args[2]), NULL);
 		return true;
 	case SYS_ppoll:
 	case SYS_pselect6:
-		*answer = answer_with_time(context, number, with);
+		*result = handle_ppoll_or_pselect(context, number, args);
 		return true;
 	case SYS_select:
-		*answer = answer_select(context, with);
+		*result = handle_select(context, args);
 		return true;
 	case SYS_epoll_wait:
-		*answer = await_epoll(context, with[0], with[1], with[2], soon_after_ms(with[3]), NULL);
+		*result = await_epoll(context, args[0], args[1], args[2], epoll_deadline_ns(args[3]), NULL);
 		return true;
 	case SYS_epoll_pwait:
-		*answer = await_epoll(context, with[0], with[1], with[2], soon_after_ms(with[3]), (void *)with[4]);
+		*result =
+			await_epoll(context, args[0], args[1], args[2], epoll_deadline_ns(args[3]), (void *)args[4]);
 		return true;
 	case SYS_epoll_pwait2:
-		*answer =
-			await_epoll(context, with[0], with[1], with[2], after_time((void *)with[3]), (void *)with[4]);
+		*result = await_epoll(context, args[0], args[1], args[2], after_timespec((void *)args[3]),
+				      (void *)args[4]);
 		return true;
 	case SYS_rt_sigtimedwait:
-		*answer = answer_sigwait(with);
+		*result = handle_sigtimedwait(args);
 		return true;
 	case SYS_rt_sigsuspend:
-		*answer = answer_sigsuspend(context, (void *)with[0]);
+		*result = handle_sigsuspend(context, (void *)args[0]);
 		return true;
 	case SYS_pause:
-		AWAIT(false, SHARED_NEVER, wait_for_signal(), "for a signal");
-		*answer = -EINTR;
+		AWAIT(false, SHARED_NEVER, signal_wait_kind(), "for a signal");
+		*result = -EINTR;
 		return true;
 	case SYS_sched_yield:
-		give_turn(after_ns(SPIN_NS), WAIT_TIME, "for time to pass");
-		*answer = 0;
+		yield_turn(after_ns(POLL_DELAY_NS), WAIT_TIME, "for time to pass");
+		*result = 0;
 		return true;
 	case SYS_semop:
 	case SYS_semtimedop:
-		*answer = answer_semaphores(number, with);
+		*result = handle_semop(number, args);
 		return true;
 	case SYS_msgrcv:
 	case SYS_msgsnd:
-		*answer = answer_messages(context, number, with);
+		*result = handle_sysv_message(context, number, args);
 		return true;
 	case SYS_mq_timedreceive:
 	case SYS_mq_timedsend:
-		*answer = answer_queue(context, number, with);
+		*result = handle_mq_call(context, number, args);
 		return true;
 	case SYS_io_getevents:
-		*answer = answer_events(with);
+		*result = handle_io_getevents(args);
 		return true;
 	default:
 		return false;

@@ -1,33 +1,35 @@
-/* What stands behind a program's descriptors, and the calls that read, write, open and close them. */
+/*
+ * Reading, writing, opening and closing file descriptors without blocking in the kernel. What a descriptor refers to
+ * decides whether a call can block and which threads it wakes; that is cached per descriptor.
+ */
 #ifndef SIM_MACHINE_SYSCALLS_DESCRIPTORS_H
 #define SIM_MACHINE_SYSCALLS_DESCRIPTORS_H
 
 #include "sim/machine/syscalls/turn.h"
 
 enum descriptor_kind {
-	DESCRIPTOR_UNKNOWN, /* not looked at yet */
+	DESCRIPTOR_UNKNOWN, /* not cached yet */
 	DESCRIPTOR_OTHER,
-	DESCRIPTOR_FILE, /* a regular one, or a folder */
+	DESCRIPTOR_FILE, /* a regular file or a directory */
 	DESCRIPTOR_PIPE,
 	DESCRIPTOR_SOCKET,
-	DESCRIPTOR_OUTSIDE, /* a pipe or socket whose other end is votesim's: no program notices a call */
+	DESCRIPTOR_VOTESIM, /* a pipe or socket to votesim: I/O wakes no program */
 	DESCRIPTOR_RANDOM,
-	DESCRIPTOR_SILENT, /* such as /dev/null: the same */
-	DESCRIPTOR_EVENTS, /* of eventfd(), epoll_create() and their like */
+	DESCRIPTOR_NULL,       /* /dev/null, /dev/zero and the like: I/O wakes no program */
+	DESCRIPTOR_ANON_INODE, /* eventfd, epoll, timerfd and the like */
 	DESCRIPTOR_WATCHDOG,
 	DESCRIPTOR_SYSRQ,
 };
 
 enum descriptor_kind descriptor_kind(long fd);
-uint32_t descriptor_mark(long fd); /* enum socket_mark; 0: no socket of the story's network */
-void forget_descriptor(long fd);   /* below 0: all */
+uint32_t descriptor_mark(long fd);   /* enum socket_mark; 0: not an emulated socket */
+void invalidate_descriptor(long fd); /* negative: all descriptors */
 
-/* Is something there now? */
 bool is_ready(long fd, short events);
-/* Before a call that would wait in the kernel. flags: of recv(2). */
-enum wait_end await_descriptor(long fd, short events, long flags);
+/* Yields until a blocking call on `fd` would not block. flags: as for recv(2). */
+enum wait_result await_descriptor(long fd, short events, long flags);
 
-/* False: not such a call. */
-bool answer_descriptor(ucontext_t *context, long number, const long with[6], long *answer);
+/* False: the system call is not one of these. */
+bool handle_descriptor_call(ucontext_t *context, long number, const long args[6], long *result);
 
 #endif

@@ -1,18 +1,18 @@
 /*
- * How old files are in the story. On disk they have the machine's times, as people and their tools expect. Programs
- * see the story's: for what has changed since the run began, from a table that all of them share.
+ * File timestamps in virtual time. On disk, files keep the host's timestamps, which the user's own tools expect. For
+ * files changed since the run started, stat(2) returns virtual ones from a table in the shared state.
  */
 #ifndef SIM_MACHINE_SYSCALLS_FILE_TIMES_H
 #define SIM_MACHINE_SYSCALLS_FILE_TIMES_H
 
 #include "sim/machine/syscalls/kernel.h"
 
-void file_changed(uint64_t device, uint64_t number);
-/* The file at a path, and the folder that it is in. */
-void path_changed(long folder, const char *path);
+void file_changed(uint64_t device, uint64_t inode);
+/* Records a change of the file and of its parent directory. */
+void path_changed(long dirfd, const char *path);
 
 bool is_stat_call(long number);
-long answer_stat(long number, const long with[6]);
-long answer_utimensat(const long with[6]);
+long handle_stat(long number, const long args[6]);
+long handle_utimensat(const long args[6]);
 
 #endif

@@ -8,13 +8,13 @@
 
 #define IS_SHARED (1ull << 63)
 
-/* Where other processes have it, too, its place in the page is all that is the same. */
-static uint64_t key_of(uint64_t address, bool is_private)
+/* A shared futex has a different address in each process; only its offset in the page is the same. */
+static uint64_t futex_key(uint64_t address, bool is_private)
 {
 	return is_private ? address : (address & 4095) | IS_SHARED;
 }
 
-static struct shared_thread *first_at(uint64_t key, uint32_t bits)
+static struct shared_thread *first_waiter(uint64_t key, uint32_t bits)
 {
 	struct shared_thread *first = NULL;
 
@@ -22,7 +22,7 @@ static struct shared_thread *first_at(uint64_t key, uint32_t bits)
 		struct shared_thread *thread = &shared->threads[i];
 
 		if (thread->futex != key || thread->is_woken || thread->node != node ||
-		    !(thread->futex_bits & bits) || (!(key & IS_SHARED) && thread->pid != me()->pid))
+		    !(thread->futex_bits & bits) || (!(key & IS_SHARED) && thread->pid != my_slot()->pid))
 			continue;
 		if (atomic_load(&thread->state) == THREAD_BLOCKED &&
 		    (!first || thread->futex_order < first->futex_order))
@@ -31,86 +31,89 @@ static struct shared_thread *first_at(uint64_t key, uint32_t bits)
 	return first;
 }
 
-/* Too many are woken of those that share one with others: they look at it, and wait again. */
-long futex_wake(uint64_t address, bool is_private, uint32_t bits, uint32_t most)
+/*
+ * Shared keys can collide, so other processes' waiters do not count toward the limit. Spurious wake-ups are allowed.
+ */
+long futex_wake(uint64_t address, bool is_private, uint32_t bits, uint32_t max_count)
 {
 	struct shared_thread *thread;
 	uint32_t woken = 0;
 
-	while (woken < most && (thread = first_at(key_of(address, is_private), bits))) {
+	while (woken < max_count && (thread = first_waiter(futex_key(address, is_private), bits))) {
 		thread->is_woken = 1;
-		woken += is_private || thread->pid == me()->pid;
+		woken += is_private || thread->pid == my_slot()->pid;
 	}
 	return (long)woken;
 }
 
-static long wait_at(ucontext_t *context, long number, volatile uint32_t *word, bool is_private, uint32_t value,
-		    uint32_t bits, uint64_t until_ns)
+static long futex_wait(ucontext_t *context, long number, volatile uint32_t *word, bool is_private, uint32_t value,
+		       uint32_t bits, uint64_t until_ns)
 {
-	struct shared_thread *thread = me();
-	enum wait_end end;
+	struct shared_thread *thread = my_slot();
+	enum wait_result outcome;
 
 	if (*word != value)
 		return -EAGAIN;
 	thread->is_woken = 0;
 	thread->futex_bits = bits;
 	thread->futex_order = ++shared->futex_orders;
-	thread->futex = key_of((uint64_t)word, is_private);
-	/* votesim's own corosync wakes by the kernel, which nobody hears: the value tells. */
-	end = AWAIT(thread->is_woken || (!is_private && *word != value), until_ns,
-		    is_private ? WAIT_FUTEX : WAIT_SHARED_FUTEX, "for another thread");
+	thread->futex = futex_key((uint64_t)word, is_private);
+	/* votesim's corosync wakes waiters through the kernel, which we do not see: check the value too. */
+	outcome = AWAIT(thread->is_woken || (!is_private && *word != value), until_ns,
+			is_private ? WAIT_FUTEX : WAIT_SHARED_FUTEX, "for another thread");
 	thread->futex = 0;
-	return end == WAIT_OVER ? 0 : end == WAIT_LATE ? -ETIMEDOUT : ended_by_signal(context, number);
+	return outcome == WAIT_READY ? 0 : outcome == WAIT_TIMEOUT ? -ETIMEDOUT : restart_or_eintr(context, number);
 }
 
-/* The kernel hands these over; until then they are tried again. */
+/* The kernel owns the state of priority-inheritance futexes, so poll with FUTEX_TRYLOCK_PI. */
 static long lock_pi(volatile uint32_t *word, int operation, uint64_t until_ns)
 {
-	long got;
+	long result;
 
-	while ((got = K(futex, word, FUTEX_TRYLOCK_PI | (operation & FUTEX_PRIVATE_FLAG))) == -EAGAIN) {
+	while ((result = K(futex, word, FUTEX_TRYLOCK_PI | (operation & FUTEX_PRIVATE_FLAG))) == -EAGAIN) {
 		if (now_ns() >= until_ns)
 			return -ETIMEDOUT;
-		give_turn(after_ns(100000) < until_ns ? after_ns(100000) : until_ns, WAIT_TIME, "for another thread");
+		yield_turn(after_ns(100000) < until_ns ? after_ns(100000) : until_ns, WAIT_TIME,
+			   "for another thread");
 	}
-	return got;
+	return result;
 }
 
-long answer_futex(ucontext_t *context, long number, const long with[6])
+long handle_futex(ucontext_t *context, long number, const long args[6])
 {
-	volatile uint32_t *word = (void *)with[0];
-	int operation = (int)with[1], command = operation & FUTEX_CMD_MASK;
-	uint32_t value = (uint32_t)with[2];
-	const struct __kernel_timespec *time = (void *)with[3];
+	volatile uint32_t *word = (void *)args[0];
+	int operation = (int)args[1], command = operation & FUTEX_CMD_MASK;
+	uint32_t value = (uint32_t)args[2];
+	const struct __kernel_timespec *time = (void *)args[3];
 	int clock = operation & FUTEX_CLOCK_REALTIME ? CLOCK_REALTIME : CLOCK_MONOTONIC;
 	bool is_private = operation & FUTEX_PRIVATE_FLAG;
 
 	switch (command) {
 	case FUTEX_WAIT:
-		return wait_at(context, number, word, is_private, value, ALL_BITS,
-			       time ? after_ns(ns_of(time)) : SHARED_NEVER);
+		return futex_wait(context, number, word, is_private, value, ALL_BITS,
+				  time ? after_ns(timespec_to_ns(time)) : SHARED_NEVER);
 	case FUTEX_WAIT_BITSET:
-		return wait_at(context, number, word, is_private, value, (uint32_t)with[5],
-			       time ? moment_ns(clock, time) : SHARED_NEVER);
+		return futex_wait(context, number, word, is_private, value, (uint32_t)args[5],
+				  time ? deadline_ns(clock, time) : SHARED_NEVER);
 	case FUTEX_WAKE:
 		return futex_wake((uint64_t)word, is_private, ALL_BITS, value);
 	case FUTEX_WAKE_BITSET:
-		return futex_wake((uint64_t)word, is_private, (uint32_t)with[5], value);
+		return futex_wake((uint64_t)word, is_private, (uint32_t)args[5], value);
 	case FUTEX_CMP_REQUEUE:
-		if (*word != (uint32_t)with[5])
+		if (*word != (uint32_t)args[5])
 			return -EAGAIN;
 		/* fall through */
-	case FUTEX_REQUEUE: /* all look again */
+	case FUTEX_REQUEUE: /* wake all instead of requeueing */
 		return futex_wake((uint64_t)word, is_private, ALL_BITS, UINT32_MAX);
 	case FUTEX_WAKE_OP:
-		kernel_call(SYS_futex, with[0], with[1], 0, 0, with[4], with[5]);
+		kernel_call(SYS_futex, args[0], args[1], 0, 0, args[4], args[5]);
 		return futex_wake((uint64_t)word, is_private, ALL_BITS, UINT32_MAX) +
-		       futex_wake((uint64_t)with[4], is_private, ALL_BITS, UINT32_MAX);
+		       futex_wake((uint64_t)args[4], is_private, ALL_BITS, UINT32_MAX);
 	case FUTEX_LOCK_PI:
-		return lock_pi(word, operation, time ? moment_ns(CLOCK_REALTIME, time) : SHARED_NEVER);
+		return lock_pi(word, operation, time ? deadline_ns(CLOCK_REALTIME, time) : SHARED_NEVER);
 	case FUTEX_LOCK_PI2:
-		return lock_pi(word, operation, time ? moment_ns(clock, time) : SHARED_NEVER);
+		return lock_pi(word, operation, time ? deadline_ns(clock, time) : SHARED_NEVER);
 	default:
-		return kernel_call(number, with[0], with[1], with[2], with[3], with[4], with[5]);
+		return kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
 	}
 }

@@ -9,41 +9,43 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-/* null, zero, full, random and urandom; tty and ptmx; pseudo terminals. */
+/* Also /dev/tty, /dev/ptmx and pseudo terminals. */
 static bool is_harmless_device(dev_t device)
 {
-	const unsigned kind = major(device), number = minor(device);
+	const unsigned device_major = major(device), number = minor(device);
 
-	return (kind == 1 && (number == 3 || number == 5 || (number >= 7 && number <= 9))) ||
-	       (kind == 5 && (number == 0 || number == 2)) || (kind >= 136 && kind <= 143);
+	return (device_major == 1 && (number == 3 || number == 5 || (number >= 7 && number <= 9))) ||
+	       (device_major == 5 && (number == 0 || number == 2)) || (device_major >= 136 && device_major <= 143);
 }
 
 static bool is_host_control(const char *path)
 {
-	if (text_begins(path, "/proc/"))
+	if (text_has_prefix(path, "/proc/"))
 		return path[sizeof "/proc/" - 1] < '0' || path[sizeof "/proc/" - 1] > '9';
-	return text_begins(path, "/sys/") || (text_begins(path, "/dev/") && !text_begins(path, "/dev/shm/")) ||
-	       text_begins(path, "/run/systemd/") || text_begins(path, "/run/dbus/") || text_is(path, "/run/initctl");
+	return text_has_prefix(path, "/sys/") ||
+	       (text_has_prefix(path, "/dev/") && !text_has_prefix(path, "/dev/shm/")) ||
+	       text_has_prefix(path, "/run/systemd/") || text_has_prefix(path, "/run/dbus/") ||
+	       text_equals(path, "/run/initctl");
 }
 
-/* By the file that the path leads to. O_PATH opens no device. */
+/* Checks the file that the path resolves to. O_PATH does not open a device. */
 static bool is_refused_file(long directory, const char *path, bool writes)
 {
 	const long fd = K(openat, directory, path, O_PATH | O_CLOEXEC);
 	char link[32], resolved[PATH_MAX] = "";
-	struct stat about = {0};
+	struct stat status = {0};
 	long size;
 
 	if (fd < 0)
 		return false;
-	text_add_number(text_add(link, link + sizeof link, "/proc/self/fd/"), link + sizeof link, (uint64_t)fd);
+	text_append_number(text_append(link, link + sizeof link, "/proc/self/fd/"), link + sizeof link, (uint64_t)fd);
 	size = K(readlink, link, resolved, sizeof resolved - 1);
 	resolved[size > 0 ? size : 0] = '\0';
-	K(fstat, fd, &about);
+	K(fstat, fd, &status);
 	K(close, fd);
-	if (S_ISCHR(about.st_mode)) /* to open a watchdog, even for reading, arms it */
-		return !is_harmless_device(about.st_rdev);
-	return writes && (S_ISBLK(about.st_mode) || (!S_ISDIR(about.st_mode) && is_host_control(resolved)));
+	if (S_ISCHR(status.st_mode)) /* opening a watchdog arms it, even read-only */
+		return !is_harmless_device(status.st_rdev);
+	return writes && (S_ISBLK(status.st_mode) || (!S_ISDIR(status.st_mode) && is_host_control(resolved)));
 }
 
 static bool is_refused_open(long directory, long path, long flags)
@@ -63,32 +65,32 @@ static bool is_refused_socket(const struct sockaddr_un *address, size_t size)
 	return path[0] && is_refused_file(AT_FDCWD, path, true);
 }
 
-static bool is_refused_call(long number, const long with[6])
+static bool is_refused_call(long number, const long args[6])
 {
 	switch (number) {
 	case SYS_creat:
-		return is_refused_open(AT_FDCWD, with[0], O_WRONLY);
+		return is_refused_open(AT_FDCWD, args[0], O_WRONLY);
 	case SYS_open:
-		return is_refused_open(AT_FDCWD, with[0], with[1]);
+		return is_refused_open(AT_FDCWD, args[0], args[1]);
 	case SYS_openat:
-		return is_refused_open(with[0], with[1], with[2]);
+		return is_refused_open(args[0], args[1], args[2]);
 	case SYS_access:
-		return with[1] & W_OK && is_refused_file(AT_FDCWD, (const char *)with[0], true);
+		return args[1] & W_OK && is_refused_file(AT_FDCWD, (const char *)args[0], true);
 	case SYS_faccessat:
 	case SYS_faccessat2:
-		return with[2] & W_OK && is_refused_file(with[0], (const char *)with[1], true);
+		return args[2] & W_OK && is_refused_file(args[0], (const char *)args[1], true);
 	case SYS_connect:
-		return is_refused_socket((const struct sockaddr_un *)with[1], (size_t)with[2]);
+		return is_refused_socket((const struct sockaddr_un *)args[1], (size_t)args[2]);
 	default:
 		return false;
 	}
 }
 
-long host_guard_refusal(long number, const long with[6])
+long host_guard_check(long number, const long args[6])
 {
-	if (number == SYS_openat2) /* its users fall back on openat(2) */
+	if (number == SYS_openat2) /* callers fall back to openat(2) */
 		return -ENOSYS;
-	if (number == SYS_kill && with[1] && ((int)with[0] == 1 || (int)with[0] == -1))
+	if (number == SYS_kill && args[1] && ((int)args[0] == 1 || (int)args[0] == -1))
 		return -EPERM;
-	return is_refused_call(number, with) ? -EACCES : 0;
+	return is_refused_call(number, args) ? -EACCES : 0;
 }

@@ -1,10 +1,10 @@
-/* Where nodes have no namespaces: the calls that would reach the host's devices, kernel settings or init are refused. */
+/* For nodes without namespaces: refuses system calls that would reach the host's devices, kernel settings or init. */
 #ifndef SIM_MACHINE_SYSCALLS_HOST_GUARD_H
 #define SIM_MACHINE_SYSCALLS_HOST_GUARD_H
 
 #include "sim/machine/syscalls/turn.h"
 
-/* 0: the call may be made; else -errno. */
-long host_guard_refusal(long number, const long with[6]);
+/* 0 if the call is allowed, else -errno. */
+long host_guard_check(long number, const long args[6]);
 
 #endif

@@ -1,3 +1,8 @@
+/*
+ * The entry point of the library that is preloaded into every program. Its constructor attaches the process to the
+ * shared state and enables interception. From then on each system call raises SIGSYS, and dispatch_syscall() either
+ * emulates it or passes it to the kernel.
+ */
 #include "sim/machine/syscalls/intercept.h"
 
 #include <elf.h>
@@ -25,25 +30,25 @@
 #include "sim/machine/syscalls/timer_calls.h"
 #include "sim/machine/syscalls/blocking_calls.h"
 
-#define CALLS_MOST 500u    /* in a turn: then others have theirs */
-#define CALLS_FREE 300000u /* of all programs: then time passes as they work, for who waits for that in a loop */
+#define CALLS_PER_TURN 500u /* then the thread must yield */
+#define FREE_CALLS 300000u  /* by all programs at one virtual time; then calls take time, so that busy loops end */
 
-/* The linker's names for where this library begins, and where its text ends. */
+/* Linker symbols: the start of this library, and the end of its text. */
 extern char __ehdr_start[] __attribute__((visibility("hidden"))), etext[] __attribute__((visibility("hidden")));
 
-/* ---- by user dispatch, or by a filter ---- */
+/* ---- syscall user dispatch, or a seccomp filter ---- */
 
 #ifndef PR_SET_SYSCALL_USER_DISPATCH
 #define PR_SET_SYSCALL_USER_DISPATCH 59
 #endif
 
-void catch_begins(void)
+void intercept_enable(void)
 {
 	if (!shared->uses_seccomp)
 		K(prctl, PR_SET_SYSCALL_USER_DISPATCH, 1 /* on */, __ehdr_start, etext - __ehdr_start, 0);
 }
 
-static void allow(struct sock_filter *filter, unsigned *count, uint64_t from, uint64_t size)
+static void allow_address_range(struct sock_filter *filter, unsigned *count, uint64_t from, uint64_t size)
 {
 	const uint32_t low = (uint32_t)from, high = (uint32_t)(from >> 32);
 	const struct sock_filter range[] = {
@@ -59,8 +64,11 @@ static void allow(struct sock_filter *filter, unsigned *count, uint64_t from, ui
 	*count += sizeof range / sizeof *range;
 }
 
-/* The calls that are answered here; a C library makes others before this one begins. */
-static const uint16_t caught[] = {
+/*
+ * The calls that the seccomp filter traps. It cannot trap all: after exec(), libc makes others before our handler
+ * exists.
+ */
+static const uint16_t intercepted[] = {
 	SYS_accept,
 	SYS_accept4,
 	SYS_access,
@@ -209,62 +217,62 @@ static const uint16_t caught[] = {
 	SYS_write,
 	SYS_writev,
 };
-#define CAUGHT (sizeof caught / sizeof *caught)
+#define INTERCEPTED_COUNT (sizeof intercepted / sizeof *intercepted)
 
-/* Up to the end of its text. */
-static uint64_t size_of_linker(uint64_t linker)
+/* From the dynamic linker's base to the end of its text. */
+static uint64_t linker_text_size(uint64_t linker)
 {
 	const Elf64_Ehdr *header = (const Elf64_Ehdr *)linker;
-	const Elf64_Phdr *part = (const Elf64_Phdr *)(linker + header->e_phoff);
+	const Elf64_Phdr *segment = (const Elf64_Phdr *)(linker + header->e_phoff);
 	uint64_t end = 0;
 
 	for (int i = 0; i < header->e_phnum; i++)
-		if (part[i].p_type == PT_LOAD && part[i].p_flags & PF_X)
-			end = part[i].p_vaddr + part[i].p_memsz;
+		if (segment[i].p_type == PT_LOAD && segment[i].p_flags & PF_X)
+			end = segment[i].p_vaddr + segment[i].p_memsz;
 	return end;
 }
 
 /*
- * exec() does not end it. So it knows this library and the dynamic linker by their addresses, which have to be the same
- * in all programs: they are not drawn, and this library is loaded first.
+ * The filter survives exec(), and exempts this library and the dynamic linker by address. Their addresses must
+ * therefore be equal in all programs: ASLR is disabled, and this library is loaded first.
  */
 static void install_filter(uint64_t linker)
 {
-	struct sock_filter filter[CAUGHT + 16];
+	struct sock_filter filter[INTERCEPTED_COUNT + 16];
 	unsigned count = 0;
-	struct sock_fprog all = {0, filter};
+	struct sock_fprog program = {0, filter};
 
 	filter[count++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
-	for (unsigned i = 0; i < CAUGHT; i++)
-		filter[count++] =
-			(struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, caught[i], (uint8_t)(CAUGHT - i), 0);
+	for (unsigned i = 0; i < INTERCEPTED_COUNT; i++)
+		filter[count++] = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, intercepted[i],
+							       (uint8_t)(INTERCEPTED_COUNT - i), 0);
 	filter[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
-	allow(filter, &count, (uint64_t)__ehdr_start, (uint64_t)(etext - __ehdr_start));
-	allow(filter, &count, linker, size_of_linker(linker));
+	allow_address_range(filter, &count, (uint64_t)__ehdr_start, (uint64_t)(etext - __ehdr_start));
+	allow_address_range(filter, &count, linker, linker_text_size(linker));
 	filter[count++] = (struct sock_filter)BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_TRAP);
-	all.len = (unsigned short)count;
+	program.len = (unsigned short)count;
 	K(prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-	if (K(seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &all) < 0)
+	if (K(seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &program) < 0)
 		die("system calls cannot be caught here");
 }
 
-/* ---- what is answered ---- */
+/* ---- dispatch ---- */
 
-static long answer_sysinfo(struct sysinfo *about)
+static long handle_sysinfo(struct sysinfo *info)
 {
-	long got = K(sysinfo, about); /* false addresses are the kernel's to refuse */
+	long result = K(sysinfo, info); /* lets the kernel check the pointer */
 
-	if (got == 0)
-		*about = (struct sysinfo){.uptime = (long)((VIRTUAL_UPTIME_NS + now_ns()) / SECOND_NS),
-					  .totalram = NODE_MEMORY_BYTES,
-					  .freeram = NODE_FREE_BYTES,
-					  .procs = 1,
-					  .mem_unit = 1};
-	return got;
+	if (result == 0)
+		*info = (struct sysinfo){.uptime = (long)((VIRTUAL_UPTIME_NS + now_ns()) / SECOND_NS),
+					 .totalram = NODE_MEMORY_BYTES,
+					 .freeram = NODE_FREE_BYTES,
+					 .procs = 1,
+					 .mem_unit = 1};
+	return result;
 }
 
-/* One processor, as one thread at a time goes on. */
-static long answer_affinity(size_t size, void *set)
+/* Reports one CPU, as only one thread runs at a time. */
+static long handle_getaffinity(size_t size, void *set)
 {
 	if (size < 8)
 		return -EINVAL;
@@ -273,102 +281,103 @@ static long answer_affinity(size_t size, void *set)
 	return 8;
 }
 
-static long answer_readlink(long number, const long with[6])
+static long handle_readlink(long number, const long args[6])
 {
-	const char *path = (const char *)(number == SYS_readlink ? with[0] : with[1]), *program = static_program();
-	char *to = (char *)(number == SYS_readlink ? with[1] : with[2]);
-	size_t room = (size_t)(number == SYS_readlink ? with[2] : with[3]), size;
+	const char *path = (const char *)(number == SYS_readlink ? args[0] : args[1]),
+		   *program = static_program_path();
+	char *to = (char *)(number == SYS_readlink ? args[1] : args[2]);
+	size_t capacity = (size_t)(number == SYS_readlink ? args[2] : args[3]), size;
 
-	if (!program || !text_is(path, "/proc/self/exe"))
-		return kernel_call(number, with[0], with[1], with[2], with[3], 0, 0);
-	size = text_size(program);
-	memcpy(to, program, size < room ? size : room);
-	return (long)(size < room ? size : room);
+	if (!program || !text_equals(path, "/proc/self/exe"))
+		return kernel_call(number, args[0], args[1], args[2], args[3], 0, 0);
+	size = text_length(program);
+	memcpy(to, program, size < capacity ? size : capacity);
+	return (long)(size < capacity ? size : capacity);
 }
 
-/* A program's own sandbox would forbid what this library needs. */
-static bool is_sandbox(long number, const long with[6])
+/* A program's own filter would forbid calls that this library needs. */
+static bool installs_own_filter(long number, const long args[6])
 {
-	return (number == SYS_seccomp && with[0] != SECCOMP_GET_ACTION_AVAIL) ||
-	       (number == SYS_prctl && (with[0] == PR_SET_SECCOMP || with[0] == PR_SET_SYSCALL_USER_DISPATCH));
+	return (number == SYS_seccomp && args[0] != SECCOMP_GET_ACTION_AVAIL) ||
+	       (number == SYS_prctl && (args[0] == PR_SET_SECCOMP || args[0] == PR_SET_SYSCALL_USER_DISPATCH));
 }
 
-static void note_path(long number, const long with[6])
+static void record_path_change(long number, const long args[6])
 {
 	bool is_at = number == SYS_mkdirat || number == SYS_mknodat || number == SYS_unlinkat;
 
 	if (number == SYS_symlinkat)
-		path_changed(with[1], (const char *)with[2]);
+		path_changed(args[1], (const char *)args[2]);
 	else if (number == SYS_symlink || number == SYS_link || number == SYS_rename)
-		path_changed(AT_FDCWD, (const char *)with[1]);
+		path_changed(AT_FDCWD, (const char *)args[1]);
 	else if (number == SYS_renameat || number == SYS_renameat2 || number == SYS_linkat)
-		path_changed(with[2], (const char *)with[3]);
+		path_changed(args[2], (const char *)args[3]);
 	else
-		path_changed(is_at ? with[0] : AT_FDCWD, (const char *)with[is_at]);
+		path_changed(is_at ? args[0] : AT_FDCWD, (const char *)args[is_at]);
 }
 
-static long answer_call(ucontext_t *context, long number, const long with[6])
+static long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 {
-	long got;
+	long result;
 
-	if (shared->is_unisolated && (got = host_guard_refusal(number, with)))
-		return got;
-	note_habit(number, with);
+	if (shared->is_unisolated && (result = host_guard_check(number, args)))
+		return result;
+	record_usage(number, args);
 	switch (number) {
 	case SYS_reboot:
-		return answer_reboot(with);
+		return handle_reboot(args);
 	case SYS_clock_gettime:
-		return answer_clock(with[0], (void *)with[1]);
+		return handle_clock_gettime(args[0], (void *)args[1]);
 	case SYS_gettimeofday:
-		return answer_gettimeofday((void *)with[0], (void *)with[1]);
+		return handle_gettimeofday((void *)args[0], (void *)args[1]);
 	case SYS_time:
-		return answer_time((void *)with[0]);
+		return handle_time((void *)args[0]);
 	case SYS_times:
-		return answer_times((void *)with[0]);
+		return handle_times((void *)args[0]);
 	case SYS_getrusage:
-		return answer_rusage((void *)with[1]);
+		return handle_getrusage((void *)args[1]);
 	case SYS_sysinfo:
-		return answer_sysinfo((void *)with[0]);
+		return handle_sysinfo((void *)args[0]);
 	case SYS_getrandom:
-		return answer_random((void *)with[0], (size_t)with[1]);
+		return handle_getrandom((void *)args[0], (size_t)args[1]);
 	case SYS_sched_getaffinity:
-		return answer_affinity((size_t)with[1], (void *)with[2]);
+		return handle_getaffinity((size_t)args[1], (void *)args[2]);
 	case SYS_getcpu:
-		if (with[0])
-			*(unsigned *)with[0] = 0;
-		if (with[1])
-			*(unsigned *)with[1] = 0;
+		if (args[0])
+			*(unsigned *)args[0] = 0;
+		if (args[1])
+			*(unsigned *)args[1] = 0;
 		return 0;
 	case SYS_futex:
-		return answer_futex(context, number, with);
+		return handle_futex(context, number, args);
 	case SYS_rt_sigaction:
-		return answer_sigaction(with[0], (void *)with[1], (void *)with[2], (size_t)with[3]);
+		return handle_sigaction(args[0], (void *)args[1], (void *)args[2], (size_t)args[3]);
 	case SYS_rt_sigprocmask:
-		return answer_sigprocmask(context, with[0], (void *)with[1], (void *)with[2]);
+		return handle_sigprocmask(context, args[0], (void *)args[1], (void *)args[2]);
 	case SYS_sigaltstack:
-		return answer_sigaltstack(context, (void *)with[0], (void *)with[1]);
+		return handle_sigaltstack(context, (void *)args[0], (void *)args[1]);
 	case SYS_kill:
 	case SYS_tkill:
 	case SYS_tgkill:
 	case SYS_rt_sigqueueinfo:
 	case SYS_rt_tgsigqueueinfo:
 	case SYS_pidfd_send_signal:
-		return answer_kill(number, with);
+		return handle_kill(number, args);
 	case SYS_execve:
-		return answer_exec(AT_FDCWD, (void *)with[0], (void *)with[1], (void *)with[2], 0);
+		return handle_exec(AT_FDCWD, (void *)args[0], (void *)args[1], (void *)args[2], 0);
 	case SYS_execveat:
-		return answer_exec(with[0], (void *)with[1], (void *)with[2], (void *)with[3], with[4]);
+		return handle_exec(args[0], (void *)args[1], (void *)args[2], (void *)args[3], args[4]);
 	case SYS_exit:
 	case SYS_exit_group:
-		answer_exit(number, with[0]);
+		handle_exit(number, args[0]);
 	case SYS_wait4:
 	case SYS_waitid:
-		return answer_wait(context, number, with);
+		return handle_wait(context, number, args);
 	case SYS_readlink:
 	case SYS_readlinkat:
-		return answer_readlink(number, with);
+		return handle_readlink(number, args);
 	case SYS_utimensat:
-		return answer_utimensat(with);
+		return handle_utimensat(args);
 	case SYS_mkdir:
 	case SYS_mkdirat:
 	case SYS_mknod:
@@ -383,14 +392,14 @@ static long answer_call(ucontext_t *context, long number, const long with[6])
 	case SYS_unlink:
 	case SYS_unlinkat:
 	case SYS_rmdir:
-		got = kernel_call(number, with[0], with[1], with[2], with[3], with[4], with[5]);
-		if (got == 0)
-			note_path(number, with);
-		stir_for_files();
-		return got;
+		result = kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
+		if (result == 0)
+			record_path_change(number, args);
+		wake_file_watchers();
+		return result;
 	case SYS_io_uring_setup:
 		return -ENOSYS;
-	case SYS_sched_setscheduler: /* all go on in turn, and data need not outlive the machine */
+	case SYS_sched_setscheduler: /* no-ops: votesim schedules, and the files are in memory */
 	case SYS_sched_setparam:
 	case SYS_sched_setaffinity:
 	case SYS_setpriority:
@@ -402,92 +411,93 @@ static long answer_call(ucontext_t *context, long number, const long with[6])
 	case SYS_sync_file_range:
 		return 0;
 	}
-	if (is_sandbox(number, with))
+	if (installs_own_filter(number, args))
 		return 0;
 	if (is_timer_call(number))
-		return answer_timer(number, with);
-	if (is_birth(number))
-		return answer_birth(context, number, with);
+		return handle_timer_call(number, args);
+	if (is_clone_call(number))
+		return handle_clone(context, number, args);
 	if (is_stat_call(number))
-		return answer_stat(number, with);
-	if (answer_epoll(number, with, &got) || answer_socket(context, number, with, &got))
-		return got;
-	if (answer_waiting(context, number, with, &got) || answer_descriptor(context, number, with, &got))
-		return got;
+		return handle_stat(number, args);
+	if (handle_epoll_call(number, args, &result) || handle_socket_call(context, number, args, &result))
+		return result;
+	if (handle_blocking_call(context, number, args, &result) ||
+	    handle_descriptor_call(context, number, args, &result))
+		return result;
 	if (number == SYS_shutdown) {
-		stir_peer(with[0]);
-		tell_of_end();
+		wake_peer(args[0]);
+		report_possible_close();
 	}
 	if (number == SYS_listen)
-		forget_ports(with[0]);
+		invalidate_ports(args[0]);
 	if (number == SYS_bind || number == SYS_listen || number == SYS_semctl)
-		stir();
-	return kernel_call(number, with[0], with[1], with[2], with[3], with[4], with[5]);
+		wake_node();
+	return kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
 }
 
-__attribute__((used, visibility("hidden"))) void answer_caught(ucontext_t *context)
+__attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *context)
 {
 	greg_t *registers = context->uc_mcontext.gregs;
-	const long with[6] = {registers[REG_RDI], registers[REG_RSI], registers[REG_RDX],
+	const long args[6] = {registers[REG_RDI], registers[REG_RSI], registers[REG_RDX],
 			      registers[REG_R10], registers[REG_R8],  registers[REG_R9]};
 
-	own()->blocked = *(uint64_t *)(void *)&context->uc_sigmask;
-	me()->ports = ALL_PORTS;
-	if (me()->is_preempted) { /* others went on meanwhile */
-		me()->is_preempted = 0;
-		give_turn(now_ns(), WAIT_TIME, "for its turn");
+	thread_data()->blocked = *(uint64_t *)(void *)&context->uc_sigmask;
+	my_slot()->ports = ALL_PORTS;
+	if (my_slot()->is_preempted) { /* other threads have run meanwhile */
+		my_slot()->is_preempted = 0;
+		yield_turn(now_ns(), WAIT_TIME, "for its turn");
 	}
 	shared->calls++;
-	if (++own()->calls > CALLS_MOST) {
-		give_turn(shared->calls > CALLS_FREE ? after_ns(CALLS_MOST * 1000) : now_ns(), WAIT_TIME,
-			  "for its turn");
+	if (++thread_data()->calls > CALLS_PER_TURN) {
+		yield_turn(shared->calls > FREE_CALLS ? after_ns(CALLS_PER_TURN * 1000) : now_ns(), WAIT_TIME,
+			   "for its turn");
 	}
-	registers[REG_RAX] = answer_call(context, registers[REG_RAX], with);
-	if (me()->may_stop) { /* the kernel would do so as the program goes on, in its turn */
-		me()->may_stop = 0;
+	registers[REG_RAX] = dispatch_syscall(context, registers[REG_RAX], args);
+	if (my_slot()->may_stop) { /* stop now; the kernel would stop the process while it holds the turn */
+		my_slot()->may_stop = 0;
 		(void)pending_signal();
 	}
 }
 
-/* On our own stack: the program's may have no room. */
-static void on_call(int number, siginfo_t *info, void *context)
+/* Switches to the library's stack: the program's may be too small. */
+static void on_sigsys(int number, siginfo_t *info, void *context)
 {
 	(void)number;
 	(void)info;
-	__asm__ volatile("mov %%rsp, %%rbx\nmov %1, %%rsp\ncall answer_caught\nmov %%rbx, %%rsp"
+	__asm__ volatile("mov %%rsp, %%rbx\nmov %1, %%rsp\ncall handle_sigsys\nmov %%rbx, %%rsp"
 			 : "+D"(context)
-			 : "r"(own()->stack)
+			 : "r"(thread_data()->stack)
 			 : "rbx", "rax", "rcx", "rdx", "rsi", "r8", "r9", "r10", "r11", "memory", "cc");
 }
 
-/* ---- a program begins ---- */
+/* ---- program start ---- */
 
-/* It was there before exec(): its turn goes on. */
-static struct shared_thread *place_before(uint32_t pid)
+/* The slot that this process had before exec(); NULL: it is new. */
+static struct shared_thread *slot_before_exec(uint32_t pid)
 {
-	struct shared_thread *kept = NULL;
+	struct shared_thread *previous = NULL;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
 		if (thread->node == node && thread->pid == pid &&
 		    (atomic_load(&thread->state) == THREAD_RUNNING || thread->is_spawned))
-			kept = thread;
+			previous = thread;
 	}
-	for (uint32_t i = 0; kept && i < shared->slots_used;
-	     i++) { /* its other threads have ended with the program */
+	for (uint32_t i = 0; previous && i < shared->slots_used; i++) { /* exec() has killed the other threads */
 		struct shared_thread *thread = &shared->threads[i];
 
-		if (thread != kept && thread->node == node && thread->pid == pid)
+		if (thread != previous && thread->node == node && thread->pid == pid)
 			atomic_store(&thread->state, THREAD_FREE);
 	}
-	return kept;
+	return previous;
 }
 
 static struct shared *map_shared(void)
 {
 	char path[300];
-	long fd = K(openat, AT_FDCWD, beside_library(path, path + sizeof path, SHARED_PAGE), O_RDWR | O_CLOEXEC), at;
+	long fd = K(openat, AT_FDCWD, run_directory_path(path, path + sizeof path, SHARED_PAGE), O_RDWR | O_CLOEXEC),
+	     at;
 
 	if (fd < 0)
 		return NULL;
@@ -496,91 +506,90 @@ static struct shared *map_shared(void)
 	return at < 0 && at > -4096 ? NULL : (struct shared *)at;
 }
 
-/* C libraries take their guards from there, languages the order in which they hash and schedule. */
-static void draw_guards(uint64_t *auxiliary, uint64_t *linker)
+/* Makes AT_RANDOM deterministic: libc derives its guards from it, and runtimes their hash and scheduling seeds. */
+static void seed_stack_guard(uint64_t *auxv, uint64_t *linker)
 {
 	uint64_t guard;
 
-	for (; *auxiliary; auxiliary += 2) {
-		if (*auxiliary == AT_RANDOM)
-			answer_random((void *)auxiliary[1], 16);
-		if (*auxiliary == AT_BASE)
-			*linker = auxiliary[1];
+	for (; *auxv; auxv += 2) {
+		if (*auxv == AT_RANDOM)
+			handle_getrandom((void *)auxv[1], 16);
+		if (*auxv == AT_BASE)
+			*linker = auxv[1];
 	}
-	answer_random(&guard, sizeof guard);
-	__asm__ volatile("mov %0, %%fs:0x28" : : "r"(guard << 8)); /* programs send what their stacks hold */
+	handle_getrandom(&guard, sizeof guard);
+	__asm__ volatile("mov %0, %%fs:0x28" : : "r"(guard << 8)); /* the canary leaks into what programs send */
 }
 
-/* Of the program's C library, if there is one. */
+/* From the program's libc, if it has one. */
 extern void *stdout __attribute__((weak));
-int setvbuf(void *stream, char *buffer, int how, size_t size) __attribute__((weak));
+int setvbuf(void *stream, char *buffer, int mode, size_t size) __attribute__((weak));
 
-/* Lines come as they are printed, as at a terminal: what a story expects of a step would wait in a buffer. */
-static void print_lines(void)
+/* As on a terminal. Otherwise output that a step expects would stay in the buffer. */
+static void line_buffer_stdout(void)
 {
-	const int by_line = 1; /* _IOLBF */
+	const int line_buffered = 1; /* _IOLBF */
 
-	if (&stdout && setvbuf && descriptor_kind(1) == DESCRIPTOR_OUTSIDE)
-		setvbuf(stdout, NULL, by_line, 0);
+	if (&stdout && setvbuf && descriptor_kind(1) == DESCRIPTOR_VOTESIM)
+		setvbuf(stdout, NULL, line_buffered, 0);
 }
 
-/* Was that program started for a static one? */
-static bool is_host(const uint64_t *auxiliary)
+static bool is_static_loader(const uint64_t *auxv)
 {
 	char path[300];
 
-	for (; *auxiliary; auxiliary += 2)
-		if (*auxiliary == AT_EXECFN)
-			return text_is((const char *)auxiliary[1],
-				       beside_library(path, path + sizeof path, SHARED_STATIC_LOADER));
+	for (; *auxv; auxv += 2)
+		if (*auxv == AT_EXECFN)
+			return text_equals((const char *)auxv[1],
+					   run_directory_path(path, path + sizeof path, SHARED_STATIC_LOADER));
 	return false;
 }
 
-__attribute__((constructor)) static void begin(int count, char **arguments, char **variables)
+__attribute__((constructor)) static void init_process(int count, char **argv, char **envp)
 {
 	uint32_t pid = (uint32_t)K(getpid);
-	uint64_t *auxiliary = (uint64_t *)variables, linker = 0, blocked;
-	struct shared_thread *kept;
+	uint64_t *auxv = (uint64_t *)envp, linker = 0, blocked;
+	struct shared_thread *previous;
 	bool has_turn;
 
 	(void)count;
-	if (!variable_of(variables, ENV_NODE_INDEX))
+	if (!find_variable(envp, ENV_NODE_INDEX))
 		return;
-	keep_variables(variables);
+	save_environment(envp);
 	shared = map_shared();
 	if (!shared)
 		die("a program has lost its way to the story's clock");
-	node = (uint32_t)text_number(variable_of(variables, ENV_NODE_INDEX));
-	while (*auxiliary++)
+	node = (uint32_t)text_parse_number(find_variable(envp, ENV_NODE_INDEX));
+	while (*auxv++)
 		;
-	kept = place_before(pid);
-	has_turn = kept && !kept->is_spawned;
-	become(kept ? kept : new_process(pid));
-	me()->tid = pid;
-	me()->host_pid = process_outside();
+	previous = slot_before_exec(pid);
+	has_turn = previous && !previous->is_spawned;
+	attach_slot(previous ? previous : alloc_process_slot(pid));
+	my_slot()->tid = pid;
+	my_slot()->host_pid = read_host_pid();
 	if (!has_turn) {
-		ring_bell();
-		take_turn();
+		ring_doorbell();
+		acquire_turn();
 	}
-	me()->is_spawned = 0;
-	me()->image = ++shared->images;
-	me()->clear_tid = 0;
-	atomic_store(&me()->alive, 0);
+	my_slot()->is_spawned = 0;
+	my_slot()->image = ++shared->images;
+	my_slot()->clear_tid = 0;
+	atomic_store(&my_slot()->alive, 0);
 	drop_timers(pid, true);
-	begin_random();
-	draw_guards(auxiliary, &linker);
-	replace_vdso(auxiliary);
-	catch_calls(on_call);
-	catch_begins();
-	if (shared->uses_seccomp && !kept)
+	seed_random();
+	seed_stack_guard(auxv, &linker);
+	replace_vdso(auxv);
+	install_sigsys_handler(on_sigsys);
+	intercept_enable();
+	if (shared->uses_seccomp && !previous)
 		install_filter(linker);
-	if (kept) {
-		leave_line();
-		blocked = own()->blocked = me()->blocked & ~SIGNAL_BIT(SIGSYS);
+	if (previous) {
+		reset_lineage();
+		blocked = thread_data()->blocked = my_slot()->blocked & ~SIGNAL_BIT(SIGSYS);
 		(void)pending_signal();
 		K(rt_sigprocmask, SIG_SETMASK, &blocked, 0, 8);
 	}
-	print_lines();
-	if (is_host(auxiliary))
-		load_static_program((long *)arguments - 1);
+	line_buffer_stdout();
+	if (is_static_loader(auxv))
+		load_static_program((long *)argv - 1);
 }

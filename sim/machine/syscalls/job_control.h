@@ -1,26 +1,29 @@
-/* Job control: processes that stop each other or themselves, as signal(7) has it. The kernel stops them; votesim waits for that. */
+/*
+ * Job control: processes that stop or continue each other or themselves. The kernel does the stopping,
+ * asynchronously; the slots record what to expect, so that votesim can wait for it before the next turn.
+ */
 #ifndef SIM_MACHINE_SYSCALLS_JOB_CONTROL_H
 #define SIM_MACHINE_SYSCALLS_JOB_CONTROL_H
 
 #include "sim/machine/syscalls/turn.h"
 
-/* Whom a call of kill(2) and its like is for, as kill(2) has it. */
-long receiver(long number, const long with[6]);
-/* For each thread that waits in one of these processes. */
-void for_receivers(long pid, void (*meet)(struct shared_thread *thread));
+/* The target of a call that sends a signal, encoded like the pid argument of kill(2). */
+long signal_target(long number, const long args[6]);
+/* Visits the slots of the targeted processes. */
+void for_each_target(long pid, void (*visit)(struct shared_thread *thread));
 
-/* Does it stop a process that has no handler for it? */
+/* Is it SIGTSTP, SIGTTIN or SIGTTOU? */
 bool may_stop(int number);
-/* That signal has come for the calling process: returns when that goes on. */
-void stop_by(int number);
-/* The call sends SIGSTOP or SIGCONT. */
-long stop_or_continue(long number, const long with[6], bool stops);
+/* Lets that pending signal take effect. Returns when the process is continued. */
+void stop_self(int number);
+/* Handles a call that sends SIGSTOP or SIGCONT. */
+long stop_or_continue(long number, const long args[6], bool stops);
 
-/* Some waits end early when the process was stopped meanwhile. */
-static inline void note_wait(void)
+/* As on Linux, some waits fail with EINTR after a stop and SIGCONT. */
+static inline void clear_was_stopped(void)
 {
-	me()->was_stopped = 0;
+	my_slot()->was_stopped = 0;
 }
-#define ENDED_BY_STOP(got) (me()->was_stopped && ((got) = -EINTR))
+#define INTERRUPTED_BY_STOP(result) (my_slot()->was_stopped && ((result) = -EINTR))
 
 #endif

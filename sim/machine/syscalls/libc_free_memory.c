@@ -1,20 +1,20 @@
-/* What the compiler itself calls, and no C library gives here. */
+/* The compiler emits calls to these functions, and the library is not linked with libc. */
 #include "sim/machine/syscalls/kernel.h"
 
 void *memcpy(void *restrict to, const void *restrict from, size_t size)
 {
-	void *kept = to;
+	void *start = to;
 
 	__asm__ volatile("rep movsb" : "+D"(to), "+S"(from), "+c"(size) : : "memory");
-	return kept;
+	return start;
 }
 
 void *memset(void *to, int byte, size_t size)
 {
-	void *kept = to;
+	void *start = to;
 
 	__asm__ volatile("rep stosb" : "+D"(to), "+c"(size) : "a"(byte) : "memory");
-	return kept;
+	return start;
 }
 
 int memcmp(const void *a, const void *b, size_t size)

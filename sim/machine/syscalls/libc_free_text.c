@@ -1,7 +1,7 @@
-/* Text without a C library. */
+/* String functions that need no libc. */
 #include "sim/machine/syscalls/kernel.h"
 
-size_t text_size(const char *text)
+size_t text_length(const char *text)
 {
 	size_t size = 0;
 
@@ -10,19 +10,19 @@ size_t text_size(const char *text)
 	return size;
 }
 
-bool text_begins(const char *text, const char *begin)
+bool text_has_prefix(const char *text, const char *prefix)
 {
-	while (*begin && *text == *begin)
-		text++, begin++;
-	return !*begin;
+	while (*prefix && *text == *prefix)
+		text++, prefix++;
+	return !*prefix;
 }
 
-bool text_is(const char *a, const char *b)
+bool text_equals(const char *a, const char *b)
 {
-	return text_begins(a, b) && text_size(a) == text_size(b);
+	return text_has_prefix(a, b) && text_length(a) == text_length(b);
 }
 
-char *text_add(char *to, const char *end, const char *text)
+char *text_append(char *to, const char *end, const char *text)
 {
 	while (*text && to + 1 < end)
 		*to++ = *text++;
@@ -30,7 +30,7 @@ char *text_add(char *to, const char *end, const char *text)
 	return to;
 }
 
-char *text_add_number(char *to, const char *end, uint64_t number)
+char *text_append_number(char *to, const char *end, uint64_t number)
 {
 	char digits[21], *at = digits + sizeof digits - 1;
 
@@ -38,10 +38,10 @@ char *text_add_number(char *to, const char *end, uint64_t number)
 	do
 		*--at = (char)('0' + number % 10);
 	while (number /= 10);
-	return text_add(to, end, at);
+	return text_append(to, end, at);
 }
 
-uint64_t text_number(const char *text)
+uint64_t text_parse_number(const char *text)
 {
 	uint64_t number = 0;
 
@@ -50,12 +50,12 @@ uint64_t text_number(const char *text)
 	return number;
 }
 
-_Noreturn void die(const char *why)
+_Noreturn void die(const char *message)
 {
-	static const char who[] = "votesim: ";
+	static const char prefix[] = "votesim: ";
 
-	K(write, 2, who, sizeof who - 1);
-	K(write, 2, why, text_size(why));
+	K(write, 2, prefix, sizeof prefix - 1);
+	K(write, 2, message, text_length(message));
 	K(write, 2, "\n", 1);
 	for (;;)
 		K(exit_group, 126);

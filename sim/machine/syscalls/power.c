@@ -6,11 +6,11 @@
 
 #include "sim/machine/preload/shared_page.h"
 
-/* As the kernel's softdog has them. */
+/* The values of the kernel's softdog driver. */
 #define WATCHDOG_DEFAULT_S 60
 #define WATCHDOG_MAX_S 65535
 
-static struct node_power *own_power(void)
+static struct node_power *node_power_state(void)
 {
 	shared->power.is_used = 1;
 	return &shared->power.nodes[node];
@@ -18,18 +18,18 @@ static struct node_power *own_power(void)
 
 static _Noreturn void request_power(enum power_request request)
 {
-	own_power()->request = request;
+	node_power_state()->request = request;
 	for (;;)
-		give_turn(SHARED_NEVER, WAIT_TIME, "for its node's reset");
+		yield_turn(SHARED_NEVER, WAIT_TIME, "for its node's reset");
 }
 
-long answer_reboot(const long with[6])
+long handle_reboot(const long args[6])
 {
-	const uint32_t command = (uint32_t)with[2];
+	const uint32_t command = (uint32_t)args[2];
 
 	if (shared->is_unisolated || K(geteuid) != 0)
 		return -EPERM;
-	if ((uint32_t)with[0] != LINUX_REBOOT_MAGIC1)
+	if ((uint32_t)args[0] != LINUX_REBOOT_MAGIC1)
 		return -EINVAL;
 	if (power_request_of(command) != POWER_REQUEST_NONE)
 		request_power(power_request_of(command));
@@ -40,15 +40,15 @@ long answer_reboot(const long with[6])
 
 static int watchdog_timeout_s(void)
 {
-	return own_power()->watchdog_s ? (int)own_power()->watchdog_s : WATCHDOG_DEFAULT_S;
+	return node_power_state()->watchdog_s ? (int)node_power_state()->watchdog_s : WATCHDOG_DEFAULT_S;
 }
 
 static void feed_watchdog(void)
 {
-	own_power()->watchdog_ns = after_ns((uint64_t)watchdog_timeout_s() * SECOND_NS);
+	node_power_state()->watchdog_ns = after_ns((uint64_t)watchdog_timeout_s() * SECOND_NS);
 }
 
-long answer_watchdog_ioctl(unsigned request, void *argument)
+long handle_watchdog_ioctl(unsigned request, void *argument)
 {
 	int *number = argument;
 
@@ -58,7 +58,7 @@ long answer_watchdog_ioctl(unsigned request, void *argument)
 	}
 	if (_IOC_TYPE(request) != WATCHDOG_IOCTL_BASE)
 		return -ENOTTY;
-	if (K(futex, argument, FUTEX_WAKE, 0) < 0) /* corosync passes a number where a pointer belongs */
+	if (K(futex, argument, FUTEX_WAKE, 0) < 0) /* probes the pointer: corosync passes an integer instead */
 		return -EFAULT;
 	switch (request) {
 	case WDIOC_GETSUPPORT:
@@ -71,15 +71,15 @@ long answer_watchdog_ioctl(unsigned request, void *argument)
 		return 0;
 	case WDIOC_SETOPTIONS:
 		if (*number & WDIOS_DISABLECARD)
-			own_power()->watchdog_ns = 0;
+			node_power_state()->watchdog_ns = 0;
 		if (*number & WDIOS_ENABLECARD)
 			feed_watchdog();
 		return 0;
 	case WDIOC_SETTIMEOUT:
 		if (*number < 1 || *number > WATCHDOG_MAX_S)
 			return -EINVAL;
-		own_power()->watchdog_s = (uint32_t)*number;
-		if (own_power()->watchdog_ns)
+		node_power_state()->watchdog_s = (uint32_t)*number;
+		if (node_power_state()->watchdog_ns)
 			feed_watchdog();
 		return 0;
 	case WDIOC_GETTIMEOUT:
@@ -90,7 +90,7 @@ long answer_watchdog_ioctl(unsigned request, void *argument)
 	}
 }
 
-/* ---- their files ---- */
+/* ---- device files ---- */
 
 enum descriptor_kind power_file_kind(uint64_t device, uint64_t inode)
 {
@@ -101,19 +101,20 @@ enum descriptor_kind power_file_kind(uint64_t device, uint64_t inode)
 	return inode == shared->power_files.sysrq ? DESCRIPTOR_SYSRQ : DESCRIPTOR_FILE;
 }
 
-/* Not every kernel has the trigger, so nothing can be mounted in its place. */
+/* Some kernels have no /proc/sysrq-trigger to mount over, so the path is redirected instead. */
 const char *power_file_path(const char *path)
 {
-	return !shared->is_unisolated && text_is(path, "/proc/sysrq-trigger") ? RUN_DIRECTORY "/" SHARED_SYSRQ : path;
+	return !shared->is_unisolated && text_equals(path, "/proc/sysrq-trigger") ? RUN_DIRECTORY "/" SHARED_SYSRQ
+										  : path;
 }
 
 void power_file_opened(long fd, const char *path)
 {
-	const char *name = path + text_size(path);
+	const char *name = path + text_length(path);
 
 	while (name > path && name[-1] != '/')
 		name--;
-	if (text_begins(name, SHARED_WATCHDOG) && descriptor_kind(fd) == DESCRIPTOR_WATCHDOG)
+	if (text_has_prefix(name, SHARED_WATCHDOG) && descriptor_kind(fd) == DESCRIPTOR_WATCHDOG)
 		feed_watchdog();
 }
 
@@ -127,8 +128,8 @@ void power_file_written(enum descriptor_kind kind, const char *bytes, size_t siz
 		return;
 	}
 	feed_watchdog();
-	/* The magic character takes effect here; a driver waits for the close that follows it. */
+	/* The magic character disarms at once; a real driver waits for the following close. */
 	for (size_t i = 0; i < size; i++)
 		if (bytes[i] == 'V')
-			own_power()->watchdog_ns = 0;
+			node_power_state()->watchdog_ns = 0;
 }

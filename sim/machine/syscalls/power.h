@@ -6,13 +6,13 @@
 
 /* DESCRIPTOR_WATCHDOG, DESCRIPTOR_SYSRQ or DESCRIPTOR_FILE. */
 enum descriptor_kind power_file_kind(uint64_t device, uint64_t inode);
-/* The file to open in place of `path`; mostly that itself. */
+/* The file to open instead of `path`, or `path` itself. */
 const char *power_file_path(const char *path);
 void power_file_opened(long fd, const char *path);
-/* After the bytes were written, so that the kernel has checked the descriptor and the buffer. */
+/* Call it after the write, so that the kernel has checked the descriptor and the buffer. */
 void power_file_written(enum descriptor_kind kind, const char *bytes, size_t size);
 
-long answer_watchdog_ioctl(unsigned request, void *argument);
-long answer_reboot(const long with[6]);
+long handle_watchdog_ioctl(unsigned request, void *argument);
+long handle_reboot(const long args[6]);
 
 #endif

@@ -1,21 +1,23 @@
-/* How threads and processes begin, become other programs, and end. */
+/*
+ * clone, fork, exec, exit and wait. Every new thread gets a slot and waits for its turn before it runs program code.
+ */
 #ifndef SIM_MACHINE_SYSCALLS_PROCESSES_H
 #define SIM_MACHINE_SYSCALLS_PROCESSES_H
 
 #include "sim/machine/syscalls/turn.h"
 
-/* What a program needs for its children to have a story, too. */
-void keep_variables(char **variables);
-/* The path of a file in the folder that the library was loaded from. */
-char *beside_library(char *path, const char *end, const char *name);
-const char *variable_of(char **variables, const char *name);
-/* The calling process as votesim has it; 0: that is not known. */
-uint32_t process_outside(void);
+/* Saves the variables that exec() must pass on, so that new programs are intercepted too. */
+void save_environment(char **envp);
+/* The path of a file in the run directory, from which this library was loaded. */
+char *run_directory_path(char *path, const char *end, const char *name);
+const char *find_variable(char **envp, const char *name);
+/* The caller's pid in votesim's pid namespace; 0: unknown. */
+uint32_t read_host_pid(void);
 
-bool is_birth(long number);
-long answer_birth(ucontext_t *context, long number, const long with[6]);
-long answer_exec(long folder, const char *path, char **arguments, char **variables, long flags);
-_Noreturn void answer_exit(long number, long status);
-long answer_wait(ucontext_t *context, long number, const long with[6]);
+bool is_clone_call(long number);
+long handle_clone(ucontext_t *context, long number, const long args[6]);
+long handle_exec(long dirfd, const char *path, char **argv, char **envp, long flags);
+_Noreturn void handle_exit(long number, long status);
+long handle_wait(ucontext_t *context, long number, const long args[6]);
 
 #endif

@@ -1,11 +1,11 @@
-/* Random numbers, which are the same on each run. */
+/* Deterministic random bytes for getrandom(2), /dev/urandom and AT_RANDOM. */
 #ifndef SIM_MACHINE_SYSCALLS_RANDOM_CALLS_H
 #define SIM_MACHINE_SYSCALLS_RANDOM_CALLS_H
 
 #include <stddef.h>
 
-/* The calling process draws others than any before it. */
-void begin_random(void);
-long answer_random(void *to, size_t size);
+/* Gives the calling process a new stream, derived from the run's seed. */
+void seed_random(void);
+long handle_getrandom(void *to, size_t size);
 
 #endif

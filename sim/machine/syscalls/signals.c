@@ -6,31 +6,33 @@
 
 #define RESTORER 0x04000000ul /* SA_RESTORER */
 
-/* Ends a handler. It lies in our text, so the call gets through. By these very bytes, outside of any function, exceptions and
- * debuggers know what a handler has interrupted. */
+/*
+ * The sa_restorer of all handlers. It is in our text, so its rt_sigreturn is not intercepted. Unwinders and debuggers
+ * recognize a signal frame by exactly these bytes, outside of any function.
+ */
 void signal_return(void) __attribute__((visibility("hidden")));
 __asm__(".text\n.hidden signal_return\nnop\nsignal_return: mov $15, %rax\nsyscall\n");
 
 /*
- * Where a call that a signal has ended goes on if it had a mask of its own: handlers run now, on the program's stack, and under
- * that mask. All signals are blocked until then. The program's mask is in %r11 and where it goes on in %rcx, as no caller keeps
- * these two.
+ * The program resumes here, with all signals blocked, after an interrupted call with a temporary mask. This runs the
+ * handlers on the program's stack under that mask, restores the program's mask (%r11), and jumps to the return
+ * address (%rcx). System calls clobber both registers anyway.
  */
-void let_handlers_run(void) __attribute__((visibility("hidden")));
+void run_handlers(void) __attribute__((visibility("hidden")));
 __asm__(".text\n"
-	".hidden let_handlers_run\n"
-	"let_handlers_run:\n"
+	".hidden run_handlers\n"
+	"run_handlers:\n"
 	".cfi_startproc\n"
 	".cfi_def_cfa %rsp, 184\n"
 	".cfi_offset %rip, -136\n"
-	"lea -128(%rsp), %rsp\n" /* what a function may use below its stack */
+	"lea -128(%rsp), %rsp\n" /* skip the red zone */
 	"push %rcx\n"
 	"push %rsi\n"
 	"push %rdi\n"
 	"push %rdx\n"
 	"push %r10\n"
 	"push %r11\n"
-	"pushq %gs:8\n"    /* struct own's handlers_blocked */
+	"pushq %gs:8\n"    /* thread_data.handler_mask */
 	"mov $130, %eax\n" /* rt_sigsuspend */
 	"mov %rsp, %rdi\n"
 	"mov $8, %esi\n"
@@ -51,12 +53,12 @@ __asm__(".text\n"
 	"mov $-4, %rax\n" /* EINTR */
 	"jmp *%rcx\n"
 	".cfi_endproc\n");
-_Static_assert(offsetof(struct own, handlers_blocked) == 8, "let_handlers_run() looks there");
+_Static_assert(offsetof(struct thread_data, handler_mask) == 8, "run_handlers() uses this offset");
 
-void catch_calls(void (*handler)(int, siginfo_t *, void *))
+void install_sigsys_handler(void (*handler)(int, siginfo_t *, void *))
 {
-	struct kernel_action action = {(void *)handler, SA_SIGINFO | SA_ONSTACK | RESTORER, (void *)signal_return,
-				       ~0ull};
+	struct kernel_sigaction action = {(void *)handler, SA_SIGINFO | SA_ONSTACK | RESTORER, (void *)signal_return,
+					  ~0ull};
 
 	K(rt_sigaction, SIGSYS, &action, 0, 8);
 	let_calls_in();
@@ -69,7 +71,7 @@ void let_calls_in(void)
 	K(rt_sigprocmask, SIG_UNBLOCK, &calls, 0, 8);
 }
 
-static bool is_ignored(const struct kernel_action *action, int number)
+static bool is_ignored(const struct kernel_sigaction *action, int number)
 {
 	if (action->handler == (void *)SIG_IGN)
 		return true;
@@ -77,8 +79,8 @@ static bool is_ignored(const struct kernel_action *action, int number)
 	       (number == SIGCHLD || number == SIGURG || number == SIGWINCH || number == SIGCONT);
 }
 
-/* It ends the process as soon as it is not blocked any more. */
-static void end_by(void)
+/* Unblocks the pending fatal signal. */
+static void die_by_signal(void)
 {
 	uint64_t none = 0;
 
@@ -91,9 +93,9 @@ int pending_signal(void)
 	uint64_t pending = 0;
 
 	K(rt_sigpending, &pending, 8);
-	pending &= ~own()->blocked;
+	pending &= ~thread_data()->blocked;
 	for (int number = 1; pending && number <= 64; number++) {
-		struct kernel_action action = {0};
+		struct kernel_sigaction action = {0};
 
 		if (!(pending & SIGNAL_BIT(number)))
 			continue;
@@ -101,60 +103,60 @@ int pending_signal(void)
 		if (is_ignored(&action, number))
 			continue;
 		if (action.handler == (void *)SIG_DFL && may_stop(number)) {
-			stop_by(number);
+			stop_self(number);
 			continue;
 		}
 		if (action.handler == (void *)SIG_DFL)
-			end_by();
+			die_by_signal();
 		return number;
 	}
 	return 0;
 }
 
-long ended_by_signal(ucontext_t *context, long number)
+long restart_or_eintr(ucontext_t *context, long number)
 {
-	struct kernel_action action = {0};
+	struct kernel_sigaction action = {0};
 	int signal = pending_signal();
 
 	if (signal)
 		K(rt_sigaction, signal, 0, &action, 8);
 	if (!(action.flags & SA_RESTART))
 		return -EINTR;
-	context->uc_mcontext.gregs[REG_RIP] -= 2; /* back onto the call */
+	context->uc_mcontext.gregs[REG_RIP] -= 2; /* back to the syscall instruction */
 	return number;
 }
 
-long ended_under(ucontext_t *context, const uint64_t *blocked)
+long eintr_with_mask(ucontext_t *context, const uint64_t *blocked)
 {
 	greg_t *registers = context->uc_mcontext.gregs;
 	uint64_t *mask = (uint64_t *)(void *)&context->uc_sigmask;
 
 	if (!blocked)
 		return -EINTR;
-	own()->handlers_blocked = *blocked & ~SIGNAL_BIT(SIGSYS);
+	thread_data()->handler_mask = *blocked & ~SIGNAL_BIT(SIGSYS);
 	registers[REG_R11] = (greg_t)*mask;
 	registers[REG_RCX] = registers[REG_RIP];
-	registers[REG_RIP] = (greg_t)let_handlers_run;
+	registers[REG_RIP] = (greg_t)run_handlers;
 	*mask = ~SIGNAL_BIT(SIGSYS);
 	return -EINTR;
 }
 
-long answer_sigaction(long signal, const struct kernel_action *action, struct kernel_action *old, size_t size)
+long handle_sigaction(long signal, const struct kernel_sigaction *action, struct kernel_sigaction *old, size_t size)
 {
-	struct kernel_action ours;
+	struct kernel_sigaction adjusted;
 
 	if (signal == SIGSYS)
 		return 0;
 	if (!action)
 		return K(rt_sigaction, signal, 0, old, size);
-	ours = *action;
-	ours.flags |= RESTORER;
-	ours.restorer = (void *)signal_return;
-	ours.blocked &= ~SIGNAL_BIT(SIGSYS);
-	return K(rt_sigaction, signal, &ours, old, size);
+	adjusted = *action;
+	adjusted.flags |= RESTORER;
+	adjusted.restorer = (void *)signal_return;
+	adjusted.blocked &= ~SIGNAL_BIT(SIGSYS);
+	return K(rt_sigaction, signal, &adjusted, old, size);
 }
 
-long answer_sigprocmask(ucontext_t *context, long how, const uint64_t *set, uint64_t *old)
+long handle_sigprocmask(ucontext_t *context, long how, const uint64_t *set, uint64_t *old)
 {
 	uint64_t *blocked = (uint64_t *)(void *)&context->uc_sigmask, before = *blocked;
 
@@ -169,64 +171,64 @@ long answer_sigprocmask(ucontext_t *context, long how, const uint64_t *set, uint
 	*blocked &= ~SIGNAL_BIT(SIGSYS);
 	if (old)
 		*old = before;
-	own()->blocked = *blocked;
+	thread_data()->blocked = *blocked;
 	if (before & ~*blocked)
 		(void)pending_signal(); /* one that stops or ends the process does so now */
 	return 0;
 }
 
-/* The kernel takes another one only from a thread that is not on its own: we are on ours. */
-long answer_sigaltstack(ucontext_t *context, const stack_t *stack, stack_t *old)
+/* The kernel refuses a change while the thread is on its alternate stack; this code runs on the library's stack. */
+long handle_sigaltstack(ucontext_t *context, const stack_t *stack, stack_t *old)
 {
 	stack_t before = context->uc_stack;
 	uint64_t at = (uint64_t)context->uc_mcontext.gregs[REG_RSP];
-	bool is_on = at - (uint64_t)before.ss_sp < before.ss_size;
-	long got;
+	bool is_on_altstack = at - (uint64_t)before.ss_sp < before.ss_size;
+	long result;
 
-	before.ss_flags = !before.ss_size ? SS_DISABLE : is_on ? SS_ONSTACK : 0;
-	if (stack && is_on)
+	before.ss_flags = !before.ss_size ? SS_DISABLE : is_on_altstack ? SS_ONSTACK : 0;
+	if (stack && is_on_altstack)
 		return -EPERM;
 	if (stack) {
-		got = K(sigaltstack, stack, 0);
-		if (got != 0)
-			return got;
-		context->uc_stack = *stack; /* restored as the call returns */
+		result = K(sigaltstack, stack, 0);
+		if (result != 0)
+			return result;
+		context->uc_stack = *stack; /* rt_sigreturn restores it from there */
 	}
 	if (old)
 		*old = before;
 	return 0;
 }
 
-/* Whom SIGKILL ends cannot say so. */
-static void expect_end(struct shared_thread *thread)
+/* A process killed by SIGKILL cannot update its own slots. */
+static void expect_exit(struct shared_thread *thread)
 {
-	if (thread->pid != me()->pid)
+	if (thread->pid != my_slot()->pid)
 		atomic_store(&thread->state, THREAD_PROCESS_EXITING);
 }
 
-static void note_stop(struct shared_thread *thread)
+static void mark_may_stop(struct shared_thread *thread)
 {
 	thread->may_stop = 1;
 }
 
-long answer_kill(long number, const long with[6])
+long handle_kill(long number, const long args[6])
 {
 	bool has_thread = number == SYS_tgkill || number == SYS_rt_tgsigqueueinfo;
-	long signal = has_thread ? with[2] : with[1], pid = receiver(number, with), got;
+	long signal = has_thread ? args[2] : args[1], pid = signal_target(number, args), result;
 
 	if (signal == SIGSTOP || signal == SIGCONT) {
-		got = stop_or_continue(number, with, signal == SIGSTOP);
+		result = stop_or_continue(number, args, signal == SIGSTOP);
 	} else {
-		/* The group may not be known any more once they are dead. */
+		/* Mark them first: the process group may be gone afterwards. */
 		if (signal == SIGKILL && K(kill, pid, 0) == 0)
-			for_receivers(pid, expect_end);
-		got = kernel_call(number, with[0], with[1], with[2], with[3], with[4], with[5]);
+			for_each_target(pid, expect_exit);
+		result = kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
 		if (may_stop((int)signal))
-			for_receivers(pid, note_stop);
+			for_each_target(pid, mark_may_stop);
 	}
-	stir();
-	stir_process(0);
+	wake_node();
+	wake_process(0);
 	if (signal)
-		(void)pending_signal(); /* it may have been for the process itself */
-	return got;
+		(void)pending_signal(); /* the caller may have signalled itself */
+	return result;
 }

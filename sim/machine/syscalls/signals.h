@@ -1,4 +1,7 @@
-/* Signals, as signal(7) has them: all are blocked while a call is answered, and come when it returns. */
+/*
+ * Signal handling. All signals are blocked while a system call is emulated, and are delivered when it returns; a
+ * pending one ends an emulated wait as signal(7) describes. SIGSYS is reserved for interception.
+ */
 #ifndef SIM_MACHINE_SYSCALLS_SIGNALS_H
 #define SIM_MACHINE_SYSCALLS_SIGNALS_H
 
@@ -8,25 +11,25 @@
 
 #define SIGNAL_BIT(number) (1ull << ((number)-1))
 
-struct kernel_action { /* as rt_sigaction(2) has it */
+struct kernel_sigaction { /* the layout of rt_sigaction(2) */
 	void *handler;
 	unsigned long flags;
 	void *restorer;
 	uint64_t blocked;
 };
 
-/* Calls from outside of our own text come to that function. */
-void catch_calls(void (*handler)(int, siginfo_t *, void *));
+/* Also unblocks SIGSYS. */
+void install_sigsys_handler(void (*handler)(int, siginfo_t *, void *));
 void let_calls_in(void);
-/* What a call returns that a signal has ended: with SA_RESTART it is made again after the handler. */
-long ended_by_signal(ucontext_t *context, long number);
-/* The same for a call with a mask of its own, under which the handler runs; NULL: the program's. */
-long ended_under(ucontext_t *context, const uint64_t *blocked);
+/* The result of an interrupted call. With SA_RESTART, arranges for the call to be repeated after the handler. */
+long restart_or_eintr(ucontext_t *context, long number);
+/* Returns -EINTR, and runs the handlers under the call's temporary mask (as in ppoll). NULL: it has none. */
+long eintr_with_mask(ucontext_t *context, const uint64_t *blocked);
 
-long answer_sigaction(long signal, const struct kernel_action *action, struct kernel_action *old, size_t size);
-long answer_sigprocmask(ucontext_t *context, long how, const uint64_t *set, uint64_t *old);
-long answer_sigaltstack(ucontext_t *context, const stack_t *stack, stack_t *old);
-/* kill(2) and its like. */
-long answer_kill(long number, const long with[6]);
+long handle_sigaction(long signal, const struct kernel_sigaction *action, struct kernel_sigaction *old, size_t size);
+long handle_sigprocmask(ucontext_t *context, long how, const uint64_t *set, uint64_t *old);
+long handle_sigaltstack(ucontext_t *context, const stack_t *stack, stack_t *old);
+/* kill(2), tgkill(2) and the other calls that send a signal. */
+long handle_kill(long number, const long args[6]);
 
 #endif

@@ -1,5 +1,5 @@
-/* Statically linked programs are loaded in this one, by the library that is loaded before it. */
+/* The process into which the preloaded library maps a statically linked program: see static_program.h. */
 int main(void)
 {
-	return 126; /* it was not */
+	return 126; /* reached only if the library was not loaded */
 }

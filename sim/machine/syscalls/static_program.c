@@ -5,28 +5,28 @@
 #include <fcntl.h>
 #include <sys/mman.h>
 
-#define SCRIPTS_MAX 4 /* that are run by one another */
-#define PARTS_MAX 32
+#define SCRIPTS_MAX 4 /* nested interpreters */
+#define SEGMENTS_MAX 32
 
-static char path_of_ours[PATH_MAX];
+static char loaded_path[PATH_MAX];
 
-/* ---- what is it? ---- */
+/* ---- classifying a program ---- */
 
 static enum program_kind kind_of_elf(long fd, const Elf64_Ehdr *header)
 {
-	bool has_parts = false;
-	Elf64_Phdr part = {0};
+	bool has_segments = false;
+	Elf64_Phdr segment = {0};
 
 	if (header->e_ident[EI_CLASS] != ELFCLASS64 || header->e_machine != EM_X86_64)
 		return PROGRAM_FOREIGN;
 	for (unsigned i = 0; i < header->e_phnum; i++) {
-		if (K(pread64, fd, &part, sizeof part, header->e_phoff + i * sizeof part) != sizeof part)
+		if (K(pread64, fd, &segment, sizeof segment, header->e_phoff + i * sizeof segment) != sizeof segment)
 			return PROGRAM_DYNAMIC;
-		if (part.p_type == PT_INTERP)
+		if (segment.p_type == PT_INTERP)
 			return PROGRAM_DYNAMIC;
-		has_parts |= part.p_type == PT_LOAD;
+		has_segments |= segment.p_type == PT_LOAD;
 	}
-	return has_parts ? PROGRAM_STATIC : PROGRAM_DYNAMIC;
+	return has_segments ? PROGRAM_STATIC : PROGRAM_DYNAMIC;
 }
 
 static bool is_blank(char byte)
@@ -34,7 +34,7 @@ static bool is_blank(char byte)
 	return byte == ' ' || byte == '\t';
 }
 
-/* "#! /bin/interpreter argument": NULL, or the interpreter; *argument: NULL, or all that stands behind it. */
+/* Parses "#! /bin/interpreter argument" in place. Returns the interpreter, or NULL; *argument: the rest, or NULL. */
 static char *interpreter_of(char *head, char **argument)
 {
 	char *begin = head + 2, *end;
@@ -60,13 +60,13 @@ static char *interpreter_of(char *head, char **argument)
 	return *begin ? begin : NULL;
 }
 
-static enum program_kind look_at(long folder, const char *path, int scripts)
+static enum program_kind inspect_program(long dirfd, const char *path, int scripts)
 {
 	union {
 		Elf64_Ehdr header;
 		char text[256];
 	} head;
-	long fd = K(openat, folder, path, O_RDONLY | O_CLOEXEC), size;
+	long fd = K(openat, dirfd, path, O_RDONLY | O_CLOEXEC), size;
 	enum program_kind kind = PROGRAM_DYNAMIC;
 	char *interpreter, *argument;
 
@@ -77,48 +77,48 @@ static enum program_kind look_at(long folder, const char *path, int scripts)
 	if (size >= (long)sizeof head.header && memcmp(head.text, ELFMAG, SELFMAG) == 0)
 		kind = kind_of_elf(fd, &head.header);
 	else if (scripts && (interpreter = interpreter_of(head.text, &argument)))
-		kind = look_at(AT_FDCWD, interpreter, scripts - 1);
+		kind = inspect_program(AT_FDCWD, interpreter, scripts - 1);
 	K(close, fd);
 	return kind;
 }
 
-/* Called by its name it loads a program, and our library beside that, as the kernel has it do. */
-static bool is_loader(const char *path)
+/* It has no PT_INTERP, but honours LD_PRELOAD when it is run directly. */
+static bool is_dynamic_linker(const char *path)
 {
 	const char *name = path;
 
 	for (const char *at = path; *at; at++)
 		if (*at == '/')
 			name = at + 1;
-	return text_begins(name, "ld-linux") || text_begins(name, "ld-musl");
+	return text_has_prefix(name, "ld-linux") || text_has_prefix(name, "ld-musl");
 }
 
-enum program_kind program_kind(long folder, const char *path)
+enum program_kind program_kind(long dirfd, const char *path)
 {
-	if (is_loader(path))
+	if (is_dynamic_linker(path))
 		return PROGRAM_DYNAMIC;
-	return look_at(folder, path, SCRIPTS_MAX);
+	return inspect_program(dirfd, path, SCRIPTS_MAX);
 }
 
-/* ---- how the host is told ---- */
+/* ---- the loader's arguments ---- */
 
-static long whole_path(long folder, const char *path, char *to)
+static long resolve_path(long dirfd, const char *path, char *to)
 {
 	char link[32] = "/proc/self/fd/";
-	long fd = K(openat, folder, path, O_PATH | O_CLOEXEC), size;
+	long fd = K(openat, dirfd, path, O_PATH | O_CLOEXEC), size;
 
 	if (fd < 0)
 		return fd;
-	text_add_number(link + text_size(link), link + sizeof link, (uint64_t)fd);
+	text_append_number(link + text_length(link), link + sizeof link, (uint64_t)fd);
 	size = K(readlink, link, to, PATH_MAX - 1);
 	K(close, fd);
 	to[size > 0 ? size : 0] = '\0';
 	return size;
 }
 
-static bool read_head(const char *path, char *head, size_t room)
+static bool read_head(const char *path, char *head, size_t buffer)
 {
-	long fd = K(openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC), size = fd < 0 ? 0 : K(read, fd, head, room - 1);
+	long fd = K(openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC), size = fd < 0 ? 0 : K(read, fd, head, buffer - 1);
 
 	if (fd >= 0)
 		K(close, fd);
@@ -126,86 +126,88 @@ static bool read_head(const char *path, char *head, size_t room)
 	return size > 0;
 }
 
-bool static_loader_arguments(long folder, const char *path, char **arguments, size_t count, char **given,
-			     char room[STATIC_BYTES])
+bool static_loader_arguments(long dirfd, const char *path, char **argv, size_t count, char **loader_argv,
+			     char buffer[STATIC_BYTES])
 {
-	char *program = room, *head = room + PATH_MAX, *interpreter, *argument;
+	char *program = buffer, *head = buffer + PATH_MAX, *interpreter, *argument;
 	size_t at = 0;
 
-	if (whole_path(folder, path, program) <= 0)
+	if (resolve_path(dirfd, path, program) <= 0)
 		return false;
-	given[at++] = program;
-	given[at++] = program;
+	loader_argv[at++] = program;
+	loader_argv[at++] = program;
 	if (read_head(program, head, 256) && (interpreter = interpreter_of(head, &argument))) {
-		given[0] = given[1] = interpreter;
-		given[at++] = interpreter;
+		loader_argv[0] = loader_argv[1] = interpreter;
+		loader_argv[at++] = interpreter;
 		if (argument)
-			given[at++] = argument;
-		given[at++] = program;
-		arguments += count != 0;
+			loader_argv[at++] = argument;
+		loader_argv[at++] = program;
+		argv += count != 0;
 		count -= count != 0;
 	}
 	for (size_t i = 0; i < count; i++)
-		given[at++] = arguments[i];
-	given[at] = NULL;
+		loader_argv[at++] = argv[i];
+	loader_argv[at] = NULL;
 	return true;
 }
 
-/* ---- in the host ---- */
+/* ---- in the loader ---- */
 
-const char *static_program(void)
+const char *static_program_path(void)
 {
-	return *path_of_ours ? path_of_ours : NULL;
+	return *loaded_path ? loaded_path : NULL;
 }
 
-struct image {
+struct loaded_image {
 	uint64_t base, headers, entry, header_count;
 };
 
-static int rights_of(const Elf64_Phdr *part)
+static int segment_protection(const Elf64_Phdr *segment)
 {
-	return (part->p_flags & PF_R ? PROT_READ : 0) | (part->p_flags & PF_W ? PROT_WRITE : 0) |
-	       (part->p_flags & PF_X ? PROT_EXEC : 0);
+	return (segment->p_flags & PF_R ? PROT_READ : 0) | (segment->p_flags & PF_W ? PROT_WRITE : 0) |
+	       (segment->p_flags & PF_X ? PROT_EXEC : 0);
 }
 
-static void map_part(long fd, uint64_t base, const Elf64_Phdr *part)
+static void map_segment(long fd, uint64_t base, const Elf64_Phdr *segment)
 {
-	uint64_t from = (base + part->p_vaddr) & ~4095ull, file_end = base + part->p_vaddr + part->p_filesz;
-	uint64_t end = base + part->p_vaddr + part->p_memsz, page_end = (file_end + 4095) & ~4095ull;
+	uint64_t from = (base + segment->p_vaddr) & ~4095ull, file_end = base + segment->p_vaddr + segment->p_filesz;
+	uint64_t end = base + segment->p_vaddr + segment->p_memsz, page_end = (file_end + 4095) & ~4095ull;
 
-	if (part->p_filesz && K(mmap, from, file_end - from, rights_of(part), MAP_PRIVATE | MAP_FIXED, fd,
-				part->p_offset & ~4095ull) < 0)
+	if (segment->p_filesz && K(mmap, from, file_end - from, segment_protection(segment), MAP_PRIVATE | MAP_FIXED,
+				   fd, segment->p_offset & ~4095ull) < 0)
 		die("a statically linked program cannot be loaded: its addresses are taken");
-	if (!part->p_filesz)
+	if (!segment->p_filesz)
 		page_end = from;
-	else if (end > file_end && part->p_flags & PF_W)
+	else if (end > file_end && segment->p_flags & PF_W)
 		memset((void *)file_end, 0, (page_end < end ? page_end : end) - file_end);
 	if (end > page_end)
-		K(mmap, page_end, end - page_end, rights_of(part), MAP_PRIVATE | MAP_FIXED | MAP_ANONYMOUS, -1, 0);
+		K(mmap, page_end, end - page_end, segment_protection(segment),
+		  MAP_PRIVATE | MAP_FIXED | MAP_ANONYMOUS, -1, 0);
 }
 
-static struct image map_program(const char *path)
+static struct loaded_image map_program(const char *path)
 {
-	struct image image = {0};
-	Elf64_Phdr parts[PARTS_MAX] = {0};
+	struct loaded_image image = {0};
+	Elf64_Phdr segments[SEGMENTS_MAX] = {0};
 	Elf64_Ehdr header = {0};
 	uint64_t end = 0;
 	long fd = K(openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
 
-	if (fd < 0 || K(pread64, fd, &header, sizeof header, 0) != sizeof header || header.e_phnum > PARTS_MAX)
+	if (fd < 0 || K(pread64, fd, &header, sizeof header, 0) != sizeof header || header.e_phnum > SEGMENTS_MAX)
 		die("a statically linked program cannot be read");
-	K(pread64, fd, parts, header.e_phnum * sizeof *parts, header.e_phoff);
+	K(pread64, fd, segments, header.e_phnum * sizeof *segments, header.e_phoff);
 	for (unsigned i = 0; i < header.e_phnum; i++)
-		if (parts[i].p_type == PT_LOAD && parts[i].p_vaddr + parts[i].p_memsz > end)
-			end = parts[i].p_vaddr + parts[i].p_memsz;
+		if (segments[i].p_type == PT_LOAD && segments[i].p_vaddr + segments[i].p_memsz > end)
+			end = segments[i].p_vaddr + segments[i].p_memsz;
 	if (header.e_type == ET_DYN)
 		image.base = (uint64_t)K(mmap, 0, end, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 	for (unsigned i = 0; i < header.e_phnum; i++) {
-		if (parts[i].p_type != PT_LOAD)
+		if (segments[i].p_type != PT_LOAD)
 			continue;
-		map_part(fd, image.base, &parts[i]);
-		if (parts[i].p_offset <= header.e_phoff && header.e_phoff < parts[i].p_offset + parts[i].p_filesz)
-			image.headers = image.base + parts[i].p_vaddr + header.e_phoff - parts[i].p_offset;
+		map_segment(fd, image.base, &segments[i]);
+		if (segments[i].p_offset <= header.e_phoff &&
+		    header.e_phoff < segments[i].p_offset + segments[i].p_filesz)
+			image.headers = image.base + segments[i].p_vaddr + header.e_phoff - segments[i].p_offset;
 	}
 	K(close, fd);
 	image.entry = image.base + header.e_entry;
@@ -213,36 +215,36 @@ static struct image map_program(const char *path)
 	return image;
 }
 
-/* Two arguments are the host's own: the rest is what the kernel would have given. */
+/* Drops the loader's two arguments, which leaves the stack that the kernel would have built. */
 _Noreturn void load_static_program(long *stack)
 {
 	long count = stack[0] - 2;
-	struct image image;
-	uint64_t *auxiliary;
+	struct loaded_image image;
+	uint64_t *auxv;
 
-	text_add(path_of_ours, path_of_ours + sizeof path_of_ours, (const char *)stack[2]);
-	image = map_program(path_of_ours);
+	text_append(loaded_path, loaded_path + sizeof loaded_path, (const char *)stack[2]);
+	image = map_program(loaded_path);
 	stack += 2;
 	stack[0] = count;
-	auxiliary = (uint64_t *)stack + 1 + count + 1;
-	while (*auxiliary++) /* behind the environment */
+	auxv = (uint64_t *)stack + 1 + count + 1;
+	while (*auxv++) /* skip the environment */
 		;
-	for (; *auxiliary; auxiliary += 2)
-		switch (*auxiliary) {
+	for (; *auxv; auxv += 2)
+		switch (*auxv) {
 		case AT_PHDR:
-			auxiliary[1] = image.headers;
+			auxv[1] = image.headers;
 			break;
 		case AT_PHNUM:
-			auxiliary[1] = image.header_count;
+			auxv[1] = image.header_count;
 			break;
 		case AT_BASE:
-			auxiliary[1] = 0;
+			auxv[1] = 0;
 			break;
 		case AT_ENTRY:
-			auxiliary[1] = image.entry;
+			auxv[1] = image.entry;
 			break;
 		case AT_EXECFN:
-			auxiliary[1] = (uint64_t)path_of_ours;
+			auxv[1] = (uint64_t)loaded_path;
 			break;
 		}
 #ifdef __x86_64__

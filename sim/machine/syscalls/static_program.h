@@ -1,6 +1,7 @@
 /*
- * Programs without a dynamic linker. What is loaded before other programs cannot be loaded before these; so a small
- * program of ours is started instead, in which they are loaded.
+ * Statically linked programs ignore LD_PRELOAD. To run one, we exec a small dynamic program instead
+ * (static_loader.c); this library's constructor then maps the static program into that process and jumps to its entry
+ * point.
  */
 #ifndef SIM_MACHINE_SYSCALLS_STATIC_PROGRAM_H
 #define SIM_MACHINE_SYSCALLS_STATIC_PROGRAM_H
@@ -10,23 +11,25 @@
 #include "sim/machine/syscalls/kernel.h"
 
 enum program_kind {
-	PROGRAM_DYNAMIC, /* or a script, or nothing at all: as the kernel takes it */
-	PROGRAM_STATIC,  /* or a script for one */
-	PROGRAM_FOREIGN, /* of 32 bits, or for another processor */
+	PROGRAM_DYNAMIC, /* or anything else that is left to the kernel */
+	PROGRAM_STATIC,  /* or a script with a static interpreter */
+	PROGRAM_FOREIGN, /* 32-bit, or for another architecture */
 };
 
-#define STATIC_ARGUMENTS 8 /* besides the program's own */
+#define STATIC_ARGUMENTS 8 /* argv entries needed in addition to the program's */
 #define STATIC_BYTES (2 * PATH_MAX + 512)
 
-enum program_kind program_kind(long folder, const char *path);
-/* For the host: itself, the program's path, then its arguments as the kernel would give them. room has what they
- * point to. False: no path of it is known. */
-bool static_loader_arguments(long folder, const char *path, char **arguments, size_t count, char **given,
-			     char room[STATIC_BYTES]);
+enum program_kind program_kind(long dirfd, const char *path);
+/*
+ * Builds the loader's argv: argv[0], the program's path, then the arguments as the kernel would pass them. `buffer`
+ * holds the strings. False: the path cannot be resolved.
+ */
+bool static_loader_arguments(long dirfd, const char *path, char **argv, size_t count, char **loader_argv,
+			     char buffer[STATIC_BYTES]);
 
-/* The static program that this process stands for; NULL: none. */
-const char *static_program(void);
-/* In the host: the program takes its place. stack: as the kernel gave it. */
+/* The static program loaded into this process; NULL: none. */
+const char *static_program_path(void);
+/* Runs in the loader. stack: the initial stack, which starts with argc. */
 _Noreturn void load_static_program(long *stack);
 
 #endif

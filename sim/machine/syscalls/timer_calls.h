@@ -1,20 +1,23 @@
-/* alarm(), setitimer(), POSIX timers and timerfd, in the story's time. */
+/*
+ * alarm(), setitimer(), POSIX timers and timerfd, in virtual time. Timers live in the shared state; their owner fires
+ * them when it gets its turn, so an expiry cannot interrupt another thread's turn.
+ */
 #ifndef SIM_MACHINE_SYSCALLS_TIMER_CALLS_H
 #define SIM_MACHINE_SYSCALLS_TIMER_CALLS_H
 
 #include "sim/machine/syscalls/turn.h"
 
-/* Of the calling process. */
+/* These two cover the timers of the calling process. */
 uint64_t next_timer_ns(void);
 void fire_timers(void);
-/* A child has none of them; of a program that another one replaces the alarm stays. */
+/* A forked child inherits no timers; only the alarm survives exec(). */
 void drop_timers(uint32_t pid, bool keeps_alarm);
 
-/* How often the timer behind a descriptor has run out since it was last read; false: there is none. */
-bool take_timer_count(long fd, uint64_t *count);
+/* Expirations of a timerfd since it was last read. False: `fd` is not a timerfd. */
+bool pop_timer_expirations(long fd, uint64_t *count);
 void close_timer(long fd);
 
 bool is_timer_call(long number);
-long answer_timer(long number, const long with[6]);
+long handle_timer_call(long number, const long args[6]);
 
 #endif

@@ -1,4 +1,4 @@
-/* Places of threads in the shared page, and turns: taken when votesim gives them, given back to wait. */
+/* Thread slots, and the futex handshake by which votesim grants a turn and the thread returns it. */
 #include "sim/machine/syscalls/turn.h"
 
 #include <linux/futex.h>
@@ -12,23 +12,23 @@
 struct shared *shared;
 uint32_t node;
 
-/* By place; a place's memory stays for the next thread there. */
-static struct own *owns[SHARED_THREADS];
-static bool has_own;
+/* The memory is reused by the slot's next thread. */
+static struct thread_data *data_by_slot[SHARED_THREADS];
+static bool has_slot;
 
-/* 0: a program begins. */
-static uint32_t own_image(void)
+/* 0 during program start. */
+static uint32_t current_image(void)
 {
-	return has_own ? me()->image : 0;
+	return has_slot ? my_slot()->image : 0;
 }
 
-struct shared_thread *new_thread(uint32_t pid)
+struct shared_thread *alloc_thread_slot(uint32_t pid)
 {
 	for (uint32_t i = 0; i < SHARED_THREADS; i++) {
 		struct shared_thread *thread = &shared->threads[i];
-		uint32_t free = THREAD_FREE;
+		uint32_t expected = THREAD_FREE;
 
-		if (!atomic_compare_exchange_strong(&thread->state, &free, THREAD_RESERVED))
+		if (!atomic_compare_exchange_strong(&thread->state, &expected, THREAD_RESERVED))
 			continue;
 		memset((char *)thread + offsetof(struct shared_thread, has_turn), 0,
 		       sizeof *thread - offsetof(struct shared_thread, has_turn));
@@ -37,9 +37,9 @@ struct shared_thread *new_thread(uint32_t pid)
 		thread->kind = WAIT_ANYTHING;
 		thread->must_recheck = 1;
 		thread->cpu = atomic_load(&shared->cpu);
-		thread->image = own_image();
-		thread->process_bit = has_own ? me()->process_bit : 0;
-		thread->lineage = has_own ? me()->lineage : 0;
+		thread->image = current_image();
+		thread->process_bit = has_slot ? my_slot()->process_bit : 0;
+		thread->lineage = has_slot ? my_slot()->lineage : 0;
 		if (shared->slots_used <= i)
 			shared->slots_used = i + 1;
 		atomic_store(&thread->state, THREAD_NEW);
@@ -48,47 +48,47 @@ struct shared_thread *new_thread(uint32_t pid)
 	die("more than 4096 threads on virtual nodes at once");
 }
 
-struct shared_thread *new_process(uint32_t pid)
+struct shared_thread *alloc_process_slot(uint32_t pid)
 {
-	struct shared_thread *thread = new_thread(pid);
+	struct shared_thread *thread = alloc_thread_slot(pid);
 
 	thread->process_bit = 1ull << shared->processes++ % 64;
 	thread->lineage |= thread->process_bit;
 	return thread;
 }
 
-void become(struct shared_thread *thread)
+void attach_slot(struct shared_thread *thread)
 {
-	struct own **place = &owns[thread - shared->threads];
+	struct thread_data **data = &data_by_slot[thread - shared->threads];
 	long memory;
 
-	if (!*place) {
+	if (!*data) {
 		memory = K(mmap, 0, STACK_BYTES, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 		if (memory < 0 && memory > -4096)
 			die("no memory for a thread");
-		*place = (struct own *)memory;
+		*data = (struct thread_data *)memory;
 	}
-	**place = (struct own){.self = *place, .thread = thread, .stack = (char *)*place + STACK_BYTES};
-	K(arch_prctl, 0x1001 /* ARCH_SET_GS */, *place);
-	has_own = true;
+	**data = (struct thread_data){.self = *data, .thread = thread, .stack = (char *)*data + STACK_BYTES};
+	K(arch_prctl, 0x1001 /* ARCH_SET_GS */, *data);
+	has_slot = true;
 }
 
-void stir_process(uint32_t pid)
+void wake_process(uint32_t pid)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && (!pid || shared->threads[i].pid == pid))
 			shared->threads[i].must_recheck = 1;
 }
 
-void stir_image(void)
+void wake_image(void)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++)
-		if (shared->threads[i].node == node && shared->threads[i].image == me()->image &&
+		if (shared->threads[i].node == node && shared->threads[i].image == my_slot()->image &&
 		    waits_for_input(&shared->threads[i]))
 			shared->threads[i].must_recheck = 1;
 }
 
-void stir_heirs(uint64_t process_bit)
+void wake_descendants(uint64_t process_bit)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (is_process_or_descendant(&shared->threads[i], node, process_bit) &&
@@ -96,7 +96,7 @@ void stir_heirs(uint64_t process_bit)
 			shared->threads[i].must_recheck = 1;
 }
 
-void ring_bell(void)
+void ring_doorbell(void)
 {
 	atomic_fetch_add(&shared->doorbell, 1);
 	if (atomic_load(&shared->scheduler_sleeps))
@@ -105,17 +105,18 @@ void ring_bell(void)
 
 void end_turn(enum thread_state state)
 {
-	atomic_store(&me()->state, state);
-	ring_bell();
+	atomic_store(&my_slot()->state, state);
+	ring_doorbell();
 }
 
-/* Threads of ours that the kernel has ended: now whoever joins them may hear of it. */
-static void tell_ends(void)
+/* Does the work of CLONE_CHILD_CLEARTID for this process's exited threads. */
+static void notify_joiners(void)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
-		if (thread->node != node || thread->pid != me()->pid || atomic_load(&thread->state) != THREAD_EXITED)
+		if (thread->node != node || thread->pid != my_slot()->pid ||
+		    atomic_load(&thread->state) != THREAD_EXITED)
 			continue;
 		if (thread->clear_tid) {
 			*(volatile uint32_t *)thread->clear_tid = 0;
@@ -127,44 +128,44 @@ static void tell_ends(void)
 	}
 }
 
-/* See cpu_pinning.h. */
-static void follow(struct shared_thread *thread)
+/* See ../cpu_pinning.h. */
+static void follow_cpu_pinning(struct shared_thread *thread)
 {
-	uint32_t which = atomic_load(&shared->cpu);
+	uint32_t cpu = atomic_load(&shared->cpu);
 	uint8_t set[128] = {0};
 
-	if (which)
-		set[(which - 1) / 8 % sizeof set] = (uint8_t)(1 << (which - 1) % 8);
+	if (cpu)
+		set[(cpu - 1) / 8 % sizeof set] = (uint8_t)(1 << (cpu - 1) % 8);
 	else
 		memset(set, 0xff, sizeof set);
 	K(sched_setaffinity, 0, sizeof set, set);
-	thread->cpu = which;
+	thread->cpu = cpu;
 }
 
-void take_turn(void)
+void acquire_turn(void)
 {
-	struct shared_thread *thread = me();
+	struct shared_thread *thread = my_slot();
 
 	while (!atomic_load(&thread->has_turn))
 		K(futex, &thread->has_turn, FUTEX_WAIT, 0);
 	atomic_store(&thread->has_turn, 0);
-	own()->calls = own()->looks = 0;
+	thread_data()->calls = thread_data()->clock_reads = 0;
 	if (thread->cpu != atomic_load(&shared->cpu))
-		follow(thread);
+		follow_cpu_pinning(thread);
 	if (shared->exited_threads[node])
-		tell_ends();
+		notify_joiners();
 	if (next_timer_ns() <= now_ns())
 		fire_timers();
 }
 
-void give_turn(uint64_t until_ns, enum wait_kind kind, const char *what)
+void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason)
 {
-	struct shared_thread *thread = me();
+	struct shared_thread *thread = my_slot();
 	uint64_t timer_ns = next_timer_ns();
 
 	thread->until_ns = timer_ns < until_ns ? timer_ns : until_ns;
 	thread->kind = kind;
-	text_add(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, what);
+	text_append(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, reason);
 	end_turn(THREAD_BLOCKED);
-	take_turn();
+	acquire_turn();
 }

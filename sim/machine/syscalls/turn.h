@@ -1,4 +1,7 @@
-/* The calling thread's turn: who it is, how it waits, and what ends a wait. */
+/*
+ * The program's side of turns (see ../README.md): the calling thread's slot, how it blocks, and how it wakes others.
+ * A wake-up only makes a blocked thread runnable; it rechecks its condition when it next gets the turn.
+ */
 #ifndef SIM_MACHINE_SYSCALLS_TURN_H
 #define SIM_MACHINE_SYSCALLS_TURN_H
 
@@ -12,33 +15,33 @@
 #define MILLISECOND_NS 1000000ull
 #define ALL_BITS 0xffffffffu
 
-struct own { /* what a thread has of ours: behind %gs, which nobody else uses, so that it may be without a C library */
-	struct own *self;
-	uint64_t handlers_blocked; /* signals, while handlers run that have ended a call with a mask of its own */
+struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent */
+	struct thread_data *self;
+	uint64_t handler_mask; /* for eintr_with_mask() */
 	struct shared_thread *thread;
-	struct shared_thread *spawned; /* posix_spawn()'s child, which runs in this thread's memory and turn */
-	char *stack;                   /* where ours begins: the program's own may be small */
-	uint64_t blocked;              /* signals, by the program */
-	uint32_t calls, looks;         /* system calls, and looks at the clock, in this turn */
-	uint32_t spins;                /* waits of no time in a row */
-	uint32_t was_in_time;          /* its last wait ended as nothing had come */
-	uint32_t rounds_down;          /* it has asked again and again after such a wait */
+	struct shared_thread *spawned; /* a posix_spawn() child that runs in this thread's memory and turn */
+	char *stack;                   /* top of the library's stack: the program's may be small */
+	uint64_t blocked;              /* the program's signal mask */
+	uint32_t calls, clock_reads;   /* in this turn */
+	uint32_t empty_polls;          /* consecutive polls with a zero timeout and no event */
+	uint32_t last_wait_timed_out;
+	uint32_t rounds_down; /* it busy-polled after a timeout: see epoll_deadline_ns() */
 };
 
-static inline struct own *own(void)
+static inline struct thread_data *thread_data(void)
 {
-	struct own *own;
+	struct thread_data *data;
 
-	__asm__("mov %%gs:0, %0" : "=r"(own));
-	return own;
+	__asm__("mov %%gs:0, %0" : "=r"(data));
+	return data;
 }
 
-extern struct shared *shared; /* NULL: there is no story, and programs are as they would be alone */
+extern struct shared *shared; /* NULL: not on a virtual node, so the library does nothing */
 extern uint32_t node;
 
-static inline struct shared_thread *me(void)
+static inline struct shared_thread *my_slot(void)
 {
-	return own()->thread;
+	return thread_data()->thread;
 }
 
 static inline uint64_t now_ns(void)
@@ -46,96 +49,93 @@ static inline uint64_t now_ns(void)
 	return atomic_load_explicit(&shared->now_ns, memory_order_relaxed);
 }
 
-/* Never, where that is too much. */
+/* The deadline `ns` from now; SHARED_NEVER if that would overflow. */
 static inline uint64_t after_ns(uint64_t ns)
 {
 	return ns > SHARED_NEVER / 2 ? SHARED_NEVER : now_ns() + ns;
 }
 
-/* A call that others on the node may notice: they look again. */
-static inline void stir(void)
+/* Wakes every thread of the node that waits for I/O. */
+static inline void wake_node(void)
 {
 	shared->wakeups[node]++;
 	shared->pipe_wakeups[node]++;
 }
-/* A call that brings nothing to those who read a pipe. */
-static inline void stir_but_pipes(void)
+static inline void wake_except_pipe_readers(void)
 {
 	shared->wakeups[node]++;
 }
-/* One after which only who writes may go on. */
-static inline void stir_writers(void)
+static inline void wake_writers(void)
 {
 	shared->writer_wakeups[node]++;
 }
-/* A connection to another node may have ended: votesim looks. */
-static inline void tell_of_end(void)
+/* Makes votesim check whether a connection to another node was closed. */
+static inline void report_possible_close(void)
 {
 	shared->sender = 1 + node;
 }
-/* Something has happened to a file or a folder. */
-static inline void stir_for_files(void)
+/* After a change to a file or directory. */
+static inline void wake_file_watchers(void)
 {
 	if (shared->usage[node].watches_files)
-		stir();
+		wake_node();
 }
-/* Something has come for descriptors that the process has, or has left to others. */
-void stir_heirs(uint64_t process_bit);
-/* For the calling process, and those that have what it has without another program's help. */
-void stir_image(void);
-/* A signal may have come for the process; 0: for any on the node. */
-void stir_process(uint32_t pid);
+/* Wakes the process and the descendants that may have inherited its descriptors, if they wait for input. */
+void wake_descendants(uint64_t process_bit);
+/* The same for the processes with the caller's shared_thread.image. */
+void wake_image(void);
+/* A signal may be pending for the process; 0: for any on the node. */
+void wake_process(uint32_t pid);
 
-struct shared_thread *new_thread(uint32_t pid);
-/* The first one of a process that the calling one begins, if that has begun already. */
-struct shared_thread *new_process(uint32_t pid);
-/* The calling thread has that place from now on. */
-void become(struct shared_thread *thread);
-/* votesim looks who is there. */
-void ring_bell(void);
-void take_turn(void);
-/* Others go on, until that moment at the latest. */
-void give_turn(uint64_t until_ns, enum wait_kind kind, const char *what);
+struct shared_thread *alloc_thread_slot(uint32_t pid);
+/* For the first thread of a new process. pid 0: not known yet. */
+struct shared_thread *alloc_process_slot(uint32_t pid);
+/* Makes it the calling thread's slot. */
+void attach_slot(struct shared_thread *thread);
+/* Tells votesim that a slot has changed. */
+void ring_doorbell(void);
+void acquire_turn(void);
+/* Blocks, and lets other threads run until a wake-up or the deadline. */
+void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason);
 void end_turn(enum thread_state state);
 
-enum wait_end { WAIT_OVER, WAIT_LATE, WAIT_SIGNAL };
+enum wait_result { WAIT_READY, WAIT_TIMEOUT, WAIT_SIGNAL };
 
 #define ALL_PORTS UINT64_MAX
-/* The kind of a wait that only datagrams for these ports may end, of all that come from other nodes. */
-static inline enum wait_kind wait_at_ports(enum wait_kind kind, uint64_t ports)
+/* Records which UDP ports can end the wait, and returns `kind`. */
+static inline enum wait_kind wait_on_ports(enum wait_kind kind, uint64_t ports)
 {
-	me()->ports = ports;
+	my_slot()->ports = ports;
 	return kind;
 }
-/* Of a wait for a signal. */
-static inline enum wait_kind wait_for_signal(void)
+static inline enum wait_kind signal_wait_kind(void)
 {
-	return wait_at_ports(WAIT_INPUT, shared->usage[node].uses_sigio ? ALL_PORTS : 0);
+	return wait_on_ports(WAIT_INPUT, shared->usage[node].uses_sigio ? ALL_PORTS : 0);
 }
 
 /*
- * Waits until a condition holds. It is looked at whenever something has happened that may bear on it. A statement
- * expression, as the condition is the caller's own code.
+ * Blocks until the condition holds, the deadline passes or a signal is pending. The condition is evaluated again
+ * after each wake-up. This is a macro because the condition is usually a non-blocking system call of the caller's.
  */
-#define AWAIT(condition, until, kind, what)            \
-	({                                             \
-		uint64_t until_ = (until);             \
-		enum wait_end end_ = WAIT_OVER;        \
-		while (!(condition)) {                 \
-			if (now_ns() >= until_) {      \
-				end_ = WAIT_LATE;      \
-				break;                 \
-			}                              \
-			if (pending_signal()) {        \
-				end_ = WAIT_SIGNAL;    \
-				break;                 \
-			}                              \
-			give_turn(until_, kind, what); \
-		}                                      \
-		end_;                                  \
+#define AWAIT(condition, until, kind, reason)             \
+	({                                                \
+		uint64_t until_ = (until);                \
+		enum wait_result result_ = WAIT_READY;    \
+		while (!(condition)) {                    \
+			if (now_ns() >= until_) {         \
+				result_ = WAIT_TIMEOUT;   \
+				break;                    \
+			}                                 \
+			if (pending_signal()) {           \
+				result_ = WAIT_SIGNAL;    \
+				break;                    \
+			}                                 \
+			yield_turn(until_, kind, reason); \
+		}                                         \
+		result_;                                  \
 	})
 
-/* signals.c: the number of a signal that the program is to get now; 0: none. One that ends the process does so here. */
+/* signals.c: the signal to deliver now, or 0. A fatal one terminates the process here. */
 int pending_signal(void);
 
 #endif

@@ -10,77 +10,77 @@
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/sockets.h"
 
-#define HEARD_MAX 4096
+#define CACHED_FDS 4096
 
-/* By descriptor: for which ports its datagrams come, and the process that has the other end. */
-static struct heard {
+/* Cached per descriptor: the UDP ports that can make it readable, and the process bit of its peer. */
+static struct wakeup_source {
 	uint64_t ports, peer;
 	bool is_known, is_epoll, has_peer;
-} heard[HEARD_MAX];
-static long heard_end; /* those at or behind it are not known */
+} sources[CACHED_FDS];
+static long sources_used; /* entries from this index on are empty */
 
-/* ---- habits ---- */
+/* ---- features that widen wake-ups ---- */
 
 static bool passes_descriptors(const struct msghdr *message)
 {
 	const char *at = message->msg_control, *end = at + (at ? message->msg_controllen : 0);
-	const struct cmsghdr *head;
+	const struct cmsghdr *header;
 
-	for (; at && at + sizeof *head <= end; at += CMSG_ALIGN(head->cmsg_len)) {
-		head = (const void *)at;
-		if (head->cmsg_level == SOL_SOCKET && head->cmsg_type == SCM_RIGHTS)
+	for (; at && at + sizeof *header <= end; at += CMSG_ALIGN(header->cmsg_len)) {
+		header = (const void *)at;
+		if (header->cmsg_level == SOL_SOCKET && header->cmsg_type == SCM_RIGHTS)
 			return true;
-		if (head->cmsg_len < sizeof *head)
+		if (header->cmsg_len < sizeof *header)
 			break;
 	}
 	return false;
 }
 
-static void hand_on(void)
+static void record_fd_passing(void)
 {
 	shared->usage[node].passes_fds = 1;
-	forget_epolls();
+	invalidate_epolls();
 }
 
-void note_habit(long number, const long with[6])
+void record_usage(long number, const long args[6])
 {
 	switch (number) {
 	case SYS_eventfd:
 	case SYS_eventfd2:
-		if (number == SYS_eventfd || !(with[1] & EFD_CLOEXEC))
+		if (number == SYS_eventfd || !(args[1] & EFD_CLOEXEC))
 			shared->usage[node].passes_fds = 1;
 		break;
 	case SYS_dup:
 	case SYS_dup2:
 	case SYS_dup3:
-		if (descriptor_kind(with[0]) == DESCRIPTOR_EVENTS)
-			hand_on();
+		if (descriptor_kind(args[0]) == DESCRIPTOR_ANON_INODE)
+			record_fd_passing();
 		break;
 	case SYS_fcntl:
-		if (with[1] == F_SETOWN || with[1] == F_SETOWN_EX)
+		if (args[1] == F_SETOWN || args[1] == F_SETOWN_EX)
 			shared->usage[node].uses_sigio = 1;
-		if ((with[1] == F_DUPFD || with[1] == F_DUPFD_CLOEXEC || (with[1] == F_SETFD && !with[2])) &&
-		    descriptor_kind(with[0]) == DESCRIPTOR_EVENTS)
-			hand_on();
+		if ((args[1] == F_DUPFD || args[1] == F_DUPFD_CLOEXEC || (args[1] == F_SETFD && !args[2])) &&
+		    descriptor_kind(args[0]) == DESCRIPTOR_ANON_INODE)
+			record_fd_passing();
 		break;
 	case SYS_ioctl:
-		if (with[1] == FIOSETOWN || with[1] == SIOCSPGRP)
+		if (args[1] == FIOSETOWN || args[1] == SIOCSPGRP)
 			shared->usage[node].uses_sigio = 1;
-		if (with[1] == FIONCLEX)
-			hand_on();
+		if (args[1] == FIONCLEX)
+			record_fd_passing();
 		break;
 	case SYS_inotify_init:
 	case SYS_inotify_init1:
 		shared->usage[node].watches_files = 1;
 		break;
 	case SYS_sendmsg:
-		if (passes_descriptors((const struct msghdr *)with[1]))
-			hand_on();
+		if (passes_descriptors((const struct msghdr *)args[1]))
+			record_fd_passing();
 		break;
 	case SYS_sendmmsg:
-		for (long i = 0; i < with[2]; i++)
-			if (passes_descriptors(&((const struct mmsghdr *)with[1])[i].msg_hdr))
-				hand_on();
+		for (long i = 0; i < args[2]; i++)
+			if (passes_descriptors(&((const struct mmsghdr *)args[1])[i].msg_hdr))
+				record_fd_passing();
 		break;
 	default:
 		break;
@@ -89,34 +89,34 @@ void note_habit(long number, const long with[6])
 
 /* ---- ports ---- */
 
-void forget_ports(long fd)
+void invalidate_ports(long fd)
 {
-	if (fd >= 0 && fd < heard_end)
-		heard[fd].is_known = heard[fd].has_peer = false;
-	for (long i = 0; fd < 0 && i < heard_end; i++)
-		heard[i].is_known = heard[i].has_peer = false;
+	if (fd >= 0 && fd < sources_used)
+		sources[fd].is_known = sources[fd].has_peer = false;
+	for (long i = 0; fd < 0 && i < sources_used; i++)
+		sources[i].is_known = sources[i].has_peer = false;
 }
 
-void forget_epolls(void)
+void invalidate_epolls(void)
 {
-	for (long i = 0; i < heard_end; i++)
-		if (heard[i].is_epoll)
-			heard[i].is_known = false;
+	for (long i = 0; i < sources_used; i++)
+		if (sources[i].is_epoll)
+			sources[i].is_known = false;
 }
 
-static void keep_ports(long fd, uint64_t ports, bool is_epoll)
+static void cache_ports(long fd, uint64_t ports, bool is_epoll)
 {
-	heard[fd] = (struct heard){.ports = ports, .is_known = true, .is_epoll = is_epoll};
-	if (heard_end <= fd)
-		heard_end = fd + 1;
+	sources[fd] = (struct wakeup_source){.ports = ports, .is_known = true, .is_epoll = is_epoll};
+	if (sources_used <= fd)
+		sources_used = fd + 1;
 }
 
-/* Whatever else has events refuses the call; an epoll keeps those that it cannot write anywhere. */
+/* Other descriptors fail with EINVAL. The bad address makes an epoll instance keep its events. */
 static bool is_epoll(long fd)
 {
-	const long nowhere = 4096;
+	const long bad_address = 4096;
 
-	return K(epoll_wait, fd, nowhere, 1, 0) != -EINVAL;
+	return K(epoll_wait, fd, bad_address, 1, 0) != -EINVAL;
 }
 
 static uint64_t ports_of(long fd)
@@ -126,55 +126,55 @@ static uint64_t ports_of(long fd)
 
 	if (fd < 0)
 		return 0;
-	if (fd >= HEARD_MAX || own()->spawned)
+	if (fd >= CACHED_FDS || thread_data()->spawned)
 		return ALL_PORTS;
-	if (heard[fd].is_known)
-		return heard[fd].ports;
+	if (sources[fd].is_known)
+		return sources[fd].ports;
 	mark = descriptor_mark(fd);
 	if (mark && !(mark & SOCKET_IS_STREAM))
 		ports = socket_ports(fd);
-	else if (!mark && descriptor_kind(fd) == DESCRIPTOR_EVENTS && is_epoll(fd))
+	else if (!mark && descriptor_kind(fd) == DESCRIPTOR_ANON_INODE && is_epoll(fd))
 		ports = ALL_PORTS;
 	if (ports != ALL_PORTS)
-		keep_ports(fd, ports, false);
+		cache_ports(fd, ports, false);
 	return ports;
 }
 
-enum wait_kind poll_wait(const struct pollfd *all, long count)
+enum wait_kind poll_wait_kind(const struct pollfd *fds, long count)
 {
 	enum wait_kind kind = WAIT_INPUT;
 	uint64_t ports = 0;
 
 	for (long i = 0; i < count; i++) {
-		ports |= ports_of(all[i].fd);
-		if (all[i].events & (POLLOUT | POLLWRNORM | POLLWRBAND))
+		ports |= ports_of(fds[i].fd);
+		if (fds[i].events & (POLLOUT | POLLWRNORM | POLLWRBAND))
 			kind = WAIT_ANYTHING;
 	}
-	return wait_at_ports(kind, ports);
+	return wait_on_ports(kind, ports);
 }
 
 enum wait_kind epoll_wait_kind(long epoll)
 {
-	return wait_at_ports(shared->usage[node].uses_epollout ? WAIT_ANYTHING : WAIT_INPUT, ports_of(epoll));
+	return wait_on_ports(shared->usage[node].uses_epollout ? WAIT_ANYTHING : WAIT_INPUT, ports_of(epoll));
 }
 
-enum wait_kind descriptor_wait(long fd, short events)
+enum wait_kind descriptor_wait_kind(long fd, short events)
 {
 	if (events != POLLIN)
 		return WAIT_ANYTHING;
-	return wait_at_ports(descriptor_kind(fd) == DESCRIPTOR_PIPE ? WAIT_PIPE : WAIT_INPUT, ports_of(fd));
+	return wait_on_ports(descriptor_kind(fd) == DESCRIPTOR_PIPE ? WAIT_PIPE : WAIT_INPUT, ports_of(fd));
 }
 
-enum wait_kind lock_wait(void)
+enum wait_kind lock_wait_kind(void)
 {
 	shared->usage[node].watches_files = 1;
 	return WAIT_ANYTHING;
 }
 
-/* ---- the other end of a socket ---- */
+/* ---- socket peers ---- */
 
-/* The bit of the process that has connected, or has listened. None: that is votesim. */
-static uint64_t look_at_peer(long fd)
+/* The process bit of the peer; 0 for votesim; ALL_PROCESSES if unknown. */
+static uint64_t find_peer_bit(long fd)
 {
 	int listens = 0;
 	socklen_t size = sizeof listens;
@@ -188,110 +188,111 @@ static uint64_t look_at_peer(long fd)
 	return peer ? ALL_PROCESSES : 0;
 }
 
-static uint64_t peer_of(long fd)
+static uint64_t peer_bit(long fd)
 {
-	if (fd < 0 || fd >= HEARD_MAX || own()->spawned)
-		return look_at_peer(fd);
-	if (!heard[fd].has_peer) {
-		heard[fd].peer = look_at_peer(fd);
-		heard[fd].has_peer = true;
-		if (heard_end <= fd)
-			heard_end = fd + 1;
+	if (fd < 0 || fd >= CACHED_FDS || thread_data()->spawned)
+		return find_peer_bit(fd);
+	if (!sources[fd].has_peer) {
+		sources[fd].peer = find_peer_bit(fd);
+		sources[fd].has_peer = true;
+		if (sources_used <= fd)
+			sources_used = fd + 1;
 	}
-	return heard[fd].peer;
+	return sources[fd].peer;
 }
 
-/* A socket, or what may have one in it, such as an epoll. votesim's own are for what programs print. */
-static bool may_bring_news(long fd)
+/* A socket, or something that can watch one, such as epoll. Standard streams to votesim do not count. */
+static bool may_involve_socket(long fd)
 {
 	enum descriptor_kind kind = descriptor_kind(fd);
 
-	return kind == DESCRIPTOR_SOCKET || kind == DESCRIPTOR_EVENTS || (kind == DESCRIPTOR_OUTSIDE && fd > 2);
+	return kind == DESCRIPTOR_SOCKET || kind == DESCRIPTOR_ANON_INODE || (kind == DESCRIPTOR_VOTESIM && fd > 2);
 }
 
-struct folder_entry { /* as getdents64(2) has it */
+struct kernel_dirent { /* the layout of getdents64(2) */
 	uint64_t number, offset;
 	uint16_t size;
 	uint8_t type;
 	char name[];
 };
 
-static bool lists_news(const char *entries, long size)
+static bool lists_socket(const char *entries, long size)
 {
-	const struct folder_entry *entry;
+	const struct kernel_dirent *entry;
 
 	for (long at = 0; at < size; at += entry->size) {
 		entry = (const void *)(entries + at);
-		if (entry->name[0] != '.' && may_bring_news((long)text_number(entry->name)))
+		if (entry->name[0] != '.' && may_involve_socket((long)text_parse_number(entry->name)))
 			return true;
 	}
 	return false;
 }
 
-void leave_line(void)
+void reset_lineage(void)
 {
 	_Alignas(8) char entries[2048] = {0};
-	long folder = K(openat, AT_FDCWD, "/proc/self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC), size;
+	long dirfd = K(openat, AT_FDCWD, "/proc/self/fd", O_RDONLY | O_DIRECTORY | O_CLOEXEC), size;
 
-	if (folder < 0)
+	if (dirfd < 0)
 		return;
 	do
-		size = K(getdents64, folder, entries, sizeof entries);
-	while (size > 0 && !lists_news(entries, size));
+		size = K(getdents64, dirfd, entries, sizeof entries);
+	while (size > 0 && !lists_socket(entries, size));
 	if (size == 0)
-		me()->lineage = me()->process_bit;
-	forget_descriptor(folder);
-	K(close, folder);
+		my_slot()->lineage = my_slot()->process_bit;
+	invalidate_descriptor(dirfd);
+	K(close, dirfd);
 }
 
-void stir_peer(long fd)
+void wake_peer(long fd)
 {
-	uint64_t peer = shared->usage[node].passes_fds || shared->usage[node].uses_sigio ? ALL_PROCESSES : peer_of(fd);
+	uint64_t peer =
+		shared->usage[node].passes_fds || shared->usage[node].uses_sigio ? ALL_PROCESSES : peer_bit(fd);
 
 	if (peer == ALL_PROCESSES)
-		stir_but_pipes();
+		wake_except_pipe_readers();
 	else
-		stir_heirs(peer);
+		wake_descendants(peer);
 }
 
 /* ---- epoll ---- */
 
-static long control_epoll(const long with[6])
+static long handle_epoll_ctl(const long args[6])
 {
-	const struct epoll_event *event = (const void *)with[3];
-	long got = K(epoll_ctl, with[0], with[1], with[2], with[3]), epoll = with[0];
+	const struct epoll_event *event = (const void *)args[3];
+	long result = K(epoll_ctl, args[0], args[1], args[2], args[3]), epoll = args[0];
 
-	if (got != 0 || with[1] == EPOLL_CTL_DEL)
-		return got;
+	if (result != 0 || args[1] == EPOLL_CTL_DEL)
+		return result;
 	if (event->events & EPOLLOUT && !shared->usage[node].uses_epollout) {
 		shared->usage[node].uses_epollout = 1;
-		stir();
+		wake_node();
 	}
-	if (epoll < HEARD_MAX && heard[epoll].is_known) {
-		uint64_t ports = ports_of(with[2]);
-		bool is_inner = with[2] < HEARD_MAX && heard[with[2]].is_known && heard[with[2]].is_epoll;
+	if (epoll < CACHED_FDS && sources[epoll].is_known) {
+		uint64_t ports = ports_of(args[2]);
+		bool is_inner = args[2] < CACHED_FDS && sources[args[2]].is_known && sources[args[2]].is_epoll;
 
-		heard[epoll].ports |= is_inner ? ALL_PORTS : ports; /* it may get more */
+		sources[epoll].ports |= is_inner ? ALL_PORTS : ports; /* a nested epoll may gain ports later */
 	}
-	stir_image(); /* others may wait for it already */
-	return got;
+	wake_image(); /* another thread may already be waiting on it */
+	return result;
 }
 
-bool answer_epoll(long number, const long with[6], long *answer)
+bool handle_epoll_call(long number, const long args[6], long *result)
 {
 	switch (number) {
 	case SYS_epoll_create:
 	case SYS_epoll_create1:
-		*answer = K(epoll_create1, number == SYS_epoll_create1 ? with[0] : 0);
-		if (number == SYS_epoll_create && with[0] <= 0 && *answer >= 0) {
-			K(close, *answer);
-			*answer = -EINVAL;
+		*result = K(epoll_create1, number == SYS_epoll_create1 ? args[0] : 0);
+		if (number == SYS_epoll_create && args[0] <= 0 && *result >= 0) {
+			K(close, *result);
+			*result = -EINVAL;
 		}
-		if (*answer >= 0 && *answer < HEARD_MAX && !own()->spawned)
-			keep_ports(*answer, 0, true);
+		if (*result >= 0 && *result < CACHED_FDS && !thread_data()->spawned)
+			cache_ports(*result, 0, true);
 		return true;
 	case SYS_epoll_ctl:
-		*answer = control_epoll(with);
+		*result = handle_epoll_ctl(args);
 		return true;
 	default:
 		return false;

@@ -1,4 +1,8 @@
-/* Who may notice what: calls and datagrams wake no others, for whom a look would be in vain. */
+/*
+ * Decides which blocked threads a system call or datagram must wake. Waking every thread on the node would be
+ * correct, but each needless recheck costs a turn. So waits are classified, and wake-ups go only to threads that
+ * could be affected.
+ */
 #ifndef SIM_MACHINE_SYSCALLS_WAKEUPS_H
 #define SIM_MACHINE_SYSCALLS_WAKEUPS_H
 
@@ -6,25 +10,25 @@
 
 #include "sim/machine/syscalls/turn.h"
 
-/* Before a call that lets more threads notice something than most programs do. */
-void note_habit(long number, const long with[6]);
+/* Called before each system call: records features (descriptor passing, SIGIO, inotify) that need wider wake-ups. */
+void record_usage(long number, const long args[6]);
 
-/* The kinds of waits for input, or for room to write, too. */
-enum wait_kind poll_wait(const struct pollfd *all, long count);
+/* These classify a wait, and record in the thread's slot the UDP ports that can end it. */
+enum wait_kind poll_wait_kind(const struct pollfd *fds, long count);
 enum wait_kind epoll_wait_kind(long epoll);
-enum wait_kind descriptor_wait(long fd, short events);
-/* For a lock of a file. */
-enum wait_kind lock_wait(void);
+enum wait_kind descriptor_wait_kind(long fd, short events);
+/* For flock(2) and fcntl(2) locks. */
+enum wait_kind lock_wait_kind(void);
 
-/* Something has come, or comes, for who has the other end of a socket. */
-void stir_peer(long fd);
-/* Another program begins in the process: it may have no socket of those that the process comes from. */
-void leave_line(void);
-/* It was closed, or is another one. Below 0: all. */
-void forget_ports(long fd);
-/* Other processes may have the same ones from now on. */
-void forget_epolls(void);
-/* epoll_create(2), epoll_ctl(2). */
-bool answer_epoll(long number, const long with[6], long *answer);
+/* Wakes the threads that may hold the other end of a socket. */
+void wake_peer(long fd);
+/* After exec(): a process that inherited no socket no longer needs its ancestors' wake-ups. */
+void reset_lineage(void);
+/* The descriptor was closed or replaced. Negative: all descriptors. */
+void invalidate_ports(long fd);
+/* Other processes may now share this one's epoll instances, and add to them. */
+void invalidate_epolls(void);
+/* epoll_create(2) and epoll_ctl(2). False: another system call. */
+bool handle_epoll_call(long number, const long args[6], long *result);
 
 #endif
