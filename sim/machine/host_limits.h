@@ -1,12 +1,12 @@
-/* What a machine forbids that virtual nodes are made of, and the line that allows it. */
+/* Finds the host settings that restrict virtual nodes, and tells the user how to change them. */
 #ifndef SIM_MACHINE_HOST_LIMITS_H
 #define SIM_MACHINE_HOST_LIMITS_H
 
 #include <stddef.h>
 
-/* "sysctl kernel.apparmor_restrict_unprivileged_userns=0", or "A, B or C" where nothing tells which. */
+/* The command that allows namespaces, or a list of candidates if the cause is unknown. */
 const char *host_namespaces_advice(void);
-/* /dev/shm, where each connection to corosync takes 3 MB; "": there is room for many. */
-void host_shm_advice(char *words, size_t size);
+/* Each connection to corosync needs 3 MB of /dev/shm. Writes "" if there is space for enough of them. */
+void host_shm_advice(char *text, size_t size);
 
 #endif

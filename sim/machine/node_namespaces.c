@@ -1,4 +1,7 @@
-/* Namespaces: the run's own, and those of each virtual node. */
+/*
+ * There are two levels of namespaces. The run's own (user, mount, IPC, network) make the host read-only and hold the
+ * nodes' files. Each node assembles its mounts there, and then moves into a nested user namespace, which locks them.
+ */
 #include "sim/machine/node_namespaces.h"
 
 #include <errno.h>
@@ -30,37 +33,37 @@
 
 #define STACK_BYTES (256u << 10)
 
-#define FOLDER RUN_DIRECTORY
-
 #define UMASK 022
 #define ALL_IDS "0 0 4294967295"
 #define NODE_NAMESPACES \
-	(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET) /* that root on a node administers */
+	(CLONE_NEWNS | CLONE_NEWUTS | CLONE_NEWIPC | CLONE_NEWNET) /* administered by root on a node */
 
 static const struct scenario *scenario;
-static int own_network = -1;
-/* A user namespace below the run's. The kernel locks the mounts that are copied into it: root on a node cannot unmount what
- * protects the host, make it writable, or mount a new /proc or /sys beside it. */
-static int nodes_users = -1;
-static mode_t users_umask; /* for programs; what votesim makes is for all users of a node */
-static char remark[1024];
-static bool is_refused;
+static int run_netns = -1;
+/*
+ * The nested user namespace. The kernel locks the mounts that are copied into it, so root on a node cannot unmount
+ * what protects the host, make it writable, or mount a new /proc or /sys.
+ */
+static int nodes_userns = -1;
+static mode_t user_umask; /* restored for programs; votesim's own files must be readable by all */
+static char isolation_warning[1024];
+static bool setup_was_denied;
 
 __attribute__((format(printf, 3, 4))) static bool fail(char *why, size_t why_size, const char *format, ...)
 {
 	int error = errno;
-	va_list values;
+	va_list ap;
 	size_t length;
 
-	va_start(values, format);
-	vsnprintf(why, why_size, format, values);
-	va_end(values);
+	va_start(ap, format);
+	vsnprintf(why, why_size, format, ap);
+	va_end(ap);
 	length = strlen(why);
 	snprintf(why + length, why_size - length, ": %s", strerror(error));
 	return false;
 }
 
-/* ---- the run's own namespaces ---- */
+/* ---- the run's namespaces ---- */
 
 static bool write_text(const char *path, const char *text)
 {
@@ -72,7 +75,7 @@ static bool write_text(const char *path, const char *text)
 	return is_written;
 }
 
-/* Whoever may have all ids keeps them; only a process outside can say so. */
+/* Only a process outside the namespace can write a map of more than one id. */
 static bool map_ids(pid_t pid, const char *ids)
 {
 	char path[64];
@@ -84,7 +87,7 @@ static bool map_ids(pid_t pid, const char *ids)
 	return write_text(path, ids);
 }
 
-/* Others are root there, and have no other id. */
+/* An unprivileged user maps only its own ids, to root. */
 static bool map_one_id(uid_t uid, gid_t gid)
 {
 	char text[64];
@@ -96,8 +99,8 @@ static bool map_one_id(uid_t uid, gid_t gid)
 	return write_text("/proc/self/setgroups", "deny") && write_text("/proc/self/gid_map", text);
 }
 
-/* Maps the ids of `pid` when told to. */
-static pid_t begin_helper(pid_t pid, int go[2])
+/* Forks a helper that maps all ids for `pid` when it receives a byte on the pipe. */
+static pid_t start_id_mapper(pid_t pid, int go[2])
 {
 	pid_t helper = -1;
 	char byte;
@@ -112,17 +115,19 @@ static pid_t begin_helper(pid_t pid, int go[2])
 	_exit(0);
 }
 
-/* All of them or none. When the machine forbids only what comes after them, there is no way back. */
+/*
+ * unshare() is all or nothing. If the host denies a later step, this process cannot return to the host's namespaces.
+ */
 static bool enter_namespaces(void)
 {
 	uid_t uid = geteuid();
 	gid_t gid = getegid();
 	int go[2] = {-1, -1};
-	pid_t helper = uid == 0 ? begin_helper(getpid(), go) : -1;
-	bool is_in = unshare(CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWIPC) == 0;
+	pid_t helper = uid == 0 ? start_id_mapper(getpid(), go) : -1;
+	bool has_entered = unshare(CLONE_NEWUSER | CLONE_NEWNS | CLONE_NEWIPC) == 0;
 	int error = errno;
 
-	if (is_in && helper > 0)
+	if (has_entered && helper > 0)
 		(void)!write(go[1], "", 1);
 	if (go[0] >= 0) {
 		close(go[0]);
@@ -131,21 +136,21 @@ static bool enter_namespaces(void)
 	if (helper > 0)
 		waitpid(helper, NULL, 0);
 	errno = error;
-	is_refused = is_in && geteuid() != 0 && !map_one_id(uid, gid);
-	return is_in;
+	setup_was_denied = has_entered && geteuid() != 0 && !map_one_id(uid, gid);
+	return has_entered;
 }
 
-static bool furnish_run(bool has_all_ids, char *why, size_t why_size)
+static bool set_up_run(bool has_all_ids, char *why, size_t why_size)
 {
 	interfaces_prepare();
 	if (mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
-		return fail(why, why_size, "the run's own mounts cannot be had");
+		return fail(why, why_size, "cannot make the run's mounts private");
 	return node_files_open(has_all_ids, why, why_size);
 }
 
-struct namespace_trial {
+struct namespace_probe {
 	pid_t process;
-	int done[2]; /* a pipe: the child's namespaces have been taken */
+	int done[2]; /* a pipe, closed once the parent has opened the child's namespaces */
 };
 
 static int open_namespace(pid_t process, const char *kind)
@@ -158,175 +163,175 @@ static int open_namespace(pid_t process, const char *kind)
 
 static int try_namespaces(void *ctx)
 {
-	const struct namespace_trial *trial = ctx;
+	const struct namespace_probe *probe = ctx;
 	char byte;
 
-	close(trial->done[1]);
-	(void)!read(trial->done[0], &byte, 1);
+	close(probe->done[1]);
+	(void)!read(probe->done[0], &byte, 1);
 	return unshare(CLONE_NEWPID | (NODE_NAMESPACES & ~CLONE_NEWNET)) == 0 ? 0 : errno;
 }
 
 /*
- * Some limits hold for the nodes only: a child asks for what each of them needs, while the run's own files are made. It
- * runs in our memory, as a copy would take as long as the rest. Its user namespace becomes that of the nodes, and its
- * network the run's: the nodes make interfaces whose far ends lie there.
+ * Some limits affect only the nodes, so a child tries to create a node's namespaces while the run's files are set up.
+ * It shares our memory, because fork() would take as long as all the rest. Its user namespace becomes that of the
+ * nodes, and its network namespace that of the run, where the nodes put their veth peers.
  */
-static bool begin_trying(struct namespace_trial *trial)
+static bool start_probe(struct namespace_probe *probe)
 {
 	static _Alignas(16) char stack[16384];
 	int error;
 
-	ALWAYS_GETS(pipe2(trial->done, O_CLOEXEC) == 0);
-	/* A node could mount its own view of the host's cgroups in one. */
+	ALWAYS_GETS(pipe2(probe->done, O_CLOEXEC) == 0);
+	/* In a cgroup namespace, a node could mount the host's cgroups writable. */
 	(void)write_text("/proc/sys/user/max_cgroup_namespaces", "0");
-	trial->process =
-		clone(try_namespaces, stack + sizeof stack, CLONE_VM | CLONE_NEWUSER | CLONE_NEWNET | SIGCHLD, trial);
-	if (trial->process > 0 && (map_ids(trial->process, ALL_IDS) || map_ids(trial->process, "0 0 1"))) {
-		nodes_users = open_namespace(trial->process, "user");
-		own_network = open_namespace(trial->process, "net");
+	probe->process =
+		clone(try_namespaces, stack + sizeof stack, CLONE_VM | CLONE_NEWUSER | CLONE_NEWNET | SIGCHLD, probe);
+	if (probe->process > 0 && (map_ids(probe->process, ALL_IDS) || map_ids(probe->process, "0 0 1"))) {
+		nodes_userns = open_namespace(probe->process, "user");
+		run_netns = open_namespace(probe->process, "net");
 	}
 	error = errno;
-	close(trial->done[0]);
-	close(trial->done[1]);
+	close(probe->done[0]);
+	close(probe->done[1]);
 	errno = error;
-	return nodes_users >= 0 && own_network >= 0 && setns(own_network, CLONE_NEWNET) == 0;
+	return nodes_userns >= 0 && run_netns >= 0 && setns(run_netns, CLONE_NEWNET) == 0;
 }
 
-static bool refuse_nodes(int error, char *why, size_t why_size)
+static bool fail_probe(int error, char *why, size_t why_size)
 {
 	errno = error;
 	if (error != ENOSPC)
-		return fail(why, why_size, "the nodes' own cannot be had");
-	snprintf(why, why_size, "the nodes' own cannot be had: there are as many as this machine allows");
+		return fail(why, why_size, "cannot create the nodes' namespaces");
+	snprintf(why, why_size, "cannot create the nodes' namespaces: the host's limit is reached");
 	return false;
 }
 
-static bool may_make_nodes(pid_t child, char *why, size_t why_size)
+static bool finish_probe(pid_t child, char *why, size_t why_size)
 {
 	int status = 0;
 
 	ALWAYS(waitpid(child, &status, 0) == child);
-	return status == 0 || refuse_nodes(WIFEXITED(status) ? WEXITSTATUS(status) : EPERM, why, why_size);
+	return status == 0 || fail_probe(WIFEXITED(status) ? WEXITSTATUS(status) : EPERM, why, why_size);
 }
 
-static void tell_refusal(const struct node_files_plan *plan)
+static void format_isolation_warning(const struct node_files_plan *plan)
 {
 	const char *reason = plan->namespace_error;
-	char connections[256];
+	char shm_advice[256];
 	const bool is_guarded = plan->intercepts_calls || unisolated_guard_covers_files();
 
-	host_shm_advice(connections, sizeof connections);
-	snprintf(remark, sizeof remark,
-		 "user namespaces are forbidden here%s%s%s, so programs run beside this machine's own, without a "
-		 "name, files and a network of their nodes: they can change this machine's files and reach its "
-		 "sockets, and %s; "
-		 "allow them by %s%s%s",
+	host_shm_advice(shm_advice, sizeof shm_advice);
+	snprintf(isolation_warning, sizeof isolation_warning,
+		 "user namespaces are forbidden here%s%s%s, so programs run directly on the host, without their "
+		 "node's host name, files and network: they can change the host's files and reach its sockets, and "
+		 "%s; to allow namespaces, use %s%s%s",
 		 reason ? " (" : "", reason ? reason : "", reason ? ")" : "",
 		 is_guarded ? "only reboots and writes to devices and kernel settings are refused"
 			    : "can write to its devices and kernel settings; only reboots are refused",
-		 host_namespaces_advice(), *connections ? "; " : "", connections);
+		 host_namespaces_advice(), *shm_advice ? "; " : "", shm_advice);
 }
 
 bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 {
-	static struct namespace_trial trial;
+	static struct namespace_probe probe;
 	pid_t parent = getppid();
 	bool has_all_ids = geteuid() == 0;
 
 	scenario = plan->scenario;
-	users_umask = umask(UMASK);
-	node_users_learn(plan->scenario);
-	if (!node_files_learn(plan, why, why_size))
+	user_umask = umask(UMASK);
+	node_users_load(plan->scenario);
+	if (!node_files_init(plan, why, why_size))
 		return false;
 	if (plan->namespace_error || !enter_namespaces()) {
-		tell_refusal(plan);
+		format_isolation_warning(plan);
 		if (plan->keep_directory) {
-			snprintf(why, why_size, "--keep wants nodes with files of their own: %s", remark);
+			snprintf(why, why_size, "--keep needs isolated nodes: %s", isolation_warning);
 			return false;
 		}
-		return plain_enter(why, why_size);
+		return unisolated_enter(why, why_size);
 	}
-	if (is_refused)
-		return fail(why, why_size, "the user's id cannot be had in them");
+	if (setup_was_denied)
+		return fail(why, why_size, "cannot map the user's uid in the new user namespace");
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0)
 		return fail(why, why_size, "prctl");
 	if (getppid() != parent)
 		_exit(0);
-	if (begin_trying(&trial))
-		is_refused =
-			!furnish_run(has_all_ids, why, why_size) || !may_make_nodes(trial.process, why, why_size);
+	if (start_probe(&probe))
+		setup_was_denied =
+			!set_up_run(has_all_ids, why, why_size) || !finish_probe(probe.process, why, why_size);
 	else
-		is_refused = !refuse_nodes(errno, why, why_size);
-	return !is_refused;
+		setup_was_denied = !fail_probe(errno, why, why_size);
+	return !setup_was_denied;
 }
 
 bool nodes_setup_was_denied(void)
 {
-	return is_refused;
+	return setup_was_denied;
 }
 
 void nodes_leave(void)
 {
-	if (remark[0])
-		plain_leave();
+	if (isolation_warning[0])
+		unisolated_leave();
 }
 
 const char *nodes_isolation_warning(void)
 {
-	return remark[0] ? remark : NULL;
+	return isolation_warning[0] ? isolation_warning : NULL;
 }
 
 pid_t nodes_cleanup_pid(void)
 {
-	return remark[0] ? plain_keeper() : 0;
+	return isolation_warning[0] ? unisolated_cleanup_pid() : 0;
 }
 
 const char *nodes_run_directory(void)
 {
-	return remark[0] ? plain_folder() : FOLDER;
+	return isolation_warning[0] ? unisolated_directory() : RUN_DIRECTORY;
 }
 
 const char *nodes_socket_prefix(void)
 {
-	return remark[0] ? plain_prefixes() : "";
+	return isolation_warning[0] ? unisolated_run_prefix() : "";
 }
 
-const char *machine_socket_prefix(const struct machine *machine, char *room, size_t size)
+const char *machine_socket_prefix(const struct machine *machine, char *buffer, size_t size)
 {
-	return remark[0] ? plain_prefix(machine->node, room, size) : "";
+	return isolation_warning[0] ? unisolated_node_prefix(machine->node, buffer, size) : "";
 }
 
-/* ---- a machine comes up ---- */
+/* ---- booting a node ---- */
 
 struct boot {
 	const char *name;
 	uint32_t node;
-	bool (*furnish)(void *ctx, uint32_t node, char *why, size_t why_size);
+	bool (*prepare)(void *ctx, uint32_t node, char *why, size_t why_size);
 	void *ctx;
-	int word[2]; /* a pipe: nothing is told when all is well */
+	int report[2]; /* a pipe for the error message, which is "" on success */
 };
 
-static bool furnish_machine(const struct boot *boot, char *why, size_t why_size)
+static bool set_up_node(const struct boot *boot, char *why, size_t why_size)
 {
-	if (!node_files_place(boot->node, why, why_size))
+	if (!node_files_mount(boot->node, why, why_size))
 		return false;
-	settings_place(scenario);
-	if (boot->furnish && !boot->furnish(boot->ctx, boot->node, why, why_size))
+	etc_files_create_daemon_paths(scenario);
+	if (boot->prepare && !boot->prepare(boot->ctx, boot->node, why, why_size))
 		return false;
 	shared_tmp_hold();
-	if (setns(nodes_users, CLONE_NEWUSER) != 0 || unshare(NODE_NAMESPACES) != 0)
-		return fail(why, why_size, "node %s: its namespaces cannot be had", boot->name);
+	if (setns(nodes_userns, CLONE_NEWUSER) != 0 || unshare(NODE_NAMESPACES) != 0)
+		return fail(why, why_size, "node %s: cannot create its namespaces", boot->name);
 	if (sethostname(boot->name, strlen(boot->name)) != 0)
-		return fail(why, why_size, "node %s: its name cannot be set", boot->name);
-	return interfaces_make(scenario, boot->node) ||
-	       fail(why, why_size, "node %s: its network does not come up", boot->name);
+		return fail(why, why_size, "node %s: cannot set its host name", boot->name);
+	return interfaces_create(scenario, boot->node) ||
+	       fail(why, why_size, "node %s: cannot set up its network", boot->name);
 }
 
 /*
- * The machine lives as long as this process, which takes in the orphans of others. It runs in our memory, as a copy would
- * be a tenth of a node's start. So we wait until it has reported, and from then on it makes no call that can set errno.
+ * The node's pid 1: it adopts orphans, and the node lives as long as it does. It shares our memory, because fork()
+ * would add a tenth to a node's start-up. So we wait until it has reported, and after that it makes no call that can
+ * set errno.
  */
-static int first_process(void *ctx)
+static int run_init(void *ctx)
 {
 	const struct boot *boot = ctx;
 	char why[512] = "";
@@ -334,25 +339,24 @@ static int first_process(void *ctx)
 
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	prctl(PR_SET_NAME, "votesim-node");
-	close(boot->word[0]);
+	close(boot->report[0]);
 	sigfillset(&all);
 	sigprocmask(SIG_BLOCK, &all, NULL);
 	signal(SIGCHLD, SIG_IGN); /* the kernel reaps them */
-	if (furnish_machine(boot, why, sizeof why))
+	if (set_up_node(boot, why, sizeof why))
 		why[0] = '\0';
 	prctl(PR_SET_PDEATHSIG, SIGKILL); /* new credentials may have cleared it */
 	/* /proc/1/fd would lead to the user's files */
-	dup2(boot->word[1], STDIN_FILENO);
+	dup2(boot->report[1], STDIN_FILENO);
 	syscall(SYS_close_range, 1u, ~0u, 0u);
-	if (syscall(SYS_write, STDIN_FILENO, why, strlen(why) + 1) <=
-	    0) /* the run has ended before its end could be a signal here */
+	if (syscall(SYS_write, STDIN_FILENO, why, strlen(why) + 1) <= 0) /* votesim exited before PDEATHSIG was set */
 		return 1;
 	syscall(SYS_close, STDIN_FILENO);
 	for (;;)
 		syscall(SYS_ppoll, NULL, 0, NULL, NULL, 0);
 }
 
-/* Programs of all users load the library and write to the page. */
+/* Programs of every user must load the library and write to the shared page. */
 static void share_with_users(void)
 {
 	char path[4096];
@@ -365,37 +369,37 @@ static void share_with_users(void)
 }
 
 bool machine_boot(struct machine *machine, const char *name, uint32_t node,
-		  bool (*furnish)(void *ctx, uint32_t node, char *why, size_t why_size), void *ctx, char *why,
+		  bool (*prepare)(void *ctx, uint32_t node, char *why, size_t why_size), void *ctx, char *why,
 		  size_t why_size)
 {
-	struct boot boot = {.name = name, .node = node, .furnish = furnish, .ctx = ctx};
-	char told[512] = "";
+	struct boot boot = {.name = name, .node = node, .prepare = prepare, .ctx = ctx};
+	char message[512] = "";
 	ssize_t length;
 
 	*machine = (struct machine){.is_on = true, .node = node};
 	share_with_users();
-	if (remark[0])
+	if (isolation_warning[0])
 		return true;
 	if (!node_files_boot(node, why, why_size))
 		return false;
 	machine->stack = reallocate(NULL, 1, STACK_BYTES);
-	ALWAYS_GETS(pipe2(boot.word, O_CLOEXEC) == 0);
-	machine->init_pid = clone(first_process, machine->stack + STACK_BYTES,
-				  CLONE_VM | CLONE_NEWPID | CLONE_NEWNS | SIGCHLD, &boot);
-	close(boot.word[1]);
+	ALWAYS_GETS(pipe2(boot.report, O_CLOEXEC) == 0);
+	machine->init_pid =
+		clone(run_init, machine->stack + STACK_BYTES, CLONE_VM | CLONE_NEWPID | CLONE_NEWNS | SIGCHLD, &boot);
+	close(boot.report[1]);
 	if (machine->init_pid < 0) {
-		close(boot.word[0]);
+		close(boot.report[0]);
 		free(machine->stack);
 		*machine = (struct machine){0};
-		return fail(why, why_size, "node %s: its namespaces cannot be had", name);
+		return fail(why, why_size, "node %s: cannot create its namespaces", name);
 	}
-	length = read(boot.word[0], told, sizeof told - 1);
-	close(boot.word[0]);
+	length = read(boot.report[0], message, sizeof message - 1);
+	close(boot.report[0]);
 	machine->init_pidfd = (int)syscall(SYS_pidfd_open, machine->init_pid, 0);
 	ALWAYS_GETS(machine->init_pidfd >= 0);
 	if (length == 1)
 		return true;
-	snprintf(why, why_size, "%s", length > 0 ? told : "a node's first process has ended");
+	snprintf(why, why_size, "%s", length > 0 ? message : "a node's init process exited unexpectedly");
 	machine_kill(machine);
 	machine_reap(machine);
 	return false;
@@ -408,7 +412,7 @@ void machine_kill(const struct machine *machine)
 	if (machine->init_pid)
 		kill(machine->init_pid, SIGKILL);
 	else if (machine->is_on)
-		plain_kill(plain_prefix(machine->node, prefix, sizeof prefix));
+		unisolated_kill(unisolated_node_prefix(machine->node, prefix, sizeof prefix));
 }
 
 void machine_reap(struct machine *machine)
@@ -429,72 +433,72 @@ void machine_network_enter(const struct machine *machine)
 
 void machine_network_leave(void)
 {
-	if (own_network >= 0)
-		ALWAYS_GETS(setns(own_network, CLONE_NEWNET) == 0);
+	if (run_netns >= 0)
+		ALWAYS_GETS(setns(run_netns, CLONE_NEWNET) == 0);
 }
 
-/* ---- a process on a machine ---- */
+/* ---- starting a process on a node ---- */
 
-struct birth {
-	void (*begin)(void *ctx);
+struct spawn {
+	void (*start)(void *ctx);
 	void *ctx;
 	const struct machine *machine;
 	char *stack; /* the program's, until exec() */
 	pid_t pid;   /* or -errno */
 };
 
-static int child_begins(void *ctx)
+static int run_child(void *ctx)
 {
-	const struct birth *birth = ctx;
+	const struct spawn *spawn = ctx;
 
-	umask(users_umask);
-	birth->begin(birth->ctx);
+	umask(user_umask);
+	spawn->start(spawn->ctx);
 	_exit(127);
 }
 
-/* All of its namespaces; the working folder stays. */
+/* Enters all namespaces of the node, and keeps the working directory's path. */
 static bool enter_machine(const struct machine *machine)
 {
-	char *folder = getcwd(NULL, 0);
-	bool is_there = setns(machine->init_pidfd, CLONE_NEWUSER | CLONE_NEWPID | NODE_NAMESPACES) == 0;
+	char *cwd = getcwd(NULL, 0);
+	bool has_entered = setns(machine->init_pidfd, CLONE_NEWUSER | CLONE_NEWPID | NODE_NAMESPACES) == 0;
 
-	if (is_there && folder)
-		(void)!chdir(folder);
-	free(folder);
-	return is_there;
+	if (has_entered && cwd)
+		(void)!chdir(cwd);
+	free(cwd);
+	return has_entered;
 }
 
-/* Only children of a process that has entered are there; the caller stays where it is, so another one does that. */
-static int bear(void *ctx)
+/* setns() into a pid namespace affects only later children, and votesim must stay outside, so a helper does both. */
+static int clone_on_node(void *ctx)
 {
-	struct birth *birth = ctx;
+	struct spawn *spawn = ctx;
 	pid_t pid = -1;
 
-	if (enter_machine(birth->machine))
-		pid = clone(child_begins, birth->stack + STACK_BYTES, CLONE_PARENT | SIGCHLD, birth);
-	birth->pid = pid < 0 ? -errno : pid;
+	if (enter_machine(spawn->machine))
+		pid = clone(run_child, spawn->stack + STACK_BYTES, CLONE_PARENT | SIGCHLD, spawn);
+	spawn->pid = pid < 0 ? -errno : pid;
 	return 0;
 }
 
-pid_t machine_fork(const struct machine *machine, void (*begin)(void *ctx), void *ctx)
+pid_t machine_fork(const struct machine *machine, void (*start)(void *ctx), void *ctx)
 {
-	/* The helper runs in our memory while we wait: a copy would take as long as the program's own. */
+	/* The helper shares our memory while we wait, which saves a second fork(). */
 	static _Alignas(16) char helper_stack[32768], stack[STACK_BYTES];
-	struct birth birth = {begin, ctx, machine, stack, -EIO};
+	struct spawn spawn = {start, ctx, machine, stack, -EIO};
 	pid_t helper;
 
 	if (!machine->init_pid) {
-		birth.pid = fork();
-		if (birth.pid == 0)
-			child_begins(&birth);
-		return birth.pid;
+		spawn.pid = fork();
+		if (spawn.pid == 0)
+			run_child(&spawn);
+		return spawn.pid;
 	}
-	helper = clone(bear, helper_stack + sizeof helper_stack, CLONE_VM | CLONE_VFORK | SIGCHLD, &birth);
+	helper = clone(clone_on_node, helper_stack + sizeof helper_stack, CLONE_VM | CLONE_VFORK | SIGCHLD, &spawn);
 	if (helper < 0)
 		return -1;
 	waitpid(helper, NULL, 0);
-	if (birth.pid > 0)
-		return birth.pid;
-	errno = -birth.pid;
+	if (spawn.pid > 0)
+		return spawn.pid;
+	errno = -spawn.pid;
 	return -1;
 }

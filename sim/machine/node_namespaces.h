@@ -1,4 +1,7 @@
-/* Machines for programs: each a set of namespaces, held by a process of ours that is the first in it. */
+/*
+ * The sandbox. Each booted node is a set of namespaces, kept alive by an init process. If the host forbids
+ * namespaces, these functions fall back to unisolated_nodes.h.
+ */
 #ifndef SIM_MACHINE_NODE_NAMESPACES_H
 #define SIM_MACHINE_NODE_NAMESPACES_H
 
@@ -12,44 +15,43 @@
 struct machine {
 	bool is_on;
 	uint32_t node;
-	pid_t init_pid; /* its first process; 0: there are no namespaces */
-	int init_pidfd; /* of that process */
-	char *stack;    /* its stack; owned */
+	pid_t init_pid; /* 0: the node has no namespaces */
+	int init_pidfd;
+	char *stack; /* of the init process; owned */
 };
 
-/* The calling process leaves this machine's namespaces, and ends when its parent does. False: why. */
+/* Moves the caller into new namespaces for the run; it then dies with its parent. False: the reason is in `why`. */
 bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size);
-/* After that: this machine begins to give namespaces, and then refuses what they need. Another process can go without them. */
+/* Did nodes_enter() fail after it had entered the namespaces? Then a new process can retry without them. */
 bool nodes_setup_was_denied(void);
-/* NULL: nodes have their namespaces. Else why not, in one line: their programs run beside this machine's own. */
+/* One line that explains why nodes are not isolated; NULL: they are. */
 const char *nodes_isolation_warning(void);
-/* What votesim and programs share is there; gone with the run. */
+/* Holds the files that votesim shares with programs; removed when the run ends. */
 const char *nodes_run_directory(void);
-/* A child of the caller that is no program; 0: there is none. */
+/* The child of the caller that cleans up unisolated nodes; 0: none. */
 pid_t nodes_cleanup_pid(void);
-/* Ends what nodes_enter() began. */
 void nodes_leave(void);
-/* What stands before the names of sockets on the nodes, and before the node's index and "-"; "" where they have networks. */
+/* The prefix of socket names, before the node's index and "-"; "" if nodes have network namespaces. */
 const char *nodes_socket_prefix(void);
-/* What stands before the names of corosync's sockets on the node; "" where it has a network. */
-const char *machine_socket_prefix(const struct machine *machine, char *room, size_t size);
+/* The same, including the node's index and "-". */
+const char *machine_socket_prefix(const struct machine *machine, char *buffer, size_t size);
 
-/* furnish: see struct backend_plan; NULL: nothing. */
+/* `prepare` runs in the node's new root directory: see struct backend_plan. It may be NULL. */
 bool machine_boot(struct machine *machine, const char *name, uint32_t node,
-		  bool (*furnish)(void *ctx, uint32_t node, char *why, size_t why_size), void *ctx, char *why,
+		  bool (*prepare)(void *ctx, uint32_t node, char *why, size_t why_size), void *ctx, char *why,
 		  size_t why_size);
-/* Every process there is killed. Those whose parent the caller is have to be waited for before machine_off_wait(). */
+/* Kills all processes of the node. The caller must reap its own children among them before machine_reap(). */
 void machine_kill(const struct machine *machine);
 void machine_reap(struct machine *machine);
 
-/* The calling process enters its network alone, and leaves it. */
+/* Moves the caller into the node's network namespace only, and back. */
 void machine_network_enter(const struct machine *machine);
 void machine_network_leave(void);
 
 /*
- * A child of the calling process that runs there: begin() in it, which does not return. Its id as the caller has it;
- * -1: errno.
+ * Creates a child of the caller on the node, which calls start(); that must not return. Returns the child's pid in
+ * the caller's namespace, or -1 and errno.
  */
-pid_t machine_fork(const struct machine *machine, void (*begin)(void *ctx), void *ctx);
+pid_t machine_fork(const struct machine *machine, void (*start)(void *ctx), void *ctx);
 
 #endif

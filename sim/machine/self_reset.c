@@ -34,7 +34,7 @@ const char *self_reset_next(struct power_state *power, uint64_t now_ns, struct i
 		if (!request || request >= POWER_REQUEST_COUNT || node->is_reported)
 			continue;
 		node->is_reported = 1;
-		/* It boots again also if its corosync was not running. */
+		/* The node reboots even if its corosync was not running. */
 		*incoming = (struct incoming){
 			.kind = IN_POWER, .node = i, .reboot_mode = REBOOT_ALWAYS, .power = causes[request].power};
 		return causes[request].cause;

@@ -1,4 +1,7 @@
-/* Nodes that reset themselves or turn themselves off: by reboot(2), the sysrq trigger or their watchdog. */
+/*
+ * Turns a node's own reset or power-off (reboot(2), the sysrq trigger, its watchdog) into an input for the
+ * simulation.
+ */
 #ifndef SIM_MACHINE_SELF_RESET_H
 #define SIM_MACHINE_SELF_RESET_H
 
@@ -7,9 +10,9 @@
 
 /* When the next watchdog fires; UINT64_MAX: none is armed. */
 uint64_t self_reset_next_ns(const struct power_state *power);
-/* The next one that has happened, once: an input for the world, and its cause in words. NULL: there is none. */
+/* Reports each reset once: fills `incoming`, and returns the cause as text. NULL: none is pending. */
 const char *self_reset_next(struct power_state *power, uint64_t now_ns, struct incoming *incoming);
-/* The node has lost its power. */
+/* The node has lost power. */
 void self_reset_clear(struct power_state *power, uint32_t node);
 
 #endif

@@ -10,7 +10,11 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
-/* Moving a file to another directory, which every ruleset forbids unless it is allowed. Landlock 2 is the first that can. */
+#include "sim/machine/syscalls/harmless_devices.h"
+
+/*
+ * Moving a file between directories. Every ruleset denies it by default; only Landlock ABI 2 and later can allow it.
+ */
 #define ACCESS_REFER (1ull << 13)
 #define ACCESS_HANDLED (LANDLOCK_ACCESS_FS_WRITE_FILE | ACCESS_REFER)
 
@@ -19,7 +23,7 @@ bool unisolated_guard_covers_files(void)
 	return syscall(SYS_landlock_create_ruleset, NULL, 0, LANDLOCK_CREATE_RULESET_VERSION) >= 2;
 }
 
-/* What is not there needs no rule. */
+/* A missing path needs no rule. */
 static void allow_writing(int ruleset, int directory, const char *path)
 {
 	struct landlock_path_beneath_attr rule = {ACCESS_HANDLED,
@@ -28,7 +32,7 @@ static void allow_writing(int ruleset, int directory, const char *path)
 	if (rule.parent_fd < 0)
 		return;
 	if (syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0) != 0) {
-		rule.allowed_access = LANDLOCK_ACCESS_FS_WRITE_FILE; /* it is no directory */
+		rule.allowed_access = LANDLOCK_ACCESS_FS_WRITE_FILE; /* not a directory */
 		(void)syscall(SYS_landlock_add_rule, ruleset, LANDLOCK_RULE_PATH_BENEATH, &rule, 0);
 	}
 	close(rule.parent_fd);
@@ -36,8 +40,7 @@ static void allow_writing(int ruleset, int directory, const char *path)
 
 static bool restrict_files(void)
 {
-	static const char *const devices[] = {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom",
-					      "/dev/tty",  "/dev/ptmx", "/dev/pts",  "/dev/shm"};
+	static const char *const devices[] = {"/dev/tty", "/dev/ptmx", "/dev/pts", "/dev/shm"};
 	const uint64_t handled = ACCESS_HANDLED;
 	const int ruleset = (int)syscall(SYS_landlock_create_ruleset, &handled, sizeof handled, 0);
 	DIR *top = ruleset >= 0 ? opendir("/") : NULL;
@@ -55,10 +58,12 @@ static bool restrict_files(void)
 	closedir(top);
 	for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
 		allow_writing(ruleset, AT_FDCWD, devices[i]);
+	for (size_t i = 0; i < HARMLESS_DEVICE_COUNT; i++)
+		allow_writing(ruleset, AT_FDCWD, harmless_devices[i].path);
 	return syscall(SYS_landlock_restrict_self, ruleset, 0) == 0;
 }
 
-/* With no_new_privs, exec() gives none of them back. */
+/* With no_new_privs, exec() cannot restore them. */
 static bool drop_capabilities(void)
 {
 	const uint32_t kept = 1u << CAP_CHOWN | 1u << CAP_DAC_OVERRIDE | 1u << CAP_FOWNER | 1u << CAP_FSETID |

@@ -1,4 +1,4 @@
-/* Programs of nodes without namespaces are found by a variable that they have; a keeper ends them with the run. */
+/* Without a pid namespace, a node's processes are identified by ENV_SOCKET_PREFIX in /proc/PID/environ. */
 #include "sim/machine/unisolated_nodes.h"
 
 #include <dirent.h>
@@ -17,46 +17,46 @@
 #include "sim/base/ensure.h"
 #include "sim/machine/preload/shared_page.h"
 
-static char folder[512];
-static pid_t run, keeper; /* run: the process that has the programs */
+static char directory[512];
+static pid_t run_pid, cleanup_pid; /* run_pid: the process that starts the programs */
 
-const char *plain_folder(void)
+const char *unisolated_directory(void)
 {
-	return folder;
+	return directory;
 }
 
-pid_t plain_keeper(void)
+pid_t unisolated_cleanup_pid(void)
 {
-	return keeper;
+	return cleanup_pid;
 }
 
-const char *plain_prefixes(void)
+const char *unisolated_run_prefix(void)
 {
 	static char prefix[32];
 
-	snprintf(prefix, sizeof prefix, "votesim-%d-", (int)run);
+	snprintf(prefix, sizeof prefix, "votesim-%d-", (int)run_pid);
 	return prefix;
 }
 
-const char *plain_prefix(uint32_t node, char *room, size_t size)
+const char *unisolated_node_prefix(uint32_t node, char *buffer, size_t size)
 {
-	snprintf(room, size, "%s%u-", plain_prefixes(), node);
-	return room;
+	snprintf(buffer, size, "%s%u-", unisolated_run_prefix(), node);
+	return buffer;
 }
 
-/* ---- who belongs to it? ---- */
+/* ---- finding a node's processes ---- */
 
-static bool has_variable(pid_t pid, const char *begin)
+static bool has_variable(pid_t pid, const char *prefix)
 {
 	char path[64], *line = NULL;
-	size_t room = 0;
+	size_t capacity = 0;
 	bool is_found = false;
 	FILE *file;
 
 	snprintf(path, sizeof path, "/proc/%d/environ", (int)pid);
 	file = fopen(path, "re");
-	while (file && !is_found && getdelim(&line, &room, '\0', file) > 0)
-		is_found = strncmp(line, begin, strlen(begin)) == 0;
+	while (file && !is_found && getdelim(&line, &capacity, '\0', file) > 0)
+		is_found = strncmp(line, prefix, strlen(prefix)) == 0;
 	free(line);
 	if (file)
 		fclose(file);
@@ -65,23 +65,23 @@ static bool has_variable(pid_t pid, const char *begin)
 
 static uint32_t signal_all(const char *variable, int number)
 {
-	DIR *all = opendir("/proc");
+	DIR *dir = opendir("/proc");
 	struct dirent *entry;
 	uint32_t count = 0;
 
-	while (all && (entry = readdir(all))) {
+	while (dir && (entry = readdir(dir))) {
 		pid_t pid = (pid_t)atoi(entry->d_name);
 
-		if (pid > 0 && pid != run && pid != getpid() && has_variable(pid, variable))
+		if (pid > 0 && pid != run_pid && pid != getpid() && has_variable(pid, variable))
 			count += kill(pid, number) == 0;
 	}
-	if (all)
-		closedir(all);
+	if (dir)
+		closedir(dir);
 	return count;
 }
 
-/* First they stop, so that none sees another end. */
-void plain_kill(const char *prefix)
+/* Stops all of them first, so that none sees another exit. */
+void unisolated_kill(const char *prefix)
 {
 	char variable[128];
 
@@ -91,82 +91,82 @@ void plain_kill(const char *prefix)
 		usleep(1000);
 }
 
-/* ---- the keeper ---- */
+/* ---- the cleanup process ---- */
 
-static void remove_folder(const char *path)
+static void remove_directory(const char *path)
 {
-	DIR *all = opendir(path);
+	DIR *dir = opendir(path);
 	struct dirent *entry;
 
-	while (all && (entry = readdir(all)))
+	while (dir && (entry = readdir(dir)))
 		if (entry->d_name[0] != '.')
-			unlinkat(dirfd(all), entry->d_name, 0);
-	if (all)
-		closedir(all);
+			unlinkat(dirfd(dir), entry->d_name, 0);
+	if (dir)
+		closedir(dir);
 	rmdir(path);
 }
 
-/* What libqb's server has left in /dev/shm: qb-PID-… of files. */
-static void remove_channels(void)
+/* Removes the directories /dev/shm/qb-PID-* that libqb's server left behind. */
+static void remove_libqb_rings(void)
 {
-	DIR *all = opendir("/dev/shm");
+	DIR *dir = opendir("/dev/shm");
 	struct dirent *entry;
-	char begin[32], path[300];
+	char prefix[32], path[300];
 
-	snprintf(begin, sizeof begin, "qb-%d-", (int)run);
-	while (all && (entry = readdir(all))) {
-		if (strncmp(entry->d_name, begin, strlen(begin)) != 0)
+	snprintf(prefix, sizeof prefix, "qb-%d-", (int)run_pid);
+	while (dir && (entry = readdir(dir))) {
+		if (strncmp(entry->d_name, prefix, strlen(prefix)) != 0)
 			continue;
 		snprintf(path, sizeof path, "/dev/shm/%s", entry->d_name);
-		remove_folder(path);
+		remove_directory(path);
 	}
-	if (all)
-		closedir(all);
+	if (dir)
+		closedir(dir);
 }
 
-static _Noreturn void keep_alive(int alive)
+static _Noreturn void run_cleanup(int alive)
 {
 	char prefix[64], byte;
 
-	setsid(); /* what ends the run at a terminal does not end this */
+	setsid(); /* out of reach of the terminal's signals */
 	syscall(SYS_close_range, 0u, (unsigned)alive - 1, 0u);
 	syscall(SYS_close_range, (unsigned)alive + 1, ~0u, 0u);
 	while (read(alive, &byte, 1) < 0 && errno == EINTR)
 		;
-	snprintf(prefix, sizeof prefix, "votesim-%d-", (int)run);
-	plain_kill(prefix);
-	remove_channels();
-	remove_folder(folder);
+	snprintf(prefix, sizeof prefix, "votesim-%d-", (int)run_pid);
+	unisolated_kill(prefix);
+	remove_libqb_rings();
+	remove_directory(directory);
 	_exit(0);
 }
 
-static int life = -1; /* its end is that of the run */
+static int lifeline = -1; /* a pipe: the cleanup process acts when this end is closed */
 
-bool plain_enter(char *why, size_t why_size)
+bool unisolated_enter(char *why, size_t why_size)
 {
 	const char *base = getenv("TMPDIR");
 	int ends[2];
 
-	run = getpid();
-	snprintf(folder, sizeof folder, "%s/votesim-XXXXXX", base && *base == '/' ? base : "/tmp");
-	if (!mkdtemp(folder)) {
-		snprintf(why, why_size, "%s: %s", folder, strerror(errno));
+	run_pid = getpid();
+	snprintf(directory, sizeof directory, "%s/votesim-XXXXXX", base && *base == '/' ? base : "/tmp");
+	if (!mkdtemp(directory)) {
+		snprintf(why, why_size, "%s: %s", directory, strerror(errno));
 		return false;
 	}
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
-	keeper = fork();
-	ALWAYS_GETS(keeper >= 0);
-	if (keeper == 0)
-		keep_alive(ends[0]);
+	cleanup_pid = fork();
+	ALWAYS_GETS(cleanup_pid >= 0);
+	if (cleanup_pid == 0)
+		run_cleanup(ends[0]);
 	close(ends[0]);
-	life = ends[1];
+	lifeline = ends[1];
 	prctl(PR_SET_PDEATHSIG, SIGKILL);
 	prctl(PR_SET_CHILD_SUBREAPER, 1);
 	return true;
 }
 
-void plain_leave(void)
+void unisolated_leave(void)
 {
-	close(life);
-	waitpid(keeper, NULL, 0);
+	close(lifeline);
+	waitpid(cleanup_pid, NULL, 0);
 }

@@ -1,4 +1,4 @@
-/* Nodes where no namespaces can be had: their programs run beside this machine's own. */
+/* The fallback for hosts that forbid namespaces: programs run as ordinary processes of the host. */
 #ifndef SIM_MACHINE_UNISOLATED_NODES_H
 #define SIM_MACHINE_UNISOLATED_NODES_H
 
@@ -7,16 +7,16 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-/* A folder, and a process that ends all that is left of the run when the caller has ended, however that came. */
-bool plain_enter(char *why, size_t why_size);
-void plain_leave(void);
-const char *plain_folder(void);
-pid_t plain_keeper(void);
-/* Before the names of corosync's sockets on that node; every program there has it among its variables. */
-/* Of all nodes. */
-const char *plain_prefixes(void);
-const char *plain_prefix(uint32_t node, char *room, size_t size);
-/* Every process whose sockets have a prefix that begins so; returns when none is left. */
-void plain_kill(const char *prefix);
+/* Creates the run directory, and a cleanup process that kills what is left when the caller exits, for any reason. */
+bool unisolated_enter(char *why, size_t why_size);
+void unisolated_leave(void);
+const char *unisolated_directory(void);
+pid_t unisolated_cleanup_pid(void);
+/* The start of every node's socket prefix. */
+const char *unisolated_run_prefix(void);
+/* The prefix of corosync's socket names on that node; its programs have it in ENV_SOCKET_PREFIX. */
+const char *unisolated_node_prefix(uint32_t node, char *buffer, size_t size);
+/* Kills every process whose socket prefix starts with `prefix`, and waits until none is left. */
+void unisolated_kill(const char *prefix);
 
 #endif

@@ -44,8 +44,8 @@ for path in /proc/bus /proc/fs /proc/irq /proc/sys /sys; do mount --bind $path $
 exec "$@"
 """, "sh", *FEW_RIGHTS]
 REFUSALS = {f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_namespaces=10000") for kind in ("user", "mnt", "net", "ipc", "pid", "uts")} | {
-    "a small /dev/shm": (SMALL, "/dev/shm has room for 20 connections to corosync at a time; more: docker run --shm-size=1g"),
-    "a chroot": (CHROOT, "systemd-nspawn in place of chroot"),
+    "a small /dev/shm": (SMALL, "/dev/shm has space for only 20 concurrent connections to corosync; to enlarge it, use docker run --shm-size=1g"),
+    "a chroot": (CHROOT, "systemd-nspawn instead of chroot"),
     "Docker": (DOCKER, "seccomp"),
     "Ubuntu 24.04": (UBUNTU, "the user's id cannot be had in them: Operation not permitted"),
 }

@@ -294,7 +294,7 @@ def test_without_namespaces_the_dangerous_calls_are_refused(program, tmp_path, t
     done = votesim([*FORBIDDEN, "sh", "-c", cover, "sh", program], "exec", story(str(tmp_path), 1, "wait: 1m"), "--node", "1", "--time", time_mode,
                    "--", "sh", "-c", tries, cwd=tmp_path)
     assert done.stdout.split() == ["refused"] * 3 + ["allowed", "refused", "-1", "host", "host"], done.stderr
-    assert "they can change this machine's files and reach its sockets" in done.stderr
+    assert "they can change the host's files and reach its sockets" in done.stderr
 
 
 # ---- files are data ----

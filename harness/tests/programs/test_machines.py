@@ -399,10 +399,10 @@ def test_a_machine_that_gives_namespaces_and_no_mounts_runs_programs_without(pro
     refused = ["strace", "-f", "-o", "/dev/null", "-e", "trace=mount", "-e", "inject=mount:error=EACCES"]
     done = votesim([*refused, program], "exec", story(str(tmp_path), 1), "--node", "1", "--", "echo", "runs")
     assert (done.returncode, done.stdout) == (0, "runs\n")
-    assert done.stderr.startswith("votesim: user namespaces are forbidden here (the run's own mounts cannot be had: Permission denied), so programs run beside")
+    assert done.stderr.startswith("votesim: user namespaces are forbidden here (cannot make the run's mounts private: Permission denied), so programs run directly on the host")
 
 
 def test_nothing_can_be_kept_where_nodes_have_no_files(program, tmp_path):
     forbidden = ["unshare", "-Urm", "sh", "-c", 'echo 0 > /proc/sys/user/max_user_namespaces; exec "$@"', "sh", program]
     done = votesim(forbidden, "exec", story(str(tmp_path), 1), "--node", "1", "--keep", str(tmp_path / "kept"), "--", "true")
-    assert done.returncode != 0 and "--keep wants nodes with files of their own: user namespaces are forbidden here" in done.stderr
+    assert done.returncode != 0 and "--keep needs isolated nodes: user namespaces are forbidden here" in done.stderr

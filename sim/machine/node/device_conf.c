@@ -7,17 +7,17 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
 
-#define COMMAND_KEYS "quorum.device.heuristics.exec_" /* corosync-qdevice runs the value of each key that begins so */
+#define COMMAND_KEYS "quorum.device.heuristics.exec_" /* corosync-qdevice runs every key with this prefix */
 #define COMMANDS_MAX 256u
 
 bool device_has_tls(const struct scenario *scenario)
 {
-	const char *given = conf_device_setting(scenario->device, "net.tls");
+	const char *setting = conf_device_setting(scenario->device, "net.tls");
 
-	return given ? strcmp(given, "on") == 0 || strcmp(given, "required") == 0 : scenario->conf != NULL;
+	return setting ? strcmp(setting, "on") == 0 || strcmp(setting, "required") == 0 : scenario->conf != NULL;
 }
 
-static bool some_take_time(const struct scenario *scenario)
+static bool has_heuristics_delay(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		if (scenario->steps[i].takes_ns)
@@ -29,7 +29,7 @@ struct command_search {
 	struct reading reading;
 	const char *text, *harmless;
 	uint32_t version; /* enum corosync */
-	uint32_t line;    /* of a command other than the harmless one; 0: there is none */
+	uint32_t line;    /* of a command that is not the harmless one; 0: none */
 };
 
 static void search_command(void *ctx)
@@ -46,7 +46,7 @@ static void search_command(void *ctx)
 	}
 }
 
-/* By the keys as any version of corosync reads them: a key may be dotted, and so may the name of a section. */
+/* Parses the text as each corosync version would, because keys and section names may be dotted. */
 static uint32_t line_of_command(const char *text, const char *harmless)
 {
 	struct command_search search = {.text = text, .harmless = harmless};
@@ -62,7 +62,7 @@ static uint32_t line_of_command(const char *text, const char *harmless)
 	return search.line;
 }
 
-/* The text with another value in that line. */
+/* Replaces the value in that line, and frees `text`. */
 static char *with_value(char *text, uint32_t line, const char *value)
 {
 	const char *colon = text;
@@ -77,7 +77,7 @@ static char *with_value(char *text, uint32_t line, const char *value)
 	return changed;
 }
 
-/* Of a file that votesim has written, in which only the server has a host. */
+/* Only for a generated file, in which "host" occurs only in the device's net section. */
 static char *without_tls(char *text)
 {
 	const char *key = strstr(text, " host: "), *line = key;
@@ -98,7 +98,7 @@ char *device_conf(const struct scenario *scenario, char *text, size_t *size)
 {
 	static const char slow[] = "/bin/sh -c \"test ! -e " HEURISTICS_DELAY_FILE
 				   " || sleep $(cat " HEURISTICS_DELAY_FILE "); test ! -e " HEURISTICS_FAIL_FILE "\"";
-	const char *command = some_take_time(scenario) ? slow : "/usr/bin/test ! -e " HEURISTICS_FAIL_FILE;
+	const char *command = has_heuristics_delay(scenario) ? slow : "/usr/bin/test ! -e " HEURISTICS_FAIL_FILE;
 	uint32_t line;
 
 	if (!scenario->conf && !conf_device_setting(scenario->device, "net.tls"))

@@ -1,4 +1,7 @@
-/* What a real quorum device reads of a node's corosync.conf, so that it can run on a virtual node. */
+/*
+ * Adapts a node's corosync.conf for a real corosync-qdevice. Heuristics commands are replaced by one whose result the
+ * scenario controls, so a configuration file never runs a command.
+ */
 #ifndef SIM_MACHINE_NODE_DEVICE_CONF_H
 #define SIM_MACHINE_NODE_DEVICE_CONF_H
 
@@ -7,14 +10,17 @@
 
 #include "sim/scenario/scenario.h"
 
-/* The commands of its heuristics fail while this file is there: steps say what they come to. */
+/* The heuristics fail while this file exists. */
 #define HEURISTICS_FAIL_FILE "/run/votesim-heuristics-fail"
-/* Seconds that they take; no such file: no time. */
+/* Holds the seconds that they take; without it, they return at once. */
 #define HEURISTICS_DELAY_FILE "/run/votesim-heuristics-take"
 
-/* Does it speak to its server by TLS? A file of the user's says so, or says nothing; a cluster of a scenario's own has no need. */
+/*
+ * Does the device use TLS to qnetd? Without a net.tls setting: yes for a user's corosync.conf, no for a generated
+ * one.
+ */
 bool device_has_tls(const struct scenario *scenario);
-/* text is freed. */
+/* Frees `text`, and returns the adapted text. */
 char *device_conf(const struct scenario *scenario, char *text, size_t *size);
 
 #endif

@@ -20,51 +20,52 @@
 #define CONF "/etc/corosync/corosync.conf"
 #define KEY "/etc/corosync/authkey"
 #define KEY_BYTES 256u
-#define SERVER_ADDRESS "10.0.255.254" /* no node's */
+#define SERVER_ADDRESS "10.0.255.254" /* used by no node */
 
-/* In the same file when it is there: programs of the node may have it open. */
+/* Overwrites in place, because programs on the node may have the file open. */
 static bool write_file(const char *store, const char *path, const char *text, size_t size)
 {
-	char whole[TREE_PATH_MAX];
-	bool is_whole;
+	char full_path[TREE_PATH_MAX];
+	bool is_ok;
 	int fd;
 
-	snprintf(whole, sizeof whole, "%s%s", store, path);
-	if (!tree_make_path(store, path))
+	snprintf(full_path, sizeof full_path, "%s%s", store, path);
+	if (!tree_mirror_parents(store, path))
 		return false;
-	fd = open(whole, O_CREAT | O_WRONLY | O_TRUNC | O_CLOEXEC, 0644);
-	is_whole = fd >= 0 && write(fd, text, size) == (ssize_t)size;
+	fd = open(full_path, O_CREAT | O_WRONLY | O_TRUNC | O_CLOEXEC, 0644);
+	is_ok = fd >= 0 && write(fd, text, size) == (ssize_t)size;
 	if (fd >= 0)
 		close(fd);
-	keep_mark_given(whole);
-	return is_whole;
+	keep_mark_generated(full_path);
+	return is_ok;
 }
 
 /* ---- /etc/hosts ---- */
 
-static void put_node(FILE *to, const struct scenario *scenario, uint32_t node)
+static void print_node_entries(FILE *to, const struct scenario *scenario, uint32_t node)
 {
 	const char *name = scenario->nodes[node].name;
-	char own[NODE_NAME_SIZE];
+	char default_name[NODE_NAME_SIZE];
 
-	snprintf(own, sizeof own, "node%u", scenario->nodes[node].nodeid);
+	snprintf(default_name, sizeof default_name, "node%u", scenario->nodes[node].nodeid);
 	for (uint32_t link = 0; link < network_links(scenario); link++) {
-		const char *given = network_address_configured(scenario, node, link);
-		struct network_address address = network_address_of(scenario, node, link), read;
+		const char *configured = network_address_configured(scenario, node, link);
+		struct network_address address = network_address_of(scenario, node, link), parsed;
 
-		if (link && !given)
+		if (link && !configured)
 			continue;
 		fprintf(to, "%s", address.text);
-		if (given && !network_address_parse(&read, given))
-			fprintf(to, " %s", given);
-		if (!link && name && !network_address_parse(&read, name) && (!given || strcmp(given, name) != 0))
+		if (configured && !network_address_parse(&parsed, configured))
+			fprintf(to, " %s", configured);
+		if (!link && name && !network_address_parse(&parsed, name) &&
+		    (!configured || strcmp(configured, name) != 0))
 			fprintf(to, " %s", name);
-		fprintf(to, link ? " %s-link%u\n" : " %s\n", own, link);
+		fprintf(to, link ? " %s-link%u\n" : " %s\n", default_name, link);
 	}
 }
 
-/* NULL: none is given. */
-static const struct conf_device *device_of_files(const struct scenario *scenario)
+/* NULL: no quorum device is configured. */
+static const struct conf_device *configured_device(const struct scenario *scenario)
 {
 	const struct conf_device *device = scenario_device(scenario);
 
@@ -80,22 +81,22 @@ static const char *host_of(const struct conf_device *device)
 
 const char *etc_qnetd_address(const struct scenario *scenario)
 {
-	const char *host = host_of(device_of_files(scenario));
-	struct network_address read;
+	const char *host = host_of(configured_device(scenario));
+	struct network_address parsed;
 
-	return network_address_parse(&read, host) ? host : SERVER_ADDRESS;
+	return network_address_parse(&parsed, host) ? host : SERVER_ADDRESS;
 }
 
-/* What devices ask; its own address when a file has that. */
-static void put_server(FILE *to, const struct scenario *scenario)
+/* The entry for qnetd, with the address from corosync.conf if that gives one. */
+static void print_qnetd_entry(FILE *to, const struct scenario *scenario)
 {
-	const struct conf_device *device = device_of_files(scenario);
+	const struct conf_device *device = configured_device(scenario);
 	const char *host = host_of(device);
-	struct network_address read;
+	struct network_address parsed;
 
 	if (!device)
 		return;
-	if (network_address_parse(&read, host))
+	if (network_address_parse(&parsed, host))
 		fprintf(to, "%s " CONF_SERVER "\n", host);
 	else
 		fprintf(to, SERVER_ADDRESS " %s%s\n", host, strcmp(host, CONF_SERVER) == 0 ? "" : " " CONF_SERVER);
@@ -106,36 +107,36 @@ static bool write_hosts(const struct scenario *scenario, const char *store)
 	char *text = NULL;
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
-	bool is_whole;
+	bool is_ok;
 
 	ALWAYS_GETS(to != NULL);
 	fputs("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n", to);
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		if (scenario->nodes[node].nodeid != SERVER_NODEID)
-			put_node(to, scenario, node);
-	put_server(to, scenario);
+			print_node_entries(to, scenario, node);
+	print_qnetd_entry(to, scenario);
 	ALWAYS_GETS(fclose(to) == 0);
-	is_whole = write_file(store, "/etc/hosts", text, size);
+	is_ok = write_file(store, "/etc/hosts", text, size);
 	free(text);
-	return is_whole;
+	return is_ok;
 }
 
-/* ---- the others ---- */
+/* ---- corosync.conf and its key ---- */
 
 static bool write_conf(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
 {
-	bool is_whole;
+	bool is_ok;
 	size_t size;
 	char *text = conf_write(scenario, node, reload, &size);
 
 	if (scenario->daemons && scenario_is_served(scenario))
 		text = device_conf(scenario, text, &size);
-	is_whole = write_file(store, CONF, text, size);
+	is_ok = write_file(store, CONF, text, size);
 	free(text);
-	return is_whole;
+	return is_ok;
 }
 
-/* Every node has the same key, which corosync wants where the file asks for secrecy. */
+/* corosync needs a key if encryption is configured; it is the same on every node. */
 static void make_key(char key[KEY_BYTES])
 {
 	for (size_t i = 0; i < KEY_BYTES; i++)
@@ -150,8 +151,8 @@ static bool write_key(const struct scenario *scenario, const char *store)
 	return !scenario->daemons || write_file(store, KEY, key, sizeof key);
 }
 
-/* A file that is there may be the user's real key, in a shared directory: it is covered, never written. */
-static void place_key(const char *path)
+/* An existing file may be the user's real key in a shared directory, so it is mounted over and never written. */
+static void install_key(const char *path)
 {
 	char key[KEY_BYTES];
 
@@ -160,8 +161,8 @@ static void place_key(const char *path)
 		(void)mount(KEY, path, NULL, MS_BIND, NULL);
 		return;
 	}
-	if (tree_make_folders_above(path) && write_new_file(path, key, sizeof key, 0400))
-		keep_mark_given(path);
+	if (tree_make_parents(path) && write_new_file(path, key, sizeof key, 0400))
+		keep_mark_generated(path);
 }
 
 static bool is_log_path(const char *key)
@@ -171,8 +172,8 @@ static bool is_log_path(const char *key)
 	return strncmp(key, "logging.", strlen("logging.")) == 0 && strcmp(last, ".logfile") == 0;
 }
 
-/* What fails here, the daemon reports when it starts. */
-void settings_place(const struct scenario *scenario)
+/* Errors are ignored: the daemon reports them when it starts. */
+void etc_files_create_daemon_paths(const struct scenario *scenario)
 {
 	const struct conf_map *map = scenario->daemons && scenario->conf ? &scenario->conf->map : NULL;
 
@@ -182,15 +183,15 @@ void settings_place(const struct scenario *scenario)
 		if (!value->path || !value->text || value->text[0] != '/')
 			continue;
 		if (strcmp(value->path, "totem.keyfile") == 0 && strcmp(value->text, KEY) != 0)
-			place_key(value->text);
+			install_key(value->text);
 		else if (strcmp(value->path, "system.state_dir") == 0)
-			(void)tree_make_folders(value->text, 0755);
+			(void)tree_make_directories(value->text, 0755);
 		else if (is_log_path(value->path))
-			(void)tree_make_folders_above(value->text);
+			(void)tree_make_parents(value->text);
 	}
 }
 
-bool settings_write(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
+bool etc_files_write(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
 {
 	char name[NODE_NAME_SIZE], line[512], id[64];
 	int length = snprintf(line, sizeof line, "%s\n", name_of_node(scenario, node, name));
@@ -201,7 +202,7 @@ bool settings_write(const struct scenario *scenario, uint32_t node, uint32_t rel
 	       write_key(scenario, store) && write_conf(scenario, node, reload, store);
 }
 
-void settings_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
+void etc_files_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
 {
-	(void)write_conf(scenario, node, reload, store); /* a node may have a folder in its place */
+	(void)write_conf(scenario, node, reload, store); /* the node may have replaced it with a directory */
 }

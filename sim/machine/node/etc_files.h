@@ -1,4 +1,4 @@
-/* What in a node's /etc is the scenario's: its name, the addresses of all nodes, corosync.conf. */
+/* The files in a node's /etc that come from the scenario: hostname, machine-id, hosts, corosync.conf and its key. */
 #ifndef SIM_MACHINE_NODE_ETC_FILES_H
 #define SIM_MACHINE_NODE_ETC_FILES_H
 
@@ -7,15 +7,14 @@
 
 #include "sim/scenario/scenario.h"
 
-/* `store`: the folder that its /etc is in; `reload`: which corosync.conf, as for scenario_conf(). False: errno. */
-bool settings_write(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store);
-/* That file alone, anew. */
-void settings_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store);
+/* Writes them below `store`. `reload` selects the corosync.conf, as for scenario_conf(). False: errno. */
+bool etc_files_write(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store);
+/* Rewrites only corosync.conf. */
+void etc_files_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store);
 
-/* Of the server that quorum devices ask. */
 const char *etc_qnetd_address(const struct scenario *scenario);
 
-/* In the node's own tree: the key and the directories that the corosync.conf of a real daemon names. */
-void settings_place(const struct scenario *scenario);
+/* Called in the node's tree: creates the key file and the directories that a real daemon's corosync.conf names. */
+void etc_files_create_daemon_paths(const struct scenario *scenario);
 
 #endif

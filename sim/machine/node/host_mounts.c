@@ -14,13 +14,13 @@
 #include "sim/base/ensure.h"
 #include "sim/machine/preload/shared_page.h"
 
-/* mount_setattr(2), which the C library knows only from glibc 2.36 on. */
+/* mount_setattr(2) has a wrapper only since glibc 2.36. */
 #ifndef SYS_mount_setattr
 #define SYS_mount_setattr 442
 #endif
 #define SETATTR_RECURSIVE 0x8000u
 struct mount_change {
-	uint64_t set, clear, propagation, userns_fd; /* MS_RDONLY and MS_NODEV have the same values there */
+	uint64_t set, clear, propagation, userns_fd; /* MOUNT_ATTR_RDONLY and _NODEV equal the MS_ flags */
 };
 
 #define SOCKET_MASK RUN_DIRECTORY "/masked-socket"
@@ -45,9 +45,9 @@ bool path_is_within(const char *path, const char *directory)
 	return strncmp(path, directory, length) == 0 && (path[length] == '/' || !path[length]);
 }
 
-/* ---- the table ---- */
+/* ---- the mount table ---- */
 
-/* Blanks and backslashes are written as octal numbers. */
+/* mountinfo escapes whitespace and backslashes in octal. */
 static char *parse_mount_point(const char *from)
 {
 	char *path = allocate(strlen(from) + 1, 1), *to = path;
@@ -113,7 +113,7 @@ enum host_mount_kind host_mount_at(const char *path)
 	for (size_t i = host.mount_count; i-- > 0;) {
 		if (strcmp(host.mounts[i].path, path) != 0)
 			continue;
-		/* Looking into it would make the host mount something. */
+		/* Entering it would trigger an automount on the host. */
 		return host.mounts[i].is_autofs && !host_has_mounts_below(path) ? HOST_MOUNT_KERNEL
 										: host.mounts[i].kind;
 	}
@@ -137,16 +137,16 @@ static bool change_mount(const char *target, unsigned flags, uint64_t set, uint6
 	return syscall(SYS_mount_setattr, AT_FDCWD, target, flags, &change, sizeof change) == 0;
 }
 
-/* One mount, before Linux 5.12. The kernel refuses to drop the flags that the host has set. */
+/* The fallback before Linux 5.12, for one mount. The kernel refuses to clear flags that the host has set. */
 static bool remount(const char *target, unsigned long flags)
 {
-	struct statvfs found;
+	struct statvfs status;
 
-	if (statvfs(target, &found) != 0)
+	if (statvfs(target, &status) != 0)
 		return false;
-	flags |= found.f_flag & ST_NOSUID ? MS_NOSUID : 0;
-	flags |= found.f_flag & ST_NODEV ? MS_NODEV : 0;
-	flags |= found.f_flag & ST_NOEXEC ? MS_NOEXEC : 0;
+	flags |= status.f_flag & ST_NOSUID ? MS_NOSUID : 0;
+	flags |= status.f_flag & ST_NODEV ? MS_NODEV : 0;
+	flags |= status.f_flag & ST_NOEXEC ? MS_NOEXEC : 0;
 	return mount(NULL, target, NULL, MS_REMOUNT | MS_BIND | flags, NULL) == 0;
 }
 
@@ -154,7 +154,7 @@ bool host_mounts_protect(void)
 {
 	if (change_mount("/", SETATTR_RECURSIVE, MS_RDONLY, 0))
 		return true;
-	/* A mount that cannot be reached from here cannot be reached from a node. */
+	/* A mount that is unreachable from here is unreachable from a node too. */
 	for (size_t i = 0; i < host.mount_count; i++)
 		if (!remount(host.mounts[i].path, MS_RDONLY) && errno != EACCES && errno != ENOENT && errno != EINVAL)
 			return false;
@@ -177,9 +177,9 @@ void host_mount_unprotect(const char *target)
 static void add_host_socket(const char *name)
 {
 	char path[PATH_MAX];
-	struct stat found;
+	struct stat status;
 
-	if (!realpath(name, path) || stat(path, &found) != 0 || !S_ISSOCK(found.st_mode))
+	if (!realpath(name, path) || stat(path, &status) != 0 || !S_ISSOCK(status.st_mode))
 		return;
 	for (size_t i = 0; i < host.socket_count; i++)
 		if (strcmp(host.sockets[i], path) == 0)
@@ -206,7 +206,7 @@ static void read_socket_table(void)
 			continue;
 		type = strtoul(line + type_at, &state, 16);
 		if (type == SOCK_DGRAM ||
-		    strtoul(state, NULL, 16) != connected) /* those repeat their listener's name */
+		    strtoul(state, NULL, 16) != connected) /* those repeat the listener's name */
 			add_host_socket(line + name_at);
 	}
 	free(line);
@@ -214,7 +214,7 @@ static void read_socket_table(void)
 		(void)fclose(table);
 }
 
-void host_mounts_learn(void)
+void host_mounts_load(void)
 {
 	read_mount_table();
 	read_socket_table();
@@ -230,7 +230,7 @@ static void mask_sockets(const char *path, const char *target)
 			continue;
 		(void)mknod(SOCKET_MASK, S_IFSOCK | 0666, 0);
 		(void)snprintf(socket, sizeof socket, "%s%s", target, host.sockets[i] + strlen(path));
-		(void)mount(SOCKET_MASK, socket, NULL, MS_BIND, NULL); /* it may be gone by now */
+		(void)mount(SOCKET_MASK, socket, NULL, MS_BIND, NULL); /* the socket may be gone by now */
 	}
 }
 

@@ -1,4 +1,7 @@
-/* The network interfaces of a node, with the addresses that its corosync.conf has. */
+/*
+ * A node's network interfaces, with the addresses of its corosync.conf. They exist only so that programs find their
+ * addresses: traffic between nodes goes through votesim, never through them.
+ */
 #ifndef SIM_MACHINE_NODE_INTERFACES_H
 #define SIM_MACHINE_NODE_INTERFACES_H
 
@@ -7,9 +10,9 @@
 
 #include "sim/scenario/scenario.h"
 
-/* In the run's own network namespace, where the far ends of all cables are. */
+/* Called in the run's network namespace, which holds the peers of all veth interfaces. */
 void interfaces_prepare(void);
-/* In the node's. A kernel that has no kind of interface for this has the addresses at lo. False: errno. */
-bool interfaces_make(const struct scenario *scenario, uint32_t node);
+/* Called in the node's namespace. Uses dummy interfaces, else veth, else puts the addresses on lo. False: errno. */
+bool interfaces_create(const struct scenario *scenario, uint32_t node);
 
 #endif

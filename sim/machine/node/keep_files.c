@@ -11,12 +11,13 @@
 #include "sim/base/ensure.h"
 #include "sim/machine/node/overlay_tree.h"
 
-/* No clock shows it: 2020-01-01 and a nanosecond. */
-static const struct timespec given = {1577836800, 1};
+/* An mtime that no real write produces: 2020-01-01 plus one nanosecond. */
+static const struct timespec generated_mtime = {1577836800, 1};
 
-void keep_mark_given(const char *path)
+void keep_mark_generated(const char *path)
 {
-	(void)utimensat(AT_FDCWD, path, (const struct timespec[2]){given, given}, AT_SYMLINK_NOFOLLOW);
+	(void)utimensat(AT_FDCWD, path, (const struct timespec[2]){generated_mtime, generated_mtime},
+			AT_SYMLINK_NOFOLLOW);
 }
 
 struct host_copy {
@@ -33,9 +34,9 @@ static int compare_copies(const void *left, const void *right)
 
 static struct host_copy *find_copy(const char *path)
 {
-	struct host_copy *const *found = tfind(&(struct host_copy){.path = path}, &copies, compare_copies);
+	struct host_copy *const *node = tfind(&(struct host_copy){.path = path}, &copies, compare_copies);
 
-	return found ? *found : NULL;
+	return node ? *node : NULL;
 }
 
 void keep_record_copy(const char *path, const struct stat *original)
@@ -62,9 +63,9 @@ char *keep_file_name(const char *name)
 	return file;
 }
 
-static bool is_given(const struct stat *found)
+static bool is_generated(const struct stat *status)
 {
-	return found->st_mtim.tv_sec == given.tv_sec && found->st_mtim.tv_nsec == given.tv_nsec;
+	return status->st_mtim.tv_sec == generated_mtime.tv_sec && status->st_mtim.tv_nsec == generated_mtime.tv_nsec;
 }
 
 static bool is_same(const struct stat *copy, const struct stat *original)
@@ -77,67 +78,67 @@ static bool is_same(const struct stat *copy, const struct stat *original)
 }
 
 /* Copies are made at boot, and by overlayfs when a file is opened for writing, even if nothing is written. */
-static bool is_unchanged_copy(const char *store_path, const char *host_path, const struct stat *found)
+static bool is_unchanged_copy(const char *store_path, const char *host_path, const struct stat *status)
 {
 	const struct host_copy *copy = find_copy(store_path);
 	struct stat host;
 
-	return (copy && is_same(found, &copy->original)) || (lstat(host_path, &host) == 0 && is_same(found, &host));
+	return (copy && is_same(status, &copy->original)) || (lstat(host_path, &host) == 0 && is_same(status, &host));
 }
 
-/* Sockets, pipes and the marks of what was removed are nothing to keep. */
-static bool copy_kept(const char *from, const char *to, const struct stat *found)
+/* Skips sockets, FIFOs and whiteouts. */
+static bool copy_entry(const char *from, const char *to, const struct stat *status)
 {
-	if (S_ISDIR(found->st_mode))
-		return tree_make_folders_above(to) && tree_make_like(to, found);
-	if (S_ISREG(found->st_mode))
-		return tree_make_folders_above(to) && tree_copy_file(from, to, found);
-	return !S_ISLNK(found->st_mode) || (tree_make_folders_above(to) && tree_copy_link(from, to, found));
+	if (S_ISDIR(status->st_mode))
+		return tree_make_parents(to) && tree_make_like(to, status);
+	if (S_ISREG(status->st_mode))
+		return tree_make_parents(to) && tree_copy_file(from, to, status);
+	return !S_ISLNK(status->st_mode) || (tree_make_parents(to) && tree_copy_link(from, to, status));
 }
 
-static bool keep_folder(const char *folder, size_t store_length, const char *to);
+static bool keep_directory(const char *directory, size_t store_length, const char *to);
 
 static bool keep_entry(const char *from, size_t store_length, const char *to)
 {
 	const char *path = from + store_length;
-	static const char channels[] = "/dev/shm/qb-"; /* of libqb, between programs that ran when the run ended */
+	static const char rings[] = "/dev/shm/qb-"; /* libqb's rings of connections that were still open */
 	char target[TREE_PATH_MAX];
-	struct stat found;
+	struct stat status;
 
-	if (strncmp(path, channels, strlen(channels)) == 0)
+	if (strncmp(path, rings, strlen(rings)) == 0)
 		return true;
-	if (lstat(from, &found) != 0)
+	if (lstat(from, &status) != 0)
 		return false;
 	if (snprintf(target, sizeof target, "%s%s", to, path) >= (int)sizeof target) {
 		errno = ENAMETOOLONG;
 		return false;
 	}
-	if (!is_given(&found) && !is_unchanged_copy(from, path, &found) && !copy_kept(from, target, &found))
+	if (!is_generated(&status) && !is_unchanged_copy(from, path, &status) && !copy_entry(from, target, &status))
 		return false;
-	return !S_ISDIR(found.st_mode) || keep_folder(from, store_length, to);
+	return !S_ISDIR(status.st_mode) || keep_directory(from, store_length, to);
 }
 
-static bool keep_folder(const char *folder, size_t store_length, const char *to)
+static bool keep_directory(const char *directory, size_t store_length, const char *to)
 {
-	DIR *all = opendir(folder);
+	DIR *dir = opendir(directory);
 	struct dirent *entry;
-	bool is_whole = all != NULL;
+	bool is_ok = dir != NULL;
 
-	while (is_whole && (entry = readdir(all))) {
+	while (is_ok && (entry = readdir(dir))) {
 		char from[TREE_PATH_MAX];
 
 		if (strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0)
 			continue;
 		errno = ENAMETOOLONG;
-		is_whole = snprintf(from, sizeof from, "%s/%s", folder, entry->d_name) < (int)sizeof from &&
-			   keep_entry(from, store_length, to);
+		is_ok = snprintf(from, sizeof from, "%s/%s", directory, entry->d_name) < (int)sizeof from &&
+			keep_entry(from, store_length, to);
 	}
-	if (all)
-		closedir(all);
-	return is_whole;
+	if (dir)
+		closedir(dir);
+	return is_ok;
 }
 
 bool keep_written(const char *store, const char *to)
 {
-	return access(store, F_OK) != 0 || keep_folder(store, strlen(store), to);
+	return access(store, F_OK) != 0 || keep_directory(store, strlen(store), to);
 }

@@ -13,15 +13,16 @@
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/proc_files.h"
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/syscalls/harmless_devices.h"
 #include "sim/machine/syscalls/shared_state.h"
 
 #define HOST_PROC RUN_DIRECTORY "/" HOST_PROC_NAME /* read-only */
 #define KERNEL_PATH_MAX 512
 
 static struct {
-	char terminals[KERNEL_PATH_MAX]; /* a devpts of the run's; "": there is none */
+	char terminals[KERNEL_PATH_MAX]; /* the run's devpts instance; "": none */
 	bool has_terminal;
-	char **settings; /* what is writable below /proc and not the node's own */
+	char **settings; /* entries of /proc that would change the host */
 	size_t setting_count;
 } kernel;
 
@@ -35,44 +36,44 @@ static bool bind_below(const char *source, const char *root, const char *path)
 
 /* ---- /proc ---- */
 
-/* What belongs to a namespace, and directories with nothing to write. */
-static bool is_left_open(const char *path)
+/* Settings of the node's own namespaces, and directories without writable files. */
+static bool stays_writable(const char *path)
 {
-	static const char *const open[] = {"/proc/sys/net", "/proc/sys/user", "/proc/sysvipc", "/proc/tty"};
+	static const char *const writable[] = {"/proc/sys/net", "/proc/sys/user", "/proc/sysvipc", "/proc/tty"};
 
-	for (size_t i = 0; i < sizeof open / sizeof *open; i++)
-		if (strcmp(path, open[i]) == 0)
+	for (size_t i = 0; i < sizeof writable / sizeof *writable; i++)
+		if (strcmp(path, writable[i]) == 0)
 			return true;
 	return false;
 }
 
 static bool find_settings(const char *directory)
 {
-	DIR *all = opendir(directory);
+	DIR *dir = opendir(directory);
 	const struct dirent *entry;
 
-	while (all && (entry = readdir(all)) && !isdigit((unsigned char)entry->d_name[0])) { /* processes come last */
+	while (dir && (entry = readdir(dir)) && !isdigit((unsigned char)entry->d_name[0])) { /* processes come last */
 		char path[KERNEL_PATH_MAX];
-		struct stat found;
+		struct stat status;
 
 		(void)snprintf(path, sizeof path, "%s/%s", directory, entry->d_name);
-		if (entry->d_name[0] == '.' || entry->d_type == DT_LNK || is_left_open(path) ||
+		if (entry->d_name[0] == '.' || entry->d_type == DT_LNK || stays_writable(path) ||
 		    strcmp(path, "/proc/sys") == 0)
 			continue;
-		if (entry->d_type != DT_DIR && lstat(path, &found) == 0 && !(found.st_mode & 0222))
+		if (entry->d_type != DT_DIR && lstat(path, &status) == 0 && !(status.st_mode & 0222))
 			continue;
 		kernel.settings = doubled(kernel.settings, kernel.setting_count, sizeof *kernel.settings);
 		kernel.settings[kernel.setting_count++] = text_copy(path);
 	}
-	return all && closedir(all) == 0;
+	return dir && closedir(dir) == 0;
 }
 
-static bool place_proc(const char *root)
+static bool mount_proc(const char *root)
 {
 	char path[KERNEL_PATH_MAX];
 
 	(void)snprintf(path, sizeof path, "%s/proc", root);
-	/* Containers that hide parts of /proc allow no other one: programs see the machine's processes there. */
+	/* A container that masks parts of /proc forbids a new mount of it; programs then see the host's processes. */
 	if (mount("proc", path, "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, NULL) != 0 &&
 	    !bind_below("/proc", root, "/proc"))
 		return false;
@@ -86,14 +87,14 @@ static bool place_proc(const char *root)
 
 /* ---- /dev ---- */
 
-static bool place_device(const char *source, const char *root, const char *path)
+static bool bind_device(const char *source, const char *root, const char *path)
 {
 	char target[KERNEL_PATH_MAX];
 
 	(void)snprintf(target, sizeof target, "%s%s", root, path);
 	if (mknod(target, S_IFREG, 0) != 0)
 		return false;
-	keep_mark_given(target);
+	keep_mark_generated(target);
 	return mount(source, target, NULL, MS_BIND, NULL) == 0;
 }
 
@@ -104,15 +105,15 @@ static bool link_device(const char *to, const char *root, const char *path)
 	(void)snprintf(link, sizeof link, "%s%s", root, path);
 	if (symlink(to, link) != 0)
 		return false;
-	keep_mark_given(link);
+	keep_mark_generated(link);
 	return true;
 }
 
-static bool place_terminals(const char *root)
+static bool mount_terminals(const char *root)
 {
 	char path[KERNEL_PATH_MAX];
 
-	if (kernel.has_terminal && access("/dev/tty", F_OK) == 0 && !place_device("/dev/tty", root, "/dev/tty"))
+	if (kernel.has_terminal && access("/dev/tty", F_OK) == 0 && !bind_device("/dev/tty", root, "/dev/tty"))
 		return false;
 	if (!kernel.terminals[0])
 		return true;
@@ -121,17 +122,16 @@ static bool place_terminals(const char *root)
 	       link_device("pts/ptmx", root, "/dev/ptmx");
 }
 
-/* Where system calls are not intercepted, it cannot be opened: a program must not believe that it has armed one. */
-static bool place_watchdog(const char *root, const char *path)
+/* Without system call interception, the link dangles: a program must not believe that it armed a watchdog. */
+static bool link_watchdog(const char *root, const char *path)
 {
 	static const char emulated[] = RUN_DIRECTORY "/" SHARED_WATCHDOG;
 
 	return link_device(access(emulated, F_OK) == 0 ? emulated : "/proc/no-watchdog-in-running-time", root, path);
 }
 
-static bool place_devices(const char *root)
+static bool populate_dev(const char *root)
 {
-	static const char *const devices[] = {"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom"};
 	static const char *const links[][2] = {
 		{"/proc/self/fd", "/dev/fd"},
 		{"/proc/self/fd/0", "/dev/stdin"},
@@ -139,17 +139,16 @@ static bool place_devices(const char *root)
 		{"/proc/self/fd/2", "/dev/stderr"},
 	};
 
-	for (size_t i = 0; i < sizeof devices / sizeof *devices; i++)
-		if (!place_device(devices[i], root, devices[i]) && errno != ENOENT)
+	for (size_t i = 0; i < HARMLESS_DEVICE_COUNT; i++)
+		if (!bind_device(harmless_devices[i].path, root, harmless_devices[i].path) && errno != ENOENT)
 			return false;
 	for (size_t i = 0; i < sizeof links / sizeof *links; i++)
 		if (!link_device(links[i][0], root, links[i][1]))
 			return false;
-	return place_watchdog(root, "/dev/watchdog") && place_watchdog(root, "/dev/watchdog0") &&
-	       place_terminals(root);
+	return link_watchdog(root, "/dev/watchdog") && link_watchdog(root, "/dev/watchdog0") && mount_terminals(root);
 }
 
-/* ---- the whole ---- */
+/* ---- set-up ---- */
 
 bool kernel_files_prepare(const char *directory, bool has_terminal)
 {
@@ -157,21 +156,21 @@ bool kernel_files_prepare(const char *directory, bool has_terminal)
 
 	if (mkdir(directory, 0755) != 0 || mkdir(HOST_PROC, 0755) != 0 || !bind_below("/proc", "", HOST_PROC))
 		return false;
-	host_mount_unprotect_one("/proc"); /* the run itself sets the limits of its nodes' networks */
+	host_mount_unprotect_one("/proc"); /* votesim sets sysctls of the nodes' network namespaces */
 	kernel.has_terminal = has_terminal;
 	(void)snprintf(kernel.terminals, sizeof kernel.terminals, "%s/pts", directory);
 	if (mkdir(kernel.terminals, 0755) != 0 || mount("devpts", kernel.terminals, "devpts", MS_NOSUID | MS_NOEXEC,
 							"newinstance,ptmxmode=0666,mode=0620") != 0)
 		kernel.terminals[0] = '\0';
 	(void)snprintf(path, sizeof path, "%s/proc", directory);
-	return find_settings("/proc") && (find_settings("/proc/sys") || errno == ENOENT) && proc_prepare(path) &&
-	       host_mount_bind(path, path, path);
+	return find_settings("/proc") && (find_settings("/proc/sys") || errno == ENOENT) &&
+	       proc_files_prepare(path) && host_mount_bind(path, path, path);
 }
 
-bool kernel_files_place(const char *root)
+bool kernel_files_mount(const char *root)
 {
-	if (!place_proc(root) || !place_devices(root) || (!bind_below("/sys", root, "/sys") && errno != ENOENT))
+	if (!mount_proc(root) || !populate_dev(root) || (!bind_below("/sys", root, "/sys") && errno != ENOENT))
 		return false;
-	proc_place(root);
+	proc_files_mount(root);
 	return true;
 }

@@ -4,10 +4,12 @@
 
 #include <stdbool.h>
 
-/* In the run's namespaces, once the host's mounts are read-only; `directory` is a new one. has_terminal: programs may open
- * /dev/tty. False: errno. */
+/*
+ * Called in the run's namespaces, after the host's mounts became read-only. `directory` is created. has_terminal:
+ * programs may open /dev/tty. False: errno.
+ */
 bool kernel_files_prepare(const char *directory, bool has_terminal);
-/* In the node's first process, below its future root, where /dev is the node's own already. False: errno. */
-bool kernel_files_place(const char *root);
+/* Called in the node's init process, after its own /dev is mounted below `root`. False: errno. */
+bool kernel_files_mount(const char *root);
 
 #endif

@@ -1,6 +1,7 @@
 /*
- * The files of each node: this machine's, and on top of them what the node wrote. What lies on its disk outlasts a loss of
- * power, what lies in its memory does not; both are gone with the run.
+ * Each node's file system: the host's files, overlaid with what the node wrote. Changes go to one of three stores in
+ * the run's tmpfs: "disk" survives a crash, "memory" (/tmp, /run, /dev) does not, and "apart" holds private
+ * directories. All are discarded when the run ends.
  */
 #ifndef SIM_MACHINE_NODE_NODE_FILES_H
 #define SIM_MACHINE_NODE_NODE_FILES_H
@@ -15,40 +16,41 @@
 
 struct node_files_plan {
 	const struct scenario *scenario;
-	const char *directory;      /* of the scenario's file; NULL: it has none */
-	const char *keep_directory; /* a folder for what each node wrote; NULL: that is gone with the run */
-	bool programs_allowed;      /* see shared_directories_learn() */
-	bool intercepts_calls;      /* of programs */
-	const char
-		*namespace_error; /* why another process could not have them: none are tried; NULL: none has tried */
+	const char *directory;      /* of the scenario file; NULL: none */
+	const char *keep_directory; /* --keep; NULL: not given */
+	bool programs_allowed;      /* see shared_directories_collect() */
+	bool intercepts_calls;
+	const char *namespace_error; /* why an earlier attempt to use namespaces failed; NULL: try them */
 };
 
-/* In this machine's own namespaces. False: why. */
-bool node_files_learn(const struct node_files_plan *plan, char *why, size_t why_size);
-/* In the run's own namespaces: the host's files become read-only; memory of its own at /dev/shm, and nodes' files in it.
- * False: why. */
+/* Called in the host's namespaces. Like the others here, it returns false with the reason in `why`. */
+bool node_files_init(const struct node_files_plan *plan, char *why, size_t why_size);
+/*
+ * Called in the run's namespaces: makes the host's mounts read-only, and mounts a tmpfs for the stores at /dev/shm.
+ */
 bool node_files_open(bool has_all_ids, char *why, size_t why_size);
 
-/* In the run's namespaces, before a node's machine comes up: its memory is empty. */
+/* Called in the run's namespaces before a node boots: empties its memory store. */
 bool node_files_boot(uint32_t node, char *why, size_t why_size);
-/* In those of the node: its tree becomes the root of the calling process. */
-bool node_files_place(uint32_t node, char *why, size_t why_size);
-/* A step begins: it may change corosync.conf, or replace a disk. */
+/* Called in the node's mount namespace: assembles its tree, and makes it the caller's root. */
+bool node_files_mount(uint32_t node, char *why, size_t why_size);
+/* Called when a step starts, which may change corosync.conf or wipe a disk. */
 void node_files_on_step(const struct step *step);
-/* It has lost its power. */
+/* The node has lost power. */
 void node_files_lose_memory(uint32_t node);
-/* When nothing runs any more: what each node wrote, into the plan's folder. False: why. */
+/* After all programs have exited: saves what each node wrote, for --keep. */
 bool node_files_keep(char *why, size_t why_size);
 
-/* From one to the other the calling process has the node's memory at /dev/shm, and sees no other file. Without nodes that have
- * memory of their own nothing happens. */
+/*
+ * Between these two calls, the caller is chrooted into the node's memory store, and so sees the node's /dev/shm. They
+ * do nothing on nodes without namespaces.
+ */
 void node_memory_enter(uint32_t node);
 void node_memory_leave(void);
 
-/* Before any node boots: this folder of the machine's is nobody else's business; each node has one of its own in its place, on
- * its disk. */
-void node_files_add_private(const char *folder);
-/* Where a file in such a folder lies, as the run's process sees that. */
-void node_private_path(uint32_t node, const char *path, char room[NODE_PATH_MAX]);
+/* Before any node boots: each node gets a private, persistent directory in place of this one of the host's. */
+void node_files_add_private(const char *directory);
+/* The path at which votesim finds a file of such a directory. */
+void node_private_path(uint32_t node, const char *path, char buffer[NODE_PATH_MAX]);
 
 #endif

@@ -1,4 +1,16 @@
-/* Overlays of this machine's folders; where the kernel has none for a folder, copies of what it holds. */
+/*
+ * The host's root cannot be one overlay: a lower directory does not include the mounts below it, and in a user
+ * namespace the kernel refuses such a directory. So the tree is assembled entry by entry:
+ *
+ * - a directory without mounts below it gets an overlay;
+ * - a tiny directory is copied, which is faster;
+ * - a directory with mounts below it is recreated, and each of its entries is decided separately;
+ * - whatever can be neither overlaid nor copied is bind-mounted read-only.
+ *
+ * These choices depend on the host's contents, and decide how a node's changes are stored: an overlay records a
+ * deletion as a whiteout, a copy simply loses the file. So only the first boot chooses, and later boots repeat its
+ * mounts.
+ */
 #include "sim/machine/node/overlay_tree.h"
 
 #include <dirent.h>
@@ -17,30 +29,29 @@
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/keep_files.h"
 
-/* Directories of others that a node's root may write to: how deep in /etc and /var, how deep and how many elsewhere. */
-#define OWN_SYSTEM_DEPTH 5u
-#define OWN_DEPTH 2u
-#define OWN_COUNT 64u
-#define COPY_BYTES (16ull << 20) /* of a folder or file: a larger one can only be read */
-#define COPY_ENTRIES 2000u       /* the same */
+/* Limits of shadow_directories(): the depth in /etc and /var; the depth and count elsewhere. */
+#define SHADOW_SYSTEM_DEPTH 5u
+#define SHADOW_DEPTH 2u
+#define SHADOW_COUNT 64u
+#define COPY_BYTES (16ull << 20) /* a larger file or directory is read-only */
+#define COPY_ENTRIES 2000u
 #define TINY_BYTES 65536u
 #define TINY_ENTRIES 3u
 #define TINY_SUBDIRECTORIES 1u
 #define FEW_FILES 64u
-#define COPY_DEPTH 2u   /* above it, each folder is looked through on its own */
-#define PLAIN_MODE 0755 /* that a new folder can have at once, whatever votesim's umask on nodes is */
+#define COPY_DEPTH 2u   /* directories above this depth are recreated whatever their size */
+#define PLAIN_MODE 0755 /* bits that mkdir() sets despite the umask */
 #define TREE_OPAQUE "user.overlay.opaque"
 
-/* What is known of the machine, when the run begins. */
 static struct {
 	bool has_all_ids;
-	char own[TREE_PATH_MAX]; /* folders in place of others': empty ones of the calling process's */
-	char home[PATH_MAX];     /* "": there is none */
-} machine;
+	char shadow[TREE_PATH_MAX]; /* see shadow_directories() */
+	char home[PATH_MAX];        /* "": none */
+} host;
 
-static bool join_tree_path(char room[TREE_PATH_MAX], const char *folder, const char *name)
+static bool join_tree_path(char buffer[TREE_PATH_MAX], const char *directory, const char *name)
 {
-	return snprintf(room, TREE_PATH_MAX, "%s/%s", folder, name) < (int)TREE_PATH_MAX;
+	return snprintf(buffer, TREE_PATH_MAX, "%s/%s", directory, name) < (int)TREE_PATH_MAX;
 }
 
 static bool is_dots(const char *name)
@@ -48,79 +59,79 @@ static bool is_dots(const char *name)
 	return strcmp(name, ".") == 0 || strcmp(name, "..") == 0;
 }
 
-/* ---- folders ---- */
+/* ---- directories ---- */
 
-bool tree_make_folders(const char *path, mode_t mode)
+bool tree_make_directories(const char *path, mode_t mode)
 {
-	char part[TREE_PATH_MAX];
+	char prefix[TREE_PATH_MAX];
 
-	if (snprintf(part, sizeof part, "%s/", path) >= (int)sizeof part) {
+	if (snprintf(prefix, sizeof prefix, "%s/", path) >= (int)sizeof prefix) {
 		errno = ENAMETOOLONG;
 		return false;
 	}
-	for (char *slash = strchr(part + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
+	for (char *slash = strchr(prefix + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
 		*slash = '\0';
-		if (mkdir(part, mode) != 0 && errno != EEXIST)
+		if (mkdir(prefix, mode) != 0 && errno != EEXIST)
 			return false;
 		*slash = '/';
 	}
 	return true;
 }
 
-bool tree_make_folders_above(const char *path)
+bool tree_make_parents(const char *path)
 {
-	char above[TREE_PATH_MAX];
+	char parent[TREE_PATH_MAX];
 
-	snprintf(above, sizeof above, "%.*s", (int)(strrchr(path, '/') - path), path);
-	return tree_make_folders(above, 0755);
+	snprintf(parent, sizeof parent, "%.*s", (int)(strrchr(path, '/') - path), path);
+	return tree_make_directories(parent, 0755);
 }
 
 bool tree_make_like(const char *path, const struct stat *like)
 {
-	/* Who has one id alone is the owner of all there. */
-	mode_t mode = machine.has_all_ids ? like->st_mode & 07777 : (like->st_mode & 07777) | 0700;
+	/* With a single mapped uid, that user owns everything and must be able to write. */
+	mode_t mode = host.has_all_ids ? like->st_mode & 07777 : (like->st_mode & 07777) | 0700;
 
 	if (mkdir(path, mode & PLAIN_MODE) != 0)
 		return errno == EEXIST;
-	if (machine.has_all_ids && (like->st_uid || like->st_gid) && chown(path, like->st_uid, like->st_gid) != 0)
+	if (host.has_all_ids && (like->st_uid || like->st_gid) && chown(path, like->st_uid, like->st_gid) != 0)
 		return false;
 	return !(mode & ~(mode_t)PLAIN_MODE) || chmod(path, mode) == 0;
 }
 
-bool tree_make_path(const char *store, const char *path)
+bool tree_mirror_parents(const char *store, const char *path)
 {
-	if (!tree_make_folders(store, 0755))
+	if (!tree_make_directories(store, 0755))
 		return false;
 	for (const char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
 		struct stat like = {.st_mode = 0755};
-		char part[TREE_PATH_MAX], whole[TREE_PATH_MAX];
+		char prefix[TREE_PATH_MAX], full_path[TREE_PATH_MAX];
 
-		snprintf(part, sizeof part, "%.*s", (int)(slash - path), path);
-		(void)stat(part, &like);
+		snprintf(prefix, sizeof prefix, "%.*s", (int)(slash - path), path);
+		(void)stat(prefix, &like);
 		errno = ENAMETOOLONG;
-		if (!join_tree_path(whole, store, part + 1) || !tree_make_like(whole, &like))
+		if (!join_tree_path(full_path, store, prefix + 1) || !tree_make_like(full_path, &like))
 			return false;
 	}
 	return true;
 }
 
-static void remove_in(int folder, const char *name)
+static void remove_at(int parent, const char *name)
 {
-	int fd = openat(folder, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
-	DIR *all = fd >= 0 ? fdopendir(fd) : NULL;
+	int fd = openat(parent, name, O_RDONLY | O_DIRECTORY | O_NOFOLLOW | O_CLOEXEC);
+	DIR *dir = fd >= 0 ? fdopendir(fd) : NULL;
 	struct dirent *entry;
 
-	while (all && (entry = readdir(all)))
+	while (dir && (entry = readdir(dir)))
 		if (!is_dots(entry->d_name) && unlinkat(fd, entry->d_name, 0) != 0)
-			remove_in(fd, entry->d_name);
-	if (all)
-		closedir(all);
-	(void)unlinkat(folder, name, AT_REMOVEDIR);
+			remove_at(fd, entry->d_name);
+	if (dir)
+		closedir(dir);
+	(void)unlinkat(parent, name, AT_REMOVEDIR);
 }
 
 void tree_remove(const char *path)
 {
-	remove_in(AT_FDCWD, path);
+	remove_at(AT_FDCWD, path);
 }
 
 /* ---- copies ---- */
@@ -142,21 +153,21 @@ bool tree_copy_file(const char *path, const char *to, const struct stat *like)
 	const struct timespec times[2] = {like->st_atim, like->st_mtim};
 	int from = open(path, O_RDONLY | O_CLOEXEC);
 	int fd = from < 0 ? -1 : open(to, O_CREAT | O_EXCL | O_WRONLY | O_CLOEXEC, 0600);
-	bool is_whole = fd >= 0 && copy_bytes(from, fd, like->st_size);
+	bool is_ok = fd >= 0 && copy_bytes(from, fd, like->st_size);
 
-	if (is_whole && machine.has_all_ids)
-		is_whole = fchown(fd, like->st_uid, like->st_gid) == 0;
-	is_whole = is_whole && fchmod(fd, like->st_mode & 07777) == 0 && futimens(fd, times) == 0;
+	if (is_ok && host.has_all_ids)
+		is_ok = fchown(fd, like->st_uid, like->st_gid) == 0;
+	is_ok = is_ok && fchmod(fd, like->st_mode & 07777) == 0 && futimens(fd, times) == 0;
 	if (fd >= 0)
 		close(fd);
 	if (from >= 0)
 		close(from);
-	return is_whole;
+	return is_ok;
 }
 
 bool tree_has_owner_of(const struct stat *copy, const struct stat *from)
 {
-	return !machine.has_all_ids || (copy->st_uid == from->st_uid && copy->st_gid == from->st_gid);
+	return !host.has_all_ids || (copy->st_uid == from->st_uid && copy->st_gid == from->st_gid);
 }
 
 bool tree_copy_link(const char *path, const char *to, const struct stat *like)
@@ -169,126 +180,129 @@ bool tree_copy_link(const char *path, const char *to, const struct stat *like)
 		return false;
 	target[length] = '\0';
 	return symlink(target, to) == 0 && utimensat(AT_FDCWD, to, times, AT_SYMLINK_NOFOLLOW) == 0 &&
-	       (!machine.has_all_ids || lchown(to, like->st_uid, like->st_gid) == 0);
+	       (!host.has_all_ids || lchown(to, like->st_uid, like->st_gid) == 0);
 }
 
 /* ---- the top of the tree ---- */
 
-/* Programs expect to write anywhere in these: where there is no overlay, they are copied. */
+/* Programs expect these to be writable, so they are copied if an overlay is not possible. */
 static bool is_system_tree(const char *path)
 {
 	return strcmp(path, "/etc") == 0 || strcmp(path, "/var") == 0 || strcmp(path, "/tmp") == 0;
 }
 
-/* Of these a node has nothing of the host's, or gets it later. */
-static bool is_placed_apart(const char *path)
+/* These stay empty here; node_files.c fills them later. */
+static bool is_mounted_later(const char *path)
 {
-	static const char *const apart[] = {"/dev", "/proc", "/run", "/sys", "/tmp"};
+	static const char *const later[] = {"/dev", "/proc", "/run", "/sys", "/tmp"};
 
-	for (size_t i = 0; i < sizeof apart / sizeof *apart; i++)
-		if (strcmp(path, apart[i]) == 0)
+	for (size_t i = 0; i < sizeof later / sizeof *later; i++)
+		if (strcmp(path, later[i]) == 0)
 			return true;
 	return false;
 }
 
-/* A file system that does not answer would stop every run. The user's home does answer. */
-static bool may_search(const char *path)
+/* An unresponsive network file system would hang every run. The one with the user's home is assumed to work. */
+static bool may_scan(const char *path)
 {
 	enum host_mount_kind kind = host_mount_at(path);
 
-	return kind != HOST_MOUNT_KERNEL && (kind != HOST_MOUNT_FOREIGN || path_is_within(machine.home, path));
+	return kind != HOST_MOUNT_KERNEL && (kind != HOST_MOUNT_FOREIGN || path_is_within(host.home, path));
 }
 
-/* ---- who has one id alone ---- */
+/* ---- unprivileged users ---- */
 
-/* All can look into it, and no folder is there: most file systems count those. So a folder with thousands of files need not be
- * read. */
-static bool is_plain_leaf(const struct stat *folder)
+/* World-readable and without subdirectories (by its link count), so its possibly many entries need not be read. */
+static bool is_plain_leaf(const struct stat *directory)
 {
-	return folder->st_nlink == 2 && (folder->st_mode & 05) == 05;
+	return directory->st_nlink == 2 && (directory->st_mode & 05) == 05;
 }
 
-/* Folders of others, down to a depth: theirs could not be written to, and neither could copies of them be made. */
-static void own_folders(const char *path, const char *own, uint32_t depth, uint32_t *count)
+/*
+ * With a single mapped uid, overlayfs cannot copy up a directory that belongs to another user, so the node's root
+ * could not write there. This builds a tree of empty directories that we own, which becomes the topmost lower layer.
+ */
+static void shadow_directories(const char *path, const char *shadow, uint32_t depth, uint32_t *count)
 {
 	struct dirent *entry;
-	DIR *all;
+	DIR *dir;
 
 	if (access(path, X_OK) != 0) {
-		/* What nobody there can see is no loss. */
-		if (setxattr(own, TREE_OPAQUE, "y", 1, 0) != 0)
-			rmdir(own);
+		/* The user cannot enter it, so it may as well look empty. */
+		if (setxattr(shadow, TREE_OPAQUE, "y", 1, 0) != 0)
+			rmdir(shadow);
 		return;
 	}
-	all = depth ? opendir(path) : NULL;
-	while (all && *count && (entry = readdir(all))) {
-		char below[TREE_PATH_MAX], own_below[TREE_PATH_MAX];
-		struct stat found;
+	dir = depth ? opendir(path) : NULL;
+	while (dir && *count && (entry = readdir(dir))) {
+		char child[TREE_PATH_MAX], shadow_child[TREE_PATH_MAX];
+		struct stat status;
 
 		if (entry->d_type != DT_DIR || is_dots(entry->d_name) ||
-		    !join_tree_path(below, path, entry->d_name) || !join_tree_path(own_below, own, entry->d_name) ||
-		    !may_search(below) || stat(below, &found) != 0 || (!found.st_uid && !found.st_gid))
+		    !join_tree_path(child, path, entry->d_name) ||
+		    !join_tree_path(shadow_child, shadow, entry->d_name) || !may_scan(child) ||
+		    stat(child, &status) != 0 || (!status.st_uid && !status.st_gid))
 			continue;
 		--*count;
-		if (tree_make_like(own_below, &found) && !is_plain_leaf(&found))
-			own_folders(below, own_below, depth - 1, count);
+		if (tree_make_like(shadow_child, &status) && !is_plain_leaf(&status))
+			shadow_directories(child, shadow_child, depth - 1, count);
 	}
-	if (all)
-		closedir(all);
+	if (dir)
+		closedir(dir);
 }
 
-static void own_tree(const char *path, uint32_t depth, uint32_t count)
+static void shadow_tree(const char *path, uint32_t depth, uint32_t count)
 {
-	char own[TREE_PATH_MAX];
+	char shadow[TREE_PATH_MAX];
 
-	if (snprintf(own, sizeof own, "%s%s", machine.own, path) < (int)sizeof own && tree_make_folders(own, 0755))
-		own_folders(path, own, depth, &count);
+	if (snprintf(shadow, sizeof shadow, "%s%s", host.shadow, path) < (int)sizeof shadow &&
+	    tree_make_directories(shadow, 0755))
+		shadow_directories(path, shadow, depth, &count);
 }
 
-/* Who has one id alone could not write to the folders of others, though on the nodes that is root. */
-static void own_trees(void)
+static void shadow_all_trees(void)
 {
-	DIR *all = opendir("/");
+	DIR *dir = opendir("/");
 	struct dirent *entry;
 
-	while (all && (entry = readdir(all))) {
+	while (dir && (entry = readdir(dir))) {
 		char path[TREE_PATH_MAX];
 
 		if (entry->d_type != DT_DIR || is_dots(entry->d_name) || !join_tree_path(path, "", entry->d_name) ||
-		    is_placed_apart(path) || !may_search(path))
+		    is_mounted_later(path) || !may_scan(path))
 			continue;
 		if (is_system_tree(path))
-			own_tree(path, OWN_SYSTEM_DEPTH, UINT32_MAX);
+			shadow_tree(path, SHADOW_SYSTEM_DEPTH, UINT32_MAX);
 		else
-			own_tree(path, strcmp(path, "/usr") == 0 ? 1 : OWN_DEPTH, OWN_COUNT);
+			shadow_tree(path, strcmp(path, "/usr") == 0 ? 1 : SHADOW_DEPTH, SHADOW_COUNT);
 	}
-	if (all)
-		closedir(all);
+	if (dir)
+		closedir(dir);
 	if (access("/usr/local", F_OK) == 0)
-		own_tree("/usr/local", 1, OWN_COUNT);
-	if (machine.home[0])
-		(void)tree_make_path(machine.own, machine.home);
+		shadow_tree("/usr/local", 1, SHADOW_COUNT);
+	if (host.home[0])
+		(void)tree_mirror_parents(host.shadow, host.home);
 }
 
-/* ---- one folder ---- */
+/* ---- the first boot ---- */
 
-struct laying {
-	const char *store; /* what the node writes lies there, at the same path */
-	const char *root;  /* where the node's tree is put together */
+struct tree_builder {
+	const char *store; /* upper directories and copies, at the node's paths */
+	const char *root;  /* where the node's tree is assembled */
 	const char *scratch;
 	uint32_t overlays;
 	struct tree_layout *layout; /* records the mounts; NULL for a tree that does not survive a restart */
 	bool is_system;             /* see is_system_tree() */
-	bool has_overlay;           /* one was mounted in this tree: where none can be, the folder is a special one */
+	bool has_overlay; /* overlays work below this top-level directory: one that fails is bind-mounted, not copied */
 };
 
-static bool place_folder(struct laying *laying, const char *path, const struct stat *found, uint32_t depth);
+static bool add_directory(struct tree_builder *builder, const char *path, const struct stat *status, uint32_t depth);
 
-static bool paths_of(const struct laying *laying, const char *path, char upper[TREE_PATH_MAX],
+static bool paths_of(const struct tree_builder *builder, const char *path, char upper[TREE_PATH_MAX],
 		     char target[TREE_PATH_MAX])
 {
 	errno = ENAMETOOLONG;
-	return join_tree_path(upper, laying->store, path + 1) && join_tree_path(target, laying->root, path + 1);
+	return join_tree_path(upper, builder->store, path + 1) && join_tree_path(target, builder->root, path + 1);
 }
 
 struct tree_mount {
@@ -298,9 +312,9 @@ struct tree_mount {
 	ino_t inode;
 };
 
-static void record_mount(const struct laying *laying, const char *path, const char *upper, bool is_overlay)
+static void record_mount(const struct tree_builder *builder, const char *path, const char *upper, bool is_overlay)
 {
-	struct tree_layout *layout = laying->layout;
+	struct tree_layout *layout = builder->layout;
 	struct stat status;
 
 	if (!layout || lstat(upper, &status) != 0)
@@ -310,169 +324,171 @@ static void record_mount(const struct laying *laying, const char *path, const ch
 		(struct tree_mount){text_copy(path), is_overlay, status.st_dev, status.st_ino};
 }
 
-static bool bind_read_only(const struct laying *laying, const char *path, const char *upper, const char *target)
+static bool bind_read_only(const struct tree_builder *builder, const char *path, const char *upper,
+			   const char *target)
 {
 	if (!host_mount_bind(path, path, target))
 		return errno == ENOENT; /* the host has just removed it */
-	record_mount(laying, path, upper, false);
+	record_mount(builder, path, upper, false);
 	return true;
 }
 
-static bool overlay(struct laying *laying, const char *path, const char *upper, const char *target)
+static bool mount_overlay(struct tree_builder *builder, const char *path, const char *upper, const char *target)
 {
-	char options[4 * TREE_PATH_MAX], work[TREE_PATH_MAX], own[TREE_PATH_MAX];
-	bool has_own = snprintf(own, sizeof own, "%s%s", machine.own, path) < (int)sizeof own &&
-		       !machine.has_all_ids && access(own, F_OK) == 0;
+	char options[4 * TREE_PATH_MAX], work[TREE_PATH_MAX], shadow[TREE_PATH_MAX];
+	bool has_shadow = snprintf(shadow, sizeof shadow, "%s%s", host.shadow, path) < (int)sizeof shadow &&
+			  !host.has_all_ids && access(shadow, F_OK) == 0;
 
-	snprintf(work, sizeof work, "%s/%u", laying->scratch, laying->overlays++);
+	snprintf(work, sizeof work, "%s/%u", builder->scratch, builder->overlays++);
 	errno = EINVAL;
 	if (strpbrk(path, ":,\\") || strpbrk(upper, ":,\\") || mkdir(work, 0700) != 0)
 		return false;
-	snprintf(options, sizeof options, "lowerdir=%s%s%s,upperdir=%s,workdir=%s,userxattr", has_own ? own : "",
-		 has_own ? ":" : "", path, upper, work);
+	snprintf(options, sizeof options, "lowerdir=%s%s%s,upperdir=%s,workdir=%s,userxattr",
+		 has_shadow ? shadow : "", has_shadow ? ":" : "", path, upper, work);
 	if (mount("votesim", target, "overlay", MS_NOSUID | MS_NODEV, options) != 0)
 		return false;
-	laying->has_overlay = true;
+	builder->has_overlay = true;
 	return true;
 }
 
-static void place_file(const struct laying *laying, const char *path, const char *upper, const char *target,
-		       const struct stat *found)
+static void add_file(const struct tree_builder *builder, const char *path, const char *upper, const char *target,
+		     const struct stat *status)
 {
-	if ((uint64_t)found->st_size <= (laying->is_system ? COPY_BYTES : TINY_BYTES)) {
-		if (tree_copy_file(path, upper, found)) /* one that cannot be read is not there */
-			keep_record_copy(upper, found);
+	if ((uint64_t)status->st_size <= (builder->is_system ? COPY_BYTES : TINY_BYTES)) {
+		if (tree_copy_file(path, upper, status)) /* an unreadable file is left out */
+			keep_record_copy(upper, status);
 		return;
 	}
 	if (mknod(upper, S_IFREG, 0) == 0)
-		keep_mark_given(upper);
-	(void)bind_read_only(laying, path, upper, target);
+		keep_mark_generated(upper);
+	(void)bind_read_only(builder, path, upper, target);
 }
 
-static bool place_entry(struct laying *laying, const char *path, unsigned char type, uint32_t depth)
+static bool add_entry(struct tree_builder *builder, const char *path, unsigned char type, uint32_t depth)
 {
 	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX];
-	struct stat found;
+	struct stat status;
 
-	if (!paths_of(laying, path, upper, target))
+	if (!paths_of(builder, path, upper, target))
 		return true;
-	if (is_placed_apart(path) || !may_search(path)) {
-		if (type != DT_DIR && !is_placed_apart(path))
+	if (is_mounted_later(path) || !may_scan(path)) {
+		if (type != DT_DIR && !is_mounted_later(path))
 			return true;
 		if (mkdir(upper, 0755) == 0)
-			keep_mark_given(upper);
-		if (!is_placed_apart(path) && host_mount_at(path) == HOST_MOUNT_FOREIGN)
-			(void)bind_read_only(laying, path, upper, target); /* FUSE may be for another user alone */
+			keep_mark_generated(upper);
+		if (!is_mounted_later(path) && host_mount_at(path) == HOST_MOUNT_FOREIGN)
+			(void)bind_read_only(builder, path, upper, target); /* a FUSE mount may deny access */
 		return true;
 	}
-	if (lstat(path, &found) != 0)
+	if (lstat(path, &status) != 0)
 		return true;
-	if (S_ISDIR(found.st_mode)) {
-		keep_record_copy(upper, &found);
-		return tree_make_like(upper, &found) && place_folder(laying, path, &found, depth);
+	if (S_ISDIR(status.st_mode)) {
+		keep_record_copy(upper, &status);
+		return tree_make_like(upper, &status) && add_directory(builder, path, &status, depth);
 	}
-	if (S_ISREG(found.st_mode))
-		place_file(laying, path, upper, target, &found);
-	else if (S_ISLNK(found.st_mode) && tree_copy_link(path, upper, &found))
-		keep_record_copy(upper, &found);
+	if (S_ISREG(status.st_mode))
+		add_file(builder, path, upper, target, &status);
+	else if (S_ISLNK(status.st_mode) && tree_copy_link(path, upper, &status))
+		keep_record_copy(upper, &status);
 	return true;
 }
 
-/* Folders within are had each in its own way. depth: theirs, below the top of their tree. */
-static bool place_parts(struct laying *laying, const char *path, uint32_t depth)
+/* Decides each entry of a directory separately. depth: of the entries; 0 for those of the root. */
+static bool add_entries(struct tree_builder *builder, const char *path, uint32_t depth)
 {
-	DIR *all = opendir(*path ? path : "/");
+	DIR *dir = opendir(*path ? path : "/");
 	struct dirent *entry;
-	bool is_whole = all || errno == ENOENT; /* the host may have just removed it */
+	bool is_ok = dir || errno == ENOENT; /* the host may have just removed it */
 
-	while (all && is_whole && (entry = readdir(all))) {
-		char below[TREE_PATH_MAX];
+	while (dir && is_ok && (entry = readdir(dir))) {
+		char child[TREE_PATH_MAX];
 
-		if (is_dots(entry->d_name) || !join_tree_path(below, path, entry->d_name))
+		if (is_dots(entry->d_name) || !join_tree_path(child, path, entry->d_name))
 			continue;
 		if (!depth) {
-			laying->is_system = is_system_tree(below);
-			laying->has_overlay = false;
+			builder->is_system = is_system_tree(child);
+			builder->has_overlay = false;
 		}
-		is_whole = place_entry(laying, below, entry->d_type, depth);
+		is_ok = add_entry(builder, child, entry->d_type, depth);
 	}
-	if (all)
-		closedir(all);
-	return is_whole;
+	if (dir)
+		closedir(dir);
+	return is_ok;
 }
 
-/* Counts down; false: it is too large for a copy. */
+/* Subtracts the directory's contents from both budgets. False: one is exhausted. */
 static bool is_small(const char *path, uint64_t *bytes, uint32_t *entries)
 {
-	DIR *all = opendir(path);
+	DIR *dir = opendir(path);
 	struct dirent *entry;
-	bool is_small_yet = all != NULL || access(path, X_OK) != 0; /* what cannot be listed may still be entered */
+	bool fits = dir != NULL || access(path, X_OK) != 0; /* an unlistable directory may have usable files */
 
-	while (all && is_small_yet && (entry = readdir(all))) {
-		char below[TREE_PATH_MAX];
-		struct stat found;
+	while (dir && fits && (entry = readdir(dir))) {
+		char child[TREE_PATH_MAX];
+		struct stat status;
 
-		if (is_dots(entry->d_name) || !join_tree_path(below, path, entry->d_name) ||
-		    lstat(below, &found) != 0)
+		if (is_dots(entry->d_name) || !join_tree_path(child, path, entry->d_name) ||
+		    lstat(child, &status) != 0)
 			continue;
-		is_small_yet = (*entries)-- > 1 && (uint64_t)found.st_size < *bytes;
-		*bytes -= is_small_yet ? (uint64_t)found.st_size : 0;
-		if (is_small_yet && S_ISDIR(found.st_mode))
-			is_small_yet = is_small(below, bytes, entries);
+		fits = (*entries)-- > 1 && (uint64_t)status.st_size < *bytes;
+		*bytes -= fits ? (uint64_t)status.st_size : 0;
+		if (fits && S_ISDIR(status.st_mode))
+			fits = is_small(child, bytes, entries);
 	}
-	if (all)
-		closedir(all);
-	return is_small_yet;
+	if (dir)
+		closedir(dir);
+	return fits;
 }
 
-/* That takes less time than an overlay. */
-static bool is_tiny(const char *path, const struct stat *found)
+/* Copying it is faster than mounting an overlay. */
+static bool is_tiny(const char *path, const struct stat *status)
 {
 	uint64_t bytes = TINY_BYTES;
 	uint32_t entries = TINY_ENTRIES;
 
-	/* most file systems count a directory's subdirectories, so that a large one need not be read */
-	return found->st_nlink <= 2 + TINY_SUBDIRECTORIES && is_small(path, &bytes, &entries);
+	/* the link count shows the number of subdirectories without reading a large directory */
+	return status->st_nlink <= 2 + TINY_SUBDIRECTORIES && is_small(path, &bytes, &entries);
 }
 
-static bool is_to_be_copied(const struct laying *laying, const char *path, uint32_t depth)
+static bool should_copy(const struct tree_builder *builder, const char *path, uint32_t depth)
 {
 	uint64_t bytes = COPY_BYTES;
 	uint32_t entries = COPY_ENTRIES;
 
-	return laying->is_system && !laying->has_overlay && (depth < COPY_DEPTH || is_small(path, &bytes, &entries));
+	return builder->is_system && !builder->has_overlay &&
+	       (depth < COPY_DEPTH || is_small(path, &bytes, &entries));
 }
 
-/* A file that is mounted in /usr/bin, as container engines do, must not make each node copy all of the others. */
+/* Container engines bind-mount single files into /usr/bin; that must not make each node copy all the others. */
 static bool has_few_files(const char *path)
 {
-	DIR *all = opendir(path);
+	DIR *dir = opendir(path);
 	struct dirent *entry;
 	uint32_t count = 0;
 
-	while (all && count <= FEW_FILES && (entry = readdir(all)))
+	while (dir && count <= FEW_FILES && (entry = readdir(dir)))
 		count += entry->d_type != DT_DIR;
-	return all && closedir(all) == 0 && count <= FEW_FILES;
+	return dir && closedir(dir) == 0 && count <= FEW_FILES;
 }
 
-/* Folders in which something is mounted have no overlay: that would show what is below the mount. */
-static bool place_folder(struct laying *laying, const char *path, const struct stat *found, uint32_t depth)
+/* A directory with mounts below it cannot get an overlay, which would reveal what they cover. */
+static bool add_directory(struct tree_builder *builder, const char *path, const struct stat *status, uint32_t depth)
 {
 	const bool has_mounts = host_has_mounts_below(path);
-	const bool has_parts = has_mounts ? laying->is_system || has_few_files(path) : is_tiny(path, found);
+	const bool by_entry = has_mounts ? builder->is_system || has_few_files(path) : is_tiny(path, status);
 	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX];
 
-	if (!paths_of(laying, path, upper, target))
+	if (!paths_of(builder, path, upper, target))
 		return false;
-	if (!has_parts && !has_mounts && overlay(laying, path, upper, target)) {
-		record_mount(laying, path, upper, true);
+	if (!by_entry && !has_mounts && mount_overlay(builder, path, upper, target)) {
+		record_mount(builder, path, upper, true);
 		return true;
 	}
 	if (access(path, X_OK) != 0)
-		return true; /* nothing can be seen there */
-	if (access(path, R_OK) != 0 || (!has_parts && !is_to_be_copied(laying, path, depth)))
-		return bind_read_only(laying, path, upper, target);
-	return place_parts(laying, path, depth + 1);
+		return true; /* inaccessible: it stays empty */
+	if (access(path, R_OK) != 0 || (!by_entry && !should_copy(builder, path, depth)))
+		return bind_read_only(builder, path, upper, target);
+	return add_entries(builder, path, depth + 1);
 }
 
 /* ---- later boots ---- */
@@ -507,40 +523,40 @@ static bool find_mount_point(const char *directory, const struct tree_mount *rec
 	return is_found;
 }
 
-static bool repeat_mount(struct laying *laying, const struct tree_mount *recorded)
+static bool repeat_mount(struct tree_builder *builder, const struct tree_mount *recorded)
 {
 	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX], empty[TREE_PATH_MAX];
 	const char *path = recorded->path;
 
-	if (!paths_of(laying, path, upper, target))
+	if (!paths_of(builder, path, upper, target))
 		return false;
 	if (!is_mount_point(upper, recorded) &&
-	    (!find_mount_point(laying->store, recorded, upper) ||
-	     !join_tree_path(target, laying->root, upper + strlen(laying->store) + 1)))
+	    (!find_mount_point(builder->store, recorded, upper) ||
+	     !join_tree_path(target, builder->root, upper + strlen(builder->store) + 1)))
 		return true;
-	if (recorded->is_overlay ? overlay(laying, path, upper, target) : host_mount_bind(path, path, target))
+	if (recorded->is_overlay ? mount_overlay(builder, path, upper, target) : host_mount_bind(path, path, target))
 		return true;
 	if (errno != ENOENT && errno != ENOTDIR && errno != EINVAL)
 		return false;
 	/* The host has removed or replaced it. The node keeps what it wrote there, and its whiteouts stay hidden. */
 	if (!recorded->is_overlay)
 		return remove(upper) == 0;
-	return join_tree_path(empty, laying->scratch, "empty") && tree_make_folders(empty, 0755) &&
-	       overlay(laying, empty, upper, target);
+	return join_tree_path(empty, builder->scratch, "empty") && tree_make_directories(empty, 0755) &&
+	       mount_overlay(builder, empty, upper, target);
 }
 
-bool tree_place_root(const char *store, const char *root, const char *scratch, struct tree_layout *layout)
+bool tree_mount_root(const char *store, const char *root, const char *scratch, struct tree_layout *layout)
 {
-	struct laying laying = {.store = store, .root = root, .scratch = scratch, .layout = layout};
+	struct tree_builder builder = {.store = store, .root = root, .scratch = scratch, .layout = layout};
 
 	if (mount(store, root, NULL, MS_BIND, NULL) != 0)
 		return false;
 	if (!layout->is_decided) {
 		layout->is_decided = true;
-		return place_parts(&laying, "", 0);
+		return add_entries(&builder, "", 0);
 	}
 	for (size_t i = 0; i < layout->count; i++)
-		if (!repeat_mount(&laying, &layout->mounts[i]))
+		if (!repeat_mount(&builder, &layout->mounts[i]))
 			return false;
 	return true;
 }
@@ -553,32 +569,32 @@ void tree_layout_reset(struct tree_layout *layout)
 	*layout = (struct tree_layout){0};
 }
 
-bool tree_place(const char *path, const char *store, const char *root, const char *scratch)
+bool tree_mount_directory(const char *path, const char *store, const char *root, const char *scratch)
 {
-	struct laying laying = {.store = store, .root = root, .scratch = scratch, .is_system = true};
+	struct tree_builder builder = {.store = store, .root = root, .scratch = scratch, .is_system = true};
 	char upper[TREE_PATH_MAX], target[TREE_PATH_MAX];
-	struct stat found = {.st_mode = 01777};
-	const bool is_there = stat(path, &found) == 0;
+	struct stat status = {.st_mode = 01777};
+	const bool exists = stat(path, &status) == 0;
 
-	if (!paths_of(&laying, path, upper, target) || !tree_make_like(upper, &found))
+	if (!paths_of(&builder, path, upper, target) || !tree_make_like(upper, &status))
 		return false;
-	if (is_there && !host_has_mounts_below(path) && overlay(&laying, path, upper, target))
+	if (exists && !host_has_mounts_below(path) && mount_overlay(&builder, path, upper, target))
 		return true;
 	return mount(upper, target, NULL, MS_BIND, NULL) == 0 &&
-	       (access(path, R_OK) != 0 || place_parts(&laying, path, 1));
+	       (access(path, R_OK) != 0 || add_entries(&builder, path, 1));
 }
 
-bool tree_prepare(bool has_all_ids, const char *own)
+bool tree_prepare(bool has_all_ids, const char *shadow)
 {
 	const char *home = getenv("HOME");
 
-	machine.has_all_ids = has_all_ids;
-	snprintf(machine.own, sizeof machine.own, "%s", own);
-	if (!home || *home != '/' || !realpath(home, machine.home))
-		machine.home[0] = '\0';
-	if (!tree_make_folders(own, 0755))
+	host.has_all_ids = has_all_ids;
+	snprintf(host.shadow, sizeof host.shadow, "%s", shadow);
+	if (!home || *home != '/' || !realpath(home, host.home))
+		host.home[0] = '\0';
+	if (!tree_make_directories(shadow, 0755))
 		return false;
 	if (!has_all_ids)
-		own_trees();
+		shadow_all_trees();
 	return true;
 }

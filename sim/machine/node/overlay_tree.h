@@ -1,4 +1,4 @@
-/* A folder of this machine's as a node has it: everything is there, and what the node writes lies elsewhere. */
+/* A node's view of the host's directory tree: it reads the host's files, and its changes go to its own store. */
 #ifndef SIM_MACHINE_NODE_OVERLAY_TREE_H
 #define SIM_MACHINE_NODE_OVERLAY_TREE_H
 
@@ -18,33 +18,34 @@ struct tree_layout {
 /* For a wiped disk. */
 void tree_layout_reset(struct tree_layout *layout);
 
-/* Once a run, in its own mount namespace. has_all_ids: the calling process may act as each user. own: a new directory.
- * False: errno. */
-bool tree_prepare(bool has_all_ids, const char *own);
-
 /*
- * Mounts the host's whole tree at `root`, in the calling process's mount namespace; /dev, /proc, /run, /sys and /tmp stay
- * empty. What the node writes lies at the same path in `store`; scratch: an empty directory on the same file system.
+ * Once per run, in the run's mount namespace. has_all_ids: all uids are mapped. `shadow`: a directory to create.
  * False: errno.
  */
-bool tree_place_root(const char *store, const char *root, const char *scratch, struct tree_layout *layout);
-/* The same for one of those five, with an empty store of its own. */
-bool tree_place(const char *path, const char *store, const char *root, const char *scratch);
+bool tree_prepare(bool has_all_ids, const char *shadow);
 
-/* Each folder of the path, from the first / on; those that are missing are made. False: errno. */
-bool tree_make_folders(const char *path, mode_t mode);
-/* The same of those that the last one is in. */
-bool tree_make_folders_above(const char *path);
-/* A folder with the mode, and as far as possible the owner, of another, unless it is there. False: errno. */
+/*
+ * Mounts the host's tree at `root` in the caller's mount namespace; /dev, /proc, /run, /sys and /tmp stay empty. The
+ * node's changes go to the same paths below `store`. `scratch`: an empty directory on the same file system, for the
+ * overlays' work directories. False: errno.
+ */
+bool tree_mount_root(const char *store, const char *root, const char *scratch, struct tree_layout *layout);
+/* The same for one of those five directories, with an empty store. */
+bool tree_mount_directory(const char *path, const char *store, const char *root, const char *scratch);
+
+/* Like mkdir -p. False: errno. */
+bool tree_make_directories(const char *path, mode_t mode);
+bool tree_make_parents(const char *path);
+/* Creates a missing directory with the mode and, if possible, the owner of `like`. False: errno. */
 bool tree_make_like(const char *path, const struct stat *like);
-/* Below `store`, all folders of the path but the last name, like those of the machine. */
-bool tree_make_path(const char *store, const char *path);
-/* As far as a copy can have it. */
+/* Creates the parents of `path` below `store`, with the modes and owners that they have on the host. */
+bool tree_mirror_parents(const char *store, const char *path);
+/* Always true if only one uid is mapped. */
 bool tree_has_owner_of(const struct stat *copy, const struct stat *from);
-/* New ones, with mode and times, and as far as possible the owner. False: errno. */
+/* These preserve times, the mode and, if possible, the owner. `to` must not exist. False: errno. */
 bool tree_copy_file(const char *path, const char *to, const struct stat *like);
 bool tree_copy_link(const char *path, const char *to, const struct stat *like);
-/* With all that it holds. */
+/* Like rm -r. */
 void tree_remove(const char *path);
 
 #endif

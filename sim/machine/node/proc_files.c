@@ -13,24 +13,24 @@
 #define HUNDREDTH_NS 10000000ull
 #define UPTIME "uptime"
 
-static char folder[TREE_PATH_MAX];
-static int uptime = -1;
+static char directory[TREE_PATH_MAX];
+static int uptime_fd = -1;
 static uint64_t shown; /* hundredths of a second */
 
-static bool write_file(const char *name, void (*put)(FILE *to))
+static bool write_file(const char *name, void (*print)(FILE *to))
 {
 	char path[TREE_PATH_MAX + 16];
 	FILE *to;
 
-	snprintf(path, sizeof path, "%s/%s", folder, name);
+	snprintf(path, sizeof path, "%s/%s", directory, name);
 	to = fopen(path, "we");
 	if (!to)
 		return false;
-	put(to);
+	print(to);
 	return fclose(to) == 0;
 }
 
-static void put_stat(FILE *to)
+static void print_stat(FILE *to)
 {
 	static const char *const names[1 + NODE_CPU_COUNT] = {"cpu", "cpu0", "cpu1"};
 
@@ -40,8 +40,8 @@ static void put_stat(FILE *to)
 		(VIRTUAL_EPOCH_NS - VIRTUAL_UPTIME_NS) / 1000000000u);
 }
 
-/* The machine's first processor, as what it can do is not hidden, without its speed at the moment. */
-static void put_processor(FILE *to, uint32_t number)
+/* Copies the host's first CPU, whose features programs can detect anyway, without its current frequency. */
+static void print_cpu(FILE *to, uint32_t number)
 {
 	FILE *from = fopen("/proc/cpuinfo", "re");
 	char line[8192];
@@ -55,76 +55,76 @@ static void put_processor(FILE *to, uint32_t number)
 		fclose(from);
 }
 
-static void put_processors(FILE *to)
+static void print_cpuinfo(FILE *to)
 {
 	for (uint32_t i = 0; i < NODE_CPU_COUNT; i++)
-		put_processor(to, i);
+		print_cpu(to, i);
 }
 
-static void put_online(FILE *to)
+static void print_cpu_range(FILE *to)
 {
 	fprintf(to, "0-%u\n", NODE_CPU_COUNT - 1);
 }
 
-static void put_memory(FILE *to)
+static void print_meminfo(FILE *to)
 {
-	const unsigned long long all = NODE_MEMORY_BYTES / 1024, unused = NODE_FREE_BYTES / 1024;
+	const unsigned long long total = NODE_MEMORY_BYTES / 1024, unused = NODE_FREE_BYTES / 1024;
 
 	fprintf(to,
 		"MemTotal:       %llu kB\nMemFree:        %llu kB\nMemAvailable:   %llu kB\nBuffers:        0 kB\n"
 		"Cached:         0 kB\nSwapCached:     0 kB\nShmem:          0 kB\nSReclaimable:   0 kB\n"
 		"SwapTotal:      0 kB\nSwapFree:       0 kB\nHugePages_Total: 0\nHugePages_Free:  0\n"
 		"Hugepagesize:   2048 kB\n",
-		all, unused, unused);
+		total, unused, unused);
 }
 
-static void put_load(FILE *to)
+static void print_loadavg(FILE *to)
 {
 	fputs("0.00 0.00 0.00 1/100 1\n", to);
 }
 
-static void put_uptime(FILE *to)
+static void print_uptime(FILE *to)
 {
 	fprintf(to, "%llu.00 %llu.00\n", VIRTUAL_UPTIME_NS / 1000000000u, VIRTUAL_UPTIME_NS / 1000000000u);
 }
 
 static const struct {
 	const char *name, *path;
-	void (*put)(FILE *to);
+	void (*print)(FILE *to);
 } files[] = {
-	{"stat", "/proc/stat", put_stat},
-	{"loadavg", "/proc/loadavg", put_load},
-	{UPTIME, "/proc/uptime", put_uptime},
-	{"meminfo", "/proc/meminfo", put_memory},
-	{"cpuinfo", "/proc/cpuinfo", put_processors},
-	{"online", "/sys/devices/system/cpu/online", put_online},
-	{"present", "/sys/devices/system/cpu/present", put_online},
-	{"possible", "/sys/devices/system/cpu/possible", put_online},
+	{"stat", "/proc/stat", print_stat},
+	{"loadavg", "/proc/loadavg", print_loadavg},
+	{UPTIME, "/proc/uptime", print_uptime},
+	{"meminfo", "/proc/meminfo", print_meminfo},
+	{"cpuinfo", "/proc/cpuinfo", print_cpuinfo},
+	{"online", "/sys/devices/system/cpu/online", print_cpu_range},
+	{"present", "/sys/devices/system/cpu/present", print_cpu_range},
+	{"possible", "/sys/devices/system/cpu/possible", print_cpu_range},
 };
 #define FILE_COUNT (sizeof files / sizeof *files)
 
-bool proc_prepare(const char *in)
+bool proc_files_prepare(const char *new_directory)
 {
 	char path[TREE_PATH_MAX + 16];
 
-	snprintf(folder, sizeof folder, "%s", in);
-	snprintf(path, sizeof path, "%s/" UPTIME, folder);
-	if (mkdir(folder, 0755) != 0)
+	snprintf(directory, sizeof directory, "%s", new_directory);
+	snprintf(path, sizeof path, "%s/" UPTIME, directory);
+	if (mkdir(directory, 0755) != 0)
 		return false;
 	for (size_t i = 0; i < FILE_COUNT; i++)
-		if (!write_file(files[i].name, files[i].put))
+		if (!write_file(files[i].name, files[i].print))
 			return false;
-	uptime = open(path, O_WRONLY | O_CLOEXEC);
-	return uptime >= 0;
+	uptime_fd = open(path, O_WRONLY | O_CLOEXEC);
+	return uptime_fd >= 0;
 }
 
-void proc_place(const char *root)
+void proc_files_mount(const char *root)
 {
 	for (size_t i = 0; i < FILE_COUNT; i++) {
 		char from[TREE_PATH_MAX + 16], to[TREE_PATH_MAX];
 
 		snprintf(to, sizeof to, "%s%s", root, files[i].path);
-		snprintf(from, sizeof from, "%s/%s", folder, files[i].name);
+		snprintf(from, sizeof from, "%s/%s", directory, files[i].name);
 		(void)mount(from, to, NULL, MS_BIND, NULL);
 	}
 }
@@ -135,11 +135,11 @@ void proc_set_time(uint64_t now_ns)
 	char text[64];
 	int size;
 
-	if (uptime < 0 || hundredths == shown)
+	if (uptime_fd < 0 || hundredths == shown)
 		return;
 	shown = hundredths;
 	size = snprintf(text, sizeof text, "%llu.%02llu %llu.%02llu\n", (unsigned long long)(hundredths / 100),
 			(unsigned long long)(hundredths % 100), (unsigned long long)(hundredths / 100),
 			(unsigned long long)(hundredths % 100));
-	(void)!pwrite(uptime, text, (size_t)size, 0);
+	(void)!pwrite(uptime_fd, text, (size_t)size, 0);
 }

@@ -1,16 +1,18 @@
-/* What /proc and /sys say of the machine is the story's: how long it runs, that it has nothing else to do, how large it is.
- * Programs go by that: Pacemaker does as many things at once as there are processors, twice. */
+/*
+ * Replacements for the files in /proc and /sys that report uptime, load, CPUs and memory. Programs adapt to these
+ * (Pacemaker runs two jobs per CPU), so they must not depend on the host.
+ */
 #ifndef SIM_MACHINE_NODE_PROC_FILES_H
 #define SIM_MACHINE_NODE_PROC_FILES_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Once a run: the files, in a new folder. False: errno. */
-bool proc_prepare(const char *folder);
-/* In a node's mount namespace: they take the place of the machine's, where that is allowed. */
-void proc_place(const char *root);
-/* So much of the story is over. */
+/* Once per run: creates the directory, and writes the files there. False: errno. */
+bool proc_files_prepare(const char *directory);
+/* Called in a node's mount namespace: bind-mounts them over the host's, where that is permitted. */
+void proc_files_mount(const char *root);
+/* Updates /proc/uptime to this virtual time. */
 void proc_set_time(uint64_t now_ns);
 
 #endif

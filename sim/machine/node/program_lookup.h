@@ -1,4 +1,7 @@
-/* Why a program could not be run, in words: what was sought on its node, and where. */
+/*
+ * Finds a program in PATH, and explains why exec() failed. The explanation goes to the program's stderr, so its
+ * wording is part of the trace and its hash.
+ */
 #ifndef SIM_MACHINE_NODE_PROGRAM_LOOKUP_H
 #define SIM_MACHINE_NODE_PROGRAM_LOOKUP_H
 
@@ -8,11 +11,13 @@
 
 #define EXEC_ERROR_SIZE 1024u
 
-/* In the process that was to become it, with the errno of exec(). */
-void program_exec_error(const char *program, int error, char words[EXEC_ERROR_SIZE]);
+/* Called in the process whose exec() failed with `error`. */
+void program_exec_error(const char *program, int error, char message[EXEC_ERROR_SIZE]);
 
-/* Where execvp() finds it: the first file of that name in a folder of PATH that access() allows in that mode; a name with
- * a / is a path already. False: there is none. */
+/*
+ * Searches PATH like execvp(), for a file that access() permits with `mode`. A name with a slash is used as it is.
+ * False: not found.
+ */
 bool program_lookup(const char *program, int mode, char path[PATH_MAX]);
 
 #endif

@@ -11,13 +11,13 @@
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/preload/shared_page.h"
 
-#define TEMPORARY "/tmp"
+#define TMP "/tmp"
 #define STAGED_PATH_MAX 96
 
 enum sharing {
 	SHARING_WRITABLE,
-	SHARING_READ_ONLY, /* the node's own /run or /dev/shm would hide it */
-	SHARING_TMP,       /* see shared_tmp_place() */
+	SHARING_READ_ONLY, /* visible, although below the node's own /run or /dev/shm */
+	SHARING_TMP,       /* see shared_tmp_mount() */
 };
 
 struct shared_directory {
@@ -36,7 +36,7 @@ static struct {
 	int tmp_fd;
 } directories = {.tmp_fd = -1};
 
-/* A node does not work, or is not isolated, without its own. */
+/* Sharing one of these would break the node or its isolation. */
 static bool is_node_directory(const char *path)
 {
 	static const char *const own[] = {"/", "/etc", "/usr", "/var", "/run", "/dev/shm"};
@@ -51,14 +51,14 @@ static bool is_node_directory(const char *path)
 const char *shared_directories_add(const char *directory)
 {
 	char path[PATH_MAX];
-	struct stat found;
+	struct stat status;
 
-	if (!realpath(directory, path) || stat(path, &found) != 0)
+	if (!realpath(directory, path) || stat(path, &status) != 0)
 		return strerror(errno);
-	if (!S_ISDIR(found.st_mode))
-		return "this is no directory: name the one that the file is in";
+	if (!S_ISDIR(status.st_mode))
+		return "not a directory; give the directory that contains the file";
 	if (is_node_directory(path))
-		return "each node has its own: name a directory for the programs' data";
+		return "each node has its own copy of this directory; give a directory for the programs' data";
 	directories.given = doubled(directories.given, directories.given_count, sizeof *directories.given);
 	directories.given[directories.given_count++] = text_copy(path);
 	return NULL;
@@ -89,12 +89,13 @@ static void add_start_directory(const char *directory, bool programs_allowed)
 	if (!realpath(directory, path) || is_node_directory(path) || path_is_within(path, "/etc"))
 		return;
 	if (programs_allowed)
-		add_shared(path, strcmp(path, TEMPORARY) == 0 ? SHARING_TMP : SHARING_WRITABLE);
+		add_shared(path, strcmp(path, TMP) == 0 ? SHARING_TMP : SHARING_WRITABLE);
 	else if (path_is_within(path, "/run") || path_is_within(path, "/dev/shm"))
 		add_shared(path, SHARING_READ_ONLY);
 }
 
-void shared_directories_learn(const struct scenario *scenario, const char *scenario_directory, bool programs_allowed)
+void shared_directories_collect(const struct scenario *scenario, const char *scenario_directory,
+				bool programs_allowed)
 {
 	programs_allowed = programs_allowed &&
 			   (scenario->program_count || (scenario->pacemaker && !scenario->pacemaker->stub_agents));
@@ -115,7 +116,7 @@ void shared_directories_learn(const struct scenario *scenario, const char *scena
 	}
 }
 
-void shared_directories_hold(void)
+void shared_directories_open(void)
 {
 	for (uint32_t i = 0; i < directories.count; i++)
 		directories.all[i].fd = open(directories.all[i].path, O_PATH | O_DIRECTORY | O_CLOEXEC);
@@ -127,11 +128,11 @@ bool shared_directories_stage(const char *staging)
 		struct shared_directory *shared = &directories.all[i];
 		char source[64];
 
-		if (shared->fd < 0) /* no directory: the program that was to start there says so */
+		if (shared->fd < 0) /* missing: the program that starts there reports it */
 			continue;
 		(void)snprintf(source, sizeof source, "/proc/self/fd/%d", shared->fd);
 		(void)snprintf(shared->staged, sizeof shared->staged, "%s/%u", staging, i);
-		if (!tree_make_folders(shared->staged, 0700) ||
+		if (!tree_make_directories(shared->staged, 0700) ||
 		    !host_mount_bind(shared->path, source, shared->staged))
 			return false;
 		if (shared->sharing != SHARING_READ_ONLY)
@@ -147,11 +148,11 @@ static bool bind_shared(const struct shared_directory *shared, const char *root,
 {
 	errno = ENAMETOOLONG;
 	return snprintf(target, TREE_PATH_MAX, "%s%s", root, shared->path) < (int)TREE_PATH_MAX &&
-	       (access(target, F_OK) == 0 || tree_make_folders(target, 0755)) &&
+	       (access(target, F_OK) == 0 || tree_make_directories(target, 0755)) &&
 	       mount(shared->staged, target, NULL, MS_BIND | MS_REC, NULL) == 0;
 }
 
-bool shared_directories_place(const char *root)
+bool shared_directories_mount(const char *root)
 {
 	char target[TREE_PATH_MAX];
 
@@ -164,7 +165,7 @@ bool shared_directories_place(const char *root)
 	return true;
 }
 
-void shared_tmp_place(const char *root)
+void shared_tmp_mount(const char *root)
 {
 	char target[TREE_PATH_MAX];
 
@@ -181,12 +182,12 @@ void shared_tmp_hold(void)
 
 void shared_tmp_enter(void)
 {
-	static const char held[] = "/proc/1/cwd";
-	char here[PATH_MAX];
-	struct stat found;
+	static const char init_cwd[] = "/proc/1/cwd";
+	char cwd[PATH_MAX];
+	struct stat status;
 
-	if (directories.tmp.st_ino && getcwd(here, sizeof here) && strcmp(here, TEMPORARY) == 0 &&
-	    stat(held, &found) == 0 && found.st_dev == directories.tmp.st_dev &&
-	    found.st_ino == directories.tmp.st_ino)
-		(void)!chdir(held);
+	if (directories.tmp.st_ino && getcwd(cwd, sizeof cwd) && strcmp(cwd, TMP) == 0 &&
+	    stat(init_cwd, &status) == 0 && status.st_dev == directories.tmp.st_dev &&
+	    status.st_ino == directories.tmp.st_ino)
+		(void)!chdir(init_cwd);
 }

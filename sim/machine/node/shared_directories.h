@@ -6,26 +6,31 @@
 
 #include "sim/scenario/scenario.h"
 
-/* --share, for all later runs of this process. NULL, or why the directory cannot be shared. */
+/* Adds a directory of --share, for all later runs of this process. Returns NULL, or why it cannot be shared. */
 const char *shared_directories_add(const char *directory);
-/* The absolute path of one of those; NULL: there are no more. */
+/* The absolute path of such a directory; NULL: `index` is past the last. */
 const char *shared_directories_given(uint32_t index);
 
-/* In the host's namespaces. Where programs start is shared only if the user has allowed programs. */
-void shared_directories_learn(const struct scenario *scenario, const char *scenario_directory, bool programs_allowed);
-/* In the run's namespaces: before its own /dev/shm hides any of them, and after, in a new directory there. False: errno. */
-void shared_directories_hold(void);
+/* Called in the host's namespaces. Programs' working directories are shared only with --programs. */
+void shared_directories_collect(const struct scenario *scenario, const char *scenario_directory,
+				bool programs_allowed);
+/*
+ * Called in the run's namespaces: the first opens the directories before the run's /dev/shm can hide one; the second
+ * then bind-mounts them below `staging`. False: errno.
+ */
+void shared_directories_open(void);
 bool shared_directories_stage(const char *staging);
 
-/* In a node's mount namespace, below its future root. False: errno. */
-bool shared_directories_place(const char *root);
+/* Called in a node's mount namespace: mounts them below `root`. False: errno. */
+bool shared_directories_mount(const char *root);
 /*
- * Programs may start in /tmp itself, of which each node has its own. The host's is then mounted below the node's, and the
- * node's first process stays in it. That process calls the first before /tmp is mounted, and the second last of all.
+ * The working directory may be /tmp itself, although each node has its own /tmp. The host's is then mounted
+ * underneath the node's, and stays reachable as the working directory of the node's init process. That process calls
+ * the first function before it mounts /tmp, and the second as its last step.
  */
-void shared_tmp_place(const char *root);
+void shared_tmp_mount(const char *root);
 void shared_tmp_hold(void);
-/* In a new process, in the directory in which it starts: if that is /tmp, it moves to the host's. */
+/* Called in a new process: if its working directory is /tmp, moves it to the host's /tmp. */
 void shared_tmp_enter(void);
 
 #endif

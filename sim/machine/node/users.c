@@ -17,7 +17,7 @@
 
 #define GROUPS_MAX 256
 
-struct runtime { /* a folder of the user's in /run, as an installed service has it after each boot */
+struct runtime_directory { /* the user's directory in /run, which a service expects after each boot */
 	char *name;
 	mode_t mode;
 };
@@ -29,14 +29,14 @@ struct user {
 	char *home, *shell;
 	gid_t groups[GROUPS_MAX];
 	int group_count;
-	struct runtime *runtimes;
+	struct runtime_directory *runtimes;
 	size_t runtime_count;
 };
 
 static struct user *users;
 static size_t user_count;
 
-/* ---- who there is ---- */
+/* ---- lookup ---- */
 
 static bool read_id(const char *text, uid_t *id)
 {
@@ -62,41 +62,41 @@ bool node_user_exists(const char *name)
 
 char *node_user_suggestion(const char *name)
 {
-	const struct passwd *one;
-	char **names = NULL, *meant;
+	const struct passwd *entry;
+	char **names = NULL, *suggestion;
 	const char *near;
 	uint32_t count = 0;
 
 	setpwent();
-	while ((one = getpwent())) {
+	while ((entry = getpwent())) {
 		names = doubled(names, count, sizeof *names);
-		names[count++] = text_copy(one->pw_name);
+		names[count++] = text_copy(entry->pw_name);
 	}
 	endpwent();
 	near = nearest_word(name, (const char *const *)names, count);
-	meant = near ? text_copy(near) : NULL;
+	suggestion = near ? text_copy(near) : NULL;
 	while (count)
 		free(names[--count]);
 	free(names);
-	return meant;
+	return suggestion;
 }
 
-static void learn_runtimes(struct user *user)
+static void load_runtime_directories(struct user *user)
 {
-	DIR *all = opendir("/run");
+	DIR *dir = opendir("/run");
 	struct dirent *entry;
 	struct stat found;
 
-	while (all && (entry = readdir(all))) {
-		if (entry->d_name[0] == '.' || fstatat(dirfd(all), entry->d_name, &found, AT_SYMLINK_NOFOLLOW) != 0 ||
+	while (dir && (entry = readdir(dir))) {
+		if (entry->d_name[0] == '.' || fstatat(dirfd(dir), entry->d_name, &found, AT_SYMLINK_NOFOLLOW) != 0 ||
 		    !S_ISDIR(found.st_mode) || found.st_uid != user->uid)
 			continue;
 		user->runtimes = doubled(user->runtimes, user->runtime_count, sizeof *user->runtimes);
 		user->runtimes[user->runtime_count++] =
-			(struct runtime){text_copy(entry->d_name), found.st_mode & 07777};
+			(struct runtime_directory){text_copy(entry->d_name), found.st_mode & 07777};
 	}
-	if (all)
-		closedir(all);
+	if (dir)
+		closedir(dir);
 }
 
 static const struct user *user_of(const char *name)
@@ -107,7 +107,7 @@ static const struct user *user_of(const char *name)
 	return NULL;
 }
 
-static void learn_user(const char *name)
+static void load_user(const char *name)
 {
 	const struct passwd *found = find_user(name);
 	struct user *user;
@@ -127,14 +127,14 @@ static void learn_user(const char *name)
 	if (getgrouplist(found->pw_name, found->pw_gid, user->groups, &user->group_count) < 0)
 		user->group_count = GROUPS_MAX;
 	if (user->uid)
-		learn_runtimes(user);
+		load_runtime_directories(user);
 }
 
-void node_users_learn(const struct scenario *scenario)
+void node_users_load(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (scenario->programs[i].user)
-			learn_user(scenario->programs[i].user);
+			load_user(scenario->programs[i].user);
 }
 
 const char *node_user_home(const char *name)
@@ -169,14 +169,14 @@ static bool write_line(const char *path, const char *format, unsigned id)
 	return is_written;
 }
 
-/* The process has one id, 0 on its node: from now on it sees another in its place. */
-static bool show_other_id(const struct user *user)
+/* Only uid 0 is mapped on the node; a nested user namespace maps it to the user's uid. */
+static bool remap_single_id(const struct user *user)
 {
 	return unshare(CLONE_NEWUSER) == 0 && write_line("/proc/self/uid_map", "%u 0 1", user->uid) &&
 	       write_line("/proc/self/setgroups", "deny", 0) && write_line("/proc/self/gid_map", "%u 0 1", user->gid);
 }
 
-static void make_runtimes(const struct user *user, bool has_all_ids)
+static void create_runtime_directories(const struct user *user, bool has_all_ids)
 {
 	char path[300];
 
@@ -190,8 +190,8 @@ static void make_runtimes(const struct user *user, bool has_all_ids)
 	}
 }
 
-/* So that it can open /dev/stdout and /dev/stderr. */
-static void give_outputs(const struct user *user)
+/* So that the user can open /dev/stdout and /dev/stderr. */
+static void chown_outputs(const struct user *user)
 {
 	struct stat found;
 
@@ -207,12 +207,12 @@ bool node_user_become(const char *name)
 
 	if (!user || !user->uid)
 		return true;
-	/* Ids that are not there cannot be taken. */
+	/* This fails if the gid is not mapped. */
 	has_all_ids = setegid(user->gid) == 0 && setegid(0) == 0;
-	make_runtimes(user, has_all_ids);
+	create_runtime_directories(user, has_all_ids);
 	if (!has_all_ids)
-		return show_other_id(user);
-	give_outputs(user);
+		return remap_single_id(user);
+	chown_outputs(user);
 	return setgroups((size_t)user->group_count, user->groups) == 0 && setgid(user->gid) == 0 &&
 	       setuid(user->uid) == 0;
 }

@@ -1,6 +1,6 @@
 /*
- * The users that programs run as on the nodes. Those of this machine, when root has started votesim; who has one id alone has
- * that there, too, and programs see the user's in its place.
+ * The users that programs run as. If root started votesim, they are the host's real users. Otherwise only one uid is
+ * mapped, and a nested user namespace makes it appear as the requested user.
  */
 #ifndef SIM_MACHINE_NODE_USERS_H
 #define SIM_MACHINE_NODE_USERS_H
@@ -10,19 +10,19 @@
 
 #include "sim/scenario/scenario.h"
 
-/* Is there a user of that name, or with that number? */
+/* Accepts a name or a numeric uid. */
 bool node_user_exists(const char *name);
-/* The name that somebody meant; NULL: none is near. To be freed. */
+/* The closest user name, or NULL. The caller frees it. */
 char *node_user_suggestion(const char *name);
 
-/* While this machine's own services can be asked: all that programs of the scenario will need. */
-void node_users_learn(const struct scenario *scenario);
-/* Its own folder; NULL: there is none. */
+/* Looks up all users of the scenario's programs while the host's name services are still reachable. */
+void node_users_load(const struct scenario *scenario);
+/* NULL: unknown user. */
 const char *node_user_home(const char *name);
 
-/* In the new process, on its node. First what programs find in their environment; */
+/* Called in the new process, on its node: sets HOME, SHELL, USER and LOGNAME. */
 void node_user_environment(const char *name);
-/* then, with its working folder taken and its files open, the process is the user's. False: errno. */
+/* Switches to the user. Call it after chdir() and after opening files. False: errno. */
 bool node_user_become(const char *name);
 
 #endif

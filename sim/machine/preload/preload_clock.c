@@ -39,12 +39,6 @@ static uint64_t read_clock(void)
 	return now_ns;
 }
 
-static void timespec_from_ns(uint64_t ns, struct timespec *time)
-{
-	time->tv_sec = (time_t)(ns / SECOND_NS);
-	time->tv_nsec = (long)(ns % SECOND_NS);
-}
-
 /* The clock's value at virtual time 0; PRELOAD_NEVER: the clock is not virtualized. */
 static uint64_t clock_base_ns(clockid_t clock)
 {

@@ -41,6 +41,12 @@ uint64_t virtual_now_ns(void);
 uint64_t virtual_after_ns(uint64_t ns);
 uint64_t timespec_to_ns(const struct timespec *time);
 
+static inline void timespec_from_ns(uint64_t ns, struct timespec *time)
+{
+	time->tv_sec = (time_t)(ns / SECOND_NS);
+	time->tv_nsec = (long)(ns % SECOND_NS);
+}
+
 struct preload_thread *my_slot(void);
 /* The parent numbers each new thread or process, so that the numbers are the same in every run. */
 uint32_t next_order(void);

@@ -49,12 +49,6 @@ static void free_timer(struct preload_timer *timer)
 	atomic_store(&timer->pid, 0);
 }
 
-static void timespec_from_ns(uint64_t ns, struct timespec *time)
-{
-	time->tv_sec = (time_t)(ns / SECOND_NS);
-	time->tv_nsec = (long)(ns % SECOND_NS);
-}
-
 static void get_timer(const struct preload_timer *timer, struct itimerspec *remaining)
 {
 	uint64_t until_ns = timer ? atomic_load(&timer->until_ns) : PRELOAD_NEVER, now_ns = virtual_now_ns();

@@ -9,13 +9,18 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "sim/machine/syscalls/harmless_devices.h"
+
 /* Also /dev/tty, /dev/ptmx and pseudo terminals. */
 static bool is_harmless_device(dev_t device)
 {
-	const unsigned device_major = major(device), number = minor(device);
+	const unsigned device_major = major(device), device_minor = minor(device);
 
-	return (device_major == 1 && (number == 3 || number == 5 || (number >= 7 && number <= 9))) ||
-	       (device_major == 5 && (number == 0 || number == 2)) || (device_major >= 136 && device_major <= 143);
+	for (unsigned i = 0; device_major == HARMLESS_DEVICE_MAJOR && i < HARMLESS_DEVICE_COUNT; i++)
+		if (device_minor == harmless_devices[i].minor)
+			return true;
+	return (device_major == 5 && (device_minor == 0 || device_minor == 2)) ||
+	       (device_major >= 136 && device_major <= 143);
 }
 
 static bool is_host_control(const char *path)

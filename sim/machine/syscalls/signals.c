@@ -59,16 +59,10 @@ void install_sigsys_handler(void (*handler)(int, siginfo_t *, void *))
 {
 	struct kernel_sigaction action = {(void *)handler, SA_SIGINFO | SA_ONSTACK | RESTORER, (void *)signal_return,
 					  ~0ull};
+	uint64_t sigsys = SIGNAL_BIT(SIGSYS);
 
 	K(rt_sigaction, SIGSYS, &action, 0, 8);
-	let_calls_in();
-}
-
-void let_calls_in(void)
-{
-	uint64_t calls = SIGNAL_BIT(SIGSYS);
-
-	K(rt_sigprocmask, SIG_UNBLOCK, &calls, 0, 8);
+	K(rt_sigprocmask, SIG_UNBLOCK, &sigsys, 0, 8);
 }
 
 static bool is_ignored(const struct kernel_sigaction *action, int number)

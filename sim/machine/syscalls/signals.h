@@ -20,7 +20,6 @@ struct kernel_sigaction { /* the layout of rt_sigaction(2) */
 
 /* Also unblocks SIGSYS. */
 void install_sigsys_handler(void (*handler)(int, siginfo_t *, void *));
-void let_calls_in(void);
 /* The result of an interrupted call. With SA_RESTART, arranges for the call to be repeated after the handler. */
 long restart_or_eintr(ucontext_t *context, long number);
 /* Returns -EINTR, and runs the handlers under the call's temporary mask (as in ppoll). NULL: it has none. */

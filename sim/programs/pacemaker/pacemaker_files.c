@@ -294,8 +294,8 @@ bool furniture_place(char *why, size_t why_size)
 {
 	if (!make_folders("/run/resource-agents") || !make_folders("/run/crm"))
 		return fail(why, why_size, "/run");
-	keep_mark_given("/run/resource-agents");
-	keep_mark_given("/run/crm");
+	keep_mark_generated("/run/resource-agents");
+	keep_mark_generated("/run/crm");
 	if (pacemaker_root() && !place_link(MACHINE "/usr", "/usr", why, why_size))
 		return false;
 	/* Last of all: programs are looked for below it. */
