@@ -41,13 +41,13 @@ static void count_clock_read(void)
 {
 	struct thread_data *thread = thread_data();
 
-	if (++thread->clock_reads <= FREE_CLOCK_READS)
+	if (++thread->engine_add_output_pipe <= FREE_CLOCK_READS)
 		return;
 	if (now_ns() + CLOCK_READ_NS < shared->next_ns) {
 		atomic_fetch_add(&shared->now_ns, CLOCK_READ_NS);
 		return;
 	}
-	thread->clock_reads = 0; /* another thread's deadline comes first */
+	thread->engine_add_output_pipe = 0; /* another thread's deadline comes first */
 	yield_turn(after_ns(PAUSE_NS), WAIT_TIME, "for time to pass");
 }
 

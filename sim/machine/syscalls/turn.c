@@ -149,7 +149,7 @@ void acquire_turn(void)
 	while (!atomic_load(&thread->has_turn))
 		K(futex, &thread->has_turn, FUTEX_WAIT, 0);
 	atomic_store(&thread->has_turn, 0);
-	thread_data()->calls = thread_data()->clock_reads = 0;
+	thread_data()->calls = thread_data()->engine_add_output_pipe = 0;
 	if (thread->cpu != atomic_load(&shared->cpu))
 		follow_cpu_pinning(thread);
 	if (shared->exited_threads[node])

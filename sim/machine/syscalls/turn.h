@@ -19,11 +19,11 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	struct thread_data *self;
 	uint64_t handler_mask; /* for eintr_with_mask() */
 	struct shared_thread *thread;
-	struct shared_thread *spawned; /* a posix_spawn() child that runs in this thread's memory and turn */
-	char *stack;                   /* top of the library's stack: the program's may be small */
-	uint64_t blocked;              /* the program's signal mask */
-	uint32_t calls, clock_reads;   /* in this turn */
-	uint32_t empty_polls;          /* consecutive polls with a zero timeout and no event */
+	struct shared_thread *spawned;          /* a posix_spawn() child that runs in this thread's memory and turn */
+	char *stack;                            /* top of the library's stack: the program's may be small */
+	uint64_t blocked;                       /* the program's signal mask */
+	uint32_t calls, engine_add_output_pipe; /* in this turn */
+	uint32_t empty_polls;                   /* consecutive polls with a zero timeout and no event */
 	uint32_t last_wait_timed_out;
 	uint32_t rounds_down; /* it busy-polled after a timeout: see epoll_deadline_ns() */
 };
