@@ -37,15 +37,15 @@ class Lists:
         if name == "placeholder":
             return ""
         if name in self.words["types"]:
-            called: str = self.words["types"][name].get("called", name)
+            called: str = self.words["types"][name].get("label", name)
             return called
         mapping = self.mappings.get(name, {})
         short = self.kind(self.value(mapping["short"])) if "short" in mapping else ""
         return f"{short} | mapping" if short else "mapping"
 
     def item(self, names: list[str], described: Json) -> str:
-        kind = described.get("called") or self.kind(self.value(described["value"]))
-        text = described.get("manual", "").rstrip("\n") or sentences(described["says"])
+        kind = described.get("label") or self.kind(self.value(described["value"]))
+        text = described.get("manual", "").rstrip("\n") or sentences(described["description"])
         more = ["Required."] if described.get("required") else []
         more += [f"Default: {described['default']}."] if "default" in described else []
         lines = [*more, text] if ".Pp" in text else [text, *more]
@@ -55,15 +55,15 @@ class Lists:
         """With those in one entry that are told together."""
         text = ""
         for name, described in keys.items():
-            if "told_with" not in described:
-                text += self.item([name, *(other for other, one in keys.items() if one.get("told_with") == name)], described)
+            if "listed_with" not in described:
+                text += self.item([name, *(other for other, one in keys.items() if one.get("listed_with") == name)], described)
         return text
 
     def calls(self) -> str:
         """Every library call, with the keys that are its own."""
         text = ""
         for name, mapping in self.words["calls"].items():
-            says = self.words["mappings"]["step"]["keys"][name]["says"]
+            says = self.words["mappings"]["step"]["keys"][name]["description"]
             text += f".It Cm {name}\n{sentences(says)}\n"
             if "keys" in mapping:
                 text += f".Bl -tag -width Ds -compact\n{self.items(mapping['keys'])}.El\n"

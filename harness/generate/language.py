@@ -1,9 +1,9 @@
-"""Writes what lists the words of the scenario language, from sim/scenario/language.yaml: the tables of the reader, the
-schema for editors, reports/manual/reference.md and the lists of votesim-scenario.5.
+"""Generates from sim/scenario/language.yaml: the parser's tables, the schema for editors, reports/manual/reference.md
+and the lists of keys in votesim-scenario.5.
 
 usage: python3 -m harness.generate.language [--check]
 
---check writes nothing; exit status 1 when a file is not what would be written. Needs python3-yaml.
+--check writes nothing, and exits with status 1 if a file is out of date. Needs python3-yaml.
 """
 
 import argparse
@@ -62,14 +62,14 @@ def language() -> Json:
 def keys_of(words: Json, name: str) -> Json:
     """The keys of a mapping, with those that it begins with."""
     mapping = words["mappings"].get(name) or words["calls"].get(name) or words["parts"][name]
-    first = keys_of(words, mapping["begins_with"]) if "begins_with" in mapping else {}
+    first = keys_of(words, mapping["extends"]) if "extends" in mapping else {}
     return {**first, **mapping.get("keys", {})}
 
 
 # ---- the reader's tables ----
 
 TABLES_HEAD = """\
-/* Made of language.yaml by `python3 -m harness.generate.language`; for vocabulary.c alone. */
+/* Generated from language.yaml by `python3 -m harness.generate.language`. Included only by vocabulary.c. */
 #ifndef SIM_SCENARIO_LANGUAGE_H
 #define SIM_SCENARIO_LANGUAGE_H
 
@@ -80,7 +80,7 @@ TABLES_HEAD = """\
 #define VOCABULARY(variable, title, ...) \\
 \tstatic const struct word variable##_list[] = {__VA_ARGS__}; \\
 \tconst struct vocabulary variable = {title, variable##_list, COUNT(variable##_list)}
-#define FIRST_VERB 5u /* among the keys of a step */
+#define FIRST_VERB 5u /* index of the first verb among the keys of a step */
 """
 
 
@@ -198,13 +198,13 @@ class Schema:
 
     def type(self, described: Json) -> Json:
         if "value" in described:
-            return {"$comment": described["says"], **self.value(described["value"])}
+            return {"$comment": described["description"], **self.value(described["value"])}
         if "names" in described:
-            return {"$comment": described["says"], "anyOf": [*self.spellings(described), reference("placeholder")]}
+            return {"$comment": described["description"], "anyOf": [*self.spellings(described), reference("placeholder")]}
         fragment = {key: value.replace("${}", PLACEHOLDER) if key == "pattern" else value for key, value in described["json"].items()}
         if "items" in fragment:
             fragment["items"] = reference(fragment["items"])
-        return {"$comment": described["says"], **fragment}
+        return {"$comment": described["description"], **fragment}
 
     def spellings(self, described: Json) -> list[Json]:
         """A name as it is, as C has it, and its number."""
@@ -219,7 +219,9 @@ class Schema:
 
     def key(self, described: Json) -> Json:
         value = self.value(described["value"])
-        return {"description": described["says"], **({"allOf": [value]} if "$ref" in value else value), "examples": described["examples"]}
+        default = described.get("default", "none")
+        description = described["description"] + ("" if default in ("none", "empty") else f" Default: {default}.")
+        return {"description": description, **({"allOf": [value]} if "$ref" in value else value), "examples": described["examples"]}
 
     def mapping(self, name: str) -> Json:
         mapping = self.words["mappings"].get(name) or self.words["calls"].get(name) or self.words["parts"][name]
@@ -228,7 +230,7 @@ class Schema:
         rules = dict(mapping.get("rules", {})) | (one_verb(list(keys)) if name == "step" else {})
         properties = {key: self.key(described) for key, described in keys.items()}
         for key, part in rules.get("then", {}).get("properties", {}).items():
-            part |= {"description": keys[key]["says"], "examples": keys[key]["examples"][:1]}
+            part |= {"description": keys[key]["description"], "examples": keys[key]["examples"][:1]}
         return {"type": "object", "additionalProperties": False, **({"required": required} if required else {}), "properties": properties,
                 **rules, "patternProperties": {**rules.get("patternProperties", {}), PLACEHOLDER: {}}}
 
@@ -237,7 +239,7 @@ class Schema:
         top = self.mapping("scenario")
         del top["patternProperties"]
         definitions: Json = {"placeholder": {
-            "description": "A value of the matrix; between braces or brackets in quotes, so that any YAML program can read it: \"${name}\".",
+            "description": "A matrix value. Inside braces or brackets, quote it so that any YAML parser can read it: \"${name}\".",
             "type": "string", "pattern": PLACEHOLDER}}
         definitions |= {name: self.type(described) for name, described in words["types"].items()}
         for name, mapping in (words["mappings"] | words["calls"] | words["parts"]).items():
@@ -245,9 +247,9 @@ class Schema:
                 continue
             short = self.value(mapping["short"]) if "short" in mapping else {"anyOf": []}
             others = [part for part in short.get("anyOf", [short]) if part != reference("placeholder")]
-            definitions[self.definition(name)] = {"$comment": mapping["says"], "anyOf": [*others, self.mapping(name), reference("placeholder")]}
+            definitions[self.definition(name)] = {"$comment": mapping["description"], "anyOf": [*others, self.mapping(name), reference("placeholder")]}
         return {"$schema": "http://json-schema.org/draft-07/schema#", "title": "votesim scenario",
-                "description": words["mappings"]["scenario"]["says"], **top, "definitions": definitions}
+                "description": words["mappings"]["scenario"]["description"], **top, "definitions": definitions}
 
 
 def one_verb(keys: list[str]) -> Json:
@@ -309,7 +311,7 @@ def main() -> int:
         if text is None:
             continue
         others += 1
-        print(f"{path} is not made of language.yaml" if check else f"{path} is written")
+        print(f"{path} is out of date" if check else f"wrote {path}")
         if not check:
             with open(f"{ROOT}/{path}", "w", encoding="utf-8") as file:
                 file.write(text)

@@ -4,56 +4,56 @@ import json
 import re
 
 HEAD = """\
-# Every key of a scenario
+# Scenario reference
 
-Each key with its values and an example. [guide.md](guide.md) shows how to use them. `python3 -m harness.generate.language` makes this page from `sim/scenario/language.yaml`.
+Every key of a scenario, with its values and examples. [guide.md](guide.md) shows how to use them. `python3 -m harness.generate.language` generates this page from `sim/scenario/language.yaml`.
 
-- **Bold** keys must be given. Where no default is named, nothing is set, asked or compared when you leave the key out.
-- A `${name}` of the `matrix` may stand wherever a value may. Between braces or brackets put it in quotes: `"${name}"`.
+- **Bold** keys are required. An omitted key without a default has no effect.
+- A `${name}` from the `matrix` can replace any value. Inside braces or brackets, quote it: `"${name}"`.
 """
 
 # Heading, definition ("": the top), what to say before its keys.
 SECTIONS = [
-    ("The top", "", ""),
+    ("Top level", "", ""),
     ("cluster", "cluster", ""),
-    ("A node of the list", "node", "In `cluster.nodes` and `reload.nodes`; a bare id says the same as `{nodeid: ID}`, a bare name the same as `{name: NAME}`."),
-    ("quorum", "quorum", "The section of corosync.conf with its own keys and defaults, votequorum(5)."),
+    ("Node entry", "node", "In `cluster.nodes` and `reload.nodes`. A bare id is short for `{nodeid: ID}`, and a bare name for `{name: NAME}`."),
+    ("quorum", "quorum", "The corosync.conf section, with the keys and defaults of votequorum(5)."),
     ("device", "device", "`quorum.device` of corosync.conf."),
     ("net", "net", "`quorum.device.net` of corosync.conf."),
-    ("heuristics", "heuristics", "`quorum.device.heuristics` of corosync.conf, with any number of commands `exec_NAME`."),
-    ("A result of heuristics", "outcome", "For the step `heuristics`."),
-    ("totem", "totem", "The section of corosync.conf."),
-    ("A real program", "program", "Under `programs`, by name. votesim starts none without `--programs`."),
+    ("heuristics", "heuristics", "`quorum.device.heuristics` of corosync.conf, with any number of `exec_NAME` commands."),
+    ("Heuristics result", "outcome", "For the `heuristics` step."),
+    ("totem", "totem", "The corosync.conf section."),
+    ("Real program", "program", "Under `programs`, by name. votesim starts programs only with `--programs`."),
     ("pacemaker", "pacemaker", ""),
     ("network", "network", ""),
-    ("choices", "choices", "Written by programs, to play one order of events again. Each kind of choice has a number for each time that it comes up."),
+    ("choices", "choices", "Written by `votesim swarm` and `votesim explore` to reproduce one order of events. The choices of each kind are numbered from 0 in the order in which they occur."),
 ]
 
 COMMON = ("node", "client", "dispatch", "callbacks", "slow", "in_callback", "library", "model")
 
 EXPECTATIONS = [
-    ("expect", "expect", "What must be so when the step is over. What is left out is not compared."),
-    ("always", "always", "At the top of a scenario, or in `expect`."),
+    ("expect", "expect", "What must be true when the step ends. Omitted keys are not compared."),
+    ("always", "always", "At the top level of a scenario, or in `expect`."),
     ("away", "away", ""),
-    ("info", "info", "What getinfo answers at a node. Only the fields that are given are compared."),
-    ("reply", "reply", "What the step's library call answers: an error, or an error and fields."),
-    ("nodelist", "nodelistCallback", "A nodelist callback. `nodelist` alone stands for any."),
+    ("info", "info", "The fields of `struct votequorum_info` that getinfo returns on a node. Only the given fields are compared."),
+    ("reply", "reply", "What the step's library call returns: an error, or an error and fields."),
+    ("nodelist", "nodelistCallback", "A nodelist callback. A bare `nodelist` matches any."),
     ("quorum callback", "quorumCallback", "A quorum callback."),
-    ("expected_votes callback", "expectedVotesCallback", "An expected votes callback."),
+    ("expected_votes callback", "expectedVotesCallback", "An expected_votes callback."),
 ]
 
 TYPES = ("text", "boolean", "switch", "number", "number64", "duration", "millis", "ratio", "id", "nodeid", "idList", "nodes", "machine", "machines", "machineList", "error", "trackFlags",
          "infoFlags", "nodeState", "dispatchType", "clientName", "deviceName", "nodeName", "userName", "ring")
 TYPE_NAMES = {"number64": "64-bit number", "id": "node", "nodeid": "node or id", "idList": "list of nodes", "nodeName": "node name", "userName": "user name", "trackFlags": "track flags", "infoFlags": "info flags",
               "nodeState": "node state", "dispatchType": "dispatch type", "clientName": "client", "deviceName": "device name",
-              "millis": "milliseconds", "nodes": "which nodes", "machine": "node or qnetd", "machines": "which machines",
+              "millis": "milliseconds", "nodes": "node selection", "machine": "node or qnetd", "machines": "machine selection",
               "machineList": "list of machines", "trackFlag": "track flag", "infoFlag": "info flag"}
 # Where definitions without a section of their own are told, or what they are in words.
-TOLD = {"nodelist": "a number, or a list of [nodes](#a-node-of-the-list)", "start": "[which machines](#which-machines), or the mapping below",
-        "stop": "[which machines](#which-machines), or the mapping below", "crash": "[which machines](#which-machines), or the mapping below",
+TOLD = {"nodelist": "a number, or a list of [nodes](#node-entry)", "start": "[machine selection](#machine-selection), or the mapping below",
+        "stop": "[machine selection](#machine-selection), or the mapping below", "crash": "[machine selection](#machine-selection), or the mapping below",
         "groups": "list of lists of nodes and `qnetd`",
-        "kill": "[which machines](#which-machines), or the mapping below", "restart": "[which machines](#which-machines), or the mapping below", "callback": "callback",
-        "step": "[step](#steps)", "title": "text", "seed": "number, or text", "repeat": "the mapping below", "run": "the name of a program, or the mapping below", "command": "text, or a list of texts", "faultError": "[error](#error)", "trackFlag": "[track flag](#track-flags)", "infoFlag": "[info flag](#info-flags)", "picks": "number of a choice, or `all`, to what it takes"}
+        "kill": "[machine selection](#machine-selection), or the mapping below", "restart": "[machine selection](#machine-selection), or the mapping below", "callback": "callback",
+        "step": "[step](#steps)", "title": "text", "seed": "number, or text", "repeat": "the mapping below", "run": "the name of a program, or the mapping below", "command": "text, or a list of texts", "faultError": "[error](#error)", "trackFlag": "[track flag](#track-flags)", "infoFlag": "[info flag](#info-flags)", "picks": "by choice number or `all`: number"}
 
 
 class Reference:
@@ -124,7 +124,7 @@ class Reference:
 
     def table(self, name: str, leave_out: tuple = (), only: tuple = ()) -> list[str]:
         mapping = self.mapping(name)
-        rows = ["| key | value | | example |", "|---|---|---|---|"]
+        rows = ["| key | value | description | example |", "|---|---|---|---|"]
         keys = only or [key for key in mapping["properties"] if key not in leave_out]
         for key in keys:
             described = mapping["properties"][key]
@@ -140,9 +140,9 @@ class Reference:
         return lines
 
     def steps(self) -> list[str]:
-        lines = ["## Steps", "", "A step is one verb, and what modifies it:", ""] + self.table("step", only=self.groups[""]) + [""]
-        lines += ["### Keys of every library call", "",
-                  "The verbs from *Connections* on are functions of `libvotequorum`. Each takes these, and those that are told with it:", ""]
+        lines = ["## Steps", "", "A step has one verb, and any of these modifiers:", ""] + self.table("step", only=self.groups[""]) + [""]
+        lines += ["### Keys common to all library calls", "",
+                  "The verbs from *Connections* onward are functions of `libvotequorum` or `libquorum`. Each takes these keys, in addition to its own:", ""]
         lines += self.table("call_trackstart", only=COMMON) + [""]
         for heading, group in self.groups.items():
             if not heading:
@@ -161,8 +161,8 @@ class Reference:
         left_out = COMMON if name.startswith("call_") or name == "fault" else ()
         if not set(self.mapping(name)["properties"]) - set(left_out):
             return []
-        head = f"Of `{verb}`"
-        return [f"{head}{', beside the common ones' if left_out else ''}:", ""] + self.table(name, left_out) + [""]
+        head = f"Keys of `{verb}`"
+        return [f"{head}{', in addition to the common ones' if left_out else ''}:", ""] + self.table(name, left_out) + [""]
 
     def types(self) -> list[str]:
         lines = ["## Values", ""]

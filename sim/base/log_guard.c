@@ -8,10 +8,10 @@
 
 enum guard_state {
 	GUARD_LINE_START,
-	GUARD_COLON, /* the line began with one, at the end of the last write */
+	GUARD_COLON, /* the last write ended with a colon at the start of a line */
 	GUARD_TEXT,
 	GUARD_HASH,
-	GUARD_HASHES, /* two or more, then perhaps letters */
+	GUARD_HASHES, /* two or more, possibly followed by letters */
 };
 
 struct log_guard {
@@ -46,10 +46,10 @@ static enum guard_state state_after(enum guard_state state, unsigned char byte)
 		return GUARD_TEXT;
 	if (byte == ':')
 		return GUARD_COLON;
-	return byte <= ' ' || byte >= 0x80 ? GUARD_LINE_START : GUARD_TEXT; /* Unicode has more blanks */
+	return byte <= ' ' || byte >= 0x80 ? GUARD_LINE_START : GUARD_TEXT; /* may be Unicode whitespace */
 }
 
-/* NULL: the byte at `at` is harmless. */
+/* Returns NULL if the byte at `at` needs no escape. */
 static const char *escape_for(enum guard_state state, const char *at, const char *end)
 {
 	if (*at == '[' && state == GUARD_HASHES)

@@ -74,7 +74,7 @@ void memory_out(void)
 	let_go();
 	if (way_out && way_out->process == getpid())
 		longjmp(way_out->jump, 1);
-	fputs("votesim: memory ran out\n", stderr);
+	fputs("votesim: out of memory\n", stderr);
 	end_process(2);
 }
 
@@ -83,7 +83,7 @@ void ensure_not_got(const char *file, int line, const char *what)
 	if (errno == ENOMEM)
 		memory_out();
 	if (errno == EMFILE || errno == ENFILE) {
-		fputs("votesim: too many open files: raise their limit, such as by ulimit -n 65536\n", stderr);
+		fputs("votesim: too many open files: raise the limit, for example with ulimit -n 65536\n", stderr);
 		end_process(2);
 	}
 	ensure_failed(file, line, what);

@@ -13,7 +13,7 @@
 #include "sim/base/memory.h"
 
 #define EXIT_CONTINUED 77
-#define WORDS_SIZE 256
+#define OUTPUT_SIZE 256
 
 static const char *this_program;
 
@@ -26,21 +26,21 @@ static void fork_and_run_out(void *ctx)
 	waitpid(child, ctx, 0);
 }
 
-/* In a program of its own: valgrind would replace the status of a mere child, which ends with its parent's memory. */
-static int run_part(const char *part, int stale_errno)
+/* Runs after exec: valgrind would override the exit status of a forked child, which leaks its parent's memory. */
+static int run_case(const char *name, int stale_errno)
 {
 	int status = 0;
 
 	errno = stale_errno;
-	if (strcmp(part, "assert") == 0)
+	if (strcmp(name, "assert") == 0)
 		ALWAYS(stale_errno == 0);
-	if (strcmp(part, "get") == 0)
+	if (strcmp(name, "get") == 0)
 		ALWAYS_GETS(stale_errno == 0);
 	return memory_lasts(fork_and_run_out, &status) ? WEXITSTATUS(status) : EXIT_CONTINUED;
 }
 
-/* Its exit status, and what it printed. */
-static int status_of_part(const char *part, int stale_errno, char words[WORDS_SIZE])
+/* Runs a case in a new process. Returns its exit status, and its stderr in `output`. */
+static int status_of_case(const char *name, int stale_errno, char output[OUTPUT_SIZE])
 {
 	int ends[2], status = 0;
 	char number[16];
@@ -52,13 +52,13 @@ static int status_of_part(const char *part, int stale_errno, char words[WORDS_SI
 	child = fork();
 	if (child == 0) {
 		dup2(ends[1], STDERR_FILENO);
-		execl(this_program, this_program, part, number, (char *)NULL);
+		execl(this_program, this_program, name, number, (char *)NULL);
 		_exit(EXIT_FAILURE);
 	}
 	close(ends[1]);
 	assert_int_equal(waitpid(child, &status, 0), child);
-	size = read(ends[0], words, WORDS_SIZE - 1);
-	words[size > 0 ? size : 0] = '\0';
+	size = read(ends[0], output, OUTPUT_SIZE - 1);
+	output[size > 0 ? size : 0] = '\0';
 	close(ends[0]);
 	return WEXITSTATUS(status);
 }
@@ -66,24 +66,24 @@ static int status_of_part(const char *part, int stale_errno, char words[WORDS_SI
 static void a_stale_errno_hides_no_assertion(void **state)
 {
 	static const int errors[] = {ENOMEM, EMFILE, ENFILE};
-	char words[WORDS_SIZE];
+	char output[OUTPUT_SIZE];
 
 	(void)state;
 	for (size_t i = 0; i < sizeof errors / sizeof *errors; i++) {
-		assert_int_equal(status_of_part("assert", errors[i], words), EXIT_INTERNAL);
-		assert_non_null(strstr(words, "internal error at sim/base/memory_test.c:"));
-		assert_int_equal(status_of_part("get", errors[i], words), 2);
-		assert_null(strstr(words, "internal error"));
+		assert_int_equal(status_of_case("assert", errors[i], output), EXIT_INTERNAL);
+		assert_non_null(strstr(output, "internal error at sim/base/memory_test.c:"));
+		assert_int_equal(status_of_case("get", errors[i], output), 2);
+		assert_null(strstr(output, "internal error"));
 	}
-	assert_int_equal(status_of_part("get", EINVAL, words), EXIT_INTERNAL);
+	assert_int_equal(status_of_case("get", EINVAL, output), EXIT_INTERNAL);
 }
 
 static void a_child_does_not_return_into_its_parents_work(void **state)
 {
-	char words[WORDS_SIZE];
+	char output[OUTPUT_SIZE];
 
 	(void)state;
-	assert_int_equal(status_of_part("fork", 0, words), 2);
+	assert_int_equal(status_of_case("fork", 0, output), 2);
 }
 
 int main(int argc, char **argv)
@@ -94,7 +94,7 @@ int main(int argc, char **argv)
 	};
 
 	if (argc == 3)
-		return run_part(argv[1], (int)strtol(argv[2], NULL, 10));
+		return run_case(argv[1], (int)strtol(argv[2], NULL, 10));
 	this_program = argv[0];
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -114,8 +114,7 @@ void *take(struct reading *reading, size_t count, size_t size)
 
 	if (memory == NULL)
 		mistake(reading, (struct position){0, 0},
-			"needs more memory than there is (at most %u MiB): a matrix of fewer values, or several "
-			"files, need less",
+			"out of memory (the limit is %u MiB): use a smaller matrix, or split the file",
 			ARENA_MAX >> 20);
 	return memory;
 }

@@ -1,4 +1,4 @@
-/* Pairs as JSON writes them, through the YAML library and back. */
+/* JSON-style surrogate pairs survive the YAML parser. */
 #include "sim/base/surrogates.h"
 
 #include <setjmp.h>
@@ -12,10 +12,10 @@
 
 #define PARTY "\xf0\x9f\x8e\x89"
 
-static void a_pair_is_its_character_in_double_quotes_alone(void **state)
+static void pairs_are_decoded_only_in_double_quotes(void **state)
 {
 	static const struct {
-		const char *written, *read; /* NULL: it is a mistake */
+		const char *written, *read; /* read is NULL if parsing must fail */
 	} rows[] = {
 		{"\"a \\ud83c\\udf89 b\"", "a " PARTY " b"},
 		{"\"\\uD83C\\uDf89\\ud83c\\udf89\"", PARTY PARTY},
@@ -45,7 +45,7 @@ static void a_pair_is_its_character_in_double_quotes_alone(void **state)
 	}
 }
 
-static void columns_behind_it_are_those_of_the_file(void **state)
+static void columns_after_a_pair_are_unchanged(void **state)
 {
 	static const char text[] = "{scenario: \"\\ud83c\\udf89\", clusters: 1}";
 	char message[512];
@@ -59,8 +59,8 @@ static void columns_behind_it_are_those_of_the_file(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_pair_is_its_character_in_double_quotes_alone),
-		cmocka_unit_test(columns_behind_it_are_those_of_the_file),
+		cmocka_unit_test(pairs_are_decoded_only_in_double_quotes),
+		cmocka_unit_test(columns_after_a_pair_are_unchanged),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,4 @@
-/* Locks end with their process, whatever ends it, and are seen from other containers, too. */
+/* flock() locks are released however their process ends, and are visible from other containers. */
 #include "sim/base/temp_file.h"
 
 #include <dirent.h>
@@ -18,57 +18,57 @@
 
 char *temp_file_name(const char *path, uint32_t number)
 {
-	char *parts = text_copy(path), *name;
+	char *copy = text_copy(path), *name;
 
-	if (asprintf(&name, "%s/" PREFIX "%ld-%u", dirname(parts), (long)getpid(), number) < 0)
+	if (asprintf(&name, "%s/" PREFIX "%ld-%u", dirname(copy), (long)getpid(), number) < 0)
 		memory_out();
-	free(parts);
+	free(copy);
 	return name;
 }
 
-/* Some file systems have no locks: there nothing is ever taken for left. */
+/* On file systems without locks, no file is ever considered stale. */
 void temp_file_lock(int descriptor)
 {
 	MAYBE(flock(descriptor, LOCK_EX) == 0);
 }
 
-/* ".votesim-PROCESS-NUMBER" */
-static bool is_such_a_name(const char *name)
+/* ".votesim-PID-NUMBER" */
+static bool is_temp_name(const char *name)
 {
 	const char *rest = name + strlen(PREFIX);
-	size_t process, number;
+	size_t pid_digits, number;
 
 	if (strncmp(name, PREFIX, strlen(PREFIX)) != 0)
 		return false;
-	process = strspn(rest, "0123456789");
-	if (!process || rest[process] != '-')
+	pid_digits = strspn(rest, "0123456789");
+	if (!pid_digits || rest[pid_digits] != '-')
 		return false;
-	number = strspn(rest + process + 1, "0123456789");
-	return number && !rest[process + 1 + number];
+	number = strspn(rest + pid_digits + 1, "0123456789");
+	return number && !rest[pid_digits + 1 + number];
 }
 
-static void remove_left(int folder, const char *name)
+static void remove_if_stale(int directory, const char *name)
 {
-	int file = openat(folder, name, O_RDWR | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
-	struct stat kind;
+	int file = openat(directory, name, O_RDWR | O_CLOEXEC | O_NOFOLLOW | O_NONBLOCK);
+	struct stat status;
 
 	if (file < 0)
 		return;
-	if (fstat(file, &kind) == 0 && S_ISREG(kind.st_mode) && flock(file, LOCK_EX | LOCK_NB) == 0)
-		MAYBE(unlinkat(folder, name, 0) == 0);
+	if (fstat(file, &status) == 0 && S_ISREG(status.st_mode) && flock(file, LOCK_EX | LOCK_NB) == 0)
+		MAYBE(unlinkat(directory, name, 0) == 0);
 	(void)close(file);
 }
 
 void temp_file_remove_stale(const char *path)
 {
-	char *parts = text_copy(path);
-	DIR *folder = opendir(dirname(parts));
+	char *copy = text_copy(path);
+	DIR *directory = opendir(dirname(copy));
 
-	free(parts);
-	if (!folder)
+	free(copy);
+	if (!directory)
 		return;
-	for (const struct dirent *entry = readdir(folder); entry; entry = readdir(folder))
-		if (is_such_a_name(entry->d_name))
-			remove_left(dirfd(folder), entry->d_name);
-	(void)closedir(folder);
+	for (const struct dirent *entry = readdir(directory); entry; entry = readdir(directory))
+		if (is_temp_name(entry->d_name))
+			remove_if_stale(dirfd(directory), entry->d_name);
+	(void)closedir(directory);
 }

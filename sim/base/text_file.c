@@ -13,9 +13,9 @@ static const char *why_missing(const char *path)
 {
 	struct stat status;
 
-	return !*path                      ? "the name of a file is empty"
-	       : lstat(path, &status) == 0 ? "a symbolic link that leads nowhere"
-					   : "there is no such file";
+	return !*path                      ? "the file name is empty"
+	       : lstat(path, &status) == 0 ? "dangling symbolic link"
+					   : "no such file";
 }
 
 static int open_it(const char *path, bool regular, const char **why)
@@ -26,17 +26,17 @@ static int open_it(const char *path, bool regular, const char **why)
 
 	if (fd < 0) {
 		*why = errno == ENOENT    ? why_missing(path)
-		       : errno == EACCES  ? "it may not be read"
-		       : errno == ENOTDIR ? "a part of the path is no directory"
-					  : "it cannot be opened";
+		       : errno == EACCES  ? "permission denied"
+		       : errno == ENOTDIR ? "a component of the path is not a directory"
+					  : "cannot open the file";
 		return -1;
 	}
 	if (fstat(fd, &status) != 0)
-		*why = "it cannot be opened";
+		*why = "cannot open the file";
 	else if (S_ISDIR(status.st_mode))
-		*why = "it is a directory";
+		*why = "is a directory";
 	else if (regular && !S_ISREG(status.st_mode))
-		*why = "it is no regular file";
+		*why = "not a regular file";
 	else
 		return fd;
 	(void)close(fd);
@@ -71,7 +71,7 @@ static char *decoded(char *text, size_t *size, const char **why)
 		return text;
 	utf8 = utf16_to_utf8(text, *size, size);
 	if (utf8 == NULL)
-		*why = "it begins like UTF-16, but is not: save it as UTF-8";
+		*why = "starts with a UTF-16 byte order mark but is not valid UTF-16: save it as UTF-8";
 	free(text);
 	return utf8;
 }
@@ -92,7 +92,7 @@ char *file_read_bytes(const char *path, size_t most, bool regular, size_t *size,
 
 	if (fd < 0)
 		return NULL;
-	*why = "there is no memory for it";
+	*why = "out of memory";
 	for (;; room *= 2) {
 		more = realloc(text, room + 1);
 		if (more == NULL)
@@ -100,12 +100,12 @@ char *file_read_bytes(const char *path, size_t most, bool regular, size_t *size,
 		text = more;
 		n = read_all(fd, text + used, room - used);
 		if (n < 0) {
-			*why = "it cannot be read";
+			*why = "cannot read the file";
 			break;
 		}
 		used += (size_t)n;
 		if (used > most) {
-			*why = "it is too big";
+			*why = "the file is too large";
 			break;
 		}
 		if (used < room) {

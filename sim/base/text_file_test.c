@@ -30,11 +30,11 @@ static void what_is_no_file(void **state)
 	(void)state;
 	memset(name, 'x', sizeof(name));
 	name[299] = '\0';
-	refused("/nonexistent", false, "there is no such file");
-	refused("/dev/null/x", false, "a part of the path is no directory");
-	refused(name, false, "it cannot be opened");
+	refused("/nonexistent", false, "no such file");
+	refused("/dev/null/x", false, "a component of the path is not a directory");
+	refused(name, false, "cannot open the file");
 	refused("/", false, "it is a directory");
-	refused("/dev/null", true, "it is no regular file");
+	refused("/dev/null", true, "not a regular file");
 	refused("/dev/zero", false, "it is too big");
 	refused("/proc/self/mem", false, "it cannot be read");
 }
@@ -109,7 +109,9 @@ static void utf16_comes_as_utf8(void **state)
 		assert_int_equal(unlink(path), 0);
 		if (files[i].text == NULL) {
 			assert_null(text);
-			assert_string_equal(why, "it begins like UTF-16, but is not: save it as UTF-8");
+			assert_string_equal(
+				why,
+				"starts with a UTF-16 byte order mark but is not valid UTF-16: save it as UTF-8");
 			continue;
 		}
 		assert_non_null(text);

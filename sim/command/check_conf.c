@@ -135,8 +135,7 @@ static void put_refusal(const struct conf_asked *asked, const struct conf_refusa
 	if (refusal->instead != NULL)
 		put_line(stderr, 0, refusal->instead);
 	if (refusal->at_start)
-		put_line(stderr, 0,
-			 "corosync -t does not report this: corosync finds it a moment later, at its start");
+		put_line(stderr, 0, "corosync -t does not report this: corosync detects it later in its startup");
 }
 
 static void put_refusals(const struct conf_asked *asked)
@@ -157,7 +156,7 @@ static void put_refusals(const struct conf_asked *asked)
 			fprintf(stderr, ":%u", line);
 		fprintf(stderr, ": corosync does not start with this file: %s\n", words);
 		put_line(stderr, 0, start_advice(words));
-		put_line(stderr, 0, "corosync -t does not report this: votequorum finds it at the start");
+		put_line(stderr, 0, "corosync -t does not report this: votequorum detects it at startup");
 	} else if (starting != 0) {
 		fprintf(stderr, "  corosync %s start%s with it\n", corosync_names(starting),
 			(starting & (starting - 1)) != 0 ? "" : "s");
@@ -203,7 +202,7 @@ static bool is_off(const struct conf_asked *asked, const struct conf_key *key)
 static void put_features(const struct conf_asked *asked)
 {
 	const struct vq_config *config = &asked->conf.config;
-	const char *before = "  quorum with ";
+	const char *before = "  quorum options: ";
 
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
 		if (key->kind == CONF_TEXT || key->most != UINT8_MAX || conf_number(key, config) == 0 ||
@@ -235,7 +234,7 @@ static void put_taken(const struct conf_asked *asked)
 		return;
 	put_features(asked);
 	if (conf->config.device_model != NULL && conf->device.refusal == NULL) {
-		printf("  a quorum device: %s, tie breaker ", conf->device.algorithm);
+		printf("  quorum device: %s, tie breaker ", conf->device.algorithm);
 		put_printable(stdout, conf->device.tie_breaker);
 		putchar('\n');
 	}
@@ -248,7 +247,7 @@ static void put_remarks(const struct conf_asked *asked, FILE *to)
 	for (uint32_t i = 0; i < conf->remark_count; i++)
 		put_line(to, conf->remark[i].line, conf->remark[i].text);
 	if (conf->config.device_model != NULL && conf->device.refusal != NULL) {
-		fputs("  corosync-qdevice ends at its start, so the device never votes. Its error message:\n"
+		fputs("  corosync-qdevice exits at startup, so the device never votes. Its error message:\n"
 		      "  ",
 		      to);
 		put_line(to, conf->device.refusal_line, conf->device.refusal);
@@ -257,7 +256,7 @@ static void put_remarks(const struct conf_asked *asked, FILE *to)
 	}
 	for (uint32_t i = 1; i < VQ_NOTICE_COUNT && asked->refusal == VQ_ACCEPTED; i++)
 		if (asked->notices >> i & 1)
-			fprintf(to, "  its log says: %s\n", vq_notice_message((enum vq_notice)i));
+			fprintf(to, "  corosync logs: %s\n", vq_notice_message((enum vq_notice)i));
 }
 
 /* What a version will say that is not asked yet. */

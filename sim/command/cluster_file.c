@@ -70,7 +70,7 @@ static int want_one(const char *path, struct scenario_set *set)
 	int status = 0;
 
 	if (set->count != 1) {
-		status = usage_error("one scenario is wanted, and %s holds %u", path, set->count);
+		status = usage_error("expected one scenario, but %s contains %u", path, set->count);
 		scenario_free(set);
 	}
 	return status;
@@ -119,13 +119,13 @@ static void tell_refusal(const char *path, const struct conf *conf, uint32_t nod
 	const uint32_t line = start_line(conf, refusal);
 
 	put_printable_first(stderr, path);
-	fprintf(stderr, ": corosync would not start. Its log would say, on node %u:\n  ", nodeid);
+	fprintf(stderr, ": corosync would not start. Node %u would log:\n  ", nodeid);
 	put_printable(stderr, refusal);
 	fputc('\n', stderr);
 	if (instead && line)
-		fprintf(stderr, "What to do in line %u: %s\n", line, instead);
+		fprintf(stderr, "To fix it (line %u): %s\n", line, instead);
 	else if (instead)
-		fprintf(stderr, "What to do: %s\n", instead);
+		fprintf(stderr, "To fix it: %s\n", instead);
 }
 
 int cluster_file_starts(const char *path, const struct scenario *scenario)

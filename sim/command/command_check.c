@@ -43,7 +43,7 @@ static void tell_remarks(const struct scenario *scenario)
 	lint_unmeant(&lint, scenario);
 	for (uint32_t i = 0; i < lint.count; i++) {
 		put_printable_first(stdout, scenario->path);
-		printf(":%u: remark: ", lint.warnings[i].at.line);
+		printf(":%u: note: ", lint.warnings[i].at.line);
 		put_printable(stdout, lint.warnings[i].what);
 		printf("; %s\n", lint.warnings[i].instead);
 	}
@@ -80,7 +80,7 @@ static void check_scenario(struct check_command *command, const char *path, cons
 		for (uint32_t i = 0; i < mistakes.count; i++)
 			tell_checked(command, mistakes.list[i].message);
 		if (mistakes.omitted) {
-			(void)snprintf(message, sizeof message, "%s: and %u more mistakes", path, mistakes.omitted);
+			(void)snprintf(message, sizeof message, "%s: and %u more errors", path, mistakes.omitted);
 			tell_checked(command, message);
 		}
 		return;
@@ -130,7 +130,8 @@ static void check_utf16(struct check_command *command, const char *path, const c
 	if (utf8 != NULL) {
 		check_scenario(command, path, utf8, size);
 	} else {
-		(void)snprintf(message, sizeof message, "%s: it begins like UTF-16, but is not: save it as UTF-8",
+		(void)snprintf(message, sizeof message,
+			       "%s: starts with a UTF-16 byte order mark but is not valid UTF-16: save it as UTF-8",
 			       path);
 		tell_checked(command, message);
 	}
@@ -182,7 +183,7 @@ int command_check(int argc, char **argv)
 	if (status)
 		return status;
 	if (optind == argc)
-		return usage_error("%s wants scenario files or folders, or a corosync.conf", argv[0]);
+		return usage_error("%s needs scenario files or directories, or a corosync.conf", argv[0]);
 	for (int i = optind; i < argc; i++)
 		if (stat(argv[i], &file) == 0 && S_ISDIR(file.st_mode))
 			check_folder(&command, argv[i]);

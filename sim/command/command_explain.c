@@ -25,16 +25,16 @@ static void put_choice(const struct scenario *scenario, const struct explained_c
 	fputs(": ", stdout);
 	switch ((enum choice_kind)choice->what) {
 	case CHOOSE_ORDER:
-		printf("the token went on past %u of %u senders\n", choice->picked, choice->n);
+		printf("the token passed %u of %u senders\n", choice->picked, choice->n);
 		break;
 	case CHOOSE_MOVE:
-		printf("some formed a ring by themselves first (choice %u of %u)\n", choice->picked, choice->n - 1);
+		printf("some nodes formed their own ring first (choice %u of %u)\n", choice->picked, choice->n - 1);
 		break;
 	case CHOOSE_MOVER:
 		puts("... without one of them");
 		break;
 	case CHOOSE_JOIN:
-		puts("the starting node joined the others without a ring of its own");
+		puts("the starting node joined the others without forming its own ring first");
 		break;
 	case CHOOSE_RECOVER:
 		printf("the last %u ordered messages of the old ring were lost\n", choice->picked);
@@ -43,18 +43,18 @@ static void put_choice(const struct scenario *scenario, const struct explained_c
 		puts("the client read the last messages of its stopping daemon");
 		break;
 	case CHOOSE_CONTACT:
-		puts(choice->picked == 3 ? "rings took long to find each other"
-					 : "rings found each other in the midst of a sync");
+		puts(choice->picked == 3 ? "the rings were slow to discover each other"
+					 : "the rings discovered each other during a sync");
 		break;
 	case CHOOSE_STOP:
-		puts("the daemon took long to stop");
+		puts("the daemon was slow to stop");
 		break;
 	case CHOOSE_RELEASE:
-		puts(choice->picked == 1 ? "a sync that a quorum device had held went on at once"
-					 : "a sync that a quorum device had held went on a token round later");
+		puts(choice->picked == 1 ? "a sync that waited for a quorum device resumed immediately"
+					 : "a sync that waited for a quorum device resumed one token rotation later");
 		break;
 	case CHOOSE_TURN:
-		puts("a node took its turn in the sync a token round later");
+		puts("a node ran its part of the sync one token rotation later");
 		break;
 	default:
 		printf("choice %u of %u\n", choice->picked, choice->n);
@@ -89,7 +89,7 @@ static void tell_where(const struct scenario *scenario, const struct recording *
 		for (uint32_t i = 0; i < 2 * scenario->client_count; i++)
 			if (explanation->positions[i] < recording->streams[i].count)
 				tell_expected(path, recording->streams[i].lines[explanation->positions[i]].line,
-					      ", which never came, of client ", scenario->clients[i / 2].name);
+					      ", which never arrived, of client ", scenario->clients[i / 2].name);
 		return;
 	}
 	if (explanation->positions[failed] < stream->count)
@@ -105,8 +105,7 @@ static void tell_limit(const struct explanation *explanation, const struct expla
 	if (explanation->gave_up && atomic_load(limits->stop))
 		puts("  the search was interrupted");
 	else if (explanation->full)
-		printf("  there is no room for more states in --memory %llu\n",
-		       (unsigned long long)(limits->bytes >> 20));
+		printf("  --memory %llu is too small for more states\n", (unsigned long long)(limits->bytes >> 20));
 	else if (explanation->gave_up && explanation->states > limits->states)
 		printf("  the limit of --states %llu was reached\n", (unsigned long long)limits->states);
 }
@@ -118,15 +117,15 @@ static int tell_explanation(const struct scenario *scenario, const struct record
 		printf("explained: %u lines, %llu runs, %llu states\n", recording->line_count,
 		       (unsigned long long)explanation->runs, (unsigned long long)explanation->states);
 		if (!explanation->token_order)
-			puts("  by the usual order of events");
+			puts("  by the default order of events");
 		else
-			puts("  by messages going round each ring, from its third last member on");
+			puts("  by messages that circulate each ring, starting at its third-to-last member");
 		for (uint32_t i = 0; i < explanation->choice_count; i++)
 			put_choice(scenario, &explanation->choices[i]);
 		return EXIT_HELD;
 	}
-	printf("%s after %llu runs, %llu states; the best run gave %u of %u lines\n",
-	       explanation->gave_up ? "given up" : "no order of events gives this recording",
+	printf("%s after %llu runs, %llu states; the best run matched %u of %u lines\n",
+	       explanation->gave_up ? "gave up" : "no order of events produces this recording",
 	       (unsigned long long)explanation->runs, (unsigned long long)explanation->states, explanation->matched,
 	       recording->line_count);
 	tell_limit(explanation, limits);
@@ -209,7 +208,7 @@ int command_explain(int argc, char **argv)
 	if (collection.mistakes)
 		status = EXIT_USAGE;
 	else if (collection.run_count != 1)
-		status = usage_error("explain wants one scenario, and %s holds %u", argv[optind],
+		status = usage_error("explain needs one scenario, but %s contains %u", argv[optind],
 				     collection.run_count);
 	else
 		status = explain_one(collection.runs[0], command.recording, &command.limits);

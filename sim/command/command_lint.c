@@ -38,9 +38,9 @@ static int take_ignore(struct lint_command *command, const char *id)
 		}
 	}
 	list = joined_words(ids, LINT_CHECK_COUNT, ", ", ", ");
-	fprintf(stderr, "votesim: the warnings are %s\n", list);
+	fprintf(stderr, "votesim: valid warning ids are %s\n", list);
 	free(list);
-	return usage_error("--ignore wants the id of a warning, not '%s'", id);
+	return usage_error("--ignore needs a warning id, not '%s'", id);
 }
 
 static int take_lint_option(void *ctx, const struct option_given *given)
@@ -66,7 +66,7 @@ static int parse_lint(struct lint_command *command, int argc, char **argv)
 	int status = take_options(COMMAND_LINT, argc, argv, take_lint_option, command);
 
 	if (status == 0 && optind == argc)
-		return usage_error("lint wants scenario files or folders");
+		return usage_error("lint needs scenario files or directories");
 	return status;
 }
 
@@ -146,7 +146,7 @@ static void add_name(struct lint *lint, const struct collection *collection, uin
 
 	if (first)
 		lint_add(lint, LINT_NAME_TWICE, collection->runs[run]->at,
-			 "give it a name of its own: --only finds both", "%s is the name of %s:%u, too", first->name,
+			 "give it a unique name: --only matches both", "%s is also the name of %s:%u", first->name,
 			 first->path, first->at.line);
 }
 

@@ -67,7 +67,7 @@ static int take_new_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_NAME:
 		sketch->name = given->text;
-		return *given->text ? 0 : usage_error("--name wants a name");
+		return *given->text ? 0 : usage_error("--name needs a name");
 	case OPTION_OUTPUT:
 		command->output = given->text;
 		return 0;
@@ -114,15 +114,15 @@ static int take_conf(struct new_command *command, int count, char **paths)
 	const struct sketch none = {0};
 
 	if (is_scenario_path(paths[0]))
-		return usage_error("new takes a corosync.conf, not the scenario '%s'; -o names the file to write",
+		return usage_error("new takes a corosync.conf, not the scenario '%s'; use -o to name the output file",
 				   paths[0]);
 	if (count > 1)
-		return usage_error("new takes one corosync.conf, not '%s', too", paths[1]);
+		return usage_error("new takes only one corosync.conf: unexpected '%s'", paths[1]);
 	for (uint32_t i = 0; i < OPTION_COUNT; i++)
 		if (command->words[i])
-			return usage_error("with a corosync.conf new takes -o and --force only");
+			return usage_error("with a corosync.conf, new accepts only -o and --force");
 	if (memcmp(&command->sketch, &none, sizeof none) != 0)
-		return usage_error("with a corosync.conf new takes -o and --force only");
+		return usage_error("with a corosync.conf, new accepts only -o and --force");
 	command->conf = paths[0];
 	return 0;
 }
@@ -140,11 +140,11 @@ static int parse_new(struct new_command *command, int argc, char **argv)
 	if (optind != argc)
 		return take_conf(command, argc - optind, argv + optind);
 	if (command->sketch.no_client && command->words[OPTION_FLAGS])
-		return usage_error("--flags needs a client, and --no-client leaves it out");
+		return usage_error("--flags needs a client, so it cannot be used with --no-client");
 	if (argc > 1)
 		return 0;
 	if (!isatty(STDIN_FILENO))
-		return usage_error("new wants --nodes, --feature or --fault, or a terminal to ask at");
+		return usage_error("new needs --nodes, --feature or --fault, or a terminal for its questions");
 	if (!ask_sketch(&command->sketch, command->name, command->path, stdin, stderr))
 		return EXIT_USAGE;
 	command->output = command->path;

@@ -81,8 +81,7 @@ static int take_record_option(void *ctx, const struct option_given *given)
 		return take_corosync(given, &command->versions);
 	case OPTION_NAME:
 		command->name = given->text;
-		return is_name(given->text) ? 0
-					    : usage_error("--name wants a name: one line of words, without ${...}");
+		return is_name(given->text) ? 0 : usage_error("--name needs a name: a single line, without ${...}");
 	case OPTION_OUTPUT:
 		command->output = given->text;
 		return 0;
@@ -105,9 +104,9 @@ static int parse_record(struct record_command *command, int argc, char **argv)
 	if (command->live && command->log_count)
 		return usage_error("record takes logs or --live, not both: '%s'", command->logs[0]);
 	if (!command->live && !command->log_count)
-		return usage_error("record wants corosync's logs, one of each node, or --live");
+		return usage_error("record needs corosync logs (one per node) or --live");
 	if (!command->live && command->seconds)
-		return usage_error("--seconds is for --live");
+		return usage_error("--seconds requires --live");
 	return 0;
 }
 
@@ -137,7 +136,7 @@ static void read_log(struct record_command *command, const char *argument)
 		digits = take_text(&command->record.reading, argument, (size_t)(equals - argument));
 		if (!parse_number(digits, 1, UINT32_MAX, &nodeid)) {
 			command->record.reading.path = argument;
-			mistake(&command->record.reading, (struct position){0}, "a node's id is 1 to 4294967295");
+			mistake(&command->record.reading, (struct position){0}, "a node id must be 1 to 4294967295");
 		}
 		argument = equals + 1;
 	}

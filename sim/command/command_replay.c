@@ -62,7 +62,7 @@ static int parse_replay(struct replay_command *command, int argc, char **argv)
 	int status = take_options(COMMAND_REPLAY, argc, argv, take_replay_option, command);
 
 	if (status == 0 && optind + 1 != argc)
-		return usage_error("%s wants one scenario file", argv[0]);
+		return usage_error("%s needs one scenario file", argv[0]);
 	return status;
 }
 
@@ -108,7 +108,7 @@ static void welcome_to_session(const struct session *session)
 	run_title(result->scenario, title, sizeof title);
 	printf("%s: %u steps, %llu events; %s. 'help' lists the commands.\n", title,
 	       session->replay->scenario->step_count, (unsigned long long)session->replay->events,
-	       bad || result->stuck ? "something went wrong: 'why', 'critical'" : "all held");
+	       bad || result->stuck ? "the run failed: see 'why' and 'critical'" : "the run passed");
 }
 
 static int run_terminal(struct session *session, struct prompt *prompt)
@@ -156,7 +156,7 @@ static int too_many(const struct collection *collection, const char *path)
 {
 	char title[512];
 
-	fprintf(stderr, "votesim: %s holds %u runs; choose one with --only:", path, collection->run_count);
+	fprintf(stderr, "votesim: %s contains %u runs; choose one with --only:", path, collection->run_count);
 	for (uint32_t i = 0; i < collection->run_count && i < TITLES_TOLD; i++) {
 		run_title(collection->runs[i], title, sizeof title);
 		fprintf(stderr, "%s '%s'", i ? "," : "", title);

@@ -21,7 +21,7 @@ int put_made(const char *path, bool force, const char *text)
 	if (!force && access(path, F_OK) == 0) {
 		fputs("votesim: ", stderr);
 		put_printable(stderr, path);
-		fputs(" exists already: --force writes over it\n", stderr);
+		fputs(" already exists: use --force to overwrite it\n", stderr);
 		return EXIT_USAGE;
 	}
 	file = output_open(path);

@@ -23,11 +23,12 @@ int new_flags(const char *text, uint32_t *flags)
 		uint32_t value;
 
 		if (!name_value(&names_track_flags, flag, &value))
-			return usage_error("--flags wants CURRENT, CHANGES or CHANGES_ONLY, with commas, not '%s'",
-					   flag);
+			return usage_error(
+				"--flags needs a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY, not '%s'",
+				flag);
 		*flags |= value;
 	}
-	return *flags ? 0 : usage_error("--flags wants CURRENT, CHANGES or CHANGES_ONLY, with commas");
+	return *flags ? 0 : usage_error("--flags needs a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY");
 }
 
 static int take_word(const char *option, const struct coverage_axis *axis, const char *text, uint32_t *place)
@@ -108,7 +109,7 @@ static const struct asked_table *asked_table(const char *const words[OPTION_COUN
 			continue;
 		if (asked) {
 			*status = usage_error(
-				"only one of --event, --call, --check, --rule, --row, --news and --device");
+				"use only one of --event, --call, --check, --rule, --row, --news and --device");
 			return NULL;
 		}
 		asked = &tables[i];

@@ -135,7 +135,7 @@ static bool note_once_more(struct conf_file *file, uint32_t line, const char *te
 		if (line == 0 || before->line == 0 || strcmp(before->alone, text) != 0)
 			continue;
 		before->text = take_format(file->reading, "%s%s %u", before->text,
-					   before->text == before->alone ? " The same in line" : ",", line);
+					   before->text == before->alone ? " Also on line" : ",", line);
 		conf->remarks[i] = take_format(file->reading, "Line %u: %s", before->line, before->text);
 		return true;
 	}
@@ -290,9 +290,8 @@ static void make_up_ids(struct conf_file *file)
 	}
 	if (conf->ids_made_up && file->refusal.words == NULL)
 		conf_note(file, 0,
-			  "Nodes without nodeid: corosync makes their ids of their IPv4 addresses, which are not "
-			  "known here. "
-			  "Here they are numbered, in the order of the file.");
+			  "Some nodes have no nodeid: corosync derives their ids from their IPv4 addresses, which "
+			  "votesim does not know. votesim numbers them in file order.");
 }
 
 /* corosync starts with it, and the two cannot both be there. */
@@ -304,11 +303,10 @@ static void note_same_address(struct conf_file *file, uint32_t i)
 		const char *other = conf_address(file, &file->places[k], 0);
 
 		if (other != NULL && strcmp(other, address) == 0)
-			conf_warn(
-				file, file->places[i].line,
-				"This node has the ring0_addr of the one in line %u: only one of the two can ever be "
-				"in the cluster, and the votes of both are expected. Write its own address.",
-				file->places[k].line);
+			conf_warn(file, file->places[i].line,
+				  "This node has the same ring0_addr as the node on line %u: only one of them can "
+				  "join the cluster, but the votes of both are expected. Give it its own address.",
+				  file->places[k].line);
 	}
 }
 
@@ -318,16 +316,14 @@ static void note_no_address(struct conf_file *file, const struct conf_place *pla
 	if (!conf_is_linked(file, place))
 		conf_warn(
 			file, place->line,
-			"This node has no address: corosync does not start on it, and its votes are expected all the "
-			"same.");
+			"This node has no address: corosync does not start on it, but its votes are still expected.");
 	else if (name == NULL)
-		conf_warn(
-			file, place->line,
-			"This node has neither ring0_addr nor name: corosync does not start on it, and its votes are "
-			"expected all the same.");
+		conf_warn(file, place->line,
+			  "This node has neither ring0_addr nor name: corosync does not start on it, but its votes "
+			  "are still expected.");
 	else if (file->first_address != NULL)
 		conf_note(file, place->line,
-			  "This node has no ring0_addr: corosync starts on it only where the machine's name is %s.",
+			  "This node has no ring0_addr: corosync starts on it only if its host name is %s.",
 			  quoted(file->reading, name->text, strlen(name->text)));
 }
 
@@ -342,11 +338,10 @@ static void take_node(struct conf_file *file, uint32_t i)
 
 	if (is_taken(conf, i, id) && id != 0) {
 		if (file->refusal.words == NULL)
-			conf_note(
-				file, place->line,
-				"nodeid %u stands here twice. With more than ten nodes corosync does not always see "
-				"that, and the nodes cannot be told apart. Here this one has another id.",
-				id);
+			conf_note(file, place->line,
+				  "nodeid %u is used twice. With more than ten nodes corosync does not always detect "
+				  "this, and cannot distinguish the two nodes. votesim gives this one another id.",
+				  id);
 		id = 0;
 	}
 	if (address == NULL && file->refusal.words == NULL)
@@ -418,9 +413,9 @@ static void note_switches(struct conf_file *file)
 
 		if (value != NULL && strcmp(value->text, switches[i].on) != 0 &&
 		    strcmp(value->text, switches[i].off) != 0)
-			conf_note(file, value->line, "%s: only '%s' switches it on; %s counts as '%s'.",
-				  switches[i].path, switches[i].on,
-				  quoted(file->reading, value->text, strlen(value->text)), switches[i].off);
+			conf_note(file, value->line, "%s: only '%s' enables it; %s counts as '%s'.", switches[i].path,
+				  switches[i].on, quoted(file->reading, value->text, strlen(value->text)),
+				  switches[i].off);
 	}
 }
 
@@ -432,9 +427,8 @@ static void note_encryption(struct conf_file *file)
 	if (file->version == COROSYNC_NEXT && conf_map_get(map, "totem.secauth") == NULL &&
 	    conf_map_get(map, "totem.crypto_cipher") == NULL && conf_map_get(map, "totem.crypto_hash") == NULL)
 		conf_note(file, 0,
-			  "This version encrypts by itself: it does not start without the same /etc/corosync/authkey "
-			  "on every "
-			  "node (corosync-keygen makes it).");
+			  "This version encrypts by default: it does not start without the same "
+			  "/etc/corosync/authkey on every node (create it with corosync-keygen).");
 }
 
 /* Without votequorum nothing else of the file counts here. A slip of the pen has its own note. */
@@ -455,10 +449,9 @@ static void take_provider(struct conf_file *file)
 			conf->provider_line = map->slots[i].line;
 	}
 	if (provider == NULL && file->refusal.words == NULL)
-		conf_note(
-			file, 0,
-			"quorum.provider is missing: corosync runs without votequorum, and nothing here holds before "
-			"the file has it: provider: corosync_votequorum");
+		conf_note(file, 0,
+			  "quorum.provider is missing: corosync runs without votequorum, so these results apply only "
+			  "after you add provider: corosync_votequorum");
 }
 
 /* Corosync takes them, and nobody means so few milliseconds. */
@@ -486,11 +479,11 @@ static void note_consensus(struct conf_file *file)
 
 	if (consensus != NULL && totem->consensus_ms != 0 && totem->consensus_ms < token && file->place_count > 2 &&
 	    file->refusal.words == NULL)
-		conf_note(file, consensus->line,
-			  "consensus: %u is less than the token's timeout, %llu ms with %u nodes. corosync.conf(5) "
-			  "warns "
-			  "of \"odd membership changes\" then. Remove the line: corosync computes it.",
-			  totem->consensus_ms, (unsigned long long)token, file->place_count);
+		conf_note(
+			file, consensus->line,
+			"consensus: %u is less than the token timeout, %llu ms with %u nodes. corosync.conf(5) warns "
+			"that this causes \"odd membership changes\". Remove the line: corosync computes the value.",
+			totem->consensus_ms, (unsigned long long)token, file->place_count);
 }
 
 /* Corosync does not mind; who names a node does, as Pacemaker and its tools. */
@@ -504,11 +497,10 @@ static void note_same_names(struct conf_file *file)
 
 			if (other == NULL || strcmp(other->text, name->text) != 0)
 				continue;
-			conf_note(
-				file, name->line,
-				"This node has the name of the one in line %u. Pacemaker knows nodes by their names: "
-				"give each its own.",
-				other->line);
+			conf_note(file, name->line,
+				  "This node has the same name as the node on line %u. Pacemaker identifies nodes by "
+				  "name: make the names unique.",
+				  other->line);
 			break;
 		}
 	}
@@ -524,13 +516,12 @@ static void note_whole(struct conf_file *file)
 	note_consensus(file);
 	note_same_names(file);
 	if (file->first_address == NULL && file->place_count > 0 && file->refusal.words == NULL)
-		conf_note(
-			file, 0,
-			"No node has a ring0_addr: corosync starts only where the machine's name is the name of its "
-			"node.");
+		conf_note(file, 0,
+			  "No node has a ring0_addr: corosync starts only on hosts whose host name matches their "
+			  "node's name.");
 	if (network != NULL && file->place_count > 0)
 		conf_note(file, network->line,
-			  "bindnetaddr means nothing where there is a nodelist, whose addresses count.");
+			  "bindnetaddr is ignored when there is a nodelist: corosync uses the nodes' addresses.");
 }
 
 /* ---- whole files ------------------------------------------------------------------- */
@@ -559,7 +550,7 @@ static void check_capacity(const struct conf_file *file)
 	if (file->place_count > conf->capacity)
 		mistake(file->reading, (struct position){file->places[conf->capacity].line, 0},
 			"more than %u nodes%s", conf->capacity,
-			named ? ": 'capacity' in the scenario's cluster raises that" : "");
+			named ? ": raise the limit with 'capacity' under the scenario's cluster" : "");
 }
 
 static void ask_version(struct reading *reading, const char *text, size_t size, struct conf *conf,
@@ -677,7 +668,8 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 	if (at.line != 0 && is_other_file(text, file.size)) {
 		free(text);
 		mistake(reading, at,
-			"corosync_conf: %s is no corosync.conf: it has no section totem, nodelist or quorum", name);
+			"corosync_conf: %s is not a corosync.conf: it has no totem, nodelist or quorum section",
+			name);
 	}
 	file.text = text;
 	reading->path = path;
@@ -708,7 +700,7 @@ void conf_read(struct reading *reading, const char *path, struct position at, st
 	if (refusal->instead != NULL)
 		instead = take_format(reading, " (%s)", refusal->instead);
 	if (taking != 0)
-		others = take_format(reading, "; %s would take it: --corosync", corosync_names(taking));
+		others = take_format(reading, "; %s would accept it: see --corosync", corosync_names(taking));
 	reading->path = path;
 	reading->within = at;
 	mistake(reading, (struct position){refusal->line, 0}, "corosync%s refuse%s this file: %s%s%s", who,

@@ -1,10 +1,10 @@
-/* corosync names the line at which it notices that a bracket is missing, which is mostly the last one. */
+/* corosync reports the line at which it notices a missing brace, which is usually the last one. */
 #include <string.h>
 
 #include "sim/conf/conf_brackets.h"
 #include "sim/conf/conf_keys.h"
 
-/* Is there a section of that name beside one that is open? */
+/* Is `name` a valid section at some outer level of `path`? */
 static bool belongs_outside(struct reading *reading, const char *path, const char *name)
 {
 	const char *outer = name - 1;
@@ -41,9 +41,9 @@ void conf_brackets_open(struct conf_brackets *brackets, struct reading *reading,
 const char *conf_brackets_unclosed_hint(const struct conf_brackets *brackets, struct reading *reading)
 {
 	if (brackets->inside == NULL)
-		return "each '{' wants a '}' on a line of its own";
+		return "each '{' needs a '}' on its own line";
 	return take_format(reading,
-			   "the section %s of line %u begins inside the one of line %u: a '}' is missing before it",
+			   "section %s on line %u starts inside the section on line %u: a '}' is missing before it",
 			   brackets->inside, brackets->inside_line, brackets->outside_line);
 }
 
@@ -52,9 +52,9 @@ const char *conf_brackets_extra_hint(const struct conf_brackets *brackets, struc
 	const char *dot = brackets->bare == NULL ? NULL : strrchr(brackets->bare, '.');
 
 	if (dot == NULL)
-		return "take this line out, or a section was closed too early";
-	return take_format(
-		reading, "the section %s of line %u belongs into %.*s: the line that opens %.*s is missing before it",
-		dot + 1, brackets->bare_line, (int)(dot - brackets->bare), brackets->bare,
-		(int)(dot - brackets->bare), brackets->bare);
+		return "remove this line, or look for a section that was closed too early";
+	return take_format(reading,
+			   "section %s on line %u belongs in %.*s: the line that opens %.*s is missing before it",
+			   dot + 1, brackets->bare_line, (int)(dot - brackets->bare), brackets->bare,
+			   (int)(dot - brackets->bare), brackets->bare);
 }

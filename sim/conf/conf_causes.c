@@ -1,22 +1,22 @@
-/* Why a line of a corosync.conf is not read as it looks: what does not show, and what people write behind a value. */
+/* Hints for lines of corosync.conf that look correct but are not: invisible characters, and text after a value. */
 #include <stdio.h>
 #include <string.h>
 
 #include "sim/conf/conf_causes.h"
 #include "sim/base/printable.h"
 
-/* ---- what does not show ---- */
+/* ---- invisible characters ---- */
 
 static const char *hidden_in_file(const char *text, size_t size)
 {
 	if (utf8_mark(text, size) > 0)
-		return "the file begins with a byte order mark, which does not show: save it as UTF-8 without one";
+		return "the file starts with an invisible byte order mark: save it as UTF-8 without one";
 	if (size >= 2 && (memcmp(text, "\xff\xfe", 2) == 0 || memcmp(text, "\xfe\xff", 2) == 0))
 		return "the file is UTF-16: save it as UTF-8, or as plain text";
 	if (size >= 4 && (text[0] == '\0') != (text[1] == '\0') && (text[2] == '\0') == (text[0] == '\0'))
 		return "the file looks like UTF-16: save it as UTF-8, or as plain text";
 	if (memchr(text, '\n', size) == NULL && memchr(text, '\r', size) != NULL)
-		return "its lines end as on old Macs, with CR: save it with line ends of Unix";
+		return "the file has CR (classic Mac) line endings: save it with Unix line endings";
 	return NULL;
 }
 
@@ -24,36 +24,35 @@ static const char *hidden_in_line(const char *line, size_t size)
 {
 	static const struct {
 		const char *bytes, *cause;
-	} signs[] = {
-		{"\xc2\xa0", "there is a no-break space in this line, which looks like a blank: replace it with one"},
-		{"\xe2\x80",
-		 "there is a character in this line that looks like a blank or does not show: type it anew"},
-		{"\xef\xbb\xbf", "there is a byte order mark in this line, which does not show: type it anew"},
-		{"\xa0", "there is a no-break space in this line, which looks like a blank: replace it with one"},
+	} sequences[] = {
+		{"\xc2\xa0", "this line contains a no-break space: replace it with a plain space"},
+		{"\xe2\x80", "this line contains an invisible or space-like character: retype the line"},
+		{"\xef\xbb\xbf", "this line contains an invisible byte order mark: retype the line"},
+		{"\xa0", "this line contains a no-break space: replace it with a plain space"},
 	};
 
-	for (size_t i = 0; i < sizeof(signs) / sizeof(*signs); i++)
-		for (size_t at = 0; at + strlen(signs[i].bytes) <= size; at++)
-			if (memcmp(line + at, signs[i].bytes, strlen(signs[i].bytes)) == 0)
-				return signs[i].cause;
+	for (size_t i = 0; i < sizeof(sequences) / sizeof(*sequences); i++)
+		for (size_t at = 0; at + strlen(sequences[i].bytes) <= size; at++)
+			if (memcmp(line + at, sequences[i].bytes, strlen(sequences[i].bytes)) == 0)
+				return sequences[i].cause;
 	return NULL;
 }
 
-/* ---- what stands behind a value ---- */
+/* ---- text after a value ---- */
 
 static bool is_blank(char c)
 {
 	return c == ' ' || c == '\t';
 }
 
-/* "# both", "// both", ";; both", with a blank before; NULL: there is none. */
+/* Finds a comment marker ("#", "//" or ";") at the start or after whitespace. Returns NULL if there is none. */
 static const char *comment_in(const char *value)
 {
-	static const char *const begins[] = {"#", "//", ";"};
+	static const char *const markers[] = {"#", "//", ";"};
 
 	for (const char *at = value; *at != '\0'; at++)
-		for (size_t i = 0; i < sizeof(begins) / sizeof(*begins); i++)
-			if ((at == value || is_blank(at[-1])) && strncmp(at, begins[i], strlen(begins[i])) == 0)
+		for (size_t i = 0; i < sizeof(markers) / sizeof(*markers); i++)
+			if ((at == value || is_blank(at[-1])) && strncmp(at, markers[i], strlen(markers[i])) == 0)
 				return at;
 	return NULL;
 }
@@ -64,16 +63,16 @@ const char *conf_value_hint(struct reading *reading, const char *value)
 	size_t size = strlen(value);
 
 	if (comment != NULL)
-		return take_format(reading, "%s is part of the value: a comment stands on a line of its own",
+		return take_format(reading, "%s is part of the value: put comments on their own line",
 				   quoted(reading, comment, strlen(comment)));
 	if (size > 1 && (value[size - 1] == ';' || value[size - 1] == ','))
-		return take_format(reading, "the '%c' at its end is part of the value: take it off", value[size - 1]);
+		return take_format(reading, "the trailing '%c' is part of the value: remove it", value[size - 1]);
 	if (size > 1 && (*value == '"' || *value == '\'') && value[size - 1] == *value)
-		return "the quotation marks are part of the value: take them off";
+		return "the quotation marks are part of the value: remove them";
 	return NULL;
 }
 
-/* ---- a refusal ---- */
+/* ---- rejected lines ---- */
 
 static const char *line_at(const char *text, size_t size, uint32_t line, size_t *length)
 {
@@ -89,7 +88,7 @@ static const char *line_at(const char *text, size_t size, uint32_t line, size_t 
 	return text;
 }
 
-/* Of "KEY: VALUE", without blanks around; "" of other lines. */
+/* Returns the trimmed value of a "KEY: VALUE" line, or "" for any other line. */
 static const char *value_of(struct reading *reading, const char *line, size_t size)
 {
 	const char *colon = memchr(line, ':', size), *end = line + size;

@@ -118,12 +118,11 @@ static const char *address_meant(const struct conf_check *check, const char *add
 		rest = "";
 	}
 	if (address[size] == '\0' || !is_address(check, first) || family_of(first, plain) == NO_ADDRESS)
-		return "write an IP address or the name of a machine";
+		return "write an IP address or a host name";
 	if (address[size] != '/' && *rest != '\0' && is_address(check, rest) && link + 1 < CONF_LINKS)
-		return take_format(reading,
-				   "write %s; the other address belongs on a line of its own, ring%u_addr: %s", first,
-				   link + 1, rest);
-	return take_format(reading, "write %s, and nothing behind it", first);
+		return take_format(reading, "write %s; the other address belongs on its own line, ring%u_addr: %s",
+				   first, link + 1, rest);
+	return take_format(reading, "write %s, with nothing after it", first);
 }
 
 /* The same where no name will do. */
@@ -282,11 +281,11 @@ static void check_transport(struct conf_check *check)
 
 	if (!is_one_of(check->transport, transports))
 		conf_refuse(check->file, CONF_MAIN, line_of(checked_value(check, "totem.transport")),
-			    "take the line out, or write 'transport: knet'",
+			    "remove the line, or write 'transport: knet'",
 			    "Invalid transport type. Should be udpu, udp or knet");
 	else if (check->file->version == COROSYNC_NEXT && !is_knet(check))
 		conf_refuse(check->file, CONF_NOBODY, line_of(checked_value(check, "totem.transport")),
-			    "write 'transport: knet'", "the transport %s is left out of its usual build",
+			    "write 'transport: knet'", "its default build does not include the %s transport",
 			    check->transport);
 }
 
@@ -300,8 +299,8 @@ static void check_encrypted(struct conf_check *check)
 	for (size_t i = 0; i < sizeof(keys) / sizeof(*keys); i++)
 		if (strcmp(checked_text(check, keys[i].path, ""), keys[i].off) == 0)
 			conf_refuse(check->file, CONF_NOBODY, line_of(checked_value(check, keys[i].path)),
-				    "take the line out, and have the same /etc/corosync/authkey on every node",
-				    "clusters without encryption are left out of its usual build");
+				    "remove the line, and install the same /etc/corosync/authkey on every node",
+				    "its default build does not support unencrypted clusters");
 }
 
 /* Is there a cipher or a hash in force? */
@@ -315,12 +314,12 @@ static bool check_crypto(struct conf_check *check)
 
 	if (encrypts && !signs)
 		conf_refuse(check->file, CONF_MAIN, line_of(checked_value(check, "totem.crypto_cipher")),
-			    "write 'crypto_hash: sha256' beside it",
+			    "add 'crypto_hash: sha256'",
 			    "crypto_cipher requires crypto_hash with value other than none");
 	if ((encrypts || signs) && key != NULL && checked_value(check, "totem.keyfile") == NULL &&
 	    strlen(key->text) < KEY_MIN_BYTES)
 		conf_refuse(check->file, CONF_MAIN, key->line,
-			    "take the line out and make a key file with corosync-keygen", "key is too short");
+			    "remove the line, and create a key file with corosync-keygen", "key is too short");
 	return encrypts || signs;
 }
 
@@ -337,8 +336,8 @@ static void check_dscp(struct conf_check *check)
 		return;
 	if (*value->text < '0' || *value->text > '9' || strtoull(value->text, &end, 0) > 63 || *end != '\0')
 		conf_refuse(check->file, CONF_NOBODY, value->line,
-			    "write a number from 0 to 63, or a name as cs4, af21 or ef",
-			    "totem.ip_dscp is no differentiated services code point");
+			    "write a number from 0 to 63, or a name such as cs4, af21 or ef",
+			    "totem.ip_dscp is not a differentiated services code point");
 }
 
 /* ---- links ---- */
@@ -437,16 +436,16 @@ static void check_link(struct conf_check *check, uint32_t link)
 	    ((!own && of_link(check, link, "bindnetaddr") == NULL) ||
 	     checked_value(check, "totem.cluster_name") == NULL))
 		conf_refuse(check->file, CONF_CHECK, 0,
-			    "give totem a cluster_name, of which corosync makes the address",
+			    "set cluster_name in totem: corosync derives the address from it",
 			    "No multicast address specified for interface %u", link);
 	if (!own && (!has_interface(check, link) || (port != NULL && port->number == 0)))
 		conf_refuse(check->file, CONF_CHECK, line_of(port), "give every node an address on each link",
 			    "No multicast port specified for interface %u", link);
 	if (!is_udp(check) && ttl != NULL && ttl->number != 1)
-		conf_refuse(check->file, CONF_CHECK, ttl->line, "take the line out",
+		conf_refuse(check->file, CONF_CHECK, ttl->line, "remove the line",
 			    "Can only set ttl on multicast transport types for interface %u", link);
 	if (!is_knet(check) && priority != NULL && priority->number != 1 && !(own && priority->number == 0))
-		conf_refuse(check->file, CONF_CHECK, priority->line, "take the line out",
+		conf_refuse(check->file, CONF_CHECK, priority->line, "remove the line",
 			    "Can only set link priority on knet transport type for interface %u", link);
 	if (is_udp(check))
 		check_group(check, link);
@@ -462,10 +461,10 @@ static void check_own_id(struct conf_check *check)
 		return;
 	if (is_knet(check))
 		conf_refuse(check->file, CONF_MAIN, check->own->line,
-			    "give every node a nodeid of its own, from 1 to 65535",
+			    "give every node a unique nodeid, from 1 to 65535",
 			    "Knet requires an explicit nodeid for the local node");
 	else if (own_address(check, 0) == NULL || family_of(own_address(check, 0), plain) == IPV6)
-		conf_refuse(check->file, CONF_MAIN, check->own->line, "give every node a nodeid of its own",
+		conf_refuse(check->file, CONF_MAIN, check->own->line, "give every node a unique nodeid",
 			    "An IPV6 network requires that a node ID be specified");
 }
 
@@ -477,14 +476,13 @@ static void check_id(struct conf_check *check, const struct conf_place *place, c
 	char plain[INET6_ADDRSTRLEN];
 
 	if (id == 0 && is_knet(check))
-		conf_refuse(check->file, CONF_MAIN, place->line,
-			    "give every node a nodeid of its own, from 1 to 65535",
+		conf_refuse(check->file, CONF_MAIN, place->line, "give every node a unique nodeid, from 1 to 65535",
 			    "Knet requires an explicit nodeid to be specified for address '%s'.", address);
 	else if (id > KNET_NODEID_MAX && is_knet(check))
 		conf_refuse(check->file, CONF_MAIN, given->line, "give the node another nodeid, from 1 to 65535",
 			    "Knet requires nodeid to be less than 65536 for address '%s'.", address);
 	else if (id == 0 && family_of(address, plain) != IPV4 && family_of(address, plain) != NAME)
-		conf_refuse(check->file, CONF_MAIN, place->line, "give every node a nodeid of its own",
+		conf_refuse(check->file, CONF_MAIN, place->line, "give every node a unique nodeid",
 			    "An IPV6 network requires that a node ID be specified for address '%s'.", address);
 }
 
@@ -578,7 +576,7 @@ static void check_names(struct conf_check *check)
 	for (uint32_t i = 0; i < file->place_count; i++)
 		if (conf_is_linked(file, &file->places[i]) && conf_node(file, &file->places[i], "name") == NULL)
 			conf_refuse(check->file, CONF_CHECK, file->places[i].line,
-				    "write 'name: HOSTNAME' into every node's section",
+				    "add 'name: HOSTNAME' to every node section",
 				    "for a multi-link configuration, all nodes must have a 'name' attribute");
 }
 
@@ -620,7 +618,7 @@ static void check_families(struct conf_check *check, uint32_t link)
 			memcpy(first, plain, sizeof(first));
 		} else if (family != wanted) {
 			conf_refuse(check->file, CONF_CHECK, place->line,
-				    "have IPv4 or IPv6 addresses on a link, not both",
+				    "use either IPv4 or IPv6 addresses on a link, not both",
 				    "Nodes for link %u have different IP families (compared %s with %s)", link, plain,
 				    first);
 		}
@@ -684,11 +682,11 @@ static void check_cluster(struct conf_check *check, bool crypto)
 			    "The Knet link mode \"%s\" specified is invalid.  It must be active, passive or rr.",
 			    mode->text);
 	if (!is_knet(check) && link_count(check) > 1)
-		conf_refuse(check->file, CONF_CHECK, 0, "take the second link out, or write 'transport: knet'",
+		conf_refuse(check->file, CONF_CHECK, 0, "remove the second link, or write 'transport: knet'",
 			    "%u is too many configured interfaces for non-Knet transport.", link_count(check));
 	if (!is_knet(check) && crypto)
 		conf_refuse(check->file, CONF_CHECK, line_of(checked_value(check, "totem.transport")),
-			    "write 'transport: knet', or take crypto_cipher, crypto_hash and secauth out",
+			    "write 'transport: knet', or remove crypto_cipher, crypto_hash and secauth",
 			    "crypto_cipher & crypto_hash are only valid for the Knet transport.");
 }
 
@@ -714,7 +712,7 @@ static void check_start(struct conf_check *check)
 	}
 	if (mtu != 0 && mtu < NETMTU_MIN)
 		conf_refuse(check->file, CONF_NOBODY, line_of(checked_value(check, "totem.netmtu")),
-			    "take the line out", "corosync ends in the midst of its start: netmtu is too small");
+			    "remove the line", "corosync exits during startup: netmtu is too small");
 	if (provider != NULL && strcmp(provider->text, "corosync_votequorum") != 0)
 		conf_refuse(check->file, CONF_QUORUM, provider->line, "write 'provider: corosync_votequorum'",
 			    "Quorum provider: %s failed to initialize.", provider->text);
@@ -754,7 +752,7 @@ static void check_version(struct conf_check *check)
 	const struct conf_value *version = checked_value(check, "totem.version");
 
 	if (conf_map_number(&check->file->map, "totem.version", 0) != 2)
-		conf_refuse(check->file, CONF_CHECK, line_of(version), "write 'version: 2' into totem",
+		conf_refuse(check->file, CONF_CHECK, line_of(version), "add 'version: 2' to totem",
 			    "This totem parser can only parse version 2 configurations.");
 }
 
@@ -783,7 +781,7 @@ void conf_check(struct conf_file *file)
 	check_logging_keys(&check, "logging.", true);
 	check_loggers(&check);
 	if (folder != NULL && *folder->text == '\0')
-		conf_refuse(file, CONF_MAIN, folder->line, "take the line out",
+		conf_refuse(file, CONF_MAIN, folder->line, "remove the line",
 			    "Cannot chdir to state directory . No such file or directory");
 	check_transport(&check);
 	if (file->version == COROSYNC_NEXT)

@@ -195,14 +195,13 @@ static void note_heuristics(struct checked_device *device)
 
 	if (commands > 0 && mode == NULL)
 		conf_note(device->file, line,
-			  "The heuristics never run: their mode is off where the file does not say otherwise. Write "
-			  "'mode: on' into the section.");
+			  "The heuristics never run: their mode defaults to off. Add 'mode: on' to the section.");
 	else if (commands == 0 && mode != NULL && is_one_of(mode->text, "on sync"))
 		conf_note(device->file, line,
-			  "The heuristics have no command, and never run. Write 'exec_NAME: COMMAND' into the "
+			  "The heuristics have no command, so they never run. Add 'exec_NAME: COMMAND' to the "
 			  "section.");
 	else if (commands > COMMANDS_MAX)
-		conf_note(device->file, line, "The heuristics never run: they have %u commands, and may have %u.",
+		conf_note(device->file, line, "The heuristics never run: they have %u commands, and the limit is %u.",
 			  commands, COMMANDS_MAX);
 }
 
@@ -220,9 +219,9 @@ static void note_ids(struct checked_device *device)
 	if (conf->node_count > 0)
 		conf_note(device->file,
 			  breaker == NULL ? first_line(&device->file->map, DEVICE "net.") : breaker->line,
-			  "Of two equal parts neither goes on: the tie breaker 'lowest' of the algorithm lms sees "
-			  "only ids "
-			  "below %u. Write 'tie_breaker: highest', or give the nodes small ids.",
+			  "After an even split neither partition stays quorate: with the lms algorithm, the tie "
+			  "breaker 'lowest' considers only ids below %u. Write 'tie_breaker: highest', or give the "
+			  "nodes small ids.",
 			  QNETD_ID_UNSEEN);
 }
 
@@ -299,8 +298,7 @@ void conf_read_device(struct conf_file *file)
 	if (model == NULL || *model->text == '\0') {
 		refuse_device(&device, model, "Can't read quorum.device.model cmap key.");
 		conf_note(file, model == NULL ? first_line(&file->map, DEVICE) : model->line,
-			  "quorum.device has no model: corosync has no quorum device then. Write 'model: net' into "
-			  "it.");
+			  "quorum.device has no model, so corosync uses no quorum device. Add 'model: net' to it.");
 	} else if (strcmp(model->text, "net") != 0) {
 		refuse_device(&device, model, "Configured device model %.100s is not supported.", model->text);
 	}

@@ -60,7 +60,7 @@ static const struct conf_key quorum_read[] = {
 	NUMBER(SWITCH, QUORUM("allow_downscale", ALLOW_DOWNSCALE, allow_downscale), FIXED,
 	       .says = "a clean stop lowers expected votes and quorum"),
 	NUMBER(SWITCH, QUORUM("expected_votes_tracking", EXPECTED_VOTES_TRACKING, expected_votes_tracking), FIXED,
-	       .says = "the highest expected votes ever seen are kept on disk, and still expected after a restart"),
+	       .says = "the highest expected votes ever seen are saved on disk, and still apply after a restart"),
 	NUMBER(UINT32_MAX, QUORUM("votes", VOTES, votes), .usual = 1),
 	TEXT(DEVICE("model", DEVICE_MODEL, device_model)),
 	NUMBER(UINT32_MAX, DEVICE("votes", DEVICE_VOTES, device_votes)),

@@ -171,7 +171,8 @@ static void store(struct conf_lines *lines, struct conf_value value)
 
 	if (!is_key(value.path)) {
 		conf_refuse(lines->file, CONF_PARSER, lines->line,
-			    "a key has letters, digits and the signs ._-/: only, and three of them with its sections",
+			    "a key may contain only letters, digits and ._-/: and needs at least three characters "
+			    "including its sections",
 			    "Can't store key \"%s\" into icmap, returned error is CS_ERR_NAME_TOO_LONG", value.path);
 		return;
 	}
@@ -181,9 +182,9 @@ static void store(struct conf_lines *lines, struct conf_value value)
 		return;
 	}
 	if (before != NULL && lines->section != NULL && strcmp(before->text, value.text) != 0)
-		conf_note(lines->file, value.line, "%s stands in line %u, too. This one counts.%s", value.path,
-			  before->line,
-			  strstr(value.path, ".ring0_addr") != NULL ? " A second address is ring1_addr." : "");
+		conf_note(lines->file, value.line, "%s is also set on line %u. This value takes effect.%s",
+			  value.path, before->line,
+			  strstr(value.path, ".ring0_addr") != NULL ? " Use ring1_addr for a second address." : "");
 	key = in_node(value.path, &node);
 	if (key != NULL)
 		note_node_key(lines->file, node, key, &value,
@@ -214,8 +215,7 @@ static const char *milliseconds_meant(struct reading *reading, const char *text)
 
 	if (!duration_meant(text, meant) || amount_duration(meant, &ns, &unit) != AMOUNT_OK || ns % 1000000 != 0)
 		return NULL;
-	return take_format(reading, "write %llu: corosync counts in milliseconds",
-			   (unsigned long long)(ns / 1000000));
+	return take_format(reading, "write %llu: the unit is milliseconds", (unsigned long long)(ns / 1000000));
 }
 
 /* What people write for a number. */
@@ -228,7 +228,7 @@ static const char *number_meant(struct reading *reading, const struct conf_key *
 		if (strcasecmp(text, words[i][0]) == 0)
 			return words[i][1];
 	if (strcmp(key->name, "nodeid") == 0)
-		return "write a number from 1 on, another one for each node; a name stands behind 'name:'";
+		return "write a unique number from 1 upward; a node's name goes in 'name:'";
 	return key->is_time ? milliseconds_meant(reading, text) : NULL;
 }
 
@@ -257,8 +257,8 @@ static void check_huge(struct conf_lines *lines, struct conf_value value)
 		store(lines, value);
 	else
 		conf_refuse(lines->file, CONF_NOBODY, value.line, "write a whole number",
-			    lines->file->version < COROSYNC_3_1_10 ? "corosync crashes: %s is no number for %s"
-								   : "%s is no number for %s",
+			    lines->file->version < COROSYNC_3_1_10 ? "corosync crashes: %s is not a number for %s"
+								   : "%s is not a number for %s",
 			    quoted(lines->file->reading, value.text, strlen(value.text)), value.path);
 }
 
@@ -303,7 +303,7 @@ static void note_slip(struct conf_lines *lines, const char *near)
 	if (near == NULL || file->slip != NULL ||
 	    (strcmp(near, "nodelist") != 0 && strcmp(near, "node") != 0 && strcmp(near, "ring0_addr") != 0))
 		return;
-	file->slip = take_format(file->reading, "write '%s' in line %u", near, lines->line);
+	file->slip = take_format(file->reading, "write '%s' on line %u", near, lines->line);
 }
 
 static void note_unknown(struct conf_lines *lines, const char *name)
@@ -322,15 +322,13 @@ static void note_unknown(struct conf_lines *lines, const char *name)
 	note_slip(lines, near);
 	shown = quoted(lines->file->reading, name, strlen(name));
 	if (home != NULL)
-		tell(lines->file, lines->line,
-		     "corosync knows no setting %s in %s and passes over it. It belongs into %s.", shown,
-		     section->path, home);
+		tell(lines->file, lines->line, "corosync ignores the unknown setting %s in %s. It belongs in %s.",
+		     shown, section->path, home);
 	else if (near != NULL)
-		tell(lines->file, lines->line,
-		     "corosync knows no setting %s in %s and passes over it. Is '%s' meant?", shown, section->path,
-		     near);
+		tell(lines->file, lines->line, "corosync ignores the unknown setting %s in %s. Did you mean '%s'?",
+		     shown, section->path, near);
 	else if (section->key_count > 0)
-		conf_note(lines->file, lines->line, "corosync knows no setting %s in %s and passes over it.", shown,
+		conf_note(lines->file, lines->line, "corosync ignores the unknown setting %s in %s.", shown,
 			  section->path);
 }
 
@@ -433,14 +431,13 @@ static void note_section(struct conf_lines *lines, const struct conf_section *ou
 	shown = quoted(lines->file->reading, path, strlen(path));
 	note_slip(lines, near);
 	if (home != NULL)
-		conf_note(lines->file, lines->line,
-			  "corosync knows no section %s and passes over it. It belongs into %.*s.", shown,
-			  (int)(strrchr(home, '.') - home), home);
+		conf_note(lines->file, lines->line, "corosync ignores the unknown section %s. It belongs in %.*s.",
+			  shown, (int)(strrchr(home, '.') - home), home);
 	else if (near != NULL)
-		conf_note(lines->file, lines->line, "corosync knows no section %s and passes over it. Is '%s' meant?",
+		conf_note(lines->file, lines->line, "corosync ignores the unknown section %s. Did you mean '%s'?",
 			  shown, near);
 	else
-		conf_note(lines->file, lines->line, "corosync knows no section %s and passes over it.", shown);
+		conf_note(lines->file, lines->line, "corosync ignores the unknown section %s.", shown);
 }
 
 /* A section that no table has counts as a part of the one around it, or is nothing to corosync. */
@@ -452,12 +449,12 @@ static void begin_inner(struct conf_lines *lines, const struct conf_section *out
 	if (outer == NULL || !outer->inner)
 		return;
 	if (apart && outer->only != NULL)
-		conf_refuse(lines->file, CONF_NOBODY, lines->line, "take the section out",
-			    "no section may stand in %s", outer->path);
+		conf_refuse(lines->file, CONF_NOBODY, lines->line, "remove the section",
+			    "%s cannot contain a section", outer->path);
 	if (strcmp(outer->path, "nodelist.node") == 0)
 		conf_note(lines->file, lines->line,
-			  "A section inside a node's: up to corosync 3.1.9 its keys are the node's own, and its end "
-			  "begins the next node. From 3.1.10 on nothing comes of it.");
+			  "Section nested in a node: up to corosync 3.1.9 its keys count as the node's, and its '}' "
+			  "starts the next node. Since 3.1.10 it is ignored.");
 	if (!apart || strcmp(outer->path, "nodelist.node") != 0)
 		lines->section = outer;
 }
@@ -529,8 +526,8 @@ static void end_logger(struct conf_lines *lines)
 		conf_refuse(lines->file, CONF_PARSER, lines->line, NULL, "No %s key in %s directive", wants,
 			    lines->section->path + strlen("logging."));
 	else if (!is_itself(lines))
-		conf_refuse(lines->file, CONF_NOBODY, lines->line, "take the section out",
-			    "corosync crashes: a section stands in %s", lines->section->path);
+		conf_refuse(lines->file, CONF_NOBODY, lines->line, "remove the section",
+			    "corosync crashes: %s contains a section", lines->section->path);
 	for (uint32_t i = 0; name != NULL && i < lines->staged_count; i++)
 		store(lines,
 		      (struct conf_value){.path = take_format(lines->file->reading, "%s.%s.%s", lines->section->path,
@@ -612,11 +609,11 @@ static void read_line(struct conf_lines *lines, char *line)
 		conf_refuse(lines->file, CONF_PARSER, lines->line, NULL,
 			    "Missing section name before opening bracket '{'");
 	if (brace != NULL && brace[1 + strspn(brace + 1, " \t\r")] != '\0')
-		refuse_bracket(lines, 0, "each setting stands on a line of its own, and so does '}'",
+		refuse_bracket(lines, 0, "put each setting, and each '}', on its own line",
 			       "Extra characters after opening bracket '{'");
 	if (begins_with_colon && brace == NULL && lines->file->version >= COROSYNC_3_1_10)
 		conf_refuse(lines->file, CONF_NOBODY, lines->line, "write 'KEY: VALUE'",
-			    "no key stands before the colon");
+			    "missing key before the colon");
 	if (brace != NULL)
 		open_section(lines, line, (size_t)(brace - line));
 	else if (colon != NULL)
@@ -624,7 +621,7 @@ static void read_line(struct conf_lines *lines, char *line)
 	else if (strcmp(line, "}") == 0)
 		close_section(lines);
 	else if (strchr(line, '}') != NULL)
-		refuse_bracket(lines, 0, "'}' stands on a line of its own",
+		refuse_bracket(lines, 0, "put '}' on its own line",
 			       "Extra characters before or after closing bracket '}'");
 	else
 		conf_refuse(lines->file, CONF_PARSER, lines->line, meant_line(lines, line),

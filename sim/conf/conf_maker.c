@@ -1,10 +1,10 @@
-/* The programs that write most of the world's corosync.conf files have their own ways to do it. */
+/* Guesses which tool (pcs or pvecm) generated a corosync.conf. */
 #include <string.h>
 
 #include "sim/conf/conf_file.h"
 
 /* pvecm gives every node a name and a number of votes. */
-static bool names_and_votes(const struct conf_file *file)
+static bool all_have_name_and_votes(const struct conf_file *file)
 {
 	for (uint32_t i = 0; i < file->place_count; i++)
 		if (conf_node(file, &file->places[i], "name") == NULL ||
@@ -13,21 +13,21 @@ static bool names_and_votes(const struct conf_file *file)
 	return file->place_count > 0;
 }
 
-/* People edit their files: one of the signs may be missing. */
+/* Users edit the generated file, so one of the five signs may be missing. */
 static bool is_by_pvecm(const struct conf_file *file)
 {
-	static const char *const others[] = {"totem.crypto_cipher", "totem.crypto_hash", "totem.transport"};
+	static const char *const never_written[] = {"totem.crypto_cipher", "totem.crypto_hash", "totem.transport"};
 	const struct conf_map *map = &file->map;
 	uint32_t signs = 0;
 
-	for (size_t i = 0; i < sizeof(others) / sizeof(*others); i++)
-		if (conf_map_get(map, others[i]) != NULL)
+	for (size_t i = 0; i < sizeof(never_written) / sizeof(*never_written); i++)
+		if (conf_map_get(map, never_written[i]) != NULL)
 			return false;
 	signs += strcmp(conf_map_text(map, "totem.secauth", ""), "on") == 0;
 	signs += conf_map_get(map, "totem.config_version") != NULL;
 	signs += conf_map_get(map, "totem.ip_version") != NULL;
 	signs += file->has_interface;
-	signs += names_and_votes(file);
+	signs += all_have_name_and_votes(file);
 	return signs >= 4;
 }
 

@@ -397,45 +397,42 @@ static void what_is_likely_not_meant_is_remarked(void **state)
 {
 	(void)state;
 	is_remarked(TOTEM NODES QUORUM("wait_for_al: 1\n"), 16,
-		    "corosync knows no setting 'wait_for_al' in quorum and passes over it. Is 'wait_for_all' meant?");
+		    "corosync ignores the unknown setting 'wait_for_al' in quorum. Did you mean 'wait_for_all'?");
 	is_remarked(TOTEM NODES QUORUM("token: 1000\n"), 16,
-		    "corosync knows no setting 'token' in quorum and passes over it. It belongs into totem.");
+		    "corosync ignores the unknown setting 'token' in quorum. It belongs in totem.");
 	is_remarked(TOTEM NODES QUORUM("") "loging {\ndebug: x\n}\n", 17,
-		    "corosync knows no section 'loging' and passes over it. Is 'logging' meant?");
-	is_remarked(TOTEM "nodelist {\n" NODE(
-			    1) "node {\nring0_addr: 10.0.0.2\nnodeid: 2\nquorum_vote: 3\n}\n}\n" QUORUM(""),
-		    12,
-		    "corosync knows no setting 'quorum_vote' in nodelist.node and passes over it. Is 'quorum_votes' "
-		    "meant?");
+		    "corosync ignores the unknown section 'loging'. Did you mean 'logging'?");
+	is_remarked(
+		TOTEM
+		"nodelist {\n" NODE(1) "node {\nring0_addr: 10.0.0.2\nnodeid: 2\nquorum_vote: 3\n}\n}\n" QUORUM(""),
+		12,
+		"corosync ignores the unknown setting 'quorum_vote' in nodelist.node. Did you mean 'quorum_votes'?");
 	is_remarked(TOTEM NODES QUORUM("device {\nvotes: 1\n}\n"), 17,
-		    "quorum.device has no model: corosync has no quorum device then. Write 'model: net' into it.");
+		    "quorum.device has no model, so corosync uses no quorum device. Add 'model: net' to it.");
 	is_remarked(TOTEM NODES QUORUM("two_node: 1\ntwo_node: 0\n"), 17,
-		    "quorum.two_node stands in line 16, too. This one counts.");
+		    "quorum.two_node is also set on line 16. This value takes effect.");
 	is_remarked(TOTEM NODES QUORUM("") "totem {\nsecauth: yes\n}\n", 18,
-		    "totem.secauth: only 'on' switches it on; 'yes' counts as 'off'.");
+		    "totem.secauth: only 'on' enables it; 'yes' counts as 'off'.");
 	is_remarked(TOTEM NODES QUORUM("") "else {\nif: x\nelse {\n}\n}\n", 17,
-		    "corosync knows no section 'else' and passes over it.");
-	is_remarked(
-		TOTEM "nodelist {\n" NODE(1) "node {\nring0_addr: 10.0.0.1\nnodeid: 2\n}\n}\n" QUORUM(""), 9,
-		"This node has the ring0_addr of the one in line 5: only one of the two can ever be in the cluster, "
-		"and the votes of both are expected. Write its own address.");
-	is_remarked(
-		TOTEM "nodelist {\n" NODE(1) NODE(2) NODE(3) "}\n" QUORUM("") "totem {\nconsensus: 4000\n}\n"
-									      "totem {\ntoken: 4000\n}\n",
-		22,
-		"consensus: 4000 is less than the token's timeout, 4650 ms with 3 nodes. corosync.conf(5) warns of "
-		"\"odd membership changes\" then. Remove the line: corosync computes it.");
+		    "corosync ignores the unknown section 'else'.");
+	is_remarked(TOTEM "nodelist {\n" NODE(1) "node {\nring0_addr: 10.0.0.1\nnodeid: 2\n}\n}\n" QUORUM(""), 9,
+		    "This node has the same ring0_addr as the node on line 5: only one of them can join the cluster, "
+		    "but the votes of both are expected. Give it its own address.");
+	is_remarked(TOTEM "nodelist {\n" NODE(1) NODE(2) NODE(3) "}\n" QUORUM("") "totem {\nconsensus: 4000\n}\n"
+										  "totem {\ntoken: 4000\n}\n",
+		    22,
+		    "consensus: 4000 is less than the token timeout, 4650 ms with 3 nodes. corosync.conf(5) warns "
+		    "that this causes \"odd membership changes\". Remove the line: corosync computes the value.");
 	is_remarked(TOTEM NODES QUORUM("last_man_standing: 1\nlast_man_standing_window: 20\n"), 17,
 		    "last_man_standing_window: 20 is in milliseconds. Write 20000 for 20 s.");
 	is_remarked(TOTEM NODES QUORUM("quorum_votes: 1\n"), 16,
-		    "corosync knows no setting 'quorum_votes' in quorum and passes over it. It belongs into "
+		    "corosync ignores the unknown setting 'quorum_votes' in quorum. It belongs in "
 		    "nodelist.node.");
 	is_remarked(TOTEM NODES QUORUM("") "device {\nmodel: net\n}\n", 17,
-		    "corosync knows no section 'device' and passes over it. It belongs into quorum.");
+		    "corosync ignores the unknown section 'device'. It belongs in quorum.");
 	is_remarked(TOTEM NODES, 0,
-		    "quorum.provider is missing: corosync runs without votequorum, and nothing here holds before the "
-		    "file "
-		    "has it: provider: corosync_votequorum");
+		    "quorum.provider is missing: corosync runs without votequorum, so these results apply only after "
+		    "you add provider: corosync_votequorum");
 }
 
 static void is_explained(const char *text, uint32_t line, const char *instead)
@@ -467,13 +464,12 @@ static void is_explained_once(const char *text, const char *instead, const char 
 static void a_slip_in_every_node_is_told_once(void **state)
 {
 	(void)state;
-	is_explained_once(
-		TOTEM TWO("ring_addr: a\nnodeid: 1\n", "ring_addr: b\nnodeid: 2\n") QUORUM(""),
-		"write 'ring0_addr' in line 6",
-		"corosync knows no setting 'ring_addr' in nodelist.node and passes over it. Is 'ring0_addr' "
-		"meant? The same in line 10");
+	is_explained_once(TOTEM TWO("ring_addr: a\nnodeid: 1\n", "ring_addr: b\nnodeid: 2\n") QUORUM(""),
+			  "write 'ring0_addr' in line 6",
+			  "corosync ignores the unknown setting 'ring_addr' in nodelist.node. Did you mean "
+			  "'ring0_addr'? The same in line 10");
 	is_explained_once(TOTEM "node_list {\n" NODE(1) NODE(2) "}\n" QUORUM(""), "write 'nodelist' in line 4",
-			  "corosync knows no section 'node_list' and passes over it. Is 'nodelist' meant?");
+			  "corosync ignores the unknown section 'node_list'. Did you mean 'nodelist'?");
 	is_explained_once(TOTEM "nodelist {\n" NODE(1) NODE(1) "}\n" QUORUM(""), "give the node another nodeid",
 			  NULL);
 }
@@ -483,23 +479,21 @@ static void what_people_write_for_a_value_is_understood(void **state)
 	static const struct {
 		const char *text, *instead;
 	} rows[] = {
-		{"totem {\nversion: 2\ntoken: 5 s\n}\n" NODES QUORUM(""),
-		 "write 5000: corosync counts in milliseconds"},
-		{"totem {\nversion: 2\ntoken: 1m30s\n}\n" NODES QUORUM(""),
-		 "write 90000: corosync counts in milliseconds"},
+		{"totem {\nversion: 2\ntoken: 5 s\n}\n" NODES QUORUM(""), "write 5000: the unit is milliseconds"},
+		{"totem {\nversion: 2\ntoken: 1m30s\n}\n" NODES QUORUM(""), "write 90000: the unit is milliseconds"},
 		{"totem {\nversion: 2\ntoken: 10\n}\n" NODES QUORUM(""),
-		 "it is in milliseconds: write 10000 for 10 s"},
+		 "the unit is milliseconds: write 10000 for 10 s"},
 		{TOTEM NODES QUORUM("two_node = 1\n"), "write 'two_node: 1'"},
 		{TOTEM NODES QUORUM("two_node=1\n"), "write 'two_node: 1'"},
 		{TOTEM TWO("ring0_addr: 10.0.0.1/24\nnodeid: 1\n", "ring0_addr: 10.0.0.2/24\nnodeid: 2\n") QUORUM(""),
-		 "write 10.0.0.1, and nothing behind it"},
+		 "write 10.0.0.1, with nothing after it"},
 		{TOTEM TWO("ring0_addr: db1:5405\nnodeid: 1\n", "ring0_addr: db2:5405\nnodeid: 2\n") QUORUM(""),
-		 "write db1, and nothing behind it"},
+		 "write db1, with nothing after it"},
 		{TOTEM TWO("ring0_addr: 10.0.0.1, 10.1.0.1\nnodeid: 1\n", "ring0_addr: 10.0.0.2\nnodeid: 2\n")
 			 QUORUM(""),
-		 "write 10.0.0.1; the other address belongs on a line of its own, ring1_addr: 10.1.0.1"},
+		 "write 10.0.0.1; the other address belongs on its own line, ring1_addr: 10.1.0.1"},
 		{TOTEM TWO("ring0_addr: db1\nnodeid: db1\n", "ring0_addr: db2\nnodeid: db2\n") QUORUM(""),
-		 "write a number from 1 on, another one for each node; a name stands behind 'name:'"},
+		 "write a unique number from 1 upward; a node's name goes in 'name:'"},
 	};
 
 	(void)state;
@@ -514,21 +508,20 @@ static void what_stands_behind_a_value_is_named(void **state)
 	(void)state;
 	is_remarked(TOTEM
 		    "nodelist {\n" NODE(1) "node {\nring0_addr: 10.0.0.2\nnodeid: 2\nname: b # up\n}\n}\n" QUORUM(""),
-		    12, "'# up' is part of the value: a comment stands on a line of its own");
+		    12, "'# up' is part of the value: put comments on their own line");
 	is_remarked(TOTEM
 		    "nodelist {\n" NODE(1) "node {\nring0_addr: 10.0.0.2\nnodeid: 2\nname: b;\n}\n}\n" QUORUM(""),
-		    12, "the ';' at its end is part of the value: take it off");
+		    12, "the trailing ';' is part of the value: remove it");
 	is_explained("totem {\nversion: 2\nip_version: ipv4 // old\n}\n" NODES QUORUM(""), 3,
-		     "'// old' is part of the value: a comment stands on a line of its own");
+		     "'// old' is part of the value: put comments on their own line");
 	is_explained("totem {\nversion: 2\nlink_mode: passive # one\n}\n" NODES QUORUM(""), 3,
-		     "'# one' is part of the value: a comment stands on a line of its own");
+		     "'# one' is part of the value: put comments on their own line");
 	is_explained(TOTEM "nodelist {\n" NODE(1) "node {\nnodeid: 2\nring0_addr: '10.0.0.2'\n}\n}\n" QUORUM(""), 11,
-		     "the quotation marks are part of the value: take them off");
-	is_explained(TOTEM NODES QUORUM("two_node: 1,\n"), 16,
-		     "the ',' at its end is part of the value: take it off");
+		     "the quotation marks are part of the value: remove them");
+	is_explained(TOTEM NODES QUORUM("two_node: 1,\n"), 16, "the trailing ',' is part of the value: remove it");
 	is_remarked("totem {\nversion: 2\nkey: secret # x\n}\n" NODES, 0,
-		    "quorum.provider is missing: corosync runs without votequorum, and nothing here holds before the "
-		    "file has it: provider: corosync_votequorum");
+		    "quorum.provider is missing: corosync runs without votequorum, so these results apply only after "
+		    "you add provider: corosync_votequorum");
 }
 
 static void a_bracket_that_is_missing_gets_one_message(void **state)
@@ -536,15 +529,14 @@ static void a_bracket_that_is_missing_gets_one_message(void **state)
 	(void)state;
 	is_explained(TOTEM
 		     "nodelist {\nnode { ring0_addr: 10.0.0.1 }\nnode { ring0_addr: 10.0.0.2 }\n}\n" QUORUM("x: 1\n"),
-		     5, "each setting stands on a line of its own, and so does '}'");
+		     5, "put each setting, and each '}', on its own line");
 	is_explained("totem {\nversion: 2\n" NODES QUORUM("two_node: 1\n"), 16,
-		     "the section nodelist of line 3 begins inside the one of line 1: a '}' is missing before it");
+		     "section nodelist on line 3 starts inside the section on line 1: a '}' is missing before it");
 	is_explained(TOTEM "nodelist {\nnode {\nring0_addr: 10.0.0.1\nnodeid: 1\n" NODE(2) "}\n" QUORUM(""), 15,
-		     "the section node of line 8 begins inside the one of line 5: a '}' is missing before it");
+		     "section node on line 8 starts inside the section on line 5: a '}' is missing before it");
 	is_explained(TOTEM NODES "quorum\n{\nprovider: corosync_votequorum\n}\n", 14, "write 'quorum {' on one line");
 	is_explained(TOTEM NODE(1) NODE(2) "}\n" QUORUM(""), 12,
-		     "the section node of line 4 belongs into nodelist: the line that opens nodelist is missing "
-		     "before it");
+		     "section node on line 4 belongs in nodelist: the line that opens nodelist is missing before it");
 }
 
 static void nodes_are_found_by_name_without_ring0_addr(void **state)
@@ -560,7 +552,7 @@ static void nodes_are_found_by_name_without_ring0_addr(void **state)
 	free_input(&input);
 	is_remarked(
 		text, 0,
-		"No node has a ring0_addr: corosync starts only where the machine's name is the name of its node.");
+		"No node has a ring0_addr: corosync starts only on hosts whose host name matches their node's name.");
 }
 
 #define HEURISTICS(keys)                                          \
@@ -570,14 +562,12 @@ static void nodes_are_found_by_name_without_ring0_addr(void **state)
 static void heuristics_that_never_run_are_remarked(void **state)
 {
 	(void)state;
-	is_remarked(
-		HEURISTICS("exec_ping: /bin/true\n"), 24,
-		"The heuristics never run: their mode is off where the file does not say otherwise. Write 'mode: on' "
-		"into the section.");
+	is_remarked(HEURISTICS("exec_ping: /bin/true\n"), 24,
+		    "The heuristics never run: their mode defaults to off. Add 'mode: on' to the section.");
 	is_remarked(HEURISTICS("mode: sync\n"), 24,
-		    "The heuristics have no command, and never run. Write 'exec_NAME: COMMAND' into the section.");
+		    "The heuristics have no command, so they never run. Add 'exec_NAME: COMMAND' to the section.");
 	is_remarked(HEURISTICS("mode: off\nexec_ping: /bin/true\n") "x {\n}\n", 29,
-		    "corosync knows no section 'x' and passes over it.");
+		    "corosync ignores the unknown section 'x'.");
 }
 
 /* ---- the quorum device ------------------------------------------------------------- */
@@ -712,7 +702,7 @@ static void a_path_is_relative_to_the_scenario(void **state)
 	assert_string_equal(message, expected);
 	assert_int_equal(rmdir(folder), 0);
 	assert_int_equal(scenario_read(folder, &set, message, sizeof(message)), -1);
-	(void)snprintf(expected, sizeof(expected), "%s: there is no such file", folder);
+	(void)snprintf(expected, sizeof(expected), "%s: no such file", folder);
 	assert_string_equal(message, expected);
 }
 
@@ -735,7 +725,8 @@ static void the_scenario_says_how_many_nodes_there_may_be(void **state)
 			      &set, message, sizeof(message)),
 		-1);
 	(void)snprintf(expected, sizeof(expected),
-		       "%s/corosync.conf:1541: more than 384 nodes: 'capacity' in the scenario's cluster raises that",
+		       "%s/corosync.conf:1541: more than 384 nodes: raise the limit with 'capacity' under the "
+		       "scenario's cluster",
 		       folder);
 	assert_string_equal(message, expected);
 	assert_int_equal(
@@ -809,23 +800,22 @@ static void a_corosync_conf_alone(void **state)
 		": corosync refuses this file: No interfaces defined (list the nodes in a nodelist, each with its "
 		"ring0_addr and nodeid)");
 	path = write_file(folder, "corosync.conf", "quorum {\n");
-	is_no_cluster(
-		path, 0,
-		":1: corosync refuses this file: Missing closing brace (each '{' wants a '}' on a line of its own)");
+	is_no_cluster(path, 0,
+		      ":1: corosync refuses this file: Missing closing brace (each '{' needs a '}' on its own line)");
 	path = write_file(folder, "corosync.conf", TOTEM NODES "quorum {\nvotes: 1\xa0\n}\n");
 	is_no_cluster(path, 0,
 		      ":15: corosync 3.1.7 refuses this file: Value of key \"quorum.votes\" is expected to be "
 		      "integer in range "
-		      "(0..4294967295), but \"1\\xa0\" was given (there is a no-break space in this line, which "
-		      "looks like a blank: replace it with one); 3.1.9 and 3.1.10 would take it: --corosync");
+		      "(0..4294967295), but \"1\\xa0\" was given (this line contains a no-break space: replace it "
+		      "with a plain space); 3.1.9 and 3.1.10 would accept it: see --corosync");
 	assert_int_equal(scenario_read_conf_for(path, corosync_by_name("3.1.9"), &set, message, sizeof(message)), 0);
 	scenario_free(&set);
 	path = write_file(folder, "corosync.conf", UDPU("") NODES);
 	is_no_cluster(path, corosync_by_name("next"),
-		      ":3: corosync next refuses this file: the transport udpu is left out of its "
-		      "usual build (write 'transport: knet')");
+		      ":3: corosync next refuses this file: its default build does not include the udpu transport "
+		      "(write 'transport: knet')");
 	assert_int_equal(unlink(path), 0);
-	is_no_cluster(path, 0, ": there is no such file");
+	is_no_cluster(path, 0, ": no such file");
 	assert_int_equal(rmdir(folder), 0);
 }
 

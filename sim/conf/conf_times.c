@@ -45,8 +45,8 @@ static bool is_short(struct conf_fault *fault, const char *key, const char *name
 		(void)snprintf(fault->words, sizeof(fault->words),
 			       "The %s parameter (%u ms) may not be less than (%u ms).", name, ms, least);
 	if (ms < least && ms > 0) /* seconds, most likely */
-		(void)snprintf(fault->instead, sizeof(fault->instead), "it is in milliseconds: write %u000 for %u s",
-			       ms, ms);
+		(void)snprintf(fault->instead, sizeof(fault->instead),
+			       "the unit is milliseconds: write %u000 for %u s", ms, ms);
 	return ms < least;
 }
 
@@ -74,7 +74,7 @@ static bool is_retransmit_short(struct conf_fault *fault, const struct conf_time
 	(void)snprintf(fault->words, sizeof(fault->words),
 		       "Not appropriate token or token_retransmits_before_loss_const value set");
 	(void)snprintf(fault->instead, sizeof(fault->instead),
-		       "the token in force, here %u ms, must be %llu ms at least", token,
+		       "the effective token timeout, here %u ms, must be at least %llu ms", token,
 		       (unsigned long long)retransmits * LEAST_MS + LEAST_MS / 5);
 	return true;
 }

@@ -1,4 +1,4 @@
-/* Values of keys that simulated daemons go by, each found by its row of the table. */
+/* Accesses the values of simulated keys by the offsets in their table. */
 #include "sim/conf/conf_values.h"
 
 #include <string.h>
@@ -71,13 +71,13 @@ static bool same_text(const char *a, const char *b)
 
 uint32_t conf_equal_keys(const struct vq_config *a, const struct vq_config *b)
 {
-	uint32_t alike = a->given & b->given;
+	uint32_t equal = a->given & b->given;
 
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++)
 		if (key->kind == CONF_TEXT ? !same_text(conf_text(key, a), conf_text(key, b))
 					   : conf_number(key, a) != conf_number(key, b))
-			alike &= ~(uint32_t)key->bit;
-	return alike;
+			equal &= ~(uint32_t)key->bit;
+	return equal;
 }
 
 uint32_t conf_fixed_keys(void)

@@ -1,6 +1,6 @@
 /*
- * Each key that simulated daemons go by is known to all who read or write it: to the scenario language in both
- * directions, to the corosync.conf that a node has, and to the reader of such files.
+ * Every simulated key must survive each conversion: parsing a scenario, writing it back, generating a node's
+ * corosync.conf, and parsing that file.
  */
 #include <setjmp.h>
 #include <stdarg.h>
@@ -15,7 +15,7 @@
 #include "sim/scenario/write_conf.h"
 #include "sim/scenario/write_scenario.h"
 
-static bool is_totems(const struct conf_key *key)
+static bool is_totem_key(const struct conf_key *key)
 {
 	return key >= conf_totem.first && key < conf_totem.end;
 }
@@ -29,9 +29,9 @@ static const char *value_of(const struct conf_key *key)
 
 static void check(const struct conf_key *key, const struct vq_config *config, const struct totem *totem)
 {
-	const void *values = is_totems(key) ? (const void *)totem : config;
+	const void *values = is_totem_key(key) ? (const void *)totem : config;
 
-	assert_true(is_totems(key) || conf_is_set(config, key));
+	assert_true(is_totem_key(key) || conf_is_set(config, key));
 	if (key->kind == CONF_TEXT)
 		assert_string_equal(conf_text(key, values), value_of(key));
 	else
@@ -46,7 +46,7 @@ static void parse(const char *text, struct scenario_set *set)
 		fail_msg("%s%s", text, message);
 }
 
-static void written_again(const struct conf_key *key, const struct scenario *scenario)
+static void check_yaml_round_trip(const struct conf_key *key, const struct scenario *scenario)
 {
 	struct scenario_set again;
 	size_t size;
@@ -61,33 +61,33 @@ static void written_again(const struct conf_key *key, const struct scenario *sce
 	free(text);
 }
 
-struct asked {
+struct conf_parse {
 	struct reading reading;
 	struct conf conf;
 	const char *text;
 };
 
-static void ask(void *context)
+static void parse_conf(void *context)
 {
-	struct asked *asked = context;
+	struct conf_parse *state = context;
 
-	conf_ask_text(&asked->reading, asked->text, strlen(asked->text), &asked->conf);
+	conf_ask_text(&state->reading, state->text, strlen(state->text), &state->conf);
 }
 
-static void in_the_file_of_a_node(const struct conf_key *key, const struct scenario *scenario)
+static void check_conf_round_trip(const struct conf_key *key, const struct scenario *scenario)
 {
-	struct asked asked = {.conf = {.capacity = 2, .totem = TOTEM_DEFAULTS}};
+	struct conf_parse state = {.conf = {.capacity = 2, .totem = TOTEM_DEFAULTS}};
 	size_t size;
 	char *text = conf_write(scenario, 0, 0, &size);
 
-	asked.text = text;
-	assert_true(attempt(&asked.reading, ask, &asked));
-	check(key, &asked.conf.config, &asked.conf.totem);
-	arena_free(asked.reading.arena.blocks);
+	state.text = text;
+	assert_true(attempt(&state.reading, parse_conf, &state));
+	check(key, &state.conf.config, &state.conf.totem);
+	arena_free(state.reading.arena.blocks);
 	free(text);
 }
 
-static void comes_through(const struct conf_key *key)
+static void check_key(const struct conf_key *key)
 {
 	struct scenario_set set;
 	char given[100], device[120], text[400];
@@ -96,18 +96,18 @@ static void comes_through(const struct conf_key *key)
 	(void)snprintf(device, sizeof device, "device: {%s}", given);
 	(void)snprintf(text, sizeof text,
 		       "scenario: key\ncluster: {nodes: 2, quorum: {%s}}\ntotem: {%s}\nsteps: [start: all]\n",
-		       is_totems(key)                            ? ""
+		       is_totem_key(key)                         ? ""
 		       : (uint32_t)key->bit & conf_device_keys() ? device
 								 : given,
-		       is_totems(key) ? given : "");
+		       is_totem_key(key) ? given : "");
 	parse(text, &set);
 	check(key, set.scenarios[0].nodes[0].config, &set.scenarios[0].totem);
-	written_again(key, &set.scenarios[0]);
-	in_the_file_of_a_node(key, &set.scenarios[0]);
+	check_yaml_round_trip(key, &set.scenarios[0]);
+	check_conf_round_trip(key, &set.scenarios[0]);
 	scenario_free(&set);
 }
 
-static void each_key_comes_through(void **state)
+static void every_key_survives_round_trips(void **state)
 {
 	uint32_t bits = 0;
 
@@ -115,14 +115,14 @@ static void each_key_comes_through(void **state)
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
 		assert_false(bits & (uint32_t)key->bit);
 		bits |= (uint32_t)key->bit;
-		comes_through(key);
+		check_key(key);
 	}
-	assert_true(bits <= UINT16_MAX); /* struct node_state and EDIT_CONFIG_EVEN_VOTES have room for so many */
+	assert_true(bits <= UINT16_MAX); /* struct node_state and EDIT_CONFIG_EVEN_VOTES assume 16 bits */
 	for (const struct conf_key *key = conf_totem.first; key < conf_totem.end; key++)
-		comes_through(key);
+		check_key(key);
 }
 
-static void a_file_without_some_keys(void **state)
+static void unset_copy_and_compare_keys(void **state)
 {
 	const struct vq_config given = {
 		.given = VQ_KEY_TWO_NODE | VQ_KEY_DEVICE_MODEL | VQ_KEY_VOTES,
@@ -149,7 +149,7 @@ static void a_file_without_some_keys(void **state)
 	assert_int_equal(conf_equal_keys(&config, &given), VQ_KEY_DEVICE_MODEL);
 }
 
-static void what_stands_where(void **state)
+static void keys_are_found_by_path(void **state)
 {
 	(void)state;
 	assert_ptr_equal(conf_key_at("totem.token"), conf_totem.first);
@@ -164,9 +164,9 @@ static void what_stands_where(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(each_key_comes_through),
-		cmocka_unit_test(a_file_without_some_keys),
-		cmocka_unit_test(what_stands_where),
+		cmocka_unit_test(every_key_survives_round_trips),
+		cmocka_unit_test(unset_copy_and_compare_keys),
+		cmocka_unit_test(keys_are_found_by_path),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -54,7 +54,7 @@ struct log_source *record_source(struct log_record *record, const char *path, co
 		if (strcmp(record->sources[i].path, path) == 0 && strcmp(record->sources[i].host, host) == 0)
 			return &record->sources[i];
 	if (record->count == SOURCES_MAX)
-		mistake(&record->reading, (struct position){0}, "more than %u machines", SOURCES_MAX);
+		mistake(&record->reading, (struct position){0}, "more than %u hosts", SOURCES_MAX);
 	if (record->count == record->room)
 		record->sources =
 			grown_list(record, record->sources, record->count, &record->room, sizeof *record->sources);

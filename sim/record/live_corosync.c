@@ -73,7 +73,7 @@ static void end_listening(int signal_number)
 
 static _Noreturn void cannot(struct log_record *record, const char *what)
 {
-	record->reading.path = "corosync on this machine";
+	record->reading.path = "corosync on this host";
 	mistake(&record->reading, (struct position){0}, "%s", what);
 }
 
@@ -220,7 +220,7 @@ static void follow_callbacks(const struct votequorum_library *library, uint64_t 
 			return;
 		if (poll(&ready, 1, left > 1000 ? 1000 : (int)left) > 0 &&
 		    library->dispatch(handle, DISPATCH_ALL) != CS_OK) {
-			(void)say_fact(FACT_ENDED, "the connection to corosync is gone");
+			(void)say_fact(FACT_ENDED, "the connection to corosync was lost");
 			return;
 		}
 	}
@@ -248,12 +248,12 @@ void live_read(struct log_record *record, uint64_t seconds)
 	session.library = &library;
 	session.source = record_source(record, "live", "", false);
 	if (library.initialize(&handle, &callbacks) != CS_OK)
-		cannot(record, "does not answer: is it running, and may this user talk to it?");
+		cannot(record, "does not respond: is it running, and does this user have access to it?");
 	catch_signals();
 	if (library.getinfo(handle, 0, &info) != CS_OK || library.fd_get(handle, &fd) != CS_OK ||
 	    library.trackstart(handle, 0, TRACK_CURRENT_AND_CHANGES) != CS_OK ||
 	    library.dispatch(handle, DISPATCH_ALL) != CS_OK)
-		cannot(record, "refuses the subscription to its changes");
+		cannot(record, "refused the subscription to quorum changes");
 	session.source->nodeid = info.node_id;
 	ask_votes(handle);
 	follow_callbacks(&library, handle, fd, seconds);

@@ -163,12 +163,12 @@ static void unseen_ends(struct members *members)
 			after = list[last].after > after ? list[last].after : after;
 		for (uint32_t i = first; i < last; i++)
 			end_life(list[i].life, LIFE_CRASHED, ms > after ? ms : after + 1, list[i].life->ended,
-				 last - first > 1 ? "power loss, because no node stopped or saw another one leave; "
-						    "no log says when"
+				 last - first > 1 ? "power loss, because no node stopped or saw another leave; the "
+						    "logs do not show when"
 				 : list[i].life->ended->kind == FACT_BOOT
-					 ? "the node starts again and had not stopped, so it had crashed; no log "
-					   "says when"
-					 : "the node's log ends here, and the others went on without this node");
+					 ? "the node restarts without having stopped, so it crashed; the logs do not "
+					   "show when"
+					 : "the node's log ends here, and the others continued without it");
 	}
 }
 
@@ -295,9 +295,9 @@ static void leaves(struct members *members, struct member *member, const struct 
 	if (back && back->seq % 4 == ring->seq % 4)
 		return;
 	end_life(life, LIFE_CRASHED, ring_cause_ms(members, by, ring), ring,
-		 !ring->line ? "a tracker is not told the reason: a clean stop or a partition is possible, too"
-		 : back      ? "no log shows a crash, but the ring sequence at the return shows a new start"
-			     : "no log shows a crash; if the network failed instead, write a partition");
+		 !ring->line ? "a tracker does not learn the reason: this may also be a clean stop or a partition"
+		 : back ? "no log shows a crash, but the ring sequence number shows a restart when the node returns"
+			: "no log shows a crash; if the network failed instead, write a partition");
 }
 
 static void comes(struct members *members, struct member *member, const struct member *by, const struct fact *ring)
@@ -314,7 +314,7 @@ static void comes(struct members *members, struct member *member, const struct m
 		begin_life(members, member, LOGS_BEGIN_MS, ring, NULL);
 	else if (boot && ring->ms - boot->ms <= ALONE_MS)
 		begin_life(members, member, LOGS_BEGIN_MS, ring,
-			   "no log shows this start; the nodes met at once, so they seem to be up already");
+			   "no log shows this start; the nodes joined immediately, so they were probably already up");
 	else
 		begin_life(members, member, ring->ms - NOTICED_MS, ring,
 			   "no log shows this start; the node may have been up before, but cut off");

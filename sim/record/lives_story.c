@@ -127,7 +127,8 @@ static struct told_step *add_step(struct lives_teller *teller, enum verb verb, i
 
 	if (at == STEPS_MOST)
 		mistake(&teller->members->record->reading, (struct position){0},
-			"more than %d steps: take a part of the logs, for example with journalctl --since --until",
+			"more than %d steps: use a shorter part of the logs, for example with journalctl --since "
+			"--until",
 			STEPS_MOST);
 	story->steps = more(teller, story->steps, story->count, &story->room, sizeof *story->steps);
 	for (; at && story->steps[at - 1].ms > ms; at--)
@@ -265,8 +266,8 @@ static const char *who_is_silent(const struct lives_teller *teller, const struct
 		const struct member *member = members_find(teller->members, ring->left.list[i]);
 
 		if (!member->has_log && !ids_have(&ring->list, member->nodeid))
-			return "a node without a log has left and come back: cut off, not crashed, because its ring "
-			       "sequence shows no start";
+			return "a node without a log left and returned: it was cut off, not crashed, because its "
+			       "ring sequence number shows no restart";
 	}
 	return NULL;
 }
@@ -383,7 +384,7 @@ static void first_networks(struct lives_teller *teller)
 	}
 	if (any)
 		network_step(teller, LOGS_BEGIN_MS)->guess =
-			"the network is split when the logs begin: the first rings show its parts";
+			"the network is already partitioned when the logs start: the first rings show the partitions";
 }
 
 static void on_reload(struct lives_teller *teller, const struct life_change *event)

@@ -15,7 +15,7 @@
 #define YEAR_MS (366 * 86400000ll) /* between times without a year: the year they are put into is a leap year */
 #define MINUTE_MS 60000ll
 #define HOUR_MS 3600000ll
-#define TIMES "corosync's own with 'timestamp: on', or that of journalctl -u corosync -o short-iso-precise"
+#define TIMES "that of corosync with 'timestamp: on', or of journalctl -u corosync -o short-iso-precise"
 
 struct log {
 	struct log_record *record;
@@ -178,9 +178,9 @@ static const char *not_text(const char *text, size_t size)
 		{"\x28\xb5\x2f\xfd",
 		 "is compressed: unpack it with zstdcat first, or pipe that into 'votesim record -'"},
 		{"BZh", "is compressed: unpack it with bzcat first, or pipe that into 'votesim record -'"},
-		{"LPKSHHRH", "is a journal: journalctl --file prints it"},
-		{"{ \"", "is JSON: let journalctl print -o short-iso-precise instead"},
-		{"{\"", "is JSON: let journalctl print -o short-iso-precise instead"},
+		{"LPKSHHRH", "is a binary journal: print it with journalctl --file"},
+		{"{ \"", "is JSON: use journalctl -o short-iso-precise instead"},
+		{"{\"", "is JSON: use journalctl -o short-iso-precise instead"},
 	};
 
 	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
@@ -217,8 +217,8 @@ void log_parse(struct log_record *record, const char *path, uint32_t nodeid, cha
 		no_time(&log, 1, log.cut);
 	if (!log.any)
 		mistake(&record->reading, (struct position){0}, "%s",
-			conf ? "is a corosync.conf, not a log: give it as --conf FILE"
-			     : "has no line from corosync about its cluster");
+			conf ? "is a corosync.conf, not a log: pass it as --conf FILE"
+			     : "contains no corosync messages about the cluster");
 	record->reading.path = before;
 }
 

@@ -97,7 +97,7 @@ static _Noreturn void whose(struct log_record *record, const struct log_source *
 			       candidates->list[i]);
 	record->reading.path = source->path;
 	mistake(&record->reading, (struct position){0},
-		"this log%s%s does not have the id of its node%s%s: write %.*s=%s", *source->host ? " of host " : "",
+		"this log%s%s does not contain its node's id%s%s: write %.*s=%s", *source->host ? " of host " : "",
 		source->host, candidates->count ? ", which may be " : "", list,
 		candidates->count ? (int)strcspn(list, " ") : 2, candidates->count ? list : "ID", source->path);
 }

@@ -37,8 +37,8 @@ static void doubt(struct lives_story *story, const struct members *members, cons
 		return;
 	words = verdict_words(scenario, verdict);
 	step->doubt = take_format(reading,
-				  "the logs do not say everything that matters here, such as votes or settings.\n"
-				  "The logs say: %s\n"
+				  "the logs lack something that matters here, such as votes or settings.\n"
+				  "The logs show: %s\n"
 				  "The run shows: %s",
 				  words.expected, words.came);
 	verdict_words_free(&words);

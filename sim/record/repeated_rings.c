@@ -183,8 +183,7 @@ static void explain(struct told_step *step, struct members *members, const bool 
 	step->verb = VERB_LINK;
 	step->unheard = node->nodeid;
 	step->unheard_by = others;
-	step->guess = "rings form again and again when a path is cut in one direction; the nodes of these rings show "
-		      "which path";
+	step->guess = "rings form repeatedly when a path is cut in one direction; their members show which path";
 }
 
 void again_note(struct told_step *step, struct members *members, const bool *up, int64_t until, bool mended)

@@ -86,7 +86,7 @@ static void read_base(struct skeleton_maker *maker, const char *cluster, struct 
 	if (scenario_parse(text, size, "the logs' cluster", set, message, sizeof message) != 0) {
 		free(text);
 		maker->reading->path = "the logs";
-		mistake(maker->reading, (struct position){0}, "show a cluster that is not possible: %s", message);
+		mistake(maker->reading, (struct position){0}, "describe an impossible cluster: %s", message);
 	}
 	free(text);
 }
@@ -168,7 +168,7 @@ static void set_reload(struct skeleton_maker *maker, const struct told_step *tol
 	if (!same_nodes(file, maker->scenario)) {
 		maker->reading->path = file->path;
 		mistake(maker->reading, (struct position){0},
-			"its nodes differ from those of %s: write a reload that changes the nodelist by hand",
+			"its nodes differ from those of %s: add a reload that changes the nodelist by hand",
 			skeleton->confs[0].scenarios[0].path);
 	}
 	for (uint32_t i = 0; i < count; i++)
@@ -230,11 +230,11 @@ static const char *comment_of(struct skeleton_maker *maker, const struct told_st
 
 	words_open(&words);
 	if (told->ms == LOGS_BEGIN_MS && told->verb == VERB_START)
-		fputs("up when the logs begin\n", words.to);
+		fputs("already up when the logs start\n", words.to);
 	for (uint32_t i = 0; i < told->quote_count; i++)
 		put_quote(told->quotes[i], words.to);
 	if (told->again_count) {
-		fprintf(words.to, "The same ring was formed %u more time%s, the last:\n", told->again_count,
+		fprintf(words.to, "The same ring formed %u more time%s, most recently:\n", told->again_count,
 			told->again_count > 1 ? "s" : "");
 		put_quote(told->again_last, words.to);
 	}
@@ -243,13 +243,14 @@ static const char *comment_of(struct skeleton_maker *maker, const struct told_st
 	if (told->doubt)
 		fprintf(words.to, "GUESS: %s\n", told->doubt);
 	if (told->verb == VERB_RELOAD && maker->skeleton->conf_count < 2)
-		fputs("GUESS: the log does not say what has changed; write the new quorum section, or give\n"
-		      "the new file as one more --conf\n",
+		fputs("GUESS: the log does not show what changed; write the new quorum section, or pass\n"
+		      "the new file as another --conf\n",
 		      words.to);
 	if (told->settled && told->hurried)
-		fputs("The next step came within the same second: nothing is expected.\n", words.to);
+		fputs("The next step followed within the same second, so this one has no expectations.\n", words.to);
 	if (!told->settled)
-		fputs("The next step came before the cluster had settled: nothing is expected.\n", words.to);
+		fputs("The next step followed before the cluster had settled, so this one has no expectations.\n",
+		      words.to);
 	return words_close(&words, maker->reading);
 }
 
@@ -278,7 +279,7 @@ static void add_step(struct skeleton_maker *maker, struct told_step *told, bool 
 	if (told->ms != LOGS_BEGIN_MS && told->ms - maker->begin_ms > SPAN_MAX_MS) {
 		maker->reading->path = "the logs";
 		mistake(maker->reading, (struct position){0},
-			"span more than a year: take a part of them, for example with journalctl --since --until");
+			"span more than a year: use a shorter part, for example with journalctl --since --until");
 	}
 	if (maker->step_count && told->ms > maker->begin_ms) {
 		step->has_at = true;
@@ -356,13 +357,13 @@ static void put_lacks(const struct skeleton_maker *maker, FILE *to)
 
 		if (!member->has_log)
 			fprintf(to,
-				"GUESS: node %s has no log here: the rings of the other nodes show what happened to "
-				"this node.\n",
+				"GUESS: there is no log of node %s: its history is inferred from the rings of the "
+				"other nodes.\n",
 				name);
 		if (member->clock_jumps)
 			fprintf(to,
-				"The clock of node %s jumped: its times are corrected by the rings that other logs "
-				"have, too.\n",
+				"The clock of node %s jumped: its times are corrected using the rings that other "
+				"logs also contain.\n",
 				name);
 		else if (member->clock_ms)
 			fprintf(to,
@@ -372,12 +373,12 @@ static void put_lacks(const struct skeleton_maker *maker, FILE *to)
 	}
 	if (maker->skeleton->conf_count)
 		return;
-	fputs("GUESS: there is no corosync.conf: the cluster is taken from the logs.\n", to);
+	fputs("GUESS: there is no corosync.conf: the cluster is inferred from the logs.\n", to);
 	if (addresses(members) > members->count)
 		fprintf(to, "GUESS: the nodelist has %u nodes, the logs show the ids of %u.\n", addresses(members),
 			members->count);
 	if (cluster_shown_halves(maker->story, members))
-		fputs("GUESS: a part with half of the votes was quorate, so there is a tie breaker, two_node or "
+		fputs("GUESS: a partition with half of the votes was quorate, so there is a tie breaker, two_node or "
 		      "last_man_standing.\n",
 		      to);
 }
@@ -388,21 +389,21 @@ static const char *head(struct skeleton_maker *maker)
 	struct skeleton_words words;
 
 	words_open(&words);
-	fputs("Made by votesim record. Above each step are the lines of the logs that show this step.\n"
-	      "GUESS marks what the logs do not say for certain.\n",
+	fputs("Generated by votesim record. The comments above each step quote the log lines that show it.\n"
+	      "GUESS marks what the logs do not show for certain.\n",
 	      words.to);
 	put_lacks(maker, words.to);
 	if (model && *model)
-		fputs("The logs do not say when the quorum device registered and how it voted: add qdevice_register\n"
-		      "and qdevice_poll steps, because the expectations of quorate need them.\n",
+		fputs("The logs do not show when the quorum device registered or how it voted: add qdevice_register\n"
+		      "and qdevice_poll steps, because the quorate expectations depend on them.\n",
 		      words.to);
 	if (maker->skeleton->finding_count)
-		fputs("The run of this scenario breaks the rules under findings: a defect of corosync, unless a "
-		      "GUESS is wrong.\n",
+		fputs("This scenario violates the rules listed under findings: a corosync defect, unless a GUESS is "
+		      "wrong.\n",
 		      words.to);
 	if (maker->skeleton->unplayed)
-		fputs("GUESS: votesim did not run this scenario to its end, which takes long: expectations may "
-		      "fail.\n",
+		fputs("GUESS: votesim did not run this scenario to the end, because that takes too long: "
+		      "expectations may fail.\n",
 		      words.to);
 	return words_close(&words, maker->reading);
 }
@@ -421,7 +422,7 @@ static void write_steps(void *context)
 	if (maker->skeleton->conf_count)
 		use_conf(maker);
 	maker->scenario->name = maker->skeleton->name;
-	maker->scenario->description = "What corosync's logs show.";
+	maker->scenario->description = "Reconstructed from corosync's logs.";
 	maker->begin_ms = maker->story->steps[0].ms;
 	for (uint32_t i = 1; maker->begin_ms == LOGS_BEGIN_MS && i < maker->story->count; i++)
 		if (maker->story->steps[i].ms != LOGS_BEGIN_MS)

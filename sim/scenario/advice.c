@@ -120,9 +120,9 @@ static const char *for_text(struct reading *reading, const struct tree *tree, co
 	if (list != NULL)
 		return take_format(reading, ": write [%s]", list);
 	if (last == ',' || last == ';')
-		return take_format(reading, ": leave the '%c' at its end out", last);
+		return take_format(reading, ": remove the trailing '%c'", last);
 	if (strchr(tree->text, '#') != NULL)
-		return ": a comment has a space before its '#'";
+		return ": a comment needs a space before its '#'";
 	return "";
 }
 
@@ -139,7 +139,7 @@ static bool needs_no_quotes(const struct tree *tree)
 const char *advice_for(struct reading *reading, const struct tree *tree, const char *what)
 {
 	if (tree->kind == TREE_SCALAR && needs_no_quotes(tree))
-		return ": leave the quotes out";
+		return ": remove the quotes";
 	if (tree->kind == TREE_SCALAR && !tree->text_only && tree->size > 0 && tree->size < SHORT)
 		return for_text(reading, tree, what);
 	if (tree->kind == TREE_LIST && tree->count > 0 && tree->items[0]->kind == TREE_SCALAR &&
@@ -147,7 +147,7 @@ const char *advice_for(struct reading *reading, const struct tree *tree, const c
 		return of_listed_nodes(reading, tree, strcmp(what, MEMBERS) == 0);
 	if (tree->kind == TREE_LIST && tree->count > 0 && tree->items[0]->kind == TREE_MAP &&
 	    strncmp(what, "a mapping", 9) == 0)
-		return ": leave the dashes, or the brackets, out";
+		return ": remove the dashes or the brackets";
 	return "";
 }
 
@@ -167,13 +167,13 @@ const char *advice_key(struct reading *reading, const char *key)
 	if (size == 0 || *rest == '\0')
 		return NULL;
 	if (strcmp(rest, ":") == 0)
-		return take_format(reading, "a colon too many behind '%s'", word);
+		return take_format(reading, "extra colon after '%s'", word);
 	if (*rest == ':')
-		return take_format(reading, "a space is missing behind the colon of '%s'", word);
+		return take_format(reading, "missing space after the colon of '%s'", word);
 	if (*rest == '=')
 		return take_format(reading, "write '%s: ' instead of '='", word);
 	if (*rest == '{' || *rest == '[' || (key[size] == ' ' && advice_place("", word) != NULL))
-		return take_format(reading, "a colon is missing behind '%s'", word);
+		return take_format(reading, "missing colon after '%s'", word);
 	return NULL;
 }
 
@@ -186,21 +186,21 @@ const char *advice_place(const char *what, const char *key)
 		const struct vocabulary *words;
 		const char *place;
 	} places[] = {
-		{&words_scenario, "it stands at the margin, not indented"},
-		{&words_step, "it belongs to a step, beside what the step does"},
-		{&words_expect, "it stands under expect"},
-		{&words_quorum, reload ? "it stands under quorum" : "it stands under quorum, and that under cluster"},
-		{&words_cluster, "it stands under cluster"},
-		{&words_totem, "it stands under totem"},
-		{&words_network, "it stands under network"},
-		{&words_net, "it stands under net, and that under device"},
-		{&words_link, "it belongs to what the step does, and is indented more than that"},
+		{&words_scenario, "it is a top-level key, so do not indent it"},
+		{&words_step, "it belongs to a step, at the same level as the verb"},
+		{&words_expect, "it belongs under expect"},
+		{&words_quorum, reload ? "it belongs under quorum" : "it belongs under cluster.quorum"},
+		{&words_cluster, "it belongs under cluster"},
+		{&words_totem, "it belongs under totem"},
+		{&words_network, "it belongs under network"},
+		{&words_net, "it belongs under device.net"},
+		{&words_link, "it is an argument of the step's verb, so indent it further than the verb"},
 	};
 
 	if (strcmp(what, "key in the scenario:") == 0 && strcmp(key, "name") == 0)
 		return "did you mean 'scenario'?";
 	if (has_word(words_call(VERB_TRACKSTART), key))
-		return "it belongs to what the step does, and is indented more than that";
+		return "it is an argument of the step's verb, so indent it further than the verb";
 	for (size_t i = 0; !node && i < sizeof(places) / sizeof(*places); i++)
 		if (has_word(places[i].words, key) && !(quorum && places[i].words == &words_expect))
 			return places[i].place;
@@ -222,7 +222,7 @@ void mistake_word(struct reading *reading, struct position at, const char *what,
 	if (place != NULL && (near == NULL || outermost))
 		mistake(reading, at, "unknown %s %s: %s", what, found, place);
 	if (near != NULL && strncmp(what, "key in ", 7) == 0 && strcasecmp(near, text) == 0)
-		mistake(reading, at, "unknown %s %s: all keys are written small, as in '%s'", what, found, near);
+		mistake(reading, at, "unknown %s %s: keys are lowercase, as in '%s'", what, found, near);
 	if (near != NULL)
 		mistake(reading, at, "unknown %s %s: did you mean '%s'?", what, found, near);
 	for (uint32_t i = 0; i < count && i < WORDS_SHOWN; i++)
@@ -230,7 +230,7 @@ void mistake_word(struct reading *reading, struct position at, const char *what,
 	if (count == 1)
 		mistake(reading, at, "unknown %s %s: expected '%s'", what, found, list);
 	if (count > WORDS_SHOWN)
-		mistake(reading, at, "unknown %s %s: expected one of %s and %u more: man votesim-scenario", what,
+		mistake(reading, at, "unknown %s %s: expected one of %s and %u more: see man votesim-scenario", what,
 			found, list, count - WORDS_SHOWN);
 	mistake(reading, at, "unknown %s %s: expected one of %s", what, found, list);
 }

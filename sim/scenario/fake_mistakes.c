@@ -19,7 +19,7 @@ uint32_t mistakes_wrong(const struct mistake_row *rows, size_t count)
 			continue;
 		wrong++;
 		fprintf(stderr, "%s\nexpected f:%s\ngot      %s\n", rows[i].text, rows[i].message,
-			result == 0 ? "no mistake" : message);
+			result == 0 ? "no error" : message);
 		if (result == 0)
 			scenario_free(&set);
 	}

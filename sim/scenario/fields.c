@@ -30,7 +30,7 @@ static const char *found(struct reader *reader, const struct tree *tree)
 		return "nothing";
 	shown = quoted(&reader->reading, tree->text, tree->size);
 	if (tree->text_only)
-		return take_format(&reader->reading, "the text %s in quotes", shown);
+		return take_format(&reader->reading, "the quoted string %s", shown);
 	if (amount_is_bool(tree->text, &value))
 		return value ? "true" : "false";
 	if (amount_integer(tree->text, &number) != AMOUNT_NONE)
@@ -78,7 +78,7 @@ const char *read_one_line(struct reader *reader, const struct tree *tree, const 
 		length = utf8_decode(text + i, size - i, &c);
 		if (length == 0 || is_control(c))
 			mistake(&reader->reading, tree->at,
-				"%s: a control character (U+%04X): one line of words is expected", key, (unsigned)c);
+				"%s: control character U+%04X: expected a single line of text", key, (unsigned)c);
 	}
 	return size == tree->size ? text : take_text(&reader->reading, text, size);
 }
@@ -102,7 +102,7 @@ static void refuse_yes(struct reader *reader, const struct tree *tree, const cha
 
 	for (size_t i = 0; plain(tree) && i < sizeof words / sizeof words[0]; i++)
 		if (strcasecmp(tree->text, words[i][0]) == 0)
-			mistake(&reader->reading, tree->at, "%s: '%s' is a text in YAML 1.2: write %s", key,
+			mistake(&reader->reading, tree->at, "%s: '%s' is a string in YAML 1.2: write %s", key,
 				tree->text, words[i][1]);
 }
 
@@ -160,10 +160,10 @@ uint64_t read_duration(struct reader *reader, const struct tree *tree, const cha
 			text, text);
 	case AMOUNT_BAD_UNIT:
 		if (duration_meant(text, meant))
-			mistake(reading, tree->at, "%s: '%.40s' is written %s here", key, text, meant);
+			mistake(reading, tree->at, "%s: '%.40s' has an unknown unit: write %s", key, text, meant);
 		if (unit[0] == ' ')
-			mistake(reading, tree->at, "%s: a blank in '%.40s': a unit follows its number at once", key,
-				text);
+			mistake(reading, tree->at, "%s: space in '%.40s': the unit must follow the number directly",
+				key, text);
 		mistake_word(reading, tree->at, take_format(reading, "unit in %s:", key), unit, units, 6);
 	case AMOUNT_NEGATIVE:
 		mistake(reading, tree->at, "%s: a duration cannot be negative", key);
@@ -186,7 +186,7 @@ static uint64_t read_millis(struct reader *reader, const struct tree *tree, cons
 		return read_number(reader, tree, key, 0, UINT32_MAX);
 	ns = read_duration(reader, tree, key);
 	if (ns % SCENARIO_MS != 0)
-		mistake(&reader->reading, tree->at, "%s: %s is no whole number of milliseconds", key, tree->text);
+		mistake(&reader->reading, tree->at, "%s: %s is not a whole number of milliseconds", key, tree->text);
 	if (ns / SCENARIO_MS > UINT32_MAX)
 		mistake(&reader->reading, tree->at, "%s: %s is more than %u ms", key, tree->text, UINT32_MAX);
 	return ns / SCENARIO_MS;
@@ -210,7 +210,7 @@ static uint64_t read_ratio(struct reader *reader, const struct tree *tree, const
 	case AMOUNT_TOO_FINE:
 		mistake(&reader->reading, tree->at, "%s: %.40s is finer than a millionth", key, tree->text);
 	default:
-		expected(reader, tree, key, "a part such as 5% or 0.05");
+		expected(reader, tree, key, "a fraction such as 5% or 0.05");
 	}
 }
 
@@ -254,7 +254,7 @@ uint32_t read_key_node(struct reader *reader, const struct tree *key, const char
 	id.text_only = false; /* JSON has keys in quotes only */
 	node = read_node(reader, &id, what);
 	if (seen[node])
-		mistake(&reader->reading, key->at, "%s: node %s stands here twice", what, called(reader, node));
+		mistake(&reader->reading, key->at, "%s: node %s is listed twice", what, called(reader, node));
 	seen[node] = true;
 	return node;
 }
@@ -276,7 +276,7 @@ struct index_list read_nodes(struct reader *reader, const struct tree *tree, con
 		bool *before = node == SERVER_INDEX ? &server_seen : &seen[node];
 
 		if (*before)
-			mistake(&reader->reading, item->at, "%s: %s%s is named twice", key,
+			mistake(&reader->reading, item->at, "%s: %s%s is listed twice", key,
 				node == SERVER_INDEX ? "" : "node ", item->text);
 		*before = true;
 		if (node != SERVER_INDEX)
@@ -294,7 +294,7 @@ static _Noreturn void unknown_name(struct reader *reader, const struct tree *tre
 	for (uint32_t i = 0; i < names->count; i++)
 		words[i] = names->list[i].name;
 	if (strcmp(names->what, "flag") == 0 && strpbrk(text, "|,+ "))
-		mistake(&reader->reading, tree->at, "%s is no %s: write several as a list, [%s, %s]",
+		mistake(&reader->reading, tree->at, "%s is not a %s: write several as a list, [%s, %s]",
 			quoted(&reader->reading, text, strlen(text)), names->what, words[0], words[1]);
 	mistake_word(&reader->reading, tree->at, names->what, text, words, names->count);
 }
@@ -333,11 +333,11 @@ int read_error(struct reader *reader, const struct tree *tree, const char *key)
 	if (is_number(tree)) {
 		error = (int)read_number(reader, tree, key, 1, INT32_MAX);
 		if (vq_error_name(error) == NULL)
-			mistake(&reader->reading, tree->at, "%s: no error has the number %d", key, error);
+			mistake(&reader->reading, tree->at, "%s: unknown error number %d", key, error);
 		return error;
 	}
 	if (tree->kind != TREE_SCALAR || tree_is_null(tree))
-		expected(reader, tree, key, "an error's name, such as OK or TRY_AGAIN");
+		expected(reader, tree, key, "an error name such as OK or TRY_AGAIN");
 	text = tree->text;
 	if (strncmp(text, "CS_", 3) == 0)
 		text += strncmp(text, "CS_ERR_", 7) == 0 ? 7 : 3;
@@ -473,12 +473,12 @@ static const char *of_a_node(struct reader *reader, const char *text, const stru
 
 	for (size_t i = 0; is_number(value) && i < sizeof fields / sizeof *fields; i++)
 		if (strcmp(text, fields[i][0]) == 0)
-			return take_format(&reader->reading, "a node tells that: write 'info: {%s: {%s: %s}}'", node,
-					   fields[i][1], value->text);
+			return take_format(&reader->reading, "this is a per-node value: write 'info: {%s: {%s: %s}}'",
+					   node, fields[i][1], value->text);
 	for (uint32_t i = 0; i < reader->scenario->node_count; i++)
 		if (strcmp(text, called(reader, i)) == 0)
 			return take_format(&reader->reading,
-					   "write 'quorate: {%s: true}', or what else is expected of it", text);
+					   "write 'quorate: {%s: true}', or another expectation for that node", text);
 	return NULL;
 }
 
@@ -502,10 +502,10 @@ static const char *meant_form(struct reader *reader, const struct vocabulary *wo
 	if (words != &words_step)
 		return NULL;
 	if (strcmp(text, "steps") == 0 || strcmp(text, "times") == 0)
-		return "it stands in a repeat: write 'repeat: {times: 3, steps: [...]}'";
+		return "it belongs in a repeat: write 'repeat: {times: 3, steps: [...]}'";
 	if (strcmp(text, "down") == 0 && value->kind == TREE_SCALAR &&
 	    amount_duration(value->text, &ns, &unit) == AMOUNT_OK)
-		return take_format(&reader->reading, "it stands in a restart: write 'restart: {node: %s, down: %s}'",
+		return take_format(&reader->reading, "it belongs in a restart: write 'restart: {node: %s, down: %s}'",
 				   example_node(reader), value->text);
 	return NULL;
 }
@@ -553,7 +553,7 @@ static _Noreturn void unknown_key(struct reader *reader, const struct vocabulary
 		mistake(&reader->reading, key->at, "unknown key in %s: '%s': did you mean '%s'?", words->name,
 			key->text, verb);
 	if (change != NULL)
-		mistake(&reader->reading, key->at, "unknown key in a step: '%s': to change that here write '%s'",
+		mistake(&reader->reading, key->at, "unknown key in a step: '%s': to change this setting, write '%s'",
 			key->text, change);
 	mistake_word(&reader->reading, key->at, take_format(&reader->reading, "key in %s:", words->name), key->text,
 		     names, words->count);

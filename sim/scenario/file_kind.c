@@ -118,12 +118,12 @@ const char *what_votesim_saved(const char *text, size_t size)
 	static const struct {
 		const char *begins, *what;
 	} forms[] = {
-		{RECORDING_BEGINS RECORDING_FORM "\n", "this is a recording of a run, not a scenario: 'votesim "
-						       "replay FILE' goes through it, 'votesim run FILE' "
-						       "judges it again"},
+		{RECORDING_BEGINS RECORDING_FORM "\n",
+		 "this is a recording of a run, not a scenario: step through it with 'votesim replay FILE', or check "
+		 "it again with 'votesim run FILE'"},
 		{RECORDING_BEGINS,
-		 "this recording was made by a later votesim: use that one, or record the run anew"},
-		{"votexpl", "this is a search that 'votesim explore --resume FILE' has saved, not a scenario"},
+		 "this recording was made by a newer votesim: use that version, or record the run again"},
+		{"votexpl", "this is a checkpoint of 'votesim explore --resume FILE', not a scenario"},
 	};
 
 	for (size_t i = 0; i < sizeof forms / sizeof *forms; i++)

@@ -11,17 +11,17 @@ static const struct lookalike {
 	bool blank;
 } lookalikes[] = {
 	{0xa0, 0xa0, "a no-break space", "a plain space", true},
-	{0x2000, 0x200b, "a space that is no plain one", "a plain space", true},
+	{0x2000, 0x200b, "a non-ASCII space", "a plain space", true},
 	{0x202f, 0x202f, "a narrow no-break space", "a plain space", true},
-	{0x3000, 0x3000, "a wide space", "a plain space", true},
-	{0xfeff, 0xfeff, "a byte-order mark in the midst of the file", "nothing", true},
+	{0x3000, 0x3000, "a full-width space", "a plain space", true},
+	{0xfeff, 0xfeff, "a byte order mark in the middle of the file", "nothing", true},
 	{0x2018, 0x201b, "a curly quote", "'", false},
 	{0x201c, 0x201f, "a curly quote", "\"", false},
-	{0xab, 0xab, "a quote that YAML does not know", "\"", false},
-	{0x2010, 0x2015, "a dash that is no plain one", "-", false},
+	{0xab, 0xab, "a non-ASCII quote", "\"", false},
+	{0x2010, 0x2015, "a non-ASCII dash", "-", false},
 	{0x2022, 0x2022, "a bullet", "-", false},
-	{0xff1a, 0xff1a, "a wide colon", ": and a space", false},
-	{0xff0c, 0xff0c, "a wide comma", "a plain comma", false},
+	{0xff1a, 0xff1a, "a full-width colon", ": and a space", false},
+	{0xff0c, 0xff0c, "a full-width comma", "a plain comma", false},
 };
 
 static const struct lookalike *find_lookalike(uint32_t character)
@@ -56,7 +56,7 @@ static void refuse_on(struct reading *reading, const struct source_line *line, b
 		found = character < 0x80 ? NULL : find_lookalike(character);
 		if (found != NULL && (found->blank || !blanks_only) && is_meant(found, before, colon))
 			mistake(reading, (struct position){line->number, column},
-				"%s (U+%04X), which YAML takes for text: type %s instead", found->name,
+				"%s (U+%04X), which YAML treats as text: type %s instead", found->name,
 				(unsigned)character, found->meant);
 		colon = colon || character == ':';
 		if (character != ' ')

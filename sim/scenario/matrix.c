@@ -37,7 +37,8 @@ static void check_name(struct reading *reading, const struct tree *key)
 	const char *whole = take_format(reading, "${%s}", key->text);
 
 	if (tree_reference(whole, strlen(whole)) != key->size + 3)
-		mistake(reading, key->at, "matrix: %s is no name: letters, digits, _, - and ., a letter first",
+		mistake(reading, key->at,
+			"matrix: %s is not a valid name: use letters, digits, _, - and ., and start with a letter",
 			quoted(reading, key->text, key->size));
 }
 
@@ -77,7 +78,7 @@ void matrix_read(struct reading *reading, const struct tree *matrix, const struc
 		to->runs *= to->values[i]->count;
 	}
 	if ((uint64_t)to->runs * document->weight > MATRIX_VALUES_MAX)
-		mistake(reading, matrix->at, "matrix: %u combinations of a document of %u values are too many",
+		mistake(reading, matrix->at, "matrix: too large: %u combinations of a document with %u values",
 			to->runs, document->weight);
 }
 
@@ -87,8 +88,9 @@ void matrix_refuse_unused(struct reading *reading, const struct matrix *matrix, 
 
 	for (uint32_t i = 0; i < matrix->count; i++)
 		if (!mentions(document, matrix->names[i]))
-			mistake(reading, map->items[2 * i]->at, "matrix: %s is never used: ${%s} stands nowhere",
-				matrix->names[i], matrix->names[i]);
+			mistake(reading, map->items[2 * i]->at,
+				"matrix: %s is never used: ${%s} does not appear in the scenario", matrix->names[i],
+				matrix->names[i]);
 }
 
 static const struct tree *value_in_run(const struct matrix *matrix, uint32_t run, uint32_t name)
@@ -127,7 +129,7 @@ static void append_value(struct substitution *s, const struct tree *scalar, cons
 			 size_t *used)
 {
 	if (value->kind != TREE_SCALAR)
-		mistake(s->reading, scalar->at, "a matrix value that is a %s cannot stand inside of a text",
+		mistake(s->reading, scalar->at, "a matrix value that is a %s cannot be used inside a string",
 			value->kind == TREE_LIST ? "list" : "mapping");
 	if (to != NULL)
 		memcpy(to + *used, value->text, value->size);
@@ -168,7 +170,7 @@ static const struct tree *replace_scalar(struct substitution *s, const struct tr
 		*copy = *scalar;
 		copy->size = replace_text(s, scalar, NULL);
 		if (copy->size > TREE_BYTES_MAX)
-			mistake(s->reading, scalar->at, "a text of more than %u bytes", TREE_BYTES_MAX);
+			mistake(s->reading, scalar->at, "string longer than %u bytes", TREE_BYTES_MAX);
 		text = take(s->reading, copy->size + 1, 1);
 		(void)replace_text(s, scalar, text);
 		copy->text = text;
@@ -196,7 +198,8 @@ static const struct tree *replace_variables(struct substitution *s, const struct
 	for (uint32_t i = 0; i < items; i++) {
 		copy->items[i] = replace_variables(s, tree->items[i]);
 		if (tree->kind == TREE_MAP && i % 2 == 0 && copy->items[i]->kind != TREE_SCALAR)
-			mistake(s->reading, tree->items[i]->at, "a matrix value that is no word or number as a key");
+			mistake(s->reading, tree->items[i]->at,
+				"a matrix value used as a key must be a word or a number");
 	}
 	if (tree->kind == TREE_MAP)
 		tree_refuse_duplicates(s->reading, copy);

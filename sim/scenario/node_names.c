@@ -1,6 +1,6 @@
 /*
- * Names of nodes: from a corosync.conf, from the scenario's list of nodes, or node1, node2 and so on, as a node
- * without a name calls itself.
+ * Node names come from a corosync.conf or from the scenario's node list. A node without one is node1, node2 and so
+ * on.
  */
 #include "sim/scenario/node_names.h"
 
@@ -13,10 +13,10 @@
 
 #define DIGITS "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
-#define PLAIN_NAME "node"
+#define DEFAULT_NAME_PREFIX "node"
 #define NAMES_SHOWN 16u
 
-/* Not a number, which would pass for an id, nor an address, nor what means something else in steps. */
+/* A valid name cannot be mistaken for an id, an address or a reserved word. */
 static bool is_name(const char *name)
 {
 	uint64_t number;
@@ -26,17 +26,17 @@ static bool is_name(const char *name)
 	       amount_integer(name, &number) == AMOUNT_NONE && !amount_is_null(name);
 }
 
-/* ---- giving ------------------------------------------------------------------------------ */
+/* ---- defining names ---- */
 
 const char *read_new_name(struct reader *reader, const struct tree *tree)
 {
 	const char *text = read_text(reader, tree, "name");
 
 	if (strcmp(text, "all") == 0 || strcmp(text, "qnetd") == 0)
-		mistake(&reader->reading, tree->at, "name: '%s' means something else in steps", text);
+		mistake(&reader->reading, tree->at, "name: '%s' is a reserved word", text);
 	if (strstr(text, "..") != NULL)
 		mistake(&reader->reading, tree->at,
-			"name: '%s' is no row of nodes: write each name, as in [db1, db2]", text);
+			"name: '%s': ranges are not supported: list each name, as in [db1, db2]", text);
 	if (!is_name(text))
 		expected(reader, tree, "name", "a name of letters, digits, '-', '_' and '.', as in db1");
 	return text;
@@ -45,18 +45,18 @@ const char *read_new_name(struct reader *reader, const struct tree *tree)
 void add_node_name(struct reader *reader, const char *name, uint32_t nodeid)
 {
 	if (reader->name_count == reader->name_room) {
-		uint32_t room = reader->name_room == 0 ? 16 : 2 * reader->name_room;
-		struct node_name *names = take(&reader->reading, room, sizeof(*names));
+		uint32_t capacity = reader->name_room == 0 ? 16 : 2 * reader->name_room;
+		struct node_name *names = take(&reader->reading, capacity, sizeof(*names));
 
 		if (reader->name_count > 0)
 			memcpy(names, reader->names, reader->name_count * sizeof(*names));
 		reader->names = names;
-		reader->name_room = room;
+		reader->name_room = capacity;
 	}
 	reader->names[reader->name_count++] = (struct node_name){name, nodeid};
 }
 
-/* ---- meaning ------------------------------------------------------------------------------- */
+/* ---- resolving names ---- */
 
 uint32_t nodeid_by_name(struct reader *reader, const struct tree *tree, const char *key)
 {
@@ -68,8 +68,8 @@ uint32_t nodeid_by_name(struct reader *reader, const struct tree *tree, const ch
 		if (strcmp(known->name, tree->text) != 0)
 			continue;
 		if (nodeid != 0 && nodeid != known->nodeid)
-			mistake(&reader->reading, tree->at, "%s: nodes %u and %u are both called %s: write the id",
-				key, nodeid, known->nodeid, quoted(&reader->reading, tree->text, tree->size));
+			mistake(&reader->reading, tree->at, "%s: nodes %u and %u are both named %s: use the id", key,
+				nodeid, known->nodeid, quoted(&reader->reading, tree->text, tree->size));
 		nodeid = known->nodeid;
 	}
 	for (uint32_t i = 0; nodeid == 0 && tree->kind == TREE_SCALAR && i < reader->scenario->node_count; i++)
@@ -78,21 +78,21 @@ uint32_t nodeid_by_name(struct reader *reader, const struct tree *tree, const ch
 	return nodeid;
 }
 
-/* node3: what node 3 calls itself when nobody has given it a name. 0: this is no such name. */
-static uint32_t plain_name_id(const char *text)
+/* Returns the id in a default name such as "node3", or 0 if `text` has another form. */
+static uint32_t default_name_id(const char *text)
 {
-	const size_t size = strlen(PLAIN_NAME);
+	const size_t size = strlen(DEFAULT_NAME_PREFIX);
 	uint64_t nodeid;
 
-	if (strncmp(text, PLAIN_NAME, size) != 0 || text[size + strspn(text + size, DIGITS)] != '\0' ||
+	if (strncmp(text, DEFAULT_NAME_PREFIX, size) != 0 || text[size + strspn(text + size, DIGITS)] != '\0' ||
 	    amount_integer(text + size, &nodeid) != AMOUNT_OK || nodeid > UINT32_MAX)
 		return 0;
 	return (uint32_t)nodeid;
 }
 
-static uint32_t plainly_named(const struct reader *reader, const struct tree *tree)
+static uint32_t nodeid_by_default_name(const struct reader *reader, const struct tree *tree)
 {
-	uint32_t nodeid = tree->kind == TREE_SCALAR ? plain_name_id(tree->text) : 0;
+	uint32_t nodeid = tree->kind == TREE_SCALAR ? default_name_id(tree->text) : 0;
 
 	for (uint32_t i = 0; i < reader->name_count; i++)
 		if (reader->names[i].nodeid == nodeid && is_name(reader->names[i].name))
@@ -100,7 +100,7 @@ static uint32_t plainly_named(const struct reader *reader, const struct tree *tr
 	return nodeid;
 }
 
-/* "db1, db2 and db3"; of many only the first. */
+/* "db1, db2, db3", truncated after NAMES_SHOWN names. */
 static const char *list_names(struct reader *reader)
 {
 	uint32_t shown = reader->name_count < NAMES_SHOWN ? reader->name_count : NAMES_SHOWN;
@@ -113,8 +113,8 @@ static const char *list_names(struct reader *reader)
 	return list;
 }
 
-/* Of many names the one that was meant; of a few all are told. */
-static const char *meant_name(struct reader *reader, const char *text)
+/* Suggests the closest name, but only if there are too many names to list them all. */
+static const char *suggest_name(struct reader *reader, const char *text)
 {
 	const char **names = take(&reader->reading, reader->name_count, sizeof(*names));
 
@@ -123,8 +123,7 @@ static const char *meant_name(struct reader *reader, const char *text)
 	return reader->name_count > NAMES_SHOWN ? nearest_word(text, names, reader->name_count) : NULL;
 }
 
-/* No word that could be a name. */
-static bool is_no_name(const struct tree *tree)
+static bool cannot_be_name(const struct tree *tree)
 {
 	return tree->kind != TREE_SCALAR || tree_is_null(tree) || strpbrk(tree->text, LETTERS) == NULL ||
 	       strpbrk(tree->text, " ,;#") != NULL;
@@ -133,25 +132,25 @@ static bool is_no_name(const struct tree *tree)
 void reject_unknown_node(struct reader *reader, const struct tree *tree, const char *key, const char *what)
 {
 	static const char *const all[] = {"all"};
-	const char *shown, *meant;
+	const char *shown, *suggestion;
 
-	if (is_no_name(tree))
+	if (cannot_be_name(tree))
 		expected(reader, tree, key, what);
 	shown = quoted(&reader->reading, tree->text, tree->size);
-	meant = strncmp(what, "all", 3) == 0 ? nearest_word(tree->text, all, 1) : NULL;
-	if (meant == NULL)
-		meant = meant_name(reader, tree->text);
-	if (meant != NULL)
-		mistake(&reader->reading, tree->at, "%s: there is no node %s: did you mean '%s'?", key, shown, meant);
+	suggestion = strncmp(what, "all", 3) == 0 ? nearest_word(tree->text, all, 1) : NULL;
+	if (suggestion == NULL)
+		suggestion = suggest_name(reader, tree->text);
+	if (suggestion != NULL)
+		mistake(&reader->reading, tree->at, "%s: there is no node %s: did you mean '%s'?", key, shown,
+			suggestion);
 	if (reader->name_count == 0)
 		mistake(&reader->reading, tree->at,
-			"%s: there is no node %s: nodes have ids alone here; 'nodes: [alpha, beta]' in cluster gives "
-			"them names",
+			"%s: there is no node %s: these nodes have only ids; to name them, write 'nodes: [alpha, "
+			"beta]' under cluster",
 			key, shown);
 	mistake(&reader->reading, tree->at, "%s: there is no node %s: the names are %s%s", key, shown,
 		list_names(reader),
-		reader->takes_server && reader->scenario->device != NULL ? "; the quorum device's server is qnetd"
-									 : "");
+		reader->takes_server && reader->scenario->device != NULL ? "; the quorum server is qnetd" : "");
 }
 
 bool find_nodeid(struct reader *reader, const struct tree *tree, const char *key, uint32_t *nodeid)
@@ -164,7 +163,7 @@ bool find_nodeid(struct reader *reader, const struct tree *tree, const char *key
 	if (is_id && (*nodeid == 0 || scenario_node_index(reader->scenario, (uint32_t)number) >= 0))
 		*nodeid = (uint32_t)read_number(reader, tree, key, 0, UINT32_MAX);
 	else if (*nodeid == 0)
-		*nodeid = plainly_named(reader, tree);
+		*nodeid = nodeid_by_default_name(reader, tree);
 	return is_id || *nodeid != 0;
 }
 
@@ -177,7 +176,7 @@ uint32_t read_nodeid(struct reader *reader, const struct tree *tree, const char 
 	return nodeid;
 }
 
-/* ---- what they are called -------------------------------------------------------------------- */
+/* ---- display names ---- */
 
 static int by_name(const void *a, const void *b)
 {
@@ -191,8 +190,8 @@ const char *example_node(struct reader *reader)
 	return reader->scenario->node_count > 0 ? called(reader, 0) : "1";
 }
 
-/* db1.example.com is called db1 where all nodes are in one domain. */
-static void leave_domain_out(struct reader *reader)
+/* Shortens db1.example.com to db1 if all nodes are in the same domain. */
+static void strip_common_domain(struct reader *reader)
 {
 	const uint32_t count = reader->scenario->node_count;
 	const char *domain = NULL;
@@ -231,7 +230,7 @@ void set_display_names(struct reader *reader)
 		if (node >= 0 && !shared && is_name(names[i].name))
 			reader->nodes[node].called = names[i].name;
 	}
-	leave_domain_out(reader);
+	strip_common_domain(reader);
 }
 
 const char *called(struct reader *reader, uint32_t node)
@@ -239,11 +238,11 @@ const char *called(struct reader *reader, uint32_t node)
 	return node_called(reader->scenario, node, take(&reader->reading, NODE_ROOM, 1));
 }
 
-/* ---- asked from outside ---------------------------------------------------------------------- */
+/* ---- lookups in a parsed scenario ---- */
 
 int scenario_find_node(const struct scenario *scenario, const char *text)
 {
-	int found = -1, plain = scenario_node_index(scenario, plain_name_id(text));
+	int found = -1, by_default_name = scenario_node_index(scenario, default_name_id(text));
 	uint64_t nodeid;
 
 	if (amount_integer(text, &nodeid) == AMOUNT_OK && nodeid <= UINT32_MAX)
@@ -252,10 +251,11 @@ int scenario_find_node(const struct scenario *scenario, const char *text)
 		if ((scenario->nodes[i].name != NULL && strcmp(scenario->nodes[i].name, text) == 0) ||
 		    (scenario->nodes[i].called != NULL && strcmp(scenario->nodes[i].called, text) == 0))
 			found = (int)i;
-	return found < 0 && plain >= 0 && scenario->nodes[plain].called == NULL ? plain : found;
+	return found < 0 && by_default_name >= 0 && scenario->nodes[by_default_name].called == NULL ? by_default_name
+												    : found;
 }
 
-/* The number in a name: its digits behind what it shares with another. */
+/* Parses the number at name[at], and sets `rest` to the text after it. */
 static uint64_t number_at(const char *name, size_t at, const char **rest)
 {
 	char *end;
@@ -269,7 +269,7 @@ bool nodeid_follows(const struct scenario *scenario, uint32_t nodeid, uint32_t n
 {
 	char ids[2][NODE_ROOM];
 	const char *a = nodeid_called(scenario, nodeid, ids[0]), *b = nodeid_called(scenario, next, ids[1]);
-	const char *behind_a, *behind_b;
+	const char *suffix_a, *suffix_b;
 	size_t shared = 0;
 
 	if (next != nodeid + 1)
@@ -279,8 +279,8 @@ bool nodeid_follows(const struct scenario *scenario, uint32_t nodeid, uint32_t n
 	while (shared > 0 && strchr(DIGITS, a[shared - 1]) != NULL)
 		shared--;
 	return strspn(a + shared, DIGITS) > 0 && strspn(b + shared, DIGITS) > 0 &&
-	       number_at(a, shared, &behind_a) + 1 == number_at(b, shared, &behind_b) &&
-	       strcmp(behind_a, behind_b) == 0;
+	       number_at(a, shared, &suffix_a) + 1 == number_at(b, shared, &suffix_b) &&
+	       strcmp(suffix_a, suffix_b) == 0;
 }
 
 const char *nodeid_called(const struct scenario *scenario, uint32_t nodeid, char id[NODE_ROOM])

@@ -12,7 +12,7 @@ static uint32_t read_question(struct reader *reader, const struct tree *key, con
 	if (strcmp(key->text, "all") == 0)
 		return CHOICE_ALL;
 	if (amount_integer(key->text, &number) != AMOUNT_OK || number >= CHOICE_ALL)
-		expected(reader, key, kind, "which question it is, counted from 0, or all");
+		expected(reader, key, kind, "a choice number (counted from 0) or all");
 	return (uint32_t)number;
 }
 
@@ -22,7 +22,7 @@ static void read_kind(struct reader *reader, const struct tree *map, uint32_t ki
 	const char *name = words_choices.words[kind].name;
 	uint32_t before = *count;
 
-	expect_map(reader, map, name, "numbers of questions to what is picked");
+	expect_map(reader, map, name, "choice numbers to the alternatives to pick");
 	for (uint32_t i = 0; i < map->count; i++) {
 		const struct tree *key = map->items[2 * i];
 		uint32_t number = read_question(reader, key, name), at = (*count)++;
@@ -32,9 +32,9 @@ static void read_kind(struct reader *reader, const struct tree *map, uint32_t ki
 			at--;
 		}
 		if (at > before && to[at - 1].number == number && number == CHOICE_ALL)
-			mistake(&reader->reading, key->at, "%s: all stands here twice", name);
+			mistake(&reader->reading, key->at, "%s: all is listed twice", name);
 		if (at > before && to[at - 1].number == number)
-			mistake(&reader->reading, key->at, "%s: question %u stands here twice", name, number);
+			mistake(&reader->reading, key->at, "%s: choice %u is listed twice", name, number);
 		to[at] = (struct choice_made){
 			kind, number, (uint32_t)read_number(reader, map->items[2 * i + 1], name, 0, UINT32_MAX)};
 	}
@@ -46,7 +46,7 @@ void read_choices(struct reader *reader, const struct tree *tree)
 	struct fields fields;
 	uint32_t count = 0;
 
-	_Static_assert(CHOOSE_JITTER == CHOOSE_PACKET + 1, "jitter and loss are drawn");
+	_Static_assert(CHOOSE_JITTER == CHOOSE_PACKET + 1, "the keys of choices are in the order of enum choice_kind");
 	fields_read(reader, &words_choices, tree, &fields);
 	for (uint32_t i = 0; i < tree->count; i++)
 		count += tree->items[2 * i + 1]->count;

@@ -15,7 +15,7 @@ static bool read_manual(struct reader *reader, const struct field *dispatch)
 	static const char *const ways[] = {"manual", "auto"};
 
 	if (strcmp(dispatch->text, "manual") != 0 && strcmp(dispatch->text, "auto") != 0)
-		mistake_word(&reader->reading, dispatch->tree->at, "way to dispatch", dispatch->text, ways, 2);
+		mistake_word(&reader->reading, dispatch->tree->at, "dispatch mode", dispatch->text, ways, 2);
 	return strcmp(dispatch->text, "manual") == 0;
 }
 
@@ -78,13 +78,13 @@ static void check_library(struct reader *reader, const struct fields *fields, co
 	const struct field *model = field(fields, "model"), *inside = field(fields, "in_callback");
 
 	if (client->library != LIBRARY_QUORUM && model != NULL)
-		mistake(&reader->reading, model->tree->at, "model: only clients with 'library: quorum' have one");
+		mistake(&reader->reading, model->tree->at, "model: only valid for clients with 'library: quorum'");
 	if (client->model > 1)
-		mistake(&reader->reading, model->tree->at, "model: libquorum has 0 and 1");
+		mistake(&reader->reading, model->tree->at, "model: libquorum supports only 0 and 1");
 	if (client->library == LIBRARY_QUORUM && client->in_callback != VERB_NONE &&
 	    client->in_callback != VERB_FINALIZE)
 		mistake(&reader->reading, inside->tree->at,
-			"in_callback: a client of libquorum can finalize there, or do nothing (none)");
+			"in_callback: a libquorum client supports only finalize and none");
 }
 
 static void read_options(struct reader *reader, const struct fields *fields, struct scenario_client *client,
@@ -127,8 +127,9 @@ static void compare_options(struct reader *reader, const struct fields *fields, 
 		other = "model";
 	if (other != NULL)
 		mistake(&reader->reading, field(fields, other)->tree->at,
-			"%s: client %s was made on line %u without that: its first use decides", other,
-			quoted(&reader->reading, client->name, strlen(client->name)),
+			"%s: client %s was created on line %u with a different value: a client's options are set at "
+			"its first use",
+			other, quoted(&reader->reading, client->name, strlen(client->name)),
 			reader->client_uses[index].line);
 }
 
@@ -139,7 +140,7 @@ static const char *read_client_name(struct reader *reader, const struct field *n
 	if (name == NULL)
 		return DEFAULT_NAME;
 	if (name->tree->size == 0 || name->tree->size > NAME_MAX_BYTES || strchr(name->text, '@') != NULL)
-		mistake(&reader->reading, name->tree->at, "client: a name has 1 to %u bytes and no @",
+		mistake(&reader->reading, name->tree->at, "client: a name must have 1 to %u bytes and no @",
 			NAME_MAX_BYTES);
 	return name->text;
 }
@@ -185,9 +186,9 @@ static void check_call(struct reader *reader, const struct fields *fields, enum 
 	if (call == VERB_NONE || library_has(client->library, call))
 		return;
 	mistake(&reader->reading, fields->map->at,
-		"%s: lib%s has no such function, and client %s was made for that%s", verb_name(call),
+		"%s: lib%s has no such function, and client %s uses that library%s", verb_name(call),
 		client_library_name(client->library), quoted(&reader->reading, client->name, strlen(client->name)),
-		is_quorum ? "" : ": one with 'library: quorum' can call it");
+		is_quorum ? "" : ": use a client with 'library: quorum'");
 }
 
 uint32_t client_use(struct reader *reader, const struct fields *fields, enum verb call)
@@ -199,7 +200,7 @@ uint32_t client_use(struct reader *reader, const struct fields *fields, enum ver
 	if (index < reader->scenario->client_count) {
 		if (reader->clients[index].qdevice)
 			mistake(&reader->reading, fields->map->at,
-				"client: %s calls by itself, for the quorum device", name);
+				"client: %s is the quorum device's own client, and steps cannot use it", name);
 		compare_options(reader, fields, call, index);
 		check_call(reader, fields, call, index);
 		return index;
@@ -254,7 +255,8 @@ static _Noreturn void unknown_client(struct reader *reader, struct position at, 
 	}
 	if (count == 0)
 		mistake(&reader->reading, at,
-			"unknown client %s: no step has any; '- trackstart: {node: %s, client: %s}' lets one listen",
+			"unknown client %s: no step creates a client; add one with '- trackstart: {node: %s, client: "
+			"%s}'",
 			quoted(&reader->reading, name, strlen(name)), called(reader, 0), name);
 	mistake_word(&reader->reading, at, "client", name, words, count);
 }
@@ -268,7 +270,7 @@ uint32_t client_known(struct reader *reader, const struct fields *fields)
 	struct position at = given != NULL ? given->tree->at : fields->map->at;
 
 	if (index == reader->scenario->client_count || reader->clients[index].qdevice)
-		mistake(&reader->reading, at, "client %s of node %s was not used in any step before",
+		mistake(&reader->reading, at, "client %s of node %s is not used in any earlier step",
 			quoted(&reader->reading, name, strlen(name)), called(reader, node));
 	return index;
 }
@@ -294,13 +296,13 @@ uint32_t client_named(struct reader *reader, const struct tree *key)
 		if (strcmp(client->name, name) != 0 || (mark != NULL && client->node != node))
 			continue;
 		if (index != UINT32_MAX)
-			mistake(&reader->reading, key->at, "client %s is on several nodes: write %s@%s or %s@%s",
+			mistake(&reader->reading, key->at, "client %s exists on several nodes: write %s@%s or %s@%s",
 				quoted(&reader->reading, name, size), name,
 				called(reader, reader->clients[index].node), name, called(reader, client->node));
 		index = i;
 	}
 	if (index == UINT32_MAX && mark != NULL && !reader->clients_incomplete)
-		mistake(&reader->reading, key->at, "unknown client %s: no step has that name on node %s",
+		mistake(&reader->reading, key->at, "unknown client %s: no step uses that name on node %s",
 			quoted(&reader->reading, key->text, key->size), called(reader, node));
 	if (index == UINT32_MAX)
 		unknown_client(reader, key->at, key->text);

@@ -67,8 +67,8 @@ static void read_listed_name(struct reader *reader, const struct tree *tree, str
 	if (to->nodeid == 0)
 		to->nodeid = nodeid_by_name(reader, tree, "nodes");
 	if (to->nodeid == 0 && highest_id == UINT32_MAX)
-		mistake(&reader->reading, tree->at, "nodes: no id is left for %s: write {nodeid: …, name: %s}",
-			to->name, to->name);
+		mistake(&reader->reading, tree->at, "nodes: no free id for %s: write {nodeid: …, name: %s}", to->name,
+			to->name);
 	if (to->nodeid == 0)
 		to->nodeid = highest_id + 1;
 }
@@ -118,8 +118,8 @@ static void take_name(struct reader *reader, const struct listed_node *node)
 		if (same_name && same_node)
 			return;
 		if (same_name || same_node)
-			mistake(&reader->reading, node->at, "name: node %u is %s, and %s", known->nodeid, known->name,
-				same_name ? "no other can have that name" : "keeps that name");
+			mistake(&reader->reading, node->at, "name: node %u is already named %s: %s", known->nodeid,
+				known->name, same_name ? "names must be unique" : "a node cannot be renamed");
 	}
 	add_node_name(reader, node->name, node->nodeid);
 }
@@ -130,8 +130,9 @@ static const char *raise(struct reader *reader, uint64_t wanted)
 	if (reader->scenario->capacity == NODES_MAX)
 		return "";
 	if (wanted > NODES_MAX)
-		return take_format(&reader->reading, "; 'capacity' in cluster raises that, up to %u", NODES_MAX);
-	return take_format(&reader->reading, "; 'capacity: %u' in cluster raises that", (uint32_t)wanted);
+		return take_format(&reader->reading, "; raise the limit with 'capacity' under cluster, up to %u",
+				   NODES_MAX);
+	return take_format(&reader->reading, "; raise the limit with 'capacity: %u' under cluster", (uint32_t)wanted);
 }
 
 static struct node_listing counted_list(struct reader *reader, const struct tree *tree)
@@ -162,10 +163,10 @@ static struct node_listing read_list(struct reader *reader, const struct tree *t
 		return counted_list(reader, tree);
 	if (tree->kind == TREE_MAP)
 		expected(reader, tree, "nodes", "a list of nodes, as in [db1, {name: db2, quorum_votes: 2}]");
-	expect_list(reader, tree, "nodes", "nodes, or how many there are");
+	expect_list(reader, tree, "nodes", "nodes, or a node count");
 	if (tree->count == 0 || tree->count > most)
-		mistake(&reader->reading, tree->at, "nodes: %u nodes are out of range: 1 to %u%s", tree->count, most,
-			tree->count > most ? raise(reader, tree->count) : "");
+		mistake(&reader->reading, tree->at, "nodes: a count of %u is out of range: 1 to %u%s", tree->count,
+			most, tree->count > most ? raise(reader, tree->count) : "");
 	list.node = take(&reader->reading, list.count, sizeof(*list.node));
 	seen = id_set(reader, list.count);
 	for (uint32_t i = 0; i < reader->scenario->node_count; i++)
@@ -497,7 +498,7 @@ static struct node_listing conf_list(struct reader *reader, const struct fields 
 	const struct field *nodes = field(cluster, "nodes"), *path = field(cluster, "corosync_conf");
 
 	if (conf->node_count > 0 && nodes != NULL)
-		mistake(&reader->reading, nodes->tree->at, "nodes: the nodelist in %s says that: leave 'nodes' out",
+		mistake(&reader->reading, nodes->tree->at, "nodes: %s already has a nodelist: remove 'nodes'",
 			path->text);
 	if (conf->node_count == 0 && nodes == NULL)
 		mistake(&reader->reading, path->tree->at, "corosync_conf: %s has no nodelist: add 'nodes' to cluster",
@@ -516,7 +517,8 @@ static struct node_listing from_conf(struct reader *reader, const struct fields 
 	for (uint32_t i = 0; i < 2; i++)
 		if (field(cluster, instead[i]) != NULL)
 			mistake(&reader->reading, field(cluster, instead[i])->tree->at,
-				"%s: the file that corosync_conf names says that: give one of them", instead[i]);
+				"%s: conflicts with corosync_conf, whose file defines it: remove one of them",
+				instead[i]);
 	conf->totem = reader->scenario->totem;
 	conf->capacity = reader->scenario->capacity;
 	conf->versions = COROSYNC_SIMULATED;
@@ -547,7 +549,7 @@ static struct node_listing from_keys(struct reader *reader, const struct fields 
 	for (uint32_t i = 0; change->node_count == 0 && i < list.count; i++)
 		if (list.node[i].has_votes)
 			mistake(&reader->reading, list.node[i].at,
-				"quorum_votes: there is no nodelist to say it in: use quorum: {votes: …}");
+				"quorum_votes: requires a nodelist: use quorum: {votes: …}");
 	return list;
 }
 
@@ -640,7 +642,7 @@ static enum refused_reload read_refused(struct reader *reader, const struct fiel
 	if (refused != NULL &&
 	    (refused->tree->kind != TREE_SCALAR || !name_value(&names_refused_reloads, refused->tree->text, &by)))
 		expected(reader, refused->tree, "refused",
-			 "parse (the file has a mistake) or totem (one of its times is out of range)");
+			 "parse (the file has a syntax error) or totem (a totem timeout is out of range)");
 	return (enum refused_reload)by;
 }
 
@@ -708,7 +710,7 @@ static void read_new_files(struct reader *reader, const struct fields *fields)
 	struct new_file file = {.reader = reader, .fields = fields};
 	bool taken;
 
-	reader->reading.advice = "a reload that corosync refuses is 'refused: parse', or 'refused: totem'";
+	reader->reading.advice = "for a reload that corosync rejects, write 'refused: parse' or 'refused: totem'";
 	taken = attempt(&reader->reading, read_new_file, &file);
 	reader->reading.advice = NULL;
 	if (!taken)
@@ -727,7 +729,7 @@ void read_reload(struct reader *reader, const struct tree *value, struct step *s
 	step->refused = read_refused(reader, field(&fields, "refused"));
 	if (step->refused != RELOAD_TAKEN && field(&fields, "totem") != NULL)
 		mistake(&reader->reading, field(&fields, "totem")->tree->at,
-			"totem: nothing of it comes into force in a file that is refused");
+			"totem: has no effect in a reload that is refused");
 	memcpy(before, reader->files, count * sizeof(*before));
 	memcpy(devices_before, reader->devices, count * sizeof(*devices_before));
 	read_new_files(reader, &fields);

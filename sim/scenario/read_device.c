@@ -1,5 +1,6 @@
 /*
- * What corosync-qdevice reads of each file. Its own checks (conf_device.c) look at it, as if it stood in a corosync.conf.
+ * Converts a scenario's device settings to corosync.conf keys, so that corosync-qdevice's own checks (conf_device.c)
+ * can validate them.
  */
 #include "sim/scenario/read_device.h"
 
@@ -13,8 +14,7 @@
 
 /* ---- keys ---- */
 
-static void put_device_key(struct reader *reader, struct conf_map *map, const char *path, const char *text,
-			   uint32_t line)
+static void set_key(struct reader *reader, struct conf_map *map, const char *path, const char *text, uint32_t line)
 {
 	uint64_t number = 0;
 	bool is_number = amount_integer(text, &number) == AMOUNT_OK && number <= INT64_MAX;
@@ -22,7 +22,7 @@ static void put_device_key(struct reader *reader, struct conf_map *map, const ch
 	conf_map_set(&reader->reading, map, (struct conf_value){path, text, is_number, (int64_t)number, line});
 }
 
-/* The file has the id of the tie breaker. */
+/* corosync.conf needs the tie breaker as a node id, not a name. */
 static const char *text_of(struct reader *reader, const struct word *word, const struct field *given)
 {
 	uint32_t nodeid =
@@ -31,8 +31,8 @@ static const char *text_of(struct reader *reader, const struct word *word, const
 	return nodeid != 0 ? take_format(&reader->reading, "%u", nodeid) : given->text;
 }
 
-/* Durations become numbers of milliseconds, as a corosync.conf has them. */
-static void put_fields(struct reader *reader, struct conf_map *map, const char *section, const struct fields *fields)
+/* Durations are converted to milliseconds, as in corosync.conf. */
+static void set_fields(struct reader *reader, struct conf_map *map, const char *section, const struct fields *fields)
 {
 	for (uint32_t i = 0; i < fields->words->count; i++) {
 		const struct word *word = &fields->words->words[i];
@@ -44,13 +44,13 @@ static void put_fields(struct reader *reader, struct conf_map *map, const char *
 		text = word->type == WORD_TEXT
 			       ? text_of(reader, word, given)
 			       : take_format(&reader->reading, "%llu", (unsigned long long)given->number);
-		put_device_key(reader, map, take_format(&reader->reading, "quorum.device.%s%s", section, word->name),
-			       text, given->tree->at.line);
+		set_key(reader, map, take_format(&reader->reading, "quorum.device.%s%s", section, word->name), text,
+			given->tree->at.line);
 	}
 }
 
-/* Any number of commands, each with a name of its own: the other keys are in a table. */
-static struct tree *take_commands(struct reader *reader, struct conf_map *map, const struct tree *heuristics)
+/* Stores the exec_NAME commands, whose keys are free-form. Returns the mapping without them. */
+static struct tree *extract_commands(struct reader *reader, struct conf_map *map, const struct tree *heuristics)
 {
 	struct tree *rest = take(&reader->reading, 1, sizeof(*rest));
 
@@ -63,9 +63,8 @@ static struct tree *take_commands(struct reader *reader, struct conf_map *map, c
 		const struct tree *key = heuristics->items[2 * i], *value = heuristics->items[2 * i + 1];
 
 		if (strncmp(key->text, "exec_", 5) == 0 && key->text[5] != '\0') {
-			put_device_key(reader, map,
-				       take_format(&reader->reading, "quorum.device.heuristics.%s", key->text),
-				       read_text(reader, value, key->text), key->at.line);
+			set_key(reader, map, take_format(&reader->reading, "quorum.device.heuristics.%s", key->text),
+				read_text(reader, value, key->text), key->at.line);
 			continue;
 		}
 		rest->items[2 * rest->count] = key;
@@ -74,46 +73,46 @@ static struct tree *take_commands(struct reader *reader, struct conf_map *map, c
 	return rest;
 }
 
-static void put_device(struct reader *reader, struct conf_map *map, const struct tree *tree)
+static void set_device_keys(struct reader *reader, struct conf_map *map, const struct tree *tree)
 {
 	struct fields device, section;
 
 	fields_read(reader, &words_device, tree, &device);
 	if (field(&device, "timeout") != NULL && field(&device, "timeout")->number == 0)
 		mistake(&reader->reading, field(&device, "timeout")->tree->at,
-			"timeout: 0 leaves a device no time to vote in");
-	put_fields(reader, map, "", &device);
+			"timeout: 0 leaves the device no time to vote");
+	set_fields(reader, map, "", &device);
 	if (field(&device, "net") != NULL) {
 		fields_read(reader, &words_net, field(&device, "net")->tree, &section);
-		put_fields(reader, map, "net.", &section);
+		set_fields(reader, map, "net.", &section);
 	}
 	if (field(&device, "heuristics") != NULL) {
-		fields_read(reader, &words_heuristics, take_commands(reader, map, field(&device, "heuristics")->tree),
-			    &section);
-		put_fields(reader, map, "heuristics.", &section);
+		fields_read(reader, &words_heuristics,
+			    extract_commands(reader, map, field(&device, "heuristics")->tree), &section);
+		set_fields(reader, map, "heuristics.", &section);
 	}
 }
 
-/* ---- a file ---- */
+/* ---- the whole section ---- */
 
 struct device_keys {
 	struct reader *reader;
 	struct conf_map *map;
 };
 
-static void put_config_key(void *context, const char *path, const char *value)
+static void set_config_key(void *context, const char *path, const char *value)
 {
 	const struct device_keys *keys = context;
 
-	put_device_key(keys->reader, keys->map, path, take_text(&keys->reader->reading, value, strlen(value)), 0);
+	set_key(keys->reader, keys->map, path, take_text(&keys->reader->reading, value, strlen(value)), 0);
 }
 
-static void put_settings(struct reader *reader, struct conf_map *map, const struct conf_device *device, uint32_t line)
+static void copy_settings(struct reader *reader, struct conf_map *map, const struct conf_device *device,
+			  uint32_t line)
 {
 	for (uint32_t i = 0; i < device->setting_count; i++)
-		put_device_key(reader, map,
-			       take_format(&reader->reading, "quorum.device.%s", device->settings[i].key),
-			       device->settings[i].text, line);
+		set_key(reader, map, take_format(&reader->reading, "quorum.device.%s", device->settings[i].key),
+			device->settings[i].text, line);
 }
 
 static bool has_settings(const struct tree *device)
@@ -121,7 +120,7 @@ static bool has_settings(const struct tree *device)
 	return device != NULL && (tree_get(device, "net") != NULL || tree_get(device, "heuristics") != NULL);
 }
 
-static void take_nodes(struct reader *reader, struct conf_file *file, const struct vq_config *config)
+static void copy_nodes(struct reader *reader, struct conf_file *file, const struct vq_config *config)
 {
 	struct conf *conf = file->conf;
 
@@ -138,18 +137,18 @@ const struct conf_device *read_device(struct reader *reader, const struct device
 	struct conf_file file = {.reading = &reader->reading, .conf = conf};
 	struct device_keys keys = {reader, &file.map};
 
-	put_device_key(reader, &file.map, "totem.cluster_name", "cluster", 0);
-	put_device_key(reader, &file.map, "quorum.device.net.host", CONF_SERVER, 0);
+	set_key(reader, &file.map, "totem.cluster_name", "cluster", 0);
+	set_key(reader, &file.map, "quorum.device.net.host", CONF_SERVER, 0);
 	if (from->config != NULL)
-		conf_each_quorum(from->config, put_config_key, &keys);
+		conf_each_quorum(from->config, set_config_key, &keys);
 	if (from->before != NULL && !has_settings(from->section))
-		put_settings(reader, &file.map, from->before, from->at.line);
+		copy_settings(reader, &file.map, from->before, from->at.line);
 	if (from->section != NULL)
-		put_device(reader, &file.map, from->section);
+		set_device_keys(reader, &file.map, from->section);
 	if (from->own != NULL)
-		put_device(reader, &file.map, from->own);
+		set_device_keys(reader, &file.map, from->own);
 	conf->test_algorithm = true;
-	take_nodes(reader, &file, from->config);
+	copy_nodes(reader, &file, from->config);
 	conf_read_device(&file);
 	if (conf->device.refusal != NULL && conf->device.refusal_line == 0)
 		conf->device.refusal_line = from->at.line;

@@ -38,7 +38,7 @@ static const uint32_t *read_ids(struct reader *reader, const struct tree *list, 
 	bool seen[NODES_MAX] = {false};
 
 	if (list->kind == TREE_SCALAR && strcmp(list->text, "all") == 0)
-		mistake(&reader->reading, list->at, "members: 'all' is no list of nodes: write [%s]",
+		mistake(&reader->reading, list->at, "members: 'all' is not a list of nodes: write [%s]",
 			every_node(reader));
 	expect_list(reader, list, "members", "nodes");
 	for (uint32_t i = 0; i < list->count; i++)
@@ -70,7 +70,7 @@ static uint32_t add_all(struct reader *reader, const struct tree *key, const str
 		to[count++].node = i;
 	}
 	if (count == 0 && !reader->spans_steps)
-		mistake(&reader->reading, key->at, "all: no node is running here");
+		mistake(&reader->reading, key->at, "all: no node is running at this step");
 	return count;
 }
 
@@ -94,7 +94,7 @@ static uint32_t read_truths(struct reader *reader, const struct tree *tree, cons
 			truth->node = read_key_node(reader, name, key, seen);
 		truth->at = name->at;
 		if (tree_is_null(value))
-			mistake(&reader->reading, name->at, "%s: nothing is said of %s: write '%s: %s'", key,
+			mistake(&reader->reading, name->at, "%s: missing value for %s: write '%s: %s'", key,
 				name->text, name->text, members ? "[...]" : "true");
 		if (members)
 			truth->members = read_ids(reader, value, &truth->count);
@@ -144,7 +144,7 @@ static void read_info_fields(struct reader *reader, const struct fields *fields,
 		else if (i != INFO_QDEVICE_NAME)
 			set_info(info, (enum info_field)i, (uint32_t)given->number);
 		else if (given->tree->size >= VQ_NAME_MAX)
-			mistake(&reader->reading, given->tree->at, "a device's name has at most %u bytes",
+			mistake(&reader->reading, given->tree->at, "a device name has at most %u bytes",
 				VQ_NAME_MAX - 1);
 		else
 			memcpy(info->info.qdevice_name, given->text, given->tree->size + 1);
@@ -217,7 +217,7 @@ static void read_entries(struct reader *reader, const struct tree *tree, struct 
 		entries[i].state = read_name(reader, state, "nodes", &names_node_states);
 		for (uint32_t j = 0; j < i; j++)
 			if (entries[j].nodeid == entries[i].nodeid)
-				mistake(&reader->reading, id->at, "nodes: node %s stands here twice",
+				mistake(&reader->reading, id->at, "nodes: node %s is listed twice",
 					nodeid_called(reader->scenario, entries[i].nodeid,
 						      take(&reader->reading, NODE_ROOM, 1)));
 	}
@@ -258,7 +258,7 @@ static void check_library(struct reader *reader, const struct fields *fields, co
 		if (only[i].library != client->library && only[i].kinds >> kind & 1u &&
 		    field(fields, only[i].name) != NULL)
 			mistake(&reader->reading, field(fields, only[i].name)->tree->at,
-				"%s: lib%s tells that, and client %s links lib%s", only[i].name,
+				"%s: only lib%s reports this, but client %s uses lib%s", only[i].name,
 				client_library_name(only[i].library), client->name,
 				client_library_name(client->library));
 }
@@ -327,7 +327,7 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 	if (client->library == LIBRARY_QUORUM &&
 	    (pattern->kind == VQ_EXPECTED_VOTES || (pattern->kind == VQ_NODELIST && client->model == 0)))
 		mistake(&reader->reading, kind->at, "callbacks: libquorum has no %s callback%s", kind->text,
-			pattern->kind == VQ_NODELIST ? " for model 0: make the client with 'model: 1'" : "");
+			pattern->kind == VQ_NODELIST ? " in model 0: create the client with 'model: 1'" : "");
 	if (value == NULL || tree_is_null(value))
 		return;
 	fields_read(reader, words[pattern->kind], value, &fields);
@@ -377,8 +377,8 @@ static void read_callbacks(struct reader *reader, const struct fields *fields, s
 static void refuse_field(struct reader *reader, const struct field *given, const char *name, enum verb verb)
 {
 	if (given != NULL)
-		mistake(&reader->reading, given->tree->at, "reply: %s does not answer with '%s'", verb_name(verb),
-			name);
+		mistake(&reader->reading, given->tree->at, "reply: the reply to %s has no field '%s'",
+			verb_name(verb), name);
 }
 
 static void read_reply_fields(struct reader *reader, const struct fields *fields, enum verb verb,
@@ -411,8 +411,8 @@ static void read_reply(struct reader *reader, const struct tree *tree, const str
 	struct fields fields;
 
 	if (!verb_is_call(step->verb))
-		mistake(&reader->reading, tree->at, "reply: %s is no library call, there is no reply to it",
-			step->verb == VERB_NONE ? "a step of expect alone" : verb_name(step->verb));
+		mistake(&reader->reading, tree->at, "reply: %s is not a library call, so it has no reply",
+			step->verb == VERB_NONE ? "a step without a verb" : verb_name(step->verb));
 	reply->at = tree->at;
 	reply->info.at = tree->at;
 	reply->info.node = reader->clients[step->client].node;
@@ -432,7 +432,7 @@ static void read_refused(struct reader *reader, const struct tree *tree, struct 
 	struct refused_pattern *refused = take(&reader->reading, tree->count, sizeof(*refused));
 	bool seen[NODES_MAX] = {false};
 
-	expect_map(reader, tree, "refused", "nodes to a part of the message");
+	expect_map(reader, tree, "refused", "nodes to a substring of the message");
 	for (uint32_t i = 0; i < tree->count; i++) {
 		const struct tree *key = tree->items[2 * i], *value = tree->items[2 * i + 1];
 
@@ -462,7 +462,7 @@ static void read_logs(struct reader *reader, const struct tree *tree, struct exp
 	struct log_pattern *logs = take(&reader->reading, tree->count, sizeof(*logs));
 	bool seen[NODES_MAX] = {false};
 
-	expect_map(reader, tree, "log", "nodes to parts of lines");
+	expect_map(reader, tree, "log", "nodes to substrings of log lines");
 	for (uint32_t i = 0; i < tree->count; i++) {
 		logs[i].at = tree->items[2 * i]->at;
 		logs[i].node = read_key_node(reader, tree->items[2 * i], "log", seen);
@@ -509,8 +509,7 @@ static const struct expectation *read_always(struct reader *reader, const struct
 		if (vocabulary_has(&words_expect, key->text) && !vocabulary_has(&words_always, key->text))
 			mistake(&reader->reading, key->at,
 				"always: '%s' is not a state of the cluster: write it directly under a step's "
-				"'expect'; "
-				"'always' takes " CONDITION_KEYS,
+				"'expect'; 'always' takes " CONDITION_KEYS,
 				key->text);
 	}
 	always->at = tree->at;
@@ -519,7 +518,7 @@ static const struct expectation *read_always(struct reader *reader, const struct
 		read_conditions(reader, &fields, always);
 	}
 	if (!expectation_can_come_true(always))
-		mistake(&reader->reading, tree->at, "always: nothing is expected: give it " CONDITION_KEYS);
+		mistake(&reader->reading, tree->at, "always: empty: add " CONDITION_KEYS);
 	return always;
 }
 
@@ -529,8 +528,8 @@ static void read_within(struct reader *reader, const struct field *within, struc
 
 	if (!expectation_can_come_true(expect))
 		mistake(&reader->reading, within->tree->at,
-			"within: nothing is expected to become true: add a key such as quorate, members, output or "
-			"exit beside it");
+			"within: no condition to wait for: add a key such as quorate, members, output or exit next "
+			"to it");
 	expect->within_at = within->tree->at;
 	expect->within_ns = within->number;
 	if (step->verb == VERB_RUN)
@@ -554,7 +553,7 @@ void read_expect(struct reader *reader, const struct tree *tree, struct step *st
 
 	fields_read(reader, &words_expect, tree, &fields);
 	if (tree->count == 0)
-		mistake(&reader->reading, tree->at, "expect: nothing is expected");
+		mistake(&reader->reading, tree->at, "expect: empty: add at least one expectation");
 	expect->at = tree->at;
 	read_conditions(reader, &fields, expect);
 	if (field(&fields, "callbacks") != NULL || field(&fields, "callbacks_include") != NULL)

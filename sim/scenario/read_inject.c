@@ -24,7 +24,7 @@ static uint32_t read_kind(struct reader *reader, const struct tree *tree)
 		if (strcmp(read_text(reader, tree, "kind"), vq_message_name(kind)) == 0)
 			return kind;
 	}
-	mistake_word(&reader->reading, tree->at, "kind of message", tree->text, words, VQ_MESSAGE_DEVICE_RENAME);
+	mistake_word(&reader->reading, tree->at, "message kind", tree->text, words, VQ_MESSAGE_DEVICE_RENAME);
 }
 
 static uint32_t number_of(const struct fields *fields, const char *key)
@@ -54,7 +54,7 @@ static void put_bytes(struct reader *reader, const struct tree *value, struct in
 		memcpy(injected->bytes + size, injected->more, more);
 	size += more;
 	if (injected->cut > size)
-		mistake(&reader->reading, value->at, "inject: cut: the message has %u bytes", (uint32_t)size);
+		mistake(&reader->reading, value->at, "inject: cut: the message has only %u bytes", (uint32_t)size);
 	injected->size = (uint32_t)size - injected->cut;
 }
 
@@ -90,7 +90,8 @@ void read_inject(struct reader *reader, const struct tree *value, struct step *s
 	put_bytes(reader, value, injected);
 	if (could_be_sent(injected, reader->nodes[step->nodes.index[0]].nodeid))
 		mistake(&reader->reading, value->at,
-			"inject: node %s could send this: inject is for what no node sends",
+			"inject: node %s could send this message: inject is only for messages that no node would "
+			"send",
 			called(reader, step->nodes.index[0]));
 	step->injected = injected;
 }

@@ -1,4 +1,4 @@
-/* Steps about the network: who reaches whom, and how well. */
+/* Parses the network steps: partition, heal and link. */
 #include "sim/scenario/read_network.h"
 #include "sim/scenario/node_names.h"
 
@@ -6,7 +6,7 @@
 
 #include "sim/scenario/read_programs.h"
 
-/* "1, 2" or "db1 db2" between brackets. */
+/* Formats "1, 2" or "db1 db2" as a YAML list. */
 static const char *as_group(struct reader *reader, const char *text, size_t size)
 {
 	const char *group = "", *between = "";
@@ -25,7 +25,7 @@ static const char *as_group(struct reader *reader, const char *text, size_t size
 
 const char *suggest_groups(struct reader *reader, const struct tree *value)
 {
-	const bool all = value->count == reader->scenario->node_count; /* then each of them is on its own */
+	const bool all = value->count == reader->scenario->node_count; /* then each node is its own group */
 	const char *groups = "", *between = "";
 
 	if (value->kind == TREE_LIST) {
@@ -51,8 +51,8 @@ const char *suggest_groups(struct reader *reader, const struct tree *value)
 	return take_format(&reader->reading, "[%s]", groups);
 }
 
-/* Nodes where groups of nodes are wanted. */
-static void refuse_bare_nodes(struct reader *reader, const struct tree *value)
+/* Rejects a plain list of nodes where a list of groups is expected. */
+static void reject_bare_nodes(struct reader *reader, const struct tree *value)
 {
 	const char *groups = suggest_groups(reader, value);
 
@@ -68,12 +68,12 @@ static bool is_rest(const struct tree *value)
 		strcmp(value->text, "other") == 0);
 }
 
-/* A group as it is written; true: the server is in it. */
+/* Parses one group. Returns true if it includes the quorum server. */
 static bool read_group(struct reader *reader, const struct tree *value, struct index_list *group, bool *placed)
 {
 	if (is_rest(value) || (value->kind == TREE_LIST && value->count == 1 && is_rest(value->items[0])))
 		mistake(&reader->reading, value->at,
-			"partition: leave this group out: nodes that stand in no group are together");
+			"partition: remove this group: unlisted nodes form a group automatically");
 	expect_list(reader, value, "partition", "groups, each a list of nodes, as in [[1, 2], [3]]");
 	reader->server_named = false;
 	*group = read_nodes(reader, value, "partition");
@@ -82,7 +82,7 @@ static bool read_group(struct reader *reader, const struct tree *value, struct i
 	return reader->server_named;
 }
 
-/* Which groups the server is in: one by its number, several by a list. */
+/* Records the quorum server's groups: a single one by index, several as an array of flags. */
 static void place_server(struct reader *reader, struct step *step, const bool *groups, uint32_t count)
 {
 	uint32_t places = 0;
@@ -95,7 +95,7 @@ static void place_server(struct reader *reader, struct step *step, const bool *g
 	reader->server_named = places > 0;
 }
 
-/* That node alone, and the rest; NULL: it is no such partition. */
+/* Parses a partition that isolates the node running a resource. Returns NULL for any other partition. */
 static const struct located *read_located_group(struct reader *reader, const struct tree *groups)
 {
 	const struct tree *group = groups->count == 1 ? groups->items[0] : NULL;
@@ -111,7 +111,7 @@ void read_partition(struct reader *reader, const struct tree *value, struct step
 	struct index_list *groups, rest = {0, take(&reader->reading, count, sizeof(*rest.index))};
 	bool placed[NODES_MAX] = {false}, *with_server;
 
-	refuse_bare_nodes(reader, value);
+	reject_bare_nodes(reader, value);
 	expect_list(reader, value, "partition", "groups, each a list of nodes, as in [[1, 2], [3]]");
 	step->located = read_located_group(reader, value);
 	if (step->located != NULL)
@@ -137,25 +137,25 @@ void read_heal(struct reader *reader, const struct tree *value, struct step *ste
 {
 	(void)step;
 	if (!tree_is_null(value) && (value->kind != TREE_SCALAR || strcmp(value->text, "all") != 0))
-		expected(reader, value, "heal", "all, or nothing");
+		expected(reader, value, "heal", "all, or no value");
 }
 
-/* Which nodes a path begins or ends at; true: the server is among them. */
-static bool read_ends(struct reader *reader, const struct tree *value, const char *key, struct index_list *nodes)
+/* Parses the endpoints of paths. Returns true if they include the quorum server. */
+static bool read_endpoints(struct reader *reader, const struct tree *value, const char *key, struct index_list *nodes)
 {
 	reader->server_named = false;
 	*nodes = read_nodes(reader, value, key);
 	return reader->server_named;
 }
 
-/* Paths of single directions: between two ends, or from each end to each of the others. */
-static void read_directions(struct reader *reader, const struct fields *fields, struct step *step, bool *with_server)
+/* Parses `from` and `to`: one direction, from each sender to each receiver. */
+static void read_from_to(struct reader *reader, const struct fields *fields, struct step *step, bool *with_server)
 {
 	struct index_list *groups = take(&reader->reading, 2, sizeof(*groups)), *from = &groups[0], *to = &groups[1];
 	const struct field *end = field(fields, "to");
 
-	with_server[0] = read_ends(reader, field(fields, "from")->tree, "from", from);
-	with_server[1] = read_ends(reader, end->tree, "to", to);
+	with_server[0] = read_endpoints(reader, field(fields, "from")->tree, "from", from);
+	with_server[1] = read_endpoints(reader, end->tree, "to", to);
 	if (from->count + with_server[0] > 1 || to->count + with_server[1] > 1) {
 		step->group_count = 2;
 		step->groups = groups;
@@ -167,7 +167,7 @@ static void read_directions(struct reader *reader, const struct fields *fields, 
 		mistake(&reader->reading, end->tree->at, "link: from and to are the same node");
 }
 
-/* Groups of which none has a node of another. */
+/* Parses `between`. The groups must be disjoint. */
 static void read_between(struct reader *reader, const struct tree *value, struct step *step, bool *with_server)
 {
 	struct index_list *groups = take(&reader->reading, value->count + 1, sizeof(*groups));
@@ -179,7 +179,7 @@ static void read_between(struct reader *reader, const struct tree *value, struct
 	for (uint32_t i = 0; i < value->count; i++) {
 		const struct tree *group = value->items[i];
 
-		with_server[i] = read_ends(reader, group, "between", &groups[i]);
+		with_server[i] = read_endpoints(reader, group, "between", &groups[i]);
 		for (uint32_t k = 0; k < groups[i].count; k++) {
 			if (placed[groups[i].index[k]])
 				mistake(&reader->reading, group->at, "between: node %s is in two groups",
@@ -190,14 +190,14 @@ static void read_between(struct reader *reader, const struct tree *value, struct
 			mistake(&reader->reading, group->at, "between: qnetd is in two groups");
 		server_placed = server_placed || with_server[i];
 		if (groups[i].count == 0 && !with_server[i])
-			mistake(&reader->reading, group->at, "between: a group without a node");
+			mistake(&reader->reading, group->at, "between: empty group");
 	}
 	step->group_count = value->count;
 	step->groups = groups;
 	step->both_ways = true;
 }
 
-static void read_ways(struct reader *reader, const struct fields *fields, struct step *step)
+static void read_paths(struct reader *reader, const struct fields *fields, struct step *step)
 {
 	const struct field *from = field(fields, "from"), *to = field(fields, "to"),
 			   *between = field(fields, "between");
@@ -205,12 +205,13 @@ static void read_ways(struct reader *reader, const struct fields *fields, struct
 
 	if (between != NULL ? from != NULL || to != NULL : from == NULL || to == NULL)
 		mistake(&reader->reading, fields->map->at,
-			"link: which paths? Write 'from' and 'to', or, for both directions, between: [[1, 2], [3]]");
+			"link: missing endpoints: write 'from' and 'to', or, for both directions, between: [[1, 2], "
+			"[3]]");
 	with_server = take(&reader->reading, between != NULL ? between->tree->count + 2 : 2, sizeof(*with_server));
 	if (between != NULL)
 		read_between(reader, between->tree, step, with_server);
 	else
-		read_directions(reader, fields, step, with_server);
+		read_from_to(reader, fields, step, with_server);
 	place_server(reader, step, with_server, between != NULL ? between->tree->count : 2);
 }
 
@@ -223,9 +224,9 @@ void read_link(struct reader *reader, const struct tree *value, struct step *ste
 	loss = field(&fields, "loss");
 	latency = field(&fields, "latency");
 	up = field(&fields, "up");
-	read_ways(reader, &fields, step);
+	read_paths(reader, &fields, step);
 	if (loss == NULL && latency == NULL && up == NULL)
-		mistake(&reader->reading, value->at, "link: nothing about it: give loss, latency or up");
+		mistake(&reader->reading, value->at, "link: nothing to change: add loss, latency or up");
 	step->link_has_loss = loss != NULL;
 	step->link_loss_ppm = loss != NULL ? (uint32_t)loss->number : 0;
 	step->link_has_latency = latency != NULL;

@@ -14,9 +14,9 @@
 #define PROGRAMS_MAX 1000u
 #define USER_CHARACTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-."
 
-/* ---- what is run ---- */
+/* ---- programs ---- */
 
-/* A list is a program and its arguments; a text is for the shell. */
+/* A list is an argv; a string is a shell command line. */
 static const char *const *read_arguments(struct reader *reader, const struct tree *tree, const char *key)
 {
 	const char **arguments;
@@ -49,7 +49,7 @@ static const char *const *read_variables(struct reader *reader, const struct tre
 		const struct tree *name = tree->items[2 * i], *value = tree->items[2 * i + 1];
 
 		if (name->size == 0 || strchr(name->text, '=') != NULL)
-			mistake(&reader->reading, name->at, "env: %s is no name of a variable",
+			mistake(&reader->reading, name->at, "env: %s is not a valid variable name",
 				quoted(&reader->reading, name->text, name->size));
 		variables[i] = take_format(&reader->reading, "%s=%s", name->text,
 					   tree_is_null(value) ? "" : read_text(reader, value, "env"));
@@ -62,11 +62,11 @@ static const char *read_user(struct reader *reader, const struct field *user)
 	if (user == NULL)
 		return NULL;
 	if (user->tree->size == 0 || user->text[strspn(user->text, USER_CHARACTERS)] != '\0')
-		expected(reader, user->tree, "user", "the name of a user: letters, digits, '_', '-' and '.'");
+		expected(reader, user->tree, "user", "a user name: letters, digits, '_', '-' and '.'");
 	return user->text;
 }
 
-/* Room for one more. */
+/* Appends an empty program to the scenario. */
 static struct scenario_program *add_program(struct reader *reader, struct position at)
 {
 	struct scenario *scenario = reader->scenario;
@@ -105,9 +105,9 @@ void read_programs(struct reader *reader, const struct tree *tree)
 	}
 }
 
-/* ---- the node that has a resource ---- */
+/* ---- locating nodes by resource ---- */
 
-static uint32_t number_of(struct reader *reader, const struct located *located)
+static uint32_t located_index(struct reader *reader, const struct located *located)
 {
 	uint32_t count = reader->scenario->located_count;
 	const struct located **all;
@@ -135,19 +135,18 @@ const struct located *read_located(struct reader *reader, const struct tree *tre
 		return NULL;
 	if (reader->scenario->pacemaker == NULL)
 		mistake(&reader->reading, tree->at,
-			"%s: no Pacemaker runs here: add 'pacemaker: {cib: FILE}' to the scenario",
-			tree->items[0]->text);
+			"%s: requires Pacemaker: add 'pacemaker: {cib: FILE}' to the scenario", tree->items[0]->text);
 	located = take(&reader->reading, 1, sizeof(*located));
 	located->primary = primary;
 	located->resource = read_one_line(reader, tree->items[1], tree->items[0]->text);
-	located->number = number_of(reader, located);
+	located->number = located_index(reader, located);
 	return located;
 }
 
 /* ---- steps ---- */
 
-/* A command line where a program's name is wanted. */
-static void refuse_command(struct reader *reader, const struct tree *text)
+/* Rejects a command line where a program name is expected. */
+static void reject_command_line(struct reader *reader, const struct tree *text)
 {
 	static const char *const expected[] = {"pvecm expected ", "pvecm e ", "corosync-quorumtool -e ",
 					       "pcs quorum expected-votes "};
@@ -156,12 +155,12 @@ static void refuse_command(struct reader *reader, const struct tree *text)
 	for (size_t i = 0; i < sizeof(expected) / sizeof(*expected); i++)
 		if (strncmp(text->text, expected[i], strlen(expected[i])) == 0)
 			mistake(&reader->reading, text->at,
-				"run: to set expected votes write 'setexpected: {node: %s, votes: %s}', with a node "
-				"that is "
-				"up",
+				"run: to set expected votes, write 'setexpected: {node: %s, votes: %s}' with a node "
+				"that is up",
 				node, text->text + strlen(expected[i]));
 	if (strchr(text->text, ' ') != NULL)
-		mistake(&reader->reading, text->at, "run: on which node? Write 'run: {node: %s, command: %s}'", node,
+		mistake(&reader->reading, text->at,
+			"run: a command needs a node: write 'run: {node: %s, command: %s}'", node,
 			quoted(&reader->reading, text->text, text->size));
 }
 
@@ -179,11 +178,11 @@ static uint32_t find_program(struct reader *reader, const struct tree *name)
 			return i;
 		words[count++] = known;
 	}
-	refuse_command(reader, name);
+	reject_command_line(reader, name);
 	if (count == 0)
 		mistake(&reader->reading, name->at,
-			"program %s: there is none: name it under 'programs', as in "
-			"'programs: {%s: {node: 1, run: ./%s}}', or write run: {node: 1, command: ...}",
+			"unknown program %s: define it under 'programs', as in 'programs: {%s: {node: 1, run: "
+			"./%s}}', or write run: {node: 1, command: ...}",
 			quoted(&reader->reading, name->text, name->size), name->text, name->text);
 	mistake_word(&reader->reading, name->at, "program", name->text, words, count);
 }
@@ -193,7 +192,7 @@ static uint64_t read_timeout(struct reader *reader, const struct field *timeout)
 	if (timeout == NULL)
 		return 0;
 	if (timeout->number == 0)
-		mistake(&reader->reading, timeout->tree->at, "timeout: it cannot be 0: write a duration such as 2h");
+		mistake(&reader->reading, timeout->tree->at, "timeout: cannot be 0: write a duration such as 2h");
 	return timeout->number;
 }
 
@@ -229,11 +228,11 @@ void extend_command_timeout(struct reader *reader, const struct step *step, uint
 		program->timeout_ns = within_ns;
 }
 
-/* ---- resources that fail ---- */
+/* ---- resource failures ---- */
 
-/* A step "fail" is a command for the stand-ins: sim/programs/agent/action_overrides.c. */
-#define FAILER "votesim-agent"
-#define FAILER_TIMEOUT_NS (6 * COMMAND_TIMEOUT_NS) /* it waits for a monitor, whose interval may be long */
+/* A `fail` step runs a command that instructs the stub agents: sim/programs/agent/action_orders.c. */
+#define FAIL_COMMAND "votesim-agent"
+#define FAIL_TIMEOUT_NS (6 * COMMAND_TIMEOUT_NS) /* it waits for a monitor, whose interval may be long */
 
 static const char *read_times(struct reader *reader, const struct field *times)
 {
@@ -268,8 +267,8 @@ void read_fail_step(struct reader *reader, const struct tree *value, struct step
 
 	if (reader->scenario->pacemaker == NULL || !reader->scenario->pacemaker->stub_agents)
 		mistake(&reader->reading, value->at,
-			"fail: only stand-ins fail when they are told: add 'pacemaker: {cib: FILE, "
-			"agents: " PROGRAM_STUB_AGENTS "}' to the scenario");
+			"fail: requires stub agents: add 'pacemaker: {cib: FILE, agents: " PROGRAM_STUB_AGENTS
+			"}' to the scenario");
 	if (value->kind == TREE_MAP) {
 		fields_read(reader, &words_fail, value, &fields);
 		located->resource = read_one_line(reader, field(&fields, "resource")->tree, "resource");
@@ -279,18 +278,18 @@ void read_fail_step(struct reader *reader, const struct tree *value, struct step
 		located->resource = read_one_line(reader, value, "fail");
 	}
 	program = add_program(reader, value->at);
-	if (strcmp(action, "start") != 0) { /* it may run nowhere */
-		located->number = number_of(reader, located);
+	if (strcmp(action, "start") != 0) { /* a resource whose start fails may not be running anywhere */
+		located->number = located_index(reader, located);
 		program->located = located;
 	}
-	arguments[0] = FAILER;
+	arguments[0] = FAIL_COMMAND;
 	arguments[1] = "fail";
 	arguments[2] = located->resource;
 	arguments[3] = action;
 	arguments[4] = times;
-	arguments[5] = "wait"; /* the step lasts until a monitor has found it */
+	arguments[5] = "wait"; /* the step lasts until a monitor detects the failure */
 	program->arguments = arguments;
-	program->timeout_ns = FAILER_TIMEOUT_NS;
+	program->timeout_ns = FAIL_TIMEOUT_NS;
 	step->verb = VERB_RUN;
 	step->program = reader->scenario->program_count - 1;
 }
@@ -336,9 +335,9 @@ static void read_durations(struct reader *reader, const struct tree *tree, struc
 
 	if (!pacemaker->stub_agents)
 		mistake(&reader->reading, tree->at,
-			"durations: agents of yours take their own time; only agents: " PROGRAM_STUB_AGENTS
-			" can be told");
-	expect_list(reader, tree, "durations", "texts: " PROGRAM_DURATION);
+			"durations: real agents take their own time; this key requires 'agents: " PROGRAM_STUB_AGENTS
+			"'");
+	expect_list(reader, tree, "durations", "strings: " PROGRAM_DURATION);
 	durations = take(&reader->reading, tree->count + 1, sizeof(*durations));
 	for (uint32_t i = 0; i < tree->count; i++) {
 		durations[i] = read_one_line(reader, tree->items[i], "durations");
@@ -361,7 +360,7 @@ void read_pacemaker(struct reader *reader, const struct tree *tree)
 	fencing = field(&fields, "fencing");
 	if (fencing != NULL && strcmp(fencing->text, "votesim") != 0 && strcmp(fencing->text, "cib") != 0)
 		expected(reader, fencing->tree, "fencing",
-			 "votesim, for a device of votesim's own, or cib, for those of the CIB");
+			 "votesim (its own fencing device) or cib (the devices in the CIB)");
 	pacemaker->fences = fencing != NULL && strcmp(fencing->text, "votesim") == 0;
 	pacemaker->agents = field(&fields, "agents") != NULL ? field(&fields, "agents")->text : NULL;
 	pacemaker->stub_agents = pacemaker->agents != NULL && strcmp(pacemaker->agents, PROGRAM_STUB_AGENTS) == 0;
@@ -372,7 +371,7 @@ void read_pacemaker(struct reader *reader, const struct tree *tree)
 	reader->scenario->pacemaker = pacemaker;
 }
 
-/* ---- their connections ---- */
+/* ---- votequorum connections of programs ---- */
 
 void add_real_clients(struct reader *reader)
 {
@@ -394,20 +393,20 @@ void add_real_clients(struct reader *reader)
 			client_add_real(reader, node, i + 1, scenario->at);
 }
 
-/* ---- what is expected ---- */
+/* ---- expectations ---- */
 
-static void need_run(struct reader *reader, const struct tree *tree, const struct step *step, const char *key,
-		     const char *how)
+static void require_command_step(struct reader *reader, const struct tree *tree, const struct step *step,
+				 const char *key, const char *example)
 {
 	if (step->verb != VERB_RUN || reader->scenario->programs[step->program].name != NULL)
-		mistake(&reader->reading, tree->at, "%s: of which program? Write %s", key, how);
+		mistake(&reader->reading, tree->at, "%s: missing program name: write %s", key, example);
 }
 
 static void read_lines(struct reader *reader, const struct tree *tree, struct output_pattern *output)
 {
 	const char **lines;
 
-	expect_list(reader, tree, "output", "words that a line holds");
+	expect_list(reader, tree, "output", "substrings of output lines");
 	lines = take(&reader->reading, tree->count + 1, sizeof(*lines));
 	for (uint32_t i = 0; i < tree->count; i++)
 		lines[i] = read_one_line(reader, tree->items[i], "output");
@@ -421,7 +420,7 @@ void read_outputs(struct reader *reader, const struct tree *tree, struct step *s
 	struct output_pattern *outputs;
 
 	if (tree->kind == TREE_LIST) {
-		need_run(reader, tree, step, "output", "{agent: [\"words of a line\"]}");
+		require_command_step(reader, tree, step, "output", "{agent: [\"part of a line\"]}");
 		outputs = take(&reader->reading, 1, sizeof(*outputs));
 		outputs->program = step->program;
 		read_lines(reader, tree, outputs);
@@ -429,7 +428,7 @@ void read_outputs(struct reader *reader, const struct tree *tree, struct step *s
 		step->expect.outputs = outputs;
 		return;
 	}
-	expect_map(reader, tree, "output", "programs to the words of their lines");
+	expect_map(reader, tree, "output", "programs to substrings of their output lines");
 	outputs = take(&reader->reading, tree->count + 1, sizeof(*outputs));
 	for (uint32_t i = 0; i < tree->count; i++) {
 		outputs[i].program = find_program(reader, tree->items[2 * i]);
@@ -456,7 +455,7 @@ void read_exits(struct reader *reader, const struct tree *tree, struct step *ste
 	struct exit_pattern *exits = take(&reader->reading, count + 1, sizeof(*exits));
 
 	if (tree->kind != TREE_MAP) {
-		need_run(reader, tree, step, "exit", "{agent: 0}");
+		require_command_step(reader, tree, step, "exit", "{agent: 0}");
 		exits[0] = (struct exit_pattern){tree->at, step->program, read_status(reader, tree)};
 	}
 	for (uint32_t i = 0; tree->kind == TREE_MAP && i < count; i++)
@@ -466,19 +465,19 @@ void read_exits(struct reader *reader, const struct tree *tree, struct step *ste
 	step->expect.exits = exits;
 }
 
-static void need_pacemaker(struct reader *reader, const struct tree *tree, const char *key)
+static void require_pacemaker(struct reader *reader, const struct tree *tree, const char *key)
 {
 	if (reader->scenario->pacemaker == NULL)
 		mistake(&reader->reading, tree->at,
-			"%s: no Pacemaker runs here: add 'pacemaker: {cib: FILE}' to the scenario", key);
+			"%s: requires Pacemaker: add 'pacemaker: {cib: FILE}' to the scenario", key);
 }
 
 void read_resources(struct reader *reader, const struct tree *tree, struct expectation *expect)
 {
 	struct resource_pattern *resources = take(&reader->reading, tree->count + 1, sizeof(*resources));
 
-	need_pacemaker(reader, tree, "resources");
-	expect_map(reader, tree, "resources", "names of resources to the nodes that they run on");
+	require_pacemaker(reader, tree, "resources");
+	expect_map(reader, tree, "resources", "resource names to the nodes that they run on");
 	for (uint32_t i = 0; i < tree->count; i++) {
 		resources[i].at = tree->items[2 * i]->at;
 		resources[i].name = read_one_line(reader, tree->items[2 * i], "resources");
@@ -491,18 +490,18 @@ void read_resources(struct reader *reader, const struct tree *tree, struct expec
 /* {max: 30s}, or by resource: {database: {max: 30s}} */
 void read_away(struct reader *reader, const struct tree *tree, struct step *step)
 {
-	bool of_all = tree->kind == TREE_MAP && tree->count == 1 && strcmp(tree->items[0]->text, "max") == 0 &&
-		      tree->items[1]->kind == TREE_SCALAR;
-	uint32_t count = of_all ? 1 : tree->count;
+	bool for_all = tree->kind == TREE_MAP && tree->count == 1 && strcmp(tree->items[0]->text, "max") == 0 &&
+		       tree->items[1]->kind == TREE_SCALAR;
+	uint32_t count = for_all ? 1 : tree->count;
 	struct away_pattern *away = take(&reader->reading, count + 1, sizeof(*away));
 	struct fields fields;
 
-	need_pacemaker(reader, tree, "away");
-	expect_map(reader, tree, "away", "names of resources to {max: 30s}");
+	require_pacemaker(reader, tree, "away");
+	expect_map(reader, tree, "away", "resource names to {max: 30s}");
 	for (uint32_t i = 0; i < count; i++) {
-		fields_read(reader, &words_away, of_all ? tree : tree->items[2 * i + 1], &fields);
+		fields_read(reader, &words_away, for_all ? tree : tree->items[2 * i + 1], &fields);
 		away[i].at = tree->items[2 * i]->at;
-		away[i].name = of_all ? NULL : read_one_line(reader, tree->items[2 * i], "away");
+		away[i].name = for_all ? NULL : read_one_line(reader, tree->items[2 * i], "away");
 		away[i].max_ns = field(&fields, "max")->number;
 	}
 	step->expect.away_count = count;
@@ -514,8 +513,8 @@ static const struct resource_pattern *read_resource_names(struct reader *reader,
 {
 	struct resource_pattern *resources = take(&reader->reading, tree->count + 1, sizeof(*resources));
 
-	need_pacemaker(reader, tree, key);
-	expect_list(reader, tree, key, "names of resources");
+	require_pacemaker(reader, tree, key);
+	expect_list(reader, tree, key, "resource names");
 	for (uint32_t i = 0; i < tree->count; i++) {
 		resources[i].at = tree->items[i]->at;
 		resources[i].name = read_one_line(reader, tree->items[i], key);
@@ -523,7 +522,7 @@ static const struct resource_pattern *read_resource_names(struct reader *reader,
 	return resources;
 }
 
-/* [database], or with the number of nodes that may have it: {database: 1} */
+/* [database], or with the maximum number of nodes: {database: 1} */
 void read_never_twice(struct reader *reader, const struct tree *tree, struct step *step)
 {
 	struct resource_pattern *resources;
@@ -533,7 +532,7 @@ void read_never_twice(struct reader *reader, const struct tree *tree, struct ste
 		step->expect.never_twice = read_resource_names(reader, tree, "never_twice");
 		return;
 	}
-	need_pacemaker(reader, tree, "never_twice");
+	require_pacemaker(reader, tree, "never_twice");
 	resources = take(&reader->reading, tree->count + 1, sizeof(*resources));
 	for (uint32_t i = 0; i < tree->count; i++) {
 		resources[i].at = tree->items[2 * i]->at;
@@ -544,8 +543,8 @@ void read_never_twice(struct reader *reader, const struct tree *tree, struct ste
 	step->expect.never_twice = resources;
 }
 
-/* Whose data is to be followed through the whole run. */
-static void follow_data(struct reader *reader, const char *resource)
+/* Tracks the data of this resource for the whole run. */
+static void track_data(struct reader *reader, const char *resource)
 {
 	struct scenario *scenario = reader->scenario;
 	const char **all;
@@ -565,10 +564,10 @@ void read_never_stale(struct reader *reader, const struct tree *tree, struct ste
 	step->expect.never_stale = read_resource_names(reader, tree, "never_stale");
 	step->expect.never_stale_count = tree->count;
 	for (uint32_t i = 0; i < tree->count; i++)
-		follow_data(reader, step->expect.never_stale[i].name);
+		track_data(reader, step->expect.never_stale[i].name);
 }
 
-/* ---- one program more, of a command line ---- */
+/* ---- adding a program from the command line ---- */
 
 static const struct scenario_client *with_real_clients(const struct scenario *from, uint32_t node, uint32_t *count)
 {
@@ -586,8 +585,8 @@ static const struct scenario_client *with_real_clients(const struct scenario *fr
 	return clients;
 }
 
-/* With room for the step of scenario_await_added(), and behind it for that step's expectation. */
-static struct step *with_room_to_wait(const struct scenario *from)
+/* Copies the steps, with space at the end for the step of scenario_await_added() and its exit pattern. */
+static struct step *copy_steps_with_spare(const struct scenario *from)
 {
 	struct step *steps = allocate(1, (from->step_count + 1) * sizeof(*steps) + sizeof(struct exit_pattern));
 
@@ -605,7 +604,7 @@ void scenario_add_program(const struct scenario *from, const struct scenario_pro
 	programs[to->program_count++] = *program;
 	to->programs = programs;
 	to->clients = with_real_clients(from, program->node, &to->client_count);
-	to->steps = with_room_to_wait(from);
+	to->steps = copy_steps_with_spare(from);
 }
 
 void scenario_await_added(struct scenario *scenario, uint64_t limit_ns)

@@ -49,7 +49,7 @@ static const struct conf_device *find_settings(struct reader *reader, const stru
 		device = tree_get(quorum->tree, "device");
 	if (device == NULL)
 		mistake(&reader->reading, field(cluster, "qnetd")->tree->at,
-			"qnetd: no device asks it: write quorum: {device: {model: net, votes: 1}}");
+			"qnetd: no quorum device uses it: write quorum: {device: {model: net, votes: 1}}");
 	return read_settings(reader, device);
 }
 
@@ -66,7 +66,7 @@ void read_qnetd(struct reader *reader, const struct fields *cluster, const struc
 		return;
 	}
 	if (scenario->node_count > VQ_PROCESSORS_MAX)
-		mistake(&reader->reading, cluster->map->at, "qnetd: it serves at most %u nodes", VQ_PROCESSORS_MAX);
+		mistake(&reader->reading, cluster->map->at, "qnetd: supports at most %u nodes", VQ_PROCESSORS_MAX);
 	scenario->device = find_settings(reader, cluster);
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		client_add_device(reader, node, cluster->map->at);
@@ -77,8 +77,7 @@ void read_qnetd(struct reader *reader, const struct fields *cluster, const struc
 void need_qnetd(struct reader *reader, struct position at, const char *what)
 {
 	if (reader->scenario->device == NULL)
-		mistake(&reader->reading, at, "%s: no device votes by itself here: add 'qnetd: true' to cluster",
-			what);
+		mistake(&reader->reading, at, "%s: requires corosync-qdevice: add 'qnetd: true' to cluster", what);
 }
 
 /* Real devices may ask it, too: then there is something on it when programs run there. */
@@ -127,7 +126,7 @@ void read_heuristics(struct reader *reader, const struct tree *value, struct ste
 	need_qnetd(reader, value->at, "heuristics");
 	if (!has_heuristics(reader))
 		mistake(&reader->reading, value->at,
-			"heuristics: there are none: give quorum.device.heuristics a mode and a command, "
+			"heuristics: none are configured: give quorum.device.heuristics a mode and a command, as in "
 			"{mode: on, exec_ping: ping}");
 	expect_map(reader, value, "heuristics", "nodes to pass or fail");
 	step->nodes.index = take(&reader->reading, value->count + 1, sizeof(*step->nodes.index));

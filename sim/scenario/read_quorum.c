@@ -50,7 +50,7 @@ void read_quorum(struct reader *reader, const struct tree *tree, struct vq_confi
 	fields_read(reader, &words_quorum, tree, &fields);
 	provider = field(&fields, "provider");
 	if (provider != NULL && strcmp(provider->text, "corosync_votequorum") != 0)
-		mistake(&reader->reading, provider->tree->at, "provider: the only one here is corosync_votequorum");
+		mistake(&reader->reading, provider->tree->at, "provider: only corosync_votequorum is supported");
 	take_keys(reader, &fields, ~conf_device_keys(), config);
 	if (field(&fields, "device") != NULL) {
 		struct fields device;

@@ -1,16 +1,16 @@
-/* The steps of a repeat, once for each round: whoever plays, judges or shows a run sees plain steps. */
+/* Expands each repeat into one copy of its steps per round, so that the rest of votesim sees only plain steps. */
 #include "sim/scenario/read_repeat.h"
 
 #include <string.h>
 
 struct flattening {
 	struct reader *reader;
-	const struct tree *list; /* under way */
+	const struct tree *list; /* the list being expanded */
 	const struct round *round;
-	const struct tree *moment; /* for the next step */
-	uint32_t number;           /* of the item to take */
+	const struct tree *moment; /* the repeat that sets the timing of the next step */
+	uint32_t number;           /* index of the current item in `list` */
 	bool full;
-	uint32_t count, room;
+	uint32_t count, capacity;
 	struct flat_step *steps;
 };
 
@@ -20,24 +20,24 @@ static void add_flat_step(struct flattening *flat, struct flat_step step)
 
 	flat->full = flat->count == STEPS_MAX;
 	if (flat->full)
-		mistake(reading, step.tree->at, "steps: more than %u, with every round of repeats", STEPS_MAX);
-	if (flat->count == flat->room) {
-		struct flat_step *steps = take(reading, 2 * flat->room + 16, sizeof(*steps));
+		mistake(reading, step.tree->at, "steps: more than %u after expanding repeats", STEPS_MAX);
+	if (flat->count == flat->capacity) {
+		struct flat_step *steps = take(reading, 2 * flat->capacity + 16, sizeof(*steps));
 
 		if (flat->count > 0)
 			memcpy(steps, flat->steps, flat->count * sizeof(*steps));
 		flat->steps = steps;
-		flat->room = 2 * flat->room + 16;
+		flat->capacity = 2 * flat->capacity + 16;
 	}
 	step.moment = step.closes == NULL ? flat->moment : NULL;
 	flat->moment = NULL;
 	flat->steps[flat->count++] = step;
 }
 
-/* "heal" alone, without a colon, as the mapping that is meant. */
+/* Converts a bare "heal" to the equivalent mapping. */
 static const struct tree *as_step(struct reader *reader, const struct tree *tree)
 {
-	static const struct tree nothing = {.kind = TREE_SCALAR, .text = ""};
+	static const struct tree null_value = {.kind = TREE_SCALAR, .text = ""};
 	struct tree *step;
 
 	if (tree->kind != TREE_SCALAR || strcmp(tree->text, verb_name(VERB_HEAL)) != 0)
@@ -48,14 +48,14 @@ static const struct tree *as_step(struct reader *reader, const struct tree *tree
 	step->count = 1;
 	step->items = take(&reader->reading, 2, sizeof(*step->items));
 	step->items[0] = tree;
-	step->items[1] = &nothing;
+	step->items[1] = &null_value;
 	return step;
 }
 
-static void take_list(struct flattening *flat, const struct tree *list);
+static void flatten_list(struct flattening *flat, const struct tree *list);
 
-/* Beside its own steps a repeat has what any step has, and no second verb. */
-static void refuse_verbs(struct reader *reader, const struct tree *tree)
+/* A repeat accepts the usual step modifiers, but no verb. */
+static void reject_verbs(struct reader *reader, const struct tree *tree)
 {
 	for (uint32_t i = 0; i < tree->count; i++) {
 		const struct tree *key = tree->items[2 * i];
@@ -63,11 +63,11 @@ static void refuse_verbs(struct reader *reader, const struct tree *tree)
 
 		if (verb != VERB_COUNT && verb != VERB_NONE)
 			mistake(&reader->reading, key->at,
-				"two verbs in one step: 'repeat' and '%s': make it two steps", key->text);
+				"two verbs in one step: 'repeat' and '%s': split it into two steps", key->text);
 	}
 }
 
-static void take_repeat(struct flattening *flat, const struct tree *tree, const struct tree *value)
+static void flatten_repeat(struct flattening *flat, const struct tree *tree, const struct tree *value)
 {
 	struct reader *reader = flat->reader;
 	const struct round *outside = flat->round;
@@ -75,13 +75,13 @@ static void take_repeat(struct flattening *flat, const struct tree *tree, const 
 	struct fields step, fields;
 	const struct tree *steps;
 
-	refuse_verbs(reader, tree);
+	reject_verbs(reader, tree);
 	fields_read(reader, &words_step, tree, &step);
 	fields_read(reader, &words_repeat, value, &fields);
 	steps = field(&fields, "steps")->tree;
 	expect_list(reader, steps, "steps", "steps");
 	if (steps->count == 0)
-		mistake(&reader->reading, steps->at, "steps: there is none");
+		mistake(&reader->reading, steps->at, "steps: the list is empty");
 	repeated->outer = outside;
 	repeated->at = tree->at;
 	repeated->times = (uint32_t)read_number(reader, field(&fields, "times")->tree, "times", 1, STEPS_MAX);
@@ -94,7 +94,7 @@ static void take_repeat(struct flattening *flat, const struct tree *tree, const 
 
 		*round = (struct round){repeated, number};
 		flat->round = round;
-		take_list(flat, steps);
+		flatten_list(flat, steps);
 	}
 	flat->round = outside;
 	if (field(&step, "expect") != NULL)
@@ -102,14 +102,14 @@ static void take_repeat(struct flattening *flat, const struct tree *tree, const 
 	reader->scenario->has_repeats = true;
 }
 
-static void take_item(void *context)
+static void flatten_item(void *context)
 {
 	struct flattening *flat = context;
 	const struct tree *list = flat->list, *tree = as_step(flat->reader, list->items[flat->number]),
 			  *repeat = tree->kind == TREE_MAP ? tree_get(tree, "repeat") : NULL;
 
 	if (repeat != NULL)
-		take_repeat(flat, tree, repeat);
+		flatten_repeat(flat, tree, repeat);
 	else
 		add_flat_step(flat,
 			      (struct flat_step){
@@ -119,8 +119,8 @@ static void take_item(void *context)
 			      });
 }
 
-/* What is wrong in a repeat leaves the steps beside it to be read. */
-static void take_list(struct flattening *flat, const struct tree *list)
+/* An error in one item does not stop the parsing of the others. */
+static void flatten_list(struct flattening *flat, const struct tree *list)
 {
 	const struct tree *outer = flat->list;
 	const struct round *round = flat->round;
@@ -130,7 +130,7 @@ static void take_list(struct flattening *flat, const struct tree *list)
 	for (flat->number = 0; flat->number < list->count; flat->number++) {
 		uint32_t item = flat->number;
 
-		if (!attempt(&flat->reader->reading, take_item, flat)) {
+		if (!attempt(&flat->reader->reading, flatten_item, flat)) {
 			flat->reader->clients_incomplete = true;
 			flat->round = round;
 			flat->list = list;
@@ -151,7 +151,7 @@ void flatten_steps(struct reader *reader, const struct tree *steps)
 	reader->flat_trees = steps;
 	if (steps == NULL || steps->kind != TREE_LIST || steps->count > STEPS_MAX)
 		return;
-	take_list(&flat, steps);
+	flatten_list(&flat, steps);
 	trees = take(&reader->reading, 1, sizeof(*trees));
 	*trees = *steps;
 	trees->count = flat.count;
@@ -163,9 +163,9 @@ void flatten_steps(struct reader *reader, const struct tree *steps)
 	reader->flat = flat.steps;
 }
 
-/* ---- numbers ---- */
+/* ---- step numbers ---- */
 
-/* What of the list of a round (NULL: the steps at the top) a step belongs to; NULL: nothing. */
+/* Returns the item of `list` (NULL: the top level) that contains the step, or NULL. */
 static const void *item_in(const struct step *step, const struct round *list)
 {
 	const struct round *round = step->round;
@@ -177,38 +177,39 @@ static const void *item_in(const struct step *step, const struct round *list)
 	return round != NULL ? round->of : NULL;
 }
 
-/* From 1 on. */
-static uint32_t place_in(const struct scenario *scenario, uint32_t step, const struct round *list)
+/* The position of that item in `list`, counted from 1. */
+static uint32_t position_in(const struct scenario *scenario, uint32_t step, const struct round *list)
 {
 	const void *last = NULL;
-	uint32_t place = 0;
+	uint32_t position = 0;
 
 	for (uint32_t i = 0; i <= step; i++) {
 		const void *item = item_in(&scenario->steps[i], list);
 
-		place += item != NULL && item != last;
+		position += item != NULL && item != last;
 		last = item != NULL ? item : last;
 	}
-	return place;
+	return position;
 }
 
-static size_t put_place(const struct scenario *scenario, uint32_t step, const struct round *list,
-			char text[STEP_NUMBER_MAX])
+static size_t format_position(const struct scenario *scenario, uint32_t step, const struct round *list,
+			      char text[STEP_NUMBER_MAX])
 {
 	size_t used;
 	int more;
 
 	if (list == NULL)
-		return (size_t)snprintf(text, STEP_NUMBER_MAX, "%u", place_in(scenario, step, NULL) - 1);
-	used = put_place(scenario, step, list->of->outer, text);
-	more = snprintf(text + used, STEP_NUMBER_MAX - used, ".%u.%u", list->number, place_in(scenario, step, list));
+		return (size_t)snprintf(text, STEP_NUMBER_MAX, "%u", position_in(scenario, step, NULL) - 1);
+	used = format_position(scenario, step, list->of->outer, text);
+	more = snprintf(text + used, STEP_NUMBER_MAX - used, ".%u.%u", list->number,
+			position_in(scenario, step, list));
 	return used + (size_t)more < STEP_NUMBER_MAX ? used + (size_t)more : STEP_NUMBER_MAX - 1;
 }
 
 const char *step_number(const struct scenario *scenario, uint32_t step, char text[STEP_NUMBER_MAX])
 {
 	if (scenario->has_repeats && step < scenario->step_count)
-		(void)put_place(scenario, step, scenario->steps[step].round, text);
+		(void)format_position(scenario, step, scenario->steps[step].round, text);
 	else
 		(void)snprintf(text, STEP_NUMBER_MAX, "%u", step);
 	return text;

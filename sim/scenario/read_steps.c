@@ -33,8 +33,9 @@ static const struct tree *find_verb(struct reader *reader, const struct tree *tr
 		if (verb == VERB_COUNT || verb == VERB_NONE)
 			continue;
 		if (first != NULL)
-			mistake(&reader->reading, key->at, "two verbs in one step: '%s' and '%s': make it two steps",
-				first->text, key->text);
+			mistake(&reader->reading, key->at,
+				"two verbs in one step: '%s' and '%s': split it into two steps", first->text,
+				key->text);
 		first = key;
 		value = tree->items[2 * i + 1];
 		step->verb = verb;
@@ -49,7 +50,7 @@ static void read_timing(struct reader *reader, const struct fields *fields, stru
 	bool first = step == reader->scenario->steps;
 
 	if (at != NULL && after != NULL)
-		mistake(&reader->reading, after->tree->at, "'at' and 'after' in one step: say when it begins once");
+		mistake(&reader->reading, after->tree->at, "'at' and 'after' in one step: use only one of them");
 	step->has_at = at != NULL;
 	step->at_ns = at != NULL ? at->number : 0;
 	step->has_after = after != NULL;
@@ -57,7 +58,7 @@ static void read_timing(struct reader *reader, const struct fields *fields, stru
 	/* who says when a step begins does not mean "once all is quiet" */
 	step->settle = settle != NULL ? settle->number != 0 : at == NULL && after == NULL;
 	if (!first && at != NULL && at->number < reader->earliest_ns)
-		mistake(&reader->reading, at->tree->at, "at: %s has passed when the steps before are done",
+		mistake(&reader->reading, at->tree->at, "at: %s is earlier than the end of the previous steps",
 			at->tree->text);
 	reader->earliest_ns = at != NULL ? at->number : reader->earliest_ns + step->after_ns;
 }
@@ -72,14 +73,15 @@ static void read_moment(const struct one *one, const struct fields *fields)
 
 	if (at != NULL && round != NULL && round->of->times > 1)
 		mistake(&one->reader->reading, at->tree->at,
-			"at: %s comes once, and this step %u times: write 'after'", at->tree->text, round->of->times);
+			"at: %s occurs only once, but this step runs %u times: use 'after'", at->tree->text,
+			round->of->times);
 	if (repeat == NULL) {
 		read_timing(one->reader, fields, one->step);
 		return;
 	}
 	if (at != NULL || field(fields, "after") != NULL || field(fields, "settle") != NULL)
 		mistake(&one->reader->reading, one->tree->at,
-			"the repeat on line %u says already when its first step begins", repeat->at.line);
+			"the repeat on line %u already sets when its first step starts", repeat->at.line);
 	fields_read(one->reader, &words_step, repeat, &outer);
 	read_timing(one->reader, &outer, one->step);
 }
@@ -100,7 +102,7 @@ static _Noreturn void refuse_text(struct reader *reader, const struct tree *tree
 			quoted(&reader->reading, word, size), meant);
 	if (*rest == '\0' || verb_by_name(word) == VERB_COUNT)
 		expected(reader, tree, "steps", "a step such as 'start: all'");
-	mistake(&reader->reading, tree->at, "a %s is missing behind %s: write %s", colon ? "space" : "colon",
+	mistake(&reader->reading, tree->at, "missing %s after %s: write %s", colon ? "space" : "colon",
 		quoted(&reader->reading, tree->text, size + colon),
 		quoted(&reader->reading, take_format(&reader->reading, "%s: %s", word, rest),
 		       size + 2 + strlen(rest)));
@@ -127,13 +129,13 @@ static void refuse_scattered(struct reader *reader, const struct tree *tree, con
 			continue;
 		key = key_of_call(tree, call);
 		if (key != NULL)
-			mistake(&reader->reading, key->at, "'%s' belongs to '%s': indent it more than that",
+			mistake(&reader->reading, key->at, "'%s' is an argument of '%s': indent it further",
 				key->text, verb->text);
 		key = next != NULL ? key_of_call(next, call) : NULL;
 		if (key != NULL)
 			mistake(&reader->reading, key->at,
-				"'%s' belongs to '%s' above: take its dash away, and indent it more than that",
-				key->text, verb->text);
+				"'%s' is an argument of '%s' above: remove its dash and indent it further", key->text,
+				verb->text);
 	}
 }
 
@@ -142,19 +144,19 @@ static _Noreturn void refuse_idle(const struct one *one, const struct fields *fi
 	bool time = field(fields, "at") != NULL || field(fields, "after") != NULL || field(fields, "settle") != NULL;
 	bool first = one->step == one->reader->scenario->steps;
 
-	mistake(&one->reader->reading, one->tree->at, "a step that does nothing: it has no verb and no expect%s",
-		time && !first ? "; if it belongs to the step above, take its dash away" : "");
+	mistake(&one->reader->reading, one->tree->at, "empty step: it has no verb and no expect%s",
+		time && !first ? "; if it belongs to the step above, remove its dash" : "");
 }
 
 /* A list of steps that is none. */
 static void refuse_steps(struct reader *reader, const struct tree *tree)
 {
 	if (tree->kind == TREE_MAP && tree->count > 0 && tree->items[0]->text[0] == '-')
-		mistake(&reader->reading, tree->items[0]->at, "a space is missing behind the dash: write %s",
+		mistake(&reader->reading, tree->items[0]->at, "missing space after the dash: write %s",
 			quoted(&reader->reading, take_format(&reader->reading, "- %s", tree->items[0]->text + 1),
 			       tree->items[0]->size + 1));
 	if (tree->kind == TREE_MAP)
-		expected(reader, tree, "steps", "a list of steps, each with a dash before it, as in '- start: all'");
+		expected(reader, tree, "steps", "a list of steps, each starting with a dash, as in '- start: all'");
 	expect_list(reader, tree, "steps", "steps");
 }
 
@@ -175,7 +177,7 @@ static void read_step(void *context)
 		return;
 	}
 	if (one->tree->kind == TREE_LIST && one->tree->count > 0 && one->tree->items[0]->kind == TREE_MAP)
-		mistake(&reader->reading, one->tree->at, "a dash too many: a step has one, as in '- start: all'");
+		mistake(&reader->reading, one->tree->at, "extra dash: a step has only one, as in '- start: all'");
 	if (one->tree->kind == TREE_SCALAR && !tree_is_null(one->tree))
 		refuse_text(reader, one->tree);
 	if (one->tree->kind != TREE_MAP)
@@ -192,7 +194,7 @@ static void read_step(void *context)
 		read_verb(reader, value, step);
 	reader->earliest_ns += step->wait_ns + step->down_ns * (step->nodes.count + step->server);
 	if (reader->earliest_ns > LONGEST_RUN_NS)
-		mistake(&reader->reading, one->tree->at, "the run takes more than 100 years up to here");
+		mistake(&reader->reading, one->tree->at, "the run exceeds 100 years of virtual time at this step");
 }
 
 /* ---- expectations -------------------------------------------------------------------- */
@@ -216,7 +218,7 @@ static void refuse_since_begin(struct reader *reader, const struct tree *expect)
 	for (size_t i = 0; expect->kind == TREE_MAP && i < sizeof keys / sizeof *keys; i++)
 		if (tree_get(expect, keys[i]) != NULL)
 			mistake(&reader->reading, expect->at,
-				"%s: that is about one step, and a repeat has many: write it beside one of them",
+				"%s: applies to a single step, not to a repeat: move it to one of the repeated steps",
 				keys[i]);
 }
 
@@ -238,9 +240,9 @@ void read_steps(struct reader *reader, const struct tree *tree)
 
 	refuse_steps(reader, tree);
 	if (tree->count == 0)
-		mistake(&reader->reading, tree->at, "steps: there is none");
+		mistake(&reader->reading, tree->at, "steps: the list is empty");
 	if (tree->count > STEPS_MAX)
-		mistake(&reader->reading, tree->at, "steps: %u are too many: at most %u", tree->count, STEPS_MAX);
+		mistake(&reader->reading, tree->at, "steps: too many (%u): the limit is %u", tree->count, STEPS_MAX);
 	steps = take(&reader->reading, reader->flat_count, sizeof(*steps));
 	failed = take(&reader->reading, reader->flat_count, sizeof(*failed));
 	reader->scenario->steps = steps;

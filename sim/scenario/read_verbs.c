@@ -21,7 +21,7 @@ static void refuse_fileless(struct reader *reader, const struct tree *value, con
 
 		if (reader->files[nodes->index[i]] == NULL)
 			mistake(&reader->reading, value->at,
-				"%s: node %s has no corosync.conf before the reload that lists it on line %u", key,
+				"%s: node %s has no corosync.conf until the reload on line %u adds it", key,
 				called(reader, nodes->index[i]), node->later.line);
 	}
 }
@@ -96,7 +96,8 @@ static void read_crash(struct reader *reader, const struct tree *value, struct s
 	nodes = field(&fields, "nodes");
 	packet = field(&fields, "packet");
 	if ((node == NULL) == (nodes == NULL))
-		mistake(&reader->reading, value->at, "crash: which node? Write it once, as in {node: 2, packet: 77}");
+		mistake(&reader->reading, value->at,
+			"crash: name the node exactly once, as in {node: 2, packet: 77}");
 	step->nodes = node != NULL ? node->nodes : nodes->nodes;
 	step->wipe = field(&fields, "wipe") != NULL && field(&fields, "wipe")->number != 0;
 	step->packet = packet != NULL ? (uint32_t)read_number(reader, packet->tree, "packet", 1, PACKETS_MAX) : 0;
@@ -119,7 +120,8 @@ static void read_restart(struct reader *reader, const struct tree *value, struct
 	nodes = field(&fields, "nodes");
 	down = field(&fields, "down");
 	if ((node == NULL) == (nodes == NULL))
-		mistake(&reader->reading, value->at, "restart: which node? Write it once, as in {node: 1, down: 2m}");
+		mistake(&reader->reading, value->at,
+			"restart: name the node exactly once, as in {node: 1, down: 2m}");
 	step->nodes = read_startable(reader, node != NULL ? node->tree : nodes->tree, "restart");
 	step->has_down = down != NULL;
 	step->down_ns = down != NULL ? down->number : 0;
@@ -152,7 +154,7 @@ static void copy_name(struct reader *reader, const struct field *name, char to[V
 	if (name == NULL)
 		return;
 	if (name->tree->size >= VQ_NAME_MAX)
-		mistake(&reader->reading, name->tree->at, "a device's name has at most %u bytes", VQ_NAME_MAX - 1);
+		mistake(&reader->reading, name->tree->at, "a device name has at most %u bytes", VQ_NAME_MAX - 1);
 	memcpy(to, name->text, name->tree->size + 1);
 }
 
@@ -171,7 +173,7 @@ static void read_poll_ring(struct reader *reader, const struct field *ring, stru
 	}
 	given = read_ring(reader, ring->tree, &step->request.ring);
 	if (given != (PATTERN_RING_NODEID | PATTERN_RING_SEQ))
-		mistake(&reader->reading, ring->tree->at, "ring: both nodeid and seq are needed");
+		mistake(&reader->reading, ring->tree->at, "ring: both nodeid and seq are required");
 	step->ring_given = true;
 }
 
@@ -201,7 +203,7 @@ static void read_call(struct reader *reader, const struct tree *value, struct st
 	if (context != NULL && step->verb == VERB_TRACKSTART &&
 	    reader->clients[step->client].library == LIBRARY_QUORUM)
 		mistake(&reader->reading, context->tree->at,
-			"context: libquorum's trackstart takes none; its callbacks can ask for that of context_set");
+			"context: libquorum's trackstart takes no context: use context_set");
 	if (context != NULL && step->verb == VERB_CONTEXT_SET)
 		step->context = context->number;
 	else if (context != NULL)
@@ -259,9 +261,10 @@ static int read_fault_error(struct reader *reader, const struct tree *tree)
 	if (error != VQ_OK && error != VQ_ERR_NAME_NOT_FOUND)
 		return error;
 	mistake(&reader->reading, tree->at,
-		"error: no transport brings %s: TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, LIBRARY, NOT_SUPPORTED, "
-		"MESSAGE_ERROR, INVALID_PARAM, BAD_HANDLE, NOT_EXIST, EXIST, BUSY, TIMEOUT, TOO_BIG, NAME_TOO_LONG, "
-		"FAILED_OPERATION, NO_SPACE of a full /dev/shm, or NO_RESOURCES of a full totem queue",
+		"error: %s is not a transport error: use TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, LIBRARY, "
+		"NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, BAD_HANDLE, NOT_EXIST, EXIST, BUSY, TIMEOUT, TOO_BIG, "
+		"NAME_TOO_LONG, FAILED_OPERATION, NO_SPACE (/dev/shm is full), or NO_RESOURCES (the totem queue is "
+		"full)",
 		vq_error_name(error));
 }
 

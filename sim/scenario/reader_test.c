@@ -588,8 +588,8 @@ static void a_wrong_value_in_a_reload(void **state)
 
 	(void)state;
 	assert_int_equal(scenario_parse(text, sizeof text - 1, "f", &none, message, sizeof message), -1);
-	assert_string_equal(message, "f:4:39: expected_votes: expected a number, found 'x'; a reload that corosync "
-				     "refuses is 'refused: parse', or 'refused: totem'");
+	assert_string_equal(message, "f:4:39: expected_votes: expected a number, found 'x'; for a reload that "
+				     "corosync rejects, write 'refused: parse' or 'refused: totem'");
 }
 
 int main(void)

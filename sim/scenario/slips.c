@@ -35,18 +35,17 @@ static void refuse_characters(struct reading *reading, struct source_text source
 	struct position at = {1, 1};
 
 	if (utf16_is_likely(source.text, source.size))
-		mistake(reading, at, "UTF-16 without the mark that says so: save the file as UTF-8");
+		mistake(reading, at, "UTF-16 without a byte order mark: save the file as UTF-8");
 	for (size_t i = 0; i < source.size; at.column++) {
 		uint32_t c = 0;
 		size_t length = utf8_decode(source.text + i, source.size - i, &c);
 
 		if (length == 0)
-			mistake(reading, at,
-				"byte 0x%02x is no UTF-8: save the file as UTF-8, which every editor can",
+			mistake(reading, at, "byte 0x%02x is not valid UTF-8: save the file as UTF-8",
 				(unsigned)(unsigned char)source.text[i]);
 		if ((c < 0x20 && c != '\t' && c != '\n' && c != '\r') || (c >= 0x7f && c < 0xa0 && c != 0x85) ||
 		    c == 0xfffe || c == 0xffff)
-			mistake(reading, at, "not text: a control character (U+%04X)", (unsigned)c);
+			mistake(reading, at, "not a text file: control character U+%04X", (unsigned)c);
 		i += length;
 		if (c == '\n')
 			at = (struct position){at.line + 1, 0};
@@ -61,7 +60,7 @@ static void refuse_tab(const struct slip *slip)
 	for (uint32_t i = 0; i < line->size && strchr(" -\t", line->text[i]) != NULL; i++)
 		if (line->text[i] == '\t')
 			mistake(slip->reading, (struct position){line->number, i + 1},
-				"a tab in the indentation: YAML indents by spaces only");
+				"tab in the indentation: YAML allows only spaces");
 }
 
 /* Lines that came along from somewhere else. */
@@ -70,13 +69,13 @@ static void refuse_foreign_line(const struct slip *slip, const struct source_lin
 	static const struct {
 		const char *begin, *what;
 	} lines[] = {
-		{"```", "a fence of Markdown is no part of the scenario: leave it out"},
-		{"<<<<<<< ", "git has left a conflict here: settle it, and take its marks out"},
-		{"=======", "git has left a conflict here: settle it, and take its marks out"},
-		{">>>>>>> ", "git has left a conflict here: settle it, and take its marks out"},
-		{"$ ", "the prompt of a shell is no part of the scenario: leave the line out"},
-		{"//", "a comment begins with '#'"},
-		{"/*", "a comment begins with '#', on each of its lines"},
+		{"```", "Markdown code fence: remove this line"},
+		{"<<<<<<< ", "git conflict marker: resolve the conflict and remove the markers"},
+		{"=======", "git conflict marker: resolve the conflict and remove the markers"},
+		{">>>>>>> ", "git conflict marker: resolve the conflict and remove the markers"},
+		{"$ ", "shell prompt: remove this line"},
+		{"//", "comments start with '#'"},
+		{"/*", "comments start with '#' on every line"},
 	};
 
 	for (size_t i = 0; line->number != 0 && i < sizeof(lines) / sizeof(*lines); i++) {
@@ -146,17 +145,17 @@ static void refuse_continued(const struct slip *slip)
 		return;
 	if (key[word] == ':' && word + 1 < (size_t)(above->text + above->size - key) && key[word + 1] != ' ')
 		mistake(slip->reading, (struct position){above->number, above->keys_at + (uint32_t)word + 1},
-			"a space is missing behind the colon: write %s",
+			"missing space after the colon: write %s",
 			quoted(slip->reading,
 			       take_format(slip->reading, "%.*s: %.*s", (int)word, key,
 					   (int)line_span(above, key + word + 1, "#"), key + word + 1),
 			       word + 2 + line_span(above, key + word + 1, "#")));
 	if (key[word] != ':')
-		mistake(slip->reading, (struct position){above->number, above->keys_at + 1},
-			"a colon is missing behind %s", first_word(slip, above));
+		mistake(slip->reading, (struct position){above->number, above->keys_at + 1}, "missing colon after %s",
+			first_word(slip, above));
 	if (line->indent > above->keys_at && is_known(slip, line))
 		mistake(slip->reading, (struct position){line->number, line->indent + 1},
-			"%s is indented more than %s above it, which has a value already: indent it by %u, too",
+			"%s is indented more than %s above it, which already has a value: indent it by %u",
 			first_word(slip, line), first_word(slip, above), above->keys_at);
 }
 
@@ -184,26 +183,24 @@ static void refuse_indentation(const struct slip *slip)
 		return;
 	if (!is_item(line) && item.number != 0 && line->indent == item.indent)
 		mistake(slip->reading, at,
-			"%s is indented like the dash of the step above: indent it by %u, like %s on line %u",
+			"%s is aligned with the dash of the step above: indent it by %u, like %s on line %u",
 			first_word(slip, line), item.keys_at, first_word(slip, &item), item.number);
 	if (is_item(line) && item.number != 0 && line->indent != item.indent)
-		mistake(slip->reading, at, "this dash is indented by %u, the one above it, on line %u, by %u",
-			line->indent, item.number, item.indent);
+		mistake(slip->reading, at, "this dash is indented by %u, but the one on line %u by %u", line->indent,
+			item.number, item.indent);
 	if (is_item(line) && line->indent == around)
 		mistake(slip->reading, at,
-			"an item of a list among the keys of the mapping that begins on line %u: either all begin "
-			"with "
-			"a dash, or none",
+			"list item among the keys of the mapping that starts on line %u: start every entry with a "
+			"dash, or none",
 			slip->stop->since.line);
 	if (line->indent == around)
 		return;
 	if (above->keys_at > line->indent && above->keys_at != around)
 		mistake(slip->reading, at,
-			"%s is indented by %u: neither like %s on line %u, by %u, nor like what is around that, by "
-			"%u",
+			"%s is indented by %u, which matches neither %s on line %u (%u) nor its parent (%u)",
 			first_word(slip, line), line->indent, first_word(slip, above), above->number, above->keys_at,
 			around);
-	mistake(slip->reading, at, "%s is indented by %u, the keys beside it, from line %u on, by %u",
+	mistake(slip->reading, at, "%s is indented by %u, but the other keys, starting on line %u, by %u",
 		first_word(slip, line), line->indent, slip->stop->since.line, around);
 }
 
@@ -223,14 +220,14 @@ static void refuse_rest(const struct slip *slip)
 		mistake(slip->reading, slip->stop->at,
 			"several lists in one value need brackets around them: [[1, 2], [3]]");
 	if (here == ',')
-		mistake(slip->reading, slip->stop->at, "a comma outside of brackets: leave it out");
+		mistake(slip->reading, slip->stop->at, "comma outside brackets: remove it");
 	if (here == ']' || here == '}')
-		mistake(slip->reading, slip->stop->at, "a '%c' that closes nothing: leave it out", here);
+		mistake(slip->reading, slip->stop->at, "unmatched '%c': remove it", here);
 	if (last == '"' || last == '\'')
-		mistake(slip->reading, slip->stop->at, "the quotes end before this: they go around the whole text%s",
-			last == '\'' ? "; an apostrophe within them is written ''" : "");
+		mistake(slip->reading, slip->stop->at, "text after the closing quote: quote the whole string%s",
+			last == '\'' ? "; write an apostrophe inside single quotes as ''" : "");
 	if (last == ']' || last == '}')
-		mistake(slip->reading, slip->stop->at, "text behind the closing '%c'", last);
+		mistake(slip->reading, slip->stop->at, "text after the closing '%c'", last);
 }
 
 static void refuse_bracket(const struct slip *slip)
@@ -243,16 +240,16 @@ static void refuse_bracket(const struct slip *slip)
 		return;
 	if (here == ']' || here == '}')
 		mistake(slip->reading, slip->stop->at,
-			"'%c' where the '%c' of line %u, column %u, is to be closed by '%c'", here, open,
+			"found '%c', but the '%c' at line %u, column %u must be closed by '%c'", here, open,
 			slip->stop->since.line, slip->stop->since.column, close);
 	if (here == ',')
-		mistake(slip->reading, slip->stop->at, "a comma with nothing before it");
+		mistake(slip->reading, slip->stop->at, "missing value before this comma");
 	if (slip->line.number == slip->stop->since.line)
-		mistake(slip->reading, slip->stop->at, "a comma is missing before this, or a '%c'", close);
+		mistake(slip->reading, slip->stop->at, "missing comma or '%c' before this", close);
 	if (begins_line(slip) && (here == '"' || here == '{') && strchr(",[{", last) == NULL)
 		mistake(slip->reading, (struct position){slip->above.number, (uint32_t)slip->above.size + 1},
-			"a comma is missing at the end of this line");
-	mistake(slip->reading, slip->stop->since, "this '%c' is not closed: a '%c' is missing", open, close);
+			"missing comma at the end of this line");
+	mistake(slip->reading, slip->stop->since, "this '%c' is not closed: missing '%c'", open, close);
 }
 
 static void refuse_quotes(const struct slip *slip)
@@ -262,11 +259,10 @@ static void refuse_quotes(const struct slip *slip)
 	if (!says_words(slip->stop->context, "quoted scalar"))
 		return;
 	if (says_words(problem, "unexpected end of stream") || says_words(problem, "document indicator"))
-		mistake(slip->reading, slip->stop->since, "the quote that begins here does not end");
+		mistake(slip->reading, slip->stop->since, "unterminated quote");
 	if (says_words(problem, "escape") || says_words(problem, "hexdecimal"))
 		mistake(slip->reading, slip->stop->at,
-			"a backslash in double quotes begins an escape, and this is none: use single quotes, or "
-			"write \\\\");
+			"invalid backslash escape in double quotes: use single quotes, or write \\\\");
 }
 
 /* A character that has a meaning of its own at the beginning of a value. */
@@ -286,8 +282,8 @@ static void refuse_first_character(const struct slip *slip)
 	line = line_number(slip->source, at.line);
 	first = byte_at(&line, line_column(&line, at.column));
 	if (first > ' ' && first < 0x7f)
-		mistake(slip->reading, at,
-			"'%c' has a meaning of its own in YAML: a text that begins with it stands in quotes", first);
+		mistake(slip->reading, at, "'%c' is a special character in YAML: quote a string that starts with it",
+			first);
 }
 
 /* ---- all of them ----------------------------------------------------------------------------- */
@@ -298,17 +294,15 @@ static void refuse_others(const struct slip *slip)
 
 	if (says_words(stop->problem, "mapping values are not allowed")) {
 		refuse_continued(slip);
-		mistake(slip->reading, stop->at,
-			"a second ': ' on the line: a text with ': ' in it is to stand in quotes");
+		mistake(slip->reading, stop->at, "second ': ' on this line: quote a string that contains ': '");
 	}
 	if (says_words(stop->problem, "could not find expected ':'"))
-		mistake(slip->reading, stop->since,
-			"a colon is missing behind this; or, if a text goes on here, it is to be indented");
+		mistake(slip->reading, stop->since, "missing colon after this; if it continues a string, indent it");
 	if (says_words(stop->problem, "block sequence entries are not allowed"))
 		mistake(slip->reading, stop->at,
-			"a dash within a line: a list in one line is [1, 2], else each item has a line of its own");
+			"dash inside a line: write a list as [1, 2], or put each item on its own line");
 	if (says_words(stop->problem, "<document start>"))
-		mistake(slip->reading, stop->at, "a line '---' is missing before this: it begins another document");
+		mistake(slip->reading, stop->at, "missing '---' line before this new document");
 }
 
 _Noreturn void slip_tell(struct reading *reading, struct source_text source, const struct stop *stop)
@@ -333,7 +327,7 @@ _Noreturn void slip_tell(struct reading *reading, struct source_text source, con
 	refuse_bracket(&slip);
 	refuse_others(&slip);
 	if (stop->context == NULL)
-		mistake(reading, stop->at, "not YAML: %s", stop->problem);
-	mistake(reading, stop->at, "not YAML: %s %s that begins on line %u", stop->problem, stop->context,
+		mistake(reading, stop->at, "invalid YAML: %s", stop->problem);
+	mistake(reading, stop->at, "invalid YAML: %s %s that starts on line %u", stop->problem, stop->context,
 		stop->since.line);
 }

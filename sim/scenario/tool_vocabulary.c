@@ -1,4 +1,4 @@
-/* For harness/generate/language.py and tests: the reader's tables of words as JSON. */
+/* Prints the parser's key tables as JSON, for harness/generate/language.py and the tests. */
 #include "sim/scenario/vocabulary.h"
 
 int main(void)

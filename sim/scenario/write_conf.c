@@ -9,34 +9,34 @@
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
 
-#define PATH_ROOM 256u
+#define KEY_PATH_MAX 256u
 
 struct conf_writer {
 	FILE *to;
-	char open[PATH_ROOM]; /* "quorum.device.": the sections that are open; "": none is */
+	char open[KEY_PATH_MAX]; /* path of the open sections, such as "quorum.device.", or "" */
 	uint32_t depth;
 };
 
 /* ---- sections and keys ---- */
 
-static void put_line(const struct conf_writer *writer, const char *text, size_t size, const char *end)
+static void write_line(const struct conf_writer *writer, const char *text, size_t size, const char *end)
 {
 	fprintf(writer->to, "%*s%.*s%s\n", (int)(4 * writer->depth), "", (int)size, text, end);
 }
 
-/* Closes all but the first `kept` bytes of what is open. */
+/* Closes sections until only the first `kept` bytes of the open path remain. */
 static void close_sections(struct conf_writer *writer, size_t kept)
 {
 	for (size_t at = strlen(writer->open); at > kept; at--) {
 		if (writer->open[at - 1] != '.')
 			continue;
 		writer->depth--;
-		put_line(writer, "}", 1, "");
+		write_line(writer, "}", 1, "");
 	}
 	writer->open[kept] = '\0';
 }
 
-static void put_key(void *ctx, const char *path, const char *value)
+static void write_key(void *ctx, const char *path, const char *value)
 {
 	struct conf_writer *writer = ctx;
 	size_t shared = 0, at;
@@ -47,85 +47,87 @@ static void put_key(void *ctx, const char *path, const char *value)
 			shared = at + 1;
 	close_sections(writer, shared);
 	for (at = shared; (dot = strchr(path + at, '.')) != NULL; at = (size_t)(dot - path) + 1) {
-		put_line(writer, path + at, (size_t)(dot - path) - at, " {");
+		write_line(writer, path + at, (size_t)(dot - path) - at, " {");
 		writer->depth++;
 	}
 	(void)snprintf(writer->open, sizeof(writer->open), "%.*s", (int)at, path);
 	fprintf(writer->to, "%*s%s: %s\n", (int)(4 * writer->depth), "", path + at, value);
 }
 
-static void put_number(struct conf_writer *writer, const char *path, uint32_t number, uint32_t usual)
+static void write_unless_default(struct conf_writer *writer, const char *path, uint32_t number, uint32_t usual)
 {
 	char value[16];
 
 	(void)snprintf(value, sizeof(value), "%u", number);
 	if (number != usual)
-		put_key(writer, path, value);
+		write_key(writer, path, value);
 }
 
-/* ---- what the file says ---- */
+/* ---- generated sections ---- */
 
-static void put_times(struct conf_writer *writer, const struct totem *totem)
+static void write_timeouts(struct conf_writer *writer, const struct totem *totem)
 {
 	for (const struct conf_key *key = conf_totem.first; key < conf_totem.end; key++)
-		put_number(writer, key->path, conf_number(key, totem), key->usual);
+		write_unless_default(writer, key->path, conf_number(key, totem), key->usual);
 }
 
-static void put_device(struct conf_writer *writer, const struct conf_device *device)
+static void write_device(struct conf_writer *writer, const struct conf_device *device)
 {
-	char path[PATH_ROOM];
+	char path[KEY_PATH_MAX];
 
 	if (conf_device_setting(device, "net.host") == NULL)
-		put_key(writer, "quorum.device.net.host", CONF_SERVER);
+		write_key(writer, "quorum.device.net.host", CONF_SERVER);
 	for (uint32_t i = 0; i < device->setting_count; i++) {
 		(void)snprintf(path, sizeof(path), "quorum.device.%s", device->settings[i].key);
-		put_key(writer, path, device->settings[i].text);
+		write_key(writer, path, device->settings[i].text);
 	}
 }
 
-static void put_quorum(struct conf_writer *writer, const struct corosync_conf *conf)
+static void write_quorum(struct conf_writer *writer, const struct corosync_conf *conf)
 {
 	const char *model = conf->config->device_model;
 
-	put_key(writer, "quorum.provider", "corosync_votequorum");
-	conf_each_quorum(conf->config, put_key, writer);
+	write_key(writer, "quorum.provider", "corosync_votequorum");
+	conf_each_quorum(conf->config, write_key, writer);
 	if (model != NULL && strcmp(model, "net") == 0 && conf->device != NULL)
-		put_device(writer, conf->device);
+		write_device(writer, conf->device);
 	close_sections(writer, 0);
 }
 
-static void put_node(struct conf_writer *writer, const struct scenario *scenario, const struct vq_config_node *listed)
+static void write_node(struct conf_writer *writer, const struct scenario *scenario,
+		       const struct vq_config_node *listed)
 {
 	int node = scenario_node_index(scenario, listed->nodeid);
 	const char *name = scenario->nodes[node].name, *given;
 	struct network_address address;
-	char path[64], own[16];
+	char path[64], default_name[16];
 
-	(void)snprintf(own, sizeof(own), "node%u", listed->nodeid);
+	(void)snprintf(default_name, sizeof(default_name), "node%u", listed->nodeid);
 	for (uint32_t link = 0; link < network_links(scenario); link++) {
 		given = network_address_configured(scenario, (uint32_t)node, link);
 		(void)snprintf(path, sizeof(path), "nodelist.node.ring%u_addr", link);
-		put_key(writer, path,
-			given != NULL ? given : network_address_of(scenario, (uint32_t)node, link).text);
+		write_key(writer, path,
+			  given != NULL ? given : network_address_of(scenario, (uint32_t)node, link).text);
 	}
 	if (name == NULL || !network_address_parse(&address, name))
-		put_key(writer, "nodelist.node.name", name != NULL ? name : own);
-	put_number(writer, "nodelist.node.nodeid", listed->nodeid, 0);
-	put_number(writer, "nodelist.node.quorum_votes", listed->votes, 1);
+		write_key(writer, "nodelist.node.name", name != NULL ? name : default_name);
+	write_unless_default(writer, "nodelist.node.nodeid", listed->nodeid, 0);
+	write_unless_default(writer, "nodelist.node.quorum_votes", listed->votes, 1);
 	close_sections(writer, strlen("nodelist."));
 }
 
-static void put_nodelist(struct conf_writer *writer, const struct scenario *scenario, const struct vq_config *config)
+static void write_nodelist(struct conf_writer *writer, const struct scenario *scenario,
+			   const struct vq_config *config)
 {
 	for (uint32_t i = 0; i < config->node_count; i++)
 		if (scenario_node_index(scenario, config->nodes[i].nodeid) >= 0)
-			put_node(writer, scenario, &config->nodes[i]);
+			write_node(writer, scenario, &config->nodes[i]);
 	close_sections(writer, 0);
 }
 
 /* ---- the user's own file ---- */
 
-static bool opens(const char *line, size_t size, const char *section)
+static bool opens_section(const char *line, size_t size, const char *section)
 {
 	size_t length = strlen(section), blanks = 0;
 
@@ -135,21 +137,21 @@ static bool opens(const char *line, size_t size, const char *section)
 	       strchr(" \t:{", line[blanks + length]) != NULL;
 }
 
-/* Its lines but for the sections that are written anew. */
-static void put_rest(const struct conf_writer *writer, const struct conf *conf)
+/* Copies the file, except for the quorum and nodelist sections, which are regenerated. */
+static void copy_other_sections(const struct conf_writer *writer, const struct conf *conf)
 {
 	uint32_t depth = 0;
-	bool is_left_out = false;
+	bool skipping = false;
 
-	for (size_t at = 0, size, whole = strlen(conf->text); at < whole; at += size) {
+	for (size_t at = 0, size, total = strlen(conf->text); at < total; at += size) {
 		const char *line = conf->text + at, *end = strchr(line, '\n');
 		bool is_comment = line[strspn(line, " \t")] == '#';
 
-		size = end != NULL ? (size_t)(end - line) + 1 : whole - at;
+		size = end != NULL ? (size_t)(end - line) + 1 : total - at;
 		if (depth == 0)
-			is_left_out = opens(line, size, "quorum") || opens(line, size, "nodelist");
+			skipping = opens_section(line, size, "quorum") || opens_section(line, size, "nodelist");
 		depth += !is_comment && memchr(line, '{', size) != NULL;
-		if (!is_left_out)
+		if (!skipping)
 			fwrite(line, 1, size, writer->to);
 		depth -= depth > 0 && !is_comment && memchr(line, '}', size) != NULL;
 	}
@@ -167,17 +169,17 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 		fputs(scenario->conf->text, writer.to);
 	} else if (conf.config != NULL) {
 		if (scenario->conf != NULL) {
-			put_rest(&writer, scenario->conf);
+			copy_other_sections(&writer, scenario->conf);
 		} else {
-			put_key(&writer, "totem.version", "2");
-			put_key(&writer, "totem.cluster_name", "votesim");
-			/* real daemons: the quicker one, which the simulated network is measured by */
-			put_key(&writer, "totem.transport", scenario->daemons ? "udpu" : "knet");
+			write_key(&writer, "totem.version", "2");
+			write_key(&writer, "totem.cluster_name", "votesim");
+			/* real daemons use udpu: it is faster, and the simulated network is calibrated against it */
+			write_key(&writer, "totem.transport", scenario->daemons ? "udpu" : "knet");
 		}
-		put_times(&writer, conf.totem);
+		write_timeouts(&writer, conf.totem);
 		close_sections(&writer, 0);
-		put_quorum(&writer, &conf);
-		put_nodelist(&writer, scenario, conf.config);
+		write_quorum(&writer, &conf);
+		write_nodelist(&writer, scenario, conf.config);
 	}
 	ALWAYS_GETS(fclose(writer.to) == 0);
 	return text;

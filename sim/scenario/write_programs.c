@@ -7,7 +7,7 @@
 
 /* ---- YAML ---- */
 
-/* A name as a key, in quotes where it needs them; the caller frees it. */
+/* Formats a name as a YAML key, quoted if necessary. The caller frees it. */
 static char *key_of(const char *name)
 {
 	char *key = NULL;
@@ -28,7 +28,7 @@ static void open_named(struct yaml *yaml, const char *name, char bracket)
 	free(key);
 }
 
-static void put_named_number(struct yaml *yaml, const char *name, uint64_t number)
+static void write_named_number(struct yaml *yaml, const char *name, uint64_t number)
 {
 	char *key = key_of(name);
 
@@ -102,14 +102,14 @@ static void write_pacemaker(struct yaml *yaml, const struct scenario_pacemaker *
 
 void write_programs(struct yaml *yaml, const struct scenario *scenario)
 {
-	bool begun = false;
+	bool has_header = false;
 
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		if (!scenario->programs[i].name)
 			continue;
-		if (!begun)
+		if (!has_header)
 			fputs("programs:\n", yaml->to);
-		begun = true;
+		has_header = true;
 		write_program(yaml, scenario, &scenario->programs[i]);
 	}
 	if (scenario->pacemaker)
@@ -154,7 +154,7 @@ void write_program_step(struct yaml *yaml, const struct scenario *scenario, cons
 
 static void write_outputs(struct yaml *yaml, const struct scenario *scenario, const struct expectation *expect)
 {
-	bool own = !scenario->programs[expect->outputs[0].program].name; /* of the step's command */
+	bool own = !scenario->programs[expect->outputs[0].program].name; /* the step's own command */
 
 	if (!own)
 		yaml_open(yaml, "output", '{');
@@ -173,7 +173,7 @@ static void write_outputs(struct yaml *yaml, const struct scenario *scenario, co
 		yaml_close(yaml, '}');
 }
 
-/* NULL: it is a number. */
+/* Returns NULL for a numeric status. */
 static const char *status_word(uint32_t status)
 {
 	return status == STATUS_ANY ? "any" : status == STATUS_RUNNING ? "running" : NULL;
@@ -240,7 +240,7 @@ static void write_resource_names(struct yaml *yaml, const char *key, const struc
 	yaml_open(yaml, key, named->most ? '{' : '[');
 	for (uint32_t i = 0; i < count; i++)
 		if (named->most)
-			put_named_number(yaml, named[i].name, named[i].most);
+			write_named_number(yaml, named[i].name, named[i].most);
 		else
 			yaml_text(yaml, NULL, named[i].name);
 	yaml_close(yaml, named->most ? '}' : ']');

@@ -1,4 +1,4 @@
-/* Steps as a list; the rounds of a repeat as one step, as long as they are alike. */
+/* Writes a list of steps. Identical rounds of a repeat are folded back into one `repeat` step. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,7 +6,7 @@
 #include "sim/scenario/write_expect.h"
 #include "sim/scenario/writer.h"
 
-/* The repeat among the steps of `list` that a step belongs to; NULL: none. */
+/* Returns the repeat in `list` that contains the step, or NULL. */
 static const struct repeated *repeat_of(const struct step *step, const struct round *list)
 {
 	const struct round *round = step->round;
@@ -27,79 +27,82 @@ static const struct round *round_of(const struct step *step, const struct repeat
 	return round;
 }
 
-static uint32_t end_of_round(const struct scenario_writer *writing, uint32_t from, uint32_t to,
+static uint32_t end_of_round(const struct scenario_writer *writer, uint32_t from, uint32_t to,
 			     const struct repeated *repeat)
 {
-	const struct round *round = round_of(&writing->scenario->steps[from], repeat);
+	const struct round *round = round_of(&writer->scenario->steps[from], repeat);
 
-	while (from < to && round_of(&writing->scenario->steps[from], repeat) == round)
+	while (from < to && round_of(&writer->scenario->steps[from], repeat) == round)
 		from++;
 	return from;
 }
 
-static char *round_text(const struct scenario_writer *writing, uint32_t from, uint32_t to,
+static char *round_text(const struct scenario_writer *writer, uint32_t from, uint32_t to,
 			const struct repeated *repeat)
 {
-	struct scenario_writer apart = *writing;
+	struct scenario_writer buffered = *writer;
 	char *text = NULL;
 	size_t size = 0;
 
-	apart.yaml.to = open_memstream(&text, &size);
-	ALWAYS_GETS(apart.yaml.to != NULL);
-	apart.indent += 6;
-	write_steps(&apart, from, to, round_of(&writing->scenario->steps[from], repeat));
-	ALWAYS_GETS(fclose(apart.yaml.to) == 0);
+	buffered.yaml.to = open_memstream(&text, &size);
+	ALWAYS_GETS(buffered.yaml.to != NULL);
+	buffered.indent += 6;
+	write_steps(&buffered, from, to, round_of(&writer->scenario->steps[from], repeat));
+	ALWAYS_GETS(fclose(buffered.yaml.to) == 0);
 	return text;
 }
 
-/* As one step, when all rounds that are left are alike; false: they are not, or there is one alone. */
-static bool write_repeat(struct scenario_writer *writing, uint32_t from, uint32_t to, const struct repeated *repeat)
+/*
+ * Writes steps [from, to) as one `repeat`. Returns false, having written nothing, if the rounds differ or there is
+ * only one.
+ */
+static bool write_repeat(struct scenario_writer *writer, uint32_t from, uint32_t to, const struct repeated *repeat)
 {
-	uint32_t end = end_of_round(writing, from, to, repeat), next = end, times = 1;
-	char *first = round_text(writing, from, end, repeat);
-	bool alike = writing->scenario->steps[from].closes != repeat;
+	uint32_t end = end_of_round(writer, from, to, repeat), next = end, times = 1;
+	char *first = round_text(writer, from, end, repeat);
+	bool identical = writer->scenario->steps[from].closes != repeat;
 
-	while (alike && next < to && writing->scenario->steps[next].closes != repeat) {
+	while (identical && next < to && writer->scenario->steps[next].closes != repeat) {
 		uint32_t begin = next;
 		char *text;
 
-		next = end_of_round(writing, begin, to, repeat);
-		text = round_text(writing, begin, next, repeat);
-		alike = strcmp(text, first) == 0;
+		next = end_of_round(writer, begin, to, repeat);
+		text = round_text(writer, begin, next, repeat);
+		identical = strcmp(text, first) == 0;
 		free(text);
 		times++;
 	}
-	/* `always` beside a repeat covers all its steps, so even a single round stays a repeat */
-	alike = alike && (times > 1 || (next < to && writing->scenario->steps[next].expect.always));
-	if (alike)
-		fprintf(writing->yaml.to, "%*s- repeat:\n%*stimes: %u\n%*ssteps:\n%s", (int)writing->indent, "",
-			(int)writing->indent + 4, "", times, (int)writing->indent + 4, "", first);
+	/* `always` on a repeat covers all its steps, so even a single round stays a repeat */
+	identical = identical && (times > 1 || (next < to && writer->scenario->steps[next].expect.always));
+	if (identical)
+		fprintf(writer->yaml.to, "%*s- repeat:\n%*stimes: %u\n%*ssteps:\n%s", (int)writer->indent, "",
+			(int)writer->indent + 4, "", times, (int)writer->indent + 4, "", first);
 	free(first);
-	if (alike && repeat->name != NULL) {
-		fprintf(writing->yaml.to, "%*sname: ", (int)writing->indent + 2, "");
-		yaml_put_text(repeat->name, writing->yaml.to);
-		fputc('\n', writing->yaml.to);
+	if (identical && repeat->name != NULL) {
+		fprintf(writer->yaml.to, "%*sname: ", (int)writer->indent + 2, "");
+		yaml_put_text(repeat->name, writer->yaml.to);
+		fputc('\n', writer->yaml.to);
 	}
-	if (alike && next < to && writing->scenario->steps[next].expect.at.line) {
-		fprintf(writing->yaml.to, "%*s", (int)writing->indent + 2, "");
-		writing->yaml.comma = false;
-		write_expect(&writing->yaml, writing->scenario, &writing->scenario->steps[next].expect);
-		fputc('\n', writing->yaml.to);
+	if (identical && next < to && writer->scenario->steps[next].expect.at.line) {
+		fprintf(writer->yaml.to, "%*s", (int)writer->indent + 2, "");
+		writer->yaml.comma = false;
+		write_expect(&writer->yaml, writer->scenario, &writer->scenario->steps[next].expect);
+		fputc('\n', writer->yaml.to);
 	}
-	return alike;
+	return identical;
 }
 
-void write_steps(struct scenario_writer *writing, uint32_t from, uint32_t to, const struct round *list)
+void write_steps(struct scenario_writer *writer, uint32_t from, uint32_t to, const struct round *list)
 {
 	while (from < to) {
-		const struct repeated *repeat = repeat_of(&writing->scenario->steps[from], list);
+		const struct repeated *repeat = repeat_of(&writer->scenario->steps[from], list);
 		uint32_t end = from + 1;
 
-		while (repeat != NULL && end < to && repeat_of(&writing->scenario->steps[end], list) == repeat)
+		while (repeat != NULL && end < to && repeat_of(&writer->scenario->steps[end], list) == repeat)
 			end++;
-		if (repeat == NULL || !write_repeat(writing, from, end, repeat))
+		if (repeat == NULL || !write_repeat(writer, from, end, repeat))
 			for (uint32_t i = from; i < end; i++)
-				write_step(writing, &writing->scenario->steps[i]);
+				write_step(writer, &writer->scenario->steps[i]);
 		from = end;
 	}
 }

@@ -239,7 +239,7 @@ static void write_nodes(struct scenario_writer *writing, const struct files *fil
 		if (list->node_count == 0 && files->config[i] != NULL)
 			write_node(writing, nodeid, 1, &own, is_known(writing, nodeid, begins, &highest));
 		else if (!listed && own.keys)
-			writing->problem = "a node that is not in the nodelist has keys of its own";
+			writing->problem = "a node that is not in the nodelist has per-node keys";
 	}
 	yaml_close(&writing->yaml, ']');
 }
@@ -480,7 +480,7 @@ void write_reload(struct scenario_writer *writing, const struct step *step)
 	else
 		for (uint32_t i = 0; i < writing->scenario->node_count; i++)
 			if (has_own_part(writing, &files, i))
-				writing->problem = "a reload without a nodelist, and nodes with keys of their own";
+				writing->problem = "a reload without a nodelist, combined with per-node keys";
 	if (step->totem != NULL && step->refused == RELOAD_TAKEN)
 		write_totem(writing, step->totem);
 	if (step->refused != RELOAD_TAKEN)

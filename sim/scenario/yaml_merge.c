@@ -20,7 +20,7 @@ static const struct tree *const *merged(struct reading *reading, const struct tr
 	for (uint32_t i = 0; i < *count; i++)
 		if (maps[i]->kind != TREE_MAP)
 			mistake(reading, (*value)->at,
-				"<< takes over the keys of another mapping: mark that with &NAME, and write '<<: "
+				"<< merges the keys of another mapping: mark that mapping with &NAME, and write '<<: "
 				"*NAME'");
 	return maps;
 }

@@ -65,7 +65,7 @@ static void refuse_hidden(struct reading *reading, const char *text, size_t size
 	for (size_t i = 0; i < size; i++) {
 		if (size - i >= HIDDEN &&
 		    (memcmp(text + i, OPEN, HIDDEN) == 0 || memcmp(text + i, CLOSE, HIDDEN) == 0))
-			mistake(reading, at, "a character of private use (U+F000%c): it has no meaning here",
+			mistake(reading, at, "private-use character U+F000%c is not allowed",
 				text[i + HIDDEN - 1] == OPEN[HIDDEN - 1] ? '0' : '1');
 		at.column += ((unsigned char)text[i] & 0xc0) != 0x80;
 		if (text[i] == '\n')
@@ -150,17 +150,16 @@ struct tree_stream *tree_open(struct reading *reading, const char *text, size_t 
 		mistake(reading, (struct position){0, 0}, "%s", saved);
 	if (looks_like_corosync_conf(text, size))
 		mistake(reading, (struct position){0, 0},
-			"this is a corosync.conf, not a scenario: 'votesim check FILE' tells whether corosync takes "
-			"it, "
-			"'votesim explore FILE' what failures do to its cluster");
+			"this is a corosync.conf, not a scenario: validate it with 'votesim check FILE', or test its "
+			"cluster under failures with 'votesim explore FILE'");
 	if (looks_like_corosync_log(text, size))
 		mistake(reading, (struct position){0, 0},
-			"this is a log of corosync, not a scenario: 'votesim record FILE' makes one of it");
+			"this is a corosync log, not a scenario: convert it with 'votesim record FILE'");
 	stream->reading = reading;
 	stream->source = (struct source_text){text + mark, size - mark};
 	hidden = tree_hide_references(reading, text + mark, size - mark, &hidden_size);
 	if (!yaml_parser_initialize(&stream->parser))
-		mistake(reading, (struct position){0, 0}, "no memory for a YAML parser");
+		mistake(reading, (struct position){0, 0}, "out of memory for the YAML parser");
 	yaml_parser_set_encoding(&stream->parser, YAML_UTF8_ENCODING);
 	yaml_parser_set_input_string(&stream->parser, (const unsigned char *)hidden, hidden_size);
 	return stream;
@@ -196,10 +195,11 @@ static _Noreturn void not_yaml(struct tree_stream *stream)
 {
 	const yaml_parser_t *parser = &stream->parser;
 	const struct stop stop = {position_of(parser->problem_mark), position_of(parser->context_mark),
-				  parser->problem != NULL ? parser->problem : "it cannot be read", parser->context};
+				  parser->problem != NULL ? parser->problem : "cannot read the file",
+				  parser->context};
 
 	if (parser->error == YAML_MEMORY_ERROR)
-		mistake(stream->reading, (struct position){0, 0}, "no memory for a YAML parser");
+		mistake(stream->reading, (struct position){0, 0}, "out of memory for the YAML parser");
 	slip_tell(stream->reading, stream->source, &stop);
 }
 
@@ -246,9 +246,9 @@ static struct tree *build_alias(struct tree_stream *stream)
 	struct anchor *anchor = find_anchor(stream, name);
 
 	if (anchor == NULL)
-		mistake(stream->reading, at, "nothing above is marked &%s", name);
+		mistake(stream->reading, at, "undefined anchor &%s", name);
 	if (anchor->tree == NULL)
-		mistake(stream->reading, at, "*%s stands inside of what it means", name);
+		mistake(stream->reading, at, "alias *%s is inside its own anchor", name);
 	return anchor->tree;
 }
 
@@ -264,7 +264,7 @@ static bool check_tag(struct tree_stream *stream, const yaml_char_t *tag)
 	for (size_t i = 0; i < sizeof(core) / sizeof(*core); i++)
 		if (strncmp(text, YAML_DEFAULT_SCALAR_TAG, 18) == 0 && strcmp(text + 18, core[i]) == 0)
 			return i == 0;
-	mistake(stream->reading, position_of(stream->event.start_mark), "tags such as %s have no meaning here",
+	mistake(stream->reading, position_of(stream->event.start_mark), "tags such as %s are not supported",
 		quoted(stream->reading, text, strlen(text)));
 }
 
@@ -276,7 +276,7 @@ static void build_scalar(struct tree_stream *stream, struct tree *tree)
 	tree->text_only =
 		check_tag(stream, event->data.scalar.tag) || event->data.scalar.style != YAML_PLAIN_SCALAR_STYLE;
 	if (memchr(text, '\0', event->data.scalar.length) != NULL)
-		mistake(stream->reading, tree->at, "a NUL character in a text");
+		mistake(stream->reading, tree->at, "NUL character in a string");
 	set_text(stream->reading, tree, text, event->data.scalar.length);
 }
 
@@ -317,7 +317,7 @@ static void build_map(struct tree_stream *stream, struct tree *tree)
 		struct tree *key = build(stream);
 
 		if (key->kind != TREE_SCALAR)
-			mistake(stream->reading, at, "a %s as a key: a key is a word or a number",
+			mistake(stream->reading, at, "a %s cannot be a key: use a word or a number",
 				key->kind == TREE_LIST ? "list" : "mapping");
 		if (tree->count == TREE_KEYS_MAX)
 			mistake(stream->reading, at, "more than %u keys in one mapping", TREE_KEYS_MAX);
@@ -344,7 +344,7 @@ static struct tree *build(struct tree_stream *stream)
 	tree->at = position_of(event->start_mark);
 	tree->weight = 1;
 	if (++stream->depth > TREE_DEPTH_MAX)
-		mistake(stream->reading, tree->at, "nested more than %u deep", TREE_DEPTH_MAX);
+		mistake(stream->reading, tree->at, "nested more than %u levels deep", TREE_DEPTH_MAX);
 	if (event->type == YAML_SCALAR_EVENT) {
 		anchor = add_anchor(stream, event->data.scalar.anchor);
 		build_scalar(stream, tree);
@@ -394,10 +394,10 @@ void tree_refuse_duplicates(struct reading *reading, const struct tree *map)
 
 		for (uint32_t j = 0; j < i; j++)
 			if (key->size == map->items[2 * j]->size && strcmp(key->text, map->items[2 * j]->text) == 0)
-				mistake(reading, key->at, "duplicate key %s: it stands on line %u already%s",
+				mistake(reading, key->at, "duplicate key %s: first defined on line %u%s",
 					quoted(reading, key->text, key->size), map->items[2 * j]->at.line,
 					strcmp(key->text, "scenario") == 0
-						? "; between two scenarios of a file stands a line '---'"
+						? "; separate the scenarios of a file with a '---' line"
 						: "");
 	}
 }

@@ -392,8 +392,8 @@ def test_a_link_that_leads_nowhere_is_told_as_such(program, folder):
     for path in ("gone.yaml", "."):
         run = votesim(program, "run", path, cwd=folder)
         assert run.returncode == 2 and run.stdout == ""
-        assert run.stderr.splitlines() == [f"{'' if path == 'gone.yaml' else './'}gone.yaml: a symbolic link that leads nowhere"]
-    assert votesim(program, "run", "", cwd=folder).stderr == ": the name of a file is empty\n"
+        assert run.stderr.splitlines() == [f"{'' if path == 'gone.yaml' else './'}gone.yaml: dangling symbolic link"]
+    assert votesim(program, "run", "", cwd=folder).stderr == ": the file name is empty\n"
 
 
 def test_flags_are_told_by_their_names(program, folder):
@@ -502,7 +502,7 @@ def test_all_mistakes_of_a_file_are_told_at_once(program, tmp_path):
         lines = told.stderr.strip().splitlines()
         assert told.returncode == 2
         assert [int(line.split(":")[1]) for line in lines[:-1]] == [3, *range(5, 14)]
-        assert lines[-1] == f"{scenario}: and 4 more mistakes"
+        assert lines[-1] == f"{scenario}: and 4 more errors"
 
 
 # ---- the library --------------------------------------------------------------------------------

@@ -147,7 +147,7 @@ def test_a_ring_that_comes_again_is_told_at_its_step(program, tmp_path):
     log = tmp_path / "again.log"
     log.write_text(RINGS + ring_again(0, "1.14") + ring_again(7, "1.18"))
     text = open(record(program, tmp_path, str(log)), encoding="utf-8").read()
-    assert re.search(r"# The same ring was formed 2 more times, the last:\n +# .*again.log:7: A new membership \(1.18\).*\n(  #.*\n)*  - heal: all", text)
+    assert re.search(r"# The same ring formed 2 more times, most recently:\n +# .*again.log:7: A new membership \(1.18\).*\n(  #.*\n)*  - heal: all", text)
     assert run(program, str(tmp_path / "recorded.yaml")).returncode == 0
 
 
@@ -386,27 +386,27 @@ def test_the_same_logs_in_another_order(program):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    ([], "votesim: record wants corosync's logs, one of each node, or --live\n"),
-    (["none.log"], "none.log: there is no such file\n"),
-    (["line\nbreak.log"], "line\\x0abreak.log: there is no such file\n"),
+    ([], "votesim: record needs corosync logs (one per node) or --live\n"),
+    (["none.log"], "none.log: no such file\n"),
+    (["line\nbreak.log"], "line\\x0abreak.log: no such file\n"),
     (["packed.gz"], "packed.gz: is compressed: unpack it with zcat first"),
-    (["empty.log"], "empty.log: has no line from corosync about its cluster\n"),
+    (["empty.log"], "empty.log: contains no corosync messages about the cluster\n"),
     (["untimed.log"], "untimed.log:1: expected a time before '[MAIN"),
     (["klingon.log"], "klingon.log:1: expected a time before '[MAIN"),
-    (["three.conf"], "three.conf: is a corosync.conf, not a log: give it as --conf FILE\n"),
-    (["journal.json"], "journal.json: is JSON: let journalctl print -o short-iso-precise instead\n"),
-    (["two.log"], "two.log: this log of host vm does not have the id of its node, which may be 1 or 2: write 1=two.log\n"),
+    (["three.conf"], "three.conf: is a corosync.conf, not a log: pass it as --conf FILE\n"),
+    (["journal.json"], "journal.json: is JSON: use journalctl -o short-iso-precise instead\n"),
+    (["two.log"], "two.log: this log of host vm does not contain its node's id, which may be 1 or 2: write 1=two.log\n"),
     (["5=two.log", "--conf", "three.conf"], "two.log: node 5 is not in the nodelist of the corosync.conf\n"),
-    (["long.log"], "the logs: span more than a year: take a part of them, for example with journalctl --since --until\n"),
-    (["0=two.log"], "0=two.log: a node's id is 1 to 4294967295\n"),
+    (["long.log"], "the logs: span more than a year: use a shorter part, for example with journalctl --since --until\n"),
+    (["0=two.log"], "0=two.log: a node id must be 1 to 4294967295\n"),
     (["1=two.log", "iso.log"], "iso.log:1: expected the same time format in all logs, got a time with a zone after others"),
     (["1=two.log", "--conf", "none.conf"], "none.conf"),
     (["--live", "1=two.log"], "votesim: record takes logs or --live, not both: '1=two.log'\n"),
-    (["--seconds", "3", "two.log"], "votesim: --seconds is for --live\n"),
+    (["--seconds", "3", "two.log"], "votesim: --seconds requires --live\n"),
     (["--seconds", "0", "--live"], "votesim: --seconds expects a number, 1 to 31536000, not '0'\n"),
     (["--corosync", "9", "two.log"], "votesim: --corosync wants"),
-    (["--name", "", "two.log"], "votesim: --name wants a name: one line of words, without ${...}\n"),
-    (["--name", "two\nlines", "two.log"], "votesim: --name wants a name: one line of words, without ${...}\n"),
+    (["--name", "", "two.log"], "votesim: --name needs a name: a single line, without ${...}\n"),
+    (["--name", "two\nlines", "two.log"], "votesim: --name needs a name: a single line, without ${...}\n"),
     (["--what"], "votesim: unknown option '--what'\n"),
     (["1=two.log", "-o", "none/s.yaml"], "cannot write none/s.yaml"),
 ])
@@ -489,7 +489,7 @@ def test_without_a_corosync_live_says_so(program, tmp_path):
     if "unshare" in done.stderr:
         pytest.skip("needs namespaces")
     assert (done.returncode, done.stdout) == (2, "")
-    assert re.fullmatch(r"corosync on this machine: .*\n", done.stderr), done.stderr
+    assert re.fullmatch(r"corosync on this host: .*\n", done.stderr), done.stderr
 
 
 def await_rings(cluster, *groups: list[int]) -> None:

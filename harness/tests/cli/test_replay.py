@@ -116,7 +116,7 @@ def test_who_has_the_servers_vote_and_why(program, tmp_path):
     (tmp_path / "served.yaml").write_text("scenario: s\ncluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}\n"
                                           "steps: [{start: all}, {partition: [[1], [2]]}, {kill: qnetd}]\n")
     file = str(tmp_path / "served.yaml")
-    halves = ("Which nodes have the vote of the quorum devices' server\n  node 1: its device is given the vote: of two equal parts the tie breaker decides\n"
+    halves = ("Which nodes have the quorum server's vote\n  node 1: its device is given the vote: of two equal parts the tie breaker decides\n"
               "  node 2: its device is refused the vote: of two equal parts the tie breaker decides\n")
     assert halves in replay(program, file, "before 2", "who") and halves in replay(program, file, "end", "before 2", "who")
     assert "  node 1: its device has lost qnetd\n" in replay(program, file, "end", "who")
@@ -126,7 +126,7 @@ def test_who_believes_what_is_not_so(program, file):
     """Between the split and the new rings."""
     step = moments(program, file, "list")[0]["steps"][2]
     told = replay(program, file, f"event {step['before'] + 1}", "who")
-    assert told.count("<- members are not the nodes that it reaches") == 3
+    assert told.count("<- its members differ from the nodes that it reaches") == 3
     assert "node 3: reaches 3; members 1 2 3, quorate (3 of 3 votes, quorum 2)" in told
     assert "<-" not in replay(program, file, "step 2", "who")
 
@@ -179,9 +179,9 @@ def test_answers_are_what_their_schema_says(program, file):
 
 def test_the_critical_step(program, file):
     told = replay(program, file, "critical")
-    assert "Step 2 (partition 1 2 | 3) is the critical step, the last one before which the run could still end well.\n" \
-        "The run ends well without this step.\n" in told
-    assert "without this step, with all later steps: ends well" in told
+    assert "Step 2 (partition 1 2 | 3) is the critical step, the last one before which the run could still succeed.\n" \
+        "The run succeeds without this step.\n" in told
+    assert "without this step, with all later steps: well" in told
     critical = json.loads(replay(program, file, "critical", options=("--json",)))
     assert (critical["ended_badly"], critical["step"], critical["averting_steps"]) == (True, 2, [2])
     assert critical["left_out_ends_well"] and critical["other_interleavings"]["well"] == 0 < critical["other_interleavings"]["tried"]
@@ -203,30 +203,30 @@ def is_told(line: dict) -> bool:
 
 def test_a_run_that_ends_well_has_none(program, tmp_path):
     (tmp_path / "run.yaml").write_text(RUN.replace("3: true", "3: false"))
-    assert replay(program, str(tmp_path / "run.yaml"), "critical") == "The run ends well: no step is critical.\n"
+    assert replay(program, str(tmp_path / "run.yaml"), "critical") == "The run succeeds: no step is critical.\n"
     assert "no step is critical" in replay(program, str(tmp_path / "run.yaml"), "critical quorate")
 
 
 # ---- mistakes -----------------------------------------------------------------------
 
 @pytest.mark.parametrize("command, words", [
-    ("jump 3", "no command 'jump'; 'help' lists them"),
-    ("critcal", "no command 'critcal': did you mean 'critical'?"),
+    ("jump 3", "unknown command 'jump'; 'help' lists the commands"),
+    ("critcal", "unknown command 'critcal': did you mean 'critical'?"),
     ("step 4", "there is no step '4'; steps are 0 to 3"),
     ("step two", "there is no step 'two'"),
     ("node 7", "there is no node '7'"),
-    ("node", "expected the id or the name of a node"),
+    ("node", "expected a node's id or name"),
     ("event 100000", "expected a number from 0 to"),
     ("time 5", "expected a time such as 1500ms, 2s or 1.5s, got '5'"),
     ("back", "this is the start of the run"),
     ("end; next", "the run is over"),
     ("end; step", "there is no further step"),
     ("who am i", "who does not take 'am'"),
-    ("diff since 3", "expected nothing, 'event N' or 'before K'"),
-    ("continue down", "expected nothing, or 'back'"),
+    ("diff since 3", "expected no argument, 'event N' or 'before K'"),
+    ("continue down", "expected no argument, or 'back'"),
     ("watch", "expected the beginning of a line of diff"),
-    ("critical path", "expected nothing, or 'quorate'"),
-    ("json me", "expected nothing, or 'node N'"),
+    ("critical path", "expected no argument, or 'quorate'"),
+    ("json me", "expected no argument, or 'node N'"),
 ])
 def test_a_mistake_in_a_script_is_one_line_and_status_2(program, file, command, words):
     done = votesim(program, "replay", file, "--command", command + "; where")
@@ -238,8 +238,8 @@ def test_a_mistake_in_a_script_is_one_line_and_status_2(program, file, command, 
 
 
 @pytest.mark.parametrize("arguments, words", [
-    ([], "replay wants one scenario file"),
-    (["a.yaml", "b.yaml"], "replay wants one scenario file"),
+    ([], "replay needs one scenario file"),
+    (["a.yaml", "b.yaml"], "replay needs one scenario file"),
     (["--jobs", "2", "a.yaml"], "unknown option '--jobs'"),
     (["a.yaml", "--command"], "option '--command' requires a value"),
     (["a.yaml", "--seed", ""], "--seed expects a number or a string"),
@@ -311,7 +311,7 @@ def converse(command: list[str], lines: list[str]) -> tuple[int, str]:
 def test_a_terminal_has_a_prompt_and_goes_on_after_mistakes(program, file):
     status, shown = converse([program, "replay", file], ["step 2\n", "nonsense\n", "node 3\n", "quit\n"])
     assert status == 0
-    assert "minority: 4 steps" in shown and "something went wrong: 'why', 'critical'" in shown
+    assert "minority: 4 steps" in shown and "the run failed: see 'why' and 'critical'" in shown
     assert "step 2 (partition 1 2 | 3), settled" in shown
     assert "nonsense: no command 'nonsense'" in shown
     assert "node 3 is up" in shown.split("nonsense: no command")[1]

@@ -78,7 +78,7 @@ def test_a_file_that_corosync_refuses(program, tmp_path):
     assert (done.returncode, done.stdout) == (2, "")
     assert done.stderr.splitlines() == [
         "corosync.conf:3: corosync 3.1.7 to 3.1.10 do not start with this file: Not appropriate token or token_retransmits_before_loss_const value set",
-        "  the token in force, here 100 ms, must be 126 ms at least"]
+        "  the effective token timeout, here 100 ms, must be at least 126 ms"]
 
 
 def test_who_refuses_is_said(program, tmp_path):
@@ -121,7 +121,7 @@ def test_what_to_do_helps(program, tmp_path, command, quorum, says, instead):
     done = subprocess.run([program, command, "corosync.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)
     told = done.stdout + done.stderr
     assert done.returncode == 2 and "configuration error: " in told
-    assert says in told and ("corosync.conf:19: " in told or "What to do in line 19: " in told), told
+    assert says in told and ("corosync.conf:19: " in told or "To fix it (line 19): " in told), told
     (tmp_path / "corosync.conf").write_text(conf(totem, quorum=instead))
     assert check(program, tmp_path, conf(totem, quorum=instead)).returncode == 0
     assert "ends at its start" not in check(program, tmp_path, conf(totem, quorum=instead)).stdout
@@ -130,7 +130,7 @@ def test_what_to_do_helps(program, tmp_path, command, quorum, says, instead):
 @pytest.mark.parametrize("net, says", [
     ("algorithm: 50:50", "Unknown decision algorithm 50:50\n  Write algorithm: ffsplit or algorithm: lms.\n"),
     ("keep_active_partition_tie_breaker: maybe", "tie_breaker value is not valid.\n  Write on or off.\n"),
-    ("connect_timeout: 5", "in range <1000,120000>\n  Write milliseconds: 5000 for 5 s.\n"),
+    ("connect_timeout: 5", "in range <1000,120000>\n  The unit is milliseconds: write 5000 for 5 s.\n"),
 ])
 def test_what_to_do_for_a_device_that_ends(program, tmp_path, net, says):
     done = check(program, tmp_path, conf("cluster_name: demo", quorum=DEVICE.replace("algorithm: ffsplit", net) % "votes: 1;"))
@@ -149,7 +149,7 @@ def test_files_are_known_by_what_they_hold(program, tmp_path):
     done = subprocess.run([program, "check", "a.yaml", "b.conf", "c.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)
     assert (done.returncode, done.stderr) == (0, "")
     assert "a.yaml: corosync 3.1.7 to 3.1.10 start with this file" in done.stdout
-    assert "line 18: corosync knows no setting 'quorum_vote' in quorum and passes over it." in done.stdout
+    assert "line 18: corosync ignores the unknown setting 'quorum_vote' in quorum." in done.stdout
     assert done.stdout.endswith("1 scenario in 1 file: all valid\n")
 
 
@@ -171,7 +171,7 @@ def test_one_line_is_known_as_a_corosync_conf(program, tmp_path):
     done = check(program, tmp_path, PLAIN.replace("\n", " "))
     assert done.stderr.splitlines() == [
         "corosync.conf:1: corosync 3.1.7 to 3.1.10 do not start with this file: Extra characters after opening bracket '{'",
-        "  each setting stands on a line of its own, and so does '}'"]
+        "  put each setting, and each '}', on its own line"]
 
 
 def test_what_pcs_writes_gets_no_word(program, tmp_path):
@@ -216,7 +216,7 @@ def test_utf_16_is_named(program, tmp_path, command):
 
 
 @pytest.mark.parametrize("quorum, says", [
-    ("two_nodes: 1", "corosync knows no setting 'two_nodes' in quorum and passes over it. Is 'two_node' meant?"),
+    ("two_nodes: 1", "corosync ignores the unknown setting 'two_nodes' in quorum. Did you mean 'two_node'?"),
     ("last_man_standing: 1;last_man_standing_window: 20", "last_man_standing_window: 20 is in milliseconds. Write 20000 for 20 s."),
 ])
 def test_a_slip_that_makes_another_cluster_is_said_first(program, tmp_path, quorum, says):

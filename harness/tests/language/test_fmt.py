@@ -96,7 +96,7 @@ def test_standard_input_goes_to_standard_output(fmt):
 def test_a_mistake_in_one_file_and_none_is_touched(fmt, tmp_path):
     run = fmt({"a.yaml": UGLY, "b.yaml": WRONG}, "a.yaml", "b.yaml", "none.yaml")
     assert (run.returncode, run.stdout) == (2, "")
-    assert run.stderr == "b.yaml:4:5: unknown key in a step: 'strat': did you mean 'start'?\nnone.yaml: there is no such file\n"
+    assert run.stderr == "b.yaml:4:5: unknown key in a step: 'strat': did you mean 'start'?\nnone.yaml: no such file\n"
     assert (tmp_path / "a.yaml").read_text() == UGLY and (tmp_path / "b.yaml").read_text() == WRONG
 
 
@@ -142,7 +142,7 @@ def test_what_votesim_writes_is_formatted(program, tmp_path):
 
 
 @pytest.mark.parametrize("arguments, message", [
-    ([], "fmt wants scenario files or folders, or '-'"), (["--chek", "."], "unknown option '--chek': did you mean '--check'?"),
+    ([], "fmt needs scenario files or directories, or '-'"), (["--chek", "."], "unknown option '--chek': did you mean '--check'?"),
 ])
 def test_bad_usage(fmt, arguments, message):
     run = fmt({}, *arguments)

@@ -34,13 +34,13 @@ def test_without_warnings_nothing_is_said(lint):
 def test_a_warning_is_a_line_with_its_place_and_what_to_do(lint):
     run = lint({"a.yaml": HEAD + BODY + IDLE}, "a.yaml")
     assert (run.returncode, run.stderr) == (1, "")
-    assert run.stdout == "a.yaml:9:5: warning: heal: the network is not partitioned; leave it out, or split the network first [idle-step]\n"
+    assert run.stdout == "a.yaml:9:5: warning: heal: the network is not partitioned; remove it, or partition the network first [idle-step]\n"
 
 
 def test_nodes_have_their_names(lint):
     text = (HEAD + BODY).replace("nodes: 3", "nodes: [db1, db2, db3]")
     run = lint({"a.yaml": text.replace("quorate: {1: true}", "quorate: {1: true}, info: {db2: {}}") + "  - stop: db3\n"}, "a.yaml")
-    assert "info of node db2 names no field" in run.stdout and "stop: node db3 has been down since step 2 (crash db3)" in run.stdout
+    assert "info of node db2 has no fields" in run.stdout and "stop: node db3 has been down since step 2 (crash db3)" in run.stdout
 
 
 def test_json_has_the_same(lint):
@@ -48,13 +48,13 @@ def test_json_has_the_same(lint):
     assert run.returncode == 1
     assert json.loads(run.stdout) == {"file": "a.yaml", "line": 9, "column": 5, "id": "idle-step", "scenario": "one",
                                       "what": "heal: the network is not partitioned",
-                                      "instead": "leave it out, or split the network first"}
+                                      "instead": "remove it, or partition the network first"}
 
 
 def test_names_are_compared_across_files_and_documents(lint):
     run = lint({"a.yaml": HEAD + BODY + "---\n" + HEAD + BODY, "b.yaml": HEAD + BODY}, ".")
     assert [line.partition(" ")[0] for line in run.stdout.splitlines()] == ["./a.yaml:10:1:", "./b.yaml:1:1:"]
-    assert all("one is the name of ./a.yaml:1, too" in line and "[name-twice]" in line for line in run.stdout.splitlines())
+    assert all("one is also the name of ./a.yaml:1" in line and "[name-twice]" in line for line in run.stdout.splitlines())
 
 
 def test_a_matrix_is_told_once_and_only_what_all_of_it_shows(lint):
@@ -90,8 +90,8 @@ def test_a_setting_that_does_nothing_or_harm_is_told(lint, quorum, nodes, what):
 
 
 @pytest.mark.parametrize("own, reload, line, what", [
-    ("{tie_breaker: highest}", "{}", 1, "the quorum server refuses the device of node 2 beside the others"),
-    ("{tie_breaker: lowest}", "{algorithm: nope}", 7, "corosync-qdevice of node 1 ends as soon as it starts: Unknown decision algorithm nope"),
+    ("{tie_breaker: highest}", "{}", 1, "the quorum server rejects the device of node 2, which conflicts with the others"),
+    ("{tie_breaker: lowest}", "{algorithm: nope}", 7, "corosync-qdevice on node 1 exits at startup: Unknown decision algorithm nope"),
 ])
 def test_a_node_whose_device_gets_no_vote_is_told(lint, own, reload, line, what):
     text = f"""scenario: one
@@ -119,8 +119,8 @@ def test_threads_change_nothing(lint):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    ([], "lint wants scenario files or folders"),
-    (["--ignore", "nonsense", "a.yaml"], "--ignore wants the id of a warning, not 'nonsense'"),
+    ([], "lint needs scenario files or directories"),
+    (["--ignore", "nonsense", "a.yaml"], "--ignore needs a warning id, not 'nonsense'"),
     (["--ignore"], "option '--ignore' requires a value"),
     (["-j", "0", "a.yaml"], "-j expects a number of threads"),
     (["--what", "a.yaml"], "unknown option '--what'"),

@@ -33,23 +33,23 @@ def test_a_file_is_left_alone_without_force(program, tmp_path):
     (tmp_path / "s.yaml").write_text("precious")
     made = votesim(program, "new", "--nodes", "2", "-o", "s.yaml", cwd=tmp_path)
     assert (made.returncode, (tmp_path / "s.yaml").read_text()) == (2, "precious")
-    assert "s.yaml exists already: --force writes over it" in made.stderr
+    assert "s.yaml already exists: use --force to overwrite it" in made.stderr
     assert votesim(program, "new", "--nodes", "2", "-o", "s.yaml", "--force", cwd=tmp_path).returncode == 0
     assert votesim(program, "run", "s.yaml", cwd=tmp_path).returncode == 0
 
 
 @pytest.mark.parametrize("arguments, told", [
-    ([], "new wants --nodes, --feature or --fault, or a terminal to ask at"),
+    ([], "new needs --nodes, --feature or --fault, or a terminal for its questions"),
     (["--nodes", "0"], "--nodes expects a number, 1 to 32, not '0'"),
     (["--nodes", "3", "--feature", "two_node"], "two_node is for 2 nodes, not 3"),
     (["--nodes", "1", "--fault", "partition"], "one node cannot be split"),
     (["--feature", "magic"], "--feature expects one of none, two_node"),
     (["--fault", "flood"], "--fault expects one of crash, stop"),
     (["--fault", "stop"] * 9, "at most 8 faults"),
-    (["--flags", "SOMETIMES"], "--flags wants CURRENT, CHANGES or CHANGES_ONLY, with commas, not 'SOMETIMES'"),
+    (["--flags", "SOMETIMES"], "--flags needs a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY, not 'SOMETIMES'"),
     (["--flags", ","], "--flags wants"),
     (["--no-client", "--flags", "CHANGES"], "--flags needs a client"),
-    (["--name", ""], "--name wants a name"),
+    (["--name", ""], "--name needs a name"),
     (["--name"], "option '--name' requires a value"),
     (["--what"], "unknown option '--what'"),
     (["--nodes", "3", "s.yaml"], "new takes a corosync.conf, not the scenario 's.yaml'"),
@@ -100,8 +100,8 @@ def test_first_scenarios_fail_when_the_file_gets_worse(program, tmp_path):
 
 @pytest.mark.parametrize("arguments, told", [
     (["none.conf"], "none.conf"),
-    (["corosync.conf", "other.conf"], "new takes one corosync.conf, not 'other.conf', too"),
-    (["corosync.conf", "--nodes", "3"], "with a corosync.conf new takes -o and --force only"),
+    (["corosync.conf", "other.conf"], "new takes only one corosync.conf: unexpected 'other.conf'"),
+    (["corosync.conf", "--nodes", "3"], "with a corosync.conf, new accepts only -o and --force"),
     (["bad.conf"], "bad.conf"),
 ])
 def test_bad_usage_with_a_corosync_conf(program, tmp_path, arguments, told):
@@ -120,5 +120,5 @@ def test_at_a_terminal_it_asks(program, tmp_path):
     out, err = process.communicate(timeout=60)
     os.close(master)
     assert (process.returncode, out) == (0, b"")
-    assert b"How many nodes? [2]" in err and b"Name of the scenario? [two-node-crash]" in err
+    assert b"How many nodes? [2]" in err and b"Scenario name? [two-node-crash]" in err
     assert votesim(program, "run", "mine.yaml", cwd=tmp_path).returncode == 0

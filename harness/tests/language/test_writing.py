@@ -374,7 +374,7 @@ def test_a_corosync_conf_without_votequorum_says_so(desk):
 def test_a_quorum_device_that_ends_at_once_is_told(desk):
     text = ("scenario: s\ncluster:\n  nodes: 2\n  quorum: {device: {model: net, net: {algorithm: ffsplit}}}\n  qnetd: true\n"
             "steps:\n  - start: all\n")
-    assert re.match(r"s.yaml:4: remark: corosync-qdevice ends as soon as it starts: .*quorum.device.votes", desk.run(text, command="check").stdout)
+    assert re.match(r"s.yaml:4: remark: corosync-qdevice exits at startup: .*quorum.device.votes", desk.run(text, command="check").stdout)
     assert "[setting]" in desk.run(text, command="lint", status=1).stdout
     assert "remark" not in desk.run(text.replace("model: net,", "model: net, votes: 1,"), command="check").stdout
 

@@ -115,8 +115,8 @@ RESULTS = [
     {"path": "scenarios/flags/a.yaml", "title": "a", "verdict": "same", "why": "", "seconds": 1.0,
      "first": {"verdict": "different", "why": "late", "late_ms": 70}},
     {"path": "scenarios/flags/b.yaml", "title": "b", "verdict": "explained", "seconds": 1.0,
-     "why": "explained: 3 lines\n  by messages going round each ring, from its third last member on\n"
-            "  at 7.5 s, step 3 (start): the token went on past 1 of 3 senders"},
+     "why": "explained: 3 lines\n  by messages that circulate each ring, starting at its third-to-last member\n"
+            "  at 7.5 s, step 3 (start): the token passed 1 of 3 senders"},
     {"path": "scenarios/reload/c.yaml", "title": "c", "verdict": "skipped", "why": "no such thing", "seconds": 0.0},
 ]
 
@@ -129,7 +129,7 @@ def test_a_page_of_the_docs_gets_the_results(tmp_path):
     assert text.startswith("before\n") and text.endswith("after\n") and "old" not in text
     assert "corosync 3.1.7, date 2026-11-22." in text
     assert "| flags | 1 | 1 | 0 | 0 |" in text and "| all | 1 | 1 | 0 | 1 |" in text
-    assert "`flags/b.yaml` b: step 3 (start): the token went on past 1 of 3 senders\n" in text
+    assert "`flags/b.yaml` b: step 3 (start): the token passed 1 of 3 senders\n" in text
     assert "at first different (the machine up to 70 ms late), then same" in text
     assert "- 1: no such thing" in text
     telling.write_page(str(page), RESULTS, {"corosync": "3.1.7", "date": "2026-11-22"})
@@ -141,10 +141,10 @@ def test_a_page_of_the_docs_gets_the_results(tmp_path):
 
 
 EXPLAINED = """explained: 18 lines, 1 runs, 33 states
-  by messages going round each ring, from its third last member on
-  at 8.580900 s, step 5 (resume): some formed a ring by themselves first (choice 4 of 4)
+  by messages that circulate each ring, starting at its third-to-last member
+  at 8.580900 s, step 5 (resume): some nodes formed their own ring first (choice 4 of 4)
   at 8.580900 s, step 5 (resume): ... without one of them
-  at 9.2 s, step 6 (setvotes): the token went on past 1 of 3 senders"""
+  at 9.2 s, step 6 (setvotes): the token passed 1 of 3 senders"""
 
 
 def test_what_is_explained_tells_its_causes():

@@ -148,7 +148,7 @@ def test_every_hole_of_the_small_tables_and_a_sample_of_the_large_one_can_be_fil
 
 def test_an_impossible_cell_is_refused_with_its_reason(program):
     made = votesim(program, "new", "--call", "context_get", "--error", "INTERRUPT")
-    assert (made.returncode, made.stdout) == (2, "") and "no run can do that: the library answers by itself (votequorum_context_get(3)" in made.stderr
+    assert (made.returncode, made.stdout) == (2, "") and "no run can reach this: the library answers by itself (votequorum_context_get(3)" in made.stderr
 
 
 @pytest.mark.parametrize("minimum, told", [
@@ -179,7 +179,7 @@ def test_bad_usage_runs_nothing(program, small, tmp_path, arguments, told):
 
 @pytest.mark.parametrize("arguments, told", [
     (["--event", "flood"], "--event expects one of trackstart, track-again"), (["--event", "crash", "--feature", "magic"], "--feature wants one of none, two_node"),
-    (["--event", "crash", "--rule", "I1"], "only one of --event, --call, --check, --rule, --row, --news and --device"), (["--call", "getinfo"], "--error is missing"),
+    (["--event", "crash", "--rule", "I1"], "use only one of --event, --call, --check, --rule, --row, --news and --device"), (["--call", "getinfo"], "--error is missing"),
     (["--dispatch", "ONE"], "--dispatch is for --event"), (["--event", "crash", "--nodes", "3"], "--no-client do not work with --event"),
     (["--event", "crash", "--flags", "SOME"], "--flags wants CURRENT"), (["--row", "60"], "--row wants one of 1, 2"),
 ])

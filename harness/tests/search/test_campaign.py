@@ -85,7 +85,7 @@ def test_a_folder_of_another_campaign_is_left_alone(program, tmp_path):
     (["--for", "8"], "--for expects a time of a second or more, such as 8h, 30m or 90s, not '8'"),
     (["--runs", "10", "--nodes", "99"], "--nodes expects N or A..B, 1 to 32, not '99'"),
     (["--runs", "10", "missing.conf"], "missing.conf"),
-    (["--runs", "10", ""], "the name of a file is empty"),
+    (["--runs", "10", ""], "the file name is empty"),
     (["--runs", "10", "--cib", ""], "--cib wants a file"),
     (["--runs", "10", "/dev/null"], "save /dev/null to a regular file"),
 ])

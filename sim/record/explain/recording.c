@@ -34,7 +34,7 @@ static void *keep_recorded(struct recording_reader *reader, size_t count, size_t
 
 	if (!memory)
 		mistake(&reader->reading, (struct position){reader->line, 1},
-			"there is no memory for more of the recording");
+			"out of memory while reading the recording");
 	return memory;
 }
 
@@ -220,7 +220,7 @@ static void read_reply(struct recording_reader *reader, struct recorded *line, c
 		if (strcmp(name, verb_name((enum verb)verb)) == 0)
 			line->kind = verb;
 	if (!line->kind)
-		mistake(&reader->reading, place_in_recording(reader, function), "no library function is called '%s'",
+		mistake(&reader->reading, place_in_recording(reader, function), "unknown library function '%s'",
 			name);
 	if (line->kind == VERB_GETINFO)
 		read_info(reader, line, map);
@@ -240,7 +240,7 @@ static uint32_t find_client(struct recording_reader *reader, const struct tree *
 		if (scenario->nodes[scenario->clients[i].node].nodeid == nodeid &&
 		    strcmp(scenario->clients[i].name, name) == 0)
 			return i;
-	mistake(&reader->reading, place_in_recording(reader, map), "the scenario has no client '%s' at node %llu",
+	mistake(&reader->reading, place_in_recording(reader, map), "the scenario has no client '%s' on node %llu",
 		name, (unsigned long long)nodeid);
 }
 
@@ -258,7 +258,7 @@ static const struct tree *next_map(struct recording_reader *reader)
 
 	if (blank >= reader->length || reader->start[blank] != '{')
 		mistake(&reader->reading, (struct position){reader->line, 1},
-			"expected a JSON object on each line of a recording, as votesim run --trace writes them");
+			"expected a JSON object on each line of a recording, as written by votesim run --trace");
 	reader->stream = tree_open(&reader->reading, reader->start, reader->length);
 	map = tree_next(reader->stream);
 	if (!map || map->kind != TREE_MAP)
@@ -268,9 +268,8 @@ static const struct tree *next_map(struct recording_reader *reader)
 		if (tree_get(map, kinds[i]))
 			return map;
 	mistake(&reader->reading, place_in_recording(reader, map),
-		"expected 'callback', 'reply', 'refused' or 'event' in each line of a recording; a later votesim may "
-		"have "
-		"written others");
+		"expected 'callback', 'reply', 'refused' or 'event' in each line of a recording; a newer votesim may "
+		"have written others");
 }
 
 static void read_line(void *context)
@@ -399,7 +398,7 @@ static bool is_of_use(const struct recording_reader *reader)
 	if (reader->recording->line_count)
 		return true;
 	(void)snprintf(reading.message, reading.message_size, "%s: %s", reading.path,
-		       reader->has_lines ? "the recording has no callback or answer that can be compared with a run"
+		       reader->has_lines ? "the recording has no callback or reply that can be compared with a run"
 					 : "the recording is empty");
 	return false;
 }

@@ -10,20 +10,20 @@
 static const char *choice_words(uint32_t what)
 {
 	static const char *const words[CHOOSE_KIND_COUNT] = {
-		[CHOOSE_ORDER] = "messages come in another order",
-		[CHOOSE_MOVE] = "other nodes move to the next ring together",
-		[CHOOSE_CONTACT] = "rings find each other at another moment",
-		[CHOOSE_JOIN] = "a starting node joins the others in another way",
-		[CHOOSE_RECOVER] = "other messages of the old ring are lost",
-		[CHOOSE_WAKE] = "a client dispatches at another moment",
+		[CHOOSE_ORDER] = "messages arrive in a different order",
+		[CHOOSE_MOVE] = "different nodes move to the next ring together",
+		[CHOOSE_CONTACT] = "rings discover each other at a different time",
+		[CHOOSE_JOIN] = "a starting node joins the others differently",
+		[CHOOSE_RECOVER] = "different messages of the old ring are lost",
+		[CHOOSE_WAKE] = "a client dispatches at a different time",
 		[CHOOSE_EXIT] = "a client reads the last messages of its stopping daemon, or does not",
 		[CHOOSE_STOP] = "a clean stop takes more or less time",
-		[CHOOSE_TURN] = "a node takes its turn in the sync at another moment",
-		[CHOOSE_PROGRAM] = "another thread of a program goes on first",
-		[CHOOSE_PACKET] = "a packet is lost, comes twice or late",
+		[CHOOSE_TURN] = "a node runs its part of the sync at a different time",
+		[CHOOSE_PROGRAM] = "a different thread of a program runs first",
+		[CHOOSE_PACKET] = "a packet is lost, duplicated or delayed",
 	};
 
-	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "something else happens in another order";
+	return what < CHOOSE_KIND_COUNT && words[what] ? words[what] : "other events occur in a different order";
 }
 
 static void put_step(const struct scenario *scenario, uint32_t step, FILE *to)
@@ -45,9 +45,9 @@ static void put_bad(const struct scenario *scenario, const struct critical *crit
 	else if (bad->kind == VERDICT_EXPECTATION)
 		fputs("An expectation fails in ", to);
 	else if (bad->hazard)
-		fprintf(to, "Hazard H%u shows in ", bad->hazard);
+		fprintf(to, "Hazard H%u occurs in ", bad->hazard);
 	else
-		fprintf(to, "Rule %s is broken in ", check_rules[bad->rule].id);
+		fprintf(to, "Rule %s is violated in ", check_rules[bad->rule].id);
 	if (bad->kind)
 		put_step(scenario, bad->step, to);
 	fputs(".\n", to);
@@ -56,7 +56,7 @@ static void put_bad(const struct scenario *scenario, const struct critical *crit
 static void put_tries(const char *what, const struct critical_tries *tries, FILE *to)
 {
 	if (tries->tried)
-		fprintf(to, "    %s: %u of %u continuations end well\n", what, tries->well, tries->tried);
+		fprintf(to, "    %s: %u of %u continuations succeed\n", what, tries->well, tries->tried);
 }
 
 static void put_choice(const struct scenario *scenario, const struct critical_choice *choice, FILE *to)
@@ -74,11 +74,11 @@ static void put_before(const struct scenario *scenario, const struct critical_fr
 {
 	fputs("  Tried from the state before this step:\n", to);
 	if (from->left_out_tried)
-		fprintf(to, "    without this step, with all later steps: ends %s\n",
-			from->left_out_well ? "well" : "badly");
+		fprintf(to, "    without this step, with all later steps: %s\n",
+			from->left_out_well ? "succeeds" : "fails");
 	if (from->rest_left_out_tried)
-		fprintf(to, "    without this step and all later steps: ends %s\n",
-			from->rest_left_out_well ? "well" : "badly");
+		fprintf(to, "    without this step and all later steps: %s\n",
+			from->rest_left_out_well ? "succeeds" : "fails");
 	put_tries("without this step and one later step", &from->with_another, to);
 	if (from->with_another.well) {
 		fputs("      the first such later step is ", to);
@@ -97,11 +97,11 @@ static const char *not_all(const struct critical *critical)
 static void put_after(const struct critical *critical, FILE *to)
 {
 	if (!critical->options.quorate && critical->bad.kind && critical->step == critical->bad.step)
-		fputs("  After this step the run has already gone wrong.\n", to);
+		fputs("  After this step the run has already failed.\n", to);
 	else if (critical->after_tried)
 		fprintf(to,
 			"  After this step: none of %llu continuations (without later steps, or in other orders of "
-			"events) ends well%s.\n",
+			"events) succeeds%s.\n",
 			(unsigned long long)critical->after_tried, not_all(critical));
 	else
 		fputs("  After this step nothing can change the result.\n", to);
@@ -114,10 +114,10 @@ static void put_averting(const struct scenario *scenario, const struct critical 
 	for (uint32_t i = 0; i < critical->step_count; i++)
 		count += critical->averts[i];
 	if (count == 0) {
-		fputs("Leaving out a single step never prevents the failure.\n", to);
+		fputs("Omitting a single step never prevents the failure.\n", to);
 		return;
 	}
-	fputs("Leaving out one of these steps prevents the failure:\n", to);
+	fputs("Omitting one of these steps prevents the failure:\n", to);
 	for (uint32_t i = 0; i < critical->step_count; i++) {
 		if (!critical->averts[i])
 			continue;
@@ -133,8 +133,8 @@ static void put_by_choices(const struct scenario *scenario, const struct critica
 		return; /* told already */
 	if (!critical->by_choices_found) {
 		fprintf(to,
-			"With all steps, none of %llu other orders of events prevents the failure, whatever step "
-			"they begin with%s.\n",
+			"With all steps, none of %llu other orders of events prevents the failure, whatever stepthey "
+			"start from%s.\n",
 			(unsigned long long)critical->by_choices_tried, not_all(critical));
 		return;
 	}
@@ -148,11 +148,11 @@ static void put_by_choices(const struct scenario *scenario, const struct critica
 static void put_meaning(const struct critical *critical, FILE *to)
 {
 	if (critical->options.quorate)
-		fputs("A run ends well if some node is quorate at the end.\n", to);
+		fputs("A run succeeds if some node is quorate at the end.\n", to);
 	else
-		fputs("A run ends well if no rule is broken, no hazard shows, the expectations of the failed steps "
-		      "hold,\n"
-		      "and some node is up at the end. Other expectations do not count.\n",
+		fputs("A run succeeds if no rule is violated, no hazard occurs, the expectations of the failed steps "
+		      "pass,\n"
+		      "and some node is up at the end. Other expectations are ignored.\n",
 		      to);
 }
 
@@ -172,8 +172,8 @@ static void put_found(const struct scenario *scenario, const struct critical *cr
 	fprintf(to, "Step %u (", critical->step);
 	wording_step(scenario, critical->step, to);
 	fprintf(to,
-		") is the critical step, the last one before which the run could still end well.\n"
-		"The run ends well %s.\n",
+		") is the critical step, the last one before which the run could still succeed.\n"
+		"The run succeeds %s.\n",
 		critical_reason(&critical->from));
 	put_before(scenario, &critical->from, to);
 	put_after(critical, to);
@@ -185,7 +185,7 @@ void critical_tell(const struct scenario *scenario, const struct critical *criti
 {
 	if (!critical->ended_badly) {
 		fputs(critical->options.quorate ? "Some node is quorate at the end: no step is critical.\n"
-						: "The run ends well: no step is critical.\n",
+						: "The run succeeds: no step is critical.\n",
 		      to);
 		return;
 	}
@@ -194,8 +194,7 @@ void critical_tell(const struct scenario *scenario, const struct critical *criti
 		put_found(scenario, critical, to);
 	else
 		fprintf(to,
-			"No step is critical: none of %llu continuations ends well, whatever step they begin "
-			"with%s.\n",
+			"No step is critical: none of %llu continuations succeeds, whatever step they start from%s.\n",
 			(unsigned long long)critical->after_tried, not_all(critical));
 	put_meaning(critical, to);
 }

@@ -85,7 +85,7 @@ static bool do_next(struct session *session, const struct session_words *words)
 	if (words->count > 1 && !read_number(session, words->word[1], 1, UINT64_MAX, &count))
 		return false;
 	if (left == 0)
-		return refuse(session, "the run is over; 'back' goes back");
+		return refuse(session, "the run is over; use 'back' to go back");
 	if (session->json)
 		return move_to(session, replay->event + (count < left ? count : left));
 	session->from = replay->event;
@@ -144,7 +144,7 @@ static bool do_step(struct session *session, const struct session_words *words)
 	       (replay->steps[step].ended ? replay->steps[step].end : replay->events) <= replay->event)
 		step++;
 	if (step == replay->scenario->step_count || !replay->steps[step].begun)
-		return refuse(session, "there is no further step; 'back' goes back");
+		return refuse(session, "there is no further step; use 'back' to go back");
 	return end_of_step(session, step);
 }
 
@@ -153,7 +153,7 @@ static bool do_before(struct session *session, const struct session_words *words
 	uint32_t step;
 
 	if (words->count < 2)
-		return session_wants(session, "the number of a step");
+		return session_wants(session, "a step number");
 	return read_step(session, words->word[1], &step) && move_to(session, session->replay->steps[step].before);
 }
 
@@ -162,7 +162,7 @@ static bool do_event(struct session *session, const struct session_words *words)
 	uint64_t event;
 
 	if (words->count < 2)
-		return session_wants(session, "the number of an event");
+		return session_wants(session, "an event number");
 	return read_number(session, words->word[1], 0, session->replay->events, &event) && move_to(session, event);
 }
 
@@ -210,9 +210,10 @@ static bool do_watch(struct session *session, const struct session_words *words)
 
 	if (words->count < 2)
 		return session_wants(session,
-				     "the beginning of a line of diff, as in 'watch node 2 votequorum quorate'");
+				     "the start of a line of 'diff', as in 'watch node 2 votequorum quorate'");
 	if (session->watch_count == SESSION_WATCHES_MAX)
-		return refuse(session, "%u values are watched already; 'unwatch' ends that", SESSION_WATCHES_MAX);
+		return refuse(session, "%u values are already watched; use 'unwatch' to clear them",
+			      SESSION_WATCHES_MAX);
 	for (uint32_t i = 1; i < words->count; i++) {
 		const char *word = words->word[i];
 		bool is_node = strcmp(words->word[i - 1], "node") == 0 && read_node(session, word, &node);
@@ -222,7 +223,7 @@ static bool do_watch(struct session *session, const struct session_words *words)
 		if (strcmp(words->word[i - 1], "node") == 0 && !is_node)
 			return false;
 		if (strlen(path) + strlen(word) + sizeof id > sizeof path)
-			return refuse(session, "that is too long");
+			return refuse(session, "the text is too long");
 		strcat(strcat(path, i > 1 ? " " : ""), is_node ? id : word);
 	}
 	*watch = strdup(path);
@@ -305,7 +306,7 @@ static bool go_on(struct session *session)
 	struct session_watched watched;
 
 	if (session->replay->event == session->replay->events)
-		return refuse(session, "the run is over; 'back' goes back");
+		return refuse(session, "the run is over; use 'back' to go back");
 	session->from = session->replay->event;
 	watched = look_at_watched(session);
 	while (session->replay->event < session->replay->events && !stops(session, &watched))
@@ -350,7 +351,7 @@ static bool go_on_back(struct session *session)
 static bool do_continue(struct session *session, const struct session_words *words)
 {
 	if (words->count > 1 && strcmp(words->word[1], "back") != 0)
-		return session_wants(session, "nothing, or 'back'");
+		return session_wants(session, "no argument, or 'back'");
 	return words->count > 1 ? go_on_back(session) : go_on(session);
 }
 
@@ -378,7 +379,7 @@ static bool do_node(struct session *session, const struct session_words *words)
 	uint32_t node = 0;
 
 	if (words->count < 2)
-		return session_wants(session, "the id or the name of a node");
+		return session_wants(session, "a node's id or name");
 	if (!read_node(session, words->word[1], &node))
 		return false;
 	if (session->json)
@@ -424,7 +425,7 @@ static bool read_moment(struct session *session, const struct session_words *wor
 		*event = session->replay->steps[step].before;
 		return true;
 	}
-	return session_wants(session, "nothing, 'event N' or 'before K'");
+	return session_wants(session, "no argument, 'event N' or 'before K'");
 }
 
 static bool do_diff(struct session *session, const struct session_words *words)
@@ -476,7 +477,7 @@ static bool do_critical(struct session *session, const struct session_words *wor
 	struct critical critical;
 
 	if (words->count > 1 && strcmp(words->word[1], "quorate") != 0)
-		return session_wants(session, "nothing, or 'quorate'");
+		return session_wants(session, "no argument, or 'quorate'");
 	options.quorate = words->count > 1;
 	critical_find(session->replay, &options, &critical);
 	if (session->json)
@@ -496,7 +497,7 @@ static bool do_json(struct session *session, const struct session_words *words)
 		return true;
 	}
 	if (words->count != 3 || strcmp(words->word[1], "node") != 0)
-		return session_wants(session, "nothing, or 'node N'");
+		return session_wants(session, "no argument, or 'node N'");
 	if (!read_node(session, words->word[2], &node))
 		return false;
 	moment_node_json(session->replay, node, session->out);
@@ -521,26 +522,26 @@ static const struct command {
 	bool (*run)(struct session *session, const struct session_words *words);
 	uint32_t words_max; /* 0: the name alone */
 } commands[] = {
-	{"next", "n", "[N]", "go one event forward, or N, and show them", do_next, 1},
-	{"back", "b", "[N]", "go one event back, or N", do_back, 1},
+	{"next", "n", "[N]", "go forward one event, or N, and show them", do_next, 1},
+	{"back", "b", "[N]", "go back one event, or N", do_back, 1},
 	{"step", "s", "[K]", "go to the end of step K, or of the next step", do_step, 1},
-	{"before", NULL, "K", "go to the moment before step K begins", do_before, 1},
-	{"event", "e", "N", "go to the moment after event N; 0 is the start", do_event, 1},
-	{"time", "t", "T", "go to the last event until then: 1500ms, 2s", do_time, 1},
+	{"before", NULL, "K", "go to just before step K starts", do_before, 1},
+	{"event", "e", "N", "go to just after event N; 0 is the start", do_event, 1},
+	{"time", "t", "T", "go to the last event up to that time: 1500ms, 2s", do_time, 1},
 	{"start", NULL, "", "go to the start of the run", do_start, 0},
 	{"end", NULL, "", "go to the end of the run", do_end, 0},
-	{"watch", NULL, "WORDS", "watch the lines of diff that begin with WORDS", do_watch, WORDS_MAX},
-	{"unwatch", NULL, "", "end the watching", do_unwatch, 0},
-	{"continue", "c", "[back]", "go on to the next (back: last) change or failure", do_continue, 1},
-	{"where", NULL, "", "show the current moment", do_where, 0},
+	{"watch", NULL, "WORDS", "watch the lines of 'diff' that start with WORDS", do_watch, WORDS_MAX},
+	{"unwatch", NULL, "", "clear all watches", do_unwatch, 0},
+	{"continue", "c", "[back]", "run to the next (back: previous) change or failure", do_continue, 1},
+	{"where", NULL, "", "show the current position", do_where, 0},
 	{"list", "l", "", "show the steps, with events, times and failures", do_list, 0},
 	{"node", NULL, "N", "show the state of node N and its clients", do_node, 1},
-	{"who", "w", "", "show which nodes are together, and what they believe", do_who, 0},
-	{"due", NULL, "", "show what will happen next, and when", do_due, 0},
-	{"diff", "d", "[event N|before K]", "show what changed in the last move, or since that moment", do_diff, 2},
+	{"who", "w", "", "show the partitions, and each node's view of them", do_who, 0},
+	{"due", NULL, "", "show the pending events and their times", do_due, 0},
+	{"diff", "d", "[event N|before K]", "show what changed in the last move, or since that point", do_diff, 2},
 	{"log", NULL, "[N]", "show the last N events (default 10)", do_log, 1},
-	{"why", NULL, "", "show what went wrong in the run, and where", do_why, 0},
-	{"critical", NULL, "[quorate]", "find the last step that could save the run", do_critical, 1},
+	{"why", NULL, "", "show the run's failures, and where they occur", do_why, 0},
+	{"critical", NULL, "[quorate]", "find the last step at which the failure was avoidable", do_critical, 1},
 	{"json", NULL, "[node N]", "show the state, or that of node N, as a line of JSON", do_json, 2},
 	{"help", "h", "", "show this list", do_help, 0},
 	{"quit", "q", "", "end", do_quit, 0},
@@ -578,8 +579,8 @@ static bool refuse_unknown(struct session *session, const char *word)
 		names[i] = commands[i].name;
 	near = nearest_word(word, names, COMMANDS);
 	if (near)
-		return refuse(session, "no command '%s': did you mean '%s'?", word, near);
-	return refuse(session, "no command '%s'; 'help' lists them", word);
+		return refuse(session, "unknown command '%s': did you mean '%s'?", word, near);
+	return refuse(session, "unknown command '%s'; 'help' lists the commands", word);
 }
 
 static bool run_command(struct session *session, char *text)
@@ -590,7 +591,7 @@ static bool run_command(struct session *session, char *text)
 
 	for (char *word = strtok_r(text, " \t\r\n", &rest); word; word = strtok_r(NULL, " \t\r\n", &rest)) {
 		if (words.count == WORDS_MAX)
-			return refuse(session, "there are too many words");
+			return refuse(session, "too many arguments");
 		words.word[words.count++] = word;
 	}
 	if (words.count == 0)

@@ -55,7 +55,7 @@ bool show_is_bad(const struct verdict *verdict)
 const char *show_verdict_kind(const struct verdict *verdict)
 {
 	static const char *const words[] = {
-		[VERDICT_BREACH] = "rule broken",
+		[VERDICT_BREACH] = "rule violated",
 		[VERDICT_HAZARD] = "hazard",
 		[VERDICT_EXPECTATION] = "expectation failed",
 		[VERDICT_INERT] = "a step that changed nothing",
@@ -86,7 +86,7 @@ void show_steps(const struct replay *replay, FILE *to)
 
 		fprintf(to, "%4s  ", step_number(replay->scenario, i, number));
 		if (!step->begun)
-			fputs("never begun  ", to);
+			fputs("not started  ", to);
 		else
 			fprintf(to, "events %llu to %llu, from ", (unsigned long long)step->before + 1,
 				(unsigned long long)(step->ended ? step->end : replay->events));
@@ -158,7 +158,7 @@ void show_why(const struct replay *replay, FILE *to)
 	for (uint32_t i = 0; i < replay->result.verdict_count; i++)
 		put_verdict(replay, i, to);
 	if (!replay->result.stuck && replay->result.verdict_count == 0)
-		fputs("all held: no expectation failed, no rule was broken\n", to);
+		fputs("passed: no expectation failed, no rule was violated\n", to);
 }
 
 /* ---- a node ---- */
@@ -305,7 +305,7 @@ static void put_told(const struct replay *replay, uint32_t client, FILE *to)
 	const struct vq_entry *members = told_members(replay->told, client);
 
 	if (!told->has_nodelist && !told->has_quorum && !told->has_expected)
-		fputs("told nothing", to);
+		fputs("no callbacks yet", to);
 	else
 		fputs("told", to);
 	if (told->has_nodelist) {
@@ -330,7 +330,7 @@ static void show_client(const struct replay *replay, uint32_t client, FILE *to)
 		node_called(replay->scenario, replay->scenario->clients[client].node, id), phases[look.phase]);
 	put_told(replay, client, to);
 	if (look.waiting_step != LOOK_NONE)
-		fprintf(to, "; %s has no answer yet", verb_name(replay->scenario->steps[look.waiting_step].verb));
+		fprintf(to, "; %s has no reply yet", verb_name(replay->scenario->steps[look.waiting_step].verb));
 	if (look.phase == LOOK_OPEN && !look.connected)
 		fputs("; its daemon is gone, but the client has not noticed", to);
 	fputc('\n', to);
@@ -454,7 +454,8 @@ static void who_node(const struct replay *replay, uint32_t index, FILE *to)
 		look.highest_expected, look.quorum);
 	if (look.sync != VQ_SYNC_NONE)
 		fprintf(to, ", in a sync");
-	fputs(is_wrong(replay, index, vq, &look) ? "  <- members are not the nodes that it reaches\n" : "\n", to);
+	fputs(is_wrong(replay, index, vq, &look) ? "  <- its members differ from the nodes that it reaches\n" : "\n",
+	      to);
 }
 
 /* Nodes that reach each other, each once, and who of them says that it is quorate. */
@@ -473,7 +474,7 @@ static void who_component(const struct replay *replay, uint32_t first, bool *don
 		ids[count++] = id_of(replay, i);
 		quorate += vq ? vq_quorate(vq) : is_quorate(replay, i, &info);
 	}
-	fputs("  together: ", to);
+	fputs("  partition: ", to);
 	print_nodeids(replay->scenario, ids, count, to);
 	free(ids);
 	if (quorate == count)
@@ -481,7 +482,7 @@ static void who_component(const struct replay *replay, uint32_t first, bool *don
 	else if (quorate == 0)
 		fputs("; not quorate\n", to);
 	else
-		fprintf(to, "; %u of %u believe that they are quorate\n", quorate, count);
+		fprintf(to, "; %u of %u consider themselves quorate\n", quorate, count);
 }
 
 void show_who(const struct replay *replay, FILE *to)
@@ -493,17 +494,17 @@ void show_who(const struct replay *replay, FILE *to)
 	for (uint32_t i = 0; i < replay->scenario->node_count; i++)
 		if (!done[i] && look_reaches(replay->stage.world, i, i))
 			who_component(replay, i, done, to);
-	fputs("What each node believes\n", to);
+	fputs("Each node's view\n", to);
 	for (uint32_t i = 0; i < replay->scenario->node_count; i++)
 		who_node(replay, i, to);
 	if (scenario_is_served(replay->scenario))
-		fputs("Which nodes have the vote of the quorum devices' server\n", to);
+		fputs("Which nodes have the quorum server's vote\n", to);
 	for (uint32_t i = 0; i < replay->scenario->node_count; i++)
 		if (*told_vote(replay->told, i))
 			fprintf(to, "  node %s: its device %s\n", node_called(replay->scenario, i, id),
 				told_vote(replay->told, i));
 	if (replay->scenario->client_count)
-		fputs("What each client was told\n", to);
+		fputs("What each client has received\n", to);
 	for (uint32_t i = 0; i < replay->scenario->client_count; i++)
 		if (told_is_shown(replay->told, replay->scenario, i))
 			show_client(replay, i, to);
@@ -518,12 +519,12 @@ static void put_due(void *ctx, const struct look_event *event)
 		"the ring orders its next message",
 		"a message is delivered",
 		"rings form",
-		"the node has its turn in the sync",
+		"the node runs its part of the sync",
 		"the clean stop ends",
 		"the daemon fails",
 		"a timer fires",
 		"dispatches",
-		"the scenario goes on",
+		"the scenario continues",
 		"a quorum device, its server, the network or a program acts",
 	};
 	const struct shown_lines *lines = ctx;

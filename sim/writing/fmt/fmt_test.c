@@ -183,7 +183,7 @@ static void test_mistakes_are_the_reader_s(void **state)
 		{HEAD "steps:\n  - strat: all\n",
 		 "s.yaml:4:5: unknown key in a step: 'strat': did you mean 'start'?"},
 		{HEAD "findings: [zzzzzzzz]\nsteps: [{start: all}]\n", "s.yaml:3:12: unknown rule 'zzzzzzzz'"},
-		{"", "s.yaml:1:1: an empty file: a scenario is expected"},
+		{"", "s.yaml:1:1: empty file: expected a scenario"},
 		{"%TAG !y! tag:yaml.org,2002:\n---\n" HEAD "steps: [{start: all}]\n",
 		 "s.yaml:1:1: a file with a %TAG line cannot be formatted: write the tags in full, and remove this "
 		 "line"},

@@ -83,11 +83,11 @@ static bool expects_nothing(const struct scenario *scenario)
 void lint_scenario(struct lint *lint, const struct scenario *scenario, const struct run_result *result)
 {
 	if (!scenario->description || !scenario->description[0])
-		lint_add(lint, LINT_NO_DESCRIPTION, scenario->at, "say in a sentence what the scenario shows",
+		lint_add(lint, LINT_NO_DESCRIPTION, scenario->at, "describe in one sentence what the scenario shows",
 			 "%s has no description", scenario->name);
 	if (expects_nothing(scenario))
 		lint_add(lint, LINT_EXPECTS_NOTHING, scenario->at, "add an expect to the steps that matter",
-			 "%s expects nothing: only the rules are judged", scenario->name);
+			 "%s has no expectations: only the rules are checked", scenario->name);
 	lint_expectations(lint, scenario);
 	lint_clients(lint, scenario);
 	lint_steps(lint, scenario);

@@ -35,8 +35,8 @@ static void unread(struct lint *lint, const struct scenario *scenario, uint32_t 
 	if (!some_step_expects(scenario) || scenario->finding_count)
 		return; /* that is another warning, or the finding is what is expected */
 	if (!callbacks_expected_of(scenario, track->client) && !something_expected_from(scenario, step))
-		lint_add(lint, LINT_UNREAD_TRACKER, track->at, "expect its callbacks, or leave it out",
-			 "no step expects callbacks of tracker %s, or anything else after it begins",
+		lint_add(lint, LINT_UNREAD_TRACKER, track->at, "expect its callbacks, or remove it",
+			 "no step expects callbacks of tracker %s, or anything else after it starts",
 			 scenario->clients[track->client].name);
 }
 
@@ -75,9 +75,8 @@ static void unused(struct lint *lint, const struct scenario *scenario, uint32_t 
 			first = step;
 	}
 	if (first && !callbacks_expected_of(scenario, client))
-		lint_add(lint, LINT_UNUSED_CLIENT, first->at,
-			 "expect the reply, let it ask something, or leave it out",
-			 "client %s asks nothing of votequorum, and no reply to it is expected",
+		lint_add(lint, LINT_UNUSED_CLIENT, first->at, "expect the reply, make a call with it, or remove it",
+			 "client %s makes no votequorum request, and no step expects its reply",
 			 scenario->clients[client].name);
 }
 

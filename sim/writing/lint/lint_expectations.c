@@ -14,16 +14,16 @@ static void empty_parts(struct lint *lint, const struct scenario *scenario, cons
 	for (uint32_t i = 0; i < expect->callbacks_count; i++)
 		if (expect->callbacks[i].subsequence && !expect->callbacks[i].count)
 			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->callbacks[i].at,
-				 "write callbacks for exactly none, or name the callbacks",
-				 "callbacks_include of %s is empty, so it always holds",
+				 "use callbacks to expect none, or list the callbacks",
+				 "callbacks_include of %s is empty, so it always passes",
 				 scenario->clients[expect->callbacks[i].client].name);
 	for (uint32_t i = 0; i < expect->info_count; i++)
 		if (!expect->info[i].given)
-			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->info[i].at, "name the fields to compare",
-				 "info of node %s names no field", node_called(scenario, expect->info[i].node, id));
+			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->info[i].at, "list the fields to compare",
+				 "info of node %s has no fields", node_called(scenario, expect->info[i].node, id));
 	if (expect->reply.at.line && !check_compares_reply(&expect->reply))
-		lint_add(lint, LINT_EMPTY_EXPECTATION, expect->reply.at, "name the error, CS_OK for one",
-			 "reply names neither an error nor a field");
+		lint_add(lint, LINT_EMPTY_EXPECTATION, expect->reply.at, "specify the error, for example CS_OK",
+			 "reply specifies neither an error nor a field");
 }
 
 /* ---- that cannot fail ---- */
@@ -31,8 +31,8 @@ static void empty_parts(struct lint *lint, const struct scenario *scenario, cons
 static void cannot_fail(struct lint *lint, const struct scenario *scenario, const struct expectation *expect)
 {
 	if (expect->has_split_brain && !expect->split_brain && scenario->node_count == 1)
-		lint_add(lint, LINT_CANNOT_FAIL, expect->split_brain_at, "leave it out",
-			 "one node alone has no split brain");
+		lint_add(lint, LINT_CANNOT_FAIL, expect->split_brain_at, "remove it",
+			 "a single node cannot have a split brain");
 }
 
 /* ---- that were met a moment ago ---- */
@@ -64,9 +64,9 @@ static void repeated_truths(struct lint *lint, const char *key, const struct nod
 	for (uint32_t i = 0; i < now_count; i++)
 		for (uint32_t j = 0; j < before_count; j++)
 			if (same_truth(&now[i], &before[j]))
-				lint_add(lint, LINT_REPEATED, now[i].at, "leave it out",
-					 "%s was expected so on line %u, and nothing since can change it", key,
-					 before[j].at.line);
+				lint_add(lint, LINT_REPEATED, now[i].at, "remove it",
+					 "%s repeats the expectation on line %u, and no step since can change it",
+					 key, before[j].at.line);
 }
 
 static bool same_info(const struct info_pattern *a, const struct info_pattern *b)
@@ -80,8 +80,8 @@ static void repeated_infos(struct lint *lint, const struct expectation *now, con
 	for (uint32_t i = 0; i < now->info_count; i++)
 		for (uint32_t j = 0; j < before->info_count; j++)
 			if (same_info(&now->info[i], &before->info[j]))
-				lint_add(lint, LINT_REPEATED, now->info[i].at, "leave it out",
-					 "info was expected so on line %u, and nothing since can change it",
+				lint_add(lint, LINT_REPEATED, now->info[i].at, "remove it",
+					 "info repeats the expectation on line %u, and no step since can change it",
 					 before->info[j].at.line);
 }
 
@@ -125,8 +125,8 @@ static void lint_top_always(struct lint *lint, const struct scenario *scenario)
 
 	lint_always(lint, scenario, always);
 	if (always && scenario->step_count == 1)
-		lint_add(lint, LINT_CANNOT_FAIL, always->at, "add the steps that it should hold through",
-			 "always begins when the first step ends, and there is no other step");
+		lint_add(lint, LINT_CANNOT_FAIL, always->at, "add the steps during which it must hold",
+			 "always applies from the end of the first step, but there is no other step");
 }
 
 void lint_expectations(struct lint *lint, const struct scenario *scenario)
@@ -140,8 +140,8 @@ void lint_expectations(struct lint *lint, const struct scenario *scenario)
 		empty_parts(lint, scenario, expect);
 		if (!check_compares(expect) && !expect->callbacks_count && !expect->info_count &&
 		    !expect->reply.at.line)
-			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->at, "say what is expected, or leave it out",
-				 "expect names nothing to compare");
+			lint_add(lint, LINT_EMPTY_EXPECTATION, expect->at, "add an expectation, or remove it",
+				 "expect has nothing to compare");
 		cannot_fail(lint, scenario, expect);
 		lint_always(lint, scenario, expect->always);
 		repeated(lint, scenario, i);

@@ -37,11 +37,11 @@ void lint_result(struct lint *lint, const struct scenario *scenario, const struc
 		words = verdict_words(scenario, verdict);
 		if (!step->server && !is_idle(lint, step->at)) /* votes move without any ring */
 			lint_add(lint, LINT_INERT_FAULT, step->at,
-				 "leave it out, or let it matter: another node, another moment, a longer wait",
+				 "remove it, or make it matter: use another node, another time or a longer wait",
 				 "%s: %s", verb_name(step->verb), words.came);
 		verdict_words_free(&words);
 	}
 	if (result->vacuous)
 		lint_add(lint, LINT_VACUOUS, scenario->at, "add a trackstart on a node whose view matters",
-			 "%s: no tracker is told anything in the run", scenario->name);
+			 "%s: no tracker receives a callback in the run", scenario->name);
 }

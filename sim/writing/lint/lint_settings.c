@@ -42,8 +42,8 @@ static void tell_setting(struct lint *lint, const struct scenario *scenario, con
 	if (!size)
 		return;
 	all[size - 1] = 0; /* the last full stop: more follows */
-	lint_add(lint, LINT_SETTING, scenario->at, "or tag the scenario 'setting', if it is there to show that",
-		 "%s: %s", scenario->name, all);
+	lint_add(lint, LINT_SETTING, scenario->at, "or tag the scenario 'setting' if this is intended", "%s: %s",
+		 scenario->name, all);
 }
 
 /* Those that have a command, and no mode: they are off. */
@@ -93,12 +93,13 @@ static void lint_own_devices(struct lint *lint, const struct scenario *scenario,
 		usual = usual != NULL ? usual : device;
 		if (!wants_same_rules(usual, device))
 			lint_add(lint, LINT_SETTING, at, "give all nodes the same algorithm and tie_breaker",
-				 "the quorum server refuses the device of node %s beside the others",
+				 "the quorum server rejects the device of node %s, which conflicts with the others",
 				 node_called(scenario, i, id));
 		if (device->refusal == NULL || conf_same_settings(device, scenario->device))
 			continue;
-		lint_add(lint, LINT_SETTING, at, "mend that setting: without its device a node gets no vote",
-			 "corosync-qdevice of node %s ends as soon as it starts: %.*s", node_called(scenario, i, id),
+		lint_add(lint, LINT_SETTING, at,
+			 "fix that setting: without its device the node does not get the device's vote",
+			 "corosync-qdevice on node %s exits at startup: %.*s", node_called(scenario, i, id),
 			 size_of_sentence(device->refusal), device->refusal);
 		return;
 	}
@@ -121,11 +122,11 @@ static void lint_seconds(struct lint *lint, const struct scenario *scenario)
 		if (!key->is_time || !conf_is_set(config, key) || conf_number(key, config) == 0 ||
 		    conf_number(key, config) > CONF_SECONDS_LIKELY)
 			continue;
-		lint_add(lint, LINT_SETTING, scenario->at, "write seconds with their unit, as in 20s",
+		lint_add(lint, LINT_SETTING, scenario->at, "for seconds, add the unit, as in 20s",
 			 "%s: %s: %u is in milliseconds", scenario->name, key->name, conf_number(key, config));
 	}
 	if (scenario->totem.token_ms <= CONF_SECONDS_LIKELY)
-		lint_add(lint, LINT_SETTING, scenario->at, "write seconds with their unit, as in 3s",
+		lint_add(lint, LINT_SETTING, scenario->at, "for seconds, add the unit, as in 3s",
 			 "%s: token: %u is in milliseconds", scenario->name, scenario->totem.token_ms);
 }
 
@@ -136,22 +137,21 @@ void lint_unmeant(struct lint *lint, const struct scenario *scenario)
 	struct position at = scenario->at;
 
 	if (conf != NULL && !conf->has_quorum && scenario->refusal == NULL)
-		lint_add(lint, LINT_SETTING, at, "write 'provider: corosync_votequorum' into its section quorum",
+		lint_add(lint, LINT_SETTING, at, "add 'provider: corosync_votequorum' to its quorum section",
 			 "with this corosync.conf corosync runs without votequorum");
 	if (conf == NULL)
 		lint_seconds(lint, scenario);
 	for (uint32_t i = 0; conf != NULL && i < conf->remark_count; i++)
 		if (conf->remark[i].weighs && scenario->refusal == NULL)
 			lint_add(lint, LINT_SETTING, at, conf->remark[i].text,
-				 "line %u of the corosync.conf is likely not meant so", conf->remark[i].line);
+				 "line %u of the corosync.conf is probably a mistake", conf->remark[i].line);
 	if (device != NULL && has_idle_heuristics(device))
-		lint_add(lint, LINT_SETTING, at, "write 'mode: on' into them",
-			 "the heuristics never run: their mode is off when it is not given");
+		lint_add(lint, LINT_SETTING, at, "add 'mode: on' to the heuristics",
+			 "the heuristics never run: their mode defaults to off");
 	if (device != NULL && sees_no_node(scenario, device))
 		lint_add(lint, LINT_SETTING, at, "write tie_breaker: highest, or give the nodes small ids",
-			 "of two equal parts neither goes on: the algorithm lms with tie_breaker: lowest looks at "
-			 "ids below "
-			 "%u only, and all nodes have larger ones",
+			 "after an even split neither partition stays quorate: the lms algorithm with tie_breaker: "
+			 "lowest considers only ids below %u, and all node ids are larger",
 			 QNETD_ID_UNSEEN);
 	if (device != NULL)
 		lint_devices(lint, scenario);
@@ -159,9 +159,8 @@ void lint_unmeant(struct lint *lint, const struct scenario *scenario)
 		return;
 	if (conf == NULL && device->refusal_line != 0) /* else the line of another file */
 		at = (struct position){device->refusal_line, 1};
-	lint_add(lint, LINT_SETTING, at, "mend that setting: without its device no node gets the vote",
-		 "corosync-qdevice ends as soon as it starts: %.*s", size_of_sentence(device->refusal),
-		 device->refusal);
+	lint_add(lint, LINT_SETTING, at, "fix that setting: without the device no node gets its vote",
+		 "corosync-qdevice exits at startup: %.*s", size_of_sentence(device->refusal), device->refusal);
 }
 
 void lint_settings(struct lint *lint, const struct scenario *scenario)

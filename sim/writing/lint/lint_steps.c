@@ -34,9 +34,9 @@ static void network_step(struct lint *lint, const struct step *step, struct spli
 	if (step->verb == VERB_PARTITION)
 		split_as(next, step);
 	if (memcmp(now->group, next->group, size) == 0)
-		lint_add(lint, LINT_IDLE_STEP, step->at, "leave it out, or split the network first",
-			 step->verb == VERB_HEAL ? "heal: the network is whole already"
-						 : "partition: the network is split so already");
+		lint_add(lint, LINT_IDLE_STEP, step->at, "remove it, or partition the network first",
+			 step->verb == VERB_HEAL ? "heal: the network is not partitioned"
+						 : "partition: the network is already partitioned this way");
 	memcpy(now->group, next->group, size);
 }
 
@@ -60,8 +60,7 @@ void lint_steps(struct lint *lint, const struct scenario *scenario)
 			network_step(lint, step, &now, &next);
 		if (waits_for_nothing(step))
 			lint_add(lint, LINT_IDLE_STEP, step->at,
-				 "leave it out: every step waits until the cluster has settled",
-				 "wait: no time passes");
+				 "remove it: every step waits until the cluster has settled", "wait: no time passes");
 	}
 	free(now.group);
 	free(next.group);

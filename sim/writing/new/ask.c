@@ -51,7 +51,7 @@ static bool ask_nodes(const char *otherwise, uint32_t *nodes, FILE *in, FILE *ou
 		number = strtoul(answer, &end, 10);
 		if (answer[0] >= '0' && answer[0] <= '9' && !*end && number >= 1 && number <= SKETCH_NODES_MAX)
 			break;
-		fprintf(out, "A number from 1 to %u, please.\n", SKETCH_NODES_MAX);
+		fprintf(out, "Enter a number from 1 to %u.\n", SKETCH_NODES_MAX);
 	}
 	*nodes = (uint32_t)number;
 	return true;
@@ -115,9 +115,9 @@ bool ask_sketch(struct sketch *sketch, char name[128], char path[1024], FILE *in
 		return false;
 	sketch->no_client = answer[0] == 'n' || answer[0] == 'N';
 	(void)completed(sketch, made);
-	if (!ask_author("Name of the scenario?", made, name, 128, in, out))
+	if (!ask_author("Scenario name?", made, name, 128, in, out))
 		return false;
 	sketch->name = name;
 	snprintf(file, sizeof file, "%s.yaml", name);
-	return ask_author("File to write?", file, path, 1024, in, out);
+	return ask_author("Output file?", file, path, 1024, in, out);
 }

@@ -577,9 +577,8 @@ static void plan_tracking(struct sketch_plan *plan, const uint32_t *place, const
 	snprintf(plan->nodes, sizeof plan->nodes, "%u", filling.nodes);
 	snprintf(plan->quorum, sizeof plan->quorum, "%s", quorum);
 	snprintf(plan->description, sizeof plan->description,
-		 "Flags of trackstart: %s. What comes then: %s; %s; dispatch type %s.",
-		 axis_flags.words[place[0]].says, axis_events.words[event].says, axis_features.words[feature].says,
-		 type);
+		 "trackstart flags: %s. Event: %s; %s; dispatch type %s.", axis_flags.words[place[0]].says,
+		 axis_events.words[event].says, axis_features.words[feature].says, type);
 	add_steps(plan, &filling, recipe->before);
 	plan->client_from = event == MET_TRACK_AGAIN ? plan->count - 1 : plan->count;
 	snprintf(text, sizeof text, "trackstart: {$m, flags: %s}", flags);
@@ -613,7 +612,7 @@ static void plan_error(struct sketch_plan *plan, const uint32_t *place)
 	char text[256];
 
 	snprintf(plan->nodes, sizeof plan->nodes, "3");
-	snprintf(plan->description, sizeof plan->description, "%s is answered %s.", verb_name(verb),
+	snprintf(plan->description, sizeof plan->description, "%s returns %s.", verb_name(verb),
 		 vq_error_name(error));
 	add_steps(plan, &filling, "start: all");
 	if (own) {
@@ -650,7 +649,7 @@ static void plan_libquorum(struct sketch_plan *plan, const uint32_t *place)
 					.libquorum = place[1] ? "node: 1, client: asker, library: quorum, model: 1"
 							      : "node: 1, client: asker, library: quorum"};
 
-	snprintf(plan->description, sizeof plan->description, "What libquorum tells, %s: %s.",
+	snprintf(plan->description, sizeof plan->description, "libquorum notifications, %s: %s.",
 		 axis_models.words[place[1]].says, axis_news.words[place[0]].says);
 	snprintf(plan->nodes, sizeof plan->nodes, "3");
 	add_steps(plan, &filling, steps[place[0]]);
@@ -682,7 +681,7 @@ static void plan_served(struct sketch_plan *plan, const uint32_t *place)
 	const struct filling filling = {.nodes = 2};
 	const char *algorithm = axis_algorithms.words[place[1]].name;
 
-	snprintf(plan->description, sizeof plan->description, "Quorum devices that vote by themselves, by %s: %s.",
+	snprintf(plan->description, sizeof plan->description, "corosync-qdevice with the %s algorithm: %s.",
 		 algorithm, axis_served.words[place[0]].says);
 	snprintf(plan->nodes, sizeof plan->nodes, "2");
 	snprintf(plan->quorum, sizeof plan->quorum, "device: {model: net, %snet: {algorithm: %s}%s}",
@@ -715,7 +714,7 @@ void hole_plan(struct sketch_plan *plan, const struct sketch *sketch)
 		plan_check(plan, place);
 	}
 	if (coverage_kind_of(sketch->hole) == COVERAGE_HISTORY)
-		snprintf(plan->description, sizeof plan->description, "Row %u of the history. Once wrong: %s.",
+		snprintf(plan->description, sizeof plan->description, "Regression %u from corosync's history: %s.",
 			 sketch->hole - coverage_table(COVERAGE_HISTORY)->first + 1,
 			 axis_rows.words[sketch->hole - coverage_table(COVERAGE_HISTORY)->first].says);
 }
@@ -778,12 +777,12 @@ int hole_complete(struct sketch *sketch, char name[128], char *message, size_t m
 
 	coverage_place(cell_of_steps(sketch), place);
 	if (never) {
-		snprintf(message, message_size, "no run can do that: %s (%s)", never->why, never->source);
+		snprintf(message, message_size, "no run can reach this: %s (%s)", never->why, never->source);
 		return -1;
 	}
 	if (kind == COVERAGE_CONFIGURATION && !check_recipe_of(place)) {
-		snprintf(message, message_size, "no steps are known that bring '%s' %s",
-			 axis_checks.words[place[0]].name, axis_stages.words[place[1]].says);
+		snprintf(message, message_size, "no known steps produce '%s' %s", axis_checks.words[place[0]].name,
+			 axis_stages.words[place[1]].says);
 		return -1;
 	}
 	sketch->nodes = nodes_of(kind, place);

@@ -272,7 +272,7 @@ void sketch_put_findings(const struct run_result *result, FILE *to)
 		between = ", ";
 	}
 	if (*between == ',')
-		fputs("] # a defect of corosync that shows here: the run holds when it does\n", to);
+		fputs("] # a known corosync defect: the run passes if it occurs\n", to);
 	free(told);
 }
 
@@ -286,7 +286,7 @@ void sketch_put_hazards(const struct run_result *result, FILE *to)
 		if (verdict->kind != VERDICT_HAZARD || told >> verdict->hazard & 1)
 			continue;
 		told |= 1u << verdict->hazard;
-		fprintf(to, "# It shows hazard H%u, which the manual admits: votesim run explains it.\n",
+		fprintf(to, "# This scenario shows hazard H%u, a documented limitation; votesim run explains it.\n",
 			verdict->hazard);
 	}
 }
@@ -294,8 +294,8 @@ void sketch_put_hazards(const struct run_result *result, FILE *to)
 static void put_head(const struct sketch *sketch, const struct sketch_plan *plan, const struct run_result *result,
 		     FILE *to)
 {
-	fputs("# These expectations were taken from a run. Check that they are what you want, and change the rest:\n"
-	      "# votesim-scenario(5) has every word.\n",
+	fputs("# These expectations were taken from a run. Check that they are what you want, and edit as needed.\n"
+	      "# See votesim-scenario(5) for all keys.\n",
 	      to);
 	sketch_put_hazards(result, to);
 	fputs("scenario: ", to);
@@ -305,9 +305,9 @@ static void put_head(const struct sketch *sketch, const struct sketch_plan *plan
 	sketch_put_findings(result, to);
 	fprintf(to, "cluster:\n  nodes: %s\n", plan->nodes);
 	if (plan->quorum[0])
-		fprintf(to, "  quorum: {%s} # corosync.conf's own keys and defaults\n", plan->quorum);
+		fprintf(to, "  quorum: {%s} # same keys and defaults as corosync.conf\n", plan->quorum);
 	if (plan->has_server)
-		fputs("  qnetd: true # a server, and on each node corosync-qdevice, which asks it\n", to);
+		fputs("  qnetd: true # a quorum server, and corosync-qdevice on each node\n", to);
 }
 
 static void put_expect(const struct seen_step *step, const char *comment, bool tracking, FILE *to)
@@ -332,7 +332,7 @@ static char *write_text(const struct sketch *sketch, const struct sketch_plan *p
 
 	ALWAYS_GETS(to != NULL);
 	put_head(sketch, plan, result, to);
-	fputs("steps: # each begins when the cluster has settled\n", to);
+	fputs("steps: # each starts when the cluster has settled\n", to);
 	for (uint32_t i = 0; i < plan->count; i++) {
 		fprintf(to, "  - %s", plan->steps[i].text);
 		if (plan->steps[i].comment)
@@ -340,7 +340,7 @@ static char *write_text(const struct sketch *sketch, const struct sketch_plan *p
 		fputc('\n', to);
 		if (seen)
 			put_expect(&seen->steps[i],
-				   i == plan->client_from ? " # exactly these, in this order, since the step began"
+				   i == plan->client_from ? " # exactly these, in this order, since the step started"
 							  : "",
 				   !sketch->no_client && i >= plan->client_from, to);
 	}
@@ -396,13 +396,12 @@ static int try_text(const struct sketch *sketch, const char *text, char *message
 		return status;
 	if (result.failures) {
 		(void)snprintf(message, message_size,
-			       "the scenario gave something else when it ran again: expected %s, got %s",
+			       "the scenario behaved differently in a second run: expected %s, got %s",
 			       result.verdicts[0].expected, result.verdicts[0].came);
 		status = -1;
 	}
 	if (status == 0 && !fills(sketch, &result)) {
-		(void)snprintf(message, message_size,
-			       "no steps are known that fill this: start from another scenario");
+		(void)snprintf(message, message_size, "no known steps cover this: start from another scenario");
 		status = -1;
 	}
 	run_result_free(&result);
@@ -416,11 +415,12 @@ static char *write_seen(const struct sketch *sketch, const struct sketch_plan *p
 	char *text;
 
 	if (seen->refusal[0]) {
-		(void)snprintf(message, message_size, "corosync would not start with that: %s", seen->refusal);
+		(void)snprintf(message, message_size, "corosync would not start with this configuration: %s",
+			       seen->refusal);
 		return NULL;
 	}
 	if (result->stuck) {
-		(void)snprintf(message, message_size, "the run did not come to its end: %s", result->stuck);
+		(void)snprintf(message, message_size, "the run did not finish: %s", result->stuck);
 		return NULL;
 	}
 	text = write_text(sketch, plan, seen, result);

@@ -26,21 +26,21 @@ enum { FAULT_CRASH, FAULT_STOP, FAULT_PARTITION, FAULT_PAUSE, FAULT_POWER, FAULT
 const struct sketch_word sketch_features[] = {
 	[FEATURE_NONE] = {"none", "a plain majority"},
 	[FEATURE_TWO_NODE] = {"two_node", "one of two nodes is enough"},
-	[FEATURE_WAIT_FOR_ALL] = {"wait_for_all", "quorate only after all nodes were seen once"},
-	[FEATURE_TIE_BREAKER] = {"auto_tie_breaker", "half of the nodes is enough, the half with the lowest id"},
-	[FEATURE_LAST_MAN] = {"last_man_standing", "expected votes follow the nodes that are left"},
-	[FEATURE_DOWNSCALE] = {"allow_downscale", "expected votes follow clean stops"},
+	[FEATURE_WAIT_FOR_ALL] = {"wait_for_all", "quorate only after all nodes have been seen once"},
+	[FEATURE_TIE_BREAKER] = {"auto_tie_breaker", "half of the nodes is enough if it includes the lowest id"},
+	[FEATURE_LAST_MAN] = {"last_man_standing", "expected votes shrink to the remaining nodes"},
+	[FEATURE_DOWNSCALE] = {"allow_downscale", "expected votes shrink after clean stops"},
 	[FEATURE_DEVICE] = {"device", "a quorum device, whose server votes for one half"},
 	{NULL, NULL},
 };
 
 const struct sketch_word sketch_faults[] = {
-	[FAULT_CRASH] = {"crash", "a node loses power and starts again"},
-	[FAULT_STOP] = {"stop", "a node is shut down cleanly and starts again"},
+	[FAULT_CRASH] = {"crash", "a node loses power and restarts"},
+	[FAULT_STOP] = {"stop", "a node shuts down cleanly and restarts"},
 	[FAULT_PARTITION] = {"partition", "the network splits in two and heals"},
-	[FAULT_PAUSE] = {"pause", "a daemon is not scheduled for longer than the token, then is again"},
-	[FAULT_POWER] = {"power", "all nodes lose power and start again"},
-	[FAULT_SERVER] = {"server", "the quorum device's server dies, and starts again"},
+	[FAULT_PAUSE] = {"pause", "a daemon stalls for longer than the token timeout, then resumes"},
+	[FAULT_POWER] = {"power", "all nodes lose power and restart"},
+	[FAULT_SERVER] = {"server", "the quorum server dies and restarts"},
 	{NULL, NULL},
 };
 
@@ -87,13 +87,12 @@ int sketch_complete(struct sketch *sketch, char name[128], char *message, size_t
 	for (uint32_t i = 0; i < sketch->fault_count; i++)
 		if (sketch->nodes == 1 && sketch->faults[i] == FAULT_PARTITION) {
 			snprintf(message, message_size,
-				 "one node cannot be split: --nodes 2 or more, or another fault");
+				 "a single node cannot be partitioned: use --nodes 2 or more, or another fault");
 			return -1;
 		}
 	for (uint32_t i = 0; i < sketch->fault_count; i++)
 		if (sketch->feature != FEATURE_DEVICE && sketch->faults[i] == FAULT_SERVER) {
-			snprintf(message, message_size,
-				 "there is no server without a quorum device: --feature device");
+			snprintf(message, message_size, "this fault needs a quorum device: add --feature device");
 			return -1;
 		}
 	if (sketch->feature == FEATURE_TWO_NODE && sketch->nodes != 2) {
@@ -169,7 +168,7 @@ static void add_partition(struct sketch_plan *plan, const struct sketch *sketch)
 
 	put_ids(one, sizeof one, 1, first);
 	put_ids(other, sizeof other, first + 1, sketch->nodes);
-	add(plan, half ? "into halves" : "into a majority and the others", "partition: [[%s], [%s]]", one, other);
+	add(plan, half ? "into halves" : "into a majority and a minority", "partition: [[%s], [%s]]", one, other);
 }
 
 static void add_window(struct sketch_plan *plan, const struct sketch *sketch)
@@ -187,7 +186,7 @@ static void add_fault(struct sketch_plan *plan, const struct sketch *sketch, uin
 		add(plan, NULL, "heal: all");
 		return;
 	case FAULT_PAUSE:
-		add(plan, "the others lose the token, and go on without it", "pause: %u", sketch->nodes)->paused =
+		add(plan, "the others lose the token and continue without it", "pause: %u", sketch->nodes)->paused =
 			sketch->nodes;
 		add(plan, NULL, "resume: %u", sketch->nodes);
 		return;
@@ -196,7 +195,7 @@ static void add_fault(struct sketch_plan *plan, const struct sketch *sketch, uin
 		add(plan, NULL, "start: all");
 		return;
 	case FAULT_SERVER:
-		add(plan, "its devices notice at once", "kill: qnetd");
+		add(plan, "the quorum devices notice immediately", "kill: qnetd");
 		add(plan, NULL, "start: qnetd");
 		return;
 	default:
@@ -216,7 +215,7 @@ static void describe_plan(struct sketch_plan *plan, const struct sketch *sketch)
 		used += snprintf(plan->description + used, sizeof plan->description - (size_t)used, "%s %s",
 				 i ? ";" : "", sketch_faults[sketch->faults[i]].says);
 	snprintf(plan->description + used, sizeof plan->description - (size_t)used, ".");
-	snprintf(plan->nodes, sizeof plan->nodes, "%u # ids 1 to %u, a vote each", sketch->nodes, sketch->nodes);
+	snprintf(plan->nodes, sizeof plan->nodes, "%u # ids 1 to %u, one vote each", sketch->nodes, sketch->nodes);
 	snprintf(plan->quorum, sizeof plan->quorum, "%s", quorum_of(sketch));
 	plan->has_server = sketch->feature == FEATURE_DEVICE;
 	plan->client_from = 1;
