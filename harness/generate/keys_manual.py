@@ -1,6 +1,6 @@
-"""The lists of keys in votesim-scenario.5, made of sim/scenario/language.yaml. `python3 -m harness.generate.language` writes them.
+"""Generates the lists of keys in votesim-scenario.5 from sim/scenario/language.yaml, for harness.generate.language.
 
-A comment above a list says whose keys it has: `.\\" words: cluster`. Of steps and expectations a list has some groups:
+A comment above each list names its mapping: `.\\" words: cluster`. For steps and expectations it can also select groups:
 `.\\" words: step: Network, Time`.
 """
 
@@ -11,15 +11,15 @@ Json = dict[str, Any]
 
 
 class Lists:
-    def __init__(self, words: Json, value: Callable[[str], Json]):
-        """value: what JSON Schema says of a value in the notation of language.yaml."""
-        self.words, self.value = words, value
-        self.mappings = words["mappings"] | words["calls"] | words["parts"]
+    def __init__(self, spec: Json, value: Callable[[str], Json]):
+        """`value` converts the value notation of language.yaml to JSON Schema."""
+        self.spec, self.value = spec, value
+        self.mappings = spec["mappings"] | spec["calls"] | spec["parts"]
 
     def kind(self, part: Json) -> str:
-        """What a value may be, in a few words."""
+        """A short description of the accepted values."""
         if "$ref" in part:
-            return self.called(part["$ref"].rpartition("/")[2])
+            return self.label(part["$ref"].rpartition("/")[2])
         if "anyOf" in part:
             kinds = [self.kind(choice) for choice in part["anyOf"]]
             return " | ".join(dict.fromkeys(kind for kind in kinds if kind))
@@ -27,63 +27,63 @@ class Lists:
             return " | ".join(part["enum"])
         if part.get("type") == "array":
             items = part["items"]
-            return "list" if isinstance(items, list) or not items else f"list of {several(self.kind(items))}"
+            return "list" if isinstance(items, list) or not items else f"list of {plural(self.kind(items))}"
         if part.get("type") == "object":
             keys = part.get("propertyNames", {}).get("pattern", "")
-            return f"mapping of {'nodes' if '[0-9]+|0x' in keys else 'names'} to {several(self.kind(part['additionalProperties']))}"
+            return f"mapping of {'nodes' if '[0-9]+|0x' in keys else 'names'} to {plural(self.kind(part['additionalProperties']))}"
         return {"integer": "number"}.get(part.get("type", ""), "")
 
-    def called(self, name: str) -> str:
+    def label(self, name: str) -> str:
         if name == "placeholder":
             return ""
-        if name in self.words["types"]:
-            called: str = self.words["types"][name].get("label", name)
-            return called
+        if name in self.spec["types"]:
+            label: str = self.spec["types"][name].get("label", name)
+            return label
         mapping = self.mappings.get(name, {})
         short = self.kind(self.value(mapping["short"])) if "short" in mapping else ""
         return f"{short} | mapping" if short else "mapping"
 
-    def item(self, names: list[str], described: Json) -> str:
-        kind = described.get("label") or self.kind(self.value(described["value"]))
-        text = described.get("manual", "").rstrip("\n") or sentences(described["description"])
-        more = ["Required."] if described.get("required") else []
-        more += [f"Default: {described['default']}."] if "default" in described else []
-        lines = [*more, text] if ".Pp" in text else [text, *more]
+    def item(self, names: list[str], entry: Json) -> str:
+        kind = entry.get("label") or self.kind(self.value(entry["value"]))
+        text = entry.get("manual", "").rstrip("\n") or to_mdoc(entry["description"])
+        notes = ["Required."] if entry.get("required") else []
+        notes += [f"Default: {entry['default']}."] if "default" in entry else []
+        lines = [*notes, text] if ".Pp" in text else [text, *notes]
         return "\n".join([f".It Cm {' , '.join(names)} : Ar {kind}", *lines, ""])
 
     def items(self, keys: Json) -> str:
-        """With those in one entry that are told together."""
+        """One entry per key. Keys with `listed_with` share another key's entry."""
         text = ""
-        for name, described in keys.items():
-            if "listed_with" not in described:
-                text += self.item([name, *(other for other, one in keys.items() if one.get("listed_with") == name)], described)
+        for name, entry in keys.items():
+            if "listed_with" not in entry:
+                text += self.item([name, *(other for other, one in keys.items() if one.get("listed_with") == name)], entry)
         return text
 
     def calls(self) -> str:
-        """Every library call, with the keys that are its own."""
+        """Every library call, with its own keys."""
         text = ""
-        for name, mapping in self.words["calls"].items():
-            says = self.words["mappings"]["step"]["keys"][name]["description"]
-            text += f".It Cm {name}\n{sentences(says)}\n"
+        for name, mapping in self.spec["calls"].items():
+            description = self.spec["mappings"]["step"]["keys"][name]["description"]
+            text += f".It Cm {name}\n{to_mdoc(description)}\n"
             if "keys" in mapping:
                 text += f".Bl -tag -width Ds -compact\n{self.items(mapping['keys'])}.El\n"
         return text
 
-    def list_of(self, what: str) -> str:
-        """What stands between .Bl and .El below the comment."""
-        if what == "calls":
+    def list_of(self, marker: str) -> str:
+        """The entries between .Bl and .El for one marker comment."""
+        if marker == "calls":
             return self.calls()
-        names, _, groups = what.partition(": ")
-        keys = {key: described for name in names.split(", ") for key, described in self.mappings[name]["keys"].items()}
-        return self.items({key: described for key, described in keys.items() if described.get("group", "") in groups.split(", ")})
+        names, _, groups = marker.partition(": ")
+        keys = {key: entry for name in names.split(", ") for key, entry in self.mappings[name]["keys"].items()}
+        return self.items({key: entry for key, entry in keys.items() if entry.get("group", "") in groups.split(", ")})
 
 
-def several(kind: str) -> str:
+def plural(kind: str) -> str:
     return kind if " " in kind or kind.endswith("s") else re.sub(r"(ch|s|x)$", r"\1e", kind) + "s"
 
 
-def sentences(text: str) -> str:
-    """A sentence a line, `words` as .Ql sets them."""
+def to_mdoc(text: str) -> str:
+    """Converts text to mdoc: one sentence per line, and `code` as .Ql."""
     lines = []
     for sentence in re.split(r"(?<=[a-z0-9)`]\.) (?=[A-Z`])", text):
         parts = re.split(r"`([^`]*)`([.,;:)]*)", sentence)
@@ -93,20 +93,20 @@ def sentences(text: str) -> str:
     return "\n".join(lines)
 
 
-def written(page: str, words: Json, value: Callable[[str], Json]) -> str:
-    """What the page should be."""
-    lists = Lists(words, value)
-    lines, made = page.splitlines(keepends=True), []
+def update_page(page: str, spec: Json, value: Callable[[str], Json]) -> str:
+    """Returns the page with its lists regenerated."""
+    lists = Lists(spec, value)
+    lines, output = page.splitlines(keepends=True), []
     while lines:
         line = lines.pop(0)
-        made.append(line)
+        output.append(line)
         mark = re.match(r'\.\\" words: (.*)', line)
         if not mark or mark[1] == "quirks":
             continue
-        made += [lines.pop(0), lists.list_of(mark[1])]
+        output += [lines.pop(0), lists.list_of(mark[1])]
         depth = 1
         while depth:
             depth += lines[0].startswith(".Bl") - lines[0].startswith(".El")
             if depth:
                 lines.pop(0)
-    return "".join(made)
+    return "".join(output)

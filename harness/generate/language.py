@@ -22,18 +22,18 @@ from harness.support import ROOT, make
 Json = dict[str, Any]
 SOURCE = f"{ROOT}/sim/scenario/language.yaml"
 
-# How the reader takes a value of a type; what is not here is read by code of its own.
+# The parser's WORD_* type for each value type. Other types are parsed by custom code.
 READ = {"text": "TEXT", "title": "TEXT", "clientName": "TEXT", "deviceName": "TEXT", "userName": "TEXT", "nodeName": "TEXT",
         "boolean": "BOOL", "switch": "SWITCH", "number": "NUMBER", "number64": "NUMBER64", "duration": "DURATION", "millis": "MILLIS",
         "ratio": "RATIO", "nodeid": "NODEID", "id": "NODE", "nodes": "NODES", "machines": "NODES"}
 
 
-# What may stand in a step beside its verb. The reader finds verbs behind these, by their number.
+# The keys of a step other than its verb. In the parser's table the verbs follow these, indexed by enum verb.
 MODIFIERS = ("name", "at", "after", "settle", "repeat")
 
 
 def core_schema(node: yaml.Node) -> Any:
-    """A composed node as data, scalars by YAML 1.2's core schema, keys as text: as editors hand it to a schema."""
+    """Converts a YAML node as editors do before validation: scalars by the YAML 1.2 core schema, keys as strings."""
     if isinstance(node, yaml.MappingNode):
         return {key.value: core_schema(value) for key, value in node.value}
     if isinstance(node, yaml.SequenceNode):
@@ -59,14 +59,14 @@ def language() -> Json:
     return found
 
 
-def keys_of(words: Json, name: str) -> Json:
-    """The keys of a mapping, with those that it begins with."""
-    mapping = words["mappings"].get(name) or words["calls"].get(name) or words["parts"][name]
-    first = keys_of(words, mapping["extends"]) if "extends" in mapping else {}
+def keys_of(spec: Json, name: str) -> Json:
+    """The keys of a mapping, starting with those of the mapping that it extends."""
+    mapping = spec["mappings"].get(name) or spec["calls"].get(name) or spec["parts"][name]
+    first = keys_of(spec, mapping["extends"]) if "extends" in mapping else {}
     return {**first, **mapping.get("keys", {})}
 
 
-# ---- the reader's tables ----
+# ---- the parser's tables ----
 
 TABLES_HEAD = """\
 /* Generated from language.yaml by `python3 -m harness.generate.language`. Included only by vocabulary.c. */
@@ -84,19 +84,19 @@ TABLES_HEAD = """\
 """
 
 
-def reader_tables(words: Json) -> str:
+def parser_tables(spec: Json) -> str:
     lines = [TABLES_HEAD]
-    for name, mapping in (words["mappings"] | words["calls"]).items():
+    for name, mapping in (spec["mappings"] | spec["calls"]).items():
         if "title" not in mapping:
             continue
         lines.append(f'VOCABULARY(words_{name}, "{mapping["title"]}",')
-        for key, described in sorted(keys_of(words, name).items(), key=lambda item: name == "step" and item[0] not in MODIFIERS):
-            read = described["read"].upper() if "read" in described else READ.get(described["value"], "OTHER")
+        for key, entry in sorted(keys_of(spec, name).items(), key=lambda item: name == "step" and item[0] not in MODIFIERS):
+            read = entry["read"].upper() if "read" in entry else READ.get(entry["value"], "OTHER")
             place = f"[FIRST_VERB + VERB_{'NONE' if key == 'expect' else key.upper()}] = " if name == "step" and key not in MODIFIERS else ""
-            lines.append(f'\t{place}{{"{key}", WORD_{read}, {"REQUIRED" if described.get("required") else "OPTIONAL"}}},')
+            lines.append(f'\t{place}{{"{key}", WORD_{read}, {"REQUIRED" if entry.get("required") else "OPTIONAL"}}},')
         lines[-1] = lines[-1].removesuffix(",") + ");"
-    lines += ["", "static const struct vocabulary *const words_of_calls[] = {", *(f"\t&words_{name}," for name in words["calls"]), "};", ""]
-    lines += ["#define MAPPINGS \\", *(f'\t{{"{name}", &words_{name}}}, \\' for name, mapping in words["mappings"].items() if "title" in mapping)]
+    lines += ["", "static const struct vocabulary *const words_of_calls[] = {", *(f"\t&words_{name}," for name in spec["calls"]), "};", ""]
+    lines += ["#define MAPPINGS \\", *(f'\t{{"{name}", &words_{name}}}, \\' for name, mapping in spec["mappings"].items() if "title" in mapping)]
     return "\n".join(lines).removesuffix(", \\") + "\n\n#endif\n"
 
 
@@ -112,15 +112,15 @@ def reference(name: str) -> Json:
 
 
 class Schema:
-    def __init__(self, words: Json, names: Json):
-        self.words, self.names = words, names
+    def __init__(self, spec: Json, names: Json):
+        self.spec, self.names = spec, names
 
-    # Values, in the notation that language.yaml explains.
+    # A parser for the value notation that language.yaml describes.
 
     def value(self, text: str) -> Json:
         self.tokens = re.findall(r"'[^']*'|\.\.|[0-9]+|[A-Za-z_]\w*|[][{}:,|]", text)
         found = self.alternatives()
-        assert not self.tokens, f"{text}: not understood from {self.tokens[0]} on"
+        assert not self.tokens, f"{text}: syntax error at {self.tokens[0]}"
         return found
 
     def next_is(self, token: str) -> bool:
@@ -134,7 +134,7 @@ class Schema:
         while self.next_is("|"):
             choices.append(self.choice())
         plain: list[Json] = []
-        for choice in choices:  # words side by side are one list
+        for choice in choices:  # adjacent literals merge into one enum
             if "enum" in choice and plain and "enum" in plain[-1]:
                 plain[-1]["enum"] += choice["enum"]
             else:
@@ -154,7 +154,7 @@ class Schema:
                 return {"type": "array", "items": items, "minItems": len(items), "maxItems": len(items)}
             return {"type": "array", "items": items[0], **self.count("minItems", "maxItems")}
         if self.next_is("{"):
-            keys = self.mapped(self.tokens.pop(0))
+            keys = self.key_constraint(self.tokens.pop(0))
             self.tokens.remove(":")
             values = self.alternatives()
             self.tokens.remove("}")
@@ -167,7 +167,7 @@ class Schema:
         return {"type": "null"} if word == "null" else {} if word == "any" else reference(self.definition(word))
 
     def count(self, least: str, most: str) -> Json:
-        """2..768, 1.. or ..768; nothing when none of these comes next."""
+        """Parses a range such as 2..768, 1.. or ..768. Returns {} if none follows."""
         if ".." not in self.tokens[:2] or (self.tokens[0] != ".." and not self.tokens[0].isdigit()):
             return {}
         limits = {}
@@ -178,8 +178,8 @@ class Schema:
             limits[most] = int(self.tokens.pop(0))
         return limits
 
-    def mapped(self, kind: str) -> Json:
-        """What the keys of a mapping may be."""
+    def key_constraint(self, kind: str) -> Json:
+        """The constraint on a mapping's keys."""
         if kind == "name":
             return {}
         if kind == "quirk":
@@ -190,113 +190,113 @@ class Schema:
     # Definitions
 
     def definition(self, name: str) -> str:
-        """Its name in the schema: the calls' own begin with call_."""
-        if name in self.words["calls"]:
+        """The name of a definition in the schema. Library calls get the prefix call_."""
+        if name in self.spec["calls"]:
             return f"call_{name}"
-        assert name in self.words["types"] or name in self.words["mappings"] or name in self.words["parts"], f"{name} is no type and no mapping"
+        assert name in self.spec["types"] or name in self.spec["mappings"] or name in self.spec["parts"], f"{name} is neither a type nor a mapping"
         return re.sub(r"_(\w)", lambda letter: letter[1].upper(), name)
 
-    def type(self, described: Json) -> Json:
-        if "value" in described:
-            return {"$comment": described["description"], **self.value(described["value"])}
-        if "names" in described:
-            return {"$comment": described["description"], "anyOf": [*self.spellings(described), reference("placeholder")]}
-        fragment = {key: value.replace("${}", PLACEHOLDER) if key == "pattern" else value for key, value in described["json"].items()}
+    def type(self, entry: Json) -> Json:
+        if "value" in entry:
+            return {"$comment": entry["description"], **self.value(entry["value"])}
+        if "names" in entry:
+            return {"$comment": entry["description"], "anyOf": [*self.spellings(entry), reference("placeholder")]}
+        fragment = {key: value.replace("${}", PLACEHOLDER) if key == "pattern" else value for key, value in entry["json"].items()}
         if "items" in fragment:
             fragment["items"] = reference(fragment["items"])
-        return {"$comment": described["description"], **fragment}
+        return {"$comment": entry["description"], **fragment}
 
-    def spellings(self, described: Json) -> list[Json]:
-        """A name as it is, as C has it, and its number."""
-        names = self.names[described["names"]]
-        listed = described.get("only", list(names))
-        if described["names"] != "errors":
-            return [{"enum": listed}, {"type": "string", "pattern": f"^{described['prefix']}({'|'.join(listed)})$"},
+    def spellings(self, entry: Json) -> list[Json]:
+        """A constant can be written by name, by its C name, or as a number."""
+        names = self.names[entry["names"]]
+        listed = entry.get("only", list(names))
+        if entry["names"] != "errors":
+            return [{"enum": listed}, {"type": "string", "pattern": f"^{entry['prefix']}({'|'.join(listed)})$"},
                     {"type": "integer", "minimum": 0, "maximum": NUMBER_MAX}]
         errors = "|".join(name for name in listed if name != "OK")
         pattern = f"^CS_(OK|ERR_({errors}))$" if "OK" in listed else f"^CS_ERR_({errors})$"
         return [{"enum": listed}, {"type": "string", "pattern": pattern}, {"enum": [names[name] for name in listed]}]
 
-    def key(self, described: Json) -> Json:
-        value = self.value(described["value"])
-        default = described.get("default", "none")
-        description = described["description"] + ("" if default in ("none", "empty") else f" Default: {default}.")
-        return {"description": description, **({"allOf": [value]} if "$ref" in value else value), "examples": described["examples"]}
+    def key(self, entry: Json) -> Json:
+        value = self.value(entry["value"])
+        default = entry.get("default", "none")
+        description = entry["description"] + ("" if default in ("none", "empty") else f" Default: {default}.")
+        return {"description": description, **({"allOf": [value]} if "$ref" in value else value), "examples": entry["examples"]}
 
     def mapping(self, name: str) -> Json:
-        mapping = self.words["mappings"].get(name) or self.words["calls"].get(name) or self.words["parts"][name]
-        keys = keys_of(self.words, name)
-        required = [key for key, described in keys.items() if described.get("required")]
+        mapping = self.spec["mappings"].get(name) or self.spec["calls"].get(name) or self.spec["parts"][name]
+        keys = keys_of(self.spec, name)
+        required = [key for key, entry in keys.items() if entry.get("required")]
         rules = dict(mapping.get("rules", {})) | (one_verb(list(keys)) if name == "step" else {})
-        properties = {key: self.key(described) for key, described in keys.items()}
+        properties = {key: self.key(entry) for key, entry in keys.items()}
         for key, part in rules.get("then", {}).get("properties", {}).items():
             part |= {"description": keys[key]["description"], "examples": keys[key]["examples"][:1]}
         return {"type": "object", "additionalProperties": False, **({"required": required} if required else {}), "properties": properties,
                 **rules, "patternProperties": {**rules.get("patternProperties", {}), PLACEHOLDER: {}}}
 
-    def whole(self) -> Json:
-        words = self.words
+    def build(self) -> Json:
+        spec = self.spec
         top = self.mapping("scenario")
         del top["patternProperties"]
         definitions: Json = {"placeholder": {
             "description": "A matrix value. Inside braces or brackets, quote it so that any YAML parser can read it: \"${name}\".",
             "type": "string", "pattern": PLACEHOLDER}}
-        definitions |= {name: self.type(described) for name, described in words["types"].items()}
-        for name, mapping in (words["mappings"] | words["calls"] | words["parts"]).items():
+        definitions |= {name: self.type(entry) for name, entry in spec["types"].items()}
+        for name, mapping in (spec["mappings"] | spec["calls"] | spec["parts"]).items():
             if name == "scenario" or name.endswith("_keys"):
                 continue
             short = self.value(mapping["short"]) if "short" in mapping else {"anyOf": []}
             others = [part for part in short.get("anyOf", [short]) if part != reference("placeholder")]
             definitions[self.definition(name)] = {"$comment": mapping["description"], "anyOf": [*others, self.mapping(name), reference("placeholder")]}
         return {"$schema": "http://json-schema.org/draft-07/schema#", "title": "votesim scenario",
-                "description": words["mappings"]["scenario"]["description"], **top, "definitions": definitions}
+                "description": spec["mappings"]["scenario"]["description"], **top, "definitions": definitions}
 
 
 def one_verb(keys: list[str]) -> Json:
-    """A step has one verb or a repeat, or only expects."""
+    """A step has exactly one verb or repeat, or else only `expect`."""
     verbs = [{"required": [key]} for key in keys if key not in ("name", "at", "after", "settle", "expect")]
     return {"dependencies": {"at": {"not": {"required": ["after"]}}}, "oneOf": [*verbs, {"required": ["expect"], "not": {"anyOf": verbs}}]}
 
 
 def names_of_the_core() -> Json:
-    """Names of errors, flags, states and quirks, from the reader and the core."""
+    """The names of errors, flags, states and quirks, from the parser and the core."""
     make("build/sim/scenario/tool_vocabulary")
-    told = subprocess.run([f"{ROOT}/build/sim/scenario/tool_vocabulary"], capture_output=True, text=True, check=True).stdout
-    names: Json = json.loads(told)["names"]
+    output = subprocess.run([f"{ROOT}/build/sim/scenario/tool_vocabulary"], capture_output=True, text=True, check=True).stdout
+    names: Json = json.loads(output)["names"]
     return names
 
 
 def schema() -> Json:
-    return Schema(language(), names_of_the_core()).whole()
+    return Schema(language(), names_of_the_core()).build()
 
 
 # ---- all files ----
 
 def groups_of_steps() -> dict[str, list[str]]:
-    """The keys of a step by what they are about."""
+    """The keys of a step, by group."""
     groups: dict[str, list[str]] = {}
-    for key, described in language()["mappings"]["step"]["keys"].items():
-        groups.setdefault(described.get("group", ""), []).append(key)
+    for key, entry in language()["mappings"]["step"]["keys"].items():
+        groups.setdefault(entry.get("group", ""), []).append(key)
     return groups
 
 
 def manual() -> str:
     with open(f"{ROOT}/sim/command/man/votesim-scenario.5", encoding="utf-8") as file:
-        return keys_manual.written(file.read(), language(), Schema(language(), names_of_the_core()).value)
+        return keys_manual.update_page(file.read(), language(), Schema(language(), names_of_the_core()).value)
 
 
-# What tells the names is built with the tables, so these come first.
-MADE: dict[str, Callable[[], str]] = {
-    "sim/scenario/language.h": lambda: reader_tables(language()),
+# language.h comes first: the other files need tool_vocabulary, which is built from it.
+GENERATED: dict[str, Callable[[], str]] = {
+    "sim/scenario/language.h": lambda: parser_tables(language()),
     "scenarios/schema.json": lambda: json.dumps(schema(), indent=1, ensure_ascii=False) + "\n",
     "reports/manual/reference.md": lambda: Reference(schema(), groups_of_steps()).text(),
     "sim/command/man/votesim-scenario.5": manual,
 }
 
 
-def made_anew(path: str) -> str | None:
-    """What the file should be; None: it is so."""
-    text = MADE[path]()
+def regenerate(path: str) -> str | None:
+    """Returns the file's new contents, or None if it is up to date."""
+    text = GENERATED[path]()
     with open(f"{ROOT}/{path}", encoding="utf-8") as file:
         return None if file.read() == text else text
 
@@ -305,17 +305,17 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--check", action="store_true")
     check = parser.parse_args().check
-    others = 0
-    for path in MADE:
-        text = made_anew(path)
+    outdated = 0
+    for path in GENERATED:
+        text = regenerate(path)
         if text is None:
             continue
-        others += 1
+        outdated += 1
         print(f"{path} is out of date" if check else f"wrote {path}")
         if not check:
             with open(f"{ROOT}/{path}", "w", encoding="utf-8") as file:
                 file.write(text)
-    return 1 if check and others else 0
+    return 1 if check and outdated else 0
 
 
 if __name__ == "__main__":

@@ -69,21 +69,21 @@ struct conf_parse {
 
 static void parse_conf(void *context)
 {
-	struct conf_parse *state = context;
+	struct conf_parse *parser = context;
 
-	conf_ask_text(&state->reading, state->text, strlen(state->text), &state->conf);
+	conf_ask_text(&parser->reading, parser->text, strlen(parser->text), &parser->conf);
 }
 
 static void check_conf_round_trip(const struct conf_key *key, const struct scenario *scenario)
 {
-	struct conf_parse state = {.conf = {.capacity = 2, .totem = TOTEM_DEFAULTS}};
+	struct conf_parse parser = {.conf = {.capacity = 2, .totem = TOTEM_DEFAULTS}};
 	size_t size;
 	char *text = conf_write(scenario, 0, 0, &size);
 
-	state.text = text;
-	assert_true(attempt(&state.reading, parse_conf, &state));
-	check(key, &state.conf.config, &state.conf.totem);
-	arena_free(state.reading.arena.blocks);
+	parser.text = text;
+	assert_true(attempt(&parser.reading, parse_conf, &parser));
+	check(key, &parser.conf.config, &parser.conf.totem);
+	arena_free(parser.reading.arena.blocks);
 	free(text);
 }
 

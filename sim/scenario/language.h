@@ -1,4 +1,4 @@
-/* Made of language.yaml by `python3 -m harness.generate.language`; for vocabulary.c alone. */
+/* Generated from language.yaml by `python3 -m harness.generate.language`. Included only by vocabulary.c. */
 #ifndef SIM_SCENARIO_LANGUAGE_H
 #define SIM_SCENARIO_LANGUAGE_H
 
@@ -9,7 +9,7 @@
 #define VOCABULARY(variable, title, ...) \
 	static const struct word variable##_list[] = {__VA_ARGS__}; \
 	const struct vocabulary variable = {title, variable##_list, COUNT(variable##_list)}
-#define FIRST_VERB 5u /* among the keys of a step */
+#define FIRST_VERB 5u /* index of the first verb among the keys of a step */
 
 VOCABULARY(words_scenario, "the scenario",
 	{"scenario", WORD_TEXT, REQUIRED},
@@ -102,7 +102,9 @@ VOCABULARY(words_choices, "choices",
 	{"token", WORD_OTHER, OPTIONAL},
 	{"release", WORD_OTHER, OPTIONAL},
 	{"program", WORD_OTHER, OPTIONAL},
-	{"packet", WORD_OTHER, OPTIONAL});
+	{"packet", WORD_OTHER, OPTIONAL},
+	{"jitter", WORD_OTHER, OPTIONAL},
+	{"loss", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_step, "a step",
 	{"name", WORD_TEXT, OPTIONAL},
 	{"at", WORD_DURATION, OPTIONAL},
@@ -193,7 +195,7 @@ VOCABULARY(words_fault, "fault",
 	{"model", WORD_NUMBER, OPTIONAL},
 	{"call", WORD_OTHER, OPTIONAL},
 	{"error", WORD_OTHER, REQUIRED});
-VOCABULARY(words_outcome, "a result of heuristics",
+VOCABULARY(words_outcome, "a heuristics result",
 	{"says", WORD_OTHER, REQUIRED},
 	{"takes", WORD_DURATION, OPTIONAL});
 VOCABULARY(words_program, "a program",

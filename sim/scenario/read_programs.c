@@ -230,7 +230,7 @@ void extend_command_timeout(struct reader *reader, const struct step *step, uint
 
 /* ---- resource failures ---- */
 
-/* A `fail` step runs a command that instructs the stub agents: sim/programs/agent/action_orders.c. */
+/* A `fail` step runs a command that instructs the stub agents: sim/programs/agent/action_overrides.c. */
 #define FAIL_COMMAND "votesim-agent"
 #define FAIL_TIMEOUT_NS (6 * COMMAND_TIMEOUT_NS) /* it waits for a monitor, whose interval may be long */
 

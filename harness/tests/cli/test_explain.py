@@ -1,4 +1,4 @@
-"""votesim explain as people call it: it keeps to its limits, and says what it cannot read. What it finds: test_truth.py."""
+"""The command line of votesim explain: its limits, and its errors for bad input. test_truth.py tests the search itself."""
 
 import re
 import subprocess
@@ -40,7 +40,7 @@ def recorded(program, tmp_path, text, *options):
     return scenario, recording
 
 
-# A process counts what its parent took when it was forked: pytest, with all that it holds, is not to be that parent.
+# A child's peak RSS includes that of its parent at the fork, so a small helper spawns it instead of pytest.
 MEASURE = """\
 import os, sys
 _, status, usage = os.wait4(os.posix_spawn(sys.argv[1], sys.argv[1:], os.environ), 0)
@@ -49,15 +49,15 @@ print(os.waitstatus_to_exitcode(status), usage.ru_maxrss // 1024, file=sys.stder
 
 
 def measured(*command):
-    """(What a program prints, its exit status, how many MiB it took at most)."""
+    """Returns a program's output, exit status and peak memory in MiB."""
     done = subprocess.run([sys.executable, "-SEc", MEASURE, *command], capture_output=True, text=True, check=True)
     status, mib = done.stderr.splitlines()[-1].split()
     return done.stdout, int(status), int(mib)
 
 
 @pytest.mark.parametrize("changed", [False, True], ids=["found", "not found"])
-def test_a_large_cluster_keeps_to_its_memory(changed, program, tmp_path):
-    """Each place where something was chosen once kept a copy of the world."""
+def test_a_large_cluster_stays_within_the_memory_limit(changed, program, tmp_path):
+    """The snapshots kept at each choice count towards --memory."""
     scenario, recording = recorded(program, tmp_path, LARGE)
     if changed:
         recording.write_text(recording.read_text(encoding="utf-8").replace('"members":[1,2]', '"members":[1,3]'), encoding="utf-8")
@@ -67,24 +67,24 @@ def test_a_large_cluster_keeps_to_its_memory(changed, program, tmp_path):
 
 
 @pytest.mark.needs("time")
-def test_a_limit_of_memory_is_told_with_what_was_found(program, tmp_path):
+def test_the_memory_limit_is_reported_with_the_best_run(program, tmp_path):
     scenario, recording = recorded(program, tmp_path, SMALL, "--seed", "4")
     head, found, tail = recording.read_text(encoding="utf-8").rpartition('"quorate":1')
     recording.write_text(f'{head}{found[:-1]}0{tail}', encoding="utf-8")
     printed, status, mib = measured(program, "explain", str(scenario), "--recording", str(recording), "--memory", "64", "--states", "1000000000")
     assert status == 1 and mib <= 64
-    assert "--memory  is too small for more states64\n" in printed
+    assert "--memory 64 is too small for more states\n" in printed
     assert re.search(r"^given up after \d+ runs, \d+ states; the best run matched 29 of 30 lines\n", printed), printed
 
 
-@pytest.mark.parametrize("text, words", [
+@pytest.mark.parametrize("text, message", [
     ("", "r.jsonl: the recording is empty"),
     ("scenario: s\n", "r.jsonl:1:1: expected a JSON object on each line of a recording, as written by votesim run --trace"),
     ('{"name": "package"}\n', "r.jsonl:1:1: expected 'callback', 'reply', 'refused' or 'event' in each line of a recording; a newer votesim may have written others"),
     ('{"t":0,"step":0,"event":"step_begin"}\n', "r.jsonl: the recording has no callback or reply that can be compared with a run"),
 ])
-def test_what_is_no_recording_is_refused(text, words, program, tmp_path):
+def test_invalid_recordings_are_rejected(text, message, program, tmp_path):
     (tmp_path / "s.yaml").write_text(SMALL, encoding="utf-8")
     (tmp_path / "r.jsonl").write_text(text, encoding="utf-8")
     done = votesim(program, "explain", "s.yaml", "--recording", "r.jsonl", cwd=tmp_path)
-    assert (done.returncode, done.stdout, done.stderr) == (2, "", words + "\n")
+    assert (done.returncode, done.stdout, done.stderr) == (2, "", message + "\n")

@@ -1,4 +1,4 @@
-"""votesim says of a corosync.conf what real corosync said, in its words."""
+"""votesim check agrees with real corosync about a corosync.conf, including the error messages."""
 
 import json
 import subprocess
@@ -12,9 +12,9 @@ from harness.support import in_real_time
 
 @pytest.fixture(scope="module")
 def answers(program, tmp_path_factory):
-    """What votesim says to every file that is kept, as corosync 3.1.7."""
-    folder = tmp_path_factory.mktemp("conf")
-    paths = [folder / f"{number:04}.conf" for number, _ in enumerate(verdicts.read())]
+    """votesim's result for every recorded file, as corosync 3.1.7."""
+    directory = tmp_path_factory.mktemp("conf")
+    paths = [directory / f"{number:04}.conf" for number, _ in enumerate(verdicts.read())]
     for path, kept in zip(paths, verdicts.read()):
         path.write_bytes(kept.case.text.encode("latin-1"))
     done = subprocess.run([program, "check", "--json", "--corosync", "3.1.7", *map(str, paths)], capture_output=True, text=True, check=False)
@@ -28,24 +28,24 @@ def test_verdicts_are_those_of_corosync(answers):
     different = []
     for (case, verdict), answer in zip(kept, answers):
         refusals = [refusal for refusal in answer["refusals"] if not refusal["at_start"]]
-        said = "\n".join(refusal["logged"] for refusal in refusals)
-        if verdict.taken() == bool(refusals) or (not verdict.crashed() and said != verdict.words):
-            different.append(f"{case.name}: expected {verdict.status} {verdict.words!r}, got {said!r}")
+        logged = "\n".join(refusal["logged"] for refusal in refusals)
+        if verdict.taken() == bool(refusals) or (not verdict.crashed() and logged != verdict.words):
+            different.append(f"{case.name}: expected {verdict.status} {verdict.words!r}, got {logged!r}")
     assert different == []
 
 
-def test_both_kinds_of_verdicts_are_kept():
+def test_accepted_and_rejected_files_are_recorded():
     taken = sum(kept.verdict.taken() for kept in verdicts.read())
     assert 100 < taken < len(verdicts.read()) - 100
 
 
 def test_files_are_those_of_the_generator():
-    """Who changes it asks corosync anew: python3 -m harness.conf.verdicts."""
+    """After changing the generator, record corosync's results again: python3 -m harness.conf.verdicts."""
     assert [kept.case for kept in verdicts.read()] == cases()
 
 
 @in_real_time(ask.why_unavailable())
-def test_corosync_still_says_so():
+def test_real_corosync_still_agrees():
     with ask.Machine() as machine:
         for case, verdict in verdicts.read()[::50]:
             answer = machine.ask(case.text.encode("latin-1"))
@@ -66,7 +66,7 @@ def check(program, tmp_path, text, *options, stdin=False):
         return subprocess.run([program, "check", *options, "-" if stdin else path.name], cwd=tmp_path, stdin=file, capture_output=True, text=True, check=False)
 
 
-def test_a_file_that_corosync_takes(program, tmp_path):
+def test_a_file_that_corosync_accepts(program, tmp_path):
     done = check(program, tmp_path, PLAIN)
     assert (done.returncode, done.stderr) == (0, "")
     assert done.stdout.splitlines() == ["corosync.conf: corosync 3.1.7 to 3.1.10 start with this file", "  2 nodes: 1 (anna), 2 (bert)"]
@@ -81,7 +81,7 @@ def test_a_file_that_corosync_refuses(program, tmp_path):
         "  the effective token timeout, here 100 ms, must be at least 126 ms"]
 
 
-def test_who_refuses_is_said(program, tmp_path):
+def test_the_rejecting_versions_are_named(program, tmp_path):
     done = check(program, tmp_path, BY_VERSION)
     assert done.returncode == 2
     assert "corosync.conf:18: corosync 3.1.7 does not start with this file: " in done.stderr
@@ -94,7 +94,7 @@ def test_who_refuses_is_said(program, tmp_path):
     assert "--corosync expects 3.1.7, 3.1.9, 3.1.10 or next, not '3.0'" in check(program, tmp_path, udpu, "--corosync", "3.0").stderr
 
 
-def test_votequorum_is_asked_too(program, tmp_path):
+def test_votequorum_errors_are_reported_too(program, tmp_path):
     done = check(program, tmp_path, conf(quorum="two_node: 1;device {;model: net;votes: 1;}"))
     assert done.returncode == 2
     assert "two_node and quorum device cannot be configured at the same time!" in done.stderr
@@ -102,7 +102,7 @@ def test_votequorum_is_asked_too(program, tmp_path):
 
 DEVICE = "device {;model: net;%snet {;host: 10.0.0.9;algorithm: ffsplit;};}"
 SETTINGS_THAT_EXCLUDE_EACH_OTHER = [
-    # quorum section, what to do, the section after that
+    # quorum section, suggested fix, the section after the fix
     ("two_node: 1;" + DEVICE % "votes: 1;", "Remove two_node", DEVICE % "votes: 1;"),
     ("last_man_standing: 1;" + DEVICE % "votes: 1;", "Remove last_man_standing", DEVICE % "votes: 1;"),
     ("auto_tie_breaker: 1;" + DEVICE % "votes: 1;", "Remove auto_tie_breaker", DEVICE % "votes: 1;"),
@@ -112,37 +112,37 @@ SETTINGS_THAT_EXCLUDE_EACH_OTHER = [
 ]
 
 
-@pytest.mark.parametrize("quorum, says, instead", SETTINGS_THAT_EXCLUDE_EACH_OTHER)
+@pytest.mark.parametrize("quorum, message, instead", SETTINGS_THAT_EXCLUDE_EACH_OTHER)
 @pytest.mark.parametrize("command", ["check", "explore"])
-def test_what_to_do_helps(program, tmp_path, command, quorum, says, instead):
-    """corosync's words do not tell which of the two settings has to go."""
+def test_the_suggested_fix_works(program, tmp_path, command, quorum, message, instead):
+    """corosync's own message does not say which of the two settings to remove."""
     totem = "cluster_name: demo"
     (tmp_path / "corosync.conf").write_text(conf(totem, quorum=quorum))
     done = subprocess.run([program, command, "corosync.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)
-    told = done.stdout + done.stderr
-    assert done.returncode == 2 and "configuration error: " in told
-    assert says in told and ("corosync.conf:19: " in told or "To fix it (line 19): " in told), told
+    output = done.stdout + done.stderr
+    assert done.returncode == 2 and "configuration error: " in output
+    assert message in output and ("corosync.conf:19: " in output or "To fix it (line 19): " in output), output
     (tmp_path / "corosync.conf").write_text(conf(totem, quorum=instead))
     assert check(program, tmp_path, conf(totem, quorum=instead)).returncode == 0
-    assert "ends at its start" not in check(program, tmp_path, conf(totem, quorum=instead)).stdout
+    assert "exits at startup" not in check(program, tmp_path, conf(totem, quorum=instead)).stdout
 
 
-@pytest.mark.parametrize("net, says", [
+@pytest.mark.parametrize("net, message", [
     ("algorithm: 50:50", "Unknown decision algorithm 50:50\n  Write algorithm: ffsplit or algorithm: lms.\n"),
     ("keep_active_partition_tie_breaker: maybe", "tie_breaker value is not valid.\n  Write on or off.\n"),
     ("connect_timeout: 5", "in range <1000,120000>\n  The unit is milliseconds: write 5000 for 5 s.\n"),
 ])
-def test_what_to_do_for_a_device_that_ends(program, tmp_path, net, says):
+def test_suggested_fix_for_a_device_that_exits(program, tmp_path, net, message):
     done = check(program, tmp_path, conf("cluster_name: demo", quorum=DEVICE.replace("algorithm: ffsplit", net) % "votes: 1;"))
-    assert says in done.stdout
+    assert message in done.stdout
 
 
 def test_features_that_are_off_are_not_listed(program, tmp_path):
     done = check(program, tmp_path, conf(quorum="auto_tie_breaker: 1;auto_tie_breaker_node: anna"))
-    assert "quorum with" not in done.stdout and "auto_tie_breaker is disabled" in done.stdout
+    assert "quorum options" not in done.stdout and "auto_tie_breaker is disabled" in done.stdout
 
 
-def test_files_are_known_by_what_they_hold(program, tmp_path):
+def test_files_are_recognized_by_content(program, tmp_path):
     (tmp_path / "a.yaml").write_text(PLAIN)
     (tmp_path / "b.conf").write_text("scenario: s\ncluster: {nodes: 2}\nsteps: [{start: all}]\n")
     (tmp_path / "c.conf").write_text(conf(quorum="quorum_vote: 1"))
@@ -153,7 +153,7 @@ def test_files_are_known_by_what_they_hold(program, tmp_path):
     assert done.stdout.endswith("1 scenario in 1 file: all valid\n")
 
 
-def test_json_has_all_of_it(program, tmp_path):
+def test_json_output_is_complete(program, tmp_path):
     done = check(program, tmp_path, BY_VERSION, "--json")
     answer = json.loads(done.stdout)
     assert (answer["corosync_conf"], answer["taken"], answer["corosync"]) == ("corosync.conf", False, ["3.1.7", "3.1.9", "3.1.10"])
@@ -164,23 +164,23 @@ def test_json_has_all_of_it(program, tmp_path):
 def test_without_a_provider_there_is_no_quorum(program, tmp_path):
     done = check(program, tmp_path, PLAIN.replace("provider", "provdier"))
     assert done.stdout.splitlines()[0] == "corosync.conf: corosync 3.1.7 to 3.1.10 start with this file, but the cluster has NO QUORUM"
-    assert "Is 'provider' meant?" in done.stdout
+    assert "Did you mean 'provider'?" in done.stdout
 
 
-def test_one_line_is_known_as_a_corosync_conf(program, tmp_path):
+def test_a_one_line_corosync_conf_is_recognized(program, tmp_path):
     done = check(program, tmp_path, PLAIN.replace("\n", " "))
     assert done.stderr.splitlines() == [
         "corosync.conf:1: corosync 3.1.7 to 3.1.10 do not start with this file: Extra characters after opening bracket '{'",
         "  put each setting, and each '}', on its own line"]
 
 
-def test_what_pcs_writes_gets_no_word(program, tmp_path):
+def test_a_file_from_pcs_has_no_warnings(program, tmp_path):
     done = check(program, tmp_path, conf("cluster_name: hacluster;transport: knet;crypto_cipher: aes256;crypto_hash: sha256;cluster_uuid: e810db3a45da"))
     assert len(done.stdout.splitlines()) == 2
 
 
 def test_nodes_on_link_1_alone_run(program, tmp_path):
-    """As real daemons do where each machine has its node's name."""
+    """Real daemons start too, if each host name matches its node's name."""
     nodes = tuple(f"name: n{i};nodeid: {i};ring1_addr: 10.8.1.{i}" for i in (1, 2, 3))
     (tmp_path / "corosync.conf").write_text(conf(nodes=nodes))
     (tmp_path / "run.yaml").write_text("scenario: s\ncluster: {corosync_conf: corosync.conf}\nsteps:\n  - start: all\n    expect: {quorate: {all: true}}\n")
@@ -190,7 +190,7 @@ def test_nodes_on_link_1_alone_run(program, tmp_path):
 
 @pytest.mark.parametrize("totem, splits", [("transport: udpu", True), ("transport: knet", False), ("", False)])
 def test_a_path_fails_in_one_direction_with_udpu_only(program, tmp_path, totem, splits):
-    """Knet gives it up in both, and is what corosync uses where the file names no transport. Random stories know that, too."""
+    """knet, the default transport, drops both directions of such a path. Swarm's random faults follow that too."""
     nodes = tuple(f"nodeid: {i};ring0_addr: 10.0.0.{i}" for i in (1, 2, 3))
     (tmp_path / "c.conf").write_text(conf(totem=totem, nodes=nodes))
     (tmp_path / "s.yaml").write_text(f"""scenario: s
@@ -215,19 +215,19 @@ def test_utf_16_is_named(program, tmp_path, command):
     assert "the file is UTF-16: save it as UTF-8" in done.stderr
 
 
-@pytest.mark.parametrize("quorum, says", [
+@pytest.mark.parametrize("quorum, message", [
     ("two_nodes: 1", "corosync ignores the unknown setting 'two_nodes' in quorum. Did you mean 'two_node'?"),
     ("last_man_standing: 1;last_man_standing_window: 20", "last_man_standing_window: 20 is in milliseconds. Write 20000 for 20 s."),
 ])
-def test_a_slip_that_makes_another_cluster_is_said_first(program, tmp_path, quorum, says):
-    """By each command that shows what the cluster does."""
+def test_a_typo_that_changes_the_cluster_is_reported_first(program, tmp_path, quorum, message):
+    """Every command that shows the cluster's behaviour prints the warning."""
     (tmp_path / "corosync.conf").write_text(conf(quorum=quorum))
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {corosync_conf: corosync.conf}\nsteps:\n  - start: all\n")
 
-    def told(command, name):
+    def output(command, name):
         done = subprocess.run([program, command, name], cwd=tmp_path, capture_output=True, text=True, check=False)
         return " ".join(done.stdout.split())
 
-    assert f"In short Line {17 + len(quorum.split(';'))}: {says}" in told("explore", "corosync.conf")
-    assert says in told("run", "s.yaml")
-    assert says in told("lint", "s.yaml")
+    assert f"In short Line {17 + len(quorum.split(';'))}: {message}" in output("explore", "corosync.conf")
+    assert message in output("run", "s.yaml")
+    assert message in output("lint", "s.yaml")

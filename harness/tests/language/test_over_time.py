@@ -31,7 +31,7 @@ def verdicts(call, text, *options):
 
 
 @pytest.mark.parametrize("real", [False, pytest.param(True, marks=pytest.mark.needs("corosync"))])
-@pytest.mark.parametrize("text, came", [
+@pytest.mark.parametrize("text, message", [
     (HEAVY + "  - restart: {node: b, down: 2m}\n    expect: {quorate: {a: true}, always: {quorate: {a: true}}}\n",
      r"violated from [\d.]+ s on, for 1[12]\d\.\d+ s"),
     (HEAVY + "  - restart: {node: c, down: 2m}\n    expect: {always: {quorate: {a: true, b: true}}}\n", None),
@@ -43,12 +43,12 @@ def verdicts(call, text, *options):
     (THREE + "  - crash: 3\n    expect: {within: 2s, members: {1: [1, 2]}}\n", r"it took \d\.\d+ s"),
     (THREE + "  - crash: 3\n    expect: {within: 2s, quorate: {1: false}}\n", "it never became true"),
 ], ids=["quorum lost", "quorum kept", "a node that is down", "split brain", "top level", "in time", "too late", "never"])
-def test_always_and_within(call, text, came, real):
+def test_always_and_within(call, text, message, real):
     if real:
         need(COROSYNC or "corosync", "corosync")
     status, found = verdicts(call, text, *(["--real"] if real else []))
-    assert (status, len(found)) == ((1, 1) if came else (0, 0)), found
-    assert not came or re.search(came, found[0]["came"])
+    assert (status, len(found)) == ((1, 1) if message else (0, 0)), found
+    assert not message or re.search(message, found[0]["came"])
 
 
 @pytest.mark.parametrize("expect", ["{within: 5s}", "{always: {}}", "{always: {callbacks: {app: []}}}", "{within: 5, quorate: {1: true}}"])

@@ -1,4 +1,4 @@
-"""The recipes: the page shows the files of the library as they are, and they hold without a word from votesim lint."""
+"""recipes.md shows the recipe files verbatim, and each passes without lint warnings."""
 
 import glob
 import os
@@ -22,7 +22,7 @@ def test_the_page_shows_each_file_as_it_is():
 
 
 @pytest.mark.parametrize("path", FILES, ids=os.path.basename)
-def test_a_recipe_holds_and_lint_finds_nothing(program, path):
+def test_a_recipe_passes_without_lint_warnings(program, path):
     assert votesim(program, "run", "-q", path).returncode == 0
     done = votesim(program, "lint", path)
     assert (done.returncode, done.stdout) == (0, "")

@@ -349,9 +349,9 @@ def test_the_library_is_right_to_the_schema(validator):
 
 # ---- what is made ------------------------------------------------------------------------
 
-@pytest.mark.parametrize("path", language.MADE if language else [])
+@pytest.mark.parametrize("path", language.GENERATED if language else [])
 def test_lists_of_words_are_made_of_language_yaml(path):
-    assert language.made_anew(path) is None, "`python3 -m harness.generate.language` makes the file anew"
+    assert language.regenerate(path) is None, "`python3 -m harness.generate.language` regenerates the file"
 
 
 

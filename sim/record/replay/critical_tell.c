@@ -133,7 +133,8 @@ static void put_by_choices(const struct scenario *scenario, const struct critica
 		return; /* told already */
 	if (!critical->by_choices_found) {
 		fprintf(to,
-			"With all steps, none of %llu other orders of events prevents the failure, whatever stepthey "
+			"With all steps, none of %llu other orders of events prevents the failure, whatever step "
+			"they "
 			"start from%s.\n",
 			(unsigned long long)critical->by_choices_tried, not_all(critical));
 		return;
@@ -194,7 +195,8 @@ void critical_tell(const struct scenario *scenario, const struct critical *criti
 		put_found(scenario, critical, to);
 	else
 		fprintf(to,
-			"No step is critical: none of %llu continuations succeeds, whatever step they start from%s.\n",
+			"No step is critical: none of %llu continuations succeeds, whatever step they start "
+			"from%s.\n",
 			(unsigned long long)critical->after_tried, not_all(critical));
 	put_meaning(critical, to);
 }
