@@ -333,7 +333,7 @@ static int write_one(const struct explore_command *command, const struct scenari
 	char name[TELL_NAME];
 
 	tell_name(&finding->verdict, number, name);
-	return put_finding(command->folder, name, "run ", put_way, &(struct written_way){scenario, finding, number});
+	return save_finding(command->folder, name, "run ", put_way, &(struct written_way){scenario, finding, number});
 }
 
 static int tell_exploration(const struct explore_command *command, const struct scenario *scenario,

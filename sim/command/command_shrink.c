@@ -180,7 +180,7 @@ static int shrink_scenario(struct shrink_command *command, const struct scenario
 						 : "the run holds: there is nothing to shrink");
 		return EXIT_FAILED;
 	}
-	if (!shrink(scenario, choice, seed, &command->target, &options, &shrunk)) {
+	if (!shrink_simulated(scenario, choice, seed, &command->target, &options, &shrunk)) {
 		complain(scenario, atomic_load(options.stop) ? "interrupted before the scenario became smaller"
 							     : "the failing run cannot be written as a scenario");
 		return EXIT_FAILED;
@@ -218,7 +218,7 @@ static int shrink_by_real_runs(struct shrink_command *command, const struct scen
 	if (shrink_real(scenario, &command->options, command->rule ? check_rule_find(command->rule) : UINT32_MAX,
 			&shrunk)) {
 		fprintf(stderr, "%u step%s are left, of %u, after %u runs%s\n", shrunk.scenario.step_count,
-			shrunk.scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk.tests,
+			shrunk.scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk.runs,
 			atomic_load(command->options.stop) ? "; interrupted: a smaller one may exist" : "");
 		status = put_real(command->output, &shrunk);
 	} else if (atomic_load(command->options.stop)) {

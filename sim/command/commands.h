@@ -36,9 +36,6 @@ int cannot_write(const char *path);
 /* Write a scenario that was made to a file ("-", NULL: to standard output), over one that is there only with force.
  * EXIT_HELD or EXIT_USAGE. */
 int put_made(const char *path, bool force, const char *text);
-/* Write FOLDER/NAME.yaml, and tell how to play it: "run ", "run --programs ". 0, or EXIT_USAGE, told. */
-int put_finding(const char *folder, const char *name, const char *how, void (*put)(const void *finding, FILE *to),
-		const void *finding);
 /* The value of --seed. 0, or what usage_error() gives. */
 int take_seed(const char *text, struct run_options *options);
 

@@ -57,11 +57,11 @@ static void show_progress(void *ctx, uint32_t step, uint32_t node, uint32_t pack
 
 static void write_scenario(const void *scenario, FILE *to)
 {
-	struct absolute_scenario rooted;
+	struct absolute_scenario absolute;
 
-	absolute_scenario_init(scenario, &rooted);
-	(void)scenario_write(&rooted.scenario, NULL, to);
-	absolute_scenario_free(&rooted);
+	absolute_scenario_init(scenario, &absolute);
+	(void)scenario_write(&absolute.scenario, NULL, to);
+	absolute_scenario_free(&absolute);
 }
 
 static int write_story(const struct explore_real *command, const struct packet_finding *finding)

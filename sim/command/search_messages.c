@@ -7,6 +7,7 @@
 #include "sim/base/printable.h"
 #include "sim/base/shell_word.h"
 #include "sim/command/commands.h"
+#include "sim/command/finding_files.h"
 #include "sim/command/absolute_scenario.h"
 #include "sim/conf/conf.h"
 #include "sim/cib/cib.h"
@@ -41,7 +42,7 @@ void print_run_options(FILE *to, const struct scenario *scenario, const struct p
 		fputs(live->time == TIME_MODE_STILL ? " --time still" : " --time running", to);
 }
 
-char *print_to_string(void (*put)(const void *ctx, FILE *to), const void *ctx)
+char *print_to_string(void (*print)(const void *ctx, FILE *to), const void *ctx)
 {
 	char *text = NULL;
 	size_t size;
@@ -49,10 +50,27 @@ char *print_to_string(void (*put)(const void *ctx, FILE *to), const void *ctx)
 
 	if (!to)
 		memory_out();
-	put(ctx, to);
+	print(ctx, to);
 	if (fclose(to) != 0)
 		memory_out();
 	return text;
+}
+
+int save_finding(const char *directory, const char *name, const char *command,
+		 void (*print)(const void *ctx, FILE *to), const void *ctx)
+{
+	char *text = print_to_string(print, ctx), *path = finding_file_path(directory, name, text);
+	int status = finding_file_write(path, text);
+
+	if (status == 0) {
+		printf("   ");
+		put_votesim(stdout, command);
+		put_shell_word(stdout, path);
+		putchar('\n');
+	}
+	free(path);
+	free(text);
+	return status;
 }
 
 int require_votequorum(const struct scenario *scenario)
@@ -107,7 +125,7 @@ static void write_unsimulated(void *ctx)
 
 static void write_cib_warnings(const struct scenario *scenario, FILE *to)
 {
-	struct absolute_scenario rooted;
+	struct absolute_scenario absolute;
 	char message[1024];
 	struct cib_notes_reading notes = {
 		.reading = {.variant = "", .message = message, .message_size = sizeof message},
@@ -115,12 +133,12 @@ static void write_cib_warnings(const struct scenario *scenario, FILE *to)
 		.to = to,
 	};
 
-	absolute_scenario_init(scenario, &rooted);
-	notes.reading.path = rooted.cib;
+	absolute_scenario_init(scenario, &absolute);
+	notes.reading.path = absolute.cib;
 	MAYBE(attempt(&notes.reading, write_unsimulated,
 		      &notes)); /* the run has reported a CIB that cannot be read */
 	arena_free(notes.reading.arena.blocks);
-	absolute_scenario_free(&rooted);
+	absolute_scenario_free(&absolute);
 }
 
 static void write_warnings(const void *ctx, FILE *to)

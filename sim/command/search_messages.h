@@ -9,7 +9,11 @@ int search_error(const struct scenario *scenario, const char *reason);
 /* The options that a command needs to run this scenario as the search did, each after a blank. */
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs);
 /* What `put` writes, as a text to be freed. */
-char *print_to_string(void (*put)(const void *ctx, FILE *to), const void *ctx);
+char *print_to_string(void (*print)(const void *ctx, FILE *to), const void *ctx);
+/* Saves what `print` writes as DIRECTORY/NAME.yaml, and prints how to run it: "votesim ", `command` (such as "run "), and
+ * the path. 0, or EXIT_USAGE after a message. */
+int save_finding(const char *directory, const char *name, const char *command,
+		 void (*print)(const void *ctx, FILE *to), const void *ctx);
 /* A search of simulated votequorum says nothing about a cluster without it. 0, or EXIT_USAGE after a message. */
 int require_votequorum(const struct scenario *scenario);
 /* For commands that use only the simulated cluster of a scenario: a warning if it has programs or Pacemaker. */

@@ -62,11 +62,11 @@ static void write_without_paths(const struct scenario *scenario, FILE *to)
 	copy.name = "swarm";
 	copy.description = "";
 	if (scenario->pacemaker) {
-		struct absolute_scenario rooted;
+		struct absolute_scenario absolute;
 
-		absolute_scenario_init(scenario, &rooted);
-		write_file_digest(rooted.cib, to);
-		absolute_scenario_free(&rooted);
+		absolute_scenario_init(scenario, &absolute);
+		write_file_digest(absolute.cib, to);
+		absolute_scenario_free(&absolute);
 		pacemaker = *scenario->pacemaker;
 		pacemaker.cib = "cib";
 		pacemaker.agents = pacemaker.agents ? "agents" : NULL;

@@ -7,10 +7,15 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text_wrap.h"
 #include "sim/base/printable.h"
+#include "sim/base/json_text.h"
+#include "sim/base/shell_word.h"
 #include "sim/base/text_file.h"
 #include "sim/command/commands.h"
 #include "sim/command/output.h"
+#include "sim/command/search_messages.h"
+#include "sim/conf/conf.h"
 #include "sim/judge/rules.h"
+#include "sim/report/words/verdicts.h"
 #include "sim/search/swarm/findings_file.h"
 
 #define FILE_MAX (1024u << 20)
@@ -65,14 +70,14 @@ int swarm_write_findings(const char *path, const struct swarm *swarm)
 	return output_close(to, path);
 }
 
-int swarm_join_findings(const struct swarm_files *files)
+int swarm_merge_findings(const char *from, const char *to)
 {
 	struct swarm swarm = {0};
-	int status = read_any_findings(files->from, &swarm);
+	int status = read_any_findings(from, &swarm);
 
 	if (status)
 		return status;
-	status = swarm_status(&swarm, swarm_write_findings(files->to, &swarm), NULL);
+	status = swarm_status(&swarm, swarm_write_findings(to, &swarm), NULL);
 	swarm_free(&swarm);
 	return status;
 }
@@ -85,7 +90,7 @@ static uint64_t count_missing(const struct swarm *swarm, uint64_t *first)
 	return run_ranges_missing(&swarm->wanted, &swarm->done, first);
 }
 
-void swarm_print_incomplete(const struct swarm *swarm)
+static void print_incomplete(const struct swarm *swarm)
 {
 	uint64_t first, missing = count_missing(swarm, &first);
 
@@ -109,7 +114,7 @@ int swarm_status(const struct swarm *swarm, int status, const atomic_int *stop)
 
 	if (!missing && swarm->runs)
 		return status;
-	if (swarm->starved) {
+	if (swarm->out_of_memory) {
 		fputs("votesim: memory ran out; use fewer threads (-j) or fewer nodes (--nodes)\n", stderr);
 	} else if (stop && atomic_load(stop)) {
 		fprintf(stderr, "votesim: interrupted; to continue, use --first %" PRIu64 "\n", first);
@@ -124,27 +129,70 @@ int swarm_status(const struct swarm *swarm, int status, const atomic_int *stop)
 	return EXIT_USAGE;
 }
 
-/* ---- words ---- */
+/* ---- one finding ---- */
 
-void swarm_put_why(const char *why)
+struct reported_result {
+	const struct swarm_command *command;
+	const struct swarm_result *result;
+};
+
+static void print_scenario(const void *ctx, FILE *to)
 {
-	if (!*why)
-		return;
-	fputs("   ", stdout);
-	print_wrapped(stdout, why, 3, 3, 100);
+	const struct reported_result *reported = ctx;
+	const struct swarm_options *options = &reported->command->options;
+
+	options->workload->write(options, reported->result, to);
+}
+
+/* The command that reproduces it. */
+static void print_command(const void *ctx, FILE *to)
+{
+	const struct reported_result *reported = ctx;
+	const struct swarm_command *command = reported->command;
+	const struct swarm_options *options = &command->options;
+	char name[RUN_NAME_SIZE];
+
+	put_votesim(to, "swarm");
+	if (command->cib) {
+		fputs(" --cib ", to);
+		put_shell_word(to, command->cib);
+	}
+	if (options->target)
+		print_run_options(to, options->target->scenario, &command->programs);
+	fputs(" --seed ", to);
+	put_shell_word(to, options->seed_text);
+	run_name_text(&reported->result->finding.run, name);
+	fprintf(to, " --run %s", name);
+	if (!options->target) {
+		if (command->nodes_given)
+			fprintf(to, " --nodes %u..%u", options->draw.nodes_min, options->draw.nodes_max);
+		if (command->events_given)
+			fprintf(to, " --events %u", options->draw.events_max);
+		if (options->draw.no_administrator)
+			fputs(" --no-administrator", to);
+		if (command->versions)
+			fprintf(to, " --corosync %s", corosync_names(command->versions));
+	}
+	if (command->path) {
+		fputc(' ', to);
+		put_shell_word(to, command->path);
+	}
+}
+
+/* The start of the command that runs its saved scenario. */
+static void print_run_command(const void *ctx, FILE *to)
+{
+	const struct swarm_command *command = ctx;
+
+	fputs("run", to);
+	if (command->options.target)
+		print_run_options(to, command->options.target->scenario, &command->programs);
+	fputc(' ', to);
 }
 
 /* ---- JSON ---- */
 
-void swarm_told_free(struct swarm_told *told)
-{
-	free(told->title);
-	free(told->came);
-	free(told->command);
-	free(told->scenario);
-}
-
-static void put_rule(struct json *json, uint32_t rule, uint64_t tested)
+static void write_rule(struct json *json, uint32_t rule, uint64_t tested)
 {
 	json_open(json, NULL, '{');
 	json_text(json, "id", check_rules[rule].id);
@@ -169,9 +217,8 @@ static void write_missing(struct json *json, const struct swarm *swarm)
 	json_close(json, ']');
 }
 
-void swarm_json_open(struct json *json, const struct swarm *swarm)
+static void write_totals(struct json *json, const struct swarm *swarm)
 {
-	json_open(json, NULL, '{');
 	json_number(json, "runs", swarm->runs);
 	write_missing(json, swarm);
 	if (swarm->totals.events) { /* of simulated clusters */
@@ -179,44 +226,204 @@ void swarm_json_open(struct json *json, const struct swarm *swarm)
 		json_number(json, "callbacks", swarm->totals.callbacks);
 		json_open(json, "rules", '[');
 		for (uint32_t i = 0; i < check_rule_count; i++)
-			put_rule(json, i, swarm->totals.exercised[i]);
+			write_rule(json, i, swarm->totals.exercised[i]);
 		json_close(json, ']');
 	}
-	json_open(json, "findings", '[');
 }
 
-void swarm_json_put(struct json *json, const struct swarm_told *told)
+static void print_details(const void *ctx, FILE *to)
 {
+	const struct swarm_result *result = ((const struct reported_result *)ctx)->result;
+
+	fputs(result->observed, to);
+	if (*result->explanation)
+		fprintf(to, "\n%s", result->explanation);
+	if (result->has_scenario && *result->shrunk.found.reason)
+		fprintf(to, "\n%s", result->shrunk.found.reason);
+}
+
+static void write_printed(struct json *json, const char *key, void (*print)(const void *ctx, FILE *to),
+			  const void *ctx)
+{
+	char *text = print ? print_to_string(print, ctx) : NULL;
+
+	json_text(json, key, text);
+	free(text);
+}
+
+static void write_result(struct json *json, const struct swarm_command *command, const struct swarm_result *result)
+{
+	const struct reported_result reported = {command, result};
+	bool is_simulated = !command->options.target;
+	char features[256];
+
+	features_name(result->finding.features, features);
 	json_open(json, NULL, '{');
-	json_text(json, "name", told->name);
-	json_text(json, "title", told->title);
-	json_bool(json, "defect", told->defect);
-	json_text(json, "features", told->features);
-	json_number(json, "runs", told->runs);
-	json_number(json, "run", told->run);
-	json_number(json, "earliest_run", told->earliest);
-	json_text(json, "came", told->came);
-	json_text(json, "command", told->command);
-	if (told->scenario) {
-		json_number(json, "nodes", told->nodes);
-		json_number(json, "steps", told->steps);
+	json_text(json, "name", result->name);
+	json_text(json, "title", result->title);
+	json_bool(json, "defect", result->is_defect);
+	json_text(json, "features", is_simulated ? features : NULL);
+	json_number(json, "runs", result->finding.runs);
+	json_number(json, "run", run_number(&result->finding.run));
+	json_number(json, "earliest_run", result->earliest);
+	write_printed(json, "came", print_details, &reported);
+	write_printed(json, "command", print_command, &reported);
+	if (result->has_scenario) {
+		json_number(json, "nodes", result->nodes);
+		json_number(json, "steps", result->steps);
 	}
-	if (told->scenario && told->knows_smallest)
-		json_bool(json, "smallest", told->smallest);
-	json_text(json, "scenario", told->scenario);
+	if (result->has_scenario &&
+	    is_simulated) /* with programs, shrinking never tries to remove the user's own steps */
+		json_bool(json, "smallest", result->shrunk.minimal);
+	write_printed(json, "scenario", result->has_scenario ? print_scenario : NULL, &reported);
 	json_close(json, '}');
 }
 
-void swarm_json_close(struct json *json, const char *warnings)
+static void report_json(const struct swarm_command *command, const struct swarm *swarm, struct swarm_result *results,
+			uint32_t count, const char *warnings)
 {
+	struct json json = {.to = stdout};
 	char *lines = text_copy(warnings);
 
-	json_close(json, ']');
-	json_open(json, "warnings", '[');
+	json_open(&json, NULL, '{');
+	write_totals(&json, swarm);
+	json_open(&json, "findings", '[');
+	for (uint32_t i = 0; i < count; i++) {
+		if (command->options.workload->shrink)
+			command->options.workload->shrink(&command->options, &results[i]);
+		write_result(&json, command, &results[i]);
+	}
+	json_close(&json, ']');
+	json_open(&json, "warnings", '[');
 	for (char *rest = lines; rest && *rest;)
-		json_text(json, NULL, strsep(&rest, "\n"));
+		json_text(&json, NULL, strsep(&rest, "\n"));
+	json_close(&json, ']');
+	json_close(&json, '}');
+	putchar('\n');
 	free(lines);
-	json_close(json, ']');
-	json_close(json, '}');
-	fputc('\n', json->to);
+}
+
+/* ---- text ---- */
+
+static const char *plural(uint64_t count)
+{
+	return count == 1 ? "" : "s";
+}
+
+static void print_summary(const struct inject_target *target, const struct swarm *swarm,
+			  const struct swarm_result *results, uint32_t count)
+{
+	uint32_t defects = 0, hazards = 0;
+
+	printf("%" PRIu64 " run%s", swarm->runs, plural(swarm->runs));
+	if (target) {
+		printf(" with faults injected between the %u steps of ", target->scenario->step_count);
+		put_run_title(stdout, target->scenario);
+		printf(": %u finding%s\n", count, plural(count));
+		return;
+	}
+	for (uint32_t i = 0; i < count; i++) {
+		defects += results[i].is_defect;
+		hazards += results[i].finding.found.kind == FINDING_HAZARD;
+	}
+	printf(", %" PRIu64 " events, %" PRIu64 " callbacks checked: %u defect%s, %u documented hazard%s, "
+	       "%u other reason%s for no quorum.\n",
+	       swarm->totals.events, swarm->totals.callbacks, defects, plural(defects), hazards, plural(hazards),
+	       count - defects - hazards, plural(count - defects - hazards));
+}
+
+static void print_unexercised_rules(const struct swarm *swarm)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < check_rule_count; i++)
+		if (!swarm->totals.exercised[i])
+			printf("%s%s", count++ ? ", " : "Rules that no run exercised: ", check_rules[i].id);
+	if (count)
+		puts(".");
+}
+
+static void print_result(const struct swarm_command *command, const struct swarm_result *result, uint32_t number)
+{
+	const struct swarm_finding *finding = &result->finding;
+	char features[256];
+
+	printf("\n%u. ", number);
+	put_printable(stdout, result->title);
+	if (command->options.target) {
+		printf("\n   at %.3f s; %" PRIu64 " run%s\n", (double)finding->found.verdict.time_ns / 1e9,
+		       finding->runs, plural(finding->runs));
+	} else {
+		features_name(finding->features, features);
+		printf("\n   with %s; %" PRIu64 " run%s\n   ", features, finding->runs, plural(finding->runs));
+		if (result->has_scenario)
+			printf("shrunk to %u node%s and %u step%s%s: ", result->nodes, plural(result->nodes),
+			       result->steps, plural(result->steps),
+			       result->shrunk.minimal ? "" : " (may not be minimal)");
+		puts(result->observed);
+	}
+	if (*result->explanation) {
+		fputs("   ", stdout);
+		print_wrapped(stdout, result->explanation, 3, 3, 100);
+	}
+	if (*result->shrunk.found.reason)
+		printf("   %s\n", result->shrunk.found.reason);
+	fputs("   ", stdout);
+	print_command(&(struct reported_result){command, result}, stdout);
+	putchar('\n');
+}
+
+/* 0, or EXIT_USAGE if a scenario could not be saved. */
+static int report_text(const struct swarm_command *command, const struct swarm *swarm, struct swarm_result *results,
+		       uint32_t count, const char *warnings)
+{
+	const struct swarm_options *options = &command->options;
+	bool is_simulated_range = !options->target && !options->only;
+	char *run_command = print_to_string(print_run_command, command);
+	int status = 0;
+
+	print_summary(options->target, swarm, results, count);
+	print_incomplete(swarm);
+	print_warnings(warnings);
+	if (is_simulated_range)
+		print_unexercised_rules(swarm);
+	if (options->target && !options->target->is_deterministic)
+		puts("The clock advances while the programs compute, so a run may not be reproducible.");
+	for (uint32_t i = 0; i < count; i++) {
+		if (options->workload->shrink)
+			options->workload->shrink(options, &results[i]);
+		print_result(command, &results[i], i + 1);
+		if (results[i].has_scenario && command->directory && status == 0)
+			status = save_finding(command->directory, results[i].name, run_command, print_scenario,
+					      &(struct reported_result){command, &results[i]});
+	}
+	for (uint32_t i = 0; i < count && !command->directory && (i == 0 || options->only); i++)
+		if (results[i].has_scenario) {
+			printf("\n%s\n\n", options->only
+						   ? "As a scenario:"
+						   : "The first of these as a scenario (--output DIR writes all):");
+			options->workload->write(options, &results[i], stdout);
+		}
+	if (status == 0 && command->directory && is_simulated_range)
+		output_tell_older(command->directory, "swarm-");
+	free(run_command);
+	return status;
+}
+
+int swarm_report(const struct swarm_command *command, struct swarm *swarm, const char *warnings)
+{
+	struct swarm_result *results = allocate(swarm->finding_count, sizeof *results);
+	uint32_t count = command->options.workload->group(&command->options, swarm, results);
+	int status = 0;
+
+	if (command->json)
+		report_json(command, swarm, results, count, warnings);
+	else
+		status = report_text(command, swarm, results, count, warnings);
+	if (status == 0 && count && results[0].is_defect) /* defects come first */
+		status = EXIT_FAILED;
+	for (uint32_t i = 0; i < count; i++)
+		swarm_result_free(&results[i]);
+	free(results);
+	return status;
 }

@@ -5,6 +5,18 @@
 #include "sim/judge/rules.h"
 #include "sim/judge/named_verdicts.h"
 
+struct search_finding finding_of_verdict(const struct verdict *verdict)
+{
+	struct search_finding finding = {.kind = verdict->kind == VERDICT_BREACH ? FINDING_VIOLATION
+										 : FINDING_EXPECTATION,
+					 .rule = verdict->rule,
+					 .verdict = *verdict};
+
+	(void)snprintf(finding.subject, sizeof finding.subject, "line %u, column %u", verdict->at.line,
+		       verdict->at.column);
+	return finding;
+}
+
 bool finding_same_text(const char *a, const char *b)
 {
 	for (;; a++, b++) {

@@ -33,6 +33,8 @@ struct search_finding {
 	char subject[80]; /* what it is known by instead of its words: a line, a program, a resource; "": nothing */
 };
 
+/* For a failure of a run with real programs. Its subject is its position in the scenario file. */
+struct search_finding finding_of_verdict(const struct verdict *verdict);
 /* The same in other clothes? Numbers in the words of expectations do not count. */
 bool finding_same(const struct search_finding *a, const struct search_finding *b);
 /* All but the numbers in them. */

@@ -1,6 +1,5 @@
 /*
- * Large parts first (delta debugging: Zeller and Hildebrandt 2002), then single things,
- * again and again until a whole round brings nothing.
+ * The passes and the predicate that shrink() gets for a simulated cluster.
  *
  * A step less shifts all questions behind it, so that choices made for the larger
  * scenario mean something else in the smaller one. So a form that does not show it as it
@@ -16,6 +15,7 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/shrink/missed.h"
+#include "sim/search/shrink/shrink.h"
 #include "sim/stage/run.h"
 
 #define CHOICES_WRITTEN 900u /* a mapping of the language has room for so many */
@@ -29,15 +29,13 @@ struct shrinking {
 	struct draft *kept; /* drafts that it points into, before it can be written */
 	uint32_t kept_count;
 	struct search_finding found; /* what the form under test showed */
-	uint64_t tests, tests_max;
-	const atomic_int *stop;
+	struct shrinker shrinker;
 };
 
 /* ---- testing a form ---- */
 
 static bool tells(struct shrinking *shrinking, const struct scenario *scenario, struct choice choice, uint64_t seed)
 {
-	shrinking->tests++;
 	return cause_told(scenario, choice, seed, &shrinking->cause, &shrinking->found);
 }
 
@@ -72,6 +70,7 @@ static bool adopt_smaller(struct shrinking *shrinking, const struct scenario *sc
 		return false;
 	}
 	free(text);
+	shrinking->shrinker.runs++;
 	if (!shows_cause(shrinking, &set.scenarios[0], &cause)) {
 		scenario_free(&set);
 		return false;
@@ -96,17 +95,22 @@ static bool accept_smaller(struct shrinking *shrinking, const struct cause *caus
 	return true;
 }
 
+/* The candidate is the draft. If it still fails, it becomes the smallest scenario so far. */
+static bool still_fails(void *ctx, const struct scenario *candidate)
+{
+	struct cause cause;
+
+	return shows_cause(ctx, candidate, &cause) && accept_smaller(ctx, &cause);
+}
+
 static bool spent(const struct shrinking *shrinking)
 {
-	return shrinking->tests >= shrinking->tests_max || (shrinking->stop && atomic_load(shrinking->stop));
+	return shrink_is_over(&shrinking->shrinker);
 }
 
 static bool attempt(struct shrinking *shrinking)
 {
-	struct cause cause;
-
-	return !spent(shrinking) && shows_cause(shrinking, &shrinking->draft.scenario, &cause) &&
-	       accept_smaller(shrinking, &cause);
+	return shrink_try(&shrinking->shrinker, &shrinking->draft.scenario);
 }
 
 /* With these choices, written down. */
@@ -117,6 +121,7 @@ static bool attempt_drawn(struct shrinking *shrinking, struct choice source, uin
 	bool shown = tells(shrinking, scenario, choice_recorded(&recorder), seed);
 	struct choice_made *made;
 
+	shrinking->shrinker.runs++;
 	if (shown) {
 		choice_recorder_sort(&recorder);
 		made = arena_alloc(&shrinking->draft.arena, recorder.count, sizeof *made);
@@ -174,35 +179,31 @@ static bool attempt_otherwise(struct shrinking *shrinking)
 
 /* ---- what is left out ---- */
 
-static bool fewer_choices(struct shrinking *shrinking)
+static bool try_without_choices(void *ctx, uint32_t first, uint32_t count)
 {
-	bool any = false;
+	struct shrinking *shrinking = ctx;
+	struct scenario *scenario = &shrinking->draft.scenario;
+	struct choice_made *left;
 
-	if (is_by_token(&shrinking->now))
-		return false;
-	for (uint32_t size = shrinking->now.choice_count; size; size /= 2)
-		for (uint32_t at = 0; at < shrinking->now.choice_count && !spent(shrinking);) {
-			struct scenario *scenario = &shrinking->draft.scenario;
-			uint32_t count = shrinking->now.choice_count, cut = size < count - at ? size : count - at;
-			struct choice_made *left;
-
-			draft_begin(&shrinking->draft, &shrinking->now);
-			left = arena_alloc(&shrinking->draft.arena, count, sizeof *left);
-			ALWAYS(left != NULL);
-			memcpy(left, scenario->choices, at * sizeof *left);
-			memcpy(left + at, scenario->choices + at + cut, (count - at - cut) * sizeof *left);
-			scenario->choices = left;
-			scenario->choice_count = count - cut;
-			if (attempt(shrinking))
-				any = true;
-			else
-				at += cut;
-		}
-	return any;
+	draft_begin(&shrinking->draft, &shrinking->now);
+	left = copy_draft(&shrinking->draft, scenario->choices, scenario->choice_count, sizeof *left);
+	scenario->choice_count -= count;
+	memmove(left + first, left + first + count, (scenario->choice_count - first) * sizeof *left);
+	scenario->choices = left;
+	return attempt(shrinking);
 }
 
-static bool lower_choices(struct shrinking *shrinking)
+static bool fewer_choices(void *ctx)
 {
+	struct shrinking *shrinking = ctx;
+	const uint32_t *count = &shrinking->now.choice_count;
+
+	return !is_by_token(&shrinking->now) && shrink_list(&shrinking->shrinker, count, *count, try_without_choices);
+}
+
+static bool lower_choices(void *ctx)
+{
+	struct shrinking *shrinking = ctx;
 	bool any = false;
 
 	for (uint32_t i = 0; i < shrinking->now.choice_count && !spent(shrinking); i++) {
@@ -221,24 +222,23 @@ static bool lower_choices(struct shrinking *shrinking)
 	return any;
 }
 
-static bool fewer_steps(struct shrinking *shrinking)
+static bool try_without_steps(void *ctx, uint32_t first, uint32_t count)
 {
-	bool any = false;
+	struct shrinking *shrinking = ctx;
 
-	for (uint32_t size = (shrinking->now.step_count + 1) / 2; size; size /= 2)
-		for (uint32_t at = 0; at < shrinking->now.step_count && !spent(shrinking);) {
-			uint32_t left = shrinking->now.step_count - at;
+	if (shrinking->now.step_count == 1)
+		return false;
+	draft_begin(&shrinking->draft, &shrinking->now);
+	edit_drop_steps(&shrinking->draft, first, count);
+	return shrinking->draft.scenario.step_count && attempt_otherwise(shrinking);
+}
 
-			if (shrinking->now.step_count == 1)
-				return any;
-			draft_begin(&shrinking->draft, &shrinking->now);
-			edit_drop_steps(&shrinking->draft, at, size < left ? size : left);
-			if (shrinking->draft.scenario.step_count && attempt_otherwise(shrinking))
-				any = true;
-			else
-				at += size;
-		}
-	return any;
+static bool fewer_steps(void *ctx)
+{
+	struct shrinking *shrinking = ctx;
+	const uint32_t *count = &shrinking->now.step_count;
+
+	return shrink_list(&shrinking->shrinker, count, (*count + 1) / 2, try_without_steps);
 }
 
 static bool without_nodes(struct shrinking *shrinking, uint32_t high, uint32_t low)
@@ -268,8 +268,9 @@ static bool without_part(struct shrinking *shrinking, uint32_t end, uint32_t cou
 	return attempt_otherwise(shrinking);
 }
 
-static bool fewer_nodes(struct shrinking *shrinking)
+static bool fewer_nodes(void *ctx)
 {
+	struct shrinking *shrinking = ctx;
 	bool any = false;
 
 	for (uint32_t size = shrinking->now.node_count / 2; size; size /= 2)
@@ -302,13 +303,14 @@ static bool simpler(struct shrinking *shrinking, edit_of *edit, uint32_t what, u
 	return any;
 }
 
-static bool simpler_scenario(struct shrinking *shrinking)
+static bool simpler_scenario(void *ctx)
 {
-	return simpler(shrinking, edit_scenario_only, 0, EDIT_SCENARIO_COUNT);
+	return simpler(ctx, edit_scenario_only, 0, EDIT_SCENARIO_COUNT);
 }
 
-static bool simpler_steps(struct shrinking *shrinking)
+static bool simpler_steps(void *ctx)
 {
+	struct shrinking *shrinking = ctx;
 	bool any = false;
 
 	for (uint32_t i = 0; i < shrinking->now.step_count; i++) {
@@ -321,8 +323,9 @@ static bool simpler_steps(struct shrinking *shrinking)
 	return any;
 }
 
-static bool simpler_configs(struct shrinking *shrinking)
+static bool simpler_configs(void *ctx)
 {
+	struct shrinking *shrinking = ctx;
 	bool any = simpler(shrinking, edit_config, UINT32_MAX, EDIT_CONFIG_COUNT);
 
 	for (uint32_t i = 0; i < shrinking->now.node_count; i++)
@@ -330,8 +333,9 @@ static bool simpler_configs(struct shrinking *shrinking)
 	return any;
 }
 
-static bool simpler_clients(struct shrinking *shrinking)
+static bool simpler_clients(void *ctx)
 {
+	struct shrinking *shrinking = ctx;
 	bool any = false;
 
 	for (uint32_t i = 0; i < shrinking->now.client_count; i++)
@@ -347,29 +351,32 @@ static bool edit_settings(struct draft *draft, uint32_t what, uint32_t n)
 	return n == EDIT_SETTINGS_MAX ? edit_drop_server(draft) : edit_same_devices(draft);
 }
 
-static bool simpler_settings(struct shrinking *shrinking)
+static bool simpler_settings(void *ctx)
 {
-	return simpler(shrinking, edit_settings, 0, EDIT_SETTINGS_MAX + 2);
+	return simpler(ctx, edit_settings, 0, EDIT_SETTINGS_MAX + 2);
 }
 
-static bool lower_ids(struct shrinking *shrinking)
+static bool lower_ids(void *ctx)
 {
+	struct shrinking *shrinking = ctx;
+
 	draft_begin(&shrinking->draft, &shrinking->now);
 	return edit_renumber(&shrinking->draft) && attempt(shrinking);
 }
 
-/* In a row, until none is of use any more: one that brought nothing is tried again once another has. */
-static void shrink_in_rounds(struct shrinking *shrinking)
-{
-	static bool (*const ways[])(struct shrinking *) = {
-		fewer_choices,   fewer_steps,     fewer_nodes,   simpler_scenario, simpler_settings,
-		simpler_configs, simpler_clients, simpler_steps, lower_choices,    lower_ids,
-	};
-	const uint32_t count = sizeof ways / sizeof *ways;
-
-	for (uint32_t at = 0, useless = 0; useless < count && !spent(shrinking); at = (at + 1) % count)
-		useless = ways[at](shrinking) ? 0 : useless + 1;
-}
+static shrink_pass *const passes[] = {
+	fewer_choices,
+	fewer_steps,
+	fewer_nodes,
+	simpler_scenario,
+	simpler_settings,
+	simpler_configs,
+	simpler_clients,
+	simpler_steps,
+	lower_choices,
+	lower_ids,
+	NULL,
+};
 
 /* ---- the whole ---- */
 
@@ -422,23 +429,22 @@ static void settle_order(struct shrinking *shrinking)
 	attempt(shrinking);
 }
 
-bool shrink(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct search_finding *target,
-	    const struct shrink_options *options, struct shrunk *shrunk)
+bool shrink_simulated(const struct scenario *scenario, struct choice choice, uint64_t seed,
+		      const struct search_finding *target, const struct shrink_options *options,
+		      struct shrunk *shrunk)
 {
-	struct shrinking shrinking = {.tests_max = options->tests_max, .stop = options->stop};
+	struct shrinking shrinking = {.shrinker = {still_fails, &shrinking, 0, options->tests_max, options->stop}};
 	bool shown;
 
 	memset(shrunk, 0, sizeof *shrunk);
 	shown = begin_shrinking(&shrinking, scenario, choice, seed, target, options);
-	if (shown)
+	if (shown) {
 		prefer_token(&shrinking);
-	if (shown)
-		shrink_in_rounds(&shrinking);
-	shrunk->minimal = !spent(&shrinking);
-	if (shown)
+		shrunk->minimal = shrink(&shrinking.shrinker, passes, SHRINK_UNTIL_MINIMAL);
 		settle_order(&shrinking);
+	}
 	shown = shown && adopt_smaller(&shrinking, &shrinking.now); /* too many choices: it never was */
-	shrunk->tests = shrinking.tests;
+	shrunk->tests = shrinking.shrinker.runs;
 	shrunk->found = shrinking.cause.found;
 	if (shown)
 		shrunk->set = shrinking.set;

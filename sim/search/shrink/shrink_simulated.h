@@ -30,8 +30,9 @@ struct shrink_options {
 
 /* `scenario`, run with these choices and seed, shows `target`. False: its run, written
  * as a scenario of its own, does not. */
-bool shrink(const struct scenario *scenario, struct choice choice, uint64_t seed, const struct search_finding *target,
-	    const struct shrink_options *options, struct shrunk *shrunk);
+bool shrink_simulated(const struct scenario *scenario, struct choice choice, uint64_t seed,
+		      const struct search_finding *target, const struct shrink_options *options,
+		      struct shrunk *shrunk);
 void shrunk_free(struct shrunk *shrunk);
 
 #endif

@@ -30,8 +30,8 @@ static void assert_shrinks(const char *text, const char *left)
 	parse(text, &set);
 	target = first_found(&set.scenarios[0]);
 	assert_true(target.kind != 0);
-	assert_true(shrink(&set.scenarios[0], run_choice(&set.scenarios[0], &plain, &marks), set.scenarios[0].seed,
-			   &target, &options, &shrunk));
+	assert_true(shrink_simulated(&set.scenarios[0], run_choice(&set.scenarios[0], &plain, &marks),
+				     set.scenarios[0].seed, &target, &options, &shrunk));
 	assert_true(shrunk.minimal);
 	came = written(&shrunk.set.scenarios[0]);
 	assert_string_equal(came, left);
@@ -86,7 +86,7 @@ static void choices_that_matter_are_written_down(void **state)
 	assert_int_equal(target.kind, 0);
 	while (!target.kind)
 		find(&set.scenarios[0], choice_seeded, ++seed, take_first, &target, NULL);
-	assert_true(shrink(&set.scenarios[0], choice_seeded, seed, &target, &options, &shrunk));
+	assert_true(shrink_simulated(&set.scenarios[0], choice_seeded, seed, &target, &options, &shrunk));
 	assert_true(shrunk.minimal);
 	/* of the hundreds that the seed made; who moves may take two: that any may, and who stays */
 	assert_in_range(shrunk.set.scenarios[0].choice_count, 1, 2);
@@ -123,7 +123,7 @@ static void who_is_stopped_tries_no_more(void **state)
 	      "true}}}\n",
 	      &set);
 	target = first_found(&set.scenarios[0]);
-	assert_false(shrink(&set.scenarios[0], choice_plain, 0, &target, &options, &shrunk));
+	assert_false(shrink_simulated(&set.scenarios[0], choice_plain, 0, &target, &options, &shrunk));
 	assert_false(shrunk.minimal);
 	assert_in_range(shrunk.tests, 0, 1);
 	scenario_free(&set);

@@ -54,9 +54,11 @@ static bool shows(const struct swarm *swarm, const struct known_defect *defect, 
 static uint64_t runs_until(const struct known_defect *defect, const struct scenario *base, uint64_t seed,
 			   uint64_t most, bool learns)
 {
-	struct swarm_options options = {
-		.draw = {.base = base, .events_max = 8, .no_administrator = true}, .seed = seed, .jobs = 1};
-	struct discoveries sightings = {0};
+	struct swarm_options options = {.workload = &workload_simulated,
+					.draw = {.base = base, .events_max = 8, .no_administrator = true},
+					.seed = seed,
+					.jobs = 1};
+	struct discoveries discoveries = {0};
 	bool is_found = false;
 	uint64_t run = most;
 
@@ -64,16 +66,14 @@ static uint64_t runs_until(const struct known_defect *defect, const struct scena
 		struct swarm swarm;
 
 		options.count = generation_of(LEARNING_SIMULATED, options.first).end - options.first;
-		if (learns)
-			swarm_learn(&options, &sightings, &swarm);
-		else
-			swarm_play(&options, &swarm);
-		discoveries_merge(&sightings, &swarm.sightings);
+		options.earlier = learns ? &discoveries : NULL;
+		swarm_run(&options, &swarm);
+		discoveries_merge(&discoveries, &swarm.discoveries);
 		is_found = shows(&swarm, defect, &run);
 		options.first += options.count;
 		swarm_free(&swarm);
 	}
-	free(sightings.list);
+	free(discoveries.list);
 	return run < most ? run + 1 : most;
 }
 

@@ -30,23 +30,24 @@ static uint32_t last_news(const char *line)
 	return latest[AT_REST];
 }
 
-/* "sent STEP SIZE NUMBER…": told as that step begins, of the one before */
-static void take_sent(const char *line, uint32_t step, uint64_t return_of, struct discoveries *sightings)
+/* "sent STEP SIZE NUMBER…": told as that step generations, of the one before */
+static void take_sent(const char *line, uint32_t step, uint64_t return_of, struct discoveries *discoveries)
 {
-	uint64_t sight[] = {return_of, 0};
+	uint64_t signature[] = {return_of, 0};
 
 	if (!next_word_is(&line, "sent") || next_number(&line) != step + 1)
 		return;
-	sight[1] = last_news(line);
-	if (sight[1] > RUN_EVENTS_MAX)
-		sight[1] = RUN_EVENTS_MAX;
-	if (sight[1])
-		discoveries_add(sightings, (struct discovery){XXH3_64bits(sight, sizeof sight) % SIGNATURE_COUNT,
-							      (uint32_t)sight[1], 0});
+	signature[1] = last_news(line);
+	if (signature[1] > RUN_EVENTS_MAX)
+		signature[1] = RUN_EVENTS_MAX;
+	if (signature[1])
+		discoveries_add(discoveries,
+				(struct discovery){XXH3_64bits(signature, sizeof signature) % SIGNATURE_COUNT,
+						   (uint32_t)signature[1], 0});
 }
 
 void daemon_signature_add(const struct inputs *inputs, uint32_t node, uint32_t step, uint32_t failure,
-			  struct discoveries *sightings)
+			  struct discoveries *discoveries)
 {
 	for (uint32_t i = 0; i < inputs->count; i++) {
 		const struct incoming *input = &inputs->entries[i].incoming;
@@ -56,7 +57,7 @@ void daemon_signature_add(const struct inputs *inputs, uint32_t node, uint32_t s
 			continue;
 		line = strndup(input->data, input->size);
 		ALWAYS_GETS(line != NULL);
-		take_sent(line, step, (uint64_t)node << 32 | failure, sightings);
+		take_sent(line, step, (uint64_t)node << 32 | failure, discoveries);
 		free(line);
 	}
 }

@@ -9,9 +9,9 @@
 #include "sim/search/swarm/learning.h"
 #include "sim/stage/inputs.h"
 
-/* Of a node in a step of the run, in which it returns after that kind of failure. The sighting has no run yet; its events are these
+/* Of a node in a step of the run, in which it returns after that kind of failure. The discovery has no run yet; its events are these
  * datagrams. */
 void daemon_signature_add(const struct inputs *inputs, uint32_t node, uint32_t step, uint32_t failure,
-			  struct discoveries *sightings);
+			  struct discoveries *discoveries);
 
 #endif

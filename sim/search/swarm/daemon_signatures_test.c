@@ -24,13 +24,13 @@ static void tell(struct inputs *inputs, uint32_t node, const char *line)
 static struct discovery only_sight(const struct inputs *inputs, uint32_t node, uint32_t failure)
 {
 	struct discoveries seen = {0};
-	struct discovery sighting;
+	struct discovery discovery;
 
 	daemon_signature_add(inputs, node, 4, failure, &seen);
 	assert_int_equal(seen.count, 1);
-	sighting = seen.list[0];
+	discovery = seen.list[0];
 	free(seen.list);
-	return sighting;
+	return discovery;
 }
 
 /* The token and the search for other rings never end: the third from the end is the last news. */
@@ -38,7 +38,7 @@ static void a_return_is_over_when_nothing_new_is_said(void **state)
 {
 	struct discoveries seen = {0};
 	struct inputs inputs = {0};
-	struct discovery sighting;
+	struct discovery discovery;
 
 	(void)state;
 	tell(&inputs, 2, "sent 4 57 9 29 8 45 7"); /* in the step before */
@@ -46,10 +46,10 @@ static void a_return_is_over_when_nothing_new_is_said(void **state)
 	tell(&inputs, 2, "sent 5 45 4 57 63 125 6 615 13 270 24 173 31 29 65");
 	tell(&inputs, 1, "sent 5 45 4 57 63 173 31 29 65");
 	tell(&inputs, 0, "sent 5 57 27 29 5"); /* others went on with their ring */
-	sighting = only_sight(&inputs, 2, INJECT_CRASH);
-	assert_int_equal(sighting.events, 31);
-	assert_int_not_equal(sighting.sight, only_sight(&inputs, 2, INJECT_PARTITION).sight);
-	assert_int_not_equal(sighting.sight, only_sight(&inputs, 1, INJECT_CRASH).sight);
+	discovery = only_sight(&inputs, 2, INJECT_CRASH);
+	assert_int_equal(discovery.events, 31);
+	assert_int_not_equal(discovery.signature, only_sight(&inputs, 2, INJECT_PARTITION).signature);
+	assert_int_not_equal(discovery.signature, only_sight(&inputs, 1, INJECT_CRASH).signature);
 	daemon_signature_add(&inputs, 0, 4, INJECT_CRASH, &seen);
 	assert_int_equal(seen.count, 0);
 	inputs_free(&inputs);
@@ -76,12 +76,12 @@ static void nodes_die_while_they_say_something_new(void **state)
 		inject_draw(&set.scenarios[0], 5, &name, &to);
 		assert_int_equal(to.count, from.count);
 		for (uint32_t i = 0; i < to.count; i++) {
-			assert_int_equal(to.list[i].kind, from.list[i].kind);
-			assert_int_equal(to.list[i].before, from.list[i].before);
-			assert_int_equal(to.list[i].nodes, from.list[i].nodes);
-			assert_int_equal(to.list[i].lasts_ns, from.list[i].lasts_ns);
-			assert_in_range(to.list[i].packet, 1, 43);
-			early += to.list[i].packet <= 21;
+			assert_int_equal(to.faults[i].kind, from.faults[i].kind);
+			assert_int_equal(to.faults[i].before, from.faults[i].before);
+			assert_int_equal(to.faults[i].nodes, from.faults[i].nodes);
+			assert_int_equal(to.faults[i].duration_ns, from.faults[i].duration_ns);
+			assert_in_range(to.faults[i].packet, 1, 43);
+			early += to.faults[i].packet <= 21;
 			all++;
 		}
 	}

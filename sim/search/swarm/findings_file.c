@@ -1,5 +1,5 @@
 /*
- * A line of totals, a line for each finding and each sighting, and "end", without which the file is not whole. With the
+ * A line of totals, a line for each finding and each discovery, and "end", without which the file is not whole. With the
  * first run come the generations of a search that learns: first run, first that is not blind, end. A finding's line has
  * the name of its run, numbers, then texts as hexadecimal digits. The first line has the digest of the simulator's rules:
  * others would find something else. "search" has the identity of the search, "wanted" and "done" a range of runs each, and
@@ -73,7 +73,7 @@ static void write_generations(enum learning_kind kind, FILE *to)
 {
 	for (struct generation next = generation_of(kind, 0); next.first < RUN_NUMBER_MAX;
 	     next = generation_of(kind, next.end))
-		fprintf(to, GENERATION " %" PRIu64 " %" PRIu64 " %" PRIu64 "\n", next.first, next.blind_end,
+		fprintf(to, GENERATION " %" PRIu64 " %" PRIu64 " %" PRIu64 "\n", next.first, next.random_end,
 			next.end);
 }
 
@@ -120,13 +120,13 @@ void findings_write(const struct swarm *swarm, FILE *to)
 		fprintf(to, " %" PRIu64, swarm->totals.exercised[i]);
 	fputc('\n', to);
 	write_extent(swarm, to);
-	if (swarm->begins != LEARNING_NONE)
-		write_generations(swarm->begins, to);
+	if (swarm->generations != LEARNING_NONE)
+		write_generations(swarm->generations, to);
 	for (uint32_t i = 0; i < swarm->finding_count; i++)
 		write_finding(swarm->findings[i], to);
-	for (uint32_t i = 0; i < swarm->sightings.count; i++)
-		fprintf(to, "sight %" PRIu32 " %" PRIu32 " %" PRIu64 "\n", swarm->sightings.list[i].sight,
-			swarm->sightings.list[i].events, swarm->sightings.list[i].run);
+	for (uint32_t i = 0; i < swarm->discoveries.count; i++)
+		fprintf(to, "sight %" PRIu32 " %" PRIu32 " %" PRIu64 "\n", swarm->discoveries.list[i].signature,
+			swarm->discoveries.list[i].events, swarm->discoveries.list[i].run);
 	fputs(LAST_LINE "\n", to);
 }
 
@@ -195,14 +195,14 @@ static bool take_finding(char *line, struct swarm *swarm)
 	return true;
 }
 
-static bool take_sighting(char *line, struct discoveries *sightings)
+static bool take_sighting(char *line, struct discoveries *discoveries)
 {
-	uint64_t sight, events, run;
+	uint64_t signature, events, run;
 
-	if (!take_number(&line, SIGNATURE_COUNT - 1, &sight) || !take_number(&line, RUN_EVENTS_MAX, &events) ||
+	if (!take_number(&line, SIGNATURE_COUNT - 1, &signature) || !take_number(&line, RUN_EVENTS_MAX, &events) ||
 	    !take_number(&line, RUN_NUMBER_MAX, &run) || line)
 		return false;
-	discoveries_add(sightings, (struct discovery){(uint32_t)sight, (uint32_t)events, run});
+	discoveries_add(discoveries, (struct discovery){(uint32_t)signature, (uint32_t)events, run});
 	return true;
 }
 
@@ -254,7 +254,7 @@ static bool parse_entry(const char *word, char *line, struct swarm *swarm)
 	if (strcmp(word, "error") == 0)
 		return parse_error(line, swarm);
 	if (strcmp(word, "sight") == 0)
-		return take_sighting(line, &swarm->sightings);
+		return take_sighting(line, &swarm->discoveries);
 	return strcmp(word, "finding") == 0 && take_finding(line, swarm);
 }
 
@@ -296,7 +296,7 @@ uint32_t findings_read(char *text, struct swarm *swarm, bool *is_mixed)
 			is_right = parse_entry(word, line, swarm);
 		}
 	}
-	discoveries_merge(&swarm->sightings, &(struct discoveries){0});
+	discoveries_merge(&swarm->discoveries, &(struct discoveries){0});
 	drop_errors_of_done_runs(swarm);
 	return is_right && !is_open && number ? 0 : number ? number : 1;
 }

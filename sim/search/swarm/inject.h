@@ -1,12 +1,10 @@
 /*
- * Failures drawn around a story that somebody wrote for real programs. Its steps stay as they are; between them a node
- * crashes, is stopped or paused, or the network splits. Each failure is over, and the cluster has settled, before the
- * next step of the story begins: what that expects must still come.
+ * Injects random faults into a scenario that a user wrote for real programs. The scenario's steps stay as they are.
+ * Between them a node crashes, is stopped or is paused, or the network is partitioned. Each fault has ended, and the
+ * cluster has settled, before the scenario's next step starts, so its expectations must still be met.
  */
 #ifndef SIM_SEARCH_SWARM_INJECT_H
 #define SIM_SEARCH_SWARM_INJECT_H
-
-#include <stdatomic.h>
 
 #include "sim/search/explore/search_finding.h"
 #include "sim/search/swarm/learning.h"
@@ -14,86 +12,88 @@
 
 #define INJECT_FAULTS_MAX 3u
 #define INJECT_NODES_MAX 32u
+#define INJECT_CHOICES_MAX 24u
+#define INJECT_RESOURCE_NAME_SIZE 64u
 
 enum inject_kind {
-	INJECT_CRASH,
-	INJECT_KILL,
+	INJECT_CRASH, /* power loss */
+	INJECT_KILL,  /* of the corosync process */
 	INJECT_STOP,
 	INJECT_PAUSE,
 	INJECT_PARTITION,
 	INJECT_SIMULATED_COUNT,
-	INJECT_ONE_WAY =
-		INJECT_SIMULATED_COUNT, /* of real daemons: a node hears another no more, which still hears it */
+	INJECT_ONE_WAY = INJECT_SIMULATED_COUNT, /* real daemons only: a link fails in one direction */
 	INJECT_REAL_COUNT,
 };
 
 struct inject_fault {
 	enum inject_kind kind;
-	uint32_t before;   /* the step of the story that comes after it */
-	uint32_t nodes;    /* a bit for each: whom it strikes, or who is on one side of the split */
-	uint32_t unheard;  /* of INJECT_ONE_WAY: a bit for whom the other does not hear */
-	uint64_t lasts_ns; /* 0: until the cluster has settled */
-	uint32_t packet;   /* of real daemons: one of the nodes dies after so many of its return; 0: none does */
+	uint32_t before; /* the step of the scenario that follows it */
+	uint32_t nodes;  /* bit mask: the affected node, or one side of the partition */
+	uint32_t sender; /* INJECT_ONE_WAY: bit mask of the node whose packets no longer reach the affected one */
+	uint64_t duration_ns; /* 0: until the cluster has settled */
+	uint32_t
+		packet; /* real daemons only: while it rejoins, a node crashes after sending this packet; 0: no crash */
 };
 
-#define INJECT_CHOICES_MAX 24u
-
+/* Everything that one run injects. */
 struct inject_plan {
 	uint32_t count;
-	struct inject_fault list[INJECT_FAULTS_MAX];
-	uint32_t
-		turn_count; /* threads of programs that go on before their turn, then packets between real daemons that
-			      * are lost, late or come twice; both by number */
-	struct choice_made turns[INJECT_CHOICES_MAX];
+	struct inject_fault faults[INJECT_FAULTS_MAX];
+	/* Threads that are scheduled out of turn, then packets between real daemons that are lost, late or duplicated. */
+	uint32_t choice_count;
+	struct choice_made choices[INJECT_CHOICES_MAX];
 };
-
-#define INJECT_RESOURCE_NAME_SIZE 64u
 
 struct inject_resource {
 	char name[INJECT_RESOURCE_NAME_SIZE];
-	uint32_t on, promoted; /* a bit for each node */
-	bool twice;            /* it ran on more nodes than it may */
+	uint32_t active, promoted; /* bit masks of nodes */
+	bool was_multiple_active;  /* it ran on more nodes than it may */
 };
 
-/* What the story does when nothing strikes it. */
+/* What the scenario does without injected faults. */
 struct inject_baseline {
-	struct inject_resource *resources; /* as its end leaves them */
+	struct inject_resource *resources; /* their state at its end */
 	uint32_t resource_count;
-	uint8_t *runs;      /* by step, then program: does it run as the step begins? */
-	uint32_t *statuses; /* by program: with which it ended; UINT32_MAX: it did not */
-	bool failed;
+	uint8_t *running;   /* by step, then program: is it running when the step starts? */
+	uint32_t *statuses; /* by program: its exit status; UINT32_MAX: it did not exit */
+};
+
+struct inject_target {
+	const struct scenario *scenario;
+	const struct scenario *absolute; /* the same with absolute paths, for writing to another directory */
+	struct run_options options;
+	struct inject_baseline baseline;
+	bool is_deterministic; /* false: two runs of the same plan may differ */
+};
+
+/* The scenario with the steps of a plan inserted. */
+struct inject_scenario {
+	struct scenario scenario;
+	struct step *steps;  /* its steps, writable */
+	bool *is_injected;   /* by step */
+	uint32_t last_fault; /* the step at which the last fault starts */
 };
 
 /* Is there a step before which a fault can be injected? */
-bool inject_is_possible(const struct scenario *story);
+bool inject_is_possible(const struct scenario *scenario);
+/* Runs the scenario without faults, and sets target->baseline. The result can be passed to startup_error(). */
+void inject_run_baseline(struct inject_target *target, struct run_result *result);
+void inject_baseline_free(struct inject_baseline *baseline);
 
-/* Plays the story as it is; the result is one for startup_error(). */
-void inject_run_baseline(const struct scenario *story, const struct run_options *options,
-			 struct inject_baseline *base, struct run_result *result);
-void inject_baseline_free(struct inject_baseline *base);
+/* Generates the plan that a run's name stands for (run_name.h). */
+void inject_draw(const struct scenario *scenario, uint64_t seed, const struct run_name *run,
+		 struct inject_plan *plan);
+/* The plan must outlive `built`. */
+void inject_scenario_build(const struct scenario *scenario, const struct inject_baseline *baseline,
+			   const struct inject_plan *plan, struct inject_scenario *built);
+void inject_scenario_free(struct inject_scenario *built);
 
-/* What a run's name stands for: run_name.h */
-void inject_draw(const struct scenario *story, uint64_t seed, const struct run_name *run,
-		 struct inject_plan *mishaps);
-/* The story with them; drawn: by step, whether it was put in. Both are to be freed by inject_scenario_free(). */
-struct inject_scenario {
-	struct scenario scenario;
-	bool *drawn;
-	uint32_t last; /* the step with which the last failure begins */
-	struct choice_made turns[INJECT_CHOICES_MAX];
-};
-void inject_scenario_build(const struct scenario *story, const struct inject_baseline *base,
-			   const struct inject_plan *mishaps, struct inject_scenario *made);
-void inject_scenario_free(struct inject_scenario *made);
-
-/* Plays the story with them; what that found first, and what of real daemons it showed (NULL: nobody asks).
- * False: the run could not be executed, or was interrupted; nothing is found, and found->verdict.came has the reason. */
-bool inject_run(const struct scenario *story, const struct inject_baseline *base, const struct inject_plan *mishaps,
-		const struct run_options *options, struct search_finding *found, struct discoveries *sightings);
-/* Leaves out all that is not needed for it, by playing anew: up to `tries` times where a run may differ from the last,
- * and not once `stop` is set (NULL: it never is). */
-void around_shrink(const struct scenario *story, const struct inject_baseline *base, struct inject_plan *mishaps,
-		   const struct run_options *options, uint32_t tries, const atomic_int *stop,
-		   struct search_finding *found);
+/* Runs the scenario with a plan, and sets its first finding. `discoveries`, if not NULL, receives the signature of the
+ * real daemons. False: the run could not be executed, or was interrupted; finding->verdict.came has the reason. */
+bool inject_run(const struct inject_target *target, const struct inject_plan *plan, struct search_finding *finding,
+		struct discoveries *discoveries);
+/* Removes from the plan whatever the finding does not need, and updates the finding. The scenario's own steps stay. */
+void inject_shrink(const struct inject_target *target, struct inject_plan *plan, struct search_finding *finding);
 
 #endif

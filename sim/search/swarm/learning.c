@@ -9,12 +9,13 @@
 
 #define BLIND_PART 4u /* one in so many */
 
-/* ---- sightings ---- */
+/* ---- discoveries ---- */
 
-void discoveries_add(struct discoveries *sightings, struct discovery sighting)
+void discoveries_add(struct discoveries *discoveries, struct discovery discovery)
 {
-	sightings->list = grown_memory(sightings->list, sightings->count, &sightings->room, sizeof *sightings->list);
-	sightings->list[sightings->count++] = sighting;
+	discoveries->list = grown_memory(discoveries->list, discoveries->count, &discoveries->capacity,
+					 sizeof *discoveries->list);
+	discoveries->list[discoveries->count++] = discovery;
 }
 
 static int by_run(const void *x, const void *y)
@@ -23,27 +24,27 @@ static int by_run(const void *x, const void *y)
 
 	if (a->run != b->run)
 		return a->run < b->run ? -1 : 1;
-	return (a->sight > b->sight) - (a->sight < b->sight);
+	return (a->signature > b->signature) - (a->signature < b->signature);
 }
 
-void discoveries_merge(struct discoveries *sightings, const struct discoveries *more)
+void discoveries_merge(struct discoveries *discoveries, const struct discoveries *more)
 {
 	uint8_t *known = memset(allocate(SIGNATURE_COUNT, 1), SIGNATURE_UNSEEN, SIGNATURE_COUNT);
 	uint32_t kept = 0;
 
 	for (uint32_t i = 0; i < more->count; i++)
-		discoveries_add(sightings, more->list[i]);
-	if (sightings->count)
-		qsort(sightings->list, sightings->count, sizeof *sightings->list, by_run);
-	for (uint32_t i = 0; i < sightings->count; i++) {
-		const struct discovery sighting = sightings->list[i];
+		discoveries_add(discoveries, more->list[i]);
+	if (discoveries->count)
+		qsort(discoveries->list, discoveries->count, sizeof *discoveries->list, by_run);
+	for (uint32_t i = 0; i < discoveries->count; i++) {
+		const struct discovery discovery = discoveries->list[i];
 
-		if (sighting.events >= known[sighting.sight])
+		if (discovery.events >= known[discovery.signature])
 			continue;
-		known[sighting.sight] = (uint8_t)sighting.events;
-		sightings->list[kept++] = sighting;
+		known[discovery.signature] = (uint8_t)discovery.events;
+		discoveries->list[kept++] = discovery;
 	}
-	sightings->count = kept;
+	discoveries->count = kept;
 	free(known);
 }
 
@@ -69,65 +70,65 @@ struct generation generation_of(enum learning_kind kind, uint64_t run)
 	return generation;
 }
 
-struct run_name learning_run_name(const struct learning *learned, uint64_t run)
+struct run_name learning_run_name(const struct learning *learning, uint64_t run)
 {
-	uint64_t random = rng_stream(learned->seed, 65) ^ run * 0xda942042e4dd58b5u;
+	uint64_t random = rng_stream(learning->seed, 65) ^ run * 0xda942042e4dd58b5u;
 	const struct branch *branch;
 	struct run_name name;
 
-	if (run < learned->next.blind_end || !learned->count)
+	if (run < learning->next.random_end || !learning->count)
 		return run_name_random(run);
-	branch = &learned->branches[rng_below(&random, learned->count)];
+	branch = &learning->branches[rng_below(&random, learning->count)];
 	return run_name_branch(&branch->run, branch->events, run, &name) ? name : run_name_random(run);
 }
 
 /* In place of a longer way to the same. */
-static void add_branch(struct learning *learned, const struct branch *branch, bool is_known)
+static void add_branch(struct learning *learning, const struct branch *branch, bool is_known)
 {
-	for (uint32_t i = 0; is_known && i < learned->count; i++)
-		if (learned->branches[i].sight == branch->sight) {
-			learned->branches[i] = *branch;
+	for (uint32_t i = 0; is_known && i < learning->count; i++)
+		if (learning->branches[i].signature == branch->signature) {
+			learning->branches[i] = *branch;
 			return;
 		}
-	learned->branches =
-		grown_memory(learned->branches, learned->count, &learned->room, sizeof *learned->branches);
-	learned->branches[learned->count++] = *branch;
+	learning->branches =
+		grown_memory(learning->branches, learning->count, &learning->capacity, sizeof *learning->branches);
+	learning->branches[learning->count++] = *branch;
 }
 
-void learning_advance(struct learning *learned, const struct discoveries *sightings)
+void learning_advance(struct learning *learning, const struct discoveries *discoveries)
 {
-	struct run_name *runs = allocate(sightings->count, sizeof *runs);
+	struct run_name *runs = allocate(discoveries->count, sizeof *runs);
 
-	for (uint32_t i = 0; i < sightings->count; i++)
-		if (sightings->list[i].run >= learned->next.first && sightings->list[i].run < learned->next.end)
-			runs[i] = learning_run_name(learned, sightings->list[i].run);
-	for (uint32_t i = 0; i < sightings->count; i++) {
-		const struct discovery *sighting = &sightings->list[i];
+	for (uint32_t i = 0; i < discoveries->count; i++)
+		if (discoveries->list[i].run >= learning->next.first && discoveries->list[i].run < learning->next.end)
+			runs[i] = learning_run_name(learning, discoveries->list[i].run);
+	for (uint32_t i = 0; i < discoveries->count; i++) {
+		const struct discovery *discovery = &discoveries->list[i];
 
 		if (!runs[i].count)
 			continue;
-		add_branch(learned, &(struct branch){sighting->sight, sighting->events, runs[i]},
-			   learned->known[sighting->sight] != SIGNATURE_UNSEEN);
-		learned->known[sighting->sight] = (uint8_t)sighting->events;
+		add_branch(learning, &(struct branch){discovery->signature, discovery->events, runs[i]},
+			   learning->known[discovery->signature] != SIGNATURE_UNSEEN);
+		learning->known[discovery->signature] = (uint8_t)discovery->events;
 	}
-	learned->next = generation_at(learned->kind, learned->next.end);
+	learning->next = generation_at(learning->kind, learning->next.end);
 	free(runs);
 }
 
-void learning_init(struct learning *learned, enum learning_kind kind, uint64_t seed,
-		   const struct discoveries *sightings, uint64_t run)
+void learning_init(struct learning *learning, enum learning_kind kind, uint64_t seed,
+		   const struct discoveries *discoveries, uint64_t run)
 {
-	memset(learned, 0, sizeof *learned);
-	memset(learned->known, SIGNATURE_UNSEEN, sizeof learned->known);
-	learned->kind = kind;
-	learned->seed = seed;
-	learned->next = generation_at(kind, 0);
-	while (learned->next.end <= run)
-		learning_advance(learned, sightings);
+	memset(learning, 0, sizeof *learning);
+	memset(learning->known, SIGNATURE_UNSEEN, sizeof learning->known);
+	learning->kind = kind;
+	learning->seed = seed;
+	learning->next = generation_at(kind, 0);
+	while (learning->next.end <= run)
+		learning_advance(learning, discoveries);
 }
 
-void learning_free(struct learning *learned)
+void learning_free(struct learning *learning)
 {
-	free(learned->branches);
-	memset(learned, 0, sizeof *learned);
+	free(learning->branches);
+	memset(learning, 0, sizeof *learning);
 }

@@ -96,7 +96,7 @@ static void follow_generations(enum learning_kind kind)
 
 		assert_int_equal(generation.first, run);
 		assert_int_equal(last.first, run);
-		assert_true(generation.blind_end > run && generation.blind_end <= generation.end);
+		assert_true(generation.random_end > run && generation.random_end <= generation.end);
 		assert_true(run < 1024 || generation.end - run <= run / 4);
 		run = generation.end;
 	}
@@ -113,20 +113,26 @@ static void generations_follow_each_other(void **state)
 static void learn(uint64_t first, uint64_t count, uint32_t jobs, const struct discoveries *before,
 		  struct swarm *swarm)
 {
-	const struct swarm_options options = {.draw = small, .seed = 1, .first = first, .count = count, .jobs = jobs};
+	const struct swarm_options options = {.workload = &workload_simulated,
+					      .earlier = before,
+					      .draw = small,
+					      .seed = 1,
+					      .first = first,
+					      .count = count,
+					      .jobs = jobs};
 
-	swarm_learn(&options, before, swarm);
+	swarm_run(&options, swarm);
 }
 
 static void assert_same(const struct swarm *swarm, const struct swarm *other)
 {
 	assert_int_equal(swarm->totals.events, other->totals.events);
 	assert_int_equal(swarm->finding_count, other->finding_count);
-	assert_int_equal(swarm->sightings.count, other->sightings.count);
-	for (uint32_t i = 0; i < swarm->sightings.count; i++) {
-		assert_int_equal(swarm->sightings.list[i].sight, other->sightings.list[i].sight);
-		assert_int_equal(swarm->sightings.list[i].events, other->sightings.list[i].events);
-		assert_int_equal(swarm->sightings.list[i].run, other->sightings.list[i].run);
+	assert_int_equal(swarm->discoveries.count, other->discoveries.count);
+	for (uint32_t i = 0; i < swarm->discoveries.count; i++) {
+		assert_int_equal(swarm->discoveries.list[i].signature, other->discoveries.list[i].signature);
+		assert_int_equal(swarm->discoveries.list[i].events, other->discoveries.list[i].events);
+		assert_int_equal(swarm->discoveries.list[i].run, other->discoveries.list[i].run);
 	}
 }
 
@@ -141,8 +147,8 @@ static void the_same_whoever_plays_and_when(void **state)
 	learn(0, runs, 3, &(struct discoveries){0}, &threads);
 	assert_same(&whole, &threads);
 	learn(0, runs / 2, 1, &(struct discoveries){0}, &begun);
-	learn(runs / 2, runs / 2, 2, &begun.sightings, &rest);
-	discoveries_merge(&rest.sightings, &begun.sightings);
+	learn(runs / 2, runs / 2, 2, &begun.discoveries, &rest);
+	discoveries_merge(&rest.discoveries, &begun.discoveries);
 	rest.totals.events += begun.totals.events;
 	for (uint32_t i = 0; i < begun.finding_count; i++)
 		swarm_add(&rest, &begun.findings[i]);

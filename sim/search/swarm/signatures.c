@@ -35,41 +35,41 @@ static bool has_links(const struct scenario *scenario, uint32_t step)
 }
 
 /* Has an event ended with this step, and can another come? */
-static bool ends_event(struct signature_tracker *seen, uint32_t step)
+static bool ends_event(struct signature_tracker *tracker, uint32_t step)
 {
-	const struct drawn *drawn = seen->drawn;
+	const struct drawn *drawn = tracker->drawn;
 
-	while (seen->events < drawn->event_count && drawn->steps_after[seen->events] <= step)
-		seen->events++;
-	return drawn->steps_after[seen->events] == step + 1 && seen->events < seen->events_max;
+	while (tracker->events < drawn->event_count && drawn->steps_after[tracker->events] <= step)
+		tracker->events++;
+	return drawn->steps_after[tracker->events] == step + 1 && tracker->events < tracker->events_max;
 }
 
 static void look_at_cluster(void *ctx, const struct world_view *view, const struct observation *observation)
 {
-	struct signature_tracker *seen = ctx;
+	struct signature_tracker *tracker = ctx;
 	uint64_t hash = 0;
-	uint32_t sight;
+	uint32_t signature;
 
-	if (observation->kind != OBSERVE_STEP_END || !ends_event(seen, observation->step) ||
-	    !view->settled(view->world) || has_links(&seen->drawn->scenario, observation->step))
+	if (observation->kind != OBSERVE_STEP_END || !ends_event(tracker, observation->step) ||
+	    !view->settled(view->world) || has_links(&tracker->drawn->scenario, observation->step))
 		return;
-	for (uint32_t i = 0; i < seen->drawn->scenario.node_count; i++)
+	for (uint32_t i = 0; i < tracker->drawn->scenario.node_count; i++)
 		hash += sight_of_node(view->world, i);
-	sight = (uint32_t)(mixed(2, hash) >> 40) % SIGNATURE_COUNT;
-	if (seen->events >= seen->known[sight])
+	signature = (uint32_t)(mixed(2, hash) >> 40) % SIGNATURE_COUNT;
+	if (tracker->events >= tracker->known[signature])
 		return;
-	seen->known[sight] = (uint8_t)seen->events;
-	seen->list[seen->count].sight = sight;
-	seen->list[seen->count++].events = seen->events;
+	tracker->known[signature] = (uint8_t)tracker->events;
+	tracker->list[tracker->count].signature = signature;
+	tracker->list[tracker->count++].events = tracker->events;
 }
 
-void signature_tracker_start(struct signature_tracker *seen, const struct drawn *drawn)
+void signature_tracker_start(struct signature_tracker *tracker, const struct drawn *drawn)
 {
-	seen->drawn = drawn;
-	seen->events = seen->count = 0;
+	tracker->drawn = drawn;
+	tracker->events = tracker->count = 0;
 }
 
-struct observer signature_tracker_observer(struct signature_tracker *seen)
+struct observer signature_tracker_observer(struct signature_tracker *tracker)
 {
-	return (struct observer){.ctx = seen, .observe = look_at_cluster};
+	return (struct observer){.ctx = tracker, .observe = look_at_cluster};
 }

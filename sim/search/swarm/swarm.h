@@ -1,37 +1,40 @@
 /*
- * Random search: very many drawn scenarios under the judge, and what they found, each
- * kind once, with how often it was found and the first run that shows it.
+ * Random search. One loop runs a workload many times, on several threads, and collects the findings: each distinct
+ * finding once, with the number of runs that show it and the first of those runs.
  *
- * What comes of a seed and a range of runs is the same on any machine and with any
- * number of threads.
+ * A seed and a range of runs give the same result on any machine and with any number of threads.
  */
 #ifndef SIM_SEARCH_SWARM_SWARM_H
 #define SIM_SEARCH_SWARM_SWARM_H
 
 #include <stdatomic.h>
 
-#include "sim/search/shrink/cause.h"
+#include "sim/search/shrink/shrink_simulated.h"
 #include "sim/search/swarm/draw.h"
 #include "sim/search/swarm/features.h"
+#include "sim/search/swarm/inject.h"
 #include "sim/search/swarm/learning.h"
 #include "sim/search/swarm/run_ranges.h"
 
 struct swarm_options {
-	struct draw_options draw;
+	const struct swarm_workload *workload;
+	struct draw_options draw;           /* only for workload_simulated */
+	const struct inject_target *target; /* only for the other workloads */
 	uint64_t seed;
-	uint64_t first, count;          /* runs */
-	uint32_t jobs;                  /* threads; >= 1 */
-	const struct run_name *only;    /* play this one, whatever `first` says; may be NULL */
-	const struct learning *learned; /* the runs are some of its next generation; NULL: each is drawn blindly */
-	const atomic_int *stop;         /* no new runs are begun when this is no more 0; NULL: never */
-	/* Called now and then by one thread at a time; may be NULL. */
-	void (*progress)(void *ctx, uint64_t done);
-	void *ctx;
+	const char *seed_text;       /* as the user wrote it */
+	uint64_t first, count;       /* the range of runs */
+	uint32_t jobs;               /* threads; >= 1 */
+	const struct run_name *only; /* the name of the only run; NULL: names follow from the run numbers */
+	/* For a search that learns: the discoveries of the runs before `first`. NULL: all runs are purely random. */
+	const struct discoveries *earlier;
+	const atomic_int *stop; /* once it is nonzero, no new run starts; may be NULL */
+	/* Called after each block of runs, by one thread at a time; may be NULL. */
+	void (*progress)(const struct swarm_options *options, uint64_t done);
 };
 
 struct swarm_finding {
-	struct search_finding found; /* of its first run */
-	uint32_t features;           /* that it needs, one way to it at least */
+	struct search_finding found; /* as its first run shows it */
+	uint32_t features;           /* a set of features that is enough to trigger it */
 	uint64_t runs;               /* that show it */
 	struct run_name run;         /* the first of these */
 };
@@ -41,31 +44,73 @@ struct swarm_error { /* a run that could not be executed */
 	char reason[256];
 };
 
+/* The raw result of a search. It can be saved to a file and merged with the results of other processes. */
 struct swarm {
 	uint64_t identity;              /* of the search: sim/command/swarm_identity.h */
 	struct run_ranges wanted, done; /* runs that were asked for, and those that were run and checked */
 	uint32_t error_count;
-	struct swarm_error *errors; /* owned, by run */
-	uint64_t runs;              /* from the first on; fewer than asked for when it was stopped */
-	bool starved;               /* because memory ran out */
-	struct find_totals totals;  /* exercised: owned */
-	enum learning_kind begins;  /* it has the first run of such a search; LEARNING_NONE: it has not */
-	struct discoveries
-		sightings; /* owned, sorted: what its runs showed that was not known; only where one learns */
+	struct swarm_error *errors;     /* owned, sorted by run */
+	uint64_t runs;                  /* that are done */
+	bool out_of_memory;             /* ended the search early */
+	struct find_totals totals;      /* exercised: owned */
+	enum learning_kind generations; /* to list in its file; LEARNING_NONE unless the search started at run 0 */
+	struct discoveries discoveries; /* owned, sorted; only in a search that learns */
 	uint32_t finding_count;
-	struct swarm_finding *findings; /* owned; defects first, then by kind, rule, hazard, fewest features;
-					   * those of a path cut in one direction behind the others */
+	struct swarm_finding *findings; /* owned */
 };
 
-/* A search is swarm_play(), then swarm_conclude(). In between, swarm_add() merges the findings of other processes. */
-void swarm_play(const struct swarm_options *options, struct swarm *swarm);
-/* Likewise, but generation after generation, each of which learns from those before. before: what the runs before
- * options.first showed. */
-void swarm_learn(const struct swarm_options *options, const struct discoveries *before, struct swarm *swarm);
+/* A finding as it is reported, together with those that turned out to be the same. */
+struct swarm_result {
+	struct swarm_finding finding; /* runs: of all those findings */
+	uint64_t earliest;            /* the lowest run number among them */
+	bool is_defect;
+	char name[64]; /* for its file */
+	/* The rest is set by shrinking. */
+	char *title, *observed, *explanation; /* owned; explanation: "" if there is none */
+	bool has_scenario;
+	uint32_t nodes, steps;   /* of that scenario */
+	struct shrunk shrunk;    /* only of workload_simulated */
+	struct inject_plan plan; /* only of the other workloads */
+};
+
+struct swarm_worker { /* one for each thread */
+	const struct swarm_options *options;
+	const struct learning *learning; /* NULL unless the search learns */
+	struct swarm part;               /* what this thread has found */
+	void *state;                     /* the workload's */
+};
+
+/* What a search runs. */
+struct swarm_workload {
+	enum learning_kind learning;
+	/* How many runs a thread takes at once. An interrupt waits for them. NULL: 1. */
+	uint64_t (*block_size)(const struct swarm_options *options);
+	/* Set up and free worker->state; both may be NULL. */
+	void (*open)(struct swarm_worker *worker);
+	void (*close)(struct swarm_worker *worker);
+	/* Generates and executes a run, and adds its outcome to worker->part. False: it was not executed. */
+	bool (*run)(struct swarm_worker *worker, const struct run_name *name);
+	/* Merges the findings into `results`, which has one zeroed entry for each, in report order. Returns their count. */
+	uint32_t (*group)(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results);
+	/* NULL if grouping already shrinks. */
+	void (*shrink)(const struct swarm_options *options, struct swarm_result *result);
+	/* Writes the shrunk scenario as YAML. */
+	void (*write)(const struct swarm_options *options, const struct swarm_result *result, FILE *to);
+};
+
+extern const struct swarm_workload workload_simulated; /* random fault sequences on a simulated cluster */
+extern const struct swarm_workload workload_programs;  /* faults injected into a scenario with real programs */
+extern const struct swarm_workload workload_daemons;   /* the same with real corosync daemons; it can learn */
+
+void swarm_run(const struct swarm_options *options, struct swarm *swarm);
 void swarm_add(struct swarm *swarm, const struct swarm_finding *finding);
-/* One for each run. */
+/* Keeps one error for each run. */
 void swarm_add_error(struct swarm *swarm, const struct swarm_error *error);
+void swarm_sort_by_run(struct swarm *swarm);
+/* The first step of workload_simulated's grouping: finds the features that each finding needs, and sorts the findings:
+ * defects first, then by kind, rule, hazard and fewest features; those that need a one-way link failure come last. */
 void swarm_conclude(const struct swarm_options *options, struct swarm *swarm);
 void swarm_free(struct swarm *swarm);
+void swarm_result_free(struct swarm_result *result);
 
 #endif

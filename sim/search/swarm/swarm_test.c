@@ -84,9 +84,10 @@ static void bytes_draw_a_run(void **state)
 
 static void search(const struct draw_options *draw, uint64_t count, uint32_t jobs, struct swarm *swarm)
 {
-	const struct swarm_options options = {.draw = *draw, .seed = 1, .count = count, .jobs = jobs};
+	const struct swarm_options options = {
+		.workload = &workload_simulated, .draw = *draw, .seed = 1, .count = count, .jobs = jobs};
 
-	swarm_play(&options, swarm);
+	swarm_run(&options, swarm);
 	swarm_conclude(&options, swarm);
 }
 
