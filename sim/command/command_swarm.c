@@ -284,7 +284,8 @@ static int check_programs(const struct swarm_command *command, const struct scen
 			"swarm %s works only with simulated clusters and with --real, not with other programs",
 			command->learns ? "--learn" : "--run K:E.L");
 	/* With --cib all programs are Pacemaker's and votesim's. */
-	if (!command->programs.allowed && !command->cib && (scenario->program_count || scenario->pacemaker))
+	if (!command->programs.live.programs_allowed && !command->cib &&
+	    (scenario->program_count || scenario->pacemaker))
 		return usage_error(
 			"swarm: %s starts programs on this host: review it, then allow them with --programs",
 			command->path);
@@ -311,7 +312,7 @@ static int search_programs(struct swarm_command *command, const struct scenario 
 	status = check_programs(command, scenario);
 	if (status)
 		return status;
-	start_programs(&command->programs, &target.options);
+	enable_programs(&command->programs, &target.options);
 	target.options.stop = interrupt_stops();
 	target.is_deterministic = live_programs.repeats(scenario, &target.options);
 	absolute_scenario_init(scenario, &absolute);
