@@ -1,4 +1,4 @@
-// Builds dist/report.html: one file, its scripts and styles within, a hole for the data.
+// Builds dist/report.html: one file, with scripts and styles inline, and a placeholder for the data.
 import { build } from "esbuild";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 

@@ -61,7 +61,7 @@ def test_strict_passes_a_clean_run(run):
     assert run(passes(), "--strict").returncode == 0
 
 
-# ---- what is selected, and what is left out ----
+# ---- selected and skipped runs ----
 
 def test_every_only_selects_its_runs(run):
     text = "---\n".join([FAILS, passes("one"), passes("once"), passes("two"), passes("o*")])
@@ -82,20 +82,20 @@ def test_seeds_makes_one_run_for_each_seed_and_each_can_be_reproduced(run):
     assert len(set(hashes)) == 3 and hashes[2] in run(text, "--only", "fails [n=3]", "--seed", "9").stdout
 
 
-@pytest.mark.parametrize("options, words", [
+@pytest.mark.parametrize("options, message", [
     (["--seed", "1..100"], "votesim run --seeds 1..100"),
     (["--seed", "1,2"], "votesim run --seeds 1,2"),
     (["--seeds", "9..1"], "--seeds expects numbers and ranges"),
     (["--seeds", "1,"], "--seeds expects numbers and ranges"),
     (["--seeds", "0..18446744073709551615"], "at most 100000 seeds"),
-    (["--seeds", "1..2", "--seed", "3"], "exclude each other"),
+    (["--seeds", "1..2", "--seed", "3"], "mutually exclusive"),
 ])
-def test_seeds_that_would_not_all_run_are_refused(run, options, words):
+def test_seeds_that_would_not_all_run_are_refused(run, options, message):
     done = run(passes(), *options)
-    assert (done.returncode, done.stdout) == (2, "") and words in done.stderr
+    assert (done.returncode, done.stdout) == (2, "") and message in done.stderr
 
 
-def test_a_run_that_is_left_out_is_in_every_format(program, tmp_path):
+def test_a_skipped_run_is_in_every_format(program, tmp_path):
     (tmp_path / "d").mkdir()
     (tmp_path / "d" / "program.yaml").write_text(WITH_PROGRAM)
     done = votesim(program, "run", "d", cwd=tmp_path)
@@ -107,7 +107,7 @@ def test_a_run_that_is_left_out_is_in_every_format(program, tmp_path):
     assert votesim(program, "run", "--strict", "d", cwd=tmp_path).returncode == 1
 
 
-def test_the_hash_of_all_events_tells_runs_without_clients_apart(run):
+def test_the_events_hash_distinguishes_runs_without_clients(run):
     def hashes(*options):
         done = run("---\n".join([passes("a"), passes("b"), passes("c", nodes=5)]), "--json", "-", *options)
         return [(one["trace"], one["events_hash"]) for one in json.loads(done.stdout)["runs"]]
@@ -127,7 +127,7 @@ def commands_in(output):
 
 @pytest.mark.parametrize("text", ["::stop-commands::X", "\u3000::stop-commands::X", "a ##[error]X", "##vso[task.complete]"])
 @pytest.mark.parametrize("option", ["--github", "--json", "--junit", "--tap", "--markdown"])
-def test_users_text_is_no_command_of_a_ci_runner(run, text, option):
+def test_users_text_cannot_become_a_ci_runner_command(run, text, option):
     done = run(f"scenario: {json.dumps(text)}\ncluster: {{nodes: 1}}\nsteps:\n  - start: all\n"
                f"    expect: {{refused: {{1: {json.dumps(f'first{chr(10)}{text}')}}}}}\n", option, "-", "-v")
     assert done.returncode == 1 and "first" in done.stderr
@@ -142,7 +142,7 @@ def test_users_text_is_no_command_of_a_ci_runner(run, text, option):
 
 @pytest.mark.parametrize("secret", ["hunter2 = abc\n", "a hunter2: 3\n", "hunter2 {\n", "user: me\nhunter2\n"])
 @pytest.mark.parametrize("nodes", ["", "nodes: 2, "])
-def test_a_file_that_is_no_corosync_conf_is_not_quoted(run, tmp_path, secret, nodes):
+def test_a_file_that_is_not_a_corosync_conf_is_not_quoted(run, tmp_path, secret, nodes):
     (tmp_path / "secret").write_text(secret)
     done = run(f"scenario: s\ncluster: {{{nodes}corosync_conf: secret}}\nsteps:\n  - start: all\n", "--report", "r", *ALL_FORMATS)
     assert done.returncode == 2 and re.match(r"s\.yaml:2:\d+: corosync_conf: secret is no corosync\.conf", done.stderr)

@@ -1,4 +1,4 @@
-"""Very large input is answered, or refused at once with the limit in words; and an interrupt never has to wait."""
+"""Very large input is handled, or refused at once with the limit in the message. An interrupt takes effect promptly."""
 
 import resource
 import os
@@ -26,12 +26,12 @@ def refused(done: subprocess.CompletedProcess, began: float) -> str:
 
 @pytest.mark.parametrize("command", ["run", "check", "lint"])
 def test_a_matrix_of_a_million_steps(program, tmp_path, command):
-    """Nothing is read a thousand times before that is told."""
+    """The limit is checked before the matrix is expanded."""
     steps = "  - crash: 3\n  - start: 3\n" * 122
     (tmp_path / "m.yaml").write_text(f"scenario: m\nmatrix: {{a: [{MANY}], b: [{MANY}]}}\ncluster: {{nodes: 3}}\nsteps:\n  - start: all\n"
                                      f"  - wait: ${{a}}ms\n  - wait: ${{b}}ms\n{steps}")
-    told = refused(votesim(program, command, "m.yaml", cwd=tmp_path), time.monotonic())
-    assert told.startswith("m.yaml:1:1: 4096 runs of 247 steps are too many: the runs of a file have at most 380000 steps together; ")
+    message = refused(votesim(program, command, "m.yaml", cwd=tmp_path), time.monotonic())
+    assert message.startswith("m.yaml:1:1: 4096 runs of 247 steps are too many: the runs of a file have at most 380000 steps together; ")
 
 
 def test_a_cib_of_many_resources(program, tmp_path):
@@ -39,8 +39,8 @@ def test_a_cib_of_many_resources(program, tmp_path):
     (tmp_path / "cib.xml").write_text(f'<cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes/><resources>{resources}</resources>'
                                       "<constraints/></configuration></cib>")
     (tmp_path / "corosync.conf").write_text(conf(2, two_node=1))
-    told = refused(votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", cwd=tmp_path), time.monotonic())
-    assert told == "cib.xml: this CIB has 30000 resources, and at most 1000 can be played: leave out some that are alike\n"
+    message = refused(votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", cwd=tmp_path), time.monotonic())
+    assert message == "cib.xml: this CIB has 30000 resources, and at most 1000 can be played: leave out some that are alike\n"
 
 
 def cpu_s_of(pid: int) -> float:
@@ -48,9 +48,9 @@ def cpu_s_of(pid: int) -> float:
         return sum(map(int, file.read().rpartition(")")[2].split()[11:13])) / os.sysconf("SC_CLK_TCK")
 
 
-@pytest.mark.parametrize("after_s, told", [(1, ""), pytest.param(25, "INTERRUPTED", marks=pytest.mark.full("time"))])
-def test_384_nodes_are_interrupted_at_once(program, tmp_path, after_s, told):
-    """While the page is made, and while the search goes on, a single event of which takes seconds."""
+@pytest.mark.parametrize("after_s, message", [(1, ""), pytest.param(25, "INTERRUPTED", marks=pytest.mark.full("time"))])
+def test_384_nodes_are_interrupted_at_once(program, tmp_path, after_s, message):
+    """Both while the report is built and during the search, in which a single event takes seconds."""
     (tmp_path / "large.conf").write_text(LARGE)
     run = subprocess.Popen([program, "explore", "--depth", "64", "large.conf"], cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True,
                            preexec_fn=heed_signals)
@@ -58,7 +58,7 @@ def test_384_nodes_are_interrupted_at_once(program, tmp_path, after_s, told):
         time.sleep(0.05)
     run.send_signal(signal.SIGINT)
     out, _ = run.communicate(timeout=10)
-    assert run.returncode == -signal.SIGINT and told in out
+    assert run.returncode == -signal.SIGINT and message in out
 
 
 def test_384_nodes_may_each_have_a_program(program, tmp_path):
@@ -69,12 +69,12 @@ def test_384_nodes_may_each_have_a_program(program, tmp_path):
 
 
 @pytest.mark.needs("programs on virtual nodes")
-def test_too_few_open_files_are_named(program, tmp_path):
-    """Where the hard limit is low, too, nothing can be done but by who started votesim."""
+def test_a_low_limit_of_open_files_is_reported(program, tmp_path):
+    """With a low hard limit votesim cannot raise the soft one, so it must report the cause."""
     programs = "".join(f"  p{node}: {{node: {node}, run: [sleep, 9]}}\n" for node in range(1, 31))
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 30}}\nprograms:\n{programs}steps:\n  - start: all\n"
                                      + "".join(f"  - {{run: p{node}, settle: false}}\n" for node in range(1, 31)))
     run = subprocess.run([program, "run", "--programs", "s.yaml"], cwd=tmp_path, capture_output=True, text=True, timeout=60,
                          preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (192, 192)))
-    said = run.stdout + run.stderr
-    assert run.returncode != 0 and "oo many open files" in said and "internal error" not in said
+    output = run.stdout + run.stderr
+    assert run.returncode != 0 and "oo many open files" in output and "internal error" not in output

@@ -107,7 +107,7 @@ def table(program, tmp_path, steps: str, cluster: str = "{nodes: 3}") -> list[st
 def test_callbacks_that_come_late_have_their_time(program, tmp_path):
     """A client that reads after 30 s: the line above says 8.58 s."""
     lines = table(program, tmp_path, "  - trackstart: {node: 1, client: a, slow: 30s}\n  - crash: 3\n    settle: false\n  - wait: 60s\n")
-    told = [i for i, line in enumerate(lines) if "client a is told" in line]
+    told = [i for i, line in enumerate(lines) if "client a receives" in line]
     assert lines[told[0]].startswith("   30.550700 client a receives nodelist")
     assert lines[told[1]].startswith("             client a receives quorate")  # at the same time
     assert re.match(r"    8\.58\d+ C Q     C Q     down", lines[told[0] - 1])
@@ -144,7 +144,7 @@ def test_expected_votes_that_are_refused_are_told(program, tmp_path):
     for votes, told in ((1, True), (2, False)):
         (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 5}\n" + steps % votes)
         out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
-        assert ("refused with INVALID_PARAM" in out and "votes cannot be fewer than those that are there, 2 now" in out) == told
+        assert ("refused with INVALID_PARAM" in out and "votes cannot be lower than the votes present, 2 now" in out) == told
 
 
 def test_devices_that_end_for_one_reason_are_told_once(program, tmp_path):

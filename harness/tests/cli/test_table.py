@@ -102,7 +102,7 @@ def test_a_failure_stands_where_it_was_found(program, tmp_path):
     command = [program] if isinstance(program, str) else list(program)
     lines = subprocess.run([*command, "run", "-v", "f.yaml"], cwd=tmp_path, capture_output=True, text=True).stdout.splitlines()
     places = [i for i, line in enumerate(lines) if "FAILED at line" in line]
-    assert [lines[i].split(" at ")[1].split(" votes are")[0].split(" vote is")[0] for i in places] == [
+    assert [lines[i].split(" at ")[1].split(" votes present")[0].split(" vote present")[0] for i in places] == [
         "line 5: expected node 1 is not quorate; got: it is quorate: 2", "line 7: expected node 1 is quorate; got: it is not quorate: 1"]
     begins = [lines.index(next(line for line in lines if line.startswith(f"step {step} "))) for step in (1, 2)]
     assert places[0] < begins[0] < places[1] < begins[1]
@@ -129,10 +129,10 @@ def test_watch_runs_again_when_a_file_changes(program, tmp_path):
     changed = []
 
     def until(text: str) -> bool:
-        if text.count("waiting for a change") == 1 and not changed:
+        if text.count("waiting for changes") == 1 and not changed:
             changed.append(True)
             (tmp_path / name).write_text("scenario: s\ncluster: {nodes: 1}\nsteps:\n  - start: all\n    expect: {quorate: {1: false}}\n")
-        return text.count("waiting for a change") == 2
+        return text.count("waiting for changes") == 2
 
     text = at_terminal(program, tmp_path, ["run", "--watch", name], 80, until=until)
     assert "all passed" in text and text.rindex("1 failed") > text.index("all passed")

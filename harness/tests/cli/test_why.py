@@ -1,4 +1,4 @@
-"""A missed expectation, and a rule that corosync itself breaks, say why, where that is known: each reason, from a run in which it is the reason."""
+"""Failed expectations and known corosync defects are explained. Each explanation is tested with a run that has that cause."""
 
 import json
 
@@ -13,7 +13,7 @@ DEVICE = "{nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 1s}}}"
 SERVED = "{nodes: 2, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}, qnetd: true}"
 REGISTER = "qdevice_register: {node: 1, client: q, name: Q}"
 
-# cluster, steps, what the last of them expects, why that did not come
+# cluster, steps, the last step's expectation, the explanation
 REASONS = {
     "lost its daemon": ("{nodes: 3}", [START, TRACK, "stop: 1", "start: 1", "crash: 2"], ONE,
                         "a lost its daemon in step 2 (stop 1) and did not track again"),
@@ -24,7 +24,7 @@ REASONS = {
     "stops in its callback": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, in_callback: trackstop}", "crash: 2"], ONE,
                               "a stops tracking in its first callback (in_callback: trackstop)"),
     "node never started": ("{nodes: 3}", ["start: [2, 3]", TRACK], ONE, "a got no OK from trackstart in step 1 (trackstart): node 1 was never started"),
-    "told once": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: [CURRENT]}", "crash: 2"], ONE,
+    "a single snapshot": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: [CURRENT]}", "crash: 2"], ONE,
                   "a tracks with CURRENT only, so it got a single snapshot, in step 1 (trackstart)"),
     "changes only": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: [CHANGES_ONLY]}"], ONE,
                      "a tracks with CHANGES_ONLY, so it gets no callback until the next change"),
@@ -88,14 +88,14 @@ REASONS = {
 }
 
 KNOWN = "a known defect of corosync (defects.md)"
-UNHEARD = (f"node {{}} does not hear node {{}}, which hears it. Node {{}} never learns of the ring that forms without it, and stays quorate: {KNOWN} "
+ONE_WAY_CUT = (f"node {{}} does not hear node {{}}, which hears it. Node {{}} never learns of the ring that forms without it, and stays quorate: {KNOWN} "
            "with transport udpu, not with knet")
 
-# cluster, steps, the rule that the last of them breaks, why
+# cluster, steps, the rule that the last step violates, the explanation
 DEFECTS = {
-    "the lowest node is not heard": ("{nodes: 3}", [START, "link: {from: 1, to: 2, up: false}"], "I1", UNHEARD.format(2, 1, 1)),
+    "the lowest node is not heard": ("{nodes: 3}", [START, "link: {from: 1, to: 2, up: false}"], "I1", ONE_WAY_CUT.format(2, 1, 1)),
     "a node with most votes is not heard": ("{nodes: [1, {nodeid: 2, quorum_votes: 4}, 3]}", [START, "link: {from: 2, to: 3, up: false}"], "I1",
-                                            UNHEARD.format(3, 2, 1)),
+                                            ONE_WAY_CUT.format(3, 2, 1)),
     "two tie breakers": ("{nodes: 4, quorum: {auto_tie_breaker: 1}}", [START, "partition: [[1], [2, 3, 4]]", "partition: [[1, 3], [2, 4]]"], "I1",
                          f"auto_tie_breaker: each partition uses a different tie-breaker node: {KNOWN}"),
     "one finds its tie breaker": ("{nodes: 4, quorum: {auto_tie_breaker: 1}}", [START, "partition: [[1], [2, 3, 4]]", "partition: [[1, 3], [2, 4]]"], "I2",
@@ -109,24 +109,24 @@ DEFECTS = {
 }
 
 
-def first_verdict(program, folder, cluster: str, steps: list[str], expect: str) -> dict:
+def first_verdict(program, directory, cluster: str, steps: list[str], expect: str) -> dict:
     lines = [f"  - {step}" for step in steps]
-    (folder / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps:\n" + "\n".join(lines) + f"\n    expect: {expect}\n")
-    done = votesim(program, "run", "-q", "--json", "r.json", "s.yaml", cwd=folder)
+    (directory / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps:\n" + "\n".join(lines) + f"\n    expect: {expect}\n")
+    done = votesim(program, "run", "-q", "--json", "r.json", "s.yaml", cwd=directory)
     assert done.returncode == 1, done.stderr
-    verdict = next(verdict for verdict in json.loads((folder / "r.json").read_text())["runs"][0]["verdicts"] if verdict["kind"] == "expectation")
+    verdict = next(verdict for verdict in json.loads((directory / "r.json").read_text())["runs"][0]["verdicts"] if verdict["kind"] == "expectation")
     assert ("\n  why       " in done.stderr) == ("why" in verdict)
     return verdict
 
 
 @pytest.mark.parametrize("reason", REASONS)
-def test_it_says_why(program, tmp_path, reason):
+def test_a_failed_expectation_is_explained(program, tmp_path, reason):
     cluster, steps, expect, why = REASONS[reason]
     assert first_verdict(program, tmp_path, cluster, steps, expect).get("why") == why
 
 
 @pytest.mark.parametrize("defect", DEFECTS)
-def test_a_defect_of_corosync_says_why(program, tmp_path, defect):
+def test_a_corosync_defect_is_explained(program, tmp_path, defect):
     cluster, steps, rule, why = DEFECTS[defect]
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps:\n" + "".join(f"  - {step}\n" for step in steps))
     votesim(program, "run", "-q", "--json", "r.json", "s.yaml", cwd=tmp_path)
@@ -134,16 +134,16 @@ def test_a_defect_of_corosync_says_why(program, tmp_path, defect):
     assert [verdict.get("why") for verdict in verdicts if verdict["rule"] == rule] == [why]
 
 
-def test_searches_say_why(program, tmp_path):
-    """The finding, its scenario, and what other programs are told."""
-    told = votesim(program, "swarm", "--run", "347", cwd=tmp_path).stdout
+def test_searches_explain_their_findings(program, tmp_path):
+    """In the printed finding, in its scenario, and in the JSON."""
+    output = votesim(program, "swarm", "--run", "347", cwd=tmp_path).stdout
     found = json.loads(votesim(program, "swarm", "--run", "347", "--format", "json", cwd=tmp_path).stdout)["findings"][0]
-    why = UNHEARD.format(2, 1, 1)
-    assert why in " ".join(told.split()) and f"# why       {why}\n" in told
+    why = ONE_WAY_CUT.format(2, 1, 1)
+    assert why in " ".join(output.split()) and f"# why       {why}\n" in output
     assert found["came"].endswith(f"\n{why}")
 
 
-def test_what_is_not_known_is_not_told(program, tmp_path):
+def test_an_unknown_cause_gets_no_explanation(program, tmp_path):
     assert "why" not in first_verdict(program, tmp_path, "{nodes: 3}", [START, "crash: [2, 3]"], "{quorate: {1: true}}")
 
 

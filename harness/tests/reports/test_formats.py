@@ -1,4 +1,4 @@
-"""What votesim writes for programs: it says when its shape has grown, and schemas allow what later releases add."""
+"""JSON output carries a format number, and its schemas allow the keys that later releases add."""
 
 import json
 
@@ -20,41 +20,41 @@ quorum {\n provider: corosync_votequorum\n two_node: 1\n device {\n  model: net\
 
 @pytest.fixture(scope="module")
 def written(program, tmp_path_factory) -> dict[str, dict]:
-    """By schema, what one run writes."""
-    folder = tmp_path_factory.mktemp("formats")
-    (folder / "s.yaml").write_text(SCENARIO)
-    assert votesim(program, "run", "--json", "r.json", "--coverage", "c", "s.yaml", cwd=folder).returncode == 0
-    replayed = votesim(program, "replay", "s.yaml", "--json", "-c", "end", cwd=folder).stdout
-    return {"results": json.loads((folder / "r.json").read_text()), "coverage": json.loads((folder / "c/coverage.json").read_text()),
+    """The JSON output of one run, by schema name."""
+    directory = tmp_path_factory.mktemp("formats")
+    (directory / "s.yaml").write_text(SCENARIO)
+    assert votesim(program, "run", "--json", "r.json", "--coverage", "c", "s.yaml", cwd=directory).returncode == 0
+    replayed = votesim(program, "replay", "s.yaml", "--json", "-c", "end", cwd=directory).stdout
+    return {"results": json.loads((directory / "r.json").read_text()), "coverage": json.loads((directory / "c/coverage.json").read_text()),
             "replay": json.loads(replayed.splitlines()[0])}
 
 
-@pytest.mark.parametrize("name, form", [("results", 2), ("coverage", 2), ("replay", 1)])
-def test_results_that_have_grown_say_so_and_may_grow(written, name, form):
-    """Programs that know a format by its number see that there is more."""
+@pytest.mark.parametrize("name, version", [("results", 2), ("coverage", 2), ("replay", 1)])
+def test_output_has_a_format_number_and_may_gain_keys(written, name, version):
+    """A consumer can tell from the number that keys were added."""
     data = written[name]
-    assert data["format"] == form
+    assert data["format"] == version
     jsonschema.validate(data, strict(name))
-    more = data | {"format": form + 1, "new": 1}
+    more = data | {"format": version + 1, "new": 1}
     jsonschema.validate(more, schema(name))
     with pytest.raises(jsonschema.ValidationError):
         jsonschema.validate(more, strict(name))
 
 
 @pytest.mark.parametrize("name", ["results", "coverage", "replay", "page", "services"])
-def test_schemas_are_sound_and_strict_where_they_are_meant_to_be(name):
+def test_schemas_are_valid_and_only_the_strict_variant_forbids_new_keys(name):
     for one in (schema(name), strict(name)):
         jsonschema.Draft202012Validator.check_schema(one)
     assert 'Properties": false' not in json.dumps(schema(name)) and 'Properties": false' in json.dumps(strict(name))
 
 
-def test_results_of_the_first_release_are_still_results():
+def test_results_of_the_first_release_still_validate():
     with open(f"{ROOT}/harness/formats/results-1.json", encoding="utf-8") as file:
         jsonschema.validate(json.load(file), schema("results"))
 
 
 @pytest.mark.parametrize("why, conf", REFUSED.items(), ids=list(REFUSED))
-def test_a_file_that_corosync_refuses_is_an_answer_to_programs_too(program, tmp_path, why, conf):
+def test_a_refused_corosync_conf_is_reported_in_json(program, tmp_path, why, conf):
     (tmp_path / "corosync.conf").write_text(conf)
     done = votesim(program, "explore", "--format", "json", "corosync.conf", cwd=tmp_path)
     assert (done.returncode, done.stderr) == (2, "")

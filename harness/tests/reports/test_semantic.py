@@ -148,11 +148,11 @@ def test_every_hole_of_the_small_tables_and_a_sample_of_the_large_one_can_be_fil
 
 def test_an_impossible_cell_is_refused_with_its_reason(program):
     made = votesim(program, "new", "--call", "context_get", "--error", "INTERRUPT")
-    assert (made.returncode, made.stdout) == (2, "") and "no run can reach this: the library answers by itself (votequorum_context_get(3)" in made.stderr
+    assert (made.returncode, made.stdout) == (2, "") and "no run can reach this: the library handles this call without the daemon (votequorum_context_get(3)" in made.stderr
 
 
 @pytest.mark.parametrize("minimum, told", [
-    ("rules=100", "coverage of rules is"), ("tracking=99.9", "asked for are 99.9 %"), ("pairs=100", "coverage of pairs"),
+    ("rules=100", "coverage of rules is"), ("tracking=99.9", "below the required 99.9 %"), ("pairs=100", "coverage of pairs"),
 ])
 def test_a_threshold_that_is_missed_fails(program, small, minimum, told):
     folder, _, _ = small
@@ -178,10 +178,10 @@ def test_bad_usage_runs_nothing(program, small, tmp_path, arguments, told):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    (["--event", "flood"], "--event expects one of trackstart, track-again"), (["--event", "crash", "--feature", "magic"], "--feature wants one of none, two_node"),
+    (["--event", "flood"], "--event expects one of trackstart, track-again"), (["--event", "crash", "--feature", "magic"], "--feature expects one of none, two_node"),
     (["--event", "crash", "--rule", "I1"], "use only one of --event, --call, --check, --rule, --row, --news and --device"), (["--call", "getinfo"], "--error is missing"),
     (["--dispatch", "ONE"], "--dispatch is for --event"), (["--event", "crash", "--nodes", "3"], "--no-client do not work with --event"),
-    (["--event", "crash", "--flags", "SOME"], "--flags wants CURRENT"), (["--row", "60"], "--row wants one of 1, 2"),
+    (["--event", "crash", "--flags", "SOME"], "--flags wants CURRENT"), (["--row", "60"], "--row expects one of 1, 2"),
 ])
 def test_new_says_what_there_is(program, arguments, told):
     made = votesim(program, "new", *arguments)

@@ -1,5 +1,7 @@
-/** Where one is, as the part of the address behind #: run=NAME&t=NS&step=N&node=ID&event=N. It can
- * be sent to others. t alone is enough: several steps may begin at one time. */
+/**
+ * The current selection as a URL fragment, which can be shared: run=NAME&t=NS&step=N&node=ID&event=N. t alone is enough;
+ * step tells apart steps that start at the same time.
+ */
 import { results, titleOf } from "./data";
 
 export interface Place {
@@ -10,7 +12,7 @@ export interface Place {
   event: number;
 }
 
-/** Names that several runs bear get their number among them. */
+/** Runs with the same title get a numeric suffix. */
 const keys = (() => {
   const seen = new Map<string, number>();
   return results.map((result) => {
@@ -32,7 +34,7 @@ export function hashOf(place: Partial<Place> & { run: number }): string {
   return `#${parts.join("&")}`;
 }
 
-/** run -1: none is named; t, step, node, event -1: likewise. */
+/** A field that the fragment does not have is -1. */
 export function readHash(hash: string): Place {
   const fields = new Map<string, string>();
   for (const part of hash.replace(/^#/, "").split("&")) {

@@ -1,46 +1,46 @@
 /**
- * Where an event stands on the diagram. Virtual time has long silences between dense bursts, so each moment at which
- * something shown happens gets a column, and a silence gets a width that grows with its logarithm.
+ * The horizontal position of events. Virtual time has long idle periods between dense bursts, so each moment with a
+ * visible event gets a column, and an idle period gets a width that grows with its logarithm.
  */
 import { lastAtMost, type Lane, type Run } from "./run";
-import { SORT_LIST, stepLabel, type Sort } from "./words";
+import { EVENT_KINDS, stepLabel, type EventKind } from "./format";
 
 export const MARK = 15;
 export const STACK_MAX = 10;
 /** A timer's mark has its name beside it. */
 const TIMER_PLACES = 4;
-/** Of a mark that is not drawn: too many came at once in its lane. */
+/** The position of a mark that is not drawn, because its lane has too many at once. */
 export const HIDDEN = 255;
 /** Browsers do not lay out wider elements well. */
 const WIDTH_MAX = 12_000_000;
-/** A silence that is marked on the axis, in nanoseconds. */
+/** The shortest idle period that is marked on the axis, in nanoseconds. */
 const GAP = 1e9;
-/** The room that its sign and its length want. */
-const GAP_ROOM = 62;
-/** The room that a step's label takes from where its step begins. */
-export const stepRoom = (words: string) => words.length * 6.6 + 10;
-/** What always gets a column: the picture changes there. */
-const STRUCTURE = new Set<Sort>(["ring", "quorum", "node", "reach", "step", "device", "resource"]);
-const DEVICE = SORT_LIST.indexOf("device");
-const RESOURCE = SORT_LIST.indexOf("resource");
-const PROGRAM = SORT_LIST.indexOf("program");
+/** The width needed for a gap's symbol and duration. */
+const GAP_WIDTH = 62;
+/** The width of a step's label. */
+export const stepLabelWidth = (label: string) => label.length * 6.6 + 10;
+/** These kinds always get a column, because they change the picture. */
+const STRUCTURE = new Set<EventKind>(["ring", "quorum", "node", "reach", "step", "device", "resource"]);
+const DEVICE = EVENT_KINDS.indexOf("device");
+const RESOURCE = EVENT_KINDS.indexOf("resource");
+const PROGRAM = EVENT_KINDS.indexOf("program");
 
-/** By event: drawn as a mark? Called only for events of the sorts that some filter lets through. */
-export type Wanted = { sorts: Set<Sort>; holds(event: number): boolean };
+/** Selects the events that are drawn as marks. `holds` is called only for events of the listed kinds. */
+export type Wanted = { kinds: Set<EventKind>; holds(event: number): boolean };
 
-/** Which events are marks, and which columns there are: what no zoom changes. */
+/** The marks and columns, which do not depend on the zoom. */
 export class Marks {
   /** events that are drawn as marks, ascending */
   readonly shown: Uint32Array;
-  /** which mark of its lane and column each of them is */
+  /** each mark's position within its lane and column */
   readonly place: Uint8Array;
   /** the first event of each column, ascending */
   readonly first: Uint32Array;
-  /** by column: how many marks stand side by side */
+  /** by column: the number of marks side by side */
   readonly stacked: Uint8Array;
   readonly rowOfNode: Int32Array;
   readonly rowOfClient: Int32Array;
-  /** of the quorum devices' server; -1: there is none */
+  /** -1: there is no quorum server */
   private rowOfServer = -1;
   private readonly rowOfResource: Int32Array;
   private readonly rowOfProgram: Int32Array;
@@ -48,8 +48,8 @@ export class Marks {
   constructor(readonly run: Run, lanes: Lane[], wanted: Wanted) {
     this.rowOfNode = new Int32Array(run.nodes.length).fill(-1);
     this.rowOfClient = new Int32Array(run.clients.length).fill(-1);
-    this.rowOfResource = new Int32Array(run.story.resources.length).fill(-1);
-    this.rowOfProgram = new Int32Array(run.story.programs.length).fill(-1);
+    this.rowOfResource = new Int32Array(run.activity.resources.length).fill(-1);
+    this.rowOfProgram = new Int32Array(run.activity.programs.length).fill(-1);
     const others = new Set<number>();
     lanes.forEach((lane, row) => {
       if (lane.resource !== undefined) this.rowOfResource[lane.resource] = row;
@@ -60,8 +60,8 @@ export class Marks {
       for (const node of lane.alike.slice(1)) others.add(node);
     });
     const { events } = run;
-    const structure = Uint8Array.from(SORT_LIST, (sort) => Number(STRUCTURE.has(sort)));
-    const mark = Uint8Array.from(SORT_LIST, (sort) => Number(wanted.sorts.has(sort)));
+    const structure = Uint8Array.from(EVENT_KINDS, (kind) => Number(STRUCTURE.has(kind)));
+    const mark = Uint8Array.from(EVENT_KINDS, (kind) => Number(wanted.kinds.has(kind)));
     const shown: number[] = [];
     const place: number[] = [];
     const first: number[] = [];
@@ -69,12 +69,12 @@ export class Marks {
     const column = new Int32Array(lanes.length).fill(-1);
     const count = new Uint32Array(lanes.length);
     for (let i = 0; i < events.count; i++) {
-      const sort = run.sort[i];
-      if (!structure[sort] && !mark[sort]) continue;
+      const kind = run.kind[i];
+      if (!structure[kind] && !mark[kind]) continue;
       const row = this.row(i);
-      const isOther = others.size > 0 && sort !== RESOURCE && others.has(events.node[i] - 1);
-      const isMark = row >= 0 && !isOther && mark[sort] === 1 && wanted.holds(i);
-      if (!isMark && !(structure[sort] && (row >= 0 || !events.node[i]) && !isOther)) continue;
+      const isOther = others.size > 0 && kind !== RESOURCE && others.has(events.node[i] - 1);
+      const isMark = row >= 0 && !isOther && mark[kind] === 1 && wanted.holds(i);
+      if (!isMark && !(structure[kind] && (row >= 0 || !events.node[i]) && !isOther)) continue;
       const before = first[first.length - 1];
       if (!first.length || events.t[before] !== events.t[i] || events.step[before] !== events.step[i]) {
         first.push(i);
@@ -87,7 +87,7 @@ export class Marks {
         count[row] = 0;
       }
       const at = count[row];
-      count[row] += SORT_LIST[sort] === "timer" ? TIMER_PLACES : 1;
+      count[row] += EVENT_KINDS[kind] === "timer" ? TIMER_PLACES : 1;
       shown.push(i);
       place.push(at > STACK_MAX ? HIDDEN : at);
       stacked[now] = Math.max(stacked[now], Math.min(count[row] - 1, STACK_MAX) + 1);
@@ -100,18 +100,18 @@ export class Marks {
 
   /** -1: its lane is not shown */
   row(event: number): number {
-    const { events, sort, story } = this.run;
-    if (sort[event] === DEVICE) return this.rowOfServer;
-    if (sort[event] === RESOURCE || sort[event] === PROGRAM) {
-      const rows = sort[event] === RESOURCE ? this.rowOfResource : this.rowOfProgram;
-      return rows[story.whose[event]] ?? -1;
+    const { events, kind, activity } = this.run;
+    if (kind[event] === DEVICE) return this.rowOfServer;
+    if (kind[event] === RESOURCE || kind[event] === PROGRAM) {
+      const rows = kind[event] === RESOURCE ? this.rowOfResource : this.rowOfProgram;
+      return rows[activity.owner[event]] ?? -1;
     }
     if (events.client[event]) return this.rowOfClient[events.client[event] - 1];
     return events.node[event] ? this.rowOfNode[events.node[event] - 1] : -1;
   }
 }
 
-/** Where the columns stand at one zoom. */
+/** The positions of the columns at one zoom level. */
 export class Axis {
   readonly x: Float64Array;
   readonly width: number;
@@ -125,8 +125,8 @@ export class Axis {
   private readonly flagged: Uint8Array;
   private found: { left: number; right: number; ns: number }[] | undefined;
 
-  /** room: what there is to fill; flags: events behind which there must be room for a flag. */
-  constructor(private readonly marks: Marks, zoom: number, room: number, flags: number[]) {
+  /** availableWidth: the width to fill; flags: events that need space for a failure flag after them. */
+  constructor(private readonly marks: Marks, zoom: number, availableWidth: number, flags: number[]) {
     const { run, first } = marks;
     this.run = run;
     this.shown = marks.shown;
@@ -139,7 +139,7 @@ export class Axis {
     for (const flag of flags) if (first.length) this.flagged[this.column(flag)] = 1;
     this.x = new Float64Array(first.length);
     const natural = this.layOut(zoom);
-    const spare = room - natural;
+    const spare = availableWidth - natural;
     const gaps = natural - this.layOut(0);
     this.width = this.layOut(spare > 0 && zoom === 1 && gaps ? Math.min(6, 1 + spare / gaps) : zoom);
     if (this.width > WIDTH_MAX) {
@@ -152,23 +152,23 @@ export class Axis {
     const { events } = this.run;
     let at = 16;
     for (let i = 0; i < this.first.length; i++) {
-      const silence = i ? events.t[this.first[i]] - events.t[this.first[i - 1]] : 0;
-      at += i ? Math.max((4 + 6 * Math.log10(1 + silence / 1e4)) * zoom, silence >= GAP && zoom >= 1 ? GAP_ROOM : 0) : 0;
+      const idleNs = i ? events.t[this.first[i]] - events.t[this.first[i - 1]] : 0;
+      at += i ? Math.max((4 + 6 * Math.log10(1 + idleNs / 1e4)) * zoom, idleNs >= GAP && zoom >= 1 ? GAP_WIDTH : 0) : 0;
       this.x[i] = at;
       at += Math.max(0.6, this.stacked[i]) * MARK + this.flagged[i] * 24;
     }
     return Math.max(at + 40, this.labelsEnd());
   }
 
-  /** So wide that the labels of the last steps are whole. */
+  /** The width needed to show the last steps' labels in full. */
   private labelsEnd(): number {
     const { steps } = this.run;
     let end = 0;
-    for (let i = Math.max(0, steps.length - 8); i < steps.length; i++) if (steps[i].from !== Infinity) end = Math.max(end, this.at(steps[i].from) + stepRoom(stepLabel(this.run, i)));
+    for (let i = Math.max(0, steps.length - 8); i < steps.length; i++) if (steps[i].from !== Infinity) end = Math.max(end, this.at(steps[i].from) + stepLabelWidth(stepLabel(this.run, i)));
     return end;
   }
 
-  /** Where a second or more passes and nothing drawn happens. */
+  /** Idle periods of a second or more. */
   get gaps(): { left: number; right: number; ns: number }[] {
     return (this.found ??= [...this.first].flatMap((event, i) => {
       const ns = i ? this.run.events.t[event] - this.run.events.t[this.first[i - 1]] : 0;
@@ -196,18 +196,18 @@ export class Axis {
     return this.at(event) + Math.max(0.6, this.stacked[i]) * MARK + this.flagged[i] * 24;
   }
 
-  /** Where a span ends that goes on to this event; one that nothing ends goes on to the right edge. */
+  /** The right edge of a span that lasts until this event; an unfinished span extends to the edge of the diagram. */
   end(event: number): number {
     return event >= this.run.last ? this.width : this.at(event);
   }
 
-  /** The last event of the column at a place. */
+  /** The last event of the column at x. */
   eventAt(x: number): number {
     const i = Math.max(0, lastAtMost(this.x, x + 3));
     return i + 1 < this.first.length ? this.first[i + 1] - 1 : this.run.last;
   }
 
-  /** The place of the first shown event whose column ends right of x. */
+  /** The index of the first shown event whose column ends to the right of x. */
   firstShownAt(x: number): number {
     const column = Math.max(0, lastAtMost(this.x, x) - 1);
     return Math.max(0, lastAtMost(this.shown, (this.first[column] ?? 0) - 1) + 1);

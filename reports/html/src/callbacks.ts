@@ -1,7 +1,7 @@
-/** What was expected of a client's callbacks, each beside the one that came for it, and all that came. */
-import { texts, type Verdict, type Words } from "./data";
+/** Pairs a client's expected callbacks with those that it received. */
+import { texts, type Verdict, type TraceEntry } from "./data";
 import type { Run } from "./run";
-import { ranges, ringName, sortOfText, type Who } from "./words";
+import { ranges, ringName, kindOfText, type NodeNamer } from "./format";
 
 export interface Pair {
   expected: string;
@@ -9,40 +9,40 @@ export interface Pair {
   remark: string;
 }
 
-/** Of longer lists only lines of one number stand beside each other. */
+/** Longer lists are not aligned, only compared line by line. */
 const ALIGNED_MAX = 500;
 const STATES = ["0", "member", "dead", "leaving"];
 const KEYS = ["context", "ring", "quorate", "expected_votes", "members", "nodes", "joined", "left"];
 const NAMES: Record<string, string> = { order: "nodes or their order" };
 
-const listed = (ids: number[]) => ids.join(" ") || "nobody";
+const listed = (ids: number[]) => ids.join(" ") || "none";
 
-function ofLibquorum(callback: Words): string {
+function formatLibquorumCallback(callback: TraceEntry): string {
   const ring = callback.ring ? ` ring ${ringName(callback.ring)}` : "";
   const changes = callback.joined ? ` joined ${listed(callback.joined)} left ${listed(callback.left!)}` : "";
   return `${callback.callback}${ring}${callback.callback === "quorum" ? ` quorate ${callback.quorate}` : ""} members ${callback.members!.join(" ")}${changes}`;
 }
 
-function words(callback: Words): string {
-  if (callback.context === undefined) return ofLibquorum(callback);
-  const told = `${callback.callback} context ${callback.context}`;
-  if (callback.callback === "nodelist") return `${told} ring ${ringName(callback.ring!)} members ${callback.members!.join(" ")}`;
-  if (callback.callback === "quorum") return `${told} quorate ${callback.quorate} nodes ${callback.nodes!.map(([id, state]) => `${id}:${STATES[state] ?? state}`).join(" ")}`;
-  return `${told} expected_votes ${callback.expected_votes}`;
+function formatCallback(callback: TraceEntry): string {
+  if (callback.context === undefined) return formatLibquorumCallback(callback);
+  const head = `${callback.callback} context ${callback.context}`;
+  if (callback.callback === "nodelist") return `${head} ring ${ringName(callback.ring!)} members ${callback.members!.join(" ")}`;
+  if (callback.callback === "quorum") return `${head} quorate ${callback.quorate} nodes ${callback.nodes!.map(([id, state]) => `${id}:${STATES[state] ?? state}`).join(" ")}`;
+  return `${head} expected_votes ${callback.expected_votes}`;
 }
 
-/** All that a client was told in a step. */
-export function callbacksIn(run: Run, client: string | undefined, node: number | undefined, step: number): Words[] {
+/** All callbacks that a client received in a step. */
+export function callbacksIn(run: Run, client: string | undefined, node: number | undefined, step: number): TraceEntry[] {
   const { events } = run;
-  const found: Words[] = [];
+  const found: TraceEntry[] = [];
   for (let i = Math.max(0, run.steps[step].from); i < events.count && events.step[i] <= step; i++) {
-    const who = events.client[i] ? run.clients[events.client[i] - 1] : null;
-    if (who?.name === client && (node === undefined || run.nodes[who!.node] === node) && sortOfText(events.text[i]) === "callback") found.push(texts[events.text[i]]);
+    const owner = events.client[i] ? run.clients[events.client[i] - 1] : null;
+    if (owner?.name === client && (node === undefined || run.nodes[owner!.node] === node) && kindOfText(events.text[i]) === "callback") found.push(texts[events.text[i]]);
   }
   return found;
 }
 
-/** "1 quorum context 42 nodes 1:member" by its keys; the kind has none. */
+/** Parses "1 quorum context 42 nodes 1:member" into fields; the kind has the empty key. */
 function parse(line: string): Map<string, string[]> {
   const found = new Map<string, string[]>([["", []]]);
   let key = "";
@@ -62,13 +62,13 @@ function same(key: string, expected: string[], came: string[]): boolean {
   return key === "context" ? Number(expected[0]) === Number(came[0]) : expected.join() === came.join();
 }
 
-/** The names of what differs; null: they are of different kinds. */
+/** The names of the fields that differ; null if the callbacks are of different kinds. */
 function differs(expected: Map<string, string[]>, came: Map<string, string[]>): string[] | null {
   if (expected.get("")!.join() !== came.get("")!.join()) return null;
   return [...expected].filter(([key, values]) => key && !same(key, values, came.get(key === "order" ? "nodes" : key) ?? [])).map(([key]) => NAMES[key] ?? key);
 }
 
-/** The cheapest way to turn one list into the other; what only differs in its fields stays beside its like. */
+/** Aligns the lists by edit distance, so that callbacks that differ only in their fields stay side by side. */
 function align(expected: string[], came: string[], among: boolean): Pair[] {
   const [left, right] = [expected.map(parse), came.map(parse)];
   const difference = left.map((e) => right.map((c) => differs(e, c)));
@@ -82,25 +82,25 @@ function align(expected: string[], came: string[], among: boolean): Pair[] {
   while (i < left.length || j < right.length) {
     if (i < left.length && j < right.length && cost[i][j] === change(i, j) + cost[i + 1][j + 1]) {
       const other = difference[i][j]!;
-      pairs.push({ expected: expected[i++], came: came[j++], remark: other.length ? `other ${other.join(", ")}` : "" });
+      pairs.push({ expected: expected[i++], came: came[j++], remark: other.length ? `different ${other.join(", ")}` : "" });
     } else if (j < right.length && (i === left.length || cost[i][j] === extra + cost[i][j + 1])) pairs.push({ expected: "", came: came[j++], remark: among ? "" : "not expected" });
-    else pairs.push({ expected: expected[i++], came: "", remark: "did not come" });
+    else pairs.push({ expected: expected[i++], came: "", remark: "missing" });
   }
   return pairs;
 }
 
-/** Of one line, for people: names where nodes have them, and rows of ids in short. */
-function shown(line: string, who: Who): string {
-  const words = line.replace(/ members ([\d ]+)$/, (_, ids: string) => ` members ${ranges(ids.split(" ").map(Number).sort((a, b) => a - b), who)}`);
-  return words.replace(/ (members|nodes|order|joined|left)((?: \d+(?::[a-z0]+)?)+)(?= |$)/g, (_, key: string, list: string) => ` ${key}${list.replace(/(?<= )\d+/g, (id) => who(Number(id)))}`);
+/** Formats a line for display: node names instead of ids, and consecutive ids as ranges. */
+function shown(line: string, nodeName: NodeNamer): string {
+  const text = line.replace(/ members ([\d ]+)$/, (_, ids: string) => ` members ${ranges(ids.split(" ").map(Number).sort((a, b) => a - b), nodeName)}`);
+  return text.replace(/ (members|nodes|order|joined|left)((?: \d+(?::[a-z0]+)?)+)(?= |$)/g, (_, key: string, list: string) => ` ${key}${list.replace(/(?<= )\d+/g, (id) => nodeName(Number(id)))}`);
 }
 
-/** null: the verdict is not about callbacks, or what the judge wrote of it was cut off. */
+/** null if the verdict is not about callbacks, or its text was truncated. */
 export function callbackPairs(run: Run, verdict: Verdict): Pair[] | null {
   const head = /^callbacks of [^\n]*?(, among others in this order)?:( none)?(\n|$)/.exec(verdict.expected);
   if (!head || verdict.step === undefined || verdict.expected.endsWith("...")) return null;
   const expected = head[2] ? [] : verdict.expected.slice(head[0].length).split("\n").map((line) => line.replace(/\s+<- .*/, ""));
-  const came = callbacksIn(run, verdict.client, verdict.node, verdict.step).map((callback, i) => `${i + 1} ${words(callback)}`);
+  const came = callbacksIn(run, verdict.client, verdict.node, verdict.step).map((callback, i) => `${i + 1} ${formatCallback(callback)}`);
   if (expected.length > ALIGNED_MAX || came.length > ALIGNED_MAX) return null;
-  return align(expected, came, head[1] !== undefined).map((pair) => ({ ...pair, expected: shown(pair.expected, run.who), came: shown(pair.came, run.who) }));
+  return align(expected, came, head[1] !== undefined).map((pair) => ({ ...pair, expected: shown(pair.expected, run.nodeName), came: shown(pair.came, run.nodeName) }));
 }

@@ -1,4 +1,4 @@
-/** What the C side put into the page, and how its columns are read. */
+/** The data that votesim embeds in the report, and the decoding of its columns. */
 
 export interface Verdict {
   kind: "breach" | "expectation" | "hazard" | "finding" | "inert" | "vacuous" | "mistake" | "remark" | "warning";
@@ -6,7 +6,7 @@ export interface Verdict {
   says?: string;
   source?: string;
   hazard?: number;
-  /** its id, also of one that --strict made a failure */
+  /** the warning's id, even if --strict made it a failure */
   warning?: string;
   line: number;
   column: number;
@@ -17,12 +17,12 @@ export interface Verdict {
   expected: string;
   came: string;
   why?: string;
-  /** the same words with names in place of ids; left out: they have none */
+  /** the same text with node names instead of ids; absent if no node has a name */
   named?: { expected: string; came: string; why?: string };
 }
 
-/** What people read of a verdict. */
-export const wordsOf = (verdict: Verdict) => verdict.named ?? verdict;
+/** A verdict's text for display. */
+export const textOf = (verdict: Verdict) => verdict.named ?? verdict;
 
 export interface Result {
   path: string;
@@ -57,13 +57,13 @@ export interface Summary {
 
 interface History {
   nodes: number[];
-  /** by node; null: people know its id */
+  /** by node; null: it has no name */
   names: (string | null)[];
-  /** real: a place for a connection of real programs */
+  /** real: a connection slot for real programs */
   clients: { name: string; node: number; real?: boolean }[];
-  steps: { verb: string; name: string | null; line: number; /** left out: its place in the list */ number?: string }[];
+  steps: { verb: string; name: string | null; line: number; /** absent: its index */ number?: string }[];
   count: number;
-  /** what the run had more of than is kept */
+  /** describes the events that were omitted */
   left_out?: string;
   t: string;
   step: string;
@@ -72,8 +72,8 @@ interface History {
   text: string;
 }
 
-/** The rest of a trace line: its fields are those of votesim(1), THE TRACE, and of the history's own events. */
-export interface Words {
+/** The other fields of a trace line: those of THE TRACE in votesim(1), and those of the history's own events. */
+export interface TraceEntry {
   callback?: string;
   reply?: string;
   refused?: string;
@@ -104,11 +104,11 @@ export interface Words {
 
 interface Data {
   results: { summary: Summary; runs: Result[]; not_run?: { scenario: string; variant: string; reason: string }[] };
-  /** by run: what shows it at a terminal */
+  /** by run: the command that reproduces it */
   commands: string[];
   sources: Record<string, string | null>;
   histories: History[];
-  texts: Words[];
+  texts: TraceEntry[];
 }
 
 export interface Events {
@@ -137,7 +137,7 @@ function bytesOf(base64: string): Uint8Array {
   return bytes;
 }
 
-/** Differences, each with its sign in the second bit, and in the lowest whether a count of further repeats follows. */
+/** Decodes a column of varint deltas. Bit 1 is the sign, and bit 0 means that a repeat count follows. */
 export function readColumn<T extends Float64Array | Uint32Array>(base64: string, to: T): T {
   const bytes = bytesOf(base64);
   let at = 0;

@@ -1,27 +1,27 @@
-/** The space-time diagram: time across, a lane for each node and client down; only what is in sight is drawn. */
+/** The space-time diagram: time runs left to right, with a lane for each node and client. Only the visible part is drawn. */
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { Axis, HIDDEN, MARK, Marks as Laid, STACK_MAX, stepRoom, type Wanted } from "./axis";
-import { texts, type Words } from "./data";
+import { Axis, HIDDEN, MARK, Marks as MarkLayout, STACK_MAX, stepLabelWidth, type Wanted } from "./axis";
+import { texts, type TraceEntry } from "./data";
 import type { Lane, Run, ServerSpan, Span } from "./run";
-import type { Program, ResourceSpan } from "./story";
-import { DEED, ranges, ringName, seconds, sortOfText, stepLabel, tell, type Sort, type Who } from "./words";
+import type { Program, ResourceSpan } from "./programs";
+import { DEVICE_EVENT, ranges, ringName, seconds, kindOfText, stepLabel, eventText, type EventKind, type NodeNamer } from "./format";
 import { hideTip, showTip } from "./tip";
 
 export const ROW = 40;
-/** Marks stand in the upper part of a lane, words below. */
+/** Marks are in the upper part of a lane, labels below them. */
 const MARK_Y = 13;
-const WORDS_Y = ROW - 9;
+const LABEL_Y = ROW - 9;
 const HEAD = 44;
-/** The room of the words before a cut's line. */
-const CUT_WORDS = 40;
+/** The width of the label before a cut's line. */
+const CUT_LABEL_WIDTH = 40;
 const ARROWS_MAX = 4000;
 const MARKS_MAX = 4000;
 
-/** Shape and name: never colour alone. */
-export const LOOKS: Partial<Record<Sort, { name: string; path: string }>> = {
+/** Each kind has a shape and a name, so that colour is never the only cue. */
+export const SYMBOLS: Partial<Record<EventKind, { name: string; path: string }>> = {
   callback: { name: "callback", path: "M0,-6L6,0L0,6L-6,0Z" },
   call: { name: "call", path: "M-5,-5L5,0L-5,5Z" },
-  reply: { name: "answer", path: "M5,-5L-5,0L5,5Z" },
+  reply: { name: "reply", path: "M5,-5L-5,0L5,5Z" },
   error: { name: "error", path: "M-5,-5L5,5M-5,5L5,-5" },
   refused: { name: "refused to start", path: "M-6,-6H6V6H-6ZM-5,-5L5,5" },
   node: { name: "start, stop, crash, pause, reload", path: "M0,-6L5.5,5H-5.5Z" },
@@ -31,53 +31,53 @@ export const LOOKS: Partial<Record<Sort, { name: string; path: string }>> = {
   queue: { name: "queued", path: "M-4,-3H4M-4,0H4M-4,3H4" },
   message: { name: "message", path: "M-1.5,-1.5H1.5V1.5H-1.5Z" },
   timer: { name: "timer", path: "M-5,-6H5L-5,6H5Z" },
-  resource: { name: "what becomes of a resource", path: "M-4,-6L6,0L-4,6Z" },
-  program: { name: "a line of a program, its begin or its end", path: "M-5,-4H5M-5,0H5M-5,4H2" },
-  device: { name: "a quorum device or its server comes, goes or is paused", path: "M-6,0L-3,-5H3L6,0L3,5H-3Z" },
+  resource: { name: "resource operation", path: "M-4,-6L6,0L-4,6Z" },
+  program: { name: "a program's output, start or exit", path: "M-5,-4H5M-5,0H5M-5,4H2" },
+  device: { name: "a quorum device or its server starts, stops or is paused", path: "M-6,0L-3,-5H3L6,0L3,5H-3Z" },
 };
 
-/** Of Pacemaker's resources, by what becomes of them. */
-export const RESOURCE_LOOKS: Record<string, { name: string; path: string }> = {
+/** Symbols for operations on Pacemaker resources. */
+export const RESOURCE_SYMBOLS: Record<string, { name: string; path: string }> = {
   starts: { name: "a resource starts", path: "M-4,-6L6,0L-4,6Z" },
   stopped: { name: "a resource has stopped", path: "M-5,-5H5V5H-5Z" },
   promotes: { name: "a resource is promoted", path: "M0,-6L6,1H2V6H-2V1H-6Z" },
   demoted: { name: "a resource is demoted", path: "M0,6L6,-1H2V-6H-2V-1H-6Z" },
-  fails: { name: "an action of a resource fails", path: "M-5,-5L5,5M-5,5L5,-5" },
+  fails: { name: "a resource operation fails", path: "M-5,-5L5,5M-5,5L5,-5" },
 };
 
-/** What happens to a node, by its event and, of a node that goes down, how. */
-export const NODE_LOOKS: Record<string, { name: string; path: string }> = {
+/** Symbols for node events; node_down is keyed by its value too. */
+export const NODE_SYMBOLS: Record<string, { name: string; path: string }> = {
   node_up: { name: "start", path: "M0,-6L5.5,5H-5.5Z" },
   "node_down 1": { name: "clean stop", path: "M0,6L5.5,-5H-5.5Z" },
   fenced: { name: "fenced", path: "M0,-6L6,0L0,6L-6,0ZM-3,-3L3,3" },
   node_down: { name: "crash", path: "M3,-7L-5,1.5H-0.5L-3,7L5,-1.5H0.5Z" },
   node_paused: { name: "pause", path: "M-5,-6H-1.5V6H-5ZM1.5,-6H5V6H1.5Z" },
-  node_resumed: { name: "goes on", path: "M-5.5,-6H-3V6H-5.5ZM-0.5,-6L6,0L-0.5,6Z" },
+  node_resumed: { name: "resume", path: "M-5.5,-6H-3V6H-5.5ZM-0.5,-6L6,0L-0.5,6Z" },
   reloaded: { name: "reload, cancel_wait_for_all", path: "M0,-5.5A5.5,5.5 0 1 0 5.5,0H2A2,2 0 1 1 0,-2Z" },
   client_died: { name: "client's process dies", path: "M-1.5,-7H1.5V-3H5V0H1.5V7H-1.5V0H-5V-3H-1.5Z" },
 };
 
-/** Of the quorum devices' server, by its deed; another one: it, or a device, comes, goes or is paused. */
-export const SERVER_LOOKS: Record<number, { name: string; path: string }> = {
-  [DEED.given]: { name: "a node is given the quorum device's vote", path: "M-6,0L-2,5L6,-5L-2,1Z" },
-  [DEED.refused]: { name: "a node is refused it", path: "M-5,-1.5H5V1.5H-5Z" },
+/** Symbols for the quorum server's decisions. Its other events use SYMBOLS.device. */
+export const SERVER_SYMBOLS: Record<number, { name: string; path: string }> = {
+  [DEVICE_EVENT.given]: { name: "a node is given the quorum device's vote", path: "M-6,0L-2,5L6,-5L-2,1Z" },
+  [DEVICE_EVENT.refused]: { name: "a node is refused the vote", path: "M-5,-1.5H5V1.5H-5Z" },
 };
 
-function lookOf(event: Words, sort: Sort) {
-  if (sort === "device") return SERVER_LOOKS[event.value!] ?? LOOKS.device;
-  if (sort === "resource") return RESOURCE_LOOKS[event.state as string];
-  if (event.fenced !== undefined) return NODE_LOOKS.fenced;
-  if (sort !== "node") return LOOKS[sort];
-  return NODE_LOOKS[`${event.event} ${event.value}`] ?? NODE_LOOKS[event.event!] ?? NODE_LOOKS.reloaded;
+function symbolOf(event: TraceEntry, kind: EventKind) {
+  if (kind === "device") return SERVER_SYMBOLS[event.value!] ?? SYMBOLS.device;
+  if (kind === "resource") return RESOURCE_SYMBOLS[event.state as string];
+  if (event.fenced !== undefined) return NODE_SYMBOLS.fenced;
+  if (kind !== "node") return SYMBOLS[kind];
+  return NODE_SYMBOLS[`${event.event} ${event.value}`] ?? NODE_SYMBOLS[event.event!] ?? NODE_SYMBOLS.reloaded;
 }
 
 export interface DiagramProps {
   run: Run;
   lanes: Lane[];
-  sorts: Set<Sort>;
+  kinds: Set<EventKind>;
   messages: "none" | "node" | "all";
   zoom: number;
-  /** the moment: an event, and after it */
+  /** the selected moment: after this event */
   at: number;
   node: number;
   event: number;
@@ -85,13 +85,13 @@ export interface DiagramProps {
   onMoment(at: number, node: number, event: number): void;
 }
 
-export function wantedEvents(run: Run, sorts: Set<Sort>, messages: string, node: number): Wanted {
+export function wantedEvents(run: Run, kinds: Set<EventKind>, messages: string, node: number): Wanted {
   const { events } = run;
-  const all = new Set(sorts);
+  const all = new Set(kinds);
   if (messages !== "none") all.add("message");
   return {
-    sorts: all,
-    holds: (event) => messages !== "node" || sortOfText(events.text[event]) !== "message" || events.node[event] - 1 === node || texts[events.text[event]].sender === run.nodes[node],
+    kinds: all,
+    holds: (event) => messages !== "node" || kindOfText(events.text[event]) !== "message" || events.node[event] - 1 === node || texts[events.text[event]].sender === run.nodes[node],
   };
 }
 
@@ -104,48 +104,48 @@ function useWindow() {
   };
   useLayoutEffect(() => {
     const box = ref.current!;
-    let asked = 0;
+    let frame = 0;
     const readOnce = () => {
-      asked = 0;
+      frame = 0;
       read();
     };
-    const ask = () => (asked ||= requestAnimationFrame(readOnce));
-    const observer = new ResizeObserver(ask);
+    const scheduleRead = () => (frame ||= requestAnimationFrame(readOnce));
+    const observer = new ResizeObserver(scheduleRead);
     observer.observe(box);
-    box.addEventListener("scroll", ask, { passive: true });
+    box.addEventListener("scroll", scheduleRead, { passive: true });
     read();
     return () => {
       observer.disconnect();
-      box.removeEventListener("scroll", ask);
-      cancelAnimationFrame(asked);
+      box.removeEventListener("scroll", scheduleRead);
+      cancelAnimationFrame(frame);
     };
   }, []);
   return { ref, view, read };
 }
 
 export function Diagram(props: DiagramProps) {
-  const { run, lanes, sorts, messages, zoom, at, event } = props;
+  const { run, lanes, kinds, messages, zoom, at, event } = props;
   const { ref, view, read } = useWindow();
   const messageNode = messages === "node" ? props.node : 0;
   const labels = view.width < 500 ? 84 : 124;
-  const room = view.width - labels;
+  const availableWidth = view.width - labels;
   const flags = props.failures.map((failure) => failure.at);
-  const marks = useMemo(() => new Laid(run, lanes, wantedEvents(run, sorts, messages, messageNode)), [run, lanes, sorts, messages, messageNode]);
-  const axis = useMemo(() => new Axis(marks, zoom, room, flags), [marks, zoom, room]);
+  const marks = useMemo(() => new MarkLayout(run, lanes, wantedEvents(run, kinds, messages, messageNode)), [run, lanes, kinds, messages, messageNode]);
+  const axis = useMemo(() => new Axis(marks, zoom, availableWidth, flags), [marks, zoom, availableWidth]);
   const height = lanes.length * ROW;
   const [focusWanted, setFocusWanted] = useState(false);
 
-  // The chosen moment, and the chosen mark's lane, come into sight and are drawn before the next key arrives.
+  // Scroll the selected moment and lane into view, and draw them before the next key press.
   useLayoutEffect(() => {
     const box = ref.current!;
     const { scrollLeft, scrollTop } = box;
     const x = axis.at(at);
-    const room = box.clientWidth - labels;
-    if (x < box.scrollLeft + 30 || x > box.scrollLeft + room - 60) box.scrollLeft = Math.max(0, x - room * 0.5);
+    const visibleWidth = box.clientWidth - labels;
+    if (x < box.scrollLeft + 30 || x > box.scrollLeft + visibleWidth - 60) box.scrollLeft = Math.max(0, x - visibleWidth * 0.5);
     const row = event >= 0 ? axis.row(event) : axis.rowOfNode[props.node] ?? -1;
     const y = row * ROW;
-    const lanesRoom = box.clientHeight - HEAD - ROW;
-    if (row >= 0 && (y < box.scrollTop || y > box.scrollTop + lanesRoom - ROW)) box.scrollTop = Math.max(0, y - lanesRoom * 0.4);
+    const lanesHeight = box.clientHeight - HEAD - ROW;
+    if (row >= 0 && (y < box.scrollTop || y > box.scrollTop + lanesHeight - ROW)) box.scrollTop = Math.max(0, y - lanesHeight * 0.4);
     if (box.scrollLeft !== scrollLeft || box.scrollTop !== scrollTop) read();
   }, [axis, at, event, props.node, labels]);
 
@@ -163,7 +163,7 @@ export function Diagram(props: DiagramProps) {
     props.onMoment(e, run.events.node[e] - 1, e);
   };
 
-  /** The next shown event of the same lane, or the nearest in time of the next lane that has one. */
+  /** Moves to the next mark in the same lane, or to the nearest in time of the next lane that has one. */
   const move = (from: number, key: string) => {
     const row = axis.row(axis.shown[from]);
     if (key === "ArrowLeft" || key === "ArrowRight") {
@@ -219,7 +219,7 @@ function Picture(props: PictureProps) {
   const to = view.left + view.width - labels;
   const X = (x: number) => x - view.left + labels;
   const Y = (row: number) => row * ROW - view.top + HEAD;
-  const inSight = { firstRow, lastRow, from, to, X, Y };
+  const viewport = { firstRow, lastRow, from, to, X, Y };
   const cursor = X(axis.after(at));
   const pick = (e: MouseEvent) => {
     const box = (e.currentTarget as Element).getBoundingClientRect();
@@ -240,28 +240,28 @@ function Picture(props: PictureProps) {
         <clipPath id="times"><rect x={labels} y={0} width={Math.max(0, view.width - labels)} height={view.height} /></clipPath>
       </defs>
       <g clip-path="url(#lanes)">
-        <Spans {...props} {...inSight} />
-        <Cuts {...props} {...inSight} />
-        {props.messages !== "none" && <Arrows {...props} {...inSight} />}
+        <Spans {...props} {...viewport} />
+        <Cuts {...props} {...viewport} />
+        {props.messages !== "none" && <Arrows {...props} {...viewport} />}
       </g>
       <g clip-path="url(#times)">
-        <Gaps {...props} {...inSight} />
-        <Steps {...props} {...inSight} />
+        <Gaps {...props} {...viewport} />
+        <Steps {...props} {...viewport} />
         <g class="cursor" aria-hidden="true">
           <line x1={cursor} x2={cursor} y1={HEAD - 8} y2={view.height} />
           <path d={`M${cursor - 5},${HEAD - 10}H${cursor + 5}L${cursor},${HEAD - 2}Z`} />
         </g>
       </g>
       <g clip-path="url(#lanes)">
-        <Marks {...props} {...inSight} />
-        {props.failures.map((failure) => <Failure key={failure.number} failure={failure} {...props} {...inSight} />)}
+        <Marks {...props} {...viewport} />
+        {props.failures.map((failure) => <Failure key={failure.number} failure={failure} {...props} {...viewport} />)}
       </g>
-      <Labels {...props} {...inSight} />
+      <Labels {...props} {...viewport} />
     </svg>
   );
 }
 
-interface Sight {
+interface Viewport {
   firstRow: number;
   lastRow: number;
   from: number;
@@ -270,21 +270,21 @@ interface Sight {
   Y(row: number): number;
 }
 
-function Spans({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureProps & Sight) {
+function Spans({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureProps & Viewport) {
   const drawn = [];
   for (let row = firstRow; row < lastRow; row++) {
     const { node, client, resource, program } = lanes[row];
     const middle = Y(row) + MARK_Y;
     if (resource !== undefined) {
-      drawn.push(<ResourceLane key={`r${resource}`} spans={run.story.resources[resource].spans} who={run.who} axis={axis} y={Y(row)} from={from} to={to} X={X} />);
+      drawn.push(<ResourceLane key={`r${resource}`} spans={run.activity.resources[resource].spans} nodeName={run.nodeName} axis={axis} y={Y(row)} from={from} to={to} X={X} />);
       continue;
     }
     if (program !== undefined) {
-      drawn.push(<ProgramLane key={`p${program}`} program={run.story.programs[program]} last={run.last} axis={axis} y={Y(row)} from={from} to={to} X={X} />);
+      drawn.push(<ProgramLane key={`p${program}`} program={run.activity.programs[program]} last={run.last} axis={axis} y={Y(row)} from={from} to={to} X={X} />);
       continue;
     }
     if (node < 0) {
-      drawn.push(<ServerLane key="server" spans={run.server} who={run.who} axis={axis} y={Y(row)} from={from} to={to} X={X} />);
+      drawn.push(<ServerLane key="server" spans={run.server} nodeName={run.nodeName} axis={axis} y={Y(row)} from={from} to={to} X={X} />);
       continue;
     }
     drawn.push(<line key={`b${row}`} class={client < 0 ? "base" : "base client"} x1={X(from)} x2={X(to)} y1={middle} y2={middle} />);
@@ -299,13 +299,13 @@ function Spans({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureP
       const x = X(Math.max(left, from - 20));
       const width = Math.max(1.5, X(Math.min(right, to + 20)) - x);
       const ring = run.rings.get(span.ring.join("."))!;
-      const words = spanWords(span, width, run.who);
+      const label = spanLabel(span, width, run.nodeName);
       drawn.push(
         <g key={`${row}.${at}`} class={`span ring${ring % 7}${span.quorate ? " quorate" : ""}${span.active ? "" : " syncing"}${span.paused ? " paused" : ""}`}>
           <rect class="body" x={x} y={Y(row) + 3} width={width} height={ROW - 6} />
           {!span.quorate && <rect x={x} y={Y(row) + 3} width={width} height={ROW - 6} fill="url(#no-quorum)" />}
           {!span.active && <rect x={x} y={Y(row) + 3} width={width} height={ROW - 6} fill="url(#syncing)" />}
-          {words && <text x={x + 5} y={Y(row) + WORDS_Y} class="span-words">{words}</text>}
+          {label && <text x={x + 5} y={Y(row) + LABEL_Y} class="span-words">{label}</text>}
         </g>,
       );
     }
@@ -313,8 +313,8 @@ function Spans({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureP
   return <g aria-hidden="true">{drawn}</g>;
 }
 
-/** Whom the quorum devices' server votes for. */
-function ServerLane({ spans, who, axis, y, from, to, X }: LaneProps & { spans: ServerSpan[]; who: Who }) {
+/** The nodes that the quorum server votes for. */
+function ServerLane({ spans, nodeName, axis, y, from, to, X }: LaneProps & { spans: ServerSpan[]; nodeName: NodeNamer }) {
   return (
     <g>
       <line class="base" x1={X(from)} x2={X(to)} y1={y + MARK_Y} y2={y + MARK_Y} />
@@ -323,12 +323,12 @@ function ServerLane({ spans, who, axis, y, from, to, X }: LaneProps & { spans: S
         if (span.state === "gone" || right < from || left > to) return null;
         const x = X(Math.max(left, from - 20));
         const width = Math.max(1.5, X(Math.min(right, to + 20)) - x);
-        const given = span.votes.length ? `votes for ${ranges(span.votes, who)}` : "votes for nobody";
-        const words = span.state === "paused" ? [`paused, ${given}`, "paused"] : [given, span.votes.length ? ranges(span.votes, who) : "nobody", span.votes.length ? "" : "–"];
+        const given = span.votes.length ? `votes for ${ranges(span.votes, nodeName)}` : "votes for no node";
+        const label = span.state === "paused" ? [`paused, ${given}`, "paused"] : [given, span.votes.length ? ranges(span.votes, nodeName) : "none", span.votes.length ? "" : "–"];
         return (
           <g key={span.from} class={`span server${span.votes.length ? " quorate" : ""}${span.state === "paused" ? " paused" : ""}`}>
             <rect class="body" x={x} y={y + 3} width={width} height={ROW - 6} />
-            <text x={x + 5} y={y + WORDS_Y} class="span-words">{words.find((one) => one.length * LETTER <= width - 8) ?? ""}</text>
+            <text x={x + 5} y={y + LABEL_Y} class="span-words">{label.find((one) => one.length * LETTER <= width - 8) ?? ""}</text>
           </g>
         );
       })}
@@ -344,8 +344,8 @@ interface LaneProps {
   X(x: number): number;
 }
 
-/** Where a resource runs; on more nodes than it may: in red. */
-function ResourceLane({ spans, who, axis, y, from, to, X }: LaneProps & { spans: ResourceSpan[]; who: Who }) {
+/** Where a resource runs; red if it is on more nodes than allowed. */
+function ResourceLane({ spans, nodeName, axis, y, from, to, X }: LaneProps & { spans: ResourceSpan[]; nodeName: NodeNamer }) {
   return (
     <g>
       <line class="base" x1={X(from)} x2={X(to)} y1={y + MARK_Y} y2={y + MARK_Y} />
@@ -354,12 +354,12 @@ function ResourceLane({ spans, who, axis, y, from, to, X }: LaneProps & { spans:
         if (!span.on.length || right < from || left > to) return null;
         const x = X(Math.max(left, from - 20));
         const width = Math.max(1.5, X(Math.min(right, to + 20)) - x);
-        const where = ranges(span.on, who) + (span.promoted.length ? `, promoted ${ranges(span.promoted, who)}` : "");
-        const words = span.twice ? [`TWICE: ${where}`, "TWICE", "2×"] : [`on ${where}`, where, ranges(span.on, who)];
+        const where = ranges(span.on, nodeName) + (span.promoted.length ? `, promoted ${ranges(span.promoted, nodeName)}` : "");
+        const label = span.twice ? [`TWICE: ${where}`, "TWICE", "2×"] : [`on ${where}`, where, ranges(span.on, nodeName)];
         return (
           <g key={span.from} class={`span resource${span.twice ? " twice" : ""}`}>
             <rect class="body" x={x} y={y + 3} width={width} height={ROW - 6} />
-            <text x={x + 5} y={y + WORDS_Y} class="span-words">{words.find((one) => one.length * LETTER <= width - 8) ?? ""}</text>
+            <text x={x + 5} y={y + LABEL_Y} class="span-words">{label.find((one) => one.length * LETTER <= width - 8) ?? ""}</text>
           </g>
         );
       })}
@@ -367,7 +367,7 @@ function ResourceLane({ spans, who, axis, y, from, to, X }: LaneProps & { spans:
   );
 }
 
-/** From its begin to its end, with the exit status. */
+/** A program from start to exit, with its exit status. */
 function ProgramLane({ program, last, axis, y, from, to, X }: LaneProps & { program: Program; last: number }) {
   return (
     <g>
@@ -377,11 +377,11 @@ function ProgramLane({ program, last, axis, y, from, to, X }: LaneProps & { prog
         if (right < from || left > to) return null;
         const x = X(Math.max(left, from - 20));
         const width = Math.max(1.5, X(Math.min(right, to + 20)) - x);
-        const words = life.exit === undefined ? "" : `exit ${life.exit}`;
+        const label = life.exit === undefined ? "" : `exit ${life.exit}`;
         return (
           <g key={life.from} class="span program">
             <rect class="body" x={x} y={y + 3} width={width} height={ROW - 6} />
-            {words.length * LETTER <= width - 8 && <text x={x + width - 5} y={y + WORDS_Y} text-anchor="end" class="span-words">{words}</text>}
+            {label.length * LETTER <= width - 8 && <text x={x + width - 5} y={y + LABEL_Y} text-anchor="end" class="span-words">{label}</text>}
           </g>
         );
       })}
@@ -389,21 +389,21 @@ function ProgramLane({ program, last, axis, y, from, to, X }: LaneProps & { prog
   );
 }
 
-/** As much of a span's ring, state and members as it has room for. */
-function spanWords(span: Span, width: number, who: Who): string {
+/** As much of a span's ring, state and members as fits. */
+function spanLabel(span: Span, width: number, nodeName: NodeNamer): string {
   const name = ringName(span.ring!);
   const state = span.active ? (span.quorate ? "" : " no quorum") : " syncing";
-  const fits = (words: string) => words.length * LETTER <= width - 8;
-  return [`${name}${state} {${ranges(span.members, who)}}`, `${name}${state}`, `${name}${state && (span.active ? " ✗" : " ~")}`, name].find(fits) ?? "";
+  const fits = (label: string) => label.length * LETTER <= width - 8;
+  return [`${name}${state} {${ranges(span.members, nodeName)}}`, `${name}${state}`, `${name}${state && (span.active ? " ✗" : " ~")}`, name].find(fits) ?? "";
 }
 
 const LETTER = 6.2;
-/** Of the letters that there is room for, so many fit when they are bold. */
+/** The fraction of characters that still fit in bold. */
 const BOLD = 0.84;
-const cutWords = (words: string, width: number) => (words.length * LETTER > width - 6 ? `${words.slice(0, Math.max(1, Math.floor((width - 12) / LETTER)))}…` : words);
+const truncate = (label: string, width: number) => (label.length * LETTER > width - 6 ? `${label.slice(0, Math.max(1, Math.floor((width - 12) / LETTER)))}…` : label);
 
-/** Between lanes whose nodes cannot reach each other, for as long as that lasts. */
-function Cuts({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureProps & Sight) {
+/** Lines between the lanes of nodes that cannot reach each other. */
+function Cuts({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PictureProps & Viewport) {
   const drawn = [];
   for (const reach of run.reach) {
     const left = axis.at(reach.from);
@@ -415,7 +415,7 @@ function Cuts({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PicturePr
       if (client >= 0 || node < 0 || program !== undefined || !run.spanAt(node, reach.from).ring) continue;
       if (above >= 0 && reach.group[above] !== reach.group[node]) {
         const x = X(Math.max(left, from));
-        drawn.push(<line key={`${reach.from}.${row}`} class="cut" x1={Math.min(x + CUT_WORDS, X(Math.min(right, to)))} x2={X(Math.min(right, to))} y1={Y(row)} y2={Y(row)} />);
+        drawn.push(<line key={`${reach.from}.${row}`} class="cut" x1={Math.min(x + CUT_LABEL_WIDTH, X(Math.min(right, to)))} x2={X(Math.min(right, to))} y1={Y(row)} y2={Y(row)} />);
         drawn.push(<text key={`t${reach.from}.${row}`} class="cut-words" x={x + 5} y={Y(row) + 3.5}>✂ cut</text>);
       }
       above = node;
@@ -424,7 +424,7 @@ function Cuts({ run, lanes, axis, firstRow, lastRow, from, to, X, Y }: PicturePr
   return <g aria-hidden="true">{drawn}</g>;
 }
 
-/** By event: the event that sent what was delivered there, or -1. Messages of a ring come in the order of their sending. */
+/** Maps each delivery to the event that sent it, or -1. A ring delivers a sender's messages in order. */
 function pairMessages(run: Run): Int32Array {
   const { events } = run;
   const pairs = new Int32Array(events.count).fill(-1);
@@ -433,16 +433,16 @@ function pairMessages(run: Run): Int32Array {
   const had = new Map<string, number>();
   const place = new Map(run.nodes.map((id, i) => [id, i]));
   for (let i = 0; i < events.count; i++) {
-    const words = texts[events.text[i]];
+    const entry = texts[events.text[i]];
     const node = events.node[i] - 1;
-    if (words.event === "ring") ring[node] = words.ring!.join(".");
-    else if (words.event === "sent") {
+    if (entry.event === "ring") ring[node] = entry.ring!.join(".");
+    else if (entry.event === "sent") {
       const key = `${ring[node]} ${node}`;
       const list = sends.get(key);
       if (list) list.push(i);
       else sends.set(key, [i]);
-    } else if (words.event === "delivered") {
-      const key = `${ring[node]} ${place.get(words.sender!)}`;
+    } else if (entry.event === "delivered") {
+      const key = `${ring[node]} ${place.get(entry.sender!)}`;
       const mine = `${key} ${node}`;
       const number = had.get(mine) ?? 0;
       had.set(mine, number + 1);
@@ -452,7 +452,7 @@ function pairMessages(run: Run): Int32Array {
   return pairs;
 }
 
-function Arrows({ run, axis, view, firstRow, lastRow, from, to, X, Y }: PictureProps & Sight) {
+function Arrows({ run, axis, view, firstRow, lastRow, from, to, X, Y }: PictureProps & Viewport) {
   const pairs = useMemo(() => pairMessages(run), [run]);
   const begin = axis.firstShownAt(from - 400);
   let path = "";
@@ -487,7 +487,7 @@ function Arrows({ run, axis, view, firstRow, lastRow, from, to, X, Y }: PictureP
   );
 }
 
-/** The first place of a list for which it holds; it must hold for all behind. */
+/** The first index for which `holds` is true; it must be true for all later ones. */
 function lowerBound<T>(list: ArrayLike<T>, holds: (value: T) => boolean): number {
   let low = 0;
   let high = list.length;
@@ -499,7 +499,7 @@ function lowerBound<T>(list: ArrayLike<T>, holds: (value: T) => boolean): number
   return low;
 }
 
-function Marks(props: PictureProps & Sight) {
+function Marks(props: PictureProps & Viewport) {
   const { run, axis, firstRow, lastRow, from, to, X, Y, event, at } = props;
   const { events } = run;
   const drawn = [];
@@ -511,21 +511,21 @@ function Marks(props: PictureProps & Sight) {
     if (left > to) break;
     const row = axis.row(e);
     if (row < firstRow || row >= lastRow || (axis.place[i] === HIDDEN && e !== chosen)) continue;
-    const sort = sortOfText(events.text[e]);
-    const look = lookOf(texts[events.text[e]], sort);
-    if (!look) continue;
+    const kind = kindOfText(events.text[e]);
+    const symbol = symbolOf(texts[events.text[e]], kind);
+    if (!symbol) continue;
     const x = X(left) + Math.min(axis.place[i], STACK_MAX) * MARK + MARK / 2;
-    const words = describe(run, e);
+    const label = describe(run, e);
     drawn.push(
-      <g key={e} class={`mark ${sort}${texts[events.text[e]].value === 0 ? " lost" : ""}${e === event ? " chosen" : ""}`} data-event={e} data-index={i} role="button" tabIndex={e === chosen ? 0 : -1}
-        aria-label={words} transform={`translate(${x},${Y(row) + MARK_Y})`}
+      <g key={e} class={`mark ${kind}${texts[events.text[e]].value === 0 ? " lost" : ""}${e === event ? " chosen" : ""}`} data-event={e} data-index={i} role="button" tabIndex={e === chosen ? 0 : -1}
+        aria-label={label} transform={`translate(${x},${Y(row) + MARK_Y})`}
         onFocus={(f) => showTip(f.currentTarget, run, e)} onBlur={hideTip}
         onMouseEnter={(f) => showTip(f.currentTarget, run, e)} onMouseLeave={hideTip}
         onClick={(f) => { f.stopPropagation(); props.onChoose(i, false); }}
         onKeyDown={(f) => { if (f.key === "Enter" || f.key === " ") { f.preventDefault(); props.onChoose(i, true); } }}>
         <rect class="hit" x={-MARK / 2} y={-MARK_Y + 2} width={MARK} height={2 * MARK_Y - 4} />
-        {axis.place[i] < STACK_MAX ? <path class="shape" d={look.path} /> : <text y={4} text-anchor="middle">…</text>}
-        {sort === "timer" && axis.place[i] < STACK_MAX && <text x={9} y={4} class="name">{texts[events.text[e]].value ? "device" : "LMS"}</text>}
+        {axis.place[i] < STACK_MAX ? <path class="shape" d={symbol.path} /> : <text y={4} text-anchor="middle">…</text>}
+        {kind === "timer" && axis.place[i] < STACK_MAX && <text x={9} y={4} class="name">{texts[events.text[e]].value ? "device" : "LMS"}</text>}
       </g>,
     );
   }
@@ -534,12 +534,12 @@ function Marks(props: PictureProps & Sight) {
 
 export function describe(run: Run, event: number): string {
   const { events } = run;
-  const node = events.node[event] ? `node ${run.who(run.nodes[events.node[event] - 1])}, ` : "";
+  const node = events.node[event] ? `node ${run.nodeName(run.nodes[events.node[event] - 1])}, ` : "";
   const client = events.client[event] ? `client ${run.clients[events.client[event] - 1].name}, ` : "";
-  return `${node}${client}${seconds(events.t[event])}: ${tell(events.text[event], run.who)}`;
+  return `${node}${client}${seconds(events.t[event])}: ${eventText(events.text[event], run.nodeName)}`;
 }
 
-function Failure({ failure, axis, X, Y, firstRow, lastRow }: PictureProps & Sight & { failure: DiagramProps["failures"][0] }) {
+function Failure({ failure, axis, X, Y, firstRow, lastRow }: PictureProps & Viewport & { failure: DiagramProps["failures"][0] }) {
   const row = failure.client >= 0 ? axis.rowOfClient[failure.client] : axis.rowOfNode[Math.max(0, failure.node)];
   if (row < firstRow || row >= lastRow) return null;
   const x = X(axis.after(failure.at)) - 13;
@@ -551,21 +551,21 @@ function Failure({ failure, axis, X, Y, firstRow, lastRow }: PictureProps & Sigh
   );
 }
 
-const silence = (ns: number) => (ns >= 60e9 ? `${Math.round(ns / 6e9) / 10} min` : `${Math.round(ns / 1e8) / 10} s`);
+const formatGap = (ns: number) => (ns >= 60e9 ? `${Math.round(ns / 6e9) / 10} min` : `${Math.round(ns / 1e8) / 10} s`);
 
-/** A broken axis where much time passes and nothing drawn happens: distances there are not to scale. */
-function Gaps({ axis, from, to, X }: PictureProps & Sight) {
+/** Axis breaks, for long idle periods that are not drawn to scale. */
+function Gaps({ axis, from, to, X }: PictureProps & Viewport) {
   return (
     <g class="gap" aria-hidden="true">
       {axis.gaps.map(({ left, right, ns }) => {
         if (right < from || left > to) return null;
-        const words = silence(ns);
+        const label = formatGap(ns);
         const middle = X((left + right) / 2);
-        const room = right - left > words.length * LETTER + 14;
+        const fits = right - left > label.length * LETTER + 14;
         return (
           <g key={left}>
             <path d={`M${middle - 4.5},${HEAD - 2}L${middle - 0.5},${HEAD - 10}M${middle + 0.5},${HEAD - 2}L${middle + 4.5},${HEAD - 10}`} />
-            {room && <text x={middle + 8} y={HEAD - 3}>{words}</text>}
+            {fits && <text x={middle + 8} y={HEAD - 3}>{label}</text>}
           </g>
         );
       })}
@@ -574,7 +574,7 @@ function Gaps({ axis, from, to, X }: PictureProps & Sight) {
 }
 
 /** A line where each step begins, and the time below its name. */
-function Steps({ run, axis, view, from, to, X, at }: PictureProps & Sight) {
+function Steps({ run, axis, view, from, to, X, at }: PictureProps & Viewport) {
   const now = run.stepAt(at);
   let free = -Infinity;
   return (
@@ -583,14 +583,14 @@ function Steps({ run, axis, view, from, to, X, at }: PictureProps & Sight) {
         const left = step.from === Infinity ? Infinity : axis.at(step.from) - 5;
         if (left > to || left < from - 300) return null;
         const x = X(left);
-        const words = stepLabel(run, i);
-        const room = x > free;
-        if (room) free = x + stepRoom(words);
+        const label = stepLabel(run, i);
+        const fits = x > free;
+        if (fits) free = x + stepLabelWidth(label);
         return (
           <g key={i} class={i === now ? "now" : ""}>
-            <line x1={x} x2={x} y1={room ? 4 : HEAD - 12} y2={view.height} />
-            {room && <text x={x + 4} y={14}>{words}</text>}
-            {room && <text class="time" x={x + 4} y={28}>{seconds(run.events.t[step.from])}</text>}
+            <line x1={x} x2={x} y1={fits ? 4 : HEAD - 12} y2={view.height} />
+            {fits && <text x={x + 4} y={14}>{label}</text>}
+            {fits && <text class="time" x={x + 4} y={28}>{seconds(run.events.t[step.from])}</text>}
           </g>
         );
       })}
@@ -602,21 +602,21 @@ function Steps({ run, axis, view, from, to, X, at }: PictureProps & Sight) {
 function nodeLabel(run: Run, node: number, up: boolean, width: number): string {
   const id = run.nodes[node];
   const down = up ? "" : " (down)";
-  return run.who(id) === String(id) ? `node ${id}${down}` : cutWords(run.who(id), width * BOLD - down.length * LETTER) + down;
+  return run.nodeName(id) === String(id) ? `node ${id}${down}` : truncate(run.nodeName(id), width * BOLD - down.length * LETTER) + down;
 }
 
-function Labels({ run, lanes, firstRow, lastRow, labels, Y, view, node, at }: PictureProps & Sight) {
+function Labels({ run, lanes, firstRow, lastRow, labels, Y, view, node, at }: PictureProps & Viewport) {
   const drawn = [];
   for (let row = firstRow; row < lastRow; row++) {
     const lane = lanes[row];
     const y = Y(row);
-    const name = lane.resource !== undefined ? run.story.resources[lane.resource].name : lane.program !== undefined ? run.story.programs[lane.program].name : "";
+    const name = lane.resource !== undefined ? run.activity.resources[lane.resource].name : lane.program !== undefined ? run.activity.programs[lane.program].name : "";
     if (name) {
       drawn.push(
         <g key={row} class={`label${lane.program === undefined ? "" : " client"}`}>
           <rect x={0} y={y} width={labels} height={ROW} />
           <title>{name}</title>
-          <text x={lane.program === undefined ? 8 : 22} y={y + ROW / 2 + 4}>{cutWords(name, labels - (lane.program === undefined ? 8 : 18))}</text>
+          <text x={lane.program === undefined ? 8 : 22} y={y + ROW / 2 + 4}>{truncate(name, labels - (lane.program === undefined ? 8 : 18))}</text>
         </g>,
       );
       continue;
@@ -635,12 +635,12 @@ function Labels({ run, lanes, firstRow, lastRow, labels, Y, view, node, at }: Pi
     drawn.push(
       <g key={row} class={`label${lane.client < 0 ? "" : " client"}${lane.node === node || lane.alike.includes(node) ? " chosen" : ""}`}>
         <rect x={0} y={y} width={labels} height={ROW} />
-        {lane.alike.length > 1 && <title>{`${lane.alike.length} nodes go through the same: ${ranges(lane.alike.map((one) => run.nodes[one]), run.who)}; drawn is node ${run.who(run.nodes[lane.node])}`}</title>}
-        {lane.client < 0 && lane.alike.length < 2 && <title>{`node ${run.nodes[lane.node]}${run.who(run.nodes[lane.node]) === String(run.nodes[lane.node]) ? "" : `: ${run.who(run.nodes[lane.node])}`}`}</title>}
+        {lane.alike.length > 1 && <title>{`${lane.alike.length} nodes have the same history: ${ranges(lane.alike.map((one) => run.nodes[one]), run.nodeName)}; showing node ${run.nodeName(run.nodes[lane.node])}`}</title>}
+        {lane.client < 0 && lane.alike.length < 2 && <title>{`node ${run.nodes[lane.node]}${run.nodeName(run.nodes[lane.node]) === String(run.nodes[lane.node]) ? "" : `: ${run.nodeName(run.nodes[lane.node])}`}`}</title>}
         <text x={lane.client < 0 ? 8 : 22} y={y + ROW / 2 + (lane.alike.length > 1 ? -3 : 4)}>
-          {lane.client >= 0 ? cutWords(run.clients[lane.client].name, labels - 18) : lane.alike.length > 1 ? `${lane.alike.length} nodes${up ? "" : " (down)"}` : nodeLabel(run, lane.node, up, labels - 8)}
+          {lane.client >= 0 ? truncate(run.clients[lane.client].name, labels - 18) : lane.alike.length > 1 ? `${lane.alike.length} nodes${up ? "" : " (down)"}` : nodeLabel(run, lane.node, up, labels - 8)}
         </text>
-        {lane.alike.length > 1 && <text class="ids" x={8} y={y + ROW / 2 + 11}>{cutWords(ranges(lane.alike.map((one) => run.nodes[one]), run.who), labels - 8)}</text>}
+        {lane.alike.length > 1 && <text class="ids" x={8} y={y + ROW / 2 + 11}>{truncate(ranges(lane.alike.map((one) => run.nodes[one]), run.nodeName), labels - 8)}</text>}
       </g>,
     );
   }
@@ -650,7 +650,7 @@ function Labels({ run, lanes, firstRow, lastRow, labels, Y, view, node, at }: Pi
       {drawn}
       <rect class="corner" x={0} y={0} width={labels} height={HEAD} />
       <text x={8} y={14}>step</text>
-      <text x={8} y={28}>begins at</text>
+      <text x={8} y={28}>starts at</text>
       <line x1={labels} x2={labels} y1={0} y2={view.height} class="edge" />
       <line x1={0} x2={view.width} y1={HEAD} y2={HEAD} class="edge" />
     </g>

@@ -1,33 +1,33 @@
-/** The page: the list of runs beside the one that is looked at. */
+/** The report: the list of runs beside the selected run. */
 import { render } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { hashOf, readHash } from "./address";
 import { data, results, titleOf } from "./data";
-import { MistakenView } from "./mistaken";
+import { FileErrorView } from "./file_error";
 import { openRun } from "./run";
-import { filtered, RunList, Themes, words, Worth, type Filter } from "./runs";
+import { filtered, RunList, Themes, outcomes, NotableRuns, type Filter } from "./runs";
 import { opening, placeOf, RunView, type Chosen } from "./view";
-import { mistakeOf, type Word } from "./verdicts";
+import { fileErrorOf, type Outcome } from "./verdicts";
 
-type Shade = "" | "light" | "dark";
+type ColorScheme = "" | "light" | "dark";
 
 const KEYS: [string, string][] = [
-  ["/", "search for a run"], ["j k", "next run, run before"], ["n p", "next failure, failure before"], ["] [", "next step, step before"],
-  [". ,", "next moment, moment before"], ["+ -", "zoom"], ["m", "messages: hidden, of the chosen node, all"], ["o", "overview"], ["d", "dark or light"],
-  ["← → ↑ ↓", "in the diagram: from mark to mark"], ["Enter", "choose the mark: its whole contents stay below the diagram"], ["Esc", "close what is open"], ["?", "this list"],
+  ["/", "search for a run"], ["j k", "next, previous run"], ["n p", "next, previous failure"], ["] [", "next, previous step"],
+  [". ,", "next, previous moment"], ["+ -", "zoom"], ["m", "messages: hidden, of the selected node, all"], ["o", "overview"], ["d", "dark or light"],
+  ["← → ↑ ↓", "in the diagram: from mark to mark"], ["Enter", "select the mark and show its contents below the diagram"], ["Esc", "close the dialog or tooltip"], ["?", "this list"],
 ];
 
 function start(): { run: number; chosen: Chosen | null } {
   const place = readHash(location.hash);
-  const failed = words.indexOf("failed");
+  const failed = outcomes.indexOf("failed");
   const run = place.run >= 0 ? place.run : location.hash === "#overview" ? -1 : failed >= 0 ? failed : results.length === 1 ? 0 : -1;
   return { run, chosen: run >= 0 ? opening(openRun(run), place) : null };
 }
 
 function App() {
   const [at, setAt] = useState(start);
-  const [filter, setFilter] = useState<Filter>({ text: "", word: "", theme: "" });
-  const [shade, setShade] = useState<Shade>("");
+  const [filter, setFilter] = useState<Filter>({ text: "", outcome: "", theme: "" });
+  const [shade, setShade] = useState<ColorScheme>("");
   const [listOpen, setListOpen] = useState(() => !matchMedia("(max-width: 60rem)").matches);
   const help = useRef<HTMLDialogElement>(null);
 
@@ -56,7 +56,7 @@ function App() {
     const next = list[Math.min(list.length - 1, Math.max(0, here + by))];
     if (next !== undefined) location.hash = hashOf({ run: next });
   };
-  const turn = () => setShade((s) => ((s || (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light")) === "dark" ? "light" : "dark"));
+  const toggleScheme = () => setShade((s) => ((s || (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light")) === "dark" ? "light" : "dark"));
 
   useLayoutEffect(() => {
     const onKey = (e: KeyboardEvent) => {
@@ -67,7 +67,7 @@ function App() {
         requestAnimationFrame(() => document.getElementById("search")?.focus());
       } else if (e.key === "?") help.current?.showModal();
       else if (e.key === "j" || e.key === "k") nextRun(e.key === "j" ? 1 : -1);
-      else if (e.key === "d") turn();
+      else if (e.key === "d") toggleScheme();
       else if (e.key === "o") location.hash = "#overview";
     };
     addEventListener("keydown", onKey);
@@ -77,17 +77,17 @@ function App() {
   const { summary } = data.results;
   const skipped = data.results.not_run ?? [];
   const many = results.length > 1;
-  const mistakes = results.filter(mistakeOf).length;
-  const told = mistakes ? `nothing was run: ${mistakes === 1 ? "a mistake" : "mistakes"} in ${mistakes} of ${summary.files} ${summary.files === 1 ? "file" : "files"}` : summary.failed ? summary.runs === 1 ? "the run failed" : `${summary.failed} of ${summary.runs} runs failed` : !summary.runs ? "nothing was run" : summary.runs === 1 ? "the run held" : `all ${summary.runs} runs held`;
+  const fileErrors = results.filter(fileErrorOf).length;
+  const headline = fileErrors ? `nothing was run: ${fileErrors === 1 ? "an error" : "errors"} in ${fileErrors} of ${summary.files} ${summary.files === 1 ? "file" : "files"}` : summary.failed ? summary.runs === 1 ? "the run failed" : `${summary.failed} of ${summary.runs} runs failed` : !summary.runs ? "nothing was run" : summary.runs === 1 ? "the run passed" : `all ${summary.runs} runs passed`;
   return (
     <>
       <a class="skip" href="#main" onClick={(e) => { e.preventDefault(); document.getElementById("main")!.focus(); }}>Skip to the run</a>
       <header class="top">
         <p class="brand"><a href="#overview">votesim</a></p>
-        <p class={`told ${summary.failed || !summary.runs ? "failed" : "held"}`}><span aria-hidden="true">{summary.failed || !summary.runs ? "✗" : "✓"} </span>{told}</p>
-        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !mistakes && skipped.length && `${skipped.length} not run: ${[...new Set(skipped.map((run) => run.reason))].join("; ")}`, summary.vacuous && `${summary.vacuous} without expectations`, `${summary.callbacks.toLocaleString("en")} callbacks checked`].filter(Boolean).join(" · ")}</p>
+        <p class={`headline ${summary.failed || !summary.runs ? "failed" : "held"}`}><span aria-hidden="true">{summary.failed || !summary.runs ? "✗" : "✓"} </span>{headline}</p>
+        <p class="more">{[summary.with_finding && `${summary.with_finding} with a known finding`, summary.with_hazard && `${summary.with_hazard} with a hazard`, summary.with_warning && `${summary.with_warning} with a warning`, !fileErrors && skipped.length && `${skipped.length} not run: ${[...new Set(skipped.map((run) => run.reason))].join("; ")}`, summary.vacuous && `${summary.vacuous} without expectations`, `${summary.callbacks.toLocaleString("en")} callbacks checked`].filter(Boolean).join(" · ")}</p>
         <span class="buttons">
-          <button onClick={turn} aria-label="dark or light">◐</button>
+          <button onClick={toggleScheme} aria-label="dark or light">◐</button>
           <button onClick={() => help.current?.showModal()} aria-label="keys">?</button>
         </span>
       </header>
@@ -95,15 +95,15 @@ function App() {
         {many && (
           <nav aria-label="Runs">
             <details open={listOpen} onToggle={(e) => setListOpen(e.currentTarget.open)}>
-              <summary>{`All ${results.length} runs: search, choose`}</summary>
+              <summary>{`All ${results.length} runs: search and select`}</summary>
               <RunList chosen={at.run} filter={filter} onFilter={setFilter} hrefOf={(run) => hashOf({ run })} />
             </details>
           </nav>
         )}
         <main id="main" tabIndex={-1}>
           {at.run >= 0 && at.chosen
-            ? mistakeOf(results[at.run]) ? <MistakenView key={at.run} index={at.run} /> : <RunView key={at.run} index={at.run} chosen={at.chosen} onChosen={choose} link={hashOf(placeOf(at.run, at.chosen))} />
-            : <section><h1>Overview</h1><Themes onTheme={(theme: string, word: Word | "") => { setFilter({ text: "", theme, word }); setListOpen(true); }} /><Worth hrefOf={(run) => hashOf({ run })} /></section>}
+            ? fileErrorOf(results[at.run]) ? <FileErrorView key={at.run} index={at.run} /> : <RunView key={at.run} index={at.run} chosen={at.chosen} onChosen={choose} link={hashOf(placeOf(at.run, at.chosen))} />
+            : <section><h1>Overview</h1><Themes onTheme={(theme: string, outcome: Outcome | "") => { setFilter({ text: "", theme, outcome }); setListOpen(true); }} /><NotableRuns hrefOf={(run) => hashOf({ run })} /></section>}
         </main>
       </div>
       <dialog ref={help} aria-labelledby="keys">

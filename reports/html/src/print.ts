@@ -1,4 +1,4 @@
-/** On paper nothing scrolls: whoever shows a part of a list is told when the page is printed, and shows more. */
+/** Virtualised lists render only their visible rows. This hook tells them when the page is printed, so that they render more. */
 import { flushSync } from "preact/compat";
 import { useEffect, useState } from "preact/hooks";
 

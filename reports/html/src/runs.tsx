@@ -1,15 +1,15 @@
 /** The list of all runs: searched, filtered by verdict and theme, failures first. */
 import { useMemo, useRef } from "preact/hooks";
 import { useVirtualizer } from "@tanstack/react-virtual";
-import { results, titleOf, wordsOf } from "./data";
-import { failsRun, LABELS, MEANINGS, SIGNS, wordOf, type Word } from "./verdicts";
+import { results, titleOf, textOf } from "./data";
+import { failsRun, LABELS, MEANINGS, SIGNS, outcomeOf, type Outcome } from "./verdicts";
 
-const ORDER: Word[] = ["failed", "finding", "hazard", "warning", "vacuous", "held"];
-export const words = results.map(wordOf);
+const ORDER: Outcome[] = ["failed", "finding", "hazard", "warning", "vacuous", "held"];
+export const outcomes = results.map(outcomeOf);
 
 export interface Filter {
   text: string;
-  word: Word | "";
+  outcome: Outcome | "";
   theme: string;
 }
 
@@ -19,11 +19,11 @@ export function filtered(filter: Filter): number[] {
     .map((_, i) => i)
     .filter((i) => {
       const result = results[i];
-      if ((filter.word && words[i] !== filter.word) || (filter.theme && result.theme !== filter.theme)) return false;
-      const all = `${titleOf(result)} ${result.path} ${result.description} ${words[i]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
+      if ((filter.outcome && outcomes[i] !== filter.outcome) || (filter.theme && result.theme !== filter.theme)) return false;
+      const all = `${titleOf(result)} ${result.path} ${result.description} ${outcomes[i]} ${LABELS[outcomes[i]]} ${result.verdicts.map((v) => `${v.rule ?? ""} ${v.warning ?? ""} ${v.hazard ? `h${v.hazard}` : ""}`).join(" ")}`.toLowerCase();
       return parts.every((part) => all.includes(part));
     })
-    .sort((a, b) => ORDER.indexOf(words[a]) - ORDER.indexOf(words[b]) || a - b);
+    .sort((a, b) => ORDER.indexOf(outcomes[a]) - ORDER.indexOf(outcomes[b]) || a - b);
 }
 
 export function RunList({ chosen, filter, onFilter, hrefOf }: { chosen: number; filter: Filter; onFilter(filter: Filter): void; hrefOf(run: number): string }) {
@@ -41,9 +41,9 @@ export function RunList({ chosen, filter, onFilter, hrefOf }: { chosen: number; 
         <div class="pair">
           <label>
             <span>Verdict</span>
-            <select value={filter.word} onChange={(e) => onFilter({ ...filter, word: e.currentTarget.value as Word | "" })}>
+            <select value={filter.outcome} onChange={(e) => onFilter({ ...filter, outcome: e.currentTarget.value as Outcome | "" })}>
               <option value="">all</option>
-              {ORDER.filter((word) => words.includes(word)).map((word) => <option key={word} value={word}>{`${LABELS[word]} (${words.filter((w) => w === word).length})`}</option>)}
+              {ORDER.filter((outcome) => outcomes.includes(outcome)).map((outcome) => <option key={outcome} value={outcome}>{`${LABELS[outcome]} (${outcomes.filter((w) => w === outcome).length})`}</option>)}
             </select>
           </label>
           <label>
@@ -62,8 +62,8 @@ export function RunList({ chosen, filter, onFilter, hrefOf }: { chosen: number; 
             const i = list[row.index];
             return (
               <li key={i} data-index={row.index} ref={rows.measureElement} style={{ transform: `translateY(${row.start}px)` }}>
-                <a href={hrefOf(i)} title={`${titleOf(results[i])}\n${results[i].path}`} class={`run ${words[i]}`} aria-current={i === chosen ? "true" : undefined}>
-                  <span class="sign" title={MEANINGS[words[i]]}>{SIGNS[words[i]]}<span class="unseen">{LABELS[words[i]]}</span></span>
+                <a href={hrefOf(i)} title={`${titleOf(results[i])}\n${results[i].path}`} class={`run ${outcomes[i]}`} aria-current={i === chosen ? "true" : undefined}>
+                  <span class="sign" title={MEANINGS[outcomes[i]]}>{SIGNS[outcomes[i]]}<span class="unseen">{LABELS[outcomes[i]]}</span></span>
                   <span class="name">{results[i].scenario}</span>
                   <span class="where">{results[i].variant || results[i].path.slice(results[i].path.lastIndexOf("/") + 1)}</span>
                 </a>
@@ -77,25 +77,25 @@ export function RunList({ chosen, filter, onFilter, hrefOf }: { chosen: number; 
 }
 
 /** Verdicts by theme. */
-export function Themes({ onTheme }: { onTheme(theme: string, word: Word | ""): void }) {
+export function Themes({ onTheme }: { onTheme(theme: string, outcome: Outcome | ""): void }) {
   const themes = [...new Set(results.map((r) => r.theme))].sort();
-  const shown = ORDER.filter((word) => words.includes(word));
+  const shown = ORDER.filter((outcome) => outcomes.includes(outcome));
   return (
     <div class="scroll-x">
       <table class="themes">
         <thead>
-          <tr><th scope="col">Theme</th><th scope="col">Runs</th>{shown.map((word) => <th key={word} scope="col" title={MEANINGS[word]}><span class={`sign ${word}`} aria-hidden="true">{SIGNS[word]}</span> {LABELS[word]}</th>)}</tr>
+          <tr><th scope="col">Theme</th><th scope="col">Runs</th>{shown.map((outcome) => <th key={outcome} scope="col" title={MEANINGS[outcome]}><span class={`sign ${outcome}`} aria-hidden="true">{SIGNS[outcome]}</span> {LABELS[outcome]}</th>)}</tr>
         </thead>
         <tbody>
           {themes.map((theme) => {
-            const mine = results.map((r, i) => (r.theme === theme ? words[i] : null)).filter((w) => w !== null);
+            const inTheme = results.map((r, i) => (r.theme === theme ? outcomes[i] : null)).filter((w) => w !== null);
             return (
               <tr key={theme}>
-                <th scope="row"><button class="link" onClick={() => onTheme(theme, "")}>{theme || "(no folder)"}</button></th>
-                <td>{mine.length}</td>
-                {shown.map((word) => {
-                  const count = mine.filter((w) => w === word).length;
-                  return <td key={word} class={count ? word : "none"}>{count ? <button class="link" aria-label={`${count} ${LABELS[word]} in ${theme}`} onClick={() => onTheme(theme, word)}>{count}</button> : "–"}</td>;
+                <th scope="row"><button class="link" onClick={() => onTheme(theme, "")}>{theme || "(no directory)"}</button></th>
+                <td>{inTheme.length}</td>
+                {shown.map((outcome) => {
+                  const count = inTheme.filter((w) => w === outcome).length;
+                  return <td key={outcome} class={count ? outcome : "none"}>{count ? <button class="link" aria-label={`${count} ${LABELS[outcome]} in ${theme}`} onClick={() => onTheme(theme, outcome)}>{count}</button> : "–"}</td>;
                 })}
               </tr>
             );
@@ -103,7 +103,7 @@ export function Themes({ onTheme }: { onTheme(theme: string, word: Word | ""): v
         </tbody>
         {themes.length > 1 && (
           <tfoot>
-            <tr><th scope="row">all</th><td>{results.length}</td>{shown.map((word) => <td key={word}>{words.filter((w) => w === word).length}</td>)}</tr>
+            <tr><th scope="row">all</th><td>{results.length}</td>{shown.map((outcome) => <td key={outcome}>{outcomes.filter((w) => w === outcome).length}</td>)}</tr>
           </tfoot>
         )}
       </table>
@@ -113,27 +113,27 @@ export function Themes({ onTheme }: { onTheme(theme: string, word: Word | ""): v
 
 const LISTED_MAX = 50;
 
-/** What is worth a look: the failures, each with what it says first, and where there are none the hazards and findings. */
-export function Worth({ hrefOf }: { hrefOf(run: number): string }) {
-  const failed = results.map((_, i) => i).filter((i) => words[i] === "failed");
-  const list = failed.length ? failed : results.map((_, i) => i).filter((i) => words[i] === "finding" || words[i] === "hazard" || words[i] === "warning");
+/** Lists the failures, each with its first verdict; if there are none, the warnings, hazards and findings. */
+export function NotableRuns({ hrefOf }: { hrefOf(run: number): string }) {
+  const failed = results.map((_, i) => i).filter((i) => outcomes[i] === "failed");
+  const list = failed.length ? failed : results.map((_, i) => i).filter((i) => outcomes[i] === "finding" || outcomes[i] === "hazard" || outcomes[i] === "warning");
   if (!list.length) return null;
   return (
     <section aria-labelledby="worth">
-      <h2 id="worth">{failed.length ? "Failures" : list.some((i) => words[i] === "warning") ? "Warnings, hazards and findings" : "Hazards and findings"}</h2>
+      <h2 id="worth">{failed.length ? "Failures" : list.some((i) => outcomes[i] === "warning") ? "Warnings, hazards and findings" : "Hazards and findings"}</h2>
       <ul class="worth">
         {list.slice(0, LISTED_MAX).map((i) => {
           const verdict = results[i].verdicts.find((v) => !failed.length || failsRun(v));
           return (
-            <li key={i} class={words[i]}>
-              <span class="sign" aria-hidden="true">{SIGNS[words[i]]}</span>
+            <li key={i} class={outcomes[i]}>
+              <span class="sign" aria-hidden="true">{SIGNS[outcomes[i]]}</span>
               <a href={hrefOf(i)}>{titleOf(results[i])}</a> <span class="where">{results[i].path}{verdict?.line ? `:${verdict.line}` : ""}</span>
-              {verdict ? <p>{verdict.expected && <><b>expected</b> {oneLine(wordsOf(verdict).expected)} <b>got</b> </>}{oneLine(wordsOf(verdict).came)}</p> : results[i].stuck && <p>{results[i].stuck}</p>}
+              {verdict ? <p>{verdict.expected && <><b>expected</b> {oneLine(textOf(verdict).expected)} <b>got</b> </>}{oneLine(textOf(verdict).came)}</p> : results[i].stuck && <p>{results[i].stuck}</p>}
             </li>
           );
         })}
       </ul>
-      {list.length > LISTED_MAX && <p class="where">{`${list.length - LISTED_MAX} more stand in the list of runs.`}</p>}
+      {list.length > LISTED_MAX && <p class="where">{`${list.length - LISTED_MAX} more are in the list of runs.`}</p>}
     </section>
   );
 }

@@ -1,46 +1,46 @@
-/** The scenario's YAML, with what was expected and what was got at the place where it is written. */
+/** The scenario's YAML, with each failure shown at the line of its expectation. */
 import { memo } from "preact/compat";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import type * as Tokens from "prismjs";
 import Prism from "prismjs/components/prism-core.js";
 import "prismjs/components/prism-yaml";
 import { callbackPairs } from "./callbacks";
-import { data, wordsOf, type Verdict } from "./data";
+import { data, textOf, type Verdict } from "./data";
 import type { Run } from "./run";
 import { failsRun, isNote } from "./verdicts";
 
-type Piece = [words: string, type: string];
+type Piece = [content: string, type: string];
 
-/** Highlighted by lines: a token that runs over several is split. */
+/** Highlights the text line by line; multi-line tokens are split. */
 function highlighted(text: string): Piece[][] {
   const lines: Piece[][] = [[]];
-  const put = (words: string, type: string) =>
-    words.split("\n").forEach((part, i) => {
+  const append = (content: string, type: string) =>
+    content.split("\n").forEach((part, i) => {
       if (i) lines.push([]);
       if (part) lines[lines.length - 1].push([part, type]);
     });
   const walk = (tokens: (string | Tokens.Token)[], type: string) => {
     for (const token of tokens)
-      if (typeof token === "string") put(token, type);
+      if (typeof token === "string") append(token, type);
       else walk(Array.isArray(token.content) ? token.content : [token.content as string], token.type);
   };
   walk(Prism.tokenize(text, Prism.languages.yaml), "");
   return lines;
 }
 
-const spans = (pieces: Piece[]) => pieces.map(([words, type], i) => (type ? <span key={i} class={`y-${type}`}>{words}</span> : words));
+const spans = (pieces: Piece[]) => pieces.map(([content, type], i) => (type ? <span key={i} class={`y-${type}`}>{content}</span> : content));
 
 /** The pieces from one column to another, both from 0. */
 function cut(pieces: Piece[], from: number, to: number): Piece[] {
   let at = 0;
-  return pieces.flatMap(([words, type]): Piece[] => {
-    const part = words.slice(Math.max(0, from - at), Math.max(0, to - at));
-    at += words.length;
+  return pieces.flatMap(([content, type]): Piece[] => {
+    const part = content.slice(Math.max(0, from - at), Math.max(0, to - at));
+    at += content.length;
     return part ? [[part, type]] : [];
   });
 }
 
-/** A line with the words at these columns, from 1, underlined, and an arrow below each. */
+/** A line in which the tokens at these columns (from 1) are underlined and marked with an arrow. */
 const Line = memo(({ pieces, plain, columns }: { pieces: Piece[]; plain: string; columns: number[] }) => {
   const indent = /^[ -]*/.exec(plain)![0].length;
   const style = { paddingLeft: `${indent + 2}ch`, textIndent: `${-indent - 2}ch` };
@@ -64,7 +64,7 @@ export function Source({ run, at, verdict, onStep }: { run: Run; at: number; ver
   const box = useRef<HTMLDivElement>(null);
   const step = run.stepAt(at);
   const begins = run.steps[step]?.line ?? 0;
-  // Of a step that is repeated the first round stands for all, and the next line may be above.
+  // A repeated step maps to its first round, and the next step's line may be an earlier one.
   const stepOfLine = useMemo(() => new Map(run.steps.map((s, i): [number, number] => [s.line, i]).reverse()), [run]);
   const ends = Math.min(...[...stepOfLine.keys()].filter((line) => line > begins));
   const notes = useMemo(() => {
@@ -96,7 +96,7 @@ export function Source({ run, at, verdict, onStep }: { run: Run; at: number; ver
     if (top < parent.scrollTop + 8 || top > parent.scrollTop + parent.clientHeight - 120) parent.scrollTop = Math.max(0, top - parent.clientHeight * 0.3);
   }, [wanted, run, verdict]);
 
-  if (!lines.length) return <p class="empty">{run.result.path}: its text cannot be read again, so it is not here.</p>;
+  if (!lines.length) return <p class="empty">{run.result.path}: the file could not be read again, so its text is not shown.</p>;
   return (
     <div class="source" ref={box} tabIndex={0} role="region" aria-label={`Scenario ${run.result.path}`}>
       <ol>
@@ -120,21 +120,21 @@ export function Source({ run, at, verdict, onStep }: { run: Run; at: number; ver
   );
 }
 
-/** Of callbacks all that came; the judge's own words stop after some. */
-function cameWords(run: Run, verdict: Verdict): string {
+/** For callbacks, lists all that arrived; the checker's own text is truncated. */
+function gotText(run: Run, verdict: Verdict): string {
   const came = callbackPairs(run, verdict)?.filter((pair) => pair.came);
-  return came?.length ? came.map((pair) => `${pair.came}${pair.remark ? `   <- ${pair.remark}` : ""}`).join("\n") : wordsOf(verdict).came;
+  return came?.length ? came.map((pair) => `${pair.came}${pair.remark ? `   <- ${pair.remark}` : ""}`).join("\n") : textOf(verdict).came;
 }
 
 function Note({ run, verdict, chosen }: { run: Run; verdict: Verdict; chosen: boolean }) {
-  const came = useMemo(() => cameWords(run, verdict), [run, verdict]);
+  const came = useMemo(() => gotText(run, verdict), [run, verdict]);
   const kind = isNote(verdict) ? "remark" : verdict.kind;
-  const words = wordsOf(verdict);
+  const content = textOf(verdict);
   return (
     <div class={`note ${failsRun(verdict) ? "bad" : kind}${chosen ? " chosen" : ""}`}>
-      {verdict.expected && <p><b>{failsRun(verdict) ? "expected" : kind}</b> <span class="pre">{words.expected}</span></p>}
+      {verdict.expected && <p><b>{failsRun(verdict) ? "expected" : kind}</b> <span class="pre">{content.expected}</span></p>}
       <p><b>{verdict.expected ? "got" : kind}</b> <span class="pre">{came}</span></p>
-      {words.why && <p><b>{verdict.warning ? "fix" : "why"}</b> <span class="pre">{words.why}</span></p>}
+      {content.why && <p><b>{verdict.warning ? "fix" : "why"}</b> <span class="pre">{content.why}</span></p>}
     </div>
   );
 }

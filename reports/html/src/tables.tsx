@@ -1,34 +1,34 @@
-/** Tables beside the diagram: every node's state at the moment, and all events, also for those who do not see the diagram. */
+/** The tables: each node's state at the selected moment, and all events. They are also the diagram's accessible alternative. */
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useVirtualizer } from "@tanstack/react-virtual";
 import { usePrinting } from "./print";
 import { lastAtMost, type Run, type Span } from "./run";
-import { flagWords, ranges, ringName, seconds, SORT_LIST, tell, type Sort } from "./words";
+import { describeFlags, ranges, ringName, seconds, EVENT_KINDS, eventText, type EventKind } from "./format";
 
 const STATE_HEADS = ["Node", "Daemon", "Quorum", "Votes", "Needed", "Features", "Ring", "Queued"];
 const RING_MAX = 40;
-/** So many rows a printed table has, those about the moment. */
+/** A printed table has this many rows, around the selected moment. */
 const PRINTED_MAX = 60;
 
-/** The rows to print: the first place, and how many. */
+/** The rows to print. */
 function printed(count: number, middle: number): { index: number; start: number }[] {
   const from = Math.max(0, Math.min(count - PRINTED_MAX, middle - PRINTED_MAX * 0.75));
   return Array.from({ length: Math.min(count, PRINTED_MAX) }, (_, i) => ({ index: Math.floor(from) + i, start: 0 }));
 }
 
-const ringWords = (run: Run, span: Span) => `${ringName(span.ring!)} {${ranges(span.members, run.who)}}`;
+const ringLabel = (run: Run, span: Span) => `${ringName(span.ring!)} {${ranges(span.members, run.nodeName)}}`;
 
-/** Room for so many letters; not in ch, which the bold head has wider ones of. */
+/** The width of this many characters. Not in ch, which is wider in the bold header. */
 const rem = (letters: number) => `${(letters * 0.52 + 1.2).toFixed(1)}rem`;
 
-/** Names may be long: more than this is cut. */
+/** Longer names are truncated. */
 const NAME_MAX = 18;
-const nodeColumn = (run: Run) => `max(3.5rem, ${rem(Math.min(NAME_MAX, Math.max(...run.nodes.map((id) => run.who(id).length))))})`;
+const nodeColumn = (run: Run) => `max(3.5rem, ${rem(Math.min(NAME_MAX, Math.max(...run.nodes.map((id) => run.nodeName(id).length))))})`;
 
-/** Columns as wide as any moment of the run needs, so that nothing jumps when the moment moves; where there is less room, features and rings are cut. */
+/** Sizes the columns for the widest moment of the run, so that they do not jump. Features and rings are truncated if space is short. */
 function stateColumns(run: Run): string {
-  const ring = Math.max(10, ...run.spans.flat().map((span) => (span.ring ? Math.min(RING_MAX, ringWords(run, span).length) : 0)));
-  const flags = Math.max(8, run.longest((info) => flagWords(info.flags as number)));
+  const ring = Math.max(10, ...run.spans.flat().map((span) => (span.ring ? Math.min(RING_MAX, ringLabel(run, span).length) : 0)));
+  const flags = Math.max(8, run.longest((info) => describeFlags(info.flags as number)));
   const votes = run.longest((info) => `${info.total_votes} of ${info.highest_expected}`);
   return `${nodeColumn(run)} 5rem 7.6rem ${rem(Math.max(5, votes))} 4.6rem minmax(5.6rem, ${rem(flags)}) minmax(6rem, ${rem(ring)}) minmax(4.8rem, 1fr)`;
 }
@@ -38,8 +38,8 @@ function stateCells(run: Run, node: number, at: number): string[] {
   const daemon = !span.ring ? "down" : span.paused ? "paused" : span.active ? "up" : "syncing";
   const votes = info ? [`${info.total_votes} of ${info.highest_expected}`, String(info.quorum)] : ["–", "–"];
   return [
-    run.who(run.nodes[node]), daemon, span.ring ? (span.quorate ? "✓ quorate" : "✗ no quorum") : "–", ...votes,
-    info ? flagWords(info.flags as number) || "–" : "–", span.ring ? ringWords(run, span) : "–", String(pending),
+    run.nodeName(run.nodes[node]), daemon, span.ring ? (span.quorate ? "✓ quorate" : "✗ no quorum") : "–", ...votes,
+    info ? describeFlags(info.flags as number) || "–" : "–", span.ring ? ringLabel(run, span) : "–", String(pending),
   ];
 }
 
@@ -75,23 +75,23 @@ export function StateTable({ run, at, node, onNode }: { run: Run; at: number; no
   );
 }
 
-const SORT_WORDS: Partial<Record<Sort, string>> = { callback: "callbacks", call: "calls", reply: "answers", node: "nodes", ring: "rings", quorum: "quorum", notice: "log", message: "messages", step: "steps", state: "states", queue: "queue", reach: "network", timer: "timers", error: "errors", refused: "refused", resource: "resources", program: "programs", log: "nodes' logs", device: "quorum devices", echo: "devices' votes" };
+const KIND_LABELS: Partial<Record<EventKind, string>> = { callback: "callbacks", call: "calls", reply: "replies", node: "nodes", ring: "rings", quorum: "quorum", notice: "log", message: "messages", step: "steps", state: "states", queue: "queue", reach: "network", timer: "timers", error: "errors", refused: "refused", resource: "resources", program: "programs", log: "nodes' logs", device: "quorum devices", echo: "devices' votes" };
 
 export function EventTable({ run, at, onMoment }: { run: Run; at: number; onMoment(at: number, node: number, event: number): void }) {
-  const [hidden, setHidden] = useState<Set<Sort>>(new Set(["message", "queue", "state", "log"]));
+  const [hidden, setHidden] = useState<Set<EventKind>>(new Set(["message", "queue", "state", "log"]));
   const [text, setText] = useState("");
   const box = useRef<HTMLDivElement>(null);
   const { events } = run;
   const present = useMemo(() => {
-    const found = new Uint8Array(SORT_LIST.length);
-    for (const sort of run.sort) found[sort] = 1;
-    return SORT_LIST.filter((_, sort) => found[sort]);
+    const found = new Uint8Array(EVENT_KINDS.length);
+    for (const kind of run.kind) found[kind] = 1;
+    return EVENT_KINDS.filter((_, kind) => found[kind]);
   }, [run]);
   const unhidden = useMemo(() => {
-    const hides = SORT_LIST.map((sort) => hidden.has(sort));
+    const hides = EVENT_KINDS.map((kind) => hidden.has(kind));
     const found = new Uint32Array(events.count);
     let count = 0;
-    for (let i = 0; i < events.count; i++) if (!hides[run.sort[i]]) found[count++] = i;
+    for (let i = 0; i < events.count; i++) if (!hides[run.kind[i]]) found[count++] = i;
     return found.slice(0, count);
   }, [run, hidden]);
   const list = useMemo(() => {
@@ -100,12 +100,12 @@ export function EventTable({ run, at, onMoment }: { run: Run; at: number; onMome
     const matches = new Map<number, boolean>();
     const clients = run.clients.map((client) => client.name.toLowerCase().includes(wanted));
     const node = /^node (\S+)$/.exec(wanted);
-    const one = node ? run.nodes.findIndex((id) => String(id) === node[1] || run.who(id).toLowerCase() === node[1]) + 1 : 0;
+    const one = node ? run.nodes.findIndex((id) => String(id) === node[1] || run.nodeName(id).toLowerCase() === node[1]) + 1 : 0;
     return unhidden.filter((i) => {
       if ((one && events.node[i] === one) || (events.client[i] && clients[events.client[i] - 1])) return true;
-      const words = events.text[i];
-      let holds = matches.get(words);
-      if (holds === undefined) matches.set(words, (holds = tell(words, run.who).toLowerCase().includes(wanted)));
+      const textIndex = events.text[i];
+      let holds = matches.get(textIndex);
+      if (holds === undefined) matches.set(textIndex, (holds = eventText(textIndex, run.nodeName).toLowerCase().includes(wanted)));
       return holds;
     });
   }, [run, unhidden, text]);
@@ -118,21 +118,21 @@ export function EventTable({ run, at, onMoment }: { run: Run; at: number; onMome
   return (
     <>
       <div class="tools">
-        <label>Find <input type="search" value={text} onInput={(e) => setText(e.currentTarget.value)} placeholder="words, a client, node 3" /></label>
-        {present.map((sort) => (
-          <label key={sort} class="tick">
-            <input type="checkbox" checked={!hidden.has(sort)} onChange={(e) => {
+        <label>Find <input type="search" value={text} onInput={(e) => setText(e.currentTarget.value)} placeholder="text, a client, node 3" /></label>
+        {present.map((kind) => (
+          <label key={kind} class="tick">
+            <input type="checkbox" checked={!hidden.has(kind)} onChange={(e) => {
               const next = new Set(hidden);
-              if (e.currentTarget.checked) next.delete(sort);
-              else next.add(sort);
+              if (e.currentTarget.checked) next.delete(kind);
+              else next.add(kind);
               setHidden(next);
-            }} /> {SORT_WORDS[sort]}
+            }} /> {KIND_LABELS[kind]}
           </label>
         ))}
         <span role="status">{`${list.length.toLocaleString("en")} of ${events.count.toLocaleString("en")} events`}</span>
       </div>
       <div class="table-box events" style={{ "--node": nodeColumn(run) }} ref={box} tabIndex={0} role="table" aria-label="Events" aria-rowcount={list.length + 1}>
-        <div role="rowgroup" class="head"><div role="row" class="row" aria-rowindex={1}>{["Time", "Step", "Node", "Client", "What"].map((head) => <span role="columnheader" key={head}>{head}</span>)}</div></div>
+        <div role="rowgroup" class="head"><div role="row" class="row" aria-rowindex={1}>{["Time", "Step", "Node", "Client", "Event"].map((head) => <span role="columnheader" key={head}>{head}</span>)}</div></div>
         <div role="rowgroup" style={{ height: rows.getTotalSize(), position: "relative" }}>
           {(printing ? printed(list.length, lastAtMost(list, at)) : rows.getVirtualItems()).map((item) => {
             const e = list[item.index];
@@ -140,14 +140,14 @@ export function EventTable({ run, at, onMoment }: { run: Run; at: number; onMome
               <div role="row" key={e} class={`row${e === chosen ? " chosen" : ""}`} onClick={() => onMoment(e, events.node[e] - 1, e)} aria-rowindex={item.index + 2} style={{ transform: `translateY(${item.start}px)` }}>
                 <span role="rowheader"><button class="link">{seconds(events.t[e])}</button></span>
                 <span role="cell">{run.steps[Math.min(events.step[e], run.steps.length - 1)]?.number}</span>
-                <span role="cell">{events.node[e] ? run.who(run.nodes[events.node[e] - 1]) : ""}</span>
+                <span role="cell">{events.node[e] ? run.nodeName(run.nodes[events.node[e] - 1]) : ""}</span>
                 <span role="cell">{events.client[e] ? run.clients[events.client[e] - 1].name : ""}</span>
-                <span role="cell" title={tell(events.text[e], run.who)}>{tell(events.text[e], run.who)}</span>
+                <span role="cell" title={eventText(events.text[e], run.nodeName)}>{eventText(events.text[e], run.nodeName)}</span>
               </div>
             );
           })}
         </div>
-        {printing && list.length > PRINTED_MAX && <p class="where">{`${PRINTED_MAX} of ${list.length.toLocaleString("en")} events, those about the moment`}</p>}
+        {printing && list.length > PRINTED_MAX && <p class="where">{`${PRINTED_MAX} of ${list.length.toLocaleString("en")} events, around the selected moment`}</p>}
       </div>
     </>
   );

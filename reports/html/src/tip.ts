@@ -1,8 +1,8 @@
-/** One tooltip for all marks: the whole contents of an event, on hover and on keyboard focus. */
+/** One tooltip for all marks: an event's full contents, on hover and on keyboard focus. */
 import { computePosition, flip, offset, shift } from "@floating-ui/dom";
 import type { Run } from "./run";
 import { describe } from "./diagram";
-import { fields } from "./words";
+import { fields } from "./format";
 
 let tip: HTMLDivElement | null = null;
 
@@ -24,10 +24,10 @@ export function showTip(anchor: Element, run: Run, event: number) {
   const list = document.createElement("dl");
   for (const [key, value] of fields(run.events.text[event])) {
     const term = document.createElement("dt");
-    const words = document.createElement("dd");
+    const definition = document.createElement("dd");
     term.textContent = key;
-    words.textContent = value;
-    list.append(term, words);
+    definition.textContent = value;
+    list.append(term, definition);
   }
   box.replaceChildren(head, list);
   box.classList.add("open");

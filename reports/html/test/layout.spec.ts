@@ -1,10 +1,10 @@
 /**
- * How the page looks, against the pictures that its README shows (screenshots/). A changed word or number passes, a
- * broken layout does not. `make report-screenshots` takes them anew: look at each before it is committed.
+ * Compares the report's layout with the screenshots in its README. A changed word or number passes, a broken layout does
+ * not. `make report-screenshots` retakes them: review each before committing it.
  */
 import { expect, test, type Page } from "@playwright/test";
 
-const folder = process.env.VOTESIM_REPORTS;
+const directory = process.env.VOTESIM_REPORTS;
 const tolerance = { maxDiffPixelRatio: 0.02, threshold: 0.25 };
 
 /** The fonts that harness/setup.sh installs, whatever others there are. */
@@ -12,7 +12,7 @@ const fonts = `html { font-family: "DejaVu Sans" !important } code, .pre, dd, .c
 
 async function open(page: Page, report: string, width: number, height: number, hash = "") {
   await page.setViewportSize({ width, height });
-  await page.goto(`file://${folder}/${report}/index.html${hash}`);
+  await page.goto(`file://${directory}/${report}/index.html${hash}`);
   await page.addStyleTag({ content: fonts });
   await page.waitForSelector("h1");
   await page.evaluate(() => document.fonts.ready);

@@ -1,25 +1,25 @@
 /**
- * The report as people use it, from real runs in the folder $VOTESIM_REPORTS: out/deep (a failing run and one with nasty
- * names), big (384 nodes) and library (the whole scenario library and the failing run). See harness/tests/reports/test_html.py.
+ * Tests the report in a browser, from real runs in $VOTESIM_REPORTS: out/deep (a failing run and one with hostile names),
+ * big (384 nodes) and library (the scenario library and the failing run). See harness/tests/reports/test_html.py.
  */
 import { expect, test, type Page } from "@playwright/test";
 import { violations } from "./accessible.mjs";
 
-const folder = process.env.VOTESIM_REPORTS;
-if (!folder) throw new Error("VOTESIM_REPORTS names no folder: python3 -m pytest harness/tests/reports/test_html.py");
+const directory = process.env.VOTESIM_REPORTS;
+if (!directory) throw new Error("VOTESIM_REPORTS is not set: run python3 -m pytest harness/tests/reports/test_html.py");
 
-const address = (report: string, hash = "") => `file://${folder}/${report}/index.html${hash}`;
+const address = (report: string, hash = "") => `file://${directory}/${report}/index.html${hash}`;
 
 async function open(page: Page, report: string, hash = "") {
-  const wrong: string[] = [];
-  const asked: string[] = [];
-  page.on("pageerror", (error) => wrong.push(error.message));
-  page.on("console", (message) => message.type() === "error" && wrong.push(message.text()));
-  page.on("request", (request) => asked.push(request.url()));
+  const errors: string[] = [];
+  const requests: string[] = [];
+  page.on("pageerror", (error) => errors.push(error.message));
+  page.on("console", (message) => message.type() === "error" && errors.push(message.text()));
+  page.on("request", (request) => requests.push(request.url()));
   await page.goto(address(report, hash));
   await page.waitForSelector("h1");
-  expect(wrong).toEqual([]);
-  expect(asked.filter((url) => !url.startsWith("data:"))).toEqual([address(report, hash).replace(/#.*/, "")].concat());
+  expect(errors).toEqual([]);
+  expect(requests.filter((url) => !url.startsWith("data:"))).toEqual([address(report, hash).replace(/#.*/, "")].concat());
 }
 
 /** When the first failure was found, in nanoseconds and as the page writes it. */
@@ -33,9 +33,9 @@ async function failureTime(page: Page): Promise<[number, string]> {
 
 const nothingInaccessible = async (page: Page) => expect(await violations(page)).toEqual([]);
 
-test("a failing run says at once what was expected, what was got and where", async ({ page }) => {
+test("a failing run opens with expected, got and the location", async ({ page }) => {
   await open(page, "library");
-  await expect(page.locator(".told")).toHaveText(/3 of \d+ runs failed/);
+  await expect(page.locator(".headline")).toHaveText(/3 of \d+ runs failed/);
   await expect(page.locator("h1")).toHaveText(/failed minority-loses-quorum/);
   const card = page.locator(".card").first();
   await expect(card).toContainText("node 3 is quorate");
@@ -51,7 +51,7 @@ test("a failing run says at once what was expected, what was got and where", asy
   await expect(page.locator("output")).toContainText(`${when} step 2: partition`);
 });
 
-test("what was expected stands under the very word", async ({ page }) => {
+test("a failure is marked at its exact token", async ({ page }) => {
   await open(page, "out/deep");
   const { caret, word } = await page.evaluate(() => {
     const line = document.querySelector("li[data-line='11']")!;
@@ -79,7 +79,7 @@ test("nodes have their names, and steps of a repeat their round", async ({ page 
   await open(page, "named");
   const card = page.locator(".card").first();
   await expect(card).toContainText("members at node db1: db1 db2 db3");
-  await expect(card).toContainText("Node db1 then: 2 of 3 expected votes, quorum 2; ring 1.17 of db1, db2.");
+  await expect(card).toContainText("Node db1 at that time: 2 of 3 expected votes, quorum 2; ring 1.17 of db1, db2.");
   await expect(card).toContainText("step 2.1.1 (crash), node db1");
   await expect(page.locator(".labels")).toContainText("db3 (down)");
   await expect(page.getByRole("table", { name: /^State/ })).toContainText("1.17 {db1, db2}");
@@ -119,7 +119,7 @@ test("the overview counts verdicts by theme", async ({ page }) => {
   await nothingInaccessible(page);
 });
 
-test("a mark tells its whole contents on hover and on focus", async ({ page }) => {
+test("a mark shows its full contents on hover and on focus", async ({ page }) => {
   await open(page, "out/deep");
   const mark = page.locator(".mark.callback[aria-label*='node 1, client a'][aria-label*='dead 3']");
   await mark.hover();
@@ -133,7 +133,7 @@ test("a mark tells its whole contents on hover and on focus", async ({ page }) =
   await expect(page.locator(".tip.open")).toHaveCount(0);
 });
 
-test("the diagram is walked with arrow keys, however slowly it is drawn", async ({ page }) => {
+test("the diagram can be navigated with arrow keys, however slowly it is drawn", async ({ page }) => {
   await page.addInitScript(() => (window.requestAnimationFrame = (draw) => window.setTimeout(() => draw(performance.now()), 1000)));
   await open(page, "out/deep");
   await page.locator(".diagram").focus();
@@ -199,7 +199,7 @@ test("messages are arrows on demand", async ({ page }) => {
   expect((await page.locator(".arrows path").getAttribute("d"))!.length).toBeGreaterThan(100);
 });
 
-test("names that look like markup are words", async ({ page }) => {
+test("names that look like markup are shown as text", async ({ page }) => {
   await open(page, "out/deep");
   await page.locator(".run").nth(1).click();
   await expect(page.locator("h1")).toContainText("it's </script><b>&amp;<!-- ");
@@ -227,7 +227,7 @@ test("dark and light can be chosen", async ({ page }) => {
   await expect.poll(back).toBe(light);
 });
 
-test("on a phone all is in one column, and nothing sticks out", async ({ page }) => {
+test("on a phone there is one column, and nothing overflows", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "library");
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
@@ -249,17 +249,17 @@ test("printed, it has the failures and the whole scenario, and no buttons", asyn
   const source = await page.locator(".source").evaluate((box) => box.scrollHeight - box.clientHeight);
   expect(source).toBeLessThanOrEqual(1);
   await expect(page.locator(".events [role=rowgroup]:not(.head) .row")).toHaveCount(60);
-  await expect(page.locator(".events")).toContainText("60 of 66 events, those about the moment");
+  await expect(page.locator(".events")).toContainText("60 of 66 events, around the selected moment");
 });
 
-test("nodes that go through the same share a lane", async ({ page }) => {
+test("nodes with the same history share a lane", async ({ page }) => {
   await open(page, "big");
   await expect(page.locator(".label > text")).toHaveText(["node 1", "one", "190 nodes", "2–191", "node 192", "191 nodes", "193–383", "node 384", "last"]);
   await page.getByRole("textbox", { name: "nodes" }).fill("100");
   await expect(page.locator(".label > text")).toHaveText(["node 100"]);
 });
 
-test("a card says what was known on the spot, and what the manual says of it", async ({ page }) => {
+test("a card shows the node's state, and the manual's explanation", async ({ page }) => {
   await open(page, "library", "#run=rolling-update");
   await expect(page.locator(".why")).toHaveText([
     "why last_man_standing lowers expected votes to 1 only with auto_tie_breaker",
@@ -268,7 +268,7 @@ test("a card says what was known on the spot, and what the manual says of it", a
   await expect(page.locator(".mark.timer .name").last()).toHaveText("LMS");
 });
 
-test("failures that differ in their node alone are told together", async ({ page }) => {
+test("failures that differ only in their node are grouped", async ({ page }) => {
   await open(page, "library", "#run=device-keeps-half");
   await expect(page.locator(".card")).toHaveCount(1);
   await expect(page.locator(".card .why").first()).toContainText("registered there and has not been polled in time");
@@ -277,7 +277,7 @@ test("failures that differ in their node alone are told together", async ({ page
   await expect(page.locator(".card")).toContainText("node 2 is quorate");
 });
 
-test("the quorum devices' server has a lane: whom it votes for, and when it is gone", async ({ page }) => {
+test("the quorum server has a lane, with its votes and its downtime", async ({ page }) => {
   await open(page, "library", "#run=served-halves-move-the-vote");
   await expect(page.locator(".label text").first()).toHaveText("qnetd");
   await expect(page.locator(".label")).toHaveCount(5); // and no client for each device
@@ -291,7 +291,7 @@ test("the quorum devices' server has a lane: whom it votes for, and when it is g
   await expect(page.locator(".label text").first()).toHaveText("qnetd (gone)");
 });
 
-test("all callbacks that came stand beside what was expected of them", async ({ page }) => {
+test("all received callbacks are aligned with the expected ones", async ({ page }) => {
   await open(page, "joining");
   const rows = page.locator(".card").first().locator("tbody tr");
   await expect(rows).toHaveCount(8);
@@ -299,20 +299,20 @@ test("all callbacks that came stand beside what was expected of them", async ({ 
   await expect(rows.nth(6)).toHaveText("1 nodelist members 1–57 nodelist context 7 ring 1.21 members 1–5");
   await expect(page.locator(".card").first().locator("mark")).toHaveCount(6);
   const among = page.locator(".card").nth(1).locator("tbody tr");
-  await expect(among).toHaveText(["–1 nodelist context 7 ring 1.25 members 1–4", "1 nodelist members 1, 2– did not come", "2 quorum2 quorum context 7 quorate 1 nodes 2:member 3:member 4:member 5:dead 1:member"]);
+  await expect(among).toHaveText(["–1 nodelist context 7 ring 1.25 members 1–4", "1 nodelist members 1, 2– missing", "2 quorum2 quorum context 7 quorate 1 nodes 2:member 3:member 4:member 5:dead 1:member"]);
   await expect(page.locator("body")).not.toContainText(/and \d+ more/);
   await nothingInaccessible(page);
 });
 
-test("a card says why one after the other and all at once differ", async ({ page }) => {
+test("a card explains the extra rings of nodes that start one by one", async ({ page }) => {
   await open(page, "joining");
-  await expect(page.locator(".card").first().locator(".why").nth(1)).toHaveText("Nodes 2–5 joined one after the other, so 4 rings came, each with callbacks of its own; start: {nodes: [...], together: true} boots them at once.");
+  await expect(page.locator(".card").first().locator(".why").nth(1)).toHaveText("Nodes 2–5 joined one after the other, so 4 rings formed, each with its own callbacks; start: {nodes: [...], together: true} boots them at once.");
   await page.goto("about:blank");
   await open(page, "joining", "#run=two-at-once");
-  await expect(page.locator(".why").first()).toContainText("last_man_standing lowers expected votes only in a part that has kept quorum");
+  await expect(page.locator(".why").first()).toContainText("last_man_standing lowers expected votes only in a partition that stayed quorate");
 });
 
-test("starts, stops, crashes and pauses have signs of their own, and the legend has them", async ({ page }) => {
+test("starts, stops, crashes and pauses have distinct symbols, which the legend lists", async ({ page }) => {
   await open(page, "joining");
   const zoomed = page.locator(".diagram");
   for (let i = 0; i < 4; i++) await page.keyboard.press("-");
@@ -324,7 +324,7 @@ test("starts, stops, crashes and pauses have signs of their own, and the legend 
   for (const shape of Object.values(shapes)) expect(legend).toContain(shape);
 });
 
-test("the axis says where it leaves time out", async ({ page }) => {
+test("the axis marks omitted time", async ({ page }) => {
   await open(page, "out/deep");
   await expect(page.locator(".diagram .gap text")).toHaveText(["8 s"]);
 });
@@ -355,12 +355,12 @@ test("each resource has a lane, red while it runs on more nodes than it may", as
   await nothingInaccessible(page);
 });
 
-test("384 nodes: only what is in sight is drawn", async ({ page }) => {
+test("384 nodes: only the visible part is drawn", async ({ page }) => {
   await open(page, "big");
   await expect(page.locator(".facts summary")).toContainText("384 nodes");
   const drawn = () => page.evaluate(() => document.querySelectorAll(".diagram *").length);
   expect(await drawn()).toBeLessThan(3000);
-  await page.getByRole("checkbox", { name: "alike as one" }).uncheck();
+  await page.getByRole("checkbox", { name: "merge identical" }).uncheck();
   expect(await drawn()).toBeLessThan(3000);
   await expect(page.locator(".label text").first()).toHaveText("node 1");
   await page.locator(".diagram").evaluate((box) => (box.scrollTop = box.scrollHeight));
@@ -384,11 +384,11 @@ test("a node that is quorate in a sync that does not end is quorate everywhere",
   await expect(page.locator(".diagram .span.quorate.syncing")).not.toHaveCount(0);
 });
 
-test("a file with a mistake is shown with it", async ({ page }) => {
+test("a file with an error is shown with the error", async ({ page }) => {
   for (const width of [1400, 400]) {
     await page.setViewportSize({ width, height: 900 });
     await open(page, "mistake");
-    await expect(page.locator(".told")).toHaveText("✗ nothing was run: a mistake in 1 of 2 files");
+    await expect(page.locator(".headline")).toHaveText("✗ nothing was run: an error in 1 of 2 files");
     await expect(page.locator(".card")).toContainText("unknown key in a step: 'heel': did you mean 'heal'?");
     await expect(page.locator(".card")).toContainText("typo.yaml:9:5");
     await expect(page.locator("li[data-line='9'] .note")).toBeInViewport();

@@ -1,6 +1,6 @@
-"""A run whose expectations were met has held, whoever tells of it: run, lint, every report, the sample jobs for CI.
+"""A run whose expectations were met passes everywhere: in run, lint, every report format and the sample CI jobs.
 
-The scenarios are those that people write first: no client listens, and some faults are too short to be noticed.
+The scenarios are typical first attempts: no client tracks, and some faults are too short to be detected.
 """
 
 import json
@@ -69,45 +69,45 @@ steps:
 FORMATS = ["junit", "json", "tap", "markdown", "github", "gitlab"]
 
 
-def write(folder, texts: dict[str, str]) -> None:
-    folder.mkdir(exist_ok=True)
+def write(directory, texts: dict[str, str]) -> None:
+    directory.mkdir(exist_ok=True)
     for name, text in texts.items():
-        (folder / f"{name}.yaml").write_text(text)
+        (directory / f"{name}.yaml").write_text(text)
 
 
 @pytest.fixture(scope="module")
-def folder(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("held")
-    write(folder / "scenarios", FIRST)
-    return folder
+def directory(tmp_path_factory):
+    directory = tmp_path_factory.mktemp("passing")
+    write(directory / "scenarios", FIRST)
+    return directory
 
 
-def test_they_hold_and_lint_has_nothing_to_say(program, folder):
-    run = votesim(program, "run", "scenarios", cwd=folder)
+def test_they_pass_and_lint_is_silent(program, directory):
+    run = votesim(program, "run", "scenarios", cwd=directory)
     assert (run.returncode, run.stderr) == (0, "")
     assert "no effect" not in run.stdout and "changed nothing" not in run.stdout
     assert run.stdout.splitlines()[-1] == "4 runs of 4 files: all passed; 9 expectations checked; 2 runs have a remark"
-    lint = votesim(program, "lint", "scenarios", cwd=folder)
+    lint = votesim(program, "lint", "scenarios", cwd=directory)
     assert (lint.returncode, lint.stdout, lint.stderr) == (0, "", "")
 
 
-def test_one_remark_has_the_line_that_lets_a_client_listen(program, folder, tmp_path):
-    """Written where the remark says, it does."""
-    out = votesim(program, "run", "scenarios/rolling.yaml", cwd=folder).stdout
+def test_one_remark_suggests_a_trackstart_step(program, directory, tmp_path):
+    """The step works when it is inserted at the suggested line."""
+    out = votesim(program, "run", "scenarios/rolling.yaml", cwd=directory).stdout
     line, step = re.search(r"^remark  no client received a callback, so none was checked\. "
                            r"To track changes, add this step after scenarios/rolling\.yaml:(\d+):\n +(- trackstart: .*)$", out, re.M).groups()
     lines = FIRST["rolling"].splitlines()
     lines.insert(int(line), f"  {step}")
     (tmp_path / "s.yaml").write_text("\n".join(lines) + "\n")
-    mended = votesim(program, "run", "s.yaml", cwd=tmp_path)
-    assert mended.returncode == 0 and "remark" not in mended.stdout and " 8 callbacks checked" in mended.stdout
-    together = votesim(program, "run", "scenarios", cwd=folder).stdout
-    assert together.count("no client was told anything") == 1 and "in 4 runs no client" in together
-    assert "no client" not in votesim(program, "run", "-q", "scenarios", cwd=folder).stdout
+    fixed = votesim(program, "run", "s.yaml", cwd=tmp_path)
+    assert fixed.returncode == 0 and "remark" not in fixed.stdout and " 8 callbacks checked" in fixed.stdout
+    together = votesim(program, "run", "scenarios", cwd=directory).stdout
+    assert together.count("no client received a callback") == 1 and "in 4 runs no client" in together
+    assert "no client" not in votesim(program, "run", "-q", "scenarios", cwd=directory).stdout
 
 
 def test_one_cut_in_many_steps_has_one_remark(program, tmp_path):
-    """Two sites that still reach an arbiter, cut path by path."""
+    """Two sites that still reach an arbiter, cut link by link."""
     cuts = "".join(f"  - link: {{between: [{a}, {b}], up: false}}\n" for a in (1, 2) for b in (3, 4))
     (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 5}}\nsteps:\n  - start: all\n{cuts}    expect: {{quorate: {{5: true}}}}\n")
     out = " ".join(votesim(program, "run", "s.yaml", cwd=tmp_path).stdout.split())
@@ -115,16 +115,16 @@ def test_one_cut_in_many_steps_has_one_remark(program, tmp_path):
     assert "no node noticed steps 1 to 4: here the ring works without these links" in out
 
 
-def test_a_flap_is_one_plain_note_with_its_reason(program, folder):
-    out = " ".join(votesim(program, "run", "scenarios/flap.yaml", cwd=folder).stdout.split())
+def test_a_flap_is_one_plain_note_with_its_reason(program, directory):
+    out = " ".join(votesim(program, "run", "scenarios/flap.yaml", cwd=directory).stdout.split())
     assert out.count("remark flapping-switch note") == 1
     assert "no node noticed steps 1 to 4: the longest cut lasted 0.5 s, and a ring waits 3.65 s for its token (totem.token)" in out
 
 
-def test_every_report_says_that_they_held(program, folder):
+def test_every_report_shows_them_as_passed(program, directory):
     options = [option for name in FORMATS for option in (f"--{name}", name)]
-    assert votesim(program, "run", *options, "--report", "page", "--coverage", "covered", "scenarios", cwd=folder).returncode == 0
-    reports = {name: (folder / name).read_text() for name in FORMATS}
+    assert votesim(program, "run", *options, "--report", "page", "--coverage", "covered", "scenarios", cwd=directory).returncode == 0
+    reports = {name: (directory / name).read_text() for name in FORMATS}
     results = json.loads(reports["json"])
     assert (results["summary"]["failed"], results["summary"]["vacuous"], results["summary"]["inert"]) == (0, 0, 0)
     assert {verdict["kind"] for run in results["runs"] for verdict in run["verdicts"]} == {"remark"}
@@ -161,10 +161,10 @@ def first_of_the_guides() -> dict[str, str]:
     ("first scenarios", FIRST, 0),
     ("the guide's", first_of_the_guides(), 0),
     ("one that fails", FIRST | {"fails": FIRST["rolling"].replace("[1, 3]", "[1]")}, 1),
-    ("a mistake", FIRST | {"typo": FIRST["rolling"].replace("stop:", "stopp:")}, 2),
+    ("a file with an error", FIRST | {"typo": FIRST["rolling"].replace("stop:", "stopp:")}, 2),
 ])
 def test_the_sample_jobs_for_ci_do_what_they_say(program, tmp_path, path, what, texts, status):
-    """They write what the rest of the job collects, also when a file has a mistake."""
+    """They write the artifacts that the job collects, even if a file has an error."""
     write(tmp_path / "scenarios", texts)
     (tmp_path / "bin").mkdir()
     shutil.copy(program, tmp_path / "bin/votesim")
@@ -179,19 +179,19 @@ def test_the_sample_jobs_for_ci_do_what_they_say(program, tmp_path, path, what, 
     assert bool(etree.parse(tmp_path / "votesim.xml").findall(".//failure")) == (status != 0)
 
 
-# ---- how to see it again ----
+# ---- the reproduce command ----
 
 FAILS = "scenario: it's\ncluster: {nodes: 2}\nsteps:\n  - start: all\n    expect: {quorate: {1: false}}\n"
 
 
-@pytest.mark.parametrize("called", ["./votesim", "votesim", "{folder}/votesim", "./my tools/votesim"])
-def test_what_reproduces_a_failure_names_the_program_as_it_was_called(program, tmp_path, called):
-    """Pasted into the same shell, it draws the run."""
+@pytest.mark.parametrize("called", ["./votesim", "votesim", "{directory}/votesim", "./my tools/votesim"])
+def test_the_reproduce_command_names_the_program_as_it_was_invoked(program, tmp_path, called):
+    """Pasted into the same shell, it prints the run as a table."""
     (tmp_path / "s.yaml").write_text(FAILS)
     (tmp_path / "my tools").mkdir()
-    for folder in ("", "my tools"):
-        shutil.copy(program, tmp_path / folder / "votesim")
-    called = called.format(folder=tmp_path)
+    for directory in ("", "my tools"):
+        shutil.copy(program, tmp_path / directory / "votesim")
+    called = called.format(directory=tmp_path)
     shell = {"cwd": tmp_path, "env": os.environ | {"PATH": f"{tmp_path}:{os.environ['PATH']}"}, "capture_output": True, "text": True, "check": False}
     first = subprocess.run([called, "run", "--report", "page", "s.yaml"], **shell)
     command = re.search(r"^  reproduce (.*)$", first.stderr, re.M).group(1)
