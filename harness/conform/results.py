@@ -134,7 +134,7 @@ def choices(why: str) -> str:
     if causes:
         return "; ".join(causes)
     found = [re.sub(r"^at [\d.]+ s, (step \d+ \(\w+\)): ", r"\1: ", line.strip()) for line in why.splitlines()[1:]]
-    found = [line for line in found if line and not line.startswith("by messages going round each ring")]
+    found = [line for line in found if line and not line.startswith("by messages that circulate each ring")]
     return "; ".join(found) or why.splitlines()[0].partition(": ")[2] or why
 
 

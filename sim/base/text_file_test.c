@@ -33,9 +33,9 @@ static void what_is_no_file(void **state)
 	refused("/nonexistent", false, "no such file");
 	refused("/dev/null/x", false, "a component of the path is not a directory");
 	refused(name, false, "cannot open the file");
-	refused("/", false, "it is a directory");
+	refused("/", false, "is a directory");
 	refused("/dev/null", true, "not a regular file");
-	refused("/dev/zero", false, "it is too big");
+	refused("/dev/zero", false, "the file is too large");
 	refused("/proc/self/mem", false, "it cannot be read");
 }
 
@@ -59,7 +59,7 @@ static void what_is_a_file(void **state)
 	assert_int_equal(text[size], '\0');
 	free(text);
 	assert_null(file_read(path, sizeof(bytes) - 1, true, &size, &why));
-	assert_string_equal(why, "it is too big");
+	assert_string_equal(why, "the file is too large");
 	assert_int_equal(unlink(path), 0);
 	text = file_read("/dev/null", 1, false, &size, &why);
 	assert_non_null(text);
@@ -174,7 +174,7 @@ static void too_much_memory_is_a_mistake(void **state)
 	for (int i = 0; i < 90; i++) /* not more than a file may have together */
 		used += (size_t)snprintf(text + used, sizeof(text) - used, "  - reload: {nodes: 384}\n");
 	assert_int_equal(scenario_parse(text, used, "f", &set, message, sizeof(message)), -1);
-	assert_int_equal(strncmp(message, "f: needs more memory than there is (at most 512 MiB)", 52), 0);
+	assert_int_equal(strncmp(message, "f: out of memory (the limit is 512 MiB)", 39), 0);
 	assert_null(set.memory);
 }
 

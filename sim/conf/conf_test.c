@@ -348,9 +348,9 @@ static void hidden_characters_are_named(void **state)
 	} rows[] = {
 		{"\xef\xbb\xbf" TOTEM NODES, "byte order mark"},
 		{"\xff\xfet\n", "UTF-16"},
-		{"totem {\rversion: 2\r}\r", "old Macs"},
+		{"totem {\rversion: 2\r}\r", "classic Mac"},
 		{TOTEM NODES "quorum {\nvotes: 1\xc2\xa0\n}\n", "no-break space"},
-		{TOTEM NODES "quorum {\n\xe2\x80\x8bvotes: 1\n}\n", "does not show"},
+		{TOTEM NODES "quorum {\n\xe2\x80\x8bvotes: 1\n}\n", "invisible"},
 	};
 	struct input input;
 
@@ -465,10 +465,10 @@ static void a_slip_in_every_node_is_told_once(void **state)
 {
 	(void)state;
 	is_explained_once(TOTEM TWO("ring_addr: a\nnodeid: 1\n", "ring_addr: b\nnodeid: 2\n") QUORUM(""),
-			  "write 'ring0_addr' in line 6",
+			  "write 'ring0_addr' on line 6",
 			  "corosync ignores the unknown setting 'ring_addr' in nodelist.node. Did you mean "
-			  "'ring0_addr'? The same in line 10");
-	is_explained_once(TOTEM "node_list {\n" NODE(1) NODE(2) "}\n" QUORUM(""), "write 'nodelist' in line 4",
+			  "'ring0_addr'? Also on line 10");
+	is_explained_once(TOTEM "node_list {\n" NODE(1) NODE(2) "}\n" QUORUM(""), "write 'nodelist' on line 4",
 			  "corosync ignores the unknown section 'node_list'. Did you mean 'nodelist'?");
 	is_explained_once(TOTEM "nodelist {\n" NODE(1) NODE(1) "}\n" QUORUM(""), "give the node another nodeid",
 			  NULL);
@@ -698,7 +698,7 @@ static void a_path_is_relative_to_the_scenario(void **state)
 	(void)unlink(write_file(folder, "corosync.conf", ""));
 	(void)unlink(write_file(folder, "s.yaml", ""));
 	assert_int_equal(scenario_read(folder, &set, message, sizeof(message)), -1);
-	(void)snprintf(expected, sizeof(expected), "%s: it is a directory", folder);
+	(void)snprintf(expected, sizeof(expected), "%s: is a directory", folder);
 	assert_string_equal(message, expected);
 	assert_int_equal(rmdir(folder), 0);
 	assert_int_equal(scenario_read(folder, &set, message, sizeof(message)), -1);

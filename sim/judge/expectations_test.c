@@ -82,7 +82,8 @@ static const struct {
 	{THREE "  - crash: 1\n    expect: {quorate: {2: true}}\n", VERDICT_UNHEARD, "", "- trackstart: {node: 2}"},
 	/* steps that changed nothing, and why */
 	{TOLD "  - heal: all\n", VERDICT_INERT, "", "the network is not partitioned"},
-	{TOLD "  - partition: [[1], [2, 3]]\n  - partition: [[2, 3], [1]]\n", VERDICT_INERT, "", "split so already"},
+	{TOLD "  - partition: [[1], [2, 3]]\n  - partition: [[2, 3], [1]]\n", VERDICT_INERT, "",
+	 "already partitioned this way"},
 	{TOLD "  - link: {from: 1, to: 2, up: true}\n", VERDICT_INERT, "", "this link is already up"},
 	{TOLD "  - start: 1\n", VERDICT_INERT, "", "node 1 is already running"},
 	{TOLD "  - resume: 1\n", VERDICT_INERT, "", "node 1 is not paused"},

@@ -16,9 +16,9 @@
 #define TRACK "  - trackstart: {node: 1, client: a, flags: CHANGES}\n"
 #define CLUSTER(section) "scenario: s\ncluster: " section "\nsteps: [{start: all}]\n"
 
-#define CONF                                                                                               \
-	" this is a corosync.conf, not a scenario: 'votesim check FILE' tells whether corosync takes it, " \
-	"'votesim explore FILE' what failures do to its cluster"
+#define CONF                                                                                \
+	" this is a corosync.conf, not a scenario: validate it with 'votesim check FILE', " \
+	"or test its cluster under failures with 'votesim explore FILE'"
 
 /* clang-format off */
 static const struct mistake_row rows[] = {
@@ -43,11 +43,11 @@ static const struct mistake_row rows[] = {
 	{MISTAKE("scenario: s\n" "cluster:\n" "\tnodes: 3\n" "steps: []\n"),
 	 "3:1: tab in the indentation: YAML allows only spaces"},
 	{MISTAKE("scenario: \001\n"),
-	 "1:11: not text: a control character (U+0001)"},
+	 "1:11: not a text file: control character U+0001"},
 	{MISTAKE("scenario: \377\n"),
 	 "1:11: byte 0xff is not valid UTF-8: save the file as UTF-8"},
 	{MISTAKE("scen\000ario: s\n"),
-	 "1:5: not text: a control character (U+0000)"},
+	 "1:5: not a text file: control character U+0000"},
 	{MISTAKE("scenario: s\n" "cluster: {nodes: 3\n" "steps:\n" "  - start: all\n"),
 	 "2:10: this '{' is not closed: missing '}'"},
 	{MISTAKE(HEAD "  - start: all\n" "    expect: {quorate: {1: true}}\n" "      settle: false\n"),
@@ -102,11 +102,11 @@ static const struct mistake_row rows[] = {
 	{MISTAKE("scenario: a: b\n"),
 	 "1:12: second ': ' on this line: quote a string that contains ': '"},
 	{MISTAKE("scenario: \"a\\nb\"\n"),
-	 "1:11: scenario: a control character (U+000A): one line of words is expected"},
+	 "1:11: scenario: control character U+000A: expected a single line of text"},
 	{MISTAKE("scenario: \"a\\e[31mb\"\n"),
-	 "1:11: scenario: a control character (U+001B): one line of words is expected"},
+	 "1:11: scenario: control character U+001B: expected a single line of text"},
 	{MISTAKE(HEAD "  - start: all\n    name: \"a\\Lb\"\n"),
-	 "5:11: name: a control character (U+2028): one line of words is expected"},
+	 "5:11: name: control character U+2028: expected a single line of text"},
 	{MISTAKE("\xef\xbb\xbf" "scenario: s\nclutser: {}\n"),
 	 "2:1: unknown key in the scenario: 'clutser': did you mean 'cluster'?"},
 	{MISTAKE("\xef\xbb\xbf" "scenaro: s\n"), "1:1: unknown key in the scenario: 'scenaro': did you mean 'scenario'?"},
@@ -254,11 +254,11 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(CLUSTER("{corosync_conf: none.conf}")),
 	 "2:26: corosync_conf: none.conf: no such file"},
 	{MISTAKE(CLUSTER("{corosync_conf: .}")),
-	 "2:26: corosync_conf: .: it is a directory"},
+	 "2:26: corosync_conf: .: is a directory"},
 	{MISTAKE(CLUSTER("{corosync_conf: a.conf, quorum: {two_node: 1}}")),
 	 "2:42: quorum: conflicts with corosync_conf, whose file defines it: remove one of them"},
 	{MISTAKE(CLUSTER("{nodes: [{nodeid: 1, quorum_votes: 2}], nodelist: false}")),
-	 "2:19: quorum_votes: there is no nodelist to say it in: use quorum: {votes: \342\200\246}"},
+	 "2:19: quorum_votes: requires a nodelist: use quorum: {votes: \342\200\246}"},
 	{MISTAKE(HEAD "  - start: ${n}\n"),
 	 "4:12: ${n} has no value: there is no matrix"},
 	{MISTAKE("scenario: s\n"
@@ -333,7 +333,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - start: 4\n"),
 	 "4:12: start: there is no node 4"},
 	{MISTAKE(HEAD "  - start: [1, 2, 1]\n"),
-	 "4:19: start: node 1 is named twice"},
+	 "4:19: start: node 1 is listed twice"},
 	{MISTAKE(HEAD "  - start: some\n"),
 	 "4:12: start: there is no node 'some': these nodes have only ids; to name them, write 'nodes: [alpha, beta]' under cluster"},
 	{MISTAKE(HEAD "  - start:\n"),
@@ -373,11 +373,11 @@ static const struct mistake_row rows[] = {
 	{MISTAKE("Scenario: s\nCluster: {}\n"),
 	 "1:1: unknown key in the scenario: 'Scenario': keys are lowercase, as in 'scenario'"},
 	{MISTAKE(HEAD "  - partition: [[1, 2, 2], [3]]\n"),
-	 "4:24: partition: node 2 is named twice"},
+	 "4:24: partition: node 2 is listed twice"},
 	{MISTAKE(HEAD "  - partition: [[1], [7]]\n"),
 	 "4:23: partition: there is no node 7"},
 	{MISTAKE(HEAD "  - heal: 1\n"),
-	 "4:11: heal: expected all, or nothing, found the number 1"},
+	 "4:11: heal: expected all, or no value, found the number 1"},
 	{MISTAKE(HEAD "  - link: {from: 1, to: 1, up: false}\n"),
 	 "4:25: link: from and to are the same node"},
 	{MISTAKE(HEAD "  - link: {from: 1, to: 2}\n"),
@@ -443,7 +443,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - dispatch: {node: 1, client: \"\"}\n"),
 	 "4:33: client: a name must have 1 to 64 bytes and no @"},
 	{MISTAKE(HEAD "  - dispatch: {node: 1, client: a, dispatch: manul}\n"),
-	 "4:46: unknown way to dispatch 'manul': did you mean 'manual'?"},
+	 "4:46: unknown dispatch mode 'manul': did you mean 'manual'?"},
 	{MISTAKE(HEAD TRACK "  - dispatch: {node: 1, client: a, dispatch: manual}\n"),
 	 "5:46: dispatch: client 'a' was created on line 4 with a different value: a client's options are set at its first use"},
 	{MISTAKE(HEAD TRACK "  - dispatch: {node: 1, client: a, slow: 1ms}\n"),
@@ -565,7 +565,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - {start: all, expect: {log: {1: [a, b, c, d, e, f, g, h]}}}\n"),
 	 "4:36: log: more than 7 lines in a step"},
 	{MISTAKE(HEAD "  - inject: {node: 1, kind: nodinfo}\n"),
-	 "4:29: unknown kind of message 'nodinfo': did you mean 'nodeinfo'?"},
+	 "4:29: unknown message kind 'nodinfo': did you mean 'nodeinfo'?"},
 	{MISTAKE(HEAD "  - inject: {node: 1, kind: nodeinfo, about: 1}\n"),
 	 "4:13: inject: node 1 could send this message: inject is only for messages that no node would send"},
 	{MISTAKE(HEAD "  - inject: {node: 1, kind: nodeinfo, cut: 21}\n"), "4:13: inject: cut: the message has only 20 bytes"},

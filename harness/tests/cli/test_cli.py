@@ -455,7 +455,7 @@ MISTAKES = {
     "node twice in a group": (HEAD + "steps:\n  - start: all\n  - partition: [[1, 2, ^2], [3]]\n", ["2"]),
     "no steps": ("^" + HEAD, ["steps"]),
     "no cluster": ("^scenario: s\nsteps:\n  - start: all\n", ["cluster"]),
-    "not YAML": (HEAD + "steps: [^", []),
+    "invalid YAML": (HEAD + "steps: [^", []),
     "two verbs": (HEAD + "steps:\n  - start: 1\n    ^stop: 2\n", ["stop"]),
     "key twice": (HEAD + "steps:\n  - start: 1\n    name: a\n    ^name: b\n", ["name"]),
     "expectation of no client": (HEAD + "steps:\n  - start: all\n    expect:\n      callbacks: {^zed: []}\n", ["zed"]),
@@ -486,7 +486,7 @@ def test_a_mistake_is_told_with_its_place(program, command, name, tmp_path):
     assert run.stdout == ""
     told = re.match(re.escape(str(path)) + r":(\d+):(\d+): \S", run.stderr)
     assert told, run.stderr
-    if name != "not YAML":
+    if name != "invalid YAML":
         assert (int(told.group(1)), int(told.group(2))) == (line, column), run.stderr
     for word in words:
         assert word in run.stderr

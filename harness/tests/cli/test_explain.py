@@ -62,7 +62,7 @@ def test_a_large_cluster_stays_within_the_memory_limit(changed, program, tmp_pat
     if changed:
         recording.write_text(recording.read_text(encoding="utf-8").replace('"members":[1,2]', '"members":[1,3]'), encoding="utf-8")
     printed, status, mib = measured(program, "explain", str(scenario), "--recording", str(recording), "--memory", "64", "--states", "1500")
-    assert status == changed and printed.startswith("given up after" if changed else "explained: "), printed
+    assert status == changed and printed.startswith("gave up after" if changed else "explained: "), printed
     assert mib <= 64, f"{mib} MiB"
 
 
@@ -74,7 +74,7 @@ def test_the_memory_limit_is_reported_with_the_best_run(program, tmp_path):
     printed, status, mib = measured(program, "explain", str(scenario), "--recording", str(recording), "--memory", "64", "--states", "1000000000")
     assert status == 1 and mib <= 64
     assert "--memory 64 is too small for more states\n" in printed
-    assert re.search(r"^given up after \d+ runs, \d+ states; the best run matched 29 of 30 lines\n", printed), printed
+    assert re.search(r"^gave up after \d+ runs, \d+ states; the best run matched 29 of 30 lines\n", printed), printed
 
 
 @pytest.mark.parametrize("text, message", [

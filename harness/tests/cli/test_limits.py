@@ -31,7 +31,7 @@ def test_a_matrix_of_a_million_steps(program, tmp_path, command):
     (tmp_path / "m.yaml").write_text(f"scenario: m\nmatrix: {{a: [{MANY}], b: [{MANY}]}}\ncluster: {{nodes: 3}}\nsteps:\n  - start: all\n"
                                      f"  - wait: ${{a}}ms\n  - wait: ${{b}}ms\n{steps}")
     message = refused(votesim(program, command, "m.yaml", cwd=tmp_path), time.monotonic())
-    assert message.startswith("m.yaml:1:1: 4096 runs of 247 steps are too many: the runs of a file have at most 380000 steps together; ")
+    assert message.startswith("m.yaml:1:1: too large: 4096 runs of 247 steps exceed the limit of 380000 steps per file; ")
 
 
 def test_a_cib_of_many_resources(program, tmp_path):

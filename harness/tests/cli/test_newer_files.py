@@ -26,7 +26,7 @@ def test_a_recording(program, tmp_path, command):
 
 def test_a_current_recording_given_as_a_scenario_gets_advice(program, tmp_path):
     shutil.copy(RECORDING, tmp_path / "r")
-    assert "this is a recording of a run, not a scenario: 'votesim replay FILE'" in votesim(program, "lint", "r", cwd=tmp_path).stderr
+    assert "this is a recording of a run, not a scenario: step through it with 'votesim replay FILE'" in votesim(program, "lint", "r", cwd=tmp_path).stderr
 
 
 def test_a_search(program, tmp_path):
@@ -40,4 +40,4 @@ def test_a_search(program, tmp_path):
     done = votesim(program, *search, cwd=tmp_path)
     assert done.returncode == 2 and "kept was saved by a later votesim" in done.stderr
     assert (tmp_path / "kept").read_bytes() == before
-    assert "a search that 'votesim explore --resume FILE' has saved" in votesim(program, "run", "kept", cwd=tmp_path).stderr
+    assert "a checkpoint of 'votesim explore --resume FILE'" in votesim(program, "run", "kept", cwd=tmp_path).stderr

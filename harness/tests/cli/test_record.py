@@ -119,9 +119,9 @@ def test_steps_are_what_was_done(program, story, wanted):
 
 def test_a_reload_bears_what_the_second_file_says(program):
     text = votesim(program, "record", *logs_of("reload"), *confs_of("reload")).stdout
-    assert re.search(r"- reload: \{quorum: \{expected_votes: 5\}", text) and "GUESS: the log does not say what has changed" not in text
+    assert re.search(r"- reload: \{quorum: \{expected_votes: 5\}", text) and "GUESS: the log does not show what changed" not in text
     text = votesim(program, "record", *logs_of("reload"), *confs_of("reload")[:2]).stdout
-    assert "GUESS: the log does not say what has changed" in text
+    assert "GUESS: the log does not show what changed" in text
 
 
 def test_each_step_bears_the_lines_it_stands_on(program):
@@ -166,7 +166,7 @@ def test_what_comes_out_otherwise_says_so(program, tmp_path):
     log = tmp_path / "votes.log"
     log.write_text("".join(open(path, encoding="utf-8").read() for path in logs_of("crash")[:1]).replace("non-primary", "primary"))
     text = open(record(program, tmp_path, f"1={log}", *confs_of("crash")), encoding="utf-8").read()
-    assert re.search(r"# GUESS: the logs do not say everything that matters here.*\n +# The logs say: node 1 is quorate\n +# The run shows: it is not quorate: 1 vote present, quorum is 2\n", text)
+    assert re.search(r"# GUESS: the logs lack something that matters here.*\n +# The logs show: node 1 is quorate\n +# The run shows: it is not quorate: 1 vote present, quorum is 2\n", text)
     assert run(program, str(tmp_path / "recorded.yaml")).returncode == 0
 
 
@@ -239,7 +239,7 @@ def test_every_scenario_holds(program, tmp_path):
         done = run(program, path)
         assert done.returncode == 0 and "changed nothing" not in done.stdout, (seed, story, some, done.stdout, done.stderr)
         if conf and len(some) == len(logs):
-            assert "the logs do not say everything that matters" not in open(path, encoding="utf-8").read(), (seed, story)
+            assert "the logs lack something that matters" not in open(path, encoding="utf-8").read(), (seed, story)
 
 
 # ---- less, and other forms ----
@@ -255,7 +255,7 @@ def test_without_a_configuration_the_logs_show_it(program, tmp_path, story):
 @pytest.mark.parametrize("story, node", [("split", 3), ("crash", 1), ("stop", 3), ("knet", 1), ("tie", 9)])
 def test_one_log_alone(program, tmp_path, story, node):
     text = open(record(program, tmp_path, os.path.join(LOGS, story, f"node{node}.log"), *confs_of(story)), encoding="utf-8").read()
-    assert "has no log here" in text and "GUESS: no log shows" in text
+    assert "there is no log of node" in text and "GUESS: no log shows" in text
     assert run(program, str(tmp_path / "recorded.yaml")).returncode == 0
 
 
@@ -404,7 +404,7 @@ def test_the_same_logs_in_another_order(program):
     (["--live", "1=two.log"], "votesim: record takes logs or --live, not both: '1=two.log'\n"),
     (["--seconds", "3", "two.log"], "votesim: --seconds requires --live\n"),
     (["--seconds", "0", "--live"], "votesim: --seconds expects a number, 1 to 31536000, not '0'\n"),
-    (["--corosync", "9", "two.log"], "votesim: --corosync wants"),
+    (["--corosync", "9", "two.log"], "votesim: --corosync expects"),
     (["--name", "", "two.log"], "votesim: --name needs a name: a single line, without ${...}\n"),
     (["--name", "two\nlines", "two.log"], "votesim: --name needs a name: a single line, without ${...}\n"),
     (["--what"], "votesim: unknown option '--what'\n"),

@@ -181,7 +181,7 @@ def test_the_critical_step(program, file):
     told = replay(program, file, "critical")
     assert "Step 2 (partition 1 2 | 3) is the critical step, the last one before which the run could still succeed.\n" \
         "The run succeeds without this step.\n" in told
-    assert "without this step, with all later steps: well" in told
+    assert "without this step, with all later steps: succeeds" in told
     critical = json.loads(replay(program, file, "critical", options=("--json",)))
     assert (critical["ended_badly"], critical["step"], critical["averting_steps"]) == (True, 2, [2])
     assert critical["left_out_ends_well"] and critical["other_interleavings"]["well"] == 0 < critical["other_interleavings"]["tried"]
@@ -224,7 +224,7 @@ def test_a_run_that_ends_well_has_none(program, tmp_path):
     ("who am i", "who does not take 'am'"),
     ("diff since 3", "expected no argument, 'event N' or 'before K'"),
     ("continue down", "expected no argument, or 'back'"),
-    ("watch", "expected the beginning of a line of diff"),
+    ("watch", "expected the start of a line of 'diff'"),
     ("critical path", "expected no argument, or 'quorate'"),
     ("json me", "expected no argument, or 'node N'"),
 ])
@@ -252,7 +252,7 @@ def test_bad_usage(program, arguments, words):
 def test_of_several_runs_one_is_chosen(program, tmp_path):
     (tmp_path / "two.yaml").write_text(RUN.replace("nodes: 3", "nodes: ${n}") + "matrix: {n: [3, 4]}\n")
     done = votesim(program, "replay", str(tmp_path / "two.yaml"), "--command", "where")
-    assert done.returncode == 2 and "holds 2 runs; choose one with --only: 'minority [n=3]', 'minority [n=4]'" in done.stderr
+    assert done.returncode == 2 and "contains 2 runs; choose one with --only: 'minority [n=3]', 'minority [n=4]'" in done.stderr
     moment = json.loads(replay(program, str(tmp_path / "two.yaml"), "json", options=("--only", "minority [n=4]")))
     assert len(moment["nodes"]) == 4 and moment["variant"] == "n=4"
 
@@ -313,8 +313,8 @@ def test_a_terminal_has_a_prompt_and_goes_on_after_mistakes(program, file):
     assert status == 0
     assert "minority: 4 steps" in shown and "the run failed: see 'why' and 'critical'" in shown
     assert "step 2 (partition 1 2 | 3), settled" in shown
-    assert "nonsense: no command 'nonsense'" in shown
-    assert "node 3 is up" in shown.split("nonsense: no command")[1]
+    assert "nonsense: unknown command 'nonsense'" in shown
+    assert "node 3 is up" in shown.split("nonsense: unknown command")[1]
 
 
 def test_a_terminal_ends_at_control_d(program, file):

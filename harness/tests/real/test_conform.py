@@ -219,8 +219,8 @@ def test_moments_are_not_compared_where_rings_are_others(program, tmp_path):
     trace = expanded.trace(program, run["path"])
     played = as_played(trace, factor=3)
     assert moments.differences(moments.noticed(run, played, [trace]))
-    assert not moments.differences(moments.noticed(run, played, [trace], "  at 2.1 s, step 3 (crash): some formed a ring by themselves first"))
-    assert moments.differences(moments.noticed(run, played, [trace], "  at 2.1 s, step 2 (trackstart): some formed a ring by themselves first"))
+    assert not moments.differences(moments.noticed(run, played, [trace], "  at 2.1 s, step 3 (crash): some nodes formed their own ring first"))
+    assert moments.differences(moments.noticed(run, played, [trace], "  at 2.1 s, step 2 (trackstart): some nodes formed their own ring first"))
     run = read_one(program, tmp_path / "cut.yaml", CRASH.replace("crash: 3", "link: {from: 3, to: 1, up: false}"))
     trace = expanded.trace(program, run["path"])
     assert not moments.noticed(run, as_played(trace, factor=3), [trace])[4:], "more than the trackers' first notifications"

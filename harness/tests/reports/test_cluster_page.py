@@ -90,7 +90,7 @@ def test_keys_are_left_out(program, tmp_path):
 
 def test_lines_stand_beside_what_they_bring(program, tmp_path):
     page = page_of(program, tmp_path, conf(2, names=True, expected_votes=1, wait_for_all=1, quorum_vote=3))
-    for note in ["expected_votes: 1Two parts can have quorum at the same time because of this", "quorum_vote: 3corosync knows no setting 'quorum_vote'",
+    for note in ["expected_votes: 1Two parts can have quorum at the same time because of this", "quorum_vote: 3corosync ignores the unknown setting 'quorum_vote'",
                  "provider: corosync_votequorumVotes are counted: quorum is 2 of 2"]:
         assert note in page.text, note
 

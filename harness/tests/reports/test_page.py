@@ -393,9 +393,9 @@ def test_a_misspelt_key_is_told_with_its_line(program, tmp_path):
 
 
 @pytest.mark.parametrize("text, log, instead", [
-    (conf(4, device=True, device_votes=None), "works only if quorum.device.votes configuration key is set to 1!", "Write votes: 1"),
-    (conf(2, device=True).replace("model: net", "timeout: 10000"), "Can't read quorum.device.model cmap key.", "Write model: net"),
-    (conf(2, device=True).replace("            host: 10.0.0.99\n", ""), "quorum.device.net.host", "Write host: ADDRESS"),
+    (conf(4, device=True, device_votes=None), "works only if quorum.device.votes configuration key is set to 1!", "Add votes: 1"),
+    (conf(2, device=True).replace("model: net", "timeout: 10000"), "Can't read quorum.device.model cmap key.", "Set model: net"),
+    (conf(2, device=True).replace("            host: 10.0.0.99\n", ""), "quorum.device.net.host", "Add host: ADDRESS"),
     (conf(2, device=True, net={"tie_breaker": "first"}), "tie_breaker must be lowest|highest|valid_node_id", "Write tie_breaker: lowest"),
 ])
 def test_a_device_that_does_not_start_is_no_device(program, tmp_path, text, log, instead):

@@ -125,7 +125,7 @@ def test_a_search_that_learns_goes_on_and_its_runs_have_names(program, tmp_path)
     (["--learn", "--run", "3"], "swarm --learn is for many runs: leave out --run"),
     (["--learn", "--first", "500"], "swarm --learn --first 500 needs the findings of the runs before: --learn=FILE"),
     (["--learn=few", "--first", "500"], "swarm --learn: few has the findings of 10 runs, and those before run 500 are needed"),
-    (["--learn=missing"], "cannot read missing: there is no such file"),
+    (["--learn=missing"], "cannot read missing: no such file"),
 ])
 def test_what_cannot_be_learned_is_told(program, tmp_path, arguments, words):
     votesim(program, "swarm", "--runs", "10", "--findings", "few", cwd=tmp_path)

@@ -243,7 +243,7 @@ def test_a_tampered_recording_is_not_explained(name, program, tmp_path):
         assert spoilt != lines
         bad = explained(spoilt)
         assert bad.returncode == 1, f"{tamper.__name__}: {bad.stdout}"
-        assert bad.stdout.startswith(("given up after ", "no order of events produces this recording after ")), bad.stdout
+        assert bad.stdout.startswith(("gave up after ", "no order of events produces this recording after ")), bad.stdout
 
 
 # ---- recordings made anew ------------------------------------------------------------

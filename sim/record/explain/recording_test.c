@@ -120,8 +120,8 @@ static void what_is_no_recording(void **state)
 	static const char *const rows[][2] = {
 		{"", ": the recording is empty"},
 		{"\n \t\n", ": the recording is empty"},
-		{"{\"event\":\"x\"}\n", ": the recording has no callback or answer that can be compared"},
-		{A "\"reply\":\"initialize\",\"error\":1}\n", ": the recording has no callback or answer"},
+		{"{\"event\":\"x\"}\n", ": the recording has no callback or reply that can be compared"},
+		{A "\"reply\":\"initialize\",\"error\":1}\n", ": the recording has no callback or reply"},
 		{"scenario: s\nsteps: []\n", ":1:1: expected a JSON object on each line of a recording, as"},
 		{"Dec 18 04:34:36 [9976] node1 corosync notice  [TOTEM ] {", ":1:1: expected a JSON object"},
 		{"{\"name\": \"votesim\"}", ":1:1: expected 'callback', 'reply'"},

@@ -177,7 +177,7 @@ static void the_same_words_every_time(void **state)
 		forget(&tried);
 	}
 	assert_string_equal(told[0], told[1]);
-	assert_non_null(strstr(told[0], "Rule I2 is broken in step 3 (start 2)."));
+	assert_non_null(strstr(told[0], "Rule I2 is violated in step 3 (start 2)."));
 	free(told[0]);
 	free(told[1]);
 }
