@@ -123,9 +123,9 @@ static void tell_refusal(const char *path, const struct conf *conf, uint32_t nod
 	put_printable(stderr, refusal);
 	fputc('\n', stderr);
 	if (instead && line)
-		fprintf(stderr, "To fix it (line %u): %s\n", line, instead);
+		fprintf(stderr, "What to do in line %u: %s\n", line, instead);
 	else if (instead)
-		fprintf(stderr, "To fix it: %s\n", instead);
+		fprintf(stderr, "What to do: %s\n", instead);
 }
 
 int cluster_file_starts(const char *path, const struct scenario *scenario)

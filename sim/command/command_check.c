@@ -43,7 +43,7 @@ static void tell_remarks(const struct scenario *scenario)
 	lint_unmeant(&lint, scenario);
 	for (uint32_t i = 0; i < lint.count; i++) {
 		put_printable_first(stdout, scenario->path);
-		printf(":%u: note: ", lint.warnings[i].at.line);
+		printf(":%u: remark: ", lint.warnings[i].at.line);
 		put_printable(stdout, lint.warnings[i].what);
 		printf("; %s\n", lint.warnings[i].instead);
 	}
@@ -183,7 +183,7 @@ int command_check(int argc, char **argv)
 	if (status)
 		return status;
 	if (optind == argc)
-		return usage_error("%s needs scenario files or directories, or a corosync.conf", argv[0]);
+		return usage_error("%s requires scenario files or directories, or a corosync.conf", argv[0]);
 	for (int i = optind; i < argc; i++)
 		if (stat(argv[i], &file) == 0 && S_ISDIR(file.st_mode))
 			check_folder(&command, argv[i]);

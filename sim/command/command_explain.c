@@ -208,7 +208,7 @@ int command_explain(int argc, char **argv)
 	if (collection.mistakes)
 		status = EXIT_USAGE;
 	else if (collection.run_count != 1)
-		status = usage_error("explain needs one scenario, but %s contains %u", argv[optind],
+		status = usage_error("explain requires one scenario, but %s contains %u", argv[optind],
 				     collection.run_count);
 	else
 		status = explain_one(collection.runs[0], command.recording, &command.limits);

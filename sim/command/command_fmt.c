@@ -51,7 +51,7 @@ static int parse_fmt(struct fmt_command *command, int argc, char **argv)
 	int status = take_options(COMMAND_FMT, argc, argv, take_fmt_option, command);
 
 	if (status == 0 && optind == argc)
-		return usage_error("fmt needs scenario files or directories, or '-'");
+		return usage_error("fmt requires scenario files or directories, or '-'");
 	return status;
 }
 

@@ -40,7 +40,7 @@ static int take_ignore(struct lint_command *command, const char *id)
 	list = joined_words(ids, LINT_CHECK_COUNT, ", ", ", ");
 	fprintf(stderr, "votesim: valid warning ids are %s\n", list);
 	free(list);
-	return usage_error("--ignore needs a warning id, not '%s'", id);
+	return usage_error("--ignore expects a warning id, not '%s'", id);
 }
 
 static int take_lint_option(void *ctx, const struct option_given *given)
@@ -66,7 +66,7 @@ static int parse_lint(struct lint_command *command, int argc, char **argv)
 	int status = take_options(COMMAND_LINT, argc, argv, take_lint_option, command);
 
 	if (status == 0 && optind == argc)
-		return usage_error("lint needs scenario files or directories");
+		return usage_error("lint requires scenario files or directories");
 	return status;
 }
 

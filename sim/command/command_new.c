@@ -67,7 +67,7 @@ static int take_new_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_NAME:
 		sketch->name = given->text;
-		return *given->text ? 0 : usage_error("--name needs a name");
+		return *given->text ? 0 : usage_error("--name expects a name");
 	case OPTION_OUTPUT:
 		command->output = given->text;
 		return 0;
@@ -140,11 +140,11 @@ static int parse_new(struct new_command *command, int argc, char **argv)
 	if (optind != argc)
 		return take_conf(command, argc - optind, argv + optind);
 	if (command->sketch.no_client && command->words[OPTION_FLAGS])
-		return usage_error("--flags needs a client, so it cannot be used with --no-client");
+		return usage_error("--flags requires a client, so it cannot be used with --no-client");
 	if (argc > 1)
 		return 0;
 	if (!isatty(STDIN_FILENO))
-		return usage_error("new needs --nodes, --feature or --fault, or a terminal for its questions");
+		return usage_error("new requires --nodes, --feature or --fault, or a terminal for its questions");
 	if (!ask_sketch(&command->sketch, command->name, command->path, stdin, stderr))
 		return EXIT_USAGE;
 	command->output = command->path;

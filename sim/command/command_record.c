@@ -81,7 +81,7 @@ static int take_record_option(void *ctx, const struct option_given *given)
 		return take_corosync(given, &command->versions);
 	case OPTION_NAME:
 		command->name = given->text;
-		return is_name(given->text) ? 0 : usage_error("--name needs a name: a single line, without ${...}");
+		return is_name(given->text) ? 0 : usage_error("--name expects a name: a single line, without ${...}");
 	case OPTION_OUTPUT:
 		command->output = given->text;
 		return 0;
@@ -104,7 +104,7 @@ static int parse_record(struct record_command *command, int argc, char **argv)
 	if (command->live && command->log_count)
 		return usage_error("record takes logs or --live, not both: '%s'", command->logs[0]);
 	if (!command->live && !command->log_count)
-		return usage_error("record needs corosync logs (one per node) or --live");
+		return usage_error("record requires corosync logs (one per node) or --live");
 	if (!command->live && command->seconds)
 		return usage_error("--seconds requires --live");
 	return 0;

@@ -62,7 +62,7 @@ static int parse_replay(struct replay_command *command, int argc, char **argv)
 	int status = take_options(COMMAND_REPLAY, argc, argv, take_replay_option, command);
 
 	if (status == 0 && optind + 1 != argc)
-		return usage_error("%s needs one scenario file", argv[0]);
+		return usage_error("%s requires one scenario file", argv[0]);
 	return status;
 }
 

@@ -23,12 +23,12 @@ int new_flags(const char *text, uint32_t *flags)
 		uint32_t value;
 
 		if (!name_value(&names_track_flags, flag, &value))
-			return usage_error(
-				"--flags needs a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY, not '%s'",
-				flag);
+			return usage_error("--flags expects a comma-separated list of CURRENT, CHANGES or "
+					   "CHANGES_ONLY, not '%s'",
+					   flag);
 		*flags |= value;
 	}
-	return *flags ? 0 : usage_error("--flags needs a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY");
+	return *flags ? 0 : usage_error("--flags expects a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY");
 }
 
 static int take_word(const char *option, const struct coverage_axis *axis, const char *text, uint32_t *place)

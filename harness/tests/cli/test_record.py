@@ -386,7 +386,7 @@ def test_the_same_logs_in_another_order(program):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    ([], "votesim: record needs corosync logs (one per node) or --live\n"),
+    ([], "votesim: record requires corosync logs (one per node) or --live\n"),
     (["none.log"], "none.log: no such file\n"),
     (["line\nbreak.log"], "line\\x0abreak.log: no such file\n"),
     (["packed.gz"], "packed.gz: is compressed: unpack it with zcat first"),
@@ -405,8 +405,8 @@ def test_the_same_logs_in_another_order(program):
     (["--seconds", "3", "two.log"], "votesim: --seconds requires --live\n"),
     (["--seconds", "0", "--live"], "votesim: --seconds expects a number, 1 to 31536000, not '0'\n"),
     (["--corosync", "9", "two.log"], "votesim: --corosync expects"),
-    (["--name", "", "two.log"], "votesim: --name needs a name: a single line, without ${...}\n"),
-    (["--name", "two\nlines", "two.log"], "votesim: --name needs a name: a single line, without ${...}\n"),
+    (["--name", "", "two.log"], "votesim: --name expects a name: a single line, without ${...}\n"),
+    (["--name", "two\nlines", "two.log"], "votesim: --name expects a name: a single line, without ${...}\n"),
     (["--what"], "votesim: unknown option '--what'\n"),
     (["1=two.log", "-o", "none/s.yaml"], "cannot write none/s.yaml"),
 ])

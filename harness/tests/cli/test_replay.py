@@ -238,8 +238,8 @@ def test_a_mistake_in_a_script_is_one_line_and_status_2(program, file, command, 
 
 
 @pytest.mark.parametrize("arguments, words", [
-    ([], "replay needs one scenario file"),
-    (["a.yaml", "b.yaml"], "replay needs one scenario file"),
+    ([], "replay requires one scenario file"),
+    (["a.yaml", "b.yaml"], "replay requires one scenario file"),
     (["--jobs", "2", "a.yaml"], "unknown option '--jobs'"),
     (["a.yaml", "--command"], "option '--command' requires a value"),
     (["a.yaml", "--seed", ""], "--seed expects a number or a string"),

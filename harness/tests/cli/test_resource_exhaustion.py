@@ -117,5 +117,5 @@ def test_a_search_that_exhausts_memory_reports_its_findings(program, directory, 
         assert not run.stdout or "then memory ran out" in run.stdout
         if "\n1. " in run.stdout:
             break
-    assert run.stderr == "votesim: out of memory; use fewer threads (-j) or set a limit (--memory MIB)\n"
+    assert run.stderr == "votesim: memory ran out; use fewer threads (-j) or set a limit (--memory MIB)\n"
     assert "\n1. " in run.stdout

@@ -121,7 +121,7 @@ def test_the_suggested_fix_works(program, tmp_path, command, quorum, message, in
     done = subprocess.run([program, command, "corosync.conf"], cwd=tmp_path, capture_output=True, text=True, check=False)
     output = done.stdout + done.stderr
     assert done.returncode == 2 and "configuration error: " in output
-    assert message in output and ("corosync.conf:19: " in output or "To fix it (line 19): " in output), output
+    assert message in output and ("corosync.conf:19: " in output or "What to do in line 19: " in output), output
     (tmp_path / "corosync.conf").write_text(conf(totem, quorum=instead))
     assert check(program, tmp_path, conf(totem, quorum=instead)).returncode == 0
     assert "exits at startup" not in check(program, tmp_path, conf(totem, quorum=instead)).stdout

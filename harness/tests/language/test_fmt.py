@@ -142,7 +142,7 @@ def test_what_votesim_writes_is_formatted(program, tmp_path):
 
 
 @pytest.mark.parametrize("arguments, message", [
-    ([], "fmt needs scenario files or directories, or '-'"), (["--chek", "."], "unknown option '--chek': did you mean '--check'?"),
+    ([], "fmt requires scenario files or directories, or '-'"), (["--chek", "."], "unknown option '--chek': did you mean '--check'?"),
 ])
 def test_bad_usage(fmt, arguments, message):
     run = fmt({}, *arguments)

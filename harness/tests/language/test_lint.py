@@ -119,8 +119,8 @@ def test_threads_change_nothing(lint):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    ([], "lint needs scenario files or directories"),
-    (["--ignore", "nonsense", "a.yaml"], "--ignore needs a warning id, not 'nonsense'"),
+    ([], "lint requires scenario files or directories"),
+    (["--ignore", "nonsense", "a.yaml"], "--ignore expects a warning id, not 'nonsense'"),
     (["--ignore"], "option '--ignore' requires a value"),
     (["-j", "0", "a.yaml"], "-j expects a number of threads"),
     (["--what", "a.yaml"], "unknown option '--what'"),

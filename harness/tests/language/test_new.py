@@ -39,17 +39,17 @@ def test_a_file_is_left_alone_without_force(program, tmp_path):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    ([], "new needs --nodes, --feature or --fault, or a terminal for its questions"),
+    ([], "new requires --nodes, --feature or --fault, or a terminal for its questions"),
     (["--nodes", "0"], "--nodes expects a number, 1 to 32, not '0'"),
     (["--nodes", "3", "--feature", "two_node"], "two_node is for 2 nodes, not 3"),
     (["--nodes", "1", "--fault", "partition"], "a single node cannot be partitioned"),
     (["--feature", "magic"], "--feature expects one of none, two_node"),
     (["--fault", "flood"], "--fault expects one of crash, stop"),
     (["--fault", "stop"] * 9, "at most 8 faults"),
-    (["--flags", "SOMETIMES"], "--flags needs a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY, not 'SOMETIMES'"),
-    (["--flags", ","], "--flags needs a comma-separated list of"),
-    (["--no-client", "--flags", "CHANGES"], "--flags needs a client"),
-    (["--name", ""], "--name needs a name"),
+    (["--flags", "SOMETIMES"], "--flags expects a comma-separated list of CURRENT, CHANGES or CHANGES_ONLY, not 'SOMETIMES'"),
+    (["--flags", ","], "--flags expects a comma-separated list of"),
+    (["--no-client", "--flags", "CHANGES"], "--flags requires a client"),
+    (["--name", ""], "--name expects a name"),
     (["--name"], "option '--name' requires a value"),
     (["--what"], "unknown option '--what'"),
     (["--nodes", "3", "s.yaml"], "new takes a corosync.conf, not the scenario 's.yaml'"),

@@ -180,7 +180,7 @@ def test_searches_print_names(workspace):
 def test_replay_accepts_and_prints_names(workspace):
     run = workspace.run(FAILING, "-c", "end; node db2; who; before 2; watch node db1 votequorum quorate; next 12; diff", command="replay")
     for expected in ("node db2 is up, booted 1 time\n", "members             db1 db2 ", "partition: db3 db4 db5; quorate\n",
-                  "client app of node db1: open; told members db1 db2", "  node db1 reaches: db1 db2 db3 db4 db5 -> db1 db2\n"):
+                  "client app of node db1: open; last notified: members db1 db2", "  node db1 reaches: db1 db2 db3 db4 db5 -> db1 db2\n"):
         assert expected in run.stdout, expected
     assert "there is no node 'db9'" in workspace.run(FAILING, "-c", "node db9", command="replay", status=2).stderr
 
@@ -196,7 +196,7 @@ def test_a_refused_start_does_not_count_as_inquorate(workspace):
     """`quorate: false` passes for a node that the steps left down, but not for one that refused to start."""
     workspace.run(NOT_QUORATE % "wait_for_all: 0")
     output = workspace.run(NOT_QUORATE % "two_node: 1, device: {model: net, votes: 1}", status=1).stderr
-    assert "expected  node db1 is not quorate\n" in output and "node db1 has refused to start" in output
+    assert "expected  node db1 is not quorate\n" in output and "node db1 refused to start" in output
 
 
 # ---- restart ----------------------------------------------------------------------------
@@ -359,28 +359,28 @@ def test_an_error_in_a_repeat_is_reported_once(workspace):
 # ---- configurations that do not work as intended ----------------
 
 def test_a_corosync_conf_without_votequorum_is_reported(workspace):
-    """If the provider is misspelt or missing, the run simulates the corrected file and prints a note."""
+    """If the provider is misspelt or missing, the run simulates the corrected file and prints a remark."""
     text = "scenario: s\ncluster: {corosync_conf: corosync.conf}\nsteps: [{start: all, expect: {quorate: {all: true}}}]\n"
     conf = (workspace.directory / "corosync.conf").read_text()
     assert "votequorum" not in workspace.run(text).stdout
     (workspace.directory / "corosync.conf").write_text(conf.replace("provider:", "provdier:"))
     output = " ".join(workspace.run(text).stdout.split())
     assert "corosync runs without votequorum" in output and "(see line 32)" in output
-    assert workspace.run(text, command="check").stdout.startswith("s.yaml:1: note: with this corosync.conf corosync runs without votequorum")
+    assert workspace.run(text, command="check").stdout.startswith("s.yaml:1: remark: with this corosync.conf corosync runs without votequorum")
     assert "[setting]" in workspace.run(text, command="lint", status=1).stdout
 
 
 def test_a_quorum_device_that_exits_at_startup_is_reported(workspace):
     text = ("scenario: s\ncluster:\n  nodes: 2\n  quorum: {device: {model: net, net: {algorithm: ffsplit}}}\n  qnetd: true\n"
             "steps:\n  - start: all\n")
-    assert re.match(r"s.yaml:4: note: corosync-qdevice exits at startup: .*quorum.device.votes", workspace.run(text, command="check").stdout)
+    assert re.match(r"s.yaml:4: remark: corosync-qdevice exits at startup: .*quorum.device.votes", workspace.run(text, command="check").stdout)
     assert "[setting]" in workspace.run(text, command="lint", status=1).stdout
-    assert ": note: " not in workspace.run(text.replace("model: net,", "model: net, votes: 1,"), command="check").stdout
+    assert "remark" not in workspace.run(text.replace("model: net,", "model: net, votes: 1,"), command="check").stdout
 
 
 @pytest.mark.parametrize("ids, warns", [("[3000000001, 3000000002]", True), ("[1, 3000000002]", False)])
 def test_a_tie_breaker_that_sees_no_node_is_reported(workspace, ids, warns):
     text = f"scenario: s\ncluster:\n  nodes: {ids}\n  quorum: {{device: {{model: net, net: {{algorithm: lms}}}}}}\n  qnetd: true\nsteps:\n  - start: all\n"
-    note = "s.yaml:1: note: after an even split neither partition stays quorate"
-    assert workspace.run(text, command="check").stdout.startswith(note) == warns
+    remark = "s.yaml:1: remark: after an even split neither partition stays quorate"
+    assert workspace.run(text, command="check").stdout.startswith(remark) == warns
     assert ("neither partition stays quorate" in workspace.run(text, command="lint", status=1).stdout) == warns

@@ -572,7 +572,7 @@ def test_what_corosync_refuses_is_told_in_its_words(program, tmp_path):
     assert page.returncode == 2
     assert page.stdout == ("corosync would not start with c.conf. Its log would say, on node 1:\n"
                            "  configuration error: two_node and quorum device cannot be configured at the same time!\n"
-                           "To fix it (line 17): Remove two_node: the vote of the quorum device takes its\n  place.\n")
+                           "What to do in line 17: Remove two_node: the quorum device's vote replaces it.\n")
 
 
 @pytest.mark.parametrize("search", [["explore", "--format", "list"], ["swarm", "--runs", "1"]], ids=" ".join)
@@ -582,7 +582,7 @@ def test_a_search_of_what_does_not_start_is_no_good_news(program, tmp_path, sear
     assert (run.returncode, run.stdout) == (2, "")
     assert run.stderr == ("c.conf: corosync would not start. Node 1 would log:\n"
                           "  configuration error: two_node and quorum device cannot be configured at the same time!\n"
-                          "To fix it (line 17): Remove two_node: the quorum device's vote replaces it.\n")
+                          "What to do in line 17: Remove two_node: the quorum device's vote replaces it.\n")
 
 
 def test_a_configuration_from_standard_input(program):

@@ -544,7 +544,7 @@ static const struct command {
 	{"critical", NULL, "[quorate]", "find the last step at which the failure was avoidable", do_critical, 1},
 	{"json", NULL, "[node N]", "show the state, or that of node N, as a line of JSON", do_json, 2},
 	{"help", "h", "", "show this list", do_help, 0},
-	{"quit", "q", "", "end", do_quit, 0},
+	{"quit", "q", "", "exit replay", do_quit, 0},
 };
 #define COMMANDS (sizeof commands / sizeof commands[0])
 

@@ -173,7 +173,7 @@ static void put_reached(const struct replay *replay, uint32_t node, FILE *to)
 	if (count)
 		print_nodeids(replay->scenario, ids, count, to);
 	else
-		fputs("nobody", to);
+		fputs("no node", to);
 	free(ids);
 }
 
@@ -224,7 +224,7 @@ static void show_features(const struct vq *vq, const struct vq_look *look, FILE 
 		fputs("  device              ", to);
 		put_printable(to, look->device_name[0] ? look->device_name : "not registered");
 		fprintf(to, ", votes %u%s%s\n", look->device_votes, look->device_master_wins ? ", master wins" : "",
-			look->device_allowed ? "" : ", barred");
+			look->device_allowed ? "" : ", not allowed");
 	}
 }
 
@@ -244,7 +244,7 @@ static void show_records(const struct replay *replay, const struct vq *vq, const
 {
 	char id[NODE_ROOM];
 
-	fputs("  knows               state    votes  expected  flags\n", to);
+	fputs("  known nodes         state    votes  expected  flags\n", to);
 	for (uint32_t i = 0; i < look->record_count; i++) {
 		struct vq_look_record record = vq_look_record(vq, i);
 		const char *state = wording_node_state(record.state);
@@ -307,7 +307,7 @@ static void put_told(const struct replay *replay, uint32_t client, FILE *to)
 	if (!told->has_nodelist && !told->has_quorum && !told->has_expected)
 		fputs("no callbacks yet", to);
 	else
-		fputs("told", to);
+		fputs("last notified:", to);
 	if (told->has_nodelist) {
 		fputs(" members ", to);
 		wording_members(replay->scenario, members, told->member_count, to);
@@ -552,7 +552,7 @@ void show_due(const struct replay *replay, FILE *to)
 {
 	struct shown_lines lines = {to, replay};
 
-	fputs("Due\n", to);
+	fputs("Pending events\n", to);
 	look_events(replay->stage.world, put_due, &lines);
 }
 
