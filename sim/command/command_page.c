@@ -12,7 +12,7 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/report/cluster/page_words.h"
-#include "sim/report/cluster/web.h"
+#include "sim/report/cluster/cluster_html.h"
 #include "sim/report/words/verdicts.h"
 
 /* ---- files: named first, since the page tells their names ---- */

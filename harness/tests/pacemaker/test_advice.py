@@ -61,7 +61,7 @@ quorum {
 """
 
 # Every command in the sources of the pages, as it is typed: for a CIB, for a running cluster, for a corosync.conf.
-SOURCES = ("sim/report/services/tell_advice.c", "sim/report/cluster/guide_pacemaker.c")
+SOURCES = ("sim/search/outage/outage_advice.c", "sim/report/cluster/guide_pacemaker.c")
 FOR_CIB = {
     "pcs property set no-quorum-policy=stop": "",
     "pcs property set placement-strategy=default": "",

@@ -37,7 +37,7 @@ def player(tmp_path_factory):
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
     folder = tmp_path_factory.mktemp("outage")
-    for name in ("sim/search/outage/tool_play", "votesim-agent", "preload.so"):
+    for name in ("sim/search/outage/tool_outage", "votesim-agent", "preload.so"):
         shutil.copy(os.path.join(ROOT, "build", name), folder)
     (folder / "cib.xml").write_text(CIB)
     (folder / "corosync.conf").write_text(corosync_conf(["alfa", "bravo"], {"two_node": 1}))

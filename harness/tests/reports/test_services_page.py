@@ -20,7 +20,7 @@ PASSWORD = "correct-horse-battery"
 def tell():
     """What is told of outcomes that were made by hand, in one of its forms: no Pacemaker is needed."""
     def told(form: str) -> str:
-        return subprocess.run([f"{ROOT}/build/sim/report/services/tool_tell", form], capture_output=True, text=True, check=True).stdout
+        return subprocess.run([f"{ROOT}/build/sim/report/services/tool_services", form], capture_output=True, text=True, check=True).stdout
     return told
 
 

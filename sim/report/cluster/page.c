@@ -10,10 +10,10 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/probe.h"
 #include "sim/search/survey/causes.h"
-#include "sim/report/cluster/helps.h"
+#include "sim/search/survey/device_benefit.h"
 #include "sim/search/survey/needs.h"
 #include "sim/report/cluster/page_words.h"
-#include "sim/report/cluster/pauses.h"
+#include "sim/report/cluster/failover.h"
 #include "sim/base/printable.h"
 
 /* One answer in the making. What the cluster survives comes first for all: a search that is interrupted is the last. */

@@ -13,7 +13,7 @@
 #include "sim/search/survey/event_orders.h"
 #include "sim/report/cluster/page_settings.h"
 #include "sim/report/cluster/software.h"
-#include "sim/report/cluster/surprises.h"
+#include "sim/search/survey/surprises.h"
 #include "sim/search/survey/survive.h"
 #include "sim/search/survey/ways.h"
 

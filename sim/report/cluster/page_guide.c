@@ -4,7 +4,7 @@
 #include <stdlib.h>
 
 #include "sim/report/cluster/page_words.h"
-#include "sim/report/cluster/pauses.h"
+#include "sim/report/cluster/failover.h"
 
 #define ABOUT_COLUMNS 22u
 #define FAULT_COLUMNS 43u

@@ -2,7 +2,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/report/services/tell_page.h"
+#include "sim/report/services/services_report.h"
 #include "sim/base/printable.h"
 
 #define LABEL_MOST 38u

@@ -1,8 +1,8 @@
 /* What a cluster does now, beside what it would do with mends in place. */
 #include <string.h>
 
-#include "sim/report/services/tell_page.h"
-#include "sim/report/services/tell_words.h"
+#include "sim/report/services/services_report.h"
+#include "sim/search/outage/outage_text.h"
 
 static void put_short(const struct paper *paper, struct tell *tell, const char *title)
 {

@@ -2,7 +2,7 @@
 #ifndef SIM_SEARCH_OUTAGE_SERVICE_RECORD_H
 #define SIM_SEARCH_OUTAGE_SERVICE_RECORD_H
 
-#include "sim/search/outage/stories.h"
+#include "sim/search/outage/outage_sequences.h"
 #include "sim/stage/watcher.h"
 
 struct record_settings {

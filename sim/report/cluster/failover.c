@@ -1,0 +1,127 @@
+#include "sim/report/cluster/failover.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/report/cluster/page_words.h"
+
+#define AT_ONCE_NS (100 * SCENARIO_MS)
+#define PROXMOX_WATCHDOG_MS 60000u
+
+static uint64_t tenths_of(uint64_t ns)
+{
+	return (ns / SCENARIO_MS + 50) / 100;
+}
+
+/* "49.5 s" */
+static char *words_exactly(uint64_t ns)
+{
+	uint64_t tenths = tenths_of(ns);
+
+	return tenths % 10
+		       ? words_format("%llu.%llu s", (unsigned long long)tenths / 10, (unsigned long long)tenths % 10)
+		       : words_format("%llu s", (unsigned long long)tenths / 10);
+}
+
+static char *words_pause(uint64_t ns)
+{
+	char *time, *text;
+
+	if (ns < AT_ONCE_NS)
+		return words_format("no pause");
+	time = words_exactly(ns);
+	text = words_format("up to %s", time);
+	free(time);
+	return text;
+}
+
+char *pauses_says(const struct page *page, enum fault fault, bool alone)
+{
+	const struct fault_told *told = &(alone ? page->faults.alone : page->faults.served)[fault];
+	char *pause, *text;
+
+	if (told->who == WHO_NOBODY)
+		return words_format(fault == FAULT_SPLIT ? "until it heals" : "until it is back");
+	pause = words_pause(told->until_on.most_ns);
+	text = words_format("%s%s", pause,
+			    told->who == WHO_BOTH_PARTS ? ", then BOTH"
+			    : told->who == WHO_DEPENDS  ? ", or longer"
+							: "");
+	free(pause);
+	return text;
+}
+
+char *pauses_why(const struct page *page)
+{
+	const struct scenario *scenario = page->scenario;
+	char *token = words_exactly(scenario_token_ms(scenario) * SCENARIO_MS);
+	char *consensus = words_exactly(scenario_consensus_ms(scenario) * SCENARIO_MS), *text;
+
+	text = words_format(
+		"A failure shows after the token's timeout, %s. The others then agree on who is left: consensus, "
+		"%s.%s",
+		token, consensus,
+		scenario->node_count > 2 && scenario->totem.token_coefficient_ms
+			? " Both grow with the number of nodes."
+			: "");
+	free(token);
+	free(consensus);
+	return text;
+}
+
+uint64_t pauses_watchdog_ns(const struct page *page)
+{
+	return page->software == SOFTWARE_PROXMOX ? PROXMOX_WATCHDOG_MS * SCENARIO_MS : 0;
+}
+
+#define SHORT_COEFFICIENT_MS 125u
+
+/* With a smaller share for each node. */
+static char *advise(const struct scenario *scenario)
+{
+	struct totem shorter = scenario->totem;
+	struct totem_times times;
+	char *time, *text;
+
+	if (scenario->totem.token_coefficient_ms <= SHORT_COEFFICIENT_MS || scenario->nodelist_count < 3)
+		return words_format("Give totem shorter times: token, consensus.");
+	shorter.token_coefficient_ms = SHORT_COEFFICIENT_MS;
+	times = totem_times(&shorter, scenario->nodelist_count);
+	time = words_exactly((times.token_ms + times.consensus_ms) * SCENARIO_MS);
+	text = words_format(
+		"With token_coefficient: %u in totem the pause is %s, which wants a network that is fast between all "
+		"nodes.",
+		SHORT_COEFFICIENT_MS, time);
+	free(time);
+	return text;
+}
+
+/* A second node that fails while the others agree makes them begin that anew. */
+void pauses_warn(struct page *page)
+{
+	const struct fault_told *told = &page->faults.served[FAULT_POWER_LOSS];
+	uint64_t most_ms = told->until_on.most_ns / SCENARIO_MS, again_ms = scenario_consensus_ms(page->scenario);
+	char *pause, *again, *advice;
+
+	if (page->software != SOFTWARE_PROXMOX || told->who == WHO_NOBODY || most_ms + again_ms < PROXMOX_WATCHDOG_MS)
+		return;
+	pause = words_exactly(told->until_on.most_ns);
+	again = words_exactly(again_ms * SCENARIO_MS);
+	advice = advise(page->scenario);
+	if (most_ms >= PROXMOX_WATCHDOG_MS)
+		settings_warn(&page->settings, page->scenario, "watchdog",
+			      "After one crash nobody goes on for up to %s. The watchdog of nodes that run HA guests "
+			      "runs out after 60 "
+			      "s: ONE CRASH RESETS ALL OF THEM. %s",
+			      pause, advice);
+	else
+		settings_warn(
+			&page->settings, page->scenario, "watchdog",
+			"After one crash nobody goes on for up to %s, and a second one in that time adds up to %s. "
+			"The watchdog "
+			"of nodes that run HA guests runs out after 60 s: two crashes can reset all of them. %s",
+			pause, again, advice);
+	free(pause);
+	free(again);
+	free(advice);
+}

@@ -1,0 +1,109 @@
+/*
+ * Each story is a scenario that the reader takes, and its events begin with the steps that are told.
+ */
+#include "sim/search/outage/outage_sequences.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+static struct cib_service services[] = {{.id = "ip", .kind = CIB_SINGLE, .instances_max = 1},
+					{.id = "clock", .kind = CIB_CLONE, .instances_max = 3, .colocation = 1}};
+static const char cluster[] = "scenario: t\ncluster: {nodes: 3}\nsteps:\n  - start: all\n";
+
+/* The same without its files. */
+static void read_without_files(const char *scenario, struct scenario_set *set)
+{
+	static const char files[] = "cluster: {corosync_conf: corosync.conf}";
+	const char *at = strstr(scenario, files);
+	char text[8192], message[1024] = "";
+
+	assert_non_null(at);
+	snprintf(text, sizeof text, "%.*scluster: {nodes: 3}%s", (int)(at - scenario), scenario, at + strlen(files));
+	if (scenario_parse(text, strlen(text), "t.yaml", set, message, sizeof message) != 0)
+		fail_msg("%s\n%s", message, text);
+}
+
+static enum verb verb_of(enum outage_kind kind)
+{
+	static const enum verb verbs[OUTAGE_KIND_COUNT] = {
+		[OUTAGE_CRASH] = VERB_CRASH,         [OUTAGE_RETURN] = VERB_START,
+		[OUTAGE_CUT_OFF] = VERB_PARTITION,   [OUTAGE_HALVES] = VERB_PARTITION,
+		[OUTAGE_SHORT_CUT] = VERB_PARTITION, [OUTAGE_HEAL] = VERB_HEAL,
+		[OUTAGE_POWER_LOSS] = VERB_CRASH,    [OUTAGE_ONE_BACK] = VERB_START,
+		[OUTAGE_SERVICE_FAILS] = VERB_RUN,   [OUTAGE_STOP_FAILS] = VERB_RUN,
+		[OUTAGE_FENCING_SILENT] = VERB_RUN,
+	};
+
+	return verbs[kind];
+}
+
+static void stories_are_scenarios(void **state)
+{
+	struct scenario_set nodes, set;
+	char message[1024];
+	struct outcome outcome = {.node_count = 3,
+				  .nodes = {"alfa", "bravo", "charlie"},
+				  .services = {.count = 2, .colocation_count = 2, .services = services},
+				  .fences = true};
+	struct outage_plan plan = {.events = 2, .seeds = 1};
+	const struct story_script *scripts;
+
+	(void)state;
+	assert_int_equal(scenario_parse(cluster, strlen(cluster), "t.yaml", &nodes, message, sizeof message), 0);
+	plan.cluster = nodes.scenarios;
+	scripts = stories_make(&outcome, &plan);
+	assert_int_equal(outcome.story_count, 3 + 3 + 3 + 3 + 3 + 3 + 6 + 6);
+	for (uint32_t i = 0; i < outcome.story_count; i++) {
+		const struct outcome_story *story = &outcome.stories[i];
+
+		read_without_files(story->scenario, &set);
+		assert_int_equal(set.scenarios->step_count, scripts[i].last + 1);
+		for (uint32_t event = 0; event < story->event_count; event++)
+			assert_int_equal(set.scenarios->steps[scripts[i].steps[event]].verb,
+					 verb_of(story->events[event].kind));
+		scenario_free(&set);
+	}
+	scenario_free(&nodes);
+	outcome_free(&outcome);
+}
+
+/* A page comes in minutes: of a large cluster the rarer failures are left out, and counted. */
+static void what_would_take_too_long_is_left_out(void **state)
+{
+	struct cib_service many[40] = {{.id = "ip", .kind = CIB_SINGLE, .instances_max = 1}};
+	struct outcome all = {.node_count = 3,
+			      .nodes = {"alfa", "bravo", "charlie"},
+			      .services = {.count = 40, .colocation_count = 1, .services = many},
+			      .fences = true};
+	struct outcome quick = all;
+	struct outage_plan plan = {.events = 2, .seeds = 3};
+	struct scenario_set nodes;
+	char message[1024];
+
+	(void)state;
+	for (uint32_t i = 1; i < 40; i++)
+		many[i] = many[0];
+	assert_int_equal(scenario_parse(cluster, strlen(cluster), "t.yaml", &nodes, message, sizeof message), 0);
+	plan.cluster = nodes.scenarios;
+	(void)stories_make(&all, &plan);
+	assert_int_equal(all.left_out, 0);
+	plan.is_quick = true;
+	(void)stories_make(&quick, &plan);
+	assert_int_equal(quick.story_count, 8);
+	assert_int_equal(quick.left_out, all.story_count - 8);
+	assert_string_equal(quick.stories[0].name, all.stories[0].name);
+	scenario_free(&nodes);
+	outcome_free(&all);
+	outcome_free(&quick);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {cmocka_unit_test(stories_are_scenarios),
+					   cmocka_unit_test(what_would_take_too_long_is_left_out)};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,352 @@
+#include "sim/search/survey/surprises.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/search/survey/page_device.h"
+#include "sim/report/cluster/page_words.h"
+
+#define MOMENTS 10u /* of the clocks */
+
+struct surprise_finder {
+	struct surprises *surprises;
+	const struct scenario *scenario;
+	const struct conf_device *conf;
+	const struct faults *faults;
+	struct page_trial trial;
+	struct node_range all, first, second; /* parts of a split */
+};
+
+static void add_surprise(struct surprise_finder *finder, const char *id, char *says)
+{
+	ALWAYS(finder->surprises->count < SURPRISES_MAX);
+	finder->surprises->all[finder->surprises->count++] = (struct surprise){id, says};
+}
+
+/* ---- who has the vote ---- */
+
+static void find_first_boot(struct surprise_finder *finder)
+{
+	struct conf_device without = *finder->conf;
+	bool tie_breaker_decides;
+
+	if (finder->faults->served[FAULT_BOOT_APART].who != WHO_BOOTS_FIRST)
+		return;
+	without.keep_active = false;
+	tie_breaker_decides = faults_who(finder->scenario, &without, FAULT_BOOT_APART) != WHO_BOOTS_FIRST;
+	add_surprise(
+		finder, "first-boot",
+		words_format(
+			"When both parts of a split cluster boot, the one that is up first has the vote and keeps "
+			"it, whatever the tie breaker says. %s",
+			tie_breaker_decides
+				? "With keep_active_partition_tie_breaker: off in the net section the tie "
+				  "breaker decides."
+				: "Boot the part first that is to go on."));
+}
+
+static void find_lone_winner(struct surprise_finder *finder)
+{
+	struct conf_device lowest = *finder->conf;
+
+	if (finder->faults->served[FAULT_SPLIT].who != WHO_SOME)
+		return;
+	lowest.tie_breaker = "lowest";
+	add_surprise(finder, "lone-winner",
+		     words_format("When the network splits into halves, the node that is the tie breaker has the "
+				  "vote alone: the "
+				  "other nodes of its half stop, too.%s",
+				  faults_who(finder->scenario, &lowest, FAULT_SPLIT) == WHO_FIRST_PART
+					  ? " With tie_breaker: lowest a whole half goes on."
+					  : ""));
+}
+
+/* Halves split, and those that go on lose power. */
+static void lose_winners(struct surprise_finder *finder, struct node_range *losers)
+{
+	struct page_trial *trial = &finder->trial;
+	bool first_wins;
+
+	trial_restart(trial);
+	trial_split(trial, finder->first.count);
+	first_wins = trial_going(trial, finder->first) > 0;
+	*losers = first_wins ? finder->second : finder->first;
+	trial_nodes(trial, VERB_CRASH, first_wins ? finder->first : finder->second);
+}
+
+static void find_not_asked_again(struct surprise_finder *finder)
+{
+	struct page_trial *trial = &finder->trial;
+	struct node_range losers;
+	bool restart_helps;
+
+	if (finder->faults->served[FAULT_SPLIT].who == WHO_NOBODY || finder->first.count != finder->second.count)
+		return;
+	lose_winners(finder, &losers);
+	if (trial_going(trial, finder->all))
+		return;
+	trial_nodes(trial, VERB_STOP, losers);
+	trial_nodes(trial, VERB_START, losers);
+	restart_helps = trial_going(trial, losers) == losers.count;
+	add_surprise(finder, "not-asked-again",
+		     words_format("The part that a split stops stays without quorum when the other part dies. %s",
+				  restart_helps ? "Restart corosync there, once the others are surely down."
+						: "It waits for the others."));
+}
+
+/* The server votes for one that is gone: it has not noticed yet. */
+static void find_power_loss(struct surprise_finder *finder)
+{
+	const struct fault_told *told = &finder->faults->served[FAULT_POWER_LOSS];
+	struct conf_device ffsplit = *finder->conf;
+	char *node;
+
+	if (told->who != WHO_DEPENDS)
+		return;
+	ffsplit.algorithm = "ffsplit";
+	node = words_one_node(finder->scenario, told->fatal);
+	add_surprise(finder, "power-loss",
+		     words_format("When node %s loses power the others can stop, too: the server may decide before "
+				  "it has noticed "
+				  "that the node is gone.%s",
+				  node,
+				  faults_who(finder->scenario, &ffsplit, FAULT_POWER_LOSS) == WHO_OTHERS
+					  ? " With algorithm: ffsplit and votes: 1 they go on."
+					  : ""));
+	free(node);
+}
+
+/* ---- boots ---- */
+
+static void find_boot_alone(struct surprise_finder *finder)
+{
+	const struct vq_config *config = finder->scenario->nodes[0].config;
+	struct page_trial *trial = &finder->trial;
+
+	if (!config->wait_for_all)
+		return;
+	trial_restart(trial);
+	trial_nodes(trial, VERB_CRASH, finder->all);
+	trial_nodes(trial, VERB_START, finder->first);
+	if (!trial_going(trial, finder->first))
+		return;
+	add_surprise(finder, "boot-alone",
+		     words_format("wait_for_all does not hold back %s that %s alone and reach%s the device's server: "
+				  "quorate at "
+				  "once. Only fencing makes sure that the others are down.",
+				  finder->first.count == 1 ? "a node" : "half of the nodes",
+				  finder->first.count == 1 ? "boots" : "boot", finder->first.count == 1 ? "es" : ""));
+}
+
+/* ---- the server ---- */
+
+static bool survives_without_device(const struct surprise_finder *finder)
+{
+	struct scenario scenario;
+	enum who who;
+
+	if (!device_take_out(finder->scenario, &scenario))
+		return false;
+	who = faults_who(&scenario, NULL, FAULT_POWER_LOSS);
+	device_put_back(&scenario);
+	return who == WHO_OTHERS;
+}
+
+static void find_server_needed(struct surprise_finder *finder)
+{
+	if (finder->faults->alone[FAULT_POWER_LOSS].who != WHO_NOBODY || !survives_without_device(finder))
+		return;
+	add_surprise(
+		finder, "server-needed",
+		words_format(
+			"Without its server the cluster does not survive the failure of one node; without a quorum "
+			"device it would. Keep the server up, or leave the device out."));
+}
+
+/* The server ends and comes back, before or after the last node has failed. How many go on? */
+static uint32_t return_server(struct surprise_finder *finder, bool before)
+{
+	struct page_trial *trial = &finder->trial;
+	struct node_range last = {finder->all.count - 1, 1};
+
+	trial_restart(trial);
+	trial_server(trial, SERVER_DIES);
+	if (before)
+		trial_server(trial, SERVER_RETURNS);
+	trial_nodes(trial, VERB_CRASH, last);
+	if (!before)
+		trial_server(trial, SERVER_RETURNS);
+	return trial_going(trial, finder->all);
+}
+
+static bool find_late_return(struct surprise_finder *finder)
+{
+	if (finder->faults->served[FAULT_SERVER_ENDS].who != WHO_OTHERS || !return_server(finder, true) ||
+	    return_server(finder, false))
+		return false;
+	add_surprise(finder, "late-return",
+		     words_format("When the server ends all nodes stay quorate, but the next node that fails stops "
+				  "them all, and "
+				  "then the server's return does not help. Bring it back before that."));
+	return true;
+}
+
+/* ---- time ---- */
+
+#define BRIEF_NS (1000 * SCENARIO_MS)
+
+static void find_both_quorate(struct surprise_finder *finder)
+{
+	const struct fault_told *told = &finder->faults->served[FAULT_CUT_OFF];
+	char *time;
+
+	if (!told->both.count || told->both.most_ns < BRIEF_NS)
+		return;
+	time = words_seconds(told->both.most_ns, told->both.most_ns);
+	add_surprise(finder, "both-quorate",
+		     words_format("A node that loses the others and the server at once says that it is quorate for "
+				  "up to %s more "
+				  "after the others go on. Fencing covers that time.",
+				  time));
+	free(time);
+}
+
+#define REBOOT_NS (3000 * SCENARIO_MS)
+
+/* From its loss of power until all go on. */
+static uint64_t reboot_ns(struct page_trial *trial, uint64_t round_ns)
+{
+	uint64_t most_ns = 0;
+
+	for (uint32_t moment = 0; moment < MOMENTS; moment++) {
+		uint64_t on_ns;
+
+		trial_restart(trial);
+		trial_wait(trial, round_ns * moment / MOMENTS);
+		trial_reboot(trial, 0, REBOOT_NS);
+		on_ns = REBOOT_NS + trial_until_on_ns(trial, (struct node_range){0, trial->node_count});
+		most_ns = on_ns > most_ns ? on_ns : most_ns;
+	}
+	return most_ns;
+}
+
+/* The server has not given up its old connection. */
+static void find_quick_reboot(struct surprise_finder *finder)
+{
+	uint64_t round_ns = finder->faults->served[FAULT_SERVER_SILENT].until_off.most_ns / 2;
+	uint64_t with_ns = reboot_ns(&finder->trial, round_ns), without_ns;
+	struct page_trial plain;
+	char *time;
+
+	trial_open(&plain, finder->scenario, NULL);
+	without_ns = reboot_ns(&plain, 0);
+	trial_close(&plain);
+	if (with_ns < without_ns + REBOOT_NS)
+		return;
+	time = words_seconds(with_ns, with_ns);
+	add_surprise(
+		finder, "quick-reboot",
+		words_format(
+			"A node that loses power and is back within seconds still stops all nodes, for up to %s: the "
+			"server waits for its old connection. Wait, too, and restart nothing.",
+			time));
+	free(time);
+}
+
+/* A device that goes counts for its part once more. */
+static void find_device_stops(struct surprise_finder *finder)
+{
+	struct page_trial *trial = &finder->trial;
+	struct node_range winners = finder->first, losers = finder->second;
+
+	if (finder->faults->served[FAULT_SPLIT].who == WHO_SECOND_PART) {
+		winners = finder->second;
+		losers = finder->first;
+	} else if (finder->faults->served[FAULT_SPLIT].who != WHO_FIRST_PART) {
+		return;
+	}
+	if (winners.count != losers.count || winners.count < 2)
+		return;
+	trial_restart(trial);
+	trial_split(trial, finder->first.count);
+	trial_nodes(trial, VERB_QDEVICE_STOP, (struct node_range){winners.first, 1});
+	trial_nodes(trial, VERB_QDEVICE_STOP, (struct node_range){losers.first + losers.count - 1, 1});
+	if (trial_going(trial, losers))
+		add_surprise(finder, "device-stops",
+			     words_format("While the network is split, stopping corosync-qdevice on nodes can move "
+					  "the vote to the "
+					  "other part. Stop it when the network is whole."));
+}
+
+/* ---- what holds for every device ---- */
+
+/* It reads its settings once, but for heuristics. */
+static void find_reload(struct surprise_finder *finder)
+{
+	bool counts_votes = strcmp(finder->conf->algorithm, "ffsplit") == 0;
+
+	add_surprise(
+		finder, "device-reload",
+		words_format(
+			"corosync-qdevice reads the device section when it starts, and only its heuristics at a "
+			"reload. After a reload that changes more restart corosync-qdevice on each node; for "
+			"another algorithm or tie_breaker stop it on all nodes before you start the first.%s",
+			counts_votes
+				? " A reload that changes the votes of the device or of a node ends it on all nodes."
+				: ""));
+}
+
+static void find_distance(struct surprise_finder *finder)
+{
+	uint64_t most_ns = device_connect_ms(finder->scenario, finder->conf) * SCENARIO_MS / 3;
+	char *time = words_seconds(most_ns, most_ns);
+
+	add_surprise(
+		finder, "server-distance",
+		words_format("A node from which it is %s or more to the server and back never reaches the server: to "
+			     "connect takes "
+			     "three such ways, with TLS more, and connect_timeout ends it.",
+			     time));
+	free(time);
+}
+
+void surprises_find(struct surprises *surprises, const struct scenario *scenario, const struct conf_device *conf,
+		    const struct faults *faults)
+{
+	uint32_t n = scenario->node_count, half = faults_first_part(n);
+	struct surprise_finder finder = {
+		.surprises = surprises,
+		.scenario = scenario,
+		.conf = conf,
+		.faults = faults,
+		.all = {0, n},
+		.first = {0, half},
+		.second = {half, n - half},
+	};
+
+	memset(surprises, 0, sizeof *surprises);
+	if (n < 2)
+		return;
+	trial_open(&finder.trial, scenario, conf);
+	find_power_loss(&finder);
+	find_both_quorate(&finder);
+	find_first_boot(&finder);
+	find_boot_alone(&finder);
+	find_lone_winner(&finder);
+	find_not_asked_again(&finder);
+	if (!find_late_return(&finder)) /* which says as much */
+		find_server_needed(&finder);
+	find_quick_reboot(&finder);
+	find_device_stops(&finder);
+	find_reload(&finder);
+	find_distance(&finder);
+	trial_close(&finder.trial);
+}
+
+void surprises_free(struct surprises *surprises)
+{
+	for (uint32_t i = 0; i < surprises->count; i++)
+		free(surprises->all[i].says);
+	surprises->count = 0;
+}
