@@ -129,7 +129,7 @@ $(KNOW_RULES): private override CPPFLAGS += -include $(BUILD)/rules.h
 $(BUILD)/sim/report/formats/html.o: reports/html/dist/report.html
 $(BUILD)/sim/report/coverage/coverage_files.o: reports/coverage/coverage.html
 $(BUILD)/sim/report/services/services_html.o: reports/services.html
-$(BUILD)/sim/report/cluster/cluster_html.o: reports/document.html
+$(BUILD)/sim/report/document/document_html.o: reports/document.html
 
 # What is loaded before the programs on virtual nodes lies in votesim. No sanitizer of votesim's goes there.
 # The C library's headers would define some of the functions that it replaces, but for __NO_INLINE__.

@@ -108,7 +108,7 @@ static int write_files(struct page_files *files)
 
 struct web_file {
 	const struct page *page;
-	const struct page_look *look;
+	const struct doc_node *doc;
 	FILE *file;
 };
 
@@ -116,13 +116,13 @@ static void write_web(void *ctx)
 {
 	const struct web_file *web = ctx;
 
-	page_web(web->page, web->look, web->file);
+	cluster_write_html(web->page, web->doc, web->file);
 }
 
 /* 0, or EXIT_USAGE, told. */
-static int write_report(const char *folder, const struct page *page, const struct page_look *look)
+static int write_report(const char *folder, const struct page *page, const struct doc_node *doc)
 {
-	struct web_file web = {page, look, NULL};
+	struct web_file web = {page, doc, NULL};
 	char *path = words_format("%s/cluster.html", folder);
 	int status;
 
@@ -141,21 +141,31 @@ static int status_of(const struct page *page)
 	return page_count(page, true) ? EXIT_FAILED : EXIT_HELD;
 }
 
+static void print_document(struct doc_node *doc)
+{
+	doc_write_text(doc, wants_colour(1), stdout);
+	doc_free(doc);
+}
+
 static int print_one(const struct page_command *command, const struct scenario *scenario, struct page *page)
 {
-	const struct page_look look = {wants_colour(1), command->ways_max};
+	const struct page_look look = {command->ways_max};
 	struct page_files files = {.folder = command->folder};
 	int status;
 
 	if (command->folder)
 		name_files(&files, scenario, page);
 	if (!command->json) {
-		page_print(page, &look, stdout);
+		print_document(page_document(page, &look));
 		(void)fflush(stdout);
 	}
 	status = write_files(&files);
-	if (command->report_folder && write_report(command->report_folder, page, &look) != 0)
-		status = EXIT_USAGE;
+	if (command->report_folder) { /* built again: scenarios that could not be written are no longer named */
+		struct doc_node *doc = page_document(page, &look);
+
+		status = write_report(command->report_folder, page, doc) != 0 ? EXIT_USAGE : status;
+		doc_free(doc);
+	}
 	if (command->json) /* for programs: what is not there has no name */
 		page_json(page, stdout);
 	return status ? status : status_of(page);
@@ -179,7 +189,7 @@ static int report_starved(void)
 
 int command_page(const struct page_command *command, const struct scenario *scenario, const struct scenario *other)
 {
-	const struct page_look look = {wants_colour(1), command->ways_max};
+	const struct page_look look = {command->ways_max};
 	struct page page, other_page;
 	int status;
 
@@ -199,7 +209,7 @@ int command_page(const struct page_command *command, const struct scenario *scen
 			 page_stopped(&other_page)) /* what only one was asked is no difference */
 			fputs("votesim: interrupted; there is nothing to compare yet\n", stderr);
 		else
-			page_compare(&page, &other_page, &look, stdout);
+			print_document(page_compare(&page, &other_page, &look));
 		page_free(&other_page);
 	}
 	page_free(&page);

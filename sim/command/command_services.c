@@ -1,4 +1,4 @@
-/* Plays the stories, prints the page, writes reports and scenarios. */
+/* Runs the fault sequences, prints the report, and writes the HTML report and the scenarios. */
 #include "sim/command/command_services.h"
 
 #include <errno.h>
@@ -16,7 +16,6 @@
 #include "sim/base/ensure.h"
 #include "sim/search/outage/advice_trials.h"
 #include "sim/report/services/services_report.h"
-#include "sim/search/outage/outage_text.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"
 #include "sim/report/terminal/explore_pace.h"
@@ -27,11 +26,11 @@
 
 /* ---- options ---- */
 
-static int take_mend(struct services_command *command, const char *text)
+static int parse_change(struct services_command *command, const char *text)
 {
-	if (command->mend_count == SERVICES_MENDS_MAX)
-		return usage_error("explore takes at most %u --try", SERVICES_MENDS_MAX);
-	command->mends[command->mend_count++] = text;
+	if (command->change_count == SERVICES_CHANGES_MAX)
+		return usage_error("explore takes at most %u --try", SERVICES_CHANGES_MAX);
+	command->changes[command->change_count++] = text;
 	return 0;
 }
 
@@ -46,7 +45,7 @@ int take_services_option(struct services_command *command, const struct option_g
 	case OPTION_PACEMAKER:
 		return parse_pacemaker_option(given->text);
 	case OPTION_TRY:
-		return take_mend(command, given->text);
+		return parse_change(command, given->text);
 	case OPTION_DURATIONS:
 		command->durations = given->text;
 		return 0;
@@ -57,7 +56,7 @@ int take_services_option(struct services_command *command, const struct option_g
 		command->seeds = (uint32_t)given->number;
 		return 0;
 	case OPTION_SAVE:
-		command->save_folder = given->text;
+		command->save_directory = given->text;
 		return 0;
 	case OPTION_PAGE:
 		command->report_folder = given->text;
@@ -72,51 +71,54 @@ bool services_asked(const struct services_command *command)
 	return command->cib_path != NULL || (command->option != NULL && strcmp(command->option, "report") != 0);
 }
 
-/* ---- playing ---- */
+/* ---- running ---- */
 
-struct services_watch { /* who waits at a terminal */
+struct services_progress { /* progress on a terminal */
 	const struct services_command *command;
 	const char *title;
 	struct explore_pace pace;
-	bool shows, told[TELL_TROUBLE_COUNT];
+	bool visible, printed[PROBLEM_COUNT];
 };
 
-/* Each kind of trouble as soon as it is found. */
-static void tell_first(struct services_watch *watch, const struct outcome *outcome)
+/* Prints each kind of problem as soon as it is found. */
+static void print_new_findings(struct services_progress *display, const struct outcome *outcome)
 {
-	const struct paper paper = {stderr, false};
-	struct tell tell;
+	struct doc_node *doc = doc_create("%s", "");
+	struct outage_analysis analysis;
 
-	tell_make(&tell, outcome);
-	for (uint32_t i = 0; i < tell.finding_count; i++) {
-		const struct tell_finding *finding = &tell.findings[i];
+	analysis_make(&analysis, outcome);
+	for (uint32_t i = 0; i < analysis.finding_count; i++) {
+		const struct outage_finding *finding = &analysis.findings[i];
 
-		if (watch->told[finding->trouble])
+		if (display->printed[finding->problem])
 			continue;
-		watch->told[finding->trouble] = true;
-		fputs("\r\033[K", stderr);
-		paper_put(&paper, INK_PLAIN, 2, "%s", tell_headline(&tell, finding));
+		display->printed[finding->problem] = true;
+		doc_item(doc, DOC_PLAIN, "", "%s", services_headline(&analysis, finding));
 	}
-	tell_free(&tell);
+	fputs(doc->first ? "\r\033[K" : "", stderr);
+	doc_write_text(doc, false, stderr);
+	doc_free(doc);
+	analysis_free(&analysis);
 }
 
-static bool show_progress(void *ctx, const struct outcome *outcome, uint32_t story, uint32_t played, uint32_t total)
+static bool show_progress(void *ctx, const struct outcome *outcome, uint32_t sequence, uint32_t finished,
+			  uint32_t total)
 {
-	struct services_watch *watch = ctx;
-	double seconds = pace_seconds(&watch->pace);
+	struct services_progress *display = ctx;
+	double seconds = pace_seconds(&display->pace);
 
-	if (watch->shows) {
-		if (story != OUTAGE_NOBODY)
-			tell_first(watch, outcome);
-		fprintf(stderr, "\r\033[K%s%u of %u runs", watch->title, played, total);
-		if (played != 0)
-			fprintf(stderr, ", about %.0f s left", seconds * (total - played) / played);
-		if (outcome->begun != NULL) {
+	if (display->visible) {
+		if (sequence != OUTAGE_NONE)
+			print_new_findings(display, outcome);
+		fprintf(stderr, "\r\033[K%s%u of %u runs", display->title, finished, total);
+		if (finished != 0)
+			fprintf(stderr, ", about %.0f s left", seconds * (total - finished) / finished);
+		if (outcome->started != NULL) {
 			fputs(": ", stderr);
-			put_printable_first(stderr, outcome->begun);
+			put_printable_first(stderr, outcome->started);
 		}
 	}
-	return *watch->command->stop == 0;
+	return *display->command->stop == 0;
 }
 
 static uint32_t all_cores(void)
@@ -141,21 +143,21 @@ static struct outage_plan plan_of(const struct services_command *command, const 
 	};
 }
 
-/* 0 or EXIT_USAGE, told. */
-static int play_services(const struct services_command *command, struct outage_plan plan, const char *title,
-			 struct outcome *outcome)
+/* Returns 0, or EXIT_USAGE after printing an error. */
+static int run_search(const struct services_command *command, struct outage_plan plan, const char *title,
+		      struct outcome *outcome)
 {
-	struct services_watch watch = {.command = command, .title = title, .shows = takes_escapes(2)};
+	struct services_progress display = {.command = command, .title = title, .visible = takes_escapes(2)};
 	char why[2048];
-	bool played;
+	bool finished;
 
 	plan.progress = show_progress;
-	plan.ctx = &watch;
-	pace_begin(&watch.pace);
-	played = outage_play(&plan, outcome, why, sizeof(why));
-	if (watch.shows)
+	plan.ctx = &display;
+	pace_begin(&display.pace);
+	finished = outage_run_all(&plan, outcome, why, sizeof(why));
+	if (display.visible)
 		fputs("\r\033[K", stderr);
-	if (played)
+	if (finished)
 		return 0;
 	put_printable_first(stderr, why);
 	fputc('\n', stderr);
@@ -164,46 +166,46 @@ static int play_services(const struct services_command *command, struct outage_p
 
 /* ---- files ---- */
 
-struct services_page {
-	struct tell now, mended;
-	struct tell *with; /* &mended; NULL: nothing was to be mended */
-	struct tell *kept; /* whose stories are saved */
-	bool is_resumed;   /* mended: without states of the moment */
-	char *mends;       /* "fencing, property no-quorum-policy=stop" */
+struct services_output {
+	struct outage_analysis now, changed;
+	struct outage_analysis *with;  /* &changed, or NULL if no change was tried */
+	struct outage_analysis *saved; /* the one whose sequences --save writes */
+	bool is_resumed;               /* `changed` is the cluster without its temporary states */
+	char *changes;                 /* "fencing, property no-quorum-policy=stop" */
 	FILE *file;
 };
 
-static char *joined_name(const char *folder, const char *name)
+static char *join_path(const char *directory, const char *name)
 {
 	char *path;
 
-	if (asprintf(&path, "%s/%s", folder, name) < 0)
+	if (asprintf(&path, "%s/%s", directory, name) < 0)
 		memory_out();
 	return path;
 }
 
 static void write_html(void *ctx)
 {
-	struct services_page *page = ctx;
+	struct services_output *output = ctx;
 
-	tell_html(&page->now, page->with, page->mends, page->file);
+	services_html(&output->now, output->with, output->changes, output->file);
 }
 
-/* 0 or EXIT_USAGE, told. */
-static int write_report(const char *folder, struct services_page *page)
+/* Returns 0, or EXIT_USAGE after printing an error. */
+static int write_report(const char *directory, struct services_output *output)
 {
-	char *path = joined_name(folder, "services.html");
+	char *path = join_path(directory, "services.html");
 	int status;
 
-	page->file = output_open(path);
-	status = page->file == NULL ? cannot_write(path) : output_write(page->file, path, write_html, page);
+	output->file = output_open(path);
+	status = output->file == NULL ? cannot_write(path) : output_write(output->file, path, write_html, output);
 	free(path);
 	return status;
 }
 
 struct saved_scenario {
-	struct tell *tell;
-	struct tell_finding *finding; /* NULL: all that was survived */
+	struct outage_analysis *analysis;
+	struct outage_finding *finding; /* NULL: all survived sequences */
 };
 
 static void write_scenario(const void *ctx, FILE *to)
@@ -211,27 +213,27 @@ static void write_scenario(const void *ctx, FILE *to)
 	const struct saved_scenario *saved = ctx;
 
 	if (saved->finding)
-		tell_write_scenario(saved->tell, saved->finding, to);
+		services_write_finding(saved->analysis, saved->finding, to);
 	else
-		tell_write_survived(saved->tell, to);
+		services_write_survived(saved->analysis, to);
 }
 
-static int save_scenario(const char *folder, const char *name, const struct saved_scenario *saved)
+static int save_scenario(const char *directory, const char *name, const struct saved_scenario *saved)
 {
-	char *text = print_to_string(write_scenario, saved), *path = finding_file_path(folder, name, text);
+	char *text = print_to_string(write_scenario, saved), *path = finding_file_path(directory, name, text);
 	int status = finding_file_write(path, text);
 
 	if (status == 0 && saved->finding)
-		saved->finding->file = tell_text(saved->tell, "%s", path);
+		saved->finding->file = analysis_format(saved->analysis, "%s", path);
 	free(path);
 	free(text);
 	return status;
 }
 
-/* The scenarios name these two files, so they cannot have other names. Both are written, or neither. */
-static int save_inputs(const char *folder, const struct outcome *outcome)
+/* The scenarios refer to these two files by name. Either both are written, or neither. */
+static int save_inputs(const char *directory, const struct outcome *outcome)
 {
-	char *cib = joined_name(folder, "cib.xml"), *conf = joined_name(folder, "corosync.conf");
+	char *cib = join_path(directory, "cib.xml"), *conf = join_path(directory, "corosync.conf");
 	const char *conflict = finding_file_conflicts(cib, outcome->cib_text)     ? cib
 			       : finding_file_conflicts(conf, outcome->conf_text) ? conf
 										  : NULL;
@@ -251,144 +253,148 @@ static int save_inputs(const char *folder, const struct outcome *outcome)
 	return status;
 }
 
-/* Each finding, what was survived, and the two files that all of them are played with. */
-static int save_services(const char *folder, struct tell *tell)
+/* One scenario per finding, one file of survived failures, and the two input files that they share. */
+static int save_services(const char *directory, struct outage_analysis *analysis)
 {
-	int status = save_inputs(folder, tell->outcome);
+	int status = save_inputs(directory, analysis->outcome);
 
-	for (uint32_t i = 0; i < tell->finding_count && status == 0; i++) {
-		const char *name = tell_file_name(tell, &tell->findings[i]);
+	for (uint32_t i = 0; i < analysis->finding_count && status == 0; i++) {
+		const char *name = services_scenario_name(analysis, &analysis->findings[i]);
 
 		if (name != NULL)
-			status = save_scenario(folder, name, &(struct saved_scenario){tell, &tell->findings[i]});
+			status = save_scenario(directory, name,
+					       &(struct saved_scenario){analysis, &analysis->findings[i]});
 	}
-	if (status == 0 && tell_count_survived(tell) != 0)
-		status = save_scenario(folder, "survived", &(struct saved_scenario){tell, NULL});
+	if (status == 0 && services_count_survived(analysis) != 0)
+		status = save_scenario(directory, "survived", &(struct saved_scenario){analysis, NULL});
 	return status;
 }
 
-/* ---- the page ---- */
+/* ---- the report ---- */
 
-static void print_services(const struct services_command *command, struct services_page *page)
+static void print_services(const struct services_command *command, struct services_output *output)
 {
-	const struct paper paper = {stdout, wants_colour(1)};
+	if (command->json) {
+		services_json(&output->now, output->with, output->changes, stdout);
+	} else {
+		struct doc_node *doc = output->with == NULL ? services_document(&output->now)
+				       : output->is_resumed
+					       ? services_document_resumed(&output->now, output->with)
+					       : services_comparison(&output->now, output->with, output->changes);
 
-	if (command->json)
-		tell_json(&page->now, page->with, page->mends, stdout);
-	else if (page->is_resumed)
-		tell_print_both(&page->now, page->with, &paper);
-	else if (page->with != NULL)
-		tell_compare(&page->now, page->with, page->mends, &paper);
-	else
-		tell_print(&page->now, &paper);
+		doc_write_text(doc, wants_colour(1), stdout);
+		doc_free(doc);
+	}
 	(void)fflush(stdout);
 }
 
-/* Of the cluster as it would be, where that was asked for. */
-static int status_of(const struct services_page *page)
+/* With --try, the status refers to the changed cluster. */
+static int status_of(const struct services_output *output)
 {
-	const struct tell *tell = page->with ? page->with : &page->now;
-	const struct outcome_story *story;
+	const struct outage_analysis *analysis = output->with ? output->with : &output->now;
+	const struct outcome_sequence *sequence;
 	const char *reason = NULL;
 
-	if (tell_count_errors(&page->now, &reason) || tell_count_errors(tell, &reason)) {
+	if (analysis_count_errors(&output->now, &reason) || analysis_count_errors(analysis, &reason)) {
 		fputs("votesim: not all runs could be executed: ", stderr);
 		put_printable(stderr, reason);
 		fputc('\n', stderr);
 		return EXIT_USAGE;
 	}
-	if (tell_endless(tell, &story) != NULL)
+	if (analysis_unsettled_run(analysis, &sequence) != NULL)
 		return EXIT_FAILED;
-	if (tell->plays == tell->troubled) {
+	if (analysis->run_count == analysis->unfinished) {
 		fputs("votesim: no run was completed, so there are no results\n", stderr);
 		return EXIT_USAGE;
 	}
-	return tell_count_mendable(tell) ? EXIT_FAILED : EXIT_HELD;
+	return analysis_count_fixable(analysis) ? EXIT_FAILED : EXIT_HELD;
 }
 
-static int tell_all(const struct services_command *command, struct services_page *page)
+static int write_outputs(const struct services_command *command, struct services_output *output)
 {
-	const struct outcome_story *story;
+	const struct outcome_sequence *sequence;
 	int status = 0;
 
-	if (command->save_folder != NULL)
-		status = save_services(command->save_folder, page->kept);
-	if (command->report_folder != NULL && write_report(command->report_folder, page) != 0)
+	if (command->save_directory != NULL)
+		status = save_services(command->save_directory, output->saved);
+	if (command->report_folder != NULL && write_report(command->report_folder, output) != 0)
 		status = EXIT_USAGE;
-	if (page->now.plays > page->now.troubled || page->now.outcome->stopped ||
-	    tell_endless(&page->now, &story) != NULL)
-		print_services(command, page);
-	return status ? status : status_of(page);
+	if (output->now.run_count > output->now.unfinished || output->now.outcome->stopped ||
+	    analysis_unsettled_run(&output->now, &sequence) != NULL)
+		print_services(command, output);
+	return status ? status : status_of(output);
 }
 
-static int open_folders(const struct services_command *command)
+static int create_directories(const struct services_command *command)
 {
-	int status = command->save_folder ? output_folder(command->save_folder) : 0;
+	int status = command->save_directory ? output_folder(command->save_directory) : 0;
 
 	return status == 0 && command->report_folder ? output_folder(command->report_folder) : status;
 }
 
-/* It is told with the finding, and not as one. */
-static void try_advice(const struct services_command *command, struct outage_plan plan, struct tell *tell)
+/* Problems that occur during a trial are not printed as findings. */
+static void try_advice(const struct services_command *command, struct outage_plan plan,
+		       struct outage_analysis *analysis)
 {
-	struct services_watch watch = {.command = command, .title = "trying what helps: ", .shows = takes_escapes(2)};
+	struct services_progress display = {
+		.command = command, .title = "trying what helps: ", .visible = takes_escapes(2)};
 
-	memset(watch.told, true, sizeof(watch.told));
+	memset(display.printed, true, sizeof(display.printed));
 	plan.progress = show_progress;
-	plan.ctx = &watch;
-	pace_begin(&watch.pace);
-	advise_try(&plan, tell);
-	if (watch.shows)
+	plan.ctx = &display;
+	pace_begin(&display.pace);
+	advice_verify(&plan, analysis);
+	if (display.visible)
 		fputs("\r\033[K", stderr);
 }
 
-/* What is asked for beside the cluster as it is: changes to try, or how it is without states of the moment. */
-static int play_mended(const struct services_command *command, struct outage_plan *plan, const struct outcome *now,
-		       struct services_page *page, struct outcome *mended)
+/* The second search, if any: with the --try changes, or without the CIB's temporary states. */
+static int run_changed(const struct services_command *command, struct outage_plan *plan, const struct outcome *now,
+		       struct services_output *output, struct outcome *changed)
 {
 	static const char *const resume[] = {CIB_RESUME};
 	int status;
 
-	page->is_resumed = command->mend_count == 0 && cib_has_temporary_state(&now->cib);
-	if (now->stopped || (command->mend_count == 0 && !page->is_resumed))
+	output->is_resumed = command->change_count == 0 && cib_has_temporary_state(&now->cib);
+	if (now->stopped || (command->change_count == 0 && !output->is_resumed))
 		return 0;
 	plan->is_brief = false;
-	plan->mends = page->is_resumed ? resume : command->mends;
-	plan->mend_count = page->is_resumed ? 1 : command->mend_count;
-	status = play_services(command, *plan,
-			       page->is_resumed ? "without states of the moment: " : "with that in place: ", mended);
-	page->with = status ? NULL : &page->mended;
+	plan->changes = output->is_resumed ? resume : command->changes;
+	plan->change_count = output->is_resumed ? 1 : command->change_count;
+	status = run_search(command, *plan,
+			    output->is_resumed ? "without states of the moment: " : "with that in place: ", changed);
+	output->with = status ? NULL : &output->changed;
 	return status;
 }
 
 int command_services(const struct services_command *command, const struct scenario *cluster)
 {
 	struct outage_plan plan = plan_of(command, cluster);
-	struct outcome now, mended;
-	struct services_page page = {.with = NULL};
-	int status = open_folders(command);
+	struct outcome now, changed;
+	struct services_output output = {.with = NULL};
+	int status = create_directories(command);
 
-	plan.is_brief = command->mend_count == 0;
+	plan.is_brief = command->change_count == 0;
 	if (status == 0)
-		status = play_services(command, plan, "", &now);
+		status = run_search(command, plan, "", &now);
 	if (status)
 		return status;
-	status = play_mended(command, &plan, &now, &page, &mended);
+	status = run_changed(command, &plan, &now, &output, &changed);
 	if (status == 0) {
-		page.mends = joined_words(plan.mends, plan.mend_count, ", ", ", ");
-		tell_make(&page.now, &now);
-		if (page.with != NULL)
-			tell_make(page.with, &mended);
-		page.kept = page.is_resumed && page.with ? page.with : &page.now;
+		output.changes = joined_words(plan.changes, plan.change_count, ", ", ", ");
+		analysis_make(&output.now, &now);
+		if (output.with != NULL)
+			analysis_make(output.with, &changed);
+		output.saved = output.is_resumed && output.with ? output.with : &output.now;
 		if (!now.stopped)
-			try_advice(command, plan, page.with ? page.with : &page.now);
-		status = tell_all(command, &page);
-		tell_free(&page.now);
-		free(page.mends);
+			try_advice(command, plan, output.with ? output.with : &output.now);
+		status = write_outputs(command, &output);
+		analysis_free(&output.now);
+		free(output.changes);
 	}
-	if (page.with != NULL) {
-		tell_free(page.with);
-		outcome_free(&mended);
+	if (output.with != NULL) {
+		analysis_free(output.with);
+		outcome_free(&changed);
 	}
 	outcome_free(&now);
 	return status;

@@ -33,7 +33,7 @@ CIB = """<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoc
 
 @pytest.fixture(scope="module")
 def player(tmp_path_factory):
-    """tool_play beside the stand-in that it needs, and the two files of a cluster."""
+    """tool_outage beside the stand-in that it needs, and the two files of a cluster."""
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
     folder = tmp_path_factory.mktemp("outage")
@@ -46,7 +46,7 @@ def player(tmp_path_factory):
 
 def first_story(folder, *mends):
     """What the first story of all comes to: a split. The others are not waited for."""
-    with subprocess.Popen([f"{folder}/tool_play", f"{folder}/corosync.conf", f"{folder}/cib.xml", "1", "1", "1", *mends],
+    with subprocess.Popen([f"{folder}/tool_outage", f"{folder}/corosync.conf", f"{folder}/cib.xml", "1", "1", "1", *mends],
                           stdout=subprocess.PIPE, text=True) as tool:
         lines = [tool.stdout.readline(), tool.stdout.readline()]
         while (line := tool.stdout.readline()).startswith("  "):

@@ -1,4 +1,4 @@
-/* The lines of the corosync.conf, and beside each what it brings. Long stretches without a word are folded. */
+/* The corosync.conf, with the effect of each setting next to its line. Long stretches without notes are folded. */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,37 +9,38 @@
 #include "sim/report/cluster/cluster_html.h"
 #include "sim/conf/conf.h"
 
-#define FOLDED_MIN 14u /* lines; fewer are shown */
-#define FOLDED_EDGE 3u /* shown of them at each end */
+#define FOLDED_MIN 14u /* shorter stretches are not folded */
+#define FOLDED_EDGE 3u /* lines that stay visible at each end */
 
-enum weight { NOTE_SAYS, NOTE_WARNS, NOTE_HARMS };
+enum note_severity { NOTE_INFO, NOTE_WARNING, NOTE_ERROR };
 
 struct line_note {
 	uint32_t line;
-	enum weight weight;
-	char *says; /* owned */
+	enum note_severity severity;
+	char *text; /* owned */
 };
 
 struct line_notes {
-	uint32_t count, room;
+	uint32_t line_count; /* of the file */
+	uint32_t count, capacity;
 	struct line_note *list;
 };
 
-/* Takes the text. */
-static void note_line(struct line_notes *notes, uint32_t line, enum weight weight, char *says)
+/* Takes ownership of `text`. */
+static void note_line(struct line_notes *notes, uint32_t line, enum note_severity severity, char *text)
 {
 	if (line == 0) {
-		free(says);
+		free(text);
 		return;
 	}
-	if (notes->count == notes->room) {
-		notes->room = notes->room ? 2 * notes->room : 16;
-		notes->list = reallocate(notes->list, notes->room, sizeof *notes->list);
+	if (notes->count == notes->capacity) {
+		notes->capacity = notes->capacity ? 2 * notes->capacity : 16;
+		notes->list = reallocate(notes->list, notes->capacity, sizeof *notes->list);
 	}
-	notes->list[notes->count++] = (struct line_note){line, weight, says};
+	notes->list[notes->count++] = (struct line_note){line, severity, text};
 }
 
-/* ---- what lines bring ---- */
+/* ---- notes ---- */
 
 static uint32_t line_of(const struct conf *conf, const char *path)
 {
@@ -57,7 +58,7 @@ static void note_totem(struct line_notes *notes, const struct page *page)
 		bool consensus = i == 2;
 		uint64_t ms = consensus ? scenario_consensus_ms(page->scenario) : scenario_token_ms(page->scenario);
 
-		note_line(notes, line_of(conf, times[i]), NOTE_SAYS,
+		note_line(notes, line_of(conf, times[i]), NOTE_INFO,
 			  words_format("%s timeout in force: %llu ms", consensus ? "The consensus" : "The token's",
 				       (unsigned long long)ms));
 	}
@@ -72,11 +73,11 @@ static void note_settings(struct line_notes *notes, const struct page *page)
 		char *path = words_format(strcmp(setting->key, "device") == 0 ? "quorum.%s.model" : "quorum.%s",
 					  setting->key);
 
-		note_line(notes, line_of(page->scenario->conf, path), NOTE_SAYS,
+		note_line(notes, line_of(page->scenario->conf, path), NOTE_INFO,
 			  words_format("%c%s", toupper((unsigned char)setting->says[0]), setting->says + 1));
 		free(path);
 	}
-	note_line(notes, line_of(page->scenario->conf, "quorum.provider"), NOTE_SAYS,
+	note_line(notes, line_of(page->scenario->conf, "quorum.provider"), NOTE_INFO,
 		  words_format("Votes are counted: quorum is %u of %u", settings->quorum, settings->expected_votes));
 }
 
@@ -84,15 +85,15 @@ static void note_nodes(struct line_notes *notes, const struct page *page)
 {
 	const struct conf *conf = page->scenario->conf;
 
-	note_line(notes, conf->node_count ? conf->node_lines[0] : 0, NOTE_SAYS,
+	note_line(notes, conf->node_count ? conf->node_lines[0] : 0, NOTE_INFO,
 		  words_format("The first of %u node%s", conf->node_count, conf->node_count == 1 ? "" : "s"));
 	for (uint32_t i = 0; i < conf->node_count; i++)
 		if (conf->nodes[i].votes != 1)
-			note_line(notes, conf->votes_lines[i], NOTE_SAYS,
+			note_line(notes, conf->votes_lines[i], NOTE_INFO,
 				  words_format("This node has %u votes", conf->nodes[i].votes));
 }
 
-/* A split brain, at the settings that bring it. */
+/* Marks the settings that allow a split brain. */
 static void note_hazards(struct line_notes *notes, const struct page *page)
 {
 	static const struct {
@@ -108,13 +109,13 @@ static void note_hazards(struct line_notes *notes, const struct page *page)
 	};
 
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++) {
-		bool met = page->settings.hazards >> causes[i].hazard & 1;
+		bool applies = page->settings.hazards >> causes[i].hazard & 1;
 
 		for (uint32_t j = 0; j < page->answer.ways.count; j++)
-			met = met || (page->answer.ways.ways[j].rule == RULE_I1 &&
-				      page->answer.ways.ways[j].hazard == causes[i].hazard);
-		if (met)
-			note_line(notes, line_of(page->scenario->conf, causes[i].path), NOTE_HARMS,
+			applies = applies || (page->answer.ways.ways[j].rule == RULE_I1 &&
+					      page->answer.ways.ways[j].hazard == causes[i].hazard);
+		if (applies)
+			note_line(notes, line_of(page->scenario->conf, causes[i].path), NOTE_ERROR,
 				  words_format("Two parts can have quorum at the same time because of this"));
 	}
 }
@@ -124,66 +125,66 @@ static void collect_notes(struct line_notes *notes, const struct page *page)
 	const struct conf *conf = page->scenario->conf;
 
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
-		note_line(notes, conf->refusals[i].line, NOTE_HARMS,
+		note_line(notes, conf->refusals[i].line, NOTE_ERROR,
 			  words_format("corosync %s does not start: %s", corosync_names(conf->refusals[i].versions),
 				       conf->refusals[i].words));
 	if (conf->device.refusal)
-		note_line(notes, conf->device.refusal_line, NOTE_HARMS,
+		note_line(notes, conf->device.refusal_line, NOTE_ERROR,
 			  words_format("corosync-qdevice does not start: %s", conf->device.refusal));
 	if (!conf->has_quorum)
-		note_line(notes, conf->provider_line, NOTE_HARMS,
+		note_line(notes, conf->provider_line, NOTE_ERROR,
 			  words_format("Without 'provider' there is no quorum"));
 	for (uint32_t i = 0; i < conf->remark_count; i++)
-		note_line(notes, conf->remark[i].line, NOTE_WARNS, words_format("%s", conf->remark[i].text));
+		note_line(notes, conf->remark[i].line, NOTE_WARNING, words_format("%s", conf->remark[i].text));
 	note_hazards(notes, page);
 	note_settings(notes, page);
 	note_totem(notes, page);
 	note_nodes(notes, page);
 	if (page->software == SOFTWARE_PROXMOX)
-		note_line(notes, line_of(conf, "totem.config_version"), NOTE_SAYS,
+		note_line(notes, line_of(conf, "totem.config_version"), NOTE_INFO,
 			  words_format("Raise this by one whenever you change the file"));
 }
 
 /* ---- lines ---- */
 
-/* The key of a cluster, also in a comment. */
+/* The cluster's secret key, even if commented out. */
 static bool is_secret(const char *line)
 {
 	line += strspn(line, " \t#");
 	return strncmp(line, "key", 3) == 0 && line[3 + strspn(line + 3, " \t")] == ':';
 }
 
-static void put_line(const struct web *web, const struct line_notes *notes, const char *line, uint32_t number)
+static void write_line(FILE *to, const struct line_notes *notes, const char *line, uint32_t number)
 {
-	static const char *const classes[] = {[NOTE_SAYS] = "says", [NOTE_WARNS] = "warn", [NOTE_HARMS] = "bad"};
-	bool told = false;
+	static const char *const classes[] = {[NOTE_INFO] = "info", [NOTE_WARNING] = "warn", [NOTE_ERROR] = "bad"};
+	bool annotated = false;
 
 	for (uint32_t i = 0; i < notes->count; i++)
-		told = told || notes->list[i].line == number;
-	fprintf(web->to, "<li id=\"L%u\"%s><span class=\"number\">%u</span><code>", number,
-		told ? " class=\"told\"" : "", number);
+		annotated = annotated || notes->list[i].line == number;
+	fprintf(to, "<li id=\"L%u\"%s><span class=\"number\">%u</span><code>", number,
+		annotated ? " class=\"annotated\"" : "", number);
 	if (is_secret(line)) {
 		char *key = words_format("%.*s", (int)(strchr(line, ':') + 1 - line), line);
 
-		web_plain(web, key);
-		fputs(" (left out)", web->to);
+		doc_html_text(key, 0, to);
+		fputs(" (left out)", to);
 		free(key);
 	} else {
-		web_plain(web, line);
+		doc_html_text(line, 0, to);
 	}
-	fputs("</code>", web->to);
+	fputs("</code>", to);
 	for (uint32_t i = 0; i < notes->count; i++) {
 		if (notes->list[i].line != number)
 			continue;
-		fprintf(web->to, "<span class=\"note %s\">", classes[notes->list[i].weight]);
-		web_text(web, notes->list[i].says);
-		fputs("</span>", web->to);
+		fprintf(to, "<span class=\"note %s\">", classes[notes->list[i].severity]);
+		doc_html_text(notes->list[i].text, notes->line_count, to);
+		fputs("</span>", to);
 	}
-	fputs("</li>\n", web->to);
+	fputs("</li>\n", to);
 }
 
-/* So many lines from this one on have no note. */
-static uint32_t untold(const struct line_notes *notes, uint32_t number, uint32_t line_count)
+/* The number of consecutive lines without a note, starting at `number`. */
+static uint32_t count_unannotated(const struct line_notes *notes, uint32_t number, uint32_t line_count)
 {
 	uint32_t next = line_count + 1;
 
@@ -193,51 +194,56 @@ static uint32_t untold(const struct line_notes *notes, uint32_t number, uint32_t
 	return next - number;
 }
 
-static void put_lines(const struct web *web, const struct line_notes *notes, char *text)
+static void write_lines(FILE *to, const struct line_notes *notes, char *text)
 {
-	uint32_t fold_end = 0, untold_shown = 0;
+	uint32_t fold_end = 0, unannotated_shown = 0;
 
-	for (uint32_t number = 1; number <= web->line_count; number++) {
+	for (uint32_t number = 1; number <= notes->line_count; number++) {
 		char *end = text + strcspn(text, "\n");
 		bool last = !*end;
-		uint32_t rest = untold(notes, number, web->line_count);
+		uint32_t rest = count_unannotated(notes, number, notes->line_count);
 
-		untold_shown = rest ? untold_shown + 1 : 0;
-		if (!fold_end && untold_shown > FOLDED_EDGE && rest >= FOLDED_MIN) {
+		unannotated_shown = rest ? unannotated_shown + 1 : 0;
+		if (!fold_end && unannotated_shown > FOLDED_EDGE && rest >= FOLDED_MIN) {
 			fold_end = number + rest - FOLDED_EDGE;
-			fprintf(web->to, "<li class=\"fold\"><details><summary>lines %u to %u</summary><ol>\n",
-				number, fold_end - 1);
+			fprintf(to, "<li class=\"fold\"><details><summary>lines %u to %u</summary><ol>\n", number,
+				fold_end - 1);
 		}
 		*end = '\0';
 		if (end > text && end[-1] == '\r')
 			end[-1] = '\0';
-		put_line(web, notes, text, number);
+		write_line(to, notes, text, number);
 		if (number + 1 == fold_end) {
-			fputs("</ol></details></li>\n", web->to);
+			fputs("</ol></details></li>\n", to);
 			fold_end = 0;
-			untold_shown = 0;
+			unannotated_shown = 0;
 		}
 		text = last ? end : end + 1;
 	}
 }
 
-void web_put_file(const struct web *web)
+uint32_t cluster_conf_lines(const struct page *page)
 {
-	const struct conf *conf = web->page->scenario->conf;
-	struct line_notes notes = {0};
-	char *text;
+	const char *at = page->scenario->conf && !page->refusal ? page->scenario->conf->text : NULL;
+	uint32_t count = 0;
 
-	if (!conf || !web->line_count)
-		return;
-	text = words_format("%s", conf->text);
-	collect_notes(&notes, web->page);
-	fputs("<section aria-labelledby=\"file\">\n<h2 id=\"file\">The file, and what its lines bring</h2>\n<ol "
-	      "class=\"file\">\n",
-	      web->to);
-	put_lines(web, &notes, text);
-	fputs("</ol>\n</section>\n", web->to);
+	for (; at && *at; at = strchr(at, '\n') ? strchr(at, '\n') + 1 : NULL)
+		count++;
+	return count;
+}
+
+void cluster_write_conf(const void *ctx, FILE *to)
+{
+	const struct page *page = ctx;
+	struct line_notes notes = {.line_count = cluster_conf_lines(page)};
+	char *text = text_copy(page->scenario->conf->text);
+
+	collect_notes(&notes, page);
+	fputs("<ol class=\"file\">\n", to);
+	write_lines(to, &notes, text);
+	fputs("</ol>\n", to);
 	for (uint32_t i = 0; i < notes.count; i++)
-		free(notes.list[i].says);
+		free(notes.list[i].text);
 	free(notes.list);
 	free(text);
 }

@@ -1,16 +1,20 @@
 /*
- * Drawings of the cluster: its nodes on their network, and who goes on after each failure. All measures are whole numbers, so
- * that the bytes are the same on any machine.
+ * SVG diagrams: the nodes on their network, and which partition stays quorate after each failure. All coordinates are
+ * integers, so that the output is identical on every host.
  */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/report/cluster/page_words.h"
-#include "sim/report/cluster/paper.h"
 #include "sim/report/cluster/cluster_html.h"
 #include "sim/conf/conf.h"
 #include "sim/base/printable.h"
+
+struct diagram_canvas {
+	const struct page *page;
+	FILE *to;
+};
 
 /* ---- the cluster ---- */
 
@@ -18,52 +22,52 @@
 #define BOX_WIDTH 82u
 #define BOX_HEIGHT 40u
 #define ROW_MAX 4u   /* boxes in a row */
-#define BOXES_MAX 8u /* more nodes are small squares */
+#define BOXES_MAX 8u /* larger clusters are drawn as small squares */
 #define NAME_MAX 12u /* characters */
-#define SQUARE 32u   /* with the room around it */
+#define SQUARE 32u   /* including the margin */
 #define SQUARES 10u  /* in a row */
-#define PIPS_MAX 40u /* votes that are drawn one by one */
+#define PIPS_MAX 40u /* up to this many votes are drawn individually */
 
-/* The first label of a name, cut where it is too long. */
+/* The name up to its first dot, truncated if too long. */
 static char *short_name(const struct page *page, uint32_t node)
 {
-	char *whole = words_one_node(page->scenario, node);
-	size_t size = strspn(whole, "0123456789.") == strlen(whole) ? strlen(whole) : strcspn(whole, ".");
-	size_t fits = utf8_cut(whole, size, NAME_MAX);
-	char *name = words_format("%.*s%s", (int)fits, whole, fits < size ? "…" : "");
+	char *full = words_one_node(page->scenario, node);
+	size_t size = strspn(full, "0123456789.") == strlen(full) ? strlen(full) : strcspn(full, ".");
+	size_t fits = utf8_cut(full, size, NAME_MAX);
+	char *name = words_format("%.*s%s", (int)fits, full, fits < size ? "…" : "");
 
-	free(whole);
+	free(full);
 	return name;
 }
 
-struct drawn_place {
+struct diagram_point {
 	uint32_t x, y;
 };
 
-/* Box number `i` of a row that has `count`. */
+/* The center of box `i` in a row of `count`. */
 static uint32_t column_x(uint32_t i, uint32_t count)
 {
 	return WIDTH * (2 * i + 1) / (2 * count);
 }
 
-static void draw_box(const struct web *web, struct drawn_place at, const char *class, const char *name,
-		     const char *below)
+static void draw_box(const struct diagram_canvas *canvas, struct diagram_point at, const char *class,
+		     const char *name, const char *below)
 {
-	fprintf(web->to, "<rect class=\"%s\" x=\"%u\" y=\"%u\" width=\"%u\" height=\"%u\" rx=\"7\"/>", class,
+	fprintf(canvas->to, "<rect class=\"%s\" x=\"%u\" y=\"%u\" width=\"%u\" height=\"%u\" rx=\"7\"/>", class,
 		at.x - BOX_WIDTH / 2, at.y, BOX_WIDTH, BOX_HEIGHT);
-	fprintf(web->to, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">", at.x, at.y + (*below ? 17 : 24));
-	web_plain(web, name);
-	fputs("</text>", web->to);
+	fprintf(canvas->to, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">", at.x, at.y + (*below ? 17 : 24));
+	doc_html_text(name, 0, canvas->to);
+	fputs("</text>", canvas->to);
 	if (!*below)
 		return;
-	fprintf(web->to, "<text class=\"small\" x=\"%u\" y=\"%u\" text-anchor=\"middle\">", at.x, at.y + 31);
-	web_plain(web, below);
-	fputs("</text>", web->to);
+	fprintf(canvas->to, "<text class=\"small\" x=\"%u\" y=\"%u\" text-anchor=\"middle\">", at.x, at.y + 31);
+	doc_html_text(below, 0, canvas->to);
+	fputs("</text>", canvas->to);
 }
 
-static void draw_wire(const struct web *web, uint32_t x, uint32_t from, uint32_t to)
+static void draw_wire(const struct diagram_canvas *canvas, uint32_t x, uint32_t from, uint32_t to)
 {
-	fprintf(web->to, "<path class=\"wire\" d=\"M%u %uV%u\"/>", x, from, to);
+	fprintf(canvas->to, "<path class=\"wire\" d=\"M%u %uV%u\"/>", x, from, to);
 }
 
 static char *votes_below(const struct page *page, uint32_t node)
@@ -74,10 +78,10 @@ static char *votes_below(const struct page *page, uint32_t node)
 							  : words_format("%u vote%s", votes, votes == 1 ? "" : "s");
 }
 
-/* Above the network and below it; the device stands last. Returns the height. */
-static uint32_t draw_boxes(const struct web *web, uint32_t links)
+/* One row above the network and one below; the quorum device comes last. Returns the height. */
+static uint32_t draw_boxes(const struct diagram_canvas *canvas, uint32_t links)
 {
-	const struct page *page = web->page;
+	const struct page *page = canvas->page;
 	uint32_t n = page->scenario->node_count, all = n + page->served, above = all <= ROW_MAX ? n : (all + 1) / 2;
 	uint32_t below = all - above, bus = BOX_HEIGHT + 30, second = bus + (links - 1) * 10 + 26;
 
@@ -90,28 +94,28 @@ static uint32_t draw_boxes(const struct web *web, uint32_t links)
 						       page->settings.device_votes == 1 ? "" : "s")
 					: votes_below(page, i);
 
-		draw_wire(web, x, is_above ? BOX_HEIGHT + 2 : bus, is_above ? bus + (links - 1) * 10 : second);
-		draw_box(web, (struct drawn_place){x, is_above ? 2 : second}, is_device ? "device" : "node", name,
-			 votes);
+		draw_wire(canvas, x, is_above ? BOX_HEIGHT + 2 : bus, is_above ? bus + (links - 1) * 10 : second);
+		draw_box(canvas, (struct diagram_point){x, is_above ? 2 : second}, is_device ? "device" : "node",
+			 name, votes);
 		free(name);
 		free(votes);
 	}
 	for (uint32_t link = 0; link < links; link++)
-		fprintf(web->to, "<path class=\"bar\" d=\"M16 %uH%u\"/>", bus + link * 10, WIDTH - 16);
+		fprintf(canvas->to, "<path class=\"bar\" d=\"M16 %uH%u\"/>", bus + link * 10, WIDTH - 16);
 	return below ? second + BOX_HEIGHT + 2 : bus + (links - 1) * 10 + 8;
 }
 
-static uint32_t draw_squares(const struct web *web)
+static uint32_t draw_squares(const struct diagram_canvas *canvas)
 {
-	uint32_t n = web->page->scenario->node_count, rows = (n + SQUARES - 1) / SQUARES;
+	uint32_t n = canvas->page->scenario->node_count, rows = (n + SQUARES - 1) / SQUARES;
 
 	for (uint32_t node = 0; node < n; node++) {
 		uint32_t x = 20 + node % SQUARES * SQUARE, y = 2 + node / SQUARES * SQUARE;
-		char *name = words_one_node(web->page->scenario, node);
+		char *name = words_one_node(canvas->page->scenario, node);
 
-		fprintf(web->to, "<g><title>");
-		web_plain(web, name);
-		fprintf(web->to,
+		fprintf(canvas->to, "<g><title>");
+		doc_html_text(name, 0, canvas->to);
+		fprintf(canvas->to,
 			"</title><rect class=\"node\" x=\"%u\" y=\"%u\" width=\"26\" height=\"26\" rx=\"5\"/><text "
 			"class=\"small\" "
 			"x=\"%u\" y=\"%u\" text-anchor=\"middle\">%u</text></g>",
@@ -121,29 +125,28 @@ static uint32_t draw_squares(const struct web *web)
 	return rows * SQUARE + 2;
 }
 
-/* One for each vote; those that quorum takes are filled. */
-static uint32_t draw_votes(const struct web *web, uint32_t y)
+/* One mark per vote; those needed for quorum are filled. */
+static uint32_t draw_votes(const struct diagram_canvas *canvas, uint32_t y)
 {
-	const struct page_settings *settings = &web->page->settings;
+	const struct page_settings *settings = &canvas->page->settings;
 	uint32_t votes = settings->expected_votes, step = votes > 20 ? 8 : 15, width = votes > 20 ? 6 : 11;
 	uint32_t left = votes <= PIPS_MAX ? (WIDTH - votes * step) / 2 : 0;
 
 	for (uint32_t i = 0; i < votes && votes <= PIPS_MAX; i++)
-		fprintf(web->to, "<rect class=\"%s\" x=\"%u\" y=\"%u\" width=\"%u\" height=\"11\" rx=\"2.5\"/>",
+		fprintf(canvas->to, "<rect class=\"%s\" x=\"%u\" y=\"%u\" width=\"%u\" height=\"11\" rx=\"2.5\"/>",
 			i < settings->quorum ? "need" : "pip", left + i * step, y, width);
 	y += votes <= PIPS_MAX ? 28 : 8;
-	fprintf(web->to, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">quorum: %u of %u votes</text>", WIDTH / 2, y,
-		settings->quorum, votes);
+	fprintf(canvas->to, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">quorum: %u of %u votes</text>", WIDTH / 2,
+		y, settings->quorum, votes);
 	return y + 8;
 }
 
-void web_draw_cluster(const struct web *web)
+void cluster_draw_topology(const void *ctx, FILE *to)
 {
-	const struct page *page = web->page;
+	const struct page *page = ctx;
 	const struct conf *conf = page->scenario->conf;
 	uint32_t n = page->scenario->node_count, links = conf && conf->link_count > 1 ? conf->link_count : 1;
-	FILE *whole = web->to;
-	struct web drawing = *web;
+	struct diagram_canvas drawing = {page, NULL}; /* buffered, because the height comes first */
 	char *drawn;
 	size_t size;
 	uint32_t height;
@@ -153,154 +156,158 @@ void web_draw_cluster(const struct web *web)
 	height = n <= BOXES_MAX ? draw_boxes(&drawing, links) : draw_squares(&drawing);
 	height = draw_votes(&drawing, height + 18);
 	fclose(drawing.to);
-	fprintf(whole,
+	fprintf(to,
 		"<figure>\n<svg viewBox=\"0 0 %u %u\" width=\"%u\" height=\"%u\" role=\"img\" aria-label=\"%u nodes "
 		"on %u "
 		"network link%s%s; quorum is %u of %u votes\">",
 		WIDTH, height, WIDTH, height, n, links, links == 1 ? "" : "s",
 		page->served ? ", with a quorum device" : "", page->settings.quorum, page->settings.expected_votes);
-	fwrite(drawn, 1, size, whole);
-	fputs("</svg>\n</figure>\n", whole);
+	fwrite(drawn, 1, size, to);
+	fputs("</svg>\n</figure>\n", to);
 	free(drawn);
 }
 
-/* ---- who goes on ---- */
+/* ---- which partition stays quorate ---- */
 
 #define CASE_WIDTH 200u
 #define CASE_HEIGHT 74u
-#define DOT 13u       /* with the room around it */
+#define DOT 13u       /* including the margin */
 #define DOT_LARGE 20u /* in small clusters */
 #define SMALL 8u      /* nodes */
 #define ROWS_MAX 4u
-#define DOTS_MAX 16u /* of a part; more are told as a number */
+#define DOTS_MAX 16u /* larger clusters show a number instead of dots */
 
-enum fate { STOPS, GOES_ON, BOTH_GO_ON };
+enum drawn_state { INQUORATE, QUORATE, SPLIT_BRAIN };
 
-struct part {
-	uint32_t count, gone; /* dots; the last of them are off */
-	enum fate fate;
+struct drawn_partition {
+	uint32_t count, down; /* nodes, and how many of them are down */
+	enum drawn_state state;
 };
 
-static void draw_dots(const struct web *web, const struct part *part, uint32_t dot, uint32_t x, uint32_t width)
+static void draw_dots(const struct diagram_canvas *canvas, const struct drawn_partition *partition, uint32_t dot,
+		      uint32_t x, uint32_t width)
 {
-	static const char *const classes[] = {[STOPS] = "off-dot", [GOES_ON] = "on-dot", [BOTH_GO_ON] = "both-dot"};
-	uint32_t fits = width < dot + 6 ? 1 : (width - 6) / dot, rows = (part->count + fits - 1) / fits, columns;
+	static const char *const classes[] = {
+		[INQUORATE] = "off-dot", [QUORATE] = "on-dot", [SPLIT_BRAIN] = "both-dot"};
+	uint32_t fits = width < dot + 6 ? 1 : (width - 6) / dot, rows = (partition->count + fits - 1) / fits, columns;
 
 	rows = rows > ROWS_MAX ? ROWS_MAX : rows;
-	columns = (part->count + rows - 1) / rows;
-	for (uint32_t i = 0; i < part->count; i++)
-		fprintf(web->to, "<circle class=\"%s\" cx=\"%u\" cy=\"%u\" r=\"%u\"/>",
-			i + part->gone >= part->count ? "gone" : classes[part->fate],
+	columns = (partition->count + rows - 1) / rows;
+	for (uint32_t i = 0; i < partition->count; i++)
+		fprintf(canvas->to, "<circle class=\"%s\" cx=\"%u\" cy=\"%u\" r=\"%u\"/>",
+			i + partition->down >= partition->count ? "gone" : classes[partition->state],
 			x + width / 2 - columns * dot / 2 + dot / 2 + i % columns * dot,
 			CASE_HEIGHT / 2 - rows * dot / 2 + dot / 2 + i / columns * dot, dot / 3);
 }
 
-static void draw_parts(const struct web *web, const struct part *parts, uint32_t count)
+static void draw_partitions(const struct diagram_canvas *canvas, const struct drawn_partition *partitions,
+			    uint32_t count)
 {
-	static const char *const classes[] = {[STOPS] = "off", [GOES_ON] = "on", [BOTH_GO_ON] = "both"};
-	uint32_t gap = 12, all = 0, x = 1, room = CASE_WIDTH - 2 - (count - 1) * gap;
+	static const char *const classes[] = {[INQUORATE] = "off", [QUORATE] = "on", [SPLIT_BRAIN] = "both"};
+	uint32_t gap = 12, all = 0, x = 1, available = CASE_WIDTH - 2 - (count - 1) * gap;
 
 	for (uint32_t i = 0; i < count; i++)
-		all += parts[i].count;
-	fprintf(web->to, "<svg viewBox=\"0 0 %u %u\" width=\"%u\" height=\"%u\" aria-hidden=\"true\">", CASE_WIDTH,
+		all += partitions[i].count;
+	fprintf(canvas->to, "<svg viewBox=\"0 0 %u %u\" width=\"%u\" height=\"%u\" aria-hidden=\"true\">", CASE_WIDTH,
 		CASE_HEIGHT, CASE_WIDTH, CASE_HEIGHT);
 	for (uint32_t i = 0; i < count; i++) {
-		/* A third of the room is shared alike, so that small parts have some. */
-		uint32_t width = room / 3 / count + room * 2 / 3 * parts[i].count / all;
+		/* A third of the width is shared equally, so that small partitions stay visible. */
+		uint32_t width = available / 3 / count + available * 2 / 3 * partitions[i].count / all;
 
-		fprintf(web->to, "<rect class=\"%s\" x=\"%u\" y=\"1\" width=\"%u\" height=\"%u\" rx=\"9\"/>",
-			classes[parts[i].fate], x, width, CASE_HEIGHT - 2);
+		fprintf(canvas->to, "<rect class=\"%s\" x=\"%u\" y=\"1\" width=\"%u\" height=\"%u\" rx=\"9\"/>",
+			classes[partitions[i].state], x, width, CASE_HEIGHT - 2);
 		if (all <= DOTS_MAX)
-			draw_dots(web, &parts[i], all <= SMALL ? DOT_LARGE : DOT, x, width);
+			draw_dots(canvas, &partitions[i], all <= SMALL ? DOT_LARGE : DOT, x, width);
 		else
-			fprintf(web->to, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">%u</text>", x + width / 2,
-				CASE_HEIGHT / 2 + 4, parts[i].count - parts[i].gone);
+			fprintf(canvas->to, "<text x=\"%u\" y=\"%u\" text-anchor=\"middle\">%u</text>", x + width / 2,
+				CASE_HEIGHT / 2 + 4, partitions[i].count - partitions[i].down);
 		x += width;
 		if (i + 1 < count)
-			fprintf(web->to, "<path class=\"cut\" d=\"M%u 6l4 16l-6 14l6 14l-4 16\"/>", x + gap / 2);
+			fprintf(canvas->to, "<path class=\"cut\" d=\"M%u 6l4 16l-6 14l6 14l-4 16\"/>", x + gap / 2);
 		x += gap;
 	}
-	fputs("</svg>", web->to);
+	fputs("</svg>", canvas->to);
 }
 
-/* Takes the texts. */
-static void put_case(const struct web *web, const struct part *parts, uint32_t count, char *title, char *says)
+/* Frees both strings. */
+static void draw_case(const struct diagram_canvas *canvas, const struct drawn_partition *partitions, uint32_t count,
+		      char *title, char *caption)
 {
-	fputs("<figure>", web->to);
-	draw_parts(web, parts, count);
-	fputs("<figcaption><strong>", web->to);
-	web_plain(web, title);
-	fputs("</strong>", web->to);
-	web_plain(web, says);
-	fputs("</figcaption></figure>\n", web->to);
+	fputs("<figure>", canvas->to);
+	draw_partitions(canvas, partitions, count);
+	fputs("<figcaption><strong>", canvas->to);
+	doc_html_text(title, 0, canvas->to);
+	fputs("</strong>", canvas->to);
+	doc_html_text(caption, 0, canvas->to);
+	fputs("</figcaption></figure>\n", canvas->to);
 	free(title);
-	free(says);
+	free(caption);
 }
 
-/* ---- nodes that are off ---- */
+/* ---- nodes that are down ---- */
 
-static void put_off(const struct web *web, uint32_t off, bool last_good, bool sometimes)
+static void draw_down(const struct diagram_canvas *canvas, uint32_t off, bool always_quorate, bool sometimes)
 {
-	uint32_t n = web->page->scenario->node_count;
-	const struct part part = {n, off, last_good || sometimes ? GOES_ON : STOPS};
+	uint32_t n = canvas->page->scenario->node_count;
+	const struct drawn_partition partition = {n, off, always_quorate || sometimes ? QUORATE : INQUORATE};
 
-	put_case(web, &part, 1, words_format("%u of %u nodes off", off, n),
-		 words_format(last_good   ? "the others"
-			      : sometimes ? "the others, if they are the right ones"
-					  : "nobody"));
+	draw_case(canvas, &partition, 1, words_format("%u of %u nodes off", off, n),
+		  words_format(always_quorate ? "the others"
+			       : sometimes    ? "the others, if they are the right ones"
+					      : "nobody"));
 }
 
-static void put_nodes_off(const struct web *web)
+static void draw_nodes_down(const struct diagram_canvas *canvas)
 {
-	const struct survive *survive = &web->page->answer.survive;
+	const struct survive *survive = &canvas->page->answer.survive;
 	uint32_t always = survive_count(survive), best = survive->rows[SURVIVE_CRASH_AT_ONCE].best;
-	uint32_t n = web->page->scenario->node_count;
+	uint32_t n = canvas->page->scenario->node_count;
 
 	if (always > 1)
-		put_off(web, 1, true, false);
+		draw_down(canvas, 1, true, false);
 	if (always)
-		put_off(web, always, true, false);
+		draw_down(canvas, always, true, false);
 	if (best > always)
-		put_off(web, best, false, true);
+		draw_down(canvas, best, false, true);
 	if (best + 1 < n || (best + 1 == n && n == 2 && !best))
-		put_off(web, best + 1, false, false);
+		draw_down(canvas, best + 1, false, false);
 }
 
 /* ---- splits ---- */
 
-#define CASES_MAX 12u /* more are told as ranges */
+#define CASES_MAX 12u /* more splits are combined into ranges */
 
-/* The part that goes on: the first of its size, where several are equal. */
-static enum fate fate_of(const struct survive_split *split, uint32_t rank)
+/* Among partitions of equal size, the first is drawn as the quorate one. */
+static enum drawn_state state_of(const struct survive_split *split, uint32_t rank)
 {
 	if (split->split)
-		return BOTH_GO_ON;
-	return split->wins[rank] ? GOES_ON : STOPS;
+		return SPLIT_BRAIN;
+	return split->wins[rank] ? QUORATE : INQUORATE;
 }
 
-/* "3 | 2", which no line tears apart; the same memory. */
-static char *unbroken(char *text)
+/* Makes "3 | 2" non-breaking, in place. */
+static char *non_breaking(char *text)
 {
 	for (char *c = text; *c; c++)
 		if (*c == ' ')
-			*c = *PAPER_JOIN;
+			*c = *DOC_NBSP;
 	return text;
 }
 
-/* "the 1 with node alpha" is that node. */
-static char *who_drawn(const struct page *page, const struct survive_split *split)
+/* Shortens "the 1 with node alpha" to "node alpha". */
+static char *caption_of(const struct page *page, const struct survive_split *split)
 {
 	static const char one[] = "the 1 with ";
-	char *says = words_who(page, split);
+	char *caption = words_who(page, split);
 
-	if (strncmp(says, one, strlen(one)) == 0)
-		memmove(says, says + strlen(one), strlen(says + strlen(one)) + 1);
-	return says;
+	if (strncmp(caption, one, strlen(one)) == 0)
+		memmove(caption, caption + strlen(one), strlen(caption + strlen(one)) + 1);
+	return caption;
 }
 
-static bool same(const struct page *page, const struct survive_split *a, const struct survive_split *b)
+static bool same_caption(const struct page *page, const struct survive_split *a, const struct survive_split *b)
 {
-	char *one = who_drawn(page, a), *other = who_drawn(page, b);
+	char *one = caption_of(page, a), *other = caption_of(page, b);
 	bool equal = strcmp(one, other) == 0;
 
 	free(one);
@@ -308,48 +315,46 @@ static bool same(const struct page *page, const struct survive_split *a, const s
 	return equal;
 }
 
-static void put_split(const struct web *web, const struct survive_split *split, const struct survive_split *last,
-		      const struct survive_split *alone)
+static void draw_split(const struct diagram_canvas *canvas, const struct survive_split *split,
+		       const struct survive_split *last, const struct survive_split *alone)
 {
-	struct part parts[3];
-	char *from = unbroken(words_parts(split)), *to = unbroken(words_parts(last));
+	struct drawn_partition partitions[3];
+	char *from = non_breaking(words_parts(split)), *to = non_breaking(words_parts(last));
 	char *title = split == last ? words_format("split %s", from) : words_format("splits from %s to %s", from, to);
-	char *says = split == last ? who_drawn(web->page, split) : words_who_of_range(split);
+	char *caption = split == last ? caption_of(canvas->page, split) : words_who_of_range(split);
 
 	for (uint32_t i = 0; i < split->part_count; i++)
-		parts[i] = (struct part){split->parts[i], 0, fate_of(split, i)};
-	if (alone && !same(web->page, split, alone)) {
-		char *served = says, *other = who_drawn(web->page, alone);
+		partitions[i] = (struct drawn_partition){split->parts[i], 0, state_of(split, i)};
+	if (alone && !same_caption(canvas->page, split, alone)) {
+		char *served = caption, *other = caption_of(canvas->page, alone);
 
-		says = words_format("%s; without the device %s", served, other);
+		caption = words_format("%s; without the device %s", served, other);
 		free(served);
 		free(other);
 	}
-	put_case(web, parts, split->part_count, title, says);
+	draw_case(canvas, partitions, split->part_count, title, caption);
 	free(from);
 	free(to);
 }
 
-void web_draw_cases(const struct web *web)
+void cluster_draw_cases(const void *ctx, FILE *to)
 {
-	const struct page *page = web->page;
+	const struct page *page = ctx;
+	const struct diagram_canvas *canvas = &(struct diagram_canvas){page, to};
 	const struct survive *survive = &page->answer.survive;
 	bool ranges = survive->split_count > CASES_MAX;
 
-	if (page->scenario->node_count < 2)
-		return;
-	fputs("<section aria-labelledby=\"cases\">\n<h2 id=\"cases\">Who goes on</h2>\n<div class=\"cases\">\n",
-	      web->to);
-	put_nodes_off(web);
+	fputs("<div class=\"cases\">\n", to);
+	draw_nodes_down(canvas);
 	for (uint32_t i = 0; i < survive->split_count; i++) {
 		const struct survive_split *first = &survive->splits[i];
 
 		while (ranges && i + 1 < survive->split_count && words_same_kind(first, &survive->splits[i + 1]))
 			i++;
-		put_split(web, first, &survive->splits[i],
-			  page->served && i < page->unserved.survive.split_count && !ranges
-				  ? &page->unserved.survive.splits[i]
-				  : NULL);
+		draw_split(canvas, first, &survive->splits[i],
+			   page->served && i < page->unserved.survive.split_count && !ranges
+				   ? &page->unserved.survive.splits[i]
+				   : NULL);
 	}
-	fputs("</div>\n</section>\n", web->to);
+	fputs("</div>\n", to);
 }

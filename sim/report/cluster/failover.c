@@ -14,7 +14,7 @@ static uint64_t tenths_of(uint64_t ns)
 }
 
 /* "49.5 s" */
-static char *words_exactly(uint64_t ns)
+static char *format_seconds(uint64_t ns)
 {
 	uint64_t tenths = tenths_of(ns);
 
@@ -23,39 +23,39 @@ static char *words_exactly(uint64_t ns)
 		       : words_format("%llu s", (unsigned long long)tenths / 10);
 }
 
-static char *words_pause(uint64_t ns)
+static char *format_pause(uint64_t ns)
 {
 	char *time, *text;
 
 	if (ns < AT_ONCE_NS)
 		return words_format("no pause");
-	time = words_exactly(ns);
+	time = format_seconds(ns);
 	text = words_format("up to %s", time);
 	free(time);
 	return text;
 }
 
-char *pauses_says(const struct page *page, enum fault fault, bool alone)
+char *failover_time(const struct page *page, enum fault fault, bool alone)
 {
-	const struct fault_told *told = &(alone ? page->faults.alone : page->faults.served)[fault];
+	const struct fault_told *times = &(alone ? page->faults.alone : page->faults.served)[fault];
 	char *pause, *text;
 
-	if (told->who == WHO_NOBODY)
+	if (times->who == WHO_NOBODY)
 		return words_format(fault == FAULT_SPLIT ? "until it heals" : "until it is back");
-	pause = words_pause(told->until_on.most_ns);
+	pause = format_pause(times->until_on.most_ns);
 	text = words_format("%s%s", pause,
-			    told->who == WHO_BOTH_PARTS ? ", then BOTH"
-			    : told->who == WHO_DEPENDS  ? ", or longer"
-							: "");
+			    times->who == WHO_BOTH_PARTS ? ", then BOTH"
+			    : times->who == WHO_DEPENDS  ? ", or longer"
+							 : "");
 	free(pause);
 	return text;
 }
 
-char *pauses_why(const struct page *page)
+char *failover_explanation(const struct page *page)
 {
 	const struct scenario *scenario = page->scenario;
-	char *token = words_exactly(scenario_token_ms(scenario) * SCENARIO_MS);
-	char *consensus = words_exactly(scenario_consensus_ms(scenario) * SCENARIO_MS), *text;
+	char *token = format_seconds(scenario_token_ms(scenario) * SCENARIO_MS);
+	char *consensus = format_seconds(scenario_consensus_ms(scenario) * SCENARIO_MS), *text;
 
 	text = words_format(
 		"A failure shows after the token's timeout, %s. The others then agree on who is left: consensus, "
@@ -69,14 +69,14 @@ char *pauses_why(const struct page *page)
 	return text;
 }
 
-uint64_t pauses_watchdog_ns(const struct page *page)
+uint64_t failover_watchdog_ns(const struct page *page)
 {
 	return page->software == SOFTWARE_PROXMOX ? PROXMOX_WATCHDOG_MS * SCENARIO_MS : 0;
 }
 
 #define SHORT_COEFFICIENT_MS 125u
 
-/* With a smaller share for each node. */
+/* Suggests a smaller token_coefficient, if that would help. */
 static char *advise(const struct scenario *scenario)
 {
 	struct totem shorter = scenario->totem;
@@ -87,7 +87,7 @@ static char *advise(const struct scenario *scenario)
 		return words_format("Give totem shorter times: token, consensus.");
 	shorter.token_coefficient_ms = SHORT_COEFFICIENT_MS;
 	times = totem_times(&shorter, scenario->nodelist_count);
-	time = words_exactly((times.token_ms + times.consensus_ms) * SCENARIO_MS);
+	time = format_seconds((times.token_ms + times.consensus_ms) * SCENARIO_MS);
 	text = words_format(
 		"With token_coefficient: %u in totem the pause is %s, which wants a network that is fast between all "
 		"nodes.",
@@ -96,17 +96,18 @@ static char *advise(const struct scenario *scenario)
 	return text;
 }
 
-/* A second node that fails while the others agree makes them begin that anew. */
-void pauses_warn(struct page *page)
+/* A second crash during the consensus phase restarts that phase. */
+void failover_warn(struct page *page)
 {
-	const struct fault_told *told = &page->faults.served[FAULT_POWER_LOSS];
-	uint64_t most_ms = told->until_on.most_ns / SCENARIO_MS, again_ms = scenario_consensus_ms(page->scenario);
+	const struct fault_told *times = &page->faults.served[FAULT_POWER_LOSS];
+	uint64_t most_ms = times->until_on.most_ns / SCENARIO_MS, again_ms = scenario_consensus_ms(page->scenario);
 	char *pause, *again, *advice;
 
-	if (page->software != SOFTWARE_PROXMOX || told->who == WHO_NOBODY || most_ms + again_ms < PROXMOX_WATCHDOG_MS)
+	if (page->software != SOFTWARE_PROXMOX || times->who == WHO_NOBODY ||
+	    most_ms + again_ms < PROXMOX_WATCHDOG_MS)
 		return;
-	pause = words_exactly(told->until_on.most_ns);
-	again = words_exactly(again_ms * SCENARIO_MS);
+	pause = format_seconds(times->until_on.most_ns);
+	again = format_seconds(again_ms * SCENARIO_MS);
 	advice = advise(page->scenario);
 	if (most_ms >= PROXMOX_WATCHDOG_MS)
 		settings_warn(&page->settings, page->scenario, "watchdog",

@@ -1,18 +1,16 @@
-/*
- * How long nobody goes on after a failure, and whether that is longer than what runs on the cluster can wait.
- */
+/* Failover time: how long no partition can work after a failure, and whether a watchdog expires in that time. */
 #ifndef SIM_REPORT_CLUSTER_FAILOVER_H
 #define SIM_REPORT_CLUSTER_FAILOVER_H
 
 #include "sim/report/cluster/page.h"
 
-/* "up to 49.5 s", "until it heals": after that fault, with the server of a quorum device or `alone`. */
-char *pauses_says(const struct page *page, enum fault fault, bool alone);
-/* What the times are made of, in a sentence. */
-char *pauses_why(const struct page *page);
-/* When a watchdog of what runs on the cluster resets nodes that cannot go on; 0: nobody knows. */
-uint64_t pauses_watchdog_ns(const struct page *page);
-/* One more warning where the software's watchdog can run out in that time. */
-void pauses_warn(struct page *page);
+/* "up to 49.5 s", "until it heals". `alone`: while qnetd is down. The caller frees the result. */
+char *failover_time(const struct page *page, enum fault fault, bool alone);
+/* Explains the times by the totem timeouts. The caller frees the result. */
+char *failover_explanation(const struct page *page);
+/* The timeout after which the cluster software's watchdog resets an inquorate node; 0 if unknown. */
+uint64_t failover_watchdog_ns(const struct page *page);
+/* Adds a warning if that watchdog can expire during a failover. */
+void failover_warn(struct page *page);
 
 #endif

@@ -6,10 +6,10 @@
 #include "sim/base/ensure.h"
 #include "sim/report/cluster/page.h"
 
-struct guide_row *guide_add(struct guide *guide, const char *id, const char *about, char *says)
+struct guide_row *guide_add(struct guide *guide, const char *id, const char *about, char *text)
 {
 	ALWAYS(guide->count < GUIDE_ROWS_MAX);
-	guide->rows[guide->count] = (struct guide_row){.id = id, .about = about, .says = says};
+	guide->rows[guide->count] = (struct guide_row){.id = id, .about = about, .text = text};
 	return &guide->rows[guide->count++];
 }
 
@@ -31,7 +31,7 @@ void guide_make(struct guide *guide, const struct page *page)
 void guide_free(struct guide *guide)
 {
 	for (uint32_t i = 0; i < guide->count; i++) {
-		free(guide->rows[i].says);
+		free(guide->rows[i].text);
 		for (uint32_t j = 0; j < guide->rows[i].command_count; j++)
 			free(guide->rows[i].commands[j]);
 	}

@@ -1,6 +1,4 @@
-/*
- * What the owners of a cluster ask, answered for this very cluster and for the software that runs on it.
- */
+/* Answers to administrators' common questions, for this cluster and the software that runs on it. */
 #ifndef SIM_REPORT_CLUSTER_GUIDE_H
 #define SIM_REPORT_CLUSTER_GUIDE_H
 
@@ -13,28 +11,28 @@
 struct page;
 
 struct guide_row {
-	const char *id;    /* stable, for programs */
+	const char *id;    /* a stable identifier, for JSON */
 	const char *about; /* "a node fails" */
-	char *says;        /* owned */
+	char *text;        /* owned */
 	uint32_t command_count;
-	char *commands[GUIDE_COMMANDS_MAX]; /* to be typed as they stand; owned */
+	char *commands[GUIDE_COMMANDS_MAX]; /* shell commands; owned */
 };
 
 struct guide {
-	uint32_t count; /* 0: the page says nothing of what runs on the cluster */
+	uint32_t count; /* 0 if the software is unknown */
 	struct guide_row rows[GUIDE_ROWS_MAX];
-	char *lead; /* all of it in two sentences, for who reads no further; NULL: there is none; owned */
+	char *lead; /* a two-sentence summary, or NULL; owned */
 };
 
-/* page: all but its guide is there. */
+/* All other members of `page` must be filled in. */
 void guide_make(struct guide *guide, const struct page *page);
 void guide_free(struct guide *guide);
 
-/* ---- between the files of guides ---- */
+/* ---- for the guides of each software ---- */
 
-/* Takes the text. */
-struct guide_row *guide_add(struct guide *guide, const char *id, const char *about, char *says);
-/* Takes the command. */
+/* Takes ownership of `text`. */
+struct guide_row *guide_add(struct guide *guide, const char *id, const char *about, char *text);
+/* Takes ownership of `command`. */
 void guide_command(struct guide_row *row, char *command);
 void guide_proxmox(struct guide *guide, const struct page *page);
 void guide_pacemaker(struct guide *guide, const struct page *page);

@@ -1,4 +1,4 @@
-/* Pacemaker, as its manual and those of pcs and sbd have it. */
+/* The guide for Pacemaker. Its facts come from the manuals of Pacemaker, pcs and sbd. */
 #include "sim/report/cluster/guide.h"
 
 #include <stdlib.h>
@@ -9,7 +9,7 @@
 #include "sim/conf/conf.h"
 #include "sim/base/shell_word.h"
 
-static void say_alone(struct guide *guide, const struct page *page)
+static void add_lone_node(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row;
 
@@ -22,7 +22,7 @@ static void say_alone(struct guide *guide, const struct page *page)
 	guide_command(row, words_format("pcs quorum expected-votes 1"));
 }
 
-static void say_device(struct guide *guide, const struct page *page)
+static void add_device(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row;
 
@@ -37,8 +37,8 @@ static void say_device(struct guide *guide, const struct page *page)
 	guide_command(row, words_format("pcs quorum device add model net host=ADDRESS algorithm=ffsplit"));
 }
 
-/* In a sync that a device holds up corosync answers nobody. */
-static void say_watchdog(struct guide *guide, const struct page *page)
+/* corosync does not answer its clients while a quorum device delays the sync phase. */
+static void add_watchdog(struct guide *guide, const struct page *page)
 {
 	const struct vq_config *config = page->scenario->nodes[0].config;
 	uint32_t sync_ms = config->given & VQ_KEY_DEVICE_SYNC_TIMEOUT ? config->device_sync_timeout_ms
@@ -56,7 +56,7 @@ static void say_watchdog(struct guide *guide, const struct page *page)
 	free(time);
 }
 
-static void say_services(struct guide *guide, const struct page *page)
+static void add_services(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row =
 		guide_add(guide, "services", "your services",
@@ -88,10 +88,10 @@ void guide_pacemaker(struct guide *guide, const struct page *page)
 		  words_format(
 			  "The part with quorum turns the node off by its fencing device, and only then starts the "
 			  "node's services elsewhere."));
-	say_watchdog(guide, page);
+	add_watchdog(guide, page);
 	row = guide_add(guide, "status", "who has quorum", words_format("This shows it:"));
 	guide_command(row, words_format("corosync-quorumtool -s"));
-	say_alone(guide, page);
-	say_device(guide, page);
-	say_services(guide, page);
+	add_lone_node(guide, page);
+	add_device(guide, page);
+	add_services(guide, page);
 }

@@ -1,6 +1,7 @@
 /*
- * Proxmox VE: its cluster file system, /etc/pve, is read-only without quorum, and the watchdog of a node with HA guests runs
- * out after a minute of that. No other node turns one off: a loss of quorum is all that keeps guests from running twice.
+ * The guide for Proxmox VE. Without quorum its cluster file system, /etc/pve, is read-only, and after a minute the
+ * watchdog resets a node with HA guests. Nodes do not fence each other, so only the loss of quorum keeps guests from
+ * running twice.
  */
 #include "sim/report/cluster/guide.h"
 
@@ -14,9 +15,9 @@
 struct cluster {
 	const struct page *page;
 	uint32_t n;
-	uint32_t spare; /* nodes of which any may be off */
-	uint32_t back;  /* that must be up after a power cut; more than n: not even all are enough */
-	bool splits;    /* two parts can have quorum */
+	uint32_t spare;  /* how many nodes may be down, whichever they are */
+	uint32_t needed; /* nodes needed after a power loss; more than n if even all are not enough */
+	bool splits;     /* a split brain is possible */
 };
 
 static bool can_split(const struct page *page)
@@ -28,7 +29,7 @@ static bool can_split(const struct page *page)
 }
 
 /* "one of the 3 nodes", "any 2 of the 5 nodes" */
-static char *words_any(uint32_t count, uint32_t n)
+static char *format_any(uint32_t count, uint32_t n)
 {
 	return count == 1 ? words_format("one of the %u nodes", n) : words_format("any %u of the %u nodes", count, n);
 }
@@ -47,7 +48,7 @@ static char *lead(const struct cluster *cluster)
 		return words_format(
 			"A cluster of Proxmox VE with %u nodes. WHEN ONE IS OFF, %s: %s there.", cluster->n,
 			cluster->n == 2 ? "the other one has no quorum" : "the others can lose quorum", stopped);
-	any = words_any(cluster->spare, cluster->n);
+	any = format_any(cluster->spare, cluster->n);
 	text = cluster->spare + 1 == cluster->n
 		       ? words_format("A cluster of Proxmox VE: %s may be off%s.", any,
 				      cluster->page->served ? ", while the QDevice is up" : "")
@@ -56,28 +57,28 @@ static char *lead(const struct cluster *cluster)
 	return text;
 }
 
-static void say_quorum(struct guide *guide, const struct cluster *cluster)
+static void add_quorum(struct guide *guide, const struct cluster *cluster)
 {
 	const struct page_settings *settings = &cluster->page->settings;
 	bool plain = cluster->page->classes.equal_votes && cluster->page->classes.class[0].votes == 1;
-	char *says;
+	char *text;
 
 	if (cluster->page->served)
-		says = words_format("%u of %u votes must be together. The QDevice has %u of them.", settings->quorum,
+		text = words_format("%u of %u votes must be together. The QDevice has %u of them.", settings->quorum,
 				    settings->expected_votes, settings->device_votes);
 	else if (settings->quorum == 1)
-		says = words_format("Each node has it by itself, because of two_node.");
+		text = words_format("Each node has it by itself, because of two_node.");
 	else
-		says = words_format("%u of the %u %s must see each other.", settings->quorum,
+		text = words_format("%u of the %u %s must see each other.", settings->quorum,
 				    settings->expected_votes, plain ? "nodes" : "votes");
-	guide_add(guide, "quorum", "quorum", says);
+	guide_add(guide, "quorum", "quorum", text);
 	guide_add(
 		guide, "no-quorum", "no quorum",
 		words_format("Guests run on. But /etc/pve is read-only: no guest can be created, changed, started or "
 			     "migrated, and nobody's password or firewall can be changed."));
 }
 
-static void say_ha(struct guide *guide, const struct cluster *cluster)
+static void add_ha(struct guide *guide, const struct cluster *cluster)
 {
 	if (cluster->splits)
 		guide_add(
@@ -92,25 +93,25 @@ static void say_ha(struct guide *guide, const struct cluster *cluster)
 				     "minute: its watchdog runs out. Nodes without HA guests stay up."));
 }
 
-static void say_node_fails(struct guide *guide, const struct cluster *cluster)
+static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 {
-	char *says;
+	char *text;
 
 	if (cluster->spare)
-		says = words_format(
+		text = words_format(
 			"Its HA guests start on another node after 2 to 3 minutes. Its other guests wait for "
 			"their node.");
 	else
-		says = words_format("The %s quorum, so nothing of it starts elsewhere, HA guests neither. %s",
+		text = words_format("The %s quorum, so nothing of it starts elsewhere, HA guests neither. %s",
 				    cluster->n == 2 ? "other one has no" : "others can lose",
 				    cluster->n == 2
 					    ? "If the other one runs HA guests, it resets itself after a minute. "
 					      "Two nodes need a third vote: see below."
 					    : "Nodes that run HA guests then reset themselves after a minute.");
-	guide_add(guide, "node-fails", "a node fails", says);
+	guide_add(guide, "node-fails", "a node fails", text);
 }
 
-static void say_switch_fails(struct guide *guide, const struct cluster *cluster)
+static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 {
 	const struct conf *conf = cluster->page->scenario->conf;
 	uint32_t links = conf ? conf->link_count : 0;
@@ -134,8 +135,7 @@ static void say_switch_fails(struct guide *guide, const struct cluster *cluster)
 				  cluster->page->served ? ", if the QDevice is behind it, too" : ""));
 }
 
-/* Once the QDevice's machine is off. */
-static void say_device_fails(struct guide *guide, const struct cluster *cluster)
+static void add_device_fails(struct guide *guide, const struct cluster *cluster)
 {
 	uint32_t spare = survive_count(&cluster->page->unserved.survive);
 
@@ -151,49 +151,49 @@ static void say_device_fails(struct guide *guide, const struct cluster *cluster)
 			  words_format("Nothing happens at once. Until it is back, no node may be off."));
 }
 
-static void say_updates(struct guide *guide, const struct cluster *cluster)
+static void add_updates(struct guide *guide, const struct cluster *cluster)
 {
 	struct guide_row *row;
-	char *says;
+	char *text;
 
 	if (cluster->spare > 1)
-		says = words_format(
+		text = words_format(
 			"Reboot one node after the other; up to %u may be off at the same time. This shows who is "
 			"back:",
 			cluster->spare);
 	else if (cluster->spare == 1)
-		says = words_format("Reboot ONE node at a time, and the next when this shows that it is back:");
+		text = words_format("Reboot ONE node at a time, and the next when this shows that it is back:");
 	else
-		says = words_format(
+		text = words_format(
 			"While one node reboots, the %s quorum. First take the guests there out of HA, or the node "
 			"resets itself after a minute. This shows who has quorum:",
 			cluster->n == 2 ? "other one has no" : "others can lose");
-	row = guide_add(guide, "updates", "updates", says);
+	row = guide_add(guide, "updates", "updates", text);
 	guide_command(row, words_format("pvecm status"));
 }
 
-static void say_power_cut(struct guide *guide, const struct cluster *cluster)
+static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 {
-	uint32_t n = cluster->n, back = cluster->back;
-	char *nodes, *says;
+	uint32_t n = cluster->n, needed = cluster->needed;
+	char *nodes, *text;
 
-	if (back > n) {
-		says = words_format("No guest starts by itself, not even with all nodes back.");
-	} else if (back == 1) {
-		says = words_format("Guests with \"start at boot\" start as soon as their node %s.",
+	if (needed > n) {
+		text = words_format("No guest starts by itself, not even with all nodes back.");
+	} else if (needed == 1) {
+		text = words_format("Guests with \"start at boot\" start as soon as their node %s.",
 				    cluster->page->served ? "reaches the QDevice" : "is up");
 	} else {
-		nodes = back < n ? words_any(back, n) : words_format("%s", n == 2 ? "both nodes" : "all nodes");
-		says = words_format("Guests with \"start at boot\" wait until %s are up%s.", nodes,
+		nodes = needed < n ? format_any(needed, n) : words_format("%s", n == 2 ? "both nodes" : "all nodes");
+		text = words_format("Guests with \"start at boot\" wait until %s are up%s.", nodes,
 				    cluster->page->served ? " and reach the QDevice" : "");
 		free(nodes);
 	}
-	guide_add(guide, "power-cut", "after a power cut", says);
+	guide_add(guide, "power-cut", "after a power cut", text);
 }
 
 /* ---- what to do ---- */
 
-static void say_alone(struct guide *guide, const struct cluster *cluster)
+static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 {
 	struct guide_row *row;
 
@@ -207,8 +207,8 @@ static void say_alone(struct guide *guide, const struct cluster *cluster)
 	guide_command(row, words_format("pvecm expected 1"));
 }
 
-/* An odd number has no need of one. */
-static void say_third_vote(struct guide *guide, const struct cluster *cluster)
+/* An odd number of nodes needs no QDevice. */
+static void add_third_vote(struct guide *guide, const struct cluster *cluster)
 {
 	struct guide_row *row;
 
@@ -228,7 +228,7 @@ static void say_third_vote(struct guide *guide, const struct cluster *cluster)
 	guide_command(row, words_format("pvecm qdevice setup ADDRESS"));
 }
 
-static void say_file(struct guide *guide, const struct cluster *cluster)
+static void add_editing(struct guide *guide, const struct cluster *cluster)
 {
 	const struct conf *conf = cluster->page->scenario->conf;
 	struct guide_row *row;
@@ -254,7 +254,7 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 		.page = page,
 		.n = page->scenario->node_count,
 		.spare = survive_count(&page->answer.survive),
-		.back = page->answer.survive.rows[SURVIVE_RETURN].always,
+		.needed = page->answer.survive.rows[SURVIVE_RETURN].always,
 		.splits = can_split(page),
 	};
 
@@ -262,18 +262,18 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 		guide->lead =
 			words_format("A cluster of Proxmox VE with one node. With a second one both must be up, "
 				     "unless a QDevice has a third vote.");
-		say_file(guide, &cluster);
+		add_editing(guide, &cluster);
 		return;
 	}
 	guide->lead = lead(&cluster);
-	say_quorum(guide, &cluster);
-	say_ha(guide, &cluster);
-	say_node_fails(guide, &cluster);
-	say_switch_fails(guide, &cluster);
-	say_device_fails(guide, &cluster);
-	say_updates(guide, &cluster);
-	say_power_cut(guide, &cluster);
-	say_alone(guide, &cluster);
-	say_third_vote(guide, &cluster);
-	say_file(guide, &cluster);
+	add_quorum(guide, &cluster);
+	add_ha(guide, &cluster);
+	add_node_fails(guide, &cluster);
+	add_switch_fails(guide, &cluster);
+	add_device_fails(guide, &cluster);
+	add_updates(guide, &cluster);
+	add_power_cut(guide, &cluster);
+	add_lone_node(guide, &cluster);
+	add_third_vote(guide, &cluster);
+	add_editing(guide, &cluster);
 }

@@ -10,7 +10,6 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/probe.h"
 #include "sim/search/survey/causes.h"
-#include "sim/search/survey/device_benefit.h"
 #include "sim/search/survey/needs.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/report/cluster/failover.h"
@@ -109,7 +108,7 @@ static void make_usual(struct page *page, const struct scenario *scenario, const
 	ask_survive(&served);
 	if (page->served) {
 		ask_survive(&unserved);
-		page->help = device_helps(page);
+		page->help = device_benefit(scenario, &page->answer.survive, &page->unserved.survive);
 	}
 	ask_ways(&served, options);
 	if (page->served)
@@ -126,7 +125,7 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 	page->software = software;
 	if (page->refusal || !page->settings.starts_quorate)
 		return;
-	pauses_warn(page);
+	failover_warn(page);
 	guide_make(&page->guide, page);
 	if (options->interleavings)
 		orders_find(&page->orders, scenario, options);

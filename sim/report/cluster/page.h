@@ -8,7 +8,9 @@
 #include <stdio.h>
 
 #include "sim/search/survey/page_device.h"
+#include "sim/search/survey/device_benefit.h"
 #include "sim/search/survey/faults.h"
+#include "sim/report/document/document.h"
 #include "sim/report/cluster/guide.h"
 #include "sim/search/survey/event_orders.h"
 #include "sim/report/cluster/page_settings.h"
@@ -23,12 +25,6 @@ struct page_answer { /* what failures do */
 	char **files; /* by way: the scenario written for it, or NULL; owned; NULL: none were written */
 };
 
-enum help {             /* of a quorum device to its cluster */
-	    HELP_SOME,  /* some failure is survived with it alone, as far as is known */
-	    HELP_NONE,  /* what the cluster survives it survives without, too */
-	    HELP_HARMS, /* and less, once the device's server is gone */
-};
-
 struct page {
 	const char *path; /* of the configuration */
 	char *shown_path; /* the same as it may be shown; owned */
@@ -40,7 +36,7 @@ struct page {
 	struct classes classes;
 	struct page_answer answer;
 	bool served;                 /* a quorum device works, and counts in the answer */
-	enum help help;              /* of that device */
+	enum device_benefit help;    /* of that device */
 	struct page_answer unserved; /* the answer while its server does not; empty unless served */
 	struct faults faults;        /* how long each stops the cluster */
 	struct surprises surprises;  /* of a quorum device; empty unless served */
@@ -72,13 +68,12 @@ bool page_starved(const struct page *page);
 struct explore_finding page_finding(const struct way *way);
 
 struct page_look {
-	bool colours;
 	uint32_t ways_max; /* told of each kind; 0: all */
 };
-/* At most 80 columns. */
-void page_print(const struct page *page, const struct page_look *look, FILE *file);
+/* The caller frees the document with doc_free(); it refers to the page. */
+struct doc_node *page_document(const struct page *page, const struct page_look *look);
 /* What is different between two. */
-void page_compare(const struct page *a, const struct page *b, const struct page_look *look, FILE *file);
+struct doc_node *page_compare(const struct page *a, const struct page *b, const struct page_look *look);
 /* One line of JSON for programs. */
 void page_json(const struct page *page, FILE *file);
 

@@ -15,17 +15,19 @@ static void print_breach(const struct printer *printer, uint32_t way_number, uin
 	const struct page_answer *answer = printer->answer;
 	const struct way *way = &answer->ways.ways[way_number];
 	char *also = words_also(way), *came;
+	struct doc_node *item;
 
 	if (way->defect)
-		paper_put(&printer->paper, INK_RED, 5, " %2u. DEFECT of corosync: %s%s", number, way->named, also);
+		item = doc_numbered(printer->doc->last, DOC_BAD, number, "DEFECT of corosync: %s%s", way->named,
+				    also);
 	else
-		paper_put(&printer->paper, INK_YELLOW, 5, " %2u. hazard H%u: %s%s", number, way->hazard, way->named,
-			  also);
-	printer_steps(printer, way);
+		item = doc_numbered(printer->doc->last, DOC_WARNING, number, "hazard H%u: %s%s", way->hazard,
+				    way->named, also);
+	printer_steps(printer, item, way);
 	came = words_came(printer->page->scenario, way);
-	paper_put(&printer->paper, INK_PLAIN, 7, "     then %s", came);
+	doc_item(item, DOC_PLAIN, "", "then %s", came);
 	if (answer->files && answer->files[way_number])
-		printer_command(printer, answer->files[way_number]);
+		printer_command(item, answer->files[way_number]);
 	free(also);
 	free(came);
 }
@@ -44,11 +46,11 @@ static uint32_t print_breaches(const struct printer *printer, uint32_t rule, uin
 		    page_is_split_brain_too(printer->answer, way))
 			continue;
 		if (all++ == 0 && rule != RULE_I1)
-			paper_put(&printer->paper, INK_PLAIN, 2, "  %s.", words_broken(rule));
+			doc_paragraph(printer->doc->last, DOC_PLAIN, "%s.", words_broken(rule));
 		if (!most || told < most)
 			print_breach(printer, i, ++told);
 	}
-	printer_untold(printer, all - told);
+	printer_untold(printer->doc->last, all - told);
 	return all;
 }
 
@@ -57,8 +59,8 @@ static void print_hazard(const struct printer *printer, uint32_t hazard, const c
 {
 	char *says = hazard_says(printer->page->scenario, hazard), *advice = page_advice(printer->page, hazard);
 
-	paper_put(&printer->paper, INK_PLAIN, 4, "  H%u%s: %s", hazard, lead, says);
-	paper_put(&printer->paper, INK_BOLD, 4, "  What to do: %s", advice);
+	doc_item(printer->doc->last, DOC_PLAIN, "", "H%u%s: %s", hazard, lead, says);
+	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s", advice);
 	free(says);
 	free(advice);
 }
@@ -70,13 +72,13 @@ static void print_defect(const struct printer *printer, uint32_t rule, const cha
 {
 	char *needs = needs_says(&printer->answer->ways, printer->page->scenario, rule);
 
-	paper_put(&printer->paper, INK_PLAIN, 4,
-		  "  corosync 3.1.7 does this, and its manual does not allow it.%s%s%s",
-		  *needs ? " It happens only with " : "", needs, *needs ? "." : "");
-	paper_put(&printer->paper, INK_BOLD, 4, "  What to do: %s%s", advice,
-		  *needs ? " Without that setting the same failures do no such harm; --compare tells what else "
-			   "changes."
-			 : "");
+	doc_item(printer->doc->last, DOC_PLAIN, "",
+		 "corosync 3.1.7 does this, and its manual does not allow it.%s%s%s",
+		 *needs ? " It happens only with " : "", needs, *needs ? "." : "");
+	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s%s", advice,
+		 *needs ? " Without that setting the same failures do no such harm; --compare tells what else "
+			  "changes."
+			: "");
 	free(needs);
 }
 
@@ -99,51 +101,26 @@ void page_put_split_brain(const struct printer *printer)
 {
 	uint32_t not_met = page_hazards_not_met(printer->page), all;
 
-	printer_heading(printer, "Split brain: two parts quorate at the same time");
+	doc_section(printer->doc, NULL, "Split brain: two parts quorate at the same time");
 	all = print_split_brains(printer);
 	for (uint32_t hazard = 1; hazard <= HAZARD_MAX; hazard++)
 		if (not_met >> hazard & 1)
 			print_hazard(printer, hazard, ", which nothing that was tried shows");
 	if (!all)
-		page_put_no_split_brain(printer->page, &printer->paper, "  ");
-}
-
-static bool has_split_brain(const struct page_answer *answer)
-{
-	for (uint32_t i = 0; i < answer->ways.count; i++)
-		if (answer->ways.ways[i].rule == RULE_I1)
-			return true;
-	return false;
+		page_put_no_split_brain(printer->page, printer->doc->last, "");
 }
 
 void page_put_split_brain_if_any(const struct printer *printer, const char *which)
 {
-	char *text = words_format("Split brain%s", which);
-
-	if (has_split_brain(printer->answer)) {
-		printer_heading(printer, text);
-		(void)print_split_brains(printer);
-	}
-	free(text);
-}
-
-static bool has_others(const struct page_answer *answer)
-{
-	for (uint32_t i = 0; i < answer->ways.count; i++)
-		if (answer->ways.ways[i].rule != WAY_RULE_LOSS && answer->ways.ways[i].rule != RULE_I1 &&
-		    !page_is_split_brain_too(answer, &answer->ways.ways[i]))
-			return true;
-	return false;
+	doc_section(printer->doc, NULL, "Split brain%s", which);
+	(void)print_split_brains(printer);
 }
 
 void page_put_others(const struct printer *printer, const char *which)
 {
 	uint32_t most = printer->look->ways_max;
-	char *text = words_format("Other rules that were broken%s", which);
 
-	if (has_others(printer->answer))
-		printer_heading(printer, text);
-	free(text);
+	doc_section(printer->doc, NULL, "Other rules that were broken%s", which);
 	for (uint32_t rule = 0; rule < check_rule_count; rule++) {
 		if (rule == RULE_I1)
 			continue;

@@ -15,7 +15,7 @@
 #include "sim/report/cluster/page_faults.h"
 #include "sim/report/cluster/page_short.h"
 #include "sim/report/cluster/page_words.h"
-#include "sim/report/cluster/paper.h"
+#include "sim/report/cluster/printer.h"
 
 #define LABEL_COLUMNS 41u
 #define SIDE_COLUMNS 19u
@@ -24,61 +24,31 @@ struct pair {
 	const struct page *pages[2];
 	const struct page_answer *answers[2]; /* that are compared */
 	const struct page_look *look;
-	struct paper paper;
+	struct doc_node *doc;  /* its last child is the current section */
 	const char *which;     /* behind each heading */
-	const char *heading;   /* of the part that is still to be begun; NULL: it was */
 	bool only_differences; /* what is the same is not told */
 	bool told;             /* something was */
 };
 
-static void tell_heading(struct pair *pair)
-{
-	if (!pair->heading)
-		return;
-	fputs("\n", pair->paper.file);
-	paper_put(&pair->paper, INK_BOLD, 0, "%s%s", pair->heading, pair->which);
-	pair->heading = NULL;
-	pair->told = true;
-}
-
-/* Where only differences are told, a part begins with the first of them. */
 static void compared_heading(struct pair *pair, const char *text)
 {
-	pair->heading = text;
-	if (!pair->only_differences)
-		tell_heading(pair);
+	doc_section(pair->doc, NULL, "%s%s", text, pair->which);
 }
 
-/* One line when the two differ. Takes both texts. True: they differ. */
+/* Adds a row if the two differ, or a line for each side if they are long. Frees both. Returns whether they differ. */
 static bool print_row(struct pair *pair, const char *label, char *a, char *b)
 {
 	bool differ = strcmp(a, b) != 0;
 
-	if (differ) {
-		char *left = words_format("  %-*s%-*s", (int)LABEL_COLUMNS, label, (int)SIDE_COLUMNS - 1, a);
+	if (differ && strlen(a) < SIDE_COLUMNS && strlen(b) < SIDE_COLUMNS) {
+		doc_row(doc_table(pair->doc->last, LABEL_COLUMNS, SIDE_COLUMNS, 0), DOC_PLAIN, label, a, b, NULL);
+	} else if (differ) {
+		struct doc_node *item = doc_item(pair->doc->last, DOC_PLAIN, "", "%s", label);
 
-		tell_heading(pair);
-		paper_row(&pair->paper, left, LABEL_COLUMNS + SIDE_COLUMNS + 2, b);
-		free(left);
+		doc_item(item, DOC_PLAIN, "A:", "%s", a);
+		doc_item(item, DOC_PLAIN, "B:", "%s", b);
 	}
-	free(a);
-	free(b);
-	return differ;
-}
-
-/* The same of texts that may be long: a line for each side. */
-static bool print_long(struct pair *pair, const char *label, char *a, char *b)
-{
-	bool differ = strcmp(a, b) != 0;
-
-	if (strlen(a) < SIDE_COLUMNS && strlen(b) < SIDE_COLUMNS)
-		return print_row(pair, label, a, b);
-	if (differ) {
-		tell_heading(pair);
-		paper_put(&pair->paper, INK_PLAIN, 2, "  %s", label);
-		paper_put(&pair->paper, INK_PLAIN, 7, "    A: %s", a);
-		paper_put(&pair->paper, INK_PLAIN, 7, "    B: %s", b);
-	}
+	pair->told |= differ;
 	free(a);
 	free(b);
 	return differ;
@@ -87,7 +57,7 @@ static bool print_long(struct pair *pair, const char *label, char *a, char *b)
 static void say_same(struct pair *pair, bool differ)
 {
 	if (!differ && !pair->only_differences)
-		paper_put(&pair->paper, INK_PLAIN, 2, "  the same");
+		doc_paragraph(pair->doc->last, DOC_PLAIN, "the same");
 }
 
 /* ---- settings ---- */
@@ -158,8 +128,8 @@ static bool compare_nodes(struct pair *pair)
 	if (a->scenario->node_count != b->scenario->node_count)
 		return print_row(pair, "nodes", number_text(a->scenario->node_count),
 				 number_text(b->scenario->node_count));
-	differ = print_long(pair, "nodes", nodes_of(a), nodes_of(b));
-	return print_long(pair, "votes of each node", votes_of(a), votes_of(b)) || differ;
+	differ = print_row(pair, "nodes", nodes_of(a), nodes_of(b));
+	return print_row(pair, "votes of each node", votes_of(a), votes_of(b)) || differ;
 }
 
 static char *device_setting(const struct page *page, enum vq_key key, uint32_t value, uint32_t usual)
@@ -230,7 +200,7 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 	else if (!b->settings.device_votes)
 		says = "After a reload from A to B corosync-qdevice still runs, without a vote: stop it on each "
 		       "node.";
-	paper_put(&pair->paper, INK_YELLOW, 4, "  ! %s", says);
+	doc_item(pair->doc->last, DOC_WARNING, "!", "%s", says);
 }
 
 static bool compare_devices(struct pair *pair)
@@ -320,18 +290,14 @@ static bool warns(const struct page *page, const char *says)
 
 static void compare_warnings(struct pair *pair)
 {
-	bool any = false;
-
+	compared_heading(pair, "Warnings");
 	for (uint32_t side = 0; side < 2; side++)
 		for (uint32_t i = 0; i < pair->pages[side]->settings.warning_count; i++) {
 			const char *says = pair->pages[side]->settings.warnings[i].says;
 
 			if (warns(pair->pages[1 - side], says))
 				continue;
-			if (!any)
-				compared_heading(pair, "Warnings");
-			any = true;
-			paper_put(&pair->paper, INK_YELLOW, 6, "  %s ! %s", side ? "B" : "A", says);
+			doc_item(pair->doc->last, DOC_WARNING, side ? "B !" : "A !", "%s", says);
 		}
 }
 
@@ -431,13 +397,13 @@ static void compare_splits(struct pair *pair)
 		if (!other)
 			continue;
 		label = words_parts(&one->splits[i]);
-		differ |= print_long(pair, label, who_compared(pair->pages[0], &one->splits[i]),
-				     who_compared(pair->pages[1], other));
+		differ |= print_row(pair, label, who_compared(pair->pages[0], &one->splits[i]),
+				    who_compared(pair->pages[1], other));
 		free(label);
 	}
 	if (!differ && !pair->only_differences &&
 	    (both < one->split_count || both < pair->answers[1]->survive.split_count))
-		paper_put(&pair->paper, INK_PLAIN, 2, "  the same for splits that both can have");
+		doc_paragraph(pair->doc->last, DOC_PLAIN, "the same for splits that both can have");
 	else
 		say_same(pair, differ);
 }
@@ -462,7 +428,7 @@ static void compare_faults(struct pair *pair)
 	for (enum fault fault = 0; fault < FAULT_COUNT; fault++) {
 		char *label = faults_label(fault, a->scenario->node_count);
 
-		differ |= print_long(pair, label, fault_of(pair, 0, fault), fault_of(pair, 1, fault));
+		differ |= print_row(pair, label, fault_of(pair, 0, fault), fault_of(pair, 1, fault));
 		free(label);
 	}
 	say_same(pair, differ);
@@ -478,15 +444,14 @@ static bool surprises(const struct page *page, const char *id)
 
 static void compare_surprises(struct pair *pair)
 {
-	pair->heading = "What may surprise with only one of the two";
+	compared_heading(pair, "What may surprise with only one of the two");
 	for (uint32_t side = 0; side < 2; side++)
 		for (uint32_t i = 0; i < pair->pages[side]->surprises.count; i++) {
 			const struct surprise *surprise = &pair->pages[side]->surprises.all[i];
 
 			if (surprises(pair->pages[1 - side], surprise->id))
 				continue;
-			tell_heading(pair);
-			paper_put(&pair->paper, INK_PLAIN, 6, "  %s - %s", side ? "B" : "A", surprise->says);
+			doc_item(pair->doc->last, DOC_PLAIN, side ? "B -" : "A -", "%s", surprise->says);
 		}
 }
 
@@ -535,19 +500,18 @@ static bool has_way(struct pair *pair, uint32_t side, const struct way *way, con
 	return has;
 }
 
-static void print_way(struct pair *pair, const struct page *page, const struct way *way, const char *says)
+static void print_way(struct doc_node *list, const struct page *page, const struct way *way, const char *says)
 {
 	char *brief;
 
 	if (way->rule == WAY_RULE_LOSS) {
-		paper_put(&pair->paper, INK_PLAIN, 6, "    - %s", says);
+		doc_item(list, DOC_PLAIN, "-", "%s", says);
 	} else if (way->defect) {
-		paper_put(&pair->paper, INK_RED, 6, "    - DEFECT of corosync: %s. %s.", says,
-			  words_broken(way->rule));
+		doc_item(list, DOC_BAD, "-", "DEFECT of corosync: %s. %s.", says, words_broken(way->rule));
 	} else {
 		brief = hazard_brief(page->scenario, way->hazard);
-		paper_put(&pair->paper, INK_YELLOW, 6, "    - hazard H%u, by %s: %s. %s.", way->hazard, brief, says,
-			  words_broken(way->rule));
+		doc_item(list, DOC_WARNING, "-", "hazard H%u, by %s: %s. %s.", way->hazard, brief, says,
+			 words_broken(way->rule));
 		free(brief);
 	}
 }
@@ -555,6 +519,7 @@ static void print_way(struct pair *pair, const struct page *page, const struct w
 static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
 {
 	const struct ways *ways = &pair->answers[side]->ways;
+	struct doc_node *list = NULL;
 	uint32_t all = 0, told = 0;
 
 	for (uint32_t i = 0; i < ways->count; i++) {
@@ -565,19 +530,17 @@ static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
 			continue;
 		says = says_way(pair->pages[side], way);
 		if (!has_way(pair, 1 - side, way, says)) {
-			if (all++ == 0) {
-				tell_heading(pair);
-				paper_put(&pair->paper, INK_PLAIN, 2, "  only with %s", side ? "B" : "A");
-			}
+			if (all++ == 0)
+				list = doc_item(pair->doc->last, DOC_PLAIN, "", "only with %s", side ? "B" : "A");
 			if (!pair->look->ways_max || told < pair->look->ways_max) {
-				print_way(pair, pair->pages[side], way, says);
+				print_way(list, pair->pages[side], way, says);
 				told++;
 			}
 		}
 		free(says);
 	}
-	if (told < all)
-		paper_put(&pair->paper, INK_PLAIN, 4, "    ... and %u more (--ways 0 shows all)", all - told);
+	printer_untold(list, all - told);
+	pair->told |= all > 0;
 	return all > 0;
 }
 
@@ -608,13 +571,13 @@ static void say_no_split_brain(struct pair *pair)
 {
 	for (uint32_t side = 0; side < 2; side++) {
 		const struct page *page = pair->pages[side];
-		const char *lead = side ? "  B: " : "  A: ";
+		const char *lead = side ? "B: " : "A: ";
 
 		if (!page->settings.starts_quorate)
 			continue;
-		page_put_hazards(page, &pair->paper, lead);
+		page_put_hazards(page, pair->doc->last, lead);
 		if (!count_of(pair->answers[side], SORT_SPLIT))
-			page_put_no_split_brain(page, &pair->paper, lead);
+			page_put_no_split_brain(page, pair->doc->last, lead);
 	}
 }
 
@@ -642,51 +605,42 @@ static void compare_unserved(const struct pair *pair)
 	compare_ways(&other, SORT_OTHER, "Other rules that were broken");
 	if (other.told)
 		return;
-	fputs("\n", pair->paper.file);
-	paper_put(&pair->paper, INK_PLAIN, 0, "%s",
-		  a && b ? "While the quorum devices cast no vote, A and B do the same."
-		  : a    ? "While the quorum device of A casts no vote, A does the same as B."
-			 : "While the quorum device of B casts no vote, B does the same as A.");
+	doc_paragraph(pair->doc, DOC_PLAIN, "%s",
+		      a && b ? "While the quorum devices cast no vote, A and B do the same."
+		      : a    ? "While the quorum device of A casts no vote, A does the same as B."
+			     : "While the quorum device of B casts no vote, B does the same as A.");
 }
 
-static bool can_compare(struct pair *pair)
+static void add_refusals(struct pair *pair)
 {
-	bool can = true;
-
 	for (uint32_t side = 0; side < 2; side++) {
 		const struct page *page = pair->pages[side];
 		const char *instead = page->refusal ? start_advice(page->refusal) : NULL;
 
 		if (page->refusal)
-			paper_put(&pair->paper, INK_RED, 2, "corosync would not start with %s: %s", page->shown_path,
-				  page->refusal);
+			doc_item(pair->doc, DOC_BAD, "", "corosync would not start with %s: %s", page->shown_path,
+				 page->refusal);
 		if (instead)
-			paper_put(&pair->paper, INK_BOLD, 2, "What to do: %s", instead);
-		can = can && !page->refusal;
+			doc_item(pair->doc, DOC_ADVICE, "", "What to do: %s", instead);
 	}
-	return can;
 }
 
-void page_compare(const struct page *a, const struct page *b, const struct page_look *look, FILE *file)
+struct doc_node *page_compare(const struct page *a, const struct page *b, const struct page_look *look)
 {
-	struct pair pair = {.pages = {a, b},
-			    .answers = {&a->answer, &b->answer},
-			    .look = look,
-			    .paper = {file, look->colours},
-			    .which = ""};
+	struct pair pair = {.pages = {a, b}, .answers = {&a->answer, &b->answer}, .look = look, .which = ""};
 
-	if (!can_compare(&pair))
-		return;
-	paper_put(&pair.paper, INK_BOLD, 0, "What changes between two configurations");
-	fputs("\n", file);
+	if (a->refusal || b->refusal) {
+		pair.doc = doc_create("%s", "");
+		add_refusals(&pair);
+		return pair.doc;
+	}
+	pair.doc = doc_create("What changes between two configurations");
+	compared_heading(&pair, "");
 	for (uint32_t side = 0; side < 2; side++)
-		paper_put(&pair.paper, INK_PLAIN, 5, "  %s: %s%s", side ? "B" : "A", pair.pages[side]->shown_path,
-			  pair.pages[side]->settings.starts_quorate ? ""
-								    : " (NEVER QUORATE, even with all nodes up)");
-	fputs("\n  ", file);
-	paper_cell(&pair.paper, "", LABEL_COLUMNS);
-	paper_cell(&pair.paper, "A", SIDE_COLUMNS);
-	fputs("B\n", file);
+		doc_item(pair.doc->last, DOC_PLAIN, side ? "B:" : "A:", "%s%s", pair.pages[side]->shown_path,
+			 pair.pages[side]->settings.starts_quorate ? "" : " (NEVER QUORATE, even with all nodes up)");
+	compared_heading(&pair, "");
+	doc_row(doc_table(pair.doc->last, LABEL_COLUMNS, SIDE_COLUMNS, 0), DOC_HEADER, "", "A", "B", NULL);
 	compare_settings(&pair);
 	compare_warnings(&pair);
 	compare_survives(&pair);
@@ -698,4 +652,5 @@ void page_compare(const struct page *a, const struct page *b, const struct page_
 	say_no_split_brain(&pair);
 	compare_ways(&pair, SORT_OTHER, "Other rules that were broken");
 	compare_unserved(&pair);
+	return pair.doc;
 }

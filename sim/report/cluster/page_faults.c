@@ -5,7 +5,7 @@
 #include "sim/report/cluster/page_words.h"
 #include "sim/report/cluster/printer.h"
 
-#define LABEL_COLUMNS 36u
+#define LABEL_COLUMNS 34u
 #define NAMED_MAX 3u /* nodes of a part that are all named */
 
 char *faults_label(enum fault fault, uint32_t node_count)
@@ -135,10 +135,10 @@ char *faults_says(const struct page *page, enum fault fault, bool alone)
 static void print_fault(const struct printer *printer, enum fault fault, bool alone)
 {
 	char *name = faults_label(fault, printer->page->scenario->node_count);
-	char *label = words_format("%s%s", alone ? "    " : "  ", name);
+	char *label = words_format("%s%s", alone ? "  " : "", name);
 	char *says = faults_says(printer->page, fault, alone);
 
-	paper_row(&printer->paper, label, LABEL_COLUMNS, says);
+	doc_row(doc_table(printer->doc->last, LABEL_COLUMNS, 0, 0), DOC_PLAIN, label, says, NULL);
 	free(name);
 	free(label);
 	free(says);
@@ -158,15 +158,15 @@ void page_put_faults(const struct printer *printer)
 
 	if (!faults->served[FAULT_POWER_LOSS].asked)
 		return;
-	printer_heading(printer, "Which nodes go on after a failure, and when, with the quorum device");
+	doc_section(printer->doc, NULL, "Which nodes go on after a failure, and when, with the quorum device");
 	for (enum fault fault = 0; fault < FAULT_COUNT; fault++)
 		print_fault(printer, fault, false);
 	if (all_stop_alone(faults)) {
-		paper_put(&printer->paper, INK_PLAIN, 2,
-			  "  Once the server is gone, any other of these failures stops all nodes.");
+		doc_paragraph(printer->doc->last, DOC_PLAIN,
+			      "Once the server is gone, any other of these failures stops all nodes.");
 		return;
 	}
-	paper_put(&printer->paper, INK_PLAIN, 2, "  once the server is gone:");
+	doc_paragraph(printer->doc->last, DOC_PLAIN, "once the server is gone:");
 	for (enum fault fault = 0; fault < FAULT_SERVER_ENDS; fault++)
 		print_fault(printer, fault, true);
 }
@@ -177,7 +177,7 @@ void page_put_surprises(const struct printer *printer)
 
 	if (!surprises->count)
 		return;
-	printer_heading(printer, "What may surprise with the quorum device");
+	doc_section(printer->doc, NULL, "What may surprise with the quorum device");
 	for (uint32_t i = 0; i < surprises->count; i++)
-		paper_put(&printer->paper, INK_PLAIN, 4, "  - %s", surprises->all[i].says);
+		doc_item(printer->doc->last, DOC_PLAIN, "-", "%s", surprises->all[i].says);
 }

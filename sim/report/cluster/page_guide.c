@@ -1,91 +1,103 @@
-/* What the owners of a cluster ask first: how long a failure stops them, and what it means for what they run. */
+/* Two sections that administrators look for first: the failover time, and the guide to the cluster's software. */
 #include "sim/report/cluster/printer.h"
 
 #include <stdlib.h>
 
-#include "sim/report/cluster/page_words.h"
 #include "sim/report/cluster/failover.h"
+#include "sim/report/cluster/page_words.h"
 
-#define ABOUT_COLUMNS 22u
-#define FAULT_COLUMNS 43u
+#define TOPIC_COLUMNS 20u
+#define FAULT_COLUMNS 41u
 #define SERVED_COLUMNS 18u
+#define SCALE_MIN_NS (10000 * SCENARIO_MS)
 
-/* ---- seconds ---- */
-
-/* alone: of a cluster whose quorum device has lost its server; NULL: there is none. */
-static void print_columns(const struct printer *printer, const char *label, const char *pause, const char *alone)
+/* The time that a full bar stands for. */
+static uint64_t scale_ns(const struct page *page)
 {
-	char *left = words_format("  %-*s%-*s", (int)FAULT_COLUMNS - 2, label, (int)SERVED_COLUMNS - 1, pause);
+	uint64_t max = failover_watchdog_ns(page);
 
-	if (alone)
-		paper_row(&printer->paper, left, FAULT_COLUMNS + SERVED_COLUMNS, alone);
+	max = max ? max + max / 10 : SCALE_MIN_NS;
+	for (enum fault fault = 0; fault < FAULT_SERVER_ENDS; fault++) {
+		uint64_t served = page->faults.served[fault].until_on.most_ns,
+			 alone = page->faults.alone[fault].until_on.most_ns;
+
+		max = served > max ? served : max;
+		max = alone > max ? alone : max;
+	}
+	return max;
+}
+
+/* A cell with the time and, in HTML, a bar. `alone`: while qnetd is down. */
+static void add_time(const struct page *page, struct doc_node *row, enum fault fault, bool alone)
+{
+	const struct fault_told *times = &(alone ? page->faults.alone : page->faults.served)[fault];
+	char *text = failover_time(page, fault, alone);
+	struct doc_node *cell = doc_cell(row, DOC_PLAIN, text);
+
+	doc_markup(cell, "<span class=\"time\" aria-hidden=\"true\">");
+	if (times->who == WHO_NOBODY)
+		doc_markup(cell, "<i class=\"ever\"></i>");
 	else
-		paper_put(&printer->paper, INK_PLAIN, FAULT_COLUMNS, "  %-*s%s", (int)FAULT_COLUMNS - 2, label,
-			  pause);
-	free(left);
+		doc_markup(cell, "<i style=\"width:%u%%\"></i>",
+			   (uint32_t)(100 * times->until_on.most_ns / scale_ns(page)));
+	if (failover_watchdog_ns(page))
+		doc_markup(cell, "<i class=\"limit\" style=\"left:%u%%\"></i>",
+			   (uint32_t)(100 * failover_watchdog_ns(page) / scale_ns(page)));
+	doc_markup(cell, "</span>");
+	free(text);
 }
 
-static void print_pause(const struct printer *printer, enum fault fault, const char *label)
+static void add_fault(const struct page *page, struct doc_node *table, enum fault fault, const char *label)
 {
-	const struct page *page = printer->page;
-	char *served = pauses_says(page, fault, false), *alone = page->served ? pauses_says(page, fault, true) : NULL;
+	struct doc_node *row = doc_row(table, DOC_PLAIN, label, NULL);
 
-	print_columns(printer, label, served, alone);
-	free(served);
-	free(alone);
+	add_time(page, row, fault, false);
+	if (page->served)
+		add_time(page, row, fault, true);
 }
 
-void page_put_pauses(const struct printer *printer)
+void page_add_failover(const struct printer *printer)
 {
 	const struct page *page = printer->page;
 	uint32_t first = faults_first_part(page->scenario->node_count);
-	char *split, *why;
+	struct doc_node *section, *table;
+	char *split, *explanation;
 
 	if (!page->faults.served[FAULT_POWER_LOSS].asked)
 		return;
 	split = words_format("the network splits %u | %u", page->scenario->node_count - first, first);
-	why = pauses_why(page);
-	printer_heading(printer, "How long nobody goes on");
+	explanation = failover_explanation(page);
+	section = doc_section(printer->doc, NULL, "How long nobody goes on");
+	table = doc_table(section, FAULT_COLUMNS, SERVED_COLUMNS, 0);
 	if (page->served)
-		print_columns(printer, "", "with the device", "its server gone");
-	print_pause(printer, FAULT_POWER_LOSS, "a node crashes");
-	print_pause(printer, FAULT_CUT_OFF, "a node is cut off from the others");
-	print_pause(printer, FAULT_SPLIT, split);
-	print_pause(printer, FAULT_STOP, "a node is stopped cleanly");
+		doc_row(table, DOC_HEADER, "", "with the device", "its server gone", NULL);
+	add_fault(page, table, FAULT_POWER_LOSS, "a node crashes");
+	add_fault(page, table, FAULT_CUT_OFF, "a node is cut off from the others");
+	add_fault(page, table, FAULT_SPLIT, split);
+	add_fault(page, table, FAULT_STOP, "a node is stopped cleanly");
+	if (failover_watchdog_ns(page))
+		doc_markup(section, "<p class=\"legend\">The red mark is at 60 s, when the watchdog resets nodes "
+				    "with HA guests.</p>");
 	if (page->faults.served[FAULT_POWER_LOSS].who != WHO_NOBODY)
-		paper_put(&printer->paper, INK_PLAIN, 2, "  %s", why);
+		doc_paragraph(section, DOC_PLAIN, "%s", explanation);
 	free(split);
-	free(why);
+	free(explanation);
 }
 
-/* ---- the guide ---- */
-
-/* Each on one line, to be copied; all further left where one would not fit. */
-static void print_commands(const struct printer *printer, const struct guide_row *row)
+void page_add_guide(const struct printer *printer)
 {
-	uint32_t left = ABOUT_COLUMNS + 4;
+	const struct guide *guide = &printer->page->guide;
+	struct doc_node *section =
+		doc_section(printer->doc, "guide", "%s",
+			    printer->page->software == SOFTWARE_PROXMOX ? "On Proxmox VE" : "With Pacemaker");
 
-	for (uint32_t i = 0; i < row->command_count; i++)
-		if (left + paper_width(row->commands[i]) > PAPER_COLUMNS)
-			left = 4;
-	for (uint32_t i = 0; i < row->command_count; i++)
-		paper_command(&printer->paper, left, row->commands[i]);
-}
-
-void page_put_guide(const struct printer *printer)
-{
-	const struct page *page = printer->page;
-	const struct guide *guide = &page->guide;
-
-	if (!guide->count)
-		return;
-	printer_heading(printer, page->software == SOFTWARE_PROXMOX ? "On Proxmox VE" : "With Pacemaker");
 	for (uint32_t i = 0; i < guide->count; i++) {
 		const struct guide_row *row = &guide->rows[i];
-		char *label = words_format("  %s", row->about);
+		struct doc_node *cell =
+			doc_row(doc_table(section, TOPIC_COLUMNS, 0, 0), DOC_PLAIN, row->about, row->text, NULL)
+				->last;
 
-		paper_row(&printer->paper, label, ABOUT_COLUMNS, row->says);
-		print_commands(printer, row);
-		free(label);
+		for (uint32_t j = 0; j < row->command_count; j++)
+			doc_command(cell, 4, row->commands[j]);
 	}
 }

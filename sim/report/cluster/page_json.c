@@ -96,7 +96,7 @@ static void put_start(struct json *json, const struct page *page)
 	json_text(json, "advice", page->device.instead);
 	json_text(json, "algorithm", page->device.conf.algorithm);
 	json_text(json, "tie_breaker", page->device.conf.tie_breaker);
-	json_bool(json, "helps", page->served && page->help == HELP_SOME);
+	json_bool(json, "helps", page->served && page->help == BENEFIT_SOME);
 	json_close(json, '}');
 }
 
@@ -119,7 +119,7 @@ static void put_guide(struct json *json, const struct page *page)
 		json_open(json, NULL, '{');
 		json_text(json, "id", row->id);
 		json_text(json, "about", row->about);
-		json_text(json, "text", row->says);
+		json_text(json, "text", row->text);
 		json_open(json, "commands", '[');
 		for (uint32_t j = 0; j < row->command_count; j++)
 			json_text(json, NULL, row->commands[j]);

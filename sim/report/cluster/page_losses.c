@@ -12,11 +12,11 @@
 static void print_loss(const struct printer *printer, const struct way *way, uint32_t number)
 {
 	char *also = words_also(way), *back = words_back(printer->page, way);
+	struct doc_node *item = doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", way->named, also);
 
-	paper_put(&printer->paper, INK_PLAIN, 5, " %2u. %s%s", number, way->named, also);
 	if (way->alike_same < way->alike || way->step_count > 1)
-		printer_steps(printer, way);
-	paper_put(&printer->paper, way->back == BACK_NEVER ? INK_RED : INK_PLAIN, 7, "     %s", back);
+		printer_steps(printer, item, way);
+	doc_item(item, way->back == BACK_NEVER ? DOC_BAD : DOC_PLAIN, "", "%s", back);
 	free(also);
 	free(back);
 }
@@ -78,18 +78,18 @@ static void print_lost_splits(const struct printer *printer, uint32_t number)
 	if (told < count)
 		fprintf(file, ", or in %u more ways (see the splits above)", count - told);
 	fclose(file);
-	paper_put(&printer->paper, INK_PLAIN, 5, " %2u. %s%s", number, begin, text);
-	paper_put(&printer->paper, INK_PLAIN, 7, "     quorum is back when the network heals");
+	doc_item(doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", begin, text), DOC_PLAIN, "",
+		 "quorum is back when the network heals");
 	free(text);
 }
 
 /* Ways that have nothing in common but that a majority is missing. */
 static void print_no_majority(const struct printer *printer, uint32_t number)
 {
-	paper_put(&printer->paper, INK_PLAIN, 5,
-		  " %2u. crashes, stops and splits together (%u kinds): always when the nodes that are up and "
-		  "together have fewer than %u votes",
-		  number, count_losses(printer, LOSS_NO_MAJORITY), printer->page->settings.quorum);
+	doc_numbered(printer->doc->last, DOC_PLAIN, number,
+		     "crashes, stops and splits together (%u kinds): always when the nodes that are up and "
+		     "together have fewer than %u votes",
+		     count_losses(printer, LOSS_NO_MAJORITY), printer->page->settings.quorum);
 }
 
 /* Of one kind, after `told` ways of others; how many are told now. */
@@ -117,14 +117,12 @@ static uint32_t print_losses_of(const struct printer *printer, enum loss loss, u
 void page_put_losses(const struct printer *printer, const char *which)
 {
 	uint32_t stuck = count_losses(printer, LOSS_STUCK), told = 0, all = 0;
-	char *text = words_format("Ways to lose quorum%s: no part goes on", which);
 
-	printer_heading(printer, text);
-	free(text);
+	doc_section(printer->doc, NULL, "Ways to lose quorum%s: no part goes on", which);
 	if (stuck)
-		paper_put(
-			&printer->paper, INK_RED, 2,
-			"  %u of these %s not end: with all nodes up and the network whole there is still no quorum.",
+		doc_paragraph(
+			printer->doc->last, DOC_BAD,
+			"%u of these %s not end: with all nodes up and the network whole there is still no quorum.",
 			stuck, stuck == 1 ? "does" : "do");
 	for (enum loss loss = 0; loss < LOSS_NONE; loss++) {
 		uint32_t count = count_losses(printer, loss);
@@ -132,7 +130,7 @@ void page_put_losses(const struct printer *printer, const char *which)
 		all += is_told_as_one(loss) && count ? 1 : count;
 		told = print_losses_of(printer, loss, told);
 	}
-	printer_untold(printer, all - told);
+	printer_untold(printer->doc->last, all - told);
 	if (!all)
-		paper_put(&printer->paper, INK_GREEN, 2, "  None was found.");
+		doc_paragraph(printer->doc->last, DOC_GOOD, "None was found.");
 }

@@ -35,28 +35,28 @@ static char *says_survived(const struct page *page, const struct survive *surviv
 	return text;
 }
 
-static void put_survived(const struct paper *paper, const struct page *page)
+static void put_survived(struct doc_node *section, const struct page *page)
 {
 	char *text = says_survived(page, &page->answer.survive);
 	bool fragile = page->scenario->node_count > 1 && survive_count(&page->answer.survive) == 0;
 
-	paper_put(paper, fragile ? INK_YELLOW : INK_PLAIN, 2, "  The cluster %s.", text);
+	doc_paragraph(section, fragile ? DOC_WARNING : DOC_PLAIN, "The cluster %s.", text);
 	free(text);
 	if (!page->served)
 		return;
 	if (page->faults.served[FAULT_POWER_LOSS].who == WHO_DEPENDS) {
 		text = words_one_node(page->scenario, page->faults.served[FAULT_POWER_LOSS].fatal);
-		paper_put(paper, INK_YELLOW, 2, "  But when node %s loses power the others can stop, too.", text);
+		doc_paragraph(section, DOC_WARNING, "But when node %s loses power the others can stop, too.", text);
 		free(text);
 	}
 	text = says_survived(page, &page->unserved.survive);
-	paper_put(paper, INK_PLAIN, 2, "  While the quorum device's server is down or out of reach the cluster %s.",
-		  text);
+	doc_paragraph(section, DOC_PLAIN, "While the quorum device's server is down or out of reach the cluster %s.",
+		      text);
 	free(text);
 }
 
 /* The first split in two after which nobody goes on, whoever is where. */
-static void put_lost_split(const struct paper *paper, const struct page *page)
+static void put_lost_split(struct doc_node *section, const struct page *page)
 {
 	const struct survive *survive = &page->answer.survive;
 
@@ -67,8 +67,8 @@ static void put_lost_split(const struct paper *paper, const struct page *page)
 		if (split->part_count != 2 || split->none < split->tried)
 			continue;
 		parts = words_parts(split);
-		paper_put(paper, INK_YELLOW, 2, "  When the network splits %s%s no part keeps quorum.", parts,
-			  page->classes.equal_votes ? "" : " votes");
+		doc_paragraph(section, DOC_WARNING, "When the network splits %s%s no part keeps quorum.", parts,
+			      page->classes.equal_votes ? "" : " votes");
 		free(parts);
 		return;
 	}
@@ -112,7 +112,7 @@ static struct split_brain find_split_brain(const struct page *page)
 	return found;
 }
 
-void page_put_hazards(const struct page *page, const struct paper *paper, const char *lead)
+void page_put_hazards(const struct page *page, struct doc_node *section, const char *lead)
 {
 	uint32_t hazards = page_hazards_not_met(page);
 
@@ -122,21 +122,21 @@ void page_put_hazards(const struct page *page, const struct paper *paper, const 
 		if (!(hazards >> hazard & 1))
 			continue;
 		brief = hazard_brief(page->scenario, hazard);
-		paper_put(paper, INK_YELLOW, 2, "%sA split brain is possible with %s (hazard H%u).", lead, brief,
-			  hazard);
+		doc_paragraph(section, DOC_WARNING, "%sA split brain is possible with %s (hazard H%u).", lead, brief,
+			      hazard);
 		free(brief);
 	}
 }
 
-void page_put_no_split_brain(const struct page *page, const struct paper *paper, const char *lead)
+void page_put_no_split_brain(const struct page *page, struct doc_node *section, const char *lead)
 {
 	const struct exploration *exploration = &page->answer.ways.exploration;
 	bool other = page_hazards_not_met(page);
 	char *how_far = words_how_far(&page->answer.ways);
 
 	if (exploration->stopped || exploration->dropped || !how_far)
-		paper_put(
-			paper, INK_RED, 2,
+		doc_paragraph(
+			section, DOC_BAD,
 			"%sWhether there is a%s way to a split brain, two parts with quorum at the same time, is NOT "
 			"KNOWN: %s.",
 			lead, other ? "nother" : "",
@@ -144,9 +144,9 @@ void page_put_no_split_brain(const struct page *page, const struct paper *paper,
 			: exploration->dropped ? "the limit on states or memory ended the search early"
 					       : "the cluster is too large to try every failure");
 	else
-		paper_put(paper, other ? INK_PLAIN : INK_GREEN, 2,
-			  "%sNo %sway was found to a split brain, two parts with quorum at the same time, %s.", lead,
-			  other ? "other " : "", how_far);
+		doc_paragraph(section, other ? DOC_PLAIN : DOC_GOOD,
+			      "%sNo %sway was found to a split brain, two parts with quorum at the same time, %s.",
+			      lead, other ? "other " : "", how_far);
 	free(how_far);
 }
 
@@ -177,25 +177,25 @@ static char *says_causes(const struct page *page, const struct split_brain *foun
 }
 
 /* What the settings can bring is told whether or not it came of the events that were tried. */
-static void put_split_brain(const struct paper *paper, const struct page *page)
+static void put_split_brain(struct doc_node *section, const struct page *page)
 {
 	struct split_brain found = find_split_brain(page);
 	char *causes = says_causes(page, &found);
 
 	if (*causes)
-		paper_put(paper, INK_RED, 2,
-			  "  SPLIT BRAIN IS POSSIBLE: two parts can have quorum at the same time. The cause is %s. "
-			  "What to do: see below.",
-			  causes);
-	page_put_hazards(page, paper, "  ");
+		doc_paragraph(section, DOC_BAD,
+			      "SPLIT BRAIN IS POSSIBLE: two parts can have quorum at the same time. The cause is %s. "
+			      "What to do: see below.",
+			      causes);
+	page_put_hazards(page, section, "");
 	if (!*causes)
-		page_put_no_split_brain(page, paper, "  ");
+		page_put_no_split_brain(page, section, "");
 	free(causes);
 }
 
 /* ---- what else makes the exit status 1 ---- */
 
-static void put_other_defects(const struct paper *paper, const struct page *page)
+static void put_other_defects(struct doc_node *section, const struct page *page)
 {
 	for (uint32_t rule = 0; rule < check_rule_count; rule++) {
 		bool unserved = false;
@@ -205,90 +205,90 @@ static void put_other_defects(const struct paper *paper, const struct page *page
 		if (!verdict)
 			continue;
 		came = words_verdict(page->scenario, verdict);
-		paper_put(paper, INK_RED, 2, "  %s%s, because of a defect of corosync: for example, %s.",
-			  words_broken(rule), unserved ? " while the quorum device casts no vote" : "", came);
+		doc_paragraph(section, DOC_BAD, "%s%s, because of a defect of corosync: for example, %s.",
+			      words_broken(rule), unserved ? " while the quorum device casts no vote" : "", came);
 		free(came);
 	}
 }
 
-static void put_stuck(const struct paper *paper, const struct page *page)
+static void put_stuck(struct doc_node *section, const struct page *page)
 {
 	const struct ways *ways = &page->answer.ways;
 
 	for (uint32_t i = 0; i < ways->count; i++)
 		if (ways->ways[i].rule == WAY_RULE_LOSS && ways->ways[i].back == BACK_NEVER) {
-			paper_put(
-				paper, INK_RED, 2,
-				"  It can stay without quorum when all nodes are back, until an administrator acts.");
+			doc_paragraph(
+				section, DOC_BAD,
+				"It can stay without quorum when all nodes are back, until an administrator acts.");
 			return;
 		}
 }
 
 /* ---- does it start? ---- */
 
-static void put_corosync(const struct page *page, const struct paper *paper)
+static void put_corosync(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
 	uint32_t versions = conf->versions ? conf->versions : COROSYNC_RELEASED;
 
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		versions &= ~conf->refusals[i].versions;
-	paper_put(paper, INK_PLAIN, 2, "  corosync %s start%s with this file%s.", corosync_names(versions),
-		  versions & (versions - 1) ? "" : "s", page->served ? ", and so does corosync-qdevice" : "");
+	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with this file%s.", corosync_names(versions),
+		      versions & (versions - 1) ? "" : "s", page->served ? ", and so does corosync-qdevice" : "");
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
-		paper_put(paper, INK_RED, 2, "  corosync %s DOES NOT START with it: line %u: %s",
-			  corosync_names(conf->refusals[i].versions), conf->refusals[i].line,
-			  conf->refusals[i].words);
+		doc_paragraph(section, DOC_BAD, "corosync %s DOES NOT START with it: line %u: %s",
+			      corosync_names(conf->refusals[i].versions), conf->refusals[i].line,
+			      conf->refusals[i].words);
 }
 
-static void put_device(const struct page_device *device, const struct paper *paper)
+static void put_device(const struct page_device *device, struct doc_node *section)
 {
-	paper_put(paper, INK_RED, 2,
-		  "  corosync-qdevice DOES NOT START with it, so the cluster has no quorum device; this page shows "
-		  "what the cluster does without one. The log of corosync-qdevice says:");
-	if (device->refusal_line)
-		paper_put(paper, INK_PLAIN, 4, "    %s (line %u)", device->refusal, device->refusal_line);
-	else
-		paper_put(paper, INK_PLAIN, 4, "    %s", device->refusal);
+	char *log = words_format(device->refusal_line ? "%s (line %u)" : "%s", device->refusal, device->refusal_line);
+
+	doc_paragraph(section, DOC_BAD,
+		      "corosync-qdevice DOES NOT START with it, so the cluster has no quorum device; this page shows "
+		      "what the cluster does without one. The log of corosync-qdevice says:");
+	doc_command(section, 2, log);
+	free(log);
 	if (device->instead)
-		paper_put(paper, INK_BOLD, 4, "  What to do: %s", device->instead);
+		doc_item(section, DOC_ADVICE, "", "What to do: %s", device->instead);
 }
 
 /* ---- what decides ---- */
 
 /* Without votequorum nobody counts votes, and all else that the page says is to come. */
-static void put_no_quorum(const struct page *page, const struct paper *paper)
+static void put_no_quorum(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
 
-	paper_put(paper, INK_RED, 2,
-		  "  THIS CLUSTER HAS NO QUORUM: quorum.provider is missing. corosync starts and counts no votes; "
-		  "corosync-quorumtool fails, and Pacemaker starts no service.");
+	doc_paragraph(section, DOC_BAD,
+		      "THIS CLUSTER HAS NO QUORUM: quorum.provider is missing. corosync starts and counts no votes; "
+		      "corosync-quorumtool fails, and Pacemaker starts no service.");
 	if (conf->provider_line)
-		paper_put(paper, INK_BOLD, 4,
-			  "  What to do: write 'provider: corosync_votequorum' into the quorum section. Is that what "
-			  "line %u "
-			  "is meant to be? The rest of this page is true once the file has it.",
-			  conf->provider_line);
+		doc_item(section, DOC_ADVICE, "",
+			 "What to do: write 'provider: corosync_votequorum' into the quorum section. Is that what "
+			 "line %u "
+			 "is meant to be? The rest of this page is true once the file has it.",
+			 conf->provider_line);
 	else
-		paper_put(paper, INK_BOLD, 4,
-			  "  What to do: write 'provider: corosync_votequorum' into the quorum section. The rest of "
-			  "this "
-			  "page is true once the file has it.");
+		doc_item(section, DOC_ADVICE, "",
+			 "What to do: write 'provider: corosync_votequorum' into the quorum section. The rest of "
+			 "this "
+			 "page is true once the file has it.");
 }
 
 /* The cluster is another one than its file seems to say. */
-static void put_slips(const struct page *page, const struct paper *paper)
+static void put_slips(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
 
 	for (uint32_t i = 0; conf && i < conf->remark_count; i++)
 		if (conf->remark[i].weighs)
-			paper_put(paper, INK_RED, 2, "  %s", conf->remarks[i]);
+			doc_paragraph(section, DOC_BAD, "%s", conf->remarks[i]);
 }
 
 /* expected_votes says how many votes all of them are. */
-static void put_wait_undone(const struct page *page, const struct paper *paper)
+static void put_wait_undone(const struct page *page, struct doc_node *section)
 {
 	uint32_t alone = page->answer.survive.rows[SURVIVE_RETURN].best;
 	char *text;
@@ -296,64 +296,65 @@ static void put_wait_undone(const struct page *page, const struct paper *paper)
 	if (!settings_wait_undone(&page->settings, page->scenario) || alone >= page->scenario->node_count)
 		return;
 	text = cause_expand(page->scenario, "@wait_for_all DOES NOT HOLD: @expected_votes undoes it.");
-	paper_put(paper, INK_RED, 2, "  %s %s at once, whatever the others do.", text,
-		  alone == 1 ? "A node that starts alone is quorate"
-			     : "A few nodes that start without the others are quorate");
+	doc_paragraph(section, DOC_BAD, "%s %s at once, whatever the others do.", text,
+		      alone == 1 ? "A node that starts alone is quorate"
+				 : "A few nodes that start without the others are quorate");
 	free(text);
 	text = cause_expand(page->scenario,
 			    "Remove @expected_votes. corosync counts the votes in the nodelist by itself.");
-	paper_put(paper, INK_BOLD, 4, "  What to do: %s", text);
+	doc_item(section, DOC_ADVICE, "", "What to do: %s", text);
 	free(text);
 }
 
 /* ---- what is of little use, or takes long ---- */
 
-static void put_help(const struct page *page, const struct paper *paper)
+static void put_help(const struct page *page, struct doc_node *section)
 {
-	if (page->help == HELP_SOME)
+	if (page->help == BENEFIT_SOME)
 		return;
-	paper_put(paper, INK_YELLOW, 2,
-		  "  The quorum device HELPS NOTHING: without one the cluster survives the same failures%s. Take it "
-		  "out%s.",
-		  page->help == HELP_HARMS ? ", and with one it survives fewer while the device's server is gone"
-					   : "",
-		  page->scenario->node_count % 2 ? ": an odd number of nodes needs none" : "");
+	doc_paragraph(
+		section, DOC_WARNING,
+		"The quorum device HELPS NOTHING: without one the cluster survives the same failures%s. Take it "
+		"out%s.",
+		page->help == BENEFIT_NEGATIVE ? ", and with one it survives fewer while the device's server is gone"
+					       : "",
+		page->scenario->node_count % 2 ? ": an odd number of nodes needs none" : "");
 }
 
-static void put_watchdog(const struct page *page, const struct paper *paper)
+static void put_watchdog(const struct page *page, struct doc_node *section)
 {
 	for (uint32_t i = 0; i < page->settings.warning_count; i++)
 		if (strcmp(page->settings.warnings[i].id, "watchdog") == 0)
-			paper_put(paper, INK_YELLOW, 2, "  %s", page->settings.warnings[i].says);
+			doc_paragraph(section, DOC_WARNING, "%s", page->settings.warnings[i].says);
 }
 
-void page_put_short(const struct page *page, const struct paper *paper)
+void page_put_short(const struct page *page, struct doc_node *section)
 {
 	if (page_stopped(page))
-		paper_put(paper, INK_RED, 2, "  INTERRUPTED: there may be more to find than this page shows.");
+		doc_paragraph(section, DOC_BAD, "INTERRUPTED: there may be more to find than this page shows.");
 	if (page->scenario->conf && !page->scenario->conf->has_quorum) {
-		put_no_quorum(page, paper);
+		put_no_quorum(page, section);
 		return;
 	}
-	put_slips(page, paper);
-	put_wait_undone(page, paper);
+	put_slips(page, section);
+	put_wait_undone(page, section);
 	if (page->guide.lead)
-		paper_put(paper, INK_BOLD, 2, "  %s", page->guide.lead);
+		doc_paragraph(section, DOC_BOLD, "%s", page->guide.lead);
 	if (page->scenario->conf)
-		put_corosync(page, paper);
+		put_corosync(page, section);
 	if (page->device.refusal)
-		put_device(&page->device, paper);
+		put_device(&page->device, section);
 	if (!page->settings.starts_quorate) {
-		paper_put(paper, INK_RED, 2,
-			  "  The cluster is NEVER QUORATE: %u votes are there with all nodes up, quorum is %u.",
-			  page->settings.total_votes, page->settings.quorum);
+		doc_paragraph(section, DOC_BAD,
+			      "The cluster is NEVER QUORATE: %u votes are there with all nodes up, quorum is %u.",
+			      page->settings.total_votes, page->settings.quorum);
 		return;
 	}
-	put_survived(paper, page);
-	put_lost_split(paper, page);
-	put_split_brain(paper, page);
-	put_other_defects(paper, page);
-	put_stuck(paper, page);
-	put_help(page, paper);
-	put_watchdog(page, paper);
+	put_survived(section, page);
+	put_lost_split(section, page);
+	put_split_brain(section, page);
+	put_other_defects(section, page);
+	put_stuck(section, page);
+	put_help(page, section);
+	put_watchdog(page, section);
 }

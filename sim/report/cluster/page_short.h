@@ -3,12 +3,11 @@
 #define SIM_REPORT_CLUSTER_PAGE_SHORT_H
 
 #include "sim/report/cluster/page.h"
-#include "sim/report/cluster/paper.h"
 
-void page_put_short(const struct page *page, const struct paper *paper);
+void page_put_short(const struct page *page, struct doc_node *section);
 /* Each begins with `lead`: what the settings can bring that no way shows; that no split brain was found, and how far
  * was looked. */
-void page_put_hazards(const struct page *page, const struct paper *paper, const char *lead);
-void page_put_no_split_brain(const struct page *page, const struct paper *paper, const char *lead);
+void page_put_hazards(const struct page *page, struct doc_node *section, const char *lead);
+void page_put_no_split_brain(const struct page *page, struct doc_node *section, const char *lead);
 
 #endif

@@ -12,14 +12,9 @@
 
 /* ---- what it survives ---- */
 
-static void print_columns(const struct printer *printer, const char *label, const char *count, const char *best,
-			  const char *lost)
+static struct doc_node *table_of(const struct printer *printer)
 {
-	char *left = words_format("  %-*s%-*s%-*s", (int)FAILURE_COLUMNS, label, (int)COUNT_COLUMNS, count,
-				  (int)BEST_COLUMNS - 1, best);
-
-	paper_row(&printer->paper, left, 2 + FAILURE_COLUMNS + COUNT_COLUMNS + BEST_COLUMNS, lost);
-	free(left);
+	return doc_table(printer->doc->last, FAILURE_COLUMNS, COUNT_COLUMNS, BEST_COLUMNS);
 }
 
 static void print_failure(const struct printer *printer, const char *label, const struct survive_row *row)
@@ -29,7 +24,7 @@ static void print_failure(const struct printer *printer, const char *label, cons
 
 	best = row->best == row->always ? words_format("the same") : words_format("%u", row->best);
 	lost = row->lost_count ? words_names(scenario, row->lost, row->lost_count) : words_format("-");
-	print_columns(printer, label, always, best, lost);
+	doc_row(table_of(printer), DOC_PLAIN, label, always, best, lost, NULL);
 	free(always);
 	free(best);
 	free(lost);
@@ -68,7 +63,7 @@ static void print_rolling(const struct printer *printer, const struct survive *s
 	char *says =
 		keeps ? words_format("keeps quorum") : words_format("LOSES QUORUM when node %s is stopped", node);
 
-	paper_row(&printer->paper, "  rolling restart, one node at a time", 2 + FAILURE_COLUMNS, says);
+	doc_row(table_of(printer), DOC_PLAIN, "rolling restart, one node at a time", says, NULL);
 	free(node);
 	free(says);
 }
@@ -89,7 +84,7 @@ static void print_return(const struct printer *printer, const struct survive *su
 {
 	char *says = return_of(&survive->rows[SURVIVE_RETURN], printer->page->scenario->node_count);
 
-	paper_row(&printer->paper, "  all nodes lose power: quorate again with", 2 + FAILURE_COLUMNS, says);
+	doc_row(table_of(printer), DOC_PLAIN, "all nodes lose power: quorate again with", says, NULL);
 	free(says);
 }
 
@@ -97,15 +92,13 @@ static void print_return(const struct printer *printer, const struct survive *su
 void page_put_survives(const struct printer *printer, const struct survive *survive, const char *which)
 {
 	const struct survive_row *rows = survive->rows;
-	char *text = words_format("Survived failures%s: some part stays quorate", which);
 
-	printer_heading(printer, text);
-	free(text);
+	doc_section(printer->doc, NULL, "Survived failures%s: some part stays quorate", which);
 	if (printer->page->scenario->node_count == 1) {
-		paper_put(&printer->paper, INK_PLAIN, 2, "  none: there is only one node");
+		doc_paragraph(printer->doc->last, DOC_PLAIN, "none: there is only one node");
 		return;
 	}
-	print_columns(printer, "from all nodes up", "always", "at best", "lost with");
+	doc_row(table_of(printer), DOC_HEADER, "from all nodes up", "always", "at best", "lost with", NULL);
 	print_failure(printer, "nodes crash at once", &rows[SURVIVE_CRASH_AT_ONCE]);
 	print_in_turn(printer, "crash", &rows[SURVIVE_CRASH_IN_TURN], &rows[SURVIVE_CRASH_WITH_TIME]);
 	print_in_turn(printer, "are stopped", &rows[SURVIVE_STOP_IN_TURN], &rows[SURVIVE_STOP_WITH_TIME]);
@@ -119,13 +112,13 @@ static void print_split_range(const struct printer *printer, const struct surviv
 			      const struct survive_split *last)
 {
 	char *from = words_parts(first), *to = words_parts(last), *who = words_who(printer->page, first);
-	char *label = first == last ? words_format("  %s", from) : words_format("  %s  to  %s", from, to);
+	char *label = first == last ? words_format("%s", from) : words_format("%s  to  %s", from, to);
 
 	if (first != last) {
 		free(who);
 		who = words_who_of_range(first);
 	}
-	paper_row(&printer->paper, label, FAILURE_COLUMNS + 2, who);
+	doc_row(table_of(printer), DOC_PLAIN, label, who, NULL);
 	free(from);
 	free(to);
 	free(who);
@@ -135,15 +128,12 @@ static void print_split_range(const struct printer *printer, const struct surviv
 void page_put_splits(const struct printer *printer, const struct survive *survive, const char *which)
 {
 	bool ranges = survive->split_count > SPLIT_ROWS_MAX;
-	char *text = words_format("When the network splits, which part goes on%s", which);
 
-	if (survive->split_count)
-		printer_heading(printer, text);
-	free(text);
 	if (!survive->split_count)
 		return;
-	paper_put(&printer->paper, INK_PLAIN, 2, "  %s in each part, from all nodes up",
-		  printer->page->classes.equal_votes ? "nodes" : "votes");
+	doc_section(printer->doc, NULL, "When the network splits, which part goes on%s", which);
+	doc_paragraph(printer->doc->last, DOC_PLAIN, "%s in each part, from all nodes up",
+		      printer->page->classes.equal_votes ? "nodes" : "votes");
 	for (uint32_t i = 0; i < survive->split_count;) {
 		uint32_t last = i;
 

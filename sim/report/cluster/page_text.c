@@ -1,6 +1,5 @@
 /*
- * The page as text: what was read, how much it survives, how it loses quorum, how it
- * splits, what was covered.
+ * The cluster report as a document: the order of its sections, and the smaller ones among them.
  */
 #include "sim/report/cluster/printer.h"
 
@@ -9,6 +8,7 @@
 
 #include "sim/conf/conf.h"
 #include "sim/base/ensure.h"
+#include "sim/report/cluster/cluster_html.h"
 #include "sim/report/cluster/page_short.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/base/printable.h"
@@ -31,7 +31,7 @@ static void print_nodes(const struct printer *printer)
 		named = named || name || !printer->page->classes.equal_votes;
 		fprintf(file, "%s%u", node ? ", " : "", scenario->nodes[node].nodeid);
 		if (name) {
-			fputs(PAPER_JOIN, file);
+			fputs(DOC_NBSP, file);
 			put_printable(file, name);
 		}
 		if (!printer->page->classes.equal_votes)
@@ -39,7 +39,7 @@ static void print_nodes(const struct printer *printer)
 	}
 	fclose(file);
 	if (named)
-		paper_put(&printer->paper, INK_PLAIN, 4, "  nodes: %s", text);
+		doc_item(printer->doc->last, DOC_PLAIN, "", "nodes: %s", text);
 	free(text);
 }
 
@@ -51,11 +51,11 @@ static void print_settings(const struct printer *printer)
 		const struct setting *setting = &settings->settings[i];
 		bool is_on = strcmp(setting->value, "1") == 0 && strcmp(setting->key, "expected_votes") != 0;
 
-		paper_put(&printer->paper, INK_PLAIN, 4, "  %s%s%s: %s", setting->key, is_on ? "" : " ",
-			  is_on ? "" : setting->value, setting->says);
+		doc_item(printer->doc->last, DOC_PLAIN, "", "%s%s%s: %s", setting->key, is_on ? "" : " ",
+			 is_on ? "" : setting->value, setting->says);
 	}
 	if (!settings->setting_count)
-		paper_put(&printer->paper, INK_PLAIN, 4, "  plain majority: no special feature is on");
+		doc_item(printer->doc->last, DOC_PLAIN, "", "plain majority: no special feature is on");
 }
 
 static void print_read(const struct printer *printer)
@@ -69,33 +69,32 @@ static void print_read(const struct printer *printer)
 		: page->classes.class[0].votes == 1 ? words_format("one vote each")
 						    : words_format("%u votes each", page->classes.class[0].votes);
 
-	paper_put(&printer->paper, INK_BOLD, 0, "What failures do to the cluster of %s", page->shown_path);
-	printer_heading(printer, "In short");
-	page_put_short(page, &printer->paper);
-	page_put_guide(printer);
-	page_put_pauses(printer);
-	printer_heading(printer, "The cluster");
-	paper_put(&printer->paper, INK_PLAIN, 2, "  %u node%s, %s; expected votes %u, quorum %u.", n,
-		  n == 1 ? "" : "s", votes, settings->expected_votes, settings->quorum);
+	page_put_short(page, doc_section(printer->doc, "points summary", "In short"));
+	doc_figure(printer->doc->last, cluster_draw_topology, page);
+	if (settings->starts_quorate && n > 1)
+		doc_figure(doc_section(printer->doc, NULL, "Which nodes stay quorate"), cluster_draw_cases, page);
+	page_add_guide(printer);
+	page_add_failover(printer);
+	doc_section(printer->doc, NULL, "The cluster");
+	doc_paragraph(printer->doc->last, DOC_PLAIN, "%u node%s, %s; expected votes %u, quorum %u.", n,
+		      n == 1 ? "" : "s", votes, settings->expected_votes, settings->quorum);
 	free(votes);
 	print_nodes(printer);
 	print_settings(printer);
 }
 
-/* That of the watchdog stands above, in short. */
+/* The warning about the watchdog is in the summary. */
 static void print_warnings(const struct printer *printer)
 {
 	const struct page_settings *settings = &printer->page->settings;
-	bool told = false;
+	struct doc_node *section = doc_section(printer->doc, "points", "Warnings");
 
-	for (uint32_t i = 0; i < settings->warning_count; i++) {
-		if (strcmp(settings->warnings[i].id, "watchdog") == 0)
-			continue;
-		if (!told)
-			printer_heading(printer, "Warnings");
-		told = true;
-		paper_put(&printer->paper, INK_YELLOW, 4, "  ! %s", settings->warnings[i].says);
-	}
+	for (uint32_t i = 0; i < settings->warning_count; i++)
+		if (strcmp(settings->warnings[i].id, "watchdog") != 0)
+			doc_item(section, DOC_WARNING, "!", "%s", settings->warnings[i].says);
+	if (cluster_conf_lines(printer->page))
+		doc_figure(doc_section(printer->doc, NULL, "Annotated corosync.conf"), cluster_write_conf,
+			   printer->page);
 }
 
 /* ---- without the device's server ---- */
@@ -104,7 +103,7 @@ static void print_warnings(const struct printer *printer)
 static void print_unserved(const struct printer *printer)
 {
 	static const char which[] = " without the device's vote";
-	const struct printer other = {printer->page, &printer->page->unserved, printer->look, printer->paper};
+	const struct printer other = {printer->page, &printer->page->unserved, printer->look, printer->doc};
 
 	page_put_survives(&other, &other.answer->survive, which);
 	page_put_splits(&other, &other.answer->survive, which);
@@ -115,7 +114,7 @@ static void print_unserved(const struct printer *printer)
 
 /* ---- what was covered ---- */
 
-void page_put_covered(const struct printer *printer)
+static void page_put_covered(const struct printer *printer)
 {
 	const struct page *page = printer->page;
 	const struct ways *ways = &page->answer.ways;
@@ -123,75 +122,76 @@ void page_put_covered(const struct printer *printer)
 	uint32_t n = page->scenario->node_count;
 	char *depth = words_depth(exploration);
 
-	printer_heading(printer, "What was tried");
+	doc_section(printer->doc, NULL, "What was tried");
 	if (page_stopped(page))
-		paper_put(&printer->paper, INK_RED, 2,
-			  "  INTERRUPTED: there may be more to find than this page shows.");
-	paper_put(&printer->paper, INK_PLAIN, 2, "  Failures and splits: %s. %llu events.",
-		  n <= SURVIVE_ALL_NODES ? "every set and order of nodes, every split into two and three parts"
-					 : "sets, orders and splits of each size, by id and by votes, up and down",
-		  (unsigned long long)(page->answer.survive.tried + page->unserved.survive.tried));
-	paper_put(&printer->paper, INK_PLAIN, 2,
-		  "  Sequences of crashes, clean stops, starts, %s, healing%s: %s. %llu states, %llu events.",
-		  ways->all_events       ? "every partition"
-		  : n <= EVENT_NODES_MAX ? "every split in two"
-					 : "chosen splits",
-		  page->served ? "" : ", and a minute that passes", depth, (unsigned long long)exploration->states,
-		  (unsigned long long)exploration->transitions);
+		doc_paragraph(printer->doc->last, DOC_BAD,
+			      "INTERRUPTED: there may be more to find than this page shows.");
+	doc_paragraph(printer->doc->last, DOC_PLAIN, "Failures and splits: %s. %llu events.",
+		      n <= SURVIVE_ALL_NODES
+			      ? "every set and order of nodes, every split into two and three parts"
+			      : "sets, orders and splits of each size, by id and by votes, up and down",
+		      (unsigned long long)(page->answer.survive.tried + page->unserved.survive.tried));
+	doc_paragraph(printer->doc->last, DOC_PLAIN,
+		      "Sequences of crashes, clean stops, starts, %s, healing%s: %s. %llu states, %llu events.",
+		      ways->all_events       ? "every partition"
+		      : n <= EVENT_NODES_MAX ? "every split in two"
+					     : "chosen splits",
+		      page->served ? "" : ", and a minute that passes", depth,
+		      (unsigned long long)exploration->states, (unsigned long long)exploration->transitions);
 	if (page->served && page->faults.runs)
-		paper_put(&printer->paper, INK_PLAIN, 2,
-			  "  Seconds: each fault at %u moments, spread over a round of the quorum device's clocks.",
-			  page->faults.runs);
-	paper_put(&printer->paper, INK_PLAIN, 2,
-		  "  Each failure meets a settled cluster, and rings form in one fixed order%s. Not tried: links "
-		  "that "
-		  "fail one way, reloads, administrators' commands%s.",
-		  page->orders.asked     ? ", but for the part above"
-		  : n <= EVENT_NODES_MAX ? " (--interleavings tries others)"
-					 : "",
-		  page->served ? ", some nodes without the quorum device's server" : "");
+		doc_paragraph(printer->doc->last, DOC_PLAIN,
+			      "Seconds: each fault at %u moments, spread over a round of the quorum device's clocks.",
+			      page->faults.runs);
+	doc_paragraph(printer->doc->last, DOC_PLAIN,
+		      "Each failure meets a settled cluster, and rings form in one fixed order%s. Not tried: links "
+		      "that "
+		      "fail one way, reloads, administrators' commands%s.",
+		      page->orders.asked     ? ", but for the part above"
+		      : n <= EVENT_NODES_MAX ? " (--interleavings tries others)"
+					     : "",
+		      page->served ? ", some nodes without the quorum device's server" : "");
 	if (page_count(page, true))
-		paper_put(&printer->paper, INK_PLAIN, 2,
-			  "  The DEFECTS were found with a model of corosync 3.1.7. --output DIR writes each as a "
-			  "scenario, which real daemons can play, too.");
+		doc_paragraph(printer->doc->last, DOC_PLAIN,
+			      "The DEFECTS were found with a model of corosync 3.1.7. --output DIR writes each as a "
+			      "scenario, which real daemons can play, too.");
 	free(depth);
 }
 
 /* ---- the page ---- */
 
-static void print_refusal(const struct printer *printer)
+static struct doc_node *refusal_document(const struct page *page)
 {
-	const struct page *page = printer->page;
 	const char *instead = start_advice(page->refusal);
 	const uint32_t line = start_line(page->scenario->conf, page->refusal);
+	struct doc_node *doc = doc_create("%s", "");
 
-	paper_put(&printer->paper, INK_RED, 2,
-		  "corosync would not start with %s. Its log would say, on node %u:", page->shown_path,
-		  page->scenario->nodes[page->refused].nodeid);
-	fprintf(printer->paper.file, "  %s\n", page->refusal); /* as it stands there, to be searched for */
+	doc_item(doc, DOC_BAD, "",
+		 "corosync would not start with %s. Its log would say, on node %u:", page->shown_path,
+		 page->scenario->nodes[page->refused].nodeid);
+	doc_command(doc, 2, page->refusal);
 	if (instead && line)
-		paper_put(&printer->paper, INK_BOLD, 2, "What to do in line %u: %s", line, instead);
+		doc_item(doc, DOC_ADVICE, "", "What to do in line %u: %s", line, instead);
 	else if (instead)
-		paper_put(&printer->paper, INK_BOLD, 2, "What to do: %s", instead);
+		doc_item(doc, DOC_ADVICE, "", "What to do: %s", instead);
+	return doc;
 }
 
-void page_print(const struct page *page, const struct page_look *look, FILE *file)
+struct doc_node *page_document(const struct page *page, const struct page_look *look)
 {
-	const struct printer printer = {page, &page->answer, look, {file, look->colours}};
+	struct printer printer = {page, &page->answer, look, NULL};
 	const char *which = page->served ? " with the quorum device" : "";
 
-	if (page->refusal) {
-		print_refusal(&printer);
-		return;
-	}
+	if (page->refusal)
+		return refusal_document(page);
+	printer.doc = doc_create("What failures do to the cluster of %s", page->shown_path);
 	print_read(&printer);
 	print_warnings(&printer);
 	if (!page->settings.starts_quorate) {
-		printer_heading(&printer, "NEVER QUORATE");
-		paper_put(&printer.paper, INK_RED, 2,
-			  "  With all nodes up and the network whole the nodes have %u votes; quorum is %u.",
-			  page->settings.total_votes, page->settings.quorum);
-		return;
+		doc_section(printer.doc, NULL, "NEVER QUORATE");
+		doc_paragraph(printer.doc->last, DOC_BAD,
+			      "With all nodes up and the network whole the nodes have %u votes; quorum is %u.",
+			      page->settings.total_votes, page->settings.quorum);
+		return printer.doc;
 	}
 	page_put_survives(&printer, &page->answer.survive, which);
 	page_put_splits(&printer, &page->answer.survive, which);
@@ -207,4 +207,5 @@ void page_print(const struct page *page, const struct page_look *look, FILE *fil
 	if (page->orders.asked)
 		page_put_orders(&printer);
 	page_put_covered(&printer);
+	return printer.doc;
 }

@@ -10,54 +10,8 @@
 #include "sim/judge/rules.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/breach_story.h"
-#include "sim/report/cluster/paper.h"
-
-char *words_format(const char *format, ...)
-{
-	va_list arguments;
-	char *text;
-
-	va_start(arguments, format);
-	ALWAYS_GETS(vasprintf(&text, format, arguments) >= 0);
-	va_end(arguments);
-	return text;
-}
-
-#define SHORT_TENTHS 100u /* from then on tenths of seconds are not told */
-
-static char *put_seconds(uint64_t tenths, bool whole)
-{
-	if (whole)
-		return words_format("%u", (uint32_t)((tenths + 5) / 10));
-	return tenths % 10 ? words_format("%u.%u", (uint32_t)(tenths / 10), (uint32_t)(tenths % 10))
-			   : words_format("%u", (uint32_t)(tenths / 10));
-}
-
-char *words_seconds(uint64_t least_ns, uint64_t most_ns)
-{
-	const uint64_t tenth_ns = 100 * SCENARIO_MS;
-	uint64_t least = (least_ns + tenth_ns / 2) / tenth_ns, most = (most_ns + tenth_ns / 2) / tenth_ns;
-	char *from = put_seconds(least, most >= SHORT_TENTHS), *to = put_seconds(most, most >= SHORT_TENTHS);
-	char *text = strcmp(from, to) == 0 ? words_format("%s s", to) : words_format("%s to %s s", from, to);
-
-	free(from);
-	free(to);
-	return text;
-}
 
 /* ---- nodes ---- */
-
-char *words_one_node(const struct scenario *scenario, uint32_t node)
-{
-	char *text;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
-
-	ALWAYS_GETS(file != NULL);
-	put_node(scenario, node, NAMES_INSTEAD, file);
-	fclose(file);
-	return text;
-}
 
 static int by_index(const void *a, const void *b)
 {

@@ -8,12 +8,8 @@
 #include <stdio.h>
 
 #include "sim/report/cluster/page.h"
+#include "sim/search/survey/survey_words.h"
 
-char *words_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
-/* "2.2 s", "4 to 12 s" */
-char *words_seconds(uint64_t least_ns, uint64_t most_ns);
-/* What people call it: "alpha" */
-char *words_one_node(const struct scenario *scenario, uint32_t node);
 /* "alpha beta", "1-16" */
 char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32_t count);
 /* "nodes alpha beta" */

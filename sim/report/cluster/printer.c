@@ -6,36 +6,37 @@
 #include "sim/search/explore/breach_story.h"
 #include "sim/base/shell_word.h"
 
-void printer_heading(const struct printer *printer, const char *text)
+char *printer_event(const struct printer *printer, const struct step *step)
 {
-	if (printer->paper.form != PAPER_RECORDS)
-		fputs("\n", printer->paper.file);
-	paper_put(&printer->paper, INK_BOLD, 0, "%s", text);
+	char *text;
+	size_t size;
+	FILE *file = open_memstream(&text, &size);
+
+	ALWAYS_GETS(file != NULL);
+	tell_event(printer->page->scenario, step, NAMES_INSTEAD, file);
+	fclose(file);
+	return text;
 }
 
-void printer_steps(const struct printer *printer, const struct way *way)
+void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way)
 {
-	for (uint32_t i = 0; i < way->step_count; i++) {
-		char *text;
-		size_t size;
-		FILE *file = open_memstream(&text, &size);
+	struct doc_node *example = doc_item(item, DOC_PLAIN, "", "for example:");
 
-		ALWAYS_GETS(file != NULL);
-		tell_event(printer->page->scenario, &way->steps[i], NAMES_INSTEAD, file);
-		fclose(file);
-		paper_put(&printer->paper, INK_PLAIN, 20, "       %s%u. %s",
-			  i ? "             " : "for example: ", i + 1, text);
+	for (uint32_t i = 0; i < way->step_count; i++) {
+		char *text = printer_event(printer, &way->steps[i]);
+
+		doc_numbered(example, DOC_PLAIN, i + 1, "%s", text);
 		free(text);
 	}
 }
 
-void printer_untold(const struct printer *printer, uint32_t count)
+void printer_untold(struct doc_node *parent, uint32_t count)
 {
 	if (count)
-		paper_put(&printer->paper, INK_PLAIN, 5, "     ... and %u more (--ways 0 shows all)", count);
+		doc_paragraph(parent, DOC_PLAIN, "... and %u more (--ways 0 shows all)", count);
 }
 
-void printer_command(const struct printer *printer, const char *path)
+void printer_command(struct doc_node *item, const char *path)
 {
 	char *command;
 	size_t size;
@@ -45,6 +46,6 @@ void printer_command(const struct printer *printer, const char *path)
 	put_votesim(to, "run ");
 	put_shell_word(to, path);
 	fclose(to);
-	paper_command(&printer->paper, 5, command);
+	doc_command(item, 0, command);
 	free(command);
 }

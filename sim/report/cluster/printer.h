@@ -1,22 +1,22 @@
-/* The parts of the page as text, and what they share. */
+/* The sections of the cluster report, and their helpers. */
 #ifndef SIM_REPORT_CLUSTER_PRINTER_H
 #define SIM_REPORT_CLUSTER_PRINTER_H
 
 #include "sim/report/cluster/page.h"
-#include "sim/report/cluster/paper.h"
 
 struct printer {
 	const struct page *page;
 	const struct page_answer *answer; /* that is told */
 	const struct page_look *look;
-	struct paper paper;
+	struct doc_node *doc; /* its last child is the current section */
 };
 
-void printer_heading(const struct printer *printer, const char *text);
 /* "for example: 1. ...", of a way */
-void printer_steps(const struct printer *printer, const struct way *way);
+void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way);
+/* The event of a step, in words. The caller frees it. */
+char *printer_event(const struct printer *printer, const struct step *step);
 /* "... and 3 more"; of none: nothing. */
-void printer_untold(const struct printer *printer, uint32_t count);
+void printer_untold(struct doc_node *parent, uint32_t count);
 
 /* Each with a heading of its own. which: "", or with what quorum device. */
 
@@ -24,8 +24,8 @@ void printer_untold(const struct printer *printer, uint32_t count);
 void page_put_survives(const struct printer *printer, const struct survive *survive, const char *which);
 void page_put_splits(const struct printer *printer, const struct survive *survive, const char *which);
 /* page_guide.c: how long nobody goes on; what that means for what runs on the cluster */
-void page_put_pauses(const struct printer *printer);
-void page_put_guide(const struct printer *printer);
+void page_add_failover(const struct printer *printer);
+void page_add_guide(const struct printer *printer);
 /* page_faults.c: who goes on after each fault and when, with a quorum device; what surprises */
 void page_put_faults(const struct printer *printer);
 void page_put_surprises(const struct printer *printer);
@@ -37,9 +37,7 @@ void page_put_split_brain_if_any(const struct printer *printer, const char *whic
 void page_put_others(const struct printer *printer, const char *which);
 /* page_orders.c */
 void page_put_orders(const struct printer *printer);
-/* page_text.c: what was tried */
-void page_put_covered(const struct printer *printer);
 /* The command that runs a scenario, on one line. */
-void printer_command(const struct printer *printer, const char *path);
+void printer_command(struct doc_node *item, const char *path);
 
 #endif

@@ -1,6 +1,4 @@
-/*
- * What runs on corosync, and so what it means to the people of a cluster that quorum is lost.
- */
+/* The software on top of corosync, which determines the consequences of losing quorum. */
 #ifndef SIM_REPORT_CLUSTER_SOFTWARE_H
 #define SIM_REPORT_CLUSTER_SOFTWARE_H
 
@@ -12,10 +10,10 @@ enum software { SOFTWARE_NONE, SOFTWARE_PACEMAKER, SOFTWARE_PROXMOX, SOFTWARE_CO
 
 #define SOFTWARE_NAMES "proxmox, pacemaker or none"
 
-/* As in --for proxmox; SOFTWARE_COUNT: none is called so. */
+/* Parses the argument of --for; SOFTWARE_COUNT if it is unknown. */
 enum software software_by_name(const char *name);
 const char *software_name(enum software software);
-/* As the form and the place of the corosync.conf tell; SOFTWARE_NONE: they do not. */
+/* Guesses from the format and path of the corosync.conf; SOFTWARE_NONE if they give no hint. */
 enum software software_of(const struct scenario *scenario, const char *path);
 
 #endif

@@ -1,60 +1,62 @@
-/* Commands of votesim's own that the page gives, ready to be copied. */
+/* The votesim commands that the report suggests, quoted for the shell. */
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
-#include "sim/search/outage/outage_text.h"
+#include "sim/report/services/services_report.h"
 #include "sim/cib/pacemaker_install.h"
 #include "sim/base/shell_word.h"
 
-/* words: each behind what stands before it; ends with NULL. */
-static const char *filled_command(struct tell *tell, const char *name, const char *const words[][2])
+/* `arguments`: pairs of a literal prefix and a word to quote, terminated by a NULL prefix. */
+static const char *format_command(struct outage_analysis *analysis, const char *name,
+				  const char *const arguments[][2])
 {
 	char *text = NULL;
-	const char *kept;
+	const char *copy;
 	size_t size = 0;
 	FILE *to = open_memstream(&text, &size);
 
 	ALWAYS_GETS(to != NULL);
 	put_votesim(to, name);
-	for (; (*words)[0]; words++) {
-		fputs((*words)[0], to);
-		put_shell_word(to, (*words)[1]);
+	for (; (*arguments)[0]; arguments++) {
+		fputs((*arguments)[0], to);
+		put_shell_word(to, (*arguments)[1]);
 	}
 	ALWAYS_GETS(fclose(to) == 0);
-	kept = tell_text(tell, "%s", text);
+	copy = analysis_format(analysis, "%s", text);
 	free(text);
-	return kept;
+	return copy;
 }
 
-/* With what is in place already. */
-const char *tell_try_command(struct tell *tell, const struct tell_advice *advice)
+/* Includes the changes that are already applied. */
+const char *services_try_command(struct outage_analysis *analysis, const struct outage_advice *advice)
 {
-	const struct outcome *outcome = tell->outcome;
-	const char *folder = pacemaker_root();
-	const char *words[OUTAGE_MENDS_MAX + TELL_ADVICES_MAX + 4][2] = {{" ", outcome->conf_path},
+	const struct outcome *outcome = analysis->outcome;
+	const char *directory = pacemaker_root();
+	const char *arguments[OUTAGE_CHANGES_MAX + ADVICE_MAX + 4][2] = {{" ", outcome->conf_path},
 									 {" --cib ", outcome->cib_path}};
 	uint32_t count = 2;
 
-	if (advice->mend == NULL)
+	if (advice->change == NULL)
 		return NULL;
-	for (uint32_t i = 0; i < outcome->mend_count; i++)
-		words[count++][1] = outcome->mends[i];
-	words[count++][1] = advice->mend;
+	for (uint32_t i = 0; i < outcome->change_count; i++)
+		arguments[count++][1] = outcome->changes[i];
+	arguments[count++][1] = advice->change;
 	for (uint32_t i = 0; advice->also[i] != NULL; i++)
-		words[count++][1] = advice->also[i];
+		arguments[count++][1] = advice->also[i];
 	for (uint32_t i = 2; i < count; i++)
-		words[i][0] = " --try ";
-	if (folder != NULL) {
-		words[count][0] = " --pacemaker ";
-		words[count][1] = folder;
+		arguments[i][0] = " --try ";
+	if (directory != NULL) {
+		arguments[count][0] = " --pacemaker ";
+		arguments[count][1] = directory;
 	}
-	return filled_command(tell, "explore", (const char *const(*)[2])words);
+	return format_command(analysis, "explore", (const char *const(*)[2])arguments);
 }
 
-const char *tell_test_command(struct tell *tell, const struct tell_finding *finding)
+const char *services_test_command(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const char *folder = pacemaker_root();
-	const char *const words[][2] = {{" ", finding->file}, {folder ? " --pacemaker " : NULL, folder}, {NULL}};
+	const char *directory = pacemaker_root();
+	const char *const arguments[][2] = {
+		{" ", finding->file}, {directory ? " --pacemaker " : NULL, directory}, {NULL}};
 
-	return finding->file ? filled_command(tell, "run --programs", words) : NULL;
+	return finding->file ? format_command(analysis, "run --programs", arguments) : NULL;
 }

@@ -1,357 +1,427 @@
-/* The page as text. */
+/* The report on a CIB's resources as a document, and the comparison for --try. */
 #include <string.h>
 
 #include "sim/report/services/services_report.h"
-#include "sim/search/outage/outage_text.h"
 
-static void services_heading(const struct paper *paper, const char *text)
+#define GROUP_NAME_MAX 24u /* columns */
+
+static const char *escaped(struct outage_analysis *analysis, const char *text)
 {
-	fputs("\n", paper->file);
-	paper_put(paper, INK_BOLD, 0, "%s", text);
+	return analysis_format(analysis, "%s", text);
 }
 
-static void put_short(struct tell *tell, const struct paper *paper)
+static void add_summary(struct outage_analysis *analysis, struct doc_node *doc, const char *heading)
 {
+	struct doc_node *section = doc_section(doc, "points", "%s", heading);
 	uint32_t count;
-	const struct tell_line *lines = tell_short(tell, &count);
+	const struct summary_line *lines = services_summary(analysis, &count);
 
 	for (uint32_t i = 0; i < count; i++)
-		paper_put(paper, lines[i].bad ? INK_RED : INK_PLAIN, 2, "  %s", lines[i].words);
+		doc_paragraph(section, lines[i].bad ? DOC_BAD : DOC_PLAIN, "%s", lines[i].text);
 }
 
-/* ---- what the file says ---- */
+/* ---- the configuration ---- */
 
-static void put_command(const struct paper *paper, const char *command)
+/* The CIB's temporary states, or else its other notable settings. */
+static void add_settings(struct outage_analysis *analysis, struct doc_node *doc, const char *heading, bool temporary)
 {
-	fprintf(paper->file, "      %s\n", command); /* on one line, however long, to be copied */
-}
-
-static void put_setting(struct tell *tell, const struct paper *paper, const struct cib_note *note)
-{
-	const char *line = note->line ? tell_text(tell, " (line %u)", note->line) : "";
-
-	paper_put(paper, INK_YELLOW, 4, "  ! %s%s: %s",
-		  tell_text(tell, "%s", note->spelling ? note->spelling : note->code), line,
-		  tell_text(tell, "%s", note->text));
-	if (note->pcs == NULL)
-		return;
-	put_command(paper, tell_text(tell, "%s", note->pcs));
-	if (strcmp(note->pcs, note->crmsh) != 0)
-		put_command(paper, tell_text(tell, "%s", note->crmsh));
-}
-
-static void put_notes(struct tell *tell, const struct paper *paper, const char *title, bool moments)
-{
-	const struct cib *cib = &tell->outcome->cib;
-	bool is_any = false;
+	const struct cib *cib = &analysis->outcome->cib;
+	struct doc_node *section = doc_section(doc, "points", "%s", heading);
+	const char *warning = temporary ? NULL : describe_conf_warning(analysis);
 
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		const struct cib_note *note = &cib->notes[i];
+		struct doc_node *item;
 
-		if (note->kind != CIB_SETTING || (note->temporary != NULL) != moments)
+		if (note->kind != CIB_SETTING || (note->temporary != NULL) != temporary)
 			continue;
-		if (!is_any)
-			services_heading(paper, title);
-		is_any = true;
-		put_setting(tell, paper, note);
+		item = doc_item(section, DOC_WARNING, "!", "%s%s: %s",
+				escaped(analysis, note->spelling ? note->spelling : note->code),
+				note->line ? analysis_format(analysis, " (line %u)", note->line) : "",
+				escaped(analysis, note->text));
+		if (note->pcs != NULL)
+			doc_command(item, 2, escaped(analysis, note->pcs));
+		if (note->pcs != NULL && strcmp(note->pcs, note->crmsh) != 0)
+			doc_command(item, 2, escaped(analysis, note->crmsh));
+	}
+	if (warning != NULL)
+		doc_item(section, DOC_WARNING, "!", "%s: %s", escaped(analysis, analysis->outcome->conf_path),
+			 warning);
+}
+
+static void add_crm_verify(struct outage_analysis *analysis, struct doc_node *doc)
+{
+	struct doc_node *section = doc_section(doc, NULL, "What crm_verify says to your file");
+
+	for (const char *text = describe_crm_verify(analysis); *text != '\0';) {
+		size_t size = strcspn(text, "\n");
+
+		doc_item(section, DOC_PLAIN, "", "%s", analysis_format(analysis, "%.*s", (int)size, text));
+		text += size + (text[size] == '\n');
 	}
 }
 
-static void put_settings(struct tell *tell, const struct paper *paper)
-{
-	static const char title[] = "Your files say, and it changes every answer";
-	const char *remark = tell_remark(tell);
-
-	put_notes(tell, paper, title, false);
-	if (remark != NULL)
-		paper_put(paper, INK_YELLOW, 4, "  ! %s: %s", tell_text(tell, "%s", tell->outcome->conf_path),
-			  remark);
-}
-
-static void put_verdict(struct tell *tell, const struct paper *paper)
-{
-	const char *words = tell_verdict(tell);
-
-	if (*words != '\0')
-		services_heading(paper, "What crm_verify says to your file");
-	while (*words != '\0') {
-		size_t size = strcspn(words, "\n");
-
-		paper_put(paper, INK_PLAIN, 4, "  %s", tell_text(tell, "%.*s", (int)size, words));
-		words += size + (words[size] == '\n');
-	}
-}
-
-/* ---- services ---- */
-
-/* "disk (primary), fs and ip" */
-static const char *put_group_members(struct tell *tell, const struct tell_group *group)
+/* "disk (promoted), fs, ip: initially on alfa" */
+static const char *describe_group(struct outage_analysis *analysis, const struct outage_group *group)
 {
 	const char *text = "";
 
 	for (uint32_t i = 0; i < group->count; i++) {
-		const struct cib_service *service = &tell->outcome->services.services[group->services[i]];
+		const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
 
-		text = tell_text(tell, "%s%s%s%s", text, i ? ", " : "", service->id,
-				 service->kind == CIB_PROMOTABLE && !group->everywhere ? " (primary)" : "");
+		text = analysis_format(analysis, "%s%s%s%s", text, i ? ", " : "", service->id,
+				       service->kind == CIB_PROMOTABLE && !group->everywhere ? " (primary)" : "");
 	}
-	return text;
+	return analysis_format(analysis, "%s: %s%s", text,
+			       group->initial_nodes == 0 ? "down"
+			       : group->everywhere       ? "on "
+							 : "at first on ",
+			       describe_nodes(analysis, group->initial_nodes, group->everywhere ? "and" : "or"));
 }
 
-static void put_services(struct tell *tell, const struct paper *paper)
+static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 {
-	uint32_t width = 0;
+	uint32_t width = analysis->idle.count ? doc_width(analysis->idle.name) : 0;
+	struct doc_node *table;
 
-	services_heading(paper, "Services, and what moves together");
-	for (uint32_t i = 0; i < tell->group_count; i++)
-		if (paper_width(tell->groups[i].name) > width)
-			width = paper_width(tell->groups[i].name);
-	if (tell->idle.count && paper_width(tell->idle.name) > width)
-		width = paper_width(tell->idle.name);
-	width = width > 24 ? 24 : width;
-	for (uint32_t i = 0; i < tell->group_count; i++) {
-		const struct tell_group *group = &tell->groups[i];
-		const char *label = tell_text(tell, "  %s", group->name);
-
-		paper_row(paper, label, width + 4,
-			  tell_text(tell, "%s: %s%s", put_group_members(tell, group),
-				    group->home == 0    ? "down"
-				    : group->everywhere ? "on "
-							: "at first on ",
-				    tell_node_names(tell, group->home, group->everywhere ? "and" : "or")));
-	}
-	if (tell->idle.count)
-		paper_row(paper, tell_text(tell, "  %s", tell->idle.name), width + 4,
-			  tell_services(tell, &tell->idle));
+	for (uint32_t i = 0; i < analysis->group_count; i++)
+		if (doc_width(analysis->groups[i].name) > width)
+			width = doc_width(analysis->groups[i].name);
+	table = doc_table(doc_section(doc, "guide", "Services, and what moves together"),
+			  (width < GROUP_NAME_MAX ? width : GROUP_NAME_MAX) + 2, 0, 0);
+	for (uint32_t i = 0; i < analysis->group_count; i++)
+		doc_row(table, DOC_PLAIN, analysis->groups[i].name, describe_group(analysis, &analysis->groups[i]),
+			NULL);
+	if (analysis->idle.count)
+		doc_row(table, DOC_PLAIN, analysis->idle.name, describe_services(analysis, &analysis->idle), NULL);
 }
 
-/* Is it the same whichever node comes back after a power loss? */
-static bool any_comes_back(struct tell *tell)
+/* ---- the impact table ---- */
+
+static const char *impact_text(struct outage_analysis *analysis, uint32_t row, uint32_t group)
+{
+	return describe_impact(analysis, impact_at(analysis, row, group));
+}
+
+/* True if the result of a power loss is the same whichever node boots, so that one row is enough. */
+static bool power_losses_agree(struct outage_analysis *analysis)
 {
 	uint32_t first = 0, count = 0;
 
-	for (uint32_t row = 0; row < tell->failure_count; row++) {
-		if (tell->failures[row].kind != OUTAGE_ONE_BACK)
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		if (analysis->failures[row].kind != OUTAGE_ONE_BACK)
 			continue;
 		first = count++ ? first : row;
-		for (uint32_t group = 0; group < tell->group_count; group++)
-			if (strcmp(tell_cell_words(tell, tell_cell(tell, first, group)),
-				   tell_cell_words(tell, tell_cell(tell, row, group))) != 0)
+		for (uint32_t group = 0; group < analysis->group_count; group++)
+			if (strcmp(impact_text(analysis, first, group), impact_text(analysis, row, group)) != 0)
 				return false;
 	}
 	return count > 1;
 }
 
-/* Rows that are told; of power losses one, where that says all. */
-static uint32_t list_rows(struct tell *tell, uint32_t *rows, const char **labels)
+static bool same_impact(struct outage_analysis *analysis, uint32_t group, uint32_t other)
 {
-	bool any = any_comes_back(tell), told = false;
-	uint32_t count = 0;
+	for (uint32_t row = 0; row < analysis->failure_count; row++)
+		if (strcmp(impact_text(analysis, row, group), impact_text(analysis, row, other)) != 0)
+			return false;
+	return true;
+}
 
-	for (uint32_t row = 0; row < tell->failure_count; row++) {
-		bool merges = any && tell->failures[row].kind == OUTAGE_ONE_BACK;
+/* Groups with identical results share the column of the first. Returns the headings by group, NULL for the others. */
+static const char **column_headings(struct outage_analysis *analysis)
+{
+	const char **headings = analysis_alloc(analysis, analysis->group_count, sizeof(*headings));
 
-		if (merges && told)
-			continue;
-		told = told || merges;
-		rows[count] = row;
-		labels[count++] =
-			merges ? "all lose power, one comes back" : tell_failure_words(tell, &tell->failures[row]);
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		const char *name = analysis->groups[group].name;
+		uint32_t first = 0;
+
+		while (first < group && !(headings[first] && same_impact(analysis, first, group)))
+			first++;
+		headings[first] = first < group ? analysis_format(analysis, "%s, %s", headings[first], name) : name;
 	}
-	return count;
+	return headings;
 }
 
-static bool has_gaps(const struct tell_column *columns, uint32_t count, uint32_t rows)
+static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, const char *heading)
 {
-	for (uint32_t i = 0; i < count; i++)
-		for (uint32_t row = 0; row < rows; row++)
-			if (strcmp(columns[i].cells[row], "-") == 0)
-				return true;
-	return false;
-}
+	const char **headings = column_headings(analysis);
+	bool agree = power_losses_agree(analysis), has_gaps = false;
+	struct doc_node *table;
 
-static void put_failures_under(struct tell *tell, const struct paper *paper, const char *title)
-{
-	const char **labels = tell_room(tell, tell->failure_count, sizeof(*labels));
-	uint32_t *rows = tell_room(tell, tell->failure_count, sizeof(*rows));
-	uint32_t count = list_rows(tell, rows, labels);
-	struct tell_column *columns = tell_room(tell, tell->group_count, sizeof(*columns));
-
-	if (count == 0 || tell->group_count == 0)
+	if (analysis->failure_count == 0 || analysis->group_count == 0)
 		return;
-	services_heading(paper, title);
-	for (uint32_t group = 0; group < tell->group_count; group++) {
-		const char **cells = tell_room(tell, count, sizeof(*cells));
+	table = doc_table(doc_section(doc, "impact", "%s", heading), 0, 0, 0);
+	doc_row(table, DOC_HEADER, "", NULL);
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (headings[group])
+			doc_cell(table->last, DOC_PLAIN, headings[group]);
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		bool merged = agree && analysis->failures[row].kind == OUTAGE_ONE_BACK;
 
-		for (uint32_t i = 0; i < count; i++)
-			cells[i] = tell_cell_words(tell, tell_cell(tell, rows[i], group));
-		columns[group] = (struct tell_column){tell->groups[group].name, cells};
+		if (merged && row > 0 && analysis->failures[row - 1].kind == OUTAGE_ONE_BACK)
+			continue;
+		doc_row(table, DOC_PLAIN,
+			merged ? "all lose power, one comes back"
+			       : describe_failure(analysis, &analysis->failures[row]),
+			NULL);
+		for (uint32_t group = 0; group < analysis->group_count; group++) {
+			const struct impact_cell *cell = impact_at(analysis, row, group);
+
+			has_gaps = has_gaps || cell->runs == 0;
+			if (headings[group])
+				doc_cell(table->last, impact_is_bad(cell) ? DOC_BAD : DOC_PLAIN,
+					 describe_impact(analysis, cell));
+		}
 	}
-	tell_put_table(paper, labels, count, columns, tell->group_count);
-	if (has_gaps(columns, tell->group_count, count))
-		paper_put(paper, INK_PLAIN, 2, "  -: it cannot happen to these, or was not tried.");
-}
-
-static void put_failures(struct tell *tell, const struct paper *paper)
-{
-	put_failures_under(tell, paper, "What each failure does");
+	if (has_gaps)
+		doc_paragraph(doc->last, DOC_PLAIN, "-: it cannot happen to these, or was not tried.");
 }
 
 /* ---- findings ---- */
 
-static void put_timeline(struct tell *tell, const struct paper *paper, const struct tell_finding *finding)
+static void add_timeline(struct outage_analysis *analysis, struct doc_node *item, uint32_t number)
 {
 	uint32_t count;
-	const struct tell_moment *moments = tell_timeline(tell, finding, &count);
+	const struct timeline_entry *entries = services_timeline(analysis, &analysis->findings[number], &count);
 
+	doc_markup(item, "<div data-finding=\"%u\"></div>", number); /* drawn by reports/services.html */
 	for (uint32_t i = 0; i < count; i++)
-		paper_put(paper, INK_PLAIN, 16, "     %6llu s   %s",
-			  (unsigned long long)((moments[i].ns - moments[0].ns + 500000000) / 1000000000),
-			  moments[i].words);
+		doc_item(item, DOC_PLAIN,
+			 analysis_format(
+				 analysis, "%6llu s  ",
+				 (unsigned long long)((entries[i].ns - entries[0].ns + 500000000) / 1000000000)),
+			 "%s", entries[i].text);
 }
 
-static void put_finding(struct tell *tell, const struct paper *paper, uint32_t number)
+static void add_advice(struct doc_node *item, const struct outage_advice *advice)
 {
-	const struct tell_finding *finding = &tell->findings[number];
-	const struct tell_advice advice = tell_advice(tell, finding);
-	const char *tried = tell_tried(tell, finding);
-	const char *often = finding->seen == finding->of
-				    ? ""
-				    : tell_text(tell, " (in %u of %u runs)", finding->seen, finding->of);
+	doc_paragraph(item, DOC_PLAIN, "What to do: %s", advice->text);
+	if (advice->command != NULL)
+		doc_command(item, 1, advice->command);
+}
 
-	paper_put(paper, INK_RED, 5, "  %u. When %s: %s%s", number + 1, tell_when(tell, finding),
-		  tell_finding_words(tell, finding), often);
-	put_timeline(tell, paper, finding);
-	paper_put(paper, INK_PLAIN, 5, "     What to do: %s", advice.words);
-	if (advice.command != NULL)
-		put_command(paper, advice.command);
-	if (tried != NULL)
-		paper_put(paper, INK_PLAIN, 5, "     Tried: %s.", tried);
-	if (advice.mend != NULL) {
-		paper_put(paper, INK_PLAIN, 5, "     The same page with that in place:");
-		put_command(paper, tell_try_command(tell, &advice));
+static void add_finding(struct outage_analysis *analysis, struct doc_node *section, uint32_t number)
+{
+	const struct outage_finding *finding = &analysis->findings[number];
+	const struct outage_advice advice = advice_selected(analysis, finding);
+	const char *trial = describe_trial(analysis, finding);
+	struct doc_node *item =
+		doc_numbered(section, DOC_BAD, number + 1, "When %s: %s%s", describe_cause(analysis, finding),
+			     describe_problem(analysis, finding),
+			     finding->seen == finding->of
+				     ? ""
+				     : analysis_format(analysis, " (in %u of %u runs)", finding->seen, finding->of));
+
+	add_timeline(analysis, item, number);
+	add_advice(item, &advice);
+	if (trial != NULL)
+		doc_paragraph(item, DOC_PLAIN, "Tried: %s.", trial);
+	if (advice.change != NULL) {
+		doc_paragraph(item, DOC_PLAIN, "The same page with that in place:");
+		doc_command(item, 1, services_try_command(analysis, &advice));
 	}
 	if (finding->more)
-		paper_put(paper, INK_PLAIN, 5, "     %u other failure%s the same.", finding->more,
-			  finding->more == 1 ? " does" : "s do");
-	if (finding->file == NULL)
-		return;
-	paper_put(paper, INK_PLAIN, 5, "     As a test:");
-	put_command(paper, tell_test_command(tell, finding));
-}
-
-static void put_findings(struct tell *tell, const struct paper *paper)
-{
-	if (tell->finding_count == 0)
-		return;
-	services_heading(paper, "What goes wrong");
-	for (uint32_t i = 0; i < tell->finding_count; i++)
-		put_finding(tell, paper, i);
-}
-
-static void put_shots(struct tell *tell, const struct paper *paper)
-{
-	const char *chance = tell_chance(tell);
-
-	if (tell->shot_count == 0)
-		return;
-	services_heading(paper, "Who turns whom off");
-	for (uint32_t i = 0; i < tell->shot_count; i++) {
-		const struct tell_shot *shot = &tell->shots[i];
-		bool all = shot->fenced == (1u << tell->outcome->node_count) - 1;
-
-		paper_put(paper, all ? INK_RED : INK_PLAIN, 4, "  %s%s: %s%s", tell_parts(tell, shot->part),
-			  shot->kind == OUTAGE_SHORT_CUT ? ", for some seconds" : "",
-			  shot->fenced == 0 ? "nobody is turned off"
-			  : all             ? "ALL NODES are turned off"
-				: tell_text(tell, "%s %s turned off", tell_node_names(tell, shot->fenced, "and"),
-					    shot->fenced & (shot->fenced - 1) ? "are" : "is"),
-			  shot->seen == shot->of ? "" : tell_text(tell, ", in %u of %u runs", shot->seen, shot->of));
+		doc_paragraph(item, DOC_PLAIN, "%u other failure%s the same.", finding->more,
+			      finding->more == 1 ? " does" : "s do");
+	if (finding->file != NULL) {
+		doc_paragraph(item, DOC_PLAIN, "As a test:");
+		doc_command(item, 1, services_test_command(analysis, finding));
 	}
-	if (chance != NULL)
-		paper_put(paper, INK_PLAIN, 2, "  %s", chance);
 }
 
-/* ---- how far to trust it ---- */
-
-static void put_not_simulated(struct tell *tell, const struct paper *paper)
+static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 {
-	const struct cib *cib = &tell->outcome->cib;
+	struct doc_node *section = doc_section(doc, "splits", "Who turns whom off");
+	const char *random_delay = analysis->split_count ? describe_random_delay(analysis) : NULL;
 
-	services_heading(paper, "Not simulated");
-	for (uint32_t i = 0; i < TELL_TRUST_COUNT; i++)
-		paper_put(paper, INK_PLAIN, 2, "  %s", tell_trust(tell, i));
-	for (uint32_t i = 0; i < cib->note_count; i++)
-		if (cib->notes[i].kind != CIB_SETTING)
-			paper_put(paper, INK_PLAIN, 4, "  - %s", tell_text(tell, "%s", cib->notes[i].text));
-}
+	for (uint32_t i = 0; i < analysis->split_count; i++) {
+		const struct split_fencing *split = &analysis->splits[i];
+		bool all = split->fenced == (1u << analysis->outcome->node_count) - 1;
 
-static bool is_saved(const struct tell *tell)
-{
-	for (uint32_t i = 0; i < tell->finding_count; i++)
-		if (tell->findings[i].file != NULL)
-			return true;
-	return false;
-}
-
-static void put_tried(struct tell *tell, const struct paper *paper)
-{
-	services_heading(paper, "What was tried");
-	paper_put(paper, INK_PLAIN, 2,
-		  "  %u stor%s of one failure or two, %u run%s, %llu minutes of the cluster's time.", tell->stories,
-		  tell->stories == 1 ? "y" : "ies", tell->plays, tell->plays == 1 ? "" : "s",
-		  (unsigned long long)(tell->outcome->virtual_ns / 60000000000u));
-	if (tell->outcome->left_out)
-		paper_put(paper, INK_PLAIN, 2, "  %u more would have taken too long: --depth 2 plays them, too.",
-			  tell->outcome->left_out);
-	if (tell->troubled)
-		paper_put(paper, INK_YELLOW, 2, "  %u run%s did not come to an end, and %s not counted.",
-			  tell->troubled, tell->troubled == 1 ? "" : "s", tell->troubled == 1 ? "is" : "are");
-	if (!is_saved(tell))
-		paper_put(paper, INK_PLAIN, 2,
-			  "  --save DIR keeps all that as tests: what goes wrong, and what is survived.");
-}
-
-static void put_title(struct tell *tell, const struct paper *paper)
-{
-	paper_put(paper, INK_BOLD, 0, "What failures do to the services of %s on the cluster of %s",
-		  tell_text(tell, "%s", tell->outcome->cib_path), tell_text(tell, "%s", tell->outcome->conf_path));
-}
-
-/* All that is behind "In short". */
-static void put_rest(struct tell *tell, const struct paper *paper)
-{
-	put_settings(tell, paper);
-	if (tell->plays > tell->troubled) {
-		put_services(tell, paper);
-		put_failures(tell, paper);
-		put_findings(tell, paper);
-		put_shots(tell, paper);
+		doc_item(section, all ? DOC_BAD : DOC_PLAIN, "", "%s%s: %s%s",
+			 describe_split(analysis, split->partition),
+			 split->kind == OUTAGE_BRIEF_SPLIT ? ", for some seconds" : "",
+			 split->fenced == 0 ? "nobody is turned off"
+			 : all              ? "ALL NODES are turned off"
+					    : analysis_format(analysis, "%s %s turned off",
+							      describe_nodes(analysis, split->fenced, "and"),
+                                                 split->fenced & (split->fenced - 1) ? "are" : "is"),
+			 split->seen == split->of
+				 ? ""
+				 : analysis_format(analysis, ", in %u of %u runs", split->seen, split->of));
 	}
-	put_verdict(tell, paper);
-	put_not_simulated(tell, paper);
-	put_tried(tell, paper);
+	if (random_delay != NULL)
+		doc_paragraph(section, DOC_PLAIN, "%s", random_delay);
 }
 
-void tell_print(struct tell *tell, const struct paper *paper)
+/* ---- limitations and scope ---- */
+
+static void add_limitations(struct outage_analysis *analysis, struct doc_node *doc)
 {
-	put_title(tell, paper);
-	put_notes(tell, paper, "States of the moment", true);
-	services_heading(paper, "In short");
-	put_short(tell, paper);
-	put_rest(tell, paper);
+	const struct cib *cib = &analysis->outcome->cib;
+	struct doc_node *section = doc_section(doc, NULL, "Not simulated");
+
+	for (uint32_t i = 0; i < LIMITATION_COUNT; i++)
+		doc_paragraph(section, DOC_PLAIN, "%s", describe_limitation(analysis, i));
+	for (uint32_t i = 0; i < cib->note_count; i++) {
+		if (cib->notes[i].kind == CIB_SETTING)
+			continue;
+		doc_item(section, DOC_PLAIN, "-", "%s", escaped(analysis, cib->notes[i].text));
+		if (cib->notes[i].line)
+			doc_markup(section->last, "<p class=\"legend\">Line %u of the CIB</p>", cib->notes[i].line);
+	}
 }
 
-void tell_print_both(struct tell *today, struct tell *without, const struct paper *paper)
+static void add_scope(const struct outage_analysis *analysis, struct doc_node *doc)
 {
-	put_title(today, paper);
-	put_notes(today, paper, "States of the moment: somebody has set them, and may want them", true);
-	services_heading(paper, "In short, as it is today");
-	put_short(today, paper);
-	services_heading(paper, "In short, without these states");
-	put_short(without, paper);
-	put_failures_under(today, paper, "What each failure does today");
-	fputs("\n", paper->file);
-	paper_put(paper, INK_BOLD, 0, "All that follows is without these states.");
-	put_rest(without, paper);
+	struct doc_node *section = doc_section(doc, NULL, "What was tried");
+	bool is_saved = false;
+
+	doc_paragraph(section, DOC_PLAIN,
+		      "%u stor%s of one failure or two, %u run%s, %llu minutes of the cluster's time.",
+		      analysis->sequence_count, analysis->sequence_count == 1 ? "y" : "ies", analysis->run_count,
+		      analysis->run_count == 1 ? "" : "s",
+		      (unsigned long long)(analysis->outcome->virtual_ns / 60000000000u));
+	if (analysis->outcome->omitted)
+		doc_paragraph(section, DOC_PLAIN, "%u more would have taken too long: --depth 2 plays them, too.",
+			      analysis->outcome->omitted);
+	if (analysis->unfinished)
+		doc_paragraph(section, DOC_WARNING, "%u run%s did not come to an end, and %s not counted.",
+			      analysis->unfinished, analysis->unfinished == 1 ? "" : "s",
+			      analysis->unfinished == 1 ? "is" : "are");
+	for (uint32_t i = 0; i < analysis->finding_count; i++)
+		is_saved = is_saved || analysis->findings[i].file != NULL;
+	if (!is_saved)
+		doc_paragraph(section, DOC_PLAIN,
+			      "--save DIR keeps all that as tests: what goes wrong, and what is survived.");
+}
+
+/* ---- whole reports ---- */
+
+static struct doc_node *create_report(struct outage_analysis *analysis)
+{
+	struct doc_node *doc = doc_create("What failures do to the services of %s on the cluster of %s",
+					  escaped(analysis, analysis->outcome->cib_path),
+					  escaped(analysis, analysis->outcome->conf_path));
+
+	add_settings(analysis, doc, "States of the moment", true);
+	return doc;
+}
+
+/* Everything after the summary. */
+static struct doc_node *add_details(struct outage_analysis *analysis, struct doc_node *doc)
+{
+	add_settings(analysis, doc, "Your files say, and it changes every answer", false);
+	if (analysis->run_count > analysis->unfinished) {
+		add_groups(analysis, doc);
+		add_impact(analysis, doc, "What each failure does");
+		doc_section(doc, "findings", "What goes wrong");
+		for (uint32_t i = 0; i < analysis->finding_count; i++)
+			add_finding(analysis, doc->last, i);
+		add_splits(analysis, doc);
+		doc_markup(doc_section(doc, "runs", "All runs"),
+			   "<div data-runs><noscript>The timelines need JavaScript.</noscript></div>");
+	}
+	add_crm_verify(analysis, doc);
+	add_limitations(analysis, doc);
+	add_scope(analysis, doc);
+	return doc;
+}
+
+struct doc_node *services_document(struct outage_analysis *analysis)
+{
+	struct doc_node *doc = create_report(analysis);
+
+	add_summary(analysis, doc, "In short");
+	return add_details(analysis, doc);
+}
+
+struct doc_node *services_document_resumed(struct outage_analysis *current, struct outage_analysis *without)
+{
+	struct doc_node *doc = create_report(current);
+
+	add_summary(current, doc, "In short, as it is today");
+	add_summary(without, doc, "In short, without these states");
+	add_impact(current, doc, "What each failure does today");
+	doc_paragraph(doc, DOC_BOLD, "All that follows is without these states.");
+	return add_details(without, doc);
+}
+
+/* ---- the comparison ---- */
+
+static const char *impact_on(struct outage_analysis *analysis, const struct outage_failure *failure,
+			     const char *group_name)
+{
+	static const struct impact_cell unaffected = {.runs = 1};
+	uint32_t row = 0, group = 0;
+
+	while (group < analysis->group_count && strcmp(analysis->groups[group].name, group_name) != 0)
+		group++;
+	while (row < analysis->failure_count && impact_row_key(&analysis->failures[row]) != impact_row_key(failure))
+		row++;
+	if (row < analysis->failure_count && group < analysis->group_count)
+		return impact_text(analysis, row, group);
+	/* A recovery has a row only if it affects some group. */
+	return failure->recovery == OUTAGE_NO_EVENT ? "-" : describe_impact(analysis, &unaffected);
+}
+
+/* Merges the rows of both analyses; both are sorted by key. */
+static uint32_t merge_rows(const struct outage_analysis *now, const struct outage_analysis *changed,
+			   const struct outage_failure **rows)
+{
+	uint32_t count = 0, i = 0, j = 0;
+
+	while (i < now->failure_count || j < changed->failure_count) {
+		uint32_t one = i < now->failure_count ? impact_row_key(&now->failures[i]) : UINT32_MAX;
+		uint32_t other = j < changed->failure_count ? impact_row_key(&changed->failures[j]) : UINT32_MAX;
+
+		rows[count++] = one <= other ? &now->failures[i] : &changed->failures[j];
+		i += one <= other;
+		j += other <= one;
+	}
+	return count;
+}
+
+static void compare_group(struct outage_analysis *now, struct outage_analysis *changed, struct doc_node *doc,
+			  const char *group)
+{
+	const struct outage_failure **rows =
+		analysis_alloc(now, now->failure_count + changed->failure_count, sizeof(*rows));
+	uint32_t count = merge_rows(now, changed, rows), same = 0;
+	struct doc_node *table;
+
+	while (same < count && strcmp(impact_on(now, rows[same], group), impact_on(changed, rows[same], group)) == 0)
+		same++;
+	if (same == count) {
+		doc_paragraph(doc, DOC_BOLD, "%s: nothing changes", group);
+		return;
+	}
+	table = doc_table(doc_section(doc, "impact", "%s", group), 0, 0, 0);
+	doc_row(table, DOC_HEADER, "", "now", "with that", NULL);
+	for (uint32_t i = 0; i < count; i++)
+		doc_row(table, DOC_PLAIN, describe_failure(now, rows[i]), impact_on(now, rows[i], group),
+			impact_on(changed, rows[i], group), NULL);
+}
+
+struct doc_node *services_comparison(struct outage_analysis *now, struct outage_analysis *changed,
+				     const char *changes)
+{
+	struct doc_node *doc =
+		doc_create("What would change for the services of %s", escaped(now, now->outcome->cib_path));
+
+	add_summary(now, doc, "Now");
+	add_summary(changed, doc, analysis_format(now, "With %s", changes));
+	for (uint32_t i = 0; i < now->group_count; i++)
+		compare_group(now, changed, doc, now->groups[i].name);
+	doc_section(doc, "findings", "What is left to do with that in place");
+	for (uint32_t i = 0; i < changed->finding_count; i++) {
+		const struct outage_finding *finding = &changed->findings[i];
+		const struct outage_advice advice = advice_selected(changed, finding);
+
+		add_advice(doc_numbered(doc->last, DOC_PLAIN, i + 1, "When %s: %s", describe_cause(changed, finding),
+					describe_problem(changed, finding)),
+			   &advice);
+	}
+	return doc;
 }

@@ -1,29 +1,50 @@
-/* The page for a browser: a template with the JSON in it. */
+/*
+ * The report as one self-contained HTML file, with a view for each search. Everything in the text report is there without
+ * scripts. The script in reports/services.html adds the timelines, from the embedded JSON, and the buttons.
+ */
 #include "sim/base/ensure.h"
-#include "sim/report/services/services_report.h"
+#include "sim/cib/what_if.h"
+#include "sim/machine/embedded_file.h"
 #include "sim/report/formats/html.h"
+#include "sim/report/services/services_report.h"
 
-__asm__(".pushsection .rodata\n"
-	".global services_template\n"
-	".global services_template_end\n"
-	"services_template:\n"
-	".incbin \"reports/services.html\"\n"
-	"services_template_end:\n"
-	".byte 0\n"
-	".popsection\n");
-extern const char services_template[], services_template_end[];
+EMBED_FILE(services_script, "reports/services.html")
 
-void tell_html(struct tell *now, struct tell *mended, const char *mends, FILE *file)
+static void write_view(struct outage_analysis *analysis, const char *name, FILE *to)
 {
+	struct doc_node *doc = services_document(analysis);
+
+	fputs("<div class=\"view\">", to);
+	if (name != NULL) {
+		fputs("<h2 class=\"name\">", to);
+		doc_html_text(name, 0, to);
+		fputs("</h2>\n", to);
+	}
+	doc_write_html(doc, 0, to);
+	fputs("</div>\n", to);
+	doc_free(doc);
+}
+
+void services_html(struct outage_analysis *now, struct outage_analysis *changed, const char *changes, FILE *file)
+{
+	bool resumed = changed != NULL && strcmp(changes, CIB_RESUME) == 0;
 	size_t size = 0;
 	char *data = NULL;
-	FILE *to = open_memstream(&data, &size);
+	FILE *json = open_memstream(&data, &size);
 
-	if (to == NULL)
-		memory_out();
-	tell_json(now, mended, mends, to);
-	if (fclose(to) != 0)
-		memory_out();
-	page_fill(file, services_template, services_template_end, data, size);
+	ALWAYS_GETS(json != NULL);
+	services_json(now, changed, changes, json);
+	ALWAYS_GETS(fclose(json) == 0);
+	doc_html_begin("Resource failure analysis", true, file);
+	fputs("<header>\n<h1>Resource failure analysis</h1>\n<p class=\"soft\">", file);
+	doc_html_text(analysis_format(now, "%s with %s", now->outcome->cib_path, now->outcome->conf_path), 0, file);
+	fputs("</p>\n</header>\n<main>\n", file);
+	write_view(now, changed != NULL ? "Current configuration" : NULL, file);
+	if (changed != NULL)
+		write_view(changed, resumed ? "Without temporary states" : analysis_format(now, "With %s", changes),
+			   file);
+	fputs("</main>\n", file);
+	page_fill(file, services_script, services_script_end, data, size);
+	doc_html_end(file);
 	free(data);
 }

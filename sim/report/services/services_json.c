@@ -1,27 +1,29 @@
-/* The page as one JSON object: reports/services.schema.json. Times are virtual milliseconds since a story's start. */
+/*
+ * The report as one JSON object: reports/services.schema.json. Times are virtual milliseconds from the start of a
+ * run.
+ */
 #include "sim/report/services/services_report.h"
-#include "sim/search/outage/outage_text.h"
 #include "sim/base/json_text.h"
 
-static void put_ms(struct json *json, const char *key, uint64_t ns)
+static void write_ms(struct json *json, const char *key, uint64_t ns)
 {
 	json_number(json, key, (ns + 500000) / 1000000);
 }
 
-static void put_nodes(struct json *json, const char *key, const struct tell *tell, uint32_t nodes)
+static void write_nodes(struct json *json, const char *key, const struct outage_analysis *analysis, uint32_t nodes)
 {
 	json_open(json, key, '[');
-	for (uint32_t node = 0; node < tell->outcome->node_count; node++)
+	for (uint32_t node = 0; node < analysis->outcome->node_count; node++)
 		if (nodes >> node & 1)
-			json_text(json, NULL, tell->outcome->nodes[node]);
+			json_text(json, NULL, analysis->outcome->nodes[node]);
 	json_close(json, ']');
 }
 
-/* ---- the file ---- */
+/* ---- the CIB ---- */
 
-static void put_notes(struct json *json, const char *key, const struct tell *tell, bool settings)
+static void write_notes(struct json *json, const char *key, const struct outage_analysis *analysis, bool settings)
 {
-	const struct cib *cib = &tell->outcome->cib;
+	const struct cib *cib = &analysis->outcome->cib;
 
 	json_open(json, key, '[');
 	for (uint32_t i = 0; i < cib->note_count; i++) {
@@ -45,7 +47,7 @@ static void put_notes(struct json *json, const char *key, const struct tell *tel
 	json_close(json, ']');
 }
 
-static void put_group(struct json *json, const struct tell *tell, const struct tell_group *group)
+static void write_group(struct json *json, const struct outage_analysis *analysis, const struct outage_group *group)
 {
 	static const char *const kinds[] = {
 		[CIB_SINGLE] = "single", [CIB_CLONE] = "clone", [CIB_PROMOTABLE] = "promotable"};
@@ -53,10 +55,10 @@ static void put_group(struct json *json, const struct tell *tell, const struct t
 	json_open(json, NULL, '{');
 	json_text(json, "name", group->name);
 	json_bool(json, "everywhere", group->everywhere);
-	put_nodes(json, "home", tell, group->home);
+	write_nodes(json, "home", analysis, group->initial_nodes);
 	json_open(json, "services", '[');
 	for (uint32_t i = 0; i < group->count; i++) {
-		const struct cib_service *service = &tell->outcome->services.services[group->services[i]];
+		const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
 
 		json_open(json, NULL, '{');
 		json_text(json, "id", service->id);
@@ -69,55 +71,57 @@ static void put_group(struct json *json, const struct tell *tell, const struct t
 	json_close(json, '}');
 }
 
-static void put_groups(struct json *json, const struct tell *tell)
+static void write_groups(struct json *json, const struct outage_analysis *analysis)
 {
 	json_open(json, "groups", '[');
-	for (uint32_t i = 0; i < tell->group_count; i++)
-		put_group(json, tell, &tell->groups[i]);
-	if (tell->idle.count)
-		put_group(json, tell, &tell->idle);
+	for (uint32_t i = 0; i < analysis->group_count; i++)
+		write_group(json, analysis, &analysis->groups[i]);
+	if (analysis->idle.count)
+		write_group(json, analysis, &analysis->idle);
 	json_close(json, ']');
 }
 
 /* ---- the table ---- */
 
-static void put_span(struct json *json, const char *key, const struct tell_span *span)
+static void write_span(struct json *json, const char *key, const struct duration_range *span)
 {
 	json_open(json, key, '{');
 	json_number(json, "runs", span->count);
-	put_ms(json, "least_ms", span->least_ns);
-	put_ms(json, "most_ms", span->most_ns);
+	write_ms(json, "least_ms", span->min_ns);
+	write_ms(json, "most_ms", span->max_ns);
 	json_close(json, '}');
 }
 
-static void put_cell(struct json *json, struct tell *tell, const struct tell_cell *cell, const char *group)
+static void write_cell(struct json *json, struct outage_analysis *analysis, const struct impact_cell *cell,
+		       const char *group)
 {
 	json_open(json, NULL, '{');
 	json_text(json, "group", group);
-	json_text(json, "text", tell_cell_words(tell, cell));
-	json_bool(json, "bad", tell_cell_is_bad(cell));
-	json_number(json, "runs", cell->plays);
-	json_number(json, "nowhere", cell->nowhere);
-	json_number(json, "partly_down", cell->partly);
-	put_span(json, "away", &cell->away);
-	json_number(json, "twice", cell->twice_on + cell->twice.count);
-	put_span(json, "twice_for_a_while", &cell->twice);
-	put_nodes(json, "from", tell, cell->from);
-	put_nodes(json, "then", tell, cell->then);
+	json_text(json, "text", describe_impact(analysis, cell));
+	json_bool(json, "bad", impact_is_bad(cell));
+	json_number(json, "runs", cell->runs);
+	json_number(json, "nowhere", cell->all_down);
+	json_number(json, "partly_down", cell->partly_down);
+	write_span(json, "away", &cell->downtime);
+	json_number(json, "twice", cell->lasting_overlaps + cell->overlap.count);
+	write_span(json, "twice_for_a_while", &cell->overlap);
+	write_nodes(json, "from", analysis, cell->from);
+	write_nodes(json, "then", analysis, cell->to);
 	json_close(json, '}');
 }
 
-static void put_failures(struct json *json, struct tell *tell)
+static void write_failures(struct json *json, struct outage_analysis *analysis)
 {
 	json_open(json, "failures", '[');
-	for (uint32_t row = 0; row < tell->failure_count; row++) {
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
 		json_open(json, NULL, '{');
-		json_text(json, "id", tell_failure_id(tell, &tell->failures[row]));
-		json_text(json, "text", tell_failure_words(tell, &tell->failures[row]));
+		json_text(json, "id", impact_row_id(analysis, &analysis->failures[row]));
+		json_text(json, "text", describe_failure(analysis, &analysis->failures[row]));
 		json_open(json, "groups", '[');
-		for (uint32_t group = 0; group < tell->group_count; group++)
-			if (tell_cell(tell, row, group)->plays)
-				put_cell(json, tell, tell_cell(tell, row, group), tell->groups[group].name);
+		for (uint32_t group = 0; group < analysis->group_count; group++)
+			if (impact_at(analysis, row, group)->runs)
+				write_cell(json, analysis, impact_at(analysis, row, group),
+					   analysis->groups[group].name);
 		json_close(json, ']');
 		json_close(json, '}');
 	}
@@ -126,78 +130,78 @@ static void put_failures(struct json *json, struct tell *tell)
 
 /* ---- findings ---- */
 
-static void put_timeline(struct json *json, struct tell *tell, const struct tell_finding *finding)
+static void write_timeline(struct json *json, struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	uint32_t count;
-	const struct tell_moment *moments = tell_timeline(tell, finding, &count);
+	const struct timeline_entry *entries = services_timeline(analysis, finding, &count);
 
 	json_open(json, "timeline", '[');
 	for (uint32_t i = 0; i < count; i++) {
 		json_open(json, NULL, '{');
-		put_ms(json, "ms", moments[i].ns);
-		json_text(json, "text", moments[i].words);
+		write_ms(json, "ms", entries[i].ns);
+		json_text(json, "text", entries[i].text);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
 }
 
-static const char *joined_mends(struct tell *tell, const struct tell_advice *advice)
+static const char *joined_changes(struct outage_analysis *analysis, const struct outage_advice *advice)
 {
-	const char *text = advice->mend;
+	const char *text = advice->change;
 
 	for (uint32_t i = 0; advice->also[i] != NULL; i++)
-		text = tell_text(tell, "%s, %s", text, advice->also[i]);
+		text = analysis_format(analysis, "%s, %s", text, advice->also[i]);
 	return text;
 }
 
-static void put_finding(struct json *json, struct tell *tell, const struct tell_finding *finding)
+static void write_finding(struct json *json, struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_story *story = &tell->outcome->stories[finding->story];
-	const struct tell_advice advice = tell_advice(tell, finding);
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
+	const struct outage_advice advice = advice_selected(analysis, finding);
 
 	json_open(json, NULL, '{');
-	json_text(json, "trouble", tell_trouble_id(finding->trouble));
-	json_bool(json, "mendable", !finding->waits);
-	json_text(json, "when", tell_when(tell, finding));
-	json_text(json, "text", tell_finding_words(tell, finding));
+	json_text(json, "trouble", outage_problem_id(finding->problem));
+	json_bool(json, "mendable", !finding->unavoidable);
+	json_text(json, "when", describe_cause(analysis, finding));
+	json_text(json, "text", describe_problem(analysis, finding));
 	json_open(json, "groups", '[');
-	for (uint32_t group = 0; group < tell->group_count; group++)
+	for (uint32_t group = 0; group < analysis->group_count; group++)
 		if (finding->groups[group])
-			json_text(json, NULL, tell->groups[group].name);
+			json_text(json, NULL, analysis->groups[group].name);
 	json_close(json, ']');
-	put_nodes(json, "nodes", tell, finding->nodes);
-	json_text(json, "story", story->name);
-	json_number(json, "seed", story->plays[finding->play].seed);
+	write_nodes(json, "nodes", analysis, finding->nodes);
+	json_text(json, "story", sequence->name);
+	json_number(json, "seed", sequence->runs[finding->run].seed);
 	json_number(json, "seen", finding->seen);
 	json_number(json, "runs", finding->of);
 	json_number(json, "more_stories", finding->more);
-	put_ms(json, "from_ms", finding->from_ns);
-	put_ms(json, "until_ms", finding->until_ns);
-	put_timeline(json, tell, finding);
-	json_text(json, "advice", advice.words);
+	write_ms(json, "from_ms", finding->from_ns);
+	write_ms(json, "until_ms", finding->until_ns);
+	write_timeline(json, analysis, finding);
+	json_text(json, "advice", advice.text);
 	json_text(json, "command", advice.command);
-	if (finding->helps == TELL_HELPS)
+	if (finding->trial == ADVICE_HELPS)
 		json_bool(json, "helps", true);
 	else
 		json_text(json, "helps", NULL);
-	json_text(json, "tried", tell_tried(tell, finding));
-	json_text(json, "try", joined_mends(tell, &advice));
-	json_text(json, "try_command", tell_try_command(tell, &advice));
+	json_text(json, "tried", describe_trial(analysis, finding));
+	json_text(json, "try", joined_changes(analysis, &advice));
+	json_text(json, "try_command", services_try_command(analysis, &advice));
 	json_text(json, "file", finding->file);
-	json_text(json, "test_command", tell_test_command(tell, finding));
+	json_text(json, "test_command", services_test_command(analysis, finding));
 	json_close(json, '}');
 }
 
-static void put_shots(struct json *json, const struct tell *tell)
+static void write_splits(struct json *json, const struct outage_analysis *analysis)
 {
 	json_open(json, "splits", '[');
-	for (uint32_t i = 0; i < tell->shot_count; i++) {
+	for (uint32_t i = 0; i < analysis->split_count; i++) {
 		json_open(json, NULL, '{');
-		put_nodes(json, "part", tell, tell->shots[i].part);
-		json_bool(json, "for_seconds", tell->shots[i].kind == OUTAGE_SHORT_CUT);
-		put_nodes(json, "turned_off", tell, tell->shots[i].fenced);
-		json_number(json, "seen", tell->shots[i].seen);
-		json_number(json, "runs", tell->shots[i].of);
+		write_nodes(json, "part", analysis, analysis->splits[i].partition);
+		json_bool(json, "for_seconds", analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT);
+		write_nodes(json, "turned_off", analysis, analysis->splits[i].fenced);
+		json_number(json, "seen", analysis->splits[i].seen);
+		json_number(json, "runs", analysis->splits[i].of);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
@@ -205,137 +209,137 @@ static void put_shots(struct json *json, const struct tell *tell)
 
 /* ---- runs ---- */
 
-static void put_stays(struct json *json, const struct tell *tell, const struct outcome_play *play)
+static void write_placements(struct json *json, const struct outage_analysis *analysis, const struct outcome_run *run)
 {
 	json_open(json, "stays", '[');
-	for (uint32_t i = 0; i < play->stay_count; i++) {
+	for (uint32_t i = 0; i < run->placement_count; i++) {
 		json_open(json, NULL, '{');
-		json_text(json, "service", tell->outcome->services.services[play->stays[i].service].id);
-		json_text(json, "node", tell->outcome->nodes[play->stays[i].node]);
-		json_bool(json, "promoted", play->stays[i].promoted);
-		put_ms(json, "from_ms", play->stays[i].from_ns);
-		put_ms(json, "until_ms", play->stays[i].until_ns);
+		json_text(json, "service", analysis->outcome->services.services[run->placements[i].service].id);
+		json_text(json, "node", analysis->outcome->nodes[run->placements[i].node]);
+		json_bool(json, "promoted", run->placements[i].promoted);
+		write_ms(json, "from_ms", run->placements[i].from_ns);
+		write_ms(json, "until_ms", run->placements[i].until_ns);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
 }
 
-static void put_downs(struct json *json, const struct tell *tell, const struct outcome_play *play)
+static void write_power_offs(struct json *json, const struct outage_analysis *analysis, const struct outcome_run *run)
 {
 	json_open(json, "downs", '[');
-	for (uint32_t i = 0; i < play->down_count; i++) {
-		const struct outcome_down *down = &play->downs[i];
+	for (uint32_t i = 0; i < run->power_off_count; i++) {
+		const struct outcome_power_off *down = &run->power_offs[i];
 
 		json_open(json, NULL, '{');
-		json_text(json, "node", tell->outcome->nodes[down->node]);
+		json_text(json, "node", analysis->outcome->nodes[down->node]);
 		json_bool(json, "fenced", down->fenced);
-		json_text(json, "by", down->by == OUTAGE_NOBODY ? NULL : tell->outcome->nodes[down->by]);
-		put_ms(json, "from_ms", down->from_ns);
-		put_ms(json, "until_ms", down->until_ns);
+		json_text(json, "by", down->by == OUTAGE_NONE ? NULL : analysis->outcome->nodes[down->by]);
+		write_ms(json, "from_ms", down->from_ns);
+		write_ms(json, "until_ms", down->until_ns);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
 }
 
-static void put_play(struct json *json, const struct tell *tell, const struct outcome_story *story,
-		     const struct outcome_play *play)
+static void write_run(struct json *json, const struct outage_analysis *analysis,
+		      const struct outcome_sequence *sequence, const struct outcome_run *run)
 {
 	json_open(json, NULL, '{');
-	json_number(json, "seed", play->seed);
-	json_text(json, "unfinished", play->trouble);
-	if (play->trouble == NULL) {
-		put_ms(json, "end_ms", play->end_ns);
+	json_number(json, "seed", run->seed);
+	json_text(json, "unfinished", run->error);
+	if (run->error == NULL) {
+		write_ms(json, "end_ms", run->end_ns);
 		json_open(json, "event_ms", '[');
-		for (uint32_t i = 0; i < story->event_count; i++)
-			put_ms(json, NULL, play->event_ns[i]);
+		for (uint32_t i = 0; i < sequence->event_count; i++)
+			write_ms(json, NULL, run->event_ns[i]);
 		json_close(json, ']');
-		put_stays(json, tell, play);
-		put_downs(json, tell, play);
+		write_placements(json, analysis, run);
+		write_power_offs(json, analysis, run);
 	}
 	json_close(json, '}');
 }
 
-static void put_stories(struct json *json, struct tell *tell)
+static void write_sequences(struct json *json, struct outage_analysis *analysis)
 {
 	json_open(json, "stories", '[');
-	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
-		const struct outcome_story *story = &tell->outcome->stories[i];
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
 
-		if (story->play_count == 0)
+		if (sequence->run_count == 0)
 			continue;
 		json_open(json, NULL, '{');
-		json_text(json, "name", story->name);
+		json_text(json, "name", sequence->name);
 		json_open(json, "events", '[');
-		for (uint32_t j = 0; j < story->event_count; j++)
-			json_text(json, NULL, tell_happening(tell, &story->events[j]));
+		for (uint32_t j = 0; j < sequence->event_count; j++)
+			json_text(json, NULL, describe_outage_event(analysis, &sequence->events[j]));
 		json_close(json, ']');
 		json_open(json, "runs", '[');
-		for (uint32_t j = 0; j < story->play_count; j++)
-			put_play(json, tell, story, &story->plays[j]);
+		for (uint32_t j = 0; j < sequence->run_count; j++)
+			write_run(json, analysis, sequence, &sequence->runs[j]);
 		json_close(json, ']');
 		json_close(json, '}');
 	}
 	json_close(json, ']');
 }
 
-/* ---- all ---- */
+/* ---- the whole report ---- */
 
-static void put_short(struct json *json, struct tell *tell)
+static void write_summary(struct json *json, struct outage_analysis *analysis)
 {
 	uint32_t count;
-	const struct tell_line *lines = tell_short(tell, &count);
+	const struct summary_line *lines = services_summary(analysis, &count);
 
 	json_open(json, "short", '[');
 	for (uint32_t i = 0; i < count; i++) {
 		json_open(json, NULL, '{');
 		json_bool(json, "bad", lines[i].bad);
-		json_text(json, "text", lines[i].words);
+		json_text(json, "text", lines[i].text);
 		json_close(json, '}');
 	}
 	json_close(json, ']');
 }
 
-static void put_page(struct json *json, struct tell *tell)
+static void write_report(struct json *json, struct outage_analysis *analysis)
 {
-	const struct outcome *outcome = tell->outcome;
+	const struct outcome *outcome = analysis->outcome;
 
 	json_text(json, "conf", outcome->conf_path);
 	json_text(json, "cib", outcome->cib_path);
-	put_nodes(json, "nodes", tell, (1u << outcome->node_count) - 1);
+	write_nodes(json, "nodes", analysis, (1u << outcome->node_count) - 1);
 	json_bool(json, "fencing", outcome->fences);
 	json_bool(json, "interrupted", outcome->stopped);
-	put_short(json, tell);
-	put_notes(json, "settings", tell, true);
-	json_text(json, "remark", tell_remark(tell));
-	json_text(json, "crm_verify", tell_verdict(tell));
-	put_groups(json, tell);
-	put_failures(json, tell);
+	write_summary(json, analysis);
+	write_notes(json, "settings", analysis, true);
+	json_text(json, "remark", describe_conf_warning(analysis));
+	json_text(json, "crm_verify", describe_crm_verify(analysis));
+	write_groups(json, analysis);
+	write_failures(json, analysis);
 	json_open(json, "findings", '[');
-	for (uint32_t i = 0; i < tell->finding_count; i++)
-		put_finding(json, tell, &tell->findings[i]);
+	for (uint32_t i = 0; i < analysis->finding_count; i++)
+		write_finding(json, analysis, &analysis->findings[i]);
 	json_close(json, ']');
-	put_shots(json, tell);
-	json_text(json, "splits_by_chance", tell->shot_count ? tell_chance(tell) : NULL);
+	write_splits(json, analysis);
+	json_text(json, "splits_by_chance", analysis->split_count ? describe_random_delay(analysis) : NULL);
 	json_open(json, "trust", '[');
-	for (uint32_t i = 0; i < TELL_TRUST_COUNT; i++)
-		json_text(json, NULL, tell_trust(tell, i));
+	for (uint32_t i = 0; i < LIMITATION_COUNT; i++)
+		json_text(json, NULL, describe_limitation(analysis, i));
 	json_close(json, ']');
-	put_notes(json, "not_simulated", tell, false);
+	write_notes(json, "not_simulated", analysis, false);
 	json_number(json, "virtual_ms", outcome->virtual_ns / 1000000);
-	put_stories(json, tell);
+	write_sequences(json, analysis);
 }
 
-void tell_json(struct tell *now, struct tell *mended, const char *mends, FILE *file)
+void services_json(struct outage_analysis *now, struct outage_analysis *changed, const char *changes, FILE *file)
 {
 	struct json json = {.to = file};
 
 	json_open(&json, NULL, '{');
 	json_number(&json, "format", 3); /* reports/services.schema.json */
-	put_page(&json, now);
-	if (mended != NULL) {
-		json_text(&json, "tried", mends);
+	write_report(&json, now);
+	if (changed != NULL) {
+		json_text(&json, "tried", changes);
 		json_open(&json, "with_that", '{');
-		put_page(&json, mended);
+		write_report(&json, changed);
 		json_close(&json, '}');
 	}
 	json_close(&json, '}');

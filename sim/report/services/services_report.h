@@ -1,51 +1,55 @@
-/*
- * The page about services, in each of its forms.
- */
+/* The report of `votesim explore --cib`, in each of its formats. Strings and lists live in the analysis's arena. */
 #ifndef SIM_REPORT_SERVICES_SERVICES_REPORT_H
 #define SIM_REPORT_SERVICES_SERVICES_REPORT_H
 
-#include "sim/search/outage/outage_analysis.h"
-#include "sim/report/cluster/paper.h"
+#include "sim/report/document/document.h"
+#include "sim/search/outage/outage_text.h"
 
-/* ---- what most read first ---- */
+/* ---- documents; the caller frees them with doc_free() ---- */
 
-struct tell_line {
+struct doc_node *services_document(struct outage_analysis *analysis);
+/* For a CIB with temporary states: a summary with them, then the full report without them. */
+struct doc_node *services_document_resumed(struct outage_analysis *current, struct outage_analysis *without);
+/* For --try: before and after. `changes` lists the arguments of --try. */
+struct doc_node *services_comparison(struct outage_analysis *now, struct outage_analysis *changed,
+				     const char *changes);
+
+/* ---- other formats; `changed` is NULL unless a second search was run ---- */
+
+void services_json(struct outage_analysis *now, struct outage_analysis *changed, const char *changes, FILE *file);
+void services_html(struct outage_analysis *now, struct outage_analysis *changed, const char *changes, FILE *file);
+
+/* ---- what the formats share ---- */
+
+struct summary_line {
 	bool bad;
-	const char *words;
+	const char *text;
 };
-struct tell_line *tell_short(struct tell *tell, uint32_t *count);
-/* A finding in one sentence: "SERVICES CAN RUN TWICE: when ..." */
-const char *tell_headline(struct tell *tell, const struct tell_finding *finding);
+struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t *count);
+/* A finding in one sentence: "RESOURCES CAN RUN TWICE: when ..." */
+const char *services_headline(struct outage_analysis *analysis, const struct outage_finding *finding);
 
-/* ---- the table, as text ---- */
-
-struct tell_column {
-	const char *name;
-	const char *const *cells; /* by row */
+struct timeline_entry {
+	uint64_t ns;
+	const char *text;
 };
-/* Rows of words, as many columns beside each other as there is room for; columns that are the same are one. */
-void tell_put_table(const struct paper *paper, const char *const *labels, uint32_t rows,
-		    const struct tell_column *columns, uint32_t count);
+/* The events around a finding, sorted by time. */
+struct timeline_entry *services_timeline(struct outage_analysis *analysis, const struct outage_finding *finding,
+					 uint32_t *count);
 
-/* ---- pages ---- */
+/* The command that previews the advice with --try, or NULL. */
+const char *services_try_command(struct outage_analysis *analysis, const struct outage_advice *advice);
+/* The command that runs the finding's saved scenario, or NULL. */
+const char *services_test_command(struct outage_analysis *analysis, const struct outage_finding *finding);
 
-void tell_print(struct tell *tell, const struct paper *paper);
-/* Of a CIB with states of the moment: as it is today, then without them. */
-void tell_print_both(struct tell *today, struct tell *without, const struct paper *paper);
-/* The same with mends in place, beside what it is now; mends: as people gave them. */
-void tell_compare(struct tell *now, struct tell *mended, const char *mends, const struct paper *paper);
-/* mended, mends: NULL unless mends were asked for. */
-void tell_json(struct tell *now, struct tell *mended, const char *mends, FILE *file);
-void tell_html(struct tell *now, struct tell *mended, const char *mends, FILE *file);
+/* ---- --save ---- */
 
-/* ---- findings as scenarios ---- */
-
-/* For its scenario, without .yaml. NULL: nothing can fix the finding, so its test would fail for ever. */
-const char *tell_file_name(struct tell *tell, const struct tell_finding *finding);
-/* The story of a finding, which fails as long as the finding is there. */
-void tell_write_scenario(struct tell *tell, const struct tell_finding *finding, FILE *file);
-/* All that came to a good end, as scenarios that hold; and how many there are. */
-void tell_write_survived(struct tell *tell, FILE *file);
-uint32_t tell_count_survived(const struct tell *tell);
+/* Without ".yaml". NULL if nothing can fix the finding, since its test would always fail. */
+const char *services_scenario_name(struct outage_analysis *analysis, const struct outage_finding *finding);
+/* A scenario that fails until the finding is fixed. */
+void services_write_finding(struct outage_analysis *analysis, const struct outage_finding *finding, FILE *file);
+/* Passing scenarios for the failures that the cluster survived. */
+void services_write_survived(struct outage_analysis *analysis, FILE *file);
+uint32_t services_count_survived(const struct outage_analysis *analysis);
 
 #endif

@@ -1,203 +1,206 @@
-/* What most read first: the worst, what a crash costs, and whether one node alone brings the services back. */
+/* The summary: the worst findings, the downtime after a crash, and whether one node alone restores the services. */
 #include <string.h>
 
 #include "sim/report/services/services_report.h"
-#include "sim/search/outage/outage_text.h"
 
 #define NAMED_MAX 3u
 
-struct short_lines {
-	struct tell *tell;
-	struct tell_line *lines;
+struct summary_lines {
+	struct outage_analysis *analysis;
+	struct summary_line *lines;
 	uint32_t count;
 };
 
-static void add_short_line(struct short_lines *lines, bool bad, const char *words)
+static void add_line(struct summary_lines *lines, bool bad, const char *phrase)
 {
-	lines->lines[lines->count++] = (struct tell_line){bad, words};
+	lines->lines[lines->count++] = (struct summary_line){bad, phrase};
 }
 
-/* What failed last, before a daemon gave up or the same began anew for ever. */
-static void add_endless(struct short_lines *lines)
+/* Reports a run that never finished, with the events that had occurred by then. */
+static void add_unsettled(struct summary_lines *lines)
 {
-	struct tell *tell = lines->tell;
-	const struct outcome_story *story;
-	const struct outcome_play *play = tell_endless(tell, &story);
-	struct tell_finding at = {0};
+	struct outage_analysis *analysis = lines->analysis;
+	const struct outcome_sequence *sequence;
+	const struct outcome_run *run = analysis_unsettled_run(analysis, &sequence);
+	struct outage_finding at = {0};
 
-	if (play == NULL)
+	if (run == NULL)
 		return;
-	if (play->event_ns[0] == 0) {
-		add_short_line(lines, true, tell_text(tell, "PACEMAKER DOES NOT RUN: %s.", play->trouble));
+	if (run->event_ns[0] == 0) {
+		add_line(lines, true, analysis_format(analysis, "PACEMAKER DOES NOT RUN: %s.", run->error));
 		return;
 	}
-	at.story = (uint32_t)(story - tell->outcome->stories);
-	while (at.event + 1 < story->event_count && play->event_ns[at.event + 1] != 0)
+	at.sequence = (uint32_t)(sequence - analysis->outcome->sequences);
+	while (at.event + 1 < sequence->event_count && run->event_ns[at.event + 1] != 0)
 		at.event++;
-	add_short_line(lines, true,
-		       tell_text(tell, "PACEMAKER DOES NOT COME TO REST: when %s, %s.", tell_when(tell, &at),
-				 play->trouble));
+	add_line(lines, true,
+		 analysis_format(analysis, "PACEMAKER DOES NOT COME TO REST: when %s, %s.",
+				 describe_cause(analysis, &at), run->error));
 }
 
-static void add_errors(struct short_lines *lines)
+static void add_errors(struct summary_lines *lines)
 {
 	const char *reason = NULL;
-	uint32_t count = tell_count_errors(lines->tell, &reason);
+	uint32_t count = analysis_count_errors(lines->analysis, &reason);
 
 	if (count)
-		add_short_line(lines, true,
-			       tell_text(lines->tell, "INCOMPLETE: %u run%s could not be executed: %s.", count,
+		add_line(lines, true,
+			 analysis_format(lines->analysis, "INCOMPLETE: %u run%s could not be executed: %s.", count,
 					 count == 1 ? "" : "s", reason));
 }
 
-/* Then not everything can come back. */
-static bool add_never(struct short_lines *lines)
+/* Returns true if some services never ran. */
+static bool add_never_started(struct summary_lines *lines)
 {
-	struct tell *tell = lines->tell;
+	struct outage_analysis *analysis = lines->analysis;
 
-	if (tell->idle.count == 0)
+	if (analysis->idle.count == 0)
 		return false;
-	if (tell->group_count == 0)
-		add_short_line(lines, true, "NOT RUNNING: everything is down before anything fails.");
+	if (analysis->group_count == 0)
+		add_line(lines, true, "NOT RUNNING: everything is down before anything fails.");
 	else
-		add_short_line(lines, true,
-			       tell_text(tell, "NOT RUNNING: %s %s down before anything fails.", tell_idle(tell),
-					 tell->idle.count > 1 ? "are" : "is"));
+		add_line(lines, true,
+			 analysis_format(analysis, "NOT RUNNING: %s %s down before anything fails.",
+					 describe_idle(analysis), analysis->idle.count > 1 ? "are" : "is"));
 	return true;
 }
 
-static bool is_of_one_back(const struct tell *tell, const struct tell_finding *finding)
+static bool is_of_one_back(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	return finding->trouble == TELL_NOWHERE &&
-	       tell->outcome->stories[finding->story].events[finding->event].kind == OUTAGE_ONE_BACK;
+	return finding->problem == PROBLEM_STAYS_DOWN &&
+	       analysis->outcome->sequences[finding->sequence].events[finding->event].kind == OUTAGE_ONE_BACK;
 }
 
-const char *tell_headline(struct tell *tell, const struct tell_finding *finding)
+const char *services_headline(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	static const char *const heads[TELL_TROUBLE_COUNT] = {
-		[TELL_TWICE] = "SERVICES CAN RUN TWICE",
-		[TELL_DUEL] = "ALL NODES CAN GO DOWN",
-		[TELL_AGAIN] = "NODES ARE TURNED OFF AGAIN AND AGAIN",
-		[TELL_NOWHERE] = "SERVICES CAN STAY DOWN",
-		[TELL_STALE] = "DATA CAN BE LOST",
-		[TELL_RESTART] = "Healthy nodes restart services",
+	static const char *const heads[PROBLEM_COUNT] = {
+		[PROBLEM_MULTIPLE_ACTIVE] = "SERVICES CAN RUN TWICE",
+		[PROBLEM_FENCE_RACE] = "ALL NODES CAN GO DOWN",
+		[PROBLEM_FENCE_LOOP] = "NODES ARE TURNED OFF AGAIN AND AGAIN",
+		[PROBLEM_STAYS_DOWN] = "SERVICES CAN STAY DOWN",
+		[PROBLEM_STALE_DATA] = "DATA CAN BE LOST",
+		[PROBLEM_CLONE_RESTART] = "Healthy nodes restart services",
 	};
 
-	const char *head = !finding->waits                  ? heads[finding->trouble]
-			   : finding->trouble == TELL_STALE ? "Writes are lost unless replication is synchronous"
-							    : "Services wait for you";
+	const char *head = !finding->unavoidable ? heads[finding->problem]
+			   : finding->problem == PROBLEM_STALE_DATA
+				   ? "Writes are lost unless replication is synchronous"
+				   : "Services wait for you";
 
-	return tell_text(tell, "%s: when %s, %s.", head, tell_when(tell, finding), tell_finding_words(tell, finding));
+	return analysis_format(analysis, "%s: when %s, %s.", head, describe_cause(analysis, finding),
+			       describe_problem(analysis, finding));
 }
 
-static bool has_trouble(const struct tell *tell, enum tell_trouble trouble)
+static bool has_problem(const struct outage_analysis *analysis, enum outage_problem problem)
 {
-	for (uint32_t i = 0; i < tell->finding_count; i++)
-		if (tell->findings[i].trouble == trouble)
+	for (uint32_t i = 0; i < analysis->finding_count; i++)
+		if (analysis->findings[i].problem == problem)
 			return true;
 	return false;
 }
 
-/* The first of each kind: the page has them all. Of power losses there is a line of its own. */
-static void add_findings(struct short_lines *lines, bool all_ran)
+/* Only the first finding of each kind. Power losses get a separate line. */
+static void add_findings(struct summary_lines *lines, bool all_ran)
 {
-	struct tell *tell = lines->tell;
-	enum tell_trouble before = TELL_TROUBLE_COUNT;
+	struct outage_analysis *analysis = lines->analysis;
+	enum outage_problem before = PROBLEM_COUNT;
 
-	if (tell->plays > tell->troubled && tell->group_count != 0 && !has_trouble(tell, TELL_TWICE))
-		add_short_line(lines, false, "No service ran twice, in all that was tried.");
-	for (uint32_t i = 0; i < tell->finding_count; i++) {
-		const struct tell_finding *finding = &tell->findings[i];
+	if (analysis->run_count > analysis->unfinished && analysis->group_count != 0 &&
+	    !has_problem(analysis, PROBLEM_MULTIPLE_ACTIVE))
+		add_line(lines, false, "No service ran twice, in all that was tried.");
+	for (uint32_t i = 0; i < analysis->finding_count; i++) {
+		const struct outage_finding *finding = &analysis->findings[i];
 
-		if (finding->trouble == before || is_of_one_back(tell, finding))
+		if (finding->problem == before || is_of_one_back(analysis, finding))
 			continue;
-		before = finding->trouble;
-		add_short_line(lines, tell_is_mendable(finding), tell_headline(tell, finding));
+		before = finding->problem;
+		add_line(lines, finding_is_fixable(finding), services_headline(analysis, finding));
 	}
-	if (all_ran && tell->finding_count == 0 && tell->plays > tell->troubled)
-		add_short_line(lines, false, "Everything came back by itself.");
+	if (all_ran && analysis->finding_count == 0 && analysis->run_count > analysis->unfinished)
+		add_line(lines, false, "Everything came back by itself.");
 }
 
-/* What the crash of a service's node costs, over all groups. */
-static void add_crash(struct short_lines *lines)
+/* The downtime after a service's node crashes, over all groups. */
+static void add_crash(struct summary_lines *lines)
 {
-	struct tell *tell = lines->tell;
-	struct tell_span away = {0};
+	struct outage_analysis *analysis = lines->analysis;
+	struct duration_range downtime = {0};
 
-	for (uint32_t row = 0; row < tell->failure_count; row++) {
-		const struct tell_failure *failure = &tell->failures[row];
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		const struct outage_failure *failure = &analysis->failures[row];
 
-		if (failure->kind != OUTAGE_CRASH || !failure->its || failure->before != TELL_NOT ||
-		    failure->then != TELL_NOT)
+		if (failure->kind != OUTAGE_CRASH || !failure->own_node || failure->before != OUTAGE_NO_EVENT ||
+		    failure->recovery != OUTAGE_NO_EVENT)
 			continue;
-		for (uint32_t group = 0; group < tell->group_count; group++) {
-			const struct tell_span *span = &tell_cell(tell, row, group)->away;
+		for (uint32_t group = 0; group < analysis->group_count; group++) {
+			const struct duration_range *span = &impact_at(analysis, row, group)->downtime;
 
 			if (span->count == 0)
 				continue;
-			away.least_ns = away.count && away.least_ns < span->least_ns ? away.least_ns : span->least_ns;
-			away.most_ns = away.most_ns > span->most_ns ? away.most_ns : span->most_ns;
-			away.count += span->count;
+			downtime.min_ns =
+				downtime.count && downtime.min_ns < span->min_ns ? downtime.min_ns : span->min_ns;
+			downtime.max_ns = downtime.max_ns > span->max_ns ? downtime.max_ns : span->max_ns;
+			downtime.count += span->count;
 		}
 	}
-	if (away.count)
-		add_short_line(lines, false,
-			       tell_text(tell, "A node that crashes costs %s of service.",
-					 tell_seconds(tell, away.least_ns, away.most_ns)));
+	if (downtime.count)
+		add_line(lines, false,
+			 analysis_format(analysis, "A node that crashes costs %s of service.",
+					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns)));
 }
 
-/* Does that node bring back all that ran? Then *span is how long that takes. */
-static bool brings_back(const struct tell *tell, uint32_t row, struct tell_span *span)
+/* Does this row's node restore everything that was running? If so, *span includes the time that it takes. */
+static bool brings_back(const struct outage_analysis *analysis, uint32_t row, struct duration_range *span)
 {
-	for (uint32_t group = 0; group < tell->group_count; group++) {
-		const struct tell_cell *cell = tell_cell(tell, row, group);
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		const struct impact_cell *cell = impact_at(analysis, row, group);
 
-		if (tell->groups[group].home == 0)
+		if (analysis->groups[group].initial_nodes == 0)
 			continue;
-		if (cell->nowhere || cell->partly)
+		if (cell->all_down || cell->partly_down)
 			return false;
-		if (cell->away.count && (span->count == 0 || cell->away.least_ns < span->least_ns))
-			span->least_ns = cell->away.least_ns;
-		if (cell->away.most_ns > span->most_ns)
-			span->most_ns = cell->away.most_ns;
-		span->count += cell->away.count;
+		if (cell->downtime.count && (span->count == 0 || cell->downtime.min_ns < span->min_ns))
+			span->min_ns = cell->downtime.min_ns;
+		if (cell->downtime.max_ns > span->max_ns)
+			span->max_ns = cell->downtime.max_ns;
+		span->count += cell->downtime.count;
 	}
 	return span->count != 0;
 }
 
-static void add_power_loss(struct short_lines *lines)
+static void add_power_loss(struct summary_lines *lines)
 {
-	struct tell *tell = lines->tell;
-	uint32_t asked = 0, able = 0;
-	struct tell_span span = {0};
+	struct outage_analysis *analysis = lines->analysis;
+	uint32_t selected = 0, able = 0;
+	struct duration_range span = {0};
 
-	for (uint32_t row = 0; tell->group_count != 0 && row < tell->failure_count; row++) {
-		if (tell->failures[row].kind != OUTAGE_ONE_BACK)
+	for (uint32_t row = 0; analysis->group_count != 0 && row < analysis->failure_count; row++) {
+		if (analysis->failures[row].kind != OUTAGE_ONE_BACK)
 			continue;
-		asked |= 1u << tell->failures[row].node;
-		if (brings_back(tell, row, &span))
-			able |= 1u << tell->failures[row].node;
+		selected |= 1u << analysis->failures[row].node;
+		if (brings_back(analysis, row, &span))
+			able |= 1u << analysis->failures[row].node;
 	}
 	if (able != 0)
-		add_short_line(lines, false,
-			       tell_text(tell,
-					 "After a power loss %s alone brings everything back, %s after its start.",
-					 able == asked && asked & (asked - 1) ? "any node"
-									      : tell_node_names(tell, able, "or"),
-					 tell_seconds(tell, span.least_ns, span.most_ns)));
-	if (asked & ~able)
-		add_short_line(lines, true,
-			       tell_text(tell, "After a power loss %s alone does not bring everything back.",
-					 able == 0 && asked & (asked - 1)
+		add_line(lines, false,
+			 analysis_format(
+				 analysis, "After a power loss %s alone brings everything back, %s after its start.",
+				 able == selected && selected & (selected - 1) ? "any node"
+									       : describe_nodes(analysis, able, "or"),
+				 describe_seconds(analysis, span.min_ns, span.max_ns)));
+	if (selected & ~able)
+		add_line(lines, true,
+			 analysis_format(analysis, "After a power loss %s alone does not bring everything back.",
+					 able == 0 && selected & (selected - 1)
 						 ? "one node"
-						 : tell_node_names(tell, asked & ~able, "or")));
+						 : describe_nodes(analysis, selected & ~able, "or")));
 }
 
-/* Remote nodes and guests: people would take what runs there for down. */
-static void add_left_out(struct short_lines *lines)
+/* Without this line, what runs on remote and guest nodes would simply appear to be down. */
+static void add_remote_nodes(struct summary_lines *lines)
 {
-	struct tell *tell = lines->tell;
-	const struct cib *cib = &tell->outcome->cib;
+	struct outage_analysis *analysis = lines->analysis;
+	const struct cib *cib = &analysis->outcome->cib;
 	const char *names = "";
 	uint32_t count = 0;
 
@@ -208,30 +211,30 @@ static void add_left_out(struct short_lines *lines)
 			continue;
 		count++;
 		if (count <= NAMED_MAX)
-			names = tell_text(tell, "%s%s%s", names, count > 1 ? ", " : "", note->id);
+			names = analysis_format(analysis, "%s%s%s", names, count > 1 ? ", " : "", note->id);
 	}
 	if (count == 0)
 		return;
 	if (count > NAMED_MAX)
-		names = tell_text(tell, "%s and %u more", names, count - NAMED_MAX);
-	add_short_line(
-		lines, true,
-		tell_text(tell,
-			  "NOT PLAYED: remote and guest nodes (%s). What can run only there is down on this page.",
-			  names));
+		names = analysis_format(analysis, "%s and %u more", names, count - NAMED_MAX);
+	add_line(lines, true,
+		 analysis_format(
+			 analysis,
+			 "NOT PLAYED: remote and guest nodes (%s). What can run only there is down on this page.",
+			 names));
 }
 
-struct tell_line *tell_short(struct tell *tell, uint32_t *count)
+struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t *count)
 {
-	struct short_lines lines = {.tell = tell};
+	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = tell_room(tell, tell->group_count + TELL_TROUBLE_COUNT + 9, sizeof(*lines.lines));
-	if (tell->outcome->stopped)
-		add_short_line(&lines, true, "INTERRUPTED: there may be more to find than this page tells.");
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 9, sizeof(*lines.lines));
+	if (analysis->outcome->stopped)
+		add_line(&lines, true, "INTERRUPTED: there may be more to find than this page tells.");
 	add_errors(&lines);
-	add_left_out(&lines);
-	add_endless(&lines);
-	add_findings(&lines, !add_never(&lines));
+	add_remote_nodes(&lines);
+	add_unsettled(&lines);
+	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);
 	add_power_loss(&lines);
 	*count = lines.count;

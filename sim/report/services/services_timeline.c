@@ -1,130 +1,137 @@
-/* What happened around a finding: what the story did, who was turned off, who started what. */
+/* The timeline of a finding: the injected faults, the fencing, and the starts of services. */
 #include <string.h>
 
-#include "sim/search/outage/outage_text.h"
+#include "sim/report/services/services_report.h"
 
-#define TOGETHER_NS 10000000000u /* what a node starts within so much time is told at once */
+#define TOGETHER_NS 10000000000u /* a node's starts within this time share one entry */
 
 struct timeline {
-	struct tell *tell;
-	const struct tell_finding *finding;
-	const struct outcome_story *story;
-	const struct outcome_play *play;
+	struct outage_analysis *analysis;
+	const struct outage_finding *finding;
+	const struct outcome_sequence *sequence;
+	const struct outcome_run *run;
 	uint64_t from_ns, until_ns;
-	struct tell_moment *moments;
+	struct timeline_entry *entries;
 	uint32_t count;
 };
 
-static void add_moment(struct timeline *timeline, uint64_t ns, const char *words)
+static void add_entry(struct timeline *timeline, uint64_t ns, const char *phrase)
 {
 	uint32_t at = timeline->count++;
 
-	while (at > 0 && timeline->moments[at - 1].ns > ns) {
-		timeline->moments[at] = timeline->moments[at - 1];
+	while (at > 0 && timeline->entries[at - 1].ns > ns) {
+		timeline->entries[at] = timeline->entries[at - 1];
 		at--;
 	}
-	timeline->moments[at] = (struct tell_moment){ns, words};
+	timeline->entries[at] = (struct timeline_entry){ns, phrase};
 }
 
 static void add_events(struct timeline *timeline)
 {
 	uint32_t last = timeline->finding->event + 1;
 
-	for (uint32_t i = 0; i <= last && i < timeline->story->event_count; i++)
-		add_moment(timeline, timeline->play->event_ns[i],
-			   tell_happening(timeline->tell, &timeline->story->events[i]));
+	for (uint32_t i = 0; i <= last && i < timeline->sequence->event_count; i++)
+		add_entry(timeline, timeline->run->event_ns[i],
+			  describe_outage_event(timeline->analysis, &timeline->sequence->events[i]));
 }
 
-static bool is_under_way(const struct timeline *timeline, uint64_t ns)
+static bool in_interval(const struct timeline *timeline, uint64_t ns)
 {
 	return ns >= timeline->from_ns && ns < timeline->until_ns;
 }
 
-static void add_downs(struct timeline *timeline)
+static void add_fencing(struct timeline *timeline)
 {
-	struct tell *tell = timeline->tell;
+	struct outage_analysis *analysis = timeline->analysis;
 
-	for (uint32_t i = 0; i < timeline->play->down_count; i++) {
-		const struct outcome_down *down = &timeline->play->downs[i];
+	for (uint32_t i = 0; i < timeline->run->power_off_count; i++) {
+		const struct outcome_power_off *down = &timeline->run->power_offs[i];
 
-		if (!down->fenced || !is_under_way(timeline, down->from_ns))
+		if (!down->fenced || !in_interval(timeline, down->from_ns))
 			continue;
-		add_moment(timeline, down->from_ns,
-			   down->by == OUTAGE_NOBODY ? tell_text(tell, "%s is turned off", tell->nodes[down->node])
-						     : tell_text(tell, "%s turns %s off", tell->nodes[down->by],
-								 tell->nodes[down->node]));
+		add_entry(timeline, down->from_ns,
+			  down->by == OUTAGE_NONE
+				  ? analysis_format(analysis, "%s is turned off", analysis->nodes[down->node])
+				  : analysis_format(analysis, "%s turns %s off", analysis->nodes[down->by],
+						    analysis->nodes[down->node]));
 	}
 }
 
 /* "mounts fs", "takes ip" */
-static const char *deed(struct tell *tell, const struct outcome_stay *stay)
+static const char *describe_start(struct outage_analysis *analysis, const struct outcome_placement *placement)
 {
 	static const struct {
 		const char *agent, *verb;
 	} verbs[] = {{":Filesystem", "mounts"}, {":IPaddr", "takes"},  {":IPaddr2", "takes"},
 		     {":IPv6addr", "takes"},    {":LVM", "activates"}, {":LVM-activate", "activates"},
 		     {":exportfs", "exports"}};
-	const struct cib_service *service = &tell->outcome->services.services[stay->service];
-	const char *type = strrchr(service->agent, ':'), *verb = stay->promoted ? "promotes" : "starts";
+	const struct cib_service *service = &analysis->outcome->services.services[placement->service];
+	const char *type = strrchr(service->agent, ':'), *verb = placement->promoted ? "promotes" : "starts";
 
 	for (size_t i = 0; i < sizeof(verbs) / sizeof(*verbs); i++)
 		if (type != NULL && strcmp(type, verbs[i].agent) == 0)
 			verb = verbs[i].verb;
-	return tell_text(tell, "%s %s", verb, service->id);
+	return analysis_format(analysis, "%s %s", verb, service->id);
 }
 
-/* Of a promotable service only its promotion matters. */
-static bool is_told(const struct timeline *timeline, const struct outcome_stay *stay)
+/* For a promotable service, only the promotion is listed. */
+static bool is_listed(const struct timeline *timeline, const struct outcome_placement *placement)
 {
-	const struct cib_service *service = &timeline->tell->outcome->services.services[stay->service];
+	const struct cib_service *service = &timeline->analysis->outcome->services.services[placement->service];
 
-	if (!is_under_way(timeline, stay->from_ns) || stay->promoted != (service->kind == CIB_PROMOTABLE))
+	if (!in_interval(timeline, placement->from_ns) || placement->promoted != (service->kind == CIB_PROMOTABLE))
 		return false;
-	for (uint32_t i = 0; i < timeline->tell->group_count; i++)
-		if (timeline->finding->groups[i] && tell_has(&timeline->tell->groups[i], stay->service))
+	for (uint32_t i = 0; i < timeline->analysis->group_count; i++)
+		if (timeline->finding->groups[i] &&
+		    outage_group_has(&timeline->analysis->groups[i], placement->service))
 			return true;
 	return false;
 }
 
 static void add_starts(struct timeline *timeline)
 {
-	struct tell *tell = timeline->tell;
-	const struct outcome_stay *stays = timeline->play->stays;
-	bool *told = tell_room(tell, timeline->play->stay_count, sizeof(*told));
+	struct outage_analysis *analysis = timeline->analysis;
+	const struct outcome_placement *placements = timeline->run->placements;
+	bool *listed = analysis_alloc(analysis, timeline->run->placement_count, sizeof(*listed));
 
-	for (uint32_t i = 0; i < timeline->play->stay_count; i++) {
-		const char *words;
+	for (uint32_t i = 0; i < timeline->run->placement_count; i++) {
+		const char *phrase;
 
-		if (told[i] || !is_told(timeline, &stays[i]))
+		if (listed[i] || !is_listed(timeline, &placements[i]))
 			continue;
-		words = tell_text(tell, "%s %s", tell->nodes[stays[i].node], deed(tell, &stays[i]));
-		for (uint32_t j = i + 1; j < timeline->play->stay_count; j++) {
-			if (told[j] || stays[j].node != stays[i].node || !is_told(timeline, &stays[j]) ||
-			    stays[j].from_ns - stays[i].from_ns > TOGETHER_NS)
+		phrase = analysis_format(analysis, "%s %s", analysis->nodes[placements[i].node],
+					 describe_start(analysis, &placements[i]));
+		for (uint32_t j = i + 1; j < timeline->run->placement_count; j++) {
+			if (listed[j] || placements[j].node != placements[i].node ||
+			    !is_listed(timeline, &placements[j]) ||
+			    placements[j].from_ns - placements[i].from_ns > TOGETHER_NS)
 				continue;
-			told[j] = true;
-			words = tell_text(tell, "%s, %s", words, deed(tell, &stays[j]));
+			listed[j] = true;
+			phrase =
+				analysis_format(analysis, "%s, %s", phrase, describe_start(analysis, &placements[j]));
 		}
-		add_moment(timeline, stays[i].from_ns, words);
+		add_entry(timeline, placements[i].from_ns, phrase);
 	}
 }
 
-struct tell_moment *tell_timeline(struct tell *tell, const struct tell_finding *finding, uint32_t *count)
+struct timeline_entry *services_timeline(struct outage_analysis *analysis, const struct outage_finding *finding,
+					 uint32_t *count)
 {
-	const struct outcome_story *story = &tell->outcome->stories[finding->story];
-	const struct outcome_play *play = &story->plays[finding->play];
-	struct timeline timeline = {.tell = tell,
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
+	const struct outcome_run *run = &sequence->runs[finding->run];
+	struct timeline timeline = {.analysis = analysis,
 				    .finding = finding,
-				    .story = story,
-				    .play = play,
-				    .from_ns = play->event_ns[0],
-				    .until_ns = tell_until(story, play, finding->event)};
+				    .sequence = sequence,
+				    .run = run,
+				    .from_ns = run->event_ns[0],
+				    .until_ns = outage_event_end_ns(sequence, run, finding->event)};
 
-	timeline.moments = tell_room(tell, story->event_count + play->down_count + play->stay_count + 1,
-				     sizeof(*timeline.moments));
+	timeline.entries =
+		analysis_alloc(analysis, sequence->event_count + run->power_off_count + run->placement_count + 1,
+			       sizeof(*timeline.entries));
 	add_events(&timeline);
-	add_downs(&timeline);
+	add_fencing(&timeline);
 	add_starts(&timeline);
 	*count = timeline.count;
-	return timeline.moments;
+	return timeline.entries;
 }

@@ -1,8 +1,7 @@
 /*
- * For tests in Python: the page of outcomes made by hand, without any run.
+ * For the Python tests: prints the report on hand-written outcomes, without running anything.
  *
- * usage: tool_tell FORM
- * FORM: page, fenced (the page with fencing), compare, json, html
+ * usage: tool_services page|fenced|compare|json|html
  */
 #include <string.h>
 
@@ -12,24 +11,26 @@
 int main(int count, char **arguments)
 {
 	const struct outcome outcomes[2] = {outcome_without_fencing(), outcome_with_fencing()};
-	const struct paper paper = {stdout, false};
-	struct tell now, mended;
+	struct outage_analysis now, changed;
 
 	if (count != 2)
 		return 2;
-	tell_make(&now, &outcomes[0]);
-	tell_make(&mended, &outcomes[1]);
-	if (strcmp(arguments[1], "page") == 0)
-		tell_print(&now, &paper);
-	else if (strcmp(arguments[1], "fenced") == 0)
-		tell_print(&mended, &paper);
-	else if (strcmp(arguments[1], "compare") == 0)
-		tell_compare(&now, &mended, "fencing", &paper);
-	else if (strcmp(arguments[1], "json") == 0)
-		tell_json(&now, &mended, "fencing", stdout);
-	else if (strcmp(arguments[1], "html") == 0)
-		tell_html(&now, &mended, "fencing", stdout);
-	tell_free(&mended);
-	tell_free(&now);
+	analysis_make(&now, &outcomes[0]);
+	analysis_make(&changed, &outcomes[1]);
+	if (strcmp(arguments[1], "json") == 0) {
+		services_json(&now, &changed, "fencing", stdout);
+	} else if (strcmp(arguments[1], "html") == 0) {
+		services_html(&now, &changed, "fencing", stdout);
+	} else {
+		struct doc_node *doc =
+			strcmp(arguments[1], "compare") == 0
+				? services_comparison(&now, &changed, "fencing")
+				: services_document(strcmp(arguments[1], "fenced") == 0 ? &changed : &now);
+
+		doc_write_text(doc, false, stdout);
+		doc_free(doc);
+	}
+	analysis_free(&changed);
+	analysis_free(&now);
 	return 0;
 }

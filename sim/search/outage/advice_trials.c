@@ -5,224 +5,230 @@
 #include "sim/search/outage/outage_sequences.h"
 #include "sim/search/outage/outage_text.h"
 
-#define TRIED_MAX 6u  /* findings; each takes about as long as its story did */
-#define TRY_MS 40000u /* of processor time, where nobody asked for more */
-#define DEAR_MS 8000u /* a run: then up to the one that showed the finding, and no more */
+#define TRIALS_MAX 6u           /* findings; each trial takes about as long as the original runs */
+#define TRIALS_BUDGET_MS 40000u /* CPU budget in quick mode */
+#define EXPENSIVE_RUN_MS 8000u  /* above this cost per run, stop at the seed that showed the finding */
 
-/* Before anything failed. */
-static bool has_run(const struct tell *tell, uint32_t service)
+/* Was the service running before the first failure? */
+static bool was_running(const struct outage_analysis *analysis, uint32_t service)
 {
-	for (uint32_t i = 0; i < tell->group_count; i++)
-		if (tell_has(&tell->groups[i], service))
-			return tell->groups[i].home != 0;
+	for (uint32_t i = 0; i < analysis->group_count; i++)
+		if (outage_group_has(&analysis->groups[i], service))
+			return analysis->groups[i].initial_nodes != 0;
 	return false;
 }
 
-/* Does anything go on at all times, but for the moments of a move? */
-static bool goes_on(const struct tell *tell, const struct outcome_story *story)
+/* Is at least one service up at the end of every event? */
+static bool keeps_serving(const struct outage_analysis *analysis, const struct outcome_sequence *sequence)
 {
-	for (uint32_t play = 0; play < story->play_count; play++)
-		for (uint32_t event = 0; event < story->event_count; event++) {
-			const struct outcome_play *played = &story->plays[play];
-			uint64_t until_ns = tell_until(story, played, event);
+	for (uint32_t run = 0; run < sequence->run_count; run++)
+		for (uint32_t event = 0; event < sequence->event_count; event++) {
+			const struct outcome_run *current = &sequence->runs[run];
+			uint64_t until_ns = outage_event_end_ns(sequence, current, event);
 			uint32_t down = 0, all = 0;
 
-			for (uint32_t i = 0; i < played->away_count; i++)
-				down += has_run(tell, played->aways[i].service) &&
-					played->aways[i].from_ns < until_ns &&
-					(played->aways[i].lasts || played->aways[i].until_ns >= until_ns);
-			for (uint32_t i = 0; i < tell->group_count; i++)
-				all += tell->groups[i].home ? tell->groups[i].count : 0;
+			for (uint32_t i = 0; i < current->downtime_count; i++)
+				down += was_running(analysis, current->downtimes[i].service) &&
+					current->downtimes[i].from_ns < until_ns &&
+					(current->downtimes[i].persists ||
+					 current->downtimes[i].until_ns >= until_ns);
+			for (uint32_t i = 0; i < analysis->group_count; i++)
+				all += analysis->groups[i].initial_nodes ? analysis->groups[i].count : 0;
 			if (down >= all)
 				return false;
 		}
 	return true;
 }
 
-/* Who comes back ends the winner: one after the other instead of both at once, and no end of it. */
-static bool end_in_turn(const struct outcome_story *story, uint32_t nodes)
+/* Were several of these nodes fenced in one run? A delay may only turn a fence race into a fence loop. */
+static bool fenced_in_turn(const struct outcome_sequence *sequence, uint32_t nodes)
 {
-	for (uint32_t play = 0; play < story->play_count; play++) {
+	for (uint32_t run = 0; run < sequence->run_count; run++) {
 		uint32_t fenced = 0;
 
-		for (uint32_t i = 0; i < story->plays[play].down_count; i++)
-			if (story->plays[play].downs[i].fenced)
-				fenced |= nodes & 1u << story->plays[play].downs[i].node;
+		for (uint32_t i = 0; i < sequence->runs[run].power_off_count; i++)
+			if (sequence->runs[run].power_offs[i].fenced)
+				fenced |= nodes & 1u << sequence->runs[run].power_offs[i].node;
 		if (fenced & (fenced - 1))
 			return true;
 	}
 	return false;
 }
 
-/* Less harm is help, too: one node may not have room for all that ran on two. */
-static enum tell_helps compare_harm(struct tell *tell, struct tell_finding *finding, struct tell *tried)
+/* A partial improvement counts: one node may lack the capacity for everything that ran on two. */
+static enum advice_result compare_harm(struct outage_analysis *analysis, struct outage_finding *finding,
+				       struct outage_analysis *tried)
 {
-	const struct tell_finding *left = NULL;
+	const struct outage_finding *left = NULL;
 
 	for (uint32_t i = 0; i < tried->finding_count; i++) {
-		if (tried->findings[i].trouble == finding->trouble)
-			return TELL_HELPS_NOT;
-		if (!tell_is_mendable(&tried->findings[i]))
+		if (tried->findings[i].problem == finding->problem)
+			return ADVICE_FAILS;
+		if (!finding_is_fixable(&tried->findings[i]))
 			continue;
-		if (left != NULL || tried->findings[i].trouble != TELL_NOWHERE || finding->trouble > TELL_NOWHERE)
-			return TELL_HELPS_NOT;
+		if (left != NULL || tried->findings[i].problem != PROBLEM_STAYS_DOWN ||
+		    finding->problem > PROBLEM_STAYS_DOWN)
+			return ADVICE_FAILS;
 		left = &tried->findings[i];
 	}
-	for (uint32_t i = 0; finding->trouble == TELL_DUEL && i < tried->outcome->story_count; i++)
-		if (end_in_turn(&tried->outcome->stories[i], finding->nodes))
-			return TELL_HELPS_NOT;
+	for (uint32_t i = 0; finding->problem == PROBLEM_FENCE_RACE && i < tried->outcome->sequence_count; i++)
+		if (fenced_in_turn(&tried->outcome->sequences[i], finding->nodes))
+			return ADVICE_FAILS;
 	finding->still_down = NULL;
 	if (left == NULL)
-		return TELL_HELPS;
-	finding->still_down = tell_text(tell, "%s", tell_finding_words(tried, left));
-	return goes_on(tried, &tried->outcome->stories[left->story]) ? TELL_HELPS : TELL_HELPS_NOT;
+		return ADVICE_HELPS;
+	finding->still_down = analysis_format(analysis, "%s", describe_problem(tried, left));
+	return keeps_serving(tried, &tried->outcome->sequences[left->sequence]) ? ADVICE_HELPS : ADVICE_FAILS;
 }
 
-/* Does the story come to a good end with that in place? */
-static enum tell_helps try_mends(const struct outage_plan *plan, struct tell *now, struct tell_finding *finding,
-				 const struct tell_advice *advice)
+/* Runs the finding's sequence again with the advice's changes applied to the CIB. */
+static enum advice_result try_changes(const struct outage_plan *plan, struct outage_analysis *now,
+				      struct outage_finding *finding, const struct outage_advice *advice)
 {
-	const struct outcome_story *story = &now->outcome->stories[finding->story];
+	const struct outcome_sequence *sequence = &now->outcome->sequences[finding->sequence];
 	struct outage_plan tried = *plan;
-	const char *mends[OUTAGE_MENDS_MAX];
-	enum tell_helps helps = TELL_NOT_TRIED;
+	const char *changes[OUTAGE_CHANGES_MAX];
+	enum advice_result trial = ADVICE_UNVERIFIED;
 	struct outcome outcome;
-	struct tell tell;
+	struct outage_analysis analysis;
 	char why[2048];
 
-	if (plan->mend_count + TELL_ADVICES_MAX > OUTAGE_MENDS_MAX)
-		return TELL_NOT_TRIED;
-	for (uint32_t i = 0; i < plan->mend_count; i++)
-		mends[i] = plan->mends[i];
-	mends[tried.mend_count++] = advice->mend;
+	if (plan->change_count + ADVICE_MAX > OUTAGE_CHANGES_MAX)
+		return ADVICE_UNVERIFIED;
+	for (uint32_t i = 0; i < plan->change_count; i++)
+		changes[i] = plan->changes[i];
+	changes[tried.change_count++] = advice->change;
 	for (uint32_t i = 0; advice->also[i] != NULL; i++)
-		mends[tried.mend_count++] = advice->also[i];
-	tried.mends = mends;
-	tried.only = story->name;
+		changes[tried.change_count++] = advice->also[i];
+	tried.changes = changes;
+	tried.only = sequence->name;
 	tried.is_quick = tried.is_brief = false;
-	tried.seeds =
-		plan->is_quick && stories_run_ms(now->outcome) > DEAR_MS ? finding->play + 1 : story->play_count;
-	if (!outage_play(&tried, &outcome, why, sizeof why))
-		return TELL_NOT_TRIED;
-	tell_make(&tell, &outcome);
-	if (!outcome.stopped && tell.plays > tell.troubled)
-		helps = compare_harm(now, finding, &tell);
-	tell_free(&tell);
+	tried.seeds = plan->is_quick && sequences_run_ms(now->outcome) > EXPENSIVE_RUN_MS ? finding->run + 1
+											  : sequence->run_count;
+	if (!outage_run_all(&tried, &outcome, why, sizeof why))
+		return ADVICE_UNVERIFIED;
+	analysis_make(&analysis, &outcome);
+	if (!outcome.stopped && analysis.run_count > analysis.unfinished)
+		trial = compare_harm(now, finding, &analysis);
+	analysis_free(&analysis);
 	outcome_free(&outcome);
-	return helps;
+	return trial;
 }
 
-/* A node that is up then: people would stand there. */
-static uint32_t node_left(const struct tell *tell, const struct tell_finding *finding)
+/* A node that is up after the failure, where an administrator could run a command. */
+static uint32_t surviving_node(const struct outage_analysis *analysis, const struct outage_finding *finding)
 {
-	const struct outcome_story *story = &tell->outcome->stories[finding->story];
-	const struct outcome_play *play = &story->plays[finding->play];
-	uint64_t now_ns = tell_until(story, play, finding->event) - 1;
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
+	const struct outcome_run *run = &sequence->runs[finding->run];
+	uint64_t now_ns = outage_event_end_ns(sequence, run, finding->event) - 1;
 	uint32_t node = 0, down = 0;
 
-	for (uint32_t i = 0; i < play->down_count; i++)
-		if (play->downs[i].from_ns <= now_ns && (play->downs[i].lasts || play->downs[i].until_ns > now_ns))
-			down |= 1u << play->downs[i].node;
-	while (node + 1 < tell->outcome->node_count && down >> node & 1)
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].from_ns <= now_ns &&
+		    (run->power_offs[i].persists || run->power_offs[i].until_ns > now_ns))
+			down |= 1u << run->power_offs[i].node;
+	while (node + 1 < analysis->outcome->node_count && down >> node & 1)
 		node++;
 	return node;
 }
 
-/* Is everything back after that command? One node may not have room for all. */
-static enum tell_helps look_after_command(struct tell *tell, struct tell_finding *finding,
-					  const struct outcome_play *play)
+/* Did the command bring services back? One node may lack the capacity for all of them. */
+static enum advice_result check_recovery(struct outage_analysis *analysis, struct outage_finding *finding,
+					 const struct outcome_run *run)
 {
-	const struct outcome_story *story = &tell->outcome->stories[finding->story];
-	const struct outcome_play *before = &story->plays[finding->play];
-	uint64_t command_ns = play->event_ns[finding->event] + tell_until(story, before, finding->event) -
+	const struct outcome_sequence *sequence = &analysis->outcome->sequences[finding->sequence];
+	const struct outcome_run *before = &sequence->runs[finding->run];
+	uint64_t command_ns = run->event_ns[finding->event] + outage_event_end_ns(sequence, before, finding->event) -
 			      before->event_ns[finding->event];
-	struct tell_group still = {.services = tell_room(tell, play->away_count, sizeof(*still.services))};
+	struct outage_group still = {.services =
+					     analysis_alloc(analysis, run->downtime_count, sizeof(*still.services))};
 	bool any_back = false;
 
-	for (uint32_t i = 0; i < play->away_count; i++) {
-		const struct outcome_away *away = &play->aways[i];
+	for (uint32_t i = 0; i < run->downtime_count; i++) {
+		const struct outcome_downtime *downtime = &run->downtimes[i];
 
-		if (away->lasts && has_run(tell, away->service))
-			still.services[still.count++] = away->service;
-		any_back |= !away->lasts && away->from_ns < command_ns && away->until_ns > command_ns;
+		if (downtime->persists && was_running(analysis, downtime->service))
+			still.services[still.count++] = downtime->service;
+		any_back |= !downtime->persists && downtime->from_ns < command_ns && downtime->until_ns > command_ns;
 	}
-	finding->still_down = still.count == 0 ? NULL : tell_services(tell, &still);
-	return still.count == 0 || any_back ? TELL_HELPS : TELL_HELPS_NOT;
+	finding->still_down = still.count == 0 ? NULL : describe_services(analysis, &still);
+	return still.count == 0 || any_back ? ADVICE_HELPS : ADVICE_FAILS;
 }
 
-static enum tell_helps try_command(const struct outage_plan *plan, struct tell *tell, struct tell_finding *finding,
-				   const char *command)
+static enum advice_result try_command(const struct outage_plan *plan, struct outage_analysis *analysis,
+				      struct outage_finding *finding, const char *command)
 {
 	struct outage_plan tried = *plan;
-	enum tell_helps helps = TELL_NOT_TRIED;
+	enum advice_result trial = ADVICE_UNVERIFIED;
 	struct outcome outcome;
 	char why[2048];
 
-	tried.only = tell->outcome->stories[finding->story].name;
+	tried.only = analysis->outcome->sequences[finding->sequence].name;
 	tried.is_quick = tried.is_brief = false;
 	tried.seeds = 1;
 	tried.command = command;
 	tried.command_event = finding->event;
-	tried.command_node = node_left(tell, finding);
-	if (!outage_play(&tried, &outcome, why, sizeof why))
-		return TELL_NOT_TRIED;
-	for (uint32_t i = 0; i < outcome.story_count && !outcome.stopped; i++) {
-		const struct outcome_play *play = outcome.stories[i].plays;
+	tried.command_node = surviving_node(analysis, finding);
+	if (!outage_run_all(&tried, &outcome, why, sizeof why))
+		return ADVICE_UNVERIFIED;
+	for (uint32_t i = 0; i < outcome.sequence_count && !outcome.stopped; i++) {
+		const struct outcome_run *run = outcome.sequences[i].runs;
 
-		if (outcome.stories[i].play_count == 0 || play->trouble)
+		if (outcome.sequences[i].run_count == 0 || run->error)
 			continue;
-		helps = look_after_command(tell, finding, play);
+		trial = check_recovery(analysis, finding, run);
 	}
 	outcome_free(&outcome);
-	return helps;
+	return trial;
 }
 
-/* None of them did alone: what one mends may need the other. */
-static bool mends_together_help(const struct outage_plan *plan, struct tell *tell, struct tell_finding *finding,
-				const struct tell_advice *list, uint32_t count)
+/* No single change helped, but they may depend on each other. */
+static bool combination_helps(const struct outage_plan *plan, struct outage_analysis *analysis,
+			      struct outage_finding *finding, const struct outage_advice *list, uint32_t count)
 {
-	const struct tell_advice all = tell_all_advices(tell, list, count);
+	const struct outage_advice all = advice_combine(analysis, list, count);
 
-	if (all.mend == NULL || try_mends(plan, tell, finding, &all) != TELL_HELPS)
+	if (all.change == NULL || try_changes(plan, analysis, finding, &all) != ADVICE_HELPS)
 		return false;
-	finding->advice = TELL_ALL_ADVICES;
-	finding->helps = TELL_HELPS;
+	finding->advice = ADVICE_COMBINED;
+	finding->trial = ADVICE_HELPS;
 	return true;
 }
 
-static void try_all(const struct outage_plan *plan, struct tell *tell, struct tell_finding *finding)
+static void try_all(const struct outage_plan *plan, struct outage_analysis *analysis, struct outage_finding *finding)
 {
-	struct tell_advice list[TELL_ADVICES_MAX];
-	uint32_t count = tell_advices(tell, finding, list);
+	struct outage_advice list[ADVICE_MAX];
+	uint32_t count = advice_candidates(analysis, finding, list);
 
 	for (finding->advice = 0; finding->advice < count; finding->advice++) {
-		const struct tell_advice *advice = &list[finding->advice];
+		const struct outage_advice *advice = &list[finding->advice];
 
-		if (advice->mend == NULL && mends_together_help(plan, tell, finding, list, finding->advice))
+		if (advice->change == NULL && combination_helps(plan, analysis, finding, list, finding->advice))
 			return;
-		if (advice->mend == NULL && !advice->ends_it) {
-			finding->helps = TELL_NOT_TRIED;
+		if (advice->change == NULL && !advice->recovers) {
+			finding->trial = ADVICE_UNVERIFIED;
 			return;
 		}
-		finding->helps = advice->mend ? try_mends(plan, tell, finding, advice)
-					      : try_command(plan, tell, finding, advice->command);
-		if (finding->helps != TELL_HELPS_NOT)
+		finding->trial = advice->change ? try_changes(plan, analysis, finding, advice)
+						: try_command(plan, analysis, finding, advice->command);
+		if (finding->trial != ADVICE_FAILS)
 			return;
 	}
-	finding->helps = TELL_NOT_TRIED; /* what is said then cannot be tried */
+	finding->trial = ADVICE_UNVERIFIED; /* the fallback advice cannot be verified */
 }
 
-void advise_try(const struct outage_plan *plan, struct tell *tell)
+void advice_verify(const struct outage_plan *plan, struct outage_analysis *analysis)
 {
 	uint32_t tried = 0, spent_ms = 0;
 
-	for (uint32_t i = 0; i < tell->finding_count && tried < TRIED_MAX; i++) {
-		const struct outcome_story *story = &tell->outcome->stories[tell->findings[i].story];
+	for (uint32_t i = 0; i < analysis->finding_count && tried < TRIALS_MAX; i++) {
+		const struct outcome_sequence *sequence =
+			&analysis->outcome->sequences[analysis->findings[i].sequence];
 
-		if ((plan->stop && *plan->stop) || (plan->is_quick && spent_ms >= TRY_MS))
+		if ((plan->stop && *plan->stop) || (plan->is_quick && spent_ms >= TRIALS_BUDGET_MS))
 			return;
-		spent_ms += story->play_count * stories_run_ms(tell->outcome);
-		try_all(plan, tell, &tell->findings[i]);
+		spent_ms += sequence->run_count * sequences_run_ms(analysis->outcome);
+		try_all(plan, analysis, &analysis->findings[i]);
 		tried++;
 	}
 }

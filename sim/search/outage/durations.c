@@ -7,46 +7,46 @@
 #include "sim/base/text_file.h"
 
 #define BYTES_MAX (512u << 20)
-#define USUAL_S 1.0 /* what stand-ins take that are told nothing */
+#define DEFAULT_S 1.0 /* the default duration of a stub agent's operation */
 
 static const char *const actions[] = {"start", "stop", "promote", "demote"};
 #define ACTIONS_OF(service) ((service)->kind == CIB_PROMOTABLE ? 4u : 2u)
 
-/* By its id or its type of agent, "heartbeat:pgsqlms". */
-static bool names(const char *word, const struct cib_service *service)
+/* Matches "*", the resource id, or the agent, as in "heartbeat:pgsqlms". */
+static bool matches(const char *word, const struct cib_service *service)
 {
 	const char *agent = strchr(service->agent, ':');
 
 	return strcmp(word, "*") == 0 || strcmp(word, service->id) == 0 || (agent && strcmp(word, agent + 1) == 0);
 }
 
-static bool names_any(const char *word, const struct cib_services *services)
+static bool matches_any(const char *word, const struct cib_services *services)
 {
 	for (uint32_t i = 0; i < services->count; i++)
-		if (names(word, &services->services[i]))
+		if (matches(word, &services->services[i]))
 			return true;
 	return false;
 }
 
-static void add_told_duration(struct reading *reading, struct outcome *outcome, const char *text)
+static void add_duration(struct reading *reading, struct outcome *outcome, const char *text)
 {
 	outcome->durations = cib_grow(reading, outcome->durations, outcome->duration_count, sizeof text);
 	outcome->durations[outcome->duration_count++] = text;
 }
 
-/* Fencing devices are no services, and a log may tell of some that are gone. */
-static void add_deed(struct reading *reading, struct outcome *outcome, const struct cib_op_duration *deed)
+/* Skips fencing devices, and resources that appear in a log but no longer exist. */
+static void add_operation(struct reading *reading, struct outcome *outcome, const struct cib_op_duration *operation)
 {
-	if (names_any(deed->resource, &outcome->services))
-		add_told_duration(reading, outcome,
-				  take_format(reading, "%s %s %u.%03u", deed->resource, deed->action, deed->ms / 1000,
-					      deed->ms % 1000));
+	if (matches_any(operation->resource, &outcome->services))
+		add_duration(reading, outcome,
+			     take_format(reading, "%s %s %u.%03u", operation->resource, operation->action,
+					 operation->ms / 1000, operation->ms % 1000));
 }
 
 /* ---- pacemaker.log ---- */
 
 /* "68ms", "1.234s", "2m3s" */
-static uint32_t read_readable_ms(const char *text)
+static uint32_t parse_duration_ms(const char *text)
 {
 	static const struct {
 		const char *unit;
@@ -68,56 +68,56 @@ static uint32_t read_readable_ms(const char *text)
 	}
 }
 
-struct timed_deed { /* words of a line */
+struct logged_operation { /* fields of a log line */
 	char resource[256], action[64], time[64];
 };
 
 /* "finished - rsc:db action:start call_id:5 pid:7 exit-code:0 exec-time:68ms queue-time:0ms", until Pacemaker 2.0 */
-static bool read_old_line(const char *line, struct timed_deed *deed)
+static bool parse_old_log_line(const char *line, struct logged_operation *operation)
 {
 	const char *at = strstr(line, "finished - rsc:");
 
 	return at && sscanf(at, "finished - rsc:%255s action:%63s call_id:%*s pid:%*s exit-code:0 exec-time:%63s",
-			    deed->resource, deed->action, deed->time) == 3;
+			    operation->resource, operation->action, operation->time) == 3;
 }
 
 /* "info: db start (call 5, PID 7) exited with status 0 (execution time 68ms)" */
-static bool read_line(const char *line, struct timed_deed *deed)
+static bool parse_log_line(const char *line, struct logged_operation *operation)
 {
 	const char *call = strstr(line, " (call "), *status = call ? strstr(call, ") exited with status 0 (") : NULL;
 	const char *time = status ? strstr(status, "(execution time ") : NULL, *begin = call;
 
-	for (uint32_t words = 0; time && begin > line && words < 2; words += begin == line || begin[-1] == ' ')
+	for (uint32_t fields = 0; time && begin > line && fields < 2; fields += begin == line || begin[-1] == ' ')
 		begin--;
-	return time && sscanf(begin, "%255s %63s", deed->resource, deed->action) == 2 &&
-	       sscanf(time, "(execution time %63[^)]", deed->time) == 1;
+	return time && sscanf(begin, "%255s %63s", operation->resource, operation->action) == 2 &&
+	       sscanf(time, "(execution time %63[^)]", operation->time) == 1;
 }
 
-/* False: it is no log. */
-static bool learn_from_log(struct reading *reading, struct outcome *outcome, char *text)
+/* Returns false if the text is not a Pacemaker log. */
+static bool parse_log(struct reading *reading, struct outcome *outcome, char *text)
 {
-	struct cib_op_duration *deeds = NULL;
+	struct cib_op_duration *operations = NULL;
 	uint32_t count = 0;
 
 	for (char *rest = text, *line; (line = strsep(&rest, "\n")) != NULL;) {
-		struct timed_deed deed;
+		struct logged_operation operation;
 
-		if (read_line(line, &deed) || read_old_line(line, &deed))
-			cib_record_duration(
-				reading, &deeds, &count,
-				(struct cib_op_duration){deed.resource, deed.action, read_readable_ms(deed.time)});
+		if (parse_log_line(line, &operation) || parse_old_log_line(line, &operation))
+			cib_record_duration(reading, &operations, &count,
+					    (struct cib_op_duration){operation.resource, operation.action,
+								     parse_duration_ms(operation.time)});
 		if (rest)
 			rest[-1] = '\n';
 	}
 	for (uint32_t i = 0; i < count; i++)
-		add_deed(reading, outcome, &deeds[i]);
+		add_operation(reading, outcome, &operations[i]);
 	return count > 0;
 }
 
-/* ---- lines of the user's ---- */
+/* ---- a list of durations ---- */
 
-/* "#" begins a comment. */
-static void take_lines(struct reading *reading, struct outcome *outcome, const char *line)
+/* "#" starts a comment. */
+static void parse_lines(struct reading *reading, struct outcome *outcome, const char *line)
 {
 	for (uint32_t number = 1; *line; number++) {
 		size_t length = strcspn(line, "\n");
@@ -132,11 +132,11 @@ static void take_lines(struct reading *reading, struct outcome *outcome, const c
 				"expected " PROGRAM_DURATION
 				", or a pacemaker.log in which services were started, got %s",
 				quoted(reading, text, strlen(text)));
-		if (!names_any(take_text(reading, text + begin, strcspn(text + begin, " \t")), &outcome->services))
+		if (!matches_any(take_text(reading, text + begin, strcspn(text + begin, " \t")), &outcome->services))
 			mistake(reading, (struct position){number, 1 + begin},
 				"expected a service of %s or its type of agent, as in heartbeat:IPaddr2, got %s",
 				outcome->cib_path, quoted(reading, text + begin, strcspn(text + begin, " \t")));
-		add_told_duration(reading, outcome, text);
+		add_duration(reading, outcome, text);
 	}
 }
 
@@ -146,17 +146,17 @@ struct durations_file {
 	char *text;
 };
 
-static void take_file(void *ctx)
+static void parse_file(void *ctx)
 {
 	const struct durations_file *file = ctx;
 
-	if (!learn_from_log(file->reading, file->outcome, file->text))
-		take_lines(file->reading, file->outcome, file->text);
+	if (!parse_log(file->reading, file->outcome, file->text))
+		parse_lines(file->reading, file->outcome, file->text);
 }
 
-/* ---- what follows ---- */
+/* ---- timeouts ---- */
 
-/* As the stand-in finds it (programs/agent/orders.c). */
+/* The first match wins, as in the stub agent. */
 static double seconds_of(const struct outcome *outcome, const struct cib_service *service, const char *action)
 {
 	for (uint32_t i = 0; i < outcome->duration_count; i++) {
@@ -164,13 +164,13 @@ static double seconds_of(const struct outcome *outcome, const struct cib_service
 		double seconds;
 
 		if (sscanf(outcome->durations[i], "%255s %63s %lf", resource, its_action, &seconds) == 3 &&
-		    names(resource, service) && (strcmp(its_action, "*") == 0 || strcmp(its_action, action) == 0))
+		    matches(resource, service) && (strcmp(its_action, "*") == 0 || strcmp(its_action, action) == 0))
 			return seconds;
 	}
-	return USUAL_S;
+	return DEFAULT_S;
 }
 
-/* pcs gives an action the options that are named, and takes all others away. */
+/* `pcs resource update ... op` drops every option that is not repeated. */
 static const char *other_options(struct reading *reading, const struct cib_element *resource, const char *action)
 {
 	const char *options = "";
@@ -188,8 +188,8 @@ static const char *other_options(struct reading *reading, const struct cib_eleme
 	return options;
 }
 
-/* Pacemaker would end what takes longer than it may, here as there. */
-static void tell_timeouts(struct reading *reading, struct outcome *outcome, const struct cib_service *service)
+/* Warns of operations that take longer than their timeout. */
+static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, const struct cib_service *service)
 {
 	const struct cib_element *resource = cib_by_id(outcome->cib.root, service->id);
 
@@ -216,36 +216,32 @@ static void tell_timeouts(struct reading *reading, struct outcome *outcome, cons
 	}
 }
 
-/* ---- both, and what the cluster remembers ---- */
-
 void durations_read(struct reading *reading, struct outcome *outcome, const char *path)
 {
 	struct durations_file file = {reading, outcome, NULL};
 	const char *why, *before = reading->path;
 	size_t size;
-	bool is_whole;
+	bool ok;
 
 	if (path) {
 		reading->path = path;
 		file.text = file_read(path, BYTES_MAX, true, &size, &why);
 		if (!file.text)
 			mistake(reading, (struct position){0, 0}, "%s", why);
-		is_whole = attempt(reading, take_file, &file);
+		ok = attempt(reading, parse_file, &file);
 		free(file.text);
-		if (!is_whole)
+		if (!ok)
 			mistake_follows(reading);
 		reading->path = before;
 	}
-	outcome->told_count = outcome->duration_count;
+	outcome->user_duration_count = outcome->duration_count;
 	for (uint32_t i = 0; i < outcome->cib.duration_count; i++)
-		add_deed(reading, outcome, &outcome->cib.durations[i]);
+		add_operation(reading, outcome, &outcome->cib.durations[i]);
 	for (uint32_t i = 0; i < outcome->services.count && outcome->duration_count; i++)
-		tell_timeouts(reading, outcome, &outcome->services.services[i]);
+		warn_of_timeouts(reading, outcome, &outcome->services.services[i]);
 }
 
-/* ---- what follows for the stories ---- */
-
-uint32_t durations_more_s(const struct outcome *outcome)
+uint32_t durations_extra_s(const struct outcome *outcome)
 {
 	const struct cib_services *services = &outcome->services;
 	double most = 0;
@@ -257,7 +253,7 @@ uint32_t durations_more_s(const struct outcome *outcome)
 			const struct cib_service *service = &services->services[i];
 
 			for (uint32_t k = 0; service->colocation == group && k < ACTIONS_OF(service); k++)
-				sum += seconds_of(outcome, service, actions[k]) - USUAL_S;
+				sum += seconds_of(outcome, service, actions[k]) - DEFAULT_S;
 		}
 		most = sum > most ? sum : most;
 	}

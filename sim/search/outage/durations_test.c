@@ -21,7 +21,7 @@ static struct cib_element root, configuration, db;
 static struct cib_element root = {.first = &configuration, .name = "cib"},
 			  configuration = {.parent = &root, .first = &db, .name = "configuration"},
 			  db = {.parent = &configuration, .attributes = &db_id, .name = "primitive"};
-static struct cib_op_duration deeds[] = {{"ip", "start", 1500}, {"fence", "start", 400}};
+static struct cib_op_duration operations[] = {{"ip", "start", 1500}, {"fence", "start", 400}};
 
 struct trying {
 	struct reading reading;
@@ -44,7 +44,7 @@ static void expect(const char *file, const char *expected, uint32_t more_s, cons
 {
 	struct trying trying = {
 		.outcome = {.cib_path = "cib.xml",
-			    .cib = {.root = &root, .duration_count = 2, .durations = deeds},
+			    .cib = {.root = &root, .duration_count = 2, .durations = operations},
 			    .services = {.count = 3, .colocation_count = 2, .services = services}},
 	};
 	char got[1024] = "";
@@ -62,7 +62,7 @@ static void expect(const char *file, const char *expected, uint32_t more_s, cons
 	if (attempt(&trying.reading, read_all, &trying)) {
 		for (uint32_t i = 0; i < trying.outcome.duration_count; i++)
 			sprintf(got + strlen(got), "%s\n", trying.outcome.durations[i]);
-		assert_int_equal(durations_more_s(&trying.outcome), more_s);
+		assert_int_equal(durations_extra_s(&trying.outcome), more_s);
 		assert_int_equal(trying.outcome.cib.note_count, timeout != NULL);
 		if (timeout)
 			assert_string_equal(trying.outcome.cib.notes[0].text, timeout);

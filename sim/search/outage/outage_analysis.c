@@ -1,4 +1,4 @@
-/* What the page tells, made part by part; and the groups of services that it tells of. */
+/* Builds the analysis stage by stage, and sorts the services into groups. */
 #include "sim/search/outage/outage_analysis.h"
 
 #include <stdarg.h>
@@ -9,40 +9,40 @@
 
 /* ---- memory ---- */
 
-void *tell_room(struct tell *tell, size_t count, size_t size)
+void *analysis_alloc(struct outage_analysis *analysis, size_t count, size_t size)
 {
-	void *room = arena_alloc(&tell->memory, count, size);
+	void *room = arena_alloc(&analysis->memory, count, size);
 
 	if (room == NULL)
 		memory_out();
 	return room;
 }
 
-const char *tell_text(struct tell *tell, const char *format, ...)
+const char *analysis_format(struct outage_analysis *analysis, const char *format, ...)
 {
 	va_list arguments;
-	char *text, *shown, *kept;
+	char *text, *shown, *copy;
 
 	va_start(arguments, format);
 	if (vasprintf(&text, format, arguments) < 0)
 		memory_out();
 	va_end(arguments);
 	shown = printable_copy(text);
-	kept = tell_room(tell, strlen(shown) + 1, 1);
-	memcpy(kept, shown, strlen(shown) + 1);
+	copy = analysis_alloc(analysis, strlen(shown) + 1, 1);
+	memcpy(copy, shown, strlen(shown) + 1);
 	free(shown);
 	free(text);
-	return kept;
+	return copy;
 }
 
-/* ---- what the parts share ---- */
+/* ---- helpers for all stages ---- */
 
-bool tell_is_cut(enum outage_kind kind)
+bool outage_is_split(enum outage_kind kind)
 {
-	return kind == OUTAGE_CUT_OFF || kind == OUTAGE_HALVES || kind == OUTAGE_SHORT_CUT;
+	return kind == OUTAGE_ISOLATE || kind == OUTAGE_EVEN_SPLIT || kind == OUTAGE_BRIEF_SPLIT;
 }
 
-bool tell_has(const struct tell_group *group, uint32_t service)
+bool outage_group_has(const struct outage_group *group, uint32_t service)
 {
 	for (uint32_t i = 0; i < group->count; i++)
 		if (group->services[i] == service)
@@ -50,30 +50,31 @@ bool tell_has(const struct tell_group *group, uint32_t service)
 	return false;
 }
 
-uint32_t tell_where(const struct tell *tell, const struct outcome_play *play, uint32_t group, uint64_t at_ns)
+uint32_t analysis_group_nodes(const struct outage_analysis *analysis, const struct outcome_run *run, uint32_t group,
+			      uint64_t at_ns)
 {
-	const struct tell_group *asked = &tell->groups[group];
+	const struct outage_group *selected = &analysis->groups[group];
 	uint32_t nodes = 0;
 
-	for (uint32_t i = 0; i < asked->count; i++) {
-		const struct cib_service *service = &tell->outcome->services.services[asked->services[i]];
+	for (uint32_t i = 0; i < selected->count; i++) {
+		const struct cib_service *service = &analysis->outcome->services.services[selected->services[i]];
 
-		nodes |= outcome_where(play, asked->services[i], service->kind == CIB_PROMOTABLE, at_ns);
+		nodes |= outcome_where(run, selected->services[i], service->kind == CIB_PROMOTABLE, at_ns);
 	}
 	return nodes;
 }
 
-/* A short cut and its end are one failure. */
-uint64_t tell_until(const struct outcome_story *story, const struct outcome_play *play, uint32_t event)
+/* A brief split and its healing count as one failure. */
+uint64_t outage_event_end_ns(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event)
 {
-	if (story->events[event].kind == OUTAGE_SHORT_CUT && event + 1 < story->event_count)
+	if (sequence->events[event].kind == OUTAGE_BRIEF_SPLIT && event + 1 < sequence->event_count)
 		event++;
-	return event + 1 < story->event_count ? play->event_ns[event + 1] : play->end_ns;
+	return event + 1 < sequence->event_count ? run->event_ns[event + 1] : run->end_ns;
 }
 
 /* ---- nodes ---- */
 
-/* The domain that all nodes share, from its dot on; "": there is none. */
+/* The domain that all nodes share, including its dot; "" if there is none. */
 static const char *shared_domain(const struct outcome *outcome)
 {
 	const char *domain = strchr(outcome->nodes[0], '.');
@@ -84,33 +85,33 @@ static const char *shared_domain(const struct outcome *outcome)
 		if (other == NULL || strcmp(other, domain) != 0)
 			return "";
 	}
-	/* An address is no name in a domain. */
+	/* An IP address has no domain. */
 	return domain == NULL || strspn(outcome->nodes[0], "0123456789.") == strlen(outcome->nodes[0]) ? "" : domain;
 }
 
-static void name_nodes(struct tell *tell)
+static void name_nodes(struct outage_analysis *analysis)
 {
-	const char *domain = shared_domain(tell->outcome);
+	const char *domain = shared_domain(analysis->outcome);
 
-	for (uint32_t i = 0; i < tell->outcome->node_count; i++) {
-		const char *name = tell->outcome->nodes[i];
+	for (uint32_t i = 0; i < analysis->outcome->node_count; i++) {
+		const char *name = analysis->outcome->nodes[i];
 
-		tell->nodes[i] = tell_text(tell, "%.*s", (int)(strlen(name) - strlen(domain)), name);
+		analysis->nodes[i] = analysis_format(analysis, "%.*s", (int)(strlen(name) - strlen(domain)), name);
 	}
 }
 
 /* ---- groups ---- */
 
-/* Can it be in one place only? */
-static bool has_place(const struct cib_service *service)
+/* May it be active (if promotable: promoted) on only one node? */
+static bool is_single_instance(const struct cib_service *service)
 {
 	return service->kind == CIB_SINGLE || (service->kind == CIB_PROMOTABLE && service->promoted_max < 2);
 }
 
-/* The group of the CIB that holds the most of them, or the first of them. */
-static const char *name_group(struct tell *tell, const struct tell_group *group)
+/* Named after the CIB group that contains most of the services, or else after the first service. */
+static const char *name_group(struct outage_analysis *analysis, const struct outage_group *group)
 {
-	const struct cib_service *services = tell->outcome->services.services;
+	const struct cib_service *services = analysis->outcome->services.services;
 	const char *name = services[group->services[0]].id;
 	uint32_t most = 1;
 
@@ -125,107 +126,110 @@ static const char *name_group(struct tell *tell, const struct tell_group *group)
 		most = count;
 		name = top;
 	}
-	return tell_text(tell, "%s", name);
+	return analysis_format(analysis, "%s", name);
 }
 
-static struct tell_group *group_of(struct tell *tell, const struct cib_service *service)
+static struct outage_group *group_of(struct outage_analysis *analysis, const struct cib_service *service)
 {
-	const struct cib_service *services = tell->outcome->services.services;
-	bool everywhere = !has_place(service);
+	const struct cib_service *services = analysis->outcome->services.services;
+	bool everywhere = !is_single_instance(service);
 
-	for (uint32_t i = 0; i < tell->group_count; i++) {
-		struct tell_group *group = &tell->groups[i];
+	for (uint32_t i = 0; i < analysis->group_count; i++) {
+		struct outage_group *group = &analysis->groups[i];
 
 		if (group->everywhere == everywhere &&
 		    (everywhere || services[group->services[0]].colocation == service->colocation))
 			return group;
 	}
-	tell->groups[tell->group_count].services =
-		tell_room(tell, tell->outcome->services.count, sizeof(*tell->groups->services));
-	tell->groups[tell->group_count].everywhere = everywhere;
-	return &tell->groups[tell->group_count++];
+	analysis->groups[analysis->group_count].services =
+		analysis_alloc(analysis, analysis->outcome->services.count, sizeof(*analysis->groups->services));
+	analysis->groups[analysis->group_count].everywhere = everywhere;
+	return &analysis->groups[analysis->group_count++];
 }
 
-/* Where it is before anything fails, in all plays. */
-static uint32_t home_of(const struct tell *tell, uint32_t group)
+static uint32_t initial_nodes_of(const struct outage_analysis *analysis, uint32_t group)
 {
-	uint32_t home = 0;
+	uint32_t initial_nodes = 0;
 
-	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
-		const struct outcome_story *story = &tell->outcome->stories[i];
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
 
-		for (uint32_t j = 0; j < story->play_count; j++)
-			if (story->plays[j].trouble == NULL && story->event_count != 0)
-				home |= tell_where(tell, &story->plays[j], group, story->plays[j].event_ns[0] - 1);
+		for (uint32_t j = 0; j < sequence->run_count; j++)
+			if (sequence->runs[j].error == NULL && sequence->event_count != 0)
+				initial_nodes |= analysis_group_nodes(analysis, &sequence->runs[j], group,
+								      sequence->runs[j].event_ns[0] - 1);
 	}
-	return home;
+	return initial_nodes;
 }
 
-/* In no play: then no failure can be to blame. */
-static bool never_ran(const struct tell *tell, uint32_t service)
+/* If it ran in no run, no failure can be to blame. */
+static bool never_ran(const struct outage_analysis *analysis, uint32_t service)
 {
-	if (tell->plays == tell->troubled)
+	if (analysis->run_count == analysis->unfinished)
 		return false;
-	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
-		const struct outcome_story *story = &tell->outcome->stories[i];
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
 
-		for (uint32_t j = 0; j < story->play_count; j++)
-			if (story->plays[j].trouble == NULL && outcome_ran(tell->outcome, &story->plays[j], service))
+		for (uint32_t j = 0; j < sequence->run_count; j++)
+			if (sequence->runs[j].error == NULL &&
+			    outcome_ran(analysis->outcome, &sequence->runs[j], service))
 				return false;
 	}
 	return true;
 }
 
-/* What is in one place comes first. */
-void tell_make_groups(struct tell *tell)
+/* Single-instance services come first. */
+void analysis_make_groups(struct outage_analysis *analysis)
 {
-	const struct cib_services *services = &tell->outcome->services;
+	const struct cib_services *services = &analysis->outcome->services;
 
-	tell->groups = tell_room(tell, services->count, sizeof(*tell->groups));
-	tell->idle = (struct tell_group){.name = "down",
-					 .services = tell_room(tell, services->count, sizeof(*tell->idle.services))};
+	analysis->groups = analysis_alloc(analysis, services->count, sizeof(*analysis->groups));
+	analysis->idle = (struct outage_group){
+		.name = "down",
+		.services = analysis_alloc(analysis, services->count, sizeof(*analysis->idle.services))};
 	for (uint32_t pass = 0; pass < 2; pass++)
 		for (uint32_t i = 0; i < services->count; i++) {
-			struct tell_group *group;
+			struct outage_group *group;
 
-			if (has_place(&services->services[i]) != (pass == 0))
+			if (is_single_instance(&services->services[i]) != (pass == 0))
 				continue;
-			group = never_ran(tell, i) ? &tell->idle : group_of(tell, &services->services[i]);
+			group = never_ran(analysis, i) ? &analysis->idle : group_of(analysis, &services->services[i]);
 			group->services[group->count++] = i;
 		}
-	for (uint32_t i = 0; i < tell->group_count; i++) {
-		tell->groups[i].name = tell->groups[i].everywhere ? "everywhere" : name_group(tell, &tell->groups[i]);
-		tell->groups[i].home = home_of(tell, i);
+	for (uint32_t i = 0; i < analysis->group_count; i++) {
+		analysis->groups[i].name =
+			analysis->groups[i].everywhere ? "everywhere" : name_group(analysis, &analysis->groups[i]);
+		analysis->groups[i].initial_nodes = initial_nodes_of(analysis, i);
 	}
 }
 
-/* ---- all ---- */
+/* ---- the whole analysis ---- */
 
-static void count_plays(struct tell *tell)
+static void count_runs(struct outage_analysis *analysis)
 {
-	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
-		const struct outcome_story *story = &tell->outcome->stories[i];
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
 
-		tell->stories += story->play_count != 0;
-		tell->plays += story->play_count;
-		for (uint32_t j = 0; j < story->play_count; j++)
-			tell->troubled += story->plays[j].trouble != NULL;
+		analysis->sequence_count += sequence->run_count != 0;
+		analysis->run_count += sequence->run_count;
+		for (uint32_t j = 0; j < sequence->run_count; j++)
+			analysis->unfinished += sequence->runs[j].error != NULL;
 	}
 }
 
-void tell_make(struct tell *tell, const struct outcome *outcome)
+void analysis_make(struct outage_analysis *analysis, const struct outcome *outcome)
 {
-	*tell = (struct tell){.outcome = outcome};
-	name_nodes(tell);
-	count_plays(tell);
-	tell_make_groups(tell);
-	tell_make_table(tell);
-	tell_make_findings(tell);
-	tell_make_shots(tell);
+	*analysis = (struct outage_analysis){.outcome = outcome};
+	name_nodes(analysis);
+	count_runs(analysis);
+	analysis_make_groups(analysis);
+	analysis_make_table(analysis);
+	analysis_make_findings(analysis);
+	analysis_make_splits(analysis);
 }
 
-void tell_free(struct tell *tell)
+void analysis_free(struct outage_analysis *analysis)
 {
-	arena_free(tell->memory.blocks);
-	*tell = (struct tell){0};
+	arena_free(analysis->memory.blocks);
+	*analysis = (struct outage_analysis){0};
 }

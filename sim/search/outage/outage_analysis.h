@@ -1,153 +1,155 @@
-/*
- * What a page about services tells. All of it follows from the outcomes: text, JSON and HTML say the same.
- */
+/* The analysis of an outcome: groups of services, the impact of each failure on each group, and the findings. */
 #ifndef SIM_SEARCH_OUTAGE_OUTAGE_ANALYSIS_H
 #define SIM_SEARCH_OUTAGE_OUTAGE_ANALYSIS_H
 
 #include "sim/search/outage/outcome.h"
 
-#define TELL_NOT OUTAGE_KIND_COUNT /* no such event */
+#define OUTAGE_NO_EVENT OUTAGE_KIND_COUNT /* no event */
 
-/* ---- services that move together; and one group of all that run on many nodes ---- */
+/* ---- groups: services that move together, plus one group of all that run on several nodes ---- */
 
-struct tell_group {
+struct outage_group {
 	const char *name;
 	bool everywhere;
-	uint32_t count, *services; /* by index in the outcome */
-	uint32_t home;             /* nodes that had it before anything failed, in any play */
+	uint32_t count, *services; /* indices into the outcome's services */
+	uint32_t initial_nodes;    /* mask of the nodes where it ran before the first failure, over all runs */
 };
 
-/* ---- failures, as one group meets them: the rows of the table ---- */
+/* ---- the impact table: one row per failure mode, one column per group ---- */
 
-struct tell_failure {
-	enum outage_kind before; /* what makes it worse: OUTAGE_FENCING_SILENT, OUTAGE_STOP_FAILS; TELL_NOT */
+struct outage_failure {
+	enum outage_kind before; /* aggravating event: OUTAGE_FENCING_SILENT, OUTAGE_STOP_FAILS or OUTAGE_NO_EVENT */
 	enum outage_kind kind;
-	enum outage_kind then; /* what ends it, and is what is told: OUTAGE_RETURN, OUTAGE_HEAL; TELL_NOT */
-	bool its;              /* it hits the node that has the group */
-	uint32_t node;         /* OUTAGE_ONE_BACK: which; else OUTAGE_NOBODY */
-	uint32_t times;        /* OUTAGE_SERVICE_FAILS */
+	enum outage_kind
+		recovery; /* OUTAGE_RETURN or OUTAGE_HEAL if the row is about the recovery, else OUTAGE_NO_EVENT */
+	bool own_node;    /* the failure hits the node that runs the group */
+	uint32_t node;    /* for OUTAGE_ONE_BACK; else OUTAGE_NONE */
+	uint32_t times;   /* for OUTAGE_SERVICE_FAILS */
 };
 
-struct tell_span { /* over several plays */
+struct duration_range { /* over several runs */
 	uint32_t count;
-	uint64_t least_ns, most_ns;
+	uint64_t min_ns, max_ns;
 };
 
-struct tell_cell {
-	uint32_t plays;        /* in which the failure met the group; 0: it never does */
-	struct tell_span away; /* and the group came back */
-	uint32_t nowhere;      /* plays where none of it did, as long as nothing else came */
-	uint32_t partly;       /* plays where some of it did not */
-	struct tell_span twice;
-	uint32_t twice_on;   /* plays where it ran twice for as long as nothing else came */
-	uint32_t from, then; /* nodes that had it before, and at the end */
+struct impact_cell {
+	uint32_t runs;                  /* in which this failure mode applied to the group */
+	struct duration_range downtime; /* runs in which the group recovered */
+	uint32_t all_down;              /* runs in which none of it had recovered by the next event */
+	uint32_t partly_down;           /* runs in which only part of it had */
+	struct duration_range overlap;
+	uint32_t lasting_overlaps; /* runs in which the overlap persisted until the next event */
+	uint32_t from, to;         /* nodes that ran the group before the failure, and afterwards */
 };
 
-/* ---- what people have to do something about ---- */
+/* ---- findings ---- */
 
-enum tell_trouble {
-	TELL_TWICE,   /* a group runs on more nodes than it may */
-	TELL_DUEL,    /* nodes end each other, and none is left */
-	TELL_AGAIN,   /* a node is turned off again and again */
-	TELL_NOWHERE, /* a group stays down though a node is up */
-	TELL_STALE,   /* a primary goes on with older data than another node has, or data are lost */
-	TELL_RESTART, /* copies on healthy nodes restart: a nuisance, and no failure */
-	TELL_TROUBLE_COUNT
+enum outage_problem {
+	PROBLEM_MULTIPLE_ACTIVE, /* a group is active on more nodes than allowed */
+	PROBLEM_FENCE_RACE,      /* nodes fence each other, and none is left */
+	PROBLEM_FENCE_LOOP,      /* a node is fenced repeatedly */
+	PROBLEM_STAYS_DOWN,      /* a group stays down although a node is up */
+	PROBLEM_STALE_DATA,      /* a primary runs with older data than another node has */
+	PROBLEM_CLONE_RESTART,   /* clone instances restart on healthy nodes: a nuisance, not a failure */
+	PROBLEM_COUNT
 };
 
-#define TELL_ALL_ADVICES UINT32_MAX
+#define ADVICE_COMBINED UINT32_MAX
 
-/* Did the story come to a good end with the advice in place? */
-enum tell_helps { TELL_NOT_TRIED, TELL_HELPS, TELL_HELPS_NOT };
+/* The result of running the sequence again with the advice applied. */
+enum advice_result { ADVICE_UNVERIFIED, ADVICE_HELPS, ADVICE_FAILS };
 
-struct tell_finding {
-	enum tell_trouble trouble;
-	bool *groups;      /* that meet it */
-	uint32_t story;    /* the shortest that shows it */
-	uint32_t play;     /* of that story, the first that does */
-	uint32_t event;    /* after which it came */
-	uint32_t seen, of; /* plays of that story */
-	uint32_t more;     /* stories that show the same */
-	uint32_t nodes;    /* that had it at once, or ended each other */
+struct outage_finding {
+	enum outage_problem problem;
+	bool *groups;      /* by group: is it affected? */
+	uint32_t sequence; /* the first sequence that shows it */
+	uint32_t run;      /* the first run of that sequence that shows it */
+	uint32_t event;    /* the event that caused it */
+	uint32_t seen, of; /* it occurred in `seen` of that sequence's `of` runs */
+	uint32_t more;     /* other sequences with the same result */
+	uint32_t nodes;    /* that were active at once, were fenced, or are otherwise involved */
 	uint64_t from_ns, until_ns;
-	bool lasts;        /* until something else came */
-	bool waits;        /* Pacemaker can do no better: whoever is left cannot know that the others are off */
-	bool lacks_quorum; /* TELL_NOWHERE: and waits for that */
-	bool loses;        /* TELL_TWICE: both write data, and one side's are lost */
-	const char *file;  /* the scenario written for it; NULL: none was */
-	uint32_t advice;   /* which one is given: tell_advices(); TELL_ALL_ADVICES: what can be in place, together */
-	enum tell_helps helps;
-	const char *still_down; /* with the advice that helps: services, or a sentence about them; NULL: none is */
+	bool persists;     /* until the next event */
+	bool unavoidable;  /* no setting fixes it: say, the survivors cannot know that the others are off */
+	bool lacks_quorum; /* PROBLEM_STAYS_DOWN: the survivors are inquorate */
+	bool loses_writes; /* PROBLEM_MULTIPLE_ACTIVE: both sides write, and one side's writes are lost */
+	const char *file;  /* path of the saved scenario, or NULL */
+	uint32_t advice;   /* index into advice_candidates(), or ADVICE_COMBINED */
+	enum advice_result trial;
+	const char *still_down; /* what remains down with the advice applied, or NULL */
 };
 
-/* ---- who ends whom when nodes lose each other ---- */
+/* ---- which nodes are fenced after a network split ---- */
 
-struct tell_shot {
-	enum outage_kind kind; /* OUTAGE_CUT_OFF, _HALVES, _SHORT_CUT */
-	uint32_t part;         /* one side */
-	uint32_t fenced;       /* nodes that were turned off */
-	uint32_t seen, of;     /* plays */
+struct split_fencing {
+	enum outage_kind kind; /* OUTAGE_ISOLATE, _HALVES, _SHORT_CUT */
+	uint32_t partition;    /* node mask of one side */
+	uint32_t fenced;       /* node mask */
+	uint32_t seen, of;     /* this result occurred in `seen` of `of` runs */
 };
 
-struct tell {
+struct outage_analysis {
 	const struct outcome *outcome;
-	const char *nodes[OUTAGE_NODES_MAX]; /* as people are told: without the domain that all share */
-	uint32_t group_count, failure_count, finding_count, shot_count;
-	struct tell_group *groups;
-	struct tell_group idle; /* services that never ran: these are in no group */
-	struct tell_failure *failures;
-	struct tell_cell *cells;       /* failure * group_count + group */
-	struct tell_finding *findings; /* the worst first */
-	struct tell_shot *shots;
-	uint32_t stories, plays, troubled; /* told of; plays that did not come to their end */
+	const char *nodes[OUTAGE_NODES_MAX]; /* display names, without the domain that all share */
+	uint32_t group_count, failure_count, finding_count, split_count;
+	struct outage_group *groups;
+	struct outage_group idle; /* services that never ran; they belong to no other group */
+	struct outage_failure *failures;
+	struct impact_cell *cells;       /* failure * group_count + group */
+	struct outage_finding *findings; /* the most severe first */
+	struct split_fencing *splits;
+	uint32_t sequence_count, run_count,
+		unfinished; /* sequences run, their runs, and the runs that did not finish */
 	struct arena memory;
 };
 
-/* The outcome outlives it. */
-void tell_make(struct tell *tell, const struct outcome *outcome);
-void tell_free(struct tell *tell);
+/* The outcome must outlive the analysis. */
+void analysis_make(struct outage_analysis *analysis, const struct outcome *outcome);
+void analysis_free(struct outage_analysis *analysis);
 
-static inline const struct tell_cell *tell_cell(const struct tell *tell, uint32_t failure, uint32_t group)
+static inline const struct impact_cell *impact_at(const struct outage_analysis *analysis, uint32_t failure,
+						  uint32_t group)
 {
-	return &tell->cells[failure * tell->group_count + group];
+	return &analysis->cells[failure * analysis->group_count + group];
 }
 
-/* ---- its parts, in their order ---- */
+/* ---- the stages of analysis_make(), in order ---- */
 
-void tell_make_groups(struct tell *tell);
-void tell_make_table(struct tell *tell);
-void tell_make_findings(struct tell *tell);
-void tell_make_shots(struct tell *tell);
+void analysis_make_groups(struct outage_analysis *analysis);
+void analysis_make_table(struct outage_analysis *analysis);
+void analysis_make_findings(struct outage_analysis *analysis);
+void analysis_make_splits(struct outage_analysis *analysis);
 
-/* Can somebody mend it, and should? */
-static inline bool tell_is_mendable(const struct tell_finding *finding)
+/* Can it be fixed, and should it be? Such findings make the exit status 1. */
+static inline bool finding_is_fixable(const struct outage_finding *finding)
 {
-	return !finding->waits && finding->trouble != TELL_RESTART;
+	return !finding->unavoidable && finding->problem != PROBLEM_CLONE_RESTART;
 }
-uint32_t tell_count_mendable(const struct tell *tell);
+uint32_t analysis_count_fixable(const struct outage_analysis *analysis);
 /* Runs that could not be executed; if there are any, *reason is that of the first. */
-uint32_t tell_count_errors(const struct tell *tell, const char **reason);
-/* The first play that the cluster itself kept from its end, as by a daemon that ends again and again; NULL: none. */
-const struct outcome_play *tell_endless(const struct tell *tell, const struct outcome_story **story);
+uint32_t analysis_count_errors(const struct outage_analysis *analysis, const char **reason);
+/* The first run that the cluster itself kept from finishing, such as by a daemon's crash loop; NULL if none. */
+const struct outcome_run *analysis_unsettled_run(const struct outage_analysis *analysis,
+						 const struct outcome_sequence **sequence);
 
-/* Memory that is freed with the rest. */
-void *tell_room(struct tell *tell, size_t count, size_t size);
-const char *tell_text(struct tell *tell, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Nodes that had the group at that moment, any of it; promoted, where that counts. */
-uint32_t tell_where(const struct tell *tell, const struct outcome_play *play, uint32_t group, uint64_t at_ns);
-/* When what follows an event ends: at the next one, or with the story. */
-uint64_t tell_until(const struct outcome_story *story, const struct outcome_play *play, uint32_t event);
-bool tell_is_cut(enum outage_kind kind);
-/* Is the service one of the group's? */
-bool tell_has(const struct tell_group *group, uint32_t service);
-/* Where a row stands in the table, and which one it is. */
-uint32_t tell_place(const struct tell_failure *failure);
-/* What came of one event of one play is added to a cell. */
-void tell_add(const struct tell *tell, const struct outcome_story *story, const struct outcome_play *play,
-	      uint32_t event, uint32_t group, struct tell_cell *cell);
-/* The failure that an event of a story is to a group; false: it is one of several that came together, and no row tells
- * of it. */
-bool tell_classify(const struct tell *tell, const struct outcome_story *story, const struct outcome_play *play,
-		   uint32_t event, uint32_t group, struct tell_failure *failure);
+/* Both allocate from the analysis's arena. analysis_format() also escapes unprintable characters. */
+void *analysis_alloc(struct outage_analysis *analysis, size_t count, size_t size);
+const char *analysis_format(struct outage_analysis *analysis, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+/* The mask of nodes on which any service of the group was active (if promotable: promoted) at that time. */
+uint32_t analysis_group_nodes(const struct outage_analysis *analysis, const struct outcome_run *run, uint32_t group,
+			      uint64_t at_ns);
+/* The end of the interval attributed to an event: the next event, or the end of the run. */
+uint64_t outage_event_end_ns(const struct outcome_sequence *sequence, const struct outcome_run *run, uint32_t event);
+bool outage_is_split(enum outage_kind kind);
+bool outage_group_has(const struct outage_group *group, uint32_t service);
+/* The sort key of a row, which also identifies it. */
+uint32_t impact_row_key(const struct outage_failure *failure);
+/* Adds the effect of one event of one run to a cell. */
+void impact_add(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
+		const struct outcome_run *run, uint32_t event, uint32_t group, struct impact_cell *cell);
+/* Finds the row to which an event belongs for this group. Returns false if it has none, as for a second failure. */
+bool impact_classify(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
+		     const struct outcome_run *run, uint32_t event, uint32_t group, struct outage_failure *failure);
 
 #endif

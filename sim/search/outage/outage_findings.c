@@ -1,22 +1,22 @@
-/* What people have to do something about: each kind once, in the shortest story that shows it. */
+/* Findings: each problem is reported once, with the first fault sequence that shows it. */
 #include <string.h>
 
 #include "sim/search/outage/outage_analysis.h"
 
-#define BOOT_NS 60000000000u /* after its power is back a node starts its services */
+#define BOOT_NS 60000000000u /* time from power-on until a node has started its services */
 
-/* What one event of one play shows of one kind of trouble. */
-struct trouble_sight {
-	const struct outcome_story *story;
-	const struct outcome_play *play;
+/* One event of one run, to be checked for one kind of problem. */
+struct problem_check {
+	const struct outcome_sequence *sequence;
+	const struct outcome_run *run;
 	uint32_t event;
-	uint64_t from_ns, until_ns; /* the time that it may show in */
-	struct tell_finding *found; /* zeroed; groups has room for all */
+	uint64_t from_ns, until_ns;   /* the interval attributed to the event */
+	struct outage_finding *found; /* zeroed, with `groups` allocated */
 };
 
-/* ---- each kind ---- */
+/* ---- one check per kind of problem ---- */
 
-static void widen(struct tell_finding *found, uint32_t group, uint64_t from_ns, uint64_t until_ns)
+static void widen(struct outage_finding *found, uint32_t group, uint64_t from_ns, uint64_t until_ns)
 {
 	if (found->from_ns == 0 || from_ns < found->from_ns)
 		found->from_ns = from_ns;
@@ -25,39 +25,39 @@ static void widen(struct tell_finding *found, uint32_t group, uint64_t from_ns, 
 	found->groups[group] = true;
 }
 
-static uint32_t group_with(const struct tell *tell, uint32_t service)
+static uint32_t group_with(const struct outage_analysis *analysis, uint32_t service)
 {
 	uint32_t group = 0;
 
-	while (group + 1 < tell->group_count && !tell_has(&tell->groups[group], service))
+	while (group + 1 < analysis->group_count && !outage_group_has(&analysis->groups[group], service))
 		group++;
 	return group;
 }
 
-static bool see_twice(const struct tell *tell, const struct trouble_sight *sight)
+static bool check_multiple_active(const struct outage_analysis *analysis, const struct problem_check *check)
 {
-	for (uint32_t i = 0; i < sight->play->twice_count; i++) {
-		const struct outcome_twice *twice = &sight->play->twices[i];
+	for (uint32_t i = 0; i < check->run->overlap_count; i++) {
+		const struct outcome_overlap *overlap = &check->run->overlaps[i];
 
-		if (twice->from_ns < sight->from_ns || twice->from_ns >= sight->until_ns)
+		if (overlap->from_ns < check->from_ns || overlap->from_ns >= check->until_ns)
 			continue;
-		widen(sight->found, group_with(tell, twice->service), twice->from_ns, twice->until_ns);
-		sight->found->nodes |= twice->nodes;
+		widen(check->found, group_with(analysis, overlap->service), overlap->from_ns, overlap->until_ns);
+		check->found->nodes |= overlap->nodes;
 	}
-	sight->found->lasts = sight->found->until_ns >= sight->until_ns;
-	return sight->found->from_ns != 0;
+	check->found->persists = check->found->until_ns >= check->until_ns;
+	return check->found->from_ns != 0;
 }
 
-/* Nodes without power at a moment; fenced: of these, so many were turned off by others. */
-static uint32_t downs_at(const struct outcome_play *play, uint64_t at_ns, uint32_t *fenced)
+/* The mask of nodes that are off at that time. *fenced: those of them that were fenced. */
+static uint32_t nodes_off_at(const struct outcome_run *run, uint64_t at_ns, uint32_t *fenced)
 {
 	uint32_t nodes = 0;
 
 	*fenced = 0;
-	for (uint32_t i = 0; i < play->down_count; i++) {
-		const struct outcome_down *down = &play->downs[i];
+	for (uint32_t i = 0; i < run->power_off_count; i++) {
+		const struct outcome_power_off *down = &run->power_offs[i];
 
-		if (down->from_ns > at_ns || (!down->lasts && down->until_ns <= at_ns))
+		if (down->from_ns > at_ns || (!down->persists && down->until_ns <= at_ns))
 			continue;
 		nodes |= 1u << down->node;
 		*fenced |= down->fenced ? 1u << down->node : 0;
@@ -65,439 +65,457 @@ static uint32_t downs_at(const struct outcome_play *play, uint64_t at_ns, uint32
 	return nodes;
 }
 
-static uint32_t all_nodes(const struct tell *tell)
+static uint32_t all_nodes(const struct outage_analysis *analysis)
 {
-	return (1u << tell->outcome->node_count) - 1;
+	return (1u << analysis->outcome->node_count) - 1;
 }
 
-/* When the first service runs again after a moment when none does. */
-static uint64_t back_ns(const struct outcome_play *play, uint64_t from_ns, uint64_t until_ns)
+/* When the first service recovers after from_ns; until_ns if none does. */
+static uint64_t recovery_ns(const struct outcome_run *run, uint64_t from_ns, uint64_t until_ns)
 {
 	uint64_t first_ns = until_ns;
 
-	for (uint32_t i = 0; i < play->away_count; i++)
-		if (!play->aways[i].lasts && play->aways[i].until_ns > from_ns && play->aways[i].until_ns < first_ns)
-			first_ns = play->aways[i].until_ns;
+	for (uint32_t i = 0; i < run->downtime_count; i++)
+		if (!run->downtimes[i].persists && run->downtimes[i].until_ns > from_ns &&
+		    run->downtimes[i].until_ns < first_ns)
+			first_ns = run->downtimes[i].until_ns;
 	return first_ns;
 }
 
-static bool see_duel(const struct tell *tell, const struct trouble_sight *sight)
+static bool check_fence_race(const struct outage_analysis *analysis, const struct problem_check *check)
 {
-	for (uint32_t i = 0; i < sight->play->down_count; i++) {
-		const struct outcome_down *down = &sight->play->downs[i];
+	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
+		const struct outcome_power_off *down = &check->run->power_offs[i];
 		uint32_t fenced;
 
-		if (!down->fenced || down->from_ns < sight->from_ns || down->from_ns >= sight->until_ns ||
-		    downs_at(sight->play, down->from_ns, &fenced) != all_nodes(tell) || (fenced & (fenced - 1)) == 0)
+		if (!down->fenced || down->from_ns < check->from_ns || down->from_ns >= check->until_ns ||
+		    nodes_off_at(check->run, down->from_ns, &fenced) != all_nodes(analysis) ||
+		    (fenced & (fenced - 1)) == 0)
 			continue;
-		for (uint32_t group = 0; group < tell->group_count; group++)
-			if (tell->groups[group].home != 0)
-				widen(sight->found, group, down->from_ns,
-				      back_ns(sight->play, down->from_ns, sight->until_ns));
-		if (sight->found->from_ns == 0) { /* nothing ran before, either */
-			sight->found->from_ns = down->from_ns;
-			sight->found->until_ns = sight->until_ns;
+		for (uint32_t group = 0; group < analysis->group_count; group++)
+			if (analysis->groups[group].initial_nodes != 0)
+				widen(check->found, group, down->from_ns,
+				      recovery_ns(check->run, down->from_ns, check->until_ns));
+		if (check->found->from_ns == 0) { /* no service was running to begin with */
+			check->found->from_ns = down->from_ns;
+			check->found->until_ns = check->until_ns;
 		}
-		sight->found->nodes = fenced;
-		sight->found->lasts = sight->found->until_ns >= sight->until_ns;
+		check->found->nodes = fenced;
+		check->found->persists = check->found->until_ns >= check->until_ns;
 		return true;
 	}
 	return false;
 }
 
-#define AGAIN 3u /* times: once may be the cure, and twice bad luck */
+#define FENCE_LOOP_MIN 3u /* one fencing may be the cure, and two may be bad luck */
 
-/* One node, or two in turn: who comes back ends the other. Counted since the first failure. */
-static bool see_again(const struct tell *tell, const struct trouble_sight *sight)
+/* One node fenced repeatedly, or two that fence each other in turn. Counted from the first failure. */
+static bool check_fence_loop(const struct outage_analysis *analysis, const struct problem_check *check)
 {
 	uint32_t times = 0, nodes = 0;
 
-	for (uint32_t i = 0; i < sight->play->down_count; i++) {
-		const struct outcome_down *down = &sight->play->downs[i];
+	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
+		const struct outcome_power_off *down = &check->run->power_offs[i];
 
-		if (!down->fenced || down->from_ns < sight->play->event_ns[0] || down->from_ns >= sight->until_ns)
+		if (!down->fenced || down->from_ns < check->run->event_ns[0] || down->from_ns >= check->until_ns)
 			continue;
 		times++;
 		nodes |= 1u << down->node;
-		sight->found->lasts = down->from_ns + BOOT_NS > sight->until_ns;
+		check->found->persists = down->from_ns + BOOT_NS > check->until_ns;
 	}
-	if (times < AGAIN)
+	if (times < FENCE_LOOP_MIN)
 		return false;
-	for (uint32_t group = 0; group < tell->group_count; group++)
-		if (tell->groups[group].home != 0)
-			widen(sight->found, group, sight->play->event_ns[0], sight->until_ns);
-	sight->found->nodes = nodes;
+	for (uint32_t group = 0; group < analysis->group_count; group++)
+		if (analysis->groups[group].initial_nodes != 0)
+			widen(check->found, group, check->run->event_ns[0], check->until_ns);
+	check->found->nodes = nodes;
 	return true;
 }
 
-/* Was the node up all the time, and no failure's? */
-static bool is_healthy(const struct trouble_sight *sight, uint32_t node, uint64_t from_ns, uint64_t until_ns)
+/* Was the node up throughout, and not just booted? */
+static bool is_healthy(const struct problem_check *check, uint32_t node, uint64_t from_ns, uint64_t until_ns)
 {
-	for (uint32_t i = 0; i < sight->play->down_count; i++) {
-		const struct outcome_down *down = &sight->play->downs[i];
+	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
+		const struct outcome_power_off *down = &check->run->power_offs[i];
 
 		if (down->node == node && down->from_ns <= until_ns &&
-		    (down->lasts || down->until_ns + BOOT_NS >= from_ns))
+		    (down->persists || down->until_ns + BOOT_NS >= from_ns))
 			return false;
 	}
 	return true;
 }
 
-/* Nodes that the story cut off; in halves nobody can say which. */
-static uint32_t cut_nodes(const struct tell *tell, const struct trouble_sight *sight)
+/* The nodes that the sequence has isolated; all nodes after an even split. */
+static uint32_t isolated_nodes(const struct outage_analysis *analysis, const struct problem_check *check)
 {
 	uint32_t nodes = 0;
 
-	for (uint32_t i = 0; i <= sight->event; i++)
-		nodes |= sight->story->events[i].kind == OUTAGE_HALVES ? all_nodes(tell)
-			 : tell_is_cut(sight->story->events[i].kind)   ? 1u << sight->story->events[i].node
-								       : 0;
+	for (uint32_t i = 0; i <= check->event; i++)
+		nodes |= check->sequence->events[i].kind == OUTAGE_EVEN_SPLIT ? all_nodes(analysis)
+			 : outage_is_split(check->sequence->events[i].kind)   ? 1u << check->sequence->events[i].node
+									      : 0;
 	return nodes;
 }
 
-/* When a node comes back, as after fencing, clones that wait for copies on all nodes restart everywhere. */
-static bool see_restart(const struct tell *tell, const struct trouble_sight *sight)
+/* When a node rejoins, ordered clones without interleave=true restart on all nodes. */
+static bool check_clone_restart(const struct outage_analysis *analysis, const struct problem_check *check)
 {
-	const struct outcome_play *play = sight->play;
-	enum outage_kind kind = sight->story->events[sight->event].kind;
-	uint32_t cut = cut_nodes(tell, sight);
+	const struct outcome_run *run = check->run;
+	enum outage_kind kind = check->sequence->events[check->event].kind;
+	uint32_t cut = isolated_nodes(analysis, check);
 
 	if (kind == OUTAGE_SERVICE_FAILS || kind == OUTAGE_STOP_FAILS)
 		return false;
-	for (uint32_t i = 0; i < play->stay_count; i++)
-		for (uint32_t j = 0; j < play->stay_count; j++) {
-			const struct outcome_stay *stay = &play->stays[i], *next = &play->stays[j];
+	for (uint32_t i = 0; i < run->placement_count; i++)
+		for (uint32_t j = 0; j < run->placement_count; j++) {
+			const struct outcome_placement *placement = &run->placements[i], *next = &run->placements[j];
 
-			if (tell->outcome->services.services[stay->service].kind != CIB_CLONE || stay->promoted ||
-			    stay->until_ns <= sight->from_ns || stay->until_ns >= sight->until_ns ||
-			    next->service != stay->service || next->node != stay->node ||
-			    next->from_ns < stay->until_ns || next->from_ns >= sight->until_ns ||
-			    cut >> stay->node & 1 || !is_healthy(sight, stay->node, stay->until_ns, next->from_ns))
+			if (analysis->outcome->services.services[placement->service].kind != CIB_CLONE ||
+			    placement->promoted || placement->until_ns <= check->from_ns ||
+			    placement->until_ns >= check->until_ns || next->service != placement->service ||
+			    next->node != placement->node || next->from_ns < placement->until_ns ||
+			    next->from_ns >= check->until_ns || cut >> placement->node & 1 ||
+			    !is_healthy(check, placement->node, placement->until_ns, next->from_ns))
 				continue;
-			widen(sight->found, group_with(tell, stay->service), stay->until_ns, next->from_ns);
-			sight->found->nodes |= 1u << stay->node;
+			widen(check->found, group_with(analysis, placement->service), placement->until_ns,
+			      next->from_ns);
+			check->found->nodes |= 1u << placement->node;
 		}
-	return sight->found->from_ns != 0;
+	return check->found->from_ns != 0;
 }
 
 /* Nodes that are up and reach each other at the end of the event. */
-static uint32_t nodes_left(const struct tell *tell, const struct trouble_sight *sight)
+static uint32_t nodes_left(const struct outage_analysis *analysis, const struct problem_check *check)
 {
 	uint32_t cut = 0, fenced;
 
-	for (uint32_t i = 0; i <= sight->event; i++)
-		if (sight->story->events[i].kind == OUTAGE_CUT_OFF)
-			cut |= 1u << sight->story->events[i].node;
-		else if (sight->story->events[i].kind == OUTAGE_HEAL)
+	for (uint32_t i = 0; i <= check->event; i++)
+		if (check->sequence->events[i].kind == OUTAGE_ISOLATE)
+			cut |= 1u << check->sequence->events[i].node;
+		else if (check->sequence->events[i].kind == OUTAGE_HEAL)
 			cut = 0;
-	return (uint32_t)__builtin_popcount(all_nodes(tell) & ~cut &
-					    ~downs_at(sight->play, sight->until_ns - 1, &fenced));
+	return (uint32_t)__builtin_popcount(all_nodes(analysis) & ~cut &
+					    ~nodes_off_at(check->run, check->until_ns - 1, &fenced));
 }
 
-/* A node that starts alone, or whose fencing devices do not answer, cannot know whether the others still run; nor can less
- * than half of them. */
-static bool must_wait(const struct tell *tell, const struct trouble_sight *sight)
+/*
+ * Waiting is correct for a minority, for a node that boots alone, and when fencing gets no answer: none of them can
+ * know whether the other nodes are still running.
+ */
+static bool must_wait(const struct outage_analysis *analysis, const struct problem_check *check)
 {
-	sight->found->lacks_quorum =
-		tell->outcome->node_count > 2 && 2 * nodes_left(tell, sight) <= tell->outcome->node_count;
-	if (sight->found->lacks_quorum)
+	check->found->lacks_quorum =
+		analysis->outcome->node_count > 2 && 2 * nodes_left(analysis, check) <= analysis->outcome->node_count;
+	if (check->found->lacks_quorum)
 		return true;
-	for (uint32_t i = 0; i <= sight->event; i++)
-		if (sight->story->events[i].kind == OUTAGE_ONE_BACK ||
-		    sight->story->events[i].kind == OUTAGE_FENCING_SILENT)
+	for (uint32_t i = 0; i <= check->event; i++)
+		if (check->sequence->events[i].kind == OUTAGE_ONE_BACK ||
+		    check->sequence->events[i].kind == OUTAGE_FENCING_SILENT)
 			return true;
 	return false;
 }
 
-/* All that ran is down, nobody starts it again, and a node is there to do so. */
-static bool see_nowhere(const struct tell *tell, const struct trouble_sight *sight)
+/* Part or all of a group is still down at the end of the event, although a node could run it. */
+static bool check_stays_down(const struct outage_analysis *analysis, const struct problem_check *check)
 {
-	enum outage_kind kind = sight->story->events[sight->event].kind;
-	uint32_t fenced, down = downs_at(sight->play, sight->until_ns - 1, &fenced);
+	enum outage_kind kind = check->sequence->events[check->event].kind;
+	uint32_t fenced, down = nodes_off_at(check->run, check->until_ns - 1, &fenced);
 
-	if (kind == OUTAGE_POWER_LOSS || (down == all_nodes(tell) && fenced == 0))
+	if (kind == OUTAGE_POWER_LOSS || (down == all_nodes(analysis) && fenced == 0))
 		return false;
-	if (kind == OUTAGE_RETURN && downs_at(sight->play, sight->from_ns - 1, &fenced) == all_nodes(tell))
-		return false; /* that is a power loss with one node back, which has a story of its own */
-	for (uint32_t group = 0; group < tell->group_count; group++) {
-		struct tell_cell cell = {0};
+	if (kind == OUTAGE_RETURN && nodes_off_at(check->run, check->from_ns - 1, &fenced) == all_nodes(analysis))
+		return false; /* equivalent to a power loss with one node back, which has its own sequence */
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		struct impact_cell cell = {0};
 
-		tell_add(tell, sight->story, sight->play, sight->event, group, &cell);
-		if (tell->groups[group].home == 0 || cell.nowhere + cell.partly == 0)
+		impact_add(analysis, check->sequence, check->run, check->event, group, &cell);
+		if (analysis->groups[group].initial_nodes == 0 || cell.all_down + cell.partly_down == 0)
 			continue;
-		widen(sight->found, group, sight->from_ns, sight->until_ns);
-		sight->found->lasts = true;
+		widen(check->found, group, check->from_ns, check->until_ns);
+		check->found->persists = true;
 	}
-	sight->found->waits = must_wait(tell, sight);
-	return sight->found->lasts;
+	check->found->unavoidable = must_wait(analysis, check);
+	return check->found->persists;
 }
 
-/* Was it off for a while, and the other one wrote on alone? No replication helps then. */
-static bool has_missed_writes(const struct trouble_sight *sight, const struct outcome_stale *stale)
+/* Was the node off while the other one kept writing? Synchronous replication would not help then. */
+static bool has_missed_writes(const struct problem_check *check, const struct outcome_stale *stale)
 {
 	uint32_t fenced;
 
-	for (uint32_t i = 0; i < sight->play->down_count; i++) {
-		const struct outcome_down *down = &sight->play->downs[i];
+	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
+		const struct outcome_power_off *down = &check->run->power_offs[i];
 
-		if (down->node == stale->node && !down->lasts && down->from_ns >= sight->from_ns &&
+		if (down->node == stale->node && !down->persists && down->from_ns >= check->from_ns &&
 		    down->until_ns <= stale->from_ns &&
-		    !(downs_at(sight->play, down->until_ns, &fenced) >> stale->newer & 1))
+		    !(nodes_off_at(check->run, down->until_ns, &fenced) >> stale->newer & 1))
 			return true;
 	}
 	return false;
 }
 
-static bool see_stale(const struct tell *tell, const struct trouble_sight *sight)
+static bool check_stale_data(const struct outage_analysis *analysis, const struct problem_check *check)
 {
 	uint32_t fenced;
 
-	for (uint32_t i = 0; i < sight->play->stale_count; i++) {
-		const struct outcome_stale *stale = &sight->play->stales[i];
+	for (uint32_t i = 0; i < check->run->stale_count; i++) {
+		const struct outcome_stale *stale = &check->run->stales[i];
 
-		if (stale->from_ns < sight->from_ns || stale->from_ns >= sight->until_ns)
+		if (stale->from_ns < check->from_ns || stale->from_ns >= check->until_ns)
 			continue;
-		widen(sight->found, group_with(tell, stale->service), stale->from_ns, sight->until_ns);
-		sight->found->nodes |= 1u << stale->node;
-		/* It wrote until it was turned off, and whether others have that is a matter of replication. */
-		sight->found->waits = tell_is_cut(sight->story->events[sight->event].kind) &&
-				      downs_at(sight->play, stale->from_ns, &fenced) >> stale->newer & 1 &&
-				      !has_missed_writes(sight, stale);
+		widen(check->found, group_with(analysis, stale->service), stale->from_ns, check->until_ns);
+		check->found->nodes |= 1u << stale->node;
+		/*
+		 * The old primary wrote until it was fenced; whether those writes survive depends on the replication.
+		 */
+		check->found->unavoidable = outage_is_split(check->sequence->events[check->event].kind) &&
+					    nodes_off_at(check->run, stale->from_ns, &fenced) >> stale->newer & 1 &&
+					    !has_missed_writes(check, stale);
 	}
-	return sight->found->from_ns != 0;
+	return check->found->from_ns != 0;
 }
 
-static bool see_trouble(const struct tell *tell, enum tell_trouble trouble, const struct trouble_sight *sight)
+static bool check_problem(const struct outage_analysis *analysis, enum outage_problem problem,
+			  const struct problem_check *check)
 {
-	switch (trouble) {
-	case TELL_TWICE:
-		return see_twice(tell, sight);
-	case TELL_DUEL:
-		return see_duel(tell, sight);
-	case TELL_AGAIN:
-		return see_again(tell, sight);
-	case TELL_NOWHERE:
-		return see_nowhere(tell, sight);
-	case TELL_RESTART:
-		return see_restart(tell, sight);
+	switch (problem) {
+	case PROBLEM_MULTIPLE_ACTIVE:
+		return check_multiple_active(analysis, check);
+	case PROBLEM_FENCE_RACE:
+		return check_fence_race(analysis, check);
+	case PROBLEM_FENCE_LOOP:
+		return check_fence_loop(analysis, check);
+	case PROBLEM_STAYS_DOWN:
+		return check_stays_down(analysis, check);
+	case PROBLEM_CLONE_RESTART:
+		return check_clone_restart(analysis, check);
 	default:
-		return see_stale(tell, sight);
+		return check_stale_data(analysis, check);
 	}
 }
 
-/* ---- the same once more ---- */
+/* ---- duplicates ---- */
 
-/* Failures that come to the same for who has to do something about them. */
+/* All kinds of split count as the same cause. */
 static enum outage_kind cause_of(enum outage_kind kind)
 {
-	return tell_is_cut(kind) ? OUTAGE_CUT_OFF : kind;
+	return outage_is_split(kind) ? OUTAGE_ISOLATE : kind;
 }
 
-static bool has_cause(const struct outcome_story *story, enum outage_kind cause)
+static bool has_cause(const struct outcome_sequence *sequence, enum outage_kind cause)
 {
-	for (uint32_t i = 0; i < story->event_count; i++)
-		if (cause_of(story->events[i].kind) == cause)
+	for (uint32_t i = 0; i < sequence->event_count; i++)
+		if (cause_of(sequence->events[i].kind) == cause)
 			return true;
 	return false;
 }
 
-/* All that led to the finding? */
-static bool has_causes(const struct tell *tell, const struct outcome_story *story, const struct tell_finding *finding)
+/* Does the sequence contain all the causes of the finding? */
+static bool has_causes(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
+		       const struct outage_finding *finding)
 {
 	for (uint32_t i = 0; i <= finding->event; i++)
-		if (!has_cause(story, cause_of(tell->outcome->stories[finding->story].events[i].kind)))
+		if (!has_cause(sequence, cause_of(analysis->outcome->sequences[finding->sequence].events[i].kind)))
 			return false;
 	return true;
 }
 
-/* What waits for people does so wherever it ran. */
-static bool covers(const struct tell *tell, const struct tell_finding *finding, const struct tell_finding *found)
+/* Does `finding` include all groups of `found`? For unavoidable problems the groups do not matter. */
+static bool covers(const struct outage_analysis *analysis, const struct outage_finding *finding,
+		   const struct outage_finding *found)
 {
-	if (finding->waits && found->waits)
+	if (finding->unavoidable && found->unavoidable)
 		return true;
-	for (uint32_t group = 0; group < tell->group_count; group++)
+	for (uint32_t group = 0; group < analysis->group_count; group++)
 		if (found->groups[group] && !finding->groups[group])
 			return false;
 	return true;
 }
 
-/* Does it follow from the other? Who runs twice writes twice; and where all nodes end each other nothing runs. */
-static bool trouble_follows(enum tell_trouble trouble, enum tell_trouble from)
+/* Is `problem` a consequence of `from`? Two active copies both write; nodes that keep being fenced run nothing. */
+static bool is_consequence(enum outage_problem problem, enum outage_problem from)
 {
-	return trouble == from || ((from == TELL_DUEL || from == TELL_AGAIN) && trouble == TELL_NOWHERE) ||
-	       (from == TELL_DUEL && trouble == TELL_AGAIN) || (from == TELL_TWICE && trouble == TELL_STALE);
+	return problem == from ||
+	       ((from == PROBLEM_FENCE_RACE || from == PROBLEM_FENCE_LOOP) && problem == PROBLEM_STAYS_DOWN) ||
+	       (from == PROBLEM_FENCE_RACE && problem == PROBLEM_FENCE_LOOP) ||
+	       (from == PROBLEM_MULTIPLE_ACTIVE && problem == PROBLEM_STALE_DATA);
 }
 
-/* Found already, by a part of this story? */
-static struct tell_finding *finding_known(const struct tell *tell, const struct outcome_story *story,
-					  const struct tell_finding *found)
+/* The earlier finding that already explains this one, or NULL. */
+static struct outage_finding *find_duplicate(const struct outage_analysis *analysis,
+					     const struct outcome_sequence *sequence,
+					     const struct outage_finding *found)
 {
-	for (uint32_t i = 0; i < tell->finding_count; i++) {
-		struct tell_finding *finding = &tell->findings[i];
+	for (uint32_t i = 0; i < analysis->finding_count; i++) {
+		struct outage_finding *finding = &analysis->findings[i];
 
-		if (found->trouble == TELL_RESTART && finding->trouble == TELL_RESTART)
-			return finding; /* whatever brings the node back */
-		if (trouble_follows(found->trouble, finding->trouble) && finding->waits <= found->waits &&
-		    has_causes(tell, story, finding) && covers(tell, finding, found))
+		if (found->problem == PROBLEM_CLONE_RESTART && finding->problem == PROBLEM_CLONE_RESTART)
+			return finding; /* regardless of why the node rejoins */
+		if (is_consequence(found->problem, finding->problem) && finding->unavoidable <= found->unavoidable &&
+		    has_causes(analysis, sequence, finding) && covers(analysis, finding, found))
 			return finding;
 	}
 	return NULL;
 }
 
-/* ---- all stories ---- */
+/* ---- all sequences ---- */
 
-static void look_for_trouble(struct tell *tell, enum tell_trouble trouble, uint32_t story, uint32_t play,
-			     uint32_t event)
+static void check_event(struct outage_analysis *analysis, enum outage_problem problem, uint32_t sequence,
+			uint32_t run, uint32_t event)
 {
-	const struct outcome_story *told = &tell->outcome->stories[story];
-	struct tell_finding *found = &tell->findings[tell->finding_count], *same;
-	bool *groups = tell_room(tell, tell->group_count, sizeof(*groups));
-	const struct trouble_sight sight = {told,
-					    &told->plays[play],
+	const struct outcome_sequence *current = &analysis->outcome->sequences[sequence];
+	struct outage_finding *found = &analysis->findings[analysis->finding_count], *same;
+	bool *groups = analysis_alloc(analysis, analysis->group_count, sizeof(*groups));
+	const struct problem_check check = {current,
+					    &current->runs[run],
 					    event,
-					    told->plays[play].event_ns[event],
-					    tell_until(told, &told->plays[play], event),
+					    current->runs[run].event_ns[event],
+					    outage_event_end_ns(current, &current->runs[run], event),
 					    found};
 
-	*found = (struct tell_finding){
-		.trouble = trouble, .groups = groups, .story = story, .play = play, .event = event};
-	if (!see_trouble(tell, trouble, &sight))
+	*found = (struct outage_finding){
+		.problem = problem, .groups = groups, .sequence = sequence, .run = run, .event = event};
+	if (!check_problem(analysis, problem, &check))
 		return;
-	same = finding_known(tell, told, found);
-	if (same != NULL && trouble == TELL_STALE)
-		same->loses = true;
+	same = find_duplicate(analysis, current, found);
+	if (same != NULL && problem == PROBLEM_STALE_DATA)
+		same->loses_writes = true;
 	if (same == NULL) {
 		found->seen = 1;
-		tell->finding_count++;
-	} else if (same->story == story) {
-		same->seen += same->trouble == trouble && same->event == event && same->play != play;
+		analysis->finding_count++;
+	} else if (same->sequence == sequence) {
+		same->seen += same->problem == problem && same->event == event && same->run != run;
 	} else {
-		same->more += play == 0 && same->trouble == trouble;
+		same->more += run == 0 && same->problem == problem;
 	}
 }
 
-/* A short cut and its end are one failure. */
-static void look_through(struct tell *tell, enum tell_trouble trouble, uint32_t story, uint32_t play)
+/* A brief split and its healing count as one failure. */
+static void check_run(struct outage_analysis *analysis, enum outage_problem problem, uint32_t sequence, uint32_t run)
 {
-	const struct outcome_story *told = &tell->outcome->stories[story];
+	const struct outcome_sequence *current = &analysis->outcome->sequences[sequence];
 
-	if (told->plays[play].trouble != NULL)
+	if (current->runs[run].error != NULL)
 		return;
-	for (uint32_t event = 0; event < told->event_count; event++)
-		if (event == 0 || told->events[event - 1].kind != OUTAGE_SHORT_CUT)
-			look_for_trouble(tell, trouble, story, play, event);
+	for (uint32_t event = 0; event < current->event_count; event++)
+		if (event == 0 || current->events[event - 1].kind != OUTAGE_BRIEF_SPLIT)
+			check_event(analysis, problem, sequence, run, event);
 }
 
-static uint32_t whole_plays(const struct outcome_story *story)
+static uint32_t finished_runs(const struct outcome_sequence *sequence)
 {
-	uint32_t whole = 0;
+	uint32_t finished = 0;
 
-	for (uint32_t i = 0; i < story->play_count; i++)
-		whole += story->plays[i].trouble == NULL;
-	return whole;
+	for (uint32_t i = 0; i < sequence->run_count; i++)
+		finished += sequence->runs[i].error == NULL;
+	return finished;
 }
 
-/* The worst first; the rest in the order of the stories. */
-void tell_make_findings(struct tell *tell)
+/* Ordered by severity, then by sequence. */
+void analysis_make_findings(struct outage_analysis *analysis)
 {
-	const struct outcome *outcome = tell->outcome;
+	const struct outcome *outcome = analysis->outcome;
 	uint32_t most = 1;
 
-	for (uint32_t i = 0; i < outcome->story_count; i++)
-		most += outcome->stories[i].event_count * outcome->stories[i].play_count * TELL_TROUBLE_COUNT;
-	tell->findings = tell_room(tell, most, sizeof(*tell->findings));
-	for (enum tell_trouble trouble = 0; trouble < TELL_TROUBLE_COUNT; trouble++)
-		for (uint32_t i = 0; i < outcome->story_count; i++)
-			for (uint32_t j = 0; j < outcome->stories[i].play_count; j++)
-				look_through(tell, trouble, i, j);
-	for (uint32_t i = 0; i < tell->finding_count; i++)
-		tell->findings[i].of = whole_plays(&outcome->stories[tell->findings[i].story]);
+	for (uint32_t i = 0; i < outcome->sequence_count; i++)
+		most += outcome->sequences[i].event_count * outcome->sequences[i].run_count * PROBLEM_COUNT;
+	analysis->findings = analysis_alloc(analysis, most, sizeof(*analysis->findings));
+	for (enum outage_problem problem = 0; problem < PROBLEM_COUNT; problem++)
+		for (uint32_t i = 0; i < outcome->sequence_count; i++)
+			for (uint32_t j = 0; j < outcome->sequences[i].run_count; j++)
+				check_run(analysis, problem, i, j);
+	for (uint32_t i = 0; i < analysis->finding_count; i++)
+		analysis->findings[i].of = finished_runs(&outcome->sequences[analysis->findings[i].sequence]);
 }
 
-uint32_t tell_count_mendable(const struct tell *tell)
+uint32_t analysis_count_fixable(const struct outage_analysis *analysis)
 {
 	uint32_t count = 0;
 
-	for (uint32_t i = 0; i < tell->finding_count; i++)
-		count += tell_is_mendable(&tell->findings[i]);
+	for (uint32_t i = 0; i < analysis->finding_count; i++)
+		count += finding_is_fixable(&analysis->findings[i]);
 	return count;
 }
 
-uint32_t tell_count_errors(const struct tell *tell, const char **reason)
+uint32_t analysis_count_errors(const struct outage_analysis *analysis, const char **reason)
 {
 	uint32_t count = 0;
 
-	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
-		const struct outcome_story *story = &tell->outcome->stories[i];
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &analysis->outcome->sequences[i];
 
-		for (uint32_t j = 0; j < story->play_count; j++)
-			if (story->plays[j].not_executed && count++ == 0)
-				*reason = story->plays[j].trouble;
+		for (uint32_t j = 0; j < sequence->run_count; j++)
+			if (sequence->runs[j].not_executed && count++ == 0)
+				*reason = sequence->runs[j].error;
 	}
 	return count;
 }
 
-const struct outcome_play *tell_endless(const struct tell *tell, const struct outcome_story **story)
+const struct outcome_run *analysis_unsettled_run(const struct outage_analysis *analysis,
+						 const struct outcome_sequence **sequence)
 {
-	for (uint32_t i = 0; i < tell->outcome->story_count; i++) {
-		*story = &tell->outcome->stories[i];
-		for (uint32_t j = 0; j < (*story)->play_count; j++)
-			if ((*story)->plays[j].trouble != NULL && (*story)->plays[j].end_ns != 0 &&
-			    !(*story)->plays[j].not_executed)
-				return &(*story)->plays[j];
+	for (uint32_t i = 0; i < analysis->outcome->sequence_count; i++) {
+		*sequence = &analysis->outcome->sequences[i];
+		for (uint32_t j = 0; j < (*sequence)->run_count; j++)
+			if ((*sequence)->runs[j].error != NULL && (*sequence)->runs[j].end_ns != 0 &&
+			    !(*sequence)->runs[j].not_executed)
+				return &(*sequence)->runs[j];
 	}
 	return NULL;
 }
 
-/* ---- who ends whom ---- */
+/* ---- fencing after a split ---- */
 
-static uint32_t fenced_after(const struct outcome_story *story, const struct outcome_play *play)
+static uint32_t fenced_after(const struct outcome_sequence *sequence, const struct outcome_run *run)
 {
-	uint64_t until_ns = tell_until(story, play, 0);
+	uint64_t until_ns = outage_event_end_ns(sequence, run, 0);
 	uint32_t nodes = 0;
 
-	for (uint32_t i = 0; i < play->down_count; i++)
-		if (play->downs[i].fenced && play->downs[i].from_ns >= play->event_ns[0] &&
-		    play->downs[i].from_ns < until_ns)
-			nodes |= 1u << play->downs[i].node;
+	for (uint32_t i = 0; i < run->power_off_count; i++)
+		if (run->power_offs[i].fenced && run->power_offs[i].from_ns >= run->event_ns[0] &&
+		    run->power_offs[i].from_ns < until_ns)
+			nodes |= 1u << run->power_offs[i].node;
 	return nodes;
 }
 
-static void add_shot(struct tell *tell, const struct outcome_story *story, const struct outcome_play *play)
+static void add_split(struct outage_analysis *analysis, const struct outcome_sequence *sequence,
+		      const struct outcome_run *run)
 {
-	const struct outage_event *cut = &story->events[0];
-	uint32_t part = cut->kind == OUTAGE_CUT_OFF ? 1u << cut->node : cut->part;
-	uint32_t fenced = fenced_after(story, play), i = 0;
+	const struct outage_event *cut = &sequence->events[0];
+	uint32_t partition = cut->kind == OUTAGE_ISOLATE ? 1u << cut->node : cut->partition;
+	uint32_t fenced = fenced_after(sequence, run), i = 0;
 
-	part = part & 1 ? part : all_nodes(tell) & ~part;
-	while (i < tell->shot_count && (tell->shots[i].part != part || tell->shots[i].fenced != fenced ||
-					(tell->shots[i].kind == OUTAGE_SHORT_CUT) != (cut->kind == OUTAGE_SHORT_CUT)))
+	partition = partition & 1 ? partition : all_nodes(analysis) & ~partition;
+	while (i < analysis->split_count &&
+	       (analysis->splits[i].partition != partition || analysis->splits[i].fenced != fenced ||
+		(analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT) != (cut->kind == OUTAGE_BRIEF_SPLIT)))
 		i++;
-	if (i == tell->shot_count)
-		tell->shots[tell->shot_count++] =
-			(struct tell_shot){.kind = cut->kind, .part = part, .fenced = fenced};
-	tell->shots[i].seen++;
+	if (i == analysis->split_count)
+		analysis->splits[analysis->split_count++] =
+			(struct split_fencing){.kind = cut->kind, .partition = partition, .fenced = fenced};
+	analysis->splits[i].seen++;
 }
 
-/* Of each split, what came of it in how many plays; nothing where nobody can end anybody. */
-void tell_make_shots(struct tell *tell)
+/* Counts the runs by split and by the nodes that were fenced. Empty without fencing. */
+void analysis_make_splits(struct outage_analysis *analysis)
 {
-	const struct outcome *outcome = tell->outcome;
+	const struct outcome *outcome = analysis->outcome;
 
-	tell->shots = tell_room(tell, tell->plays + 1, sizeof(*tell->shots));
+	analysis->splits = analysis_alloc(analysis, analysis->run_count + 1, sizeof(*analysis->splits));
 	if (!outcome->fences)
 		return;
-	for (uint32_t i = 0; i < outcome->story_count; i++) {
-		const struct outcome_story *story = &outcome->stories[i];
+	for (uint32_t i = 0; i < outcome->sequence_count; i++) {
+		const struct outcome_sequence *sequence = &outcome->sequences[i];
 
-		for (uint32_t j = 0; j < story->play_count; j++)
-			if (story->event_count != 0 && tell_is_cut(story->events[0].kind) &&
-			    story->plays[j].trouble == NULL)
-				add_shot(tell, story, &story->plays[j]);
+		for (uint32_t j = 0; j < sequence->run_count; j++)
+			if (sequence->event_count != 0 && outage_is_split(sequence->events[0].kind) &&
+			    sequence->runs[j].error == NULL)
+				add_split(analysis, sequence, &sequence->runs[j]);
 	}
-	for (uint32_t i = 0; i < tell->shot_count; i++)
-		for (uint32_t j = 0; j < tell->shot_count; j++)
-			if (tell->shots[j].part == tell->shots[i].part &&
-			    (tell->shots[j].kind == OUTAGE_SHORT_CUT) == (tell->shots[i].kind == OUTAGE_SHORT_CUT))
-				tell->shots[i].of += tell->shots[j].seen;
+	for (uint32_t i = 0; i < analysis->split_count; i++)
+		for (uint32_t j = 0; j < analysis->split_count; j++)
+			if (analysis->splits[j].partition == analysis->splits[i].partition &&
+			    (analysis->splits[j].kind == OUTAGE_BRIEF_SPLIT) ==
+				    (analysis->splits[i].kind == OUTAGE_BRIEF_SPLIT))
+				analysis->splits[i].of += analysis->splits[j].seen;
 }

@@ -1,4 +1,4 @@
-/* All stories, several at a time: each play is a run with real programs in a process of its own. */
+/* Runs the fault sequences in parallel. Each run has real programs, in a separate process. */
 #include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,35 +15,35 @@
 #include "sim/programs/live_run.h"
 #include "sim/conf/conf.h"
 #include "sim/base/text_file.h"
-#include "sim/base/thread.h"
+#include "sim/base/parallel.h"
 
 #define JOBS_MAX 64u
 
-struct playing {
+struct outage_runner {
 	const struct outage_plan *plan;
 	struct outcome *outcome;
-	const struct story_script *scripts;
-	int conf;             /* a file in memory: corosync.conf of the stories */
-	pthread_mutex_t lock; /* of all below, and of the outcome */
-	uint32_t next;        /* of the plays: stories with their first seed, then with the next */
-	uint32_t played, begun;
-	uint32_t broken;  /* plays that ended before anything had failed */
-	bool is_hopeless; /* no story can even begin */
-	bool stops;
+	const struct sequence_script *scripts;
+	int conf;             /* a memfd with the scenarios' corosync.conf */
+	pthread_mutex_t lock; /* protects the members below and the outcome */
+	uint32_t next;        /* runs are ordered: all sequences with the first seed, then with the next */
+	uint32_t finished, started;
+	uint32_t broken;   /* runs that failed before the first fault */
+	bool cannot_start; /* the cluster does not start at all */
+	bool stopping;
 };
 
 /* ---- the CIB ---- */
 
-struct preparing {
+struct outage_setup {
 	struct reading reading;
 	const struct outage_plan *plan;
 	struct outcome *outcome;
 };
 
-static const char *take_written(struct reading *reading, const struct cib *cib)
+static const char *serialize_cib(struct reading *reading, const struct cib *cib)
 {
 	char *text = NULL;
-	const char *kept;
+	const char *copy;
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
@@ -52,12 +52,12 @@ static const char *take_written(struct reading *reading, const struct cib *cib)
 	cib_write(to, cib->root);
 	if (fclose(to) != 0)
 		memory_out();
-	kept = take_text(reading, text, size);
+	copy = take_text(reading, text, size);
 	free(text);
-	return kept;
+	return copy;
 }
 
-/* Is there a device that could end a node, and may it? */
+/* Is fencing enabled, with a device or a watchdog? */
 static bool can_fence(const struct cib *cib)
 {
 	bool is_any = false;
@@ -72,7 +72,7 @@ static bool can_fence(const struct cib *cib)
 	return is_any;
 }
 
-/* The user's file, with the names that the CIB has for nodes without one. */
+/* The user's corosync.conf, with node names added from the CIB. */
 static const char *name_nodes(struct reading *reading, const struct scenario *cluster, const struct cib_node *nodes)
 {
 	const char *why, *line, *text;
@@ -104,23 +104,23 @@ static const char *name_nodes(struct reading *reading, const struct scenario *cl
 
 static void prepare(void *ctx)
 {
-	struct preparing *preparing = ctx;
-	struct reading *reading = &preparing->reading;
-	struct outcome *outcome = preparing->outcome;
-	const struct scenario *cluster = preparing->plan->cluster;
+	struct outage_setup *setup = ctx;
+	struct reading *reading = &setup->reading;
+	struct outcome *outcome = setup->outcome;
+	const struct scenario *cluster = setup->plan->cluster;
 	struct cib_node nodes[OUTAGE_NODES_MAX];
 	bool resumes = false;
 
 	for (uint32_t i = 0; i < cluster->node_count; i++)
 		nodes[i] = (struct cib_node){cluster->nodes[i].nodeid, cluster->nodes[i].name};
-	cib_read(reading, preparing->plan->cib_path, &outcome->cib);
-	for (uint32_t i = 0; i < preparing->plan->mend_count; i++)
-		if (strcmp(preparing->plan->mends[i], CIB_RESUME) == 0)
+	cib_read(reading, setup->plan->cib_path, &outcome->cib);
+	for (uint32_t i = 0; i < setup->plan->change_count; i++)
+		if (strcmp(setup->plan->changes[i], CIB_RESUME) == 0)
 			resumes = true;
 		else
-			cib_apply_change(reading, &outcome->cib, preparing->plan->mends[i]);
+			cib_apply_change(reading, &outcome->cib, setup->plan->changes[i]);
 	cib_rewrite(reading, &outcome->cib, nodes, cluster->node_count);
-	outcome->is_brief = preparing->plan->is_brief && cib_has_temporary_state(&outcome->cib);
+	outcome->is_brief = setup->plan->is_brief && cib_has_temporary_state(&outcome->cib);
 	if (resumes)
 		cib_clear_temporary_state(&outcome->cib);
 	else
@@ -130,70 +130,70 @@ static void prepare(void *ctx)
 	for (uint32_t i = 0; i < cluster->node_count; i++)
 		outcome->nodes[i] = nodes[i].name ? nodes[i].name : take_format(reading, "node%u", nodes[i].id);
 	outcome->fences = can_fence(&outcome->cib);
-	outcome->cib_text = take_written(reading, &outcome->cib);
+	outcome->cib_text = serialize_cib(reading, &outcome->cib);
 	outcome->conf_text = name_nodes(reading, cluster, nodes);
-	durations_read(reading, outcome, preparing->plan->durations);
+	durations_read(reading, outcome, setup->plan->durations);
 }
 
 static bool open_outcome(struct outcome *outcome, const struct outage_plan *plan, char *why, size_t why_size)
 {
-	struct preparing preparing = {
+	struct outage_setup setup = {
 		.reading = {.path = plan->cib_path, .variant = "", .message = why, .message_size = why_size},
 		.plan = plan,
 		.outcome = outcome,
 	};
-	bool is_whole;
+	bool ok;
 
 	*outcome = (struct outcome){.conf_path = plan->cluster->path,
 				    .cib_path = plan->cib_path,
-				    .mend_count = plan->mend_count,
-				    .mends = plan->mends};
+				    .change_count = plan->change_count,
+				    .changes = plan->changes};
 	if (plan->cluster->node_count > OUTAGE_NODES_MAX) {
 		snprintf(why, why_size, "%s: expected at most %u nodes for a page about services, got %u",
 			 plan->cluster->path, OUTAGE_NODES_MAX, plan->cluster->node_count);
 		return false;
 	}
-	is_whole = attempt(&preparing.reading, prepare, &preparing);
-	outcome->memory = preparing.reading.arena;
-	return is_whole;
+	ok = attempt(&setup.reading, prepare, &setup);
+	outcome->memory = setup.reading.arena;
+	return ok;
 }
 
-/* ---- one play ---- */
+/* ---- one run ---- */
 
-/* The scenario with that file in place of the one that stands beside it when people keep it. */
-static char *name_conf(const struct playing *playing, const char *scenario)
+/* Makes the scenario refer to the memfd instead of the corosync.conf that --save writes next to it. */
+static char *redirect_conf(const struct outage_runner *runner, const char *scenario)
 {
 	static const char beside[] = "corosync_conf: corosync.conf";
 	const char *at = strstr(scenario, beside);
 	char *text;
 
 	ALWAYS(at != NULL);
-	if (asprintf(&text, "%.*scorosync_conf: /proc/self/fd/%d%s", (int)(at - scenario), scenario, playing->conf,
+	if (asprintf(&text, "%.*scorosync_conf: /proc/self/fd/%d%s", (int)(at - scenario), scenario, runner->conf,
 		     at + strlen(beside)) < 0)
 		memory_out();
 	return text;
 }
 
-static void open_conf(struct playing *playing)
+static void open_conf(struct outage_runner *runner)
 {
-	const char *text = playing->outcome->conf_text;
+	const char *text = runner->outcome->conf_text;
 
-	playing->conf = memfd_create("corosync.conf", MFD_CLOEXEC);
-	ALWAYS_GETS(playing->conf >= 0);
-	if (write(playing->conf, text, strlen(text)) != (ssize_t)strlen(text))
+	runner->conf = memfd_create("corosync.conf", MFD_CLOEXEC);
+	ALWAYS_GETS(runner->conf >= 0);
+	if (write(runner->conf, text, strlen(text)) != (ssize_t)strlen(text))
 		memory_out();
 }
 
-/* As the scenario that people can keep, but for files: these are the user's, and read already. */
-static void read_story(const struct playing *playing, const char *kept, struct scenario_set *set)
+/* Parses the scenario that --save would write, and attaches the CIB and node names that are already in memory. */
+static void parse_sequence(const struct outage_runner *runner, const char *copy, struct scenario_set *set)
 {
-	char *text = name_conf(playing, kept);
+	char *text = redirect_conf(runner, copy);
 	struct scenario *scenario;
 	struct scenario_pacemaker *pacemaker;
 	struct scenario_node *nodes;
 	char message[1024];
 	bool is_scenario =
-		scenario_parse(text, strlen(text), playing->outcome->conf_path, set, message, sizeof message) == 0;
+		scenario_parse(text, strlen(text), runner->outcome->conf_path, set, message, sizeof message) == 0;
 
 	if (!is_scenario)
 		fprintf(stderr, "%s\n", message);
@@ -201,37 +201,37 @@ static void read_story(const struct playing *playing, const char *kept, struct s
 	free(text);
 	scenario = set->scenarios;
 	pacemaker = (struct scenario_pacemaker *)(uintptr_t)scenario->pacemaker;
-	pacemaker->cib_text = playing->outcome->cib_text;
+	pacemaker->cib_text = runner->outcome->cib_text;
 	pacemaker->continue_unsettled = true;
 	nodes = (struct scenario_node *)(uintptr_t)scenario->nodes;
 	for (uint32_t i = 0; i < scenario->node_count; i++)
-		nodes[i].name = playing->outcome->nodes[i];
+		nodes[i].name = runner->outcome->nodes[i];
 }
 
-struct attempted_story {
-	const struct playing *playing;
+struct sequence_attempt {
+	const struct outage_runner *runner;
 	const struct scenario *scenario;
 	const struct run_options *options;
 	struct run_result *result;
-	bool is_over; /* the story; its cluster would go on, perhaps for ever */
+	bool is_over; /* the sequence has ended; the cluster itself may never settle */
 };
 
-static bool is_over(const struct playing *playing)
+static bool is_over(const struct outage_runner *runner)
 {
-	return playing->stops || (playing->plan->stop && *playing->plan->stop);
+	return runner->stopping || (runner->plan->stop && *runner->plan->stop);
 }
 
-static void run_story(void *ctx)
+static void advance_to_end(void *ctx)
 {
-	const struct attempted_story *attempted = ctx;
+	const struct sequence_attempt *attempted = ctx;
 	struct run *run = run_begin(attempted->scenario, attempted->options, attempted->result);
 
-	while (!attempted->is_over && !is_over(attempted->playing) && run_advance(run))
+	while (!attempted->is_over && !is_over(attempted->runner) && run_advance(run))
 		;
 	run_end(run);
 }
 
-static void *keep_outcome(struct outcome *outcome, const void *list, size_t count, size_t size)
+static void *copy_to_outcome(struct outcome *outcome, const void *list, size_t count, size_t size)
 {
 	void *memory = arena_alloc(&outcome->memory, count, size);
 
@@ -242,215 +242,195 @@ static void *keep_outcome(struct outcome *outcome, const void *list, size_t coun
 	return memory;
 }
 
-/* From the run's memory into the outcome's. */
-static void take_play(struct outcome *outcome, struct outcome_story *story, const struct run_result *result)
+/* Copies the run's result into the outcome's arena. */
+static void store_run(struct outcome *outcome, struct outcome_sequence *sequence, const struct run_result *result)
 {
-	struct outcome_play play = *(const struct outcome_play *)run_left(result, &record_watcher);
-	const char *trouble = result->words ? result->words : result->stuck;
+	struct outcome_run run = *(const struct outcome_run *)run_left(result, &record_watcher);
+	const char *error = result->words ? result->words : result->stuck;
 
-	play.seed = result->seed;
-	play.not_executed = result->not_executed || (trouble && !play.end_ns);
-	play.trouble = trouble ? keep_outcome(outcome, trouble, strlen(trouble) + 1, 1) : NULL;
-	play.remark = play.remark ? keep_outcome(outcome, play.remark, strlen(play.remark) + 1, 1) : NULL;
-	play.event_ns = keep_outcome(outcome, play.event_ns, story->event_count, sizeof *play.event_ns);
-	play.stays = keep_outcome(outcome, play.stays, play.stay_count, sizeof *play.stays);
-	play.aways = keep_outcome(outcome, play.aways, play.away_count, sizeof *play.aways);
-	play.twices = keep_outcome(outcome, play.twices, play.twice_count, sizeof *play.twices);
-	play.stales = keep_outcome(outcome, play.stales, play.stale_count, sizeof *play.stales);
-	play.downs = keep_outcome(outcome, play.downs, play.down_count, sizeof *play.downs);
-	story->plays[story->play_count++] = play;
-	outcome->virtual_ns += play.end_ns;
+	run.seed = result->seed;
+	run.not_executed = result->not_executed || (error && !run.end_ns);
+	run.error = error ? copy_to_outcome(outcome, error, strlen(error) + 1, 1) : NULL;
+	run.conf_warning =
+		run.conf_warning ? copy_to_outcome(outcome, run.conf_warning, strlen(run.conf_warning) + 1, 1) : NULL;
+	run.event_ns = copy_to_outcome(outcome, run.event_ns, sequence->event_count, sizeof *run.event_ns);
+	run.placements = copy_to_outcome(outcome, run.placements, run.placement_count, sizeof *run.placements);
+	run.downtimes = copy_to_outcome(outcome, run.downtimes, run.downtime_count, sizeof *run.downtimes);
+	run.overlaps = copy_to_outcome(outcome, run.overlaps, run.overlap_count, sizeof *run.overlaps);
+	run.stales = copy_to_outcome(outcome, run.stales, run.stale_count, sizeof *run.stales);
+	run.power_offs = copy_to_outcome(outcome, run.power_offs, run.power_off_count, sizeof *run.power_offs);
+	sequence->runs[sequence->run_count++] = run;
+	outcome->virtual_ns += run.end_ns;
 }
 
-/* Memory ran out, and the run has left nothing. */
-static void add_failed_play(struct outcome *outcome, struct outcome_story *story, uint64_t seed)
+/* For a run that ran out of memory and has no result. */
+static void add_failed_run(struct outcome *outcome, struct outcome_sequence *sequence, uint64_t seed)
 {
-	uint64_t *event_ns = arena_alloc(&outcome->memory, story->event_count, sizeof *event_ns);
+	uint64_t *event_ns = arena_alloc(&outcome->memory, sequence->event_count, sizeof *event_ns);
 
 	if (!event_ns)
 		memory_out();
-	memset(event_ns, 0, story->event_count * sizeof *event_ns);
-	story->plays[story->play_count++] = (struct outcome_play){
-		.seed = seed, .trouble = "memory ran out", .not_executed = true, .event_ns = event_ns};
+	memset(event_ns, 0, sequence->event_count * sizeof *event_ns);
+	sequence->runs[sequence->run_count++] = (struct outcome_run){
+		.seed = seed, .error = "memory ran out", .not_executed = true, .event_ns = event_ns};
 }
 
-static void play_story(struct playing *playing, uint32_t number, uint64_t seed)
+static void run_sequence(struct outage_runner *runner, uint32_t number, uint64_t seed)
 {
-	struct outcome *outcome = playing->outcome;
-	struct outcome_story *story = &outcome->stories[number];
+	struct outcome *outcome = runner->outcome;
+	struct outcome_sequence *sequence = &outcome->sequences[number];
 	const struct live_settings live = {.foreground_program = BACKEND_NO_PROGRAM};
 	struct run_options options = {.has_seed = true,
 				      .seed = seed,
 				      .programs = &live_programs,
 				      .program_settings = &live,
-				      .stop = playing->plan->stop};
+				      .stop = runner->plan->stop};
 	struct run_result result = {0};
 	struct scenario_set set;
-	struct attempted_story attempted = {playing, NULL, &options, &result, false};
-	const struct record_settings record = {outcome, story, &playing->scripts[number], &attempted.is_over};
+	struct sequence_attempt attempted = {runner, NULL, &options, &result, false};
+	const struct record_settings record = {outcome, sequence, &runner->scripts[number], &attempted.is_over};
 	bool has_result;
 
-	read_story(playing, story->scenario, &set);
+	parse_sequence(runner, sequence->scenario, &set);
 	attempted.scenario = set.scenarios;
 	run_watch(&options, &record_watcher, &record);
-	has_result = memory_lasts(run_story, &attempted);
-	pthread_mutex_lock(&playing->lock);
-	if (!is_over(playing) && has_result)
-		take_play(outcome, story, &result);
-	else if (!is_over(playing))
-		add_failed_play(outcome, story, seed);
-	pthread_mutex_unlock(&playing->lock);
+	has_result = memory_lasts(advance_to_end, &attempted);
+	pthread_mutex_lock(&runner->lock);
+	if (!is_over(runner) && has_result)
+		store_run(outcome, sequence, &result);
+	else if (!is_over(runner))
+		add_failed_run(outcome, sequence, seed);
+	pthread_mutex_unlock(&runner->lock);
 	run_result_free(&result);
 	scenario_free(&set);
 }
 
-/* ---- which is next ---- */
+/* ---- scheduling ---- */
 
-static bool story_shows(const struct outcome *outcome, const struct outcome_story *story)
+static bool shows_problem(const struct outcome *outcome, const struct outcome_sequence *sequence)
 {
-	for (uint32_t i = 0; i < story->play_count; i++) {
-		if (story->plays[i].twice_count)
+	for (uint32_t i = 0; i < sequence->run_count; i++) {
+		if (sequence->runs[i].overlap_count)
 			return true;
-		for (uint32_t away = 0; away < story->plays[i].away_count; away++)
-			if (story->plays[i].aways[away].lasts &&
-			    outcome_ran(outcome, &story->plays[i], story->plays[i].aways[away].service))
+		for (uint32_t downtime = 0; downtime < sequence->runs[i].downtime_count; downtime++)
+			if (sequence->runs[i].downtimes[downtime].persists &&
+			    outcome_ran(outcome, &sequence->runs[i], sequence->runs[i].downtimes[downtime].service))
 				return true;
 	}
 	return false;
 }
 
-/* Without races the first play tells all; and whoever knows of a finding by one failure needs none by that and another. */
-static bool is_needless(const struct playing *playing, uint32_t number, uint32_t round)
+/* Without a race one seed is enough. A pair of failures is redundant if its first failure alone has a finding. */
+static bool is_redundant(const struct outage_runner *runner, uint32_t number, uint32_t round)
 {
-	const struct story_script *script = &playing->scripts[number];
-	struct outcome_story *story = &playing->outcome->stories[number];
+	const struct sequence_script *script = &runner->scripts[number];
+	struct outcome_sequence *sequence = &runner->outcome->sequences[number];
 
-	if (playing->plan->only && strcmp(story->name, playing->plan->only) != 0)
+	if (runner->plan->only && strcmp(sequence->name, runner->plan->only) != 0)
 		return true;
-	if (round > 0 && playing->outcome->is_brief)
+	if (round > 0 && runner->outcome->is_brief)
 		return true;
 	if (round > 0)
-		return !script->by_chance || story->needless_by != OUTAGE_NOBODY;
-	if (script->first != OUTAGE_NOBODY &&
-	    story_shows(playing->outcome, &playing->outcome->stories[script->first]))
-		story->needless_by = script->first;
-	return story->needless_by != OUTAGE_NOBODY;
+		return !script->has_race || sequence->redundant_with != OUTAGE_NONE;
+	if (script->first != OUTAGE_NONE &&
+	    shows_problem(runner->outcome, &runner->outcome->sequences[script->first]))
+		sequence->redundant_with = script->first;
+	return sequence->redundant_with != OUTAGE_NONE;
 }
 
-/* Those that have begun, and those that are still to come as far as is known now. */
-static uint32_t count_plays(const struct playing *playing)
+/* Runs that have started, plus those currently expected to follow. */
+static uint32_t count_runs(const struct outage_runner *runner)
 {
-	uint32_t count = playing->begun;
+	uint32_t count = runner->started;
 
-	for (uint32_t i = playing->next; i < playing->outcome->story_count * playing->plan->seeds; i++)
-		count += !is_needless(playing, i % playing->outcome->story_count, i / playing->outcome->story_count);
+	for (uint32_t i = runner->next; i < runner->outcome->sequence_count * runner->plan->seeds; i++)
+		count += !is_redundant(runner, i % runner->outcome->sequence_count,
+				       i / runner->outcome->sequence_count);
 	return count;
 }
 
-static bool tell_played(struct playing *playing, uint32_t story)
+static bool report_progress(struct outage_runner *runner, uint32_t sequence)
 {
-	const struct outage_plan *plan = playing->plan;
+	const struct outage_plan *plan = runner->plan;
 
 	return !plan->progress ||
-	       plan->progress(plan->ctx, playing->outcome, story, playing->played, count_plays(playing));
+	       plan->progress(plan->ctx, runner->outcome, sequence, runner->finished, count_runs(runner));
 }
 
-/* False: all are played, or being played. */
-static bool take_next(struct playing *playing, uint32_t *story, uint64_t *seed)
+#define BROKEN_MAX 2u /* all sequences start the cluster in the same way */
+
+static bool cannot_start(struct outage_runner *runner, uint32_t sequence)
 {
-	uint32_t stories = playing->outcome->story_count;
+	const struct outcome_sequence *current = &runner->outcome->sequences[sequence];
+	const struct outcome_run *run = current->run_count ? &current->runs[current->run_count - 1] : NULL;
 
-	while (!playing->stops && playing->next < stories * playing->plan->seeds) {
-		uint32_t mine = playing->next++;
+	runner->broken += run && run->error && !run->event_ns[0];
+	return runner->broken >= BROKEN_MAX || (run && run->error && !run->end_ns);
+}
 
-		if (is_needless(playing, mine % stories, mine / stories))
-			continue;
-		playing->begun++;
-		*story = mine % stories;
-		*seed = 1 + mine / stories;
-		return true;
+/* One iteration of parallel_for(). It takes its index under the lock, so that redundancy is decided in order. */
+static bool run_next(void *ctx, uint64_t index, uint32_t thread)
+{
+	struct outage_runner *runner = ctx;
+	uint32_t sequence, round;
+	bool stopping;
+
+	(void)index;
+	(void)thread;
+	pthread_mutex_lock(&runner->lock);
+	sequence = runner->next % runner->outcome->sequence_count;
+	round = runner->next++ / runner->outcome->sequence_count;
+	if (!runner->stopping && !is_redundant(runner, sequence, round)) {
+		runner->started++;
+		runner->outcome->started = runner->outcome->sequences[sequence].name;
+		runner->stopping = !report_progress(runner, OUTAGE_NONE);
+		pthread_mutex_unlock(&runner->lock);
+		run_sequence(runner, sequence, 1 + round);
+		pthread_mutex_lock(&runner->lock);
+		runner->finished++;
+		runner->cannot_start |= cannot_start(runner, sequence);
+		runner->stopping = runner->stopping || runner->cannot_start || !report_progress(runner, sequence);
 	}
-	return false;
+	stopping = runner->stopping;
+	pthread_mutex_unlock(&runner->lock);
+	return !stopping;
 }
 
-#define BROKEN_ENOUGH 2u /* all stories begin alike */
-
-static bool is_hopeless(struct playing *playing, uint32_t story)
-{
-	const struct outcome_story *told = &playing->outcome->stories[story];
-	const struct outcome_play *play = told->play_count ? &told->plays[told->play_count - 1] : NULL;
-
-	playing->broken += play && play->trouble && !play->event_ns[0];
-	return playing->broken >= BROKEN_ENOUGH || (play && play->trouble && !play->end_ns);
-}
-
-static void *play_next_stories(void *ctx)
-{
-	struct playing *playing = ctx;
-	uint32_t story;
-	uint64_t seed;
-
-	pthread_mutex_lock(&playing->lock);
-	while (take_next(playing, &story, &seed)) {
-		playing->outcome->begun = playing->outcome->stories[story].name;
-		playing->stops = playing->stops || !tell_played(playing, OUTAGE_NOBODY);
-		pthread_mutex_unlock(&playing->lock);
-		play_story(playing, story, seed);
-		pthread_mutex_lock(&playing->lock);
-		playing->played++;
-		playing->is_hopeless |= is_hopeless(playing, story);
-		playing->stops = playing->stops || playing->is_hopeless || !tell_played(playing, story);
-	}
-	pthread_mutex_unlock(&playing->lock);
-	return NULL;
-}
-
-/* ---- all ---- */
-
-static void play_all(struct playing *playing)
-{
-	uint32_t jobs = playing->plan->jobs < JOBS_MAX ? playing->plan->jobs : JOBS_MAX, begun = 0;
-	pthread_t threads[JOBS_MAX];
-
-	while (begun + 1 < jobs && thread_begin(&threads[begun], play_next_stories, playing))
-		begun++;
-	play_next_stories(playing);
-	while (begun)
-		pthread_join(threads[--begun], NULL);
-}
-
-/* Why no story could be played at all; NULL: one could. */
-static const char *outage_obstacle(const struct outcome *outcome)
+/* Why no sequence could be run at all; NULL if one could. */
+static const char *fatal_error(const struct outcome *outcome)
 {
 	const char *why = "no story was played";
 
-	for (uint32_t i = 0; i < outcome->story_count; i++)
-		for (uint32_t play = 0; play < outcome->stories[i].play_count; play++) {
-			if (outcome->stories[i].plays[play].end_ns)
+	for (uint32_t i = 0; i < outcome->sequence_count; i++)
+		for (uint32_t run = 0; run < outcome->sequences[i].run_count; run++) {
+			if (outcome->sequences[i].runs[run].end_ns)
 				return NULL;
-			why = outcome->stories[i].plays[play].trouble;
+			why = outcome->sequences[i].runs[run].error;
 		}
 	return why;
 }
 
-bool outage_play(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size)
+bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size)
 {
-	struct playing playing = {.plan = plan, .outcome = outcome, .lock = PTHREAD_MUTEX_INITIALIZER};
-	const char *words;
+	struct outage_runner runner = {.plan = plan, .outcome = outcome, .lock = PTHREAD_MUTEX_INITIALIZER};
+	const char *phrase;
 
 	if (!open_outcome(outcome, plan, why, why_size)) {
 		outcome_free(outcome);
 		return false;
 	}
-	playing.scripts = stories_make(outcome, plan);
-	open_conf(&playing);
-	play_all(&playing);
-	close(playing.conf);
-	outcome->stopped = is_over(&playing) && !playing.is_hopeless;
-	words = outcome->stopped ? NULL : outage_obstacle(outcome);
-	if (!words)
+	runner.scripts = sequences_generate(outcome, plan);
+	open_conf(&runner);
+	parallel_for(&(struct parallel_loop){.count = (uint64_t)outcome->sequence_count * plan->seeds,
+					     .jobs = plan->jobs < JOBS_MAX ? plan->jobs : JOBS_MAX,
+					     .body = run_next,
+					     .ctx = &runner});
+	close(runner.conf);
+	outcome->stopped = is_over(&runner) && !runner.cannot_start;
+	phrase = outcome->stopped ? NULL : fatal_error(outcome);
+	if (!phrase)
 		return true;
-	snprintf(why, why_size, "%s", words);
+	snprintf(why, why_size, "%s", phrase);
 	outcome_free(outcome);
 	return false;
 }

@@ -7,20 +7,20 @@
 #include "sim/search/outage/durations.h"
 #include "sim/base/yaml_text.h"
 
-#define STORIES_MAX 512u
-#define UNTIL_REBOOT 999u /* times */
+#define SEQUENCES_MAX 512u
+#define UNTIL_REBOOT 999u /* a failure count that outlasts the run */
 #define MONITOR_MAX_S 3600u
-#define GROUPS_MAX 6u /* of services that fail; more would take more time than they tell */
-#define STOPS_MAX 12u /* of their other services */
+#define GROUPS_MAX 6u /* groups in which a service is made to fail; more add time but little information */
+#define STOPS_MAX 12u /* additional services whose stop is made to fail */
 
-struct story_making {
+struct sequence_generator {
 	struct outcome *outcome;
 	const struct outage_plan *plan;
-	struct story_script *scripts;
-	uint32_t runs; /* of the stories so far */
+	struct sequence_script *scripts;
+	uint32_t runs; /* planned so far */
 };
 
-static void *keep_stories(struct outcome *outcome, size_t count, size_t size)
+static void *outcome_alloc(struct outcome *outcome, size_t count, size_t size)
 {
 	void *memory = arena_alloc(&outcome->memory, count, size);
 
@@ -29,77 +29,77 @@ static void *keep_stories(struct outcome *outcome, size_t count, size_t size)
 	return memory;
 }
 
-static const char *keep_text(struct outcome *outcome, const char *text)
+static const char *copy_text(struct outcome *outcome, const char *text)
 {
-	return memcpy(keep_stories(outcome, strlen(text) + 1, 1), text, strlen(text) + 1);
+	return memcpy(outcome_alloc(outcome, strlen(text) + 1, 1), text, strlen(text) + 1);
 }
 
-/* ---- as a scenario ---- */
+/* ---- writing the scenario ---- */
 
-struct story_writing {
-	const struct story_making *making;
+struct sequence_writer {
+	const struct sequence_generator *generator;
 	FILE *to;
-	uint32_t step; /* the next one */
+	uint32_t step; /* index of the next step */
 };
 
-__attribute__((format(printf, 2, 3))) static void put_step(struct story_writing *writing, const char *format, ...)
+__attribute__((format(printf, 2, 3))) static void write_step(struct sequence_writer *writer, const char *format, ...)
 {
 	va_list values;
 
-	fputs("  - ", writing->to);
+	fputs("  - ", writer->to);
 	va_start(values, format);
-	vfprintf(writing->to, format, values);
+	vfprintf(writer->to, format, values);
 	va_end(values);
-	fputs("\n    settle: false\n", writing->to);
-	writing->step++;
+	fputs("\n    settle: false\n", writer->to);
+	writer->step++;
 }
 
-static uint32_t id_of(const struct story_writing *writing, uint32_t node)
+static uint32_t id_of(const struct sequence_writer *writer, uint32_t node)
 {
-	return writing->making->plan->cluster->nodes[node].nodeid;
+	return writer->generator->plan->cluster->nodes[node].nodeid;
 }
 
-/* The nodes of the bits, and the others. */
-static void put_partition(struct story_writing *writing, uint32_t part)
+/* Separates the nodes in the mask from the others. */
+static void write_partition(struct sequence_writer *writer, uint32_t partition)
 {
 	char text[OUTAGE_NODES_MAX * 14 + 16] = "[[";
-	uint32_t count = writing->making->outcome->node_count;
+	uint32_t count = writer->generator->outcome->node_count;
 
 	for (uint32_t side = 0; side < 2; side++) {
-		for (uint32_t node = 0, said = 0; node < count; node++)
-			if ((part >> node & 1) != side)
-				sprintf(text + strlen(text), "%s%u", said++ ? ", " : "", id_of(writing, node));
+		for (uint32_t node = 0, written = 0; node < count; node++)
+			if ((partition >> node & 1) != side)
+				sprintf(text + strlen(text), "%s%u", written++ ? ", " : "", id_of(writer, node));
 		strcat(text, side ? "]]" : "], [");
 	}
-	put_step(writing, "partition: %s", text);
+	write_step(writer, "partition: %s", text);
 }
 
-/* Nobody knows beforehand where the service runs: the command does nothing elsewhere. */
-static void put_failure(struct story_writing *writing, uint32_t service, const char *action, uint32_t times)
+/* The service's node is not known in advance, so the command runs on all nodes; it has no effect on the others. */
+static void write_failure(struct sequence_writer *writer, uint32_t service, const char *action, uint32_t times)
 {
-	const struct cib_service *told = &writing->making->outcome->services.services[service];
+	const struct cib_service *config = &writer->generator->outcome->services.services[service];
 
-	for (uint32_t node = 0; node < writing->making->outcome->node_count; node++)
-		put_step(writing, "run: {node: %u, command: [votesim-agent, fail, \"%s\", %s, \"%u\"%s]}",
-			 id_of(writing, node), told->id, action, times,
-			 told->kind == CIB_PROMOTABLE ? ", primary" : "");
+	for (uint32_t node = 0; node < writer->generator->outcome->node_count; node++)
+		write_step(writer, "run: {node: %u, command: [votesim-agent, fail, \"%s\", %s, \"%u\"%s]}",
+			   id_of(writer, node), config->id, action, times,
+			   config->kind == CIB_PROMOTABLE ? ", primary" : "");
 }
 
-/* A network that is gone takes the fencing devices with it, where they have none of their own. */
-static void put_lost_devices(struct story_writing *writing, uint32_t part)
+/* With --fencing-network same, a partition also makes the fencing devices unreachable. */
+static void write_lost_devices(struct sequence_writer *writer, uint32_t partition)
 {
-	if (writing->making->plan->reach != REACH_SAME)
+	if (writer->generator->plan->reach != REACH_SAME)
 		return;
-	for (uint32_t node = 0; node < writing->making->outcome->node_count; node++)
-		if (part >> node & 1)
-			put_step(
-				writing,
+	for (uint32_t node = 0; node < writer->generator->outcome->node_count; node++)
+		if (partition >> node & 1)
+			write_step(
+				writer,
 				"run: {node: %u, command: [votesim-agent, order, fencing, \"*\", %s, \"20\", \"1\"]}",
-				id_of(writing, node), writing->making->outcome->nodes[node]);
+				id_of(writer, node), writer->generator->outcome->nodes[node]);
 }
 
-/* The server of quorum devices notices after their timeout that a node is gone, and after 150 s at most. */
-static uint32_t device_more_s(const struct scenario *cluster)
+/* qnetd notices a lost node after the device's timeout, and after 150 s at most. */
+static uint32_t device_delay_s(const struct scenario *cluster)
 {
 	const struct vq_config *config = cluster->device ? cluster->nodes[0].config : NULL;
 	uint32_t timeout_s = config && config->given & VQ_KEY_DEVICE_TIMEOUT ? config->device_timeout_ms / 1000 : 0;
@@ -107,95 +107,95 @@ static uint32_t device_more_s(const struct scenario *cluster)
 	return timeout_s < 150 ? timeout_s : 150;
 }
 
-/* Each failure is noticed by the next monitor. */
-static uint32_t notice_more_s(const struct outcome *outcome, const struct outage_event *event)
+/* Each failure is detected by the next monitor operation. */
+static uint32_t detection_delay_s(const struct outcome *outcome, const struct outage_event *event)
 {
 	uint32_t interval_s = outcome->services.services[event->service].monitor_ms / 1000;
 
 	return (event->times ? event->times : 1) * (interval_s < MONITOR_MAX_S ? interval_s : MONITOR_MAX_S) +
-	       (uint32_t)STORY_MONITOR_LATER_S;
+	       (uint32_t)SEQUENCE_MONITOR_SLACK_S;
 }
 
-/* Until all that can follow has come. */
-static uint32_t wait_after_s(const struct story_making *making, const struct outage_event *event)
+/* Long enough for the cluster to finish reacting to the event. */
+static uint32_t wait_after_s(const struct sequence_generator *generator, const struct outage_event *event)
 {
 	enum outage_kind kind = event->kind;
-	static const uint32_t waits_s[OUTAGE_KIND_COUNT] = {[OUTAGE_SHORT_CUT] = 10,
+	static const uint32_t waits_s[OUTAGE_KIND_COUNT] = {[OUTAGE_BRIEF_SPLIT] = 10,
 							    [OUTAGE_POWER_LOSS] = 30,
 							    [OUTAGE_STOP_FAILS] = 1,
 							    [OUTAGE_FENCING_SILENT] = 1};
 
 	if (waits_s[kind])
 		return waits_s[kind];
-	return (kind == OUTAGE_ONE_BACK ? 150 : 90) + durations_more_s(making->outcome) +
-	       device_more_s(making->plan->cluster) +
-	       (kind == OUTAGE_SERVICE_FAILS ? notice_more_s(making->outcome, event) : 0);
+	return (kind == OUTAGE_ONE_BACK ? 150 : 90) + durations_extra_s(generator->outcome) +
+	       device_delay_s(generator->plan->cluster) +
+	       (kind == OUTAGE_SERVICE_FAILS ? detection_delay_s(generator->outcome, event) : 0);
 }
 
-static void put_event(struct story_writing *writing, const struct outage_event *event)
+static void write_event(struct sequence_writer *writer, const struct outage_event *event)
 {
 	switch (event->kind) {
 	case OUTAGE_CRASH:
-		put_step(writing, "crash: %u", id_of(writing, event->node));
+		write_step(writer, "crash: %u", id_of(writer, event->node));
 		break;
 	case OUTAGE_RETURN:
-		put_step(writing, "start: %u", id_of(writing, event->node));
+		write_step(writer, "start: %u", id_of(writer, event->node));
 		break;
-	case OUTAGE_CUT_OFF:
-	case OUTAGE_HALVES:
-	case OUTAGE_SHORT_CUT:
-		put_lost_devices(writing, event->part);
-		put_partition(writing, event->part);
+	case OUTAGE_ISOLATE:
+	case OUTAGE_EVEN_SPLIT:
+	case OUTAGE_BRIEF_SPLIT:
+		write_lost_devices(writer, event->partition);
+		write_partition(writer, event->partition);
 		break;
 	case OUTAGE_HEAL:
-		if (writing->making->plan->reach == REACH_SAME)
-			put_step(writing, "run: {node: %u, command: [votesim-agent, forget]}", id_of(writing, 0));
-		put_step(writing, "heal: all");
+		if (writer->generator->plan->reach == REACH_SAME)
+			write_step(writer, "run: {node: %u, command: [votesim-agent, forget]}", id_of(writer, 0));
+		write_step(writer, "heal: all");
 		break;
 	case OUTAGE_POWER_LOSS:
-		put_step(writing, "crash: all");
+		write_step(writer, "crash: all");
 		break;
 	case OUTAGE_ONE_BACK:
-		put_step(writing, "start: %u", id_of(writing, event->node));
+		write_step(writer, "start: %u", id_of(writer, event->node));
 		break;
 	case OUTAGE_SERVICE_FAILS:
-		put_failure(writing, event->service, event->times ? "monitor" : "check",
-			    event->times ? event->times : UNTIL_REBOOT);
+		write_failure(writer, event->service, event->times ? "monitor" : "check",
+			      event->times ? event->times : UNTIL_REBOOT);
 		break;
 	case OUTAGE_STOP_FAILS:
-		put_failure(writing, event->service, "stop", UNTIL_REBOOT);
+		write_failure(writer, event->service, "stop", UNTIL_REBOOT);
 		break;
 	case OUTAGE_FENCING_SILENT:
-		put_step(writing,
-			 "run: {node: %u, command: [votesim-agent, order, fencing, \"*\", \"*\", \"20\", \"1\"]}",
-			 id_of(writing, 0));
+		write_step(writer,
+			   "run: {node: %u, command: [votesim-agent, order, fencing, \"*\", \"*\", \"20\", \"1\"]}",
+			   id_of(writer, 0));
 		break;
 	case OUTAGE_KIND_COUNT:
 		break;
 	}
-	put_step(writing, "wait: %us", wait_after_s(writing->making, event));
+	write_step(writer, "wait: %us", wait_after_s(writer->generator, event));
 }
 
-/* States such as maintenance, which somebody set when all ran. */
-static void put_moments(struct story_writing *writing)
+/* Temporary states such as maintenance are set once everything is running. */
+static void write_temporary_states(struct sequence_writer *writer)
 {
-	const struct cib *cib = &writing->making->outcome->cib;
+	const struct cib *cib = &writer->generator->outcome->cib;
 	bool is_any = false;
 
 	for (uint32_t i = 0; i < cib->note_count; i++) {
 		if (cib->notes[i].set_command == NULL)
 			continue;
-		fprintf(writing->to, "  - run: {node: %u, command: ", id_of(writing, 0));
-		yaml_put_text(cib->notes[i].set_command, writing->to);
-		fputs("}\n    settle: false\n", writing->to);
-		writing->step++;
+		fprintf(writer->to, "  - run: {node: %u, command: ", id_of(writer, 0));
+		yaml_put_text(cib->notes[i].set_command, writer->to);
+		fputs("}\n    settle: false\n", writer->to);
+		writer->step++;
 		is_any = true;
 	}
 	if (is_any)
-		put_step(writing, "wait: 5s");
+		write_step(writer, "wait: 5s");
 }
 
-static void put_pacemaker(const struct outcome *outcome, FILE *to)
+static void write_pacemaker(const struct outcome *outcome, FILE *to)
 {
 	fputs("pacemaker: {cib: cib.xml, agents: stand-ins", to);
 	for (uint32_t i = 0; i < outcome->duration_count; i++) {
@@ -205,71 +205,72 @@ static void put_pacemaker(const struct outcome *outcome, FILE *to)
 	fputs(outcome->duration_count ? "]}\n" : "}\n", to);
 }
 
-/* What people would do then, and what comes of it. */
-static void put_command(struct story_writing *writing)
+/* The administrator's command, and time for it to take effect. */
+static void write_command(struct sequence_writer *writer)
 {
-	fprintf(writing->to, "  - run: {node: %u, command: ", id_of(writing, writing->making->plan->command_node));
-	yaml_put_text(writing->making->plan->command, writing->to);
-	fputs("}\n    settle: false\n", writing->to);
-	writing->step++;
-	put_step(writing, "wait: %us",
-		 180 + durations_more_s(writing->making->outcome)); /* fencing that fails takes its time */
+	fprintf(writer->to, "  - run: {node: %u, command: ", id_of(writer, writer->generator->plan->command_node));
+	yaml_put_text(writer->generator->plan->command, writer->to);
+	fputs("}\n    settle: false\n", writer->to);
+	writer->step++;
+	write_step(writer, "wait: %us",
+		   180 + durations_extra_s(writer->generator->outcome)); /* failed fencing is slow */
 }
 
-static const char *write_scenario(struct story_making *making, const struct outcome_story *story,
-				  struct story_script *script)
+static const char *write_scenario(struct sequence_generator *generator, const struct outcome_sequence *sequence,
+				  struct sequence_script *script)
 {
 	char *text = NULL;
-	const char *kept;
+	const char *copy;
 	size_t size;
-	struct story_writing writing = {.making = making, .to = open_memstream(&text, &size)};
+	struct sequence_writer writer = {.generator = generator, .to = open_memstream(&text, &size)};
 
-	if (!writing.to)
+	if (!writer.to)
 		memory_out();
-	fprintf(writing.to, "scenario: %s\ntags: [programs]\ncluster: {corosync_conf: corosync.conf}\n", story->name);
-	put_pacemaker(making->outcome, writing.to);
-	fputs("steps:\n  - start: {nodes: all, together: true}\n  - wait: 5s\n", writing.to);
-	writing.step = 2;
-	put_moments(&writing);
-	for (uint32_t i = 0; i < story->event_count; i++) {
-		script->steps[i] = writing.step;
-		put_event(&writing, &story->events[i]);
-		if (making->plan->command && i == making->plan->command_event) {
-			put_command(&writing);
+	fprintf(writer.to, "scenario: %s\ntags: [programs]\ncluster: {corosync_conf: corosync.conf}\n",
+		sequence->name);
+	write_pacemaker(generator->outcome, writer.to);
+	fputs("steps:\n  - start: {nodes: all, together: true}\n  - wait: 5s\n", writer.to);
+	writer.step = 2;
+	write_temporary_states(&writer);
+	for (uint32_t i = 0; i < sequence->event_count; i++) {
+		script->steps[i] = writer.step;
+		write_event(&writer, &sequence->events[i]);
+		if (generator->plan->command && i == generator->plan->command_event) {
+			write_command(&writer);
 			break;
 		}
 	}
-	script->last = writing.step;
-	put_step(&writing, "wait: 1s");
-	if (fclose(writing.to) != 0)
+	script->last = writer.step;
+	write_step(&writer, "wait: 1s");
+	if (fclose(writer.to) != 0)
 		memory_out();
-	kept = keep_text(making->outcome, text);
+	copy = copy_text(generator->outcome, text);
 	free(text);
-	return kept;
+	return copy;
 }
 
-/* ---- which ---- */
+/* ---- events ---- */
 
 static struct outage_event on_node(enum outage_kind kind, uint32_t node)
 {
-	return (struct outage_event){kind, node, OUTAGE_NOBODY, 0,
-				     kind == OUTAGE_CUT_OFF || kind == OUTAGE_SHORT_CUT ? UINT32_C(1) << node : 0};
+	return (struct outage_event){kind, node, OUTAGE_NONE, 0,
+				     kind == OUTAGE_ISOLATE || kind == OUTAGE_BRIEF_SPLIT ? UINT32_C(1) << node : 0};
 }
 
-static struct outage_event on_all(enum outage_kind kind, uint32_t part)
+static struct outage_event on_all(enum outage_kind kind, uint32_t partition)
 {
-	return (struct outage_event){kind, OUTAGE_NOBODY, OUTAGE_NOBODY, 0, part};
+	return (struct outage_event){kind, OUTAGE_NONE, OUTAGE_NONE, 0, partition};
 }
 
 static struct outage_event on_service(enum outage_kind kind, uint32_t service, uint32_t times)
 {
-	return (struct outage_event){kind, OUTAGE_NOBODY, service, times, 0};
+	return (struct outage_event){kind, OUTAGE_NONE, service, times, 0};
 }
 
-/* Only a side with quorum ends the other, unless quorum is ignored. */
+/* Only a quorate partition fences, unless no-quorum-policy says otherwise. */
 static bool can_both_act(const struct outcome *outcome, enum outage_kind kind)
 {
-	if (outcome->node_count == 2 || kind == OUTAGE_HALVES)
+	if (outcome->node_count == 2 || kind == OUTAGE_EVEN_SPLIT)
 		return true;
 	for (uint32_t i = 0; i < outcome->cib.note_count; i++)
 		if (strcmp(outcome->cib.notes[i].code, "no-quorum-policy") == 0)
@@ -277,141 +278,147 @@ static bool can_both_act(const struct outcome *outcome, enum outage_kind kind)
 	return false;
 }
 
-/* Both sides act on a cut: who ends whom, or which side is quicker while a short one lasts, differs from run to run. */
+/* When both partitions act, the seed decides which fences first, or which is quicker during a brief split. */
 static bool is_race(const struct outcome *outcome, enum outage_kind kind)
 {
 	return can_both_act(outcome, kind) &&
-	       (kind == OUTAGE_SHORT_CUT || (outcome->fences && (kind == OUTAGE_CUT_OFF || kind == OUTAGE_HALVES)));
+	       (kind == OUTAGE_BRIEF_SPLIT ||
+		(outcome->fences && (kind == OUTAGE_ISOLATE || kind == OUTAGE_EVEN_SPLIT)));
 }
 
-/* ---- how many ---- */
+/* ---- the time budget ---- */
 
-#define CORE_MS 150000u  /* of processor time for all, where nobody asked for more: two cores take half of that */
-#define STORIES_LEAST 8u /* those without a service's own failures, of two nodes */
-/* The same of a CIB with states of the moment, as it is today: the page has more to tell without them. */
-#define TODAY_MS 40000u
-#define TODAY_LEAST 3u
+#define BUDGET_MS 150000u /* CPU budget in quick mode */
+#define SEQUENCES_MIN 8u  /* always run: covers the node and network failures of two nodes */
+/* The same limits for a CIB with its temporary states; most of the budget goes to the runs without them. */
+#define BRIEF_BUDGET_MS 40000u
+#define BRIEF_SEQUENCES_MIN 3u
 
 /* Measured on a processor of 2020. */
-uint32_t stories_run_ms(const struct outcome *outcome)
+uint32_t sequences_run_ms(const struct outcome *outcome)
 {
 	return outcome->node_count * (1600 + 180 * outcome->services.count);
 }
 
-/* Stories that are played more than once count as often. */
-static bool has_time(const struct story_making *making, bool by_chance)
+/* A sequence with a race counts once per seed. */
+static bool within_budget(const struct sequence_generator *generator, bool has_race)
 {
-	const struct outcome *outcome = making->outcome;
-	uint32_t runs = making->runs + (by_chance ? making->plan->seeds : 1);
+	const struct outcome *outcome = generator->outcome;
+	uint32_t runs = generator->runs + (has_race ? generator->plan->seeds : 1);
 
-	return !making->plan->is_quick || outcome->story_count < (outcome->is_brief ? TODAY_LEAST : STORIES_LEAST) ||
-	       runs * stories_run_ms(outcome) < (outcome->is_brief ? TODAY_MS : CORE_MS);
+	return !generator->plan->is_quick ||
+	       outcome->sequence_count < (outcome->is_brief ? BRIEF_SEQUENCES_MIN : SEQUENCES_MIN) ||
+	       runs * sequences_run_ms(outcome) < (outcome->is_brief ? BRIEF_BUDGET_MS : BUDGET_MS);
 }
 
-/* Returns its index. `first`: see struct story_script. */
-__attribute__((format(printf, 5, 6))) static uint32_t add(struct story_making *making,
+/* Returns the sequence's index, or OUTAGE_NONE if it is over budget. `first`: see struct sequence_script. */
+__attribute__((format(printf, 5, 6))) static uint32_t add(struct sequence_generator *generator,
 							  const struct outage_event *events, uint32_t count,
 							  uint32_t first, const char *format, ...)
 {
-	struct outcome *outcome = making->outcome;
-	struct outcome_story *story = &outcome->stories[outcome->story_count];
-	struct story_script *script = &making->scripts[outcome->story_count];
+	struct outcome *outcome = generator->outcome;
+	struct outcome_sequence *sequence = &outcome->sequences[outcome->sequence_count];
+	struct sequence_script *script = &generator->scripts[outcome->sequence_count];
 	char name[1024];
 	va_list values;
-	bool by_chance = false;
+	bool has_race = false;
 
 	for (uint32_t i = 0; i < count; i++)
-		by_chance |= is_race(outcome, events[i].kind);
-	if (outcome->story_count == STORIES_MAX || !has_time(making, by_chance)) {
-		outcome->left_out++;
-		return OUTAGE_NOBODY;
+		has_race |= is_race(outcome, events[i].kind);
+	if (outcome->sequence_count == SEQUENCES_MAX || !within_budget(generator, has_race)) {
+		outcome->omitted++;
+		return OUTAGE_NONE;
 	}
-	making->runs += by_chance ? making->plan->seeds : 1;
+	generator->runs += has_race ? generator->plan->seeds : 1;
 	va_start(values, format);
 	vsnprintf(name, sizeof name, format, values);
 	va_end(values);
 	memcpy(script->events, events, count * sizeof *events);
 	script->first = first;
-	script->by_chance = by_chance;
-	*story = (struct outcome_story){.name = keep_text(outcome, name),
-					.event_count = count,
-					.events = script->events,
-					.plays = keep_stories(outcome, making->plan->seeds, sizeof *story->plays),
-					.needless_by = OUTAGE_NOBODY};
-	story->scenario = write_scenario(making, story, script);
-	return outcome->story_count++;
+	script->has_race = has_race;
+	*sequence = (struct outcome_sequence){
+		.name = copy_text(outcome, name),
+		.event_count = count,
+		.events = script->events,
+		.runs = outcome_alloc(outcome, generator->plan->seeds, sizeof *sequence->runs),
+		.redundant_with = OUTAGE_NONE};
+	sequence->scenario = write_scenario(generator, sequence, script);
+	return outcome->sequence_count++;
 }
 
-#define ADD(making, first, events, ...) add(making, events, sizeof(events) / sizeof *(events), first, __VA_ARGS__)
+#define ADD(generator, first, events, ...) \
+	add(generator, events, sizeof(events) / sizeof *(events), first, __VA_ARGS__)
 
-static void add_network(struct story_making *making, uint32_t *cuts)
+static void add_network(struct sequence_generator *generator, uint32_t *cuts)
 {
-	const struct outcome *outcome = making->outcome;
+	const struct outcome *outcome = generator->outcome;
 	uint32_t half = (UINT32_C(1) << outcome->node_count / 2) - 1;
 
 	if (outcome->node_count == 2 || outcome->node_count > 3)
-		cuts[0] =
-			ADD(making, OUTAGE_NOBODY,
-			    ((struct outage_event[]){on_all(OUTAGE_HALVES, half), on_all(OUTAGE_HEAL, 0)}), "split");
+		cuts[0] = ADD(generator, OUTAGE_NONE,
+			      ((struct outage_event[]){on_all(OUTAGE_EVEN_SPLIT, half), on_all(OUTAGE_HEAL, 0)}),
+			      "split");
 	for (uint32_t node = 0; outcome->node_count > 2 && node < outcome->node_count; node++)
-		cuts[node] = ADD(making, OUTAGE_NOBODY,
-				 ((struct outage_event[]){on_node(OUTAGE_CUT_OFF, node), on_all(OUTAGE_HEAL, 0)}),
+		cuts[node] = ADD(generator, OUTAGE_NONE,
+				 ((struct outage_event[]){on_node(OUTAGE_ISOLATE, node), on_all(OUTAGE_HEAL, 0)}),
 				 "cut-off-%s", outcome->nodes[node]);
 }
 
-static void add_crashes(struct story_making *making, uint32_t *crashes)
+static void add_crashes(struct sequence_generator *generator, uint32_t *crashes)
 {
-	const struct outcome *outcome = making->outcome;
+	const struct outcome *outcome = generator->outcome;
 
 	for (uint32_t node = 0; node < outcome->node_count; node++)
 		crashes[node] =
-			ADD(making, OUTAGE_NOBODY,
+			ADD(generator, OUTAGE_NONE,
 			    ((struct outage_event[]){on_node(OUTAGE_CRASH, node), on_node(OUTAGE_RETURN, node)}),
 			    "crash-%s", outcome->nodes[node]);
-	if (making->outcome->is_brief)
+	if (generator->outcome->is_brief)
 		return;
 	for (uint32_t node = 0; node < outcome->node_count; node++)
-		ADD(making, OUTAGE_NOBODY,
+		ADD(generator, OUTAGE_NONE,
 		    ((struct outage_event[]){on_all(OUTAGE_POWER_LOSS, 0), on_node(OUTAGE_ONE_BACK, node)}),
 		    "power-loss-%s-back", outcome->nodes[node]);
-	/* Between two nodes it is the same cut. */
+	/* With two nodes, isolating either one is the same split. */
 	for (uint32_t node = 0; node < (outcome->node_count == 2 ? 1 : outcome->node_count); node++)
-		ADD(making, OUTAGE_NOBODY,
-		    ((struct outage_event[]){on_node(OUTAGE_SHORT_CUT, node), on_all(OUTAGE_HEAL, 0)}),
+		ADD(generator, OUTAGE_NONE,
+		    ((struct outage_event[]){on_node(OUTAGE_BRIEF_SPLIT, node), on_all(OUTAGE_HEAL, 0)}),
 		    "short-cut-%s", outcome->nodes[node]);
 	for (uint32_t node = 0; outcome->fences && node < outcome->node_count; node++)
-		ADD(making, OUTAGE_NOBODY,
+		ADD(generator, OUTAGE_NONE,
 		    ((struct outage_event[]){on_all(OUTAGE_FENCING_SILENT, 0), on_node(OUTAGE_CRASH, node)}),
 		    "no-fencing-crash-%s", outcome->nodes[node]);
 }
 
-/* The last service of a group that can fail alone: what stands before it has to be moved with it. One that nobody looks
- * after tells nothing, unless all are such. */
+/*
+ * The service of a group that is made to fail: the last one that is not a clone, because those before it must move
+ * with it. Services with a monitor are preferred, since other failures go undetected.
+ */
 static uint32_t service_of(const struct cib_services *services, uint32_t together)
 {
-	uint32_t found = OUTAGE_NOBODY;
+	uint32_t found = OUTAGE_NONE;
 
 	for (uint32_t i = 0; i < services->count; i++)
 		if (services->services[i].colocation == together && services->services[i].kind != CIB_CLONE &&
-		    (found == OUTAGE_NOBODY || services->services[i].monitor_ms ||
+		    (found == OUTAGE_NONE || services->services[i].monitor_ms ||
 		     !services->services[found].monitor_ms))
 			found = i;
 	return found;
 }
 
-/* It hangs: what is dead needs no stop. */
-static void add_stop_failure(struct story_making *making, uint32_t service)
+/* The service hangs instead of dying, because a dead one would need no stop. */
+static void add_stop_failure(struct sequence_generator *generator, uint32_t service)
 {
-	ADD(making, OUTAGE_NOBODY,
+	ADD(generator, OUTAGE_NONE,
 	    ((struct outage_event[]){on_service(OUTAGE_STOP_FAILS, service, 0),
 				     on_service(OUTAGE_SERVICE_FAILS, service, 0)}),
-	    "%s-fails-and-does-not-stop", making->outcome->services.services[service].id);
+	    "%s-fails-and-does-not-stop", generator->outcome->services.services[service].id);
 }
 
-/* Each service has a stop of its own, which the file may tell Pacemaker to take for done. */
-static void add_other_stops(struct story_making *making)
+/* Each service has its own stop operation, whose failure the CIB may tell Pacemaker to ignore. */
+static void add_other_stops(struct sequence_generator *generator)
 {
-	const struct cib_services *services = &making->outcome->services;
+	const struct cib_services *services = &generator->outcome->services;
 
 	for (uint32_t i = 0, added = 0; i < services->count && added < STOPS_MAX; i++) {
 		const struct cib_service *service = &services->services[i];
@@ -420,64 +427,65 @@ static void add_other_stops(struct story_making *making)
 		    service_of(services, service->colocation) == i)
 			continue;
 		added++;
-		add_stop_failure(making, i);
+		add_stop_failure(generator, i);
 	}
 }
 
-static void add_services(struct story_making *making)
+static void add_services(struct sequence_generator *generator)
 {
-	const struct cib_services *services = &making->outcome->services;
+	const struct cib_services *services = &generator->outcome->services;
 
 	for (uint32_t group = 0, added = 0; group < services->colocation_count && added < GROUPS_MAX; group++) {
 		uint32_t service = service_of(services, group);
-		const char *id = service == OUTAGE_NOBODY ? "" : services->services[service].id;
+		const char *id = service == OUTAGE_NONE ? "" : services->services[service].id;
 
-		if (service == OUTAGE_NOBODY)
+		if (service == OUTAGE_NONE)
 			continue;
 		added++;
-		ADD(making, OUTAGE_NOBODY, ((struct outage_event[]){on_service(OUTAGE_SERVICE_FAILS, service, 1)}),
+		ADD(generator, OUTAGE_NONE, ((struct outage_event[]){on_service(OUTAGE_SERVICE_FAILS, service, 1)}),
 		    "%s-fails", id);
-		if (making->outcome->is_brief)
+		if (generator->outcome->is_brief)
 			continue;
-		ADD(making, OUTAGE_NOBODY, ((struct outage_event[]){on_service(OUTAGE_SERVICE_FAILS, service, 3)}),
+		ADD(generator, OUTAGE_NONE, ((struct outage_event[]){on_service(OUTAGE_SERVICE_FAILS, service, 3)}),
 		    "%s-fails-3-times", id);
-		add_stop_failure(making, service);
+		add_stop_failure(generator, service);
 	}
-	if (!making->outcome->is_brief)
-		add_other_stops(making);
+	if (!generator->outcome->is_brief)
+		add_other_stops(generator);
 }
 
-/* A second failure while the first lasts. */
-static void add_pairs(struct story_making *making, const uint32_t *cuts, const uint32_t *crashes)
+/* A second failure while the first persists. */
+static void add_pairs(struct sequence_generator *generator, const uint32_t *cuts, const uint32_t *crashes)
 {
-	const struct outcome *outcome = making->outcome;
+	const struct outcome *outcome = generator->outcome;
 
 	for (uint32_t one = 0; one < outcome->node_count; one++)
 		for (uint32_t other = 0; other < outcome->node_count; other++) {
 			if (one == other)
 				continue;
-			ADD(making, crashes[one],
+			ADD(generator, crashes[one],
 			    ((struct outage_event[]){on_node(OUTAGE_CRASH, one), on_node(OUTAGE_CRASH, other),
 						     on_node(OUTAGE_RETURN, one)}),
 			    "crash-%s-then-%s", outcome->nodes[one], outcome->nodes[other]);
 			if (outcome->node_count > 2)
-				ADD(making, cuts[one],
-				    ((struct outage_event[]){on_node(OUTAGE_CUT_OFF, one),
+				ADD(generator, cuts[one],
+				    ((struct outage_event[]){on_node(OUTAGE_ISOLATE, one),
 							     on_node(OUTAGE_CRASH, other), on_all(OUTAGE_HEAL, 0)}),
 				    "cut-off-%s-then-crash-%s", outcome->nodes[one], outcome->nodes[other]);
 		}
 }
 
-const struct story_script *stories_make(struct outcome *outcome, const struct outage_plan *plan)
+const struct sequence_script *sequences_generate(struct outcome *outcome, const struct outage_plan *plan)
 {
 	uint32_t cuts[OUTAGE_NODES_MAX], crashes[OUTAGE_NODES_MAX];
-	struct story_making making = {outcome, plan, keep_stories(outcome, STORIES_MAX, sizeof *making.scripts), 0};
+	struct sequence_generator generator = {outcome, plan,
+					       outcome_alloc(outcome, SEQUENCES_MAX, sizeof *generator.scripts), 0};
 
-	outcome->stories = keep_stories(outcome, STORIES_MAX, sizeof *outcome->stories);
-	add_network(&making, cuts);
-	add_crashes(&making, crashes);
-	add_services(&making);
+	outcome->sequences = outcome_alloc(outcome, SEQUENCES_MAX, sizeof *outcome->sequences);
+	add_network(&generator, cuts);
+	add_crashes(&generator, crashes);
+	add_services(&generator);
 	if (plan->events > 1 && !outcome->is_brief)
-		add_pairs(&making, cuts, crashes);
-	return making.scripts;
+		add_pairs(&generator, cuts, crashes);
+	return generator.scripts;
 }

@@ -1,24 +1,24 @@
-/* Which stories are tried, and each as a scenario. */
+/* Generates the fault sequences, each with its scenario. */
 #ifndef SIM_SEARCH_OUTAGE_OUTAGE_SEQUENCES_H
 #define SIM_SEARCH_OUTAGE_OUTAGE_SEQUENCES_H
 
 #include "sim/search/outage/outcome.h"
 
-#define STORY_EVENTS_MAX 4u
-#define STORY_MONITOR_LATER_S 60ull /* a kept story holds with a monitor that comes so much later, too */
+#define SEQUENCE_EVENTS_MAX 4u
+#define SEQUENCE_MONITOR_SLACK_S 60ull /* slack, so that a saved scenario passes with a longer monitor interval */
 
-struct story_script { /* what belongs to a story, and nobody else needs */
-	struct outage_event events[STORY_EVENTS_MAX];
-	uint32_t steps[STORY_EVENTS_MAX]; /* of the scenario: each event begins with it */
-	uint32_t last;                    /* step: with its begin the story is over */
-	bool by_chance;                   /* both sides act at once: more than one play tells more */
-	uint32_t first;                   /* the story that begins with the same failure; OUTAGE_NOBODY: none */
+struct sequence_script { /* what only the runner needs to know about a sequence */
+	struct outage_event events[SEQUENCE_EVENTS_MAX];
+	uint32_t steps[SEQUENCE_EVENTS_MAX]; /* the first scenario step of each event */
+	uint32_t last;                       /* the sequence ends when this step begins */
+	bool has_race;                       /* both partitions act at once, so the result depends on the seed */
+	uint32_t first;                      /* the sequence with only the first of its failures, or OUTAGE_NONE */
 };
 
-/* Fills in outcome->stories, those first whose findings matter most; scripts go with them. */
-const struct story_script *stories_make(struct outcome *outcome, const struct outage_plan *plan);
+/* Fills in outcome->sequences, the most important first. Returns their scripts, in the same order. */
+const struct sequence_script *sequences_generate(struct outcome *outcome, const struct outage_plan *plan);
 
-/* What a run costs, of processor time. */
-uint32_t stories_run_ms(const struct outcome *outcome);
+/* The estimated CPU time of one run. */
+uint32_t sequences_run_ms(const struct outcome *outcome);
 
 #endif

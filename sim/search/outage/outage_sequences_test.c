@@ -29,18 +29,18 @@ static void read_without_files(const char *scenario, struct scenario_set *set)
 static enum verb verb_of(enum outage_kind kind)
 {
 	static const enum verb verbs[OUTAGE_KIND_COUNT] = {
-		[OUTAGE_CRASH] = VERB_CRASH,         [OUTAGE_RETURN] = VERB_START,
-		[OUTAGE_CUT_OFF] = VERB_PARTITION,   [OUTAGE_HALVES] = VERB_PARTITION,
-		[OUTAGE_SHORT_CUT] = VERB_PARTITION, [OUTAGE_HEAL] = VERB_HEAL,
-		[OUTAGE_POWER_LOSS] = VERB_CRASH,    [OUTAGE_ONE_BACK] = VERB_START,
-		[OUTAGE_SERVICE_FAILS] = VERB_RUN,   [OUTAGE_STOP_FAILS] = VERB_RUN,
+		[OUTAGE_CRASH] = VERB_CRASH,           [OUTAGE_RETURN] = VERB_START,
+		[OUTAGE_ISOLATE] = VERB_PARTITION,     [OUTAGE_EVEN_SPLIT] = VERB_PARTITION,
+		[OUTAGE_BRIEF_SPLIT] = VERB_PARTITION, [OUTAGE_HEAL] = VERB_HEAL,
+		[OUTAGE_POWER_LOSS] = VERB_CRASH,      [OUTAGE_ONE_BACK] = VERB_START,
+		[OUTAGE_SERVICE_FAILS] = VERB_RUN,     [OUTAGE_STOP_FAILS] = VERB_RUN,
 		[OUTAGE_FENCING_SILENT] = VERB_RUN,
 	};
 
 	return verbs[kind];
 }
 
-static void stories_are_scenarios(void **state)
+static void sequences_are_scenarios(void **state)
 {
 	struct scenario_set nodes, set;
 	char message[1024];
@@ -49,21 +49,21 @@ static void stories_are_scenarios(void **state)
 				  .services = {.count = 2, .colocation_count = 2, .services = services},
 				  .fences = true};
 	struct outage_plan plan = {.events = 2, .seeds = 1};
-	const struct story_script *scripts;
+	const struct sequence_script *scripts;
 
 	(void)state;
 	assert_int_equal(scenario_parse(cluster, strlen(cluster), "t.yaml", &nodes, message, sizeof message), 0);
 	plan.cluster = nodes.scenarios;
-	scripts = stories_make(&outcome, &plan);
-	assert_int_equal(outcome.story_count, 3 + 3 + 3 + 3 + 3 + 3 + 6 + 6);
-	for (uint32_t i = 0; i < outcome.story_count; i++) {
-		const struct outcome_story *story = &outcome.stories[i];
+	scripts = sequences_generate(&outcome, &plan);
+	assert_int_equal(outcome.sequence_count, 3 + 3 + 3 + 3 + 3 + 3 + 6 + 6);
+	for (uint32_t i = 0; i < outcome.sequence_count; i++) {
+		const struct outcome_sequence *sequence = &outcome.sequences[i];
 
-		read_without_files(story->scenario, &set);
+		read_without_files(sequence->scenario, &set);
 		assert_int_equal(set.scenarios->step_count, scripts[i].last + 1);
-		for (uint32_t event = 0; event < story->event_count; event++)
+		for (uint32_t event = 0; event < sequence->event_count; event++)
 			assert_int_equal(set.scenarios->steps[scripts[i].steps[event]].verb,
-					 verb_of(story->events[event].kind));
+					 verb_of(sequence->events[event].kind));
 		scenario_free(&set);
 	}
 	scenario_free(&nodes);
@@ -88,13 +88,13 @@ static void what_would_take_too_long_is_left_out(void **state)
 		many[i] = many[0];
 	assert_int_equal(scenario_parse(cluster, strlen(cluster), "t.yaml", &nodes, message, sizeof message), 0);
 	plan.cluster = nodes.scenarios;
-	(void)stories_make(&all, &plan);
-	assert_int_equal(all.left_out, 0);
+	(void)sequences_generate(&all, &plan);
+	assert_int_equal(all.omitted, 0);
 	plan.is_quick = true;
-	(void)stories_make(&quick, &plan);
-	assert_int_equal(quick.story_count, 8);
-	assert_int_equal(quick.left_out, all.story_count - 8);
-	assert_string_equal(quick.stories[0].name, all.stories[0].name);
+	(void)sequences_generate(&quick, &plan);
+	assert_int_equal(quick.sequence_count, 8);
+	assert_int_equal(quick.omitted, all.sequence_count - 8);
+	assert_string_equal(quick.sequences[0].name, all.sequences[0].name);
 	scenario_free(&nodes);
 	outcome_free(&all);
 	outcome_free(&quick);
@@ -102,7 +102,7 @@ static void what_would_take_too_long_is_left_out(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(stories_are_scenarios),
+	const struct CMUnitTest tests[] = {cmocka_unit_test(sequences_are_scenarios),
 					   cmocka_unit_test(what_would_take_too_long_is_left_out)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

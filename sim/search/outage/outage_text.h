@@ -1,80 +1,66 @@
-/*
- * Pieces of text that the page as text, as JSON and as HTML share. All is kept with the telling.
- */
+/* Descriptions of failures and findings, and the advice for them. All strings live in the analysis's arena. */
 #ifndef SIM_SEARCH_OUTAGE_OUTAGE_TEXT_H
 #define SIM_SEARCH_OUTAGE_OUTAGE_TEXT_H
 
 #include "sim/search/outage/outage_analysis.h"
 
-/* "9 s", "7 to 12 s", "5 min" */
-const char *tell_seconds(struct tell *tell, uint64_t least_ns, uint64_t most_ns);
-/* "alfa", "alfa and bravo"; word: "and", "or" */
-const char *tell_node_names(struct tell *tell, uint32_t nodes, const char *word);
+/* "9 s", "7 to 12 s" */
+const char *describe_seconds(struct outage_analysis *analysis, uint64_t min_ns, uint64_t max_ns);
+/* "alfa", "alfa and bravo"; `word` is "and" or "or" */
+const char *describe_nodes(struct outage_analysis *analysis, uint32_t nodes, const char *word);
 /* "alfa | bravo charlie" */
-const char *tell_parts(struct tell *tell, uint32_t part);
+const char *describe_split(struct outage_analysis *analysis, uint32_t partition);
 /* "disk, fs and ip" */
-const char *tell_services(struct tell *tell, const struct tell_group *group);
-/* Those that never ran; of many the first ones, and how many more. */
-const char *tell_idle(struct tell *tell);
+const char *describe_services(struct outage_analysis *analysis, const struct outage_group *group);
+/* The services that never ran; a long list is shortened. */
+const char *describe_idle(struct outage_analysis *analysis);
 
-/* A row of the table: stable for programs, and as people read it. */
-const char *tell_failure_id(struct tell *tell, const struct tell_failure *failure);
-const char *tell_failure_words(struct tell *tell, const struct tell_failure *failure);
-/* A cell: "away 9 s, then on bravo" */
-const char *tell_cell_words(struct tell *tell, const struct tell_cell *cell);
-bool tell_cell_is_bad(const struct tell_cell *cell);
+/* A row of the impact table: its stable id, and its label. */
+const char *impact_row_id(struct outage_analysis *analysis, const struct outage_failure *failure);
+const char *describe_failure(struct outage_analysis *analysis, const struct outage_failure *failure);
+/* "down 9 s, then on bravo" */
+const char *describe_impact(struct outage_analysis *analysis, const struct impact_cell *cell);
+bool impact_is_bad(const struct impact_cell *cell);
 
-/* What happens: "alfa crashes" */
-const char *tell_happening(struct tell *tell, const struct outage_event *event);
-/* "the two nodes lose each other": all events that led to a finding */
-const char *tell_when(struct tell *tell, const struct tell_finding *finding);
+/* "alfa crashes" */
+const char *describe_outage_event(struct outage_analysis *analysis, const struct outage_event *event);
+/* The events that led to a finding: "the network between the two nodes fails" */
+const char *describe_cause(struct outage_analysis *analysis, const struct outage_finding *finding);
 /* "disk and fs run on alfa and bravo at the same time, for 121 s" */
-const char *tell_finding_words(struct tell *tell, const struct tell_finding *finding);
-const char *tell_trouble_id(enum tell_trouble trouble);
+const char *describe_problem(struct outage_analysis *analysis, const struct outage_finding *finding);
+const char *outage_problem_id(enum outage_problem problem);
 
-/* What corosync says to its file; NULL: nothing. */
-const char *tell_remark(struct tell *tell);
-/* What crm_verify says that matters, a line each; "": nothing. */
-const char *tell_verdict(struct tell *tell);
+/* corosync's complaint about corosync.conf, or NULL. */
+const char *describe_conf_warning(struct outage_analysis *analysis);
+/* crm_verify's warnings and errors, one per line; "" if there are none. */
+const char *describe_crm_verify(struct outage_analysis *analysis);
 
-/* What is real and what is not, in so many sentences. */
-#define TELL_TRUST_COUNT 3u
-const char *tell_trust(struct tell *tell, uint32_t number);
+/* Sentences on what is real in the simulation and what is not. */
+#define LIMITATION_COUNT 3u
+const char *describe_limitation(struct outage_analysis *analysis, uint32_t number);
 
-struct tell_moment {
-	uint64_t ns;
-	const char *words;
+/* ---- outage_advice.c ---- */
+
+#define ADVICE_MAX 4u
+struct outage_advice {
+	const char *text;
+	const char *command;          /* shell command, or NULL */
+	const char *change;           /* the equivalent argument of --try, or NULL */
+	bool recovers;                /* the command is run after the failure, to recover from it */
+	const char *also[ADVICE_MAX]; /* further arguments of --try; NULL-terminated */
 };
-/* What happened around a finding, in the order of time. */
-struct tell_moment *tell_timeline(struct tell *tell, const struct tell_finding *finding, uint32_t *count);
+/* Fills `list` with the candidates, the most likely first, and returns their number. */
+uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage_finding *finding,
+			   struct outage_advice *list);
+/* Combines the candidates that have a `change`. The result has none unless there are at least two. */
+struct outage_advice advice_combine(struct outage_analysis *analysis, const struct outage_advice *list,
+				    uint32_t count);
+/* The advice that was selected for the finding. */
+struct outage_advice advice_selected(struct outage_analysis *analysis, const struct outage_finding *finding);
+/* The result of verifying the advice; NULL unless it helped. */
+const char *describe_trial(struct outage_analysis *analysis, const struct outage_finding *finding);
 
-/* ---- tell_advice.c ---- */
-
-#define TELL_ADVICES_MAX 4u
-struct tell_advice {
-	const char *words;                  /* what to do */
-	const char *command;                /* of a shell; NULL: there is none */
-	const char *mend;                   /* for --try; NULL: none shows it */
-	bool ends_it;                       /* the command alone, after the failure */
-	const char *also[TELL_ADVICES_MAX]; /* what has to be in place, too; then NULL */
-};
-/* All that could help, the likeliest first; how many. */
-uint32_t tell_advices(struct tell *tell, const struct tell_finding *finding, struct tell_advice *list);
-/* All of these that can be in place beforehand, as one; its mend is NULL where there are no two. */
-struct tell_advice tell_all_advices(struct tell *tell, const struct tell_advice *list, uint32_t count);
-/* The one that is given. */
-struct tell_advice tell_advice(struct tell *tell, const struct tell_finding *finding);
-/* "with that in place the same failure does no harm"; NULL: it was not tried. */
-const char *tell_tried(struct tell *tell, const struct tell_finding *finding);
-
-/* Who is left after a split, where a device waits for a random time; NULL: none does. */
-const char *tell_chance(struct tell *tell);
-
-/* ---- tell_commands.c ---- */
-
-/* What shows the page with the advice in place; NULL: nothing does. */
-const char *tell_try_command(struct tell *tell, const struct tell_advice *advice);
-/* What runs the scenario of a finding; NULL: none was saved. */
-const char *tell_test_command(struct tell *tell, const struct tell_finding *finding);
+/* A note that a random fencing delay decides which node survives a split; NULL if there is no such delay. */
+const char *describe_random_delay(struct outage_analysis *analysis);
 
 #endif

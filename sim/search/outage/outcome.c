@@ -1,25 +1,25 @@
 #include "sim/search/outage/outcome.h"
 
-uint32_t outcome_where(const struct outcome_play *play, uint32_t service, bool promoted, uint64_t at_ns)
+uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool promoted, uint64_t at_ns)
 {
 	uint32_t nodes = 0;
 
-	for (uint32_t i = 0; i < play->stay_count; i++) {
-		const struct outcome_stay *stay = &play->stays[i];
+	for (uint32_t i = 0; i < run->placement_count; i++) {
+		const struct outcome_placement *placement = &run->placements[i];
 
-		if (stay->service == service && stay->promoted == promoted && stay->from_ns <= at_ns &&
-		    at_ns < stay->until_ns)
-			nodes |= 1u << stay->node;
+		if (placement->service == service && placement->promoted == promoted && placement->from_ns <= at_ns &&
+		    at_ns < placement->until_ns)
+			nodes |= 1u << placement->node;
 	}
 	return nodes;
 }
 
-bool outcome_ran(const struct outcome *outcome, const struct outcome_play *play, uint32_t service)
+bool outcome_ran(const struct outcome *outcome, const struct outcome_run *run, uint32_t service)
 {
 	bool promoted = outcome->services.services[service].kind == CIB_PROMOTABLE;
 
-	for (uint32_t i = 0; i < play->stay_count; i++)
-		if (play->stays[i].service == service && play->stays[i].promoted == promoted)
+	for (uint32_t i = 0; i < run->placement_count; i++)
+		if (run->placements[i].service == service && run->placements[i].promoted == promoted)
 			return true;
 	return false;
 }

@@ -1,8 +1,9 @@
 /*
- * What failures do to the services of a CIB: stories, each played by a real Pacemaker on virtual nodes with stand-ins
- * for all that the CIB starts, and what came of them.
+ * The effect of failures on the resources of a CIB. Each fault sequence is run by a real Pacemaker on virtual nodes,
+ * with stub agents in place of everything that the CIB would start; the outcome records what happened.
  *
- * Times are virtual, since the start of the story. Nodes and services are named by their index.
+ * Times are virtual, from the start of the run. Nodes and services (primitive resources) are identified by their
+ * index.
  */
 #ifndef SIM_SEARCH_OUTAGE_OUTCOME_H
 #define SIM_SEARCH_OUTAGE_OUTCOME_H
@@ -13,157 +14,161 @@
 #include "sim/scenario/scenario.h"
 
 #define OUTAGE_NODES_MAX 16u
-#define OUTAGE_NOBODY UINT32_MAX
+#define OUTAGE_NONE UINT32_MAX
 
-/* ---- what happens in a story ---- */
+/* ---- fault sequences ---- */
 
 enum outage_kind {
 	OUTAGE_CRASH,          /* node */
 	OUTAGE_RETURN,         /* node: it is started again */
-	OUTAGE_CUT_OFF,        /* node: it loses all others */
-	OUTAGE_HALVES,         /* part: these lose the others */
-	OUTAGE_SHORT_CUT,      /* part: the same for a few seconds */
-	OUTAGE_HEAL,           /* all reach each other again */
+	OUTAGE_ISOLATE,        /* node: it is isolated from all others */
+	OUTAGE_EVEN_SPLIT,     /* partition: these nodes are separated from the others */
+	OUTAGE_BRIEF_SPLIT,    /* partition: the same, for a few seconds */
+	OUTAGE_HEAL,           /* the network heals */
 	OUTAGE_POWER_LOSS,     /* all nodes crash */
 	OUTAGE_ONE_BACK,       /* node: the only one that starts after that */
 	OUTAGE_SERVICE_FAILS,  /* service dies on its node, `times` times; 0: it hangs */
-	OUTAGE_STOP_FAILS,     /* service: from now on it does not stop on its node */
+	OUTAGE_STOP_FAILS,     /* service: from now on its stop operation fails */
 	OUTAGE_FENCING_SILENT, /* from now on no fencing device answers */
 	OUTAGE_KIND_COUNT
 };
 
 struct outage_event {
 	enum outage_kind kind;
-	uint32_t node;    /* OUTAGE_NOBODY: none */
-	uint32_t service; /* the same */
+	uint32_t node;    /* OUTAGE_NONE: none */
+	uint32_t service; /* likewise */
 	uint32_t times;
-	uint32_t part; /* bit 1u << node */
+	uint32_t partition; /* bit 1u << node */
 };
 
-/* ---- what came of it ---- */
+/* ---- results ---- */
 
-struct outcome_stay { /* from when a start began until a stop has ended, or its node did */
+struct outcome_placement { /* from the beginning of a start until a stop has finished or the node is down */
 	uint32_t service, node;
 	uint64_t from_ns, until_ns;
-	bool promoted; /* for so long it was promoted; the stay itself is told, too */
+	bool promoted; /* the interval of a promotion; the enclosing placement is listed too */
 };
 
-struct outcome_away { /* it served nobody: on no node its start had ended, or its promotion */
+struct outcome_downtime { /* the service was not fully started (if promotable: promoted) on any node */
 	uint32_t service;
 	uint64_t from_ns, until_ns;
-	bool lasts; /* until the end of the story */
+	bool persists; /* until the end of the run */
 };
 
-struct outcome_twice { /* more nodes had it, or had it promoted, than may */
+struct outcome_overlap { /* the service was active, or promoted, on more nodes than allowed */
 	uint32_t service;
-	uint32_t nodes; /* bit 1u << node: all that had it meanwhile */
+	uint32_t nodes; /* bit 1u << node: the nodes involved */
 	uint64_t from_ns, until_ns;
-	bool lasts;
+	bool persists;
 };
 
-struct outcome_stale { /* a primary went on with older data than another node had, up or down */
+struct outcome_stale { /* a primary ran with older data than another node had, up or down */
 	uint32_t service;
 	uint32_t node, newer; /* the first such pair */
 	uint64_t from_ns;
 };
 
-struct outcome_down { /* a node without power */
+struct outcome_power_off { /* a node without power */
 	uint32_t node;
 	uint64_t from_ns, until_ns;
-	bool fenced; /* false: the story did it */
-	uint32_t by; /* the node that asked for it; OUTAGE_NOBODY: not known, or its own watchdog */
-	bool lasts;
+	bool fenced; /* false: caused by the fault sequence */
+	uint32_t by; /* the node that requested the fencing; OUTAGE_NONE: unknown, or its own watchdog */
+	bool persists;
 };
 
-/* One story with one seed. */
-struct outcome_play {
+/* One fault sequence with one seed. */
+struct outcome_run {
 	uint64_t seed;
-	const char *trouble; /* why it did not come to its end; NULL: it did */
-	bool not_executed;   /* that is an error of votesim or the machine, and says nothing about the cluster */
-	const char *remark;  /* what corosync says to its file, as "corosync-qdevice … ends: …"; NULL: nothing */
+	const char *error;        /* why the run did not finish; NULL if it did */
+	bool not_executed;        /* the error lies with votesim or the host, not with the cluster */
+	const char *conf_warning; /* a complaint of corosync or corosync-qdevice about corosync.conf, or NULL */
 	uint64_t end_ns;
-	uint64_t *event_ns; /* when each event of the story came */
-	uint32_t stay_count, away_count, twice_count, stale_count, down_count;
-	struct outcome_stay *stays; /* each list by from_ns */
-	struct outcome_away *aways; /* from the first event on */
-	struct outcome_twice *twices;
+	uint64_t *event_ns; /* when each event of the sequence occurred */
+	uint32_t placement_count, downtime_count, overlap_count, stale_count, power_off_count;
+	struct outcome_placement *placements; /* each list is sorted by from_ns */
+	struct outcome_downtime *downtimes;   /* from the first event on */
+	struct outcome_overlap *overlaps;
 	struct outcome_stale *stales; /* one for each service at most */
-	struct outcome_down *downs;
+	struct outcome_power_off *power_offs;
 };
 
-struct outcome_story {
-	const char *name; /* stable, for files and programs: "crash-alfa", "halves-alfa-then-crash-bravo" */
+struct outcome_sequence {
+	const char *name; /* a stable identifier: "crash-alfa", "cut-off-alfa-then-crash-bravo" */
 	uint32_t event_count;
 	const struct outage_event *events;
-	const char *scenario; /* the same as text for `votesim run --programs`; its CIB is "cib.xml" beside it */
-	uint32_t play_count;  /* 0: not played, or not yet */
-	struct outcome_play *plays;
-	uint32_t needless_by; /* the story whose finding makes this one needless; OUTAGE_NOBODY: none */
+	const char *scenario; /* YAML for `votesim run --programs`; refers to "cib.xml" in its directory */
+	uint32_t run_count;   /* 0: skipped, or not run yet */
+	struct outcome_run *runs;
+	uint32_t redundant_with; /* the sequence whose finding makes this one redundant, or OUTAGE_NONE */
 };
 
 struct outcome {
 	const char *conf_path, *cib_path;
 	uint32_t node_count;
 	const char *nodes[OUTAGE_NODES_MAX]; /* their names */
-	struct cib cib;                      /* its notes tell settings, and what is not simulated; its verdict */
-	struct cib_services services;        /* with the same `together`: a group of the page */
-	bool fences;                         /* fencing is on, and there is a device */
-	uint32_t story_count;
-	struct outcome_story *stories; /* one event first, then two */
-	uint32_t left_out;             /* stories that would have taken too long */
-	uint64_t virtual_ns;           /* of all plays */
-	const char *cib_text;          /* "cib.xml" of the stories, without passwords */
-	const char *conf_text;         /* "corosync.conf" of the stories, with a name for each node */
+	struct cib cib;                      /* with its notes and the result of crm_verify */
+	struct cib_services services;        /* those with the same `together` form one group of the report */
+	bool fences;                         /* fencing is enabled and a device is configured */
+	uint32_t sequence_count;
+	struct outcome_sequence *sequences; /* single failures first, then pairs */
+	uint32_t omitted;                   /* sequences omitted to save time */
+	uint64_t virtual_ns;                /* total of all runs */
+	const char *cib_text;               /* the scenarios' "cib.xml", without passwords */
+	const char *conf_text;              /* the scenarios' "corosync.conf", with a name for each node */
 	uint32_t duration_count;
-	const char **durations; /* of the stories: "db start 45" */
-	uint32_t told_count;    /* of these the first: by the user's file; the others by what the cluster remembers */
-	uint32_t mend_count;    /* what was in place; the plan's */
-	const char *const *mends;
-	bool stopped;        /* before all was played */
-	bool is_brief;       /* as the plan asked */
-	const char *begun;   /* the story that began last; NULL: none has */
-	struct arena memory; /* all of the above */
+	const char **durations;       /* operation durations: "db start 45" */
+	uint32_t user_duration_count; /* this many come from --durations; the rest from the CIB's history */
+	uint32_t change_count;        /* the changes that were applied, from the plan */
+	const char *const *changes;
+	bool stopped;        /* interrupted before all sequences were run */
+	bool is_brief;       /* the plan asked for it, and the CIB has temporary states */
+	const char *started; /* name of the sequence that started last, or NULL */
+	struct arena memory; /* owns all of the above */
 };
 
-/* ---- playing ---- */
+/* ---- running ---- */
 
 enum outage_reach {
-	REACH_ALWAYS, /* fencing devices have a network of their own */
-	REACH_SAME, /* they are reached over the nodes' network: a node that is cut off reaches only its own side's */
+	REACH_ALWAYS, /* fencing devices are on a separate network */
+	REACH_SAME,   /* they are on the cluster network: a partition reaches only its own devices */
 };
 
-#define OUTAGE_MENDS_MAX 20u
+#define OUTAGE_CHANGES_MAX 20u
 
 struct outage_plan {
-	const struct scenario *cluster; /* as scenario_read_conf_for() gives it */
+	const struct scenario *cluster; /* from scenario_read_conf_for() */
 	const char *cib_path;
-	uint32_t mend_count;
-	const char *const *mends; /* "fencing", "property no-quorum-policy=stop", ...: mend.h */
-	const char *only;         /* the one story that is played; NULL: all */
-	/* NULL, or: of a shell, run on command_node after that event of the story, which ends with it. */
+	uint32_t change_count;
+	const char *const
+		*changes; /* applied to the CIB, as for --try: "fencing", "property no-quorum-policy=stop" */
+	const char *only; /* run only the sequence of this name; NULL: all */
+	/* Optional shell command. It is run on command_node after command_event, and the sequence ends there. */
 	const char *command;
 	uint32_t command_event, command_node;
-	bool is_brief; /* where the CIB has states of the moment: each plain failure once */
-	bool is_quick; /* no more stories than two cores play in two minutes */
+	bool is_brief; /* if the CIB has temporary states, run only the basic failures, once each */
+	bool is_quick; /* limit the sequences to what two cores run in about two minutes */
 	enum outage_reach reach;
-	const char *durations; /* a file of lines or a pacemaker.log: durations.h; NULL: none */
-	uint32_t events;       /* the most in one story: 1 or 2 */
-	uint32_t seeds;        /* plays of each story */
-	uint32_t jobs;         /* at once */
-	/* Called from one thread at a time, when a play begins (story: OUTAGE_NOBODY) and after each (story: its
-	 * index). total may shrink: what findings make needless is left out. False: stop. May be NULL. */
-	bool (*progress)(void *ctx, const struct outcome *outcome, uint32_t story, uint32_t played, uint32_t total);
+	const char *durations; /* path for durations_read(), or NULL */
+	uint32_t events;       /* failures per sequence, at most: 1 or 2 */
+	uint32_t seeds;        /* runs per sequence that contains a race */
+	uint32_t jobs;         /* parallel runs */
+	/*
+	 * Optional. Called from one thread at a time, when a run starts (sequence: OUTAGE_NONE) and when it ends (its
+	 * index). `total` shrinks when a finding makes other sequences redundant. Return false to stop.
+	 */
+	bool (*progress)(void *ctx, const struct outcome *outcome, uint32_t sequence, uint32_t finished,
+			 uint32_t total);
 	void *ctx;
-	const atomic_int *stop; /* not 0: stop in the middle of a play; may be NULL */
+	const atomic_int *stop; /* optional; non-zero aborts the current runs */
 };
 
-/* False: nothing was played, and why; nothing to free then. */
-bool outage_play(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size);
+/* Returns false, with the reason in `why`, if nothing could be run; there is then nothing to free. */
+bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size);
 void outcome_free(struct outcome *outcome);
 
-/* Nodes that had a service at that moment, as bits; promoted: had it promoted. */
-uint32_t outcome_where(const struct outcome_play *play, uint32_t service, bool promoted, uint64_t at_ns);
-/* Did it run at all? A promotable one: was it promoted? */
-bool outcome_ran(const struct outcome *outcome, const struct outcome_play *play, uint32_t service);
+/* The mask of nodes on which a service was active (or promoted) at that time. */
+uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool promoted, uint64_t at_ns);
+/* Was the service ever active (if promotable: promoted)? */
+bool outcome_ran(const struct outcome *outcome, const struct outcome_run *run, uint32_t service);
 
 #endif

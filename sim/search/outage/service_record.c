@@ -8,24 +8,24 @@
 
 #define NONE UINT32_MAX
 
-struct service_state {         /* of a service: bits of nodes, and the entries that are still open */
-	uint32_t on, promoted; /* from when a start or a promotion begins */
-	uint32_t serves;       /* from when that has ended; of a promotable one the promotion */
-	uint32_t stay[OUTAGE_NODES_MAX], promotion[OUTAGE_NODES_MAX];
-	uint32_t away, twice;
-	struct copies *copies; /* of its data; NULL: it is not promoted on one node alone */
-	bool is_stale;         /* and that is told */
+struct service_state {         /* node masks, and the indices of the intervals that are still open */
+	uint32_t on, promoted; /* set when a start or promotion begins */
+	uint32_t serves;       /* set when the start (if promotable: the promotion) has finished */
+	uint32_t placement[OUTAGE_NODES_MAX], promotion[OUTAGE_NODES_MAX];
+	uint32_t downtime, overlap;
+	struct copies *copies; /* versions of its data; NULL unless promoted_max is 1 */
+	bool is_stale;         /* already recorded */
 };
 
 struct service_record {
 	const struct record_settings *settings;
 	struct service_state *states;
 	uint32_t down[OUTAGE_NODES_MAX];
-	uint32_t fenced_by[OUTAGE_NODES_MAX]; /* 1 + the node, of a cut that comes now */
+	uint32_t fenced_by[OUTAGE_NODES_MAX]; /* 1 + the node that requested the pending fencing */
 	bool is_fenced[OUTAGE_NODES_MAX];
 	bool has_begun, has_ended;
 	uint64_t now_ns;
-	struct outcome_play *play;
+	struct outcome_run *run;
 };
 
 static void *begin_service_record(const struct scenario *scenario, const void *settings)
@@ -47,27 +47,28 @@ static void *begin_service_record(const struct scenario *scenario, const void *s
 		record->states[i].copies = allocate(1, copies_size(scenario->node_count));
 		copies_init(record->states[i].copies, scenario->node_count);
 	}
-	record->play = allocate(1, sizeof *record->play);
-	record->play->event_ns = allocate(record->settings->story->event_count, sizeof(uint64_t));
+	record->run = allocate(1, sizeof *record->run);
+	record->run->event_ns = allocate(record->settings->sequence->event_count, sizeof(uint64_t));
 	return record;
 }
 
 /* ---- services ---- */
 
-static uint32_t open_stay(struct service_record *record, uint32_t service, uint32_t node, bool promoted)
+static uint32_t open_placement(struct service_record *record, uint32_t service, uint32_t node, bool promoted)
 {
-	struct outcome_play *play = record->play;
+	struct outcome_run *run = record->run;
 
-	play->stays = doubled(play->stays, play->stay_count, sizeof *play->stays);
-	play->stays[play->stay_count] = (struct outcome_stay){service, node, record->now_ns, UINT64_MAX, promoted};
-	return play->stay_count++;
+	run->placements = doubled(run->placements, run->placement_count, sizeof *run->placements);
+	run->placements[run->placement_count] =
+		(struct outcome_placement){service, node, record->now_ns, UINT64_MAX, promoted};
+	return run->placement_count++;
 }
 
-static void close_stay(const struct service_record *record, uint32_t *stay)
+static void close_placement(const struct service_record *record, uint32_t *placement)
 {
-	if (*stay != NONE)
-		record->play->stays[*stay].until_ns = record->now_ns;
-	*stay = NONE;
+	if (*placement != NONE)
+		record->run->placements[*placement].until_ns = record->now_ns;
+	*placement = NONE;
 }
 
 static bool is_promotable(const struct service_record *record, uint32_t service)
@@ -75,90 +76,90 @@ static bool is_promotable(const struct service_record *record, uint32_t service)
 	return record->settings->outcome->services.services[service].kind == CIB_PROMOTABLE;
 }
 
-static void follow_away(struct service_record *record, uint32_t service)
+static void track_downtime(struct service_record *record, uint32_t service)
 {
-	struct outcome_play *play = record->play;
+	struct outcome_run *run = record->run;
 	struct service_state *state = &record->states[service];
-	bool is_away = !state->serves;
+	bool is_down = !state->serves;
 
-	if (!record->has_begun || is_away == (state->away != NONE))
+	if (!record->has_begun || is_down == (state->downtime != NONE))
 		return;
-	if (!is_away) {
-		play->aways[state->away].until_ns = record->now_ns;
-		state->away = NONE;
+	if (!is_down) {
+		run->downtimes[state->downtime].until_ns = record->now_ns;
+		state->downtime = NONE;
 		return;
 	}
-	play->aways = doubled(play->aways, play->away_count, sizeof *play->aways);
-	play->aways[play->away_count] = (struct outcome_away){service, record->now_ns, UINT64_MAX, false};
-	state->away = play->away_count++;
+	run->downtimes = doubled(run->downtimes, run->downtime_count, sizeof *run->downtimes);
+	run->downtimes[run->downtime_count] = (struct outcome_downtime){service, record->now_ns, UINT64_MAX, false};
+	state->downtime = run->downtime_count++;
 }
 
-static void follow_twice(struct service_record *record, uint32_t service)
+static void track_overlap(struct service_record *record, uint32_t service)
 {
-	struct outcome_play *play = record->play;
+	struct outcome_run *run = record->run;
 	struct service_state *state = &record->states[service];
-	const struct cib_service *told = &record->settings->outcome->services.services[service];
+	const struct cib_service *config = &record->settings->outcome->services.services[service];
 	uint32_t on = (uint32_t)__builtin_popcount(state->on),
 		 promoted = (uint32_t)__builtin_popcount(state->promoted);
-	bool is_twice = cib_is_multiple_active(told, on, promoted);
+	bool is_twice = cib_is_multiple_active(config, on, promoted);
 
-	if (is_twice && state->twice == NONE) {
-		play->twices = doubled(play->twices, play->twice_count, sizeof *play->twices);
-		play->twices[play->twice_count] =
-			(struct outcome_twice){service, 0, record->now_ns, UINT64_MAX, false};
-		state->twice = play->twice_count++;
+	if (is_twice && state->overlap == NONE) {
+		run->overlaps = doubled(run->overlaps, run->overlap_count, sizeof *run->overlaps);
+		run->overlaps[run->overlap_count] =
+			(struct outcome_overlap){service, 0, record->now_ns, UINT64_MAX, false};
+		state->overlap = run->overlap_count++;
 	}
 	if (is_twice)
-		play->twices[state->twice].nodes |= told->kind == CIB_PROMOTABLE ? state->promoted : state->on;
-	else if (state->twice != NONE)
-		play->twices[state->twice].until_ns = record->now_ns;
+		run->overlaps[state->overlap].nodes |= config->kind == CIB_PROMOTABLE ? state->promoted : state->on;
+	else if (state->overlap != NONE)
+		run->overlaps[state->overlap].until_ns = record->now_ns;
 	if (!is_twice)
-		state->twice = NONE;
+		state->overlap = NONE;
 }
 
-static void follow_data(struct service_record *record, uint32_t service)
+static void track_data(struct service_record *record, uint32_t service)
 {
-	struct outcome_play *play = record->play;
+	struct outcome_run *run = record->run;
 	struct service_state *state = &record->states[service];
 	struct outcome_stale stale = {.service = service, .from_ns = record->now_ns};
 
 	if (!record->has_begun || state->is_stale || !copies_find_stale(state->copies, &stale.node, &stale.newer))
 		return;
 	state->is_stale = true;
-	play->stales = doubled(play->stales, play->stale_count, sizeof *play->stales);
-	play->stales[play->stale_count++] = stale;
+	run->stales = doubled(run->stales, run->stale_count, sizeof *run->stales);
+	run->stales[run->stale_count++] = stale;
 }
 
-/* on, promoted: is it so on the node from now on? */
-static void put_service_state(struct service_record *record, uint32_t service, uint32_t node, bool on, bool promoted)
+/* `on` and `promoted` are the service's new state on that node. */
+static void set_service_state(struct service_record *record, uint32_t service, uint32_t node, bool on, bool promoted)
 {
 	struct service_state *state = &record->states[service];
 	uint32_t bit = UINT32_C(1) << node;
 
 	if (on && !(state->on & bit))
-		state->stay[node] = open_stay(record, service, node, false);
+		state->placement[node] = open_placement(record, service, node, false);
 	if (!on)
-		close_stay(record, &state->stay[node]);
+		close_placement(record, &state->placement[node]);
 	if (promoted && !(state->promoted & bit))
-		state->promotion[node] = open_stay(record, service, node, true);
+		state->promotion[node] = open_placement(record, service, node, true);
 	if (!promoted)
-		close_stay(record, &state->promotion[node]);
+		close_placement(record, &state->promotion[node]);
 	state->on = on ? state->on | bit : state->on & ~bit;
 	state->promoted = promoted ? state->promoted | bit : state->promoted & ~bit;
 	state->serves &= is_promotable(record, service) ? state->promoted : state->on;
-	follow_away(record, service);
-	follow_twice(record, service);
+	track_downtime(record, service);
+	track_overlap(record, service);
 }
 
-static void note_serves(struct service_record *record, uint32_t service, uint32_t node, bool serves)
+static void set_serving(struct service_record *record, uint32_t service, uint32_t node, bool serves)
 {
 	uint32_t bit = UINT32_C(1) << node, *now = &record->states[service].serves;
 
 	*now = serves ? *now | bit : *now & ~bit;
-	follow_away(record, service);
+	track_downtime(record, service);
 }
 
-/* The text may have more words behind the name. */
+/* The name may be followed by more words. */
 static uint32_t find_service(const struct service_record *record, const char *text)
 {
 	const struct cib_services *services = &record->settings->outcome->services;
@@ -179,20 +180,20 @@ static uint32_t state_at(const struct service_record *record, uint32_t service, 
 	       (state->promoted >> node & 1 ? RESOURCE_IS_PROMOTED : 0) | (state->serves >> node & 1 ? serves : 0);
 }
 
-static void see_resource(struct service_record *record, const struct observation *seen)
+static void observe_resource(struct service_record *record, const struct observation *seen)
 {
 	uint32_t service = find_service(record, seen->text), is;
-	enum resource_deed deed = (enum resource_deed)seen->number;
+	enum resource_deed operation = (enum resource_deed)seen->number;
 	const char *failed = seen->text + strcspn(seen->text, " ");
 
 	if (service == NONE ||
-	    (deed == RESOURCE_FAILS && strcmp(failed, " start") != 0 && strcmp(failed, " check") != 0))
+	    (operation == RESOURCE_FAILS && strcmp(failed, " start") != 0 && strcmp(failed, " check") != 0))
 		return;
-	if (deed == RESOURCE_FAILS && strcmp(failed, " start") == 0)
-		deed = RESOURCE_STOPPED;
-	is = resource_after(state_at(record, service, seen->node), deed);
-	put_service_state(record, service, seen->node, is & RESOURCE_IS_ON, is & RESOURCE_IS_PROMOTED);
-	note_serves(record, service, seen->node,
+	if (operation == RESOURCE_FAILS && strcmp(failed, " start") == 0)
+		operation = RESOURCE_STOPPED;
+	is = resource_after(state_at(record, service, seen->node), operation);
+	set_service_state(record, service, seen->node, is & RESOURCE_IS_ON, is & RESOURCE_IS_PROMOTED);
+	set_serving(record, service, seen->node,
 		    is & (is_promotable(record, service) ? RESOURCE_IS_PRIMARY : RESOURCE_IS_RUNNING));
 }
 
@@ -200,52 +201,53 @@ static void see_resource(struct service_record *record, const struct observation
 
 static void lose_power(struct service_record *record, uint32_t node)
 {
-	struct outcome_play *play = record->play;
+	struct outcome_run *run = record->run;
 
 	for (uint32_t i = 0; i < record->settings->outcome->services.count; i++)
-		put_service_state(record, i, node, false, false);
+		set_service_state(record, i, node, false, false);
 	if (record->down[node] != NONE)
 		return;
-	play->downs = doubled(play->downs, play->down_count, sizeof *play->downs);
-	play->downs[play->down_count] =
-		(struct outcome_down){.node = node,
-				      .from_ns = record->now_ns,
-				      .until_ns = UINT64_MAX,
-				      .fenced = record->is_fenced[node],
-				      .by = record->is_fenced[node] ? record->fenced_by[node] - 1 : OUTAGE_NOBODY};
-	record->down[node] = play->down_count++;
+	run->power_offs = doubled(run->power_offs, run->power_off_count, sizeof *run->power_offs);
+	run->power_offs[run->power_off_count] =
+		(struct outcome_power_off){.node = node,
+					   .from_ns = record->now_ns,
+					   .until_ns = UINT64_MAX,
+					   .fenced = record->is_fenced[node],
+					   .by = record->is_fenced[node] ? record->fenced_by[node] - 1 : OUTAGE_NONE};
+	record->down[node] = run->power_off_count++;
 	record->is_fenced[node] = false;
 }
 
-static void come_up(struct service_record *record, uint32_t node)
+static void power_on(struct service_record *record, uint32_t node)
 {
 	if (record->down[node] != NONE)
-		record->play->downs[record->down[node]].until_ns = record->now_ns;
+		record->run->power_offs[record->down[node]].until_ns = record->now_ns;
 	record->down[node] = NONE;
 	record->is_fenced[node] = false;
 }
 
-/* ---- the story ---- */
+/* ---- the fault sequence ---- */
 
-static void see_step(struct service_record *record, uint32_t step)
+static void observe_step(struct service_record *record, uint32_t step)
 {
 	const struct record_settings *settings = record->settings;
 
-	for (uint32_t i = 0; i < settings->story->event_count; i++)
+	for (uint32_t i = 0; i < settings->sequence->event_count; i++)
 		if (settings->script->steps[i] == step)
-			record->play->event_ns[i] = record->now_ns;
+			record->run->event_ns[i] = record->now_ns;
 	if (step == settings->script->steps[0]) {
 		record->has_begun = true;
 		for (uint32_t i = 0; i < settings->outcome->services.count; i++)
-			follow_away(record, i);
+			track_downtime(record, i);
 	}
 	if (step != settings->script->last)
 		return;
 	record->has_ended = *settings->is_over = true;
-	record->play->end_ns = record->now_ns;
+	record->run->end_ns = record->now_ns;
 }
 
-static void see_copies(struct service_record *record, const struct world_view *view, const struct observation *seen)
+static void observe_copies(struct service_record *record, const struct world_view *view,
+			   const struct observation *seen)
 {
 	const struct cib_services *services = &record->settings->outcome->services;
 
@@ -253,7 +255,7 @@ static void see_copies(struct service_record *record, const struct world_view *v
 		if (!record->states[i].copies)
 			continue;
 		copies_observe(record->states[i].copies, services->services[i].id, view, seen);
-		follow_data(record, i);
+		track_data(record, i);
 	}
 }
 
@@ -264,17 +266,17 @@ static void observe_services(void *ctx, const struct world_view *view, const str
 	if (record->has_ended)
 		return;
 	record->now_ns = seen->time_ns;
-	see_copies(record, view, seen);
+	observe_copies(record, view, seen);
 	switch (seen->kind) {
 	case OBSERVE_STEP_BEGIN:
-		see_step(record, seen->step);
+		observe_step(record, seen->step);
 		break;
 	case OBSERVE_REMARK:
-		if (!record->play->remark)
-			record->play->remark = text_copy(seen->text);
+		if (!record->run->conf_warning)
+			record->run->conf_warning = text_copy(seen->text);
 		break;
 	case OBSERVE_RESOURCE:
-		see_resource(record, seen);
+		observe_resource(record, seen);
 		break;
 	case OBSERVE_FENCED:
 		record->is_fenced[seen->node] = seen->number != POWER_ON;
@@ -284,64 +286,64 @@ static void observe_services(void *ctx, const struct world_view *view, const str
 		lose_power(record, seen->node);
 		break;
 	case OBSERVE_NODE_UP:
-		come_up(record, seen->node);
+		power_on(record, seen->node);
 		break;
 	default:
 		break;
 	}
 }
 
-/* What is still so lasts until the end. */
+/* Intervals that are still open persist until the end of the run. */
 static void close_all(struct service_record *record)
 {
-	struct outcome_play *play = record->play;
+	struct outcome_run *run = record->run;
 
 	if (!record->has_ended)
-		play->end_ns = record->now_ns;
-	for (uint32_t i = 0; i < play->stay_count; i++)
-		if (play->stays[i].until_ns == UINT64_MAX)
-			play->stays[i].until_ns = play->end_ns;
-#define CLOSE(list, count)                                 \
-	for (uint32_t i = 0; i < (count); i++)             \
-		if ((list)[i].until_ns == UINT64_MAX) {    \
-			(list)[i].until_ns = play->end_ns; \
-			(list)[i].lasts = true;            \
+		run->end_ns = record->now_ns;
+	for (uint32_t i = 0; i < run->placement_count; i++)
+		if (run->placements[i].until_ns == UINT64_MAX)
+			run->placements[i].until_ns = run->end_ns;
+#define CLOSE(list, count)                                \
+	for (uint32_t i = 0; i < (count); i++)            \
+		if ((list)[i].until_ns == UINT64_MAX) {   \
+			(list)[i].until_ns = run->end_ns; \
+			(list)[i].persists = true;        \
 		}
-	CLOSE(play->aways, play->away_count)
-	CLOSE(play->twices, play->twice_count)
-	CLOSE(play->downs, play->down_count)
+	CLOSE(run->downtimes, run->downtime_count)
+	CLOSE(run->overlaps, run->overlap_count)
+	CLOSE(run->power_offs, run->power_off_count)
 #undef CLOSE
 }
 
 static void *end_service_record(void *ctx)
 {
 	struct service_record *record = ctx;
-	struct outcome_play *play = record->play;
+	struct outcome_run *run = record->run;
 
 	close_all(record);
 	for (uint32_t i = 0; i < record->settings->outcome->services.count; i++)
 		free(record->states[i].copies);
 	free(record->states);
 	free(record);
-	return play;
+	return run;
 }
 
-static void free_play(void *left)
+static void free_run(void *left)
 {
-	struct outcome_play *play = left;
+	struct outcome_run *run = left;
 
-	free((void *)(uintptr_t)play->remark);
-	free(play->event_ns);
-	free(play->stays);
-	free(play->aways);
-	free(play->twices);
-	free(play->stales);
-	free(play->downs);
-	free(play);
+	free((void *)(uintptr_t)run->conf_warning);
+	free(run->event_ns);
+	free(run->placements);
+	free(run->downtimes);
+	free(run->overlaps);
+	free(run->stales);
+	free(run->power_offs);
+	free(run);
 }
 
 const struct watcher record_watcher = {.sees = SEES_CLUSTER,
 				       .begin = begin_service_record,
 				       .observe = observe_services,
 				       .end = end_service_record,
-				       .free = free_play};
+				       .free = free_run};

@@ -1,4 +1,4 @@
-/* What came of one play: watches a run, and leaves an outcome_play. */
+/* A watcher that records one run as a struct outcome_run. */
 #ifndef SIM_SEARCH_OUTAGE_SERVICE_RECORD_H
 #define SIM_SEARCH_OUTAGE_SERVICE_RECORD_H
 
@@ -6,13 +6,13 @@
 #include "sim/stage/watcher.h"
 
 struct record_settings {
-	const struct outcome *outcome; /* its services */
-	const struct outcome_story *story;
-	const struct story_script *script;
-	bool *is_over; /* set with the story's end: what comes after it counts no more */
+	const struct outcome *outcome; /* for its list of services */
+	const struct outcome_sequence *sequence;
+	const struct sequence_script *script;
+	bool *is_over; /* set when the sequence ends; later observations are ignored */
 };
 
-/* Settings: a struct record_settings. It leaves a struct outcome_play without seed and trouble, whose lists are freed with it. */
+/* Its settings are a struct record_settings. Its result is a struct outcome_run without seed and error. */
 extern const struct watcher record_watcher;
 
 #endif

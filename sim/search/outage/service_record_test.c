@@ -17,12 +17,12 @@ static struct cib_service services[] = {
 	[DB] = {.id = "db", .kind = CIB_PROMOTABLE, .instances_max = 2, .promoted_max = 1},
 	[IP] = {.id = "ip", .kind = CIB_SINGLE, .instances_max = 1},
 };
-static const struct outage_event events[] = {{.kind = OUTAGE_HALVES, .node = OUTAGE_NOBODY, .part = 1}};
+static const struct outage_event events[] = {{.kind = OUTAGE_EVEN_SPLIT, .node = OUTAGE_NONE, .partition = 1}};
 static const struct outcome outcome = {.node_count = 2, .services = {.count = 2, .services = services}};
-static const struct outcome_story story = {.event_count = 1, .events = events};
-static const struct story_script script = {.steps = {CUT_STEP}, .last = LAST_STEP};
+static const struct outcome_sequence sequence = {.event_count = 1, .events = events};
+static const struct sequence_script script = {.steps = {CUT_STEP}, .last = LAST_STEP};
 static bool is_over;
-static const struct record_settings settings = {&outcome, &story, &script, &is_over};
+static const struct record_settings settings = {&outcome, &sequence, &script, &is_over};
 
 static bool is_cut;
 
@@ -48,9 +48,10 @@ static void step_begins(uint64_t second, uint32_t step)
 	see(second, (struct observation){.kind = OBSERVE_STEP_BEGIN, .step = step});
 }
 
-static void deed(uint64_t second, uint32_t node, const char *resource, enum resource_deed deed)
+static void operation(uint64_t second, uint32_t node, const char *resource, enum resource_deed operation)
 {
-	see(second, (struct observation){.kind = OBSERVE_RESOURCE, .node = node, .text = resource, .number = deed});
+	see(second,
+	    (struct observation){.kind = OBSERVE_RESOURCE, .node = node, .text = resource, .number = operation});
 }
 
 static void network(uint64_t second, bool cut)
@@ -66,15 +67,15 @@ static int begin(void **state)
 	watching = record_watcher.begin(&scenario, &settings);
 	network(0, false);
 	for (uint32_t node = ALFA; node <= BRAVO; node++)
-		deed(1, node, "db", RESOURCE_RUNS);
-	deed(2, ALFA, "db", RESOURCE_PROMOTED);
-	deed(3, ALFA, "ip", RESOURCE_STARTS);
-	deed(4, ALFA, "ip", RESOURCE_RUNS);
+		operation(1, node, "db", RESOURCE_RUNS);
+	operation(2, ALFA, "db", RESOURCE_PROMOTED);
+	operation(3, ALFA, "ip", RESOURCE_STARTS);
+	operation(4, ALFA, "ip", RESOURCE_RUNS);
 	step_begins(10, CUT_STEP);
 	return 0;
 }
 
-static struct outcome_play *finish(uint64_t second)
+static struct outcome_run *finish(uint64_t second)
 {
 	step_begins(second, LAST_STEP);
 	return record_watcher.end(watching);
@@ -82,78 +83,78 @@ static struct outcome_play *finish(uint64_t second)
 
 static void both_sides_of_a_split_have_it(void **state)
 {
-	struct outcome_play *play;
+	struct outcome_run *run;
 
 	(void)state;
 	network(10, true);
-	deed(18, BRAVO, "db", RESOURCE_PROMOTES);
-	deed(19, BRAVO, "db", RESOURCE_PROMOTED);
-	deed(20, BRAVO, "ip", RESOURCE_STARTS);
+	operation(18, BRAVO, "db", RESOURCE_PROMOTES);
+	operation(19, BRAVO, "db", RESOURCE_PROMOTED);
+	operation(20, BRAVO, "ip", RESOURCE_STARTS);
 	network(60, false);
-	deed(62, BRAVO, "ip", RESOURCE_STOPPED);
-	play = finish(90);
-	assert_int_equal(play->twice_count, 2);
-	assert_int_equal(play->twices[0].service, DB);
-	assert_int_equal(play->twices[0].from_ns, 18000000000);
-	assert_true(play->twices[0].lasts);
-	assert_int_equal(play->twices[1].service, IP);
-	assert_int_equal(play->twices[1].nodes, 3);
-	assert_int_equal(play->twices[1].until_ns, 62000000000);
-	assert_false(play->twices[1].lasts);
-	assert_int_equal(play->away_count, 0);
-	assert_int_equal(play->end_ns, 90000000000);
-	assert_int_equal(outcome_where(play, IP, false, 30000000000), 3);
-	assert_int_equal(outcome_where(play, IP, false, 70000000000), 1);
-	assert_int_equal(play->stale_count, 1); /* bravo lacks what alfa wrote since the cut */
-	assert_int_equal(play->stales[0].service, DB);
-	record_watcher.free(play);
+	operation(62, BRAVO, "ip", RESOURCE_STOPPED);
+	run = finish(90);
+	assert_int_equal(run->overlap_count, 2);
+	assert_int_equal(run->overlaps[0].service, DB);
+	assert_int_equal(run->overlaps[0].from_ns, 18000000000);
+	assert_true(run->overlaps[0].persists);
+	assert_int_equal(run->overlaps[1].service, IP);
+	assert_int_equal(run->overlaps[1].nodes, 3);
+	assert_int_equal(run->overlaps[1].until_ns, 62000000000);
+	assert_false(run->overlaps[1].persists);
+	assert_int_equal(run->downtime_count, 0);
+	assert_int_equal(run->end_ns, 90000000000);
+	assert_int_equal(outcome_where(run, IP, false, 30000000000), 3);
+	assert_int_equal(outcome_where(run, IP, false, 70000000000), 1);
+	assert_int_equal(run->stale_count, 1); /* bravo lacks what alfa wrote since the cut */
+	assert_int_equal(run->stales[0].service, DB);
+	record_watcher.free(run);
 }
 
 static void a_follower_goes_on_with_all_data(void **state)
 {
-	struct outcome_play *play;
+	struct outcome_run *run;
 
 	(void)state;
 	is_cut = true; /* nobody reaches a node that is down */
 	see(20, (struct observation){.kind = OBSERVE_NODE_DOWN, .node = ALFA});
 	see(20, (struct observation){.kind = OBSERVE_POWER_LOST, .node = ALFA});
-	deed(30, BRAVO, "db", RESOURCE_PROMOTED);
+	operation(30, BRAVO, "db", RESOURCE_PROMOTED);
 	is_cut = false;
 	see(40, (struct observation){.kind = OBSERVE_NODE_UP, .node = ALFA});
 	see(40, (struct observation){.kind = OBSERVE_RING, .node = ALFA});
-	deed(50, ALFA, "db", RESOURCE_STARTS);
-	deed(51, ALFA, "db", RESOURCE_RUNS);
-	deed(60, BRAVO, "db", RESOURCE_DEMOTED);
-	deed(61, ALFA, "db", RESOURCE_PROMOTES);
-	deed(62, ALFA, "db", RESOURCE_PROMOTED);
-	play = finish(90);
-	assert_int_equal(play->stale_count, 0);
-	assert_false(play->downs[0].fenced);
-	record_watcher.free(play);
+	operation(50, ALFA, "db", RESOURCE_STARTS);
+	operation(51, ALFA, "db", RESOURCE_RUNS);
+	operation(60, BRAVO, "db", RESOURCE_DEMOTED);
+	operation(61, ALFA, "db", RESOURCE_PROMOTES);
+	operation(62, ALFA, "db", RESOURCE_PROMOTED);
+	run = finish(90);
+	assert_int_equal(run->stale_count, 0);
+	assert_false(run->power_offs[0].fenced);
+	record_watcher.free(run);
 }
 
 static void a_fenced_node_has_nothing(void **state)
 {
-	struct outcome_play *play;
+	struct outcome_run *run;
 
 	(void)state;
 	see(20,
 	    (struct observation){.kind = OBSERVE_FENCED, .node = ALFA, .number = POWER_CYCLE, .context = 1 + BRAVO});
 	see(20, (struct observation){.kind = OBSERVE_POWER_LOST, .node = ALFA});
-	deed(22, BRAVO, "ip", RESOURCE_STARTS);
-	deed(23, BRAVO, "ip", RESOURCE_RUNS);
+	operation(22, BRAVO, "ip", RESOURCE_STARTS);
+	operation(23, BRAVO, "ip", RESOURCE_RUNS);
 	see(40, (struct observation){.kind = OBSERVE_NODE_UP, .node = ALFA});
-	play = finish(90);
-	assert_int_equal(play->down_count, 1);
-	assert_true(play->downs[0].fenced);
-	assert_int_equal(play->downs[0].by, BRAVO);
-	assert_int_equal(play->downs[0].until_ns, 40000000000);
-	assert_int_equal(play->away_count, 2);
-	assert_int_equal(play->aways[0].service, DB);
-	assert_true(play->aways[0].lasts);
-	assert_int_equal(play->aways[1].until_ns, 23000000000); /* a start serves nobody */
-	assert_int_equal(play->twice_count, 0);
-	record_watcher.free(play);
+	run = finish(90);
+	assert_int_equal(run->power_off_count, 1);
+	assert_true(run->power_offs[0].fenced);
+	assert_int_equal(run->power_offs[0].by, BRAVO);
+	assert_int_equal(run->power_offs[0].until_ns, 40000000000);
+	assert_int_equal(run->downtime_count, 2);
+	assert_int_equal(run->downtimes[0].service, DB);
+	assert_true(run->downtimes[0].persists);
+	assert_int_equal(run->downtimes[1].until_ns, 23000000000); /* a start serves nobody */
+	assert_int_equal(run->overlap_count, 0);
+	record_watcher.free(run);
 }
 
 int main(void)

@@ -1,8 +1,9 @@
 #include "sim/search/survey/device_benefit.h"
 
 #include "sim/search/explore/probe.h"
+#include "sim/search/survey/page_device.h"
 
-static void ask_without_device(const struct scenario *scenario, struct survive *survive)
+static void survey_without_device(const struct scenario *scenario, struct survive *survive)
 {
 	struct probe *probe = probe_create(scenario, survive_steps_max(scenario->node_count));
 	struct classes classes;
@@ -29,18 +30,19 @@ static bool survives_more(const struct survive *a, const struct survive *b)
 	return false;
 }
 
-enum help device_helps(const struct page *page)
+enum device_benefit device_benefit(const struct scenario *scenario, const struct survive *served,
+				   const struct survive *unserved)
 {
 	struct scenario without;
 	struct survive survive;
-	enum help help = HELP_SOME;
+	enum device_benefit benefit = BENEFIT_SOME;
 
-	if (!device_take_out(page->scenario, &without))
-		return HELP_SOME;
-	ask_without_device(&without, &survive);
-	if (!survives_more(&page->answer.survive, &survive))
-		help = survives_more(&survive, &page->unserved.survive) ? HELP_HARMS : HELP_NONE;
+	if (!device_take_out(scenario, &without))
+		return BENEFIT_SOME;
+	survey_without_device(&without, &survive);
+	if (!survives_more(served, &survive))
+		benefit = survives_more(&survive, unserved) ? BENEFIT_NEGATIVE : BENEFIT_NONE;
 	survive_free(&survive);
 	device_put_back(&without);
-	return help;
+	return benefit;
 }

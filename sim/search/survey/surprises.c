@@ -5,7 +5,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/search/survey/page_device.h"
-#include "sim/report/cluster/page_words.h"
+#include "sim/search/survey/survey_words.h"
 
 #define MOMENTS 10u /* of the clocks */
 

@@ -1,0 +1,13 @@
+/* Formatting that the survey shares with the cluster report. The caller frees each result. */
+#ifndef SIM_SEARCH_SURVEY_SURVEY_WORDS_H
+#define SIM_SEARCH_SURVEY_SURVEY_WORDS_H
+
+#include "sim/scenario/scenario.h"
+
+char *words_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
+/* "2.2 s", "4 to 12 s" */
+char *words_seconds(uint64_t min_ns, uint64_t max_ns);
+/* The node's display name: "alpha" */
+char *words_one_node(const struct scenario *scenario, uint32_t node);
+
+#endif
