@@ -1,4 +1,4 @@
-/* Where Pacemaker looks for the agents of a CIB, and a folder that has the stand-in at each of these places. */
+/* Lists the paths at which Pacemaker looks for a CIB's agents, and installs the stub agent at each. */
 #include <errno.h>
 #include <fcntl.h>
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 #include "sim/cib/cib_values.h"
 
 #define SBD "usr/sbin/sbd"
-#define WATCHDOG_MS 5000u /* sbd's own, when the file leaves it to sbd */
+#define WATCHDOG_MS 5000u /* sbd's default timeout */
 
 struct agent_list {
 	struct reading *reading;
@@ -28,29 +28,30 @@ static void add_agent_path(const struct agent_list *list, const char *path)
 	agents->paths[agents->count++] = path;
 }
 
-/* Each part of the path is the name of a file. */
-static bool is_file_name(const char *name)
+/* Whether no component is empty, too long, "." or "..". */
+static bool is_safe_path(const char *name)
 {
 	size_t size = strcspn(name, "/");
 
 	if (size == 0 || size > 200 || (size == 1 && *name == '.') || (size == 2 && memcmp(name, "..", 2) == 0))
 		return false;
-	return name[size] == '\0' || is_file_name(name + size + 1);
+	return name[size] == '\0' || is_safe_path(name + size + 1);
 }
 
-static void expect_name(struct reading *reading, const struct cib_element *element, const char *name, bool is_path)
+static void check_agent_name(struct reading *reading, const struct cib_element *element, const char *name,
+			     bool is_path)
 {
-	if (!is_file_name(name) || (!is_path && strchr(name, '/') != NULL))
-		mistake(reading, (struct position){element->line, 0}, "expected the name of an agent, got %s",
+	if (!is_safe_path(name) || (!is_path && strchr(name, '/') != NULL))
+		mistake(reading, (struct position){element->line, 0}, "expected an agent name, got %s",
 			quoted(reading, name, strlen(name)));
 }
 
-/* Old plug-ins, as external/sbd, are looked up by their whole name and run by the last part of it. */
+/* Pacemaker looks up a legacy plugin such as external/sbd by its full name, but runs it by its last component. */
 static void add_device(const struct agent_list *list, const struct cib_element *device)
 {
 	const char *type = cib_get(device, "type"), *last = strrchr(type, '/');
 
-	expect_name(list->reading, device, type, true);
+	check_agent_name(list->reading, device, type, true);
 	add_agent_path(list, take_format(list->reading, "usr/sbin/%s", type));
 	if (last != NULL)
 		add_agent_path(list, take_format(list->reading, "usr/sbin/%s", last + 1));
@@ -67,8 +68,8 @@ static void add_agent(const struct agent_list *list, const struct cib_element *e
 		add_device(list, element);
 		return;
 	}
-	expect_name(list->reading, element, provider, false);
-	expect_name(list->reading, element, type, false);
+	check_agent_name(list->reading, element, provider, false);
+	check_agent_name(list->reading, element, type, false);
 	add_agent_path(list, take_format(list->reading, "usr/lib/ocf/resource.d/%s/%s", provider, type));
 }
 
@@ -81,15 +82,15 @@ void cib_agents(struct reading *reading, const struct cib *cib, struct cib_agent
 {
 	struct agent_list list = {reading, agents};
 	const struct cib_element *timeout = cib_property(cib, "stonith-watchdog-timeout");
-	int32_t wanted = timeout == NULL ? 0 : cib_number(cib_get(timeout, "value"), 0);
+	int32_t watchdog_timeout = timeout == NULL ? 0 : cib_number(cib_get(timeout, "value"), 0);
 
 	*agents = (struct cib_agents){0};
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		if ((cib_is(at, "primitive") || cib_is(at, "template")) && cib_has(at, "class"))
 			add_agent(&list, at);
-	if (wanted != 0) {
+	if (watchdog_timeout != 0) {
 		agents->sbd = true;
-		agents->watchdog_ms = wanted < 0 ? WATCHDOG_MS : cib_time_ms(cib_get(timeout, "value")) / 2;
+		agents->watchdog_ms = watchdog_timeout < 0 ? WATCHDOG_MS : cib_time_ms(cib_get(timeout, "value")) / 2;
 	}
 	if (agents->sbd) {
 		add_agent_path(&list, SBD);
@@ -99,22 +100,21 @@ void cib_agents(struct reading *reading, const struct cib *cib, struct cib_agent
 		qsort(agents->paths, agents->count, sizeof(*agents->paths), compare_paths);
 }
 
-/* The folders above the file. */
-static int make_folders(char *path)
+static int make_parent_directories(char *path)
 {
 	for (char *end = strchr(path + 1, '/'); end != NULL; end = strchr(end + 1, '/')) {
-		int made;
+		int result;
 
 		*end = '\0';
-		made = mkdir(path, 0755);
+		result = mkdir(path, 0755);
 		*end = '/';
-		if (made != 0 && errno != EEXIST)
+		if (result != 0 && errno != EEXIST)
 			return -1;
 	}
 	return 0;
 }
 
-/* Pacemaker looks at which file the daemon was started from: a link would tell another. */
+/* sbd must be a copy: Pacemaker checks the daemon's executable, and a symlink would resolve to another name. */
 static int copy_program(const char *program, const char *path)
 {
 	int from = open(program, O_RDONLY | O_CLOEXEC),
@@ -128,24 +128,24 @@ static int copy_program(const char *program, const char *path)
 	return to >= 0 && close(to) == 0 && from >= 0 && copied == 0 ? 0 : -1;
 }
 
-static int make_agent(const char *program, char *path, bool is_daemon)
+static int install_agent(const char *program, char *path, bool is_daemon)
 {
-	if (make_folders(path) != 0)
+	if (make_parent_directories(path) != 0)
 		return -1;
 	return is_daemon ? copy_program(program, path) : symlink(program, path);
 }
 
-int cib_agents_install(const struct cib_agents *agents, const char *folder, const char *program)
+int cib_agents_install(const struct cib_agents *agents, const char *directory, const char *program)
 {
-	int wrong = 0;
+	int result = 0;
 
-	for (uint32_t i = 0; i < agents->count && wrong == 0; i++) {
+	for (uint32_t i = 0; i < agents->count && result == 0; i++) {
 		char *path = NULL;
 
-		if (asprintf(&path, "%s/%s", folder, agents->paths[i]) < 0)
+		if (asprintf(&path, "%s/%s", directory, agents->paths[i]) < 0)
 			return -1;
-		wrong = make_agent(program, path, strcmp(agents->paths[i], SBD) == 0);
+		result = install_agent(program, path, strcmp(agents->paths[i], SBD) == 0);
 		free(path);
 	}
-	return wrong;
+	return result;
 }

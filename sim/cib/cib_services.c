@@ -1,13 +1,13 @@
-/* What a CIB runs: which of it may run where at the same time, and what moves together. */
+/* Lists a CIB's services: how many instances each may have, and which of them are colocated. */
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
 
-struct listing {
+struct service_lister {
 	const struct cib *cib;
 	uint32_t nodes;
 	struct cib_services *services;
-	const struct cib_element **primitives; /* by service */
+	const struct cib_element **primitives; /* indexed like services */
 };
 
 static const struct cib_element *clone_of(const struct cib_element *primitive)
@@ -19,9 +19,9 @@ static const struct cib_element *clone_of(const struct cib_element *primitive)
 	return cib_is(at, "clone") || cib_is(at, "master") ? at : NULL;
 }
 
-/* A clone's settings may stand with what it runs. */
+/* A clone's meta-attribute may also be set on its primitive. `names` holds the current and the legacy name. */
 static int32_t clone_number(const struct cib *cib, const struct cib_element *clone,
-			    const struct cib_element *primitive, const char *const names[2], int32_t otherwise)
+			    const struct cib_element *primitive, const char *const names[2], int32_t fallback)
 {
 	for (uint32_t i = 0; i < 2; i++) {
 		const char *value = cib_value(cib, clone, "meta_attributes", names[i]);
@@ -29,30 +29,30 @@ static int32_t clone_number(const struct cib *cib, const struct cib_element *clo
 		if (*value == '\0')
 			value = cib_value(cib, primitive, "meta_attributes", names[i]);
 		if (*value != '\0')
-			return cib_number(value, otherwise);
+			return cib_number(value, fallback);
 	}
-	return otherwise;
+	return fallback;
 }
 
-static void fill_clone(const struct listing *listing, const struct cib_element *primitive,
+static void fill_clone(const struct service_lister *lister, const struct cib_element *primitive,
 		       struct cib_service *service)
 {
-	static const char *const copies[2] = {"clone-max", "clone-max"}, *const promoted[2] = {"promoted-max",
-											       "master-max"};
+	static const char *const instances[2] = {"clone-max", "clone-max"}, *const promoted[2] = {"promoted-max",
+												  "master-max"};
 	const struct cib_element *clone = clone_of(primitive);
 	int32_t number;
 
 	service->instances_max = 1;
 	if (clone == NULL)
 		return;
-	service->kind = cib_is(clone, "master") ||
-					cib_is_true(cib_value(listing->cib, clone, "meta_attributes", "promotable"))
-				? CIB_PROMOTABLE
-				: CIB_CLONE;
-	number = clone_number(listing->cib, clone, primitive, copies, (int32_t)listing->nodes);
-	service->instances_max = number < 0 || (uint32_t)number > listing->nodes ? listing->nodes : (uint32_t)number;
+	service->kind =
+		cib_is(clone, "master") || cib_is_true(cib_value(lister->cib, clone, "meta_attributes", "promotable"))
+			? CIB_PROMOTABLE
+			: CIB_CLONE;
+	number = clone_number(lister->cib, clone, primitive, instances, (int32_t)lister->nodes);
+	service->instances_max = number < 0 || (uint32_t)number > lister->nodes ? lister->nodes : (uint32_t)number;
 	if (service->kind == CIB_PROMOTABLE) {
-		number = clone_number(listing->cib, clone, primitive, promoted, 1);
+		number = clone_number(lister->cib, clone, primitive, promoted, 1);
 		service->promoted_max = number < 0 ? 0 : (uint32_t)number;
 	}
 }
@@ -70,83 +70,83 @@ static const char *top_of(const struct cib_element *element)
 	return cib_get(element, "id");
 }
 
-/* ---- what moves together ---- */
+/* ---- colocation ---- */
 
-static void join_services(struct cib_services *services, uint32_t one, uint32_t other)
+static void merge_colocations(struct cib_services *services, uint32_t one, uint32_t other)
 {
-	uint32_t least = one < other ? one : other, most = one < other ? other : one;
+	uint32_t low = one < other ? one : other, high = one < other ? other : one;
 
 	for (uint32_t i = 0; i < services->count; i++)
-		if (services->services[i].colocation == most)
-			services->services[i].colocation = least;
+		if (services->services[i].colocation == high)
+			services->services[i].colocation = low;
 }
 
-/* The first service of the resource of that id, which may be a group or a clone; NULL: there is none. */
-static struct cib_service *service_in(const struct listing *listing, const char *id)
+/* The first service within the primitive, group or clone with that id, or NULL. */
+static struct cib_service *service_in(const struct service_lister *lister, const char *id)
 {
-	const struct cib_element *resource = *id == '\0' ? NULL : cib_by_id(listing->cib->root, id), *at = resource;
+	const struct cib_element *resource = *id == '\0' ? NULL : cib_by_id(lister->cib->root, id), *at = resource;
 
 	while (at != NULL && !cib_is(at, "primitive"))
 		at = cib_walk(at, resource);
-	for (uint32_t i = 0; at != NULL && i < listing->services->count; i++)
-		if (listing->primitives[i] == at)
-			return &listing->services->services[i];
+	for (uint32_t i = 0; at != NULL && i < lister->services->count; i++)
+		if (lister->primitives[i] == at)
+			return &lister->services->services[i];
 	return NULL;
 }
 
-/* Only what is in one place can be followed: a service, or the primary of a promotable clone. */
-static bool has_place(const struct cib_service *service, const char *role)
+/* Colocation ties services together only if each has one location: a primitive, or a clone's promoted instance. */
+static bool has_single_location(const struct cib_service *service, const char *role)
 {
 	return service != NULL &&
 	       (service->kind == CIB_SINGLE ||
 		(service->kind == CIB_PROMOTABLE && (strcmp(role, "Master") == 0 || strcmp(role, "Promoted") == 0)));
 }
 
-static void join_pair(const struct listing *listing, const char *one, const char *one_role, const char *other,
-		      const char *other_role)
+static void colocate_pair(const struct service_lister *lister, const char *one, const char *one_role,
+			  const char *other, const char *other_role)
 {
-	const struct cib_service *first = service_in(listing, one), *second = service_in(listing, other);
+	const struct cib_service *first = service_in(lister, one), *second = service_in(lister, other);
 
-	if (has_place(first, one_role) && has_place(second, other_role))
-		join_services(listing->services, first->colocation, second->colocation);
+	if (has_single_location(first, one_role) && has_single_location(second, other_role))
+		merge_colocations(lister->services, first->colocation, second->colocation);
 }
 
-static void join_sets(const struct listing *listing, const struct cib_element *constraint)
+static void colocate_sets(const struct service_lister *lister, const struct cib_element *constraint)
 {
-	const struct cib_element *before = NULL;
+	const struct cib_element *previous = NULL;
 
 	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint)) {
 		if (!cib_is(at, "resource_ref"))
 			continue;
-		if (before != NULL)
-			join_pair(listing, cib_get(before, "id"), cib_get(before->parent, "role"), cib_get(at, "id"),
-				  cib_get(at->parent, "role"));
-		before = at;
+		if (previous != NULL)
+			colocate_pair(lister, cib_get(previous, "id"), cib_get(previous->parent, "role"),
+				      cib_get(at, "id"), cib_get(at->parent, "role"));
+		previous = at;
 	}
 }
 
-static void join_constraints(const struct listing *listing)
+static void colocate_by_constraints(const struct service_lister *lister)
 {
-	const struct cib_element *root = listing->cib->root;
+	const struct cib_element *root = lister->cib->root;
 
 	for (const struct cib_element *at = root; at != NULL; at = cib_walk(at, root)) {
 		if (!cib_is(at, "rsc_colocation") || cib_number(cib_get(at, "score"), 1000000) <= 0)
 			continue;
-		join_sets(listing, at);
-		join_pair(listing, cib_get(at, "rsc"), cib_get(at, "rsc-role"), cib_get(at, "with-rsc"),
-			  cib_get(at, "with-rsc-role"));
+		colocate_sets(lister, at);
+		colocate_pair(lister, cib_get(at, "rsc"), cib_get(at, "rsc-role"), cib_get(at, "with-rsc"),
+			      cib_get(at, "with-rsc-role"));
 	}
 }
 
-static void join_groups(struct cib_services *services)
+static void colocate_groups(struct cib_services *services)
 {
 	for (uint32_t i = 1; i < services->count; i++)
 		if (strcmp(services->services[i].top, services->services[i - 1].top) == 0)
-			join_services(services, services->services[i].colocation,
-				      services->services[i - 1].colocation);
+			merge_colocations(services, services->services[i].colocation,
+					  services->services[i - 1].colocation);
 }
 
-/* Numbers without gaps, in the order of the file. */
+/* Makes the colocation numbers consecutive, in file order. */
 static void renumber(struct cib_services *services)
 {
 	services->colocation_count = 0;
@@ -164,7 +164,7 @@ static void renumber(struct cib_services *services)
 
 void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes, struct cib_services *services)
 {
-	struct listing listing = {.cib = cib, .nodes = nodes, .services = services};
+	struct service_lister lister = {.cib = cib, .nodes = nodes, .services = services};
 	const struct cib_element *resources = cib_child(cib_child(cib->root, "configuration"), "resources");
 
 	*services = (struct cib_services){0};
@@ -174,9 +174,8 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") == 0)
 			continue;
 		services->services = cib_grow(reading, services->services, services->count, sizeof(*service));
-		listing.primitives =
-			cib_grow(reading, listing.primitives, services->count, sizeof(*listing.primitives));
-		listing.primitives[services->count] = at;
+		lister.primitives = cib_grow(reading, lister.primitives, services->count, sizeof(*lister.primitives));
+		lister.primitives[services->count] = at;
 		service = &services->services[services->count];
 		*service = (struct cib_service){.id = cib_get(at, "id"),
 						.agent = agent_of(reading, cib, at),
@@ -184,11 +183,11 @@ void cib_services(struct reading *reading, const struct cib *cib, uint32_t nodes
 						.monitor_ms = cib_monitor_ms(cib, at),
 						.colocation = services->count,
 						.line = at->line};
-		fill_clone(&listing, at, service);
+		fill_clone(&lister, at, service);
 		services->count++;
 	}
-	join_groups(services);
-	join_constraints(&listing);
+	colocate_groups(services);
+	colocate_by_constraints(&lister);
 	renumber(services);
 }
 

@@ -1,6 +1,4 @@
-/*
- * Which services there are, where each may run, what moves together, and which agents nodes need for them.
- */
+/* Tests the list of services, their colocation, and the agents that nodes need. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -23,7 +21,7 @@ static const char cluster[] = CIB(RUNS(
 	"<rsc_colocation id=\"c2\" rsc=\"mail\" with-rsc=\"ip\" score=\"-100\"/>"
 	"<rsc_colocation id=\"c3\" rsc=\"mail\" with-rsc=\"web-clone\" score=\"INFINITY\"/>"));
 
-static void look_for_services(struct fake_cib *fake)
+static void check_services(struct fake_cib *fake)
 {
 	static const struct cib_service expected[] = {
 		{"disk", "ocf:heartbeat:drbd", "disk-clone", CIB_PROMOTABLE, 2, 1, 0, 0, 0},
@@ -54,17 +52,17 @@ static void look_for_services(struct fake_cib *fake)
 	assert_false(cib_is_multiple_active(&services.services[4], 3, 0));
 }
 
-static void services_are_listed_with_what_twice_means(void **state)
+static void services_are_listed_with_instance_limits(void **state)
 {
 	(void)state;
-	fake_cib_rewrite(cluster, look_for_services);
+	fake_cib_rewrite(cluster, check_services);
 }
 
-static void look_for_links(struct fake_cib *fake)
+static void check_links(struct fake_cib *fake)
 {
 	static const char *const paths[] = {"usr/lib/ocf/resource.d/heartbeat/IPaddr2", "usr/sbin/external/sbd",
 					    "usr/sbin/fence_xvm", "usr/sbin/sbd"};
-	char folder[] = "/tmp/services_test.XXXXXX", path[128], target[64] = "", command[64];
+	char directory[] = "/tmp/services_test.XXXXXX", path[128], target[64] = "", command[64];
 	struct cib_agents agents;
 
 	cib_agents(&fake->reading, &fake->cib, &agents);
@@ -74,12 +72,12 @@ static void look_for_links(struct fake_cib *fake)
 	assert_true(agents.sbd);
 	assert_int_equal(agents.watchdog_ms, 10000);
 
-	assert_non_null(mkdtemp(folder));
-	assert_int_equal(cib_agents_install(&agents, folder, "/bin/true"), 0);
-	(void)snprintf(path, sizeof(path), "%s/%s", folder, paths[0]);
+	assert_non_null(mkdtemp(directory));
+	assert_int_equal(cib_agents_install(&agents, directory, "/bin/true"), 0);
+	(void)snprintf(path, sizeof(path), "%s/%s", directory, paths[0]);
 	assert_int_equal(readlink(path, target, sizeof(target) - 1), strlen("/bin/true"));
 	assert_string_equal(target, "/bin/true");
-	(void)snprintf(command, sizeof(command), "rm -r %s", folder);
+	(void)snprintf(command, sizeof(command), "rm -r %s", directory);
 	assert_int_equal(system(command), 0);
 }
 
@@ -92,32 +90,32 @@ static void nodes_get_a_link_for_each_agent(void **state)
 				   "IPaddr2") "<primitive id=\"f\" class=\"stonith\" type=\"fence_xvm\"/><primitive "
 					      "id=\"g\" class=\"stonith\" type=\"external/sbd\"/>"
 					      "</resources><constraints/>"),
-		look_for_links);
+		check_links);
 }
 
-static void ask_for_agents(struct fake_cib *fake)
+static void list_agents(struct fake_cib *fake)
 {
 	struct cib_agents agents;
 
 	cib_agents(&fake->reading, &fake->cib, &agents);
 }
 
-static void no_agent_lies_outside_of_its_folder(void **state)
+static void agent_path_traversal_is_rejected(void **state)
 {
 	static const char text[] = CIB(RUNS(SINGLE("a", "../../../bin/sh"), ""));
-	struct fake_cib fake = {.look = ask_for_agents};
+	struct fake_cib fake = {.check = list_agents};
 
 	(void)state;
 	fake_cib_try(&fake, text, strlen(text));
-	assert_string_equal(fake.message, "cib.xml:2: expected the name of an agent, got '../../../bin/sh'");
+	assert_string_equal(fake.message, "cib.xml:2: expected an agent name, got '../../../bin/sh'");
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(services_are_listed_with_what_twice_means),
+		cmocka_unit_test(services_are_listed_with_instance_limits),
 		cmocka_unit_test(nodes_get_a_link_for_each_agent),
-		cmocka_unit_test(no_agent_lies_outside_of_its_folder),
+		cmocka_unit_test(agent_path_traversal_is_rejected),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,4 +1,3 @@
-/* What the parts that look through a CIB share: notes, options, values. */
 #include "sim/cib/cib_values.h"
 
 #include <stdlib.h>
@@ -10,14 +9,14 @@
 
 void *cib_grow(struct reading *reading, void *list, uint32_t count, size_t size)
 {
-	void *more;
+	void *grown;
 
 	if (count > 0 && (count < 8 || (count & (count - 1)) != 0))
 		return list;
-	more = take(reading, count == 0 ? 8 : 2 * (size_t)count, size);
+	grown = take(reading, count == 0 ? 8 : 2 * (size_t)count, size);
 	if (count > 0)
-		memcpy(more, list, count * size);
-	return more;
+		memcpy(grown, list, count * size);
+	return grown;
 }
 
 void cib_note(struct reading *reading, struct cib *cib, struct cib_note note)
@@ -64,7 +63,7 @@ uint32_t cib_time_ms(const char *value)
 	return number * ms > 0 && number * ms < 4e9 ? (uint32_t)(number * ms) : 0;
 }
 
-int32_t cib_number(const char *value, int32_t otherwise)
+int32_t cib_number(const char *value, int32_t fallback)
 {
 	const char *digits = value + (*value == '-' || *value == '+');
 	long number;
@@ -74,7 +73,7 @@ int32_t cib_number(const char *value, int32_t otherwise)
 		return *value == '-' ? -1000000 : 1000000;
 	number = strtol(value, &end, 10);
 	if (end == value)
-		return otherwise;
+		return fallback;
 	return number > 1000000 ? 1000000 : number < -1000000 ? -1000000 : (int32_t)number;
 }
 
@@ -90,8 +89,8 @@ const char *cib_inherited(const struct cib *cib, const struct cib_element *resou
 	return template == NULL ? cib_get(resource, name) : cib_get(template, name);
 }
 
-/* The set itself, or the one that it refers to. */
-static const struct cib_element *resolved(const struct cib *cib, const struct cib_element *element)
+/* The target of the element's id-ref, or the element itself. */
+static const struct cib_element *follow_id_ref(const struct cib *cib, const struct cib_element *element)
 {
 	const struct cib_element *other =
 		cib_has(element, "id-ref") ? cib_by_id(cib->root, cib_get(element, "id-ref")) : NULL;
@@ -99,15 +98,16 @@ static const struct cib_element *resolved(const struct cib *cib, const struct ci
 	return other == NULL ? element : other;
 }
 
-static const struct cib_element *in_sets(const struct cib *cib, const struct cib_element *element, const char *set,
-					 const char *name)
+static const struct cib_element *find_pair(const struct cib *cib, const struct cib_element *element, const char *set,
+					   const char *name)
 {
 	for (const struct cib_element *pairs = element->first; pairs != NULL; pairs = pairs->next) {
 		if (!cib_is(pairs, set))
 			continue;
-		for (const struct cib_element *pair = resolved(cib, pairs)->first; pair != NULL; pair = pair->next)
-			if (cib_is(pair, "nvpair") && strcmp(cib_get(resolved(cib, pair), "name"), name) == 0)
-				return resolved(cib, pair);
+		for (const struct cib_element *pair = follow_id_ref(cib, pairs)->first; pair != NULL;
+		     pair = pair->next)
+			if (cib_is(pair, "nvpair") && strcmp(cib_get(follow_id_ref(cib, pair), "name"), name) == 0)
+				return follow_id_ref(cib, pair);
 	}
 	return NULL;
 }
@@ -115,21 +115,21 @@ static const struct cib_element *in_sets(const struct cib *cib, const struct cib
 const struct cib_element *cib_property(const struct cib *cib, const char *name)
 {
 	const struct cib_element *configuration = cib_child(cib->root, "configuration");
-	const struct cib_element *options = configuration == NULL ? NULL : cib_child(configuration, "crm_config");
+	const struct cib_element *properties = configuration == NULL ? NULL : cib_child(configuration, "crm_config");
 
-	return options == NULL ? NULL : in_sets(cib, options, "cluster_property_set", name);
+	return properties == NULL ? NULL : find_pair(cib, properties, "cluster_property_set", name);
 }
 
 const struct cib_element *cib_pair(const struct cib *cib, const struct cib_element *element, const char *set,
 				   const char *name)
 {
-	const struct cib_element *pair = in_sets(cib, element, set, name);
+	const struct cib_element *pair = find_pair(cib, element, set, name);
 	const struct cib_element *template = template_of(cib, element);
 
-	return pair != NULL || template == NULL ? pair : in_sets(cib, template, set, name);
+	return pair != NULL || template == NULL ? pair : find_pair(cib, template, set, name);
 }
 
-#define TIMEOUT_MS 20000u /* where the file gives none */
+#define DEFAULT_TIMEOUT_MS 20000u /* Pacemaker's default */
 
 static const char *own_timeout(const struct cib_element *resource, const char *action)
 {
@@ -153,7 +153,7 @@ uint32_t cib_timeout_ms(const struct cib *cib, const struct cib_element *resourc
 		if (cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "timeout") == 0)
 			timeout = cib_get(at, "value");
 	ms = cib_time_ms(timeout);
-	return ms ? ms : TIMEOUT_MS;
+	return ms ? ms : DEFAULT_TIMEOUT_MS;
 }
 
 bool cib_is_promotable(const struct cib *cib, const struct cib_element *resource)
@@ -178,27 +178,27 @@ const char *cib_promoted_role(const struct cib *cib)
 	return major > 3 || (major == 3 && minor >= 7) ? "Promoted" : "Master";
 }
 
-/* Without a role a monitor looks after replicas alone. */
-static bool is_of_role(const char *role, bool promoted)
+/* A monitor without a role covers only unpromoted instances. */
+static bool monitors_role(const char *role, bool promoted)
 {
 	return promoted ? strcmp(role, "Promoted") == 0 || strcmp(role, "Master") == 0 : strcmp(role, "Stopped") != 0;
 }
 
-/* The shortest interval of these monitors; 0: there is none. */
+/* The shortest interval of the resource's own monitors for that role, or 0. */
 static uint32_t own_monitor_ms(const struct cib_element *resource, bool promoted)
 {
 	const struct cib_element *operations = resource == NULL ? NULL : cib_child(resource, "operations");
-	uint32_t least = 0;
+	uint32_t shortest = 0;
 
 	for (const struct cib_element *at = operations == NULL ? NULL : operations->first; at != NULL;
 	     at = at->next) {
 		uint32_t ms = cib_time_ms(cib_get(at, "interval"));
 
 		if (strcmp(cib_get(at, "name"), "monitor") == 0 && ms != 0 && !cib_is_false(cib_get(at, "enabled")) &&
-		    is_of_role(cib_get(at, "role"), promoted) && (least == 0 || ms < least))
-			least = ms;
+		    monitors_role(cib_get(at, "role"), promoted) && (shortest == 0 || ms < shortest))
+			shortest = ms;
 	}
-	return least;
+	return shortest;
 }
 
 uint32_t cib_monitor_ms(const struct cib *cib, const struct cib_element *resource)
@@ -220,13 +220,13 @@ const char *cib_shell_word(struct reading *reading, const char *name)
 {
 	char *text = NULL;
 	size_t size = 0;
-	FILE *to = open_memstream(&text, &size);
+	FILE *out = open_memstream(&text, &size);
 	const char *copy;
 
-	if (to == NULL)
+	if (out == NULL)
 		memory_out();
-	put_shell_word(to, name);
-	if (fclose(to) != 0)
+	put_shell_word(out, name);
+	if (fclose(out) != 0)
 		memory_out();
 	copy = take_text(reading, text, size);
 	free(text);

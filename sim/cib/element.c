@@ -1,4 +1,3 @@
-/* The tree of a CIB: looking, changing, writing. */
 #include "sim/cib/element.h"
 
 #include <string.h>
@@ -147,7 +146,7 @@ void cib_set_pair(struct reading *reading, struct cib_element *element, const ch
 	cib_set(reading, pair, "value", value);
 }
 
-static void put_value(FILE *to, const char *value)
+static void write_escaped(FILE *out, const char *value)
 {
 	for (; *value != '\0'; value++) {
 		if (strchr("&<>\"", *value) != NULL)
@@ -155,47 +154,47 @@ static void put_value(FILE *to, const char *value)
 				    : *value == '<' ? "&lt;"
 				    : *value == '>' ? "&gt;"
 						    : "&quot;",
-				    to);
+				    out);
 		else if ((unsigned char)*value < ' ')
-			(void)fprintf(to, "&#%d;", *value);
+			(void)fprintf(out, "&#%d;", *value);
 		else
-			(void)fputc(*value, to);
+			(void)fputc(*value, out);
 	}
 }
 
-static void put_tag(FILE *to, const struct cib_element *element, uint32_t *line)
+static void write_start_tag(FILE *out, const struct cib_element *element, uint32_t *line)
 {
 	for (; *line < element->line; ++*line)
-		(void)fputc('\n', to);
-	(void)fprintf(to, "<%s", element->name);
+		(void)fputc('\n', out);
+	(void)fprintf(out, "<%s", element->name);
 	for (const struct cib_attribute *attribute = element->attributes; attribute; attribute = attribute->next) {
-		(void)fprintf(to, " %s=\"", attribute->name);
-		put_value(to, attribute->value);
-		(void)fputc('"', to);
+		(void)fprintf(out, " %s=\"", attribute->name);
+		write_escaped(out, attribute->value);
+		(void)fputc('"', out);
 	}
-	(void)fputs(element->first == NULL ? "/>" : ">", to);
+	(void)fputs(element->first == NULL ? "/>" : ">", out);
 }
 
-void cib_write(FILE *to, const struct cib_element *element)
+void cib_write(FILE *out, const struct cib_element *element)
 {
 	const struct cib_element *top = element;
 	uint32_t line = 1;
 
-	put_tag(to, element, &line);
+	write_start_tag(out, element, &line);
 	while (element != top || element->first != NULL) {
 		if (element->first != NULL) {
 			element = element->first;
-			put_tag(to, element, &line);
+			write_start_tag(out, element, &line);
 			continue;
 		}
 		while (element != top && element->next == NULL) {
 			element = element->parent;
-			(void)fprintf(to, "</%s>", element->name);
+			(void)fprintf(out, "</%s>", element->name);
 		}
 		if (element == top)
 			break;
 		element = element->next;
-		put_tag(to, element, &line);
+		write_start_tag(out, element, &line);
 	}
-	(void)fputc('\n', to);
+	(void)fputc('\n', out);
 }

@@ -1,4 +1,4 @@
-/* A CIB from text in memory: cib_read() takes files. */
+/* cib_read() takes a path, so the text goes through a memfd. */
 #include "sim/cib/fake_cib.h"
 
 #include <setjmp.h>
@@ -10,15 +10,15 @@
 
 #include <cmocka.h>
 
-static void play(void *context)
+static void read_and_check(void *context)
 {
 	struct fake_cib *fake = context;
 
 	cib_read(&fake->reading, fake->path, &fake->cib);
 	if (fake->rewrites)
 		cib_rewrite(&fake->reading, &fake->cib, fake->nodes, 2);
-	if (fake->look != NULL)
-		fake->look(fake);
+	if (fake->check != NULL)
+		fake->check(fake);
 }
 
 void fake_cib_try(struct fake_cib *fake, const char *text, size_t size)
@@ -37,22 +37,22 @@ void fake_cib_try(struct fake_cib *fake, const char *text, size_t size)
 		fake->nodes[0] = (struct cib_node){1, "alfa"};
 		fake->nodes[1] = (struct cib_node){2, "bravo"};
 	}
-	(void)attempt(&fake->reading, play, fake);
+	(void)attempt(&fake->reading, read_and_check, fake);
 	arena_free(fake->reading.arena.blocks);
 	(void)close(file);
 }
 
-void fake_cib_read(const char *text, void (*look)(struct fake_cib *fake))
+void fake_cib_read(const char *text, void (*check)(struct fake_cib *fake))
 {
-	struct fake_cib fake = {.look = look};
+	struct fake_cib fake = {.check = check};
 
 	fake_cib_try(&fake, text, strlen(text));
 	assert_string_equal(fake.message, "");
 }
 
-void fake_cib_rewrite(const char *text, void (*look)(struct fake_cib *fake))
+void fake_cib_rewrite(const char *text, void (*check)(struct fake_cib *fake))
 {
-	struct fake_cib fake = {.look = look, .rewrites = true};
+	struct fake_cib fake = {.check = check, .rewrites = true};
 
 	fake_cib_try(&fake, text, strlen(text));
 	assert_string_equal(fake.message, "");
@@ -80,6 +80,6 @@ const struct cib_note *fake_cib_note(const struct cib *cib, const char *code)
 	for (uint32_t i = 0; i < cib->note_count; i++)
 		if (strcmp(cib->notes[i].code, code) == 0)
 			return &cib->notes[i];
-	fail_msg("there is no note %s", code);
+	fail_msg("no note with code %s", code);
 	return NULL;
 }

@@ -21,14 +21,14 @@ struct fake_cib {
 	char message[1024]; /* the error, or "" */
 	const char *path;
 	bool rewrites;
-	void (*look)(struct fake_cib *fake);
+	void (*check)(struct fake_cib *fake);
 };
 
 /* Reads the text, rewrites it if `rewrites` is set, and calls check(). Frees everything but the message. */
 void fake_cib_try(struct fake_cib *fake, const char *text, size_t size);
 /* The same for a text that must be valid: cib_read() only, or followed by cib_rewrite(). */
-void fake_cib_read(const char *text, void (*look)(struct fake_cib *fake));
-void fake_cib_rewrite(const char *text, void (*look)(struct fake_cib *fake));
+void fake_cib_read(const char *text, void (*check)(struct fake_cib *fake));
+void fake_cib_rewrite(const char *text, void (*check)(struct fake_cib *fake));
 /* The CIB as XML on one line. The caller frees it. */
 char *fake_cib_written(const struct cib *cib);
 /* The first note with that code. Fails the test if there is none. */

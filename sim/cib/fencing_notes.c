@@ -1,4 +1,4 @@
-/* Whom fencing reaches, as far as the file tells. */
+/* Works out from the CIB which nodes can be fenced, and notes gaps and special devices. */
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
@@ -9,7 +9,7 @@ static bool is_device(const struct cib *cib, const struct cib_element *element)
 	return cib_is(element, "primitive") && strcmp(cib_inherited(cib, element, "class"), "stonith") == 0;
 }
 
-/* Is the name one of the list's, or one that the map begins an entry with? */
+/* Whether the name is an entry of a pcmk_host_list, or a key of a pcmk_host_map. */
 static bool lists_host(const char *list, const char *name)
 {
 	size_t size = strlen(name);
@@ -24,32 +24,32 @@ static bool lists_host(const char *list, const char *name)
 	return false;
 }
 
-static bool has_list(const struct cib *cib, const struct cib_element *device)
+static bool has_host_list(const struct cib *cib, const struct cib_element *device)
 {
 	return cib_pair(cib, device, "instance_attributes", "pcmk_host_list") != NULL ||
 	       cib_pair(cib, device, "instance_attributes", "pcmk_host_map") != NULL;
 }
 
-/* Devices that name their nodes; others say it when they are asked, as sbd does in truth. */
-static bool names_nodes(const struct cib *cib, const struct cib_element *device)
+/* Whether the targets are certain: the device has a host list, or is sbd, whose disk lists all nodes. */
+static bool knows_its_targets(const struct cib *cib, const struct cib_element *device)
 {
 	const char *type = cib_inherited(cib, device, "type");
 
-	return strcmp(type, "external/sbd") == 0 || strcmp(type, "fence_sbd") == 0 || has_list(cib, device);
+	return strcmp(type, "external/sbd") == 0 || strcmp(type, "fence_sbd") == 0 || has_host_list(cib, device);
 }
 
-/* Devices that stand before others in a level, and cut nothing. */
+/* Agents that precede a real device in a fencing level, and do not cut power themselves. */
 static const struct {
-	const char *type, *words;
+	const char *type, *text;
 } helpers[] = {
 	{"fence_heuristics_ping", NULL},
-	{"fence_kdump", "%s never succeeds here: no node writes a dump."},
-	{"fence_ack_manual", "%s never succeeds here: nobody confirms that a node is off."},
-	{"meatware", "%s never succeeds here: nobody confirms that a node is off."},
+	{"fence_kdump", "%s never succeeds in the simulation: no node writes a crash dump."},
+	{"fence_ack_manual", "%s never succeeds in the simulation: no administrator confirms that the node is off."},
+	{"meatware", "%s never succeeds in the simulation: no administrator confirms that the node is off."},
 };
 
-/* Its place in the table; -1: it is none. */
-static int helper(const struct cib *cib, const struct cib_element *device)
+/* The device's index in helpers[], or -1. */
+static int helper_index(const struct cib *cib, const struct cib_element *device)
 {
 	for (size_t i = 0; i < sizeof(helpers) / sizeof(*helpers); i++)
 		if (strcmp(cib_inherited(cib, device, "type"), helpers[i].type) == 0)
@@ -57,17 +57,17 @@ static int helper(const struct cib *cib, const struct cib_element *device)
 	return -1;
 }
 
-static bool device_ends(const struct cib *cib, const struct cib_element *device, const char *node)
+static bool can_fence(const struct cib *cib, const struct cib_element *device, const char *node)
 {
-	if (helper(cib, device) >= 0)
+	if (helper_index(cib, device) >= 0)
 		return false;
-	return !has_list(cib, device) ||
+	return !has_host_list(cib, device) ||
 	       lists_host(cib_value(cib, device, "instance_attributes", "pcmk_host_list"), node) ||
 	       lists_host(cib_value(cib, device, "instance_attributes", "pcmk_host_map"), node);
 }
 
-/* Agents with which people try Pacemaker: each fencing succeeds, and nothing happens. */
-static bool ends_in_words(const struct cib *cib, const struct cib_element *device)
+/* Test agents: fencing always succeeds and has no effect. */
+static bool is_dummy(const struct cib *cib, const struct cib_element *device)
 {
 	const char *type = cib_inherited(cib, device, "type");
 
@@ -87,7 +87,7 @@ const char *cib_next_fence_device(const struct cib *cib, const char *device, con
 	const struct cib_element *at = device ? cib_by_id(cib->root, device) : cib->root;
 
 	while ((at = next_device(cib, at)) != NULL)
-		if (device_ends(cib, at, node))
+		if (can_fence(cib, at, node))
 			return cib_get(at, "id");
 	return NULL;
 }
@@ -97,22 +97,21 @@ const char *cib_fence_device(const struct cib *cib, const char *node)
 	return cib_next_fence_device(cib, NULL, node);
 }
 
-static void tell_node(struct reading *reading, struct cib *cib, const struct cib_element *node)
+static void note_unfenced_node(struct reading *reading, struct cib *cib, const struct cib_element *node)
 {
 	const char *name = cib_get(node, "uname");
 
 	if (cib_fence_device(cib, name) != NULL)
 		return;
 	cib_note(reading, cib,
-		 (struct cib_note){
-			 .kind = CIB_SETTING,
-			 .code = "not-fenced",
-			 .id = name,
-			 .line = node->line,
-			 .text = take_format(
-				 reading,
-				 "No fencing device ends %s: when it is out of reach, what ran there stays down.",
-				 name)});
+		 (struct cib_note){.kind = CIB_SETTING,
+				   .code = "not-fenced",
+				   .id = name,
+				   .line = node->line,
+				   .text = take_format(reading,
+						       "No fencing device can fence %s: if it becomes unreachable, "
+						       "its resources are not recovered.",
+						       name)});
 }
 
 bool cib_is_fabric(const char *type)
@@ -126,58 +125,63 @@ bool cib_is_fabric(const char *type)
 	return false;
 }
 
-static void tell_device(struct reading *reading, struct cib *cib, const struct cib_element *device)
+static void note_device(struct reading *reading, struct cib *cib, const struct cib_element *device)
 {
 	const char *id = cib_get(device, "id");
-	int which = helper(cib, device);
+	int index = helper_index(cib, device);
 
 	if (cib_is_fabric(cib_inherited(cib, device, "type")))
-		cib_note(
-			reading, cib,
-			(struct cib_note){.kind = CIB_CHANGED,
-					  .code = "fabric-fencing",
-					  .id = id,
-					  .line = device->line,
-					  .text = take_format(reading,
-							      "%s turns no node off: it takes its storage away. What "
-							      "needs that dies there; addresses and the rest go on.",
-							      id)});
-	if (ends_in_words(cib, device))
 		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_SETTING,
-					   .code = "fencing-for-tests",
-					   .id = id,
-					   .line = device->line,
-					   .text = take_format(
-						   reading,
-						   "%s says that a node is off, and turns none off: %s is for tests. "
-						   "Services can run on both sides. Put a real device in its place.",
-						   id, cib_inherited(cib, device, "type"))});
-	if (which >= 0 && helpers[which].words != NULL)
+			 (struct cib_note){
+				 .kind = CIB_CHANGED,
+				 .code = "fabric-fencing",
+				 .id = id,
+				 .line = device->line,
+				 .text = take_format(
+					 reading,
+					 "%s cuts off a node's storage, not its power. Resources that need the "
+					 "storage fail on that node; IP addresses and other resources keep running.",
+					 id)});
+	if (is_dummy(cib, device))
+		cib_note(reading, cib,
+			 (struct cib_note){
+				 .kind = CIB_SETTING,
+				 .code = "fencing-for-tests",
+				 .id = id,
+				 .line = device->line,
+				 .text = take_format(
+					 reading,
+					 "%s reports success without powering the node off: %s is only for testing. "
+					 "Services can run in both partitions. Replace it with a real device.",
+					 id, cib_inherited(cib, device, "type"))});
+	if (index >= 0 && helpers[index].text != NULL)
 		cib_note(reading, cib,
 			 (struct cib_note){.kind = CIB_NOT_SIMULATED,
 					   .code = "device-helper",
 					   .id = id,
 					   .line = device->line,
-					   .text = take_format(reading, helpers[which].words, id)});
-	if (which < 0 && !names_nodes(cib, device))
+					   .text = take_format(reading, helpers[index].text, id)});
+	if (index < 0 && !knows_its_targets(cib, device))
 		cib_note(reading, cib,
 			 (struct cib_note){.kind = CIB_CHANGED,
 					   .code = "device-nodes",
 					   .id = id,
 					   .line = device->line,
 					   .text = take_format(reading,
-							       "%s has no list of nodes (pcmk_host_list): here it "
-							       "knows them by their names.",
+							       "%s has no pcmk_host_list: the simulation assumes "
+							       "that it knows the nodes by name.",
 							       id)});
 }
 
-/* Pacemaker takes one such device, of this name; at any other its fencer aborts, whether fencing is on or not. */
-static void tell_watchdogs(struct reading *reading, struct cib *cib, bool has_timeout)
+/*
+ * Pacemaker accepts one fence_watchdog, with the id "watchdog". Any other aborts the fencer, even with fencing
+ * disabled.
+ */
+static void note_watchdog_devices(struct reading *reading, struct cib *cib, bool has_timeout)
 {
 	for (const struct cib_element *device = next_device(cib, cib->root); device;
 	     device = next_device(cib, device)) {
-		const char *id = cib_get(device, "id"), *word = cib_shell_word(reading, id);
+		const char *id = cib_get(device, "id"), *shell_name = cib_shell_word(reading, id);
 
 		if (strcmp(cib_inherited(cib, device, "type"), "fence_watchdog") != 0 ||
 		    (has_timeout && strcmp(id, "watchdog") == 0))
@@ -188,14 +192,15 @@ static void tell_watchdogs(struct reading *reading, struct cib *cib, bool has_ti
 				 .code = "fence-watchdog",
 				 .id = id,
 				 .line = device->line,
-				 .text = take_format(reading,
-						     "%s makes the fencer of Pacemaker 2.1.5 and 3.0.0 end again and "
-						     "again: a fence_watchdog must be called watchdog, and needs "
-						     "stonith-watchdog-timeout. With that option the watchdog works "
-						     "without any device. The page without it: --try 'without %s'",
-						     id, id),
-				 .pcs = take_format(reading, "pcs stonith delete %s", word),
-				 .crmsh = take_format(reading, "crm configure delete %s", word)});
+				 .text = take_format(
+					 reading,
+					 "%s makes the fencer of Pacemaker 2.1.5 and 3.0.0 crash repeatedly: a "
+					 "fence_watchdog device must be named watchdog, and requires "
+					 "stonith-watchdog-timeout. With that property set, watchdog fencing needs "
+					 "no device. For a report without it, use --try 'without %s'",
+					 id, id),
+				 .pcs = take_format(reading, "pcs stonith delete %s", shell_name),
+				 .crmsh = take_format(reading, "crm configure delete %s", shell_name)});
 	}
 }
 
@@ -205,7 +210,7 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 	const struct cib_element *watchdog = cib_property(cib, "stonith-watchdog-timeout");
 	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
 
-	tell_watchdogs(reading, cib, watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0);
+	note_watchdog_devices(reading, cib, watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0);
 	if (enabled != NULL && cib_is_false(cib_get(enabled, "value")))
 		return;
 	if (watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0)
@@ -215,13 +220,13 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 			 (struct cib_note){.kind = CIB_SETTING,
 					   .code = "no-fencing-device",
 					   .id = "",
-					   .text = "Fencing is on and there is no fencing device: Pacemaker starts "
-						   "no resource."});
+					   .text = "Fencing is enabled but no fencing device is configured: "
+						   "Pacemaker does not start any resource."});
 		return;
 	}
 	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next)
-		tell_node(reading, cib, node);
+		note_unfenced_node(reading, cib, node);
 	for (const struct cib_element *device = next_device(cib, cib->root); device;
 	     device = next_device(cib, device))
-		tell_device(reading, cib, device);
+		note_device(reading, cib, device);
 }

@@ -1,8 +1,8 @@
 /*
- * Fuzzing what is made of a CIB: whatever the tree, it is rewritten and listed, or there is one message.
+ * Fuzzes the rewriting of CIBs: any tree must either be rewritten and listed, or give one error message.
  *
- * Bytes build the tree from words that CIBs have: as text hardly an input would be XML, and where crm_verify is missing
- * any tree comes through.
+ * The input bytes build the tree from a CIB's vocabulary, because random text would rarely be XML. Invalid trees
+ * matter too: without crm_verify, nothing rejects them.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -90,7 +90,7 @@ struct input {
 	size_t size;
 };
 
-/* Two bytes a step: a new element inside, an attribute, or back to the parent. */
+/* Each pair of bytes adds a child, sets an attribute, or returns to the parent. */
 static struct cib_element *build(struct input *input)
 {
 	struct reading *reading = &input->reading;
@@ -98,19 +98,19 @@ static struct cib_element *build(struct input *input)
 			   *top = cib_add(reading, root, "configuration", 1), *at = top;
 
 	for (size_t i = 0; i + 1 < input->size; i += 2) {
-		uint8_t what = input->data[i], which = input->data[i + 1];
+		uint8_t action = input->data[i], choice = input->data[i + 1];
 
-		if (what < 64)
-			at = cib_add(reading, at, PICK(elements, which), (uint32_t)i);
-		else if (what < 80)
+		if (action < 64)
+			at = cib_add(reading, at, PICK(elements, choice), (uint32_t)i);
+		else if (action < 80)
 			at = at == top ? top : at->parent;
 		else
-			cib_set(reading, at, PICK(attributes, what), PICK(values, which));
+			cib_set(reading, at, PICK(attributes, action), PICK(values, choice));
 	}
 	return root;
 }
 
-static void make(void *context)
+static void process(void *context)
 {
 	struct input *input = context;
 	struct cib_node nodes[] = {{1, "alfa"}, {2, "10.0.0.2"}};
@@ -139,7 +139,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 		.data = data,
 		.size = size};
 
-	if (attempt(&input.reading, make, &input))
+	if (attempt(&input.reading, process, &input))
 		ALWAYS(message[0] == '\0');
 	else
 		ALWAYS(strncmp(message, "fuzz.xml:", 9) == 0);

@@ -1,4 +1,4 @@
-/* How long actions of resources took, as CIBs and logs tell. */
+/* Collects the durations of resource operations, from CIBs and logs. */
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
@@ -23,24 +23,24 @@ size_t cib_base_id_length(const char *resource)
 	return (size_t)(colon - resource);
 }
 
-void cib_record_duration(struct reading *reading, struct cib_op_duration **deeds, uint32_t *count,
-			 struct cib_op_duration deed)
+void cib_record_duration(struct reading *reading, struct cib_op_duration **durations, uint32_t *count,
+			 struct cib_op_duration duration)
 {
-	size_t length = cib_base_id_length(deed.resource);
+	size_t length = cib_base_id_length(duration.resource);
 
-	if (!is_timed(deed.action))
+	if (!is_timed(duration.action))
 		return;
 	for (uint32_t i = 0; i < *count; i++) {
-		struct cib_op_duration *known = &(*deeds)[i];
+		struct cib_op_duration *known = &(*durations)[i];
 
-		if (strlen(known->resource) != length || memcmp(known->resource, deed.resource, length) != 0 ||
-		    strcmp(known->action, deed.action) != 0)
+		if (strlen(known->resource) != length || memcmp(known->resource, duration.resource, length) != 0 ||
+		    strcmp(known->action, duration.action) != 0)
 			continue;
-		known->ms = deed.ms > known->ms ? deed.ms : known->ms;
+		known->ms = duration.ms > known->ms ? duration.ms : known->ms;
 		return;
 	}
-	deed.resource = take_text(reading, deed.resource, length);
-	deed.action = take_text(reading, deed.action, strlen(deed.action));
-	*deeds = cib_grow(reading, *deeds, *count, sizeof **deeds);
-	(*deeds)[(*count)++] = deed;
+	duration.resource = take_text(reading, duration.resource, length);
+	duration.action = take_text(reading, duration.action, strlen(duration.action));
+	*durations = cib_grow(reading, *durations, *count, sizeof **durations);
+	(*durations)[(*count)++] = duration;
 }

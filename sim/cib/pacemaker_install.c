@@ -9,36 +9,37 @@
 #define SCHEMAS "/usr/share/pacemaker"
 
 static struct {
-	char folder[PATH_MAX], schemas[PATH_MAX + sizeof SCHEMAS];
-	char loader[PATH_MAX + 64]; /* "": the machine's */
+	char root[PATH_MAX], schemas[PATH_MAX + sizeof SCHEMAS];
+	char loader[PATH_MAX + 64]; /* "": use the host's */
 	char libraries[PATH_MAX + 64], tool[PATH_MAX + 64];
-	char variables[2][PATH_MAX + 96];
+	char env[2][PATH_MAX + 96];
 } chosen;
 
 const char *pacemaker_root(void)
 {
-	return *chosen.folder ? chosen.folder : NULL;
+	return *chosen.root ? chosen.root : NULL;
 }
 
 const char *pacemaker_schemas(void)
 {
-	return *chosen.folder ? chosen.schemas : SCHEMAS;
+	return *chosen.root ? chosen.schemas : SCHEMAS;
 }
 
 static void find_libraries(void)
 {
-	static const char *const places[] = {"usr/lib/x86_64-linux-gnu", "usr/lib/aarch64-linux-gnu", "usr/lib64"};
+	static const char *const library_dirs[] = {"usr/lib/x86_64-linux-gnu", "usr/lib/aarch64-linux-gnu",
+						   "usr/lib64"};
 	static const char *const loaders[] = {"ld-linux-x86-64.so.2", "ld-linux-aarch64.so.1"};
 
-	for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+	for (size_t i = 0; i < sizeof library_dirs / sizeof *library_dirs; i++) {
 		char path[sizeof chosen.loader];
 
-		snprintf(path, sizeof path, "%s/%s", chosen.folder, places[i]);
+		snprintf(path, sizeof path, "%s/%s", chosen.root, library_dirs[i]);
 		if (access(path, X_OK) != 0)
 			continue;
 		snprintf(chosen.libraries, sizeof chosen.libraries, "%s", path);
 		for (size_t j = 0; j < sizeof loaders / sizeof *loaders; j++) {
-			snprintf(path, sizeof path, "%s/%s/%s", chosen.folder, places[i], loaders[j]);
+			snprintf(path, sizeof path, "%s/%s/%s", chosen.root, library_dirs[i], loaders[j]);
 			if (access(path, X_OK) == 0)
 				memcpy(chosen.loader, path, sizeof path);
 		}
@@ -46,60 +47,60 @@ static void find_libraries(void)
 	}
 }
 
-bool pacemaker_set_root(const char *folder, char *why, size_t why_size)
+bool pacemaker_set_root(const char *directory, char *error, size_t error_size)
 {
 	char program[PATH_MAX + 64];
 
-	if (!realpath(folder, chosen.folder) || strpbrk(chosen.folder, ":,\\")) {
-		snprintf(why, why_size,
-			 *chosen.folder ? "its path has a colon, a comma or a backslash" : "there is no such folder");
-		*chosen.folder = '\0';
+	if (!realpath(directory, chosen.root) || strpbrk(chosen.root, ":,\\")) {
+		snprintf(error, error_size,
+			 *chosen.root ? "the path must not contain a colon, comma or backslash"
+				      : "no such directory");
+		*chosen.root = '\0';
 		return false;
 	}
-	snprintf(program, sizeof program, "%s/usr/sbin/pacemakerd", chosen.folder);
+	snprintf(program, sizeof program, "%s/usr/sbin/pacemakerd", chosen.root);
 	if (access(program, X_OK) != 0) {
-		snprintf(
-			why, why_size,
-			"there is no usr/sbin/pacemakerd in it: unpack Pacemaker's packages there (dpkg -x), or make "
-			"a system there that has them (debootstrap --include=pacemaker)");
-		*chosen.folder = '\0';
+		snprintf(error, error_size,
+			 "usr/sbin/pacemakerd not found there: unpack Pacemaker's packages into it (dpkg -x), or "
+			 "install a system in it (debootstrap --include=pacemaker)");
+		*chosen.root = '\0';
 		return false;
 	}
-	snprintf(chosen.schemas, sizeof chosen.schemas, "%s" SCHEMAS, chosen.folder);
+	snprintf(chosen.schemas, sizeof chosen.schemas, "%s" SCHEMAS, chosen.root);
 	find_libraries();
 	return true;
 }
 
-void pacemaker_tool_env(const char *variables[PACEMAKER_ENV_MAX + 1])
+void pacemaker_tool_env(const char *env[PACEMAKER_ENV_MAX + 1])
 {
 	uint32_t count = 0;
 
-	if (*chosen.folder) {
-		snprintf(chosen.variables[0], sizeof chosen.variables[0], "PCMK_schema_directory=%s", chosen.schemas);
-		variables[count++] = chosen.variables[0];
+	if (*chosen.root) {
+		snprintf(chosen.env[0], sizeof chosen.env[0], "PCMK_schema_directory=%s", chosen.schemas);
+		env[count++] = chosen.env[0];
 	}
 	if (*chosen.libraries && !*chosen.loader) {
-		snprintf(chosen.variables[1], sizeof chosen.variables[1], "LD_LIBRARY_PATH=%s", chosen.libraries);
-		variables[count++] = chosen.variables[1];
+		snprintf(chosen.env[1], sizeof chosen.env[1], "LD_LIBRARY_PATH=%s", chosen.libraries);
+		env[count++] = chosen.env[1];
 	}
-	variables[count] = NULL;
+	env[count] = NULL;
 }
 
-void pacemaker_tool_argv(const char *const arguments[], const char *words[PACEMAKER_ARGV_MAX])
+void pacemaker_tool_argv(const char *const arguments[], const char *argv[PACEMAKER_ARGV_MAX])
 {
 	uint32_t count = 0;
 
-	if (*chosen.folder) {
-		snprintf(chosen.tool, sizeof chosen.tool, "%s/usr/sbin/%s", chosen.folder, arguments[0]);
+	if (*chosen.root) {
+		snprintf(chosen.tool, sizeof chosen.tool, "%s/usr/sbin/%s", chosen.root, arguments[0]);
 		if (*chosen.loader) {
-			words[count++] = chosen.loader;
-			words[count++] = "--library-path";
-			words[count++] = chosen.libraries;
+			argv[count++] = chosen.loader;
+			argv[count++] = "--library-path";
+			argv[count++] = chosen.libraries;
 		}
-		words[count++] = chosen.tool;
+		argv[count++] = chosen.tool;
 		arguments++;
 	}
 	while (*arguments && count + 1 < PACEMAKER_ARGV_MAX)
-		words[count++] = *arguments++;
-	words[count] = NULL;
+		argv[count++] = *arguments++;
+	argv[count] = NULL;
 }

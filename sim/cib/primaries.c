@@ -1,6 +1,7 @@
 /*
- * Primaries start where people have them. Which node that is the file tells by what each node did last, as long as it has
- * a status. Without one, as crmsh saves it, only SAP HANA's agents leave a trace: the time when a node was the primary.
+ * Finds where each promotable resource was promoted, so that the simulation starts with the same primary. The status
+ * section has each node's last operation. In a file without one, as crmsh saves it, only the SAP HANA agents leave a
+ * hint: the time at which each node was last primary.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +9,10 @@
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
-/* Is the resource promoted there? Nodes keep its last action, or what they found when they looked for it. */
+/*
+ * Whether this is the resource's last operation on its node, and a successful promote or a probe that found it
+ * promoted.
+ */
 static bool is_promotion(const struct cib_element *operation)
 {
 	const char *id = cib_get(operation, "id"), *end = strstr(id, "_last_0"),
@@ -28,7 +32,7 @@ static bool is_known(const struct cib *cib, const char *resource)
 	return false;
 }
 
-static void keep_primary(struct reading *reading, struct cib *cib, const char *resource, const char *node)
+static void add_primary(struct reading *reading, struct cib *cib, const char *resource, const char *node)
 {
 	const char *id = take_text(reading, resource, cib_base_id_length(resource));
 
@@ -40,7 +44,7 @@ static void keep_primary(struct reading *reading, struct cib *cib, const char *r
 
 /* ---- SAP HANA ---- */
 
-/* The node with the latest time in the attribute lpa_SID_lpt: followers have small numbers there. "": none has one. */
+/* The node with the latest timestamp in lpa_SID_lpt (secondaries have small numbers there), or "". */
 static const char *latest_primary(struct reading *reading, const struct cib *cib, const char *sid)
 {
 	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
@@ -72,13 +76,13 @@ void cib_find_primaries(struct reading *reading, struct cib *cib)
 
 			while (!cib_is(state, "node_state"))
 				state = state->parent;
-			keep_primary(reading, cib, cib_get(at->parent, "id"), cib_get(state, "uname"));
+			add_primary(reading, cib, cib_get(at->parent, "id"), cib_get(state, "uname"));
 		}
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
 		if (cib_is(at, "primitive") && strncmp(cib_inherited(cib, at, "type"), "SAPHana", 7) == 0 &&
 		    cib_is_promotable(cib, at))
-			keep_primary(reading, cib, cib_get(at, "id"),
-				     latest_primary(reading, cib, cib_value(cib, at, "instance_attributes", "SID")));
+			add_primary(reading, cib, cib_get(at, "id"),
+				    latest_primary(reading, cib, cib_value(cib, at, "instance_attributes", "SID")));
 }
 
 void cib_keep_primaries(struct reading *reading, const struct cib *cib, const struct cib_node *nodes, uint32_t count)

@@ -1,4 +1,4 @@
-/* The stand-in of a promotable resource is told where it was promoted when the file was saved. */
+/* Tests that the stub agent of a promotable resource learns where it was promoted when the file was saved. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -14,8 +14,8 @@
 	"<clone id=\"c\"><meta_attributes id=\"c-m\"><nvpair id=\"c-p\" " \
 	"name=\"promotable\" value=\"true\"/></meta_attributes>" primitive "</clone>"
 
-/* What a node did last with the resource db. */
-#define DID(id, node, resource, operation, result)                                                       \
+/* A node's last operation on the resource. */
+#define LAST_OP(id, node, resource, operation, result)                                                   \
 	"<node_state id=\"" id "\" uname=\"" node "\"><lrm id=\"" id "\"><lrm_resources><lrm_resource "  \
 	"id=\"" resource "\"><lrm_rsc_op id=\"db_last_0\" operation=\"" operation "\" rc-code=\"" result \
 	"\"/><lrm_rsc_op id=\"db_last_failure_0\" operation=\"promote\" rc-code=\"0\"/></lrm_resource>"  \
@@ -29,20 +29,20 @@
 	PROMOTABLE("<primitive id=\"hana\" class=\"ocf\" provider=\"suse\" type=\"SAPHana\">"      \
 		   "<instance_attributes id=\"h\"><nvpair id=\"h-s\" name=\"SID\" value=\"ABC\"/>" \
 		   "</instance_attributes></primitive>")
-#define KNOWS(id, node, attribute, value)                                                              \
+#define NODE_WITH(id, node, attribute, value)                                                          \
 	"<node id=\"" id "\" uname=\"" node "\"><instance_attributes id=\"n" id "\"><nvpair id=\"l" id \
 	"\" name=\"" attribute "\" value=\"" value "\"/></instance_attributes></node>"
-#define PAIR(attribute, alfa, bravo)                               \
-	CIB(UNFENCED "<nodes>" KNOWS("1", "alfa", attribute, alfa) \
-		    KNOWS("2", "bravo", attribute, bravo) "</nodes><resources>" HANA "</resources><constraints/>")
+#define PAIR(attribute, alfa, bravo)                                              \
+	CIB(UNFENCED "<nodes>" NODE_WITH("1", "alfa", attribute, alfa) NODE_WITH( \
+		"2", "bravo", attribute, bravo) "</nodes><resources>" HANA "</resources><constraints/>")
 
 static bool has(const struct cib *cib, const char *part)
 {
 	char *text = fake_cib_written(cib);
-	bool is_there = strstr(text, part) != NULL;
+	bool found = strstr(text, part) != NULL;
 
 	free(text);
-	return is_there;
+	return found;
 }
 
 static void expect_bravo(struct fake_cib *fake)
@@ -51,22 +51,24 @@ static void expect_bravo(struct fake_cib *fake)
 	assert_false(has(&fake->cib, NAMED("alfa")));
 }
 
-static void expect_nobody(struct fake_cib *fake)
+static void expect_no_primary(struct fake_cib *fake)
 {
 	assert_false(has(&fake->cib, "votesim_primary"));
 }
 
-static void the_status_tells_who_was_promoted(void **state)
+static void primary_is_read_from_the_status(void **state)
 {
 	(void)state;
-	fake_cib_rewrite(SAVED(DID("1", "alfa", "db", "start", "0") DID("2", "bravo", "db:1", "promote", "0")),
+	fake_cib_rewrite(
+		SAVED(LAST_OP("1", "alfa", "db", "start", "0") LAST_OP("2", "bravo", "db:1", "promote", "0")),
+		expect_bravo);
+	fake_cib_rewrite(SAVED(LAST_OP("1", "alfa", "db", "demote", "0") LAST_OP("2", "bravo", "db", "monitor", "8")),
 			 expect_bravo);
-	fake_cib_rewrite(SAVED(DID("1", "alfa", "db", "demote", "0") DID("2", "bravo", "db", "monitor", "8")),
-			 expect_bravo);
-	fake_cib_rewrite(SAVED(DID("1", "alfa", "db", "promote", "1") DID("2", "bravo", "db", "monitor", "0")),
-			 expect_nobody);
-	fake_cib_rewrite(SAVED(DID("9", "gone", "db", "promote", "0")), expect_nobody);
-	fake_cib_rewrite(SAVED(""), expect_nobody);
+	fake_cib_rewrite(
+		SAVED(LAST_OP("1", "alfa", "db", "promote", "1") LAST_OP("2", "bravo", "db", "monitor", "0")),
+		expect_no_primary);
+	fake_cib_rewrite(SAVED(LAST_OP("9", "gone", "db", "promote", "0")), expect_no_primary);
+	fake_cib_rewrite(SAVED(""), expect_no_primary);
 }
 
 static void hana_remembers_its_primary_without_a_status(void **state)
@@ -74,13 +76,13 @@ static void hana_remembers_its_primary_without_a_status(void **state)
 	(void)state;
 	fake_cib_rewrite(PAIR("lpa_abc_lpt", "30", "1505486195"), expect_bravo);
 	fake_cib_rewrite(PAIR("lpa_abc_lpt", "1505486194", "1505486195"), expect_bravo);
-	fake_cib_rewrite(PAIR("lpa_xyz_lpt", "30", "1505486195"), expect_nobody);
+	fake_cib_rewrite(PAIR("lpa_xyz_lpt", "30", "1505486195"), expect_no_primary);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_status_tells_who_was_promoted),
+		cmocka_unit_test(primary_is_read_from_the_status),
 		cmocka_unit_test(hana_remembers_its_primary_without_a_status),
 	};
 

@@ -1,4 +1,4 @@
-/* A file becomes a CIB without passwords and without status. */
+/* Reads a CIB file, and strips its passwords and status. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -18,8 +18,8 @@ struct cib_source {
 	size_t size;
 };
 
-/* The tag <cib; tools may have put words and other elements before it. */
-static char *find_begin(char *text, const char *end)
+/* Tools may have put messages or other elements before <cib. */
+static char *find_cib_tag(char *text, const char *end)
 {
 	while ((text = memmem(text, (size_t)(end - text), "<cib", 4)) != NULL) {
 		if (text + 4 < end && strchr(" \t\r\n/>", text[4]) != NULL)
@@ -32,7 +32,7 @@ static char *find_begin(char *text, const char *end)
 static void parse_cib(void *context)
 {
 	struct cib_source *source = context;
-	char *end = source->text + source->size, *begin = find_begin(source->text, end), *close = end;
+	char *end = source->text + source->size, *begin = find_cib_tag(source->text, end), *close = end;
 
 	if (begin == NULL)
 		cib_reject_wrong_format(source->reading, source->text, source->size);
@@ -47,7 +47,7 @@ static void parse_cib(void *context)
 	source->cib->root = xml_read(source->reading, source->text, (size_t)(end - source->text));
 }
 
-static void take_ticket(struct reading *reading, struct cib *cib, const struct cib_element *ticket)
+static void add_ticket(struct reading *reading, struct cib *cib, const struct cib_element *ticket)
 {
 	cib->tickets = cib_grow(reading, cib->tickets, cib->ticket_count, sizeof(*cib->tickets));
 	cib->tickets[cib->ticket_count++] =
@@ -55,8 +55,8 @@ static void take_ticket(struct reading *reading, struct cib *cib, const struct c
 				    cib_is_true(cib_get(ticket, "standby"))};
 }
 
-/* Of its resource the cluster keeps the last action on each node, and how long that took. */
-static void take_deed(struct reading *reading, struct cib *cib, const struct cib_element *operation)
+/* The status section keeps each resource's last operation on each node, with its duration. */
+static void record_duration(struct reading *reading, struct cib *cib, const struct cib_element *operation)
 {
 	int32_t ms = cib_number(cib_get(operation, "exec-time"), 0);
 
@@ -66,8 +66,8 @@ static void take_deed(struct reading *reading, struct cib *cib, const struct cib
 							     cib_get(operation, "operation"), (uint32_t)ms});
 }
 
-/* Pacemaker does not look at it when it starts. */
-static void take_status(struct reading *reading, struct cib *cib)
+/* Records what is needed from the status section, then empties it: Pacemaker ignores it at startup. */
+static void extract_status(struct reading *reading, struct cib *cib)
 {
 	struct cib_element *status = cib_child(cib->root, "status");
 
@@ -76,17 +76,17 @@ static void take_status(struct reading *reading, struct cib *cib)
 	cib->has_status = status->first != NULL;
 	for (const struct cib_element *at = status->first; at != NULL; at = cib_walk(at, status)) {
 		if (cib_is(at, "ticket_state"))
-			take_ticket(reading, cib, at);
+			add_ticket(reading, cib, at);
 		else if (cib_is(at, "lrm_rsc_op"))
-			take_deed(reading, cib, at);
+			record_duration(reading, cib, at);
 	}
 	cib_find_primaries(reading, cib);
 	while (status->first != NULL)
 		cib_remove(status->first);
 }
 
-/* Before crm_verify is asked, which takes half a minute for 30000. */
-static void refuse_many(struct reading *reading, const struct cib *cib)
+/* Checked before crm_verify runs, which takes half a minute for 30000 resources. */
+static void check_resource_count(struct reading *reading, const struct cib *cib)
 {
 	uint32_t count = 0;
 
@@ -94,30 +94,30 @@ static void refuse_many(struct reading *reading, const struct cib *cib)
 		count += cib_is(at, "primitive");
 	if (count > CIB_RESOURCES_MAX)
 		mistake(reading, (struct position){0, 0},
-			"this CIB has %u resources, and at most %u can be played: leave out some that are alike",
-			count, CIB_RESOURCES_MAX);
+			"this CIB has %u resources, and at most %u can be simulated: remove some similar ones", count,
+			CIB_RESOURCES_MAX);
 }
 
 void cib_read(struct reading *reading, const char *path, struct cib *cib)
 {
 	struct cib_source source = {.reading = reading, .cib = cib};
-	const char *why;
-	bool whole;
+	const char *error;
+	bool ok;
 
 	*cib = (struct cib){0};
-	source.text = file_read(path, BYTES_MAX, false, &source.size, &why);
+	source.text = file_read(path, BYTES_MAX, false, &source.size, &error);
 	if (source.text == NULL)
-		mistake(reading, (struct position){0, 0}, "%s", why);
-	whole = attempt(reading, parse_cib, &source);
+		mistake(reading, (struct position){0, 0}, "%s", error);
+	ok = attempt(reading, parse_cib, &source);
 	free(source.text);
-	if (!whole)
+	if (!ok)
 		mistake_follows(reading);
 	if (cib_child(cib->root, "configuration") == NULL)
 		mistake(reading, (struct position){cib->root->line, 0},
-			"this CIB has no configuration; save it anew: cibadmin --query > cib.xml");
-	refuse_many(reading, cib);
+			"this CIB has no <configuration>; save it again with cibadmin --query > cib.xml");
+	check_resource_count(reading, cib);
 	cib->has_new_names = cib_use_old_fencing_names(reading, cib->root);
-	take_status(reading, cib);
+	extract_status(reading, cib);
 	cib_redact(cib->root);
 	cib_verify(reading, cib);
 }

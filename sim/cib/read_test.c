@@ -1,6 +1,4 @@
-/*
- * A CIB is read however people save it, and what is none is told with the command that gives one.
- */
+/* Tests that a CIB is read however it was saved, and that other files give a helpful error. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -12,7 +10,7 @@
 
 #define SMALL CIB(RUNS(SINGLE("ip", "IPaddr2"), ""))
 
-static void expect_refusal(const char *text, size_t size, const char *message)
+static void expect_error(const char *text, size_t size, const char *message)
 {
 	struct fake_cib fake = {0};
 
@@ -20,40 +18,41 @@ static void expect_refusal(const char *text, size_t size, const char *message)
 	assert_string_equal(fake.message, message);
 }
 
-#define REFUSED(text, message) expect_refusal(text, sizeof(text) - 1, message)
-#define SAVE "on a node of the cluster: cibadmin --query > cib.xml"
+#define REFUSED(text, message) expect_error(text, sizeof(text) - 1, message)
+#define SAVE "on a cluster node, run cibadmin --query > cib.xml"
 
-static void what_is_no_cib_is_told_with_the_command_that_gives_one(void **state)
+static void other_formats_are_identified(void **state)
 {
 	(void)state;
-	REFUSED("", "cib.xml: expected a CIB as XML, got an empty file; what gives the XML: " SAVE);
-	REFUSED("hello\n", "cib.xml: expected a CIB as XML, got a file without <cib>; what gives the XML: " SAVE);
+	REFUSED("", "cib.xml: expected a CIB as XML, got an empty file; to get the XML: " SAVE);
+	REFUSED("hello\n", "cib.xml: expected a CIB as XML, got a file without <cib>; to get the XML: " SAVE);
 	REFUSED("node 1: alfa\nprimitive ip IPaddr2 params ip=192.0.2.1\n",
-		"cib.xml:2: expected a CIB as XML, got crmsh's own language; what gives the XML: crm configure save "
+		"cib.xml:2: expected a CIB as XML, got crmsh syntax; to get the XML: crm configure save "
 		"xml cib.xml");
 	REFUSED("Cluster Name: one\nCorosync Nodes:\n alfa bravo\n",
-		"cib.xml:2: expected a CIB as XML, got what 'pcs config' tells; what gives the XML: pcs cluster cib "
+		"cib.xml:2: expected a CIB as XML, got the output of 'pcs config'; to get the XML: pcs cluster cib "
 		"cib.xml");
-	REFUSED("totem {\n", "cib.xml:1: expected a CIB as XML, got a corosync.conf; what gives the XML: " SAVE);
-	REFUSED("BZh91AY&SY", "cib.xml: this is compressed: bunzip2 FILE, and take what comes of it");
+	REFUSED("totem {\n", "cib.xml:1: expected a CIB as XML, got a corosync.conf; to get the XML: " SAVE);
+	REFUSED("BZh91AY&SY", "cib.xml: this file is compressed: unpack it first with bunzip2 FILE");
 	REFUSED("<configuration><nodes/></configuration>",
-		"cib.xml:1: expected a CIB as XML, got a part of a CIB; what gives the XML: " SAVE);
+		"cib.xml:1: expected a CIB as XML, got a CIB fragment; to get the XML: " SAVE);
 }
 
-static void broken_xml_is_told_with_its_line(void **state)
+static void malformed_xml_is_reported_with_its_line(void **state)
 {
 	(void)state;
 	REFUSED("<cib>\n<configuration>\n</cib>\n",
-		"cib.xml:2: this is no whole XML: Opening and ending tag mismatch: configuration line 2 and cib");
-	REFUSED("<cib a='1'\n b=2/>", "cib.xml:2: this is no whole XML: AttValue: \" or ' expected");
+		"cib.xml:2: malformed XML: Opening and ending tag mismatch: configuration line 2 and cib");
+	REFUSED("<cib a='1'\n b=2/>", "cib.xml:2: malformed XML: AttValue: \" or ' expected");
 	REFUSED("<cib a=\xe2\x80\x9c"
 		"1\xe2\x80\x9d/>",
-		"cib.xml:1: this is no whole XML: AttValue: \" or ' expected; a quotation mark there is a "
-		"typographic one, as copied from a web page");
-	REFUSED("<cib/>", "cib.xml:1: this CIB has no configuration; save it anew: cibadmin --query > cib.xml");
+		"cib.xml:1: malformed XML: AttValue: \" or ' expected; the line contains a typographic quotation "
+		"mark, perhaps copied from a web page");
+	REFUSED("<cib/>",
+		"cib.xml:1: this CIB has no <configuration>; save it again with cibadmin --query > cib.xml");
 }
 
-static void look_for_ip(struct fake_cib *fake)
+static void check_ip(struct fake_cib *fake)
 {
 	const struct cib_element *ip = cib_by_id(fake->cib.root, "ip");
 
@@ -61,18 +60,18 @@ static void look_for_ip(struct fake_cib *fake)
 	assert_string_equal(cib_get(ip, "type"), "IPaddr2");
 }
 
-static void words_of_tools_around_it_do_not_matter(void **state)
+static void surrounding_tool_output_is_ignored(void **state)
 {
 	(void)state;
 	fake_cib_read("INFO: dropping expected-quorum-votes\n<?xml version=\"1.0\"?>\n" SMALL "[root@alfa ~]# \n",
-		      look_for_ip);
-	fake_cib_read("<pacemaker-result>" SMALL "</pacemaker-result>", look_for_ip);
-	fake_cib_read("\xef\xbb\xbf" SMALL, look_for_ip);
+		      check_ip);
+	fake_cib_read("<pacemaker-result>" SMALL "</pacemaker-result>", check_ip);
+	fake_cib_read("\xef\xbb\xbf" SMALL, check_ip);
 }
 
 static void utf16_is_read(void **state)
 {
-	struct fake_cib fake = {.look = look_for_ip};
+	struct fake_cib fake = {.check = check_ip};
 	char text[2 * sizeof(SMALL)] = "\xff\xfe";
 
 	(void)state;
@@ -82,7 +81,7 @@ static void utf16_is_read(void **state)
 	assert_string_equal(fake.message, "");
 }
 
-static void look_for_accent(struct fake_cib *fake)
+static void check_accent(struct fake_cib *fake)
 {
 	assert_non_null(cib_by_id(fake->cib.root, "caf\xc3\xa9"));
 }
@@ -90,16 +89,16 @@ static void look_for_accent(struct fake_cib *fake)
 static void latin1_is_read(void **state)
 {
 	(void)state;
-	fake_cib_read(CIB(RUNS(SINGLE("caf\xe9", "IPaddr2"), "")), look_for_accent);
+	fake_cib_read(CIB(RUNS(SINGLE("caf\xe9", "IPaddr2"), "")), check_accent);
 }
 
-static void look_for_lines(struct fake_cib *fake)
+static void check_lines(struct fake_cib *fake)
 {
 	assert_int_equal(cib_by_id(fake->cib.root, "a")->line, 5);
 	assert_int_equal(cib_by_id(fake->cib.root, "b")->line, 8);
 }
 
-static void an_element_is_where_its_tag_begins(void **state)
+static void element_line_is_that_of_its_start_tag(void **state)
 {
 	(void)state;
 	fake_cib_read("tool: words\n<cib validate-with=\"pacemaker-3.0\" epoch=\"1\" num_updates=\"0\" "
@@ -108,10 +107,10 @@ static void an_element_is_where_its_tag_begins(void **state)
 		      "type=\"t\"/>\n"
 		      "<primitive id=\"b\" class=\"ocf\" provider=\"p\" "
 		      "type=\"t\"/></resources><constraints/></configuration><status/></cib>",
-		      look_for_lines);
+		      check_lines);
 }
 
-static void look_for_passwords(struct fake_cib *fake)
+static void check_passwords(struct fake_cib *fake)
 {
 	char *text = fake_cib_written(&fake->cib);
 
@@ -121,7 +120,7 @@ static void look_for_passwords(struct fake_cib *fake)
 	free(text);
 }
 
-static void passwords_are_gone_whatever_they_are_called(void **state)
+static void passwords_are_redacted_under_any_name(void **state)
 {
 	(void)state;
 	fake_cib_read(
@@ -133,10 +132,10 @@ static void passwords_are_gone_whatever_they_are_called(void **state)
 		    "<nvpair id=\"f-2\" name=\"opts\" value=\"-P hunter2\"/>"
 		    "<nvpair id=\"f-3\" name=\"pcmk_host_list\" value=\"alfa\"/></instance_attributes>"
 		    "</primitive></resources><constraints/>"),
-		look_for_passwords);
+		check_passwords);
 }
 
-static void look_for_status(struct fake_cib *fake)
+static void check_status(struct fake_cib *fake)
 {
 	const struct cib *cib = &fake->cib;
 
@@ -165,19 +164,19 @@ static void tickets_and_durations_are_taken_from_the_status(void **state)
 				      "</lrm_resources></lrm></node_state>"
 				      "<tickets><ticket_state id=\"north\" granted=\"true\" "
 				      "standby=\"false\"/></tickets></status></cib>",
-		      look_for_status);
+		      check_status);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_is_no_cib_is_told_with_the_command_that_gives_one),
-		cmocka_unit_test(broken_xml_is_told_with_its_line),
-		cmocka_unit_test(words_of_tools_around_it_do_not_matter),
+		cmocka_unit_test(other_formats_are_identified),
+		cmocka_unit_test(malformed_xml_is_reported_with_its_line),
+		cmocka_unit_test(surrounding_tool_output_is_ignored),
 		cmocka_unit_test(utf16_is_read),
 		cmocka_unit_test(latin1_is_read),
-		cmocka_unit_test(an_element_is_where_its_tag_begins),
-		cmocka_unit_test(passwords_are_gone_whatever_they_are_called),
+		cmocka_unit_test(element_line_is_that_of_its_start_tag),
+		cmocka_unit_test(passwords_are_redacted_under_any_name),
 		cmocka_unit_test(tickets_and_durations_are_taken_from_the_status),
 	};
 

@@ -1,9 +1,9 @@
-/* Which parameter is a password nobody can tell by its name, so only known ones keep their values. */
+/* A parameter's name does not reveal whether it is a password, so only known parameters keep their values. */
 #include "sim/cib/redact.h"
 
 #include <string.h>
 
-/* What stand-ins read (sim/programs/agent); Pacemaker reads pcmk_*. */
+/* The parameters that the stub agent reads (sim/programs/agent). Pacemaker itself reads pcmk_*. */
 static const char *const kept[] = {
 	"active_value", "dampen",     "delay",   "host_list",       "inactive_value", "interface",
 	"method",       "multiplier", "name",    "nodename",        "ping_maxfail",   "ping_targets",
@@ -20,7 +20,7 @@ static bool is_kept(const char *name)
 	return false;
 }
 
-static void empty(struct cib_element *element)
+static void blank_value(struct cib_element *element)
 {
 	for (struct cib_attribute *attribute = element->attributes; attribute != NULL; attribute = attribute->next)
 		if (strcmp(attribute->name, "value") == 0)
@@ -32,9 +32,9 @@ void cib_redact(struct cib_element *root)
 	for (struct cib_element *at = root; at != NULL; at = cib_walk(at, root)) {
 		cib_unset(at, "description");
 		if (cib_is(at, "recipient"))
-			empty(at);
+			blank_value(at);
 		else if (cib_is(at, "nvpair") && !is_kept(cib_get(at, "name")) &&
 			 cib_is_within(at, "instance_attributes") && !cib_is_within(at, "nodes"))
-			empty(at);
+			blank_value(at);
 	}
 }

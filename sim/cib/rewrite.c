@@ -1,16 +1,16 @@
-/* People's CIB becomes that of virtual nodes. */
+/* Rewrites a user's CIB for virtual nodes. */
 #include "sim/cib/rewrite.h"
 
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
 
-/* Has it lost what it cannot do without? `lost`: what was removed from it last. */
-static bool is_empty(const struct cib_element *element, const struct cib_element *lost)
+/* Whether a container has lost its last member with `removed`. */
+static bool became_empty(const struct cib_element *element, const struct cib_element *removed)
 {
 	static const char *const containers[] = {"group", "clone", "master", "resource_set", "tag"};
 
-	if (cib_is(lost, "resource_set")) /* of a constraint */
+	if (cib_is(removed, "resource_set")) /* the element is a constraint */
 		return cib_child(element, "resource_set") == NULL;
 	for (size_t i = 0; i < sizeof(containers) / sizeof(*containers); i++)
 		if (cib_is(element, containers[i]))
@@ -19,7 +19,7 @@ static bool is_empty(const struct cib_element *element, const struct cib_element
 	return false;
 }
 
-static bool refers(const struct cib_element *element, const char *id)
+static bool refers_to(const struct cib_element *element, const char *id)
 {
 	static const char *const references[] = {"rsc", "with-rsc", "first", "then", "template", "reference"};
 
@@ -36,29 +36,29 @@ void cib_remove_with_references(struct cib *cib, struct cib_element *element)
 	bool is_reference = cib_is(element, "resource_ref") || cib_is(element, "obj_ref");
 
 	cib_remove(element);
-	if (is_empty(element->parent, element))
+	if (became_empty(element->parent, element))
 		cib_remove_with_references(cib, element->parent);
 	if (*id == '\0' || is_reference)
 		return;
 	for (struct cib_element *at = cib->root; at != NULL;) {
-		if (!refers(at, id)) {
+		if (!refers_to(at, id)) {
 			at = cib_walk(at, cib->root);
 			continue;
 		}
 		cib_remove_with_references(cib, at);
-		at = cib->root; /* more than that may have gone */
+		at = cib->root; /* restart: other elements may have been removed too */
 	}
 }
 
-/* A feature set that is newer than this machine's Pacemaker would keep its controllers from starting. */
-static void drop_traces(struct cib *cib)
+/* Drops what records who wrote the file. A feature set newer than the host's Pacemaker would stop its controller. */
+static void drop_provenance(struct cib *cib)
 {
-	static const char *const traces[] = {"dc-uuid",       "cib-last-written", "update-origin",
-					     "update-client", "update-user",      "crm_feature_set"};
+	static const char *const attributes[] = {"dc-uuid",       "cib-last-written", "update-origin",
+						 "update-client", "update-user",      "crm_feature_set"};
 	struct cib_element *refresh;
 
-	for (size_t i = 0; i < sizeof(traces) / sizeof(*traces); i++)
-		cib_unset(cib->root, traces[i]);
+	for (size_t i = 0; i < sizeof(attributes) / sizeof(*attributes); i++)
+		cib_unset(cib->root, attributes[i]);
 	while ((refresh = (struct cib_element *)cib_property(cib, "last-lrm-refresh")) != NULL)
 		cib_remove(refresh);
 }
@@ -74,5 +74,5 @@ void cib_rewrite(struct reading *reading, struct cib *cib, struct cib_node *node
 	cib_keep_primaries(reading, cib, nodes, count);
 	cib_freeze_dates(reading, cib);
 	cib_drop_alerts(reading, cib);
-	drop_traces(cib);
+	drop_provenance(cib);
 }

@@ -1,6 +1,6 @@
 /*
- * What would act on the user's machine or by its calendar. A rule's date is an answer of its own: it is that of the day on
- * which the file was last written, at all times, and it is no special hour.
+ * Removes what depends on the user's calendar or acts on the host. A date rule is evaluated once, for the day on
+ * which the file was last written. A rule for particular hours never applies.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,12 +11,12 @@
 #include "sim/cib/rewrite.h"
 
 #define LONG_AGO "2000-01-01"
-#define OTHERWISE "2026-12-23" /* the day of a file that does not say when it was written */
+#define DEFAULT_DAY "2026-12-23" /* for a file without cib-last-written */
 
-/* ---- the day of the file ---- */
+/* ---- dates ---- */
 
-/* Seconds since 1970, from "2028-01-01", "2028-01-01 12:00:00Z", "2028-01-01T12:00:00+01:00"; false: it is no date. */
-static bool read_date(const char *text, int64_t *seconds)
+/* Parses "2028-01-01", "2028-01-01 12:00:00Z" or "2028-01-01T12:00:00+01:00" into seconds since 1970. */
+static bool parse_date(const char *text, int64_t *seconds)
 {
 	struct tm date = {0};
 	int size = 0, hours = 0, minutes = 0;
@@ -37,7 +37,7 @@ static bool read_date(const char *text, int64_t *seconds)
 }
 
 /* "Wed Dec 23 22:15:53 2026" becomes 2026-12-23. */
-static const char *day_of(struct reading *reading, const struct cib *cib)
+static const char *last_written_day(struct reading *reading, const struct cib *cib)
 {
 	static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
 	char month[4];
@@ -46,7 +46,7 @@ static const char *day_of(struct reading *reading, const struct cib *cib)
 
 	if (sscanf(cib_get(cib->root, "cib-last-written"), "%*s %3s %d %*s %d", month, &day, &year) != 3 ||
 	    (found = strstr(months, month)) == NULL)
-		return OTHERWISE;
+		return DEFAULT_DAY;
 	return take_format(reading, "%04d-%02d-%02d", year, (int)(found - months) / 3 + 1, day);
 }
 
@@ -77,12 +77,12 @@ static bool is_in_range(const char *range, int number)
 	return number >= from && (to == 0 || number <= to);
 }
 
-/* By its days: of what goes by the hour nothing holds. */
-static bool is_such_a_day(const struct cib_element *spec, int64_t now)
+/* Only fields of a day or longer can match. */
+static bool matches_date_spec(const struct cib_element *spec, int64_t now)
 {
 	const time_t seconds = (time_t)now;
 	struct tm day;
-	bool is_any = false;
+	bool matched = false;
 
 	if (spec == NULL || gmtime_r(&seconds, &day) == NULL)
 		return false;
@@ -99,9 +99,9 @@ static bool is_such_a_day(const struct cib_element *spec, int64_t now)
 			continue;
 		if (!is_in_range(at->value, number))
 			return false;
-		is_any = true;
+		matched = true;
 	}
-	return is_any;
+	return matched;
 }
 
 bool cib_date_holds(struct reading *reading, const struct cib *cib, const struct cib_element *date)
@@ -109,25 +109,25 @@ bool cib_date_holds(struct reading *reading, const struct cib *cib, const struct
 	const char *operation = cib_get(date, "operation");
 	const struct cib_element *duration = cib_child(date, "duration");
 	int64_t now, start, end;
-	bool begins = read_date(cib_get(date, "start"), &start), ends = read_date(cib_get(date, "end"), &end);
+	bool has_start = parse_date(cib_get(date, "start"), &start), has_end = parse_date(cib_get(date, "end"), &end);
 
-	if (!read_date(day_of(reading, cib), &now))
+	if (!parse_date(last_written_day(reading, cib), &now))
 		return false;
 	if (strcmp(operation, "date_spec") == 0)
-		return is_such_a_day(cib_child(date, "date_spec"), now);
-	if (!ends && begins && duration != NULL) {
+		return matches_date_spec(cib_child(date, "date_spec"), now);
+	if (!has_end && has_start && duration != NULL) {
 		end = add_duration(start, duration);
-		ends = true;
+		has_end = true;
 	}
 	if (strcmp(operation, "lt") == 0)
-		return ends && now < end;
+		return has_end && now < end;
 	if (strcmp(operation, "gt") == 0)
-		return begins && now > start;
-	return (begins || ends) && (!begins || now >= start) && (!ends || now <= end);
+		return has_start && now > start;
+	return (has_start || has_end) && (!has_start || now >= start) && (!has_end || now <= end);
 }
 
-/* The constraint, set or rule that people know it by. */
-static const char *owner(const struct cib_element *date)
+/* The id of the enclosing constraint or attribute set, by which users know the rule. */
+static const char *owner_id(const struct cib_element *date)
 {
 	const struct cib_element *at = date;
 
@@ -139,29 +139,28 @@ static const char *owner(const struct cib_element *date)
 void cib_freeze_dates(struct reading *reading, struct cib *cib)
 {
 	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
-		bool due, is_hourly;
+		bool holds, is_hourly;
 
 		if (!cib_is(at, "date_expression"))
 			continue;
 		is_hourly = cib_child(at, "date_spec") != NULL && cib_has(cib_child(at, "date_spec"), "hours");
-		due = cib_date_holds(reading, cib, at);
+		holds = cib_date_holds(reading, cib, at);
 		cib_note(reading, cib,
 			 (struct cib_note){.kind = CIB_CHANGED,
 					   .code = "date",
-					   .id = owner(at),
+					   .id = owner_id(at),
 					   .line = at->line,
 					   .text = take_format(reading,
-							       "The rule with a date in %s counts as %s at all "
-							       "times%s%s.",
-							       owner(at), due ? "in effect" : "not in effect",
+							       "The date rule in %s is treated as %s in effect%s%s.",
+							       owner_id(at), holds ? "always" : "never",
 							       is_hourly ? "" : ", as on ",
-							       is_hourly ? "" : day_of(reading, cib))});
+							       is_hourly ? "" : last_written_day(reading, cib))});
 		while (at->first != NULL)
 			cib_remove(at->first);
 		cib_unset(at, "start");
 		cib_unset(at, "end");
-		cib_set(reading, at, "operation", due ? "gt" : "lt");
-		cib_set(reading, at, due ? "start" : "end", LONG_AGO);
+		cib_set(reading, at, "operation", holds ? "gt" : "lt");
+		cib_set(reading, at, holds ? "start" : "end", LONG_AGO);
 	}
 }
 
@@ -176,11 +175,10 @@ void cib_drop_alerts(struct reading *reading, struct cib *cib)
 		next = cib_walk_past(at, cib->root);
 		cib_remove(at);
 		cib_note(reading, cib,
-			 (struct cib_note){
-				 .kind = CIB_NOT_SIMULATED,
-				 .code = "alert",
-				 .id = cib_get(at, "id"),
-				 .line = at->line,
-				 .text = take_format(reading, "The alert %s is not run.", cib_get(at, "id"))});
+			 (struct cib_note){.kind = CIB_NOT_SIMULATED,
+					   .code = "alert",
+					   .id = cib_get(at, "id"),
+					   .line = at->line,
+					   .text = take_format(reading, "Alert %s is not run.", cib_get(at, "id"))});
 	}
 }

@@ -1,10 +1,10 @@
-/* Remote nodes need a daemon and a network that virtual nodes do not have: the cluster goes on as if they were down. */
+/* Remote nodes need a daemon and a network that virtual nodes lack, so the cluster runs as if they were down. */
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
-/* Its agent may be that of a template. */
+/* Whether this is an ocf:pacemaker:remote resource, directly or through a template. */
 static bool is_connection(const struct cib *cib, const struct cib_element *element)
 {
 	return cib_is(element, "primitive") && strcmp(cib_inherited(cib, element, "class"), "ocf") == 0 &&
@@ -12,7 +12,7 @@ static bool is_connection(const struct cib *cib, const struct cib_element *eleme
 	       strcmp(cib_inherited(cib, element, "type"), "remote") == 0;
 }
 
-/* Constraints, fencing levels and the like that are about that node. */
+/* Removes the constraints, fencing levels and other elements that name the node. */
 static void forget_node(struct cib *cib, const char *name)
 {
 	struct cib_element *next;
@@ -39,26 +39,28 @@ static void drop_connection(struct reading *reading, struct cib *cib, struct cib
 			 .code = "remote-node",
 			 .id = name,
 			 .line = connection->line,
-			 .text = take_format(reading, "The remote node %s is not simulated: what runs there is down.",
+			 .text = take_format(reading, "Remote node %s is not simulated: its resources count as down.",
 					     name)});
 	cib_remove_with_references(cib, connection);
 	forget_node(cib, name);
 }
 
-/* The machine stays a resource: it can run twice as any other. */
+/* The VM stays as a plain resource, since it can be multiply active like any other. */
 static void drop_guest_node(struct reading *reading, struct cib *cib, struct cib_element *pair)
 {
 	struct cib_element *set = pair->parent, *next;
-	const char *name = cib_get(pair, "value"), *machine = cib_get(set->parent, "id");
+	const char *name = cib_get(pair, "value"), *vm = cib_get(set->parent, "id");
 
 	cib_note(reading, cib,
-		 (struct cib_note){.kind = CIB_NOT_SIMULATED,
-				   .code = "guest-node",
-				   .id = machine,
-				   .line = pair->line,
-				   .text = take_format(
-					   reading, "%s runs as a resource, but is no node: what runs on %s is down.",
-					   machine, name)});
+		 (struct cib_note){
+			 .kind = CIB_NOT_SIMULATED,
+			 .code = "guest-node",
+			 .id = vm,
+			 .line = pair->line,
+			 .text = take_format(
+				 reading,
+				 "%s runs as a resource but not as a guest node: the resources on %s count as down.",
+				 vm, name)});
 	for (pair = set->first; pair != NULL; pair = next) {
 		next = pair->next;
 		if (strncmp(cib_get(pair, "name"), "remote-", 7) == 0)

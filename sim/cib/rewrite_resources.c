@@ -1,4 +1,7 @@
-/* Resources that need a container engine, systemd or init scripts become OCF agents, which the stand-in can be. */
+/*
+ * Converts resources that need a container engine, systemd or init scripts to OCF resources, which the stub agent can
+ * run.
+ */
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
@@ -6,17 +9,17 @@
 
 /* ---- bundles ---- */
 
-static const char *attribute(const struct cib_element *engine, const char *name, const char *older,
-			     const char *otherwise)
+static const char *engine_attribute(const struct cib_element *engine, const char *name, const char *legacy_name,
+				    const char *fallback)
 {
 	const char *value = engine == NULL ? "" : cib_get(engine, name);
 
-	if (*value == '\0' && older != NULL && engine != NULL)
-		value = cib_get(engine, older);
-	return *value == '\0' ? otherwise : value;
+	if (*value == '\0' && legacy_name != NULL && engine != NULL)
+		value = cib_get(engine, legacy_name);
+	return *value == '\0' ? fallback : value;
 }
 
-/* docker, podman, rkt: with the number of containers. */
+/* The <docker>, <podman> or <rkt> element, which has the replica count. */
 static struct cib_element *engine_of(const struct cib_element *bundle)
 {
 	struct cib_element *engine = bundle->first;
@@ -26,7 +29,7 @@ static struct cib_element *engine_of(const struct cib_element *bundle)
 	return engine;
 }
 
-/* A clone has its settings first, then what it runs. */
+/* Keeps only the meta-attributes, followed by the primitive, as the schema of a clone requires. */
 static void lay_out_clone(struct reading *reading, struct cib_element *clone, struct cib_element *primitive)
 {
 	struct cib_element *next;
@@ -46,23 +49,23 @@ static void lay_out_clone(struct reading *reading, struct cib_element *clone, st
 	cib_move(primitive, clone);
 }
 
-static void change_bundle(struct reading *reading, struct cib *cib, struct cib_element *bundle)
+static void convert_bundle(struct reading *reading, struct cib *cib, struct cib_element *bundle)
 {
 	struct cib_element *primitive = cib_child(bundle, "primitive"), *engine = engine_of(bundle);
 	struct cib_element *network = cib_child(bundle, "network");
-	const char *promoted = attribute(engine, "promoted-max", "masters", "0"), *id = cib_get(bundle, "id");
-	const char *replicas = attribute(engine, "replicas", NULL, strcmp(promoted, "0") == 0 ? "1" : promoted);
-	const char *per_host = attribute(engine, "replicas-per-host", NULL, "1");
+	const char *promoted = engine_attribute(engine, "promoted-max", "masters", "0"), *id = cib_get(bundle, "id");
+	const char *replicas =
+		engine_attribute(engine, "replicas", NULL, strcmp(promoted, "0") == 0 ? "1" : promoted);
+	const char *per_host = engine_attribute(engine, "replicas-per-host", NULL, "1");
 	bool own_address = network != NULL && cib_has(network, "ip-range-start");
 
-	cib_note(
-		reading, cib,
-		(struct cib_note){.kind = CIB_CHANGED,
-				  .code = "bundle",
-				  .id = id,
-				  .line = bundle->line,
-				  .text = take_format(reading, "The bundle %s runs as a clone of %s%s.", id, replicas,
-						      own_address ? ", without addresses of its own" : "")});
+	cib_note(reading, cib,
+		 (struct cib_note){.kind = CIB_CHANGED,
+				   .code = "bundle",
+				   .id = id,
+				   .line = bundle->line,
+				   .text = take_format(reading, "Bundle %s runs as a clone with clone-max=%s%s.", id,
+						       replicas, own_address ? ", without its IP addresses" : "")});
 	bundle->name = "clone";
 	lay_out_clone(reading, bundle, primitive);
 	cib_set_pair(reading, bundle, "meta_attributes", "clone-max", replicas);
@@ -73,13 +76,13 @@ static void change_bundle(struct reading *reading, struct cib *cib, struct cib_e
 		cib_set_pair(reading, bundle, "meta_attributes", "promotable", "true");
 		cib_set_pair(reading, bundle, "meta_attributes", "promoted-max", promoted);
 	}
-	/* lay_out_clone() has put the primitive last; sets that were made now stand behind it. */
+	/* cib_set_pair() may have added a set after the primitive. */
 	cib_move(cib_child(bundle, "primitive"), bundle);
 }
 
 /* ---- units and scripts ---- */
 
-static bool is_foreign_class(const char *class)
+static bool is_non_ocf_class(const char *class)
 {
 	static const char *const classes[] = {"systemd", "lsb", "service", "upstart", "nagios", "heartbeat"};
 
@@ -89,11 +92,11 @@ static bool is_foreign_class(const char *class)
 	return false;
 }
 
-static void change_class(struct reading *reading, struct cib *cib, struct cib_element *element)
+static void convert_class(struct reading *reading, struct cib *cib, struct cib_element *element)
 {
 	const char *class = cib_get(element, "class"), *id = cib_get(element, "id");
 
-	if (!is_foreign_class(class))
+	if (!is_non_ocf_class(class))
 		return;
 	if (cib_is(element, "primitive"))
 		cib_note(reading, cib,
@@ -107,8 +110,8 @@ static void change_class(struct reading *reading, struct cib *cib, struct cib_el
 	cib_set(reading, element, "class", "ocf");
 }
 
-/* Pacemaker's scheduler ends by a failed assertion when it meets this outside of a bundle. */
-static bool is_for_bundles(const struct cib_element *element)
+/* Outside a bundle, this attribute aborts Pacemaker's scheduler. */
+static bool is_bundle_only(const struct cib_element *element)
 {
 	return cib_is(element, "nvpair") && strcmp(cib_get(element, "name"), "container-attribute-target") == 0;
 }
@@ -119,11 +122,11 @@ void cib_convert_resources(struct reading *reading, struct cib *cib)
 
 	for (struct cib_element *at = cib->root; at != NULL; at = next) {
 		if (cib_is(at, "bundle"))
-			change_bundle(reading, cib, at);
+			convert_bundle(reading, cib, at);
 		if (cib_has(at, "class"))
-			change_class(reading, cib, at);
+			convert_class(reading, cib, at);
 		next = cib_walk(at, cib->root);
-		if (is_for_bundles(at))
+		if (is_bundle_only(at))
 			cib_remove(at);
 	}
 }

@@ -1,6 +1,4 @@
-/*
- * The CIB that virtual nodes get: what their Pacemaker could not run has another form or is gone, and is told.
- */
+/* Tests that whatever cannot run on virtual nodes is converted or removed, and noted. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -43,7 +41,7 @@ static void expect_nodes(struct fake_cib *fake, struct cib_node one, struct cib_
 	assert_string_equal(fake->message, message);
 }
 
-static void look_for_ids(struct fake_cib *fake)
+static void check_ids(struct fake_cib *fake)
 {
 	const struct cib_element *nodes = cib_child(cib_child(fake->cib.root, "configuration"), "nodes");
 
@@ -55,14 +53,14 @@ static void look_for_ids(struct fake_cib *fake)
 
 static void nodes_get_the_ids_of_corosync(void **state)
 {
-	struct fake_cib fake = {.look = look_for_ids};
+	struct fake_cib fake = {.check = check_ids};
 	struct cib_node alfa = {5, "alfa"}, bravo = {7, "bravo"};
 
 	(void)state;
 	expect_nodes(&fake, alfa, bravo,
 		     "<nodes><node id=\"bravo\" uname=\"bravo\"/><node id=\"alfa\" uname=\"alfa\"/></nodes>", "");
 	expect_nodes(&fake, alfa, bravo, "<nodes/>", "");
-	/* without names: by id, and by the id that corosync makes of an address */
+	/* without names: match by id, or by the id that corosync derives from the address */
 	expect_nodes(&fake, (struct cib_node){5, "10.0.0.1"}, (struct cib_node){7, NULL},
 		     "<nodes><node id=\"7\" uname=\"bravo\"/><node id=\"5\" uname=\"alfa\"/></nodes>", "");
 	expect_nodes(
@@ -71,7 +69,7 @@ static void nodes_get_the_ids_of_corosync(void **state)
 		"");
 }
 
-static void nodes_of_one_file_only_are_refused(void **state)
+static void nodes_in_only_one_file_are_rejected(void **state)
 {
 	struct fake_cib fake = {0};
 	struct cib_node alfa = {1, "alfa"}, bravo = {2, "bravo"};
@@ -83,14 +81,13 @@ static void nodes_of_one_file_only_are_refused(void **state)
 	expect_nodes(&fake, alfa, bravo, "<nodes><node id=\"1\" uname=\"alfa\"/></nodes>",
 		     "cib.xml:2: node 2 of corosync.conf ('bravo') is not in this CIB: expected 'alfa'");
 	expect_nodes(&fake, alfa, (struct cib_node){2, "10.0.0.2"}, "<nodes><node id=\"1\" uname=\"alfa\"/></nodes>",
-		     "cib.xml:2: node 2 of corosync.conf ('10.0.0.2') is not in this CIB: expected 'alfa'; a line "
-		     "'name:' in the node's "
-		     "section of corosync.conf says which it is");
+		     "cib.xml:2: node 2 of corosync.conf ('10.0.0.2') is not in this CIB: expected 'alfa'; add "
+		     "'name:' to the node's section of corosync.conf to identify it");
 }
 
 /* ---- resources ---- */
 
-static void look_for_agents(struct fake_cib *fake)
+static void check_agents(struct fake_cib *fake)
 {
 	expect_part(&fake->cib, "id=\"web\" class=\"ocf\" type=\"nginx@a\" provider=\"systemd\"");
 	expect_part(&fake->cib, "id=\"old\" class=\"ocf\" type=\"nfs\" provider=\"lsb\"");
@@ -104,10 +101,10 @@ static void units_and_scripts_become_agents(void **state)
 	fake_cib_rewrite(CIB(RUNS("<primitive id=\"web\" class=\"systemd\" type=\"nginx@a\"/><primitive id=\"old\" "
 				  "class=\"lsb\" type=\"nfs\"/>",
 				  "")),
-			 look_for_agents);
+			 check_agents);
 }
 
-static void look_for_clones(struct fake_cib *fake)
+static void check_clones(struct fake_cib *fake)
 {
 	expect_none(&fake->cib, "bundle>");
 	expect_none(&fake->cib, "container-attribute-target");
@@ -116,7 +113,7 @@ static void look_for_clones(struct fake_cib *fake)
 	expect_part(&fake->cib, "name=\"promoted-max\" value=\"1\"");
 	expect_part(&fake->cib, "<primitive id=\"web-bundle-container\"");
 	assert_string_equal(fake_cib_note(&fake->cib, "bundle")->text,
-			    "The bundle db-bundle runs as a clone of 3, without addresses of its own.");
+			    "Bundle db-bundle runs as a clone with clone-max=3, without its IP addresses.");
 }
 
 static void bundles_become_clones(void **state)
@@ -130,10 +127,10 @@ static void bundles_become_clones(void **state)
 				  "value=\"host\"/></meta_attributes></primitive></bundle>"
 				  "<bundle id=\"web-bundle\"><podman image=\"i\"/></bundle>",
 				  "")),
-			 look_for_clones);
+			 check_clones);
 }
 
-static void look_for_remotes(struct fake_cib *fake)
+static void check_remotes(struct fake_cib *fake)
 {
 	expect_none(&fake->cib, "far");
 	expect_none(&fake->cib, "inner");
@@ -142,10 +139,10 @@ static void look_for_remotes(struct fake_cib *fake)
 	expect_part(&fake->cib, "<rsc_location id=\"l2\"");
 	assert_int_equal(fake_cib_note(&fake->cib, "remote-node")->kind, CIB_NOT_SIMULATED);
 	assert_string_equal(fake_cib_note(&fake->cib, "guest-node")->text,
-			    "vm runs as a resource, but is no node: what runs on inner is down.");
+			    "vm runs as a resource but not as a guest node: the resources on inner count as down.");
 }
 
-static void remote_nodes_go_with_all_that_names_them(void **state)
+static void remote_nodes_are_removed_with_their_references(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(CIB(UNFENCED "<nodes><node id=\"1\" uname=\"alfa\"/><node id=\"2\" uname=\"bravo\"/>"
@@ -163,15 +160,15 @@ static void remote_nodes_go_with_all_that_names_them(void **state)
 				      "<rsc_colocation id=\"c1\"><resource_set id=\"c1-1\"><resource_ref "
 				      "id=\"far\"/></resource_set></rsc_colocation>"
 				      "</constraints>"),
-			 look_for_remotes);
+			 check_remotes);
 }
 
-static void look_for_ip(struct fake_cib *fake)
+static void check_ip(struct fake_cib *fake)
 {
 	expect_part(&fake->cib, "<primitive id=\"ip\"");
 }
 
-static void a_guest_node_without_a_name_takes_nothing_with_it(void **state)
+static void unnamed_guest_node_removes_nothing_else(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(
@@ -180,12 +177,12 @@ static void a_guest_node_without_a_name_takes_nothing_with_it(void **state)
 						 "<meta_attributes id=\"m\"><nvpair id=\"m-1\" name=\"remote-node\" "
 						 "value=\"\"/></meta_attributes></primitive>",
 			 "")),
-		look_for_ip);
+		check_ip);
 }
 
 /* ---- the rest ---- */
 
-static void look_for_dates(struct fake_cib *fake)
+static void check_dates(struct fake_cib *fake)
 {
 	expect_none(&fake->cib, "2026");
 	expect_none(&fake->cib, "last-lrm-refresh");
@@ -196,27 +193,27 @@ static void look_for_dates(struct fake_cib *fake)
 	expect_part(&fake->cib, "<date_expression id=\"d4\" operation=\"gt\" start=\"2000-01-01\"/>");
 	expect_part(&fake->cib, "<date_expression id=\"d5\" operation=\"lt\" end=\"2000-01-01\"/>");
 	assert_string_equal(fake_cib_note(&fake->cib, "date")->text,
-			    "The rule with a date in l1 counts as in effect at all times, as on 2026-12-23.");
-	assert_string_equal(fake_cib_note(&fake->cib, "alert")->text, "The alert mail is not run.");
+			    "The date rule in l1 is treated as always in effect, as on 2026-12-23.");
+	assert_string_equal(fake_cib_note(&fake->cib, "alert")->text, "Alert mail is not run.");
 }
 
-static void look_for_traces(struct fake_cib *fake)
+static void check_provenance(struct fake_cib *fake)
 {
 	expect_none(&fake->cib, "crm_feature_set");
 	expect_none(&fake->cib, "dc-uuid");
 }
 
-/* A Pacemaker that is older than the one that wrote the file would refuse to work with it. */
-static void nothing_tells_who_wrote_the_file(void **state)
+/* A Pacemaker older than the one that wrote the file would otherwise reject it. */
+static void provenance_is_dropped(void **state)
 {
 	(void)state;
 	fake_cib_rewrite("<cib validate-with=\"pacemaker-3.7\" epoch=\"1\" num_updates=\"0\" admin_epoch=\"0\" "
 			 "crm_feature_set=\"3.99.0\" dc-uuid=\"1\">\n<configuration>" RUNS(
 				 SINGLE("ip", "IPaddr2"), "") "</configuration><status/></cib>\n",
-			 look_for_traces);
+			 check_provenance);
 }
 
-static void dates_and_alerts_are_taken_out(void **state)
+static void dates_are_frozen_and_alerts_dropped(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(
@@ -236,10 +233,10 @@ static void dates_and_alerts_are_taken_out(void **state)
 				       "id=\"s5\" weekdays=\"6-7\"/></date_expression></rule>"
 				       "</rsc_location></constraints><alerts><alert id=\"mail\" "
 				       "path=\"/root/script\"/></alerts>"),
-		look_for_dates);
+		check_dates);
 }
 
-#define FOR_NOW                                                                                                     \
+#define WITH_TEMPORARY_STATE                                                                                        \
 	CIB(OPTIONS("<nvpair id=\"o1\" name=\"maintenance-mode\" value=\"true\"/>") NODES "<resources>" SINGLE(     \
 		"ip",                                                                                               \
 		"IPaddr2") "</resources><constraints><rsc_location id=\"cli-ban-ip-1\" "                            \
@@ -250,16 +247,16 @@ static void dates_and_alerts_are_taken_out(void **state)
 			   "id=\"d2\" "                                                                             \
 			   "operation=\"lt\" end=\"2019-01-01 00:00:00Z\"/></rule></rsc_location></constraints>")
 
-/* A ban whose time is over is none, whatever the clock of the cluster shows. */
-static void look_for_bans(struct fake_cib *fake)
+/* An expired ban has no effect, whatever the virtual clock shows. */
+static void check_bans(struct fake_cib *fake)
 {
 	assert_string_equal(fake_cib_note(&fake->cib, "cli-ban")->text,
-			    "Left by a \"ban\" or \"move\": ip never runs on bravo.");
+			    "Left behind by a \"ban\" or \"move\": ip never runs on bravo.");
 	expect_part(&fake->cib, "<date_expression id=\"d1\" operation=\"gt\" start=\"2000-01-01\"/>");
 	expect_part(&fake->cib, "<date_expression id=\"d2\" operation=\"lt\" end=\"2000-01-01\"/>");
 }
 
-static void look_for_moments(struct fake_cib *fake)
+static void check_cleared(struct fake_cib *fake)
 {
 	assert_true(cib_has_temporary_state(&fake->cib));
 	cib_clear_temporary_state(&fake->cib);
@@ -268,8 +265,8 @@ static void look_for_moments(struct fake_cib *fake)
 	expect_none(&fake->cib, "cli-ban-ip-1");
 }
 
-/* Maintenance begins when all runs; a ban is there from the start. */
-static void look_for_put_off(struct fake_cib *fake)
+/* Maintenance is deferred until the resources run; a ban applies from the start. */
+static void check_deferred(struct fake_cib *fake)
 {
 	cib_defer_temporary_state(&fake->cib);
 	expect_none(&fake->cib, "maintenance-mode");
@@ -278,15 +275,15 @@ static void look_for_put_off(struct fake_cib *fake)
 			    "crm_attribute --type crm_config --name maintenance-mode --update true");
 }
 
-static void states_of_the_moment_can_end(void **state)
+static void temporary_states_are_cleared_or_deferred(void **state)
 {
 	(void)state;
-	fake_cib_rewrite(FOR_NOW, look_for_bans);
-	fake_cib_rewrite(FOR_NOW, look_for_moments);
-	fake_cib_rewrite(FOR_NOW, look_for_put_off);
+	fake_cib_rewrite(WITH_TEMPORARY_STATE, check_bans);
+	fake_cib_rewrite(WITH_TEMPORARY_STATE, check_cleared);
+	fake_cib_rewrite(WITH_TEMPORARY_STATE, check_deferred);
 }
 
-/* The configuration of a CIB whose ip waits for the ticket north, and what the cluster knew when it was saved. */
+/* A CIB whose resource ip depends on the ticket north, with the given status section. */
 #define TICKET(status)                                                                                         \
 	"<cib validate-with=\"pacemaker-3.7\" epoch=\"1\" num_updates=\"0\" admin_epoch=\"0\">\n"              \
 	"<configuration>" RUNS(SINGLE("ip", "IPaddr2"),                                                        \
@@ -294,13 +291,13 @@ static void states_of_the_moment_can_end(void **state)
 										     "</cib>\n"
 #define STATUS(tickets) "<status><node_state id=\"1\" uname=\"alfa\"/><tickets>" tickets "</tickets></status>"
 
-static void look_for_a_granted_ticket(struct fake_cib *fake)
+static void check_a_granted_ticket(struct fake_cib *fake)
 {
 	expect_none(&fake->cib, "rsc_ticket");
 	assert_int_equal(fake_cib_note(&fake->cib, "ticket")->kind, CIB_CHANGED);
 }
 
-static void look_for_a_missing_ticket(struct fake_cib *fake)
+static void check_a_missing_ticket(struct fake_cib *fake)
 {
 	const struct cib_note *note = fake_cib_note(&fake->cib, "ticket");
 
@@ -310,30 +307,30 @@ static void look_for_a_missing_ticket(struct fake_cib *fake)
 	assert_string_equal(note->pcs, "crm_ticket --ticket north --grant --force");
 }
 
-/* What nobody would grant again after a power loss is not waited for. */
+/* Nothing would grant the ticket again after a power loss, so its constraint is removed. */
 static void a_ticket_stays_granted(void **state)
 {
 	(void)state;
-	fake_cib_rewrite(TICKET(STATUS("<ticket_state id=\"north\" granted=\"true\"/>")), look_for_a_granted_ticket);
-	fake_cib_rewrite(TICKET("<status/>"), look_for_a_granted_ticket); /* as crmsh saves it */
-	fake_cib_rewrite(TICKET(STATUS("")), look_for_a_missing_ticket);
+	fake_cib_rewrite(TICKET(STATUS("<ticket_state id=\"north\" granted=\"true\"/>")), check_a_granted_ticket);
+	fake_cib_rewrite(TICKET("<status/>"), check_a_granted_ticket); /* as crmsh saves it */
+	fake_cib_rewrite(TICKET(STATUS("")), check_a_missing_ticket);
 	fake_cib_rewrite(TICKET(STATUS("<ticket_state id=\"north\" granted=\"true\" standby=\"true\"/>")),
-			 look_for_a_missing_ticket);
+			 check_a_missing_ticket);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(nodes_get_the_ids_of_corosync),
-		cmocka_unit_test(nodes_of_one_file_only_are_refused),
+		cmocka_unit_test(nodes_in_only_one_file_are_rejected),
 		cmocka_unit_test(units_and_scripts_become_agents),
 		cmocka_unit_test(bundles_become_clones),
-		cmocka_unit_test(remote_nodes_go_with_all_that_names_them),
-		cmocka_unit_test(nothing_tells_who_wrote_the_file),
-		cmocka_unit_test(dates_and_alerts_are_taken_out),
-		cmocka_unit_test(states_of_the_moment_can_end),
+		cmocka_unit_test(remote_nodes_are_removed_with_their_references),
+		cmocka_unit_test(provenance_is_dropped),
+		cmocka_unit_test(dates_are_frozen_and_alerts_dropped),
+		cmocka_unit_test(temporary_states_are_cleared_or_deferred),
 		cmocka_unit_test(a_ticket_stays_granted),
-		cmocka_unit_test(a_guest_node_without_a_name_takes_nothing_with_it),
+		cmocka_unit_test(unnamed_guest_node_removes_nothing_else),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,6 @@
 /*
- * Tickets of clusters that span sites. They are no part of a configuration: who grants them (booth, or people) is not
- * simulated, and a cluster that starts anew has none. So a ticket that is granted stays so.
+ * Tickets of multi-site clusters. They are state, not configuration, so a newly started cluster has none, and neither
+ * booth nor an administrator is simulated. A ticket that was granted therefore counts as always granted.
  */
 #include <string.h>
 
@@ -23,24 +23,24 @@ static struct cib_note ticket_note(struct reading *reading, const struct cib *ci
 	if (is_granted(cib, ticket)) {
 		note.text =
 			take_format(reading,
-				    "The ticket %s counts as granted at all times%s. After a power loss yours may "
-				    "have to be granted again.",
-				    ticket, cib->has_status ? "" : ": the file does not say whether it is");
+				    "Ticket %s is treated as always granted%s. In a real cluster it may have to be "
+				    "granted again after a power loss.",
+				    ticket, cib->has_status ? "" : ", because the file does not record its state");
 		return note;
 	}
 	note.kind = CIB_SETTING;
 	note.temporary = constraint;
-	note.text = take_format(reading,
-				"The ticket %s was not granted when the file was saved: what needs it stays "
-				"down.",
-				ticket);
+	note.text = take_format(
+		reading,
+		"Ticket %s was not granted when the file was saved: the resources that depend on it stay stopped.",
+		ticket);
 	note.pcs = note.crmsh =
 		take_format(reading, "crm_ticket --ticket %s --grant --force", cib_shell_word(reading, ticket));
 	return note;
 }
 
 /* Several constraints may name one ticket. */
-static bool is_told(const struct cib *cib, const char *ticket)
+static bool has_note(const struct cib *cib, const char *ticket)
 {
 	for (uint32_t i = 0; i < cib->note_count; i++)
 		if (strcmp(cib->notes[i].code, "ticket") == 0 && strcmp(cib->notes[i].id, ticket) == 0)
@@ -56,7 +56,7 @@ void cib_freeze_tickets(struct reading *reading, struct cib *cib)
 		next = cib_walk(at, cib->root);
 		if (!cib_is(at, "rsc_ticket"))
 			continue;
-		if (!is_told(cib, cib_get(at, "ticket")))
+		if (!has_note(cib, cib_get(at, "ticket")))
 			cib_note(reading, cib, ticket_note(reading, cib, at));
 		if (!is_granted(cib, cib_get(at, "ticket")))
 			continue;

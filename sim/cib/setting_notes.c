@@ -1,18 +1,18 @@
-/* Settings that change every answer: people have to know them before they read on, with the command that mends each. */
+/* Notes the settings that affect every result, each with the command that fixes it. */
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
-enum setting_place { IN_OPTIONS, IN_RESOURCE, IN_NODE };
+enum setting_scope { IN_CLUSTER, IN_RESOURCE, IN_NODE };
 
 struct setting_row {
-	enum setting_place place;
+	enum setting_scope scope;
 	const char *name;
-	bool (*is_so)(const char *value);
-	const char *words;       /* "@": the resource or the node */
-	const char *pcs, *crmsh; /* what mends it; NULL: a state of the moment, which somebody may want */
-	const char *later;       /* sets such a state while the cluster runs; NULL: it is the same from the start */
+	bool (*matches)(const char *value);
+	const char *text;        /* "@" stands for the resource or node */
+	const char *pcs, *crmsh; /* the fix; NULL: a temporary state, which may be intended */
+	const char *set_command; /* sets that state on a running cluster; NULL: it applies from the start */
 };
 
 static bool is_ignore(const char *value)
@@ -31,110 +31,114 @@ static bool is_unpromoted(const char *value)
 }
 
 static const struct setting_row rows[] = {
-	{IN_OPTIONS, "stonith-enabled", cib_is_false,
-	 "Nobody makes sure that a node out of reach is off: services can run on both sides. "
-	 "Once the cluster has fencing devices:",
+	{IN_CLUSTER, "stonith-enabled", cib_is_false,
+	 "Unreachable nodes are not fenced, so services can run in both partitions. After configuring fencing "
+	 "devices, run:",
 	 "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true", NULL},
-	{IN_OPTIONS, "no-quorum-policy", is_ignore,
-	 "A part of the cluster without quorum goes on: only fencing keeps services from running twice.",
+	{IN_CLUSTER, "no-quorum-policy", is_ignore,
+	 "An inquorate partition keeps running its services: only fencing prevents them from running twice.",
 	 "pcs property set no-quorum-policy=stop", "crm configure property no-quorum-policy=stop", NULL},
-	{IN_OPTIONS, "startup-fencing", cib_is_false,
-	 "A node that starts alone does not fence the others first: services can run there, too.",
+	{IN_CLUSTER, "startup-fencing", cib_is_false,
+	 "A node that starts alone does not fence the unseen nodes first, although they may be running the same "
+	 "services.",
 	 "pcs property set startup-fencing=true", "crm configure property startup-fencing=true", NULL},
-	{IN_OPTIONS, "enable-startup-probes", cib_is_false,
-	 "What runs already when Pacemaker starts is not found, and started once more.",
+	{IN_CLUSTER, "enable-startup-probes", cib_is_false,
+	 "Pacemaker does not detect resources that are already running, and starts them a second time.",
 	 "pcs property set enable-startup-probes=true", "crm configure property enable-startup-probes=true", NULL},
-	{IN_OPTIONS, "symmetric-cluster", cib_is_false,
-	 "A resource runs only where a constraint lets it, and without one nowhere.",
+	{IN_CLUSTER, "symmetric-cluster", cib_is_false,
+	 "A resource runs only on nodes that a location constraint allows; without a constraint it does not run.",
 	 "pcs constraint location RESOURCE prefers NODE=0", "crm configure location NAME RESOURCE 0: NODE", NULL},
-	{IN_OPTIONS, "maintenance-mode", cib_is_true, "Pacemaker starts, stops and moves nothing, whatever fails.",
-	 NULL, NULL, "crm_attribute --type crm_config --name maintenance-mode --update true"},
-	{IN_OPTIONS, "stop-all-resources", cib_is_true, "No resource runs.", NULL, NULL, NULL},
-	{IN_RESOURCE, "is-managed", cib_is_false, "Pacemaker neither starts, stops nor moves @.", NULL, NULL,
+	{IN_CLUSTER, "maintenance-mode", cib_is_true,
+	 "Pacemaker does not start, stop or move any resource, even after a failure.", NULL, NULL,
+	 "crm_attribute --type crm_config --name maintenance-mode --update true"},
+	{IN_CLUSTER, "stop-all-resources", cib_is_true, "All resources are stopped.", NULL, NULL, NULL},
+	{IN_RESOURCE, "is-managed", cib_is_false, "Pacemaker does not start, stop or move @.", NULL, NULL,
 	 "crm_resource --resource @ --meta --set-parameter is-managed --parameter-value false"},
-	{IN_RESOURCE, "maintenance", cib_is_true, "Pacemaker leaves @ alone, and does not see when it fails.", NULL,
-	 NULL, "crm_resource --resource @ --meta --set-parameter maintenance --parameter-value true"},
-	{IN_RESOURCE, "target-role", is_stopped, "@ is stopped.", NULL, NULL, NULL},
-	{IN_RESOURCE, "target-role", is_unpromoted, "@ is promoted nowhere.", NULL, NULL, NULL},
-	{IN_NODE, "standby", cib_is_true, "The node @ runs no resources.", NULL, NULL, NULL},
-	{IN_NODE, "maintenance", cib_is_true, "Pacemaker starts, stops and moves nothing on node @.", NULL, NULL,
-	 "crm_attribute --node @ --name maintenance --update true"},
+	{IN_RESOURCE, "maintenance", cib_is_true, "Pacemaker does not manage or monitor @.", NULL, NULL,
+	 "crm_resource --resource @ --meta --set-parameter maintenance --parameter-value true"},
+	{IN_RESOURCE, "target-role", is_stopped, "Pacemaker does not run @.", NULL, NULL, NULL},
+	{IN_RESOURCE, "target-role", is_unpromoted, "Pacemaker does not promote @.", NULL, NULL, NULL},
+	{IN_NODE, "standby", cib_is_true, "Node @ runs no resources.", NULL, NULL, NULL},
+	{IN_NODE, "maintenance", cib_is_true, "Pacemaker does not start, stop or move resources on node @.", NULL,
+	 NULL, "crm_attribute --node @ --name maintenance --update true"},
 };
 
-static const char *fill_command(struct reading *reading, const char *text, const char *name)
+static const char *substitute(struct reading *reading, const char *text, const char *name)
 {
-	const char *gap = strchr(text, '@');
+	const char *placeholder = strchr(text, '@');
 
-	return gap == NULL ? text : take_format(reading, "%.*s%s%s", (int)(gap - text), text, name, gap + 1);
+	return placeholder == NULL
+		       ? text
+		       : take_format(reading, "%.*s%s%s", (int)(placeholder - text), text, name, placeholder + 1);
 }
 
-/* For all resources, where there is no one. */
-static const char *set_later(struct reading *reading, const struct setting_row *row, const char *whose)
+/* An empty owner_id of a resource setting means rsc_defaults. */
+static const char *command_to_set(struct reading *reading, const struct setting_row *row, const char *owner_id)
 {
-	if (row->later == NULL)
+	if (row->set_command == NULL)
 		return NULL;
-	if (row->place == IN_RESOURCE && *whose == '\0')
+	if (row->scope == IN_RESOURCE && *owner_id == '\0')
 		return take_format(reading, "crm_attribute --type rsc_defaults --name %s --update %s", row->name,
-				   row->is_so("true") ? "true" : "false");
-	return fill_command(reading, row->later, cib_shell_word(reading, whose));
+				   row->matches("true") ? "true" : "false");
+	return substitute(reading, row->set_command, cib_shell_word(reading, owner_id));
 }
 
-/* Where the pair stands, and whose it is; "": everybody's, as in rsc_defaults. */
-static bool is_in(const struct cib_element *pair, enum setting_place place, const char **whose)
+/* Whether the nvpair is in that scope. Sets *owner_id to its resource or node, or to "" if it applies to all. */
+static bool is_in_scope(const struct cib_element *pair, enum setting_scope scope, const char **owner_id)
 {
 	const struct cib_element *set = pair->parent, *owner = set->parent;
 
-	*whose = cib_get(owner, "id");
-	switch (place) {
-	case IN_OPTIONS:
-		*whose = "";
+	*owner_id = cib_get(owner, "id");
+	switch (scope) {
+	case IN_CLUSTER:
+		*owner_id = "";
 		return cib_is(set, "cluster_property_set");
 	case IN_RESOURCE:
 		return cib_is(set, "meta_attributes") && !cib_is(owner, "op") && !cib_is(owner, "op_defaults");
 	case IN_NODE:
-		*whose = cib_get(owner, "uname");
+		*owner_id = cib_get(owner, "uname");
 		return cib_is(owner, "node");
 	}
 	return false;
 }
 
-static void tell_pair(struct reading *reading, struct cib *cib, struct cib_element *pair)
+static void note_pair(struct reading *reading, struct cib *cib, struct cib_element *pair)
 {
-	const char *name = cib_get(pair, "name"), *whose;
+	const char *name = cib_get(pair, "name"), *owner_id;
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
 		const struct setting_row *row = &rows[i];
 		bool all;
 
-		if (strcmp(row->name, name) != 0 || !row->is_so(cib_get(pair, "value")) ||
-		    !is_in(pair, row->place, &whose))
+		if (strcmp(row->name, name) != 0 || !row->matches(cib_get(pair, "value")) ||
+		    !is_in_scope(pair, row->scope, &owner_id))
 			continue;
-		all = row->place == IN_RESOURCE && *whose == '\0';
+		all = row->scope == IN_RESOURCE && *owner_id == '\0';
 		cib_note(reading, cib,
 			 (struct cib_note){
 				 .kind = CIB_SETTING,
 				 .code = row->name,
 				 .spelling = cib_user_spelling(reading, cib, row->name),
-				 .id = whose,
+				 .id = owner_id,
 				 .line = pair->line,
-				 .text = fill_command(reading, row->words, all ? "any resource" : whose),
+				 .text = substitute(reading, row->text, all ? "any resource" : owner_id),
 				 .pcs = row->pcs == NULL
 						? NULL
-						: fill_command(reading, cib_user_spelling(reading, cib, row->pcs),
-							       cib_shell_word(reading, whose)),
+						: substitute(reading, cib_user_spelling(reading, cib, row->pcs),
+							     cib_shell_word(reading, owner_id)),
 				 .crmsh = row->crmsh == NULL
 						  ? NULL
-						  : fill_command(reading, cib_user_spelling(reading, cib, row->crmsh),
-								 cib_shell_word(reading, whose)),
+						  : substitute(reading, cib_user_spelling(reading, cib, row->crmsh),
+							       cib_shell_word(reading, owner_id)),
 				 .temporary = row->pcs == NULL ? pair : NULL,
-				 .set_command = set_later(reading, row, whose)});
+				 .set_command = command_to_set(reading, row, owner_id)});
 	}
 }
 
-/* Scheduler and crm_verify of Pacemaker 2.1.5 end by a failed assertion, again and again. */
-static void tell_misplaced(struct reading *reading, struct cib *cib, const struct cib_element *pair)
+/* Outside a bundle, this attribute makes the scheduler and crm_verify of Pacemaker 2.1.5 abort on every run. */
+static void note_bundle_attribute(struct reading *reading, struct cib *cib, const struct cib_element *pair)
 {
-	const char *resource = cib_get(pair->parent->parent, "id"), *word = cib_shell_word(reading, resource);
+	const char *resource = cib_get(pair->parent->parent, "id"), *shell_name = cib_shell_word(reading, resource);
 
 	if (strcmp(cib_get(pair, "name"), "container-attribute-target") != 0 || cib_is_within(pair, "bundle"))
 		return;
@@ -145,15 +149,15 @@ static void tell_misplaced(struct reading *reading, struct cib *cib, const struc
 			 .id = resource,
 			 .line = pair->line,
 			 .text = take_format(reading,
-					     "This setting makes Pacemaker's scheduler crash: %s is in no bundle. "
-					     "It is left out here.",
+					     "This setting crashes Pacemaker's scheduler because %s is not in a "
+					     "bundle. The simulation ignores it.",
 					     resource),
-			 .pcs = take_format(reading, "pcs resource meta %s container-attribute-target=", word),
+			 .pcs = take_format(reading, "pcs resource meta %s container-attribute-target=", shell_name),
 			 .crmsh = take_format(reading, "crm resource meta %s delete container-attribute-target",
-					      word)});
+					      shell_name)});
 }
 
-/* The node that a rule names: "#uname eq alfa"; "": it names none. */
+/* The node named by a rule such as "#uname eq alfa", or "". */
 static const char *node_of_rule(const struct cib_element *constraint)
 {
 	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint))
@@ -163,8 +167,7 @@ static const char *node_of_rule(const struct cib_element *constraint)
 	return "";
 }
 
-/* A lifetime that is over. */
-static bool is_over(struct reading *reading, const struct cib *cib, const struct cib_element *constraint)
+static bool has_expired(struct reading *reading, const struct cib *cib, const struct cib_element *constraint)
 {
 	for (const struct cib_element *at = constraint->first; at != NULL; at = cib_walk(at, constraint))
 		if (cib_is(at, "date_expression") && !cib_date_holds(reading, cib, at))
@@ -172,16 +175,16 @@ static bool is_over(struct reading *reading, const struct cib *cib, const struct
 	return false;
 }
 
-/* What "move" and "ban" leave behind. */
-static void tell_constraint(struct reading *reading, struct cib *cib, struct cib_element *constraint)
+/* The constraints that "move" and "ban" leave behind. */
+static void note_cli_constraint(struct reading *reading, struct cib *cib, struct cib_element *constraint)
 {
 	const char *id = cib_get(constraint, "id"), *resource = cib_get(constraint, "rsc"),
 		   *node = cib_get(constraint, "node");
 	bool prefers = strncmp(id, "cli-prefer-", 11) == 0, bans = strncmp(id, "cli-ban-", 8) == 0;
 
-	if ((!prefers && !bans) || is_over(reading, cib, constraint))
+	if ((!prefers && !bans) || has_expired(reading, cib, constraint))
 		return;
-	if (*node == '\0') /* a rule says which */
+	if (*node == '\0') /* the node is given by a rule */
 		node = *node_of_rule(constraint) == '\0' ? "its node" : node_of_rule(constraint);
 	cib_note(reading, cib,
 		 (struct cib_note){
@@ -190,32 +193,34 @@ static void tell_constraint(struct reading *reading, struct cib *cib, struct cib
 			 .id = id,
 			 .line = constraint->line,
 			 .text = prefers ? take_format(reading,
-						       "Left by a \"move\": whenever %s returns, %s goes back to it.",
+						       "Left behind by a \"move\": whenever %s returns, %s moves "
+						       "back to it.",
 						       node, resource)
-					 : take_format(reading, "Left by a \"ban\" or \"move\": %s never runs on %s.",
+					 : take_format(reading,
+						       "Left behind by a \"ban\" or \"move\": %s never runs on %s.",
 						       resource, node),
 			 .pcs = take_format(reading, "pcs resource clear %s", cib_shell_word(reading, resource)),
 			 .crmsh = take_format(reading, "crm resource clear %s", cib_shell_word(reading, resource)),
 			 .temporary = constraint});
 }
 
-static bool is_end(const char *action)
+static bool is_stop_or_demote(const char *action)
 {
 	return strcmp(action, "stop") == 0 || strcmp(action, "demote") == 0;
 }
 
-/* "start ascs, then stop ers": without symmetrical=false Pacemaker turns it round, too, and may then wait for itself. */
-static void tell_order(struct reading *reading, struct cib *cib, const struct cib_element *order)
+/* "start ascs, then stop ers": without symmetrical=false Pacemaker also applies the inverse, and may deadlock. */
+static void note_symmetrical_order(struct reading *reading, struct cib *cib, const struct cib_element *order)
 {
 	const char *id = cib_get(order, "id"), *kind = cib_get(order, "kind"), *first = cib_get(order, "first"),
-		   *then = cib_get(order, "then"), *one = cib_get(order, "first-action"),
-		   *other = cib_get(order, "then-action"), *word = cib_shell_word(reading, id);
+		   *then = cib_get(order, "then"), *first_action = cib_get(order, "first-action"),
+		   *then_action = cib_get(order, "then-action"), *shell_name = cib_shell_word(reading, id);
 
-	one = *one == '\0' ? "start" : one;
-	other = *other == '\0' ? one : other;
+	first_action = *first_action == '\0' ? "start" : first_action;
+	then_action = *then_action == '\0' ? first_action : then_action;
 	kind = *kind == '\0' ? "Mandatory" : kind;
-	if (*first == '\0' || *then == '\0' || is_end(one) == is_end(other) || strcmp(kind, "Serialize") == 0 ||
-	    cib_is_false(cib_get(order, "symmetrical")))
+	if (*first == '\0' || *then == '\0' || is_stop_or_demote(first_action) == is_stop_or_demote(then_action) ||
+	    strcmp(kind, "Serialize") == 0 || cib_is_false(cib_get(order, "symmetrical")))
 		return;
 	first = cib_shell_word(reading, first);
 	then = cib_shell_word(reading, then);
@@ -226,31 +231,31 @@ static void tell_order(struct reading *reading, struct cib *cib, const struct ci
 			 .id = id,
 			 .line = order->line,
 			 .text = take_format(reading,
-					     "%s also holds the other way round: %s stops only after %s has started. "
-					     "Pacemaker may wait for itself, and move nothing.",
+					     "%s is symmetrical, so it also applies in reverse: %s stops only after "
+					     "%s has started. This can deadlock Pacemaker, which then moves nothing.",
 					     id, cib_get(order, "first"), cib_get(order, "then")),
 			 .pcs = take_format(reading,
 					    "pcs constraint delete %s && pcs constraint order %s %s then %s %s "
 					    "kind=%s symmetrical=false id=%s",
-					    word, one, first, other, then, kind, word),
+					    shell_name, first_action, first, then_action, then, kind, shell_name),
 			 .crmsh = take_format(reading,
 					      "crm configure delete %s && crm configure order %s %s: %s:%s %s:%s "
 					      "symmetrical=false",
-					      word, word, kind, first, one, then, other)});
+					      shell_name, shell_name, kind, first, first_action, then, then_action)});
 }
 
-/* A node without the capacity that a resource asks for never runs it. */
-static void tell_capacity(struct reading *reading, struct cib *cib, const struct cib_element *need)
+/* A resource never runs on a node that lacks a utilization attribute which the resource requires. */
+static void note_missing_utilization(struct reading *reading, struct cib *cib, const struct cib_element *requirement)
 {
 	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
 	const struct cib_element *strategy = cib_property(cib, "placement-strategy");
-	const char *name = cib_get(need, "name"), *resource = cib_get(need->parent->parent, "id");
+	const char *name = cib_get(requirement, "name"), *resource = cib_get(requirement->parent->parent, "id");
 
 	if (strategy == NULL || strcmp(cib_get(strategy, "value"), "default") == 0 ||
-	    cib_is(need->parent->parent, "node"))
+	    cib_is(requirement->parent->parent, "node"))
 		return;
 	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next) {
-		const char *uname = cib_get(node, "uname"), *word = cib_shell_word(reading, uname);
+		const char *uname = cib_get(node, "uname"), *shell_name = cib_shell_word(reading, uname);
 
 		if (cib_pair(cib, node, "utilization", name) != NULL)
 			continue;
@@ -259,22 +264,23 @@ static void tell_capacity(struct reading *reading, struct cib *cib, const struct
 				 .kind = CIB_SETTING,
 				 .code = "utilization",
 				 .id = resource,
-				 .line = need->line,
+				 .line = requirement->line,
 				 .text = take_format(reading,
-						     "%s never runs on %s, which does not say how much %s it has.",
+						     "%s never runs on %s, which has no utilization attribute %s.",
 						     resource, uname, name),
-				 .pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", word, name),
-				 .crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", word, name)});
+				 .pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", shell_name, name),
+				 .crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", shell_name,
+						      name)});
 	}
 }
 
 #define NAMED_MAX 3u
 
-/* All in one note: many files have none anywhere. */
-static void tell_monitors(struct reading *reading, struct cib *cib, bool promoted)
+/* One note covers all resources, because many CIBs have no monitors at all. */
+static void note_missing_monitors(struct reading *reading, struct cib *cib, bool promoted)
 {
 	const struct cib_element *first = NULL;
-	const char *names = "", *word;
+	const char *names = "", *shell_name;
 	uint32_t count = 0;
 
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
@@ -289,43 +295,43 @@ static void tell_monitors(struct reading *reading, struct cib *cib, bool promote
 		return;
 	if (count > NAMED_MAX)
 		names = take_format(reading, "%s and %u more", names, count - NAMED_MAX);
-	word = cib_shell_word(reading, cib_get(first, "id"));
+	shell_name = cib_shell_word(reading, cib_get(first, "id"));
 	cib_note(reading, cib,
 		 (struct cib_note){
 			 .kind = CIB_SETTING,
 			 .code = promoted ? "no-monitor-of-primary" : "no-monitor",
 			 .id = cib_get(first, "id"),
 			 .line = first->line,
-			 .text = take_format(
-				 reading,
-				 promoted ? "Nobody notices when a primary fails, as it has no monitor of its "
-					    "own, with role=%2$s: %1$s."
-					  : "Nobody notices when one of these fails, as it has no monitor: "
-					    "%1$s.",
-				 names, cib_promoted_role(cib)),
+			 .text = take_format(reading,
+					     promoted ? "No monitor with role=%2$s, so a failure of the promoted "
+							"instance goes undetected: %1$s."
+						      : "No monitor operation, so failures go undetected: "
+							"%1$s.",
+					     names, cib_promoted_role(cib)),
 			 .pcs = promoted ? take_format(reading, "pcs resource op add %s monitor interval=9s role=%s",
-						       word, cib_promoted_role(cib))
-					 : take_format(reading, "pcs resource op add %s monitor interval=10s", word),
+						       shell_name, cib_promoted_role(cib))
+					 : take_format(reading, "pcs resource op add %s monitor interval=10s",
+						       shell_name),
 			 .crmsh = take_format(reading,
 					      promoted ? "crm configure monitor %s:Master 9s"
 						       : "crm configure monitor %s 10s",
-					      word)});
+					      shell_name)});
 }
 
 void cib_note_settings(struct reading *reading, struct cib *cib)
 {
 	for (struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		if (cib_is(at, "rsc_location"))
-			tell_constraint(reading, cib, at);
+			note_cli_constraint(reading, cib, at);
 		else if (cib_is(at, "rsc_order"))
-			tell_order(reading, cib, at);
+			note_symmetrical_order(reading, cib, at);
 		else if (cib_is(at, "nvpair") && cib_is(at->parent, "utilization"))
-			tell_capacity(reading, cib, at);
+			note_missing_utilization(reading, cib, at);
 		else if (cib_is(at, "nvpair") && cib_is(at->parent, "meta_attributes"))
-			tell_misplaced(reading, cib, at);
+			note_bundle_attribute(reading, cib, at);
 		if (cib_is(at, "nvpair"))
-			tell_pair(reading, cib, at);
+			note_pair(reading, cib, at);
 	}
-	tell_monitors(reading, cib, false);
-	tell_monitors(reading, cib, true);
+	note_missing_monitors(reading, cib, false);
+	note_missing_monitors(reading, cib, true);
 }

@@ -1,6 +1,4 @@
-/*
- * What changes every answer is told with its line and with commands that mend it.
- */
+/* Tests that important settings are noted with their line and the commands that fix them. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdlib.h>
@@ -13,14 +11,14 @@
 #define PAIR(id, name, value) "\n<nvpair id=\"" id "\" name=\"" name "\" value=\"" value "\"/>"
 #define META(id, pairs) "<meta_attributes id=\"" id "\">" pairs "</meta_attributes>"
 
-static void expect(const struct cib *cib, const char *code, uint32_t line, const char *words, const char *pcs,
+static void expect(const struct cib *cib, const char *code, uint32_t line, const char *text, const char *pcs,
 		   const char *crmsh)
 {
 	const struct cib_note *note = fake_cib_note(cib, code);
 
 	assert_int_equal(note->kind, CIB_SETTING);
 	assert_int_equal(note->line, line);
-	assert_string_equal(note->text, words);
+	assert_string_equal(note->text, text);
 	if (pcs == NULL) {
 		assert_null(note->pcs);
 		assert_null(note->crmsh);
@@ -30,12 +28,11 @@ static void expect(const struct cib *cib, const char *code, uint32_t line, const
 	assert_string_equal(note->crmsh, crmsh);
 }
 
-static void look_for_orders(struct fake_cib *fake)
+static void check_orders(struct fake_cib *fake)
 {
 	expect(&fake->cib, "two-way-order", 5,
-	       "back also holds the other way round: a stops only after b has started. Pacemaker may wait for "
-	       "itself, and "
-	       "move nothing.",
+	       "back is symmetrical, so it also applies in reverse: a stops only after b has started. This can "
+	       "deadlock Pacemaker, which then moves nothing.",
 	       "pcs constraint delete back && pcs constraint order start a then stop b kind=Optional "
 	       "symmetrical=false "
 	       "id=back",
@@ -47,7 +44,7 @@ static void look_for_orders(struct fake_cib *fake)
 
 #define ORDER(id, rest) "\n<rsc_order id=\"" id "\" first=\"a\" then=\"b\" " rest "/>"
 
-static void an_order_that_is_turned_round_is_told(void **state)
+static void symmetrical_start_stop_order_is_noted(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(
@@ -56,13 +53,13 @@ static void an_order_that_is_turned_round_is_told(void **state)
 				  "<constraints>" ORDER("plain", "kind=\"Mandatory\"")
 					  ORDER("one-way", "then-action=\"stop\" symmetrical=\"false\"") ORDER(
 						  "back", "then-action=\"stop\" kind=\"Optional\"") "</constraints>"),
-		look_for_orders);
+		check_orders);
 }
 
-static void look_for_monitors(struct fake_cib *fake)
+static void check_monitors(struct fake_cib *fake)
 {
 	expect(&fake->cib, "no-monitor-of-primary", 4,
-	       "Nobody notices when a primary fails, as it has no monitor of its own, with role=Promoted: half.",
+	       "No monitor with role=Promoted, so a failure of the promoted instance goes undetected: half.",
 	       "pcs resource op add half monitor interval=9s role=Promoted", "crm configure monitor half:Master 9s");
 }
 
@@ -74,7 +71,7 @@ static void look_for_monitors(struct fake_cib *fake)
 									  "type=\"y\"><operations>" monitors \
 									  "</operations></primitive></clone>"
 
-static void a_primary_without_a_monitor_is_told(void **state)
+static void missing_promoted_monitor_is_noted(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(
@@ -83,38 +80,38 @@ static void a_primary_without_a_monitor_is_told(void **state)
 			    PROMOTABLE(
 				    "half",
 				    "<op id=\"h\" name=\"monitor\" interval=\"9s\"/>") "</resources><constraints/>"),
-		look_for_monitors);
+		check_monitors);
 }
 
-static void look_for_options(struct fake_cib *fake)
+static void check_options(struct fake_cib *fake)
 {
 	expect(&fake->cib, "stonith-enabled", 3,
-	       "Nobody makes sure that a node out of reach is off: services can run on both sides. Once the "
-	       "cluster has fencing devices:",
+	       "Unreachable nodes are not fenced, so services can run in both partitions. After configuring fencing "
+	       "devices, run:",
 	       "pcs property set stonith-enabled=true", "crm configure property stonith-enabled=true");
 	expect(&fake->cib, "no-quorum-policy", 4,
-	       "A part of the cluster without quorum goes on: only fencing keeps services from running twice.",
+	       "An inquorate partition keeps running its services: only fencing prevents them from running twice.",
 	       "pcs property set no-quorum-policy=stop", "crm configure property no-quorum-policy=stop");
 	assert_int_equal(fake->cib.note_count, 2);
 }
 
-static void options_of_the_cluster_are_told(void **state)
+static void cluster_properties_are_noted(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(
 		CIB(OPTIONS(PAIR("p1", "stonith-enabled", "Off") PAIR("p2", "no-quorum-policy", "ignore")
 				    PAIR("p3", "maintenance-mode", "false")) NODES "<resources/><constraints/>"),
-		look_for_options);
+		check_options);
 }
 
 /* The old name has no effect beside the new one. */
-static void look_for_new_names(struct fake_cib *fake)
+static void check_new_names(struct fake_cib *fake)
 {
 	char *text = fake_cib_written(&fake->cib);
 
 	expect(&fake->cib, "stonith-enabled", 4,
-	       "Nobody makes sure that a node out of reach is off: services can run on both sides. Once the "
-	       "cluster has fencing devices:",
+	       "Unreachable nodes are not fenced, so services can run in both partitions. After configuring fencing "
+	       "devices, run:",
 	       "pcs property set fencing-enabled=true", "crm configure property fencing-enabled=true");
 	assert_string_equal(fake_cib_note(&fake->cib, "stonith-enabled")->spelling, "fencing-enabled");
 	assert_non_null(strstr(text, "id=\"p2\" name=\"stonith-enabled\" value=\"false\""));
@@ -122,28 +119,28 @@ static void look_for_new_names(struct fake_cib *fake)
 	free(text);
 }
 
-static void options_have_two_names(void **state)
+static void fencing_properties_have_two_names(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(CIB(OPTIONS(PAIR("p1", "stonith-enabled", "true") PAIR("p2", "fencing-enabled", "false"))
 				     NODES "<resources/><constraints/>"),
-			 look_for_new_names);
+			 check_new_names);
 }
 
-static void look_for_resources(struct fake_cib *fake)
+static void check_resources(struct fake_cib *fake)
 {
-	expect(&fake->cib, "target-role", 4, "ip is stopped.", NULL, NULL);
-	expect(&fake->cib, "is-managed", 5, "Pacemaker neither starts, stops nor moves any resource.", NULL, NULL);
+	expect(&fake->cib, "target-role", 4, "Pacemaker does not run ip.", NULL, NULL);
+	expect(&fake->cib, "is-managed", 5, "Pacemaker does not start, stop or move any resource.", NULL, NULL);
 	assert_string_equal(fake_cib_note(&fake->cib, "is-managed")->set_command,
 			    "crm_attribute --type rsc_defaults --name is-managed --update false");
-	expect(&fake->cib, "standby", 3, "The node alfa runs no resources.", NULL, NULL);
-	expect(&fake->cib, "cli-ban", 4, "Left by a \"ban\" or \"move\": ip never runs on bravo.",
+	expect(&fake->cib, "standby", 3, "Node alfa runs no resources.", NULL, NULL);
+	expect(&fake->cib, "cli-ban", 4, "Left behind by a \"ban\" or \"move\": ip never runs on bravo.",
 	       "pcs resource clear ip", "crm resource clear ip");
-	expect(&fake->cib, "no-monitor", 3, "Nobody notices when one of these fails, as it has no monitor: ip.",
+	expect(&fake->cib, "no-monitor", 3, "No monitor operation, so failures go undetected: ip.",
 	       "pcs resource op add ip monitor interval=10s", "crm configure monitor ip 10s");
 }
 
-static void resources_and_nodes_are_told(void **state)
+static void resource_and_node_settings_are_noted(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(
@@ -159,16 +156,16 @@ static void resources_and_nodes_are_told(void **state)
 						       "rsc=\"ip\" node=\"bravo\" score=\"-INFINITY\"/></constraints>"
 						       "<rsc_defaults>" META("d", PAIR("d1", "is-managed",
 										       "false")) "</rsc_defaults>"),
-		look_for_resources);
+		check_resources);
 }
 
-static void look_for_needs(struct fake_cib *fake)
+static void check_utilization(struct fake_cib *fake)
 {
-	expect(&fake->cib, "utilization", 3, "ip never runs on alfa, which does not say how much cpu it has.",
+	expect(&fake->cib, "utilization", 3, "ip never runs on alfa, which has no utilization attribute cpu.",
 	       "pcs node utilization alfa cpu=NUMBER", "crm node utilization alfa set cpu NUMBER");
 }
 
-static void what_a_resource_waits_for_is_told(void **state)
+static void missing_utilization_is_noted(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(CIB(OPTIONS("<nvpair id=\"p1\" name=\"stonith-enabled\" value=\"false\"/>"
@@ -176,93 +173,93 @@ static void what_a_resource_waits_for_is_told(void **state)
 			     "<resources><primitive id=\"ip\" class=\"ocf\" provider=\"heartbeat\" "
 			     "type=\"IPaddr2\"><utilization id=\"u\">" PAIR(
 				     "u1", "cpu", "2") "</utilization></primitive></resources><constraints/>"),
-			 look_for_needs);
+			 check_utilization);
 }
 
-static void look_for_crash(struct fake_cib *fake)
+static void check_crash(struct fake_cib *fake)
 {
 	expect(&fake->cib, "container-attribute-target", 3,
-	       "This setting makes Pacemaker's scheduler crash: ip is in no bundle. It is left out here.",
+	       "This setting crashes Pacemaker's scheduler because ip is not in a bundle. The simulation ignores it.",
 	       "pcs resource meta ip container-attribute-target=",
 	       "crm resource meta ip delete container-attribute-target");
 	assert_int_equal(fake->cib.note_count, 3); /* with stonith-enabled, and no monitor */
 }
 
-static void what_makes_pacemaker_crash_is_told(void **state)
+static void bundle_attribute_outside_a_bundle_is_noted(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(CIB(RUNS("<primitive id=\"ip\" class=\"ocf\" provider=\"heartbeat\" type=\"IPaddr2\">" META(
 					  "m", PAIR("m1", "container-attribute-target", "host")) "</primitive>",
 				  "")),
-			 look_for_crash);
+			 check_crash);
 }
 
-static void look_for_no_device(struct fake_cib *fake)
+static void check_no_device(struct fake_cib *fake)
 {
-	assert_string_equal(fake_cib_note(&fake->cib, "no-fencing-device")->text,
-			    "Fencing is on and there is no fencing device: Pacemaker starts no resource.");
+	assert_string_equal(
+		fake_cib_note(&fake->cib, "no-fencing-device")->text,
+		"Fencing is enabled but no fencing device is configured: Pacemaker does not start any resource.");
 	assert_true(!fake->cib.verdict.ran || fake->cib.verdict.errors);
 }
 
-static void look_for_unfenced(struct fake_cib *fake)
+static void check_unfenced(struct fake_cib *fake)
 {
 	assert_string_equal(fake_cib_note(&fake->cib, "not-fenced")->id, "bravo");
 	assert_int_equal(fake->cib.note_count, 1);
 }
 
-static void look_for_nothing(struct fake_cib *fake)
+static void check_nothing(struct fake_cib *fake)
 {
 	assert_int_equal(fake->cib.note_count, 0);
 }
 
-static void nodes_that_nobody_fences_are_told(void **state)
+static void unfenced_nodes_are_noted(void **state)
 {
 	(void)state;
-	/* The disk of sbd knows all nodes. */
+	/* sbd needs no host list. */
 	fake_cib_rewrite(CIB("<crm_config/>" NODES "<resources><primitive id=\"f\" class=\"stonith\" "
 			     "type=\"external/sbd\"/></resources><constraints/>"),
-			 look_for_nothing);
-	fake_cib_rewrite(CIB("<crm_config/>" NODES "<resources/><constraints/>"), look_for_no_device);
+			 check_nothing);
+	fake_cib_rewrite(CIB("<crm_config/>" NODES "<resources/><constraints/>"), check_no_device);
 	fake_cib_rewrite(
 		CIB("<crm_config/>" NODES "<resources><primitive id=\"f\" class=\"stonith\" "
 		    "type=\"fence_xvm\"><instance_attributes id=\"p\">"
 		    "<nvpair id=\"p1\" name=\"pcmk_host_map\" "
 		    "value=\"alfa:vm1;bravo2:vm2\"/></instance_attributes></primitive></resources><constraints/>"),
-		look_for_unfenced);
+		check_unfenced);
 }
 
-static void look_for_helper(struct fake_cib *fake)
+static void check_helper(struct fake_cib *fake)
 {
 	assert_string_equal(fake_cib_note(&fake->cib, "device-helper")->text,
-			    "f never succeeds here: no node writes a dump.");
+			    "f never succeeds in the simulation: no node writes a crash dump.");
 	assert_string_equal(fake_cib_note(&fake->cib, "not-fenced")->id, "alfa");
 }
 
-static void a_device_that_cuts_nothing_fences_nobody(void **state)
+static void helper_device_does_not_count_as_fencing(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(CIB("<crm_config/>" NODES "<resources><primitive id=\"f\" class=\"stonith\" "
 			     "type=\"fence_kdump\"/></resources><constraints/>"),
-			 look_for_helper);
+			 check_helper);
 }
 
-static void look_for_dummy(struct fake_cib *fake)
+static void check_dummy(struct fake_cib *fake)
 {
-	assert_string_equal(
-		fake_cib_note(&fake->cib, "fencing-for-tests")->text,
-		"f says that a node is off, and turns none off: fence_dummy is for tests. Services can run on "
-		"both sides. Put a real device in its place.");
+	assert_string_equal(fake_cib_note(&fake->cib, "fencing-for-tests")->text,
+			    "f reports success without powering the node off: fence_dummy is only for testing. "
+			    "Services can run in both partitions. Replace it with a real device.");
 }
 
-static void a_device_that_only_says_so_is_told(void **state)
+static void dummy_device_is_noted(void **state)
 {
 	(void)state;
 	fake_cib_rewrite(CIB("<crm_config/>" NODES "<resources><primitive id=\"f\" class=\"stonith\" "
 			     "type=\"fence_dummy\"/></resources><constraints/>"),
-			 look_for_dummy);
+			 check_dummy);
 }
 
-static void look_for_each_device(struct fake_cib *fake)
+static void check_each_device(struct fake_cib *fake)
 {
 	const char *first = cib_fence_device(&fake->cib, "alfa");
 
@@ -279,22 +276,22 @@ static void each_device_of_a_node_is_found(void **state)
 		    "<resources><primitive id=\"f\" class=\"stonith\" type=\"fence_apc\"/><primitive id=\"k\" "
 		    "class=\"stonith\" type=\"fence_kdump\"/><primitive id=\"g\" class=\"stonith\" "
 		    "type=\"fence_apc\"/></resources><constraints/>"),
-		look_for_each_device);
+		check_each_device);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(options_of_the_cluster_are_told),
-		cmocka_unit_test(options_have_two_names),
-		cmocka_unit_test(an_order_that_is_turned_round_is_told),
-		cmocka_unit_test(a_primary_without_a_monitor_is_told),
-		cmocka_unit_test(resources_and_nodes_are_told),
-		cmocka_unit_test(what_a_resource_waits_for_is_told),
-		cmocka_unit_test(what_makes_pacemaker_crash_is_told),
-		cmocka_unit_test(nodes_that_nobody_fences_are_told),
-		cmocka_unit_test(a_device_that_cuts_nothing_fences_nobody),
-		cmocka_unit_test(a_device_that_only_says_so_is_told),
+		cmocka_unit_test(cluster_properties_are_noted),
+		cmocka_unit_test(fencing_properties_have_two_names),
+		cmocka_unit_test(symmetrical_start_stop_order_is_noted),
+		cmocka_unit_test(missing_promoted_monitor_is_noted),
+		cmocka_unit_test(resource_and_node_settings_are_noted),
+		cmocka_unit_test(missing_utilization_is_noted),
+		cmocka_unit_test(bundle_attribute_outside_a_bundle_is_noted),
+		cmocka_unit_test(unfenced_nodes_are_noted),
+		cmocka_unit_test(helper_device_does_not_count_as_fencing),
+		cmocka_unit_test(dummy_device_is_noted),
 		cmocka_unit_test(each_device_of_a_node_is_found),
 	};
 

@@ -1,4 +1,4 @@
-/* States of the moment: what somebody has set for a while, and a cluster would do without. */
+/* Removes temporary states, such as standby, maintenance and bans, from a rewritten CIB. */
 #include <string.h>
 
 #include "sim/cib/cib.h"
@@ -11,7 +11,7 @@ bool cib_has_temporary_state(const struct cib *cib)
 	return false;
 }
 
-/* All constraints that wait for the ticket. */
+/* Removes all constraints that depend on the ticket. */
 static void drop_ticket(const struct cib *cib, const char *ticket)
 {
 	struct cib_element *next;

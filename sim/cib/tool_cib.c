@@ -1,8 +1,8 @@
 /*
- * For tests in Python: what is made of a CIB, part by part.
+ * Prints what votesim derives from a CIB, for the Python tests.
  *
- * usage: tool_cib PART FILE ID=NAME…
- * PART: cib (the rewritten one), notes, services, agents, verdict, or make:FOLDER:PROGRAM (the links to the stand-in)
+ * usage: tool_cib PART FILE ID=NAME...
+ * PART: cib (rewritten), notes, services, agents, verdict, or make:DIRECTORY:PROGRAM (installs the stub agent)
  */
 #include <stdlib.h>
 #include <string.h>
@@ -13,7 +13,7 @@
 
 #define NODES_MAX 64
 
-struct question {
+struct cib_tool {
 	struct reading reading;
 	const char *part, *path;
 	struct cib_node nodes[NODES_MAX];
@@ -21,7 +21,7 @@ struct question {
 	int status;
 };
 
-static void put_notes(const struct cib *cib)
+static void print_notes(const struct cib *cib)
 {
 	static const char *const kinds[] = {"setting", "changed", "left-out"};
 
@@ -36,12 +36,12 @@ static void put_notes(const struct cib *cib)
 	}
 }
 
-static void put_services(struct question *question, const struct cib *cib)
+static void print_services(struct cib_tool *tool, const struct cib *cib)
 {
 	static const char *const kinds[] = {"single", "clone", "promotable"};
 	struct cib_services services;
 
-	cib_services(&question->reading, cib, question->count, &services);
+	cib_services(&tool->reading, cib, tool->count, &services);
 	for (uint32_t i = 0; i < services.count; i++) {
 		const struct cib_service *service = &services.services[i];
 
@@ -51,15 +51,15 @@ static void put_services(struct question *question, const struct cib *cib)
 	}
 }
 
-static void put_agents(struct question *question, const struct cib *cib)
+static void print_agents(struct cib_tool *tool, const struct cib *cib)
 {
-	char *folder = strchr(question->part, ':'), *program = folder == NULL ? NULL : strrchr(folder, ':');
+	char *directory = strchr(tool->part, ':'), *program = directory == NULL ? NULL : strrchr(directory, ':');
 	struct cib_agents agents;
 
-	cib_agents(&question->reading, cib, &agents);
-	if (folder != NULL) {
+	cib_agents(&tool->reading, cib, &agents);
+	if (directory != NULL) {
 		*program = '\0';
-		question->status = cib_agents_install(&agents, folder + 1, program + 1) == 0 ? 0 : 1;
+		tool->status = cib_agents_install(&agents, directory + 1, program + 1) == 0 ? 0 : 1;
 		return;
 	}
 	for (uint32_t i = 0; i < agents.count; i++)
@@ -68,50 +68,50 @@ static void put_agents(struct question *question, const struct cib *cib)
 		(void)printf("sbd %u\n", agents.watchdog_ms);
 }
 
-static void answer(void *context)
+static void run(void *context)
 {
-	struct question *question = context;
+	struct cib_tool *tool = context;
 	struct cib cib;
 
-	cib_read(&question->reading, question->path, &cib);
-	if (strcmp(question->part, "verdict") == 0) {
+	cib_read(&tool->reading, tool->path, &cib);
+	if (strcmp(tool->part, "verdict") == 0) {
 		(void)printf("%s%s\n%s", cib.verdict.ran ? "asked" : "not asked",
 			     cib.verdict.errors ? ", errors" : "", cib.verdict.output);
 		return;
 	}
-	cib_rewrite(&question->reading, &cib, question->nodes, question->count);
-	if (strcmp(question->part, "cib") == 0)
+	cib_rewrite(&tool->reading, &cib, tool->nodes, tool->count);
+	if (strcmp(tool->part, "cib") == 0)
 		cib_write(stdout, cib.root);
-	else if (strcmp(question->part, "notes") == 0)
-		put_notes(&cib);
-	else if (strcmp(question->part, "services") == 0)
-		put_services(question, &cib);
+	else if (strcmp(tool->part, "notes") == 0)
+		print_notes(&cib);
+	else if (strcmp(tool->part, "services") == 0)
+		print_services(tool, &cib);
 	else
-		put_agents(question, &cib);
+		print_agents(tool, &cib);
 }
 
 int main(int count, char **arguments)
 {
 	char message[4096];
-	struct question question = {.reading = {.path = count > 2 ? arguments[2] : "",
-						.variant = "",
-						.message = message,
-						.message_size = sizeof(message)}};
+	struct cib_tool tool = {.reading = {.path = count > 2 ? arguments[2] : "",
+					    .variant = "",
+					    .message = message,
+					    .message_size = sizeof(message)}};
 
 	if (count < 3 || count - 3 > NODES_MAX)
 		return 2;
-	question.part = arguments[1];
-	question.path = arguments[2];
+	tool.part = arguments[1];
+	tool.path = arguments[2];
 	for (int i = 3; i < count; i++) {
 		char *name = strchr(arguments[i], '=');
 
-		question.nodes[question.count++] = (struct cib_node){
-			(uint32_t)atoi(arguments[i]), name == NULL || name[1] == '\0' ? NULL : name + 1};
+		tool.nodes[tool.count++] = (struct cib_node){(uint32_t)atoi(arguments[i]),
+							     name == NULL || name[1] == '\0' ? NULL : name + 1};
 	}
-	if (!attempt(&question.reading, answer, &question)) {
+	if (!attempt(&tool.reading, run, &tool)) {
 		(void)fprintf(stderr, "%s\n", message);
-		question.status = 2;
+		tool.status = 2;
 	}
-	arena_free(question.reading.arena.blocks);
-	return question.status;
+	arena_free(tool.reading.arena.blocks);
+	return tool.status;
 }

@@ -1,4 +1,4 @@
-/* crm_verify is given the CIB as it stands, with all nodes up, and is heard: is it refused, and what is there to say? */
+/* Runs crm_verify on the CIB with all nodes marked online, and collects its errors and warnings. */
 #include "sim/cib/verify.h"
 
 #include <dirent.h>
@@ -14,19 +14,19 @@
 #include "sim/cib/cib_values.h"
 #include "sim/base/ensure.h"
 
-#define WORDS_MAX 65536u
-#define REFUSED "CIB did not pass schema validation"
+#define OUTPUT_MAX 65536u
+#define SCHEMA_ERROR "CIB did not pass schema validation"
 
-struct hearing {
+struct verify_run {
 	struct reading *reading;
 	const struct cib *cib;
-	int question, answer; /* files without a name */
-	int status;           /* as waitpid() gives it */
-	bool there, refused;
-	char *words;
+	int input_fd, output_fd; /* memfds */
+	int status;              /* from waitpid() */
+	bool started, rejected;
+	char *output;
 };
 
-/* Without it the question would be what a cluster does whose nodes are all down. */
+/* Otherwise crm_verify would schedule a cluster whose nodes are all down. */
 static void set_nodes_up(struct reading *reading, struct cib *cib)
 {
 	struct cib_element *configuration = cib_child(cib->root, "configuration");
@@ -34,7 +34,7 @@ static void set_nodes_up(struct reading *reading, struct cib *cib)
 	struct cib_element *status = cib_child(cib->root, "status");
 
 	cib_set(reading, cib->root, "have-quorum", "1");
-	cib_unset(cib->root, "crm_feature_set"); /* of a newer Pacemaker: nodes get a CIB without it, too */
+	cib_unset(cib->root, "crm_feature_set"); /* may be newer than the host's; the rewritten CIB omits it too */
 	if (nodes == NULL || status == NULL)
 		return;
 	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next) {
@@ -49,7 +49,7 @@ static void set_nodes_up(struct reading *reading, struct cib *cib)
 	}
 }
 
-static void forget_nodes(struct cib *cib)
+static void clear_status(struct cib *cib)
 {
 	struct cib_element *status = cib_child(cib->root, "status");
 
@@ -57,80 +57,80 @@ static void forget_nodes(struct cib *cib)
 		cib_remove(status->first);
 }
 
-/* The question is its standard input. */
-static bool start_verifier(struct hearing *hearing, const char *const tool[], pid_t *child)
+/* The tool reads the CIB from its standard input. */
+static bool spawn_tool(struct verify_run *run, const char *const tool[], pid_t *child)
 {
 	const char *environment[3 + PACEMAKER_ENV_MAX + 1] = {"LC_ALL=C", "PATH=/usr/sbin:/usr/bin:/sbin:/bin",
 							      "CIB_file=/proc/self/fd/0"};
-	const char *words[PACEMAKER_ARGV_MAX];
-	char *const *arguments = (char *const *)(uintptr_t)words, *const * variables;
+	const char *argv[PACEMAKER_ARGV_MAX];
+	char *const *arguments = (char *const *)(uintptr_t)argv, *const * variables;
 	char path[64];
 	posix_spawn_file_actions_t files;
-	int wrong;
+	int error;
 
 	if (posix_spawn_file_actions_init(&files) != 0 ||
-	    posix_spawn_file_actions_adddup2(&files, hearing->question, STDIN_FILENO) != 0 ||
-	    posix_spawn_file_actions_adddup2(&files, hearing->answer, STDOUT_FILENO) != 0 ||
-	    posix_spawn_file_actions_adddup2(&files, hearing->answer, STDERR_FILENO) != 0)
+	    posix_spawn_file_actions_adddup2(&files, run->input_fd, STDIN_FILENO) != 0 ||
+	    posix_spawn_file_actions_adddup2(&files, run->output_fd, STDOUT_FILENO) != 0 ||
+	    posix_spawn_file_actions_adddup2(&files, run->output_fd, STDERR_FILENO) != 0)
 		memory_out();
-	pacemaker_tool_argv(tool, words);
+	pacemaker_tool_argv(tool, argv);
 	pacemaker_tool_env(environment + 3);
 	variables = (char *const *)(uintptr_t)environment;
-	wrong = posix_spawnp(child, arguments[0], &files, NULL, arguments, variables);
-	if (wrong != 0) { /* an ordinary user may not look there */
+	error = posix_spawnp(child, arguments[0], &files, NULL, arguments, variables);
+	if (error != 0) { /* an ordinary user's PATH may lack /usr/sbin */
 		(void)snprintf(path, sizeof path, "/usr/sbin/%s", arguments[0]);
-		wrong = posix_spawn(child, path, &files, NULL, arguments, variables);
+		error = posix_spawn(child, path, &files, NULL, arguments, variables);
 	}
 	(void)posix_spawn_file_actions_destroy(&files);
-	return wrong == 0;
+	return error == 0;
 }
 
 /*
- * Since Pacemaker 2.1.8 crm_verify says that the schema does not fit whenever anything is wrong.
- * cibadmin opens the file as the cluster does, which looks at the schema alone.
+ * Since Pacemaker 2.1.8, crm_verify reports a schema error for any problem. cibadmin opens the file as the cluster
+ * does, and checks only the schema.
  */
-static bool is_opened(struct hearing *hearing)
+static bool cibadmin_accepts(struct verify_run *run)
 {
 	static const char *const arguments[] = {"cibadmin", "--query", NULL};
 	int status;
 	pid_t child;
 
-	if (lseek(hearing->question, 0, SEEK_SET) != 0 || !start_verifier(hearing, arguments, &child))
+	if (lseek(run->input_fd, 0, SEEK_SET) != 0 || !spawn_tool(run, arguments, &child))
 		return false;
 	while (waitpid(child, &status, 0) < 0)
 		ALWAYS(errno == EINTR);
 	return WIFEXITED(status) && WEXITSTATUS(status) == 0;
 }
 
-static void ask_verifier(void *context)
+static void run_crm_verify(void *context)
 {
 	static const char *const arguments[] = {"crm_verify", "-V", "-V", "--xml-pipe", NULL};
-	struct hearing *hearing = context;
-	int question = dup(hearing->question);
-	FILE *to = question < 0 ? NULL : fdopen(question, "w");
+	struct verify_run *run = context;
+	int input_fd = dup(run->input_fd);
+	FILE *to = input_fd < 0 ? NULL : fdopen(input_fd, "w");
 	ssize_t size;
 	pid_t child;
 
 	if (to == NULL)
 		memory_out();
-	cib_write(to, hearing->cib->root);
-	if (fclose(to) != 0 || lseek(hearing->question, 0, SEEK_SET) != 0)
+	cib_write(to, run->cib->root);
+	if (fclose(to) != 0 || lseek(run->input_fd, 0, SEEK_SET) != 0)
 		memory_out();
-	hearing->there = start_verifier(hearing, arguments, &child);
-	if (!hearing->there)
+	run->started = spawn_tool(run, arguments, &child);
+	if (!run->started)
 		return;
-	while (waitpid(child, &hearing->status, 0) < 0)
+	while (waitpid(child, &run->status, 0) < 0)
 		ALWAYS(errno == EINTR);
-	hearing->words = take(hearing->reading, WORDS_MAX + 1, 1);
-	size = pread(hearing->answer, hearing->words, WORDS_MAX, 0);
-	hearing->words[size < 0 ? 0 : size] = '\0';
-	hearing->refused = strstr(hearing->words, REFUSED) != NULL && !is_opened(hearing);
+	run->output = take(run->reading, OUTPUT_MAX + 1, 1);
+	size = pread(run->output_fd, run->output, OUTPUT_MAX, 0);
+	run->output[size < 0 ? 0 : size] = '\0';
+	run->rejected = strstr(run->output, SCHEMA_ERROR) != NULL && !cibadmin_accepts(run);
 }
 
-/* Functions of Pacemaker and closing words that say nothing, lines that were there before. */
-static const char *worth(struct reading *reading, char *words)
+/* Drops function name prefixes, summary lines and duplicate lines. */
+static const char *filter_output(struct reading *reading, char *output)
 {
-	char *kept = take(reading, strlen(words) + 2, 1), *to = kept, *rest = words;
+	char *kept = take(reading, strlen(output) + 2, 1), *to = kept, *rest = output;
 
 	for (char *line = strsep(&rest, "\n"); line != NULL; line = strsep(&rest, "\n")) {
 		size_t size;
@@ -139,7 +139,7 @@ static const char *worth(struct reading *reading, char *words)
 			line = strstr(line, ") \t") + 3;
 		size = strlen(line);
 		if (size == 0 || strncmp(line, "crm_verify: ", 12) == 0 || strncmp(line, "-V may", 6) == 0 ||
-		    strncmp(line, "Configuration invalid", 21) == 0 || strstr(line, REFUSED) != NULL)
+		    strncmp(line, "Configuration invalid", 21) == 0 || strstr(line, SCHEMA_ERROR) != NULL)
 			continue;
 		line[size] = '\n'; /* to find whole lines only */
 		if (memmem(kept, (size_t)(to - kept), line, size + 1) != NULL)
@@ -151,22 +151,22 @@ static const char *worth(struct reading *reading, char *words)
 	return kept;
 }
 
-/* "Entity: line 35: element x: WORDS" */
-static _Noreturn void refuse_cib(struct reading *reading, const char *words)
+/* Takes the line number from "Entity: line 35: element x: MESSAGE". */
+static _Noreturn void reject_cib(struct reading *reading, const char *output)
 {
-	const char *place = strstr(words, "Entity: line ");
+	const char *location = strstr(output, "Entity: line ");
 	char *end = NULL;
-	unsigned long line = place == NULL ? 0 : strtoul(place + strlen("Entity: line "), &end, 10);
-	const char *first = line == 0 ? words : end + strspn(end, ": ");
+	unsigned long line = location == NULL ? 0 : strtoul(location + strlen("Entity: line "), &end, 10);
+	const char *first = line == 0 ? output : end + strspn(end, ": ");
 
 	mistake(reading, (struct position){(uint32_t)line, 0},
-		"Pacemaker does not start with this CIB; crm_verify says: %.*s (all of it: crm_verify -V -x FILE)",
+		"Pacemaker rejects this CIB; crm_verify reports: %.*s (for details: crm_verify -V -x FILE)",
 		(int)strcspn(first, "\n"), first);
 }
 
 /* ---- schemas of other versions ---- */
 
-/* "pacemaker-3.9", with or without what follows: 3009; 0: it is none */
+/* 3009 for "pacemaker-3.9" with any suffix; 0 if the name is not a schema's. */
 static uint32_t schema_number(const char *name)
 {
 	char *end;
@@ -180,62 +180,63 @@ static uint32_t schema_number(const char *name)
 
 static uint32_t newest_schema(void)
 {
-	DIR *folder = opendir(pacemaker_schemas());
+	DIR *directory = opendir(pacemaker_schemas());
 	uint32_t newest = 0;
 
-	for (struct dirent *entry; folder != NULL && (entry = readdir(folder)) != NULL;)
+	for (struct dirent *entry; directory != NULL && (entry = readdir(directory)) != NULL;)
 		if (schema_number(entry->d_name) > newest)
 			newest = schema_number(entry->d_name);
-	if (folder != NULL)
-		(void)closedir(folder);
+	if (directory != NULL)
+		(void)closedir(directory);
 	return newest;
 }
 
-/* crm_verify says no more than that something is wrong. */
-static void refuse_newer(struct reading *reading, const struct cib *cib)
+/* crm_verify does not explain this case. */
+static void reject_newer_schema(struct reading *reading, const struct cib *cib)
 {
 	const char *name = cib_get(cib->root, "validate-with");
-	uint32_t asked = schema_number(name), newest = newest_schema();
+	uint32_t required = schema_number(name), newest = newest_schema();
 
-	if (newest == 0 || asked <= newest)
+	if (newest == 0 || required <= newest)
 		return;
 	mistake(reading, (struct position){cib->root->line, 0},
-		"this CIB is of a newer Pacemaker than the one %s: its schema is %s, which %s, "
-		"and the newest one there is pacemaker-%u.%u%s",
-		pacemaker_root() ? "of --pacemaker" : "that is installed here", name,
-		asked / 1000 >= 4 ? "Pacemaker 3.0 and later know" : "later versions of Pacemaker 2.1 know",
+		"this CIB needs a newer Pacemaker than the one %s: its schema is %s, which %s, and the newest "
+		"available is pacemaker-%u.%u%s",
+		pacemaker_root() ? "given by --pacemaker" : "installed on this host", name,
+		required / 1000 >= 4 ? "requires Pacemaker 3.0 or later"
+				     : "requires a later release of Pacemaker 2.1",
 		newest / 1000, newest % 1000,
-		pacemaker_root() ? "" : "; --pacemaker DIR takes another one than this machine's");
+		pacemaker_root() ? "" : "; use --pacemaker DIR to select another installation");
 }
 
 void cib_verify(struct reading *reading, struct cib *cib)
 {
-	struct hearing hearing = {.reading = reading, .cib = cib};
-	bool whole;
+	struct verify_run run = {.reading = reading, .cib = cib};
+	bool ok;
 
 	set_nodes_up(reading, cib);
-	hearing.question = memfd_create("cib.xml", MFD_CLOEXEC);
-	hearing.answer = memfd_create("crm_verify", MFD_CLOEXEC);
-	if (hearing.question < 0 || hearing.answer < 0)
+	run.input_fd = memfd_create("cib.xml", MFD_CLOEXEC);
+	run.output_fd = memfd_create("crm_verify", MFD_CLOEXEC);
+	if (run.input_fd < 0 || run.output_fd < 0)
 		memory_out();
-	whole = attempt(reading, ask_verifier, &hearing);
-	(void)close(hearing.question);
-	(void)close(hearing.answer);
-	if (!whole)
+	ok = attempt(reading, run_crm_verify, &run);
+	(void)close(run.input_fd);
+	(void)close(run.output_fd);
+	if (!ok)
 		mistake_follows(reading);
-	forget_nodes(cib);
-	cib->verdict = (struct cib_verdict){.ran = hearing.there, .output = ""};
-	if (!hearing.there)
+	clear_status(cib);
+	cib->verdict = (struct cib_verdict){.ran = run.started, .output = ""};
+	if (!run.started)
 		return;
-	cib->verdict.errors = strstr(hearing.words, "Errors found") != NULL ||
-			      strstr(hearing.words, "invalid (with errors)") != NULL;
-	if (hearing.refused) {
-		refuse_newer(reading, cib);
-		refuse_cib(reading, worth(reading, hearing.words));
+	cib->verdict.errors =
+		strstr(run.output, "Errors found") != NULL || strstr(run.output, "invalid (with errors)") != NULL;
+	if (run.rejected) {
+		reject_newer_schema(reading, cib);
+		reject_cib(reading, filter_output(reading, run.output));
 	}
-	cib->verdict.output = worth(reading, hearing.words);
-	if (WIFSIGNALED(hearing.status))
+	cib->verdict.output = filter_output(reading, run.output);
+	if (WIFSIGNALED(run.status))
 		cib->verdict.output = take_format(
-			reading, "%scrm_verify was ended by signal %d: Pacemaker's scheduler may be, too\n",
-			cib->verdict.output, WTERMSIG(hearing.status));
+			reading, "%scrm_verify was killed by signal %d: Pacemaker's scheduler may crash too\n",
+			cib->verdict.output, WTERMSIG(run.status));
 }

@@ -1,60 +1,60 @@
-/* What a file without a CIB is, by the words that its lines begin with. */
+/* Identifies a file that is not a CIB by how its lines start. */
 #include "sim/cib/wrong_format.h"
 
 #include <string.h>
 
-#define SAVE "on a node of the cluster: cibadmin --query > cib.xml"
+#define SAVE "on a cluster node, run cibadmin --query > cib.xml"
 
-struct sign {
-	const char *begin; /* of a line, behind its blanks */
-	const char *what, *instead;
+struct format_signature {
+	const char *prefix; /* of a line, after any indentation */
+	const char *what, *command;
 };
 
-static const struct sign compressed[] = {
-	{"BZh", "is compressed", "bunzip2 FILE, and take what comes of it"},
-	{"\x1f\x8b", "is compressed", "gunzip FILE, and take what comes of it"},
+static const struct format_signature compressed[] = {
+	{"BZh", "compressed", "bunzip2 FILE"},
+	{"\x1f\x8b", "compressed", "gunzip FILE"},
 	{"\xfd"
 	 "7zXZ",
-	 "is compressed", "unxz FILE, and take what comes of it"},
+	 "compressed", "unxz FILE"},
 };
 
-/* The surest first: words of one program stand in the output of another. */
-static const struct sign signs[] = {
-	{"&lt;cib", "a CIB copied from a web page", "save it with its '<' and '>', or " SAVE},
-	{"<crm_mon", "what crm_mon tells", SAVE},
-	{"<pacemaker-result", "the answer of one of Pacemaker's commands", SAVE},
-	{"<configuration", "a part of a CIB", SAVE},
-	{"<resources", "a part of a CIB", SAVE},
-	{"<constraints", "a part of a CIB", SAVE},
-	{"<crm_config", "a part of a CIB", SAVE},
+/* Most specific first: one tool's keywords also occur in another's output. */
+static const struct format_signature signatures[] = {
+	{"&lt;cib", "a CIB copied from a web page", "save it with literal '<' and '>', or " SAVE},
+	{"<crm_mon", "the output of crm_mon", SAVE},
+	{"<pacemaker-result", "the output of a Pacemaker command", SAVE},
+	{"<configuration", "a CIB fragment", SAVE},
+	{"<resources", "a CIB fragment", SAVE},
+	{"<constraints", "a CIB fragment", SAVE},
+	{"<crm_config", "a CIB fragment", SAVE},
 	{"totem {", "a corosync.conf", SAVE},
 	{"totem{", "a corosync.conf", SAVE},
-	{"Corosync Nodes:", "what 'pcs config' tells", "pcs cluster cib cib.xml"},
-	{"Pacemaker Nodes:", "what 'pcs config' tells", "pcs cluster cib cib.xml"},
-	{"Stonith Devices:", "what 'pcs config' tells", "pcs cluster cib cib.xml"},
-	{"Location Constraints:", "what 'pcs config' tells", "pcs cluster cib cib.xml"},
-	{"pcs ", "commands of pcs", "pcs cluster cib cib.xml"},
-	{"Cluster Summary:", "what crm_mon tells", SAVE},
-	{"Full List of Resources:", "what crm_mon tells", SAVE},
-	{"Full list of resources:", "what crm_mon tells", SAVE},
-	{"Last updated:", "what crm_mon tells", SAVE},
-	{"primitive ", "crmsh's own language", "crm configure save xml cib.xml"},
-	{"property ", "crmsh's own language", "crm configure save xml cib.xml"},
-	{"node ", "crmsh's own language", "crm configure save xml cib.xml"},
+	{"Corosync Nodes:", "the output of 'pcs config'", "pcs cluster cib cib.xml"},
+	{"Pacemaker Nodes:", "the output of 'pcs config'", "pcs cluster cib cib.xml"},
+	{"Stonith Devices:", "the output of 'pcs config'", "pcs cluster cib cib.xml"},
+	{"Location Constraints:", "the output of 'pcs config'", "pcs cluster cib cib.xml"},
+	{"pcs ", "pcs commands", "pcs cluster cib cib.xml"},
+	{"Cluster Summary:", "the output of crm_mon", SAVE},
+	{"Full List of Resources:", "the output of crm_mon", SAVE},
+	{"Full list of resources:", "the output of crm_mon", SAVE},
+	{"Last updated:", "the output of crm_mon", SAVE},
+	{"primitive ", "crmsh syntax", "crm configure save xml cib.xml"},
+	{"property ", "crmsh syntax", "crm configure save xml cib.xml"},
+	{"node ", "crmsh syntax", "crm configure save xml cib.xml"},
 };
 
-static bool begins_with_word(const char *text, const char *end, const char *word)
+static bool starts_with(const char *text, const char *end, const char *prefix)
 {
-	return (size_t)(end - text) >= strlen(word) && memcmp(text, word, strlen(word)) == 0;
+	return (size_t)(end - text) >= strlen(prefix) && memcmp(text, prefix, strlen(prefix)) == 0;
 }
 
-/* The line that begins with the word; 0: none does. */
-static uint32_t find_word_line(const char *text, const char *end, const char *word)
+/* The number of the first line that starts with the prefix, or 0. */
+static uint32_t find_line(const char *text, const char *end, const char *prefix)
 {
 	for (uint32_t line = 1; text != NULL && text < end; line++) {
 		while (text < end && (*text == ' ' || *text == '\t'))
 			text++;
-		if (begins_with_word(text, end, word))
+		if (starts_with(text, end, prefix))
 			return line;
 		text = memchr(text, '\n', (size_t)(end - text));
 		text = text == NULL ? NULL : text + 1;
@@ -67,17 +67,17 @@ void cib_reject_wrong_format(struct reading *reading, const char *text, size_t s
 	const char *end = text + size;
 
 	for (size_t i = 0; i < sizeof(compressed) / sizeof(*compressed); i++)
-		if (begins_with_word(text, end, compressed[i].begin))
-			mistake(reading, (struct position){0, 0}, "this %s: %s", compressed[i].what,
-				compressed[i].instead);
-	for (size_t i = 0; i < sizeof(signs) / sizeof(*signs); i++) {
-		uint32_t line = find_word_line(text, end, signs[i].begin);
+		if (starts_with(text, end, compressed[i].prefix))
+			mistake(reading, (struct position){0, 0}, "this file is %s: unpack it first with %s",
+				compressed[i].what, compressed[i].command);
+	for (size_t i = 0; i < sizeof(signatures) / sizeof(*signatures); i++) {
+		uint32_t line = find_line(text, end, signatures[i].prefix);
 
 		if (line != 0)
 			mistake(reading, (struct position){line, 0},
-				"expected a CIB as XML, got %s; what gives the XML: %s", signs[i].what,
-				signs[i].instead);
+				"expected a CIB as XML, got %s; to get the XML: %s", signatures[i].what,
+				signatures[i].command);
 	}
-	mistake(reading, (struct position){0, 0}, "expected a CIB as XML, got %s; what gives the XML: %s",
+	mistake(reading, (struct position){0, 0}, "expected a CIB as XML, got %s; to get the XML: %s",
 		text + strspn(text, " \t\r\n") >= end ? "an empty file" : "a file without <cib>", SAVE);
 }

@@ -1,14 +1,14 @@
-/* From libxml2's reader to a tree in the memory of the reading. */
+/* Builds the element tree with libxml2's xmlTextReader. */
 #include "sim/cib/xml.h"
 
-#define INSTALL "reading a CIB takes libxml2: apt-get install "
+#define INSTALL "reading a CIB requires libxml2: apt-get install "
 
 #ifndef WITH_LIBXML2
 
 struct cib_element *xml_read(struct reading *reading, const char *text, size_t size)
 {
 	(void)text, (void)size;
-	mistake(reading, (struct position){0, 0}, INSTALL "libxml2-dev, and build votesim anew");
+	mistake(reading, (struct position){0, 0}, INSTALL "libxml2-dev, then rebuild votesim");
 }
 
 #else
@@ -23,7 +23,7 @@ struct cib_element *xml_read(struct reading *reading, const char *text, size_t s
 #include "sim/base/printable.h"
 #include "sim/base/source_line.h"
 
-/* What is used of the library, each by its own name. */
+/* The functions that are looked up with dlsym(). */
 #define FUNCTIONS(_)                        \
 	_(xmlInitParser)                    \
 	_(xmlReaderForMemory)               \
@@ -50,11 +50,11 @@ struct xml_document {
 	const char *text, *end;
 	struct xml_library library;
 	xmlTextReaderPtr reader;
-	const char *at; /* how far lines were counted */
+	const char *at; /* lines are counted up to here */
 	uint32_t line;
 	struct cib_element *root;
-	uint32_t wrong_line; /* 0: nothing is */
-	char wrong[256];
+	uint32_t error_line; /* 0: no error */
+	char error[256];
 };
 
 static bool load_libxml(struct xml_library *library)
@@ -73,37 +73,38 @@ static bool load_libxml(struct xml_library *library)
 	return true;
 }
 
-static void hear_parser(void *context, const char *words, xmlParserSeverities severity, xmlTextReaderLocatorPtr where)
+static void on_parse_error(void *context, const char *message, xmlParserSeverities severity,
+			   xmlTextReaderLocatorPtr where)
 {
 	struct xml_document *document = context;
 
 	(void)severity;
-	if (document->wrong_line != 0)
+	if (document->error_line != 0)
 		return;
-	document->wrong_line = (uint32_t)document->library.xmlTextReaderLocatorLineNumber(where);
-	(void)snprintf(document->wrong, sizeof(document->wrong), "%.*s", (int)strcspn(words, "\n"), words);
+	document->error_line = (uint32_t)document->library.xmlTextReaderLocatorLineNumber(where);
+	(void)snprintf(document->error, sizeof(document->error), "%.*s", (int)strcspn(message, "\n"), message);
 }
 
-static const char *past(const struct xml_document *document, const char *at, const char *what)
+static const char *skip_past(const struct xml_document *document, const char *at, const char *needle)
 {
-	const char *end = memmem(at, (size_t)(document->end - at), what, strlen(what));
+	const char *end = memmem(at, (size_t)(document->end - at), needle, strlen(needle));
 
-	return end == NULL ? document->end : end + strlen(what);
+	return end == NULL ? document->end : end + strlen(needle);
 }
 
-/* The line on which the next element begins: libxml2 knows where its tag ends. */
+/* The line on which the next element starts. libxml2 only reports where its tag ends. */
 static uint32_t next_line(struct xml_document *document)
 {
 	const char *at = document->at, *tag = at;
 
 	for (;;) {
-		tag = past(document, tag, "<");
+		tag = skip_past(document, tag, "<");
 		if (tag == document->end)
 			break;
 		if (strncmp(tag, "!--", 3) == 0)
-			tag = past(document, tag, "-->");
+			tag = skip_past(document, tag, "-->");
 		else if (strncmp(tag, "![CDATA[", 8) == 0)
-			tag = past(document, tag, "]]>");
+			tag = skip_past(document, tag, "]]>");
 		else if (*tag != '/' && *tag != '?')
 			break;
 	}
@@ -126,7 +127,7 @@ static void read_elements(void *context)
 	struct cib_element *element = NULL;
 	int depth = 0; /* of the next child of `element` */
 
-	while (xml->xmlTextReaderRead(reader) == 1 && document->wrong_line == 0) {
+	while (xml->xmlTextReaderRead(reader) == 1 && document->error_line == 0) {
 		if (xml->xmlTextReaderNodeType(reader) != XML_READER_TYPE_ELEMENT)
 			continue;
 		for (; depth > xml->xmlTextReaderDepth(reader); depth--)
@@ -145,7 +146,7 @@ static void read_elements(void *context)
 	}
 }
 
-/* Text that is no UTF-8 is of older editors. */
+/* Invalid UTF-8 is taken to be Latin-1, as older editors write it. */
 static const char *encoding_of(const char *text, size_t size)
 {
 	uint32_t character;
@@ -158,17 +159,18 @@ static const char *encoding_of(const char *text, size_t size)
 	return "UTF-8";
 }
 
-/* Characters of web pages and word processors that look like XML's own. */
-static const char *why(const struct xml_document *document)
+/* Points out characters from web pages and word processors that look like XML syntax. */
+static const char *lookalike_hint(const struct xml_document *document)
 {
-	static const char *const copied[] = {"\xe2\x80\x9c", "\xe2\x80\x9d", "\xe2\x80\x99", "\xc2\xa0"};
+	static const char *const lookalikes[] = {"\xe2\x80\x9c", "\xe2\x80\x9d", "\xe2\x80\x99", "\xc2\xa0"};
 	struct source_line line = line_number(
-		(struct source_text){document->text, (size_t)(document->end - document->text)}, document->wrong_line);
+		(struct source_text){document->text, (size_t)(document->end - document->text)}, document->error_line);
 
-	for (size_t i = 0; i < sizeof(copied) / sizeof(*copied) && line.number != 0; i++)
-		if (memmem(line.text, line.size, copied[i], strlen(copied[i])) != NULL)
-			return i < 3 ? "; a quotation mark there is a typographic one, as copied from a web page"
-				     : "; a blank there is a no-break space, as copied from a web page";
+	for (size_t i = 0; i < sizeof(lookalikes) / sizeof(*lookalikes) && line.number != 0; i++)
+		if (memmem(line.text, line.size, lookalikes[i], strlen(lookalikes[i])) != NULL)
+			return i < 3 ? "; the line contains a typographic quotation mark, perhaps copied from a web "
+				       "page"
+				     : "; the line contains a no-break space, perhaps copied from a web page";
 	return "";
 }
 
@@ -176,7 +178,7 @@ struct cib_element *xml_read(struct reading *reading, const char *text, size_t s
 {
 	struct xml_document document = {.reading = reading, .text = text, .end = text + size, .at = text, .line = 1};
 	struct xml_library *xml = &document.library;
-	bool whole;
+	bool ok;
 
 	ALWAYS(size <= INT_MAX);
 	if (!load_libxml(xml)) {
@@ -188,17 +190,17 @@ struct cib_element *xml_read(struct reading *reading, const char *text, size_t s
 	document.reader = xml->xmlReaderForMemory(text, (int)size, NULL, encoding_of(text, size), XML_PARSE_NONET);
 	if (document.reader == NULL)
 		memory_out();
-	xml->xmlTextReaderSetErrorHandler(document.reader, hear_parser, &document);
-	whole = attempt(reading, read_elements, &document);
+	xml->xmlTextReaderSetErrorHandler(document.reader, on_parse_error, &document);
+	ok = attempt(reading, read_elements, &document);
 	xml->xmlFreeTextReader(document.reader);
 	xml->xmlResetLastError();
 	xml->xmlCleanupParser();
 	(void)dlclose(xml->handle);
-	if (!whole)
+	if (!ok)
 		mistake_follows(reading);
-	if (document.wrong_line != 0 || document.root == NULL)
-		mistake(reading, (struct position){document.wrong_line, 0}, "this is no whole XML: %s%s",
-			document.wrong_line == 0 ? "there is no element" : document.wrong, why(&document));
+	if (document.error_line != 0 || document.root == NULL)
+		mistake(reading, (struct position){document.error_line, 0}, "malformed XML: %s%s",
+			document.error_line == 0 ? "no root element" : document.error, lookalike_hint(&document));
 	return document.root;
 }
 

@@ -40,7 +40,7 @@ def test_a_cib_of_many_resources(program, tmp_path):
                                       "<constraints/></configuration></cib>")
     (tmp_path / "corosync.conf").write_text(conf(2, two_node=1))
     message = refused(votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", cwd=tmp_path), time.monotonic())
-    assert message == "cib.xml: this CIB has 30000 resources, and at most 1000 can be played: leave out some that are alike\n"
+    assert message == "cib.xml: this CIB has 30000 resources, and at most 1000 can be simulated: remove some similar ones\n"
 
 
 def cpu_s_of(pid: int) -> float:

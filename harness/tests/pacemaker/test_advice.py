@@ -180,6 +180,6 @@ def test_a_daemon_that_ends_again_and_again_is_told_with_its_cause(program, tmp_
     done = votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", cwd=tmp_path, timeout=300)
     assert done.returncode == 1, done.stderr
     text = " ".join(done.stdout.split())
-    assert "PACEMAKER DOES NOT RUN: pacemaker-fenced on alfa ends again and again" in text
+    assert "PACEMAKER DOES NOT RUN: pacemaker-fenced on alfa exits repeatedly" in text
     assert "without stonith-watchdog-timeout set." in text
     assert "pcs stonith delete fence" in told(done.stdout)

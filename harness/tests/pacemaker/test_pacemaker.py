@@ -201,4 +201,4 @@ steps:
     done = votesim(program, "run", "--programs", "--pacemaker", "other", "other.yaml", cwd=tmp_path, timeout=100)
     assert done.returncode == 0, done.stderr
     done = votesim(program, "run", "--programs", "--pacemaker", "cib.xml", "other.yaml", cwd=tmp_path, timeout=100)
-    assert done.returncode == 2 and "there is no usr/sbin/pacemakerd in it" in done.stderr
+    assert done.returncode == 2 and "usr/sbin/pacemakerd not found there" in done.stderr

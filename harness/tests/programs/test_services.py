@@ -54,7 +54,7 @@ def test_clients_are_told_what_real_daemons_tell(serve, story):
         whole = nodes.end()
     assert status == 0
     assert said == lines
-    assert "played again: the same" in whole
+    assert "replay: the same" in whole
 
 
 @pytest.mark.parametrize("story", stories.STORIES)
@@ -199,7 +199,7 @@ def test_a_client_that_polls(serve, watcher):
     assert told[:-1] == ["quorate 1 context 42: 2=1 3=1 1=1", "quorate 0 context 42: 2=2 3=2 1=1", "quorate 1 context 42: 2=1 3=1 1=1"]
     # POLLIN with POLLHUP; on a busy machine the power fails while the client still reads: POLLIN alone.
     assert told[-1] in ("ended: events 17, error 2", "ended: events 1, error 2")
-    assert {"verdicts 0", "callbacks 6", "played again: the same"} <= set(whole)
+    assert {"verdicts 0", "callbacks 6", "replay: the same"} <= set(whole)
     assert process.returncode == 0
 
 
@@ -396,4 +396,4 @@ def test_strangers_at_the_socket(serve):
         for _ in range(20):
             nodes.run(1, CLIENT, "votequorum getinfo 0\ncmap get x\nquorum getquorate\n")
         assert descriptors() == before
-        assert "played again: the same" in nodes.end()
+        assert "replay: the same" in nodes.end()

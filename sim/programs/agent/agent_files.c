@@ -1,4 +1,4 @@
-/* Small files that are gone when the node loses power. */
+/* The stub agent's state files, which are lost when the node loses power. */
 #include <dirent.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -11,7 +11,7 @@
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/programs/agent/stub_agent.h"
 
-static const char *folder(void)
+static const char *directory(void)
 {
 	const char *path = getenv(AGENT_RUN);
 
@@ -20,10 +20,10 @@ static const char *folder(void)
 
 static void path_of(char path[PATH_MAX], const char *name)
 {
-	(void)snprintf(path, PATH_MAX, "%s/%s", folder(), name);
+	(void)snprintf(path, PATH_MAX, "%s/%s", directory(), name);
 }
 
-void file_get(const char *name, char *text, uint32_t size)
+void state_read(const char *name, char *text, uint32_t size)
 {
 	char path[PATH_MAX];
 	ssize_t got = 0;
@@ -38,22 +38,22 @@ void file_get(const char *name, char *text, uint32_t size)
 	text[got < 0 ? 0 : got] = '\0';
 }
 
-bool file_put(const char *name, const char *text)
+bool state_write(const char *name, const char *text)
 {
 	char path[PATH_MAX];
-	bool good;
+	bool ok;
 	int file;
 
-	(void)mkdir(folder(), 0755);
+	(void)mkdir(directory(), 0755);
 	path_of(path, name);
 	file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
 	if (file < 0)
 		return false;
-	good = write(file, text, strlen(text)) == (ssize_t)strlen(text);
-	return close(file) == 0 && good;
+	ok = write(file, text, strlen(text)) == (ssize_t)strlen(text);
+	return close(file) == 0 && ok;
 }
 
-void file_drop(const char *name)
+void state_remove(const char *name)
 {
 	char path[PATH_MAX];
 
@@ -61,10 +61,10 @@ void file_drop(const char *name)
 	(void)unlink(path);
 }
 
-bool file_begins(const char *name)
+bool state_has_instances(const char *name)
 {
 	size_t size = strlen(name);
-	DIR *files = opendir(folder());
+	DIR *files = opendir(directory());
 	const struct dirent *file = NULL;
 
 	while (files != NULL && (file = readdir(files)) != NULL)

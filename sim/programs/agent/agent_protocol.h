@@ -1,48 +1,49 @@
 /*
- * What stand-ins for agents ask of the simulator, and what they are told in their environment.
+ * The protocol between the stub agent and the simulator, and the stub agent's environment.
  *
- * A request is a line of words with one blank between them, and has one answer, a line, too. A connection may carry
- * several. NODE is the host's name. Who asks waits for as long as the answer takes: it comes when it is true.
+ * A request is one line of words separated by single spaces, and gets one line in response. A connection may carry
+ * several requests. NODE is the caller's host name. The caller blocks until the response arrives.
  *
- *   log SECONDS COPIES NODE RESOURCE ACTION begins|ends STATUS      ok
- *       Start, stop, promote, demote and migration, each when it begins and when it ends, and a monitor that finds
- *       a resource dead; "check" when it finds one that is there and does not answer. COPIES: on how many nodes at
- *       once it may run, or be promoted. The same line without its first word goes to the file, where there is no
- *       socket.
- *   data NODE RESOURCE                                      unused|primary|newest|older
- *       What this promotable resource keeps there. older: a node in reach has a newer copy. Else, unused: no node has
- *       promoted it yet; primary: this one did so last; newest: another one did.
- *   reach NODE HOST                                         yes|no
- *       Does a ping to that host come back?
- *   nodes NODE                                              NODE NODE…
- *       All nodes of the cluster, up or down, as a switch or a hypervisor lists them.
- *   fence NODE AGENT POWER ACTION VICTIM                    ok|on|off|failed WORDS
- *       ACTION: on, off, reboot, status, monitor (VICTIM is "-" then). POWER: node, the device has no power when its
- *       node has none; own, it always has; disk, a message on a disk that all nodes read (sbd); fabric, it takes
- *       the storage away, and not the power; a node without storage can take it from nobody. A cut comes two seconds after the request, whatever becomes of who asked, and
- *       is answered then.
- *   quorum NODE yes|no SECONDS                              yes|no
- *       Answered when the node is quorate (yes) or is not (no), or after so many seconds, 0: never: with what it is then.
- *   storage NODE RESOURCE                                   yes|no
- *       The resource keeps its data on shared storage: does the node still reach that?
- *   reset NODE                                              ok
- *       The watchdog fires: the node goes down and starts again. Nobody may be left to hear the answer.
+ *   log SECONDS INSTANCES NODE RESOURCE ACTION begins|ends STATUS   -> ok
+ *       Sent before and after a start, stop, promote, demote or migration. ACTION is "monitor" if the resource was
+ *       found stopped, and "check" if it was found running but failed. INSTANCES is the number of nodes on which it
+ *       may run, or be promoted. Without a socket, the line goes to AGENT_LOG, minus its first word.
+ *   data NODE RESOURCE                                              -> older|unused|primary|newest
+ *       The state of a promotable resource's data on this node. older: a reachable node has newer data. Otherwise,
+ *       unused: never promoted; primary: last promoted here; newest: last promoted elsewhere.
+ *   reach NODE HOST                                                 -> yes|no
+ *       Whether the host answers a ping.
+ *   nodes NODE                                                      -> NODE NODE...
+ *       All cluster nodes, up or down, as a power switch or hypervisor lists them.
+ *   fence NODE AGENT POWER ACTION VICTIM                            -> ok|on|off|failed MESSAGE
+ *       ACTION is on, off, reboot, status or monitor (whose VICTIM is "-"). POWER is the kind of device:
+ *         node    shares the victim's power supply
+ *         own     has a separate power supply
+ *         disk    writes a message to a shared disk (sbd)
+ *         fabric  cuts off storage, not power; a node that is cut off cannot fence others
+ *       Fencing takes effect, and is confirmed, two seconds after the request, even if the caller has died.
+ *   health NODE yes|no SECONDS                                      -> yes|no
+ *       Blocks until the node is healthy (yes) or unhealthy (no) in sbd's sense, at most SECONDS (0: no limit).
+ *       The response is its state at that time.
+ *   storage NODE RESOURCE                                           -> yes|no
+ *       Whether the node can reach the shared storage that the resource needs.
+ *   reset NODE                                                      -> ok
+ *       The watchdog fires and reboots the node. The caller may not live to see the response.
  */
 #ifndef SIM_PROGRAMS_AGENT_AGENT_PROTOCOL_H
 #define SIM_PROGRAMS_AGENT_AGENT_PROTOCOL_H
 
-/* Names in the environment. */
-#define AGENT_SOCKET "VOTESIM_AGENT_SOCKET"   /* path of the simulator's unix socket; default: beside the program */
-#define AGENT_SOCKET_NAME "votesim"           /* there */
-#define AGENT_LOG "VOTESIM_AGENT_LOG"         /* a file for the log, where there is no socket */
-#define AGENT_REAL "VOTESIM_AGENT_REAL"       /* folder of real resource agents, by PROVIDER/TYPE, to run and watch */
-#define AGENT_PLAYS "VOTESIM_AGENT=stand-in"  /* there are none: each is played */
-#define AGENT_STORAGE "VOTESIM_AGENT_STORAGE" /* nodes can be cut off their storage */
-#define AGENT_ORDERS \
-	"VOTESIM_AGENT_ORDERS" /* a file of durations and failures: action_orders.c; default: beside the program */
-#define AGENT_RUN "VOTESIM_AGENT_RUN"    /* folder for what runs; default AGENT_RUN_DEFAULT */
-#define AGENT_RUN_DEFAULT "/run/votesim" /* gone when the node loses power */
+/* Environment variables. */
+#define AGENT_SOCKET "VOTESIM_AGENT_SOCKET"      /* the simulator's Unix socket; default: next to the program */
+#define AGENT_SOCKET_NAME "votesim"              /* its default name */
+#define AGENT_LOG "VOTESIM_AGENT_LOG"            /* log file, used if there is no socket */
+#define AGENT_REAL "VOTESIM_AGENT_REAL"          /* directory of real resource agents (PROVIDER/TYPE) to wrap */
+#define AGENT_ALL_STUBS "VOTESIM_AGENT=stand-in" /* set instead of AGENT_REAL: all agents are stubs */
+#define AGENT_STORAGE "VOTESIM_AGENT_STORAGE"    /* set if the cluster has fabric fencing */
+#define AGENT_OVERRIDES "VOTESIM_AGENT_ORDERS"   /* see action_overrides.c; default: next to the program */
+#define AGENT_RUN "VOTESIM_AGENT_RUN"            /* state directory; default: AGENT_RUN_DEFAULT */
+#define AGENT_RUN_DEFAULT "/run/votesim"         /* lost when the node loses power */
 
-#define AGENT_LINE_MAX 4096u /* bytes of a request or an answer */
+#define AGENT_LINE_MAX 4096u /* bytes in a request or response */
 
 #endif

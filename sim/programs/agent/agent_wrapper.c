@@ -1,4 +1,4 @@
-/* A real resource agent at work, watched: where it runs is known from when a start begins until a stop has ended. */
+/* Wraps a real resource agent to log where it runs: from the beginning of a start to the end of a stop. */
 #include <errno.h>
 #include <limits.h>
 #include <spawn.h>
@@ -13,8 +13,7 @@
 
 extern char **environ;
 
-/* Does the action change where the resource is, or where it is promoted? */
-static bool moves(const char *action)
+static bool changes_state(const char *action)
 {
 	static const char *const actions[] = {"start", "stop", "promote", "demote", "migrate_to", "migrate_from"};
 
@@ -24,8 +23,7 @@ static bool moves(const char *action)
 	return false;
 }
 
-/* A monitor that comes again and again, and may find that the resource has died. */
-static bool watches(const char *action)
+static bool is_recurring_monitor(const char *action)
 {
 	const char *interval = getenv("OCF_RESKEY_CRM_meta_interval");
 
@@ -45,23 +43,23 @@ static int run_agent(const char *path, char **arguments)
 	return WIFEXITED(status) ? WEXITSTATUS(status) : OCF_ERR_GENERIC;
 }
 
-int watch_resource(const char *folder, const char *name, char **arguments)
+int wrapper_main(const char *directory, const char *name, char **arguments)
 {
 	const char *action = arguments[0] != NULL && arguments[1] != NULL ? arguments[1] : "";
 	char path[PATH_MAX], id[256];
 	int status;
 
-	(void)snprintf(path, sizeof(path), "%s/%s", folder, name);
+	(void)snprintf(path, sizeof(path), "%s/%s", directory, name);
 	arguments[0] = path;
-	if (!moves(action) && !watches(action)) {
+	if (!changes_state(action) && !is_recurring_monitor(action)) {
 		(void)execv(path, arguments);
 		return OCF_ERR_INSTALLED;
 	}
 	resource_id(id, sizeof(id));
-	if (moves(action))
-		note(id, action, "begins", 0);
+	if (changes_state(action))
+		log_action(id, action, "begins", 0);
 	status = run_agent(path, arguments);
-	if (moves(action) || status == OCF_NOT_RUNNING)
-		note(id, action, "ends", status);
+	if (changes_state(action) || status == OCF_NOT_RUNNING)
+		log_action(id, action, "ends", status);
 	return status;
 }

@@ -1,4 +1,6 @@
-/* Node attributes: promotion scores, and what rules wait for. Without them services stay down for ever. */
+/*
+ * Node attributes: promotion scores, and attributes that rules depend on. Without them, services would never start.
+ */
 #include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,13 +14,13 @@
 
 extern char **environ;
 
-#define AGAIN_S 9 /* monitors that come more often need not say the same again */
+#define RESEND_S 9 /* an unchanged value is not sent again within this time */
 
 /*
- * Did this Pacemaker hear it a moment ago? Each time all nodes are told, and a cluster with monitors each second would
- * never come to rest.
+ * Whether this value was recently sent to the same Pacemaker. Every update goes to all nodes, so a cluster with
+ * one-second monitors would otherwise never settle.
  */
-static bool is_known(const char *name, const char *value)
+static bool was_just_set(const char *name, const char *value)
 {
 	char file[300], known[AGENT_LINE_MAX], now[AGENT_LINE_MAX];
 	struct timespec time;
@@ -27,13 +29,13 @@ static bool is_known(const char *name, const char *value)
 	(void)clock_gettime(CLOCK_MONOTONIC, &time);
 	(void)snprintf(file, sizeof(file), ".attribute.%s", name);
 	size = snprintf(now, sizeof(now), "%d %s ", (int)getppid(), value == NULL ? "" : value);
-	file_get(file, known, sizeof(known));
+	state_read(file, known, sizeof(known));
 	if (size >= (int)sizeof(now) - 32)
 		return false;
-	if (strncmp(known, now, (size_t)size) == 0 && time.tv_sec < atoll(known + size) + AGAIN_S)
+	if (strncmp(known, now, (size_t)size) == 0 && time.tv_sec < atoll(known + size) + RESEND_S)
 		return true;
 	(void)sprintf(now + size, "%lld", (long long)time.tv_sec);
-	(void)file_put(file, now);
+	(void)state_write(file, now);
 	return false;
 }
 
@@ -43,7 +45,7 @@ void attribute_set(const char *name, const char *value, const char *delay)
 	int count = 3, status;
 	pid_t child;
 
-	if (is_known(name, value))
+	if (was_just_set(name, value))
 		return;
 	arguments[count++] = value == NULL ? "-D" : "-U";
 	if (value != NULL)
@@ -56,26 +58,25 @@ void attribute_set(const char *name, const char *value, const char *delay)
 		(void)waitpid(child, &status, 0);
 }
 
-/* A parameter of the resource; `otherwise` when the CIB has none or an empty one. */
-static const char *parameter(const char *name, const char *otherwise)
+/* A resource parameter, or `fallback` if it is unset or empty. */
+static const char *parameter(const char *name, const char *fallback)
 {
 	char variable[64];
 	const char *value;
 
 	(void)snprintf(variable, sizeof(variable), "OCF_RESKEY_%s", name);
 	value = getenv(variable);
-	return value == NULL || *value == '\0' ? otherwise : value;
+	return value == NULL || *value == '\0' ? fallback : value;
 }
 
-/* How many hosts of the list answer a ping. */
-static int hosts_in_reach(void)
+static int count_reachable_hosts(void)
 {
 	char hosts[AGENT_LINE_MAX], *rest = hosts;
 	int count = 0;
 
 	(void)snprintf(hosts, sizeof(hosts), "%s", parameter("host_list", ""));
 	for (const char *host = strtok_r(rest, " ", &rest); host != NULL; host = strtok_r(rest, " ", &rest))
-		count += reaches(host);
+		count += host_is_reachable(host);
 	return count;
 }
 
@@ -87,7 +88,7 @@ static void set_number(const char *name, int number, bool running)
 	attribute_set(name, running ? value : NULL, parameter("dampen", NULL));
 }
 
-void attributes_of_agent(const char *agent, const char *resource, bool running)
+void attributes_update(const char *agent, const char *resource, bool running)
 {
 	static const char *const health[][2] = {{"pacemaker:HealthCPU", "#health-cpu"},
 						{"pacemaker:HealthIOWait", "#health-iowait"},
@@ -97,7 +98,7 @@ void attributes_of_agent(const char *agent, const char *resource, bool running)
 
 	if (strcmp(agent, "pacemaker:ping") == 0 || strcmp(agent, "pacemaker:pingd") == 0 ||
 	    strcmp(agent, "heartbeat:pingd") == 0)
-		set_number(parameter("name", "pingd"), running ? hosts_in_reach() : 0, running);
+		set_number(parameter("name", "pingd"), running ? count_reachable_hosts() : 0, running);
 	if (strcmp(agent, "heartbeat:ethmonitor") == 0) {
 		(void)snprintf(name, sizeof(name), "ethmonitor-%s", parameter("interface", ""));
 		set_number(parameter("name", name), 1, running);

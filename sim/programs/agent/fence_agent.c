@@ -1,4 +1,4 @@
-/* A fencing agent of any kind: options by "key=value" lines on standard input, or on the command line. */
+/* A stub for any fence agent. Options come from the command line, or as "key=value" lines on standard input. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,26 +7,26 @@
 #include "sim/programs/agent/fence_devices.h"
 #include "sim/programs/agent/stub_agent.h"
 
-enum { FENCE_OK, FENCE_FAILED, FENCE_OFF }; /* exit statuses; a node that is off is no failure */
+enum { FENCE_OK, FENCE_FAILED, FENCE_OFF }; /* exit statuses; FENCE_OFF is a result of "status" */
 
 struct options {
 	char action[32];
-	char victim[256]; /* nodename, else plug or port: the device's own name for it */
-	bool is_node;     /* it was nodename */
+	char victim[256]; /* nodename, else plug or port (the device's name for the node) */
+	bool is_node;     /* victim came from nodename */
 	uint32_t delay_ms;
-	uint32_t timeout_ms;        /* of kdump */
+	uint32_t timeout_ms;        /* for fence_kdump */
 	char ping_targets[1024];    /* "192.0.2.1,inet6:fe80::1" */
-	uint32_t ping_failures_max; /* targets that may be out of reach */
+	uint32_t ping_failures_max; /* how many targets may be unreachable */
 };
 
-static void take_option(struct options *options, const char *key, const char *value)
+static void set_option(struct options *options, const char *key, const char *value)
 {
 	if (strcmp(key, "action") == 0 || strcmp(key, "option") == 0)
 		(void)snprintf(options->action, sizeof(options->action), "%s", value);
 	else if (strcmp(key, "delay") == 0)
-		options->delay_ms = read_ms(value);
+		options->delay_ms = parse_seconds_to_ms(value);
 	else if (strcmp(key, "timeout") == 0)
-		options->timeout_ms = read_ms(value);
+		options->timeout_ms = parse_seconds_to_ms(value);
 	else if (strcmp(key, "ping_targets") == 0)
 		(void)snprintf(options->ping_targets, sizeof(options->ping_targets), "%s", value);
 	else if (strcmp(key, "ping_maxfail") == 0)
@@ -44,13 +44,13 @@ static void read_arguments(struct options *options, int count, char **arguments)
 		const char *value = i + 1 < count ? arguments[i + 1] : "";
 
 		if (strcmp(arguments[i], "-o") == 0 || strcmp(arguments[i], "--action") == 0)
-			take_option(options, "action", value);
+			set_option(options, "action", value);
 		else if (strncmp(arguments[i], "--action=", 9) == 0)
-			take_option(options, "action", arguments[i] + 9);
+			set_option(options, "action", arguments[i] + 9);
 		else if (strcmp(arguments[i], "-n") == 0 || strcmp(arguments[i], "--plug") == 0)
-			take_option(options, "plug", value);
+			set_option(options, "plug", value);
 		else if (strncmp(arguments[i], "--plug=", 7) == 0)
-			take_option(options, "plug", arguments[i] + 7);
+			set_option(options, "plug", arguments[i] + 7);
 	}
 }
 
@@ -65,11 +65,11 @@ static void read_input(struct options *options)
 		if (value == NULL)
 			continue;
 		*value = '\0';
-		take_option(options, line, value + 1);
+		set_option(options, line, value + 1);
 	}
 }
 
-static int tell_metadata(const struct fence_device *device)
+static int print_metadata(const struct fence_device *device)
 {
 	static const struct {
 		unsigned can;
@@ -95,9 +95,9 @@ static int tell_metadata(const struct fence_device *device)
 	return FENCE_OK;
 }
 
-static int fail_fencing(const char *words)
+static int fail_fencing(const char *message)
 {
-	(void)fprintf(stderr, "%s\n", words);
+	(void)fprintf(stderr, "%s\n", message);
 	return FENCE_FAILED;
 }
 
@@ -105,14 +105,14 @@ static int list_nodes(bool with_status)
 {
 	char names[AGENT_LINE_MAX], *rest = names;
 
-	if (!ask(names, "nodes %s", node_name()))
+	if (!simulator_request(names, "nodes %s", node_name()))
 		return fail_fencing("the simulator does not answer");
 	for (const char *name = strtok_r(rest, " ", &rest); name != NULL; name = strtok_r(rest, " ", &rest))
 		(void)printf(with_status ? "%s,,UNKNOWN\n" : "%s,\n", name);
 	return FENCE_OK;
 }
 
-/* It cuts nothing: whoever reaches nobody shall not go on to the next device of the level. */
+/* fence_heuristics_ping: an isolated node fails here, and so never reaches the level's next device. */
 static int ping(const struct options *options)
 {
 	char targets[sizeof(options->ping_targets)], *rest = targets;
@@ -122,14 +122,14 @@ static int ping(const struct options *options)
 	for (const char *target = strtok_r(rest, ", ", &rest); target != NULL; target = strtok_r(rest, ", ", &rest)) {
 		if (strncmp(target, "inet:", 5) == 0 || strncmp(target, "inet6:", 6) == 0)
 			target = strchr(target, ':') + 1;
-		failures += !reaches(target);
+		failures += !host_is_reachable(target);
 	}
 	return failures <= options->ping_failures_max ? FENCE_OK
 						      : fail_fencing("too many hosts do not answer a ping");
 }
 
-/* Devices that end no node. */
-static int wait_for_others(const struct fence_device *device, const struct options *options)
+/* Devices that do not cut power themselves. */
+static int run_helper_device(const struct fence_device *device, const struct options *options)
 {
 	if (strcmp(device->power, "ping") == 0)
 		return ping(options);
@@ -137,7 +137,7 @@ static int wait_for_others(const struct fence_device *device, const struct optio
 		return FENCE_OK;
 	if (strcmp(device->power, "hand") == 0)
 		return fail_fencing("nobody is there to confirm that the node is off");
-	pause_ms(options->timeout_ms);
+	sleep_ms(options->timeout_ms);
 	return fail_fencing("the node does not say that its kernel writes a dump");
 }
 
@@ -146,33 +146,33 @@ static int fence_node(const char *type, const struct fence_device *device, const
 	const char *action = strcmp(options->action, "diag") == 0 ? "reboot" : options->action;
 	bool cuts = strcmp(action, "off") == 0 || strcmp(action, "reboot") == 0;
 	const char *victim = strcmp(options->action, "monitor") == 0 ? "-" : options->victim;
-	struct action_order order = order_for("fencing", type, options->action, 0);
-	char answer[AGENT_LINE_MAX];
+	struct action_override override = override_for("fencing", type, options->action, 0);
+	char response[AGENT_LINE_MAX];
 
-	pause_ms(order.ms);
-	if (order.status > 0)
+	sleep_ms(override.ms);
+	if (override.status > 0)
 		return fail_fencing("the device does not answer");
 	if (*victim == '\0')
 		return fail_fencing("expected a node (nodename or plug), got none");
 	if (cuts)
-		pause_ms(options->delay_ms);
-	if ((device->can & ENDS_NOBODY) != 0)
-		return cuts ? wait_for_others(device, options) : FENCE_OK;
-	if (!ask(answer, "fence %s %s %s %s %s", node_name(), type, device->power, action, victim))
+		sleep_ms(options->delay_ms);
+	if ((device->can & CUTS_NOTHING) != 0)
+		return cuts ? run_helper_device(device, options) : FENCE_OK;
+	if (!simulator_request(response, "fence %s %s %s %s %s", node_name(), type, device->power, action, victim))
 		return fail_fencing("the simulator does not answer");
-	if (strcmp(answer, "off") == 0)
+	if (strcmp(response, "off") == 0)
 		return FENCE_OFF;
-	return strcmp(answer, "ok") == 0 || strcmp(answer, "on") == 0 ? FENCE_OK : fail_fencing(answer);
+	return strcmp(response, "ok") == 0 || strcmp(response, "on") == 0 ? FENCE_OK : fail_fencing(response);
 }
 
-int play_fencing(const char *type, int count, char **arguments)
+int fence_agent_main(const char *type, int count, char **arguments)
 {
 	static const struct {
 		const char *name;
 		unsigned can;
 	} actions[] = {{"on", CAN_ON},     {"off", CAN_OFF},       {"reboot", CAN_REBOOT},
 		       {"diag", CAN_DIAG}, {"status", CAN_STATUS}, {"monitor", ~0u}};
-	struct fence_device device = device_of(type);
+	struct fence_device device = fence_device_lookup(type);
 	struct options options = {.timeout_ms = 60000};
 
 	read_arguments(&options, count, arguments);
@@ -181,7 +181,7 @@ int play_fencing(const char *type, int count, char **arguments)
 	if (options.action[0] == '\0')
 		(void)strcpy(options.action, "reboot");
 	if (strcmp(options.action, "metadata") == 0 || strcmp(options.action, "meta-data") == 0)
-		return tell_metadata(&device);
+		return print_metadata(&device);
 	if (strcmp(options.action, "validate-all") == 0)
 		return FENCE_OK;
 	if ((device.can & CAN_LIST) != 0 && strncmp(options.action, "list", 4) == 0)

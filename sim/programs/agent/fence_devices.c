@@ -1,60 +1,61 @@
 /*
- * Which actions each agent has, as their metadata say (fence-agents 4.12), and where its power comes from. Boards cannot
- * list nodes: without a host list Pacemaker asks for a status, and takes a board that answers for every node's.
+ * Each agent's actions, from its metadata in fence-agents 4.12, and its power source. A BMC cannot list nodes:
+ * without a host list, Pacemaker asks it for each node's status, and assumes that it can fence every node for which
+ * it answers.
  */
 #include "sim/programs/agent/fence_devices.h"
 
 #include <string.h>
 
 #define SWITCH (CAN_ON | CAN_OFF | CAN_REBOOT | CAN_STATUS | CAN_LIST)
-#define BOARD (CAN_ON | CAN_OFF | CAN_REBOOT | CAN_STATUS)
+#define BMC (CAN_ON | CAN_OFF | CAN_REBOOT | CAN_STATUS)
 #define FABRIC (CAN_ON | CAN_OFF | CAN_STATUS | CAN_LIST | UNFENCES)
 
 /* Names without "fence_", sorted. */
 static const struct fence_device devices[] = {
-	{"ack_manual", "hand", CAN_OFF | CAN_REBOOT | ENDS_NOBODY},
-	{"alom", "node", BOARD},
-	{"amt", "node", BOARD | CAN_DIAG},
+	{"ack_manual", "hand", CAN_OFF | CAN_REBOOT | CUTS_NOTHING},
+	{"alom", "node", BMC},
+	{"amt", "node", BMC | CAN_DIAG},
 	{"brocade", "fabric", FABRIC},
 	{"cisco_mds", "fabric", FABRIC},
 	{"compute", "own", FABRIC},
-	{"drac", "node", BOARD},
+	{"drac", "node", BMC},
 	{"drac5", "node", SWITCH},
-	{"dummy", "own", BOARD},
-	{"heuristics_ping", "ping", CAN_ON | CAN_OFF | CAN_REBOOT | ENDS_NOBODY},
-	{"idrac", "node", BOARD | CAN_DIAG},
+	{"dummy", "own", BMC},
+	{"heuristics_ping", "ping", CAN_ON | CAN_OFF | CAN_REBOOT | CUTS_NOTHING},
+	{"idrac", "node", BMC | CAN_DIAG},
 	{"ifmib", "fabric", FABRIC},
-	{"ilo", "node", BOARD},
-	{"ilo2", "node", BOARD},
-	{"ilo3", "node", BOARD | CAN_DIAG},
-	{"ilo3_ssh", "node", BOARD},
-	{"ilo4", "node", BOARD | CAN_DIAG},
-	{"ilo4_ssh", "node", BOARD},
-	{"ilo5", "node", BOARD | CAN_DIAG},
-	{"ilo5_ssh", "node", BOARD},
-	{"ilo_mp", "node", BOARD},
-	{"ilo_ssh", "node", BOARD},
-	{"imm", "node", BOARD | CAN_DIAG},
-	{"ipmi", "node", BOARD},
-	{"ipmilan", "node", BOARD | CAN_DIAG},
-	{"ipmilanplus", "node", BOARD | CAN_DIAG},
-	{"kdump", "kdump", CAN_OFF | ENDS_NOBODY},
-	{"meatware", "hand", CAN_OFF | CAN_REBOOT | ENDS_NOBODY},
+	{"ilo", "node", BMC},
+	{"ilo2", "node", BMC},
+	{"ilo3", "node", BMC | CAN_DIAG},
+	{"ilo3_ssh", "node", BMC},
+	{"ilo4", "node", BMC | CAN_DIAG},
+	{"ilo4_ssh", "node", BMC},
+	{"ilo5", "node", BMC | CAN_DIAG},
+	{"ilo5_ssh", "node", BMC},
+	{"ilo_mp", "node", BMC},
+	{"ilo_ssh", "node", BMC},
+	{"imm", "node", BMC | CAN_DIAG},
+	{"ipmi", "node", BMC},
+	{"ipmilan", "node", BMC | CAN_DIAG},
+	{"ipmilanplus", "node", BMC | CAN_DIAG},
+	{"kdump", "kdump", CAN_OFF | CUTS_NOTHING},
+	{"meatware", "hand", CAN_OFF | CAN_REBOOT | CUTS_NOTHING},
 	{"mpath", "fabric", CAN_ON | CAN_OFF | CAN_STATUS | UNFENCES | ON_TARGET},
-	{"null", "nothing", SWITCH | ENDS_NOBODY},
+	{"null", "nothing", SWITCH | CUTS_NOTHING},
 	{"ovh", "own", CAN_ON | CAN_OFF | CAN_REBOOT | CAN_LIST},
-	{"powerman", "own", BOARD},
+	{"powerman", "own", BMC},
 	{"rcd_serial", "own", CAN_REBOOT},
-	{"redfish", "node", BOARD | CAN_DIAG},
-	{"rsa", "node", BOARD},
-	{"rsb", "node", BOARD},
+	{"redfish", "node", BMC | CAN_DIAG},
+	{"rsa", "node", BMC},
+	{"rsb", "node", BMC},
 	{"sanbox2", "fabric", FABRIC},
 	{"sbd", "disk", SWITCH},
 	{"scsi", "fabric", CAN_ON | CAN_OFF | CAN_STATUS | UNFENCES | ON_TARGET},
-	{"vmware", "own", BOARD},
+	{"vmware", "own", BMC},
 };
 
-struct fence_device device_of(const char *type)
+struct fence_device fence_device_lookup(const char *type)
 {
 	const char *last = strrchr(type, '/'), *name = last == NULL ? type : last + 1;
 

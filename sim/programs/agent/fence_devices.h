@@ -1,4 +1,4 @@
-/* What the real fencing agents can do. */
+/* The capabilities of the real fence agents. */
 #ifndef SIM_PROGRAMS_AGENT_FENCE_DEVICES_H
 #define SIM_PROGRAMS_AGENT_FENCE_DEVICES_H
 
@@ -10,19 +10,19 @@ enum {
 	CAN_REBOOT = 1 << 2,
 	CAN_STATUS = 1 << 3,
 	CAN_LIST = 1 << 4,
-	UNFENCES = 1 << 5,  /* a node that comes back has to be switched on */
-	ON_TARGET = 1 << 6, /* by itself */
-	ENDS_NOBODY = 1 << 7,
-	CAN_DIAG = 1 << 8, /* interrupt the processors, which makes the kernel dump itself and boot */
+	UNFENCES = 1 << 5,  /* a returning node must be unfenced */
+	ON_TARGET = 1 << 6, /* unfencing runs on that node itself */
+	CUTS_NOTHING = 1 << 7,
+	CAN_DIAG = 1 << 8, /* sends an NMI, which makes the kernel dump and reboot */
 };
 
 struct fence_device {
 	const char *type;
-	const char *power; /* agent.h: node, own, disk, fabric; or instead of a cut: ping, kdump, hand, nothing */
+	const char *power; /* POWER in agent_protocol.h; with CUTS_NOTHING: ping, kdump, hand or nothing */
 	unsigned can;
 };
 
-/* Of "fence_ipmilan", "external/ipmi" or "ipmi"; what is not known is a switch that can do everything. */
-struct fence_device device_of(const char *type);
+/* Accepts "fence_ipmilan", "external/ipmi" or "ipmi". An unknown agent is treated as a power switch. */
+struct fence_device fence_device_lookup(const char *type);
 
 #endif

@@ -1,4 +1,4 @@
-/* A resource agent of any kind: what it runs is a file with one word. */
+/* A stub for any resource agent. A running resource is just a state file that contains one word. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -6,32 +6,32 @@
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/programs/agent/stub_agent.h"
 
-#define USUAL_MS 1000u /* an instant stop would hide most overlaps */
+#define DEFAULT_ACTION_MS 1000u /* an instant stop would hide most overlaps */
 
 #define RUNNING "running"
 
-#define SCORE_OLDER (-1) /* below 0 it is never promoted */
+#define SCORE_OLDER (-1) /* a negative score prevents promotion */
 
 /*
- * Promotion goes to the highest score, to which Pacemaker adds a little for the places of all that wants to be beside
- * the promoted copy. Where the data say which copy is the primary, agents leave no room for that.
+ * Pacemaker promotes the instance with the highest score, after adding the location preferences of colocated
+ * resources. Agents whose data determine the primary use a gap that these cannot close.
  */
 struct promotion_scores {
-	const char *agent; /* how its type begins; "": any other */
+	const char *agent; /* prefix of the agent type; "": any other */
 	int promoted;
-	int primary;  /* not promoted now, and the last that was */
-	int follower; /* the first node; each other one has less, otherwise a race would decide */
+	int primary;   /* unpromoted, but was promoted last */
+	int secondary; /* on the first node; later nodes get less, to avoid a race */
 };
 
-struct played_resource {
-	char id[256];    /* "ip:0" where copies differ, and several may be here */
+struct stub_resource {
+	char id[256];    /* "ip:0" for an instance of a globally unique clone */
 	char name[256];  /* "ip" */
 	char agent[256]; /* "heartbeat:IPaddr2" */
 	char state[16];  /* "", RUNNING or STATE_PROMOTED */
 	bool promotable;
 };
 
-static const char *variable(const char *name)
+static const char *env(const char *name)
 {
 	const char *value = getenv(name);
 
@@ -40,25 +40,25 @@ static const char *variable(const char *name)
 
 void resource_id(char *id, uint32_t size)
 {
-	char *copy;
+	char *suffix;
 
-	(void)snprintf(id, size, "%s", variable("OCF_RESOURCE_INSTANCE"));
-	copy = strrchr(id, ':');
-	if (copy != NULL && strcmp(variable("OCF_RESKEY_CRM_meta_globally_unique"), "true") != 0)
-		*copy = '\0';
+	(void)snprintf(id, size, "%s", env("OCF_RESOURCE_INSTANCE"));
+	suffix = strrchr(id, ':');
+	if (suffix != NULL && strcmp(env("OCF_RESKEY_CRM_meta_globally_unique"), "true") != 0)
+		*suffix = '\0';
 }
 
-static struct played_resource resource_here(void)
+static struct stub_resource load_resource(void)
 {
-	struct played_resource resource;
+	struct stub_resource resource;
 
 	resource_id(resource.id, sizeof(resource.id));
 	(void)snprintf(resource.name, sizeof(resource.name), "%.*s", (int)strcspn(resource.id, ":"), resource.id);
-	(void)snprintf(resource.agent, sizeof(resource.agent), "%s:%s", variable("OCF_RESOURCE_PROVIDER"),
-		       variable("OCF_RESOURCE_TYPE"));
-	resource.promotable = atoi(variable("OCF_RESKEY_CRM_meta_promoted_max")) > 0 ||
-			      atoi(variable("OCF_RESKEY_CRM_meta_master_max")) > 0;
-	file_get(resource.id, resource.state, sizeof(resource.state));
+	(void)snprintf(resource.agent, sizeof(resource.agent), "%s:%s", env("OCF_RESOURCE_PROVIDER"),
+		       env("OCF_RESOURCE_TYPE"));
+	resource.promotable =
+		atoi(env("OCF_RESKEY_CRM_meta_promoted_max")) > 0 || atoi(env("OCF_RESKEY_CRM_meta_master_max")) > 0;
+	state_read(resource.id, resource.state, sizeof(resource.state));
 	return resource;
 }
 
@@ -77,39 +77,38 @@ static const struct promotion_scores *scores_of(const char *agent)
 	return &kinds[kind];
 }
 
-/* This node's place in the list of all, from 0. */
-static int place_of_node(void)
+/* This node's index in the node list, at most 3. */
+static int node_position(void)
 {
 	char names[AGENT_LINE_MAX], *rest = names;
-	int place = 0;
+	int position = 0;
 
-	if (!ask(names, "nodes %s", node_name()))
+	if (!simulator_request(names, "nodes %s", node_name()))
 		return 0;
-	for (const char *name; place < 3 && (name = strtok_r(rest, " ", &rest)) != NULL; place++)
+	for (const char *name; position < 3 && (name = strtok_r(rest, " ", &rest)) != NULL; position++)
 		if (strcmp(name, node_name()) == 0)
 			break;
-	return place;
+	return position;
 }
 
-/* Of a copy that is not promoted. */
-static int score_of_follower(const struct played_resource *resource)
+static int unpromoted_score(const struct stub_resource *resource)
 {
 	const struct promotion_scores *scores = scores_of(resource->agent);
-	const char *first = variable("OCF_RESKEY_votesim_primary"); /* sim/cib/primaries.c */
+	const char *first = env("OCF_RESKEY_votesim_primary"); /* sim/cib/primaries.c */
 	char data[AGENT_LINE_MAX];
-	int place = place_of_node();
+	int position = node_position();
 
-	if (!ask(data, "data %s %s", node_name(), resource->name))
+	if (!simulator_request(data, "data %s %s", node_name(), resource->name))
 		(void)strcpy(data, "newest");
 	if (strcmp(data, "older") == 0)
 		return SCORE_OLDER;
 	if (strcmp(data, "primary") == 0 ||
-	    (strcmp(data, "unused") == 0 && (*first == '\0' ? place == 0 : strcmp(first, node_name()) == 0)))
+	    (strcmp(data, "unused") == 0 && (*first == '\0' ? position == 0 : strcmp(first, node_name()) == 0)))
 		return scores->primary;
-	return scores->follower - place;
+	return scores->secondary - position;
 }
 
-static void set_score(const struct played_resource *resource)
+static void set_score(const struct stub_resource *resource)
 {
 	char name[300], score[16];
 	bool is_promoted = strcmp(resource->state, STATE_PROMOTED) == 0;
@@ -122,12 +121,14 @@ static void set_score(const struct played_resource *resource)
 		return;
 	}
 	(void)snprintf(score, sizeof(score), "%d",
-		       is_promoted ? scores_of(resource->agent)->promoted : score_of_follower(resource));
+		       is_promoted ? scores_of(resource->agent)->promoted : unpromoted_score(resource));
 	attribute_set(name, score, NULL);
 }
 
-/* Only of these it is known that they need a disk that other nodes reach, too. */
-static bool has_storage(const struct played_resource *resource)
+/*
+ * False if the resource needs shared storage and the node is cut off from it. Only these agents are known to need it.
+ */
+static bool has_storage(const struct stub_resource *resource)
 {
 	static const char *const agents[] = {
 		"heartbeat:Filesystem", "heartbeat:LVM",       "heartbeat:LVM-activate", "heartbeat:lvmlockd",
@@ -135,87 +136,88 @@ static bool has_storage(const struct played_resource *resource)
 		"heartbeat:db2",        "heartbeat:nfsserver", "heartbeat:exportfs",     "heartbeat:VirtualDomain",
 		"heartbeat:Xen",        "pacemaker:controld",  "heartbeat:clvm",
 	};
-	char answer[AGENT_LINE_MAX];
+	char response[AGENT_LINE_MAX];
 
 	for (size_t i = 0; getenv(AGENT_STORAGE) != NULL && i < sizeof(agents) / sizeof(*agents); i++)
 		if (strcmp(resource->agent, agents[i]) == 0)
-			return !ask(answer, "storage %s %s", node_name(), resource->name) ||
-			       strcmp(answer, "no") != 0;
+			return !simulator_request(response, "storage %s %s", node_name(), resource->name) ||
+			       strcmp(response, "no") != 0;
 	return true;
 }
 
-static int become_state(struct played_resource *resource, const char *state)
+static int set_state(struct stub_resource *resource, const char *state)
 {
 	(void)snprintf(resource->state, sizeof(resource->state), "%s", state);
 	if (*state == '\0')
-		file_drop(resource->id);
-	else if (!file_put(resource->id, state))
+		state_remove(resource->id);
+	else if (!state_write(resource->id, state))
 		return OCF_ERR_GENERIC;
 	return OCF_SUCCESS;
 }
 
-static void set_attributes(const struct played_resource *resource)
+static void set_attributes(const struct stub_resource *resource)
 {
 	set_score(resource);
-	attributes_of_agent(resource->agent, resource->id, resource->state[0] != '\0');
+	attributes_update(resource->agent, resource->id, resource->state[0] != '\0');
 }
 
-/* For who looks on the copies here are one: it is gone with the last of them. */
-static void note_copy(const struct played_resource *resource, const char *action, const char *what, int status)
+/* A node's clone instances are reported as one resource, which stops when the last of them does. */
+static void log_instance_action(const struct stub_resource *resource, const char *action, const char *phase,
+				int status)
 {
-	bool is_gone = resource->state[0] == '\0' && strcmp(what, "ends") == 0 && strcmp(action, "start") != 0;
+	bool has_stopped = resource->state[0] == '\0' && strcmp(phase, "ends") == 0 && strcmp(action, "start") != 0;
 
-	if (!is_gone || strcmp(resource->id, resource->name) == 0 || !file_begins(resource->name))
-		note(resource->name, action, what, status);
+	if (!has_stopped || strcmp(resource->id, resource->name) == 0 || !state_has_instances(resource->name))
+		log_action(resource->name, action, phase, status);
 }
 
-/* An action that changes the state, unless it was ordered to fail. */
-static int change_state(struct played_resource *resource, const char *action, const char *state)
+/* Runs an action that changes the state, unless an override makes it fail. */
+static int change_state(struct stub_resource *resource, const char *action, const char *state)
 {
-	struct action_order order;
+	struct action_override override;
 	int status;
 
 	if (strcmp(resource->state, state) == 0) {
-		set_attributes(resource); /* those of one that died are still there */
+		set_attributes(resource); /* a resource that died has left its attributes behind */
 		return OCF_SUCCESS;
 	}
-	note_copy(resource, action, "begins", 0);
-	order = order_for(resource->name, resource->agent, action, USUAL_MS);
-	pause_ms(order.ms);
-	if (order.status <= 0 && resource->state[0] == '\0' && !has_storage(resource))
-		order.status = OCF_ERR_GENERIC;
-	status = order.status > 0 ? order.status : become_state(resource, state);
-	note_copy(resource, action, "ends", status);
+	log_instance_action(resource, action, "begins", 0);
+	override = override_for(resource->name, resource->agent, action, DEFAULT_ACTION_MS);
+	sleep_ms(override.ms);
+	if (override.status <= 0 && resource->state[0] == '\0' && !has_storage(resource))
+		override.status = OCF_ERR_GENERIC;
+	status = override.status > 0 ? override.status : set_state(resource, state);
+	log_instance_action(resource, action, "ends", status);
 	if (status == OCF_SUCCESS)
 		set_attributes(resource);
 	return status;
 }
 
-static int monitor_resource(struct played_resource *resource)
+static int monitor_resource(struct stub_resource *resource)
 {
-	struct action_order order = order_for(resource->name, resource->agent, "monitor", 0);
+	struct action_override override = override_for(resource->name, resource->agent, "monitor", 0);
 
-	pause_ms(order.ms);
-	if (resource->state[0] == '\0' || order.status > 0)
-		file_drop(unnoticed(resource->id));
+	sleep_ms(override.ms);
+	if (resource->state[0] == '\0' || override.status > 0)
+		state_remove(undetected_marker(resource->id));
 	if (resource->state[0] == '\0')
 		return OCF_NOT_RUNNING;
-	if (order.status <= 0 && !has_storage(resource))
-		order.status = OCF_NOT_RUNNING;
-	if (order.status == OCF_NOT_RUNNING) {
-		(void)become_state(resource, "");
-		note_copy(resource, "monitor", "ends", OCF_NOT_RUNNING);
+	if (override.status <= 0 && !has_storage(resource))
+		override.status = OCF_NOT_RUNNING;
+	if (override.status == OCF_NOT_RUNNING) {
+		(void)set_state(resource, "");
+		log_instance_action(resource, "monitor", "ends", OCF_NOT_RUNNING);
 	}
-	if (order.status > 0) {
-		if (order.status != OCF_NOT_RUNNING)
-			note_copy(resource, "check", "ends", order.status);
-		return order.status;
+	if (override.status > 0) {
+		if (override.status != OCF_NOT_RUNNING)
+			log_instance_action(resource, "check", "ends", override.status);
+		return override.status;
 	}
 	set_attributes(resource);
 	return strcmp(resource->state, STATE_PROMOTED) == 0 ? OCF_RUNNING_PROMOTED : OCF_SUCCESS;
 }
 
-static int tell_metadata(void)
+static int print_metadata(void)
 {
 	static const char *const actions[] = {"start",  "stop",         "monitor",      "promote",
 					      "demote", "notify",       "migrate_to",   "migrate_from",
@@ -224,21 +226,21 @@ static int tell_metadata(void)
 	(void)printf("<?xml version=\"1.0\"?>\n<resource-agent name=\"%s\" version=\"1.0\">\n<version>1.1</version>\n"
 		     "<longdesc lang=\"en\">A stand-in of votesim: nothing is started.</longdesc>\n"
 		     "<shortdesc lang=\"en\">stand-in</shortdesc>\n<parameters/>\n<actions>\n",
-		     variable("OCF_RESOURCE_TYPE"));
+		     env("OCF_RESOURCE_TYPE"));
 	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++)
 		(void)printf("<action name=\"%s\" timeout=\"20s\"/>\n", actions[i]);
 	(void)printf("</actions>\n</resource-agent>\n");
 	return OCF_SUCCESS;
 }
 
-int play_resource(const char *action)
+int resource_agent_main(const char *action)
 {
-	static const char *const idle[] = {"notify", "validate-all", "reload", "reload-agent"};
-	struct played_resource resource;
+	static const char *const no_ops[] = {"notify", "validate-all", "reload", "reload-agent"};
+	struct stub_resource resource;
 
 	if (strcmp(action, "meta-data") == 0)
-		return tell_metadata();
-	resource = resource_here();
+		return print_metadata();
+	resource = load_resource();
 	if (resource.id[0] == '\0')
 		return OCF_ERR_ARGS;
 	if (strcmp(action, "monitor") == 0 || strcmp(action, "status") == 0)
@@ -251,9 +253,9 @@ int play_resource(const char *action)
 		return resource.state[0] == '\0'
 			       ? OCF_NOT_RUNNING
 			       : change_state(&resource, action, *action == 'p' ? STATE_PROMOTED : RUNNING);
-	for (size_t i = 0; i < sizeof(idle) / sizeof(*idle); i++)
-		if (strcmp(action, idle[i]) == 0)
-			return order_for(resource.name, resource.agent, action, 0).status > 0 ? OCF_ERR_GENERIC
-											      : OCF_SUCCESS;
+	for (size_t i = 0; i < sizeof(no_ops) / sizeof(*no_ops); i++)
+		if (strcmp(action, no_ops[i]) == 0)
+			return override_for(resource.name, resource.agent, action, 0).status > 0 ? OCF_ERR_GENERIC
+												 : OCF_SUCCESS;
 	return OCF_ERR_UNIMPLEMENTED;
 }

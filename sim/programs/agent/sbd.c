@@ -1,5 +1,7 @@
-/* sbd without disks, as sbd(8) has it: the watchdog resets a node that has lost quorum or its Pacemaker, or that Pacemaker wants to
- * be fenced, for as long as the watchdog waits. */
+/*
+ * A stub of sbd, following sbd(8). Without disks, it resets the node if, for a whole watchdog timeout, the node is
+ * inquorate, has lost its Pacemaker, or is to be fenced.
+ */
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,7 +13,7 @@
 #include "sim/programs/agent/stub_agent.h"
 
 #define PID_FILE "/run/sbd.pid" /* where Pacemaker looks */
-#define USUAL_TIMEOUT "5"
+#define DEFAULT_TIMEOUT_S "5"
 
 static bool write_pid(void)
 {
@@ -23,68 +25,73 @@ static bool write_pid(void)
 	return fclose(file) == 0;
 }
 
-/* Does one run already? It outlives a Pacemaker that is stopped. */
-static bool is_there(void)
+/* sbd outlives a stopped Pacemaker, so it may be running already. */
+static bool is_running(void)
 {
 	FILE *file = fopen(PID_FILE, "re");
 	char pid[32] = "";
-	bool is_any = file != NULL && fgets(pid, sizeof(pid), file) != NULL && kill(atoi(pid), 0) == 0;
+	bool running = file != NULL && fgets(pid, sizeof(pid), file) != NULL && kill(atoi(pid), 0) == 0;
 
 	if (file != NULL)
 		(void)fclose(file);
-	return is_any;
+	return running;
 }
 
-/* The caller goes on when the daemon can be found. */
-static int begin_behind(char **then)
+/*
+ * Executes the command once the daemon has written its pid file. Returns -1 in the daemon, or an exit status on
+ * failure.
+ */
+static int daemonize_and_exec(char **command)
 {
 	char ready;
-	int ends[2];
+	int pipe_fds[2];
 	pid_t child;
 
-	if (!is_there()) {
-		if (pipe(ends) != 0 || (child = fork()) < 0)
+	if (!is_running()) {
+		if (pipe(pipe_fds) != 0 || (child = fork()) < 0)
 			return EXIT_FAILURE;
 		if (child == 0) {
-			(void)close(ends[0]);
+			(void)close(pipe_fds[0]);
 			if (fork() != 0)
 				_exit(0);
 			if (!write_pid())
 				_exit(EXIT_FAILURE);
-			(void)close(ends[1]);
+			(void)close(pipe_fds[1]);
 			(void)setsid();
 			return -1;
 		}
-		(void)close(ends[1]);
+		(void)close(pipe_fds[1]);
 		(void)waitpid(child, NULL, 0);
-		(void)!read(ends[0], &ready, 1);
-		(void)close(ends[0]);
+		(void)!read(pipe_fds[0], &ready, 1);
+		(void)close(pipe_fds[0]);
 	}
-	(void)execv(then[0], then);
-	perror(then[0]);
+	(void)execv(command[0], command);
+	perror(command[0]);
 	return EXIT_FAILURE;
 }
 
-int play_sbd(char **then)
+int sbd_main(char **command)
 {
 	const char *timeout = getenv("SBD_WATCHDOG_TIMEOUT");
-	char answer[AGENT_LINE_MAX];
-	int status = then == NULL ? -1 : begin_behind(then);
+	char response[AGENT_LINE_MAX];
+	int status = command == NULL ? -1 : daemonize_and_exec(command);
 
 	if (status >= 0)
 		return status;
-	if (then == NULL && !write_pid()) {
+	if (command == NULL && !write_pid()) {
 		perror("sbd: " PID_FILE);
 		return EXIT_FAILURE;
 	}
-	/* As long as it reaches its disks the others can turn the node off by these. */
+	/* With disks, other nodes fence this one through them, so it never resets itself. */
 	while (getenv("SBD_DEVICE") != NULL)
 		(void)pause();
-	/* A node that was never quorate has nothing to lose. */
-	while (ask(answer, "health %s yes 0", node_name()) && ask(answer, "health %s no 0", node_name()) &&
-	       ask(answer, "health %s yes %s", node_name(), timeout == NULL ? USUAL_TIMEOUT : timeout))
-		if (strcmp(answer, "no") == 0)
-			(void)ask(answer, "reset %s", node_name());
+	/* A node that has never been quorate is not reset. */
+	while (simulator_request(response, "health %s yes 0", node_name()) &&
+	       simulator_request(response, "health %s no 0", node_name()) &&
+	       simulator_request(response, "health %s yes %s", node_name(),
+				 timeout == NULL ? DEFAULT_TIMEOUT_S : timeout))
+		if (strcmp(response, "no") == 0)
+			(void)simulator_request(response, "reset %s", node_name());
 	(void)fprintf(stderr, "sbd: the simulator does not answer\n");
 	return EXIT_FAILURE;
 }

@@ -1,4 +1,4 @@
-/* Lines to the simulator and back, and the log. */
+/* The client side of agent_protocol.h. */
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -23,7 +23,7 @@ const char *node_name(void)
 	return name;
 }
 
-const char *beside_program(char path[PATH_MAX], const char *name)
+const char *path_next_to_program(char path[PATH_MAX], const char *name)
 {
 	ssize_t size = readlink("/proc/self/exe", path, PATH_MAX - NAME_MAX);
 
@@ -36,11 +36,11 @@ static int connection(void)
 {
 	static int socket_fd = -1;
 	struct sockaddr_un address = {.sun_family = AF_UNIX};
-	char beside[PATH_MAX];
+	char default_path[PATH_MAX];
 	const char *path = getenv(AGENT_SOCKET);
 
 	if (path == NULL)
-		path = beside_program(beside, AGENT_SOCKET_NAME);
+		path = path_next_to_program(default_path, AGENT_SOCKET_NAME);
 	if (socket_fd >= 0 || strlen(path) >= sizeof(address.sun_path))
 		return socket_fd;
 	(void)strcpy(address.sun_path, path);
@@ -86,61 +86,61 @@ static bool receive_line(int from, char *line)
 	return false;
 }
 
-bool ask(char *answer, const char *format, ...)
+bool simulator_request(char *response, const char *format, ...)
 {
 	char request[AGENT_LINE_MAX];
 	va_list arguments;
 	int size, to = connection();
 
-	answer[0] = '\0';
+	response[0] = '\0';
 	va_start(arguments, format);
 	size = vsnprintf(request, sizeof(request) - 1, format, arguments);
 	va_end(arguments);
 	if (to < 0 || size < 0 || (size_t)size >= sizeof(request) - 1)
 		return false;
 	request[size++] = '\n';
-	return send_all(to, request, (size_t)size) && receive_line(to, answer);
+	return send_all(to, request, (size_t)size) && receive_line(to, response);
 }
 
-bool reaches(const char *host)
+bool host_is_reachable(const char *host)
 {
-	char answer[AGENT_LINE_MAX];
+	char response[AGENT_LINE_MAX];
 
-	return !ask(answer, "reach %s %s", node_name(), host) || strcmp(answer, "no") != 0;
+	return !simulator_request(response, "reach %s %s", node_name(), host) || strcmp(response, "no") != 0;
 }
 
-/* On how many nodes at once the resource may be promoted, or run. */
-static int copies(const char *action)
+/* On how many nodes the resource may run, or for "promote" be promoted. */
+static int instances_max(const char *action)
 {
 	static const char *const promoted[] = {"OCF_RESKEY_CRM_meta_promoted_max", "OCF_RESKEY_CRM_meta_master_max"};
-	const char *most = getenv("OCF_RESKEY_CRM_meta_clone_max");
+	const char *limit = getenv("OCF_RESKEY_CRM_meta_clone_max");
 
 	for (size_t i = 0; strcmp(action, "promote") == 0 && i < sizeof(promoted) / sizeof(*promoted); i++)
 		if (getenv(promoted[i]) != NULL)
-			most = getenv(promoted[i]);
-	return most != NULL && atoi(most) > 0 ? atoi(most) : 1;
+			limit = getenv(promoted[i]);
+	return limit != NULL && atoi(limit) > 0 ? atoi(limit) : 1;
 }
 
-void note(const char *resource, const char *action, const char *what, int status)
+void log_action(const char *resource, const char *action, const char *phase, int status)
 {
-	char line[AGENT_LINE_MAX], answer[AGENT_LINE_MAX];
+	char line[AGENT_LINE_MAX], response[AGENT_LINE_MAX];
 	const char *path = getenv(AGENT_LOG);
 	struct timespec now;
 	int size, file;
 
 	(void)clock_gettime(CLOCK_REALTIME, &now);
 	size = snprintf(line, sizeof(line), "%lld.%06ld %d %s %s %s %s %d\n", (long long)now.tv_sec,
-			now.tv_nsec / 1000, copies(action), node_name(), resource, action, what, status);
+			now.tv_nsec / 1000, instances_max(action), node_name(), resource, action, phase, status);
 	if (size < 0 || (size_t)size >= sizeof(line))
 		return;
 	if (connection() >= 0) {
-		(void)ask(answer, "log %.*s", size - 1, line);
+		(void)simulator_request(response, "log %.*s", size - 1, line);
 		return;
 	}
 	file = path == NULL ? -1 : open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0644);
 	if (file < 0)
 		return;
 	if (write(file, line, (size_t)size) != size)
-		(void)fprintf(stderr, "votesim's agent cannot write to %s: %s\n", path, strerror(errno));
+		(void)fprintf(stderr, "votesim-agent: cannot write to %s: %s\n", path, strerror(errno));
 	(void)close(file);
 }

@@ -1,4 +1,4 @@
-/* The parts of the stand-in. */
+/* Declarations shared by the files of the stub agent. */
 #ifndef SIM_PROGRAMS_AGENT_STUB_AGENT_H
 #define SIM_PROGRAMS_AGENT_STUB_AGENT_H
 
@@ -6,7 +6,7 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* OCF's exit statuses. */
+/* OCF exit codes. */
 enum {
 	OCF_SUCCESS,
 	OCF_ERR_GENERIC,
@@ -17,72 +17,71 @@ enum {
 	OCF_RUNNING_PROMOTED
 };
 
-/* ---- who plays whom: the action's exit status ---- */
+/* ---- entry points; each returns the exit status ---- */
 
-int play_resource(const char *action);
-/* The real one of that name, PROVIDER/TYPE, in `folder`: it does the work, and its starts and stops are noted. */
-int watch_resource(const char *folder, const char *name, char **arguments);
+int resource_agent_main(const char *action);
+/* Runs the real agent `name` (PROVIDER/TYPE) from `directory`, and logs its starts and stops. */
+int wrapper_main(const char *directory, const char *name, char **arguments);
 /* `type`: "fence_ipmilan", "sbd" */
-int play_fencing(const char *type, int count, char **arguments);
-/* The daemon; `then`: it goes on behind this program, which takes its place. NULL: it stays. */
-int play_sbd(char **then);
+int fence_agent_main(const char *type, int count, char **arguments);
+/* The sbd daemon. If `command` is not NULL, sbd forks into the background and this process executes the command. */
+int sbd_main(char **command);
 
-/* ---- the simulator ---- */
+/* ---- simulator_client.c ---- */
 
 const char *node_name(void);
-/* A file in the program's folder: what is there when nobody says another. */
-const char *beside_program(char path[PATH_MAX], const char *name);
-/* Ask and wait; false: there is nobody to ask, or no answer. */
-bool ask(char *answer, const char *format, ...) __attribute__((format(printf, 2, 3)));
-/* Does the host answer a ping? Without a simulator all do. */
-bool reaches(const char *host);
-/* `status`: of what ends. */
-void note(const char *resource, const char *action, const char *what, int status);
+/* The path of a file in the program's own directory. */
+const char *path_next_to_program(char path[PATH_MAX], const char *name);
+/* Sends a request and waits for the response. Returns false if there is no simulator or no response. */
+bool simulator_request(char *response, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Whether the host answers a ping. Always true without a simulator. */
+bool host_is_reachable(const char *host);
+/* `phase` is "begins" or "ends"; `status` is the exit status for "ends". */
+void log_action(const char *resource, const char *action, const char *phase, int status);
 
-/* ---- orders ---- */
+/* ---- action_overrides.c ---- */
 
-struct action_order {
+struct action_override {
 	uint32_t ms;
-	int status; /* -1: as it comes */
+	int status; /* -1: not overridden */
 };
 
-/* What the file says of the action, else `usual_ms` and no status. */
-struct action_order order_for(const char *resource, const char *agent, const char *action, uint32_t usual_ms);
-/* One more line, from now on: "votesim-agent order RESOURCE …". The exit status. */
-int take_order(int count, char **words);
+/* The duration and exit status that the overrides file gives the action, else `default_ms` and -1. */
+struct action_override override_for(const char *resource, const char *agent, const char *action, uint32_t default_ms);
+/* "votesim-agent order RESOURCE ...": appends a line to the overrides file. */
+int order_command(int count, char **arguments);
 /*
- * "votesim-agent fail RESOURCE monitor|check|stop TIMES": where the resource runs, it dies, or is there and serves
- * nobody, or does not stop. "start": no node starts it. With "wait" behind that the
- * program ends when a monitor has found the failure.
+ * "votesim-agent fail RESOURCE monitor|check|stop|start TIMES [wait|primary]" injects a failure. If the resource runs
+ * on this node, it dies (monitor), hangs (check) or fails to stop (stop). "start" makes it fail to start on every
+ * node. "wait" blocks until a monitor detects the failure; "primary" affects only a promoted instance.
  */
-int take_failure(int count, char **words);
-/* A file that is there until a monitor has found what failed. */
-const char *unnoticed(const char *resource);
-/* "votesim-agent forget": none of the orders counts any more. */
-int forget_orders(void);
-/* "1", "0.25" */
-uint32_t read_ms(const char *seconds);
-void pause_ms(uint32_t ms);
+int fail_command(int count, char **arguments);
+/* The name of the state file that exists until a monitor has detected the injected failure. */
+const char *undetected_marker(const char *resource);
+/* "votesim-agent forget": cancels all overrides. */
+int forget_command(void);
+/* Accepts "1" or "0.25". */
+uint32_t parse_seconds_to_ms(const char *seconds);
+void sleep_ms(uint32_t ms);
 
-/* Of the environment: id, without the number of its copy unless copies differ. */
+/* The resource id from the environment, without the instance number unless the clone is globally unique. */
 void resource_id(char *id, uint32_t size);
 
-/* ---- files of the node ---- */
+/* ---- agent_files.c ---- */
 
-/* "" when there is none. */
-void file_get(const char *name, char *text, uint32_t size);
-/* False: it could not be written. */
-bool file_put(const char *name, const char *text);
-/* Is there one that is called "NAME:" and more? */
-bool file_begins(const char *name);
-#define STATE_PROMOTED "promoted" /* what the file of a resource says then */
-void file_drop(const char *name);
+/* Yields "" if the file does not exist. */
+void state_read(const char *name, char *text, uint32_t size);
+bool state_write(const char *name, const char *text);
+/* Whether any state file is named "NAME:...", that is, any clone instance is running. */
+bool state_has_instances(const char *name);
+#define STATE_PROMOTED "promoted" /* content of a promoted resource's state file */
+void state_remove(const char *name);
 
-/* ---- attributes of the node ---- */
+/* ---- attributes.c ---- */
 
-/* value NULL: take it away. `delay`: seconds as text; NULL: none. */
+/* Sets a node attribute, or deletes it if `value` is NULL. `delay` is the dampening in seconds, or NULL. */
 void attribute_set(const char *name, const char *value, const char *delay);
-/* What agents of this kind write, as their rules read it. */
-void attributes_of_agent(const char *agent, const char *resource, bool running);
+/* Sets the node attributes that the real agent would set, for rules that depend on them. */
+void attributes_update(const char *agent, const char *resource, bool running);
 
 #endif

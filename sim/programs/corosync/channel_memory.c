@@ -4,26 +4,26 @@
 #include <stdint.h>
 #include <sys/mman.h>
 
-#define PAGE 4096u
-#define TABLE 512u              /* pages that one table has */
-#define CHANNEL (TABLE / 2 + 1) /* pages; each is mapped twice in a row */
-#define CHANNELS 32u            /* pages by which the last of a connection lies lower than the first, and more */
+#define PAGE_BYTES 4096u
+#define TABLE_PAGES 512u                    /* pages per page table */
+#define CHANNEL_PAGES (TABLE_PAGES / 2 + 1) /* each channel is mapped twice in a row */
+#define MARGIN_PAGES 32u                    /* exceeds the offset between a connection's first and last channel */
 
-/* The kernel gives the highest place that is free, so one that is taken moves all that come. */
+/* mmap() returns the highest free range, so reserving pages at its top shifts all later mappings down. */
 void channel_memory_place(void)
 {
-	const size_t size = 2 * (size_t)CHANNEL * PAGE;
+	const size_t size = 2 * (size_t)CHANNEL_PAGES * PAGE_BYTES;
 	char *next = mmap(NULL, size, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
 	uint32_t page;
 
 	if (next == MAP_FAILED)
 		return;
 	munmap(next, size);
-	page = (uint32_t)((uintptr_t)next / PAGE % TABLE);
-	if (page < CHANNELS)
-		page += TABLE;
-	if (page > TABLE - CHANNEL)
-		(void)mmap(next + size - (page + CHANNEL - TABLE) * (size_t)PAGE,
-			   (page + CHANNEL - TABLE) * (size_t)PAGE, PROT_NONE,
+	page = (uint32_t)((uintptr_t)next / PAGE_BYTES % TABLE_PAGES);
+	if (page < MARGIN_PAGES)
+		page += TABLE_PAGES;
+	if (page > TABLE_PAGES - CHANNEL_PAGES)
+		(void)mmap(next + size - (page + CHANNEL_PAGES - TABLE_PAGES) * (size_t)PAGE_BYTES,
+			   (page + CHANNEL_PAGES - TABLE_PAGES) * (size_t)PAGE_BYTES, PROT_NONE,
 			   MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE | MAP_FIXED_NOREPLACE, -1, 0);
 }

@@ -1,4 +1,4 @@
-/* libqb's own server for corosync's services on virtual nodes, led step by step. */
+/* Drives libqb's IPC server one descriptor at a time, in a deterministic order. See ipc.h. */
 #include "sim/programs/corosync/ipc.h"
 
 #include <stdio.h>
@@ -21,7 +21,7 @@
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/wire.h"
 
-/* ---- libqb, loaded when it is first needed: votesim runs without it ---- */
+/* ---- libqb is loaded on demand, so that votesim runs without it ---- */
 
 #define LIBQB "libqb.so.100"
 #define LIBQB_FUNCTIONS(of)                                                                     \
@@ -32,50 +32,51 @@
 #define DECLARE(name) static __typeof__(name) *call_##name;
 LIBQB_FUNCTIONS(DECLARE)
 
-static bool load_libqb(char *why, size_t why_size)
+static bool load_libqb(char *error, size_t error_size)
 {
 	void *library = dlopen(LIBQB, RTLD_NOW | RTLD_LOCAL);
 
 	if (!library) {
-		snprintf(why, why_size,
-			 "real programs talk to corosync through libqb, and %s is not here: install libqb100", LIBQB);
+		snprintf(error, error_size,
+			 "real programs need libqb to talk to corosync, but %s was not found: install libqb100",
+			 LIBQB);
 		return false;
 	}
-#define FIND(name)                                                                               \
-	call_##name = (__typeof__(call_##name))dlsym(library, #name);                            \
-	if (!call_##name) {                                                                      \
-		snprintf(why, why_size, "%s has no function %s: install libqb 2", LIBQB, #name); \
-		return false;                                                                    \
+#define FIND(name)                                                                                   \
+	call_##name = (__typeof__(call_##name))dlsym(library, #name);                                \
+	if (!call_##name) {                                                                          \
+		snprintf(error, error_size, "%s has no function %s: install libqb 2", LIBQB, #name); \
+		return false;                                                                        \
 	}
 	LIBQB_FUNCTIONS(FIND)
 	return true;
 }
 
-/* ---- what there is ---- */
+/* ---- state ---- */
 
 enum ipc_phase {
 	PHASE_FREE,
-	PHASE_ASKS,    /* the world has not decided yet */
-	PHASE_DECIDED, /* libqb is to tell the program */
+	PHASE_PENDING, /* waiting for OUT_ACCEPT */
+	PHASE_DECIDED, /* libqb has yet to send the result to the client */
 	PHASE_OPEN,
-	PHASE_ENDED, /* the world knows, or is to be told of nothing; libqb has not let go of it yet */
+	PHASE_ENDED, /* closed; the slot is freed when IN_CLOSE is returned */
 };
 
-struct kept { /* an event that found its channel full */
-	struct kept *next;
+struct queued_event { /* waits for space in its channel */
+	struct queued_event *next;
 	size_t size;
 	unsigned char bytes[];
 };
 
-struct ipc_connection { /* its place in the list is its number */
+struct ipc_connection { /* its index in ipc.connections is its number */
 	enum ipc_phase phase;
 	uint32_t node;
-	pid_t process; /* that connects, for votesim */
+	pid_t process; /* the client, in votesim's pid namespace */
 	enum corosync_service service;
-	int refusal; /* the errno that the world has decided on; 0: none */
-	bool held;   /* its requests wait in their channel */
+	int refusal; /* errno from OUT_ACCEPT; 0: accepted */
+	bool held;   /* its requests are not being read */
 	qb_ipcs_connection_t *qb;
-	struct kept *first, *last;
+	struct queued_event *first, *last;
 };
 
 struct ipc_service {
@@ -84,14 +85,14 @@ struct ipc_service {
 	enum corosync_service number;
 };
 
-enum watch_kind { WATCH_LISTENER, WATCH_NEWCOMER, WATCH_CONNECTION };
+enum watch_kind { WATCH_LISTENER, WATCH_HANDSHAKE, WATCH_CONNECTION };
 
-struct watch { /* a descriptor that libqb wants to know of */
+struct watch { /* a descriptor that libqb has registered for polling */
 	int fd;
 	int32_t events;
 	void *data;
 	qb_ipcs_dispatch_fn_t call;
-	uint64_t age; /* counts up: no two have the same */
+	uint64_t serial; /* unique and increasing */
 	enum watch_kind kind;
 	const struct ipc_service *service;
 	struct ipc_connection *connection; /* NULL: none yet */
@@ -102,8 +103,8 @@ struct loop_job {
 	qb_loop_job_dispatch_fn call;
 };
 
-struct ipc_news { /* for the world */
-	struct ipc_news *next;
+struct ipc_input { /* queued for ipc_next() */
+	struct ipc_input *next;
 	enum incoming_kind kind;
 	uint32_t connection;
 	size_t size;
@@ -112,100 +113,102 @@ struct ipc_news { /* for the world */
 
 struct ipc {
 	int epoll;
-	struct ipc_connection connections[CONNECTIONS_MAX + 1]; /* the last: for a program that finds no place */
-	struct ipc_service **services;                          /* of the nodes whose daemon runs */
+	struct ipc_connection
+		connections[CONNECTIONS_MAX + 1]; /* the last is for rejecting a client when all are in use */
+	struct ipc_service **services;            /* of the nodes whose daemon runs */
 	uint32_t service_count;
 	struct watch *watches;
-	uint32_t watch_count, watch_room;
+	uint32_t watch_count, watch_capacity;
 	struct epoll_event *ready;
-	uint64_t ages, last_age; /* last: of the watch that had its turn */
+	uint64_t serial_counter, last_serial; /* last_serial: the watch that was dispatched last */
 	struct loop_job *jobs;
 	uint32_t job_count;
-	struct ipc_news *first, *last, *given;
-	uint32_t behind; /* connections that have kept events */
+	struct ipc_input *first, *last, *returned;
+	uint32_t backlogged; /* number of connections with queued events */
 	struct cpg_memory *memory;
-	/* while libqb runs: for whom */
-	enum watch_kind adds;
+	/* context for libqb's callbacks */
+	enum watch_kind new_watch_kind;
 	const struct ipc_service *service;
-	struct ipc_connection *decides;
-	const struct ipc_service *calls; /* its node's memory is entered only where files change: that takes time */
+	struct ipc_connection *current_connection;
+	const struct ipc_service
+		*dispatching; /* its node's /dev/shm is entered only when files change, as that is slow */
 	bool is_on_node;
 };
 
-static struct ipc *active; /* libqb hands its callbacks nothing of ours */
+static struct ipc *active; /* libqb's callbacks have no context argument */
 
 static uint32_t number_of(const struct ipc_connection *connection)
 {
 	return (uint32_t)(connection - active->connections);
 }
 
-/* ---- what the world is told ---- */
+/* ---- inputs for the world ---- */
 
-static void tell_connection(struct ipc *ipc, enum incoming_kind kind, const struct ipc_connection *connection,
-			    const void *bytes, size_t size)
+static void queue_input(struct ipc *ipc, enum incoming_kind kind, const struct ipc_connection *connection,
+			const void *bytes, size_t size)
 {
-	struct ipc_news *news = allocate(1, sizeof *news + size);
+	struct ipc_input *input = allocate(1, sizeof *input + size);
 
-	news->kind = kind;
-	news->connection = number_of(connection);
-	news->size = size;
+	input->kind = kind;
+	input->connection = number_of(connection);
+	input->size = size;
 	if (size)
-		memcpy(news->bytes, bytes, size);
+		memcpy(input->bytes, bytes, size);
 	if (ipc->last)
-		ipc->last->next = news;
+		ipc->last->next = input;
 	else
-		ipc->first = news;
-	ipc->last = news;
+		ipc->first = input;
+	ipc->last = input;
 }
 
-static bool take_news(struct ipc *ipc, struct incoming *incoming)
+static bool pop_input(struct ipc *ipc, struct incoming *incoming)
 {
-	struct ipc_news *news = ipc->first;
+	struct ipc_input *input = ipc->first;
 	const struct ipc_connection *connection;
 
-	free(ipc->given);
-	ipc->given = news;
-	if (!news)
+	free(ipc->returned);
+	ipc->returned = input;
+	if (!input)
 		return false;
-	ipc->first = news->next;
+	ipc->first = input->next;
 	if (!ipc->first)
 		ipc->last = NULL;
-	connection = &ipc->connections[news->connection];
+	connection = &ipc->connections[input->connection];
 	*incoming = (struct incoming){
-		.kind = news->kind,
+		.kind = input->kind,
 		.node = connection->node,
 		.service = connection->service,
-		.connection = news->connection,
-		.data = news->size ? news->bytes : NULL,
-		.size = news->size,
+		.connection = input->connection,
+		.data = input->size ? input->bytes : NULL,
+		.size = input->size,
 	};
 	return true;
 }
 
-/* ---- events that found their channel full ---- */
+/* ---- event backlog ---- */
 
-static void forget_kept(struct ipc *ipc, struct ipc_connection *connection)
+static void free_backlog(struct ipc *ipc, struct ipc_connection *connection)
 {
-	ipc->behind -= connection->first != NULL;
-	for (struct kept *kept = connection->first, *next; kept; kept = next) {
-		next = kept->next;
-		free(kept);
+	ipc->backlogged -= connection->first != NULL;
+	for (struct queued_event *queued = connection->first, *next; queued; queued = next) {
+		next = queued->next;
+		free(queued);
 	}
 	connection->first = connection->last = NULL;
 }
 
-static void keep_message(struct ipc *ipc, struct ipc_connection *connection, const void *bytes, size_t size)
+static void append_backlog(struct ipc *ipc, struct ipc_connection *connection, const void *bytes, size_t size)
 {
-	struct kept *kept = allocate(1, sizeof *kept + size);
+	struct queued_event *queued = allocate(1, sizeof *queued + size);
 
-	kept->size = size;
-	memcpy(kept->bytes, bytes, size);
-	ipc->behind += connection->first == NULL;
+	queued->size = size;
+	memcpy(queued->bytes, bytes, size);
+	ipc->backlogged += connection->first == NULL;
 	if (connection->last)
-		connection->last->next = kept;
+		connection->last->next = queued;
 	else
-		connection->first = kept;
-	connection->last = kept;
+		connection->first = queued;
+	connection->last = queued;
 }
 
 static bool is_full(ssize_t sent)
@@ -213,28 +216,28 @@ static bool is_full(ssize_t sent)
 	return sent == -EAGAIN || sent == -ENOBUFS;
 }
 
-static void send_kept(struct ipc *ipc, struct ipc_connection *connection)
+static void flush_backlog(struct ipc *ipc, struct ipc_connection *connection)
 {
 	while (connection->first) {
-		struct kept *kept = connection->first;
+		struct queued_event *queued = connection->first;
 
-		if (is_full(call_qb_ipcs_event_send(connection->qb, kept->bytes, kept->size)))
+		if (is_full(call_qb_ipcs_event_send(connection->qb, queued->bytes, queued->size)))
 			return;
-		connection->first = kept->next;
-		free(kept);
+		connection->first = queued->next;
+		free(queued);
 	}
 	connection->last = NULL;
-	ipc->behind--;
+	ipc->backlogged--;
 }
 
-static void send_all_kept(struct ipc *ipc)
+static void flush_backlogs(struct ipc *ipc)
 {
-	for (uint32_t i = 0; i < CONNECTIONS_MAX && ipc->behind; i++)
+	for (uint32_t i = 0; i < CONNECTIONS_MAX && ipc->backlogged; i++)
 		if (ipc->connections[i].first)
-			send_kept(ipc, &ipc->connections[i]);
+			flush_backlog(ipc, &ipc->connections[i]);
 }
 
-/* ---- descriptors that libqb wants to know of ---- */
+/* ---- libqb's poll handlers ---- */
 
 static struct watch *watch_of(struct ipc *ipc, int fd)
 {
@@ -244,22 +247,24 @@ static struct watch *watch_of(struct ipc *ipc, int fd)
 	return NULL;
 }
 
-/* A newcomer is not looked at while the world decides, nor a request of a connection that is held: else poll() would
- * tell of them again and again. That a program has gone is always told. */
+/*
+ * Input is masked while a handshake is pending or a connection is held, or poll() would spin. Hangups are always
+ * reported.
+ */
 static uint32_t events_of(const struct watch *watch)
 {
 	uint32_t events = (uint32_t)watch->events & (POLLIN | POLLPRI | POLLOUT);
 
-	if (watch->connection && (watch->connection->held || watch->connection->phase == PHASE_ASKS))
+	if (watch->connection && (watch->connection->held || watch->connection->phase == PHASE_PENDING))
 		events &= (uint32_t) ~(POLLIN | POLLPRI);
 	return events;
 }
 
-static void watch_anew(struct ipc *ipc, const struct watch *watch, int how)
+static void update_epoll(struct ipc *ipc, const struct watch *watch, int operation)
 {
 	struct epoll_event event = {.events = events_of(watch), .data.fd = watch->fd};
 
-	ALWAYS_GETS(epoll_ctl(ipc->epoll, how, watch->fd, &event) == 0);
+	ALWAYS_GETS(epoll_ctl(ipc->epoll, operation, watch->fd, &event) == 0);
 }
 
 static int32_t add_watch(enum qb_loop_priority priority, int32_t fd, int32_t events, void *data,
@@ -269,20 +274,20 @@ static int32_t add_watch(enum qb_loop_priority priority, int32_t fd, int32_t eve
 	struct watch *watch;
 
 	(void)priority;
-	ipc->watches = grown_memory(ipc->watches, ipc->watch_count, &ipc->watch_room, sizeof *ipc->watches);
-	ipc->ready = reallocate(ipc->ready, ipc->watch_room, sizeof *ipc->ready);
+	ipc->watches = grown_memory(ipc->watches, ipc->watch_count, &ipc->watch_capacity, sizeof *ipc->watches);
+	ipc->ready = reallocate(ipc->ready, ipc->watch_capacity, sizeof *ipc->ready);
 	watch = &ipc->watches[ipc->watch_count++];
 	*watch = (struct watch){
 		.fd = fd,
 		.events = events,
 		.data = data,
 		.call = call,
-		.age = ++ipc->ages,
-		.kind = ipc->adds,
+		.serial = ++ipc->serial_counter,
+		.kind = ipc->new_watch_kind,
 		.service = ipc->service,
-		.connection = ipc->decides,
+		.connection = ipc->current_connection,
 	};
-	watch_anew(ipc, watch, EPOLL_CTL_ADD);
+	update_epoll(ipc, watch, EPOLL_CTL_ADD);
 	return 0;
 }
 
@@ -297,7 +302,7 @@ static int32_t change_watch(enum qb_loop_priority priority, int32_t fd, int32_t 
 	watch->events = events;
 	watch->data = data;
 	watch->call = call;
-	watch_anew(active, watch, EPOLL_CTL_MOD);
+	update_epoll(active, watch, EPOLL_CTL_MOD);
 	return 0;
 }
 
@@ -322,7 +327,7 @@ static int32_t add_job(enum qb_loop_priority priority, void *data, qb_loop_job_d
 	return 0;
 }
 
-static void do_jobs(struct ipc *ipc)
+static void run_jobs(struct ipc *ipc)
 {
 	struct loop_job *jobs = ipc->jobs;
 	uint32_t count = ipc->job_count;
@@ -341,7 +346,7 @@ static struct qb_ipcs_poll_handlers poll_handlers = {
 	.dispatch_del = drop_watch,
 };
 
-/* ---- what libqb asks and tells ---- */
+/* ---- libqb's service handlers ---- */
 
 static void enter_node(struct ipc *ipc, uint32_t node)
 {
@@ -358,7 +363,7 @@ static void leave_node(struct ipc *ipc)
 
 static int32_t accept_or_refuse(qb_ipcs_connection_t *qb, uid_t uid, gid_t gid)
 {
-	struct ipc_connection *connection = active->decides;
+	struct ipc_connection *connection = active->current_connection;
 
 	(void)uid;
 	(void)gid;
@@ -371,48 +376,48 @@ static int32_t accept_or_refuse(qb_ipcs_connection_t *qb, uid_t uid, gid_t gid)
 	return 0;
 }
 
-static void has_opened(qb_ipcs_connection_t *qb)
+static void on_created(qb_ipcs_connection_t *qb)
 {
 	struct ipc_connection *connection = call_qb_ipcs_context_get(qb);
 
 	connection->phase = PHASE_OPEN;
 }
 
-static int32_t has_request(qb_ipcs_connection_t *qb, void *data, size_t size)
+static int32_t on_request(qb_ipcs_connection_t *qb, void *data, size_t size)
 {
 	const struct ipc_connection *connection = call_qb_ipcs_context_get(qb);
-	size_t most = (size_t)call_qb_ipcs_connection_get_buffer_size(qb);
+	size_t buffer_size = (size_t)call_qb_ipcs_connection_get_buffer_size(qb);
 
-	/* the size is what the program says of itself */
-	size = size < most ? size : most;
-	tell_connection(active, IN_REQUEST, connection, data, size);
+	/* the size comes from the client, and cannot be trusted */
+	size = size < buffer_size ? size : buffer_size;
+	queue_input(active, IN_REQUEST, connection, data, size);
 	wire_clear_gaps(active->last->bytes, size);
 	return 0;
 }
 
-/* Its channels are deleted now, where the node has them. */
-static int32_t has_closed(qb_ipcs_connection_t *qb)
+/* libqb deletes the channel files next, and they are in the node's /dev/shm. */
+static int32_t on_closed(qb_ipcs_connection_t *qb)
 {
 	(void)qb;
-	if (active->calls && !active->is_on_node)
-		enter_node(active, active->calls->node);
+	if (active->dispatching && !active->is_on_node)
+		enter_node(active, active->dispatching->node);
 	return 0;
 }
 
-/* The world is told when it had let the program in. */
+/* The world gets IN_CLOSE only if it accepted the connection. */
 static void end_connection(struct ipc_connection *connection)
 {
-	bool is_told =
+	bool was_accepted =
 		connection->phase == PHASE_OPEN || (connection->phase == PHASE_DECIDED && !connection->refusal);
 
-	forget_kept(active, connection);
+	free_backlog(active, connection);
 	connection->qb = NULL;
-	if (is_told)
-		tell_connection(active, IN_CLOSE, connection, NULL, 0);
-	connection->phase = is_told ? PHASE_ENDED : PHASE_FREE;
+	if (was_accepted)
+		queue_input(active, IN_CLOSE, connection, NULL, 0);
+	connection->phase = was_accepted ? PHASE_ENDED : PHASE_FREE;
 }
 
-static void is_gone(qb_ipcs_connection_t *qb)
+static void on_destroyed(qb_ipcs_connection_t *qb)
 {
 	struct ipc_connection *connection = call_qb_ipcs_context_get(qb);
 
@@ -422,36 +427,36 @@ static void is_gone(qb_ipcs_connection_t *qb)
 
 static struct qb_ipcs_service_handlers service_handlers = {
 	.connection_accept = accept_or_refuse,
-	.connection_created = has_opened,
-	.msg_process = has_request,
-	.connection_closed = has_closed,
-	.connection_destroyed = is_gone,
+	.connection_created = on_created,
+	.msg_process = on_request,
+	.connection_closed = on_closed,
+	.connection_destroyed = on_destroyed,
 };
 
-/* ---- a turn of one descriptor ---- */
+/* ---- dispatch ---- */
 
-/* libqb may add, change and drop descriptors meanwhile, this one too. */
-static void call_watch(struct ipc *ipc, const struct watch *of, uint32_t events)
+/* libqb may add, change or remove any watch during the call, including this one. */
+static void dispatch(struct ipc *ipc, const struct watch *of, uint32_t events)
 {
 	struct watch watch = *of, *after;
 	int32_t result;
 
-	ipc->adds = watch.kind == WATCH_LISTENER ? WATCH_NEWCOMER : WATCH_CONNECTION;
+	ipc->new_watch_kind = watch.kind == WATCH_LISTENER ? WATCH_HANDSHAKE : WATCH_CONNECTION;
 	ipc->service = watch.service;
-	ipc->decides = watch.connection;
-	ipc->calls = watch.service;
+	ipc->current_connection = watch.connection;
+	ipc->dispatching = watch.service;
 	if (watch.kind != WATCH_CONNECTION)
-		enter_node(ipc, watch.service->node); /* where the channels are */
+		enter_node(ipc, watch.service->node); /* the channel files are created there */
 	result = watch.call(watch.fd, (int32_t)events, watch.data);
 	leave_node(ipc);
-	ipc->calls = NULL;
-	ipc->decides = NULL;
+	ipc->dispatching = NULL;
+	ipc->current_connection = NULL;
 	after = watch_of(ipc, watch.fd);
-	if (result < 0 && after && after->age == watch.age)
+	if (result < 0 && after && after->serial == watch.serial)
 		drop_watch(watch.fd);
 }
 
-static struct ipc_connection *free_connection(struct ipc *ipc)
+static struct ipc_connection *unused_connection(struct ipc *ipc)
 {
 	uint32_t i = 0;
 
@@ -460,26 +465,26 @@ static struct ipc_connection *free_connection(struct ipc *ipc)
 	return &ipc->connections[i];
 }
 
-static struct watch *newcomer_of(struct ipc *ipc, const struct ipc_connection *connection)
+static struct watch *handshake_watch(struct ipc *ipc, const struct ipc_connection *connection)
 {
 	for (uint32_t i = 0; i < ipc->watch_count; i++)
-		if (ipc->watches[i].kind == WATCH_NEWCOMER && ipc->watches[i].connection == connection)
+		if (ipc->watches[i].kind == WATCH_HANDSHAKE && ipc->watches[i].connection == connection)
 			return &ipc->watches[i];
 	return NULL;
 }
 
-/* libqb lets it in, or not, as the world has decided. */
-static void let_in(struct ipc *ipc, struct ipc_connection *connection, uint32_t events)
+/* Has libqb accept or refuse the client, as the world decided. */
+static void finish_handshake(struct ipc *ipc, struct ipc_connection *connection, uint32_t events)
 {
 	channel_memory_place();
-	call_watch(ipc, newcomer_of(ipc, connection), events);
-	if (!newcomer_of(ipc, connection) && !connection->qb && connection->phase != PHASE_FREE &&
+	dispatch(ipc, handshake_watch(ipc, connection), events);
+	if (!handshake_watch(ipc, connection) && !connection->qb && connection->phase != PHASE_FREE &&
 	    connection->phase != PHASE_ENDED)
-		end_connection(connection); /* refused, or gone before it could be told */
+		end_connection(connection); /* refused, or the client has gone */
 }
 
-/* The last number behind "NSpid:" is the process id as the process itself knows it. */
-static uint32_t own_pid(pid_t pid)
+/* The last number after "NSpid:" is the pid in the process's own namespace. */
+static uint32_t namespace_pid(pid_t pid)
 {
 	char path[64], line[256];
 	uint32_t own = (uint32_t)pid;
@@ -498,83 +503,82 @@ static uint32_t own_pid(pid_t pid)
 	return own;
 }
 
-struct ipc_peer { /* connects: as WIRE_WHO_PID has it */
+struct ipc_peer { /* the data of IN_CONNECT */
 	uint32_t pid;
 	char name[16];
 };
 
-static struct ipc_peer who_connects(int fd, pid_t *process)
+static struct ipc_peer identify_peer(int fd, pid_t *process)
 {
 	struct ucred credentials = {0};
-	struct ipc_peer who = {0};
+	struct ipc_peer peer = {0};
 	char path[64];
 	FILE *file;
 
 	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &credentials, &(socklen_t){sizeof credentials}) != 0)
-		return who;
+		return peer;
 	*process = credentials.pid;
-	who.pid = own_pid(credentials.pid);
+	peer.pid = namespace_pid(credentials.pid);
 	snprintf(path, sizeof path, "/proc/%ld/comm", (long)credentials.pid);
 	file = fopen(path, "re");
-	if (file && fgets(who.name, sizeof who.name, file))
-		who.name[strcspn(who.name, "\n")] = 0;
+	if (file && fgets(peer.name, sizeof peer.name, file))
+		peer.name[strcspn(peer.name, "\n")] = 0;
 	if (file)
 		fclose(file);
-	return who;
+	return peer;
 }
 
-static void ask_world(struct ipc *ipc, struct watch *watch)
+static void begin_handshake(struct ipc *ipc, struct watch *watch)
 {
-	struct ipc_connection *connection = free_connection(ipc);
-	struct ipc_peer who;
+	struct ipc_connection *connection = unused_connection(ipc);
+	struct ipc_peer peer;
 
 	*connection = (struct ipc_connection){
-		.phase = PHASE_ASKS, .node = watch->service->node, .service = watch->service->number};
+		.phase = PHASE_PENDING, .node = watch->service->node, .service = watch->service->number};
 	watch->connection = connection;
 	if (connection == &ipc->connections[CONNECTIONS_MAX]) {
 		connection->phase = PHASE_DECIDED;
 		connection->refusal = EMFILE;
 		return;
 	}
-	watch_anew(ipc, watch, EPOLL_CTL_MOD);
-	who = who_connects(watch->fd, &connection->process);
-	tell_connection(ipc, IN_CONNECT, connection, &who, sizeof who);
+	update_epoll(ipc, watch, EPOLL_CTL_MOD);
+	peer = identify_peer(watch->fd, &connection->process);
+	queue_input(ipc, IN_CONNECT, connection, &peer, sizeof peer);
 }
 
-/* A program that asked and ended at once is heard: libqb would forget what it asked. */
-static void listen_to(struct ipc *ipc, const struct watch *of, uint32_t events)
+/* If a client sent a request and hung up, read the request first: libqb would discard it. */
+static void dispatch_draining(struct ipc *ipc, const struct watch *of, uint32_t events)
 {
 	struct watch watch = *of;
 
 	if ((events & (POLLIN | POLLHUP)) == (POLLIN | POLLHUP)) {
-		call_watch(ipc, &watch, POLLIN);
+		dispatch(ipc, &watch, POLLIN);
 		of = watch_of(ipc, watch.fd);
-		if (ipc->first || !of || of->age != watch.age)
+		if (ipc->first || !of || of->serial != watch.serial)
 			return;
 	}
-	call_watch(ipc, &watch, events);
+	dispatch(ipc, &watch, events);
 }
 
-static void take_turn(struct ipc *ipc, struct watch *watch, uint32_t events)
+static void handle_ready(struct ipc *ipc, struct watch *watch, uint32_t events)
 {
 	struct ipc_connection *connection = watch->connection;
 
-	ipc->last_age = watch->age;
-	if (watch->kind != WATCH_NEWCOMER) {
-		listen_to(ipc, watch, events);
+	ipc->last_serial = watch->serial;
+	if (watch->kind != WATCH_HANDSHAKE) {
+		dispatch_draining(ipc, watch, events);
 	} else if (!connection) {
-		ask_world(ipc, watch);
-	} else if (connection->phase == PHASE_ASKS) { /* it gave up */
+		begin_handshake(ipc, watch);
+	} else if (connection->phase == PHASE_PENDING) { /* the client hung up */
 		connection->phase = PHASE_DECIDED;
-		let_in(ipc, connection, events);
+		finish_handshake(ipc, connection, events);
 	} else {
-		let_in(ipc, connection, events);
+		finish_handshake(ipc, connection, events);
 	}
 }
 
-/* Whose turn is it? In the order in which they came, each once before any has another: so the same things come in
- * the same order on each run. */
-static bool look_at_sockets(struct ipc *ipc)
+/* Dispatches one ready descriptor, round-robin in order of registration, so that every run has the same order. */
+static bool poll_sockets(struct ipc *ipc)
 {
 	int count = ipc->watch_count ? epoll_wait(ipc->epoll, ipc->ready, (int)ipc->watch_count, 0) : 0;
 	struct watch *next = NULL, *first = NULL;
@@ -583,28 +587,28 @@ static bool look_at_sockets(struct ipc *ipc)
 	for (int i = 0; i < count; i++) {
 		struct watch *watch = watch_of(ipc, ipc->ready[i].data.fd);
 
-		if (!first || watch->age < first->age) {
+		if (!first || watch->serial < first->serial) {
 			first = watch;
 			first_events = ipc->ready[i].events;
 		}
-		if (watch->age > ipc->last_age && (!next || watch->age < next->age)) {
+		if (watch->serial > ipc->last_serial && (!next || watch->serial < next->serial)) {
 			next = watch;
 			next_events = ipc->ready[i].events;
 		}
 	}
 	if (!first)
 		return false;
-	take_turn(ipc, next ? next : first, next ? next_events : first_events);
+	handle_ready(ipc, next ? next : first, next ? next_events : first_events);
 	return true;
 }
 
 bool ipc_next(struct ipc *ipc, struct incoming *incoming)
 {
-	send_all_kept(ipc);
+	flush_backlogs(ipc);
 	do
-		do_jobs(ipc);
-	while (!ipc->first && look_at_sockets(ipc));
-	if (!take_news(ipc, incoming))
+		run_jobs(ipc);
+	while (!ipc->first && poll_sockets(ipc));
+	if (!pop_input(ipc, incoming))
 		return false;
 	if (incoming->kind == IN_CLOSE)
 		ipc->connections[incoming->connection].phase = PHASE_FREE;
@@ -612,25 +616,25 @@ bool ipc_next(struct ipc *ipc, struct incoming *incoming)
 	return true;
 }
 
-/* ---- what corosync says ---- */
+/* ---- outputs of the world ---- */
 
 static void decide_connection(struct ipc *ipc, struct ipc_connection *connection, int refusal)
 {
-	struct watch *watch = newcomer_of(ipc, connection);
+	struct watch *watch = handshake_watch(ipc, connection);
 
 	connection->phase = PHASE_DECIDED;
 	connection->refusal = refusal;
-	watch_anew(ipc, watch, EPOLL_CTL_MOD);
-	let_in(ipc, connection, POLLIN);
+	update_epoll(ipc, watch, EPOLL_CTL_MOD);
+	finish_handshake(ipc, connection, POLLIN);
 }
 
 static void send_event(struct ipc *ipc, struct ipc_connection *connection, const void *bytes, size_t size)
 {
 	if (connection->first || is_full(call_qb_ipcs_event_send(connection->qb, bytes, size)))
-		keep_message(ipc, connection, bytes, size);
+		append_backlog(ipc, connection, bytes, size);
 }
 
-/* Who connects later is served at once. */
+/* Holds only the existing connections; later ones are served at once. */
 static void hold_service(struct ipc *ipc, uint32_t node, enum corosync_service number, bool held)
 {
 	for (uint32_t i = 0; i < ipc->service_count; i++)
@@ -644,7 +648,7 @@ static void hold_service(struct ipc *ipc, uint32_t node, enum corosync_service n
 		    watch->service->number != number)
 			continue;
 		watch->connection->held = held;
-		watch_anew(ipc, watch, EPOLL_CTL_MOD);
+		update_epoll(ipc, watch, EPOLL_CTL_MOD);
 	}
 }
 
@@ -655,7 +659,7 @@ void ipc_send(struct ipc *ipc, const struct outgoing *outgoing)
 
 	if (outgoing->kind == OUT_HOLD)
 		hold_service(ipc, outgoing->node, outgoing->service, outgoing->is_held);
-	else if (outgoing->kind == OUT_ACCEPT && connection && connection->phase == PHASE_ASKS)
+	else if (outgoing->kind == OUT_ACCEPT && connection && connection->phase == PHASE_PENDING)
 		decide_connection(ipc, connection, (int)outgoing->error);
 	else if (outgoing->kind == OUT_REPLY && connection && connection->phase == PHASE_OPEN)
 		call_qb_ipcs_response_send(connection->qb, outgoing->data, outgoing->size);
@@ -670,7 +674,7 @@ pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing)
 		       : 0;
 }
 
-/* ---- the life of a node's sockets ---- */
+/* ---- opening and closing a node's sockets ---- */
 
 static const char *const names[SERVICE_COUNT] = {
 	[SERVICE_CMAP] = "cmap",
@@ -680,25 +684,25 @@ static const char *const names[SERVICE_COUNT] = {
 	[SERVICE_VOTEQUORUM] = "votequorum",
 };
 
-#define NAME_BYTES 108 /* of a unix address, the final zero and the first byte included */
+#define NAME_BYTES 108 /* size of sun_path, including the leading and final NUL */
 
-static bool open_service(struct ipc *ipc, uint32_t node, enum corosync_service number, const char *prefix, char *why,
-			 size_t why_size)
+static bool open_service(struct ipc *ipc, uint32_t node, enum corosync_service number, const char *prefix,
+			 char *error, size_t error_size)
 {
 	struct ipc_service *service = allocate(1, sizeof *service);
 	char name[NAME_BYTES];
-	int error;
+	int status;
 
 	*service = (struct ipc_service){.node = node, .number = number};
 	snprintf(name, sizeof name, "%s%s", prefix, names[number]);
 	service->qb = call_qb_ipcs_create(name, (int32_t)number, QB_IPC_SHM, &service_handlers);
 	ALWAYS_GETS(service->qb != NULL);
 	call_qb_ipcs_poll_handlers_set(service->qb, &poll_handlers);
-	ipc->adds = WATCH_LISTENER;
+	ipc->new_watch_kind = WATCH_LISTENER;
 	ipc->service = service;
-	error = -call_qb_ipcs_run(service->qb);
-	if (error) {
-		snprintf(why, why_size, "the socket '%s' cannot be made: %s", name, strerror(error));
+	status = -call_qb_ipcs_run(service->qb);
+	if (status) {
+		snprintf(error, error_size, "cannot create socket '%s': %s", name, strerror(status));
 		free(service);
 		return false;
 	}
@@ -707,16 +711,15 @@ static bool open_service(struct ipc *ipc, uint32_t node, enum corosync_service n
 	return true;
 }
 
-bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *why, size_t why_size)
+bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *error, size_t error_size)
 {
 	if (strlen(prefix) + sizeof "votequorum" >= NAME_BYTES || strchr(prefix, '/')) {
-		snprintf(why, why_size,
-			 "'%s' cannot stand before the name of a socket: expected up to %zu bytes without '/'",
+		snprintf(error, error_size, "invalid socket name prefix '%s': expected up to %zu bytes without '/'",
 			 prefix, NAME_BYTES - sizeof "votequorum" - 1);
 		return false;
 	}
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++) {
-		if (names[i] && !open_service(ipc, node, (enum corosync_service)i, prefix, why, why_size)) {
+		if (names[i] && !open_service(ipc, node, (enum corosync_service)i, prefix, error, error_size)) {
 			ipc_close(ipc, node);
 			return false;
 		}
@@ -724,47 +727,47 @@ bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *why, siz
 	return true;
 }
 
-/* Programs that the world has not let in yet find that the daemon is gone. */
-static void turn_away(struct ipc *ipc, uint32_t node)
+/* Clients that are still connecting see that the daemon is gone. */
+static void abort_handshakes(struct ipc *ipc, uint32_t node)
 {
 	for (uint32_t i = 0; i < ipc->watch_count;) {
 		struct watch *watch = &ipc->watches[i];
-		uint64_t age = watch->age;
+		uint64_t serial = watch->serial;
 
-		if (watch->kind == WATCH_NEWCOMER && watch->service->node == node)
-			call_watch(ipc, watch, POLLHUP);
-		i += i < ipc->watch_count && ipc->watches[i].age == age;
+		if (watch->kind == WATCH_HANDSHAKE && watch->service->node == node)
+			dispatch(ipc, watch, POLLHUP);
+		i += i < ipc->watch_count && ipc->watches[i].serial == serial;
 	}
 }
 
-static void forget_news(struct ipc *ipc, uint32_t node)
+static void drop_inputs(struct ipc *ipc, uint32_t node)
 {
-	struct ipc_news **at = &ipc->first;
+	struct ipc_input **at = &ipc->first;
 
 	ipc->last = NULL;
 	while (*at) {
-		struct ipc_news *news = *at;
+		struct ipc_input *input = *at;
 
-		if (ipc->connections[news->connection].node == node) {
-			*at = news->next;
-			free(news);
+		if (ipc->connections[input->connection].node == node) {
+			*at = input->next;
+			free(input);
 		} else {
-			ipc->last = news;
-			at = &news->next;
+			ipc->last = input;
+			at = &input->next;
 		}
 	}
 }
 
 void ipc_close(struct ipc *ipc, uint32_t node)
 {
-	uint32_t left = 0;
+	uint32_t remaining = 0;
 
-	turn_away(ipc, node);
+	abort_handshakes(ipc, node);
 	for (uint32_t i = 0; i < ipc->service_count; i++) {
 		struct ipc_service *service = ipc->services[i];
 
 		if (service->node != node) {
-			ipc->services[left++] = service;
+			ipc->services[remaining++] = service;
 			continue;
 		}
 		node_memory_enter(node);
@@ -772,9 +775,9 @@ void ipc_close(struct ipc *ipc, uint32_t node)
 		node_memory_leave();
 		free(service);
 	}
-	ipc->service_count = left;
-	do_jobs(ipc);
-	forget_news(ipc, node);
+	ipc->service_count = remaining;
+	run_jobs(ipc);
+	drop_inputs(ipc, node);
 	for (uint32_t i = 0; i < CONNECTIONS_MAX; i++) {
 		struct ipc_connection *connection = &ipc->connections[i];
 
@@ -785,10 +788,10 @@ void ipc_close(struct ipc *ipc, uint32_t node)
 	}
 }
 
-struct ipc *ipc_create(char *why, size_t why_size)
+struct ipc *ipc_create(char *error, size_t error_size)
 {
 	ALWAYS(active == NULL);
-	if (!load_libqb(why, why_size))
+	if (!load_libqb(error, error_size))
 		return NULL;
 	active = allocate(1, sizeof *active);
 	active->epoll = epoll_create1(EPOLL_CLOEXEC);
@@ -805,7 +808,7 @@ void ipc_destroy(struct ipc *ipc)
 		ipc_close(ipc, ipc->services[0]->node);
 	close(ipc->epoll);
 	cpg_memory_destroy(ipc->memory);
-	free(ipc->given);
+	free(ipc->returned);
 	free(ipc->services);
 	free(ipc->watches);
 	free(ipc->ready);
@@ -821,16 +824,16 @@ int ipc_fd(const struct ipc *ipc)
 
 bool ipc_has_backlog(const struct ipc *ipc)
 {
-	return ipc->behind != 0;
+	return ipc->backlogged != 0;
 }
 
 #else /* built where libqb-dev is not installed */
 
-struct ipc *ipc_create(char *why, size_t why_size)
+struct ipc *ipc_create(char *error, size_t error_size)
 {
-	snprintf(why, why_size,
-		 "this votesim was built without libqb, which real programs need: install libqb-dev, and build it "
-		 "anew");
+	snprintf(error, error_size,
+		 "this votesim was built without libqb, which real programs need: install libqb-dev and rebuild "
+		 "votesim");
 	return NULL;
 }
 
@@ -839,13 +842,13 @@ void ipc_destroy(struct ipc *ipc)
 	(void)ipc;
 }
 
-bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *why, size_t why_size)
+bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *error, size_t error_size)
 {
 	(void)ipc;
 	(void)node;
 	(void)prefix;
-	(void)why;
-	(void)why_size;
+	(void)error;
+	(void)error_size;
 	return false;
 }
 

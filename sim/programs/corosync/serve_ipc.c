@@ -1,12 +1,12 @@
 /*
- * For tests: serves the nodes of a scenario to programs that are started by hand.
+ * Test tool: serves the IPC sockets of a scenario's nodes to programs that the test starts itself.
  *
  * usage: serve_ipc SCENARIO PREFIX
  *
- * The sockets of node N have the name of their service, with PREFIX, N and a dot before it. After each step, when the
- * cluster rests, it says so ("step 0") and serves; virtual time stands still. A line on standard input lets the story
- * go on. In the end it plays the run once more from what programs did, says whether the same came of it, and prints
- * what the judge has found, then the trace.
+ * The sockets of node N are named PREFIX, N, a dot and the service name. When the cluster has settled after a step,
+ * the tool prints "step 0" (and so on) and serves clients while virtual time stands still. A line on standard input
+ * continues the scenario. At the end it replays the run from the recorded inputs, and prints whether the result was
+ * the same, the checker's findings, and the trace.
  */
 #include <errno.h>
 #include <poll.h>
@@ -22,51 +22,51 @@
 #include "sim/stage/run.h"
 #include "sim/world/participant.h"
 
-#define BEHIND_MS 1 /* how often to look whether a program has read, when its channel was full */
+#define BACKLOG_POLL_MS 1 /* retry interval for events behind a full channel */
 
-struct serving {
-	struct inputs inputs; /* all that programs did */
-	XXH3_state_t *digest; /* of all that corosync said */
+struct ipc_server {
+	struct inputs inputs; /* recorded for the replay */
+	XXH3_state_t *digest; /* of all outputs */
 	struct ipc *ipc;
 	struct world *world;
 	const char *prefix;
-	uint32_t told; /* 1 + the last step that was told of */
-	uint32_t done; /* 1 + the last step that may end */
-	bool *stops;   /* by node: its programs are to end before its daemon does, and nobody waits for that here */
+	uint32_t announced; /* 1 + the last step that was printed */
+	uint32_t released;  /* 1 + the last step that may end */
+	bool *is_stopping;  /* per node: OUT_STOP was received, and is confirmed at once */
 };
 
-static _Noreturn void fail_serving(const char *why)
+static _Noreturn void fail(const char *error)
 {
-	fprintf(stderr, "serve_ipc: %s\n", why);
+	fprintf(stderr, "serve_ipc: %s\n", error);
 	exit(2);
 }
 
-/* ---- the world's outside ---- */
+/* ---- struct outside ---- */
 
-/* Has the step come to its end, but for what programs may do now? */
-static bool waits_for_clients(const struct serving *serving)
+/* Whether the step is complete, except for what clients may still do. */
+static bool waits_for_clients(const struct ipc_server *server)
 {
-	const struct script *script = &state_of(serving->world)->script;
-	const struct step *step = &serving->world->scenario->steps[script->step];
+	const struct script *script = &state_of(server->world)->script;
+	const struct step *step = &server->world->scenario->steps[script->step];
 
-	return script->phase == SCRIPT_DURING && script->step >= serving->done &&
-	       world_now_ns(serving->world) >= script->until_ns && world_at_rest(serving->world) &&
+	return script->phase == SCRIPT_DURING && script->step >= server->released &&
+	       world_now_ns(server->world) >= script->until_ns && world_at_rest(server->world) &&
 	       (step->verb != VERB_START || script->part == step->nodes.count);
 }
 
-static void tell_step(struct serving *serving)
+static void announce_step(struct ipc_server *server)
 {
-	uint32_t step = world_step(serving->world);
+	uint32_t step = world_step(server->world);
 
-	if (serving->told > step)
+	if (server->announced > step)
 		return;
-	serving->told = step + 1;
+	server->announced = step + 1;
 	printf("step %u\n", step);
 	fflush(stdout);
 }
 
-/* A byte at a time: what follows the line is for later. */
-static void read_line(void)
+/* Reads byte by byte, so as not to consume the next line. */
+static void skip_line(void)
 {
 	char byte = 0;
 	ssize_t count = 1;
@@ -75,75 +75,74 @@ static void read_line(void)
 		count = read(STDIN_FILENO, &byte, 1);
 }
 
-static bool next_stopped(struct serving *serving, struct incoming *input)
+static bool next_stopped(struct ipc_server *server, struct incoming *input)
 {
-	for (uint32_t node = 0; node < serving->world->node_count; node++) {
-		if (!serving->stops[node])
+	for (uint32_t node = 0; node < server->world->node_count; node++) {
+		if (!server->is_stopping[node])
 			continue;
-		serving->stops[node] = false;
+		server->is_stopping[node] = false;
 		*input = (struct incoming){.kind = IN_STOPPED, .node = node};
 		return true;
 	}
 	return false;
 }
 
-static bool next_served(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *input)
+static bool next_input(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input)
 {
-	struct serving *serving = ctx;
-	uint64_t now_ns = world_now_ns(serving->world);
+	struct ipc_server *server = ctx;
+	uint64_t now_ns = world_now_ns(server->world);
 
 	if (until_ns > now_ns)
 		return false;
-	while (!next_stopped(serving, input) && !ipc_next(serving->ipc, input)) {
-		struct pollfd wanted[] = {{.fd = ipc_fd(serving->ipc), .events = POLLIN},
-					  {.fd = STDIN_FILENO, .events = POLLIN}};
+	while (!next_stopped(server, input) && !ipc_next(server->ipc, input)) {
+		struct pollfd fds[] = {{.fd = ipc_fd(server->ipc), .events = POLLIN},
+				       {.fd = STDIN_FILENO, .events = POLLIN}};
 
-		if (!waits_for_clients(serving))
+		if (!waits_for_clients(server))
 			return false;
-		tell_step(serving);
-		if (poll(wanted, 2, ipc_has_backlog(serving->ipc) ? BEHIND_MS : -1) < 0 && errno != EINTR)
-			fail_serving("poll() fails");
-		if (!wanted[1].revents)
+		announce_step(server);
+		if (poll(fds, 2, ipc_has_backlog(server->ipc) ? BACKLOG_POLL_MS : -1) < 0 && errno != EINTR)
+			fail("poll() failed");
+		if (!fds[1].revents)
 			continue;
-		read_line();
-		serving->done = world_step(serving->world) + 1;
+		skip_line();
+		server->released = world_step(server->world) + 1;
 	}
 	input->time_ns = now_ns;
-	inputs_add(&serving->inputs, question, 0, input);
+	inputs_add(&server->inputs, query, 0, input);
 	return true;
 }
 
-static void open_node(struct serving *serving, uint32_t node)
+static void open_node(struct ipc_server *server, uint32_t node)
 {
-	char prefix[200], why[300];
+	char prefix[200], error[300];
 
-	snprintf(prefix, sizeof prefix, "%s%u.", serving->prefix, serving->world->scenario->nodes[node].nodeid);
-	if (!ipc_open(serving->ipc, node, prefix, why, sizeof why))
-		fail_serving(why);
+	snprintf(prefix, sizeof prefix, "%s%u.", server->prefix, server->world->scenario->nodes[node].nodeid);
+	if (!ipc_open(server->ipc, node, prefix, error, sizeof error))
+		fail(error);
 }
 
-/* What a node says of itself goes out in between, and to nobody here. */
-static void note_served(struct serving *serving, const struct outgoing *output)
+static void hash_output(struct ipc_server *server, const struct outgoing *output)
 {
 	const uint32_t head[] = {output->kind, output->node, output->service, output->connection, output->number};
 
-	XXH3_128bits_update(serving->digest, head, sizeof head);
-	XXH3_128bits_update(serving->digest, output->data, output->size);
+	XXH3_128bits_update(server->digest, head, sizeof head);
+	XXH3_128bits_update(server->digest, output->data, output->size);
 }
 
-static void put_served(void *ctx, const struct outgoing *output)
+static void send_output(void *ctx, const struct outgoing *output)
 {
-	struct serving *serving = ctx;
+	struct ipc_server *server = ctx;
 
-	note_served(serving, output);
+	hash_output(server, output);
 	if (output->kind == OUT_STOP)
-		serving->stops[output->node] = true;
+		server->is_stopping[output->node] = true;
 	else if (output->kind != OUT_NODE)
-		ipc_send(serving->ipc, output);
+		ipc_send(server->ipc, output);
 	else if (output->node_event == NODE_BOOTS)
-		open_node(serving, output->node);
+		open_node(server, output->node);
 	else if (output->node_event == NODE_DIES || output->node_event == NODE_LOSES_POWER)
-		ipc_close(serving->ipc, output->node);
+		ipc_close(server->ipc, output->node);
 }
 
 /* ---- the run ---- */
@@ -157,61 +156,62 @@ static void print_result(const struct run_result *result)
 	fwrite(result->trace, 1, result->trace_size, stdout);
 }
 
-/* With `outside`, or from what was kept. */
-static XXH128_hash_t play_served(const struct scenario *scenario, struct serving *serving, struct outside outside,
-				 struct run_result *result)
+/* Runs the scenario and returns the digest of its outputs. */
+static XXH128_hash_t run_and_hash(const struct scenario *scenario, struct ipc_server *server, struct outside outside,
+				  struct run_result *result)
 {
 	struct run_options options = {.trace = true};
 	struct run *run = run_begin(scenario, &options, result);
 
-	serving->world = run_stage(run)->world;
-	XXH3_128bits_reset(serving->digest);
-	world_open(serving->world, outside);
+	server->world = run_stage(run)->world;
+	XXH3_128bits_reset(server->digest);
+	world_open(server->world, outside);
 	while (run_advance(run))
 		;
 	run_end(run);
-	return XXH3_128bits_digest(serving->digest);
+	return XXH3_128bits_digest(server->digest);
 }
 
-static bool next_again(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *input)
+static bool next_replayed(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input)
 {
-	const struct serving *serving = ctx;
-	struct outside kept = inputs_outside(&serving->inputs);
+	const struct ipc_server *server = ctx;
+	struct outside recorded = inputs_outside(&server->inputs);
 
-	return kept.next(kept.ctx, question, until_ns, input);
+	return recorded.next(recorded.ctx, query, until_ns, input);
 }
 
-static void put_again(void *ctx, const struct outgoing *output)
+static void hash_replayed(void *ctx, const struct outgoing *output)
 {
-	note_served(ctx, output);
+	hash_output(ctx, output);
 }
 
 static void serve_scenario(const struct scenario *scenario, const char *prefix)
 {
-	char why[300];
-	struct serving serving = {.ipc = ipc_create(why, sizeof why),
-				  .prefix = prefix,
-				  .digest = XXH3_createState(),
-				  .stops = allocate(scenario->node_count, 1)};
-	struct run_result result, again;
-	XXH128_hash_t said, said_again;
+	char error[300];
+	struct ipc_server server = {.ipc = ipc_create(error, sizeof error),
+				    .prefix = prefix,
+				    .digest = XXH3_createState(),
+				    .is_stopping = allocate(scenario->node_count, 1)};
+	struct run_result result, replay;
+	XXH128_hash_t digest, replay_digest;
 
-	if (!serving.ipc)
-		fail_serving(why);
-	said = play_served(scenario, &serving,
-			   (struct outside){.ctx = &serving, .next = next_served, .send = put_served}, &result);
-	ipc_destroy(serving.ipc);
-	said_again = play_served(scenario, &serving,
-				 (struct outside){.ctx = &serving, .next = next_again, .send = put_again}, &again);
-	printf("played again: %s\n", XXH128_isEqual(said, said_again) && strcmp(result.hash, again.hash) == 0
-					     ? "the same"
-					     : "something else");
+	if (!server.ipc)
+		fail(error);
+	digest = run_and_hash(scenario, &server,
+			      (struct outside){.ctx = &server, .next = next_input, .send = send_output}, &result);
+	ipc_destroy(server.ipc);
+	replay_digest =
+		run_and_hash(scenario, &server,
+			     (struct outside){.ctx = &server, .next = next_replayed, .send = hash_replayed}, &replay);
+	printf("replay: %s\n", XXH128_isEqual(digest, replay_digest) && strcmp(result.hash, replay.hash) == 0
+				       ? "the same"
+				       : "different");
 	print_result(&result);
 	run_result_free(&result);
-	run_result_free(&again);
-	inputs_free(&serving.inputs);
-	free(serving.stops);
-	XXH3_freeState(serving.digest);
+	run_result_free(&replay);
+	inputs_free(&server.inputs);
+	free(server.is_stopping);
+	XXH3_freeState(server.digest);
 }
 
 int main(int argument_count, char **arguments)
@@ -219,10 +219,10 @@ int main(int argument_count, char **arguments)
 	struct collection collection;
 
 	if (argument_count != 3)
-		fail_serving("expected a scenario file and a prefix for the names of sockets");
+		fail("expected a scenario file and a prefix for the names of sockets");
 	collect(&collection, arguments + 1, 1, NULL);
 	if (collection.mistakes || collection.run_count != 1)
-		fail_serving("expected a file with one scenario");
+		fail("expected a file with one scenario");
 	serve_scenario(collection.runs[0], arguments[2]);
 	collection_free(&collection);
 	return 0;

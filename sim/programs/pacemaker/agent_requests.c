@@ -13,50 +13,50 @@
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/machine/node/node_name.h"
 
-#define CUT_NS 2000000000ull /* from a fencing agent's request until the power is gone */
+#define FENCING_DELAY_NS 2000000000ull /* from a fence request until it takes effect */
 #define WORDS_MAX 8u
-#define NOBODY UINT32_MAX
+#define NO_NODE UINT32_MAX
 
-struct agent_asking { /* one connection */
+struct agent_connection {
 	int fd;
-	uint32_t size; /* of what has come of its next line */
+	uint32_t size; /* bytes in `line` so far */
 	char line[AGENT_LINE_MAX];
 };
 
-struct power_cut { /* asked for, and on its way whatever becomes of who asked */
+struct pending_fencing { /* takes effect even if the requester dies */
 	uint64_t due_ns;
 	uint32_t node;
 	enum power power;
-	bool of_storage; /* and not of power */
-	uint32_t by;     /* node */
-	bool wakes;      /* a node that has crashed, too */
-	int fd;          /* -1: nobody waits for the answer */
+	bool is_fabric;     /* cuts storage, not power */
+	uint32_t by;        /* the requesting node */
+	bool boots_if_down; /* a reboot also starts a crashed node */
+	int fd;             /* -1: the requester is gone */
 };
 
-struct waiter { /* for a node that may go on, or may not */
+struct health_waiter { /* a pending health request */
 	int fd;
 	uint32_t node;
-	bool wants;
+	bool wants_healthy;
 	uint64_t due_ns; /* UINT64_MAX: never */
 };
 
-struct stored { /* a resource that keeps its data on storage that all nodes reach */
+struct storage_user { /* a resource that needs shared storage */
 	char *name;
-	bool *has_it; /* by node: it asked for its storage there */
+	bool *is_using; /* per node */
 };
 
 struct requests {
 	struct requests_plan plan;
-	bool *lacks_storage; /* by node */
-	struct stored *stored;
-	uint32_t stored_count;
+	bool *lacks_storage; /* per node */
+	struct storage_user *storage_users;
+	uint32_t storage_user_count;
 	int fd;
-	struct agent_asking **askers;
-	uint32_t asker_count, asker_room;
-	struct power_cut *cuts;
-	uint32_t cut_count, cut_room;
-	struct waiter *waiters;
-	uint32_t waiter_count, waiter_room;
+	struct agent_connection **connections;
+	uint32_t connection_count, connection_capacity;
+	struct pending_fencing *fencings;
+	uint32_t fencing_count, fencing_capacity;
+	struct health_waiter *waiters;
+	uint32_t waiter_count, waiter_capacity;
 	uint64_t now_ns;
 };
 
@@ -65,7 +65,7 @@ struct request_words {
 	char *word[WORDS_MAX];
 };
 
-static void answer_agent(int fd, const char *text)
+static void respond(int fd, const char *text)
 {
 	char line[AGENT_LINE_MAX];
 	int size = snprintf(line, sizeof line, "%s\n", text);
@@ -77,232 +77,239 @@ static void answer_agent(int fd, const char *text)
 static uint32_t find_node(const struct requests *requests, const char *name)
 {
 	const struct scenario *scenario = requests->plan.scenario;
-	char room[NODE_NAME_SIZE];
+	char buffer[NODE_NAME_SIZE];
 
 	for (uint32_t node = 0; node < scenario->node_count; node++)
-		if (strcmp(name_of_node(scenario, node, room), name) == 0)
+		if (strcmp(name_of_node(scenario, node, buffer), name) == 0)
 			return node;
-	return NOBODY;
+	return NO_NODE;
 }
 
 /* ---- resources ---- */
 
+/* The change to report when an action begins and ends. RESOURCE_FAILS under `begins` means none. */
 static const struct {
 	const char *action;
 	enum resource_deed begins, ends;
-} deeds[] = {
+} transitions[] = {
 	{"start", RESOURCE_STARTS, RESOURCE_RUNS},
-	{"migrate_from", RESOURCE_RUNS, RESOURCE_RUNS}, /* it serves on the way */
+	{"migrate_from", RESOURCE_RUNS, RESOURCE_RUNS}, /* a VM keeps serving during live migration */
 	{"stop", RESOURCE_FAILS, RESOURCE_STOPPED},
 	{"migrate_to", RESOURCE_FAILS, RESOURCE_STOPPED},
 	{"promote", RESOURCE_PROMOTES, RESOURCE_PROMOTED},
 	{"demote", RESOURCE_FAILS, RESOURCE_DEMOTED},
 };
 
-static void tell_deed(const struct requests *requests, uint32_t node, enum resource_deed deed, uint32_t copies,
-		      const char *text)
+static void emit_resource(const struct requests *requests, uint32_t node, enum resource_deed change,
+			  uint32_t instances, const char *text)
 {
-	requests->plan.tell(requests->plan.ctx, &(struct incoming){.kind = IN_RESOURCE,
+	requests->plan.emit(requests->plan.ctx, &(struct incoming){.kind = IN_RESOURCE,
 								   .node = node,
-								   .instances_max = copies,
-								   .resource_event = deed,
+								   .instances_max = instances,
+								   .resource_event = change,
 								   .data = text,
 								   .size = strlen(text)});
 }
 
 /* RESOURCE ACTION begins|ends STATUS */
-static void take_log(const struct requests *requests, uint32_t node, uint32_t copies, char *const *word)
+static void handle_log(const struct requests *requests, uint32_t node, uint32_t instances, char *const *word)
 {
 	const char *resource = word[0], *action = word[1];
 	bool begins = strcmp(word[2], "begins") == 0;
 	char failure[AGENT_LINE_MAX];
 
 	if (strcmp(action, "monitor") == 0) {
-		tell_deed(requests, node, RESOURCE_STOPPED, copies, resource);
+		emit_resource(requests, node, RESOURCE_STOPPED, instances, resource);
 		return;
 	}
 	if (!begins && strcmp(word[3], "0") != 0) {
 		snprintf(failure, sizeof failure, "%s %s", resource, action);
 		if (strcmp(action, "migrate_from") == 0)
-			tell_deed(requests, node, RESOURCE_STOPPED, copies, resource);
-		tell_deed(requests, node, RESOURCE_FAILS, copies, failure);
+			emit_resource(requests, node, RESOURCE_STOPPED, instances, resource);
+		emit_resource(requests, node, RESOURCE_FAILS, instances, failure);
 		return;
 	}
-	for (size_t i = 0; i < sizeof deeds / sizeof *deeds; i++)
-		if (strcmp(deeds[i].action, action) == 0 && (!begins || deeds[i].begins != RESOURCE_FAILS))
-			tell_deed(requests, node, begins ? deeds[i].begins : deeds[i].ends, copies, resource);
+	for (size_t i = 0; i < sizeof transitions / sizeof *transitions; i++)
+		if (strcmp(transitions[i].action, action) == 0 &&
+		    (!begins || transitions[i].begins != RESOURCE_FAILS))
+			emit_resource(requests, node, begins ? transitions[i].begins : transitions[i].ends, instances,
+				      resource);
 }
 
 /* ---- storage ---- */
 
-static struct stored *find_stored(struct requests *requests, const char *name)
+static struct storage_user *find_storage_user(struct requests *requests, const char *name)
 {
-	for (uint32_t i = 0; i < requests->stored_count; i++)
-		if (strcmp(requests->stored[i].name, name) == 0)
-			return &requests->stored[i];
-	requests->stored = doubled(requests->stored, requests->stored_count, sizeof *requests->stored);
-	requests->stored[requests->stored_count] =
-		(struct stored){text_copy(name), allocate(requests->plan.scenario->node_count, sizeof(bool))};
-	return &requests->stored[requests->stored_count++];
+	for (uint32_t i = 0; i < requests->storage_user_count; i++)
+		if (strcmp(requests->storage_users[i].name, name) == 0)
+			return &requests->storage_users[i];
+	requests->storage_users =
+		doubled(requests->storage_users, requests->storage_user_count, sizeof *requests->storage_users);
+	requests->storage_users[requests->storage_user_count] =
+		(struct storage_user){text_copy(name), allocate(requests->plan.scenario->node_count, sizeof(bool))};
+	return &requests->storage_users[requests->storage_user_count++];
 }
 
-static void answer_storage(struct requests *requests, int fd, uint32_t node, const char *resource)
+static void handle_storage(struct requests *requests, int fd, uint32_t node, const char *resource)
 {
-	find_stored(requests, resource)->has_it[node] = !requests->lacks_storage[node];
-	answer_agent(fd, requests->lacks_storage[node] ? "no" : "yes");
+	find_storage_user(requests, resource)->is_using[node] = !requests->lacks_storage[node];
+	respond(fd, requests->lacks_storage[node] ? "no" : "yes");
 }
 
-/* What needs it dies with it: its agent notices later. Of two nodes that cut each other off the first one wins. */
-static void cut_storage(struct requests *requests, const struct power_cut *cut)
+/*
+ * Resources that need the storage die now; their agents notice later. If two nodes fence each other, the first wins.
+ */
+static void fence_storage(struct requests *requests, const struct pending_fencing *fencing)
 {
-	if (cut->by != cut->node && requests->lacks_storage[cut->by]) {
-		answer_agent(cut->fd, "failed this node has been cut off the storage itself");
+	if (fencing->by != fencing->node && requests->lacks_storage[fencing->by]) {
+		respond(fencing->fd, "failed this node has been cut off the storage itself");
 		return;
 	}
-	requests->lacks_storage[cut->node] = cut->power != POWER_ON;
-	for (uint32_t i = 0; cut->power != POWER_ON && i < requests->stored_count; i++) {
-		if (requests->stored[i].has_it[cut->node])
-			tell_deed(requests, cut->node, RESOURCE_STOPPED, 1, requests->stored[i].name);
-		requests->stored[i].has_it[cut->node] = false;
+	requests->lacks_storage[fencing->node] = fencing->power != POWER_ON;
+	for (uint32_t i = 0; fencing->power != POWER_ON && i < requests->storage_user_count; i++) {
+		if (requests->storage_users[i].is_using[fencing->node])
+			emit_resource(requests, fencing->node, RESOURCE_STOPPED, 1, requests->storage_users[i].name);
+		requests->storage_users[i].is_using[fencing->node] = false;
 	}
-	answer_agent(cut->fd, "ok");
+	respond(fencing->fd, "ok");
 }
 
-static const char *data_of(const struct facts *facts, const char *resource, uint32_t node)
+static const char *data_state(const struct facts *facts, const char *resource, uint32_t node)
 {
 	uint32_t primary = facts_last_primary(facts, resource);
 
-	if (facts_is_older(facts, resource, node))
+	if (facts_has_stale_data(facts, resource, node))
 		return "older";
-	return primary == NOBODY ? "unused" : primary == node ? "primary" : "newest";
+	return primary == NO_NODE ? "unused" : primary == node ? "primary" : "newest";
 }
 
-/* ---- power ---- */
+/* ---- fencing ---- */
 
-static void list_nodes(const struct requests *requests, int fd)
+static void handle_nodes(const struct requests *requests, int fd)
 {
 	const struct scenario *scenario = requests->plan.scenario;
-	char text[AGENT_LINE_MAX] = "", room[NODE_NAME_SIZE];
+	char text[AGENT_LINE_MAX] = "", buffer[NODE_NAME_SIZE];
 	size_t size = 0;
 
 	for (uint32_t node = 0; node < scenario->node_count && size < sizeof text; node++)
 		size += (size_t)snprintf(text + size, sizeof text - size, "%s%s", node ? " " : "",
-					 name_of_node(scenario, node, room));
-	answer_agent(fd, text);
+					 name_of_node(scenario, node, buffer));
+	respond(fd, text);
 }
 
-static void plan_cut(struct requests *requests, struct power_cut cut)
+static void schedule_fencing(struct requests *requests, struct pending_fencing fencing)
 {
-	cut.due_ns = requests->now_ns + CUT_NS;
-	requests->cuts =
-		grown_memory(requests->cuts, requests->cut_count, &requests->cut_room, sizeof *requests->cuts);
-	requests->cuts[requests->cut_count++] = cut;
+	fencing.due_ns = requests->now_ns + FENCING_DELAY_NS;
+	requests->fencings = grown_memory(requests->fencings, requests->fencing_count, &requests->fencing_capacity,
+					  sizeof *requests->fencings);
+	requests->fencings[requests->fencing_count++] = fencing;
 }
 
 /* AGENT POWER ACTION VICTIM */
-static void fence_as_asked(struct requests *requests, int fd, uint32_t node, char *const *word)
+static void handle_fence(struct requests *requests, int fd, uint32_t node, char *const *word)
 {
 	const char *action = word[2];
 	uint32_t victim = find_node(requests, word[3]);
-	bool is_on = victim != NOBODY && requests->plan.has_power(requests->plan.ctx, victim);
-	bool has_mains = victim != NOBODY && facts_has_mains(requests->plan.facts, victim);
+	bool is_on = victim != NO_NODE && requests->plan.has_power(requests->plan.ctx, victim);
+	bool has_mains = victim != NO_NODE && facts_has_mains(requests->plan.facts, victim);
 
 	bool is_fabric = strcmp(word[1], "fabric") == 0;
 
 	if (strcmp(action, "monitor") == 0)
-		answer_agent(fd, "ok");
-	else if (victim == NOBODY)
-		answer_agent(fd, "failed there is no such node");
+		respond(fd, "ok");
+	else if (victim == NO_NODE)
+		respond(fd, "failed there is no such node");
 	else if (strcmp(word[1], "node") == 0 && !has_mains)
-		answer_agent(fd, "failed the device has no power");
+		respond(fd, "failed the device has no power");
 	else if (strcmp(action, "status") == 0)
-		answer_agent(fd, is_fabric ? requests->lacks_storage[victim] ? "off" : "on" : is_on ? "on" : "off");
+		respond(fd, is_fabric ? requests->lacks_storage[victim] ? "off" : "on" : is_on ? "on" : "off");
 	else if (is_fabric && victim != node && requests->lacks_storage[node])
-		answer_agent(fd, "failed this node has been cut off the storage itself");
+		respond(fd, "failed this node has been cut off the storage itself");
 	else
-		plan_cut(requests,
-			 (struct power_cut){.node = victim,
-					    .by = node,
-					    .power = strcmp(action, "on") == 0    ? POWER_ON
-						     : strcmp(action, "off") == 0 ? POWER_OFF
-										  : POWER_CYCLE,
-					    .of_storage = is_fabric,
-					    .wakes = has_mains && requests->plan.scenario->pacemaker->stub_agents,
-					    .fd = fd});
+		schedule_fencing(requests, (struct pending_fencing){
+						   .node = victim,
+						   .by = node,
+						   .power = strcmp(action, "on") == 0    ? POWER_ON
+							    : strcmp(action, "off") == 0 ? POWER_OFF
+											 : POWER_CYCLE,
+						   .is_fabric = is_fabric,
+						   .boots_if_down = has_mains &&
+								    requests->plan.scenario->pacemaker->stub_agents,
+						   .fd = fd});
 }
 
-static bool cut_next(struct requests *requests)
+static bool complete_next_fencing(struct requests *requests)
 {
-	for (uint32_t i = 0; i < requests->cut_count; i++) {
-		struct power_cut cut = requests->cuts[i];
+	for (uint32_t i = 0; i < requests->fencing_count; i++) {
+		struct pending_fencing fencing = requests->fencings[i];
 
-		if (cut.due_ns > requests->now_ns)
+		if (fencing.due_ns > requests->now_ns)
 			continue;
-		memmove(&requests->cuts[i], &requests->cuts[i + 1],
-			(--requests->cut_count - i) * sizeof *requests->cuts);
-		if (cut.of_storage) {
-			cut_storage(requests, &cut);
+		memmove(&requests->fencings[i], &requests->fencings[i + 1],
+			(--requests->fencing_count - i) * sizeof *requests->fencings);
+		if (fencing.is_fabric) {
+			fence_storage(requests, &fencing);
 			return true;
 		}
-		requests->plan.tell(requests->plan.ctx,
+		requests->plan.emit(requests->plan.ctx,
 				    &(struct incoming){.kind = IN_POWER,
-						       .node = cut.node,
-						       .reboot_mode = cut.wakes ? REBOOT_ALWAYS : 0,
-						       .requester_plus_one = 1 + cut.by,
-						       .power = cut.power});
-		answer_agent(cut.fd, "ok");
+						       .node = fencing.node,
+						       .reboot_mode = fencing.boots_if_down ? REBOOT_ALWAYS : 0,
+						       .requester_plus_one = 1 + fencing.by,
+						       .power = fencing.power});
+		respond(fencing.fd, "ok");
 		return true;
 	}
 	return false;
 }
 
-uint64_t requests_due_ns(const struct requests *requests)
+uint64_t requests_deadline_ns(const struct requests *requests)
 {
 	uint64_t due_ns = UINT64_MAX;
 
-	for (uint32_t i = 0; i < requests->cut_count; i++)
-		if (requests->cuts[i].due_ns < due_ns)
-			due_ns = requests->cuts[i].due_ns;
+	for (uint32_t i = 0; i < requests->fencing_count; i++)
+		if (requests->fencings[i].due_ns < due_ns)
+			due_ns = requests->fencings[i].due_ns;
 	for (uint32_t i = 0; i < requests->waiter_count; i++)
 		if (requests->waiters[i].due_ns < due_ns)
 			due_ns = requests->waiters[i].due_ns;
 	return due_ns;
 }
 
-/* ---- may a node go on? ---- */
+/* ---- health, for sbd ---- */
 
 /* yes|no SECONDS */
-static void wait_for_health(struct requests *requests, int fd, uint32_t node, char *const *word)
+static void handle_health(struct requests *requests, int fd, uint32_t node, char *const *word)
 {
 	uint64_t wait_ns = strtoull(word[1], NULL, 10) * 1000000000u;
 
-	requests->waiters = grown_memory(requests->waiters, requests->waiter_count, &requests->waiter_room,
+	requests->waiters = grown_memory(requests->waiters, requests->waiter_count, &requests->waiter_capacity,
 					 sizeof *requests->waiters);
-	requests->waiters[requests->waiter_count++] = (struct waiter){
+	requests->waiters[requests->waiter_count++] = (struct health_waiter){
 		fd, node, strcmp(word[0], "yes") == 0, wait_ns ? requests->now_ns + wait_ns : UINT64_MAX};
 }
 
-static bool answer_waiter(struct requests *requests)
+static bool release_next_waiter(struct requests *requests)
 {
 	for (uint32_t i = 0; i < requests->waiter_count; i++) {
-		struct waiter waiter = requests->waiters[i];
-		bool is_sound = facts_is_sound(requests->plan.facts, waiter.node);
-		bool is_known = is_sound || facts_is_unsound(requests->plan.facts, waiter.node);
+		struct health_waiter waiter = requests->waiters[i];
+		bool is_healthy = facts_is_healthy(requests->plan.facts, waiter.node);
+		bool is_known = is_healthy || facts_is_unhealthy(requests->plan.facts, waiter.node);
 
-		if ((!is_known || is_sound != waiter.wants) && waiter.due_ns > requests->now_ns)
+		if ((!is_known || is_healthy != waiter.wants_healthy) && waiter.due_ns > requests->now_ns)
 			continue;
 		requests->waiters[i] = requests->waiters[--requests->waiter_count];
-		answer_agent(waiter.fd, is_sound || !is_known ? "yes" : "no");
+		respond(waiter.fd, is_healthy || !is_known ? "yes" : "no");
 		return true;
 	}
 	return false;
 }
 
-/* ---- lines ---- */
+/* ---- dispatch ---- */
 
 static const struct {
 	const char *name;
-	uint32_t words; /* with the name */
+	uint32_t words; /* including the name */
 } kinds[] = {{"log", 8},   {"nodes", 2}, {"fence", 6},  {"reset", 2},
 	     {"reach", 3}, {"data", 3},  {"health", 4}, {"storage", 3}};
 
@@ -314,115 +321,117 @@ static bool is_request(const struct request_words *words, const char *name)
 	return false;
 }
 
-static void take_line(struct requests *requests, int fd, char *line)
+static void handle_request(struct requests *requests, int fd, char *line)
 {
 	struct request_words words = {0};
 	uint32_t node;
 
 	for (char *rest = line, *word; words.count < WORDS_MAX && (word = strtok_r(rest, " ", &rest));)
 		words.word[words.count++] = word;
-	node = words.count > 1 ? find_node(requests, words.word[is_request(&words, "log") ? 3 : 1]) : NOBODY;
-	if (node == NOBODY) {
-		answer_agent(fd, "failed there is no such node");
+	node = words.count > 1 ? find_node(requests, words.word[is_request(&words, "log") ? 3 : 1]) : NO_NODE;
+	if (node == NO_NODE) {
+		respond(fd, "failed there is no such node");
 	} else if (is_request(&words, "log")) {
-		take_log(requests, node, (uint32_t)strtoul(words.word[2], NULL, 10), words.word + 4);
-		answer_agent(fd, "ok");
+		handle_log(requests, node, (uint32_t)strtoul(words.word[2], NULL, 10), words.word + 4);
+		respond(fd, "ok");
 	} else if (is_request(&words, "nodes")) {
-		list_nodes(requests, fd);
+		handle_nodes(requests, fd);
 	} else if (is_request(&words, "fence")) {
-		fence_as_asked(requests, fd, node, words.word + 2);
+		handle_fence(requests, fd, node, words.word + 2);
 	} else if (is_request(&words, "reset")) {
-		requests->plan.tell(requests->plan.ctx, &(struct incoming){.kind = IN_POWER,
+		requests->plan.emit(requests->plan.ctx, &(struct incoming){.kind = IN_POWER,
 									   .node = node,
 									   .reboot_mode = REBOOT_ALWAYS,
 									   .power = POWER_CYCLE});
-		answer_agent(fd, "ok");
+		respond(fd, "ok");
 	} else if (is_request(&words, "reach")) {
-		answer_agent(fd, "yes");
+		respond(fd, "yes");
 	} else if (is_request(&words, "data")) {
-		answer_agent(fd, data_of(requests->plan.facts, words.word[2], node));
+		respond(fd, data_state(requests->plan.facts, words.word[2], node));
 	} else if (is_request(&words, "storage")) {
-		answer_storage(requests, fd, node, words.word[2]);
+		handle_storage(requests, fd, node, words.word[2]);
 	} else if (is_request(&words, "health")) {
-		wait_for_health(requests, fd, node, words.word + 2);
+		handle_health(requests, fd, node, words.word + 2);
 	} else {
-		answer_agent(fd, "failed there is no such request");
+		respond(fd, "failed there is no such request");
 	}
 }
 
 /* ---- connections ---- */
 
-static bool take_askers(struct requests *requests)
+static bool accept_connections(struct requests *requests)
 {
-	bool is_any = false;
+	bool progress = false;
 	int fd;
 
 	while ((fd = accept4(requests->fd, NULL, NULL, SOCK_CLOEXEC | SOCK_NONBLOCK)) >= 0) {
-		struct agent_asking *asker = allocate(1, sizeof *asker);
+		struct agent_connection *connection = allocate(1, sizeof *connection);
 
-		asker->fd = fd;
-		requests->askers = grown_memory(requests->askers, requests->asker_count, &requests->asker_room,
-						sizeof(struct agent_asking *));
-		requests->askers[requests->asker_count++] = asker;
-		is_any = true;
+		connection->fd = fd;
+		requests->connections =
+			grown_memory(requests->connections, requests->connection_count,
+				     &requests->connection_capacity, sizeof(struct agent_connection *));
+		requests->connections[requests->connection_count++] = connection;
+		progress = true;
 	}
-	return is_any;
+	return progress;
 }
 
-static void forget_request(struct requests *requests, uint32_t number)
+static void close_connection(struct requests *requests, uint32_t number)
 {
-	struct agent_asking *asker = requests->askers[number];
+	struct agent_connection *connection = requests->connections[number];
 
-	for (uint32_t i = 0; i < requests->cut_count; i++)
-		if (requests->cuts[i].fd == asker->fd)
-			requests->cuts[i].fd = -1;
+	for (uint32_t i = 0; i < requests->fencing_count; i++)
+		if (requests->fencings[i].fd == connection->fd)
+			requests->fencings[i].fd = -1;
 	for (uint32_t i = requests->waiter_count; i-- > 0;)
-		if (requests->waiters[i].fd == asker->fd)
+		if (requests->waiters[i].fd == connection->fd)
 			requests->waiters[i] = requests->waiters[--requests->waiter_count];
-	close(asker->fd);
-	free(asker);
-	memmove(&requests->askers[number], &requests->askers[number + 1],
-		(--requests->asker_count - number) * sizeof(struct agent_asking *));
+	close(connection->fd);
+	free(connection);
+	memmove(&requests->connections[number], &requests->connections[number + 1],
+		(--requests->connection_count - number) * sizeof(struct agent_connection *));
 }
 
-/* False: it has gone. */
-static bool read_asker(struct requests *requests, struct agent_asking *asker, bool *is_any)
+/* Returns false if the connection must be closed. */
+static bool read_connection(struct requests *requests, struct agent_connection *connection, bool *progress)
 {
 	ssize_t got;
 
-	while ((got = recv(asker->fd, asker->line + asker->size, sizeof asker->line - 1 - asker->size, 0)) > 0) {
+	while ((got = recv(connection->fd, connection->line + connection->size,
+			   sizeof connection->line - 1 - connection->size, 0)) > 0) {
 		char *end;
 
-		*is_any = true;
-		asker->size += (uint32_t)got;
-		asker->line[asker->size] = '\0';
-		while ((end = strchr(asker->line, '\n'))) {
+		*progress = true;
+		connection->size += (uint32_t)got;
+		connection->line[connection->size] = '\0';
+		while ((end = strchr(connection->line, '\n'))) {
 			*end = '\0';
-			take_line(requests, asker->fd, asker->line);
-			asker->size -= (uint32_t)(end + 1 - asker->line);
-			memmove(asker->line, end + 1, asker->size + 1);
+			handle_request(requests, connection->fd, connection->line);
+			connection->size -= (uint32_t)(end + 1 - connection->line);
+			memmove(connection->line, end + 1, connection->size + 1);
 		}
-		if (asker->size == sizeof asker->line - 1)
+		if (connection->size == sizeof connection->line - 1)
 			return false;
 	}
 	return got < 0 && (errno == EAGAIN || errno == EINTR);
 }
 
-bool requests_answer(struct requests *requests, uint64_t now_ns)
+bool requests_serve(struct requests *requests, uint64_t now_ns)
 {
-	bool is_any;
+	bool progress;
 
 	requests->now_ns = now_ns;
-	is_any = cut_next(requests);
-	is_any |= answer_waiter(requests);
-	is_any |= take_askers(requests);
-	for (uint32_t i = 0; i < requests->asker_count;) {
-		if (read_asker(requests, requests->askers[i], &is_any))
+	progress = complete_next_fencing(requests);
+	progress |= release_next_waiter(requests);
+	progress |= accept_connections(requests);
+	for (uint32_t i = 0; i < requests->connection_count;) {
+		if (read_connection(requests, requests->connections[i], &progress))
 			i++;
 		else
-			forget_request(requests, i);
+			close_connection(requests, i);
 	}
-	return is_any;
+	return progress;
 }
 
 struct requests *requests_open(const struct requests_plan *plan)
@@ -448,17 +457,17 @@ void requests_close(struct requests *requests)
 {
 	if (!requests)
 		return;
-	while (requests->asker_count)
-		forget_request(requests, requests->asker_count - 1);
+	while (requests->connection_count)
+		close_connection(requests, requests->connection_count - 1);
 	close(requests->fd);
-	for (uint32_t i = 0; i < requests->stored_count; i++) {
-		free(requests->stored[i].name);
-		free(requests->stored[i].has_it);
+	for (uint32_t i = 0; i < requests->storage_user_count; i++) {
+		free(requests->storage_users[i].name);
+		free(requests->storage_users[i].is_using);
 	}
-	free(requests->stored);
+	free(requests->storage_users);
 	free(requests->lacks_storage);
-	free(requests->askers);
-	free(requests->cuts);
+	free(requests->connections);
+	free(requests->fencings);
 	free(requests->waiters);
 	free(requests);
 }

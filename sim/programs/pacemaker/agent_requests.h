@@ -1,5 +1,7 @@
-/* What agents on the nodes ask of votesim (sim/programs/agent/agent_protocol.h): it becomes known where resources run, and who is
- * fenced. */
+/*
+ * The server side of sim/programs/agent/agent_protocol.h. Turns requests into inputs for the world: where resources
+ * run, and which nodes are fenced.
+ */
 #ifndef SIM_PROGRAMS_PACEMAKER_AGENT_REQUESTS_H
 #define SIM_PROGRAMS_PACEMAKER_AGENT_REQUESTS_H
 
@@ -17,16 +19,16 @@ struct requests_plan {
 	const struct facts *facts;
 	const char *path; /* of the socket */
 	bool (*has_power)(void *ctx, uint32_t node);
-	void (*tell)(void *ctx, const struct incoming *incoming);
+	void (*emit)(void *ctx, const struct incoming *incoming);
 	void *ctx;
 };
 
-/* NULL: errno. */
+/* Returns NULL with errno set on failure. */
 struct requests *requests_open(const struct requests_plan *plan);
 void requests_close(struct requests *requests);
-/* Answers what was asked, as far as it is time. True: there was something. */
-bool requests_answer(struct requests *requests, uint64_t now_ns);
-/* When the next cut of power comes that was asked for. */
-uint64_t requests_due_ns(const struct requests *requests);
+/* Reads new requests, and sends the responses that are due. Returns whether it did anything. */
+bool requests_serve(struct requests *requests, uint64_t now_ns);
+/* When the next fencing action takes effect, or a health request times out. */
+uint64_t requests_deadline_ns(const struct requests *requests);
 
 #endif

@@ -12,16 +12,16 @@ enum quorum { QUORUM_UNKNOWN, QUORUM_YES, QUORUM_NO };
 struct known_resource {
 	char *name;
 	struct copies *copies;
-	uint32_t primary; /* the last one; UINT32_MAX: none yet */
+	uint32_t primary; /* last promoted there; UINT32_MAX: never */
 };
 
 struct facts {
 	const struct scenario *scenario;
-	enum quorum *quorum; /* by node, as the next one */
+	enum quorum *quorum; /* per node, like the next two */
 	bool *has_mains;
-	bool *is_condemned; /* it is to reset itself */
+	bool *must_self_fence;
 	uint32_t resource_count;
-	struct known_resource *resources; /* that agents have told of */
+	struct known_resource *resources; /* those that agents have reported */
 };
 
 struct facts *facts_new(const struct scenario *scenario)
@@ -31,7 +31,7 @@ struct facts *facts_new(const struct scenario *scenario)
 	facts->scenario = scenario;
 	facts->quorum = allocate(scenario->node_count, sizeof *facts->quorum);
 	facts->has_mains = allocate(scenario->node_count, sizeof *facts->has_mains);
-	facts->is_condemned = allocate(scenario->node_count, sizeof *facts->is_condemned);
+	facts->must_self_fence = allocate(scenario->node_count, sizeof *facts->must_self_fence);
 	for (uint32_t i = 0; i < scenario->node_count; i++)
 		facts->has_mains[i] = true;
 	return facts;
@@ -48,11 +48,11 @@ void facts_free(struct facts *facts)
 	free(facts->resources);
 	free(facts->quorum);
 	free(facts->has_mains);
-	free(facts->is_condemned);
+	free(facts->must_self_fence);
 	free(facts);
 }
 
-static void see_step(struct facts *facts, const struct step *step)
+static void on_step(struct facts *facts, const struct step *step)
 {
 	if (step->verb != VERB_CRASH || step->nodes.count < facts->scenario->node_count)
 		return;
@@ -60,33 +60,37 @@ static void see_step(struct facts *facts, const struct step *step)
 		facts->has_mains[i] = false;
 }
 
-static const char *after(const char *text, const char *words)
+static const char *text_after(const char *text, const char *prefix)
 {
-	const char *at = strstr(text, words);
+	const char *at = strstr(text, prefix);
 
-	return at ? at + strlen(words) : NULL;
+	return at ? at + strlen(prefix) : NULL;
 }
 
-/* "Waiting 10s for NODE to self-fence": with the same CIB the node itself knows. "pacemakerd has ended with status 100" */
-static void see_log(struct facts *facts, const struct world_view *view, const struct observation *observation)
+/*
+ * Looks for "pacemakerd has ended with status 100", and for "Waiting 10s for NODE to self-fence", which NODE also
+ * knows if it is reachable and so has the same CIB.
+ */
+static void on_log(struct facts *facts, const struct world_view *view, const struct observation *observation)
 {
-	const char *status = after(observation->text, "pacemakerd has ended with status ");
-	const char *waits = after(observation->text, "Waiting "), *name = waits ? after(waits, " for ") : NULL;
+	const char *status = text_after(observation->text, "pacemakerd has ended with status ");
+	const char *waits = text_after(observation->text, "Waiting "),
+		   *name = waits ? text_after(waits, " for ") : NULL;
 	const char *end = name ? strstr(name, " to self-fence") : NULL;
-	char room[NODE_NAME_SIZE];
+	char buffer[NODE_NAME_SIZE];
 
 	if (status && strcmp(status, "0") != 0)
-		facts->is_condemned[observation->node] = true;
+		facts->must_self_fence[observation->node] = true;
 	for (uint32_t node = 0; end && node < facts->scenario->node_count; node++) {
-		const char *other = name_of_node(facts->scenario, node, room);
+		const char *other = name_of_node(facts->scenario, node, buffer);
 
 		if (strlen(other) == (size_t)(end - name) && strncmp(other, name, (size_t)(end - name)) == 0 &&
 		    view->reaches(view->world, observation->node, node))
-			facts->is_condemned[node] = true;
+			facts->must_self_fence[node] = true;
 	}
 }
 
-/* NULL: no agent has told of it yet. */
+/* NULL if no agent has reported it yet. */
 static struct known_resource *find_resource(const struct facts *facts, const char *resource)
 {
 	for (uint32_t i = 0; i < facts->resource_count; i++)
@@ -95,7 +99,7 @@ static struct known_resource *find_resource(const struct facts *facts, const cha
 	return NULL;
 }
 
-static void meet_resource(struct facts *facts, const struct world_view *view, const char *name)
+static void add_resource(struct facts *facts, const struct world_view *view, const char *name)
 {
 	struct copies *copies = allocate(1, copies_size(facts->scenario->node_count));
 
@@ -105,33 +109,34 @@ static void meet_resource(struct facts *facts, const struct world_view *view, co
 	facts->resources[facts->resource_count++] = (struct known_resource){text_copy(name), copies, UINT32_MAX};
 }
 
-static void see_copies(struct facts *facts, const struct world_view *view, const struct observation *observation)
+static void update_resources(struct facts *facts, const struct world_view *view,
+			     const struct observation *observation)
 {
 	if (observation->kind == OBSERVE_RESOURCE && observation->number != RESOURCE_FAILS &&
 	    !find_resource(facts, observation->text))
-		meet_resource(facts, view, observation->text);
+		add_resource(facts, view, observation->text);
 	for (uint32_t i = 0; i < facts->resource_count; i++)
 		copies_observe(facts->resources[i].copies, facts->resources[i].name, view, observation);
 	if (observation->kind == OBSERVE_RESOURCE && observation->number == RESOURCE_PROMOTED)
 		find_resource(facts, observation->text)->primary = observation->node;
 }
 
-void facts_see(struct facts *facts, const struct world_view *view, const struct observation *observation)
+void facts_observe(struct facts *facts, const struct world_view *view, const struct observation *observation)
 {
 	switch (observation->kind) {
 	case OBSERVE_STEP_BEGIN:
-		see_step(facts, &facts->scenario->steps[observation->step]);
+		on_step(facts, &facts->scenario->steps[observation->step]);
 		break;
 	case OBSERVE_NODE_UP:
 		facts->has_mains[observation->node] = true;
-		facts->is_condemned[observation->node] = false;
+		facts->must_self_fence[observation->node] = false;
 		break;
 	case OBSERVE_LOG:
-		see_log(facts, view, observation);
+		on_log(facts, view, observation);
 		break;
 	case OBSERVE_NODE_DOWN:
 		facts->quorum[observation->node] = QUORUM_UNKNOWN;
-		facts->is_condemned[observation->node] |= observation->number != DOWN_STOP;
+		facts->must_self_fence[observation->node] |= observation->number != DOWN_STOP;
 		break;
 	case OBSERVE_PRIMARY:
 		facts->quorum[observation->node] = observation->number ? QUORUM_YES : QUORUM_NO;
@@ -139,17 +144,17 @@ void facts_see(struct facts *facts, const struct world_view *view, const struct 
 	default:
 		break;
 	}
-	see_copies(facts, view, observation);
+	update_resources(facts, view, observation);
 }
 
-bool facts_is_sound(const struct facts *facts, uint32_t node)
+bool facts_is_healthy(const struct facts *facts, uint32_t node)
 {
-	return facts->quorum[node] == QUORUM_YES && !facts->is_condemned[node];
+	return facts->quorum[node] == QUORUM_YES && !facts->must_self_fence[node];
 }
 
-bool facts_is_unsound(const struct facts *facts, uint32_t node)
+bool facts_is_unhealthy(const struct facts *facts, uint32_t node)
 {
-	return facts->quorum[node] == QUORUM_NO || facts->is_condemned[node];
+	return facts->quorum[node] == QUORUM_NO || facts->must_self_fence[node];
 }
 
 bool facts_has_mains(const struct facts *facts, uint32_t node)
@@ -157,7 +162,7 @@ bool facts_has_mains(const struct facts *facts, uint32_t node)
 	return facts->has_mains[node];
 }
 
-bool facts_is_older(const struct facts *facts, const char *resource, uint32_t node)
+bool facts_has_stale_data(const struct facts *facts, const char *resource, uint32_t node)
 {
 	const struct known_resource *known = find_resource(facts, resource);
 

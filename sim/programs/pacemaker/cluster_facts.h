@@ -1,4 +1,4 @@
-/* What is true of the cluster, for stand-ins that ask: seen from outside the nodes. */
+/* The true state of the cluster, from which requests of stub agents are answered. */
 #ifndef SIM_PROGRAMS_PACEMAKER_CLUSTER_FACTS_H
 #define SIM_PROGRAMS_PACEMAKER_CLUSTER_FACTS_H
 
@@ -8,17 +8,19 @@ struct facts;
 
 struct facts *facts_new(const struct scenario *scenario);
 void facts_free(struct facts *facts);
-void facts_see(struct facts *facts, const struct world_view *view, const struct observation *observation);
+void facts_observe(struct facts *facts, const struct world_view *view, const struct observation *observation);
 
-/* What sbd asks: may the node go on? It has quorum, its Pacemaker has not failed, and none that it hears waits for it to reset
- * itself. Before its corosync says anything neither is true. */
-bool facts_is_sound(const struct facts *facts, uint32_t node);
-bool facts_is_unsound(const struct facts *facts, uint32_t node);
-/* One step that ends all nodes takes the electricity, too, until each is started again. */
+/*
+ * For sbd: a node is healthy if it is quorate, its Pacemaker has not failed, and no reachable peer is waiting for it
+ * to self-fence. Until corosync first reports quorum, it may be neither healthy nor unhealthy.
+ */
+bool facts_is_healthy(const struct facts *facts, uint32_t node);
+bool facts_is_unhealthy(const struct facts *facts, uint32_t node);
+/* A step that crashes all nodes is a power outage: each node lacks mains power until it is started again. */
 bool facts_has_mains(const struct facts *facts, uint32_t node);
-/* Has a node in reach newer data of this promotable resource? */
-bool facts_is_older(const struct facts *facts, const char *resource, uint32_t node);
-/* The node that promoted it last; UINT32_MAX: none has. */
+/* Whether a reachable node has newer data for this promotable resource. */
+bool facts_has_stale_data(const struct facts *facts, const char *resource, uint32_t node);
+/* The node on which it was last promoted, or UINT32_MAX. */
 uint32_t facts_last_primary(const struct facts *facts, const char *resource);
 
 #endif

@@ -14,141 +14,141 @@
 
 #define BYTES_MAX (64u << 20)
 
-struct disk_cib_making {
+struct cib_builder {
 	struct reading reading;
 	const struct scenario *scenario;
 	const char *path;
-	struct disk_cib *disk;
+	struct initial_cib *initial;
 };
 
-static struct cib_element *part_of_cib(struct disk_cib_making *making, struct cib_element *parent, const char *name)
+static struct cib_element *ensure_child(struct cib_builder *builder, struct cib_element *parent, const char *name)
 {
 	struct cib_element *child = cib_child(parent, name);
 
-	return child ? child : cib_add(&making->reading, parent, name, 0);
+	return child ? child : cib_add(&builder->reading, parent, name, 0);
 }
 
-/* With ids that are not corosync's Pacemaker drops the nodes' attributes without a word. */
-static void set_node_ids(struct disk_cib_making *making, struct cib_element *nodes)
+/* Pacemaker silently drops the attributes of a node whose id is not corosync's. */
+static void set_node_ids(struct cib_builder *builder, struct cib_element *nodes)
 {
-	const struct scenario *scenario = making->scenario;
-	char room[NODE_NAME_SIZE];
+	const struct scenario *scenario = builder->scenario;
+	char buffer[NODE_NAME_SIZE];
 
-	if (!nodes->first) /* Pacemaker 3.0 uses no fencing device for nodes that it finds out about later */
+	if (!nodes->first) /* Pacemaker 3.0 cannot fence nodes that it only learns of later */
 		for (uint32_t i = 0; i < scenario->node_count; i++) {
-			const char *name = name_of_node(scenario, i, room);
+			const char *name = name_of_node(scenario, i, buffer);
 
-			cib_set(&making->reading, cib_add(&making->reading, nodes, "node", 0), "uname",
-				take_text(&making->reading, name, strlen(name)));
+			cib_set(&builder->reading, cib_add(&builder->reading, nodes, "node", 0), "uname",
+				take_text(&builder->reading, name, strlen(name)));
 		}
 	for (struct cib_element *node = nodes->first; node; node = node->next)
 		for (uint32_t i = 0; i < scenario->node_count; i++)
-			if (strcmp(name_of_node(scenario, i, room), cib_get(node, "uname")) == 0)
-				cib_set(&making->reading, node, "id",
-					take_format(&making->reading, "%u", scenario->nodes[i].nodeid));
+			if (strcmp(name_of_node(scenario, i, buffer), cib_get(node, "uname")) == 0)
+				cib_set(&builder->reading, node, "id",
+					take_format(&builder->reading, "%u", scenario->nodes[i].nodeid));
 }
 
-/* With its parameters, which cib_read() leaves out. What is no CIB was told by that. */
-static struct cib_element *read_whole(struct disk_cib_making *making)
+/* Keeps the parameters that cib_read() redacts. cib_read() has already validated the file. */
+static struct cib_element *read_unredacted(struct cib_builder *builder)
 {
-	struct reading *reading = &making->reading;
-	const char *why;
+	struct reading *reading = &builder->reading;
+	const char *error;
 	size_t size;
-	char *text = file_read(making->path, BYTES_MAX, false, &size, &why), *copy, *begin;
+	char *text = file_read(builder->path, BYTES_MAX, false, &size, &error), *copy, *begin;
 
 	if (!text)
-		mistake(reading, (struct position){0, 0}, "%s", why);
+		mistake(reading, (struct position){0, 0}, "%s", error);
 	copy = take_text(reading, text, size);
 	free(text);
 	begin = strstr(copy, "<cib ");
 	if (!begin)
-		mistake(reading, (struct position){0, 0}, "expected a CIB that begins with <cib, got none");
+		mistake(reading, (struct position){0, 0}, "no <cib> element found");
 	return xml_read(reading, begin, size - (size_t)(begin - copy));
 }
 
-/* For agents that do their work: the file as it is. */
-static struct cib_element *take_as_it_is(struct disk_cib_making *making)
+/* Real agents need the file unchanged, with its parameters. */
+static struct cib_element *read_for_real_agents(struct cib_builder *builder)
 {
-	struct cib asked;
+	struct cib checked;
 	struct cib_element *root;
 
-	cib_read(&making->reading, making->path, &asked); /* tells what is wrong with it */
-	root = read_whole(making);
-	(void)cib_use_old_fencing_names(&making->reading, root);
-	set_node_ids(making, part_of_cib(making, cib_child(root, "configuration"), "nodes"));
+	cib_read(&builder->reading, builder->path, &checked); /* only to report errors */
+	root = read_unredacted(builder);
+	(void)cib_use_old_fencing_names(&builder->reading, root);
+	set_node_ids(builder, ensure_child(builder, cib_child(root, "configuration"), "nodes"));
 	return root;
 }
 
-/* Whatever it names, nodes can run it with stand-ins. */
-static struct cib_element *rewrite(struct disk_cib_making *making)
+static struct cib_element *read_for_stubs(struct cib_builder *builder)
 {
-	const struct scenario *scenario = making->scenario;
+	const struct scenario *scenario = builder->scenario;
 	const char *text = scenario->pacemaker->cib_text;
-	struct cib_node *nodes = take(&making->reading, scenario->node_count, sizeof *nodes);
-	char room[NODE_NAME_SIZE];
+	struct cib_node *nodes = take(&builder->reading, scenario->node_count, sizeof *nodes);
+	char buffer[NODE_NAME_SIZE];
 	struct cib cib;
 
 	if (text)
-		return xml_read(&making->reading, text, strlen(text));
+		return xml_read(&builder->reading, text, strlen(text));
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
-		const char *name = name_of_node(scenario, i, room);
+		const char *name = name_of_node(scenario, i, buffer);
 
-		nodes[i] =
-			(struct cib_node){scenario->nodes[i].nodeid, take_text(&making->reading, name, strlen(name))};
+		nodes[i] = (struct cib_node){scenario->nodes[i].nodeid,
+					     take_text(&builder->reading, name, strlen(name))};
 	}
-	cib_read(&making->reading, making->path, &cib);
-	cib_rewrite(&making->reading, &cib, nodes, scenario->node_count);
+	cib_read(&builder->reading, builder->path, &cib);
+	cib_rewrite(&builder->reading, &cib, nodes, scenario->node_count);
 	return cib.root;
 }
 
-static void make_disk_cib(void *ctx)
+static void build(void *ctx)
 {
-	struct disk_cib_making *making = ctx;
-	const struct scenario_pacemaker *pacemaker = making->scenario->pacemaker;
-	struct cib_element *root = pacemaker->stub_agents ? rewrite(making) : take_as_it_is(making), *status;
-	char room[NODE_NAME_SIZE];
-	FILE *to;
+	struct cib_builder *builder = ctx;
+	const struct scenario_pacemaker *pacemaker = builder->scenario->pacemaker;
+	struct cib_element *root = pacemaker->stub_agents ? read_for_stubs(builder) : read_for_real_agents(builder),
+			   *status;
+	char buffer[NODE_NAME_SIZE];
+	FILE *out;
 
-	cib_unset(
-		root,
-		"crm_feature_set"); /* of a newer Pacemaker than this machine's: its controller would end, again and again */
-	status = part_of_cib(making, root, "status");
+	/* A feature set newer than the host's Pacemaker would put its controller in a respawn loop. */
+	cib_unset(root, "crm_feature_set");
+	status = ensure_child(builder, root, "status");
 	while (status->first)
 		cib_remove(status->first);
 	if (pacemaker->fences)
-		cib_add_fencing(&making->reading, root,
-				making->scenario->node_count == 2 ? name_of_node(making->scenario, 0, room) : NULL);
-	making->disk->stands_in = pacemaker->stub_agents;
+		cib_add_fencing(&builder->reading, root,
+				builder->scenario->node_count == 2 ? name_of_node(builder->scenario, 0, buffer)
+								   : NULL);
+	builder->initial->uses_stubs = pacemaker->stub_agents;
 	if (pacemaker->stub_agents)
-		cib_agents(&making->reading, &(struct cib){.root = root}, &making->disk->agents);
-	to = open_memstream(&making->disk->text, &making->disk->size);
-	if (!to)
+		cib_agents(&builder->reading, &(struct cib){.root = root}, &builder->initial->agents);
+	out = open_memstream(&builder->initial->text, &builder->initial->size);
+	if (!out)
 		memory_out();
-	cib_write(to, root);
-	if (fclose(to) != 0)
+	cib_write(out, root);
+	if (fclose(out) != 0)
 		memory_out();
 }
 
-bool disk_cib_make(struct disk_cib *disk, const struct scenario *scenario, const char *path, char *why,
-		   size_t why_size)
+bool initial_cib_build(struct initial_cib *initial, const struct scenario *scenario, const char *path, char *error,
+		       size_t error_size)
 {
-	struct disk_cib_making making = {
-		.reading = {.path = path, .variant = "", .message = why, .message_size = why_size},
+	struct cib_builder builder = {
+		.reading = {.path = path, .variant = "", .message = error, .message_size = error_size},
 		.scenario = scenario,
 		.path = path,
-		.disk = disk,
+		.initial = initial,
 	};
-	bool is_whole = attempt(&making.reading, make_disk_cib, &making);
+	bool ok = attempt(&builder.reading, build, &builder);
 
-	disk->memory = making.reading.arena;
-	if (!is_whole)
-		disk_cib_free(disk);
-	return is_whole;
+	initial->memory = builder.reading.arena;
+	if (!ok)
+		initial_cib_free(initial);
+	return ok;
 }
 
-void disk_cib_free(struct disk_cib *disk)
+void initial_cib_free(struct initial_cib *initial)
 {
-	free(disk->text);
-	arena_free(disk->memory.blocks);
-	*disk = (struct disk_cib){0};
+	free(initial->text);
+	arena_free(initial->memory.blocks);
+	*initial = (struct initial_cib){0};
 }

@@ -1,4 +1,4 @@
-/* The CIB that each node's disk begins with: the user's, for these nodes. */
+/* The CIB that is on each node's disk at the first boot: the user's, adapted to these nodes. */
 #ifndef SIM_PROGRAMS_PACEMAKER_INITIAL_CIB_H
 #define SIM_PROGRAMS_PACEMAKER_INITIAL_CIB_H
 
@@ -7,17 +7,17 @@
 #include "sim/cib/cib.h"
 #include "sim/scenario/scenario.h"
 
-struct disk_cib { /* zeroed before first use */
+struct initial_cib { /* zeroed before first use */
 	char *text;
 	size_t size;
-	bool stands_in;           /* for all that it starts */
-	struct cib_agents agents; /* whom, then */
-	struct arena memory;      /* of the agents */
+	bool uses_stubs;          /* all agents are stubs */
+	struct cib_agents agents; /* only if uses_stubs */
+	struct arena memory;      /* holds `agents` */
 };
 
-/* path: of the user's file. False: why, in one line; nothing to free then. */
-bool disk_cib_make(struct disk_cib *disk, const struct scenario *scenario, const char *path, char *why,
-		   size_t why_size);
-void disk_cib_free(struct disk_cib *disk);
+/* Builds it from the user's file at `path`. On failure, sets a one-line error and leaves nothing to free. */
+bool initial_cib_build(struct initial_cib *initial, const struct scenario *scenario, const char *path, char *error,
+		       size_t error_size);
+void initial_cib_free(struct initial_cib *initial);
 
 #endif

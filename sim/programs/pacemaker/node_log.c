@@ -15,21 +15,21 @@
 
 struct node_log {
 	uint32_t node;
-	void (*tell)(void *ctx, const struct incoming *incoming);
+	void (*emit)(void *ctx, const struct incoming *incoming);
 	void *ctx;
-	int fd; /* -1: there is none yet */
+	int fd; /* -1: the file does not exist yet */
 	bool is_busy;
-	uint32_t decisions; /* since it last came to rest, as the next */
-	struct daemon_ends ends;
+	uint32_t transitions; /* since node_log_reset_counters(), like `exits` */
+	struct daemon_exits exits;
 	uint32_t size;
 	char line[LINE_SIZE];
 };
 
-struct node_log *node_log_open(uint32_t node, void (*tell)(void *ctx, const struct incoming *incoming), void *ctx)
+struct node_log *node_log_open(uint32_t node, void (*emit)(void *ctx, const struct incoming *incoming), void *ctx)
 {
 	struct node_log *log = allocate(1, sizeof *log);
 
-	*log = (struct node_log){.node = node, .tell = tell, .ctx = ctx, .fd = -1};
+	*log = (struct node_log){.node = node, .emit = emit, .ctx = ctx, .fd = -1};
 	return log;
 }
 
@@ -40,76 +40,76 @@ void node_log_close(struct node_log *log)
 	free(log);
 }
 
-/* ---- what a line means ---- */
+/* ---- parsing ---- */
 
-/* "Jan 01 00:00:01.000 NODE DAEMON   [PID] (FUNCTION) \tLEVEL: WORDS | DETAILS": what is known anyway is left out. */
-static char *without_place(char *line)
+/* Reduces "Jan 01 00:00:01.000 NODE DAEMON [PID] (FUNCTION) LEVEL: MESSAGE" to "DAEMON LEVEL: MESSAGE". */
+static char *strip_prefix(char *line)
 {
-	char *pid = strchr(line, '['), *words = pid ? strstr(pid, ") \t") : NULL, *end = pid, *daemon;
+	char *pid = strchr(line, '['), *message = pid ? strstr(pid, ") \t") : NULL, *end = pid, *daemon;
 
-	if (!words)
+	if (!message)
 		return line;
 	while (end > line && end[-1] == ' ')
 		end--;
 	for (daemon = end; daemon > line && daemon[-1] != ' ';)
 		daemon--;
-	words[2] = ' ';
-	words += 2 - (end - daemon);
-	return memmove(words, daemon, (size_t)(end - daemon));
+	message[2] = ' ';
+	message += 2 - (end - daemon);
+	return memmove(message, daemon, (size_t)(end - daemon));
 }
 
-/* What people want to know of a story: who decides, who is fenced and why, what breaks. */
-static bool matters(const char *words)
+/* The lines that users want to see: who is DC, who is fenced and why, and what crashes. */
+static bool is_important(const char *message)
 {
-	static const char *const signs[] = {
+	static const char *const patterns[] = {
 		"Taking over DC status",  "will be fenced", "staying down", "was terminated (",
 		"terminated with signal", "crit: ",         "emerg: ",
 	};
 
-	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
-		if (strstr(words, signs[i]))
+	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+		if (strstr(message, patterns[i]))
 			return true;
 	return false;
 }
 
-/* The controller that decides is at rest in one state, those that follow in another. */
-static void follow_controller(struct node_log *log, const char *words)
+/* An idle controller is in S_IDLE on the DC, and in S_NOT_DC elsewhere. */
+static void track_controller_state(struct node_log *log, const char *message)
 {
-	const char *state = strstr(words, "State transition ");
+	const char *state = strstr(message, "State transition ");
 
 	state = state ? strstr(state, " -> ") : NULL;
 	if (!state)
 		return;
 	log->is_busy = strncmp(state, " -> S_IDLE", 10) != 0 && strncmp(state, " -> S_NOT_DC", 12) != 0;
-	log->decisions += strncmp(state, " -> S_TRANSITION_ENGINE", 23) == 0;
+	log->transitions += strncmp(state, " -> S_TRANSITION_ENGINE", 23) == 0;
 }
 
-/* Numbers for programs, behind a bar. */
-static void cut_details(char *words)
+/* Drops the machine-readable details after " | ". */
+static void cut_details(char *message)
 {
-	char *details = strstr(words, " | ");
+	char *details = strstr(message, " | ");
 
 	if (details)
 		*details = '\0';
 }
 
-static void take_line(struct node_log *log)
+static void process_line(struct node_log *log)
 {
-	char *words;
+	char *message;
 
 	if (!log->size)
 		return;
 	log->line[log->size] = '\0';
-	words = without_place(log->line);
-	follow_controller(log, words);
-	daemon_ends_hear(&log->ends, words);
-	if (matters(words))
-		cut_details(words);
-	log->tell(log->ctx, &(struct incoming){.kind = IN_LOG,
+	message = strip_prefix(log->line);
+	track_controller_state(log, message);
+	respawn_parse_line(&log->exits, message);
+	if (is_important(message))
+		cut_details(message);
+	log->emit(log->ctx, &(struct incoming){.kind = IN_LOG,
 					       .node = log->node,
-					       .is_notable = matters(words),
-					       .data = words,
-					       .size = strlen(words)});
+					       .is_notable = is_important(message),
+					       .data = message,
+					       .size = strlen(message)});
 	log->size = 0;
 }
 
@@ -121,39 +121,39 @@ void node_log_read(struct node_log *log)
 	ssize_t count;
 
 	if (log->fd < 0) {
-		furniture_log_path(log->node, path);
+		pacemaker_log_path(log->node, path);
 		log->fd = open(path, O_RDONLY | O_CLOEXEC);
 	}
 	while (log->fd >= 0 && (count = read(log->fd, bytes, sizeof bytes)) > 0) {
 		for (ssize_t i = 0; i < count; i++) {
 			if (bytes[i] == '\n')
-				take_line(log);
+				process_line(log);
 			else if (log->size < sizeof log->line - 1)
 				log->line[log->size++] = bytes[i];
 		}
 	}
 }
 
-void node_log_begin(struct node_log *log)
+void node_log_restart(struct node_log *log)
 {
 	log->is_busy = true;
 	log->size = 0;
 }
 
-void node_log_rests(struct node_log *log)
+void node_log_reset_counters(struct node_log *log)
 {
-	log->decisions = 0;
-	log->ends = (struct daemon_ends){0};
+	log->transitions = 0;
+	log->exits = (struct daemon_exits){0};
 }
 
-uint32_t node_log_decisions(const struct node_log *log)
+uint32_t node_log_transitions(const struct node_log *log)
 {
-	return log->decisions;
+	return log->transitions;
 }
 
-bool node_log_ends_again(const struct node_log *log, const char *node, char *why, size_t why_size)
+bool node_log_has_respawn_loop(const struct node_log *log, const char *node, char *error, size_t error_size)
 {
-	return daemon_ends_again(&log->ends, node, why, why_size);
+	return respawn_loop_found(&log->exits, node, error, error_size);
 }
 
 bool node_log_is_busy(const struct node_log *log)

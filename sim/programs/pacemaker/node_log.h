@@ -1,4 +1,4 @@
-/* A node's log of Pacemaker: each line is told, and what the controller says of itself is known. */
+/* Follows a node's Pacemaker log: forwards each line, and tracks the controller's state. */
 #ifndef SIM_PROGRAMS_PACEMAKER_NODE_LOG_H
 #define SIM_PROGRAMS_PACEMAKER_NODE_LOG_H
 
@@ -10,18 +10,18 @@
 
 struct node_log;
 
-struct node_log *node_log_open(uint32_t node, void (*tell)(void *ctx, const struct incoming *incoming), void *ctx);
+struct node_log *node_log_open(uint32_t node, void (*emit)(void *ctx, const struct incoming *incoming), void *ctx);
 void node_log_close(struct node_log *log);
-/* Its Pacemaker begins. */
-void node_log_begin(struct node_log *log);
-/* Tells what is new: IN_LOG, number 1 for what people want to know. */
+/* Call when Pacemaker starts on the node. */
+void node_log_restart(struct node_log *log);
+/* Emits each new line as IN_LOG, and flags those that matter to users. */
 void node_log_read(struct node_log *log);
-/* Does its controller decide something, or wait to be let in? */
+/* Whether the controller is in a transition, an election or a join. */
 bool node_log_is_busy(const struct node_log *log);
-/* The node has come to rest; how often its controller has decided what to do since. */
-void node_log_rests(struct node_log *log);
-uint32_t node_log_decisions(const struct node_log *log);
-/* Does one of its daemons end again and again since then? Then why tells it, with the name of the node. */
-bool node_log_ends_again(const struct node_log *log, const char *node, char *why, size_t why_size);
+/* The counters cover the time since the node last became busy or idle: transitions, and daemon exits. */
+void node_log_reset_counters(struct node_log *log);
+uint32_t node_log_transitions(const struct node_log *log);
+/* Whether a daemon is in a respawn loop. If so, `error` describes it, using `node` as the node's name. */
+bool node_log_has_respawn_loop(const struct node_log *log, const char *node, char *error, size_t error_size);
 
 #endif

@@ -19,16 +19,16 @@
 #include "sim/machine/process.h"
 
 #define PROGRAM "/usr/sbin/pacemakerd"
-#define CALM_NS 2000000000ull /* without news from other nodes it has come to its end */
+#define QUIET_NS 2000000000ull /* idle only after this long without input from corosync */
 
-#define DECISIONS_MAX 200u /* without rest */
+#define TRANSITIONS_MAX 200u /* without becoming idle */
 
-struct pacemaker_place { /* on one node */
+struct pacemaker_node {
 	struct process process;
 	struct node_log *log;
-	uint64_t stirred_ns; /* when the cluster last told it something */
-	bool has_power, stops;
-	bool is_busy; /* as the world knows */
+	uint64_t woken_ns; /* last pacemaker_wake() */
+	bool has_power, is_stopping;
+	bool is_busy; /* as last reported to the world */
 };
 
 struct pacemaker {
@@ -37,81 +37,81 @@ struct pacemaker {
 	struct requests *requests;
 	uint32_t watchdog_s; /* 0: no sbd runs */
 	bool has_sbd_disks;
-	bool has_fabric; /* fencing devices that take the storage away */
-	struct pacemaker_place *places;
-	bool is_lost;
+	bool has_fabric; /* some device does fabric fencing */
+	struct pacemaker_node *nodes;
+	bool has_given_up;
 };
 
-static void tell_pacemaker_news(const struct pacemaker *pacemaker, struct incoming incoming)
+static void emit_input(const struct pacemaker *pacemaker, struct incoming incoming)
 {
 	pacemaker->plan.emit(pacemaker->plan.ctx, &incoming);
 }
 
-static void tell_asked(void *ctx, const struct incoming *incoming)
+static void forward_input(void *ctx, const struct incoming *incoming)
 {
-	tell_pacemaker_news(ctx, *incoming);
+	emit_input(ctx, *incoming);
 }
 
-/* ---- its end ---- */
+/* ---- stopping ---- */
 
-static void tell_end(const struct pacemaker *pacemaker, uint32_t node, int status)
+static void emit_exit(const struct pacemaker *pacemaker, uint32_t node, int status)
 {
 	char text[64];
 
 	snprintf(text, sizeof text, "pacemakerd has ended with status %d", status);
-	tell_pacemaker_news(
+	emit_input(
 		pacemaker,
 		(struct incoming){
 			.kind = IN_LOG, .node = node, .is_notable = status != 0, .data = text, .size = strlen(text)});
 }
 
-static void tell_stopped(struct pacemaker *pacemaker, uint32_t node)
+static void emit_stopped(struct pacemaker *pacemaker, uint32_t node)
 {
-	if (pacemaker->places[node].stops)
-		tell_pacemaker_news(pacemaker, (struct incoming){.kind = IN_STOPPED, .node = node});
-	pacemaker->places[node].stops = false;
+	if (pacemaker->nodes[node].is_stopping)
+		emit_input(pacemaker, (struct incoming){.kind = IN_STOPPED, .node = node});
+	pacemaker->nodes[node].is_stopping = false;
 }
 
 void pacemaker_observe(struct pacemaker *pacemaker, const struct world_view *view,
 		       const struct observation *observation)
 {
-	facts_see(pacemaker->facts, view, observation);
+	facts_observe(pacemaker->facts, view, observation);
 }
 
 pid_t pacemaker_pid(const struct pacemaker *pacemaker, uint32_t node)
 {
-	return pacemaker->places[node].process.pid;
+	return pacemaker->nodes[node].process.pid;
 }
 
 void pacemaker_stop(struct pacemaker *pacemaker, uint32_t node)
 {
-	struct pacemaker_place *place = &pacemaker->places[node];
+	struct pacemaker_node *state = &pacemaker->nodes[node];
 
-	place->stops = true;
-	if (place->process.pid)
-		kill(place->process.pid, SIGTERM);
+	state->is_stopping = true;
+	if (state->process.pid)
+		kill(state->process.pid, SIGTERM);
 	else
-		tell_stopped(pacemaker, node);
+		emit_stopped(pacemaker, node);
 }
 
 void pacemaker_node_killed(struct pacemaker *pacemaker, uint32_t node)
 {
-	struct pacemaker_place *place = &pacemaker->places[node];
+	struct pacemaker_node *state = &pacemaker->nodes[node];
 	int status;
 
-	if (place->process.pid)
-		process_reap(&place->process, true, &status);
-	process_close_output(&place->process, NULL, NULL);
-	node_log_read(place->log);
-	place->has_power = place->stops = place->is_busy = false;
+	if (state->process.pid)
+		process_reap(&state->process, true, &status);
+	process_close_output(&state->process, NULL, NULL);
+	node_log_read(state->log);
+	state->has_power = state->is_stopping = state->is_busy = false;
 }
 
-/* ---- its begin ---- */
+/* ---- starting ---- */
 
-bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct machine *machine, char *why,
-		     size_t why_size)
+bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct machine *machine, char *error,
+		     size_t error_size)
 {
-	/* sbd begins before it, and stays beside it. */
+	/* The sbd stub forks into the background, then executes pacemakerd. */
 	static const char *const arguments[] = {"/usr/sbin/sbd", "watch", PROGRAM, NULL};
 	char watchdog[64];
 	const char *variables[10] = {
@@ -119,7 +119,7 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 		"PCMK_logfile=/var/log/pacemaker/pacemaker.log",
 		"LC_ALL=C",
 		AGENT_SOCKET "=" PACEMAKER_SOCKET,
-		AGENT_ORDERS "=" PACEMAKER_ORDERS,
+		AGENT_OVERRIDES "=" PACEMAKER_OVERRIDES,
 		pacemaker->plan.scenario->pacemaker->stub_agents ? AGENT_PLAYS : AGENT_REAL "=" PACEMAKER_REAL,
 	};
 	uint32_t count = 6;
@@ -129,7 +129,7 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 		.base_directory = "/",
 		.disables_aslr = pacemaker->plan.no_aslr,
 	};
-	struct pacemaker_place *place = &pacemaker->places[node];
+	struct pacemaker_node *state = &pacemaker->nodes[node];
 	int status;
 
 	if (pacemaker->has_fabric)
@@ -139,172 +139,169 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 	if (pacemaker->has_sbd_disks)
 		variables[count++] = "SBD_DEVICE=/dev/disk";
 	snprintf(watchdog, sizeof watchdog, "SBD_WATCHDOG_TIMEOUT=%u", pacemaker->watchdog_s);
-	place->has_power = true;
-	if (place->process.pid)
+	state->has_power = true;
+	if (state->process.pid)
 		return true;
-	place->is_busy = true; /* the world knows */
-	node_log_begin(place->log);
-	return process_start(&place->process, machine, &plan, &status, why, why_size);
+	state->is_busy = true; /* the world assumes this after a start */
+	node_log_restart(state->log);
+	return process_start(&state->process, machine, &plan, &status, error, error_size);
 }
 
-bool pacemaker_mount(void *ctx, uint32_t node, char *why, size_t why_size)
+bool pacemaker_mount(void *ctx, uint32_t node, char *error, size_t error_size)
 {
 	(void)ctx;
 	(void)node;
-	return furniture_place(why, why_size);
+	return pacemaker_files_mount(error, error_size);
 }
 
-/* ---- does it rest? ---- */
+/* ---- busy or idle ---- */
 
-static void look_whether_busy(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns)
+static void update_busy(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns)
 {
-	struct pacemaker_place *place = &pacemaker->places[node];
-	bool is_busy = place->process.pid && (node_log_is_busy(place->log) || now_ns < place->stirred_ns + CALM_NS);
+	struct pacemaker_node *state = &pacemaker->nodes[node];
+	bool is_busy = state->process.pid && (node_log_is_busy(state->log) || now_ns < state->woken_ns + QUIET_NS);
 
-	if (is_busy == place->is_busy)
+	if (is_busy == state->is_busy)
 		return;
-	place->is_busy = is_busy;
-	node_log_rests(place->log);
-	tell_pacemaker_news(pacemaker, (struct incoming){.kind = IN_BUSY, .node = node, .is_busy = is_busy});
+	state->is_busy = is_busy;
+	node_log_reset_counters(state->log);
+	emit_input(pacemaker, (struct incoming){.kind = IN_BUSY, .node = node, .is_busy = is_busy});
 }
 
 void pacemaker_wake(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns)
 {
-	pacemaker->places[node].stirred_ns = now_ns;
-	look_whether_busy(pacemaker, node, now_ns);
+	pacemaker->nodes[node].woken_ns = now_ns;
+	update_busy(pacemaker, node, now_ns);
 }
 
-/* ---- what becomes known ---- */
+/* ---- collecting output ---- */
 
-struct pacemaker_speaker {
+struct pacemaker_output {
 	const struct pacemaker *pacemaker;
 	uint32_t node;
 };
 
-static void tell_line(void *ctx, uint32_t output, const char *line, size_t size)
+static void emit_line(void *ctx, uint32_t output, const char *line, size_t size)
 {
-	const struct pacemaker_speaker *speaker = ctx;
+	const struct pacemaker_output *source = ctx;
 
 	(void)output;
-	tell_pacemaker_news(speaker->pacemaker,
-			    (struct incoming){.kind = IN_LOG, .node = speaker->node, .data = line, .size = size});
+	emit_input(source->pacemaker,
+		   (struct incoming){.kind = IN_LOG, .node = source->node, .data = line, .size = size});
 }
 
-static bool collect_node(struct pacemaker *pacemaker, uint32_t node, bool has_news)
+static bool collect_node(struct pacemaker *pacemaker, uint32_t node, bool has_events)
 {
-	struct pacemaker_place *place = &pacemaker->places[node];
-	struct pacemaker_speaker speaker = {pacemaker, node};
-	bool is_any;
+	struct pacemaker_node *state = &pacemaker->nodes[node];
+	struct pacemaker_output source = {pacemaker, node};
+	bool progress;
 	int status;
 
-	if (!place->process.pid)
+	if (!state->process.pid)
 		return false;
-	is_any = has_news && process_read(&place->process, tell_line, &speaker);
-	node_log_read(place->log);
-	if (!has_news || !process_reap(&place->process, false, &status))
-		return is_any;
-	process_close_output(&place->process, tell_line, &speaker);
-	node_log_read(place->log);
-	tell_end(pacemaker, node, status);
-	tell_stopped(pacemaker, node);
+	progress = has_events && process_read(&state->process, emit_line, &source);
+	node_log_read(state->log);
+	if (!has_events || !process_reap(&state->process, false, &status))
+		return progress;
+	process_close_output(&state->process, emit_line, &source);
+	node_log_read(state->log);
+	emit_exit(pacemaker, node, status);
+	emit_stopped(pacemaker, node);
 	return true;
 }
 
-/* It may start and stop the same things for ever, or its own daemons. */
-static void look_for_end(struct pacemaker *pacemaker, uint32_t node)
+/* Ends the run if Pacemaker keeps starting and stopping resources, or respawning a daemon. */
+static void check_livelock(struct pacemaker *pacemaker, uint32_t node)
 {
-	const struct node_log *log = pacemaker->places[node].log;
-	char room[NODE_NAME_SIZE], why[512];
-	const char *name = name_of_node(pacemaker->plan.scenario, node, room);
+	const struct node_log *log = pacemaker->nodes[node].log;
+	char buffer[NODE_NAME_SIZE], error[512];
+	const char *name = name_of_node(pacemaker->plan.scenario, node, buffer);
 
-	if (pacemaker->is_lost)
+	if (pacemaker->has_given_up)
 		return;
-	if (node_log_decisions(log) >= DECISIONS_MAX)
-		snprintf(
-			why, sizeof why,
-			"Pacemaker does not come to rest: its controller on %s has decided %u times in a row what to "
-			"start and stop",
-			name, DECISIONS_MAX);
-	else if (!node_log_ends_again(log, name, why, sizeof why))
+	if (node_log_transitions(log) >= TRANSITIONS_MAX)
+		snprintf(error, sizeof error,
+			 "Pacemaker did not settle: its controller on %s ran %u transitions in a row", name,
+			 TRANSITIONS_MAX);
+	else if (!node_log_has_respawn_loop(log, name, error, sizeof error))
 		return;
-	pacemaker->is_lost = true;
-	tell_pacemaker_news(pacemaker,
-			    (struct incoming){.kind = IN_LOST, .node = node, .data = why, .size = strlen(why)});
+	pacemaker->has_given_up = true;
+	emit_input(pacemaker, (struct incoming){.kind = IN_LOST, .node = node, .data = error, .size = strlen(error)});
 }
 
-bool pacemaker_collect(struct pacemaker *pacemaker, bool has_news, uint64_t now_ns)
+bool pacemaker_collect(struct pacemaker *pacemaker, bool has_events, uint64_t now_ns)
 {
-	bool is_any = requests_answer(pacemaker->requests, now_ns);
+	bool progress = requests_serve(pacemaker->requests, now_ns);
 
 	for (uint32_t node = 0; node < pacemaker->plan.scenario->node_count; node++) {
-		is_any |= collect_node(pacemaker, node, has_news);
-		look_whether_busy(pacemaker, node, now_ns);
-		look_for_end(pacemaker, node);
+		progress |= collect_node(pacemaker, node, has_events);
+		update_busy(pacemaker, node, now_ns);
+		check_livelock(pacemaker, node);
 	}
-	return is_any;
+	return progress;
 }
 
 uint64_t pacemaker_deadline_ns(const struct pacemaker *pacemaker)
 {
-	uint64_t due_ns = requests_due_ns(pacemaker->requests);
+	uint64_t deadline_ns = requests_deadline_ns(pacemaker->requests);
 
 	for (uint32_t node = 0; node < pacemaker->plan.scenario->node_count; node++) {
-		const struct pacemaker_place *place = &pacemaker->places[node];
+		const struct pacemaker_node *state = &pacemaker->nodes[node];
 
-		if (place->is_busy && !node_log_is_busy(place->log) && place->stirred_ns + CALM_NS < due_ns)
-			due_ns = place->stirred_ns + CALM_NS;
+		if (state->is_busy && !node_log_is_busy(state->log) && state->woken_ns + QUIET_NS < deadline_ns)
+			deadline_ns = state->woken_ns + QUIET_NS;
 	}
-	return due_ns;
+	return deadline_ns;
 }
 
-/* ---- the whole ---- */
+/* ---- setup ---- */
 
 static bool has_power(void *ctx, uint32_t node)
 {
 	const struct pacemaker *pacemaker = ctx;
 
-	return pacemaker->places[node].has_power;
+	return pacemaker->nodes[node].has_power;
 }
 
-/* Paths of a scenario are seen from its folder. */
-static char *path_from(const char *folder, const char *path)
+/* Paths in a scenario are relative to its directory. */
+static char *path_from(const char *directory, const char *path)
 {
-	char *whole;
+	char *joined;
 
 	if (*path == '/')
 		return text_copy(path);
-	if (asprintf(&whole, "%s/%s", folder, path) < 0)
+	if (asprintf(&joined, "%s/%s", directory, path) < 0)
 		memory_out();
-	return whole;
+	return joined;
 }
 
-static bool furnish_run(const struct pacemaker_plan *plan, struct cib_agents *needed, char *why, size_t why_size)
+static bool create_files(const struct pacemaker_plan *plan, struct cib_agents *needed, char *error, size_t error_size)
 {
 	const struct scenario_pacemaker *scenario = plan->scenario->pacemaker;
 	char *path = path_from(plan->directory, scenario->cib);
 	char *agents = scenario->agents ? path_from(plan->directory, scenario->agents) : NULL;
-	struct disk_cib cib = {0};
-	bool is_whole = disk_cib_make(&cib, plan->scenario, path, why, why_size) &&
-			furniture_make(plan->scenario, &cib, agents, why, why_size);
+	struct initial_cib cib = {0};
+	bool ok = initial_cib_build(&cib, plan->scenario, path, error, error_size) &&
+		  pacemaker_files_create(plan->scenario, &cib, agents, error, error_size);
 
 	*needed = cib.agents;
-	needed->paths = NULL; /* they go with the CIB */
-	disk_cib_free(&cib);
+	needed->paths = NULL; /* freed with the CIB */
+	initial_cib_free(&cib);
 	free(agents);
 	free(path);
-	return is_whole;
+	return ok;
 }
 
-struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *why, size_t why_size)
+struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *error, size_t error_size)
 {
 	struct pacemaker *pacemaker;
 	struct cib_agents needed;
 
 	if (!pacemaker_root() && access(PROGRAM, X_OK) != 0) {
-		snprintf(why, why_size, "Pacemaker is not installed here: apt-get install pacemaker");
+		snprintf(error, error_size, "Pacemaker is not installed: apt-get install pacemaker");
 		return NULL;
 	}
-	if (!furnish_run(plan, &needed, why, why_size))
+	if (!create_files(plan, &needed, error, error_size))
 		return NULL;
 	pacemaker = allocate(1, sizeof *pacemaker);
 	pacemaker->plan = *plan;
@@ -313,17 +310,17 @@ struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *why, s
 	pacemaker->watchdog_s = needed.sbd ? (needed.watchdog_ms + 999) / 1000 : 0;
 	pacemaker->facts = facts_new(plan->scenario);
 	pacemaker->requests = requests_open(&(struct requests_plan){
-		plan->scenario, pacemaker->facts, PACEMAKER_SOCKET, has_power, tell_asked, pacemaker});
+		plan->scenario, pacemaker->facts, PACEMAKER_SOCKET, has_power, forward_input, pacemaker});
 	if (!pacemaker->requests) {
-		snprintf(why, why_size, PACEMAKER_SOCKET ": %s", strerror(errno));
+		snprintf(error, error_size, PACEMAKER_SOCKET ": %s", strerror(errno));
 		facts_free(pacemaker->facts);
 		free(pacemaker);
 		return NULL;
 	}
-	pacemaker->places = allocate(plan->scenario->node_count, sizeof *pacemaker->places);
+	pacemaker->nodes = allocate(plan->scenario->node_count, sizeof *pacemaker->nodes);
 	for (uint32_t node = 0; node < plan->scenario->node_count; node++) {
-		pacemaker->places[node].process = NO_PROCESS;
-		pacemaker->places[node].log = node_log_open(node, plan->emit, plan->ctx);
+		pacemaker->nodes[node].process = NO_PROCESS;
+		pacemaker->nodes[node].log = node_log_open(node, plan->emit, plan->ctx);
 	}
 	return pacemaker;
 }
@@ -333,9 +330,9 @@ void pacemaker_close(struct pacemaker *pacemaker)
 	if (!pacemaker)
 		return;
 	for (uint32_t node = 0; node < pacemaker->plan.scenario->node_count; node++)
-		node_log_close(pacemaker->places[node].log);
+		node_log_close(pacemaker->nodes[node].log);
 	requests_close(pacemaker->requests);
 	facts_free(pacemaker->facts);
-	free(pacemaker->places);
+	free(pacemaker->nodes);
 	free(pacemaker);
 }

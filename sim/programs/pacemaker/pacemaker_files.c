@@ -19,29 +19,29 @@
 #include "sim/machine/node/keep_files.h"
 #include "sim/base/text_file.h"
 
-#define AGENTS "/usr/lib/ocf/resource.d" /* where Pacemaker looks for resource agents, */
-#define FENCERS "/usr/sbin"              /* and for fencing agents */
+#define AGENTS "/usr/lib/ocf/resource.d" /* where Pacemaker looks for resource agents */
+#define FENCE_AGENTS "/usr/sbin"         /* and for fence agents */
 #define STATE "/var/lib/pacemaker"
 #define LOGS "/var/log/pacemaker"
-#define STAND_IN PACEMAKER_FOLDER "/agent"
-#define MACHINE PACEMAKER_FOLDER "/machine" /* with this machine's /usr, where nothing stands before it */
+#define STUB_AGENT PACEMAKER_DIR "/agent"
+#define HOST PACEMAKER_DIR "/machine" /* has the host's /usr, without votesim's mounts over it */
 #define PATH_SIZE (PATH_MAX / 2)
 
-__attribute__((format(printf, 3, 4))) static bool fail(char *why, size_t why_size, const char *format, ...)
+__attribute__((format(printf, 3, 4))) static bool fail(char *error, size_t error_size, const char *format, ...)
 {
-	int error = errno;
+	int saved_errno = errno;
 	char what[PATH_MAX];
 	va_list values;
 
 	va_start(values, format);
 	vsnprintf(what, sizeof what, format, values);
 	va_end(values);
-	snprintf(why, why_size, "%s: %s", what, strerror(error));
+	snprintf(error, error_size, "%s: %s", what, strerror(saved_errno));
 	return false;
 }
 
-/* Each of them, from the first / on. */
-static bool make_folders(const char *path)
+/* Like mkdir -p. */
+static bool make_directories(const char *path)
 {
 	char part[PATH_MAX];
 
@@ -57,13 +57,13 @@ static bool make_folders(const char *path)
 
 /* ---- accounts ---- */
 
-/* This machine's, but for one that is root: a user namespace may have that id alone. */
-static bool write_accounts(const char *path, const char *machine, const char *name, const char *line)
+/* Copies the host's file, with `name` mapped to id 0: a user namespace may have no other id. */
+static bool write_accounts(const char *path, const char *host_file, const char *name, const char *line)
 {
-	FILE *from = fopen(machine, "re"), *to = fopen(path, "we");
+	FILE *from = fopen(host_file, "re"), *to = fopen(path, "we");
 	char text[4096];
 	size_t length = strlen(name);
-	bool is_whole;
+	bool ok;
 
 	while (from && to && fgets(text, sizeof text, from))
 		if (strncmp(text, name, length) != 0 || text[length] != ':')
@@ -73,234 +73,241 @@ static bool write_accounts(const char *path, const char *machine, const char *na
 	if (!to)
 		return false;
 	fputs(line, to);
-	is_whole = !ferror(to);
-	return fclose(to) == 0 && is_whole;
+	ok = !ferror(to);
+	return fclose(to) == 0 && ok;
 }
 
 /* ---- agents ---- */
 
-/* As it was built, or installed: seen from the folder that votesim is in. */
-static char *read_stand_in(size_t *size)
+/* Looks in the build tree and the install tree, relative to the votesim executable. */
+static char *read_stub_agent(size_t *size)
 {
-	static const char *const places[] = {"votesim-agent", "build/votesim-agent",
-					     "../libexec/votesim/votesim-agent"};
+	static const char *const candidates[] = {"votesim-agent", "build/votesim-agent",
+						 "../libexec/votesim/votesim-agent"};
 	char self[PATH_SIZE], path[PATH_MAX];
 	ssize_t length = readlink("/proc/self/exe", self, sizeof self - 1);
 	char *slash, *bytes = NULL;
-	const char *why;
+	const char *error;
 
 	self[length > 0 ? length : 0] = '\0';
 	slash = strrchr(self, '/');
-	for (size_t i = 0; slash && !bytes && i < sizeof places / sizeof *places; i++) {
-		snprintf(path, sizeof path, "%.*s/%s", (int)(slash - self), self, places[i]);
-		bytes = file_read_bytes(path, 64u << 20, true, size, &why);
+	for (size_t i = 0; slash && !bytes && i < sizeof candidates / sizeof *candidates; i++) {
+		snprintf(path, sizeof path, "%.*s/%s", (int)(slash - self), self, candidates[i]);
+		bytes = file_read_bytes(path, 64u << 20, true, size, &error);
 	}
 	return bytes;
 }
 
-static bool copy_stand_in(char *why, size_t why_size)
+static bool copy_stub_agent(char *error, size_t error_size)
 {
 	size_t size;
-	char *bytes = read_stand_in(&size);
-	bool is_whole = bytes && write_new_file(STAND_IN, bytes, size, 0755);
+	char *bytes = read_stub_agent(&size);
+	bool ok = bytes && write_new_file(STUB_AGENT, bytes, size, 0755);
 
 	if (!bytes)
-		snprintf(why, why_size, "votesim-agent is missing: it belongs beside votesim (make all builds it)");
-	else if (!is_whole)
-		fail(why, why_size, STAND_IN);
+		snprintf(error, error_size,
+			 "votesim-agent not found: it must be next to votesim ('make all' builds it)");
+	else if (!ok)
+		fail(error, error_size, STUB_AGENT);
 	free(bytes);
-	return is_whole;
+	return ok;
 }
 
-static bool link_entry(const char *folder, const char *name, const char *target)
+static bool link_entry(const char *directory, const char *name, const char *target)
 {
 	char path[PATH_MAX];
 
-	snprintf(path, sizeof path, "%s/%s", folder, name);
+	snprintf(path, sizeof path, "%s/%s", directory, name);
 	return symlink(target, path) == 0 || errno == EEXIST;
 }
 
-/* In `folder` a link for each file of `from`: to `target`, or to the file itself (NULL). What is there stays. */
-static bool link_files(const char *folder, const char *from, const char *target)
+/*
+ * For each file in `from`, creates a link in `directory` to `target`, or to the file if that is NULL. Keeps existing
+ * links.
+ */
+static bool link_files(const char *directory, const char *from, const char *target)
 {
 	DIR *files = opendir(from);
 	struct dirent *file;
-	bool is_whole = files != NULL && make_folders(folder);
+	bool ok = files != NULL && make_directories(directory);
 
-	while (is_whole && (file = readdir(files))) {
+	while (ok && (file = readdir(files))) {
 		char path[PATH_MAX];
 
 		if (strcmp(file->d_name, ".") == 0 || strcmp(file->d_name, "..") == 0)
 			continue;
 		snprintf(path, sizeof path, "%s/%s", from, file->d_name);
-		/* Files with a dot before their name are none that Pacemaker runs. */
-		is_whole = link_entry(folder, file->d_name, target && file->d_name[0] != '.' ? target : path);
+		/* Dot files are helpers, not agents. */
+		ok = link_entry(directory, file->d_name, target && file->d_name[0] != '.' ? target : path);
 	}
 	if (files)
 		closedir(files);
-	return is_whole;
+	return ok;
 }
 
-static bool is_folder(const char *path)
+static bool is_directory(const char *path)
 {
 	struct stat found;
 
 	return stat(path, &found) == 0 && S_ISDIR(found.st_mode);
 }
 
-/* Resource agents of `from`, by PROVIDER/TYPE: the real ones, and before them what tells of their starts and stops. */
+/*
+ * Links each PROVIDER/TYPE in `from` twice: the real agent under PACEMAKER_REAL, the wrapper where Pacemaker looks.
+ */
 static bool link_providers(const char *from)
 {
 	DIR *providers = opendir(from);
 	struct dirent *provider;
-	bool is_whole = providers != NULL;
+	bool ok = providers != NULL;
 
-	while (is_whole && (provider = readdir(providers))) {
-		char path[PATH_SIZE], folder[PATH_SIZE];
+	while (ok && (provider = readdir(providers))) {
+		char path[PATH_SIZE], directory[PATH_SIZE];
 
 		snprintf(path, sizeof path, "%s/%s", from, provider->d_name);
-		if (provider->d_name[0] == '.' || !is_folder(path))
+		if (provider->d_name[0] == '.' || !is_directory(path))
 			continue;
-		snprintf(folder, sizeof folder, PACEMAKER_REAL "/%s", provider->d_name);
-		is_whole = link_files(folder, path, NULL);
-		snprintf(folder, sizeof folder, PACEMAKER_FOLDER AGENTS "/%s", provider->d_name);
-		is_whole = is_whole && link_files(folder, path, STAND_IN);
+		snprintf(directory, sizeof directory, PACEMAKER_REAL "/%s", provider->d_name);
+		ok = link_files(directory, path, NULL);
+		snprintf(directory, sizeof directory, PACEMAKER_DIR AGENTS "/%s", provider->d_name);
+		ok = ok && link_files(directory, path, STUB_AGENT);
 	}
 	if (providers)
 		closedir(providers);
-	return is_whole;
+	return ok;
 }
 
-/* Whatever the CIB names is there, and nothing else. */
-static bool link_stand_ins(const struct cib_agents *agents, char *why, size_t why_size)
+/* Installs exactly the agents that the CIB names. */
+static bool link_stubs(const struct cib_agents *agents, char *error, size_t error_size)
 {
-	if (!make_folders(PACEMAKER_FOLDER AGENTS) || cib_agents_install(agents, PACEMAKER_FOLDER, STAND_IN) != 0)
-		return fail(why, why_size, "stand-ins for agents");
+	if (!make_directories(PACEMAKER_DIR AGENTS) || cib_agents_install(agents, PACEMAKER_DIR, STUB_AGENT) != 0)
+		return fail(error, error_size, "cannot install the stub agents");
 	return true;
 }
 
-/* The user's own go before the machine's. */
-static bool link_agents(const char *own, char *why, size_t why_size)
+/* The user's agents take precedence over the host's. */
+static bool link_agents(const char *user_directory, char *error, size_t error_size)
 {
-	if (own && !link_providers(own))
-		return fail(why, why_size, "agents: %s", own);
-	return link_providers(MACHINE AGENTS) || fail(why, why_size, AGENTS);
+	if (user_directory && !link_providers(user_directory))
+		return fail(error, error_size, "agents: %s", user_directory);
+	return link_providers(HOST AGENTS) || fail(error, error_size, AGENTS);
 }
 
-/* No real fencing agent runs on a virtual node: what it would turn off is real. */
-static bool link_fencers(char *why, size_t why_size)
+/* Real fence agents are never run, because they would power off real machines. */
+static bool link_fence_agents(char *error, size_t error_size)
 {
 	DIR *files;
 	struct dirent *file;
-	bool is_whole = make_folders(PACEMAKER_FOLDER FENCERS) &&
-			link_entry(PACEMAKER_FOLDER FENCERS, CIB_STUB_FENCE_AGENT, STAND_IN) &&
-			link_entry(PACEMAKER_FOLDER FENCERS, FURNITURE_ORDERER, STAND_IN);
+	bool ok = make_directories(PACEMAKER_DIR FENCE_AGENTS) &&
+		  link_entry(PACEMAKER_DIR FENCE_AGENTS, CIB_STUB_FENCE_AGENT, STUB_AGENT) &&
+		  link_entry(PACEMAKER_DIR FENCE_AGENTS, STUB_AGENT_COMMAND, STUB_AGENT);
 
-	files = is_whole ? opendir(FENCERS) : NULL;
+	files = ok ? opendir(FENCE_AGENTS) : NULL;
 	while (files && (file = readdir(files)))
 		if (strncmp(file->d_name, "fence_", 6) == 0)
-			is_whole = is_whole && link_entry(PACEMAKER_FOLDER FENCERS, file->d_name, STAND_IN);
+			ok = ok && link_entry(PACEMAKER_DIR FENCE_AGENTS, file->d_name, STUB_AGENT);
 	if (files)
 		closedir(files);
-	if (!is_whole || !link_files(PACEMAKER_FOLDER FENCERS, MACHINE FENCERS, NULL))
-		return fail(why, why_size, FENCERS);
+	if (!ok || !link_files(PACEMAKER_DIR FENCE_AGENTS, HOST FENCE_AGENTS, NULL))
+		return fail(error, error_size, FENCE_AGENTS);
 	return true;
 }
 
 /* ---- nodes ---- */
 
-void furniture_log_path(uint32_t node, char path[NODE_PATH_MAX])
+void pacemaker_log_path(uint32_t node, char path[NODE_PATH_MAX])
 {
 	node_private_path(node, LOGS "/pacemaker.log", path);
 }
 
-/* On its disk, which outlasts its crashes. */
-static bool make_disk(uint32_t node, const struct disk_cib *cib)
+/* Creates Pacemaker's directories and CIB on the node's disk, which survives crashes. */
+static bool make_disk(uint32_t node, const struct initial_cib *cib)
 {
-	static const char *const folders[] = {STATE "/blackbox", STATE "/cib", STATE "/cores", STATE "/pengine",
-					      LOGS};
+	static const char *const directories[] = {STATE "/blackbox", STATE "/cib", STATE "/cores", STATE "/pengine",
+						  LOGS};
 	char path[NODE_PATH_MAX];
 
-	for (size_t i = 0; i < sizeof folders / sizeof *folders; i++) {
-		node_private_path(node, folders[i], path);
-		if (!make_folders(path) || chmod(path, 0750) != 0)
+	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
+		node_private_path(node, directories[i], path);
+		if (!make_directories(path) || chmod(path, 0750) != 0)
 			return false;
 	}
 	node_private_path(node, STATE "/cib/cib.xml", path);
 	return write_new_file(path, cib->text, cib->size, 0600);
 }
 
-/* With another Pacemaker its files go before the machine's, and its libraries, too. */
-static bool place_machine(char *why, size_t why_size)
+/* With --pacemaker, that installation's /usr, including its libraries, is overlaid on the host's. */
+static bool mount_host_usr(char *error, size_t error_size)
 {
-	const char *other = pacemaker_root();
+	const char *root = pacemaker_root();
 	char layers[PATH_SIZE + 64];
 
-	if (!make_folders(MACHINE "/usr"))
-		return fail(why, why_size, MACHINE);
-	if (!other)
-		return mount("/usr", MACHINE "/usr", NULL, MS_BIND | MS_REC, NULL) == 0 ||
-		       fail(why, why_size, "/usr");
-	snprintf(layers, sizeof layers, "lowerdir=%s/usr:/usr", other);
-	return mount("votesim", MACHINE "/usr", "overlay", MS_RDONLY, layers) == 0 ||
-	       fail(why, why_size, "%s/usr before this machine's", other);
+	if (!make_directories(HOST "/usr"))
+		return fail(error, error_size, HOST);
+	if (!root)
+		return mount("/usr", HOST "/usr", NULL, MS_BIND | MS_REC, NULL) == 0 ||
+		       fail(error, error_size, "/usr");
+	snprintf(layers, sizeof layers, "lowerdir=%s/usr:/usr", root);
+	return mount("votesim", HOST "/usr", "overlay", MS_RDONLY, layers) == 0 ||
+	       fail(error, error_size, "cannot overlay %s/usr on the host's /usr", root);
 }
 
-/* What stand-ins are told from the start (agent/orders.c). */
-static bool write_orders(const struct scenario_pacemaker *pacemaker)
+/* Writes the scenario's durations as the initial overrides (agent/action_overrides.c). */
+static bool write_overrides(const struct scenario_pacemaker *pacemaker)
 {
-	FILE *file = fopen(PACEMAKER_ORDERS, "we");
+	FILE *file = fopen(PACEMAKER_OVERRIDES, "we");
 	char resource[256], action[64], seconds[32];
-	bool is_whole;
+	bool ok;
 
 	if (!file)
 		return false;
 	for (uint32_t i = 0; i < pacemaker->duration_count; i++)
 		if (sscanf(pacemaker->durations[i], "%255s %63s %31s", resource, action, seconds) == 3)
 			fprintf(file, "%s %s * %s -\n", resource, action, seconds);
-	is_whole = !ferror(file);
-	return fclose(file) == 0 && is_whole;
+	ok = !ferror(file);
+	return fclose(file) == 0 && ok;
 }
 
-bool furniture_make(const struct scenario *scenario, const struct disk_cib *cib, const char *agents, char *why,
-		    size_t why_size)
+bool pacemaker_files_create(const struct scenario *scenario, const struct initial_cib *cib, const char *agents,
+			    char *error, size_t error_size)
 {
-	if (!make_folders(PACEMAKER_FOLDER))
-		return fail(why, why_size, PACEMAKER_FOLDER);
-	if (!copy_stand_in(why, why_size))
+	if (!make_directories(PACEMAKER_DIR))
+		return fail(error, error_size, PACEMAKER_DIR);
+	if (!copy_stub_agent(error, error_size))
 		return false;
-	if (!write_orders(scenario->pacemaker) ||
-	    !write_accounts(PACEMAKER_FOLDER "/passwd", "/etc/passwd", "hacluster",
+	if (!write_overrides(scenario->pacemaker) ||
+	    !write_accounts(PACEMAKER_DIR "/passwd", "/etc/passwd", "hacluster",
 			    "hacluster:x:0:0::/var/lib/pacemaker:/usr/sbin/nologin\n") ||
-	    !write_accounts(PACEMAKER_FOLDER "/group", "/etc/group", "haclient", "haclient:x:0:\n"))
-		return fail(why, why_size, PACEMAKER_FOLDER);
-	if (!place_machine(why, why_size))
+	    !write_accounts(PACEMAKER_DIR "/group", "/etc/group", "haclient", "haclient:x:0:\n"))
+		return fail(error, error_size, PACEMAKER_DIR);
+	if (!mount_host_usr(error, error_size))
 		return false;
 	node_files_add_private(STATE);
 	node_files_add_private(LOGS);
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		if (!make_disk(node, cib))
-			return fail(why, why_size, STATE);
-	return (cib->stands_in ? link_stand_ins(&cib->agents, why, why_size) : link_agents(agents, why, why_size)) &&
-	       link_fencers(why, why_size);
+			return fail(error, error_size, STATE);
+	return (cib->uses_stubs ? link_stubs(&cib->agents, error, error_size)
+				: link_agents(agents, error, error_size)) &&
+	       link_fence_agents(error, error_size);
 }
 
-static bool place_link(const char *from, const char *to, char *why, size_t why_size)
+static bool bind_mount(const char *from, const char *to, char *error, size_t error_size)
 {
-	return mount(from, to, NULL, MS_BIND | MS_REC, NULL) == 0 || fail(why, why_size, "%s", to);
+	return mount(from, to, NULL, MS_BIND | MS_REC, NULL) == 0 || fail(error, error_size, "%s", to);
 }
 
-bool furniture_place(char *why, size_t why_size)
+bool pacemaker_files_mount(char *error, size_t error_size)
 {
-	if (!make_folders("/run/resource-agents") || !make_folders("/run/crm"))
-		return fail(why, why_size, "/run");
+	if (!make_directories("/run/resource-agents") || !make_directories("/run/crm"))
+		return fail(error, error_size, "/run");
 	keep_mark_generated("/run/resource-agents");
 	keep_mark_generated("/run/crm");
-	if (pacemaker_root() && !place_link(MACHINE "/usr", "/usr", why, why_size))
+	if (pacemaker_root() && !bind_mount(HOST "/usr", "/usr", error, error_size))
 		return false;
-	/* Last of all: programs are looked for below it. */
-	return place_link(PACEMAKER_FOLDER "/passwd", "/etc/passwd", why, why_size) &&
-	       place_link(PACEMAKER_FOLDER "/group", "/etc/group", why, why_size) &&
-	       place_link(PACEMAKER_FOLDER AGENTS, AGENTS, why, why_size) &&
-	       place_link(PACEMAKER_FOLDER FENCERS, FENCERS, why, why_size);
+	/* /usr/sbin is mounted last, because programs are looked up there. */
+	return bind_mount(PACEMAKER_DIR "/passwd", "/etc/passwd", error, error_size) &&
+	       bind_mount(PACEMAKER_DIR "/group", "/etc/group", error, error_size) &&
+	       bind_mount(PACEMAKER_DIR AGENTS, AGENTS, error, error_size) &&
+	       bind_mount(PACEMAKER_DIR FENCE_AGENTS, FENCE_AGENTS, error, error_size);
 }

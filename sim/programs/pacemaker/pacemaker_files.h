@@ -1,4 +1,4 @@
-/* What Pacemaker finds on a node: files of the run's own, some in place of this machine's. */
+/* The files that Pacemaker needs on a node. They are created for each run, and some are mounted over the host's. */
 #ifndef SIM_PROGRAMS_PACEMAKER_PACEMAKER_FILES_H
 #define SIM_PROGRAMS_PACEMAKER_PACEMAKER_FILES_H
 
@@ -10,19 +10,19 @@
 #include "sim/programs/pacemaker/initial_cib.h"
 #include "sim/machine/preload/shared_page.h"
 
-#define PACEMAKER_FOLDER RUN_DIRECTORY "/pacemaker"
-#define PACEMAKER_SOCKET PACEMAKER_FOLDER "/votesim" /* where agents ask */
-#define PACEMAKER_ORDERS PACEMAKER_FOLDER "/orders"  /* beside the stand-in */
-#define PACEMAKER_REAL PACEMAKER_FOLDER "/agents"    /* resource agents as they are, by PROVIDER/TYPE */
+#define PACEMAKER_DIR RUN_DIRECTORY "/pacemaker"
+#define PACEMAKER_SOCKET PACEMAKER_DIR "/votesim"   /* see agent_protocol.h */
+#define PACEMAKER_OVERRIDES PACEMAKER_DIR "/orders" /* next to the stub agent */
+#define PACEMAKER_REAL PACEMAKER_DIR "/agents"      /* real resource agents, as PROVIDER/TYPE */
 
-#define FURNITURE_ORDERER "votesim-agent" /* tells stand-ins what to do: orders.c */
+#define STUB_AGENT_COMMAND "votesim-agent" /* injects failures: agent/action_overrides.c */
 
-/* Once a run: what all nodes share. agents: the user's folder, or NULL. False: why. */
-bool furniture_make(const struct scenario *scenario, const struct disk_cib *cib, const char *agents, char *why,
-		    size_t why_size);
-/* In the node's own mount namespace, each time its machine comes up. */
-bool furniture_place(char *why, size_t why_size);
-/* Its log, as the calling process sees that. */
-void furniture_log_path(uint32_t node, char path[NODE_PATH_MAX]);
+/* Creates the files of all nodes, once per run. `agents` is the user's agent directory, or NULL. */
+bool pacemaker_files_create(const struct scenario *scenario, const struct initial_cib *cib, const char *agents,
+			    char *error, size_t error_size);
+/* Call in the node's mount namespace, at each boot. */
+bool pacemaker_files_mount(char *error, size_t error_size);
+/* The path of the node's log, as seen from the calling process. */
+void pacemaker_log_path(uint32_t node, char path[NODE_PATH_MAX]);
 
 #endif

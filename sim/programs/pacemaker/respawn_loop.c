@@ -3,20 +3,20 @@
 #include <stdio.h>
 #include <string.h>
 
-/* Behind a bar stand numbers for programs. */
-static int size_of_words(const char *words)
+/* The length without a final period or the machine-readable details after " | ". */
+static int message_length(const char *line)
 {
-	const char *details = strstr(words, " | ");
-	size_t size = details ? (size_t)(details - words) : strlen(words);
+	const char *details = strstr(line, " | ");
+	size_t size = details ? (size_t)(details - line) : strlen(line);
 
-	return (int)(size && words[size - 1] == '.' ? size - 1 : size);
+	return (int)(size && line[size - 1] == '.' ? size - 1 : size);
 }
 
-/* NULL: there is no room for one more. */
-static struct daemon_end *find_daemon(struct daemon_ends *ends, const char *name, size_t size)
+/* Finds or adds the daemon. Returns NULL if the table is full. */
+static struct daemon_exit_record *find_daemon(struct daemon_exits *exits, const char *name, size_t size)
 {
 	for (uint32_t i = 0; i < DAEMONS_MAX; i++) {
-		struct daemon_end *daemon = &ends->daemons[i];
+		struct daemon_exit_record *daemon = &exits->daemons[i];
 
 		if (*daemon->name == '\0' && size < sizeof daemon->name)
 			memcpy(daemon->name, name, size);
@@ -26,47 +26,47 @@ static struct daemon_end *find_daemon(struct daemon_ends *ends, const char *name
 	return NULL;
 }
 
-/* A failed assertion says where in its source, and seldom why: what came before it does. */
-static void hear_error(struct daemon_ends *ends, const char *words)
+/* A failed assertion rarely explains the cause, so it does not replace an earlier error. */
+static void record_error(struct daemon_exits *exits, const char *line)
 {
-	const char *error = strstr(words, "error: ");
-	struct daemon_end *daemon = error ? find_daemon(ends, words, strcspn(words, " ")) : NULL;
+	const char *error = strstr(line, "error: ");
+	struct daemon_exit_record *daemon = error ? find_daemon(exits, line, strcspn(line, " ")) : NULL;
 
 	if (daemon && (*daemon->error == '\0' || !strstr(error, "Triggered fatal assertion")))
-		snprintf(daemon->error, sizeof daemon->error, "%.*s", size_of_words(error + strlen("error: ")),
+		snprintf(daemon->error, sizeof daemon->error, "%.*s", message_length(error + strlen("error: ")),
 			 error + strlen("error: "));
 }
 
 /* "pacemakerd error: pacemaker-fenced[59] terminated with signal 6 (Aborted)" */
-void daemon_ends_hear(struct daemon_ends *ends, const char *words)
+void respawn_parse_line(struct daemon_exits *exits, const char *line)
 {
-	const char *name = strncmp(words, "pacemakerd ", 11) == 0 ? strstr(words, ": pacemaker-") : NULL;
+	const char *name = strncmp(line, "pacemakerd ", 11) == 0 ? strstr(line, ": pacemaker-") : NULL;
 	const char *how = name ? strstr(name, "] terminated with signal ") : NULL;
-	struct daemon_end *daemon;
+	struct daemon_exit_record *daemon;
 
 	if (name && !how)
 		how = strstr(name, "] exited with status ");
 	if (!how) {
-		hear_error(ends, words);
+		record_error(exits, line);
 		return;
 	}
-	daemon = find_daemon(ends, name + 2, strcspn(name + 2, "["));
+	daemon = find_daemon(exits, name + 2, strcspn(name + 2, "["));
 	if (!daemon)
 		return;
 	how = strstr(how, " with ") + 1;
-	snprintf(daemon->how, sizeof daemon->how, "%.*s", size_of_words(how), how);
+	snprintf(daemon->how, sizeof daemon->how, "%.*s", message_length(how), how);
 	daemon->count++;
 }
 
-bool daemon_ends_again(const struct daemon_ends *ends, const char *node, char *why, size_t why_size)
+bool respawn_loop_found(const struct daemon_exits *exits, const char *node, char *error, size_t error_size)
 {
 	for (uint32_t i = 0; i < DAEMONS_MAX; i++) {
-		const struct daemon_end *daemon = &ends->daemons[i];
+		const struct daemon_exit_record *daemon = &exits->daemons[i];
 
-		if (daemon->count < DAEMON_ENDS_MAX)
+		if (daemon->count < RESPAWN_LIMIT)
 			continue;
-		snprintf(why, why_size, "%s on %s ends again and again, %s%s%s", daemon->name, node, daemon->how,
-			 *daemon->error ? "; before that it says: " : "", daemon->error);
+		snprintf(error, error_size, "%s on %s exits repeatedly %s%s%s", daemon->name, node, daemon->how,
+			 *daemon->error ? "; its last error: " : "", daemon->error);
 		return true;
 	}
 	return false;

@@ -1,4 +1,4 @@
-/* Daemons of Pacemaker that end and are started again: pacemakerd does so without a pause, and may never stop. */
+/* Detects a Pacemaker daemon in a respawn loop: pacemakerd restarts it without a pause, possibly forever. */
 #ifndef SIM_PROGRAMS_PACEMAKER_RESPAWN_LOOP_H
 #define SIM_PROGRAMS_PACEMAKER_RESPAWN_LOOP_H
 
@@ -7,20 +7,20 @@
 #include <stdint.h>
 
 #define DAEMONS_MAX 8u
-#define DAEMON_ENDS_MAX 20u /* without rest between */
+#define RESPAWN_LIMIT 20u /* exits without the node settling in between */
 
-struct daemon_ends { /* zeroed before first use, and when the node has come to rest */
-	struct daemon_end {
+struct daemon_exits { /* zero it before first use, and whenever the node settles */
+	struct daemon_exit_record {
 		char name[32];   /* pacemaker-fenced */
-		char error[256]; /* the last one that tells more than that it ends */
+		char error[256]; /* its last informative error message */
 		char how[64];    /* "with signal 6 (Aborted)" */
 		uint32_t count;
 	} daemons[DAEMONS_MAX];
 };
 
-/* words: a line of the log, as "DAEMON LEVEL: WORDS". */
-void daemon_ends_hear(struct daemon_ends *ends, const char *words);
-/* True: one of them does not run, and why, with what it said last. */
-bool daemon_ends_again(const struct daemon_ends *ends, const char *node, char *why, size_t why_size);
+/* `line` is a log line of the form "DAEMON LEVEL: MESSAGE". */
+void respawn_parse_line(struct daemon_exits *exits, const char *line);
+/* Whether a daemon has reached RESPAWN_LIMIT. If so, `error` describes it. */
+bool respawn_loop_found(const struct daemon_exits *exits, const char *node, char *error, size_t error_size);
 
 #endif
