@@ -391,7 +391,7 @@ static int32_t on_request(qb_ipcs_connection_t *qb, void *data, size_t size)
 	/* the size comes from the client, and cannot be trusted */
 	size = size < buffer_size ? size : buffer_size;
 	queue_input(active, IN_REQUEST, connection, data, size);
-	wire_clear_gaps(active->last->bytes, size);
+	wire_clear_padding(active->last->bytes, size);
 	return 0;
 }
 
@@ -784,7 +784,7 @@ void ipc_close(struct ipc *ipc, uint32_t node)
 		if (connection->phase == PHASE_FREE || connection->node != node)
 			continue;
 		connection->phase = PHASE_FREE;
-		cpg_memory_end(ipc->memory, i);
+		cpg_memory_release(ipc->memory, i);
 	}
 }
 

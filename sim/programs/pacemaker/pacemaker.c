@@ -120,7 +120,7 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 		"LC_ALL=C",
 		AGENT_SOCKET "=" PACEMAKER_SOCKET,
 		AGENT_OVERRIDES "=" PACEMAKER_OVERRIDES,
-		pacemaker->plan.scenario->pacemaker->stub_agents ? AGENT_PLAYS : AGENT_REAL "=" PACEMAKER_REAL,
+		pacemaker->plan.scenario->pacemaker->stub_agents ? AGENT_ALL_STUBS : AGENT_REAL "=" PACEMAKER_REAL,
 	};
 	uint32_t count = 6;
 	const struct process_plan plan = {

@@ -1,4 +1,4 @@
-/* cfg as libcfg meets it: addresses and links, and what an administrator asks of daemons: end, reload, kill another. */
+/* The cfg service (libcfg): addresses, link status, shutdown, reload, and killing another node. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -11,7 +11,7 @@
 
 enum cfg_request_id {
 	RING_STATUS,
-	REENABLE, /* of corosync 2 */
+	REENABLE, /* corosync 2 only */
 	KILL,
 	SHUTDOWN,
 	REPLY_TO_SHUTDOWN,
@@ -25,18 +25,18 @@ enum cfg_request_id {
 	REQUEST_COUNT
 };
 
-static const uint32_t answer_ids[REQUEST_COUNT] = {
+static const uint32_t response_ids[REQUEST_COUNT] = {
 	[RING_STATUS] = 0,        [REENABLE] = 1,     [KILL] = 8,       [SHUTDOWN] = 9,
 	[REPLY_TO_SHUTDOWN] = 13, [ADDRESSES] = 11,   [LOCAL] = 12,     [RELOAD] = 14,
 	[REOPEN_LOGS] = 15,       [NODE_STATUS] = 16, [TRACKSTART] = 2, [TRACKSTOP] = 3,
 };
 
-static void answer_cfg(struct world *world, uint32_t connection, enum cfg_request_id id, int error)
+static void respond(struct world *world, uint32_t connection, enum cfg_request_id id, int error)
 {
-	connection_answer_status(world, connection, answer_ids[id], error);
+	connection_respond_status(world, connection, response_ids[id], error);
 }
 
-/* The index of a node that the daemon knows, its own for 0; NONE: it knows none such. */
+/* The index of a node in the daemon's nodelist, or NONE. Node id 0 means the local node. */
 static uint32_t known_node(const struct world *world, uint32_t node, uint32_t nodeid)
 {
 	int index = nodeid ? scenario_node_index(world->scenario, nodeid) : (int)node;
@@ -47,16 +47,7 @@ static uint32_t known_node(const struct world *world, uint32_t node, uint32_t no
 
 /* ---- addresses and links ---- */
 
-static void answer_local(struct world *world, uint32_t connection)
-{
-	unsigned char bytes[32] = {0};
-
-	wire_set_header(bytes, answer_ids[LOCAL], sizeof bytes, VQ_OK);
-	wire_set_u32(bytes, 24, world->scenario->nodes[connection_of(world, connection)->node].nodeid);
-	connection_answer(world, connection, bytes, sizeof bytes);
-}
-
-static void answer_addresses(struct world *world, uint32_t connection, uint32_t nodeid)
+static void respond_addresses(struct world *world, uint32_t connection, uint32_t nodeid)
 {
 	uint32_t node = known_node(world, connection_of(world, connection)->node, nodeid), count = 0;
 	unsigned char bytes[32 + 16 * LINKS_MAX] = {0};
@@ -70,20 +61,20 @@ static void answer_addresses(struct world *world, uint32_t connection, uint32_t 
 		wire_set_u32(bytes, 24, address.family);
 		memcpy(bytes + 32 + 16 * (size_t)count++, address.bytes, sizeof address.bytes);
 	}
-	wire_set_header(bytes, answer_ids[ADDRESSES], 32 + 16 * (size_t)count,
+	wire_set_header(bytes, response_ids[ADDRESSES], 32 + 16 * (size_t)count,
 			node == NONE ? VQ_ERR_NOT_EXIST : VQ_OK);
 	wire_set_u32(bytes, 28, count);
-	connection_answer(world, connection, bytes, 32 + 16 * (size_t)count);
+	connection_respond(world, connection, bytes, 32 + 16 * (size_t)count);
 }
 
-#define STATUS_BYTES 4200u /* of a node */
+#define STATUS_BYTES 4200u /* response to NODE_STATUS */
 #define STATUS_VERSION 1u
-#define LINK_AT 40u /* its first link */
+#define LINK_AT 40u /* offset of the first link */
 #define LINK_BYTES 520u
-#define HOST_ROOM 256u
+#define HOST_SIZE 256u
 
-/* knet has both addresses; udp and udpu know that of the other node, and of no link whether it is down. */
-static void put_link(unsigned char *bytes, const struct world *world, uint32_t node, uint32_t other, uint32_t link)
+/* knet reports both addresses. udp and udpu report only the peer's, and never report a link as down. */
+static void write_link(unsigned char *bytes, const struct world *world, uint32_t node, uint32_t other, uint32_t link)
 {
 	bool has_knet = cmap_has_knet(world);
 
@@ -92,41 +83,41 @@ static void put_link(unsigned char *bytes, const struct world *world, uint32_t n
 	wire_set_u32(bytes, 4, has_knet ? cmap_link_mtu(world, node, other) : 1410);
 	strcpy((char *)bytes + 8, link_address(world, has_knet ? node : other, link).text);
 	if (has_knet)
-		strcpy((char *)bytes + 8 + HOST_ROOM, link_address(world, other, link).text);
+		strcpy((char *)bytes + 8 + HOST_SIZE, link_address(world, other, link).text);
 }
 
-static void answer_status(struct world *world, uint32_t connection, uint32_t nodeid, uint32_t version)
+static void respond_node_status(struct world *world, uint32_t connection, uint32_t nodeid, uint32_t version)
 {
 	uint32_t node = connection_of(world, connection)->node, other = known_node(world, node, nodeid);
 	unsigned char bytes[STATUS_BYTES] = {0};
 
 	if (version != STATUS_VERSION || other == NONE || !nodeid) {
-		wire_set_header(bytes, answer_ids[NODE_STATUS], 32,
+		wire_set_header(bytes, response_ids[NODE_STATUS], 32,
 				version != STATUS_VERSION ? VQ_ERR_INVALID_PARAM : VQ_ERR_FAILED_OPERATION);
-		connection_answer(world, connection, bytes, 32);
+		connection_respond(world, connection, bytes, 32);
 		return;
 	}
-	wire_set_header(bytes, answer_ids[NODE_STATUS], sizeof bytes, VQ_OK);
+	wire_set_header(bytes, response_ids[NODE_STATUS], sizeof bytes, VQ_OK);
 	wire_set_u32(bytes, 24, STATUS_VERSION);
 	wire_set_u32(bytes, 28, nodeid);
 	bytes[32] = cmap_link_is_up(world, node, other); /* reachable */
 	for (uint32_t link = 0; link < LINKS_MAX; link++)
 		if (node_has_link(world, other, link))
-			put_link(bytes + LINK_AT + link * (size_t)LINK_BYTES, world, node, other, link);
-	connection_answer(world, connection, bytes, sizeof bytes);
+			write_link(bytes + LINK_AT + link * (size_t)LINK_BYTES, world, node, other, link);
+	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
 #define RINGS_BYTES 10272u
 #define RING_NAME_AT 32u
 #define RING_STATUS_AT 2080u
-#define RING_STATUS_ROOM 1024u
+#define RING_STATUS_SIZE 1024u
 
-/* A character for each node of the nodelist: 'n' itself, 3 connected, 1 not. */
-static void put_ring(char *status, const struct world *world, uint32_t node)
+/* One character per node in the nodelist: 'n' local, '3' connected, '1' disconnected. */
+static void write_ring_status(char *status, const struct world *world, uint32_t node)
 {
 	const struct vq_config *config = daemon_config(world, node);
 
-	for (uint32_t i = 0; i < config->node_count && i < RING_STATUS_ROOM - 1; i++) {
+	for (uint32_t i = 0; i < config->node_count && i < RING_STATUS_SIZE - 1; i++) {
 		int other = scenario_node_index(world->scenario, config->nodes[i].nodeid);
 		bool is_up = other >= 0 && cmap_link_is_up(world, node, (uint32_t)other);
 
@@ -134,90 +125,90 @@ static void put_ring(char *status, const struct world *world, uint32_t node)
 	}
 }
 
-static void answer_rings(struct world *world, uint32_t connection)
+static void respond_ring_status(struct world *world, uint32_t connection)
 {
 	uint32_t node = connection_of(world, connection)->node, count = 0;
 	unsigned char *bytes = allocate(1, RINGS_BYTES);
 
-	wire_set_header(bytes, answer_ids[RING_STATUS], RINGS_BYTES, VQ_OK);
+	wire_set_header(bytes, response_ids[RING_STATUS], RINGS_BYTES, VQ_OK);
 	for (uint32_t link = 0; link < LINKS_MAX; link++) {
 		if (!node_has_link(world, node, link))
 			continue;
-		snprintf((char *)bytes + RING_NAME_AT + count * (size_t)HOST_ROOM, HOST_ROOM, "%u %s", link,
+		snprintf((char *)bytes + RING_NAME_AT + count * (size_t)HOST_SIZE, HOST_SIZE, "%u %s", link,
 			 link_address(world, node, link).text);
-		put_ring((char *)bytes + RING_STATUS_AT + count * (size_t)RING_STATUS_ROOM, world, node);
+		write_ring_status((char *)bytes + RING_STATUS_AT + count * (size_t)RING_STATUS_SIZE, world, node);
 		count++;
 	}
 	wire_set_u32(bytes, 24, count);
-	connection_answer(world, connection, bytes, RINGS_BYTES);
+	connection_respond(world, connection, bytes, RINGS_BYTES);
 	free(bytes);
 }
 
-/* ---- shutting down: those that track may refuse it ---- */
+/* ---- shutdown, which tracking clients may veto ---- */
 
-enum cfg_own { /* of a connection */
-	       TRACKS = 1,
-	       ASKED = 2, /* whether the daemon may end, and has not answered yet */
-	       REFUSED = 4,
-	       RELOADS = 8, /* its reload is under way */
+enum cfg_flags { /* in connection.state */
+		 TRACKING = 1,
+		 ASKED = 2, /* was asked about a shutdown and has not replied */
+		 REFUSED = 4,
+		 RELOADING = 8, /* its reload request is in progress */
 };
 
 enum shutdown { SHUTDOWN_REQUEST, SHUTDOWN_REGARDLESS, SHUTDOWN_IMMEDIATE };
 
-#define SHUTDOWN_TIMEOUT_MS 5000u /* unless a program has set another */
+#define SHUTDOWN_TIMEOUT_MS 5000u /* default of cfg.shutdown_timeout */
 
 struct cfg_node {
-	uint32_t asker; /* 1 + the connection whose shutdown is undecided; 0: none */
-	uint32_t flags; /* enum shutdown */
-	uint32_t asked; /* so often, since the daemon began */
+	uint32_t requester;      /* 1 + the connection whose shutdown is undecided; 0: none */
+	uint32_t flags;          /* enum shutdown */
+	uint32_t shutdown_count; /* since the daemon started */
 };
 
 static struct cfg_node *cfg_node(const struct world *world, uint32_t node)
 {
-	return service_room(world, SERVICE_CFG, node);
+	return service_node_state(world, SERVICE_CFG, node);
 }
 
-/* What a daemon does later: event()'s what; above: the time of that shutdown is over. */
-enum { LATER_STOPS, LATER_IS_KILLED, LATER_RELOADS, LATER_TIMES_OUT };
+/* Event codes. EVENT_TIMEOUT + N is the timeout of the Nth shutdown request. */
+enum { EVENT_STOP, EVENT_KILL, EVENT_RELOAD, EVENT_TIMEOUT };
 
-static void cfg_later(struct world *world, uint32_t node, uint64_t after_ns, uint32_t what)
+static void schedule(struct world *world, uint32_t node, uint64_t after_ns, uint32_t code)
 {
-	service_event(world, SERVICE_CFG, node, state_of(world)->now_ns + after_ns, what >= LATER_TIMES_OUT, what);
+	service_event(world, SERVICE_CFG, node, state_of(world)->now_ns + after_ns, code >= EVENT_TIMEOUT, code);
 }
 
-static void ask_to_end(struct world *world, uint32_t connection, uint32_t flags)
+static void send_shutdown_query(struct world *world, uint32_t connection, uint32_t flags)
 {
 	unsigned char bytes[32] = {0};
 
-	connection_of(world, connection)->own |= ASKED;
+	connection_of(world, connection)->state |= ASKED;
 	wire_set_header(bytes, 10, sizeof bytes, VQ_OK);
 	wire_set_u32(bytes, 24, flags);
-	connection_tell(world, connection, bytes, sizeof bytes);
+	connection_send_event(world, connection, bytes, sizeof bytes);
 }
 
-/* Have all answered, or is their time over? Then it is decided. */
-static void decide_shutdown(struct world *world, uint32_t node, bool time_is_over)
+/* Decides once all tracking clients have replied, or the timeout has expired. */
+static void decide_shutdown(struct world *world, uint32_t node, bool timed_out)
 {
 	struct cfg_node *cfg = cfg_node(world, node);
-	uint32_t asker = cfg->asker - 1;
+	uint32_t requester = cfg->requester - 1;
 	bool refused = false;
 
-	if (!cfg->asker)
+	if (!cfg->requester)
 		return;
 	for (uint32_t i = connection_next(world, SERVICE_CFG, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CFG, node, i)) {
-		uint32_t own = connection_of(world, i)->own;
+		uint32_t flags_of_client = connection_of(world, i)->state;
 
-		if (own & ASKED && !time_is_over)
+		if (flags_of_client & ASKED && !timed_out)
 			return;
-		refused = refused || own & (ASKED | REFUSED);
-		connection_of(world, i)->own &= ~(uint32_t)(ASKED | REFUSED);
+		refused = refused || flags_of_client & (ASKED | REFUSED);
+		connection_of(world, i)->state &= ~(uint32_t)(ASKED | REFUSED);
 	}
-	cfg->asker = 0;
+	cfg->requester = 0;
 	refused = refused && cfg->flags == SHUTDOWN_REQUEST;
 	if (!refused)
-		cfg_later(world, node, 0, LATER_STOPS);
-	answer_cfg(world, asker, SHUTDOWN, refused ? VQ_ERR_BUSY : VQ_OK);
+		schedule(world, node, 0, EVENT_STOP);
+	respond(world, requester, SHUTDOWN, refused ? VQ_ERR_BUSY : VQ_OK);
 }
 
 static uint64_t shutdown_timeout_ns(const struct world *world, uint32_t node)
@@ -235,29 +226,30 @@ static void shut_down(struct world *world, uint32_t connection, uint32_t flags)
 	uint32_t node = connection_of(world, connection)->node;
 	struct cfg_node *cfg = cfg_node(world, node);
 
-	if (cfg->asker) {
-		answer_cfg(world, connection, SHUTDOWN, VQ_ERR_EXIST);
+	if (cfg->requester) {
+		respond(world, connection, SHUTDOWN, VQ_ERR_EXIST);
 		return;
 	}
-	*cfg = (struct cfg_node){.asker = connection + 1, .flags = flags, .asked = cfg->asked + 1};
+	*cfg = (struct cfg_node){
+		.requester = connection + 1, .flags = flags, .shutdown_count = cfg->shutdown_count + 1};
 	for (uint32_t i = connection_next(world, SERVICE_CFG, node, NONE); i != NONE && flags != SHUTDOWN_IMMEDIATE;
 	     i = connection_next(world, SERVICE_CFG, node, i))
-		if (i != connection && connection_of(world, i)->own & TRACKS)
-			ask_to_end(world, i, flags);
-	connection_later(world, connection);
-	cfg_later(world, node, shutdown_timeout_ns(world, node), LATER_TIMES_OUT + cfg->asked);
+		if (i != connection && connection_of(world, i)->state & TRACKING)
+			send_shutdown_query(world, i, flags);
+	connection_defer_response(world, connection);
+	schedule(world, node, shutdown_timeout_ns(world, node), EVENT_TIMEOUT + cfg->shutdown_count);
 	decide_shutdown(world, node, false);
 }
 
 static void reply_to_shutdown(struct world *world, uint32_t connection, uint32_t yes)
 {
 	struct connection *state = connection_of(world, connection);
-	bool is_asked = (state->own & ASKED) != 0;
+	bool is_asked = (state->state & ASKED) != 0;
 
-	answer_cfg(world, connection, REPLY_TO_SHUTDOWN, is_asked ? VQ_OK : VQ_ERR_ACCESS);
+	respond(world, connection, REPLY_TO_SHUTDOWN, is_asked ? VQ_OK : VQ_ERR_ACCESS);
 	if (!is_asked)
 		return;
-	state->own = TRACKS | (yes ? 0u : REFUSED);
+	state->state = TRACKING | (yes ? 0u : REFUSED);
 	decide_shutdown(world, state->node, false);
 }
 
@@ -265,36 +257,36 @@ static void cfg_close(struct world *world, uint32_t connection)
 {
 	uint32_t node = connection_of(world, connection)->node;
 
-	connection_of(world, connection)->own = 0;
-	if (cfg_node(world, node)->asker == connection + 1)
-		cfg_node(world, node)->asker = 0;
+	connection_of(world, connection)->state = 0;
+	if (cfg_node(world, node)->requester == connection + 1)
+		cfg_node(world, node)->requester = 0;
 	decide_shutdown(world, node, false);
 }
 
-/* ---- what travels to other daemons ---- */
+/* ---- requests that go to other nodes ---- */
 
 static void kill_node(struct world *world, uint32_t connection, uint32_t nodeid)
 {
 	uint32_t node = connection_of(world, connection)->node, other = known_node(world, node, nodeid);
 	bool is_member = other != NONE && nodeid && quorum_lists(world, node, QUORUM_MEMBERS, other);
 
-	answer_cfg(world, connection, KILL, is_member ? VQ_OK : VQ_ERR_NOT_EXIST);
+	respond(world, connection, KILL, is_member ? VQ_OK : VQ_ERR_NOT_EXIST);
 	if (is_member && node_of(world, other)->up && node_of(world, other)->ring == node_of(world, node)->ring)
-		cfg_later(world, other, world->scenario->network.latency_ns, LATER_IS_KILLED);
+		schedule(world, other, world->scenario->network.latency_ns, EVENT_KILL);
 }
 
 static void reload_all(struct world *world, uint32_t connection)
 {
 	uint32_t ring = node_of(world, connection_of(world, connection)->node)->ring;
 
-	connection_of(world, connection)->own |= RELOADS;
-	connection_later(world, connection);
+	connection_of(world, connection)->state |= RELOADING;
+	connection_defer_response(world, connection);
 	for (uint32_t i = 0; i < world->node_count; i++)
 		if (node_of(world, i)->up && node_of(world, i)->ring == ring)
-			cfg_later(world, i, world->scenario->network.latency_ns, LATER_RELOADS);
+			schedule(world, i, world->scenario->network.latency_ns, EVENT_RELOAD);
 }
 
-/* Who has asked for it here is answered. */
+/* Reloads, and responds to the local clients that requested it. */
 static void cfg_reload(struct world *world, uint32_t node)
 {
 	int error;
@@ -303,29 +295,29 @@ static void cfg_reload(struct world *world, uint32_t node)
 	error = cmap_reloaded(world, node);
 	for (uint32_t i = connection_next(world, SERVICE_CFG, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CFG, node, i)) {
-		if (!(connection_of(world, i)->own & RELOADS))
+		if (!(connection_of(world, i)->state & RELOADING))
 			continue;
-		connection_of(world, i)->own &= ~(uint32_t)RELOADS;
-		answer_cfg(world, i, RELOAD, error);
+		connection_of(world, i)->state &= ~(uint32_t)RELOADING;
+		respond(world, i, RELOAD, error);
 	}
 }
 
-static void cfg_event(struct world *world, uint32_t node, uint32_t what)
+static void cfg_event(struct world *world, uint32_t node, uint32_t code)
 {
-	static const struct step dies = {.verb = VERB_CRASH, .process = true};
+	static const struct step kill_step = {.verb = VERB_CRASH, .process = true};
 
-	switch (what) {
-	case LATER_STOPS:
+	switch (code) {
+	case EVENT_STOP:
 		daemon_stop_now(world, node);
 		break;
-	case LATER_IS_KILLED:
-		daemon_crash(world, node, &dies);
+	case EVENT_KILL:
+		daemon_crash(world, node, &kill_step);
 		break;
-	case LATER_RELOADS:
+	case EVENT_RELOAD:
 		cfg_reload(world, node);
 		break;
 	default:
-		if (what == LATER_TIMES_OUT + cfg_node(world, node)->asked)
+		if (code == EVENT_TIMEOUT + cfg_node(world, node)->shutdown_count)
 			decide_shutdown(world, node, true);
 	}
 }
@@ -339,7 +331,7 @@ static void cfg_request(struct world *world, uint32_t connection, const unsigned
 	(void)size;
 	switch (id) {
 	case RING_STATUS:
-		answer_rings(world, connection);
+		respond_ring_status(world, connection);
 		break;
 	case KILL:
 		kill_node(world, connection, wire_u32(bytes, 16));
@@ -351,25 +343,26 @@ static void cfg_request(struct world *world, uint32_t connection, const unsigned
 		reply_to_shutdown(world, connection, wire_u32(bytes, 16));
 		break;
 	case ADDRESSES:
-		answer_addresses(world, connection, wire_u32(bytes, 16));
+		respond_addresses(world, connection, wire_u32(bytes, 16));
 		break;
 	case LOCAL:
-		answer_local(world, connection);
+		connection_respond_u32(world, connection, response_ids[LOCAL], VQ_OK,
+				       world->scenario->nodes[connection_of(world, connection)->node].nodeid);
 		break;
 	case RELOAD:
 		reload_all(world, connection);
 		break;
 	case NODE_STATUS:
-		answer_status(world, connection, wire_u32(bytes, 16), wire_u32(bytes, 24));
+		respond_node_status(world, connection, wire_u32(bytes, 16), wire_u32(bytes, 24));
 		break;
 	case TRACKSTART:
 	case TRACKSTOP:
-		connection_of(world, connection)->own = id == TRACKSTART ? TRACKS : 0;
-		answer_cfg(world, connection, id, VQ_OK);
+		connection_of(world, connection)->state = id == TRACKSTART ? TRACKING : 0;
+		respond(world, connection, id, VQ_OK);
 		decide_shutdown(world, connection_of(world, connection)->node, false);
 		break;
 	default:
-		answer_cfg(world, connection, id, VQ_OK); /* there are no logs to open, and no rings of corosync 2 */
+		respond(world, connection, id, VQ_OK); /* REOPEN_LOGS and REENABLE do nothing */
 	}
 }
 
@@ -379,9 +372,9 @@ static size_t node_bytes(const struct world *world)
 	return sizeof(struct cfg_node);
 }
 
-static void cfg_hears(struct world *world, enum node_news news, uint32_t node)
+static void cfg_node_event(struct world *world, enum node_news change, uint32_t node)
 {
-	if (news == NODE_BOOTS)
+	if (change == NODE_BOOTS)
 		*cfg_node(world, node) = (struct cfg_node){0};
 }
 
@@ -392,5 +385,5 @@ const struct service_kind service_cfg = {
 	.request = cfg_request,
 	.node_bytes = node_bytes,
 	.event = cfg_event,
-	.hear = cfg_hears,
+	.node_event = cfg_node_event,
 };

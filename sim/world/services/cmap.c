@@ -1,4 +1,4 @@
-/* The configuration map as libcmap meets it: requests, iterations, and when the daemon looks after its own keys. */
+/* The cmap service (libcmap): requests, iterators, and the events that update the daemon's keys. */
 #include "sim/world/services/cmap_map.h"
 
 #include <ctype.h>
@@ -11,32 +11,32 @@
 
 enum cmap_request_id { SET, DELETE, GET, ADJUST, ITERATE, NEXT, END, TRACK, UNTRACK, CHOOSE_MAP, REQUEST_COUNT };
 
-#define ANSWER_CHOOSE_MAP 10
-#define VALUE_AT 40u          /* in the answer to GET */
-#define VALUE_MOST (1u << 20) /* what no answer is larger than */
-#define ERR_NO_MORE_KEYS 27   /* cs_error_t */
+#define RESPONSE_CHOOSE_MAP 10
+#define VALUE_AT 40u /* offset in the response to GET */
+#define RESPONSE_MAX (1u << 20)
+#define ERR_NO_MORE_KEYS 27 /* cs_error_t */
 
 struct cmap_iteration { /* in the pool */
 	uint32_t next;
-	uint32_t number;
-	char prefix[KEY_ROOM], last[KEY_ROOM];
+	uint32_t handle;
+	char prefix[KEY_SIZE], last[KEY_SIZE];
 };
 
-/* ---- what a connection keeps: its iterations, and whether it looks at the statistics ---- */
+/* ---- connection.state: its iterators, and whether it uses the stats map ---- */
 
 static uint32_t iterations_of(const struct world *world, uint32_t connection)
 {
-	return connection_of(world, connection)->own >> 1;
+	return connection_of(world, connection)->state >> 1;
 }
 
-static bool asks_statistics(const struct world *world, uint32_t connection)
+static bool uses_stats_map(const struct world *world, uint32_t connection)
 {
-	return connection_of(world, connection)->own & 1;
+	return connection_of(world, connection)->state & 1;
 }
 
-static void set_own(struct world *world, uint32_t connection, uint32_t iterations, bool statistics)
+static void set_state(struct world *world, uint32_t connection, uint32_t iterations, bool statistics)
 {
-	connection_of(world, connection)->own = iterations << 1 | statistics;
+	connection_of(world, connection)->state = iterations << 1 | statistics;
 }
 
 static struct cmap_iteration *iteration_at(const struct world *world, uint32_t reference)
@@ -50,12 +50,12 @@ static void free_iterations(struct world *world, uint32_t connection)
 		next = iteration_at(world, i)->next;
 		pool_free(world, i, sizeof(struct cmap_iteration));
 	}
-	set_own(world, connection, 0, false);
+	set_state(world, connection, 0, false);
 }
 
 /* ---- setting keys ---- */
 
-static bool is_name(const char *key)
+static bool is_valid_name(const char *key)
 {
 	if (strlen(key) < 3)
 		return false;
@@ -65,7 +65,7 @@ static bool is_name(const char *key)
 	return true;
 }
 
-/* 0: of a type that may have any. */
+/* 0 for types of variable size. */
 static uint32_t size_of(uint32_t type)
 {
 	static const uint8_t sizes[] = {[VALUE_I8] = 1,    [VALUE_U8] = 1,     [VALUE_I16] = 2,  [VALUE_U16] = 2,
@@ -75,8 +75,8 @@ static uint32_t size_of(uint32_t type)
 	return sizes[type];
 }
 
-/* A text may come without its final zero, which has room behind it. */
-static bool value_complete(struct value *value)
+/* Validates type and size. A string may lack its final NUL; the request's padding supplies one. */
+static bool normalize_value(struct value *value)
 {
 	size_t length;
 
@@ -92,7 +92,7 @@ static bool value_complete(struct value *value)
 	return true;
 }
 
-static int clear_key(struct world *world, uint32_t node, const char *key)
+static int clear_stats(struct world *world, uint32_t node, const char *key)
 {
 	if (strncmp(key, "stats.clear.", 12) != 0)
 		return VQ_ERR_ACCESS;
@@ -100,31 +100,31 @@ static int clear_key(struct world *world, uint32_t node, const char *key)
 	return VQ_OK;
 }
 
-static int set_as_asked(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
+static int set_key(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
 {
 	uint32_t node = connection_of(world, connection)->node;
 	uint64_t value_size = wire_u64(bytes, 280);
 	struct value value = {.type = bytes[288], .size = (uint32_t)value_size, .bytes = bytes + 296};
-	char key[KEY_ROOM];
+	char key[KEY_SIZE];
 
 	wire_key(bytes, 16, key);
-	if (asks_statistics(world, connection))
-		return clear_key(world, node, key);
+	if (uses_stats_map(world, connection))
+		return clear_stats(world, node, key);
 	if (cmap_is_read_only(key))
 		return VQ_ERR_ACCESS;
-	if (!is_name(key))
+	if (!is_valid_name(key))
 		return VQ_ERR_NAME_TOO_LONG;
-	if (size < 296 || value_size > size - 296 || !value_complete(&value))
+	if (size < 296 || value_size > size - 296 || !normalize_value(&value))
 		return VQ_ERR_INVALID_PARAM;
 	cmap_change(world, node, key, value);
 	return VQ_OK;
 }
 
-static int delete (struct world *world, uint32_t connection, const char *key)
+static int delete_key(struct world *world, uint32_t connection, const char *key)
 {
 	uint32_t node = connection_of(world, connection)->node;
 
-	if (asks_statistics(world, connection) || cmap_is_read_only(key))
+	if (uses_stats_map(world, connection) || cmap_is_read_only(key))
 		return VQ_ERR_ACCESS;
 	if (!map_get(world, node, key).type)
 		return VQ_ERR_NOT_EXIST;
@@ -136,65 +136,55 @@ static int adjust(struct world *world, uint32_t connection, const char *key, int
 {
 	uint32_t node = connection_of(world, connection)->node;
 	struct value value = map_get(world, node, key);
-	uint64_t number = 0;
+	uint64_t handle = 0;
 
-	if (asks_statistics(world, connection) || cmap_is_read_only(key))
+	if (uses_stats_map(world, connection) || cmap_is_read_only(key))
 		return VQ_ERR_ACCESS;
 	if (!value.type)
 		return VQ_ERR_NOT_EXIST;
 	if (value.type > VALUE_U64)
 		return VQ_ERR_INVALID_PARAM;
 #if __BYTE_ORDER__ == __ORDER_BIG_ENDIAN__
-	memcpy((char *)&number + sizeof number - value.size, value.bytes, value.size);
-	number += (uint64_t)(int64_t)step;
-	value.bytes = (char *)&number + sizeof number - value.size;
+	memcpy((char *)&handle + sizeof handle - value.size, value.bytes, value.size);
+	handle += (uint64_t)(int64_t)step;
+	value.bytes = (char *)&handle + sizeof handle - value.size;
 #else
-	memcpy(&number, value.bytes, value.size);
-	number += (uint64_t)(int64_t)step;
-	value.bytes = &number;
+	memcpy(&handle, value.bytes, value.size);
+	handle += (uint64_t)(int64_t)step;
+	value.bytes = &handle;
 #endif
 	cmap_change(world, node, key, value);
 	return VQ_OK;
 }
 
-/* ---- asking for them ---- */
+/* ---- reading keys ---- */
 
-static void answer_get(struct world *world, uint32_t connection, const char *key, uint64_t room)
+static void respond_get(struct world *world, uint32_t connection, const char *key, uint64_t buffer_size)
 {
 	uint32_t node = connection_of(world, connection)->node;
-	struct own_key statistic;
-	struct value value = asks_statistics(world, connection) ? stats_get(world, node, key, &statistic)
-								: map_get(world, node, key);
+	struct cmap_key statistic;
+	struct value value = uses_stats_map(world, connection) ? stats_get(world, node, key, &statistic)
+							       : map_get(world, node, key);
 	size_t size = VALUE_AT;
 	int error = VQ_OK;
 	unsigned char *bytes;
 
 	if (!value.type)
 		error = VQ_ERR_NOT_EXIST;
-	else if (room && (room < value.size || room > VALUE_MOST - VALUE_AT))
+	else if (buffer_size && (buffer_size < value.size || buffer_size > RESPONSE_MAX - VALUE_AT))
 		error = VQ_ERR_INVALID_PARAM;
 	else
-		size += room;
+		size += buffer_size;
 	bytes = allocate(1, size);
 	wire_set_header(bytes, GET, size, error);
 	if (error == VQ_OK) {
 		wire_set_u64(bytes, 24, value.size);
 		bytes[32] = (unsigned char)value.type;
-		if (room && value.size)
+		if (buffer_size && value.size)
 			memcpy(bytes + VALUE_AT, value.bytes, value.size);
 	}
-	connection_answer(world, connection, bytes, size);
+	connection_respond(world, connection, bytes, size);
 	free(bytes);
-}
-
-static void answer_number(struct world *world, uint32_t connection, enum cmap_request_id id, int error,
-			  uint64_t number)
-{
-	unsigned char bytes[32] = {0};
-
-	wire_set_header(bytes, id, sizeof bytes, error);
-	wire_set_u64(bytes, 24, number);
-	connection_answer(world, connection, bytes, sizeof bytes);
 }
 
 /* ---- iterations ---- */
@@ -208,19 +198,19 @@ static void iterate(struct world *world, uint32_t connection, const char *prefix
 	reference = pool_take(world, sizeof *iteration);
 	iteration = iteration_at(world, reference);
 	iteration->next = iterations_of(world, connection);
-	iteration->number = ++cmap_node(world, connection_of(world, connection)->node)->numbers;
+	iteration->handle = ++cmap_node(world, connection_of(world, connection)->node)->last_handle;
 	strcpy(iteration->prefix, prefix);
-	set_own(world, connection, reference, asks_statistics(world, connection));
-	answer_number(world, connection, ITERATE, VQ_OK, iteration->number);
+	set_state(world, connection, reference, uses_stats_map(world, connection));
+	connection_respond_u64(world, connection, ITERATE, VQ_OK, iteration->handle);
 }
 
-/* Its reference; 0: the connection has none of that number. before: the one that refers to it, 0: none. */
-static uint32_t find_iteration(const struct world *world, uint32_t connection, uint64_t number, uint32_t *before)
+/* Returns the iterator's pool reference, or 0. Sets *before to its predecessor in the list, or 0. */
+static uint32_t find_iteration(const struct world *world, uint32_t connection, uint64_t handle, uint32_t *before)
 {
 	uint32_t reference = iterations_of(world, connection);
 
 	*before = 0;
-	while (reference && iteration_at(world, reference)->number != number) {
+	while (reference && iteration_at(world, reference)->handle != handle) {
 		*before = reference;
 		reference = iteration_at(world, reference)->next;
 	}
@@ -228,12 +218,12 @@ static uint32_t find_iteration(const struct world *world, uint32_t connection, u
 }
 
 static bool next_key(const struct world *world, uint32_t connection, const struct cmap_iteration *iteration,
-		     char key[KEY_ROOM], struct value *value)
+		     char key[KEY_SIZE], struct value *value)
 {
 	uint32_t node = connection_of(world, connection)->node;
-	struct own_key statistic;
+	struct cmap_key statistic;
 
-	if (!asks_statistics(world, connection))
+	if (!uses_stats_map(world, connection))
 		return map_next(world, node, iteration->last, iteration->prefix, key, value);
 	if (!stats_next(world, node, iteration->last, iteration->prefix, &statistic))
 		return false;
@@ -242,13 +232,13 @@ static bool next_key(const struct world *world, uint32_t connection, const struc
 	return true;
 }
 
-/* By the name of the last key: others may come and go meanwhile. */
-static void answer_next(struct world *world, uint32_t connection, uint64_t number)
+/* Continues from the last key's name, because keys may be added or deleted in between. */
+static void respond_next(struct world *world, uint32_t connection, uint64_t handle)
 {
-	uint32_t before, reference = find_iteration(world, connection, number, &before);
+	uint32_t before, reference = find_iteration(world, connection, handle, &before);
 	struct cmap_iteration *iteration = reference ? iteration_at(world, reference) : NULL;
 	unsigned char bytes[304] = {0};
-	char key[KEY_ROOM];
+	char key[KEY_SIZE];
 	struct value value;
 	int error = VQ_OK;
 
@@ -263,12 +253,12 @@ static void answer_next(struct world *world, uint32_t connection, uint64_t numbe
 		wire_set_u64(bytes, 288, value.size);
 		bytes[296] = (unsigned char)value.type;
 	}
-	connection_answer(world, connection, bytes, sizeof bytes);
+	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
-static int end_iteration(struct world *world, uint32_t connection, uint64_t number)
+static int end_iteration(struct world *world, uint32_t connection, uint64_t handle)
 {
-	uint32_t before, reference = find_iteration(world, connection, number, &before);
+	uint32_t before, reference = find_iteration(world, connection, handle, &before);
 	uint32_t next;
 
 	if (!reference)
@@ -277,92 +267,93 @@ static int end_iteration(struct world *world, uint32_t connection, uint64_t numb
 	if (before)
 		iteration_at(world, before)->next = next;
 	else
-		set_own(world, connection, next, asks_statistics(world, connection));
+		set_state(world, connection, next, uses_stats_map(world, connection));
 	pool_free(world, reference, sizeof(struct cmap_iteration));
 	return VQ_OK;
 }
 
 /* ---- requests ---- */
 
-/* The daemon looks at statistics that somebody follows each 1.5 s, counted from its start. */
-#define TICK_NS (1500 * SCENARIO_MS)
+/* The daemon polls tracked statistics every 1.5 s, counted from its start. */
+#define STATS_POLL_NS (1500 * SCENARIO_MS)
 
-enum later { LATER_LOOKS, LATER_TICKS };
+enum cmap_event_code { EVENT_REFRESH, EVENT_POLL_STATS };
 
-static void tick_later(struct world *world, uint32_t node)
+static void schedule_stats_poll(struct world *world, uint32_t node)
 {
 	struct cmap_node *map = cmap_node(world, node);
-	uint64_t age_ns = state_of(world)->now_ns - map->began_ns;
+	uint64_t age_ns = state_of(world)->now_ns - map->start_ns;
 
-	if (map->ticks)
+	if (map->stats_poll_pending)
 		return;
-	map->ticks = 1;
-	service_event(world, SERVICE_CMAP, node, map->began_ns + (age_ns / TICK_NS + 1) * TICK_NS, true, LATER_TICKS);
+	map->stats_poll_pending = 1;
+	service_event(world, SERVICE_CMAP, node, map->start_ns + (age_ns / STATS_POLL_NS + 1) * STATS_POLL_NS, true,
+		      EVENT_POLL_STATS);
 }
 
-static void answer_track(struct world *world, uint32_t connection, const char *key, const unsigned char *bytes)
+static void respond_track(struct world *world, uint32_t connection, const char *key, const unsigned char *bytes)
 {
-	uint32_t changes = wire_u32(bytes, 280) & (CHANGE_DELETE | CHANGE_MODIFY | CHANGE_ADD | CHANGE_BELOW);
+	uint32_t changes = wire_u32(bytes, 280) & (CHANGE_DELETE | CHANGE_MODIFY | CHANGE_ADD | CHANGE_PREFIX);
 
-	if (asks_statistics(world, connection))
+	if (uses_stats_map(world, connection))
 		changes |= CHANGE_STATISTICS;
-	answer_number(world, connection, TRACK, VQ_OK,
-		      track_add(world, connection, key, changes, wire_u64(bytes, 288)));
+	connection_respond_u64(world, connection, TRACK, VQ_OK,
+			       tracker_add(world, connection, key, changes, wire_u64(bytes, 288)));
 	if (changes & CHANGE_STATISTICS)
-		tick_later(world, connection_of(world, connection)->node);
+		schedule_stats_poll(world, connection_of(world, connection)->node);
 }
 
-static void answer_untrack(struct world *world, uint32_t connection, uint64_t number)
+static void respond_untrack(struct world *world, uint32_t connection, uint64_t handle)
 {
-	uint64_t client = 0;
-	bool is_there = number <= UINT32_MAX && track_delete(world, connection, (uint32_t)number, &client);
+	uint64_t user_data = 0;
+	bool found = handle <= UINT32_MAX && tracker_delete(world, connection, (uint32_t)handle, &user_data);
 
-	answer_number(world, connection, UNTRACK, is_there ? VQ_OK : VQ_ERR_BAD_HANDLE, client);
+	connection_respond_u64(world, connection, UNTRACK, found ? VQ_OK : VQ_ERR_BAD_HANDLE, user_data);
 }
 
 static void choose_map(struct world *world, uint32_t connection, uint32_t map)
 {
 	if (map <= 1)
-		set_own(world, connection, iterations_of(world, connection), map == 1);
-	connection_answer_status(world, connection, ANSWER_CHOOSE_MAP, map <= 1 ? VQ_OK : VQ_ERR_NOT_EXIST);
+		set_state(world, connection, iterations_of(world, connection), map == 1);
+	connection_respond_status(world, connection, RESPONSE_CHOOSE_MAP, map <= 1 ? VQ_OK : VQ_ERR_NOT_EXIST);
 }
 
 static void cmap_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
 {
 	uint32_t id = wire_u32(bytes, 0);
-	char key[KEY_ROOM];
+	char key[KEY_SIZE];
 
 	wire_key(bytes, 16, key);
-	cmap_look(world, connection_of(world, connection)->node);
+	cmap_refresh(world, connection_of(world, connection)->node);
 	switch ((enum cmap_request_id)id) {
 	case SET:
-		connection_answer_status(world, connection, SET, set_as_asked(world, connection, bytes, size));
+		connection_respond_status(world, connection, SET, set_key(world, connection, bytes, size));
 		break;
 	case DELETE:
-		connection_answer_status(world, connection, DELETE, delete (world, connection, key));
+		connection_respond_status(world, connection, DELETE, delete_key(world, connection, key));
 		break;
 	case GET:
-		answer_get(world, connection, key, wire_u64(bytes, 280));
+		respond_get(world, connection, key, wire_u64(bytes, 280));
 		break;
 	case ADJUST:
-		connection_answer_status(world, connection, ADJUST,
-					 adjust(world, connection, key, (int32_t)wire_u32(bytes, 280)));
+		connection_respond_status(world, connection, ADJUST,
+					  adjust(world, connection, key, (int32_t)wire_u32(bytes, 280)));
 		break;
 	case ITERATE:
 		iterate(world, connection, key);
 		break;
 	case NEXT:
-		answer_next(world, connection, wire_u64(bytes, 16));
+		respond_next(world, connection, wire_u64(bytes, 16));
 		break;
 	case END:
-		connection_answer_status(world, connection, END,
-					 end_iteration(world, connection, wire_u64(bytes, 16)));
+		connection_respond_status(world, connection, END,
+					  end_iteration(world, connection, wire_u64(bytes, 16)));
 		break;
 	case TRACK:
-		answer_track(world, connection, key, bytes);
+		respond_track(world, connection, key, bytes);
 		break;
 	case UNTRACK:
-		answer_untrack(world, connection, wire_u64(bytes, 16));
+		respond_untrack(world, connection, wire_u64(bytes, 16));
 		break;
 	default:
 		choose_map(world, connection, wire_u32(bytes, 16));
@@ -372,10 +363,10 @@ static void cmap_request(struct world *world, uint32_t connection, const unsigne
 static void cmap_close(struct world *world, uint32_t connection)
 {
 	free_iterations(world, connection);
-	tracks_forget(world, connection_of(world, connection)->node, connection);
+	trackers_remove(world, connection_of(world, connection)->node, connection);
 }
 
-/* ---- the daemon's own keys change ---- */
+/* ---- changes to the daemon's keys ---- */
 
 static size_t node_bytes(const struct world *world)
 {
@@ -387,27 +378,27 @@ uint32_t *cmap_joins(const struct world *world, uint32_t node)
 	return (uint32_t *)(void *)((struct cmap_link *)(void *)(cmap_node(world, node) + 1) + world->node_count);
 }
 
-/* Who follows keys is told soon; the others see when they ask. */
-static void look_soon(struct world *world, uint32_t node)
+/* Trackers need a prompt refresh. Without any, the next request refreshes the map. */
+static void schedule_refresh(struct world *world, uint32_t node)
 {
 	struct cmap_node *map = cmap_node(world, node);
 
-	if (!map->tracks || map->looks)
+	if (!map->trackers || map->refresh_pending)
 		return;
-	map->looks = 1;
-	service_event(world, SERVICE_CMAP, node, state_of(world)->now_ns, false, LATER_LOOKS);
+	map->refresh_pending = 1;
+	service_event(world, SERVICE_CMAP, node, state_of(world)->now_ns, false, EVENT_REFRESH);
 }
 
-static void cmap_event(struct world *world, uint32_t node, uint32_t what)
+static void cmap_event(struct world *world, uint32_t node, uint32_t code)
 {
-	if (what == LATER_LOOKS) {
-		cmap_node(world, node)->looks = 0;
-		cmap_look(world, node);
+	if (code == EVENT_REFRESH) {
+		cmap_node(world, node)->refresh_pending = 0;
+		cmap_refresh(world, node);
 		return;
 	}
-	cmap_node(world, node)->ticks = 0;
-	if (tracks_look_at_stats(world, node))
-		tick_later(world, node);
+	cmap_node(world, node)->stats_poll_pending = 0;
+	if (trackers_poll_stats(world, node))
+		schedule_stats_poll(world, node);
 }
 
 static bool is_member(const struct world *world, uint32_t node, uint32_t other)
@@ -420,7 +411,7 @@ static bool is_member(const struct world *world, uint32_t node, uint32_t other)
 	return false;
 }
 
-/* As totem tells of a ring, before any sync. */
+/* Runs when totem installs a ring, before the sync. */
 static void count_joins(struct world *world, uint32_t node)
 {
 	uint32_t *joins = cmap_joins(world, node);
@@ -435,8 +426,8 @@ static void count_joins(struct world *world, uint32_t node)
 	}
 }
 
-/* Has a member gone without a word? */
-static bool has_lost_some(const struct world *world, uint32_t node)
+/* Whether a member has left without a clean shutdown. */
+static bool has_failed_member(const struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < world->node_count; i++)
 		if (quorum_lists(world, node, QUORUM_LEFT, i) && node_of(world, i)->leaving != LEFT)
@@ -444,33 +435,33 @@ static bool has_lost_some(const struct world *world, uint32_t node)
 	return false;
 }
 
-static void cmap_sync(struct world *world, enum sync_news news, uint32_t node)
+static void cmap_sync(struct world *world, enum sync_news change, uint32_t node)
 {
-	if (news == SYNC_BEGINS) {
+	if (change == SYNC_BEGINS) {
 		cmap_node(world, node)->rings++;
 		cmap_node(world, node)->gathers++;
-		if (has_lost_some(world, node)) {
-			cmap_node(world, node)->losses++;
+		if (has_failed_member(world, node)) {
+			cmap_node(world, node)->token_losses++;
 			cmap_node(world, node)->gathers++;
 		}
 		count_joins(world, node);
 	}
-	look_soon(world, node);
+	schedule_refresh(world, node);
 }
 
 static void cmap_primary(struct world *world, uint32_t node, bool quorate)
 {
 	(void)quorate;
-	look_soon(world, node);
+	schedule_refresh(world, node);
 }
 
-static void forget_map(struct world *world, uint32_t node)
+static void destroy_map(struct world *world, uint32_t node)
 {
 	for (uint32_t i = connection_next(world, SERVICE_CMAP, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CMAP, node, i))
 		free_iterations(world, i);
-	tracks_forget(world, node, NONE);
-	map_forget(world, node);
+	trackers_remove(world, node, NONE);
+	map_clear(world, node);
 	memset(cmap_node(world, node), 0, node_bytes(world));
 }
 
@@ -479,41 +470,41 @@ const struct totem *cmap_totem(const struct world *world, uint32_t node)
 	return cmap_node(world, node)->has_totem ? &cmap_node(world, node)->totem : NULL;
 }
 
-static void begin_map(struct world *world, uint32_t node)
+static void init_map(struct world *world, uint32_t node)
 {
 	cmap_node(world, node)->config = node_of(world, node)->running_config;
 	cmap_node(world, node)->ping_token_ms = (uint32_t)daemon_times(world, node).token_ms;
-	cmap_node(world, node)->began_ns = state_of(world)->now_ns;
+	cmap_node(world, node)->start_ns = state_of(world)->now_ns;
 	cmap_node(world, node)->gathers = 1;
-	cmap_links_begin(world, node);
+	cmap_links_init(world, node);
 }
 
-static void cmap_hears(struct world *world, enum node_news news, uint32_t node)
+static void cmap_node_event(struct world *world, enum node_news change, uint32_t node)
 {
-	if (news == NODE_DIES || news == NODE_LOSES_POWER)
-		forget_map(world, node);
-	else if (news == NODE_BOOTS)
-		begin_map(world, node);
+	if (change == NODE_DIES || change == NODE_LOSES_POWER)
+		destroy_map(world, node);
+	else if (change == NODE_BOOTS)
+		init_map(world, node);
 	else
-		look_soon(world, node);
+		schedule_refresh(world, node);
 }
 
 static void cmap_reach(struct world *world, uint32_t node)
 {
-	cmap_links_reach(world, node);
+	cmap_links_update(world, node);
 }
 
-/* A reload shows at once, what votequorum shows to those that follow it. */
+/* An unfilled map must record each reload at once. Otherwise the next refresh picks up the change. */
 static void cmap_core(struct world *world, uint32_t node)
 {
 	struct cmap_node *map = cmap_node(world, node);
-	bool has_read =
-		map->config != node_of(world, node)->running_config || map->refused != node_of(world, node)->map;
+	bool has_reloaded =
+		map->config != node_of(world, node)->running_config || map->map_flags != node_of(world, node)->map;
 
-	if (has_read && !map->is_filled)
+	if (has_reloaded && !map->is_filled)
 		cmap_reloaded(world, node);
 	else
-		look_soon(world, node);
+		schedule_refresh(world, node);
 }
 
 const struct service_kind service_cmap = {
@@ -523,9 +514,9 @@ const struct service_kind service_cmap = {
 	.request = cmap_request,
 	.node_bytes = node_bytes,
 	.event = cmap_event,
-	.hear = cmap_hears,
+	.node_event = cmap_node_event,
 	.sync = cmap_sync,
 	.primary = cmap_primary,
-	.core = cmap_core,
-	.reach = cmap_reach,
+	.core_changed = cmap_core,
+	.reach_changed = cmap_reach,
 };

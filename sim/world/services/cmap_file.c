@@ -1,6 +1,6 @@
 /*
- * The user's own file as it is; of a scenario without one, and of sections that a reload has replaced, what corosync would
- * have read.
+ * Keys come from the user's corosync.conf if there is one. Otherwise, and for sections that a reload has replaced,
+ * they are derived from the scenario.
  */
 #include "sim/world/services/cmap_file.h"
 
@@ -13,14 +13,14 @@
 #include "sim/world/services/link_address.h"
 #include "sim/world/services/cmap_map.h"
 
-struct own_file { /* what of it still holds */
+struct user_conf { /* the flags say which sections are still in effect */
 	const struct conf *conf;
 	bool has_nodelist, has_totem;
 };
 
-/* ---- the user's own file ---- */
+/* ---- from the user's corosync.conf ---- */
 
-static bool begins_section(const char *path, const char *section)
+static bool has_prefix(const char *path, const char *section)
 {
 	return strncmp(path, section, strlen(section)) == 0;
 }
@@ -28,13 +28,13 @@ static bool begins_section(const char *path, const char *section)
 /* "totem.interface.0.mcastport" is a key of totem.interface. */
 static const struct conf_key *known_key(const char *path)
 {
-	char plain[KEY_ROOM] = "";
-	const char *part = path, *dot;
+	char plain[KEY_SIZE] = "";
+	const char *fragment = path, *dot;
 
-	for (; (dot = strchr(part, '.')) != NULL; part = dot + 1)
-		if (strspn(part, "0123456789") < (size_t)(dot - part))
-			strncat(plain, part, (size_t)(dot + 1 - part));
-	return conf_key_at(strcat(plain, part));
+	for (; (dot = strchr(fragment, '.')) != NULL; fragment = dot + 1)
+		if (strspn(fragment, "0123456789") < (size_t)(dot - fragment))
+			strncat(plain, fragment, (size_t)(dot + 1 - fragment));
+	return conf_key_at(strcat(plain, fragment));
 }
 
 static enum value_type type_of(const struct conf_value *value)
@@ -45,14 +45,14 @@ static enum value_type type_of(const struct conf_value *value)
 		return VALUE_U64;
 	if (!value->is_number)
 		return VALUE_TEXT;
-	if (begins_section(value->path, "uidgid."))
+	if (has_prefix(value->path, "uidgid."))
 		return VALUE_U8;
 	if (!key || key->most == UINT32_MAX)
 		return VALUE_U32;
 	return key->least < 0 ? VALUE_I32 : key->most <= UINT8_MAX ? VALUE_U8 : VALUE_U16;
 }
 
-static void put_given(struct key_list *list, const struct conf_value *value)
+static void add_value(struct key_list *list, const struct conf_value *value)
 {
 	uint64_t number = value->is_number ? (uint64_t)value->number : strtoull(value->text, NULL, 10);
 
@@ -64,42 +64,42 @@ static void put_given(struct key_list *list, const struct conf_value *value)
 		list_u32(list, value->path, (uint32_t)number);
 		break;
 	case VALUE_I32:
-		list_put(list, value->path, VALUE_I32, &(int32_t){(int32_t)number}, 4);
+		list_add(list, value->path, VALUE_I32, &(int32_t){(int32_t)number}, 4);
 		break;
 	case VALUE_U16:
-		list_put(list, value->path, VALUE_U16, &(uint16_t){(uint16_t)number}, 2);
+		list_add(list, value->path, VALUE_U16, &(uint16_t){(uint16_t)number}, 2);
 		break;
 	case VALUE_U8:
-		list_put(list, value->path, VALUE_U8, &(uint8_t){(uint8_t)number}, 1);
+		list_add(list, value->path, VALUE_U8, &(uint8_t){(uint8_t)number}, 1);
 		break;
 	default:
 		list_text(list, value->path, value->text);
 	}
 }
 
-/* Totem's times, which a reload may have replaced. */
-static bool is_time(const char *path)
+/* Totem timers, which a reload may have replaced. */
+static bool is_timer(const char *path)
 {
-	const struct conf_key *key = begins_section(path, "totem.") ? conf_key_at(path) : NULL;
+	const struct conf_key *key = has_prefix(path, "totem.") ? conf_key_at(path) : NULL;
 
 	return key && key->path;
 }
 
-/* What votequorum reads comes from what it has read. A secret would stand in traces and recordings. */
-static bool is_put_elsewhere(const struct own_file *own, const char *path)
+/* votequorum's keys come from its parsed configuration. totem.key is a secret, and must stay out of recordings. */
+static bool is_skipped(const struct user_conf *user, const char *path)
 {
-	return (begins_section(path, "nodelist.") && !own->has_nodelist) || (is_time(path) && !own->has_totem) ||
+	return (has_prefix(path, "nodelist.") && !user->has_nodelist) || (is_timer(path) && !user->has_totem) ||
 	       cmap_is_read_by_quorum(path) || strcmp(path, "totem.key") == 0;
 }
 
-static void put_own_file(struct key_list *list, const struct own_file *own)
+static void add_user_conf(struct key_list *list, const struct user_conf *user)
 {
-	const struct conf_map *map = &own->conf->map;
+	const struct conf_map *map = &user->conf->map;
 
 	for (uint32_t i = 0; i < map->room; i++)
 		if (map->slots[i].path && strlen(map->slots[i].path) <= KEY_MAX &&
-		    !is_put_elsewhere(own, map->slots[i].path))
-			put_given(list, &map->slots[i]);
+		    !is_skipped(user, map->slots[i].path))
+			add_value(list, &map->slots[i]);
 }
 
 static bool same_nodes(const struct vq_config *config, const struct conf *conf)
@@ -113,9 +113,9 @@ static bool same_nodes(const struct vq_config *config, const struct conf *conf)
 	return true;
 }
 
-/* ---- what a scenario says ---- */
+/* ---- from the scenario ---- */
 
-static void put_nodelist(struct key_list *list, const struct world *world, const struct vq_config *config)
+static void add_nodelist(struct key_list *list, const struct world *world, const struct vq_config *config)
 {
 	char name[256];
 
@@ -135,59 +135,56 @@ static void put_nodelist(struct key_list *list, const struct world *world, const
 	}
 }
 
-static void put_place(struct key_list *list, const struct world *world, uint32_t node, const struct vq_config *config)
+static void add_local_node_pos(struct key_list *list, const struct world *world, uint32_t node,
+			       const struct vq_config *config)
 {
 	for (uint32_t i = 0; i < config->node_count; i++)
 		if (config->nodes[i].nodeid == world->scenario->nodes[node].nodeid)
-			list_u32(list, FILE_PLACE, i);
+			list_u32(list, LOCAL_NODE_POS, i);
 }
 
-static void put_device(struct key_list *list, const struct world *world, const struct conf_device *device)
+static void add_device(struct key_list *list, const struct world *world, const struct conf_device *device)
 {
-	char name[KEY_ROOM];
+	char name[KEY_SIZE];
 
 	for (uint32_t i = 0; device && i < device->setting_count; i++) {
 		snprintf(name, sizeof name, "quorum.device.%s", device->settings[i].key);
 		list_text(list, name, device->settings[i].text);
 	}
-	if (world->scenario->real_device && !(device && conf_device_setting(device, "net.host"))) /* it looks there */
+	if (world->scenario->real_device &&
+	    !(device && conf_device_setting(device, "net.host"))) /* corosync-qdevice reads it */
 		list_text(list, "quorum.device.net.host", CONF_SERVER);
 }
 
-static void put_times(struct key_list *list, const struct totem *totem)
+static void add_timers(struct key_list *list, const struct totem *totem)
 {
 	for (const struct conf_key *key = conf_totem.first; key < conf_totem.end; key++)
 		if (conf_number(key, totem) != key->usual)
 			list_u32(list, key->path, conf_number(key, totem));
 }
 
-static void put_file_key(void *ctx, const char *name, uint32_t type, const void *bytes, uint32_t size)
-{
-	list_put(ctx, name, type, bytes, size);
-}
-
 void file_keys(const struct world *world, uint32_t node, uint32_t reload, struct key_list *list)
 {
 	struct corosync_conf file = scenario_conf(world->scenario, node, reload);
 	const struct conf *conf = world->scenario->conf;
-	struct own_file own = {.conf = conf};
+	struct user_conf user = {.conf = conf};
 
 	if (conf) {
-		own.has_nodelist = same_nodes(file.config, conf);
-		own.has_totem = memcmp(file.totem, &conf->totem, sizeof *file.totem) == 0;
-		put_own_file(list, &own);
+		user.has_nodelist = same_nodes(file.config, conf);
+		user.has_totem = memcmp(file.totem, &conf->totem, sizeof *file.totem) == 0;
+		add_user_conf(list, &user);
 	} else {
 		list_text(list, "totem.cluster_name", "votesim");
 		list_text(list, "totem.transport", "knet");
 		list_u32(list, "totem.version", 2);
 		list_text(list, "quorum.provider", "corosync_votequorum");
-		put_device(list, world, file.device);
+		add_device(list, world, file.device);
 	}
-	if (!own.has_nodelist)
-		put_nodelist(list, world, file.config);
-	put_place(list, world, node, file.config);
-	if (!own.has_totem)
-		put_times(list, file.totem);
-	cmap_quorum_keys(file.config, list, put_file_key);
+	if (!user.has_nodelist)
+		add_nodelist(list, world, file.config);
+	add_local_node_pos(list, world, node, file.config);
+	if (!user.has_totem)
+		add_timers(list, file.totem);
+	cmap_quorum_keys(file.config, list);
 	list_sort(list);
 }

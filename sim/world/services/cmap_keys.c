@@ -1,4 +1,4 @@
-/* What a daemon shows of itself in its map: who is there, and what votequorum makes of it. */
+/* The daemon's runtime keys: runtime.members.* and runtime.votequorum.*. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,13 +8,13 @@
 
 /* ---- members ---- */
 
-static const char *addresses_of(const struct world *world, uint32_t node, char text[OWN_VALUE_ROOM])
+static const char *addresses_of(const struct world *world, uint32_t node, char text[KEY_VALUE_SIZE])
 {
 	size_t used = 0;
 
 	for (uint32_t link = 0; link < LINKS_MAX; link++)
 		if (node_has_link(world, node, link))
-			used += (size_t)snprintf(text + used, OWN_VALUE_ROOM - used, "r(%u) ip(%s) ", link,
+			used += (size_t)snprintf(text + used, KEY_VALUE_SIZE - used, "r(%u) ip(%s) ", link,
 						 link_address(world, node, link).text);
 	return text;
 }
@@ -23,19 +23,19 @@ static uint64_t config_version(const struct world *world, uint32_t node, uint32_
 {
 	const struct conf *conf = world->scenario->conf;
 	const struct conf_value *given = conf ? conf_map_get(&conf->map, "totem.config_version") : NULL;
-	struct value own = map_get(world, node, "totem.config_version");
+	struct value local = map_get(world, node, "totem.config_version");
 	uint64_t version = given ? strtoull(given->text, NULL, 10) : 0;
 
-	if (node == other && own.type == VALUE_U64)
-		memcpy(&version, own.bytes, sizeof version);
+	if (node == other && local.type == VALUE_U64)
+		memcpy(&version, local.bytes, sizeof version);
 	return version;
 }
 
-static void put_members(struct key_list *list, const struct world *world, uint32_t node)
+static void add_members(struct key_list *list, const struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < world->node_count; i++) {
 		uint32_t joins = cmap_joins(world, node)[i], nodeid = world->scenario->nodes[i].nodeid;
-		char text[OWN_VALUE_ROOM];
+		char text[KEY_VALUE_SIZE];
 
 		if (!joins)
 			continue;
@@ -49,54 +49,55 @@ static void put_members(struct key_list *list, const struct world *world, uint32
 
 /* ---- votequorum ---- */
 
-#define SHOWS "runtime.votequorum."
+#define VOTEQUORUM_PREFIX "runtime.votequorum."
 
-/* Some keys stay once they are there. */
-static bool is_there(const struct world *world, uint32_t node, const char *key)
+/* Some keys are never deleted once they have been created. */
+static bool key_exists(const struct world *world, uint32_t node, const char *key)
 {
 	return map_get(world, node, key).type != 0;
 }
 
-static bool shown_device(const struct world *world, uint32_t node)
+static bool current_can_operate(const struct world *world, uint32_t node)
 {
-	struct value value = map_get(world, node, SHOWS "qdevice_can_operate");
+	struct value value = map_get(world, node, VOTEQUORUM_PREFIX "qdevice_can_operate");
 
 	return value.type == VALUE_U8 && *(const uint8_t *)value.bytes;
 }
 
-static void put_votequorum(struct key_list *list, const struct world *world, uint32_t node)
+static void add_votequorum(struct key_list *list, const struct world *world, uint32_t node)
 {
 	struct vq_look look;
 
 	vq_look(core_of(world, node), &look);
-	list_u32(list, SHOWS "this_node_id", world->scenario->nodes[node].nodeid);
-	list_u8(list, SHOWS "two_node", look.two_node_on);
-	list_u32(list, SHOWS "ev_barrier", look.downscale_barrier);
+	list_u32(list, VOTEQUORUM_PREFIX "this_node_id", world->scenario->nodes[node].nodeid);
+	list_u8(list, VOTEQUORUM_PREFIX "two_node", look.two_node_on);
+	list_u32(list, VOTEQUORUM_PREFIX "ev_barrier", look.downscale_barrier);
 	if (look.tracking_on)
-		list_u32(list, SHOWS "ev_tracking_barrier", look.tracked_barrier);
-	if (look.wait_for_all_on || is_there(world, node, SHOWS "wait_for_all_status"))
-		list_u8(list, SHOWS "wait_for_all_status", look.wait_for_all_on && look.wait_for_all_status);
+		list_u32(list, VOTEQUORUM_PREFIX "ev_tracking_barrier", look.tracked_barrier);
+	if (look.wait_for_all_on || key_exists(world, node, VOTEQUORUM_PREFIX "wait_for_all_status"))
+		list_u8(list, VOTEQUORUM_PREFIX "wait_for_all_status",
+			look.wait_for_all_on && look.wait_for_all_status);
 	if (look.lowest) {
-		list_u32(list, SHOWS "lowest_node_id", look.lowest);
-		list_u32(list, SHOWS "highest_node_id", look.highest);
+		list_u32(list, VOTEQUORUM_PREFIX "lowest_node_id", look.lowest);
+		list_u32(list, VOTEQUORUM_PREFIX "highest_node_id", look.highest);
 	}
-	if (look.tie_breaker != VQ_TIE_NONE || cmap_node(world, node)->reads_again)
-		list_u32(list, SHOWS "atb_type", look.tie_breaker);
-	if (daemon_config(world, node)->given & VQ_KEY_DEVICE_MODEL || is_there(world, node, "quorum.device.model"))
-		list_u8(list, SHOWS "qdevice_can_operate", look.device_allowed);
-	else if (is_there(world, node, SHOWS "qdevice_can_operate"))
-		list_u8(list, SHOWS "qdevice_can_operate", shown_device(world, node));
+	if (look.tie_breaker != VQ_TIE_NONE || cmap_node(world, node)->quorum_reread)
+		list_u32(list, VOTEQUORUM_PREFIX "atb_type", look.tie_breaker);
+	if (daemon_config(world, node)->given & VQ_KEY_DEVICE_MODEL || key_exists(world, node, "quorum.device.model"))
+		list_u8(list, VOTEQUORUM_PREFIX "qdevice_can_operate", look.device_allowed);
+	else if (key_exists(world, node, VOTEQUORUM_PREFIX "qdevice_can_operate"))
+		list_u8(list, VOTEQUORUM_PREFIX "qdevice_can_operate", current_can_operate(world, node));
 	if (look.device_master_wins)
-		list_u8(list, SHOWS "qdevice_master_wins", true);
+		list_u8(list, VOTEQUORUM_PREFIX "qdevice_master_wins", true);
 }
 
-void cmap_renew(struct world *world, uint32_t node)
+void cmap_update_runtime(struct world *world, uint32_t node)
 {
 	struct key_list list = {0};
 
-	put_members(&list, world, node);
-	put_votequorum(&list, world, node);
+	add_members(&list, world, node);
+	add_votequorum(&list, world, node);
 	list_sort(&list);
-	map_renew(world, node, &list);
+	map_update_runtime(world, node, &list);
 	free(list.keys);
 }

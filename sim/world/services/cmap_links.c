@@ -1,12 +1,12 @@
 /*
- * Links to other nodes as knet sees them: it asks again and again whether the other side is there, so a link is down some
- * time after nothing gets through, and up when answers come or the nodes are on one ring. All links of two nodes are alike.
+ * Link state as knet sees it. knet pings its peers, so a link goes down some time after packets stop, and comes up
+ * when pongs arrive or the nodes share a ring. All links between two nodes have the same state.
  */
 #include <string.h>
 
 #include "sim/world/services/cmap_map.h"
 
-#define PONGS 2u /* that bring a link up */
+#define PONGS 2u /* needed to bring a link up */
 
 static struct cmap_link *link_of(const struct world *world, uint32_t node, uint32_t other)
 {
@@ -21,7 +21,7 @@ bool cmap_has_knet(const struct world *world)
 	return strcmp(transport, "udp") != 0 && strcmp(transport, "udpu") != 0;
 }
 
-static void turn_link(struct cmap_link *link, bool up)
+static void set_link_state(struct cmap_link *link, bool up)
 {
 	if (link->is_up == up)
 		return;
@@ -32,25 +32,26 @@ static void turn_link(struct cmap_link *link, bool up)
 		link->downs++;
 }
 
-/* Asked for each quarter of the token's timeout, and down after half of it without an answer. */
-static uint64_t noticed_ns(const struct world *world, uint32_t node, const struct cmap_link *link)
+/* knet pings every quarter of the token timeout, and declares a link down after half of it without a pong. */
+static uint64_t detection_ns(const struct world *world, uint32_t node, const struct cmap_link *link)
 {
 	uint64_t token_ns = cmap_node(world, node)->ping_token_ms * SCENARIO_MS;
 
 	return link->since_ns + (link->reaches ? token_ns / 4 * PONGS : token_ns / 2);
 }
 
-static void notice_link(const struct world *world, uint32_t node, uint32_t other)
+static void detect_change(const struct world *world, uint32_t node, uint32_t other)
 {
 	struct cmap_link *link = link_of(world, node, other);
 
-	if (node != other && link->is_up != link->reaches && state_of(world)->now_ns >= noticed_ns(world, node, link))
-		turn_link(link, link->reaches);
+	if (node != other && link->is_up != link->reaches &&
+	    state_of(world)->now_ns >= detection_ns(world, node, link))
+		set_link_state(link, link->reaches);
 }
 
 struct cmap_link cmap_link(const struct world *world, uint32_t node, uint32_t other)
 {
-	notice_link(world, node, other);
+	detect_change(world, node, other);
 	return *link_of(world, node, other);
 }
 
@@ -59,7 +60,7 @@ bool cmap_link_is_up(const struct world *world, uint32_t node, uint32_t other)
 	return !cmap_has_knet(world) || cmap_link(world, node, other).is_up;
 }
 
-void cmap_links_begin(const struct world *world, uint32_t node)
+void cmap_links_init(const struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < world->node_count; i++) {
 		*link_of(world, node, i) = (struct cmap_link){.since_ns = state_of(world)->now_ns,
@@ -70,7 +71,7 @@ void cmap_links_begin(const struct world *world, uint32_t node)
 	}
 }
 
-void cmap_links_reach(const struct world *world, uint32_t node)
+void cmap_links_update(const struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < world->node_count; i++) {
 		struct cmap_link *link = link_of(world, node, i);
@@ -78,7 +79,7 @@ void cmap_links_reach(const struct world *world, uint32_t node)
 
 		if (link->reaches == reaches)
 			continue;
-		notice_link(world, node, i);
+		detect_change(world, node, i);
 		link->reaches = reaches;
 		link->since_ns = state_of(world)->now_ns;
 	}
@@ -89,24 +90,24 @@ void cmap_links_clear(const struct world *world, uint32_t node)
 	for (uint32_t i = 0; i < world->node_count; i++) {
 		struct cmap_link *link = link_of(world, node, i);
 
-		notice_link(world, node, i);
+		detect_change(world, node, i);
 		link->ups = link->downs = 0;
 	}
 }
 
 void cmap_link_joins(const struct world *world, uint32_t node, uint32_t other)
 {
-	notice_link(world, node, other);
-	turn_link(link_of(world, node, other), true);
+	detect_change(world, node, other);
+	set_link_state(link_of(world, node, other), true);
 }
 
 #define MTU_SELF 0xffffu
-#define MTU_MET 1446u
-#define MTU_NEVER_MET 522u
+#define MTU_CONNECTED 1446u
+#define MTU_NEVER_CONNECTED 522u
 
 uint32_t cmap_link_mtu(const struct world *world, uint32_t node, uint32_t other)
 {
 	if (node == other)
 		return MTU_SELF;
-	return cmap_joins(world, node)[other] ? MTU_MET : MTU_NEVER_MET;
+	return cmap_joins(world, node)[other] ? MTU_CONNECTED : MTU_NEVER_CONNECTED;
 }

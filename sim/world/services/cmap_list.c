@@ -6,11 +6,11 @@
 
 #include "sim/base/ensure.h"
 
-void list_put(struct key_list *list, const char *name, uint32_t type, const void *bytes, uint32_t size)
+void list_add(struct key_list *list, const char *name, uint32_t type, const void *bytes, uint32_t size)
 {
-	struct own_key *key;
+	struct cmap_key *key;
 
-	list->keys = grown_memory(list->keys, list->count, &list->room, sizeof *list->keys);
+	list->keys = grown_memory(list->keys, list->count, &list->capacity, sizeof *list->keys);
 	key = &list->keys[list->count++];
 	memset(key, 0, sizeof *key);
 	snprintf(key->name, sizeof key->name, "%s", name);
@@ -21,27 +21,27 @@ void list_put(struct key_list *list, const char *name, uint32_t type, const void
 
 void list_text(struct key_list *list, const char *name, const char *text)
 {
-	list_put(list, name, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);
+	list_add(list, name, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);
 }
 
 void list_u8(struct key_list *list, const char *name, bool value)
 {
-	list_put(list, name, VALUE_U8, &(uint8_t){value}, 1);
+	list_add(list, name, VALUE_U8, &(uint8_t){value}, 1);
 }
 
 void list_u32(struct key_list *list, const char *name, uint32_t value)
 {
-	list_put(list, name, VALUE_U32, &value, sizeof value);
+	list_add(list, name, VALUE_U32, &value, sizeof value);
 }
 
 void list_u64(struct key_list *list, const char *name, uint64_t value)
 {
-	list_put(list, name, VALUE_U64, &value, sizeof value);
+	list_add(list, name, VALUE_U64, &value, sizeof value);
 }
 
 static int compare_keys(const void *one, const void *other)
 {
-	return strcmp(((const struct own_key *)one)->name, ((const struct own_key *)other)->name);
+	return strcmp(((const struct cmap_key *)one)->name, ((const struct cmap_key *)other)->name);
 }
 
 void list_sort(struct key_list *list)
@@ -50,7 +50,7 @@ void list_sort(struct key_list *list)
 		qsort(list->keys, list->count, sizeof *list->keys, compare_keys);
 }
 
-const struct own_key *list_find(const struct key_list *list, const char *name)
+const struct cmap_key *list_find(const struct key_list *list, const char *name)
 {
 	uint32_t low = 0, high = list->count;
 
@@ -70,7 +70,7 @@ const struct own_key *list_find(const struct key_list *list, const char *name)
 
 const char *key_name(const char *before, uint32_t number, const char *after)
 {
-	static _Thread_local char name[KEY_ROOM];
+	static _Thread_local char name[KEY_SIZE];
 
 	snprintf(name, sizeof name, "%s%u%s", before, number, after);
 	return name;

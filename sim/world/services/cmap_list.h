@@ -1,13 +1,13 @@
-/* Keys of cmap and their values, in memory of their own: what a daemon is to have in its map, or is asked for. */
+/* A list of cmap keys with their values, on the heap: used to collect keys before they go into a node's map. */
 #ifndef SIM_WORLD_SERVICES_CMAP_LIST_H
 #define SIM_WORLD_SERVICES_CMAP_LIST_H
 
 #include <stdbool.h>
 #include <stdint.h>
 
-#define KEY_MAX 255u /* bytes of a name */
-#define KEY_ROOM 256u
-#define OWN_VALUE_ROOM 512u /* a line of a corosync.conf is shorter */
+#define KEY_MAX 255u /* length of a name */
+#define KEY_SIZE 256u
+#define KEY_VALUE_SIZE 512u /* longer than any line of corosync.conf */
 
 enum value_type {
 	VALUE_I8 = 1,
@@ -20,32 +20,32 @@ enum value_type {
 	VALUE_U64,
 	VALUE_FLOAT,
 	VALUE_DOUBLE,
-	VALUE_TEXT, /* its size counts the final zero */
+	VALUE_TEXT, /* the size includes the final NUL */
 	VALUE_BYTES,
 };
 
-struct own_key { /* of the daemon itself */
-	char name[KEY_ROOM];
+struct cmap_key {
+	char name[KEY_SIZE];
 	uint32_t type, size;
-	unsigned char bytes[OWN_VALUE_ROOM];
+	unsigned char bytes[KEY_VALUE_SIZE];
 };
 
-struct key_list { /* zeroed before first use; free(keys) */
-	struct own_key *keys;
-	uint32_t count, room;
+struct key_list { /* zero it before use; free(keys) afterwards */
+	struct cmap_key *keys;
+	uint32_t count, capacity;
 };
 
-void list_put(struct key_list *list, const char *name, uint32_t type, const void *bytes, uint32_t size);
+void list_add(struct key_list *list, const char *name, uint32_t type, const void *bytes, uint32_t size);
 void list_text(struct key_list *list, const char *name, const char *text);
 void list_u8(struct key_list *list, const char *name, bool value);
 void list_u32(struct key_list *list, const char *name, uint32_t value);
 void list_u64(struct key_list *list, const char *name, uint64_t value);
-/* By the bytes of their names. */
+/* In strcmp() order. */
 void list_sort(struct key_list *list);
-/* Of a list that is sorted; NULL: it has none of that name. */
-const struct own_key *list_find(const struct key_list *list, const char *name);
+/* Searches a sorted list. Returns NULL if the key is absent. */
+const struct cmap_key *list_find(const struct key_list *list, const char *name);
 
-/* A name of three parts, in a place of its own until the next. */
+/* Concatenates the three parts. The result is valid until the next call. */
 const char *key_name(const char *before, uint32_t number, const char *after);
 
 #endif

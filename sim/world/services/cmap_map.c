@@ -5,13 +5,13 @@
 
 #include "sim/base/ensure.h"
 
-struct cmap_entry {    /* in the pool */
-	uint64_t own;  /* digest of the value by which the daemon tells how it is; 0: the key is another */
-	uint32_t next; /* by the bytes of their names */
-	uint32_t type; /* 0: a program has deleted a key of the daemon's */
+struct cmap_entry {              /* in the pool */
+	uint64_t runtime_digest; /* of the value that the daemon last set; 0: not a runtime key */
+	uint32_t next;           /* in strcmp() order */
+	uint32_t type;           /* 0: a runtime key that a client has deleted */
 	uint32_t size;
-	uint32_t name_size; /* its final zero included */
-			    /* name, then value */
+	uint32_t name_size; /* including the final NUL */
+			    /* followed by the name, then the value */
 };
 
 static struct cmap_entry *entry_at(const struct world *world, uint32_t reference)
@@ -34,19 +34,19 @@ static struct value value_of(struct cmap_entry *entry)
 	return (struct value){entry->type, entry->size, name_of(entry) + entry->name_size};
 }
 
-/* Where the reference to the first entry at or behind `key` stands. */
-static uint32_t *place_of(const struct world *world, uint32_t node, const char *key)
+/* The link to the first entry that is not less than `key`. */
+static uint32_t *find_link(const struct world *world, uint32_t node, const char *key)
 {
-	uint32_t *place = &cmap_node(world, node)->first;
+	uint32_t *link = &cmap_node(world, node)->first;
 
-	while (*place && strcmp(name_of(entry_at(world, *place)), key) < 0)
-		place = &entry_at(world, *place)->next;
-	return place;
+	while (*link && strcmp(name_of(entry_at(world, *link)), key) < 0)
+		link = &entry_at(world, *link)->next;
+	return link;
 }
 
 static struct cmap_entry *find_entry(const struct world *world, uint32_t node, const char *key)
 {
-	uint32_t reference = *place_of(world, node, key);
+	uint32_t reference = *find_link(world, node, key);
 	struct cmap_entry *entry = reference ? entry_at(world, reference) : NULL;
 
 	return entry && strcmp(name_of(entry), key) == 0 ? entry : NULL;
@@ -59,11 +59,11 @@ struct value map_get(const struct world *world, uint32_t node, const char *key)
 	return entry ? value_of(entry) : (struct value){0};
 }
 
-bool map_next(const struct world *world, uint32_t node, const char *after, const char *prefix, char key[KEY_ROOM],
+bool map_next(const struct world *world, uint32_t node, const char *after, const char *prefix, char key[KEY_SIZE],
 	      struct value *value)
 {
 	const char *from = strcmp(after, prefix) > 0 ? after : prefix;
-	uint32_t reference = *place_of(world, node, from);
+	uint32_t reference = *find_link(world, node, from);
 
 	for (; reference; reference = entry_at(world, reference)->next) {
 		struct cmap_entry *entry = entry_at(world, reference);
@@ -81,10 +81,10 @@ bool map_next(const struct world *world, uint32_t node, const char *after, const
 
 /* ---- changes ---- */
 
-/* There is room for one more value. */
+/* Reserves pool space for one more entry. */
 static void reserve(struct world *world, size_t value_size)
 {
-	world_reserve(world, 0, 2 * (sizeof(struct cmap_entry) + KEY_ROOM + value_size));
+	world_reserve(world, 0, 2 * (sizeof(struct cmap_entry) + KEY_SIZE + value_size));
 }
 
 static void free_entry(struct world *world, uint32_t reference)
@@ -92,51 +92,55 @@ static void free_entry(struct world *world, uint32_t reference)
 	pool_free(world, reference, bytes_of(entry_at(world, reference)));
 }
 
-static void take_out(struct world *world, uint32_t node, uint32_t *place, bool tells)
+static void unlink_entry(struct world *world, uint32_t node, uint32_t *link, bool notify)
 {
-	uint32_t reference = *place;
+	uint32_t reference = *link;
 	struct cmap_entry *entry = entry_at(world, reference);
 
-	*place = entry->next;
-	if (entry->type && tells)
-		tracks_tell(world, node, name_of(entry), value_of(entry), (struct value){0}, OF_BOTH);
+	*link = entry->next;
+	if (entry->type && notify)
+		trackers_notify(world, node, name_of(entry), value_of(entry), (struct value){0}, MATCH_BOTH);
 	free_entry(world, reference);
 }
 
-/* `place` is where the key stands, or is to stand. What it had before is told, too. */
-static void put_in(struct world *world, uint32_t node, uint32_t *place, const char *key, struct value value,
-		   uint64_t own, bool tells)
+/* Inserts or replaces the entry at `link`, which is find_link() of the key. */
+static void insert_entry(struct world *world, uint32_t node, uint32_t *link, const char *key, struct value value,
+			 uint64_t runtime_digest, bool notify)
 {
-	uint32_t name_size = (uint32_t)strlen(key) + 1, before = *place;
+	uint32_t name_size = (uint32_t)strlen(key) + 1, before = *link;
 	uint32_t reference = pool_take(world, sizeof(struct cmap_entry) + name_size + value.size);
 	struct cmap_entry *entry = entry_at(world, reference);
-	bool is_there = before && strcmp(name_of(entry_at(world, before)), key) == 0;
+	bool exists = before && strcmp(name_of(entry_at(world, before)), key) == 0;
 
-	*entry = (struct cmap_entry){
-		.own = own, .next = before, .type = value.type, .size = value.size, .name_size = name_size};
+	*entry = (struct cmap_entry){.runtime_digest = runtime_digest,
+				     .next = before,
+				     .type = value.type,
+				     .size = value.size,
+				     .name_size = name_size};
 	memcpy(name_of(entry), key, name_size);
 	if (value.size)
 		memcpy(name_of(entry) + name_size, value.bytes, value.size);
-	*place = reference;
-	if (is_there)
+	*link = reference;
+	if (exists)
 		entry->next = entry_at(world, before)->next;
-	if (tells)
-		tracks_tell(world, node, key, is_there ? value_of(entry_at(world, before)) : (struct value){0},
-			    value_of(entry), OF_BOTH);
-	if (is_there)
+	if (notify)
+		trackers_notify(world, node, key, exists ? value_of(entry_at(world, before)) : (struct value){0},
+				value_of(entry), MATCH_BOTH);
+	if (exists)
 		free_entry(world, before);
 }
 
-static void set_entry(struct world *world, uint32_t node, const char *key, struct value value, bool tells)
+static void set_entry(struct world *world, uint32_t node, const char *key, struct value value, bool notify)
 {
 	const struct cmap_entry *before;
 
 	reserve(world, value.size);
 	before = find_entry(world, node, key);
-	put_in(world, node, place_of(world, node, key), key, value, before ? before->own : 0, tells);
+	insert_entry(world, node, find_link(world, node, key), key, value, before ? before->runtime_digest : 0,
+		     notify);
 }
 
-static void delete (struct world *world, uint32_t node, const char *key, bool tells)
+static void delete_entry(struct world *world, uint32_t node, const char *key, bool notify)
 {
 	const struct cmap_entry *entry;
 
@@ -144,10 +148,11 @@ static void delete (struct world *world, uint32_t node, const char *key, bool te
 	entry = find_entry(world, node, key);
 	if (!entry || !entry->type)
 		return;
-	if (entry->own)
-		put_in(world, node, place_of(world, node, key), key, (struct value){0}, entry->own, tells);
+	if (entry->runtime_digest)
+		insert_entry(world, node, find_link(world, node, key), key, (struct value){0}, entry->runtime_digest,
+			     notify);
 	else
-		take_out(world, node, place_of(world, node, key), tells);
+		unlink_entry(world, node, find_link(world, node, key), notify);
 }
 
 void map_set(struct world *world, uint32_t node, const char *key, struct value value)
@@ -155,82 +160,83 @@ void map_set(struct world *world, uint32_t node, const char *key, struct value v
 	set_entry(world, node, key, value, true);
 }
 
-void map_set_own(struct world *world, uint32_t node, const struct own_key *key)
+void map_set_key(struct world *world, uint32_t node, const struct cmap_key *key)
 {
 	set_entry(world, node, key->name, (struct value){key->type, key->size, key->bytes}, true);
 }
 
 void map_delete(struct world *world, uint32_t node, const char *key)
 {
-	delete (world, node, key, true);
+	delete_entry(world, node, key, true);
 }
 
-void map_put(struct world *world, uint32_t node, const char *key, struct value value)
+void map_set_quietly(struct world *world, uint32_t node, const char *key, struct value value)
 {
 	set_entry(world, node, key, value, false);
 }
 
-void map_drop(struct world *world, uint32_t node, const char *key)
+void map_delete_quietly(struct world *world, uint32_t node, const char *key)
 {
-	delete (world, node, key, false);
+	delete_entry(world, node, key, false);
 }
 
-/* ---- the daemon's own keys ---- */
+/* ---- runtime keys ---- */
 
-#define TAKEN_BACK 1u /* no value has this digest */
+#define DIGEST_STALE 1u /* no value has this digest */
 
-static uint64_t digest_of(const struct own_key *own)
+static uint64_t digest_of(const struct cmap_key *key)
 {
-	uint64_t digest = XXH3_64bits_withSeed(own->bytes, own->size, own->type);
+	uint64_t digest = XXH3_64bits_withSeed(key->bytes, key->size, key->type);
 
-	return digest > TAKEN_BACK ? digest : digest + 2;
+	return digest > DIGEST_STALE ? digest : digest + 2;
 }
 
-/* Goes on to the first key at or behind `key` (NULL: to the end); the daemon's own on the way are no more. */
-static uint32_t *drop_until(struct world *world, uint32_t node, uint32_t *place, const char *key)
+/* Advances to the first key not less than `key` (NULL: to the end), deleting the runtime keys on the way. */
+static uint32_t *drop_runtime_until(struct world *world, uint32_t node, uint32_t *link, const char *key)
 {
-	while (*place && (!key || strcmp(name_of(entry_at(world, *place)), key) < 0)) {
-		if (entry_at(world, *place)->own)
-			take_out(world, node, place, true);
+	while (*link && (!key || strcmp(name_of(entry_at(world, *link)), key) < 0)) {
+		if (entry_at(world, *link)->runtime_digest)
+			unlink_entry(world, node, link, true);
 		else
-			place = &entry_at(world, *place)->next;
+			link = &entry_at(world, *link)->next;
 	}
-	return place;
+	return link;
 }
 
-void map_renew(struct world *world, uint32_t node, const struct key_list *own)
+void map_update_runtime(struct world *world, uint32_t node, const struct key_list *runtime)
 {
 	size_t bytes = 0;
-	uint32_t *place;
+	uint32_t *link;
 
-	for (uint32_t i = 0; i < own->count; i++)
-		bytes += sizeof(struct cmap_entry) + strlen(own->keys[i].name) + 1 + own->keys[i].size;
-	world_reserve(world, 0, 2 * bytes + 32 * (size_t)own->count);
-	place = &cmap_node(world, node)->first;
-	for (uint32_t i = 0; i < own->count; i++) {
-		const struct own_key *key = &own->keys[i];
+	for (uint32_t i = 0; i < runtime->count; i++)
+		bytes += sizeof(struct cmap_entry) + strlen(runtime->keys[i].name) + 1 + runtime->keys[i].size;
+	world_reserve(world, 0, 2 * bytes + 32 * (size_t)runtime->count);
+	link = &cmap_node(world, node)->first;
+	for (uint32_t i = 0; i < runtime->count; i++) {
+		const struct cmap_key *key = &runtime->keys[i];
 		uint64_t digest = digest_of(key);
 		const struct cmap_entry *entry;
 
-		place = drop_until(world, node, place, key->name);
-		entry = *place ? entry_at(world, *place) : NULL;
-		if (!entry || entry->own != digest || strcmp(name_of(entry_at(world, *place)), key->name) != 0)
-			put_in(world, node, place, key->name, (struct value){key->type, key->size, key->bytes},
-			       digest, true);
-		place = &entry_at(world, *place)->next;
+		link = drop_runtime_until(world, node, link, key->name);
+		entry = *link ? entry_at(world, *link) : NULL;
+		if (!entry || entry->runtime_digest != digest ||
+		    strcmp(name_of(entry_at(world, *link)), key->name) != 0)
+			insert_entry(world, node, link, key->name, (struct value){key->type, key->size, key->bytes},
+				     digest, true);
+		link = &entry_at(world, *link)->next;
 	}
-	drop_until(world, node, place, NULL);
+	drop_runtime_until(world, node, link, NULL);
 }
 
-void map_take_back(struct world *world, uint32_t node, const char *key)
+void map_force_update(struct world *world, uint32_t node, const char *key)
 {
 	struct cmap_entry *entry = find_entry(world, node, key);
 
-	if (entry && entry->own)
-		entry->own = TAKEN_BACK;
+	if (entry && entry->runtime_digest)
+		entry->runtime_digest = DIGEST_STALE;
 }
 
-void map_forget(struct world *world, uint32_t node)
+void map_clear(struct world *world, uint32_t node)
 {
 	while (cmap_node(world, node)->first) {
 		uint32_t reference = cmap_node(world, node)->first;

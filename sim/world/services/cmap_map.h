@@ -1,8 +1,8 @@
 /*
- * The configuration map of each node: keys in the order of their bytes, in the pool, and who is told of changes.
+ * Each node's cmap: a sorted list of keys in the world's pool, and the trackers on them.
  *
- * The daemon keeps keys of its own up to date (cmap_keys.c); programs set others, and change most of those, too.
- * Functions that change the map may move the block.
+ * The daemon maintains the runtime keys (cmap_keys.c). Clients can add keys, and change most existing ones. Any
+ * function that changes the map may move the world's block.
  */
 #ifndef SIM_WORLD_SERVICES_CMAP_MAP_H
 #define SIM_WORLD_SERVICES_CMAP_MAP_H
@@ -20,142 +20,143 @@ enum key_change {
 	CHANGE_DELETE = 1,
 	CHANGE_MODIFY = 2,
 	CHANGE_ADD = 4,
-	CHANGE_BELOW = 8,      /* of keys that begin so, too */
-	CHANGE_STATISTICS = 16 /* ours: of the other map */
+	CHANGE_PREFIX = 8,     /* CMAP_TRACK_PREFIX */
+	CHANGE_STATISTICS = 16 /* internal: tracks the stats map */
 };
 
 struct cmap_link {         /* to another node */
-	uint64_t since_ns; /* of `reaches` */
+	uint64_t since_ns; /* when `reaches` last changed */
 	uint32_t ups, downs;
-	uint8_t reaches; /* does anything get through? */
+	uint8_t reaches; /* whether packets get through */
 	uint8_t is_up;   /* as knet sees it */
 	uint8_t reserved[6];
 };
 
-struct cmap_node { /* service_room() of cmap; behind it a cmap_link for each node, and how often each has joined */
-	uint64_t renewed; /* 1 + the world's events when the daemon's own keys were brought up to date; 0: never */
-	uint32_t first;   /* key, in the pool */
-	uint32_t tracks;  /* newest first */
-	uint32_t numbers; /* of iterators and tracks, handed out so far */
-	uint32_t config;  /* running_config when it was looked at last */
-	uint32_t rings;   /* that the daemon has formed */
-	uint32_t losses;  /* of the token, before a ring */
-	uint32_t gathers; /* of members, to form one */
-	uint32_t active, closed; /* connections; what clears statistics makes both 0 */
-	uint64_t began_ns;
-	uint32_t ping_token_ms; /* the token's timeout by which knet asks whether links are there */
-	struct totem totem;     /* as programs have made it; see has_totem */
+struct cmap_node {               /* followed by a cmap_link for each node, then the array of cmap_joins() */
+	uint64_t refreshed_at;   /* 1 + the world's event count at the last refresh; 0: never */
+	uint32_t first;          /* pool reference of the first key */
+	uint32_t trackers;       /* newest first */
+	uint32_t last_handle;    /* last handle given to an iterator or tracker */
+	uint32_t config;         /* running_config at the last refresh */
+	uint32_t rings;          /* rings formed */
+	uint32_t token_losses;   /* token losses */
+	uint32_t gathers;        /* entries into the gather state */
+	uint32_t active, closed; /* IPC connections; clearing the statistics zeroes both */
+	uint64_t start_ns;
+	uint32_t ping_token_ms; /* token timeout from which knet derives its ping timers */
+	struct totem totem;     /* as changed by clients; valid if has_totem */
 	uint8_t has_totem;
-	uint8_t is_filled;   /* with the keys of the file: when somebody asks for the first time */
-	uint8_t reload;      /* what came of the last: an error's number; 0: there was none */
-	uint8_t refused;     /* enum map_flag: what refused reloads had left behind then */
-	uint8_t reads_again; /* quorum's keys were read a second time */
-	uint8_t looks;       /* an event is under way that brings the keys up to date */
-	uint8_t ticks;       /* an event is under way that looks at statistics */
+	uint8_t is_filled;          /* the map is filled lazily, at the first request */
+	uint8_t reload_status;      /* cs_error_t of the last reload; 0: no reload yet */
+	uint8_t map_flags;          /* enum map_flag, at the last refresh */
+	uint8_t quorum_reread;      /* votequorum has reread its keys */
+	uint8_t refresh_pending;    /* a refresh is scheduled */
+	uint8_t stats_poll_pending; /* a poll of the statistics is scheduled */
 	uint8_t reserved[1];
 };
 
 static inline struct cmap_node *cmap_node(const struct world *world, uint32_t node)
 {
-	return service_room(world, SERVICE_CMAP, node);
+	return service_node_state(world, SERVICE_CMAP, node);
 }
 
 /* ---- cmap_map.c ---- */
-/* type 0: there is no such key. Valid until the map changes. */
+/* Type 0 if the key does not exist. Valid until the map changes. */
 struct value map_get(const struct world *world, uint32_t node, const char *key);
-/* The first key behind `after` that begins with `prefix`; false: there is none. */
-bool map_next(const struct world *world, uint32_t node, const char *after, const char *prefix, char key[KEY_ROOM],
+/* Finds the first key after `after` that starts with `prefix`. */
+bool map_next(const struct world *world, uint32_t node, const char *after, const char *prefix, char key[KEY_SIZE],
 	      struct value *value);
-/* The daemon changes a key; who follows it is told. */
+/* Changes by the daemon. These notify the trackers. */
 void map_set(struct world *world, uint32_t node, const char *key, struct value value);
-void map_set_own(struct world *world, uint32_t node, const struct own_key *key);
+void map_set_key(struct world *world, uint32_t node, const struct cmap_key *key);
 void map_delete(struct world *world, uint32_t node, const char *key);
-/* The same, and nobody is told. */
-void map_put(struct world *world, uint32_t node, const char *key, struct value value);
-void map_drop(struct world *world, uint32_t node, const char *key);
-/* The daemon's keys that tell how it is are these, by name; what a program has made of one stays until it is another. */
-void map_renew(struct world *world, uint32_t node, const struct key_list *own);
-/* From now on the daemon sets the key whatever it was. */
-void map_take_back(struct world *world, uint32_t node, const char *key);
-void map_forget(struct world *world, uint32_t node);
+/* The same without notifications. */
+void map_set_quietly(struct world *world, uint32_t node, const char *key, struct value value);
+void map_delete_quietly(struct world *world, uint32_t node, const char *key);
+/*
+ * Replaces the runtime keys by this sorted list. A client's change to one of them lasts until its true value changes.
+ */
+void map_update_runtime(struct world *world, uint32_t node, const struct key_list *runtime);
+/* Makes the next map_update_runtime() overwrite the key even if its true value is unchanged. */
+void map_force_update(struct world *world, uint32_t node, const char *key);
+void map_clear(struct world *world, uint32_t node);
 
-/* ---- cmap_keys.c: how the daemon is ---- */
-void cmap_renew(struct world *world, uint32_t node);
-/* By node: twice how often, and 1 while it is there. */
+/* ---- cmap_keys.c: runtime keys ---- */
+void cmap_update_runtime(struct world *world, uint32_t node);
+/* Per node: 2 * its join count, plus 1 while it is a member. */
 uint32_t *cmap_joins(const struct world *world, uint32_t node);
 
 /* ---- cmap_links.c ---- */
 bool cmap_has_knet(const struct world *world);
 struct cmap_link cmap_link(const struct world *world, uint32_t node, uint32_t other);
-/* With udp and udpu each is up: nobody asks. */
+/* Always true with udp and udpu, which do not monitor links. */
 bool cmap_link_is_up(const struct world *world, uint32_t node, uint32_t other);
-/* Of packets between two nodes, as knet measures it. */
+/* The MTU between two nodes, as knet reports it. */
 uint32_t cmap_link_mtu(const struct world *world, uint32_t node, uint32_t other);
-/* The node's daemon begins. */
-void cmap_links_begin(const struct world *world, uint32_t node);
-/* Which nodes reach each other may have changed. */
-void cmap_links_reach(const struct world *world, uint32_t node);
+/* Call when the node's daemon starts. */
+void cmap_links_init(const struct world *world, uint32_t node);
+/* Call when reachability may have changed. */
+void cmap_links_update(const struct world *world, uint32_t node);
 void cmap_links_clear(const struct world *world, uint32_t node);
 void cmap_link_joins(const struct world *world, uint32_t node, uint32_t other);
 
-/* ---- cmap_reload.c: what it has read ---- */
-/* The keys are there, and up to date. */
-void cmap_look(struct world *world, uint32_t node);
-/* The daemon has read its file anew, be that the same, or has refused it: the error that it says so with. */
+/* ---- cmap_reload.c: keys from the file ---- */
+/* Fills the map if necessary, and brings it up to date. */
+void cmap_refresh(struct world *world, uint32_t node);
+/* Call after a reload, even one that failed or changed nothing. Returns its cs_error_t. */
 int cmap_reloaded(struct world *world, uint32_t node);
 
-/* ---- cmap_change.c: what programs change, and what the daemon does then ---- */
+/* ---- cmap_change.c: changes by clients, and the daemon's reaction ---- */
 bool cmap_is_read_only(const char *key);
-/* type 0: the key goes. */
+/* Type 0 deletes the key. */
 void cmap_change(struct world *world, uint32_t node, const char *key, struct value value);
 
 /* ---- cmap_totem.c ---- */
 struct totem totem_read(const struct key_list *file);
-/* Its keys below runtime.config. */
+/* Appends the runtime.config.totem.* keys. */
 void totem_keys(const struct key_list *file, const struct totem *totem, uint32_t node_count, struct key_list *list);
 void totem_ping_keys(const struct world *world, uint32_t node, const struct key_list *file, uint64_t token_ms,
 		     struct key_list *list);
-/* Does totem read the key at once when it changes? */
-bool totem_runs_by(const char *key);
+/* Whether totem applies a change of this key immediately. */
+bool totem_is_live_key(const char *key);
 
 /* ---- cmap_stats.c ---- */
-/* type 0: there is no such key; else its bytes are in `room`. */
-struct value stats_get(const struct world *world, uint32_t node, const char *key, struct own_key *room);
+/* Type 0 if the key does not exist. The value's bytes are in `storage`. */
+struct value stats_get(const struct world *world, uint32_t node, const char *key, struct cmap_key *storage);
 /* key: "stats.clear.ipc", ... */
 void stats_clear(struct world *world, uint32_t node, const char *key);
-/* The first key behind `after` that begins with `prefix`; false: there is none. */
+/* Finds the first key after `after` that starts with `prefix`. */
 bool stats_next(const struct world *world, uint32_t node, const char *after, const char *prefix,
-		struct own_key *room);
+		struct cmap_key *storage);
 
 /* ---- cmap_quorum.c ---- */
-/* A program has changed a key below "quorum.": votequorum reads them anew. */
+/* Makes votequorum reread its keys after a client has changed a quorum.* key. */
 void cmap_reread_quorum(struct world *world, uint32_t node, const char *key);
-/* It has read them. */
-void cmap_quorum_is_read(struct world *world, uint32_t node);
+/* Updates the runtime keys that every reread sets. */
+void cmap_quorum_was_reread(struct world *world, uint32_t node);
 bool cmap_is_read_by_quorum(const char *key);
-/* Those that a configuration gives, handed to put() with the names of their keys. */
-void cmap_quorum_keys(const struct vq_config *config, void *ctx,
-		      void (*put)(void *ctx, const char *key, uint32_t type, const void *bytes, uint32_t size));
-/* Is the key gone once a file was refused after it had been read? */
+/* Appends the quorum.* keys that the configuration sets. */
+void cmap_quorum_keys(const struct vq_config *config, struct key_list *list);
+/* Whether a reload that was rejected after parsing has removed the key. */
 bool cmap_quorum_lost(const struct world *world, uint32_t node, const char *key);
 
-/* ---- cmap_tracks.c ---- */
-/* Its number. */
-uint32_t track_add(struct world *world, uint32_t connection, const char *key, uint32_t changes, uint64_t client);
-/* False: the connection has none of that number. */
-bool track_delete(struct world *world, uint32_t connection, uint32_t number, uint64_t *client);
-void tracks_forget(struct world *world, uint32_t node, uint32_t connection);
-enum followers {
-	OF_KEY = 1,
-	OF_BEGINNINGS = 2,
-	OF_BOTH = 3
-}; /* who follows the key itself; who follows what it begins with */
-void tracks_tell(struct world *world, uint32_t node, const char *key, struct value before, struct value after,
-		 enum followers who);
-/* The same of statistics: those that follow the beginnings of names are told at once. */
-void tracks_tell_stats(struct world *world, uint32_t node, const char *key, struct value before, struct value after);
-/* Those that follow one statistic are told when it is another than at the last look. False: nobody follows one. */
-bool tracks_look_at_stats(struct world *world, uint32_t node);
+/* ---- cmap_trackers.c ---- */
+/* Returns the tracker's handle. */
+uint32_t tracker_add(struct world *world, uint32_t connection, const char *key, uint32_t changes, uint64_t user_data);
+/* Returns false if the connection has no tracker with that handle. */
+bool tracker_delete(struct world *world, uint32_t connection, uint32_t number, uint64_t *user_data);
+void trackers_remove(struct world *world, uint32_t node, uint32_t connection);
+enum tracker_match { MATCH_EXACT = 1, MATCH_PREFIX = 2, MATCH_BOTH = 3 };
+void trackers_notify(struct world *world, uint32_t node, const char *key, struct value before, struct value after,
+		     enum tracker_match match);
+/* For statistics that appear or disappear: notifies prefix trackers immediately. */
+void trackers_notify_stats(struct world *world, uint32_t node, const char *key, struct value before,
+			   struct value after);
+/*
+ * Notifies the trackers of single statistics that changed since the last poll. Returns false if there are none to
+ * poll.
+ */
+bool trackers_poll_stats(struct world *world, uint32_t node);
 bool values_equal(struct value one, struct value other);
 
 #endif

@@ -1,4 +1,4 @@
-/* The keys below "quorum." that votequorum reads, and what comes of a change of one. */
+/* The quorum.* keys that votequorum reads, and the effect of changing one. */
 #include "sim/world/services/cmap_map.h"
 
 #include <string.h>
@@ -10,8 +10,7 @@ static enum value_type type_of(const struct conf_key *key)
 	return key->kind == CONF_TEXT ? VALUE_TEXT : key->most == UINT8_MAX ? VALUE_U8 : VALUE_U32;
 }
 
-void cmap_quorum_keys(const struct vq_config *config, void *ctx,
-		      void (*put)(void *ctx, const char *key, uint32_t type, const void *bytes, uint32_t size))
+void cmap_quorum_keys(const struct vq_config *config, struct key_list *list)
 {
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
 		const char *text = key->kind == CONF_TEXT ? conf_text(key, config) : NULL;
@@ -21,11 +20,11 @@ void cmap_quorum_keys(const struct vq_config *config, void *ctx,
 		if (!conf_is_set(config, key))
 			continue;
 		if (text)
-			put(ctx, key->path, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);
+			list_add(list, key->path, VALUE_TEXT, text, (uint32_t)strlen(text) + 1);
 		else if (type_of(key) == VALUE_U8)
-			put(ctx, key->path, VALUE_U8, &byte, 1);
+			list_add(list, key->path, VALUE_U8, &byte, 1);
 		else if (type_of(key) == VALUE_U32)
-			put(ctx, key->path, VALUE_U32, &number, 4);
+			list_add(list, key->path, VALUE_U32, &number, 4);
 	}
 }
 
@@ -47,32 +46,32 @@ bool cmap_quorum_lost(const struct world *world, uint32_t node, const char *key)
 	return node_of(world, node)->map & MAP_UNPLACED && node_of(world, node)->keys_lost & (uint32_t)key_named(key);
 }
 
-/* ---- reading them ---- */
+/* ---- rereading ---- */
 
-/* A key of another type counts as not given. */
-static bool read(const struct world *world, uint32_t node, const char *name, enum value_type type, void *to,
-		 size_t room)
+/* A key of the wrong type counts as unset. */
+static bool read_key(const struct world *world, uint32_t node, const char *name, enum value_type type, void *to,
+		     size_t size)
 {
 	struct value value = map_get(world, node, name);
 
-	memset(to, 0, room);
-	if (value.type != (uint32_t)type || value.size > room)
+	memset(to, 0, size);
+	if (value.type != (uint32_t)type || value.size > size)
 		return false;
 	memcpy(to, value.bytes, value.size);
 	return true;
 }
 
-static void read_all(const struct world *world, uint32_t node, struct vq_config *config, char words[][KEY_ROOM])
+static void read_all(const struct world *world, uint32_t node, struct vq_config *config, char strings[][KEY_SIZE])
 {
 	conf_unset(config, UINT32_MAX);
 	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++) {
-		char *text = words[key - conf_quorum.first];
+		char *text = strings[key - conf_quorum.first];
 		uint32_t number = 0;
 		uint8_t byte = 0;
-		bool given = type_of(key) == VALUE_TEXT ? read(world, node, key->path, VALUE_TEXT, text, KEY_ROOM)
+		bool given = type_of(key) == VALUE_TEXT ? read_key(world, node, key->path, VALUE_TEXT, text, KEY_SIZE)
 			     : type_of(key) == VALUE_U8
-				     ? read(world, node, key->path, VALUE_U8, &byte, sizeof byte)
-				     : read(world, node, key->path, VALUE_U32, &number, sizeof number);
+				     ? read_key(world, node, key->path, VALUE_U8, &byte, sizeof byte)
+				     : read_key(world, node, key->path, VALUE_U32, &number, sizeof number);
 
 		if (!given)
 			continue;
@@ -84,23 +83,23 @@ static void read_all(const struct world *world, uint32_t node, struct vq_config 
 	}
 }
 
-/* votequorum sets these keys each time, whatever a program has made of them. */
-void cmap_quorum_is_read(struct world *world, uint32_t node)
+/* votequorum sets these keys on every reread, overwriting any change by a client. */
+void cmap_quorum_was_reread(struct world *world, uint32_t node)
 {
-	cmap_node(world, node)->reads_again = 1;
-	map_take_back(world, node, "runtime.votequorum.two_node");
-	map_take_back(world, node, "runtime.votequorum.ev_barrier");
-	map_take_back(world, node, "runtime.votequorum.atb_type");
+	cmap_node(world, node)->quorum_reread = 1;
+	map_force_update(world, node, "runtime.votequorum.two_node");
+	map_force_update(world, node, "runtime.votequorum.ev_barrier");
+	map_force_update(world, node, "runtime.votequorum.atb_type");
 }
 
 #define CANCEL "quorum.cancel_wait_for_all"
 
-/* The key is set back at once. */
-static bool take_cancel(struct world *world, uint32_t node, const char *key)
+/* The daemon resets the key immediately. */
+static bool consume_cancel(struct world *world, uint32_t node, const char *key)
 {
 	uint8_t cancel;
 
-	if (strcmp(key, CANCEL) != 0 || !read(world, node, CANCEL, VALUE_U8, &cancel, 1) || !cancel)
+	if (strcmp(key, CANCEL) != 0 || !read_key(world, node, CANCEL, VALUE_U8, &cancel, 1) || !cancel)
 		return false;
 	map_set(world, node, CANCEL, (struct value){VALUE_U8, 1, &(uint8_t){0}});
 	return true;
@@ -109,13 +108,13 @@ static bool take_cancel(struct world *world, uint32_t node, const char *key)
 void cmap_reread_quorum(struct world *world, uint32_t node, const char *key)
 {
 	struct vq_config config = *daemon_config(world, node);
-	bool cancels = take_cancel(world, node, key);
-	char words[32][KEY_ROOM]; /* by key */
+	bool cancels = consume_cancel(world, node, key);
+	char strings[32][KEY_SIZE]; /* one per key */
 
 	if (node_of(world, node)->map & MAP_RELOADING || !daemon_runs(world, node))
 		return;
-	cmap_quorum_is_read(world, node);
-	read_all(world, node, &config, words);
+	cmap_quorum_was_reread(world, node);
+	read_all(world, node, &config, strings);
 	world_reserve_call(world);
 	daemon_tell_config(world, OBSERVE_RELOADED, node, &config);
 	if (cancels)

@@ -1,4 +1,4 @@
-/* The keys that a daemon reads from its file: when it starts, and at each reload. */
+/* The keys that a daemon sets from its file, at startup and at each reload. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -7,34 +7,34 @@
 #include "sim/world/services/cmap_file.h"
 #include "sim/world/services/cmap_map.h"
 
-#define RELOADS "config.reload_in_progress"
-#define TOTEM_RELOADS "config.totemconfig_reload_in_progress"
+#define RELOAD_IN_PROGRESS "config.reload_in_progress"
+#define TOTEM_RELOAD_IN_PROGRESS "config.totemconfig_reload_in_progress"
 #define RELOAD_STATUS "config.reload_status"
 
-/* ---- what no file says ---- */
+/* ---- keys that are not in the file ---- */
 
-static void put_services(struct key_list *list)
+static void add_services(struct key_list *list)
 {
 	static const char *const names[] = {"cmap", "cfg", "cpg", "quorum", "pload", "votequorum", "mon", "wd"};
-	char text[KEY_ROOM];
+	char text[KEY_SIZE];
 
 	for (uint32_t i = 0; i < sizeof names / sizeof *names; i++) {
 		snprintf(text, sizeof text, "corosync_%s", names[i]);
 		list_text(list, key_name("internal_configuration.service.", i, ".name"), text);
 		list_u32(list, key_name("internal_configuration.service.", i, ".ver"), 0);
 		snprintf(text, sizeof text, "runtime.services.%s.service_id", names[i]);
-		list_put(list, text, VALUE_U16, &(uint16_t){(uint16_t)i}, 2);
+		list_add(list, text, VALUE_U16, &(uint16_t){(uint16_t)i}, 2);
 	}
 }
 
-/* The services mon and wd, without a machine to look at. */
-static void put_resources(struct key_list *list)
+/* The keys of the mon and wd services, which monitor nothing here. */
+static void add_resources(struct key_list *list)
 {
-	list_put(list, "resources.system.load_15min.current", VALUE_DOUBLE, &(double){0}, sizeof(double));
+	list_add(list, "resources.system.load_15min.current", VALUE_DOUBLE, &(double){0}, sizeof(double));
 	list_u64(list, "resources.system.load_15min.last_updated", 0);
 	list_u64(list, "resources.system.load_15min.poll_period", 3000);
 	list_text(list, "resources.system.load_15min.state", "stopped");
-	list_put(list, "resources.system.memory_used.current", VALUE_I32, &(int32_t){0}, 4);
+	list_add(list, "resources.system.memory_used.current", VALUE_I32, &(int32_t){0}, 4);
 	list_u64(list, "resources.system.memory_used.last_updated", 0);
 	list_u64(list, "resources.system.memory_used.poll_period", 3000);
 	list_text(list, "resources.system.memory_used.state", "stopped");
@@ -44,8 +44,8 @@ static void put_resources(struct key_list *list)
 	list_text(list, "runtime.force_gather", "no");
 }
 
-/* Of each link, though no file says it: gone after the first reload. */
-static void put_bind_addresses(struct key_list *list, const struct world *world, uint32_t node)
+/* Set for each link even if the file lacks them. The first reload deletes them. */
+static void add_bind_addresses(struct key_list *list, const struct world *world, uint32_t node)
 {
 	for (uint32_t link = 0; link < LINKS_MAX; link++)
 		if (node_has_link(world, node, link))
@@ -53,28 +53,28 @@ static void put_bind_addresses(struct key_list *list, const struct world *world,
 				  link_address(world, node, link).text);
 }
 
-/* ---- the start ---- */
+/* ---- startup ---- */
 
-static void put_all(struct world *world, uint32_t node, const struct key_list *list)
+static void set_all(struct world *world, uint32_t node, const struct key_list *list)
 {
 	for (uint32_t i = 0; i < list->count; i++)
-		map_set_own(world, node, &list->keys[i]);
+		map_set_key(world, node, &list->keys[i]);
 }
 
-static void put_reload_marks(struct world *world, uint32_t node)
+static void set_reload_keys(struct world *world, uint32_t node)
 {
 	const struct cmap_node *map = cmap_node(world, node);
 	struct value no = {VALUE_U8, 1, &(uint8_t){0}}, yes = {VALUE_U8, 1, &(uint8_t){1}};
 
-	if (map->reload) {
-		map_set(world, node, RELOADS, no);
-		map_set(world, node, RELOAD_STATUS, (struct value){VALUE_I32, 4, &(int32_t){map->reload}});
+	if (map->reload_status) {
+		map_set(world, node, RELOAD_IN_PROGRESS, no);
+		map_set(world, node, RELOAD_STATUS, (struct value){VALUE_I32, 4, &(int32_t){map->reload_status}});
 	}
-	if (map->reload || map->refused & MAP_RELOADING)
-		map_set(world, node, TOTEM_RELOADS, map->refused & MAP_RELOADING ? yes : no);
+	if (map->reload_status || map->map_flags & MAP_RELOADING)
+		map_set(world, node, TOTEM_RELOAD_IN_PROGRESS, map->map_flags & MAP_RELOADING ? yes : no);
 }
 
-/* Nobody follows keys yet. */
+/* There are no trackers yet. */
 static void fill_map(struct world *world, uint32_t node)
 {
 	uint32_t config = node_of(world, node)->running_config;
@@ -82,81 +82,81 @@ static void fill_map(struct world *world, uint32_t node)
 
 	cmap_node(world, node)->is_filled = 1;
 	file_keys(world, node, config, &file);
-	put_services(&list);
-	put_resources(&list);
-	if (!cmap_node(world, node)->reload)
-		put_bind_addresses(&list, world, node);
+	add_services(&list);
+	add_resources(&list);
+	if (!cmap_node(world, node)->reload_status)
+		add_bind_addresses(&list, world, node);
 	totem_keys(&file, scenario_conf(world->scenario, node, config).totem, daemon_config(world, node)->node_count,
 		   &list);
 	totem_ping_keys(world, node, &file, cmap_node(world, node)->ping_token_ms, &list);
-	put_all(world, node, &list);
-	put_all(world, node, &file);
+	set_all(world, node, &list);
+	set_all(world, node, &file);
 	if (node_of(world, node)->map & MAP_UNPLACED)
-		map_drop(world, node, FILE_PLACE);
-	put_reload_marks(world, node);
+		map_delete_quietly(world, node, LOCAL_NODE_POS);
+	set_reload_keys(world, node);
 	free(file.keys);
 	free(list.keys);
 }
 
 /* ---- reloads ---- */
 
-/* Both marks, in the order in which the daemon sets them. */
-static void mark_reload(struct world *world, uint32_t node, bool reloads)
+/* Sets both keys, in the daemon's order. */
+static void set_reload_in_progress(struct world *world, uint32_t node, bool in_progress)
 {
-	struct value value = {VALUE_U8, 1, &(uint8_t){reloads}};
+	struct value value = {VALUE_U8, 1, &(uint8_t){in_progress}};
 
-	map_set(world, node, TOTEM_RELOADS, value);
-	map_set(world, node, RELOADS, value);
+	map_set(world, node, TOTEM_RELOAD_IN_PROGRESS, value);
+	map_set(world, node, RELOAD_IN_PROGRESS, value);
 }
 
-/* Its own place is looked up anew, and so is gone for a moment. A file that is refused takes the keys away that it lacks. */
-static bool stays(const struct world *world, uint32_t node, const struct key_list *file, const char *key)
+/* local_node_pos is deleted and set again. Even a rejected reload deletes the keys that the new file lacks. */
+static bool survives_reload(const struct world *world, uint32_t node, const struct key_list *file, const char *key)
 {
 	if (strcmp(key, "quorum.provider") == 0)
 		return true;
-	return strcmp(key, FILE_PLACE) != 0 && list_find(file, key) && !cmap_quorum_lost(world, node, key);
+	return strcmp(key, LOCAL_NODE_POS) != 0 && list_find(file, key) && !cmap_quorum_lost(world, node, key);
 }
 
-static void drop_others(struct world *world, uint32_t node, const struct key_list *file)
+static void delete_stale_keys(struct world *world, uint32_t node, const struct key_list *file)
 {
 	static const char *const sections[] = {"logging.", "totem.",  "nodelist.",
 					       "quorum.",  "nozzle.", "uidgid.config."};
-	char key[KEY_ROOM];
+	char key[KEY_SIZE];
 	struct value value;
 
 	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++) {
-		char after[KEY_ROOM] = "";
+		char after[KEY_SIZE] = "";
 
 		while (map_next(world, node, after, sections[i], key, &value)) {
 			strcpy(after, key);
-			if (!stays(world, node, file, key))
+			if (!survives_reload(world, node, file, key))
 				map_delete(world, node, key);
 		}
 	}
 }
 
-static void put_pings(struct world *world, uint32_t node, const struct key_list *file)
+static void set_ping_keys(struct world *world, uint32_t node, const struct key_list *file)
 {
 	struct key_list pings = {0};
 
 	totem_ping_keys(world, node, file, cmap_node(world, node)->ping_token_ms, &pings);
-	put_all(world, node, &pings);
+	set_all(world, node, &pings);
 	free(pings.keys);
 }
 
-static void put_file(struct world *world, uint32_t node, const struct key_list *file)
+static void set_file_keys(struct world *world, uint32_t node, const struct key_list *file)
 {
 	uint32_t config = node_of(world, node)->running_config;
 	struct key_list list = {0};
 
 	for (uint32_t i = 0; i < file->count; i++)
 		if (strcmp(file->keys[i].name, "quorum.provider") != 0)
-			list_put(&list, file->keys[i].name, file->keys[i].type, file->keys[i].bytes,
+			list_add(&list, file->keys[i].name, file->keys[i].type, file->keys[i].bytes,
 				 file->keys[i].size);
 	totem_keys(file, scenario_conf(world->scenario, node, config).totem, daemon_config(world, node)->node_count,
 		   &list);
 	list_sort(&list);
-	put_all(world, node, &list);
+	set_all(world, node, &list);
 	free(list.keys);
 }
 
@@ -166,27 +166,28 @@ static void reload_map(struct world *world, uint32_t node)
 	struct key_list file = {0};
 
 	file_keys(world, node, node_of(world, node)->running_config, &file);
-	mark_reload(world, node, true);
-	drop_others(world, node, &file);
-	put_pings(world, node, &file);
-	if (map->reload == VQ_OK)
-		put_file(world, node, &file);
-	map_set(world, node, RELOAD_STATUS, (struct value){VALUE_I32, 4, &(int32_t){cmap_node(world, node)->reload}});
-	if (cmap_node(world, node)->reload == VQ_OK) {
-		cmap_quorum_is_read(world, node);
-		cmap_renew(world, node);
+	set_reload_in_progress(world, node, true);
+	delete_stale_keys(world, node, &file);
+	set_ping_keys(world, node, &file);
+	if (map->reload_status == VQ_OK)
+		set_file_keys(world, node, &file);
+	map_set(world, node, RELOAD_STATUS,
+		(struct value){VALUE_I32, 4, &(int32_t){cmap_node(world, node)->reload_status}});
+	if (cmap_node(world, node)->reload_status == VQ_OK) {
+		cmap_quorum_was_reread(world, node);
+		cmap_update_runtime(world, node);
 	}
-	mark_reload(world, node, false);
+	set_reload_in_progress(world, node, false);
 	free(file.keys);
 }
 
-/* What the parser has refused leaves a mark, and nothing else. */
+/* A file that the parser rejects leaves totemconfig_reload_in_progress set, and changes nothing else. */
 static bool is_refused_by_parser(const struct world *world, uint32_t node)
 {
-	return node_of(world, node)->map & MAP_RELOADING && !(cmap_node(world, node)->refused & MAP_RELOADING);
+	return node_of(world, node)->map & MAP_RELOADING && !(cmap_node(world, node)->map_flags & MAP_RELOADING);
 }
 
-/* What was in force until the reload is what knet goes by after it. */
+/* After a reload, knet's ping timers derive from the token timeout that applied before it. */
 static uint32_t token_before(const struct world *world, uint32_t node)
 {
 	const struct cmap_node *map = cmap_node(world, node);
@@ -202,33 +203,33 @@ int cmap_reloaded(struct world *world, uint32_t node)
 	uint32_t token_ms = token_before(world, node);
 
 	map->config = node_of(world, node)->running_config;
-	map->refused = node_of(world, node)->map;
+	map->map_flags = node_of(world, node)->map;
 	if (by_parser) {
 		if (map->is_filled)
-			map_set(world, node, TOTEM_RELOADS, (struct value){VALUE_U8, 1, &(uint8_t){1}});
+			map_set(world, node, TOTEM_RELOAD_IN_PROGRESS, (struct value){VALUE_U8, 1, &(uint8_t){1}});
 		return VQ_ERR_INVALID_PARAM;
 	}
-	map->reload = map->refused & MAP_UNPLACED ? VQ_ERR_INVALID_PARAM : VQ_OK;
-	map->reads_again = 1;
-	map->has_totem = map->has_totem && map->reload != VQ_OK;
+	map->reload_status = map->map_flags & MAP_UNPLACED ? VQ_ERR_INVALID_PARAM : VQ_OK;
+	map->quorum_reread = 1;
+	map->has_totem = map->has_totem && map->reload_status != VQ_OK;
 	map->ping_token_ms = token_ms;
 	if (map->is_filled)
 		reload_map(world, node);
-	return cmap_node(world, node)->reload;
+	return cmap_node(world, node)->reload_status;
 }
 
-/* ---- for who asks ---- */
+/* ---- refresh ---- */
 
-void cmap_look(struct world *world, uint32_t node)
+void cmap_refresh(struct world *world, uint32_t node)
 {
 	const struct cmap_node *map = cmap_node(world, node);
 	uint64_t events = state_of(world)->events + 1;
 
 	if (!map->is_filled)
 		fill_map(world, node);
-	else if (map->config != node_of(world, node)->running_config || map->refused != node_of(world, node)->map)
+	else if (map->config != node_of(world, node)->running_config || map->map_flags != node_of(world, node)->map)
 		cmap_reloaded(world, node);
-	if (cmap_node(world, node)->renewed != events)
-		cmap_renew(world, node);
-	cmap_node(world, node)->renewed = events;
+	if (cmap_node(world, node)->refreshed_at != events)
+		cmap_update_runtime(world, node);
+	cmap_node(world, node)->refreshed_at = events;
 }

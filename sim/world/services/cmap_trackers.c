@@ -1,4 +1,4 @@
-/* Who is told when keys of a node's map change, and in which order. */
+/* cmap trackers, and the order in which they are notified. */
 #include "sim/world/services/cmap_map.h"
 
 #include <stdlib.h>
@@ -8,97 +8,97 @@
 #include "sim/world/services/wire.h"
 
 #define EVENT_CHANGED 9
-#define EVENT_BYTES 336u /* without both values */
+#define EVENT_BYTES 336u /* without the two values */
 
-struct track {           /* in the pool */
-	uint64_t client; /* the program's number for it */
+struct cmap_tracker {       /* in the pool */
+	uint64_t user_data; /* the client's own handle */
 	uint32_t next;
 	uint32_t connection;
-	uint32_t number;
+	uint32_t handle;
 	uint32_t changes; /* enum key_change */
 	struct {
 		uint32_t type, size;
 		unsigned char bytes[24];
-	} last; /* of a statistic: what it was */
-	char key[KEY_ROOM];
+	} last; /* a polled statistic's previous value */
+	char key[KEY_SIZE];
 };
 
-static bool is_looked_at(const struct track *track);
-static void look_at(struct world *world, uint32_t node, struct track *track);
+static bool is_polled(const struct cmap_tracker *tracker);
+static void poll_tracker(struct world *world, uint32_t node, struct cmap_tracker *tracker);
 
-static struct track *track_at(const struct world *world, uint32_t reference)
+static struct cmap_tracker *tracker_at(const struct world *world, uint32_t reference)
 {
 	return pool_at(world, reference);
 }
 
-uint32_t track_add(struct world *world, uint32_t connection, const char *key, uint32_t changes, uint64_t client)
+uint32_t tracker_add(struct world *world, uint32_t connection, const char *key, uint32_t changes, uint64_t user_data)
 {
 	uint32_t node = connection_of(world, connection)->node, reference;
 	struct cmap_node *map;
-	struct track *track;
+	struct cmap_tracker *tracker;
 
-	world_reserve(world, 0, 2 * sizeof *track);
-	reference = pool_take(world, sizeof *track);
-	track = track_at(world, reference);
+	world_reserve(world, 0, 2 * sizeof *tracker);
+	reference = pool_take(world, sizeof *tracker);
+	tracker = tracker_at(world, reference);
 	map = cmap_node(world, node);
-	*track = (struct track){.client = client,
-				.next = map->tracks,
-				.connection = connection,
-				.number = ++map->numbers,
-				.changes = changes};
-	strncpy(track->key, key, sizeof track->key - 1);
-	map->tracks = reference;
-	if (is_looked_at(track))
-		look_at(world, node, track);
-	return track->number;
+	*tracker = (struct cmap_tracker){.user_data = user_data,
+					 .next = map->trackers,
+					 .connection = connection,
+					 .handle = ++map->last_handle,
+					 .changes = changes};
+	strncpy(tracker->key, key, sizeof tracker->key - 1);
+	map->trackers = reference;
+	if (is_polled(tracker))
+		poll_tracker(world, node, tracker);
+	return tracker->handle;
 }
 
-static void take_out(struct world *world, uint32_t *place)
+static void unlink_tracker(struct world *world, uint32_t *link)
 {
-	uint32_t reference = *place;
+	uint32_t reference = *link;
 
-	*place = track_at(world, reference)->next;
-	pool_free(world, reference, sizeof(struct track));
+	*link = tracker_at(world, reference)->next;
+	pool_free(world, reference, sizeof(struct cmap_tracker));
 }
 
-bool track_delete(struct world *world, uint32_t connection, uint32_t number, uint64_t *client)
+bool tracker_delete(struct world *world, uint32_t connection, uint32_t handle, uint64_t *user_data)
 {
-	uint32_t *place = &cmap_node(world, connection_of(world, connection)->node)->tracks;
+	uint32_t *link = &cmap_node(world, connection_of(world, connection)->node)->trackers;
 
-	for (; *place; place = &track_at(world, *place)->next) {
-		const struct track *track = track_at(world, *place);
+	for (; *link; link = &tracker_at(world, *link)->next) {
+		const struct cmap_tracker *tracker = tracker_at(world, *link);
 
-		if (track->connection != connection || track->number != number)
+		if (tracker->connection != connection || tracker->handle != handle)
 			continue;
-		*client = track->client;
-		take_out(world, place);
+		*user_data = tracker->user_data;
+		unlink_tracker(world, link);
 		return true;
 	}
 	return false;
 }
 
-void tracks_forget(struct world *world, uint32_t node, uint32_t connection)
+void trackers_remove(struct world *world, uint32_t node, uint32_t connection)
 {
-	uint32_t *place = &cmap_node(world, node)->tracks;
+	uint32_t *link = &cmap_node(world, node)->trackers;
 
-	while (*place) {
-		if (connection == NONE || track_at(world, *place)->connection == connection)
-			take_out(world, place);
+	while (*link) {
+		if (connection == NONE || tracker_at(world, *link)->connection == connection)
+			unlink_tracker(world, link);
 		else
-			place = &track_at(world, *place)->next;
+			link = &tracker_at(world, *link)->next;
 	}
 }
 
 /* ---- events ---- */
 
-static void tell_track(struct world *world, const struct track *track, const char *key, enum key_change change,
-		       struct value before, struct value after)
+static void send_event(struct world *world, const struct cmap_tracker *tracker, const char *key,
+		       enum key_change change, struct value before, struct value after)
 {
 	size_t size = EVENT_BYTES + after.size + before.size;
 	unsigned char *bytes = allocate(1, size);
 
 	wire_set_header(bytes, EVENT_CHANGED, size, VQ_OK);
-	wire_set_u64(bytes, 24, track->client);
+	wire_set_u64(bytes, 24, tracker->user_data);
 	wire_set_key(bytes, 32, key);
 	wire_set_u32(bytes, 296, change);
 	bytes[304] = (unsigned char)after.type;
@@ -109,26 +109,27 @@ static void tell_track(struct world *world, const struct track *track, const cha
 		memcpy(bytes + EVENT_BYTES, after.bytes, after.size);
 	if (before.size)
 		memcpy(bytes + EVENT_BYTES + after.size, before.bytes, before.size);
-	connection_tell(world, track->connection, bytes, size);
+	connection_send_event(world, tracker->connection, bytes, size);
 	free(bytes);
 }
 
-static bool track_follows(const struct track *track, const char *key, size_t length, enum key_change change)
+static bool tracker_matches(const struct cmap_tracker *tracker, const char *key, size_t length,
+			    enum key_change change)
 {
-	return track->changes & (uint32_t)change && strlen(track->key) == length &&
-	       strncmp(track->key, key, length) == 0;
+	return tracker->changes & (uint32_t)change && strlen(tracker->key) == length &&
+	       strncmp(tracker->key, key, length) == 0;
 }
 
-/* Of those of one beginning the newest first. below: those that follow longer keys, too. */
-static void tell_some(struct world *world, uint32_t node, const char *key, size_t length, bool below,
-		      enum key_change change, struct value before, struct value after)
+/* Notifies the exact or prefix trackers on the first `length` bytes of the key, newest first. */
+static void notify_matching(struct world *world, uint32_t node, const char *key, size_t length, bool by_prefix,
+			    enum key_change change, struct value before, struct value after)
 {
-	for (uint32_t i = cmap_node(world, node)->tracks; i; i = track_at(world, i)->next) {
-		const struct track *track = track_at(world, i);
+	for (uint32_t i = cmap_node(world, node)->trackers; i; i = tracker_at(world, i)->next) {
+		const struct cmap_tracker *tracker = tracker_at(world, i);
 
-		if (!(track->changes & CHANGE_STATISTICS) && track_follows(track, key, length, change) &&
-		    ((track->changes & CHANGE_BELOW) != 0) == below)
-			tell_track(world, track, key, change, before, after);
+		if (!(tracker->changes & CHANGE_STATISTICS) && tracker_matches(tracker, key, length, change) &&
+		    ((tracker->changes & CHANGE_PREFIX) != 0) == by_prefix)
+			send_event(world, tracker, key, change, before, after);
 	}
 }
 
@@ -138,65 +139,66 @@ bool values_equal(struct value one, struct value other)
 	       (!one.size || memcmp(one.bytes, other.bytes, one.size) == 0);
 }
 
-/* Those of the key alone first, then those of ever shorter beginnings. */
-void tracks_tell(struct world *world, uint32_t node, const char *key, struct value before, struct value after,
-		 enum followers who)
+/* Exact trackers first, then prefix trackers from the longest prefix to the shortest. */
+void trackers_notify(struct world *world, uint32_t node, const char *key, struct value before, struct value after,
+		     enum tracker_match match)
 {
 	enum key_change change = !after.type ? CHANGE_DELETE : before.type ? CHANGE_MODIFY : CHANGE_ADD;
 
-	if (!cmap_node(world, node)->tracks || values_equal(before, after))
+	if (!cmap_node(world, node)->trackers || values_equal(before, after))
 		return;
-	if (who & OF_KEY)
-		tell_some(world, node, key, strlen(key), false, change, before, after);
-	for (size_t length = strlen(key) + 1; who & OF_BEGINNINGS && length-- > 0;)
-		tell_some(world, node, key, length, true, change, before, after);
+	if (match & MATCH_EXACT)
+		notify_matching(world, node, key, strlen(key), false, change, before, after);
+	for (size_t length = strlen(key) + 1; match & MATCH_PREFIX && length-- > 0;)
+		notify_matching(world, node, key, length, true, change, before, after);
 }
 
 /* ---- statistics ---- */
 
-void tracks_tell_stats(struct world *world, uint32_t node, const char *key, struct value before, struct value after)
+void trackers_notify_stats(struct world *world, uint32_t node, const char *key, struct value before,
+			   struct value after)
 {
 	enum key_change change = after.type ? CHANGE_ADD : CHANGE_DELETE;
 
-	for (uint32_t i = cmap_node(world, node)->tracks; i; i = track_at(world, i)->next) {
-		const struct track *track = track_at(world, i);
+	for (uint32_t i = cmap_node(world, node)->trackers; i; i = tracker_at(world, i)->next) {
+		const struct cmap_tracker *tracker = tracker_at(world, i);
 
-		if (track->changes & CHANGE_STATISTICS && track->changes & CHANGE_BELOW &&
-		    track->changes & (uint32_t)change && strncmp(key, track->key, strlen(track->key)) == 0)
-			tell_track(world, track, key, change, before, after);
+		if (tracker->changes & CHANGE_STATISTICS && tracker->changes & CHANGE_PREFIX &&
+		    tracker->changes & (uint32_t)change && strncmp(key, tracker->key, strlen(tracker->key)) == 0)
+			send_event(world, tracker, key, change, before, after);
 	}
 }
 
-/* What was not there at the last look is not told. */
-static void look_at(struct world *world, uint32_t node, struct track *track)
+/* A statistic that did not exist at the last poll causes no event. */
+static void poll_tracker(struct world *world, uint32_t node, struct cmap_tracker *tracker)
 {
-	struct own_key room;
-	struct value now = stats_get(world, node, track->key, &room),
-		     before = {track->last.type, track->last.size, track->last.bytes};
+	struct cmap_key storage;
+	struct value now = stats_get(world, node, tracker->key, &storage),
+		     before = {tracker->last.type, tracker->last.size, tracker->last.bytes};
 
 	if (before.type && now.type && !values_equal(before, now))
-		tell_track(world, track, track->key, CHANGE_MODIFY, before, now);
-	track->last.type = now.type;
-	track->last.size = now.size < sizeof track->last.bytes ? now.size : (uint32_t)sizeof track->last.bytes;
+		send_event(world, tracker, tracker->key, CHANGE_MODIFY, before, now);
+	tracker->last.type = now.type;
+	tracker->last.size = now.size < sizeof tracker->last.bytes ? now.size : (uint32_t)sizeof tracker->last.bytes;
 	if (now.type)
-		memcpy(track->last.bytes, now.bytes, track->last.size);
+		memcpy(tracker->last.bytes, now.bytes, tracker->last.size);
 }
 
-static bool is_looked_at(const struct track *track)
+static bool is_polled(const struct cmap_tracker *tracker)
 {
-	return track->changes & CHANGE_STATISTICS && track->changes & CHANGE_MODIFY &&
-	       !(track->changes & CHANGE_BELOW);
+	return tracker->changes & CHANGE_STATISTICS && tracker->changes & CHANGE_MODIFY &&
+	       !(tracker->changes & CHANGE_PREFIX);
 }
 
-bool tracks_look_at_stats(struct world *world, uint32_t node)
+bool trackers_poll_stats(struct world *world, uint32_t node)
 {
-	bool follows_one = false;
+	bool any_polled = false;
 
-	for (uint32_t i = cmap_node(world, node)->tracks; i; i = track_at(world, i)->next) {
-		if (!is_looked_at(track_at(world, i)))
+	for (uint32_t i = cmap_node(world, node)->trackers; i; i = tracker_at(world, i)->next) {
+		if (!is_polled(tracker_at(world, i)))
 			continue;
-		look_at(world, node, track_at(world, i));
-		follows_one = true;
+		poll_tracker(world, node, tracker_at(world, i));
+		any_polled = true;
 	}
-	return follows_one;
+	return any_polled;
 }

@@ -1,4 +1,4 @@
-/* Of each connection whose it is, and how much was said on it. */
+/* Each connection's client process and message counters, for stats.ipcs.*. */
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -10,7 +10,7 @@ struct connection_counts *connection_counts(const struct world *world, uint32_t 
 	return pool_at(world, connection_of(world, connection)->counts);
 }
 
-void counts_begin(struct world *world, uint32_t connection, uint32_t turn, const void *who, size_t size)
+void counts_begin(struct world *world, uint32_t connection, uint32_t serial, const void *peer, size_t size)
 {
 	struct connection_counts *counts;
 	uint32_t reference;
@@ -19,12 +19,12 @@ void counts_begin(struct world *world, uint32_t connection, uint32_t turn, const
 	reference = pool_take(world, sizeof *counts);
 	connection_of(world, connection)->counts = reference;
 	counts = connection_counts(world, connection);
-	*counts = (struct connection_counts){.turn = turn};
-	if (size <= WIRE_WHO_PID)
+	*counts = (struct connection_counts){.serial = serial};
+	if (size <= WIRE_PEER_PID_SIZE)
 		return;
-	counts->pid = wire_u32(who, 0);
-	size -= WIRE_WHO_PID;
-	memcpy(counts->program, (const char *)who + WIRE_WHO_PID,
+	counts->pid = wire_u32(peer, 0);
+	size -= WIRE_PEER_PID_SIZE;
+	memcpy(counts->program, (const char *)peer + WIRE_PEER_PID_SIZE,
 	       size < sizeof counts->program ? size : sizeof counts->program - 1);
 }
 

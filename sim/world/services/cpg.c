@@ -1,4 +1,4 @@
-/* What programs ask of closed process groups, and the state of their connections. */
+/* Requests to the cpg service, and the state of its connections. */
 #include "sim/world/services/cpg.h"
 
 #include <stdlib.h>
@@ -20,26 +20,26 @@ enum cpg_request_id {
 	MEMORY_ALLOC,
 	MEMORY_FREE,
 	MEMORY_MULTICAST,
-	PART_MULTICAST,
+	FRAGMENT_MULTICAST,
 	REQUEST_COUNT
 };
 
-#define MEMBERS_MAX 384u /* that membership_get has room for */
-#define MULTICAST_HEAD 40u
-#define PART_HEAD 56u
+#define MEMBERS_MAX 384u /* capacity of the membership_get response */
+#define MULTICAST_HEADER 40u
+#define FRAGMENT_HEADER 56u
 
 /* ---- connections ---- */
 
 struct cpg_connection *cpg_connection_of(const struct world *world, uint32_t connection)
 {
-	return pool_at(world, connection_of(world, connection)->own);
+	return pool_at(world, connection_of(world, connection)->state);
 }
 
-bool cpg_is_in_room(const struct world *world, uint32_t connection, const struct cpg_group *group)
+bool cpg_receives_events(const struct world *world, uint32_t connection, const struct cpg_group *group)
 {
-	const struct cpg_connection *own = cpg_connection_of(world, connection);
+	const struct cpg_connection *state = cpg_connection_of(world, connection);
 
-	return (own->phase == CPG_JOINED || own->phase == CPG_LEFT) && cpg_compare(&own->group, group) == 0;
+	return (state->phase == CPG_JOINED || state->phase == CPG_LEFT) && cpg_compare(&state->group, group) == 0;
 }
 
 void cpg_hash_connections(const struct world *world, XXH3_state_t *hash)
@@ -47,23 +47,23 @@ void cpg_hash_connections(const struct world *world, XXH3_state_t *hash)
 	for (uint32_t node = 0; node < world->node_count; node++)
 		for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
 		     i = connection_next(world, SERVICE_CPG, node, i)) {
-			const struct cpg_connection *own = cpg_connection_of(world, i);
+			const struct cpg_connection *state = cpg_connection_of(world, i);
 
-			XXH3_128bits_update(hash, own, offsetof(struct cpg_connection, iterations));
-			cpg_iterations_hash(world, own, hash);
+			XXH3_128bits_update(hash, state, offsetof(struct cpg_connection, iterations));
+			cpg_iterations_hash(world, state, hash);
 		}
 }
 
-/* The one that came last before `turn`; NONE: there is no other. */
-static uint32_t connection_before(const struct world *world, uint32_t node, uint32_t turn)
+/* The newest connection older than `serial`, or NONE. */
+static uint32_t connection_before(const struct world *world, uint32_t node, uint32_t serial)
 {
 	uint32_t found = NONE;
 
 	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CPG, node, i)) {
-		uint32_t other = cpg_connection_of(world, i)->turn;
+		uint32_t other = cpg_connection_of(world, i)->serial;
 
-		if (other < turn && (found == NONE || other > cpg_connection_of(world, found)->turn))
+		if (other < serial && (found == NONE || other > cpg_connection_of(world, found)->serial))
 			found = i;
 	}
 	return found;
@@ -73,60 +73,60 @@ static int cpg_open(struct world *world, uint32_t connection)
 {
 	uint32_t reference = pool_take(world, sizeof(struct cpg_connection)), newest;
 
-	connection_of(world, connection)->own = reference;
+	connection_of(world, connection)->state = reference;
 	newest = connection_before(world, connection_of(world, connection)->node, NONE);
-	cpg_connection_of(world, connection)->turn = cpg_connection_of(world, newest)->turn + 1;
+	cpg_connection_of(world, connection)->serial = cpg_connection_of(world, newest)->serial + 1;
 	return 0;
 }
 
-/* Without a leave: the others are told that the process is gone. */
+/* If it has not left its group, the others get CPG_PROCESS_DOWN. */
 static void end_process(struct world *world, uint32_t connection)
 {
-	struct cpg_connection *own = cpg_connection_of(world, connection);
-	struct cpg_group group = own->group;
-	bool is_member = own->phase == CPG_JOINING || own->phase == CPG_JOINED;
+	struct cpg_connection *state = cpg_connection_of(world, connection);
+	struct cpg_group group = state->group;
+	bool is_member = state->phase == CPG_JOINING || state->phase == CPG_JOINED;
 
-	own->phase = CPG_OUT;
-	own->wants_ring = 0;
+	state->phase = CPG_OUT;
+	state->wants_ring = 0;
 	if (is_member)
-		cpg_send_change(world, connection_of(world, connection)->node, own->pid, &group, CPG_PROCESS_DOWN);
+		cpg_send_change(world, connection_of(world, connection)->node, state->pid, &group, CPG_PROCESS_DOWN);
 }
 
-static void forget_process(struct world *world, uint32_t connection)
+static void free_state(struct world *world, uint32_t connection)
 {
 	cpg_iterations_free(world, cpg_connection_of(world, connection));
-	pool_free(world, connection_of(world, connection)->own, sizeof(struct cpg_connection));
-	connection_of(world, connection)->own = 0;
+	pool_free(world, connection_of(world, connection)->state, sizeof(struct cpg_connection));
+	connection_of(world, connection)->state = 0;
 }
 
 static void cpg_close(struct world *world, uint32_t connection)
 {
 	end_process(world, connection);
-	forget_process(world, connection);
+	free_state(world, connection);
 }
 
-/* A daemon that stops ends its connections first, the newest before the others (seen on corosync 3.1.7). */
+/* A daemon that stops first closes its connections, newest first (seen on corosync 3.1.7). */
 static void end_all(struct world *world, uint32_t node)
 {
 	for (uint32_t i = connection_before(world, node, NONE); i != NONE;
-	     i = connection_before(world, node, cpg_connection_of(world, i)->turn))
+	     i = connection_before(world, node, cpg_connection_of(world, i)->serial))
 		end_process(world, i);
 }
 
-static void cpg_hears(struct world *world, enum node_news news, uint32_t node)
+static void cpg_node_event(struct world *world, enum node_news change, uint32_t node)
 {
-	if (news == NODE_STOPS)
+	if (change == NODE_STOPS)
 		end_all(world, node);
-	if (news != NODE_DIES && news != NODE_LOSES_POWER)
+	if (change != NODE_DIES && change != NODE_LOSES_POWER)
 		return;
 	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CPG, node, i))
-		forget_process(world, i);
+		free_state(world, i);
 }
 
 /* ---- joining and leaving ---- */
 
-static bool is_taken(const struct world *world, uint32_t node, uint32_t pid, const struct cpg_group *group)
+static bool has_joined(const struct world *world, uint32_t node, uint32_t pid, const struct cpg_group *group)
 {
 	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CPG, node, i)) {
@@ -138,115 +138,118 @@ static bool is_taken(const struct world *world, uint32_t node, uint32_t pid, con
 	return false;
 }
 
-static int may_join(const struct world *world, uint32_t connection, uint32_t pid, const struct cpg_group *group)
+static int check_join(const struct world *world, uint32_t connection, uint32_t pid, const struct cpg_group *group)
 {
 	uint32_t node = connection_of(world, connection)->node;
 	uint32_t phase = cpg_connection_of(world, connection)->phase;
 
-	if (is_taken(world, node, pid, group))
+	if (has_joined(world, node, pid, group))
 		return VQ_ERR_EXIST;
 	if (cpg_find(world, cpg_first(world, node), node, pid, group))
-		return VQ_ERR_TRY_AGAIN; /* its leave has not come back yet */
+		return VQ_ERR_TRY_AGAIN; /* its leave has not been delivered yet */
 	if (phase == CPG_LEFT)
 		return VQ_ERR_BUSY;
 	return phase == CPG_OUT ? VQ_OK : VQ_ERR_EXIST;
 }
 
-static int join_as_asked(struct world *world, uint32_t connection, const unsigned char *request)
+static int join(struct world *world, uint32_t connection, const unsigned char *request)
 {
-	struct cpg_connection *own = cpg_connection_of(world, connection);
+	struct cpg_connection *state = cpg_connection_of(world, connection);
 	uint32_t pid = wire_u32(request, 152);
 	struct cpg_group group;
-	int error =
-		cpg_read_group(&group, request, 16) ? may_join(world, connection, pid, &group) : VQ_ERR_INVALID_PARAM;
+	int error = cpg_read_group(&group, request, 16) ? check_join(world, connection, pid, &group)
+							: VQ_ERR_INVALID_PARAM;
 
 	if (error != VQ_OK)
 		return error;
-	own->phase = CPG_JOINING;
-	own->pid = pid;
-	own->group = group;
-	own->wants_ring = wire_u32(request, 160) & 1u;
+	state->phase = CPG_JOINING;
+	state->pid = pid;
+	state->group = group;
+	state->wants_ring = wire_u32(request, 160) & 1u;
 	cpg_send_change(world, connection_of(world, connection)->node, pid, &group, CPG_JOIN);
 	return VQ_OK;
 }
 
-/* The group is not compared with the one that it joined: to leave another makes it leave none, and it is out all the
- * same (seen on corosync 3.1.7). */
+/*
+ * The group is not compared with the one joined. Naming another removes no member, but the connection still counts as
+ * having left (seen on corosync 3.1.7).
+ */
 static int leave(struct world *world, uint32_t connection, const unsigned char *request)
 {
-	struct cpg_connection *own = cpg_connection_of(world, connection);
+	struct cpg_connection *state = cpg_connection_of(world, connection);
 	struct cpg_group group;
 
 	if (!cpg_read_group(&group, request, 16))
 		return VQ_ERR_INVALID_PARAM;
-	if (own->phase == CPG_JOINING)
+	if (state->phase == CPG_JOINING)
 		return VQ_ERR_BUSY;
-	if (own->phase != CPG_JOINED)
+	if (state->phase != CPG_JOINED)
 		return VQ_ERR_NOT_EXIST;
-	own->phase = CPG_LEFT;
+	state->phase = CPG_LEFT;
 	cpg_send_change(world, connection_of(world, connection)->node, wire_u32(request, 152), &group, CPG_LEAVE);
 	return VQ_OK;
 }
 
 /* ---- messages ---- */
 
-static int may_send(const struct world *world, uint32_t connection)
+static int check_send(const struct world *world, uint32_t connection)
 {
 	uint32_t phase = cpg_connection_of(world, connection)->phase;
 
 	return phase == CPG_JOINING || phase == CPG_JOINED ? VQ_OK : VQ_ERR_NOT_EXIST;
 }
 
-/* The bytes behind a head, of which it says how many they are; false: they are not there. */
-static bool read_bytes(struct cpg_part *part, const unsigned char *request, size_t size, size_t count_at, size_t head)
+/* Finds the payload, whose length is at `count_at`. Returns false if the request is too short. */
+static bool read_payload(struct cpg_fragment *fragment, const unsigned char *request, size_t size, size_t count_at,
+			 size_t header)
 {
-	if (size < head || wire_u32(request, count_at) > size - head)
+	if (size < header || wire_u32(request, count_at) > size - header)
 		return false;
-	part->bytes = request + head;
-	part->size = wire_u32(request, count_at);
+	fragment->bytes = request + header;
+	fragment->size = wire_u32(request, count_at);
 	return true;
 }
 
 static int multicast(struct world *world, uint32_t connection, const unsigned char *request, size_t size)
 {
-	int error = may_send(world, connection);
-	struct cpg_part part = {0};
+	int error = check_send(world, connection);
+	struct cpg_fragment fragment = {0};
 
-	if (!read_bytes(&part, request, size, 32, MULTICAST_HEAD))
+	if (!read_payload(&fragment, request, size, 32, MULTICAST_HEADER))
 		return VQ_ERR_INVALID_PARAM;
 	if (error == VQ_OK)
-		cpg_send_message(world, connection, &part);
+		cpg_send_message(world, connection, &fragment);
 	return error;
 }
 
-/* A change of the group between its parts makes a message void. */
-static int multicast_part(struct world *world, uint32_t connection, const unsigned char *request, size_t size)
+/* A membership change between its fragments aborts a message. */
+static int multicast_fragment(struct world *world, uint32_t connection, const unsigned char *request, size_t size)
 {
-	struct cpg_part part = {.whole = wire_u32(request, 32), .type = wire_u32(request, 48)};
-	int error = may_send(world, connection);
+	struct cpg_fragment fragment = {.total_size = wire_u32(request, 32), .type = wire_u32(request, 48)};
+	int error = check_send(world, connection);
 
-	if (part.type < 1 || part.type > 3 || !read_bytes(&part, request, size, 40, PART_HEAD))
+	if (fragment.type < 1 || fragment.type > 3 || !read_payload(&fragment, request, size, 40, FRAGMENT_HEADER))
 		return VQ_ERR_INVALID_PARAM;
 	if (error != VQ_OK)
 		return error;
-	if (part.type == 1)
+	if (fragment.type == 1)
 		cpg_connection_of(world, connection)->changed = 0;
 	else if (cpg_connection_of(world, connection)->changed)
 		return VQ_ERR_INTERRUPT;
-	cpg_send_message(world, connection, &part);
+	cpg_send_message(world, connection, &fragment);
 	return VQ_OK;
 }
 
 static int multicast_memory(struct world *world, uint32_t connection, const unsigned char *request, size_t size)
 {
-	return size > CPG_MEMORY_HEAD
-		       ? multicast(world, connection, request + CPG_MEMORY_HEAD, size - CPG_MEMORY_HEAD)
+	return size > CPG_MEMORY_HEADER
+		       ? multicast(world, connection, request + CPG_MEMORY_HEADER, size - CPG_MEMORY_HEADER)
 		       : VQ_ERR_INVALID_PARAM;
 }
 
-/* ---- looking ---- */
+/* ---- queries and dispatch ---- */
 
-static void answer_members(struct world *world, uint32_t connection, const unsigned char *request)
+static void respond_members(struct world *world, uint32_t connection, const unsigned char *request)
 {
 	uint32_t node = connection_of(world, connection)->node, count = 0;
 	unsigned char bytes[32 + MEMBERS_MAX * CPG_PROCESS_SIZE] = {0};
@@ -262,35 +265,27 @@ static void answer_members(struct world *world, uint32_t connection, const unsig
 	}
 	wire_set_header(bytes, 3, sizeof bytes, is_group ? VQ_OK : VQ_ERR_INVALID_PARAM);
 	wire_set_u32(bytes, 24, count);
-	connection_answer(world, connection, bytes, sizeof bytes);
-}
-
-static void answer_local(struct world *world, uint32_t connection)
-{
-	unsigned char bytes[32] = {0};
-
-	wire_set_header(bytes, 7, sizeof bytes, VQ_OK);
-	wire_set_u32(bytes, 24, world->scenario->nodes[connection_of(world, connection)->node].nodeid);
-	connection_answer(world, connection, bytes, sizeof bytes);
+	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
 static void cpg_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
 {
 	switch ((enum cpg_request_id)wire_u32(bytes, 0)) {
 	case JOIN:
-		connection_answer_status(world, connection, 0, join_as_asked(world, connection, bytes));
+		connection_respond_status(world, connection, 0, join(world, connection, bytes));
 		break;
 	case LEAVE:
-		connection_answer_status(world, connection, 1, leave(world, connection, bytes));
+		connection_respond_status(world, connection, 1, leave(world, connection, bytes));
 		break;
-	case MULTICAST: /* nobody waits for an answer */
+	case MULTICAST: /* has no response */
 		(void)multicast(world, connection, bytes, size);
 		break;
 	case MEMBERSHIP_GET:
-		answer_members(world, connection, bytes);
+		respond_members(world, connection, bytes);
 		break;
 	case LOCAL_GET:
-		answer_local(world, connection);
+		connection_respond_u32(world, connection, 7, VQ_OK,
+				       world->scenario->nodes[connection_of(world, connection)->node].nodeid);
 		break;
 	case ITERATION_INITIALIZE:
 		cpg_iteration_initialize(world, connection, bytes);
@@ -303,27 +298,27 @@ static void cpg_request(struct world *world, uint32_t connection, const unsigned
 		break;
 	case FINALIZE:
 		end_process(world, connection);
-		connection_answer_status(world, connection, 12, VQ_OK);
+		connection_respond_status(world, connection, 12, VQ_OK);
 		break;
 	case MEMORY_ALLOC:
 	case MEMORY_FREE:
-		connection_answer_status(world, connection, 0, cpg_memory_result(bytes, size));
+		connection_respond_status(world, connection, 0, cpg_memory_result(bytes, size));
 		break;
 	case MEMORY_MULTICAST:
-		connection_answer_status(world, connection, 2, multicast_memory(world, connection, bytes, size));
+		connection_respond_status(world, connection, 2, multicast_memory(world, connection, bytes, size));
 		break;
 	default:
-		connection_answer_status(world, connection, 18, multicast_part(world, connection, bytes, size));
+		connection_respond_status(world, connection, 18, multicast_fragment(world, connection, bytes, size));
 	}
 }
 
 const struct service_kind service_cpg = {
 	.request_count = REQUEST_COUNT,
-	.unseen = 1u << MULTICAST | 1u << MEMORY_MULTICAST | 1u << PART_MULTICAST,
+	.invisible_requests = 1u << MULTICAST | 1u << MEMORY_MULTICAST | 1u << FRAGMENT_MULTICAST,
 	.waits_for_sync = true,
 	.open = cpg_open,
 	.close = cpg_close,
 	.request = cpg_request,
-	.hear = cpg_hears,
+	.node_event = cpg_node_event,
 	.deliver = cpg_deliver,
 };

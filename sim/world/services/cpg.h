@@ -1,14 +1,4 @@
-/*
- * Closed process groups (libcpg), by job:
- *
- *   cpg.c            what programs ask, and the state of their connections
- *   cpg_groups.c     who is in which group, as each node knows it
- *   cpg_ring.c       what travels on the ring: joins, leaves, messages
- *   cpg_sync.c       what a new ring changes
- *   cpg_events.c     what programs are told
- *   cpg_iteration.c  lists that programs go through
- *   cpg_memory.c     messages in memory that a program shares: outside of the world
- */
+/* The closed process group service (libcpg). README.md lists its files. */
 #ifndef SIM_WORLD_SERVICES_CPG_H
 #define SIM_WORLD_SERVICES_CPG_H
 
@@ -16,12 +6,12 @@
 
 #define CPG_NAME_MAX 128u
 
-struct cpg_group { /* its name: not terminated, zero behind its length */
+struct cpg_group { /* the name is zero-padded, not terminated */
 	uint32_t length;
 	char name[CPG_NAME_MAX];
 };
 
-enum cpg_reason { /* why a process is in a group, or is not, any more */
+enum cpg_reason { /* cpg_reason_t */
 		  CPG_JOIN = 1,
 		  CPG_LEAVE,
 		  CPG_NODE_DOWN,
@@ -29,10 +19,10 @@ enum cpg_reason { /* why a process is in a group, or is not, any more */
 		  CPG_PROCESS_DOWN,
 };
 
-struct cpg_process { /* in a group, as one node knows it: in the pool */
+struct cpg_process { /* a group member, as one node knows it; in the pool */
 	uint32_t next;
 	uint32_t node; /* index */
-	uint32_t pid;  /* as it says itself */
+	uint32_t pid;  /* as the client reported it */
 	struct cpg_group group;
 };
 
@@ -42,75 +32,75 @@ struct cpg_connection { /* in the pool */
 	uint32_t phase; /* enum cpg_phase */
 	uint32_t pid;
 	struct cpg_group group;
-	uint32_t turn; /* higher than that of any that was there at its node */
+	uint32_t serial; /* orders a node's connections by age */
 	uint32_t iteration_count;
-	uint32_t iteration_last; /* the number of the latest */
-	uint8_t wants_ring;      /* is told the ring behind the next change of a group at its node */
-	uint8_t changed;         /* the group has, since the first part of a message */
+	uint32_t last_handle; /* of an iteration */
+	uint8_t wants_ring;   /* gets a ring event after the next confchg on its node */
+	uint8_t changed;      /* the group has changed since the first fragment of a message */
 	uint8_t reserved[2];
-	uint32_t iterations; /* reference */
+	uint32_t iterations; /* pool reference */
 };
 
 /* ---- cpg.c ---- */
 struct cpg_connection *cpg_connection_of(const struct world *world, uint32_t connection);
-/* Is it told what happens in the group? Who has left still is. */
-bool cpg_is_in_room(const struct world *world, uint32_t connection, const struct cpg_group *group);
+/* Whether the connection gets the group's events. It still does after cpg_leave(). */
+bool cpg_receives_events(const struct world *world, uint32_t connection, const struct cpg_group *group);
 void cpg_hash_connections(const struct world *world, XXH3_state_t *hash);
 
 /* ---- cpg_groups.c ---- */
 int cpg_compare(const struct cpg_group *one, const struct cpg_group *other);
-/* Those in groups, by node, then pid; 0: none. */
+/* The first of the group members that the node knows, sorted by node and pid; 0: none. */
 uint32_t cpg_first(const struct world *world, uint32_t node);
-/* The same of those that others have named in the sync under way. */
-uint32_t cpg_first_named(const struct world *world, uint32_t node);
+/* The same for the members that other nodes have announced in the current sync. */
+uint32_t cpg_first_announced(const struct world *world, uint32_t node);
 struct cpg_process *cpg_process_at(const struct world *world, uint32_t reference);
-/* From `reference` on; 0: there is no such process. */
-uint32_t cpg_find(const struct world *world, uint32_t reference, uint32_t of, uint32_t pid,
+/* Searches the list that starts at `reference`. Returns 0 if the process is not in it. */
+uint32_t cpg_find(const struct world *world, uint32_t reference, uint32_t member_node, uint32_t pid,
 		  const struct cpg_group *group);
-/* Does the node know one of the group at the node `of`? */
-bool cpg_knows_some(const struct world *world, uint32_t node, uint32_t of, const struct cpg_group *group);
-#define CPG_PROCESS_ROOM 256u /* that one more needs of the pool */
+/* Whether `node` knows a member of the group on `member_node`. */
+bool cpg_has_member_on(const struct world *world, uint32_t node, uint32_t member_node, const struct cpg_group *group);
+#define CPG_PROCESS_POOL_BYTES 256u /* to reserve for each new process */
 void cpg_add(struct world *world, uint32_t node, const struct cpg_process *process);
-void cpg_name(struct world *world, uint32_t node, const struct cpg_process *process);
+void cpg_add_announced(struct world *world, uint32_t node, const struct cpg_process *process);
 void cpg_remove(struct world *world, uint32_t node, const struct cpg_process *process);
-void cpg_forget_named(struct world *world, uint32_t node);
-/* Nodes that went since a sync was over here last. */
-bool cpg_is_gone(const struct world *world, uint32_t node, uint32_t other);
-void cpg_note_gone(struct world *world, uint32_t node);
-void cpg_forget_gone(struct world *world, uint32_t node);
-/* Bytes of its programs that are on their way round the ring. */
-uint64_t *cpg_on_the_way(const struct world *world, uint32_t node);
+void cpg_clear_announced(struct world *world, uint32_t node);
+/* Tracks the nodes that have left since this node last completed a sync. */
+bool cpg_has_left(const struct world *world, uint32_t node, uint32_t other);
+void cpg_mark_left(struct world *world, uint32_t node);
+void cpg_clear_left(struct world *world, uint32_t node);
+/* Bytes that the node has sent on the ring and not yet delivered. */
+uint64_t *cpg_bytes_in_flight(const struct world *world, uint32_t node);
 
 /* ---- cpg_ring.c ---- */
-struct cpg_part { /* of a message: all of it, or a part that a library puts together again */
-	uint32_t whole;
-	uint32_t type; /* 0: all of it */
+struct cpg_fragment { /* a whole message, or a fragment that libcpg reassembles */
+	uint32_t total_size;
+	uint32_t type; /* 0: whole message; 1: first, 2: middle, 3: last fragment */
 	const unsigned char *bytes;
 	uint32_t size;
 };
 void cpg_send_change(struct world *world, uint32_t node, uint32_t pid, const struct cpg_group *group,
 		     enum cpg_reason reason);
-void cpg_send_message(struct world *world, uint32_t connection, const struct cpg_part *part);
+void cpg_send_message(struct world *world, uint32_t connection, const struct cpg_fragment *fragment);
 void cpg_deliver(struct world *world, uint32_t node, const struct message *message);
 
 /* ---- cpg_sync.c ---- */
-void cpg_sync(struct world *world, enum sync_news news, uint32_t node);
-void cpg_hear_named(struct world *world, uint32_t node, const struct message *message);
+void cpg_sync(struct world *world, enum sync_news change, uint32_t node);
+void cpg_receive_joinlist(struct world *world, uint32_t node, const struct message *message);
 
 /* ---- cpg_events.c ---- */
-void cpg_tell_change(struct world *world, uint32_t node, const struct cpg_process *changed, uint32_t count,
-		     enum cpg_reason reason);
-void cpg_tell_ring(struct world *world, uint32_t connection);
-void cpg_tell_message(struct world *world, uint32_t node, const struct cpg_process *sender,
-		      const struct cpg_part *part);
-/* Where a group stands in requests, answers and events; false: its length is none. */
+void cpg_notify_confchg(struct world *world, uint32_t node, const struct cpg_process *changed, uint32_t count,
+			enum cpg_reason reason);
+void cpg_notify_ring(struct world *world, uint32_t connection);
+void cpg_notify_message(struct world *world, uint32_t node, const struct cpg_process *sender,
+			const struct cpg_fragment *fragment);
+/* A group name on the wire. cpg_read_group() returns false if its length is invalid. */
 bool cpg_read_group(struct cpg_group *group, const unsigned char *bytes, size_t at);
 void cpg_write_group(unsigned char *bytes, size_t at, const struct cpg_group *group);
 #define CPG_PROCESS_SIZE 24u
 void cpg_write_process(const struct world *world, unsigned char *bytes, size_t at, const struct cpg_process *process,
 		       uint32_t reason);
 
-/* ---- cpg_iteration.c: the whole answers ---- */
+/* ---- cpg_iteration.c: the first three also send the response ---- */
 void cpg_iteration_initialize(struct world *world, uint32_t connection, const unsigned char *request);
 void cpg_iteration_next(struct world *world, uint32_t connection, uint64_t number);
 void cpg_iteration_finalize(struct world *world, uint32_t connection, uint64_t number);

@@ -1,4 +1,4 @@
-/* What members of closed process groups are told, byte for byte. */
+/* The events that cpg clients receive, byte for byte. */
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -6,7 +6,7 @@
 #include "sim/world/services/wire.h"
 #include "sim/world/quorum_service.h"
 
-enum cpg_event_id { CHANGE = 4, MESSAGE = 5, RING = 13, PART = 17 };
+enum cpg_event_id { CHANGE = 4, MESSAGE = 5, RING = 13, FRAGMENT = 17 };
 
 /* ---- groups and processes ---- */
 
@@ -35,13 +35,13 @@ void cpg_write_process(const struct world *world, unsigned char *bytes, size_t a
 
 /* ---- events ---- */
 
-static void tell_room(struct world *world, uint32_t node, const struct cpg_group *group, const unsigned char *bytes,
-		      size_t size)
+static void send_to_group(struct world *world, uint32_t node, const struct cpg_group *group,
+			  const unsigned char *bytes, size_t size)
 {
 	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CPG, node, i))
-		if (cpg_is_in_room(world, i, group))
-			connection_tell(world, i, bytes, size);
+		if (cpg_receives_events(world, i, group))
+			connection_send_event(world, i, bytes, size);
 }
 
 static uint32_t count_members(const struct world *world, uint32_t node, const struct cpg_group *group)
@@ -54,7 +54,7 @@ static uint32_t count_members(const struct world *world, uint32_t node, const st
 	return count;
 }
 
-/* Returns where they end. */
+/* Returns the offset after the list. */
 static size_t write_members(const struct world *world, uint32_t node, const struct cpg_group *group,
 			    unsigned char *bytes, size_t at)
 {
@@ -70,24 +70,24 @@ static size_t write_members(const struct world *world, uint32_t node, const stru
 	return at;
 }
 
-/* Some are told the ring, too, behind the first change after they joined. */
-static void note_change(struct world *world, uint32_t node, const struct cpg_group *group)
+/* Clients that asked for an initial ring event get it after the first confchg since their join. */
+static void after_confchg(struct world *world, uint32_t node, const struct cpg_group *group)
 {
 	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CPG, node, i)) {
 		struct cpg_connection *connection = cpg_connection_of(world, i);
 
-		if (cpg_is_in_room(world, i, group))
+		if (cpg_receives_events(world, i, group))
 			connection->changed = 1;
 		if (!connection->wants_ring)
 			continue;
 		connection->wants_ring = 0;
-		cpg_tell_ring(world, i);
+		cpg_notify_ring(world, i);
 	}
 }
 
-void cpg_tell_change(struct world *world, uint32_t node, const struct cpg_process *changed, uint32_t count,
-		     enum cpg_reason reason)
+void cpg_notify_confchg(struct world *world, uint32_t node, const struct cpg_process *changed, uint32_t count,
+			enum cpg_reason reason)
 {
 	const struct cpg_group *group = &changed->group;
 	uint32_t members = count_members(world, node, group);
@@ -102,12 +102,12 @@ void cpg_tell_change(struct world *world, uint32_t node, const struct cpg_proces
 	at = write_members(world, node, group, bytes, 184);
 	for (uint32_t i = 0; i < count; i++, at += CPG_PROCESS_SIZE)
 		cpg_write_process(world, bytes, at, &changed[i], reason);
-	tell_room(world, node, group, bytes, size);
+	send_to_group(world, node, group, bytes, size);
 	free(bytes);
-	note_change(world, node, group);
+	after_confchg(world, node, group);
 }
 
-void cpg_tell_ring(struct world *world, uint32_t connection)
+void cpg_notify_ring(struct world *world, uint32_t connection)
 {
 	uint32_t node = connection_of(world, connection)->node;
 	const struct quorum_state *state = quorum_state_of(world, node);
@@ -119,27 +119,27 @@ void cpg_tell_ring(struct world *world, uint32_t connection)
 	wire_set_u32(bytes, 24, state->ring.nodeid);
 	wire_set_u64(bytes, 32, state->ring.seq);
 	wire_set_u32(bytes, 40, count);
-	connection_tell(world, connection, bytes, size);
+	connection_send_event(world, connection, bytes, size);
 	free(bytes);
 }
 
-void cpg_tell_message(struct world *world, uint32_t node, const struct cpg_process *sender,
-		      const struct cpg_part *part)
+void cpg_notify_message(struct world *world, uint32_t node, const struct cpg_process *sender,
+			const struct cpg_fragment *fragment)
 {
-	size_t head = part->type ? 200 : 184, at = part->type ? 168 : 160; /* of its size */
-	unsigned char *bytes = allocate(head + part->size, 1);
+	size_t header = fragment->type ? 200 : 184, at = fragment->type ? 168 : 160; /* offset of the size field */
+	unsigned char *bytes = allocate(header + fragment->size, 1);
 
-	wire_set_header(bytes, part->type ? PART : MESSAGE, head + part->size, VQ_OK);
+	wire_set_header(bytes, fragment->type ? FRAGMENT : MESSAGE, header + fragment->size, VQ_OK);
 	cpg_write_group(bytes, 24, &sender->group);
-	if (part->type) {
-		wire_set_u32(bytes, 160, part->whole);
-		wire_set_u32(bytes, 192, part->type);
+	if (fragment->type) {
+		wire_set_u32(bytes, 160, fragment->total_size);
+		wire_set_u32(bytes, 192, fragment->type);
 	}
-	wire_set_u32(bytes, at, part->size);
+	wire_set_u32(bytes, at, fragment->size);
 	wire_set_u32(bytes, at + 8, world->scenario->nodes[sender->node].nodeid);
 	wire_set_u32(bytes, at + 16, sender->pid);
-	if (part->size)
-		memcpy(bytes + head, part->bytes, part->size);
-	tell_room(world, node, &sender->group, bytes, head + part->size);
+	if (fragment->size)
+		memcpy(bytes + header, fragment->bytes, fragment->size);
+	send_to_group(world, node, &sender->group, bytes, header + fragment->size);
 	free(bytes);
 }

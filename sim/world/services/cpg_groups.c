@@ -1,4 +1,4 @@
-/* Who is in which closed process group, as each node knows it. */
+/* The members of each process group, as each node knows them. */
 #include <stdlib.h>
 #include <string.h>
 
@@ -6,30 +6,30 @@
 #include "sim/world/services/cpg.h"
 #include "sim/world/quorum_service.h"
 
-struct group_room { /* what does not change */
-	size_t nodes_at, gone_at;
-	size_t gone_size; /* bytes of a node: one bit for each other */
+struct cpg_layout { /* offsets in the world's block */
+	size_t nodes_at, left_at;
+	size_t left_size; /* bytes per node: one bit for each node */
 };
 
 struct cpg_node {
-	uint64_t on_the_way; /* bytes */
-	uint32_t processes;  /* references */
-	uint32_t named;
+	uint64_t bytes_in_flight;
+	uint32_t processes; /* heads of lists in the pool */
+	uint32_t announced;
 };
 
-static const struct group_room *group_places(const struct world *world)
+static const struct cpg_layout *layout_of(const struct world *world)
 {
 	return participant_own(world, &process_groups);
 }
 
 static struct cpg_node *cpg_node(const struct world *world, uint32_t node)
 {
-	return (struct cpg_node *)(void *)(world->block + group_places(world)->nodes_at) + node;
+	return (struct cpg_node *)(void *)(world->block + layout_of(world)->nodes_at) + node;
 }
 
-static uint8_t *group_gone(const struct world *world, uint32_t node)
+static uint8_t *left_nodes(const struct world *world, uint32_t node)
 {
-	return world->block + group_places(world)->gone_at + node * group_places(world)->gone_size;
+	return world->block + layout_of(world)->left_at + node * layout_of(world)->left_size;
 }
 
 /* ---- lists of processes ---- */
@@ -51,9 +51,9 @@ uint32_t cpg_first(const struct world *world, uint32_t node)
 	return cpg_node(world, node)->processes;
 }
 
-uint32_t cpg_first_named(const struct world *world, uint32_t node)
+uint32_t cpg_first_announced(const struct world *world, uint32_t node)
 {
-	return cpg_node(world, node)->named;
+	return cpg_node(world, node)->announced;
 }
 
 static bool comes_before(const struct cpg_process *one, const struct cpg_process *other)
@@ -82,25 +82,25 @@ static void free_list(struct world *world, uint32_t *first)
 	}
 }
 
-uint32_t cpg_find(const struct world *world, uint32_t reference, uint32_t of, uint32_t pid,
+uint32_t cpg_find(const struct world *world, uint32_t reference, uint32_t member_node, uint32_t pid,
 		  const struct cpg_group *group)
 {
 	for (; reference; reference = cpg_process_at(world, reference)->next) {
 		const struct cpg_process *process = cpg_process_at(world, reference);
 
-		if (process->node == of && process->pid == pid && cpg_compare(&process->group, group) == 0)
+		if (process->node == member_node && process->pid == pid && cpg_compare(&process->group, group) == 0)
 			break;
 	}
 	return reference;
 }
 
-bool cpg_knows_some(const struct world *world, uint32_t node, uint32_t of, const struct cpg_group *group)
+bool cpg_has_member_on(const struct world *world, uint32_t node, uint32_t member_node, const struct cpg_group *group)
 {
 	for (uint32_t reference = cpg_first(world, node); reference;
 	     reference = cpg_process_at(world, reference)->next) {
 		const struct cpg_process *process = cpg_process_at(world, reference);
 
-		if (process->node == of && cpg_compare(&process->group, group) == 0)
+		if (process->node == member_node && cpg_compare(&process->group, group) == 0)
 			return true;
 	}
 	return false;
@@ -111,9 +111,9 @@ void cpg_add(struct world *world, uint32_t node, const struct cpg_process *proce
 	insert(world, &cpg_node(world, node)->processes, process);
 }
 
-void cpg_name(struct world *world, uint32_t node, const struct cpg_process *process)
+void cpg_add_announced(struct world *world, uint32_t node, const struct cpg_process *process)
 {
-	insert(world, &cpg_node(world, node)->named, process);
+	insert(world, &cpg_node(world, node)->announced, process);
 }
 
 void cpg_remove(struct world *world, uint32_t node, const struct cpg_process *process)
@@ -128,49 +128,49 @@ void cpg_remove(struct world *world, uint32_t node, const struct cpg_process *pr
 	pool_free(world, reference, sizeof *process);
 }
 
-void cpg_forget_named(struct world *world, uint32_t node)
+void cpg_clear_announced(struct world *world, uint32_t node)
 {
-	free_list(world, &cpg_node(world, node)->named);
+	free_list(world, &cpg_node(world, node)->announced);
 }
 
-uint64_t *cpg_on_the_way(const struct world *world, uint32_t node)
+uint64_t *cpg_bytes_in_flight(const struct world *world, uint32_t node)
 {
-	return &cpg_node(world, node)->on_the_way;
+	return &cpg_node(world, node)->bytes_in_flight;
 }
 
-/* ---- nodes that went ---- */
+/* ---- nodes that have left ---- */
 
-bool cpg_is_gone(const struct world *world, uint32_t node, uint32_t other)
+bool cpg_has_left(const struct world *world, uint32_t node, uint32_t other)
 {
-	return group_gone(world, node)[other / 8] >> other % 8 & 1;
+	return left_nodes(world, node)[other / 8] >> other % 8 & 1;
 }
 
-void cpg_note_gone(struct world *world, uint32_t node)
+void cpg_mark_left(struct world *world, uint32_t node)
 {
 	for (uint32_t other = 0; other < world->node_count; other++)
 		if (quorum_lists(world, node, QUORUM_LEFT, other))
-			group_gone(world, node)[other / 8] |= (uint8_t)(1u << other % 8);
+			left_nodes(world, node)[other / 8] |= (uint8_t)(1u << other % 8);
 }
 
-void cpg_forget_gone(struct world *world, uint32_t node)
+void cpg_clear_left(struct world *world, uint32_t node)
 {
-	memset(group_gone(world, node), 0, group_places(world)->gone_size);
+	memset(left_nodes(world, node), 0, layout_of(world)->left_size);
 }
 
 /* ---- a participant of the run ---- */
 
 static size_t groups_join(struct world *world, size_t at, void **own)
 {
-	struct group_room *places;
+	struct cpg_layout *layout;
 
 	if (!scenario_serves_programs(world->scenario))
 		return at;
-	places = allocate(1, sizeof *places);
-	places->nodes_at = at;
-	places->gone_at = at + world->node_count * sizeof(struct cpg_node);
-	places->gone_size = (world->node_count + 7) / 8;
-	*own = places;
-	return (places->gone_at + world->node_count * places->gone_size + 63) & ~(size_t)63;
+	layout = allocate(1, sizeof *layout);
+	layout->nodes_at = at;
+	layout->left_at = at + world->node_count * sizeof(struct cpg_node);
+	layout->left_size = (world->node_count + 7) / 8;
+	*own = layout;
+	return (layout->left_at + world->node_count * layout->left_size + 63) & ~(size_t)63;
 }
 
 static void hash_list(const struct world *world, XXH3_state_t *hash, uint32_t reference)
@@ -188,21 +188,21 @@ static void groups_hash(const struct world *world, XXH3_state_t *hash)
 {
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		hash_list(world, hash, cpg_first(world, node));
-		hash_list(world, hash, cpg_first_named(world, node));
-		XXH3_128bits_update(hash, cpg_on_the_way(world, node), sizeof(uint64_t));
+		hash_list(world, hash, cpg_first_announced(world, node));
+		XXH3_128bits_update(hash, cpg_bytes_in_flight(world, node), sizeof(uint64_t));
 	}
-	XXH3_128bits_update(hash, group_gone(world, 0), world->node_count * group_places(world)->gone_size);
+	XXH3_128bits_update(hash, left_nodes(world, 0), world->node_count * layout_of(world)->left_size);
 	cpg_hash_connections(world, hash);
 }
 
-static void groups_hear(struct world *world, enum node_news news, uint32_t node)
+static void groups_node_event(struct world *world, enum node_news change, uint32_t node)
 {
-	if (news != NODE_DIES && news != NODE_LOSES_POWER)
+	if (change != NODE_DIES && change != NODE_LOSES_POWER)
 		return;
 	free_list(world, &cpg_node(world, node)->processes);
-	cpg_forget_named(world, node);
-	cpg_forget_gone(world, node);
-	*cpg_on_the_way(world, node) = 0;
+	cpg_clear_announced(world, node);
+	cpg_clear_left(world, node);
+	*cpg_bytes_in_flight(world, node) = 0;
 }
 
 const struct participant process_groups = {
@@ -210,6 +210,6 @@ const struct participant process_groups = {
 	.join = groups_join,
 	.free = free,
 	.hash = groups_hash,
-	.hear = groups_hear,
+	.hear = groups_node_event,
 	.sync = cpg_sync,
 };

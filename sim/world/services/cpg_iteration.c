@@ -1,23 +1,23 @@
-/* Lists of groups and their processes that a program goes through: copies of the moment when it began. */
+/* cpg iterators. Each is a snapshot of the groups and their members at the time it was created. */
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
 #include "sim/world/services/cpg.h"
 #include "sim/world/services/wire.h"
 
-#define ITERATIONS_MAX 1000u /* of a connection at once */
+#define ITERATIONS_MAX 1000u /* per connection */
 #define NO_MORE 27           /* CS_ERR_NO_SECTIONS */
 
 enum iteration_type { NAMES = 1, ONE_GROUP, ALL };
 
-enum answer_id { INITIALIZED = 9, NEXT = 10, FINALIZED = 11 };
+enum cpg_iteration_response { INITIALIZED = 9, NEXT = 10, FINALIZED = 11 };
 
 struct cpg_iteration { /* in the pool */
 	uint32_t next;
 	uint32_t number;
 	uint32_t type; /* enum iteration_type */
 	uint32_t count, at;
-	/* count processes */
+	/* followed by `count` processes */
 };
 
 static struct cpg_iteration *iteration_at(const struct world *world, uint32_t reference)
@@ -35,7 +35,7 @@ static struct cpg_process *process_of(struct cpg_iteration *iteration, uint32_t 
 	return (struct cpg_process *)(void *)(iteration + 1) + i;
 }
 
-/* ---- its order ---- */
+/* ---- corosync's iteration order ---- */
 
 struct iteration_order {
 	enum iteration_type type;
@@ -43,8 +43,8 @@ struct iteration_order {
 	uint32_t count;
 };
 
-/* Behind the first of its group, or before everything when there is none. */
-static void put_in(struct iteration_order *order, const struct cpg_process *process)
+/* Inserts after the first member of its group, or at the front if it is the first. */
+static void insert(struct iteration_order *order, const struct cpg_process *process)
 {
 	uint32_t at = 0;
 
@@ -58,33 +58,24 @@ static void put_in(struct iteration_order *order, const struct cpg_process *proc
 	order->count++;
 }
 
-static struct iteration_order put_in_order(const struct world *world, uint32_t node, enum iteration_type type,
-					   const struct cpg_group *group)
+static struct iteration_order ordered_processes(const struct world *world, uint32_t node, enum iteration_type type,
+						const struct cpg_group *group)
 {
 	struct iteration_order order = {.type = type};
-	uint32_t most = 0;
+	uint32_t total = 0;
 
 	for (uint32_t i = cpg_first(world, node); i; i = cpg_process_at(world, i)->next)
-		most++;
-	order.processes = allocate(most + 1, sizeof *order.processes);
+		total++;
+	order.processes = allocate(total + 1, sizeof *order.processes);
 	for (uint32_t i = cpg_first(world, node); i; i = cpg_process_at(world, i)->next)
 		if (type != ONE_GROUP || cpg_compare(&cpg_process_at(world, i)->group, group) == 0)
-			put_in(&order, cpg_process_at(world, i));
+			insert(&order, cpg_process_at(world, i));
 	return order;
 }
 
 /* ---- requests ---- */
 
-static void answer_initialize(struct world *world, uint32_t connection, int error, uint32_t number)
-{
-	unsigned char bytes[32] = {0};
-
-	wire_set_header(bytes, INITIALIZED, sizeof bytes, error);
-	wire_set_u64(bytes, 24, number);
-	connection_answer(world, connection, bytes, sizeof bytes);
-}
-
-static uint32_t keep_iteration(struct world *world, uint32_t connection, const struct iteration_order *order)
+static uint32_t store_iteration(struct world *world, uint32_t connection, const struct iteration_order *order)
 {
 	struct cpg_connection *owner;
 	struct cpg_iteration *iteration;
@@ -95,14 +86,14 @@ static uint32_t keep_iteration(struct world *world, uint32_t connection, const s
 	owner = cpg_connection_of(world, connection);
 	iteration = iteration_at(world, reference);
 	iteration->next = owner->iterations;
-	iteration->number = ++owner->iteration_last;
+	iteration->number = ++owner->last_handle;
 	iteration->type = order->type;
 	iteration->count = order->count;
 	if (order->count)
 		memcpy(iteration + 1, order->processes, order->count * sizeof *order->processes);
 	owner->iterations = reference;
 	owner->iteration_count++;
-	return owner->iteration_last;
+	return owner->last_handle;
 }
 
 void cpg_iteration_initialize(struct world *world, uint32_t connection, const unsigned char *request)
@@ -111,22 +102,22 @@ void cpg_iteration_initialize(struct world *world, uint32_t connection, const un
 	struct cpg_group group = {0};
 	struct iteration_order order;
 
-	/* the library leaves the group as it was in memory, unless the list is of one group */
+	/* libcpg leaves the group uninitialized unless the type is ONE_GROUP */
 	if (type < NAMES || type > ALL || (type == ONE_GROUP && !cpg_read_group(&group, request, 16))) {
-		answer_initialize(world, connection, VQ_ERR_INVALID_PARAM, 0);
+		connection_respond_u64(world, connection, INITIALIZED, VQ_ERR_INVALID_PARAM, 0);
 		return;
 	}
 	if (cpg_connection_of(world, connection)->iteration_count == ITERATIONS_MAX) {
-		answer_initialize(world, connection, VQ_ERR_NO_MEMORY, 0);
+		connection_respond_u64(world, connection, INITIALIZED, VQ_ERR_NO_MEMORY, 0);
 		return;
 	}
-	order = put_in_order(world, connection_of(world, connection)->node, (enum iteration_type)type, &group);
-	answer_initialize(world, connection, VQ_OK, keep_iteration(world, connection, &order));
+	order = ordered_processes(world, connection_of(world, connection)->node, (enum iteration_type)type, &group);
+	connection_respond_u64(world, connection, INITIALIZED, VQ_OK, store_iteration(world, connection, &order));
 	free(order.processes);
 }
 
-/* The link to it; where there is none, the one at the end. */
-static uint32_t *find_groups_iteration(const struct world *world, uint32_t connection, uint64_t number)
+/* The link to the iterator, or the list's terminating link. */
+static uint32_t *find_iteration(const struct world *world, uint32_t connection, uint64_t number)
 {
 	uint32_t *link = &cpg_connection_of(world, connection)->iterations;
 
@@ -137,7 +128,7 @@ static uint32_t *find_groups_iteration(const struct world *world, uint32_t conne
 
 void cpg_iteration_next(struct world *world, uint32_t connection, uint64_t number)
 {
-	uint32_t reference = *find_groups_iteration(world, connection, number);
+	uint32_t reference = *find_iteration(world, connection, number);
 	struct cpg_iteration *iteration = reference ? iteration_at(world, reference) : NULL;
 	unsigned char bytes[168] = {0};
 	int error = !iteration ? VQ_ERR_BAD_HANDLE : iteration->at == iteration->count ? NO_MORE : VQ_OK;
@@ -151,7 +142,7 @@ void cpg_iteration_next(struct world *world, uint32_t connection, uint64_t numbe
 		wire_set_u32(bytes, 160, name_only ? 0 : world->scenario->nodes[process->node].nodeid);
 		wire_set_u32(bytes, 164, name_only ? 0 : process->pid);
 	}
-	connection_answer(world, connection, bytes, sizeof bytes);
+	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
 static void drop_iteration(struct world *world, uint32_t *link)
@@ -164,14 +155,14 @@ static void drop_iteration(struct world *world, uint32_t *link)
 
 void cpg_iteration_finalize(struct world *world, uint32_t connection, uint64_t number)
 {
-	uint32_t *link = find_groups_iteration(world, connection, number);
+	uint32_t *link = find_iteration(world, connection, number);
 	int error = *link ? VQ_OK : VQ_ERR_BAD_HANDLE;
 
 	if (*link) {
 		drop_iteration(world, link);
 		cpg_connection_of(world, connection)->iteration_count--;
 	}
-	connection_answer_status(world, connection, FINALIZED, error);
+	connection_respond_status(world, connection, FINALIZED, error);
 }
 
 void cpg_iterations_free(struct world *world, struct cpg_connection *connection)

@@ -1,4 +1,4 @@
-/* Messages in memory that a program shares: from a file as libcpg makes it to a request that has all in it. */
+/* Tests zero-copy messages: from a file as libcpg creates it to a self-contained request. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -18,7 +18,7 @@
 struct sharing {
 	struct cpg_memory *memory;
 	char path[64];
-	int file; /* the program's */
+	int file; /* the client's descriptor */
 	unsigned char request[152];
 	struct incoming incoming;
 };
@@ -42,8 +42,9 @@ static void end(struct sharing *sharing)
 	cpg_memory_destroy(sharing->memory);
 }
 
-/* What the world gets of a request with two numbers. */
-static const unsigned char *ask(struct sharing *sharing, uint32_t id, uint64_t first, uint64_t second, size_t size)
+/* Sends a request with two numbers, and returns what the world would receive. */
+static const unsigned char *send_request(struct sharing *sharing, uint32_t id, uint64_t first, uint64_t second,
+					 size_t size)
 {
 	wire_set_u32(sharing->request, 0, id);
 	wire_set_u64(sharing->request, 16, first);
@@ -64,7 +65,7 @@ static int share(struct sharing *sharing, uint64_t size)
 {
 	memset(sharing->request, 0, sizeof sharing->request);
 	memcpy(sharing->request + 24, sharing->path, strlen(sharing->path));
-	(void)ask(sharing, 9, size, 0, 152);
+	(void)send_request(sharing, 9, size, 0, 152);
 	return result(sharing);
 }
 
@@ -76,7 +77,7 @@ static uint64_t address_of(const struct sharing *sharing)
 	return address;
 }
 
-/* A plain multicast of so many bytes, as libcpg puts it there. */
+/* Writes a multicast request of that size into the buffer, as libcpg does. */
 static void write_message(const struct sharing *sharing, uint32_t size)
 {
 	unsigned char message[48] = {0};
@@ -96,30 +97,30 @@ static void a_message_is_fetched(void **state)
 	(void)state;
 	begin(&sharing, "/dev/shm/votesim-test-XXXXXX");
 	assert_int_equal(share(&sharing, SIZE), VQ_OK);
-	assert_int_equal(access(sharing.path, F_OK), -1); /* its name is gone */
+	assert_int_equal(access(sharing.path, F_OK), -1); /* unlinked */
 	address = address_of(&sharing);
 	assert_true(address != 0);
 	write_message(&sharing, 5);
-	request = ask(&sharing, 11, address, 0, 24);
-	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEAD + 45);
-	assert_memory_equal(request + CPG_MEMORY_HEAD + 40, "hello", 5);
-	(void)ask(&sharing, 11, address + 1, 0, 24); /* an address that nobody was given */
-	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEAD);
-	write_message(&sharing, SIZE); /* longer than the memory */
-	(void)ask(&sharing, 11, address, 0, 24);
-	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEAD);
+	request = send_request(&sharing, 11, address, 0, 24);
+	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEADER + 45);
+	assert_memory_equal(request + CPG_MEMORY_HEADER + 40, "hello", 5);
+	(void)send_request(&sharing, 11, address + 1, 0, 24); /* unknown handle */
+	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEADER);
+	write_message(&sharing, SIZE); /* longer than the buffer */
+	(void)send_request(&sharing, 11, address, 0, 24);
+	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEADER);
 	write_message(&sharing, 5);
 	assert_int_equal(ftruncate(sharing.file, 20), 0);
-	(void)ask(&sharing, 11, address, 0, 24);
-	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEAD);
-	(void)ask(&sharing, 10, SIZE, address, 32);
+	(void)send_request(&sharing, 11, address, 0, 24);
+	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEADER);
+	(void)send_request(&sharing, 10, SIZE, address, 32);
 	assert_int_equal(result(&sharing), VQ_OK);
-	(void)ask(&sharing, 10, SIZE, address, 32);
+	(void)send_request(&sharing, 10, SIZE, address, 32);
 	assert_int_equal(result(&sharing), VQ_ERR_INVALID_PARAM);
 	end(&sharing);
 }
 
-static void nothing_stays_of_a_connection(void **state)
+static void release_closes_the_buffers(void **state)
 {
 	struct sharing sharing;
 	uint64_t address;
@@ -129,9 +130,9 @@ static void nothing_stays_of_a_connection(void **state)
 	assert_int_equal(share(&sharing, SIZE), VQ_OK);
 	address = address_of(&sharing);
 	write_message(&sharing, 5);
-	cpg_memory_end(sharing.memory, CONNECTION);
-	(void)ask(&sharing, 11, address, 0, 24);
-	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEAD);
+	cpg_memory_release(sharing.memory, CONNECTION);
+	(void)send_request(&sharing, 11, address, 0, 24);
+	assert_int_equal(sharing.incoming.size, CPG_MEMORY_HEADER);
 	end(&sharing);
 }
 
@@ -146,7 +147,7 @@ static void other_files_are_left_alone(void **state)
 	assert_true(address_of(&sharing) == 0);
 	end(&sharing);
 	begin(&sharing, "/dev/shm/votesim-test-XXXXXX");
-	assert_int_equal(share(&sharing, SIZE + 1), VQ_ERR_NO_MEMORY); /* shorter than it says */
+	assert_int_equal(share(&sharing, SIZE + 1), VQ_ERR_NO_MEMORY); /* the file is shorter than claimed */
 	assert_int_equal(access(sharing.path, F_OK), 0);
 	end(&sharing);
 }
@@ -155,7 +156,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_message_is_fetched),
-		cmocka_unit_test(nothing_stays_of_a_connection),
+		cmocka_unit_test(release_closes_the_buffers),
 		cmocka_unit_test(other_files_are_left_alone),
 	};
 

@@ -1,76 +1,81 @@
-/* What daemons tell each other of closed process groups, in the ring's order: each takes effect where it is delivered. */
+/*
+ * cpg's messages on the ring: joins, leaves and multicasts. Each takes effect on a node when it is delivered there.
+ */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/world/services/cpg.h"
 
-struct ring_said {       /* the message on the ring; behind it the bytes of a program's */
-	uint32_t reason; /* enum cpg_reason of a change; 0: a program's message */
+struct cpg_ring_header { /* followed by the payload */
+	uint32_t reason; /* enum cpg_reason of a join or leave; 0: a multicast */
 	uint32_t pid;
-	uint32_t whole, type; /* struct cpg_part */
+	uint32_t total_size, type; /* struct cpg_fragment */
 	struct cpg_group group;
 };
 
-/* Totem's queue is full then: programs have to wait, as with real daemons. */
-#define ON_THE_WAY_MAX (4u << 20)
+/* Beyond this, totem's queue counts as full and clients are held, as with real daemons. */
+#define IN_FLIGHT_MAX (4u << 20)
 
 static void count_sent(struct world *world, uint32_t node, uint32_t size)
 {
-	uint64_t *on_the_way = cpg_on_the_way(world, node);
-	bool was_full = *on_the_way > ON_THE_WAY_MAX;
+	uint64_t *in_flight = cpg_bytes_in_flight(world, node);
+	bool was_full = *in_flight > IN_FLIGHT_MAX;
 
-	*on_the_way += size;
-	if (!was_full && *on_the_way > ON_THE_WAY_MAX)
+	*in_flight += size;
+	if (!was_full && *in_flight > IN_FLIGHT_MAX)
 		service_hold(world, SERVICE_CPG, node, HOLD_FULL, true);
 }
 
 static void count_delivered(struct world *world, uint32_t node, uint32_t size)
 {
-	uint64_t *on_the_way = cpg_on_the_way(world, node);
-	bool was_full = *on_the_way > ON_THE_WAY_MAX;
+	uint64_t *in_flight = cpg_bytes_in_flight(world, node);
+	bool was_full = *in_flight > IN_FLIGHT_MAX;
 
-	*on_the_way -= size < *on_the_way ? size : *on_the_way; /* a node off its nodelist may hear itself twice */
-	if (was_full && *on_the_way <= ON_THE_WAY_MAX)
+	*in_flight -=
+		size < *in_flight ? size : *in_flight; /* a node missing from its own nodelist may deliver twice */
+	if (was_full && *in_flight <= IN_FLIGHT_MAX)
 		service_hold(world, SERVICE_CPG, node, HOLD_FULL, false);
 }
 
-static void send_on_ring(struct world *world, uint32_t node, const struct ring_said *said, const unsigned char *bytes,
-			 uint32_t size)
+static void send_on_ring(struct world *world, uint32_t node, const struct cpg_ring_header *header,
+			 const unsigned char *bytes, uint32_t size)
 {
-	unsigned char *message = allocate(sizeof *said + size, 1);
+	unsigned char *message = allocate(sizeof *header + size, 1);
 
-	memcpy(message, said, sizeof *said);
+	memcpy(message, header, sizeof *header);
 	if (size)
-		memcpy(message + sizeof *said, bytes, size);
+		memcpy(message + sizeof *header, bytes, size);
 	world_reserve(world, world->for_call.events,
-		      world->for_call.pool_bytes + 2 * (sizeof(struct message) + sizeof *said + size));
-	ring_send(world, node, MESSAGE_CPG, message, sizeof *said + size);
+		      world->for_call.pool_bytes + 2 * (sizeof(struct message) + sizeof *header + size));
+	ring_send(world, node, MESSAGE_CPG, message, sizeof *header + size);
 	free(message);
-	count_sent(world, node, sizeof *said + size);
+	count_sent(world, node, sizeof *header + size);
 }
 
 void cpg_send_change(struct world *world, uint32_t node, uint32_t pid, const struct cpg_group *group,
 		     enum cpg_reason reason)
 {
-	struct ring_said said = {.reason = reason, .pid = pid, .group = *group};
+	struct cpg_ring_header header = {.reason = reason, .pid = pid, .group = *group};
 
-	send_on_ring(world, node, &said, NULL, 0);
+	send_on_ring(world, node, &header, NULL, 0);
 }
 
-void cpg_send_message(struct world *world, uint32_t connection, const struct cpg_part *part)
+void cpg_send_message(struct world *world, uint32_t connection, const struct cpg_fragment *fragment)
 {
 	const struct cpg_connection *sender = cpg_connection_of(world, connection);
-	struct ring_said said = {
-		.pid = sender->pid, .whole = part->whole, .type = part->type, .group = sender->group};
+	struct cpg_ring_header header = {.pid = sender->pid,
+					 .total_size = fragment->total_size,
+					 .type = fragment->type,
+					 .group = sender->group};
 
-	send_on_ring(world, connection_of(world, connection)->node, &said, part->bytes, part->size);
+	send_on_ring(world, connection_of(world, connection)->node, &header, fragment->bytes, fragment->size);
 }
 
-/* ---- delivered ---- */
+/* ---- delivery ---- */
 
-/* The connection whose join has come back. */
-static void let_in(struct world *world, const struct cpg_process *process)
+/* Marks the local connection whose join has been delivered. */
+static void complete_join(struct world *world, const struct cpg_process *process)
 {
 	for (uint32_t i = connection_next(world, SERVICE_CPG, process->node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CPG, process->node, i)) {
@@ -85,42 +90,42 @@ static void let_in(struct world *world, const struct cpg_process *process)
 static void change_group(struct world *world, uint32_t node, const struct cpg_process *process,
 			 enum cpg_reason reason)
 {
-	bool knows = cpg_find(world, cpg_first(world, node), process->node, process->pid, &process->group) != 0;
+	bool is_member = cpg_find(world, cpg_first(world, node), process->node, process->pid, &process->group) != 0;
 
-	if (knows == (reason == CPG_JOIN))
-		return; /* who left a group in which it is not */
+	if (is_member == (reason == CPG_JOIN))
+		return; /* e.g. a leave by a non-member */
 	if (reason == CPG_JOIN)
 		cpg_add(world, node, process);
 	else
 		cpg_remove(world, node, process);
 	if (reason == CPG_JOIN && process->node == node)
-		let_in(world, process);
-	cpg_tell_change(world, node, process, 1, reason);
+		complete_join(world, process);
+	cpg_notify_confchg(world, node, process, 1, reason);
 }
 
 void cpg_deliver(struct world *world, uint32_t node, const struct message *message)
 {
 	struct cpg_process process = {.node = message->sender};
-	struct ring_said said;
-	struct cpg_part part;
+	struct cpg_ring_header header;
+	struct cpg_fragment fragment;
 
 	if (message->kind == MESSAGE_CPG_NAMED) {
-		cpg_hear_named(world, node, message);
+		cpg_receive_joinlist(world, node, message);
 		return;
 	}
 	if (message->sender == node)
 		count_delivered(world, node, message->size);
-	memcpy(&said, message + 1, sizeof said);
-	process.pid = said.pid;
-	process.group = said.group;
-	if (said.reason) {
-		change_group(world, node, &process, (enum cpg_reason)said.reason);
+	memcpy(&header, message + 1, sizeof header);
+	process.pid = header.pid;
+	process.group = header.group;
+	if (header.reason) {
+		change_group(world, node, &process, (enum cpg_reason)header.reason);
 		return;
 	}
-	part = (struct cpg_part){.whole = said.whole,
-				 .type = said.type,
-				 .bytes = (const unsigned char *)(message + 1) + sizeof said,
-				 .size = message->size - (uint32_t)sizeof said};
-	if (cpg_knows_some(world, node, message->sender, &said.group))
-		cpg_tell_message(world, node, &process, &part);
+	fragment = (struct cpg_fragment){.total_size = header.total_size,
+					 .type = header.type,
+					 .bytes = (const unsigned char *)(message + 1) + sizeof header,
+					 .size = message->size - (uint32_t)sizeof header};
+	if (cpg_has_member_on(world, node, message->sender, &header.group))
+		cpg_notify_message(world, node, &process, &fragment);
 }

@@ -1,6 +1,6 @@
 /*
- * What a new ring changes in closed process groups. Each node says who is in which at its own; once all have, their
- * members are told who went with his node, who came with his, and the ring.
+ * cpg's part of the sync phase. Each node announces its local group members. Once all have, clients get the members
+ * lost with their nodes, then those that joined with their nodes, then the new ring.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -8,41 +8,41 @@
 #include "sim/base/ensure.h"
 #include "sim/world/services/cpg.h"
 
-struct group_changes { /* of one kind, as they are told */
+struct group_changes { /* all with the same reason */
 	struct cpg_process *processes;
-	uint32_t count, room;
+	uint32_t count, capacity;
 };
 
-/* ---- said and heard ---- */
+/* ---- join lists ---- */
 
 static void add_process(struct group_changes *changes, const struct cpg_process *process)
 {
 	changes->processes =
-		grown_memory(changes->processes, changes->count, &changes->room, sizeof *changes->processes);
+		grown_memory(changes->processes, changes->count, &changes->capacity, sizeof *changes->processes);
 	changes->processes[changes->count++] = *process;
 }
 
-static void name_own(struct world *world, uint32_t node)
+static void send_joinlist(struct world *world, uint32_t node)
 {
-	struct group_changes own = {0};
+	struct group_changes local = {0};
 
 	for (uint32_t reference = cpg_first(world, node); reference;
 	     reference = cpg_process_at(world, reference)->next)
 		if (cpg_process_at(world, reference)->node == node)
-			add_process(&own, cpg_process_at(world, reference));
-	for (uint32_t i = 0; i < own.count; i++)
-		own.processes[i].next = 0;
-	if (own.count) {
-		size_t size = own.count * sizeof *own.processes;
+			add_process(&local, cpg_process_at(world, reference));
+	for (uint32_t i = 0; i < local.count; i++)
+		local.processes[i].next = 0;
+	if (local.count) {
+		size_t size = local.count * sizeof *local.processes;
 
 		world_reserve(world, world->for_call.events,
 			      world->for_call.pool_bytes + 2 * (sizeof(struct message) + size));
-		ring_send(world, node, MESSAGE_CPG_NAMED, own.processes, size);
+		ring_send(world, node, MESSAGE_CPG_NAMED, local.processes, size);
 	}
-	free(own.processes);
+	free(local.processes);
 }
 
-void cpg_hear_named(struct world *world, uint32_t node, const struct message *message)
+void cpg_receive_joinlist(struct world *world, uint32_t node, const struct message *message)
 {
 	uint32_t count = message->size / (uint32_t)sizeof(struct cpg_process);
 	struct cpg_process *processes;
@@ -51,13 +51,13 @@ void cpg_hear_named(struct world *world, uint32_t node, const struct message *me
 		return;
 	processes = allocate(count, sizeof *processes);
 	memcpy(processes, message + 1, message->size);
-	world_reserve(world, world->for_call.events, world->for_call.pool_bytes + count * CPG_PROCESS_ROOM);
+	world_reserve(world, world->for_call.events, world->for_call.pool_bytes + count * CPG_PROCESS_POOL_BYTES);
 	for (uint32_t i = 0; i < count; i++)
-		cpg_name(world, node, &processes[i]);
+		cpg_add_announced(world, node, &processes[i]);
 	free(processes);
 }
 
-/* ---- told, a group after the other ---- */
+/* ---- confchg events, group by group ---- */
 
 static int by_group(const void *one, const void *other)
 {
@@ -71,22 +71,25 @@ static int by_group(const void *one, const void *other)
 	return (a->pid > b->pid) - (a->pid < b->pid);
 }
 
-/* Who came is told backwards, in the order in which nodes name theirs: the last member of the ring does so first. */
-static void turn_round(const struct world *world, uint32_t node, struct cpg_process *processes, uint32_t count)
+/*
+ * Joins are reported in the reverse of the order in which nodes announce them. The ring's last member announces
+ * first.
+ */
+static void to_join_order(const struct world *world, uint32_t node, struct cpg_process *processes, uint32_t count)
 {
 	uint32_t slot = node_of(world, node)->ring;
 	uint32_t last = ring_members(world, slot)[ring_of(world, slot)->member_count - 1], of_last = 0;
-	struct cpg_process *turned = allocate(count, sizeof *turned);
+	struct cpg_process *reordered = allocate(count, sizeof *reordered);
 	uint32_t to = count;
 
 	while (of_last < count && processes[count - 1 - of_last].node == last)
 		of_last++;
 	for (uint32_t i = count - of_last; i < count; i++)
-		turned[--to] = processes[i];
+		reordered[--to] = processes[i];
 	for (uint32_t i = 0; i < count - of_last; i++)
-		turned[--to] = processes[i];
-	memcpy(processes, turned, count * sizeof *turned);
-	free(turned);
+		reordered[--to] = processes[i];
+	memcpy(processes, reordered, count * sizeof *reordered);
+	free(reordered);
 }
 
 static void apply_change(struct world *world, uint32_t node, const struct cpg_process *process,
@@ -98,42 +101,44 @@ static void apply_change(struct world *world, uint32_t node, const struct cpg_pr
 		cpg_remove(world, node, process);
 }
 
-/* One change for each group; one for each process that just is not there any more. */
-static void tell_changes(struct world *world, uint32_t node, struct group_changes *changes, enum cpg_reason reason)
+/* One event per group, but one per process for CPG_PROCESS_DOWN. */
+static void apply_and_notify(struct world *world, uint32_t node, struct group_changes *changes,
+			     enum cpg_reason reason)
 {
 	struct cpg_process *processes = changes->processes;
 	uint32_t end;
 
 	if (changes->count)
 		qsort(processes, changes->count, sizeof *processes, by_group);
-	world_reserve(world, world->for_call.events, world->for_call.pool_bytes + changes->count * CPG_PROCESS_ROOM);
+	world_reserve(world, world->for_call.events,
+		      world->for_call.pool_bytes + changes->count * CPG_PROCESS_POOL_BYTES);
 	for (uint32_t i = 0; i < changes->count; i = end) {
 		for (end = i; end < changes->count && cpg_compare(&processes[i].group, &processes[end].group) == 0 &&
 			      (end == i || reason != CPG_PROCESS_DOWN);
 		     end++)
 			apply_change(world, node, &processes[end], reason);
 		if (reason == CPG_NODE_UP)
-			turn_round(world, node, &processes[i], end - i);
-		cpg_tell_change(world, node, &processes[i], end - i, reason);
+			to_join_order(world, node, &processes[i], end - i);
+		cpg_notify_confchg(world, node, &processes[i], end - i, reason);
 	}
 	free(processes);
 }
 
-/* ---- who went, who came, who is just not there ---- */
+/* ---- the end of the sync ---- */
 
-static void tell_gone(struct world *world, uint32_t node)
+static void remove_left_nodes(struct world *world, uint32_t node)
 {
 	struct group_changes changes = {0};
 
 	for (uint32_t reference = cpg_first(world, node); reference;
 	     reference = cpg_process_at(world, reference)->next)
-		if (cpg_is_gone(world, node, cpg_process_at(world, reference)->node))
+		if (cpg_has_left(world, node, cpg_process_at(world, reference)->node))
 			add_process(&changes, cpg_process_at(world, reference));
-	tell_changes(world, node, &changes, CPG_NODE_DOWN);
+	apply_and_notify(world, node, &changes, CPG_NODE_DOWN);
 }
 
-/* Those on one list that are not on the other. */
-static struct group_changes differing(const struct world *world, uint32_t node, uint32_t one, uint32_t other)
+/* The processes of other nodes that are in list `one` but not in `other`. */
+static struct group_changes remote_difference(const struct world *world, uint32_t node, uint32_t one, uint32_t other)
 {
 	struct group_changes changes = {0};
 
@@ -146,29 +151,29 @@ static struct group_changes differing(const struct world *world, uint32_t node, 
 	return changes;
 }
 
-static void tell_all(struct world *world, uint32_t node)
+static void finish_sync(struct world *world, uint32_t node)
 {
-	struct group_changes came, missed;
+	struct group_changes joined, vanished;
 
-	tell_gone(world, node);
-	came = differing(world, node, cpg_first_named(world, node), cpg_first(world, node));
-	missed = differing(world, node, cpg_first(world, node), cpg_first_named(world, node));
-	tell_changes(world, node, &came, CPG_NODE_UP);
-	tell_changes(world, node, &missed, CPG_PROCESS_DOWN);
+	remove_left_nodes(world, node);
+	joined = remote_difference(world, node, cpg_first_announced(world, node), cpg_first(world, node));
+	vanished = remote_difference(world, node, cpg_first(world, node), cpg_first_announced(world, node));
+	apply_and_notify(world, node, &joined, CPG_NODE_UP);
+	apply_and_notify(world, node, &vanished, CPG_PROCESS_DOWN);
 	for (uint32_t i = connection_next(world, SERVICE_CPG, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_CPG, node, i))
-		cpg_tell_ring(world, i);
+		cpg_notify_ring(world, i);
 }
 
-void cpg_sync(struct world *world, enum sync_news news, uint32_t node)
+void cpg_sync(struct world *world, enum sync_news change, uint32_t node)
 {
-	if (news == SYNC_BEGINS) {
-		cpg_note_gone(world, node);
-		cpg_forget_named(world, node);
-		name_own(world, node);
-	} else if (news == SYNC_TURN) {
-		tell_all(world, node);
-		cpg_forget_named(world, node);
-		cpg_forget_gone(world, node);
+	if (change == SYNC_BEGINS) {
+		cpg_mark_left(world, node);
+		cpg_clear_announced(world, node);
+		send_joinlist(world, node);
+	} else if (change == SYNC_TURN) {
+		finish_sync(world, node);
+		cpg_clear_announced(world, node);
+		cpg_clear_left(world, node);
 	}
 }

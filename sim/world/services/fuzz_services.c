@@ -1,8 +1,9 @@
 /*
- * Fuzzes corosync's services: bytes choose what programs on three nodes do to them while these crash, part and come back.
+ * Fuzzes corosync's services. The input chooses what clients on three nodes send, while the nodes crash, partition
+ * and recover.
  *
- * Whatever they send, the world goes on, no program is told more answers than it asked for, and each thing that it is
- * told is as long as it says. From a snapshot in the midst of it the same inputs bring the same again.
+ * Whatever they send, the world must keep running, no client may get more responses than it sent requests, and every
+ * output must have the size in its header. Restoring a snapshot from mid-run must reproduce the same outputs.
  */
 #include <stdlib.h>
 #include <string.h>
@@ -17,36 +18,36 @@
 #define REQUEST_MAX 400u
 #define EVENTS_MAX 20000u
 
-static const char story[] = "scenario: fuzz\n"
-			    "cluster: {nodes: 3, quorum: {device: {votes: 1}}}\n"
-			    "programs:\n"
-			    "  a: {node: 1, run: [x]}\n"
-			    "  b: {node: 2, run: [x]}\n"
-			    "  c: {node: 3, run: [x]}\n"
-			    "steps:\n"
-			    "  - start: all\n"
-			    "  - crash: 3\n"
-			    "  - start: 3\n"
-			    "  - partition: [[1, 2], [3]]\n"
-			    "  - heal: all\n"
-			    "  - pause: 2\n"
-			    "  - resume: 2\n"
-			    "  - stop: 1\n"
-			    "  - start: 1\n"
-			    "  - wait: 1s\n";
+static const char scenario_text[] = "scenario: fuzz\n"
+				    "cluster: {nodes: 3, quorum: {device: {votes: 1}}}\n"
+				    "programs:\n"
+				    "  a: {node: 1, run: [x]}\n"
+				    "  b: {node: 2, run: [x]}\n"
+				    "  c: {node: 3, run: [x]}\n"
+				    "steps:\n"
+				    "  - start: all\n"
+				    "  - crash: 3\n"
+				    "  - start: 3\n"
+				    "  - partition: [[1, 2], [3]]\n"
+				    "  - heal: all\n"
+				    "  - pause: 2\n"
+				    "  - resume: 2\n"
+				    "  - stop: 1\n"
+				    "  - start: 1\n"
+				    "  - wait: 1s\n";
 
-struct programs { /* a copy of it goes with a snapshot */
+struct programs { /* copied along with a snapshot */
 	const uint8_t *bytes;
 	size_t size;
 	struct world *world;
-	bool is_open[CONNECTIONS], stops[3];
+	bool is_open[CONNECTIONS], is_stopping[3];
 	uint32_t nodes[CONNECTIONS];
-	uint32_t asked[CONNECTIONS];
+	uint32_t pending[CONNECTIONS];
 	unsigned char request[REQUEST_MAX];
-	uint64_t told; /* digest of all of it */
+	uint64_t digest; /* of all outputs */
 };
 
-static uint8_t take8(struct programs *programs)
+static uint8_t next_byte(struct programs *programs)
 {
 	if (!programs->size)
 		return 0;
@@ -55,29 +56,29 @@ static uint8_t take8(struct programs *programs)
 }
 
 /* Mostly small, now and then extreme. */
-static uint32_t take_number(struct programs *programs)
+static uint32_t next_number(struct programs *programs)
 {
-	uint8_t byte = take8(programs);
+	uint8_t byte = next_byte(programs);
 
 	if (byte < 192)
 		return byte & 15;
-	return byte < 224 ? UINT32_MAX - (byte & 15) : (uint32_t)take8(programs) << 8 | take8(programs);
+	return byte < 224 ? UINT32_MAX - (byte & 15) : (uint32_t)next_byte(programs) << 8 | next_byte(programs);
 }
 
-/* ---- what they do ---- */
+/* ---- inputs ---- */
 
 static void fill_request(struct programs *programs, struct incoming *input)
 {
-	uint32_t writes = take8(programs) % 6u;
+	uint32_t writes = next_byte(programs) % 6u;
 
 	memset(programs->request, 0, sizeof programs->request);
-	wire_set_u32(programs->request, 0, take8(programs) % 18u);
+	wire_set_u32(programs->request, 0, next_byte(programs) % 18u);
 	for (uint32_t i = 0; i < writes; i++) {
-		size_t at = 16 + 4 * (take8(programs) % ((REQUEST_MAX - 16) / 4));
+		size_t at = 16 + 4 * (next_byte(programs) % ((REQUEST_MAX - 16) / 4));
 
-		wire_set_u32(programs->request, at, take_number(programs));
+		wire_set_u32(programs->request, at, next_number(programs));
 	}
-	input->size = take8(programs) % 4u ? REQUEST_MAX : take8(programs);
+	input->size = next_byte(programs) % 4u ? REQUEST_MAX : next_byte(programs);
 	wire_set_u32(programs->request, 8, (uint32_t)input->size);
 	input->data = programs->request;
 }
@@ -85,9 +86,9 @@ static void fill_request(struct programs *programs, struct incoming *input)
 static bool stopped(struct programs *programs, struct incoming *input)
 {
 	for (uint32_t node = 0; node < 3; node++) {
-		if (!programs->stops[node])
+		if (!programs->is_stopping[node])
 			continue;
-		programs->stops[node] = false;
+		programs->is_stopping[node] = false;
 		*input = (struct incoming){.kind = IN_STOPPED, .node = node};
 		return true;
 	}
@@ -98,46 +99,46 @@ static void connect(struct programs *programs, struct incoming *input)
 {
 	static const enum corosync_service services[] = {SERVICE_CPG, SERVICE_CPG,        SERVICE_QUORUM,
 							 SERVICE_CFG, SERVICE_VOTEQUORUM, SERVICE_CMAP};
-	uint8_t what = take8(programs);
+	uint8_t choice = next_byte(programs);
 
 	input->kind = IN_CONNECT;
-	input->node = what % 3u;
-	input->service = services[what / 3u % 6u];
+	input->node = choice % 3u;
+	input->service = services[choice / 3u % 6u];
 	programs->is_open[input->connection] = true;
 	programs->nodes[input->connection] = input->node;
-	programs->asked[input->connection] = 0;
+	programs->pending[input->connection] = 0;
 }
 
-static bool next(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *input)
+static bool next(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input)
 {
 	struct programs *programs = ctx;
-	uint8_t what;
+	uint8_t choice;
 
-	(void)question;
+	(void)query;
 	(void)until_ns;
 	if (!stopped(programs, input)) {
-		what = take8(programs);
-		if (what % 4 == 0)
+		choice = next_byte(programs);
+		if (choice % 4 == 0)
 			return false;
-		*input = (struct incoming){.connection = what / 4u % CONNECTIONS};
+		*input = (struct incoming){.connection = choice / 4u % CONNECTIONS};
 		if (!programs->is_open[input->connection]) {
 			connect(programs, input);
-		} else if (what >= 250) {
+		} else if (choice >= 250) {
 			input->kind = IN_CLOSE;
 			programs->is_open[input->connection] = false;
 		} else {
 			input->kind = IN_REQUEST;
 			fill_request(programs, input);
-			programs->asked[input->connection]++;
+			programs->pending[input->connection]++;
 		}
 	}
 	input->time_ns = world_now_ns(programs->world);
 	return true;
 }
 
-/* ---- what they are told ---- */
+/* ---- outputs ---- */
 
-static void hear_of_node(struct programs *programs, const struct outgoing *output)
+static void on_node_event(struct programs *programs, const struct outgoing *output)
 {
 	if (output->node_event != NODE_DIES && output->node_event != NODE_LOSES_POWER)
 		return;
@@ -146,24 +147,24 @@ static void hear_of_node(struct programs *programs, const struct outgoing *outpu
 			programs->is_open[i] = false;
 }
 
-static void put(void *ctx, const struct outgoing *output)
+static void check_output(void *ctx, const struct outgoing *output)
 {
 	struct programs *programs = ctx;
-	uint32_t head[] = {output->kind, output->node, output->connection, output->number};
+	uint32_t fields[] = {output->kind, output->node, output->connection, output->number};
 
-	programs->told = XXH3_64bits_withSeed(head, sizeof head, programs->told);
+	programs->digest = XXH3_64bits_withSeed(fields, sizeof fields, programs->digest);
 	if (output->kind == OUT_STOP)
-		programs->stops[output->node] = true;
+		programs->is_stopping[output->node] = true;
 	else if (output->kind == OUT_NODE)
-		hear_of_node(programs, output);
+		on_node_event(programs, output);
 	else if (output->kind == OUT_ACCEPT && output->error)
 		programs->is_open[output->connection] = false;
 	if (output->kind != OUT_REPLY && output->kind != OUT_EVENT)
 		return;
 	ALWAYS(programs->is_open[output->connection]);
-	ALWAYS(output->size >= WIRE_ANSWER_SIZE && wire_u32(output->data, 8) == output->size);
-	ALWAYS(output->kind == OUT_EVENT || programs->asked[output->connection]-- > 0);
-	programs->told = XXH3_64bits_withSeed(output->data, output->size, programs->told);
+	ALWAYS(output->size >= WIRE_RESPONSE_SIZE && wire_u32(output->data, 8) == output->size);
+	ALWAYS(output->kind == OUT_EVENT || programs->pending[output->connection]-- > 0);
+	programs->digest = XXH3_64bits_withSeed(output->data, output->size, programs->digest);
 }
 
 /* ---- the run ---- */
@@ -182,24 +183,25 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 	char message[512] = "";
 	struct stage stage = {0};
 	struct stage_copy copy = {0};
-	struct programs programs = {.bytes = data, .size = size}, kept;
-	uint64_t told;
+	struct programs programs = {.bytes = data, .size = size}, saved;
+	uint64_t digest;
 
 	if (!set.count)
-		ALWAYS_GETS(scenario_parse(story, strlen(story), "fuzz.yaml", &set, message, sizeof message) == 0);
+		ALWAYS_GETS(scenario_parse(scenario_text, strlen(scenario_text), "fuzz.yaml", &set, message,
+					   sizeof message) == 0);
 	stage_open(&stage, &(struct stage_plan){.scenario = &set.scenarios[0], .choice = choice_plain});
 	programs.world = stage.world;
-	world_open(stage.world, (struct outside){.ctx = &programs, .next = next, .send = put});
+	world_open(stage.world, (struct outside){.ctx = &programs, .next = next, .send = check_output});
 	while (programs.size > size / 2 && stage_advance(&stage))
 		;
 	stage_save(&stage, &copy);
-	kept = programs;
+	saved = programs;
 	run(&stage);
-	told = programs.told;
+	digest = programs.digest;
 	stage_restore(&stage, &copy);
-	programs = kept;
+	programs = saved;
 	run(&stage);
-	ALWAYS(programs.told == told);
+	ALWAYS(programs.digest == digest);
 	stage_copy_free(&copy);
 	stage_close(&stage);
 	return 0;

@@ -5,22 +5,21 @@
 #include "sim/scenario/network_address.h"
 #include "sim/world/state.h"
 
-#define ADDRESS_TEXT 64u
+#define ADDRESS_TEXT_SIZE 64u
 #define LINKS_MAX NETWORK_LINKS_MAX
 
 struct address {
 	uint32_t family; /* AF_INET, AF_INET6 */
 	unsigned char bytes[16];
-	char text[ADDRESS_TEXT];
+	char text[ADDRESS_TEXT_SIZE];
 };
 
-/* Has the node such a link? From 0 on. */
+/* Links are numbered from 0. */
 bool node_has_link(const struct world *world, uint32_t node, uint32_t link);
-/* That of a link. */
 struct address link_address(const struct world *world, uint32_t node, uint32_t link);
-/* That of its first link. */
+/* The address of link 0. */
 struct address node_address(const struct world *world, uint32_t node);
-/* "": it is known by its address alone. */
+/* "" if the node has only an address. */
 void node_name(const struct world *world, uint32_t node, char name[256]);
 
 #endif

@@ -1,4 +1,4 @@
-/* The connections of real programs to corosync's services, on every node. */
+/* The IPC connections of real programs to corosync's services, on all nodes. */
 #include "sim/world/services/services.h"
 
 #include <errno.h>
@@ -16,64 +16,64 @@ static const struct service_kind *const kinds[SERVICE_COUNT] = {
 	[SERVICE_VOTEQUORUM] = &service_votequorum,
 };
 
-struct services { /* what does not change: where things lie in the block */
+struct services_layout { /* offsets in the world's block */
 	size_t connections_at;
-	size_t clients_at; /* by client of the scenario: its connection */
-	size_t used_at;    /* connections from this one on have never been used */
-	size_t sent_at;    /* by node: struct sent */
-	size_t rooms_at[SERVICE_COUNT], room_bytes[SERVICE_COUNT]; /* by node */
+	size_t clients_at;                                          /* per scenario client: its connection */
+	size_t used_at;                                             /* high-water mark of connection numbers */
+	size_t sent_at;                                             /* per node: struct ring_position */
+	size_t state_at[SERVICE_COUNT], state_bytes[SERVICE_COUNT]; /* per node */
 };
 
-#define DETAIL_WAITED 0u  /* of an event: connections that waited for their daemon */
-#define DETAIL_SERVICE 1u /* and above: of that service */
+#define DETAIL_RESUME 0u  /* event detail: serve the connections that are waiting */
+#define DETAIL_SERVICE 1u /* plus the service number: service_event() */
 
-struct request_asked { /* a request that waits, in the pool */
+struct queued_request { /* in the pool */
 	uint32_t next;
 	uint32_t size;
-	/* size bytes */
+	/* followed by `size` bytes */
 };
 
-static const struct services *services(const struct world *world)
+static const struct services_layout *layout_of(const struct world *world)
 {
 	return participant_own(world, &corosync_services);
 }
 
 static uint32_t *used(const struct world *world)
 {
-	return (uint32_t *)(void *)(world->block + services(world)->used_at);
+	return (uint32_t *)(void *)(world->block + layout_of(world)->used_at);
 }
 
 struct connection *connection_of(const struct world *world, uint32_t connection)
 {
 	ALWAYS(connection < CONNECTIONS_MAX);
-	return (struct connection *)(void *)(world->block + services(world)->connections_at) + connection;
+	return (struct connection *)(void *)(world->block + layout_of(world)->connections_at) + connection;
 }
 
-static uint32_t *of_client(const struct world *world, uint32_t client)
+static uint32_t *client_slot(const struct world *world, uint32_t client)
 {
-	return (uint32_t *)(void *)(world->block + services(world)->clients_at) + client;
+	return (uint32_t *)(void *)(world->block + layout_of(world)->clients_at) + client;
 }
 
-struct sent {                 /* what a program has asked for travels on the ring */
+struct ring_position {        /* of the last ring message that a local client caused */
 	uint32_t generation;  /* of the ring */
-	uint32_t number;      /* of the message there */
-	uint32_t connections; /* so many has the node had */
+	uint32_t number;      /* of the message in the ring's order */
+	uint32_t connections; /* how many the node has had */
 };
 
-static struct sent *sent_by(const struct world *world, uint32_t node)
+static struct ring_position *last_sent(const struct world *world, uint32_t node)
 {
-	return (struct sent *)(void *)(world->block + services(world)->sent_at) + node;
+	return (struct ring_position *)(void *)(world->block + layout_of(world)->sent_at) + node;
 }
 
-void connection_stand_for(struct world *world, uint32_t connection, uint32_t client)
+void connection_bind_client(struct world *world, uint32_t connection, uint32_t client)
 {
 	connection_of(world, connection)->client = client;
-	*of_client(world, client) = connection;
+	*client_slot(world, client) = connection;
 }
 
 uint32_t connection_of_client(const struct world *world, uint32_t client)
 {
-	return *of_client(world, client);
+	return *client_slot(world, client);
 }
 
 uint32_t connection_next(const struct world *world, enum corosync_service service, uint32_t node, uint32_t after)
@@ -88,14 +88,14 @@ uint32_t connection_next(const struct world *world, enum corosync_service servic
 	return NONE;
 }
 
-/* ---- what waits for a daemon ---- */
+/* ---- waiting connections ---- */
 
 static bool connection_waits(const struct connection *connection, uint32_t node)
 {
-	return connection->node == node && (connection->phase == CONNECTION_WAITS || connection->asked_first);
+	return connection->node == node && (connection->phase == CONNECTION_PENDING || connection->queue_first);
 }
 
-static bool some_wait(const struct world *world, uint32_t node)
+static bool any_waiting(const struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < *used(world); i++)
 		if (connection_waits(connection_of(world, i), node))
@@ -103,35 +103,35 @@ static bool some_wait(const struct world *world, uint32_t node)
 	return false;
 }
 
-/* Those that waited for the daemon are served in an event of their own, which may need room. */
-static void go_on_soon(struct world *world, uint32_t node, uint64_t after_ns)
+/* Waiting connections are served in a separate event, because serving them may move the block. */
+static void schedule_resume(struct world *world, uint32_t node, uint64_t after_ns)
 {
-	if (some_wait(world, node))
+	if (any_waiting(world, node))
 		participant_event(world, &corosync_services, state_of(world)->now_ns + after_ns, false,
 				  (struct event){.a = node, .b = node_of(world, node)->boots});
 }
 
-/* ---- what services keep, and do later ---- */
+/* ---- state and events of services ---- */
 
-void *service_room(const struct world *world, enum corosync_service service, uint32_t node)
+void *service_node_state(const struct world *world, enum corosync_service service, uint32_t node)
 {
-	return world->block + services(world)->rooms_at[service] + node * services(world)->room_bytes[service];
+	return world->block + layout_of(world)->state_at[service] + node * layout_of(world)->state_bytes[service];
 }
 
 void service_event(struct world *world, enum corosync_service service, uint32_t node, uint64_t time_ns, bool timer,
-		   uint32_t what)
+		   uint32_t code)
 {
 	participant_event(world, &corosync_services, time_ns, timer,
 			  (struct event){.a = node,
 					 .b = node_of(world, node)->boots,
-					 .c = what,
+					 .c = code,
 					 .detail = (uint16_t)(DETAIL_SERVICE + service)});
 }
 
-/* ---- what programs get ---- */
+/* ---- responses and events ---- */
 
-static void put_to_connection(struct world *world, enum outgoing_kind kind, uint32_t connection, const void *bytes,
-			      size_t size)
+static void send_output(struct world *world, enum outgoing_kind kind, uint32_t connection, const void *bytes,
+			size_t size)
 {
 	struct outgoing output = {.kind = kind,
 				  .node = connection_of(world, connection)->node,
@@ -143,45 +143,63 @@ static void put_to_connection(struct world *world, enum outgoing_kind kind, uint
 	world_put(world, &output);
 }
 
-void connection_answer(struct world *world, uint32_t connection, const void *bytes, size_t size)
+void connection_respond(struct world *world, uint32_t connection, const void *bytes, size_t size)
 {
-	connection_counts(world, connection)->answers++;
-	put_to_connection(world, OUT_REPLY, connection, bytes, size);
-	if (connection_of(world, connection)->awaits)
-		go_on_soon(world, connection_of(world, connection)->node, 0);
-	connection_of(world, connection)->awaits = 0;
+	connection_counts(world, connection)->responses++;
+	send_output(world, OUT_REPLY, connection, bytes, size);
+	if (connection_of(world, connection)->response_pending)
+		schedule_resume(world, connection_of(world, connection)->node, 0);
+	connection_of(world, connection)->response_pending = 0;
 }
 
-void connection_answer_status(struct world *world, uint32_t connection, uint32_t id, int error)
+void connection_respond_status(struct world *world, uint32_t connection, uint32_t id, int error)
 {
-	unsigned char answer[WIRE_ANSWER_SIZE] = {0};
+	unsigned char response[WIRE_RESPONSE_SIZE] = {0};
 
-	wire_set_header(answer, id, sizeof answer, error);
-	connection_answer(world, connection, answer, sizeof answer);
+	wire_set_header(response, id, sizeof response, error);
+	connection_respond(world, connection, response, sizeof response);
 }
 
-void connection_tell(struct world *world, uint32_t connection, const void *bytes, size_t size)
+void connection_respond_u32(struct world *world, uint32_t connection, uint32_t id, int error, uint32_t value)
+{
+	unsigned char bytes[WIRE_RESPONSE_SIZE + 8] = {0};
+
+	wire_set_header(bytes, id, sizeof bytes, error);
+	wire_set_u32(bytes, WIRE_RESPONSE_SIZE, value);
+	connection_respond(world, connection, bytes, sizeof bytes);
+}
+
+void connection_respond_u64(struct world *world, uint32_t connection, uint32_t id, int error, uint64_t value)
+{
+	unsigned char bytes[WIRE_RESPONSE_SIZE + 8] = {0};
+
+	wire_set_header(bytes, id, sizeof bytes, error);
+	wire_set_u64(bytes, WIRE_RESPONSE_SIZE, value);
+	connection_respond(world, connection, bytes, sizeof bytes);
+}
+
+void connection_send_event(struct world *world, uint32_t connection, const void *bytes, size_t size)
 {
 	connection_counts(world, connection)->events++;
-	put_to_connection(world, OUT_EVENT, connection, bytes, size);
+	send_output(world, OUT_EVENT, connection, bytes, size);
 }
 
-void connection_later(struct world *world, uint32_t connection)
+void connection_defer_response(struct world *world, uint32_t connection)
 {
-	connection_of(world, connection)->awaits = 1;
+	connection_of(world, connection)->response_pending = 1;
 }
 
-/* ---- requests, in their order ---- */
+/* ---- the request queue ---- */
 
-static size_t asked_size(const struct request_asked *asked)
+static size_t request_size(const struct queued_request *request)
 {
-	return sizeof *asked + asked->size;
+	return sizeof *request + request->size;
 }
 
-/* A copy to free(), with room behind it. */
-static struct request_asked *copy_asked(const void *bytes, size_t size)
+/* A copy followed by REQUEST_PADDING zero bytes. The caller frees it. */
+static struct queued_request *copy_request(const void *bytes, size_t size)
 {
-	struct request_asked *copy = allocate(1, sizeof *copy + size + REQUEST_ROOM);
+	struct queued_request *copy = allocate(1, sizeof *copy + size + REQUEST_PADDING);
 
 	copy->size = (uint32_t)size;
 	if (size)
@@ -189,40 +207,39 @@ static struct request_asked *copy_asked(const void *bytes, size_t size)
 	return copy;
 }
 
-static void put_off(struct world *world, uint32_t number, const struct request_asked *asked)
+static void enqueue_request(struct world *world, uint32_t number, const struct queued_request *request)
 {
 	struct connection *connection;
 	uint32_t reference;
 
-	world_reserve(world, 0, 2 * asked_size(asked) + 64);
-	reference = pool_take(world, asked_size(asked));
-	memcpy(pool_at(world, reference), asked, asked_size(asked));
+	world_reserve(world, 0, 2 * request_size(request) + 64);
+	reference = pool_take(world, request_size(request));
+	memcpy(pool_at(world, reference), request, request_size(request));
 	connection = connection_of(world, number);
-	if (connection->asked_last)
-		((struct request_asked *)pool_at(world, connection->asked_last))->next = reference;
+	if (connection->queue_last)
+		((struct queued_request *)pool_at(world, connection->queue_last))->next = reference;
 	else
-		connection->asked_first = reference;
-	connection->asked_last = reference;
+		connection->queue_first = reference;
+	connection->queue_last = reference;
 }
 
-/* The oldest that waits. */
-static struct request_asked *take_asked(struct world *world, struct connection *connection)
+static struct queued_request *dequeue_request(struct world *world, struct connection *connection)
 {
-	uint32_t reference = connection->asked_first;
-	const struct request_asked *asked = pool_at(world, reference);
-	struct request_asked *copy = copy_asked(asked + 1, asked->size);
+	uint32_t reference = connection->queue_first;
+	const struct queued_request *request = pool_at(world, reference);
+	struct queued_request *copy = copy_request(request + 1, request->size);
 
-	connection->asked_first = asked->next;
-	if (!connection->asked_first)
-		connection->asked_last = 0;
-	pool_free(world, reference, asked_size(copy));
+	connection->queue_first = request->next;
+	if (!connection->queue_first)
+		connection->queue_last = 0;
+	pool_free(world, reference, request_size(copy));
 	return copy;
 }
 
-static void forget_asked(struct world *world, struct connection *connection)
+static void drop_requests(struct world *world, struct connection *connection)
 {
-	while (connection->asked_first)
-		free(take_asked(world, connection));
+	while (connection->queue_first)
+		free(dequeue_request(world, connection));
 }
 
 static uint32_t last_pending(const struct world *world, uint32_t node)
@@ -230,70 +247,70 @@ static uint32_t last_pending(const struct world *world, uint32_t node)
 	return node_of(world, node)->ring == NONE ? 0 : ring_of(world, node_of(world, node)->ring)->pending_last;
 }
 
-static void note_sent(struct world *world, uint32_t node)
+static void record_sent(struct world *world, uint32_t node)
 {
 	const struct ring_state *ring = ring_of(world, node_of(world, node)->ring);
-	struct sent sent = {ring->generation, ring->ordered, sent_by(world, node)->connections};
+	struct ring_position sent = {ring->generation, ring->ordered, last_sent(world, node)->connections};
 
 	for (uint32_t i = ring->pending_first; i; i = message_at(world, i)->next)
 		sent.number++;
-	*sent_by(world, node) = sent;
+	*last_sent(world, node) = sent;
 }
 
-static void serve_asked(struct world *world, uint32_t number, const struct request_asked *asked)
+static void serve_request(struct world *world, uint32_t number, const struct queued_request *request)
 {
 	const struct service_kind *kind = kinds[connection_of(world, number)->service];
-	const unsigned char *bytes = (const unsigned char *)(asked + 1);
+	const unsigned char *bytes = (const unsigned char *)(request + 1);
 	uint32_t node = connection_of(world, number)->node, last = last_pending(world, node), id = wire_u32(bytes, 0);
 
 	connection_counts(world, number)->requests++;
 	world_reserve_call(world);
 	if (id >= kind->request_count)
-		connection_answer_status(world, number, 0, VQ_ERR_INVALID_PARAM);
+		connection_respond_status(world, number, 0, VQ_ERR_INVALID_PARAM);
 	else
-		kind->request(world, number, bytes, asked->size);
-	if (last_pending(world, node) != last && !(kind->unseen >> id & 1u))
-		note_sent(world, node);
+		kind->request(world, number, bytes, request->size);
+	if (last_pending(world, node) != last && !(kind->invisible_requests >> id & 1u))
+		record_sent(world, node);
 }
 
-/* Does the node's daemon look at its sockets? */
-static bool listens(const struct world *world, uint32_t node)
+/* Whether the node's daemon is reading its sockets. */
+static bool is_responsive(const struct world *world, uint32_t node)
 {
 	return !node_of(world, node)->paused && !node_of(world, node)->aborted;
 }
 
 static bool may_serve(const struct world *world, const struct connection *connection)
 {
-	return connection->phase == CONNECTION_OPEN && !connection->awaits && !connection->held &&
-	       listens(world, connection->node);
+	return connection->phase == CONNECTION_OPEN && !connection->response_pending && !connection->held &&
+	       is_responsive(world, connection->node);
 }
 
 static void serve_waiting(struct world *world, uint32_t number)
 {
-	while (connection_of(world, number)->asked_first && may_serve(world, connection_of(world, number))) {
-		struct request_asked *asked = take_asked(world, connection_of(world, number));
+	while (connection_of(world, number)->queue_first && may_serve(world, connection_of(world, number))) {
+		struct queued_request *request = dequeue_request(world, connection_of(world, number));
 
-		serve_asked(world, number, asked);
-		free(asked);
+		serve_request(world, number, request);
+		free(request);
 	}
 }
 
-static void hear_request(struct world *world, const struct incoming *input)
+static void receive_request(struct world *world, const struct incoming *input)
 {
 	const struct connection *connection = connection_of(world, input->connection);
-	struct request_asked *asked;
+	struct queued_request *request;
 
 	if (connection->phase == CONNECTION_FREE)
 		return;
-	asked = copy_asked(input->data, input->size);
-	if (!connection->asked_first && may_serve(world, connection))
-		serve_asked(world, input->connection, asked);
+	request = copy_request(input->data, input->size);
+	if (!connection->queue_first && may_serve(world, connection))
+		serve_request(world, input->connection, request);
 	else
-		put_off(world, input->connection, asked);
-	free(asked);
+		enqueue_request(world, input->connection, request);
+	free(request);
 }
 
-/* ---- connections come and go ---- */
+/* ---- opening and closing ---- */
 
 static void free_connection(struct world *world, uint32_t number)
 {
@@ -301,7 +318,7 @@ static void free_connection(struct world *world, uint32_t number)
 	connection_of(world, number)->phase = CONNECTION_FREE;
 }
 
-static void decide_asked(struct world *world, uint32_t number)
+static void accept_or_refuse(struct world *world, uint32_t number)
 {
 	struct connection *connection = connection_of(world, number);
 	const struct service_kind *kind = kinds[connection->service];
@@ -329,12 +346,14 @@ static void decide_asked(struct world *world, uint32_t number)
 		stats_connection(world, number, true);
 }
 
-/* Messages go round the ring while a program starts: what others at its node have asked for is done when it connects.
- * Programs that take no time wait for that here. */
-static bool is_early(const struct world *world, uint32_t of)
+/*
+ * On a real node, starting a program takes longer than a token rotation, so earlier clients' requests have been
+ * delivered by the time it connects. Here programs start in zero time, so a new connection waits for that instead.
+ */
+static bool has_undelivered_requests(const struct world *world, uint32_t index)
 {
-	const struct node_state *node = node_of(world, of);
-	const struct sent *sent = sent_by(world, of);
+	const struct node_state *node = node_of(world, index);
+	const struct ring_position *sent = last_sent(world, index);
 	const struct ring_state *ring;
 
 	if (!node->up)
@@ -344,14 +363,14 @@ static bool is_early(const struct world *world, uint32_t of)
 	       node->delivered < sent->number;
 }
 
-static void decide_in_time(struct world *world, uint32_t number)
+static void accept_when_ready(struct world *world, uint32_t number)
 {
 	uint32_t node = connection_of(world, number)->node;
 
-	if (is_early(world, node))
-		go_on_soon(world, node, world->scenario->network.latency_ns + 1);
+	if (has_undelivered_requests(world, node))
+		schedule_resume(world, node, world->scenario->network.latency_ns + 1);
 	else
-		decide_asked(world, number);
+		accept_or_refuse(world, number);
 }
 
 static void connect_program(struct world *world, const struct incoming *input)
@@ -361,11 +380,11 @@ static void connect_program(struct world *world, const struct incoming *input)
 	if (number >= *used(world))
 		*used(world) = number + 1;
 	*connection_of(world, number) = (struct connection){
-		.node = input->node, .client = NONE, .phase = CONNECTION_WAITS, .service = (uint8_t)input->service};
-	counts_begin(world, number, ++sent_by(world, input->node)->connections, input->data, input->size);
+		.node = input->node, .client = NONE, .phase = CONNECTION_PENDING, .service = (uint8_t)input->service};
+	counts_begin(world, number, ++last_sent(world, input->node)->connections, input->data, input->size);
 	world_reserve_call(world);
-	if (listens(world, input->node))
-		decide_in_time(world, number);
+	if (is_responsive(world, input->node))
+		accept_when_ready(world, number);
 }
 
 static void end_connection(struct world *world, uint32_t number)
@@ -375,7 +394,7 @@ static void end_connection(struct world *world, uint32_t number)
 
 	if (connection->phase == CONNECTION_FREE)
 		return;
-	forget_asked(world, connection);
+	drop_requests(world, connection);
 	world_reserve_call(world);
 	if (connection_of(world, number)->phase == CONNECTION_OPEN) {
 		if (kind->close)
@@ -392,7 +411,7 @@ static void services_input(struct world *world, const struct incoming *input)
 		connect_program(world, input);
 		break;
 	case IN_REQUEST:
-		hear_request(world, input);
+		receive_request(world, input);
 		break;
 	case IN_CLOSE:
 		end_connection(world, input->connection);
@@ -406,31 +425,31 @@ static void services_input(struct world *world, const struct incoming *input)
 
 static size_t services_join(struct world *world, size_t at, void **own)
 {
-	struct services *services;
+	struct services_layout *layout;
 
 	if (!scenario_serves_programs(world->scenario))
 		return at;
-	services = allocate(1, sizeof *services);
-	services->connections_at = at;
+	layout = allocate(1, sizeof *layout);
+	layout->connections_at = at;
 	at += CONNECTIONS_MAX * sizeof(struct connection);
-	services->clients_at = at;
+	layout->clients_at = at;
 	at += world->client_count * sizeof(uint32_t);
-	services->used_at = at;
+	layout->used_at = at;
 	at += 2 * sizeof(uint32_t);
-	services->sent_at = at;
-	at += world->node_count * sizeof(struct sent);
+	layout->sent_at = at;
+	at += world->node_count * sizeof(struct ring_position);
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++) {
 		if (!kinds[i] || !kinds[i]->node_bytes)
 			continue;
-		services->rooms_at[i] = at = (at + 7) & ~(size_t)7;
-		services->room_bytes[i] = (kinds[i]->node_bytes(world) + 7) & ~(size_t)7;
-		at += world->node_count * services->room_bytes[i];
+		layout->state_at[i] = at = (at + 7) & ~(size_t)7;
+		layout->state_bytes[i] = (kinds[i]->node_bytes(world) + 7) & ~(size_t)7;
+		at += world->node_count * layout->state_bytes[i];
 	}
-	*own = services;
+	*own = layout;
 	return (at + 63) & ~(size_t)63;
 }
 
-static bool services_rest(const struct world *world)
+static bool services_settled(const struct world *world)
 {
 	(void)world;
 	return true;
@@ -439,22 +458,21 @@ static bool services_rest(const struct world *world)
 static void services_hash(const struct world *world, XXH3_state_t *hash)
 {
 	XXH3_128bits_update(hash, connection_of(world, 0), *used(world) * sizeof(struct connection));
-	XXH3_128bits_update(hash, of_client(world, 0), world->client_count * sizeof(uint32_t));
-	XXH3_128bits_update(hash, sent_by(world, 0), world->node_count * sizeof(struct sent));
+	XXH3_128bits_update(hash, client_slot(world, 0), world->client_count * sizeof(uint32_t));
+	XXH3_128bits_update(hash, last_sent(world, 0), world->node_count * sizeof(struct ring_position));
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++)
-		XXH3_128bits_update(hash, service_room(world, (enum corosync_service)i, 0),
-				    world->node_count * services(world)->room_bytes[i]);
+		XXH3_128bits_update(hash, service_node_state(world, (enum corosync_service)i, 0),
+				    world->node_count * layout_of(world)->state_bytes[i]);
 }
 
-/* In the order of their numbers. */
-static void go_on(struct world *world, uint32_t node)
+static void resume(struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < *used(world); i++) {
-		if (!connection_waits(connection_of(world, i), node) || !listens(world, node))
+		if (!connection_waits(connection_of(world, i), node) || !is_responsive(world, node))
 			continue;
 		world_reserve_call(world);
-		if (connection_of(world, i)->phase == CONNECTION_WAITS)
-			decide_in_time(world, i);
+		if (connection_of(world, i)->phase == CONNECTION_PENDING)
+			accept_when_ready(world, i);
 		serve_waiting(world, i);
 	}
 }
@@ -462,7 +480,7 @@ static void go_on(struct world *world, uint32_t node)
 static bool is_stale(const struct world *world, struct event event)
 {
 	return !node_of(world, event.a)->up || node_of(world, event.a)->boots != event.b ||
-	       ((event.detail & 0xffu) == DETAIL_WAITED && !some_wait(world, event.a));
+	       ((event.detail & 0xffu) == DETAIL_RESUME && !any_waiting(world, event.a));
 }
 
 static void services_event(struct world *world, struct event event)
@@ -472,8 +490,8 @@ static void services_event(struct world *world, struct event event)
 	if (is_stale(world, event))
 		return;
 	world_reserve_call(world);
-	if (detail == DETAIL_WAITED)
-		go_on(world, event.a);
+	if (detail == DETAIL_RESUME)
+		resume(world, event.a);
 	else
 		kinds[detail - DETAIL_SERVICE]->event(world, event.a, event.c);
 }
@@ -485,20 +503,20 @@ static void end_all(struct world *world, uint32_t node)
 
 		if (connection->phase == CONNECTION_FREE || connection->node != node)
 			continue;
-		forget_asked(world, connection);
+		drop_requests(world, connection);
 		free_connection(world, i);
 	}
 }
 
-static void services_hear(struct world *world, enum node_news news, uint32_t node)
+static void services_node_event(struct world *world, enum node_news change, uint32_t node)
 {
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++)
-		if (kinds[i] && kinds[i]->hear)
-			kinds[i]->hear(world, news, node);
-	if (news == NODE_DIES || news == NODE_LOSES_POWER)
+		if (kinds[i] && kinds[i]->node_event)
+			kinds[i]->node_event(world, change, node);
+	if (change == NODE_DIES || change == NODE_LOSES_POWER)
 		end_all(world, node);
-	else if (news == NODE_RESUMES)
-		go_on_soon(world, node, 0);
+	else if (change == NODE_RESUMES)
+		schedule_resume(world, node, 0);
 }
 
 static bool services_own(const struct world *world, uint32_t client)
@@ -506,15 +524,15 @@ static bool services_own(const struct world *world, uint32_t client)
 	return world->scenario->clients[client].real;
 }
 
-void service_hold(struct world *world, enum corosync_service service, uint32_t node, enum hold why, bool held)
+void service_hold(struct world *world, enum corosync_service service, uint32_t node, enum hold reason, bool held)
 {
-	uint32_t reasons = held ? why : 0;
+	uint32_t reasons = held ? reason : 0;
 
 	for (uint32_t i = connection_next(world, service, node, NONE); i != NONE;
 	     i = connection_next(world, service, node, i)) {
 		struct connection *connection = connection_of(world, i);
 
-		connection->held = (uint8_t)(held ? connection->held | why : connection->held & ~(uint32_t)why);
+		connection->held = (uint8_t)(held ? connection->held | reason : connection->held & ~(uint32_t)reason);
 		reasons |= connection->held;
 	}
 	world_put(world, &(struct outgoing){.kind = OUT_HOLD,
@@ -522,22 +540,22 @@ void service_hold(struct world *world, enum corosync_service service, uint32_t n
 					    .service = service,
 					    .connection = NONE,
 					    .is_held = reasons != 0});
-	if (!reasons && why == HOLD_FULL) /* after a sync those of all services go on together */
-		go_on_soon(world, node, 0);
+	if (!reasons && reason == HOLD_FULL) /* after a sync, services_sync() resumes all services together */
+		schedule_resume(world, node, 0);
 }
 
-static void services_sync(struct world *world, enum sync_news news, uint32_t node)
+static void services_sync(struct world *world, enum sync_news change, uint32_t node)
 {
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++) {
 		if (!kinds[i])
 			continue;
 		if (kinds[i]->sync)
-			kinds[i]->sync(world, news, node);
-		if (kinds[i]->waits_for_sync && news != SYNC_TURN)
-			service_hold(world, (enum corosync_service)i, node, HOLD_SYNC, news == SYNC_BEGINS);
+			kinds[i]->sync(world, change, node);
+		if (kinds[i]->waits_for_sync && change != SYNC_TURN)
+			service_hold(world, (enum corosync_service)i, node, HOLD_SYNC, change == SYNC_BEGINS);
 	}
-	if (news == SYNC_ENDS)
-		go_on_soon(world, node, 0);
+	if (change == SYNC_ENDS)
+		schedule_resume(world, node, 0);
 }
 
 static void services_primary(struct world *world, uint32_t node, bool quorate)
@@ -557,28 +575,28 @@ static void services_deliver(struct world *world, uint32_t node, const struct me
 static void services_core(struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++)
-		if (kinds[i] && kinds[i]->core)
-			kinds[i]->core(world, node);
+		if (kinds[i] && kinds[i]->core_changed)
+			kinds[i]->core_changed(world, node);
 }
 
 static void services_reach(struct world *world)
 {
 	for (uint32_t node = 0; node < world->node_count; node++)
 		for (uint32_t i = 0; i < SERVICE_COUNT && node_of(world, node)->up; i++)
-			if (kinds[i] && kinds[i]->reach)
-				kinds[i]->reach(world, node);
+			if (kinds[i] && kinds[i]->reach_changed)
+				kinds[i]->reach_changed(world, node);
 }
 
-/* ---- clients that stand for connections dispatch nothing ---- */
+/* ---- the scenario clients that represent connections have no callbacks ---- */
 
-static void services_told(struct world *world, uint32_t client, const struct vq_notification *notification)
+static void ignore_callback(struct world *world, uint32_t client, const struct vq_notification *notification)
 {
 	(void)world;
 	(void)client;
 	(void)notification;
 }
 
-static void services_woken(struct world *world, uint32_t client)
+static void ignore_wakeup(struct world *world, uint32_t client)
 {
 	(void)world;
 	(void)client;
@@ -588,14 +606,14 @@ const struct participant corosync_services = {
 	.place = PLACE_COROSYNC_SERVICES,
 	.join = services_join,
 	.free = free,
-	.rests = services_rest,
+	.rests = services_settled,
 	.hash = services_hash,
-	.hear = services_hear,
+	.hear = services_node_event,
 	.event = services_event,
 	.is_stale = is_stale,
 	.owns = services_own,
-	.told = services_told,
-	.woken = services_woken,
+	.told = ignore_callback,
+	.woken = ignore_wakeup,
 	.input = services_input,
 	.sync = services_sync,
 	.primary = services_primary,
@@ -604,5 +622,5 @@ const struct participant corosync_services = {
 	.reach = services_reach,
 	.totem = cmap_totem,
 	.notify = votequorum_notify,
-	.answer = votequorum_answer,
+	.answer = votequorum_deferred_reply,
 };

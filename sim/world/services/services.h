@@ -1,8 +1,8 @@
 /*
- * corosync's services as real client libraries meet them: each connection, what it asks, what it is told. Bytes on
- * the wire become calls of the node's core, of its quorum service, of cpg, and back.
+ * corosync's IPC services, as real client libraries see them. Requests on the wire become calls into the node's
+ * votequorum core, quorum service, cpg, cmap or cfg, and the results become responses and events.
  *
- * services.c has the connections; each service is a file with a table like struct service_kind.
+ * services.c manages the connections. Each service provides a struct service_kind.
  */
 #ifndef SIM_WORLD_SERVICES_SERVICES_H
 #define SIM_WORLD_SERVICES_SERVICES_H
@@ -11,103 +11,118 @@
 
 enum connection_phase {
 	CONNECTION_FREE,
-	CONNECTION_WAITS, /* its daemon is paused: it has not been let in yet */
+	CONNECTION_PENDING, /* not accepted yet, e.g. because the daemon is paused */
 	CONNECTION_OPEN,
 };
 
 enum hold {
-	HOLD_SYNC = 1, /* one is under way that began after the connection was open */
-	HOLD_FULL = 2, /* too much is on its way round the ring */
+	HOLD_SYNC = 1, /* a sync is in progress that began after the connection was opened */
+	HOLD_FULL = 2, /* flow control: too many bytes are in flight on the ring */
 };
 
-struct connection {                       /* in the block, by its number */
+struct connection {                       /* in the world's block, indexed by connection number */
 	uint32_t node;                    /* index */
-	uint32_t boots;                   /* of the daemon that it is open to */
-	uint32_t client;                  /* votequorum: the scenario's client that stands for it; else NONE */
-	uint32_t own;                     /* of its service: a reference into the pool, or what it likes */
-	uint32_t asked_first, asked_last; /* requests that wait: references into the pool; 0: none */
-	uint32_t counts;                  /* of an open one: reference */
+	uint32_t boots;                   /* identifies the daemon instance that accepted it */
+	uint32_t client;                  /* votequorum: the scenario client that represents it; else NONE */
+	uint32_t state;                   /* private to the service: flags or a pool reference */
+	uint32_t queue_first, queue_last; /* queued requests, as pool references; 0: none */
+	uint32_t counts;                  /* pool reference of its struct connection_counts */
 	uint8_t phase;                    /* enum connection_phase */
 	uint8_t service;                  /* enum corosync_service */
-	uint8_t held;                     /* enum hold: why its requests wait */
-	uint8_t awaits;                   /* an answer that comes later: connection_later() */
+	uint8_t held;                     /* enum hold: why its requests are not served */
+	uint8_t response_pending;         /* see connection_defer_response() */
 };
 
 struct connection_counts { /* in the pool */
-	uint64_t requests, answers;
+	uint64_t requests, responses;
 	uint32_t events;
-	uint32_t pid, turn; /* of the program, as it knows itself; how many the daemon had with this one */
-	char program[20];   /* its name */
+	uint32_t pid, serial; /* pid in the client's namespace; counts the node's connections */
+	char program[20];     /* process name */
 };
 
-#define REQUEST_ROOM 1024u
+#define REQUEST_PADDING 1024u
 
 struct service_kind {
-	/* Request ids are below it; of any other the program is told that it is none. */
+	/* Request ids from this value on are rejected. */
 	uint32_t request_count;
-	/* Bits of those that send what no other program can look for. */
-	uint32_t unseen;
-	/* Calls of connections that are there when a sync begins wait until it is over. */
+	/*
+	 * Bit set of the requests whose ring messages a new client need not wait for, since it cannot query their
+	 * effect.
+	 */
+	uint32_t invisible_requests;
+	/* Whether requests on existing connections are held during a sync. */
 	bool waits_for_sync;
-	/* A connection is there; 0, or the errno with which it is refused. */
+	/* Accepts a connection. Returns 0, or the errno with which to refuse it. */
 	int (*open)(struct world *world, uint32_t connection);
-	/* It ends while its daemon runs. */
+	/* The client has closed the connection. */
 	void (*close)(struct world *world, uint32_t connection);
-	/* The whole request, when it may be served; room for a call into the core has been reserved. REQUEST_ROOM bytes
-	 * may be read: what the program left out is zero. Answer it once, or say connection_later(). */
+	/*
+	 * Serves a request. The caller has reserved space for one call into the core, and appended REQUEST_PADDING
+	 * zero bytes. It must respond exactly once, or call connection_defer_response().
+	 */
 	void (*request)(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size);
-	/* The rest may be NULL. Bytes of its own for each node, zero at first: service_room(). */
+	/*
+	 * The rest may be NULL. The size of the service's zero-initialized state per node: see service_node_state().
+	 */
 	size_t (*node_bytes)(const struct world *world);
-	/* service_event(); there is room for a call into the core. */
-	void (*event)(struct world *world, uint32_t node, uint32_t what);
-	/* When a daemon ends, its connections are there still, but nothing reaches them. The block must not move in the
-	 * next four: what needs room takes an event. */
-	void (*hear)(struct world *world, enum node_news news, uint32_t node);
-	void (*sync)(struct world *world, enum sync_news news, uint32_t node);
+	/* Handles a service_event(). Space for one call into the core is reserved. */
+	void (*event)(struct world *world, uint32_t node, uint32_t code);
+	/*
+	 * When a daemon exits, its connections still exist here, but nothing reaches them. The next four must not
+	 * move the block; they schedule an event if they need space.
+	 */
+	void (*node_event)(struct world *world, enum node_news change, uint32_t node);
+	void (*sync)(struct world *world, enum sync_news change, uint32_t node);
 	void (*primary)(struct world *world, uint32_t node, bool quorate);
 	void (*deliver)(struct world *world, uint32_t node, const struct message *message);
-	void (*core)(struct world *world, uint32_t node);
-	void (*reach)(struct world *world, uint32_t node);
+	void (*core_changed)(struct world *world, uint32_t node);
+	void (*reach_changed)(struct world *world, uint32_t node);
 };
 
 extern const struct service_kind service_votequorum, service_cmap, service_cfg, service_quorum, service_cpg;
 
 /* ---- connection_counts.c ---- */
 struct connection_counts *connection_counts(const struct world *world, uint32_t connection);
-/* who: of its program, as the data of IN_CONNECT. turn: the daemon's connections, with this one. */
-void counts_begin(struct world *world, uint32_t connection, uint32_t turn, const void *who, size_t size);
+/* `peer` is the data of IN_CONNECT. `serial` is the node's connection count, including this one. */
+void counts_begin(struct world *world, uint32_t connection, uint32_t serial, const void *peer, size_t size);
 void counts_end(struct world *world, uint32_t connection);
 
-/* ---- cmap.c: how totem runs at a node since a program has changed that; NULL: as the node's file says ---- */
+/* ---- cmap.c: the node's totem settings if a client has changed them, else NULL ---- */
 const struct totem *cmap_totem(const struct world *world, uint32_t node);
 
-/* ---- cmap_stats.c: a connection is open, or about to end ---- */
+/* ---- cmap_stats.c: a connection has opened, or is about to close ---- */
 void stats_connection(struct world *world, uint32_t connection, bool opens);
 
-/* ---- votequorum_requests.c: what a node's core says to a connection ---- */
+/* ---- votequorum_requests.c: from a node's core to a connection ---- */
 void votequorum_notify(struct world *world, uint32_t client, const struct vq_notification *notification);
-void votequorum_answer(struct world *world, uint32_t client, const struct vq_reply *reply);
+void votequorum_deferred_reply(struct world *world, uint32_t client, const struct vq_reply *reply);
 
 /* ---- services.c ---- */
 struct connection *connection_of(const struct world *world, uint32_t connection);
-/* Those that are open to the node's service, in the order of their numbers; NONE: there is no other behind it. */
+/* Iterates over the open connections to a node's service, by number. Start with NONE; ends with NONE. */
 uint32_t connection_next(const struct world *world, enum corosync_service service, uint32_t node, uint32_t after);
-/* A client of the scenario stands for it, and is found by that. */
-void connection_stand_for(struct world *world, uint32_t connection, uint32_t client);
+/* Associates the connection with the scenario client that represents it. */
+void connection_bind_client(struct world *world, uint32_t connection, uint32_t client);
 uint32_t connection_of_client(const struct world *world, uint32_t client);
-/* What the program gets: bytes as libqb carries them, header included. */
-void connection_answer(struct world *world, uint32_t connection, const void *bytes, size_t size);
-/* An answer that is a header alone. */
-void connection_answer_status(struct world *world, uint32_t connection, uint32_t id, int error);
-void connection_tell(struct world *world, uint32_t connection, const void *bytes, size_t size);
-/* What all connections that the service has at the node ask waits for as long as there is a reason. */
-void service_hold(struct world *world, enum corosync_service service, uint32_t node, enum hold why, bool held);
-/* Its request is answered later: what it asks meanwhile waits. */
-void connection_later(struct world *world, uint32_t connection);
+/* `bytes` is the whole libqb message, including its header. */
+void connection_respond(struct world *world, uint32_t connection, const void *bytes, size_t size);
+/* A response that is only a header. */
+void connection_respond_status(struct world *world, uint32_t connection, uint32_t id, int error);
+/* A header followed by one number. */
+void connection_respond_u32(struct world *world, uint32_t connection, uint32_t id, int error, uint32_t value);
+void connection_respond_u64(struct world *world, uint32_t connection, uint32_t id, int error, uint64_t value);
+void connection_send_event(struct world *world, uint32_t connection, const void *bytes, size_t size);
+/* Sets or clears one reason to hold the requests of all current connections to a node's service. */
+void service_hold(struct world *world, enum corosync_service service, uint32_t node, enum hold reason, bool held);
+/* The response will be sent later. Further requests are queued until then. */
+void connection_defer_response(struct world *world, uint32_t connection);
 
-void *service_room(const struct world *world, enum corosync_service service, uint32_t node);
-/* Calls the service's event(), unless the node's daemon ends before. timer: the cluster may rest meanwhile. */
+void *service_node_state(const struct world *world, enum corosync_service service, uint32_t node);
+/*
+ * Schedules the service's event(); dropped if the daemon exits first. A `timer` does not keep the cluster from
+ * settling.
+ */
 void service_event(struct world *world, enum corosync_service service, uint32_t node, uint64_t time_ns, bool timer,
-		   uint32_t what);
+		   uint32_t code);
 
 #endif

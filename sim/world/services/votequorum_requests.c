@@ -1,6 +1,6 @@
 /*
- * votequorum as libvotequorum meets it: a client of the scenario stands for each connection, and observers see its
- * calls, answers and callbacks as any other's. An event counts as told when it goes out.
+ * The votequorum service's requests and events (libvotequorum). A scenario client represents each connection, so
+ * observers see its calls, replies and callbacks like any other's. An event counts as a callback when it is sent.
  */
 #include <errno.h>
 #include <string.h>
@@ -9,29 +9,29 @@
 #include "sim/world/services/services.h"
 #include "sim/world/services/wire.h"
 
-enum { /* ids of answers and events */
-       ANSWER_STATUS = 0,
-       ANSWER_INFO = 1,
+enum { /* response and event ids */
+       RESPONSE_STATUS = 0,
+       RESPONSE_INFO = 1,
        EVENT_QUORUM = 3,
        EVENT_EXPECTED_VOTES = 4,
        EVENT_NODELIST = 5,
 };
 
-#define REQUESTS 10      /* ids are enum vq_op - 1 */
-#define INFO_BYTES 320u  /* of the answer */
-#define INFO_MEANT 291u  /* bytes of struct vq_info that have a meaning */
-#define QUORUM_BYTES 48u /* without its list, as the next two */
+#define REQUESTS 10          /* ids are enum vq_op - 1 */
+#define INFO_BYTES 320u      /* size of the getinfo response */
+#define INFO_USED_BYTES 291u /* struct vq_info without its padding */
+#define QUORUM_BYTES 48u     /* event sizes, without their lists */
 #define NODELIST_BYTES 56u
 #define EXPECTED_BYTES 40u
 
-/* ---- what observers see ---- */
+/* ---- observations ---- */
 
 static enum verb verb_of(uint32_t op)
 {
 	return (enum verb)(VERB_GETINFO + op - VQ_OP_GETINFO);
 }
 
-static void see_call(struct world *world, uint32_t client, enum verb verb, const struct vq_request *request)
+static void observe_call(struct world *world, uint32_t client, enum verb verb, const struct vq_request *request)
 {
 	observe(world, &(struct observation){.kind = OBSERVE_CALL,
 					     .node = world->scenario->clients[client].node,
@@ -40,7 +40,7 @@ static void see_call(struct world *world, uint32_t client, enum verb verb, const
 					     .request = request});
 }
 
-static void see_reply(struct world *world, uint32_t client, enum verb verb, const struct vq_reply *reply)
+static void observe_reply(struct world *world, uint32_t client, enum verb verb, const struct vq_reply *reply)
 {
 	observe(world, &(struct observation){.kind = OBSERVE_REPLY,
 					     .node = world->scenario->clients[client].node,
@@ -50,8 +50,8 @@ static void see_reply(struct world *world, uint32_t client, enum verb verb, cons
 					     .reply = verb == VERB_GETINFO ? reply : NULL});
 }
 
-static void see_notification(struct world *world, uint32_t client, enum observation_kind kind,
-			     const struct vq_notification *notification)
+static void observe_notification(struct world *world, uint32_t client, enum observation_kind kind,
+				 const struct vq_notification *notification)
 {
 	observe(world, &(struct observation){.kind = kind,
 					     .node = world->scenario->clients[client].node,
@@ -61,7 +61,7 @@ static void see_notification(struct world *world, uint32_t client, enum observat
 
 /* ---- connections ---- */
 
-static uint32_t free_client(const struct world *world, uint32_t node)
+static uint32_t unused_client(const struct world *world, uint32_t node)
 {
 	for (uint32_t i = 0; i < world->client_count; i++)
 		if (world->scenario->clients[i].real && world->scenario->clients[i].node == node &&
@@ -72,35 +72,35 @@ static uint32_t free_client(const struct world *world, uint32_t node)
 
 static int votequorum_open(struct world *world, uint32_t connection)
 {
-	static const struct vq_reply good = {.error = VQ_OK};
-	uint32_t node = connection_of(world, connection)->node, client = free_client(world, node);
+	static const struct vq_reply ok = {.error = VQ_OK};
+	uint32_t node = connection_of(world, connection)->node, client = unused_client(world, node);
 
 	if (client == NONE)
 		return ENOSPC;
-	connection_stand_for(world, connection, client);
+	connection_bind_client(world, connection, client);
 	client_of(world, client)->phase = CLIENT_OPEN;
 	client_of(world, client)->boots = node_of(world, node)->boots;
-	see_call(world, client, VERB_INITIALIZE, NULL);
+	observe_call(world, client, VERB_INITIALIZE, NULL);
 	core_open(world, node, client_of(world, client)->connection);
-	see_reply(world, client, VERB_INITIALIZE, &good);
+	observe_reply(world, client, VERB_INITIALIZE, &ok);
 	return 0;
 }
 
-/* Whether the program ended or called votequorum_finalize(), its daemon cannot tell. */
+/* The daemon cannot tell a client's exit from votequorum_finalize(). */
 static void votequorum_close(struct world *world, uint32_t connection)
 {
-	static const struct vq_reply good = {.error = VQ_OK};
+	static const struct vq_reply ok = {.error = VQ_OK};
 	uint32_t client = connection_of(world, connection)->client;
 
-	see_call(world, client, VERB_FINALIZE, NULL);
+	observe_call(world, client, VERB_FINALIZE, NULL);
 	core_close(world, connection_of(world, connection)->node, client_of(world, client)->connection);
 	client_of(world, client)->phase = CLIENT_FINALIZED;
-	see_reply(world, client, VERB_FINALIZE, &good);
+	observe_reply(world, client, VERB_FINALIZE, &ok);
 }
 
-static void votequorum_hears(struct world *world, enum node_news news, uint32_t node)
+static void votequorum_node_event(struct world *world, enum node_news change, uint32_t node)
 {
-	if (news != NODE_DIES && news != NODE_LOSES_POWER)
+	if (change != NODE_DIES && change != NODE_LOSES_POWER)
 		return;
 	for (uint32_t i = connection_next(world, SERVICE_VOTEQUORUM, node, NONE); i != NONE;
 	     i = connection_next(world, SERVICE_VOTEQUORUM, node, i))
@@ -109,7 +109,7 @@ static void votequorum_hears(struct world *world, enum node_news news, uint32_t 
 
 /* ---- requests ---- */
 
-/* What follows a name is whatever the program had in its memory. */
+/* The bytes after the name's NUL are uninitialized client memory. */
 static void read_name(const unsigned char *bytes, size_t at, char name[VQ_NAME_MAX])
 {
 	memcpy(name, bytes + at, strnlen((const char *)bytes + at, VQ_NAME_MAX - 1));
@@ -149,18 +149,18 @@ static void read_request(const unsigned char *bytes, struct vq_request *request)
 	}
 }
 
-static void answer_votequorum(struct world *world, uint32_t connection, enum verb verb, const struct vq_reply *reply)
+static void respond(struct world *world, uint32_t connection, enum verb verb, const struct vq_reply *reply)
 {
 	unsigned char bytes[INFO_BYTES] = {0};
 
-	see_reply(world, connection_of(world, connection)->client, verb, reply);
+	observe_reply(world, connection_of(world, connection)->client, verb, reply);
 	if (verb != VERB_GETINFO) {
-		connection_answer_status(world, connection, ANSWER_STATUS, reply->error);
+		connection_respond_status(world, connection, RESPONSE_STATUS, reply->error);
 		return;
 	}
-	wire_set_header(bytes, ANSWER_INFO, sizeof bytes, reply->error);
-	memcpy(bytes + WIRE_ANSWER_SIZE, &reply->info, INFO_MEANT);
-	connection_answer(world, connection, bytes, sizeof bytes);
+	wire_set_header(bytes, RESPONSE_INFO, sizeof bytes, reply->error);
+	memcpy(bytes + WIRE_RESPONSE_SIZE, &reply->info, INFO_USED_BYTES);
+	connection_respond(world, connection, bytes, sizeof bytes);
 }
 
 static void votequorum_request(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size)
@@ -171,22 +171,22 @@ static void votequorum_request(struct world *world, uint32_t connection, const u
 
 	(void)size;
 	read_request(bytes, &request);
-	see_call(world, client, verb_of(request.op), &request);
+	observe_call(world, client, verb_of(request.op), &request);
 	if (daemon_request(world, node, client_of(world, client)->connection, &request, &reply) == VQ_OK)
-		answer_votequorum(world, connection, verb_of(request.op), &reply);
+		respond(world, connection, verb_of(request.op), &reply);
 	else
-		connection_later(world, connection);
+		connection_defer_response(world, connection);
 }
 
-/* Of a registration alone. */
-void votequorum_answer(struct world *world, uint32_t client, const struct vq_reply *reply)
+/* Only a quorum device registration is answered later. */
+void votequorum_deferred_reply(struct world *world, uint32_t client, const struct vq_reply *reply)
 {
-	answer_votequorum(world, connection_of_client(world, client), VERB_QDEVICE_REGISTER, reply);
+	respond(world, connection_of_client(world, client), VERB_QDEVICE_REGISTER, reply);
 }
 
 /* ---- events ---- */
 
-static void tell_quorum(struct world *world, uint32_t connection, const struct vq_notification *notification)
+static void send_quorum(struct world *world, uint32_t connection, const struct vq_notification *notification)
 {
 	size_t size = QUORUM_BYTES + notification->count * sizeof(struct vq_entry);
 	unsigned char *bytes = allocate(1, size);
@@ -196,11 +196,11 @@ static void tell_quorum(struct world *world, uint32_t connection, const struct v
 	wire_set_u64(bytes, 32, notification->context);
 	wire_set_u32(bytes, 40, notification->count);
 	memcpy(bytes + QUORUM_BYTES, notification->entries, notification->count * sizeof(struct vq_entry));
-	connection_tell(world, connection, bytes, size);
+	connection_send_event(world, connection, bytes, size);
 	free(bytes);
 }
 
-static void tell_nodelist(struct world *world, uint32_t connection, const struct vq_notification *notification)
+static void send_nodelist(struct world *world, uint32_t connection, const struct vq_notification *notification)
 {
 	size_t size = NODELIST_BYTES + notification->count * sizeof(uint32_t);
 	unsigned char *bytes = allocate(1, size);
@@ -212,32 +212,32 @@ static void tell_nodelist(struct world *world, uint32_t connection, const struct
 	wire_set_u32(bytes, 48, notification->count);
 	for (uint32_t i = 0; i < notification->count; i++)
 		wire_set_u32(bytes, NODELIST_BYTES + i * sizeof(uint32_t), notification->entries[i].nodeid);
-	connection_tell(world, connection, bytes, size);
+	connection_send_event(world, connection, bytes, size);
 	free(bytes);
 }
 
-static void tell_expected_votes(struct world *world, uint32_t connection, const struct vq_notification *notification)
+static void send_expected_votes(struct world *world, uint32_t connection, const struct vq_notification *notification)
 {
 	unsigned char bytes[EXPECTED_BYTES] = {0};
 
 	wire_set_header(bytes, EVENT_EXPECTED_VOTES, sizeof bytes, VQ_OK);
 	wire_set_u64(bytes, 24, notification->context);
 	wire_set_u32(bytes, 32, notification->expected_votes);
-	connection_tell(world, connection, bytes, sizeof bytes);
+	connection_send_event(world, connection, bytes, sizeof bytes);
 }
 
 void votequorum_notify(struct world *world, uint32_t client, const struct vq_notification *notification)
 {
 	uint32_t connection = connection_of_client(world, client);
 
-	see_notification(world, client, OBSERVE_QUEUED, notification);
+	observe_notification(world, client, OBSERVE_QUEUED, notification);
 	if (notification->kind == VQ_QUORUM)
-		tell_quorum(world, connection, notification);
+		send_quorum(world, connection, notification);
 	else if (notification->kind == VQ_NODELIST)
-		tell_nodelist(world, connection, notification);
+		send_nodelist(world, connection, notification);
 	else
-		tell_expected_votes(world, connection, notification);
-	see_notification(world, client, OBSERVE_CALLBACK, notification);
+		send_expected_votes(world, connection, notification);
+	observe_notification(world, client, OBSERVE_CALLBACK, notification);
 }
 
 const struct service_kind service_votequorum = {
@@ -245,5 +245,5 @@ const struct service_kind service_votequorum = {
 	.open = votequorum_open,
 	.close = votequorum_close,
 	.request = votequorum_request,
-	.hear = votequorum_hears,
+	.node_event = votequorum_node_event,
 };

@@ -1,4 +1,4 @@
-/* What clients of libvotequorum are told and answered: sizes, places and order of all bytes that count. */
+/* Tests the sizes, field offsets and order of votequorum's responses and events. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -9,11 +9,11 @@
 #include "sim/world/services/fake_programs.h"
 #include "sim/world/services/wire.h"
 
-#define REQUEST_MOST 528u
+#define REQUEST_MAX 528u
 
 struct request {
 	uint32_t size;
-	unsigned char bytes[REQUEST_MOST];
+	unsigned char bytes[REQUEST_MAX];
 };
 
 static struct request request_of(enum vq_op op, uint32_t size)
@@ -25,29 +25,30 @@ static struct request request_of(enum vq_op op, uint32_t size)
 	return request;
 }
 
-/* Names have whatever was in the program's memory behind their end. */
-static void put_name(struct request *request, size_t at, const char *name)
+/* A real client has garbage after the end of a name. */
+static void write_name(struct request *request, size_t at, const char *name)
 {
 	memset(request->bytes + at, 'x', VQ_NAME_MAX);
 	strcpy((char *)request->bytes + at, name);
 }
 
-static const struct told *ask(struct programs *programs, uint32_t connection, const struct request *request)
+static const struct client_output *send_request(struct programs *programs, uint32_t connection,
+						const struct request *request)
 {
-	programs_ask(programs, connection, request->bytes, request->size);
+	programs_request(programs, connection, request->bytes, request->size);
 	return programs_read(programs, connection, OUT_REPLY);
 }
 
-static void is_status(const struct told *answer, int error)
+static void assert_status(const struct client_output *response, int error)
 {
-	assert_non_null(answer);
-	assert_int_equal(answer->size, 24);
-	assert_int_equal(wire_u32(answer->bytes, 0), 0);
-	assert_int_equal(wire_u32(answer->bytes, 8), 24);
-	assert_int_equal(wire_u32(answer->bytes, 16), error);
+	assert_non_null(response);
+	assert_int_equal(response->size, 24);
+	assert_int_equal(wire_u32(response->bytes, 0), 0);
+	assert_int_equal(wire_u32(response->bytes, 8), 24);
+	assert_int_equal(wire_u32(response->bytes, 16), error);
 }
 
-/* Node 1 of three that run, and a connection to it. */
+/* Starts three nodes and connects to node 1. */
 static uint32_t open_one(struct programs *programs, const char *steps)
 {
 	char all[512];
@@ -63,47 +64,47 @@ static void getinfo_is_answered(void **state)
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_GETINFO, 24);
-	const struct told *answer;
+	const struct client_output *response;
 
 	(void)state;
 	wire_set_u32(request.bytes, 16, 2);
-	answer = ask(&programs, connection, &request);
-	assert_int_equal(answer->size, 320);
-	assert_int_equal(wire_u32(answer->bytes, 0), 1);
-	assert_int_equal(wire_u32(answer->bytes, 16), VQ_OK);
-	assert_memory_equal(answer->bytes + 24, ((uint32_t[]){2, VQ_STATE_MEMBER, 1, 3, 3, 3, 2, VQ_INFO_QUORATE, 0}),
-			    36);
+	response = send_request(&programs, connection, &request);
+	assert_int_equal(response->size, 320);
+	assert_int_equal(wire_u32(response->bytes, 0), 1);
+	assert_int_equal(wire_u32(response->bytes, 16), VQ_OK);
+	assert_memory_equal(response->bytes + 24,
+			    ((uint32_t[]){2, VQ_STATE_MEMBER, 1, 3, 3, 3, 2, VQ_INFO_QUORATE, 0}), 36);
 	wire_set_u32(request.bytes, 16, 9);
-	answer = ask(&programs, connection, &request);
-	assert_int_equal(answer->size, 320); /* the library copies all of it before it looks at the error */
-	assert_int_equal(wire_u32(answer->bytes, 16), VQ_ERR_NOT_EXIST);
+	response = send_request(&programs, connection, &request);
+	assert_int_equal(response->size, 320); /* the library copies all of it before it looks at the error */
+	assert_int_equal(wire_u32(response->bytes, 16), VQ_ERR_NOT_EXIST);
 	programs_close(&programs);
 }
 
-/* Two that were told to one connection, in this order? */
-static void came_before(const struct told *one, const struct told *other)
+/* Asserts that a connection received these outputs in this order. */
+static void assert_before(const struct client_output *one, const struct client_output *other)
 {
 	assert_non_null(one);
 	assert_non_null(other);
 	assert_true(one < other);
 }
 
-static void a_snapshot_comes_before_the_answer(void **state)
+static void snapshot_precedes_the_response(void **state)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_TRACKSTART, 32);
-	const struct told *answer, *nodelist, *quorum;
+	const struct client_output *response, *nodelist, *quorum;
 
 	(void)state;
 	wire_set_u64(request.bytes, 16, UINT64_C(0x123456789a));
 	wire_set_u32(request.bytes, 24, VQ_TRACK_CHANGES);
-	answer = ask(&programs, connection, &request);
+	response = send_request(&programs, connection, &request);
 	nodelist = programs_read(&programs, connection, OUT_EVENT);
 	quorum = programs_read(&programs, connection, OUT_EVENT);
-	is_status(answer, VQ_OK);
-	came_before(nodelist, quorum);
-	came_before(quorum, answer);
+	assert_status(response, VQ_OK);
+	assert_before(nodelist, quorum);
+	assert_before(quorum, response);
 
 	assert_int_equal(nodelist->size, 56 + 3 * 4);
 	assert_int_equal(wire_u32(nodelist->bytes, 0), 5);
@@ -121,28 +122,28 @@ static void a_snapshot_comes_before_the_answer(void **state)
 	assert_int_equal(wire_u32(quorum->bytes, 40), 3);
 	assert_memory_equal(quorum->bytes + 48, ((uint32_t[]){2, 1, 3, 1, 1, 1}), 24);
 
-	is_status(ask(&programs, connection, &request), VQ_ERR_EXIST);
-	assert_non_null(programs_read(&programs, connection, OUT_EVENT)); /* it came all the same */
+	assert_status(send_request(&programs, connection, &request), VQ_ERR_EXIST);
+	assert_non_null(programs_read(&programs, connection, OUT_EVENT)); /* the snapshot is sent despite the error */
 	request = request_of(VQ_OP_TRACKSTOP, 16);
-	is_status(ask(&programs, connection, &request), VQ_OK);
-	is_status(ask(&programs, connection, &request), VQ_ERR_NOT_EXIST);
+	assert_status(send_request(&programs, connection, &request), VQ_OK);
+	assert_status(send_request(&programs, connection, &request), VQ_ERR_NOT_EXIST);
 	programs_close(&programs);
 }
 
-static void expected_votes_are_told(void **state)
+static void expected_votes_event_is_sent(void **state)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_TRACKSTART, 32);
-	const struct told *event;
+	const struct client_output *event;
 
 	(void)state;
 	wire_set_u64(request.bytes, 16, 7);
 	wire_set_u32(request.bytes, 24, VQ_TRACK_CHANGES_ONLY);
-	is_status(ask(&programs, connection, &request), VQ_OK);
+	assert_status(send_request(&programs, connection, &request), VQ_OK);
 	request = request_of(VQ_OP_SETEXPECTED, 24);
 	wire_set_u32(request.bytes, 16, 4);
-	is_status(ask(&programs, connection, &request), VQ_OK);
+	assert_status(send_request(&programs, connection, &request), VQ_OK);
 	stage_run(&programs.play.stage);
 	event = programs_read(&programs, connection, OUT_EVENT);
 	assert_non_null(event);
@@ -153,66 +154,66 @@ static void expected_votes_are_told(void **state)
 	programs_close(&programs);
 }
 
-/* What a program asks behind a registration waits for its answer, which the ring brings. */
+/* A request that follows a registration waits until the registration has gone round the ring. */
 static void a_registration_is_answered_late(void **state)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request name = request_of(VQ_OP_QDEVICE_REGISTER, 272), info = request_of(VQ_OP_GETINFO, 24);
-	const struct told *answer;
+	const struct client_output *response;
 	char zeros[VQ_NAME_MAX - 6] = "";
 
 	(void)state;
-	put_name(&name, 16, "device");
-	programs_ask(&programs, connection, name.bytes, name.size);
-	programs_ask(&programs, connection, info.bytes, info.size);
+	write_name(&name, 16, "device");
+	programs_request(&programs, connection, name.bytes, name.size);
+	programs_request(&programs, connection, info.bytes, info.size);
 	stage_run(&programs.play.stage);
-	is_status(programs_read(&programs, connection, OUT_REPLY), VQ_OK);
-	answer = programs_read(&programs, connection, OUT_REPLY);
-	assert_non_null(answer);
-	assert_int_equal(answer->size, 320);
-	assert_true(wire_u32(answer->bytes, 52) & VQ_INFO_QDEVICE_REGISTERED);
-	assert_string_equal((const char *)answer->bytes + 60, "device");
-	assert_memory_equal(answer->bytes + 66, zeros, sizeof zeros);
+	assert_status(programs_read(&programs, connection, OUT_REPLY), VQ_OK);
+	response = programs_read(&programs, connection, OUT_REPLY);
+	assert_non_null(response);
+	assert_int_equal(response->size, 320);
+	assert_true(wire_u32(response->bytes, 52) & VQ_INFO_QDEVICE_REGISTERED);
+	assert_string_equal((const char *)response->bytes + 60, "device");
+	assert_memory_equal(response->bytes + 66, zeros, sizeof zeros);
 	programs_close(&programs);
 }
 
-static void a_device_is_asked_for_by_name(void **state)
+static void device_requests_check_the_name(void **state)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_QDEVICE_UPDATE, 528);
 
 	(void)state;
-	put_name(&request, 16, "old");
-	put_name(&request, 271, "new");
-	is_status(ask(&programs, connection, &request), VQ_ERR_NOT_EXIST);
+	write_name(&request, 16, "old");
+	write_name(&request, 271, "new");
+	assert_status(send_request(&programs, connection, &request), VQ_ERR_NOT_EXIST);
 	request = request_of(VQ_OP_QDEVICE_POLL, 296);
-	put_name(&request, 16, "old");
-	is_status(ask(&programs, connection, &request), VQ_ERR_NOT_EXIST);
+	write_name(&request, 16, "old");
+	assert_status(send_request(&programs, connection, &request), VQ_ERR_NOT_EXIST);
 	request = request_of(VQ_OP_QDEVICE_MASTER_WINS, 280);
-	put_name(&request, 16, "old");
-	is_status(ask(&programs, connection, &request), VQ_ERR_NOT_EXIST);
+	write_name(&request, 16, "old");
+	assert_status(send_request(&programs, connection, &request), VQ_ERR_NOT_EXIST);
 	request = request_of(VQ_OP_QDEVICE_UNREGISTER, 272);
-	put_name(&request, 16, "old");
-	is_status(ask(&programs, connection, &request), VQ_ERR_NOT_EXIST);
+	write_name(&request, 16, "old");
+	assert_status(send_request(&programs, connection, &request), VQ_ERR_NOT_EXIST);
 	programs_close(&programs);
 }
 
-/* An id that is none, and a name that never ends. */
-static void bad_requests_harm_nobody(void **state)
+/* An unknown request id, and an unterminated name. */
+static void malformed_requests_are_harmless(void **state)
 {
 	struct programs programs;
 	uint32_t connection = open_one(&programs, "");
 	struct request request = request_of(VQ_OP_QDEVICE_MASTER_WINS + 1, 16);
 
 	(void)state;
-	is_status(ask(&programs, connection, &request), VQ_ERR_INVALID_PARAM);
+	assert_status(send_request(&programs, connection, &request), VQ_ERR_INVALID_PARAM);
 	request = request_of(VQ_OP_QDEVICE_UNREGISTER, 272);
 	memset(request.bytes + 16, 'x', 256);
-	is_status(ask(&programs, connection, &request), VQ_ERR_NOT_EXIST);
-	request = request_of(VQ_OP_TRACKSTART, 16); /* cut off: no context, no flags */
-	is_status(ask(&programs, connection, &request), VQ_OK);
+	assert_status(send_request(&programs, connection, &request), VQ_ERR_NOT_EXIST);
+	request = request_of(VQ_OP_TRACKSTART, 16); /* truncated: no context, no flags */
+	assert_status(send_request(&programs, connection, &request), VQ_OK);
 	assert_null(programs_read(&programs, connection, OUT_EVENT));
 	programs_close(&programs);
 }
@@ -220,9 +221,12 @@ static void bad_requests_harm_nobody(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(getinfo_is_answered),           cmocka_unit_test(a_snapshot_comes_before_the_answer),
-		cmocka_unit_test(expected_votes_are_told),       cmocka_unit_test(a_registration_is_answered_late),
-		cmocka_unit_test(a_device_is_asked_for_by_name), cmocka_unit_test(bad_requests_harm_nobody),
+		cmocka_unit_test(getinfo_is_answered),
+		cmocka_unit_test(snapshot_precedes_the_response),
+		cmocka_unit_test(expected_votes_event_is_sent),
+		cmocka_unit_test(a_registration_is_answered_late),
+		cmocka_unit_test(device_requests_check_the_name),
+		cmocka_unit_test(malformed_requests_are_harmless),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

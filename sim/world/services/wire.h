@@ -1,12 +1,12 @@
-/* Numbers within the bytes that client libraries and services send each other, which are the machine's own. */
+/* Accessors for the messages between client libraries and services, which are in host byte order. */
 #ifndef SIM_WORLD_SERVICES_WIRE_H
 #define SIM_WORLD_SERVICES_WIRE_H
 
 #include <stdint.h>
 #include <string.h>
 
-#define WIRE_REQUEST_SIZE 16u /* of a request's header: id, size */
-#define WIRE_ANSWER_SIZE 24u  /* of an answer's or an event's: id, size, error */
+#define WIRE_REQUEST_SIZE 16u  /* request header: id, size */
+#define WIRE_RESPONSE_SIZE 24u /* response or event header: id, size, error */
 
 static inline uint32_t wire_u32(const void *bytes, size_t at)
 {
@@ -34,10 +34,10 @@ static inline void wire_set_u64(void *bytes, size_t at, uint64_t value)
 	memcpy((unsigned char *)bytes + at, &value, sizeof value);
 }
 
-#define WIRE_WHO_PID 4u /* of what is told of a program that connects: its process id as it knows it, then its name */
+#define WIRE_PEER_PID_SIZE 4u /* the data of IN_CONNECT is the client's pid, then its name */
 
-/* Between the numbers of a request's header lies whatever was in the program's memory: other bytes on each run. */
-static inline void wire_clear_gaps(void *request, size_t size)
+/* The padding in a request header is uninitialized client memory, which differs from run to run. */
+static inline void wire_clear_padding(void *request, size_t size)
 {
 	if (size < WIRE_REQUEST_SIZE)
 		return;
@@ -45,7 +45,7 @@ static inline void wire_clear_gaps(void *request, size_t size)
 	wire_set_u32(request, 12, 0);
 }
 
-/* The header of an answer or an event. */
+/* The header of a response or event. */
 static inline void wire_set_header(void *bytes, uint32_t id, size_t size, int error)
 {
 	wire_set_u32(bytes, 0, id);
@@ -53,8 +53,8 @@ static inline void wire_set_header(void *bytes, uint32_t id, size_t size, int er
 	wire_set_u32(bytes, 16, (uint32_t)error);
 }
 
-/* The name of a key of cmap: its length, then up to 255 bytes and a zero. */
-#define WIRE_KEY_ROOM 256u
+/* A cmap key name: its length, then up to 255 bytes and a NUL. */
+#define WIRE_KEY_SIZE 256u
 
 static inline void wire_set_key(void *bytes, size_t at, const char *key)
 {
@@ -64,10 +64,10 @@ static inline void wire_set_key(void *bytes, size_t at, const char *key)
 	memcpy((unsigned char *)bytes + at + 8, key, length + 1);
 }
 
-static inline void wire_key(const void *bytes, size_t at, char key[WIRE_KEY_ROOM])
+static inline void wire_key(const void *bytes, size_t at, char key[WIRE_KEY_SIZE])
 {
-	memcpy(key, (const unsigned char *)bytes + at + 8, WIRE_KEY_ROOM - 1);
-	key[WIRE_KEY_ROOM - 1] = 0;
+	memcpy(key, (const unsigned char *)bytes + at + 8, WIRE_KEY_SIZE - 1);
+	key[WIRE_KEY_SIZE - 1] = 0;
 }
 
 #endif
