@@ -19,14 +19,14 @@
 
 #define NS_PER_SECOND 1000000000u
 
-struct words { /* a command line, of texts that are its own */
+struct words { /* a command line; it owns its strings */
 	char **list;
 	uint32_t count;
 };
 
 struct campaign {
-	struct words own, swarm; /* for the campaign; for votesim swarm */
-	bool ends;
+	struct words own, swarm; /* the arguments for campaign.py, and those that it passes on to votesim swarm */
+	bool has_limit;
 };
 
 static void add_word(struct words *words, char *word)
@@ -61,8 +61,8 @@ static void add_number_option(struct words *words, const char *name, uint64_t nu
 	add_option(words, name, text);
 }
 
-/* An empty value is what a shell makes of a variable that is not set. */
-static int take_text_option(struct campaign *campaign, const struct option_given *given, const char *wanted)
+/* An empty value usually comes from an unset shell variable. */
+static int parse_text_option(struct campaign *campaign, const struct option_given *given, const char *wanted)
 {
 	if (!*given->text)
 		return bad_value(given, wanted);
@@ -70,21 +70,21 @@ static int take_text_option(struct campaign *campaign, const struct option_given
 	return 0;
 }
 
-/* Other errors of a file are reported by swarm. */
+/* swarm reports any other problem with the file. */
 static int check_rereadable(const char *path)
 {
-	struct stat about;
+	struct stat status;
 
 	if (!*path)
-		return usage_error("campaign: the name of a file is empty");
+		return usage_error("campaign: the file name is empty");
 	if (strcmp(path, "-") == 0)
-		return usage_error("campaign reads its file more than once: name one, not standard input");
-	if (stat(path, &about) == 0 && !S_ISREG(about.st_mode) && !S_ISDIR(about.st_mode))
+		return usage_error("campaign reads its file more than once: name a file instead of standard input");
+	if (stat(path, &status) == 0 && !S_ISREG(status.st_mode) && !S_ISDIR(status.st_mode))
 		return usage_error("campaign reads its file more than once: save %s to a regular file", path);
 	return 0;
 }
 
-static int take_time(struct campaign *campaign, const struct option_given *given)
+static int parse_time_limit(struct campaign *campaign, const struct option_given *given)
 {
 	const char *unit;
 	uint64_t ns;
@@ -92,38 +92,38 @@ static int take_time(struct campaign *campaign, const struct option_given *given
 	if (amount_duration(given->text, &ns, &unit) != AMOUNT_OK || ns < NS_PER_SECOND)
 		return bad_value(given, "a time of a second or more, such as 8h, 30m or 90s");
 	add_number_option(&campaign->own, "for", ns / NS_PER_SECOND);
-	campaign->ends = true;
+	campaign->has_limit = true;
 	return 0;
 }
 
-static int take_campaign_option(void *ctx, const struct option_given *given)
+static int parse_campaign_option(void *ctx, const struct option_given *given)
 {
 	struct campaign *campaign = ctx;
 
 	switch (given->option) {
 	case OPTION_CAMPAIGN_FOR:
-		return take_time(campaign, given);
+		return parse_time_limit(campaign, given);
 	case OPTION_CAMPAIGN_RUNS:
-		campaign->ends = true;
+		campaign->has_limit = true;
 		add_number_option(&campaign->own, "runs", given->number);
 		return 0;
 	case OPTION_CAMPAIGN_JOBS:
 		add_number_option(&campaign->own, "jobs", given->number);
 		return 0;
 	case OPTION_SCHEDULER:
-		return take_text_option(campaign, given, "an address, such as tcp://HOST:8786");
+		return parse_text_option(campaign, given, "an address, such as tcp://HOST:8786");
 	case OPTION_CAMPAIGN_FOLDER:
-		return take_text_option(campaign, given, "a folder");
+		return parse_text_option(campaign, given, "a directory");
 	case OPTION_AROUND_CIB:
-		return take_text_option(campaign, given, "a file") ? EXIT_USAGE : check_rereadable(given->text);
+		return parse_text_option(campaign, given, "a file") ? EXIT_USAGE : check_rereadable(given->text);
 	default:
 		add_option(&campaign->swarm, option_table[given->option].name, given->text);
 		return 0;
 	}
 }
 
-/* Where the programs are, as built or as installed, seen from the folder that votesim is in. */
-static bool find_programs(const char *self, char path[PATH_MAX])
+/* Finds campaign.py, in the source tree or installed, relative to the votesim executable. */
+static bool find_script(const char *self, char path[PATH_MAX])
 {
 	static const char *const places[] = {"sim/search/campaign", "../../sim/search/campaign",
 					     "../libexec/votesim/campaign"};
@@ -142,13 +142,14 @@ static int start(const struct campaign *campaign)
 	struct words words = {NULL, 0};
 	char self[PATH_MAX], path[PATH_MAX];
 	ssize_t length = readlink("/proc/self/exe", self, sizeof self - 1);
-	int why;
+	int error;
 
 	self[length > 0 ? length : 0] = '\0';
-	if (!find_programs(self, path))
-		return usage_error("the programs of campaign are missing: make install puts them beside votesim");
+	if (!find_script(self, path))
+		return usage_error(
+			"the Python scripts of votesim campaign are missing: install them with make install");
 	add_word(&words, text_copy("python3"));
-	add_word(&words, text_copy("-B")); /* nothing is written beside the programs */
+	add_word(&words, text_copy("-B")); /* do not write bytecode next to the scripts */
 	add_word(&words, text_copy(path));
 	add_option(&words, "program", self);
 	add_option(&words, "called", program_called);
@@ -158,21 +159,21 @@ static int start(const struct campaign *campaign)
 	for (uint32_t i = 0; i < campaign->swarm.count; i++)
 		add_word(&words, text_copy(campaign->swarm.list[i]));
 	execvp(words.list[0], words.list);
-	why = errno;
+	error = errno;
 	free_words(&words);
-	return usage_error("campaign needs Python 3, and python3 does not start: %s", strerror(why));
+	return usage_error("campaign needs Python 3, but python3 cannot be started: %s", strerror(error));
 }
 
 static int check_and_start(struct campaign *campaign, int argc, char **argv)
 {
-	int status = take_options(COMMAND_CAMPAIGN, argc, argv, take_campaign_option, campaign);
+	int status = take_options(COMMAND_CAMPAIGN, argc, argv, parse_campaign_option, campaign);
 
 	for (int i = optind; i < argc && !status; i++)
 		status = check_rereadable(argv[i]);
 	if (status)
 		return status;
-	if (!campaign->ends)
-		return usage_error("campaign wants to know its end: --runs N, or --for 8h");
+	if (!campaign->has_limit)
+		return usage_error("campaign requires a limit: --runs N, or a time such as --for 8h");
 	for (int i = optind; i < argc; i++)
 		add_option(&campaign->own, "input", argv[i]);
 	return start(campaign);
@@ -180,7 +181,7 @@ static int check_and_start(struct campaign *campaign, int argc, char **argv)
 
 int command_campaign(int argc, char **argv)
 {
-	struct campaign campaign = {.ends = false};
+	struct campaign campaign = {.has_limit = false};
 	int status;
 
 	if (argc > 1 && strcmp(argv[1], CAMPAIGN_DESCRIBE) == 0)

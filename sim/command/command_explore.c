@@ -182,7 +182,7 @@ static int parse_explore(struct explore_command *command, int argc, char **argv)
 	int status = take_options(COMMAND_EXPLORE, argc, argv, take_explore_option, command);
 
 	if (status == 0 && optind + 1 != argc)
-		return usage_error("explore wants one corosync.conf or scenario (*.yaml)");
+		return usage_error("explore expects one corosync.conf or scenario (*.yaml)");
 	command->path = argv[optind];
 	return status;
 }
@@ -202,7 +202,7 @@ static void tell_cause(const struct scenario *scenario, uint32_t hazard)
 {
 	char *says = hazard_says(scenario, hazard), *advice = hazard_advice(scenario, hazard);
 
-	printf("   what brings it: %s\n   what to do: %s\n", says, advice);
+	printf("   cause: %s\n   what to do: %s\n", says, advice);
 	free(says);
 	free(advice);
 }
@@ -215,7 +215,8 @@ static void tell_finding(const struct scenario *scenario, const struct explore_f
 
 	printf("\n%u. ", number);
 	finding_print_title(&found, stdout);
-	printf("\n   from all nodes up, in %u event%s:\n", finding->step_count, finding->step_count == 1 ? "" : "s");
+	printf("\n   starting with all nodes up, in %u event%s:\n", finding->step_count,
+	       finding->step_count == 1 ? "" : "s");
 	tell_way(scenario, finding);
 	printf("   then: %s\n", words.came);
 	verdict_words_free(&words);
@@ -227,7 +228,7 @@ static void tell_finding(const struct scenario *scenario, const struct explore_f
 		putchar('\n');
 	}
 	if (finding->more)
-		printf("   (%llu more ways, some of them longer)\n", (unsigned long long)finding->more);
+		printf("   (%llu more sequences, some of them longer)\n", (unsigned long long)finding->more);
 }
 
 static uint32_t count_defects(const struct exploration *exploration)
@@ -247,7 +248,7 @@ static bool limited_by_memory(const struct explore_command *command, const struc
 
 static void tell_cut(const struct explore_command *command, const struct exploration *exploration)
 {
-	printf("; not all sequences of %u events: the limit of %llu states was reached, and states were left out "
+	printf("; not all sequences of %u events: the limit of %llu states was reached, and states were dropped "
 	       "%llu times; raise the limit with --%s",
 	       command->options.depth, (unsigned long long)exploration->states,
 	       (unsigned long long)exploration->dropped,
@@ -257,15 +258,16 @@ static void tell_cut(const struct explore_command *command, const struct explora
 static void tell_interleavings(const struct explore_interleavings *done)
 {
 	if (done->cut)
-		printf(", and of each event all interleavings with up to %u differences from the usual one (%llu "
-		       "events have more interleavings than the limit allows, at least %llu were left out; raise the "
+		printf(", and of each event all interleavings with up to %u deviations from the default order (%llu "
+		       "events have more interleavings than the limit allows, at least %llu were skipped; raise the "
 		       "limit with --%s)",
 		       done->complete, (unsigned long long)done->cut, (unsigned long long)done->dropped,
 		       done->full ? "memory" : "interleavings=RUNS");
 	else
 		fputs(", and all interleavings of each event", stdout);
-	printf(", %s%llu ways, covered by %llu runs", done->cut || done->ways == UINT64_MAX ? "at least " : "",
-	       (unsigned long long)done->ways, (unsigned long long)done->runs);
+	printf(", %s%llu interleavings, covered by %llu runs",
+	       done->cut || done->ways == UINT64_MAX ? "at least " : "", (unsigned long long)done->ways,
+	       (unsigned long long)done->runs);
 }
 
 /* What an interrupt leaves, or a limit, and how to go on from there. */
@@ -287,7 +289,8 @@ static void tell_stopped(const struct explore_command *command, const struct exp
 			"votesim: interrupted; the search is saved in %s; to continue, run the same command\n",
 			command->options.resume_path);
 	else
-		fputs("votesim: interrupted; with --resume FILE a search is saved, and can be continued\n", stderr);
+		fputs("votesim: interrupted; use --resume FILE to save a search so that it can be continued\n",
+		      stderr);
 }
 
 static void tell_covered(const struct explore_command *command, const struct exploration *exploration)
@@ -298,18 +301,18 @@ static void tell_covered(const struct explore_command *command, const struct exp
 		printf("All sequences of up to %u events%s", exploration->depth_done,
 		       exploration->starved   ? " and part of the longer ones, then memory ran out"
 		       : exploration->stopped ? " and part of the longer ones, then interrupted"
-		       : exploration->full    ? " and part of the longer ones, as far as there was room for states"
+		       : exploration->full    ? " and part of the longer ones, until the state limit was reached"
 					      : "");
 	if (command->options.interleavings)
 		tell_interleavings(&exploration->interleavings);
 	printf(" (%llu states, %llu events tried", (unsigned long long)exploration->states,
 	       (unsigned long long)exploration->transitions);
 	if (exploration->timed_depth)
-		printf("; after %u events it no longer counted how long timers still ran", exploration->timed_depth);
+		printf("; after %u events the remaining time of timers was ignored", exploration->timed_depth);
 	putchar(')');
 	if (exploration->cut)
 		tell_cut(command, exploration);
-	printf(": %u defect%s, %u hazard%s that the manual admits.\n", count_defects(exploration),
+	printf(": %u defect%s, %u documented hazard%s.\n", count_defects(exploration),
 	       count_defects(exploration) == 1 ? "" : "s", exploration->finding_count - count_defects(exploration),
 	       exploration->finding_count - count_defects(exploration) == 1 ? "" : "s");
 }
@@ -416,7 +419,8 @@ static int list_scenario(struct explore_command *command, const struct scenario 
 
 	if (command->options.resume_path && version_is_later(command->options.resume_path)) {
 		fprintf(stderr,
-			"votesim: %s was saved by a later votesim: continue with that one, or give another file\n",
+			"votesim: %s was saved by a newer votesim: continue with that version, or name another "
+			"file\n",
 			command->options.resume_path);
 		return EXIT_USAGE;
 	}
@@ -429,7 +433,7 @@ static int list_scenario(struct explore_command *command, const struct scenario 
 	command->options.ctx = command;
 	command->options.keep_now = keep_now;
 	if (command->options.resume_path && version_is_another(command->options.resume_path))
-		fprintf(stderr, "votesim: %s was saved by another version of votesim: the search begins anew\n",
+		fprintf(stderr, "votesim: %s was saved by another version of votesim: the search starts over\n",
 			command->options.resume_path);
 	search_failures(command, scenario, &exploration);
 	if (command->progress)
@@ -508,8 +512,9 @@ static int check_options(struct explore_command *command)
 	if (command->programs.corosync && command->other_than_real)
 		return usage_error("explore --real does not work with --%s", command->other_than_real);
 	if (command->other && (command->format != FORMAT_PAGE || command->folder))
-		return usage_error("explore --compare prints a page: it does not work with --format list or json, or "
-				   "with --output");
+		return usage_error(
+			"explore --compare prints a text report: it does not work with --format list or json, or "
+			"with --output");
 	if (command->software < SOFTWARE_COUNT && command->format == FORMAT_LIST)
 		return usage_error("explore --for works only with --format page or json");
 	if (command->services.report_folder && (command->format == FORMAT_LIST || command->other))
@@ -528,7 +533,7 @@ static int check_options(struct explore_command *command)
 	if (command->options.resume_path && command->format != FORMAT_LIST)
 		return usage_error("explore --resume works only with --format list");
 	if (command->stats_path && same_file(command->stats_path, command->path))
-		return usage_error("--stats would write over %s, which is to be read", command->path);
+		return usage_error("--stats would overwrite %s, which is an input", command->path);
 	if (command->options.admin && command->format != FORMAT_LIST)
 		return usage_error("explore --admin works only with --format list");
 	return 0;
@@ -545,9 +550,9 @@ static int check_services(const struct explore_command *command)
 	if (command->other_than_services != NULL)
 		return usage_error("explore --cib does not work with --%s", command->other_than_services);
 	if (command->format == FORMAT_LIST)
-		return usage_error("explore --cib prints a page or json, but no list");
+		return usage_error("explore --cib supports --format page and json, but not list");
 	if (command->options.depth > SERVICES_EVENTS_MAX)
-		return usage_error("explore --cib wants --depth 1 or 2, not %u", command->options.depth);
+		return usage_error("explore --cib expects --depth 1 or 2, not %u", command->options.depth);
 	if (is_scenario_path(command->path))
 		return usage_error("explore --cib expects a corosync.conf, and %s is a scenario", command->path);
 	if (strcmp(command->path, "-") == 0 && strcmp(services->cib_path, "-") == 0)
@@ -585,9 +590,9 @@ static int check_node_count(const struct explore_command *command, const struct 
 
 	if (scenario->node_count <= EVENT_NODES_MAX || (!list && !command->options.interleavings))
 		return 0;
-	return usage_error("explore %s tries all partitions, so it takes at most %u nodes, and %s has %u%s",
+	return usage_error("explore %s tries all partitions, so it supports at most %u nodes, and %s has %u%s",
 			   list ? "--format list" : "--interleavings", EVENT_NODES_MAX, command->path,
-			   scenario->node_count, list ? " (--format page takes more)" : "");
+			   scenario->node_count, list ? " (--format page supports more)" : "");
 }
 
 int command_explore(int argc, char **argv)
@@ -616,7 +621,7 @@ int command_explore(int argc, char **argv)
 	if (command.programs.corosync) {
 		status = explore_real(&(struct explore_real){.path = command.path,
 							     .programs = &command.programs,
-							     .folder = command.folder,
+							     .directory = command.folder,
 							     .step = command.step,
 							     .jobs = command.options.jobs ? command.options.jobs : 1},
 				      &set.scenarios[0]);

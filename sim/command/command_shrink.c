@@ -77,9 +77,9 @@ static int parse_shrink(struct shrink_command *command, int argc, char **argv)
 	int status = take_options(COMMAND_SHRINK, argc, argv, take_shrink_option, command);
 
 	if (status == 0 && optind + 1 != argc)
-		return usage_error("shrink wants one scenario file");
+		return usage_error("shrink expects one scenario file");
 	if (status == 0 && command->output && same_file(command->output, argv[optind]))
-		return usage_error("--output would write over %s, which is to be read", argv[optind]);
+		return usage_error("--output would overwrite %s, which is an input", argv[optind]);
 	return status;
 }
 
@@ -176,16 +176,16 @@ static int shrink_scenario(struct shrink_command *command, const struct scenario
 
 	look_for_target(command, scenario, choice, seed);
 	if (!command->has_target) {
-		complain(scenario, command->rule ? "the run does not break this rule: there is nothing to shrink"
-						 : "the run holds: there is nothing to shrink");
+		complain(scenario, command->rule ? "the run does not violate this rule: there is nothing to shrink"
+						 : "the run passes: there is nothing to shrink");
 		return EXIT_FAILED;
 	}
 	if (!shrink_simulated(scenario, choice, seed, &command->target, &options, &shrunk)) {
-		complain(scenario, atomic_load(options.stop) ? "interrupted before the scenario became smaller"
+		complain(scenario, atomic_load(options.stop) ? "interrupted before the scenario was shrunk"
 							     : "the failing run cannot be written as a scenario");
 		return EXIT_FAILED;
 	}
-	fprintf(stderr, "%u node%s and %u step%s are left, of %u nodes and %u steps, after %llu runs%s\n",
+	fprintf(stderr, "shrunk to %u node%s and %u step%s from %u nodes and %u steps in %llu runs%s\n",
 		shrunk.set.scenarios[0].node_count, shrunk.set.scenarios[0].node_count == 1 ? "" : "s",
 		shrunk.set.scenarios[0].step_count, shrunk.set.scenarios[0].step_count == 1 ? "" : "s",
 		scenario->node_count, scenario->step_count, (unsigned long long)shrunk.tests,
@@ -217,17 +217,17 @@ static int shrink_by_real_runs(struct shrink_command *command, const struct scen
 	command->options.stop = interrupt_stops();
 	if (shrink_real(scenario, &command->options, command->rule ? check_rule_find(command->rule) : UINT32_MAX,
 			&shrunk)) {
-		fprintf(stderr, "%u step%s are left, of %u, after %u runs%s\n", shrunk.scenario.step_count,
+		fprintf(stderr, "shrunk to %u step%s from %u in %u runs%s\n", shrunk.scenario.step_count,
 			shrunk.scenario.step_count == 1 ? "" : "s", scenario->step_count, shrunk.runs,
 			atomic_load(command->options.stop) ? "; interrupted: a smaller one may exist" : "");
 		status = put_real(command->output, &shrunk);
 	} else if (atomic_load(command->options.stop)) {
-		status = search_error(scenario, "interrupted before the scenario became smaller");
+		status = search_error(scenario, "interrupted before the scenario was shrunk");
 	} else if (shrunk.error) {
 		status = search_error(scenario, shrunk.error);
 	} else {
-		complain(scenario, command->rule ? "the run does not break this rule: there is nothing to shrink"
-						 : "the run holds: there is nothing to shrink");
+		complain(scenario, command->rule ? "the run does not violate this rule: there is nothing to shrink"
+						 : "the run passes: there is nothing to shrink");
 		status = EXIT_FAILED;
 	}
 	shrunk_real_free(&shrunk);
@@ -260,7 +260,7 @@ int command_shrink(int argc, char **argv)
 	if (collection.mistakes)
 		status = EXIT_USAGE;
 	else if (collection.run_count != 1)
-		status = usage_error("shrink wants one scenario, and %s holds %u: choose one with --only NAME",
+		status = usage_error("shrink expects one scenario, but %s has %u: choose one with --only NAME",
 				     argv[optind], collection.run_count);
 	else
 		status = shrink_run(&command, &collection, argv + optind);

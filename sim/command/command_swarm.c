@@ -59,7 +59,7 @@ static int take_run(struct swarm_command *command, const struct option_given *gi
 {
 	if (!run_name_parse(given->text, &command->run))
 		return bad_value(given,
-				 "the number of a run, 0 to 1000000000000, or the name of one that goes on from "
+				 "the number of a run, 0 to 1000000000000, or the name of one that branches off from "
 				 "another, such as 24:3.9013");
 	command->options.count = 1;
 	command->options.first = run_number(&command->run);
@@ -135,35 +135,36 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (status)
 		return status;
 	if (optind + 1 < argc)
-		return usage_error("swarm wants at most one corosync.conf or scenario (*.yaml)");
+		return usage_error("swarm expects at most one corosync.conf or scenario (*.yaml)");
 	if (command->options.only && has_range)
-		return usage_error("swarm: --run is one run, --runs and --first are for many");
+		return usage_error("swarm: --run cannot be combined with --runs or --first");
 	command->path = argv[optind];
 	if (command->run.count > 1 && !command->programs.corosync &&
 	    command->run.parts[command->run.count - 2].until >= command->options.draw.events_max)
-		return usage_error("swarm --run: that run goes on after %u events, and --events %u is the end",
-				   command->run.parts[command->run.count - 2].until,
-				   command->options.draw.events_max);
+		return usage_error(
+			"swarm --run: that run branches off after %u events, but --events %u ends it before that",
+			command->run.parts[command->run.count - 2].until, command->options.draw.events_max);
 	if (command->path && command->nodes_given)
-		return usage_error("swarm --nodes is for random clusters, and %s has its own nodes", command->path);
+		return usage_error("swarm --nodes applies only to random clusters, and %s has its own nodes",
+				   command->path);
 	if (command->programs.corosync && command->nodes_given)
-		return usage_error("swarm --real does not work with --nodes: give a corosync.conf or a scenario for "
-				   "another cluster than three nodes");
+		return usage_error("swarm --real does not work with --nodes: for a cluster of other than three "
+				   "nodes, name a corosync.conf or a scenario");
 	if (command->versions && (!command->path || is_scenario_path(command->path)))
 		return usage_error("swarm --corosync needs a corosync.conf");
 	if (command->cib && (!command->path || is_scenario_path(command->path)))
 		return usage_error("swarm --cib needs the corosync.conf of its cluster");
 	if (command->findings_in && (command->options.only || has_range))
-		return usage_error("swarm --tell plays nothing: leave out --runs, --first and --run");
+		return usage_error("swarm --tell (--load) executes no runs: omit --runs, --first and --run");
 	if (command->learns && (command->options.only || command->findings_in))
-		return usage_error("swarm --learn is for many runs: leave out %s",
+		return usage_error("swarm --learn needs a range of runs: omit %s",
 				   command->options.only ? "--run" : "--tell");
 	if (command->findings_out && ((command->path && same_file(command->findings_out, command->path)) ||
 				      (command->cib && same_file(command->findings_out, command->cib))))
 		return usage_error("--findings would overwrite %s, which is an input", command->findings_out);
 	if (command->directory && (command->json || command->findings_out))
-		return usage_error(
-			"swarm --output is for findings that are told as text; JSON has their scenarios in it");
+		return usage_error("swarm --output works only with the text report: JSON includes the scenarios, and "
+				   "--findings writes no report");
 	return 0;
 }
 
@@ -338,7 +339,7 @@ static int search_cluster(struct swarm_command *command)
 	for (uint32_t i = 0; i < set.scenarios[0].node_count && !status; i++)
 		if (set.scenarios[0].nodes[i].later.line)
 			status = usage_error(
-				"swarm needs all nodes from the start, and node %u of %s comes with a reload",
+				"swarm needs all nodes from the start, and node %u of %s is added by a reload",
 				set.scenarios[0].nodes[i].nodeid, command->path);
 	if (!status)
 		status = cluster_file_starts(command->path, &set.scenarios[0]);

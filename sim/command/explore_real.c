@@ -24,8 +24,8 @@
 
 #define NEEDS_CHANGE "that needs a start, stop, resume, partition, heal or link after which a node is up"
 
-/* A node is cut off and returns, and another stops and returns. */
-static char *steps_for(const struct scenario *scenario)
+/* One node is isolated and rejoins; another one stops and restarts. */
+static char *default_steps(const struct scenario *scenario)
 {
 	uint32_t last = scenario->nodes[scenario->node_count - 1].nodeid;
 	size_t size;
@@ -49,7 +49,7 @@ static void show_progress(void *ctx, uint32_t step, uint32_t node, uint32_t pack
 	const struct scenario *scenario = ctx;
 	char number[STEP_NUMBER_MAX], id[NODE_ROOM];
 
-	printf("step %s (%s): node %s died after each of %u packets%s\n", step_number(scenario, step, number),
+	printf("step %s (%s): node %s was crashed after each of %u packets%s\n", step_number(scenario, step, number),
 	       verb_name(scenario->steps[step].verb), node_called(scenario, node, id), packets,
 	       packets >= PACKETS_MAX ? ", which is the limit: later ones were not tried" : "");
 	fflush(stdout);
@@ -64,14 +64,14 @@ static void write_scenario(const void *scenario, FILE *to)
 	absolute_scenario_free(&absolute);
 }
 
-static int write_story(const struct explore_real *command, const struct packet_finding *finding)
+static int save_scenario(const struct explore_real *command, const struct packet_finding *finding)
 {
-	char name[128], *text = print_to_string(write_scenario, finding->story), *path;
+	char name[128], *text = print_to_string(write_scenario, finding->scenario), *path;
 	int status;
 
 	(void)snprintf(name, sizeof name, "found-%s-%u-%u-%u", check_rules[finding->verdict.rule].id, finding->step,
 		       finding->node + 1, finding->first);
-	path = finding_file_path(command->folder, name, text);
+	path = finding_file_path(command->directory, name, text);
 	status = finding_file_write(path, text);
 	if (status == 0) {
 		fputs("  ", stdout);
@@ -83,27 +83,27 @@ static int write_story(const struct explore_real *command, const struct packet_f
 	return status;
 }
 
-static int tell_finding(const struct explore_real *command, const struct scenario *scenario,
-			const struct packet_finding *finding, bool is_first)
+static int print_finding(const struct explore_real *command, const struct scenario *scenario,
+			 const struct packet_finding *finding, bool is_first)
 {
 	struct verdict_words words = verdict_words(scenario, &finding->verdict);
 	char number[STEP_NUMBER_MAX], id[NODE_ROOM];
 
-	printf("\nFOUND %s: node %s dies after packet %u", check_rules[finding->verdict.rule].id,
+	printf("\nFOUND %s: node %s crashes after packet %u", check_rules[finding->verdict.rule].id,
 	       node_called(scenario, finding->node, id), finding->first);
 	if (finding->last > finding->first)
 		printf(" to %u", finding->last);
 	printf(" of step %s (%s)\n  expected  %s\n  got       %s\n", step_number(scenario, finding->step, number),
 	       verb_name(scenario->steps[finding->step].verb), words.expected, words.came);
 	verdict_words_free(&words);
-	if (command->folder)
-		return write_story(command, finding);
+	if (command->directory)
+		return save_scenario(command, finding);
 	if (!is_first)
 		return 0;
-	fputs("This scenario shows it, with votesim run", stdout);
+	fputs("This scenario reproduces it with votesim run", stdout);
 	print_run_options(stdout, scenario, command->programs);
 	puts(":\n");
-	write_scenario(finding->story, stdout);
+	write_scenario(finding->scenario, stdout);
 	return 0;
 }
 
@@ -117,8 +117,8 @@ static void print_summary(const struct packet_search *search)
 	if (search->interrupted)
 		puts("INCOMPLETE: the search was interrupted.");
 	if (search->error_count)
-		printf("INCOMPLETE: %u run%s did not end, and later packets were not tried.\n", search->error_count,
-		       search->error_count == 1 ? "" : "s");
+		printf("INCOMPLETE: %u run%s did not finish, and later packets were not tried.\n",
+		       search->error_count, search->error_count == 1 ? "" : "s");
 	for (uint32_t i = 0; i < search->error_count; i++) {
 		const struct packet_error *error = &search->errors[i];
 
@@ -141,10 +141,10 @@ static int report_search(const struct explore_real *command, const struct packet
 	if (!search->runs && !search->error_count && !search->interrupted)
 		return search_error(scenario, command->step ? "nothing to explore in this step: " NEEDS_CHANGE
 							    : "nothing to explore: " NEEDS_CHANGE);
-	if (search->finding_count && command->folder)
-		status = output_folder(command->folder);
+	if (search->finding_count && command->directory)
+		status = output_folder(command->directory);
 	for (uint32_t i = 0; i < search->finding_count && status == 0; i++)
-		status = tell_finding(command, scenario, &search->findings[i], i == 0);
+		status = print_finding(command, scenario, &search->findings[i], i == 0);
 	if (status)
 		return status;
 	print_summary(search);
@@ -176,7 +176,7 @@ static int search_packets(const struct explore_real *command, const struct scena
 
 	if (!command->programs->live.programs_allowed && (scenario->program_count || scenario->pacemaker))
 		return usage_error(
-			"explore: %s starts programs on your machine: read it, then allow that with --programs",
+			"explore: %s starts programs on this host: review it, then allow them with --programs",
 			command->path);
 	if (check_users(&scenario, 1) != 0)
 		return EXIT_USAGE;
@@ -203,7 +203,7 @@ int explore_real(const struct explore_real *command, struct scenario *scenario)
 		status = real_corosync_use(scenario, command->programs->corosync);
 		return status ? status : search_packets(command, scenario);
 	}
-	steps = steps_for(scenario);
+	steps = default_steps(scenario);
 	status = real_corosync_scenario(command->path, steps, &set);
 	free(steps);
 	if (status)

@@ -1,4 +1,4 @@
-/* votesim explore --real: what becomes of a cluster of real daemons whose nodes die in the midst of a change. */
+/* votesim explore --real: crashes nodes with real daemons in the middle of membership changes. */
 #ifndef SIM_COMMAND_EXPLORE_REAL_H
 #define SIM_COMMAND_EXPLORE_REAL_H
 
@@ -8,10 +8,10 @@
 #include "sim/scenario/scenario.h"
 
 struct explore_real {
-	const char *path;                       /* a scenario, or a corosync.conf, which gets a story of its own */
+	const char *path; /* a scenario, or a corosync.conf, for which default steps are generated */
 	const struct program_options *programs; /* with the build of corosync */
-	const char *folder;                     /* for a scenario of each finding; NULL: the first is printed */
-	const char *step;                       /* its number: search there only; NULL: everywhere */
+	const char *directory;                  /* receives a scenario for each finding; NULL: the first is printed */
+	const char *step;                       /* the number of the only step to search; NULL: all steps */
 	uint32_t jobs;
 };
 

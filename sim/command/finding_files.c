@@ -77,7 +77,8 @@ char *finding_file_path(const char *directory, const char *name, const char *tex
 		if (number == 1) {
 			fputs("votesim: warning: ", stderr);
 			put_printable(stderr, path);
-			fputs(" was changed or is not votesim's: it stays, and the new file gets another name\n",
+			fputs(" was changed or was not written by votesim: it is kept, and the new file gets another "
+			      "name\n",
 			      stderr);
 		}
 		free(path);

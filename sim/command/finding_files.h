@@ -1,14 +1,14 @@
 /*
- * Files that a search writes into a directory of the user's, under names that the user has not chosen. They replace
- * only a file that votesim wrote and nobody has changed since, or one with the same content. votesim knows its files by
- * an extended attribute with their digest; where that is lost, as in a copy, they count as the user's.
+ * Files that a search writes into the user's directory, under names that the user has not chosen. They replace only a
+ * file with the same content, or one that votesim wrote and that is unchanged. votesim recognizes its files by an
+ * extended attribute with their digest; where that is lost, as in a copy, they count as the user's.
  */
 #ifndef SIM_COMMAND_FINDING_FILES_H
 #define SIM_COMMAND_FINDING_FILES_H
 
 #include <stdbool.h>
 
-/* Would writing `text` to this path destroy something of the user's? */
+/* Would writing `text` to this path destroy the user's data? */
 bool finding_file_conflicts(const char *path, const char *text);
 /* DIRECTORY/NAME.yaml, or NAME-2.yaml and so on after a conflict, with a warning. A '/' in the name becomes '_'. To be
  * freed. */

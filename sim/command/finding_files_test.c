@@ -1,4 +1,4 @@
-/* Names of findings have names of nodes and resources in them, which are the user's text. */
+/* The name of a finding can contain names of nodes and resources, which are user input. */
 #include "sim/command/finding_files.h"
 
 #include <setjmp.h>
@@ -10,7 +10,7 @@
 
 #include "sim/command/commands.h"
 
-/* Instead of main.c's: nothing is written here. */
+/* Replaces the function in main.c: nothing is written here. */
 int cannot_write(const char *path)
 {
 	fail_msg("cannot write %s", path);

@@ -87,7 +87,7 @@ void warn_about_programs(const struct scenario *scenario)
 		return;
 	fputs("votesim: warning: ", stderr);
 	put_printable(stderr, scenario->path);
-	fputs(": its programs are not started, and the result says nothing about them: votesim swarm --programs "
+	fputs(": its programs are not started, so the result does not cover them; votesim swarm --programs "
 	      "tests them\n",
 	      stderr);
 }

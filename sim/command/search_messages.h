@@ -1,14 +1,14 @@
-/* What the searches print alike. */
+/* Output that swarm, explore and shrink share. */
 #ifndef SIM_COMMAND_SEARCH_MESSAGES_H
 #define SIM_COMMAND_SEARCH_MESSAGES_H
 
 #include "sim/command/program_options.h"
 
-/* "votesim: PATH: REASON" on stderr, in one line; EXIT_USAGE. */
+/* Prints "votesim: PATH: REASON" on stderr, in one line. Returns EXIT_USAGE. */
 int search_error(const struct scenario *scenario, const char *reason);
-/* The options that a command needs to run this scenario as the search did, each after a blank. */
+/* Prints the options that are needed to run this scenario as the search did, each after a space. */
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs);
-/* What `put` writes, as a text to be freed. */
+/* Returns what `print` writes, as a string to be freed. */
 char *print_to_string(void (*print)(const void *ctx, FILE *to), const void *ctx);
 /* Saves what `print` writes as DIRECTORY/NAME.yaml, and prints how to run it: "votesim ", `command` (such as "run "), and
  * the path. 0, or EXIT_USAGE after a message. */
@@ -18,10 +18,12 @@ int save_finding(const char *directory, const char *name, const char *command,
 int require_votequorum(const struct scenario *scenario);
 /* For commands that use only the simulated cluster of a scenario: a warning if it has programs or Pacemaker. */
 void warn_about_programs(const struct scenario *scenario);
-/* A line for each limit of what runs around this baseline check: its warnings, parts of its CIB that are not
- * simulated, and what the machine does not allow. To be freed. */
+/*
+ * One line for each limitation of the runs that are based on this baseline: its warnings, the parts of its CIB that
+ * are not simulated, and what the host does not allow. To be freed.
+ */
 char *baseline_warnings(const struct run_result *baseline);
-/* Those lines, on standard output. */
+/* Prints those lines on standard output. */
 void print_warnings(const char *warnings);
 
 #endif

@@ -38,7 +38,7 @@ static void write_file_digest(const char *path, FILE *to)
 	fprintf(to, "%" PRIx64 "\n", digest);
 }
 
-/* In a source tree the program is a script of libtool, and the binary is in .libs beside it. */
+/* In a source tree the program is a libtool wrapper script, and the binary is in .libs next to it. */
 static void write_build(const char *program, FILE *to)
 {
 	const char *slash = strrchr(program, '/');

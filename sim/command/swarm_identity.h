@@ -1,7 +1,7 @@
 /*
- * What decides the result of a run of votesim swarm, as a digest. A file of findings has it: the same run numbers mean
- * other runs with another seed, configuration or build of corosync. Paths are no part of it, since a campaign's workers
- * keep their files elsewhere.
+ * A digest of everything that determines the runs of votesim swarm. A findings file stores it, because the same run
+ * numbers mean different runs with another seed, configuration or build of corosync. Paths are excluded, since a
+ * campaign's workers keep their files elsewhere.
  */
 #ifndef SIM_COMMAND_SWARM_IDENTITY_H
 #define SIM_COMMAND_SWARM_IDENTITY_H

@@ -22,7 +22,7 @@
 #define ERRORS_PRINTED 5u
 #define OTHER_SEARCH "the seed, an option, an input file or the build of corosync differs"
 
-/* ---- files of findings ---- */
+/* ---- findings files ---- */
 
 static int read_any_findings(const char *path, struct swarm *swarm)
 {
@@ -40,12 +40,13 @@ static int read_any_findings(const char *path, struct swarm *swarm)
 		return 0;
 	swarm_free(swarm);
 	if (is_mixed)
-		return usage_error(
-			"%s:%u: the findings from here on are of another search than those before: " OTHER_SEARCH,
-			path, line);
-	return usage_error("%s:%u: these are no whole findings of this version of votesim: let it play the runs anew "
-			   "(swarm --findings)",
-			   path, line);
+		return usage_error("%s:%u: the findings from this line on belong to a different search than the "
+				   "earlier ones: " OTHER_SEARCH,
+				   path, line);
+	return usage_error(
+		"%s:%u: the findings are truncated, damaged or from another version of votesim: repeat the runs "
+		"(swarm --findings)",
+		path, line);
 }
 
 int swarm_read_findings(const char *path, uint64_t identity, struct swarm *swarm)
@@ -55,8 +56,8 @@ int swarm_read_findings(const char *path, uint64_t identity, struct swarm *swarm
 	if (status || swarm->identity == identity)
 		return status;
 	swarm_free(swarm);
-	return usage_error("%s has the findings of another search: " OTHER_SEARCH
-			   "; give the same as with --findings, or run the search again",
+	return usage_error("%s has the findings of a different search: " OTHER_SEARCH
+			   "; use the same ones as with --findings, or run the search again",
 			   path);
 }
 
@@ -82,7 +83,7 @@ int swarm_merge_findings(const char *from, const char *to)
 	return status;
 }
 
-/* ---- runs that are missing ---- */
+/* ---- missing runs ---- */
 
 static uint64_t count_missing(const struct swarm *swarm, uint64_t *first)
 {
@@ -221,7 +222,7 @@ static void write_totals(struct json *json, const struct swarm *swarm)
 {
 	json_number(json, "runs", swarm->runs);
 	write_missing(json, swarm);
-	if (swarm->totals.events) { /* of simulated clusters */
+	if (swarm->totals.events) { /* only simulated clusters have these */
 		json_number(json, "events", swarm->totals.events);
 		json_number(json, "callbacks", swarm->totals.callbacks);
 		json_open(json, "rules", '[');

@@ -582,7 +582,7 @@ def test_interleavings_keep_to_the_memory_they_are_given(program, tmp_path):
     command = [program, "explore", "two.yaml", "--depth", "2", "--interleavings=10000000", "--memory", "64", "--stats", "stats"]
     run = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
     assert json.loads((tmp_path / "stats").read_text())["peak_bytes"] < 64 << 20
-    assert re.search(r"at least \d+ were left out; raise the limit with --memory\)", run.stdout)
+    assert re.search(r"at least \d+ were skipped; raise the limit with --memory\)", run.stdout)
 
 
 @pytest.mark.parametrize("command", ["run", "check", "explore", "explain"])

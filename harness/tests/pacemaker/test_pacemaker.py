@@ -118,7 +118,7 @@ def test_a_service_that_does_not_come_back_is_found(program, tmp_path):
     (tmp_path / "cib.xml").write_text(STAYS_OFF)
     (tmp_path / "corosync.conf").write_text(conf(2, names=True, two_node=1))
     done = votesim(program, "swarm", "--cib", "cib.xml", "--runs", "3", "--output", "found", "corosync.conf", cwd=tmp_path, timeout=300)
-    assert "1. database does not come back: it runs on no node once all failures have ended\n" in done.stdout, done.stdout + done.stderr
+    assert "1. database does not recover: it runs on no node after all faults have ended\n" in done.stdout, done.stdout + done.stderr
     shown = votesim(program, "run", "--programs", "found/finding-1.yaml", cwd=tmp_path, timeout=300)
     assert shown.returncode == 1 and "and is not back\n" in shown.stderr
 

@@ -123,7 +123,7 @@ def test_failures_around_a_story_find_the_agent_that_gives_up(program, tmp_path)
     scenario.write_text(GIVES_UP)
     found = votesim(program, "swarm", "--programs", "--runs", "12", "-j", "2", "--output", str(tmp_path / "found"), str(scenario), timeout=300)
     assert found.returncode == 1, found.stdout + found.stderr
-    assert "agent ends with exit status 7" in found.stdout
+    assert "agent exits with status 7" in found.stdout
     again = re.search(r"votesim (run --programs \S+)", found.stdout)
     assert again
     with open(again[1].split()[-1], encoding="utf-8") as file:
@@ -149,7 +149,7 @@ steps:
     refused = votesim(program, "shrink", "given.yaml", cwd=tmp_path)
     assert refused.returncode == 2 and refused.stderr.startswith("given.yaml:4:3: this scenario starts programs on your machine")
     done = votesim(program, "shrink", "--programs", "given.yaml", cwd=tmp_path)
-    assert done.returncode == 0 and done.stderr.startswith("2 steps are left, of 5, after "), done.stderr
+    assert done.returncode == 0 and done.stderr.startswith("shrunk to 2 steps from 5 in "), done.stderr
     assert "  - start: all\n  - {run: asks, expect: " in done.stdout
 
 

@@ -350,7 +350,7 @@ steps:
 def test_the_search_after_each_packet_ends_with_a_count(program, tmp_path):
     (tmp_path / "s.yaml").write_text(ONE_OF_TWO, encoding="utf-8")
     done = votesim(program, "explore", "--real", "--step", "0", "-j", "2", "s.yaml", cwd=tmp_path)
-    packets, runs = re.fullmatch(r"step 0 \(start\): node 1 died after each of (\d+) packets\n\n(\d+) runs, 0 findings\n", done.stdout).groups()
+    packets, runs = re.fullmatch(r"step 0 \(start\): node 1 was crashed after each of (\d+) packets\n\n(\d+) runs, 0 findings\n", done.stdout).groups()
     assert done.returncode == 0 and packets == runs and int(runs) > 5
 
 

@@ -367,7 +367,7 @@ def test_what_asks_for_it_is_told_wherever_a_breach_is(program, tmp_path):
     run = votesim(program, "run", "s.yaml", cwd=tmp_path)
     assert run.returncode == 0 and "hazard H13: expected_votes is less than the votes of the nodes" in words(run.stdout)
     page = explore(program, tmp_path, conf(3, two_node=1), "--format", "list", "--depth", "1")
-    assert page.returncode == 0 and "1. hazard H14, which a setting asks for, broken rule: " in page.stdout
+    assert page.returncode == 0 and "1. hazard H14 (caused by a setting), violated rule: " in page.stdout
     assert "   what to do: Remove two_node: 1 (line 21).\n" in page.stdout
 
 

@@ -1,4 +1,4 @@
-"""Exit status 0 of a search means that all of it was run and checked: with real daemons, programs and Pacemaker."""
+"""Exit status 0 means that the whole search was run and checked, also with real daemons, programs and Pacemaker."""
 
 import contextlib
 import json
@@ -58,7 +58,7 @@ def test_a_node_whose_daemon_never_starts_is_an_error(program, tmp_path, command
 
 @pytest.mark.parametrize("scenario, words", [
     (with_program("/no/such/service"), "the program service of line 4 did not start: exit status 127"),
-    (with_program("echo 'no licence' >&2; exit 3"), "did not start: exit status 3, after: no licence"),
+    (with_program("echo 'no licence' >&2; exit 3"), "did not start: exit status 3, last output: no licence"),
     (with_program("sleep 60", "  - wait: 1s\n"), "no program was started"),
     (with_program("sleep 60", "  - run: service\n    after: 10s\n"), "no fault can be injected"),
 ], ids=["missing", "exits", "never run", "no step"])
@@ -125,7 +125,7 @@ def test_findings_of_another_build_are_refused(program, tmp_path):
     assert votesim(program, *search, "--tell", "found", cwd=tmp_path).stdout.startswith("1 run ")
     script(tmp_path / "build", f'# rebuilt\nexec {COROSYNC} "$@"')
     done = votesim(program, *search, "--tell", "found", cwd=tmp_path)
-    assert done.returncode == 2 and "findings of another search" in done.stderr
+    assert done.returncode == 2 and "findings of a different search" in done.stderr
 
 
 def test_json_states_the_steps_of_its_scenario_and_not_that_it_is_the_smallest(program, tmp_path):
@@ -195,7 +195,7 @@ SPINS_AFTER_A_FAULT = with_program(f"while corosync-quorumtool -s >/dev/null; do
     ("swarm --programs", with_program(SPIN), "INCOMPLETE: 100 runs were not executed"),
     ("explore --real --programs --share .", with_program(SPIN), "INCOMPLETE: the search was interrupted"),
     (f"run --programs --real --against={COROSYNC}", with_program(SPIN), "INCOMPLETE: 1 of 1 runs were not compared"),
-    ("shrink --programs", with_program(SPIN), "interrupted before the scenario became smaller"),
+    ("shrink --programs", with_program(SPIN), "interrupted before the scenario was shrunk"),
 ], ids=["swarm", "swarm's baseline", "explore", "against", "shrink"])
 def test_sigterm_ends_a_search_whose_run_never_ends(program, tmp_path, command, scenario, words):
     (tmp_path / "s.yaml").write_text(scenario)
@@ -250,7 +250,7 @@ def test_a_lost_run_of_services_is_an_error_and_saving_keeps_the_inputs(program,
         os.kill(with_pacemaker(process)[0], signal.SIGKILL)
         out, err = process.communicate(timeout=300)
     assert process.returncode == 2 and "INCOMPLETE: 1 run could not be executed" in out and "DOES NOT" not in out, out + err
-    assert "./cib.xml was changed or is not votesim's" in err and (services / "cib.xml").read_text() == before
+    assert "./cib.xml was changed or was not written by votesim" in err and (services / "cib.xml").read_text() == before
 
 
 @pytest.mark.needs("Pacemaker")

@@ -1,4 +1,4 @@
-"""Searches of simulated clusters: what they read back is of the same search, and what they write replaces nothing of the user's."""
+"""Files of simulated searches: findings are read back only into the same search, and output never replaces the user's files."""
 
 import json
 import os
@@ -21,7 +21,7 @@ def test_findings_of_another_search_are_refused(program, tmp_path, option, other
     (tmp_path / "other.conf").write_text(conf(3, wait_for_all=1))
     assert votesim(program, *SWARM, "--findings", "found", "c.conf", cwd=tmp_path).returncode == 0
     done = votesim(program, "swarm", f"{option}=found", *other, cwd=tmp_path)
-    assert (done.returncode, done.stdout) == (2, "") and "found has the findings of another search" in done.stderr
+    assert (done.returncode, done.stdout) == (2, "") and "found has the findings of a different search" in done.stderr
 
 
 def test_findings_do_not_depend_on_the_path_of_the_input(program, tmp_path):
@@ -37,7 +37,7 @@ def test_findings_of_two_searches_are_not_joined(program, tmp_path):
         votesim(program, *SWARM, "--seed", seed, "--findings", seed, cwd=tmp_path)
     (tmp_path / "both").write_text((tmp_path / "1").read_text() + (tmp_path / "2").read_text())
     done = votesim(program, "swarm", "--tell", "both", "--findings", "joined", cwd=tmp_path)
-    assert done.returncode == 2 and "of another search than those before" in done.stderr and not (tmp_path / "joined").exists()
+    assert done.returncode == 2 and "to a different search than the earlier ones" in done.stderr and not (tmp_path / "joined").exists()
 
 
 def test_an_interrupted_search_is_marked_as_incomplete(program, tmp_path):

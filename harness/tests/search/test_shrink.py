@@ -1,4 +1,4 @@
-"""votesim shrink as people call it on scenarios of their own: what is left is the same story, in fewer words."""
+"""votesim shrink on hand-written scenarios: the result is smaller, and fails for the same reason."""
 
 import json
 import re
@@ -7,8 +7,8 @@ import pytest
 
 from harness.support import votesim
 
-# What fails, and what of it makes the story: the smaller scenario has that, too.
-STORIES = {
+# Failing scenarios, each with the parts that the shrunk scenario must still contain.
+SCENARIOS = {
     "never-started": ("""
 cluster: {nodes: 3, quorum: {wait_for_all: 1}}
 steps:
@@ -84,31 +84,31 @@ steps:
 
 
 def failure(program, path):
-    """What was expected and what was got first, but for numbers that each step changes."""
-    told = votesim(program, "run", str(path))
-    assert told.returncode == 1, told.stdout + told.stderr
-    found = re.search(r"^  expected .*?(?=^  (where|rule) )", told.stdout + told.stderr, re.MULTILINE | re.DOTALL)
+    """The expected and observed text of the first failure, without the numbers that depend on earlier steps."""
+    run = votesim(program, "run", str(path))
+    assert run.returncode == 1, run.stdout + run.stderr
+    found = re.search(r"^  expected .*?(?=^  (where|rule) )", run.stdout + run.stderr, re.MULTILINE | re.DOTALL)
     return re.sub(r"(ring|context|step) [\d.]+", r"\1", found[0])
 
 
-@pytest.mark.parametrize("name", STORIES)
-def test_what_is_left_fails_for_the_same_reason(name, program, tmp_path):
-    text, kept = STORIES[name]
-    given, left = tmp_path / "given.yaml", tmp_path / "left.yaml"
-    given.write_text(f"scenario: {name}{text}", encoding="utf-8")
-    done = votesim(program, "shrink", str(given), "-o", str(left))
+@pytest.mark.parametrize("name", SCENARIOS)
+def test_the_shrunk_scenario_fails_for_the_same_reason(name, program, tmp_path):
+    text, essential = SCENARIOS[name]
+    original, shrunk = tmp_path / "given.yaml", tmp_path / "left.yaml"
+    original.write_text(f"scenario: {name}{text}", encoding="utf-8")
+    done = votesim(program, "shrink", str(original), "-o", str(shrunk))
     assert done.returncode == 0, done.stderr
-    story = re.sub(r"^ *#.*\n", "", left.read_text(encoding="utf-8"), flags=re.MULTILINE)
-    assert failure(program, left) == failure(program, given), story
-    assert not [words for words in kept if words not in story], story
-    steps = [len(json.loads(votesim(program, "check", "--json", str(path)).stdout)["steps"]) for path in (left, given)]
+    shrunk_text = re.sub(r"^ *#.*\n", "", shrunk.read_text(encoding="utf-8"), flags=re.MULTILINE)
+    assert failure(program, shrunk) == failure(program, original), shrunk_text
+    assert not [words for words in essential if words not in shrunk_text], shrunk_text
+    steps = [len(json.loads(votesim(program, "check", "--json", str(path)).stdout)["steps"]) for path in (shrunk, original)]
     assert steps[0] <= steps[1]
 
 
-def test_what_cannot_be_written_is_shown(program, tmp_path):
-    given = tmp_path / "given.yaml"
-    given.write_text(f"scenario: s{STORIES['members'][0]}", encoding="utf-8")
-    shown = votesim(program, "shrink", str(given))
-    lost = votesim(program, "shrink", str(given), "-o", str(tmp_path / "no" / "where.yaml"))
+def test_a_result_that_cannot_be_written_is_printed(program, tmp_path):
+    original = tmp_path / "given.yaml"
+    original.write_text(f"scenario: s{STORIES['members'][0]}", encoding="utf-8")
+    shown = votesim(program, "shrink", str(original))
+    lost = votesim(program, "shrink", str(original), "-o", str(tmp_path / "no" / "where.yaml"))
     assert (lost.returncode, lost.stdout) == (2, shown.stdout)
     assert lost.stderr.count("cannot write") == 1

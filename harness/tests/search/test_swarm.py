@@ -120,11 +120,11 @@ def test_a_search_that_learns_goes_on_and_its_runs_have_names(program, tmp_path)
 
 
 @pytest.mark.parametrize("arguments, words", [
-    (["--run", "1.x"], "--run expects the number of a run, 0 to 1000000000000, or the name of one that goes on from another, such as 24:3.9013, not '1.x'"),
-    (["--run", "1:8.2"], "swarm --run: that run goes on after 8 events, and --events 8 is the end"),
-    (["--learn", "--run", "3"], "swarm --learn is for many runs: leave out --run"),
-    (["--learn", "--first", "500"], "swarm --learn --first 500 needs the findings of the runs before: --learn=FILE"),
-    (["--learn=few", "--first", "500"], "swarm --learn: few has the findings of 10 runs, and those before run 500 are needed"),
+    (["--run", "1.x"], "--run expects the number of a run, 0 to 1000000000000, or the name of one that branches off from another, such as 24:3.9013, not '1.x'"),
+    (["--run", "1:8.2"], "swarm --run: that run branches off after 8 events, but --events 8 ends it before that"),
+    (["--learn", "--run", "3"], "swarm --learn needs a range of runs: omit --run"),
+    (["--learn", "--first", "500"], "swarm --learn --first 500 needs the findings of the earlier runs: use --learn=FILE"),
+    (["--learn=few", "--first", "500"], "swarm --learn: few has the findings of 10 runs, but all runs before run 500 are needed"),
     (["--learn=missing"], "cannot read missing: no such file"),
 ])
 def test_what_cannot_be_learned_is_told(program, tmp_path, arguments, words):
@@ -160,7 +160,7 @@ def test_each_cause_of_a_split_brain_is_told(program, tmp_path, quorum, causes, 
     """What the cluster does by itself, and behind it what only a path cut in one direction brings. With knet no path fails in one direction only."""
     (tmp_path / "corosync.conf").write_text(conf(4, **quorum).replace("totem {", f"totem {{\n    transport: {transport}", 1))
     result = votesim(program, "swarm", "corosync.conf", "--no-administrator", "--runs", "1000", "--output", "found", cwd=tmp_path)
-    split = re.findall(r"^\d+\. DEFECT, broken rule: At most one component .*\n   with (.*); \d+ runs?\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M)
+    split = re.findall(r"^\d+\. DEFECT, violated rule: At most one component .*\n   with (.*); \d+ runs?\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M)
     assert [cause for cause, _ in split] == causes + behind
     assert ["link:" in (tmp_path / path).read_text() for _, path in split] == [False] * len(causes) + [True] * len(behind)
 
@@ -207,7 +207,7 @@ def test_what_explore_writes_tells_its_story_and_shrinks_to_it(program, tmp_path
     for name, rule in (("found-1-I2.yaml", "I2"), ("found-2-I1.yaml", "I1")):
         text = (tmp_path / "found" / name).read_text()
         assert "    # 2 (10.0.0.2) 3 (10.0.0.3) 4 (10.0.0.4): QUORATE, 3 of 4 expected votes, quorum 3\n" in text
-        assert "auto_tie_breaker: node 2, the lowest when its votes last sufficed, is here\n" in text and f"    # ^ {rule}: " in text
+        assert "auto_tie_breaker: node 2, the lowest when the votes last sufficed, is in this partition\n" in text and f"    # ^ {rule}: " in text
         assert f"\n# rule      {rule}\n" in votesim(program, "shrink", f"found/{name}", cwd=tmp_path).stdout
     assert "\n# rule      I2\n" in votesim(program, "shrink", "found/found-2-I1.yaml", "--rule", "I2", cwd=tmp_path).stdout
     # a hazard is named in the scenario and in its file
@@ -224,17 +224,17 @@ def test_shrink_keeps_a_tie(program, tmp_path):
     """One node less is no tie, two are, one of each side; and half of eight at once."""
     (tmp_path / "eight.yaml").write_text(EIGHT)
     result = votesim(program, "shrink", "eight.yaml", "--rule", "I1", cwd=tmp_path)
-    assert result.stderr.startswith("4 nodes and 3 steps are left, of 8 nodes and 3 steps")
+    assert result.stderr.startswith("shrunk to 4 nodes and 3 steps from 8 nodes and 3 steps")
     (tmp_path / "sides.yaml").write_text(EIGHT.replace("[1, 3, 5, 7], [2, 4, 6, 8]", "[1, 6, 7, 8], [2, 3, 4, 5]"))
     result = votesim(program, "shrink", "sides.yaml", "--rule", "I1", cwd=tmp_path)
-    assert result.stderr.startswith("4 nodes and 3 steps are left, of 8 nodes and 3 steps")
+    assert result.stderr.startswith("shrunk to 4 nodes and 3 steps from 8 nodes and 3 steps")
 
 
 def test_shrink_writes_what_is_left(program, tmp_path):
     (tmp_path / "large.yaml").write_text(LARGE)
     result = votesim(program, "shrink", "large.yaml", "--rule", "I1", "-o", "small.yaml", cwd=tmp_path)
     assert result.returncode == 0 and result.stdout == ""
-    assert result.stderr.startswith("4 nodes and 3 steps are left, of 4 nodes and 9 steps")
+    assert result.stderr.startswith("shrunk to 4 nodes and 3 steps from 4 nodes and 9 steps")
     text = (tmp_path / "small.yaml").read_text()
     steps = [line for line in text.splitlines() if line.startswith("  - ")]
     assert steps == ["  - start: all", "  - partition: [[1], [2, 3, 4]]", "  - partition: [[1, 3], [2, 4]]"]
@@ -250,10 +250,10 @@ def test_shrink_writes_what_is_left(program, tmp_path):
     (["swarm", "--nodes", "33"], "--nodes expects N or A..B, 1 to 32, not '33'"),
     (["swarm", "--nodes", "3", "corosync.conf"], "corosync.conf has its own nodes"),
     (["swarm", "none.conf"], "none.conf: "),
-    (["swarm", "a", "b"], "swarm wants at most one corosync.conf"),
+    (["swarm", "a", "b"], "swarm expects at most one corosync.conf"),
     (["swarm", "--run", "5", "--first", "3"], "--run is one run, --runs and --first are for many"),
     (["swarm", "--runs", "5", "--run", "3"], "--run is one run, --runs and --first are for many"),
-    (["shrink"], "shrink wants one scenario file"),
+    (["shrink"], "shrink expects one scenario file"),
     (["shrink", "--rule", "I99", "large.yaml"], "no rule has the id 'I99'"),
     (["shrink", "none.yaml"], "none.yaml"),
 ])
@@ -269,4 +269,4 @@ def test_what_holds_is_not_shrunk(program, tmp_path):
     (tmp_path / "large.yaml").write_text(LARGE.replace("auto_tie_breaker: 1, ", ""))
     result = votesim(program, "shrink", "large.yaml", cwd=tmp_path)
     assert result.returncode == 1 and result.stdout == ""
-    assert "large.yaml: large: the run holds: there is nothing to shrink" in result.stderr
+    assert "large.yaml: large: the run passes: there is nothing to shrink" in result.stderr

@@ -1,4 +1,4 @@
-"""votesim campaign: very many runs of votesim swarm, on as many machines as there are. The C command starts this program.
+"""votesim campaign: distributes runs of votesim swarm over cores or machines. The C command starts this program.
 
 usage: campaign.py --program=VOTESIM --called=NAME [--input=FILE]... [--runs=N] [--for=SECONDS] [--scheduler=ADDRESS]
                    [--output=DIR] [--jobs=N] [--cib=FILE] -- OPTIONS OF VOTESIM SWARM
@@ -16,17 +16,17 @@ import time
 from dataclasses import replace
 from typing import Any
 
-import clusters
+import multi_file
 import report
 from generations import Generations
-from hand_out import Expected, Goal, HandOut, search_identity
-from inputs import Changed, Inputs
-from interrupts import Stopped
-from kept import Kept, State
-from machines import Machines, Scheduler, ThisMachine
-from ranges import NO_END, gaps
+from dispatcher import Expected, Limits, Dispatcher, search_identity
+from inputs import InputChanged, Inputs
+from interrupts import StopSignal
+from progress import Progress, State
+from pools import WorkerPool, DaskPool, LocalPool
+from ranges import UNLIMITED_RUNS, gaps
 from report import ERROR, FAILED, PASSED
-from terminal import Refused, StatusLine, count, say, warn, write
+from terminal import CampaignError, StatusLine, count, print_line, warn, write
 from votesim_shard import Finished, Job, Scratch, one_line
 
 SHRINK_SECONDS = 2.0, 4.0  # after a signal: until shrinking is asked to end, and until it is killed
@@ -34,69 +34,69 @@ PATH_OPTIONS = "--real=", "--share="
 
 
 class SwarmFailed(Exception):
-    """Its own message has been printed."""
+    """votesim swarm failed, and its message has been printed."""
 
     def __init__(self, status: int) -> None:
         self.status = status
 
 
 class Campaign:
-    """Of one file, or of random clusters."""
+    """The campaign of one input file, or of random clusters."""
 
-    def __init__(self, options: argparse.Namespace, stopped: Stopped) -> None:
+    def __init__(self, options: argparse.Namespace, stopped: StopSignal) -> None:
         self.options, self.stopped = options, stopped
         self.line = StatusLine(f"{options.input}: " if len(options.inputs) > 1 else "")
         self.file = ["--", options.input] if options.input else []
         with Scratch() as scratch:
             self.version = self._votesim(scratch, "--version").stdout.strip()
-            description = json.loads(self._votesim(scratch, "campaign", "--describe-inputs", *options.searched, *self.file).stdout)
+            description = json.loads(self._votesim(scratch, "campaign", "--describe-inputs", *options.swarm_arguments, *self.file).stdout)
         self.inputs = Inputs(options.input, options.cib, description, options.top)
 
     def _votesim(self, scratch: Scratch, *arguments: str) -> Finished:
-        """A command that must succeed; its errors are the campaign's."""
+        """Runs a command that must succeed; its errors are reported as the campaign's."""
         done = scratch.run([self.options.called, *arguments], lambda: signal.SIGKILL if self.stopped() else 0, executable=self.options.program)
         if done.status == PASSED:
             return done
         if done.status not in (FAILED, ERROR) or not done.stderr:
-            raise Refused(f"{self.line.prefix}the trial run failed: {done.reason()}")
+            raise CampaignError(f"{self.line.prefix}the trial run failed: {done.reason()}")
         write(sys.stderr, as_campaign(done.stderr))
         raise SwarmFailed(done.status)
 
     def prepare(self) -> None:
-        """A trial run shows what is wrong with the file, an option or the build, before anything is written."""
+        """A trial run detects a bad file, option or build before anything is written."""
         options = self.options
-        self.job = self.inputs.copy(options.swarm) if options.scheduler else Job(tuple(options.searched), options.input)
+        self.job = self.inputs.copy(options.swarm) if options.scheduler else Job(tuple(options.swarm_arguments), options.input)
         with Scratch() as scratch:
-            done = self._votesim(scratch, "swarm", *options.searched, "--runs=1", f"--findings={scratch.file('findings')}", *self.file)
+            done = self._votesim(scratch, "swarm", *options.swarm_arguments, "--runs=1", f"--findings={scratch.file('findings')}", *self.file)
             findings = scratch.read("findings")
         write(sys.stderr, as_campaign(done.stderr))
         self.inputs.drop_outputs()
         generations = Generations(findings)
         self.generations = generations if generations.all else None
         self.expected = Expected(self.version, search_identity(findings), {label: self.inputs.digests[label] for label in self.inputs.builds})
-        same_anywhere = ["--real" if word.startswith("--real=") else word for word in options.swarm]  # a build is known by its digest
-        self.kept = Kept(options.output, options.program, State(self.version, same_anywhere, self.inputs.digests), self.inputs.difference)
+        portable_options = ["--real" if word.startswith("--real=") else word for word in options.swarm]  # a build is identified by its digest
+        self.progress = Progress(options.output, options.program, State(self.version, portable_options, self.inputs.digests), self.inputs.difference)
 
     def open(self) -> None:
-        self.kept.open()
-        self.kept.state.digests = self.inputs.keep_only(self.kept.state.digests)
+        self.progress.open()
+        self.progress.state.digests = self.inputs.keep_only(self.progress.state.digests)
 
     def _check_inputs(self) -> None:
         outputs = self.inputs.check()
         if outputs:
-            self.kept.save()
+            self.progress.save()
             others = f" and {count(len(outputs) - 1, 'other file')}" if len(outputs) > 1 else ""
-            self.line.note(f"{outputs[0]}{others} changed during the campaign: taken for output of its programs, and no longer checked")
+            self.line.note(f"{outputs[0]}{others} changed during the campaign: treated as output of its programs, and no longer checked")
 
-    def _execute(self, machines: Machines) -> None:
+    def _execute(self, pool: WorkerPool) -> None:
         job = replace(self.job, learned=None if self.generations is None else "")
-        work = HandOut(machines, self.kept, job, self.expected, Goal(self.options.runs, self.options.seconds), self.stopped, self.line.note,
+        dispatcher = Dispatcher(pool, self.progress, job, self.expected, Limits(self.options.runs, self.options.seconds), self.stopped, self.line.note,
                        self.generations, self._check_inputs)
         try:
-            work.run(lambda: self.line.show(work.status()) if self.line.is_due() else None)
+            dispatcher.run(lambda: self.line.show(dispatcher.status()) if self.line.is_due() else None)
         finally:
             self.line.clear()
-            self.kept.save()
+            self.progress.save()
 
     def _shrink_signal(self) -> int:
         waited = time.monotonic() - self.stopped.since if self.stopped() else 0
@@ -104,10 +104,10 @@ class Campaign:
 
     def _shrink(self) -> dict[str, Any]:
         """The JSON of votesim swarm: the findings, each with a small scenario."""
-        if not self.kept.runs():
+        if not self.progress.runs():
             return {"runs": 0, "findings": []}
         self._check_inputs()
-        command = [self.options.called, "swarm", *self.options.searched, f"--tell={self.kept.join()}", "--format=json", *self.file]
+        command = [self.options.called, "swarm", *self.options.swarm_arguments, f"--tell={self.kept.merge()}", "--format=json", *self.file]
         with Scratch() as scratch:
             done = scratch.run(command, self._shrink_signal, executable=self.options.program)
         self._check_inputs()
@@ -116,54 +116,54 @@ class Campaign:
         except ValueError:
             result = {}
         if not result or done.status not in (PASSED, FAILED) and not self.stopped():
-            raise Refused(f"the findings cannot be shrunk: {done.reason()}")
-        if result["runs"] != self.kept.runs():
-            raise Refused(f"{self.kept.parts} is damaged: it has the results of {count(result['runs'], 'run')}, not of {self.kept.runs():,}")
+            raise CampaignError(f"the findings cannot be shrunk: {done.reason()}")
+        if result["runs"] != self.progress.runs():
+            raise CampaignError(f"{self.kept.parts} is damaged: it has the results of {count(result['runs'], 'run')} instead of {self.kept.runs():,}")
         return result
 
     def _unshrunk(self) -> dict[str, Any]:
-        """In place of swarm's JSON: only the commands that show the findings."""
+        """A substitute for swarm's JSON, with only the commands that reproduce the findings."""
         options = self.options
-        commands = [shlex.join([options.called, "swarm", *options.searched, f"--run={name}", *self.file[1:]]) for name in self.kept.finding_runs()]
-        return {"runs": self.kept.runs(), "findings": [], "unshrunk": commands}
+        commands = [shlex.join([options.called, "swarm", *options.swarm_arguments, f"--run={name}", *self.file[1:]]) for name in self.progress.finding_runs()]
+        return {"runs": self.progress.runs(), "findings": [], "unshrunk": commands}
 
     def _not_executed(self, error: str) -> list[tuple[int, int, str]]:
         """With --for, runs that were never attempted are not missing."""
-        troubles = self.kept.troubles()
-        is_limited_by_runs = self.options.runs != NO_END and self.kept.state.seconds < self.options.seconds
-        taken = [*self.kept.done, *((first, end) for first, end, _ in troubles)]
-        why = "the campaign ended early" if error else "drawn from the results of earlier runs, which are missing"
-        return sorted([*troubles, *((*gap, why) for gap in gaps(taken, 0, self.options.runs if is_limited_by_runs else 0))])
+        failed = self.progress.failed_ranges()
+        is_limited_by_runs = self.options.runs != UNLIMITED_RUNS and self.progress.state.seconds < self.options.seconds
+        attempted = [*self.progress.done, *((first, end) for first, end, _ in failed)]
+        reason = "the campaign ended early" if error else "they depend on earlier runs that are missing"
+        return sorted([*failed, *((*gap, reason) for gap in gaps(attempted, 0, self.options.runs if is_limited_by_runs else 0))])
 
-    def run(self, machines: Machines) -> tuple[int, str]:
-        """The exit status, and the error that ended the campaign early. Whatever results there are get a report."""
-        kept, error = self.kept, ""
+    def run(self, pool: WorkerPool) -> tuple[int, str]:
+        """Returns the exit status, and the error that ended the campaign early, if any. Partial results get a report too."""
+        progress, error = self.progress, ""
         for directory in self.inputs.too_large:
-            self.line.note(f"{directory} is large: only those of its files that commands name are checked for changes")
-        if kept.done:
-            self.line.note(f"resuming after {count(kept.runs(), 'run')}, which {self.options.output} has")
-        before = kept.runs(), kept.troubles()
+            self.line.note(f"{directory} is large: only the files that commands name are checked for changes")
+        if progress.done:
+            self.line.note(f"resuming after {count(kept.runs(), 'run')} saved in {self.options.output}")
+        before = progress.runs(), progress.failed_ranges()
         try:
-            self._execute(machines)
-        except Changed as problem:
-            return ERROR, str(problem)
-        except Refused as problem:
-            error = str(problem)
-        has_nothing_new = (kept.runs(), kept.troubles()) == before and bool(kept.output.find("report", ".json") or not kept.runs())
+            self._execute(pool)
+        except InputChanged as exception:
+            return ERROR, str(exception)
+        except CampaignError as exception:
+            error = str(exception)
+        has_nothing_new = (progress.runs(), progress.failed_ranges()) == before and bool(progress.output.find("report", ".json") or not progress.runs())
         if has_nothing_new and (error or self.stopped()):
             return ERROR, error
-        if not error and not self.stopped() and kept.runs():
+        if not error and not self.stopped() and progress.runs():
             self.line.note(f"{count(kept.runs(), 'run')} executed; shrinking the findings")
         try:
             result = self._shrink()
-        except Changed as problem:
-            return ERROR, str(problem)
-        except Refused as problem:
-            error, result = error or str(problem), self._unshrunk()
+        except InputChanged as exception:
+            return ERROR, str(exception)
+        except CampaignError as exception:
+            error, result = error or str(exception), self._unshrunk()
         if has_nothing_new and (error or self.stopped()):  # the earlier report is the better one
             return ERROR, error
         reason = f"interrupted by {signal.Signals(self.stopped.by).name}" if self.stopped() else error
-        return report.write(self.options, self.version, kept, result, self._not_executed(reason), reason), error
+        return report.write(self.options, self.version, progress, result, self._not_executed(reason), reason), error
 
 
 def as_campaign(message: str) -> str:
@@ -171,7 +171,7 @@ def as_campaign(message: str) -> str:
 
 
 def with_absolute_path(word: str) -> str:
-    """Workers have another current directory."""
+    """Workers run in a different current directory."""
     option, _, value = word.partition("=")
     return f"{option}={os.path.realpath(value)}" if word.startswith(PATH_OPTIONS) and value and not os.path.isabs(value) else word
 
@@ -181,7 +181,7 @@ def read_command_line() -> argparse.Namespace:
     parser.add_argument("--program", required=True)
     parser.add_argument("--called", required=True)
     parser.add_argument("--input", action="append", default=[], dest="inputs")
-    parser.add_argument("--runs", type=int, default=NO_END)
+    parser.add_argument("--runs", type=int, default=UNLIMITED_RUNS)
     parser.add_argument("--for", type=float, default=float("inf"), dest="seconds")
     parser.add_argument("--scheduler")
     parser.add_argument("--output", default="campaign")
@@ -190,12 +190,12 @@ def read_command_line() -> argparse.Namespace:
     parser.add_argument("swarm", nargs="*")
     options = parser.parse_args()
     options.swarm = [with_absolute_path(word) for word in options.swarm]
-    options.searched = [*options.swarm, *([f"--cib={options.cib}"] if options.cib else [])]  # with the file as it is called here
+    options.swarm_arguments = [*options.swarm, *([f"--cib={options.cib}"] if options.cib else [])]  # with the local path of the CIB
     options.input, options.top = "".join(options.inputs[:1]), options.output
     return options
 
 
-def run_all(options: argparse.Namespace, campaigns: list[Campaign], machines: Machines, stopped: Stopped) -> int:
+def run_all(options: argparse.Namespace, campaigns: list[Campaign], pool: WorkerPool, stopped: StopSignal) -> int:
     """Nothing is written before all files and directories are known to be good."""
     for campaign in campaigns:
         campaign.prepare()
@@ -207,43 +207,43 @@ def run_all(options: argparse.Namespace, campaigns: list[Campaign], machines: Ma
         if error or stopped():
             break
         if statuses:
-            say("")
-        status, error = campaign.run(machines)
+            print_line("")
+        status, error = campaign.run(pool)
         statuses.append(status)
     if len(campaigns) > 1:
-        clusters.write(options, campaigns[0].version, [(campaign.options.input, campaign.kept) for campaign in campaigns], statuses)
+        multi_file.write(options, campaigns[0].version, [(campaign.options.input, campaign.progress) for campaign in campaigns], statuses)
     if stopped():
         warn(f"stopped after {count(sum(campaign.kept.runs() for campaign in campaigns), 'run')}; the same command resumes the campaign")
     elif error:
-        raise Refused(error)
+        raise CampaignError(error)
     return max(statuses, default=ERROR)
 
 
-def run(options: argparse.Namespace, stopped: Stopped) -> int:
-    campaigns = [Campaign(one, stopped) for one in (clusters.each(options) if len(options.inputs) > 1 else [options])]
-    machines: Machines = ThisMachine(options.program, options.jobs)
+def run(options: argparse.Namespace, stopped: StopSignal) -> int:
+    campaigns = [Campaign(one, stopped) for one in (multi_file.options_by_file(options) if len(options.inputs) > 1 else [options])]
+    pool: WorkerPool = LocalPool(options.program, options.jobs)
     if options.scheduler:
-        machines = Scheduler(options.scheduler, stopped)
+        pool = DaskPool(options.scheduler, stopped)
     try:
-        return run_all(options, campaigns, machines, stopped)
+        return run_all(options, campaigns, pool, stopped)
     finally:
-        machines.close()
+        pool.close()
 
 
 def main() -> int:
     """Python's own status for an exception is 1, which here would mean a finding."""
-    stopped = Stopped()
+    stopped = StopSignal()
     options = read_command_line()
     status, error = ERROR, ""
     try:
         status = run(options, stopped)
     except SwarmFailed as failed:
         status = failed.status
-    except Refused as problem:
-        error = str(problem)
-    except OSError as problem:
+    except CampaignError as exception:
+        error = str(exception)
+    except OSError as exception:
         error = f"{problem.filename or options.output}: {problem.strerror or problem}"
-    except Exception as problem:
+    except Exception as exception:
         error = f"campaign: internal error: {one_line(repr(problem))}"
     if stopped():
         stopped.end()

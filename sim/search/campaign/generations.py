@@ -1,5 +1,4 @@
-"""Which runs may be played now. Those of a generation are drawn near what all generations before found new, but for its first
-part, which is drawn blindly."""
+"""Which runs can be executed now. The first part of a generation is purely random; the rest depends on all earlier generations."""
 
 from __future__ import annotations
 
@@ -13,12 +12,12 @@ from ranges import gaps
 @dataclass(frozen=True)
 class Generation:
     first: int
-    blind_end: int
+    random_end: int
     end: int
 
 
 class Generations:
-    """As votesim swarm tells them in a file of findings that has the first run."""
+    """The generations that votesim swarm lists in the findings file with run 0."""
 
     def __init__(self, findings: str) -> None:
         lines = [line.split(" ") for line in findings.splitlines() if line.startswith("generation ")]
@@ -28,14 +27,16 @@ class Generations:
     def of(self, run: int) -> Generation:
         return self.all[bisect_right(self.firsts, run) - 1]
 
-    def next_part(self, taken: Iterable[tuple[int, int]], played: int, end: int) -> tuple[int, int] | None:
-        """The first runs before `end` that nobody has taken: all blind, or all near others. Those before `played` are played."""
-        for at, stop in gaps(taken, 0, end):
+    def next_part(self, assigned: Iterable[tuple[int, int]], executed: int, end: int) -> tuple[int, int] | None:
+        """The first unassigned range before `end` that can start: all purely random, or all derived from earlier runs. All runs before
+        `executed` are done.
+        """
+        for at, stop in gaps(assigned, 0, end):
             while at < stop:
                 generation = self.of(at)
-                if at < generation.blind_end:
-                    return at, min(stop, generation.blind_end)
-                if generation.first <= played:
+                if at < generation.random_end:
+                    return at, min(stop, generation.random_end)
+                if generation.first <= executed:
                     return at, min(stop, generation.end)
                 at = generation.end  # these have to wait
         return None

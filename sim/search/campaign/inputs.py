@@ -10,13 +10,13 @@ import shlex
 from dataclasses import dataclass
 from typing import Any, Iterator
 
-from kept import STATE
-from terminal import Refused
-from votesim_builds import begins_with, digest, find_builds, find_program, signature
+from progress import STATE
+from terminal import CampaignError
+from votesim_builds import has_magic, digest, find_builds, find_program, signature
 from votesim_shard import Job
 
 BYTES_MAX, FILES_MAX = 64 << 20, 10_000  # of the copy, which is sent with each range
-COPIES = "votesim-inputs"  # where workers have the files that are named by absolute paths
+COPIES = "votesim-inputs"  # where workers keep the files that are named by absolute paths
 SKIPPED = ".git", "__pycache__"
 CODE_SUFFIXES = ".sh", ".py", ".pl", ".rb", ".js", ".jar"
 SHELLS = "sh", "bash", "dash"
@@ -33,7 +33,7 @@ class Word:
 
 
 def shell_words(script: str) -> list[str]:
-    hidden = re.sub(r"(?<=[^\s;&|])#", "\0", script)  # to shlex, a # inside a word begins a comment, too
+    hidden = re.sub(r"(?<=[^\s;&|])#", "\0", script)  # shlex would take a # inside a word for a comment
     lexer = shlex.shlex(hidden.replace("\\\n", "").replace("\n", "\n;"), posix=True, punctuation_chars=True)
     lexer.whitespace_split = True
     try:
@@ -46,21 +46,21 @@ def words_of(arguments: list[str]) -> Iterator[Word]:
     """The words of a command that may be paths. The text of `sh -c` is split as the shell does."""
     if len(arguments) > 2 and os.path.basename(arguments[0]) in SHELLS and re.fullmatch(r"-[a-z]*c", arguments[1]):
         arguments = [*shell_words(arguments[2]), *arguments[3:]]
-    begins, before = True, ""
+    at_command, before = True, ""
     for text in arguments:
         is_assignment = re.match(r"-*[\w-]+=", text) is not None
-        yield Word(text, begins and not is_assignment and text not in PREFIXES, before in (">", ">>", "&>", ">|"))
+        yield Word(text, at_command and not is_assignment and text not in PREFIXES, before in (">", ">>", "&>", ">|"))
         if is_assignment:
             yield from map(Word, text.split("=", 1)[1].split(":"))
-        begins, before = text in SEPARATORS or begins and (is_assignment or text in PREFIXES), text
+        at_command, before = text in SEPARATORS or at_command and (is_assignment or text in PREFIXES), text
 
 
 def is_code(path: str) -> bool:
-    return os.path.isfile(path) and (path.endswith(CODE_SUFFIXES) or begins_with(path, b"#!", b"\x7fELF"))
+    return os.path.isfile(path) and (path.endswith(CODE_SUFFIXES) or has_magic(path, b"#!", b"\x7fELF"))
 
 
 def is_own_output(path: str) -> bool:
-    """As nohup.out is."""
+    """Is this process's output redirected to it, as to nohup.out?"""
     with contextlib.suppress(OSError):
         return any(os.path.samestat(os.stat(path), os.fstat(stream)) for stream in (1, 2))
     return False
@@ -71,7 +71,7 @@ def levels_up(name: str) -> int:
 
 
 class Inputs:
-    """Of one campaign. Names are as the scenario's keys have them: absolute, or relative to its directory."""
+    """The inputs of one campaign. Names are as in the scenario's keys: absolute, or relative to its directory."""
 
     def __init__(self, path: str, cib: str | None, description: dict[str, Any], output: str) -> None:
         self.path, self.cib, self.output = path, cib, os.path.realpath(output)
@@ -89,10 +89,10 @@ class Inputs:
             self._add_program(program)
         self.builds = find_builds(description, sorted(self.installed))
         self.paths = {**self.builds, **self.paths}
-        self.signatures = {label: signature(there) for label, there in self.paths.items()}
-        self.digests = {label: digest(there) for label, there in self.paths.items()}
+        self.signatures = {label: signature(file) for label, file in self.paths.items()}
+        self.digests = {label: digest(file) for label, file in self.paths.items()}
 
-    # ---- what the keys name ----
+    # ---- files that the scenario's keys name ----
 
     def _as_written(self, joined: str) -> str:
         name = joined.removeprefix(self.path[:self.path.rindex("/") + 1])
@@ -127,11 +127,11 @@ class Inputs:
     def _list(self, name: str) -> list[str]:
         """Adds a directory, and returns its files. Campaigns' directories are left out."""
         top, files, directories, size = self._at(name) or ".", [], [name], 0
-        for directory, below, entries in os.walk(top):
+        for directory, subdirectories, entries in os.walk(top):
             if os.path.realpath(directory) == self.output:  # -o .
-                below[:] = [entry for entry in below if entry not in ("parts", "findings")]
+                subdirectories[:] = [entry for entry in subdirectories if entry not in ("parts", "findings")]
                 entries = [entry for entry in entries if not re.fullmatch(r"(campaign(-files)?|report(\.\d+)?)\.(json|html)", entry)]
-            below[:] = [entry for entry in below if not self._is_skipped(os.path.join(directory, entry))]
+            subdirectories[:] = [entry for entry in subdirectories if not self._is_skipped(os.path.join(directory, entry))]
             inside = name if directory == top else os.path.join(name, os.path.relpath(directory, top))
             directories.append(inside)
             for entry in entries:
@@ -151,15 +151,15 @@ class Inputs:
         self.paths.update({PROGRAM_FILE + os.path.normpath(name): self._at(name) for name in names})
 
     def _add_program(self, program: dict[str, Any]) -> None:
-        folder = program["folder"] or ""
-        if folder and not os.path.isabs(folder):
-            self._add_program_files(self._list(folder))
+        directory = program["folder"] or ""
+        if directory and not os.path.isabs(directory):
+            self._add_program_files(self._list(directory))
         values = [Word(part) for variable in program["variables"] for part in variable.split("=", 1)[1].split(":")]
         for word in [*words_of(program["arguments"]), *values]:
             if word.is_command and "/" not in word.text and find_program(word.text):
                 self.installed.add(word.text)
             elif word.text:
-                self._add_word(os.path.join(folder, word.text), word.is_written)
+                self._add_word(os.path.join(directory, word.text), word.is_written)
 
     def _add_word(self, name: str, is_written: bool) -> None:
         path = self._at(name)
@@ -183,7 +183,9 @@ class Inputs:
                 del self.digests[label]
 
     def difference(self, before: dict[str, str]) -> str:
-        """From the digests of an earlier start; "": there is none. Program files that only one side has are outputs."""
+        """Describes the difference from the digests of an earlier start, or returns "". Program files that only one side has are
+        outputs.
+        """
         for label in [*self.digests, *before]:
             is_output = label.startswith(PROGRAM_FILE) and (label not in before or label in self.paths and label not in self.digests)
             if not is_output and before.get(label) != self.digests.get(label):
@@ -197,14 +199,14 @@ class Inputs:
         return self.digests
 
     def check(self) -> list[str]:
-        """Raises Changed. Returns the data files of programs that have changed: they are taken for outputs from now on."""
+        """Raises InputChanged. Returns the data files of programs that have changed: they count as outputs from now on."""
         outputs = []
         for label, before in list(self.digests.items()):
             path = self.paths[label]
             if digest(path) == before:
                 continue
             if not label.startswith(PROGRAM_FILE) or is_code(path):
-                raise Changed(f"{path} has changed while the campaign ran: restore it to resume, or name another directory with --output")
+                raise InputChanged(f"{path} has changed while the campaign ran: restore it to resume, or name another directory with --output")
             del self.digests[label]
             outputs.append(path)
         return outputs
@@ -212,15 +214,17 @@ class Inputs:
     # ---- the copy for workers ----
 
     def copy(self, arguments: list[str]) -> Job:
-        """The scenario lies as deep in the worker's directory as its paths climb, so that all of them stay inside."""
+        """Builds the job for remote workers. The scenario is placed deep enough in the worker's directory that paths with .. stay inside
+        it.
+        """
         if self.too_large:
-            raise Refused(f"{self.too_large[0]} is too large to send to workers (over {BYTES_MAX >> 20} MiB or {FILES_MAX:,} files): "
+            raise CampaignError(f"{self.too_large[0]} is too large to send to workers (over {BYTES_MAX >> 20} MiB or {FILES_MAX:,} files): "
                           "name a directory with only what the programs need")
         if not self.path:
             return Job(tuple(arguments), "", {})
         text, moved = self._with_relative_keys()
         if sum(os.path.getsize(self._at(name)) for name in self.files) > BYTES_MAX:
-            raise Refused(f"{self.path} names more than {BYTES_MAX >> 20} MiB of files, too much to send to workers: "
+            raise CampaignError(f"{self.path} names more than {BYTES_MAX >> 20} MiB of files, too much to send to workers: "
                           "install large programs there, and name them by absolute paths")
         depth = max((levels_up(name) for name in [*self.files, *self.directories] if not os.path.isabs(name)), default=0)
         parents = ["_"] * depth + os.path.realpath(self.base).split("/")[1:]
@@ -239,14 +243,14 @@ class Inputs:
         return Job((*arguments, *([f"--cib={COPIES}/cib.xml"] if self.cib else [])), scenario, files, installed=tuple(sorted(self.installed)))
 
     def _with_relative_keys(self) -> tuple[bytes, dict[str, str]]:
-        """The scenario's text for workers, and where they have what it names by absolute paths."""
+        """Returns the scenario's text for workers, and the new places of the files that it names by absolute paths."""
         text, moved = self._text(), {}
         for key, name in self.keys.items():
             if os.path.isabs(name):
                 moved[name] = f"{COPIES}/{key}"
                 text, found = self._key_pattern(key, name).subn(rb"\g<1>" + moved[name].encode(), text)
                 if not found:
-                    raise Refused(f"{self.path}: {key}: cannot send {json.dumps(name)} to workers: write the path plainly after its key, or as a relative one")
+                    raise CampaignError(f"{self.path}: {key}: cannot send {json.dumps(name)} to workers: write the path literally after its key, or make it relative")
         return text, moved
 
     @staticmethod
@@ -257,8 +261,8 @@ class Inputs:
         return os.path.normpath(os.path.join(moved[origin], os.path.relpath(name, origin)))
 
 
-class Changed(Refused):
-    """Nothing more may be run or shrunk: it would be of other inputs."""
+class InputChanged(CampaignError):
+    """Nothing more may be run or shrunk, since the results would be for different inputs."""
 
 
 def read_file(path: str) -> tuple[bytes, int]:

@@ -1,4 +1,4 @@
-"""Signals that end a campaign, and a clock that stands still while it is stopped."""
+"""Signals that end a campaign, and a clock that does not advance while the process is suspended."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ T = TypeVar("T")
 REPEAT_SECONDS = 1.0  # timeout(1) and terminals deliver one request as several signals
 DEADLINE_SECONDS = 20  # after the first signal the process ends, whatever it waits for
 TICK_SECONDS = 0.1
-GAP_SECONDS = 0.5  # a longer time between two ticks was spent stopped
+GAP_SECONDS = 0.5  # a longer gap between two ticks means that the process was suspended
 
 
-class Stopped:
-    """The first signal ends the campaign in good order, a later one at once. A signal that is ignored, as under nohup, stays so."""
+class StopSignal:
+    """The first signal ends the campaign gracefully, a later one immediately. An ignored signal, as under nohup, stays ignored."""
 
     def __init__(self) -> None:
         self.by, self.since = 0, 0.0
@@ -37,14 +37,14 @@ class Stopped:
         return self.by != 0
 
     def end(self) -> None:
-        """By the signal itself, so that the parent sees why."""
+        """Dies of the signal itself, so that the parent sees the cause."""
         signal.signal(self.by, signal.SIG_DFL)
         os.kill(os.getpid(), self.by)
         os._exit(128 + self.by)  # process 1 of a container is not ended by its own signal
 
 
 class Clock:
-    """Seconds in which this process was not stopped (SIGSTOP, Ctrl-Z, a suspended job)."""
+    """Counts the seconds in which this process was not suspended (SIGSTOP, Ctrl-Z, a batch system)."""
 
     def __init__(self) -> None:
         self._tick = 0.0, time.monotonic()
@@ -65,16 +65,16 @@ class Clock:
 
 
 def call_within(seconds: float, is_stopped: Callable[[], bool], function: Callable[[], T]) -> T:
-    """For a call that may block for ever. Raises TimeoutError when the time is over or the campaign is stopped."""
+    """Calls a function that may block forever. Raises TimeoutError when the time is up or the campaign is stopped."""
     outcome: dict[str, Any] = {}
 
     def call() -> None:
         try:
             outcome["value"] = function()
-        except Exception as problem:
-            outcome["error"] = problem
-        except BaseException as problem:  # asyncio's CancelledError
-            outcome["error"] = RuntimeError(type(problem).__name__)
+        except Exception as exception:
+            outcome["error"] = exception
+        except BaseException as exception:  # asyncio's CancelledError
+            outcome["error"] = RuntimeError(type(exception).__name__)
 
     thread = threading.Thread(target=call, daemon=True)
     thread.start()

@@ -1,4 +1,4 @@
-"""The reports and findings in a campaign's directory. A file is replaced or deleted only while it is as the campaign wrote it."""
+"""The reports and findings in a campaign's directory. A file is replaced or deleted only if it is unchanged since the campaign wrote it."""
 
 from __future__ import annotations
 
@@ -9,30 +9,30 @@ import json
 import os
 import secrets
 
-from terminal import Refused, warn
+from terminal import CampaignError, warn
 from votesim_builds import digest
 
 RECORD = "campaign-files.json"
-ELSEWHERE = "name another directory with --output"
+OUTPUT_HINT = "name another directory with --output"
 
 
 def encoded(text: str) -> bytes:
     return text.encode(errors="surrogateescape")
 
 
-def write_whole(path: str, text: str) -> None:
-    """The file has all of it, or is as it was, whatever ends the program or the machine."""
-    beside = os.path.join(os.path.dirname(path), f".votesim-{secrets.token_hex(8)}")
+def write_atomically(path: str, text: str) -> None:
+    """The file is either complete or unchanged, even after a crash or a power loss."""
+    temporary = os.path.join(os.path.dirname(path), f".votesim-{secrets.token_hex(8)}")
     try:
-        with open(beside, "xb") as file:
+        with open(temporary, "xb") as file:
             file.write(encoded(text))
             file.flush()
             os.fsync(file.fileno())
-        os.replace(beside, path)
-    except OSError as problem:
+        os.replace(temporary, path)
+    except OSError as exception:
         with contextlib.suppress(OSError):
-            os.remove(beside)
-        raise Refused(f"cannot write {path}: {problem.strerror}") from problem
+            os.remove(temporary)
+        raise CampaignError(f"cannot write {path}: {problem.strerror}") from exception
 
 
 class Output:
@@ -51,48 +51,48 @@ class Output:
             return set()
         try:
             with open(self.path(RECORD), encoding="utf-8") as file:
-                written = {(name, known) for name, known in json.load(file)["written"]}
-            return {(name, known) for name, known in written if os.path.dirname(name) in ("", "findings")}
-        except (ValueError, TypeError, KeyError) as problem:
-            raise Refused(f"{self.path(RECORD)} is not a campaign's file: {ELSEWHERE}") from problem
+                written = {(name, file_digest) for name, file_digest in json.load(file)["written"]}
+            return {(name, file_digest) for name, file_digest in written if os.path.dirname(name) in ("", "findings")}
+        except (ValueError, TypeError, KeyError) as exception:
+            raise CampaignError(f"{self.path(RECORD)} was not written by a campaign: {ELSEWHERE}") from exception
 
     def _save_record(self, written: set[tuple[str, str]]) -> None:
-        write_whole(self.path(RECORD), json.dumps({"written": sorted(written)}, indent=1) + "\n")
+        write_atomically(self.path(RECORD), json.dumps({"written": sorted(written)}, indent=1) + "\n")
         self.written = written
 
-    def _is_own(self, name: str) -> bool:
+    def _is_unchanged(self, name: str) -> bool:
         return not os.path.islink(self.path(name)) and (name, digest(self.path(name))) in self.written
 
     def find(self, stem: str, suffix: str) -> str:
         """The name under which such a file was last written; "": it was not, or has been changed since."""
-        return next((name for name, _ in sorted(self.written) if name.startswith(stem) and name.endswith(suffix) and self._is_own(name)), "")
+        return next((name for name, _ in sorted(self.written) if name.startswith(stem) and name.endswith(suffix) and self._is_unchanged(name)), "")
 
     def choose(self, wanted: str) -> str:
-        """The name itself, or NAME.2.SUFFIX and so on where a user's file has it."""
+        """Returns the wanted name, or NAME.2.SUFFIX and so on if a user's file has that name."""
         stem, suffix = os.path.splitext(wanted)
         names = itertools.chain([wanted], (f"{stem}.{number}{suffix}" for number in itertools.count(2)))
-        name = next(name for name in names if not os.path.lexists(self.path(name)) or self._is_own(name))
+        name = next(name for name in names if not os.path.lexists(self.path(name)) or self._is_unchanged(name))
         if name != wanted:
             warn(f"{self.path(wanted)} is kept, as the campaign did not write it or it was edited: the new one is {self.path(name)}")
         return name
 
     def add(self, wanted: str, text: str) -> str:
-        """For commit(); returns the name that it gets."""
+        """Queues a file for commit(), and returns the name that it gets."""
         name = self.choose(wanted)
         self.pending[name] = text
         return name
 
-    def commit(self, keeps_older: bool = False) -> None:
-        """Writes the files, and deletes those of an earlier report. The record is true at every moment in between."""
+    def commit(self, keep_older_findings: bool = False) -> None:
+        """Writes the files, and deletes those of an earlier report. The record stays valid if this is interrupted."""
         new = {(name, hashlib.sha256(encoded(text)).hexdigest()) for name, text in self.pending.items()}
-        older = {(name, known) for name, known in self.written if name not in self.pending}
+        older = {(name, file_digest) for name, file_digest in self.written if name not in self.pending}
         self._save_record(self.written | new)
         for name, text in self.pending.items():
             os.makedirs(os.path.dirname(self.path(name)), exist_ok=True)
-            write_whole(self.path(name), text)
-        kept = {(name, known) for name, known in older if keeps_older and os.path.dirname(name)}
-        for name, _ in older - kept:
-            if self._is_own(name):
+            write_atomically(self.path(name), text)
+        retained = {(name, file_digest) for name, file_digest in older if keep_older_findings and os.path.dirname(name)}
+        for name, _ in older - retained:
+            if self._is_unchanged(name):
                 os.remove(self.path(name))
-        self._save_record(new | kept)
+        self._save_record(new | retained)
         self.pending = {}

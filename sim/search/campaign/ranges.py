@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Iterable, Iterator
 
 Range = tuple[int, int]  # the first run, and the one after the last
-NO_END = 10**12
+UNLIMITED_RUNS = 10**12
 
 
 def add_range(ranges: list[Range], first: int, end: int) -> list[Range]:

@@ -1,4 +1,4 @@
-"""Messages for the user. A campaign outlives its terminal, and whoever reads its output."""
+"""Messages for the user. A campaign must survive a closed terminal or pipe."""
 
 from __future__ import annotations
 
@@ -12,17 +12,17 @@ from typing import TextIO
 STATUS_SECONDS = 60.0  # between status lines, where there is no terminal
 
 
-class Refused(Exception):
+class CampaignError(Exception):
     """An error for the user, in one line. The exit status is 2."""
 
 
 def printable(text: str) -> str:
-    """For a terminal, which obeys control characters."""
+    """Replaces control characters, which a terminal would interpret."""
     return "".join(c if c.isprintable() or c == "\n" else "?" for c in text)
 
 
-def guarded(text: str) -> str:
-    """For CI runners, which obey commands in a job's output. The escapes are those of sim/base/log_guard.h."""
+def escape_ci_commands(text: str) -> str:
+    """CI runners interpret commands in a job's output. The escapes are those of sim/base/log_guard.h."""
     text = re.sub(r"(^|[\r\n])([^!-\x7f]*):(?=:)", r"\1\2\\x3a", text)
     return re.sub(r"(##[a-z]*)\[", r"\1\\u005b", text)
 
@@ -31,14 +31,14 @@ def write(stream: TextIO | None, text: str) -> None:
     if stream is None:  # closed before the program started
         return
     try:
-        stream.write(guarded(text))
+        stream.write(escape_ci_commands(text))
         stream.flush()
-    except OSError as problem:
-        if stream is sys.stdout and problem.errno not in (errno.EPIPE, errno.EIO):
-            raise Refused(f"cannot write to standard output: {problem.strerror}") from problem
+    except OSError as exception:
+        if stream is sys.stdout and exception.errno not in (errno.EPIPE, errno.EIO):
+            raise CampaignError(f"cannot write to standard output: {problem.strerror}") from exception
 
 
-def say(text: str) -> None:
+def print_line(text: str) -> None:
     write(sys.stdout, printable(text) + "\n")
 
 
@@ -57,16 +57,16 @@ def duration(seconds: float) -> str:
 
 
 class StatusLine:
-    """One line that changes; without a terminal, a line a minute."""
+    """A line that is updated in place; without a terminal, one line per minute."""
 
     def __init__(self, prefix: str) -> None:
         self.prefix = prefix
         self.is_terminal = os.isatty(2) and os.environ.get("TERM") != "dumb"
-        self.every = 0.5 if self.is_terminal else STATUS_SECONDS
-        self.next = time.monotonic() + self.every
+        self.interval = 0.5 if self.is_terminal else STATUS_SECONDS
+        self.next = time.monotonic() + self.interval
 
     def note(self, line: str) -> None:
-        """A line that stays."""
+        """Prints a permanent line."""
         self.clear()
         warn(self.prefix + line)
 
@@ -78,7 +78,7 @@ class StatusLine:
         return time.monotonic() >= self.next
 
     def show(self, line: str) -> None:
-        self.next = time.monotonic() + self.every
+        self.next = time.monotonic() + self.interval
         if self.is_terminal:
             write(sys.stderr, f"\r\033[K{printable(self.prefix + line)}")
         else:

@@ -1,4 +1,4 @@
-"""Identifies the builds that decide a campaign's results, by the digests of their files.
+"""Identifies the builds that determine a campaign's results, by the digests of their files.
 
 This file is uploaded to Dask's workers, so it uses only Python's standard library.
 """
@@ -21,19 +21,19 @@ CLUSTER_LIBRARY = re.compile(r"lib(corosync|knet|qb|crm|cib|pe_|pacemaker|stonit
 def signature(path: str) -> tuple[int, ...]:
     """Changes whenever the file does; (): there is no such regular file."""
     try:
-        about = os.stat(path)
+        status = os.stat(path)
     except OSError:
         return ()
-    return (about.st_dev, about.st_ino, about.st_size, about.st_mtime_ns, about.st_ctime_ns) if stat.S_ISREG(about.st_mode) else ()
+    return (status.st_dev, status.st_ino, status.st_size, status.st_mtime_ns, status.st_ctime_ns) if stat.S_ISREG(status.st_mode) else ()
 
 
 @functools.lru_cache(maxsize=1 << 16)
 def _digest(path: str, _signature: tuple[int, ...]) -> str:
-    whole = hashlib.sha256()
+    sha256 = hashlib.sha256()
     with open(path, "rb") as file:
         while block := file.read(1 << 20):
-            whole.update(block)
-    return whole.hexdigest()
+            sha256.update(block)
+    return sha256.hexdigest()
 
 
 def digest(path: str) -> str:
@@ -44,7 +44,7 @@ def digest(path: str) -> str:
         return ""
 
 
-def begins_with(path: str, *magic: bytes) -> bool:
+def has_magic(path: str, *magic: bytes) -> bool:
     try:
         with open(path, "rb") as file:
             return file.read(4).startswith(magic)
@@ -52,13 +52,13 @@ def begins_with(path: str, *magic: bytes) -> bool:
         return False
 
 
-def parts_of(program: str, library_path: str = "") -> dict[str, str]:
+def build_files(program: str, library_path: str = "") -> dict[str, str]:
     """The other files of a program's build, by name. Of the system's libraries only those of the cluster stack count."""
     parts = {}
     wrapped = os.path.join(os.path.dirname(program), ".libs", os.path.basename(program))
-    if os.path.isfile(wrapped):  # in a source tree the program is a script of libtool, which a rebuild leaves the same
+    if os.path.isfile(wrapped):  # in a source tree the program is a libtool wrapper, which a rebuild does not change
         parts[".libs"] = program = wrapped
-    if not begins_with(program, b"\x7fELF") or not shutil.which("ldd"):
+    if not has_magic(program, b"\x7fELF") or not shutil.which("ldd"):
         return parts
     environment = {**os.environ, "LD_LIBRARY_PATH": library_path} if library_path else None
     listed = subprocess.run(["ldd", os.path.abspath(program)], env=environment, stdin=subprocess.DEVNULL, capture_output=True, check=False)
@@ -69,17 +69,17 @@ def parts_of(program: str, library_path: str = "") -> dict[str, str]:
 
 
 def find_program(name: str) -> str:
-    """As a node finds it; empty if it is not installed."""
+    """Finds a program as a virtual node would; "" if it is not installed."""
     if os.path.isabs(name):
         return name if os.path.isfile(name) else ""
     return shutil.which(name, path=f"{os.environ.get('PATH', os.defpath)}:/usr/local/sbin:/usr/sbin:/sbin") or ""
 
 
 def find_builds(description: dict[str, Any], programs: Iterable[str]) -> dict[str, str]:
-    """Paths on this machine, by a label that is the same on every machine. `description` is of `campaign --describe-inputs`."""
+    """Paths on this host, by a label that is the same on every host. `description` is the output of `campaign --describe-inputs`."""
     found: dict[str, str] = {**{name: find_program(name) for name in programs}, **description["builds"]}
     for label, path in list(found.items()):
         if path and label != "votesim":
-            parts = parts_of(path, description.get("library_path", "") if label == "corosync" else "")
+            parts = build_files(path, description.get("library_path", "") if label == "corosync" else "")
             found.update({f"{label} ({name})": part for name, part in parts.items()})
     return found

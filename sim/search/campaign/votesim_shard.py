@@ -1,4 +1,4 @@
-"""What a worker does: it has votesim swarm execute a range of runs, and returns the findings.
+"""The worker's side: executes a range of runs with votesim swarm, and returns the findings.
 
 This file is uploaded to Dask's workers, so it uses only Python's standard library and votesim_builds.py.
 """
@@ -24,7 +24,7 @@ from votesim_builds import digest, find_builds
 POLL_SECONDS = 0.1
 REASON_MAX = 600  # characters
 
-# Reads process group ids, and cleans up at the end of its input: that comes however its parent ends, also by kill -9.
+# Reads process group ids, and cleans up at end of file, which it sees however its parent ends, even by kill -9.
 JANITOR = """trap '' HUP INT TERM
 while read -r line; do group=$line; done
 [ -z "$group" ] || kill -s KILL -- "-$group"
@@ -52,13 +52,13 @@ class Job:
 @dataclass(frozen=True)
 class Result:
     findings: str  # the file of votesim swarm --findings; "": there is none
-    trouble: str = ""  # why not
+    error: str = ""  # why there is none
     seconds: float = 0
 
 
 @dataclass(frozen=True)
 class Probe:
-    """What a worker has, and whether it can execute a run."""
+    """A worker's version and builds, and whether it can execute a run."""
 
     result: Result
     version: str = ""
@@ -74,9 +74,9 @@ class Finished:
 
     def reason(self) -> str:
         """Why it failed, in one line."""
-        said = one_line(self.stderr).removeprefix("votesim: ")
+        message = one_line(self.stderr).removeprefix("votesim: ")
         if self.status >= 0:
-            return said or f"votesim exited with status {self.status}"
+            return message or f"votesim exited with status {self.status}"
         return f"votesim was ended by signal {-self.status} ({signal.strsignal(-self.status)}){': ' if said else ''}{said}"
 
 
@@ -86,7 +86,7 @@ def one_line(text: str) -> str:
 
 
 class Scratch:
-    """A private temporary directory, and commands that run meanwhile. Neither outlives this process."""
+    """A private temporary directory, and the commands that run while it exists. Neither outlives this process."""
 
     def __enter__(self) -> Scratch:
         self.path = os.path.abspath(os.path.join(tempfile.gettempdir(), f"votesim-campaign-{secrets.token_hex(12)}"))
@@ -104,7 +104,7 @@ class Scratch:
             raise
         return self
 
-    def __exit__(self, *_problem: object) -> None:
+    def __exit__(self, *_exception: object) -> None:
         os.close(self._pipe)
         self._janitor.wait()
 
@@ -146,7 +146,7 @@ class Scratch:
 
 
 class TimeLimit:
-    """For Scratch.run(). Time in which this process was stopped does not count."""
+    """For Scratch.run(). Time in which this process was suspended does not count."""
 
     def __init__(self, seconds: float, is_cancelled: Callable[[], bool]) -> None:
         self.left, self.is_cancelled, self.last = seconds, is_cancelled, time.monotonic()
@@ -193,8 +193,8 @@ def find_votesim(job: Job) -> str:
 def execute(job: Job, is_cancelled: Callable[[], bool] = is_cancelled_by_dask) -> Result:
     program = find_votesim(job)
     if not program:
-        return Result("", "votesim is not installed there (or not in PATH; VOTESIM=/path/to/votesim names it)")
-    began, limit = time.monotonic(), TimeLimit(job.seconds, is_cancelled)
+        return Result("", "votesim is not in the worker's PATH: install it, or set VOTESIM=/path/to/votesim")
+    started, limit = time.monotonic(), TimeLimit(job.seconds, is_cancelled)
     with Scratch() as scratch:
         command = [program, "swarm", *job.arguments, f"--first={job.first}", f"--runs={job.runs}", f"--findings={scratch.file('findings')}"]
         if job.learned is not None:
@@ -204,8 +204,8 @@ def execute(job: Job, is_cancelled: Callable[[], bool] = is_cancelled_by_dask) -
         if changed:
             return Result("", f"{changed} has changed on the worker")
         if done.status != 0:
-            return Result("", f"no end within {job.seconds:.0f} s" if limit.left < 0 else done.reason())
-        return Result(scratch.read("findings"), seconds=time.monotonic() - began)
+            return Result("", f"timed out after {job.seconds:.0f} s" if limit.left < 0 else done.reason())
+        return Result(scratch.read("findings"), seconds=time.monotonic() - started)
 
 
 def probe(job: Job, is_cancelled: Callable[[], bool] = is_cancelled_by_dask) -> Probe:

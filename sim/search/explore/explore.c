@@ -360,7 +360,7 @@ static const struct event_outcome *outcome_that_showed(const struct expansion *e
 			    memcmp(&expansion->shown[expansion->outcomes[i].shown_first + k], &kept->shown,
 				   sizeof kept->shown) == 0)
 				return &expansion->outcomes[i];
-	ensure_failed(__FILE__, __LINE__, "the findings cannot be found again");
+	ensure_failed(__FILE__, __LINE__, "the saved findings cannot be reproduced");
 }
 
 static void find_again(struct failure_search *search, struct crew *crew, const struct checkpoint_finding *kept)
@@ -401,11 +401,11 @@ static const char *says_read(enum checkpoint_read read)
 {
 	switch (read) {
 	case CHECKPOINT_BAD:
-		return "this is not a search that votesim has saved, or a part of the file is missing";
+		return "the file is not a saved search, or is truncated";
 	case CHECKPOINT_LARGER:
 		return "the saved search has more states than --states and --memory allow now";
 	case CHECKPOINT_OTHER:
-		return "the saved search is of another cluster or had other options; give another file";
+		return "the saved search has a different cluster or different options; name another file";
 	default:
 		return strerror(errno);
 	}

@@ -298,13 +298,12 @@ void path_general(FILE *to, const struct scenario *scenario, const struct classe
 		break;
 	case VERB_PARTITION:
 		if (count_live_parts(classes, marks, before) == 1) {
-			fputs(is_cut(before, classes->node_count) ? "the network heals but for nodes that are down"
+			fputs(is_cut(before, classes->node_count) ? "the network heals except for nodes that are down"
 								  : "the network cuts off nodes that are down",
 			      to);
 			break;
 		}
-		fputs(is_cut(before, classes->node_count) ? "the network splits in another way,"
-							  : "the network splits",
+		fputs(is_cut(before, classes->node_count) ? "the network splits differently," : "the network splits",
 		      to);
 		say_parts(to, scenario, classes, marks, before);
 		break;

@@ -9,14 +9,14 @@
 #include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
 
-#define AT_ONCE 8u /* runs for each thread: those behind the last packet that matters are in vain */
+#define RUNS_PER_THREAD 8u /* in a batch; the runs after the last relevant packet are wasted */
 
-/* ---- when things happened ---- */
+/* ---- the times of steps ---- */
 
 struct times {
 	const struct scenario *scenario;
-	uint64_t *began_ns, *ended_ns; /* by step */
-	uint8_t *up;                   /* by step and node: when it ended */
+	uint64_t *started_ns, *ended_ns; /* by step */
+	uint8_t *up;                     /* by step and node: was it up at the end of the step? */
 	uint8_t *is_up;
 	uint64_t down_ns; /* of the last crash */
 };
@@ -27,7 +27,7 @@ static void *times_begin(const struct scenario *scenario, const void *settings)
 
 	(void)settings;
 	times->scenario = scenario;
-	times->began_ns = allocate(scenario->step_count, sizeof *times->began_ns);
+	times->started_ns = allocate(scenario->step_count, sizeof *times->started_ns);
 	times->ended_ns = allocate(scenario->step_count, sizeof *times->ended_ns);
 	times->up = allocate((size_t)scenario->step_count * scenario->node_count, 1);
 	times->is_up = allocate(scenario->node_count, 1);
@@ -44,7 +44,7 @@ static void times_observe(void *ctx, const struct world_view *view, const struct
 	if (observation->kind == OBSERVE_NODE_DOWN && observation->number == DOWN_CRASH)
 		times->down_ns = observation->time_ns;
 	if (observation->kind == OBSERVE_STEP_BEGIN)
-		times->began_ns[observation->step] = observation->time_ns;
+		times->started_ns[observation->step] = observation->time_ns;
 	if (observation->kind != OBSERVE_STEP_END)
 		return;
 	times->ended_ns[observation->step] = observation->time_ns;
@@ -57,11 +57,11 @@ static void *times_end(void *ctx)
 	return ctx;
 }
 
-static void times_free(void *left)
+static void times_free(void *data)
 {
-	struct times *times = left;
+	struct times *times = data;
 
-	free(times->began_ns);
+	free(times->started_ns);
 	free(times->ended_ns);
 	free(times->up);
 	free(times->is_up);
@@ -76,30 +76,31 @@ static const struct watcher times_watcher = {
 	.free = times_free,
 };
 
-/* ---- stories ---- */
+/* ---- scenarios ---- */
 
-/* The scenario up to that step, in whose midst the node dies. One block. */
-static struct scenario *story(const struct scenario *from, uint32_t step, uint32_t node, uint32_t packet)
+/* The scenario up to `step`, during which the node crashes after `packet`. A single allocation. */
+static struct scenario *scenario_with_crash(const struct scenario *from, uint32_t step, uint32_t node,
+					    uint32_t packet)
 {
 	struct {
 		struct scenario scenario;
 		uint32_t node;
 		struct step steps[];
-	} *made = allocate(1, sizeof *made + (step + 2) * sizeof *made->steps);
+	} *block = allocate(1, sizeof *block + (step + 2) * sizeof *block->steps);
 
-	made->scenario = *from;
-	made->node = node;
-	memcpy(made->steps, from->steps, (step + 1) * sizeof *made->steps);
-	made->steps[step + 1] = (struct step){
+	block->scenario = *from;
+	block->node = node;
+	memcpy(block->steps, from->steps, (step + 1) * sizeof *block->steps);
+	block->steps[step + 1] = (struct step){
 		.verb = VERB_CRASH,
 		.at = from->steps[step].at,
-		.nodes = {1, &made->node},
+		.nodes = {1, &block->node},
 		.packet = packet,
 		.has_after = true,
 	};
-	made->scenario.steps = made->steps;
-	made->scenario.step_count = step + 2;
-	return &made->scenario;
+	block->scenario.steps = block->steps;
+	block->scenario.step_count = step + 2;
+	return &block->scenario;
 }
 
 static bool changes_cluster(const struct step *step)
@@ -113,11 +114,11 @@ static bool changes_cluster(const struct step *step)
 struct packet_trial { /* of one node in one step */
 	struct packet_search *search;
 	uint32_t step, node, packet;
-	uint64_t settles_ns; /* the step takes so long where nobody dies */
+	uint64_t duration_ns; /* how long the step takes without a crash */
 	bool is_over;
 };
 
-static const struct verdict *first_breach(const struct run_result *result)
+static const struct verdict *first_violation(const struct run_result *result)
 {
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		if (result->verdicts[i].kind == VERDICT_BREACH)
@@ -125,7 +126,7 @@ static const struct verdict *first_breach(const struct run_result *result)
 	return NULL;
 }
 
-static void keep_packet_verdict(struct packet_trial *trial, const struct verdict *verdict)
+static void add_finding(struct packet_trial *trial, const struct verdict *verdict)
 {
 	struct packet_search *search = trial->search;
 	struct packet_finding *last = search->finding_count ? &search->findings[search->finding_count - 1] : NULL;
@@ -142,11 +143,11 @@ static void keep_packet_verdict(struct packet_trial *trial, const struct verdict
 		.first = trial->packet,
 		.last = trial->packet,
 		.verdict = *verdict,
-		.story = story(search->scenario, trial->step, trial->node, trial->packet),
+		.scenario = scenario_with_crash(search->scenario, trial->step, trial->node, trial->packet),
 	};
 }
 
-static void keep_error(struct packet_trial *trial, const char *reason)
+static void add_error(struct packet_trial *trial, const char *reason)
 {
 	struct packet_search *search = trial->search;
 	struct packet_error error = {.step = trial->step, .node = trial->node, .packet = trial->packet + 1};
@@ -163,26 +164,26 @@ static bool is_interrupted(struct packet_search *search)
 	return search->interrupted;
 }
 
-static void take_packet_run(void *ctx, struct run_result *result)
+static void run_finished(void *ctx, struct run_result *result)
 {
 	struct packet_trial *trial = ctx;
 	const struct times *times = run_left(result, &times_watcher);
-	const struct verdict *breach = first_breach(result);
+	const struct verdict *violation = first_violation(result);
 
 	if (trial->is_over || is_interrupted(trial->search))
 		return;
-	if (result->not_executed || (result->stuck && !breach)) {
-		keep_error(trial, result->stuck);
+	if (result->not_executed || (result->stuck && !violation)) {
+		add_error(trial, result->stuck);
 		return;
 	}
 	trial->packet++;
 	trial->search->runs++;
-	if (breach)
-		keep_packet_verdict(trial, breach);
-	trial->is_over = result->stuck || times->down_ns > times->began_ns[trial->step] + trial->settles_ns;
+	if (violation)
+		add_finding(trial, violation);
+	trial->is_over = result->stuck || times->down_ns > times->started_ns[trial->step] + trial->duration_ns;
 }
 
-static void skip_packet_run(void *ctx, const struct scenario *scenario)
+static void run_skipped(void *ctx, const struct scenario *scenario)
 {
 	const struct packet_trial *trial = ctx;
 
@@ -193,26 +194,27 @@ static void skip_packet_run(void *ctx, const struct scenario *scenario)
 static void try_node(struct packet_trial *trial)
 {
 	struct packet_search *search = trial->search;
-	uint32_t count = AT_ONCE * search->jobs;
-	struct scenario **stories = allocate(count, sizeof *stories);
+	uint32_t count = RUNS_PER_THREAD * search->jobs;
+	struct scenario **scenarios = allocate(count, sizeof *scenarios);
 
 	while (!trial->is_over && trial->packet < PACKETS_MAX && !is_interrupted(search)) {
-		struct batch batch = {.scenarios = (const struct scenario *const *)stories,
+		struct batch batch = {.scenarios = (const struct scenario *const *)scenarios,
 				      .count = count,
 				      .jobs = search->jobs,
 				      .options = search->options,
-				      .done = take_packet_run,
-				      .skipped = skip_packet_run,
+				      .done = run_finished,
+				      .skipped = run_skipped,
 				      .ctx = trial};
 
 		for (uint32_t i = 0; i < count; i++)
-			stories[i] = story(search->scenario, trial->step, trial->node, trial->packet + i + 1);
+			scenarios[i] = scenario_with_crash(search->scenario, trial->step, trial->node,
+							   trial->packet + i + 1);
 		run_watch(&batch.options, &times_watcher, NULL);
 		batch_run(&batch);
 		for (uint32_t i = 0; i < count; i++)
-			free(stories[i]);
+			free(scenarios[i]);
 	}
-	free(stories);
+	free(scenarios);
 	if (search->progress && trial->packet)
 		search->progress(search->ctx, trial->step, trial->node, trial->packet);
 }
@@ -235,7 +237,7 @@ void packets_search(struct packet_search *search)
 	for (uint32_t step = search->first_step; step <= search->last_step && !search->error; step++)
 		for (uint32_t node = 0; node < scenario->node_count; node++) {
 			struct packet_trial trial = {
-				search, step, node, 0, times->ended_ns[step] - times->began_ns[step], false};
+				search, step, node, 0, times->ended_ns[step] - times->started_ns[step], false};
 
 			if (changes_cluster(&scenario->steps[step]) &&
 			    times->up[(size_t)step * scenario->node_count + node])
@@ -246,7 +248,7 @@ void packets_search(struct packet_search *search)
 void packets_free(struct packet_search *search)
 {
 	for (uint32_t i = 0; i < search->finding_count; i++)
-		free(search->findings[i].story);
+		free(search->findings[i].scenario);
 	free(search->findings);
 	free(search->errors);
 	free(search->error);

@@ -120,7 +120,7 @@ enum why why_not_quorate(const struct scenario *scenario, const struct world_vie
 		return WHY_DOWN;
 	}
 	why = quorate_reason(scenario, view, node, &info, &who);
-	(void)snprintf(text, WHY_TEXT, "node %s: %u of %u expected votes are here, quorum is %u%s: %s", name,
+	(void)snprintf(text, WHY_TEXT, "node %s: %u of %u expected votes are present, quorum is %u%s: %s", name,
 		       info.total_votes, info.highest_expected, info.quorum,
 		       info.flags & VQ_INFO_WAIT_FOR_ALL ? ", wait_for_all is on" : "", why_name(why));
 	if (why == WHY_APART)

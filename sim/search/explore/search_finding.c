@@ -40,38 +40,39 @@ bool finding_same(const struct search_finding *a, const struct search_finding *b
 						  finding_same_text(a->verdict.came, b->verdict.came));
 }
 
-bool finding_is_defect(const struct search_finding *found)
+bool finding_is_defect(const struct search_finding *finding)
 {
-	return found->kind == FINDING_VIOLATION || found->kind == FINDING_UNSETTLED ||
-	       found->kind == FINDING_EXPECTATION || (found->kind == FINDING_NO_QUORUM && found->why == WHY_UNKNOWN);
+	return finding->kind == FINDING_VIOLATION || finding->kind == FINDING_UNSETTLED ||
+	       finding->kind == FINDING_EXPECTATION ||
+	       (finding->kind == FINDING_NO_QUORUM && finding->why == WHY_UNKNOWN);
 }
 
-void finding_print_title(const struct search_finding *found, FILE *to)
+void finding_print_title(const struct search_finding *finding, FILE *to)
 {
-	if (found->kind == FINDING_HAZARD && found->hazard)
-		fprintf(to, "hazard H%u, which %s, broken rule: %s", found->hazard,
-			found->hazard < HAZARD_EXPECTED_VOTES ? "the manual admits" : "a setting asks for",
-			check_rules[found->rule].says);
-	else if (found->kind == FINDING_HAZARD)
-		fprintf(to, "hazard of a known quirk, broken rule: %s", check_rules[found->rule].says);
-	else if (found->kind == FINDING_VIOLATION)
-		fprintf(to, "DEFECT, broken rule: %s", check_rules[found->rule].says);
-	else if (found->kind == FINDING_NO_QUORUM && found->why == WHY_REFUSED)
+	if (finding->kind == FINDING_HAZARD && finding->hazard)
+		fprintf(to, "hazard H%u (%s), violated rule: %s", finding->hazard,
+			finding->hazard < HAZARD_EXPECTED_VOTES ? "documented in the manual" : "caused by a setting",
+			check_rules[finding->rule].says);
+	else if (finding->kind == FINDING_HAZARD)
+		fprintf(to, "hazard (a known quirk), violated rule: %s", check_rules[finding->rule].says);
+	else if (finding->kind == FINDING_VIOLATION)
+		fprintf(to, "DEFECT, violated rule: %s", check_rules[finding->rule].says);
+	else if (finding->kind == FINDING_NO_QUORUM && finding->why == WHY_REFUSED)
 		fprintf(to, "no quorum: Corosync does not start: %s.",
-			vq_refusal_message((enum vq_refusal)found->refusal));
-	else if (found->kind == FINDING_NO_QUORUM)
-		fprintf(to, "%s: expected quorum, but %s.", finding_is_defect(found) ? "DEFECT" : "no quorum",
-			why_name((enum why)found->why));
-	else if (found->kind == FINDING_UNSETTLED)
-		fputs("DEFECT: After all failures have ended, the cluster settles.", to);
+			vq_refusal_message((enum vq_refusal)finding->refusal));
+	else if (finding->kind == FINDING_NO_QUORUM)
+		fprintf(to, "%s: expected quorum, but %s.", finding_is_defect(finding) ? "DEFECT" : "no quorum",
+			why_name((enum why)finding->why));
+	else if (finding->kind == FINDING_UNSETTLED)
+		fputs("DEFECT: The cluster did not settle after all faults had ended.", to);
 	else
 		fputs("an expectation fails", to);
 }
 
-void finding_summary(const struct scenario *scenario, const struct search_finding *found,
+void finding_summary(const struct scenario *scenario, const struct search_finding *finding,
 		     char text[FINDING_SUMMARY_SIZE])
 {
-	struct verdict_words words = verdict_words(scenario, &found->verdict);
+	struct verdict_words words = verdict_words(scenario, &finding->verdict);
 
 	if (*words.expected)
 		(void)snprintf(text, FINDING_SUMMARY_SIZE, "expected %.480s; got %.480s", words.expected, words.came);
@@ -80,14 +81,15 @@ void finding_summary(const struct scenario *scenario, const struct search_findin
 	verdict_words_free(&words);
 }
 
-void finding_slug(const struct search_finding *found, char name[FINDING_NAME_SIZE])
+void finding_slug(const struct search_finding *finding, char name[FINDING_NAME_SIZE])
 {
-	if (found->kind == FINDING_NO_QUORUM)
-		(void)snprintf(name, FINDING_NAME_SIZE, "no-quorum-%s", why_slug((enum why)found->why));
-	else if (found->kind == FINDING_HAZARD)
-		(void)snprintf(name, FINDING_NAME_SIZE, "%s-hazard-H%u", check_rules[found->rule].id, found->hazard);
-	else if (found->kind == FINDING_VIOLATION)
-		(void)snprintf(name, FINDING_NAME_SIZE, "%s", check_rules[found->rule].id);
+	if (finding->kind == FINDING_NO_QUORUM)
+		(void)snprintf(name, FINDING_NAME_SIZE, "no-quorum-%s", why_slug((enum why)finding->why));
+	else if (finding->kind == FINDING_HAZARD)
+		(void)snprintf(name, FINDING_NAME_SIZE, "%s-hazard-H%u", check_rules[finding->rule].id,
+			       finding->hazard);
+	else if (finding->kind == FINDING_VIOLATION)
+		(void)snprintf(name, FINDING_NAME_SIZE, "%s", check_rules[finding->rule].id);
 	else
 		(void)snprintf(name, FINDING_NAME_SIZE, "restless");
 }

@@ -1,7 +1,4 @@
-/*
- * What a search finds, whichever search it is: when two findings are the same, and what a finding is called, in words and in
- * the name of the scenario that shows it.
- */
+/* The findings of all searches: when two are the same, and their titles and file names. */
 #ifndef SIM_SEARCH_EXPLORE_SEARCH_FINDING_H
 #define SIM_SEARCH_EXPLORE_SEARCH_FINDING_H
 
@@ -13,47 +10,47 @@
 enum search_finding_kind {
 	FINDING_NONE,
 	FINDING_VIOLATION,       /* of a rule: a defect */
-	FINDING_HAZARD,          /* likewise, where the manual admits it */
-	FINDING_NO_QUORUM,       /* quorum was expected of a node, and why says why it has none */
-	FINDING_EXPECTATION,     /* something else was expected */
-	FINDING_UNSETTLED,       /* the cluster does not come to rest */
-	FINDING_EXIT,            /* a real program ended otherwise than without failures */
+	FINDING_HAZARD,          /* a violation that corosync's manual documents */
+	FINDING_NO_QUORUM,       /* a node was expected to be quorate; `why` has the reason that it is not */
+	FINDING_EXPECTATION,     /* any other expectation failed */
+	FINDING_UNSETTLED,       /* the cluster did not settle */
+	FINDING_EXIT,            /* a real program exited with an error status that it does not have without faults */
 	FINDING_MULTIPLE_ACTIVE, /* a resource ran on more nodes than it may */
-	FINDING_NOT_RECOVERED,   /* a resource runs nowhere in the end, and did so without failures */
+	FINDING_NOT_RECOVERED,   /* a resource runs nowhere at the end, although it does without faults */
 };
 
 struct search_finding {
 	uint32_t kind;
-	uint32_t rule;    /* breach, hazard; else UINT32_MAX */
+	uint32_t rule;    /* of a violation or hazard; else UINT32_MAX */
 	uint32_t hazard;  /* its number, 0: none */
 	uint32_t why;     /* enum why */
 	uint32_t refusal; /* of WHY_REFUSED: enum vq_refusal */
 	struct verdict verdict;
-	char reason[WHY_TEXT]; /* of why */
-	char subject[80]; /* what it is known by instead of its words: a line, a program, a resource; "": nothing */
+	char reason[WHY_TEXT]; /* `why` as text */
+	char subject[80]; /* identifies it in place of its text: a position, a program or a resource; may be "" */
 };
 
 /* For a failure of a run with real programs. Its subject is its position in the scenario file. */
 struct search_finding finding_of_verdict(const struct verdict *verdict);
-/* The same in other clothes? Numbers in the words of expectations do not count. */
+/* Are they the same finding? Numbers in the text of expectations are ignored. */
 bool finding_same(const struct search_finding *a, const struct search_finding *b);
-/* All but the numbers in them. */
+/* Compares two strings, ignoring digits. */
 bool finding_same_text(const char *a, const char *b);
-/* Is it a defect, not one of the things that the manual, the configuration or a client explains? */
-bool finding_is_defect(const struct search_finding *found);
-/* "hazard H3, which the manual admits, broken rule: At most ...", "DEFECT, broken rule: ...". */
-void finding_print_title(const struct search_finding *found, FILE *to);
-/* "expected ...; got ...", and just what happened where nothing else was expected. */
+/* True unless the manual, the configuration or a client's call explains it. */
+bool finding_is_defect(const struct search_finding *finding);
+/* "hazard H3 (documented in the manual), violated rule: At most ...", "DEFECT, violated rule: ...". */
+void finding_print_title(const struct search_finding *finding, FILE *to);
+/* "expected ...; got ...", or only what happened if there was no expectation. */
 #define FINDING_SUMMARY_SIZE 1024u
-void finding_summary(const struct scenario *scenario, const struct search_finding *found,
+void finding_summary(const struct scenario *scenario, const struct search_finding *finding,
 		     char text[FINDING_SUMMARY_SIZE]);
 /* "I1-hazard-H3", "no-quorum-two-node": the part of a scenario's name that says what it shows. */
 #define FINDING_NAME_SIZE 48u
-void finding_slug(const struct search_finding *found, char name[FINDING_NAME_SIZE]);
+void finding_slug(const struct search_finding *finding, char name[FINDING_NAME_SIZE]);
 
-/* ---- broken rules, of which a search keeps very many ---- */
+/* ---- a compact key for violations, of which a search keeps very many ---- */
 
-struct violation_key { /* what makes them the same */
+struct violation_key {
 	uint32_t kind, rule, hazard;
 };
 

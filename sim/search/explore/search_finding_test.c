@@ -1,4 +1,4 @@
-/* When are two findings the same, and what are they called? */
+/* When two findings are the same, and their names and titles. */
 #include "sim/search/explore/search_finding.h"
 
 #include <setjmp.h>
@@ -11,39 +11,39 @@
 
 #include "sim/judge/rules.h"
 
-static struct search_finding expectation(const char *expected, const char *came)
+static struct search_finding expectation(const char *expected, const char *observed)
 {
-	struct search_finding found = {.kind = FINDING_EXPECTATION, .rule = UINT32_MAX};
+	struct search_finding finding = {.kind = FINDING_EXPECTATION, .rule = UINT32_MAX};
 
-	strcpy(found.verdict.expected, expected);
-	strcpy(found.verdict.came, came);
-	return found;
+	strcpy(finding.verdict.expected, expected);
+	strcpy(finding.verdict.came, observed);
+	return finding;
 }
 
-static void is_called(const struct search_finding *found, const char *name, const char *title)
+static void assert_named(const struct search_finding *finding, const char *name, const char *title)
 {
-	char called[FINDING_NAME_SIZE], *text;
+	char slug[FINDING_NAME_SIZE], *text;
 	size_t size;
 	FILE *to = open_memstream(&text, &size);
 
-	finding_slug(found, called);
-	assert_string_equal(called, name);
-	finding_print_title(found, to);
+	finding_slug(finding, slug);
+	assert_string_equal(slug, name);
+	finding_print_title(finding, to);
 	assert_int_equal(fclose(to), 0);
 	if (strncmp(text, title, strlen(title)) != 0)
 		fail_msg("expected %s, got %s", title, text);
 	free(text);
 }
 
-static void names_say_what_is_shown(void **state)
+static void findings_have_names_and_titles(void **state)
 {
 	(void)state;
-	is_called(&(struct search_finding){.kind = FINDING_VIOLATION, .rule = RULE_I1}, "I1",
-		  "DEFECT, broken rule: At most one");
-	is_called(&(struct search_finding){.kind = FINDING_HAZARD, .rule = RULE_I1, .hazard = HAZARD_TWO_NODE},
-		  "I1-hazard-H3", "hazard H3, which the manual admits, broken rule: At most one");
-	is_called(&(struct search_finding){.kind = FINDING_UNSETTLED, .rule = UINT32_MAX}, "restless",
-		  "DEFECT: After all");
+	assert_named(&(struct search_finding){.kind = FINDING_VIOLATION, .rule = RULE_I1}, "I1",
+		     "DEFECT, violated rule: At most one");
+	assert_named(&(struct search_finding){.kind = FINDING_HAZARD, .rule = RULE_I1, .hazard = HAZARD_TWO_NODE},
+		     "I1-hazard-H3", "hazard H3 (documented in the manual), violated rule: At most one");
+	assert_named(&(struct search_finding){.kind = FINDING_UNSETTLED, .rule = UINT32_MAX}, "restless",
+		     "DEFECT: The cluster did not settle");
 }
 
 static void numbers_in_expectations_do_not_count(void **state)
@@ -57,7 +57,7 @@ static void numbers_in_expectations_do_not_count(void **state)
 	assert_false(finding_same(&one, &another));
 }
 
-static void a_subject_counts_instead_of_words(void **state)
+static void a_subject_takes_precedence_over_text(void **state)
 {
 	struct search_finding one = expectation("a", "b"), other = expectation("c", "d");
 
@@ -73,14 +73,14 @@ static void a_subject_counts_instead_of_words(void **state)
 	assert_false(finding_same(&one, &other));
 }
 
-static void hazards_are_told_apart(void **state)
+static void hazards_differ_from_violations(void **state)
 {
-	const struct verdict breach = {.kind = VERDICT_BREACH, .rule = RULE_I1},
+	const struct verdict violation = {.kind = VERDICT_BREACH, .rule = RULE_I1},
 			     hazard = {.kind = VERDICT_HAZARD, .rule = RULE_I1, .hazard = HAZARD_TWO_NODE};
 
 	(void)state;
 	assert_true(violation_key_same(violation_key_of(&hazard), violation_key_of(&hazard)));
-	assert_false(violation_key_same(violation_key_of(&breach), violation_key_of(&hazard)));
+	assert_false(violation_key_same(violation_key_of(&violation), violation_key_of(&hazard)));
 	assert_true(finding_is_defect(&(struct search_finding){.kind = FINDING_VIOLATION}));
 	assert_false(finding_is_defect(&(struct search_finding){.kind = FINDING_HAZARD}));
 }
@@ -88,10 +88,10 @@ static void hazards_are_told_apart(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(names_say_what_is_shown),
+		cmocka_unit_test(findings_have_names_and_titles),
 		cmocka_unit_test(numbers_in_expectations_do_not_count),
-		cmocka_unit_test(a_subject_counts_instead_of_words),
-		cmocka_unit_test(hazards_are_told_apart),
+		cmocka_unit_test(a_subject_takes_precedence_over_text),
+		cmocka_unit_test(hazards_differ_from_violations),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

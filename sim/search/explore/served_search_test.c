@@ -23,7 +23,7 @@ static const struct {
 	const char *tie_breaker;
 	uint32_t nodes;
 	const char *steps;
-} stories[] = {
+} recordings[] = {
 	{"ffsplit", "lowest", 2,
 	 "start = 1Q3 2Q3; crash 2 = 1Q2; start 2 = 1Q3 2Q3; crash 1 = 2Q2; start 1 = 1Q3 2Q3"},
 	{"ffsplit", "lowest", 2, "start = 1Q3 2Q3; split 1|2 = 1Q2 2-1; heal = 1Q3 2Q3; stop 1 = 2Q2"},
@@ -45,7 +45,7 @@ static const struct {
 };
 
 /* "split 12|34": the marks of each node, as failure_path.h has them */
-static enum verb read_step(const char *text, uint32_t *marks)
+static enum verb parse_step(const char *text, uint32_t *marks)
 {
 	static const struct {
 		const char *word;
@@ -55,19 +55,19 @@ static enum verb read_step(const char *text, uint32_t *marks)
 		     {"start ", VERB_START},
 		     {"split ", VERB_PARTITION},
 		     {"heal", VERB_HEAL}};
-	uint32_t i = 0, part = 0;
+	uint32_t i = 0, group = 0;
 
 	while (strncmp(text, words[i].word, strlen(words[i].word)) != 0)
 		i++;
 	for (text += strlen(words[i].word); *text && *text != ' '; text++)
 		if (*text == '|')
-			part++;
+			group++;
 		else
-			marks[*text - '1'] = words[i].verb == VERB_PARTITION ? part : 1;
+			marks[*text - '1'] = words[i].verb == VERB_PARTITION ? group : 1;
 	return words[i].verb;
 }
 
-static void look(const struct probe *probe, uint32_t nodes, char seen[64])
+static void describe_nodes(const struct probe *probe, uint32_t nodes, char seen[64])
 {
 	*seen = 0;
 	for (uint32_t node = 0; node < nodes; node++) {
@@ -79,7 +79,7 @@ static void look(const struct probe *probe, uint32_t nodes, char seen[64])
 	}
 }
 
-static void play(struct probe *probe, uint32_t nodes, const char *text)
+static void run_and_compare(struct probe *probe, uint32_t nodes, const char *text)
 {
 	void *memory[STEPS];
 	struct step *steps[STEPS];
@@ -94,14 +94,14 @@ static void play(struct probe *probe, uint32_t nodes, const char *text)
 			struct failure_path path;
 
 			path_make(&path, nodes, 1);
-			path.verbs[path.count++] = read_step(text, path.marks);
+			path.verbs[path.count++] = parse_step(text, path.marks);
 			steps[count] = path_steps(&path, &memory[count]);
-			steps[count]->process = true; /* as recorded: the machine lives */
+			steps[count]->process = true; /* as recorded: only the process is killed */
 			probe_do(probe, steps[count++]);
 			path_free(&path);
 		}
 		memcpy(expected, equals + 3, size);
-		look(probe, nodes, seen);
+		describe_nodes(probe, nodes, seen);
 		assert_string_equal(seen, expected);
 		text = equals + 3 + size;
 		text += strspn(text, "; ");
@@ -112,10 +112,10 @@ static void play(struct probe *probe, uint32_t nodes, const char *text)
 	}
 }
 
-static void clusters_do_as_real_ones(void **state)
+static void simulated_clusters_match_the_recordings(void **state)
 {
 	(void)state;
-	for (size_t i = 0; i < sizeof stories / sizeof *stories; i++) {
+	for (size_t i = 0; i < sizeof recordings / sizeof *recordings; i++) {
 		struct probe_service service = {0};
 		struct scenario_set set;
 		struct probe *probe;
@@ -124,21 +124,21 @@ static void clusters_do_as_real_ones(void **state)
 			text, sizeof text,
 			"scenario: s\ncluster: {nodes: %u, qnetd: true, quorum: {device: {model: net%s, net: "
 			"{algorithm: %s, tie_breaker: %s}}}}\nsteps: [{start: all}]\n",
-			stories[i].nodes, strcmp(stories[i].algorithm, "lms") == 0 ? "" : ", votes: 1",
-			stories[i].algorithm, stories[i].tie_breaker);
+			recordings[i].nodes, strcmp(recordings[i].algorithm, "lms") == 0 ? "" : ", votes: 1",
+			recordings[i].algorithm, recordings[i].tie_breaker);
 
-		print_message("%s\n", stories[i].steps);
+		print_message("%s\n", recordings[i].steps);
 		assert_int_equal(scenario_parse(text, (size_t)size, "t.yaml", &set, message, sizeof message), 0);
 		service.device = set.scenarios[0].device;
 		probe = probe_create_with_device(&set.scenarios[0], &service, STEPS);
-		play(probe, stories[i].nodes, stories[i].steps);
+		run_and_compare(probe, recordings[i].nodes, recordings[i].steps);
 		probe_destroy(probe);
 		scenario_free(&set);
 	}
 }
 
-/* Four votes of five are there when the server is lost; two are not enough. */
-static void a_lost_server_takes_its_vote_along(void **state)
+/* Four of five votes remain when the server is lost; two are not enough. */
+static void a_lost_server_costs_its_vote(void **state)
 {
 	static const char text[] =
 		"scenario: s\ncluster: {nodes: 4, qnetd: true, quorum: {wait_for_all: 1, device: {model: net, votes: "
@@ -152,7 +152,7 @@ static void a_lost_server_takes_its_vote_along(void **state)
 	assert_int_equal(scenario_parse(text, sizeof text - 1, "t.yaml", &set, message, sizeof message), 0);
 	service.device = set.scenarios[0].device;
 	probe = probe_create_with_device(&set.scenarios[0], &service, STEPS);
-	play(probe, 4, "start = 1Q4 2Q4 3Q4 4Q4; split 12|34 = 1-2 2-2 3-2 4-2");
+	run_and_compare(probe, 4, "start = 1Q4 2Q4 3Q4 4Q4; split 12|34 = 1-2 2-2 3-2 4-2");
 	probe_destroy(probe);
 	scenario_free(&set);
 }
@@ -165,7 +165,7 @@ static uint64_t first_steps(const struct exploration *exploration, uint32_t rule
 	return 0;
 }
 
-/* lms leaves the vote with nodes that were judged before others met; ffsplit does not. */
+/* lms leaves the vote with nodes that qnetd decided on before the others had merged; ffsplit does not. */
 static void server_failures_are_among_the_events(void **state)
 {
 	static const uint64_t steps[] = {0, 2};
@@ -197,8 +197,8 @@ static void server_failures_are_among_the_events(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(clusters_do_as_real_ones),
-		cmocka_unit_test(a_lost_server_takes_its_vote_along),
+		cmocka_unit_test(simulated_clusters_match_the_recordings),
+		cmocka_unit_test(a_lost_server_costs_its_vote),
 		cmocka_unit_test(server_failures_are_among_the_events),
 	};
 

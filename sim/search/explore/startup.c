@@ -126,9 +126,9 @@ static void *startup_end(void *ctx)
 	return ctx;
 }
 
-static void startup_free(void *left)
+static void startup_free(void *data)
 {
-	struct startup *startup = left;
+	struct startup *startup = data;
 
 	free(startup->nodes);
 	free(startup->programs);
@@ -226,11 +226,15 @@ static bool describe_failed_start(const struct startup *startup, uint32_t index,
 
 	(void)snprintf(reason, REASON_MAX, "%s%.200s of line %u did not start: exit status %u%s%s",
 		       declared->name ? "the program " : "the command", declared->name ? declared->name : "",
-		       declared->at.line, program->status, *program->output ? ", after: " : "", program->output);
+		       declared->at.line, program->status, *program->output ? ", last output: " : "",
+		       program->output);
 	return true;
 }
 
-/* One that cannot be executed is an error. Other error statuses may be meant, unless no program gets any further. */
+/*
+ * A program that cannot be executed is an error. Other error statuses may be intended, unless no program gets past
+ * its start.
+ */
 static bool program_error(const struct startup *startup, char reason[REASON_MAX])
 {
 	const struct scenario *scenario = startup->scenario;
@@ -254,7 +258,7 @@ static bool program_error(const struct startup *startup, char reason[REASON_MAX]
 		return false;
 	if (failed != UINT32_MAX)
 		return describe_failed_start(startup, failed, reason);
-	(void)snprintf(reason, REASON_MAX, "no program was started: start one with a step \"run\"");
+	(void)snprintf(reason, REASON_MAX, "no program was started: start one with a \"run\" step");
 	return true;
 }
 

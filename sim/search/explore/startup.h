@@ -1,6 +1,6 @@
 /*
- * Did the daemons, the programs and Pacemaker of a run start? Fault injection around a scenario in which they do not
- * finds nothing, and that is no result.
+ * Checks that the daemons, the programs and Pacemaker of a run started. If they did not, fault injection finds
+ * nothing, and that must not count as a pass.
  */
 #ifndef SIM_SEARCH_EXPLORE_STARTUP_H
 #define SIM_SEARCH_EXPLORE_STARTUP_H
@@ -11,7 +11,7 @@
 extern const struct watcher startup_watcher;
 
 /*
- * Of a run with that watcher: why it could not be executed, or what never started, in one line. Failures that the
+ * For a run with that watcher: one line on why it could not be executed, or on what never started. Failures that the
  * scenario expects do not count. To be freed; NULL: everything started.
  */
 char *startup_error(const struct run_result *result);

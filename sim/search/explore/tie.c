@@ -54,10 +54,11 @@ static void list_says(const struct explored_tie *tie, bool quorate, char text[WH
 			return;
 		if (is_among(tie->members, tie->count, nodeid)) {
 			if (quorate && !missed)
-				(void)snprintf(text, WHY_TEXT, "node %u, the first of '%s' here, decides", nodeid,
+				(void)snprintf(text, WHY_TEXT,
+					       "node %u, the first of '%s' in this partition, decides", nodeid,
 					       tie->config->auto_tie_breaker_node);
 			else if (!quorate && missed)
-				(void)snprintf(text, WHY_TEXT, "node %u, listed before node %u, was here until now",
+				(void)snprintf(text, WHY_TEXT, "node %u, listed before node %u, was in this partition until now",
 					       missed, nodeid);
 			return;
 		}
@@ -80,6 +81,6 @@ void tie_says(const struct explored_tie *tie, const struct vq_info *info, char t
 	if (node && !highest && strcmp(node, "lowest") != 0)
 		list_says(tie, quorate, text);
 	else if (nodeid && here == quorate)
-		(void)snprintf(text, WHY_TEXT, "node %u, the %s when its votes last sufficed, is %shere", nodeid,
-			       highest ? "highest" : "lowest", here ? "" : "not ");
+		(void)snprintf(text, WHY_TEXT, "node %u, the %s when the votes last sufficed, is %sin this partition",
+			       nodeid, highest ? "highest" : "lowest", here ? "" : "not ");
 }

@@ -1,10 +1,10 @@
-/* What corosync-qdevice reads of the files (conf.h), put together of single settings that are valid. */
+/* Builds the configuration of corosync-qdevice (conf.h) from individual settings that are known to be valid. */
 #ifndef SIM_SEARCH_SHRINK_DEVICE_SETTINGS_H
 #define SIM_SEARCH_SHRINK_DEVICE_SETTINGS_H
 
 #include "sim/conf/conf.h"
 
-/* settings: by key, and they must outlive it. */
+/* The settings are sorted by key, and must outlive the result. */
 struct conf_device device_of_settings(const struct conf_setting *settings, uint32_t count);
 
 #endif

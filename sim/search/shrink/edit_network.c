@@ -1,10 +1,10 @@
-/* Plainer steps about the network: fewer groups, a split instead of a cut path, one path instead of many. */
+/* Edits that simplify network steps: fewer groups, a partition instead of a cut link, one link instead of many. */
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/search/shrink/shrink_edit.h"
 
-static void *take_network_memory(struct draft *draft, size_t count, size_t size)
+static void *draft_alloc(struct draft *draft, size_t count, size_t size)
 {
 	void *memory = arena_alloc(&draft->arena, count, size);
 
@@ -14,14 +14,14 @@ static void *take_network_memory(struct draft *draft, size_t count, size_t size)
 
 static uint32_t *one_node(struct draft *draft, uint32_t node)
 {
-	uint32_t *index = take_network_memory(draft, 1, sizeof *index);
+	uint32_t *index = draft_alloc(draft, 1, sizeof *index);
 
 	*index = node;
 	return index;
 }
 
-/* A split tells more than a path that is cut: one node apart from the others. */
-bool edit_cut(struct draft *draft, struct step *step, uint32_t apart)
+/* Replaces a cut link with a partition that isolates one node, which is easier to understand. */
+bool edit_cut(struct draft *draft, struct step *step, uint32_t isolated)
 {
 	uint32_t count = draft->scenario.node_count, used = 0;
 	struct index_list *groups;
@@ -29,11 +29,11 @@ bool edit_cut(struct draft *draft, struct step *step, uint32_t apart)
 	if (step->verb != VERB_LINK || step->group_count || step->server || !step->link_has_up || step->link_up ||
 	    count < 2)
 		return false;
-	groups = take_network_memory(draft, 2, sizeof *groups);
-	groups[0] = (struct index_list){1, one_node(draft, apart)};
-	groups[1].index = take_network_memory(draft, count, sizeof apart);
+	groups = draft_alloc(draft, 2, sizeof *groups);
+	groups[0] = (struct index_list){1, one_node(draft, isolated)};
+	groups[1].index = draft_alloc(draft, count, sizeof isolated);
 	for (uint32_t i = 0; i < count; i++)
-		if (i != apart)
+		if (i != isolated)
 			groups[1].index[used++] = i;
 	groups[1].count = used;
 	step->verb = VERB_PARTITION;
@@ -43,12 +43,11 @@ bool edit_cut(struct draft *draft, struct step *step, uint32_t apart)
 	return true;
 }
 
-/* The nodes of both, none twice. */
+/* The union of two groups. */
 static struct index_list join_groups(struct draft *draft, const struct index_list *one,
 				     const struct index_list *other)
 {
-	struct index_list all = {one->count,
-				 take_network_memory(draft, one->count + other->count + 1, sizeof *all.index)};
+	struct index_list all = {one->count, draft_alloc(draft, one->count + other->count + 1, sizeof *all.index)};
 
 	if (one->count)
 		memcpy(all.index, one->index, one->count * sizeof *all.index);
@@ -60,8 +59,8 @@ static struct index_list join_groups(struct draft *draft, const struct index_lis
 
 bool edit_merge_groups(struct draft *draft, struct step *step, uint32_t part)
 {
-	struct index_list *groups = take_network_memory(draft, step->group_count, sizeof *groups);
-	bool *with_server = take_network_memory(draft, step->group_count, sizeof *with_server);
+	struct index_list *groups = draft_alloc(draft, step->group_count, sizeof *groups);
+	bool *with_server = draft_alloc(draft, step->group_count, sizeof *with_server);
 	uint32_t count = 0;
 
 	if (step->verb == VERB_LINK && step->group_count == 2)
@@ -81,16 +80,16 @@ bool edit_merge_groups(struct draft *draft, struct step *step, uint32_t part)
 	return true;
 }
 
-/* Each node in the first of its groups alone, so that no two overlap. */
+/* Keeps each node only in the first of its groups, so that no two groups overlap. */
 bool edit_part_groups(struct draft *draft, struct step *step)
 {
 	struct index_list *groups;
 
 	if (step->verb != VERB_PARTITION || !groups_overlap(step, draft->scenario.node_count))
 		return false;
-	groups = take_network_memory(draft, step->group_count, sizeof *groups);
+	groups = draft_alloc(draft, step->group_count, sizeof *groups);
 	for (uint32_t i = 0; i < step->group_count; i++) {
-		groups[i].index = take_network_memory(draft, step->groups[i].count + 1, sizeof *groups[i].index);
+		groups[i].index = draft_alloc(draft, step->groups[i].count + 1, sizeof *groups[i].index);
 		for (uint32_t k = 0; k < step->groups[i].count; k++) {
 			uint32_t node = step->groups[i].index[k], before = 0;
 

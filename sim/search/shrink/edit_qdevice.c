@@ -1,25 +1,18 @@
-/* What is left out of quorum devices that vote by themselves: their server, its share in a step, single settings. */
+/*
+ * Edits that simplify simulated quorum devices: without qnetd, without its role in one step, without single settings.
+ */
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/search/shrink/device_settings.h"
 #include "sim/search/shrink/shrink_edit.h"
 
-static void *copy_served(struct draft *draft, const void *from, size_t count, size_t size)
-{
-	void *to = arena_alloc(&draft->arena, count, size);
 
-	ALWAYS(to != NULL);
-	if (count)
-		memcpy(to, from, count * size);
-	return to;
-}
-
-/* ---- the server's share in a step ---- */
+/* ---- the server's role in a step ---- */
 
 static void drop_empty_groups(struct draft *draft, struct step *step)
 {
-	struct index_list *groups = copy_served(draft, step->groups, step->group_count, sizeof *groups);
+	struct index_list *groups = copy_draft(draft, step->groups, step->group_count, sizeof *groups);
 	uint32_t left = 0;
 
 	for (uint32_t i = 0; i < step->group_count; i++)
@@ -43,35 +36,35 @@ bool edit_spare_server(struct draft *draft, struct step *step)
 
 /* ---- no server ---- */
 
-/* By old index, where each client is now; UINT32_MAX: it is gone. */
+/* Removes the quorum devices from the clients. Returns each client's new index, by old index; UINT32_MAX: removed. */
 static const uint32_t *drop_devices(struct draft *draft)
 {
 	uint32_t count = draft->scenario.client_count, left = 0;
-	uint32_t *now = arena_alloc(&draft->arena, count, sizeof *now);
+	uint32_t *new_index = arena_alloc(&draft->arena, count, sizeof *new_index);
 
-	ALWAYS(now != NULL);
+	ALWAYS(new_index != NULL);
 	for (uint32_t i = 0; i < count; i++) {
-		now[i] = draft->clients[i].qdevice ? UINT32_MAX : left;
+		new_index[i] = draft->clients[i].qdevice ? UINT32_MAX : left;
 		if (!draft->clients[i].qdevice)
 			draft->clients[left++] = draft->clients[i];
 	}
 	draft->scenario.client_count = left;
-	return now;
+	return new_index;
 }
 
-static void renumber_clients(struct draft *draft, struct step *step, const uint32_t *now)
+static void renumber_clients(struct draft *draft, struct step *step, const uint32_t *new_index)
 {
 	struct callbacks_expected *callbacks =
-		copy_served(draft, step->expect.callbacks, step->expect.callbacks_count, sizeof *callbacks);
+		copy_draft(draft, step->expect.callbacks, step->expect.callbacks_count, sizeof *callbacks);
 
 	for (uint32_t i = 0; i < step->expect.callbacks_count; i++)
-		callbacks[i].client = now[callbacks[i].client];
+		callbacks[i].client = new_index[callbacks[i].client];
 	step->expect.callbacks = callbacks;
 	if (verb_is_call(step->verb) || step->verb == VERB_FAULT || step->verb == VERB_KILL)
-		step->client = now[step->client];
+		step->client = new_index[step->client];
 }
 
-static bool is_about_devices(const struct step *step)
+static bool involves_devices(const struct step *step)
 {
 	return step->server || (step->verb >= VERB_QDEVICE_START && step->verb <= VERB_HEURISTICS);
 }
@@ -93,19 +86,19 @@ bool edit_same_devices(struct draft *draft)
 
 bool edit_drop_server(struct draft *draft)
 {
-	const uint32_t *now;
+	const uint32_t *new_index;
 
 	if (!scenario_is_served(&draft->scenario))
 		return false;
 	(void)edit_same_devices(draft);
-	now = drop_devices(draft);
+	new_index = drop_devices(draft);
 	draft->scenario.device = NULL;
 	for (uint32_t i = draft->scenario.step_count; i-- > 0;) {
 		(void)edit_spare_server(draft, &draft->steps[i]);
-		if (is_about_devices(&draft->steps[i]))
+		if (involves_devices(&draft->steps[i]))
 			edit_drop_steps(draft, i, 1);
 		else
-			renumber_clients(draft, &draft->steps[i], now);
+			renumber_clients(draft, &draft->steps[i], new_index);
 	}
 	return draft->scenario.step_count > 0;
 }
@@ -120,9 +113,9 @@ bool edit_device_setting(struct draft *draft, uint32_t number)
 
 	if (!scenario_is_served(&draft->scenario) || number >= device->setting_count)
 		return false;
-	settings = copy_served(draft, device->settings, device->setting_count, sizeof *settings);
+	settings = copy_draft(draft, device->settings, device->setting_count, sizeof *settings);
 	memmove(&settings[number], &settings[number + 1], (device->setting_count - number - 1) * sizeof *settings);
-	left = copy_served(draft, device, 1, sizeof *left);
+	left = copy_draft(draft, device, 1, sizeof *left);
 	*left = device_of_settings(settings, device->setting_count - 1);
 	left->refusal = device->refusal;
 	draft->scenario.device = left;

@@ -47,7 +47,7 @@ bool edit_cut(struct draft *draft, struct step *step, uint32_t apart);
 bool edit_merge_groups(struct draft *draft, struct step *step, uint32_t part);
 bool edit_part_groups(struct draft *draft, struct step *step);
 bool edit_one_path(struct draft *draft, struct step *step);
-/* edit_served.c: without the server of quorum devices and all that is about it; with it, but not in this step; without
+/* edit_qdevice.c: without the server of quorum devices and all that is about it; with it, but not in this step; without
  * one setting of what devices read. */
 bool edit_drop_server(struct draft *draft);
 bool edit_spare_server(struct draft *draft, struct step *step);

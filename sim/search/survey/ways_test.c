@@ -118,9 +118,8 @@ static void a_tie_breaker_that_is_fooled_is_a_defect(void **unused)
 	(void)unused;
 	make("{nodes: 4, quorum: {auto_tie_breaker: 1}}", 2, &set, &page);
 	each_is_true_and_least(&page);
-	way = way_of(
-		&page,
-		"the network splits 3 | 1 (node 1), then the network splits in another way, 2 (with node 1) | 2");
+	way = way_of(&page,
+		     "the network splits 3 | 1 (node 1), then the network splits differently, 2 (with node 1) | 2");
 	assert_true(way->defect);
 	assert_true(page_count(&page, true) > 0);
 	(void)way_of(&page, "node 1 and one of the other nodes crash at once");

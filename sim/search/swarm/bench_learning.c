@@ -1,6 +1,6 @@
 /*
- * How many runs it takes until a known defect of corosync is found, by a search that learns and by one that does not: the
- * median of many seeds. Prints a line of JSON for each defect.
+ * Measures how many runs it takes to find known defects of corosync, with and without --learn: the median over many
+ * seeds. Prints a line of JSON for each defect.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -35,7 +35,7 @@ static const struct known_defect {
 	 FEATURE_WAIT_FOR_ALL, "I2"},
 };
 
-static bool shows(const struct swarm *swarm, const struct known_defect *defect, uint64_t *run)
+static bool find_defect(const struct swarm *swarm, const struct known_defect *defect, uint64_t *run)
 {
 	for (uint32_t i = 0; i < swarm->finding_count; i++) {
 		const struct swarm_finding *finding = &swarm->findings[i];
@@ -50,9 +50,9 @@ static bool shows(const struct swarm *swarm, const struct known_defect *defect, 
 	return false;
 }
 
-/* How many runs it took; `most`: it was not found in as many. */
-static uint64_t runs_until(const struct known_defect *defect, const struct scenario *base, uint64_t seed,
-			   uint64_t most, bool learns)
+/* Returns the number of runs that it took, or `limit` if the defect was not found. */
+static uint64_t runs_until_found(const struct known_defect *defect, const struct scenario *base, uint64_t seed,
+				 uint64_t limit, bool learns)
 {
 	struct swarm_options options = {.workload = &workload_simulated,
 					.draw = {.base = base, .events_max = 8, .no_administrator = true},
@@ -60,21 +60,21 @@ static uint64_t runs_until(const struct known_defect *defect, const struct scena
 					.jobs = 1};
 	struct discoveries discoveries = {0};
 	bool is_found = false;
-	uint64_t run = most;
+	uint64_t run = limit;
 
-	while (options.first < most && !is_found) {
+	while (options.first < limit && !is_found) {
 		struct swarm swarm;
 
 		options.count = generation_of(LEARNING_SIMULATED, options.first).end - options.first;
 		options.earlier = learns ? &discoveries : NULL;
 		swarm_run(&options, &swarm);
 		discoveries_merge(&discoveries, &swarm.discoveries);
-		is_found = shows(&swarm, defect, &run);
+		is_found = find_defect(&swarm, defect, &run);
 		options.first += options.count;
 		swarm_free(&swarm);
 	}
 	free(discoveries.list);
-	return run < most ? run + 1 : most;
+	return run < limit ? run + 1 : limit;
 }
 
 static int by_size(const void *x, const void *y)
@@ -84,13 +84,13 @@ static int by_size(const void *x, const void *y)
 	return (*a > *b) - (*a < *b);
 }
 
-static uint64_t median(const struct known_defect *defect, const struct scenario *base, uint32_t seeds, uint64_t most,
+static uint64_t median(const struct known_defect *defect, const struct scenario *base, uint32_t seeds, uint64_t limit,
 		       bool learns)
 {
 	uint64_t runs[SEEDS_MAX];
 
 	for (uint32_t i = 0; i < seeds; i++)
-		runs[i] = runs_until(defect, base, i + 1, most, learns);
+		runs[i] = runs_until_found(defect, base, i + 1, limit, learns);
 	qsort(runs, seeds, sizeof *runs, by_size);
 	return (runs[(seeds - 1) / 2] + runs[seeds / 2]) / 2;
 }
@@ -98,9 +98,9 @@ static uint64_t median(const struct known_defect *defect, const struct scenario 
 int main(int argc, char **argv)
 {
 	uint32_t seeds = argc > 1 ? (uint32_t)strtoul(argv[1], NULL, 10) : 20;
-	uint64_t most = argc > 2 ? strtoull(argv[2], NULL, 10) : 20000;
+	uint64_t limit = argc > 2 ? strtoull(argv[2], NULL, 10) : 20000;
 
-	if (seeds == 0 || seeds > SEEDS_MAX || most == 0) {
+	if (seeds == 0 || seeds > SEEDS_MAX || limit == 0) {
 		fprintf(stderr, "usage: bench_learning [SEEDS [RUNS]], SEEDS up to %u\n", SEEDS_MAX);
 		return 2;
 	}
@@ -113,11 +113,11 @@ int main(int argc, char **argv)
 			       defect->cluster);
 		ALWAYS_GETS(scenario_parse(text, strlen(text), "s.yaml", &set, message, sizeof message) == 0);
 		printf("{\"bench\": \"learning\", \"defect\": \"%s\", \"seeds\": %u, \"runs\": %llu, ", defect->name,
-		       seeds, (unsigned long long)most);
+		       seeds, (unsigned long long)limit);
 		printf("\"blind\": %llu, ",
-		       (unsigned long long)median(defect, &set.scenarios[0], seeds, most, false));
+		       (unsigned long long)median(defect, &set.scenarios[0], seeds, limit, false));
 		printf("\"learns\": %llu}\n",
-		       (unsigned long long)median(defect, &set.scenarios[0], seeds, most, true));
+		       (unsigned long long)median(defect, &set.scenarios[0], seeds, limit, true));
 		fflush(stdout);
 		scenario_free(&set);
 	}

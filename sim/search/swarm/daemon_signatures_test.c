@@ -1,4 +1,7 @@
-/* What a search learns from real daemons, without any: what their runs say, and when nodes die then. */
+/*
+ * What a search learns from real daemons, tested without any: the signatures of their runs, and when it then crashes
+ * nodes.
+ */
 #include "core/testing_brief.h"
 #include "sim/search/swarm/daemon_signatures.h"
 
@@ -11,7 +14,7 @@
 
 #include "sim/search/swarm/inject.h"
 
-static void tell(struct inputs *inputs, uint32_t node, const char *line)
+static void add_message(struct inputs *inputs, uint32_t node, const char *line)
 {
 	inputs_add(inputs, inputs->count, 0,
 		   &(struct incoming){.kind = IN_CLIENT_MESSAGE,
@@ -21,42 +24,42 @@ static void tell(struct inputs *inputs, uint32_t node, const char *line)
 				      .size = strlen(line)});
 }
 
-static struct discovery only_sight(const struct inputs *inputs, uint32_t node, uint32_t failure)
+static struct discovery only_discovery(const struct inputs *inputs, uint32_t node, uint32_t fault_kind)
 {
 	struct discoveries seen = {0};
 	struct discovery discovery;
 
-	daemon_signature_add(inputs, node, 4, failure, &seen);
+	daemon_signature_add(inputs, node, 4, fault_kind, &seen);
 	assert_int_equal(seen.count, 1);
 	discovery = seen.list[0];
 	free(seen.list);
 	return discovery;
 }
 
-/* The token and the search for other rings never end: the third from the end is the last news. */
-static void a_return_is_over_when_nothing_new_is_said(void **state)
+/* The token and merge detection never stop, so the third-latest message type marks the end of the rejoin. */
+static void a_rejoin_ends_when_only_idle_traffic_remains(void **state)
 {
 	struct discoveries seen = {0};
 	struct inputs inputs = {0};
 	struct discovery discovery;
 
 	(void)state;
-	tell(&inputs, 2, "sent 4 57 9 29 8 45 7"); /* in the step before */
-	tell(&inputs, 2, "asked 5");
-	tell(&inputs, 2, "sent 5 45 4 57 63 125 6 615 13 270 24 173 31 29 65");
-	tell(&inputs, 1, "sent 5 45 4 57 63 173 31 29 65");
-	tell(&inputs, 0, "sent 5 57 27 29 5"); /* others went on with their ring */
-	discovery = only_sight(&inputs, 2, INJECT_CRASH);
+	add_message(&inputs, 2, "sent 4 57 9 29 8 45 7"); /* in the step before */
+	add_message(&inputs, 2, "asked 5");
+	add_message(&inputs, 2, "sent 5 45 4 57 63 125 6 615 13 270 24 173 31 29 65");
+	add_message(&inputs, 1, "sent 5 45 4 57 63 173 31 29 65");
+	add_message(&inputs, 0, "sent 5 57 27 29 5"); /* it stayed in its ring */
+	discovery = only_discovery(&inputs, 2, INJECT_CRASH);
 	assert_int_equal(discovery.events, 31);
-	assert_int_not_equal(discovery.signature, only_sight(&inputs, 2, INJECT_PARTITION).signature);
-	assert_int_not_equal(discovery.signature, only_sight(&inputs, 1, INJECT_CRASH).signature);
+	assert_int_not_equal(discovery.signature, only_discovery(&inputs, 2, INJECT_PARTITION).signature);
+	assert_int_not_equal(discovery.signature, only_discovery(&inputs, 1, INJECT_CRASH).signature);
 	daemon_signature_add(&inputs, 0, 4, INJECT_CRASH, &seen);
 	assert_int_equal(seen.count, 0);
 	inputs_free(&inputs);
 }
 
-/* Its failures are those that its number alone would give, but each node that returns dies early. */
-static void nodes_die_while_they_say_something_new(void **state)
+/* A branched run has the faults of the purely random run with its number, but each rejoining node crashes early. */
+static void nodes_crash_during_their_rejoin(void **state)
 {
 	static const char text[] =
 		"scenario: s\ncluster: {nodes: 3}\nsteps: [start: all, wait: 1s, wait: 1s, wait: 1s]\n";
@@ -68,11 +71,11 @@ static void nodes_die_while_they_say_something_new(void **state)
 	assert_int_equal(scenario_parse(text, strlen(text), "s.yaml", &set, message, sizeof message), 0);
 	set.scenarios[0].daemons = "corosync";
 	for (uint64_t run = 0; run < 200; run++) {
-		struct run_name blind = run_name_random(run), name = run_name_random(24);
+		struct run_name random = run_name_random(run), name = run_name_random(24);
 		struct inject_plan from, to;
 
 		assert_true(run_name_branch(&name, 43, run, &name));
-		inject_draw(&set.scenarios[0], 5, &blind, &from);
+		inject_draw(&set.scenarios[0], 5, &random, &from);
 		inject_draw(&set.scenarios[0], 5, &name, &to);
 		assert_int_equal(to.count, from.count);
 		for (uint32_t i = 0; i < to.count; i++) {
@@ -92,8 +95,8 @@ static void nodes_die_while_they_say_something_new(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_return_is_over_when_nothing_new_is_said),
-		cmocka_unit_test(nodes_die_while_they_say_something_new),
+		cmocka_unit_test(a_rejoin_ends_when_only_idle_traffic_remains),
+		cmocka_unit_test(nodes_crash_during_their_rejoin),
 	};
 
 	return cmocka_run_group_tests_name("daemon_sights", tests, NULL, NULL);

@@ -73,7 +73,7 @@ void draw_clients(struct draw *draw);
 /* A call of some client, or its death. False: there is no client. */
 bool draw_call(struct draw *draw);
 
-/* draw_served.c: quorum devices that vote by themselves */
+/* draw_qdevice.c: quorum devices that vote by themselves */
 /* The file gets such a device, the run a server. */
 void draw_server(struct draw *draw, struct vq_config *config);
 /* One client for each node. */

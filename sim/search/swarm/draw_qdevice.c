@@ -1,4 +1,4 @@
-/* Quorum devices that vote by themselves: their settings, and what happens to them, their server and the ways between. */
+/* Random settings and faults for simulated corosync-qdevice, its qnetd server, and the links between them. */
 #include <stdio.h>
 
 #include "sim/search/shrink/device_settings.h"
@@ -7,28 +7,28 @@
 #define DEVICE_NAME "corosync-qdevice"
 #define SETTINGS_MAX 6u
 
-enum served_fault {
-	SERVED_SERVER,
-	SERVED_DEVICE,
-	SERVED_WAY,    /* between one node and the server: cut in one or both directions, slow, lossy */
-	SERVED_SPLIT,  /* the server is on one side of it */
-	SERVED_CHECKS, /* heuristics fail, or pass again */
-	SERVED_COUNT
+enum qdevice_fault {
+	QDEVICE_FAULT_SERVER,
+	QDEVICE_FAULT_DEVICE,
+	QDEVICE_FAULT_LINK,       /* between one node and the server: cut in one or both directions, slow, lossy */
+	QDEVICE_FAULT_PARTITION,  /* the server is on one side of it */
+	QDEVICE_FAULT_HEURISTICS, /* heuristics fail, or pass again */
+	QDEVICE_FAULT_COUNT
 };
 
 /* ---- settings ---- */
 
 struct drawn_settings {
-	struct conf_setting *list; /* by key */
+	struct conf_setting *list; /* sorted by key */
 	uint32_t count;
 };
 
-static void set_drawn(struct drawn_settings *settings, const char *key, const char *text)
+static void add_setting(struct drawn_settings *settings, const char *key, const char *text)
 {
 	settings->list[settings->count++] = (struct conf_setting){key, text};
 }
 
-/* Those of another algorithm than ffsplit are rare: few have them. */
+/* Mostly ffsplit and lms, as in real clusters. */
 static const char *draw_algorithm(struct draw *draw, uint32_t nodes)
 {
 	switch (draw_below(draw, 8)) {
@@ -45,7 +45,7 @@ static const char *draw_algorithm(struct draw *draw, uint32_t nodes)
 	}
 }
 
-static const char *draw_breaker(struct draw *draw, uint32_t nodes)
+static const char *draw_tie_breaker(struct draw *draw, uint32_t nodes)
 {
 	char *text;
 
@@ -63,15 +63,15 @@ static const char *draw_settings(struct draw *draw, uint32_t nodes)
 	struct conf_device *device = draw_take(draw, 1, sizeof *device);
 
 	if (draw_one_in(draw, 3)) {
-		set_drawn(&settings, "heuristics.exec_check", "check");
-		set_drawn(&settings, "heuristics.interval", draw_one_in(draw, 2) ? "5000" : "30000");
-		set_drawn(&settings, "heuristics.mode", draw_one_in(draw, 3) ? "sync" : "on");
+		add_setting(&settings, "heuristics.exec_check", "check");
+		add_setting(&settings, "heuristics.interval", draw_one_in(draw, 2) ? "5000" : "30000");
+		add_setting(&settings, "heuristics.mode", draw_one_in(draw, 3) ? "sync" : "on");
 	}
-	set_drawn(&settings, "net.algorithm", algorithm);
+	add_setting(&settings, "net.algorithm", algorithm);
 	if (draw_one_in(draw, 4))
-		set_drawn(&settings, "net.keep_active_partition_tie_breaker", "off");
+		add_setting(&settings, "net.keep_active_partition_tie_breaker", "off");
 	if (draw_one_in(draw, 3))
-		set_drawn(&settings, "net.tie_breaker", draw_breaker(draw, nodes));
+		add_setting(&settings, "net.tie_breaker", draw_tie_breaker(draw, nodes));
 	*device = device_of_settings(settings.list, settings.count);
 	draw->drawn.scenario.device = device;
 	return algorithm;
@@ -83,7 +83,7 @@ void draw_server(struct draw *draw, struct vq_config *config)
 
 	config->given |= VQ_KEY_DEVICE_MODEL;
 	config->device_model = "net";
-	if (algorithm[0] != 'l') { /* lms has as many as there are other nodes */
+	if (algorithm[0] != 'l') { /* with lms the device has one vote less than there are nodes */
 		config->given |= VQ_KEY_DEVICE_VOTES;
 		config->device_votes = 1;
 	}
@@ -143,38 +143,38 @@ static void draw_device_fault(struct draw *draw)
 		      draw_below(draw, draw->drawn.scenario.node_count));
 }
 
-static void draw_one_way(struct draw *draw, uint32_t node, bool to_server, uint32_t what)
+static void draw_link_direction(struct draw *draw, uint32_t node, bool to_server, uint32_t effect)
 {
 	struct step *step = draw_step(draw, VERB_LINK);
 
 	step->server = true;
 	step->link_from = to_server ? node : SERVER_INDEX;
 	step->link_to = to_server ? SERVER_INDEX : node;
-	step->link_has_up = what < 3;
-	step->link_has_loss = what == 3;
-	step->link_loss_ppm = what == 3 ? 10000 * (1 + draw_below(draw, 60)) : 0;
-	step->link_has_latency = what == 4;
-	step->link_latency_ns = what == 4 ? 1000000ull << draw_below(draw, 14) : 0;
+	step->link_has_up = effect < 3;
+	step->link_has_loss = effect == 3;
+	step->link_loss_ppm = effect == 3 ? 10000 * (1 + draw_below(draw, 60)) : 0;
+	step->link_has_latency = effect == 4;
+	step->link_latency_ns = effect == 4 ? 1000000ull << draw_below(draw, 14) : 0;
 }
 
-/* Mostly it is cut whole: both directions at one moment. */
-static void draw_way(struct draw *draw)
+/* effect 0 and 1: cut in both directions at once; 2: cut in one direction; 3: lossy; 4: slow. */
+static void draw_link_fault(struct draw *draw)
 {
-	uint32_t node = draw_below(draw, draw->drawn.scenario.node_count), what = draw_below(draw, 5);
+	uint32_t node = draw_below(draw, draw->drawn.scenario.node_count), effect = draw_below(draw, 5);
 	bool to_server = draw_one_in(draw, 2);
 	struct step *step;
 
-	draw_one_way(draw, node, to_server, what);
+	draw_link_direction(draw, node, to_server, effect);
 	draw->apart = true;
-	if (what >= 2)
+	if (effect >= 2)
 		return;
-	draw_one_way(draw, node, !to_server, what);
+	draw_link_direction(draw, node, !to_server, effect);
 	step = &draw->steps[draw->drawn.scenario.step_count - 1];
 	step->settle = step->has_after = false;
 	step->after_ns = 0;
 }
 
-static void draw_checks(struct draw *draw)
+static void draw_heuristics_change(struct draw *draw)
 {
 	uint32_t node = draw_below(draw, draw->drawn.scenario.node_count);
 	struct step *step = draw_step(draw, VERB_HEURISTICS);
@@ -187,27 +187,27 @@ static void draw_checks(struct draw *draw)
 
 bool draw_served_fault(struct draw *draw)
 {
-	uint32_t fault = draw_below(draw, SERVED_COUNT);
+	uint32_t fault = draw_below(draw, QDEVICE_FAULT_COUNT);
 
 	if (!draw->drawn.scenario.device || !(draw->served_faults >> fault & 1))
 		return false;
-	switch ((enum served_fault)fault) {
-	case SERVED_SERVER:
+	switch ((enum qdevice_fault)fault) {
+	case QDEVICE_FAULT_SERVER:
 		draw_server_fault(draw);
 		break;
-	case SERVED_DEVICE:
+	case QDEVICE_FAULT_DEVICE:
 		draw_device_fault(draw);
 		break;
-	case SERVED_WAY:
-		draw_way(draw);
+	case QDEVICE_FAULT_LINK:
+		draw_link_fault(draw);
 		break;
-	case SERVED_SPLIT:
+	case QDEVICE_FAULT_PARTITION:
 		draw_partition(draw, true);
 		break;
 	default:
 		if (draw->drawn.scenario.device->mode == HEURISTICS_OFF)
 			return false;
-		draw_checks(draw);
+		draw_heuristics_change(draw);
 	}
 	return true;
 }
@@ -215,7 +215,7 @@ bool draw_served_fault(struct draw *draw)
 void draw_served_traits(struct draw *draw)
 {
 	if (draw->drawn.scenario.device)
-		draw->served_faults = draw_below(draw, 1u << SERVED_COUNT);
+		draw->served_faults = draw_below(draw, 1u << QDEVICE_FAULT_COUNT);
 }
 
 /* ---- the end of all faults ---- */
@@ -235,6 +235,6 @@ void draw_served_end(struct draw *draw)
 		any = any || draw->fails[node];
 	if (any)
 		draw_all_nodes(draw, draw_step(draw, VERB_HEURISTICS));
-	if (draw->served_faults >> SERVED_DEVICE & 1)
+	if (draw->served_faults >> QDEVICE_FAULT_DEVICE & 1)
 		draw_all_nodes(draw, draw_step(draw, VERB_QDEVICE_START));
 }

@@ -1,9 +1,14 @@
 /*
- * A line of totals, a line for each finding and each discovery, and "end", without which the file is not whole. With the
- * first run come the generations of a search that learns: first run, first that is not blind, end. A finding's line has
- * the name of its run, numbers, then texts as hexadecimal digits. The first line has the digest of the simulator's rules:
- * others would find something else. "search" has the identity of the search, "wanted" and "done" a range of runs each, and
- * "error" a run that could not be executed. A search is complete when all wanted runs are done, in whichever of the files.
+ * The lines of a findings file:
+ *
+ * findings: the digest of the simulator's rules (other rules would give other findings), then the totals.
+ * search: the identity of the search.
+ * wanted, done: a range of runs. A search is complete when each wanted run is done in one of its files.
+ * error: a run that could not be executed.
+ * generation: its first run, its first run that is not purely random, and its end. Only in the file with run 0.
+ * finding: the name of its run, numbers, then strings in hexadecimal.
+ * sight: a discovery.
+ * end: without it the file is truncated.
  */
 #include "sim/search/swarm/findings_file.h"
 
@@ -23,7 +28,7 @@
 #define LONG_NUMBERS 2u
 #define TEXTS 8u
 
-struct parts { /* of a finding */
+struct finding_fields { /* of a "finding" line */
 	uint32_t *numbers[NUMBERS];
 	uint64_t *long_numbers[LONG_NUMBERS];
 	struct bytes {
@@ -32,13 +37,13 @@ struct parts { /* of a finding */
 	} texts[TEXTS];
 };
 
-static struct parts parts_of(struct swarm_finding *finding)
+static struct finding_fields fields_of(struct swarm_finding *finding)
 {
-	struct search_finding *found = &finding->found;
-	struct verdict *verdict = &found->verdict;
+	struct search_finding *what = &finding->found;
+	struct verdict *verdict = &what->verdict;
 
-	return (struct parts){
-		{&finding->features, &found->kind, &found->rule, &found->hazard, &found->why, &found->refusal,
+	return (struct finding_fields){
+		{&finding->features, &what->kind, &what->rule, &what->hazard, &what->why, &what->refusal,
 		 &verdict->kind, &verdict->rule, &verdict->hazard, &verdict->step, &verdict->node, &verdict->client,
 		 &verdict->at.line, &verdict->at.column},
 		{&finding->runs, &verdict->time_ns},
@@ -48,14 +53,14 @@ static struct parts parts_of(struct swarm_finding *finding)
 		 {verdict->expected_ids, sizeof verdict->expected_ids},
 		 {verdict->came_ids, sizeof verdict->came_ids},
 		 {verdict->why_ids, sizeof verdict->why_ids},
-		 {found->reason, sizeof found->reason},
-		 {found->subject, sizeof found->subject}},
+		 {what->reason, sizeof what->reason},
+		 {what->subject, sizeof what->subject}},
 	};
 }
 
 /* ---- writing ---- */
 
-/* Without the zeros at its end. */
+/* Omits trailing zeros. */
 static void write_bytes(const struct bytes *bytes, FILE *to)
 {
 	const unsigned char *at = bytes->at;
@@ -68,7 +73,7 @@ static void write_bytes(const struct bytes *bytes, FILE *to)
 		fprintf(to, "%02x", at[i]);
 }
 
-/* For those who share the runs out: which of them need others. */
+/* Lets a campaign know which runs depend on others. */
 static void write_generations(enum learning_kind kind, FILE *to)
 {
 	for (struct generation next = generation_of(kind, 0); next.first < RUN_NUMBER_MAX;
@@ -79,17 +84,17 @@ static void write_generations(enum learning_kind kind, FILE *to)
 
 static void write_finding(struct swarm_finding finding, FILE *to)
 {
-	struct parts parts = parts_of(&finding);
+	struct finding_fields fields = fields_of(&finding);
 	char run[RUN_NAME_SIZE];
 
 	run_name_text(&finding.run, run);
 	fprintf(to, "finding %s", run);
-	for (uint32_t i = 0; i < NUMBERS && parts.numbers[i]; i++)
-		fprintf(to, " %" PRIu32, *parts.numbers[i]);
+	for (uint32_t i = 0; i < NUMBERS && fields.numbers[i]; i++)
+		fprintf(to, " %" PRIu32, *fields.numbers[i]);
 	for (uint32_t i = 0; i < LONG_NUMBERS; i++)
-		fprintf(to, " %" PRIu64, *parts.long_numbers[i]);
+		fprintf(to, " %" PRIu64, *fields.long_numbers[i]);
 	for (uint32_t i = 0; i < TEXTS; i++)
-		write_bytes(&parts.texts[i], to);
+		write_bytes(&fields.texts[i], to);
 	fputc('\n', to);
 }
 
@@ -132,24 +137,24 @@ void findings_write(const struct swarm *swarm, FILE *to)
 
 /* ---- reading ---- */
 
-static bool take_number(char **line, uint64_t most, uint64_t *number)
+static bool next_number(char **line, uint64_t max, uint64_t *number)
 {
 	char *word = strsep(line, " ");
 
-	return word && parse_number(word, 0, most, number);
+	return word && parse_number(word, 0, max, number);
 }
 
 static bool add_number(char **line, uint64_t *sum)
 {
 	uint64_t number;
 
-	if (!take_number(line, UINT64_MAX - *sum, &number))
+	if (!next_number(line, UINT64_MAX - *sum, &number))
 		return false;
 	*sum += number;
 	return true;
 }
 
-static bool take_bytes(char **line, const struct bytes *bytes)
+static bool next_bytes(char **line, const struct bytes *bytes)
 {
 	static const char digits[] = "0123456789abcdef";
 	const char *word = strsep(line, " "), *high, *low;
@@ -169,25 +174,25 @@ static bool take_bytes(char **line, const struct bytes *bytes)
 	return true;
 }
 
-static bool take_finding(char *line, struct swarm *swarm)
+static bool parse_finding(char *line, struct swarm *swarm)
 {
 	struct swarm_finding finding = {0};
-	struct parts parts = parts_of(&finding);
+	struct finding_fields fields = fields_of(&finding);
 	const char *run = strsep(&line, " ");
 	uint64_t number;
 
 	if (!run || !run_name_parse(run, &finding.run))
 		return false;
-	for (uint32_t i = 0; i < NUMBERS && parts.numbers[i]; i++) {
-		if (!take_number(&line, UINT32_MAX, &number))
+	for (uint32_t i = 0; i < NUMBERS && fields.numbers[i]; i++) {
+		if (!next_number(&line, UINT32_MAX, &number))
 			return false;
-		*parts.numbers[i] = (uint32_t)number;
+		*fields.numbers[i] = (uint32_t)number;
 	}
 	for (uint32_t i = 0; i < LONG_NUMBERS; i++)
-		if (!take_number(&line, UINT64_MAX, parts.long_numbers[i]))
+		if (!next_number(&line, UINT64_MAX, fields.long_numbers[i]))
 			return false;
 	for (uint32_t i = 0; i < TEXTS; i++)
-		if (!take_bytes(&line, &parts.texts[i]))
+		if (!next_bytes(&line, &fields.texts[i]))
 			return false;
 	if (line || (finding.found.rule != UINT32_MAX && finding.found.rule >= check_rule_count))
 		return false;
@@ -195,18 +200,18 @@ static bool take_finding(char *line, struct swarm *swarm)
 	return true;
 }
 
-static bool take_sighting(char *line, struct discoveries *discoveries)
+static bool parse_discovery(char *line, struct discoveries *discoveries)
 {
 	uint64_t signature, events, run;
 
-	if (!take_number(&line, SIGNATURE_COUNT - 1, &signature) || !take_number(&line, RUN_EVENTS_MAX, &events) ||
-	    !take_number(&line, RUN_NUMBER_MAX, &run) || line)
+	if (!next_number(&line, SIGNATURE_COUNT - 1, &signature) || !next_number(&line, RUN_EVENTS_MAX, &events) ||
+	    !next_number(&line, RUN_NUMBER_MAX, &run) || line)
 		return false;
 	discoveries_add(discoveries, (struct discovery){(uint32_t)signature, (uint32_t)events, run});
 	return true;
 }
 
-static bool take_totals(char *line, struct swarm *swarm)
+static bool parse_totals(char *line, struct swarm *swarm)
 {
 	const char *rules = strsep(&line, " ");
 	struct find_totals *totals = &swarm->totals;
@@ -226,7 +231,7 @@ static bool parse_range(char *line, struct run_ranges *ranges)
 {
 	uint64_t first, end;
 
-	if (!take_number(&line, UINT64_MAX, &first) || !take_number(&line, UINT64_MAX, &end) || line)
+	if (!next_number(&line, UINT64_MAX, &first) || !next_number(&line, UINT64_MAX, &end) || line)
 		return false;
 	run_ranges_add(ranges, first, end);
 	return true;
@@ -236,8 +241,8 @@ static bool parse_error(char *line, struct swarm *swarm)
 {
 	struct swarm_error error = {0};
 
-	if (!take_number(&line, UINT64_MAX, &error.run) ||
-	    !take_bytes(&line, &(struct bytes){error.reason, sizeof error.reason - 1}) || line)
+	if (!next_number(&line, UINT64_MAX, &error.run) ||
+	    !next_bytes(&line, &(struct bytes){error.reason, sizeof error.reason - 1}) || line)
 		return false;
 	swarm_add_error(swarm, &error);
 	return true;
@@ -246,7 +251,7 @@ static bool parse_error(char *line, struct swarm *swarm)
 static bool parse_entry(const char *word, char *line, struct swarm *swarm)
 {
 	if (strcmp(word, GENERATION) == 0)
-		return true; /* known here */
+		return true; /* computed, not read */
 	if (strcmp(word, "wanted") == 0)
 		return parse_range(line, &swarm->wanted);
 	if (strcmp(word, "done") == 0)
@@ -254,11 +259,11 @@ static bool parse_entry(const char *word, char *line, struct swarm *swarm)
 	if (strcmp(word, "error") == 0)
 		return parse_error(line, swarm);
 	if (strcmp(word, "sight") == 0)
-		return take_sighting(line, &swarm->discoveries);
-	return strcmp(word, "finding") == 0 && take_finding(line, swarm);
+		return parse_discovery(line, &swarm->discoveries);
+	return strcmp(word, "finding") == 0 && parse_finding(line, swarm);
 }
 
-/* Another file has them. */
+/* A run that failed in one file may be done in another. */
 static void drop_errors_of_done_runs(struct swarm *swarm)
 {
 	uint32_t count = 0;
@@ -271,32 +276,32 @@ static void drop_errors_of_done_runs(struct swarm *swarm)
 
 uint32_t findings_read(char *text, struct swarm *swarm, bool *is_mixed)
 {
-	bool is_open = false, is_right = true, has_identity = false;
+	bool is_open = false, is_valid = true, has_identity = false;
 	uint32_t number = 0;
 
 	memset(swarm, 0, sizeof *swarm);
 	*is_mixed = false;
 	swarm->totals.exercised = allocate(check_rule_count, sizeof(uint64_t));
-	while (is_right && text && *text) {
+	while (is_valid && text && *text) {
 		char *line = strsep(&text, "\n"), *word = strsep(&line, " ");
 		uint64_t identity = 0;
 
 		number++;
 		if (!is_open) {
-			is_right = is_open = strcmp(word, FIRST_WORD) == 0 && take_totals(line, swarm);
+			is_valid = is_open = strcmp(word, FIRST_WORD) == 0 && parse_totals(line, swarm);
 		} else if (strcmp(word, LAST_LINE) == 0 && !line) {
 			is_open = false;
 		} else if (strcmp(word, "search") == 0) {
-			is_right = take_number(&line, UINT64_MAX, &identity) && !line;
-			*is_mixed = is_right && has_identity && identity != swarm->identity;
-			is_right = is_right && !*is_mixed;
+			is_valid = next_number(&line, UINT64_MAX, &identity) && !line;
+			*is_mixed = is_valid && has_identity && identity != swarm->identity;
+			is_valid = is_valid && !*is_mixed;
 			swarm->identity = identity;
 			has_identity = true;
 		} else {
-			is_right = parse_entry(word, line, swarm);
+			is_valid = parse_entry(word, line, swarm);
 		}
 	}
 	discoveries_merge(&swarm->discoveries, &(struct discoveries){0});
 	drop_errors_of_done_runs(swarm);
-	return is_right && !is_open && number ? 0 : number ? number : 1;
+	return is_valid && !is_open && number ? 0 : number ? number : 1;
 }

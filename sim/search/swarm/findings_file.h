@@ -1,6 +1,6 @@
 /*
- * What runs found, as a file: for searches that many machines share. Files that stand one behind the other are read as
- * one; what they found is added up, whatever their order.
+ * The file of swarm --findings, which lets many machines share a search. Concatenated files are read as one, and
+ * their findings are merged regardless of order.
  */
 #ifndef SIM_SEARCH_SWARM_FINDINGS_FILE_H
 #define SIM_SEARCH_SWARM_FINDINGS_FILE_H
@@ -10,8 +10,10 @@
 #include "sim/search/swarm/swarm.h"
 
 void findings_write(const struct swarm *swarm, FILE *to);
-/* To be freed by swarm_free(). 0, or the number of the first line that is none of this version's findings, or
- * that names another search than the lines before it (is_mixed). */
+/*
+ * Returns 0, or the number of the first bad line: one that this version does not accept, or one that names a
+ * different search than the earlier lines (is_mixed). Free the swarm with swarm_free().
+ */
 uint32_t findings_read(char *text, struct swarm *swarm, bool *is_mixed);
 
 #endif

@@ -114,7 +114,7 @@ static void fail_on_breach(void *ctx, const struct verdict *verdict)
 	if (verdict->kind != VERDICT_BREACH || daemons_break(run, verdict))
 		return;
 	show_story(run);
-	fprintf(stderr, "%s, step %u: expected %s, came %s\n", check_rules[verdict->rule].id, verdict->step,
+	fprintf(stderr, "%s, step %u: expected %s, got %s\n", check_rules[verdict->rule].id, verdict->step,
 		verdict->expected, verdict->came);
 	abort();
 }

@@ -13,11 +13,11 @@
 #include "sim/world/rng.h"
 
 #define STEPS_PER_FAULT \
-	6u /* a failure, its end, a death in between, and capacity for programs that are started again */
+	6u /* a fault, its end, and a crash and restart during the rejoin; programs are counted apart */
 #define REJOIN_PACKETS_MAX 200u
 #define NONDETERMINISTIC_TRIES 3u /* runs of each candidate while shrinking */
 
-/* ---- what happens in a run ---- */
+/* ---- observing a run ---- */
 
 #define RESOURCES_MAX 256u
 
@@ -81,11 +81,11 @@ static void program_ended(struct inject_observer *observer, const struct observa
 	*finding = (struct search_finding){
 		.kind = FINDING_EXIT, .rule = UINT32_MAX, .verdict.time_ns = observation->time_ns};
 	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u", program, status);
-	(void)snprintf(finding->verdict.came, sizeof finding->verdict.came, "%s ends with exit status %u",
+	(void)snprintf(finding->verdict.came, sizeof finding->verdict.came, "%s exits with status %u",
 		       program_name(observer->scenario, program), status);
 }
 
-/* NULL: there is none of this name. */
+/* NULL if there is no such resource. */
 static struct inject_resource *find_resource(struct inject_resource *resources, uint32_t count, const char *name)
 {
 	for (uint32_t i = 0; i < count; i++)
@@ -142,7 +142,7 @@ static void observe_resource(struct inject_observer *observer, const struct obse
 		       node_called(observer->scenario, observation->node, ids[1]));
 }
 
-/* All failures have ended, and the cluster has settled. */
+/* Called when all faults have ended and the cluster has settled. */
 static void check_recovery(struct inject_observer *observer, uint64_t now_ns)
 {
 	struct search_finding *finding = &observer->finding;
@@ -158,8 +158,7 @@ static void check_recovery(struct inject_observer *observer, uint64_t now_ns)
 			.kind = FINDING_NOT_RECOVERED, .rule = UINT32_MAX, .verdict.time_ns = now_ns};
 		(void)snprintf(finding->subject, sizeof finding->subject, "%s", before->name);
 		(void)snprintf(finding->verdict.came, sizeof finding->verdict.came,
-			       "%s does not come back: it runs on no node once all failures have ended",
-			       before->name);
+			       "%s does not recover: it runs on no node after all faults have ended", before->name);
 	}
 }
 
@@ -275,10 +274,10 @@ void inject_baseline_free(struct inject_baseline *baseline)
 	free(baseline->resources);
 }
 
-/* ---- drawing ---- */
+/* ---- generating a plan ---- */
 
-/* Who is up as the step begins, as far as the steps tell. */
-static uint32_t nodes_up(const struct scenario *scenario, uint32_t before)
+/* Bit mask of the nodes that are up when the step starts, judging by the earlier steps. */
+static uint32_t up_nodes(const struct scenario *scenario, uint32_t before)
 {
 	uint32_t up = 0;
 
@@ -297,11 +296,11 @@ static uint32_t nodes_up(const struct scenario *scenario, uint32_t before)
 	return up;
 }
 
-/* A step that says when it begins leaves no capacity before it. */
+/* Nothing can be inserted before a step with a fixed start time. */
 static bool can_inject_before(const struct scenario *scenario, uint32_t before)
 {
 	return scenario->steps[before].settle && !scenario->steps[before].has_at &&
-	       !scenario->steps[before].has_after && nodes_up(scenario, before) != 0;
+	       !scenario->steps[before].has_after && up_nodes(scenario, before) != 0;
 }
 
 bool inject_is_possible(const struct scenario *scenario)
@@ -327,7 +326,7 @@ static uint32_t random_node(uint64_t *random, uint32_t nodes)
 static struct inject_fault draw_fault(const struct scenario *scenario, uint32_t before, uint64_t *random)
 {
 	static const uint32_t durations_ms[] = {0, 0, 1, 300, 2000, 5000, 30000};
-	uint32_t up = nodes_up(scenario, before);
+	uint32_t up = up_nodes(scenario, before);
 	struct inject_fault fault = {
 		.kind = (enum inject_kind)random_below(random, scenario->node_count < 2 ? INJECT_PARTITION
 							       : scenario->daemons      ? INJECT_REAL_COUNT
@@ -352,7 +351,10 @@ static struct inject_fault draw_fault(const struct scenario *scenario, uint32_t 
 	return fault;
 }
 
-/* Some choices in a one_in, early in the run as often as late: most races are between programs that begin. */
+/*
+ * Reorders a window of scheduling decisions. Early windows are more likely, since most races are between programs
+ * that are starting.
+ */
 static void draw_turns(uint64_t random, struct inject_plan *plan)
 {
 	uint32_t first = random_below(&random, 2u << random_below(&random, 14));
@@ -363,14 +365,14 @@ static void draw_turns(uint64_t random, struct inject_plan *plan)
 				(struct choice_made){CHOOSE_PROGRAM, first + i, 1 + random_below(&random, 3)};
 }
 
-/* A few of some in a one_in: a change of rings is over within some hundred packets. */
+/* Disturbs some packets of a short window: a membership change takes only a few hundred packets. */
 static void draw_packets(uint64_t random, struct inject_plan *plan)
 {
 	uint32_t first = random_below(&random, 2u << random_below(&random, 12)),
-		 one_in = 1 + random_below(&random, 8);
+		 sparseness = 1 + random_below(&random, 8);
 
 	for (uint32_t i = 0; i < INJECT_CHOICES_MAX / 2; i++)
-		if (random_below(&random, one_in) == 0 && plan->choice_count < INJECT_CHOICES_MAX)
+		if (random_below(&random, sparseness) == 0 && plan->choice_count < INJECT_CHOICES_MAX)
 			plan->choices[plan->choice_count++] = (struct choice_made){
 				CHOOSE_PACKET, first + i, 1 + random_below(&random, PACKET_FATE_COUNT - 1)};
 }
@@ -381,13 +383,14 @@ static void draw_random_plan(const struct scenario *scenario, uint64_t seed, uin
 	uint32_t wanted = 1 + random_below(&random, INJECT_FAULTS_MAX), slots = 0;
 
 	plan->count = plan->choice_count = 0;
-	if (run % 2 && !scenario->has_seed && !scenario->has_choices) /* the others are the scenario's own */
+	if (run % 2 && !scenario->has_seed &&
+	    !scenario->has_choices) /* even runs keep the scenario's own scheduling */
 		draw_turns(rng_stream(seed + 1, (uint32_t)run), plan);
 	if (scenario->daemons && run % 4 < 2 && !scenario->has_seed && !scenario->has_choices)
 		draw_packets(rng_stream(seed + 2, (uint32_t)run), plan);
 	for (uint32_t i = 0; i < scenario->step_count; i++)
 		slots += can_inject_before(scenario, i);
-	/* each capacity once at most, in the order of the steps: the others are skipped by chance */
+	/* Picks a random subset of the slots, in step order. */
 	for (uint32_t i = 0; i < scenario->step_count && plan->count < wanted && slots; i++) {
 		if (!can_inject_before(scenario, i))
 			continue;
@@ -396,7 +399,7 @@ static void draw_random_plan(const struct scenario *scenario, uint64_t seed, uin
 	}
 }
 
-/* Each node that returns dies after one of its first packets. */
+/* Each node that rejoins crashes after one of its first `packets` packets. */
 static void draw_rejoin_crashes(const struct scenario *scenario, uint64_t seed, uint32_t packets, uint64_t run,
 				struct inject_plan *plan)
 {
@@ -415,14 +418,14 @@ void inject_draw(const struct scenario *scenario, uint64_t seed, const struct ru
 		draw_rejoin_crashes(scenario, seed, run->parts[run->count - 2].until, run_number(run), plan);
 }
 
-/* ---- the scenario with them ---- */
+/* ---- inserting a plan into the scenario ---- */
 
 struct inject_builder {
 	const struct scenario *scenario;
 	const struct inject_baseline *baseline;
 	struct inject_scenario *built;
 	struct step *steps;
-	uint32_t *new_index; /* of the scenario's steps among those built */
+	uint32_t *new_index; /* by original step: its index in the new scenario */
 	uint32_t count;
 };
 
@@ -467,7 +470,7 @@ static void add_partition(struct inject_builder *builder, const struct inject_fa
 		    builder->scenario->steps[i].verb == VERB_HEAL)
 			last = &builder->scenario->steps[i];
 	end = add_step(builder, VERB_HEAL);
-	if (last && last->verb == VERB_PARTITION) { /* as the scenario has it */
+	if (last && last->verb == VERB_PARTITION) { /* restore the scenario's own partition */
 		*end = *last;
 		end->name = NULL;
 		end->expect = (struct expectation){0};
@@ -483,13 +486,14 @@ static void add_one_way_failure(struct inject_builder *builder, const struct inj
 	link->link_from = (uint32_t)__builtin_ctz(fault->sender);
 	link->link_to = (uint32_t)__builtin_ctz(fault->nodes);
 	link->link_has_up = true;
-	end = add_step(builder, VERB_HEAL); /* until then ring after ring forms, and nothing settles */
+	end = add_step(builder,
+		       VERB_HEAL); /* needs a fixed time: until then, new rings keep forming and nothing settles */
 	end->has_after = true;
 	end->after_ns = fault->duration_ns ? fault->duration_ns : 3000 * SCENARIO_MS;
 	end->settle = false;
 }
 
-/* What a supervisor does: programs that a power loss has ended run again. */
+/* Restarts the programs that a power loss has ended, as a supervisor would. */
 static void add_restarts(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	const uint8_t *running =
@@ -504,7 +508,7 @@ static void add_restarts(struct inject_builder *builder, const struct inject_fau
 	}
 }
 
-/* It dies in the midst of its return, and returns once more. */
+/* The node crashes while it rejoins, and is started again. */
 static void add_rejoin_crash(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	uint32_t node = fault->nodes & -fault->nodes;
@@ -549,7 +553,7 @@ static void add_fault(struct inject_builder *builder, const struct inject_fault 
 		add_restarts(builder, fault);
 }
 
-/* Programs that begin with a step of the scenario still do. */
+/* Programs that start with a step must follow that step to its new index. */
 static const struct scenario_program *renumber_program_steps(const struct inject_builder *builder)
 {
 	const struct scenario *scenario = builder->scenario;
@@ -598,7 +602,7 @@ void inject_scenario_free(struct inject_scenario *built)
 	struct step *steps = built->steps;
 
 	for (uint32_t i = 0; i < built->scenario.step_count; i++) {
-		if (steps[i].at.line) /* the scenario's own, or like one of these */
+		if (steps[i].at.line) /* an original step, or a copy of one: it owns nothing */
 			continue;
 		free(steps[i].nodes.index);
 		for (uint32_t k = 0; k < steps[i].group_count; k++)

@@ -1,4 +1,7 @@
-/* A generation has an eighth to a quarter of all runs before it, so that many machines seldom wait for the last of its runs. */
+/*
+ * A generation has an eighth to a quarter as many runs as all earlier ones, so that the machines of a campaign rarely
+ * have to wait for its last run.
+ */
 #include "sim/search/swarm/learning.h"
 
 #include <stdlib.h>
@@ -7,7 +10,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/rng.h"
 
-#define BLIND_PART 4u /* one in so many */
+#define RANDOM_DIVISOR 4u /* a quarter of each generation is purely random */
 
 /* ---- discoveries ---- */
 
@@ -30,7 +33,7 @@ static int by_run(const void *x, const void *y)
 void discoveries_merge(struct discoveries *discoveries, const struct discoveries *more)
 {
 	uint8_t *known = memset(allocate(SIGNATURE_COUNT, 1), SIGNATURE_UNSEEN, SIGNATURE_COUNT);
-	uint32_t kept = 0;
+	uint32_t count = 0;
 
 	for (uint32_t i = 0; i < more->count; i++)
 		discoveries_add(discoveries, more->list[i]);
@@ -42,23 +45,23 @@ void discoveries_merge(struct discoveries *discoveries, const struct discoveries
 		if (discovery.events >= known[discovery.signature])
 			continue;
 		known[discovery.signature] = (uint8_t)discovery.events;
-		discoveries->list[kept++] = discovery;
+		discoveries->list[count++] = discovery;
 	}
-	discoveries->count = kept;
+	discoveries->count = count;
 	free(known);
 }
 
 /* ---- generations ---- */
 
-static const uint32_t smallest[] = {[LEARNING_SIMULATED] = 128, [LEARNING_DAEMONS] = 16};
+static const uint32_t first_size[] = {[LEARNING_SIMULATED] = 128, [LEARNING_DAEMONS] = 16};
 
 static struct generation generation_at(enum learning_kind kind, uint64_t first)
 {
-	uint64_t size = smallest[kind];
+	uint64_t size = first_size[kind];
 
 	while (size <= first / 8)
 		size *= 2;
-	return (struct generation){first, first + size, first ? first + size / BLIND_PART : first + size};
+	return (struct generation){first, first + size, first ? first + size / RANDOM_DIVISOR : first + size};
 }
 
 struct generation generation_of(enum learning_kind kind, uint64_t run)
@@ -82,7 +85,7 @@ struct run_name learning_run_name(const struct learning *learning, uint64_t run)
 	return run_name_branch(&branch->run, branch->events, run, &name) ? name : run_name_random(run);
 }
 
-/* In place of a longer way to the same. */
+/* A branch point replaces an earlier one that took more events to reach the same signature. */
 static void add_branch(struct learning *learning, const struct branch *branch, bool is_known)
 {
 	for (uint32_t i = 0; is_known && i < learning->count; i++)

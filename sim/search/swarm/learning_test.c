@@ -1,4 +1,7 @@
-/* A search that learns: what its runs are called, that a name alone gives the run again, and that it does not matter who played which. */
+/*
+ * A search that learns: run names, that a name alone reproduces its run, and that results do not depend on threads or
+ * ranges.
+ */
 #include "core/testing_brief.h"
 #include "sim/search/swarm/swarm.h"
 
@@ -13,7 +16,7 @@
 
 static const struct draw_options small = {.nodes_min = 2, .nodes_max = 5, .events_max = 8};
 
-static void a_name_is_read_as_it_is_written(void **state)
+static void names_survive_a_round_trip(void **state)
 {
 	static const char *const good[] = {"0", "24", "24:3.9013", "24:0.9013:200.1000000000000"};
 	static const char *const bad[] = {"",        ".",     "1.2",     "1:2",       "1:2.",          ".1",
@@ -29,10 +32,10 @@ static void a_name_is_read_as_it_is_written(void **state)
 	}
 	for (uint32_t i = 0; i < sizeof bad / sizeof *bad; i++)
 		if (run_name_parse(bad[i], &name))
-			fail_msg("'%s' is taken as a name", bad[i]);
+			fail_msg("'%s' is accepted as a name", bad[i]);
 }
 
-static void a_name_has_only_what_is_left_of_each(void **state)
+static void branching_drops_unused_parts_of_a_name(void **state)
 {
 	struct run_name name = run_name_random(24);
 	char text[RUN_NAME_SIZE];
@@ -52,8 +55,11 @@ static void a_name_has_only_what_is_left_of_each(void **state)
 	assert_false(run_name_branch(&name, RUN_PARTS_MAX, 1, &name));
 }
 
-/* Until then they are one story, and whatever was drawn before, the name gives it again. */
-static void a_run_goes_on_from_another(void **state)
+/*
+ * A run and its branch are the same up to the branch point, and a name gives the same scenario whatever was generated
+ * before.
+ */
+static void a_branch_shares_its_first_events(void **state)
 {
 	struct draw *draw = draw_open(&small);
 	uint32_t same = 0;
@@ -63,22 +69,22 @@ static void a_run_goes_on_from_another(void **state)
 		struct run_name name = run_name_random(run), branch;
 		const struct drawn *drawn = draw_run(draw, 5, &name);
 		uint32_t until = drawn->event_count / 2, steps = drawn->steps_after[until];
-		char *story, *other, *again;
+		char *prefix, *other, *again;
 		size_t shared = 0;
 
 		((struct scenario *)(uintptr_t)&drawn->scenario)->step_count = steps;
-		story = written(&drawn->scenario);
+		prefix = written(&drawn->scenario);
 		assert_true(run_name_branch(&name, until, 1000 + run, &branch));
 		other = written(&draw_run(draw, 5, &branch)->scenario);
-		while (story[shared] && story[shared] == other[shared])
+		while (prefix[shared] && prefix[shared] == other[shared])
 			shared++;
-		if (story[shared])
-			fail_msg("run %u: not the same until event %u:\n%s\n%s", (unsigned)run, until, story, other);
+		if (prefix[shared])
+			fail_msg("run %u: not the same until event %u:\n%s\n%s", (unsigned)run, until, prefix, other);
 		(void)draw_run(draw, 6, &name);
 		again = written(&draw_run(draw, 5, &branch)->scenario);
 		assert_string_equal(again, other);
-		same += strcmp(story, other) == 0;
-		free(story);
+		same += strcmp(prefix, other) == 0;
+		free(prefix);
 		free(other);
 		free(again);
 	}
@@ -136,37 +142,37 @@ static void assert_same(const struct swarm *swarm, const struct swarm *other)
 	}
 }
 
-/* One thread or three, in one go or in two with a cut in the midst of a generation. */
-static void the_same_whoever_plays_and_when(void **state)
+/* One thread or three; one range, or two that meet in the middle of a generation. */
+static void results_do_not_depend_on_threads_or_ranges(void **state)
 {
 	const uint32_t runs = 600 / one_in(6);
-	struct swarm whole, threads, begun, rest;
+	struct swarm whole, threads, first_half, rest;
 
 	(void)state;
 	learn(0, runs, 1, &(struct discoveries){0}, &whole);
 	learn(0, runs, 3, &(struct discoveries){0}, &threads);
 	assert_same(&whole, &threads);
-	learn(0, runs / 2, 1, &(struct discoveries){0}, &begun);
-	learn(runs / 2, runs / 2, 2, &begun.discoveries, &rest);
-	discoveries_merge(&rest.discoveries, &begun.discoveries);
-	rest.totals.events += begun.totals.events;
-	for (uint32_t i = 0; i < begun.finding_count; i++)
-		swarm_add(&rest, &begun.findings[i]);
+	learn(0, runs / 2, 1, &(struct discoveries){0}, &first_half);
+	learn(runs / 2, runs / 2, 2, &first_half.discoveries, &rest);
+	discoveries_merge(&rest.discoveries, &first_half.discoveries);
+	rest.totals.events += first_half.totals.events;
+	for (uint32_t i = 0; i < first_half.finding_count; i++)
+		swarm_add(&rest, &first_half.findings[i]);
 	assert_same(&whole, &rest);
 	swarm_free(&whole);
 	swarm_free(&threads);
-	swarm_free(&begun);
+	swarm_free(&first_half);
 	swarm_free(&rest);
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(a_name_is_read_as_it_is_written),
-		cmocka_unit_test(a_name_has_only_what_is_left_of_each),
-		cmocka_unit_test(a_run_goes_on_from_another),
+		cmocka_unit_test(names_survive_a_round_trip),
+		cmocka_unit_test(branching_drops_unused_parts_of_a_name),
+		cmocka_unit_test(a_branch_shares_its_first_events),
 		cmocka_unit_test(generations_follow_each_other),
-		cmocka_unit_test(the_same_whoever_plays_and_when),
+		cmocka_unit_test(results_do_not_depend_on_threads_or_ranges),
 	};
 
 	return cmocka_run_group_tests_name("learned", tests, NULL, NULL);

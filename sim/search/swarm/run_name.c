@@ -1,4 +1,3 @@
-/* Names of runs. */
 #include "sim/search/swarm/run_name.h"
 
 #include <inttypes.h>
@@ -16,7 +15,7 @@ bool run_name_branch(const struct run_name *from, uint32_t until, uint64_t run, 
 {
 	*name = *from;
 	while (name->count > 1 && name->parts[name->count - 2].until >= until)
-		name->count--; /* nothing of that part is left */
+		name->count--; /* that part contributes no event */
 	if (name->count == RUN_PARTS_MAX)
 		return false;
 	name->parts[name->count - 1].until = until;

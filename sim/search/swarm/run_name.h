@@ -1,10 +1,11 @@
 /*
- * What a run is called. "24" is run 24 of blind drawing. "24:3.9013" is run 9013 of a search that learns: it has the cluster and
- * the first 3 events of run 24, then events of its own. "24:3.9013:5.12000" has two of these, too, and so on. The last number
- * is the run's own. With the seed, the name is all that is needed to play a run again.
+ * Names of runs. "24" is the purely random run 24. "24:3.9013" is run 9013 of a search that learns: it has the
+ * cluster and the first 3 events of run 24, then new events. "24:3.9013:5.12000" branches off from that run after 5
+ * events, and so on. The last number is the run's own. The seed and the name are all that is needed to reproduce a
+ * run.
  *
- * With real daemons "24:43.9013" has failures of its own, and each node that returns dies after one of its first 43 datagrams: as
- * long a node had something new to say in run 24.
+ * With real daemons, "24:43.9013" has new faults, and each node that rejoins crashes after one of its first 43
+ * datagrams, because a rejoin took that many in run 24.
  */
 #ifndef SIM_SEARCH_SWARM_RUN_NAME_H
 #define SIM_SEARCH_SWARM_RUN_NAME_H
@@ -21,12 +22,12 @@ struct run_name {
 	uint32_t count; /* >= 1 */
 	struct run_part {
 		uint64_t run;
-		uint32_t until; /* so many events the story has when the next part begins; of the last part 0 */
+		uint32_t until; /* the number of events after which the next part takes over; 0 in the last part */
 	} parts[RUN_PARTS_MAX];
 };
 
 struct run_name run_name_random(uint64_t run);
-/* As the other one until it has had so many events. False: it would have too many parts. */
+/* Names a run that equals `from` for its first `until` events. False: the name would have too many parts. */
 bool run_name_branch(const struct run_name *from, uint32_t until, uint64_t run, struct run_name *name);
 uint64_t run_number(const struct run_name *name);
 void run_name_text(const struct run_name *name, char text[RUN_NAME_SIZE]);

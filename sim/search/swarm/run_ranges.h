@@ -12,7 +12,7 @@ struct run_ranges {
 	} * list; /* owned */
 };
 
-/* Adding allocates nothing while there are at most so many ranges. */
+/* Afterwards, adding does not allocate as long as there are at most `capacity` ranges. */
 void run_ranges_reserve(struct run_ranges *ranges, uint32_t capacity);
 void run_ranges_add(struct run_ranges *ranges, uint64_t first, uint64_t end);
 bool run_ranges_contain(const struct run_ranges *ranges, uint64_t run);

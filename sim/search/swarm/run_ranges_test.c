@@ -1,4 +1,4 @@
-/* Ranges against a set of bits. */
+/* Compares ranges with a bit set. */
 #include "sim/search/swarm/run_ranges.h"
 
 #include <setjmp.h>

@@ -1,6 +1,6 @@
 /*
- * What a run has shown of a cluster after each of its events: who is with whom, and what each makes of it. A signature is a small
- * number, a hash of that. A search that learns asks which sights are new, or came after fewer events than before.
+ * A signature is a small hash of a cluster's state after an event: which nodes are up, and each one's membership size
+ * and quorum. A search that learns looks for signatures that are new, or are reached after fewer events than before.
  */
 #ifndef SIM_SEARCH_SWARM_SIGNATURES_H
 #define SIM_SEARCH_SWARM_SIGNATURES_H
@@ -10,14 +10,14 @@
 
 #define SIGNATURE_COUNT (1u << 16)
 #define SIGNATURE_UNSEEN 255u
-#define SIGNATURES_PER_RUN_MAX (RUN_EVENTS_MAX + 1) /* of one run */
+#define SIGNATURES_PER_RUN_MAX (RUN_EVENTS_MAX + 1)
 
 struct signature_tracker {
-	uint8_t known[SIGNATURE_COUNT]; /* by signature: after how many events; SIGNATURE_UNSEEN */
-	uint32_t events_max;            /* of a run: after these nothing can come */
-	const struct drawn *drawn;      /* whose run it is */
-	uint32_t events;                /* that are over, or will be next */
-	uint32_t count;                 /* of new sights */
+	uint8_t known[SIGNATURE_COUNT]; /* by signature: the fewest events that reached it, or SIGNATURE_UNSEEN */
+	uint32_t events_max;            /* of a run: there is no branching off after the last one */
+	const struct drawn *drawn;      /* the current run */
+	uint32_t events;                /* finished so far */
+	uint32_t count;                 /* of the current run's discoveries */
 	struct {
 		uint32_t signature, events;
 	} list[SIGNATURES_PER_RUN_MAX];

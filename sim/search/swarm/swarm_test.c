@@ -231,7 +231,8 @@ static void a_story_says_who_believes_what(void **state)
 			       "1: QUORATE, 1 of 2 expected votes, quorum 1 (two_node: one vote is enough)\n"
 			       "2: QUORATE, 1 of 2 expected votes"));
 	assert_non_null(strstr(story.after[2], "^ I1: node 1, with members 1, and node 2"));
-	assert_non_null(strstr(story.head, "hazard H3, which the manual admits, broken rule: At most one component"));
+	assert_non_null(
+		strstr(story.head, "hazard H3 (documented in the manual), violated rule: At most one component"));
 	story_free(&story);
 	scenario_free(&set);
 }
@@ -244,18 +245,18 @@ static void a_story_says_who_breaks_a_tie(void **state)
 	} cases[] = {
 		{"lowest",
 		 "partition: [[1], [2, 3, 4]], partition: [[1, 3], [2, 4]]",
-		 {"node 1, the lowest when its votes last sufficed, is here\n",
-		  "node 2, the lowest when its votes last sufficed, is here\n",
-		  "node 2, the lowest when its votes last sufficed, is not here\n"}},
+		 {"node 1, the lowest when the votes last sufficed, is in this partition\n",
+		  "node 2, the lowest when the votes last sufficed, is in this partition\n",
+		  "node 2, the lowest when the votes last sufficed, is not in this partition\n"}},
 		{"highest",
 		 "partition: [[1, 2, 3], [4]], partition: [[1, 3], [2, 4]]",
-		 {"node 3, the highest when its votes last sufficed, is here\n",
-		  "node 4, the highest when its votes last sufficed, is here\n",
-		  "node 3, the highest when its votes last sufficed, is not here\n"}},
+		 {"node 3, the highest when the votes last sufficed, is in this partition\n",
+		  "node 4, the highest when the votes last sufficed, is in this partition\n",
+		  "node 3, the highest when the votes last sufficed, is not in this partition\n"}},
 		{"2 3",
 		 "partition: [[1, 2, 3], [4]], partition: [[1, 2], [3, 4]]",
-		 {"node 2, the first of '2 3' here, decides\n", "node 3, the first of '2 3' here, decides\n",
-		  "node 2, listed before node 3, was here until now\n"}},
+		 {"node 2, the first of '2 3' in this partition, decides\n", "node 3, the first of '2 3' in this partition, decides\n",
+		  "node 2, listed before node 3, was in this partition until now\n"}},
 	};
 
 	(void)state;
@@ -287,20 +288,22 @@ static void why_there_is_no_quorum(void **state)
 		const char *reason;
 	} cases[] = {
 		{"cluster: {nodes: 3}\nsteps: [{start: 1, expect: {quorate: {1: true}}}]\n", WHY_APART,
-		 "node 1: 1 of 3 expected votes are here, quorum is 2: other nodes are missing: node 2"},
+		 "node 1: 1 of 3 expected votes are present, quorum is 2: other nodes are missing: node 2"},
 		{"cluster: {nodes: 2}\nsteps: [{start: 1, expect: {quorate: {2: true}}}]\n", WHY_DOWN,
 		 "node 2: the node is not running"},
 		{"cluster: {nodes: 2, quorum: {expected_votes: 7}}\nsteps: [{start: all, expect: {quorate: {1: "
 		 "true}}}]\n",
 		 WHY_CONFIGURED,
-		 "node 1: 2 of 7 expected votes are here, quorum is 4: corosync.conf expects more votes than there "
+		 "node 1: 2 of 7 expected votes are present, quorum is 4: corosync.conf expects more votes than "
+		 "there "
 		 "are"},
 		{"cluster: {nodes: 2}\nsteps: [start: all, partition: [[1], [2]], setexpected: {node: 1, votes: 9}, "
 		 "setexpected: {node: 2, votes: 9}, "
 		 "heal: all, {wait: 1s, expect: "
 		 "{quorate: {1: true}}}]\n",
 		 WHY_CLIENT,
-		 "node 1: 2 of 9 expected votes are here, quorum is 5: a client has changed votes or expected votes"},
+		 "node 1: 2 of 9 expected votes are present, quorum is 5: a client has changed votes or expected "
+		 "votes"},
 	};
 
 	(void)state;

@@ -1,4 +1,4 @@
-"""Where runs are executed: on the cores of this machine, or on the workers of a Dask scheduler."""
+"""Where runs are executed: on the cores of this host, or on the workers of a Dask scheduler."""
 
 from __future__ import annotations
 
@@ -15,15 +15,15 @@ from typing import Any, Callable, Protocol
 import votesim_builds
 import votesim_shard
 from interrupts import call_within
-from terminal import Refused
+from terminal import CampaignError
 from votesim_shard import Job, one_line
 
 DEBIAN_PYTHON = "/usr/bin/python3"
-LATE = TimeoutError, asyncio.TimeoutError, concurrent.futures.TimeoutError  # one and the same since Python 3.11
+TIMEOUT_ERRORS = TimeoutError, asyncio.TimeoutError, concurrent.futures.TimeoutError  # the same class since Python 3.11
 CONNECT_SECONDS = 15
-ANSWER_SECONDS = 40  # for each of ASKS
-ASKS = 3
-GONE = "the scheduler is gone; when it is back, the same command resumes the campaign"
+REQUEST_SECONDS = 40  # for each try
+REQUEST_TRIES = 3
+SCHEDULER_LOST = "the scheduler is gone; when it is back, the same command resumes the campaign"
 
 
 class Task(Protocol):
@@ -34,24 +34,24 @@ class Task(Protocol):
     def cancel(self) -> Any: ...
 
 
-class Machines(Protocol):
-    program: str  # votesim there; "": each has its own
+class WorkerPool(Protocol):
+    program: str  # the path of votesim on the workers; "": each finds its own
 
     def workers(self) -> dict[str, int]:
-        """Those that are there now, by name, and how many jobs each takes at a time."""
+        """The current workers by name, with the number of concurrent jobs of each."""
 
-    def obstacle(self, worker: str) -> str:
-        """Why it must get no job, to follow its name; "": there is none."""
+    def rejection_reason(self, worker: str) -> str:
+        """Why the worker must get no job, as a phrase that follows its name; "" if it is usable."""
 
-    def begin(self, worker: str, what: Callable[..., Any], job: Job) -> Task: ...
+    def submit(self, worker: str, function: Callable[..., Any], job: Job) -> Task: ...
 
     def close(self) -> None: ...
 
 
 class LocalTask:
-    def __init__(self, threads: concurrent.futures.Executor, what: Callable[..., Any], job: Job) -> None:
+    def __init__(self, threads: concurrent.futures.Executor, function: Callable[..., Any], job: Job) -> None:
         self.cancelled = threading.Event()
-        self.future = threads.submit(what, job, self.cancelled.is_set)
+        self.future = threads.submit(function, job, self.cancelled.is_set)
 
     def done(self) -> bool:
         return self.future.done()
@@ -63,7 +63,7 @@ class LocalTask:
         self.cancelled.set()
 
 
-class ThisMachine:
+class LocalPool:
     def __init__(self, program: str, jobs: int) -> None:
         self.program, self.jobs = program, jobs
         self.threads = concurrent.futures.ThreadPoolExecutor(jobs)
@@ -71,18 +71,18 @@ class ThisMachine:
     def workers(self) -> dict[str, int]:
         return {"this machine": self.jobs}
 
-    def obstacle(self, worker: str) -> str:
+    def rejection_reason(self, worker: str) -> str:
         return ""
 
-    def begin(self, worker: str, what: Callable[..., Any], job: Job) -> Task:
-        return LocalTask(self.threads, what, job)
+    def submit(self, worker: str, function: Callable[..., Any], job: Job) -> Task:
+        return LocalTask(self.threads, function, job)
 
     def close(self) -> None:
         self.threads.shutdown(cancel_futures=True)
 
 
 class DaskTask:
-    def __init__(self, scheduler: Scheduler, future: Any) -> None:
+    def __init__(self, scheduler: DaskPool, future: Any) -> None:
         self.scheduler, self.future = scheduler, future
 
     def done(self) -> bool:
@@ -102,24 +102,24 @@ class DaskTask:
 
 
 def import_dask() -> Any:
-    """Its log and warnings are turned off: errors are reported here, in one line each."""
+    """Imports Dask with its log and warnings turned off: errors are reported here, in one line each."""
     warnings.simplefilter("ignore")
     logging.disable(logging.CRITICAL)
     try:
         import distributed
-    except ImportError as problem:
+    except ImportError as exception:
         if os.path.exists(DEBIAN_PYTHON) and not os.path.samefile(sys.executable, DEBIAN_PYTHON):
             os.execv(DEBIAN_PYTHON, [DEBIAN_PYTHON, "-B", *sys.argv])  # Debian's packages are for its own Python
-        raise Refused("--scheduler needs Dask: apt-get install python3-distributed") from problem
+        raise CampaignError("--scheduler needs Dask: apt-get install python3-distributed") from exception
     warnings.simplefilter("ignore")
     return distributed
 
 
-def describe(problem: Exception) -> str:
-    return one_line(str(problem)) or type(problem).__name__
+def describe(exception: Exception) -> str:
+    return one_line(str(exception)) or type(exception).__name__
 
 
-class Scheduler:
+class DaskPool:
     """The campaign itself assigns ranges to workers, so that it knows what a lost worker had."""
 
     program = ""
@@ -128,70 +128,70 @@ class Scheduler:
         self.dask, self.is_stopped = import_dask(), is_stopped
         self.known: dict[str, int] = {}
         try:
-            self.dask.comm.get_address_host_port(address)  # a client that has begun with another goes on trying
-        except ValueError as problem:
-            raise Refused(f"--scheduler wants an address, such as tcp://HOST:8786: {problem}") from problem
+            self.dask.comm.get_address_host_port(address)  # with a malformed address, a client keeps retrying
+        except ValueError as exception:
+            raise CampaignError(f"--scheduler expects an address, such as tcp://HOST:8786: {problem}") from exception
         if address.startswith("tls:") and not self.dask.Security().get_connection_args("client").get("ssl_context"):
-            raise Refused(f"{address} needs certificates: name them in Dask's configuration, distributed.comm.tls")
+            raise CampaignError(f"{address} needs certificates: name them in Dask's configuration, distributed.comm.tls")
         try:
             versions = call_within(CONNECT_SECONDS + 5, is_stopped, lambda: asyncio.run(self._versions_at(address)))
             if mismatch := self._mismatch(versions):
-                raise Refused(f"the scheduler at {address} {mismatch}")
+                raise CampaignError(f"the scheduler at {address} {mismatch}")
             self.client = call_within(CONNECT_SECONDS + 5, is_stopped, lambda: self.dask.Client(address, timeout=CONNECT_SECONDS, set_as_default=False))
-        except Refused:
+        except CampaignError:
             raise
-        except Exception as problem:
-            raise Refused(f"no Dask scheduler answers at {address}: {describe(problem)}") from problem
+        except Exception as exception:
+            raise CampaignError(f"no Dask scheduler answers at {address}: {describe(problem)}") from exception
         self.versions: dict[str, Any] = {}  # of workers
         self.uploaded: set[str] = set()
 
     async def _versions_at(self, address: str) -> Any:
-        """Without a client, which another version may not even let connect."""
+        """Does not use a client, which a different version may refuse."""
         arguments = self.dask.Security().get_connection_args("client")
         async with self.dask.rpc(address, timeout=CONNECT_SECONDS, connection_args=arguments) as scheduler:
             return await scheduler.versions()
 
     def _mismatch(self, versions: Any) -> str:
-        there, here = versions["packages"]["distributed"], self.dask.__version__
-        if str(there).split("+")[0] == here.split("+")[0]:
+        remote, local = versions["packages"]["distributed"], self.dask.__version__
+        if str(remote).split("+")[0] == local.split("+")[0]:
             return ""
         return f"has Dask {there}, and here is {here}: install the same version everywhere"
 
-    def _ask(self, function: Callable[[], Any]) -> Any:
-        """A request that was under way while this process was stopped may fail: it is repeated."""
-        for _ in range(ASKS):
+    def _request(self, function: Callable[[], Any]) -> Any:
+        """Retries, because a request fails if this process was suspended meanwhile."""
+        for _ in range(REQUEST_TRIES):
             if self.client.status != "running" or self.is_stopped():
                 break
             with contextlib.suppress(Exception):
-                return call_within(ANSWER_SECONDS, lambda: self.is_stopped() or self.client.status != "running", function)
-        raise Refused(GONE)
+                return call_within(REQUEST_SECONDS, lambda: self.is_stopped() or self.client.status != "running", function)
+        raise CampaignError(SCHEDULER_LOST)
 
     def workers(self) -> dict[str, int]:
-        self.known = self._ask(self.client.nthreads)  # scheduler_info() of newer versions lists only five
+        self.known = self._request(self.client.nthreads)  # scheduler_info() of newer versions lists only five
         return self.known
 
     def _broadcast(self, message: dict[str, Any], workers: list[str]) -> dict[str, Any]:
-        """The answers of those that gave one."""
-        answers: dict[str, Any] = self._ask(lambda: self.client.sync(self.client.scheduler.broadcast, msg=message, workers=workers, on_error="ignore"))
+        """Returns the answers of the workers that replied."""
+        answers: dict[str, Any] = self._request(lambda: self.client.sync(self.client.scheduler.broadcast, msg=message, workers=workers, on_error="ignore"))
         return answers
 
-    def obstacle(self, worker: str) -> str:
+    def rejection_reason(self, worker: str) -> str:
         if worker not in self.versions:
             self.versions.update(self._broadcast({"op": "versions"}, [name for name in self.known if name not in self.versions]))
         if worker not in self.versions:
             return "does not answer the scheduler"
         return self._mismatch(self.versions[worker])
 
-    def begin(self, worker: str, what: Callable[..., Any], job: Job) -> Task:
+    def submit(self, worker: str, function: Callable[..., Any], job: Job) -> Task:
         if not self.uploaded:
             for module in (votesim_builds, votesim_shard):
-                self._ask(lambda: self.client.upload_file(module.__file__))  # also to workers that come later
+                self._request(lambda: self.client.upload_file(module.__file__))  # also to workers that come later
                 self.uploaded.add(module.__name__)
         try:
-            return DaskTask(self, self.client.submit(what, job, workers=[worker], pure=False))
-        except Exception as problem:
+            return DaskTask(self, self.client.submit(function, job, workers=[worker], pure=False))
+        except Exception as exception:
             self.workers()
-            raise Refused(f"Dask does not accept a job: {describe(problem)}") from problem
+            raise CampaignError(f"Dask does not accept a job: {describe(problem)}") from exception
 
     def close(self) -> None:
         with contextlib.suppress(Exception):

@@ -1,4 +1,4 @@
-"""votesim campaign: exit status 0 is evidence, results are of one build, users' files stay, and signals lose nothing."""
+"""votesim campaign: exit status 0 is trustworthy, all results are from one build, users' files are kept, and signals lose nothing."""
 
 import json
 import os
@@ -51,7 +51,7 @@ def snapshot(directory):
 
 
 def another_build(original, path):
-    """The same program, but for a byte after its end."""
+    """A copy of the program with one byte appended."""
     path.parent.mkdir(exist_ok=True)
     path.write_bytes(pathlib.Path(original).read_bytes() + b"\0")
     path.chmod(0o755)
@@ -69,7 +69,7 @@ def processes_with(text):
 
 
 def with_faults(program, directory, cases):
-    """A command line for a campaign whose votesim first goes through these cases of sh, by its arguments."""
+    """The command line of a campaign whose votesim is wrapped in a shell `case` on its arguments."""
     wrapper = directory / "faulty"
     wrapper.write_text(f'#!/bin/sh\ncase "$*" in\n{cases}\nesac\nexec {os.path.abspath(program)} "$@"\n')
     wrapper.chmod(0o755)
@@ -90,15 +90,15 @@ def has_results(directory):
 def test_runs_that_were_not_executed_are_an_error_and_are_retried(program, here, fault, reason):
     command = with_faults(program, here, f'*"--first=0 --runs=1 "*) ;;\n*--first=*) {fault};;')
     done = votesim(command, "--runs=3", "--jobs=3", cwd=here)
-    partial, page = report(here / "campaign"), (here / "campaign/report.html").read_text()
+    partial, html = report(here / "campaign"), (here / "campaign/report.html").read_text()
     assert done.returncode == 2 and not partial["complete"] and partial["runs"] == 1
     assert [(entry["run"], reason in entry["why"]) for entry in partial["not_played"]] == [(1, True), (2, True)]
-    for text in (done.stdout, page):
+    for text in (done.stdout, html):
         assert "Incomplete: 2 runs not executed." in text and "runs 1 to 2: " in text and "Nothing was found" not in text
-    assert "<room>" not in page
+    assert "<room>" not in html
     again = votesim(with_faults(program, here, ""), "--runs=3", cwd=here)
-    whole = report(here / "campaign")
-    assert again.returncode == 0 and (whole["complete"], whole["runs"], whole["not_played"]) == (True, 3, [])
+    complete = report(here / "campaign")
+    assert again.returncode == 0 and (complete["complete"], complete["runs"], complete["not_played"]) == (True, 3, [])
 
 
 def test_runs_that_learn_from_a_missing_run_wait_for_it(program, here):
@@ -108,8 +108,8 @@ def test_runs_that_learn_from_a_missing_run_wait_for_it(program, here):
     partial = report(here / "campaign")
     assert partial["findings"] and [(entry["run"], entry["runs"]) for entry in partial["not_played"]] == [(127, 1), (160, 40)]
     votesim(with_faults(program, here, ""), "--runs=200", cwd=here)
-    alone = json.loads(votesim(program, "swarm", "--learn", "--runs=200", "--format=json", "c.conf", cwd=here).stdout)
-    assert report(here / "campaign")["events"] == alone["events"]
+    single = json.loads(votesim(program, "swarm", "--learn", "--runs=200", "--format=json", "c.conf", cwd=here).stdout)
+    assert report(here / "campaign")["events"] == single["events"]
 
 
 def test_findings_that_cannot_be_shrunk_are_an_error_and_are_listed(program, here):
@@ -294,7 +294,7 @@ def test_findings_that_a_later_report_no_longer_has_are_deleted_unless_edited(tm
     assert sorted(snapshot(tmp_path)) == [RECORD, "findings/edited.yaml"]
 
 
-def test_a_campaign_of_an_earlier_release_stays_whole(program, here):
+def test_a_campaign_of_an_earlier_release_stays_intact(program, here):
     shutil.copytree(f"{ROOT}/harness/formats/campaign-1", here / "campaign")
     assert_refused(program, ("campaign", "--runs=80", "c.conf"), here, "another version of votesim")
     old = json.loads((here / "campaign/report.json").read_text())
@@ -318,9 +318,10 @@ def test_sighup_under_nohup_is_ignored(program, here):
 
 @pytest.mark.needs("time")
 def test_time_spent_stopped_does_not_count(program, here):
-    """It is stopped for longer than its time, and than it waits for a worker."""
+    """It is suspended for longer than its time limit, and longer than the timeout of a range."""
     command = with_faults(program, here, "*--first=4*) until [ -e sent ]; do sleep 0.02; done;;")
-    impatient = f"import sys; sys.path[0] = {PROGRAMS!r}; import hand_out, campaign; hand_out.PATIENCE = 5; hand_out.GRACE = 0; sys.exit(campaign.main())"
+    impatient = f"import sys; sys.path[0] = {PROGRAMS!r}; " \
+        "import dispatcher as d, campaign; d.RANGE_TIMEOUT_SECONDS = 5; d.GRACE_SECONDS = 0; sys.exit(campaign.main())"
     with start([*command[:2], "-c", impatient, *command[3:], "--runs=40", "--for=5", "--jobs=1"], here) as process:
         wait_until(has_results(here))
         process.send_signal(signal.SIGSTOP)

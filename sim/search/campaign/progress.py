@@ -1,7 +1,7 @@
-"""A campaign's progress in its directory: each result as it came, whole or not at all, and the runs that failed to execute.
+"""A campaign's progress on disk: each result, written atomically, and the runs that could not be executed.
 
-campaign.json               what is run, for how long it has been, and which runs are in parts/joined-N
-parts/FIRST-RUNS.findings   results that came since
+campaign.json: the options and inputs, the elapsed time, and which runs are merged into parts/joined-N.
+parts/FIRST-RUNS.findings: the results that arrived after the last merge.
 """
 
 from __future__ import annotations
@@ -15,12 +15,12 @@ import shlex
 from dataclasses import asdict, dataclass, field
 from typing import Callable
 
-from output import ELSEWHERE, Output, write_whole
+from output import OUTPUT_HINT, Output, write_atomically
 from ranges import Range, add_range, gaps, overlaps
-from terminal import Refused
+from terminal import CampaignError
 from votesim_shard import Scratch
 
-JOIN_AT = 64  # results, which then become one file
+MERGE_AT = 64  # unmerged results
 STATE = "campaign.json"
 FORMAT = 2
 PART = re.compile(r"(\d+)-(\d+)\.findings")
@@ -36,12 +36,12 @@ class State:
     digests: dict[str, str]  # of inputs and builds, by label
     format: int = FORMAT
     seconds: float = 0
-    joined: int = 0  # the number of the file; 0: there is none yet
-    ranges: list[Range] = field(default_factory=list)  # of runs in it
+    joined: int = 0  # the N of parts/joined-N; 0: there is none yet
+    ranges: list[Range] = field(default_factory=list)  # the runs in that file
     troubles: list[tuple[int, int, str]] = field(default_factory=list)  # ranges whose last attempt failed, and why
 
 
-class Kept:
+class Progress:
     """Checks the directory without changing it; open() then creates and locks it."""
 
     def __init__(self, directory: str, program: str, fresh: State, difference: Callable[[dict[str, str]], str] = lambda _: "") -> None:
@@ -51,19 +51,19 @@ class Kept:
         self.state = self._read()
         self.output = Output(directory)
         self.done: list[Range] = []
-        self.waiting: dict[str, Range] = {}  # parts that are not joined yet, by path
-        self.causes: set[tuple[str, ...]] = set()
+        self.unmerged: dict[str, Range] = {}  # by path
+        self.finding_kinds: set[tuple[str, ...]] = set()
 
     def open(self) -> None:
         try:
             os.makedirs(self.parts, exist_ok=True)
             self._lock = open(os.path.join(self.parts, ".lock"), "ab")  # held until the program ends
-        except OSError as problem:
-            raise Refused(f"cannot write to {self.directory}: {problem.strerror}") from problem
+        except OSError as exception:
+            raise CampaignError(f"cannot write to {self.directory}: {problem.strerror}") from exception
         try:
             fcntl.flock(self._lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        except OSError as problem:
-            raise Refused(f"another campaign is running in {self.directory}: {ELSEWHERE}") from problem
+        except OSError as exception:
+            raise CampaignError(f"another campaign is running in {self.directory}: {ELSEWHERE}") from exception
         self.state = self._read()
         self.output = Output(self.directory)
         self.done = self.state.ranges
@@ -77,20 +77,20 @@ class Kept:
     def _read(self) -> State:
         findings = os.path.join(self.directory, "findings")
         if os.path.lexists(findings) and not os.path.isdir(findings):
-            raise Refused(f"{findings} is not a directory: {ELSEWHERE}")
+            raise CampaignError(f"{findings} is not a directory: {ELSEWHERE}")
         if not os.path.lexists(self.path):
             if os.path.lexists(os.path.join(self.directory, "report.json")):
-                raise Refused(f"{self.directory} has a campaign of several files, or another report.json: {ELSEWHERE}")
+                raise CampaignError(f"{self.directory} contains a campaign of several files, or another report.json: {ELSEWHERE}")
             if self._part_names():
-                raise Refused(f"{self.parts} has results of an unknown campaign: {ELSEWHERE}")
+                raise CampaignError(f"{self.parts} contains results of an unknown campaign: {ELSEWHERE}")
             return self.fresh
         state = self._parse()
         if not state.joined and not self._part_names():  # there is no result that could be mixed with others
             return self.fresh
         if state.options != self.fresh.options:
-            raise Refused(f"{self.directory} has a campaign with other options ({shlex.join(state.options) or 'none'}): {ELSEWHERE}")
+            raise CampaignError(f"{self.directory} contains a campaign with different options ({shlex.join(state.options) or 'none'}): {ELSEWHERE}")
         if difference := self.difference(state.digests):
-            raise Refused(f"{self.directory} has a campaign {difference}: {ELSEWHERE}")
+            raise CampaignError(f"{self.directory} contains a campaign {difference}: {ELSEWHERE}")
         return state
 
     def _parse(self) -> State:
@@ -100,23 +100,23 @@ class Kept:
             version = stored["votesim"] if "format" in stored else stored["played"]["votesim"].split(",")[0]
             if stored.get("format") != FORMAT or version != self.fresh.votesim:
                 which = version if version != self.fresh.votesim else f"another build of {version}"
-                raise Refused(f"{self.directory} has a campaign of another version of votesim ({which}), which this one cannot resume. "
+                raise CampaignError(f"{self.directory} contains a campaign of another version of votesim ({which}), which this one cannot resume. "
                               f"Its report and findings are kept: {ELSEWHERE}")
             state = State(**stored)
             state.ranges = [(int(first), int(end)) for first, end in state.ranges]
-            state.troubles = [(int(first), int(end), why) for first, end, why in state.troubles]
-        except (ValueError, TypeError, KeyError, AttributeError) as problem:
-            raise Refused(f"{self.path} is damaged, or is not a campaign's file: {ELSEWHERE}") from problem
+            state.troubles = [(int(first), int(end), reason) for first, end, reason in state.troubles]
+        except (ValueError, TypeError, KeyError, AttributeError) as exception:
+            raise CampaignError(f"{self.path} is damaged, or was not written by a campaign: {ELSEWHERE}") from exception
         return state
 
     def _read_parts(self) -> None:
-        """Parts that are joined already were left by a campaign that ended while it joined them."""
+        """Removes parts that are already merged: a campaign that died during a merge leaves them behind."""
         if self.state.joined:
-            self._note_causes(self._text(self._joined(self.state.joined)))
+            self._add_finding_kinds(self._text(self._joined(self.state.joined)))
         for name in self._part_names():
             path, part = os.path.join(self.parts, name), PART.fullmatch(name)
             if part and not overlaps(self.done, int(part[1]), int(part[1]) + int(part[2])):
-                self._note_part(path, int(part[1]), int(part[2]), self._text(path))
+                self._add_part(path, int(part[1]), int(part[2]), self._text(path))
             elif path != self._joined(self.state.joined):
                 os.remove(path)
 
@@ -125,76 +125,75 @@ class Kept:
         with open(path, encoding="ascii", errors="ignore") as file:
             return file.read()
 
-    def _note_part(self, path: str, first: int, runs: int, findings: str) -> None:
-        self.waiting[path] = first, first + runs
+    def _add_part(self, path: str, first: int, runs: int, findings: str) -> None:
+        self.unmerged[path] = first, first + runs
         self.done = add_range(self.done, first, first + runs)
-        self._note_causes(findings)
+        self._add_finding_kinds(findings)
 
-    def _note_causes(self, findings: str) -> None:
+    def _add_finding_kinds(self, findings: str) -> None:
         for line in findings.splitlines():
             words = line.split(" ")
             if words[0] == "finding":
-                self.causes.add((*words[3:8], words[-1]))
+                self.finding_kinds.add((*words[3:8], words[-1]))
 
     def _joined(self, number: int) -> str:
         return os.path.join(self.parts, f"joined-{number}")
 
     def runs(self) -> int:
-        """That were executed."""
+        """The number of executed runs."""
         return sum(end - first for first, end in self.done)
 
-    def all_before(self) -> int:
-        """The first run that was not executed."""
+    def first_missing_run(self) -> int:
         return self.done[0][1] if self.done and self.done[0][0] == 0 else 0
 
     def learned(self) -> str:
-        """All results without the findings: what runs that are drawn near others need."""
-        return "".join(line for line in self._text(self.join()).splitlines(keepends=True) if not line.startswith("finding "))
+        """All results without the findings: what is needed to derive later runs."""
+        return "".join(line for line in self._text(self.merge()).splitlines(keepends=True) if not line.startswith("finding "))
 
     def finding_runs(self) -> list[str]:
         """The names of runs that have a finding."""
-        names = (line.split(" ")[1] for line in self._text(self.join()).splitlines() if line.startswith("finding "))
+        names = (line.split(" ")[1] for line in self._text(self.merge()).splitlines() if line.startswith("finding "))
         return list(dict.fromkeys(names))
 
     def add(self, first: int, runs: int, findings: str) -> None:
-        """A result that is there already, because two workers executed it, is not added again."""
+        """Ignores a duplicate, which occurs when two workers execute the same range."""
         if overlaps(self.done, first, first + runs):
             return
         path = os.path.join(self.parts, f"{first}-{runs}.findings")
-        write_whole(path, findings)
-        self._note_part(path, first, runs, findings)
-        if len(self.waiting) >= JOIN_AT:
-            self.join()
+        write_atomically(path, findings)
+        self._add_part(path, first, runs, findings)
+        if len(self.unmerged) >= MERGE_AT:
+            self.merge()
 
-    def troubles(self) -> list[tuple[int, int, str]]:
+    def failed_ranges(self) -> list[tuple[int, int, str]]:
         """The ranges that were attempted and still have no result, in order, each with its last reason."""
-        return sorted((*gap, why) for first, end, why in self.state.troubles for gap in gaps(self.done, first, end))
+        return sorted((*gap, reason) for first, end, reason in self.state.troubles for gap in gaps(self.done, first, end))
 
-    def add_trouble(self, first: int, end: int, why: str) -> None:
-        others = [(*gap, reason) for begin, stop, reason in self.state.troubles for gap in gaps([(first, end)], begin, stop)]
-        self.state.troubles = [*others, (first, end, why)]
+    def add_failure(self, first: int, end: int, reason: str) -> None:
+        others = [(*gap, earlier_reason) for begin, stop, earlier_reason in self.state.troubles for gap in gaps([(first, end)], begin, stop)]
+        self.state.troubles = [*others, (first, end, reason)]
         self.save()
 
     def save(self) -> None:
-        self.state.troubles = self.troubles()
-        write_whole(self.path, json.dumps(asdict(self.state), indent=1) + "\n")
+        self.state.troubles = self.failed_ranges()
+        write_atomically(self.path, json.dumps(asdict(self.state), indent=1) + "\n")
 
-    def join(self) -> str:
-        """All results as one file; its path."""
+    def merge(self) -> str:
+        """Merges all results into one file, and returns its path."""
         before, number = self.state.joined, self.state.joined + 1
-        if not self.waiting and before:
+        if not self.unmerged and before:
             return self._joined(before)
-        paths = [*([self._joined(before)] if before else []), *self.waiting]
+        paths = [*([self._joined(before)] if before else []), *self.unmerged]
         with Scratch() as scratch:
             together = scratch.write("together", "".join(map(self._text, paths)))
             done = scratch.run([self.program, "swarm", f"--tell={together}", f"--findings={scratch.file('joined')}"])
             if done.status != 0:
-                raise Refused(f"the results in {self.parts} cannot be added up: {done.reason()}")
-            write_whole(self._joined(number), scratch.read("joined"))
+                raise CampaignError(f"the results in {self.parts} cannot be merged: {done.reason()}")
+            write_atomically(self._joined(number), scratch.read("joined"))
         self.state.ranges, self.state.joined = self.done, number
         self.save()
         for path in paths:
             with contextlib.suppress(FileNotFoundError):
                 os.remove(path)
-        self.waiting = {}
+        self.unmerged = {}
         return self._joined(number)

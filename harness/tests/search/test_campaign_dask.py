@@ -10,7 +10,7 @@ import pytest
 
 from harness.support import missing, votesim
 from .test_campaign import report
-from .test_campaign_trust import SERVICE, TWO_NODES, another_build, processes_with, wait_until
+from .test_campaign_robustness import SERVICE, TWO_NODES, another_build, processes_with, wait_until
 
 PYTHON = os.environ.get("VOTESIM_DASK_PYTHON", "/usr/bin/python3")  # for another version of Dask; put its directory first in PATH, too
 RUNS = 10000
@@ -19,28 +19,28 @@ pytestmark = pytest.mark.full("python3-distributed")
 
 
 class Cluster:
-    """A scheduler and workers on loopback, each a process of its own."""
+    """A scheduler and workers on loopback, each in a separate process."""
 
-    def __init__(self, folder, program: str) -> None:
+    def __init__(self, directory, program: str) -> None:
         if subprocess.run([PYTHON, "-c", "import distributed"], capture_output=True, check=False).returncode:
             missing("Dask", "python3-distributed")
-        self.folder, self.processes = folder, []
-        self.temporary = folder / "tmp"
+        self.directory, self.processes = directory, []
+        self.temporary = directory / "tmp"
         self.temporary.mkdir()
         self.environment = {**os.environ, "VOTESIM": os.path.abspath(program), "TMPDIR": str(self.temporary)}
-        about = folder / "scheduler.json"
+        scheduler_file = directory / "scheduler.json"
         self.start("scheduler", "--host=127.0.0.1", "--port=0", f"--scheduler-file={about}")
         deadline = time.monotonic() + 60
-        while not about.exists() or not about.read_text().strip():
-            assert time.monotonic() < deadline, (folder / "0.log").read_text()
+        while not scheduler_file.exists() or not scheduler_file.read_text().strip():
+            assert time.monotonic() < deadline, (directory / "0.log").read_text()
             time.sleep(0.05)
-        self.address = json.loads(about.read_text())["address"]
+        self.address = json.loads(scheduler_file.read_text())["address"]
 
-    def start(self, what: str, *arguments: str, **environment: str) -> subprocess.Popen:
+    def start(self, role: str, *arguments: str, **environment: str) -> subprocess.Popen:
         number = len(self.processes)
-        with open(self.folder / f"{number}.log", "w") as log:
+        with open(self.directory / f"{number}.log", "w") as log:
             process = subprocess.Popen([PYTHON, "-m", f"distributed.cli.dask_{what}", "--no-dashboard", "--dashboard-address=127.0.0.1:0",
-                                        *arguments], cwd=self.folder,
+                                        *arguments], cwd=self.directory,
                                        stdout=log, stderr=log, env=self.environment | environment)
         self.processes.append(process)
         return process
@@ -57,16 +57,16 @@ class Cluster:
 
 @pytest.fixture
 def cluster(program, tmp_path):
-    folder = tmp_path / "cluster"
-    folder.mkdir()
-    made = Cluster(folder, program)
-    yield made
-    made.end()
+    directory = tmp_path / "cluster"
+    directory.mkdir()
+    started = Cluster(directory, program)
+    yield started
+    started.end()
 
 
-def wait_for_results(folder, process, count: int) -> None:
-    """Until so many ranges have come."""
-    while process.poll() is None and not (folder.is_dir() and sum(name.endswith(".findings") for name in os.listdir(folder)) >= count):
+def wait_for_results(directory, process, count: int) -> None:
+    """Waits until `count` ranges have arrived."""
+    while process.poll() is None and not (directory.is_dir() and sum(name.endswith(".findings") for name in os.listdir(directory)) >= count):
         time.sleep(0.01)
 
 
@@ -78,13 +78,13 @@ def test_findings_stay_the_same_when_a_worker_dies_and_the_campaign_is_stopped(p
         workers[0].kill()
         wait_for_results(tmp_path / "campaign/parts", process, 6)
         process.send_signal(signal.SIGINT)
-        said = process.communicate()[1]
-    assert process.returncode == -signal.SIGINT and "the same command resumes the campaign" in said
+        errors = process.communicate()[1]
+    assert process.returncode == -signal.SIGINT and "the same command resumes the campaign" in errors
     again = votesim(program, *command[1:], cwd=tmp_path)
-    alone = json.loads(votesim(program, "swarm", "--learn", f"--runs={RUNS}", "--format=json").stdout)
-    told = json.loads((tmp_path / "campaign/report.json").read_text())
+    single = json.loads(votesim(program, "swarm", "--learn", f"--runs={RUNS}", "--format=json").stdout)
+    result = json.loads((tmp_path / "campaign/report.json").read_text())
     assert "resuming after" in again.stderr
-    assert [told[key] for key in ("runs", "events", "rules", "findings")] == [alone[key] for key in ("runs", "events", "rules", "findings")]
+    assert [result[key] for key in ("runs", "events", "rules", "findings")] == [single[key] for key in ("runs", "events", "rules", "findings")]
 
 
 def test_a_worker_with_another_version_is_named(program, tmp_path, cluster):
@@ -95,26 +95,26 @@ def test_a_worker_with_another_version_is_named(program, tmp_path, cluster):
     version = votesim(program, "--version").stdout.strip()
     refused = votesim(program, "campaign", "--runs=100", f"--scheduler={cluster.address}", cwd=tmp_path)
     assert refused.returncode == 2
-    assert f" has votesim 0.1.0, and here is {version}: install the same there\n" in refused.stderr and refused.stderr.count("\n") == 1
+    assert f" has votesim 0.1.0, but this host has {version}: install the same version there\n" in refused.stderr and refused.stderr.count("\n") == 1
     cluster.worker()
     time.sleep(3)
     done = votesim(program, "campaign", "--runs=100", f"--scheduler={cluster.address}", cwd=tmp_path)
     assert done.returncode in (0, 1) and json.loads((tmp_path / "campaign/report.json").read_text())["runs"] == 100
 
 
-def test_a_scheduler_that_is_not_there_is_told(program, tmp_path):
+def test_an_unreachable_scheduler_is_reported(program, tmp_path):
     refused = votesim(program, "campaign", "--runs=100", "--scheduler=tcp://127.0.0.1:9", cwd=tmp_path)
     assert refused.returncode == 2 and refused.stderr.startswith("votesim: no Dask scheduler answers at tcp://127.0.0.1:9") and refused.stderr.count("\n") == 1
 
 
-def test_what_was_played_stays_when_the_scheduler_goes(program, tmp_path, cluster):
+def test_results_survive_the_loss_of_the_scheduler(program, tmp_path, cluster):
     cluster.worker()
     command = [os.path.abspath(program), "campaign", "--for=1h", f"--scheduler={cluster.address}"]
     with subprocess.Popen(command, cwd=tmp_path, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as process:
         wait_for_results(tmp_path / "campaign/parts", process, 2)
         cluster.processes[0].kill()
-        said = process.communicate(timeout=60)[1]
-    assert process.returncode == 2 and said == "votesim: the scheduler is gone; when it is back, the same command resumes the campaign\n"
+        errors = process.communicate(timeout=60)[1]
+    assert process.returncode == 2 and errors == "votesim: the scheduler is gone; when it is back, the same command resumes the campaign\n"
     partial = report(tmp_path / "campaign")
     assert partial["runs"] > 0 and not partial["complete"]
     assert json.loads((tmp_path / "campaign/campaign.json").read_text())["seconds"] > 0
@@ -130,7 +130,7 @@ def test_a_worker_with_another_version_of_dask_is_one_line(program, tmp_path, cl
     preload = tmp_path / "other_version.py"
     preload.write_text("def dask_setup(worker):\n    worker.handlers['versions'] = lambda **_: {'packages': {'distributed': '2020.1.0'}}\n")
     cluster.worker(f"--preload={preload}")
-    assert " has Dask 2020.1.0, and here is " in refusal(program, tmp_path, cluster)
+    assert " has Dask 2020.1.0, but this host has " in refusal(program, tmp_path, cluster)
 
 
 def test_a_worker_with_another_build_of_votesim_gets_no_runs(program, tmp_path, cluster):
@@ -168,9 +168,9 @@ def test_workers_get_what_keys_name(program, tmp_path, cluster):
         (tmp_path / "my scenarios/s.yaml").write_text(SERVICE.format(conf=path, run="sh 'the service.sh'"))
         arguments = "--programs", "--runs=3", "my scenarios/s.yaml"
         done = votesim(program, "campaign", f"--scheduler={cluster.address}", f"--output=out{number}", *arguments, cwd=tmp_path)
-        alone = votesim(program, "swarm", "--format=json", *arguments, cwd=tmp_path)
-        assert done.returncode == alone.returncode != 2, done.stderr
-        assert report(tmp_path / f"out{number}")["findings"] == json.loads(alone.stdout)["findings"]
+        single = votesim(program, "swarm", "--format=json", *arguments, cwd=tmp_path)
+        assert done.returncode == single.returncode != 2, done.stderr
+        assert report(tmp_path / f"out{number}")["findings"] == json.loads(single.stdout)["findings"]
 
 
 @pytest.mark.parametrize("victim", ["coordinator", "worker"])
