@@ -54,12 +54,13 @@ static void write_key(void *ctx, const char *path, const char *value)
 	fprintf(writer->to, "%*s%s: %s\n", (int)(4 * writer->depth), "", path + at, value);
 }
 
-static void write_unless_default(struct conf_writer *writer, const char *path, uint32_t number, uint32_t usual)
+static void write_unless_default(struct conf_writer *writer, const char *path, uint32_t number,
+				 uint32_t default_value)
 {
 	char value[16];
 
 	(void)snprintf(value, sizeof(value), "%u", number);
-	if (number != usual)
+	if (number != default_value)
 		write_key(writer, path, value);
 }
 

@@ -63,11 +63,11 @@ static bool write_repeat(struct scenario_writer *writer, uint32_t from, uint32_t
 	bool identical = writer->scenario->steps[from].closes != repeat;
 
 	while (identical && next < to && writer->scenario->steps[next].closes != repeat) {
-		uint32_t begin = next;
+		uint32_t start = next;
 		char *text;
 
-		next = end_of_round(writer, begin, to, repeat);
-		text = round_text(writer, begin, next, repeat);
+		next = end_of_round(writer, start, to, repeat);
+		text = round_text(writer, start, next, repeat);
 		identical = strcmp(text, first) == 0;
 		free(text);
 		times++;

@@ -80,7 +80,8 @@ def test_the_memory_limit_is_reported_with_the_best_run(program, tmp_path):
 @pytest.mark.parametrize("text, message", [
     ("", "r.jsonl: the recording is empty"),
     ("scenario: s\n", "r.jsonl:1:1: expected a JSON object on each line of a recording, as written by votesim run --trace"),
-    ('{"name": "package"}\n', "r.jsonl:1:1: expected 'callback', 'reply', 'refused' or 'event' in each line of a recording; a newer votesim may have written others"),
+    ('{"name": "package"}\n', "r.jsonl:1:1: expected 'callback', 'reply', 'refused' or 'event' in each line of a recording; "
+                              "a newer votesim may have written others"),
     ('{"t":0,"step":0,"event":"step_begin"}\n', "r.jsonl: the recording has no callback or reply that can be compared with a run"),
 ])
 def test_invalid_recordings_are_rejected(text, message, program, tmp_path):

@@ -117,7 +117,7 @@ def test_nodes_without_a_name_are_called_by_their_id(workspace):
 
 
 FAILING = """\
-scenario: told
+scenario: failing
 cluster: {corosync_conf: corosync.conf}
 steps:
   - start: all
