@@ -1,8 +1,8 @@
-# votesim. `make run` and `make test` work by themselves from a fresh clone on
+# votesim. `make run` and `make test` need no setup in a fresh clone on
 # Debian 12 and 13; `make help` lists every target.
 #
-# Each configuration has a build directory of its own, so that many live side by
-# side: make BUILD=build/debug OPT=-O0 DEBUG=-g build/debug/votesim
+# Each configuration has its own build directory, so several can coexist:
+# make BUILD=build/debug OPT=-O0 DEBUG=-g build/debug/votesim
 
 MAKEFLAGS += --no-builtin-rules
 CC = gcc
@@ -14,32 +14,32 @@ JOBS := $(shell nproc)
 # Searches spend their time in these directories.
 HOT = core sim/world sim/judge sim/stage
 ifeq ($(CONFIG),release)
-# What is installed, packaged and measured: optimised as a whole.
+# The build that is installed, packaged and benchmarked: link-time optimization.
 OPT = -O2
 HOT_OPT = $(if $(LTO),-O3,$(OPT))
 DEBUG = -g
 LTO := $(if $(filter gcc-O2,$(CC)$(OPT)),-flto=auto)
 INLINE = -DXXH_INLINE_ALL
 else
-# The plain build compiles fast. OPT= on the command line sets the level of every file.
+# The default build favors compile time. OPT= on the command line sets the level for all files.
 HOT += sim/base sim/record/explain sim/search/explore sim/search/swarm
 COLD_OPT = -Og
 OPT = $(COLD_OPT)
 HOT_OPT = -O2
 DEBUG = -g1
-# A later compiler may warn of more than those that votesim is tested with (Debian 12 and 13): that stops nobody's build.
+# -Werror only with the tested compilers (Debian 12 and 13): new warnings of a later one must not break the build.
 STRICT := $(if $(filter 12 14,$(shell $(CC) -dumpversion 2>/dev/null | cut -d. -f1)),-Werror)
 endif
 TEST_OPT = -O0
 comma = ,
 ON_X86_64 := $(filter x86_64%,$(shell $(CC) -dumpmachine 2>/dev/null))
-# gcc clears structures of some hundred bytes by an instruction that takes longer than the stores themselves.
+# gcc clears structs of a few hundred bytes with `rep stos`, which is slower than plain stores.
 CLEAR = $(if $(and $(ON_X86_64),$(filter gcc,$(CC))),-mmemset-strategy=vector_loop:256:noalign$(comma)libcall:-1:noalign)
 CFLAGS = $(DEBUG) -Wall -Wextra -Wconversion -Wshadow $(STRICT)
 LDFLAGS =
 CPPFLAGS =
 LDLIBS = -lyaml
-# A CIB is read where the compiler finds libxml2, which is not linked: votesim loads it when there is a CIB.
+# CIB support needs the libxml2 headers. The library is not linked: votesim loads it when it reads a CIB.
 XML_FLAGS := $(shell $(CC) -I/usr/include/libxml2 -include libxml/xmlreader.h -E -x c /dev/null >/dev/null 2>&1 && \
 	echo -DWITH_LIBXML2 -isystem /usr/include/libxml2)
 FUZZ_SECONDS = 60
@@ -53,15 +53,15 @@ COMPILE = $(CC) -std=c17 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(CL
 LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(CFLAGS) $(LDFLAGS)
 PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
 RELEASE = $(BUILD)/release
-# Builds targets on all processors, unless the caller has said how many, with one line of progress.
+# Builds targets on all CPUs (unless the caller passed -j), with a single progress line.
 PARALLEL = --no-print-directory $(if $(filter -j%,$(MAKEFLAGS)),,-j$(JOBS))
 BUILD_QUIETLY = $(if $(V),,harness/make/progress.sh) $(MAKE) $(PARALLEL)
 
-# ---- what is there ------------------------------------------------------------
-# NAME_test.c is a cmocka program, serve_NAME.c one that tests talk to, tool_NAME.c
-# one that tests in Python call, fuzz_NAME.c a libFuzzer one, bench_NAME.c a program
-# that measures, fake_NAME.c support for tests; the rest is the library. Stand-ins
-# for agents are a program of their own, which needs libc only.
+# ---- sources ------------------------------------------------------------------
+# NAME_test.c is a cmocka test, serve_NAME.c a server for tests, tool_NAME.c a helper
+# for the Python tests, fuzz_NAME.c a libFuzzer target, bench_NAME.c a benchmark,
+# fake_NAME.c test support; the rest is the library. The stub agent is a separate
+# program that needs only libc.
 
 AGENT   := $(sort $(wildcard sim/programs/agent/*.c))
 SOURCES := $(filter-out $(AGENT),$(sort $(shell find core sim -name '*.c')))
@@ -90,7 +90,7 @@ LIBRARIES = $(BUILD)/libvotesim.a $(BUILD)/libvotequorum_core.a
 
 all: $(PROGRAM) $(BUILD)/votesim-agent $(BUILD)/include/votequorum-core/votequorum.h  ## build ./votesim
 
-# Programs include the header by the same name here and where it is installed.
+# The header has the same include path in the build tree as when installed.
 $(BUILD)/include/votequorum-core/votequorum.h: core/votequorum.h
 	@$(INSTALL) -D -m 644 $< $@
 
@@ -113,7 +113,7 @@ $(BUILD)/%.o: %.c $(BUILD)/flags
 
 $(call objects,$(filter $(HOT:%=%/%),$(LIBRARY))): private OPT := $(HOT_OPT)
 $(call objects,$(TESTS) $(FAKES) $(TOOLS)): private OPT = $(TEST_OPT)
-# Other people's programs link the core's library, with any compiler: it has object code beside what LTO reads.
+# Users link the core library with any compiler, so it needs object code as well as LTO bytecode.
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A checkpoint is valid only for the same simulation rules: a digest of every source that can change a run.
@@ -125,14 +125,14 @@ KNOW_RULES = $(BUILD)/sim/search/explore/version.o $(BUILD)/sim/stage/recorded_r
 $(KNOW_RULES): $(BUILD)/rules.h
 $(KNOW_RULES): private override CPPFLAGS += -include $(BUILD)/rules.h
 
-# They have the templates of HTML pages in them.
+# These objects embed HTML templates.
 $(BUILD)/sim/report/formats/html.o: reports/html/dist/report.html
 $(BUILD)/sim/report/coverage/coverage_files.o: reports/coverage/coverage.html
 $(BUILD)/sim/report/services/services_html.o: reports/services.html
 $(BUILD)/sim/report/document/document_html.o: reports/document.html
 
-# What is loaded before the programs on virtual nodes lies in votesim. No sanitizer of votesim's goes there.
-# The C library's headers would define some of the functions that it replaces, but for __NO_INLINE__.
+# The libraries that are preloaded into programs on virtual nodes are embedded in votesim, and built without sanitizers.
+# Without __NO_INLINE__, the libc headers would define some of the functions that preload.so replaces.
 PRELOAD_OBJECTS = $(patsubst %.c,$(BUILD)/pic/%.o,$(PRELOAD))
 $(PRELOAD_OBJECTS): PIC_FLAGS = -std=c17 -fexceptions -D__NO_INLINE__
 $(BUILD)/pic/%.o: %.c $(BUILD)/flags
@@ -141,9 +141,9 @@ $(BUILD)/pic/%.o: %.c $(BUILD)/flags
 $(BUILD)/preload.so: $(PRELOAD_OBJECTS) $(BUILD)/members
 	$(call say,LINK)$(CC) -shared -Wl,-z,now -o $@ $(PRELOAD_OBJECTS) -lpthread -ldl
 $(BUILD)/sim/machine/preload_engine.o: $(BUILD)/preload.so
-$(BUILD)/sim/machine/preload_engine.o: private override CPPFLAGS += -DSTORY_LIBRARY_FILE='"$(BUILD)/preload.so"'
+$(BUILD)/sim/machine/preload_engine.o: private override CPPFLAGS += -DPRELOAD_LIBRARY_FILE='"$(BUILD)/preload.so"'
 
-# It catches system calls, so it calls no C library. On other processors than x86-64 there is none.
+# turns.so intercepts system calls, so it cannot use libc. It is an empty file except on x86-64.
 TURNS_OBJECTS = $(if $(ON_X86_64),$(patsubst %.c,$(BUILD)/pic/%.o,$(TURNS)))
 TURNS_LDFLAGS = -nostdlib -shared -Wl,-z,initfirst,-z,now,-z,noexecstack
 $(BUILD)/pic/sim/machine/syscalls/%.o: PIC_FLAGS = -std=gnu17 -ffreestanding -fno-stack-protector \
@@ -156,13 +156,13 @@ $(BUILD)/sim/machine/turns.o: $(BUILD)/turns.so $(BUILD)/turns-host
 $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE='"$(BUILD)/turns.so"' \
 	-DTURNS_HOST_FILE='"$(BUILD)/turns-host"'
 
-# A client beside each real corosync: a program as any other.
+# The client that runs next to each real corosync, as an ordinary program.
 $(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c core/votequorum.h $(BUILD)/flags
 	$(call say,LINK)$(CC) -std=gnu17 -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $< -lpthread -ldl
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
-# Plays a scripted time for programs on virtual nodes: for harness/tests/programs/test_backend.py.
+# Runs programs on virtual nodes without a cluster, for harness/tests/programs/test_backend.py.
 $(BUILD)/ground: harness/backend/driver.c $(LIBRARIES)
 	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $@ $^ $(LDLIBS)
 
@@ -171,7 +171,7 @@ $(BUILD)/core/%_test: $(BUILD)/core/%_test.o $(BUILD)/libfakes.a $(BUILD)/libvot
 	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka
 $(BUILD)/sim/%_test: $(BUILD)/sim/%_test.o $(BUILD)/libfakes.a $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka $(LDLIBS)
-# valgrind takes what libxml2's libraries keep for a leak, unless they are there from the start.
+# valgrind reports the static allocations of libxml2's dependencies as leaks unless they are loaded at startup.
 $(BUILD)/sim/cib/%_test: private LDLIBS += $(if $(XML_FLAGS),-Wl$(comma)--no-as-needed -lxml2)
 
 $(SERVER_PROGRAMS): $(BUILD)/%: $(BUILD)/sim/programs/corosync/%.o $(LIBRARIES)
@@ -187,7 +187,7 @@ $(TOOL_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
 $(FUZZ_PROGRAMS): $(BUILD)/%: $(BUILD)/%.o $(BUILD)/libfakes.a $(LIBRARIES)
 	$(call say,LINK)$(LINK) -fsanitize=fuzzer -o $@ $^ $(LDLIBS)
 
-# Changed flags rebuild objects, files that came or went rebuild the libraries. libqb's header decides what is compiled, too.
+# Objects are rebuilt when the flags change or libqb's header appears; libraries when files are added or removed.
 # The comparison is made while this file is read, so that `make -n` and `make -q` know what is up to date.
 STAMP_flags := $(strip $(filter-out -Werror,$(COMPILE)) $(HOT_OPT) $(HOT) $(TEST_OPT) $(LDFLAGS) $(wildcard /usr/include/qb/qbipcs.h))
 STAMP_members := $(strip $(LIBRARY) $(FAKES) $(PRELOAD) $(TURNS))
@@ -207,43 +207,43 @@ bench-programs: $(BENCH_PROGRAMS)
 fuzz-programs: $(FUZZ_PROGRAMS)
 
 MAKE_RELEASE = BUILD=$(RELEASE) CONFIG=release
-release:  ## the fully optimised build that is installed and packaged: build/release/votesim
+release:  ## build the optimized version that is installed and packaged: build/release/votesim
 	+@$(BUILD_QUIETLY) $(MAKE_RELEASE) all
 
 include harness/make/builds.mk
 
-# ---- what people call ---------------------------------------------------------
+# ---- targets for users --------------------------------------------------------
 
-run:  ## install what is missing, build, run the whole scenario library
+run:  ## install missing dependencies, build, run the scenario library
 	@harness/setup.sh run
 	+@$(BUILD_QUIETLY) all
 	@echo "Running the scenario library..."
 	@./votesim run -q -j $(JOBS) scenarios/
-	@echo "votesim works. What next? Failures of your own cluster:  ./votesim explore corosync.conf"
-	@echo "                          First scenarios for it:        ./votesim new corosync.conf"
-	@echo "                          How to write more:             reports/manual/guide.md"
+	@echo "votesim works. Next, explore failures of your cluster:  ./votesim explore corosync.conf"
+	@echo "               Generate scenarios for it:              ./votesim new corosync.conf"
+	@echo "               Learn to write your own:                reports/manual/guide.md"
 
 # The tiers of harness/README.md. The durations of each run are left in build/durations/.
 PYTEST = VOTESIM_BUILT=1 $(PYTHON) -m pytest --dist loadgroup --durations-file=$(BUILD)/durations/$@.tsv harness/tests
 
-test:  ## install what is missing, run the tests that need nothing but votesim
+test:  ## install missing dependencies, run the tests that need only votesim
 	@harness/setup.sh run test
 	+@$(BUILD_QUIETLY) test-programs
 	@$(PYTEST) -n $(JOBS) -m "not needs"
 
-test-gate:  ## what CI adds to `make test`: sanitizers; programs, Pacemaker and --real in virtual time (root)
+test-gate:  ## the tests that CI adds to `make test`: sanitizers; programs, Pacemaker and --real in virtual time (root)
 	@harness/setup.sh run test test-gate
 	+@$(BUILD_QUIETLY) $(GATE_BUILDS)
 	@$(PYTEST) -n $(JOBS) -m "needs and not full" --fail-on-skip
 
-# One worker more than there are processors: it waits for daemons in real time.
-test-all:  ## every test: also valgrind, other machines, browsers, packages, Debian 13, real time (root)
+# One extra worker, because the real-time tests mostly sleep.
+test-all:  ## all tests: also valgrind, other architectures, browsers, packages, Debian 13, real time (root)
 	@harness/setup.sh run test test-gate test-all
 	@harness/make/npm.sh
 	+@$(BUILD_QUIETLY) $(ALL_BUILDS)
 	@$(PYTEST) -n $$(($(JOBS) + 1)) --fail-on-skip
 
-systems:  ## all that people run, and the sample jobs, on a fresh Debian 12 and 13 in folders; SYSTEMS=parts (root, long)
+systems:  ## run the user commands and sample CI jobs in fresh Debian 12 and 13 chroots; SYSTEMS=parts (root, slow)
 	@harness/setup.sh systems
 	$(PYTHON) -m harness.systems $(SYSTEMS)
 
@@ -251,70 +251,70 @@ lint:  ## check new files: flake8, mypy, clang-tidy, clang-format
 	@harness/setup.sh lint
 	@$(PYTHON) -m harness.lint
 
-check-format:  ## is every C file as .clang-format would have it?
+check-format:  ## check the formatting of all C files with clang-format
 	@harness/setup.sh format
 	clang-format --dry-run --Werror $(SOURCES) $(AGENT) $(sort $(shell find core sim -name '*.h') $(wildcard harness/live/*.[ch]))
 
 REPORT = reports/html
-report-template:  ## build the template of the HTML report anew, with npm
+report-template:  ## rebuild the HTML report template with npm
 	@harness/setup.sh npm
 	@harness/make/npm.sh $(REPORT)
 	cd $(REPORT) && npm run --silent check && npm run --silent build
 
-test-report:  ## the HTML report in a browser
+test-report:  ## test the HTML report in a browser
 	@harness/setup.sh run test report
 	+@$(BUILD_QUIETLY) all
 	@harness/make/npm.sh $(REPORT)
 	$(PYTHON) -m pytest -q harness/tests/reports/test_html.py
 
-report-screenshots:  ## the HTML report's screenshots anew: look at each before it is committed
+report-screenshots:  ## regenerate the HTML report's screenshots; review them before committing
 	@harness/setup.sh run test screenshots
 	@harness/make/npm.sh $(REPORT)
 	+@$(BUILD_QUIETLY) all
 	VOTESIM_SCREENSHOTS=renew $(PYTHON) -m pytest -q harness/tests/reports/test_html.py -k in_a_browser
 	pngquant --force --ext .png --nofs 48 $(REPORT)/screenshots/*.png
 
-coverage:  ## lines and branches, and what the scenarios cover: build/coverage/
+coverage:  ## measure line, branch and scenario coverage: build/coverage/
 	@harness/setup.sh run test coverage
 	$(PYTHON) -m harness.coverage
 
-fuzz:  ## every fuzzer for FUZZ_SECONDS
+fuzz:  ## run each fuzzer for FUZZ_SECONDS
 	@harness/setup.sh run test clang
 	$(PYTHON) -m harness.fuzz --seconds $(FUZZ_SECONDS)
 
-fuzz-corpus:  ## the same, then harness/corpus made anew from what they reach
+fuzz-corpus:  ## run the fuzzers, then regenerate harness/corpus
 	@harness/setup.sh run test clang
 	$(PYTHON) -m harness.fuzz --seconds $(FUZZ_SECONDS) --corpus
 
-bench:  ## medians of what is worth measuring, explore beside SPIN; BENCH=parts
+bench:  ## run the benchmarks, and compare explore with SPIN; BENCH=parts
 	@harness/setup.sh run bench report
 	@harness/make/npm.sh $(REPORT)
 	+@$(BUILD_QUIETLY) build-bench
 	$(PYTHON) -m harness.bench $(BENCH)
 
-compare:  ## what a change changes: the working tree beside BASE=REV; COMPARE=parts (long)
+compare:  ## compare the behavior of the working tree with BASE=REV; COMPARE=parts (slow)
 	@harness/setup.sh run test
 	$(PYTHON) -m harness.compare.revisions $(BASE) $(COMPARE)
 
-mutants:  ## broken cores: who catches which
+mutants:  ## mutation testing with hand-written mutants of the core
 	@harness/setup.sh run test
 	+@$(BUILD_QUIETLY) all
 	$(PYTHON) -m harness.mutants
 
-mutants-all:  ## cores broken in every place that a rule finds: who catches which (long)
+mutants-all:  ## mutation testing with systematically generated mutants (slow)
 	@harness/setup.sh run test clang libclang
 	+@$(BUILD_QUIETLY) test-programs
 	$(PYTHON) -m harness.systematic --rules --write
 
-conform:  ## the scenario library on real daemons in virtual time, compared with the simulator; CONFORM=options
+conform:  ## run the scenario library on real daemons in virtual time, and compare with the simulator; CONFORM=options
 	@harness/setup.sh run corosync
 	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
 
-conform-live:  ## the same in real time, which has the last word (root, long)
+conform-live:  ## the same in real time, which is authoritative (root, slow)
 	@harness/setup.sh run live
 	$(PYTHON) -m harness.conform.real_time $(CONFORM)
 
-truth:  ## record every case of TRUTH (harness/truth) on real daemons, and say what differs and why (root, 30 min)
+truth:  ## record every case of TRUTH (harness/truth) on real daemons, and explain the differences (root, 30 min)
 	@harness/setup.sh run live
 	@mkdir -p $(BUILD)/live
 	+@$(BUILD_QUIETLY) all
@@ -323,17 +323,17 @@ truth:  ## record every case of TRUTH (harness/truth) on real daemons, and say w
 	done
 	$(PYTHON) -m harness.truth.status --seconds 30 --new $(foreach cases,$(TRUTH),$(BUILD)/live/$(notdir $(cases)))
 
-conf-verdicts:  ## what corosync says to a thousand corosync.conf, kept in harness/conf (root)
+conf-verdicts:  ## record how corosync responds to the corosync.conf samples, in harness/conf (root)
 	@harness/setup.sh run live
 	$(PYTHON) -m harness.conf.verdicts
 
-wild:  ## scenarios that nobody wrote, on real daemons and in the simulator; WILD=options, QNETD=options (root, long)
+wild:  ## compare real daemons and the simulator on random scenarios; WILD=options, QNETD=options (root, slow)
 	@harness/setup.sh run live
 	$(PYTHON) -m harness.wild.servers --output $(BUILD)/wild $(QNETD)
 	$(PYTHON) -m harness.wild --output $(BUILD)/wild $(WILD)
 
 # ---- installing -----------------------------------------------------------------
-# GNU's names: make install prefix=/usr DESTDIR=/tmp/stage
+# GNU directory variables: make install prefix=/usr DESTDIR=/tmp/stage
 
 prefix = /usr/local
 exec_prefix = $(prefix)
@@ -351,11 +351,11 @@ cmakedir = $(libdir)/cmake/votequorum-core
 VERSION = $(shell sed -n 's/^\#define VERSION "\(.*\)"/\1/p' sim/command/main.c)
 PACKAGING = harness/packaging
 INSTALL = install -p
-# Only the compiler that wrote LTO sections can link them, so the installed library goes without.
+# Only the compiler that wrote LTO sections can link them, so they are stripped from the installed library.
 OBJCOPY = objcopy
 to = $(DESTDIR)$(strip $1)
 
-install: release  ## install program, library, pages, scenarios; prefix, DESTDIR
+install: release  ## install the program, library, documentation and scenarios; prefix, DESTDIR
 	$(quiet)$(INSTALL) -D $(RELEASE)/votesim $(call to, $(bindir)/votesim)
 	$(quiet)$(INSTALL) -D $(RELEASE)/votesim-agent $(call to, $(libexecdir)/votesim/votesim-agent)
 	$(quiet)$(INSTALL) -d $(call to, $(libexecdir)/votesim/campaign)
@@ -390,20 +390,20 @@ install: release  ## install program, library, pages, scenarios; prefix, DESTDIR
 SCENARIOS = $(sort $(shell find scenarios -type f ! -name '*.md'))
 relative = $(shell realpath -m -s --relative-to=$1 $2)
 
-uninstall:  ## remove what `make install` put there
+uninstall:  ## remove the installed files
 	$(quiet)rm -f $(call to, $(bindir)/votesim) $(call to, $(libdir)/libvotequorum_core.a) $(call to, $(pkgconfigdir)/votequorum-core.pc) \
 		$(call to, $(mandir)/man1/votesim.1) $(call to, $(mandir)/man5/votesim-scenario.5) $(call to, $(bashdir)/votesim) \
 		$(call to, $(zshdir)/_votesim)
 	$(quiet)rm -rf $(call to, $(libexecdir)/votesim) $(call to, $(includedir)/votequorum-core) $(call to, $(cmakedir)) $(call to, $(datadir)/votesim) $(call to, $(docdir))
 
-deb:  ## Debian packages in build/deb/
+deb:  ## build Debian packages in build/deb/
 	@harness/setup.sh run deb
 	$(PACKAGING)/make-deb $(VERSION) $(BUILD)/deb
 
-clean:  ## remove what was built
+clean:  ## remove all build output
 	rm -rf build votesim
 
-help:  ## this list
+help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile | expand -t 20
 
 FORCE:

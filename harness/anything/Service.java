@@ -1,4 +1,4 @@
-/** Threads that wait for each other, and what Java takes for random. */
+/** Threads that wait for each other, a timeout, and Java's random numbers. */
 public class Service {
 	public static void main(String[] arguments) throws Exception {
 		long begin = System.nanoTime();
@@ -21,6 +21,6 @@ public class Service {
 		synchronized (lock) {
 			lock.wait(2000);
 		}
-		System.out.println("late after " + Math.round((System.nanoTime() - begin) / 1e9) + " " + Math.random());
+		System.out.println("timed out after " + Math.round((System.nanoTime() - begin) / 1e9) + " " + Math.random());
 	}
 }

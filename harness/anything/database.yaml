@@ -1,5 +1,5 @@
 scenario: a-standby-follows-its-primary
-description: PostgreSQL copies from node 1 to node 2, is cut off, and has all again when the network is whole.
+description: PostgreSQL replicates from node 1 to node 2. The standby falls behind in a partition and catches up when it heals.
 tags: [programs]
 cluster: {nodes: 2}
 programs:

@@ -1,5 +1,5 @@
 scenario: a-quorum-device-and-its-server
-description: The real corosync-qdevice of two nodes gets the vote of a real corosync-qnetd on a fourth one.
+description: The real corosync-qdevice on nodes 1 and 2 gets the vote of a real corosync-qnetd on node 4.
 tags: [programs]
 cluster: {corosync_conf: device.conf, qnetd: false}
 programs:

@@ -1,4 +1,4 @@
-// Handlers that make calls themselves, under each mask that a wait may have, and what they interrupt goes on as it was.
+// Signal handlers that make system calls during waits with a temporary signal mask; timer overruns; thread cancellation.
 #include <csignal>
 #include <cstdio>
 #include <ctime>
@@ -22,7 +22,7 @@ static void handle(int)
 struct Guard {
 	~Guard()
 	{
-		std::puts("the guard goes");
+		std::puts("destructor runs");
 	}
 };
 
@@ -38,8 +38,8 @@ int main()
 {
 	struct sigaction action = {};
 	struct sigevent event = {};
-	struct itimerspec often = {{1, 0}, {1, 0}};
-	struct timespec long_after = {9, 0};
+	struct itimerspec every_second = {{1, 0}, {1, 0}};
+	struct timespec timeout = {9, 0};
 	sigset_t none, blocked;
 	pthread_t thread;
 	timer_t timer;
@@ -54,8 +54,8 @@ int main()
 	for (int i = 0; i < 3; i++) {
 		alarm(1);
 		int got = i == 0   ? sigsuspend(&none)
-			  : i == 1 ? ppoll(nullptr, 0, &long_after, &none)
-				   : pselect(0, nullptr, nullptr, nullptr, &long_after, &none);
+			  : i == 1 ? ppoll(nullptr, 0, &timeout, &none)
+				   : pselect(0, nullptr, nullptr, nullptr, &timeout, &none);
 		std::printf("%d after %d\n", got, handled);
 	}
 	sigprocmask(SIG_BLOCK, nullptr, &none);
@@ -63,7 +63,7 @@ int main()
 
 	event.sigev_signo = SIGUSR1;
 	timer_create(CLOCK_MONOTONIC, &event, &timer);
-	timer_settime(timer, 0, &often, nullptr);
+	timer_settime(timer, 0, &every_second, nullptr);
 	sleep(3);
 	sigwaitinfo(&blocked, nullptr);
 	std::printf("overrun %d\n", timer_getoverrun(timer));

@@ -1,4 +1,4 @@
-// Each way in which C++ waits for at most a second.
+// Each kind of timed wait in C++, with a timeout of one second.
 #include <chrono>
 #include <condition_variable>
 #include <cstdio>
@@ -24,18 +24,18 @@ int main()
 	std::mutex mutex;
 	std::unique_lock<std::mutex> lock(mutex);
 	std::condition_variable never;
-	std::timed_mutex taken;
+	std::timed_mutex locked;
 	std::shared_timed_mutex shared;
 	std::counting_semaphore<4> none(0);
 	std::promise<int> promise;
 	auto future = promise.get_future();
 
-	taken.lock();
+	locked.lock();
 	shared.lock();
 	time("sleep_for", [] { std::this_thread::sleep_for(1s); });
 	time("condition_variable", [&] { never.wait_for(lock, 1s); });
 	time("future", [&] { future.wait_for(1s); });
 	time("semaphore", [&] { none.try_acquire_for(1s); });
-	time("timed_mutex", [&] { std::thread([&] { taken.try_lock_for(1s); }).join(); });
+	time("timed_mutex", [&] { std::thread([&] { locked.try_lock_for(1s); }).join(); });
 	time("shared_timed_mutex", [&] { std::thread([&] { shared.try_lock_shared_for(1s); }).join(); });
 }

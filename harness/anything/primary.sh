@@ -1,8 +1,8 @@
 #!/bin/sh
-# A database that others may copy.
+# A PostgreSQL primary that allows replication.
 set -e
 PATH=$(echo /usr/lib/postgresql/*/bin):$PATH
-data=/var/lib/postgresql/story
+data=/var/lib/postgresql/data
 initdb -D "$data" -A trust --no-sync >/dev/null
 printf "listen_addresses = '*'\nunix_socket_directories = '/tmp'\n" >> "$data/postgresql.conf"
 echo "host all,replication all 10.0.0.0/8 trust" >> "$data/pg_hba.conf"

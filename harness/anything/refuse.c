@@ -1,4 +1,8 @@
-/* refuse dispatch|filter PROGRAM...: the program finds a kernel without user dispatch of system calls; nor with filters. */
+/*
+ * usage: refuse dispatch|filter PROGRAM...
+ *
+ * Runs PROGRAM as if the kernel had no syscall user dispatch; with `filter`, no seccomp filters either.
+ */
 #include <errno.h>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
@@ -12,13 +16,13 @@
 
 int main(int count, char **arguments)
 {
-	const unsigned also = count > 1 && strcmp(arguments[1], "filter") == 0 ? PR_SET_SECCOMP : USER_DISPATCH;
+	const unsigned also_refused = count > 1 && strcmp(arguments[1], "filter") == 0 ? PR_SET_SECCOMP : USER_DISPATCH;
 	struct sock_filter filter[] = {
 		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
 		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_prctl, 0, 4),
 		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, args)),
 		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, USER_DISPATCH, 1, 0),
-		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, also, 0, 1),
+		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, also_refused, 0, 1),
 		BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ERRNO | EINVAL),
 		BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW),
 	};

@@ -1,5 +1,5 @@
 scenario: the-server-of-quorum-devices
-description: The real corosync-qnetd gives two nodes that are cut off from the third the vote that keeps them going.
+description: When two nodes are partitioned, the real corosync-qnetd keeps the one that can reach it quorate.
 tags: [programs]
 cluster:
   nodes: 2

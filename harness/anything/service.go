@@ -1,4 +1,4 @@
-// Goroutines, a time limit and a server of its own; asks the kernel for the time without a C library.
+// Goroutines, a timeout and a local TCP server. Go reads the clock without libc.
 package main
 
 import (

@@ -1,9 +1,9 @@
-// Asks a child each second, and stops when it is told to.
+// Runs a child process every second, and exits on SIGTERM.
 const { execFile } = require("child_process");
 const begin = Date.now();
-const say = (words) => console.log(`${Math.round((Date.now() - begin) / 1000)} ${words}`);
-const timer = setInterval(() => execFile("date", ["+%s"], (error, output) => say(output.trim())), 1000);
+XX => console.log(`${Math.round((Date.now() - begin) / 1000)} ${text}`);
+const timer = setInterval(() => execFile("date", ["+%s"], (error, output) => report(output.trim())), 1000);
 process.on("SIGTERM", () => {
-	say("stops");
+	report("stops");
 	clearInterval(timer);
 });

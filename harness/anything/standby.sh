@@ -1,7 +1,7 @@
 #!/bin/sh
-# A copy of node 1's database that follows it.
+# A streaming replica of the database on node 1.
 set -e
 PATH=$(echo /usr/lib/postgresql/*/bin):$PATH
-data=/var/lib/postgresql/story
+data=/var/lib/postgresql/data
 pg_basebackup -h 10.0.0.1 -D "$data" -R -X stream
 exec postgres -D "$data"

@@ -1,4 +1,4 @@
-/* Threads and children that wake each other in many ways, all printing: the order of their lines is the schedule. */
+/* Threads and child processes that wake each other in many ways. The order of their output shows the schedule. */
 #include <poll.h>
 #include <pthread.h>
 #include <semaphore.h>
@@ -16,9 +16,9 @@
 static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t changed = PTHREAD_COND_INITIALIZER;
 static sem_t tokens;
-static int round_now;
+static int current_round;
 
-static void say(const char *who, long number, const char *what)
+static void report(const char *who, long number, const char *what)
 {
 	struct timespec now;
 
@@ -26,19 +26,19 @@ static void say(const char *who, long number, const char *what)
 	printf("%ld.%03ld %s %ld %s\n", (long)now.tv_sec, now.tv_nsec / 1000000, who, number, what);
 }
 
-/* All wait for one word, and all hear it at once. */
-static void *listen_to_rounds(void *ctx)
+/* All threads wait on one condition variable, and a broadcast wakes them together. */
+static void *follow_rounds(void *ctx)
 {
 	long number = (long)ctx;
 
-	for (int heard = 0; heard < ROUNDS; heard++) {
+	for (int seen = 0; seen < ROUNDS; seen++) {
 		pthread_mutex_lock(&mutex);
-		while (round_now <= heard)
+		while (current_round <= seen)
 			pthread_cond_wait(&changed, &mutex);
 		pthread_mutex_unlock(&mutex);
-		say("thread", number, "hears a round");
+		report("thread", number, "sees a new round");
 		sem_wait(&tokens);
-		say("thread", number, "has a token");
+		report("thread", number, "has a token");
 		usleep(number % 2 ? 3000 : 5000);
 		sem_post(&tokens);
 	}
@@ -52,10 +52,10 @@ static void child(long number, int from, int to)
 
 	for (int i = 0; i < ROUNDS; i++) {
 		if (poll(&ready, 1, 7) == 0)
-			say("child", number, "has waited in vain");
+			report("child", number, "timed out");
 		if (read(from, &byte, 1) != 1)
 			break;
-		say("child", number, "passes it on");
+		report("child", number, "passes it on");
 		(void)!write(to, &byte, 1);
 		getrandom(random, sizeof random, 0);
 		printf("child %ld draws %02x%02x\n", number, random[0], random[1]);
@@ -70,7 +70,7 @@ static void run_command(void)
 
 	while (fgets(line, sizeof line, command)) {
 		line[strcspn(line, "\n")] = '\0';
-		say("command", 0, line);
+		report("command", 0, line);
 	}
 	pclose(command);
 }
@@ -87,20 +87,20 @@ int main(void)
 		if (fork() == 0)
 			child(i + 1, ring[i][0], ring[i + 1][1]);
 	for (long i = 0; i < THREADS; i++)
-		pthread_create(&threads[i], NULL, listen_to_rounds, (void *)i);
+		pthread_create(&threads[i], NULL, follow_rounds, (void *)i);
 	for (int i = 0; i < ROUNDS; i++) {
 		usleep(10000);
 		pthread_mutex_lock(&mutex);
-		round_now++;
+		current_round++;
 		pthread_cond_broadcast(&changed);
 		pthread_mutex_unlock(&mutex);
 		(void)!write(ring[0][1], "", 1);
-		say("main", i, "has begun a round");
+		report("main", i, "starts a round");
 	}
 	run_command();
 	for (int i = 0; i < THREADS; i++)
 		pthread_join(threads[i], NULL);
 	while (wait(&status) > 0)
-		say("main", WEXITSTATUS(status), "has ended");
+		report("main", WEXITSTATUS(status), "exited");
 	return 0;
 }

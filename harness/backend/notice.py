@@ -1,4 +1,4 @@
-"""What one thread or process does and another one waits for, one after the other, a second apart: prints when each was noticed."""
+"""Once a second, a thread or child process ends a different kind of wait. Prints when each wait ended."""
 
 import contextlib
 import ctypes
@@ -13,18 +13,18 @@ from collections.abc import Callable
 BEGIN = time.time()
 
 
-def tell(what: str) -> None:
+def report(what: str) -> None:
     print(what, round(time.time() - BEGIN, 2), flush=True)
 
 
 def after_a_second(do: Callable[[], object], in_child: bool) -> None:
-    """By another process, or by another thread."""
+    """Runs `do` in a child process or in another thread."""
     if not in_child:
         threading.Timer(1, do).start()
     elif os.fork() == 0:
         time.sleep(1)
         do()
-        time.sleep(5)  # its end would be noticed, too
+        time.sleep(5)  # its exit would also end the wait
         os._exit(0)
 
 
@@ -40,27 +40,27 @@ def main() -> None:
         event = ctypes.CDLL(None).eventfd(0, os.O_CLOEXEC)
         after_a_second(lambda: os.write(event, bytes([1] + 7 * [0])), in_child)
         poll(event)
-        tell(f"{who}: eventfd")
+        report(f"{who}: eventfd")
 
         epoll, (one, other) = select.epoll(), socket.socketpair()
         other.send(b"x")
         after_a_second(lambda: epoll.register(one, select.EPOLLIN), in_child)
         epoll.poll(3)
-        tell(f"{who}: a socket joins an epoll")
+        report(f"{who}: a socket joins an epoll")
 
         one, other = socket.socketpair()
         fill(one)
         after_a_second(lambda: empty(other), in_child)
         poll(one.fileno(), select.POLLOUT)
-        tell(f"{who}: room to write")
+        report(f"{who}: a socket becomes writable")
 
         file = f"/tmp/noticed-{os.getpid()}-{who}"
         holder = os.open(file, os.O_RDWR | os.O_CREAT)
         fcntl.flock(holder, fcntl.LOCK_EX)
-        if not in_child:  # the lock stays as long as somebody has it open
+        if not in_child:  # a child cannot release the lock while the parent has the file open
             after_a_second(lambda: os.close(holder), in_child)
             fcntl.flock(os.open(file, os.O_RDWR), fcntl.LOCK_EX)
-            tell(f"{who}: a lock, by close()")
+            report(f"{who}: a lock, by close()")
 
         libc = ctypes.CDLL(None)
         watch = libc.inotify_init()
@@ -68,7 +68,7 @@ def main() -> None:
         writer = os.open(file, os.O_WRONLY)
         after_a_second(lambda: os.write(writer, b"x"), in_child)
         poll(watch)
-        tell(f"{who}: a file that is written to")
+        report(f"{who}: inotify")
 
         udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
         epoll = select.epoll()
@@ -76,11 +76,11 @@ def main() -> None:
         udp.bind(("127.0.0.1", 7000 + in_child))
         after_a_second(lambda: socket.socket(socket.AF_INET, socket.SOCK_DGRAM).sendto(b"x", ("127.0.0.1", 7000 + in_child)), in_child)
         epoll.poll(3)
-        tell(f"{who}: a datagram")
+        report(f"{who}: a datagram")
 
 
 def fill(one: socket.socket) -> None:
-    """Until nothing more can be written."""
+    """Fills the socket's send buffer."""
     with contextlib.suppress(BlockingIOError):
         while one.send(bytes(4096), socket.MSG_DONTWAIT):
             pass

@@ -1,4 +1,4 @@
-/* A thread answers another one, again and again, and nobody ever waits for time: usage: relay ROUNDS */
+/* usage: relay ROUNDS. Two threads wake each other in turn, without any timeout. */
 #include <pthread.h>
 #include <semaphore.h>
 #include <stdio.h>

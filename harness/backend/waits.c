@@ -1,4 +1,4 @@
-/* Waits once in every way that has a limit, and prints what came of that and how long it took by the program's clock. */
+/* Makes each kind of timed wait once, and prints its result and its duration by the program's clock. */
 #include <errno.h>
 #include <linux/futex.h>
 #include <poll.h>
@@ -20,9 +20,9 @@
 #include <unistd.h>
 
 static volatile sig_atomic_t signals;
-static int silent[2]; /* a pipe that nobody writes to */
-static sem_t semaphore, rung;
-static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER, taken = PTHREAD_MUTEX_INITIALIZER;
+static int empty_pipe[2]; /* never written to */
+static sem_t semaphore, timer_fired;
+static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER, locked = PTHREAD_MUTEX_INITIALIZER;
 static pthread_cond_t condition = PTHREAD_COND_INITIALIZER;
 
 static struct timespec after(clockid_t clock, int ms)
@@ -42,20 +42,20 @@ static void count_signal(int number)
 	signals++;
 }
 
-static void ring(union sigval value)
+static void on_timer(union sigval value)
 {
 	(void)value;
-	sem_post(&rung);
+	sem_post(&timer_fired);
 }
 
 static int by_poll(void)
 {
-	return poll(&(struct pollfd){.fd = silent[0], .events = POLLIN}, 1, 250);
+	return poll(&(struct pollfd){.fd = empty_pipe[0], .events = POLLIN}, 1, 250);
 }
 
 static int by_ppoll(void)
 {
-	return ppoll(&(struct pollfd){.fd = silent[0], .events = POLLIN}, 1, &(struct timespec){0, 250000000}, NULL);
+	return ppoll(&(struct pollfd){.fd = empty_pipe[0], .events = POLLIN}, 1, &(struct timespec){0, 250000000}, NULL);
 }
 
 static int by_select(void)
@@ -64,8 +64,8 @@ static int by_select(void)
 	fd_set set;
 
 	FD_ZERO(&set);
-	FD_SET(silent[0], &set);
-	return select(silent[0] + 1, &set, NULL, NULL, &time) + (int)time.tv_usec + FD_ISSET(silent[0], &set);
+	FD_SET(empty_pipe[0], &set);
+	return select(empty_pipe[0] + 1, &set, NULL, NULL, &time) + (int)time.tv_usec + FD_ISSET(empty_pipe[0], &set);
 }
 
 static int by_pselect(void)
@@ -80,7 +80,7 @@ static int by_epoll(bool masked)
 	sigset_t none;
 
 	sigemptyset(&none);
-	epoll_ctl(epoll, EPOLL_CTL_ADD, silent[0], &event);
+	epoll_ctl(epoll, EPOLL_CTL_ADD, empty_pipe[0], &event);
 	result = masked ? epoll_pwait(epoll, &event, 1, 250, &none) : epoll_wait(epoll, &event, 1, 250);
 	close(epoll);
 	return result;
@@ -171,7 +171,7 @@ static int by_mutex_timedlock(void)
 {
 	struct timespec time = after(CLOCK_REALTIME, 250);
 
-	return pthread_mutex_timedlock(&taken, &time);
+	return pthread_mutex_timedlock(&locked, &time);
 }
 
 static int by_sigtimedwait(void)
@@ -204,11 +204,11 @@ static int by_timer(int notify)
 	timer_t timer;
 
 	if (notify == SIGEV_THREAD)
-		what.sigev_notify_function = ring;
+		what.sigev_notify_function = on_timer;
 	timer_create(CLOCK_MONOTONIC, &what, &timer);
 	timer_settime(timer, 0, &time, NULL);
 	if (notify == SIGEV_THREAD)
-		sem_wait(&rung);
+		sem_wait(&timer_fired);
 	else
 		pause();
 	timer_delete(timer);
@@ -252,7 +252,7 @@ static int by_futex(void)
 	return syscall(SYS_futex, &word, FUTEX_WAIT, 1, &(struct timespec){0, 250000000}, NULL, 0) < 0 ? errno : 0;
 }
 
-static int by_socket_limit(void)
+static int by_socket_timeout(void)
 {
 	struct timeval time = {0, 250000};
 	int ends[2], error;
@@ -279,7 +279,7 @@ static int by_spinning(void)
 static const struct {
 	const char *name;
 	int (*wait)(void);
-} ways[] = {
+} waits[] = {
 	{"poll", by_poll},
 	{"ppoll", by_ppoll},
 	{"select", by_select},
@@ -303,7 +303,7 @@ static const struct {
 	{"alarm", by_alarm},
 	{"setitimer", by_setitimer},
 	{"futex", by_futex},
-	{"SO_RCVTIMEO", by_socket_limit},
+	{"SO_RCVTIMEO", by_socket_timeout},
 	{"spinning", by_spinning},
 };
 
@@ -311,20 +311,20 @@ int main(int count, char **arguments)
 {
 	signal(SIGUSR1, count_signal);
 	signal(SIGALRM, count_signal);
-	(void)!pipe(silent);
+	(void)!pipe(empty_pipe);
 	sem_init(&semaphore, 0, 0);
-	sem_init(&rung, 0, 0);
-	pthread_mutex_lock(&taken);
-	for (size_t i = 0; i < sizeof ways / sizeof *ways; i++) {
+	sem_init(&timer_fired, 0, 0);
+	pthread_mutex_lock(&locked);
+	for (size_t i = 0; i < sizeof waits / sizeof *waits; i++) {
 		struct timespec begin, end;
 		int result;
 
-		if (count > 1 && strcmp(arguments[1], ways[i].name) != 0)
+		if (count > 1 && strcmp(arguments[1], waits[i].name) != 0)
 			continue;
 		clock_gettime(CLOCK_MONOTONIC, &begin);
-		result = ways[i].wait();
+		result = waits[i].wait();
 		clock_gettime(CLOCK_MONOTONIC, &end);
-		printf("%s: %d after %ld ms\n", ways[i].name, result,
+		printf("%s: %d after %ld ms\n", waits[i].name, result,
 		       (end.tv_sec - begin.tv_sec) * 1000 + (end.tv_nsec - begin.tv_nsec) / 1000000);
 	}
 	return 0;

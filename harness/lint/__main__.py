@@ -1,9 +1,9 @@
-"""Checks new files: Python with flake8, what is no test with mypy, too, C with clang-tidy and clang-format.
+"""Lints the files that are not in older.txt: Python with flake8 and (except tests) mypy, C with clang-tidy and clang-format.
 
-usage: python3 -m harness.lint [FILE...]      (make lint) without FILE every new file of the tree
-       python3 -m harness.lint --update [REV] writes older.txt anew: the names of today; with REV every C file of that revision, too
+usage: python3 -m harness.lint [FILE...]      (make lint) default: all files that are not in older.txt
+       python3 -m harness.lint --update [REV] updates older.txt to the current file names; with REV, adds all C files of that revision
 
-Exit status 1 with any finding.
+Exits with status 1 if there is any finding.
 """
 
 import argparse
@@ -15,10 +15,10 @@ import sys
 from ..support import ROOT
 from .older import is_c, new_files, update
 
-FOLDER = "harness/lint"
+CONFIG_DIR = "harness/lint"
 C_FLAGS = ["-x", "c", "-std=c17", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-I.", "-isystem", "/usr/include/libxml2",
-           '-DSTORY_LIBRARY_FILE=""', '-DTURNS_LIBRARY_FILE=""', '-DTURNS_HOST_FILE=""', '-DDAEMON_CLIENT_FILE=""',
-           '-DRULES_DIGEST=""']  # the Makefile gives these a text
+           '-DPRELOAD_LIBRARY_FILE=""', '-DTURNS_LIBRARY_FILE=""', '-DTURNS_HOST_FILE=""', '-DDAEMON_CLIENT_FILE=""',
+           '-DRULES_DIGEST=""']  # normally defined by the Makefile
 
 
 def is_test(path: str) -> bool:
@@ -26,13 +26,13 @@ def is_test(path: str) -> bool:
 
 
 def tidy(path: str) -> list[str]:
-    """The command for one C file. What is found by going through functions costs most, and headers have few of them."""
-    less = ["--checks=-clang-analyzer-*"] if path.endswith(".h") else []
-    return ["clang-tidy", "--quiet", f"--config-file={FOLDER}/clang-tidy.yml", *less, path, "--", *C_FLAGS]
+    """The clang-tidy command for one file. The static analyzer is the slowest part, and headers have few functions for it."""
+    skip_analyzer = ["--checks=-clang-analyzer-*"] if path.endswith(".h") else []
+    return ["clang-tidy", "--quiet", f"--config-file={CONFIG_DIR}/clang-tidy.yml", *skip_analyzer, path, "--", *C_FLAGS]
 
 
 def checks(new: list[str]) -> list[list[str]]:
-    """The commands; clang-tidy takes files one by one, so that all processors have something to do."""
+    """All commands to run. clang-tidy gets one file per command, so that it runs in parallel."""
     python = [path for path in new if path.endswith(".py")]
     typed = [path for path in python if not is_test(path)]
     c = list(filter(is_c, new))
@@ -40,14 +40,14 @@ def checks(new: list[str]) -> list[list[str]]:
     if c:
         found.append(["clang-format", "--dry-run", "--Werror", "--style=file:.clang-format", *c])
     if python:
-        found.append(["flake8", f"--config={FOLDER}/flake8.ini", *python])
+        found.append(["flake8", f"--config={CONFIG_DIR}/flake8.ini", *python])
     if typed:
-        found.append(["mypy", f"--config-file={FOLDER}/mypy.ini", "--cache-dir=build/mypy", "--no-error-summary", *typed])
+        found.append(["mypy", f"--config-file={CONFIG_DIR}/mypy.ini", "--cache-dir=build/mypy", "--no-error-summary", *typed])
     return found
 
 
-def complaint(command: list[str]) -> str:
-    """What a check finds; "" for nothing."""
+def run_check(command: list[str]) -> str:
+    """Runs a check and returns its findings, or "" if it passes."""
     done = subprocess.run(command, cwd=ROOT, capture_output=True, text=True)
     return "" if done.returncode == 0 else done.stdout or done.stderr
 
@@ -63,10 +63,10 @@ def main() -> int:
     new = options.files or new_files(ROOT)
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         found = False
-        for text in filter(None, pool.map(complaint, checks(new))):
+        for text in filter(None, pool.map(run_check, checks(new))):
             found = True
             print(text, end="", file=sys.stderr, flush=True)
-    print(f"lint: {len(new)} new file{'s' * (len(new) != 1)}, {'faults' if found else 'nothing'} found")
+    print(f"lint: {len(new)} new file{'s' * (len(new) != 1)}, {'errors' if found else 'no errors'} found")
     return 1 if found else 0
 
 

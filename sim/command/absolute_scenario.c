@@ -6,45 +6,45 @@
 
 #include "sim/base/ensure.h"
 
-/* Files are named from the folder of the scenario that names them. */
-static char *absolute(const char *scenario, const char *path)
+/* A relative path is relative to the directory of the scenario file. */
+static char *absolute_path(const char *scenario, const char *path)
 {
 	const char *slash = strrchr(scenario, '/');
-	char *folder = slash ? strndup(scenario, (size_t)(slash - scenario) + 1) : strdup("./");
-	char *joined, *whole;
+	char *directory = slash ? strndup(scenario, (size_t)(slash - scenario) + 1) : strdup("./");
+	char *joined, *resolved;
 
-	ALWAYS_GETS(asprintf(&joined, "%s%s", path[0] == '/' ? "" : folder, path) > 0);
-	whole = realpath(joined, NULL);
-	free(folder);
-	if (!whole)
+	ALWAYS_GETS(asprintf(&joined, "%s%s", path[0] == '/' ? "" : directory, path) > 0);
+	resolved = realpath(joined, NULL);
+	free(directory);
+	if (!resolved)
 		return joined;
 	free(joined);
-	return whole;
+	return resolved;
 }
 
-void absolute_scenario_init(const struct scenario *scenario, struct absolute_scenario *rooted)
+void absolute_scenario_init(const struct scenario *scenario, struct absolute_scenario *copy)
 {
-	*rooted = (struct absolute_scenario){.scenario = *scenario, .folder = absolute(scenario->path, ".")};
-	rooted->programs = allocate(scenario->program_count + 1, sizeof *rooted->programs);
+	*copy = (struct absolute_scenario){.scenario = *scenario, .directory = absolute_path(scenario->path, ".")};
+	copy->programs = allocate(scenario->program_count + 1, sizeof *copy->programs);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
-		rooted->programs[i] = scenario->programs[i];
-		if (!rooted->programs[i].directory && rooted->programs[i].name)
-			rooted->programs[i].directory = rooted->folder;
+		copy->programs[i] = scenario->programs[i];
+		if (!copy->programs[i].directory && copy->programs[i].name)
+			copy->programs[i].directory = copy->directory;
 	}
-	rooted->scenario.programs = rooted->programs;
+	copy->scenario.programs = copy->programs;
 	if (!scenario->pacemaker)
 		return;
-	rooted->pacemaker = *scenario->pacemaker;
-	rooted->pacemaker.cib = rooted->cib = absolute(scenario->path, scenario->pacemaker->cib);
+	copy->pacemaker = *scenario->pacemaker;
+	copy->pacemaker.cib = copy->cib = absolute_path(scenario->path, scenario->pacemaker->cib);
 	if (scenario->pacemaker->agents)
-		rooted->pacemaker.agents = rooted->agents = absolute(scenario->path, scenario->pacemaker->agents);
-	rooted->scenario.pacemaker = &rooted->pacemaker;
+		copy->pacemaker.agents = copy->agents = absolute_path(scenario->path, scenario->pacemaker->agents);
+	copy->scenario.pacemaker = &copy->pacemaker;
 }
 
-void absolute_scenario_free(struct absolute_scenario *rooted)
+void absolute_scenario_free(struct absolute_scenario *copy)
 {
-	free(rooted->programs);
-	free(rooted->folder);
-	free(rooted->cib);
-	free(rooted->agents);
+	free(copy->programs);
+	free(copy->directory);
+	free(copy->cib);
+	free(copy->agents);
 }

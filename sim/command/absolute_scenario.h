@@ -1,5 +1,6 @@
 /*
- * A scenario whose programs and CIB are named from the root: what is written of it works in any folder.
+ * A copy of a scenario with absolute paths for its programs, CIB and agents, so that it can be written to any
+ * directory.
  */
 #ifndef SIM_COMMAND_ABSOLUTE_SCENARIO_H
 #define SIM_COMMAND_ABSOLUTE_SCENARIO_H
@@ -7,13 +8,13 @@
 #include "sim/scenario/scenario.h"
 
 struct absolute_scenario {
-	struct scenario scenario; /* the other one's, but for what is below */
+	struct scenario scenario; /* shallow copy of the original, pointing to the members below */
 	struct scenario_pacemaker pacemaker;
 	struct scenario_program *programs;
-	char *folder, *cib, *agents;
+	char *directory, *cib, *agents;
 };
 
-void absolute_scenario_init(const struct scenario *scenario, struct absolute_scenario *rooted);
-void absolute_scenario_free(struct absolute_scenario *rooted);
+void absolute_scenario_init(const struct scenario *scenario, struct absolute_scenario *copy);
+void absolute_scenario_free(struct absolute_scenario *copy);
 
 #endif

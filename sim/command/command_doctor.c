@@ -1,6 +1,6 @@
 /*
- * votesim doctor: what works on this machine. Small scenarios are played with what people use, so the
- * answer is what they will get, and the reason is the one that they would be told.
+ * votesim doctor: reports what works on this host. It runs a small scenario for each feature, so the result and the
+ * error message are those that a user of the feature would get.
  */
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,96 +15,98 @@
 #include "sim/machine/turns.h"
 
 #define COLUMNS 80u
-#define WORDS_AT 6u
+#define INDENT 6u
 
 #define CLUSTER "scenario: doctor\ncluster: {nodes: 2}\n"
 #define PROGRAM "steps:\n  - start: all\n  - run: {node: 1, command: 'true'}\n    expect: {exit: 0}\n"
-#define DATABASE                                                                                                   \
+#define DATABASE_CIB                                                                                               \
 	"<cib validate-with=\"pacemaker-3.0\" admin_epoch=\"0\" epoch=\"1\" num_updates=\"0\"><configuration>"     \
 	"<crm_config><cluster_property_set id=\"o\"><nvpair id=\"o-s\" name=\"stonith-enabled\" value=\"false\"/>" \
 	"</cluster_property_set></crm_config><nodes/><resources><primitive id=\"database\" class=\"ocf\" "         \
 	"provider=\"heartbeat\" type=\"Dummy\"/></resources><constraints/></configuration><status/></cib>"
 
-static const struct trial {
-	const char *what;
+static const struct feature_check {
+	const char *feature;
 	const char *scenario;
-	const char *cib; /* NULL: it has none */
+	const char *cib; /* NULL: no Pacemaker */
 	bool real;
-} trials[] = {
+} checks[] = {
 	{"programs on virtual nodes (--programs, votesim exec)", CLUSTER PROGRAM, NULL, false},
 	{"Pacemaker on virtual nodes (explore --cib)",
 	 CLUSTER "pacemaker: {cib: cib.xml, agents: stand-ins}\nsteps:\n  - start: all\n"
 		 "    expect: {resources: {database: [1]}}\n",
-	 DATABASE, false},
+	 DATABASE_CIB, false},
 	{"the real corosync on virtual nodes (--real)",
 	 CLUSTER "steps:\n  - start: all\n    expect: {quorate: {all: true}}\n", NULL, true},
 };
 
-/* Words below a line, as wide as the page. */
-static void put_reason(const char *words)
+static void print_wrapped(const char *text)
 {
 	size_t column = 0;
-	char *shown = printable_copy(words), *rest = shown;
+	char *printable = printable_copy(text), *rest = printable;
 
 	for (const char *word = strsep(&rest, " "); word; word = strsep(&rest, " ")) {
-		/* The remedy begins a line, so that its command can be copied whole. */
+		/* The remedy ("allow ...") starts a new line, so that its command can be copied in one piece. */
 		if (column && (column + 1 + strlen(word) > COLUMNS || strcmp(word, "allow") == 0)) {
 			putchar('\n');
 			column = 0;
 		}
-		column += (size_t)(column ? printf(" %s", word) : printf("%*s%s", (int)WORDS_AT, "", word));
+		column += (size_t)(column ? printf(" %s", word) : printf("%*s%s", (int)INDENT, "", word));
 	}
 	putchar('\n');
-	free(shown);
+	free(printable);
 }
 
-/* reason: NULL or "" where all is well. One that was told already is not told again. */
-static bool tell(const char *what, bool works, const char *reason)
+/*
+ * reason: NULL or "" if there is no problem. A repeated reason is abbreviated. Returns true if the feature works
+ * fully.
+ */
+static bool print_status(const char *feature, bool works, const char *reason)
 {
-	static char told[1024];
-	const char *again = reason && *told ? strstr(reason, told) : NULL;
+	static char last_reason[1024];
+	const char *repeated = reason && *last_reason ? strstr(reason, last_reason) : NULL;
 	char *shorter = NULL;
 
-	if (again && asprintf(&shorter, "%.*ssee above", (int)(again - reason), reason) < 0)
+	if (repeated && asprintf(&shorter, "%.*ssee above", (int)(repeated - reason), reason) < 0)
 		memory_out();
-	if (reason && !again)
-		(void)snprintf(told, sizeof told, "%s", reason);
-	printf("%-*s%s\n", (int)WORDS_AT, works ? reason && *reason ? "part" : "yes" : "NO", what);
+	if (reason && !repeated)
+		(void)snprintf(last_reason, sizeof last_reason, "%s", reason);
+	printf("%-*s%s\n", (int)INDENT, works ? reason && *reason ? "part" : "yes" : "NO", feature);
 	if (reason && *reason)
-		put_reason(shorter ? shorter : reason);
+		print_wrapped(shorter ? shorter : reason);
 	free(shorter);
 	return works && !(reason && *reason);
 }
 
-static bool tell_result(const struct trial *trial, const struct run_result *result)
+static bool print_result(const struct feature_check *check, const struct run_result *result)
 {
 	if (result->stuck)
-		return tell(trial->what, false, result->stuck);
+		return print_status(check->feature, false, result->stuck);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
 		if (verdict_fails(&result->verdicts[i]))
-			return tell(trial->what, false, result->verdicts[i].came);
-	return tell(trial->what, true, result->limits);
+			return print_status(check->feature, false, result->verdicts[i].came);
+	return print_status(check->feature, true, result->limits);
 }
 
-static bool try(const struct trial *trial)
+static bool run_check(const struct feature_check *check)
 {
 	const struct live_settings settings = {.foreground_program = BACKEND_NO_PROGRAM};
 	const struct run_options options = {.programs = &live_programs, .program_settings = &settings};
-	const char *corosync = trial->real ? real_corosync_find(NULL) : NULL;
+	const char *corosync = check->real ? real_corosync_find(NULL) : NULL;
 	struct run_result result;
 	struct scenario_set set;
 	char message[1024];
 	bool works;
 
-	if (trial->real && !corosync)
-		return tell(trial->what, false, "corosync is not installed here: apt-get install corosync");
-	ALWAYS_GETS(scenario_parse(trial->scenario, strlen(trial->scenario), "doctor", &set, message,
+	if (check->real && !corosync)
+		return print_status(check->feature, false, "corosync is not installed: apt-get install corosync");
+	ALWAYS_GETS(scenario_parse(check->scenario, strlen(check->scenario), "doctor", &set, message,
 				   sizeof message) == 0);
 	set.scenarios->daemons = corosync;
-	if (trial->cib)
-		((struct scenario_pacemaker *)(uintptr_t)set.scenarios->pacemaker)->cib_text = trial->cib;
+	if (check->cib)
+		((struct scenario_pacemaker *)(uintptr_t)set.scenarios->pacemaker)->cib_text = check->cib;
 	run_scenario(set.scenarios, &options, &result);
-	works = tell_result(trial, &result);
+	works = print_result(check, &result);
 	run_result_free(&result);
 	scenario_free(&set);
 	return works;
@@ -114,17 +116,17 @@ int command_doctor(int argc, char **argv)
 {
 	int status = take_options(COMMAND_DOCTOR, argc, argv, NULL, NULL);
 	const char *why;
-	bool all = true;
+	bool all_work = true;
 
 	if (status)
 		return status;
 	if (optind < argc)
 		return usage_error("doctor takes no arguments, not '%s'", argv[optind]);
-	puts("What works on this machine:\n");
-	tell("scenarios, explore, swarm and all else that needs no program", true, NULL);
-	for (size_t i = 0; i < sizeof trials / sizeof *trials; i++)
-		all &= try(&trials[i]);
+	puts("What works on this host:\n");
+	print_status("scenarios, explore, swarm and everything else without real programs", true, NULL);
+	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
+		all_work &= run_check(&checks[i]);
 	(void)turns_way(&why);
-	all &= tell("the same run each time, with programs, too", !why, why);
-	return all ? EXIT_HELD : EXIT_FAILED;
+	all_work &= print_status("deterministic runs with real programs (system call interception)", !why, why);
+	return all_work ? EXIT_HELD : EXIT_FAILED;
 }

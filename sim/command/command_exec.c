@@ -1,6 +1,4 @@
-/*
- * votesim exec: one program of yours on a node of a scenario.
- */
+/* votesim exec: runs one program on a node of a scenario. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -26,13 +24,13 @@ struct exec_command {
 	const char *only, *trace_path, *user;
 	FILE *trace;
 	const char *node; /* id or name; NULL: not given */
-	const char *step; /* its number; NULL: not given */
+	const char *step; /* step number; NULL: not given */
 	bool verbose, waits;
-	char **words; /* the program and its arguments */
-	char *again;  /* the whole command, as a shell takes it */
+	char **arguments;   /* the program and its arguments */
+	char *command_line; /* the whole command, quoted for a shell */
 };
 
-static int take_exec_option(void *ctx, const struct option_given *given)
+static int parse_exec_option(void *ctx, const struct option_given *given)
 {
 	struct exec_command *command = ctx;
 
@@ -53,7 +51,7 @@ static int take_exec_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_ONLY:
 		if (command->only)
-			return usage_error("exec takes one run: give --only once");
+			return usage_error("exec runs a single scenario: give --only once");
 		command->only = given->text;
 		return 0;
 	case OPTION_TRACE:
@@ -71,7 +69,7 @@ static int take_exec_option(void *ctx, const struct option_given *given)
 	}
 }
 
-/* Everything behind -- is the program's own. */
+/* Everything after -- belongs to the program. */
 static int parse_exec(struct exec_command *command, int argc, char **argv)
 {
 	int end = 1, status;
@@ -80,13 +78,13 @@ static int parse_exec(struct exec_command *command, int argc, char **argv)
 		end++;
 	if (end + 1 >= argc)
 		return usage_error(
-			"exec wants a program behind --: votesim exec SCENARIO --node N -- PROGRAM [ARG...]");
-	command->words = argv + end + 1;
-	status = take_options(COMMAND_EXEC, end, argv, take_exec_option, command);
+			"exec requires a program after --: votesim exec SCENARIO --node N -- PROGRAM [ARG...]");
+	command->arguments = argv + end + 1;
+	status = take_options(COMMAND_EXEC, end, argv, parse_exec_option, command);
 	if (status == 0 && optind + 1 != end)
-		return usage_error("exec wants one scenario file before --");
+		return usage_error("exec requires exactly one scenario file before --");
 	if (status == 0 && !command->node)
-		return usage_error("exec wants --node N: the id or the name of the node that the program runs on");
+		return usage_error("exec requires --node N: the ID or name of the node to run the program on");
 	return status;
 }
 
@@ -99,11 +97,11 @@ static int add_program(const struct exec_command *command, const struct scenario
 	int step = command->step ? scenario_find_step(from, command->step) : 0;
 	char last[STEP_NUMBER_MAX];
 	struct scenario_program program = {
-		.name = command->words[0],
+		.name = command->arguments[0],
 		.at = from->at,
 		.trigger = command->step || on_server ? PROGRAM_WITH_STEP : PROGRAM_WITH_NODE,
 		.step = (uint32_t)step,
-		.arguments = (const char *const *)command->words,
+		.arguments = (const char *const *)command->arguments,
 		.directory = ".",
 		.user = command->user,
 	};
@@ -120,16 +118,16 @@ static int add_program(const struct exec_command *command, const struct scenario
 	return 0;
 }
 
-/* What became of the program; told by the observations of the run. */
-struct program_end {
+/* The program's exit status, taken from the observations of the run. */
+struct program_exit {
 	uint32_t program, last_step;
-	bool story_over; /* when it ended: it was asked to */
+	bool scenario_ended; /* from then on votesim terminates the program, and its status does not count */
 	uint32_t status;
 };
 
 static void *watch_begin(const struct scenario *scenario, const void *settings)
 {
-	struct program_end *end = calloc(1, sizeof *end);
+	struct program_exit *end = calloc(1, sizeof *end);
 
 	(void)settings;
 	if (!end)
@@ -141,13 +139,14 @@ static void *watch_begin(const struct scenario *scenario, const void *settings)
 
 static void watch_observe(void *ctx, const struct world_view *view, const struct observation *observation)
 {
-	struct program_end *end = ctx;
+	struct program_exit *end = ctx;
 
 	(void)view;
-	if (observation->kind == OBSERVE_PROGRAM_ENDED && observation->context == end->program && !end->story_over)
+	if (observation->kind == OBSERVE_PROGRAM_ENDED && observation->context == end->program &&
+	    !end->scenario_ended)
 		end->status = (uint32_t)observation->number;
 	if (observation->kind == OBSERVE_STEP_END && observation->step == end->last_step)
-		end->story_over = true;
+		end->scenario_ended = true;
 }
 
 static void *watch_end(void *ctx)
@@ -155,7 +154,7 @@ static void *watch_end(void *ctx)
 	return ctx;
 }
 
-static const struct watcher end_watcher = {
+static const struct watcher exit_watcher = {
 	.begin = watch_begin, .observe = watch_observe, .end = watch_end, .free = free};
 
 static int run_program(struct exec_command *command, const struct scenario *scenario)
@@ -163,37 +162,37 @@ static int run_program(struct exec_command *command, const struct scenario *scen
 	struct verdicts verdicts;
 	struct run_result result;
 	struct table_settings table;
-	const struct program_end *end;
-	bool unwritten = false;
+	const struct program_exit *end;
+	bool write_failed = false;
 	int status;
 
 	verdicts_init(&verdicts, true);
 	verdicts.out = stderr;
-	verdicts.again = command->again;
+	verdicts.again = command->command_line;
 	verdicts.colour_out = verdicts.colour_err;
 	table = (struct table_settings){terminal_width(2), verdicts.colour_out};
 	if (command->verbose)
 		run_watch(&command->options, &table_watcher, &table);
-	run_watch(&command->options, &end_watcher, NULL);
+	run_watch(&command->options, &exit_watcher, NULL);
 	command->programs.live.programs_allowed = true;
 	command->programs.live.foreground_program = scenario->program_count - 1;
 	enable_programs(&command->programs, &command->options);
 	command->options.stop = interrupt_stops();
 	run_scenario(scenario, &command->options, &result);
 	if (write_recording(&command->programs, &result, command->options.has_seed) != 0)
-		unwritten = true;
+		write_failed = true;
 	if (check_kept_files(&command->programs) != 0)
-		unwritten = true;
+		write_failed = true;
 	if (command->trace)
 		fwrite(result.trace, 1, result.trace_size, command->trace);
 	if (command->verbose)
 		fputs(run_left(&result, &table_watcher), stderr);
 	verdicts_add(&verdicts, &result);
-	end = run_left(&result, &end_watcher);
-	status = unwritten || result.not_executed ? EXIT_USAGE
-		 : end && end->status             ? (int)end->status
-		 : result.failures                ? EXIT_FAILED
-						  : EXIT_HELD;
+	end = run_left(&result, &exit_watcher);
+	status = write_failed || result.not_executed ? EXIT_USAGE
+		 : end && end->status                ? (int)end->status
+		 : result.failures                   ? EXIT_FAILED
+						     : EXIT_HELD;
 	run_result_free(&result);
 	return status;
 }
@@ -204,8 +203,9 @@ static int run_one(struct exec_command *command, const struct collection *collec
 	int status;
 
 	if (collection->run_count != 1)
-		return usage_error("exec takes one run, and there are %u: name it with --only \"name [variant]\"",
-				   collection->run_count);
+		return usage_error(
+			"exec runs a single scenario, but found %u: select one with --only \"name [variant]\"",
+			collection->run_count);
 	status = check_users(collection->runs, 1);
 	if (status == 0 && command->programs.corosync)
 		status = real_corosync_use((struct scenario *)(uintptr_t)collection->runs[0],
@@ -232,7 +232,7 @@ static int run_one(struct exec_command *command, const struct collection *collec
 	return status;
 }
 
-static char *as_typed(int argc, char **argv)
+static char *quote_command_line(int argc, char **argv)
 {
 	char *text = NULL;
 	size_t size;
@@ -254,15 +254,15 @@ int command_exec(int argc, char **argv)
 	struct collection collection;
 	int status;
 
-	command.again = as_typed(argc, argv); /* parsing sorts the words */
+	command.command_line = quote_command_line(argc, argv); /* before getopt reorders argv */
 	status = parse_exec(&command, argc, argv);
 	if (status) {
-		free(command.again);
+		free(command.command_line);
 		return status;
 	}
 	collect(&collection, argv + optind, 1, command.only);
 	status = collection.mistakes ? EXIT_USAGE : run_one(&command, &collection);
 	collection_free(&collection);
-	free(command.again);
+	free(command.command_line);
 	return status;
 }

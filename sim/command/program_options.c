@@ -17,39 +17,38 @@
 #include "sim/base/printable.h"
 #include "sim/stage/recorded_run.h"
 
-/* As fast as the clock, or N times: 0.1 to 1000. */
-static int take_speed(struct live_settings *live, const char *text)
+static int parse_speed(struct live_settings *live, const char *text)
 {
 	char *end;
 	double speed = strtod(text, &end);
 
 	if (end == text || *end || !(speed >= 0.1 && speed <= 1000))
-		return usage_error("--speed wants a number, 0.1 to 1000, not '%s'", text);
+		return usage_error("--speed expects a number from 0.1 to 1000, not '%s'", text);
 	live->has_time = true;
 	live->time = TIME_MODE_PACED;
 	live->speed = (uint32_t)(speed * 1000 + 0.5);
 	return 0;
 }
 
-static int take_time(struct live_settings *live, const char *text)
+static int parse_time_mode(struct live_settings *live, const char *text)
 {
 	if (strcmp(text, "still") != 0 && strcmp(text, "running") != 0)
-		return usage_error("--time wants still or running, not '%s'; --speed 1 follows the clock", text);
+		return usage_error("--time expects still or running, not '%s'; for real time, use --speed 1", text);
 	live->has_time = true;
 	live->time = strcmp(text, "still") == 0 ? TIME_MODE_STILL : TIME_MODE_RUNNING;
 	return 0;
 }
 
-int parse_pacemaker_option(const char *folder)
+int parse_pacemaker_option(const char *directory)
 {
 	char why[256];
 
-	if (pacemaker_set_root(folder, why, sizeof why))
+	if (pacemaker_set_root(directory, why, sizeof why))
 		return 0;
-	return usage_error("--pacemaker %s: %s", folder, why);
+	return usage_error("--pacemaker %s: %s", directory, why);
 }
 
-static int take_share(const char *directory)
+static int parse_share(const char *directory)
 {
 	const char *why = shared_directories_add(directory);
 
@@ -74,24 +73,24 @@ int parse_program_option(struct program_options *options, const struct option_gi
 		options->live.keep = &options->keep;
 		return 0;
 	case OPTION_SHARE:
-		return take_share(given->text);
+		return parse_share(given->text);
 	case OPTION_PACEMAKER:
 		return parse_pacemaker_option(given->text);
 	case OPTION_TIME:
-		return take_time(&options->live, given->text);
+		return parse_time_mode(&options->live, given->text);
 	case OPTION_SPEED:
-		return take_speed(&options->live, given->text);
+		return parse_speed(&options->live, given->text);
 	default:
 		option_without_code(given);
 	}
 }
 
-static struct position first_program(const struct scenario *scenario)
+static struct position first_program_position(const struct scenario *scenario)
 {
 	return scenario->program_count ? scenario->programs[0].at : scenario->pacemaker->at;
 }
 
-static bool is_named(const struct scenario *scenario, char *const *paths, int path_count)
+static bool is_on_command_line(const struct scenario *scenario, char *const *paths, int path_count)
 {
 	for (int i = 0; i < path_count; i++)
 		if (strcmp(scenario->path, paths[i]) == 0)
@@ -99,26 +98,27 @@ static bool is_named(const struct scenario *scenario, char *const *paths, int pa
 	return false;
 }
 
-static void tell_refused(const struct scenario *scenario)
+static void print_refusal(const struct scenario *scenario)
 {
 	put_printable(stderr, scenario->path);
 	fprintf(stderr,
-		":%u:%u: this scenario starts programs on your machine: read it, then allow that with --programs\n",
-		first_program(scenario).line, first_program(scenario).column);
+		":%u:%u: this scenario starts programs on your machine: review it, then pass --programs to allow "
+		"them\n",
+		first_program_position(scenario).line, first_program_position(scenario).column);
 }
 
-/* Where the name stands has been told. */
-static int no_user(const char *name)
+/* The caller has printed the location. */
+static int print_unknown_user(const char *name)
 {
-	char *meant = node_user_suggestion(name);
+	char *suggestion = node_user_suggestion(name);
 
-	fputs("this machine has no user '", stderr);
+	fputs("this host has no user '", stderr);
 	put_printable(stderr, name);
-	fputs(meant ? "': did you mean '" : "': `getent passwd` lists its users", stderr);
-	if (meant)
-		put_printable(stderr, meant);
-	fputs(meant ? "'?\n" : "\n", stderr);
-	free(meant);
+	fputs(suggestion ? "': did you mean '" : "': `getent passwd` lists its users", stderr);
+	if (suggestion)
+		put_printable(stderr, suggestion);
+	fputs(suggestion ? "'?\n" : "\n", stderr);
+	free(suggestion);
 	return EXIT_USAGE;
 }
 
@@ -127,7 +127,7 @@ int check_user(const char *name)
 	if (!name || node_user_exists(name))
 		return 0;
 	fputs("votesim: --user: ", stderr);
-	return no_user(name);
+	return print_unknown_user(name);
 }
 
 int check_users(const struct scenario *const *runs, uint32_t count)
@@ -140,7 +140,7 @@ int check_users(const struct scenario *const *runs, uint32_t count)
 				continue;
 			put_printable(stderr, runs[i]->path);
 			fprintf(stderr, ":%u:%u: user: ", program->at.line, program->at.column);
-			return no_user(program->user);
+			return print_unknown_user(program->user);
 		}
 	}
 	return 0;
@@ -149,7 +149,7 @@ int check_users(const struct scenario *const *runs, uint32_t count)
 int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
 		    int path_count)
 {
-	uint32_t left = 0, total = collection->run_count;
+	uint32_t kept = 0, total = collection->run_count;
 
 	if (options->live.programs_allowed)
 		return check_users(collection->runs, total);
@@ -157,18 +157,18 @@ int refuse_programs(const struct program_options *options, struct collection *co
 		const struct scenario *scenario = collection->runs[i];
 
 		if (!scenario_has_programs(scenario)) {
-			collection->runs[left++] = scenario;
-		} else if (is_named(scenario, paths, path_count)) {
-			tell_refused(scenario);
+			collection->runs[kept++] = scenario;
+		} else if (is_on_command_line(scenario, paths, path_count)) {
+			print_refusal(scenario);
 			return EXIT_USAGE;
 		} else {
-			collection_skip(collection, scenario, "it starts real programs, which --programs allows");
+			collection_skip(collection, scenario, "it starts real programs, which requires --programs");
 		}
 	}
-	collection->run_count = left;
-	if (left < total)
-		fprintf(stderr, "votesim: left out %u run%s with real programs: --programs allows them\n",
-			total - left, total - left == 1 ? "" : "s");
+	collection->run_count = kept;
+	if (kept < total)
+		fprintf(stderr, "votesim: skipped %u run%s with real programs: pass --programs to allow them\n",
+			total - kept, total - kept == 1 ? "" : "s");
 	return 0;
 }
 
@@ -198,8 +198,8 @@ int open_recording(struct program_options *options, const struct scenario *const
 	if (!options->record)
 		return 0;
 	if (count != 1 || !scenario_has_programs(runs[0]))
-		return usage_error(
-			"--record wants one run with real programs: choose it with --only \"name [variant]\"");
+		return usage_error("--record requires a single run with real programs: select one with --only \"name "
+				   "[variant]\"");
 	options->recording = output_open(options->record);
 	return options->recording ? 0 : cannot_write(options->record);
 }
@@ -212,33 +212,32 @@ int write_recording(struct program_options *options, const struct run_result *re
 		return 0;
 	problem = recorded_run_write(result, has_seed, options->recording);
 	if (problem)
-		fprintf(stderr, "votesim: the recording does not have all of the scenario: %s\n", problem);
+		fprintf(stderr, "votesim: the recording does not contain the whole scenario: %s\n", problem);
 	return output_close(options->recording, options->record);
 }
 
 /* ---- --keep ---- */
 
-/* Is something at the path where what the node wrote is to be? */
-static bool is_taken(const struct live_keep *keep, const struct scenario *scenario, uint32_t node)
+/* Prints an error and returns true if the node's directory under --keep already exists. */
+static bool report_if_exists(const struct live_keep *keep, const struct scenario *scenario, uint32_t node)
 {
 	char name[NODE_NAME_SIZE], *run = live_run_name(scenario), *path;
 	char *directory = keep_file_name(name_of_node(scenario, node, name));
-	bool is_there;
+	bool exists;
 
 	if (asprintf(&path, "%s%s%s/%s", keep->directory, keep->has_run_directories ? "/" : "",
 		     keep->has_run_directories ? run : "", directory) < 0)
 		memory_out();
-	is_there = access(path, F_OK) == 0;
-	if (is_there) {
+	exists = access(path, F_OK) == 0;
+	if (exists) {
 		fputs("votesim: --keep: ", stderr);
 		put_printable(stderr, path);
-		fputs(" is there already, and what this run writes would be mixed with it: name a new folder\n",
-		      stderr);
+		fputs(" already exists, and this run's files would be mixed with it: use a new directory\n", stderr);
 	}
 	free(path);
 	free(run);
 	free(directory);
-	return is_there;
+	return exists;
 }
 
 int open_keep_directory(struct program_options *options, const struct scenario *const *runs, uint32_t count)
@@ -250,11 +249,11 @@ int open_keep_directory(struct program_options *options, const struct scenario *
 	for (uint32_t i = 0; i < count; i++)
 		with_programs += scenario_has_programs(runs[i]);
 	if (!with_programs)
-		return usage_error("--keep wants a run with real programs: only these write files");
+		return usage_error("--keep requires a run with real programs: other runs write no files");
 	options->keep.has_run_directories = count > 1;
 	for (uint32_t i = 0; i < count; i++)
 		for (uint32_t node = 0; scenario_has_programs(runs[i]) && node < runs[i]->node_count; node++)
-			if (is_taken(&options->keep, runs[i], node))
+			if (report_if_exists(&options->keep, runs[i], node))
 				return EXIT_USAGE;
 	return output_folder(options->keep.directory);
 }
@@ -263,7 +262,7 @@ int check_kept_files(const struct program_options *options)
 {
 	if (!options->keep.has_failed)
 		return 0;
-	fputs("votesim: --keep: not all that the nodes wrote is in ", stderr);
+	fputs("votesim: --keep: some of the nodes' files could not be copied to ", stderr);
 	put_printable(stderr, options->keep.directory);
 	fputs(": ", stderr);
 	put_printable(stderr, options->keep.why);

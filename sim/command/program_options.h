@@ -1,5 +1,7 @@
 /*
- * Real programs on the command line: whether a scenario may start any, and their clock.
+ * Command-line options for real programs: permission to start them, their clock, recording, and --keep.
+ *
+ * Functions that return int return 0, or print an error and return EXIT_USAGE.
  */
 #ifndef SIM_COMMAND_PROGRAM_OPTIONS_H
 #define SIM_COMMAND_PROGRAM_OPTIONS_H
@@ -12,10 +14,10 @@
 #include "sim/stage/collect.h"
 #include "sim/stage/recorded_run.h"
 
-struct program_options { /* begin with PROGRAM_OPTIONS_NONE */
-	const char *corosync; /* the real one on every node; NULL: votesim's own */
+struct program_options {      /* initialize with PROGRAM_OPTIONS_NONE */
+	const char *corosync; /* --real: path of the daemon; NULL: the simulated corosync */
 	struct live_settings live;
-	const char *record; /* path of a file for `votesim replay`; NULL: none */
+	const char *record; /* --record: path; NULL: not given */
 	FILE *recording;
 	struct live_keep keep;
 };
@@ -24,31 +26,35 @@ struct program_options { /* begin with PROGRAM_OPTIONS_NONE */
 		.live = {.speed = 1000, .foreground_program = BACKEND_NO_PROGRAM } \
 	}
 
-/* --pacemaker: for the whole process. 0 or EXIT_USAGE, told. */
-int parse_pacemaker_option(const char *folder);
-/* --real, --programs, --pacemaker, --time, --speed, --record, --keep. 0 or EXIT_USAGE, told. */
+/* --pacemaker applies to the whole process. */
+int parse_pacemaker_option(const char *directory);
+/* --real, --programs, --pacemaker, --time, --speed, --record, --keep, --share. */
 int parse_program_option(struct program_options *options, const struct option_given *given);
-/* Files may come from others: one that starts programs is refused while nobody has allowed that, and one that only
- * stands in a folder is left out. 0 or EXIT_USAGE; both are told. */
+/*
+ * Scenarios may be untrusted. Without --programs, a scenario that starts programs is an error if its file was named
+ * on the command line, and is skipped if it was found in a directory.
+ */
 int refuse_programs(const struct program_options *options, struct collection *collection, char *const *paths,
 		    int path_count);
-/* Are all users there that programs run as? 0 or EXIT_USAGE, told. */
+/* Checks that the users that programs run as exist. */
 int check_users(const struct scenario *const *runs, uint32_t count);
-int check_user(const char *name); /* of --user; NULL: it was not given */
-/* Hand them to a run; options outlives that. */
+int check_user(const char *name); /* for --user; NULL: not given */
+/* Lets the run start programs. `options` must outlive the run. */
 void enable_programs(const struct program_options *options, struct run_options *run);
 
-/* A recorded run instead: its programs do what they did once, and none is started. run outlives the run's end;
- * recorded_run_free() ends it. 0 or EXIT_USAGE, told. */
+/*
+ * Makes the run replay a recording instead of starting programs. `run` must outlive the run; free it with
+ * recorded_run_free().
+ */
 int read_recording(const char *path, struct recorded_run *run, struct run_options *options);
 
-/* --record: its file is opened before a run and written after it; there is one run. 0 or EXIT_USAGE, told. */
+/* --record takes a single run. The file is opened before the run and written after it. */
 int open_recording(struct program_options *options, const struct scenario *const *runs, uint32_t count);
 int write_recording(struct program_options *options, const struct run_result *result, bool has_seed);
 
-/* --keep: its folder has nothing of these nodes yet. 0 or EXIT_USAGE, told. */
+/* --keep: creates the directory. It must not contain files of these nodes yet. */
 int open_keep_directory(struct program_options *options, const struct scenario *const *runs, uint32_t count);
-/* After the last run: is all there? 0 or EXIT_USAGE, told. */
+/* After the last run: reports files that could not be kept. */
 int check_kept_files(const struct program_options *options);
 
 #endif

@@ -32,7 +32,7 @@ __asm__(".pushsection .rodata\n"
 	".global story_library\n"
 	".global story_library_end\n"
 	"story_library:\n"
-	".incbin \"" STORY_LIBRARY_FILE "\"\n"
+	".incbin \"" PRELOAD_LIBRARY_FILE "\"\n"
 	"story_library_end:\n"
 	".popsection\n");
 extern const char story_library[], story_library_end[];

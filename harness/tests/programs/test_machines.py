@@ -293,7 +293,7 @@ def test_what_nodes_wrote_can_be_kept_and_nothing_else(user):
     assert found == {"node1/etc/mine": "etc\n", "node1/var/lib/deep/empty": "/", "node1/var/lib/deep/a": "a\n", "node1/tmp/mine": "x\n",
                      "node1/dev/shm/s": "shm\n", "node1/run/r": "run\n", "node2/var/log/mine": "two\n"}
     again = call("run", "--programs", "--keep", "new/kept", f"{folder}/s.yaml")
-    assert (again.returncode, again.stdout) == (2, "") and "new/kept/node1 is there already" in again.stderr
+    assert (again.returncode, again.stdout) == (2, "") and "new/kept/node1 already exists" in again.stderr
 
 
 def test_each_of_several_runs_has_its_own_folder(program, tmp_path):
@@ -313,7 +313,7 @@ def test_what_cannot_be_kept_is_told(program, tmp_path):
     done = votesim(["unshare", "-m", "sh", "-c", command, "sh", str(tmp_path / "kept"), program],
                    "run", "--programs", "--keep", str(tmp_path / "kept"), scenario)
     assert done.returncode == 2
-    assert done.stderr == f"votesim: --keep: not all that the nodes wrote is in {tmp_path}/kept: node1: No space left on device\n"
+    assert done.stderr == f"votesim: --keep: some of the nodes' files could not be copied to {tmp_path}/kept: node1: No space left on device\n"
 
 
 # ---- users --------------------------------------------------------------------------
@@ -335,7 +335,7 @@ def test_an_unknown_user_is_told_before_anything_starts(program, tmp_path):
     path = tmp_path / "s.yaml"
     path.write_text("scenario: s\ncluster: {nodes: 1}\nprograms:\n  db: {node: 1, user: gamse, run: id}\nsteps:\n  - start: all\n"
                     f"  - run: {{node: 1, command: touch {tmp_path}/there}}\n")
-    words = "this machine has no user 'gamse': did you mean 'games'?\n"
+    words = "this host has no user 'gamse': did you mean 'games'?\n"
     for command in (("run", "--programs"), ("swarm", "--programs")):
         done = votesim(program, *command, str(path))
         assert (done.returncode, done.stdout, done.stderr) == (2, "", f"{path}:4:3: user: {words}")

@@ -31,14 +31,14 @@ def test_a_new_file_with_a_fault_fails(tmp_path, name, text, told):
     path.write_text(text)
     done = lint(str(path))
     assert done.returncode == 1 and told in done.stderr and str(path) in done.stderr, done.stdout + done.stderr
-    assert done.stdout == "lint: 1 new file, faults found\n"
+    assert done.stdout == "lint: 1 new file, errors found\n"
 
 
 def test_files_without_faults_pass(tmp_path):
     (tmp_path / "right.py").write_text("def half(number: int) -> int:\n    return number // 2\n")
     (tmp_path / "right.c").write_text("int half(int number);\nint half(int number)\n{\n\treturn number / 2;\n}\n")
     done = lint(str(tmp_path / "right.py"), str(tmp_path / "right.c"))
-    assert (done.returncode, done.stdout, done.stderr) == (0, "lint: 2 new files, nothing found\n", "")
+    assert (done.returncode, done.stdout, done.stderr) == (0, "lint: 2 new files, no errors found\n", "")
 
 
 def test_a_file_is_as_old_as_it_was_before_it_was_moved(tmp_path):
