@@ -26,7 +26,7 @@ static void print_input(const struct incoming *incoming)
 {
 	static const char *const words[] = {
 		[IN_CONNECT] = "connects", [IN_REQUEST] = "asks", [IN_CLOSE] = "closes",    [IN_STARTED] = "started",
-		[IN_LINE] = "line",        [IN_EXITED] = "ended",  [IN_STOPPED] = "stopped", [IN_LOST] = "lost"};
+		[IN_LINE] = "line",        [IN_EXITED] = "ended", [IN_STOPPED] = "stopped", [IN_LOST] = "lost"};
 
 	running += incoming->kind == IN_STARTED;
 	running -= incoming->kind == IN_EXITED;
@@ -45,7 +45,7 @@ static void run_until(uint64_t until_ns)
 {
 	struct incoming incoming;
 
-	while (backend_next(backend, 0, until_ns, &incoming))
+	while (backend_next(backend, until_ns, &incoming))
 		print_input(&incoming);
 }
 

@@ -115,7 +115,7 @@ static bool run_check(const struct feature_check *check)
 int command_doctor(int argc, char **argv)
 {
 	int status = take_options(COMMAND_DOCTOR, argc, argv, NULL, NULL);
-	const char *why;
+	const char *why = turns_unavailable();
 	bool all_work = true;
 
 	if (status)
@@ -126,7 +126,6 @@ int command_doctor(int argc, char **argv)
 	print_status("scenarios, explore, swarm and everything else without real programs", true, NULL);
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
 		all_work &= run_check(&checks[i]);
-	(void)turns_way(&why);
 	all_work &= print_status("deterministic runs with real programs (system call interception)", !why, why);
 	return all_work ? EXIT_HELD : EXIT_FAILED;
 }

@@ -5,19 +5,19 @@
 #include "sim/base/ensure.h"
 #include "sim/scenario/network_address.h"
 
-static struct node_address on_link(const struct scenario *scenario, uint32_t node, uint32_t link)
+static struct node_address address_on_link(const struct scenario *scenario, uint32_t node, uint32_t link)
 {
-	const struct network_address given = network_address_of(scenario, node, link);
+	const struct network_address configured = network_address_of(scenario, node, link);
 	struct node_address address = {.bytes = {[10] = 0xff, [11] = 0xff}, .node = node};
 
-	if (given.is_ipv6)
-		memcpy(address.bytes, given.bytes, 16);
+	if (configured.is_ipv6)
+		memcpy(address.bytes, configured.bytes, 16);
 	else
-		memcpy(address.bytes + 12, given.bytes, 4);
+		memcpy(address.bytes + 12, configured.bytes, 4);
 	return address;
 }
 
-struct node_address *addresses_of(const struct scenario *scenario, uint32_t *count)
+struct node_address *node_addresses(const struct scenario *scenario, uint32_t *count)
 {
 	uint32_t links = network_links(scenario);
 	struct node_address *list = allocate((size_t)scenario->node_count * links, sizeof *list);
@@ -25,6 +25,6 @@ struct node_address *addresses_of(const struct scenario *scenario, uint32_t *cou
 	*count = 0;
 	for (uint32_t link = 0; link < links; link++)
 		for (uint32_t node = 0; node < scenario->node_count; node++)
-			list[(*count)++] = on_link(scenario, node, link);
+			list[(*count)++] = address_on_link(scenario, node, link);
 	return list;
 }

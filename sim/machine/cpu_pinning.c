@@ -3,7 +3,7 @@
 #include <stdatomic.h>
 #include <time.h>
 
-#define CHOOSE_NS 100000000u /* between choices */
+#define REPIN_INTERVAL_NS 100000000u
 
 static uint64_t coarse_ns(void)
 {
@@ -13,47 +13,47 @@ static uint64_t coarse_ns(void)
 	return (uint64_t)now.tv_sec * 1000000000u + (uint64_t)now.tv_nsec;
 }
 
-static void stay_here(struct one_processor *one)
+static void pin_to_current_cpu(struct cpu_pinning *pinning)
 {
-	int here = sched_getcpu();
+	int cpu = sched_getcpu();
 	cpu_set_t only;
 
 	CPU_ZERO(&only);
-	if (here >= 0 && here < CPU_SETSIZE)
-		CPU_SET((unsigned)here, &only);
+	if (cpu >= 0 && cpu < CPU_SETSIZE)
+		CPU_SET((unsigned)cpu, &only);
 	if (sched_setaffinity(0, sizeof only, &only) == 0)
-		atomic_store(one->which, 1 + (uint32_t)here);
-	one->is_free = false;
-	one->looked_ns = coarse_ns();
+		atomic_store(pinning->shared_cpu, 1 + (uint32_t)cpu);
+	pinning->is_unpinned = false;
+	pinning->pinned_at_ns = coarse_ns();
 }
 
-void processor_keep(struct one_processor *one, _Atomic uint32_t *which)
+void pinning_start(struct cpu_pinning *pinning, _Atomic uint32_t *shared_cpu)
 {
-	*one = (struct one_processor){.which = which};
-	if (sched_getaffinity(0, sizeof one->allowed, &one->allowed) != 0 || CPU_COUNT(&one->allowed) < 2)
-		one->which = NULL;
+	*pinning = (struct cpu_pinning){.shared_cpu = shared_cpu};
+	if (sched_getaffinity(0, sizeof pinning->allowed, &pinning->allowed) != 0 || CPU_COUNT(&pinning->allowed) < 2)
+		pinning->shared_cpu = NULL;
 	else
-		stay_here(one);
+		pin_to_current_cpu(pinning);
 }
 
-void processor_sleep(struct one_processor *one)
+void pinning_before_sleep(struct cpu_pinning *pinning)
 {
-	if (one->which && coarse_ns() - one->looked_ns > CHOOSE_NS)
-		one->is_free = sched_setaffinity(0, sizeof one->allowed, &one->allowed) == 0;
+	if (pinning->shared_cpu && coarse_ns() - pinning->pinned_at_ns > REPIN_INTERVAL_NS)
+		pinning->is_unpinned = sched_setaffinity(0, sizeof pinning->allowed, &pinning->allowed) == 0;
 }
 
-void processor_wake(struct one_processor *one)
+void pinning_after_sleep(struct cpu_pinning *pinning)
 {
-	if (one->is_free)
-		stay_here(one);
+	if (pinning->is_unpinned)
+		pin_to_current_cpu(pinning);
 }
 
-void processor_leave(struct one_processor *one)
+void pinning_stop(struct cpu_pinning *pinning)
 {
-	if (!one->which)
+	if (!pinning->shared_cpu)
 		return;
-	atomic_store(one->which, 0);
-	sched_setaffinity(0, sizeof one->allowed, &one->allowed);
-	one->which = NULL;
-	one->is_free = false;
+	atomic_store(pinning->shared_cpu, 0);
+	sched_setaffinity(0, sizeof pinning->allowed, &pinning->allowed);
+	pinning->shared_cpu = NULL;
+	pinning->is_unpinned = false;
 }

@@ -1,6 +1,6 @@
 /*
- * One thread of all goes on at a time, so one processor is enough, and a thread is woken several times as fast there as
- * on another one, which may sleep. votesim stays on a processor, and each thread follows as it has its turn.
+ * Only one thread runs at a time, so one CPU is enough, and waking a thread on the same CPU is several times faster than
+ * on another, which may be asleep. votesim pins itself to a CPU, and each thread follows when it gets its turn.
  */
 #ifndef SIM_MACHINE_CPU_PINNING_H
 #define SIM_MACHINE_CPU_PINNING_H
@@ -9,19 +9,18 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-struct one_processor {
+struct cpu_pinning {
 	cpu_set_t allowed;
-	uint64_t looked_ns;
-	bool is_free; /* the kernel may choose another one */
-	_Atomic uint32_t *which;
+	uint64_t pinned_at_ns;
+	bool is_unpinned;             /* for one sleep */
+	_Atomic uint32_t *shared_cpu; /* read by the programs: 1 + the CPU, or 0 for any; NULL: pinning is off */
 };
 
-/* which: 1 + the processor; 0: any. */
-void processor_keep(struct one_processor *one, _Atomic uint32_t *which);
-/* Before votesim sleeps, and after. From time to time the kernel chooses: an idle one, where there is any. */
-void processor_sleep(struct one_processor *one);
-void processor_wake(struct one_processor *one);
-/* Several threads go on at once from now on, or the run is over. */
-void processor_leave(struct one_processor *one);
+void pinning_start(struct cpu_pinning *pinning, _Atomic uint32_t *shared_cpu);
+/* Call these around each sleep. Now and then they let the kernel move votesim, to an idle CPU if there is one. */
+void pinning_before_sleep(struct cpu_pinning *pinning);
+void pinning_after_sleep(struct cpu_pinning *pinning);
+/* Call when several threads run in parallel from now on, or at the end of the run. */
+void pinning_stop(struct cpu_pinning *pinning);
 
 #endif

@@ -1,4 +1,4 @@
-/* A built program or library that lies in votesim, to be written where programs on virtual nodes find it. */
+/* Embeds a file in the votesim binary as the bytes from `name` to `name_end`. */
 #ifndef SIM_MACHINE_EMBEDDED_FILE_H
 #define SIM_MACHINE_EMBEDDED_FILE_H
 

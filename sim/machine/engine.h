@@ -1,6 +1,6 @@
 /*
- * The story's time as programs have it, and whether all of them wait: then nothing happens before votesim gives them
- * something, or moves the clock.
+ * An engine gives real programs a virtual clock, and finds out when all of them are blocked. There are two: the system
+ * call engine (turns.c) and the preload engine (preload_engine.c). engine_open() picks one; README.md compares them.
  */
 #ifndef SIM_MACHINE_ENGINE_H
 #define SIM_MACHINE_ENGINE_H
@@ -10,59 +10,120 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-struct engine;
-struct turns;
+#define ENGINE_SPEED_ONE 1000u /* speeds are in thousandths of real time */
 
-/*
- * folder: of the run's own, where programs find their library. choose: see turns_open(). speed: of the clock, in thousandths of the real one's;
- * 0: it stands until it is set, and programs go on one thread at a time. NULL: why.
- */
-struct engine *clock_open(const char *folder, uint64_t seed, uint32_t speed,
-			  uint32_t (*choose)(void *ctx, uint32_t n), void *ctx, char *why, size_t why_size);
-void clock_close(struct engine *clock);
-/* A child of this process that is none of the programs; their orphans may be its children. */
-void clock_leave_out(struct engine *clock, pid_t pid);
-void clock_take_back(struct engine *clock, pid_t pid);
-/* A program was started; 0: it has ended. */
-void engine_add_process(struct engine *clock, pid_t pid);
-/* Are programs' system calls caught (turns.h)? Else functions of their C libraries are replaced. */
-struct turns *clock_turns(const struct engine *clock);
-bool clock_has_turns(const struct engine *clock);
-/* votesim has done something that programs on the node may notice. */
-void engine_wake_node(struct engine *clock, uint32_t node);
-/* The same, when votesim has only said something to a client of corosync. 0: to any. */
-void clock_stir_client(struct engine *clock, uint32_t node, pid_t process);
-/* votesim reads what programs write there. */
-void engine_add_output_pipe(struct engine *clock, int pipe);
-/* Everything on the node is dead. */
-void clock_forget(struct engine *clock, uint32_t node);
-void engine_signal(struct engine *clock, pid_t pid, int number);
-void engine_pause(struct engine *clock, pid_t pid, bool is_paused);
+enum time_mode {
+	TIME_MODE_STILL,   /* one thread runs at a time; the clock moves only when all are blocked: deterministic */
+	TIME_MODE_RUNNING, /* threads run in parallel; the clock follows real time, and jumps when all are blocked */
+	TIME_MODE_PACED,   /* --speed: while all threads are blocked, the clock moves at a multiple of real time */
+};
 
-uint64_t engine_now_ns(const struct engine *clock);
-/* Forward only. */
-void clock_set(struct engine *clock, uint64_t now_ns);
+struct engine_plan {
+	enum time_mode time;
+	uint32_t speed; /* for TIME_MODE_PACED */
+	uint64_t seed;  /* of the programs' random numbers */
+	/* Which of n > 1 runnable threads gets the turn; 0 is the next in round-robin order. */
+	uint32_t (*choose_thread)(void *ctx, uint32_t n);
+	void *ctx;
+};
 
-/* Returns when all wait, and lets those go on before that whose turn it is. False: somebody has computed for so long. */
-bool clock_rest(struct engine *clock, uint64_t patience_ns);
-/* Do all wait now? */
-bool clock_rests(struct engine *clock);
-/* For a clock that moves: returns when somebody begins or ends a wait, and at until_ns at the latest. */
-void clock_wait(struct engine *clock, uint64_t until_ns);
+struct engine {
+	const struct engine_ops *ops;
+	struct power_state *power;
+	bool intercepts_calls; /* it is the system call engine, so turns.h applies */
+	bool clock_runs;       /* the clock advances by itself, with real time */
+	pid_t runaway;         /* the process that last lost its turn for computing too long; the caller resets it */
+};
 
-/* While all wait: time passes so many thousandths as fast as the real one, for a moment. True: until_ns has come. */
-bool clock_pace(struct engine *clock, uint64_t until_ns, uint32_t speed);
+struct engine_ops {
+	void (*close)(struct engine *engine);
 
-/* The earliest moment that somebody waits for; UINT64_MAX: there is none. */
-uint64_t clock_next_ns(const struct engine *clock);
-/* Wakes the first of those whose moment has come. False: there is none. */
-bool clock_wake(struct engine *clock);
+	/* Call after starting a program. */
+	void (*add_process)(struct engine *engine, pid_t pid);
+	/* votesim reads a program's output from this pipe. */
+	void (*add_output_pipe)(struct engine *engine, int pipe);
+	/* A helper is a child of votesim that is not a program, though it may adopt the programs' orphans. */
+	void (*set_helper)(struct engine *engine, pid_t pid, bool is_helper);
+	/* Call after all processes of the node have been killed. */
+	void (*forget_node)(struct engine *engine, uint32_t node);
+	void (*signal)(struct engine *engine, pid_t pid, int number);
+	void (*signal_all)(struct engine *engine, int number);
+	void (*pause)(struct engine *engine, pid_t pid, bool is_paused);
+	/* votesim did something that may unblock programs on the node. */
+	void (*wake_node)(struct engine *engine, uint32_t node);
+	/* The same after a message to one client of corosync; pid 0: to any client. */
+	void (*wake_client)(struct engine *engine, uint32_t node, pid_t pid);
 
-/* All wait, and for no moment: for what? False: nobody is there. */
-bool clock_tell_waiting(struct engine *clock, char *text, size_t size);
-/* SIGTERM and the like, to every process of every program. */
-void clock_signal_all(struct engine *clock, int number);
+	uint64_t (*now_ns)(const struct engine *engine);
+	/* Moves the clock, forward only. */
+	void (*set_time)(struct engine *engine, uint64_t now_ns);
+	/* The earliest timeout of any thread; UINT64_MAX: none. */
+	uint64_t (*next_timeout_ns)(const struct engine *engine);
+	/* Fires one timeout that is due. False: none is. */
+	bool (*fire_timeout)(struct engine *engine);
+	/*
+	 * Sleeps briefly, and moves the clock towards until_ns at `speed`. Returns true once the caller may set the clock
+	 * to until_ns. Programs may have become runnable meanwhile, for example by input from a terminal.
+	 */
+	bool (*pace)(struct engine *engine, uint64_t until_ns, uint32_t speed);
+	/* Describes what one blocked thread is waiting for. False: there are no threads. */
+	bool (*describe_blocked)(struct engine *engine, char *text, size_t size);
 
-struct power_state *clock_power(const struct engine *clock);
+	/* Only without clock_runs: runs threads until all are blocked. False: one has computed too long, and still does. */
+	bool (*run_until_idle)(struct engine *engine);
+	/* Only with clock_runs: are all threads blocked right now? */
+	bool (*is_idle)(struct engine *engine);
+	/* Only with clock_runs: sleeps until a thread blocks or unblocks, at most until until_ns. */
+	void (*wait)(struct engine *engine, uint64_t until_ns);
+};
+
+/* Will engine_open() pick the system call engine? */
+bool engine_will_intercept(enum time_mode time);
+/* Call after nodes_enter(). NULL: `why` has the error. */
+struct engine *engine_open(const struct engine_plan *plan, char *why, size_t why_size);
+
+/* From now on this process no longer waits for programs. Async-signal-safe. */
+void engine_interrupt(void);
+bool engine_is_interrupted(void);
+
+static inline void engine_add_process(struct engine *engine, pid_t pid)
+{
+	engine->ops->add_process(engine, pid);
+}
+
+static inline void engine_add_output_pipe(struct engine *engine, int pipe)
+{
+	engine->ops->add_output_pipe(engine, pipe);
+}
+
+static inline void engine_signal(struct engine *engine, pid_t pid, int number)
+{
+	engine->ops->signal(engine, pid, number);
+}
+
+static inline void engine_pause(struct engine *engine, pid_t pid, bool is_paused)
+{
+	engine->ops->pause(engine, pid, is_paused);
+}
+
+static inline void engine_wake_node(struct engine *engine, uint32_t node)
+{
+	engine->ops->wake_node(engine, node);
+}
+
+static inline uint64_t engine_now_ns(const struct engine *engine)
+{
+	return engine->ops->now_ns(engine);
+}
+
+/* ---- for the two engines; on failure these return NULL or false, and set errno ---- */
+
+struct engine *turns_open(const struct engine_plan *plan);
+struct engine *preload_engine_open(const struct engine_plan *plan);
+/* Both create a file in the run's directory, where programs find it. */
+bool engine_write_file(const char *name, const char *start, const char *end, mode_t mode);
+void *engine_map_file(const char *name, size_t size, mode_t mode);
+/* CLOCK_MONOTONIC of the host. */
+uint64_t engine_real_ns(void);
 
 #endif

@@ -12,101 +12,105 @@
 #include "sim/base/ensure.h"
 #include "sim/machine/addresses.h"
 #include "sim/machine/syscalls/shared_state.h"
+#include "sim/machine/turns.h"
 
 #define SECOND_NS 1000000000ull
 #define PPM 1000000u
-#define FILLING 65536u            /* bytes that stand for an answer that has not come: syscalls/sockets.c */
-#define PARCEL_MOST 65536u        /* bytes that are read from a stream at once */
-#define WINDOW 262144u            /* and that may be on their way */
-#define RESEND_NS (SECOND_NS / 5) /* TCP's first; then twice as long each time, */
-#define RESEND_MOST_NS (120 * SECOND_NS)
-#define GIVE_UP_NS (924 * SECOND_NS) /* and after so long there is no connection any more */
-#define CALL_NS SECOND_NS            /* the same for the first packet of a connection */
-#define CALL_GIVE_UP_NS (127 * SECOND_NS)
-#define NEIGHBOUR_NS (3 * SECOND_NS) /* nobody has such an address: so the kernel says after three questions */
-#define QUEUE_LENGTH "1000"          /* datagrams that a socket holds, */
-#define QUEUE_SHORTEST 10u           /* or so many, where that cannot be set */
+#define CONNECT_FILLER_BYTES 65536u   /* keep a connecting socket unwritable: see syscalls/sockets.c */
+#define SEGMENT_MAX 65536u            /* bytes read from a stream at once */
+#define WINDOW 262144u                /* bytes in flight per direction */
+#define RETRANSMIT_NS (SECOND_NS / 5) /* doubles with each attempt */
+#define RETRANSMIT_MAX_NS (120 * SECOND_NS)
+#define TCP_TIMEOUT_NS (924 * SECOND_NS)
+#define SYN_RETRANSMIT_NS SECOND_NS
+#define SYN_TIMEOUT_NS (127 * SECOND_NS)
+#define ARP_TIMEOUT_NS (3 * SECOND_NS) /* three unanswered requests, then EHOSTUNREACH */
+#define QUEUE_LENGTH "1000"            /* max_dgram_qlen on the nodes */
+#define DEFAULT_QUEUE_LENGTH 10u       /* where it cannot be set */
 
-enum kind { /* of what is on its way */
-	    CARRIES_DATAGRAM,
-	    CARRIES_BYTES,
-	    CARRIES_END,     /* of a stream's direction */
-	    CARRIES_CALL,    /* of a stream that begins */
-	    CARRIES_ANSWER,  /* that it is there */
-	    CARRIES_REFUSAL, /* number: errno */
+enum packet_type {
+	UDP_DATAGRAM,
+	STREAM_DATA,
+	STREAM_FIN, /* with an error: a reset */
+	STREAM_SYN,
+	STREAM_SYN_ACK,
+	STREAM_REFUSED, /* with the errno for connect() */
 };
 
-struct network_parcel {
-	struct network_parcel *next, *before;
-	enum kind kind;
+struct network_packet {
+	struct network_packet *next, *previous;
+	enum packet_type kind;
 	uint32_t from, to;
-	uint64_t due_ns, sent_ns, resend_ns;
+	uint64_t due_ns, sent_ns, retransmit_ns;
 	struct socket_endpoint source, target;
-	struct network_stream *stream; /* NULL: a datagram's */
-	uint32_t end;                  /* of it, that is reached */
-	int number;
-	size_t size, done;
+	struct network_stream *stream; /* NULL for a datagram */
+	uint32_t end;                  /* the end of the stream that it goes to */
+	int error;
+	size_t size, delivered;
 	char bytes[];
 };
 
 struct network_stream {
 	struct network_stream *next;
-	struct end {
+	struct stream_end {
 		int fd; /* votesim's side of the program's socket; -1: not open */
 		uint32_t node;
-		bool is_over;     /* nothing more comes from there */
-		bool is_lost;     /* with its node's power */
-		uint64_t last_ns; /* when what was sent last to it arrives */
-		size_t coming;    /* bytes on their way to it */
-	} ends[2];
+		bool is_eof; /* the program there sends no more */
+		bool lost_power;
+		uint64_t last_ns; /* arrival time of the last packet sent to it */
+		size_t in_flight; /* bytes sent to it and not yet delivered */
+	} ends[2];                /* the client, then the server */
 	struct socket_endpoint source, target;
 	bool is_open;
 };
 
-struct counterpart { /* votesim's socket with the name of a place on another node */
-	struct counterpart *next;
-	uint32_t node; /* on which it is */
-	uint32_t to;   /* the node of the place */
-	struct socket_endpoint place;
+struct proxy_socket { /* stands in for a remote endpoint */
+	struct proxy_socket *next;
+	uint32_t node; /* where the socket is */
+	uint32_t to;   /* where the endpoint is */
+	struct socket_endpoint endpoint;
 	int fd;
 };
 
-struct programs_network {
+struct network_sender {
+	uint32_t packets_until_kill; /* 0: no limit */
+	bool is_killed;
+	uint64_t second; /* of virtual time */
+	uint32_t packets_in_second;
+	struct datagrams_sent sent;
+};
+
+struct node_network {
 	struct network_plan plan;
 	struct shared *shared;
-	struct counterpart **counterparts; /* by node */
+	struct proxy_socket **proxies; /* by node */
 	struct network_stream *streams;
-	struct network_parcel *parcels, *last; /* by due_ns, then as they were sent */
-	uint32_t *lives;                       /* by node: packets until it dies; 0: it lives on */
-	bool *is_dead;                         /* by node: it has */
-	struct rate {                          /* by node: datagrams in this second */
-		uint64_t second;
-		uint32_t packets;
-	} * rates;
-	struct datagrams_sent *sent; /* by node */
-	uint64_t *last_ns; /* from a node to another: when the last datagram comes that nothing has held up */
+	struct network_packet *packets, *last; /* in flight; sorted by due_ns, then in the order sent */
+	struct network_sender *senders;        /* by node */
+	uint64_t *last_ns;         /* by source and destination: arrival of the last datagram that no fault delayed */
+	struct daemon_watch watch; /* zero without real daemons */
 };
 
 /* ---- sockets on a node ---- */
 
-static uint32_t name_on(const struct programs_network *network, uint32_t node, const struct socket_endpoint *place,
-			struct sockaddr_un *name)
+static uint32_t socket_name(const struct node_network *network, uint32_t node, const struct socket_endpoint *endpoint,
+			    struct sockaddr_un *name)
 {
 	char prefix[sizeof network->shared->prefix + 16] = "";
 
 	if (network->shared->prefix[0])
 		snprintf(prefix, sizeof prefix, "%s%u-", network->shared->prefix, node);
-	return endpoint_to_name(place, prefix, name);
+	return endpoint_to_name(endpoint, prefix, name);
 }
 
-static int open_on(const struct programs_network *network, uint32_t node, const struct socket_endpoint *place)
+static int bind_on_node(const struct node_network *network, uint32_t node, const struct socket_endpoint *endpoint)
 {
 	struct sockaddr_un name = {0};
-	uint32_t size = name_on(network, node, place, &name);
+	uint32_t size = socket_name(network, node, endpoint, &name);
 	int fd;
 
 	machine_network_enter(&network->plan.machines[node]);
-	fd = socket(AF_UNIX, (place->is_stream ? SOCK_STREAM : SOCK_DGRAM) | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+	fd = socket(AF_UNIX, (endpoint->is_stream ? SOCK_STREAM : SOCK_DGRAM) | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
 	if (fd >= 0 && bind(fd, (const struct sockaddr *)&name, size) != 0) {
 		close(fd);
 		fd = -1;
@@ -115,13 +119,13 @@ static int open_on(const struct programs_network *network, uint32_t node, const 
 	return fd;
 }
 
-static bool is_same(const struct socket_endpoint *one, const struct socket_endpoint *other)
+static bool same_endpoint(const struct socket_endpoint *one, const struct socket_endpoint *other)
 {
 	return memcmp(one->address, other->address, sizeof one->address) == 0 && one->port == other->port &&
 	       one->is_stream == other->is_stream;
 }
 
-static uint32_t node_at(const struct programs_network *network, const uint8_t address[16])
+static uint32_t node_with_address(const struct node_network *network, const uint8_t address[16])
 {
 	for (uint32_t i = 0; i < network->shared->address_count; i++)
 		if (memcmp(network->shared->addresses[i].bytes, address, 16) == 0)
@@ -129,19 +133,19 @@ static uint32_t node_at(const struct programs_network *network, const uint8_t ad
 	return UINT32_MAX;
 }
 
-static struct counterpart *counterpart_of(struct programs_network *network, uint32_t node,
-					  const struct socket_endpoint *place)
+static struct proxy_socket *get_proxy(struct node_network *network, uint32_t node,
+				      const struct socket_endpoint *endpoint)
 {
-	struct counterpart **all = &network->counterparts[node], *found = *all;
+	struct proxy_socket **all = &network->proxies[node], *found = *all;
 
-	while (found && !is_same(&found->place, place))
+	while (found && !same_endpoint(&found->endpoint, endpoint))
 		found = found->next;
 	if (found)
 		return found;
 	found = allocate(1, sizeof *found);
-	*found = (struct counterpart){*all, node, node_at(network, place->address), *place,
-				      open_on(network, node, place)};
-	if (found->fd >= 0 && place->is_stream && listen(found->fd, 128) != 0) {
+	*found = (struct proxy_socket){*all, node, node_with_address(network, endpoint->address), *endpoint,
+				       bind_on_node(network, node, endpoint)};
+	if (found->fd >= 0 && endpoint->is_stream && listen(found->fd, 128) != 0) {
 		close(found->fd);
 		found->fd = -1;
 	}
@@ -149,9 +153,9 @@ static struct counterpart *counterpart_of(struct programs_network *network, uint
 	return found;
 }
 
-/* Who has no address of its own is seen by the node's first of that kind. */
-static void show_address(const struct programs_network *network, uint32_t node, const uint8_t to[16],
-			 uint8_t address[16])
+/* A socket bound to the wildcard address sends from the node's first address of the destination's family. */
+static void fill_source_address(const struct node_network *network, uint32_t node, const uint8_t to[16],
+				uint8_t address[16])
 {
 	const uint8_t *own = ip_is_any(address) ? shared_node_address(network->shared, node, ip_is_v4(to)) : NULL;
 
@@ -159,154 +163,157 @@ static void show_address(const struct programs_network *network, uint32_t node, 
 		memcpy(address, own, 16);
 }
 
-/* Who listens there listens at that address, or at all. */
-static bool name_listener(struct socket_endpoint *place, int way)
+/* A listener may be bound to the exact address (attempt 0), to 0.0.0.0 (1) or to :: (2). False: no attempt is left. */
+static bool listener_candidate(struct socket_endpoint *endpoint, int attempt)
 {
 	static const uint8_t any4[16] = {[10] = 0xff, [11] = 0xff};
 
-	if (way == 1)
-		memcpy(place->address, any4, 16);
-	if (way == 2)
-		memset(place->address, 0, 16);
-	return way < 3;
+	if (attempt == 1)
+		memcpy(endpoint->address, any4, 16);
+	if (attempt == 2)
+		memset(endpoint->address, 0, 16);
+	return attempt < 3;
 }
 
-/* ---- what is on its way ---- */
+/* ---- packets in flight ---- */
 
-/* Most come behind all others. */
-static void put_parcel(struct programs_network *network, struct network_parcel *parcel)
+/* Searches from the tail, where most packets belong. */
+static void enqueue(struct node_network *network, struct network_packet *packet)
 {
-	struct network_parcel *before = network->last;
+	struct network_packet *previous = network->last;
 
-	while (before && before->due_ns > parcel->due_ns)
-		before = before->before;
-	parcel->before = before;
-	parcel->next = before ? before->next : network->parcels;
-	*(before ? &before->next : &network->parcels) = parcel;
-	*(parcel->next ? &parcel->next->before : &network->last) = parcel;
+	while (previous && previous->due_ns > packet->due_ns)
+		previous = previous->previous;
+	packet->previous = previous;
+	packet->next = previous ? previous->next : network->packets;
+	*(previous ? &previous->next : &network->packets) = packet;
+	*(packet->next ? &packet->next->previous : &network->last) = packet;
 }
 
-static void take_parcel(struct programs_network *network, struct network_parcel *parcel)
+static void dequeue(struct node_network *network, struct network_packet *packet)
 {
-	*(parcel->before ? &parcel->before->next : &network->parcels) = parcel->next;
-	*(parcel->next ? &parcel->next->before : &network->last) = parcel->before;
+	*(packet->previous ? &packet->previous->next : &network->packets) = packet->next;
+	*(packet->next ? &packet->next->previous : &network->last) = packet->previous;
 }
 
-/* It comes later than was thought, and so does all that was sent along the same stream behind it. */
-static void put_later(struct programs_network *network, struct network_parcel *parcel, uint64_t due_ns)
+/* Requeues a packet for due_ns. The later packets in the same direction of its stream stay behind it. */
+static void postpone(struct node_network *network, struct network_packet *packet, uint64_t due_ns)
 {
-	struct network_parcel *behind = NULL, **last = &behind;
+	struct network_packet *behind = NULL, **last = &behind;
 
-	for (struct network_parcel *one = network->parcels, *next; one; one = next) {
+	for (struct network_packet *one = network->packets, *next; one; one = next) {
 		next = one->next;
-		if (one->stream != parcel->stream || one->end != parcel->end)
+		if (one->stream != packet->stream || one->end != packet->end)
 			continue;
-		take_parcel(network, one);
+		dequeue(network, one);
 		one->next = NULL;
 		*last = one;
 		last = &one->next;
 	}
-	parcel->due_ns = due_ns;
-	put_parcel(network, parcel);
-	for (struct network_parcel *next; behind; behind = next) {
+	packet->due_ns = due_ns;
+	enqueue(network, packet);
+	for (struct network_packet *next; behind; behind = next) {
 		next = behind->next;
 		if (behind->due_ns < due_ns)
 			behind->due_ns = due_ns;
-		put_parcel(network, behind);
+		enqueue(network, behind);
 	}
-	if (parcel->stream->ends[parcel->end].last_ns < due_ns)
-		parcel->stream->ends[parcel->end].last_ns = due_ns;
+	if (packet->stream->ends[packet->end].last_ns < due_ns)
+		packet->stream->ends[packet->end].last_ns = due_ns;
 }
 
-static uint64_t travel_ns(const struct programs_network *network, const struct network_way *way)
+static uint64_t draw_delay_ns(const struct node_network *network, const struct network_way *path)
 {
-	uint64_t ns = way->latency_ns;
+	uint64_t ns = path->latency_ns;
 
-	if (way->jitter_ns)
-		ns += network->plan.draw(network->plan.ctx, (uint32_t)way->jitter_ns + 1, false);
+	if (path->jitter_ns)
+		ns += network->plan.choose(network->plan.ctx, (uint32_t)path->jitter_ns + 1, CHOOSE_JITTER);
 	return ns;
 }
 
-static bool is_lost(const struct programs_network *network, const struct network_way *way)
+static bool draw_loss(const struct node_network *network, const struct network_way *path)
 {
-	return way->loss_ppm && network->plan.draw(network->plan.ctx, PPM, true) < way->loss_ppm;
+	return path->loss_ppm && network->plan.choose(network->plan.ctx, PPM, CHOOSE_LOSS) < path->loss_ppm;
 }
 
-static struct network_parcel *new_parcel(const struct programs_network *network, enum kind kind, uint32_t from,
+static struct network_packet *new_packet(const struct node_network *network, enum packet_type kind, uint32_t from,
 					 uint32_t to, const void *bytes, size_t size)
 {
-	struct network_parcel *parcel = allocate(1, sizeof *parcel + size);
+	struct network_packet *packet = allocate(1, sizeof *packet + size);
 
-	parcel->kind = kind;
-	parcel->from = from;
-	parcel->to = to;
-	parcel->sent_ns = turns_now_ns(network->plan.turns);
-	parcel->resend_ns = kind == CARRIES_CALL ? CALL_NS : RESEND_NS;
-	parcel->size = size;
+	packet->kind = kind;
+	packet->from = from;
+	packet->to = to;
+	packet->sent_ns = engine_now_ns(network->plan.engine);
+	packet->retransmit_ns = kind == STREAM_SYN ? SYN_RETRANSMIT_NS : RETRANSMIT_NS;
+	packet->size = size;
 	if (size)
-		memcpy(parcel->bytes, bytes, size);
-	return parcel;
+		memcpy(packet->bytes, bytes, size);
+	return packet;
 }
 
-void network_kill_after(struct programs_network *network, uint32_t node, uint32_t packets)
+void network_watch_daemons(struct node_network *network, const struct daemon_watch *watch)
 {
-	network->lives[node] = packets;
-	network->is_dead[node] = false;
+	network->watch = *watch;
 }
 
-/* What a node has sent is told as the next second begins for it. */
-static void watch_rate(struct programs_network *network, uint32_t node)
+void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets)
 {
-	struct rate *rate = &network->rates[node];
-	uint64_t second = turns_now_ns(network->plan.turns) / SECOND_NS;
-
-	if (second != rate->second) {
-		if (network->plan.storm && rate->packets > network->plan.storm)
-			network->plan.tell_storm(network->plan.ctx, node, rate->packets);
-		*rate = (struct rate){.second = second};
-	}
-	rate->packets++;
+	network->senders[node].packets_until_kill = packets;
+	network->senders[node].is_killed = false;
 }
 
-struct datagrams_sent network_take_sent(struct programs_network *network, uint32_t node)
+struct datagrams_sent network_pop_sent(struct node_network *network, uint32_t node)
 {
-	struct datagrams_sent sent = network->sent[node];
+	struct datagrams_sent sent = network->senders[node].sent;
 
-	network->sent[node] = (struct datagrams_sent){0};
+	network->senders[node].sent = (struct datagrams_sent){0};
 	return sent;
 }
 
-static void note_kind(struct datagrams_sent *sent, uint32_t size)
+static void record_datagram(struct datagrams_sent *sent, uint32_t size)
 {
 	uint32_t i = 0;
 
-	sent->sent++;
+	sent->total++;
 	while (i < sent->count && sent->last[i].size != size)
 		i++;
 	if (i == DATAGRAM_KINDS_MAX)
 		return;
 	sent->last[i].size = size;
-	sent->last[i].number = sent->sent;
+	sent->last[i].number = sent->total;
 	sent->count += i == sent->count;
 }
 
-static void count_packet(struct programs_network *network, uint32_t node, size_t size)
+/* A storm is reported with the node's first datagram of a later second. */
+static void count_datagram(struct node_network *network, uint32_t node, size_t size)
 {
-	note_kind(&network->sent[node], (uint32_t)size);
-	watch_rate(network, node);
-	if (!network->lives[node] || --network->lives[node])
+	struct network_sender *sender = &network->senders[node];
+	uint64_t second = engine_now_ns(network->plan.engine) / SECOND_NS;
+
+	record_datagram(&sender->sent, (uint32_t)size);
+	if (second != sender->second) {
+		if (sender->packets_in_second > network->watch.storm_limit)
+			network->watch.report_storm(network->plan.ctx, node, sender->packets_in_second);
+		sender->second = second;
+		sender->packets_in_second = 0;
+	}
+	sender->packets_in_second++;
+	if (!sender->packets_until_kill || --sender->packets_until_kill)
 		return;
-	network->is_dead[node] = true;
-	network->plan.die(network->plan.ctx, node);
+	sender->is_killed = true;
+	network->watch.kill(network->plan.ctx, node);
 }
 
-/* Networks keep the order of what goes one way, but for packets that something befalls. Were it otherwise, real daemons
- * would take minutes to find each other. */
-static uint64_t arrival_ns(struct programs_network *network, const struct network_parcel *parcel,
-			   const struct network_way *way, uint64_t late_ns)
+/*
+ * Jitter does not reorder datagrams; only an injected fault does. Otherwise real daemons would take minutes to form a
+ * ring.
+ */
+static uint64_t arrival_ns(struct node_network *network, const struct network_packet *packet,
+			   const struct network_way *path, uint64_t late_ns)
 {
-	uint64_t *last_ns = network->last_ns + (size_t)parcel->from * network->plan.scenario->node_count + parcel->to;
-	uint64_t due_ns = parcel->sent_ns + travel_ns(network, way);
+	uint64_t *last_ns = network->last_ns + (size_t)packet->from * network->plan.scenario->node_count + packet->to;
+	uint64_t due_ns = packet->sent_ns + draw_delay_ns(network, path);
 
 	if (due_ns < *last_ns)
 		due_ns = *last_ns;
@@ -315,63 +322,66 @@ static uint64_t arrival_ns(struct programs_network *network, const struct networ
 	return due_ns + late_ns;
 }
 
-static void send_datagram(struct programs_network *network, uint32_t from, const struct socket_endpoint *source,
+static void send_datagram(struct node_network *network, uint32_t from, const struct socket_endpoint *source,
 			  const struct socket_endpoint *target, const void *bytes, size_t size)
 {
 	static const uint64_t late_ns[PACKET_FATE_COUNT] = {
 		[PACKET_LATE] = SECOND_NS / 1000, [PACKET_LATER] = SECOND_NS / 10, [PACKET_LATEST] = SECOND_NS};
-	uint32_t to = node_at(network, target->address);
-	struct network_way way = network->plan.way(network->plan.ctx, from, to);
-	enum packet_fate fate;
+	uint32_t to = node_with_address(network, target->address);
+	struct network_way path = network->plan.path(network->plan.ctx, from, to);
+	bool has_daemons = network->watch.kill != NULL;
+	enum packet_fate fate = PACKET_ARRIVES;
 
-	if (network->is_dead[from])
+	if (network->senders[from].is_killed)
 		return;
-	count_packet(network, from, size);
-	if (!way.is_open || is_lost(network, &way))
+	if (has_daemons)
+		count_datagram(network, from, size);
+	if (!path.is_open || draw_loss(network, &path))
 		return;
-	fate = network->plan.fate(network->plan.ctx);
+	if (has_daemons)
+		fate = (enum packet_fate)network->plan.choose(network->plan.ctx, PACKET_FATE_COUNT, CHOOSE_PACKET);
 	for (uint32_t copies = fate == PACKET_LOST ? 0 : fate == PACKET_TWICE ? 2 : 1; copies; copies--) {
-		struct network_parcel *parcel = new_parcel(network, CARRIES_DATAGRAM, from, to, bytes, size);
+		struct network_packet *packet = new_packet(network, UDP_DATAGRAM, from, to, bytes, size);
 
-		parcel->source = *source;
-		parcel->target = *target;
-		parcel->due_ns = arrival_ns(network, parcel, &way, late_ns[fate]);
-		put_parcel(network, parcel);
+		packet->source = *source;
+		packet->target = *target;
+		packet->due_ns = arrival_ns(network, packet, &path, late_ns[fate]);
+		enqueue(network, packet);
 	}
 }
 
-/* To one end of a stream, behind all that is on its way there. */
-static void send_along(struct programs_network *network, struct network_stream *stream, uint32_t end, enum kind kind,
-		       const void *bytes, size_t size, int number)
+/* Sends to one end of a stream, in order. Each loss costs a retransmission timeout. */
+static void send_on_stream(struct node_network *network, struct network_stream *stream, uint32_t end,
+			   enum packet_type kind, const void *bytes, size_t size, int error)
 {
 	uint32_t from = stream->ends[!end].node, to = stream->ends[end].node;
-	struct network_way way = network->plan.way(network->plan.ctx, from, to);
-	struct network_parcel *parcel = new_parcel(network, kind, from, to, bytes, size);
+	struct network_way path = network->plan.path(network->plan.ctx, from, to);
+	struct network_packet *packet = new_packet(network, kind, from, to, bytes, size);
 
-	parcel->stream = stream;
-	parcel->end = end;
-	parcel->number = number;
-	parcel->due_ns = parcel->sent_ns + travel_ns(network, &way);
-	for (uint64_t wait_ns = RESEND_NS; is_lost(network, &way) && wait_ns < RESEND_MOST_NS; wait_ns *= 2)
-		parcel->due_ns += wait_ns;
-	if (parcel->due_ns < stream->ends[end].last_ns)
-		parcel->due_ns = stream->ends[end].last_ns;
-	stream->ends[end].last_ns = parcel->due_ns;
-	stream->ends[end].coming += size;
-	put_parcel(network, parcel);
+	packet->stream = stream;
+	packet->end = end;
+	packet->error = error;
+	packet->due_ns = packet->sent_ns + draw_delay_ns(network, &path);
+	for (uint64_t wait_ns = RETRANSMIT_NS; draw_loss(network, &path) && wait_ns < RETRANSMIT_MAX_NS; wait_ns *= 2)
+		packet->due_ns += wait_ns;
+	if (packet->due_ns < stream->ends[end].last_ns)
+		packet->due_ns = stream->ends[end].last_ns;
+	stream->ends[end].last_ns = packet->due_ns;
+	stream->ends[end].in_flight += size;
+	enqueue(network, packet);
 }
 
 /* ---- streams ---- */
 
-static void close_end(struct end *end)
+static void close_end(struct stream_end *end)
 {
 	if (end->fd >= 0)
 		close(end->fd);
 	end->fd = -1;
 }
 
-/* The program finds that out as its socket ends while votesim has left something unread there. */
-static void refuse_stream(struct programs_network *network, struct network_stream *stream, int error)
+/* The program's socket closes with unread data, which makes its library look up the error here. */
+static void refuse_stream(struct node_network *network, struct network_stream *stream, int error)
 {
 	struct shared_connect_error *refusal =
 		&network->shared->connect_errors[stream->source.port % SHARED_CONNECT_ERRORS];
@@ -380,16 +390,16 @@ static void refuse_stream(struct programs_network *network, struct network_strea
 	close_end(&stream->ends[0]);
 }
 
-static void drop_stream(struct programs_network *network, struct network_stream *stream)
+static void drop_stream(struct node_network *network, struct network_stream *stream)
 {
 	struct network_stream **at = &network->streams;
 
-	for (struct network_parcel *parcel = network->parcels, *next; parcel; parcel = next) {
-		next = parcel->next;
-		if (parcel->stream != stream)
+	for (struct network_packet *packet = network->packets, *next; packet; packet = next) {
+		next = packet->next;
+		if (packet->stream != stream)
 			continue;
-		take_parcel(network, parcel);
-		free(parcel);
+		dequeue(network, packet);
+		free(packet);
 	}
 	while (*at != stream)
 		at = &(*at)->next;
@@ -399,7 +409,7 @@ static void drop_stream(struct programs_network *network, struct network_stream 
 	free(stream);
 }
 
-static void take_call(struct programs_network *network, const struct counterpart *counterpart)
+static void accept_connections(struct node_network *network, const struct proxy_socket *proxy)
 {
 	struct sockaddr_un name = {0};
 	socklen_t size = sizeof name;
@@ -407,41 +417,41 @@ static void take_call(struct programs_network *network, const struct counterpart
 	struct socket_endpoint source;
 	int fd;
 
-	while ((fd = accept4(counterpart->fd, (struct sockaddr *)&name, &size, SOCK_CLOEXEC | SOCK_NONBLOCK)) >= 0) {
+	while ((fd = accept4(proxy->fd, (struct sockaddr *)&name, &size, SOCK_CLOEXEC | SOCK_NONBLOCK)) >= 0) {
 		if (!endpoint_from_name(&name, size, &source)) {
 			close(fd);
 			continue;
 		}
-		show_address(network, counterpart->node, counterpart->place.address, source.address);
+		fill_source_address(network, proxy->node, proxy->endpoint.address, source.address);
 		stream = allocate(1, sizeof *stream);
 		*stream = (struct network_stream){
 			.next = network->streams,
-			.ends = {{.fd = fd, .node = counterpart->node},
-				 {.fd = -1, .node = node_at(network, counterpart->place.address)}},
+			.ends = {{.fd = fd, .node = proxy->node},
+				 {.fd = -1, .node = node_with_address(network, proxy->endpoint.address)}},
 			.source = source,
-			.target = counterpart->place,
+			.target = proxy->endpoint,
 		};
 		network->streams = stream;
-		send_along(network, stream, 1, CARRIES_CALL, NULL, 0, 0);
+		send_on_stream(network, stream, 1, STREAM_SYN, NULL, 0, 0);
 		size = sizeof name;
 	}
 }
 
-/* The program there that listens gets it, from the caller's address. */
-static int reach_listener(const struct programs_network *network, const struct network_stream *stream)
+/* Connects to the listening program, from the client's address. Returns the socket, or -errno. */
+static int connect_to_listener(const struct node_network *network, const struct network_stream *stream)
 {
 	uint32_t node = stream->ends[1].node;
-	struct socket_endpoint place = stream->target;
+	struct socket_endpoint endpoint = stream->target;
 	int fd, error = ECONNREFUSED;
 	struct sockaddr_un name = {0};
 
 	if (!network->plan.machines[node].is_on)
 		return -ECONNREFUSED;
-	fd = open_on(network, node, &stream->source);
+	fd = bind_on_node(network, node, &stream->source);
 	if (fd < 0)
 		return -EADDRINUSE;
-	for (int way = 0; error == ECONNREFUSED && name_listener(&place, way); way++) {
-		uint32_t size = name_on(network, node, &place, &name);
+	for (int attempt = 0; error == ECONNREFUSED && listener_candidate(&endpoint, attempt); attempt++) {
+		uint32_t size = socket_name(network, node, &endpoint, &name);
 
 		error = connect(fd, (const struct sockaddr *)&name, size) == 0 ? 0 : errno;
 	}
@@ -451,11 +461,11 @@ static int reach_listener(const struct programs_network *network, const struct n
 	return -error;
 }
 
-static void take_filling(int fd)
+static void drain_filler(int fd)
 {
 	char bytes[4096];
 
-	for (uint32_t left = FILLING; left;) {
+	for (uint32_t left = CONNECT_FILLER_BYTES; left;) {
 		ssize_t got = read(fd, bytes, left < sizeof bytes ? left : sizeof bytes);
 
 		if (got <= 0)
@@ -464,32 +474,32 @@ static void take_filling(int fd)
 	}
 }
 
-/* Reads what the program has sent to the other end. True: there was something. */
-static bool read_end(struct programs_network *network, struct network_stream *stream, uint32_t end)
+/* Forwards what the program at `end` has written. True: there was something. */
+static bool forward_stream(struct node_network *network, struct network_stream *stream, uint32_t end)
 {
-	struct end *from = &stream->ends[end], *to = &stream->ends[!end];
-	static char bytes[PARCEL_MOST];
-	bool is_any = false;
+	struct stream_end *from = &stream->ends[end], *to = &stream->ends[!end];
+	static char bytes[SEGMENT_MAX];
+	bool has_read = false;
 
-	while (stream->is_open && from->fd >= 0 && !from->is_over && to->coming < WINDOW) {
+	while (stream->is_open && from->fd >= 0 && !from->is_eof && to->in_flight < WINDOW) {
 		ssize_t got = read(from->fd, bytes, sizeof bytes);
 
 		if (got < 0 && (errno == EAGAIN || errno == EINTR))
 			break;
-		is_any = true;
+		has_read = true;
 		if (got > 0) {
-			send_along(network, stream, !end, CARRIES_BYTES, bytes, (size_t)got, 0);
+			send_on_stream(network, stream, !end, STREAM_DATA, bytes, (size_t)got, 0);
 			continue;
 		}
-		from->is_over = true;
-		send_along(network, stream, !end, CARRIES_END, NULL, 0, got < 0);
+		from->is_eof = true;
+		send_on_stream(network, stream, !end, STREAM_FIN, NULL, 0, got < 0);
 	}
-	return is_any;
+	return has_read;
 }
 
-/* ---- taking, bringing ---- */
+/* ---- collecting and delivering ---- */
 
-static void read_datagrams(struct programs_network *network, const struct counterpart *counterpart)
+static void read_datagrams(struct node_network *network, const struct proxy_socket *proxy)
 {
 	static char bytes[65536];
 	struct sockaddr_un name = {0};
@@ -498,17 +508,16 @@ static void read_datagrams(struct programs_network *network, const struct counte
 	uint32_t count = 0;
 	ssize_t got;
 
-	while ((got = recvfrom(counterpart->fd, bytes, sizeof bytes, MSG_DONTWAIT, (struct sockaddr *)&name,
-			       &size)) >= 0) {
+	while ((got = recvfrom(proxy->fd, bytes, sizeof bytes, MSG_DONTWAIT, (struct sockaddr *)&name, &size)) >= 0) {
 		if (endpoint_from_name(&name, size, &source)) {
-			show_address(network, counterpart->node, counterpart->place.address, source.address);
-			send_datagram(network, counterpart->node, &source, &counterpart->place, bytes, (size_t)got);
+			fill_source_address(network, proxy->node, proxy->endpoint.address, source.address);
+			send_datagram(network, proxy->node, &source, &proxy->endpoint, bytes, (size_t)got);
 		}
 		size = sizeof name;
 		count++;
 	}
-	if (count >= QUEUE_SHORTEST) /* somebody may have waited for room */
-		turns_stir(network->plan.turns, counterpart->node);
+	if (count >= DEFAULT_QUEUE_LENGTH) /* the sender may be blocked on the full queue */
+		engine_wake_node(network->plan.engine, proxy->node);
 }
 
 static bool was_sent_to(const struct shared *shared, uint32_t node)
@@ -516,215 +525,217 @@ static bool was_sent_to(const struct shared *shared, uint32_t node)
 	return shared->sent_anywhere || node >= SHARED_NODES || shared->sent_to[node / 64] >> node % 64 & 1;
 }
 
-static void collect_streams(struct programs_network *network)
+/* Opens the proxy sockets that programs have requested, and reads what was sent in the last turn. */
+static void collect_packets(void *ctx)
 {
+	struct node_network *network = ctx;
 	struct shared *shared = network->shared;
 	uint32_t node = shared->sender - 1;
 
 	for (; shared->proxy_request_count; shared->proxy_request_count--) {
 		uint32_t last = shared->proxy_request_count - 1;
 
-		counterpart_of(network, shared->proxy_requests[last].node, &shared->proxy_requests[last].endpoint);
+		get_proxy(network, shared->proxy_requests[last].node, &shared->proxy_requests[last].endpoint);
 	}
-	for (const struct counterpart *one = shared->sender ? network->counterparts[node] : NULL; one;
-	     one = one->next) {
+	for (const struct proxy_socket *one = shared->sender ? network->proxies[node] : NULL; one; one = one->next) {
 		if (one->fd < 0 || !was_sent_to(shared, one->to))
 			continue;
-		if (one->place.is_stream)
-			take_call(network, one);
+		if (one->endpoint.is_stream)
+			accept_connections(network, one);
 		else
 			read_datagrams(network, one);
 	}
 	for (struct network_stream *stream = network->streams; stream; stream = stream->next)
 		for (uint32_t end = 0; end < 2; end++)
-			if (read_end(network, stream, end))
-				turns_stir(network->plan.turns, stream->ends[end].node);
+			if (forward_stream(network, stream, end))
+				engine_wake_node(network->plan.engine, stream->ends[end].node);
 	shared->sender = shared->sent_anywhere = 0;
 	memset(shared->sent_to, 0, sizeof shared->sent_to);
 }
 
-static void bring_datagram(struct programs_network *network, const struct network_parcel *parcel)
+static void deliver_datagram(struct node_network *network, const struct network_packet *packet)
 {
-	const struct counterpart *from;
-	struct socket_endpoint place = parcel->target;
+	const struct proxy_socket *from;
+	struct socket_endpoint endpoint = packet->target;
 	struct sockaddr_un name = {0};
 
-	if (!network->plan.machines[parcel->to].is_on)
+	if (!network->plan.machines[packet->to].is_on)
 		return;
-	from = counterpart_of(network, parcel->to, &parcel->source);
-	for (int way = 0; from->fd >= 0 && name_listener(&place, way); way++) {
-		uint32_t size = name_on(network, parcel->to, &place, &name);
+	from = get_proxy(network, packet->to, &packet->source);
+	for (int attempt = 0; from->fd >= 0 && listener_candidate(&endpoint, attempt); attempt++) {
+		uint32_t size = socket_name(network, packet->to, &endpoint, &name);
 
-		if (sendto(from->fd, parcel->bytes, parcel->size, MSG_DONTWAIT, (const struct sockaddr *)&name,
+		if (sendto(from->fd, packet->bytes, packet->size, MSG_DONTWAIT, (const struct sockaddr *)&name,
 			   size) >= 0 ||
 		    errno != ECONNREFUSED)
 			return;
 	}
 }
 
-/* False: it has to be sent again. */
-static bool bring_call(struct programs_network *network, struct network_stream *stream)
+/* False: the listener's backlog is full. */
+static bool deliver_syn(struct node_network *network, struct network_stream *stream)
 {
-	int fd = reach_listener(network, stream);
+	int fd = connect_to_listener(network, stream);
 
 	if (fd == -EAGAIN)
 		return false;
 	if (fd < 0) {
-		send_along(network, stream, 0, CARRIES_REFUSAL, NULL, 0, ECONNREFUSED);
+		send_on_stream(network, stream, 0, STREAM_REFUSED, NULL, 0, ECONNREFUSED);
 		return true;
 	}
 	stream->ends[1].fd = fd;
-	send_along(network, stream, 0, CARRIES_ANSWER, NULL, 0, 0);
+	send_on_stream(network, stream, 0, STREAM_SYN_ACK, NULL, 0, 0);
 	return true;
 }
 
-/* False: there is no room for all of it. */
-static bool bring_bytes(struct network_stream *stream, struct network_parcel *parcel)
+/* False: the receiver's buffer is full. */
+static bool deliver_data(struct network_stream *stream, struct network_packet *packet)
 {
-	struct end *end = &stream->ends[parcel->end];
+	struct stream_end *end = &stream->ends[packet->end];
 
-	while (parcel->done < parcel->size) {
-		ssize_t got = send(end->fd, parcel->bytes + parcel->done, parcel->size - parcel->done,
+	while (packet->delivered < packet->size) {
+		ssize_t got = send(end->fd, packet->bytes + packet->delivered, packet->size - packet->delivered,
 				   MSG_DONTWAIT | MSG_NOSIGNAL);
 
 		if (got < 0 && errno == EAGAIN)
 			return false;
-		if (got < 0) { /* nobody reads it any more, which its sender is told */
-			close_end(&stream->ends[!parcel->end]);
+		if (got < 0) { /* the receiver has closed: reset the sender */
+			close_end(&stream->ends[!packet->end]);
 			break;
 		}
-		parcel->done += (size_t)got;
+		packet->delivered += (size_t)got;
 	}
-	end->coming -= parcel->size;
+	end->in_flight -= packet->size;
 	return true;
 }
 
-static bool bring(struct programs_network *network, struct network_parcel *parcel)
+static bool deliver(struct node_network *network, struct network_packet *packet)
 {
-	struct network_stream *stream = parcel->stream;
+	struct network_stream *stream = packet->stream;
 
-	switch (parcel->kind) {
-	case CARRIES_DATAGRAM:
-		bring_datagram(network, parcel);
+	switch (packet->kind) {
+	case UDP_DATAGRAM:
+		deliver_datagram(network, packet);
 		return true;
-	case CARRIES_CALL:
-		return bring_call(network, stream);
-	case CARRIES_ANSWER:
-		take_filling(stream->ends[0].fd);
+	case STREAM_SYN:
+		return deliver_syn(network, stream);
+	case STREAM_SYN_ACK:
+		drain_filler(stream->ends[0].fd);
 		stream->is_open = true;
-		network->shared->sender = 1 + parcel->from;
+		network->shared->sender = 1 + packet->from;
 		return true;
-	case CARRIES_REFUSAL:
-		refuse_stream(network, stream, parcel->number);
+	case STREAM_REFUSED:
+		refuse_stream(network, stream, packet->error);
 		return true;
-	case CARRIES_BYTES:
-		return bring_bytes(stream, parcel);
-	case CARRIES_END:
-		if (parcel->number)
-			close_end(&stream->ends[parcel->end]);
+	case STREAM_DATA:
+		return deliver_data(stream, packet);
+	case STREAM_FIN:
+		if (packet->error)
+			close_end(&stream->ends[packet->end]);
 		else
-			shutdown(stream->ends[parcel->end].fd, SHUT_WR);
+			shutdown(stream->ends[packet->end].fd, SHUT_WR);
 		return true;
 	}
 	return true;
 }
 
-/* Nobody answers: TCP tries again, later and later, and gives up in the end. True: it has. */
-static bool try_later(struct programs_network *network, struct network_parcel *parcel, uint64_t now_ns)
+/* The peer is unreachable: retransmits with exponential backoff. True: the connection has timed out. */
+static bool retransmit_or_time_out(struct node_network *network, struct network_packet *packet, uint64_t now_ns)
 {
-	struct network_stream *stream = parcel->stream;
-	bool is_on = network->plan.has_power(network->plan.ctx, parcel->to);
-	uint64_t most_ns = parcel->kind != CARRIES_CALL ? GIVE_UP_NS : is_on ? CALL_GIVE_UP_NS : NEIGHBOUR_NS;
+	struct network_stream *stream = packet->stream;
+	bool is_on = network->plan.has_power(network->plan.ctx, packet->to);
+	uint64_t timeout_ns = packet->kind != STREAM_SYN ? TCP_TIMEOUT_NS : is_on ? SYN_TIMEOUT_NS : ARP_TIMEOUT_NS;
 
-	if (now_ns - parcel->sent_ns < most_ns) {
-		uint64_t due_ns = now_ns + parcel->resend_ns, last_ns = parcel->sent_ns + most_ns;
+	if (now_ns - packet->sent_ns < timeout_ns) {
+		uint64_t due_ns = now_ns + packet->retransmit_ns, last_ns = packet->sent_ns + timeout_ns;
 
-		parcel->resend_ns = parcel->resend_ns * 2 < RESEND_MOST_NS ? parcel->resend_ns * 2 : RESEND_MOST_NS;
-		put_later(network, parcel, due_ns < last_ns ? due_ns : last_ns);
+		packet->retransmit_ns =
+			packet->retransmit_ns * 2 < RETRANSMIT_MAX_NS ? packet->retransmit_ns * 2 : RETRANSMIT_MAX_NS;
+		postpone(network, packet, due_ns < last_ns ? due_ns : last_ns);
 		return false;
 	}
-	if (parcel->kind == CARRIES_CALL)
+	if (packet->kind == STREAM_SYN)
 		refuse_stream(network, stream, is_on ? ETIMEDOUT : EHOSTUNREACH);
 	else
-		close_end(&stream->ends[!parcel->end]);
+		close_end(&stream->ends[!packet->end]);
 	return true;
 }
 
-static bool is_reached(const struct programs_network *network, const struct network_parcel *parcel)
+static bool is_reachable(const struct node_network *network, const struct network_packet *packet)
 {
-	if (!parcel->stream)
+	if (!packet->stream)
 		return true;
-	return network->plan.way(network->plan.ctx, parcel->from, parcel->to).is_open &&
-	       network->plan.has_power(network->plan.ctx, parcel->to);
+	return network->plan.path(network->plan.ctx, packet->from, packet->to).is_open &&
+	       network->plan.has_power(network->plan.ctx, packet->to);
 }
 
-/* What comes to an end that has lost its power since meets a kernel that knows nothing of it. */
-static bool is_unknown(const struct network_parcel *parcel)
+/* A kernel that has lost power no longer knows the connection, and resets it. */
+static bool peer_has_rebooted(const struct network_packet *packet)
 {
-	return parcel->stream && parcel->stream->ends[parcel->end].is_lost;
+	return packet->stream && packet->stream->ends[packet->end].lost_power;
 }
 
-static bool is_done(const struct network_stream *stream)
+static bool is_closed(const struct network_stream *stream)
 {
 	return stream->ends[0].fd < 0 && (stream->ends[1].fd < 0 || !stream->is_open);
 }
 
-/* Both directions have ended, and all has arrived. */
-static bool is_spent(const struct network_stream *stream)
+/* Both directions are shut down, and all data has arrived. */
+static bool is_drained(const struct network_stream *stream)
 {
-	return stream->ends[0].is_over && stream->ends[1].is_over && !stream->ends[0].coming &&
-	       !stream->ends[1].coming;
+	return stream->ends[0].is_eof && stream->ends[1].is_eof && !stream->ends[0].in_flight &&
+	       !stream->ends[1].in_flight;
 }
 
-bool network_deliver(struct programs_network *network)
+bool network_deliver(struct node_network *network)
 {
-	uint64_t now_ns = turns_now_ns(network->plan.turns);
-	struct network_parcel *parcel = network->parcels;
+	uint64_t now_ns = engine_now_ns(network->plan.engine);
+	struct network_packet *packet = network->packets;
 	struct network_stream *stream;
 	uint32_t to;
 	uint16_t port;
 
-	if (!parcel || parcel->due_ns > now_ns)
+	if (!packet || packet->due_ns > now_ns)
 		return false;
-	take_parcel(network, parcel);
-	stream = parcel->stream;
-	to = parcel->to;
-	port = parcel->target.port;
-	if (!is_reached(network, parcel)) {
-		if (!try_later(network, parcel, now_ns))
+	dequeue(network, packet);
+	stream = packet->stream;
+	to = packet->to;
+	port = packet->target.port;
+	if (!is_reachable(network, packet)) {
+		if (!retransmit_or_time_out(network, packet, now_ns))
 			return true;
-	} else if (is_unknown(parcel)) {
-		close_end(&stream->ends[!parcel->end]);
-	} else if (!bring(network, parcel)) { /* as soon as there is room; by then the program has had a turn */
-		put_later(network, parcel, now_ns + SECOND_NS / 1000);
+	} else if (peer_has_rebooted(packet)) {
+		close_end(&stream->ends[!packet->end]);
+	} else if (!deliver(network, packet)) { /* retry after the receiver has had a turn */
+		postpone(network, packet, now_ns + SECOND_NS / 1000);
 		return true;
-	} else if (stream && read_end(network, stream, !parcel->end)) { /* more may be on its way now */
-		turns_stir(network->plan.turns, parcel->from);
+	} else if (stream && forward_stream(network, stream, !packet->end)) { /* the window has opened */
+		engine_wake_node(network->plan.engine, packet->from);
 	}
-	free(parcel);
-	if (stream && (is_done(stream) || is_spent(stream))) {
+	free(packet);
+	if (stream && (is_closed(stream) || is_drained(stream))) {
 		bool has_more = false;
 
-		for (const struct network_parcel *other = network->parcels; other; other = other->next)
-			has_more |= other->stream == stream && !is_done(stream);
+		for (const struct network_packet *other = network->packets; other; other = other->next)
+			has_more |= other->stream == stream && !is_closed(stream);
 		if (!has_more)
 			drop_stream(network, stream);
 	}
 	if (stream)
-		turns_stir(network->plan.turns, to);
+		engine_wake_node(network->plan.engine, to);
 	else
-		turns_stir_port(network->plan.turns, to, port);
+		turns_wake_port(network->plan.engine, to, port);
 	return true;
 }
 
-uint64_t network_next_ns(const struct programs_network *network)
+uint64_t network_next_ns(const struct node_network *network)
 {
-	return network->parcels ? network->parcels->due_ns : UINT64_MAX;
+	return network->packets ? network->packets->due_ns : UINT64_MAX;
 }
 
 /* ---- machines ---- */
 
-void network_node_on(struct programs_network *network, uint32_t node)
+void network_node_on(struct node_network *network, uint32_t node)
 {
 	int fd;
 
@@ -739,48 +750,38 @@ void network_node_on(struct programs_network *network, uint32_t node)
 	close(fd);
 }
 
-/* Its cable is pulled: others hear nothing, and wait. */
-void network_node_off(struct programs_network *network, uint32_t node)
+/* Like pulling the cable: peers get no reset, and keep waiting. */
+void network_node_off(struct node_network *network, uint32_t node)
 {
-	for (struct counterpart *gone; (gone = network->counterparts[node]);) {
-		network->counterparts[node] = gone->next;
-		if (gone->fd >= 0)
-			close(gone->fd);
-		free(gone);
+	for (struct proxy_socket *proxy; (proxy = network->proxies[node]);) {
+		network->proxies[node] = proxy->next;
+		if (proxy->fd >= 0)
+			close(proxy->fd);
+		free(proxy);
 	}
 	for (struct network_stream *stream = network->streams; stream; stream = stream->next)
 		for (int i = 0; i < 2; i++)
-			if (stream->ends[i].node == node && !stream->ends[i].is_lost) {
-				stream->ends[i].is_lost = stream->ends[i].is_over = true;
+			if (stream->ends[i].node == node && !stream->ends[i].lost_power) {
+				stream->ends[i].lost_power = stream->ends[i].is_eof = true;
 				close_end(&stream->ends[i]);
 			}
 }
 
-/* ---- the whole ---- */
+/* ---- setup ---- */
 
-static void serve_network(void *ctx)
+struct node_network *network_open(const struct network_plan *plan)
 {
-	struct programs_network *network = ctx;
-
-	collect_streams(network);
-}
-
-struct programs_network *network_open(const struct network_plan *plan)
-{
-	struct programs_network *network = allocate(1, sizeof *network);
+	struct node_network *network = allocate(1, sizeof *network);
 	struct node_address *addresses;
 	uint32_t count;
 
 	network->plan = *plan;
-	network->shared = turns_shared(plan->turns);
-	network->counterparts = allocate(plan->scenario->node_count, sizeof *network->counterparts);
-	network->lives = allocate(plan->scenario->node_count, sizeof *network->lives);
-	network->is_dead = allocate(plan->scenario->node_count, sizeof *network->is_dead);
-	network->rates = allocate(plan->scenario->node_count, sizeof *network->rates);
-	network->sent = allocate(plan->scenario->node_count, sizeof *network->sent);
+	network->shared = turns_attach_network(plan->engine, collect_packets, network);
+	network->proxies = allocate(plan->scenario->node_count, sizeof *network->proxies);
+	network->senders = allocate(plan->scenario->node_count, sizeof *network->senders);
 	network->last_ns =
 		allocate((size_t)plan->scenario->node_count * plan->scenario->node_count, sizeof *network->last_ns);
-	addresses = addresses_of(plan->scenario, &count);
+	addresses = node_addresses(plan->scenario, &count);
 	for (uint32_t i = 0; i < count && i < SHARED_ADDRESSES; i++) {
 		struct shared_address *address = &network->shared->addresses[network->shared->address_count++];
 
@@ -788,11 +789,10 @@ struct programs_network *network_open(const struct network_plan *plan)
 		address->node = addresses[i].node;
 	}
 	free(addresses);
-	turns_serve(plan->turns, serve_network, network);
 	return network;
 }
 
-void network_close(struct programs_network *network)
+void network_close(struct node_network *network)
 {
 	if (!network)
 		return;
@@ -800,17 +800,14 @@ void network_close(struct programs_network *network)
 		drop_stream(network, network->streams);
 	for (uint32_t i = 0; i < network->plan.scenario->node_count; i++)
 		network_node_off(network, i);
-	while (network->parcels) {
-		struct network_parcel *next = network->parcels->next;
+	while (network->packets) {
+		struct network_packet *next = network->packets->next;
 
-		free(network->parcels);
-		network->parcels = next;
+		free(network->packets);
+		network->packets = next;
 	}
-	free(network->counterparts);
-	free(network->lives);
-	free(network->is_dead);
-	free(network->rates);
-	free(network->sent);
+	free(network->proxies);
+	free(network->senders);
 	free(network->last_ns);
 	free(network);
 }

@@ -1,7 +1,7 @@
 /*
- * The network between virtual nodes, for real programs: UDP and TCP, as the story's partitions, links, latency and loss
- * allow. Sockets of programs are local ones with addresses for names (syscalls/places.h); here is the other end of each
- * that speaks to another node.
+ * The network between real programs on virtual nodes: UDP and TCP, subject to the scenario's partitions, latency and
+ * loss. The programs' sockets are really Unix sockets, named after their IP endpoints (syscalls/endpoint.h). For each
+ * remote endpoint that a node uses, votesim holds a proxy socket on that node, and carries the packets.
  */
 #ifndef SIM_MACHINE_NODE_NETWORK_H
 #define SIM_MACHINE_NODE_NETWORK_H
@@ -9,53 +9,58 @@
 #include <stdbool.h>
 #include <stdint.h>
 
+#include "sim/machine/engine.h"
 #include "sim/machine/node_namespaces.h"
-#include "sim/machine/turns.h"
 #include "sim/scenario/choice_kind.h"
 #include "sim/world/observe.h"
 
 struct network_plan {
 	const struct scenario *scenario;
-	struct turns *turns;
+	struct engine *engine; /* the system call engine */
 	const struct machine *machines;
-	struct network_way (*way)(void *ctx, uint32_t from, uint32_t to);
-	bool (*has_power)(void *ctx, uint32_t node);           /* machines are there only where programs run */
-	uint32_t (*draw)(void *ctx, uint32_t n, bool is_loss); /* 0 .. n - 1 */
-	void (*die)(void *ctx, uint32_t node);                 /* see network_kill_after() */
-	enum packet_fate (*fate)(void *ctx);                   /* of a datagram */
-	/* A node has sent so many datagrams within a second of the story, more than `storm`; 0: nobody asks. */
-	void (*tell_storm)(void *ctx, uint32_t node, uint32_t packets);
-	uint32_t storm;
+	struct network_way (*path)(void *ctx, uint32_t from, uint32_t to);
+	bool (*has_power)(void *ctx, uint32_t node); /* a node without programs has power, but no machine */
+	uint32_t (*choose)(void *ctx, uint32_t n, enum choice_kind what);
 	void *ctx;
 };
 
-struct programs_network;
+struct node_network;
 
-/* What a node has sent since this was last asked: the last datagram of each length. With real daemons the length tells what a
- * datagram is about. */
+struct node_network *network_open(const struct network_plan *plan);
+void network_close(struct node_network *network);
+
+/* The node's machine has booted, or lost power. Its peers are not notified. */
+void network_node_on(struct node_network *network, uint32_t node);
+void network_node_off(struct node_network *network, uint32_t node);
+
+/* When the next packet arrives; UINT64_MAX: none is in flight. */
+uint64_t network_next_ns(const struct node_network *network);
+/* Delivers one packet that is due. False: none is. */
+bool network_deliver(struct node_network *network);
+
+/* ---- for real daemons ---- */
+
+struct daemon_watch { /* the callbacks get the plan's ctx */
+	void (*kill)(void *ctx, uint32_t node);
+	/* The node has sent more than storm_limit datagrams in one second of virtual time. */
+	void (*report_storm)(void *ctx, uint32_t node, uint32_t packets);
+	uint32_t storm_limit;
+};
+/* From now on each datagram is also subject to CHOOSE_PACKET. */
+void network_watch_daemons(struct node_network *network, const struct daemon_watch *watch);
+
+/* After the node has sent `packets` more datagrams, kill() is called at once, and any further ones are dropped. 0: never. */
+void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets);
+
+/* The last datagram of each size that a node has sent. The size identifies the type of a totem message. */
 #define DATAGRAM_KINDS_MAX 48u
 struct datagrams_sent {
-	uint32_t sent, count;
+	uint32_t total, count; /* of all datagrams; of entries in last[] */
 	struct {
-		uint32_t size, number; /* it was the number-th, from 1 */
+		uint32_t size, number; /* counted from 1 */
 	} last[DATAGRAM_KINDS_MAX];
 };
-struct datagrams_sent network_take_sent(struct programs_network *network, uint32_t node);
-
-/* Once the node has sent so many datagrams more, what it sends behind them is lost, and die() is called, before anybody has a
- * turn. 0: never. */
-void network_kill_after(struct programs_network *network, uint32_t node, uint32_t packets);
-
-struct programs_network *network_open(const struct network_plan *plan);
-void network_close(struct programs_network *network);
-
-/* A node's machine has come up, or lost its power: nobody is told of that. */
-void network_node_on(struct programs_network *network, uint32_t node);
-void network_node_off(struct programs_network *network, uint32_t node);
-
-/* When the next packet arrives; UINT64_MAX: none is on its way. */
-uint64_t network_next_ns(const struct programs_network *network);
-/* Brings what is due. False: nothing was. */
-bool network_deliver(struct programs_network *network);
+/* Covers the time since the previous call. */
+struct datagrams_sent network_pop_sent(struct node_network *network, uint32_t node);
 
 #endif

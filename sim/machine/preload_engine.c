@@ -1,490 +1,418 @@
-/* The page that programs share with votesim, and what /proc tells of their threads. */
-#include "sim/machine/engine.h"
-
-#include <errno.h>
-#include <fcntl.h>
+/*
+ * The preload engine. Its other half, in preload/, replaces libc functions inside each program and publishes each
+ * thread's wait in a shared page; /proc confirms that the thread really sleeps. See README.md.
+ */
 #include <linux/futex.h>
 #include <signal.h>
-#include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <time.h>
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/base/new_file.h"
-#include "sim/machine/preload_tasks.h"
-#include "sim/machine/node_namespaces.h"
+#include "sim/machine/embedded_file.h"
+#include "sim/machine/engine.h"
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/shared_state.h"
+#include "sim/machine/preload_tasks.h"
 #include "sim/machine/timer_descriptors.h"
-#include "sim/machine/turns.h"
 
-#define LOOK_FIRST_NS 50000u  /* between looks at somebody who computes, */
-#define LOOK_LAST_NS 1000000u /* and after a while */
-#define PACE_NS 50000000u     /* of story, while somebody looks on */
-#define STUCK_NS (60 * 1000000000ull)
+#define SECOND_NS 1000000000ull
+#define POLL_FIRST_NS 50000u /* between checks of a running thread; doubles each time */
+#define POLL_MAX_NS 1000000u
+#define PACE_STEP_NS 50000000u /* of virtual time */
+/* When run_until_idle() gives up on a running thread: */
+#define RUNAWAY_NS SECOND_NS
+#define RUNAWAY_AGAIN_NS 1000000u /* if it also gave up the last time */
+#define STUCK_NS (60 * SECOND_NS) /* of real time, however little CPU time the thread got */
 
-/* The library, as the Makefile builds it. */
-__asm__(".pushsection .rodata\n"
-	".global story_library\n"
-	".global story_library_end\n"
-	"story_library:\n"
-	".incbin \"" PRELOAD_LIBRARY_FILE "\"\n"
-	"story_library_end:\n"
-	".popsection\n");
-extern const char story_library[], story_library_end[];
+_Static_assert(ENGINE_SPEED_ONE == PRELOAD_SPEED_ONE, "the page takes speeds unconverted");
 
-struct engine {
-	struct turns *turns; /* NULL: what follows is used instead */
-	struct preload_page *story;
-	char *folder; /* where that lies */
+EMBED_FILE(preload_library, PRELOAD_LIBRARY_FILE)
+
+struct preload_engine {
+	struct engine engine;
+	struct preload_page *page;
 	struct tasks tasks;
-	bool has_spun; /* somebody has computed for too long, and does so still */
+	bool gave_up;     /* the last run_until_idle() returned false */
+	bool has_runaway; /* and all threads have not been seen blocked since */
 };
 
-/* ---- the page ---- */
-
-static struct preload_page *make_story(const char *folder)
+static struct preload_engine *preload_of(const struct engine *engine)
 {
-	char path[4096];
-	void *memory = MAP_FAILED;
-	int fd;
-
-	snprintf(path, sizeof path, "%s/" PRELOAD_PAGE, folder);
-	fd = open(path, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0600);
-	if (fd >= 0 && ftruncate(fd, sizeof(struct preload_page)) == 0)
-		memory = mmap(NULL, sizeof(struct preload_page), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
-	if (fd >= 0)
-		close(fd);
-	return memory == MAP_FAILED ? NULL : memory;
+	return (struct preload_engine *)engine;
 }
 
-static uint64_t real_now_ns(void)
-{
-	struct timespec now;
+/* ---- the clock ---- */
 
-	clock_gettime(CLOCK_MONOTONIC, &now);
-	return (uint64_t)now.tv_sec * 1000000000u + (uint64_t)now.tv_nsec;
+static uint64_t now_ns(const struct engine *engine)
+{
+	const struct preload_page *page = preload_of(engine)->page;
+	uint64_t elapsed_ns = page->speed ? engine_real_ns() - page->since_ns : 0;
+
+	return page->now_ns + elapsed_ns / ENGINE_SPEED_ONE * page->speed +
+	       elapsed_ns % ENGINE_SPEED_ONE * page->speed / ENGINE_SPEED_ONE;
 }
 
-struct engine *clock_open(const char *folder, uint64_t seed, uint32_t speed,
-			  uint32_t (*choose)(void *ctx, uint32_t n), void *ctx, char *why, size_t why_size)
+static void set_time(struct engine *engine, uint64_t time_ns)
 {
-	char path[4096];
-	struct engine *clock;
-	struct preload_page *story = NULL;
-	const char *no_reason;
+	struct preload_page *page = preload_of(engine)->page;
 
-	if (!speed && turns_way(&no_reason)) {
-		clock = allocate(1, sizeof *clock);
-		clock->turns = turns_open(folder, nodes_socket_prefix(), seed, choose, ctx, why, why_size);
-		if (clock->turns)
-			return clock;
-		free(clock);
-		return NULL;
-	}
-	snprintf(path, sizeof path, "%s/" PRELOAD_LIBRARY, folder);
-	if (write_new_file(path, story_library, (size_t)(story_library_end - story_library), 0700))
-		story = make_story(folder);
-	if (!story) {
-		snprintf(why, why_size, "%s: the programs' clock cannot be written: %s", folder, strerror(errno));
-		return NULL;
-	}
-	story->seed = seed;
-	story->speed = speed;
-	story->has_turns = speed == 0;
-	story->has_pipes = !timers_reach_descriptors();
-	story->since_ns = real_now_ns();
-	clock = allocate(1, sizeof *clock);
-	clock->story = clock->tasks.story = story;
-	clock->folder = text_copy(folder);
-	return clock;
-}
-
-void clock_close(struct engine *clock)
-{
-	if (!clock)
+	if (time_ns <= now_ns(engine))
 		return;
-	turns_close(clock->turns);
-	tasks_free(&clock->tasks);
-	if (clock->story)
-		munmap(clock->story, sizeof *clock->story);
-	free(clock->folder);
-	free(clock);
+	atomic_fetch_add(&page->version, 1);
+	page->now_ns = time_ns;
+	page->since_ns = engine_real_ns();
+	atomic_fetch_add(&page->version, 1);
 }
 
-void clock_leave_out(struct engine *clock, pid_t pid)
+/* ---- running threads ---- */
+
+static void wait_for_change(struct preload_page *page, uint32_t last_seen, uint64_t timeout_ns)
 {
-	tasks_leave_out(&clock->tasks, pid);
+	struct timespec timeout = {.tv_sec = (time_t)(timeout_ns / SECOND_NS),
+				   .tv_nsec = (long)(timeout_ns % SECOND_NS)};
+
+	atomic_store(&page->scheduler_sleeps, 1);
+	(void)syscall(SYS_futex, &page->changes, FUTEX_WAIT, last_seen, &timeout, NULL, 0);
+	atomic_store(&page->scheduler_sleeps, 0);
 }
 
-void clock_take_back(struct engine *clock, pid_t pid)
+static enum preload_phase phase_of(const struct preload_thread *slot)
 {
-	tasks_take_back(&clock->tasks, pid);
+	return slot ? (enum preload_phase)(atomic_load(&slot->phase) % PRELOAD_PHASES) : PRELOAD_RUNNING;
 }
 
-struct power_state *clock_power(const struct engine *clock)
+/* False: the thread has resumed by itself meanwhile. */
+static bool resume(struct preload_page *page, struct preload_thread *slot, uint32_t phase)
 {
-	return clock->turns ? &turns_shared(clock->turns)->power : &clock->story->power;
-}
-
-struct turns *clock_turns(const struct engine *clock)
-{
-	return clock->turns;
-}
-
-bool clock_has_turns(const struct engine *clock)
-{
-	return clock->turns != NULL;
-}
-
-void engine_wake_node(struct engine *clock, uint32_t node)
-{
-	if (clock->turns)
-		turns_stir(clock->turns, node);
-}
-
-void clock_stir_client(struct engine *clock, uint32_t node, pid_t process)
-{
-	if (clock->turns)
-		turns_stir_client(clock->turns, node, process);
-}
-
-void engine_add_output_pipe(struct engine *clock, int pipe)
-{
-	if (clock->turns)
-		turns_reads(clock->turns, pipe);
-}
-
-void clock_forget(struct engine *clock, uint32_t node)
-{
-	if (clock->turns)
-		turns_forget(clock->turns, node);
-}
-
-void engine_signal(struct engine *clock, pid_t pid, int number)
-{
-	if (clock->turns)
-		turns_signal(clock->turns, pid, number);
-	else
-		kill(pid, number);
-}
-
-void engine_add_process(struct engine *clock, pid_t pid)
-{
-	if (clock->turns && pid > 0)
-		turns_expect(clock->turns, pid);
-	clock->tasks.is_listed = false;
-}
-
-uint64_t engine_now_ns(const struct engine *clock)
-{
-	const struct preload_page *story = clock->story;
-	uint64_t passed_ns;
-
-	if (clock->turns)
-		return turns_now_ns(clock->turns);
-	passed_ns = story->speed ? real_now_ns() - story->since_ns : 0;
-	return story->now_ns + passed_ns / PRELOAD_SPEED_ONE * story->speed +
-	       passed_ns % PRELOAD_SPEED_ONE * story->speed / PRELOAD_SPEED_ONE;
-}
-
-void clock_set(struct engine *clock, uint64_t now_ns)
-{
-	struct preload_page *story = clock->story;
-
-	if (clock->turns) {
-		turns_set(clock->turns, now_ns);
-		return;
-	}
-	if (now_ns <= engine_now_ns(clock))
-		return;
-	atomic_fetch_add(&story->version, 1);
-	story->now_ns = now_ns;
-	story->since_ns = real_now_ns();
-	atomic_fetch_add(&story->version, 1);
-}
-
-/* ---- turns ---- */
-
-static void wait_for_change(struct engine *clock, uint32_t changes, uint64_t most_ns)
-{
-	struct timespec time = {.tv_sec = (time_t)(most_ns / 1000000000u), .tv_nsec = (long)(most_ns % 1000000000u)};
-
-	atomic_store(&clock->story->scheduler_sleeps, 1);
-	(void)syscall(SYS_futex, &clock->story->changes, FUTEX_WAIT, changes, &time, NULL, 0);
-	atomic_store(&clock->story->scheduler_sleeps, 0);
-}
-
-static enum preload_phase phase_of(const struct preload_thread *place)
-{
-	return place ? (enum preload_phase)(atomic_load(&place->phase) % PRELOAD_PHASES) : PRELOAD_RUNNING;
-}
-
-/* False: it went on by itself meanwhile. */
-static bool go_on(struct engine *clock, struct preload_thread *place, uint32_t phase)
-{
-	atomic_store(&clock->story->turn, (uint32_t)(place - clock->story->threads));
-	if (!atomic_compare_exchange_strong(&place->phase, &phase, phase - phase % PRELOAD_PHASES))
+	atomic_store(&page->turn, (uint32_t)(slot - page->threads));
+	if (!atomic_compare_exchange_strong(&slot->phase, &phase, phase - phase % PRELOAD_PHASES))
 		return false;
-	(void)syscall(SYS_futex, &place->phase, FUTEX_WAKE, 1, NULL, NULL, 0);
+	(void)syscall(SYS_futex, &slot->phase, FUTEX_WAKE, 1, NULL, NULL, 0);
 	return true;
 }
 
-/* Whoever our signal has not reached, though it sleeps, gets it again. */
-static bool signal_again(struct engine *clock)
+/* Signals again the threads that still sleep because they missed their timeout signal. True: there were any. */
+static bool resend_signals(const struct tasks *tasks)
 {
-	bool is_any = false;
+	bool has_sent = false;
 
-	for (uint32_t i = 0; i < clock->tasks.count; i++) {
-		const struct task *task = &clock->tasks.list[i];
+	for (uint32_t i = 0; i < tasks->count; i++) {
+		const struct task *task = &tasks->list[i];
 
-		if (!task->place || !atomic_load(&task->place->is_due) || atomic_load(&task->place->was_signalled))
+		if (!task->slot || !atomic_load(&task->slot->is_due) || atomic_load(&task->slot->was_signalled))
 			continue;
 		(void)syscall(SYS_tgkill, task->pid, task->tid, PRELOAD_SIGNAL);
-		is_any = true;
+		has_sent = true;
 	}
-	return is_any;
+	return has_sent;
 }
 
-/* Of those that ask for their turn the one that began first has it. */
-static bool give_turn(struct engine *clock)
+/* The oldest runnable thread gets the turn. False: there is none. */
+static bool give_turn(struct preload_engine *preload)
 {
-	struct preload_thread *first = NULL;
+	struct preload_thread *oldest = NULL;
 
-	for (uint32_t i = 0; i < clock->tasks.count; i++) {
-		struct preload_thread *place = clock->tasks.list[i].place;
+	for (uint32_t i = 0; i < preload->tasks.count; i++) {
+		struct preload_thread *slot = preload->tasks.list[i].slot;
 
-		if (phase_of(place) == PRELOAD_RUNNABLE && (!first || place->order < first->order))
-			first = place;
+		if (phase_of(slot) == PRELOAD_RUNNABLE && (!oldest || slot->order < oldest->order))
+			oldest = slot;
 	}
-	return first && go_on(clock, first, atomic_load(&first->phase));
+	return oldest && resume(preload->page, oldest, atomic_load(&oldest->phase));
 }
 
 /*
- * A machine may be so busy, or its disk so slow, that a program gets nowhere for long: that is none of its doing. Once it
- * has spun the clock moves with the real one.
+ * CPU time counts, because a loaded host or a slow disk is not the program's fault. Real time counts for a thread that
+ * sleeps on the real clock, and once there is a runaway thread: from then on the virtual clock follows real time.
  */
-static bool is_spinning(const struct engine *clock, uint64_t waited_ns, uint64_t patience_ns)
+static bool should_give_up(const struct preload_engine *preload, uint64_t waited_ns)
 {
-	bool by_clock = clock->tasks.is_busy_by_clock || clock->has_spun;
+	bool by_real_time = preload->tasks.busy_sleeps_in_real_time || preload->has_runaway;
+	uint64_t limit_ns = preload->gave_up ? RUNAWAY_AGAIN_NS : RUNAWAY_NS;
 
-	return (by_clock ? waited_ns : clock->tasks.busy_ns) > patience_ns || waited_ns > STUCK_NS;
+	return (by_real_time ? waited_ns : preload->tasks.busy_ns) > limit_ns || waited_ns > STUCK_NS;
 }
 
-bool clock_rest(struct engine *clock, uint64_t patience_ns)
+/* False: gave up on a running thread. */
+static bool wait_until_blocked(struct preload_engine *preload)
 {
-	uint64_t begin_ns = real_now_ns();
-	uint64_t pause_ns = LOOK_FIRST_NS;
+	uint64_t start_ns = engine_real_ns(), poll_ns = POLL_FIRST_NS;
 
-	if (clock->turns)
-		return turns_rest(clock->turns);
-	clock->tasks.busy = 0;
-	clock->tasks.busy_ns = 0;
+	preload->tasks.busy_tid = 0;
+	preload->tasks.busy_ns = 0;
 	for (;;) {
-		uint32_t changes = atomic_load(&clock->story->changes);
+		uint32_t changes = atomic_load(&preload->page->changes);
 
-		if (turns_are_interrupted())
+		if (engine_is_interrupted() || tasks_all_blocked(&preload->tasks))
 			return true;
-		if (!tasks_wait(&clock->tasks)) {
-			if (is_spinning(clock, real_now_ns() - begin_ns, patience_ns)) {
-				tasks_list(&clock->tasks);
-				give_turn(clock); /* others need not wait for it */
-				clock->has_spun = true;
-				return false;
-			}
-			wait_for_change(clock, changes, pause_ns);
-			pause_ns = pause_ns * 2 < LOOK_LAST_NS ? pause_ns * 2 : LOOK_LAST_NS;
-			continue;
-		}
-		clock->has_spun = false;
-		if (!signal_again(clock) && !give_turn(clock))
-			return true;
-		begin_ns = real_now_ns();
-		pause_ns = LOOK_FIRST_NS;
-		clock->tasks.busy = 0;
-		clock->tasks.busy_ns = 0;
+		if (should_give_up(preload, engine_real_ns() - start_ns))
+			return false;
+		wait_for_change(preload->page, changes, poll_ns);
+		poll_ns = poll_ns * 2 < POLL_MAX_NS ? poll_ns * 2 : POLL_MAX_NS;
 	}
 }
 
-bool clock_rests(struct engine *clock)
+static bool run_until_idle(struct engine *engine)
 {
-	return tasks_wait(&clock->tasks) && !signal_again(clock);
+	struct preload_engine *preload = preload_of(engine);
+
+	while (wait_until_blocked(preload)) {
+		preload->has_runaway = false;
+		if (engine_is_interrupted() || (!resend_signals(&preload->tasks) && !give_turn(preload))) {
+			preload->gave_up = false;
+			return true;
+		}
+	}
+	tasks_refresh(&preload->tasks);
+	give_turn(preload); /* the others need not wait for the runaway thread */
+	preload->gave_up = preload->has_runaway = true;
+	return false;
 }
 
-void clock_wait(struct engine *clock, uint64_t until_ns)
+static bool is_idle(struct engine *engine)
 {
-	uint32_t changes = atomic_load(&clock->story->changes);
-	uint64_t now_ns = engine_now_ns(clock), left_ns = until_ns > now_ns ? until_ns - now_ns : 0;
+	struct tasks *tasks = &preload_of(engine)->tasks;
 
-	left_ns = left_ns / clock->story->speed * PRELOAD_SPEED_ONE;
-	wait_for_change(clock, changes, left_ns < LOOK_LAST_NS ? left_ns : LOOK_LAST_NS);
+	return tasks_all_blocked(tasks) && !resend_signals(tasks);
 }
 
-/* In small steps, so that little passes when somebody goes on meanwhile, maybe without a word. */
-bool clock_pace(struct engine *clock, uint64_t until_ns, uint32_t speed)
+static void wait_briefly(struct engine *engine, uint64_t until_ns)
 {
-	uint32_t changes = atomic_load(&clock->story->changes);
-	uint64_t now_ns = engine_now_ns(clock), next_ns = now_ns + PACE_NS;
+	struct preload_page *page = preload_of(engine)->page;
+	uint32_t changes = atomic_load(&page->changes);
+	uint64_t time_ns = now_ns(engine);
+	uint64_t real_ns = (until_ns > time_ns ? until_ns - time_ns : 0) / page->speed * ENGINE_SPEED_ONE;
 
-	if (until_ns <= now_ns)
+	wait_for_change(page, changes, real_ns < POLL_MAX_NS ? real_ns : POLL_MAX_NS);
+}
+
+/* Small steps, so that little virtual time passes if a thread wakes meanwhile, perhaps without updating the page. */
+static bool pace(struct engine *engine, uint64_t until_ns, uint32_t speed)
+{
+	struct preload_engine *preload = preload_of(engine);
+	uint32_t changes = atomic_load(&preload->page->changes);
+	uint64_t time_ns = now_ns(engine), next_ns = time_ns + PACE_STEP_NS;
+
+	if (until_ns <= time_ns)
 		return true;
 	if (next_ns > until_ns)
 		next_ns = until_ns;
-	wait_for_change(clock, changes, (next_ns - now_ns) * PRELOAD_SPEED_ONE / speed);
-	if (changes != atomic_load(&clock->story->changes) || !tasks_wait(&clock->tasks))
+	wait_for_change(preload->page, changes, (next_ns - time_ns) * ENGINE_SPEED_ONE / speed);
+	if (changes != atomic_load(&preload->page->changes) || !tasks_all_blocked(&preload->tasks))
 		return false;
-	clock_set(clock, next_ns);
+	set_time(engine, next_ns);
 	return next_ns == until_ns;
 }
 
-/* ---- moments ---- */
+/* ---- timeouts ---- */
 
-static bool waits_for_time(const struct preload_thread *place)
+static uint64_t task_timeout_ns(const struct task *task)
 {
-	enum preload_phase phase = phase_of(place);
-
-	return (phase == PRELOAD_SLEEPING || phase == PRELOAD_BLOCKED) &&
-	       atomic_load(&place->until_ns) != PRELOAD_NEVER;
+	return task ? atomic_load(&task->slot->until_ns) : PRELOAD_NEVER;
 }
 
-static struct task *next_task(const struct engine *clock)
+static uint64_t timer_expiry_ns(const struct preload_timer *timer)
+{
+	return timer ? atomic_load(&timer->until_ns) : PRELOAD_NEVER;
+}
+
+static struct task *next_task(const struct tasks *tasks)
 {
 	struct task *next = NULL;
 
-	for (uint32_t i = 0; i < clock->tasks.count; i++) {
-		struct task *task = &clock->tasks.list[i];
+	for (uint32_t i = 0; i < tasks->count; i++) {
+		struct task *task = &tasks->list[i];
+		enum preload_phase phase = phase_of(task->slot);
 		uint64_t until_ns;
 
-		if (!waits_for_time(task->place))
+		if (phase != PRELOAD_SLEEPING && phase != PRELOAD_BLOCKED)
 			continue;
-		until_ns = atomic_load(&task->place->until_ns);
-		if (!next || until_ns < atomic_load(&next->place->until_ns) ||
-		    (until_ns == atomic_load(&next->place->until_ns) && task->place->order < next->place->order))
+		until_ns = task_timeout_ns(task);
+		if (until_ns < task_timeout_ns(next) ||
+		    (next && until_ns == task_timeout_ns(next) && task->slot->order < next->slot->order))
 			next = task;
 	}
 	return next;
 }
 
-static struct preload_timer *next_timer(const struct engine *clock)
+static struct preload_timer *next_timer(struct preload_page *page)
 {
 	struct preload_timer *next = NULL;
 
-	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++) {
-		struct preload_timer *timer = &clock->story->timers[i];
-
-		if (atomic_load(&timer->pid) && atomic_load(&timer->until_ns) != PRELOAD_NEVER &&
-		    (!next || atomic_load(&timer->until_ns) < atomic_load(&next->until_ns)))
-			next = timer;
-	}
+	for (uint32_t i = 0; i < PRELOAD_TIMERS; i++)
+		if (atomic_load(&page->timers[i].pid) && timer_expiry_ns(&page->timers[i]) < timer_expiry_ns(next))
+			next = &page->timers[i];
 	return next;
 }
 
-static uint64_t task_ns(const struct task *task)
+static uint64_t next_timeout_ns(const struct engine *engine)
 {
-	return task ? atomic_load(&task->place->until_ns) : PRELOAD_NEVER;
+	uint64_t task_ns = task_timeout_ns(next_task(&preload_of(engine)->tasks));
+	uint64_t timer_ns = timer_expiry_ns(next_timer(preload_of(engine)->page));
+
+	return task_ns < timer_ns ? task_ns : timer_ns;
 }
 
-static uint64_t timer_ns(const struct preload_timer *timer)
-{
-	return timer ? atomic_load(&timer->until_ns) : PRELOAD_NEVER;
-}
-
-uint64_t clock_next_ns(const struct engine *clock)
-{
-	uint64_t by_task, by_timer;
-
-	if (clock->turns)
-		return turns_next_ns(clock->turns);
-	by_task = task_ns(next_task(clock));
-	by_timer = timer_ns(next_timer(clock));
-	return by_task < by_timer ? by_task : by_timer;
-}
-
-static void ring_timer(struct engine *clock, struct preload_timer *timer)
+static void fire_timer(struct preload_engine *preload, struct preload_timer *timer)
 {
 	pid_t pid = (pid_t)atomic_load(&timer->pid);
 	siginfo_t info = {.si_signo = timer->number, .si_code = SI_TIMER};
-	bool is_there = tasks_have(&clock->tasks, pid);
+	bool exists = tasks_has_process(&preload->tasks, pid);
 
 	atomic_store(&timer->until_ns,
-		     timer->interval_ns ? atomic_load(&timer->until_ns) + timer->interval_ns : PRELOAD_NEVER);
+		     timer->interval_ns ? timer_expiry_ns(timer) + timer->interval_ns : PRELOAD_NEVER);
 	info.si_value.sival_ptr = (void *)(uintptr_t)timer->value;
-	if (is_there && timer->kind == PRELOAD_TIMER_EVENTFD)
-		is_there = timer_rings_descriptor(pid, timer->number);
-	else if (is_there && timer->kind == PRELOAD_TIMER_PIPE)
-		is_there = timer_rings_pipe(clock->folder, (uint32_t)(timer - clock->story->timers));
-	else if (is_there && timer->kind == PRELOAD_TIMER_ALARM)
+	if (exists && timer->kind == PRELOAD_TIMER_EVENTFD)
+		exists = timer_write_eventfd(pid, timer->number);
+	else if (exists && timer->kind == PRELOAD_TIMER_PIPE)
+		exists = timer_write_fifo((uint32_t)(timer - preload->page->timers));
+	else if (exists && timer->kind == PRELOAD_TIMER_ALARM)
 		kill(pid, timer->number);
-	else if (is_there && timer->number)
+	else if (exists && timer->number)
 		(void)syscall(SYS_rt_sigqueueinfo, pid, timer->number, &info);
-	if (!is_there)
+	if (!exists)
 		atomic_store(&timer->pid, 0);
 }
 
-/* A wait that has only just begun may be another one than that whose time has come. */
-static void wake_task(struct engine *clock, struct task *task, uint64_t now_ns)
+static void time_out_task(struct preload_page *page, struct task *task, uint64_t time_ns)
 {
-	uint32_t phase = atomic_load(&task->place->phase);
+	uint32_t phase = atomic_load(&task->slot->phase);
 
-	if (atomic_load(&task->place->until_ns) > now_ns)
+	if (task_timeout_ns(task) > time_ns) /* it has started another wait meanwhile */
 		return;
 	if (phase % PRELOAD_PHASES == PRELOAD_SLEEPING) {
-		go_on(clock, task->place, phase);
+		resume(page, task->slot, phase);
 	} else if (phase % PRELOAD_PHASES == PRELOAD_BLOCKED) {
-		atomic_store(&task->place->is_due, 1);
-		if (go_on(clock, task->place, phase))
+		atomic_store(&task->slot->is_due, 1);
+		if (resume(page, task->slot, phase))
 			(void)syscall(SYS_tgkill, task->pid, task->tid, PRELOAD_SIGNAL);
 		else
-			atomic_store(&task->place->is_due, 0);
+			atomic_store(&task->slot->is_due, 0);
 	}
 }
 
-bool clock_wake(struct engine *clock)
+static bool fire_timeout(struct engine *engine)
 {
-	struct preload_timer *timer;
-	struct task *task;
-	uint64_t now_ns;
+	struct preload_engine *preload = preload_of(engine);
+	struct preload_timer *timer = next_timer(preload->page);
+	struct task *task = next_task(&preload->tasks);
+	uint64_t time_ns = now_ns(engine);
 
-	if (clock->turns)
-		return turns_wake(clock->turns);
-	timer = next_timer(clock);
-	task = next_task(clock);
-	now_ns = engine_now_ns(clock);
-	if (timer && timer_ns(timer) <= now_ns && timer_ns(timer) <= task_ns(task))
-		ring_timer(clock, timer);
-	else if (task && task_ns(task) <= now_ns)
-		wake_task(clock, task, now_ns);
+	if (timer && timer_expiry_ns(timer) <= time_ns && timer_expiry_ns(timer) <= task_timeout_ns(task))
+		fire_timer(preload, timer);
+	else if (task && task_timeout_ns(task) <= time_ns)
+		time_out_task(preload->page, task, time_ns);
 	else
 		return false;
 	return true;
 }
 
-/* ---- all of them ---- */
+/* ---- processes ---- */
 
-bool clock_tell_waiting(struct engine *clock, char *text, size_t size)
+static void add_process(struct engine *engine, pid_t pid)
 {
-	if (clock->turns)
-		return turns_tell_waiting(clock->turns, text, size);
-	return tasks_tell(&clock->tasks, text, size);
+	(void)pid;
+	preload_of(engine)->tasks.is_current = false;
 }
 
-void engine_pause(struct engine *clock, pid_t pid, bool is_paused)
+static void set_helper(struct engine *engine, pid_t pid, bool is_helper)
 {
-	if (clock->turns)
-		turns_pause(clock->turns, pid, is_paused);
-	else
-		kill(pid, is_paused ? SIGSTOP : SIGCONT);
+	tasks_set_helper(&preload_of(engine)->tasks, pid, is_helper);
 }
 
-void clock_signal_all(struct engine *clock, int number)
+static void send_signal(struct engine *engine, pid_t pid, int number)
 {
-	if (clock->turns)
-		turns_signal_all(clock->turns, number);
-	for (uint32_t i = 0; i < clock->tasks.count; i++)
-		if (clock->tasks.list[i].pid == clock->tasks.list[i].tid)
-			kill(clock->tasks.list[i].pid, number);
+	(void)engine;
+	kill(pid, number);
+}
+
+static void signal_all(struct engine *engine, int number)
+{
+	const struct tasks *tasks = &preload_of(engine)->tasks;
+
+	for (uint32_t i = 0; i < tasks->count; i++)
+		if (tasks->list[i].pid == tasks->list[i].tid)
+			kill(tasks->list[i].pid, number);
+}
+
+static void pause_process(struct engine *engine, pid_t pid, bool is_paused)
+{
+	send_signal(engine, pid, is_paused ? SIGSTOP : SIGCONT);
+}
+
+static bool describe_blocked(struct engine *engine, char *text, size_t size)
+{
+	return tasks_describe_blocked(&preload_of(engine)->tasks, text, size);
+}
+
+/* Threads block in the kernel, which wakes them itself, and /proc shows their exits: these three have nothing to do. */
+static void ignore_pipe(struct engine *engine, int pipe)
+{
+	(void)engine, (void)pipe;
+}
+
+static void ignore_node(struct engine *engine, uint32_t node)
+{
+	(void)engine, (void)node;
+}
+
+static void ignore_client(struct engine *engine, uint32_t node, pid_t pid)
+{
+	(void)engine, (void)node, (void)pid;
+}
+
+/* ---- setup ---- */
+
+static void close_engine(struct engine *engine)
+{
+	struct preload_engine *preload = preload_of(engine);
+
+	tasks_free(&preload->tasks);
+	munmap(preload->page, sizeof *preload->page);
+	free(preload);
+}
+
+static const struct engine_ops preload_ops = {
+	.close = close_engine,
+	.add_process = add_process,
+	.add_output_pipe = ignore_pipe,
+	.set_helper = set_helper,
+	.forget_node = ignore_node,
+	.signal = send_signal,
+	.signal_all = signal_all,
+	.pause = pause_process,
+	.wake_node = ignore_node,
+	.wake_client = ignore_client,
+	.now_ns = now_ns,
+	.set_time = set_time,
+	.next_timeout_ns = next_timeout_ns,
+	.fire_timeout = fire_timeout,
+	.pace = pace,
+	.describe_blocked = describe_blocked,
+	.run_until_idle = run_until_idle,
+	.is_idle = is_idle,
+	.wait = wait_briefly,
+};
+
+struct engine *preload_engine_open(const struct engine_plan *plan)
+{
+	struct preload_page *page = engine_map_file(PRELOAD_PAGE, sizeof *page, 0600);
+	bool clock_runs = plan->time != TIME_MODE_STILL;
+	struct preload_engine *preload;
+
+	if (!page || !engine_write_file(PRELOAD_LIBRARY, preload_library, preload_library_end, 0700))
+		return NULL;
+	page->seed = plan->seed;
+	if (clock_runs) /* never faster than real time, or programs would seem slow; pace() adds the rest */
+		page->speed = plan->time == TIME_MODE_PACED && plan->speed < ENGINE_SPEED_ONE ? plan->speed
+											      : ENGINE_SPEED_ONE;
+	page->has_turns = !clock_runs;
+	page->has_pipes = !timer_can_write_eventfds();
+	page->since_ns = engine_real_ns();
+	preload = allocate(1, sizeof *preload);
+	preload->engine = (struct engine){.ops = &preload_ops, .power = &page->power, .clock_runs = clock_runs};
+	preload->page = preload->tasks.page = page;
+	return &preload->engine;
 }

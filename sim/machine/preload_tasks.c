@@ -1,4 +1,7 @@
-/* Who is there, and do all wait? What /proc shows of each thread, without being fooled by what wakes meanwhile. */
+/*
+ * Finds the programs' threads in /proc and decides whether all of them are blocked, even if some wake up during the
+ * check.
+ */
 #include "sim/machine/preload_tasks.h"
 
 #include <dirent.h>
@@ -12,7 +15,7 @@
 
 #include "sim/base/ensure.h"
 
-/* ---- who is there? ---- */
+/* ---- listing threads ---- */
 
 static ssize_t read_proc(struct task *task, enum proc_file which, char *text, size_t size)
 {
@@ -29,7 +32,7 @@ static ssize_t read_proc(struct task *task, enum proc_file which, char *text, si
 	return length;
 }
 
-static void forget_task(struct task *task)
+static void close_task(struct task *task)
 {
 	for (int i = 0; i < PROC_FILES; i++)
 		if (task->files[i] >= 0)
@@ -39,73 +42,71 @@ static void forget_task(struct task *task)
 void tasks_free(struct tasks *tasks)
 {
 	for (uint32_t i = 0; i < tasks->count; i++)
-		forget_task(&tasks->list[i]);
+		close_task(&tasks->list[i]);
 	free(tasks->list);
-	free(tasks->left_out);
+	free(tasks->helpers);
 }
 
-void tasks_leave_out(struct tasks *tasks, pid_t pid)
+void tasks_set_helper(struct tasks *tasks, pid_t pid, bool is_helper)
 {
-	tasks->left_out = reallocate(tasks->left_out, tasks->left_out_count + 1, sizeof *tasks->left_out);
-	tasks->left_out[tasks->left_out_count++] = pid;
-	tasks->is_listed = false;
+	for (uint32_t i = 0; i < tasks->helper_count; i++)
+		if (tasks->helpers[i] == pid)
+			tasks->helpers[i--] = tasks->helpers[--tasks->helper_count];
+	if (is_helper) {
+		tasks->helpers = reallocate(tasks->helpers, tasks->helper_count + 1, sizeof *tasks->helpers);
+		tasks->helpers[tasks->helper_count++] = pid;
+	}
+	tasks->is_current = false;
 }
 
-static bool is_left_out(const struct tasks *tasks, pid_t pid)
+static bool is_helper_process(const struct tasks *tasks, pid_t pid)
 {
-	for (uint32_t i = 0; i < tasks->left_out_count; i++)
-		if (tasks->left_out[i] == pid)
+	for (uint32_t i = 0; i < tasks->helper_count; i++)
+		if (tasks->helpers[i] == pid)
 			return true;
 	return false;
 }
 
-void tasks_take_back(struct tasks *tasks, pid_t pid)
+/* A thread may claim its slot after it was listed, and release it before it exits. */
+static struct preload_thread *slot_of(const struct tasks *tasks, struct task *task)
 {
-	for (uint32_t i = 0; i < tasks->left_out_count; i++)
-		if (tasks->left_out[i] == pid)
-			tasks->left_out[i--] = tasks->left_out[--tasks->left_out_count];
-	tasks->is_listed = false;
+	uint32_t used = atomic_load(&tasks->page->slots_used), tid = (uint32_t)task->tid;
+
+	if (task->slot && atomic_load(&task->slot->tid) == tid)
+		return task->slot;
+	task->slot = NULL;
+	for (uint32_t i = 0; i < used && !task->slot; i++)
+		if (atomic_load(&tasks->page->threads[i].tid) == tid)
+			task->slot = &tasks->page->threads[i];
+	return task->slot;
 }
 
-/* A thread finds its place after it was first seen, and may leave it before it ends. */
-static struct preload_thread *place_of(const struct tasks *tasks, struct task *task)
+/* Does the thread's slot say that it is waiting? Any other thread may be doing anything. */
+static bool has_published_wait(const struct tasks *tasks, struct task *task)
 {
-	uint32_t used = atomic_load(&tasks->story->slots_used), tid = (uint32_t)task->tid;
+	const struct preload_thread *slot = slot_of(tasks, task);
 
-	if (task->place && atomic_load(&task->place->tid) == tid)
-		return task->place;
-	task->place = NULL;
-	for (uint32_t i = 0; i < used && !task->place; i++)
-		if (atomic_load(&tasks->story->threads[i].tid) == tid)
-			task->place = &tasks->story->threads[i];
-	return task->place;
+	return slot && atomic_load(&slot->phase) % PRELOAD_PHASES != PRELOAD_RUNNING;
 }
 
-/* Says so, and has not gone on since; whoever else is there may do anything. */
-static bool says_it_waits(const struct tasks *tasks, struct task *task)
+/* True if the process cannot have created a thread or a child since it was last listed. */
+static bool is_up_to_date(const struct tasks *tasks, pid_t pid)
 {
-	const struct preload_thread *place = place_of(tasks, task);
-
-	return place && atomic_load(&place->phase) % PRELOAD_PHASES != PRELOAD_RUNNING;
-}
-
-/* Has no thread of the process had a chance to begin another one, or a child, since these were listed? */
-static bool is_known(const struct tasks *tasks, pid_t pid)
-{
-	bool is_there = false;
+	bool is_listed = false;
 
 	for (uint32_t i = 0; i < tasks->count; i++) {
 		struct task *task = &tasks->list[i];
 
 		if (task->pid != pid)
 			continue;
-		if (task->listing == tasks->listing)
+		if (task->generation == tasks->generation)
 			return true;
-		if (task->is_gone || !says_it_waits(tasks, task) || task->births != atomic_load(&task->place->spawns))
+		if (task->has_exited || !has_published_wait(tasks, task) ||
+		    task->spawns != atomic_load(&task->slot->spawns))
 			return false;
-		is_there = true;
+		is_listed = true;
 	}
-	return is_there;
+	return is_listed;
 }
 
 static void list_task(struct tasks *tasks, pid_t pid, pid_t tid)
@@ -115,10 +116,13 @@ static void list_task(struct tasks *tasks, pid_t pid, pid_t tid)
 	for (uint32_t i = 0; i < tasks->count; i++)
 		if (tasks->list[i].tid == tid)
 			return;
-	tasks->list = grown_memory(tasks->list, tasks->count, &tasks->room, sizeof *tasks->list);
+	tasks->list = grown_memory(tasks->list, tasks->count, &tasks->capacity, sizeof *tasks->list);
 	task = &tasks->list[tasks->count++];
-	*task = (struct task){
-		.pid = pid, .tid = tid, .births = UINT32_MAX, .listing = tasks->listing, .files = {-1, -1, -1, -1}};
+	*task = (struct task){.pid = pid,
+			      .tid = tid,
+			      .spawns = UINT32_MAX,
+			      .generation = tasks->generation,
+			      .files = {-1, -1, -1, -1}};
 	tasks->has_new = true;
 }
 
@@ -128,31 +132,31 @@ static void list_process(struct tasks *tasks, pid_t pid)
 {
 	char path[64];
 	struct dirent *entry;
-	DIR *folder;
+	DIR *directory;
 
-	if (is_known(tasks, pid))
+	if (is_up_to_date(tasks, pid))
 		return;
 	for (uint32_t i = 0; i < tasks->count; i++) {
 		struct task *task = &tasks->list[i];
 
 		if (task->pid != pid)
 			continue;
-		task->listing = tasks->listing;
-		task->births = place_of(tasks, task) ? atomic_load(&task->place->spawns) : UINT32_MAX;
+		task->generation = tasks->generation;
+		task->spawns = slot_of(tasks, task) ? atomic_load(&task->slot->spawns) : UINT32_MAX;
 	}
 	snprintf(path, sizeof path, "/proc/%d/task", (int)pid);
-	folder = opendir(path);
-	while (folder && (entry = readdir(folder))) {
+	directory = opendir(path);
+	while (directory && (entry = readdir(directory))) {
 		pid_t tid = (pid_t)atoi(entry->d_name);
 
 		if (tid <= 0)
 			continue;
-		if (!is_left_out(tasks, pid))
+		if (!is_helper_process(tasks, pid))
 			list_task(tasks, pid, tid);
 		list_children(tasks, pid, tid);
 	}
-	if (folder)
-		closedir(folder);
+	if (directory)
+		closedir(directory);
 }
 
 static void list_children(struct tasks *tasks, pid_t pid, pid_t tid)
@@ -169,103 +173,104 @@ static void list_children(struct tasks *tasks, pid_t pid, pid_t tid)
 		fclose(file);
 }
 
-/* Lists of children lack some while others end, so nobody is forgotten before the kernel has done so. */
-static void forget_ended(struct tasks *tasks)
+/*
+ * The `children` files can omit entries while processes exit, so a task is removed only when its /proc entry is gone.
+ */
+static void remove_exited(struct tasks *tasks)
 {
-	uint32_t left = 0;
+	uint32_t kept = 0;
 	char text[512];
 
 	for (uint32_t i = 0; i < tasks->count; i++) {
-		if (tasks->list[i].is_gone && read_proc(&tasks->list[i], PROC_STAT, text, sizeof text) <= 0)
-			forget_task(&tasks->list[i]);
+		if (tasks->list[i].has_exited && read_proc(&tasks->list[i], PROC_STAT, text, sizeof text) <= 0)
+			close_task(&tasks->list[i]);
 		else
-			tasks->list[left++] = tasks->list[i];
+			tasks->list[kept++] = tasks->list[i];
 	}
-	tasks->count = left;
+	tasks->count = kept;
 }
 
-/* False: somebody is there who was not before. */
+/* False: a new thread was found. */
 static bool list_tasks(struct tasks *tasks)
 {
 	tasks->has_new = false;
-	tasks->births = atomic_load(&tasks->story->spawns);
-	tasks->listing++;
-	forget_ended(tasks);
+	tasks->spawns = atomic_load(&tasks->page->spawns);
+	tasks->generation++;
+	remove_exited(tasks);
 	list_children(tasks, getpid(), getpid());
 	for (uint32_t i = 0; i < tasks->count; i++)
 		list_process(tasks, tasks->list[i].pid);
-	tasks->is_listed = true;
+	tasks->is_current = true;
 	return !tasks->has_new;
 }
 
-void tasks_list(struct tasks *tasks)
+void tasks_refresh(struct tasks *tasks)
 {
 	list_tasks(tasks);
 	for (uint32_t i = 0; i < tasks->count; i++)
-		place_of(tasks, &tasks->list[i]);
+		slot_of(tasks, &tasks->list[i]);
 }
 
-/* Places of those that ended without a word; only while all wait. */
-static void free_places(struct tasks *tasks)
+/* Frees the slots of threads that exited without releasing them. Call only while all threads are blocked. */
+static void free_stale_slots(struct tasks *tasks)
 {
-	uint32_t used = atomic_load(&tasks->story->slots_used);
+	uint32_t used = atomic_load(&tasks->page->slots_used);
 
 	for (uint32_t i = 0; i < used; i++) {
-		uint32_t tid = atomic_load(&tasks->story->threads[i].tid), k = 0;
+		uint32_t tid = atomic_load(&tasks->page->threads[i].tid), k = 0;
 
 		while (k < tasks->count && (uint32_t)tasks->list[k].tid != tid)
 			k++;
 		if (k < tasks->count)
 			continue;
-		tasks->story->threads[i].order = 0;
-		atomic_store(&tasks->story->threads[i].tid, 0);
+		tasks->page->threads[i].order = 0;
+		atomic_store(&tasks->page->threads[i].tid, 0);
 	}
 }
 
-bool tasks_have(const struct tasks *tasks, pid_t pid)
+bool tasks_has_process(const struct tasks *tasks, pid_t pid)
 {
 	for (uint32_t i = 0; i < tasks->count; i++)
-		if (tasks->list[i].pid == pid && !tasks->list[i].is_gone)
+		if (tasks->list[i].pid == pid && !tasks->list[i].has_exited)
 			return true;
 	return false;
 }
 
-/* ---- what do they do? ---- */
+/* ---- thread states ---- */
 
-enum task_deed { COMPUTES, WAITS, IS_GONE };
+enum task_state { TASK_RUNNING, TASK_BLOCKED, TASK_EXITED };
 
-static enum task_deed deed_by_state(struct task *task)
+static enum task_state state_from_stat(struct task *task)
 {
 	char text[512];
 	const char *name_end;
 
 	if (read_proc(task, PROC_STAT, text, sizeof text) <= 0 || !(name_end = strrchr(text, ')')))
-		return IS_GONE;
+		return TASK_EXITED;
 	switch (name_end[2]) {
 	case 'S':
 	case 'T':
 	case 't':
-		return WAITS;
+		return TASK_BLOCKED;
 	case 'Z':
-		return IS_GONE;
+		return TASK_EXITED;
 	default:
-		return COMPUTES;
+		return TASK_RUNNING;
 	}
 }
 
-struct waiting_call { /* that a thread sleeps in */
+struct blocking_call { /* a line of /proc/PID/task/TID/syscall */
 	long number;
-	unsigned long with[6];
+	unsigned long arguments[6];
 };
 
-static bool read_call(const char *text, struct waiting_call *call)
+static bool parse_call(const char *text, struct blocking_call *call)
 {
-	return sscanf(text, "%ld %lx %lx %lx %lx %lx %lx", &call->number, &call->with[0], &call->with[1],
-		      &call->with[2], &call->with[3], &call->with[4], &call->with[5]) == 7;
+	return sscanf(text, "%ld %lx %lx %lx %lx %lx %lx", &call->number, &call->arguments[0], &call->arguments[1],
+		      &call->arguments[2], &call->arguments[3], &call->arguments[4], &call->arguments[5]) == 7;
 }
 
-/* Does the real clock end it? */
-static bool is_timed(const struct waiting_call *call)
+static bool has_real_timeout(const struct blocking_call *call)
 {
 	switch (call->number) {
 #ifdef SYS_nanosleep
@@ -275,251 +280,258 @@ static bool is_timed(const struct waiting_call *call)
 		return true;
 #ifdef SYS_poll
 	case SYS_poll:
-		return (int)call->with[2] >= 0;
+		return (int)call->arguments[2] >= 0;
 #endif
 #ifdef SYS_select
 	case SYS_select:
-		return call->with[4] != 0;
+		return call->arguments[4] != 0;
 #endif
 #ifdef SYS_epoll_wait
 	case SYS_epoll_wait:
 #endif
 	case SYS_epoll_pwait:
-		return (int)call->with[3] >= 0;
+		return (int)call->arguments[3] >= 0;
 	case SYS_ppoll:
-		return call->with[2] != 0;
+		return call->arguments[2] != 0;
 	case SYS_pselect6:
-		return call->with[4] != 0;
+		return call->arguments[4] != 0;
 	case SYS_futex:
-		return call->with[3] != 0 && (call->with[1] & 127) != 1;
+		return call->arguments[3] != 0 && (call->arguments[1] & 127) != 1;
 	default:
 		return false;
 	}
 }
 
-/* By the call alone: a thread that is about to sleep has that state already, and may lack a processor. */
-static enum task_deed deed_by_call(struct task *task, struct waiting_call *call)
+/*
+ * A thread that is about to sleep already has state S, and may be waiting for a CPU. The syscall file says "running"
+ * for it.
+ */
+static enum task_state state_from_syscall(struct task *task, struct blocking_call *call)
 {
 	char text[256];
 
 	call->number = -1;
 	if (read_proc(task, PROC_SYSCALL, text, sizeof text) <= 0)
-		return deed_by_state(task);
+		return state_from_stat(task);
 	if (text[0] == 'r')
-		return COMPUTES;
-	(void)read_call(text, call);
-	return WAITS;
+		return TASK_RUNNING;
+	(void)parse_call(text, call);
+	return TASK_BLOCKED;
 }
 
-/* How often it got a processor; spent_ns: for how long in all. */
-static uint64_t runs_of(struct task *task, uint64_t *spent_ns)
+/* Returns how often the thread was scheduled; *cpu_ns is its total CPU time. */
+static uint64_t read_timeslices(struct task *task, uint64_t *cpu_ns)
 {
 	char text[128];
-	unsigned long long runs = 0, ns = 0;
+	unsigned long long timeslices = 0, ns = 0;
 
-	if (read_proc(task, PROC_RUNS, text, sizeof text) > 0)
-		sscanf(text, "%llu %*u %llu", &ns, &runs);
-	*spent_ns = ns;
-	return runs;
+	if (read_proc(task, PROC_SCHEDSTAT, text, sizeof text) > 0)
+		sscanf(text, "%llu %*u %llu", &ns, &timeslices);
+	*cpu_ns = ns;
+	return timeslices;
 }
 
-/* Who has ended wakes those that waited for it, a moment after /proc shows the end. Both are one to whoever asks for
- * children. */
-static bool has_just_ended(struct task *task)
+/*
+ * True the first time that the exit is seen. The kernel wakes the parent a moment after /proc shows the exit;
+ * waitid() is a barrier for that.
+ */
+static bool note_exit(struct task *task)
 {
-	siginfo_t none;
+	siginfo_t unused;
 
-	if (task->is_gone)
+	if (task->has_exited)
 		return false;
-	task->is_gone = true;
-	waitid(P_ALL, 0, &none, WEXITED | WNOHANG | WNOWAIT);
+	task->has_exited = true;
+	waitid(P_ALL, 0, &unused, WEXITED | WNOHANG | WNOWAIT);
 	return true;
 }
 
-/* Of one that has not said that it waits: it may do so for a disk, or for the real clock. */
-static enum task_deed deed_of_silent(struct task *task, bool *by_clock)
+/* A thread that has not published a wait counts as running if it waits for the disk or for a real-time timeout. */
+static enum task_state state_of_unpublished(struct task *task, bool *in_real_time)
 {
-	struct waiting_call call;
-	enum task_deed deed = deed_by_call(task, &call);
+	struct blocking_call call;
+	enum task_state state = state_from_syscall(task, &call);
 
-	if (deed == WAITS)
-		deed = deed_by_state(task);
-	*by_clock = deed == WAITS && is_timed(&call);
-	return *by_clock ? COMPUTES : deed;
+	if (state == TASK_BLOCKED)
+		state = state_from_stat(task);
+	*in_real_time = state == TASK_BLOCKED && has_real_timeout(&call);
+	return *in_real_time ? TASK_RUNNING : state;
 }
 
-/* Time on a processor, which is the same on a busy machine; who waits for the real clock needs none. */
-static void note_busy(struct tasks *tasks, const struct task *task, uint64_t spent_ns, bool by_clock)
+/* CPU time does not depend on the host's load. A thread that sleeps in real time uses none. */
+static void note_busy(struct tasks *tasks, const struct task *task, uint64_t cpu_ns, bool in_real_time)
 {
-	if (tasks->busy != task->tid) {
-		tasks->busy = task->tid;
-		tasks->busy_from_ns = spent_ns;
+	if (tasks->busy_tid != task->tid) {
+		tasks->busy_tid = task->tid;
+		tasks->busy_start_ns = cpu_ns;
 	}
-	tasks->busy_ns = spent_ns - tasks->busy_from_ns;
-	tasks->is_busy_by_clock = by_clock;
+	tasks->busy_ns = cpu_ns - tasks->busy_start_ns;
+	tasks->busy_sleeps_in_real_time = in_real_time;
 }
 
-/* False: somebody computes. */
-static bool do_silent_wait(struct tasks *tasks, bool *has_silent)
+static bool unpublished_are_blocked(struct tasks *tasks, bool *has_unpublished)
 {
-	*has_silent = false;
+	*has_unpublished = false;
 	for (uint32_t i = 0; i < tasks->count; i++) {
 		struct task *task = &tasks->list[i];
-		uint64_t spent_ns;
-		bool by_clock;
-		enum task_deed deed;
+		uint64_t cpu_ns;
+		bool in_real_time;
+		enum task_state state;
 
-		if (says_it_waits(tasks, task))
+		if (has_published_wait(tasks, task))
 			continue;
-		task->runs = runs_of(task, &spent_ns);
-		deed = deed_of_silent(task, &by_clock);
-		if (deed == IS_GONE)
-			tasks->is_listed = false;
-		if (deed == COMPUTES)
-			note_busy(tasks, task, spent_ns, by_clock);
-		if (deed == COMPUTES || (deed == IS_GONE && has_just_ended(task)))
+		task->timeslices = read_timeslices(task, &cpu_ns);
+		state = state_of_unpublished(task, &in_real_time);
+		if (state == TASK_EXITED)
+			tasks->is_current = false;
+		if (state == TASK_RUNNING)
+			note_busy(tasks, task, cpu_ns, in_real_time);
+		if (state == TASK_RUNNING || (state == TASK_EXITED && note_exit(task)))
 			return false;
-		*has_silent = true;
+		*has_unpublished = true;
 	}
 	return true;
 }
 
 /*
- * The kernel names the place where a thread sleeps only while it does: not when it is about to, nor when it was woken a
- * moment ago and lacks a processor. So one look tells that it still sleeps where it was seen before.
+ * wchan is set only while a thread really sleeps: not when it is about to, nor when it was woken and waits for a CPU.
+ * So one read shows that it still sleeps where it was last seen.
  */
-static bool sleeps_on(struct task *task, uint32_t phase)
+static bool is_still_asleep(struct task *task, uint32_t phase)
 {
-	char where[SLEEP_NAME_BYTES];
+	char wchan[WCHAN_SIZE];
 
-	return task->slept_where[0] && task->slept_in == phase &&
-	       read_proc(task, PROC_SLEEP, where, sizeof where) > 0 && strcmp(where, task->slept_where) == 0;
+	return task->wchan[0] && task->wchan_phase == phase && read_proc(task, PROC_WCHAN, wchan, sizeof wchan) > 0 &&
+	       strcmp(wchan, task->wchan) == 0;
 }
 
-/* Its call tells whether it is about to sleep, its state whether it was woken: then it still has that call. */
-static enum task_deed deed_in_words(struct task *task, uint32_t phase)
+/*
+ * The syscall file detects a thread that is about to sleep. The stat file detects one that was just woken, which
+ * still shows its system call.
+ */
+static enum task_state state_of_published(struct task *task, uint32_t phase)
 {
-	struct waiting_call call;
-	enum task_deed deed;
+	struct blocking_call call;
+	enum task_state state;
 
-	if (sleeps_on(task, phase))
-		return WAITS;
-	if (read_proc(task, PROC_SLEEP, task->slept_where, sizeof task->slept_where) <= 0 ||
-	    strcmp(task->slept_where, "0") == 0)
-		task->slept_where[0] = '\0';
-	deed = deed_by_call(task, &call);
-	if (deed == WAITS)
-		deed = deed_by_state(task);
-	if (deed != WAITS)
-		task->slept_where[0] = '\0';
-	task->slept_in = phase;
-	return deed;
+	if (is_still_asleep(task, phase))
+		return TASK_BLOCKED;
+	if (read_proc(task, PROC_WCHAN, task->wchan, sizeof task->wchan) <= 0 || strcmp(task->wchan, "0") == 0)
+		task->wchan[0] = '\0';
+	state = state_from_syscall(task, &call);
+	if (state == TASK_BLOCKED)
+		state = state_from_stat(task);
+	if (state != TASK_BLOCKED)
+		task->wchan[0] = '\0';
+	task->wchan_phase = phase;
+	return state;
 }
 
-/* False: one of those that said so computes, or was woken. */
-static bool do_others_wait(struct tasks *tasks)
+static bool published_are_blocked(struct tasks *tasks)
 {
 	for (uint32_t i = 0; i < tasks->count; i++) {
 		struct task *task = &tasks->list[i];
-		enum task_deed deed;
+		enum task_state state;
 
-		if (!says_it_waits(tasks, task))
+		if (!has_published_wait(tasks, task))
 			continue;
-		deed = deed_in_words(task, atomic_load(&task->place->phase));
-		if (deed == IS_GONE)
-			tasks->is_listed = false;
-		if (deed == COMPUTES || (deed == IS_GONE && has_just_ended(task)))
+		state = state_of_published(task, atomic_load(&task->slot->phase));
+		if (state == TASK_EXITED)
+			tasks->is_current = false;
+		if (state == TASK_RUNNING || (state == TASK_EXITED && note_exit(task)))
 			return false;
 	}
 	return true;
 }
 
-static bool do_silent_wait_still(struct tasks *tasks)
+static bool unpublished_stayed_blocked(struct tasks *tasks)
 {
 	for (uint32_t i = 0; i < tasks->count; i++) {
 		struct task *task = &tasks->list[i];
-		uint64_t spent_ns;
-		bool by_clock;
+		uint64_t cpu_ns;
+		bool in_real_time;
 
-		if (!says_it_waits(tasks, task) && !task->is_gone &&
-		    (deed_of_silent(task, &by_clock) != WAITS || runs_of(task, &spent_ns) != task->runs))
+		if (!has_published_wait(tasks, task) && !task->has_exited &&
+		    (state_of_unpublished(task, &in_real_time) != TASK_BLOCKED ||
+		     read_timeslices(task, &cpu_ns) != task->timeslices))
 			return false;
 	}
 	return true;
 }
 
 /*
- * Who has said that it waits wakes nobody before `changes` moves; so these are looked at once, when all others sleep.
- * Others have to be seen asleep twice without having run between: then they slept when the first look ended.
+ * A thread with a published wait cannot wake another without incrementing `changes`, so it is checked once, after the
+ * others. Any other thread must be seen blocked twice without having been scheduled in between. Then all were blocked
+ * when the first pass ended.
  */
-bool tasks_wait(struct tasks *tasks)
+bool tasks_all_blocked(struct tasks *tasks)
 {
-	uint32_t changes = atomic_load(&tasks->story->changes);
-	uint32_t births = atomic_load(&tasks->story->spawns);
-	bool has_silent;
+	uint32_t changes = atomic_load(&tasks->page->changes);
+	uint32_t spawns = atomic_load(&tasks->page->spawns);
+	bool has_unpublished;
 
-	if (!do_silent_wait(tasks, &has_silent) || !do_others_wait(tasks))
+	if (!unpublished_are_blocked(tasks, &has_unpublished) || !published_are_blocked(tasks))
 		return false;
-	if (has_silent || !tasks->is_listed || births != tasks->births) {
+	if (has_unpublished || !tasks->is_current || spawns != tasks->spawns) {
 		if (!list_tasks(tasks))
 			return false;
-		free_places(tasks);
+		free_stale_slots(tasks);
 	}
-	if (has_silent && !do_silent_wait_still(tasks))
+	if (has_unpublished && !unpublished_stayed_blocked(tasks))
 		return false;
-	return changes == atomic_load(&tasks->story->changes) && births == atomic_load(&tasks->story->spawns);
+	return changes == atomic_load(&tasks->page->changes) && spawns == atomic_load(&tasks->page->spawns);
 }
 
-/* ---- in words ---- */
+/* ---- error messages ---- */
 
-static const char *words_for(const struct waiting_call *call)
+static const char *wait_reason(const struct blocking_call *call)
 {
 	switch (call->number) {
 	case SYS_read:
 	case SYS_readv:
 	case SYS_recvfrom:
 	case SYS_recvmsg:
-		return "for something to read";
+		return "for input";
 	case SYS_write:
 	case SYS_writev:
 	case SYS_sendto:
 	case SYS_sendmsg:
-		return "until somebody reads what it writes";
+		return "to write";
 	case SYS_wait4:
 	case SYS_waitid:
-		return "for a child to end";
+		return "for a child process";
 #ifdef SYS_accept
 	case SYS_accept:
 #endif
 	case SYS_accept4:
-		return "for somebody to connect";
+		return "for a connection";
 	case SYS_connect:
-		return "for a server to answer";
+		return "for connect() to complete";
 	case SYS_futex:
 		return "for another thread";
 	case SYS_flock:
 	case SYS_fcntl:
-		return "for a file's lock";
+		return "for a file lock";
 	default:
-		return "for something to come";
+		return "for an event";
 	}
 }
 
-bool tasks_tell(struct tasks *tasks, char *text, size_t size)
+bool tasks_describe_blocked(struct tasks *tasks, char *text, size_t size)
 {
 	for (uint32_t i = tasks->count; i-- > 0;) {
 		struct task *task = &tasks->list[i];
 		char call_text[256], stat[512], *name, *name_end;
-		struct waiting_call call = {.number = -1};
+		struct blocking_call call = {.number = -1};
 
-		if (task->is_gone || read_proc(task, PROC_STAT, stat, sizeof stat) <= 0 ||
+		if (task->has_exited || read_proc(task, PROC_STAT, stat, sizeof stat) <= 0 ||
 		    read_proc(task, PROC_SYSCALL, call_text, sizeof call_text) <= 0)
 			continue;
 		name = strchr(stat, '(');
 		name_end = strrchr(stat, ')');
-		(void)read_call(call_text, &call);
-		snprintf(text, size, "'%.*s' waits %s, and nothing in the story brings that",
-			 (int)(name_end - name - 1), name + 1, words_for(&call));
+		(void)parse_call(call_text, &call);
+		snprintf(text, size, "'%.*s' is still waiting %s", (int)(name_end - name - 1), name + 1,
+			 wait_reason(&call));
 		return true;
 	}
 	return false;

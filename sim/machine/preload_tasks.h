@@ -1,4 +1,4 @@
-/* The threads of all programs, as /proc and their places in the story show them. */
+/* The preload engine's view of the programs' threads, from /proc and from their slots in the shared page. */
 #ifndef SIM_MACHINE_PRELOAD_TASKS_H
 #define SIM_MACHINE_PRELOAD_TASKS_H
 
@@ -9,47 +9,46 @@
 
 #include "sim/machine/preload/shared_page.h"
 
-enum proc_file { PROC_STAT, PROC_SYSCALL, PROC_RUNS, PROC_SLEEP, PROC_FILES };
+enum proc_file { PROC_STAT, PROC_SYSCALL, PROC_SCHEDSTAT, PROC_WCHAN, PROC_FILES };
 
-#define SLEEP_NAME_BYTES 40
+#define WCHAN_SIZE 40
 
-struct task { /* a thread of a program */
+struct task { /* one thread */
 	pid_t pid, tid;
-	int files[PROC_FILES];              /* -1: not open */
-	uint64_t runs;                      /* how often it got a processor */
-	struct preload_thread *place;       /* NULL: it has none */
-	uint32_t slept_in;                  /* the phase of its place in which it was seen asleep, */
-	char slept_where[SLEEP_NAME_BYTES]; /* and the kernel's name for where; "": it was not */
-	uint32_t births;                    /* of its place, when its children were listed */
-	uint32_t listing;                   /* in which its process was looked at last */
-	bool is_gone;
+	int files[PROC_FILES];       /* -1: not open */
+	uint64_t timeslices;         /* how often it was scheduled */
+	struct preload_thread *slot; /* NULL: it has none */
+	char wchan[WCHAN_SIZE];      /* where it was last seen sleeping; "": it was not */
+	uint32_t wchan_phase;        /* slot->phase at that time */
+	uint32_t spawns;             /* slot->spawns when its children were listed */
+	uint32_t generation;         /* of the last listing of its process */
+	bool has_exited;
 };
 
 struct tasks {
-	struct preload_page *story;
+	struct preload_page *page;
 	struct task *list;
-	uint32_t count, room;
-	uint32_t births;  /* of the story, when they were listed */
-	uint32_t listing; /* counts up */
-	bool is_listed;
-	bool has_new;                   /* since that was last asked */
-	pid_t busy;                     /* the thread that was last seen to compute; 0: none yet */
-	uint64_t busy_from_ns, busy_ns; /* on a processor: when that was first seen, and since then */
-	bool is_busy_by_clock;          /* it waits for the real clock */
-	pid_t *left_out;
-	uint32_t left_out_count;
+	uint32_t count, capacity;
+	uint32_t spawns;                 /* page->spawns at the last listing */
+	uint32_t generation;             /* counts the listings */
+	bool is_current;                 /* false: the list must be refreshed */
+	bool has_new;                    /* the last listing found a new thread */
+	pid_t busy_tid;                  /* the thread that was last seen running; 0: none */
+	uint64_t busy_start_ns, busy_ns; /* its CPU time when it was first seen running, and since then */
+	bool busy_sleeps_in_real_time;
+	pid_t *helpers; /* see engine_ops.set_helper */
+	uint32_t helper_count;
 };
 
 void tasks_free(struct tasks *tasks);
-void tasks_leave_out(struct tasks *tasks, pid_t pid);
-void tasks_take_back(struct tasks *tasks, pid_t pid);
-/* For when somebody computes on and on: who is there now, and where are their places? */
-void tasks_list(struct tasks *tasks);
-/* Do all wait at one moment? */
-bool tasks_wait(struct tasks *tasks);
-/* Is a thread of the process there that has not ended? */
-bool tasks_have(const struct tasks *tasks, pid_t pid);
-/* What somebody waits for, in words. False: nobody is there. */
-bool tasks_tell(struct tasks *tasks, char *text, size_t size);
+void tasks_set_helper(struct tasks *tasks, pid_t pid, bool is_helper);
+/* Lists the threads and finds their slots, even while some are running. */
+void tasks_refresh(struct tasks *tasks);
+/* Were all threads blocked at the same instant? */
+bool tasks_all_blocked(struct tasks *tasks);
+/* Does the process have a thread that has not exited? */
+bool tasks_has_process(const struct tasks *tasks, pid_t pid);
+/* See engine_ops.describe_blocked. */
+bool tasks_describe_blocked(struct tasks *tasks, char *text, size_t size);
 
 #endif

@@ -1,4 +1,4 @@
-/* One program on a virtual node: how it begins, what it prints, how it ends. */
+/* One process on a virtual node: starting it, reading its output, and reaping it. */
 #ifndef SIM_MACHINE_PROCESS_H
 #define SIM_MACHINE_PROCESS_H
 
@@ -10,47 +10,51 @@
 #include "sim/machine/node_namespaces.h"
 
 #define PROCESS_LINE_MAX 4096u /* bytes; a longer line of output is delivered in pieces */
+/* Exit statuses, as in the shell. */
+#define PROCESS_CANNOT_EXECUTE 126
+#define PROCESS_NOT_FOUND 127
 
 struct process_plan {
-	const char *const *arguments; /* the program first; NULL behind the last */
-	const char *const *variables; /* NAME=VALUE, besides the caller's own; NULL behind the last; or NULL */
-	const char *base_directory, *directory; /* where it begins: folder, seen from base; each may be NULL */
-	const char *user;                       /* whom it runs as; NULL: root there */
-	const int *input;                       /* a descriptor that it reads; NULL: there is nothing to read */
-	bool inherits_stdio;                    /* with the caller's own input and output */
-	bool disables_aslr;                     /* in memory, on each run */
+	const char *const *arguments; /* argv */
+	const char *const *variables; /* NAME=VALUE, added to the caller's environment; NULL-terminated, or NULL */
+	const char *base_directory,
+		*directory; /* it starts in `directory`, relative to the base; either may be NULL */
+	const char *user;   /* NULL: root of the node */
+	const int *input;   /* its standard input; NULL: /dev/null */
+	bool inherits_stdio;
+	bool disables_aslr;
 };
 
 struct process_output {
-	int fd; /* -1: none */
-	char *line;
+	int fd;     /* -1: closed */
+	char *line; /* the incomplete last line */
 	size_t size;
 };
 
 struct process {
-	pid_t pid; /* 0: it has not begun, or has ended */
-	struct process_output outputs[2];
+	pid_t pid;                        /* 0: not running */
+	struct process_output outputs[2]; /* standard output, standard error */
 };
-/* What has not begun: 0 is a descriptor, too. */
 #define NO_PROCESS ((struct process){.outputs = {{.fd = -1}, {.fd = -1}}})
 
-/* The calling process may open as many files as the machine allows, as it needs some for each thread of a program. These get
- * the limit that was there before. */
-void process_prepare_parent(void);
-/* Programs get the library that catches system calls (turns.h), or that which replaces functions. */
-void process_by_turns(bool by_turns);
-/* False: why, as a shell would say it, and *status is what a shell would give. */
+/* Gets a line without its newline. `stream` is an index into process.outputs. */
+typedef void process_line_fn(void *ctx, uint32_t stream, const char *line, size_t size);
+
+/*
+ * Call once, first. Selects the engine whose library programs get, blocks SIGCHLD, and raises the caller's limit of open
+ * files, since it needs several for each thread of a program. Programs get the original limit.
+ */
+void process_prepare_parent(bool intercepts_calls);
+/* On failure, `why` and *status are what a shell would report. */
 bool process_start(struct process *process, const struct machine *machine, const struct process_plan *plan,
 		   int *status, char *why, size_t why_size);
-/* Has any process printed something that was not read, or ended? */
+/* Does any process have unread output, or has any exited? */
 bool process_any_activity(void);
-/* Reads what is there without waiting; tell() gets each line without its end. True: there was something. */
-bool process_read(struct process *process, void (*tell)(void *ctx, uint32_t output, const char *line, size_t size),
-		  void *ctx);
-/* Has it ended? Then *status is its exit status, or 128 + the signal that ended it. wait: until it has. */
+/* Reads the available output without blocking. True: there was some. */
+bool process_read(struct process *process, process_line_fn *on_line, void *ctx);
+/* True if it has exited; *status is then its exit status, or 128 + N after signal N. wait: block until then. */
 bool process_reap(struct process *process, bool wait, int *status);
-/* The last lines that have no end, too; nothing more is read. */
-void process_close_output(struct process *process,
-			  void (*tell)(void *ctx, uint32_t output, const char *line, size_t size), void *ctx);
+/* Passes on any incomplete last lines, unless on_line is NULL, and closes the pipes. */
+void process_close_output(struct process *process, process_line_fn *on_line, void *ctx);
 
 #endif

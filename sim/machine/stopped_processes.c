@@ -7,61 +7,63 @@
 #include <string.h>
 #include <time.h>
 
-#define LOOK_NS 20000
-#define LOOKS_MOST 100000u /* two seconds */
+#define POLL_NS 20000
+#define POLLS_MAX 100000u /* two seconds */
 
-/* What /proc has of a thread there; "": nothing. */
-static void read_text(uint32_t process, const char *thread, const char *name, char *text, size_t size)
+/* Reads /proc/PID/task/THREAD/NAME; "" on failure. */
+static void read_task_file(uint32_t pid, const char *thread, const char *name, char *text, size_t size)
 {
 	char path[300];
 	FILE *file;
 
-	snprintf(path, sizeof path, "/proc/%u/task/%s/%s", process, thread, name);
+	snprintf(path, sizeof path, "/proc/%u/task/%s/%s", pid, thread, name);
 	file = fopen(path, "re");
 	text[file ? fread(text, 1, size - 1, file) : 0] = '\0';
 	if (file)
 		fclose(file);
 }
 
-/* Has each thread there been stopped, or gone on and come to its wait? Also true when the process has ended. */
-static bool are_all(uint32_t process, bool stopped)
+/* Are all threads stopped (or, if !stopped, blocked again)? Also true if the process has exited. */
+static bool all_threads_are(uint32_t pid, bool stopped)
 {
 	char path[32], text[512];
 	const struct dirent *entry;
-	bool are_all = true;
+	bool matches = true;
 	DIR *threads;
 
-	snprintf(path, sizeof path, "/proc/%u/task", process);
+	snprintf(path, sizeof path, "/proc/%u/task", pid);
 	threads = opendir(path);
-	while (threads && are_all && (entry = readdir(threads))) {
+	while (threads && matches && (entry = readdir(threads))) {
 		const char *state;
 
 		if (entry->d_name[0] == '.')
 			continue;
-		read_text(process, entry->d_name, "stat", text, sizeof text);
+		read_task_file(pid, entry->d_name, "stat", text, sizeof text);
 		state = strrchr(text, ')');
 		if (!state || strchr("ZX", state[2]))
 			continue;
-		are_all = stopped ? state[2] == 'T' : state[2] == 'S';
-		/* Its parent is told on the way there, and the kernel tells this only of those who have arrived. */
-		read_text(process, entry->d_name, "syscall", text, sizeof text);
+		matches = stopped ? state[2] == 'T' : state[2] == 'S';
+		/*
+		 * A barrier: this read returns only when the thread is off the CPU, and so has notified its parent.
+		 */
+		read_task_file(pid, entry->d_name, "syscall", text, sizeof text);
 	}
 	if (threads)
 		closedir(threads);
-	return are_all;
+	return matches;
 }
 
-static void await(struct shared_thread *thread)
+static void wait_for_kernel(struct shared_thread *thread)
 {
-	const struct timespec look = {.tv_nsec = LOOK_NS};
-	bool ends = atomic_load(&thread->stop) == STOP_CONTINUING;
+	const struct timespec interval = {.tv_nsec = POLL_NS};
+	bool is_continuing = atomic_load(&thread->stop) == STOP_CONTINUING;
 
-	for (uint32_t i = 0; i < LOOKS_MOST && !are_all(thread->host_pid, !ends); i++) {
+	for (uint32_t i = 0; i < POLLS_MAX && !all_threads_are(thread->host_pid, !is_continuing); i++) {
 		if (atomic_load(&thread->stop) == STOP_IGNORED)
 			break;
-		nanosleep(&look, NULL);
+		nanosleep(&interval, NULL);
 	}
-	if (ends || atomic_load(&thread->stop) == STOP_IGNORED) {
+	if (is_continuing || atomic_load(&thread->stop) == STOP_IGNORED) {
 		thread->must_recheck = 1;
 		atomic_store(&thread->stop, STOP_NONE);
 	} else {
@@ -79,19 +81,19 @@ void stops_await(struct shared *shared)
 
 		if (atomic_load(&thread->state) == THREAD_FREE || stop == STOP_NONE || stop == STOP_STOPPED)
 			continue;
-		await(thread);
-		for (uint32_t other = 0; other < shared->slots_used; other++) /* its parent looks again */
+		wait_for_kernel(thread);
+		for (uint32_t other = 0; other < shared->slots_used; other++) /* the parent may be in waitpid() */
 			if (shared->threads[other].node == thread->node)
 				shared->threads[other].must_recheck = 1;
 	}
 }
 
-void stops_expect(struct shared *shared, uint32_t process, int number)
+void stops_expect(struct shared *shared, uint32_t pid, int number)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
-		if (atomic_load(&thread->state) == THREAD_FREE || thread->host_pid != process)
+		if (atomic_load(&thread->state) == THREAD_FREE || thread->host_pid != pid)
 			continue;
 		if (number == SIGSTOP && atomic_load(&thread->stop) == STOP_NONE)
 			atomic_store(&thread->stop, STOP_REQUESTED);

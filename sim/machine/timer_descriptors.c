@@ -7,19 +7,20 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/machine/node_namespaces.h"
 #include "sim/machine/preload/shared_page.h"
 
-static int descriptor_of(pid_t pid, int number)
+static int copy_remote_fd(pid_t pid, int remote_fd)
 {
-	int process = (int)syscall(SYS_pidfd_open, pid, 0);
-	int fd = process < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, process, number, 0);
+	int pidfd = (int)syscall(SYS_pidfd_open, pid, 0);
+	int fd = pidfd < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, pidfd, remote_fd, 0);
 
-	if (process >= 0)
-		close(process);
+	if (pidfd >= 0)
+		close(pidfd);
 	return fd;
 }
 
-bool timers_reach_descriptors(void)
+bool timer_can_write_eventfds(void)
 {
 	int ends[2], fd = -1;
 	pid_t child;
@@ -31,7 +32,7 @@ bool timers_reach_descriptors(void)
 		for (;;)
 			pause();
 	if (child > 0) {
-		fd = descriptor_of(child, ends[0]);
+		fd = copy_remote_fd(child, ends[0]);
 		kill(child, SIGKILL);
 		waitpid(child, NULL, 0);
 	}
@@ -42,10 +43,10 @@ bool timers_reach_descriptors(void)
 	return fd >= 0;
 }
 
-bool timer_rings_descriptor(pid_t pid, int number)
+bool timer_write_eventfd(pid_t pid, int remote_fd)
 {
 	static const uint64_t once = 1;
-	int fd = descriptor_of(pid, number);
+	int fd = copy_remote_fd(pid, remote_fd);
 	bool is_written = fd >= 0 && write(fd, &once, sizeof once) == (ssize_t)sizeof once;
 
 	if (fd >= 0)
@@ -53,22 +54,22 @@ bool timer_rings_descriptor(pid_t pid, int number)
 	return is_written;
 }
 
-/* What was not read yet is added to it, as the kernel does. */
-bool timer_rings_pipe(const char *folder, uint32_t timer)
+/* Unread expirations accumulate, as with a real timerfd. */
+bool timer_write_fifo(uint32_t timer)
 {
 	char path[4096];
-	uint64_t times, unread;
+	uint64_t expirations, unread;
 	bool is_written;
 	int fd;
 
-	(void)snprintf(path, sizeof path, "%s/" PRELOAD_TIMER_FIFO, folder, timer);
+	(void)snprintf(path, sizeof path, "%s/" PRELOAD_TIMER_FIFO, nodes_run_directory(), timer);
 	fd = open(path, O_RDWR | O_NONBLOCK | O_CLOEXEC);
 	if (fd < 0)
 		return false;
-	times = 1;
+	expirations = 1;
 	if (read(fd, &unread, sizeof unread) == (ssize_t)sizeof unread)
-		times += unread;
-	is_written = write(fd, &times, sizeof times) == (ssize_t)sizeof times;
+		expirations += unread;
+	is_written = write(fd, &expirations, sizeof expirations) == (ssize_t)sizeof expirations;
 	close(fd);
 	return is_written;
 }

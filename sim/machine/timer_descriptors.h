@@ -1,4 +1,4 @@
-/* Timers of programs that end in a readable descriptor: how votesim writes to it. */
+/* How the preload engine fires a timerfd, which is an eventfd or a named pipe inside the program. */
 #ifndef SIM_MACHINE_TIMER_DESCRIPTORS_H
 #define SIM_MACHINE_TIMER_DESCRIPTORS_H
 
@@ -6,11 +6,11 @@
 #include <stdint.h>
 #include <sys/types.h>
 
-/* May this process write to an eventfd of another? Containers forbid it; then timers are pipes with a name. */
-bool timers_reach_descriptors(void);
+/* Is pidfd_getfd() allowed? Containers forbid it; timers are then named pipes. */
+bool timer_can_write_eventfds(void);
 
-/* Both return false when the timer is not there any more. */
-bool timer_rings_descriptor(pid_t pid, int number);
-bool timer_rings_pipe(const char *folder, uint32_t timer);
+/* Both return false if the timer no longer exists. */
+bool timer_write_eventfd(pid_t pid, int remote_fd);
+bool timer_write_fifo(uint32_t timer);
 
 #endif

@@ -1,11 +1,16 @@
+/*
+ * The system call engine: the scheduler that gives turns to the programs' threads, one at a time. Its other half, in
+ * syscalls/, runs inside each program. See README.md.
+ */
 #include "sim/machine/turns.h"
 
 #include <errno.h>
-#include <fcntl.h>
+#include <limits.h>
 #include <linux/filter.h>
 #include <linux/futex.h>
 #include <linux/seccomp.h>
 #include <poll.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,40 +25,58 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
-#include "sim/machine/embedded_file.h"
 #include "sim/machine/cpu_pinning.h"
+#include "sim/machine/embedded_file.h"
+#include "sim/machine/node_namespaces.h"
 #include "sim/machine/stopped_processes.h"
 #include "sim/machine/syscalls/shared_state.h"
 
 #define SECOND_NS 1000000000ull
-#define LOOK_NS 2000000u            /* until the first look whether a thread in its turn is still alive, */
-#define LOOK_MOST_NS 50000000u      /* and between the later ones */
-#define COMPUTE_NS (10 * SECOND_NS) /* of a processor's time, without a call: others need not wait for longer */
-#define BEGIN_NS (20 * SECOND_NS)
-
-/* What is loaded before programs, and the program that stands for static ones, as the Makefile builds them. */
-EMBED_FILE(turns_library, TURNS_LIBRARY_FILE)
-EMBED_FILE(turns_host, TURNS_HOST_FILE)
-
-struct turns {
-	struct shared *shared;
-	uint32_t (*choose)(void *ctx, uint32_t n);
-	void *ctx;
-	void (*serve)(void *ctx); /* NULL: nobody does */
-	void *serve_ctx;
-	uint32_t next; /* place: whoever is there is the next in turn */
-	pid_t spinner; /* who has done so last, until that is asked */
-	bool is_spun;  /* somebody has computed for too long, and does so still */
-	struct one_processor processor;
-};
+#define POLL_FIRST_NS 2000000u /* between checks that the running thread is still alive; doubles each time */
+#define POLL_MAX_NS 50000000u
+#define START_TIMEOUT_NS (20 * SECOND_NS)
+/* CPU time after which a thread loses its turn. Under --speed the clock has to keep up with real time. */
+#define TURN_CPU_NS (10 * SECOND_NS)
+#define PACED_TURN_CPU_NS (SECOND_NS / 10)
+#define PACE_SLICE_NS (SECOND_NS / 50)   /* the longest sleep, and so the latency of input from the host */
+#define PACE_LAG_MAX_NS (SECOND_NS / 10) /* a clock that is further behind real time does not catch up */
 
 #ifndef PR_SET_SYSCALL_USER_DISPATCH
 #define PR_SET_SYSCALL_USER_DISPATCH 59
 #endif
 
+EMBED_FILE(turns_library, TURNS_LIBRARY_FILE)
+EMBED_FILE(turns_static_loader, TURNS_HOST_FILE)
+
+struct turns {
+	struct engine engine;
+	struct engine_plan plan;
+	struct shared *shared;
+	void (*collect_packets)(void *ctx); /* NULL: there is no network */
+	void *network;
+	uint32_t next_slot; /* where the round-robin search starts */
+	bool has_preempted; /* a thread that lost its turn may still be computing */
+	struct cpu_pinning pinning;
+	uint64_t paced_ns, paced_real_ns; /* pace() has reached this virtual time, which was due at this real time */
+	uint64_t recheck_real_ns;         /* when pace() next lets threads check for input from the host */
+};
+
+static struct turns *turns_of(const struct engine *engine)
+{
+	return (struct turns *)engine;
+}
+
+/* ---- what the host supports ---- */
+
+static enum { INTERCEPT_NONE, INTERCEPT_USER_DISPATCH, INTERCEPT_SECCOMP } interception;
+
 #ifdef __x86_64__
-/* A filter stays: so a child tries. */
-static bool may_filter(void)
+#define NO_INTERCEPTION                                                                                         \
+	"system calls cannot be intercepted on this host, so static programs and some timeouts use real time; " \
+	"allow seccomp filters, or use Linux 5.11 or newer"
+
+/* A filter cannot be removed again, so a child tries it. */
+static bool seccomp_is_allowed(void)
 {
 	struct sock_filter allow = BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW);
 	struct sock_fprog program = {1, &allow};
@@ -65,136 +88,33 @@ static bool may_filter(void)
 		      prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) != 0);
 	return child > 0 && waitpid(child, &status, 0) == child && status == 0;
 }
+#else
+#define NO_INTERCEPTION                                                                                            \
+	"system calls are intercepted only on x86-64, so static programs and some timeouts use real time on this " \
+	"host"
 #endif
 
-enum turns_way turns_way(const char **why)
+static void probe_interception(void)
 {
 #ifdef __x86_64__
-	static int way = -1;
-
-	if (way < 0)
-		way = prctl(PR_SET_SYSCALL_USER_DISPATCH, 0, 0, 0, 0) == 0 ? (int)TURNS_BY_DISPATCH
-		      : may_filter()                                       ? (int)TURNS_BY_FILTER
-									   : 0;
-	*why = way ? NULL
-		   : "system calls of programs cannot be caught here, so static programs, and some time limits, have "
-		     "the real "
-		     "time; allow seccomp filters, or use Linux 5.11 or newer";
-	return (enum turns_way)way;
-#else
-	*why = "system calls of programs are caught on x86-64 only, so static programs, and some time limits, have "
-	       "the real time "
-	       "here";
-	return 0;
+	if (prctl(PR_SET_SYSCALL_USER_DISPATCH, 0, 0, 0, 0) == 0)
+		interception = INTERCEPT_USER_DISPATCH;
+	else if (seccomp_is_allowed())
+		interception = INTERCEPT_SECCOMP;
 #endif
 }
 
-static struct shared *make_shared(const char *folder)
+const char *turns_unavailable(void)
 {
-	char path[4096];
-	void *memory = MAP_FAILED;
-	int fd;
+	static pthread_once_t once = PTHREAD_ONCE_INIT;
 
-	snprintf(path, sizeof path, "%s/" SHARED_PAGE, folder);
-	fd = open(path, O_CREAT | O_EXCL | O_RDWR | O_CLOEXEC, 0600);
-	if (fd >= 0 && fchmod(fd, 0666) == 0 && ftruncate(fd, sizeof(struct shared)) == 0)
-		memory = mmap(NULL, sizeof(struct shared), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
-	if (fd >= 0)
-		close(fd);
-	return memory == MAP_FAILED ? NULL : memory;
+	pthread_once(&once, probe_interception);
+	return interception == INTERCEPT_NONE ? NO_INTERCEPTION : NULL;
 }
 
-static bool write_program(const char *folder, const char *name, const char *from, const char *end)
-{
-	char path[4096];
+/* ---- wake-ups: which blocked threads must recheck what they wait for ---- */
 
-	snprintf(path, sizeof path, "%s/%s", folder, name);
-	return write_new_file(path, from, (size_t)(end - from), 0755) && chmod(path, 0755) == 0;
-}
-
-/* Its inode; 0: errno. */
-static uint64_t make_power_file(struct shared *shared, const char *folder, const char *name)
-{
-	char path[4096];
-	struct stat made;
-
-	snprintf(path, sizeof path, "%s/%s", folder, name);
-	if (!write_new_file(path, "", 0, 0600) || stat(path, &made) != 0)
-		return 0;
-	shared->power_files.device = made.st_dev;
-	return made.st_ino;
-}
-
-struct turns *turns_open(const char *folder, const char *prefix, uint64_t seed,
-			 uint32_t (*choose)(void *ctx, uint32_t n), void *ctx, char *why, size_t why_size)
-{
-	struct shared *shared = NULL;
-	struct turns *turns;
-	struct timespec now;
-	const char *no_reason;
-
-	if (write_program(folder, SHARED_LIBRARY, turns_library, turns_library_end) &&
-	    write_program(folder, SHARED_STATIC_LOADER, turns_host, turns_host_end))
-		shared = make_shared(folder);
-	if (shared) {
-		shared->power_files.watchdog = make_power_file(shared, folder, SHARED_WATCHDOG);
-		shared->power_files.sysrq = make_power_file(shared, folder, SHARED_SYSRQ);
-	}
-	if (!shared || !shared->power_files.watchdog || !shared->power_files.sysrq) {
-		snprintf(why, why_size, "%s: the programs' clock cannot be written: %s", folder, strerror(errno));
-		return NULL;
-	}
-	clock_gettime(CLOCK_REALTIME, &now);
-	shared->real_start_ns = (uint64_t)(now.tv_sec - 1) * SECOND_NS; /* files have a coarse clock */
-	shared->seed = seed;
-	shared->is_unisolated = *prefix != '\0';
-	shared->next_ns = SHARED_NEVER;
-	shared->uses_seccomp = turns_way(&no_reason) == TURNS_BY_FILTER;
-	snprintf(shared->prefix, sizeof shared->prefix, "%s", prefix);
-	turns = allocate(1, sizeof *turns);
-	turns->shared = shared;
-	turns->choose = choose;
-	turns->ctx = ctx;
-	processor_keep(&turns->processor, &shared->cpu);
-	return turns;
-}
-
-void turns_close(struct turns *turns)
-{
-	if (!turns)
-		return;
-	processor_leave(&turns->processor);
-	munmap(turns->shared, sizeof *turns->shared);
-	free(turns);
-}
-
-uint64_t turns_now_ns(const struct turns *turns)
-{
-	return atomic_load(&turns->shared->now_ns);
-}
-
-void turns_set(struct turns *turns, uint64_t now_ns)
-{
-	if (now_ns <= turns_now_ns(turns))
-		return;
-	atomic_store(&turns->shared->now_ns, now_ns);
-	turns->shared->calls = 0;
-}
-
-void turns_serve(struct turns *turns, void (*serve)(void *ctx), void *ctx)
-{
-	turns->serve = serve;
-	turns->serve_ctx = ctx;
-}
-
-struct shared *turns_shared(const struct turns *turns)
-{
-	return turns->shared;
-}
-
-/* ---- who looks again ---- */
-
-static uint32_t stirs_for(const struct shared *shared, const struct shared_thread *thread)
+static uint32_t wakeups_for(const struct shared *shared, const struct shared_thread *thread)
 {
 	switch (thread->kind) {
 	case WAIT_PIPE:
@@ -206,14 +126,14 @@ static uint32_t stirs_for(const struct shared *shared, const struct shared_threa
 	}
 }
 
-static void stir_node(struct shared *shared, uint32_t node)
+static void wake_all_threads(struct shared *shared, uint32_t node)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node)
 			shared->threads[i].must_recheck = 1;
 }
 
-static void stir_clients(struct shared *shared, uint32_t node, uint64_t process_bit)
+static void wake_readers(struct shared *shared, uint32_t node, uint64_t process_bit)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (is_process_or_descendant(&shared->threads[i], node, process_bit) &&
@@ -221,27 +141,29 @@ static void stir_clients(struct shared *shared, uint32_t node, uint64_t process_
 			shared->threads[i].must_recheck = 1;
 }
 
-void turns_stir_client(struct turns *turns, uint32_t node, pid_t process)
+static void wake_client(struct engine *engine, uint32_t node, pid_t pid)
 {
-	struct shared *shared = turns->shared;
+	struct shared *shared = turns_of(engine)->shared;
 	uint64_t process_bit = shared->usage[node].passes_fds || shared->usage[node].uses_sigio ? ALL_PROCESSES : 0;
 
 	for (uint32_t i = 0; i < shared->slots_used && !process_bit; i++)
-		if (process && shared->threads[i].node == node && shared->threads[i].host_pid == (uint32_t)process)
+		if (pid && shared->threads[i].node == node && shared->threads[i].host_pid == (uint32_t)pid)
 			process_bit = shared->threads[i].process_bit;
-	stir_clients(shared, node, process_bit ? process_bit : ALL_PROCESSES);
+	wake_readers(shared, node, process_bit ? process_bit : ALL_PROCESSES);
 }
 
-void turns_stir(struct turns *turns, uint32_t node)
+static void wake_node(struct engine *engine, uint32_t node)
 {
-	turns->shared->wakeups[node]++;
-	turns->shared->pipe_wakeups[node]++;
-	stir_clients(turns->shared, node, ALL_PROCESSES);
+	struct shared *shared = turns_of(engine)->shared;
+
+	shared->wakeups[node]++;
+	shared->pipe_wakeups[node]++;
+	wake_readers(shared, node, ALL_PROCESSES);
 }
 
-void turns_stir_port(struct turns *turns, uint32_t node, uint16_t port)
+void turns_wake_port(struct engine *engine, uint32_t node, uint16_t port)
 {
-	struct shared *shared = turns->shared;
+	struct shared *shared = turns_of(engine)->shared;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && waits_for_input(&shared->threads[i]) &&
@@ -249,49 +171,49 @@ void turns_stir_port(struct turns *turns, uint32_t node, uint16_t port)
 			shared->threads[i].must_recheck = 1;
 }
 
-void turns_reads(struct turns *turns, int pipe)
+static void add_output_pipe(struct engine *engine, int pipe)
 {
-	struct shared *shared = turns->shared;
-	struct stat about;
+	struct shared *shared = turns_of(engine)->shared;
+	struct stat info;
 
-	if (shared->output_pipe_count < SHARED_PIPES && fstat(pipe, &about) == 0)
-		shared->output_pipes[shared->output_pipe_count++] = about.st_ino;
+	if (shared->output_pipe_count < SHARED_PIPES && fstat(pipe, &info) == 0)
+		shared->output_pipes[shared->output_pipe_count++] = info.st_ino;
 }
 
-/* ---- ends ---- */
+/* ---- exits and signals ---- */
 
-static void await_death(pid_t process)
+static void wait_for_exit(pid_t pid)
 {
-	int handle = process ? (int)syscall(SYS_pidfd_open, process, 0) : -1;
-	struct pollfd ended = {handle, POLLIN, 0};
-	siginfo_t none;
+	int pidfd = pid ? (int)syscall(SYS_pidfd_open, pid, 0) : -1;
+	struct pollfd exited = {pidfd, POLLIN, 0};
+	siginfo_t unused;
 
-	if (handle < 0)
+	if (pidfd < 0)
 		return;
-	while (poll(&ended, 1, -1) < 0 && errno == EINTR)
+	while (poll(&exited, 1, -1) < 0 && errno == EINTR)
 		;
-	close(handle);
-	waitid(P_ALL, 0, &none, WEXITED | WNOHANG | WNOWAIT); /* its parent has its signal once that can be asked */
+	close(pidfd);
+	/* A barrier: when this returns, the kernel has also sent SIGCHLD to the process's parent. */
+	waitid(P_ALL, 0, &unused, WEXITED | WNOHANG | WNOWAIT);
 }
 
-static bool is_dead(pid_t process)
+static bool has_exited(pid_t pid)
 {
-	int handle = (int)syscall(SYS_pidfd_open, process, 0);
-	struct pollfd ended = {handle, POLLIN, 0};
-	bool is_dead = handle < 0 ? errno == ESRCH : poll(&ended, 1, 0) > 0;
+	int pidfd = (int)syscall(SYS_pidfd_open, pid, 0);
+	struct pollfd exited = {pidfd, POLLIN, 0};
+	bool result = pidfd < 0 ? errno == ESRCH : poll(&exited, 1, 0) > 0;
 
-	if (handle >= 0)
-		close(handle);
-	return is_dead;
+	if (pidfd >= 0)
+		close(pidfd);
+	return result;
 }
 
-/* Its process ends, or has ended. */
-static void bury_thread(struct turns *turns, const struct shared_thread *thread)
+/* Waits until the thread's process is gone, and frees the slots of all its threads. */
+static void finish_process_exit(struct shared *shared, const struct shared_thread *thread)
 {
-	struct shared *shared = turns->shared;
 	uint32_t node = thread->node, pid = thread->pid;
 
-	await_death((pid_t)thread->host_pid);
+	wait_for_exit((pid_t)thread->host_pid);
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *other = &shared->threads[i];
 
@@ -300,25 +222,25 @@ static void bury_thread(struct turns *turns, const struct shared_thread *thread)
 		shared->exited_threads[node] -= atomic_load(&other->state) == THREAD_EXITED;
 		atomic_store(&other->state, THREAD_FREE);
 	}
-	shared->sender = 1 + node; /* its connections have ended */
-	stir_node(shared, node);
+	shared->sender = 1 + node; /* its connections have closed */
+	wake_all_threads(shared, node);
 }
 
-/* The kernel has ended a thread only when nothing uses its memory any more: then those who join it may be told. */
-static void see_off(struct turns *turns, struct shared_thread *thread)
+/* pthread_join() may return only when the kernel no longer uses the thread's memory. */
+static void finish_thread_exit(struct shared *shared, struct shared_thread *thread)
 {
 	uint32_t alive;
 
 	while ((alive = atomic_load(&thread->alive)))
 		(void)syscall(SYS_futex, &thread->alive, FUTEX_WAIT, alive, NULL, NULL, 0);
-	turns->shared->exited_threads[thread->node]++;
+	shared->exited_threads[thread->node]++;
 	atomic_store(&thread->state, THREAD_EXITED);
-	stir_node(turns->shared, thread->node);
+	wake_all_threads(shared, thread->node);
 }
 
-void turns_forget(struct turns *turns, uint32_t node)
+static void forget_node(struct engine *engine, uint32_t node)
 {
-	struct shared *shared = turns->shared;
+	struct shared *shared = turns_of(engine)->shared;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node)
@@ -329,14 +251,14 @@ void turns_forget(struct turns *turns, uint32_t node)
 	shared->exited_threads[node] = 0;
 }
 
-static bool is_there(const struct shared_thread *thread)
+static bool belongs_to(const struct shared_thread *thread, pid_t pid)
 {
-	return atomic_load(&thread->state) != THREAD_FREE;
+	return atomic_load(&thread->state) != THREAD_FREE && thread->host_pid == (uint32_t)pid;
 }
 
-void turns_signal(struct turns *turns, pid_t pid, int number)
+static void send_signal(struct engine *engine, pid_t pid, int number)
 {
-	struct shared *shared = turns->shared;
+	struct shared *shared = turns_of(engine)->shared;
 
 	stops_expect(shared, (uint32_t)pid, number);
 	kill(pid, number);
@@ -345,7 +267,7 @@ void turns_signal(struct turns *turns, pid_t pid, int number)
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
-		if (!is_there(thread) || thread->host_pid != (uint32_t)pid)
+		if (!belongs_to(thread, pid))
 			continue;
 		thread->must_recheck = 1;
 		if (number == SIGKILL)
@@ -353,72 +275,125 @@ void turns_signal(struct turns *turns, pid_t pid, int number)
 	}
 }
 
-void turns_pause(struct turns *turns, pid_t pid, bool is_paused)
+static void signal_all(struct engine *engine, int number)
 {
-	for (uint32_t i = 0; i < turns->shared->slots_used; i++)
-		if (is_there(&turns->shared->threads[i]) && turns->shared->threads[i].host_pid == (uint32_t)pid) {
-			turns->shared->threads[i].is_paused = is_paused;
-			turns->shared->threads[i].must_recheck = 1;
+	struct shared *shared = turns_of(engine)->shared;
+
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		const struct shared_thread *thread = &shared->threads[i];
+		uint32_t state = atomic_load(&thread->state);
+
+		if (state != THREAD_FREE && state != THREAD_PROCESS_EXITING && thread->tid == thread->pid &&
+		    thread->host_pid)
+			send_signal(engine, (pid_t)thread->host_pid, number);
+	}
+}
+
+/* A paused process simply gets no turns; no signal is needed. */
+static void pause_process(struct engine *engine, pid_t pid, bool is_paused)
+{
+	struct shared *shared = turns_of(engine)->shared;
+
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (belongs_to(&shared->threads[i], pid)) {
+			shared->threads[i].is_paused = is_paused;
+			shared->threads[i].must_recheck = 1;
 		}
 }
 
-void turns_signal_all(struct turns *turns, int number)
-{
-	struct shared *shared = turns->shared;
+/* ---- the clock ---- */
 
-	for (uint32_t i = 0; i < shared->slots_used; i++)
-		if (is_there(&shared->threads[i]) && shared->threads[i].tid == shared->threads[i].pid &&
-		    shared->threads[i].host_pid && atomic_load(&shared->threads[i].state) != THREAD_PROCESS_EXITING)
-			turns_signal(turns, (pid_t)shared->threads[i].host_pid, number);
+static uint64_t now_ns(const struct engine *engine)
+{
+	return atomic_load(&turns_of(engine)->shared->now_ns);
 }
 
-/* ---- turns ---- */
-
-static bool await_bell(struct shared *shared, uint32_t bell, uint64_t most_ns)
+static void set_time(struct engine *engine, uint64_t time_ns)
 {
-	struct timespec time = {.tv_sec = (time_t)(most_ns / SECOND_NS), .tv_nsec = (long)(most_ns % SECOND_NS)};
-	bool is_rung = true;
+	struct shared *shared = turns_of(engine)->shared;
 
-	atomic_store(&shared->scheduler_sleeps, 1);
-	if (atomic_load(&shared->doorbell) == bell)
-		is_rung = syscall(SYS_futex, &shared->doorbell, FUTEX_WAIT, bell, &time, NULL, 0) == 0 ||
-			  errno != ETIMEDOUT;
-	atomic_store(&shared->scheduler_sleeps, 0);
-	return is_rung;
+	if (time_ns <= now_ns(engine))
+		return;
+	atomic_store(&shared->now_ns, time_ns);
+	shared->calls = 0;
 }
 
-static volatile sig_atomic_t is_interrupted;
-
-void turns_interrupt(void)
+static uint64_t earliest_timeout_ns(const struct shared *shared, const struct shared_thread *except)
 {
-	is_interrupted = 1;
-}
-
-bool turns_are_interrupted(void)
-{
-	return is_interrupted;
-}
-
-static uint64_t worked_ns(pid_t process)
-{
-	struct timespec time = {0};
-
-	clock_gettime((clockid_t)((~(unsigned)process << 3) | 2 /* CPUCLOCK_SCHED */), &time);
-	return (uint64_t)time.tv_sec * SECOND_NS + (uint64_t)time.tv_nsec;
-}
-
-static uint64_t next_ns(const struct shared *shared, const struct shared_thread *but)
-{
-	uint64_t next = SHARED_NEVER;
+	uint64_t earliest = SHARED_NEVER;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		const struct shared_thread *thread = &shared->threads[i];
 
-		if (thread != but && atomic_load(&thread->state) == THREAD_BLOCKED && !thread->is_paused &&
-		    !is_stopped(thread) && thread->until_ns < next)
-			next = thread->until_ns;
+		if (thread != except && atomic_load(&thread->state) == THREAD_BLOCKED && !thread->is_paused &&
+		    !is_stopped(thread) && thread->until_ns < earliest)
+			earliest = thread->until_ns;
 	}
-	return next;
+	return earliest;
+}
+
+static uint64_t next_timeout_ns(const struct engine *engine)
+{
+	return earliest_timeout_ns(turns_of(engine)->shared, NULL);
+}
+
+static struct timespec to_timespec(uint64_t ns)
+{
+	return (struct timespec){.tv_sec = (time_t)(ns / SECOND_NS), .tv_nsec = (long)(ns % SECOND_NS)};
+}
+
+/*
+ * Sleeps until an absolute deadline, so that many short steps do not add up to a drift. Nothing notifies the scheduler of
+ * input or signals from the host, so all threads recheck their waits once per slice.
+ */
+static bool pace(struct engine *engine, uint64_t until_ns, uint32_t speed)
+{
+	struct turns *turns = turns_of(engine);
+	uint64_t real_ns = engine_real_ns(), step_ns = PACE_SLICE_NS * speed / ENGINE_SPEED_ONE;
+	struct timespec deadline;
+
+	if (until_ns <= now_ns(engine) || until_ns <= turns->paced_ns)
+		return true;
+	if (step_ns > until_ns - turns->paced_ns)
+		step_ns = until_ns - turns->paced_ns;
+	if (turns->paced_real_ns + PACE_LAG_MAX_NS < real_ns)
+		turns->paced_real_ns = real_ns - PACE_LAG_MAX_NS;
+	turns->paced_ns += step_ns;
+	turns->paced_real_ns += step_ns * ENGINE_SPEED_ONE / speed;
+	deadline = to_timespec(turns->paced_real_ns);
+	clock_nanosleep(CLOCK_MONOTONIC, TIMER_ABSTIME, &deadline, NULL);
+	if (turns->paced_real_ns >= turns->recheck_real_ns) {
+		turns->recheck_real_ns = turns->paced_real_ns + PACE_SLICE_NS;
+		for (uint32_t i = 0; i < turns->shared->slots_used; i++)
+			turns->shared->threads[i].must_recheck = 1;
+	}
+	if (turns->paced_ns < until_ns)
+		set_time(engine, turns->paced_ns);
+	return turns->paced_ns == until_ns;
+}
+
+/* ---- turns ---- */
+
+/* False on timeout. */
+static bool wait_for_doorbell(struct shared *shared, uint32_t last_seen, uint64_t timeout_ns)
+{
+	struct timespec timeout = to_timespec(timeout_ns);
+	bool has_rung = true;
+
+	atomic_store(&shared->scheduler_sleeps, 1);
+	if (atomic_load(&shared->doorbell) == last_seen)
+		has_rung = syscall(SYS_futex, &shared->doorbell, FUTEX_WAIT, last_seen, &timeout, NULL, 0) == 0 ||
+			   errno != ETIMEDOUT;
+	atomic_store(&shared->scheduler_sleeps, 0);
+	return has_rung;
+}
+
+static uint64_t cpu_time_ns(pid_t pid)
+{
+	struct timespec time = {0};
+
+	clock_gettime((clockid_t)((~(unsigned)pid << 3) | 2 /* CPUCLOCK_SCHED */), &time);
+	return (uint64_t)time.tv_sec * SECOND_NS + (uint64_t)time.tv_nsec;
 }
 
 static void end_turn(struct turns *turns, struct shared_thread *thread)
@@ -426,50 +401,52 @@ static void end_turn(struct turns *turns, struct shared_thread *thread)
 	struct shared *shared = turns->shared;
 
 	if (atomic_load(&thread->state) == THREAD_PROCESS_EXITING)
-		bury_thread(turns, thread);
+		finish_process_exit(shared, thread);
 	else if (atomic_load(&thread->state) == THREAD_EXITING)
-		see_off(turns, thread);
+		finish_thread_exit(shared, thread);
 	if (shared->has_stops) {
 		stops_await(shared);
-		turns->next = (uint32_t)(thread - shared->threads); /* it has only sent a signal */
+		turns->next_slot = (uint32_t)(thread - shared->threads); /* it yielded only to send a signal */
 	}
-	thread->seen_wakeups = stirs_for(shared, thread);
+	thread->seen_wakeups = wakeups_for(shared, thread);
 }
 
-/* False: it still computes, and others may go on. */
-static bool await_turn(struct turns *turns, struct shared_thread *thread)
+/* False: the thread has used up its CPU time and still runs, or votesim was interrupted. */
+static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thread)
 {
 	struct shared *shared = turns->shared;
-	uint64_t look_ns = LOOK_NS;
-	uint64_t since_ns = 0;
+	bool is_paced = turns->plan.time == TIME_MODE_PACED;
+	uint64_t poll_ns = POLL_FIRST_NS, limit_ns = 0, calls = 0;
 
 	for (;;) {
-		uint32_t bell = atomic_load(&shared->doorbell);
-		uint64_t so_far_ns;
+		uint32_t doorbell = atomic_load(&shared->doorbell);
+		uint64_t used_ns;
 
 		if (atomic_load(&thread->state) != THREAD_RUNNING) {
 			end_turn(turns, thread);
 			return true;
 		}
-		if (is_interrupted)
+		if (engine_is_interrupted())
 			return false;
-		if (await_bell(shared, bell, look_ns) || !thread->host_pid)
+		if (wait_for_doorbell(shared, doorbell, poll_ns) || !thread->host_pid)
 			continue;
-		look_ns = 2 * look_ns < LOOK_MOST_NS ? 2 * look_ns : LOOK_MOST_NS;
-		if (is_dead((pid_t)thread->host_pid)) {
+		poll_ns = 2 * poll_ns < POLL_MAX_NS ? 2 * poll_ns : POLL_MAX_NS;
+		if (has_exited((pid_t)thread->host_pid)) {
 			if (atomic_load(&thread->state) == THREAD_RUNNING)
-				bury_thread(turns, thread);
+				finish_process_exit(shared, thread);
 			continue;
 		}
-		so_far_ns = worked_ns((pid_t)thread->host_pid);
-		if (!since_ns)
-			since_ns = so_far_ns + 1;
-		if (so_far_ns + 1 - since_ns > COMPUTE_NS)
+		used_ns = cpu_time_ns((pid_t)thread->host_pid);
+		/* The short limit restarts at each system call: a thread changes the shared state during one. */
+		if (!limit_ns || (is_paced && calls != shared->calls))
+			limit_ns = used_ns + (is_paced ? PACED_TURN_CPU_NS : TURN_CPU_NS);
+		calls = shared->calls;
+		if (used_ns > limit_ns)
 			return false;
 	}
 }
 
-static bool may_go_on(const struct shared *shared, const struct shared_thread *thread)
+static bool is_runnable(const struct shared *shared, const struct shared_thread *thread)
 {
 	uint32_t state = atomic_load(&thread->state);
 
@@ -481,141 +458,119 @@ static bool may_go_on(const struct shared *shared, const struct shared_thread *t
 	return thread->until_ns <= atomic_load(&shared->now_ns) || thread->must_recheck ||
 	       ((thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX) && thread->is_woken) ||
 	       ((thread->kind == WAIT_ANYTHING || thread->kind == WAIT_INPUT || thread->kind == WAIT_PIPE) &&
-		thread->seen_wakeups != stirs_for(shared, thread));
+		thread->seen_wakeups != wakeups_for(shared, thread));
 }
 
-static bool give_turn(struct turns *turns, struct shared_thread *thread)
+/* NULL: all threads are blocked. */
+static struct shared_thread *pick_thread(struct turns *turns)
 {
 	struct shared *shared = turns->shared;
-	bool is_over;
+	uint32_t slots = shared->slots_used, count = 0, picked;
 
-	shared->next_ns = next_ns(shared, thread);
+	for (uint32_t i = 0; i < slots; i++)
+		count += is_runnable(shared, &shared->threads[i]);
+	if (!count)
+		return NULL;
+	picked = count > 1 ? turns->plan.choose_thread(turns->plan.ctx, count) : 0;
+	for (uint32_t i = 0;; i++) {
+		struct shared_thread *thread = &shared->threads[(turns->next_slot + i) % slots];
+
+		if (!is_runnable(shared, thread) || picked--)
+			continue;
+		turns->next_slot = (uint32_t)(thread - shared->threads) + 1;
+		return thread;
+	}
+}
+
+/* False: all threads are blocked. */
+static bool run_one_turn(struct engine *engine)
+{
+	struct turns *turns = turns_of(engine);
+	struct shared_thread *thread = pick_thread(turns);
+	bool has_ended;
+
+	if (!thread)
+		return false;
+	turns->shared->next_ns = earliest_timeout_ns(turns->shared, thread);
 	thread->must_recheck = 0;
 	atomic_store(&thread->state, THREAD_RUNNING);
 	atomic_store(&thread->has_turn, 1);
 	(void)syscall(SYS_futex, &thread->has_turn, FUTEX_WAKE, 1, NULL, NULL, 0);
-	processor_sleep(&turns->processor);
-	is_over = await_turn(turns, thread);
-	processor_wake(&turns->processor);
-	if (is_over)
+	pinning_before_sleep(&turns->pinning);
+	has_ended = wait_for_end_of_turn(turns, thread);
+	pinning_after_sleep(&turns->pinning);
+	if (has_ended)
 		return true;
-	processor_leave(&turns->processor);
+	pinning_stop(&turns->pinning);
 	thread->is_preempted = 1;
-	turns->is_spun = true;
-	turns->spinner = (pid_t)thread->host_pid;
-	return false;
+	turns->has_preempted = true;
+	engine->runaway = (pid_t)thread->host_pid;
+	return true;
 }
 
-void turns_expect(struct turns *turns, pid_t pid)
+/* Returns when the process waits for its first turn, or has exited. */
+static void add_process(struct engine *engine, pid_t pid)
 {
-	struct shared *shared = turns->shared;
+	struct shared *shared = turns_of(engine)->shared;
 
-	for (uint64_t waited_ns = 0; waited_ns < BEGIN_NS;) {
-		uint32_t bell = atomic_load(&shared->doorbell);
+	for (uint64_t waited_ns = 0; pid > 0 && waited_ns < START_TIMEOUT_NS;) {
+		uint32_t doorbell = atomic_load(&shared->doorbell);
 
 		for (uint32_t i = 0; i < shared->slots_used; i++)
-			if (is_there(&shared->threads[i]) && shared->threads[i].host_pid == (uint32_t)pid)
+			if (belongs_to(&shared->threads[i], pid))
 				return;
-		if (is_dead(pid))
+		if (has_exited(pid))
 			return;
-		if (!await_bell(shared, bell, LOOK_NS))
-			waited_ns += LOOK_NS;
+		if (!wait_for_doorbell(shared, doorbell, POLL_FIRST_NS))
+			waited_ns += POLL_FIRST_NS;
 	}
 }
 
-/* Somebody who has lost its turn computes still. */
-static bool computes(struct turns *turns)
+static bool any_preempted_still_runs(struct shared *shared)
 {
-	struct shared *shared = turns->shared;
-	bool is_any = false;
+	bool found = false;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *thread = &shared->threads[i];
 
 		if (!thread->is_preempted || atomic_load(&thread->state) != THREAD_RUNNING)
 			continue;
-		if (is_dead((pid_t)thread->host_pid))
-			bury_thread(turns, thread);
+		if (has_exited((pid_t)thread->host_pid))
+			finish_process_exit(shared, thread);
 		else
-			is_any = true;
+			found = true;
 	}
-	turns->is_spun = is_any;
-	return is_any;
+	return found;
 }
 
-/* Of those that can go on the next in turn, or one that is chosen instead. NULL: all wait. */
-static struct shared_thread *pick_thread(struct turns *turns)
+/* Completes the exits and sends of the last turn. */
+static void after_turn(struct turns *turns)
 {
 	struct shared *shared = turns->shared;
-	uint32_t used = shared->slots_used, count = 0, picked;
 
-	for (uint32_t i = 0; i < used; i++)
-		count += may_go_on(shared, &shared->threads[i]);
-	if (!count)
-		return NULL;
-	picked = count > 1 ? turns->choose(turns->ctx, count) : 0;
-	for (uint32_t i = 0;; i++) {
-		struct shared_thread *thread = &shared->threads[(turns->next + i) % used];
-
-		if (!may_go_on(shared, thread) || picked--)
-			continue;
-		turns->next = (uint32_t)(thread - shared->threads) + 1;
-		return thread;
-	}
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (atomic_load(&shared->threads[i].state) == THREAD_PROCESS_EXITING)
+			finish_process_exit(shared, &shared->threads[i]);
+	if (turns->collect_packets && (shared->proxy_request_count || shared->sender))
+		turns->collect_packets(turns->network);
 }
 
-static void bury_all(struct turns *turns)
+static bool run_until_idle(struct engine *engine)
 {
-	for (uint32_t i = 0; i < turns->shared->slots_used; i++)
-		if (atomic_load(&turns->shared->threads[i].state) == THREAD_PROCESS_EXITING)
-			bury_thread(turns, &turns->shared->threads[i]);
+	struct turns *turns = turns_of(engine);
+
+	do
+		after_turn(turns); /* the first time, for the turn that fire_timeout gave */
+	while (!engine_is_interrupted() && run_one_turn(engine));
+	if (engine_is_interrupted())
+		return true;
+	turns->has_preempted = turns->has_preempted && any_preempted_still_runs(turns->shared);
+	return !turns->has_preempted;
 }
 
-/* What a turn has left to do. */
-static void follow_up(struct turns *turns)
+static bool describe_blocked(struct engine *engine, char *text, size_t size)
 {
-	bury_all(turns);
-	if (turns->serve && (turns->shared->proxy_request_count || turns->shared->sender))
-		turns->serve(turns->serve_ctx);
-}
-
-bool turns_rest(struct turns *turns)
-{
-	struct shared_thread *thread;
-
-	follow_up(turns); /* of turns_wake() */
-	while (!is_interrupted && (thread = pick_thread(turns))) {
-		(void)give_turn(turns, thread);
-		follow_up(turns);
-	}
-	return is_interrupted || !turns->is_spun || !computes(turns);
-}
-
-pid_t turns_spinner(struct turns *turns)
-{
-	pid_t spinner = turns->spinner;
-
-	turns->spinner = 0;
-	return spinner;
-}
-
-uint64_t turns_next_ns(const struct turns *turns)
-{
-	return next_ns(turns->shared, NULL);
-}
-
-bool turns_wake(struct turns *turns)
-{
-	struct shared_thread *thread = pick_thread(turns);
-
-	if (thread)
-		(void)give_turn(turns, thread);
-	return thread != NULL;
-}
-
-bool turns_tell_waiting(const struct turns *turns, char *text, size_t size)
-{
-	const struct shared *shared = turns->shared;
+	const struct shared *shared = turns_of(engine)->shared;
 	char path[64], name[32] = "";
 	FILE *file;
 
@@ -630,9 +585,96 @@ bool turns_tell_waiting(const struct turns *turns, char *text, size_t size)
 			name[strcspn(name, "\n")] = '\0';
 		if (file)
 			fclose(file);
-		snprintf(text, size, "'%s' waits %s, and nothing in the story brings that", name,
-			 is_stopped(thread) ? "for SIGCONT, as it was stopped" : thread->wait_reason);
+		snprintf(text, size, "'%s' is still waiting %s", name,
+			 is_stopped(thread) ? "for SIGCONT" : thread->wait_reason);
 		return true;
 	}
 	return false;
+}
+
+/* ---- setup ---- */
+
+struct shared *turns_attach_network(struct engine *engine, void (*collect)(void *ctx), void *ctx)
+{
+	struct turns *turns = turns_of(engine);
+
+	turns->collect_packets = collect;
+	turns->network = ctx;
+	return turns->shared;
+}
+
+/* Programs register themselves, so other children of votesim do not matter. */
+static void set_helper(struct engine *engine, pid_t pid, bool is_helper)
+{
+	(void)engine, (void)pid, (void)is_helper;
+}
+
+static void close_engine(struct engine *engine)
+{
+	struct turns *turns = turns_of(engine);
+
+	pinning_stop(&turns->pinning);
+	munmap(turns->shared, sizeof *turns->shared);
+	free(turns);
+}
+
+static const struct engine_ops turns_ops = {
+	.close = close_engine,
+	.add_process = add_process,
+	.add_output_pipe = add_output_pipe,
+	.set_helper = set_helper,
+	.forget_node = forget_node,
+	.signal = send_signal,
+	.signal_all = signal_all,
+	.pause = pause_process,
+	.wake_node = wake_node,
+	.wake_client = wake_client,
+	.now_ns = now_ns,
+	.set_time = set_time,
+	.next_timeout_ns = next_timeout_ns,
+	.fire_timeout = run_one_turn,
+	.pace = pace,
+	.describe_blocked = describe_blocked,
+	.run_until_idle = run_until_idle,
+};
+
+/* Creates the empty file that stands in for a device, and notes its inode. */
+static bool create_power_file(struct shared *shared, const char *name, uint64_t *inode)
+{
+	char path[PATH_MAX];
+	struct stat info;
+
+	snprintf(path, sizeof path, "%s/%s", nodes_run_directory(), name);
+	if (!write_new_file(path, "", 0, 0600) || stat(path, &info) != 0)
+		return false;
+	shared->power_files.device = info.st_dev;
+	*inode = info.st_ino;
+	return true;
+}
+
+struct engine *turns_open(const struct engine_plan *plan)
+{
+	struct shared *shared = engine_map_file(SHARED_PAGE, sizeof *shared, 0666);
+	struct turns *turns;
+	struct timespec now;
+
+	if (!shared || !engine_write_file(SHARED_LIBRARY, turns_library, turns_library_end, 0755) ||
+	    !engine_write_file(SHARED_STATIC_LOADER, turns_static_loader, turns_static_loader_end, 0755) ||
+	    !create_power_file(shared, SHARED_WATCHDOG, &shared->power_files.watchdog) ||
+	    !create_power_file(shared, SHARED_SYSRQ, &shared->power_files.sysrq))
+		return NULL;
+	clock_gettime(CLOCK_REALTIME, &now);
+	shared->real_start_ns = (uint64_t)(now.tv_sec - 1) * SECOND_NS; /* file timestamps use a coarse clock */
+	shared->seed = plan->seed;
+	shared->is_unisolated = *nodes_socket_prefix() != '\0';
+	shared->next_ns = SHARED_NEVER;
+	shared->uses_seccomp = interception == INTERCEPT_SECCOMP;
+	snprintf(shared->prefix, sizeof shared->prefix, "%s", nodes_socket_prefix());
+	turns = allocate(1, sizeof *turns);
+	turns->engine = (struct engine){.ops = &turns_ops, .power = &shared->power, .intercepts_calls = true};
+	turns->plan = *plan;
+	turns->shared = shared;
+	turns->paced_real_ns = engine_real_ns();
+	pinning_start(&turns->pinning, &shared->cpu);
+	return &turns->engine;
 }

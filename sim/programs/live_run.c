@@ -16,85 +16,87 @@
 #include "sim/base/ensure.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"
-#include "sim/machine/turns.h"
 
 #define POLL_MS 50
-/* After an interrupt, the time that the process with the programs has to answer, and to copy the nodes' files. */
-#define ANSWER_MS 3000
-#define KEEP_MS 20000
+/* After an interrupt, how long the child may take to respond, and to copy the nodes' files. */
+#define INTERRUPT_TIMEOUT_MS 3000
+#define KEEP_TIMEOUT_MS 20000
 
-enum live_said { SAID_READY, SAID_WHY_NOT, SAID_NO_NODES, SAID_INPUT, SAID_UNKEPT, SAID_END };
-
-struct letter { /* from the process with the programs; size bytes follow */
-	uint64_t question, time_ns, size;
-	uint32_t said; /* enum live_said */
-	uint32_t kind, node, program, connection, service, number;
-	uint32_t begun; /* steps of the scenario by then */
+enum live_message_type {
+	LIVE_READY,
+	LIVE_START_FAILED,
+	LIVE_NAMESPACES_DENIED,
+	LIVE_INPUT,
+	LIVE_KEEP_FAILED,
+	LIVE_END
 };
 
-/* ---- the process with the programs ---- */
+struct live_message { /* from the child to the parent; followed by incoming.size bytes of data */
+	enum live_message_type type;
+	uint32_t steps_begun;
+	uint64_t query;
+	struct incoming incoming; /* for other types than LIVE_INPUT, only the size of a text */
+};
 
-struct host {
-	struct backend *ground;
-	uint32_t begun;
-	bool is_prompt; /* the run follows in real time, too */
+/* ---- the child, which runs the programs ---- */
+
+struct live_child {
+	struct backend *backend;
+	uint32_t steps_begun;
+	bool is_unbuffered; /* so that the parent follows in real time */
 	FILE *to;
 };
 
-static void say_letter(FILE *to, struct letter letter, const void *data, bool is_prompt)
+static void write_message(FILE *to, const struct live_message *message, bool flush)
 {
-	fwrite(&letter, sizeof letter, 1, to);
-	fwrite(data, 1, letter.size, to);
-	if (is_prompt)
+	fwrite(message, sizeof *message, 1, to);
+	if (message->incoming.size)
+		fwrite(message->incoming.data, 1, message->incoming.size, to);
+	if (flush)
 		fflush(to);
 	if (ferror(to))
-		_exit(0); /* nobody listens any more */
+		_exit(0); /* the parent is gone */
 }
 
-static bool next_letter(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
+static void write_status(FILE *to, enum live_message_type type, const char *text)
 {
-	struct host *host = ctx;
+	write_message(to, &(struct live_message){.type = type, .incoming = {.data = text, .size = strlen(text)}},
+		      true);
+}
 
-	if (!backend_next(host->ground, question, until_ns, incoming))
+static bool next_input(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *incoming)
+{
+	struct live_child *child = ctx;
+
+	if (!backend_next(child->backend, until_ns, incoming))
 		return false;
-	say_letter(host->to,
-		   (struct letter){.question = question,
-				   .time_ns = incoming->time_ns,
-				   .size = incoming->size,
-				   .said = SAID_INPUT,
-				   .kind = incoming->kind,
-				   .node = incoming->node,
-				   .program = incoming->program,
-				   .connection = incoming->connection,
-				   .service = incoming->service,
-				   .number = incoming->number,
-				   .begun = host->begun},
-		   incoming->data, host->is_prompt || incoming->kind == IN_LOST);
+	write_message(child->to, &(struct live_message){LIVE_INPUT, child->steps_begun, query, *incoming},
+		      child->is_unbuffered || incoming->kind == IN_LOST);
 	return true;
 }
 
-static void put_outgoing(void *ctx, const struct outgoing *outgoing)
+static void send_output(void *ctx, const struct outgoing *outgoing)
 {
-	const struct host *host = ctx;
+	const struct live_child *child = ctx;
 
-	backend_send(host->ground, outgoing);
+	backend_send(child->backend, outgoing);
 }
 
 static void count_steps(void *ctx, const struct world_view *view, const struct observation *observation)
 {
-	struct host *host = ctx;
+	struct live_child *child = ctx;
 
 	(void)view;
-	host->begun += observation->kind == OBSERVE_STEP_BEGIN;
+	child->steps_begun += observation->kind == OBSERVE_STEP_BEGIN;
 }
 
 static void interrupt_programs(int number)
 {
 	if (number == SIGTERM)
-		turns_interrupt();
+		engine_interrupt();
 }
 
-/* The terminal signals the whole process group; only the parent decides what becomes of the run. */
+/* The terminal signals the whole process group, but only the parent decides to interrupt the run, with SIGTERM. */
 static void catch_interrupts(void)
 {
 	static const int numbers[] = {SIGTERM, SIGINT, SIGHUP};
@@ -103,20 +105,18 @@ static void catch_interrupts(void)
 
 	for (size_t i = 0; i < sizeof numbers / sizeof *numbers; i++)
 		sigaction(numbers[i], &action, NULL);
-	sigemptyset(&none); /* a thread of many runs takes no signals */
+	sigemptyset(&none); /* the worker thread that forked blocks all signals */
 	sigprocmask(SIG_SETMASK, &none, NULL);
 }
 
-/* Up to the last /; "." without one. */
-static char *folder_of(const char *path)
+static char *directory_of(const char *path)
 {
 	const char *slash = strrchr(path, '/');
 
-	return slash ? strndup(path, (size_t)(slash - path) + (slash == path)) : strdup(".");
+	return slash ? strndup(path, (size_t)(slash - path) + (slash == path)) : text_copy(".");
 }
 
-/* Where what the nodes of this run wrote is kept. */
-static char *kept_folder(const struct scenario *scenario, const struct live_keep *keep)
+static char *keep_directory_of(const struct scenario *scenario, const struct live_keep *keep)
 {
 	char *name, *path;
 
@@ -125,147 +125,143 @@ static char *kept_folder(const struct scenario *scenario, const struct live_keep
 	name = live_run_name(scenario);
 	if (asprintf(&path, "%s/%s", keep->directory, name) < 0)
 		memory_out();
-	(void)mkdir(path, 0755); /* who opens it tells */
+	(void)mkdir(path, 0755); /* a failure is reported when the directory is opened */
 	free(name);
 	return path;
 }
 
-static _Noreturn void play_live(const struct scenario *scenario, const struct run_options *options,
-				const char *no_nodes, FILE *to)
+static _Noreturn void run_child(const struct scenario *scenario, const struct run_options *options,
+				const char *namespace_error, FILE *to)
 {
 	const struct live_settings *settings = options->program_settings;
-	struct backend_plan ground = {
+	struct backend_plan backend_plan = {
 		.time = live_time_mode(scenario, settings),
 		.speed = settings->speed,
 		.seed = options->has_seed ? options->seed : scenario->seed,
-		.directory = folder_of(scenario->path),
-		.namespace_error = no_nodes,
+		.directory = directory_of(scenario->path),
+		.namespace_error = namespace_error,
 		.programs_allowed = settings->programs_allowed,
 		.foreground_program = settings->foreground_program,
-		.keep_directory = settings->keep ? kept_folder(scenario, settings->keep) : NULL,
+		.keep_directory = settings->keep ? keep_directory_of(scenario, settings->keep) : NULL,
 	};
-	struct host host = {.is_prompt = ground.time != TIME_MODE_STILL, .to = to};
-	struct choice_marks turn_marks;
-	struct observer observers[2] = {{.ctx = &host, .observe = count_steps}};
+	struct live_child child = {.is_unbuffered = backend_plan.time != TIME_MODE_STILL, .to = to};
+	struct choice_marks backend_marks;
+	struct observer observers[2] = {{.ctx = &child, .observe = count_steps}};
 	struct choice_marks marks;
 	struct stage_plan plan = {
 		.scenario = scenario,
 		.choice = run_choice(scenario, options, &marks),
-		.seed = ground.seed,
-		.outside = {.ctx = &host, .next = next_letter, .send = put_outgoing},
+		.seed = backend_plan.seed,
+		.outside = {.ctx = &child, .next = next_input, .send = send_output},
 		.observers = observers,
 		.observer_count = 2,
 	};
 	struct stage stage = {0};
 	char why[1024] = "";
 
-	ground.choice = run_choice(scenario, options, &turn_marks);
-	host.ground = backend_open(scenario, &ground, why, sizeof why);
-	if (!host.ground) {
-		say_letter(to,
-			   (struct letter){.said = nodes_setup_was_denied() ? SAID_NO_NODES : SAID_WHY_NOT,
-					   .size = strlen(why)},
-			   why, true);
+	backend_plan.choice = run_choice(scenario, options, &backend_marks);
+	backend_marks.is_for_programs = true;
+	child.backend = backend_open(scenario, &backend_plan, why, sizeof why);
+	if (!child.backend) {
+		write_status(to, nodes_setup_was_denied() ? LIVE_NAMESPACES_DENIED : LIVE_START_FAILED, why);
 		_exit(0);
 	}
-	if (backend_warning(host.ground))
-		(void)snprintf(why, sizeof why, "%s", backend_warning(host.ground));
-	say_letter(to, (struct letter){.said = SAID_READY, .size = strlen(why)}, why, true);
-	observers[1] = backend_observer(host.ground);
+	write_status(to, LIVE_READY, backend_warning(child.backend) ? backend_warning(child.backend) : "");
+	observers[1] = backend_observer(child.backend);
 	stage_open(&stage, &plan);
 	stage_run(&stage);
-	if (ground.keep_directory && !backend_keep_files(host.ground, why, sizeof why))
-		say_letter(to, (struct letter){.said = SAID_UNKEPT, .size = strlen(why)}, why, true);
-	say_letter(to, (struct letter){.said = SAID_END, .question = world_events(stage.world)}, "", true);
-	backend_close(host.ground);
+	if (backend_plan.keep_directory && !backend_keep_files(child.backend, why, sizeof why))
+		write_status(to, LIVE_KEEP_FAILED, why);
+	write_status(to, LIVE_END, "");
+	backend_close(child.backend);
 	_exit(0);
 }
 
-/* ---- the run ---- */
+/* ---- the parent, which checks the run ---- */
 
 struct live {
 	struct inputs *inputs;
 	FILE *from;
-	int pipe;      /* that `from` reads */
-	pid_t process; /* 0: it has been waited for */
+	int pipe;        /* the descriptor behind `from` */
+	pid_t child_pid; /* 0: reaped */
 	const atomic_int *stop;
-	bool is_interrupted; /* the process has been asked to end */
-	int patience_ms;     /* that is left since then */
+	bool is_interrupted; /* the child has been sent SIGTERM */
+	int timeout_ms;      /* what is left of its time to respond */
 	bool ended;
-	bool has_no_nodes; /* another process may do without */
+	bool namespaces_denied; /* a second child can try without them */
 	struct live_keep *keep;
 };
 
-/* As read(2); after an interrupt, a process that does not answer in time counts as ended. */
+/* Like read(2). After an interrupt, a child that does not respond in time counts as end of file. */
 static ssize_t read_pipe(void *ctx, char *buffer, size_t size)
 {
 	struct live *live = ctx;
 	struct pollfd input = {.fd = live->pipe, .events = POLLIN};
 
 	for (;;) {
-		if (live->stop && atomic_load(live->stop) && !live->is_interrupted && live->process) {
+		if (live->stop && atomic_load(live->stop) && !live->is_interrupted && live->child_pid) {
 			live->is_interrupted = true;
-			kill(live->process, SIGTERM);
+			kill(live->child_pid, SIGTERM);
 		}
 		if (poll(&input, 1, live->stop ? POLL_MS : -1) > 0)
 			return read(live->pipe, buffer, size);
-		if (live->is_interrupted && (live->patience_ms -= POLL_MS) <= 0)
+		if (live->is_interrupted && (live->timeout_ms -= POLL_MS) <= 0)
 			return 0;
 	}
 }
 
-/* Its status, as of waitpid(). */
-static int reap_process(struct live *live)
+/* Returns its wait status. */
+static int kill_child(struct live *live)
 {
 	int status = 0;
 
-	if (!live->process)
+	if (!live->child_pid)
 		return 0;
-	kill(live->process, SIGKILL);
-	while (waitpid(live->process, &status, 0) < 0 && errno == EINTR)
+	kill(live->child_pid, SIGKILL);
+	while (waitpid(live->child_pid, &status, 0) < 0 && errno == EINTR)
 		;
-	live->process = 0;
+	live->child_pid = 0;
 	return status;
 }
 
-/* Of a process that ended without a word. An internal error, which it has printed, ends this one too. */
-static void describe_loss(struct live *live, char *why, size_t why_size)
+/* For a child that exited without a message. If it has reported an internal error, the parent exits with it. */
+static void describe_child_exit(struct live *live, char *why, size_t why_size)
 {
-	const int status = reap_process(live);
+	const int status = kill_child(live);
 
 	if (WIFEXITED(status) && WEXITSTATUS(status) == EXIT_INTERNAL)
 		exit(EXIT_INTERNAL);
 	if (WIFSIGNALED(status))
-		snprintf(why, why_size, "the process that ran the programs has ended unexpectedly, by signal %d",
+		snprintf(why, why_size, "the process that ran the programs exited unexpectedly, by signal %d",
 			 WTERMSIG(status));
 	else
-		snprintf(why, why_size, "the process that ran the programs has ended unexpectedly%s",
+		snprintf(why, why_size, "the process that ran the programs exited unexpectedly%s",
 			 WEXITSTATUS(status) ? ", for lack of memory or file descriptors" : "");
 }
 
-static bool read_letter(struct live *live, struct letter *letter, char **data)
+static bool read_message(struct live *live, struct live_message *message, char **data)
 {
 	*data = NULL;
-	if (fread(letter, sizeof *letter, 1, live->from) != 1)
+	if (fread(message, sizeof *message, 1, live->from) != 1)
 		return false;
-	if (!letter->size)
+	if (!message->incoming.size)
 		return true;
-	*data = allocate(letter->size + 1, 1);
-	return fread(*data, letter->size, 1, live->from) == 1;
+	*data = allocate(message->incoming.size + 1, 1);
+	return fread(*data, message->incoming.size, 1, live->from) == 1;
 }
 
-static void take_unkept(struct live *live, const char *why)
+static void note_keep_failure(struct live *live, const char *why)
 {
 	if (!atomic_exchange(&live->keep->has_failed, true))
 		snprintf(live->keep->why, sizeof live->keep->why, "%s", why);
 }
 
-static void take_loss(struct live *live, uint64_t question, uint64_t now_ns)
+static void add_child_exit(struct live *live, uint64_t query, uint64_t now_ns)
 {
 	char why[256];
 
-	describe_loss(live, why, sizeof why);
-	inputs_add(live->inputs, question,
+	describe_child_exit(live, why, sizeof why);
+	inputs_add(live->inputs, query,
 		   live->inputs->count ? live->inputs->entries[live->inputs->count - 1].steps_begun : 0,
 		   &(struct incoming){.time_ns = now_ns,
 				      .kind = IN_LOST,
@@ -274,50 +270,42 @@ static void take_loss(struct live *live, uint64_t question, uint64_t now_ns)
 				      .size = strlen(why)});
 }
 
-/* The run knows all that it needs to; what the nodes wrote is copied meanwhile. */
-static void wait_for_kept(struct live *live)
+/* The run is over, but the child may still be copying the nodes' files. */
+static void wait_for_kept_files(struct live *live)
 {
-	struct letter letter;
+	struct live_message message;
 	char *data;
 
-	live->patience_ms = KEEP_MS;
-	while (!live->ended && read_letter(live, &letter, &data)) {
-		if (letter.said == SAID_UNKEPT)
-			take_unkept(live, data);
-		live->ended = letter.said == SAID_END;
+	live->timeout_ms = KEEP_TIMEOUT_MS;
+	while (!live->ended && read_message(live, &message, &data)) {
+		if (message.type == LIVE_KEEP_FAILED)
+			note_keep_failure(live, data);
+		live->ended = message.type == LIVE_END;
 		free(data);
 	}
 	if (!live->ended)
-		take_unkept(live, "the process that ran the programs ended before it had copied their files");
+		note_keep_failure(live, "the process that ran the programs exited before it had copied their files");
 }
 
-static void read_more(struct live *live, uint64_t question, uint64_t now_ns)
+static void receive_message(struct live *live, uint64_t query, uint64_t now_ns)
 {
-	struct letter letter;
+	struct live_message message;
 	char *data;
 
-	if (!read_letter(live, &letter, &data)) {
-		take_loss(live, question, now_ns);
-	} else if (letter.said == SAID_END) {
+	if (!read_message(live, &message, &data)) {
+		add_child_exit(live, query, now_ns);
+	} else if (message.type == LIVE_END) {
 		live->ended = true;
-	} else if (letter.said == SAID_UNKEPT) {
-		take_unkept(live, data);
+	} else if (message.type == LIVE_KEEP_FAILED) {
+		note_keep_failure(live, data);
 	} else {
-		inputs_add(live->inputs, letter.question, letter.begun,
-			   &(struct incoming){.time_ns = letter.time_ns,
-					      .kind = (enum incoming_kind)letter.kind,
-					      .node = letter.node,
-					      .program = letter.program,
-					      .connection = letter.connection,
-					      .service = (enum corosync_service)letter.service,
-					      .number = letter.number,
-					      .data = data,
-					      .size = letter.size});
+		message.incoming.data = data;
+		inputs_add(live->inputs, message.query, message.steps_begun, &message.incoming);
 	}
 	free(data);
 }
 
-static bool replay_next(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
+static bool replay_next(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *incoming)
 {
 	struct live *live = ctx;
 	const struct inputs *inputs = live->inputs;
@@ -325,27 +313,27 @@ static bool replay_next(void *ctx, uint64_t question, uint64_t until_ns, struct 
 	uint64_t now_ns = inputs->count ? inputs->entries[inputs->count - 1].incoming.time_ns : 0;
 
 	(void)until_ns;
-	while (!live->ended && live->process &&
-	       (!inputs->count || inputs->entries[inputs->count - 1].query < question))
-		read_more(live, question, now_ns);
-	found = inputs_find(inputs, question);
+	while (!live->ended && live->child_pid &&
+	       (!inputs->count || inputs->entries[inputs->count - 1].query < query))
+		receive_message(live, query, now_ns);
+	found = inputs_find(inputs, query);
 	if (found)
 		*incoming = *found;
 	return found != NULL;
 }
 
-static bool begin_live(struct live *live, char *why, size_t why_size)
+static bool wait_until_ready(struct live *live, char *why, size_t why_size)
 {
-	struct letter letter = {0};
+	struct live_message message = {0};
 	char *data = NULL;
-	bool ready = read_letter(live, &letter, &data) && letter.said == SAID_READY;
+	bool ready = read_message(live, &message, &data) && message.type == LIVE_READY;
 
-	live->has_no_nodes = letter.said == SAID_NO_NODES;
+	live->namespaces_denied = message.type == LIVE_NAMESPACES_DENIED;
 	live->ended = !ready;
 	if (data || ready)
 		(void)snprintf(why, why_size, "%s", data ? data : "");
 	else
-		describe_loss(live, why, why_size);
+		describe_child_exit(live, why, why_size);
 	free(data);
 	return ready;
 }
@@ -355,44 +343,46 @@ static void close_live(void *ctx)
 	struct live *live = ctx;
 
 	if (live->keep)
-		wait_for_kept(live);
+		wait_for_kept_files(live);
 	fclose(live->from);
 	close(live->pipe);
-	(void)reap_process(live);
+	(void)kill_child(live);
 	free(live);
 }
 
-/* NULL: why; `no_nodes` is for the next process that tries, as for struct backend_plan. */
-static struct live *start_live(const struct scenario *scenario, const struct run_options *options,
-			       struct inputs *inputs, char **no_nodes, char *why, size_t why_size)
+/*
+ * NULL: `why` has the error. If namespaces were denied, it is also stored in *namespace_error for a second attempt.
+ */
+static struct live *start_child(const struct scenario *scenario, const struct run_options *options,
+				struct inputs *inputs, char **namespace_error, char *why, size_t why_size)
 {
 	struct live *live = allocate(1, sizeof *live);
 	pid_t parent = getpid();
 	int ends[2];
 
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
-	live->process = fork();
-	ALWAYS_GETS(live->process >= 0);
-	if (live->process == 0) {
+	live->child_pid = fork();
+	ALWAYS_GETS(live->child_pid >= 0);
+	if (live->child_pid == 0) {
 		catch_interrupts();
 		close(ends[0]);
 		prctl(PR_SET_PDEATHSIG, SIGKILL);
 		if (getppid() != parent)
 			_exit(0);
-		play_live(scenario, options, *no_nodes, fdopen(ends[1], "w"));
+		run_child(scenario, options, *namespace_error, fdopen(ends[1], "w"));
 	}
 	close(ends[1]);
 	live->pipe = ends[0];
 	live->stop = options->stop;
-	live->patience_ms = ANSWER_MS;
+	live->timeout_ms = INTERRUPT_TIMEOUT_MS;
 	live->from = fopencookie(live, "r", (cookie_io_functions_t){.read = read_pipe});
 	ALWAYS_GETS(live->from != NULL);
 	live->inputs = inputs;
 	live->keep = ((const struct live_settings *)options->program_settings)->keep;
-	if (begin_live(live, why, why_size))
+	if (wait_until_ready(live, why, why_size))
 		return live;
-	if (live->has_no_nodes && !*no_nodes)
-		*no_nodes = text_copy(why);
+	if (live->namespaces_denied && !*namespace_error)
+		*namespace_error = text_copy(why);
 	close_live(live);
 	return NULL;
 }
@@ -400,18 +390,18 @@ static struct live *start_live(const struct scenario *scenario, const struct run
 static void *open_live(const struct scenario *scenario, const struct run_options *options, struct inputs *inputs,
 		       struct outside *outside, char *why, size_t why_size)
 {
-	char *no_nodes = NULL;
-	struct live *live = start_live(scenario, options, inputs, &no_nodes, why, why_size);
+	char *namespace_error = NULL;
+	struct live *live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
 
-	if (!live && no_nodes)
-		live = start_live(scenario, options, inputs, &no_nodes, why, why_size);
-	free(no_nodes);
+	if (!live && namespace_error)
+		live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
+	free(namespace_error);
 	if (live)
 		*outside = (struct outside){.ctx = live, .next = replay_next};
 	return live;
 }
 
-static bool repeats(const struct scenario *scenario, const struct run_options *options)
+static bool is_deterministic(const struct scenario *scenario, const struct run_options *options)
 {
 	return live_time_mode(scenario, options->program_settings) == TIME_MODE_STILL;
 }
@@ -428,13 +418,11 @@ char *live_run_name(const struct scenario *scenario)
 	return file;
 }
 
-const struct run_programs live_programs = {.open = open_live, .close = close_live, .repeats = repeats};
+const struct run_programs live_programs = {.open = open_live, .close = close_live, .repeats = is_deterministic};
 
 enum time_mode live_time_mode(const struct scenario *scenario, const struct live_settings *settings)
 {
-	const char *why;
-
 	if (settings->has_time)
 		return settings->time;
-	return scenario->pacemaker && !turns_way(&why) ? TIME_MODE_RUNNING : TIME_MODE_STILL;
+	return scenario->pacemaker && !engine_will_intercept(TIME_MODE_STILL) ? TIME_MODE_RUNNING : TIME_MODE_STILL;
 }

@@ -1,7 +1,7 @@
 /*
- * A run with real programs. A process of its own plays the scenario with them, in a world of its own, and says what
- * they did; the run itself plays from that, with judge and reports. So each run is also the proof that what is
- * recorded of it suffices.
+ * A run with real programs. A child process runs the scenario with the programs, in its own world, and sends their
+ * inputs through a pipe. The parent replays these inputs in a second world, with the checker and the reports. So
+ * every run also shows that its recording is sufficient.
  */
 #ifndef SIM_PROGRAMS_LIVE_RUN_H
 #define SIM_PROGRAMS_LIVE_RUN_H
@@ -9,29 +9,29 @@
 #include "sim/programs/backend.h"
 #include "sim/stage/run.h"
 
-struct live_keep { /* what nodes wrote; filled by the runs */
+struct live_keep { /* --keep; shared by all runs, which record the first failure here */
 	const char *directory;
-	bool has_run_directories; /* there are several: each has a folder in it */
+	bool has_run_directories; /* there are several runs, and each gets a subdirectory */
 	_Atomic bool has_failed;
 	char why[512];
 };
 
 struct live_settings {
-	bool has_time; /* false: still */
+	bool has_time; /* false: the default of live_time_mode() */
 	enum time_mode time;
 	uint32_t speed;
-	bool programs_allowed;       /* by the user: they may write to the user's directories */
-	uint32_t foreground_program; /* the program that has votesim's own input and output; BACKEND_NO_PROGRAM */
-	struct live_keep *keep;      /* NULL: nothing is kept */
+	bool programs_allowed;       /* --programs was given, so programs may write to the user's directories */
+	uint32_t foreground_program; /* inherits votesim's stdio; or BACKEND_NO_PROGRAM */
+	struct live_keep *keep;      /* NULL: no --keep */
 };
 
-/* Their settings: a struct live_settings. */
+/* run_options.program_settings must point to a struct live_settings. */
 extern const struct run_programs live_programs;
 
-/* "name [variant]", as the name of a folder; to be freed. */
+/* "name [variant]", made safe as a directory name. The caller frees it. */
 char *live_run_name(const struct scenario *scenario);
 
-/* What a scenario's programs go by when nothing else is asked for. */
+/* The mode that was asked for. The default is still time, or running time for Pacemaker on the preload engine. */
 enum time_mode live_time_mode(const struct scenario *scenario, const struct live_settings *settings);
 
 #endif

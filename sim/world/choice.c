@@ -67,16 +67,11 @@ struct choice choice_at_rates(const struct choice_rates *rates)
 	return (struct choice){(void *)(uintptr_t)rates, choose_at_rates};
 }
 
-/* How many questions of a kind were asked is kept in its stream, which is not drawn from. */
-static uint32_t choose_from_marks(void *ctx, uint64_t *streams, uint32_t n, enum choice_kind what)
+static inline const struct choice_made *find_mark(const struct choice_marks *marks, enum choice_kind what,
+						  uint64_t number)
 {
-	const struct choice_marks *marks = ctx;
-	uint64_t number = streams[what] - rng_choices(marks->seed, what);
-	uint32_t low = 0, high = marks->count, picked;
+	uint32_t low = 0, high = marks->count;
 
-	if (what == CHOOSE_JITTER || what == CHOOSE_LOSS)
-		return choose_plain(NULL, streams, n, what);
-	streams[what]++;
 	while (low < high) {
 		uint32_t middle = low + (high - low) / 2;
 		const struct choice_made *made = &marks->marks[middle];
@@ -87,9 +82,35 @@ static uint32_t choose_from_marks(void *ctx, uint64_t *streams, uint32_t n, enum
 			high = middle;
 	}
 	if (low == marks->count || marks->marks[low].kind != (uint32_t)what || marks->marks[low].number != number)
-		picked = marks->others[what];
-	else
-		picked = marks->marks[low].picked;
+		return NULL;
+	return &marks->marks[low];
+}
+
+/* The value is drawn even if a mark replaces it, so that the other packets keep theirs. */
+static uint32_t choose_for_packet(struct choice_marks *marks, uint64_t *streams, uint32_t n, enum choice_kind what)
+{
+	uint32_t drawn = choose_plain(NULL, streams, n, what);
+	const struct choice_made *mark;
+
+	if (!marks->is_for_programs)
+		return drawn;
+	mark = find_mark(marks, what, what == CHOOSE_JITTER ? marks->jitter_count++ : marks->loss_count++);
+	if (!mark)
+		mark = find_mark(marks, what, CHOICE_ALL);
+	return !mark ? drawn : mark->picked < n ? mark->picked : n - 1;
+}
+
+/* How many questions of a kind were asked is kept in its stream, which is not drawn from. */
+static uint32_t choose_from_marks(void *ctx, uint64_t *streams, uint32_t n, enum choice_kind what)
+{
+	struct choice_marks *marks = ctx;
+	const struct choice_made *mark;
+	uint32_t picked;
+
+	if (what == CHOOSE_JITTER || what == CHOOSE_LOSS)
+		return choose_for_packet(marks, streams, n, what);
+	mark = find_mark(marks, what, streams[what]++ - rng_choices(marks->seed, what));
+	picked = mark ? mark->picked : marks->others[what];
 	return picked < n ? picked : n - 1;
 }
 

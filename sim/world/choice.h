@@ -46,6 +46,9 @@ struct choice_marks {
 	uint32_t count;
 	const struct choice_made *marks;    /* by kind, then number */
 	uint32_t others[CHOOSE_KIND_COUNT]; /* what those fall to that are not named; set by choice_from_marks() */
+	/* Set for the network of real programs. Then marks also replace drawn values of jitter and loss. */
+	bool is_for_programs;
+	uint32_t jitter_count, loss_count;
 };
 struct choice choice_from_marks(struct choice_marks *marks);
 

@@ -1,0 +1,324 @@
+/* Connects the backend to the simulated corosync, the real corosync and Pacemaker: one struct layer_ops for each. */
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/machine/node/proc_files.h"
+#include "sim/machine/turns.h"
+#include "sim/programs/backend_private.h"
+#include "sim/programs/corosync/daemons.h"
+#include "sim/programs/corosync/ipc.h"
+#include "sim/programs/pacemaker/pacemaker.h"
+
+static bool runs_programs(const struct backend *backend, uint32_t node)
+{
+	for (uint32_t i = 0; i < backend->scenario->program_count; i++)
+		if (backend->programs[i].node == node)
+			return true;
+	return backend->scenario->pacemaker != NULL;
+}
+
+static bool require_isolation(const char *who, char *why, size_t why_size)
+{
+	if (nodes_isolation_warning())
+		snprintf(why, why_size, "%s requires isolated nodes: %s", who, nodes_isolation_warning());
+	return !nodes_isolation_warning();
+}
+
+/* ---- the simulated corosync: it runs in the world, and only its IPC sockets are on the nodes ---- */
+
+struct queued_output {
+	struct queued_output *next;
+	struct outgoing outgoing;
+	char data[];
+};
+
+/* Without libqb, programs still run, but cannot reach corosync. */
+static bool open_simulated(struct backend *backend, char *why, size_t why_size)
+{
+	(void)why, (void)why_size;
+	backend->ipc = ipc_create(backend->ipc_error, sizeof backend->ipc_error);
+	return true;
+}
+
+static void close_simulated(struct backend *backend)
+{
+	ipc_destroy(backend->ipc);
+	for (struct queued_output *output; (output = backend->outputs); free(output))
+		backend->outputs = output->next;
+}
+
+static void simulated_node_event(struct backend *backend, enum node_news event, uint32_t node)
+{
+	const struct machine *machine = &backend->machines[node];
+	char why[BACKEND_ERROR_SIZE] = "", prefix[64];
+
+	if (event == NODE_LOSES_POWER)
+		backend_lose_power(backend, node);
+	if (event != NODE_BOOTS || !runs_programs(backend, node) || !backend_boot(backend, node))
+		return;
+	if (!backend->ipc || node >= backend->cluster->node_count)
+		return;
+	machine_network_enter(machine);
+	if (!ipc_open(backend->ipc, node, machine_socket_prefix(machine, prefix, sizeof prefix), why, sizeof why))
+		backend_fail(backend, LOST_ERROR, why);
+	machine_network_leave();
+}
+
+static void disconnect_simulated(struct backend *backend, uint32_t node)
+{
+	if (backend->ipc && runs_programs(backend, node))
+		ipc_close(backend->ipc, node);
+}
+
+static bool queue_output(struct backend *backend, const struct outgoing *outgoing)
+{
+	enum outgoing_kind kind = outgoing->kind;
+	struct queued_output *output, **end = &backend->outputs;
+
+	if (!backend->ipc || (kind != OUT_ACCEPT && kind != OUT_REPLY && kind != OUT_EVENT && kind != OUT_HOLD))
+		return false;
+	output = allocate(1, sizeof *output + outgoing->size);
+	output->outgoing = *outgoing;
+	if (outgoing->size)
+		memcpy(output->data, outgoing->data, outgoing->size);
+	output->outgoing.data = output->data;
+	while (*end)
+		end = &(*end)->next;
+	*end = output;
+	return true;
+}
+
+/* Delivers the outputs for one node: the same node as last time if it has any, otherwise the one with the oldest. */
+static bool deliver_to_one_node(struct backend *backend)
+{
+	struct queued_output *output = backend->outputs;
+	uint32_t node;
+
+	if (!output)
+		return false;
+	while (output && output->outgoing.node != backend->output_node)
+		output = output->next;
+	node = backend->output_node = (output ? output : backend->outputs)->outgoing.node;
+	proc_set_time(engine_now_ns(backend->engine));
+	for (struct queued_output **link = &backend->outputs; (output = *link);) {
+		if (output->outgoing.node != node) {
+			link = &output->next;
+			continue;
+		}
+		*link = output->next;
+		backend->engine->ops->wake_client(backend->engine, node,
+						  ipc_client_pid(backend->ipc, &output->outgoing));
+		ipc_send(backend->ipc, &output->outgoing);
+		free(output);
+	}
+	return true;
+}
+
+static bool collect_simulated(struct backend *backend, bool has_activity)
+{
+	struct incoming incoming;
+	bool found = false;
+
+	(void)has_activity;
+	for (; backend->ipc && ipc_next(backend->ipc, &incoming); found = true)
+		backend_emit(backend, &incoming);
+	return found;
+}
+
+const struct layer_ops simulated_corosync_layer = {
+	.open = open_simulated,
+	.close = close_simulated,
+	.node_event = simulated_node_event,
+	.disconnect = disconnect_simulated,
+	.send = queue_output,
+	.deliver = deliver_to_one_node,
+	.collect = collect_simulated,
+};
+
+/* ---- the real corosync (--real) ---- */
+
+/*
+ * The most packets per second that a healthy daemon sends. In a busy ring it sends one per token rotation, which takes
+ * one hop per node. While forming a ring each node sends to every other: at most 300 in scenarios with up to six nodes.
+ */
+static uint32_t storm_limit(const struct scenario *scenario)
+{
+	uint64_t hop_ns = scenario->network.latency_ns > 50000 ? scenario->network.latency_ns : 50000;
+	uint32_t nodes = scenario->node_count;
+
+	return (uint32_t)(1000000000ull / (hop_ns * (nodes > 2 ? nodes : 2))) + 50 * nodes * nodes + 1000;
+}
+
+static void report_storm(void *ctx, uint32_t node, uint32_t packets)
+{
+	struct backend *backend = ctx;
+
+	daemons_report_storm(backend->daemons, node, packets, storm_limit(backend->scenario));
+}
+
+static void kill_daemon(void *ctx, uint32_t node)
+{
+	struct backend *backend = ctx;
+
+	daemons_kill(backend->daemons, node);
+	backend->must_collect = true;
+}
+
+static bool open_real(struct backend *backend, char *why, size_t why_size)
+{
+	if (!require_isolation("the real corosync", why, why_size))
+		return false;
+	if (!backend->engine->intercepts_calls) {
+		snprintf(why, why_size, "the real corosync requires system call interception: %s",
+			 turns_unavailable() ? turns_unavailable()
+					     : "use --time still or --speed instead of --time running");
+		return false;
+	}
+	network_watch_daemons(backend->network,
+			      &(struct daemon_watch){.kill = kill_daemon,
+						     .report_storm = report_storm,
+						     .storm_limit = storm_limit(backend->scenario)});
+	backend->daemons = daemons_open(&(struct daemons_plan){.scenario = backend->cluster,
+							       .machines = backend->machines,
+							       .engine = backend->engine,
+							       .directory = backend->plan.directory,
+							       .on_input = backend_emit,
+							       .ctx = backend},
+					why, why_size);
+	return backend->daemons != NULL;
+}
+
+static void close_real(struct backend *backend)
+{
+	daemons_close(backend->daemons);
+}
+
+/* If only the daemon and its clients run on a node, daemons.c kills them itself, and the machine stays booted. */
+static void real_node_event(struct backend *backend, enum node_news event, uint32_t node)
+{
+	if (event == NODE_BOOTS) {
+		backend_boot(backend, node);
+		network_kill_after(backend->network, node, 0);
+	}
+	if (node < backend->cluster->node_count)
+		daemons_node_event(backend->daemons, event, node);
+	if (event == NODE_LOSES_POWER && (runs_programs(backend, node) || scenario_is_served(backend->scenario)))
+		backend_lose_power(backend, node);
+}
+
+static void real_node_killed(struct backend *backend, uint32_t node)
+{
+	daemons_power_off(backend->daemons, node);
+}
+
+static void real_step_begins(struct backend *backend, const struct step *step)
+{
+	daemons_step_begins(backend->daemons, step);
+	for (uint32_t i = 0; i < backend->cluster->node_count; i++)
+		daemons_report_sent(backend->daemons, i, step, network_pop_sent(backend->network, i));
+	for (uint32_t i = 0; i < step->nodes.count && step->packet; i++)
+		network_kill_after(backend->network, step->nodes.index[i], step->packet);
+}
+
+static bool send_to_real(struct backend *backend, const struct outgoing *outgoing)
+{
+	if (outgoing->kind != OUT_COMMAND)
+		return false;
+	if (backend_boot(backend, outgoing->node)) /* a client may start before its daemon */
+		daemons_send(backend->daemons, outgoing);
+	return true;
+}
+
+static bool collect_real(struct backend *backend, bool has_activity)
+{
+	return has_activity && daemons_collect(backend->daemons);
+}
+
+const struct layer_ops real_corosync_layer = {
+	.has_processes = true,
+	.open = open_real,
+	.close = close_real,
+	.node_event = real_node_event,
+	.node_killed = real_node_killed,
+	.step_begins = real_step_begins,
+	.send = send_to_real,
+	.collect = collect_real,
+};
+
+/* ---- Pacemaker ---- */
+
+static bool open_pacemaker(struct backend *backend, char *why, size_t why_size)
+{
+	if (!require_isolation("Pacemaker", why, why_size))
+		return false;
+	backend->pacemaker = pacemaker_open(&(struct pacemaker_plan){.scenario = backend->cluster,
+								     .directory = backend->plan.directory,
+								     .no_aslr = backend->plan.time == TIME_MODE_STILL,
+								     .emit = backend_emit,
+								     .ctx = backend},
+					    why, why_size);
+	backend->mount = pacemaker_mount;
+	return backend->pacemaker != NULL;
+}
+
+static void close_pacemaker(struct backend *backend)
+{
+	pacemaker_close(backend->pacemaker);
+}
+
+static void reap_pacemaker(struct backend *backend, uint32_t node)
+{
+	pacemaker_node_killed(backend->pacemaker, node);
+}
+
+static void observe_for_pacemaker(struct backend *backend, const struct world_view *view,
+				  const struct observation *observation)
+{
+	pacemaker_observe(backend->pacemaker, view, observation);
+}
+
+static bool send_to_pacemaker(struct backend *backend, const struct outgoing *outgoing)
+{
+	uint32_t node = outgoing->node;
+	char why[BACKEND_ERROR_SIZE];
+
+	if (outgoing->kind == OUT_START && outgoing->program == BACKEND_NO_PROGRAM) {
+		why[0] = '\0';
+		if (!pacemaker_start(backend->pacemaker, node, &backend->machines[node], why, sizeof why))
+			backend_fail(backend, LOST_ERROR, why);
+		engine_add_process(backend->engine, pacemaker_pid(backend->pacemaker, node));
+		return true;
+	}
+	if (outgoing->kind == OUT_EVENT)
+		pacemaker_wake(backend->pacemaker, node, engine_now_ns(backend->engine));
+	if (outgoing->kind == OUT_STOP)
+		pacemaker_stop(backend->pacemaker, node);
+	return outgoing->kind == OUT_STOP;
+}
+
+static bool collect_pacemaker(struct backend *backend, bool has_activity)
+{
+	if (!pacemaker_collect(backend->pacemaker, has_activity, engine_now_ns(backend->engine)))
+		return false;
+	for (uint32_t i = 0; i < backend->scenario->node_count; i++)
+		engine_wake_node(backend->engine, i); /* stub agents may have got their replies */
+	return true;
+}
+
+static uint64_t next_pacemaker_ns(const struct backend *backend)
+{
+	return pacemaker_deadline_ns(backend->pacemaker);
+}
+
+const struct layer_ops pacemaker_layer = {
+	.has_processes = true,
+	.open = open_pacemaker,
+	.close = close_pacemaker,
+	.node_killed = reap_pacemaker,
+	.observe = observe_for_pacemaker,
+	.send = send_to_pacemaker,
+	.collect = collect_pacemaker,
+	.next_ns = next_pacemaker_ns,
+};

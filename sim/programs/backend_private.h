@@ -1,0 +1,90 @@
+/* Shared by backend.c, backend_time.c and backend_layers.c. */
+#ifndef SIM_PROGRAMS_BACKEND_PRIVATE_H
+#define SIM_PROGRAMS_BACKEND_PRIVATE_H
+
+#include "sim/machine/node_network.h"
+#include "sim/machine/process.h"
+#include "sim/programs/backend.h"
+#include "sim/world/participant.h"
+
+#define BACKEND_ERROR_SIZE 512
+
+/* A layer of the cluster stack that runs on the nodes, below the scenario's programs. All but `open` and `close` may be NULL. */
+struct layer_ops {
+	bool has_processes; /* it starts processes of its own */
+	bool (*open)(struct backend *backend, char *why, size_t why_size);
+	void (*close)(struct backend *backend);
+	/* The corosync layer also decides whether the event boots or powers off the node's machine. */
+	void (*node_event)(struct backend *backend, enum node_news event, uint32_t node);
+	/* All processes on the node have been killed, and must be reaped now. */
+	void (*node_killed)(struct backend *backend, uint32_t node);
+	/* Closes the connections of the node's clients. */
+	void (*disconnect)(struct backend *backend, uint32_t node);
+	void (*step_begins)(struct backend *backend, const struct step *step);
+	void (*observe)(struct backend *backend, const struct world_view *view,
+			const struct observation *observation);
+	/* True: the output was for this layer alone. */
+	bool (*send)(struct backend *backend, const struct outgoing *outgoing);
+	/* Delivers some of what send() has queued. False: the queue is empty. */
+	bool (*deliver)(struct backend *backend);
+	/* Emits the layer's new inputs. has_activity: see process_any_activity(). True: programs may be runnable again. */
+	bool (*collect)(struct backend *backend, bool has_activity);
+	/* The layer's next timeout; UINT64_MAX: none. */
+	uint64_t (*next_ns)(const struct backend *backend);
+};
+
+extern const struct layer_ops simulated_corosync_layer, real_corosync_layer, pacemaker_layer;
+
+struct backend_program {
+	struct backend *backend;
+	struct process process;
+	uint32_t node;
+	uint64_t output_bytes;
+};
+
+struct backend {
+	const struct scenario *scenario; /* with the quorum server as a last node, if anything runs there */
+	const struct scenario *cluster;  /* what the layers see: with that node only for real quorum devices */
+	struct backend_plan plan;
+	uint64_t streams[CHOOSE_KIND_COUNT];
+	struct engine *engine;
+	struct node_network *network; /* NULL with the preload engine */
+	struct world_view view;       /* zero until the first observation */
+	struct machine *machines;     /* by node; booted only where something runs */
+	bool *has_power;              /* by node */
+	struct backend_program *programs;
+
+	const struct layer_ops *layers[2]; /* corosync, then Pacemaker if the scenario has it */
+	uint32_t layer_count;
+	struct ipc *ipc; /* NULL with real daemons, or without libqb */
+	char ipc_error[BACKEND_ERROR_SIZE];
+	struct queued_output *outputs; /* of the simulated corosync, for its clients */
+	uint32_t output_node;          /* the node that got the last of them */
+	struct daemons *daemons;
+	struct pacemaker *pacemaker;
+	bool (*mount)(void *pacemaker, uint32_t node, char *why, size_t why_size); /* see machine_boot() */
+
+	struct queued_input *first_input, *last_input, *returned_input;
+	uint64_t last_input_ns; /* no later input may have an earlier time */
+	uint64_t kill_ns;       /* when the remaining programs get SIGKILL; 0: not scheduled */
+	bool is_idle;           /* all threads are blocked, and nothing has been sent to them since */
+	bool must_collect;      /* a daemon was killed: collect even if no process shows activity */
+	bool reported_deadlock, reported_interrupt;
+};
+
+/* Queues an input for the world; it gets its time when the world takes it. */
+void backend_emit(void *backend, const struct incoming *incoming);
+void backend_free_inputs(struct backend *backend);
+/* Ends the run with this error. */
+void backend_fail(struct backend *backend, enum lost_reason reason, const char *why);
+/* Boots the node's machine unless it is on. On failure it ends the run and returns false. */
+bool backend_boot(struct backend *backend, uint32_t node);
+/* Kills everything on the node and discards its volatile files. */
+void backend_lose_power(struct backend *backend, uint32_t node);
+/* Adds a line to a program's output; stream 0 is standard output, 1 standard error. */
+void backend_emit_line(void *program, uint32_t stream, const char *line, size_t size);
+/* Emits the output and the exits of the scenario's programs. True: there were any. */
+bool backend_collect_programs(struct backend *backend);
+void backend_signal_programs(struct backend *backend, int number);
+
+#endif
