@@ -35,7 +35,7 @@ def test_findings_are_those_of_one_search(program, tmp_path, single):
     assert done.returncode == 1 and done.stdout.startswith("3,000 runs, ")
     assert [result[key] for key in ("runs", "events", "rules", "findings")] == [single[key] for key in ("runs", "events", "rules", "findings")]
     for finding in result["findings"]:
-        assert (tmp_path / f"campaign/findings/{found['name']}.yaml").read_text() == finding["scenario"]
+        assert (tmp_path / f"campaign/findings/{finding['name']}.yaml").read_text() == finding["scenario"]
 
 
 def test_findings_files_are_merged(program, tmp_path):
@@ -76,7 +76,8 @@ def test_the_directory_of_another_campaign_is_refused(program, tmp_path):
     votesim(program, "campaign", "--runs", "50", cwd=tmp_path)
     before = (tmp_path / "campaign/report.json").read_bytes()
     refused = votesim(program, "campaign", "--runs", "50", "--seed", "2", cwd=tmp_path)
-    assert refused.returncode == 2 and refused.stderr == "votesim: campaign contains a campaign with different options (none): name another directory with --output\n"
+    assert refused.returncode == 2
+    assert refused.stderr == "votesim: campaign contains a campaign with different options (none): name another directory with --output\n"
     assert (tmp_path / "campaign/report.json").read_bytes() == before
 
 

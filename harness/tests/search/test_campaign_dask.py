@@ -29,7 +29,7 @@ class Cluster:
         self.temporary.mkdir()
         self.environment = {**os.environ, "VOTESIM": os.path.abspath(program), "TMPDIR": str(self.temporary)}
         scheduler_file = directory / "scheduler.json"
-        self.start("scheduler", "--host=127.0.0.1", "--port=0", f"--scheduler-file={about}")
+        self.start("scheduler", "--host=127.0.0.1", "--port=0", f"--scheduler-file={scheduler_file}")
         deadline = time.monotonic() + 60
         while not scheduler_file.exists() or not scheduler_file.read_text().strip():
             assert time.monotonic() < deadline, (directory / "0.log").read_text()
@@ -39,14 +39,14 @@ class Cluster:
     def start(self, role: str, *arguments: str, **environment: str) -> subprocess.Popen:
         number = len(self.processes)
         with open(self.directory / f"{number}.log", "w") as log:
-            process = subprocess.Popen([PYTHON, "-m", f"distributed.cli.dask_{what}", "--no-dashboard", "--dashboard-address=127.0.0.1:0",
+            process = subprocess.Popen([PYTHON, "-m", f"distributed.cli.dask_{role}", "--no-dashboard", "--dashboard-address=127.0.0.1:0",
                                         *arguments], cwd=self.directory,
                                        stdout=log, stderr=log, env=self.environment | environment)
         self.processes.append(process)
         return process
 
     def worker(self, *arguments: str, **environment: str) -> subprocess.Popen:
-        return self.start("worker", self.address, "--host=127.0.0.1", "--nthreads=1", "--no-nanny", f"--local-directory={self.folder}", *arguments,
+        return self.start("worker", self.address, "--host=127.0.0.1", "--nthreads=1", "--no-nanny", f"--local-directory={self.directory}", *arguments,
                           **environment)
 
     def end(self) -> None:

@@ -107,7 +107,7 @@ def test_the_shrunk_scenario_fails_for_the_same_reason(name, program, tmp_path):
 
 def test_a_result_that_cannot_be_written_is_printed(program, tmp_path):
     original = tmp_path / "given.yaml"
-    original.write_text(f"scenario: s{STORIES['members'][0]}", encoding="utf-8")
+    original.write_text(f"scenario: s{SCENARIOS['members'][0]}", encoding="utf-8")
     shown = votesim(program, "shrink", str(original))
     lost = votesim(program, "shrink", str(original), "-o", str(tmp_path / "no" / "where.yaml"))
     assert (lost.returncode, lost.stdout) == (2, shown.stdout)

@@ -90,8 +90,8 @@ class Campaign:
 
     def _execute(self, pool: WorkerPool) -> None:
         job = replace(self.job, learned=None if self.generations is None else "")
-        dispatcher = Dispatcher(pool, self.progress, job, self.expected, Limits(self.options.runs, self.options.seconds), self.stopped, self.line.note,
-                       self.generations, self._check_inputs)
+        limits = Limits(self.options.runs, self.options.seconds)
+        dispatcher = Dispatcher(pool, self.progress, job, self.expected, limits, self.stopped, self.line.note, self.generations, self._check_inputs)
         try:
             dispatcher.run(lambda: self.line.show(dispatcher.status()) if self.line.is_due() else None)
         finally:
@@ -107,7 +107,7 @@ class Campaign:
         if not self.progress.runs():
             return {"runs": 0, "findings": []}
         self._check_inputs()
-        command = [self.options.called, "swarm", *self.options.swarm_arguments, f"--tell={self.kept.merge()}", "--format=json", *self.file]
+        command = [self.options.called, "swarm", *self.options.swarm_arguments, f"--tell={self.progress.merge()}", "--format=json", *self.file]
         with Scratch() as scratch:
             done = scratch.run(command, self._shrink_signal, executable=self.options.program)
         self._check_inputs()
@@ -118,7 +118,7 @@ class Campaign:
         if not result or done.status not in (PASSED, FAILED) and not self.stopped():
             raise CampaignError(f"the findings cannot be shrunk: {done.reason()}")
         if result["runs"] != self.progress.runs():
-            raise CampaignError(f"{self.kept.parts} is damaged: it has the results of {count(result['runs'], 'run')} instead of {self.kept.runs():,}")
+            raise CampaignError(f"{self.progress.parts} is damaged: it has the results of {count(result['runs'], 'run')} instead of {self.progress.runs():,}")
         return result
 
     def _unshrunk(self) -> dict[str, Any]:
@@ -141,7 +141,7 @@ class Campaign:
         for directory in self.inputs.too_large:
             self.line.note(f"{directory} is large: only the files that commands name are checked for changes")
         if progress.done:
-            self.line.note(f"resuming after {count(kept.runs(), 'run')} saved in {self.options.output}")
+            self.line.note(f"resuming after {count(progress.runs(), 'run')} saved in {self.options.output}")
         before = progress.runs(), progress.failed_ranges()
         try:
             self._execute(pool)
@@ -153,7 +153,7 @@ class Campaign:
         if has_nothing_new and (error or self.stopped()):
             return ERROR, error
         if not error and not self.stopped() and progress.runs():
-            self.line.note(f"{count(kept.runs(), 'run')} executed; shrinking the findings")
+            self.line.note(f"{count(progress.runs(), 'run')} executed; shrinking the findings")
         try:
             result = self._shrink()
         except InputChanged as exception:
@@ -213,7 +213,7 @@ def run_all(options: argparse.Namespace, campaigns: list[Campaign], pool: Worker
     if len(campaigns) > 1:
         multi_file.write(options, campaigns[0].version, [(campaign.options.input, campaign.progress) for campaign in campaigns], statuses)
     if stopped():
-        warn(f"stopped after {count(sum(campaign.kept.runs() for campaign in campaigns), 'run')}; the same command resumes the campaign")
+        warn(f"stopped after {count(sum(campaign.progress.runs() for campaign in campaigns), 'run')}; the same command resumes the campaign")
     elif error:
         raise CampaignError(error)
     return max(statuses, default=ERROR)
@@ -242,9 +242,9 @@ def main() -> int:
     except CampaignError as exception:
         error = str(exception)
     except OSError as exception:
-        error = f"{problem.filename or options.output}: {problem.strerror or problem}"
+        error = f"{exception.filename or options.output}: {exception.strerror or exception}"
     except Exception as exception:
-        error = f"campaign: internal error: {one_line(repr(problem))}"
+        error = f"campaign: internal error: {one_line(repr(exception))}"
     if stopped():
         stopped.end()
     if error:

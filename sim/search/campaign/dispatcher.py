@@ -185,11 +185,11 @@ class Dispatcher:
         bad = [worker for worker in self.workers.values() if worker.state == "bad"]
         if bad and len(bad) == len(self.workers) and not self.running():
             others = f" (and {count(len(bad) - 1, 'other worker')})" if len(bad) > 1 else ""
-            raise CampaignError(f"no worker can execute runs: {bad[0].name} {bad[0].obstacle}{others}")
+            raise CampaignError(f"no worker can execute runs: {bad[0].name} {bad[0].rejection_reason}{others}")
         for worker in bad if self.jobs() else ():
             if not worker.is_reported:
                 worker.is_reported = True
-                self.note(f"{worker.name} gets no runs: it {worker.obstacle}")
+                self.note(f"{worker.name} gets no runs: it {worker.rejection_reason}")
 
     def start_probe(self, worker: Worker, now: float) -> None:
         """A worker's first job: does it have the same builds, and can it execute a run at all?"""
@@ -206,7 +206,7 @@ class Dispatcher:
         if rejection_reason := self.expected.rejection_reason(probe):
             self.reject(worker, rejection_reason)
         elif worker.failed_probes >= TRIES:
-            self.reject(worker, f"fails in run 0: {probe.result.trouble}")
+            self.reject(worker, f"fails in run 0: {probe.result.error}")
         elif worker.state == "probing" and worker.failed_probes:
             worker.state = "new"
         elif worker.state == "probing":
@@ -251,8 +251,8 @@ class Dispatcher:
                 if not chosen:
                     return
                 first, runs = chosen[0], chosen[1] - chosen[0]
-                job = replace(self.job, first=first, runs=runs, seconds=RANGE_TIMEOUT_SECONDS, program=self.pool.program, learned=self.earlier_results_for(first),
-                              unchanged=worker.builds)
+                job = replace(self.job, first=first, runs=runs, seconds=RANGE_TIMEOUT_SECONDS, program=self.pool.program,
+                              learned=self.earlier_results_for(first), unchanged=worker.builds)
                 worker.busy += 1
                 self.assignments.append(Assignment(worker, self.pool.submit(worker.name, votesim_shard.execute, job), first, runs, now))
 
@@ -265,7 +265,7 @@ class Dispatcher:
         except CampaignError:
             raise
         except Exception as exception:  # any error on the worker
-            result = Result("", one_line(f"{type(problem).__name__}: {problem}"))
+            result = Result("", one_line(f"{type(exception).__name__}: {exception}"))
             result = result if assignment.runs else Probe(result)
         self.check_inputs()
         self.assignments.remove(assignment)
@@ -309,9 +309,9 @@ class Dispatcher:
         self.given_up = add_range(self.given_up, first, end)
         total = sum(stop - start for start, stop in self.given_up)
         if total - (end - first) < NOTED_RUNS:
-            self.note(f"{range_name(first, end)} cannot be executed: {why}")
+            self.note(f"{range_name(first, end)} cannot be executed: {reason}")
         if total >= GIVE_UP_AT and total > self.progress.runs() and self.has_time():
-            raise CampaignError(f"most runs cannot be executed, so the campaign ends early: {why}")
+            raise CampaignError(f"most runs cannot be executed, so the campaign ends early: {reason}")
 
     def poll_assignments(self, now: float) -> None:
         for assignment in list(self.assignments):
@@ -333,12 +333,12 @@ class Dispatcher:
     def status(self) -> str:
         workers = [worker for worker in self.workers.values() if worker.state == "good"]
         speed = sum(worker.speed * worker.jobs for worker in workers)
-        of = f" of {self.goal.runs:,}" if self.limits.runs != UNLIMITED_RUNS else ""
+        of = f" of {self.limits.runs:,}" if self.limits.runs != UNLIMITED_RUNS else ""
         seconds_left = min(self.limits.seconds - self.progress.state.seconds, self.remaining() / speed if speed else float("inf"))
         remaining = f", {duration(seconds_left)} left" if seconds_left != float("inf") else ""
         failed = sum(end - first for first, end in self.given_up)
-        return (f"{self.kept.runs():,}{of} runs, {f'{failed:,} not executed, ' if failed else ''}{speed:,.0f} runs/s, {count(len(workers), 'worker')}, "
-                f"{len(self.kept.causes)} kinds of findings{left}")
+        return (f"{self.progress.runs():,}{of} runs, {f'{failed:,} not executed, ' if failed else ''}{speed:,.0f} runs/s, {count(len(workers), 'worker')}, "
+                f"{len(self.progress.finding_kinds)} kinds of findings{remaining}")
 
     def run(self, show_status: Callable[[], None]) -> None:
         """Only the time in which runs are executed counts against the limit."""

@@ -219,13 +219,13 @@ class Inputs:
         """
         if self.too_large:
             raise CampaignError(f"{self.too_large[0]} is too large to send to workers (over {BYTES_MAX >> 20} MiB or {FILES_MAX:,} files): "
-                          "name a directory with only what the programs need")
+                                "name a directory with only what the programs need")
         if not self.path:
             return Job(tuple(arguments), "", {})
         text, moved = self._with_relative_keys()
         if sum(os.path.getsize(self._at(name)) for name in self.files) > BYTES_MAX:
             raise CampaignError(f"{self.path} names more than {BYTES_MAX >> 20} MiB of files, too much to send to workers: "
-                          "install large programs there, and name them by absolute paths")
+                                "install large programs there, and name them by absolute paths")
         depth = max((levels_up(name) for name in [*self.files, *self.directories] if not os.path.isabs(name)), default=0)
         parents = ["_"] * depth + os.path.realpath(self.base).split("/")[1:]
         home = os.path.join(".", *(part or "_" for part in parents[len(parents) - depth:]))
@@ -250,7 +250,8 @@ class Inputs:
                 moved[name] = f"{COPIES}/{key}"
                 text, found = self._key_pattern(key, name).subn(rb"\g<1>" + moved[name].encode(), text)
                 if not found:
-                    raise CampaignError(f"{self.path}: {key}: cannot send {json.dumps(name)} to workers: write the path literally after its key, or make it relative")
+                    raise CampaignError(f"{self.path}: {key}: cannot send {json.dumps(name)} to workers: "
+                                        "write the path literally after its key, or make it relative")
         return text, moved
 
     @staticmethod

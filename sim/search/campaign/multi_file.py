@@ -28,14 +28,14 @@ def directory_names(paths: list[str]) -> list[str]:
     for path, name in zip(paths, names):
         if occurrences[name] > 1:
             name = os.path.normpath(path).strip(os.sep).replace(os.sep, "-")
-        chosen.append(name if name not in chosen else f"{name}-{len(taken) + 1}")
+        chosen.append(name if name not in chosen else f"{name}-{len(chosen) + 1}")
     return chosen
 
 
 def options_by_file(options: argparse.Namespace) -> list[argparse.Namespace]:
     """Each file gets the full number of runs, or an equal share of the time."""
     if os.path.exists(os.path.join(options.output, STATE)):
-        raise CampaignError(f"{options.output} contains the campaign of a single file: {ELSEWHERE}")
+        raise CampaignError(f"{options.output} contains the campaign of a single file: {OUTPUT_HINT}")
     Output(options.output)  # fails on a foreign campaign-files.json before any run
     campaigns: list[argparse.Namespace] = []
     for path, directory in zip(options.inputs, directory_names(options.inputs)):
@@ -83,13 +83,13 @@ def as_json(options: argparse.Namespace, version: str, campaigns: list[tuple[str
 
 
 def row(entry: dict[str, Any]) -> str:
-    numbers = "".join(f'<td class="number">{one[key]:,}</td>' for key in ("runs", "findings", "defects", "expected_new_findings"))
-    name = f'<a href="{quote(os.fsencode(one["folder"]))}/{one["report"]}">{escape(one["input"])}</a>' if entry["report"] else escape(entry["input"])
+    numbers = "".join(f'<td class="number">{entry[key]:,}</td>' for key in ("runs", "findings", "defects", "expected_new_findings"))
+    name = f'<a href="{quote(os.fsencode(entry["folder"]))}/{entry["report"]}">{escape(entry["input"])}</a>' if entry["report"] else escape(entry["input"])
     return f"<tr><td>{name}</td>{numbers}</tr>" if entry["complete"] else f'<tr class="never"><td>{name} (incomplete)</td>{numbers}</tr>'
 
 
 def incomplete(report: dict[str, Any]) -> str:
-    return f"Incomplete: {', '.join(one['input'] for one in report['campaigns'] if not one['complete'])}."
+    return f"Incomplete: {', '.join(entry['input'] for entry in report['campaigns'] if not entry['complete'])}."
 
 
 def report_html(report: dict[str, Any]) -> str:
@@ -98,11 +98,11 @@ def report_html(report: dict[str, Any]) -> str:
     return fill_template({
         "title": f"Campaign: {len(report['campaigns'])} files",
         "command": escape(report["command"]),
-        "summary": f"{count(report['runs'], 'run')} in {report['seconds']:,.0f} s: {count(found, 'finding')}, {what_is_defect(defects)}.",
+        "summary": f"{count(report['runs'], 'run')} in {report['seconds']:,.0f} s: {count(found, 'finding')}, {defect_count(defects)}.",
         "incomplete": "" if report["complete"] else f'<p class="never">{escape(incomplete(report))}</p>',
         "outlook": outlook(found, report["expected_new_findings"]) if report["complete"] else UNKNOWN_OUTLOOK,
         "chart": "",
-        "findings": f"<table><thead><tr><th>file</th>{heads}</tr></thead><tbody>{''.join(map(row, report['campaigns']))}</tbody></table>",
+        "findings": f"<table><thead><tr><th>file</th>{headings}</tr></thead><tbody>{''.join(map(row, report['campaigns']))}</tbody></table>",
         "covered": "",
         "not-executed": "",
         "version": escape(report["votesim"]),

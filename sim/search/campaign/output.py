@@ -32,7 +32,7 @@ def write_atomically(path: str, text: str) -> None:
     except OSError as exception:
         with contextlib.suppress(OSError):
             os.remove(temporary)
-        raise CampaignError(f"cannot write {path}: {problem.strerror}") from exception
+        raise CampaignError(f"cannot write {path}: {exception.strerror}") from exception
 
 
 class Output:
@@ -54,7 +54,7 @@ class Output:
                 written = {(name, file_digest) for name, file_digest in json.load(file)["written"]}
             return {(name, file_digest) for name, file_digest in written if os.path.dirname(name) in ("", "findings")}
         except (ValueError, TypeError, KeyError) as exception:
-            raise CampaignError(f"{self.path(RECORD)} was not written by a campaign: {ELSEWHERE}") from exception
+            raise CampaignError(f"{self.path(RECORD)} was not written by a campaign: {OUTPUT_HINT}") from exception
 
     def _save_record(self, written: set[tuple[str, str]]) -> None:
         write_atomically(self.path(RECORD), json.dumps({"written": sorted(written)}, indent=1) + "\n")

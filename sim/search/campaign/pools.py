@@ -130,7 +130,7 @@ class DaskPool:
         try:
             self.dask.comm.get_address_host_port(address)  # with a malformed address, a client keeps retrying
         except ValueError as exception:
-            raise CampaignError(f"--scheduler expects an address, such as tcp://HOST:8786: {problem}") from exception
+            raise CampaignError(f"--scheduler expects an address, such as tcp://HOST:8786: {exception}") from exception
         if address.startswith("tls:") and not self.dask.Security().get_connection_args("client").get("ssl_context"):
             raise CampaignError(f"{address} needs certificates: name them in Dask's configuration, distributed.comm.tls")
         try:
@@ -141,7 +141,7 @@ class DaskPool:
         except CampaignError:
             raise
         except Exception as exception:
-            raise CampaignError(f"no Dask scheduler answers at {address}: {describe(problem)}") from exception
+            raise CampaignError(f"no Dask scheduler answers at {address}: {describe(exception)}") from exception
         self.versions: dict[str, Any] = {}  # of workers
         self.uploaded: set[str] = set()
 
@@ -155,7 +155,7 @@ class DaskPool:
         remote, local = versions["packages"]["distributed"], self.dask.__version__
         if str(remote).split("+")[0] == local.split("+")[0]:
             return ""
-        return f"has Dask {there}, and here is {here}: install the same version everywhere"
+        return f"has Dask {remote}, but this host has {local}: install the same version everywhere"
 
     def _request(self, function: Callable[[], Any]) -> Any:
         """Retries, because a request fails if this process was suspended meanwhile."""
@@ -191,7 +191,7 @@ class DaskPool:
             return DaskTask(self, self.client.submit(function, job, workers=[worker], pure=False))
         except Exception as exception:
             self.workers()
-            raise CampaignError(f"Dask does not accept a job: {describe(problem)}") from exception
+            raise CampaignError(f"Dask does not accept a job: {describe(exception)}") from exception
 
     def close(self) -> None:
         with contextlib.suppress(Exception):

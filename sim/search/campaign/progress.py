@@ -59,11 +59,11 @@ class Progress:
             os.makedirs(self.parts, exist_ok=True)
             self._lock = open(os.path.join(self.parts, ".lock"), "ab")  # held until the program ends
         except OSError as exception:
-            raise CampaignError(f"cannot write to {self.directory}: {problem.strerror}") from exception
+            raise CampaignError(f"cannot write to {self.directory}: {exception.strerror}") from exception
         try:
             fcntl.flock(self._lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except OSError as exception:
-            raise CampaignError(f"another campaign is running in {self.directory}: {ELSEWHERE}") from exception
+            raise CampaignError(f"another campaign is running in {self.directory}: {OUTPUT_HINT}") from exception
         self.state = self._read()
         self.output = Output(self.directory)
         self.done = self.state.ranges
@@ -77,20 +77,20 @@ class Progress:
     def _read(self) -> State:
         findings = os.path.join(self.directory, "findings")
         if os.path.lexists(findings) and not os.path.isdir(findings):
-            raise CampaignError(f"{findings} is not a directory: {ELSEWHERE}")
+            raise CampaignError(f"{findings} is not a directory: {OUTPUT_HINT}")
         if not os.path.lexists(self.path):
             if os.path.lexists(os.path.join(self.directory, "report.json")):
-                raise CampaignError(f"{self.directory} contains a campaign of several files, or another report.json: {ELSEWHERE}")
+                raise CampaignError(f"{self.directory} contains a campaign of several files, or another report.json: {OUTPUT_HINT}")
             if self._part_names():
-                raise CampaignError(f"{self.parts} contains results of an unknown campaign: {ELSEWHERE}")
+                raise CampaignError(f"{self.parts} contains results of an unknown campaign: {OUTPUT_HINT}")
             return self.fresh
         state = self._parse()
         if not state.joined and not self._part_names():  # there is no result that could be mixed with others
             return self.fresh
         if state.options != self.fresh.options:
-            raise CampaignError(f"{self.directory} contains a campaign with different options ({shlex.join(state.options) or 'none'}): {ELSEWHERE}")
+            raise CampaignError(f"{self.directory} contains a campaign with different options ({shlex.join(state.options) or 'none'}): {OUTPUT_HINT}")
         if difference := self.difference(state.digests):
-            raise CampaignError(f"{self.directory} contains a campaign {difference}: {ELSEWHERE}")
+            raise CampaignError(f"{self.directory} contains a campaign {difference}: {OUTPUT_HINT}")
         return state
 
     def _parse(self) -> State:
@@ -101,12 +101,12 @@ class Progress:
             if stored.get("format") != FORMAT or version != self.fresh.votesim:
                 which = version if version != self.fresh.votesim else f"another build of {version}"
                 raise CampaignError(f"{self.directory} contains a campaign of another version of votesim ({which}), which this one cannot resume. "
-                              f"Its report and findings are kept: {ELSEWHERE}")
+                                    f"Its report and findings are kept: {OUTPUT_HINT}")
             state = State(**stored)
             state.ranges = [(int(first), int(end)) for first, end in state.ranges]
             state.troubles = [(int(first), int(end), reason) for first, end, reason in state.troubles]
         except (ValueError, TypeError, KeyError, AttributeError) as exception:
-            raise CampaignError(f"{self.path} is damaged, or was not written by a campaign: {ELSEWHERE}") from exception
+            raise CampaignError(f"{self.path} is damaged, or was not written by a campaign: {OUTPUT_HINT}") from exception
         return state
 
     def _read_parts(self) -> None:

@@ -26,7 +26,8 @@ def expected_new_findings(findings: list[dict[str, Any]]) -> int:
     return max(0, sum(1 if entry["runs"] % 2 else -1 for entry in findings if entry["runs"] <= 4))  # higher terms only add noise
 
 
-def as_json(options: argparse.Namespace, version: str, progress: Progress, result: dict[str, Any], missing: list[tuple[int, int, str]], error: str) -> dict[str, Any]:
+def as_json(options: argparse.Namespace, version: str, progress: Progress, result: dict[str, Any], missing: list[tuple[int, int, str]],
+            error: str) -> dict[str, Any]:
     """report.json"""
     runs = options.runs if missing and options.runs != UNLIMITED_RUNS else max([progress.runs(), 1, *(end for _, end, _ in missing)])
     command = [options.called, "campaign", f"--runs={runs}", *options.swarm_arguments, *([options.input] if options.input else [])]
@@ -98,13 +99,13 @@ def outlook(findings: int, expected: int) -> str:
 
 
 def finding_html(number: int, entry: dict[str, Any], files: dict[str, str]) -> str:
-    lines = [f'<li id="{escape(found["name"])}" class="{"bad" if found["defect"] else "known"}"><h3>{number}. {escape(found["title"])}</h3>']
-    features = f"with {escape(found['features'])}; " if entry["features"] else ""
-    size = f"; reproduced with {count(found['nodes'], 'node')} and {count(found['steps'], 'step')}" if "nodes" in entry and "steps" in entry else ""
-    lines.append(f'<p class="soft">{features}{count(found["runs"], "run")}{small}</p>')
-    lines.append(f'<p class="came">{escape(found["came"])}</p><pre>{escape(found["command"])}</pre>')
+    lines = [f'<li id="{escape(entry["name"])}" class="{"bad" if entry["defect"] else "known"}"><h3>{number}. {escape(entry["title"])}</h3>']
+    features = f"with {escape(entry['features'])}; " if entry["features"] else ""
+    size = f"; reproduced with {count(entry['nodes'], 'node')} and {count(entry['steps'], 'step')}" if "nodes" in entry and "steps" in entry else ""
+    lines.append(f'<p class="soft">{features}{count(entry["runs"], "run")}{size}</p>')
+    lines.append(f'<p class="came">{escape(entry["came"])}</p><pre>{escape(entry["command"])}</pre>')
     if entry["scenario"]:
-        lines.append(f"<details><summary>Scenario: {escape(files[found['name']])}</summary><pre>{escape(found['scenario'])}</pre></details>")
+        lines.append(f"<details><summary>Scenario: {escape(files[entry['name']])}</summary><pre>{escape(entry['scenario'])}</pre></details>")
     return "".join(lines) + "</li>"
 
 
@@ -132,7 +133,7 @@ def findings_list(report: dict[str, Any]) -> str:
         return f"<p>These runs have findings. The campaign shrinks them when it is resumed.</p>{commands}"
     if not report["findings"]:
         return "<p>None.</p>" if report["complete"] else "<p>None in the runs that were executed.</p>"
-    return f"<ol>{''.join(finding(number, entry, report['files']) for number, entry in enumerate(report['findings'], 1))}</ol>"
+    return f"<ol>{''.join(finding_html(number, entry, report['files']) for number, entry in enumerate(report['findings'], 1))}</ol>"
 
 
 def defect_count(defects: int) -> str:
@@ -146,10 +147,10 @@ def fill_template(parts: dict[str, str]) -> str:
 
 def report_html(report: dict[str, Any]) -> str:
     findings = report["findings"]
-    defects = "" if report.get("unshrunk") else f", {what_is_defect(sum(entry['defect'] for entry in found))}"
+    defects = "" if report.get("unshrunk") else f", {defect_count(sum(entry['defect'] for entry in findings))}"
     subject = os.path.basename(report["input"]) if report["input"] else "random clusters"
     return fill_template({
-        "title": escape(f"Campaign: {what}"),
+        "title": escape(f"Campaign: {subject}"),
         "command": escape(report["command"]),
         "summary": f"{count(report['runs'], 'run')} in {report['seconds']:,.0f} s: {findings_count(report)}{defects}.",
         "incomplete": "" if report["complete"] else f'<p class="never">{escape(conclusion(report))}</p>',

@@ -35,7 +35,7 @@ def write(stream: TextIO | None, text: str) -> None:
         stream.flush()
     except OSError as exception:
         if stream is sys.stdout and exception.errno not in (errno.EPIPE, errno.EIO):
-            raise CampaignError(f"cannot write to standard output: {problem.strerror}") from exception
+            raise CampaignError(f"cannot write to standard output: {exception.strerror}") from exception
 
 
 def print_line(text: str) -> None:

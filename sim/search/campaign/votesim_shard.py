@@ -77,7 +77,7 @@ class Finished:
         message = one_line(self.stderr).removeprefix("votesim: ")
         if self.status >= 0:
             return message or f"votesim exited with status {self.status}"
-        return f"votesim was ended by signal {-self.status} ({signal.strsignal(-self.status)}){': ' if said else ''}{said}"
+        return f"votesim was ended by signal {-self.status} ({signal.strsignal(-self.status)}){': ' if message else ''}{message}"
 
 
 def one_line(text: str) -> str:
