@@ -23,13 +23,13 @@
 #include "sim/base/ensure.h"
 #include "sim/machine/host_limits.h"
 #include "sim/machine/node/etc_files.h"
-#include "sim/machine/node/node_files.h"
 #include "sim/machine/node/interfaces.h"
+#include "sim/machine/node/node_files.h"
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/users.h"
-#include "sim/machine/unisolated_nodes.h"
-#include "sim/machine/unisolated_guard.h"
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/unisolated_guard.h"
+#include "sim/machine/unisolated_nodes.h"
 
 #define STACK_BYTES (256u << 10)
 

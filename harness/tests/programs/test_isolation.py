@@ -19,7 +19,7 @@ import pytest
 
 from harness.support import ROOT, need, votesim
 from harness.tests.cli.test_interrupted import heed_signals
-from .test_machines import kept, run, story
+from .test_machines import kept, run, write_scenario
 from harness.tests.real.test_real import CONF, COROSYNC
 
 pytestmark = pytest.mark.needs("root, namespaces, corosync and Pacemaker")
@@ -40,7 +40,7 @@ def root():
 
 @pytest.fixture
 def markers():
-    """Directories of the host that everybody may write to, each with the file `marker`."""
+    """World-writable directories of the host, each with the file `marker`."""
     made = [pathlib.Path(parent, f"votesim-{uuid.uuid4().hex}") for parent in ("/opt", "/srv", "/mnt", "/usr/local", "/home", "/")]
     for directory in made:
         directory.mkdir()
@@ -66,15 +66,15 @@ def events(path):
 # ---- files ----
 
 def test_each_node_has_its_own_layer_of_the_whole_tree(user, markers):
-    folder, call = user
+    directory, call = user
     each = f"for d in {' '.join(map(str, markers))}; do %s; done"
     steps = (run(1, "set -e; " + each % "echo one > $d/new; rm $d/marker" + "; echo one > /new"),
              run(2, each % "cat $d/*" + " | sort | uniq -c; ls /new || echo none", "6 host", "none"),
              "crash: [1]", "start: [1]",
              run(1, "(cat /new; " + each % "cat $d/*" + ") | uniq -c", "7 one"))
-    passed(call("run", "--programs", "--keep", "kept", story(folder, 2, *steps)))
+    passed(call("run", "--programs", "--keep", "kept", write_scenario(directory, 2, *steps)))
     assert untouched(*markers) and not os.path.exists("/new")
-    assert kept(f"{folder}/kept") == {f"node1{path}/new": "one\n" for path in ["", *markers]}
+    assert kept(f"{directory}/kept") == {f"node1{path}/new": "one\n" for path in ["", *markers]}
 
 
 LARGE = "host\n" * 20000  # too large to be copied
@@ -88,19 +88,19 @@ def fill(directory):
 
 def restart(user, before, on_host, after, *output, crash="crash: [1]"):
     """Runs `before` on a node, then on_host(), then `after` on the restarted node. Returns the files of --keep."""
-    folder, call = user
+    directory, call = user
     pause = f"set -e; {before}; touch paused; while ! test -e resume; do :; done"  # the current directory is shared
-    path = story(folder, 1, run(1, pause), crash, "start: [1]", run(1, f'echo "[$( ({after}) 2>&1 | xargs)]"', f"[{' '.join(output)}]"))
+    path = write_scenario(directory, 1, run(1, pause), crash, "start: [1]", run(1, f'echo "[$( ({after}) 2>&1 | xargs)]"', f"[{' '.join(output)}]"))
     with concurrent.futures.ThreadPoolExecutor() as pool:
         done = pool.submit(call, "run", "--programs", "--keep", "kept", path)
         try:
-            while not done.done() and not os.path.exists(f"{folder}/paused"):
+            while not done.done() and not os.path.exists(f"{directory}/paused"):
                 time.sleep(0.01)
             on_host()
         finally:
-            pathlib.Path(folder, "resume").touch()
+            pathlib.Path(directory, "resume").touch()
     passed(done.result())
-    return kept(f"{folder}/kept")
+    return kept(f"{directory}/kept")
 
 
 def test_a_copied_directory_stays_a_copy_when_the_host_fills_it(user, markers):
@@ -132,22 +132,22 @@ def test_a_copied_directory_that_a_node_removed_does_not_return(user, markers, c
 ], ids=["written", "removed", "shrinks", "vanishes"])
 def test_a_file_stays_a_copy_or_a_bind_mount_when_its_size_changes(user, markers, first, second, command, output):
     """In a directory that contains a mount, each file is copied or bind-mounted by itself."""
-    folder, call = user
+    directory, call = user
     top = markers[-1]
     (top / "mount").mkdir()
     (top / "marker").write_text(first)
     before = ["unshare", "-m", "sh", "-c", 'mount -t tmpfs empty "$0/mount"; exec "$@"', str(top)]
-    restart((folder, lambda *arguments: call(*arguments, before=before)), f"(cd {top}; {command})",
+    restart((directory, lambda *arguments: call(*arguments, before=before)), f"(cd {top}; {command})",
             lambda: (top / "marker").write_text(second) if second else (top / "marker").unlink(),
             f"cd {top}; test ! -e marker || wc -c marker", *output)
 
 
 def test_a_mount_moves_with_a_directory_that_the_node_renamed(user, markers):
-    folder, call = user
+    directory, call = user
     top = markers[-1]
     (top / "old/mount").mkdir(parents=True)
     before = ["unshare", "-m", "sh", "-c", 'mount -t tmpfs full "$0"; (cd "$0"; touch a b c d); exec "$@"', f"{top}/old/mount"]
-    restart((folder, lambda *arguments: call(*arguments, before=before)), f"rm {top}/old/mount/a; mv {top}/old {top}/new", lambda: None,
+    restart((directory, lambda *arguments: call(*arguments, before=before)), f"rm {top}/old/mount/a; mv {top}/old {top}/new", lambda: None,
             f"ls {top}; ls {top}/new/mount", "marker", "new", "b", "c", "d")
 
 
@@ -163,23 +163,23 @@ def test_keep_ignores_copies_of_files_that_the_host_has_removed(user, markers):
     assert restart(user, "echo one > /new", lambda: shutil.rmtree(markers[-1]), "true") == {"node1/new": "one\n"}
 
 
-def test_share_writes_through_and_nothing_beside_it(user, markers):
-    folder, call = user
+def test_share_writes_through_to_that_directory_only(user, markers):
+    directory, call = user
     shared, other = markers[:2]
     steps = run(1, f"echo one > {shared}/new; echo one > {other}/new"), run(2, f"cat {shared}/new", "one")
-    passed(call("run", "--programs", "--share", str(shared), story(folder, 2, *steps)))
+    passed(call("run", "--programs", "--share", str(shared), write_scenario(directory, 2, *steps)))
     assert (shared / "new").read_text() == "one\n" and untouched(other)
 
 
 @pytest.mark.parametrize("directory, words", [("/", "each node has its own"), ("/dev", "each node has its own"), ("/proc/sys", "each node has its own"),
-                                              ("/etc/passwd", "no directory"), ("/no/such", "No such file")])
-def test_share_refuses_what_is_no_directory_for_data(program, tmp_path, directory, words):
-    done = votesim(program, "run", "--programs", "--share", directory, story(str(tmp_path), 1))
-    assert done.returncode == 2 and f"--share {directory}: " in done.stderr and words in done.stderr
+                                              ("/etc/passwd", "not a directory"), ("/no/such", "No such file")])
+def test_share_refuses_system_directories_and_files(program, tmp_path, directory, message):
+    done = votesim(program, "run", "--programs", "--share", directory, write_scenario(str(tmp_path), 1))
+    assert done.returncode == 2 and f"--share {directory}: " in done.stderr and message in done.stderr
 
 
 def test_starting_in_the_root_directory_does_not_share_the_host(program, tmp_path, markers):
-    passed(votesim(program, "exec", story(str(tmp_path), 1), "--node", "1", "--", "rm", "-v", *(f"{path}/marker" for path in markers), cwd="/"))
+    passed(votesim(program, "exec", write_scenario(str(tmp_path), 1), "--node", "1", "--", "rm", "-v", *(f"{path}/marker" for path in markers), cwd="/"))
     assert untouched(*markers)
 
 
@@ -188,12 +188,12 @@ def test_a_directory_with_a_mounted_file_among_many_is_read_only(program, tmp_pa
         (markers[0] / str(number)).write_text("host\n")
     before = ["unshare", "-m", "sh", "-c", 'mount --bind "$0/marker" "$0/0"; exec "$@"', str(markers[0])]
     step = run(1, f"cat {markers[0]}/1; echo node > {markers[0]}/1 || echo refused", "host", "refused")
-    passed(votesim([*before, program], "run", "--programs", story(str(tmp_path), 1, step)))
+    passed(votesim([*before, program], "run", "--programs", write_scenario(str(tmp_path), 1, step)))
 
 
 def test_no_socket_of_the_host_is_reached(user, markers):
-    folder, call = user
-    paths = [f"{markers[0]}/s", f"{markers[1]}/s", f"{folder}/s"]
+    directory, call = user
+    paths = [f"{markers[0]}/s", f"{markers[1]}/s", f"{directory}/s"]
     listeners = [socket.socket(socket.AF_UNIX) for _ in paths]
     try:
         for listener, path in zip(listeners, paths):
@@ -201,7 +201,7 @@ def test_no_socket_of_the_host_is_reached(user, markers):
             listener.listen()
             os.chmod(path, 0o777)
         assert subprocess.run(["/usr/bin/python3", "-c", CONNECT, *paths], capture_output=True, text=True, check=True).stdout == "reached\n" * 3
-        done = call("exec", story(folder, 1), "--node", "1", "--share", str(markers[1]), "--", "/usr/bin/python3", "-c", CONNECT, *paths)
+        done = call("exec", write_scenario(directory, 1), "--node", "1", "--share", str(markers[1]), "--", "/usr/bin/python3", "-c", CONNECT, *paths)
     finally:
         for listener in listeners:
             listener.close()
@@ -218,12 +218,12 @@ DEVICES = "/dev/null /dev/ptmx /dev/random /dev/tty /dev/urandom /dev/zero /dev/
 
 @pytest.mark.parametrize("time_mode", ["still", "running"])
 def test_no_device_or_kernel_setting_is_writable_also_after_trying_to_unlock_them(user, time_mode):
-    folder, call = user
+    directory, call = user
     unlock = ("exec 2>/dev/null; for m in /sys /proc/sys/kernel /proc/sys /proc/irq /usr; do umount -l $m; mount -o remount,bind,rw $m; done; "
               "mkdir /mnt/new; for type in proc sysfs devtmpfs cgroup2; do mount -t $type new /mnt/new && echo $type; done; "
               "unshare -Cm mount -t cgroup2 new /mnt/new && echo cgroup2; chmod 666 /dev/null && echo chmod; ")
     own = "; echo 1 > /proc/sys/net/ipv4/ip_nonlocal_bind && mount -t tmpfs own /mnt/new && hostname other && echo own"
-    done = call("exec", story(folder, 1, "wait: 1h"), "--node", "1", "--time", time_mode, "--", "sh", "-c", unlock + WRITABLE + own)
+    done = call("exec", write_scenario(directory, 1, "wait: 1h"), "--node", "1", "--time", time_mode, "--", "sh", "-c", unlock + WRITABLE + own)
     assert done.stdout == DEVICES + "own\n", done.stderr
 
 
@@ -237,13 +237,13 @@ def test_no_device_or_kernel_setting_is_writable_also_after_trying_to_unlock_the
     (NOT_THE_HOSTS + "echo o > /proc/sysrq-trigger", "still", "sysrq-trigger turns", "off", 0),
     (NOT_THE_HOSTS + "echo > /dev/watchdog; sleep 30; echo > /dev/watchdog; sleep 999", "still", "watchdog resets", "reboot", 90),
 ], ids=["reboot", "reboot in running time", "poweroff", "sysrq b", "sysrq o", "watchdog"])
-def test_a_reset_ends_that_node_alone(user, command, time_mode, cause, power, after_s):
-    folder, call = user
+def test_a_reset_affects_only_that_node(user, command, time_mode, cause, power, after_s):
+    directory, call = user
     members = "[1, 2, 3]" if power == "reboot" else "[1, 2]"
-    path = story(folder, 3, f"run: {{node: 3, command: {json.dumps(command + '; echo survived')}}}\n    expect: {{exit: 137}}",
+    path = write_scenario(directory, 3, f"run: {{node: 3, command: {json.dumps(command + '; echo survived')}}}\n    expect: {{exit: 137}}",
                  f"wait: 5m\n    expect: {{members: {{1: {members}}}}}")
     passed(call("run", "--programs", "--time", time_mode, "--trace", "trace", "--trace-all", path))
-    trace = events(f"{folder}/trace")
+    trace = events(f"{directory}/trace")
     started, = (event for event in trace if event.get("state") == "started")
     reset, = (event for event in trace if "fenced" in event)
     assert (reset["node"], reset["fenced"]) == (3, power) and any(cause in event.get("text", "") for event in trace)
@@ -252,13 +252,14 @@ def test_a_reset_ends_that_node_alone(user, command, time_mode, cause, power, af
 
 
 def test_a_watchdog_that_is_closed_with_the_magic_character_does_not_fire(program, tmp_path):
-    path = story(str(tmp_path), 1, run(1, NOT_THE_HOSTS + "echo > /dev/watchdog && printf V > /dev/watchdog && sleep 100 && echo survived", "survived"))
+    command = NOT_THE_HOSTS + "echo > /dev/watchdog && printf V > /dev/watchdog && sleep 100 && echo survived"
+    path = write_scenario(str(tmp_path), 1, run(1, command, "survived"))
     passed(votesim(program, "run", "--programs", path))
 
 
 def test_the_watchdog_of_a_real_corosync_resets_its_node(program, tmp_path):
     need(COROSYNC or "corosync", "corosync")
-    passed(votesim(program, "run", "--programs", story(str(tmp_path), 1, run(1, NOT_THE_HOSTS + "true"))))
+    passed(votesim(program, "run", "--programs", write_scenario(str(tmp_path), 1, run(1, NOT_THE_HOSTS + "true"))))
     (tmp_path / "c.conf").write_text(CONF % ("", "") + "resources {\n    watchdog_device: /dev/watchdog\n}\n")
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {corosync_conf: c.conf}\nsteps:\n  - start: all\n  - wait: 20s\n  - kill: 3\n"
                                      "  - wait: 2m\n    expect: {members: {1: [1, 2, 3]}}\n")
@@ -268,7 +269,7 @@ def test_the_watchdog_of_a_real_corosync_resets_its_node(program, tmp_path):
 
 def test_a_pacemaker_that_panics_takes_its_own_node_down(program, tmp_path):
     need("/usr/sbin/pacemakerd", "pacemaker")
-    passed(votesim(program, "run", "--programs", story(str(tmp_path), 1, run(1, NOT_THE_HOSTS + "true"))))
+    passed(votesim(program, "run", "--programs", write_scenario(str(tmp_path), 1, run(1, NOT_THE_HOSTS + "true"))))
     cib = pathlib.Path(ROOT, "scenarios/pacemaker/database.xml").read_text()
     cib = cib.replace('name="stonith-enabled" value="false"', 'name="fence-reaction" value="panic"').replace("<resources>", """<resources>
       <primitive id="storage" class="stonith" type="fence_scsi">
@@ -291,7 +292,7 @@ def test_without_namespaces_the_dangerous_calls_are_refused(program, tmp_path, t
              '"$@"; cat /sys/kernel/setting /proc/sys/vm/setting')
     tries = ("exec 2>/dev/null; ln -s /sys/kernel/setting link; for path in /sys/kernel/setting /proc/sys/vm/setting link; do "
              "echo node > $path || echo refused; done; echo > /dev/null && echo > own && echo allowed; umount /sys/kernel || echo refused; " + REBOOT % RESTART)
-    done = votesim([*FORBIDDEN, "sh", "-c", cover, "sh", program], "exec", story(str(tmp_path), 1, "wait: 1m"), "--node", "1", "--time", time_mode,
+    done = votesim([*FORBIDDEN, "sh", "-c", cover, "sh", program], "exec", write_scenario(str(tmp_path), 1, "wait: 1m"), "--node", "1", "--time", time_mode,
                    "--", "sh", "-c", tries, cwd=tmp_path)
     assert done.stdout.split() == ["refused"] * 3 + ["allowed", "refused", "-1", "host", "host"], done.stderr
     assert "they can change the host's files and reach its sockets" in done.stderr
@@ -339,7 +340,7 @@ def test_names_stay_below_the_directory_of_keep(program, tmp_path, node, directo
     assert kept(str(tmp_path / "a")) == {f"b/c/kept/{name}/{directory}/var/lib/mine": "mine\n" for name in ("__", ".._s")}
 
 
-# ---- runs that are not executed, or do not end ----
+# ---- runs that cannot be executed, or do not finish ----
 
 def test_a_run_in_which_no_real_daemon_started_is_an_error(program, tmp_path):
     done = real(program, tmp_path, CONF % ("", ""), "--real=/bin/false", "--json", "-", steps="  - start: all\n  - crash: 1\n")
@@ -352,8 +353,8 @@ def test_a_run_in_which_no_real_daemon_started_is_an_error(program, tmp_path):
     ("while :; do :; done", []),
     ("sleep 9999", ["--speed", "1"]),
 ], ids=["polls", "computes", "real time"])
-def test_sigterm_ends_a_step_that_does_not_and_leaves_all_results(program, tmp_path, command, options):
-    path = story(str(tmp_path), 1, "run: {node: 1, command: 'echo mine > /var/lib/mine; exit 1'}\n    expect: {exit: 0}",
+def test_sigterm_interrupts_an_endless_step_and_writes_all_results(program, tmp_path, command, options):
+    path = write_scenario(str(tmp_path), 1, "run: {node: 1, command: 'echo mine > /var/lib/mine; exit 1'}\n    expect: {exit: 0}",
                  f"run: {{node: 1, command: 'touch begun; {command}'}}")
     with subprocess.Popen([program, "run", "--programs", path, "--junit", "junit", "--trace", "trace", "--keep", "kept", "--report", "report", *options],
                           cwd=tmp_path, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, preexec_fn=heed_signals) as process:
@@ -388,7 +389,7 @@ void *calloc(size_t count, size_t size)
 
 def test_a_child_that_runs_out_of_memory_does_not_continue_as_a_second_votesim(program, tmp_path):
     subprocess.run(["cc", "-shared", "-fPIC", "-xc", "-", "-o", tmp_path / "failing.so"], input=FAILING_CALLOC, text=True, check=True)
-    done = votesim(program, "run", "--programs", story(str(tmp_path), 1, run(1, "true")),
+    done = votesim(program, "run", "--programs", write_scenario(str(tmp_path), 1, run(1, "true")),
                    env={**os.environ, "LD_PRELOAD": f"{tmp_path}/failing.so", "FAILING_CALL": "1"})
     assert (done.returncode, done.stdout.count("1 run of 1 file"), done.stderr.count("FAILED")) == (2, 1, 1), done.stdout + done.stderr
     assert "for lack of memory" in done.stderr

@@ -1,4 +1,4 @@
-"""What each virtual node has of its own for the programs on it: files that outlast a crash or do not, addresses, users."""
+"""What each virtual node provides to its programs: persistent and volatile files, names, addresses and users."""
 
 import json
 import os
@@ -15,56 +15,56 @@ pytestmark = pytest.mark.needs("namespaces, Debian's shell and tools")
 PLACES = ("/etc", "/var/lib", "/var/log", "/tmp", "/run", "/dev/shm", "$HOME")
 
 
-def story(folder: str, nodes: int, *steps: str) -> str:
-    """A scenario's path."""
-    path = f"{folder}/s.yaml"
+def write_scenario(directory: str, nodes: int, *steps: str) -> str:
+    """Writes a scenario that starts all nodes and then runs the steps. Returns its path."""
+    path = f"{directory}/s.yaml"
     with open(path, "w", encoding="utf-8") as file:
         file.write(f"scenario: s\ncluster: {{nodes: {nodes}}}\nsteps:\n  - start: all\n" + "".join(f"  - {step}\n" for step in steps))
     return path
 
 
 def run(node: int, command: str, *output: str) -> str:
-    """A step: the command prints these lines and ends with 0."""
+    """A step that expects the command to print these lines and exit with status 0."""
     return f"run: {{node: {node}, command: {json.dumps(command)}}}\n    expect: {{exit: 0, output: {json.dumps(output)}}}"
 
 
-def test_what_a_node_writes_is_on_that_node_alone(user):
-    folder, call = user
+def test_files_written_on_a_node_are_private_to_it(user):
+    directory, call = user
     mark = uuid.uuid4().hex
     write = "; ".join(f"echo {mark} > {place}/{mark}" for place in PLACES)
-    there = "ls " + " ".join(f"{place}/{mark}" for place in PLACES) + " 2>/dev/null | wc -l"
-    done = call("run", "--programs", story(folder, 2, run(1, write), run(1, there, "7"), run(2, there, "0")))
+    count = "ls " + " ".join(f"{place}/{mark}" for place in PLACES) + " 2>/dev/null | wc -l"
+    done = call("run", "--programs", write_scenario(directory, 2, run(1, write), run(1, count, "7"), run(2, count, "0")))
     assert done.returncode == 0, done.stderr
     assert [place for place in PLACES if os.path.exists(f"{place}/{mark}")] == []
 
 
-def test_a_disk_outlasts_a_crash_and_memory_does_not(user):
-    folder, call = user
+def test_the_disk_survives_a_crash_and_memory_does_not(user):
+    directory, call = user
     write = "for place in /etc /var/lib $HOME /tmp /run /dev/shm; do echo $place > $place/mine; done; rm /etc/issue; sed -i s/root/toor/ /etc/group"
-    look = "cat /etc/mine /var/lib/mine $HOME/mine; ls /tmp/mine /run/mine /dev/shm/mine /etc/issue 2>/dev/null | wc -l; head -1 /etc/group"
+    inspect = "cat /etc/mine /var/lib/mine $HOME/mine; ls /tmp/mine /run/mine /dev/shm/mine /etc/issue 2>/dev/null | wc -l; head -1 /etc/group"
     seen = ("/etc", "/var/lib", "/", "0", "toor")
-    done = call("run", "--programs", story(folder, 2, run(1, write), "crash: [1]", "wait: 5s", "start: [1]", run(1, look, *seen),
-                                           "crash: [1]", "start: [1]", run(1, look, *seen)))
+    done = call("run", "--programs", write_scenario(directory, 2, run(1, write), "crash: [1]", "wait: 5s", "start: [1]", run(1, inspect, *seen),
+                                           "crash: [1]", "start: [1]", run(1, inspect, *seen)))
     assert done.returncode == 0, done.stderr
 
 
 @pytest.mark.parametrize("place", ["/tmp", "/dev/shm", "/var/tmp"])
-def test_what_programs_write_where_they_begin_is_for_the_user(program, place):
-    folder = f"{place}/votesim machines-{uuid.uuid4().hex}"
-    os.makedirs(f"{folder}/below")
+def test_the_working_directory_is_shared_with_the_host(program, place):
+    directory = f"{place}/votesim machines-{uuid.uuid4().hex}"
+    os.makedirs(f"{directory}/below")
     try:
-        path = story(folder, 2, run(1, "echo one > below/one"), run(2, f"cat '{folder}/below/one'; echo two > '{folder}/two'", "one"))
+        path = write_scenario(directory, 2, run(1, "echo one > below/one"), run(2, f"cat '{directory}/below/one'; echo two > '{directory}/two'", "one"))
         done = votesim(program, "run", "--programs", path)
         assert done.returncode == 0, done.stderr
-        with open(f"{folder}/below/one", encoding="utf-8") as one, open(f"{folder}/two", encoding="utf-8") as two:
+        with open(f"{directory}/below/one", encoding="utf-8") as one, open(f"{directory}/two", encoding="utf-8") as two:
             assert (one.read(), two.read()) == ("one\n", "two\n")
     finally:
-        shutil.rmtree(folder)
+        shutil.rmtree(directory)
 
 
-def test_who_begins_in_all_of_tmp_writes_there_for_the_user_and_elsewhere_for_the_node(program):
+def test_in_tmp_relative_paths_reach_the_host_and_absolute_ones_the_node(program):
     mark = f"votesim-{uuid.uuid4().hex}"
-    path = story("/tmp", 2, run(1, f"echo one > {mark}; echo two > /tmp/{mark}.own; pwd", "/tmp"),
+    path = write_scenario("/tmp", 2, run(1, f"echo one > {mark}; echo two > /tmp/{mark}.own; pwd", "/tmp"),
                  run(2, f"cat {mark}; ls /tmp/{mark}.own 2>/dev/null | wc -l", "one", "0"))
     own = f"/tmp/{mark}.yaml"
     os.rename(path, own)
@@ -77,7 +77,7 @@ def test_who_begins_in_all_of_tmp_writes_there_for_the_user_and_elsewhere_for_th
         os.remove(f"/tmp/{mark}")
 
 
-# As containers and desktops have it: file systems and single files mounted in folders of the system.
+# As in containers and on desktops: file systems and single files are mounted in system directories.
 MOUNTS = """\
 set -e
 mount --make-rprivate /
@@ -87,32 +87,32 @@ mount --bind "$0" /var/cache
 mount -t tmpfs empty /var/mail
 exec "$@"
 """
-# No overlay lies above two others.
+# The kernel stacks at most two overlays, so these leave none for the nodes.
 DEEP = """\
 set -e
 mount --make-rprivate /
 mount -t tmpfs store "$0"
-for folder in etc var; do for number in 1 2; do
-    mkdir -p "$0/$folder$number/upper" "$0/$folder$number/work"
-    mount -t overlay "$folder$number" -o "lowerdir=/$folder,upperdir=$0/$folder$number/upper,workdir=$0/$folder$number/work" "/$folder"
+for dir in etc var; do for number in 1 2; do
+    mkdir -p "$0/$dir$number/upper" "$0/$dir$number/work"
+    mount -t overlay "$dir$number" -o "lowerdir=/$dir,upperdir=$0/$dir$number/upper,workdir=$0/$dir$number/work" "/$dir"
 done; done
 exec "$@"
 """
 
 
 @pytest.mark.parametrize("before", [MOUNTS, DEEP], ids=["mounts", "no overlays"])
-def test_files_are_a_nodes_own_whatever_is_mounted_where(user, tmp_path, before):
+def test_files_stay_private_whatever_the_host_has_mounted(user, tmp_path, before):
     if os.geteuid() != 0:
         pytest.skip("mounts are for root")
-    folder, call = user
+    directory, call = user
     write = ("for place in /etc /etc/corosync /var/lib /var/cache /var/log /var/mail /tmp; do echo mine > $place/mine; done; "
              "cat /etc/issue /var/cache/* | wc -l; echo more >> /etc/hosts")
-    look = "ls /etc/mine /etc/corosync/mine /var/lib/mine /var/cache/mine /var/log/mine /var/mail/mine /tmp/mine | wc -l; tail -1 /etc/hosts"
-    path = story(folder, 2, run(1, write), run(1, look, "7", "more"), "crash: [1]", "start: [1]", run(1, look, "6", "more"),
-                 run(2, f"{look}; true", "0", "node2"))
+    inspect = "ls /etc/mine /etc/corosync/mine /var/lib/mine /var/cache/mine /var/log/mine /var/mail/mine /tmp/mine | wc -l; tail -1 /etc/hosts"
+    path = write_scenario(directory, 2, run(1, write), run(1, inspect, "7", "more"), "crash: [1]", "start: [1]", run(1, inspect, "6", "more"),
+                 run(2, f"{inspect}; true", "0", "node2"))
     done = call("run", "--programs", "--keep", "kept", path, before=["unshare", "-m", "sh", "-c", before, str(tmp_path)])
     assert done.returncode == 0, done.stderr
-    assert [name for name in kept(f"{folder}/kept") if not name.endswith("/mine")] == ["node1/etc/hosts"]
+    assert [name for name in kept(f"{directory}/kept") if not name.endswith("/mine")] == ["node1/etc/hosts"]
     assert not os.path.exists("/var/cache/mine") and not (tmp_path / "mine").exists()
 
 
@@ -145,28 +145,28 @@ quorum {
 """
 
 
-def test_a_nodes_name_and_addresses_are_the_same_wherever_it_looks(user):
-    folder, call = user
-    look = ("hostname; uname -n; cat /etc/hostname; getent ahostsv4 node2 | head -1; getent hosts 10.0.0.1; "
+def test_a_nodes_name_and_addresses_are_consistent(user):
+    directory, call = user
+    inspect = ("hostname; uname -n; cat /etc/hostname; getent ahostsv4 node2 | head -1; getent hosts 10.0.0.1; "
             "ip -o -4 addr show scope global | tr -s ' ' | cut -d' ' -f2,4; "
             "ip route")
-    done = call("exec", story(folder, 3), "--node", "2", "--", "sh", "-c", look)
+    done = call("exec", write_scenario(directory, 3), "--node", "2", "--", "sh", "-c", inspect)
     assert done.stdout.split("\n") == ["node2"] * 3 + [
         "10.0.0.2        STREAM node2", "10.0.0.1        node1", "eth0 10.0.0.2/24", "10.0.0.0/24 dev eth0 proto kernel scope link src 10.0.0.2 ", ""]
 
 
 def test_the_users_corosync_conf_names_the_nodes(user):
-    folder, call = user
-    with open(f"{folder}/own.conf", "w", encoding="utf-8") as file:
+    directory, call = user
+    with open(f"{directory}/own.conf", "w", encoding="utf-8") as file:
         file.write(CONF)
-    path = story(folder, 1, "reload: {quorum: {expected_votes: 7}}",
+    path = write_scenario(directory, 1, "reload: {quorum: {expected_votes: 7}}",
                  run(5, "cat /etc/corosync/corosync.conf", "# mine", "cluster_name: mine", "expected_votes: 7", "name: bert"))
     with open(path, encoding="utf-8") as file:
         text = file.read().replace("{nodes: 1}", "{corosync_conf: own.conf}")
     with open(path, "w", encoding="utf-8") as file:
         file.write(text)
-    look = ("cmp /etc/corosync/corosync.conf own.conf; hostname; cat /etc/hosts; ip -o -4 addr show scope global | tr -s ' ' | cut -d' ' -f2,4")
-    done = call("exec", path, "--node", "1", "--", "sh", "-c", look)
+    inspect = ("cmp /etc/corosync/corosync.conf own.conf; hostname; cat /etc/hosts; ip -o -4 addr show scope global | tr -s ' ' | cut -d' ' -f2,4")
+    done = call("exec", path, "--node", "1", "--", "sh", "-c", inspect)
     assert done.stdout.splitlines() == ["anna", "127.0.0.1 localhost", "::1 localhost ip6-localhost ip6-loopback",
                                         "10.0.0.1 anna.example.org anna node1", "192.168.7.1 node1-link1", "10.1.1.2 bert node5", "192.168.7.2 node5-link1",
                                         "eth0 10.0.0.1/8", "eth1 192.168.7.1/24"]
@@ -178,7 +178,7 @@ def test_the_users_corosync_conf_names_the_nodes(user):
     "{nodes: 3}", "{nodes: [{name: anna, nodeid: 7, quorum_votes: 3}, 2]}",
     "{nodes: 4, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}}",
     "{nodes: 2, quorum: {two_node: 1, wait_for_all: 0}}"])
-def test_real_corosync_takes_the_corosync_conf_of_a_scenario(program, tmp_path, cluster):
+def test_real_corosync_accepts_the_corosync_conf_of_a_scenario(program, tmp_path, cluster):
     need("corosync", "corosync")
     path = tmp_path / "s.yaml"
     path.write_text(f"scenario: s\ncluster: {cluster}\ntotem: {{token: 5s}}\nsteps:\n  - start: all\n"
@@ -189,23 +189,23 @@ def test_real_corosync_takes_the_corosync_conf_of_a_scenario(program, tmp_path, 
     assert done.returncode == 0, done.stderr
 
 
-def test_a_new_disk_has_nothing_of_the_old_one(program, tmp_path):
-    path = story(str(tmp_path), 2, run(1, "echo > /var/lib/mine"), "crash: {nodes: [1], wipe: true}", "start: [1]",
+def test_a_wiped_disk_loses_its_files(program, tmp_path):
+    path = write_scenario(str(tmp_path), 2, run(1, "echo > /var/lib/mine"), "crash: {nodes: [1], wipe: true}", "start: [1]",
                  run(1, "test ! -e /var/lib/mine; cat /etc/hostname", "node1"))
     done = votesim(program, "run", "--programs", path)
     assert done.returncode == 0, done.stderr
 
 
-def test_the_machine_has_run_as_long_as_the_story_and_does_nothing_else(program, tmp_path):
-    done = votesim(program, "exec", story(str(tmp_path), 1, "wait: 60s"), "--node", "1", "--", "sh", "-c",
+def test_uptime_follows_virtual_time_and_the_load_is_zero(program, tmp_path):
+    done = votesim(program, "exec", write_scenario(str(tmp_path), 1, "wait: 60s"), "--node", "1", "--", "sh", "-c",
                    "sleep 30; uptime; uptime -s; cut -d. -f1 /proc/uptime")
     assert done.stdout == " 00:00:30 up  1:00,  0 user,  load average: 0.00, 0.00, 0.00\n2029-12-31 23:00:00\n3630\n"
 
 
-def test_each_machine_is_as_large_as_the_next(program, tmp_path):
-    look = "sysconf('SC_PHYS_PAGES') * os.sysconf('SC_PAGE_SIZE') >> 30, os.cpu_count(), os.sysconf('SC_NPROCESSORS_CONF')"
-    done = votesim(program, "exec", story(str(tmp_path), 1, "wait: 60s"), "--node", "1", "--", "sh", "-c",
-                   f"/usr/bin/python3 -c \"import os; print(os.{look})\"; head -2 /proc/meminfo; grep -c ^cpu /proc/stat; grep -c ^processor /proc/cpuinfo")
+def test_memory_and_cpu_count_do_not_depend_on_the_host(program, tmp_path):
+    inspect = "sysconf('SC_PHYS_PAGES') * os.sysconf('SC_PAGE_SIZE') >> 30, os.cpu_count(), os.sysconf('SC_NPROCESSORS_CONF')"
+    done = votesim(program, "exec", write_scenario(str(tmp_path), 1, "wait: 60s"), "--node", "1", "--", "sh", "-c",
+                   f"/usr/bin/python3 -c \"import os; print(os.{inspect})\"; head -2 /proc/meminfo; grep -c ^cpu /proc/stat; grep -c ^processor /proc/cpuinfo")
     assert done.stdout == "4 2 2\nMemTotal:       4194304 kB\nMemFree:        3145728 kB\n3\n2\n"
 
 
@@ -227,14 +227,14 @@ steps:
 """
 
 
-def test_a_connection_is_asked_for_again_as_tcp_does(program, tmp_path):
+def test_connect_retries_like_tcp(program, tmp_path):
     """After 1, 3 and 7 s."""
     (tmp_path / "call.yaml").write_text(CALL)
     done = votesim(program, "run", "--programs", str(tmp_path / "call.yaml"))
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-# ---- what stays ---------------------------------------------------------------------
+# ---- closed connections, and --keep ----------------------------------------------------
 
 ENDS = """\
 scenario: ends
@@ -256,47 +256,47 @@ steps:
 
 
 @pytest.mark.parametrize("how", ["one.close()", "one.shutdown(socket.SHUT_WR)", "os._exit(0)", "os.execlp('sleep', 'sleep', '60')"])
-def test_the_other_end_of_a_connection_learns_of_its_end_at_once(program, tmp_path, how):
+def test_the_peer_sees_a_closed_connection_at_once(program, tmp_path, how):
     """Nothing else is sent between the nodes."""
     (tmp_path / "s.yaml").write_text(ENDS % how)
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def test_a_killed_program_ends_its_connections(program, tmp_path):
+def test_killing_a_program_closes_its_connections(program, tmp_path):
     (tmp_path / "s.yaml").write_text(ENDS.replace('{output: {client: ["3"]}}', "{output: {client: []}}") % "pass")
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path)
     assert done.returncode == 0, done.stdout + done.stderr
 
 
-def kept(folder: str) -> dict[str, str]:
-    """What files hold, by their paths; "/" for a folder in which nothing is."""
+def kept(directory: str) -> dict[str, str]:
+    """The contents of each file by relative path; "/" for an empty directory."""
     found = {}
-    for path, folders, names in os.walk(folder):
+    for path, subdirectories, names in os.walk(directory):
         for name in names:
             with open(os.path.join(path, name), encoding="utf-8") as file:
-                found[os.path.relpath(os.path.join(path, name), folder)] = file.read()
-        if not folders and not names:
-            found[os.path.relpath(path, folder)] = "/"
+                found[os.path.relpath(os.path.join(path, name), directory)] = file.read()
+        if not subdirectories and not names:
+            found[os.path.relpath(path, directory)] = "/"
     return found
 
 
-def test_what_nodes_wrote_can_be_kept_and_nothing_else(user):
-    folder, call = user
+def test_keep_saves_only_what_the_nodes_wrote(user):
+    directory, call = user
     write = ("echo etc > /etc/mine; mkdir -p /var/lib/deep/empty; echo a > /var/lib/deep/a; echo x > /tmp/mine; echo shm > /dev/shm/s; echo run > /run/r; "
              "rm /etc/issue; echo > /etc/away; rm /etc/away; sed -i s/^root:/toor:/ /etc/group")
     steps = (run(1, write), run(2, "echo lost > /tmp/y; echo two > /var/log/mine"), run(3, "cat /etc/passwd"), "crash: [2]")
-    done = call("run", "--programs", "--keep", "new/kept", story(folder, 3, *steps))
+    done = call("run", "--programs", "--keep", "new/kept", write_scenario(directory, 3, *steps))
     assert done.returncode == 0, done.stderr
-    found = kept(f"{folder}/new/kept")
+    found = kept(f"{directory}/new/kept")
     assert found.pop("node1/etc/group").startswith("toor:")
     assert found == {"node1/etc/mine": "etc\n", "node1/var/lib/deep/empty": "/", "node1/var/lib/deep/a": "a\n", "node1/tmp/mine": "x\n",
                      "node1/dev/shm/s": "shm\n", "node1/run/r": "run\n", "node2/var/log/mine": "two\n"}
-    again = call("run", "--programs", "--keep", "new/kept", f"{folder}/s.yaml")
+    again = call("run", "--programs", "--keep", "new/kept", f"{directory}/s.yaml")
     assert (again.returncode, again.stdout) == (2, "") and "new/kept/node1 already exists" in again.stderr
 
 
-def test_each_of_several_runs_has_its_own_folder(program, tmp_path):
+def test_each_of_several_runs_has_its_own_directory(program, tmp_path):
     (tmp_path / "s.yaml").write_text("scenario: a/b\nmatrix: {n: [1, 2]}\ncluster: {nodes: '${n}'}\nsteps:\n  - start: all\n"
                                      "  - run: {node: 1, command: 'echo ${n} > /var/lib/mine'}\n")
     done = votesim(program, "run", "--programs", "--keep", str(tmp_path / "kept"), "-j", "2", str(tmp_path / "s.yaml"))
@@ -304,11 +304,11 @@ def test_each_of_several_runs_has_its_own_folder(program, tmp_path):
     assert kept(str(tmp_path / "kept")) == {f"a_b [n={n}]/node1/var/lib/mine": f"{n}\n" for n in (1, 2)}
 
 
-def test_what_cannot_be_kept_is_told(program, tmp_path):
-    """A folder that can hold two blocks."""
+def test_keep_reports_a_full_disk(program, tmp_path):
+    """The directory has space for only two blocks."""
     if os.geteuid() != 0:
         pytest.skip("mounts are for root")
-    scenario = story(str(tmp_path), 1, run(1, "head -c 100000 /dev/zero > /var/lib/mine"))
+    scenario = write_scenario(str(tmp_path), 1, run(1, "head -c 100000 /dev/zero > /var/lib/mine"))
     command = 'mkdir -p "$1"; mount -t tmpfs -o size=8k small "$1"; shift; exec "$@"'
     done = votesim(["unshare", "-m", "sh", "-c", command, "sh", str(tmp_path / "kept"), program],
                    "run", "--programs", "--keep", str(tmp_path / "kept"), scenario)
@@ -319,40 +319,40 @@ def test_what_cannot_be_kept_is_told(program, tmp_path):
 # ---- users --------------------------------------------------------------------------
 
 def test_a_program_runs_as_the_user_that_it_names(user):
-    """Who has one id alone sees another in its place."""
-    folder, call = user
+    """For an unprivileged user, the only mapped uid appears as that user's."""
+    directory, call = user
     who = pwd.getpwnam("games")
-    look = "id -u; id -g; echo $USER $LOGNAME $HOME; : > /tmp/mine; stat -c %U /tmp/mine; echo told > /dev/stdout; date +%Y"
-    said = [str(who.pw_uid), str(who.pw_gid), f"games games {who.pw_dir}", "games", "told", "2030"]
-    steps = f"run: {{node: 1, user: games, command: {json.dumps(look)}}}\n    expect: {{exit: 0, output: {json.dumps(said)}}}"
-    done = call("run", "--programs", story(folder, 1, steps))
+    inspect = "id -u; id -g; echo $USER $LOGNAME $HOME; : > /tmp/mine; stat -c %U /tmp/mine; echo told > /dev/stdout; date +%Y"
+    output = [str(who.pw_uid), str(who.pw_gid), f"games games {who.pw_dir}", "games", "told", "2030"]
+    steps = f"run: {{node: 1, user: games, command: {json.dumps(inspect)}}}\n    expect: {{exit: 0, output: {json.dumps(output)}}}"
+    done = call("run", "--programs", write_scenario(directory, 1, steps))
     assert done.returncode == 0, done.stderr
-    done = call("exec", f"{folder}/s.yaml", "--node", "1", "--user", "games", "--", "id", "-un")
+    done = call("exec", f"{directory}/s.yaml", "--node", "1", "--user", "games", "--", "id", "-un")
     assert (done.returncode, done.stdout) == (0, "games\n"), done.stderr
 
 
-def test_an_unknown_user_is_told_before_anything_starts(program, tmp_path):
+def test_an_unknown_user_is_reported_before_anything_starts(program, tmp_path):
     path = tmp_path / "s.yaml"
     path.write_text("scenario: s\ncluster: {nodes: 1}\nprograms:\n  db: {node: 1, user: gamse, run: id}\nsteps:\n  - start: all\n"
                     f"  - run: {{node: 1, command: touch {tmp_path}/there}}\n")
-    words = "this host has no user 'gamse': did you mean 'games'?\n"
+    message = "this host has no user 'gamse': did you mean 'games'?\n"
     for command in (("run", "--programs"), ("swarm", "--programs")):
         done = votesim(program, *command, str(path))
-        assert (done.returncode, done.stdout, done.stderr) == (2, "", f"{path}:4:3: user: {words}")
+        assert (done.returncode, done.stdout, done.stderr) == (2, "", f"{path}:4:3: user: {message}")
     path.write_text(path.read_text().replace("gamse", "games"))
     done = votesim(program, "exec", str(path), "--node", "1", "--user", "gamse", "--", "id")
-    assert (done.returncode, done.stdout, done.stderr) == (2, "", f"votesim: --user: {words}")
+    assert (done.returncode, done.stdout, done.stderr) == (2, "", f"votesim: --user: {message}")
     assert not (tmp_path / "there").exists()
 
 
 # ---- programs that do not run ----------------------------------------------------------
 
 def failure(program: str, path: str) -> tuple[str, str]:
-    """What was expected, and what came."""
+    """The "expected" and "got" lines of the run's only failure."""
     done = votesim(program, "run", "--programs", path, env={"PATH": "/usr/bin:/bin"})
     assert done.returncode == 1 and done.stderr.count("FAILED") == 1, done.stdout + done.stderr
     lines = [line.strip().split("  ", 1) for line in done.stderr.splitlines()]
-    found = {words[0]: words[1].strip() for words in lines if len(words) == 2}
+    found = {message[0]: message[1].strip() for message in lines if len(message) == 2}
     return found["expected"], found["got"]
 
 
@@ -365,7 +365,7 @@ def failure(program: str, path: str) -> tuple[str, str]:
     (["./text"], 126, "./text: Permission denied"),
     (["./folder"], 126, "./folder: this is a folder"),
 ])
-def test_a_program_that_cannot_be_run_says_what_was_sought_and_where(program, tmp_path, command, status, words):
+def test_a_program_that_cannot_be_run_reports_why(program, tmp_path, command, status, message):
     for name, text in (("ruby.rb", "#! /opt/ruby9 -w\n"), ("windows.sh", "#!/bin/sh\r\necho\r\n")):
         (tmp_path / name).write_bytes(text.encode())
         (tmp_path / name).chmod(0o755)
@@ -376,8 +376,8 @@ def test_a_program_that_cannot_be_run_says_what_was_sought_and_where(program, tm
                     "steps:\n  - start: all\n  - run: p\n  - wait: 1s\n")
     means = "was not found" if status == 127 else "may not be run"
     assert failure(program, str(path)) == (f"p does not end with {status}, which means that a program {means}",
-                                           f'exit status {status}; its last lines: "{words}"')
-    with path.open("a") as file:  # who expects that has it
+                                           f'exit status {status}; its last lines: "{message}"')
+    with path.open("a") as file:  # the run passes if it expects that status
         file.write(f"    expect: {{exit: {{p: {status}}}}}\n")
     assert votesim(program, "run", "--programs", str(path)).returncode == 0
 
@@ -391,18 +391,19 @@ def test_a_program_whose_node_never_starts_did_not_run(program, tmp_path):
     assert failure(program, str(path)) == ("the command starts", "node 2 has no power")
 
 
-# ---- machines that forbid it --------------------------------------------------------------
+# ---- hosts that forbid namespaces -----------------------------------------------------
 
-def test_a_machine_that_gives_namespaces_and_no_mounts_runs_programs_without(program, tmp_path):
+def test_programs_run_unisolated_if_the_host_allows_namespaces_but_no_mounts(program, tmp_path):
     """As AppArmor's profile for containers does."""
     need("strace", "strace")
     refused = ["strace", "-f", "-o", "/dev/null", "-e", "trace=mount", "-e", "inject=mount:error=EACCES"]
-    done = votesim([*refused, program], "exec", story(str(tmp_path), 1), "--node", "1", "--", "echo", "runs")
+    done = votesim([*refused, program], "exec", write_scenario(str(tmp_path), 1), "--node", "1", "--", "echo", "runs")
     assert (done.returncode, done.stdout) == (0, "runs\n")
-    assert done.stderr.startswith("votesim: user namespaces are forbidden here (cannot make the run's mounts private: Permission denied), so programs run directly on the host")
+    assert done.stderr.startswith("votesim: user namespaces are forbidden here (cannot make the run's mounts private: Permission denied), "
+                                  "so programs run directly on the host")
 
 
-def test_nothing_can_be_kept_where_nodes_have_no_files(program, tmp_path):
+def test_keep_needs_namespaces(program, tmp_path):
     forbidden = ["unshare", "-Urm", "sh", "-c", 'echo 0 > /proc/sys/user/max_user_namespaces; exec "$@"', "sh", program]
-    done = votesim(forbidden, "exec", story(str(tmp_path), 1), "--node", "1", "--keep", str(tmp_path / "kept"), "--", "true")
+    done = votesim(forbidden, "exec", write_scenario(str(tmp_path), 1), "--node", "1", "--keep", str(tmp_path / "kept"), "--", "true")
     assert done.returncode != 0 and "--keep needs isolated nodes: user namespaces are forbidden here" in done.stderr

@@ -9,12 +9,12 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/conf/conf.h"
 #include "sim/machine/node/device_conf.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/overlay_tree.h"
 #include "sim/scenario/network_address.h"
-#include "sim/conf/conf.h"
 #include "sim/scenario/write_conf.h"
 
 #define CONF "/etc/corosync/corosync.conf"

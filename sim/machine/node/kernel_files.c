@@ -8,9 +8,9 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/keep_files.h"
+#include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/proc_files.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/harmless_devices.h"

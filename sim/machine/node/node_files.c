@@ -16,13 +16,13 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/keep_files.h"
-#include "sim/machine/node/node_name.h"
-#include "sim/machine/node/host_mounts.h"
-#include "sim/machine/node/kernel_files.h"
-#include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/etc_files.h"
+#include "sim/machine/node/host_mounts.h"
+#include "sim/machine/node/keep_files.h"
+#include "sim/machine/node/kernel_files.h"
+#include "sim/machine/node/node_name.h"
 #include "sim/machine/node/overlay_tree.h"
+#include "sim/machine/node/shared_directories.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define SHM "/dev/shm"      /* the run's tmpfs; each node sees its own instead */

@@ -48,7 +48,7 @@ bool node_files_keep(char *why, size_t why_size);
 void node_memory_enter(uint32_t node);
 void node_memory_leave(void);
 
-/* Before any node boots: each node gets a private, persistent directory in place of this one of the host's. */
+/* Call it before any node boots: on each node, a private directory that survives a crash replaces this one. */
 void node_files_add_private(const char *directory);
 /* The path at which votesim finds a file of such a directory. */
 void node_private_path(uint32_t node, const char *path, char buffer[NODE_PATH_MAX]);

@@ -7,8 +7,8 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/node/host_mounts.h"
+#include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define TMP "/tmp"

@@ -14,8 +14,8 @@
 #include <sys/un.h>
 #include <unistd.h>
 
-#include "sim/machine/preload/preloadable.h"
 #include "sim/machine/preload/preload_thread.h"
+#include "sim/machine/preload/preloadable.h"
 
 #define ARGUMENTS_MAX 1024 /* for execl() and its variants */
 

@@ -8,9 +8,9 @@
 #include <sys/time.h>
 
 #include "sim/machine/syscalls/clocks.h"
-#include "sim/machine/syscalls/wakeups.h"
-#include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/job_control.h"
+#include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/wakeups.h"
 
 #define FREE_EMPTY_POLLS 3u
 #define POLL_DELAY_NS 50000u
@@ -58,28 +58,27 @@ static uint64_t busy_poll_delay_ns(long result, bool may_block)
 }
 
 /* blocked: the signal mask during the call; NULL: unchanged. Assigns to the caller's `result`. */
-#define AWAIT_EVENTS(context, check, until, blocked, kind)                                        \
-	({                                                                                        \
-		uint64_t deadline_ = (until), saved_ = thread_data()->blocked;                    \
-		const uint64_t *set_ = (blocked);                                                 \
-		bool may_block_ = deadline_ > now_ns();                                           \
-		if (set_)                                                                         \
-			thread_data()->blocked = *set_;                                           \
-		enum wait_result outcome_ =                                                       \
-			AWAIT((result = (check)) != 0, deadline_, kind, "for an event"); \
-		thread_data()->blocked = saved_;                                                  \
-		uint64_t delay_ = busy_poll_delay_ns(result, may_block_);                         \
-		if (delay_)                                                                       \
-			yield_turn(after_ns(delay_), kind, "for time to pass");                   \
-		outcome_ == WAIT_SIGNAL ? eintr_with_mask(context, set_) : result;                \
+#define AWAIT_EVENTS(context, check, until, blocked, kind)                                                   \
+	({                                                                                                   \
+		uint64_t deadline_ = (until), saved_ = thread_data()->blocked;                               \
+		const uint64_t *set_ = (blocked);                                                            \
+		bool may_block_ = deadline_ > now_ns();                                                      \
+		if (set_)                                                                                    \
+			thread_data()->blocked = *set_;                                                      \
+		enum wait_result outcome_ = AWAIT((result = (check)) != 0, deadline_, kind, "for an event"); \
+		thread_data()->blocked = saved_;                                                             \
+		uint64_t delay_ = busy_poll_delay_ns(result, may_block_);                                    \
+		if (delay_)                                                                                  \
+			yield_turn(after_ns(delay_), kind, "for time to pass");                              \
+		outcome_ == WAIT_SIGNAL ? eintr_with_mask(context, set_) : result;                           \
 	})
 
-static long await_poll(ucontext_t *context, struct pollfd *items, long count, uint64_t until_ns,
+static long await_poll(ucontext_t *context, struct pollfd *fds, long count, uint64_t until_ns,
 		       const uint64_t *blocked)
 {
 	long result = 0;
 
-	return AWAIT_EVENTS(context, K(poll, items, count, 0), until_ns, blocked, poll_wait_kind(items, count));
+	return AWAIT_EVENTS(context, K(poll, fds, count, 0), until_ns, blocked, poll_wait_kind(fds, count));
 }
 
 static long await_epoll(ucontext_t *context, long fd, long events, long max_count, uint64_t until_ns,
@@ -213,7 +212,7 @@ struct semaphore_op { /* struct sembuf */
 
 static long handle_semop(long number, const long args[6])
 {
-	struct semaphore_op *items = (void *)args[1], nonblocking[SEMOPS_MAX];
+	struct semaphore_op *operations = (void *)args[1], nonblocking[SEMOPS_MAX];
 	bool may_wait = true;
 	long result = 0;
 	enum wait_result outcome;
@@ -221,8 +220,8 @@ static long handle_semop(long number, const long args[6])
 	if ((size_t)args[2] > SEMOPS_MAX)
 		return -E2BIG;
 	for (long i = 0; i < args[2]; i++) {
-		may_wait &= !(items[i].flags & IPC_NOWAIT);
-		nonblocking[i] = items[i];
+		may_wait &= !(operations[i].flags & IPC_NOWAIT);
+		nonblocking[i] = operations[i];
 		nonblocking[i].flags |= IPC_NOWAIT;
 	}
 	clear_was_stopped();

@@ -11,12 +11,12 @@
 #include <sys/uio.h>
 
 #include "sim/machine/syscalls/file_times.h"
-#include "sim/machine/syscalls/random_calls.h"
-#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/power.h"
+#include "sim/machine/syscalls/random_calls.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/timer_calls.h"
+#include "sim/machine/syscalls/wakeups.h"
 
 #define CACHED_FDS 4096
 #define FALLOCATE_MAX (4l << 20) /* bytes; up to this size, preallocating libqb's rings is faster */
@@ -147,8 +147,7 @@ enum wait_result await_descriptor(long fd, short events, long flags)
 	if (is_ready(fd, events) || !may_block(fd, flags))
 		return WAIT_READY;
 	return AWAIT(is_ready(fd, events), socket_deadline_ns(fd, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO),
-		     descriptor_wait_kind(fd, events),
-		     events == POLLIN ? "for input" : "for buffer space");
+		     descriptor_wait_kind(fd, events), events == POLLIN ? "for input" : "for buffer space");
 }
 
 /* The result of a call whose wait timed out or was interrupted. */
@@ -309,10 +308,10 @@ static long send_all(ucontext_t *context, long number, long fd, const struct msg
 	memcpy(iov, message->msg_iov, message->msg_iovlen * sizeof *iov);
 	rest.msg_iov = iov;
 	for (;;) {
-		enum wait_result outcome = AWAIT(
-			(result = mark ? emulated_sendmsg(fd, mark, &rest, flags | MSG_DONTWAIT)
-				       : K(sendmsg, fd, &rest, flags | MSG_DONTWAIT)) != -EAGAIN,
-			blocks ? socket_deadline_ns(fd, SO_SNDTIMEO) : 0, WAIT_ANYTHING, "for buffer space");
+		enum wait_result outcome =
+			AWAIT((result = mark ? emulated_sendmsg(fd, mark, &rest, flags | MSG_DONTWAIT)
+					     : K(sendmsg, fd, &rest, flags | MSG_DONTWAIT)) != -EAGAIN,
+			      blocks ? socket_deadline_ns(fd, SO_SNDTIMEO) : 0, WAIT_ANYTHING, "for buffer space");
 
 		if (result < 0)
 			return done ? done : outcome == WAIT_SIGNAL ? restart_or_eintr(context, number) : result;

@@ -15,12 +15,12 @@
 #include <sys/sysinfo.h>
 
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/syscalls/blocking_calls.h"
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/file_times.h"
 #include "sim/machine/syscalls/futexes.h"
 #include "sim/machine/syscalls/host_guard.h"
-#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/power.h"
 #include "sim/machine/syscalls/processes.h"
 #include "sim/machine/syscalls/random_calls.h"
@@ -28,7 +28,7 @@
 #include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/static_program.h"
 #include "sim/machine/syscalls/timer_calls.h"
-#include "sim/machine/syscalls/blocking_calls.h"
+#include "sim/machine/syscalls/wakeups.h"
 
 #define CALLS_PER_TURN 500u /* then the thread must yield */
 #define FREE_CALLS 300000u  /* by all programs at one virtual time; then calls take time, so that busy loops end */
@@ -558,7 +558,7 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 	save_environment(envp);
 	shared = map_shared();
 	if (!shared)
-		die("a program has lost its way to the story's clock");
+		die("cannot map the memory that programs share with votesim");
 	node = (uint32_t)text_parse_number(find_variable(envp, ENV_NODE_INDEX));
 	while (*auxv++)
 		;

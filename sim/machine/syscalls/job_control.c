@@ -35,7 +35,7 @@ long signal_target(long number, const long args[6])
 	for (uint32_t i = 0; i < shared->slots_used && number == SYS_tkill; i++)
 		if (shared->threads[i].node == node && shared->threads[i].tid == (uint32_t)args[0])
 			return (long)shared->threads[i].pid;
-	return (int)args[0]; /* programs leave the upper half of a register as it is */
+	return (int)args[0]; /* the register's upper half is undefined */
 }
 
 /* A new process may not have stored its host pid yet, which votesim needs to wait for its stop or exit. */

@@ -9,10 +9,10 @@
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/intercept.h"
 #include "sim/machine/syscalls/random_calls.h"
-#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/static_program.h"
 #include "sim/machine/syscalls/timer_calls.h"
+#include "sim/machine/syscalls/wakeups.h"
 
 #define PATH_BYTES 4096
 #define PRELOAD_ASSIGN "LD_PRELOAD="
@@ -78,6 +78,7 @@ struct child_frame { /* passed on the child's stack */
 };
 
 __attribute__((used, visibility("hidden"))) void child_start(struct child_frame *child);
+/* clone(2), but the child calls child_start(), then loads the registers of its frame and resumes the program. */
 __attribute__((visibility("hidden"))) long clone_child(long flags, void *stack, long parent_tid, long tid, long tls);
 __asm__(".text\n.hidden clone_child\n"
 	"clone_child: mov %rcx, %r10\nmov $56, %eax\nsyscall\ntest %rax, %rax\njz 1f\nret\n"
@@ -240,7 +241,7 @@ static void add_preload(char *to, const char *end, const char *original)
 long handle_exec(long dirfd, const char *path, char **argv, char **envp, long flags)
 {
 	size_t count = list_length(envp), argument_count = list_length(argv), at = 0;
-	char *saved[count + 5], *loader_argv[argument_count + STATIC_ARGUMENTS];
+	char *new_envp[count + 5], *loader_argv[argument_count + STATIC_ARGUMENTS];
 	char preload[PATH_BYTES], buffer[STATIC_BYTES], loader[sizeof library + 8];
 	struct shared_thread *thread = thread_data()->spawned ? thread_data()->spawned : my_slot();
 	enum program_kind kind = program_kind(dirfd, path);
@@ -253,22 +254,22 @@ long handle_exec(long dirfd, const char *path, char **argv, char **envp, long fl
 		return -ENOEXEC;
 	}
 	add_preload(preload, preload + sizeof preload, find_variable(envp, "LD_PRELOAD"));
-	saved[at++] = preload;
-	saved[at++] = node_variable;
+	new_envp[at++] = preload;
+	new_envp[at++] = node_variable;
 	if (prefix_variable[0])
-		saved[at++] = prefix_variable;
+		new_envp[at++] = prefix_variable;
 	for (size_t i = 0; i < count; i++)
 		if (!text_has_prefix(envp[i], PRELOAD_ASSIGN) && !text_has_prefix(envp[i], NODE_ASSIGN) &&
 		    !text_has_prefix(envp[i], PREFIX_ASSIGN))
-			saved[at++] = envp[i];
-	saved[at] = NULL;
+			new_envp[at++] = envp[i];
+	new_envp[at] = NULL;
 	thread->blocked = thread_data()->blocked;
 	wake_node();
 	report_possible_close();
 	if (kind == PROGRAM_STATIC && static_loader_arguments(dirfd, path, argv, argument_count, loader_argv, buffer))
 		return K(execve, run_directory_path(loader, loader + sizeof loader, SHARED_STATIC_LOADER),
-			 loader_argv, saved);
-	return K(execveat, dirfd, path, argv, saved, flags);
+			 loader_argv, new_envp);
+	return K(execveat, dirfd, path, argv, new_envp, flags);
 }
 
 /* ---- exit and wait ---- */
@@ -288,7 +289,7 @@ static bool is_last_thread(void)
 
 _Noreturn void handle_exit(long number, long status)
 {
-	if (thread_data()->spawned) { /* before exec() */
+	if (thread_data()->spawned) { /* it exits before exec(); is_woken reports that to clone_spawn() */
 		thread_data()->spawned->is_woken = 1;
 		for (;;)
 			kernel_call(number, status, 0, 0, 0, 0, 0);
@@ -307,13 +308,13 @@ long handle_wait(ucontext_t *context, long number, const long args[6])
 
 	if (number == SYS_wait4) {
 		outcome = AWAIT((result = K(wait4, args[0], args[1], args[2] | WNOHANG, args[3])) != 0,
-			      args[2] & WNOHANG ? 0 : SHARED_NEVER, WAIT_CHILD, "for a child to exit");
+				args[2] & WNOHANG ? 0 : SHARED_NEVER, WAIT_CHILD, "for a child to exit");
 		if (result > 0 && args[3])
 			memset((void *)args[3], 0, 144 /* struct rusage, which holds real CPU times */);
 		return outcome == WAIT_SIGNAL ? restart_or_eintr(context, number) : result;
 	}
 	info->si_pid = 0;
 	outcome = AWAIT((result = K(waitid, args[0], args[1], info, args[3] | WNOHANG, args[4])) != 0 || info->si_pid,
-		      args[3] & WNOHANG ? 0 : SHARED_NEVER, WAIT_CHILD, "for a child to exit");
+			args[3] & WNOHANG ? 0 : SHARED_NEVER, WAIT_CHILD, "for a child to exit");
 	return outcome == WAIT_SIGNAL ? restart_or_eintr(context, number) : result;
 }

@@ -11,8 +11,8 @@
 #include <stdatomic.h>
 #include <stdint.h>
 
-#include "sim/machine/syscalls/endpoint.h"
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/syscalls/endpoint.h"
 
 #define SHARED_LIBRARY "turns.so"
 #define SHARED_STATIC_LOADER "host" /* see static_program.h */

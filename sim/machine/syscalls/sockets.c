@@ -13,8 +13,8 @@
 #include <sys/time.h>
 
 #include "sim/machine/syscalls/descriptors.h"
-#include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/wakeups.h"
 
 /* AF_UNIX ignores this option, and its value follows the socket across dup(), fork() and exec(). */
 #define MARK_OPTION SO_MAX_PACING_RATE
