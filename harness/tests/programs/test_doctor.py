@@ -47,7 +47,7 @@ REFUSALS = {f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_na
     "a small /dev/shm": (SMALL, "/dev/shm has space for only 20 concurrent connections to corosync; to enlarge it, use docker run --shm-size=1g"),
     "a chroot": (CHROOT, "systemd-nspawn instead of chroot"),
     "Docker": (DOCKER, "seccomp"),
-    "Ubuntu 24.04": (UBUNTU, "the user's id cannot be had in them: Operation not permitted"),
+    "Ubuntu 24.04": (UBUNTU, "cannot map the user's uid in the new user namespace: Operation not permitted"),
 }
 
 

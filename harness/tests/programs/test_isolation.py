@@ -171,7 +171,7 @@ def test_share_writes_through_to_that_directory_only(user, markers):
     assert (shared / "new").read_text() == "one\n" and untouched(other)
 
 
-@pytest.mark.parametrize("directory, words", [("/", "each node has its own"), ("/dev", "each node has its own"), ("/proc/sys", "each node has its own"),
+@pytest.mark.parametrize("directory, message", [("/", "each node has its own"), ("/dev", "each node has its own"), ("/proc/sys", "each node has its own"),
                                               ("/etc/passwd", "not a directory"), ("/no/such", "No such file")])
 def test_share_refuses_system_directories_and_files(program, tmp_path, directory, message):
     done = votesim(program, "run", "--programs", "--share", directory, write_scenario(str(tmp_path), 1))

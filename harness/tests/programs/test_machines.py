@@ -356,7 +356,7 @@ def failure(program: str, path: str) -> tuple[str, str]:
     return found["expected"], found["got"]
 
 
-@pytest.mark.parametrize("command, status, words", [
+@pytest.mark.parametrize("command, status, message", [
     (["nosuchprogram"], 127, "nosuchprogram: not found in any folder of PATH: /usr/bin:/bin"),
     ("nosuchprogram", 127, "/bin/sh: 1: nosuchprogram: not found"),
     (["./nowhere"], 127, "./nowhere: No such file or directory"),
@@ -374,8 +374,8 @@ def test_a_program_that_cannot_be_run_reports_why(program, tmp_path, command, st
     path = tmp_path / "s.yaml"
     path.write_text(f"scenario: s\ncluster: {{nodes: 1}}\nprograms:\n  p: {{node: 1, run: {json.dumps(command)}}}\n"
                     "steps:\n  - start: all\n  - run: p\n  - wait: 1s\n")
-    means = "was not found" if status == 127 else "may not be run"
-    assert failure(program, str(path)) == (f"p does not end with {status}, which means that a program {means}",
+    means = "was not found" if status == 127 else "could not be executed"
+    assert failure(program, str(path)) == (f"p does not exit with {status}, which means that a program {means}",
                                            f'exit status {status}; its last lines: "{message}"')
     with path.open("a") as file:  # the run passes if it expects that status
         file.write(f"    expect: {{exit: {{p: {status}}}}}\n")
