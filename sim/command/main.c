@@ -110,7 +110,7 @@ static int run_command_named(int argc, char **argv)
 /* Where nobody has known what to do without it. What was told and written until then stays. */
 static int out_of_memory(void)
 {
-	fputs("votesim: memory ran out", stderr);
+	fputs("votesim: out of memory", stderr);
 	fputs(asked && strcmp(asked, "explore") == 0 ? "; use --memory MIB or fewer threads (-j)\n"
 						     : "; use fewer threads (-j) or a smaller cluster\n",
 	      stderr);

@@ -252,7 +252,7 @@ def test_a_path_that_fails_in_one_direction_splits_the_cluster_with_udpu_only(ru
     steps = "steps:\n  - start: all\n  - link: {from: 1, to: 2, up: false}\n  - wait: 30s\n"
     said = run(f"scenario: unheard\ncluster: {{nodes: 3}}\n{steps}", status=1)
     assert "node 1, with members 1 2 3, and node 2, with members 2 3, are both quorate" in said
-    assert "node 2 does not hear node 1, which hears it. Node 1 is told nothing" in said
+    assert "node 2 does not hear node 1, which hears it. Node 1 never learns of the ring" in said
     (tmp_path / "knet.conf").write_text(CONF % ("    transport: knet", ""), encoding="utf-8")
     run(f"scenario: unheard\ncluster: {{corosync_conf: knet.conf}}\n{steps}")
 

@@ -194,7 +194,7 @@ def test_a_refused_configuration_is_told_in_corosyncs_words(program, tmp_path):
     assert f"no quorum: Corosync does not start: configuration error: {says}.\n   with auto_tie_breaker, last_man_standing;" in result.stdout
     text = (tmp_path / "found" / "swarm-no-quorum-refused-17.yaml").read_text()
     assert "  - start: " in text
-    assert text.count("\n# why ") == 1 and "has refused to start" not in result.stdout + text
+    assert text.count("\n# why ") == 1 and "refused to start" not in result.stdout + text
     trace = votesim(program, "run", "--trace", "-", "found/swarm-no-quorum-refused-17.yaml", cwd=tmp_path)
     assert says in trace.stdout
 

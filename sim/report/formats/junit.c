@@ -10,32 +10,10 @@
 #include "sim/report/formats/report.h"
 #include "sim/report/formats/repository.h"
 #include "sim/base/printable.h"
+#include "sim/base/xml_text.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
 #include "sim/report/words/verdicts.h"
-
-static void put_xml(FILE *file, char c)
-{
-	switch (c) {
-	case '<':
-		fputs("&lt;", file);
-		break;
-	case '>':
-		fputs("&gt;", file);
-		break;
-	case '&':
-		fputs("&amp;", file);
-		break;
-	case '"':
-		fputs("&quot;", file);
-		break;
-	case '\n':
-		fputs("&#10;", file);
-		break;
-	default:
-		fputc(c, file);
-	}
-}
 
 /* Of one line or, as a verdict has them, of several. */
 static void put_shown(FILE *file, char *shown)
@@ -44,7 +22,7 @@ static void put_shown(FILE *file, char *shown)
 		if (*at == '#' && at[1] == '#') /* see sim/base/log_guard.h */
 			fputs("&#35;", file);
 		else
-			put_xml(file, *at);
+			xml_write_char(file, *at);
 	}
 	free(shown);
 }

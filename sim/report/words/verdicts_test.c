@@ -208,7 +208,7 @@ static void colours(void **state)
 		      "\033[32mheld  \033[0m  " HASH "  dir/file.yaml: one\n"
 		      "\033[31mfailed\033[0m  " HASH "  dir/file.yaml: one\n"
 		      "\033[31mfailed\033[0m  dir/file.yaml: one\n"
-		      "2 runs of 1 file: \033[31m1 failed\033[0m, 1 held; 0 callbacks checked\n",
+		      "2 runs of 1 file: \033[31m1 failed\033[0m, 1 passed; 0 callbacks checked\n",
 		      "\033[31mFAILED\033[0m one\n  expected  x\n  got       y\n" WHERE
 		      "  reproduce votesim run dir/file.yaml --only one -v\n");
 }
