@@ -36,7 +36,7 @@ static void what_is_no_file(void **state)
 	refused("/", false, "is a directory");
 	refused("/dev/null", true, "not a regular file");
 	refused("/dev/zero", false, "the file is too large");
-	refused("/proc/self/mem", false, "it cannot be read");
+	refused("/proc/self/mem", false, "cannot read the file");
 }
 
 static void what_is_a_file(void **state)

@@ -393,7 +393,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - reload: {on: [9]}\n"),
 	 "4:19: on: there is no node 9"},
 	{MISTAKE(HEAD "  - start: 4\n" "  - reload: {nodes: 4}\n"),
-	 "4:12: start: node 4 has no corosync.conf until the reload on line  adds it5"},
+	 "4:12: start: node 4 has no corosync.conf until the reload on line 5 adds it"},
 	{MISTAKE(HEAD "  - reload: {on: [4]}\n" "  - reload: {nodes: 4}\n"),
 	 "4:18: on: node 4 has no corosync.conf yet"},
 	{MISTAKE(HEAD "  - trackstart: 1\n"),

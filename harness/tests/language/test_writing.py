@@ -133,7 +133,7 @@ def test_text_output_uses_names(workspace):
     for expected in ("time s db1     db2 ", "ring B is 1.13: db1 db2 db3\n", "step 2 partition db1 db2 | db3 db4 db5\n"):
         assert expected in run.stdout
     for expected in ("node db1 is quorate\n", "members at node db3: db3 db4\n  got       db3 db4 db5\n", "(partition), node db1, at ",
-                  "ring 1.25 members db1 db2 ", "nodes db2:member db3:dead "):
+                     "ring 1.25 members db1 db2 ", "nodes db2:member db3:dead "):
         assert expected in run.stderr, expected
     results = json.loads((workspace.directory / "r.json").read_text())["runs"][0]["verdicts"]
     assert (results[0]["node"], results[0]["expected"]) == (1, "node 1 is quorate")
@@ -180,7 +180,7 @@ def test_searches_print_names(workspace):
 def test_replay_accepts_and_prints_names(workspace):
     run = workspace.run(FAILING, "-c", "end; node db2; who; before 2; watch node db1 votequorum quorate; next 12; diff", command="replay")
     for expected in ("node db2 is up, booted 1 time\n", "members             db1 db2 ", "partition: db3 db4 db5; quorate\n",
-                  "client app of node db1: open; last notified: members db1 db2", "  node db1 reaches: db1 db2 db3 db4 db5 -> db1 db2\n"):
+                     "client app of node db1: open; last notified: members db1 db2", "  node db1 reaches: db1 db2 db3 db4 db5 -> db1 db2\n"):
         assert expected in run.stdout, expected
     assert "there is no node 'db9'" in workspace.run(FAILING, "-c", "node db9", command="replay", status=2).stderr
 
