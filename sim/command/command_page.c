@@ -100,7 +100,7 @@ static int write_files(struct page_files *files)
 	}
 	free(files->list);
 	if (failed > 1)
-		fprintf(stderr, "votesim: %u more scenarios that the page names could not be written\n", failed - 1);
+		fprintf(stderr, "votesim: %u more scenarios named in the report could not be written\n", failed - 1);
 	return failed ? EXIT_USAGE : 0;
 }
 
@@ -207,7 +207,8 @@ int command_page(const struct page_command *command, const struct scenario *scen
 			status = report_starved();
 		else if (page_stopped(&page) ||
 			 page_stopped(&other_page)) /* what only one was asked is no difference */
-			fputs("votesim: interrupted; there is nothing to compare yet\n", stderr);
+			fputs("votesim: interrupted before both configurations were analyzed; nothing to compare\n",
+			      stderr);
 		else
 			print_document(page_compare(&page, &other_page, &look));
 		page_free(&other_page);

@@ -29,7 +29,7 @@
 static int parse_change(struct services_command *command, const char *text)
 {
 	if (command->change_count == SERVICES_CHANGES_MAX)
-		return usage_error("explore takes at most %u --try", SERVICES_CHANGES_MAX);
+		return usage_error("explore accepts at most %u --try options", SERVICES_CHANGES_MAX);
 	command->changes[command->change_count++] = text;
 	return 0;
 }
@@ -244,7 +244,7 @@ static int save_inputs(const char *directory, const struct outcome *outcome)
 	if (conflict) {
 		fputs("votesim: --save: ", stderr);
 		put_printable(stderr, conflict);
-		fputs(" was changed or is not votesim's, and nothing is saved: remove it, or name another "
+		fputs(" was modified or not written by votesim, so nothing was saved; remove it or choose another "
 		      "directory\n",
 		      stderr);
 	}
@@ -337,7 +337,7 @@ static void try_advice(const struct services_command *command, struct outage_pla
 		       struct outage_analysis *analysis)
 {
 	struct services_progress display = {
-		.command = command, .title = "trying what helps: ", .visible = takes_escapes(2)};
+		.command = command, .title = "verifying advice: ", .visible = takes_escapes(2)};
 
 	memset(display.printed, true, sizeof(display.printed));
 	plan.progress = show_progress;
@@ -362,7 +362,7 @@ static int run_changed(const struct services_command *command, struct outage_pla
 	plan->changes = output->is_resumed ? resume : command->changes;
 	plan->change_count = output->is_resumed ? 1 : command->change_count;
 	status = run_search(command, *plan,
-			    output->is_resumed ? "without states of the moment: " : "with that in place: ", changed);
+			    output->is_resumed ? "without temporary states: " : "with the changes: ", changed);
 	output->with = status ? NULL : &output->changed;
 	return status;
 }

@@ -59,7 +59,7 @@ static void note_totem(struct line_notes *notes, const struct page *page)
 		uint64_t ms = consensus ? scenario_consensus_ms(page->scenario) : scenario_token_ms(page->scenario);
 
 		note_line(notes, line_of(conf, times[i]), NOTE_INFO,
-			  words_format("%s timeout in force: %llu ms", consensus ? "The consensus" : "The token's",
+			  words_format("Effective %s timeout: %llu ms", consensus ? "consensus" : "token",
 				       (unsigned long long)ms));
 	}
 }
@@ -78,7 +78,8 @@ static void note_settings(struct line_notes *notes, const struct page *page)
 		free(path);
 	}
 	note_line(notes, line_of(page->scenario->conf, "quorum.provider"), NOTE_INFO,
-		  words_format("Votes are counted: quorum is %u of %u", settings->quorum, settings->expected_votes));
+		  words_format("Enables votequorum: quorum is %u of %u votes", settings->quorum,
+			       settings->expected_votes));
 }
 
 static void note_nodes(struct line_notes *notes, const struct page *page)
@@ -116,7 +117,7 @@ static void note_hazards(struct line_notes *notes, const struct page *page)
 					      page->answer.ways.ways[j].hazard == causes[i].hazard);
 		if (applies)
 			note_line(notes, line_of(page->scenario->conf, causes[i].path), NOTE_ERROR,
-				  words_format("Two parts can have quorum at the same time because of this"));
+				  words_format("This setting allows two partitions to be quorate at the same time"));
 	}
 }
 
@@ -133,7 +134,7 @@ static void collect_notes(struct line_notes *notes, const struct page *page)
 			  words_format("corosync-qdevice does not start: %s", conf->device.refusal));
 	if (!conf->has_quorum)
 		note_line(notes, conf->provider_line, NOTE_ERROR,
-			  words_format("Without 'provider' there is no quorum"));
+			  words_format("Without 'provider', the cluster has no quorum service"));
 	for (uint32_t i = 0; i < conf->remark_count; i++)
 		note_line(notes, conf->remark[i].line, NOTE_WARNING, words_format("%s", conf->remark[i].text));
 	note_hazards(notes, page);
@@ -142,7 +143,7 @@ static void collect_notes(struct line_notes *notes, const struct page *page)
 	note_nodes(notes, page);
 	if (page->software == SOFTWARE_PROXMOX)
 		note_line(notes, line_of(conf, "totem.config_version"), NOTE_INFO,
-			  words_format("Raise this by one whenever you change the file"));
+			  words_format("Increment this whenever you change the file"));
 }
 
 /* ---- lines ---- */
@@ -167,7 +168,7 @@ static void write_line(FILE *to, const struct line_notes *notes, const char *lin
 		char *key = words_format("%.*s", (int)(strchr(line, ':') + 1 - line), line);
 
 		doc_html_text(key, 0, to);
-		fputs(" (left out)", to);
+		fputs(" (redacted)", to);
 		free(key);
 	} else {
 		doc_html_text(line, 0, to);

@@ -251,10 +251,10 @@ static void draw_down(const struct diagram_canvas *canvas, uint32_t off, bool al
 	uint32_t n = canvas->page->scenario->node_count;
 	const struct drawn_partition partition = {n, off, always_quorate || sometimes ? QUORATE : INQUORATE};
 
-	draw_case(canvas, &partition, 1, words_format("%u of %u nodes off", off, n),
+	draw_case(canvas, &partition, 1, words_format("%u of %u nodes down", off, n),
 		  words_format(always_quorate ? "the others"
-			       : sometimes    ? "the others, if they are the right ones"
-					      : "nobody"));
+			       : sometimes    ? "the others, depending on which are down"
+					      : "none"));
 }
 
 static void draw_nodes_down(const struct diagram_canvas *canvas)
@@ -297,7 +297,7 @@ static char *non_breaking(char *text)
 /* Shortens "the 1 with node alpha" to "node alpha". */
 static char *caption_of(const struct page *page, const struct survive_split *split)
 {
-	static const char one[] = "the 1 with ";
+	static const char one[] = "partition of 1 with ";
 	char *caption = words_who(page, split);
 
 	if (strncmp(caption, one, strlen(one)) == 0)
@@ -328,7 +328,7 @@ static void draw_split(const struct diagram_canvas *canvas, const struct survive
 	if (alone && !same_caption(canvas->page, split, alone)) {
 		char *served = caption, *other = caption_of(canvas->page, alone);
 
-		caption = words_format("%s; without the device %s", served, other);
+		caption = words_format("%s; with qnetd down: %s", served, other);
 		free(served);
 		free(other);
 	}

@@ -28,7 +28,7 @@ static char *format_pause(uint64_t ns)
 	char *time, *text;
 
 	if (ns < AT_ONCE_NS)
-		return words_format("no pause");
+		return words_format("no interruption");
 	time = format_seconds(ns);
 	text = words_format("up to %s", time);
 	free(time);
@@ -41,10 +41,10 @@ char *failover_time(const struct page *page, enum fault fault, bool alone)
 	char *pause, *text;
 
 	if (times->who == WHO_NOBODY)
-		return words_format(fault == FAULT_SPLIT ? "until it heals" : "until it is back");
+		return words_format(fault == FAULT_SPLIT ? "until it heals" : "until it returns");
 	pause = format_pause(times->until_on.most_ns);
 	text = words_format("%s%s", pause,
-			    times->who == WHO_BOTH_PARTS ? ", then BOTH"
+			    times->who == WHO_BOTH_PARTS ? ", then SPLIT BRAIN"
 			    : times->who == WHO_DEPENDS  ? ", or longer"
 							 : "");
 	free(pause);
@@ -57,13 +57,12 @@ char *failover_explanation(const struct page *page)
 	char *token = format_seconds(scenario_token_ms(scenario) * SCENARIO_MS);
 	char *consensus = format_seconds(scenario_consensus_ms(scenario) * SCENARIO_MS), *text;
 
-	text = words_format(
-		"A failure shows after the token's timeout, %s. The others then agree on who is left: consensus, "
-		"%s.%s",
-		token, consensus,
-		scenario->node_count > 2 && scenario->totem.token_coefficient_ms
-			? " Both grow with the number of nodes."
-			: "");
+	text = words_format("A failure is detected after the token timeout (%s). The remaining nodes then form a new "
+			    "membership within the consensus timeout (%s).%s",
+			    token, consensus,
+			    scenario->node_count > 2 && scenario->totem.token_coefficient_ms
+				    ? " Both timeouts grow with the number of nodes."
+				    : "");
 	free(token);
 	free(consensus);
 	return text;
@@ -84,14 +83,13 @@ static char *advise(const struct scenario *scenario)
 	char *time, *text;
 
 	if (scenario->totem.token_coefficient_ms <= SHORT_COEFFICIENT_MS || scenario->nodelist_count < 3)
-		return words_format("Give totem shorter times: token, consensus.");
+		return words_format("Reduce token and consensus in the totem section.");
 	shorter.token_coefficient_ms = SHORT_COEFFICIENT_MS;
 	times = totem_times(&shorter, scenario->nodelist_count);
 	time = format_seconds((times.token_ms + times.consensus_ms) * SCENARIO_MS);
-	text = words_format(
-		"With token_coefficient: %u in totem the pause is %s, which wants a network that is fast between all "
-		"nodes.",
-		SHORT_COEFFICIENT_MS, time);
+	text = words_format("With token_coefficient: %u in the totem section, failover takes %s; this requires low "
+			    "latency between all nodes.",
+			    SHORT_COEFFICIENT_MS, time);
 	free(time);
 	return text;
 }
@@ -111,17 +109,15 @@ void failover_warn(struct page *page)
 	advice = advise(page->scenario);
 	if (most_ms >= PROXMOX_WATCHDOG_MS)
 		settings_warn(&page->settings, page->scenario, "watchdog",
-			      "After one crash nobody goes on for up to %s. The watchdog of nodes that run HA guests "
-			      "runs out after 60 "
-			      "s: ONE CRASH RESETS ALL OF THEM. %s",
+			      "Failover after one crash takes up to %s, but the watchdog on nodes with HA guests "
+			      "expires after 60 s: ONE CRASH RESETS ALL OF THEM. %s",
 			      pause, advice);
 	else
-		settings_warn(
-			&page->settings, page->scenario, "watchdog",
-			"After one crash nobody goes on for up to %s, and a second one in that time adds up to %s. "
-			"The watchdog "
-			"of nodes that run HA guests runs out after 60 s: two crashes can reset all of them. %s",
-			pause, again, advice);
+		settings_warn(&page->settings, page->scenario, "watchdog",
+			      "Failover after one crash takes up to %s, and a second crash during that time adds up "
+			      "to %s. The watchdog on nodes with HA guests expires after 60 s, so two crashes can "
+			      "reset all of them. %s",
+			      pause, again, advice);
 	free(pause);
 	free(again);
 	free(advice);

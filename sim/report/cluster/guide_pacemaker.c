@@ -15,10 +15,9 @@ static void add_lone_node(struct guide *guide, const struct page *page)
 
 	if (survive_count(&page->answer.survive) + 1 >= page->scenario->node_count)
 		return;
-	row = guide_add(
-		guide, "alone", "one node is left",
-		words_format("To let it work without the others, type this there. Only when the others are surely "
-			     "off: else services can run twice."));
+	row = guide_add(guide, "alone", "only one node left",
+			words_format("To make it quorate alone, run this command on it. Do so only if the other "
+				     "nodes are definitely off; otherwise resources can run twice."));
 	guide_command(row, words_format("pcs quorum expected-votes 1"));
 }
 
@@ -28,11 +27,9 @@ static void add_device(struct guide *guide, const struct page *page)
 
 	if (page->settings.device_votes || page->scenario->node_count % 2 || !page->classes.equal_votes)
 		return;
-	row = guide_add(
-		guide, "device", "one more vote",
-		words_format(
-			"A quorum device on a machine that is no node lets one half go on when the network splits "
-			"into halves. Type the first command on that machine, the second on one node."));
+	row = guide_add(guide, "device", "adding a vote",
+			words_format("A quorum device on a host outside the cluster keeps one half quorate after an "
+				     "even split. Run the first command on that host and the second on one node."));
 	guide_command(row, words_format("pcs qdevice setup model net --enable --start"));
 	guide_command(row, words_format("pcs quorum device add model net host=ADDRESS algorithm=ffsplit"));
 }
@@ -48,19 +45,19 @@ static void add_watchdog(struct guide *guide, const struct page *page)
 	if (!page->served)
 		return;
 	time = words_seconds(sync_ms * SCENARIO_MS, sync_ms * SCENARIO_MS);
-	guide_add(guide, "watchdog", "sbd",
-		  words_format("If sbd runs here, its watchdog must wait longer than the quorum device may hold up a "
-			       "change of "
-			       "members: SBD_WATCHDOG_TIMEOUT (5 s if nobody set it) longer than sync_timeout, %s.",
-			       time));
+	guide_add(
+		guide, "watchdog", "sbd",
+		words_format("If you use sbd, its watchdog must outlast a membership change that the quorum device "
+			     "delays: set SBD_WATCHDOG_TIMEOUT (default 5 s) higher than sync_timeout, which is %s.",
+			     time));
 	free(time);
 }
 
 static void add_services(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row =
-		guide_add(guide, "services", "your services",
-			  words_format("What failures do to them is told with the configuration of Pacemaker:"));
+		guide_add(guide, "services", "your resources",
+			  words_format("To see how failures affect them, add the Pacemaker configuration:"));
 	char *command;
 	size_t size;
 	FILE *to = open_memstream(&command, &size);
@@ -80,16 +77,14 @@ void guide_pacemaker(struct guide *guide, const struct page *page)
 
 	if (page->scenario->node_count < 2)
 		return;
-	guide_add(guide, "no-quorum", "no quorum",
-		  words_format(
-			  "Pacemaker stops the services on a node without quorum, if no-quorum-policy does not say "
-			  "otherwise."));
-	guide_add(guide, "node-fails", "a node fails",
-		  words_format(
-			  "The part with quorum turns the node off by its fencing device, and only then starts the "
-			  "node's services elsewhere."));
+	guide_add(guide, "no-quorum", "loss of quorum",
+		  words_format("Pacemaker stops the resources on an inquorate node, unless no-quorum-policy says "
+			       "otherwise."));
+	guide_add(
+		guide, "node-fails", "node failure",
+		words_format("The quorate partition fences the node, and only then starts its resources elsewhere."));
 	add_watchdog(guide, page);
-	row = guide_add(guide, "status", "who has quorum", words_format("This shows it:"));
+	row = guide_add(guide, "status", "quorum status", words_format("To check it, run:"));
 	guide_command(row, words_format("corosync-quorumtool -s"));
 	add_lone_node(guide, page);
 	add_device(guide, page);

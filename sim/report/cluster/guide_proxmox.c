@@ -38,21 +38,20 @@ static char *format_any(uint32_t count, uint32_t n)
 
 static char *lead(const struct cluster *cluster)
 {
-	static const char stopped[] = "guests run on, but none can be started or changed";
+	static const char stopped[] = "guests keep running but cannot be started or changed";
 	char *any, *text;
 
 	if (cluster->splits)
-		return words_format("A cluster of Proxmox VE with %u nodes, whose HA GUESTS CAN RUN TWICE.",
-				    cluster->n);
+		return words_format("Proxmox VE cluster with %u nodes: HA GUESTS CAN RUN TWICE.", cluster->n);
 	if (!cluster->spare)
 		return words_format(
-			"A cluster of Proxmox VE with %u nodes. WHEN ONE IS OFF, %s: %s there.", cluster->n,
-			cluster->n == 2 ? "the other one has no quorum" : "the others can lose quorum", stopped);
+			"Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there.", cluster->n,
+			cluster->n == 2 ? "the other loses quorum" : "the others can lose quorum", stopped);
 	any = format_any(cluster->spare, cluster->n);
 	text = cluster->spare + 1 == cluster->n
-		       ? words_format("A cluster of Proxmox VE: %s may be off%s.", any,
-				      cluster->page->served ? ", while the QDevice is up" : "")
-		       : words_format("A cluster of Proxmox VE: %s may be off. When more are off, %s.", any, stopped);
+		       ? words_format("Proxmox VE cluster: %s may be down%s.", any,
+				      cluster->page->served ? " as long as the QDevice is up" : "")
+		       : words_format("Proxmox VE cluster: %s may be down. If more are down, %s.", any, stopped);
 	free(any);
 	return text;
 }
@@ -64,33 +63,30 @@ static void add_quorum(struct guide *guide, const struct cluster *cluster)
 	char *text;
 
 	if (cluster->page->served)
-		text = words_format("%u of %u votes must be together. The QDevice has %u of them.", settings->quorum,
+		text = words_format("Requires %u of %u votes. The QDevice provides %u.", settings->quorum,
 				    settings->expected_votes, settings->device_votes);
 	else if (settings->quorum == 1)
-		text = words_format("Each node has it by itself, because of two_node.");
+		text = words_format("Each node is quorate alone, because of two_node.");
 	else
-		text = words_format("%u of the %u %s must see each other.", settings->quorum,
-				    settings->expected_votes, plain ? "nodes" : "votes");
+		text = words_format("Requires %u of the %u %s.", settings->quorum, settings->expected_votes,
+				    plain ? "nodes" : "votes");
 	guide_add(guide, "quorum", "quorum", text);
-	guide_add(
-		guide, "no-quorum", "no quorum",
-		words_format("Guests run on. But /etc/pve is read-only: no guest can be created, changed, started or "
-			     "migrated, and nobody's password or firewall can be changed."));
+	guide_add(guide, "no-quorum", "loss of quorum",
+		  words_format("Guests keep running, but /etc/pve is read-only: guests cannot be created, changed, "
+			       "started or migrated, and passwords and firewall rules cannot be changed."));
 }
 
 static void add_ha(struct guide *guide, const struct cluster *cluster)
 {
 	if (cluster->splits)
-		guide_add(
-			guide, "ha", "HA guests",
-			words_format("CAN RUN TWICE: two parts of this cluster can have quorum at the same time, and "
-				     "then each starts the HA guests of the other, on the same disks. Take out the "
-				     "setting that brings this: see \"Split brain\"."));
+		guide_add(guide, "ha", "HA guests",
+			  words_format("CAN RUN TWICE: two partitions of this cluster can be quorate at the same "
+				       "time. Each then starts the other's HA guests, on the same disks. Remove the "
+				       "setting that allows this: see \"Split brain\"."));
 	else
-		guide_add(
-			guide, "ha", "HA guests",
-			words_format("A node that runs HA guests RESETS ITSELF when it has been without quorum for a "
-				     "minute: its watchdog runs out. Nodes without HA guests stay up."));
+		guide_add(guide, "ha", "HA guests",
+			  words_format("A node with HA guests RESETS ITSELF after one minute without quorum, when "
+				       "its watchdog expires. Nodes without HA guests stay up."));
 }
 
 static void add_node_fails(struct guide *guide, const struct cluster *cluster)
@@ -98,17 +94,16 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 	char *text;
 
 	if (cluster->spare)
-		text = words_format(
-			"Its HA guests start on another node after 2 to 3 minutes. Its other guests wait for "
-			"their node.");
+		text = words_format("Its HA guests restart on another node after 2 to 3 minutes. Its other guests "
+				    "stay down until the node returns.");
 	else
-		text = words_format("The %s quorum, so nothing of it starts elsewhere, HA guests neither. %s",
-				    cluster->n == 2 ? "other one has no" : "others can lose",
-				    cluster->n == 2
-					    ? "If the other one runs HA guests, it resets itself after a minute. "
-					      "Two nodes need a third vote: see below."
-					    : "Nodes that run HA guests then reset themselves after a minute.");
-	guide_add(guide, "node-fails", "a node fails", text);
+		text = words_format("The %s quorum, so none of the failed node's guests restart elsewhere, not even "
+				    "HA guests. %s",
+				    cluster->n == 2 ? "other node loses" : "other nodes can lose",
+				    cluster->n == 2 ? "If the surviving node has HA guests, it resets itself after a "
+						      "minute. A two-node cluster needs a third vote: see below."
+						    : "Nodes with HA guests then reset themselves after a minute.");
+	guide_add(guide, "node-fails", "node failure", text);
 }
 
 static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
@@ -119,20 +114,17 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 	if (cluster->splits)
 		return;
 	if (links > 1)
-		guide_add(guide, "switch-fails", "the switch fails",
-			  words_format(
-				  "Each node has %u links. If they go over different switches, nothing happens while "
-				  "one works. Without any link no node has quorum, and after a minute all nodes that "
-				  "run HA guests reset themselves.",
-				  links));
+		guide_add(guide, "switch-fails", "switch failure",
+			  words_format("Each node has %u links. If they use different switches, the cluster is "
+				       "unaffected as long as one works. If all links fail, every node loses quorum, "
+				       "and those with HA guests reset themselves after a minute.",
+				       links));
 	else
-		guide_add(guide, "switch-fails", "the switch fails",
-			  words_format(
-				  "All nodes lose quorum at once%s. If that lasts longer than a minute, EVERY node "
-				  "that "
-				  "runs HA guests resets itself, however healthy it is. A second link over another "
-				  "switch (ring1_addr) prevents that.",
-				  cluster->page->served ? ", if the QDevice is behind it, too" : ""));
+		guide_add(guide, "switch-fails", "switch failure",
+			  words_format("All nodes lose quorum at once%s. If this lasts more than a minute, EVERY "
+				       "node with HA guests resets itself, even if it is healthy. A second link "
+				       "through another switch (ring1_addr) prevents this.",
+				       cluster->page->served ? " if the QDevice is behind the same switch" : ""));
 }
 
 static void add_device_fails(struct guide *guide, const struct cluster *cluster)
@@ -142,13 +134,12 @@ static void add_device_fails(struct guide *guide, const struct cluster *cluster)
 	if (!cluster->page->served)
 		return;
 	if (spare)
-		guide_add(
-			guide, "device-fails", "the QDevice fails",
-			words_format("Nothing happens at once. Until it is back, any %u of the %u nodes may be off.",
-				     spare, cluster->n));
+		guide_add(guide, "device-fails", "QDevice failure",
+			  words_format("No immediate effect. Until it returns, any %u of the %u nodes may be down.",
+				       spare, cluster->n));
 	else
-		guide_add(guide, "device-fails", "the QDevice fails",
-			  words_format("Nothing happens at once. Until it is back, no node may be off."));
+		guide_add(guide, "device-fails", "QDevice failure",
+			  words_format("No immediate effect. Until it returns, all nodes must stay up."));
 }
 
 static void add_updates(struct guide *guide, const struct cluster *cluster)
@@ -157,17 +148,15 @@ static void add_updates(struct guide *guide, const struct cluster *cluster)
 	char *text;
 
 	if (cluster->spare > 1)
-		text = words_format(
-			"Reboot one node after the other; up to %u may be off at the same time. This shows who is "
-			"back:",
-			cluster->spare);
+		text = words_format("Reboot the nodes in turn; up to %u may be down at the same time. To see which "
+				    "have rejoined, run:",
+				    cluster->spare);
 	else if (cluster->spare == 1)
-		text = words_format("Reboot ONE node at a time, and the next when this shows that it is back:");
+		text = words_format("Reboot ONE node at a time. Before the next, check that it has rejoined:");
 	else
-		text = words_format(
-			"While one node reboots, the %s quorum. First take the guests there out of HA, or the node "
-			"resets itself after a minute. This shows who has quorum:",
-			cluster->n == 2 ? "other one has no" : "others can lose");
+		text = words_format("While one node reboots, the %s quorum. Remove the guests there from HA first, "
+				    "or the node resets itself after a minute. To check quorum, run:",
+				    cluster->n == 2 ? "other node loses" : "other nodes can lose");
 	row = guide_add(guide, "updates", "updates", text);
 	guide_command(row, words_format("pvecm status"));
 }
@@ -178,7 +167,7 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 	char *nodes, *text;
 
 	if (needed > n) {
-		text = words_format("No guest starts by itself, not even with all nodes back.");
+		text = words_format("No guest starts automatically, even when all nodes are back.");
 	} else if (needed == 1) {
 		text = words_format("Guests with \"start at boot\" start as soon as their node %s.",
 				    cluster->page->served ? "reaches the QDevice" : "is up");
@@ -188,7 +177,7 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 				    cluster->page->served ? " and reach the QDevice" : "");
 		free(nodes);
 	}
-	guide_add(guide, "power-cut", "after a power cut", text);
+	guide_add(guide, "power-cut", "power outage", text);
 }
 
 /* ---- what to do ---- */
@@ -199,11 +188,10 @@ static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 
 	if (cluster->spare + 1 >= cluster->n)
 		return;
-	row = guide_add(
-		guide, "alone", cluster->n == 2 ? "the other is off" : "too few are left",
-		words_format("To work without the others, type this%s. Only when the others are surely off: else "
-			     "guests can run twice.",
-			     cluster->n == 2 ? "" : " with the number of nodes that are left"));
+	row = guide_add(guide, "alone", cluster->n == 2 ? "other node is down" : "too few nodes left",
+			words_format("To continue without the other nodes, run this command%s. Do so only if they "
+				     "are definitely off; otherwise guests can run twice.",
+				     cluster->n == 2 ? "" : " with the number of remaining nodes"));
 	guide_command(row, words_format("pvecm expected 1"));
 }
 
@@ -215,14 +203,14 @@ static void add_third_vote(struct guide *guide, const struct cluster *cluster)
 	if (cluster->page->settings.device_votes || cluster->n % 2 || !cluster->page->classes.equal_votes)
 		return;
 	row = guide_add(
-		guide, "device", cluster->n == 2 ? "a third vote" : "one more vote",
-		words_format(
-			"%sA QDevice on a small machine that is no node, such as a Raspberry Pi, %s. Type the first "
-			"command on that machine, the second on all nodes, the third on one node.",
-			cluster->page->settings.flags & VQ_INFO_TWONODE ? "First take two_node out of the file. "
-									: "",
-			cluster->n == 2 ? "keeps one node working while the other is off"
-					: "lets one half go on when the network splits into halves"));
+		guide, "device", cluster->n == 2 ? "adding a third vote" : "adding a vote",
+		words_format("%sA QDevice on a small host outside the cluster, such as a Raspberry Pi, %s. Run the "
+			     "first command on that host, the second on all nodes, and the third on one node.",
+			     cluster->page->settings.flags & VQ_INFO_TWONODE
+				     ? "First remove two_node from corosync.conf. "
+				     : "",
+			     cluster->n == 2 ? "keeps one node quorate while the other is down"
+					     : "keeps one half quorate after an even split"));
 	guide_command(row, words_format("apt install corosync-qnetd"));
 	guide_command(row, words_format("apt install corosync-qdevice"));
 	guide_command(row, words_format("pvecm qdevice setup ADDRESS"));
@@ -233,16 +221,13 @@ static void add_editing(struct guide *guide, const struct cluster *cluster)
 	const struct conf *conf = cluster->page->scenario->conf;
 	struct guide_row *row;
 
-	row = guide_add(
-		guide, "file", "change the file",
-		conf && conf->config_version
-			? words_format(
-				  "Change a copy, write config_version: %llu into it, and move it back. All nodes "
-				  "load it by themselves. That needs quorum.",
-				  (unsigned long long)conf->config_version + 1)
-			: words_format(
-				  "Change a copy, raise its config_version by one, and move it back. All nodes load "
-				  "it by themselves. That needs quorum."));
+	row = guide_add(guide, "file", "editing the file",
+			conf && conf->config_version
+				? words_format("Edit a copy, set config_version: %llu in it, and move it into place. "
+					       "All nodes reload it automatically. This requires quorum.",
+					       (unsigned long long)conf->config_version + 1)
+				: words_format("Edit a copy, increment its config_version, and move it into place. "
+					       "All nodes reload it automatically. This requires quorum."));
 	guide_command(row, words_format("cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new"));
 	guide_command(row, words_format("nano /etc/pve/corosync.conf.new"));
 	guide_command(row, words_format("mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf"));
@@ -259,9 +244,8 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 	};
 
 	if (cluster.n < 2) {
-		guide->lead =
-			words_format("A cluster of Proxmox VE with one node. With a second one both must be up, "
-				     "unless a QDevice has a third vote.");
+		guide->lead = words_format("Proxmox VE cluster with one node. If you add a second, both must be up, "
+					   "unless a QDevice provides a third vote.");
 		add_editing(guide, &cluster);
 		return;
 	}

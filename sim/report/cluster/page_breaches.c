@@ -18,14 +18,14 @@ static void print_breach(const struct printer *printer, uint32_t way_number, uin
 	struct doc_node *item;
 
 	if (way->defect)
-		item = doc_numbered(printer->doc->last, DOC_BAD, number, "DEFECT of corosync: %s%s", way->named,
+		item = doc_numbered(printer->doc->last, DOC_BAD, number, "DEFECT in corosync: %s%s", way->named,
 				    also);
 	else
 		item = doc_numbered(printer->doc->last, DOC_WARNING, number, "hazard H%u: %s%s", way->hazard,
 				    way->named, also);
 	printer_steps(printer, item, way);
 	came = words_came(printer->page->scenario, way);
-	doc_item(item, DOC_PLAIN, "", "then %s", came);
+	doc_item(item, DOC_PLAIN, "", "Result: %s", came);
 	if (answer->files && answer->files[way_number])
 		printer_command(item, answer->files[way_number]);
 	free(also);
@@ -65,7 +65,7 @@ static void print_hazard(const struct printer *printer, uint32_t hazard, const c
 	free(advice);
 }
 
-static const char fencing[] = "Only fencing keeps the parts from using the same data.";
+static const char fencing[] = "Use fencing: nothing else keeps both partitions from using the same data.";
 
 /* What brings a defect, and what to do. */
 static void print_defect(const struct printer *printer, uint32_t rule, const char *advice)
@@ -73,11 +73,11 @@ static void print_defect(const struct printer *printer, uint32_t rule, const cha
 	char *needs = needs_says(&printer->answer->ways, printer->page->scenario, rule);
 
 	doc_item(printer->doc->last, DOC_PLAIN, "",
-		 "corosync 3.1.7 does this, and its manual does not allow it.%s%s%s",
+		 "corosync 3.1.7 behaves this way, contrary to its documentation.%s%s%s",
 		 *needs ? " It happens only with " : "", needs, *needs ? "." : "");
 	doc_item(printer->doc->last, DOC_ADVICE, "", "What to do: %s%s", advice,
-		 *needs ? " Without that setting the same failures do no such harm; --compare tells what else "
-			  "changes."
+		 *needs ? " Without that setting, the same failures do not have this effect; --compare shows what "
+			  "else would change."
 			: "");
 	free(needs);
 }
@@ -101,11 +101,11 @@ void page_put_split_brain(const struct printer *printer)
 {
 	uint32_t not_met = page_hazards_not_met(printer->page), all;
 
-	doc_section(printer->doc, NULL, "Split brain: two parts quorate at the same time");
+	doc_section(printer->doc, NULL, "Split brain: two partitions quorate at the same time");
 	all = print_split_brains(printer);
 	for (uint32_t hazard = 1; hazard <= HAZARD_MAX; hazard++)
 		if (not_met >> hazard & 1)
-			print_hazard(printer, hazard, ", which nothing that was tried shows");
+			print_hazard(printer, hazard, " (not triggered by the sequences tested)");
 	if (!all)
 		page_put_no_split_brain(printer->page, printer->doc->last, "");
 }
@@ -120,14 +120,14 @@ void page_put_others(const struct printer *printer, const char *which)
 {
 	uint32_t most = printer->look->ways_max;
 
-	doc_section(printer->doc, NULL, "Other rules that were broken%s", which);
+	doc_section(printer->doc, NULL, "Other rule violations%s", which);
 	for (uint32_t rule = 0; rule < check_rule_count; rule++) {
 		if (rule == RULE_I1)
 			continue;
 		if (print_breaches(printer, rule, 0, true, most))
 			print_defect(printer, rule,
 				     rule == RULE_I3 ? fencing
-						     : "Compare corosync-quorumtool -s on all nodes, not on one.");
+						     : "Check corosync-quorumtool -s on every node, not just one.");
 		for (uint32_t hazard = 0; hazard <= HAZARD_MAX; hazard++)
 			if (print_breaches(printer, rule, hazard, false, most))
 				print_hazard(printer, hazard, "");

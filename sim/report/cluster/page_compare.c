@@ -57,7 +57,7 @@ static bool print_row(struct pair *pair, const char *label, char *a, char *b)
 static void say_same(struct pair *pair, bool differ)
 {
 	if (!differ && !pair->only_differences)
-		doc_paragraph(pair->doc->last, DOC_PLAIN, "the same");
+		doc_paragraph(pair->doc->last, DOC_PLAIN, "No differences.");
 }
 
 /* ---- settings ---- */
@@ -129,7 +129,7 @@ static bool compare_nodes(struct pair *pair)
 		return print_row(pair, "nodes", number_text(a->scenario->node_count),
 				 number_text(b->scenario->node_count));
 	differ = print_row(pair, "nodes", nodes_of(a), nodes_of(b));
-	return print_row(pair, "votes of each node", votes_of(a), votes_of(b)) || differ;
+	return print_row(pair, "votes per node", votes_of(a), votes_of(b)) || differ;
 }
 
 static char *device_setting(const struct page *page, enum vq_key key, uint32_t value, uint32_t usual)
@@ -180,12 +180,12 @@ enum device_reads { READS_AT_RELOAD, READS_AT_START, WANTS_LIKE_OTHERS /* that a
 static void say_reload(struct pair *pair, enum device_reads reads)
 {
 	static const char *const words[] = {
-		[READS_AT_RELOAD] = "corosync-qdevice takes this at a reload: nothing has to be restarted.",
-		[READS_AT_START] = "corosync-qdevice reads this when it starts: after a reload restart it on each "
-				   "node.",
+		[READS_AT_RELOAD] = "corosync-qdevice applies this on reload; no restart is needed.",
+		[READS_AT_START] =
+			"corosync-qdevice reads this only at startup: after the reload, restart it on each node.",
 		[WANTS_LIKE_OTHERS] =
-			"The server wants one algorithm and one tie_breaker of all devices: after a reload stop "
-			"corosync-qdevice on each node, then start it on each. The vote is gone meanwhile.",
+			"qnetd requires the same algorithm and tie_breaker on all nodes: after the reload, stop "
+			"corosync-qdevice on every node, then start it again. The device has no vote in between.",
 	};
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
 	bool ends = is_ffsplit(a) &&
@@ -195,10 +195,10 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 	if (!a->settings.device_votes || a->device.refusal)
 		return;
 	if (ends)
-		says = "A reload from A to B ends corosync-qdevice on all nodes: with ffsplit everybody has one "
-		       "vote.";
+		says = "A reload from A to B makes corosync-qdevice exit on all nodes: ffsplit requires one vote for "
+		       "each node and for the device.";
 	else if (!b->settings.device_votes)
-		says = "After a reload from A to B corosync-qdevice still runs, without a vote: stop it on each "
+		says = "After a reload from A to B, corosync-qdevice keeps running without a vote. Stop it on each "
 		       "node.";
 	doc_item(pair->doc->last, DOC_WARNING, "!", "%s", says);
 }
@@ -211,7 +211,7 @@ static bool compare_devices(struct pair *pair)
 
 	if (!a->settings.device_votes && !b->settings.device_votes)
 		return false;
-	read = print_row(pair, "votes of the device", number_text(a->settings.device_votes),
+	read = print_row(pair, "device votes", number_text(a->settings.device_votes),
 			 number_text(b->settings.device_votes));
 	differ = print_row(pair, "corosync-qdevice starts", device_starts(a), device_starts(b));
 	differ |= print_row(pair, "device.net.host", device_host(a), device_host(b));
@@ -244,9 +244,9 @@ static void compare_settings(struct pair *pair)
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
 	bool differ;
 
-	compared_heading(pair, "Settings in force that differ");
+	compared_heading(pair, "Effective settings");
 	differ = compare_nodes(pair);
-	differ |= print_row(pair, "votes of all nodes", number_text(a->settings.total_votes),
+	differ |= print_row(pair, "total votes", number_text(a->settings.total_votes),
 			    number_text(b->settings.total_votes));
 	differ |= print_row(pair, "expected votes", number_text(a->settings.expected_votes),
 			    number_text(b->settings.expected_votes));
@@ -309,7 +309,7 @@ static char *survived(struct pair *pair, uint32_t side, enum survive_kind kind)
 	char *always, *text;
 
 	if (!row->asked)
-		return words_format("not asked");
+		return words_format("not tested");
 	always = words_survived(row->always, pair->pages[side]->scenario->node_count);
 	text = row->best > row->always ? words_format("%s, best %u", always, row->best) : words_format("%s", always);
 	free(always);
@@ -322,7 +322,7 @@ static char *come_back(struct pair *pair, uint32_t side)
 	uint32_t n = pair->pages[side]->scenario->node_count;
 
 	if (!row->asked)
-		return words_format("not asked");
+		return words_format("not tested");
 	if (row->best > n)
 		return words_format("not even all");
 	if (row->best == row->always)
@@ -334,7 +334,7 @@ static char *rolling(struct pair *pair, uint32_t side)
 {
 	if (!pair->pages[side]->settings.starts_quorate)
 		return words_format("never quorate");
-	return words_format(pair->answers[side]->survive.rolling_lost == UINT32_MAX ? "keeps quorum"
+	return words_format(pair->answers[side]->survive.rolling_lost == UINT32_MAX ? "stays quorate"
 										    : "loses quorum");
 }
 
@@ -345,19 +345,19 @@ static void compare_survives(struct pair *pair)
 		const char *label;
 	} rows[] = {
 		{SURVIVE_CRASH_AT_ONCE, "nodes crash at once"},
-		{SURVIVE_CRASH_IN_TURN, "nodes crash with no time between"},
-		{SURVIVE_CRASH_WITH_TIME, "nodes crash with a minute between"},
-		{SURVIVE_STOP_IN_TURN, "nodes are stopped with no time between"},
-		{SURVIVE_STOP_WITH_TIME, "nodes are stopped with a minute between"},
+		{SURVIVE_CRASH_IN_TURN, "nodes crash in quick succession"},
+		{SURVIVE_CRASH_WITH_TIME, "nodes crash a minute apart"},
+		{SURVIVE_STOP_IN_TURN, "nodes are stopped in quick succession"},
+		{SURVIVE_STOP_WITH_TIME, "nodes are stopped a minute apart"},
 	};
 	bool differ = false;
 
-	compared_heading(pair, "Survived failures that differ");
+	compared_heading(pair, "Failure tolerance");
 	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++)
 		differ |= print_row(pair, rows[i].label, survived(pair, 0, rows[i].kind),
 				    survived(pair, 1, rows[i].kind));
 	differ |= print_row(pair, "rolling restart, one node at a time", rolling(pair, 0), rolling(pair, 1));
-	differ |= print_row(pair, "all nodes lose power: quorate again with", come_back(pair, 0), come_back(pair, 1));
+	differ |= print_row(pair, "needed for quorum after a power outage", come_back(pair, 0), come_back(pair, 1));
 	say_same(pair, differ);
 }
 
@@ -389,7 +389,7 @@ static void compare_splits(struct pair *pair)
 		both += split_like(pair->answers[1], &one->splits[i]) != NULL;
 	if (!both)
 		return;
-	compared_heading(pair, "Splits after which different parts go on");
+	compared_heading(pair, "Quorate partition after a network split");
 	for (uint32_t i = 0; i < one->split_count; i++) {
 		const struct survive_split *other = split_like(pair->answers[1], &one->splits[i]);
 		char *label;
@@ -403,7 +403,8 @@ static void compare_splits(struct pair *pair)
 	}
 	if (!differ && !pair->only_differences &&
 	    (both < one->split_count || both < pair->answers[1]->survive.split_count))
-		doc_paragraph(pair->doc->last, DOC_PLAIN, "the same for splits that both can have");
+		doc_paragraph(pair->doc->last, DOC_PLAIN,
+			      "No differences among the splits that both clusters can have.");
 	else
 		say_same(pair, differ);
 }
@@ -424,7 +425,7 @@ static void compare_faults(struct pair *pair)
 
 	if ((!a->served && !b->served) || a->scenario->node_count != b->scenario->node_count)
 		return;
-	compared_heading(pair, "Which nodes go on after a failure, and when");
+	compared_heading(pair, "Nodes that are quorate after each failure");
 	for (enum fault fault = 0; fault < FAULT_COUNT; fault++) {
 		char *label = faults_label(fault, a->scenario->node_count);
 
@@ -444,7 +445,7 @@ static bool surprises(const struct page *page, const char *id)
 
 static void compare_surprises(struct pair *pair)
 {
-	compared_heading(pair, "What may surprise with only one of the two");
+	compared_heading(pair, "Pitfalls of only one configuration");
 	for (uint32_t side = 0; side < 2; side++)
 		for (uint32_t i = 0; i < pair->pages[side]->surprises.count; i++) {
 			const struct surprise *surprise = &pair->pages[side]->surprises.all[i];
@@ -472,10 +473,10 @@ static char *says_way(const struct page *page, const struct way *way)
 
 	if (way->rule == WAY_RULE_LOSS) {
 		then = words_back(page, way);
-		text = words_format("%s%s: %s", way->named, also, then);
+		text = words_format("%s%s. %s", way->named, also, then);
 	} else {
 		then = words_came(page->scenario, way);
-		text = words_format("%s%s: then %s", way->named, also, then);
+		text = words_format("%s%s. Result: %s", way->named, also, then);
 	}
 	free(also);
 	free(then);
@@ -507,10 +508,10 @@ static void print_way(struct doc_node *list, const struct page *page, const stru
 	if (way->rule == WAY_RULE_LOSS) {
 		doc_item(list, DOC_PLAIN, "-", "%s", says);
 	} else if (way->defect) {
-		doc_item(list, DOC_BAD, "-", "DEFECT of corosync: %s. %s.", says, words_broken(way->rule));
+		doc_item(list, DOC_BAD, "-", "DEFECT in corosync: %s. %s.", says, words_broken(way->rule));
 	} else {
 		brief = hazard_brief(page->scenario, way->hazard);
-		doc_item(list, DOC_WARNING, "-", "hazard H%u, by %s: %s. %s.", way->hazard, brief, says,
+		doc_item(list, DOC_WARNING, "-", "hazard H%u, caused by %s: %s. %s.", way->hazard, brief, says,
 			 words_broken(way->rule));
 		free(brief);
 	}
@@ -531,7 +532,7 @@ static bool print_only(struct pair *pair, uint32_t side, enum sort sort)
 		says = says_way(pair->pages[side], way);
 		if (!has_way(pair, 1 - side, way, says)) {
 			if (all++ == 0)
-				list = doc_item(pair->doc->last, DOC_PLAIN, "", "only with %s", side ? "B" : "A");
+				list = doc_item(pair->doc->last, DOC_PLAIN, "", "Only with %s:", side ? "B" : "A");
 			if (!pair->look->ways_max || told < pair->look->ways_max) {
 				print_way(list, pair->pages[side], way, says);
 				told++;
@@ -590,9 +591,9 @@ static void compare_unserved(const struct pair *pair)
 	if (!a && !b)
 		return;
 	other.only_differences = true;
-	other.which = a && b ? " without the device's vote"
-		      : a    ? ", A without its device's vote"
-			     : ", B without its device's vote";
+	other.which = a && b ? " while qnetd is down"
+		      : a    ? " while the qnetd of A is down"
+			     : " while the qnetd of B is down";
 	other.told = false;
 	for (uint32_t side = 0; side < 2; side++)
 		if (pair->pages[side]->served)
@@ -600,15 +601,15 @@ static void compare_unserved(const struct pair *pair)
 	compare_survives(&other);
 	compare_splits(&other);
 	compare_faults(&other);
-	compare_ways(&other, SORT_LOSS, "Ways to lose quorum");
+	compare_ways(&other, SORT_LOSS, "Failure sequences that lose quorum");
 	compare_ways(&other, SORT_SPLIT, "Split brain");
-	compare_ways(&other, SORT_OTHER, "Other rules that were broken");
+	compare_ways(&other, SORT_OTHER, "Other rule violations");
 	if (other.told)
 		return;
 	doc_paragraph(pair->doc, DOC_PLAIN, "%s",
-		      a && b ? "While the quorum devices cast no vote, A and B do the same."
-		      : a    ? "While the quorum device of A casts no vote, A does the same as B."
-			     : "While the quorum device of B casts no vote, B does the same as A.");
+		      a && b ? "While qnetd is down, A and B behave the same."
+		      : a    ? "While the qnetd of A is down, A behaves like B."
+			     : "While the qnetd of B is down, B behaves like A.");
 }
 
 static void add_refusals(struct pair *pair)
@@ -634,7 +635,7 @@ struct doc_node *page_compare(const struct page *a, const struct page *b, const 
 		add_refusals(&pair);
 		return pair.doc;
 	}
-	pair.doc = doc_create("What changes between two configurations");
+	pair.doc = doc_create("Comparison of two configurations");
 	compared_heading(&pair, "");
 	for (uint32_t side = 0; side < 2; side++)
 		doc_item(pair.doc->last, DOC_PLAIN, side ? "B:" : "A:", "%s%s", pair.pages[side]->shown_path,
@@ -647,10 +648,10 @@ struct doc_node *page_compare(const struct page *a, const struct page *b, const 
 	compare_splits(&pair);
 	compare_faults(&pair);
 	compare_surprises(&pair);
-	compare_ways(&pair, SORT_LOSS, "Ways to lose quorum");
+	compare_ways(&pair, SORT_LOSS, "Failure sequences that lose quorum");
 	compare_ways(&pair, SORT_SPLIT, "Split brain");
 	say_no_split_brain(&pair);
-	compare_ways(&pair, SORT_OTHER, "Other rules that were broken");
+	compare_ways(&pair, SORT_OTHER, "Other rule violations");
 	compare_unserved(&pair);
 	return pair.doc;
 }

@@ -18,15 +18,15 @@ char *faults_label(enum fault fault, uint32_t node_count)
 	case FAULT_SPLIT:
 		return words_format("the network splits %u | %u", first, node_count - first);
 	case FAULT_CUT_OFF:
-		return words_format("a node loses all its network");
+		return words_format("a node loses all network links");
 	case FAULT_STOP:
 		return words_format("a node is stopped cleanly");
 	case FAULT_BOOT_APART:
-		return words_format("parts %u | %u boot apart", first, node_count - first);
+		return words_format("nodes boot while split %u | %u", first, node_count - first);
 	case FAULT_SERVER_ENDS:
-		return words_format("the device's server ends");
+		return words_format("qnetd exits");
 	default:
-		return words_format("the device's server falls silent");
+		return words_format("qnetd stops responding");
 	}
 }
 
@@ -40,7 +40,7 @@ static char *says_part(const struct page *page, uint32_t first, uint32_t count)
 	if (count <= NAMED_MAX)
 		return words_nodes(page->scenario, nodes, count);
 	one = words_one_node(page->scenario, first);
-	text = words_format("the %u with node %s", count, one);
+	text = words_format("partition of %u with node %s", count, one);
 	free(one);
 	return text;
 }
@@ -57,15 +57,15 @@ static char *says_who(const struct page *page, enum fault fault, enum who who)
 	case WHO_OTHERS:
 		return words_format("the others");
 	case WHO_SOME:
-		return words_format("one node of a part");
+		return words_format("one node of a partition");
 	case WHO_BOTH_PARTS:
-		return words_format("BOTH PARTS");
+		return words_format("BOTH PARTITIONS");
 	case WHO_BOOTS_FIRST:
-		return words_format("the part that is up first");
+		return words_format("the partition that boots first");
 	case WHO_DEPENDS:
-		return words_format(fault_hits_node(fault) ? "the others" : "not always the same");
+		return words_format(fault_hits_node(fault) ? "the others" : "varies");
 	default:
-		return words_format("nobody");
+		return words_format("none");
 	}
 }
 
@@ -76,7 +76,7 @@ static char *says_after(const struct span *span)
 	char *time, *text;
 
 	if (span->most_ns < AT_ONCE_NS)
-		return words_format("at once");
+		return words_format("immediately");
 	time = words_seconds(span->least_ns, span->most_ns);
 	text = words_format("after %s", time);
 	free(time);
@@ -89,11 +89,11 @@ static char *says_server(const struct fault_told *told)
 	char *after, *text;
 
 	if (told->who == WHO_NOBODY)
-		return words_format("nobody");
+		return words_format("none");
 	if (!told->until_off.count)
-		return words_format("all; its vote still counts");
+		return words_format("all; the device's vote still counts");
 	after = says_after(&told->until_off);
-	text = words_format("all; its vote is gone %s", after);
+	text = words_format("all; the vote is lost %s", after);
 	free(after);
 	return text;
 }
@@ -106,7 +106,7 @@ static char *says_exception(const struct page *page, enum fault fault, const str
 	if (told->who != WHO_DEPENDS || !fault_hits_node(fault))
 		return words_format("%s", "");
 	node = words_one_node(page->scenario, told->fatal);
-	text = words_format(", but perhaps not when it is node %s", node);
+	text = words_format(", but possibly not if it is node %s", node);
 	free(node);
 	return text;
 }
@@ -158,15 +158,15 @@ void page_put_faults(const struct printer *printer)
 
 	if (!faults->served[FAULT_POWER_LOSS].asked)
 		return;
-	doc_section(printer->doc, NULL, "Which nodes go on after a failure, and when, with the quorum device");
+	doc_section(printer->doc, NULL, "Nodes that are quorate after each failure, with the quorum device");
 	for (enum fault fault = 0; fault < FAULT_COUNT; fault++)
 		print_fault(printer, fault, false);
 	if (all_stop_alone(faults)) {
 		doc_paragraph(printer->doc->last, DOC_PLAIN,
-			      "Once the server is gone, any other of these failures stops all nodes.");
+			      "While qnetd is down, each of the other failures makes all nodes inquorate.");
 		return;
 	}
-	doc_paragraph(printer->doc->last, DOC_PLAIN, "once the server is gone:");
+	doc_paragraph(printer->doc->last, DOC_PLAIN, "While qnetd is down:");
 	for (enum fault fault = 0; fault < FAULT_SERVER_ENDS; fault++)
 		print_fault(printer, fault, true);
 }
@@ -177,7 +177,7 @@ void page_put_surprises(const struct printer *printer)
 
 	if (!surprises->count)
 		return;
-	doc_section(printer->doc, NULL, "What may surprise with the quorum device");
+	doc_section(printer->doc, NULL, "Pitfalls of the quorum device");
 	for (uint32_t i = 0; i < surprises->count; i++)
 		doc_item(printer->doc->last, DOC_PLAIN, "-", "%s", surprises->all[i].says);
 }

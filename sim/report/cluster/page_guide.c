@@ -67,12 +67,12 @@ void page_add_failover(const struct printer *printer)
 		return;
 	split = words_format("the network splits %u | %u", page->scenario->node_count - first, first);
 	explanation = failover_explanation(page);
-	section = doc_section(printer->doc, NULL, "How long nobody goes on");
+	section = doc_section(printer->doc, NULL, "Failover time");
 	table = doc_table(section, FAULT_COLUMNS, SERVED_COLUMNS, 0);
 	if (page->served)
-		doc_row(table, DOC_HEADER, "", "with the device", "its server gone", NULL);
+		doc_row(table, DOC_HEADER, "", "qnetd up", "qnetd down", NULL);
 	add_fault(page, table, FAULT_POWER_LOSS, "a node crashes");
-	add_fault(page, table, FAULT_CUT_OFF, "a node is cut off from the others");
+	add_fault(page, table, FAULT_CUT_OFF, "a node is isolated");
 	add_fault(page, table, FAULT_SPLIT, split);
 	add_fault(page, table, FAULT_STOP, "a node is stopped cleanly");
 	if (failover_watchdog_ns(page))

@@ -76,10 +76,10 @@ static void print_lost_splits(const struct printer *printer, uint32_t number)
 		fprintf(file, "%s%s", told++ ? ", or " : "", way->title + strlen(begin));
 	}
 	if (told < count)
-		fprintf(file, ", or in %u more ways (see the splits above)", count - told);
+		fprintf(file, ", or %u more splits (see the table above)", count - told);
 	fclose(file);
 	doc_item(doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", begin, text), DOC_PLAIN, "",
-		 "quorum is back when the network heals");
+		 "Quorum returns when the network heals.");
 	free(text);
 }
 
@@ -87,8 +87,7 @@ static void print_lost_splits(const struct printer *printer, uint32_t number)
 static void print_no_majority(const struct printer *printer, uint32_t number)
 {
 	doc_numbered(printer->doc->last, DOC_PLAIN, number,
-		     "crashes, stops and splits together (%u kinds): always when the nodes that are up and "
-		     "together have fewer than %u votes",
+		     "combinations of crashes, stops and splits (%u variants): whenever no partition has %u votes",
 		     count_losses(printer, LOSS_NO_MAJORITY), printer->page->settings.quorum);
 }
 
@@ -118,12 +117,12 @@ void page_put_losses(const struct printer *printer, const char *which)
 {
 	uint32_t stuck = count_losses(printer, LOSS_STUCK), told = 0, all = 0;
 
-	doc_section(printer->doc, NULL, "Ways to lose quorum%s: no part goes on", which);
+	doc_section(printer->doc, NULL, "Failure sequences that lose quorum%s", which);
 	if (stuck)
 		doc_paragraph(
 			printer->doc->last, DOC_BAD,
-			"%u of these %s not end: with all nodes up and the network whole there is still no quorum.",
-			stuck, stuck == 1 ? "does" : "do");
+			"%u of these %s permanent: quorum does not return even with all nodes up and connected.",
+			stuck, stuck == 1 ? "is" : "are");
 	for (enum loss loss = 0; loss < LOSS_NONE; loss++) {
 		uint32_t count = count_losses(printer, loss);
 
@@ -132,5 +131,5 @@ void page_put_losses(const struct printer *printer, const char *which)
 	}
 	printer_untold(printer->doc->last, all - told);
 	if (!all)
-		doc_paragraph(printer->doc->last, DOC_GOOD, "None was found.");
+		doc_paragraph(printer->doc->last, DOC_GOOD, "None found.");
 }

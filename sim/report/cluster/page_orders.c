@@ -27,14 +27,14 @@ static void print_order_finding(const struct printer *printer, uint32_t number)
 
 	if (finding->verdict.hazard)
 		item = doc_numbered(printer->doc->last, DOC_WARNING, number + 1,
-				    "hazard H%u in some orders; the rule: %s", finding->verdict.hazard, says);
+				    "hazard H%u in some interleavings; rule: %s", finding->verdict.hazard, says);
 	else
 		item = doc_numbered(printer->doc->last, DOC_BAD, number + 1,
-				    "DEFECT of corosync in some orders; the rule: %s", says);
+				    "DEFECT in corosync in some interleavings; rule: %s", says);
 	for (uint32_t i = 0; i < finding->step_count; i++)
 		print_order_step(printer, item, &finding->steps[i], i);
 	came = words_verdict(printer->page->scenario, &finding->verdict);
-	doc_item(item, DOC_PLAIN, "", "then: %s", came);
+	doc_item(item, DOC_PLAIN, "", "Result: %s", came);
 	free(came);
 	if (orders->files)
 		printer_command(item, orders->files[number]);
@@ -43,9 +43,9 @@ static void print_order_finding(const struct printer *printer, uint32_t number)
 static void print_order_loss(const struct printer *printer)
 {
 	const struct orders *orders = &printer->page->orders;
-	struct doc_node *item = doc_item(
-		printer->doc->last, DOC_WARNING, "",
-		"In some orders quorum is lost although some part keeps it in the usual order, for example:");
+	struct doc_node *item =
+		doc_item(printer->doc->last, DOC_WARNING, "",
+			 "Some interleavings lose quorum where a partition keeps it in the default order. Example:");
 
 	for (uint32_t i = 0; i < orders->loss_steps; i++)
 		print_order_step(printer, item, &orders->all.events.steps[orders->loss[i]], i);
@@ -56,25 +56,24 @@ void page_put_orders(const struct printer *printer)
 	const struct orders *orders = &printer->page->orders;
 	const struct explore_interleavings *done = &orders->all.interleavings;
 
-	doc_section(printer->doc, NULL, "What else can happen when messages and rings come in another order");
+	doc_section(printer->doc, NULL, "Other interleavings of messages and membership changes");
 	if (orders->loss_steps)
 		print_order_loss(printer);
 	for (uint32_t i = 0; i < orders->count; i++)
 		print_order_finding(printer, i);
 	if (!orders->count && !orders->loss_steps)
-		doc_paragraph(printer->doc->last, DOC_GOOD, "Nothing more than in the usual order.");
+		doc_paragraph(printer->doc->last, DOC_GOOD, "No findings beyond those of the default order.");
 	doc_paragraph(printer->doc->last, DOC_PLAIN,
-		      "Tried: sequences of up to %u events from all nodes up%s, each in %s (%s%llu ways, covered by "
-		      "%llu runs).",
-		      orders->all.depth_done, orders->all.stopped ? " and part of the longer ones" : "",
-		      done->cut ? "many of the orders that can come" : "every order that can come",
+		      "Tested: sequences of up to %u events, starting with all nodes up%s, each in %s (%s%llu "
+		      "interleavings, covered by %llu runs).",
+		      orders->all.depth_done, orders->all.stopped ? ", and some longer ones" : "",
+		      done->cut ? "many of the possible orders" : "every possible order",
 		      done->cut || done->ways == UINT64_MAX ? "at least " : "", (unsigned long long)done->ways,
 		      (unsigned long long)done->runs);
 	if (done->cut)
-		doc_paragraph(
-			printer->doc->last, DOC_PLAIN,
-			"%llu events have more orders than %u runs can cover; of these, all orders with up to %u "
-			"differences from the usual one were tried. To try more: --%s.",
-			(unsigned long long)done->cut, orders->runs_max, done->complete,
-			done->full ? "memory" : "interleavings=RUNS");
+		doc_paragraph(printer->doc->last, DOC_PLAIN,
+			      "%llu events have more interleavings than %u runs can cover; for these, all with up to "
+			      "%u deviations from the default order were tested. To test more, use --%s.",
+			      (unsigned long long)done->cut, orders->runs_max, done->complete,
+			      done->full ? "memory" : "interleavings=RUNS");
 }

@@ -89,11 +89,10 @@ static void say_last_man(struct settings_writer *writer)
 {
 	uint32_t window_ms = conf_effective(writer->config, VQ_KEY_LAST_MAN_STANDING_WINDOW);
 
-	add_setting(
-		writer, "last_man_standing", "1",
-		"%u%s (last_man_standing_window) after nodes are lost, expected votes and quorum are lowered to the "
-		"nodes that are left",
-		window_ms % 1000 ? window_ms : window_ms / 1000, window_ms % 1000 ? " ms" : " s");
+	add_setting(writer, "last_man_standing", "1",
+		    "%u%s (last_man_standing_window) after nodes are lost, expected votes and quorum are "
+		    "recalculated for the remaining nodes",
+		    window_ms % 1000 ? window_ms : window_ms / 1000, window_ms % 1000 ? " ms" : " s");
 }
 
 static void say_tie_breaker(struct settings_writer *writer)
@@ -102,15 +101,13 @@ static void say_tie_breaker(struct settings_writer *writer)
 
 	if (who && strcmp(who, "highest") != 0 && strcmp(who, "lowest") != 0)
 		add_setting(writer, "auto_tie_breaker", who,
-			    "with exactly half of the votes a part stays quorate when it has the first of nodes %s "
-			    "that was "
-			    "there before",
+			    "a partition with exactly half of the votes stays quorate if it contains the first of "
+			    "nodes %s that was in the previous membership",
 			    who);
 	else
 		add_setting(writer, "auto_tie_breaker", who ? who : "lowest",
-			    "with exactly half of the votes a part stays quorate when it has the %s node id of those "
-			    "that "
-			    "were together before",
+			    "a partition with exactly half of the votes stays quorate if it contains the %s node ID "
+			    "of the previous membership",
 			    who ? who : "lowest");
 }
 
@@ -121,7 +118,8 @@ static void say_device(struct settings_writer *writer)
 
 	add_setting(writer, "device", writer->config->device_model, "a quorum device with %u vote%s%s%s%s%s%s",
 		    writer->settings->device_votes, writer->settings->device_votes == 1 ? "" : "s",
-		    device->refusal ? ", without effect: corosync-qdevice does not start" : ", algorithm ",
+		    device->refusal ? ", which has no effect because corosync-qdevice does not start"
+				    : ", algorithm ",
 		    device->refusal ? "" : device->conf.algorithm, device->refusal || !ties ? "" : ", tie breaker ",
 		    device->refusal || !ties          ? ""
 		    : device->rules.tie == QNETD_NODE ? "node "
@@ -134,32 +132,29 @@ static void say_expected_votes(struct settings_writer *writer)
 	char value[16];
 
 	(void)snprintf(value, sizeof value, "%u", writer->config->expected_votes);
-	add_setting(
-		writer, "expected_votes", value, "%s",
-		writer->config->expected_votes < writer->settings->total_votes
-			? "until a node has met the others it expects this number of votes, not those of the nodelist"
-			: "more than the nodes have: the missing votes count as failed");
+	add_setting(writer, "expected_votes", value, "%s",
+		    writer->config->expected_votes < writer->settings->total_votes
+			    ? "a node expects this many votes, instead of the nodelist's total, until it has seen "
+			      "the other nodes"
+			    : "exceeds the nodes' total; the missing votes count as failed nodes");
 }
 
 static void say_settings(struct settings_writer *writer)
 {
 	if (has_flag(writer, VQ_INFO_TWONODE) && writer->n == 2)
-		add_setting(writer, "two_node", "1", "quorum is 1: each of the two nodes goes on alone");
+		add_setting(writer, "two_node", "1", "quorum is 1, so either node stays quorate alone");
 	else if (has_flag(writer, VQ_INFO_TWONODE))
 		add_setting(writer, "two_node", "1",
-			    "quorum is 1 wherever no more than two nodes are together: they go on alone");
+			    "quorum is 1 in any partition of one or two nodes, so each such partition is quorate");
 	if (settings_wait_undone(writer->settings, writer->scenario))
-		add_setting(
-			writer, "wait_for_all", "1",
-			"a node that starts waits for no more than %u vote%s, because of expected_votes, not for all "
-			"nodes",
-			writer->config->expected_votes, writer->config->expected_votes == 1 ? "" : "s");
+		add_setting(writer, "wait_for_all", "1",
+			    "because of expected_votes, a starting node waits for only %u vote%s, not for all nodes",
+			    writer->config->expected_votes, writer->config->expected_votes == 1 ? "" : "s");
 	else if (has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
 		add_setting(writer, "wait_for_all", "1",
-			    "%sa node that starts becomes quorate only once all nodes have been visible at the same "
-			    "time, or "
-			    "when it joins a quorate part",
-			    writer->config->given & VQ_KEY_WAIT_FOR_ALL ? "" : "switched on by two_node: ");
+			    "%sa starting node becomes quorate only after all nodes have been visible at the same "
+			    "time, or by joining a quorate partition",
+			    writer->config->given & VQ_KEY_WAIT_FOR_ALL ? "" : "enabled by two_node; ");
 	if (has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER))
 		say_tie_breaker(writer);
 	if (has_flag(writer, VQ_INFO_LAST_MAN_STANDING))
@@ -182,23 +177,23 @@ static void warn_of_two_node(struct settings_writer *writer)
 		return;
 	if (writer->notices & 1u << VQ_NOTICE_TWO_NODE_AND_TIE_BREAKER) {
 		warn(writer, "two-node-off",
-		     "@two_node is not in force: @auto_tie_breaker switches it off. Remove one of them.");
+		     "@two_node has no effect because @auto_tie_breaker disables it. Remove one of them.");
 		return;
 	}
 	if (writer->n != 2)
 		warn(writer, "two-node-size",
-		     "@two_node is set for %u node%s. votequorum(5) has it for two nodes only; corosync still lets "
-		     "one or two nodes of this cluster be quorate by themselves. Remove it.",
+		     "@two_node is set in a cluster of %u node%s. votequorum(5) intends it for two nodes only, but "
+		     "corosync still lets one or two nodes of this cluster be quorate on their own. Remove it.",
 		     writer->n, writer->n == 1 ? "" : "s");
 	else
 		warn(writer, "two-node-fencing",
-		     "@two_node: when the network between the nodes fails, both go on. Only fencing keeps them from "
-		     "using the same data. Quorum does not protect this cluster.");
+		     "@two_node: if the network between the nodes fails, both stay quorate. Quorum does not protect "
+		     "this cluster; only fencing keeps the nodes from using the same data.");
 	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
 		warn(writer, "two-node-wait",
-		     "@wait_for_all with two_node: a node that boots and does not see the other goes on at once. "
-		     "votequorum(5): two_node \"automatically enables wait_for_all\", which this file overrides. "
-		     "Remove that line.");
+		     "@wait_for_all with two_node: a node that boots without seeing the other is quorate "
+		     "immediately. According to votequorum(5), two_node \"automatically enables wait_for_all\", but "
+		     "this file overrides that. Remove that line.");
 }
 
 static void warn_of_last_man(struct settings_writer *writer)
@@ -207,18 +202,18 @@ static void warn_of_last_man(struct settings_writer *writer)
 		return;
 	if (writer->notices & 1u << VQ_NOTICE_LAST_MAN_OFF_VOTES) {
 		warn(writer, "last-man-votes",
-		     "@last_man_standing is not in force: \"each node must vote 1\" (votequorum(5)), and here some "
-		     "have other votes: @quorum_votes.");
+		     "@last_man_standing has no effect: \"each node must vote 1\" (votequorum(5)), but some nodes "
+		     "have a different number of votes: @quorum_votes.");
 		return;
 	}
 	if (!has_flag(writer, VQ_INFO_WAIT_FOR_ALL))
 		warn(writer, "last-man-wait",
-		     "@last_man_standing without wait_for_all. votequorum(5): \"It is essential to enable WFA when "
-		     "using LMS in High Availability clusters.\" Write wait_for_all: 1 beside it.");
+		     "@last_man_standing is set without wait_for_all. votequorum(5): \"It is essential to enable WFA "
+		     "when using LMS in High Availability clusters.\" Add wait_for_all: 1.");
 	if (!has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER))
 		warn(writer, "last-man-tie",
-		     "@last_man_standing without auto_tie_breaker stops at two nodes: when one of the last two fails "
-		     "the other is not quorate (votequorum(5)).");
+		     "@last_man_standing without auto_tie_breaker works only down to two nodes: if one of the last "
+		     "two fails, the other loses quorum (votequorum(5)).");
 }
 
 static void warn_of_ties(struct settings_writer *writer)
@@ -227,24 +222,22 @@ static void warn_of_ties(struct settings_writer *writer)
 
 	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_OFF_ODD)
 		warn(writer, "tie-breaker-odd",
-		     "@auto_tie_breaker is not in force: with an odd number of votes and no wait_for_all corosync "
-		     "switches it off. Remove it: an odd number of votes has no two equal halves.");
+		     "@auto_tie_breaker has no effect: corosync disables it when the number of votes is odd and "
+		     "wait_for_all is not set. Remove it; an odd number of votes cannot split evenly.");
 	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_UNUSED)
 		warn(writer, "tie-breaker-unused",
-		     "auto_tie_breaker_node is set without auto_tie_breaker, and does nothing. Write "
-		     "auto_tie_breaker: 1 "
-		     "beside it, or remove it.");
+		     "auto_tie_breaker_node has no effect without auto_tie_breaker. Add auto_tie_breaker: 1, or "
+		     "remove it.");
 	if (writer->notices & 1u << VQ_NOTICE_TIE_BREAKER_NODE_INVALID)
 		warn(writer, "tie-breaker-node",
-		     "@auto_tie_breaker is not in force: corosync cannot read auto_tie_breaker_node. Write lowest, "
-		     "highest, or ids of nodes with blanks between: names do not count there.");
+		     "@auto_tie_breaker has no effect because corosync cannot parse auto_tie_breaker_node. Use "
+		     "lowest, highest, or a space-separated list of node IDs; node names are not accepted.");
 	if (even && writer->n > 1 && writer->settings->expected_votes == writer->settings->total_votes &&
 	    !has_flag(writer, VQ_INFO_AUTO_TIE_BREAKER) && !has_flag(writer, VQ_INFO_TWONODE) &&
 	    !writer->settings->device_votes)
 		warn(writer, "even-votes",
-		     "%u votes, an even number, and nothing that breaks a tie: after a split into two halves nobody "
-		     "is "
-		     "quorate. An odd number of votes, auto_tie_breaker or a quorum device changes that.",
+		     "The cluster has an even number of votes (%u) and no tie breaker, so neither half is quorate "
+		     "after an even split. Use an odd number of votes, auto_tie_breaker or a quorum device.",
 		     writer->settings->expected_votes);
 }
 
@@ -256,17 +249,14 @@ static void warn_of_expected_votes(struct settings_writer *writer)
 
 	if (settings->expected_votes > there)
 		warn(writer, "expected-more",
-		     "@expected_votes is more than the %u votes that there are: the missing ones count as failed at "
-		     "all "
-		     "times. Remove it: corosync counts the votes in the nodelist by itself.",
+		     "@expected_votes exceeds the %u votes that exist, so the missing votes always count as failed. "
+		     "Remove it; corosync calculates it from the nodelist.",
 		     there);
 	else if (given && writer->config->expected_votes < settings->total_votes)
 		warn(writer, "expected-less",
-		     "@expected_votes is less than the %u votes that the nodes have. Nodes that start without the "
-		     "others "
-		     "expect no more than these, and can be quorate with too few. Remove it: corosync counts "
-		     "the "
-		     "votes in the nodelist by itself.",
+		     "@expected_votes is less than the nodes' %u votes. Nodes that start without the others use the "
+		     "lower value and can become quorate with too few votes. Remove it; corosync calculates it from "
+		     "the nodelist.",
 		     settings->total_votes);
 }
 
@@ -281,7 +271,7 @@ static void warn_of_votes(struct settings_writer *writer)
 		if (class->size == 1 && class->votes >= settings->quorum && writer->n > 1 &&
 		    !has_flag(writer, VQ_INFO_TWONODE))
 			warn(writer, "one-decides",
-			     "One node has %u of %u votes, quorum by itself: without it nobody is quorate.",
+			     "One node has %u of %u votes and is quorate alone; without it, the others are not.",
 			     class->votes, settings->expected_votes);
 	}
 }
@@ -293,27 +283,25 @@ static void warn_of_device(struct settings_writer *writer)
 	if (writer->device->rules.algorithm == QNETD_LMS && writer->config->given & VQ_KEY_DEVICE_VOTES &&
 	    writer->config->device_votes + 1 < writer->n)
 		warn(writer, "device-votes",
-		     "@votes of the device with the algorithm lms: the last node alone is not quorate. Leave the "
-		     "line out, and "
-		     "the device has %u.",
+		     "The device has @votes with the lms algorithm, so the last remaining node is not quorate. "
+		     "Remove that line to get the default of %u.",
 		     writer->n - 1);
 	if (!writer->scenario->conf /* whose remarks have that */ && writer->device->rules.algorithm == QNETD_LMS &&
 	    writer->device->rules.tie == QNETD_LOWEST && writer->device->rules.small_ids == 0)
 		warn(writer, "device-ids",
-		     "The algorithm lms with tie_breaker: lowest looks at ids below %u only, and all nodes have "
-		     "larger "
-		     "ones: of two equal parts neither goes on. Write tie_breaker: highest, or give the nodes small "
-		     "ids.",
+		     "With tie_breaker: lowest, the lms algorithm considers only node IDs below %u, and all nodes "
+		     "have higher IDs, so neither half is quorate after an even split. Set tie_breaker: highest, or "
+		     "use lower node IDs.",
 		     QNETD_ID_UNSEEN);
 	if (writer->device->conf.heuristics)
 		warn(writer, "device-heuristics",
-		     "The quorum device runs heuristics. Of two equal parts the one with more nodes that pass them "
-		     "goes "
-		     "on; the tie breaker counts when both have the same number. This page assumes that all nodes "
-		     "pass.");
+		     "The quorum device runs heuristics. After an even split, the partition in which more nodes pass "
+		     "them stays quorate; the tie breaker applies only if the numbers are equal. This report assumes "
+		     "that all nodes pass.");
 	if (writer->device->rules.algorithm == QNETD_TEST)
 		warn(writer, "device-test",
-		     "The quorum device's algorithm is test: its server gives the vote to every part. Use ffsplit.");
+		     "The quorum device uses the test algorithm, with which qnetd gives its vote to every partition. "
+		     "Use ffsplit.");
 }
 
 static void warn_of_others(struct settings_writer *writer)
@@ -323,14 +311,14 @@ static void warn_of_others(struct settings_writer *writer)
 
 	if (has_flag(writer, VQ_INFO_ALLOW_DOWNSCALE))
 		warn(writer, "downscale",
-		     "@allow_downscale. votequorum(5): \"THIS FEATURE IS INCOMPLETE AND CURRENTLY UNSUPPORTED.\" "
-		     "Remove "
-		     "it.");
+		     "@allow_downscale is set. votequorum(5): \"THIS FEATURE IS INCOMPLETE AND CURRENTLY "
+		     "UNSUPPORTED.\" Remove it.");
 	for (uint32_t node = 1; node < writer->n; node++)
 		differ = differ || scenario->nodes[node].config != scenario->nodes[0].config;
 	if (differ)
 		warn(writer, "files-differ",
-		     "The nodes have different configurations. votequorum(5) wants the same on all nodes.");
+		     "The nodes have different configurations. votequorum(5) requires the same settings on all "
+		     "nodes.");
 	writer->settings->hazards |= differ ? 1u << HAZARD_FILES_DIFFER : 0;
 }
 

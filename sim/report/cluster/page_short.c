@@ -21,16 +21,16 @@ static char *says_survived(const struct page *page, const struct survive *surviv
 	char *lost, *text;
 
 	if (n == 1)
-		return words_format("has one node, and no quorum while that node is down");
+		return words_format("has only one node, and no quorum while that node is down");
 	if (count + 1 == n)
-		return words_format("keeps quorum as long as one of its %u nodes is up", n);
+		return words_format("stays quorate as long as one of its %u nodes is up", n);
 	if (count > 0)
-		return words_format("keeps quorum when any %u of its %u nodes fail%s", count, n,
+		return words_format("stays quorate if any %u of its %u nodes fail%s", count, n,
 				    count == 1 ? "s" : "");
 	if (at_once->lost_count == 0)
-		return words_format("can lose quorum when one node fails");
+		return words_format("can lose quorum if one node fails");
 	lost = words_nodes(page->scenario, at_once->lost, at_once->lost_count);
-	text = words_format("can lose quorum when one node fails: %s, for example", lost);
+	text = words_format("can lose quorum if one node fails (for example, %s)", lost);
 	free(lost);
 	return text;
 }
@@ -46,11 +46,12 @@ static void put_survived(struct doc_node *section, const struct page *page)
 		return;
 	if (page->faults.served[FAULT_POWER_LOSS].who == WHO_DEPENDS) {
 		text = words_one_node(page->scenario, page->faults.served[FAULT_POWER_LOSS].fatal);
-		doc_paragraph(section, DOC_WARNING, "But when node %s loses power the others can stop, too.", text);
+		doc_paragraph(section, DOC_WARNING,
+			      "However, if node %s loses power, the others can lose quorum too.", text);
 		free(text);
 	}
 	text = says_survived(page, &page->unserved.survive);
-	doc_paragraph(section, DOC_PLAIN, "While the quorum device's server is down or out of reach the cluster %s.",
+	doc_paragraph(section, DOC_PLAIN, "While the quorum server (qnetd) is down or unreachable, the cluster %s.",
 		      text);
 	free(text);
 }
@@ -67,7 +68,7 @@ static void put_lost_split(struct doc_node *section, const struct page *page)
 		if (split->part_count != 2 || split->none < split->tried)
 			continue;
 		parts = words_parts(split);
-		doc_paragraph(section, DOC_WARNING, "When the network splits %s%s no part keeps quorum.", parts,
+		doc_paragraph(section, DOC_WARNING, "If the network splits %s%s, no partition is quorate.", parts,
 			      page->classes.equal_votes ? "" : " votes");
 		free(parts);
 		return;
@@ -135,18 +136,15 @@ void page_put_no_split_brain(const struct page *page, struct doc_node *section, 
 	char *how_far = words_how_far(&page->answer.ways);
 
 	if (exploration->stopped || exploration->dropped || !how_far)
-		doc_paragraph(
-			section, DOC_BAD,
-			"%sWhether there is a%s way to a split brain, two parts with quorum at the same time, is NOT "
-			"KNOWN: %s.",
-			lead, other ? "nother" : "",
-			exploration->stopped   ? "the search was interrupted"
-			: exploration->dropped ? "the limit on states or memory ended the search early"
-					       : "the cluster is too large to try every failure");
+		doc_paragraph(section, DOC_BAD, "%sIt is NOT KNOWN whether a%s split brain is possible: %s.", lead,
+			      other ? "ny other" : "",
+			      exploration->stopped   ? "the search was interrupted"
+			      : exploration->dropped ? "the search reached the state or memory limit"
+						     : "the cluster is too large to test every failure");
 	else
 		doc_paragraph(section, other ? DOC_PLAIN : DOC_GOOD,
-			      "%sNo %sway was found to a split brain, two parts with quorum at the same time, %s.",
-			      lead, other ? "other " : "", how_far);
+			      "%sNo %ssplit brain (two partitions quorate at the same time) was found %s.", lead,
+			      other ? "other " : "", how_far);
 	free(how_far);
 }
 
@@ -169,7 +167,7 @@ static char *says_causes(const struct page *page, const struct split_brain *foun
 	}
 	if (found->defect) {
 		brief = needs_says(&page->answer.ways, page->scenario, RULE_I1);
-		fprintf(to, "%sa defect of corosync%s%s", between, *brief ? " with " : "", brief);
+		fprintf(to, "%sa defect in corosync%s%s", between, *brief ? " with " : "", brief);
 		free(brief);
 	}
 	fclose(to);
@@ -184,8 +182,8 @@ static void put_split_brain(struct doc_node *section, const struct page *page)
 
 	if (*causes)
 		doc_paragraph(section, DOC_BAD,
-			      "SPLIT BRAIN IS POSSIBLE: two parts can have quorum at the same time. The cause is %s. "
-			      "What to do: see below.",
+			      "SPLIT BRAIN IS POSSIBLE: two partitions can be quorate at the same time. The cause is "
+			      "%s. See \"Split brain\" below.",
 			      causes);
 	page_put_hazards(page, section, "");
 	if (!*causes)
@@ -205,7 +203,7 @@ static void put_other_defects(struct doc_node *section, const struct page *page)
 		if (!verdict)
 			continue;
 		came = words_verdict(page->scenario, verdict);
-		doc_paragraph(section, DOC_BAD, "%s%s, because of a defect of corosync: for example, %s.",
+		doc_paragraph(section, DOC_BAD, "%s%s, because of a defect in corosync: for example, %s.",
 			      words_broken(rule), unserved ? " while the quorum device casts no vote" : "", came);
 		free(came);
 	}
@@ -217,9 +215,9 @@ static void put_stuck(struct doc_node *section, const struct page *page)
 
 	for (uint32_t i = 0; i < ways->count; i++)
 		if (ways->ways[i].rule == WAY_RULE_LOSS && ways->ways[i].back == BACK_NEVER) {
-			doc_paragraph(
-				section, DOC_BAD,
-				"It can stay without quorum when all nodes are back, until an administrator acts.");
+			doc_paragraph(section, DOC_BAD,
+				      "The cluster can remain inquorate after all nodes are back, until an "
+				      "administrator intervenes.");
 			return;
 		}
 }
@@ -236,7 +234,7 @@ static void put_corosync(const struct page *page, struct doc_node *section)
 	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with this file%s.", corosync_names(versions),
 		      versions & (versions - 1) ? "" : "s", page->served ? ", and so does corosync-qdevice" : "");
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
-		doc_paragraph(section, DOC_BAD, "corosync %s DOES NOT START with it: line %u: %s",
+		doc_paragraph(section, DOC_BAD, "corosync %s DOES NOT START with this file: line %u: %s",
 			      corosync_names(conf->refusals[i].versions), conf->refusals[i].line,
 			      conf->refusals[i].words);
 }
@@ -246,8 +244,8 @@ static void put_device(const struct page_device *device, struct doc_node *sectio
 	char *log = words_format(device->refusal_line ? "%s (line %u)" : "%s", device->refusal, device->refusal_line);
 
 	doc_paragraph(section, DOC_BAD,
-		      "corosync-qdevice DOES NOT START with it, so the cluster has no quorum device; this page shows "
-		      "what the cluster does without one. The log of corosync-qdevice says:");
+		      "corosync-qdevice DOES NOT START with this file, so this report describes the cluster without "
+		      "a quorum device. corosync-qdevice logs:");
 	doc_command(section, 2, log);
 	free(log);
 	if (device->instead)
@@ -262,19 +260,17 @@ static void put_no_quorum(const struct page *page, struct doc_node *section)
 	const struct conf *conf = page->scenario->conf;
 
 	doc_paragraph(section, DOC_BAD,
-		      "THIS CLUSTER HAS NO QUORUM: quorum.provider is missing. corosync starts and counts no votes; "
-		      "corosync-quorumtool fails, and Pacemaker starts no service.");
+		      "THIS CLUSTER HAS NO QUORUM: quorum.provider is missing. corosync starts but does not count "
+		      "votes; corosync-quorumtool fails, and Pacemaker starts no resources.");
 	if (conf->provider_line)
 		doc_item(section, DOC_ADVICE, "",
-			 "What to do: write 'provider: corosync_votequorum' into the quorum section. Is that what "
-			 "line %u "
-			 "is meant to be? The rest of this page is true once the file has it.",
+			 "What to do: Add 'provider: corosync_votequorum' to the quorum section; line %u may be "
+			 "meant to say that. The rest of this report assumes that you have done so.",
 			 conf->provider_line);
 	else
 		doc_item(section, DOC_ADVICE, "",
-			 "What to do: write 'provider: corosync_votequorum' into the quorum section. The rest of "
-			 "this "
-			 "page is true once the file has it.");
+			 "What to do: Add 'provider: corosync_votequorum' to the quorum section. The rest of this "
+			 "report assumes that you have done so.");
 }
 
 /* The cluster is another one than its file seems to say. */
@@ -295,13 +291,12 @@ static void put_wait_undone(const struct page *page, struct doc_node *section)
 
 	if (!settings_wait_undone(&page->settings, page->scenario) || alone >= page->scenario->node_count)
 		return;
-	text = cause_expand(page->scenario, "@wait_for_all DOES NOT HOLD: @expected_votes undoes it.");
-	doc_paragraph(section, DOC_BAD, "%s %s at once, whatever the others do.", text,
+	text = cause_expand(page->scenario, "@wait_for_all IS INEFFECTIVE because of @expected_votes.");
+	doc_paragraph(section, DOC_BAD, "%s %s immediately, regardless of the other nodes.", text,
 		      alone == 1 ? "A node that starts alone is quorate"
-				 : "A few nodes that start without the others are quorate");
+				 : "Some nodes that start without the others are quorate");
 	free(text);
-	text = cause_expand(page->scenario,
-			    "Remove @expected_votes. corosync counts the votes in the nodelist by itself.");
+	text = cause_expand(page->scenario, "Remove @expected_votes; corosync calculates it from the nodelist.");
 	doc_item(section, DOC_ADVICE, "", "What to do: %s", text);
 	free(text);
 }
@@ -314,11 +309,9 @@ static void put_help(const struct page *page, struct doc_node *section)
 		return;
 	doc_paragraph(
 		section, DOC_WARNING,
-		"The quorum device HELPS NOTHING: without one the cluster survives the same failures%s. Take it "
-		"out%s.",
-		page->help == BENEFIT_NEGATIVE ? ", and with one it survives fewer while the device's server is gone"
-					       : "",
-		page->scenario->node_count % 2 ? ": an odd number of nodes needs none" : "");
+		"The quorum device HAS NO BENEFIT: the cluster survives the same failures without it%s. Remove it%s.",
+		page->help == BENEFIT_NEGATIVE ? ", and survives fewer with it while qnetd is down" : "",
+		page->scenario->node_count % 2 ? "; a cluster with an odd number of nodes does not need one" : "");
 }
 
 static void put_watchdog(const struct page *page, struct doc_node *section)
@@ -331,7 +324,7 @@ static void put_watchdog(const struct page *page, struct doc_node *section)
 void page_put_short(const struct page *page, struct doc_node *section)
 {
 	if (page_stopped(page))
-		doc_paragraph(section, DOC_BAD, "INTERRUPTED: there may be more to find than this page shows.");
+		doc_paragraph(section, DOC_BAD, "INTERRUPTED: this report may be incomplete.");
 	if (page->scenario->conf && !page->scenario->conf->has_quorum) {
 		put_no_quorum(page, section);
 		return;

@@ -22,7 +22,7 @@ static void print_failure(const struct printer *printer, const char *label, cons
 	const struct scenario *scenario = printer->page->scenario;
 	char *always = words_survived(row->always, scenario->node_count), *best, *lost;
 
-	best = row->best == row->always ? words_format("the same") : words_format("%u", row->best);
+	best = row->best == row->always ? words_format("same") : words_format("%u", row->best);
 	lost = row->lost_count ? words_names(scenario, row->lost, row->lost_count) : words_format("-");
 	doc_row(table_of(printer), DOC_PLAIN, label, always, best, lost, NULL);
 	free(always);
@@ -47,10 +47,10 @@ static void print_in_turn(const struct printer *printer, const char *what, const
 		label = words_format("nodes %s one after another", what);
 		print_failure(printer, label, quick);
 	} else {
-		label = words_format("nodes %s with no time between", what);
+		label = words_format("nodes %s in quick succession", what);
 		print_failure(printer, label, quick);
 		free(label);
-		label = words_format("nodes %s with a minute between", what);
+		label = words_format("nodes %s a minute apart", what);
 		print_failure(printer, label, with_time);
 	}
 	free(label);
@@ -61,7 +61,7 @@ static void print_rolling(const struct printer *printer, const struct survive *s
 	bool keeps = survive->rolling_lost == UINT32_MAX;
 	char *node = keeps ? NULL : words_one_node(printer->page->scenario, survive->rolling_lost);
 	char *says =
-		keeps ? words_format("keeps quorum") : words_format("LOSES QUORUM when node %s is stopped", node);
+		keeps ? words_format("stays quorate") : words_format("LOSES QUORUM when node %s is stopped", node);
 
 	doc_row(table_of(printer), DOC_PLAIN, "rolling restart, one node at a time", says, NULL);
 	free(node);
@@ -71,20 +71,19 @@ static void print_rolling(const struct printer *printer, const struct survive *s
 static char *return_of(const struct survive_row *row, uint32_t n)
 {
 	if (row->best > n)
-		return words_format("NOT EVEN ALL nodes back");
+		return words_format("NO QUORUM even with all nodes up");
 	if (row->best == n)
-		return n == 2 ? words_format("both nodes back, not one")
-			      : words_format("all %u nodes back, not fewer", n);
+		return n == 2 ? words_format("both nodes") : words_format("all %u nodes", n);
 	if (row->best == row->always)
-		return words_format("any %u back", row->best);
-	return words_format("any %u back; %u are enough if they are the right ones", row->always, row->best);
+		return words_format("any %u of the nodes", row->best);
+	return words_format("any %u of the nodes; %u in the best case", row->always, row->best);
 }
 
 static void print_return(const struct printer *printer, const struct survive *survive)
 {
 	char *says = return_of(&survive->rows[SURVIVE_RETURN], printer->page->scenario->node_count);
 
-	doc_row(table_of(printer), DOC_PLAIN, "all nodes lose power: quorate again with", says, NULL);
+	doc_row(table_of(printer), DOC_PLAIN, "needed for quorum after a power outage", says, NULL);
 	free(says);
 }
 
@@ -93,12 +92,13 @@ void page_put_survives(const struct printer *printer, const struct survive *surv
 {
 	const struct survive_row *rows = survive->rows;
 
-	doc_section(printer->doc, NULL, "Survived failures%s: some part stays quorate", which);
+	doc_section(printer->doc, NULL, "Failure tolerance%s", which);
 	if (printer->page->scenario->node_count == 1) {
-		doc_paragraph(printer->doc->last, DOC_PLAIN, "none: there is only one node");
+		doc_paragraph(printer->doc->last, DOC_PLAIN, "None: the cluster has only one node.");
 		return;
 	}
-	doc_row(table_of(printer), DOC_HEADER, "from all nodes up", "always", "at best", "lost with", NULL);
+	doc_row(table_of(printer), DOC_HEADER, "starting with all nodes up", "tolerated", "best case", "lost without",
+		NULL);
 	print_failure(printer, "nodes crash at once", &rows[SURVIVE_CRASH_AT_ONCE]);
 	print_in_turn(printer, "crash", &rows[SURVIVE_CRASH_IN_TURN], &rows[SURVIVE_CRASH_WITH_TIME]);
 	print_in_turn(printer, "are stopped", &rows[SURVIVE_STOP_IN_TURN], &rows[SURVIVE_STOP_WITH_TIME]);
@@ -131,8 +131,8 @@ void page_put_splits(const struct printer *printer, const struct survive *surviv
 
 	if (!survive->split_count)
 		return;
-	doc_section(printer->doc, NULL, "When the network splits, which part goes on%s", which);
-	doc_paragraph(printer->doc->last, DOC_PLAIN, "%s in each part, from all nodes up",
+	doc_section(printer->doc, NULL, "Quorate partition after a network split%s", which);
+	doc_paragraph(printer->doc->last, DOC_PLAIN, "Sizes are in %s, starting with all nodes up.",
 		      printer->page->classes.equal_votes ? "nodes" : "votes");
 	for (uint32_t i = 0; i < survive->split_count;) {
 		uint32_t last = i;

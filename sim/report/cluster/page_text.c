@@ -55,7 +55,7 @@ static void print_settings(const struct printer *printer)
 			 is_on ? "" : setting->value, setting->says);
 	}
 	if (!settings->setting_count)
-		doc_item(printer->doc->last, DOC_PLAIN, "", "plain majority: no special feature is on");
+		doc_item(printer->doc->last, DOC_PLAIN, "", "simple majority: no votequorum option is enabled");
 }
 
 static void print_read(const struct printer *printer)
@@ -69,13 +69,13 @@ static void print_read(const struct printer *printer)
 		: page->classes.class[0].votes == 1 ? words_format("one vote each")
 						    : words_format("%u votes each", page->classes.class[0].votes);
 
-	page_put_short(page, doc_section(printer->doc, "points summary", "In short"));
+	page_put_short(page, doc_section(printer->doc, "points summary", "Summary"));
 	doc_figure(printer->doc->last, cluster_draw_topology, page);
 	if (settings->starts_quorate && n > 1)
 		doc_figure(doc_section(printer->doc, NULL, "Which nodes stay quorate"), cluster_draw_cases, page);
 	page_add_guide(printer);
 	page_add_failover(printer);
-	doc_section(printer->doc, NULL, "The cluster");
+	doc_section(printer->doc, NULL, "Configuration");
 	doc_paragraph(printer->doc->last, DOC_PLAIN, "%u node%s, %s; expected votes %u, quorum %u.", n,
 		      n == 1 ? "" : "s", votes, settings->expected_votes, settings->quorum);
 	free(votes);
@@ -102,7 +102,7 @@ static void print_warnings(const struct printer *printer)
 /* What it does while the server of its quorum device does not answer. */
 static void print_unserved(const struct printer *printer)
 {
-	static const char which[] = " without the device's vote";
+	static const char which[] = " while qnetd is down";
 	const struct printer other = {printer->page, &printer->page->unserved, printer->look, printer->doc};
 
 	page_put_survives(&other, &other.answer->survive, which);
@@ -122,38 +122,38 @@ static void page_put_covered(const struct printer *printer)
 	uint32_t n = page->scenario->node_count;
 	char *depth = words_depth(exploration);
 
-	doc_section(printer->doc, NULL, "What was tried");
+	doc_section(printer->doc, NULL, "Scope of the analysis");
 	if (page_stopped(page))
-		doc_paragraph(printer->doc->last, DOC_BAD,
-			      "INTERRUPTED: there may be more to find than this page shows.");
-	doc_paragraph(printer->doc->last, DOC_PLAIN, "Failures and splits: %s. %llu events.",
+		doc_paragraph(printer->doc->last, DOC_BAD, "INTERRUPTED: this report may be incomplete.");
+	doc_paragraph(printer->doc->last, DOC_PLAIN, "Node failures and splits: %s (%llu events).",
 		      n <= SURVIVE_ALL_NODES
-			      ? "every set and order of nodes, every split into two and three parts"
-			      : "sets, orders and splits of each size, by id and by votes, up and down",
+			      ? "every set and order of nodes, and every split into two or three partitions"
+			      : "sets, orders and splits of each size, with nodes chosen in ascending and descending "
+				"order of ID and votes",
 		      (unsigned long long)(page->answer.survive.tried + page->unserved.survive.tried));
 	doc_paragraph(printer->doc->last, DOC_PLAIN,
-		      "Sequences of crashes, clean stops, starts, %s, healing%s: %s. %llu states, %llu events.",
-		      ways->all_events       ? "every partition"
-		      : n <= EVENT_NODES_MAX ? "every split in two"
-					     : "chosen splits",
-		      page->served ? "" : ", and a minute that passes", depth,
-		      (unsigned long long)exploration->states, (unsigned long long)exploration->transitions);
+		      "Sequences of crashes, clean stops, starts, %s, healing%s: %s (%llu states, %llu events).",
+		      ways->all_events       ? "all splits"
+		      : n <= EVENT_NODES_MAX ? "all two-way splits"
+					     : "selected splits",
+		      page->served ? "" : " and one-minute waits", depth, (unsigned long long)exploration->states,
+		      (unsigned long long)exploration->transitions);
 	if (page->served && page->faults.runs)
-		doc_paragraph(printer->doc->last, DOC_PLAIN,
-			      "Seconds: each fault at %u moments, spread over a round of the quorum device's clocks.",
-			      page->faults.runs);
+		doc_paragraph(
+			printer->doc->last, DOC_PLAIN,
+			"Failover times: each fault was injected at %u points in the quorum device's timer cycle.",
+			page->faults.runs);
 	doc_paragraph(printer->doc->last, DOC_PLAIN,
-		      "Each failure meets a settled cluster, and rings form in one fixed order%s. Not tried: links "
-		      "that "
-		      "fail one way, reloads, administrators' commands%s.",
-		      page->orders.asked     ? ", but for the part above"
+		      "Each failure is injected into a settled cluster, and memberships form in one fixed order%s. "
+		      "Not covered: one-way link failures, configuration reloads, administrative commands%s.",
+		      page->orders.asked     ? ", except in the previous section"
 		      : n <= EVENT_NODES_MAX ? " (--interleavings tries others)"
 					     : "",
-		      page->served ? ", some nodes without the quorum device's server" : "");
+		      page->served ? ", loss of qnetd by only some nodes" : "");
 	if (page_count(page, true))
 		doc_paragraph(printer->doc->last, DOC_PLAIN,
-			      "The DEFECTS were found with a model of corosync 3.1.7. --output DIR writes each as a "
-			      "scenario, which real daemons can play, too.");
+			      "The DEFECTS were found with a model of corosync 3.1.7. --output DIR saves each as a "
+			      "scenario, which can also be run against real daemons.");
 	free(depth);
 }
 
@@ -165,8 +165,7 @@ static struct doc_node *refusal_document(const struct page *page)
 	const uint32_t line = start_line(page->scenario->conf, page->refusal);
 	struct doc_node *doc = doc_create("%s", "");
 
-	doc_item(doc, DOC_BAD, "",
-		 "corosync would not start with %s. Its log would say, on node %u:", page->shown_path,
+	doc_item(doc, DOC_BAD, "", "corosync would not start with %s. It would log on node %u:", page->shown_path,
 		 page->scenario->nodes[page->refused].nodeid);
 	doc_command(doc, 2, page->refusal);
 	if (instead && line)
@@ -183,13 +182,13 @@ struct doc_node *page_document(const struct page *page, const struct page_look *
 
 	if (page->refusal)
 		return refusal_document(page);
-	printer.doc = doc_create("What failures do to the cluster of %s", page->shown_path);
+	printer.doc = doc_create("Failure analysis of %s", page->shown_path);
 	print_read(&printer);
 	print_warnings(&printer);
 	if (!page->settings.starts_quorate) {
 		doc_section(printer.doc, NULL, "NEVER QUORATE");
 		doc_paragraph(printer.doc->last, DOC_BAD,
-			      "With all nodes up and the network whole the nodes have %u votes; quorum is %u.",
+			      "With all nodes up and connected, the cluster has %u votes; quorum is %u.",
 			      page->settings.total_votes, page->settings.quorum);
 		return printer.doc;
 	}

@@ -82,13 +82,13 @@ static void put_winner(const struct page *page, const struct survive_split *spli
 	bool sometimes = split->wins[rank] < split->tried && node != UINT32_MAX;
 
 	if (!sometimes && is_tied(split, rank) && node == UINT32_MAX) {
-		fprintf(file, "one of the %u", split->parts[rank]);
+		fprintf(file, "one partition of %u", split->parts[rank]);
 		return;
 	}
-	fprintf(file, "the %u", split->parts[rank]);
+	fprintf(file, "partition of %u", split->parts[rank]);
 	if (!sometimes && !is_tied(split, rank))
 		return;
-	fputs(sometimes ? " if it has node " : " with node ", file);
+	fputs(sometimes ? " if it contains node " : " with node ", file);
 	put_node(page->scenario, node, NAMES_INSTEAD, file);
 }
 
@@ -115,12 +115,12 @@ char *words_who(const struct page *page, const struct survive_split *split)
 		between = ", ";
 	}
 	if (split->split) {
-		fprintf(file, "%sMORE THAN ONE PART: split brain", between);
+		fprintf(file, "%sMORE THAN ONE: split brain", between);
 		put_share(split->split, split->tried, file);
 		between = ", ";
 	}
 	if (split->none) {
-		fprintf(file, "%snobody", between);
+		fprintf(file, "%snone", between);
 		put_share(split->none, split->tried, file);
 	}
 	fclose(file);
@@ -130,10 +130,10 @@ char *words_who(const struct page *page, const struct survive_split *split)
 char *words_who_of_range(const struct survive_split *split)
 {
 	if (split->none == split->tried)
-		return words_format("nobody");
+		return words_format("none");
 	if (split->split == split->tried)
-		return words_format("MORE THAN ONE PART: split brain");
-	return words_format("the largest part");
+		return words_format("MORE THAN ONE: split brain");
+	return words_format("the largest partition");
 }
 
 bool words_same_kind(const struct survive_split *a, const struct survive_split *b)
@@ -166,11 +166,11 @@ char *words_also(const struct way *way)
 	if (way->in_turn_too)
 		fputs("; also one after another", file);
 	if (way->stop_too)
-		fputs(count_nodes(way) == 1 ? "; a clean stop does the same" : "; clean stops do the same", file);
+		fputs(count_nodes(way) == 1 ? "; likewise a clean stop" : "; likewise clean stops", file);
 	if (way->alike_known ? way->alike_others : way->alike_same < way->alike)
 		fprintf(file, "; %s: %u of %u choices%s",
-			way->alike_known ? "with some other nodes, too" : "only with some nodes", way->alike_same,
-			way->alike, way->alike_known ? "" : " tried");
+			way->alike_known ? "also with some other nodes" : "only with some nodes", way->alike_same,
+			way->alike, way->alike_known ? "" : " tested");
 	fclose(file);
 	if (text[0] == ';') { /* " (also ...; ...)" */
 		char *inner = text;
@@ -249,15 +249,15 @@ const char *words_broken(uint32_t rule)
 {
 	switch (rule) {
 	case RULE_I1:
-		return "Two parts can have quorum at the same time";
+		return "Two partitions can be quorate at the same time";
 	case RULE_I2:
 		return "Members of one partition can disagree about quorum";
 	case RULE_I3:
-		return "A tie breaker can give quorum to one side while the other side has the votes for it, too";
+		return "A tie breaker can make one partition quorate while the other also has enough votes";
 	case RULE_I7:
-		return "A majority can stay without quorum";
+		return "A majority can remain inquorate";
 	default:
-		return "Corosync can contradict its manual";
+		return "corosync can contradict its documentation";
 	}
 }
 
@@ -265,7 +265,7 @@ char *words_how_far(const struct ways *ways)
 {
 	const struct exploration *exploration = &ways->exploration;
 	bool all = ways->all_events;
-	const char *tried = all ? "" : " that were tried (not all there are)";
+	const char *tried = all ? "" : " that were tested (not exhaustive)";
 
 	if (exploration->exhausted)
 		return words_format("in %s of failures and recoveries%s", all ? "any sequence" : "the sequences",
@@ -273,7 +273,7 @@ char *words_how_far(const struct ways *ways)
 	if (exploration->depth_done == 0)
 		return NULL;
 	if (exploration->depth_done == 1)
-		return words_format("by %s%s", all ? "any single failure" : "the single failures", tried);
+		return words_format("after %s%s", all ? "any single failure" : "the single failures", tried);
 	return words_format("in %s of up to %u failures and recoveries%s", all ? "any sequence" : "the sequences",
 			    exploration->depth_done, tried);
 }
@@ -319,27 +319,25 @@ char *words_back(const struct page *page, const struct way *way)
 
 	switch (way->back) {
 	case BACK_TIME:
-		return words_format("quorum is back after a minute");
+		return words_format("Quorum returns after a minute.");
 	case BACK_HEAL:
-		return words_format("quorum is back when the network heals");
+		return words_format("Quorum returns when the network heals.");
 	case BACK_START_ONE:
-		return words_format(count_nodes(way) == 1
-					    ? "quorum is back when the node starts again"
-					    : "quorum is back when any one of these nodes starts again");
+		return words_format(count_nodes(way) == 1 ? "Quorum returns when the node restarts."
+							  : "Quorum returns when any one of these nodes restarts.");
 	case BACK_START_SOME:
 		node = words_one_node(page->scenario, way->back_node);
-		text = words_format("quorum is back when node %s starts again; not with any other alone", node);
+		text = words_format("Quorum returns when node %s restarts; no other single node is enough.", node);
 		free(node);
 		return text;
 	case BACK_START_ALL:
-		return words_format("quorum is back when all of these nodes have started again");
+		return words_format("Quorum returns when all of these nodes have restarted.");
 	case BACK_BOTH:
-		return words_format("quorum is back when the network is whole and all nodes have started again");
+		return words_format("Quorum returns when the network has healed and all nodes have restarted.");
 	default:
-		return words_format(
-			"STAYS WITHOUT QUORUM with the network whole and all nodes started again, until %san "
-			"administrator acts",
-			is_unserved(page, way) ? "the quorum device votes again or " : "");
+		return words_format("REMAINS INQUORATE after the network has healed and all nodes have restarted, "
+				    "until %san administrator intervenes.",
+				    is_unserved(page, way) ? "the quorum device votes again or " : "");
 	}
 }
 
@@ -350,9 +348,9 @@ char *words_depth(const struct exploration *exploration)
 	if (exploration->exhausted)
 		return words_format("all, of any length");
 	if (part && exploration->depth_done == 0)
-		return words_format("part of those of one event");
+		return words_format("some of length 1");
 	if (part)
-		return words_format("all of up to %u event%s, and part of those of %u", exploration->depth_done,
+		return words_format("all of up to %u event%s, and some of %u", exploration->depth_done,
 				    exploration->depth_done == 1 ? "" : "s", exploration->depth_done + 1);
 	return words_format("all of up to %u events", exploration->depth_done);
 }

@@ -20,7 +20,7 @@ char *printer_event(const struct printer *printer, const struct step *step)
 
 void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way)
 {
-	struct doc_node *example = doc_item(item, DOC_PLAIN, "", "for example:");
+	struct doc_node *example = doc_item(item, DOC_PLAIN, "", "Example:");
 
 	for (uint32_t i = 0; i < way->step_count; i++) {
 		char *text = printer_event(printer, &way->steps[i]);

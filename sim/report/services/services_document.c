@@ -51,7 +51,7 @@ static void add_settings(struct outage_analysis *analysis, struct doc_node *doc,
 
 static void add_crm_verify(struct outage_analysis *analysis, struct doc_node *doc)
 {
-	struct doc_node *section = doc_section(doc, NULL, "What crm_verify says to your file");
+	struct doc_node *section = doc_section(doc, NULL, "Output of crm_verify");
 
 	for (const char *text = describe_crm_verify(analysis); *text != '\0';) {
 		size_t size = strcspn(text, "\n");
@@ -70,12 +70,12 @@ static const char *describe_group(struct outage_analysis *analysis, const struct
 		const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
 
 		text = analysis_format(analysis, "%s%s%s%s", text, i ? ", " : "", service->id,
-				       service->kind == CIB_PROMOTABLE && !group->everywhere ? " (primary)" : "");
+				       service->kind == CIB_PROMOTABLE && !group->everywhere ? " (promoted)" : "");
 	}
 	return analysis_format(analysis, "%s: %s%s", text,
 			       group->initial_nodes == 0 ? "down"
 			       : group->everywhere       ? "on "
-							 : "at first on ",
+							 : "initially on ",
 			       describe_nodes(analysis, group->initial_nodes, group->everywhere ? "and" : "or"));
 }
 
@@ -87,7 +87,7 @@ static void add_groups(struct outage_analysis *analysis, struct doc_node *doc)
 	for (uint32_t i = 0; i < analysis->group_count; i++)
 		if (doc_width(analysis->groups[i].name) > width)
 			width = doc_width(analysis->groups[i].name);
-	table = doc_table(doc_section(doc, "guide", "Services, and what moves together"),
+	table = doc_table(doc_section(doc, "guide", "Resources that move together"),
 			  (width < GROUP_NAME_MAX ? width : GROUP_NAME_MAX) + 2, 0, 0);
 	for (uint32_t i = 0; i < analysis->group_count; i++)
 		doc_row(table, DOC_PLAIN, analysis->groups[i].name, describe_group(analysis, &analysis->groups[i]),
@@ -162,7 +162,7 @@ static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, c
 		if (merged && row > 0 && analysis->failures[row - 1].kind == OUTAGE_ONE_BACK)
 			continue;
 		doc_row(table, DOC_PLAIN,
-			merged ? "all lose power, one comes back"
+			merged ? "power outage, only one node boots"
 			       : describe_failure(analysis, &analysis->failures[row]),
 			NULL);
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
@@ -175,7 +175,7 @@ static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, c
 		}
 	}
 	if (has_gaps)
-		doc_paragraph(doc->last, DOC_PLAIN, "-: it cannot happen to these, or was not tried.");
+		doc_paragraph(doc->last, DOC_PLAIN, "-: not applicable to these resources, or not tested.");
 }
 
 /* ---- findings ---- */
@@ -216,23 +216,23 @@ static void add_finding(struct outage_analysis *analysis, struct doc_node *secti
 	add_timeline(analysis, item, number);
 	add_advice(item, &advice);
 	if (trial != NULL)
-		doc_paragraph(item, DOC_PLAIN, "Tried: %s.", trial);
+		doc_paragraph(item, DOC_PLAIN, "Verified: %s.", trial);
 	if (advice.change != NULL) {
-		doc_paragraph(item, DOC_PLAIN, "The same page with that in place:");
+		doc_paragraph(item, DOC_PLAIN, "To preview the report with this change:");
 		doc_command(item, 1, services_try_command(analysis, &advice));
 	}
 	if (finding->more)
-		doc_paragraph(item, DOC_PLAIN, "%u other failure%s the same.", finding->more,
-			      finding->more == 1 ? " does" : "s do");
+		doc_paragraph(item, DOC_PLAIN, "%u other failure%s the same effect.", finding->more,
+			      finding->more == 1 ? " has" : "s have");
 	if (finding->file != NULL) {
-		doc_paragraph(item, DOC_PLAIN, "As a test:");
+		doc_paragraph(item, DOC_PLAIN, "To run it as a test:");
 		doc_command(item, 1, services_test_command(analysis, finding));
 	}
 }
 
 static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 {
-	struct doc_node *section = doc_section(doc, "splits", "Who turns whom off");
+	struct doc_node *section = doc_section(doc, "splits", "Fencing after a network split");
 	const char *random_delay = analysis->split_count ? describe_random_delay(analysis) : NULL;
 
 	for (uint32_t i = 0; i < analysis->split_count; i++) {
@@ -241,10 +241,10 @@ static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 
 		doc_item(section, all ? DOC_BAD : DOC_PLAIN, "", "%s%s: %s%s",
 			 describe_split(analysis, split->partition),
-			 split->kind == OUTAGE_BRIEF_SPLIT ? ", for some seconds" : "",
-			 split->fenced == 0 ? "nobody is turned off"
-			 : all              ? "ALL NODES are turned off"
-					    : analysis_format(analysis, "%s %s turned off",
+			 split->kind == OUTAGE_BRIEF_SPLIT ? " (brief split)" : "",
+			 split->fenced == 0 ? "no node is fenced"
+			 : all              ? "ALL NODES are fenced"
+					    : analysis_format(analysis, "%s %s fenced",
 							      describe_nodes(analysis, split->fenced, "and"),
                                                  split->fenced & (split->fenced - 1) ? "are" : "is"),
 			 split->seen == split->of
@@ -260,7 +260,7 @@ static void add_splits(struct outage_analysis *analysis, struct doc_node *doc)
 static void add_limitations(struct outage_analysis *analysis, struct doc_node *doc)
 {
 	const struct cib *cib = &analysis->outcome->cib;
-	struct doc_node *section = doc_section(doc, NULL, "Not simulated");
+	struct doc_node *section = doc_section(doc, NULL, "Limitations");
 
 	for (uint32_t i = 0; i < LIMITATION_COUNT; i++)
 		doc_paragraph(section, DOC_PLAIN, "%s", describe_limitation(analysis, i));
@@ -275,48 +275,48 @@ static void add_limitations(struct outage_analysis *analysis, struct doc_node *d
 
 static void add_scope(const struct outage_analysis *analysis, struct doc_node *doc)
 {
-	struct doc_node *section = doc_section(doc, NULL, "What was tried");
+	struct doc_node *section = doc_section(doc, NULL, "Scope of the analysis");
 	bool is_saved = false;
 
 	doc_paragraph(section, DOC_PLAIN,
-		      "%u stor%s of one failure or two, %u run%s, %llu minutes of the cluster's time.",
-		      analysis->sequence_count, analysis->sequence_count == 1 ? "y" : "ies", analysis->run_count,
+		      "%u fault sequence%s of one or two failures, %u run%s, %llu minutes of virtual time.",
+		      analysis->sequence_count, analysis->sequence_count == 1 ? "" : "s", analysis->run_count,
 		      analysis->run_count == 1 ? "" : "s",
 		      (unsigned long long)(analysis->outcome->virtual_ns / 60000000000u));
 	if (analysis->outcome->omitted)
-		doc_paragraph(section, DOC_PLAIN, "%u more would have taken too long: --depth 2 plays them, too.",
+		doc_paragraph(section, DOC_PLAIN, "%u more were skipped to save time; --depth 2 includes them.",
 			      analysis->outcome->omitted);
 	if (analysis->unfinished)
-		doc_paragraph(section, DOC_WARNING, "%u run%s did not come to an end, and %s not counted.",
+		doc_paragraph(section, DOC_WARNING, "%u run%s did not finish and %s not counted.",
 			      analysis->unfinished, analysis->unfinished == 1 ? "" : "s",
 			      analysis->unfinished == 1 ? "is" : "are");
 	for (uint32_t i = 0; i < analysis->finding_count; i++)
 		is_saved = is_saved || analysis->findings[i].file != NULL;
 	if (!is_saved)
 		doc_paragraph(section, DOC_PLAIN,
-			      "--save DIR keeps all that as tests: what goes wrong, and what is survived.");
+			      "--save DIR saves the findings and the survived failures as tests.");
 }
 
 /* ---- whole reports ---- */
 
 static struct doc_node *create_report(struct outage_analysis *analysis)
 {
-	struct doc_node *doc = doc_create("What failures do to the services of %s on the cluster of %s",
+	struct doc_node *doc = doc_create("Failure analysis of the resources in %s with %s",
 					  escaped(analysis, analysis->outcome->cib_path),
 					  escaped(analysis, analysis->outcome->conf_path));
 
-	add_settings(analysis, doc, "States of the moment", true);
+	add_settings(analysis, doc, "Temporary states", true);
 	return doc;
 }
 
 /* Everything after the summary. */
 static struct doc_node *add_details(struct outage_analysis *analysis, struct doc_node *doc)
 {
-	add_settings(analysis, doc, "Your files say, and it changes every answer", false);
+	add_settings(analysis, doc, "Settings that affect all results", false);
 	if (analysis->run_count > analysis->unfinished) {
 		add_groups(analysis, doc);
-		add_impact(analysis, doc, "What each failure does");
-		doc_section(doc, "findings", "What goes wrong");
+		add_impact(analysis, doc, "Impact of each failure");
+		doc_section(doc, "findings", "Findings");
 		for (uint32_t i = 0; i < analysis->finding_count; i++)
 			add_finding(analysis, doc->last, i);
 		add_splits(analysis, doc);
@@ -333,7 +333,7 @@ struct doc_node *services_document(struct outage_analysis *analysis)
 {
 	struct doc_node *doc = create_report(analysis);
 
-	add_summary(analysis, doc, "In short");
+	add_summary(analysis, doc, "Summary");
 	return add_details(analysis, doc);
 }
 
@@ -341,10 +341,10 @@ struct doc_node *services_document_resumed(struct outage_analysis *current, stru
 {
 	struct doc_node *doc = create_report(current);
 
-	add_summary(current, doc, "In short, as it is today");
-	add_summary(without, doc, "In short, without these states");
-	add_impact(current, doc, "What each failure does today");
-	doc_paragraph(doc, DOC_BOLD, "All that follows is without these states.");
+	add_summary(current, doc, "Summary with the temporary states");
+	add_summary(without, doc, "Summary without them");
+	add_impact(current, doc, "Impact of each failure with the temporary states");
+	doc_paragraph(doc, DOC_BOLD, "The rest of this report is without the temporary states.");
 	return add_details(without, doc);
 }
 
@@ -394,11 +394,11 @@ static void compare_group(struct outage_analysis *now, struct outage_analysis *c
 	while (same < count && strcmp(impact_on(now, rows[same], group), impact_on(changed, rows[same], group)) == 0)
 		same++;
 	if (same == count) {
-		doc_paragraph(doc, DOC_BOLD, "%s: nothing changes", group);
+		doc_paragraph(doc, DOC_BOLD, "%s: no change", group);
 		return;
 	}
 	table = doc_table(doc_section(doc, "impact", "%s", group), 0, 0, 0);
-	doc_row(table, DOC_HEADER, "", "now", "with that", NULL);
+	doc_row(table, DOC_HEADER, "", "current", "with the changes", NULL);
 	for (uint32_t i = 0; i < count; i++)
 		doc_row(table, DOC_PLAIN, describe_failure(now, rows[i]), impact_on(now, rows[i], group),
 			impact_on(changed, rows[i], group), NULL);
@@ -408,13 +408,13 @@ struct doc_node *services_comparison(struct outage_analysis *now, struct outage_
 				     const char *changes)
 {
 	struct doc_node *doc =
-		doc_create("What would change for the services of %s", escaped(now, now->outcome->cib_path));
+		doc_create("Effect of the changes on the resources in %s", escaped(now, now->outcome->cib_path));
 
-	add_summary(now, doc, "Now");
+	add_summary(now, doc, "Current configuration");
 	add_summary(changed, doc, analysis_format(now, "With %s", changes));
 	for (uint32_t i = 0; i < now->group_count; i++)
 		compare_group(now, changed, doc, now->groups[i].name);
-	doc_section(doc, "findings", "What is left to do with that in place");
+	doc_section(doc, "findings", "Remaining findings");
 	for (uint32_t i = 0; i < changed->finding_count; i++) {
 		const struct outage_finding *finding = &changed->findings[i];
 		const struct outage_advice advice = advice_selected(changed, finding);

@@ -34,8 +34,8 @@ static void add_unsettled(struct summary_lines *lines)
 	while (at.event + 1 < sequence->event_count && run->event_ns[at.event + 1] != 0)
 		at.event++;
 	add_line(lines, true,
-		 analysis_format(analysis, "PACEMAKER DOES NOT COME TO REST: when %s, %s.",
-				 describe_cause(analysis, &at), run->error));
+		 analysis_format(analysis, "PACEMAKER DOES NOT SETTLE: when %s, %s.", describe_cause(analysis, &at),
+				 run->error));
 }
 
 static void add_errors(struct summary_lines *lines)
@@ -57,10 +57,10 @@ static bool add_never_started(struct summary_lines *lines)
 	if (analysis->idle.count == 0)
 		return false;
 	if (analysis->group_count == 0)
-		add_line(lines, true, "NOT RUNNING: everything is down before anything fails.");
+		add_line(lines, true, "NOT RUNNING: all resources are down before any failure.");
 	else
 		add_line(lines, true,
-			 analysis_format(analysis, "NOT RUNNING: %s %s down before anything fails.",
+			 analysis_format(analysis, "NOT RUNNING: %s %s down before any failure.",
 					 describe_idle(analysis), analysis->idle.count > 1 ? "are" : "is"));
 	return true;
 }
@@ -74,18 +74,18 @@ static bool is_of_one_back(const struct outage_analysis *analysis, const struct 
 const char *services_headline(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	static const char *const heads[PROBLEM_COUNT] = {
-		[PROBLEM_MULTIPLE_ACTIVE] = "SERVICES CAN RUN TWICE",
+		[PROBLEM_MULTIPLE_ACTIVE] = "RESOURCES CAN RUN TWICE",
 		[PROBLEM_FENCE_RACE] = "ALL NODES CAN GO DOWN",
-		[PROBLEM_FENCE_LOOP] = "NODES ARE TURNED OFF AGAIN AND AGAIN",
-		[PROBLEM_STAYS_DOWN] = "SERVICES CAN STAY DOWN",
+		[PROBLEM_FENCE_LOOP] = "NODES ARE FENCED REPEATEDLY",
+		[PROBLEM_STAYS_DOWN] = "RESOURCES CAN STAY DOWN",
 		[PROBLEM_STALE_DATA] = "DATA CAN BE LOST",
-		[PROBLEM_CLONE_RESTART] = "Healthy nodes restart services",
+		[PROBLEM_CLONE_RESTART] = "Resources restart on healthy nodes",
 	};
 
 	const char *head = !finding->unavoidable ? heads[finding->problem]
 			   : finding->problem == PROBLEM_STALE_DATA
 				   ? "Writes are lost unless replication is synchronous"
-				   : "Services wait for you";
+				   : "Manual recovery is needed";
 
 	return analysis_format(analysis, "%s: when %s, %s.", head, describe_cause(analysis, finding),
 			       describe_problem(analysis, finding));
@@ -107,7 +107,7 @@ static void add_findings(struct summary_lines *lines, bool all_ran)
 
 	if (analysis->run_count > analysis->unfinished && analysis->group_count != 0 &&
 	    !has_problem(analysis, PROBLEM_MULTIPLE_ACTIVE))
-		add_line(lines, false, "No service ran twice, in all that was tried.");
+		add_line(lines, false, "No resource ran twice in any of the runs.");
 	for (uint32_t i = 0; i < analysis->finding_count; i++) {
 		const struct outage_finding *finding = &analysis->findings[i];
 
@@ -117,7 +117,7 @@ static void add_findings(struct summary_lines *lines, bool all_ran)
 		add_line(lines, finding_is_fixable(finding), services_headline(analysis, finding));
 	}
 	if (all_ran && analysis->finding_count == 0 && analysis->run_count > analysis->unfinished)
-		add_line(lines, false, "Everything came back by itself.");
+		add_line(lines, false, "All resources recovered automatically.");
 }
 
 /* The downtime after a service's node crashes, over all groups. */
@@ -145,7 +145,7 @@ static void add_crash(struct summary_lines *lines)
 	}
 	if (downtime.count)
 		add_line(lines, false,
-			 analysis_format(analysis, "A node that crashes costs %s of service.",
+			 analysis_format(analysis, "A node crash causes %s of downtime.",
 					 describe_seconds(analysis, downtime.min_ns, downtime.max_ns)));
 }
 
@@ -184,13 +184,13 @@ static void add_power_loss(struct summary_lines *lines)
 	if (able != 0)
 		add_line(lines, false,
 			 analysis_format(
-				 analysis, "After a power loss %s alone brings everything back, %s after its start.",
+				 analysis, "After a power outage, %s alone restores all resources, %s after booting.",
 				 able == selected && selected & (selected - 1) ? "any node"
 									       : describe_nodes(analysis, able, "or"),
 				 describe_seconds(analysis, span.min_ns, span.max_ns)));
 	if (selected & ~able)
 		add_line(lines, true,
-			 analysis_format(analysis, "After a power loss %s alone does not bring everything back.",
+			 analysis_format(analysis, "After a power outage, %s alone does not restore all resources.",
 					 able == 0 && selected & (selected - 1)
 						 ? "one node"
 						 : describe_nodes(analysis, selected & ~able, "or")));
@@ -218,10 +218,10 @@ static void add_remote_nodes(struct summary_lines *lines)
 	if (count > NAMED_MAX)
 		names = analysis_format(analysis, "%s and %u more", names, count - NAMED_MAX);
 	add_line(lines, true,
-		 analysis_format(
-			 analysis,
-			 "NOT PLAYED: remote and guest nodes (%s). What can run only there is down on this page.",
-			 names));
+		 analysis_format(analysis,
+				 "NOT SIMULATED: remote and guest nodes (%s). Resources that can run only there are "
+				 "shown as down.",
+				 names));
 }
 
 struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t *count)
@@ -230,7 +230,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 
 	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 9, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
-		add_line(&lines, true, "INTERRUPTED: there may be more to find than this page tells.");
+		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);
 	add_remote_nodes(&lines);
 	add_unsettled(&lines);

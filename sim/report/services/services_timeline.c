@@ -51,8 +51,8 @@ static void add_fencing(struct timeline *timeline)
 			continue;
 		add_entry(timeline, down->from_ns,
 			  down->by == OUTAGE_NONE
-				  ? analysis_format(analysis, "%s is turned off", analysis->nodes[down->node])
-				  : analysis_format(analysis, "%s turns %s off", analysis->nodes[down->by],
+				  ? analysis_format(analysis, "%s is fenced", analysis->nodes[down->node])
+				  : analysis_format(analysis, "%s fences %s", analysis->nodes[down->by],
 						    analysis->nodes[down->node]));
 	}
 }
@@ -62,8 +62,8 @@ static const char *describe_start(struct outage_analysis *analysis, const struct
 {
 	static const struct {
 		const char *agent, *verb;
-	} verbs[] = {{":Filesystem", "mounts"}, {":IPaddr", "takes"},  {":IPaddr2", "takes"},
-		     {":IPv6addr", "takes"},    {":LVM", "activates"}, {":LVM-activate", "activates"},
+	} verbs[] = {{":Filesystem", "mounts"},  {":IPaddr", "brings up"}, {":IPaddr2", "brings up"},
+		     {":IPv6addr", "brings up"}, {":LVM", "activates"},    {":LVM-activate", "activates"},
 		     {":exportfs", "exports"}};
 	const struct cib_service *service = &analysis->outcome->services.services[placement->service];
 	const char *type = strrchr(service->agent, ':'), *verb = placement->promoted ? "promotes" : "starts";

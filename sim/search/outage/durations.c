@@ -130,11 +130,11 @@ static void parse_lines(struct reading *reading, struct outcome *outcome, const 
 		if (!program_is_duration(text))
 			mistake(reading, (struct position){number, 1},
 				"expected " PROGRAM_DURATION
-				", or a pacemaker.log in which services were started, got %s",
+				", or a pacemaker.log that records resource starts, got %s",
 				quoted(reading, text, strlen(text)));
 		if (!matches_any(take_text(reading, text + begin, strcspn(text + begin, " \t")), &outcome->services))
 			mistake(reading, (struct position){number, 1 + begin},
-				"expected a service of %s or its type of agent, as in heartbeat:IPaddr2, got %s",
+				"expected a resource of %s, or an agent such as heartbeat:IPaddr2, got %s",
 				outcome->cib_path, quoted(reading, text + begin, strcspn(text + begin, " \t")));
 		add_duration(reading, outcome, text);
 	}
@@ -206,7 +206,7 @@ static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, c
 				 .id = service->id,
 				 .line = service->line,
 				 .text = take_format(reading,
-						     "%s takes %.0f s to %s, and Pacemaker gives up after %u s.",
+						     "%s takes %.0f s to %s, but the operation times out after %u s.",
 						     service->id, seconds, actions[i], timeout_ms / 1000),
 				 .pcs = take_format(reading, "pcs resource update %s op %s timeout=%.0fs%s",
 						    cib_shell_word(reading, service->id), actions[i], 2 * seconds,

@@ -49,8 +49,8 @@ static struct outage_advice stop_without_quorum(const char *phrase)
 
 static struct outage_advice with_fencing(void)
 {
-	return suggest("Set up fencing: each side then makes sure that the other is off before it starts anything. "
-		       "Which devices there are:",
+	return suggest("Configure fencing, so that each partition makes sure that the other is off before it starts "
+		       "anything. To list the available fence agents:",
 		       "pcs stonith list", "fencing");
 }
 
@@ -59,17 +59,16 @@ static void advise_multiple_active(struct outage_analysis *analysis, struct advi
 	if (!analysis->outcome->fences)
 		add_advice(candidates, with_fencing());
 	if (has_note(analysis, "no-quorum-policy"))
-		add_advice(candidates, stop_without_quorum("Let only the part with quorum go on."));
+		add_advice(candidates, stop_without_quorum("Allow only the quorate partition to run resources."));
 	if (has_note(analysis, "fabric-fencing"))
-		add_advice(
-			candidates,
-			text_only("Fencing by storage protects data, and leaves addresses and all else running. Add "
-				  "a device that turns nodes off, or let the watchdog reset a node without its "
-				  "storage: fence_mpath and fence_scsi have a script for that."));
-	add_advice(candidates, text_only(analysis->outcome->fences
-						 ? "Fencing is on and came too late, or not at all: see who was "
-						   "turned off, and when."
-						 : "No setting that votesim knows ends that."));
+		add_advice(candidates,
+			   text_only("Storage fencing protects the data but leaves IP addresses and other resources "
+				     "running. Add a power fencing device, or let the watchdog reset a node that has "
+				     "lost its storage; fence_mpath and fence_scsi include a script for this."));
+	add_advice(candidates,
+		   text_only(analysis->outcome->fences ? "Fencing is enabled but happened too late or not at all. "
+							 "Check in the timeline which nodes were fenced, and when."
+						       : "votesim knows of no setting that prevents this."));
 }
 
 /* A random delay would sometimes cancel out a fixed one. */
@@ -118,37 +117,32 @@ static const char *delay_command(struct outage_analysis *analysis, uint32_t winn
 
 static struct outage_advice advise_delay(struct outage_analysis *analysis, uint32_t node)
 {
-	return suggest(
-		analysis_format(
-			analysis,
-			"Choose the node that is to win, for example %s, and let the device that turns it off wait "
-			"10 s. By then %s has turned the other node off.",
-			analysis->nodes[node], analysis->nodes[node]),
-		delay_command(analysis, node),
-		analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
+	return suggest(analysis_format(analysis,
+				       "Choose the node that should survive, for example %s, and delay the device "
+				       "that fences it by 10 s. By then %s has fenced the other node.",
+				       analysis->nodes[node], analysis->nodes[node]),
+		       delay_command(analysis, node),
+		       analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
 }
 
 static void advise_fence_race(struct outage_analysis *analysis, struct advice_list *candidates)
 {
 	if (has_note(analysis, "no-quorum-policy"))
-		add_advice(
-			candidates,
-			stop_without_quorum("A node that was turned off comes back, needs no quorum, and turns the "
-					    "other one off, again and again. Let a node without quorum stop first:"));
+		add_advice(candidates,
+			   stop_without_quorum("A fenced node reboots, ignores quorum and fences the other node, "
+					       "repeatedly. Make inquorate nodes stop instead:"));
 	add_advice(candidates, advise_delay(analysis, winner_of(analysis)));
-	add_advice(candidates,
-		   text_only("No setting that votesim knows ends that: see who was turned off, and when."));
+	add_advice(candidates, text_only("votesim knows of no setting that prevents this. Check in the timeline "
+					 "which nodes were fenced, and when."));
 }
 
 static void advise_fence_loop(const struct outage_analysis *analysis, struct advice_list *candidates)
 {
 	if (has_note(analysis, "no-quorum-policy"))
-		add_advice(
-			candidates,
-			stop_without_quorum("Who comes back needs no quorum, and turns the other one off. Let a node "
-					    "without quorum stop first:"));
-	add_advice(candidates, suggest("Something fails anew each time that a node is back. Keep it from joining "
-				       "until the cause is mended, and ask what fails:",
+		add_advice(candidates, stop_without_quorum("A rebooted node ignores quorum and fences the other "
+							   "node. Make inquorate nodes stop instead:"));
+	add_advice(candidates, suggest("Something fails again each time the node rejoins. Keep the node out of the "
+				       "cluster until the cause is fixed. To see what fails:",
 				       "crm_mon --one-shot --inactive --failcounts", NULL));
 }
 
@@ -174,9 +168,10 @@ static void advise_clone_restart(struct outage_analysis *analysis, const struct 
 		}
 	if (*command != '\0')
 		add_advice(candidates,
-			   suggest("Let each copy wait for those on its own node alone:", command, "interleave"));
+			   suggest("Make each clone instance depend only on the instances on its own node:", command,
+				   "interleave"));
 	add_advice(candidates,
-		   suggest("Ask Pacemaker what it would restart, and for what:", "crm_simulate --live-check", NULL));
+		   suggest("Ask Pacemaker what it would restart, and why:", "crm_simulate --live-check", NULL));
 }
 
 /* The nodes that have crashed or been isolated, up to and including the finding's event. */
@@ -221,15 +216,13 @@ static struct outage_advice advise_one_back(struct outage_analysis *analysis, ui
 	if (analysis->outcome->node_count > 2)
 		return text_only(analysis_format(
 			analysis,
-			"One of %u nodes has no quorum, so it starts nothing. Start more of them: more than "
-			"half are enough.",
+			"One node out of %u has no quorum, so it starts nothing. Start more than half of the nodes.",
 			analysis->outcome->node_count));
 	return manual_recovery(
-		analysis_format(
-			analysis,
-			"A node that starts alone cannot know whether the other one runs, and waits for it. Start "
-			"that one, too. Only if you are sure that it is off, tell %s so:",
-			analysis->nodes[node]),
+		analysis_format(analysis,
+				"A node that boots alone cannot know whether the other is running, so it waits. "
+				"Start the other node too. Only if you are sure that it is off, run this on %s:",
+				analysis->nodes[node]),
 		analysis->outcome->fences ? analysis_format(analysis, "%s && %s", cancel, confirm(analysis, others))
 					  : cancel);
 }
@@ -255,36 +248,36 @@ static struct outage_advice advise_service_failure(struct outage_analysis *analy
 	bool hangs = event->times == 0;
 
 	if (service->monitor_ms == 0 && service->kind == CIB_PROMOTABLE)
-		return suggest(analysis_format(analysis,
-					       "Nobody notices that: the primary of %s has no monitor. "
-					       "Without a role a monitor looks "
-					       "after replicas alone. Give it one:",
-					       service->id),
+		return suggest(analysis_format(
+				       analysis,
+				       "The failure goes undetected because the promoted instance of %s has no "
+				       "monitor; a monitor without a role checks only unpromoted instances. Add one:",
+				       service->id),
 			       analysis_format(analysis, "pcs resource op add %s monitor interval=9s role=%s",
 					       service->id, cib_promoted_role(&analysis->outcome->cib)),
 			       analysis_format(analysis, "monitor %s=9", service->id));
 	if (service->monitor_ms == 0)
 		return suggest(analysis_format(analysis,
-					       "Nobody notices that: %s has no monitor. Give it one:", service->id),
+					       "The failure goes undetected because %s has no monitor. Add one:",
+					       service->id),
 			       analysis_format(analysis, "pcs resource op add %s monitor interval=10s", service->id),
 			       analysis_format(analysis, "monitor %s=10", service->id));
 	if (monitor != NULL)
-		return manual_recovery(
-			analysis_format(analysis,
-					"Pacemaker does not start it again: its monitor has on-fail=%s (line %u). "
-					"Once the cause is mended:",
-					cib_get(monitor, "on-fail"), monitor->line),
-			"crm_resource --cleanup");
+		return manual_recovery(analysis_format(analysis,
+						       "Pacemaker does not restart it because its monitor has "
+						       "on-fail=%s (line %u). After fixing the cause, run:",
+						       cib_get(monitor, "on-fail"), monitor->line),
+				       "crm_resource --cleanup");
 	if (!hangs)
 		return manual_recovery(
-			"It has failed too often on the nodes that may run it. Once the cause is mended:",
+			"It has failed too often on the nodes that may run it. After fixing the cause, run:",
 			"crm_resource --cleanup");
 	if (!analysis->outcome->fences)
-		return suggest("What cannot be stopped here is started nowhere else. With fencing "
-			       "Pacemaker turns the node off instead. Without: stop it by hand, then:",
+		return suggest("A resource that fails to stop is not started elsewhere. With fencing, Pacemaker "
+			       "would fence the node instead. Without fencing, stop the resource manually, then run:",
 			       "crm_resource --cleanup", "fencing");
-	return suggest("What cannot be stopped here is started nowhere else, and no device has turned the "
-		       "node off. Stop it by hand, then:",
+	return suggest("A resource that fails to stop is not started elsewhere, and no device has fenced the node. "
+		       "Stop the resource manually, then run:",
 		       "crm_resource --cleanup", NULL);
 }
 
@@ -358,33 +351,30 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 		return advise_one_back(analysis, event->node);
 	if (finding->lacks_quorum)
 		return text_only(
-			"Too few nodes are left for quorum, so they start nothing. Start more of them: more than "
-			"half are enough.");
+			"Too few nodes remain for quorum, so they start nothing. Start more than half of the nodes.");
 	if (is_held_back(analysis) && !finding->unavoidable)
-		return text_only("Somebody has told Pacemaker to leave things as they are: see the states of "
-				 "the moment. Until these end, it is up to you.");
+		return text_only("Pacemaker was told to leave things as they are: see \"Temporary states\". Until "
+				 "these are lifted, recovery is manual.");
 	if (event->kind == OUTAGE_SERVICE_FAILS)
 		return advise_service_failure(analysis, event);
 	if (analysis->outcome->fences && hit != 0 && !was_fenced(analysis, finding, hit))
-		return manual_recovery(
-			has_second_level(&analysis->outcome->cib)
-				? "Pacemaker waits until a fencing device has said that the node is off, and here "
-				  "those "
-				  "of every fencing level are silent. By hand, if you are sure that the node is off:"
-				: "Pacemaker waits until a fencing device has said that the node is off. One that "
-				  "loses "
-				  "its power with the node never does: add a second device with power of its own, as "
-				  "a "
-				  "fencing level. By hand, if you are sure that the node is off:",
-			confirm(analysis, hit));
+		return manual_recovery(has_second_level(&analysis->outcome->cib)
+					       ? "Pacemaker waits until fencing confirms that the node is off, and "
+						 "here the devices of all fencing levels fail to respond. If you are "
+						 "sure that the node is off, confirm it manually:"
+					       : "Pacemaker waits until fencing confirms that the node is off. A "
+						 "device that loses power together with the node never does, so add "
+						 "an independently powered device as a second fencing level. If you "
+						 "are sure that the node is off, confirm it manually:",
+				       confirm(analysis, hit));
 	bound = pinned_service(analysis, finding, hit);
 	if (bound != NULL)
-		return text_only(
-			analysis_format(analysis,
-					"No other node may run %s: its location constraints say so. Let them allow a "
-					"second node.",
-					bound->id));
-	return suggest("Ask Pacemaker on a node that is left why it does not start it:", "crm_resource --why", NULL);
+		return text_only(analysis_format(
+			analysis,
+			"The location constraints of %s allow no other node. Change them to allow a second node.",
+			bound->id));
+	return suggest("On a surviving node, ask Pacemaker why it does not start the resource:", "crm_resource --why",
+		       NULL);
 }
 
 /* A symmetrical ordering constraint can deadlock a move. */
@@ -396,11 +386,10 @@ static void advise_ordering(struct outage_analysis *analysis, const struct outag
 	for (uint32_t i = 0; !finding->unavoidable && i < cib->note_count; i++)
 		if (strcmp(cib->notes[i].code, "two-way-order") == 0)
 			add_advice(candidates,
-				   suggest(analysis_format(
-						   analysis,
-						   "Pacemaker decides to move it, and waits for itself: the order %s "
-						   "also holds the other way round.",
-						   cib->notes[i].id),
+				   suggest(analysis_format(analysis,
+							   "Pacemaker schedules the move but deadlocks, because the "
+							   "ordering constraint %s also applies in reverse.",
+							   cib->notes[i].id),
 					   cib->notes[i].pcs,
 					   analysis_format(analysis, "one-way %s", cib->notes[i].id)));
 }
@@ -427,12 +416,11 @@ static void advise_capacity(const struct outage_analysis *analysis, const struct
 
 	if (!finding->unavoidable && strategy != NULL && strcmp(cib_get(strategy, "value"), "default") != 0 &&
 	    has_utilization(analysis, finding))
-		add_advice(candidates,
-			   suggest("The nodes that are left have no room for that: together all need more than their "
-				   "capacity. Give them more, or have fewer services; priority says which ones go "
-				   "first. Or let Pacemaker start all, whatever they need:",
-				   "pcs property set placement-strategy=default",
-				   "property placement-strategy=default"));
+		add_advice(candidates, suggest("The remaining nodes lack the capacity for all resources. Increase "
+					       "their capacity or run fewer resources; priority decides which are "
+					       "placed first. Alternatively, make Pacemaker ignore utilization:",
+					       "pcs property set placement-strategy=default",
+					       "property placement-strategy=default"));
 }
 
 static void advise_stale_data(const struct outage_analysis *analysis, const struct outage_finding *finding,
@@ -441,18 +429,16 @@ static void advise_stale_data(const struct outage_analysis *analysis, const stru
 	/* A fenced node came back, needed no quorum, and fenced the node with the newer data. */
 	if (has_note(analysis, "no-quorum-policy") && !finding->unavoidable)
 		add_advice(candidates,
-			   stop_without_quorum("Let a node that is alone wait for the others, which may have "
-					       "newer data."));
+			   stop_without_quorum("Make a lone node wait for the others, which may have newer data."));
 	if (finding->unavoidable)
 		add_advice(candidates,
-			   text_only("This is no matter of Pacemaker's: the primary must confirm no write that "
-				     "the other node lacks. DRBD: protocol C, and fencing "
-				     "resource-and-stonith. PostgreSQL: synchronous_standby_names."));
+			   text_only("Pacemaker cannot prevent this: the primary must not acknowledge a write until "
+				     "the other node has it. For DRBD, use protocol C and fencing "
+				     "resource-and-stonith. For PostgreSQL, set synchronous_standby_names."));
 	else
-		add_advice(candidates,
-			   text_only("Let a node that starts alone wait for the others: wait_for_all: 1 in the "
-				     "section quorum of corosync.conf. By hand: start the node first that was "
-				     "the last primary."));
+		add_advice(candidates, text_only("Make a node that boots alone wait for the others: set "
+						 "wait_for_all: 1 in the quorum section of corosync.conf. When "
+						 "starting nodes manually, start the most recent primary first."));
 }
 
 uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage_finding *finding,
@@ -497,7 +483,7 @@ static const char *append_sentences(struct outage_analysis *analysis, const char
 struct outage_advice advice_combine(struct outage_analysis *analysis, const struct outage_advice *list,
 				    uint32_t count)
 {
-	struct outage_advice all = {.text = "It takes more than one change.", .command = ""};
+	struct outage_advice all = {.text = "Several changes are needed.", .command = ""};
 	uint32_t also = 0;
 
 	for (uint32_t i = 0; i < count; i++) {
@@ -525,7 +511,7 @@ struct outage_advice advice_selected(struct outage_analysis *analysis, const str
 		return advice_combine(analysis, list, count);
 	if (finding->advice < count)
 		return list[finding->advice];
-	return suggest("No setting that votesim knows mends that: ask Pacemaker on a node that is left.",
+	return suggest("votesim knows of no setting that fixes this. Ask Pacemaker on a surviving node:",
 		       "crm_resource --why", NULL);
 }
 
@@ -536,11 +522,11 @@ const char *describe_trial(struct outage_analysis *analysis, const struct outage
 	if (finding->trial != ADVICE_HELPS)
 		return NULL;
 	if (finding->still_down == NULL)
-		return in_place ? "with that in place the same failure does no harm"
-				: "after that everything runs again";
+		return in_place ? "with this change, the same failure does no harm"
+				: "after this command, everything runs again";
 	return analysis_format(analysis,
-			       in_place ? "with that in place the same failure does less harm: %s"
-					: "after that all runs again but %s",
+			       in_place ? "with this change, the same failure does less harm: %s"
+					: "after this command, everything runs again except %s",
 			       finding->still_down);
 }
 
@@ -552,11 +538,10 @@ const char *describe_random_delay(struct outage_analysis *analysis)
 		for (const char *device = cib_fence_device(&outcome->cib, outcome->nodes[node]); device != NULL;
 		     device = cib_next_fence_device(&outcome->cib, device, outcome->nodes[node]))
 			if (has_random_delay(outcome, device))
-				return analysis_format(
-					analysis,
-					"Either node may be the one that is left, by chance: %s waits for a random "
-					"time (pcmk_delay_max). To choose the node, give its device a "
-					"pcmk_delay_base instead.",
-					device);
+				return analysis_format(analysis,
+						       "Either node may survive, because %s has a random delay "
+						       "(pcmk_delay_max). To choose the survivor, set "
+						       "pcmk_delay_base on the device that fences it instead.",
+						       device);
 	return NULL;
 }

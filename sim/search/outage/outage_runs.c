@@ -81,7 +81,7 @@ static const char *name_nodes(struct reading *reading, const struct scenario *cl
 
 	if (strcmp(cluster->path, "-") == 0)
 		mistake(reading, (struct position){0, 0},
-			"expected corosync.conf as a file beside this one, got standard input");
+			"--cib requires corosync.conf as a file, not on standard input");
 	file = file_read(cluster->path, 1u << 20, true, &size, &why);
 
 	if (!file)
@@ -149,8 +149,8 @@ static bool open_outcome(struct outcome *outcome, const struct outage_plan *plan
 				    .change_count = plan->change_count,
 				    .changes = plan->changes};
 	if (plan->cluster->node_count > OUTAGE_NODES_MAX) {
-		snprintf(why, why_size, "%s: expected at most %u nodes for a page about services, got %u",
-			 plan->cluster->path, OUTAGE_NODES_MAX, plan->cluster->node_count);
+		snprintf(why, why_size, "%s: --cib supports at most %u nodes, got %u", plan->cluster->path,
+			 OUTAGE_NODES_MAX, plan->cluster->node_count);
 		return false;
 	}
 	ok = attempt(&setup.reading, prepare, &setup);
@@ -399,7 +399,7 @@ static bool run_next(void *ctx, uint64_t index, uint32_t thread)
 /* Why no sequence could be run at all; NULL if one could. */
 static const char *fatal_error(const struct outcome *outcome)
 {
-	const char *why = "no story was played";
+	const char *why = "no fault sequence was run";
 
 	for (uint32_t i = 0; i < outcome->sequence_count; i++)
 		for (uint32_t run = 0; run < outcome->sequences[i].run_count; run++) {

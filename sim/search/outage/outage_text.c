@@ -109,7 +109,7 @@ static const char *name_services(struct outage_analysis *analysis, const bool *s
 	left -= more;
 	for (uint32_t i = 0; i < analysis->group_count && left > 0; i++) {
 		const struct outage_group *group = &analysis->groups[i];
-		const char *name = group->everywhere ? "what runs everywhere" : group->name;
+		const char *name = group->everywhere ? "the clones" : group->name;
 
 		if (count_in(group, services) == 0)
 			continue;
@@ -171,11 +171,11 @@ static const struct {
 	const char *id, *own_node, *other; /* other: NULL if the failure is not tied to a node */
 } failures[OUTAGE_KIND_COUNT] = {
 	[OUTAGE_CRASH] = {"crash", "its node crashes", "another node crashes"},
-	[OUTAGE_ISOLATE] = {"cut-off", "its node is cut off", "another node is cut off"},
-	[OUTAGE_EVEN_SPLIT] = {"split", "the network splits in halves", NULL},
-	[OUTAGE_BRIEF_SPLIT] = {"short-split", "the network splits for some seconds", NULL},
-	[OUTAGE_ONE_BACK] = {"power-loss", "all lose power, %s comes back", NULL},
-	[OUTAGE_SERVICE_FAILS] = {"service-fails", "a service of it fails", NULL},
+	[OUTAGE_ISOLATE] = {"cut-off", "its node is isolated", "another node is isolated"},
+	[OUTAGE_EVEN_SPLIT] = {"split", "the network splits evenly", NULL},
+	[OUTAGE_BRIEF_SPLIT] = {"short-split", "the network splits briefly", NULL},
+	[OUTAGE_ONE_BACK] = {"power-loss", "power outage, only %s boots", NULL},
+	[OUTAGE_SERVICE_FAILS] = {"service-fails", "one of its resources fails", NULL},
 };
 
 const char *impact_row_id(struct outage_analysis *analysis, const struct outage_failure *failure)
@@ -204,14 +204,14 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 		       : pair            ? "the other node crashes"
 					 : "another node crashes";
 	case OUTAGE_EVEN_SPLIT:
-		return pair ? "the nodes lose each other" : "the network splits in halves";
+		return pair ? "the network splits" : "the network splits evenly";
 	case OUTAGE_BRIEF_SPLIT:
-		return pair ? "they lose each other for some seconds" : "the network splits for some seconds";
+		return pair ? "the network splits briefly" : "the network splits briefly";
 	case OUTAGE_ONE_BACK:
-		return analysis_format(analysis, "all lose power, %s comes back", analysis->nodes[failure->node]);
+		return analysis_format(analysis, "power outage, only %s boots", analysis->nodes[failure->node]);
 	case OUTAGE_SERVICE_FAILS:
-		return failure->times > 1 ? analysis_format(analysis, "a service fails %u times", failure->times)
-					  : "a service fails once";
+		return failure->times > 1 ? analysis_format(analysis, "a resource fails %u times", failure->times)
+					  : "a resource fails once";
 	default:
 		return failure->own_node ? failures[failure->kind].own_node : failures[failure->kind].other;
 	}
@@ -222,13 +222,13 @@ const char *describe_failure(struct outage_analysis *analysis, const struct outa
 	const char *phrase = failure_label(analysis, failure);
 
 	if (failure->recovery == OUTAGE_RETURN)
-		return "  and that node is back";
+		return "  and that node returns";
 	if (failure->recovery == OUTAGE_HEAL)
-		return "  and the network is back";
+		return "  and the network heals";
 	if (failure->before == OUTAGE_FENCING_SILENT)
-		return analysis_format(analysis, "no fencing device answers, and %s", phrase);
+		return analysis_format(analysis, "fencing fails and %s", phrase);
 	if (failure->before == OUTAGE_STOP_FAILS)
-		return "a service hangs and cannot be stopped";
+		return "a resource hangs and cannot be stopped";
 	return phrase;
 }
 
@@ -255,20 +255,20 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 		text = analysis_format(analysis, "RUNS TWICE%s",
 				       in_some_runs(analysis, cell->lasting_overlaps, cell->runs));
 	if (cell->overlap.count)
-		text = analysis_format(analysis, "%s%sTWICE for %s%s", text, *text ? ", " : "",
+		text = analysis_format(analysis, "%s%sRUNS TWICE for %s%s", text, *text ? ", " : "",
 				       describe_seconds(analysis, cell->overlap.min_ns, cell->overlap.max_ns),
 				       in_some_runs(analysis, cell->overlap.count, cell->runs));
 	if (cell->all_down)
-		text = analysis_format(analysis, "%s%sNOWHERE%s", text, *text ? ", " : "",
+		text = analysis_format(analysis, "%s%sSTAYS DOWN%s", text, *text ? ", " : "",
 				       in_some_runs(analysis, cell->all_down, cell->runs));
 	if (cell->partly_down)
-		text = analysis_format(analysis, "%s%spart of it DOWN%s", text, *text ? ", " : "",
+		text = analysis_format(analysis, "%s%sPARTLY DOWN%s", text, *text ? ", " : "",
 				       in_some_runs(analysis, cell->partly_down, cell->runs));
 	if (cell->downtime.count)
-		text = analysis_format(analysis, "%s%saway %s", text, *text ? ", " : "",
+		text = analysis_format(analysis, "%s%sdown %s", text, *text ? ", " : "",
 				       describe_seconds(analysis, cell->downtime.min_ns, cell->downtime.max_ns));
 	if (*text == '\0')
-		return "goes on";
+		return "unaffected";
 	if (cell->downtime.count && cell->to != cell->from && (cell->to & (cell->to - 1)) == 0 && cell->to)
 		text = analysis_format(analysis, "%s, then on %s", text, describe_nodes(analysis, cell->to, "or"));
 	return text;
@@ -287,7 +287,7 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 	case OUTAGE_CRASH:
 		return analysis_format(analysis, "%s crashes", node);
 	case OUTAGE_RETURN:
-		return analysis_format(analysis, "%s is started again", node);
+		return analysis_format(analysis, "%s is restarted", node);
 	case OUTAGE_ISOLATE:
 		return analysis_format(analysis, "the network splits: %s",
 				       describe_split(analysis, 1u << event->node));
@@ -295,21 +295,21 @@ const char *describe_outage_event(struct outage_analysis *analysis, const struct
 		return analysis_format(analysis, "the network splits: %s",
 				       describe_split(analysis, event->partition));
 	case OUTAGE_BRIEF_SPLIT:
-		return analysis_format(analysis, "the network splits for some seconds: %s",
+		return analysis_format(analysis, "the network splits briefly: %s",
 				       describe_split(analysis, event->partition));
 	case OUTAGE_HEAL:
-		return "the network is whole again";
+		return "the network heals";
 	case OUTAGE_POWER_LOSS:
 		return "all nodes lose power";
 	case OUTAGE_ONE_BACK:
-		return analysis_format(analysis, "%s is started, and no other node", node);
+		return analysis_format(analysis, "only %s boots", node);
 	case OUTAGE_SERVICE_FAILS:
-		return event->times > 1 ? analysis_format(analysis, "%s fails, %u times", service, event->times)
+		return event->times > 1 ? analysis_format(analysis, "%s fails %u times", service, event->times)
 					: analysis_format(analysis, event->times ? "%s fails" : "%s hangs", service);
 	case OUTAGE_STOP_FAILS:
-		return analysis_format(analysis, "from now on %s cannot be stopped", service);
+		return analysis_format(analysis, "%s can no longer be stopped", service);
 	case OUTAGE_FENCING_SILENT:
-		return "from now on no fencing device answers";
+		return "all fencing devices stop responding";
 	default:
 		NEVER(true);
 	}
@@ -326,16 +326,15 @@ static const char *event_in_general(struct outage_analysis *analysis, const stru
 		return "a node crashes";
 	case OUTAGE_ISOLATE:
 	case OUTAGE_EVEN_SPLIT:
-		return pair                            ? "the two nodes lose each other"
-		       : event->kind == OUTAGE_ISOLATE ? "a node is cut off"
-						       : "the network splits in halves";
+		return pair                            ? "the network between the two nodes fails"
+		       : event->kind == OUTAGE_ISOLATE ? "a node is isolated"
+						       : "the network splits evenly";
 	case OUTAGE_BRIEF_SPLIT:
-		return pair ? "the two nodes lose each other for some seconds"
-			    : "the network splits for some seconds";
+		return pair ? "the network between the two nodes fails briefly" : "the network splits briefly";
 	case OUTAGE_ONE_BACK:
-		return analysis_format(analysis, "%s alone is started after that", analysis->nodes[event->node]);
+		return analysis_format(analysis, "only %s boots afterwards", analysis->nodes[event->node]);
 	case OUTAGE_FENCING_SILENT:
-		return "no fencing device answers";
+		return "fencing fails";
 	case OUTAGE_STOP_FAILS: /* described with the failure that follows */
 		return NULL;
 	case OUTAGE_SERVICE_FAILS:
@@ -356,7 +355,7 @@ const char *describe_cause(struct outage_analysis *analysis, const struct outage
 		const char *phrase = event_in_general(analysis, &events[i]);
 
 		if (i > 0 && events[i].kind == OUTAGE_CRASH && events[i - 1].kind == OUTAGE_CRASH)
-			phrase = analysis->outcome->node_count == 2 ? "then the other one" : "then another one";
+			phrase = analysis->outcome->node_count == 2 ? "then the other" : "then another";
 		if (phrase != NULL)
 			text = analysis_format(analysis, "%s%s%s", text,
 					       *text == '\0'               ? ""
@@ -387,8 +386,8 @@ static const char *how_long(struct outage_analysis *analysis, const struct outag
 	if (!finding->persists)
 		return analysis_format(analysis, "for %s", describe_seconds(analysis, ns, ns));
 	return outage_is_split(analysis->outcome->sequences[finding->sequence].events[finding->event].kind)
-		       ? "for as long as that lasts"
-		       : "and nothing ends that";
+		       ? "for as long as the split lasts"
+		       : "indefinitely";
 }
 
 /* "bravo takes over disk with older data than alfa has" */
@@ -413,7 +412,7 @@ static const char *describe_stale_data(struct outage_analysis *analysis, const s
 	}
 	nodes[0] = first ? analysis->nodes[first->node] : "a node";
 	nodes[1] = first ? analysis->nodes[first->newer] : "another";
-	return finding->unavoidable ? analysis_format(analysis, "%s takes over %s without what %s wrote since then",
+	return finding->unavoidable ? analysis_format(analysis, "%s takes over %s without the latest writes of %s",
 						      nodes[0], services, nodes[1])
 				    : analysis_format(analysis, "%s takes over %s with older data than %s has",
 						      nodes[0], services, nodes[1]);
@@ -451,27 +450,27 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 	case PROBLEM_MULTIPLE_ACTIVE:
 		return analysis_format(analysis, "%s run%s on %s at the same time, %s%s", groups, many ? "" : "s",
 				       nodes, how_long(analysis, finding),
-				       finding->loses_writes ? ", and what one of them writes is lost" : "");
+				       finding->loses_writes ? ", and the writes of one of them are lost" : "");
 	case PROBLEM_FENCE_RACE:
 		if (stay_off(analysis, finding))
 			return analysis_format(
-				analysis, "%s turn each other off and stay off: nothing runs until you start them",
+				analysis, "%s fence each other and stay off: nothing runs until you power them on",
 				nodes);
-		return analysis_format(analysis, "%s turn each other off, and nothing runs %s", nodes,
-				       finding->persists ? "until the network is back" : how_long(analysis, finding));
+		return analysis_format(analysis, "%s fence each other, and nothing runs %s", nodes,
+				       finding->persists ? "until the network heals" : how_long(analysis, finding));
 	case PROBLEM_FENCE_LOOP:
-		return analysis_format(analysis, "%s %s turned off %u times%s%s", nodes,
+		return analysis_format(analysis, "%s %s fenced %u times%s%s", nodes,
 				       finding->nodes & (finding->nodes - 1) ? "are" : "is",
 				       count_fencings(analysis, finding),
-				       finding->nodes & (finding->nodes - 1) ? " in all" : "",
-				       finding->persists ? ", and nothing ends that" : "");
+				       finding->nodes & (finding->nodes - 1) ? " in total" : "",
+				       finding->persists ? ", and the cycle continues" : "");
 	case PROBLEM_CLONE_RESTART:
-		return analysis_format(analysis, "%s restart%s on %s, which %s healthy, when the node is back",
+		return analysis_format(analysis, "%s restart%s on %s, which %s healthy, when the node rejoins",
 				       groups, many ? "" : "s", nodes,
 				       finding->nodes & (finding->nodes - 1) ? "are" : "is");
 	case PROBLEM_STAYS_DOWN:
-		return analysis_format(analysis, "%s %s down and %s not come back by %s", groups, many ? "are" : "is",
-				       many ? "do" : "does", many ? "themselves" : "itself");
+		return analysis_format(analysis, "%s %s down and %s not recover automatically", groups,
+				       many ? "are" : "is", many ? "do" : "does");
 	default:
 		return describe_stale_data(analysis, finding);
 	}
@@ -510,23 +509,21 @@ const char *describe_limitation(struct outage_analysis *analysis, uint32_t numbe
 	const struct outcome *outcome = analysis->outcome;
 
 	if (number == 0)
-		return analysis_format(
-			analysis,
-			"Pacemaker is real%s%s. Services and fencing devices are stand-ins: nothing of yours "
-			"was started.",
-			pacemaker_root() ? ", and that of " : "", pacemaker_root() ? pacemaker_root() : "");
+		return analysis_format(analysis,
+				       "Pacemaker is real%s%s. Resources and fencing devices are replaced by stub "
+				       "agents: none of your software was started.",
+				       pacemaker_root() ? ", taken from " : "",
+				       pacemaker_root() ? pacemaker_root() : "");
 	if (number == 2)
-		return "A service that fails is away until a monitor notices that: up to one monitor interval more "
-		       "or "
-		       "less than here.";
+		return "A failed resource is down until its monitor detects the failure, so actual downtime can "
+		       "differ by up to one monitor interval.";
 	if (outcome->user_duration_count)
-		return "Starts, stops and promotions take as long as --durations says, all others 1 s.";
+		return "Start, stop and promote operations take the times given by --durations, or else 1 s.";
 	if (outcome->duration_count)
-		return analysis_format(
-			analysis,
-			"Starts, stops and promotions take as long as %s says that they last took, all others "
-			"1 s (--durations FILE: as you say, or as in your pacemaker.log).",
-			outcome->cib_path);
-	return "Each start, stop and promotion takes 1 s (--durations FILE: as you say, or as in your "
-	       "pacemaker.log).";
+		return analysis_format(analysis,
+				       "Start, stop and promote operations take the times last recorded in %s, or "
+				       "else 1 s. --durations FILE reads times from a list or a pacemaker.log.",
+				       outcome->cib_path);
+	return "Each start, stop and promote operation takes 1 s. --durations FILE reads times from a list or a "
+	       "pacemaker.log.";
 }

@@ -107,78 +107,72 @@ char *cause_expand(const struct scenario *scenario, const char *text)
 static const struct {
 	const char *brief, *says, *advice;
 } hazards[HAZARD_COUNT] = {
-	[0] = {"a quorum of more than 255",
-	       "Quorum is more than 255, and corosync 3.1.7 keeps the last 8 bits of it.",
+	[0] = {"a quorum of more than 255", "Quorum exceeds 255, and corosync 3.1.7 keeps only its lowest 8 bits.",
 	       "Give the nodes fewer votes."},
 	[HAZARD_LAST_MAN] = {"@last_man_standing without wait_for_all",
-			     "@last_man_standing without wait_for_all: nodes that were lost meet again, and are "
-			     "quorate without the others. votequorum(5): \"It is essential to enable WFA when using "
-			     "LMS in High Availability clusters.\"",
-			     "Write wait_for_all: 1 into the quorum section, and look at this page again: it helps "
-			     "against some of these ways only."},
+			     "@last_man_standing without wait_for_all: nodes that were lost can rejoin each other "
+			     "and become quorate without the rest. votequorum(5): \"It is essential to enable WFA "
+			     "when using LMS in High Availability clusters.\"",
+			     "Add wait_for_all: 1 to the quorum section, then run this analysis again: it prevents "
+			     "only some of these sequences."},
 	[HAZARD_DOWNSCALE] = {"@allow_downscale",
 			      "@allow_downscale lowers quorum when a node is stopped cleanly. votequorum(5): \"THIS "
 			      "FEATURE IS INCOMPLETE AND CURRENTLY UNSUPPORTED.\"",
 			      "Remove @allow_downscale."},
 	[HAZARD_TWO_NODE] = {"@two_node",
-			     "@two_node: each of the two nodes goes on alone when it does not reach the other. "
-			     "votequorum(5): \"quorum is set artificially to 1\".",
-			     "Have fencing that works on both nodes, with a delay on one of them, or a third vote: a "
-			     "node or a quorum device."},
+			     "@two_node: each node stays quorate when it cannot reach the other. votequorum(5): "
+			     "\"quorum is set artificially to 1\".",
+			     "Configure working fencing for both nodes, with a delay on one of them, or add a third "
+			     "vote (a node or a quorum device)."},
 	[HAZARD_FILES_DIFFER] =
 		{"configurations that differ between the nodes",
-		 "The nodes' configurations differ. votequorum(5) wants the same values on all nodes.",
+		 "The nodes' configurations differ. votequorum(5) requires the same values on all nodes.",
 		 "Make corosync.conf the same on all nodes."},
-	[HAZARD_ADMINISTRATOR] = {"an administrator's command on one side",
-				  "An administrator lowered expected votes, or cancelled wait_for_all, on one side.",
-				  "Do so only when the other nodes are known to be down."},
-	[HAZARD_STORED] = {"expected votes that were stored",
-			   "@expected_votes_tracking keeps a value larger than the cluster that is left. "
-			   "votequorum(5): the file \"can be deleted if you really do need to reduce the expected "
-			   "votes\".",
-			   "Delete ev_tracking on the nodes that are left."},
-	[HAZARD_DEVICE] =
-		{"a quorum device that votes on both sides",
-		 "The quorum device votes on both sides. votequorum lets it; corosync-qnetd gives its vote to one "
-		 "part only with ffsplit.",
-		 "See that no other cluster of the same cluster_name uses the device's server."},
+	[HAZARD_ADMINISTRATOR] =
+		{"an administrator's command in one partition",
+		 "An administrator lowered expected votes, or cancelled wait_for_all, in one partition.",
+		 "Do so only when the other nodes are known to be down."},
+	[HAZARD_STORED] =
+		{"stored expected votes",
+		 "@expected_votes_tracking keeps a value that is larger than the remaining cluster. votequorum(5): "
+		 "the file \"can be deleted if you really do need to reduce the expected votes\".",
+		 "Delete ev_tracking on the remaining nodes."},
+	[HAZARD_DEVICE] = {"a quorum device that votes in both partitions",
+			   "The quorum device votes in both partitions. votequorum allows this, and only with "
+			   "ffsplit does corosync-qnetd restrict its vote to one partition.",
+			   "Make sure that no other cluster with the same cluster_name uses this qnetd."},
 	[HAZARD_EXPECTED_VOTES] =
 		{"@expected_votes, which is less than the votes of the nodes",
-		 "@expected_votes is less than the votes of the nodes: nodes that start without the "
-		 "others take too few votes for a majority. votequorum(5): \"the "
-		 "quorum.expected_votes value will override the one calculated from the nodelist\".",
-		 "Remove @expected_votes. corosync counts the votes in the nodelist by itself."},
+		 "@expected_votes is less than the votes of the nodes, so nodes that start without the others "
+		 "mistake too few votes for a majority. votequorum(5): \"the quorum.expected_votes value will "
+		 "override the one calculated from the nodelist\".",
+		 "Remove @expected_votes; corosync calculates it from the nodelist."},
 	[HAZARD_TWO_NODE_OF_MORE] =
-		{"@two_node, which is for clusters of two nodes",
-		 "@two_node in a cluster of more than two nodes: one or two of them are quorate by "
-		 "themselves. votequorum(5) has it for the \"two node cluster\": \"quorum is set "
-		 "artificially to 1\".",
+		{"@two_node, which is meant for two-node clusters",
+		 "@two_node in a cluster of more than two nodes makes any one or two of them quorate on their own. "
+		 "votequorum(5) intends it for the \"two node cluster\": \"quorum is set artificially to 1\".",
 		 "Remove @two_node."},
-	[HAZARD_WAITS_ALONE] =
-		{"@wait_for_all with a quorum device",
-		 "@wait_for_all with a quorum device: a node that starts waits until it has seen all, while the "
-		 "device keeps the others quorate. votequorum(5): \"quorate for the first time only after all nodes "
-		 "have been visible at least once at the same time\".",
-		 "Start all nodes, or remove @wait_for_all: with ffsplit the device's server keeps a split cluster "
-		 "from being quorate twice."},
-	[HAZARD_DEVICE_UNSEEN] = {"a quorum device's votes, which a node that starts does not expect",
-				  "A node that starts does not expect the quorum device's votes before it has seen "
-				  "them, and is quorate "
-				  "with fewer votes than the others on its ring.",
-				  "Have the quorum device vote on all nodes: see that its server runs."},
-	[HAZARD_UNEVEN_TIE] =
-		{"@auto_tie_breaker among nodes of different votes",
-		 "@auto_tie_breaker among nodes of different votes: a part with fewer votes than the "
-		 "rest can pass for one half. votequorum(5) speaks of halves \"assuming each node has 1 "
-		 "vote\".",
-		 "Give each node one vote (remove @quorum_votes), or remove @auto_tie_breaker."},
+	[HAZARD_WAITS_ALONE] = {"@wait_for_all with a quorum device",
+				"@wait_for_all with a quorum device: a starting node waits until it has seen all "
+				"nodes, while the device keeps the others quorate. votequorum(5): \"quorate for the "
+				"first time only after all nodes have been visible at least once at the same time\".",
+				"Start all nodes, or remove @wait_for_all: with ffsplit, qnetd already prevents two "
+				"partitions from being quorate."},
+	[HAZARD_DEVICE_UNSEEN] = {"a quorum device's votes, which a starting node does not expect",
+				  "A starting node does not expect the quorum device's votes until it has seen them, "
+				  "so it becomes quorate with fewer votes than the other members need.",
+				  "Make sure that qnetd is running, so that the quorum device votes on all nodes."},
+	[HAZARD_UNEVEN_TIE] = {"@auto_tie_breaker with unequal votes",
+			       "@auto_tie_breaker with unequal votes: a partition with fewer votes than the rest can "
+			       "count as one half. votequorum(5) describes halves \"assuming each node has 1 vote\".",
+			       "Give each node one vote (remove @quorum_votes), or remove @auto_tie_breaker."},
 };
 
 /* Its server gives the vote to several parts by itself: only ffsplit never does. */
-static const char device_says[] =
-	"The quorum device votes on both sides: its server does so with @algorithm, when parts of "
-	"the cluster meet that it has judged one by one.";
-static const char device_advice[] = "Use algorithm: ffsplit with votes: 1, which gives the vote to one part only.";
+static const char device_says[] = "The quorum device votes in both partitions: with @algorithm, qnetd does this when "
+				  "partitions merge that it has evaluated separately.";
+static const char device_advice[] =
+	"Use algorithm: ffsplit with votes: 1, which gives the vote to only one partition.";
 
 static bool is_servers_doing(const struct scenario *scenario, uint32_t hazard)
 {

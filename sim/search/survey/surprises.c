@@ -35,15 +35,12 @@ static void find_first_boot(struct surprise_finder *finder)
 		return;
 	without.keep_active = false;
 	tie_breaker_decides = faults_who(finder->scenario, &without, FAULT_BOOT_APART) != WHO_BOOTS_FIRST;
-	add_surprise(
-		finder, "first-boot",
-		words_format(
-			"When both parts of a split cluster boot, the one that is up first has the vote and keeps "
-			"it, whatever the tie breaker says. %s",
-			tie_breaker_decides
-				? "With keep_active_partition_tie_breaker: off in the net section the tie "
-				  "breaker decides."
-				: "Boot the part first that is to go on."));
+	add_surprise(finder, "first-boot",
+		     words_format("If the cluster boots while the network is split, the partition that is up first "
+				  "gets the vote and keeps it, regardless of the tie breaker. %s",
+				  tie_breaker_decides ? "To let the tie breaker decide, set "
+							"keep_active_partition_tie_breaker: off in the net section."
+						      : "Boot the preferred partition first."));
 }
 
 static void find_lone_winner(struct surprise_finder *finder)
@@ -54,11 +51,10 @@ static void find_lone_winner(struct surprise_finder *finder)
 		return;
 	lowest.tie_breaker = "lowest";
 	add_surprise(finder, "lone-winner",
-		     words_format("When the network splits into halves, the node that is the tie breaker has the "
-				  "vote alone: the "
-				  "other nodes of its half stop, too.%s",
+		     words_format("After an even split, only the tie-breaker node itself gets the vote; the other "
+				  "nodes in its half lose quorum too.%s",
 				  faults_who(finder->scenario, &lowest, FAULT_SPLIT) == WHO_FIRST_PART
-					  ? " With tie_breaker: lowest a whole half goes on."
+					  ? " With tie_breaker: lowest, a whole half stays quorate."
 					  : ""));
 }
 
@@ -89,10 +85,14 @@ static void find_not_asked_again(struct surprise_finder *finder)
 	trial_nodes(trial, VERB_STOP, losers);
 	trial_nodes(trial, VERB_START, losers);
 	restart_helps = trial_going(trial, losers) == losers.count;
-	add_surprise(finder, "not-asked-again",
-		     words_format("The part that a split stops stays without quorum when the other part dies. %s",
-				  restart_helps ? "Restart corosync there, once the others are surely down."
-						: "It waits for the others."));
+	add_surprise(
+		finder, "not-asked-again",
+		words_format(
+			"The partition that loses quorum in a split remains inquorate even if the other partition "
+			"then fails. %s",
+			restart_helps
+				? "Once the other nodes are definitely down, restart corosync on the remaining ones."
+				: "It waits for the other nodes to return."));
 }
 
 /* The server votes for one that is gone: it has not noticed yet. */
@@ -107,12 +107,11 @@ static void find_power_loss(struct surprise_finder *finder)
 	ffsplit.algorithm = "ffsplit";
 	node = words_one_node(finder->scenario, told->fatal);
 	add_surprise(finder, "power-loss",
-		     words_format("When node %s loses power the others can stop, too: the server may decide before "
-				  "it has noticed "
-				  "that the node is gone.%s",
+		     words_format("If node %s loses power, the others can lose quorum too, because qnetd may decide "
+				  "before it notices that the node is gone.%s",
 				  node,
 				  faults_who(finder->scenario, &ffsplit, FAULT_POWER_LOSS) == WHO_OTHERS
-					  ? " With algorithm: ffsplit and votes: 1 they go on."
+					  ? " With algorithm: ffsplit and votes: 1, they stay quorate."
 					  : ""));
 	free(node);
 }
@@ -132,9 +131,8 @@ static void find_boot_alone(struct surprise_finder *finder)
 	if (!trial_going(trial, finder->first))
 		return;
 	add_surprise(finder, "boot-alone",
-		     words_format("wait_for_all does not hold back %s that %s alone and reach%s the device's server: "
-				  "quorate at "
-				  "once. Only fencing makes sure that the others are down.",
+		     words_format("wait_for_all does not hold back %s that %s alone and reach%s qnetd: quorum is "
+				  "granted immediately. Only fencing ensures that the other nodes are down.",
 				  finder->first.count == 1 ? "a node" : "half of the nodes",
 				  finder->first.count == 1 ? "boots" : "boot", finder->first.count == 1 ? "es" : ""));
 }
@@ -159,9 +157,8 @@ static void find_server_needed(struct surprise_finder *finder)
 		return;
 	add_surprise(
 		finder, "server-needed",
-		words_format(
-			"Without its server the cluster does not survive the failure of one node; without a quorum "
-			"device it would. Keep the server up, or leave the device out."));
+		words_format("While qnetd is down, the cluster does not survive the failure of one node, although it "
+			     "would without a quorum device. Keep qnetd available, or remove the device."));
 }
 
 /* The server ends and comes back, before or after the last node has failed. How many go on? */
@@ -185,10 +182,11 @@ static bool find_late_return(struct surprise_finder *finder)
 	if (finder->faults->served[FAULT_SERVER_ENDS].who != WHO_OTHERS || !return_server(finder, true) ||
 	    return_server(finder, false))
 		return false;
-	add_surprise(finder, "late-return",
-		     words_format("When the server ends all nodes stay quorate, but the next node that fails stops "
-				  "them all, and "
-				  "then the server's return does not help. Bring it back before that."));
+	add_surprise(
+		finder, "late-return",
+		words_format(
+			"If qnetd exits, all nodes stay quorate, but the next node failure makes them all inquorate, "
+			"and restarting qnetd then does not help. Restore qnetd before a node fails."));
 	return true;
 }
 
@@ -204,11 +202,11 @@ static void find_both_quorate(struct surprise_finder *finder)
 	if (!told->both.count || told->both.most_ns < BRIEF_NS)
 		return;
 	time = words_seconds(told->both.most_ns, told->both.most_ns);
-	add_surprise(finder, "both-quorate",
-		     words_format("A node that loses the others and the server at once says that it is quorate for "
-				  "up to %s more "
-				  "after the others go on. Fencing covers that time.",
-				  time));
+	add_surprise(
+		finder, "both-quorate",
+		words_format("A node that loses contact with the other nodes and qnetd at once still reports quorum "
+			     "for up to %s after the others have taken over. Fencing covers this interval.",
+			     time));
 	free(time);
 }
 
@@ -248,8 +246,8 @@ static void find_quick_reboot(struct surprise_finder *finder)
 	add_surprise(
 		finder, "quick-reboot",
 		words_format(
-			"A node that loses power and is back within seconds still stops all nodes, for up to %s: the "
-			"server waits for its old connection. Wait, too, and restart nothing.",
+			"A node that loses power and is back within seconds still blocks all nodes for up to %s, "
+			"while qnetd waits for its old connection to time out. Wait; do not restart anything.",
 			time));
 	free(time);
 }
@@ -273,10 +271,10 @@ static void find_device_stops(struct surprise_finder *finder)
 	trial_nodes(trial, VERB_QDEVICE_STOP, (struct node_range){winners.first, 1});
 	trial_nodes(trial, VERB_QDEVICE_STOP, (struct node_range){losers.first + losers.count - 1, 1});
 	if (trial_going(trial, losers))
-		add_surprise(finder, "device-stops",
-			     words_format("While the network is split, stopping corosync-qdevice on nodes can move "
-					  "the vote to the "
-					  "other part. Stop it when the network is whole."));
+		add_surprise(
+			finder, "device-stops",
+			words_format("While the network is split, stopping corosync-qdevice on some nodes can move "
+				     "the vote to the other partition. Stop it only when the network is intact."));
 }
 
 /* ---- what holds for every device ---- */
@@ -288,13 +286,12 @@ static void find_reload(struct surprise_finder *finder)
 
 	add_surprise(
 		finder, "device-reload",
-		words_format(
-			"corosync-qdevice reads the device section when it starts, and only its heuristics at a "
-			"reload. After a reload that changes more restart corosync-qdevice on each node; for "
-			"another algorithm or tie_breaker stop it on all nodes before you start the first.%s",
-			counts_votes
-				? " A reload that changes the votes of the device or of a node ends it on all nodes."
-				: ""));
+		words_format("corosync-qdevice reads the device section at startup; a reload applies only the "
+			     "heuristics. After any other change, restart corosync-qdevice on each node. To change "
+			     "algorithm or tie_breaker, stop it on all nodes before starting it on any.%s",
+			     counts_votes ? " A reload that changes the votes of the device or of a node makes it "
+					    "exit on all nodes."
+					  : ""));
 }
 
 static void find_distance(struct surprise_finder *finder)
@@ -304,9 +301,8 @@ static void find_distance(struct surprise_finder *finder)
 
 	add_surprise(
 		finder, "server-distance",
-		words_format("A node from which it is %s or more to the server and back never reaches the server: to "
-			     "connect takes "
-			     "three such ways, with TLS more, and connect_timeout ends it.",
+		words_format("A node whose round-trip time to qnetd is %s or more can never connect: the handshake "
+			     "takes three round trips (more with TLS), and connect_timeout expires first.",
 			     time));
 	free(time);
 }
