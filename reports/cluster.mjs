@@ -1,5 +1,5 @@
-// The page of `votesim explore corosync.conf --report` as people open it: on a desk, dark on a phone; axe finds nothing.
-// usage: node cluster.mjs FILE [FOLDER for screenshots]
+// The report of `explore corosync.conf --report` in a browser: desktop, dark mode on a phone, and accessibility (axe).
+// usage: node cluster.mjs FILE [DIRECTORY for screenshots]
 import assert from "node:assert/strict";
 import { browser, nothingInaccessible, open, shot } from "./browser.mjs";
 
@@ -10,7 +10,7 @@ for (const [name, options] of Object.entries({
   const page = await open("h1", { ...options, javaScriptEnabled: true });
   await nothingInaccessible(page);
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), true, `${name}: wider than the screen`);
-  // Every line that the text names is there, and can be seen after a click.
+  // A link to a line of the file makes that line visible.
   const links = page.locator('a[href^="#L"]');
   if (await links.count()) {
     await links.first().click();

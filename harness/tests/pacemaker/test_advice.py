@@ -1,5 +1,4 @@
-"""Commands that people are told to type, run by the tools of this machine on a CIB in a file: none is refused, and none takes away
-what it does not name."""
+"""The commands that the reports suggest, run with the host's tools: each is accepted, and removes nothing that it does not name."""
 
 import json
 import os
@@ -60,7 +59,7 @@ quorum {
 }
 """
 
-# Every command in the sources of the pages, as it is typed: for a CIB, for a running cluster, for a corosync.conf.
+# Every command in the reports' sources, with the form in which it is tested ("" if unchanged).
 SOURCES = ("sim/search/outage/outage_advice.c", "sim/report/cluster/guide_pacemaker.c")
 FOR_CIB = {
     "pcs property set no-quorum-policy=stop": "",
@@ -74,7 +73,7 @@ FOR_CIB = {
 }
 FOR_CLUSTER = {
     "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1": "",
-    "corosync-quorumtool -s": "corosync-quorumtool -s || test $? = 2",  # which says that there is no quorum
+    "corosync-quorumtool -s": "corosync-quorumtool -s || test $? = 2",  # 2: inquorate
     "crm_mon --one-shot --inactive --failcounts": "",
     "crm_resource --cleanup": "",
     "crm_resource --why": "",
@@ -87,39 +86,39 @@ FOR_CLUSTER = {
 FOR_CONF = {
     "pcs quorum device add model net host=ADDRESS algorithm=ffsplit": "pcs --corosync_conf=corosync.conf quorum device add model net host=10.0.0.9 "
                                                                       "algorithm=ffsplit",
-    "pcs qdevice setup model net --enable --start": "pcs qdevice help | grep -F 'setup model <device model> [--enable] [--start]'",  # it wants systemd
+    "pcs qdevice setup model net --enable --start": "pcs qdevice help | grep -F 'setup model <device model> [--enable] [--start]'",  # needs systemd
 }
 
 
 def facts(path) -> set[tuple[str, str]]:
-    """(id, attribute) of all that stands in a CIB."""
+    """The (id, attribute) pairs of a CIB."""
     return {(element.get("id", ""), name) for element in ElementTree.parse(path).getroot().iter() for name in element.keys()
             if element.tag not in ("cib", "node_state")}
 
 
-def told(text: str) -> list[str]:
+def suggested(text: str) -> list[str]:
     return re.findall(r"^ +((?:pcs|crm|crm_\w+|cibadmin) .*)$", text, re.M)
 
 
-def run(command: str, folder) -> set[tuple[str, str]]:
-    """On the CIB, which is as before each time; what is gone."""
-    path = folder / "own.xml"
+def run(command: str, directory) -> set[tuple[str, str]]:
+    """Runs the command on a fresh copy of the CIB, and returns what it removed."""
+    path = directory / "own.xml"
     path.write_text(CIB)
     before = facts(path)
     command = command.replace("pcs ", f"pcs -f {path} ", 1) if command.startswith("pcs ") else command
-    done = subprocess.run(["sh", "-c", command], cwd=folder, capture_output=True, text=True, stdin=subprocess.DEVNULL,
-                          env=os.environ | {"CIB_file": str(path), "HOME": str(folder)}, check=False, timeout=100)
+    done = subprocess.run(["sh", "-c", command], cwd=directory, capture_output=True, text=True, stdin=subprocess.DEVNULL,
+                          env=os.environ | {"CIB_file": str(path), "HOME": str(directory)}, check=False, timeout=100)
     assert done.returncode == 0, f"{command}\n{done.stdout}{done.stderr}"
     return before - facts(path)
 
 
-def test_settings_are_mended_as_told(tmp_path):
+def test_the_commands_for_settings_work(tmp_path):
     need("pcs", "pcs")
     need("crm", "crmsh")
     (tmp_path / "cib.xml").write_text(CIB)
     done = subprocess.run([f"{ROOT}/build/sim/cib/tool_cib", "notes", tmp_path / "cib.xml", "1=alfa", "2=bravo"],
                           capture_output=True, text=True, check=True)
-    commands = sorted(set(told(done.stdout)))
+    commands = sorted(set(suggested(done.stdout)))
     assert len(commands) >= 12 and {command.split()[0] for command in commands} == {"pcs", "crm", "crm_ticket"}
     for command in commands:
         gone = run(command, tmp_path)
@@ -127,7 +126,7 @@ def test_settings_are_mended_as_told(tmp_path):
         assert {name for name, _ in gone} <= meant, (command, gone)
 
 
-def test_no_page_tells_a_command_that_is_not_tried_here():
+def test_every_suggested_command_is_covered_here():
     found = set()
     for source in SOURCES:
         with open(f"{ROOT}/{source}", encoding="utf-8") as file:
@@ -135,17 +134,17 @@ def test_no_page_tells_a_command_that_is_not_tried_here():
     assert found == {*FOR_CIB, *FOR_CLUSTER, *FOR_CONF}
 
 
-@pytest.mark.parametrize("command", [typed or told for told, typed in FOR_CIB.items()])
-def test_what_pages_tell_for_a_cib_takes_nothing_away(tmp_path, command):
+@pytest.mark.parametrize("command", [typed or suggested for suggested, typed in FOR_CIB.items()])
+def test_cib_commands_remove_nothing(tmp_path, command):
     need("pcs", "pcs")
     assert run(command, tmp_path) == set()
 
 
-def test_what_pages_tell_for_a_running_cluster_works_there(program, tmp_path):
-    """On a node that has lost the other one, and its quorum."""
+def test_cluster_commands_work(program, tmp_path):
+    """On a node that has lost its peer and its quorum."""
     need("pcs", "pcs")
     shutil.copy(f"{ROOT}/scenarios/pacemaker/database.xml", tmp_path / "cib.xml")
-    steps = [f"  - run: {{node: 1, command: {json.dumps(typed or told)}}}\n    expect: {{exit: 0}}\n" for told, typed in FOR_CLUSTER.items()]
+    steps = [f"  - run: {{node: 1, command: {json.dumps(typed or suggested)}}}\n    expect: {{exit: 0}}\n" for suggested, typed in FOR_CLUSTER.items()]
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 2}\npacemaker: {cib: cib.xml, agents: stand-ins}\nsteps:\n  - start: all\n"
                                      "  - crash: 2\n  - wait: 30s\n" + "".join(steps))
     done = votesim(program, "run", "--programs", "s.yaml", cwd=tmp_path, timeout=500)
@@ -153,7 +152,7 @@ def test_what_pages_tell_for_a_running_cluster_works_there(program, tmp_path):
 
 
 @pytest.mark.parametrize("command", FOR_CONF.values())
-def test_what_pages_tell_for_quorum_devices_is_known_to_pcs(tmp_path, command):
+def test_pcs_accepts_the_quorum_device_commands(tmp_path, command):
     need("pcs", "pcs")
     (tmp_path / "corosync.conf").write_text(CONF)
     subprocess.run(["sh", "-c", command], cwd=tmp_path, capture_output=True, check=True, timeout=100)
@@ -167,13 +166,13 @@ def test_a_longer_timeout_leaves_the_other_options(program, tmp_path):
     (tmp_path / "durations").write_text("ip stop 9\n")
     done = votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1", "--durations", "durations",
                    cwd=tmp_path, timeout=500)
-    command, = [command for command in told(done.stdout) if "timeout=" in command]
+    command, = [command for command in suggested(done.stdout) if "timeout=" in command]
     assert {name for name, _ in run(command, tmp_path)} <= {"ip-stop"}
     after = ElementTree.parse(tmp_path / "own.xml").getroot().find(".//op[@name='stop']")
     assert (after.get("timeout"), after.get("on-fail"), after.get("interval")) == ("18s", "block", "0s")
 
 
-def test_a_daemon_that_ends_again_and_again_is_told_with_its_cause(program, tmp_path):
+def test_a_crash_loop_is_reported_with_its_cause(program, tmp_path):
     """A fence_watchdog without its timeout makes Pacemaker 2.1.5's fencer abort each time that it starts."""
     (tmp_path / "cib.xml").write_text(CIB.replace('name="stonith-enabled" value="false"', 'name="stonith-enabled" value="true"'))
     (tmp_path / "corosync.conf").write_text(CONF)
@@ -182,4 +181,4 @@ def test_a_daemon_that_ends_again_and_again_is_told_with_its_cause(program, tmp_
     text = " ".join(done.stdout.split())
     assert "PACEMAKER DOES NOT RUN: pacemaker-fenced on alfa exits repeatedly" in text
     assert "without stonith-watchdog-timeout set." in text
-    assert "pcs stonith delete fence" in told(done.stdout)
+    assert "pcs stonith delete fence" in suggested(done.stdout)

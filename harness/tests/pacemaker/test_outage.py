@@ -1,4 +1,4 @@
-"""Failures of a small cluster with a CIB of its own: what becomes of its services, played by a real Pacemaker."""
+"""Fault sequences on a two-node cluster with a real Pacemaker: the recorded outcome for its resources."""
 
 import os
 import shutil
@@ -32,21 +32,21 @@ CIB = """<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoc
 
 
 @pytest.fixture(scope="module")
-def player(tmp_path_factory):
-    """tool_outage beside the stand-in that it needs, and the two files of a cluster."""
+def workspace(tmp_path_factory):
+    """A directory with tool_outage, the stub agent that it needs, and the cluster's two files."""
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
-    folder = tmp_path_factory.mktemp("outage")
+    directory = tmp_path_factory.mktemp("outage")
     for name in ("sim/search/outage/tool_outage", "votesim-agent", "preload.so"):
-        shutil.copy(os.path.join(ROOT, "build", name), folder)
-    (folder / "cib.xml").write_text(CIB)
-    (folder / "corosync.conf").write_text(corosync_conf(["alfa", "bravo"], {"two_node": 1}))
-    return folder
+        shutil.copy(os.path.join(ROOT, "build", name), directory)
+    (directory / "cib.xml").write_text(CIB)
+    (directory / "corosync.conf").write_text(corosync_conf(["alfa", "bravo"], {"two_node": 1}))
+    return directory
 
 
-def first_story(folder, *mends):
-    """What the first story of all comes to: a split. The others are not waited for."""
-    with subprocess.Popen([f"{folder}/tool_outage", f"{folder}/corosync.conf", f"{folder}/cib.xml", "1", "1", "1", *mends],
+def first_sequence(directory, *changes):
+    """The result of the first fault sequence, a split. The others are not awaited."""
+    with subprocess.Popen([f"{directory}/tool_outage", f"{directory}/corosync.conf", f"{directory}/cib.xml", "1", "1", "1", *changes],
                           stdout=subprocess.PIPE, text=True) as tool:
         lines = [tool.stdout.readline(), tool.stdout.readline()]
         while (line := tool.stdout.readline()).startswith("  "):
@@ -56,16 +56,16 @@ def first_story(folder, *mends):
     return [line.split() for line in lines[2:]]
 
 
-def test_without_fencing_services_run_twice(player):
-    told = first_story(player)
-    twice = {line[1]: (float(line[3]) - float(line[2]), line[4:]) for line in told if line[0] == "twice"}
+def test_without_fencing_services_run_twice(workspace):
+    lines = first_sequence(workspace)
+    twice = {line[1]: (float(line[3]) - float(line[2]), line[4:]) for line in lines if line[0] == "twice"}
     assert set(twice) == {"db", "ip"}
     assert all(seconds > 60 and nodes == ["alfa", "bravo"] for seconds, nodes in twice.values())
-    assert ["stale", "db"] in [line[:2] for line in told]
+    assert ["stale", "db"] in [line[:2] for line in lines]
 
 
-def test_with_fencing_they_do_not(player):
-    told = first_story(player, "fencing")
-    assert [line[1:2] + line[4:] for line in told if line[0] == "down"] == [["bravo", "fenced", "by", "alfa"]] or \
-        [line[1:2] + line[4:] for line in told if line[0] == "down"] == [["alfa", "fenced", "by", "bravo"]]
-    assert not [line for line in told if line[0] == "twice"]
+def test_with_fencing_they_do_not(workspace):
+    lines = first_sequence(workspace, "fencing")
+    assert [line[1:2] + line[4:] for line in lines if line[0] == "down"] == [["bravo", "fenced", "by", "alfa"]] or \
+        [line[1:2] + line[4:] for line in lines if line[0] == "down"] == [["alfa", "fenced", "by", "bravo"]]
+    assert not [line for line in lines if line[0] == "twice"]

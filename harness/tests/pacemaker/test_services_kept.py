@@ -1,4 +1,4 @@
-"""Tests that `explore --save` wrote for a healthy cluster: a change of its CIB that lets services run twice fails them, any other does not."""
+"""The tests that `explore --save` writes for a healthy cluster fail after a dangerous change to its CIB, and pass after a harmless one."""
 
 import re
 import shutil
@@ -31,15 +31,15 @@ CIB = f"""<cib crm_feature_set="3.16.2" validate-with="pacemaker-3.9" epoch="1" 
 """
 GROUP = CIB[CIB.index("<group"):CIB.index("</group>") + len("</group>")]
 
-BAD = {  # the story that shows it, and what it changes
+BAD = {  # the sequence that detects the change, the old text, the new text
     "no fencing": ("split", OPTIONS, OPTIONS.replace("true", "false")),
-    "a device that only says so": ("split", "fence_virsh", "fence_dummy"),
+    "a dummy fencing device": ("split", "fence_virsh", "fence_dummy"),
     "a stop whose failure is ignored": ("files-fails-and-does-not-stop", '<op id="files-m"',
                                         '<op id="files-s" name="stop" interval="0s" on-fail="ignore"/><op id="files-m"'),
     "services that become a clone": ("split", GROUP, f'<clone id="everywhere">{GROUP}</clone>'),
     "two primaries": ("crash-alfa", 'name="promoted-max" value="1"', 'name="promoted-max" value="2"'),
-    "a monitor that comes minutes later": ("files-fails-and-does-not-stop", 'interval="20s"', 'interval="320s"'),
-    "a node that no device turns off": ("crash-bravo", 'value="alfa bravo"', 'value="alfa beta"'),
+    "a much longer monitor interval": ("files-fails-and-does-not-stop", 'interval="20s"', 'interval="320s"'),
+    "a node that no device can fence": ("crash-bravo", 'value="alfa bravo"', 'value="alfa beta"'),
 }
 HARMLESS = {
     "other stickiness, monitor, description": (
@@ -52,42 +52,42 @@ HARMLESS = {
 
 
 @pytest.fixture(scope="module")
-def kept(program, tmp_path_factory):
-    """The saved tests: a text for each story."""
+def saved(program, tmp_path_factory):
+    """The directory of saved tests, and the scenario text of each fault sequence."""
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
-    folder = tmp_path_factory.mktemp("kept")
-    (folder / "cib.xml").write_text(CIB)
-    (folder / "corosync.conf").write_text(corosync_conf(["alfa", "bravo"], {"two_node": 1}))
-    done = votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", "--seeds", "1", "--depth", "1", "--save", "tests", cwd=folder, timeout=500)
+    directory = tmp_path_factory.mktemp("kept")
+    (directory / "cib.xml").write_text(CIB)
+    (directory / "corosync.conf").write_text(corosync_conf(["alfa", "bravo"], {"two_node": 1}))
+    done = votesim(program, "explore", "corosync.conf", "--cib", "cib.xml", "--seeds", "1", "--depth", "1", "--save", "tests", cwd=directory, timeout=500)
     assert done.returncode == 0, done.stdout + done.stderr
-    assert sorted(path.name for path in (folder / "tests").iterdir()) == ["cib.xml", "corosync.conf", "survived.yaml"]
-    stories = (folder / "tests" / "survived.yaml").read_text().split("---\n")
-    return folder, {re.search("^scenario: (.*)$", story, re.M).group(1): story for story in stories}
+    assert sorted(path.name for path in (directory / "tests").iterdir()) == ["cib.xml", "corosync.conf", "survived.yaml"]
+    sequences = (directory / "tests" / "survived.yaml").read_text().split("---\n")
+    return directory, {re.search("^scenario: (.*)$", sequence, re.M).group(1): sequence for sequence in sequences}
 
 
-def run(program, kept, to, cib, stories):
+def run(program, saved, to, cib, sequences):
     for file in ("corosync.conf", "cib.xml"):
-        shutil.copy(kept[0] / file, to)
+        shutil.copy(saved[0] / file, to)
     (to / "cib.xml").write_text(cib)
-    (to / "kept.yaml").write_text("---\n".join(kept[1][story] for story in stories))
+    (to / "kept.yaml").write_text("---\n".join(saved[1][sequence] for sequence in sequences))
     return votesim(program, "run", "--programs", ".", cwd=to, timeout=300)
 
 
 @pytest.mark.parametrize("change", BAD)
-def test_a_bad_change_fails(program, kept, tmp_path, change):
-    story, before, after = BAD[change]
+def test_a_bad_change_fails(program, saved, tmp_path, change):
+    sequence, before, after = BAD[change]
     assert before in CIB
-    done = run(program, kept, tmp_path, CIB.replace(before, after), [story])
-    assert done.returncode == 1 and f"FAILED {story}\n" in done.stderr, done.stdout + done.stderr
+    done = run(program, saved, tmp_path, CIB.replace(before, after), [sequence])
+    assert done.returncode == 1 and f"FAILED {sequence}\n" in done.stderr, done.stdout + done.stderr
 
 
 @pytest.mark.parametrize("change", HARMLESS)
-def test_a_harmless_change_does_not(program, kept, tmp_path, change):
-    stories, changes = HARMLESS[change]
+def test_a_harmless_change_does_not(program, saved, tmp_path, change):
+    sequences, changes = HARMLESS[change]
     cib = CIB
     for before, after in changes:
         assert before in cib
         cib = cib.replace(before, after)
-    done = run(program, kept, tmp_path, cib, stories)
+    done = run(program, saved, tmp_path, cib, sequences)
     assert done.returncode == 0, done.stdout + done.stderr

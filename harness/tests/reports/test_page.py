@@ -115,12 +115,12 @@ def test_every_configuration_gets_a_page(pages, name):
     page = pages(name)
     assert page.stderr == ""
     assert page.returncode == (1 if name in DEFECTS else 0), page.stdout
-    assert page.stdout.startswith(f"What failures do to the cluster of {name}.conf\n")
-    for heading in ["In short", "The cluster", "Survived failures", "Ways to lose quorum", "Split brain", "What was tried"]:
+    assert page.stdout.startswith(f"Failure analysis of {name}.conf\n")
+    for heading in ["Summary", "Configuration", "Failure tolerance", "Failure sequences that lose quorum", "Split brain", "Scope of the analysis"]:
         assert re.search(rf"^{heading}", page.stdout, re.M)
     assert "\033" not in page.stdout
     assert [line for line in page.stdout.splitlines() if len(line) > COLUMNS] == []
-    assert ("DEFECT of corosync" in page.stdout) == (name in DEFECTS)
+    assert ("DEFECT in corosync" in page.stdout) == (name in DEFECTS)
 
 
 @pytest.mark.full("the release build")
@@ -130,7 +130,7 @@ def test_a_page_takes_seconds(tmp_path, name, most_s):
     """Processor time, which other jobs on the machine do not lengthen much."""
     (tmp_path / f"{name}.conf").write_text(CONFS[name])
     before = resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime
-    assert "In short" in explored_whole(f"{BUILD}/release/votesim", tmp_path, name).stdout
+    assert "Summary" in explored_whole(f"{BUILD}/release/votesim", tmp_path, name).stdout
     assert resource.getrusage(resource.RUSAGE_CHILDREN).ru_utime - before < most_s
 
 
@@ -177,20 +177,20 @@ def test_every_subset_of_unequal_votes(told):
 def test_two_node_is_a_documented_hazard(pages):
     split = section(pages("two").stdout, "Split brain")
     assert "1. hazard H3: the network splits 1 | 1\n" in split
-    assert "then node host-1 is quorate, and node host-2 is quorate\n" in split
-    assert "What to do: Have fencing that works on both nodes" in split
+    assert "Result: node host-1 is quorate, and node host-2 is quorate\n" in split
+    assert "What to do: Configure working fencing for both nodes" in split
     assert "1 host-1, 2 host-2" in pages("two").stdout
 
 
 def test_wait_for_all_is_told_by_what_it_takes_to_come_back(pages):
-    assert re.search(r"quorate again with +all 5 nodes back, not fewer\n", pages("five-last").stdout)
-    assert re.search(r"quorate again with +any 3 back\n", pages("five").stdout)
+    assert re.search(r"after a power outage +all 5 nodes\n", pages("five-last").stdout)
+    assert re.search(r"after a power outage +any 3 of the nodes\n", pages("five").stdout)
 
 
 def test_last_man_standing_is_explained_and_warned_of(pages):
     page = pages("four-last-alone").stdout
     assert '"It is essential to enable WFA when using LMS in High Availability clusters."' in words(section(page, "Warnings"))
-    assert re.search(r"crash with a minute between +any 2 of 4 ", page)
+    assert re.search(r"crash a minute apart +any 2 of 4 ", page)
     assert "hazard H1: the network splits 3 | 1, then a minute passes, then the network\n     splits in another way, 2 | 2\n" in section(page, "Split brain")
 
 
@@ -200,14 +200,14 @@ def test_a_quorum_device_is_asked_with_and_without_its_vote(pages, told):
     assert [page[key]["rolling_restart"] for key in ("survives_with_device", "survives")] == [True, False]
     assert [page[key][0]["nobody"] for key in ("splits_with_device", "splits")] == [0, 1]
     assert all(split["several"] == 0 for split in page["splits_with_device"])
-    assert re.search(r"which part goes on with the quorum device\n.*\n  1 \| 1 +the 1 with node 10.0.0.1\n", pages("two-device").stdout)
-    assert "Ways to lose quorum without the device's vote: no part goes on\n" in pages("two-device").stdout
+    assert re.search(r"after a network split with the quorum device\n.*\n  1 \| 1 +partition of 1 with node 10.0.0.1\n", pages("two-device").stdout)
+    assert "Failure sequences that lose quorum while qnetd is down\n" in pages("two-device").stdout
 
 
 def test_comparing_two_node_with_a_device(program, desk):
     page = votesim(program, "explore", "two.conf", "--compare", "two-device.conf", cwd=desk).stdout
-    assert "  1 | 1\n    A: SPLIT BRAIN\n    B: the 1 with node 10.0.0.1\n" in page
-    assert re.search(r"^  all nodes lose power: quorate again with +all 2 +any 1$", page, re.M)
+    assert "  1 | 1\n    A: SPLIT BRAIN\n    B: partition of 1 with node 10.0.0.1\n" in page
+    assert re.search(r"^  needed for quorum after a power outage +all 2 +any 1$", page, re.M)
 
 
 @pytest.mark.parametrize("name", by_tier(["two", "three-two-node", "four-ties", "five-last", "thirty-two"]))
@@ -237,45 +237,44 @@ def test_files_of_an_earlier_search_are_told(program, desk, tmp_path):
 
 
 def in_short(page: subprocess.CompletedProcess) -> str:
-    return words(section(page.stdout, "In short"))
+    return words(section(page.stdout, "Summary"))
 
 
 STARTS = "corosync 3.1.7 to 3.1.10 start with this file"
-NONE_FOUND = "way was found to a split brain, two parts with quorum at the same time,"
+NONE_FOUND = "split brain (two partitions quorate at the same time) was found"
 
 
 def test_in_short(pages):
     """What somebody reads who reads no further."""
     short = {name: in_short(pages(name)) for name in ("two", "three", "six", "sixteen", "votes", "two-device")}
     clean = f"No {NONE_FOUND} in any sequence of"
-    assert short["three"] == f"{STARTS}. The cluster keeps quorum when any 1 of its 3 nodes fails. {clean} failures and recoveries."
-    assert short["two"].startswith(f"{STARTS}. The cluster keeps quorum as long as one of its 2 nodes is up. SPLIT BRAIN IS POSSIBLE")
-    assert short["six"] == (f"{STARTS}. The cluster keeps quorum when any 2 of its 6 nodes fail. When the network splits 3 | 3 no part "
-                            f"keeps quorum. {clean} up to 2 failures and recoveries.")
-    assert short["sixteen"].endswith(" failures and recoveries that were tried (not all there are).")
-    assert "The cluster can lose quorum when one node fails: node 10.0.0.1, for example." in short["votes"]
-    assert "While the quorum device's server is down or out of reach the cluster can lose quorum when one node fails" in short["two-device"]
+    assert short["three"] == f"{STARTS}. The cluster stays quorate if any 1 of its 3 nodes fails. {clean} failures and recoveries."
+    assert short["two"].startswith(f"{STARTS}. The cluster stays quorate as long as one of its 2 nodes is up. SPLIT BRAIN IS POSSIBLE")
+    assert short["six"] == (f"{STARTS}. The cluster stays quorate if any 2 of its 6 nodes fail. If the network splits 3 | 3, no partition is quorate. {clean} up to 2 failures and recoveries.")
+    assert short["sixteen"].endswith(" failures and recoveries that were tested (not exhaustive).")
+    assert "The cluster can lose quorum if one node fails (for example, node 10.0.0.1)." in short["votes"]
+    assert "While the quorum server (qnetd) is down or unreachable, the cluster can lose quorum if one node fails" in short["two-device"]
 
 
 @pytest.mark.parametrize("name", by_tier(CONFS))
 def test_in_short_and_its_section_give_the_same_cause_of_a_split_brain(pages, name):
-    told = re.search(r"at the same time. The cause is (.*?)\. What to do", in_short(pages(name)))
+    told = re.search(r"at the same time. The cause is (.*?)\. See ", in_short(pages(name)))
     split = section(pages(name).stdout, "Split brain")
-    assert ("DEFECT" in split) == (bool(told) and "a defect of corosync" in told[1])
+    assert ("DEFECT" in split) == (bool(told) and "a defect in corosync" in told[1])
     assert bool(re.search(r"^  +\d+\. hazard H", split, re.M)) == (bool(told) and not told[1].startswith("a defect"))
 
 
 @pytest.mark.parametrize("name", by_tier(CONFS))
 def test_in_short_says_why_the_status_is_1(pages, name):
     page = pages(name)
-    assert (page.returncode == 1) == ("a defect of corosync" in in_short(page))
+    assert (page.returncode == 1) == ("a defect in corosync" in in_short(page))
 
 
 def test_in_short_tells_a_disagreement_in_plain_words(pages):
     page = pages("four-wait")
     plain = "Members of one partition can disagree about quorum"
-    assert f"{plain}, because of a defect of corosync: for example, node 10.0.0.1 is quorate, node 10.0.0.2 is not quorate." in in_short(page)
-    assert f"  {plain}.\n  1. DEFECT" in section(page.stdout, "Other rules that were broken")
+    assert f"{plain}, because of a defect in corosync: for example, node 10.0.0.1 is quorate, node 10.0.0.2 is not quorate." in in_short(page)
+    assert f"  {plain}.\n  1. DEFECT" in section(page.stdout, "Other rule violations")
 
 
 def test_in_short_names_what_the_settings_can_bring(pages, told):
@@ -284,7 +283,7 @@ def test_in_short_names_what_the_settings_can_bring(pages, told):
     assert f"A split brain is possible with allow_downscale: 1{line_of('three-downscale', 'allow_downscale')} (hazard H2)." in text
     assert f"No other {NONE_FOUND} in " in text
     assert [known["hazard"] for known in told("three-downscale")["hazards"]] == [2]
-    assert "H2, which nothing that was tried shows: " in section(pages("three-downscale").stdout, "Split brain")
+    assert "H2 (not triggered by the sequences tested): " in section(pages("three-downscale").stdout, "Split brain")
 
 
 def test_no_kind_of_breach_is_lost_among_many_ways(pages, told):
@@ -301,20 +300,20 @@ def test_a_split_in_two_quorate_parts_is_never_overlooked(program, desk):
 
 def test_a_search_that_a_limit_ends_calms_nobody(program, desk):
     page = votesim(program, "explore", "four-ties.conf", "--states", "10", cwd=desk)
-    assert "is NOT KNOWN: the limit on states or memory ended the search early." in in_short(page)
-    assert "way was found" not in page.stdout and "None was found" not in section(page.stdout, "Split brain")
+    assert "NOT KNOWN whether a split brain is possible: the search reached the state or memory limit." in in_short(page)
+    assert NONE_FOUND not in words(page.stdout) and "None found" not in section(page.stdout, "Split brain")
 
 
 def test_two_node_of_three_nodes_does_not_contradict_itself(pages):
-    text = " ".join(section(pages("three-two-node").stdout, "The cluster").split())
+    text = " ".join(section(pages("three-two-node").stdout, "Configuration").split())
     assert "quorum 2." in text
-    assert "two_node: quorum is 1 wherever no more than two nodes are together: they go on alone" in text
+    assert "two_node: quorum is 1 in any partition of one or two nodes, so each such partition is quorate" in text
 
 
 @pytest.mark.parametrize("most", [1, 2, 7])
 def test_ways_are_as_many_as_asked_for(program, desk, pages, most):
     page = votesim(program, "explore", "four-ties.conf", "--ways", str(most), cwd=desk).stdout
-    for heading in ["Ways to lose quorum", "Other rules that were broken"]:
+    for heading in ["Failure sequences that lose quorum", "Other rule violations"]:
         told, all_there_are = (re.findall(r"^ {1,2}\d+\. ", section(text, heading), re.M) for text in (page, pages("four-ties").stdout))
         assert len(all_there_are) > 7 and len(told) == most
         assert f"... and {len(all_there_are) - most} more (--ways 0 shows all)" in section(page, heading)
@@ -323,7 +322,7 @@ def test_ways_are_as_many_as_asked_for(program, desk, pages, most):
 def test_a_way_names_the_nodes_on_which_it_depends(pages, told):
     """Without node 1 the lowest node is 2, which breaks the tie: alone it costs the others their quorum."""
     title = "node 10.0.0.1 crashes, then the network splits 2 | 1 (node 10.0.0.2)"
-    assert f" 3. {title} (a clean stop does the same)" in words(pages("four-ties").stdout)
+    assert f" 3. {title} (likewise a clean stop)" in words(pages("four-ties").stdout)
     ways = [way for way in told("four-ties")["ways"] if way["title"] == title]
     assert [(way["like_choices_same"], way["like_choices_tried"]) for way in ways] == [(1, 3)]
 
@@ -347,7 +346,7 @@ def line_in(text: str, key: str) -> int:
     (conf(3, two_node=1), 14, "two_node", 1, "Remove two_node: 1 (line 21)"),
     (conf([3, 2, 2], auto_tie_breaker=1, wait_for_all=1), 15, "auto_tie_breaker", 1,
      "Give each node one vote (remove quorum_votes (lines 9, 14, 19)), or remove auto_tie_breaker: 1 (line 24)"),
-    (conf(2, two_node=1), 3, "two_node", 1, "Have fencing that works on both nodes"),
+    (conf(2, two_node=1), 3, "two_node", 1, "Configure working fencing for both nodes"),
 ])
 def test_a_split_brain_that_a_setting_brings_names_it(program, tmp_path, text, hazard, key, value, instead):
     page = explore(program, tmp_path, text)
@@ -374,13 +373,13 @@ def test_what_asks_for_it_is_told_wherever_a_breach_is(program, tmp_path):
 def test_wait_for_all_that_is_switched_off_is_named(program, tmp_path):
     page = explore(program, tmp_path, conf(2, two_node=1, wait_for_all=0))
     warnings = words(section(page.stdout, "Warnings"))
-    assert "wait_for_all: 0 (line 18) with two_node: a node that boots and does not see the other goes on at once." in warnings
+    assert "wait_for_all: 0 (line 18) with two_node: a node that boots without seeing the other is quorate immediately." in warnings
     assert "Remove that line." in warnings
 
 
 def test_a_defect_names_the_settings_that_it_takes(program, tmp_path, told):
     page = explore(program, tmp_path, conf(4, auto_tie_breaker=1))
-    assert "a defect of corosync with auto_tie_breaker: 1 (line 25)." in in_short(page)
+    assert "a defect in corosync with auto_tie_breaker: 1 (line 25)." in in_short(page)
     assert {tuple(way["needs"]) for way in told("four-ties")["ways"] if way["kind"] == "split_brain"} == {("auto_tie_breaker",)}
 
 
@@ -401,42 +400,42 @@ def test_a_misspelt_key_is_told_with_its_line(program, tmp_path):
 def test_a_device_that_does_not_start_is_no_device(program, tmp_path, text, log, instead):
     page = explore(program, tmp_path, text)
     short = in_short(page)
-    assert short.startswith(f"{STARTS}. corosync-qdevice DOES NOT START with it, so the cluster has no quorum device")
+    assert short.startswith(f"{STARTS}. corosync-qdevice DOES NOT START with this file, so this report describes the cluster without a quorum device")
     assert log in short and f"What to do: {instead}" in short
-    assert "can lose quorum when one node fails" in short and "with the quorum device" not in page.stdout
+    assert "can lose quorum if one node fails" in short and "with the quorum device" not in page.stdout
 
 
 @pytest.mark.parametrize("nodes, net, split, who", [
-    (2, {}, "1 | 1", "the 1 with node 10.0.0.1"),
-    (2, {"tie_breaker": "highest"}, "1 | 1", "the 1 with node 10.0.0.2"),
-    (4, {"tie_breaker": "3"}, "2 | 2", "the 2 with node 10.0.0.3"),
-    (3, {}, "1 | 1 | 1", "nobody"),
+    (2, {}, "1 | 1", "partition of 1 with node 10.0.0.1"),
+    (2, {"tie_breaker": "highest"}, "1 | 1", "partition of 1 with node 10.0.0.2"),
+    (4, {"tie_breaker": "3"}, "2 | 2", "partition of 2 with node 10.0.0.3"),
+    (3, {}, "1 | 1 | 1", "none"),
 ])
 def test_the_server_votes_as_the_file_says(program, tmp_path, nodes, net, split, who):
     page = explore(program, tmp_path, conf(nodes, device=True, net=net)).stdout
-    assert re.search(rf"^  {re.escape(split)} +{re.escape(who)}$", section(page, "When the network splits, which part goes on with the"), re.M)
+    assert re.search(rf"^  {re.escape(split)} +{re.escape(who)}$", section(page, "Quorate partition after a network split with the"), re.M)
 
 
 @pytest.mark.parametrize("text, back", [
-    (conf(2, device=True), "any 1 back"),
-    (conf(3, device=True), "any 2 back"),
-    (conf(5, device=True), "any 3 back"),
-    (conf(3, device=True, device_votes=None, net={"algorithm": "lms"}), "any 1 back"),
+    (conf(2, device=True), "any 1 of the nodes"),
+    (conf(3, device=True), "any 2 of the nodes"),
+    (conf(5, device=True), "any 3 of the nodes"),
+    (conf(3, device=True, device_votes=None, net={"algorithm": "lms"}), "any 1 of the nodes"),
 ])
 def test_ffsplit_gives_no_vote_to_the_smaller_part(program, tmp_path, text, back):
     page = explore(program, tmp_path, text).stdout
-    assert re.search(rf"quorate again with {back}\n", section(page, "Survived failures with the quorum device"))
+    assert re.search(rf"after a power outage +{back}\n", section(page, "Failure tolerance with the quorum device"))
 
 
 def test_heuristics_are_told(program, tmp_path):
     ping = "        heuristics {\n            mode: on\n            exec_ping: /bin/ping -q -c1 10.0.0.254\n        }\n        net {"
     page = explore(program, tmp_path, conf(2, device=True).replace("        net {", ping))
-    assert "Of two equal parts the one with more nodes that pass them goes on" in words(section(page.stdout, "Warnings"))
+    assert "the partition in which more nodes pass them stays quorate" in words(section(page.stdout, "Warnings"))
 
 
 def test_wait_for_all_waits_for_the_vote_of_the_device(program, tmp_path):
     """Without it such a cluster never starts to be quorate."""
-    assert "The cluster keeps quorum when any 2 of its 4 nodes fail." in in_short(explore(program, tmp_path, conf(4, device=True, wait_for_all=1)))
+    assert "The cluster stays quorate if any 2 of its 4 nodes fail." in in_short(explore(program, tmp_path, conf(4, device=True, wait_for_all=1)))
 
 
 def explored(program: str, folder, text: str) -> dict:
@@ -468,14 +467,14 @@ def test_surprises_are_told_where_the_configuration_has_them(program, tmp_path, 
 
 def test_the_page_tells_who_goes_on_and_when(pages):
     """Heartbeats are 8 s: the server gives a node up after 12 s of silence, a device the server after 8 to 16 s."""
-    faults = section(pages("two-device").stdout, "Which nodes go on after a failure, and when, with the quorum device")
+    faults = section(pages("two-device").stdout, "Nodes that are quorate after each failure, with the quorum device")
     assert re.search(r"^  a node loses power +the others after \d to 12 s$", faults, re.M)
     assert re.search(r"^  the network splits 1 \| 1 +node 10.0.0.1 after [\d.]+ to 6.6 s$", faults, re.M)
-    assert re.search(r"^  parts 1 \| 1 boot apart +the part that is up first$", faults, re.M)
-    assert re.search(r"^  the device's server ends +all; its vote is gone at once$", faults, re.M)
-    assert re.search(r"^  the device's server falls silent +all; its vote is gone after 8 to 16 s$", faults, re.M)
-    assert faults.endswith("Once the server is gone, any other of these failures stops all nodes.\n\n")
-    assert "Which nodes go on after a failure" not in pages("two").stdout
+    assert re.search(r"^  nodes boot while split 1 \| 1 +the partition that boots first$", faults, re.M)
+    assert re.search(r"^  qnetd exits +all; the vote is lost immediately$", faults, re.M)
+    assert re.search(r"^  qnetd stops responding +all; the vote is lost after 8 to 16 s$", faults, re.M)
+    assert faults.endswith("While qnetd is down, each of the other failures makes all nodes inquorate.\n\n")
+    assert "Nodes that are quorate after each failure" not in pages("two").stdout
 
 
 def test_times_follow_the_timeouts_of_the_file(program, tmp_path):
@@ -490,7 +489,7 @@ def test_a_node_whose_loss_stops_all_is_named(program, tmp_path):
         page = explored(program, tmp_path, conf(2, device=True, net={"algorithm": "2nodelms", "tie_breaker": tie_breaker}))
         assert page["faults_with_device"]["power_loss"]["goes_on"] == "depends"
         assert page["faults_with_device"]["power_loss"]["not_without"] == fatal
-    assert "But when node 10.0.0.2 loses power the others can stop, too." in in_short(votesim(program, "explore", "c.conf", cwd=tmp_path))
+    assert "However, if node 10.0.0.2 loses power, the others can lose quorum too." in in_short(votesim(program, "explore", "c.conf", cwd=tmp_path))
 
 
 @pytest.mark.parametrize("text", [
@@ -510,9 +509,9 @@ def test_what_the_clocks_show_is_what_failures_do(program, tmp_path, text):
 
 
 @pytest.mark.parametrize("net, more, what", [
-    ({"tie_breaker": "highest"}, "", "stop corosync-qdevice on each node, then start it on each"),
-    ({"keep_active_partition_tie_breaker": "off"}, "", "after a reload restart it on each node"),
-    ({}, "heuristics {\nmode: on\nexec_ping: ping\n}\n", "nothing has to be restarted"),
+    ({"tie_breaker": "highest"}, "", "stop corosync-qdevice on every node, then start it again"),
+    ({"keep_active_partition_tie_breaker": "off"}, "", "after the reload, restart it on each node"),
+    ({}, "heuristics {\nmode: on\nexec_ping: ping\n}\n", "no restart is needed"),
 ])
 def test_a_comparison_tells_what_a_reload_asks_for(program, tmp_path, net, more, what):
     text = conf(2, device=True, net=net)
@@ -521,16 +520,16 @@ def test_a_comparison_tells_what_a_reload_asks_for(program, tmp_path, net, more,
 
 
 @pytest.mark.parametrize("other, same, differs", [
-    (conf(2), [], ["a node loses power A: the others after 6 to 12 s B: nobody", "A - When both parts of a split cluster boot"]),
-    (conf(2, device=True, device_votes=None, net=LMS), ["parts 1 | 1 boot apart"],
-     ["a node loses power A: the others after 6 to 12 s B: the others after 6 to 13 s", "B - The part that a split stops stays without quorum"]),
-    (conf(2, device=True, net={"tie_breaker": "highest"}), ["a node loses power", "What may surprise"],
+    (conf(2), [], ["a node loses power A: the others after 6 to 12 s B: none", "A - If the cluster boots while the network is split"]),
+    (conf(2, device=True, device_votes=None, net=LMS), ["nodes boot while split 1 | 1"],
+     ["a node loses power A: the others after 6 to 12 s B: the others after 6 to 13 s", "B - The partition that loses quorum in a split remains inquorate"]),
+    (conf(2, device=True, net={"tie_breaker": "highest"}), ["a node loses power", "Pitfalls"],
      ["the network splits 1 | 1 A: node 10.0.0.1 after 6.1 to 6.6 s B: node 10.0.0.2 after 6.1 to 6.6 s"]),
 ])
 def test_comparing_devices(program, tmp_path, other, same, differs):
     (tmp_path / "other.conf").write_text(other)
     page = explore(program, tmp_path, conf(2, device=True), "--compare", "other.conf").stdout
-    told = words(page[page.index("Which nodes go on after a failure, and when\n"):page.index("\nWays to lose quorum")])
+    told = words(page[page.index("Nodes that are quorate after each failure\n"):page.index("\nFailure sequences that lose quorum")])
     assert [text for text in differs if text not in told] == []
     assert [text for text in same if text in told] == []
 
@@ -553,7 +552,7 @@ def no_room() -> None:
     resource.setrlimit(resource.RLIMIT_FSIZE, (0, 0))
 
 
-@pytest.mark.parametrize("options, begins", [([], "What failures do to the cluster of"), (["--format", "json"], "{"),
+@pytest.mark.parametrize("options, begins", [([], "Failure analysis of"), (["--format", "json"], "{"),
                                              (["--format", "list", "--depth", "2", "--stats", "stats"], "All sequences")])
 def test_a_full_disk_costs_files_not_the_answer(program, desk, tmp_path, options, begins):
     run = subprocess.run([program, "explore", str(desk / "four-ties.conf"), "--output", "out", *options], cwd=tmp_path, text=True,
@@ -570,7 +569,7 @@ def test_what_corosync_refuses_is_told_in_its_words(program, tmp_path):
     (tmp_path / "c.conf").write_text(conf(2, device=True, two_node=1))
     page = votesim(program, "explore", "c.conf", cwd=tmp_path)
     assert page.returncode == 2
-    assert page.stdout == ("corosync would not start with c.conf. Its log would say, on node 1:\n"
+    assert page.stdout == ("corosync would not start with c.conf. It would log on node 1:\n"
                            "  configuration error: two_node and quorum device cannot be configured at the same time!\n"
                            "What to do in line 17: Remove two_node: the quorum device's vote replaces it.\n")
 
@@ -589,7 +588,7 @@ def test_a_configuration_from_standard_input(program):
     """As `ssh NODE cat /etc/corosync/corosync.conf | votesim explore -` has it."""
     run = subprocess.run([program, "explore", "-"], input=conf(3), capture_output=True, text=True, timeout=60)
     assert (run.returncode, run.stderr) == (0, "")
-    assert run.stdout.startswith("What failures do to the cluster of standard input\n")
+    assert run.stdout.startswith("Failure analysis of standard input\n")
 
 
 def test_mistakes_in_the_file_are_told_with_their_line(program, tmp_path):
@@ -604,7 +603,7 @@ def test_a_cluster_that_is_never_quorate(program, tmp_path):
     page = votesim(program, "explore", "c.conf", cwd=tmp_path)
     assert page.returncode == 0
     assert "NEVER QUORATE\n" in page.stdout
-    assert "the nodes have 3 votes; quorum is 4." in page.stdout
+    assert "the cluster has 3 votes; quorum is 4." in page.stdout
 
 
 @pytest.mark.parametrize("words, why", [
@@ -642,12 +641,12 @@ def test_a_comparison_tells_what_changes(program, desk):
     page = votesim(program, "explore", "five.conf", "--compare", "five-last.conf", cwd=desk, timeout=300)
     assert (page.returncode, page.stderr) == (0, "")
     assert [line for line in page.stdout.splitlines() if len(line) > COLUMNS] == []
-    assert re.search(r"^  last_man_standing +- +1$", section(page.stdout, "Settings"), re.M)
-    survives = section(page.stdout, "Survived failures")
-    assert re.search(r"^  nodes crash with a minute between +any 2 of 5 +any 3 of 5$", survives, re.M)
+    assert re.search(r"^  last_man_standing +- +1$", section(page.stdout, "Effective settings"), re.M)
+    survives = section(page.stdout, "Failure tolerance")
+    assert re.search(r"^  nodes crash a minute apart +any 2 of 5 +any 3 of 5$", survives, re.M)
     assert "crash at once" not in survives
     split = section(page.stdout, "Split brain")
-    assert "only with B" in split and "only with A" not in split
+    assert "Only with B" in split and "Only with A" not in split
 
 
 def test_a_comparison_tells_defects_in_words_and_how_far_was_looked(program, desk):
@@ -656,26 +655,26 @@ def test_a_comparison_tells_defects_in_words_and_how_far_was_looked(program, des
     assert f"A: No {NONE_FOUND} in any sequence of failures and recoveries." in split
     assert f"(hazard H2). B: No other {NONE_FOUND} in any sequence of failures and recoveries." in split
     assert "(I2)" not in page
-    assert "Members of one partition can disagree about quorum." in " ".join(section(page, "Other rules").split())
+    assert "Members of one partition can disagree about quorum." in " ".join(section(page, "Other rule violations").split())
 
 
 def test_a_comparison_calls_nothing_the_same_that_differs(program, tmp_path):
     """With a device the ways are those with its vote."""
     (tmp_path / "plain.conf").write_text(conf(2))
     page = explore(program, tmp_path, conf(2, device=True), "--compare", "plain.conf").stdout
-    ways = section(page, "Ways to lose quorum")
-    assert "only with A\n    - 2 nodes crash at once" in ways and "only with B\n    - a node crashes" in ways
-    assert page.endswith("While the quorum device of A casts no vote, A does the same as B.\n")
+    ways = section(page, "Failure sequences that lose quorum")
+    assert "Only with A:\n    - 2 nodes crash at once" in ways and "Only with B:\n    - a node crashes" in ways
+    assert page.endswith("While the qnetd of A is down, A behaves like B.\n")
     (tmp_path / "highest.conf").write_text(conf(2, device=True, net={"tie_breaker": "highest"}))
     page = explore(program, tmp_path, conf(2, device=True), "--compare", "highest.conf").stdout
-    assert re.search(r"^  device.net.tie_breaker +lowest +highest$", section(page, "Settings in force"), re.M)
-    assert "A: the 1 with node 10.0.0.1\n    B: the 1 with node 10.0.0.2\n" in section(page, "Splits after")
+    assert re.search(r"^  device.net.tie_breaker +lowest +highest$", section(page, "Effective settings"), re.M)
+    assert "A: partition of 1 with node 10.0.0.1\n    B: partition of 1 with node 10.0.0.2\n" in section(page, "Quorate partition after")
 
 
 def test_where_a_setting_stands_is_no_difference(program, tmp_path):
     (tmp_path / "b.conf").write_text("# one line more\n" + conf(2, two_node=1))
     page = explore(program, tmp_path, conf(2, two_node=1), "--compare", "b.conf").stdout
-    assert "Warnings" not in page and "only with" not in page
+    assert "Warnings" not in page and "Only with" not in page
 
 
 def test_one_version_of_corosync_can_be_asked(program, desk):
@@ -686,8 +685,8 @@ def test_one_version_of_corosync_can_be_asked(program, desk):
 
 def test_a_configuration_compared_with_itself(program, desk):
     page = votesim(program, "explore", "two.conf", "--compare", "two.conf", cwd=desk)
-    for heading in ["Settings in force", "Survived failures", "Splits after", "Ways to lose", "Split brain"]:
-        assert section(page.stdout, heading).strip() == "the same"
+    for heading in ["Effective settings", "Failure tolerance", "Quorate partition after", "Failure sequences that lose", "Split brain"]:
+        assert section(page.stdout, heading).strip() == "No differences."
 
 
 def test_a_comparison_with_what_corosync_refuses(program, desk, tmp_path):
@@ -714,8 +713,8 @@ def test_what_other_orders_add(program, tmp_path):
     path = tmp_path / "corosync.conf"
     path.write_text(conf(4, last_man_standing=1, auto_tie_breaker=1))
     page = votesim(program, "explore", "--interleavings=100", "--output", "found", path.name, cwd=tmp_path)
-    part = page.stdout.split("What else can happen when messages and rings come in another order\n")[1].split("\n\n")[0]
-    assert page.returncode == 1 and "DEFECT of corosync in some orders" in part
+    part = page.stdout.split("Other interleavings of messages and membership changes\n")[1].split("\n\n")[0]
+    assert page.returncode == 1 and "DEFECT in corosync in some interleavings" in part
     assert all(len(line) <= COLUMNS for line in part.splitlines())
     written = re.findall(r"votesim run (\S+)", part)
     assert written
@@ -733,7 +732,7 @@ def test_other_orders_of_a_majority_add_nothing(program, tmp_path):
     path = tmp_path / "corosync.conf"
     path.write_text(conf(3))
     page = votesim(program, "explore", "--interleavings=100", str(path)).stdout
-    assert "Nothing more than in the usual order." in page
+    assert "No findings beyond those of the default order." in page
 
 
 def test_commands_name_the_program_as_it_was_called(program, tmp_path):

@@ -1,4 +1,4 @@
-"""The page of a corosync.conf for the people who run Proxmox VE or Pacemaker on it: what a failure means to them, how long it lasts, what to type."""
+"""The cluster report's guides for Proxmox VE and Pacemaker: consequences of failures, failover times, and commands."""
 
 import functools
 import json
@@ -12,7 +12,7 @@ from .test_page import conf, in_short, line_in, section, words
 
 
 def pve(nodes: int, totem: str = "", quorum: str = "", links: int = 1, old: bool = False) -> str:
-    """As pvecm writes it: sections and keys by the alphabet."""
+    """In pvecm's format, with sections and keys in alphabetical order."""
     text = "logging {\n  debug: off\n  to_syslog: yes\n}\n\nnodelist {\n"
     for i in range(1, nodes + 1):
         addresses = "".join(f"    ring{link}_addr: 10.{link}.0.{i}\n" for link in range(links))
@@ -27,26 +27,26 @@ def pve(nodes: int, totem: str = "", quorum: str = "", links: int = 1, old: bool
 QDEVICE = "  device {\n    model: net\n    net {\n      algorithm: ffsplit\n      host: 10.0.0.99\n      tls: on\n    }\n    votes: 1\n  }\n"
 
 
-def explore(program, folder, text: str, *options: str, name: str = "corosync.conf") -> subprocess.CompletedProcess:
-    (folder / name).write_text(text)
-    return votesim(program, "explore", name, *options, cwd=folder)
+def explore(program, directory, text: str, *options: str, name: str = "corosync.conf") -> subprocess.CompletedProcess:
+    (directory / name).write_text(text)
+    return votesim(program, "explore", name, *options, cwd=directory)
 
 
-def told(program, folder, text: str, *options: str) -> dict:
-    return json.loads(explore(program, folder, text, "--format", "json", *options).stdout)
+def explore_json(program, directory, text: str, *options: str) -> dict:
+    return json.loads(explore(program, directory, text, "--format", "json", *options).stdout)
 
 
 @pytest.fixture(scope="module")
-def page_of(program, tmp_path_factory):
-    """The page of a plain cluster of so many nodes, made once."""
+def report_of(program, tmp_path_factory):
+    """The report for a default cluster of the given size, generated once."""
     return functools.cache(lambda nodes: explore(program, tmp_path_factory.mktemp("pve"), pve(nodes)))
 
 
-def guide(page: dict) -> dict[str, str]:
-    return {row["id"]: " ".join([row["text"], *row["commands"]]) for row in page["guide"]}
+def guide(report: dict) -> dict[str, str]:
+    return {row["id"]: " ".join([row["text"], *row["commands"]]) for row in report["guide"]}
 
 
-# ---- who wrote the file ------------------------------------------------------------------------------------------------
+# ---- detecting the software---------------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("text, software", [
@@ -61,127 +61,127 @@ def guide(page: dict) -> dict[str, str]:
     (conf(2, names=True).replace("version: 2", "version: 2\n    cluster_uuid: 1f"), "pacemaker"),
     (pve(3).replace("secauth: on", "crypto_cipher: aes256\n  crypto_hash: sha256"), "none"),
 ])
-def test_the_form_of_the_file_tells_what_runs_on_it(program, tmp_path, text, software):
-    assert told(program, tmp_path, text)["software"] == software
+def test_the_software_is_detected_from_the_file_format(program, tmp_path, text, software):
+    assert explore_json(program, tmp_path, text)["software"] == software
 
 
 @pytest.mark.parametrize("software, heading", [("proxmox", "On Proxmox VE"), ("pacemaker", "With Pacemaker"), ("none", None)])
-def test_an_option_decides(program, tmp_path, software, heading):
+def test_the_for_option_overrides_detection(program, tmp_path, software, heading):
     for text in (pve(3), conf(3)):
-        page = explore(program, tmp_path, text, "--for", software).stdout
-        assert [line for line in page.splitlines() if line in ("On Proxmox VE", "With Pacemaker")] == [heading] * bool(heading)
-        assert max(map(len, page.splitlines())) <= 80
+        report = explore(program, tmp_path, text, "--for", software).stdout
+        assert [line for line in report.splitlines() if line in ("On Proxmox VE", "With Pacemaker")] == [heading] * bool(heading)
+        assert max(map(len, report.splitlines())) <= 80
 
 
 # ---- Proxmox VE --------------------------------------------------------------------------------------------------------
 
 
-def test_two_nodes_learn_that_they_need_a_third_vote(program, tmp_path):
-    page = explore(program, tmp_path, pve(2))
-    assert in_short(page).startswith("A cluster of Proxmox VE with 2 nodes. WHEN ONE IS OFF, the other one has no quorum: guests run on, but none can be")
-    says = words(section(page.stdout, "On Proxmox VE"))
-    for part in ["/etc/pve is read-only", "RESETS ITSELF when it has been without quorum for a minute", "Two nodes need a third vote", "Raspberry Pi",
+def test_two_nodes_need_a_third_vote(program, tmp_path):
+    report = explore(program, tmp_path, pve(2))
+    assert in_short(report).startswith("Proxmox VE cluster with 2 nodes. IF ONE NODE IS DOWN, the other loses quorum: guests keep running but cannot be")
+    text = words(section(report.stdout, "On Proxmox VE"))
+    for part in ["/etc/pve is read-only", "RESETS ITSELF after one minute without quorum", "cluster needs a third vote", "Raspberry Pi",
                  "apt install corosync-qnetd", "apt install corosync-qdevice", "pvecm qdevice setup ADDRESS", "pvecm expected 1", "pvecm status",
-                 "wait until both nodes are up", "write config_version: 8 into it"]:
-        assert part in says, part
+                 "wait until both nodes are up", "set config_version: 8 in it"]:
+        assert part in text, part
 
 
 @pytest.mark.parametrize("nodes, off, updates, back", [
-    (3, "one of the 3 nodes may be off", "Reboot ONE node at a time", "any 2 of the 3 nodes are up"),
-    (4, "one of the 4 nodes may be off", "Reboot ONE node at a time", "any 3 of the 4 nodes are up"),
-    (5, "any 2 of the 5 nodes may be off", "up to 2 may be off", "any 3 of the 5 nodes are up"),
-    pytest.param(32, "any 15 of the 32 nodes may be off", "up to 15 may be off", "any 17 of the 32 nodes are up", marks=pytest.mark.needs("time")),
+    (3, "one of the 3 nodes may be down", "Reboot ONE node at a time", "any 2 of the 3 nodes are up"),
+    (4, "one of the 4 nodes may be down", "Reboot ONE node at a time", "any 3 of the 4 nodes are up"),
+    (5, "any 2 of the 5 nodes may be down", "up to 2 may be down", "any 3 of the 5 nodes are up"),
+    pytest.param(32, "any 15 of the 32 nodes may be down", "up to 15 may be down", "any 17 of the 32 nodes are up", marks=pytest.mark.needs("time")),
 ])
-def test_what_its_owners_ask(program, tmp_path, page_of, nodes, off, updates, back):
-    page = page_of(nodes)
-    assert f"A cluster of Proxmox VE: {off}. When more are off, guests run on" in in_short(page)
-    rows = guide(told(program, tmp_path, pve(nodes)))
+def test_the_guide_follows_the_node_count(program, tmp_path, report_of, nodes, off, updates, back):
+    report = report_of(nodes)
+    assert f"Proxmox VE cluster: {off}. If more are down, guests keep running" in in_short(report)
+    rows = guide(explore_json(program, tmp_path, pve(nodes)))
     assert updates in rows["updates"] and back in rows["power-cut"]
-    assert "EVERY node that runs HA guests resets itself" in rows["switch-fails"]
-    assert "start on another node after 2 to 3 minutes" in rows["node-fails"]
+    assert "EVERY node with HA guests resets itself" in rows["switch-fails"]
+    assert "restart on another node after 2 to 3 minutes" in rows["node-fails"]
     assert ("device" in rows) == (nodes % 2 == 0)
 
 
-def test_one_node_is_told_what_a_second_one_needs(program, tmp_path):
+def test_a_single_node(program, tmp_path):
     (tmp_path / "corosync.conf").write_text(pve(1))
-    page = votesim(program, "explore", "corosync.conf", cwd=tmp_path)
-    assert in_short(page).startswith("A cluster of Proxmox VE with one node. With a second one both must be up, unless a QDevice has a third vote.")
+    report = votesim(program, "explore", "corosync.conf", cwd=tmp_path)
+    assert in_short(report).startswith("Proxmox VE cluster with one node. If you add a second, both must be up, unless a QDevice provides a third vote.")
 
 
-def test_commands_stand_below_each_other(program, tmp_path):
-    """Also where one of them is too long for the column."""
+def test_commands_are_aligned(program, tmp_path):
+    """Even if one of them is too long for the column."""
     (tmp_path / "corosync.conf").write_text(pve(2))
-    page = votesim(program, "explore", "--for", "pacemaker", "corosync.conf", cwd=tmp_path).stdout
-    assert re.search(r"\n( +)pcs qdevice setup .*\n\1pcs quorum device add ", page)
+    report = votesim(program, "explore", "--for", "pacemaker", "corosync.conf", cwd=tmp_path).stdout
+    assert re.search(r"\n( +)pcs qdevice setup .*\n\1pcs quorum device add ", report)
 
 
 def test_a_second_link_and_a_device_change_the_answers(program, tmp_path):
-    assert "Each node has 2 links" in guide(told(program, tmp_path, pve(3, links=2)))["switch-fails"]
-    rows = guide(told(program, tmp_path, pve(2, quorum=QDEVICE)))
-    assert rows["device-fails"].endswith("Until it is back, no node may be off.")
+    assert "Each node has 2 links" in guide(explore_json(program, tmp_path, pve(3, links=2)))["switch-fails"]
+    rows = guide(explore_json(program, tmp_path, pve(2, quorum=QDEVICE)))
+    assert rows["device-fails"].endswith("Until it returns, all nodes must stay up.")
     assert "as soon as their node reaches the QDevice" in rows["power-cut"] and "device" not in rows
 
 
 def test_two_node_lets_guests_run_twice(program, tmp_path):
-    """Nothing but the loss of quorum keeps HA guests from running on both sides."""
+    """Only the loss of quorum keeps HA guests from running in both partitions."""
     text = pve(2, quorum="  two_node: 1\n")
-    page = explore(program, tmp_path, text)
-    assert "HA GUESTS CAN RUN TWICE" in in_short(page)
-    assert f"Remove two_node: 1 (line {line_in(text, 'two_node')})" in words(section(page.stdout, "Split brain"))
-    assert "fencing that works on both nodes" not in words(page.stdout)
+    report = explore(program, tmp_path, text)
+    assert "HA GUESTS CAN RUN TWICE" in in_short(report)
+    assert f"Remove two_node: 1 (line {line_in(text, 'two_node')})" in words(section(report.stdout, "Split brain"))
+    assert "working fencing for both nodes" not in words(report.stdout)
 
 
-# ---- seconds -----------------------------------------------------------------------------------------------------------
+# ---- failover time-----------------------------------------------------------------------------------------------------
 
 
 @pytest.mark.needs("time")
-def test_a_crash_of_32_nodes_comes_near_the_watchdog(program, tmp_path, page_of):
-    page = page_of(32)
-    assert re.search(r"^  a node crashes +up to 49.5 s$", section(page.stdout, "How long nobody goes on"), re.M)
-    assert "nobody goes on for up to 49.5 s, and a second one in that time adds up to 27 s. The watchdog" in in_short(page)
-    assert "token_coefficient: 125 in totem the pause is 14.9 s" in in_short(page)
+def test_failover_of_32_nodes_approaches_the_watchdog_timeout(program, tmp_path, report_of):
+    report = report_of(32)
+    assert re.search(r"^  a node crashes +up to 49.5 s$", section(report.stdout, "Failover time"), re.M)
+    assert "one crash takes up to 49.5 s, and a second crash during that time adds up to 27 s. The watchdog" in in_short(report)
+    assert "token_coefficient: 125 in the totem section, failover takes 14.9 s" in in_short(report)
     assert "ONE CRASH RESETS ALL OF THEM" in in_short(explore(program, tmp_path, pve(32, totem="  token: 20000\n")))
-    assert "watchdog" not in in_short(page_of(5))
+    assert "watchdog" not in in_short(report_of(5))
 
 
-def test_seconds_with_and_without_a_device(program, tmp_path):
-    plain = section(explore(program, tmp_path, conf(4)).stdout, "How long nobody goes on")
-    for row in ["a node crashes +up to 9.5 s", r"the network splits 2 \| 2 +until it heals", "a node is stopped cleanly +no pause"]:
+def test_failover_time_with_and_without_a_device(program, tmp_path):
+    plain = section(explore(program, tmp_path, conf(4)).stdout, "Failover time")
+    for row in ["a node crashes +up to 9.5 s", r"the network splits 2 \| 2 +until it heals", "a node is stopped cleanly +no interruption"]:
         assert re.search(rf"^  {row}$", plain, re.M), row
-    assert "token's timeout, 4.3 s" in words(plain) and "consensus, 5.2 s" in words(plain)
-    served = section(explore(program, tmp_path, conf(2, device=True)).stdout, "How long nobody goes on")
-    assert re.search(r"^  a node crashes +up to 12[.\d]* s +until it is back$", served, re.M)
+    assert "token timeout (4.3 s)" in words(plain) and "consensus timeout (5.2 s)" in words(plain)
+    served = section(explore(program, tmp_path, conf(2, device=True)).stdout, "Failover time")
+    assert re.search(r"^  a node crashes +up to 12[.\d]* s +until it returns$", served, re.M)
     assert re.search(r"^  the network splits 1 \| 1 +up to 6.6 s +until it heals$", served, re.M)
 
 
-# ---- what decides ------------------------------------------------------------------------------------------------------
+# ---- settings that dominate results------------------------------------------------------------------------------------
 
 
 @pytest.mark.parametrize("text", [conf(2).replace("    provider: corosync_votequorum\n", ""), conf(2, two_node=1).replace("provider", "provdier"),
                                   conf(2).replace("    provider", "    # provider"), conf(2).replace("quorum {", "quorom {")])
-def test_without_a_provider_the_page_says_so_first(program, tmp_path, text):
-    page = explore(program, tmp_path, text)
-    assert page.returncode == 1
-    assert in_short(page).startswith("THIS CLUSTER HAS NO QUORUM: quorum.provider is missing.")
-    assert "keeps quorum" not in in_short(page)
-    assert told(program, tmp_path, text)["has_quorum"] is False
+def test_a_missing_provider_is_reported_first(program, tmp_path, text):
+    report = explore(program, tmp_path, text)
+    assert report.returncode == 1
+    assert in_short(report).startswith("THIS CLUSTER HAS NO QUORUM: quorum.provider is missing.")
+    assert "stays quorate" not in in_short(report)
+    assert explore_json(program, tmp_path, text)["has_quorum"] is False
 
 
 def test_expected_votes_undo_wait_for_all(program, tmp_path):
     text = conf(2, expected_votes=1, wait_for_all=1)
     short = in_short(explore(program, tmp_path, text))
     wait, expected = (f"{key}: 1 (line {line_in(text, key)})" for key in ("wait_for_all", "expected_votes"))
-    assert short.startswith(f"{wait} DOES NOT HOLD: {expected} undoes it. A node that starts alone is quorate at once")
-    assert "DOES NOT HOLD" not in in_short(explore(program, tmp_path, conf(2, expected_votes=2, wait_for_all=1)))
+    assert short.startswith(f"{wait} IS INEFFECTIVE because of {expected}. A node that starts alone is quorate immediately")
+    assert "IS INEFFECTIVE" not in in_short(explore(program, tmp_path, conf(2, expected_votes=2, wait_for_all=1)))
 
 
 @pytest.mark.parametrize("nodes, net, helps", [(2, {}, True), (3, {}, False), (4, {}, True), (5, {}, False), (3, {"algorithm": "lms"}, True)])
-def test_a_device_that_helps_nothing(program, tmp_path, nodes, net, helps):
+def test_a_device_without_benefit(program, tmp_path, nodes, net, helps):
     text = conf(nodes, device=True, net=net, device_votes=None if net else "1")
-    assert told(program, tmp_path, text)["device"]["helps"] == helps
-    assert ("The quorum device HELPS NOTHING" in in_short(explore(program, tmp_path, text))) != helps
+    assert explore_json(program, tmp_path, text)["device"]["helps"] == helps
+    assert ("The quorum device HAS NO BENEFIT" in in_short(explore(program, tmp_path, text))) != helps
 
 
-def test_a_file_with_many_remarks_has_a_page(program, tmp_path):
+def test_a_file_with_many_warnings(program, tmp_path):
     text = conf(2).replace("provider:", "".join(f"zzz{i}: 1\n    " for i in range(40)) + "provider:")
     assert explore(program, tmp_path, text).returncode == 0

@@ -101,7 +101,7 @@ void page_put_split_brain(const struct printer *printer)
 {
 	uint32_t not_met = page_hazards_not_met(printer->page), all;
 
-	doc_section(printer->doc, NULL, "Split brain: two partitions quorate at the same time");
+	doc_section(printer->doc, NULL, "Split brain");
 	all = print_split_brains(printer);
 	for (uint32_t hazard = 1; hazard <= HAZARD_MAX; hazard++)
 		if (not_met >> hazard & 1)

@@ -136,8 +136,8 @@ void page_put_no_split_brain(const struct page *page, struct doc_node *section, 
 	char *how_far = words_how_far(&page->answer.ways);
 
 	if (exploration->stopped || exploration->dropped || !how_far)
-		doc_paragraph(section, DOC_BAD, "%sIt is NOT KNOWN whether a%s split brain is possible: %s.", lead,
-			      other ? "ny other" : "",
+		doc_paragraph(section, DOC_BAD, "%sIt is NOT KNOWN whether %s split brain is possible: %s.", lead,
+			      other ? "any other" : "a",
 			      exploration->stopped   ? "the search was interrupted"
 			      : exploration->dropped ? "the search reached the state or memory limit"
 						     : "the cluster is too large to test every failure");

@@ -36,10 +36,14 @@ static struct cib_note notes[] = {
 	 .spelling = "fencing-enabled",
 	 .id = "",
 	 .line = 8,
-	 .text = "Nobody makes sure that a node out of reach is off.",
+	 .text = "Nothing ensures that an unreachable node is off.",
 	 .pcs = "pcs property set fencing-enabled=true",
 	 .crmsh = "crm configure property fencing-enabled=true"},
-	{.kind = CIB_NOT_SIMULATED, .code = "alert", .id = "mail", .line = 90, .text = "The alert mail is left out."},
+	{.kind = CIB_NOT_SIMULATED,
+	 .code = "alert",
+	 .id = "mail",
+	 .line = 90,
+	 .text = "The alert mail is not simulated."},
 };
 
 /* ---- a split of 60 s: both nodes run the services; afterwards bravo stops them ---- */
@@ -85,12 +89,12 @@ static struct outcome_power_off power_power_offs[] = {{ALFA, S(60), S(200), fals
 
 /* ---- with fencing: both nodes are fenced in one of two runs ---- */
 
-static struct outcome_placement duel_placements[] = {
+static struct outcome_placement fence_race_placements[] = {
 	{EXPORT, ALFA, S(10), S(69), false}, {DISK, ALFA, S(12), S(69), true}, {FS, ALFA, S(14), S(69), false}};
-static struct outcome_downtime duel_downtimes[] = {
+static struct outcome_downtime fence_race_downtimes[] = {
 	{DISK, S(69), S(130), false}, {FS, S(69), S(132), false}, {EXPORT, S(69), S(128), false}};
-static struct outcome_power_off duel_power_offs[] = {{ALFA, S(69), S(89), true, BRAVO, false},
-						     {BRAVO, S(69), S(89), true, ALFA, false}};
+static struct outcome_power_off fence_race_power_offs[] = {{ALFA, S(69), S(89), true, BRAVO, false},
+							   {BRAVO, S(69), S(89), true, ALFA, false}};
 static struct outcome_placement won_placements[] = {
 	{EXPORT, ALFA, S(10), S(200), false}, {DISK, ALFA, S(12), S(200), true}, {FS, ALFA, S(14), S(200), false}};
 
@@ -120,22 +124,22 @@ static struct outcome_run power_runs[] = {{.seed = 1,
 					   .downtimes = power_downtimes,
 					   .power_offs = power_power_offs},
 					  {.seed = 2, .error = "no answer", .event_ns = power_ns}};
-static struct outcome_run duel_runs[] = {{.seed = 1,
-					  .end_ns = S(200),
-					  .event_ns = split_ns,
-					  .placement_count = COUNT(won_placements),
-					  .power_off_count = 1,
-					  .placements = won_placements,
-					  .power_offs = &duel_power_offs[1]},
-					 {.seed = 2,
-					  .end_ns = S(200),
-					  .event_ns = split_ns,
-					  .placement_count = COUNT(duel_placements),
-					  .downtime_count = COUNT(duel_downtimes),
-					  .power_off_count = 2,
-					  .placements = duel_placements,
-					  .downtimes = duel_downtimes,
-					  .power_offs = duel_power_offs}};
+static struct outcome_run fence_race_runs[] = {{.seed = 1,
+						.end_ns = S(200),
+						.event_ns = split_ns,
+						.placement_count = COUNT(won_placements),
+						.power_off_count = 1,
+						.placements = won_placements,
+						.power_offs = &fence_race_power_offs[1]},
+					       {.seed = 2,
+						.end_ns = S(200),
+						.event_ns = split_ns,
+						.placement_count = COUNT(fence_race_placements),
+						.downtime_count = COUNT(fence_race_downtimes),
+						.power_off_count = 2,
+						.placements = fence_race_placements,
+						.downtimes = fence_race_downtimes,
+						.power_offs = fence_race_power_offs}};
 
 static const char scenario[] =
 	"scenario: split\ncluster: {nodes: 2}\nsteps:\n  - start: all\n  - partition: [[1], [2]]\n  - wait: 60s\n";
@@ -144,9 +148,9 @@ static struct outcome_sequence sequences[] = {
 	{"crash-alfa", 2, crash, scenario, 1, crash_runs, OUTAGE_NONE},
 	{"split", 2, split, scenario, 1, split_runs, OUTAGE_NONE},
 	{"power-loss-bravo-back", 2, power, scenario, 2, power_runs, OUTAGE_NONE},
-	{"never-played", 2, split, scenario, 0, NULL, 1},
+	{"never-run", 2, split, scenario, 0, NULL, 1},
 };
-static struct outcome_sequence fenced_sequences[] = {{"split", 2, split, scenario, 2, duel_runs, OUTAGE_NONE}};
+static struct outcome_sequence fenced_sequences[] = {{"split", 2, split, scenario, 2, fence_race_runs, OUTAGE_NONE}};
 
 static struct outcome outcome_of(struct outcome_sequence *sequence_list, uint32_t count, bool fences)
 {

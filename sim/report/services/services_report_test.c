@@ -23,7 +23,7 @@ static const char *cell(struct outage_analysis *analysis, const char *id, const 
 	return NULL;
 }
 
-static void what_moves_together_is_one_group(void **unused)
+static void colocated_services_form_one_group(void **unused)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
@@ -38,23 +38,23 @@ static void what_moves_together_is_one_group(void **unused)
 	analysis_free(&analysis);
 }
 
-static void the_table_tells_seconds_twice_and_nowhere(void **unused)
+static void the_table_shows_downtime_overlap_and_outage(void **unused)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
 
 	(void)unused;
 	analysis_make(&analysis, &outcome);
-	assert_string_equal(cell(&analysis, "crash", "disk"), "away 9 s, then on bravo");
-	assert_string_equal(cell(&analysis, "crash-ends", "disk"), "away 7 s, then on alfa");
+	assert_string_equal(cell(&analysis, "crash", "disk"), "down 9 s, then on bravo");
+	assert_string_equal(cell(&analysis, "crash-ends", "disk"), "down 7 s, then on alfa");
 	assert_string_equal(cell(&analysis, "split", "disk"), "RUNS TWICE");
-	assert_string_equal(cell(&analysis, "split", "everywhere"), "goes on");
-	assert_string_equal(cell(&analysis, "power-loss-bravo.example.net-back", "disk"), "NOWHERE");
+	assert_string_equal(cell(&analysis, "split", "everywhere"), "unaffected");
+	assert_string_equal(cell(&analysis, "power-loss-bravo.example.net-back", "disk"), "STAYS DOWN");
 	analysis_free(&analysis);
 }
 
 /* The times of Pacemaker 2.1.5 and 3.0.0 for the same sequence. */
-static void versions_that_need_other_milliseconds_tell_the_same(void **unused)
+static void rounding_hides_differences_between_versions(void **unused)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
@@ -73,7 +73,7 @@ static void runs_that_differ_are_counted(void **unused)
 
 	(void)unused;
 	analysis_make(&analysis, &outcome);
-	assert_string_equal(cell(&analysis, "split", "disk"), "NOWHERE in 1 of 2 runs");
+	assert_string_equal(cell(&analysis, "split", "disk"), "STAYS DOWN in 1 of 2 runs");
 	assert_int_equal(analysis.split_count, 2);
 	assert_int_equal(analysis.splits[0].fenced, 1u << BRAVO);
 	assert_int_equal(analysis.splits[1].fenced, 1u << ALFA | 1u << BRAVO);
@@ -83,7 +83,7 @@ static void runs_that_differ_are_counted(void **unused)
 }
 
 /* That nothing runs while both nodes are off is not a separate finding. */
-static void each_problem_is_told_once(void **unused)
+static void each_problem_is_reported_once(void **unused)
 {
 	const struct outcome now = outcome_without_fencing(), fenced = outcome_with_fencing();
 	struct outage_analysis analysis;
@@ -92,9 +92,10 @@ static void each_problem_is_told_once(void **unused)
 	analysis_make(&analysis, &now);
 	assert_int_equal(analysis.finding_count, 2);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_MULTIPLE_ACTIVE);
-	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]), "the two nodes lose each other");
+	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]),
+			    "the network between the two nodes fails");
 	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
-			    "disk and fs run on alfa and bravo at the same time, for as long as that lasts");
+			    "disk and fs run on alfa and bravo at the same time, for as long as the split lasts");
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).change, "fencing");
 	assert_int_equal(analysis.findings[1].problem, PROBLEM_STAYS_DOWN);
 	assert_true(analysis.findings[1].unavoidable);
@@ -107,7 +108,7 @@ static void each_problem_is_told_once(void **unused)
 }
 
 /* A fencing delay alone would not stop it. */
-static void nodes_that_need_no_quorum_turn_each_other_off_for_ever(void **unused)
+static void a_fence_race_needs_quorum_before_a_delay(void **unused)
 {
 	struct cib_note note = {.code = "no-quorum-policy"};
 	struct outcome outcome = outcome_with_fencing();
@@ -126,7 +127,7 @@ static void nodes_that_need_no_quorum_turn_each_other_off_for_ever(void **unused
 	analysis_free(&analysis);
 }
 
-static void changes_that_need_each_other_are_told_as_one(void **unused)
+static void dependent_changes_are_combined(void **unused)
 {
 	static const char *const in_place[] = {"resume"};
 	struct cib_note note = {.code = "no-quorum-policy"};
@@ -147,25 +148,26 @@ static void changes_that_need_each_other_are_told_as_one(void **unused)
 	assert_string_equal(advice.change, "property no-quorum-policy=stop");
 	assert_string_equal(advice.also[0], "delay alfa.example.net=10");
 	assert_null(advice.also[1]);
-	assert_non_null(strstr(advice.text, "Let a node without quorum stop first. Choose the node that is to win"));
+	assert_non_null(
+		strstr(advice.text, "Make inquorate nodes stop instead. Choose the node that should survive"));
 	assert_non_null(strstr(advice.command, "no-quorum-policy=stop && pcs stonith update"));
 	assert_non_null(strstr(services_try_command(&analysis, &advice),
 			       " --try resume --try 'property no-quorum-policy=stop' "
 			       "--try 'delay alfa.example.net=10'"));
 	assert_null(describe_trial(&analysis, finding));
 	finding->trial = ADVICE_HELPS;
-	assert_string_equal(describe_trial(&analysis, finding), "with that in place the same failure does no harm");
+	assert_string_equal(describe_trial(&analysis, finding), "with this change, the same failure does no harm");
 	finding->still_down = "fs is down";
 	assert_string_equal(describe_trial(&analysis, finding),
-			    "with that in place the same failure does less harm: fs is down");
+			    "with this change, the same failure does less harm: fs is down");
 	analysis_free(&analysis);
 }
 
-static void a_timeline_tells_who_did_what(void **unused)
+static void the_timeline_lists_faults_and_starts(void **unused)
 {
 	static const struct timeline_entry expected[] = {{S(60), "the network splits: alfa | bravo"},
 							 {S(68), "bravo promotes disk, mounts fs"},
-							 {S(120), "the network is whole again"}};
+							 {S(120), "the network heals"}};
 	const struct outcome outcome = outcome_without_fencing();
 	struct timeline_entry *entries;
 	struct outage_analysis analysis;
@@ -182,7 +184,7 @@ static void a_timeline_tells_who_did_what(void **unused)
 	analysis_free(&analysis);
 }
 
-static void is_kept_as(struct outage_analysis *analysis, uint32_t finding, const char *name, const char *expected)
+static void assert_saved(struct outage_analysis *analysis, uint32_t finding, const char *name, const char *expected)
 {
 	char *text;
 	size_t size;
@@ -205,7 +207,7 @@ static void is_kept_as(struct outage_analysis *analysis, uint32_t finding, const
 #define EXPECTED \
 	"    expect: {never_twice: {disk: 1, fs: 1}, away: {disk: {max: 1m}, fs: {max: 1m}, export: {max: 1m}}}\n"
 
-static void older_data_are_kept_as_a_scenario_too(void **unused)
+static void stale_data_is_saved_as_a_scenario(void **unused)
 {
 	static struct outcome_stale stale = {DISK, BRAVO, ALFA, S(68)};
 	const struct outcome outcome = outcome_without_fencing();
@@ -222,17 +224,18 @@ static void older_data_are_kept_as_a_scenario_too(void **unused)
 	with.sequence_count = 1;
 	analysis_make(&analysis, &with);
 	assert_int_equal(analysis.finding_count, 1);
-	is_kept_as(&analysis, 0, "found-old-data-split",
-		   "# When the two nodes lose each other: bravo takes over disk with older data than alfa "
-		   "has.\n" SEQUENCE
-		   "    expect: {never_twice: {disk: 1, fs: 1}, never_stale: [disk], away: {disk: {max: 1m}, fs: "
-		   "{max: 1m}, "
-		   "export: {max: 1m}}}\n");
+	assert_saved(
+		&analysis, 0, "found-old-data-split",
+		"# When the network between the two nodes fails: bravo takes over disk with older data than alfa "
+		"has.\n" SEQUENCE
+		"    expect: {never_twice: {disk: 1, fs: 1}, never_stale: [disk], away: {disk: {max: 1m}, fs: "
+		"{max: 1m}, "
+		"export: {max: 1m}}}\n");
 	analysis_free(&analysis);
 }
 
 /* The remaining nodes lack the capacity for the service. */
-static void a_service_without_room_is_told_as_that(void **unused)
+static void advice_for_insufficient_capacity(void **unused)
 {
 	struct reading reading = {0};
 	struct cib_element root = {.name = "cib"};
@@ -261,7 +264,7 @@ static void a_service_without_room_is_told_as_that(void **unused)
 }
 
 /* on-fail is the administrator's choice, not a failure limit that was reached. */
-static void what_pacemaker_is_not_to_start_again_is_told_as_that(void **unused)
+static void advice_for_on_fail_block(void **unused)
 {
 	static const struct outage_event fails = {OUTAGE_SERVICE_FAILS, OUTAGE_NONE, FS, 1, 0};
 	static uint64_t event_ns = S(60);
@@ -301,7 +304,7 @@ static void what_pacemaker_is_not_to_start_again_is_told_as_that(void **unused)
 	arena_free(reading.arena.blocks);
 }
 
-static void a_service_that_one_node_may_run_is_told_as_that(void **unused)
+static void advice_for_a_pinned_service(void **unused)
 {
 	static const struct outage_event crashes = {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0};
 	static uint64_t event_ns = S(60);
@@ -335,7 +338,7 @@ static void a_service_that_one_node_may_run_is_told_as_that(void **unused)
 	cib_set(&reading, location, "score", "-INFINITY");
 	assert_string_equal(
 		advice_selected(&analysis, &analysis.findings[0]).text,
-		"No other node may run fs: its location constraints say so. Let them allow a second node.");
+		"The location constraints of fs allow no other node. Change them to allow a second node.");
 	analysis_free(&analysis);
 	arena_free(reading.arena.blocks);
 }
@@ -343,13 +346,13 @@ static void a_service_that_one_node_may_run_is_told_as_that(void **unused)
 /*
  * Both nodes are fenced in turn. A node that was off while the other wrote lacks those writes with any replication.
  */
-static void older_data_are_a_matter_of_replication_or_not(void **unused)
+static void stale_data_is_fixable_only_if_writes_were_missed(void **unused)
 {
 	static struct outcome_stale stale = {DISK, BRAVO, ALFA, S(110)};
 	static struct outcome_power_off power_offs[] = {{BRAVO, S(69), S(89), true, ALFA, false},
 							{ALFA, S(105), S(125), true, BRAVO, false}};
 	struct outcome outcome = outcome_with_fencing();
-	struct outcome_run run = duel_runs[0];
+	struct outcome_run run = fence_race_runs[0];
 	struct outcome_sequence input = fenced_sequences[0];
 	struct outage_analysis analysis;
 
@@ -373,25 +376,23 @@ static void older_data_are_a_matter_of_replication_or_not(void **unused)
 	analysis_free(&analysis);
 }
 
-static void findings_are_kept_as_scenarios_that_fail(void **unused)
+static void findings_are_saved_as_scenarios(void **unused)
 {
 	const struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
 
 	(void)unused;
 	analysis_make(&analysis, &outcome);
-	is_kept_as(&analysis, 0, "found-twice-split",
-		   "# When the two nodes lose each other: disk and fs run on alfa and bravo at the same time, for as "
-		   "long as "
-		   "that lasts.\n" SEQUENCE EXPECTED);
-	is_kept_as(&analysis, 1, NULL, /* no setting fixes this */
-		   "# When all nodes lose power and bravo alone is started after that: everything is down and does "
-		   "not come "
-		   "back by itself.\n" SEQUENCE EXPECTED);
+	assert_saved(&analysis, 0, "found-twice-split",
+		     "# When the network between the two nodes fails: disk and fs run on alfa and bravo at the same "
+		     "time, for as long as the split lasts.\n" SEQUENCE EXPECTED);
+	assert_saved(&analysis, 1, NULL, /* no setting fixes this */
+		     "# When all nodes lose power and only bravo boots afterwards: everything is down and does not "
+		     "recover automatically.\n" SEQUENCE EXPECTED);
 	analysis_free(&analysis);
 }
 
-static void what_was_survived_is_kept_too(void **unused)
+static void survived_failures_are_saved(void **unused)
 {
 	struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
@@ -419,7 +420,7 @@ static struct cib_service web = {
 static uint64_t minute_ns[] = {S(60), S(120)};
 static struct outcome_placement moved[] = {{0, ALFA, S(10), S(70), false}, {0, BRAVO, S(72), S(200), false}},
 				stayed[] = {{0, ALFA, S(10), S(200), false}};
-static struct outcome_downtime away_12[] = {{0, S(60), S(72), false}}, for_good[] = {{0, S(125), S(200), true}};
+static struct outcome_downtime down_12_s[] = {{0, S(60), S(72), false}}, permanent[] = {{0, S(125), S(200), true}};
 static struct outcome_power_off fenced_alfa[] = {{ALFA, S(68), S(88), true, CHARLIE, false}};
 
 static struct outcome outcome_of_three(struct outcome_sequence *input, uint32_t count)
@@ -435,7 +436,7 @@ static struct outcome outcome_of_three(struct outcome_sequence *input, uint32_t 
 				.sequences = input};
 }
 
-static void a_failure_is_of_its_node_or_of_another(void **unused)
+static void rows_distinguish_own_node_from_others(void **unused)
 {
 	static const struct outage_event cut_alfa[] = {{OUTAGE_ISOLATE, ALFA, OUTAGE_NONE, 0, 0}},
 					 cut_charlie[] = {{OUTAGE_ISOLATE, CHARLIE, OUTAGE_NONE, 0, 0}};
@@ -445,7 +446,7 @@ static void a_failure_is_of_its_node_or_of_another(void **unused)
 		 .placement_count = 2,
 		 .placements = moved,
 		 .downtime_count = 1,
-		 .downtimes = away_12,
+		 .downtimes = down_12_s,
 		 .power_off_count = 1,
 		 .power_offs = fenced_alfa},
 		{.end_ns = S(200), .event_ns = minute_ns, .placement_count = 1, .placements = stayed}};
@@ -458,8 +459,8 @@ static void a_failure_is_of_its_node_or_of_another(void **unused)
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.failure_count, 2);
 	assert_string_equal(analysis.nodes[ALFA], "10.0.0.1"); /* an address has no domain */
-	assert_string_equal(cell(&analysis, "cut-off", "web"), "away 12 s, then on 10.0.0.2");
-	assert_string_equal(cell(&analysis, "other-cut-off", "web"), "goes on");
+	assert_string_equal(cell(&analysis, "cut-off", "web"), "down 12 s, then on 10.0.0.2");
+	assert_string_equal(cell(&analysis, "other-cut-off", "web"), "unaffected");
 	assert_int_equal(analysis.finding_count, 0);
 	assert_int_equal(analysis.split_count, 2);
 	assert_int_equal(analysis.splits[0].partition, 1u << ALFA);
@@ -468,7 +469,7 @@ static void a_failure_is_of_its_node_or_of_another(void **unused)
 }
 
 /* What happens after the network heals is attributed to the brief split. */
-static void a_short_cut_and_its_end_are_one_failure(void **unused)
+static void a_brief_split_includes_its_healing(void **unused)
 {
 	static const struct outage_event cut[] = {{OUTAGE_BRIEF_SPLIT, ALFA, OUTAGE_NONE, 0, 1},
 						  {OUTAGE_HEAL, OUTAGE_NONE, OUTAGE_NONE, 0, 0}};
@@ -478,7 +479,7 @@ static void a_short_cut_and_its_end_are_one_failure(void **unused)
 					 .placement_count = 2,
 					 .placements = moved,
 					 .downtime_count = 1,
-					 .downtimes = away_12,
+					 .downtimes = down_12_s,
 					 .power_off_count = 1,
 					 .power_offs = fenced_alfa};
 	static struct outcome_sequence input = {"short-cut", 2, cut, "", 1, &run, OUTAGE_NONE};
@@ -488,13 +489,13 @@ static void a_short_cut_and_its_end_are_one_failure(void **unused)
 	(void)unused;
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.failure_count, 1);
-	assert_string_equal(cell(&analysis, "short-split", "web"), "away 12 s, then on 10.0.0.2");
+	assert_string_equal(cell(&analysis, "short-split", "web"), "down 12 s, then on 10.0.0.2");
 	assert_int_equal(analysis.finding_count, 0);
 	analysis_free(&analysis);
 }
 
 /* A pair of failures has no row but can have a finding; duplicates are reported once. */
-static void what_two_failures_do_together_is_found(void **unused)
+static void pairs_of_failures_have_findings(void **unused)
 {
 	static const struct outage_event both[] = {{OUTAGE_FENCING_SILENT, OUTAGE_NONE, OUTAGE_NONE, 0, 0},
 						   {OUTAGE_CRASH, ALFA, OUTAGE_NONE, 0, 0}},
@@ -505,7 +506,7 @@ static void what_two_failures_do_together_is_found(void **unused)
 					 .placement_count = 1,
 					 .placements = stayed,
 					 .downtime_count = 1,
-					 .downtimes = for_good};
+					 .downtimes = permanent};
 	static struct outcome_sequence input[] = {{"silent-crash", 2, both, "", 1, &run, OUTAGE_NONE},
 						  {"silent-crash-again", 2, both, "", 1, &run, OUTAGE_NONE},
 						  {"crashes", 2, crashes, "", 1, &run, OUTAGE_NONE}};
@@ -514,18 +515,17 @@ static void what_two_failures_do_together_is_found(void **unused)
 
 	(void)unused;
 	analysis_make(&analysis, &outcome);
-	assert_string_equal(cell(&analysis, "no-fencing-crash", "web"), "NOWHERE");
+	assert_string_equal(cell(&analysis, "no-fencing-crash", "web"), "STAYS DOWN");
 	assert_int_equal(analysis.finding_count, 2);
-	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]),
-			    "no fencing device answers and a node crashes");
+	assert_string_equal(describe_cause(&analysis, &analysis.findings[0]), "fencing fails and a node crashes");
 	assert_int_equal(analysis.findings[0].more, 1);
 	assert_string_equal(advice_selected(&analysis, &analysis.findings[0]).command,
 			    "stonith_admin --confirm 10.0.0.1");
-	assert_string_equal(describe_cause(&analysis, &analysis.findings[1]), "a node crashes and then another one");
+	assert_string_equal(describe_cause(&analysis, &analysis.findings[1]), "a node crashes and then another");
 	analysis_free(&analysis);
 }
 
-static void what_never_ends_is_a_finding(void **unused)
+static void a_fence_loop_is_a_finding(void **unused)
 {
 	static const struct outage_event fails[] = {{OUTAGE_SERVICE_FAILS, OUTAGE_NONE, 0, 0, 0}};
 	static struct outcome_power_off power_offs[] = {{ALFA, S(70), S(90), true, BRAVO, false},
@@ -536,7 +536,7 @@ static void what_never_ends_is_a_finding(void **unused)
 					 .placement_count = 1,
 					 .placements = stayed,
 					 .downtime_count = 1,
-					 .downtimes = for_good,
+					 .downtimes = permanent,
 					 .power_off_count = COUNT(power_offs),
 					 .power_offs = power_offs};
 	static struct outcome_sequence input = {"web-fails", 1, fails, "", 1, &run, OUTAGE_NONE};
@@ -548,12 +548,12 @@ static void what_never_ends_is_a_finding(void **unused)
 	assert_int_equal(analysis.finding_count, 1); /* that web is down follows from it */
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_FENCE_LOOP);
 	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
-			    "10.0.0.1 is turned off 3 times, and nothing ends that");
+			    "10.0.0.1 is fenced 3 times, and the cycle continues");
 	analysis_free(&analysis);
 }
 
 /* The clone restarts on bravo when alfa rejoins. */
-static void copies_that_restart_on_healthy_nodes_are_told(void **unused)
+static void clone_restarts_are_reported(void **unused)
 {
 	static struct cib_service clone = {.id = "lock",
 					   .agent = "ocf:pacemaker:controld",
@@ -578,13 +578,13 @@ static void copies_that_restart_on_healthy_nodes_are_told(void **unused)
 	assert_int_equal(analysis.finding_count, 1);
 	assert_int_equal(analysis.findings[0].problem, PROBLEM_CLONE_RESTART);
 	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
-			    "lock restarts on 10.0.0.2, which is healthy, when the node is back");
+			    "lock restarts on 10.0.0.2, which is healthy, when the node rejoins");
 	assert_int_equal(analysis_count_fixable(&analysis), 0); /* a nuisance */
 	analysis_free(&analysis);
 }
 
 /* With symmetric-cluster=false a service without a constraint runs nowhere: no failure is to blame for that. */
-static void what_never_ran_is_told_once(void **unused)
+static void a_service_that_never_ran_is_reported_once(void **unused)
 {
 	struct cib_service more[COUNT(services) + 1];
 	struct outcome outcome = outcome_without_fencing();
@@ -602,14 +602,14 @@ static void what_never_ran_is_told_once(void **unused)
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(describe_services(&analysis, &analysis.groups[0]), "disk and fs");
 	assert_string_equal(services_summary(&analysis, &count)->text,
-			    "NOT RUNNING: mail is down before anything fails.");
-	assert_string_equal(cell(&analysis, "crash", "disk"), "away 9 s, then on bravo");
+			    "NOT RUNNING: mail is down before any failure.");
+	assert_string_equal(cell(&analysis, "crash", "disk"), "down 9 s, then on bravo");
 	analysis_free(&analysis);
 }
 
-static void a_duel_lasts_where_nothing_runs(void **unused)
+static void a_fence_race_persists_without_services(void **unused)
 {
-	struct outcome_run run = duel_runs[1];
+	struct outcome_run run = fence_race_runs[1];
 	struct outcome_sequence input = {"split", 2, split, scenario, 1, &run, OUTAGE_NONE};
 	struct outcome outcome = outcome_with_fencing();
 	struct outage_analysis analysis;
@@ -621,14 +621,14 @@ static void a_duel_lasts_where_nothing_runs(void **unused)
 	analysis_make(&analysis, &outcome);
 	assert_int_equal(analysis.group_count, 0);
 	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
-			    "alfa and bravo turn each other off, and nothing runs until the network is back");
+			    "alfa and bravo fence each other, and nothing runs until the network heals");
 	analysis_free(&analysis);
 }
 
-static void a_pacemaker_that_does_not_run_is_told(void **unused)
+static void a_crash_looping_pacemaker_is_reported(void **unused)
 {
 	uint64_t none[2] = {0, 0};
-	struct outcome_run run = {.seed = 1, .error = "its fencer ends again and again", .end_ns = S(1)};
+	struct outcome_run run = {.seed = 1, .error = "its fencer keeps exiting", .end_ns = S(1)};
 	struct outcome_sequence input = {"crash-alfa", 2, crash, scenario, 1, &run, OUTAGE_NONE};
 	struct outcome outcome = outcome_without_fencing();
 	struct outage_analysis analysis;
@@ -640,19 +640,18 @@ static void a_pacemaker_that_does_not_run_is_told(void **unused)
 	outcome.sequence_count = 1;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(services_summary(&analysis, &count)->text,
-			    "PACEMAKER DOES NOT RUN: its fencer ends again and again.");
+			    "PACEMAKER DOES NOT RUN: its fencer keeps exiting.");
 	assert_int_equal(count, 1);
 	analysis_free(&analysis);
 	run.event_ns = crash_ns;
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(services_summary(&analysis, &count)->text,
-			    "PACEMAKER DOES NOT COME TO REST: when a node crashes "
-			    "and alfa is started again, its fencer ends again "
-			    "and again.");
+			    "PACEMAKER DOES NOT SETTLE: when a node crashes "
+			    "and alfa is restarted, its fencer keeps exiting.");
 	analysis_free(&analysis);
 }
 
-static void of_many_services_some_are_named(void **unused)
+static void long_lists_of_services_are_shortened(void **unused)
 {
 	static const char *const ids[] = {"a", "b", "c", "d", "e", "f", "g"};
 	struct cib_service many[COUNT(ids)];
@@ -678,8 +677,9 @@ static void of_many_services_some_are_named(void **unused)
 	outcome.sequences = &input;
 	outcome.sequence_count = 1;
 	analysis_make(&analysis, &outcome);
-	assert_string_equal(describe_problem(&analysis, &analysis.findings[0]),
-			    "a, b, c and 3 more run on alfa and bravo at the same time, for as long as that lasts");
+	assert_string_equal(
+		describe_problem(&analysis, &analysis.findings[0]),
+		"a, b, c and 3 more run on alfa and bravo at the same time, for as long as the split lasts");
 	analysis_free(&analysis);
 }
 
@@ -713,30 +713,30 @@ static void groups_with_identical_results_share_a_column(void **unused)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(what_moves_together_is_one_group),
-		cmocka_unit_test(the_table_tells_seconds_twice_and_nowhere),
-		cmocka_unit_test(versions_that_need_other_milliseconds_tell_the_same),
+		cmocka_unit_test(colocated_services_form_one_group),
+		cmocka_unit_test(the_table_shows_downtime_overlap_and_outage),
+		cmocka_unit_test(rounding_hides_differences_between_versions),
 		cmocka_unit_test(runs_that_differ_are_counted),
-		cmocka_unit_test(each_problem_is_told_once),
-		cmocka_unit_test(nodes_that_need_no_quorum_turn_each_other_off_for_ever),
-		cmocka_unit_test(changes_that_need_each_other_are_told_as_one),
-		cmocka_unit_test(a_timeline_tells_who_did_what),
-		cmocka_unit_test(a_service_without_room_is_told_as_that),
-		cmocka_unit_test(what_pacemaker_is_not_to_start_again_is_told_as_that),
-		cmocka_unit_test(a_service_that_one_node_may_run_is_told_as_that),
-		cmocka_unit_test(older_data_are_a_matter_of_replication_or_not),
-		cmocka_unit_test(findings_are_kept_as_scenarios_that_fail),
-		cmocka_unit_test(older_data_are_kept_as_a_scenario_too),
-		cmocka_unit_test(what_was_survived_is_kept_too),
-		cmocka_unit_test(a_failure_is_of_its_node_or_of_another),
-		cmocka_unit_test(a_short_cut_and_its_end_are_one_failure),
-		cmocka_unit_test(what_two_failures_do_together_is_found),
-		cmocka_unit_test(what_never_ends_is_a_finding),
-		cmocka_unit_test(copies_that_restart_on_healthy_nodes_are_told),
-		cmocka_unit_test(what_never_ran_is_told_once),
-		cmocka_unit_test(a_duel_lasts_where_nothing_runs),
-		cmocka_unit_test(a_pacemaker_that_does_not_run_is_told),
-		cmocka_unit_test(of_many_services_some_are_named),
+		cmocka_unit_test(each_problem_is_reported_once),
+		cmocka_unit_test(a_fence_race_needs_quorum_before_a_delay),
+		cmocka_unit_test(dependent_changes_are_combined),
+		cmocka_unit_test(the_timeline_lists_faults_and_starts),
+		cmocka_unit_test(advice_for_insufficient_capacity),
+		cmocka_unit_test(advice_for_on_fail_block),
+		cmocka_unit_test(advice_for_a_pinned_service),
+		cmocka_unit_test(stale_data_is_fixable_only_if_writes_were_missed),
+		cmocka_unit_test(findings_are_saved_as_scenarios),
+		cmocka_unit_test(stale_data_is_saved_as_a_scenario),
+		cmocka_unit_test(survived_failures_are_saved),
+		cmocka_unit_test(rows_distinguish_own_node_from_others),
+		cmocka_unit_test(a_brief_split_includes_its_healing),
+		cmocka_unit_test(pairs_of_failures_have_findings),
+		cmocka_unit_test(a_fence_loop_is_a_finding),
+		cmocka_unit_test(clone_restarts_are_reported),
+		cmocka_unit_test(a_service_that_never_ran_is_reported_once),
+		cmocka_unit_test(a_fence_race_persists_without_services),
+		cmocka_unit_test(a_crash_looping_pacemaker_is_reported),
+		cmocka_unit_test(long_lists_of_services_are_shortened),
 		cmocka_unit_test(groups_with_identical_results_share_a_column),
 	};
 
