@@ -173,7 +173,7 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		command->stats_path = given->text;
 		return 0;
 	default:
-		return take_services_option(&command->services, given);
+		return parse_services_option(&command->services, given);
 	}
 }
 

@@ -34,7 +34,7 @@ static int parse_change(struct services_command *command, const char *text)
 	return 0;
 }
 
-int take_services_option(struct services_command *command, const struct option_given *given)
+int parse_services_option(struct services_command *command, const struct option_given *given)
 {
 	if (given->option != OPTION_PAGE || command->option == NULL)
 		command->option = option_table[given->option].name;

@@ -24,7 +24,7 @@ struct services_command {
 };
 
 /* Parses --report or an option that requires --cib. Returns 0, or EXIT_USAGE after printing an error. */
-int take_services_option(struct services_command *command, const struct option_given *given);
+int parse_services_option(struct services_command *command, const struct option_given *given);
 /* Was one of these options given? --report alone does not count, because it also works without --cib. */
 bool services_asked(const struct services_command *command);
 /* Returns the exit status. `cluster` is the parsed corosync.conf. */

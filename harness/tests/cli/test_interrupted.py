@@ -130,7 +130,7 @@ def test_a_page_that_was_interrupted_says_so(program, tmp_path):
     run = interrupted(program, tmp_path, signal.SIGINT, "found", "explore", "--depth", "64", "--output", "found", "c.conf")
     assert run.returncode == -signal.SIGINT
     short = run.stdout.split("\nThe cluster\n")[0]
-    assert "INTERRUPTED: there may be more to find than this page shows." in short and "way was found" not in short
+    assert "INTERRUPTED: this report may be incomplete." in short and "was found" not in short
     run = interrupted(program, tmp_path, signal.SIGINT, "json", "explore", "--depth", "64", "--output", "json", "--format", "json", "c.conf")
     assert json.loads(run.stdout)["covered"]["interrupted"] is True
 

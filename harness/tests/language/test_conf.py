@@ -228,6 +228,6 @@ def test_a_typo_that_changes_the_cluster_is_reported_first(program, tmp_path, qu
         done = subprocess.run([program, command, name], cwd=tmp_path, capture_output=True, text=True, check=False)
         return " ".join(done.stdout.split())
 
-    assert f"In short Line {17 + len(quorum.split(';'))}: {message}" in output("explore", "corosync.conf")
+    assert f"Summary Line {17 + len(quorum.split(';'))}: {message}" in output("explore", "corosync.conf")
     assert message in output("run", "s.yaml")
     assert message in output("lint", "s.yaml")

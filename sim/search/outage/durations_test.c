@@ -1,6 +1,4 @@
-/*
- * How long services take: by lines of the user's, by a pacemaker.log of any age, by what the cluster remembers.
- */
+/* Operation durations from the user's list, from old and new pacemaker.log formats, and from the CIB. */
 #include "sim/search/outage/durations.h"
 
 #include <setjmp.h>
@@ -23,7 +21,7 @@ static struct cib_element root = {.first = &configuration, .name = "cib"},
 			  db = {.parent = &configuration, .attributes = &db_id, .name = "primitive"};
 static struct cib_op_duration operations[] = {{"ip", "start", 1500}, {"fence", "start", 400}};
 
-struct trying {
+struct fixture {
 	struct reading reading;
 	struct outcome outcome;
 	char path[32], message[512];
@@ -31,18 +29,18 @@ struct trying {
 
 static void read_all(void *ctx)
 {
-	struct trying *trying = ctx;
+	struct fixture *fixture = ctx;
 
-	durations_read(&trying->reading, &trying->outcome, *trying->path ? trying->path : NULL);
+	durations_read(&fixture->reading, &fixture->outcome, *fixture->path ? fixture->path : NULL);
 }
 
 /*
- * The lines of the outcome, one after the other, or the message. file NULL: there is none. timeout: what is told of an
- * action that takes longer than it may; NULL: nothing.
+ * `file` is the content of --durations, or NULL. `expected` is the resulting list, or the error message. `timeout` is
+ * the expected warning about a timeout, or NULL.
  */
 static void expect(const char *file, const char *expected, uint32_t more_s, const char *timeout)
 {
-	struct trying trying = {
+	struct fixture fixture = {
 		.outcome = {.cib_path = "cib.xml",
 			    .cib = {.root = &root, .duration_count = 2, .durations = operations},
 			    .services = {.count = 3, .colocation_count = 2, .services = services}},
@@ -52,59 +50,58 @@ static void expect(const char *file, const char *expected, uint32_t more_s, cons
 	if (file) {
 		int fd;
 
-		strcpy(trying.path, "/tmp/votesim-durations-XXXXXX");
-		fd = mkstemp(trying.path);
+		strcpy(fixture.path, "/tmp/votesim-durations-XXXXXX");
+		fd = mkstemp(fixture.path);
 		assert_int_equal(write(fd, file, strlen(file)), (ssize_t)strlen(file));
 		close(fd);
 	}
-	trying.reading = (struct reading){
-		.path = "cib.xml", .variant = "", .message = trying.message, .message_size = sizeof trying.message};
-	if (attempt(&trying.reading, read_all, &trying)) {
-		for (uint32_t i = 0; i < trying.outcome.duration_count; i++)
-			sprintf(got + strlen(got), "%s\n", trying.outcome.durations[i]);
-		assert_int_equal(durations_extra_s(&trying.outcome), more_s);
-		assert_int_equal(trying.outcome.cib.note_count, timeout != NULL);
+	fixture.reading = (struct reading){
+		.path = "cib.xml", .variant = "", .message = fixture.message, .message_size = sizeof fixture.message};
+	if (attempt(&fixture.reading, read_all, &fixture)) {
+		for (uint32_t i = 0; i < fixture.outcome.duration_count; i++)
+			sprintf(got + strlen(got), "%s\n", fixture.outcome.durations[i]);
+		assert_int_equal(durations_extra_s(&fixture.outcome), more_s);
+		assert_int_equal(fixture.outcome.cib.note_count, timeout != NULL);
 		if (timeout)
-			assert_string_equal(trying.outcome.cib.notes[0].text, timeout);
+			assert_string_equal(fixture.outcome.cib.notes[0].text, timeout);
 	} else {
-		strcpy(got, trying.message + strlen(trying.path));
+		strcpy(got, fixture.message + strlen(fixture.path));
 	}
 	if (file)
-		unlink(trying.path);
+		unlink(fixture.path);
 	assert_string_equal(got, expected);
-	arena_free(trying.reading.arena.blocks);
+	arena_free(fixture.reading.arena.blocks);
 }
 
-static void the_cluster_remembers_some(void **state)
+static void durations_come_from_the_cib(void **state)
 {
 	(void)state;
 	expect(NULL, "ip start 1.500\n", 1, NULL);
 }
 
-static void lines_of_the_user_come_first(void **state)
+static void the_users_list_takes_precedence(void **state)
 {
 	(void)state;
 	expect("# ours\n db start 45 # seconds\n\nheartbeat:pgsqlms * 3\n",
 	       " db start 45 \nheartbeat:pgsqlms * 3\nip start 1.500\n", 51,
-	       "db takes 45 s to start, and Pacemaker gives up after 20 s.");
+	       "db takes 45 s to start, but the operation times out after 20 s.");
 }
 
-static void what_is_no_line_is_told(void **state)
+static void invalid_lines_are_reported(void **state)
 {
 	(void)state;
 	expect("db start 45\nweb start\n",
 	       ":2:1: expected RESOURCE ACTION SECONDS, as in \"db start 45\" or \"heartbeat:pgsqlms * 2.5\", "
 	       "or a "
-	       "pacemaker.log in which services were started, got 'web start'",
+	       "pacemaker.log that records resource starts, got 'web start'",
 	       0, NULL);
 	expect("dbb start 45\n",
-	       ":1:1: expected a service of cib.xml or its type of agent, as in heartbeat:IPaddr2, got 'dbb'", 0,
-	       NULL);
+	       ":1:1: expected a resource of cib.xml, or an agent such as heartbeat:IPaddr2, got 'dbb'", 0, NULL);
 }
 
 #define NOW "Dec 23 03:00:00.123 alfa pacemaker-execd     [28] (log_finished) \tinfo: "
 
-static void a_log_is_learnt_from(void **state)
+static void durations_come_from_a_log(void **state)
 {
 	(void)state;
 	expect("Set r/w permissions for uid=189, gid=189 on /var/log/pacemaker/pacemaker.log\n" NOW
@@ -116,16 +113,16 @@ static void a_log_is_learnt_from(void **state)
 	       "Dec 23 03:00:00 [28] alfa       lrmd:     info: log_finished:\tfinished - rsc:web action:stop "
 	       "call_id:5 pid:7 exit-code:0 exec-time:4000ms queue-time:0ms\n",
 	       "db start 123.500\nweb stop 4.000\nip start 1.500\n", 123,
-	       "db takes 124 s to start, and Pacemaker gives up after 20 s.");
+	       "db takes 124 s to start, but the operation times out after 20 s.");
 }
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test(the_cluster_remembers_some),
-		cmocka_unit_test(lines_of_the_user_come_first),
-		cmocka_unit_test(what_is_no_line_is_told),
-		cmocka_unit_test(a_log_is_learnt_from),
+		cmocka_unit_test(durations_come_from_the_cib),
+		cmocka_unit_test(the_users_list_takes_precedence),
+		cmocka_unit_test(invalid_lines_are_reported),
+		cmocka_unit_test(durations_come_from_a_log),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -4,7 +4,7 @@
 
 #include "sim/search/outage/outcome.h"
 
-#define OUTAGE_NO_EVENT OUTAGE_KIND_COUNT /* no event */
+#define OUTAGE_NO_EVENT OUTAGE_KIND_COUNT
 
 /* ---- groups: services that move together, plus one group of all that run on several nodes ---- */
 
@@ -20,11 +20,10 @@ struct outage_group {
 struct outage_failure {
 	enum outage_kind before; /* aggravating event: OUTAGE_FENCING_SILENT, OUTAGE_STOP_FAILS or OUTAGE_NO_EVENT */
 	enum outage_kind kind;
-	enum outage_kind
-		recovery; /* OUTAGE_RETURN or OUTAGE_HEAL if the row is about the recovery, else OUTAGE_NO_EVENT */
-	bool own_node;    /* the failure hits the node that runs the group */
-	uint32_t node;    /* for OUTAGE_ONE_BACK; else OUTAGE_NONE */
-	uint32_t times;   /* for OUTAGE_SERVICE_FAILS */
+	enum outage_kind recovery; /* for a row about the recovery: OUTAGE_RETURN or OUTAGE_HEAL */
+	bool own_node;             /* the failure hits the node that runs the group */
+	uint32_t node;             /* for OUTAGE_ONE_BACK; else OUTAGE_NONE */
+	uint32_t times;            /* for OUTAGE_SERVICE_FAILS */
 };
 
 struct duration_range { /* over several runs */
@@ -82,7 +81,7 @@ struct outage_finding {
 /* ---- which nodes are fenced after a network split ---- */
 
 struct split_fencing {
-	enum outage_kind kind; /* OUTAGE_ISOLATE, _HALVES, _SHORT_CUT */
+	enum outage_kind kind; /* one for which outage_is_split() is true */
 	uint32_t partition;    /* node mask of one side */
 	uint32_t fenced;       /* node mask */
 	uint32_t seen, of;     /* this result occurred in `seen` of `of` runs */
@@ -98,8 +97,8 @@ struct outage_analysis {
 	struct impact_cell *cells;       /* failure * group_count + group */
 	struct outage_finding *findings; /* the most severe first */
 	struct split_fencing *splits;
-	uint32_t sequence_count, run_count,
-		unfinished; /* sequences run, their runs, and the runs that did not finish */
+	uint32_t sequence_count, run_count; /* that were run */
+	uint32_t unfinished;                /* runs */
 	struct arena memory;
 };
 

@@ -185,9 +185,9 @@ static void open_conf(struct outage_runner *runner)
 }
 
 /* Parses the scenario that --save would write, and attaches the CIB and node names that are already in memory. */
-static void parse_sequence(const struct outage_runner *runner, const char *copy, struct scenario_set *set)
+static void parse_sequence(const struct outage_runner *runner, const char *saved, struct scenario_set *set)
 {
-	char *text = redirect_conf(runner, copy);
+	char *text = redirect_conf(runner, saved);
 	struct scenario *scenario;
 	struct scenario_pacemaker *pacemaker;
 	struct scenario_node *nodes;
@@ -270,7 +270,6 @@ static void add_failed_run(struct outcome *outcome, struct outcome_sequence *seq
 
 	if (!event_ns)
 		memory_out();
-	memset(event_ns, 0, sequence->event_count * sizeof *event_ns);
 	sequence->runs[sequence->run_count++] = (struct outcome_run){
 		.seed = seed, .error = "memory ran out", .not_executed = true, .event_ns = event_ns};
 }
@@ -413,7 +412,7 @@ static const char *fatal_error(const struct outcome *outcome)
 bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size)
 {
 	struct outage_runner runner = {.plan = plan, .outcome = outcome, .lock = PTHREAD_MUTEX_INITIALIZER};
-	const char *phrase;
+	const char *error;
 
 	if (!open_outcome(outcome, plan, why, why_size)) {
 		outcome_free(outcome);
@@ -427,10 +426,10 @@ bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, cha
 					     .ctx = &runner});
 	close(runner.conf);
 	outcome->stopped = is_over(&runner) && !runner.cannot_start;
-	phrase = outcome->stopped ? NULL : fatal_error(outcome);
-	if (!phrase)
+	error = outcome->stopped ? NULL : fatal_error(outcome);
+	if (!error)
 		return true;
-	snprintf(why, why_size, "%s", phrase);
+	snprintf(why, why_size, "%s", error);
 	outcome_free(outcome);
 	return false;
 }

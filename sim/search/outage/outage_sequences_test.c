@@ -1,6 +1,4 @@
-/*
- * Each story is a scenario that the reader takes, and its events begin with the steps that are told.
- */
+/* Each fault sequence is a valid scenario, and its script points to the first step of each event. */
 #include "sim/search/outage/outage_sequences.h"
 
 #include <setjmp.h>
@@ -13,7 +11,7 @@ static struct cib_service services[] = {{.id = "ip", .kind = CIB_SINGLE, .instan
 					{.id = "clock", .kind = CIB_CLONE, .instances_max = 3, .colocation = 1}};
 static const char cluster[] = "scenario: t\ncluster: {nodes: 3}\nsteps:\n  - start: all\n";
 
-/* The same without its files. */
+/* Parses the scenario without the files that it refers to. */
 static void read_without_files(const char *scenario, struct scenario_set *set)
 {
 	static const char files[] = "cluster: {corosync_conf: corosync.conf}";
@@ -70,8 +68,8 @@ static void sequences_are_scenarios(void **state)
 	outcome_free(&outcome);
 }
 
-/* A page comes in minutes: of a large cluster the rarer failures are left out, and counted. */
-static void what_would_take_too_long_is_left_out(void **state)
+/* For a large cluster, quick mode omits the rarer failures and counts them. */
+static void quick_mode_omits_rare_failures(void **state)
 {
 	struct cib_service many[40] = {{.id = "ip", .kind = CIB_SINGLE, .instances_max = 1}};
 	struct outcome all = {.node_count = 3,
@@ -103,7 +101,7 @@ static void what_would_take_too_long_is_left_out(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {cmocka_unit_test(sequences_are_scenarios),
-					   cmocka_unit_test(what_would_take_too_long_is_left_out)};
+					   cmocka_unit_test(quick_mode_omits_rare_failures)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }

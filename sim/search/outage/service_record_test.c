@@ -1,6 +1,4 @@
-/*
- * From what is seen of a run follows where each service was, when it was away and when twice, and who ended whom.
- */
+/* Placements, downtime, overlaps and fencing are derived from the observations of a run. */
 #include "sim/search/outage/service_record.h"
 
 #include <setjmp.h>
@@ -37,7 +35,7 @@ static const struct step steps[LAST_STEP + 1];
 static const struct scenario scenario = {.node_count = 2, .steps = steps, .step_count = LAST_STEP + 1};
 static void *watching;
 
-static void see(uint64_t second, struct observation seen)
+static void observe(uint64_t second, struct observation seen)
 {
 	seen.time_ns = second * 1000000000;
 	record_watcher.observe(watching, &view, &seen);
@@ -45,22 +43,22 @@ static void see(uint64_t second, struct observation seen)
 
 static void step_begins(uint64_t second, uint32_t step)
 {
-	see(second, (struct observation){.kind = OBSERVE_STEP_BEGIN, .step = step});
+	observe(second, (struct observation){.kind = OBSERVE_STEP_BEGIN, .step = step});
 }
 
 static void operation(uint64_t second, uint32_t node, const char *resource, enum resource_deed operation)
 {
-	see(second,
-	    (struct observation){.kind = OBSERVE_RESOURCE, .node = node, .text = resource, .number = operation});
+	observe(second,
+		(struct observation){.kind = OBSERVE_RESOURCE, .node = node, .text = resource, .number = operation});
 }
 
 static void network(uint64_t second, bool cut)
 {
 	is_cut = cut;
-	see(second, (struct observation){.kind = OBSERVE_REACH});
+	observe(second, (struct observation){.kind = OBSERVE_REACH});
 }
 
-/* db and ip run on alfa, bravo follows; at 10 s the story begins. */
+/* db and ip run on alfa, with a replica on bravo. The sequence starts at 10 s. */
 static int begin(void **state)
 {
 	(void)state;
@@ -81,7 +79,7 @@ static struct outcome_run *finish(uint64_t second)
 	return record_watcher.end(watching);
 }
 
-static void both_sides_of_a_split_have_it(void **state)
+static void a_split_causes_an_overlap(void **state)
 {
 	struct outcome_run *run;
 
@@ -105,23 +103,23 @@ static void both_sides_of_a_split_have_it(void **state)
 	assert_int_equal(run->end_ns, 90000000000);
 	assert_int_equal(outcome_where(run, IP, false, 30000000000), 3);
 	assert_int_equal(outcome_where(run, IP, false, 70000000000), 1);
-	assert_int_equal(run->stale_count, 1); /* bravo lacks what alfa wrote since the cut */
+	assert_int_equal(run->stale_count, 1); /* bravo lacks alfa's writes since the split */
 	assert_int_equal(run->stales[0].service, DB);
 	record_watcher.free(run);
 }
 
-static void a_follower_goes_on_with_all_data(void **state)
+static void failover_to_a_current_replica_is_not_stale(void **state)
 {
 	struct outcome_run *run;
 
 	(void)state;
-	is_cut = true; /* nobody reaches a node that is down */
-	see(20, (struct observation){.kind = OBSERVE_NODE_DOWN, .node = ALFA});
-	see(20, (struct observation){.kind = OBSERVE_POWER_LOST, .node = ALFA});
+	is_cut = true; /* a node that is down is unreachable */
+	observe(20, (struct observation){.kind = OBSERVE_NODE_DOWN, .node = ALFA});
+	observe(20, (struct observation){.kind = OBSERVE_POWER_LOST, .node = ALFA});
 	operation(30, BRAVO, "db", RESOURCE_PROMOTED);
 	is_cut = false;
-	see(40, (struct observation){.kind = OBSERVE_NODE_UP, .node = ALFA});
-	see(40, (struct observation){.kind = OBSERVE_RING, .node = ALFA});
+	observe(40, (struct observation){.kind = OBSERVE_NODE_UP, .node = ALFA});
+	observe(40, (struct observation){.kind = OBSERVE_RING, .node = ALFA});
 	operation(50, ALFA, "db", RESOURCE_STARTS);
 	operation(51, ALFA, "db", RESOURCE_RUNS);
 	operation(60, BRAVO, "db", RESOURCE_DEMOTED);
@@ -133,17 +131,17 @@ static void a_follower_goes_on_with_all_data(void **state)
 	record_watcher.free(run);
 }
 
-static void a_fenced_node_has_nothing(void **state)
+static void fencing_ends_all_placements(void **state)
 {
 	struct outcome_run *run;
 
 	(void)state;
-	see(20,
-	    (struct observation){.kind = OBSERVE_FENCED, .node = ALFA, .number = POWER_CYCLE, .context = 1 + BRAVO});
-	see(20, (struct observation){.kind = OBSERVE_POWER_LOST, .node = ALFA});
+	observe(20, (struct observation){
+			    .kind = OBSERVE_FENCED, .node = ALFA, .number = POWER_CYCLE, .context = 1 + BRAVO});
+	observe(20, (struct observation){.kind = OBSERVE_POWER_LOST, .node = ALFA});
 	operation(22, BRAVO, "ip", RESOURCE_STARTS);
 	operation(23, BRAVO, "ip", RESOURCE_RUNS);
-	see(40, (struct observation){.kind = OBSERVE_NODE_UP, .node = ALFA});
+	observe(40, (struct observation){.kind = OBSERVE_NODE_UP, .node = ALFA});
 	run = finish(90);
 	assert_int_equal(run->power_off_count, 1);
 	assert_true(run->power_offs[0].fenced);
@@ -152,7 +150,7 @@ static void a_fenced_node_has_nothing(void **state)
 	assert_int_equal(run->downtime_count, 2);
 	assert_int_equal(run->downtimes[0].service, DB);
 	assert_true(run->downtimes[0].persists);
-	assert_int_equal(run->downtimes[1].until_ns, 23000000000); /* a start serves nobody */
+	assert_int_equal(run->downtimes[1].until_ns, 23000000000); /* down until the start has finished */
 	assert_int_equal(run->overlap_count, 0);
 	record_watcher.free(run);
 }
@@ -160,9 +158,9 @@ static void a_fenced_node_has_nothing(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
-		cmocka_unit_test_setup(both_sides_of_a_split_have_it, begin),
-		cmocka_unit_test_setup(a_follower_goes_on_with_all_data, begin),
-		cmocka_unit_test_setup(a_fenced_node_has_nothing, begin),
+		cmocka_unit_test_setup(a_split_causes_an_overlap, begin),
+		cmocka_unit_test_setup(failover_to_a_current_replica_is_not_stale, begin),
+		cmocka_unit_test_setup(fencing_ends_all_placements, begin),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
