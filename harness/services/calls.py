@@ -1,10 +1,10 @@
-"""A client of corosync's libraries by ctypes: makes the calls of standard input, a line each, and prints what comes of them.
+"""A ctypes client of libcmap, libcfg, libquorum and libvotequorum. It makes one call per line of standard input:
 
     cmap set my.key u8 3
-    cmap track my. 15           # prefix, enum of changes
+    cmap track my. 15           # prefix, CMAP_TRACK_* flags
     dispatch cmap
 
-Every line is answered by one that repeats it, with its error and what it gave. Callbacks come before the answer of a dispatch.
+It echoes each line, followed by the cs_error_t and the results. Callbacks are printed before the line of their dispatch.
 """
 
 import ctypes
@@ -27,41 +27,41 @@ class Notified(Structure):
     _fields_ = [("type", c_int), ("size", c_size_t), ("data", c_void_p)]
 
     def text(self) -> str:
-        """Its type and its bytes."""
+        """The type, and the value in hex."""
         return f"{self.type}:{string_at(self.data, self.size).hex() if self.data else ''}"
 
 
 def ids(count: int, values: Any) -> list[int]:
-    """A C array."""
+    """A C array as a list."""
     return [values[i] for i in range(count)]
 
 
 def node_status(raw: bytes) -> str:
-    """struct corosync_cfg_node_status_v1, without its padding and links that are off."""
-    said = [f"version {int.from_bytes(raw[:4], sys.byteorder)} node {int.from_bytes(raw[4:8], sys.byteorder)} flags {raw[8:14].hex()}"]
+    """struct corosync_cfg_node_status_v1 as text, without padding and disabled links."""
+    output = [f"version {int.from_bytes(raw[:4], sys.byteorder)} node {int.from_bytes(raw[4:8], sys.byteorder)} flags {raw[8:14].hex()}"]
     for at in range(16, 16 + 8 * 520, 520):
         if raw[at]:
             mtu, source, target = int.from_bytes(raw[at + 4:at + 8], sys.byteorder), raw[at + 8:at + 264], raw[at + 264:at + 520]
-            said.append(f"link {raw[at:at + 3].hex()} {mtu} {source.split(bytes(1))[0].decode()} {target.split(bytes(1))[0].decode()}")
-    return " ".join(said)
+            output.append(f"link {raw[at:at + 3].hex()} {mtu} {source.split(bytes(1))[0].decode()} {target.split(bytes(1))[0].decode()}")
+    return " ".join(output)
 
 
 class Client:
-    """One connection to each service, made at first use."""
+    """One connection to each service, opened on first use."""
 
     def __init__(self) -> None:
         self.libraries = {name: ctypes.CDLL(f"lib{name}.so.{version}")
                           for name, version in (("cmap", 4), ("cfg", 7), ("quorum", 5), ("votequorum", 8))}
         self.handles: dict[str, c_uint64] = {}
-        self.kept: list = []  # callbacks must outlive the handles
+        self.callbacks: list = []  # callbacks must outlive the handles
         self.iterators: dict[str, c_uint64] = {}
         self.tracks: dict[str, c_uint64] = {}
 
     # ---- callbacks
 
     def _callback(self, kind: Any, function: Callable) -> c_void_p:
-        self.kept.append(kind(function))
-        return cast(self.kept[-1], c_void_p)
+        self.callbacks.append(kind(function))
+        return cast(self.callbacks[-1], c_void_p)
 
     def _votequorum_callbacks(self) -> Any:
         quorum = CFUNCTYPE(None, c_uint64, c_uint64, c_uint32, c_uint32, POINTER(c_uint32))
@@ -80,10 +80,10 @@ class Client:
         quorum = CFUNCTYPE(None, c_uint64, c_uint32, c_uint64, c_uint32, POINTER(c_uint32))
         return (c_void_p * 1)(self._callback(quorum, lambda _, quorate, _seq, count, nodes: print("  quorum quorum", quorate, ids(count, nodes))))
 
-    # ---- the life of handles
+    # ---- handles
 
     def initialize(self, service: str, wait_s: str = "0") -> str:
-        """Connect; with `wait_s` again and again while the daemon is not ready."""
+        """Connect, retrying for up to `wait_s` while the daemon answers CS_ERR_TRY_AGAIN."""
         handle, kind = c_uint64(), c_uint32()
         library = self.libraries[service]
         until = time.monotonic() + float(wait_s)
@@ -92,14 +92,14 @@ class Client:
             if service == "cmap":
                 error = library.cmap_initialize(byref(handle))
             elif service == "cfg":
-                self.kept.append((c_void_p * 1)(self._callback(CFUNCTYPE(None, c_uint64, c_int), lambda _, flags: print("  cfg shutdown", flags))))
-                error = library.corosync_cfg_initialize(byref(handle), self.kept[-1])
+                self.callbacks.append((c_void_p * 1)(self._callback(CFUNCTYPE(None, c_uint64, c_int), lambda _, flags: print("  cfg shutdown", flags))))
+                error = library.corosync_cfg_initialize(byref(handle), self.callbacks[-1])
             elif service == "quorum":
-                self.kept.append(self._quorum_callbacks())
-                error = library.quorum_initialize(byref(handle), self.kept[-1], byref(kind))
+                self.callbacks.append(self._quorum_callbacks())
+                error = library.quorum_initialize(byref(handle), self.callbacks[-1], byref(kind))
             else:
-                self.kept.append(self._votequorum_callbacks())
-                error = library.votequorum_initialize(byref(handle), self.kept[-1])
+                self.callbacks.append(self._votequorum_callbacks())
+                error = library.votequorum_initialize(byref(handle), self.callbacks[-1])
             if time.monotonic() >= until:
                 break
             time.sleep(0.01)
@@ -112,20 +112,20 @@ class Client:
         return self.handles[service]
 
     def finalize(self, service: str) -> str:
-        """The connection ends."""
+        """Close the connection."""
         name = {"cfg": "corosync_cfg"}.get(service, service)
         return f"{getattr(self.libraries[service], name + '_finalize')(self.handles.pop(service))}"
 
     def dispatch(self, service: str, kind: str = "2") -> str:
-        """Callbacks of what is there."""
+        """Dispatch callbacks; by default with CS_DISPATCH_ALL."""
         name = {"cfg": "corosync_cfg"}.get(service, service)
         return f"{getattr(self.libraries[service], name + '_dispatch')(self._handle(service), int(kind))}"
 
     # ---- cmap
 
-    def cmap(self, what: str, *words: str) -> str:
+    def cmap(self, verb: str, *arguments: str) -> str:
         """set KEY TYPE VALUE, get KEY, delete KEY, inc KEY, dec KEY, iter NAME PREFIX, next NAME, end NAME, list PREFIX, track KEY CHANGES, untrack KEY"""
-        return getattr(self, "_cmap_" + what)(self.libraries["cmap"], self._handle("cmap"), *words)
+        return getattr(self, "_cmap_" + verb)(self.libraries["cmap"], self._handle("cmap"), *arguments)
 
     def _cmap_set(self, library: ctypes.CDLL, handle: c_uint64, key: str, kind: str, value: str = "") -> str:
         if kind in ("str", "bin"):
@@ -143,8 +143,8 @@ class Client:
         self.handles["cmap"] = c_uint64()
         return f"{library.cmap_initialize_map(byref(self.handles['cmap']), int(number))}"
 
-    def _cmap_get(self, library: ctypes.CDLL, handle: c_uint64, key: str, room: str = "300") -> str:
-        size, kind, value = c_size_t(int(room)), c_int(0), create_string_buffer(4096)
+    def _cmap_get(self, library: ctypes.CDLL, handle: c_uint64, key: str, buffer_size: str = "300") -> str:
+        size, kind, value = c_size_t(int(buffer_size)), c_int(0), create_string_buffer(4096)
         error = library.cmap_get(handle, key.encode(), value, byref(size), byref(kind))
         return f"{error}" + (f" {kind.value} {size.value} {value.raw[:size.value].hex()}" if error == 1 else "")
 
@@ -175,17 +175,17 @@ class Client:
         return f"{library.cmap_iter_finalize(handle, self.iterators[name])}"
 
     def _cmap_list(self, library: ctypes.CDLL, handle: c_uint64, prefix: str = "") -> str:
-        said = [self._cmap_iter(library, handle, "list", prefix)]
+        output = [self._cmap_iter(library, handle, "list", prefix)]
         while (line := self._cmap_next(library, handle, "list")).startswith("1 "):
-            said.append(f"  {line}")
-        return "\n".join([*said, f"  {line}", f"  {self._cmap_end(library, handle, 'list')}"])
+            output.append(f"  {line}")
+        return "\n".join([*output, f"  {line}", f"  {self._cmap_end(library, handle, 'list')}"])
 
     def _cmap_track(self, library: ctypes.CDLL, handle: c_uint64, key: str, changes: str, name: str = "") -> str:
         kind = CFUNCTYPE(None, c_uint64, c_uint64, c_int32, c_char_p, Notified, Notified, c_void_p)
         number = c_uint64()
-        self.kept.append(kind(lambda _, _track, event, changed, new, old, data:
+        self.callbacks.append(kind(lambda _, _track, event, changed, new, old, data:
                               print("  cmap", name or key, event, changed.decode(), new.text(), old.text(), data)))
-        error = library.cmap_track_add(handle, None if key == "-" else key.encode(), int(changes), self.kept[-1], c_void_p(7), byref(number))
+        error = library.cmap_track_add(handle, None if key == "-" else key.encode(), int(changes), self.callbacks[-1], c_void_p(7), byref(number))
         self.tracks[name or key] = number
         return f"{error}"
 
@@ -194,80 +194,80 @@ class Client:
 
     # ---- cfg
 
-    def cfg(self, what: str, *words: str) -> str:
+    def cfg(self, verb: str, *arguments: str) -> str:
         """local, addresses NODE, status NODE VERSION, track, untrack, shutdown FLAGS, reply FLAGS, kill NODE REASON, reload"""
         library, handle = self.libraries["cfg"], self._handle("cfg")
-        if what == "local":
+        if verb == "local":
             node = c_uint32()
             return f"{library.corosync_cfg_local_get(handle, byref(node))} {node.value}"
-        if what == "addresses":
-            count, room = c_int(), create_string_buffer(32 * 8)
-            error = library.corosync_cfg_get_node_addrs(handle, c_uint32(int(words[0])), c_size_t(8), byref(count), room)
-            return f"{error}" + (f" {room.raw[:32 * count.value].hex()}" if error == 1 else "")
-        if what == "status":
+        if verb == "addresses":
+            count, buffer = c_int(), create_string_buffer(32 * 8)
+            error = library.corosync_cfg_get_node_addrs(handle, c_uint32(int(arguments[0])), c_size_t(8), byref(count), buffer)
+            return f"{error}" + (f" {buffer.raw[:32 * count.value].hex()}" if error == 1 else "")
+        if verb == "status":
             status = create_string_buffer(8192)
-            error = library.corosync_cfg_node_status_get(handle, c_uint32(int(words[0])), int(words[1]), status)
+            error = library.corosync_cfg_node_status_get(handle, c_uint32(int(arguments[0])), int(arguments[1]), status)
             return f"{error}" + (f" {node_status(status.raw)}" if error == 1 else "")
-        if what == "track":
+        if verb == "track":
             return f"{library.corosync_cfg_trackstart(handle, c_uint8(0))}"
-        if what == "untrack":
+        if verb == "untrack":
             return f"{library.corosync_cfg_trackstop(handle)}"
-        if what == "shutdown":
-            return f"{library.corosync_cfg_try_shutdown(handle, int(words[0]))}"
-        if what == "reply":
-            return f"{library.corosync_cfg_replyto_shutdown(handle, int(words[0]))}"
-        if what == "kill":
-            return f"{library.corosync_cfg_kill_node(handle, c_uint32(int(words[0])), ' '.join(words[1:]).encode())}"
+        if verb == "shutdown":
+            return f"{library.corosync_cfg_try_shutdown(handle, int(arguments[0]))}"
+        if verb == "reply":
+            return f"{library.corosync_cfg_replyto_shutdown(handle, int(arguments[0]))}"
+        if verb == "kill":
+            return f"{library.corosync_cfg_kill_node(handle, c_uint32(int(arguments[0])), ' '.join(arguments[1:]).encode())}"
         return f"{library.corosync_cfg_reload_config(handle)}"
 
     # ---- quorum, votequorum
 
-    def quorum(self, what: str, *words: str) -> str:
+    def quorum(self, verb: str, *arguments: str) -> str:
         """getquorate, trackstart FLAGS, trackstop"""
         library, handle = self.libraries["quorum"], self._handle("quorum")
-        if what == "getquorate":
+        if verb == "getquorate":
             quorate = c_int()
             return f"{library.quorum_getquorate(handle, byref(quorate))} {quorate.value}"
-        if what == "trackstart":
-            return f"{library.quorum_trackstart(handle, c_uint32(int(words[0])))}"
+        if verb == "trackstart":
+            return f"{library.quorum_trackstart(handle, c_uint32(int(arguments[0])))}"
         return f"{library.quorum_trackstop(handle)}"
 
-    def votequorum(self, what: str, *words: str) -> str:
+    def votequorum(self, verb: str, *arguments: str) -> str:
         """getinfo NODE, setexpected VOTES, setvotes NODE VOTES, trackstart CONTEXT FLAGS, trackstop, register NAME, unregister NAME,
         update OLD NEW, master_wins NAME ALLOW"""
         library, handle = self.libraries["votequorum"], self._handle("votequorum")
-        if what == "getinfo":
+        if verb == "getinfo":
             info = create_string_buffer(292)
-            error = library.votequorum_getinfo(handle, c_uint32(int(words[0])), info)
+            error = library.votequorum_getinfo(handle, c_uint32(int(arguments[0])), info)
             numbers = [int.from_bytes(info.raw[4 * i:4 * i + 4], sys.byteorder) for i in range(len(INFO))]
             return f"{error}" + (f" {dict(zip(INFO, numbers))} {info.raw[36:].split(bytes(1))[0].decode()!r}" if error == 1 else "")
-        if what == "setvotes":
-            return f"{library.votequorum_setvotes(handle, c_uint32(int(words[0])), c_uint32(int(words[1])))}"
-        if what == "setexpected":
-            return f"{library.votequorum_setexpected(handle, c_uint32(int(words[0])))}"
-        if what == "trackstart":
-            return f"{library.votequorum_trackstart(handle, c_uint64(int(words[0])), c_uint32(int(words[1])))}"
-        if what == "trackstop":
+        if verb == "setvotes":
+            return f"{library.votequorum_setvotes(handle, c_uint32(int(arguments[0])), c_uint32(int(arguments[1])))}"
+        if verb == "setexpected":
+            return f"{library.votequorum_setexpected(handle, c_uint32(int(arguments[0])))}"
+        if verb == "trackstart":
+            return f"{library.votequorum_trackstart(handle, c_uint64(int(arguments[0])), c_uint32(int(arguments[1])))}"
+        if verb == "trackstop":
             return f"{library.votequorum_trackstop(handle)}"
-        if what == "master_wins":
-            return f"{library.votequorum_qdevice_master_wins(handle, words[0].encode(), c_uint32(int(words[1])))}"
-        return f"{getattr(library, 'votequorum_qdevice_' + what)(handle, *(word.encode() for word in words))}"
+        if verb == "master_wins":
+            return f"{library.votequorum_qdevice_master_wins(handle, arguments[0].encode(), c_uint32(int(arguments[1])))}"
+        return f"{getattr(library, 'votequorum_qdevice_' + verb)(handle, *(word.encode() for word in arguments))}"
 
 
 def main() -> None:
-    """Lines from standard input, until it ends. `exit` ends without a word to the daemon."""
+    """Run the commands on standard input. `exit` exits without finalizing the connections."""
     client = Client()
     for line in sys.stdin:
-        words = line.split()
-        if words == ["exit"]:
+        arguments = line.split()
+        if arguments == ["exit"]:
             sys.stdout.flush()
             os._exit(0)
-        if words[0] == "sleep":
-            time.sleep(float(words[1]))
-            print(f"{' '.join(words)}:", flush=True)
+        if arguments[0] == "sleep":
+            time.sleep(float(arguments[1]))
+            print(f"{' '.join(arguments)}:", flush=True)
             continue
-        said = getattr(client, words[0])(*words[1:])
-        print(f"{' '.join(words)}: {said}", flush=True)
+        output = getattr(client, arguments[0])(*arguments[1:])
+        print(f"{' '.join(arguments)}: {output}", flush=True)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,6 @@
-"""What the example programs print on a node of real daemons, and on a virtual node.
+"""The output of the example programs on real daemons and on a virtual node.
 
-examples.printed has what they printed on corosync 3.1.7, step by step. After a change of a program or of the steps (root):
+examples.output has their output on corosync 3.1.7, step by step. After changing a program or the steps, regenerate it as root:
 
     python3 -m harness.services.examples
 """
@@ -16,17 +16,17 @@ from collections.abc import Callable
 from ..live import processes
 from ..live.cluster import Cluster
 from ..support import ROOT, votesim
-from .stories import FOLDER, Named
+from .transcripts import DIRECTORY, NamedConfiguration
 
-TOLD = os.path.join(FOLDER, "examples.printed")
+OUTPUT_PATH = os.path.join(DIRECTORY, "examples.output")
 NODE = 3
-CALM_S = 3
+SETTLE_S = 3
 PROGRAMS = {
     "poll.c": ["{folder}/poll"],
     "track.py": ["/usr/bin/python3", "-u", f"{ROOT}/scenarios/programs/track.py"],
     "corosync-quorumtool -m": ["stdbuf", "-oL", "corosync-quorumtool", "-m"],
 }
-# As a scenario says it, and as a real cluster does it.
+# Each step in scenario syntax, and as an action on a real cluster.
 STEPS: list[tuple[str, Callable[[Cluster], None]]] = [
     ("wait: 0ms", lambda cluster: None),
     ("partition: [[1, 2], [3]]", lambda cluster: cluster.partition([[1, 2], [3]])),
@@ -39,39 +39,39 @@ STEPS: list[tuple[str, Callable[[Cluster], None]]] = [
 Printed = dict[str, list[list[str]]]  # by program, for each step
 
 
-def build(folder: str) -> None:
-    """The C client, into `folder`. Raises CalledProcessError."""
+def build(folder:  str) -> None:
+    """Compile the C client into `folder`. Raises CalledProcessError."""
     subprocess.run(["cc", f"{ROOT}/scenarios/programs/poll.c", "-lvotequorum", "-o", f"{folder}/poll"], check=True)
 
 
-def placed(command: list[str], folder: str) -> list[str]:
-    """With the C client where `build` has put it."""
+def with_directory(command: list[str], folder: str) -> list[str]:
+    """The command, with the directory of the C client filled in."""
     return [word.format(folder=folder) for word in command]
 
 
-def plain(line: str) -> str:
-    """Without what is another on each run: the date, and the ring's number, which counts all rings before."""
+def normalize(line: str) -> str:
+    """Mask what differs between runs: the date and the ring id."""
     return re.sub(r"^(Date|Ring ID):.*", r"\1: …", " ".join(line.split()))
 
 
 def on_real_daemons() -> Printed:
     """Raises OSError, CalledProcessError, TimeoutError."""
     printed: Printed = {name: [] for name in PROGRAMS}
-    with Cluster([1, 2, 3], Named([{"id": 1}, {"id": 2}, {"id": 3}], [])) as cluster:
+    with Cluster([1, 2, 3], NamedConfiguration([{"id": 1}, {"id": 2}, {"id": 3}], [])) as cluster:
         build(cluster.folder)
         for nodeid in cluster.nodes:
             cluster.start(nodeid)
-        time.sleep(2 * CALM_S)
+        time.sleep(2 * SETTLE_S)
         files = {name: open(os.path.join(cluster.folder, f"{i}.printed"), "w+", encoding="utf-8") for i, name in enumerate(PROGRAMS)}
-        running = [processes.spawn(cluster.nodes[NODE].namespace.enter(*placed(command, cluster.folder)), stdout=files[name], stderr=files[name])
+        running = [processes.spawn(cluster.nodes[NODE].namespace.enter(*with_directory(command, cluster.folder)), stdout=files[name], stderr=files[name])
                    for name, command in PROGRAMS.items()]
         try:
             for _, do in STEPS:
                 do(cluster)
-                time.sleep(CALM_S)
+                time.sleep(SETTLE_S)
                 for name in PROGRAMS:
                     with open(files[name].name, encoding="utf-8") as file:
-                        lines = [plain(line) for line in file]
+                        lines = [normalize(line) for line in file]
                     printed[name].append(lines[sum(map(len, printed[name])):])
         finally:
             for program in running:
@@ -82,13 +82,13 @@ def on_real_daemons() -> Printed:
 
 
 def on_virtual_nodes(program: str) -> Printed:
-    """`program`: votesim. Raises ValueError with its words."""
+    """`program` is votesim. Raises ValueError with its output if it fails."""
     with tempfile.TemporaryDirectory() as folder:
         build(folder)
         names = [f"p{i}" for i in range(len(PROGRAMS))]
-        commands = "".join(f"  {name}: {{node: {NODE}, run: {json.dumps(placed(command, folder))}}}\n" for name, command in zip(names, PROGRAMS.values()))
+        commands = "".join(f"  {name}: {{node: {NODE}, run: {json.dumps(with_directory(command, folder))}}}\n" for name, command in zip(names, PROGRAMS.values()))
         starts = "".join(f"  - run: {name}\n" for name in names)
-        steps = "".join(f"  - {step}\n  - wait: {CALM_S}s\n" for step, _ in STEPS)
+        steps = "".join(f"  - {step}\n  - wait: {SETTLE_S}s\n" for step, _ in STEPS)
         with open(f"{folder}/s.yaml", "w", encoding="utf-8") as file:
             file.write(f"scenario: examples\ncluster: {{nodes: 3}}\nprograms:\n{commands}steps:\n  - start: all\n{starts}{steps}")
         done = votesim(program, "run", "--programs", "--trace", "-", f"{folder}/s.yaml")
@@ -97,49 +97,49 @@ def on_virtual_nodes(program: str) -> Printed:
     printed: Printed = {name: [[] for _ in STEPS] for name in PROGRAMS}
     for text in done.stdout.splitlines():
         line = json.loads(text) if text.startswith("{") else {}
-        said = line.get("line", line.get("error_line"))
-        if said is not None:
+        output = line.get("line", line.get("error_line"))
+        if output is not None:
             step = max(0, line["step"] - 1 - len(names)) // 2
-            printed[list(PROGRAMS)[names.index(line["program"])]][step].append(plain(said))
+            printed[list(PROGRAMS)[names.index(line["program"])]][step].append(normalize(output))
     return printed
 
 
 # ---- the file, and the table of reports/manual/programs.md
 
-WORDS = ["three nodes run", "nodes 1 and 2 lose node 3", "the network is whole again", "node 2 crashes", "node 2 is back", "corosync stops on node 3"]
-TELLING = re.compile(r"Nodes:.*|Quorate:.*|quorate.*|not quorate.*|quorum lost.*|corosync is gone.*|Unable.*")
+ROW_LABELS = ["three nodes run", "nodes 1 and 2 lose node 3", "the network is whole again", "node 2 crashes", "node 2 is back", "corosync stops on node 3"]
+KEY_LINES = re.compile(r"Nodes:.*|Quorate:.*|quorate.*|not quorate.*|quorum lost.*|corosync is gone.*|Unable.*")
 
 
-def written(printed: Printed) -> str:
-    """The text of a file with what was printed."""
+def serialize(printed: Printed) -> str:
+    """The contents of examples.output."""
     lines = []
     for name, steps in printed.items():
         lines.append(f"== {name}")
-        for (step, _), said in zip(STEPS, steps):
-            lines += [f"-- {step}", *said]
+        for (step, _), output in zip(STEPS, steps):
+            lines += [f"-- {step}", *output]
     return "\n".join(lines) + "\n"
 
 
 def read() -> Printed:
-    """What the file has."""
-    with open(TOLD, encoding="utf-8") as file:
+    """Parse examples.output."""
+    with open(OUTPUT_PATH, encoding="utf-8") as file:
         programs = re.split(r"^== (.*)\n", file.read(), flags=re.M)[1:]
     return {name: [step.splitlines() for step in re.split(r"^-- .*\n", text, flags=re.M)[1:]] for name, text in zip(programs[::2], programs[1::2])}
 
 
 def table(printed: Printed) -> str:
-    """For readers: of long output the lines that tell."""
+    """The Markdown table for the manual, with only the key lines of the output."""
     rows = [["on node 3", *(f"`{name}`" for name in printed)], ["---"] * (1 + len(printed))]
-    for number, words in enumerate(WORDS):
-        rows.append([words, *(", ".join(line for line in steps[number] if TELLING.fullmatch(line)) for steps in printed.values())])
+    for number, label in enumerate(ROW_LABELS):
+        rows.append([label, *(", ".join(line for line in steps[number] if KEY_LINES.fullmatch(line)) for steps in printed.values())])
     return "".join(f"| {' | '.join(row)} |\n" for row in rows)
 
 
 def main() -> None:
-    """Write anew what the programs print on real daemons, and show the table."""
+    """Regenerate examples.output from real daemons, and print the table."""
     printed = on_real_daemons()
-    with open(TOLD, "w", encoding="utf-8") as file:
-        file.write(written(printed))
+    with open(OUTPUT_PATH, "w", encoding="utf-8") as file:
+        file.write(serialize(printed))
     print(table(printed), end="")
 
 

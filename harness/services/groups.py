@@ -1,10 +1,10 @@
-"""A client of libcpg by ctypes: makes the calls of standard input, a line each, and prints what comes of them.
+"""A ctypes client of libcpg. It makes one call per line of standard input:
 
-    a join workers          # the connection a; made at first use
+    a join workers          # "a" names the connection, which is opened on first use
     a say hello
     a dispatch
 
-Every line is answered by one that repeats it, with its error and what it gave. Callbacks come before the answer of a dispatch.
+It echoes each line, followed by the cs_error_t and the results. Callbacks are printed before the line of their dispatch.
 """
 
 import ctypes
@@ -15,23 +15,21 @@ from collections.abc import Callable
 from ctypes import CFUNCTYPE, POINTER, Structure, byref, c_char, c_int, c_size_t, c_uint32, c_uint64, c_void_p, cast, string_at
 from typing import Any
 
-ROOM = 128
+CAPACITY = 128
 AGREED = 2
-FLAG_RING = 1
-MORE = 6  # CS_ERR_TRY_AGAIN
 
 
 class Name(Structure):
     """struct cpg_name"""
-    _fields_ = [("length", c_uint32), ("value", c_char * ROOM)]
+    _fields_ = [("length", c_uint32), ("value", c_char * CAPACITY)]
 
     def text(self) -> str:
-        """As it is printed."""
+        """The name as a string."""
         return string_at(ctypes.addressof(self) + Name.value.offset, self.length).decode()
 
 
 def name_of(text: str) -> Name:
-    """The other way."""
+    """A string as a struct cpg_name."""
     return Name(len(text), text.encode())
 
 
@@ -50,41 +48,41 @@ class Ring(Structure):
     _fields_ = [("node", c_uint32), ("seq", c_uint64)]
 
 
-class Part(Structure):
+class Iovec(Structure):
     """struct iovec"""
     _fields_ = [("base", c_void_p), ("length", c_size_t)]
 
 
-def who(pid: int) -> str:
-    """A process id: another on each run."""
+def pid_label(pid: int) -> str:
+    """A label for a pid, since pids differ between runs."""
     return "me" if pid == os.getpid() else "none" if pid == 0 else "other"
 
 
 def addresses(values: Any, count: int, reasons: bool = True) -> str:
-    """A C array."""
-    return str([f"{values[i].node} {who(values[i].pid)}" + (f" {values[i].reason}" if reasons else "") for i in range(count)]).replace("'", "")
+    """An array of struct cpg_address as text."""
+    return str([f"{values[i].node} {pid_label(values[i].pid)}" + (f" {values[i].reason}" if reasons else "") for i in range(count)]).replace("'", "")
 
 
-def said(text: bytes) -> str:
-    """A message; a long one by its length."""
+def describe(text: bytes) -> str:
+    """A message as text, or only its length if it is long."""
     return text.decode() if len(text) < 100 else f"{len(text)} bytes of {text[:1].decode()}"
 
 
-class Groups:
-    """One connection, by its name in the lines."""
+class Connection:
+    """One named connection."""
 
     def __init__(self, name: str):
         self.library = ctypes.CDLL("libcpg.so.4")
         self.name = name
         self.handle = c_uint64()
-        self.kept: list = []
+        self.callbacks: list = []
 
     def _callback(self, kind: Any, function: Callable) -> c_void_p:
-        self.kept.append(kind(function))
-        return cast(self.kept[-1], c_void_p)
+        self.callbacks.append(kind(function))
+        return cast(self.callbacks[-1], c_void_p)
 
     def initialize(self, flags: str = "0") -> str:
-        """With CPG_MODEL_V1; `flags`: 1, the ring comes behind the first change."""
+        """cpg_model_initialize() with CPG_MODEL_V1. `flags` 1 requests an initial ring callback."""
         change = CFUNCTYPE(None, c_uint64, POINTER(Name), POINTER(Address), c_size_t, POINTER(Address), c_size_t, POINTER(Address), c_size_t)
         message = CFUNCTYPE(None, c_uint64, POINTER(Name), c_uint32, c_uint32, c_void_p, c_size_t)
         ring = CFUNCTYPE(None, c_uint64, Ring, c_uint32, POINTER(c_uint32))
@@ -93,7 +91,7 @@ class Groups:
             _fields_ = [("model", c_int), ("message", c_void_p), ("change", c_void_p), ("ring", c_void_p), ("flags", c_uint32)]
 
         model = Model(1, self._callback(message, lambda _, group, node, pid, text, size:
-                                        print(f"  {self.name} {group[0].text()}: {node} {who(pid)} says {said(string_at(text, size))}")),
+                                        print(f"  {self.name} {group[0].text()}: {node} {pid_label(pid)} says {describe(string_at(text, size))}")),
                       self._callback(change, lambda _, group, members, count, left, lefts, joined, joins:
                                      print(f"  {self.name} {group[0].text()}: {addresses(members, count)} left {addresses(left, lefts)}"
                                            f" joined {addresses(joined, joins)}")),
@@ -106,22 +104,22 @@ class Groups:
         return f"{self.library.cpg_initialize(byref(self.handle), None)}"
 
     def join(self, group: str) -> str:
-        """A group."""
+        """cpg_join()"""
         return f"{self.library.cpg_join(self.handle, byref(name_of(group)))}"
 
     def leave(self, group: str) -> str:
-        """A group."""
+        """cpg_leave()"""
         return f"{self.library.cpg_leave(self.handle, byref(name_of(group)))}"
 
     def say(self, text: str, times: str = "1") -> str:
-        """Send to the group; `times`: the text so often."""
+        """Multicast `text`, repeated `times` times, as one message."""
         data = text.encode() * int(times)
         buffer = ctypes.create_string_buffer(data, len(data))
-        part = Part(ctypes.addressof(buffer), len(data))
-        return f"{self.library.cpg_mcast_joined(self.handle, AGREED, byref(part), 1)}"
+        iovec = Iovec(ctypes.addressof(buffer), len(data))
+        return f"{self.library.cpg_mcast_joined(self.handle, AGREED, byref(iovec), 1)}"
 
     def share(self, text: str) -> str:
-        """Send to the group from shared memory."""
+        """Multicast from a zero-copy buffer."""
         buffer = c_void_p()
         errors = [self.library.cpg_zcb_alloc(self.handle, c_size_t(4096), byref(buffer))]
         if errors == [1]:
@@ -130,62 +128,62 @@ class Groups:
         return " ".join(map(str, errors))
 
     def members(self, group: str) -> str:
-        """Of a group."""
-        found, count = (Address * ROOM)(), c_int()
+        """cpg_membership_get()"""
+        found, count = (Address * CAPACITY)(), c_int()
         error = self.library.cpg_membership_get(self.handle, byref(name_of(group)), found, byref(count))
         return f"{error} {addresses(found, count.value, reasons=False)}" if error == 1 else f"{error}"
 
     def iterate(self, kind: str, group: str = "") -> str:
         """`kind`: 1 names, 2 a group, 3 all."""
         number, found = c_uint64(), Description()
-        told = [self.library.cpg_iteration_initialize(self.handle, int(kind), byref(name_of(group)) if group else None, byref(number))]
+        errors = [self.library.cpg_iteration_initialize(self.handle, int(kind), byref(name_of(group)) if group else None, byref(number))]
         lines: list[str] = []
-        while told[-1] == 1 and len(lines) < ROOM:
-            told.append(self.library.cpg_iteration_next(number, byref(found)))
-            if told[-1] == 1:
-                lines.append(f"\n  {found.group.text()} {found.node} {who(found.pid)}")
-        if len(told) > 1:
-            told.append(self.library.cpg_iteration_finalize(number))
-        return " ".join(map(str, [told[0], *told[-2:]] if len(told) > 1 else told)) + "".join(lines)
+        while errors[-1] == 1 and len(lines) < CAPACITY:
+            errors.append(self.library.cpg_iteration_next(number, byref(found)))
+            if errors[-1] == 1:
+                lines.append(f"\n  {found.group.text()} {found.node} {pid_label(found.pid)}")
+        if len(errors) > 1:
+            errors.append(self.library.cpg_iteration_finalize(number))
+        return " ".join(map(str, [errors[0], *errors[-2:]] if len(errors) > 1 else errors)) + "".join(lines)
 
     def local(self) -> str:
-        """The node's id."""
+        """cpg_local_get()"""
         node = c_uint32()
         return f"{self.library.cpg_local_get(self.handle, byref(node))} {node.value}"
 
     def most(self) -> str:
-        """Bytes of a message that is sent whole."""
+        """cpg_max_atomic_msgsize_get()"""
         size = c_uint32()
         return f"{self.library.cpg_max_atomic_msgsize_get(self.handle, byref(size))} {size.value}"
 
     def flow(self) -> str:
-        """Is it to send no more?"""
+        """cpg_flow_control_state_get()"""
         state = c_int()
         return f"{self.library.cpg_flow_control_state_get(self.handle, byref(state))} {state.value}"
 
     def dispatch(self, kind: str = "2") -> str:
-        """Callbacks of what is there."""
+        """Dispatch callbacks; by default with CS_DISPATCH_ALL."""
         return f"{self.library.cpg_dispatch(self.handle, int(kind))}"
 
     def finalize(self) -> str:
-        """The connection ends."""
+        """cpg_finalize()"""
         return f"{self.library.cpg_finalize(self.handle)}"
 
 
 def main() -> None:
-    """Lines from standard input, until it ends."""
-    connections: dict[str, Groups] = {}
+    """Run the commands on standard input."""
+    connections: dict[str, Connection] = {}
     for line in sys.stdin:
-        name, what, *words = line.split()
+        name, verb, *arguments = line.split()
         if name == "sleep":
-            time.sleep(float(what))
-            print(f"sleep {what}:", flush=True)
+            time.sleep(float(verb))
+            print(f"sleep {verb}:", flush=True)
             continue
         if name not in connections:
-            connections[name] = Groups(name)
-            if what not in ("initialize", "plain"):
+            connections[name] = Connection(name)
+            if verb not in ("initialize", "plain"):
                 connections[name].initialize()
-        print(f"{' '.join([name, what, *words])}: {getattr(connections[name], what)(*words)}", flush=True)
+        print(f"{' '.join([name, verb, *arguments])}: {getattr(connections[name], verb)(*arguments)}", flush=True)
 
 
 if __name__ == "__main__":

@@ -1,19 +1,18 @@
-"""What corosync's own tools print on a node of real daemons, and on a virtual node.
+"""The output of corosync's tools on real daemons and on a virtual node.
 
-A story is a file of the folder tools/, for three nodes that run:
+Each file in tools/ is a transcript for a running three-node cluster:
 
-    # a remark; HERE in a command is the folder of this program
-    $ corosync-cfgtool -s         a command on node 1 ("$2" on node 2), and below it what it printed
-    ! cannot                      what it printed to standard error
-    = 1                           its exit status, where that is not 0
-    & link corosync-cmapctl -t …  a command that goes on, here named link
-    * crash: 3                    a step of a scenario, which has 3 s; below it, behind "link|", what commands that go on printed
+    # a comment. HERE in a command stands for this module's directory
+    $ corosync-cfgtool -s         a command on node 1 ("$2": on node 2), followed by its output
+    ! cannot                      a line of its standard error
+    = 1                           its exit status, unless 0
+    & link corosync-cmapctl -t …  a background command, here named link
+    * crash: 3                    a scenario step and a 3 s wait, followed by background output prefixed with "link|"
 
-A file NAME.conf beside NAME.said is the corosync.conf of these nodes, whose addresses are 10.0.0.1 to 3.
+If NAME.conf exists next to NAME.transcript, it is the corosync.conf; the nodes are 10.0.0.1 to 10.0.0.3. After editing a transcript,
+or to record another corosync, run as root:
 
-After a change of a story, or to ask another corosync (root):
-
-    python3 -m harness.services.tools harness/services/tools/cfgtool.said …
+    python3 -m harness.services.tools harness/services/tools/cfgtool.transcript ...
 """
 
 import contextlib
@@ -34,35 +33,35 @@ import yaml
 from ..live import processes
 from ..live.cluster import Cluster
 from ..support import votesim
-from .stories import FOLDER, START_S, Named
+from .transcripts import DIRECTORY, START_S, NamedConfiguration
 
-STORIES = sorted(os.path.basename(path)[:-len(".said")] for path in glob.glob(os.path.join(FOLDER, "tools", "*.said")))
-CALM_S = 3
-TOKEN_MS = 300  # a crash is over within CALM_S
+NAMES = sorted(os.path.basename(path)[:-len(".transcript")] for path in glob.glob(os.path.join(DIRECTORY, "tools", "*.transcript")))
+SETTLE_S = 3
+TOKEN_MS = 300  # a crash settles within SETTLE_S
 
-Doing = tuple[str, str, str]  # "$", node, command; "&", name, command; "*", "", step; "#", "", remark
-
-
-def path_of(story: str) -> str:
-    """Its file."""
-    return os.path.join(FOLDER, "tools", f"{story}.said")
+Action = tuple[str, str, str]  # "$", node, command; "&", name, command; "*", "", step; "#", "", comment
 
 
-def own_file(path: str) -> str | None:
-    """The corosync.conf of a story; None: it has none."""
-    conf = os.path.abspath(path.removesuffix(".said") + ".conf")
+def path_of(transcript: str) -> str:
+    """The path of a transcript."""
+    return os.path.join(DIRECTORY, "tools", f"{transcript}.transcript")
+
+
+def conf_of(path: str) -> str | None:
+    """The corosync.conf of a transcript, if it has one."""
+    conf = os.path.abspath(path.removesuffix(".transcript") + ".conf")
     return conf if os.path.exists(conf) else None
 
 
 def read(path: str) -> list[str]:
-    """The lines of a story."""
+    """The lines of a transcript."""
     with open(path, encoding="utf-8") as file:
         return file.read().splitlines()
 
 
-def doings(lines: list[str]) -> list[Doing]:
-    """What a story does, without what came of it."""
-    done: list[Doing] = []
+def actions(lines: list[str]) -> list[Action]:
+    """The commands, steps and comments of a transcript, without their output."""
+    done: list[Action] = []
     for line in lines:
         if found := re.fullmatch(r"\$(\d*) (.*)", line):
             done.append(("$", found[1] or "1", found[2]))
@@ -73,11 +72,11 @@ def doings(lines: list[str]) -> list[Doing]:
     return done
 
 
-ANY_ORDER = "# A step brings these lines in any order: the program listens to several libraries."
+ANY_ORDER = "# The lines after a step may come in any order, because the program uses several libraries."
 
 
 def comparable(lines: list[str]) -> list[str]:
-    """With such lines sorted, where the story begins with ANY_ORDER."""
+    """Sort the output of each step if the transcript contains ANY_ORDER."""
     if ANY_ORDER not in lines:
         return lines
     steps = re.split(r"^(?=[$&*#])", "\n".join(lines), flags=re.M)
@@ -85,23 +84,23 @@ def comparable(lines: list[str]) -> list[str]:
 
 
 def command(text: str) -> str:
-    """As a shell gets it."""
-    return text.replace("HERE", FOLDER)
+    """The command with HERE expanded."""
+    return text.replace("HERE", DIRECTORY)
 
 
-def on_machine(node: int, text: str) -> list[str]:
-    """The command line of a machine whose name is that of the node."""
+def with_hostname(node: int, text: str) -> list[str]:
+    """A command line that runs `text` with the node's host name."""
     return ["unshare", "--uts", "sh", "-c", f"hostname node{node}; {command(text)}"]
 
 
-def head(doing: Doing) -> str:
-    """The line that says what is done."""
-    kind, who, text = doing
+def action_line(action: Action) -> str:
+    """The transcript line of an action."""
+    kind, who, text = action
     return f"${'' if who == '1' else who} {text}" if kind == "$" else f"& {who} {text}" if kind == "&" else f"{kind} {text}"
 
 
-def plain(line: str) -> str:
-    """Without what is another on each run: the date, process ids, the ring's number, which counts all rings before."""
+def normalize(line: str) -> str:
+    """Mask what differs between runs: the date, pids and the ring id."""
     line = re.sub(r"^(Date: +).*", r"\1…", line.rstrip())
     line = re.sub(r"^(\t\t) +\d+(\t +\d+ \()|^([^,]+,)\d+(,\d+)$", r"\1\3PID\2\4", line)  # of corosync-cpgtool
     line = re.sub(r"\b\d+\.0x[0-9a-f]+\.|\b0x[0-9a-f]+\.\d+\.", "ID.", line)  # of a connection
@@ -109,14 +108,14 @@ def plain(line: str) -> str:
 
 
 def printed(lines: list[str], errors: list[str], status: int) -> list[str]:
-    """What is written below a command."""
-    return [*map(plain, lines), *(f"! {plain(line)}" for line in errors), *([f"= {status}"] if status else [])]
+    """The transcript lines for a command's result."""
+    return [*map(normalize, lines), *(f"! {normalize(line)}" for line in errors), *([f"= {status}"] if status else [])]
 
 
 # ---- real daemons
 
 def do_step(cluster: Cluster, text: str) -> None:
-    """A step of a scenario, as a real cluster does it. Raises KeyError for one that it cannot do."""
+    """Perform a scenario step on a real cluster. Raises KeyError for an unsupported one."""
     (verb, what), = yaml.safe_load(text).items()
     ids = what if isinstance(what, list) else [what]
     if verb == "wait":
@@ -131,20 +130,20 @@ def do_step(cluster: Cluster, text: str) -> None:
             do(nodeid)
 
 
-def come_together(cluster: Cluster) -> None:
-    """All nodes start, and form one ring. Raises TimeoutError."""
+def start_all(cluster: Cluster) -> None:
+    """Start all nodes and wait for one ring. Raises TimeoutError."""
     for nodeid in cluster.nodes:
         cluster.start(nodeid)
     until = time.monotonic() + START_S
     while "Nodes:            3" not in subprocess.run(cluster.nodes[1].namespace.enter("corosync-quorumtool", "-s"), capture_output=True, text=True).stdout:
         if time.monotonic() > until:
-            raise TimeoutError("three real nodes did not come together")
+            raise TimeoutError("three real nodes did not form a ring")
         time.sleep(0.1)
-    time.sleep(CALM_S)
+    time.sleep(SETTLE_S)
 
 
-class Followers:
-    """Commands that go on, each with a file for what it prints."""
+class BackgroundCommands:
+    """Commands that keep running, each with its output in a file."""
 
     def __init__(self, cluster: Cluster):
         self.cluster = cluster
@@ -152,22 +151,22 @@ class Followers:
         self.seen: dict[str, int] = {}
 
     def start(self, name: str, text: str) -> None:
-        """On node 1."""
+        """Start a command on node 1."""
         with open(os.path.join(self.cluster.folder, f"{name}.printed"), "w", encoding="utf-8") as file:
-            self.running[name] = processes.spawn(self.cluster.nodes[1].namespace.enter(*on_machine(1, text)), stdout=file, stderr=file)
+            self.running[name] = processes.spawn(self.cluster.nodes[1].namespace.enter(*with_hostname(1, text)), stdout=file, stderr=file)
         self.seen[name] = 0
 
-    def news(self) -> list[str]:
-        """What they have printed since the last call."""
-        said = []
+    def new_lines(self) -> list[str]:
+        """Their output since the last call."""
+        output = []
         for name in self.running:
             lines = read(os.path.join(self.cluster.folder, f"{name}.printed"))
-            said += [f"{name}| {plain(line)}" for line in lines[self.seen[name]:]]
+            output += [f"{name}| {normalize(line)}" for line in lines[self.seen[name]:]]
             self.seen[name] = len(lines)
-        return said
+        return output
 
     def close(self) -> None:
-        """They end, with all that each has started: a pipe's other programs may wait for ever."""
+        """Kill each command's whole process group: the rest of a pipeline could block forever."""
         for process in self.running.values():
             with contextlib.suppress(ProcessLookupError):
                 os.killpg(process.pid, signal.SIGKILL)
@@ -175,62 +174,62 @@ class Followers:
 
 
 def on_real_daemons(lines: list[str], conf: str | None = None) -> list[str]:
-    """A story with what a real cluster makes of it. Raises OSError, CalledProcessError, TimeoutError."""
-    said = []
-    with Cluster([1, 2, 3], Named([{"id": 1}, {"id": 2}, {"id": 3}], [], token_ms=TOKEN_MS)) as cluster:
+    """Run a transcript on a real cluster, and return the new transcript. Raises OSError, CalledProcessError, TimeoutError."""
+    output = []
+    with Cluster([1, 2, 3], NamedConfiguration([{"id": 1}, {"id": 2}, {"id": 3}], [], token_ms=TOKEN_MS)) as cluster:
         for node in cluster.nodes.values() if conf else ():
             shutil.copyfile(str(conf), node.path("/etc/corosync/corosync.conf"))
-        come_together(cluster)
-        followers = Followers(cluster)
+        start_all(cluster)
+        background = BackgroundCommands(cluster)
         try:
-            for kind, who, text in doings(lines):
-                said.append(head((kind, who, text)))
+            for kind, who, text in actions(lines):
+                output.append(action_line((kind, who, text)))
                 if kind == "$":
-                    done = subprocess.run(cluster.nodes[int(who)].namespace.enter(*on_machine(int(who), text)), capture_output=True, stdin=subprocess.DEVNULL,
+                    done = subprocess.run(cluster.nodes[int(who)].namespace.enter(*with_hostname(int(who), text)), capture_output=True, stdin=subprocess.DEVNULL,
                                           text=True, errors="replace", timeout=60)
-                    said += printed(done.stdout.splitlines(), done.stderr.splitlines(), done.returncode)
+                    output += printed(done.stdout.splitlines(), done.stderr.splitlines(), done.returncode)
                 elif kind == "&":
-                    followers.start(who, text)
-                    time.sleep(CALM_S)
-                    said += followers.news()
+                    background.start(who, text)
+                    time.sleep(SETTLE_S)
+                    output += background.new_lines()
                 elif kind == "*":
                     do_step(cluster, text)
-                    time.sleep(CALM_S)
-                    said += followers.news()
+                    time.sleep(SETTLE_S)
+                    output += background.new_lines()
         finally:
-            followers.close()
-    return said
+            background.close()
+    return output
 
 
 # ---- virtual nodes
 
-def scenario(story: list[Doing], conf: str | None) -> tuple[str, dict[int, int]]:
-    """Its text, and which of a story's doings each of its steps is."""
+def scenario(transcript: list[Action], conf: str | None) -> tuple[str, dict[int, int]]:
+    """The scenario for a transcript, and a map from its step numbers to action numbers."""
     programs: dict[str, Any] = {}
-    steps: list[dict[str, Any]] = [{"start": "all"}, {"wait": f"{CALM_S}s"}]
+    steps: list[dict[str, Any]] = [{"start": "all"}, {"wait": f"{SETTLE_S}s"}]
     of_step: dict[int, int] = {}
-    for number, (kind, who, text) in enumerate(story):
+    for number, (kind, who, text) in enumerate(transcript):
         if kind == "#":
             continue
         if kind == "$":
             now: list[dict[str, Any]] = [{"run": {"node": int(who), "command": command(text)}}]
         elif kind == "&":
             programs[who] = {"node": 1, "run": command(text)}
-            now = [{"run": who}, {"wait": f"{CALM_S}s"}]
+            now = [{"run": who}, {"wait": f"{SETTLE_S}s"}]
         else:
-            now = [yaml.safe_load(text), {"wait": f"{CALM_S}s"}]
+            now = [yaml.safe_load(text), {"wait": f"{SETTLE_S}s"}]
         of_step |= {len(steps) + i: number for i in range(len(now))}
         steps += now
     cluster: dict[str, Any] = {"cluster": {"corosync_conf": conf}} if conf else {"cluster": {"nodes": 3}, "totem": {"token": TOKEN_MS}}
-    whole = {"scenario": "tools", **cluster, "programs": programs, "steps": steps}
-    return json.dumps(whole if programs else {key: value for key, value in whole.items() if key != "programs"}), of_step
+    document = {"scenario": "tools", **cluster, "programs": programs, "steps": steps}
+    return json.dumps(document if programs else {key: value for key, value in document.items() if key != "programs"}), of_step
 
 
-def on_virtual_nodes(program: str, whole: list[str], conf: str | None = None) -> list[str]:
-    """A story with what virtual nodes make of it. `program`: votesim. Raises ValueError with its words."""
-    story = doings(whole)
-    names = [who for kind, who, _ in story if kind == "&"]
-    text, of_step = scenario(story, conf)
+def on_virtual_nodes(program: str, recorded: list[str], conf: str | None = None) -> list[str]:
+    """Run a transcript on virtual nodes, and return the new transcript. `program` is votesim. Raises ValueError if it fails."""
+    transcript = actions(recorded)
+    names = [who for kind, who, _ in transcript if kind == "&"]
+    text, of_step = scenario(transcript, conf)
     with tempfile.TemporaryDirectory() as folder:
         with open(f"{folder}/tools.yaml", "w", encoding="utf-8") as file:
             file.write(text)
@@ -238,29 +237,29 @@ def on_virtual_nodes(program: str, whole: list[str], conf: str | None = None) ->
     if done.returncode:
         raise ValueError(done.stdout + done.stderr)
     events = [event for event in map(json.loads, filter(lambda line: line.startswith("{"), done.stdout.splitlines())) if event.get("step") in of_step]
-    said: list[str] = []
-    news: dict[str, list[str]] = {name: [] for name in names}
-    for number, doing in enumerate(story):
+    output: list[str] = []
+    new_lines: dict[str, list[str]] = {name: [] for name in names}
+    for number, action in enumerate(transcript):
         now = [event for event in events if "program" in event and of_step[event["step"]] == number]
-        said.append(head(doing))
-        if doing[0] == "$":
+        output.append(action_line(action))
+        if action[0] == "$":
             own = [event for event in now if event["program"] == "command"]
-            said += printed([event["line"] for event in own if "line" in event], [event["error_line"] for event in own if "error_line" in event],
+            output += printed([event["line"] for event in own if "line" in event], [event["error_line"] for event in own if "error_line" in event],
                             next((event["exit"] for event in own if "exit" in event), 0))
-        for name, lines in news.items():
-            lines += [f"{name}| {plain(event[key])}" for event in now for key in ("line", "error_line") if key in event and event["program"] == name]
-        if doing[0] in "*&":
-            said += [line for lines in news.values() for line in lines]
-            news = {name: [] for name in names}
-    return said
+        for name, lines in new_lines.items():
+            lines += [f"{name}| {normalize(event[key])}" for event in now for key in ("line", "error_line") if key in event and event["program"] == name]
+        if action[0] in "*&":
+            output += [line for lines in new_lines.values() for line in lines]
+            new_lines = {name: [] for name in names}
+    return output
 
 
 def main() -> None:
-    """Write anew what real daemons make the tools print."""
+    """Regenerate the given transcripts from real daemons."""
     for path in sys.argv[1:]:
-        said = on_real_daemons(read(path), own_file(path))
+        output = on_real_daemons(read(path), conf_of(path))
         with open(path, "w", encoding="utf-8") as file:
-            file.write("".join(line + "\n" for line in said))
+            file.write("".join(line + "\n" for line in output))
 
 
 if __name__ == "__main__":

@@ -1,7 +1,4 @@
-/*
- * A client of libvotequorum as people write them: it waits in poll(), dispatches what is there, and prints what it is
- * told, until its daemon ends.
- */
+/* A typical libvotequorum client: it polls, dispatches and prints each callback until the daemon exits. */
 #include <corosync/votequorum.h>
 #include <poll.h>
 #include <stdio.h>
@@ -19,7 +16,7 @@ static void quorum(votequorum_handle_t handle, uint64_t context, uint32_t quorat
 int main(void)
 {
 	votequorum_callbacks_t callbacks = {.votequorum_quorum_notify_fn = quorum};
-	struct pollfd wanted = {.events = POLLIN};
+	struct pollfd pollfd = {.events = POLLIN};
 	votequorum_handle_t handle;
 	cs_error_t error = votequorum_initialize(&handle, &callbacks);
 
@@ -27,10 +24,10 @@ int main(void)
 	if (error == CS_OK)
 		error = votequorum_trackstart(handle, 42, CS_TRACK_CHANGES);
 	if (error == CS_OK)
-		error = votequorum_fd_get(handle, &wanted.fd);
-	while (error == CS_OK && poll(&wanted, 1, -1) == 1)
+		error = votequorum_fd_get(handle, &pollfd.fd);
+	while (error == CS_OK && poll(&pollfd, 1, -1) == 1)
 		error = votequorum_dispatch(handle, CS_DISPATCH_ALL);
-	printf("ended: events %d, error %d\n", wanted.revents, error);
+	printf("ended: events %d, error %d\n", pollfd.revents, error);
 	votequorum_finalize(handle);
 	return error == CS_ERR_LIBRARY ? 0 : 1;
 }

@@ -1,4 +1,4 @@
-"""People's CIBs, in the forms in which they save them, are taken by Pacemaker's own tools after they were rewritten."""
+"""Pacemaker's tools accept rewritten CIBs, however the originals were saved."""
 
 import os
 import re
@@ -9,7 +9,7 @@ import pytest
 
 from harness.support import ROOT, missing
 
-# Old schema, names as ids, and all that virtual nodes cannot run.
+# An old schema, node names as ids, and resources that virtual nodes cannot run.
 OLD = """<cib validate-with="pacemaker-1.2" epoch="9" num_updates="3" admin_epoch="0" crm_feature_set="3.0.7" have-quorum="1" dc-uuid="alfa">
   <configuration>
     <crm_config>
@@ -73,7 +73,7 @@ def tool() -> str:
     return f"{ROOT}/build/sim/cib/tool_cib"
 
 
-def told(tool, part, path):
+def run_tool(tool, part, path):
     return subprocess.run([tool, part, str(path), "1=alfa", "2=bravo"], capture_output=True, text=True, check=True).stdout
 
 
@@ -90,7 +90,7 @@ def needs(program):
 def test_the_scheduler_starts_what_was_rewritten(tool, tmp_path, text, running):
     needs("crm_simulate")
     (tmp_path / "user.xml").write_text(text)
-    (tmp_path / "cib.xml").write_text(told(tool, "cib", tmp_path / "user.xml"))
+    (tmp_path / "cib.xml").write_text(run_tool(tool, "cib", tmp_path / "user.xml"))
     verdict = subprocess.run(["crm_verify", "-V", "-x", tmp_path / "cib.xml"], capture_output=True, text=True)
     assert "error" not in verdict.stderr.lower()
     done = subprocess.run(["crm_simulate", "-S", "-x", tmp_path / "cib.xml", "--quorum", "1", "--node-up", "alfa", "--node-up", "bravo"],
@@ -101,11 +101,11 @@ def test_the_scheduler_starts_what_was_rewritten(tool, tmp_path, text, running):
 
 
 @pytest.fixture(scope="module")
-def as_it_is(tool, tmp_path_factory) -> dict[str, str]:
-    """What is made of OLD, by part."""
+def baseline(tool, tmp_path_factory) -> dict[str, str]:
+    """tool_cib's output for OLD, by part."""
     path = tmp_path_factory.mktemp("cib") / "as-it-is.xml"
     path.write_text(OLD)
-    return {part: told(tool, part, path) for part in ("services", "agents")}
+    return {part: run_tool(tool, part, path) for part in ("services", "agents")}
 
 
 @pytest.mark.parametrize("saved", [
@@ -117,10 +117,10 @@ def as_it_is(tool, tmp_path_factory) -> dict[str, str]:
     lambda text: text.replace('"', "'").encode(),
     lambda text: text.replace(" ", "\n ").encode(),
 ], ids=["windows", "mark", "powershell", "terminal", "one-line", "quotes", "an-attribute-a-line"])
-def test_the_form_does_not_matter(tool, as_it_is, tmp_path, saved):
+def test_encoding_and_layout_do_not_matter(tool, baseline, tmp_path, saved):
     (tmp_path / "saved.xml").write_bytes(saved(OLD))
-    for part, text in as_it_is.items():
-        assert told(tool, part, tmp_path / "saved.xml") == text != ""
+    for part, text in baseline.items():
+        assert run_tool(tool, part, tmp_path / "saved.xml") == text != ""
 
 
 def test_votesim_builds_without_libxml2():

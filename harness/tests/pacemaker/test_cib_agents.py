@@ -1,4 +1,4 @@
-"""The stand-in for agents, started as Pacemaker starts agents, with a simulator that this file plays."""
+"""Runs the stub agent as Pacemaker would, against a fake simulator."""
 
 import contextlib
 import os
@@ -17,12 +17,12 @@ INSTANT = "* * * 0 -\n"
 
 
 class Simulator:
-    """Answers requests of stand-ins by their first word, and keeps them."""
+    """Responds to requests by their first word, and records them."""
 
     def __init__(self, path: str):
         """Listens at `path` until it is closed."""
         self.path = path
-        self.answers = {"log": "ok", "data": "newest", "reach": "yes", "nodes": "alfa bravo", "fence": "ok"}
+        self.responses = {"log": "ok", "data": "newest", "reach": "yes", "nodes": "alfa bravo", "fence": "ok"}
         self.requests: list[str] = []
         self.server = socket.socket(socket.AF_UNIX)
         self.server.bind(path)
@@ -38,7 +38,7 @@ class Simulator:
             threading.Thread(target=self._serve, args=(connection,), daemon=True).start()
 
     def _serve(self, connection: socket.socket) -> None:
-        # Who asks may be killed at any moment.
+        # The client may be killed at any moment.
         with contextlib.suppress(OSError), connection, connection.makefile("rw") as lines:
             for line in lines:
                 self.requests.append(line.rstrip("\n"))
@@ -46,25 +46,25 @@ class Simulator:
                 lines.flush()
 
     def answer(self, words: list[str]) -> str:
-        """What the simulator says to a request."""
-        return self.answers[words[0]]
+        """The response to a request."""
+        return self.responses[words[0]]
 
     def close(self) -> None:
-        """Nobody is answered any more."""
+        """Stop listening."""
         self.server.shutdown(socket.SHUT_RDWR)
         self.server.close()
 
-    def asked(self, word: str) -> list[str]:
-        """The requests that begin with a word, without node and time."""
+    def requests_of(self, word: str) -> list[str]:
+        """The requests of one kind, without node name and time."""
         return [re.sub(r"^(log) [0-9.]+ ", r"\1 ", line).replace(f" {socket.gethostname()}", "", 1)
                 for line in self.requests if line.startswith(word + " ")]
 
 
 class Node:
-    """A folder with the stand-in under the names of agents, and what a node gives them."""
+    """A directory with the stub agent linked under agents' names, and a node's environment."""
 
     def __init__(self, folder: str, program: str):
-        """`program`: the stand-in."""
+        """`program` is the stub agent."""
         self.folder = folder
         self.program = program
         os.mkdir(f"{folder}/bin")
@@ -76,12 +76,12 @@ class Node:
                             "VOTESIM_AGENT_LOG": f"{folder}/log", "VOTESIM_AGENT_ORDERS": f"{folder}/orders"}
 
     def orders(self, text: str) -> None:
-        """What the file of orders says from now on."""
+        """Replace the overrides file."""
         with open(f"{self.folder}/orders", "w", encoding="utf-8") as file:
             file.write(text)
 
     def run(self, path: str, *arguments: str, text: str = "", **environment: str) -> subprocess.CompletedProcess:
-        """Start the agent that lies at `path` on a node."""
+        """Run the agent at `path`, relative to the node's root."""
         link = f"{self.folder}/{path}"
         if not os.path.islink(link):
             os.makedirs(os.path.dirname(link), exist_ok=True)
@@ -96,8 +96,8 @@ class Node:
         return self.run(f"usr/lib/ocf/resource.d/{agent}", action, OCF_RESOURCE_INSTANCE=resource, OCF_RESOURCE_PROVIDER=provider,
                         OCF_RESOURCE_TYPE=kind, **variables).returncode
 
-    def said(self, name: str) -> list[str]:
-        """The lines of a file; taken away by that."""
+    def pop_lines(self, name: str) -> list[str]:
+        """Read and delete a file."""
         path = f"{self.folder}/{name}"
         if not os.path.exists(path):
             return []
@@ -108,46 +108,46 @@ class Node:
 
 
 @pytest.fixture(scope="session")
-def stand_in() -> str:
+def stub_agent() -> str:
     """The path of the program."""
     return f"{ROOT}/build/votesim-agent"
 
 
 @pytest.fixture
-def node(tmp_path, stand_in) -> Node:
+def node(tmp_path, stub_agent) -> Node:
     """A node without a simulator."""
-    return Node(str(tmp_path), stand_in)
+    return Node(str(tmp_path), stub_agent)
 
 
 @pytest.fixture
 def simulator(node) -> Iterator[Simulator]:
-    """A simulator that the node knows."""
-    playing = Simulator(f"{node.folder}/socket")
-    node.environment["VOTESIM_AGENT_SOCKET"] = playing.path
-    yield playing
-    playing.close()
+    """A fake simulator that the node is connected to."""
+    fake = Simulator(f"{node.folder}/socket")
+    node.environment["VOTESIM_AGENT_SOCKET"] = fake.path
+    yield fake
+    fake.close()
 
 
 def test_a_resource_runs_until_it_is_stopped(node):
     assert [node.act(action) for action in ("monitor", "start", "monitor", "start", "stop", "monitor", "stop")] == [7, 0, 0, 0, 0, 7, 0]
     host = socket.gethostname()
-    assert [line.split(" ", 1)[1] for line in node.said("log")] == [
+    assert [line.split(" ", 1)[1] for line in node.pop_lines("log")] == [
         f"1 {host} db start begins 0", f"1 {host} db start ends 0", f"1 {host} db stop begins 0", f"1 {host} db stop ends 0"]
-    assert node.said("attributes") == []
+    assert node.pop_lines("attributes") == []
 
 
-def test_a_promotable_resource_asks_to_be_promoted(node, simulator):
+def test_a_promotable_resource_sets_its_promotion_score(node, simulator):
     meta = {"CRM_meta_promoted_max": "1"}
     assert [node.act(action, "db:1", **meta) for action in ("start", "monitor", "promote", "monitor", "demote", "stop")] == [0, 0, 0, 8, 0, 0]
-    # Nothing is said again a moment later: with monitors each second a cluster would never rest.
-    assert node.said("attributes") == ["-n master-db -U 6", "-n master-db -U 10", "-n master-db -U 6", "-n master-db -D"]
-    simulator.answers["data"] = "older"
+    # An unchanged score is not sent again: with one-second monitors a cluster would never settle.
+    assert node.pop_lines("attributes") == ["-n master-db -U 6", "-n master-db -U 10", "-n master-db -U 6", "-n master-db -D"]
+    simulator.responses["data"] = "older"
     assert node.act("start", **meta) == 0
-    assert node.said("attributes") == ["-n master-db -U -1"]
+    assert node.pop_lines("attributes") == ["-n master-db -U -1"]
 
 
-@pytest.mark.parametrize("data, nodes, primary, score, of_hana", [
-    ("unused", "{here} bravo", "", 9, 150),  # the first node, where nobody has been promoted
+@pytest.mark.parametrize("data, nodes, primary, score, hana_score", [
+    ("unused", "{here} bravo", "", 9, 150),  # the first node, if none has been promoted yet
     ("unused", "alfa {here}", "", 7, 99),
     ("unused", "alfa {here}", "{here}", 9, 150),  # that was the primary when the CIB was saved
     ("unused", "{here} bravo", "bravo", 8, 100),
@@ -155,30 +155,30 @@ def test_a_promotable_resource_asks_to_be_promoted(node, simulator):
     ("primary", "alfa {here}", "", 9, 150),
     ("older", "{here} bravo", "{here}", -1, -1),
 ])
-def test_the_copy_that_was_promoted_last_goes_first(node, simulator, data, nodes, primary, score, of_hana):
+def test_the_last_promoted_instance_scores_highest(node, simulator, data, nodes, primary, score, hana_score):
     here = socket.gethostname()
-    simulator.answers.update(data=data, nodes=nodes.format(here=here))
-    for agent, wanted in (("heartbeat/mysql", score), ("suse/SAPHana", of_hana)):
+    simulator.responses.update(data=data, nodes=nodes.format(here=here))
+    for agent, expected in (("heartbeat/mysql", score), ("suse/SAPHana", hana_score)):
         assert node.act("start", agent.split("/")[1], agent, CRM_meta_promoted_max="1", votesim_primary=primary.format(here=here)) == 0
-        assert node.said("attributes") == [f"-n master-{agent.split('/')[1]} -U {wanted}"]
+        assert node.pop_lines("attributes") == [f"-n master-{agent.split('/')[1]} -U {expected}"]
 
 
-def test_a_resource_that_died_asks_no_more(node):
+def test_a_dead_resource_loses_its_promotion_score(node):
     node.orders("db monitor * 0 7 1\n" + INSTANT)
     meta = {"CRM_meta_master_max": "1"}
     assert [node.act(action, **meta) for action in ("start", "monitor", "stop")] == [0, 7, 0]
-    assert node.said("attributes")[-1] == "-n master-db -D"
+    assert node.pop_lines("attributes")[-1] == "-n master-db -D"
 
 
-def test_copies_of_a_unique_clone_are_told_apart(node):
+def test_instances_of_a_unique_clone_are_distinct(node):
     unique = {"CRM_meta_globally_unique": "true"}
     assert [node.act("start", "ip:0", **unique), node.act("monitor", "ip:1", **unique), node.act("monitor", "ip:0", **unique)] == [0, 7, 0]
-    assert [node.act(action, copy, **unique) for action, copy in (("start", "ip:1"), ("stop", "ip:0"), ("stop", "ip:1"))] == [0, 0, 0]
-    # Who looks on sees one address on this node, until the last copy is gone.
-    assert [line.split()[3:6] for line in node.said("log") if "ends" in line] == [["ip", "start", "ends"]] * 2 + [["ip", "stop", "ends"]]
+    assert [node.act(action, instance, **unique) for action, instance in (("start", "ip:1"), ("stop", "ip:0"), ("stop", "ip:1"))] == [0, 0, 0]
+    # The instances are logged as one resource, which stops with the last of them.
+    assert [line.split()[3:6] for line in node.pop_lines("log") if "ends" in line] == [["ip", "start", "ends"]] * 2 + [["ip", "stop", "ends"]]
 
 
-def test_a_machine_that_moves_runs_once(node):
+def test_migration_stops_the_source_and_starts_the_target(node):
     assert [node.act(action) for action in ("start", "migrate_to", "monitor", "migrate_from", "monitor")] == [0, 0, 7, 0, 0]
 
 
@@ -189,54 +189,54 @@ def test_a_machine_that_moves_runs_once(node):
     ("db monitor * 0 7 1\n", ["start", "monitor", "monitor", "start", "monitor"], [0, 7, 7, 0, 0]),
     ("other start * 0 1\ndb start elsewhere 0 1\n\nnonsense\n", ["start"], [0]),
 ])
-def test_orders_fail_actions(node, orders, actions, statuses):
+def test_overrides_fail_actions(node, orders, actions, statuses):
     node.orders(orders + INSTANT)
     assert [node.act(action) for action in actions] == statuses
 
 
 def test_gateways_and_interfaces_become_attributes(node, simulator):
     assert node.act("start", "gw", "pacemaker/ping", host_list="192.0.2.1 192.0.2.2", multiplier="100", dampen="5s") == 0
-    assert simulator.asked("reach") == ["reach 192.0.2.1", "reach 192.0.2.2"]
-    simulator.answers["reach"] = "no"
+    assert simulator.requests_of("reach") == ["reach 192.0.2.1", "reach 192.0.2.2"]
+    simulator.responses["reach"] = "no"
     assert node.act("monitor", "gw", "pacemaker/ping", host_list="192.0.2.1", name="gateway") == 0
     assert node.act("stop", "gw", "pacemaker/ping", host_list="192.0.2.1") == 0
     assert node.act("start", "eth", "heartbeat/ethmonitor", interface="eth0") == 0
     assert node.act("start", "disk", "pacemaker/diskd", name="disk_status") == 0
-    assert node.said("attributes") == ["-n pingd -U 200 -d 5s", "-n gateway -U 0", "-n pingd -D", "-n ethmonitor-eth0 -U 1",
+    assert node.pop_lines("attributes") == ["-n pingd -U 200 -d 5s", "-n gateway -U 0", "-n pingd -D", "-n ethmonitor-eth0 -U 1",
                                        "-n disk_status -U normal"]
 
 
-def test_fencing_asks_for_the_node_and_tells_where_its_power_comes_from(node, simulator):
+def test_fence_requests_name_the_victim_and_the_power_source(node, simulator):
     done = node.run("usr/sbin/fence_ipmilan", text="action=reboot\nplug=7\nnodename=bravo\npasswd=x\n")
-    assert (done.returncode, simulator.asked("fence")) == (0, ["fence fence_ipmilan node reboot bravo"])
-    simulator.answers["fence"] = "off"
+    assert (done.returncode, simulator.requests_of("fence")) == (0, ["fence fence_ipmilan node reboot bravo"])
+    simulator.responses["fence"] = "off"
     assert node.run("usr/sbin/external/sbd", text="action=status\nport=bravo\n").returncode == 2
-    simulator.answers["fence"] = "failed it has no power"
+    simulator.responses["fence"] = "failed it has no power"
     done = node.run("usr/sbin/fence_apc", "-o", "monitor")
     assert (done.returncode, done.stderr) == (1, "failed it has no power\n")
-    assert simulator.asked("fence")[1:] == ["fence sbd disk status bravo", "fence fence_apc own monitor -"]
+    assert simulator.requests_of("fence")[1:] == ["fence sbd disk status bravo", "fence fence_apc own monitor -"]
     assert node.run("usr/sbin/fence_apc", text="action=list\n").stdout == "alfa,\nbravo,\n"
     assert node.run("usr/sbin/fence_ipmilan", text="action=list\n").returncode == 1
 
 
-def test_an_interrupt_of_its_processors_ends_a_node(node, simulator):
-    """pcmk_reboot_action=diag: its kernel writes a dump and boots."""
+def test_diag_reboots_the_node(node, simulator):
+    """With pcmk_reboot_action=diag, the kernel writes a dump and reboots."""
     assert node.run("usr/sbin/fence_ipmilan", text="action=diag\nnodename=bravo\n").returncode == 0
-    assert simulator.asked("fence") == ["fence fence_ipmilan node reboot bravo"]
+    assert simulator.requests_of("fence") == ["fence fence_ipmilan node reboot bravo"]
     assert node.run("usr/sbin/fence_apc", text="action=diag\nnodename=bravo\n").returncode == 1
 
 
-def test_devices_that_end_nobody_ask_for_no_cut(node, simulator):
+def test_helper_devices_send_no_fence_request(node, simulator):
     ping = "action=off\nnodename=bravo\nping_targets=192.0.2.1,inet6:fe80::1\n"
     assert node.run("usr/sbin/fence_heuristics_ping", text=ping).returncode == 0
-    simulator.answers["reach"] = "no"
+    simulator.responses["reach"] = "no"
     assert node.run("usr/sbin/fence_heuristics_ping", text=ping + "ping_maxfail=1\n").returncode == 1
     assert node.run("usr/sbin/fence_heuristics_ping", text=ping + "ping_maxfail=2\n").returncode == 0
-    assert simulator.asked("reach")[:2] == ["reach 192.0.2.1", "reach fe80::1"]
+    assert simulator.requests_of("reach")[:2] == ["reach 192.0.2.1", "reach fe80::1"]
     done = node.run("usr/sbin/fence_kdump", text="action=off\nnodename=bravo\ntimeout=0.1\n")
     assert (done.returncode, done.stderr) == (1, "the node does not say that its kernel writes a dump\n")
     assert node.run("usr/sbin/meatware", text="action=reboot\nnodename=bravo\n").returncode == 1
-    assert simulator.asked("fence") == []
+    assert simulator.requests_of("fence") == []
 
 
 def test_fencing_fails_without_a_simulator(node):
@@ -247,7 +247,7 @@ def test_fencing_fails_without_a_simulator(node):
 @pytest.mark.full("fence-agents")
 @pytest.mark.parametrize("agent", ["apc", "brocade", "drac5", "heuristics_ping", "idrac", "ilo", "kdump", "mpath", "ovh", "rcd_serial", "scsi"])
 def test_devices_have_the_actions_of_the_real_ones(node, agent):
-    """As `-o metadata` of Debian's fence-agents tells them."""
+    """Compares with `-o metadata` of Debian's fence-agents."""
     real = shutil.which(f"fence_{agent}", path="/usr/sbin")
     if not real:
         missing("fence-agents", "fence-agents")
@@ -257,8 +257,8 @@ def test_devices_have_the_actions_of_the_real_ones(node, agent):
         return {(action["name"], action.get("automatic", "0"), action.get("on_target", "0")) for action in found
                 if action["name"] != "manpage"}
 
-    told = subprocess.run([real, "-o", "metadata"], capture_output=True, text=True, check=True, stdin=subprocess.DEVNULL).stdout
-    assert actions(node.run(f"usr/sbin/fence_{agent}", "-o", "metadata").stdout) == actions(told)
+    real_metadata = subprocess.run([real, "-o", "metadata"], capture_output=True, text=True, check=True, stdin=subprocess.DEVNULL).stdout
+    assert actions(node.run(f"usr/sbin/fence_{agent}", "-o", "metadata").stdout) == actions(real_metadata)
 
 
 def test_metadata_is_xml(node):
@@ -267,7 +267,7 @@ def test_metadata_is_xml(node):
         assert etree.fromstring(node.run(path, *argument).stdout.encode()).tag == "resource-agent"
 
 
-def test_failures_can_be_ordered_where_the_resource_runs(node):
+def test_failures_are_injected_where_the_resource_runs(node):
     assert node.run("usr/sbin/votesim-agent", "fail", "db", "monitor", "1").stdout.startswith("db does not run on ")
     assert node.act("start") == 0
     assert node.run("usr/sbin/votesim-agent", "fail", "db", "monitor", "1").returncode == 0
@@ -280,7 +280,7 @@ def test_failures_can_be_ordered_where_the_resource_runs(node):
 
 
 def test_of_many_primaries_one_fails(node, simulator):
-    """The same one each time: what hangs there cannot be stopped there."""
+    """Always the same instance, so that the one that hangs is also the one that fails to stop."""
     fail = ("usr/sbin/votesim-agent", "fail", "db")
     assert node.act("start", CRM_meta_promoted_max="2") == 0
     assert node.run(*fail, "check", "9", "primary").stdout.startswith("the primary of db is not on ")
@@ -292,7 +292,7 @@ def test_of_many_primaries_one_fails(node, simulator):
     assert node.run(*fail, "check", "9", "primary").stdout.startswith("the primary of db is not on ")
 
 
-def test_what_fails_until_a_cleanup_does_so_until_it_is_looked_for_anew(node):
+def test_a_cleanup_failure_lasts_until_the_next_probe(node):
     regular = {"CRM_meta_interval": "10000"}
     assert node.run("usr/sbin/votesim-agent", "fail", "db", "start", "cleanup").returncode == 0
     assert [node.act("start"), node.act("start")] == [1, 1]
@@ -308,19 +308,19 @@ def test_a_reboot_ends_a_hang(node):
     assert [node.act(action) for action in ("start", "stop")] == [0, 0]
 
 
-def test_without_its_storage_a_disk_dies_and_an_address_goes_on(node, simulator):
+def test_storage_loss_kills_a_filesystem_but_not_an_address(node, simulator):
     node.environment["VOTESIM_AGENT_STORAGE"] = "fenced"
-    simulator.answers["storage"] = "yes"
+    simulator.responses["storage"] = "yes"
     assert [node.act("start", "disk", "heartbeat/Filesystem"), node.act("start", "ip", "heartbeat/IPaddr2")] == [0, 0]
-    simulator.answers["storage"] = "no"
+    simulator.responses["storage"] = "no"
     assert [node.act("monitor", "disk", "heartbeat/Filesystem"), node.act("monitor", "ip", "heartbeat/IPaddr2")] == [7, 0]
     assert node.act("start", "disk", "heartbeat/Filesystem") == 1
 
 
-def test_a_silent_fencing_device_ends_nobody(node, simulator):
+def test_an_unresponsive_device_does_not_fence(node, simulator):
     device = node.run("usr/sbin/fence_ipmilan", text="action=reboot\nnodename=bravo\n")
     assert device.returncode == 0
     assert node.run("usr/sbin/votesim-agent", "order", "fencing", "*", "*", "0", "1").returncode == 0
     device = node.run("usr/sbin/fence_ipmilan", text="action=reboot\nnodename=bravo\n")
     assert (device.returncode, device.stderr) == (1, "the device does not answer\n")
-    assert len(simulator.asked("fence")) == 1
+    assert len(simulator.requests_of("fence")) == 1

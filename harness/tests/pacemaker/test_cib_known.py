@@ -1,4 +1,4 @@
-"""CIBs whose outcome was seen elsewhere come out the same. They stay where they are: VOTESIM_CIBS names their folder."""
+"""CIBs with a known outcome give that outcome. They are not in the repository: VOTESIM_CIBS names their directory."""
 
 import os
 import shutil
@@ -8,7 +8,7 @@ import pytest
 from harness.conform import cibs
 from harness.support import missing
 
-FOLDER = os.environ.get("VOTESIM_CIBS", "")
+DIRECTORY = os.environ.get("VOTESIM_CIBS", "")
 
 EXPECTED = """# pair: where everything was
 step 0 start: all
@@ -48,7 +48,7 @@ def test_what_a_race_decides_is_not_expected():
     assert cibs.differences(outcome, outcome._replace(down=["alfa", "alfa"])) == ["expected alfa,bravo to go down, got alfa,alfa"]
 
 
-def test_each_difference_is_told():
+def test_each_difference_is_reported():
     wanted = cibs.expected(EXPECTED)
     got = cibs.Outcome({**wanted.after, 1: {**wanted.after[1], "ip": _on("bravo")}}, frozenset(), ["alfa"])
     assert cibs.differences(wanted, wanted) == []
@@ -58,9 +58,9 @@ def test_each_difference_is_told():
 
 
 @pytest.mark.needs("Pacemaker")
-@pytest.mark.skipif(not FOLDER, reason="VOTESIM_CIBS names no folder")
-@pytest.mark.parametrize("name", cibs.names_in(FOLDER) if FOLDER else [])
+@pytest.mark.skipif(not DIRECTORY, reason="VOTESIM_CIBS names no folder")
+@pytest.mark.parametrize("name", cibs.names_in(DIRECTORY) if DIRECTORY else [])
 def test_a_known_cib_comes_out_the_same(program, name):
     if not shutil.which("pacemakerd", path="/usr/sbin"):
         missing("Pacemaker", "pacemaker")
-    assert cibs.compare(FOLDER, name) == []
+    assert cibs.compare(DIRECTORY, name) == []

@@ -1,6 +1,6 @@
-"""Services of a cluster on real corosync and Pacemaker, with stand-ins for all agents.
+"""Cluster services on real corosync and Pacemaker, with stub agents.
 
-Each node has namespaces of its own, so nothing of the machine's is started or changed, and all ends with the test.
+Each node has its own namespaces, so nothing on the host is started or changed, and everything exits with the test.
 """
 
 import os
@@ -52,7 +52,7 @@ FENCED = """
 </cib>
 """
 
-WATCHED = """
+WITH_WATCHDOG = """
 <cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0">
  <configuration>
   <crm_config><cluster_property_set id="options">
@@ -77,7 +77,7 @@ steps:
 
 
 def write(folder: Path, names: list[str], cib: str, steps: str) -> str:
-    """A story with nodes of these names and a CIB as a user has it; its path."""
+    """Write a scenario with these node names and a user's CIB, and return its path."""
     nodes = "".join(f"node {{\n nodeid: {nodeid}\n name: {name}\n ring0_addr: 192.0.2.{nodeid}\n}}\n" for nodeid, name in enumerate(names, 1))
     two_node = " two_node: 1\n" if len(names) == 2 else ""
     (folder / "corosync.conf").write_text(f"totem {{\n version: 2\n token: 1000\n}}\nnodelist {{\n{nodes}}}\n"
@@ -88,13 +88,13 @@ def write(folder: Path, names: list[str], cib: str, steps: str) -> str:
 
 
 def read(program: str, folder: Path, *what: str | list[str]) -> Story:
-    """The same, ready to be played."""
+    """Like write(), but returns the parsed scenario."""
     [story] = read_stories(write(folder, *what), str(folder), Builds(program, f"{ROOT}/build"))
     return story
 
 
 def test_real_daemons_do_what_votesim_does(program, tmp_path):
-    """They promote, follow the gateway's attribute, and fence a node that crashes before the other takes over."""
+    """Both promote, honour the ping attribute, and fence a crashed node before the other takes over."""
     story = read(program, tmp_path, ["alfa", "bravo"], FENCED, "  - crash: {primary: db}\n")
     with open(story.furniture.cib, encoding="utf-8") as cib:
         assert "hunter2" not in cib.read()
@@ -110,8 +110,8 @@ def test_real_daemons_do_what_votesim_does(program, tmp_path):
 
 
 def test_a_watchdog_resets_a_node_without_quorum(program, tmp_path):
-    """Pacemaker takes the stand-in for sbd, and starts what the lost node ran when the watchdog has done its work."""
-    story = read(program, tmp_path, ["alfa", "bravo", "charly"], WATCHED, "")
+    """Pacemaker accepts the stub as sbd, and recovers the lost node's resources after the watchdog timeout."""
+    story = read(program, tmp_path, ["alfa", "bravo", "charly"], WITH_WATCHDOG, "")
     with held(), Pacemakers(story.scenario, story.furniture) as machines:
         machines.play()
         lost = machines.node_with(has="ip")
@@ -122,8 +122,8 @@ def test_a_watchdog_resets_a_node_without_quorum(program, tmp_path):
 
 
 @pytest.mark.parametrize("how", [signal.SIGTERM, signal.SIGKILL])
-def test_nothing_stays_of_a_comparison_that_is_ended(tmp_path_factory, how):
-    """Neither when it may take its daemons down, nor when it is killed."""
+def test_an_interrupted_comparison_leaves_nothing_behind(tmp_path_factory, how):
+    """Both after SIGTERM, when it can stop its daemons, and after SIGKILL."""
     tmp_path = tmp_path_factory.mktemp("e")  # a socket's path must be short
     path, mark = write(tmp_path, ["alfa", "bravo"], FENCED, "  - wait: 300s\n"), f"services-{how}-{os.getpid()}"
     with subprocess.Popen([sys.executable, "-m", services.MODULE, path], cwd=ROOT, env={**os.environ, MARK: mark, "TMPDIR": str(tmp_path)},

@@ -1,6 +1,4 @@
-"""A whole Pacemaker on virtual nodes, as its users meet it: the examples, agents of one's own, a CIB that it refuses, and what
-stays behind when votesim is killed. Needs Pacemaker and libqb.
-"""
+"""Real Pacemaker on virtual nodes: the examples, custom agents, invalid CIBs, and cleanup after SIGKILL. Needs Pacemaker and libqb."""
 
 import os
 import random
@@ -15,7 +13,7 @@ from harness.tests.reports.test_page import conf
 
 pytestmark = pytest.mark.needs("Pacemaker")
 
-FOLDER = os.path.join(ROOT, "scenarios", "pacemaker")
+EXAMPLES = os.path.join(ROOT, "scenarios", "pacemaker")
 MARK = "VOTESIM_TEST_MARK"
 GONE_S = 10.0
 
@@ -50,19 +48,19 @@ def pacemaker():
 
 
 def write_cib(folder, change=lambda text: text):
-    with open(os.path.join(FOLDER, "database.xml"), encoding="utf-8") as file:
+    with open(os.path.join(EXAMPLES, "database.xml"), encoding="utf-8") as file:
         (folder / "cib.xml").write_text(change(file.read()))
 
 
 @pytest.mark.parametrize("time_mode", ["running", "still"])
-def test_the_examples_hold(program, time_mode):
-    done = votesim(program, "run", "--programs", "--time", time_mode, FOLDER, timeout=500)
+def test_the_examples_pass(program, time_mode):
+    done = votesim(program, "run", "--programs", "--time", time_mode, EXAMPLES, timeout=500)
     assert done.returncode == 0, done.stdout + done.stderr
     assert ": all passed" in done.stdout
 
 
-def test_a_story_can_be_looked_at_faster_than_life(program, tmp_path):
-    """Pacemaker's daemons need a while to begin: the clock does not run away meanwhile, or they would be started again and again."""
+def test_a_scenario_runs_with_speed(program, tmp_path):
+    """The clock must not run ahead while Pacemaker's daemons start, or they would time out and be respawned."""
     write_cib(tmp_path)
     (tmp_path / "s.yaml").write_text("""\
 scenario: paced
@@ -81,17 +79,17 @@ steps:
     assert time.monotonic() - begin > 1
 
 
-def test_a_story_shows_who_decides_who_is_fenced_and_why(program):
-    done = votesim(program, "run", "--programs", "-v", "--only", "pacemaker-two-nodes-with-fencing", FOLDER, timeout=300)
-    for words in ("Taking over DC status", "database starts on node 1", "node2 will be fenced: peer is no longer part of the cluster",
+def test_verbose_output_shows_the_dc_and_fencing(program):
+    done = votesim(program, "run", "--programs", "-v", "--only", "pacemaker-two-nodes-with-fencing", EXAMPLES, timeout=300)
+    for expected in ("Taking over DC status", "database starts on node 1", "node2 will be fenced: peer is no longer part of the cluster",
                   "node 2 is fenced (reboot)"):
-        assert words in " ".join(done.stdout.split()), done.stdout
+        assert expected in " ".join(done.stdout.split()), done.stdout
 
 
 def test_a_campaign_finds_the_service_that_runs_twice(program, tmp_path):
-    """Without fencing, once the network between two nodes has failed. The CIB is in another folder, and travels."""
+    """A two-node partition without fencing. The CIB is in another directory, and must be copied with the campaign."""
     (tmp_path / "its cib").mkdir()
-    shutil.copy(os.path.join(FOLDER, "database.xml"), tmp_path / "its cib")
+    shutil.copy(os.path.join(EXAMPLES, "database.xml"), tmp_path / "its cib")
     (tmp_path / "corosync.conf").write_text(conf(2, two_node=1))
     done = votesim(program, "campaign", "--cib", "its cib/database.xml", "--runs", "3", "corosync.conf", cwd=tmp_path, timeout=300)
     assert done.returncode == 1 and "1. database runs on nodes 1 and 2 at once\n" in done.stdout, done.stdout + done.stderr
@@ -114,7 +112,7 @@ STAYS_OFF = """\
 
 
 def test_a_service_that_does_not_come_back_is_found(program, tmp_path):
-    """Its only node is turned off, and stays so."""
+    """Its only allowed node is fenced with "off"."""
     (tmp_path / "cib.xml").write_text(STAYS_OFF)
     (tmp_path / "corosync.conf").write_text(conf(2, names=True, two_node=1))
     done = votesim(program, "swarm", "--cib", "cib.xml", "--runs", "3", "--output", "found", "corosync.conf", cwd=tmp_path, timeout=300)
@@ -123,7 +121,7 @@ def test_a_service_that_does_not_come_back_is_found(program, tmp_path):
     assert shown.returncode == 1 and "and is not back\n" in shown.stderr
 
 
-def test_agents_of_ones_own_run_on_the_nodes(program, tmp_path):
+def test_custom_agents_run_on_the_nodes(program, tmp_path):
     write_cib(tmp_path, lambda text: text.replace('provider="pacemaker" type="Dummy"', 'provider="own" type="mine"'))
     (tmp_path / "agents" / "own").mkdir(parents=True)
     agent = tmp_path / "agents" / "own" / "mine"
@@ -135,17 +133,17 @@ def test_agents_of_ones_own_run_on_the_nodes(program, tmp_path):
     assert not os.path.exists("/run/mine")
 
 
-@pytest.mark.parametrize("change, words", [
+@pytest.mark.parametrize("change, expected", [
     (lambda text: "primitive database ocf:pacemaker:Dummy\n", "cib.xml"),
     (lambda text: text.replace("<nodes/>", "<knots/>"), "cib.xml"),
     (lambda text: text.replace("</cib>", ""), "cib.xml"),
 ])
-def test_a_file_that_is_no_cib_is_refused_in_one_line(program, tmp_path, change, words):
+def test_an_invalid_cib_is_rejected(program, tmp_path, change, expected):
     write_cib(tmp_path, change)
     (tmp_path / "s.yaml").write_text(WITH_AGENT.replace(", agents: agents", ""))
     done = votesim(program, "run", "--programs", str(tmp_path / "s.yaml"))
     assert done.returncode != 0
-    assert words in done.stderr and "pacemakerd has ended" not in done.stderr, done.stderr
+    assert expected in done.stderr and "pacemakerd has ended" not in done.stderr, done.stderr
 
 
 def marked(mark: str) -> list[str]:
@@ -161,12 +159,12 @@ def marked(mark: str) -> list[str]:
     return found
 
 
-def test_killed_at_any_moment_nothing_stays(program):
+def test_sigkill_at_any_moment_leaves_nothing_behind(program):
     draw = random.Random(20261223)
     mounts = open("/proc/self/mountinfo", encoding="utf-8").read()
     for moment in range(10):
         mark = f"{os.getpid()}-{moment}"
-        run = subprocess.Popen([program, "run", "--programs", os.path.join(FOLDER, "three-nodes.yaml")], env={**os.environ, MARK: mark},
+        run = subprocess.Popen([program, "run", "--programs", os.path.join(EXAMPLES, "three-nodes.yaml")], env={**os.environ, MARK: mark},
                                stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         time.sleep(draw.uniform(0.02, 4))
         assert marked(mark)
@@ -180,8 +178,8 @@ def test_killed_at_any_moment_nothing_stays(program):
     assert not os.path.exists("/dev/shm/votesim")
 
 
-def test_the_pacemaker_of_a_folder_goes_before_the_machines(program, tmp_path):
-    """Its daemon runs, and its tools are those of the nodes."""
+def test_pacemaker_option_overrides_the_hosts_installation(program, tmp_path):
+    """That installation's daemon runs, and the nodes see its tools."""
     folder = tmp_path / "other" / "usr" / "sbin"
     folder.mkdir(parents=True)
     shutil.copy("/usr/sbin/pacemakerd", folder)

@@ -1,4 +1,4 @@
-"""Simulated nodes serve corosync's own tools and client libraries: what these are told, byte by byte, and as real daemons told them."""
+"""Simulated nodes serve corosync's tools and client libraries exactly as real daemons do."""
 
 import os
 import re
@@ -9,8 +9,8 @@ import time
 import pytest
 
 from harness.live import late, processes
-from harness.services import examples, stories
-from harness.services.stories import CLIENT, scenario, served
+from harness.services import examples, transcripts
+from harness.services.transcripts import CLIENT, scenario, served
 from harness.support import BUILD, ROOT, in_real_time, missing, need
 
 PACKAGES = "libqb-dev libvotequorum-dev libcmap4 libcfg7 libquorum5 corosync"
@@ -20,56 +20,56 @@ pytestmark = pytest.mark.needs("corosync's tools and client libraries")
 
 @pytest.fixture(scope="module")
 def serve():
-    """served() of a scenario's text."""
+    """A function from a scenario's text to a served() context."""
     if not os.path.exists("/usr/include/qb/qbipcc.h") or not os.path.exists("/usr/include/corosync/votequorum.h"):
         missing("libqb's or votequorum's header", PACKAGES)
     need("corosync-quorumtool", PACKAGES)
-    if subprocess.run([*stories.unshare(), "true"], capture_output=True).returncode:
+    if subprocess.run([*transcripts.unshare(), "true"], capture_output=True).returncode:
         pytest.skip("no network namespaces here, in which clients meet simulated nodes alone")
-    meet = stories.build_meet()
-    return lambda text: served(os.path.join(BUILD, "serve_ipc"), meet, text)
+    shim = transcripts.build_shim()
+    return lambda text: served(os.path.join(BUILD, "serve_ipc"), shim, text)
 
 
 def lines_until(process, last: str) -> list[str]:
-    """What a program prints up to a line that holds `last`."""
-    said = []
-    while not said or last not in said[-1]:
+    """A program's output up to the first line that contains `last`."""
+    output = []
+    while not output or last not in output[-1]:
         line = process.stdout.readline()
-        assert line, said
-        said.append(line.rstrip())
-    return said
+        assert line, output
+        output.append(line.rstrip())
+    return output
 
 
 def is_silent(process) -> bool:
     return not select.select([process.stdout], [], [], 0.5)[0]
 
 
-# ---- as real daemons
+# ---- comparison with real daemons
 
-@pytest.mark.parametrize("story", stories.STORIES)
-def test_clients_are_told_what_real_daemons_tell(serve, story):
-    lines = stories.told(story)
+@pytest.mark.parametrize("transcript", transcripts.NAMES)
+def test_simulated_daemons_match_the_transcript(serve, transcript):
+    lines = transcripts.read(transcript)
     with serve(scenario([])) as nodes:
-        status, said = nodes.run(1, stories.client_of(story), stories.calls(lines))
-        whole = nodes.end()
+        status, output = nodes.run(1, transcripts.client_of(transcript), transcripts.calls(lines))
+        summary = nodes.end()
     assert status == 0
-    assert said == lines
-    assert "replay: the same" in whole
+    assert output == lines
+    assert "replay: the same" in summary
 
 
-@pytest.mark.parametrize("story", stories.STORIES)
+@pytest.mark.parametrize("transcript", transcripts.NAMES)
 @in_real_time(processes.why_unavailable())
-def test_real_daemons_tell_it_still(story):
-    lines = stories.told(story)
-    assert stories.on_real_daemons(lines, stories.client_of(story)) == lines
+def test_real_daemons_still_match_the_transcript(transcript):
+    lines = transcripts.read(transcript)
+    assert transcripts.on_real_daemons(lines, transcripts.client_of(transcript)) == lines
 
 
 def test_the_examples_print_what_they_print_on_real_daemons(program):
     assert examples.on_virtual_nodes(program) == examples.read()
 
 
-def test_the_page_shows_how_much_is_compared_with_real_daemons():
-    calls = sum(not line.startswith("  ") for story in stories.STORIES for line in stories.told(story))
+def test_the_manual_states_what_is_compared_with_real_daemons():
+    calls = sum(not line.startswith("  ") for transcript in transcripts.NAMES for line in transcripts.read(transcript))
     with open(os.path.join(ROOT, "reports", "manual", "programs.md"), encoding="utf-8") as file:
         page = file.read()
     assert examples.table(examples.read()) in page
@@ -77,7 +77,7 @@ def test_the_page_shows_how_much_is_compared_with_real_daemons():
 
 
 @in_real_time(processes.why_unavailable())
-def test_real_daemons_make_the_examples_print_it_still():
+def test_examples_on_real_daemons_still_match():
     def attempt():
         printed = examples.on_real_daemons()
         return 0, "" if printed == examples.read() else examples.written(printed)
@@ -115,20 +115,20 @@ def without_date(lines: list[str]) -> str:
 
 
 def test_quorumtool(serve):
-    whole = QUORUM.format(nodes=3, ring="d", quorate="Yes", blocked=" ", flags="Quorate ")
+    header = QUORUM.format(nodes=3, ring="d", quorate="Yes", blocked=" ", flags="Quorate ")
     members = ["         1          1 node1 (local)", "         2          1 node2", "         3          1 node3"]
     with serve(scenario(["crash: [2, 3]"])) as nodes:
-        status, said = nodes.run(1, ["corosync-quorumtool", "-s"])
-        assert (status, without_date(said)) == (0, whole + "".join(line + "\n" for line in members))
-        status, said = nodes.run(1, ["corosync-quorumtool", "-l"])
-        assert (status, said[-3:]) == (0, members)
-        status, said = nodes.run(1, ["corosync-quorumtool", "-i", "-l"])
-        assert (status, [line.split()[2] for line in said[-3:]]) == (0, ["10.0.0.1", "10.0.0.2", "10.0.0.3"])
+        status, output = nodes.run(1, ["corosync-quorumtool", "-s"])
+        assert (status, without_date(output)) == (0, header + "".join(line + "\n" for line in members))
+        status, output = nodes.run(1, ["corosync-quorumtool", "-l"])
+        assert (status, output[-3:]) == (0, members)
+        status, output = nodes.run(1, ["corosync-quorumtool", "-i", "-l"])
+        assert (status, [line.split()[2] for line in output[-3:]]) == (0, ["10.0.0.1", "10.0.0.2", "10.0.0.3"])
         assert nodes.run(1, ["corosync-quorumtool", "-f"]) == (0, [])
         nodes.step()
-        status, said = nodes.run(1, ["corosync-quorumtool", "-s"])
+        status, output = nodes.run(1, ["corosync-quorumtool", "-s"])
         alone = QUORUM.format(nodes=1, ring="11", quorate="No", blocked="Activity blocked", flags="")
-        assert (status, without_date(said)) == (2, alone + members[0] + "\n")
+        assert (status, without_date(output)) == (2, alone + members[0] + "\n")
         assert nodes.run(2, ["corosync-quorumtool", "-s"]) == (1, ["Cannot initialize CMAP service"])
 
 
@@ -137,12 +137,12 @@ def test_quorumtool_changes_votes(serve):
         assert nodes.run(1, ["corosync-quorumtool", "-e", "5"]) == (0, [])
         assert nodes.run(2, ["corosync-quorumtool", "-v", "2"]) == (0, [])
         for _ in range(20):  # setvotes returns before the other nodes have its message
-            _, said = nodes.run(3, ["corosync-quorumtool", "-s"])
-            if "Total votes:      4" in said:
+            _, output = nodes.run(3, ["corosync-quorumtool", "-s"])
+            if "Total votes:      4" in output:
                 break
-        assert {"Expected votes:   5", "Total votes:      4", "         2          2 node2"} <= set(said)
-        status, said = nodes.run(1, ["corosync-quorumtool", "-e", "1"])
-        assert status == 1 and "CS_ERR_INVALID_PARAM" in said[0]
+        assert {"Expected votes:   5", "Total votes:      4", "         2          2 node2"} <= set(output)
+        status, output = nodes.run(1, ["corosync-quorumtool", "-e", "1"])
+        assert status == 1 and "CS_ERR_INVALID_PARAM" in output[0]
 
 
 def test_quorumtool_follows_changes(serve):
@@ -153,22 +153,22 @@ def test_quorumtool_follows_changes(serve):
         rounds.append(lines_until(monitor, "node1"))
         nodes.step()
         rounds.append(lines_until(monitor, "node3"))
-        told = [[line.split()[-1] for line in said if line.startswith(("Nodes:", "Ring ID:", "Quorate:"))] for said in rounds]
-        assert told == [["3", "1.d", "Yes"], ["1", "1.11", "No"], ["3", "1.15", "Yes"]]
+        seen = [[line.split()[-1] for line in output if line.startswith(("Nodes:", "Ring ID:", "Quorate:"))] for output in rounds]
+        assert seen == [["3", "1.d", "Yes"], ["1", "1.11", "No"], ["3", "1.15", "Yes"]]
         nodes.step()
         assert "CS_ERR_LIBRARY" in monitor.communicate(timeout=60)[0]
 
 
 def test_cmapctl_and_cfgtool(serve):
     with serve(scenario([])) as nodes:
-        status, said = nodes.run(1, ["corosync-cmapctl", "nodelist.node.1"])
-        assert (status, said) == (0, ["nodelist.node.1.name (str) = node2", "nodelist.node.1.nodeid (u32) = 2", "nodelist.node.1.ring0_addr (str) = 10.0.0.2"])
+        status, output = nodes.run(1, ["corosync-cmapctl", "nodelist.node.1"])
+        assert (status, output) == (0, ["nodelist.node.1.name (str) = node2", "nodelist.node.1.nodeid (u32) = 2", "nodelist.node.1.ring0_addr (str) = 10.0.0.2"])
         assert nodes.run(1, ["corosync-cmapctl", "-s", "my.key", "str", "a word"])[0] == 0
         assert nodes.run(1, ["corosync-cmapctl", "-g", "my.key"]) == (0, ["my.key (str) = a word"])
         assert nodes.run(2, ["corosync-cmapctl", "-g", "my.key"]) == (1, ["Can't get key my.key. Error CS_ERR_NOT_EXIST"])
         assert nodes.run(1, ["corosync-cmapctl", "-s", "nodelist.x", "u8", "1"]) == (1, ["Failed to set key nodelist.x. Error CS_ERR_ACCESS"])
-        status, said = nodes.run(2, ["corosync-cfgtool", "-s"])
-        assert (status, said) == (0, ["Local node ID 2, transport knet", "LINK ID 0 udp", "\taddr\t= 10.0.0.2", "\tstatus:",
+        status, output = nodes.run(2, ["corosync-cfgtool", "-s"])
+        assert (status, output) == (0, ["Local node ID 2, transport knet", "LINK ID 0 udp", "\taddr\t= 10.0.0.2", "\tstatus:",
                                       "\t\tnodeid:          1:\tconnected", "\t\tnodeid:          2:\tlocalhost", "\t\tnodeid:          3:\tconnected"])
         assert nodes.run(2, ["corosync-cfgtool", "-a", "3"]) == (0, ["10.0.0.3"])
         assert nodes.run(2, ["corosync-cfgtool", "-k", "3"]) == (0, ["Killing node 3"])
@@ -176,34 +176,34 @@ def test_cmapctl_and_cfgtool(serve):
         assert nodes.run(1, ["corosync-quorumtool", "-s"])[0] == 2
 
 
-# ---- clients of one's own
+# ---- custom clients
 
 @pytest.fixture(scope="module")
 def watcher(serve, tmp_path_factory) -> str:
     """A client in C that waits in poll()."""
     path = tmp_path_factory.mktemp("watcher") / "watcher"
-    subprocess.run(["gcc", "-Wall", "-Wextra", "-Werror", "-o", path, os.path.join(stories.FOLDER, "watcher.c"), "-lvotequorum"], check=True)
+    subprocess.run(["gcc", "-Wall", "-Wextra", "-Werror", "-o", path, os.path.join(transcripts.DIRECTORY, "watcher.c"), "-lvotequorum"], check=True)
     return str(path)
 
 
 def test_a_client_that_polls(serve, watcher):
     with serve(scenario(["partition: [[1], [2, 3]]", "heal: all", "crash: 1"])) as nodes:
         process = nodes.start(1, [watcher])
-        told = lines_until(process, "context 42")
+        seen = lines_until(process, "context 42")
         for _ in range(2):
             nodes.step()
-            told += lines_until(process, "context 42")
+            seen += lines_until(process, "context 42")
         nodes.step()
-        told += process.communicate(timeout=60)[0].splitlines()
-        whole = nodes.end()
-    assert told[:-1] == ["quorate 1 context 42: 2=1 3=1 1=1", "quorate 0 context 42: 2=2 3=2 1=1", "quorate 1 context 42: 2=1 3=1 1=1"]
+        seen += process.communicate(timeout=60)[0].splitlines()
+        summary = nodes.end()
+    assert seen[:-1] == ["quorate 1 context 42: 2=1 3=1 1=1", "quorate 0 context 42: 2=2 3=2 1=1", "quorate 1 context 42: 2=1 3=1 1=1"]
     # POLLIN with POLLHUP; on a busy machine the power fails while the client still reads: POLLIN alone.
-    assert told[-1] in ("ended: events 17, error 2", "ended: events 1, error 2")
-    assert {"verdicts 0", "callbacks 6", "replay: the same"} <= set(whole)
+    assert seen[-1] in ("ended: events 17, error 2", "ended: events 1, error 2")
+    assert {"verdicts 0", "callbacks 6", "replay: the same"} <= set(summary)
     assert process.returncode == 0
 
 
-def test_a_paused_daemon_answers_when_it_goes_on(serve):
+def test_a_paused_daemon_responds_when_it_resumes(serve):
     with serve(scenario(["pause: 1", "resume: 1"])) as nodes:
         first = nodes.start(1, CLIENT)
         first.stdin.write("cfg local\nvotequorum getinfo 0\n")
@@ -238,8 +238,8 @@ steps:
 """
 
 
-def test_services_wait_for_a_sync_but_votequorum(serve):
-    """Connections that were there before it wait; one that is made meanwhile is served."""
+def test_only_votequorum_responds_during_a_sync(serve):
+    """Existing connections are held during the sync; a new one is served."""
     with serve(DEVICE) as nodes:
         nodes.step()
         nodes.step()
@@ -258,65 +258,65 @@ def test_services_wait_for_a_sync_but_votequorum(serve):
 
 
 def test_a_shutdown_may_be_refused(serve):
-    """By those that track it; who does not answer within 5 s refuses it, too."""
+    """A tracking client can veto it. No reply within 5 s counts as a veto."""
     with serve(scenario(["wait: 6s"])) as nodes:
         tracker = nodes.start(1, CLIENT)
         tracker.stdin.write("cfg track\n")
         tracker.stdin.flush()
         lines_until(tracker, "cfg track")
-        asker = nodes.start(1, CLIENT)
-        asker.stdin.write("cfg shutdown 0\ncfg shutdown 0\ncfg local\n")
-        asker.stdin.flush()
+        requester = nodes.start(1, CLIENT)
+        requester.stdin.write("cfg shutdown 0\ncfg shutdown 0\ncfg local\n")
+        requester.stdin.flush()
         time.sleep(0.3)
         assert nodes.run(1, CLIENT, "cfg shutdown 0\n") == (0, ["cfg shutdown 0: 14"])
         tracker.stdin.write("dispatch cfg\ncfg reply 0\n")
         tracker.stdin.flush()
         assert lines_until(tracker, "cfg reply") == ["  cfg shutdown 0", "dispatch cfg: 1", "cfg reply 0: 1"]
-        assert lines_until(asker, "cfg shutdown") == ["cfg shutdown 0: 10"]
-        assert is_silent(asker)
+        assert lines_until(requester, "cfg shutdown") == ["cfg shutdown 0: 10"]
+        assert is_silent(requester)
         nodes.step()
-        assert lines_until(asker, "cfg local") == ["cfg shutdown 0: 10", "cfg local: 1 1"]
+        assert lines_until(requester, "cfg local") == ["cfg shutdown 0: 10", "cfg local: 1 1"]
         tracker.communicate("exit\n")
-        asker.communicate("cfg shutdown 0\ncfg local\n")
+        requester.communicate("cfg shutdown 0\ncfg local\n")
         assert nodes.run(1, CLIENT, "cfg local\n") == (0, ["cfg local: 9 0"])
 
 
-def test_how_long_a_shutdown_waits_for_answers(serve):
-    """A program may change that; the usual 5 s would not be over."""
+def test_shutdown_timeout_is_configurable(serve):
+    """The default of 5 s would not expire within this scenario."""
     with serve(scenario(["wait: 2s"])) as nodes:
         tracker = nodes.start(1, CLIENT)
         tracker.stdin.write("cfg track\n")
         tracker.stdin.flush()
         lines_until(tracker, "cfg track")
-        asker = nodes.start(1, CLIENT)
-        asker.stdin.write("cmap set cfg.shutdown_timeout u32 1500\ncfg shutdown 0\n")
-        asker.stdin.flush()
-        lines_until(asker, "cmap set")
-        assert is_silent(asker)
+        requester = nodes.start(1, CLIENT)
+        requester.stdin.write("cmap set cfg.shutdown_timeout u32 1500\ncfg shutdown 0\n")
+        requester.stdin.flush()
+        lines_until(requester, "cmap set")
+        assert is_silent(requester)
         nodes.step()
-        assert lines_until(asker, "cfg shutdown") == ["cfg shutdown 0: 10"]
+        assert lines_until(requester, "cfg shutdown") == ["cfg shutdown 0: 10"]
 
 
 # ---- limits
 
-def test_a_slow_reader_is_told_everything_in_order(serve):
-    """Its channel holds 1 MiB; what finds it full is kept."""
-    asks = 700  # each brings a nodelist and a quorum notification, 1.3 KB together
+def test_a_slow_reader_gets_all_events_in_order(serve):
+    """Events that do not fit in its 1 MiB channel are queued."""
+    requests = 700  # each causes a nodelist and a quorum notification, 1.3 KB together
     with serve(scenario([], nodes=100, serving=1)) as nodes:
-        text = "".join(f"votequorum trackstart {i} 1\n" for i in range(asks)) + "dispatch votequorum\nsleep 0.2\ndispatch votequorum\n"
-        _, said = nodes.run(1, CLIENT, text)
-    contexts = [int(line.split()[2]) for line in said if line.startswith("  votequorum")]
-    assert contexts == [i for i in range(asks) for _ in range(2)]
+        text = "".join(f"votequorum trackstart {i} 1\n" for i in range(requests)) + "dispatch votequorum\nsleep 0.2\ndispatch votequorum\n"
+        _, output = nodes.run(1, CLIENT, text)
+    contexts = [int(line.split()[2]) for line in output if line.startswith("  votequorum")]
+    assert contexts == [i for i in range(requests) for _ in range(2)]
 
 
 def test_128_clients_at_once(serve):
-    """That many has a node room for; the next is told that there is none."""
+    """That is a node's limit; the next client gets CS_ERR_NO_SPACE."""
     code = ("import ctypes; l = ctypes.CDLL('libvotequorum.so.8'); h = [ctypes.c_uint64() for _ in range(129)];"
             "print([l.votequorum_initialize(ctypes.byref(x), None) for x in h]); print(l.votequorum_finalize(h[5]));"
             "print(l.votequorum_initialize(ctypes.byref(h[128]), None))")
     with serve(scenario([], serving=1)) as nodes:
-        status, said = nodes.run(1, [CLIENT[0], "-c", code])
-    assert (status, said) == (0, [str([1] * 128 + [15]), "1", "1"])
+        status, output = nodes.run(1, [CLIENT[0], "-c", code])
+    assert (status, output) == (0, [str([1] * 128 + [15]), "1", "1"])
 
 
 RAW = """\
@@ -336,27 +336,27 @@ for service in ("cmap", "cfg", "cpg", "quorum", "votequorum"):
 
 
 def test_requests_that_no_library_sends(serve):
-    """Unknown ids, and sizes that are not theirs: a bare header with error 7, and everybody else is served."""
+    """Unknown ids and wrong sizes get a bare header with CS_ERR_INVALID_PARAM, and other clients are still served."""
     bare = "0000000000000000" "1800000000000000" "0700000000000000"
     with serve(scenario([])) as nodes:
-        status, said = nodes.run(1, [CLIENT[0], "-c", RAW])
-        assert (status, said) == (0, [f"{service} 24 {bare}" for service in ("cmap", "cfg", "cpg", "quorum", "votequorum") for _ in range(5)])
+        status, output = nodes.run(1, [CLIENT[0], "-c", RAW])
+        assert (status, output) == (0, [f"{service} 24 {bare}" for service in ("cmap", "cfg", "cpg", "quorum", "votequorum") for _ in range(5)])
         assert nodes.run(1, CLIENT, "votequorum getinfo 0\n")[0] == 0
 
 
 def test_the_same_bytes_on_each_run(serve, tmp_path):
-    """Of calls after which nothing travels on the ring: whether that is there before the next call is the machine's matter here."""
-    heard = []
+    """Only for calls that send nothing on the ring: here, delivery before the next call depends on host scheduling."""
+    capture = []
     for i in range(3):
         path = tmp_path / str(i)
         with serve(scenario([])) as nodes:
-            for story in ("keys", "tracks"):
-                nodes.run(1, CLIENT, stories.calls(stories.told(story)), heard=str(path))
-        heard.append([line for line in path.read_text().splitlines() if " > " not in line])
-    assert len(heard[0]) > 200 and heard[0] == heard[1] == heard[2]
+            for transcript in ("keys", "tracks"):
+                nodes.run(1, CLIENT, transcripts.calls(transcripts.read(transcript)), capture=str(path))
+        capture.append([line for line in path.read_text().splitlines() if " > " not in line])
+    assert len(capture[0]) > 200 and capture[0] == capture[1] == capture[2]
 
 
-STRANGERS = """\
+GARBAGE_CLIENT = """\
 import socket, sys, time
 kept = []
 for i in range(50):
@@ -376,11 +376,11 @@ sys.stdin.read()
 """
 
 
-def test_strangers_at_the_socket(serve):
-    """What speaks another language, or says nothing, costs nobody else anything, and leaves nothing behind."""
+def test_garbage_on_the_socket_is_harmless(serve):
+    """Clients that send garbage, or nothing, do not affect others and leak no descriptors."""
     with serve(scenario([])) as nodes:
         def descriptors() -> int:
-            """When the server has taken note of all clients that have ended."""
+            """The server's descriptor count, once it is stable."""
             counts = [-1]
             while counts[-5:] != 5 * counts[-1:]:
                 counts.append(len(os.listdir(f"/proc/{nodes.server.pid}/fd")))
@@ -389,10 +389,10 @@ def test_strangers_at_the_socket(serve):
 
         nodes.run(1, CLIENT, "votequorum getinfo 0\n")
         before = descriptors()
-        stranger = nodes.start(1, [CLIENT[0], "-c", STRANGERS])
-        assert lines_until(stranger, "125") == ["125"]
+        intruder = nodes.start(1, [CLIENT[0], "-c", GARBAGE_CLIENT])
+        assert lines_until(intruder, "125") == ["125"]
         assert nodes.run(1, CLIENT, "cfg local\nvotequorum getinfo 9\n") == (0, ["cfg local: 1 1", "votequorum getinfo 9: 12"])
-        stranger.communicate()
+        intruder.communicate()
         for _ in range(20):
             nodes.run(1, CLIENT, "votequorum getinfo 0\ncmap get x\nquorum getquorate\n")
         assert descriptors() == before

@@ -1,4 +1,4 @@
-"""corosync's own tools print on virtual nodes what they print on nodes of real daemons: the stories of services/tools."""
+"""corosync's tools print the same on virtual nodes as with real daemons: the transcripts in services/tools."""
 
 import os
 import shutil
@@ -21,43 +21,43 @@ def installed():
             missing(name, "corosync corosync-notifyd libcpg4")
 
 
-@pytest.mark.parametrize("story", tools.STORIES)
-def test_tools_print_what_they_print_on_real_daemons(program, story):
-    path = tools.path_of(story)
+@pytest.mark.parametrize("transcript", tools.NAMES)
+def test_tools_print_what_they_print_on_real_daemons(program, transcript):
+    path = tools.path_of(transcript)
     lines = tools.read(path)
-    assert tools.comparable(tools.on_virtual_nodes(program, lines, tools.own_file(path))) == tools.comparable(lines)
+    assert tools.comparable(tools.on_virtual_nodes(program, lines, tools.conf_of(path))) == tools.comparable(lines)
 
 
-@pytest.mark.parametrize("story", tools.STORIES)
+@pytest.mark.parametrize("transcript", tools.NAMES)
 @in_real_time(processes.why_unavailable())
-def test_real_daemons_make_them_print_it_still(story):
-    path = tools.path_of(story)
+def test_tools_on_real_daemons_still_match(transcript):
+    path = tools.path_of(transcript)
     lines = tools.read(path)
 
     def attempt():
-        said = tools.on_real_daemons(lines, tools.own_file(path))
-        return 0, "" if tools.comparable(said) == tools.comparable(lines) else "\n".join(said)
+        output = tools.on_real_daemons(lines, tools.conf_of(path))
+        return 0, "" if tools.comparable(output) == tools.comparable(lines) else "\n".join(output)
     late.judged(attempt)
 
 
-def test_nothing_stays_of_a_command_that_goes_on(tmp_path):
-    """A pipe's first program would wait for ever once the other has ended."""
+def test_background_commands_are_killed_completely(tmp_path):
+    """The first program of a pipeline would otherwise run forever after the second has exited."""
     node = SimpleNamespace(namespace=SimpleNamespace(enter=lambda *command: list(command)))
-    followers = tools.Followers(SimpleNamespace(folder=tmp_path, nodes={1: node}))
-    followers.start("pipe", "(echo begun; sleep 1000) | cat")
+    background = tools.BackgroundCommands(SimpleNamespace(folder=tmp_path, nodes={1: node}))
+    background.start("pipe", "(echo begun; sleep 1000) | cat")
     until = time.monotonic() + 10
-    while not followers.news() and time.monotonic() < until:
+    while not background.new_lines() and time.monotonic() < until:
         time.sleep(0.01)
-    group = followers.running["pipe"].pid
-    followers.close()
+    group = background.running["pipe"].pid
+    background.close()
     with pytest.raises(ProcessLookupError):
         while time.monotonic() < until:
             os.killpg(group, 0)
             time.sleep(0.01)
 
 
-def test_keys_are_told_at_once(program, tmp_path):
-    """By the reload itself, not when somebody asks the next time; a wait may expect what the step before it brought."""
+def test_a_reload_notifies_trackers_immediately(program, tmp_path):
+    """Trackers do not wait for the next request. A wait step may expect output caused by the step before it."""
     (tmp_path / "reload.yaml").write_text("""\
 scenario: reload
 cluster: {nodes: 3}

@@ -1,8 +1,8 @@
 /*
- * Preloaded into clients of corosync.
+ * Preloaded into corosync clients.
  *
- * SERVICES_PREFIX: stands before the names of the sockets that they connect to, so that they meet a simulated node.
- * SERVICES_BYTES: a file that gets what goes to and from each service: "cmap > 0400…" a request, "<" its answer, "!" an event.
+ * SERVICES_PREFIX: prepended to the socket names that they connect to, so that they reach a simulated node.
+ * SERVICES_BYTES: a file that captures their IPC in hex: "cmap > 0400..." is a request, "<" a response, "!" an event.
  */
 #include <dlfcn.h>
 #include <qb/qbipcc.h>
@@ -16,9 +16,9 @@
 
 #define CONNECTIONS 64
 
-static _Thread_local int inside; /* libqb calls its own functions */
+static _Thread_local int inside; /* set while libqb calls its own functions */
 
-/* The function of that name which this one stands before. */
+/* The real function that this library overrides. */
 #define NEXT(name) ((__typeof__(&(name)))dlsym(RTLD_NEXT, #name))
 
 static struct {
@@ -34,14 +34,14 @@ static const char *name_of(const void *connection)
 	return "?";
 }
 
-static void note(const void *connection, char what, const struct iovec *parts, size_t count)
+static void capture(const void *connection, char direction, const struct iovec *parts, size_t count)
 {
 	const char *path = getenv("SERVICES_BYTES");
 	FILE *file = path ? fopen(path, "a") : NULL;
 
 	if (!file)
 		return;
-	fprintf(file, "%s %c ", name_of(connection), what);
+	fprintf(file, "%s %c ", name_of(connection), direction);
 	for (size_t i = 0; i < count; i++)
 		for (size_t at = 0; at < parts[i].iov_len; at++)
 			fprintf(file, "%02x", ((const unsigned char *)parts[i].iov_base)[at]);
@@ -49,10 +49,10 @@ static void note(const void *connection, char what, const struct iovec *parts, s
 	fclose(file);
 }
 
-static void note_message(const void *connection, char what, void *bytes, ssize_t size)
+static void capture_message(const void *connection, char direction, void *bytes, ssize_t size)
 {
 	if (size > 0)
-		note(connection, what, &(struct iovec){bytes, (size_t)size}, 1);
+		capture(connection, direction, &(struct iovec){bytes, (size_t)size}, 1);
 }
 
 int connect(int fd, const struct sockaddr *to, socklen_t size)
@@ -84,27 +84,27 @@ qb_ipcc_connection_t *qb_ipcc_connect(const char *name, size_t size)
 ssize_t qb_ipcc_sendv(qb_ipcc_connection_t *connection, const struct iovec *parts, size_t count)
 {
 	if (!inside)
-		note(connection, '>', parts, count);
+		capture(connection, '>', parts, count);
 	return NEXT(qb_ipcc_sendv)(connection, parts, count);
 }
 
-ssize_t qb_ipcc_sendv_recv(qb_ipcc_connection_t *connection, const struct iovec *parts, uint32_t count, void *answer,
-			   size_t room, int32_t timeout_ms)
+ssize_t qb_ipcc_sendv_recv(qb_ipcc_connection_t *connection, const struct iovec *parts, uint32_t count, void *response,
+			   size_t capacity, int32_t timeout_ms)
 {
 	ssize_t size;
 
-	note(connection, '>', parts, count);
+	capture(connection, '>', parts, count);
 	inside++;
-	size = NEXT(qb_ipcc_sendv_recv)(connection, parts, count, answer, room, timeout_ms);
+	size = NEXT(qb_ipcc_sendv_recv)(connection, parts, count, response, capacity, timeout_ms);
 	inside--;
-	note_message(connection, '<', answer, size);
+	capture_message(connection, '<', response, size);
 	return size;
 }
 
-ssize_t qb_ipcc_event_recv(qb_ipcc_connection_t *connection, void *event, size_t room, int32_t timeout_ms)
+ssize_t qb_ipcc_event_recv(qb_ipcc_connection_t *connection, void *event, size_t capacity, int32_t timeout_ms)
 {
-	ssize_t size = NEXT(qb_ipcc_event_recv)(connection, event, room, timeout_ms);
+	ssize_t size = NEXT(qb_ipcc_event_recv)(connection, event, capacity, timeout_ms);
 
-	note_message(connection, '!', event, size);
+	capture_message(connection, '!', event, size);
 	return size;
 }

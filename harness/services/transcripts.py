@@ -1,9 +1,9 @@
-"""What clients of corosync's libraries are told, on real daemons and on simulated ones.
+"""Runs library clients against real and simulated daemons.
 
-A story is a file in this folder: the lines of calls.py for node 1 of three nodes that have just started, and what a real corosync
-3.1.7 answered. After a change of a story, or to ask another corosync (root):
+A *.transcript file in this directory has commands of calls.py or groups.py for node 1 of a newly started three-node cluster, with the
+results from corosync 3.1.7. After editing one, or to record another corosync, run as root:
 
-    python3 -m harness.services.stories harness/services/keys.told …
+    python3 -m harness.services.transcripts harness/services/keys.transcript ...
 """
 
 import contextlib
@@ -18,53 +18,53 @@ from collections.abc import Iterator
 from ..live.cluster import Cluster, Configuration
 from ..support import BUILD, ROOT
 
-FOLDER = os.path.dirname(os.path.abspath(__file__))
-STORIES = sorted(os.path.basename(path)[:-len(".told")] for path in glob.glob(os.path.join(FOLDER, "*.told")))
-CLIENT = [sys.executable, os.path.join(FOLDER, "calls.py")]
-GROUPS = [sys.executable, os.path.join(FOLDER, "groups.py")]
+DIRECTORY = os.path.dirname(os.path.abspath(__file__))
+NAMES = sorted(os.path.basename(path)[:-len(".transcript")] for path in glob.glob(os.path.join(DIRECTORY, "*.transcript")))
+CLIENT = [sys.executable, os.path.join(DIRECTORY, "calls.py")]
+GROUPS = [sys.executable, os.path.join(DIRECTORY, "groups.py")]
 START_S = 10
 END_S = 10
-# Counters of messages, which a simulated daemon does not keep.
+# Message counters, which a simulated daemon does not keep.
 COUNTERS = "runtime.services."
 
 
-def told(story: str) -> list[str]:
-    """What the file of a story has."""
-    with open(os.path.join(FOLDER, f"{story}.told"), encoding="utf-8") as file:
+def read(transcript: str) -> list[str]:
+    """The lines of a transcript."""
+    with open(os.path.join(DIRECTORY, f"{transcript}.transcript"), encoding="utf-8") as file:
         return file.read().splitlines()
 
 
 def calls(lines: list[str]) -> str:
-    """What calls.py is to be asked to say such lines."""
+    """The commands of a transcript, without their results."""
     return "".join(line.partition(": ")[0].rstrip(":") + "\n" for line in lines if not line.startswith("  "))
 
 
-class Named(Configuration):
-    """One whose nodes have names, as simulated ones do."""
+class NamedConfiguration(Configuration):
+    """A configuration whose nodes have names, as simulated nodes do."""
 
     def text(self, indices: dict[int, int]) -> str:
-        """The file."""
+        """The text of corosync.conf."""
         text = super().text(indices).replace("transport: udpu", "transport: knet").replace("  secauth: off\n", "")
         for node in self.nodes:
             text = text.replace(f"  nodeid: {node['id']}\n", f"  nodeid: {node['id']}\n  name: node{node['id']}\n")
         return text
 
 
-def client_of(story: str) -> list[str]:
-    """The program that makes its calls."""
-    return GROUPS if story.startswith("groups") else CLIENT
+def client_of(transcript: str) -> list[str]:
+    """The client program for a transcript."""
+    return GROUPS if transcript.startswith("groups") else CLIENT
 
 
 def on_real_daemons(lines: list[str], client: list[str]) -> list[str]:
-    """What a real cluster says to the calls of `lines`. Raises CalledProcessError when the client fails."""
-    with Cluster([1, 2, 3], Named([{"id": 1}, {"id": 2}, {"id": 3}], [])) as cluster:
+    """Run the commands of `lines` against a real cluster. Raises CalledProcessError if the client fails."""
+    with Cluster([1, 2, 3], NamedConfiguration([{"id": 1}, {"id": 2}, {"id": 3}], [])) as cluster:
         for nodeid in (1, 2, 3):
             cluster.start(nodeid)
         enter = cluster.nodes[1].namespace.enter
         until = time.monotonic() + START_S
         while "Nodes:            3" not in subprocess.run(enter("corosync-quorumtool", "-s"), capture_output=True, text=True).stdout:
             if time.monotonic() > until:
-                raise TimeoutError("three real nodes did not come together")
+                raise TimeoutError("three real nodes did not form a ring")
             time.sleep(0.1)
         time.sleep(1)
         done = subprocess.run(enter(*client), input=calls(lines), capture_output=True, text=True, check=True, timeout=60)
@@ -86,22 +86,22 @@ steps:
 
 
 def scenario(steps: list[str], nodes: int = 3, serving: int = 3) -> str:
-    """The text of one whose first step starts all nodes; the nodes up to `serving` have connections for programs."""
+    """A scenario that starts all nodes and then runs `steps`. Nodes 1 to `serving` accept clients."""
     programs = "\n".join(f"  p{nodeid}: {{node: {nodeid}, run: ['true']}}" for nodeid in range(1, serving + 1))
     return SCENARIO.format(nodes=nodes, programs=programs, steps="\n".join(f"  - {step}" for step in ["start: all", *steps]))
 
 
 def unshare() -> list[str]:
-    """The start of a command line that runs the rest in a network of its own, where nothing else listens."""
+    """A command prefix that runs the rest in a new network namespace."""
     return ["unshare", "--net"] if os.geteuid() == 0 else ["unshare", "--user", "--map-root-user", "--net"]
 
 
-class Served:
-    """Simulated nodes that serve, one step of their story after the other. They have a network namespace of their own."""
+class ServedCluster:
+    """Simulated nodes that serve clients in their own network namespace, and advance one step at a time."""
 
-    def __init__(self, program: str, meet: str, text: str):
-        """`program`: serve_ipc; `meet`: what meet.c was built to. Raises ValueError with its words when it does not start."""
-        self.meet = meet
+    def __init__(self, program: str, shim: str, text: str):
+        """`program` is serve_ipc, `shim` the result of build_shim(). Raises ValueError with its output if it does not start."""
+        self.shim = shim
         self.folder = tempfile.TemporaryDirectory(prefix="votesim-served-")
         path = os.path.join(self.folder.name, "served.yaml")
         with open(path, "w", encoding="utf-8") as file:
@@ -116,36 +116,36 @@ class Served:
             raise ValueError(line + self.server.stdout.read())
 
     def step(self) -> None:
-        """The next step: returns when the cluster rests again."""
+        """Run the next step, and return when the cluster has settled."""
         assert self.server.stdin
         self.server.stdin.write("\n")
         self.server.stdin.flush()
         self._read_step()
 
     def end(self) -> list[str]:
-        """The story goes on to its end. What the server says of the whole: verdicts, trace."""
-        said, _ = self.server.communicate("\n" * 100, timeout=60)
-        return said.splitlines()
+        """Run the remaining steps. Returns the server's summary: verdicts and trace."""
+        output, _ = self.server.communicate("\n" * 100, timeout=60)
+        return output.splitlines()
 
-    def start(self, node: int, command: list[str], heard: str = "") -> subprocess.Popen:
-        """A program on a node. `heard`: a file for all bytes between its libraries and the services."""
-        environment = {"PATH": os.environ["PATH"], "LC_ALL": "C", "LD_PRELOAD": self.meet, "SERVICES_PREFIX": f"test.{node}."}
-        if heard:
-            environment["SERVICES_BYTES"] = heard
+    def start(self, node: int, command: list[str], capture: str = "") -> subprocess.Popen:
+        """Start a program on a node. `capture` names a file for its IPC traffic."""
+        environment = {"PATH": os.environ["PATH"], "LC_ALL": "C", "LD_PRELOAD": self.shim, "SERVICES_PREFIX": f"test.{node}."}
+        if capture:
+            environment["SERVICES_BYTES"] = capture
         enter = ["nsenter", "--target", str(self.server.pid), "--net"]
         if os.geteuid() != 0:
             enter += ["--user", "--preserve-credentials"]
         return subprocess.Popen([*enter, "env", *(f"{key}={value}" for key, value in environment.items()), *command], stdin=subprocess.PIPE,
                                 stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
 
-    def run(self, node: int, command: list[str], text: str = "", heard: str = "") -> tuple[int, list[str]]:
-        """A program to its end: its status, and what it printed."""
-        process = self.start(node, command, heard)
-        said, _ = process.communicate(text, timeout=60)
-        return process.returncode, said.splitlines()
+    def run(self, node: int, command: list[str], text: str = "", capture: str = "") -> tuple[int, list[str]]:
+        """Run a program to completion. Returns its exit status and output."""
+        process = self.start(node, command, capture)
+        output, _ = process.communicate(text, timeout=60)
+        return process.returncode, output.splitlines()
 
     def close(self) -> None:
-        """Also when a test has failed in the midst. The story goes on to its end: a server that is killed leaves its files in /dev/shm."""
+        """Safe after a failed test. Lets the scenario finish, because a killed server leaves its files in /dev/shm."""
         if self.server.poll() is None:
             try:
                 self.server.communicate(timeout=END_S)
@@ -156,21 +156,21 @@ class Served:
 
 
 @contextlib.contextmanager
-def served(program: str, meet: str, text: str) -> Iterator[Served]:
-    """A Served that is closed in the end."""
-    nodes = Served(program, meet, text)
+def served(program: str, shim: str, text: str) -> Iterator[ServedCluster]:
+    """A ServedCluster that is closed on exit."""
+    nodes = ServedCluster(program, shim, text)
     try:
         yield nodes
     finally:
         nodes.close()
 
 
-def build_meet() -> str:
-    """The library that clients are preloaded with. Raises CalledProcessError."""
-    path = os.path.join(BUILD, "services", "meet.so")
+def build_shim() -> str:
+    """Build the library that is preloaded into clients. Raises CalledProcessError."""
+    path = os.path.join(BUILD, "services", "socket_shim.so")
     os.makedirs(os.path.dirname(path), exist_ok=True)
     with tempfile.NamedTemporaryFile(dir=os.path.dirname(path)) as file:
-        subprocess.run(["gcc", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-D_GNU_SOURCE", "-o", file.name, os.path.join(FOLDER, "meet.c"),
+        subprocess.run(["gcc", "-Wall", "-Wextra", "-Werror", "-shared", "-fPIC", "-D_GNU_SOURCE", "-o", file.name, os.path.join(DIRECTORY, "socket_shim.c"),
                         "-Wl,--no-as-needed", "-lqb"], check=True, cwd=ROOT)
         os.link(file.name, f"{path}.{os.getpid()}")
     os.replace(f"{path}.{os.getpid()}", path)
@@ -178,13 +178,13 @@ def build_meet() -> str:
 
 
 def main() -> None:
-    """Write anew what real daemons say."""
+    """Regenerate the given transcripts from real daemons."""
     for path in sys.argv[1:]:
         with open(path, encoding="utf-8") as file:
             lines = file.read().splitlines()
-        said = on_real_daemons(lines, client_of(os.path.basename(path)))
+        output = on_real_daemons(lines, client_of(os.path.basename(path)))
         with open(path, "w", encoding="utf-8") as file:
-            file.write("".join(line + "\n" for line in said))
+            file.write("".join(line + "\n" for line in output))
 
 
 if __name__ == "__main__":
