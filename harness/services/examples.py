@@ -22,7 +22,7 @@ OUTPUT_PATH = os.path.join(DIRECTORY, "examples.output")
 NODE = 3
 SETTLE_S = 3
 PROGRAMS = {
-    "poll.c": ["{folder}/poll"],
+    "poll.c": ["{directory}/poll"],
     "track.py": ["/usr/bin/python3", "-u", f"{ROOT}/scenarios/programs/track.py"],
     "corosync-quorumtool -m": ["stdbuf", "-oL", "corosync-quorumtool", "-m"],
 }
@@ -39,14 +39,14 @@ STEPS: list[tuple[str, Callable[[Cluster], None]]] = [
 Printed = dict[str, list[list[str]]]  # by program, for each step
 
 
-def build(folder:  str) -> None:
-    """Compile the C client into `folder`. Raises CalledProcessError."""
-    subprocess.run(["cc", f"{ROOT}/scenarios/programs/poll.c", "-lvotequorum", "-o", f"{folder}/poll"], check=True)
+def build(directory: str) -> None:
+    """Compile the C client into `directory`. Raises CalledProcessError."""
+    subprocess.run(["cc", f"{ROOT}/scenarios/programs/poll.c", "-lvotequorum", "-o", f"{directory}/poll"], check=True)
 
 
-def with_directory(command: list[str], folder: str) -> list[str]:
+def with_directory(command: list[str], directory: str) -> list[str]:
     """The command, with the directory of the C client filled in."""
-    return [word.format(folder=folder) for word in command]
+    return [word.format(directory=directory) for word in command]
 
 
 def normalize(line: str) -> str:
@@ -83,15 +83,16 @@ def on_real_daemons() -> Printed:
 
 def on_virtual_nodes(program: str) -> Printed:
     """`program` is votesim. Raises ValueError with its output if it fails."""
-    with tempfile.TemporaryDirectory() as folder:
-        build(folder)
+    with tempfile.TemporaryDirectory() as directory:
+        build(directory)
         names = [f"p{i}" for i in range(len(PROGRAMS))]
-        commands = "".join(f"  {name}: {{node: {NODE}, run: {json.dumps(with_directory(command, folder))}}}\n" for name, command in zip(names, PROGRAMS.values()))
+        commands = "".join(f"  {name}: {{node: {NODE}, run: {json.dumps(with_directory(command, directory))}}}\n"
+                           for name, command in zip(names, PROGRAMS.values()))
         starts = "".join(f"  - run: {name}\n" for name in names)
         steps = "".join(f"  - {step}\n  - wait: {SETTLE_S}s\n" for step, _ in STEPS)
-        with open(f"{folder}/s.yaml", "w", encoding="utf-8") as file:
+        with open(f"{directory}/s.yaml", "w", encoding="utf-8") as file:
             file.write(f"scenario: examples\ncluster: {{nodes: 3}}\nprograms:\n{commands}steps:\n  - start: all\n{starts}{steps}")
-        done = votesim(program, "run", "--programs", "--trace", "-", f"{folder}/s.yaml")
+        done = votesim(program, "run", "--programs", "--trace", "-", f"{directory}/s.yaml")
     if done.returncode:
         raise ValueError(done.stdout + done.stderr)
     printed: Printed = {name: [[] for _ in STEPS] for name in PROGRAMS}

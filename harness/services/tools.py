@@ -185,8 +185,8 @@ def on_real_daemons(lines: list[str], conf: str | None = None) -> list[str]:
             for kind, who, text in actions(lines):
                 output.append(action_line((kind, who, text)))
                 if kind == "$":
-                    done = subprocess.run(cluster.nodes[int(who)].namespace.enter(*with_hostname(int(who), text)), capture_output=True, stdin=subprocess.DEVNULL,
-                                          text=True, errors="replace", timeout=60)
+                    done = subprocess.run(cluster.nodes[int(who)].namespace.enter(*with_hostname(int(who), text)), capture_output=True,
+                                          stdin=subprocess.DEVNULL, text=True, errors="replace", timeout=60)
                     output += printed(done.stdout.splitlines(), done.stderr.splitlines(), done.returncode)
                 elif kind == "&":
                     background.start(who, text)
@@ -230,10 +230,10 @@ def on_virtual_nodes(program: str, recorded: list[str], conf: str | None = None)
     transcript = actions(recorded)
     names = [who for kind, who, _ in transcript if kind == "&"]
     text, of_step = scenario(transcript, conf)
-    with tempfile.TemporaryDirectory() as folder:
-        with open(f"{folder}/tools.yaml", "w", encoding="utf-8") as file:
+    with tempfile.TemporaryDirectory() as directory:
+        with open(f"{directory}/tools.yaml", "w", encoding="utf-8") as file:
             file.write(text)
-        done = votesim(program, "run", "--programs", "--trace", "-", f"{folder}/tools.yaml")
+        done = votesim(program, "run", "--programs", "--trace", "-", f"{directory}/tools.yaml")
     if done.returncode:
         raise ValueError(done.stdout + done.stderr)
     events = [event for event in map(json.loads, filter(lambda line: line.startswith("{"), done.stdout.splitlines())) if event.get("step") in of_step]

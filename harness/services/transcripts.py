@@ -102,8 +102,8 @@ class ServedCluster:
     def __init__(self, program: str, shim: str, text: str):
         """`program` is serve_ipc, `shim` the result of build_shim(). Raises ValueError with its output if it does not start."""
         self.shim = shim
-        self.folder = tempfile.TemporaryDirectory(prefix="votesim-served-")
-        path = os.path.join(self.folder.name, "served.yaml")
+        self.directory = tempfile.TemporaryDirectory(prefix="votesim-served-")
+        path = os.path.join(self.directory.name, "served.yaml")
         with open(path, "w", encoding="utf-8") as file:
             file.write(text)
         self.server = subprocess.Popen([*unshare(), program, path, "test."], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
@@ -152,7 +152,7 @@ class ServedCluster:
             except subprocess.TimeoutExpired:
                 self.server.kill()
         self.server.communicate()
-        self.folder.cleanup()
+        self.directory.cleanup()
 
 
 @contextlib.contextmanager

@@ -53,10 +53,7 @@ void cib_set_pair(struct reading *reading, struct cib_element *element, const ch
 
 /* ---- output ---- */
 
-/*
- * Writes XML. Elements keep their line numbers where possible, so that crm_verify's messages apply to the user's
- * file.
- */
+/* Writes XML. Elements keep their lines where possible, so crm_verify's line numbers fit the user's file. */
 void cib_write(FILE *out, const struct cib_element *element);
 
 #endif

@@ -173,10 +173,7 @@ static void note_device(struct reading *reading, struct cib *cib, const struct c
 							       id)});
 }
 
-/*
- * Pacemaker accepts one fence_watchdog, with the id "watchdog". Any other aborts the fencer, even with fencing
- * disabled.
- */
+/* Any fence_watchdog but one with the id "watchdog" aborts the fencer, even with fencing disabled. */
 static void note_watchdog_devices(struct reading *reading, struct cib *cib, bool has_timeout)
 {
 	for (const struct cib_element *device = next_device(cib, cib->root); device;

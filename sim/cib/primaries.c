@@ -9,10 +9,7 @@
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
-/*
- * Whether this is the resource's last operation on its node, and a successful promote or a probe that found it
- * promoted.
- */
+/* Whether this is a node's last operation, and a successful promote or a probe that found it promoted. */
 static bool is_promotion(const struct cib_element *operation)
 {
 	const char *id = cib_get(operation, "id"), *end = strstr(id, "_last_0"),

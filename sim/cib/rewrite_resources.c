@@ -1,7 +1,4 @@
-/*
- * Converts resources that need a container engine, systemd or init scripts to OCF resources, which the stub agent can
- * run.
- */
+/* Converts bundles, systemd units and init scripts to OCF resources, which the stub agent can run. */
 #include <string.h>
 
 #include "sim/cib/cib_values.h"

@@ -4,10 +4,7 @@
 
 #include "sim/cib/element.h"
 
-/*
- * Returns the root element. Only white space may precede it in `text`. Malformed XML or a missing libxml2 is an input
- * error.
- */
+/* Returns the root element. Malformed XML or a missing libxml2 is an input error. */
 struct cib_element *xml_read(struct reading *reading, const char *text, size_t size);
 
 #endif

@@ -63,26 +63,26 @@ class Simulator:
 class Node:
     """A directory with the stub agent linked under agents' names, and a node's environment."""
 
-    def __init__(self, folder: str, program: str):
+    def __init__(self, directory: str, program: str):
         """`program` is the stub agent."""
-        self.folder = folder
+        self.directory = directory
         self.program = program
-        os.mkdir(f"{folder}/bin")
-        with open(f"{folder}/bin/attrd_updater", "w", encoding="utf-8") as file:
-            file.write(f'#!/bin/sh\necho "$*" >>{folder}/attributes\n')
-        os.chmod(f"{folder}/bin/attrd_updater", 0o755)
+        os.mkdir(f"{directory}/bin")
+        with open(f"{directory}/bin/attrd_updater", "w", encoding="utf-8") as file:
+            file.write(f'#!/bin/sh\necho "$*" >>{directory}/attributes\n')
+        os.chmod(f"{directory}/bin/attrd_updater", 0o755)
         self.orders(INSTANT)
-        self.environment = {"PATH": f"{folder}/bin:/usr/bin:/bin", "VOTESIM_AGENT_RUN": f"{folder}/run",
-                            "VOTESIM_AGENT_LOG": f"{folder}/log", "VOTESIM_AGENT_ORDERS": f"{folder}/orders"}
+        self.environment = {"PATH": f"{directory}/bin:/usr/bin:/bin", "VOTESIM_AGENT_RUN": f"{directory}/run",
+                            "VOTESIM_AGENT_LOG": f"{directory}/log", "VOTESIM_AGENT_ORDERS": f"{directory}/orders"}
 
     def orders(self, text: str) -> None:
         """Replace the overrides file."""
-        with open(f"{self.folder}/orders", "w", encoding="utf-8") as file:
+        with open(f"{self.directory}/orders", "w", encoding="utf-8") as file:
             file.write(text)
 
     def run(self, path: str, *arguments: str, text: str = "", **environment: str) -> subprocess.CompletedProcess:
         """Run the agent at `path`, relative to the node's root."""
-        link = f"{self.folder}/{path}"
+        link = f"{self.directory}/{path}"
         if not os.path.islink(link):
             os.makedirs(os.path.dirname(link), exist_ok=True)
             os.symlink(self.program, link)
@@ -98,7 +98,7 @@ class Node:
 
     def pop_lines(self, name: str) -> list[str]:
         """Read and delete a file."""
-        path = f"{self.folder}/{name}"
+        path = f"{self.directory}/{name}"
         if not os.path.exists(path):
             return []
         with open(path, encoding="utf-8") as file:
@@ -122,7 +122,7 @@ def node(tmp_path, stub_agent) -> Node:
 @pytest.fixture
 def simulator(node) -> Iterator[Simulator]:
     """A fake simulator that the node is connected to."""
-    fake = Simulator(f"{node.folder}/socket")
+    fake = Simulator(f"{node.directory}/socket")
     node.environment["VOTESIM_AGENT_SOCKET"] = fake.path
     yield fake
     fake.close()
@@ -287,7 +287,7 @@ def test_of_many_primaries_one_fails(node, simulator):
     assert node.act("promote", CRM_meta_promoted_max="2") == 0
     assert node.run(*fail, "stop", "9", "primary").stdout == ""
     assert node.run(*fail, "check", "9", "primary").stdout == ""
-    with open(f"{node.folder}/orders.db", "w", encoding="utf-8") as file:
+    with open(f"{node.directory}/orders.db", "w", encoding="utf-8") as file:
         file.write("another")
     assert node.run(*fail, "check", "9", "primary").stdout.startswith("the primary of db is not on ")
 
@@ -304,7 +304,7 @@ def test_a_reboot_ends_a_hang(node):
     assert node.act("start") == 0
     assert node.run("usr/sbin/votesim-agent", "fail", "db", "stop", "999").returncode == 0
     assert node.act("stop") == 1
-    shutil.rmtree(f"{node.folder}/run")
+    shutil.rmtree(f"{node.directory}/run")
     assert [node.act(action) for action in ("start", "stop")] == [0, 0]
 
 

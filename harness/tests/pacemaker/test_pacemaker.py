@@ -47,9 +47,9 @@ def pacemaker():
         missing("Pacemaker", "pacemaker pacemaker-cli-utils")
 
 
-def write_cib(folder, change=lambda text: text):
+def write_cib(directory, change=lambda text: text):
     with open(os.path.join(EXAMPLES, "database.xml"), encoding="utf-8") as file:
-        (folder / "cib.xml").write_text(change(file.read()))
+        (directory / "cib.xml").write_text(change(file.read()))
 
 
 @pytest.mark.parametrize("time_mode", ["running", "still"])
@@ -180,11 +180,11 @@ def test_sigkill_at_any_moment_leaves_nothing_behind(program):
 
 def test_pacemaker_option_overrides_the_hosts_installation(program, tmp_path):
     """That installation's daemon runs, and the nodes see its tools."""
-    folder = tmp_path / "other" / "usr" / "sbin"
-    folder.mkdir(parents=True)
-    shutil.copy("/usr/sbin/pacemakerd", folder)
-    (folder / "crm_mon").write_text("#!/bin/sh\necho the other one\n")
-    (folder / "crm_mon").chmod(0o755)
+    directory = tmp_path / "other" / "usr" / "sbin"
+    directory.mkdir(parents=True)
+    shutil.copy("/usr/sbin/pacemakerd", directory)
+    (directory / "crm_mon").write_text("#!/bin/sh\necho the other one\n")
+    (directory / "crm_mon").chmod(0o755)
     (tmp_path / "cib.xml").write_text('<cib validate-with="pacemaker-3.7" epoch="1" num_updates="0" admin_epoch="0"><configuration><crm_config/>'
                                       '<nodes/><resources/><constraints/></configuration><status/></cib>')
     (tmp_path / "other.yaml").write_text("""\

@@ -162,7 +162,8 @@ def test_quorumtool_follows_changes(serve):
 def test_cmapctl_and_cfgtool(serve):
     with serve(scenario([])) as nodes:
         status, output = nodes.run(1, ["corosync-cmapctl", "nodelist.node.1"])
-        assert (status, output) == (0, ["nodelist.node.1.name (str) = node2", "nodelist.node.1.nodeid (u32) = 2", "nodelist.node.1.ring0_addr (str) = 10.0.0.2"])
+        assert (status, output) == (0, ["nodelist.node.1.name (str) = node2", "nodelist.node.1.nodeid (u32) = 2",
+                                        "nodelist.node.1.ring0_addr (str) = 10.0.0.2"])
         assert nodes.run(1, ["corosync-cmapctl", "-s", "my.key", "str", "a word"])[0] == 0
         assert nodes.run(1, ["corosync-cmapctl", "-g", "my.key"]) == (0, ["my.key (str) = a word"])
         assert nodes.run(2, ["corosync-cmapctl", "-g", "my.key"]) == (1, ["Can't get key my.key. Error CS_ERR_NOT_EXIST"])
@@ -325,8 +326,8 @@ l = ctypes.CDLL("libqb.so.100")
 l.qb_ipcc_connect.restype = ctypes.c_void_p
 for service in ("cmap", "cfg", "cpg", "quorum", "votequorum"):
     c = ctypes.c_void_p(l.qb_ipcc_connect(service.encode(), 1 << 20))
-    for id, size, told in ((99, 16, 16), (-5, 16, 16), (0x7fffffff, 24, 24), (99, 16, 0x7fffffff), (99, 64, -1)):
-        request = id.to_bytes(4, sys.byteorder, signed=True) + bytes(4) + told.to_bytes(4, sys.byteorder, signed=True) + bytes(size - 12)
+    for id, size, claimed in ((99, 16, 16), (-5, 16, 16), (0x7fffffff, 24, 24), (99, 16, 0x7fffffff), (99, 64, -1)):
+        request = id.to_bytes(4, sys.byteorder, signed=True) + bytes(4) + claimed.to_bytes(4, sys.byteorder, signed=True) + bytes(size - 12)
         sent = l.qb_ipcc_send(c, request, ctypes.c_size_t(size))
         answer = ctypes.create_string_buffer(1 << 20)
         got = l.qb_ipcc_recv(c, answer, ctypes.c_size_t(1 << 20), 2000)

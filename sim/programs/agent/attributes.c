@@ -1,6 +1,4 @@
-/*
- * Node attributes: promotion scores, and attributes that rules depend on. Without them, services would never start.
- */
+/* Promotion scores, and node attributes that rules depend on. Without them, services would never start. */
 #include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>

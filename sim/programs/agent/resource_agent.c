@@ -125,9 +125,7 @@ static void set_score(const struct stub_resource *resource)
 	attribute_set(name, score, NULL);
 }
 
-/*
- * False if the resource needs shared storage and the node is cut off from it. Only these agents are known to need it.
- */
+/* False if the node is cut off from shared storage, and the agent is one of those known to need it. */
 static bool has_storage(const struct stub_resource *resource)
 {
 	static const char *const agents[] = {

@@ -37,10 +37,7 @@ static bool is_running(void)
 	return running;
 }
 
-/*
- * Executes the command once the daemon has written its pid file. Returns -1 in the daemon, or an exit status on
- * failure.
- */
+/* Executes the command once the pid file exists. Returns -1 in the daemon, or an exit status on failure. */
 static int daemonize_and_exec(char **command)
 {
 	char ready;

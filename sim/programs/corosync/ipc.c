@@ -247,10 +247,7 @@ static struct watch *watch_of(struct ipc *ipc, int fd)
 	return NULL;
 }
 
-/*
- * Input is masked while a handshake is pending or a connection is held, or poll() would spin. Hangups are always
- * reported.
- */
+/* Masks input, but not hangups, while a handshake is pending or a connection is held: poll() would spin. */
 static uint32_t events_of(const struct watch *watch)
 {
 	uint32_t events = (uint32_t)watch->events & (POLLIN | POLLPRI | POLLOUT);

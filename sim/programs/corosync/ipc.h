@@ -41,9 +41,7 @@ pid_t ipc_client_pid(const struct ipc *ipc, const struct outgoing *outgoing);
 
 /* A descriptor for poll() that is readable when ipc_next() has work. */
 int ipc_fd(const struct ipc *ipc);
-/*
- * Whether events are queued behind a full channel. ipc_next() retries them, but ipc_fd() does not signal when it can.
- */
+/* Whether events are queued behind a full channel. If so, call ipc_next() again even if ipc_fd() is idle. */
 bool ipc_has_backlog(const struct ipc *ipc);
 
 #endif

@@ -14,7 +14,7 @@
 #include "sim/machine/node/node_name.h"
 
 #define FENCING_DELAY_NS 2000000000ull /* from a fence request until it takes effect */
-#define WORDS_MAX 8u
+#define FIELDS_MAX 8u
 #define NO_NODE UINT32_MAX
 
 struct agent_connection {
@@ -60,9 +60,9 @@ struct requests {
 	uint64_t now_ns;
 };
 
-struct request_words {
+struct request_fields {
 	uint32_t count;
-	char *word[WORDS_MAX];
+	char *field[FIELDS_MAX];
 };
 
 static void respond(int fd, const char *text)
@@ -112,17 +112,17 @@ static void emit_resource(const struct requests *requests, uint32_t node, enum r
 }
 
 /* RESOURCE ACTION begins|ends STATUS */
-static void handle_log(const struct requests *requests, uint32_t node, uint32_t instances, char *const *word)
+static void handle_log(const struct requests *requests, uint32_t node, uint32_t instances, char *const *field)
 {
-	const char *resource = word[0], *action = word[1];
-	bool begins = strcmp(word[2], "begins") == 0;
+	const char *resource = field[0], *action = field[1];
+	bool begins = strcmp(field[2], "begins") == 0;
 	char failure[AGENT_LINE_MAX];
 
 	if (strcmp(action, "monitor") == 0) {
 		emit_resource(requests, node, RESOURCE_STOPPED, instances, resource);
 		return;
 	}
-	if (!begins && strcmp(word[3], "0") != 0) {
+	if (!begins && strcmp(field[3], "0") != 0) {
 		snprintf(failure, sizeof failure, "%s %s", resource, action);
 		if (strcmp(action, "migrate_from") == 0)
 			emit_resource(requests, node, RESOURCE_STOPPED, instances, resource);
@@ -156,9 +156,7 @@ static void handle_storage(struct requests *requests, int fd, uint32_t node, con
 	respond(fd, requests->lacks_storage[node] ? "no" : "yes");
 }
 
-/*
- * Resources that need the storage die now; their agents notice later. If two nodes fence each other, the first wins.
- */
+/* Resources that need the storage die now; agents notice later. In a fencing race, the first node wins. */
 static void fence_storage(struct requests *requests, const struct pending_fencing *fencing)
 {
 	if (fencing->by != fencing->node && requests->lacks_storage[fencing->by]) {
@@ -206,20 +204,20 @@ static void schedule_fencing(struct requests *requests, struct pending_fencing f
 }
 
 /* AGENT POWER ACTION VICTIM */
-static void handle_fence(struct requests *requests, int fd, uint32_t node, char *const *word)
+static void handle_fence(struct requests *requests, int fd, uint32_t node, char *const *field)
 {
-	const char *action = word[2];
-	uint32_t victim = find_node(requests, word[3]);
+	const char *action = field[2];
+	uint32_t victim = find_node(requests, field[3]);
 	bool is_on = victim != NO_NODE && requests->plan.has_power(requests->plan.ctx, victim);
 	bool has_mains = victim != NO_NODE && facts_has_mains(requests->plan.facts, victim);
 
-	bool is_fabric = strcmp(word[1], "fabric") == 0;
+	bool is_fabric = strcmp(field[1], "fabric") == 0;
 
 	if (strcmp(action, "monitor") == 0)
 		respond(fd, "ok");
 	else if (victim == NO_NODE)
 		respond(fd, "failed there is no such node");
-	else if (strcmp(word[1], "node") == 0 && !has_mains)
+	else if (strcmp(field[1], "node") == 0 && !has_mains)
 		respond(fd, "failed the device has no power");
 	else if (strcmp(action, "status") == 0)
 		respond(fd, is_fabric ? requests->lacks_storage[victim] ? "off" : "on" : is_on ? "on" : "off");
@@ -279,14 +277,14 @@ uint64_t requests_deadline_ns(const struct requests *requests)
 /* ---- health, for sbd ---- */
 
 /* yes|no SECONDS */
-static void handle_health(struct requests *requests, int fd, uint32_t node, char *const *word)
+static void handle_health(struct requests *requests, int fd, uint32_t node, char *const *field)
 {
-	uint64_t wait_ns = strtoull(word[1], NULL, 10) * 1000000000u;
+	uint64_t wait_ns = strtoull(field[1], NULL, 10) * 1000000000u;
 
 	requests->waiters = grown_memory(requests->waiters, requests->waiter_count, &requests->waiter_capacity,
 					 sizeof *requests->waiters);
 	requests->waiters[requests->waiter_count++] = (struct health_waiter){
-		fd, node, strcmp(word[0], "yes") == 0, wait_ns ? requests->now_ns + wait_ns : UINT64_MAX};
+		fd, node, strcmp(field[0], "yes") == 0, wait_ns ? requests->now_ns + wait_ns : UINT64_MAX};
 }
 
 static bool release_next_waiter(struct requests *requests)
@@ -309,49 +307,49 @@ static bool release_next_waiter(struct requests *requests)
 
 static const struct {
 	const char *name;
-	uint32_t words; /* including the name */
+	uint32_t fields; /* including the name */
 } kinds[] = {{"log", 8},   {"nodes", 2}, {"fence", 6},  {"reset", 2},
 	     {"reach", 3}, {"data", 3},  {"health", 4}, {"storage", 3}};
 
-static bool is_request(const struct request_words *words, const char *name)
+static bool is_request(const struct request_fields *fields, const char *name)
 {
 	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
 		if (strcmp(kinds[i].name, name) == 0)
-			return words->count == kinds[i].words && strcmp(words->word[0], name) == 0;
+			return fields->count == kinds[i].fields && strcmp(fields->field[0], name) == 0;
 	return false;
 }
 
 static void handle_request(struct requests *requests, int fd, char *line)
 {
-	struct request_words words = {0};
+	struct request_fields fields = {0};
 	uint32_t node;
 
-	for (char *rest = line, *word; words.count < WORDS_MAX && (word = strtok_r(rest, " ", &rest));)
-		words.word[words.count++] = word;
-	node = words.count > 1 ? find_node(requests, words.word[is_request(&words, "log") ? 3 : 1]) : NO_NODE;
+	for (char *rest = line, *field; fields.count < FIELDS_MAX && (field = strtok_r(rest, " ", &rest));)
+		fields.field[fields.count++] = field;
+	node = fields.count > 1 ? find_node(requests, fields.field[is_request(&fields, "log") ? 3 : 1]) : NO_NODE;
 	if (node == NO_NODE) {
 		respond(fd, "failed there is no such node");
-	} else if (is_request(&words, "log")) {
-		handle_log(requests, node, (uint32_t)strtoul(words.word[2], NULL, 10), words.word + 4);
+	} else if (is_request(&fields, "log")) {
+		handle_log(requests, node, (uint32_t)strtoul(fields.field[2], NULL, 10), fields.field + 4);
 		respond(fd, "ok");
-	} else if (is_request(&words, "nodes")) {
+	} else if (is_request(&fields, "nodes")) {
 		handle_nodes(requests, fd);
-	} else if (is_request(&words, "fence")) {
-		handle_fence(requests, fd, node, words.word + 2);
-	} else if (is_request(&words, "reset")) {
+	} else if (is_request(&fields, "fence")) {
+		handle_fence(requests, fd, node, fields.field + 2);
+	} else if (is_request(&fields, "reset")) {
 		requests->plan.emit(requests->plan.ctx, &(struct incoming){.kind = IN_POWER,
 									   .node = node,
 									   .reboot_mode = REBOOT_ALWAYS,
 									   .power = POWER_CYCLE});
 		respond(fd, "ok");
-	} else if (is_request(&words, "reach")) {
+	} else if (is_request(&fields, "reach")) {
 		respond(fd, "yes");
-	} else if (is_request(&words, "data")) {
-		respond(fd, data_state(requests->plan.facts, words.word[2], node));
-	} else if (is_request(&words, "storage")) {
-		handle_storage(requests, fd, node, words.word[2]);
-	} else if (is_request(&words, "health")) {
-		handle_health(requests, fd, node, words.word + 2);
+	} else if (is_request(&fields, "data")) {
+		respond(fd, data_state(requests->plan.facts, fields.field[2], node));
+	} else if (is_request(&fields, "storage")) {
+		handle_storage(requests, fd, node, fields.field[2]);
+	} else if (is_request(&fields, "health")) {
+		handle_health(requests, fd, node, fields.field + 2);
 	} else {
 		respond(fd, "failed there is no such request");
 	}

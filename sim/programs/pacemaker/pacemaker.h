@@ -46,10 +46,7 @@ void pacemaker_node_killed(struct pacemaker *pacemaker, uint32_t node);
 
 /* Marks the node's Pacemaker as busy, because corosync has sent it something to react to. */
 void pacemaker_wake(struct pacemaker *pacemaker, uint32_t node, uint64_t now_ns);
-/*
- * Emits pending inputs. `has_events` is the result of process_any_activity(). Returns true if anything happened that may
- * have unblocked a process.
- */
+/* Emits pending inputs; `has_events` is from process_any_activity(). True if a process may now be unblocked. */
 bool pacemaker_collect(struct pacemaker *pacemaker, bool has_events, uint64_t now_ns);
 /* The next time at which pacemaker_collect() has work even if no process runs. */
 uint64_t pacemaker_deadline_ns(const struct pacemaker *pacemaker);

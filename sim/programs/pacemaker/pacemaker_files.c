@@ -121,10 +121,7 @@ static bool link_entry(const char *directory, const char *name, const char *targ
 	return symlink(target, path) == 0 || errno == EEXIST;
 }
 
-/*
- * For each file in `from`, creates a link in `directory` to `target`, or to the file if that is NULL. Keeps existing
- * links.
- */
+/* Links each name of `from` in `directory`: to `target`, or to the file if NULL. Keeps existing links. */
 static bool link_files(const char *directory, const char *from, const char *target)
 {
 	DIR *files = opendir(from);
@@ -152,9 +149,7 @@ static bool is_directory(const char *path)
 	return stat(path, &found) == 0 && S_ISDIR(found.st_mode);
 }
 
-/*
- * Links each PROVIDER/TYPE in `from` twice: the real agent under PACEMAKER_REAL, the wrapper where Pacemaker looks.
- */
+/* Links each PROVIDER/TYPE twice: the real agent under PACEMAKER_REAL, the wrapper where Pacemaker looks. */
 static bool link_providers(const char *from)
 {
 	DIR *providers = opendir(from);

@@ -32,26 +32,26 @@ struct cmap_link {         /* to another node */
 	uint8_t reserved[6];
 };
 
-struct cmap_node {               /* followed by a cmap_link for each node, then the array of cmap_joins() */
-	uint64_t refreshed_at;   /* 1 + the world's event count at the last refresh; 0: never */
-	uint32_t first;          /* pool reference of the first key */
-	uint32_t trackers;       /* newest first */
-	uint32_t last_handle;    /* last handle given to an iterator or tracker */
-	uint32_t config;         /* running_config at the last refresh */
-	uint32_t rings;          /* rings formed */
-	uint32_t token_losses;   /* token losses */
+struct cmap_node {             /* followed by a cmap_link for each node, then the array of cmap_joins() */
+	uint64_t refreshed_at; /* 1 + the world's event count at the last refresh; 0: never */
+	uint32_t first;        /* pool reference of the first key */
+	uint32_t trackers;     /* newest first */
+	uint32_t last_handle;  /* last handle given to an iterator or tracker */
+	uint32_t config;       /* running_config at the last refresh */
+	uint32_t rings;        /* formed so far */
+	uint32_t token_losses;
 	uint32_t gathers;        /* entries into the gather state */
 	uint32_t active, closed; /* IPC connections; clearing the statistics zeroes both */
 	uint64_t start_ns;
 	uint32_t ping_token_ms; /* token timeout from which knet derives its ping timers */
 	struct totem totem;     /* as changed by clients; valid if has_totem */
 	uint8_t has_totem;
-	uint8_t is_filled;          /* the map is filled lazily, at the first request */
-	uint8_t reload_status;      /* cs_error_t of the last reload; 0: no reload yet */
-	uint8_t map_flags;          /* enum map_flag, at the last refresh */
-	uint8_t quorum_reread;      /* votequorum has reread its keys */
-	uint8_t refresh_pending;    /* a refresh is scheduled */
-	uint8_t stats_poll_pending; /* a poll of the statistics is scheduled */
+	uint8_t is_filled;     /* the map is filled lazily, at the first request */
+	uint8_t reload_status; /* cs_error_t of the last reload; 0: no reload yet */
+	uint8_t map_flags;     /* enum map_flag, at the last refresh */
+	uint8_t quorum_reread; /* votequorum has reread its keys */
+	uint8_t refresh_pending;
+	uint8_t stats_poll_pending;
 	uint8_t reserved[1];
 };
 
@@ -73,9 +73,7 @@ void map_delete(struct world *world, uint32_t node, const char *key);
 /* The same without notifications. */
 void map_set_quietly(struct world *world, uint32_t node, const char *key, struct value value);
 void map_delete_quietly(struct world *world, uint32_t node, const char *key);
-/*
- * Replaces the runtime keys by this sorted list. A client's change to one of them lasts until its true value changes.
- */
+/* Replaces the runtime keys by this sorted list. A client's change lasts until the key's true value changes. */
 void map_update_runtime(struct world *world, uint32_t node, const struct key_list *runtime);
 /* Makes the next map_update_runtime() overwrite the key even if its true value is unchanged. */
 void map_force_update(struct world *world, uint32_t node, const char *key);
@@ -132,7 +130,7 @@ bool stats_next(const struct world *world, uint32_t node, const char *after, con
 /* ---- cmap_quorum.c ---- */
 /* Makes votequorum reread its keys after a client has changed a quorum.* key. */
 void cmap_reread_quorum(struct world *world, uint32_t node, const char *key);
-/* Updates the runtime keys that every reread sets. */
+/* Call after a reread: it forces an update of the runtime keys that votequorum always sets. */
 void cmap_quorum_was_reread(struct world *world, uint32_t node);
 bool cmap_is_read_by_quorum(const char *key);
 /* Appends the quorum.* keys that the configuration sets. */
@@ -144,7 +142,7 @@ bool cmap_quorum_lost(const struct world *world, uint32_t node, const char *key)
 /* Returns the tracker's handle. */
 uint32_t tracker_add(struct world *world, uint32_t connection, const char *key, uint32_t changes, uint64_t user_data);
 /* Returns false if the connection has no tracker with that handle. */
-bool tracker_delete(struct world *world, uint32_t connection, uint32_t number, uint64_t *user_data);
+bool tracker_delete(struct world *world, uint32_t connection, uint32_t handle, uint64_t *user_data);
 void trackers_remove(struct world *world, uint32_t node, uint32_t connection);
 enum tracker_match { MATCH_EXACT = 1, MATCH_PREFIX = 2, MATCH_BOTH = 3 };
 void trackers_notify(struct world *world, uint32_t node, const char *key, struct value before, struct value after,
@@ -152,10 +150,7 @@ void trackers_notify(struct world *world, uint32_t node, const char *key, struct
 /* For statistics that appear or disappear: notifies prefix trackers immediately. */
 void trackers_notify_stats(struct world *world, uint32_t node, const char *key, struct value before,
 			   struct value after);
-/*
- * Notifies the trackers of single statistics that changed since the last poll. Returns false if there are none to
- * poll.
- */
+/* Notifies trackers of single statistics that changed since the last poll. False if there are no such trackers. */
 bool trackers_poll_stats(struct world *world, uint32_t node);
 bool values_equal(struct value one, struct value other);
 

@@ -1,6 +1,4 @@
-/*
- * Totem's effective settings, derived from the totem.* keys of the file, or of the map once a client has changed one.
- */
+/* Totem's effective settings: from the file's totem.* keys, or the map's once a client has changed one. */
 #include <stdio.h>
 #include <string.h>
 

@@ -1,6 +1,4 @@
-/*
- * cpg's messages on the ring: joins, leaves and multicasts. Each takes effect on a node when it is delivered there.
- */
+/* cpg's joins, leaves and multicasts on the ring. Each takes effect on a node when it is delivered there. */
 #include <stdlib.h>
 #include <string.h>
 

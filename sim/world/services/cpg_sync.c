@@ -71,10 +71,7 @@ static int by_group(const void *one, const void *other)
 	return (a->pid > b->pid) - (a->pid < b->pid);
 }
 
-/*
- * Joins are reported in the reverse of the order in which nodes announce them. The ring's last member announces
- * first.
- */
+/* Joins are reported in reverse order of announcement. The ring's last member announces first. */
 static void to_join_order(const struct world *world, uint32_t node, struct cpg_process *processes, uint32_t count)
 {
 	uint32_t slot = node_of(world, node)->ring;

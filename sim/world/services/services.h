@@ -45,10 +45,7 @@ struct connection_counts { /* in the pool */
 struct service_kind {
 	/* Request ids from this value on are rejected. */
 	uint32_t request_count;
-	/*
-	 * Bit set of the requests whose ring messages a new client need not wait for, since it cannot query their
-	 * effect.
-	 */
+	/* Bit set of requests whose effect no client can query, so new connections need not wait for them. */
 	uint32_t invisible_requests;
 	/* Whether requests on existing connections are held during a sync. */
 	bool waits_for_sync;
@@ -61,9 +58,7 @@ struct service_kind {
 	 * zero bytes. It must respond exactly once, or call connection_defer_response().
 	 */
 	void (*request)(struct world *world, uint32_t connection, const unsigned char *bytes, size_t size);
-	/*
-	 * The rest may be NULL. The size of the service's zero-initialized state per node: see service_node_state().
-	 */
+	/* The rest may be NULL. The size of the zero-initialized service_node_state(). */
 	size_t (*node_bytes)(const struct world *world);
 	/* Handles a service_event(). Space for one call into the core is reserved. */
 	void (*event)(struct world *world, uint32_t node, uint32_t code);
@@ -118,10 +113,7 @@ void service_hold(struct world *world, enum corosync_service service, uint32_t n
 void connection_defer_response(struct world *world, uint32_t connection);
 
 void *service_node_state(const struct world *world, enum corosync_service service, uint32_t node);
-/*
- * Schedules the service's event(); dropped if the daemon exits first. A `timer` does not keep the cluster from
- * settling.
- */
+/* Schedules event(); dropped if the daemon exits first. A `timer` does not keep the cluster from settling. */
 void service_event(struct world *world, enum corosync_service service, uint32_t node, uint64_t time_ns, bool timer,
 		   uint32_t code);
 
