@@ -172,7 +172,7 @@ def test_share_writes_through_to_that_directory_only(user, markers):
 
 
 @pytest.mark.parametrize("directory, message", [("/", "each node has its own"), ("/dev", "each node has its own"), ("/proc/sys", "each node has its own"),
-                                              ("/etc/passwd", "not a directory"), ("/no/such", "No such file")])
+                                                ("/etc/passwd", "not a directory"), ("/no/such", "No such file")])
 def test_share_refuses_system_directories_and_files(program, tmp_path, directory, message):
     done = votesim(program, "run", "--programs", "--share", directory, write_scenario(str(tmp_path), 1))
     assert done.returncode == 2 and f"--share {directory}: " in done.stderr and message in done.stderr
@@ -241,7 +241,7 @@ def test_a_reset_affects_only_that_node(user, command, time_mode, cause, power, 
     directory, call = user
     members = "[1, 2, 3]" if power == "reboot" else "[1, 2]"
     path = write_scenario(directory, 3, f"run: {{node: 3, command: {json.dumps(command + '; echo survived')}}}\n    expect: {{exit: 137}}",
-                 f"wait: 5m\n    expect: {{members: {{1: {members}}}}}")
+                          f"wait: 5m\n    expect: {{members: {{1: {members}}}}}")
     passed(call("run", "--programs", "--time", time_mode, "--trace", "trace", "--trace-all", path))
     trace = events(f"{directory}/trace")
     started, = (event for event in trace if event.get("state") == "started")
@@ -355,7 +355,7 @@ def test_a_run_in_which_no_real_daemon_started_is_an_error(program, tmp_path):
 ], ids=["polls", "computes", "real time"])
 def test_sigterm_interrupts_an_endless_step_and_writes_all_results(program, tmp_path, command, options):
     path = write_scenario(str(tmp_path), 1, "run: {node: 1, command: 'echo mine > /var/lib/mine; exit 1'}\n    expect: {exit: 0}",
-                 f"run: {{node: 1, command: 'touch begun; {command}'}}")
+                          f"run: {{node: 1, command: 'touch begun; {command}'}}")
     with subprocess.Popen([program, "run", "--programs", path, "--junit", "junit", "--trace", "trace", "--keep", "kept", "--report", "report", *options],
                           cwd=tmp_path, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True, preexec_fn=heed_signals) as process:
         while not (tmp_path / "begun").exists():

@@ -44,7 +44,7 @@ def test_the_disk_survives_a_crash_and_memory_does_not(user):
     inspect = "cat /etc/mine /var/lib/mine $HOME/mine; ls /tmp/mine /run/mine /dev/shm/mine /etc/issue 2>/dev/null | wc -l; head -1 /etc/group"
     seen = ("/etc", "/var/lib", "/", "0", "toor")
     done = call("run", "--programs", write_scenario(directory, 2, run(1, write), "crash: [1]", "wait: 5s", "start: [1]", run(1, inspect, *seen),
-                                           "crash: [1]", "start: [1]", run(1, inspect, *seen)))
+                                                    "crash: [1]", "start: [1]", run(1, inspect, *seen)))
     assert done.returncode == 0, done.stderr
 
 
@@ -65,7 +65,7 @@ def test_the_working_directory_is_shared_with_the_host(program, place):
 def test_in_tmp_relative_paths_reach_the_host_and_absolute_ones_the_node(program):
     mark = f"votesim-{uuid.uuid4().hex}"
     path = write_scenario("/tmp", 2, run(1, f"echo one > {mark}; echo two > /tmp/{mark}.own; pwd", "/tmp"),
-                 run(2, f"cat {mark}; ls /tmp/{mark}.own 2>/dev/null | wc -l", "one", "0"))
+                          run(2, f"cat {mark}; ls /tmp/{mark}.own 2>/dev/null | wc -l", "one", "0"))
     own = f"/tmp/{mark}.yaml"
     os.rename(path, own)
     try:
@@ -109,7 +109,7 @@ def test_files_stay_private_whatever_the_host_has_mounted(user, tmp_path, before
              "cat /etc/issue /var/cache/* | wc -l; echo more >> /etc/hosts")
     inspect = "ls /etc/mine /etc/corosync/mine /var/lib/mine /var/cache/mine /var/log/mine /var/mail/mine /tmp/mine | wc -l; tail -1 /etc/hosts"
     path = write_scenario(directory, 2, run(1, write), run(1, inspect, "7", "more"), "crash: [1]", "start: [1]", run(1, inspect, "6", "more"),
-                 run(2, f"{inspect}; true", "0", "node2"))
+                          run(2, f"{inspect}; true", "0", "node2"))
     done = call("run", "--programs", "--keep", "kept", path, before=["unshare", "-m", "sh", "-c", before, str(tmp_path)])
     assert done.returncode == 0, done.stderr
     assert [name for name in kept(f"{directory}/kept") if not name.endswith("/mine")] == ["node1/etc/hosts"]
@@ -148,8 +148,8 @@ quorum {
 def test_a_nodes_name_and_addresses_are_consistent(user):
     directory, call = user
     inspect = ("hostname; uname -n; cat /etc/hostname; getent ahostsv4 node2 | head -1; getent hosts 10.0.0.1; "
-            "ip -o -4 addr show scope global | tr -s ' ' | cut -d' ' -f2,4; "
-            "ip route")
+               "ip -o -4 addr show scope global | tr -s ' ' | cut -d' ' -f2,4; "
+               "ip route")
     done = call("exec", write_scenario(directory, 3), "--node", "2", "--", "sh", "-c", inspect)
     assert done.stdout.split("\n") == ["node2"] * 3 + [
         "10.0.0.2        STREAM node2", "10.0.0.1        node1", "eth0 10.0.0.2/24", "10.0.0.0/24 dev eth0 proto kernel scope link src 10.0.0.2 ", ""]
@@ -160,7 +160,7 @@ def test_the_users_corosync_conf_names_the_nodes(user):
     with open(f"{directory}/own.conf", "w", encoding="utf-8") as file:
         file.write(CONF)
     path = write_scenario(directory, 1, "reload: {quorum: {expected_votes: 7}}",
-                 run(5, "cat /etc/corosync/corosync.conf", "# mine", "cluster_name: mine", "expected_votes: 7", "name: bert"))
+                          run(5, "cat /etc/corosync/corosync.conf", "# mine", "cluster_name: mine", "expected_votes: 7", "name: bert"))
     with open(path, encoding="utf-8") as file:
         text = file.read().replace("{nodes: 1}", "{corosync_conf: own.conf}")
     with open(path, "w", encoding="utf-8") as file:
@@ -191,7 +191,7 @@ def test_real_corosync_accepts_the_corosync_conf_of_a_scenario(program, tmp_path
 
 def test_a_wiped_disk_loses_its_files(program, tmp_path):
     path = write_scenario(str(tmp_path), 2, run(1, "echo > /var/lib/mine"), "crash: {nodes: [1], wipe: true}", "start: [1]",
-                 run(1, "test ! -e /var/lib/mine; cat /etc/hostname", "node1"))
+                          run(1, "test ! -e /var/lib/mine; cat /etc/hostname", "node1"))
     done = votesim(program, "run", "--programs", path)
     assert done.returncode == 0, done.stderr
 
