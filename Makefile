@@ -157,8 +157,9 @@ $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE=
 	-DTURNS_HOST_FILE='"$(BUILD)/turns-host"'
 
 # The client that runs next to each real corosync, as an ordinary program.
-$(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c core/votequorum.h $(BUILD)/flags
-	$(call say,LINK)$(CC) -std=gnu17 -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $< -lpthread -ldl
+$(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c $(wildcard sim/world/real/client_protocol.[ch]) \
+		core/votequorum.h sim/scenario/scenario.h $(BUILD)/flags
+	$(call say,LINK)$(CC) -std=gnu17 -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 

@@ -13,6 +13,7 @@
 #include "sim/conf/conf.h"
 #include "sim/base/printable.h"
 #include "sim/base/yaml_text.h"
+#include "sim/world/real/client_protocol.h"
 
 /* Two at most are named on a command line. */
 static char programs[2][PATH_MAX];
@@ -74,8 +75,6 @@ const char *real_corosync_find(const char *given)
 	      stderr);
 	return NULL;
 }
-
-#define REAL_NODES_MAX 64u
 
 /* ---- what no daemon can be made to do ---- */
 

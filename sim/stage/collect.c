@@ -191,7 +191,7 @@ static void read_file(struct collection *collection, const char *path)
 		for (uint32_t i = 0; i < mistakes.count; i++)
 			mistake(collection, path, mistakes.list[i].at, mistakes.list[i].message);
 		if (mistakes.omitted)
-			mistake_of(collection, path, "%s: and %u more mistakes", path, mistakes.omitted);
+			mistake_of(collection, path, "%s: and %u more errors", path, mistakes.omitted);
 		return;
 	}
 	if (findings_check(set, message, sizeof message) != 0) {

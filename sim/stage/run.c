@@ -22,7 +22,7 @@ struct run {
 	const struct inputs *inputs;   /* NULL: the run has no programs */
 	const atomic_int *stop;        /* NULL where started programs end the run: their inputs so far come first */
 	struct {
-		bool any_started, any_refused_unexpectedly;
+		bool are_watched, any_started, any_refused_unexpectedly;
 		char refusal[RUN_WORDS_MAX / 2]; /* the first */
 	} daemons;                               /* real ones */
 	struct {
@@ -269,7 +269,7 @@ static void observe_run(void *ctx, const struct world_view *view, const struct o
 	trace_observe(&run->trace, view, observation);
 	if (run->all_events)
 		event_hash_add(run->all_events, observation);
-	if (run->scenario->daemons)
+	if (run->daemons.are_watched)
 		observe_daemons(run, observation);
 }
 
@@ -287,7 +287,8 @@ static void open_stage(struct run *run, const struct run_options *options)
 	};
 	const enum observer_sees sees = options->trace_all || options->hash_events ? SEES_MESSAGES : SEES_CLUSTER;
 
-	if (options->hash_events || run->scenario->daemons)
+	run->daemons.are_watched = run->scenario->daemons != NULL;
+	if (options->hash_events || run->daemons.are_watched)
 		observers[plan.observer_count++] =
 			(struct observer){.ctx = run, .observe = observe_run, .sees = sees};
 	else

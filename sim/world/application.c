@@ -15,7 +15,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/quorum_service.h"
-#include "sim/world/real/real_daemons.h"
+#include "sim/world/participant.h"
 
 #define WAKE_CHOICES 4u
 #define WAKE_STEP_NS 100000u
@@ -750,9 +750,7 @@ void application_step(struct world *world, uint32_t step_index)
 	const struct step *step = &world->scenario->steps[step_index];
 	struct client_state *state = client_of(world, step->client);
 
-	if (daemons_are_real(world)) {
-		real_client_step(world, step_index);
-	} else if (step->verb == VERB_KILL) {
+	if (step->verb == VERB_KILL) {
 		application_die(world, step->client);
 	} else if (step->verb == VERB_FAULT) {
 		state->fault_verb = step->fault_call;
@@ -817,7 +815,7 @@ void application_wake(struct world *world, uint32_t client, uint32_t generation)
 
 static void wake_at_node(struct world *world, uint32_t node)
 {
-	for (uint32_t i = 0; i < world->client_count && !daemons_are_real(world); i++) {
+	for (uint32_t i = 0; i < world->client_count; i++) {
 		const struct client_state *state = client_of(world, i);
 
 		if (told_client_of(world, i)->node != node || told_client_of(world, i)->real)

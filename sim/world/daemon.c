@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/real/real_daemons.h"
+#include "sim/world/daemon_ops.h"
+#include "sim/world/lossy.h"
+#include "sim/world/qnetd/qdevice.h"
 
 /* A clean stop takes this long beyond the time its last message needs, and a ring of the others forms 50 ms later. */
 #define STOP_NS 1000000u
@@ -147,16 +149,10 @@ static bool is_file_refused(struct world *world, uint32_t node)
 	return true;
 }
 
-void daemon_start(struct world *world, uint32_t node)
+static void simulated_start(struct world *world, uint32_t node)
 {
 	enum vq_refusal refusal;
 
-	if (node_of(world, node)->up)
-		return;
-	if (daemons_are_real(world)) {
-		real_daemon_start(world, node);
-		return;
-	}
 	if (is_file_refused(world, node))
 		return;
 	boot(world, node);
@@ -171,6 +167,12 @@ void daemon_start(struct world *world, uint32_t node)
 	vq_connection_open(core_of(world, node), world->limits.connections - 1);
 	membership_changed(world);
 	participants_hear(world, NODE_BOOTS, node);
+}
+
+void daemon_start(struct world *world, uint32_t node)
+{
+	if (!node_of(world, node)->up)
+		world->daemon_ops->start(world, node);
 }
 
 /* ---- ending ---- */
@@ -205,16 +207,13 @@ static void go_down(struct world *world, uint32_t node, enum down_cause cause, e
 	state->held = 0;
 	observe_node(world, OBSERVE_NODE_DOWN, node, cause, words);
 	participants_hear(world, machine ? NODE_LOSES_POWER : NODE_DIES, node);
-	applications_daemon_gone(world, node);
-	membership_changed(world);
+	if (world->daemon_ops->disconnect_clients)
+		world->daemon_ops->disconnect_clients(world, node);
+	daemons_reach_changed(world);
 }
 
 void daemon_crash(struct world *world, uint32_t node, const struct step *step)
 {
-	if (step->packet && daemons_are_real(world)) {
-		real_daemon_dies_later(world, node);
-		return;
-	}
 	if (node_of(world, node)->up)
 		go_down(world, node, DOWN_CRASH, STAYS, !step->process, NULL);
 	if (step->wipe)
@@ -265,15 +264,18 @@ void daemon_stop(struct world *world, uint32_t node, bool wipe)
 
 void daemon_stop_now(struct world *world, uint32_t node)
 {
-	uint64_t unload_ns;
-
 	if (!node_of(world, node)->up || node_of(world, node)->paused || node_of(world, node)->leaving)
 		return;
 	participants_hear(world, NODE_STOPS, node);
 	node_of(world, node)->leaving = LEAVES;
-	if (daemons_are_real(world))
-		return;
-	unload_ns = ring_awaits_group(world, node) ? 0 : UNLOAD_NS;
+	if (world->daemon_ops->begin_stop)
+		world->daemon_ops->begin_stop(world, node);
+}
+
+static void simulated_begin_stop(struct world *world, uint32_t node)
+{
+	uint64_t unload_ns = ring_awaits_group(world, node) ? 0 : UNLOAD_NS;
+
 	core_leave(world, node);
 	tell_held(world, node);
 	event_push(world,
@@ -331,11 +333,12 @@ void daemon_pause(struct world *world, uint32_t node)
 	for (uint32_t i = 0; i < VQ_TIMER_COUNT; i++)
 		state->timers[i].generation++; /* what runs out meanwhile does so when it goes on */
 	observe_node(world, OBSERVE_NODE_PAUSED, node, 0, NULL);
-	if (daemons_are_real(world)) {
-		participants_hear(world, NODE_PAUSES, node);
-		return;
-	}
-	ring_lose_token(world, state->ring); /* nobody else may be there to see it */
+	world->daemon_ops->pause(world, node);
+}
+
+static void simulated_pause(struct world *world, uint32_t node)
+{
+	ring_lose_token(world, node_of(world, node)->ring); /* nobody else may be there to see it */
 	membership_changed(world);
 }
 
@@ -424,14 +427,14 @@ void daemon_resume(struct world *world, uint32_t node)
 		return;
 	state->paused = 0;
 	observe_node(world, OBSERVE_NODE_RESUMED, node, 0, NULL);
-	if (daemons_are_real(world)) {
-		participants_hear(world, NODE_RESUMES, node);
-		if (state->stop_later & 1)
-			daemon_stop(world, node, false);
-		return;
-	}
+	world->daemon_ops->resume(world, node);
+	if (node_of(world, node)->stop_later & 1)
+		daemon_stop(world, node, false);
+}
+
+static void simulated_resume(struct world *world, uint32_t node)
+{
 	catch_up_timers(world, node);
-	state = node_of(world, node);
 	if (is_left_behind(world, node))
 		look_for_others(world, node);
 	take_missed_turn(world, node);
@@ -439,8 +442,6 @@ void daemon_resume(struct world *world, uint32_t node)
 	participants_hear(world, NODE_RESUMES, node);
 	membership_changed(world);
 	ring_has_token(world, node_of(world, node)->ring); /* in a socket of that node */
-	if (node_of(world, node)->stop_later & 1)
-		daemon_stop(world, node, false);
 }
 
 /* ---- what comes to the core ---- */
@@ -581,3 +582,47 @@ int daemon_request(struct world *world, uint32_t node, uint32_t connection, cons
 	tell_held(world, node);
 	return error;
 }
+
+/* ---- struct daemon_ops ---- */
+
+static int simulated_getinfo(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info)
+{
+	return node_of(world, node)->up ? (int)vq_info(core_of(world, node), nodeid, info) : VQ_ERR_LIBRARY;
+}
+
+static bool simulated_shares_ring(const struct world *world, uint32_t node, uint32_t other)
+{
+	return node_of(world, node)->ring != NONE && node_of(world, node)->ring == node_of(world, other)->ring;
+}
+
+static uint32_t simulated_device_file(const struct world *world, uint32_t node)
+{
+	return device_of(world, node)->file;
+}
+
+static bool simulated_has_settled(struct world *world)
+{
+	return world->lossy ? lossy_has_settled(world) : world_at_rest(world);
+}
+
+const struct daemon_ops simulated_daemon_ops = {
+	.participants = 1u << PLACE_QUORUM_DEVICES | 1u << PLACE_QUORUM_SERVICE | 1u << PLACE_PROCESS_GROUPS |
+			1u << PLACE_COROSYNC_SERVICES | 1u << PLACE_REAL_PROGRAMS | 1u << PLACE_LOSSY_NETWORK |
+			1u << PLACE_PLAYBACK,
+	.simulates_totem = true,
+	.start = simulated_start,
+	.pause = simulated_pause,
+	.resume = simulated_resume,
+	.crash = daemon_crash,
+	.reload = daemon_reload,
+	.cancel_wait_for_all = daemon_cancel_wait_for_all,
+	.client_step = application_step,
+	.getinfo = simulated_getinfo,
+	.shares_ring = simulated_shares_ring,
+	.device_file = simulated_device_file,
+	.has_settled = simulated_has_settled,
+	.begin_stop = simulated_begin_stop,
+	.disconnect_clients = applications_daemon_gone,
+	.reach_changed = membership_changed,
+	.warn_of_limits = script_warn_of_limits,
+};

@@ -5,7 +5,7 @@
 #include "sim/world/look_inside.h"
 
 #include "sim/base/ensure.h"
-#include "sim/world/state.h"
+#include "sim/world/daemon_ops.h"
 
 enum look_phase look_phase(const struct world *world)
 {
@@ -52,7 +52,7 @@ struct look_node look_node(const struct world *world, uint32_t node)
 
 const struct vq *look_core(const struct world *world, uint32_t node)
 {
-	return node_of(world, node)->up && !world->scenario->daemons ? core_of(world, node) : NULL;
+	return node_of(world, node)->up && world->daemon_ops->simulates_totem ? core_of(world, node) : NULL;
 }
 
 bool look_reaches(const struct world *world, uint32_t node, uint32_t other)

@@ -43,7 +43,7 @@ static size_t lossy_join(struct world *world, size_t at, void **own)
 	size_t n = world->node_count;
 	struct lossy *lossy;
 
-	if (n < 2 || is_sound(world->scenario) || world->scenario->daemons)
+	if (n < 2 || is_sound(world->scenario))
 		return at;
 	lossy = allocate(1, sizeof *lossy + n * sizeof *lossy->hops + n * n * sizeof *lossy->paths);
 	lossy->change_ns =

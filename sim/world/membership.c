@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/real/real_daemons.h"
+#include "sim/world/participant.h"
 
 #define CONTACT_LATE 3u /* joins were lost: it takes as long as a lost member */
 #define STAGES_MAX 3u   /* rings on the way to one of all, at most */
@@ -391,8 +391,6 @@ void membership_changed(struct world *world)
 	uint64_t next_ns = NEVER_NS;
 
 	participants_reach(world);
-	if (daemons_are_real(world))
-		return;
 	find_components(world);
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		struct component found;

@@ -39,7 +39,7 @@ enum participant_place {
 	PLACE_LOSSY_NETWORK,
 	PLACE_REAL_DEVICES,
 	PLACE_REAL_DAEMONS,
-	PLACE_REAL_ORDERS,
+	PLACE_REAL_ADMIN,
 	PLACE_PLAYBACK,
 	PLACE_COUNT
 };
@@ -95,7 +95,7 @@ extern const struct participant real_programs;
 extern const struct participant lossy_network;
 extern const struct participant real_daemons;
 extern const struct participant real_devices;
-extern const struct participant real_orders;
+extern const struct participant real_admin;
 extern const struct participant playback;
 
 /* What its join() has kept; NULL: it has no part in this scenario. */
@@ -129,6 +129,8 @@ bool participants_event_is_stale(const struct world *world, struct event event);
 const struct participant *participant_of_client(const struct world *world, uint32_t client);
 
 /* ---- program_runs.c ---- */
+/* The input's data as a string, which the caller frees. */
+char *input_text(const struct incoming *input);
 /* The node that has the resource now, the lowest of several; NONE: there is none. */
 uint32_t programs_locate(const struct world *world, const struct located *located);
 

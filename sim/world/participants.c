@@ -2,6 +2,7 @@
 #include "sim/world/participant.h"
 
 #include "sim/base/ensure.h"
+#include "sim/world/daemon_ops.h"
 #include "sim/world/real/playback.h"
 
 static const struct participant *const all[] = {
@@ -9,7 +10,7 @@ static const struct participant *const all[] = {
 	[PLACE_PROCESS_GROUPS] = &process_groups, [PLACE_COROSYNC_SERVICES] = &corosync_services,
 	[PLACE_REAL_PROGRAMS] = &real_programs,   [PLACE_LOSSY_NETWORK] = &lossy_network,
 	[PLACE_REAL_DEVICES] = &real_devices,     [PLACE_REAL_DAEMONS] = &real_daemons,
-	[PLACE_REAL_ORDERS] = &real_orders,       [PLACE_PLAYBACK] = &playback,
+	[PLACE_REAL_ADMIN] = &real_admin,         [PLACE_PLAYBACK] = &playback,
 };
 _Static_assert(PLACE_COUNT <= PARTICIPANTS_MAX, "there is room for each in a world");
 
@@ -36,7 +37,9 @@ void participant_event(struct world *world, const struct participant *participan
 
 size_t participants_join(struct world *world, size_t at)
 {
-	for (uint32_t i = 0; i < PLACE_COUNT; i++) {
+	for (uint32_t left = world->daemon_ops->participants; left != 0; left &= left - 1) {
+		uint32_t i = (uint32_t)__builtin_ctz(left);
+
 		at = all[i]->join(world, at, &world->participants[i]);
 		world->taking_part |= (uint32_t)(world->participants[i] != NULL) << i;
 	}

@@ -7,7 +7,7 @@
 #include "sim/base/ensure.h"
 #include "sim/world/lossy.h"
 #include "sim/world/network.h"
-#include "sim/world/real/real_daemons.h"
+#include "sim/world/daemon_ops.h"
 #include "sim/world/server_links.h"
 
 /* A packet lost this often in a row counts as delivered by a last resend: totem
@@ -39,7 +39,7 @@ static bool link_carries(const struct world *world, uint32_t from, uint32_t to)
 /* Real daemons bring a transport of their own. */
 static bool has_heartbeats(const struct world *world)
 {
-	return scenario_has_knet(world->scenario) && !daemons_are_real(world);
+	return scenario_has_knet(world->scenario) && world->daemon_ops->simulates_totem;
 }
 
 static bool carries_totem(const struct world *world, uint32_t from, uint32_t to)
@@ -242,7 +242,7 @@ static void network_changed(struct world *world, const struct step *step)
 	world->is_reach_known = false;
 	participants_network(world, step);
 	observe_node(world, OBSERVE_REACH, NONE, 0, NULL);
-	membership_changed(world);
+	daemons_reach_changed(world);
 }
 
 void network_partition(struct world *world, const struct step *step)

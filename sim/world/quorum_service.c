@@ -136,7 +136,7 @@ static void quorum_hears(struct world *world, enum node_news news, uint32_t node
 
 static bool is_asked(const struct scenario *scenario)
 {
-	for (uint32_t i = 0; i < scenario->client_count && !scenario->daemons; i++)
+	for (uint32_t i = 0; i < scenario->client_count; i++)
 		if (scenario->clients[i].library == LIBRARY_QUORUM)
 			return true;
 	return scenario_serves_programs(scenario);

@@ -4,7 +4,7 @@
  * A step begins when the cluster has settled, or at the moment it names; it ends
  * when the next one is about to begin.
  */
-#include "sim/world/real/real_daemons.h"
+#include "sim/world/daemon_ops.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -23,9 +23,6 @@
 #define GOES_ON_NS (600000 * SCENARIO_MS)
 /* A step waits this much longer than its `within`, so that a failure can say how long it did take. */
 #define OVERTIME_NS (60000 * SCENARIO_MS)
-/* Real daemons notify of quorum and membership, but have to be polled for the other fields of getinfo. */
-#define POLL_UNSETTLED_NS (100 * SCENARIO_MS)
-#define POLL_SETTLED_NS (1000 * SCENARIO_MS)
 
 static uint64_t changes_ns(const struct world *world)
 {
@@ -61,13 +58,13 @@ static void each_node(struct world *world, const struct step *step)
 		if (step->verb == VERB_STOP)
 			daemon_stop(world, node, step->wipe);
 		else if (step->verb == VERB_CRASH)
-			daemon_crash(world, node, step);
+			world->daemon_ops->crash(world, node, step);
 		else if (step->verb == VERB_PAUSE)
 			daemon_pause(world, node);
 		else if (step->verb == VERB_RESUME)
 			daemon_resume(world, node);
 		else
-			daemon_cancel_wait_for_all(world, node);
+			world->daemon_ops->cancel_wait_for_all(world, node);
 	}
 }
 
@@ -102,7 +99,7 @@ static void reload_node(struct world *world, uint32_t node, uint32_t reload)
 	const struct vq_config *before = daemon_config(world, node);
 
 	world_reserve_call(world);
-	daemon_reload(world, node, reload);
+	world->daemon_ops->reload(world, node, reload);
 	participants_hear(world, NODE_READS_FILE, node);
 	if (before && !lists_alike(before, daemon_config(world, node)))
 		participants_hear(world, NODE_LISTS_OTHERS, node);
@@ -111,15 +108,9 @@ static void reload_node(struct world *world, uint32_t node, uint32_t reload)
 /* Is it on the ring of one that reloads? */
 static bool hears_of_reload(const struct world *world, const struct step *step, uint32_t node)
 {
-	uint32_t ring = node_of(world, node)->ring;
-
-	for (uint32_t i = 0; i < step->nodes.count; i++) {
-		uint32_t caller = step->nodes.index[i];
-
-		if (daemons_are_real(world) ? nodes_reach(world, node, caller)
-					    : ring != NONE && node_of(world, caller)->ring == ring)
+	for (uint32_t i = 0; i < step->nodes.count; i++)
+		if (world->daemon_ops->shares_ring(world, node, step->nodes.index[i]))
 			return true;
-	}
 	return false;
 }
 
@@ -138,7 +129,7 @@ static void reload_as_told(struct world *world, uint32_t index)
 	if (agreed && daemons_agree_on_nodelist(world))
 		return;
 	observe_node(world, OBSERVE_REACH, NONE, 0, NULL);
-	membership_changed(world);
+	daemons_reach_changed(world);
 }
 
 static void new_files(struct world *world, uint32_t step)
@@ -240,7 +231,7 @@ void script_act(struct world *world, uint32_t index, const struct step *step)
 		network_link(world, step);
 		return;
 	default:
-		application_step(world, index);
+		world->daemon_ops->client_step(world, index);
 	}
 }
 
@@ -276,39 +267,11 @@ static bool sample(const struct world *world)
 	return is_unmet && state->now_ns < state->script.began_ns + patience_ns(world);
 }
 
-static bool expects_info_over_time(const struct scenario *scenario)
-{
-	for (uint32_t i = 0; i < scenario->step_count; i++) {
-		const struct step *step = &scenario->steps[i];
-
-		if ((step->always_after && step->always_after->info_count) ||
-		    (step->expect.always && step->expect.always->info_count) ||
-		    (step->expect.within_at.line && step->expect.info_count))
-			return true;
-	}
-	return false;
-}
-
-static void poll_real_daemons(struct world *world)
-{
-	uint64_t now_ns = state_of(world)->now_ns;
-	uint64_t period_ns = world_at_rest(world) ? POLL_SETTLED_NS : POLL_UNSETTLED_NS;
-	uint64_t due_ns = state_of(world)->script.poll_ns;
-
-	if ((now_ns < due_ns && due_ns <= now_ns + period_ns) || !expects_info_over_time(world->scenario))
-		return;
-	(void)real_daemons_have_told(world);
-	state_of(world)->script.poll_ns = now_ns + period_ns;
-	event_push(world, now_ns + period_ns, (struct event){.kind = EVENT_UNTIL});
-}
-
 /* ---- when ---- */
 
 bool script_has_settled(struct world *world)
 {
-	if (daemons_are_real(world) && world_at_rest(world))
-		real_daemons_look_anew(world);
-	return world->lossy ? lossy_has_settled(world) : world_at_rest(world);
+	return world->daemon_ops->has_settled(world);
 }
 
 void script_wait_until(struct world *world, uint64_t time_ns)
@@ -423,15 +386,6 @@ static bool has_waited(struct world *world)
 					     state_of(world)->stuck == STUCK_NOT && is_restless(world));
 }
 
-/* Where nothing waits until all has settled, daemons have not been asked yet what is expected of them. */
-static bool asks_real_daemons(struct world *world, uint32_t index)
-{
-	uint64_t time_ns;
-
-	return daemons_are_real(world) && !step_of(world, index)->settle &&
-	       (own_moment(world, index, &time_ns) || (index > 0 && step_of(world, index - 1)->expect.at.line != 0));
-}
-
 /* May a step begin, whatever goes before it? One whose moment has passed may at once. */
 static bool is_due(struct world *world, uint32_t index)
 {
@@ -446,8 +400,7 @@ static bool is_due(struct world *world, uint32_t index)
 		if (!reached(world))
 			return false;
 	}
-	if (asks_real_daemons(world, index) &&
-	    (!real_daemons_have_told(world) || (!own_moment(world, index, &time_ns) && !real_orders_are_done(world))))
+	if (world->daemon_ops->may_begin_step && !world->daemon_ops->may_begin_step(world, index))
 		return false;
 	return !step_of(world, index)->settle || has_waited(world);
 }
@@ -513,10 +466,8 @@ static void tell_slips(struct world *world, const struct conf *conf)
 		}
 }
 
-static void tell_remarks(struct world *world, uint32_t index)
+void script_warn_of_limits(struct world *world, uint32_t index)
 {
-	if (daemons_are_real(world))
-		return;
 	if (step_of(world, index)->packet)
 		remark(world, "simulated daemons send no packets, so the node dies at once here; votesim run --real "
 			      "has real ones");
@@ -539,7 +490,8 @@ static void end_step(struct world *world, bool is_last)
 {
 	struct script *script = &state_of(world)->script;
 
-	tell_remarks(world, script->step);
+	if (world->daemon_ops->warn_of_limits)
+		world->daemon_ops->warn_of_limits(world, script->step);
 	tell_step(world, OBSERVE_STEP_END);
 	if (is_last) {
 		script->phase = SCRIPT_ENDS;
@@ -567,7 +519,7 @@ static void fall_asleep(struct world *world)
 	const struct script *script = &state_of(world)->script;
 	uint64_t most_ns = rest_ns(world);
 
-	if (daemons_are_real(world) || !started(world))
+	if (!world->daemon_ops->simulates_totem || !started(world))
 		return;
 	if (world->lossy && world->lossy->calm_ns < most_ns)
 		most_ns = world->lossy->calm_ns;
@@ -613,8 +565,8 @@ static bool advance_step(struct world *world)
 		limit_programs(world);
 	else if (!samples)
 		fall_asleep(world);
-	if (samples && daemons_are_real(world))
-		poll_real_daemons(world);
+	if (samples && world->daemon_ops->poll)
+		world->daemon_ops->poll(world);
 	return false;
 }
 

@@ -286,6 +286,7 @@ struct world {
 	uint8_t *block;
 	size_t block_size; /* of its memory: state.size at least */
 	const struct scenario *scenario;
+	const struct daemon_ops *daemon_ops; /* simulated or real corosync */
 	struct choice choice;
 	bool draws_chance; /* choice_draws_chance() */
 	struct observer observers[OBSERVERS_MAX];
@@ -646,6 +647,8 @@ void script_act(struct world *world, uint32_t index, const struct step *step);
 /* Has the cluster done all that came of the steps so far? */
 bool script_has_settled(struct world *world);
 void script_wait_until(struct world *world, uint64_t time_ns);
+/* For simulated daemons: warns where a real cluster may behave differently after this step. */
+void script_warn_of_limits(struct world *world, uint32_t index);
 /* For a step about the node that has a resource: none has. */
 void script_found_nobody(struct world *world);
 

@@ -10,7 +10,7 @@
 #include "sim/world/real/playback.h"
 #include "sim/world/rng.h"
 #include "sim/world/server_links.h"
-#include "sim/world/real/real_daemons.h"
+#include "sim/world/daemon_ops.h"
 
 #define UNIT 16u
 
@@ -217,6 +217,7 @@ struct world *world_create(const struct scenario *scenario, struct choice choice
 	size_t n = scenario->node_count;
 
 	world->scenario = scenario;
+	world->daemon_ops = scenario->daemons ? &real_daemon_ops : &simulated_daemon_ops;
 	world->view = world_view(world);
 	world_choose(world, choice);
 	world->node_count = scenario->node_count;
@@ -622,7 +623,7 @@ static bool view_astray(const void *view, uint32_t node)
 {
 	const struct world *world = view;
 
-	return !daemons_are_real(world) && node_active(world, node) &&
+	return world->daemon_ops->simulates_totem && node_active(world, node) &&
 	       !(ring_of(world, node_of(world, node)->ring)->flags & RING_WHOLE);
 }
 
@@ -630,9 +631,7 @@ static int view_getinfo(const void *view, uint32_t node, uint32_t of, struct vq_
 {
 	const struct world *world = view;
 
-	if (daemons_are_real(world))
-		return real_daemon_info(world, node, of, info);
-	return node_of(world, node)->up ? (int)vq_info(core_of(world, node), of, info) : VQ_ERR_LIBRARY;
+	return world->daemon_ops->getinfo(world, node, of, info);
 }
 
 static bool view_settled(const void *world)

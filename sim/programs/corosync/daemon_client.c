@@ -1,12 +1,9 @@
 /*
- * A client of votequorum beside a real corosync on a virtual node: it makes the calls that it is told to, and says what
- * the library answers and tells. sim/world/real/real_clients.c has the other end.
+ * A libvotequorum client that runs beside a real corosync on a virtual node. It reads commands from standard input and prints
+ * messages to standard output (sim/world/real/client_protocol.h).
  *
- * usage: client observe                             tracks all, and tells on "ask" what each node is known as
- *        client CALLBACKS MANUAL SLOW_NS INSIDE     as a scenario describes it (struct scenario_client)
- *
- * Commands come on standard input, a line each: "STEP UP VERB [ARGUMENT…]"; names are written as hexadecimal digits, "-"
- * for none. STEP comes back with each answer. UP: there is a daemon, and a connection to it is worth waiting for.
+ * usage: client monitor NODEID...                            the daemon's monitor; queries are about these nodes
+ *        client client CALLBACKS MANUAL SLOW_NS IN_CALLBACK  a client of the scenario: struct scenario_client, as numbers
  */
 #include <dlfcn.h>
 #include <poll.h>
@@ -19,18 +16,17 @@
 #include <time.h>
 #include <unistd.h>
 
-#include "core/votequorum.h"
+#include "sim/world/real/client_protocol.h"
 
-#define LINE_BYTES 4096
-#define WORDS 8
+#define INPUT_BYTES 16384
 #define RETRY_NS 5000000
-#define RETRIES 12000 /* a minute */
+#define RETRIES 12000 /* one minute */
 #define DISPATCH_ONE 1
 #define DISPATCH_ALL 2
 #define DISPATCH_BLOCKING 3
 #define TRACK_ALL 3 /* CS_TRACK_CURRENT | CS_TRACK_CHANGES */
 
-/* ---- libvotequorum, as votequorum_overview(3) has it ---- */
+/* ---- the libraries, declared after votequorum_overview(3) and cpg_overview(3) and loaded at run time ---- */
 
 typedef uint64_t handle;
 
@@ -64,8 +60,6 @@ static struct {
 	int (*qdevice_master_wins)(handle, const char *name, unsigned int allow);
 } library;
 
-/* ---- a process group, whose members are the observers: libcpg, as cpg_overview(3) has it ---- */
-
 struct group_name {
 	uint32_t length;
 	char value[128];
@@ -82,163 +76,223 @@ struct group_callbacks {
 			size_t joined_count);
 };
 
-static int (*dispatch_group)(handle, int type);
-static handle group;
-static int group_fd = -1;
-
-static void on_group(handle from, const struct group_name *name, const struct group_member *members, size_t count,
-		     const struct group_member *left, size_t left_count, const struct group_member *joined,
-		     size_t joined_count)
+static void send_message(const struct real_message *message)
 {
-	(void)from, (void)name, (void)left, (void)left_count, (void)joined, (void)joined_count;
-	printf("group %zu", count);
-	for (size_t i = 0; i < count; i++)
-		printf(" %u", members[i].nodeid);
-	putchar('\n');
+	char line[REAL_LINE_MAX];
+
+	real_message_format(message, line);
+	puts(line);
 }
 
-static void load_libraries(void)
+/* Reports the error and returns NULL if it does not exist. */
+static void *load_function(const char *file, const char *name)
 {
-	static const struct {
-		const char *name;
-		void *place;
-	} functions[] = {
-#define FUNCTION(name) {"votequorum_" #name, &library.name}
-		FUNCTION(initialize),
-		FUNCTION(finalize),
-		FUNCTION(dispatch),
-		FUNCTION(fd_get),
-		FUNCTION(context_get),
-		FUNCTION(context_set),
-		FUNCTION(getinfo),
-		FUNCTION(setexpected),
-		FUNCTION(setvotes),
-		FUNCTION(trackstart),
-		FUNCTION(trackstop),
-		FUNCTION(qdevice_register),
-		FUNCTION(qdevice_unregister),
-		FUNCTION(qdevice_update),
-		FUNCTION(qdevice_poll),
-		FUNCTION(qdevice_master_wins),
-	};
-	void *from = dlopen("libvotequorum.so.8", RTLD_NOW);
+	void *loaded = dlopen(file, RTLD_NOW), *function = loaded ? dlsym(loaded, name) : NULL;
+	struct real_message message = {.kind = REAL_MSG_NO_LIBRARY};
 
-	for (size_t i = 0; from && i < sizeof functions / sizeof *functions; i++) {
-		void *function = dlsym(from, functions[i].name);
-
-		memcpy(functions[i].place, &function, sizeof function);
-		if (!function)
-			from = NULL;
-	}
-	if (from)
-		return;
-	printf("without %s\n", dlerror());
-	exit(1);
+	if (function)
+		return function;
+	snprintf(message.text, sizeof message.text, "%s", dlerror());
+	send_message(&message);
+	return NULL;
 }
 
-/* ---- what there is ---- */
+static void load_votequorum(void)
+{
+#define LOAD(name) (library.name = load_function("libvotequorum.so.8", "votequorum_" #name))
+	if (!(LOAD(initialize) && LOAD(finalize) && LOAD(dispatch) && LOAD(fd_get) && LOAD(context_get) &&
+	      LOAD(context_set) && LOAD(getinfo) && LOAD(setexpected) && LOAD(setvotes) && LOAD(trackstart) &&
+	      LOAD(trackstop) && LOAD(qdevice_register) && LOAD(qdevice_unregister) && LOAD(qdevice_update) &&
+	      LOAD(qdevice_poll) && LOAD(qdevice_master_wins)))
+		exit(1);
+}
 
-enum library_phase { FRESH, OPEN, GONE /* its daemon is, and it knows */, FINALIZED };
+/* ---- state ---- */
+
+enum library_phase { FRESH, OPEN, DISCONNECTED /* a call has returned CS_ERR_LIBRARY */, FINALIZED };
 
 static handle connection;
 static enum library_phase phase;
 static int fd = -1;
-static struct ring_id told_ring;
-static char registered[VQ_NAME_MAX];
-static uint32_t dispatched;
+static struct ring_id last_ring;      /* of the last nodelist callback */
+static char device_name[VQ_NAME_MAX]; /* of the last qdevice_register */
+static uint32_t dispatched;           /* callbacks during the current dispatch */
 
-static bool observes, is_manual;
-static unsigned int wanted = ~0u;
+static bool is_manual;
+static unsigned int wanted_callbacks = ~0u;
 static uint64_t slow_ns;
-static const char *inside = "-";
+static enum verb in_callback = VERB_NONE;
 
-/* How a call came about: by a step, by the client itself, or inside a callback. */
-enum asked_by { BY_STEP = 's', BY_ITSELF = 'a', BY_CALLBACK = 'i' };
+static bool is_monitor;
+static char **nodeids; /* NULL-terminated */
+static int (*dispatch_group)(handle, int type);
+static handle group;
+static int group_fd = -1;
 
-static void call_inside(void);
+/* ---- calls ---- */
 
-/* ---- what the library tells ---- */
+/* Reports a call, and returns its reply with the results still to be filled in. */
+static struct real_message begin_call(enum call_origin origin, uint32_t step, enum verb verb)
+{
+	struct real_message message = {.kind = REAL_MSG_CALL, .origin = origin, .step = step, .verb = verb};
+
+	send_message(&message);
+	message.kind = REAL_MSG_REPLY;
+	return message;
+}
+
+/* Returns the library's error code, or -1 if libvotequorum has no such function. */
+static int invoke(const struct real_call *call, struct real_message *reply)
+{
+	const struct vq_request *request = &call->request;
+	void *context = NULL;
+	int error;
+
+	switch (call->verb) {
+	case VERB_FINALIZE:
+		error = library.finalize(connection);
+		phase = error == VQ_OK ? FINALIZED : phase;
+		return error;
+	case VERB_DISPATCH:
+		dispatched = 0;
+		error = library.dispatch(connection, (int)call->dispatch_type);
+		reply->dispatched = dispatched;
+		return error;
+	case VERB_FD_GET:
+		return library.fd_get(connection, &(int){0});
+	case VERB_CONTEXT_GET:
+		error = library.context_get(connection, &context);
+		reply->context = (uintptr_t)context;
+		return error;
+	case VERB_CONTEXT_SET:
+		return library.context_set(connection, (void *)(uintptr_t)request->context);
+	case VERB_GETINFO:
+		return library.getinfo(connection, request->nodeid, &reply->info);
+	case VERB_SETEXPECTED:
+		return library.setexpected(connection, request->votes);
+	case VERB_SETVOTES:
+		return library.setvotes(connection, request->nodeid, request->votes);
+	case VERB_TRACKSTART:
+		return library.trackstart(connection, request->context, request->flags);
+	case VERB_TRACKSTOP:
+		return library.trackstop(connection);
+	case VERB_QDEVICE_REGISTER:
+		memcpy(device_name, request->name, sizeof device_name);
+		return library.qdevice_register(connection, request->name);
+	case VERB_QDEVICE_UNREGISTER:
+		return library.qdevice_unregister(connection, request->name);
+	case VERB_QDEVICE_UPDATE:
+		return library.qdevice_update(connection, request->name, request->new_name);
+	case VERB_QDEVICE_POLL:
+		return library.qdevice_poll(connection, request->name, request->cast_vote,
+					    (struct ring_id){request->ring.nodeid, request->ring.seq});
+	case VERB_QDEVICE_MASTER_WINS:
+		return library.qdevice_master_wins(connection, request->name, request->allow);
+	default:
+		return -1;
+	}
+}
+
+static void call_library(enum call_origin origin, const struct real_call *call)
+{
+	struct real_message reply = begin_call(origin, call->step, call->verb);
+
+	reply.error = invoke(call, &reply);
+	send_message(&reply);
+	if (reply.error == VQ_ERR_LIBRARY && phase == OPEN)
+		phase = DISCONNECTED;
+}
+
+/* ---- callbacks ---- */
+
+/* The scenario's `in_callback`. A device polls only after it has registered and knows a ring. */
+static void call_from_callback(void)
+{
+	struct real_call call = {
+		.verb = in_callback,
+		.request = {.cast_vote = 1, .ring = {.nodeid = last_ring.nodeid, .seq = last_ring.seq}},
+	};
+
+	if (in_callback == VERB_NONE || (in_callback == VERB_QDEVICE_POLL && (!device_name[0] || !last_ring.seq)))
+		return;
+	memcpy(call.request.name, device_name, sizeof device_name);
+	call_library(CALL_IN_CALLBACK, &call);
+}
 
 static void on_nodelist(handle from, uint64_t context, struct ring_id ring, uint32_t count, uint32_t *nodes)
 {
+	struct real_message message = {
+		.kind = REAL_MSG_NODELIST, .context = context, .ring = {.nodeid = ring.nodeid, .seq = ring.seq}};
+
 	(void)from;
 	dispatched++;
-	told_ring = ring;
-	printf("nodelist %llu %u %llu %u", (unsigned long long)context, ring.nodeid, (unsigned long long)ring.seq,
-	       count);
-	for (uint32_t i = 0; i < count; i++)
-		printf(" %u", nodes[i]);
-	putchar('\n');
-	call_inside();
+	last_ring = ring;
+	for (; message.count < count && message.count <= REAL_NODES_MAX; message.count++)
+		message.entries[message.count].nodeid = nodes[message.count];
+	send_message(&message);
+	call_from_callback();
 }
 
 static void on_quorum(handle from, uint64_t context, uint32_t quorate, uint32_t count, struct vq_entry *nodes)
 {
+	struct real_message message = {.kind = REAL_MSG_QUORUM, .context = context, .quorate = quorate};
+
 	(void)from;
 	dispatched++;
-	printf("quorum %llu %u %u", (unsigned long long)context, quorate, count);
-	for (uint32_t i = 0; i < count; i++)
-		printf(" %u %u", nodes[i].nodeid, nodes[i].state);
-	putchar('\n');
-	call_inside();
+	for (; message.count < count && message.count <= REAL_NODES_MAX; message.count++)
+		message.entries[message.count] = nodes[message.count];
+	send_message(&message);
+	call_from_callback();
 }
 
 static void on_expected_votes(handle from, uint64_t context, uint32_t expected_votes)
 {
 	(void)from;
 	dispatched++;
-	printf("expected_votes %llu %u\n", (unsigned long long)context, expected_votes);
+	send_message(&(struct real_message){
+		.kind = REAL_MSG_EXPECTED_VOTES, .context = context, .expected_votes = expected_votes});
 }
 
-/* ---- calls ---- */
-
-static void say_call(enum asked_by by, const char *step, const char *verb)
+static void on_group(handle from, const struct group_name *name, const struct group_member *members, size_t count,
+		     const struct group_member *left, size_t left_count, const struct group_member *joined,
+		     size_t joined_count)
 {
-	printf("call %c %s %s\n", by, step, verb);
+	struct real_message message = {.kind = REAL_MSG_GROUP};
+
+	(void)from, (void)name, (void)left, (void)left_count, (void)joined, (void)joined_count;
+	for (; message.count < count && message.count <= REAL_NODES_MAX; message.count++)
+		message.entries[message.count].nodeid = members[message.count].nodeid;
+	send_message(&message);
 }
 
-static void say_info(const struct vq_info *info)
+/* ---- connecting ---- */
+
+/* votesim sends SIGURG when the node's daemon has exited. It may arrive at any time, and is consumed only here. */
+static bool daemon_exits_within(long timeout_ns)
 {
-	printf(" %u %u %u %u %u %u %u %u %u ", info->node_id, info->node_state, info->node_votes,
-	       info->node_expected_votes, info->highest_expected, info->total_votes, info->quorum, info->flags,
-	       info->qdevice_votes);
-	for (size_t i = 0; i < sizeof info->qdevice_name && info->qdevice_name[i]; i++)
-		printf("%02x", (unsigned char)info->qdevice_name[i]);
-	putchar('-');
+	const struct timespec timeout = {0, timeout_ns};
+	sigset_t signals;
+
+	sigemptyset(&signals);
+	sigaddset(&signals, SIGURG);
+	sigprocmask(SIG_BLOCK, &signals, NULL);
+	return sigtimedwait(&signals, NULL, &timeout) == SIGURG;
 }
 
-static void say_reply(enum asked_by by, const char *step, const char *verb, int error, uint64_t context,
-		      uint32_t count)
-{
-	printf("reply %c %s %s %d %llu %u\n", by, step, verb, error, (unsigned long long)context, count);
-}
-
-/* SIGURG says that the node's daemon has ended. It comes at any time, and is looked for only here. */
-static bool is_told_gone(long within_ns)
-{
-	const struct timespec pause = {0, within_ns};
-	sigset_t gone;
-
-	sigemptyset(&gone);
-	sigaddset(&gone, SIGURG);
-	sigprocmask(SIG_BLOCK, &gone, NULL);
-	return sigtimedwait(&gone, NULL, &pause) == SIGURG;
-}
-
-static int connect_to_daemon(bool is_up)
+static int connect_to_daemon(bool retry)
 {
 	struct library_callbacks callbacks = {
-		wanted & 1u << VQ_QUORUM ? on_quorum : NULL,
-		wanted & 1u << VQ_EXPECTED_VOTES ? on_expected_votes : NULL,
-		wanted & 1u << VQ_NODELIST ? on_nodelist : NULL,
+		wanted_callbacks & 1u << VQ_QUORUM ? on_quorum : NULL,
+		wanted_callbacks & 1u << VQ_EXPECTED_VOTES ? on_expected_votes : NULL,
+		wanted_callbacks & 1u << VQ_NODELIST ? on_nodelist : NULL,
 	};
 	int error = VQ_ERR_LIBRARY;
 
-	if (phase == GONE)
+	if (phase == DISCONNECTED)
 		library.finalize(connection);
-	(void)is_told_gone(0); /* that was another daemon */
-	for (int i = 0; i < (is_up ? RETRIES : 1); i++) {
-		if (i && is_told_gone(RETRY_NS))
+	(void)daemon_exits_within(0); /* a pending signal is about an earlier daemon */
+	for (int i = 0; i < (retry ? RETRIES : 1); i++) {
+		if (i && daemon_exits_within(RETRY_NS))
 			break;
 		error = library.initialize(&connection, &callbacks);
 		if (error == VQ_OK)
@@ -250,192 +304,53 @@ static int connect_to_daemon(bool is_up)
 	return error;
 }
 
-static unsigned int number_in(const char *text)
+/* ---- a client of the scenario ---- */
+
+static void *call_in_thread(void *call)
 {
-	return (unsigned int)strtoul(text, NULL, 10);
-}
-
-/* In place. */
-static char *text_of(char *digits)
-{
-	char *to = digits;
-	unsigned int byte;
-
-	for (const char *from = digits; sscanf(from, "%2x", &byte) == 1; from += 2)
-		*to++ = (char)byte;
-	*to = '\0';
-	return digits;
-}
-
-static void keep_name(const char *name)
-{
-	snprintf(registered, sizeof registered, "%s", name);
-}
-
-/* The library's answer; -1: there is no such function. */
-static int make_call(char **words, uint64_t *context)
-{
-	const char *verb = words[0];
-	void *kept = NULL;
-	int error;
-
-	if (!strcmp(verb, "finalize")) {
-		error = library.finalize(connection);
-		phase = error == VQ_OK ? FINALIZED : phase;
-		return error;
-	}
-	if (!strcmp(verb, "fd_get"))
-		return library.fd_get(connection, &(int){0});
-	if (!strcmp(verb, "context_get")) {
-		error = library.context_get(connection, &kept);
-		*context = (uintptr_t)kept;
-		return error;
-	}
-	if (!strcmp(verb, "context_set"))
-		return library.context_set(connection, (void *)(uintptr_t)strtoull(words[1], NULL, 10));
-	if (!strcmp(verb, "setexpected"))
-		return library.setexpected(connection, number_in(words[1]));
-	if (!strcmp(verb, "setvotes"))
-		return library.setvotes(connection, number_in(words[1]), number_in(words[2]));
-	if (!strcmp(verb, "trackstart"))
-		return library.trackstart(connection, strtoull(words[1], NULL, 10), number_in(words[2]));
-	if (!strcmp(verb, "trackstop"))
-		return library.trackstop(connection);
-	if (!strcmp(verb, "qdevice_register")) {
-		keep_name(text_of(words[1]));
-		return library.qdevice_register(connection, words[1]);
-	}
-	if (!strcmp(verb, "qdevice_unregister"))
-		return library.qdevice_unregister(connection, text_of(words[1]));
-	if (!strcmp(verb, "qdevice_update"))
-		return library.qdevice_update(connection, text_of(words[1]), text_of(words[2]));
-	if (!strcmp(verb, "qdevice_poll"))
-		return library.qdevice_poll(
-			connection, text_of(words[1]), number_in(words[2]),
-			(struct ring_id){.nodeid = number_in(words[3]), .seq = strtoull(words[4], NULL, 10)});
-	if (!strcmp(verb, "qdevice_master_wins"))
-		return library.qdevice_master_wins(connection, text_of(words[1]), number_in(words[2]));
-	return -1;
-}
-
-static int ask_info(enum asked_by by, const char *step, unsigned int nodeid)
-{
-	struct vq_info info = {0};
-	int error = library.getinfo(connection, nodeid, &info);
-
-	printf("reply %c %s getinfo %d 0 0", by, step, error);
-	if (error == VQ_OK)
-		say_info(&info);
-	putchar('\n');
-	return error;
-}
-
-static void call_library(enum asked_by by, const char *step, char **words)
-{
-	uint64_t context = 0;
-	int error;
-
-	say_call(by, step, words[0]);
-	if (!strcmp(words[0], "getinfo")) {
-		error = ask_info(by, step, number_in(words[1]));
-	} else {
-		error = make_call(words, &context);
-		say_reply(by, step, words[0], error, context, 0);
-	}
-	if (error == VQ_ERR_LIBRARY && phase == OPEN)
-		phase = GONE;
-}
-
-/* A device polls once it has registered, and has been told of a ring. */
-static void call_inside(void)
-{
-	char name[2 * VQ_NAME_MAX] = "", yes[] = "1", node[16], ring[24], verb[32];
-	char *words[WORDS] = {verb, name, yes, node, ring, name, name, name};
-
-	if (*inside == '-' || observes)
-		return;
-	snprintf(verb, sizeof verb, "%s", inside);
-	if (!strcmp(inside, "qdevice_poll")) {
-		if (!registered[0] || !told_ring.seq)
-			return;
-		for (size_t i = 0; registered[i]; i++)
-			snprintf(name + 2 * i, 3, "%02x", (unsigned char)registered[i]);
-		snprintf(node, sizeof node, "%u", told_ring.nodeid);
-		snprintf(ring, sizeof ring, "%llu", (unsigned long long)told_ring.seq);
-	} else {
-		snprintf(name, sizeof name, "0");
-	}
-	call_library(BY_CALLBACK, "0", words);
-}
-
-/* ---- dispatching ---- */
-
-static void dispatch_library(enum asked_by by, const char *step, int type)
-{
-	int error;
-
-	say_call(by, step, "dispatch");
-	dispatched = 0;
-	error = library.dispatch(connection, type);
-	say_reply(by, step, "dispatch", error, 0, dispatched);
-	if (error == VQ_ERR_LIBRARY && phase == OPEN)
-		phase = GONE;
-}
-
-struct waiting {
-	char step[16];
-	int type;
-};
-
-static void *wait_in_dispatch(void *ctx)
-{
-	struct waiting *waiting = ctx;
-
-	dispatch_library(BY_STEP, waiting->step, waiting->type);
-	free(waiting);
+	call_library(CALL_BY_STEP, call);
+	free(call);
 	return NULL;
 }
 
-/* One that may wait does so in a thread, as other calls go on beside it. */
-static void dispatch_by_step(const char *step, int type)
+/* Connects first if it has to. A dispatch that may block runs in a thread, so that later calls can proceed. */
+static void run_step(const struct real_call *call)
 {
-	struct waiting *waiting;
+	struct real_call *copy;
 	pthread_t thread;
 
-	if (type != DISPATCH_ONE && type != DISPATCH_BLOCKING) {
-		dispatch_library(BY_STEP, step, type);
+	if (phase == FRESH || (phase == DISCONNECTED && call->daemon_is_up) || call->verb == VERB_INITIALIZE) {
+		struct real_message reply = begin_call(CALL_BY_STEP, call->step, VERB_INITIALIZE);
+
+		reply.error = connect_to_daemon(call->daemon_is_up);
+		send_message(&reply);
+		if (reply.error != VQ_OK || call->verb == VERB_INITIALIZE)
+			return;
+	}
+	if (call->verb != VERB_DISPATCH ||
+	    (call->dispatch_type != DISPATCH_ONE && call->dispatch_type != DISPATCH_BLOCKING)) {
+		call_library(CALL_BY_STEP, call);
 		return;
 	}
-	waiting = malloc(sizeof *waiting);
-	snprintf(waiting->step, sizeof waiting->step, "%s", step);
-	waiting->type = type;
-	if (pthread_create(&thread, NULL, wait_in_dispatch, waiting) == 0)
+	copy = malloc(sizeof *copy);
+	if (!copy)
+		exit(1);
+	*copy = *call;
+	if (pthread_create(&thread, NULL, call_in_thread, copy) == 0)
 		pthread_detach(thread);
 }
 
-/* ---- what administrators do: corosync-cfgtool -R, corosync-cmapctl -s quorum.cancel_wait_for_all u8 1 ---- */
-
-/* NULL, told: it is not there. */
-static void *function_of(const char *from, const char *name)
-{
-	void *file = dlopen(from, RTLD_NOW), *function = file ? dlsym(file, name) : NULL;
-
-	if (!function)
-		printf("without %s\n", dlerror());
-	return function;
-}
-
-/* ---- commands ---- */
+/* ---- the monitor ---- */
 
 static void join_group(void)
 {
 	static const struct group_name name = {.length = 7, .value = "votesim"};
 	static struct group_callbacks callbacks = {.changed = on_group};
-	int (*initialize)(handle *, struct group_callbacks *) = function_of("libcpg.so.4", "cpg_initialize");
-	int (*fd_get)(handle, int *) = function_of("libcpg.so.4", "cpg_fd_get");
-	int (*join)(handle, const struct group_name *) = function_of("libcpg.so.4", "cpg_join");
+	int (*initialize)(handle *, struct group_callbacks *) = load_function("libcpg.so.4", "cpg_initialize");
+	int (*fd_get)(handle, int *) = load_function("libcpg.so.4", "cpg_fd_get");
+	int (*join)(handle, const struct group_name *) = load_function("libcpg.so.4", "cpg_join");
 
-	dispatch_group = function_of("libcpg.so.4", "cpg_dispatch");
+	dispatch_group = load_function("libcpg.so.4", "cpg_dispatch");
 	if (!initialize || !fd_get || !join || !dispatch_group || initialize(&group, &callbacks) != VQ_OK)
 		return;
 	while (join(group, &name) == VQ_ERR_TRY_AGAIN)
@@ -443,151 +358,132 @@ static void join_group(void)
 	fd_get(group, &group_fd);
 }
 
-/* Nobody knows yet whether the daemon takes its file: so it waits for as long as there is one. */
-static void observe_daemon(void)
+/* The daemon may still reject its corosync.conf and exit; until then the monitor retries. */
+static void start_monitor(void)
 {
-	connect_to_daemon(true);
-	if (phase != OPEN)
+	if (connect_to_daemon(true) != VQ_OK)
 		exit(1);
-	puts("here");
+	send_message(&(struct real_message){.kind = REAL_MSG_CONNECTED});
 	library.trackstart(connection, 0, TRACK_ALL);
 	join_group();
 }
 
-static void tell_nodes(const char *round, char *ids)
+static void answer_query(uint32_t round)
 {
-	for (char *id = strtok(ids, " "); id; id = strtok(NULL, " ")) {
-		struct vq_info info = {0};
-		int error = phase == OPEN ? library.getinfo(connection, number_in(id), &info) : VQ_ERR_LIBRARY;
+	for (char **id = nodeids; *id; id++) {
+		struct real_message message = {.kind = REAL_MSG_NODE_INFO,
+					       .nodeid = (uint32_t)strtoul(*id, NULL, 10)};
 
-		printf("info %s %d", id, error);
-		if (error == VQ_OK)
-			say_info(&info);
-		putchar('\n');
+		message.error = library.getinfo(connection, message.nodeid, &message.info);
+		send_message(&message);
 	}
-	printf("asked %s\n", round);
+	send_message(&(struct real_message){.kind = REAL_MSG_QUERY_DONE, .round = round});
 }
 
+/* As corosync-cfgtool -R */
 static void reload_daemon(void)
 {
-	int (*initialize)(handle *, const void *callbacks) = function_of("libcfg.so.7", "corosync_cfg_initialize");
-	int (*reload_config)(handle) = function_of("libcfg.so.7", "corosync_cfg_reload_config");
-	int (*finalize)(handle) = function_of("libcfg.so.7", "corosync_cfg_finalize");
+	int (*initialize)(handle *, const void *callbacks) = load_function("libcfg.so.7", "corosync_cfg_initialize");
+	int (*reload_config)(handle) = load_function("libcfg.so.7", "corosync_cfg_reload_config");
+	int (*finalize)(handle) = load_function("libcfg.so.7", "corosync_cfg_finalize");
 	static const void *const no_callbacks[4];
 	handle cfg;
 
 	if (!initialize || !reload_config || !finalize || initialize(&cfg, no_callbacks) != VQ_OK)
 		return;
-	puts("obeys reload");
-	printf("reloaded %d\n", reload_config(cfg));
+	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_BEGIN});
+	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_END, .error = reload_config(cfg)});
 	finalize(cfg);
 }
 
+/* As corosync-cmapctl -s quorum.cancel_wait_for_all u8 1 */
 static void cancel_wait_for_all(void)
 {
-	int (*initialize)(handle *) = function_of("libcmap.so.4", "cmap_initialize");
-	int (*set_uint8)(handle, const char *key, uint8_t value) = function_of("libcmap.so.4", "cmap_set_uint8");
-	int (*finalize)(handle) = function_of("libcmap.so.4", "cmap_finalize");
+	int (*initialize)(handle *) = load_function("libcmap.so.4", "cmap_initialize");
+	int (*set_uint8)(handle, const char *key, uint8_t value) = load_function("libcmap.so.4", "cmap_set_uint8");
+	int (*finalize)(handle) = load_function("libcmap.so.4", "cmap_finalize");
 	handle cmap;
 
 	if (!initialize || !set_uint8 || !finalize || initialize(&cmap) != VQ_OK)
 		return;
-	puts("obeys cancel_wait_for_all");
-	printf("cancelled %d\n", set_uint8(cmap, "quorum.cancel_wait_for_all", 1));
+	send_message(&(struct real_message){.kind = REAL_MSG_CANCEL_BEGIN});
+	send_message(&(struct real_message){.kind = REAL_MSG_CANCEL_END,
+					    .error = set_uint8(cmap, "quorum.cancel_wait_for_all", 1)});
 	finalize(cmap);
 }
 
-static void obey_line(char *line)
+/* ---- the main loop ---- */
+
+/* Runs the complete commands in the buffer. Returns how many bytes remain in it. */
+static size_t run_commands(char *input, size_t size)
 {
-	static char nothing[] = "";
-	char *words[WORDS] = {nothing, nothing, nothing, nothing, nothing, nothing, nothing, nothing};
-	char *step = strtok(line, " "), *up = strtok(NULL, " "), *rest;
-	size_t count = 0;
+	while (size >= sizeof(uint32_t)) {
+		struct real_command command = {0};
 
-	if (step && observes && !strcmp(step, "reload"))
-		reload_daemon();
-	if (step && observes && !strcmp(step, "cancel_wait_for_all"))
-		cancel_wait_for_all();
-	if (!step || !up)
-		return;
-	if (observes) {
-		rest = strtok(NULL, "");
-		tell_nodes(step, rest ? rest : nothing);
-		return;
-	}
-	for (char *word; count < WORDS && (word = strtok(NULL, " "));)
-		words[count++] = word;
-	if (phase == FRESH || (phase == GONE && *up == '1') || !strcmp(words[0], "initialize")) {
-		int error;
-
-		say_call(BY_STEP, step, "initialize");
-		error = connect_to_daemon(*up == '1');
-		say_reply(BY_STEP, step, "initialize", error, 0, 0);
-		if (error != VQ_OK || !strcmp(words[0], "initialize"))
-			return;
-	}
-	if (!strcmp(words[0], "dispatch"))
-		dispatch_by_step(step, (int)number_in(words[1]));
-	else
-		call_library(BY_STEP, step, words);
-}
-
-static size_t obey_lines(char *lines, size_t size)
-{
-	lines[size] = '\0';
-	for (char *end; (end = strchr(lines, '\n'));) {
-		*end = '\0';
-		obey_line(lines);
-		size -= (size_t)(end - lines) + 1;
-		memmove(lines, end + 1, size + 1);
+		memcpy(&command.size, input, sizeof command.size);
+		if (size < command.size)
+			break;
+		memcpy(&command, input, command.size);
+		size -= command.size;
+		memmove(input, input + command.size, size);
+		if (command.kind == REAL_CMD_CALL)
+			run_step(&command.call);
+		else if (command.kind == REAL_CMD_QUERY)
+			answer_query(command.round);
+		else if (command.kind == REAL_CMD_RELOAD)
+			reload_daemon();
+		else if (command.kind == REAL_CMD_CANCEL_WAIT_FOR_ALL)
+			cancel_wait_for_all();
 	}
 	return size;
 }
 
-static void listen_to_daemon(void)
+static void dispatch_pending(void)
 {
-	const struct timespec slowly = {(time_t)(slow_ns / 1000000000), (long)(slow_ns % 1000000000)};
+	const struct timespec delay = {(time_t)(slow_ns / 1000000000), (long)(slow_ns % 1000000000)};
 
 	if (slow_ns)
-		nanosleep(&slowly, NULL);
-	if (observes && library.dispatch(connection, DISPATCH_ALL) == VQ_ERR_LIBRARY)
+		nanosleep(&delay, NULL);
+	if (!is_monitor)
+		call_library(CALL_AUTOMATIC,
+			     &(struct real_call){.verb = VERB_DISPATCH, .dispatch_type = DISPATCH_ALL});
+	else if (library.dispatch(connection, DISPATCH_ALL) == VQ_ERR_LIBRARY)
 		exit(0);
-	if (!observes)
-		dispatch_library(BY_ITSELF, "0", DISPATCH_ALL);
 }
 
 int main(int count, char **arguments)
 {
-	static char lines[LINE_BYTES];
+	static char input[INPUT_BYTES];
 	size_t size = 0;
 
 	setvbuf(stdout, NULL, _IOLBF, 0);
-	load_libraries();
-	observes = count == 2;
-	if (count == 5) {
-		wanted = number_in(arguments[1]);
-		is_manual = arguments[2][0] == '1';
-		slow_ns = strtoull(arguments[3], NULL, 10);
-		inside = arguments[4];
+	load_votequorum();
+	is_monitor = count > 1 && strcmp(arguments[1], "monitor") == 0;
+	if (is_monitor) {
+		nodeids = arguments + 2;
+		start_monitor();
+	} else if (count == 6) {
+		wanted_callbacks = (unsigned int)strtoul(arguments[2], NULL, 10);
+		is_manual = arguments[3][0] == '1';
+		slow_ns = strtoull(arguments[4], NULL, 10);
+		in_callback = (enum verb)strtoul(arguments[5], NULL, 10);
 	}
-	if (observes)
-		observe_daemon();
 	for (;;) {
 		struct pollfd ready[3] = {{STDIN_FILENO, POLLIN, 0}, {fd, POLLIN, 0}, {group_fd, POLLIN, 0}};
-		bool listens = phase == OPEN && !is_manual;
-		ssize_t more;
+		bool dispatches = phase == OPEN && !is_manual;
+		ssize_t got;
 
-		if (poll(ready, !listens ? 1 : observes ? 3 : 2, -1) < 0)
+		if (poll(ready, !dispatches ? 1 : is_monitor ? 3 : 2, -1) < 0)
 			continue;
 		if (ready[2].revents && dispatch_group(group, DISPATCH_ALL) != VQ_OK)
-			group_fd = -1; /* poll() passes over it */
-		if (listens && ready[1].revents)
-			listen_to_daemon();
+			group_fd = -1; /* poll() ignores it */
+		if (dispatches && ready[1].revents)
+			dispatch_pending();
 		if (!ready[0].revents)
 			continue;
-		more = read(STDIN_FILENO, lines + size, sizeof lines - 1 - size);
-		if (more <= 0)
+		got = read(STDIN_FILENO, input + size, sizeof input - size);
+		if (got <= 0)
 			return 0;
-		size = obey_lines(lines, size + (size_t)more);
+		size = run_commands(input, size + (size_t)got);
 	}
 }

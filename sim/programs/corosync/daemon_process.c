@@ -9,59 +9,60 @@
 #define LOADER "ld-linux-x86-64.so.2"
 #define WHY_BYTES 512u
 
-void daemon_process_forget(struct process *process)
+void daemon_process_close(struct process *process)
 {
 	process_close_output(process, NULL, NULL);
 }
 
-static bool has_library(const char *folder, const char *name)
+static bool has_library(const char *directory, const char *name)
 {
 	char path[PATH_MAX + 32];
 
-	snprintf(path, sizeof path, "%s/%s", folder, name);
+	snprintf(path, sizeof path, "%s/%s", directory, name);
 	return access(path, F_OK) == 0;
 }
 
-/* A build has its libraries beside it, where it was installed to a folder, and where it was built. */
+/* Looks for the build's libraries where an installation or a built source tree has them. */
 void daemon_build_find(struct daemon_build *build, const struct daemons_plan *plan)
 {
-	static const char *const places[] = {"../lib",
-					     "../lib64",
-					     "../lib/x86_64-linux-gnu",
-					     "../lib/aarch64-linux-gnu",
-					     "../lib/.libs",
-					     "../common_lib/.libs",
-					     "../../lib/.libs",
-					     "../../common_lib/.libs"};
+	static const char *const candidates[] = {"../lib",
+						 "../lib64",
+						 "../lib/x86_64-linux-gnu",
+						 "../lib/aarch64-linux-gnu",
+						 "../lib/.libs",
+						 "../common_lib/.libs",
+						 "../../lib/.libs",
+						 "../../common_lib/.libs"};
 	const char *program = plan->scenario->daemons, *slash = strrchr(program, '/');
-	char folder[PATH_MAX], *end = build->libraries;
+	char directory[PATH_MAX], *end = build->libraries;
 
 	build->plan = plan;
 	if (!slash)
 		return;
-	for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
-		char whole[PATH_MAX];
+	for (size_t i = 0; i < sizeof candidates / sizeof *candidates; i++) {
+		char resolved[PATH_MAX];
 
-		snprintf(folder, sizeof folder, "%.*s/%s", (int)(slash - program), program, places[i]);
-		if (!realpath(folder, whole) ||
-		    (!has_library(whole, "libcorosync_common.so.4") && !has_library(whole, "libvotequorum.so.8")))
+		snprintf(directory, sizeof directory, "%.*s/%s", (int)(slash - program), program, candidates[i]);
+		if (!realpath(directory, resolved) || (!has_library(resolved, "libcorosync_common.so.4") &&
+						       !has_library(resolved, "libvotequorum.so.8")))
 			continue;
 		end += snprintf(end, (size_t)(build->libraries + sizeof build->libraries - end), "%s%s",
-				end == build->libraries ? "LD_LIBRARY_PATH=" : ":", whole);
+				end == build->libraries ? "LD_LIBRARY_PATH=" : ":", resolved);
 		if (end >= build->libraries + sizeof build->libraries)
 			break;
-		if (has_library(whole, LOADER))
-			snprintf(build->loader, sizeof build->loader, "%s/" LOADER, whole);
+		if (has_library(resolved, LOADER))
+			snprintf(build->loader, sizeof build->loader, "%s/" LOADER, resolved);
 	}
 }
 
-bool daemon_process_begin(const struct daemon_build *build, struct process *process, uint32_t node,
+bool daemon_process_start(const struct daemon_build *build, struct process *process, uint32_t node,
 			  const char *const *arguments, const int *input)
 {
 	const struct daemons_plan *daemons = build->plan;
-	const bool has_own = *build->libraries && !*build->loader;
-	/* its log tells the time in the machine's zone */
-	const char *const variables[] = {"TZ=UTC0", "LC_ALL=C.UTF-8", has_own ? build->libraries : NULL, NULL};
+	const bool has_own_libraries = *build->libraries && !*build->loader;
+	/* corosync logs local time, which would otherwise depend on the host */
+	const char *const variables[] = {"TZ=UTC0", "LC_ALL=C.UTF-8", has_own_libraries ? build->libraries : NULL,
+					 NULL};
 	struct process_plan plan = {
 		.arguments = arguments,
 		.variables = variables,
@@ -94,4 +95,16 @@ void daemon_process_kill(const struct daemon_build *build, struct process *proce
 		return;
 	engine_signal(build->plan->engine, process->pid, SIGKILL);
 	(void)process_reap(process, true, &status);
+}
+
+void daemon_report(const struct daemons_plan *plan, uint32_t node, const struct real_message *message)
+{
+	char line[REAL_LINE_MAX];
+	size_t size = real_message_format(message, line);
+
+	plan->on_input(plan->ctx, &(struct incoming){.kind = IN_CLIENT_MESSAGE,
+						     .node = node,
+						     .client = CLIENT_MONITOR,
+						     .data = line,
+						     .size = size});
 }

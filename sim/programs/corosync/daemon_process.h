@@ -1,24 +1,31 @@
-/* A process that belongs to real daemons: begun on a node with what the build of corosync has beside it, and ended. */
+/* Starts and kills the processes of a real cluster, with the libraries of the chosen corosync build. */
 #ifndef SIM_PROGRAMS_COROSYNC_DAEMON_PROCESS_H
 #define SIM_PROGRAMS_COROSYNC_DAEMON_PROCESS_H
 
 #include <limits.h>
 
-#include "sim/programs/corosync/daemons.h"
 #include "sim/machine/process.h"
+#include "sim/programs/corosync/daemons.h"
+#include "sim/world/real/client_protocol.h"
 
 struct daemon_build {
 	const struct daemons_plan *plan;
-	char libraries[PATH_MAX];   /* "LD_LIBRARY_PATH=…" of a build that has its own; "": it has none */
-	char loader[PATH_MAX + 32]; /* with its own C library, which others do not share; "": with the machine's */
+	char libraries[PATH_MAX]; /* "LD_LIBRARY_PATH=..." if the build has its own libraries, else "" */
+	char loader[PATH_MAX +
+		    32]; /* its ld.so if it has its own C library, which only corosync then uses; else "" */
 };
 
 void daemon_build_find(struct daemon_build *build, const struct daemons_plan *plan);
 
-/* input: what it reads; NULL: nothing. False: the world has been told why not. */
-bool daemon_process_begin(const struct daemon_build *build, struct process *process, uint32_t node,
+/* input: its standard input, or NULL. On error, sends IN_LOST and returns false. */
+bool daemon_process_start(const struct daemon_build *build, struct process *process, uint32_t node,
 			  const char *const *arguments, const int *input);
+/* Sends SIGKILL and reaps it. */
 void daemon_process_kill(const struct daemon_build *build, struct process *process);
-void daemon_process_forget(struct process *process);
+/* Closes its pipes, and discards unread output. */
+void daemon_process_close(struct process *process);
+
+/* Sends the world a message in the name of the node's monitor. */
+void daemon_report(const struct daemons_plan *plan, uint32_t node, const struct real_message *message);
 
 #endif

@@ -21,45 +21,43 @@
 EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
 #define CLIENT "client"
 
-#define WORDS_MAX 512u
-
-struct talker { /* a process that is led by lines */
+struct client_process { /* a client or a monitor: daemon_client.c */
 	struct process process;
-	int input; /* -1: it has not begun */
+	int input; /* the pipe for its commands; -1: it is not running */
 };
 
 struct daemon {
 	struct process process;
-	struct talker observer;
-	char words[WORDS_MAX]; /* of its last complaint */
-	char last[WORDS_MAX];  /* that stood outside of its log: "… Assertion `…' failed." */
-	bool stops;            /* it was told to, and ends by itself */
-	bool is_to_stop;       /* but has not got its signal yet */
-	bool has_new_disk;
-	uint32_t stored_votes; /* expected votes that its disk is to have when it boots first; 0: none */
-	bool is_killed;        /* and the world does not know it yet */
+	struct client_process monitor;
+	char error[REAL_TEXT_MAX];     /* the most telling error in its log */
+	char last_line[REAL_TEXT_MAX]; /* the last output that is not a log line, such as a failed assertion */
+	bool is_stopping;              /* a clean stop is under way */
+	bool needs_sigterm;            /* for that stop */
+	bool needs_wipe;
+	uint32_t stored_votes; /* expected votes to store before its first start; 0: none */
+	bool is_killed;        /* by daemons_kill(), and not reported yet */
 };
 
 struct daemons {
 	struct daemons_plan plan;
 	struct daemon_build build;
-	char client[PATH_MAX];   /* the program */
+	char program[PATH_MAX];  /* the path of daemon_client.c's executable */
 	struct daemon *daemons;  /* by node */
-	struct devices *devices; /* NULL: none asks a server */
-	struct talker *clients;
+	struct devices *devices; /* NULL: there is no quorum server */
+	struct client_process *clients;
 };
 
-/* ---- beginning ---- */
+/* ---- starting ---- */
 
 struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t why_size)
 {
 	struct daemons *daemons = allocate(1, sizeof *daemons);
 
 	daemons->plan = *plan;
-	snprintf(daemons->client, sizeof daemons->client, "%s/" CLIENT, nodes_run_directory());
-	if (!write_new_file(daemons->client, daemon_client, (size_t)(daemon_client_end - daemon_client), 0755) ||
-	    chmod(daemons->client, 0755) != 0) {
-		snprintf(why, why_size, "%s cannot be written: %s", daemons->client, strerror(errno));
+	snprintf(daemons->program, sizeof daemons->program, "%s/" CLIENT, nodes_run_directory());
+	if (!write_new_file(daemons->program, daemon_client, (size_t)(daemon_client_end - daemon_client), 0755) ||
+	    chmod(daemons->program, 0755) != 0) {
+		snprintf(why, why_size, "cannot write %s: %s", daemons->program, strerror(errno));
 		free(daemons);
 		return NULL;
 	}
@@ -68,11 +66,10 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 	daemons->daemons = allocate(plan->scenario->node_count, sizeof *daemons->daemons);
 	daemons->clients = allocate(plan->scenario->client_count, sizeof *daemons->clients);
 	for (uint32_t i = 0; i < plan->scenario->node_count; i++) {
-		daemons->daemons[i].observer.input = -1;
-		daemons->daemons[i].has_new_disk =
-			true; /* this machine's own corosync may have left something there */
+		daemons->daemons[i].monitor.input = -1;
+		daemons->daemons[i].needs_wipe = true; /* hides the state of the host's corosync */
 		daemons->daemons[i].stored_votes = plan->scenario->nodes[i].stored_expected_votes;
-		daemons->daemons[i].process = daemons->daemons[i].observer.process = NO_PROCESS;
+		daemons->daemons[i].process = daemons->daemons[i].monitor.process = NO_PROCESS;
 	}
 	for (uint32_t i = 0; i < plan->scenario->client_count; i++) {
 		daemons->clients[i].input = -1;
@@ -81,53 +78,64 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 	return daemons;
 }
 
-static void begin_talker(struct daemons *daemons, struct talker *talker, uint32_t node, const char *const *arguments)
+static void start_client_process(struct daemons *daemons, struct client_process *client, uint32_t node,
+				 const char *const *arguments)
 {
 	int ends[2];
 
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
-	talker->input = ends[1];
-	(void)daemon_process_begin(&daemons->build, &talker->process, node, arguments, &ends[0]);
+	client->input = ends[1];
+	(void)daemon_process_start(&daemons->build, &client->process, node, arguments, &ends[0]);
 	close(ends[0]);
 }
 
-static void begin_client(struct daemons *daemons, uint32_t client)
+static void start_client(struct daemons *daemons, uint32_t index)
 {
-	const struct scenario_client *told = &daemons->plan.scenario->clients[client];
-	char callbacks[16], slow[24];
-	const char *const arguments[] = {daemons->client,
-					 callbacks,
-					 told->manual ? "1" : "0",
-					 slow,
-					 told->in_callback == VERB_NONE ? "-" : verb_name(told->in_callback),
-					 NULL};
+	const struct scenario_client *client = &daemons->plan.scenario->clients[index];
+	char callbacks[16], slow_ns[24], in_callback[16];
+	const char *const arguments[] = {daemons->program, "client",    callbacks, client->manual ? "1" : "0",
+					 slow_ns,          in_callback, NULL};
 
-	snprintf(callbacks, sizeof callbacks, "%u", told->callbacks);
-	snprintf(slow, sizeof slow, "%llu", (unsigned long long)told->slow_ns);
-	begin_talker(daemons, &daemons->clients[client], told->node, arguments);
+	snprintf(callbacks, sizeof callbacks, "%u", client->callbacks);
+	snprintf(slow_ns, sizeof slow_ns, "%llu", (unsigned long long)client->slow_ns);
+	snprintf(in_callback, sizeof in_callback, "%u", (unsigned)client->in_callback);
+	start_client_process(daemons, &daemons->clients[index], client->node, arguments);
 }
 
-/* ---- ending ---- */
-
-static void stop_talker(struct talker *talker)
+static void start_monitor(struct daemons *daemons, uint32_t node)
 {
-	if (talker->input >= 0)
-		close(talker->input);
-	talker->input = -1;
-	daemon_process_forget(&talker->process);
+	const struct scenario *scenario = daemons->plan.scenario;
+	const char *arguments[2 + REAL_NODES_MAX + 1] = {daemons->program, "monitor"};
+	char ids[REAL_NODES_MAX][12];
+
+	for (uint32_t i = 0; i < scenario->node_count - (daemons->devices != NULL) && i < REAL_NODES_MAX; i++) {
+		snprintf(ids[i], sizeof ids[i], "%u", scenario->nodes[i].nodeid);
+		arguments[2 + i] = ids[i];
+	}
+	start_client_process(daemons, &daemons->daemons[node].monitor, node, arguments);
 }
 
-static void kill_talker(struct daemons *daemons, struct talker *talker)
+/* ---- stopping ---- */
+
+static void close_client(struct client_process *client)
 {
-	daemon_process_kill(&daemons->build, &talker->process);
-	stop_talker(talker);
+	if (client->input >= 0)
+		close(client->input);
+	client->input = -1;
+	daemon_process_close(&client->process);
 }
 
-/* Clients that wait for a connection to this daemon wait no longer. */
-static void forget_daemon(struct daemons *daemons, uint32_t node)
+static void kill_client(struct daemons *daemons, struct client_process *client)
 {
-	daemon_process_forget(&daemons->daemons[node].process);
-	kill_talker(daemons, &daemons->daemons[node].observer);
+	daemon_process_kill(&daemons->build, &client->process);
+	close_client(client);
+}
+
+/* SIGURG makes clients give up connecting to this daemon. */
+static void clean_up_daemon(struct daemons *daemons, uint32_t node)
+{
+	daemon_process_close(&daemons->daemons[node].process);
+	kill_client(daemons, &daemons->daemons[node].monitor);
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
 		if (daemons->plan.scenario->clients[i].node == node && daemons->clients[i].process.pid)
 			engine_signal(daemons->plan.engine, daemons->clients[i].process.pid, SIGURG);
@@ -136,32 +144,32 @@ static void forget_daemon(struct daemons *daemons, uint32_t node)
 static void kill_daemon(struct daemons *daemons, uint32_t node)
 {
 	daemon_process_kill(&daemons->build, &daemons->daemons[node].process);
-	forget_daemon(daemons, node);
+	clean_up_daemon(daemons, node);
 }
 
 void daemons_power_off(struct daemons *daemons, uint32_t node)
 {
 	if (daemons->devices)
-		devices_cut(daemons->devices, node);
+		devices_power_off(daemons->devices, node);
 	kill_daemon(daemons, node);
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
 		if (daemons->plan.scenario->clients[i].node == node)
-			kill_talker(daemons, &daemons->clients[i]);
+			kill_client(daemons, &daemons->clients[i]);
 }
 
 static void remove_files(const struct machine *machine, const char *directory, const char *prefix)
 {
 	char path[PATH_MAX];
 	const struct dirent *entry;
-	DIR *all;
+	DIR *entries;
 
 	snprintf(path, sizeof path, "/proc/%ld/root%s", (long)machine->init_pid, directory);
-	all = machine->init_pid ? opendir(path) : NULL;
-	while (all && (entry = readdir(all)))
+	entries = machine->init_pid ? opendir(path) : NULL;
+	while (entries && (entry = readdir(entries)))
 		if (strncmp(entry->d_name, prefix, strlen(prefix)) == 0)
-			(void)unlinkat(dirfd(all), entry->d_name, 0); /* folders stay */
-	if (all)
-		closedir(all);
+			(void)unlinkat(dirfd(entries), entry->d_name, 0); /* fails for directories, which stay */
+	if (entries)
+		closedir(entries);
 }
 
 static const char *state_directory(const struct scenario *scenario)
@@ -171,7 +179,7 @@ static const char *state_directory(const struct scenario *scenario)
 	return *given == '/' ? given : "/var/lib/corosync";
 }
 
-/* What corosync keeps there: the number of its last ring, and expected votes that it tracks; and its log. */
+/* Removes corosync's last ring id, its tracked expected votes and its log. */
 static void wipe_disk(const struct machine *machine, const char *state)
 {
 	remove_files(machine, state, "ringid_");
@@ -180,7 +188,7 @@ static void wipe_disk(const struct machine *machine, const char *state)
 	remove_files(machine, "/var/log/corosync", "");
 }
 
-/* As corosync tracks them: a number of four bytes. */
+/* In the format of expected_votes_tracking: a 32-bit number. */
 static void store_votes(const struct machine *machine, const char *state, uint32_t votes)
 {
 	char path[PATH_MAX];
@@ -190,7 +198,7 @@ static void store_votes(const struct machine *machine, const char *state, uint32
 		(void)write_new_file(path, &votes, sizeof votes, 0600);
 }
 
-static void begin_daemon(struct daemons *daemons, uint32_t node)
+static void start_daemon(struct daemons *daemons, uint32_t node)
 {
 	const char *const corosync[] = {daemons->plan.scenario->daemons, "-f", NULL};
 	const char *const loaded[] = {daemons->build.loader,
@@ -199,28 +207,27 @@ static void begin_daemon(struct daemons *daemons, uint32_t node)
 				      daemons->plan.scenario->daemons,
 				      "-f",
 				      NULL};
-	const char *const observer[] = {daemons->client, "observe", NULL};
 	struct daemon *daemon = &daemons->daemons[node];
 
 	if (daemon->process.pid)
 		kill_daemon(daemons, node);
-	if (daemon->has_new_disk)
+	if (daemon->needs_wipe)
 		wipe_disk(&daemons->plan.machines[node], state_directory(daemons->plan.scenario));
 	if (daemon->stored_votes)
 		store_votes(&daemons->plan.machines[node], state_directory(daemons->plan.scenario),
 			    daemon->stored_votes);
 	daemon->stored_votes = 0;
-	*daemon->words = *daemon->last = '\0';
-	daemon->stops = daemon->is_to_stop = daemon->has_new_disk = daemon->is_killed = false;
-	if (daemon_process_begin(&daemons->build, &daemon->process, node, *daemons->build.loader ? loaded : corosync,
+	*daemon->error = *daemon->last_line = '\0';
+	daemon->is_stopping = daemon->needs_sigterm = daemon->needs_wipe = daemon->is_killed = false;
+	if (daemon_process_start(&daemons->build, &daemon->process, node, *daemons->build.loader ? loaded : corosync,
 				 NULL))
-		begin_talker(daemons, &daemon->observer, node, observer);
+		start_monitor(daemons, node);
 }
 
 void daemons_step_begins(struct daemons *daemons, const struct step *step)
 {
 	for (uint32_t i = 0; i < step->nodes.count && step->wipe; i++)
-		daemons->daemons[step->nodes.index[i]].has_new_disk = true;
+		daemons->daemons[step->nodes.index[i]].needs_wipe = true;
 }
 
 void daemons_close(struct daemons *daemons)
@@ -229,17 +236,17 @@ void daemons_close(struct daemons *daemons)
 		return;
 	devices_close(daemons->devices);
 	for (uint32_t i = 0; i < daemons->plan.scenario->node_count; i++) {
-		daemon_process_forget(&daemons->daemons[i].process);
-		stop_talker(&daemons->daemons[i].observer);
+		daemon_process_close(&daemons->daemons[i].process);
+		close_client(&daemons->daemons[i].monitor);
 	}
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
-		stop_talker(&daemons->clients[i]);
+		close_client(&daemons->clients[i]);
 	free(daemons->daemons);
 	free(daemons->clients);
 	free(daemons);
 }
 
-/* ---- what the story does to them ---- */
+/* ---- events and commands from the world ---- */
 
 void daemons_kill(struct daemons *daemons, uint32_t node)
 {
@@ -247,50 +254,51 @@ void daemons_kill(struct daemons *daemons, uint32_t node)
 	engine_pause(daemons->plan.engine, daemons->daemons[node].process.pid, true);
 }
 
-static void say_daemon_line(struct daemons *daemons, const struct talker *talker, uint32_t node, const char *text,
-			    size_t size)
+/* Omits the unused end, so that the pipe of a process that is blocked in a call holds many commands. */
+static void write_command(struct daemons *daemons, const struct client_process *client, uint32_t node,
+			  struct real_command command)
 {
-	char line[size + 1];
+	const unsigned char *bytes = (const unsigned char *)&command;
 
-	if (talker->input < 0)
+	if (client->input < 0)
 		return;
-	memcpy(line, text, size);
-	line[size] = '\n';
-	(void)!write(talker->input, line, size + 1);
+	command.size = sizeof command;
+	while (command.size > offsetof(struct real_command, round) + sizeof command.round && !bytes[command.size - 1])
+		command.size--;
+	(void)!write(client->input, &command, command.size);
 	engine_wake_node(daemons->plan.engine, node);
 }
 
-/* Its device needs it, and ends before it. */
-static void stop_daemon(struct daemons *daemons, uint32_t node)
+/* The quorum device depends on corosync, so it has to exit first. */
+static void signal_stop_if_ready(struct daemons *daemons, uint32_t node)
 {
 	struct daemon *daemon = &daemons->daemons[node];
 
-	if (!daemon->is_to_stop || (daemons->devices && devices_run(daemons->devices, node)))
+	if (!daemon->needs_sigterm || (daemons->devices && devices_is_running(daemons->devices, node)))
 		return;
-	daemon->is_to_stop = false;
+	daemon->needs_sigterm = false;
 	if (daemon->process.pid)
 		engine_signal(daemons->plan.engine, daemon->process.pid, SIGTERM);
 }
 
-void daemons_node_event(struct daemons *daemons, enum node_news news, uint32_t node)
+void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t node)
 {
-	static const char reload[] = "reload", cancel[] = "cancel_wait_for_all";
 	struct daemon *daemon = &daemons->daemons[node];
 
-	if (daemons->devices && devices_hear(daemons->devices, news, node))
+	if (daemons->devices && devices_server_event(daemons->devices, event, node))
 		return;
-	switch (news) {
+	switch (event) {
 	case NODE_BOOTS:
-		begin_daemon(daemons, node);
+		start_daemon(daemons, node);
 		break;
 	case NODE_STOPS:
-		daemon->stops = daemon->is_to_stop = true;
+		daemon->is_stopping = daemon->needs_sigterm = true;
 		if (daemons->devices)
-			devices_tell(daemons->devices, node, "stop");
-		stop_daemon(daemons, node);
+			devices_command(daemons->devices, node, &(struct real_command){.kind = REAL_CMD_DEVICE_STOP});
+		signal_stop_if_ready(daemons, node);
 		break;
 	case NODE_DIES:
-		if (!daemon->stops)
+		if (!daemon->is_stopping)
 			kill_daemon(daemons, node);
 		break;
 	case NODE_LOSES_POWER:
@@ -298,13 +306,14 @@ void daemons_node_event(struct daemons *daemons, enum node_news news, uint32_t n
 		break;
 	case NODE_PAUSES:
 	case NODE_RESUMES:
-		engine_pause(daemons->plan.engine, daemon->process.pid, news == NODE_PAUSES);
+		engine_pause(daemons->plan.engine, daemon->process.pid, event == NODE_PAUSES);
 		break;
 	case NODE_RELOADS:
-		say_daemon_line(daemons, &daemon->observer, node, reload, sizeof reload - 1);
+		write_command(daemons, &daemon->monitor, node, (struct real_command){.kind = REAL_CMD_RELOAD});
 		break;
 	case NODE_CANCELS_WAIT_FOR_ALL:
-		say_daemon_line(daemons, &daemon->observer, node, cancel, sizeof cancel - 1);
+		write_command(daemons, &daemon->monitor, node,
+			      (struct real_command){.kind = REAL_CMD_CANCEL_WAIT_FOR_ALL});
 		break;
 	default:
 		break;
@@ -313,47 +322,46 @@ void daemons_node_event(struct daemons *daemons, enum node_news news, uint32_t n
 
 void daemons_send(struct daemons *daemons, const struct outgoing *outgoing)
 {
-	static const char about_device[] = "device ";
-	struct talker *talker = outgoing->client == CLIENT_MONITOR ? &daemons->daemons[outgoing->node].observer
-								   : &daemons->clients[outgoing->client];
+	const struct real_command *command = outgoing->data;
 
-	if (daemons->devices && outgoing->client == CLIENT_MONITOR && outgoing->size > sizeof about_device - 1 &&
-	    memcmp(outgoing->data, about_device, sizeof about_device - 1) == 0) {
-		devices_tell(daemons->devices, outgoing->node,
-			     (const char *)outgoing->data + sizeof about_device - 1);
-		return;
+	if (command->kind >= REAL_CMD_DEVICE_START) {
+		devices_command(daemons->devices, outgoing->node, command);
+	} else if (outgoing->client == CLIENT_MONITOR) {
+		write_command(daemons, &daemons->daemons[outgoing->node].monitor, outgoing->node, *command);
+	} else if (command->kind == REAL_CMD_KILL) {
+		kill_client(daemons, &daemons->clients[outgoing->client]);
+	} else {
+		if (daemons->clients[outgoing->client].input < 0)
+			start_client(daemons, outgoing->client);
+		write_command(daemons, &daemons->clients[outgoing->client], outgoing->node, *command);
 	}
-	if (!outgoing->size) {
-		kill_talker(daemons, talker);
-		return;
-	}
-	if (talker->input < 0 && outgoing->client != CLIENT_MONITOR)
-		begin_client(daemons, outgoing->client);
-	say_daemon_line(daemons, talker, outgoing->node, outgoing->data, outgoing->size);
 }
 
-/* ---- what they say ---- */
+/* ---- their output ---- */
 
-struct daemon_speaker {
+struct daemon_source {
 	struct daemons *daemons;
-	uint32_t node, client; /* CLIENT_MONITOR: the observer */
+	uint32_t node, client; /* or CLIENT_MONITOR */
 };
 
-static void take_line(void *ctx, uint32_t output, const char *line, size_t size)
+static void on_message_line(void *ctx, uint32_t output, const char *line, size_t size)
 {
-	const struct daemon_speaker *speaker = ctx;
+	const struct daemon_source *source = ctx;
+	const struct incoming input = {.kind = IN_CLIENT_MESSAGE,
+				       .node = source->node,
+				       .client = source->client,
+				       .data = line,
+				       .size = size};
 
 	if (output == 0)
-		speaker->daemons->plan.on_input(speaker->daemons->plan.ctx,
-						&(struct incoming){.kind = IN_CLIENT_MESSAGE,
-								   .node = speaker->node,
-								   .client = speaker->client,
-								   .data = line,
-								   .size = size});
+		source->daemons->plan.on_input(source->daemons->plan.ctx, &input);
 }
 
-/* What libqb says as a daemon that dies saves its last messages: "Ringbuffer: ", " ->size [2098176 words]", " =>used …". */
-static bool is_of_black_box(const char *line)
+/*
+ * libqb prints these when a dying daemon saves its blackbox: "Ringbuffer: ", " ->size [2098176 words]", " =>used
+ * ...".
+ */
+static bool is_blackbox_line(const char *line)
 {
 	return strncmp(line, "Ringbuffer:", 11) == 0 || strncmp(line, " ->", 3) == 0 || strncmp(line, " =>", 3) == 0;
 }
@@ -362,125 +370,125 @@ static bool is_of_black_box(const char *line)
  * "[SERV  ] Service engine 'corosync_quorum' failed to load for reason 'configuration error: …'", or a whole line:
  * "error   [MAIN  ] parse error in config: …"
  */
-static void keep_complaint(struct daemon *daemon, const char *line, size_t size)
+static void note_error(struct daemon *daemon, const char *line, size_t size)
 {
-	static const char refused[] = "configuration error: ", unread[] = "parse error in config: ";
+	static const char refused[] = "configuration error: ", unparsed[] = "parse error in config: ";
 	static const char *const levels[] = {" error ", " crit ", " alert ", " emerg "};
-	char text[WORDS_MAX];
+	char text[REAL_TEXT_MAX];
 
 	snprintf(text, sizeof text, "%.*s", (int)size, line);
-	if (*text && !strstr(text, "] ") && !is_of_black_box(text))
-		memcpy(daemon->last, text, sizeof text);
-	if (strstr(text, unread) && strstr(text, levels[0]))
-		snprintf(daemon->words, sizeof daemon->words, "%s", strstr(text, levels[0]) + 1);
+	if (*text && !strstr(text, "] ") && !is_blackbox_line(text))
+		memcpy(daemon->last_line, text, sizeof text);
+	if (strstr(text, unparsed) && strstr(text, levels[0]))
+		snprintf(daemon->error, sizeof daemon->error, "%s", strstr(text, levels[0]) + 1);
 	if (strstr(text, refused)) {
-		snprintf(daemon->words, sizeof daemon->words, "%s", strstr(text, refused));
-		for (size_t end = strlen(daemon->words); end && strchr("' .", daemon->words[end - 1]);)
-			daemon->words[--end] = '\0';
+		snprintf(daemon->error, sizeof daemon->error, "%s", strstr(text, refused));
+		for (size_t end = strlen(daemon->error); end && strchr("' .", daemon->error[end - 1]);)
+			daemon->error[--end] = '\0';
 	}
-	for (size_t i = 0; i < sizeof levels / sizeof *levels && !*daemon->words; i++) {
+	for (size_t i = 0; i < sizeof levels / sizeof *levels && !*daemon->error; i++) {
 		const char *at = strstr(text, levels[i]), *end = at ? strstr(at, "] ") : NULL;
 
 		if (end)
-			snprintf(daemon->words, sizeof daemon->words, "%s", end + 2);
+			snprintf(daemon->error, sizeof daemon->error, "%s", end + 2);
 	}
 }
 
-static void take_log(void *ctx, uint32_t output, const char *line, size_t size)
+static void on_log_line(void *ctx, uint32_t output, const char *line, size_t size)
 {
-	const struct daemon_speaker *speaker = ctx;
+	const struct daemon_source *source = ctx;
 
 	(void)output;
-	keep_complaint(&speaker->daemons->daemons[speaker->node], line, size);
-	speaker->daemons->plan.on_input(
-		speaker->daemons->plan.ctx,
-		&(struct incoming){.kind = IN_LOG, .node = speaker->node, .data = line, .size = size});
+	note_error(&source->daemons->daemons[source->node], line, size);
+	source->daemons->plan.on_input(
+		source->daemons->plan.ctx,
+		&(struct incoming){.kind = IN_LOG, .node = source->node, .data = line, .size = size});
 }
 
-static bool collect_talker(struct daemons *daemons, struct talker *talker, uint32_t node, uint32_t client)
+static bool collect_client(struct daemons *daemons, struct client_process *client, uint32_t node, uint32_t index)
 {
-	struct daemon_speaker speaker = {daemons, node, client};
-	bool is_any = process_read(&talker->process, take_line, &speaker);
+	struct daemon_source source = {daemons, node, index};
+	bool has_input = process_read(&client->process, on_message_line, &source);
 	int status;
 
-	if (!process_reap(&talker->process, false, &status))
-		return is_any;
-	process_read(&talker->process, take_line, &speaker);
-	stop_talker(talker);
+	if (!process_reap(&client->process, false, &status))
+		return has_input;
+	process_read(&client->process, on_message_line, &source);
+	close_client(client);
 	return true;
 }
 
-static void tell_end(struct daemons *daemons, uint32_t node, int status)
+static void report_exit(struct daemons *daemons, uint32_t node, int status)
 {
 	const struct daemon *daemon = &daemons->daemons[node];
-	const char *words = status > 128 || !*daemon->words ? daemon->last : daemon->words;
+	const char *error = status > 128 || !*daemon->error ? daemon->last_line : daemon->error;
 	char number[32];
 
-	if (!*words && !daemon->stops) {
+	if (!*error && !daemon->is_stopping) {
 		snprintf(number, sizeof number, status > 128 ? "signal %d" : "exit status %d",
 			 status > 128 ? status - 128 : status);
-		words = number;
+		error = number;
 	}
 	daemons->plan.on_input(daemons->plan.ctx, &(struct incoming){.kind = IN_DAEMON_EXITED,
 								     .node = node,
 								     .exit_status = (uint32_t)status,
-								     .data = words,
-								     .size = strlen(words)});
+								     .data = error,
+								     .size = strlen(error)});
 }
 
 static bool collect_daemon(struct daemons *daemons, uint32_t node)
 {
 	struct daemon *daemon = &daemons->daemons[node];
-	struct daemon_speaker speaker = {daemons, node, CLIENT_MONITOR};
-	bool is_any = process_read(&daemon->process, take_log, &speaker);
+	struct daemon_source source = {daemons, node, CLIENT_MONITOR};
+	bool has_input = process_read(&daemon->process, on_log_line, &source);
 	int status;
 
-	is_any = collect_talker(daemons, &daemon->observer, node, CLIENT_MONITOR) || is_any;
+	has_input = collect_client(daemons, &daemon->monitor, node, CLIENT_MONITOR) || has_input;
 	if (daemon->is_killed) {
 		kill_daemon(daemons, node);
 		daemon->is_killed = false;
-		tell_end(daemons, node, 128 + SIGKILL);
+		report_exit(daemons, node, 128 + SIGKILL);
 		return true;
 	}
 	if (!process_reap(&daemon->process, false, &status))
-		return is_any;
-	process_read(&daemon->process, take_log, &speaker);
-	forget_daemon(daemons, node);
-	tell_end(daemons, node, status);
+		return has_input;
+	process_read(&daemon->process, on_log_line, &source);
+	clean_up_daemon(daemons, node);
+	report_exit(daemons, node, status);
 	return true;
 }
 
 bool daemons_collect(struct daemons *daemons)
 {
-	bool is_any = daemons->devices && devices_collect(daemons->devices);
+	bool has_input = daemons->devices && devices_collect(daemons->devices);
 
 	for (uint32_t i = 0; i < daemons->plan.scenario->node_count; i++) {
-		stop_daemon(daemons, i);
-		is_any = collect_daemon(daemons, i) || is_any;
+		signal_stop_if_ready(daemons, i);
+		has_input = collect_daemon(daemons, i) || has_input;
 	}
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
-		is_any = collect_talker(daemons, &daemons->clients[i], daemons->plan.scenario->clients[i].node, i) ||
-			 is_any;
-	return is_any;
+		has_input =
+			collect_client(daemons, &daemons->clients[i], daemons->plan.scenario->clients[i].node, i) ||
+			has_input;
+	return has_input;
 }
 
 void daemons_report_sent(struct daemons *daemons, uint32_t node, const struct step *step, struct datagrams_sent sent)
 {
-	char line[16 + DATAGRAM_KINDS_MAX * 22];
-	size_t size =
-		(size_t)snprintf(line, sizeof line, "sent %u", (uint32_t)(step - daemons->plan.scenario->steps));
+	struct real_message message = {
+		.kind = REAL_MSG_SENT, .step = (uint32_t)(step - daemons->plan.scenario->steps), .count = sent.count};
 
-	for (uint32_t i = 0; i < sent.count; i++)
-		size += (size_t)snprintf(line + size, sizeof line - size, " %u %u", sent.last[i].size,
-					 sent.last[i].number);
+	_Static_assert(sizeof sent.last <= sizeof message.datagrams, "a message holds all kinds of datagrams");
+	for (uint32_t i = 0; i < sent.count; i++) {
+		message.datagrams[i].size = sent.last[i].size;
+		message.datagrams[i].number = sent.last[i].number;
+	}
 	if (sent.count)
-		take_line(&(struct daemon_speaker){daemons, node, CLIENT_MONITOR}, 0, line, size);
+		daemon_report(&daemons->plan, node, &message);
 }
 
 void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit)
 {
-	char line[64];
-	size_t size = (size_t)snprintf(line, sizeof line, "storm %u %u", packets, limit);
-
-	take_line(&(struct daemon_speaker){daemons, node, CLIENT_MONITOR}, 0, line, size);
+	daemon_report(&daemons->plan, node,
+		      &(struct real_message){.kind = REAL_MSG_STORM, .packets = packets, .packet_limit = limit});
 }

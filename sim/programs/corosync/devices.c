@@ -9,27 +9,24 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
-#include "sim/programs/corosync/daemon_process.h"
 #include "sim/machine/node/device_conf.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/etc_files.h"
 #include "sim/conf/conf.h"
 
-#define WORDS_MAX 512u
-
 struct real_device {
 	struct process process;
-	char words[WORDS_MAX]; /* of its last complaint */
-	char vote[8];          /* of the answer whose ring comes next; "": none */
-	bool fails;            /* its heuristics do */
-	char takes[32];        /* seconds that they take; "": none */
+	char error[REAL_TEXT_MAX];           /* the last that it logged */
+	enum real_message_kind pending_vote; /* of a reply whose ring is on the next log line; or REAL_MSG_UNKNOWN */
+	bool heuristics_fail;
+	uint64_t heuristics_ns;
 };
 
 struct devices {
 	const struct daemon_build *build;
 	struct real_device *devices; /* by node; the server is the last */
 	uint32_t server;
-	char certificates[PATH_MAX]; /* a folder that all machines see */
+	char certificates[PATH_MAX]; /* a directory that all machines share */
 };
 
 struct devices *devices_open(const struct daemon_build *build)
@@ -54,39 +51,42 @@ void devices_close(struct devices *devices)
 	if (!devices)
 		return;
 	for (uint32_t i = 0; i <= devices->server; i++)
-		daemon_process_forget(&devices->devices[i].process);
+		daemon_process_close(&devices->devices[i].process);
 	free(devices->devices);
 	free(devices);
 }
 
-/* ---- beginning and ending ---- */
+/* ---- starting and stopping ---- */
 
-static void path_on(const struct devices *devices, uint32_t node, const char *path, char room[128])
+static void path_on(const struct devices *devices, uint32_t node, const char *path, char host_path[128])
 {
-	snprintf(room, 128, "/proc/%ld/root%s", (long)devices->build->plan->machines[node].init_pid, path);
+	snprintf(host_path, 128, "/proc/%ld/root%s", (long)devices->build->plan->machines[node].init_pid, path);
 }
 
-/* As the commands of its heuristics find it: node/device_conf.c. */
-static void mark_heuristics(const struct devices *devices, uint32_t node)
+/* The heuristics commands of sim/machine/node/device_conf.c look for these files. */
+static void write_heuristics_files(const struct devices *devices, uint32_t node)
 {
-	const char *takes = devices->devices[node].takes;
-	char path[128];
+	const struct real_device *device = &devices->devices[node];
+	char path[128], seconds[32];
+	int size = snprintf(seconds, sizeof seconds, "%llu.%09llu",
+			    (unsigned long long)(device->heuristics_ns / 1000000000),
+			    (unsigned long long)(device->heuristics_ns % 1000000000));
 
 	path_on(devices, node, HEURISTICS_FAIL_FILE, path);
-	if (devices->devices[node].fails)
+	if (device->heuristics_fail)
 		(void)write_new_file(path, "", 0, 0644);
 	else
 		(void)unlink(path);
 	path_on(devices, node, HEURISTICS_DELAY_FILE, path);
-	if (*takes)
-		(void)write_new_file(path, takes, strlen(takes), 0644);
+	if (device->heuristics_ns)
+		(void)write_new_file(path, seconds, (size_t)size, 0644);
 	else
 		(void)unlink(path);
 }
 
 /*
- * As their manual pages tell to make certificates, on the server's machine. What this machine has of its own may not be
- * for the user to read: the nodes have other folders in that place.
+ * Creates the certificates on the server's machine, as the manual pages describe. The host's own may be unreadable
+ * for the user, so a tmpfs hides them.
  */
 static const char server_script[] =
 	"umask 022\n"
@@ -110,7 +110,7 @@ static const char server_script[] =
 				    "shift\n"
 				    "exec \"$@\"\n";
 
-static void begin_device(struct devices *devices, uint32_t node)
+static void start_device(struct devices *devices, uint32_t node)
 {
 	const struct scenario *scenario = devices->build->plan->scenario;
 	const bool is_test = strcmp(scenario->device->algorithm, "test") == 0;
@@ -130,12 +130,13 @@ static void begin_device(struct devices *devices, uint32_t node)
 
 	if (device->process.pid)
 		return;
-	*device->words = *device->vote = '\0';
-	mark_heuristics(devices, node);
-	(void)daemon_process_begin(devices->build, &device->process, node, arguments, NULL);
+	*device->error = '\0';
+	device->pending_vote = REAL_MSG_UNKNOWN;
+	write_heuristics_files(devices, node);
+	(void)daemon_process_start(devices->build, &device->process, node, arguments, NULL);
 }
 
-static void begin_server(struct devices *devices)
+static void start_server(struct devices *devices)
 {
 	static const char *const without_tls[] = {"corosync-qnetd", "-f", "-s", "off", NULL};
 	const struct scenario *scenario = devices->build->plan->scenario;
@@ -147,11 +148,11 @@ static void begin_server(struct devices *devices)
 		return;
 	path_on(devices, devices->server, "/run/corosync-qnetd", path);
 	(void)mkdir(path, 0770);
-	(void)daemon_process_begin(devices->build, &devices->devices[devices->server].process, devices->server,
+	(void)daemon_process_start(devices->build, &devices->devices[devices->server].process, devices->server,
 				   device_has_tls(scenario) ? with_tls : without_tls, NULL);
 }
 
-static void end_real_device(const struct devices *devices, uint32_t node, int signal)
+static void send_signal(const struct devices *devices, uint32_t node, int signal)
 {
 	pid_t pid = devices->devices[node].process.pid;
 
@@ -159,172 +160,157 @@ static void end_real_device(const struct devices *devices, uint32_t node, int si
 		engine_signal(devices->build->plan->engine, pid, signal);
 }
 
-void devices_tell(struct devices *devices, uint32_t node, const char *what)
+void devices_command(struct devices *devices, uint32_t node, const struct real_command *command)
 {
-	if (strcmp(what, "start") == 0) {
-		begin_device(devices, node);
-	} else if (strcmp(what, "stop") == 0) {
-		end_real_device(devices, node, SIGTERM);
-	} else if (strcmp(what, "kill") == 0) {
-		end_real_device(devices, node, SIGKILL);
-	} else if (strcmp(what, "pause") == 0 || strcmp(what, "resume") == 0) {
-		if (devices->devices[node].process.pid)
-			engine_pause(devices->build->plan->engine, devices->devices[node].process.pid, *what == 'p');
-	} else { /* "fail" or "pass 2.500000000": after so many seconds */
-		const char *takes = strchr(what, ' ');
+	struct real_device *device = &devices->devices[node];
 
-		devices->devices[node].fails = *what == 'f';
-		snprintf(devices->devices[node].takes, sizeof devices->devices[node].takes, "%s",
-			 takes ? takes + 1 : "");
-		mark_heuristics(devices, node);
+	if (command->kind == REAL_CMD_DEVICE_START) {
+		start_device(devices, node);
+	} else if (command->kind == REAL_CMD_DEVICE_STOP || command->kind == REAL_CMD_DEVICE_KILL) {
+		send_signal(devices, node, command->kind == REAL_CMD_DEVICE_STOP ? SIGTERM : SIGKILL);
+	} else if (command->kind == REAL_CMD_DEVICE_HEURISTICS) {
+		device->heuristics_fail = command->heuristics.fail;
+		device->heuristics_ns = command->heuristics.duration_ns;
+		write_heuristics_files(devices, node);
+	} else if (device->process.pid) {
+		engine_pause(devices->build->plan->engine, device->process.pid,
+			     command->kind == REAL_CMD_DEVICE_PAUSE);
 	}
 }
 
-bool devices_hear(struct devices *devices, enum node_news news, uint32_t node)
+bool devices_server_event(struct devices *devices, enum node_news event, uint32_t node)
 {
 	if (node != devices->server)
 		return false;
-	if (news == NODE_BOOTS)
-		begin_server(devices);
-	else if (news == NODE_STOPS)
-		end_real_device(devices, node, SIGTERM);
-	else if (news == NODE_DIES)
-		end_real_device(devices, node, SIGKILL);
-	else if (news == NODE_PAUSES || news == NODE_RESUMES)
-		engine_pause(devices->build->plan->engine, devices->devices[node].process.pid, news == NODE_PAUSES);
+	if (event == NODE_BOOTS)
+		start_server(devices);
+	else if (event == NODE_STOPS)
+		send_signal(devices, node, SIGTERM);
+	else if (event == NODE_DIES)
+		send_signal(devices, node, SIGKILL);
+	else if (event == NODE_PAUSES || event == NODE_RESUMES)
+		engine_pause(devices->build->plan->engine, devices->devices[node].process.pid, event == NODE_PAUSES);
 	return true;
 }
 
-bool devices_run(const struct devices *devices, uint32_t node)
+bool devices_is_running(const struct devices *devices, uint32_t node)
 {
 	return devices->devices[node].process.pid != 0;
 }
 
-void devices_cut(struct devices *devices, uint32_t node)
+void devices_power_off(struct devices *devices, uint32_t node)
 {
 	daemon_process_kill(devices->build, &devices->devices[node].process);
-	daemon_process_forget(&devices->devices[node].process);
+	daemon_process_close(&devices->devices[node].process);
 }
 
-/* ---- what they say ---- */
+/* ---- their logs ---- */
 
-struct device_speaker {
+struct device_source {
 	struct devices *devices;
 	uint32_t node;
 };
 
-static void tell_device_news(const struct device_speaker *speaker, enum incoming_kind kind, const char *text)
+/* "vote = ACK", and on the next line "ring id = (1.19)" */
+static void parse_vote(struct devices *devices, uint32_t node, const char *text)
 {
-	const struct daemons_plan *plan = speaker->devices->build->plan;
-
-	plan->on_input(
-		plan->ctx,
-		&(struct incoming){.kind = kind,
-				   .node = speaker->node == speaker->devices->server ? UINT32_MAX : speaker->node,
-				   .client = CLIENT_MONITOR,
-				   .data = text,
-				   .size = strlen(text)});
-}
-
-/* "vote = ACK", and a line later "ring id = (1.19)" */
-static void take_answer(const struct device_speaker *speaker, const char *text)
-{
-	struct real_device *device = &speaker->devices->devices[speaker->node];
+	struct real_device *device = &devices->devices[node];
 	const char *vote = strstr(text, "  vote = "), *ring = strstr(text, "  ring id = (");
 	unsigned long long seq;
-	char line[WORDS_MAX];
 	unsigned nodeid;
 
 	if (vote)
-		snprintf(device->vote, sizeof device->vote, "%s",
-			 strstr(vote, "= ACK")    ? "ack"
-			 : strstr(vote, "= NACK") ? "nack"
-						  : "");
-	if (!ring || !*device->vote || sscanf(ring, "  ring id = (%x.%llx)", &nodeid, &seq) != 2)
+		device->pending_vote = strstr(vote, "= ACK")    ? REAL_MSG_DEVICE_GOT_ACK
+				       : strstr(vote, "= NACK") ? REAL_MSG_DEVICE_GOT_NACK
+								: REAL_MSG_UNKNOWN;
+	if (!ring || !device->pending_vote || sscanf(ring, "  ring id = (%x.%llx)", &nodeid, &seq) != 2)
 		return;
-	snprintf(line, sizeof line, "device answer %s %u %llu", device->vote, nodeid, seq);
-	tell_device_news(speaker, IN_CLIENT_MESSAGE, line);
-	*device->vote = '\0';
+	daemon_report(devices->build->plan, node,
+		      &(struct real_message){.kind = device->pending_vote, .ring = {.nodeid = nodeid, .seq = seq}});
+	device->pending_vote = REAL_MSG_UNKNOWN;
 }
 
-/* Of all that it says when it is asked to say everything, what the story wants to know. */
-static void take_debug(const struct device_speaker *speaker, const char *text)
+static void parse_debug_line(struct devices *devices, uint32_t node, const char *text)
 {
 	static const struct {
-		const char *begin, *end, *news;
-	} all[] = {
-		{"Cast vote timer", "voting ACK.", "device casts ack"},
-		{"Cast vote timer", "voting NACK.", "device casts nack"},
-		{"Cast vote timer", "stopped.", "device casts nothing"},
-		{"Received init reply msg", "", "device connected"},
-		{"Algorithm decided to disconnect", "", "device alone"},
-		{"Sleeping for ", "", "device alone"},
+		const char *first, *later; /* both occur in the line, in this order */
+		enum real_message_kind kind;
+	} patterns[] = {
+		{"Cast vote timer", "voting ACK.", REAL_MSG_DEVICE_CASTS_ACK},
+		{"Cast vote timer", "voting NACK.", REAL_MSG_DEVICE_CASTS_NACK},
+		{"Cast vote timer", "stopped.", REAL_MSG_DEVICE_CASTS_NOTHING},
+		{"Received init reply msg", "", REAL_MSG_DEVICE_CONNECTED},
+		{"Algorithm decided to disconnect", "", REAL_MSG_DEVICE_DISCONNECTED},
+		{"Sleeping for ", "", REAL_MSG_DEVICE_DISCONNECTED},
 	};
 
-	for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
-		const char *at = strstr(text, all[i].begin);
+	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++) {
+		const char *at = strstr(text, patterns[i].first);
 
-		if (!at || !strstr(at, all[i].end))
+		if (!at || !strstr(at, patterns[i].later))
 			continue;
-		tell_device_news(speaker, IN_CLIENT_MESSAGE, all[i].news);
+		daemon_report(devices->build->plan, node, &(struct real_message){.kind = patterns[i].kind});
 		return;
 	}
-	take_answer(speaker, text);
+	parse_vote(devices, node, text);
 }
 
 /* "Jan 01 00:00:07 debug   Received vote info" */
-static void take_log(void *ctx, uint32_t output, const char *line, size_t size)
+static void on_log_line(void *ctx, uint32_t output, const char *line, size_t size)
 {
-	const struct device_speaker *speaker = ctx;
-	struct real_device *device = &speaker->devices->devices[speaker->node];
+	const struct device_source *source = ctx;
+	const struct daemons_plan *plan = source->devices->build->plan;
+	const bool is_server = source->node == source->devices->server;
+	struct real_device *device = &source->devices->devices[source->node];
 	char text[PROCESS_LINE_MAX + 1];
 	const char *error;
 
 	(void)output;
 	snprintf(text, sizeof text, "%.*s", (int)size, line);
-	if (strstr(text, " debug ") && speaker->node != speaker->devices->server) {
-		take_debug(speaker, text);
+	if (strstr(text, " debug ") && !is_server) {
+		parse_debug_line(source->devices, source->node, text);
 		return;
 	}
 	error = strstr(text, " error ")  ? strstr(text, " error ") + 7
 		: strstr(text, " crit ") ? strstr(text, " crit ") + 6
 					 : NULL;
 	if (error)
-		snprintf(device->words, sizeof device->words, "%s", error + strspn(error, " "));
-	tell_device_news(speaker, IN_LOG, text);
+		snprintf(device->error, sizeof device->error, "%s", error + strspn(error, " "));
+	plan->on_input(plan->ctx, &(struct incoming){.kind = IN_LOG,
+						     .node = is_server ? NONE : source->node,
+						     .program = NONE,
+						     .data = text,
+						     .size = strlen(text)});
 }
 
-static void tell_end(const struct device_speaker *speaker, int status)
+static void report_exit(const struct devices *devices, uint32_t node, int status)
 {
-	const struct real_device *device = &speaker->devices->devices[speaker->node];
-	char line[WORDS_MAX + 32];
+	struct real_message message = {.kind = REAL_MSG_DEVICE_EXITED};
 
-	if (speaker->node == speaker->devices->server)
-		return;
-	if (*device->words || !status)
-		snprintf(line, sizeof line, "device ended %s", device->words);
-	else
-		snprintf(line, sizeof line, "device ended %s %d", status > 128 ? "signal" : "exit status",
+	memcpy(message.text, devices->devices[node].error, sizeof message.text);
+	if (!*message.text && status)
+		snprintf(message.text, sizeof message.text, "%s %d", status > 128 ? "signal" : "exit status",
 			 status > 128 ? status - 128 : status);
-	tell_device_news(speaker, IN_CLIENT_MESSAGE, line);
+	daemon_report(devices->build->plan, node, &message);
 }
 
 bool devices_collect(struct devices *devices)
 {
-	bool is_any = false;
+	bool has_input = false;
 	int status;
 
 	for (uint32_t i = 0; i <= devices->server; i++) {
-		struct device_speaker speaker = {devices, i};
+		struct device_source source = {devices, i};
 		struct process *process = &devices->devices[i].process;
 
-		is_any = process_read(process, take_log, &speaker) || is_any;
+		has_input = process_read(process, on_log_line, &source) || has_input;
 		if (!process_reap(process, false, &status))
 			continue;
-		process_read(process, take_log, &speaker);
-		daemon_process_forget(process);
-		tell_end(&speaker, status);
-		is_any = true;
+		process_read(process, on_log_line, &source);
+		daemon_process_close(process);
+		if (i != devices->server)
+			report_exit(devices, i, status);
+		has_input = true;
 	}
-	return is_any;
+	return has_input;
 }

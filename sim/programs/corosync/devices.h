@@ -1,27 +1,25 @@
 /*
- * Real quorum devices: a corosync-qdevice beside the real corosync of each node, and corosync-qnetd on a machine of its own,
- * which is there as one node more than the scenario has.
+ * Runs real quorum devices: corosync-qdevice beside each node's corosync, and corosync-qnetd on the last machine
+ * (server_machine.h). Their logs become messages for sim/world/real/real_devices.c.
  */
 #ifndef SIM_PROGRAMS_COROSYNC_DEVICES_H
 #define SIM_PROGRAMS_COROSYNC_DEVICES_H
 
-#include "sim/programs/corosync/daemons.h"
+#include "sim/programs/corosync/daemon_process.h"
 
 struct devices;
-struct daemon_build;
 
-/* NULL: no device asks a server. */
+/* NULL: the scenario has no quorum server. */
 struct devices *devices_open(const struct daemon_build *build);
 void devices_close(struct devices *devices);
-/* "start", "stop", "kill"; "pass", "fail": what commands of its heuristics come to from now on. */
-void devices_tell(struct devices *devices, uint32_t node, const char *what);
-/* What happens to the server; false: this is no server's machine. */
-bool devices_hear(struct devices *devices, enum node_news news, uint32_t node);
-/* Does one run there? It needs corosync, and ends before that. */
-bool devices_run(const struct devices *devices, uint32_t node);
-/* The node's machine goes off, and waits for its processes to be gone. */
-void devices_cut(struct devices *devices, uint32_t node);
-/* True: there was something. */
+/* REAL_CMD_DEVICE_* */
+void devices_command(struct devices *devices, uint32_t node, const struct real_command *command);
+/* Handles OUT_NODE for the server's machine. Returns false for any other. */
+bool devices_server_event(struct devices *devices, enum node_news event, uint32_t node);
+bool devices_is_running(const struct devices *devices, uint32_t node);
+/* Kills and reaps the node's device. */
+void devices_power_off(struct devices *devices, uint32_t node);
+/* As daemons_collect(). */
 bool devices_collect(struct devices *devices);
 
 #endif

@@ -1,4 +1,4 @@
-/* systemd looks after corosync-qdevice: one that fails is started again, until it has failed too often in a row. */
+/* How systemd supervises corosync-qdevice: it restarts one that fails, up to a start limit. */
 #ifndef SIM_WORLD_QNETD_DEVICE_STARTS_H
 #define SIM_WORLD_QNETD_DEVICE_STARTS_H
 
@@ -7,9 +7,10 @@
 
 #include "sim/scenario/scenario.h"
 
-#define DEVICE_BOOT_NS (400 * SCENARIO_MS)    /* after its corosync: mostly the node has joined the others by then */
-#define DEVICE_RESTART_NS (100 * SCENARIO_MS) /* after its end */
-#define DEVICE_STARTS_MAX 5u                  /* in so long: */
+#define DEVICE_BOOT_NS \
+	(400 * SCENARIO_MS) /* after corosync's start; by then the node has usually joined the others */
+#define DEVICE_RESTART_NS (100 * SCENARIO_MS) /* after a failure */
+#define DEVICE_STARTS_MAX 5u                  /* within DEVICE_STARTS_NS */
 #define DEVICE_STARTS_NS (10000 * SCENARIO_MS)
 
 struct device_starts {
@@ -18,14 +19,14 @@ struct device_starts {
 	uint32_t reserved;
 };
 
-/* Somebody starts it at that moment: failures count from then on. */
-static inline void device_starts_anew(struct device_starts *starts, uint64_t time_ns)
+/* A manual start or a boot: the count begins again. */
+static inline void device_starts_reset(struct device_starts *starts, uint64_t time_ns)
 {
 	*starts = (struct device_starts){.first_ns = time_ns, .count = 1};
 }
 
-/* Counts a start at that moment. False: there were too many, and it stays away. */
-static inline bool device_starts_once_more(struct device_starts *starts, uint64_t time_ns)
+/* Counts a restart. False: the start limit is reached, and the device stays down. */
+static inline bool device_starts_try_restart(struct device_starts *starts, uint64_t time_ns)
 {
 	if (time_ns > starts->first_ns + DEVICE_STARTS_NS)
 		*starts = (struct device_starts){.first_ns = time_ns};

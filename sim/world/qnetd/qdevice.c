@@ -96,7 +96,7 @@ static void begin_again(struct world *world, uint32_t node, const char *why)
 {
 	uint64_t next_ns = state_of(world)->now_ns + DEVICE_RESTART_NS;
 
-	if (device_starts_once_more(&device_of(world, node)->starts, next_ns))
+	if (device_starts_try_restart(&device_of(world, node)->starts, next_ns))
 		start_timer(world, node, DEVICE_BEGIN, DEVICE_RESTART_NS);
 	else
 		remark_device_ends(world, node, why);
@@ -641,13 +641,13 @@ void device_start(struct world *world, uint32_t node)
 	if (device_of(world, node)->phase != DEVICE_OFF)
 		return;
 	stop_timer(world, node, DEVICE_BEGIN);
-	device_starts_anew(&device_of(world, node)->starts, state_of(world)->now_ns);
+	device_starts_reset(&device_of(world, node)->starts, state_of(world)->now_ns);
 	start_qdevice(world, node);
 }
 
 void device_boot(struct world *world, uint32_t node)
 {
-	device_starts_anew(&device_of(world, node)->starts, state_of(world)->now_ns + DEVICE_BOOT_NS);
+	device_starts_reset(&device_of(world, node)->starts, state_of(world)->now_ns + DEVICE_BOOT_NS);
 	start_timer(world, node, DEVICE_BEGIN, DEVICE_BOOT_NS);
 }
 

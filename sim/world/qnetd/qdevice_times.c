@@ -1,14 +1,12 @@
 /* How long a quorum device does what: all hangs on quorum.device.timeout, but for how long it sleeps. */
 #include "sim/world/qnetd/qdevice.h"
-#include "sim/world/real/real_daemons.h"
+#include "sim/world/daemon_ops.h"
 
 #define LEAST_MS 4u /* of a timeout: below that there would be no time between two votes */
 
 struct corosync_conf device_file(const struct world *world, uint32_t node)
 {
-	uint32_t file = daemons_are_real(world) ? node_of(world, node)->running_config : device_of(world, node)->file;
-
-	return scenario_conf(world->scenario, node, file);
+	return scenario_conf(world->scenario, node, world->daemon_ops->device_file(world, node));
 }
 
 const struct conf_device *device_heuristics_of(const struct world *world, uint32_t node)

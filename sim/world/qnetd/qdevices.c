@@ -5,7 +5,6 @@
 #include "sim/base/ensure.h"
 #include "sim/world/qnetd/qnetd_rules.h"
 #include "sim/world/qnetd/qdevice.h"
-#include "sim/world/real/real_daemons.h"
 
 #define HEARTBEATS_SEEN 15u /* by then a node has lost a vote that nobody renews, and each device its server */
 
@@ -27,7 +26,7 @@ static struct qdevices *find_qdevices(const struct world *world)
 
 static size_t qdevices_join(struct world *world, size_t at, void **own)
 {
-	struct qdevices *devices = daemons_are_real(world) ? NULL : find_qdevices(world);
+	struct qdevices *devices = find_qdevices(world);
 	size_t n = world->node_count;
 
 	*own = devices;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/daemon_ops.h"
 #include "sim/world/real/real_daemons.h"
 
 /* Fewer than the smallest membership change takes, and more than a message to a process group. */
@@ -254,7 +255,7 @@ static bool cluster_is_behind(const struct world *world, const struct input_entr
 	uint64_t now_ns = state_of(world)->now_ns;
 	int64_t missing = missing_events(world, entry);
 
-	if (daemons_are_real(world)) /* all that they did is among the inputs */
+	if (!world->daemon_ops->simulates_totem) /* everything that real daemons did is among the inputs */
 		return false;
 	if (missing - early_events(world, entry) >= MANY_EVENTS)
 		return true;

@@ -243,7 +243,7 @@ static void step_on_server(struct world *world, const struct step *step)
 	if (!is_crash && step->verb != VERB_START)
 		return;
 	on_node(world, world->node_count)->dark = is_crash;
-	if (!world->scenario->daemons || !scenario_is_served(world->scenario)) /* else real devices tell it */
+	if (!participant_own(world, &real_devices)) /* otherwise real_devices.c sends the event */
 		put_to_programs(world, OUT_NODE, world->node_count, NONE, is_crash ? NODE_LOSES_POWER : NODE_BOOTS);
 }
 
@@ -322,7 +322,7 @@ const char *resource_deed_name(enum resource_deed deed)
 	return names[deed];
 }
 
-static char *text_of(const struct incoming *input)
+char *input_text(const struct incoming *input)
 {
 	char *text = allocate(input->size + 1, 1);
 
@@ -333,7 +333,7 @@ static char *text_of(const struct incoming *input)
 
 static void tell_of_program(struct world *world, enum observation_kind kind, const struct incoming *input)
 {
-	char *text = text_of(input);
+	char *text = input_text(input);
 	struct observation observation = {
 		.kind = kind,
 		.node = input->node < world->node_count ? input->node : NONE,
@@ -393,7 +393,7 @@ static void may_stop(struct world *world, uint32_t node)
 
 static void resource_acts(struct world *world, const struct incoming *input)
 {
-	char *name = text_of(input);
+	char *name = input_text(input);
 
 	place_resource(world, input->node, (enum resource_deed)input->number, name);
 	free(name);
@@ -434,7 +434,7 @@ static void programs_input(struct world *world, const struct incoming *input)
 		break;
 	case IN_LOST:
 		free(world->lost);
-		world->lost = text_of(input);
+		world->lost = input_text(input);
 		state_of(world)->stuck = STUCK_LOST;
 		break;
 	default:

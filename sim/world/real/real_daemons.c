@@ -1,217 +1,234 @@
-/* The life of real daemons, and when a cluster of them has settled. */
+/*
+ * The world's view of real daemons: their start and exit, their rings and quorum as the monitors report them, and the
+ * decision that the cluster has settled (README.md).
+ */
 #include "sim/world/real/real_daemons.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/daemon_ops.h"
 #include "sim/world/network.h"
 #include "sim/world/real/playback.h"
-#include "sim/world/real/real_devices.h"
 
-/* Without a word, when all are on the ring to which they come. */
+/* How long no message may arrive before the cluster counts as settled. */
 #define QUIET_NS (300 * SCENARIO_MS)
-#define QUIET_WITH_DEVICE_NS \
-	(1000 * SCENARIO_MS)        /* a held sync goes on when the token comes, which an idle ring keeps */
-#define FRESH_NS (50 * SCENARIO_MS) /* what timers have changed since then is not known */
-#define ANYWAY_NS (2000 * SCENARIO_MS)
-#define HANGS_NS \
-	(120000 * SCENARIO_MS) /* who has not answered by then does not run any more; a held sync takes less */
-#define ASK_BYTES (VQ_PROCESSORS_MAX * 11u + 32u)
+/* A sync that a device held resumes only with the token, which an idle ring holds back. */
+#define QUIET_WITH_DEVICE_NS (1000 * SCENARIO_MS)
+/* Query results that are older may have been outdated by the daemons' timers. */
+#define FRESH_NS (50 * SCENARIO_MS)
+#define SETTLE_MARGIN_NS (2000 * SCENARIO_MS)
+/* A daemon that has not answered by then hangs. No device holds a sync this long. */
+#define HANG_NS (120000 * SCENARIO_MS)
+/* Daemons notify of quorum and membership, but have to be polled for the other fields of getinfo. */
+#define POLL_UNSETTLED_NS (100 * SCENARIO_MS)
+#define POLL_SETTLED_NS (1000 * SCENARIO_MS)
 
-enum rest { RESTLESS, ASKED, AT_REST };
-enum real_event { LOOKS, HAVE_TOLD, SHOULD_HAVE_TOLD };
+/* These two texts are part of traces and their hashes. */
+#define HANG_TEXT "it hangs: it has answered no call for 120 s"
+#define WRONG_PREFIX_TEXT                                                                                      \
+	"it looks for its files in other folders than /etc and /var: build it with ./configure --prefix=/usr " \
+	"--sysconfdir=/etc --localstatedir=/var"
 
-struct real_state {
-	uint64_t since_ns;       /* of the last step that did something */
-	uint64_t spoken_ns;      /* when something was last heard */
-	uint64_t asked_ns;       /* when all were last asked what they know */
-	uint64_t told_ns;        /* 1 + when they were last asked in the midst of a change */
-	uint32_t round;          /* answers of an older one mean nothing */
-	uint32_t awaited;        /* observers that have not answered */
-	uint32_t recorded_round; /* with anchored inputs: the latest that was answered in this step; 0: none */
-	uint32_t rest;           /* enum rest */
-	uint32_t is_looking;     /* an event is under way that looks whether all is quiet */
-	uint32_t was_restless;   /* before that step */
-	uint32_t is_overtaken;   /* somebody was lost in the midst of a change */
-	uint32_t is_telling;     /* the answers to that question are on their way */
+enum settle_phase { UNSETTLED, QUERYING, SETTLED };
+enum real_event { CHECK_SETTLED, SNAPSHOT_DONE, QUERY_TIMEOUT };
+
+struct real_cluster {
+	uint64_t change_ns;          /* of the last fault, start or other step that acts */
+	uint64_t activity_ns;        /* of the last change or message */
+	uint64_t query_ns;           /* of the last query */
+	uint64_t snapshot_end_ns;    /* 1 + the time of the last take_snapshot() */
+	uint32_t round;              /* of the last query; answers to earlier ones are ignored */
+	uint32_t unanswered;         /* monitors that have yet to answer it */
+	uint32_t recorded_round;     /* with anchored inputs: the last that was answered in this step; 0: none */
+	uint32_t phase;              /* enum settle_phase */
+	uint32_t check_is_queued;    /* a CHECK_SETTLED event */
+	uint32_t was_unsettled;      /* just before change_ns */
+	uint32_t lost_while_forming; /* a node or link was lost before the cluster had settled */
+	uint32_t snapshot_is_pending;
 };
 
 struct real_node {
 	struct vq_ring_id ring;  /* seq 0: none yet */
-	uint32_t recorded_round; /* with anchored inputs: the latest that it has answered */
-	uint8_t is_up;           /* it has taken its file, and serves clients */
+	uint32_t recorded_round; /* with anchored inputs: the last that it has answered */
+	uint8_t is_up;           /* it has accepted its corosync.conf, and serves clients */
 	uint8_t in_sync;
 	uint8_t quorate;
-	uint8_t is_held;   /* its sync, by a device */
-	uint8_t is_ending; /* its clients know that it stops: to them it has ended */
-	uint8_t is_to_die; /* after a packet that it has not sent yet */
-	uint8_t is_asked;  /* and has not answered */
+	uint8_t is_held;        /* a device holds its sync */
+	uint8_t is_exiting;     /* in a clean stop it has disconnected its clients, and counts as down */
+	uint8_t crash_is_armed; /* it is to crash after a packet that it has not sent yet */
+	uint8_t is_queried;     /* and has not answered */
 	uint8_t reserved[5];
 };
 
-struct known_info { /* how a node's daemon knows another */
-	int32_t error;
-	struct vq_info info;
+/* Offsets in the block. */
+struct real_layout {
+	size_t cluster_at, nodes_at, members_at, groups_at, infos_at;
 };
 
-struct daemon_room {
-	size_t state_at, nodes_at, members_at, groups_at, known_at;
-	uint32_t words; /* of a set of members */
-};
-
-static const struct daemon_room *daemon_places(const struct world *world)
+static const struct real_layout *layout_of(const struct world *world)
 {
 	return participant_own(world, &real_daemons);
 }
 
-static struct real_state *ring_is_whole(const struct world *world)
+static struct real_cluster *cluster_of(const struct world *world)
 {
-	return (struct real_state *)(void *)(world->block + daemon_places(world)->state_at);
+	return (struct real_cluster *)(void *)(world->block + layout_of(world)->cluster_at);
 }
 
 static struct real_node *real_node(const struct world *world, uint32_t node)
 {
-	return (struct real_node *)(void *)(world->block + daemon_places(world)->nodes_at) + node;
+	return (struct real_node *)(void *)(world->block + layout_of(world)->nodes_at) + node;
 }
 
-static uint64_t *members_known(const struct world *world, uint32_t node)
+static size_t set_bytes(const struct world *world)
 {
-	return (uint64_t *)(void *)(world->block + daemon_places(world)->members_at) +
-	       (size_t)node * daemon_places(world)->words;
+	return set_words(world) * sizeof(uint64_t);
 }
 
-/* Who has a process in the group, as the node sees that. */
-static uint64_t *group_known(const struct world *world, uint32_t node)
+/* The members of the node's ring. */
+static uint64_t *ring_set(const struct world *world, uint32_t node)
 {
-	return (uint64_t *)(void *)(world->block + daemon_places(world)->groups_at) +
-	       (size_t)node * daemon_places(world)->words;
+	return (uint64_t *)(void *)(world->block + layout_of(world)->members_at + node * set_bytes(world));
 }
 
-static struct known_info *peer_known(const struct world *world, uint32_t node, uint32_t other)
+/* The members of the monitors' process group, as the node sees it. */
+static uint64_t *group_set(const struct world *world, uint32_t node)
 {
-	return (struct known_info *)(void *)(world->block + daemon_places(world)->known_at) +
+	return (uint64_t *)(void *)(world->block + layout_of(world)->groups_at + node * set_bytes(world));
+}
+
+/* What getinfo about `other` returned on `node` in the last query. */
+static struct vq_reply *last_info(const struct world *world, uint32_t node, uint32_t other)
+{
+	return (struct vq_reply *)(void *)(world->block + layout_of(world)->infos_at) +
 	       (size_t)node * world->node_count + other;
-}
-
-static bool has_member(const struct world *world, uint32_t node, uint32_t other)
-{
-	return set_has(members_known(world, node), other);
 }
 
 static size_t daemons_join(struct world *world, size_t at, void **own)
 {
-	struct daemon_room *places;
-	size_t count = world->scenario->node_count;
+	struct real_layout *layout = allocate(1, sizeof *layout);
+	size_t count = world->node_count;
 
-	if (!daemons_are_real(world))
-		return at;
-	places = allocate(1, sizeof *places);
-	places->words = (uint32_t)(count + 63) / 64;
-	places->state_at = at;
-	places->nodes_at = places->state_at + sizeof(struct real_state);
-	places->members_at = places->nodes_at + count * sizeof(struct real_node);
-	places->groups_at = places->members_at + count * places->words * sizeof(uint64_t);
-	places->known_at = places->groups_at + count * places->words * sizeof(uint64_t);
-	*own = places;
-	return (places->known_at + count * count * sizeof(struct known_info) + 63) & ~(size_t)63;
+	layout->cluster_at = at;
+	layout->nodes_at = layout->cluster_at + sizeof(struct real_cluster);
+	layout->members_at = layout->nodes_at + count * sizeof(struct real_node);
+	layout->groups_at = layout->members_at + count * set_bytes(world);
+	layout->infos_at = layout->groups_at + count * set_bytes(world);
+	*own = layout;
+	return (layout->infos_at + count * count * sizeof(struct vq_reply) + 63) & ~(size_t)63;
+}
+
+static void daemons_begin(struct world *world)
+{
+	cluster_of(world)->phase = SETTLED; /* all nodes are down */
 }
 
 static void daemons_hash(const struct world *world, XXH3_state_t *hash)
 {
-	XXH3_128bits_update(hash, world->block + daemon_places(world)->state_at,
-			    daemon_places(world)->known_at - daemon_places(world)->state_at);
+	XXH3_128bits_update(hash, cluster_of(world), layout_of(world)->infos_at - layout_of(world)->cluster_at);
 }
 
-/* ---- coming to rest ---- */
+bool real_daemon_is_in_sync(const struct world *world, uint32_t node)
+{
+	return real_node(world, node)->in_sync;
+}
 
-static bool daemon_answers(const struct world *world, uint32_t node)
+struct vq_ring_id real_daemon_ring(const struct world *world, uint32_t node)
+{
+	return real_node(world, node)->ring;
+}
+
+/* ---- has the cluster settled? ---- */
+
+static bool can_answer(const struct world *world, uint32_t node)
 {
 	return real_node(world, node)->is_up && !node_of(world, node)->paused && !node_of(world, node)->leaving;
 }
 
-/* Is it on the ring to which it comes, by who hears whom? */
-static bool is_in_place(const struct world *world, uint32_t node)
+/* Does its ring consist of exactly the nodes that it can reach, and are they on the same one? */
+static bool has_expected_ring(const struct world *world, uint32_t node)
 {
 	if (!real_node(world, node)->is_up || !real_node(world, node)->ring.seq)
 		return false;
-	for (uint32_t other = 0; other < world->node_count; other++)
-		if (has_member(world, node, other) != nodes_reach(world, node, other) ||
-		    (has_member(world, node, other) && real_node(world, other)->is_up &&
+	for (uint32_t other = 0; other < world->node_count; other++) {
+		bool is_member = set_has(ring_set(world, node), other);
+
+		if (is_member != nodes_reach(world, node, other) ||
+		    (is_member && real_node(world, other)->is_up &&
 		     real_node(world, other)->ring.seq != real_node(world, node)->ring.seq))
 			return false;
+	}
 	return true;
 }
 
-/* Where cuts leave it open who comes together, time alone tells. */
-static uint64_t patience_ns(const struct world *world)
-{
-	uint64_t most_ms = 0;
-
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		struct totem_times times = daemon_times(world, node);
-
-		if (times.token_ms + times.consensus_ms > most_ms)
-			most_ms = times.token_ms + times.consensus_ms;
-	}
-	return 2 * most_ms * SCENARIO_MS + ANYWAY_NS + 2 * real_clients_slowest_ns(world) +
-	       4 * real_devices_slowest_ns(world);
-}
-
-/* A client of the scenario, or a real corosync-qdevice, as the daemons said when they were last asked. */
+/* A client of the scenario has registered a device, or the last query showed a real corosync-qdevice. */
 static bool has_device(const struct world *world)
 {
 	for (uint32_t node = 0; node < world->node_count; node++)
-		if (node_of(world, node)->up &&
-		    peer_known(world, node, node)->info.flags & VQ_INFO_QDEVICE_REGISTERED)
+		if (node_of(world, node)->up && last_info(world, node, node)->info.flags & VQ_INFO_QDEVICE_REGISTERED)
 			return true;
 	return real_clients_have_device(world);
 }
 
 /*
- * When a node is lost while a ring forms, the others may be on a ring with it of which they have told nobody. They look as
- * if they were back in place, until the token is missed: that takes its time.
+ * If a node is lost while a ring forms, the others may be on a ring with it that they have not reported. They then seem to
+ * have the expected ring until they miss the token, so only the timeout can decide.
  */
-static bool are_in_place(const struct world *world)
+static bool all_have_expected_rings(const struct world *world)
 {
-	bool may_hold = has_device(world);
+	bool may_hold_sync = has_device(world);
 
-	if (ring_is_whole(world)->is_overtaken)
+	if (cluster_of(world)->lost_while_forming)
 		return false;
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		const struct node_state *state = node_of(world, node);
+		const struct real_node *real = real_node(world, node);
 
-		if (real_node(world, node)->is_ending || real_node(world, node)->is_to_die ||
-		    (real_node(world, node)->in_sync && state->up && !state->paused && !may_hold) ||
-		    (state->up && !state->paused &&
-		     (state->leaving || (state->off_list != DROPPED && !is_in_place(world, node)))))
+		if (real->is_exiting || real->crash_is_armed)
+			return false;
+		if (state->up && !state->paused &&
+		    ((real->in_sync && !may_hold_sync) || state->leaving ||
+		     (state->off_list != DROPPED && !has_expected_ring(world, node))))
 			return false;
 	}
 	return true;
 }
 
-/* Who joins a group says so once. Where that packet is lost it is sent again when the token comes, which an idle ring keeps. */
-static bool are_groups_whole(const struct world *world)
+/*
+ * Does the process group match the ring on every node? A lost join message is retransmitted only with the token, which an
+ * idle ring holds back, so a mismatch is accepted only after a token timeout.
+ */
+static bool groups_have_settled(const struct world *world)
 {
-	uint64_t patience_ms = 0;
-	bool are_whole = true;
+	uint64_t token_ms = 0;
+	bool all_match = true;
 
 	for (uint32_t node = 0; node < world->node_count; node++) {
-		if (!daemon_answers(world, node) || real_node(world, node)->in_sync)
+		if (!can_answer(world, node) || real_node(world, node)->in_sync)
 			continue;
-		if (daemon_times(world, node).token_ms > patience_ms)
-			patience_ms = daemon_times(world, node).token_ms;
-		are_whole = are_whole && memcmp(group_known(world, node), members_known(world, node),
-						daemon_places(world)->words * sizeof(uint64_t)) == 0;
+		if (daemon_times(world, node).token_ms > token_ms)
+			token_ms = daemon_times(world, node).token_ms;
+		all_match = all_match && set_equals(set_words(world), group_set(world, node), ring_set(world, node));
 	}
-	return are_whole || state_of(world)->now_ns >= ring_is_whole(world)->spoken_ns + patience_ms * SCENARIO_MS;
+	return all_match || state_of(world)->now_ns >= cluster_of(world)->activity_ns + token_ms * SCENARIO_MS;
 }
 
-/* They may form ring after ring, and never come to rest. */
-static bool is_late(const struct world *world)
+/* After some cuts the rings are unpredictable, or never stop changing. The cluster then counts as settled after a timeout. */
+static bool has_timed_out(const struct world *world)
 {
-	return state_of(world)->now_ns >= ring_is_whole(world)->since_ns + patience_ns(world);
+	uint64_t change_ms = 0;
+
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		struct totem_times times = daemon_times(world, node);
+
+		if (times.token_ms + times.consensus_ms > change_ms)
+			change_ms = times.token_ms + times.consensus_ms;
+	}
+	return state_of(world)->now_ns >= cluster_of(world)->change_ns + 2 * change_ms * SCENARIO_MS +
+						  SETTLE_MARGIN_NS + 2 * real_clients_slowest_ns(world) +
+						  4 * real_devices_slowest_ns(world);
 }
 
 static uint64_t quiet_ns(const struct world *world)
@@ -219,27 +236,41 @@ static uint64_t quiet_ns(const struct world *world)
 	return (has_device(world) ? QUIET_WITH_DEVICE_NS : QUIET_NS) + real_clients_slowest_ns(world);
 }
 
-static void look_at(struct world *world, uint64_t time_ns)
+static void schedule_check(struct world *world, uint64_t time_ns)
 {
 	world_reserve(world, 1, 0);
-	ring_is_whole(world)->is_looking = 1;
-	participant_event(world, &real_daemons, time_ns, false, (struct event){0});
+	cluster_of(world)->check_is_queued = 1;
+	participant_event(world, &real_daemons, time_ns, false, (struct event){.detail = CHECK_SETTLED});
 }
 
-void real_daemons_stir(struct world *world)
+void real_daemons_unsettle(struct world *world)
 {
-	struct real_state *state = ring_is_whole(world);
+	struct real_cluster *cluster = cluster_of(world);
 
-	state->spoken_ns = state_of(world)->now_ns;
-	if (state->rest != RESTLESS && is_late(world))
+	cluster->activity_ns = state_of(world)->now_ns;
+	if (cluster->phase != UNSETTLED && has_timed_out(world))
 		return;
-	state->rest = RESTLESS;
-	if (!state->is_looking)
-		look_at(world, state->spoken_ns + quiet_ns(world));
+	cluster->phase = UNSETTLED;
+	if (!cluster->check_is_queued)
+		schedule_check(world, cluster->activity_ns + quiet_ns(world));
 }
+
+/* Restarts the timeout, too. is_loss: the change removes a node or a link. */
+static void note_change(struct world *world, bool is_loss)
+{
+	struct real_cluster *cluster = cluster_of(world);
+
+	if (cluster->change_ns != state_of(world)->now_ns)
+		cluster->was_unsettled = cluster->phase != SETTLED;
+	cluster->change_ns = state_of(world)->now_ns;
+	cluster->lost_while_forming |= is_loss && cluster->was_unsettled;
+	real_daemons_unsettle(world);
+}
+
+/* ---- queries: getinfo about every node, on every node ---- */
 
 /* Only a device holds a sync for longer than a moment. */
-static void tell_held(struct world *world, uint32_t node, bool is_held)
+static void set_held(struct world *world, uint32_t node, bool is_held)
 {
 	if (real_node(world, node)->is_held == is_held || (is_held && !has_device(world)))
 		return;
@@ -247,55 +278,70 @@ static void tell_held(struct world *world, uint32_t node, bool is_held)
 	observe_node(world, OBSERVE_HELD, node, is_held, NULL);
 }
 
-/* With other timing the world asks at other moments than the recorded one did, and more or less often. Any answer in
- * this step counts then, unless others have answered a later round. */
+/*
+ * In an anchored replay the world queries at other times than the recorded one did, and more or less often. Any answer in
+ * this step then counts, unless other nodes have answered a later round.
+ */
 static bool has_recorded_answer(const struct world *world, uint32_t node)
 {
-	uint32_t round = ring_is_whole(world)->recorded_round;
+	uint32_t round = cluster_of(world)->recorded_round;
 
 	return round && real_node(world, node)->recorded_round == round;
 }
 
-static void put_questions(struct world *world)
+static void send_queries(struct world *world)
 {
-	char text[ASK_BYTES];
-	size_t size = (size_t)snprintf(text, sizeof text, "%u 1", ++ring_is_whole(world)->round);
+	const struct real_command query = {.kind = REAL_CMD_QUERY, .round = ++cluster_of(world)->round};
 
-	for (uint32_t i = 0; i < world->node_count; i++)
-		size += (size_t)snprintf(text + size, sizeof text - size, " %u", world->scenario->nodes[i].nodeid);
-	ring_is_whole(world)->awaited = 0;
-	ring_is_whole(world)->asked_ns = state_of(world)->now_ns;
+	cluster_of(world)->unanswered = 0;
+	cluster_of(world)->query_ns = state_of(world)->now_ns;
 	for (uint32_t node = 0; node < world->node_count; node++) {
-		if (!daemon_answers(world, node) || has_recorded_answer(world, node))
+		if (!can_answer(world, node) || has_recorded_answer(world, node))
 			continue;
-		ring_is_whole(world)->awaited++;
-		real_node(world, node)->is_asked = 1;
-		world_put(world, &(struct outgoing){.kind = OUT_COMMAND,
-						    .node = node,
-						    .program = NONE,
-						    .connection = NONE,
-						    .data = text,
-						    .size = size});
+		cluster_of(world)->unanswered++;
+		real_node(world, node)->is_queried = 1;
+		real_command_send(world, node, CLIENT_MONITOR, &query);
 	}
 }
 
-static void ask_all(struct world *world)
+/* The cluster has settled once all monitors have answered. */
+static void send_final_queries(struct world *world)
 {
-	ring_is_whole(world)->is_overtaken = 0;
-	ring_is_whole(world)->rest = ASKED;
+	cluster_of(world)->lost_while_forming = 0;
+	cluster_of(world)->phase = QUERYING;
 	for (uint32_t node = 0; node < world->node_count; node++)
-		if (daemon_answers(world, node))
-			tell_held(world, node, real_node(world, node)->in_sync);
-	put_questions(world);
-	if (!ring_is_whole(world)->awaited)
-		ring_is_whole(world)->rest = AT_REST;
+		if (can_answer(world, node))
+			set_held(world, node, real_node(world, node)->in_sync);
+	send_queries(world);
+	if (!cluster_of(world)->unanswered)
+		cluster_of(world)->phase = SETTLED;
 	world_reserve(world, 1, 0);
-	participant_event(world, &real_daemons, state_of(world)->now_ns + HANGS_NS, true,
-			  (struct event){.detail = SHOULD_HAVE_TOLD, .a = ring_is_whole(world)->round});
+	participant_event(world, &real_daemons, state_of(world)->now_ns + HANG_NS, true,
+			  (struct event){.detail = QUERY_TIMEOUT, .a = cluster_of(world)->round});
 }
 
-/* Where one hears another that does not hear it, or not the same others, daemons form ring after ring, and serve nobody. */
-static bool has_parts(const struct world *world)
+/*
+ * Queries a cluster that has not settled. Returns true once the answers are in: they arrive before the next event, at the
+ * same virtual time.
+ */
+static bool take_snapshot(struct world *world)
+{
+	struct real_cluster *cluster = cluster_of(world);
+	uint64_t now_ns = state_of(world)->now_ns;
+
+	if (cluster->snapshot_end_ns == now_ns + 1)
+		return !cluster->snapshot_is_pending;
+	cluster->snapshot_end_ns = now_ns + 1;
+	cluster->snapshot_is_pending = 1;
+	if (cluster->phase != QUERYING)
+		send_queries(world);
+	world_reserve(world, 1, 0);
+	participant_event(world, &real_daemons, now_ns, false, (struct event){.detail = SNAPSHOT_DONE});
+	return false;
+}
+
+/* Do the links form separate, fully connected partitions? If not, daemons form ring after ring and serve no client. */
+static bool has_clean_partitions(const struct world *world)
 {
 	for (uint32_t one = 0; one < world->node_count; one++)
 		for (uint32_t other = 0; other < one; other++)
@@ -307,117 +353,303 @@ static bool has_parts(const struct world *world)
 	return true;
 }
 
-/* It runs, and answers nobody. */
-static void end_silent(struct world *world)
+static void report_hung_daemons(struct world *world)
 {
-	for (uint32_t node = 0; has_parts(world) && node < world->node_count; node++)
-		if (real_node(world, node)->is_asked && daemon_answers(world, node))
-			daemon_ended(world, node, "it hangs: it has answered no call for 120 s");
+	for (uint32_t node = 0; has_clean_partitions(world) && node < world->node_count; node++)
+		if (real_node(world, node)->is_queried && can_answer(world, node))
+			daemon_ended(world, node, HANG_TEXT);
 }
 
-static bool event_is_old(const struct world *world, struct event event)
+static void check_settled(struct world *world)
 {
-	return (uint8_t)event.detail == SHOULD_HAVE_TOLD &&
-	       (ring_is_whole(world)->rest != ASKED || event.a != ring_is_whole(world)->round);
+	uint64_t now_ns = state_of(world)->now_ns, activity_ns = cluster_of(world)->activity_ns;
+	bool is_quiet = now_ns >= activity_ns + quiet_ns(world);
+	bool devices_are_done =
+		real_devices_have_settled(world) || now_ns >= activity_ns + real_devices_slowest_ns(world);
+
+	cluster_of(world)->check_is_queued = 0;
+	if ((is_quiet && devices_are_done && all_have_expected_rings(world) && groups_have_settled(world)) ||
+	    has_timed_out(world))
+		send_final_queries(world);
+	else
+		schedule_check(world, (is_quiet ? now_ns : activity_ns) + quiet_ns(world));
+}
+
+static bool is_stale(const struct world *world, struct event event)
+{
+	return (uint8_t)event.detail == QUERY_TIMEOUT &&
+	       (cluster_of(world)->phase != QUERYING || event.a != cluster_of(world)->round);
 }
 
 static void daemons_event(struct world *world, struct event event)
 {
-	const struct real_state *state = ring_is_whole(world);
-	uint64_t now_ns = state_of(world)->now_ns;
-	bool is_quiet = now_ns >= state->spoken_ns + quiet_ns(world),
-	     is_noticed = real_devices_rest(world) || now_ns >= state->spoken_ns + real_devices_slowest_ns(world);
+	if ((uint8_t)event.detail == CHECK_SETTLED)
+		check_settled(world);
+	else if ((uint8_t)event.detail == SNAPSHOT_DONE)
+		cluster_of(world)->snapshot_is_pending = 0;
+	else if (!is_stale(world, event))
+		report_hung_daemons(world);
+}
 
-	if ((uint8_t)event.detail == HAVE_TOLD) {
-		ring_is_whole(world)->is_telling = 0;
+/* ---- starts and exits ---- */
+
+static void mark_up(struct world *world, uint32_t node)
+{
+	if (real_node(world, node)->is_up)
+		return;
+	real_node(world, node)->is_up = 1;
+	daemon_tell_config(world, OBSERVE_NODE_UP, node, daemon_config(world, node));
+}
+
+/* Does corosync's error show that it was built for another prefix? */
+static bool has_wrong_prefix(const char *error)
+{
+	return (strstr(error, "Can't read file ") && !strstr(error, " /etc/corosync/")) ||
+	       (strstr(error, "Cannot chdir to") && !strstr(error, " /var/lib/corosync"));
+}
+
+static void handle_exit(struct world *world, uint32_t node, const char *error)
+{
+	static const struct step crash = {.verb = VERB_CRASH};
+
+	if (real_node(world, node)->crash_is_armed) {
+		mark_up(world, node); /* observers must see a node up before it goes down */
+		daemon_crash(world, node, &crash);
 		return;
 	}
-	if ((uint8_t)event.detail == SHOULD_HAVE_TOLD) {
-		if (!event_is_old(world, event))
-			end_silent(world);
+	if (real_node(world, node)->is_exiting) {
+		real_node(world, node)->is_exiting = 0;
+		note_change(world, false);
+	}
+	if (!node_of(world, node)->up)
+		return;
+	if (real_node(world, node)->is_up) {
+		daemon_ended(world, node, error);
 		return;
 	}
-	ring_is_whole(world)->is_looking = 0;
-	if ((is_quiet && is_noticed && are_in_place(world) && are_groups_whole(world)) || is_late(world))
-		ask_all(world);
+	node_of(world, node)->up = 0;
+	*real_node(world, node) = (struct real_node){0};
+	observe(world, &(struct observation){.kind = OBSERVE_NODE_REFUSED,
+					     .node = node,
+					     .client = NONE,
+					     .text = has_wrong_prefix(error) ? WRONG_PREFIX_TEXT : error,
+					     .config = daemon_config(world, node)});
+	note_change(world, false);
+}
+
+void real_daemon_disconnected(struct world *world, uint32_t node)
+{
+	if (!node_of(world, node)->up || node_of(world, node)->leaving != LEAVES || !real_node(world, node)->is_up)
+		return;
+	real_node(world, node)->is_exiting = 1;
+	daemon_ended(world, node, NULL);
+}
+
+/* ---- messages of the monitors; the scenario's clients may be slow and report rings that are long gone ---- */
+
+static int compare_ids(const void *one, const void *other)
+{
+	uint32_t a = *(const uint32_t *)one, b = *(const uint32_t *)other;
+
+	return (a > b) - (a < b);
+}
+
+/* Stores the message's nodes in `set`, and observes them in ascending order. */
+static void observe_members(struct world *world, struct observation observation, uint64_t *set,
+			    const struct real_message *message)
+{
+	memset(set, 0, set_bytes(world));
+	for (uint32_t i = 0; i < message->count && observation.count < world->node_count; i++) {
+		int index = scenario_node_index(world->scenario, message->entries[i].nodeid);
+
+		if (index >= 0)
+			set_assign(set, (uint32_t)index, true);
+		if (index >= 0 || observation.kind == OBSERVE_GROUP)
+			world->ids[observation.count++] = message->entries[i].nodeid;
+	}
+	qsort(world->ids, observation.count, sizeof *world->ids, compare_ids);
+	observation.client = NONE;
+	observation.nodes = world->ids;
+	observe(world, &observation);
+}
+
+/* A nodelist callback for a new ring starts a sync. */
+static void handle_nodelist(struct world *world, uint32_t node, const struct real_message *message)
+{
+	struct real_node *real = real_node(world, node);
+
+	if (real->ring.seq == message->ring.seq && real->ring.nodeid == message->ring.nodeid)
+		return;
+	real->ring = message->ring;
+	real->in_sync = 1;
+	observe_members(world, (struct observation){.kind = OBSERVE_RING, .node = node, .ring = message->ring},
+			ring_set(world, node), message);
+	participants_sync(world, SYNC_BEGINS, node);
+}
+
+/* The next quorum callback ends it. */
+static void handle_quorum(struct world *world, uint32_t node, bool quorate)
+{
+	if (real_node(world, node)->in_sync) {
+		real_node(world, node)->in_sync = 0;
+		observe(world, &(struct observation){.kind = OBSERVE_ACTIVATED,
+						     .node = node,
+						     .client = NONE,
+						     .ring = real_node(world, node)->ring});
+		participants_sync(world, SYNC_ENDS, node);
+		set_held(world, node, false);
+	}
+	if (real_node(world, node)->quorate == quorate)
+		return;
+	real_node(world, node)->quorate = quorate;
+	observe_node(world, OBSERVE_PRIMARY, node, quorate, NULL);
+}
+
+static void handle_node_info(struct world *world, uint32_t node, const struct real_message *message)
+{
+	int other = scenario_node_index(world->scenario, message->nodeid);
+
+	if (other >= 0)
+		*last_info(world, node, (uint32_t)other) = (struct vq_reply){message->error, message->info};
+}
+
+static void handle_query_done(struct world *world, uint32_t node, uint32_t round)
+{
+	struct real_cluster *cluster = cluster_of(world);
+	bool is_awaited = round == cluster->round;
+
+	if (playback_is_on(world)) {
+		is_awaited = real_node(world, node)->is_queried;
+		real_node(world, node)->recorded_round = round;
+		if (round > cluster->recorded_round)
+			cluster->recorded_round = round;
+	}
+	real_node(world, node)->is_queried = 0;
+	if (is_awaited && cluster->phase == QUERYING && --cluster->unanswered == 0)
+		cluster->phase = SETTLED;
+}
+
+static void monitor_receive(struct world *world, uint32_t node, const struct real_message *message)
+{
+	switch (message->kind) {
+	case REAL_MSG_CONNECTED:
+		mark_up(world, node);
+		break;
+	case REAL_MSG_NODELIST:
+		handle_nodelist(world, node, message);
+		real_daemons_unsettle(world);
+		break;
+	case REAL_MSG_QUORUM:
+		handle_quorum(world, node, message->quorate);
+		real_daemons_unsettle(world);
+		break;
+	case REAL_MSG_EXPECTED_VOTES:
+		real_daemons_unsettle(world);
+		break;
+	case REAL_MSG_GROUP:
+		observe_members(world, (struct observation){.kind = OBSERVE_GROUP, .node = node},
+				group_set(world, node), message);
+		real_daemons_unsettle(world);
+		break;
+	case REAL_MSG_NODE_INFO:
+		handle_node_info(world, node, message);
+		break;
+	case REAL_MSG_QUERY_DONE:
+		handle_query_done(world, node, message->round);
+		break;
+	case REAL_MSG_STORM:
+		observe(world, &(struct observation){.kind = OBSERVE_STORM,
+						     .node = node,
+						     .client = NONE,
+						     .number = message->packets,
+						     .context = message->packet_limit});
+		break;
+	default:
+		real_device_receive(world, node, message);
+		real_admin_receive(world, node, message);
+	}
+}
+
+bool real_daemon_announces_itself(const struct incoming *input)
+{
+	struct real_message message;
+
+	real_message_parse(&message, input->data, input->size);
+	return input->client == CLIENT_MONITOR && message.kind == REAL_MSG_CONNECTED;
+}
+
+static void daemons_input(struct world *world, const struct incoming *input)
+{
+	struct real_message message;
+
+	if (input->kind != IN_CLIENT_MESSAGE && input->kind != IN_DAEMON_EXITED)
+		return;
+	world_reserve(world, world->for_event.events, world->for_event.pool_bytes);
+	if (input->kind == IN_DAEMON_EXITED) {
+		char *error = input_text(input);
+
+		handle_exit(world, input->node, error);
+		free(error);
+		return;
+	}
+	real_message_parse(&message, input->data, input->size);
+	if (input->client == CLIENT_MONITOR)
+		monitor_receive(world, input->node, &message);
 	else
-		look_at(world, (is_quiet ? now_ns : state->spoken_ns) + quiet_ns(world));
+		real_client_receive(world, input->node, input->client, &message);
 }
 
-/* Their answers come before the next event, and within this moment. */
-bool real_daemons_have_told(struct world *world)
-{
-	struct real_state *state = ring_is_whole(world);
-	uint64_t now_ns = state_of(world)->now_ns;
+/* ---- struct participant ---- */
 
-	if (state->told_ns == now_ns + 1)
-		return !state->is_telling;
-	state->told_ns = now_ns + 1;
-	state->is_telling = 1;
-	if (state->rest != ASKED)
-		put_questions(world);
-	world_reserve(world, 1, 0);
-	participant_event(world, &real_daemons, now_ns, false, (struct event){.detail = HAVE_TOLD});
-	return false;
+static bool daemons_have_settled(const struct world *world)
+{
+	return cluster_of(world)->phase == SETTLED;
 }
 
-void real_daemons_look_anew(struct world *world)
+static void daemons_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
-	if (ring_is_whole(world)->rest == AT_REST &&
-	    state_of(world)->now_ns > ring_is_whole(world)->asked_ns + FRESH_NS)
-		ask_all(world);
-}
+	bool is_loss = event == NODE_LOSES_POWER || event == NODE_PAUSES ||
+		       (event == NODE_DIES && node_of(world, node)->leaving != LEFT);
 
-static bool daemons_rest(const struct world *world)
-{
-	return ring_is_whole(world)->rest == AT_REST;
-}
-
-static void begin_real_daemons(struct world *world)
-{
-	ring_is_whole(world)->rest = AT_REST; /* all are off */
-}
-
-/* ---- what the story does ---- */
-
-static void act_as_taken(struct world *world, bool takes_away)
-{
-	struct real_state *state = ring_is_whole(world);
-
-	if (state->since_ns != state_of(world)->now_ns)
-		state->was_restless = state->rest != AT_REST;
-	state->since_ns = state_of(world)->now_ns;
-	state->is_overtaken |= takes_away && state->was_restless;
-	real_daemons_stir(world);
-}
-
-static void real_daemons_hear(struct world *world, enum node_news news, uint32_t node)
-{
-	bool is_lost = news == NODE_LOSES_POWER || news == NODE_PAUSES ||
-		       (news == NODE_DIES && node_of(world, node)->leaving != LEFT);
-
-	if (news == NODE_DIES || news == NODE_LOSES_POWER) {
+	if (event == NODE_DIES || event == NODE_LOSES_POWER) {
 		*real_node(world, node) =
-			(struct real_node){.is_ending = news == NODE_DIES && real_node(world, node)->is_ending};
-		memset(group_known(world, node), 0, daemon_places(world)->words * sizeof(uint64_t));
+			(struct real_node){.is_exiting = event == NODE_DIES && real_node(world, node)->is_exiting};
+		memset(group_set(world, node), 0, set_bytes(world));
 	}
-	act_as_taken(world, is_lost);
+	note_change(world, is_loss);
 }
 
 static void daemons_step(struct world *world, const struct step *step)
 {
 	if (step->verb != VERB_NONE)
-		ring_is_whole(world)->recorded_round = 0;
+		cluster_of(world)->recorded_round = 0;
 	if (step->verb != VERB_NONE && step->verb != VERB_WAIT)
-		act_as_taken(world, false);
+		note_change(world, false);
 }
 
 static void daemons_network(struct world *world, const struct step *step)
 {
-	act_as_taken(world, step && step->verb != VERB_HEAL);
+	note_change(world, step && step->verb != VERB_HEAL);
 }
 
-void real_daemon_start(struct world *world, uint32_t node)
+const struct participant real_daemons = {
+	.place = PLACE_REAL_DAEMONS,
+	.join = daemons_join,
+	.begin = daemons_begin,
+	.free = free,
+	.rests = daemons_have_settled,
+	.hash = daemons_hash,
+	.hear = daemons_on_node_event,
+	.step = daemons_step,
+	.network = daemons_network,
+	.event = daemons_event,
+	.is_stale = is_stale,
+	.input = daemons_input,
+};
+
+/* ---- struct daemon_ops; a node event reaches the processes as OUT_NODE (program_runs.c) ---- */
+
+static void real_start(struct world *world, uint32_t node)
 {
 	struct node_state *state = node_of(world, node);
 
@@ -431,148 +663,26 @@ void real_daemon_start(struct world *world, uint32_t node)
 	participants_hear(world, NODE_BOOTS, node);
 }
 
-/* ---- what daemons do ---- */
-
-static void comes_up(struct world *world, uint32_t node)
+static void real_crash(struct world *world, uint32_t node, const struct step *step)
 {
-	if (real_node(world, node)->is_up)
-		return;
-	real_node(world, node)->is_up = 1;
-	daemon_tell_config(world, OBSERVE_NODE_UP, node, daemon_config(world, node));
+	if (!step->packet)
+		daemon_crash(world, node, step);
+	else if (node_of(world, node)->up)
+		real_node(world, node)->crash_is_armed = 1;
 }
 
-static void tell_refused(struct world *world, uint32_t node, const char *text)
+static void real_pause(struct world *world, uint32_t node)
 {
-	struct observation observation = {
-		.kind = OBSERVE_NODE_REFUSED,
-		.node = node,
-		.client = NONE,
-		.text = text,
-		.config = daemon_config(world, node),
-	};
-
-	observe(world, &observation);
+	participants_hear(world, NODE_PAUSES, node);
 }
 
-#define ELSEWHERE                                                                                              \
-	"it looks for its files in other folders than /etc and /var: build it with ./configure --prefix=/usr " \
-	"--sysconfdir=/etc --localstatedir=/var"
-
-static bool is_configured_elsewhere(const char *words)
+static void real_resume(struct world *world, uint32_t node)
 {
-	return (strstr(words, "Can't read file ") && !strstr(words, " /etc/corosync/")) ||
-	       (strstr(words, "Cannot chdir to") && !strstr(words, " /var/lib/corosync"));
+	participants_hear(world, NODE_RESUMES, node);
 }
 
-/* By itself, or as it was told to. */
-static void real_daemon_ends(struct world *world, uint32_t node, const char *words)
-{
-	static const struct step crash = {.verb = VERB_CRASH};
-	struct node_state *state = node_of(world, node);
-
-	if (real_node(world, node)->is_to_die) {
-		comes_up(world, node); /* so that those who look on know what goes down */
-		daemon_crash(world, node, &crash);
-		return;
-	}
-	if (real_node(world, node)->is_ending) {
-		real_node(world, node)->is_ending = 0;
-		act_as_taken(world, false);
-	}
-	if (!state->up)
-		return;
-	if (real_node(world, node)->is_up) {
-		daemon_ended(world, node, words);
-		return;
-	}
-	state->up = 0;
-	*real_node(world, node) = (struct real_node){0};
-	tell_refused(world, node, is_configured_elsewhere(words) ? ELSEWHERE : words);
-	act_as_taken(world, false);
-}
-
-void real_daemon_dies_later(struct world *world, uint32_t node)
-{
-	if (node_of(world, node)->up)
-		real_node(world, node)->is_to_die = 1;
-}
-
-void real_daemon_is_gone(struct world *world, uint32_t node)
-{
-	if (!node_of(world, node)->up || node_of(world, node)->leaving != LEAVES || !real_node(world, node)->is_up)
-		return;
-	real_node(world, node)->is_ending = 1;
-	daemon_ended(world, node, NULL);
-}
-
-bool real_daemon_is_in_sync(const struct world *world, uint32_t node)
-{
-	return real_node(world, node)->in_sync;
-}
-
-struct vq_ring_id real_daemon_ring(const struct world *world, uint32_t node)
-{
-	return real_node(world, node)->ring;
-}
-
-static int by_number(const void *one, const void *other)
-{
-	uint32_t a = *(const uint32_t *)one, b = *(const uint32_t *)other;
-
-	return (a > b) - (a < b);
-}
-
-static void take_ring(struct world *world, uint32_t node, const struct vq_notification *notification)
-{
-	struct real_node *real = real_node(world, node);
-	struct observation observation = {
-		.kind = OBSERVE_RING, .node = node, .client = NONE, .ring = notification->ring, .nodes = world->ids};
-
-	if (real->ring.seq == notification->ring.seq && real->ring.nodeid == notification->ring.nodeid)
-		return;
-	real->ring = notification->ring;
-	real->in_sync = 1;
-	memset(members_known(world, node), 0, daemon_places(world)->words * sizeof(uint64_t));
-	for (uint32_t i = 0; i < notification->count; i++) {
-		int index = scenario_node_index(world->scenario, notification->entries[i].nodeid);
-
-		if (index < 0)
-			continue;
-		set_assign(members_known(world, node), (uint32_t)index, true);
-		world->ids[observation.count++] = notification->entries[i].nodeid;
-	}
-	qsort(world->ids, observation.count, sizeof *world->ids, by_number);
-	observe(world, &observation);
-	participants_sync(world, SYNC_BEGINS, node);
-}
-
-static void take_quorum(struct world *world, uint32_t node, bool quorate)
-{
-	struct real_node *real = real_node(world, node);
-
-	if (real->in_sync) {
-		real->in_sync = 0;
-		observe(world, &(struct observation){
-				       .kind = OBSERVE_ACTIVATED, .node = node, .client = NONE, .ring = real->ring});
-		participants_sync(world, SYNC_ENDS, node);
-		tell_held(world, node, false);
-	}
-	if (real->quorate == quorate)
-		return;
-	real->quorate = quorate;
-	observe_node(world, OBSERVE_PRIMARY, node, quorate, NULL);
-}
-
-void real_daemon_shows(struct world *world, uint32_t node, const struct vq_notification *notification)
-{
-	if (notification->kind == VQ_NODELIST)
-		take_ring(world, node, notification);
-	else if (notification->kind == VQ_QUORUM)
-		take_quorum(world, node, notification->quorate);
-	real_daemons_stir(world);
-}
-
-int real_daemon_info(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info)
+/* Returns the answer to the last query. */
+static int real_getinfo(const struct world *world, uint32_t node, uint32_t nodeid, struct vq_info *info)
 {
 	int other = nodeid ? scenario_node_index(world->scenario, nodeid) : (int)node;
 
@@ -580,132 +690,74 @@ int real_daemon_info(const struct world *world, uint32_t node, uint32_t nodeid, 
 		return VQ_ERR_LIBRARY;
 	if (other < 0)
 		return VQ_ERR_NOT_EXIST;
-	*info = peer_known(world, node, (uint32_t)other)->info;
-	return peer_known(world, node, (uint32_t)other)->error;
+	*info = last_info(world, node, (uint32_t)other)->info;
+	return last_info(world, node, (uint32_t)other)->error;
 }
 
-/* "COUNT NODEID…" */
-static void take_group(struct world *world, uint32_t node, const char *line)
+static uint32_t real_device_file(const struct world *world, uint32_t node)
 {
-	struct observation observation = {.kind = OBSERVE_GROUP, .node = node, .client = NONE, .nodes = world->ids};
-	uint32_t count = (uint32_t)next_number(&line);
-
-	memset(group_known(world, node), 0, daemon_places(world)->words * sizeof(uint64_t));
-	for (uint32_t i = 0; i < count && i < world->node_count; i++) {
-		uint32_t nodeid = (uint32_t)next_number(&line);
-		int index = scenario_node_index(world->scenario, nodeid);
-
-		if (index >= 0)
-			set_assign(group_known(world, node), (uint32_t)index, true);
-		world->ids[observation.count++] = nodeid;
-	}
-	qsort(world->ids, observation.count, sizeof *world->ids, by_number);
-	observe(world, &observation);
-	real_daemons_stir(world);
+	return node_of(world, node)->running_config;
 }
 
-/* "SENT MOST" */
-static void take_storm(struct world *world, uint32_t node, const char *line)
+static bool real_has_settled(struct world *world)
 {
-	struct observation observation = {.kind = OBSERVE_STORM, .node = node, .client = NONE};
-
-	observation.number = next_number(&line);
-	observation.context = next_number(&line);
-	observe(world, &observation);
+	if (world_at_rest(world) && state_of(world)->now_ns > cluster_of(world)->query_ns + FRESH_NS)
+		send_final_queries(world);
+	return world_at_rest(world);
 }
 
-static void take_round(struct world *world, uint32_t node, uint32_t round)
+/* If a step does not wait for the cluster to settle, no query has yet fetched what the previous one expects. */
+static bool real_may_begin_step(struct world *world, uint32_t index)
 {
-	struct real_state *state = ring_is_whole(world);
-	bool is_awaited = round == state->round;
+	const struct step *step = &world->scenario->steps[index];
 
-	if (playback_is_on(world)) {
-		is_awaited = real_node(world, node)->is_asked;
-		real_node(world, node)->recorded_round = round;
-		if (round > state->recorded_round)
-			state->recorded_round = round;
-	}
-	real_node(world, node)->is_asked = 0;
-	if (is_awaited && state->rest == ASKED && --state->awaited == 0)
-		state->rest = AT_REST;
+	if (step->settle)
+		return true;
+	if (step->has_at || step->has_after)
+		return take_snapshot(world);
+	return index == 0 || !step[-1].expect.at.line || (take_snapshot(world) && real_admin_is_done(world));
 }
 
-/* "group …", "info NODEID ERROR [INFO]", "asked ROUND", "storm …" */
-static bool take_answer(struct world *world, uint32_t node, const char *line)
+static bool expects_info_over_time(const struct scenario *scenario)
 {
-	if (real_device_says(world, node, line))
-		return true;
-	if (next_word_is(&line, "asked")) {
-		take_round(world, node, (uint32_t)next_number(&line));
-		return true;
-	}
-	if (next_word_is(&line, "storm")) {
-		take_storm(world, node, line);
-		return true;
-	}
-	if (next_word_is(&line, "group")) {
-		take_group(world, node, line);
-		return true;
-	}
-	if (next_word_is(&line, "info")) {
-		int other = scenario_node_index(world->scenario, (uint32_t)next_number(&line));
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		const struct step *step = &scenario->steps[i];
 
-		if (other < 0)
+		if ((step->always_after && step->always_after->info_count) ||
+		    (step->expect.always && step->expect.always->info_count) ||
+		    (step->expect.within_at.line && step->expect.info_count))
 			return true;
-		*peer_known(world, node, (uint32_t)other) = (struct known_info){.error = (int32_t)next_number(&line)};
-		if (peer_known(world, node, (uint32_t)other)->error == VQ_OK)
-			next_info(&line, &peer_known(world, node, (uint32_t)other)->info);
-		return true;
 	}
 	return false;
 }
 
-bool real_daemon_announces_itself(const struct incoming *input)
+static void real_poll(struct world *world)
 {
-	return input->kind == IN_CLIENT_MESSAGE && input->program == NONE && input->size == 4 &&
-	       memcmp(input->data, "here", 4) == 0;
-}
+	uint64_t now_ns = state_of(world)->now_ns;
+	uint64_t period_ns = world_at_rest(world) ? POLL_SETTLED_NS : POLL_UNSETTLED_NS;
+	uint64_t due_ns = state_of(world)->script.poll_ns;
 
-static void daemons_input(struct world *world, const struct incoming *input)
-{
-	char *text;
-
-	if (input->kind != IN_CLIENT_MESSAGE && input->kind != IN_DAEMON_EXITED)
+	if ((now_ns < due_ns && due_ns <= now_ns + period_ns) || !expects_info_over_time(world->scenario))
 		return;
-	world_reserve(world, world->for_event.events, world->for_event.pool_bytes);
-	text = allocate(input->size + 1, 1);
-	if (input->size)
-		memcpy(text, input->data, input->size);
-	if (input->kind == IN_DAEMON_EXITED)
-		real_daemon_ends(world, input->node, text);
-	else if (input->program != NONE)
-		real_client_says(world, input->node, input->program, text);
-	else if (real_daemon_announces_itself(input))
-		comes_up(world, input->node);
-	else if (!take_answer(world, input->node, text))
-		real_client_says(world, input->node, NONE, text);
-	free(text);
+	(void)take_snapshot(world);
+	state_of(world)->script.poll_ns = now_ns + period_ns;
+	event_push(world, now_ns + period_ns, (struct event){.kind = EVENT_UNTIL});
 }
 
-static bool daemons_own(const struct world *world, uint32_t client)
-{
-	(void)world;
-	(void)client;
-	return false;
-}
-
-const struct participant real_daemons = {
-	.place = PLACE_REAL_DAEMONS,
-	.join = daemons_join,
-	.begin = begin_real_daemons,
-	.free = free,
-	.rests = daemons_rest,
-	.hash = daemons_hash,
-	.hear = real_daemons_hear,
-	.step = daemons_step,
-	.network = daemons_network,
-	.event = daemons_event,
-	.is_stale = event_is_old,
-	.owns = daemons_own,
-	.input = daemons_input,
+const struct daemon_ops real_daemon_ops = {
+	.participants = 1u << PLACE_REAL_PROGRAMS | 1u << PLACE_REAL_DEVICES | 1u << PLACE_REAL_DAEMONS |
+			1u << PLACE_REAL_ADMIN | 1u << PLACE_PLAYBACK,
+	.start = real_start,
+	.crash = real_crash,
+	.pause = real_pause,
+	.resume = real_resume,
+	.reload = real_admin_reload,
+	.cancel_wait_for_all = real_admin_cancel_wait_for_all,
+	.client_step = real_client_step,
+	.getinfo = real_getinfo,
+	.shares_ring = nodes_reach,
+	.device_file = real_device_file,
+	.has_settled = real_has_settled,
+	.may_begin_step = real_may_begin_step,
+	.poll = real_poll,
 };

@@ -1,230 +1,218 @@
 /*
- * Quorum devices of real daemons: a real corosync-qdevice on each node, and a real corosync-qnetd on a machine behind the
- * nodes (sim/programs/corosync/devices.c). Here they are begun and ended, and here is their way to the server.
+ * Quorum devices in a real cluster: a real corosync-qdevice on each node and a real corosync-qnetd on an extra machine. This
+ * file decides when they start and stop, as systemd would, and when they have settled. sim/programs/corosync/devices.c runs
+ * the processes.
  */
-#include "sim/world/real/real_devices.h"
-
 #include <stdlib.h>
-#include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/world/qnetd/qdevice.h"
-
-struct server_machine {
-	uint8_t has_begun; /* it is there before the first step */
-	uint8_t up;
-	uint8_t paused;
-	uint8_t reserved[5];
-};
+#include "sim/world/real/real_daemons.h"
 
 struct node_device {
 	struct device_starts starts;
-	uint64_t restless_ns; /* until then something may come that nobody announces */
-	uint32_t generation;  /* of what is under way to start it */
-	uint8_t is_wanted;    /* no step has stopped it */
+	uint64_t
+		unsettled_until_ns; /* a timer of the device or its server may expire until then, without any message */
+	uint32_t generation;        /* of the start event that is not stale */
+	uint8_t is_enabled;         /* no step has stopped it, and systemd has not given up on it */
 	uint8_t is_connected;
-	uint8_t casts; /* enum qnetd_answer */
+	uint8_t vote; /* enum qnetd_answer: what it casts */
 	uint8_t paused;
 };
 
-struct device_room {
-	size_t server_at, devices_at;
+struct real_devices_state {
+	uint8_t has_started; /* the server starts with the first step */
+	uint8_t server_is_up;
+	uint8_t server_is_paused;
+	uint8_t reserved[5];
+	struct node_device nodes[];
 };
 
-static const struct device_room *device_places(const struct world *world)
+static bool has_devices(const struct world *world)
 {
-	return participant_own(world, &real_devices);
+	return participant_own(world, &real_devices) != NULL;
 }
 
-static struct server_machine *server(const struct world *world)
+static struct real_devices_state *devices_of(const struct world *world)
 {
-	return (struct server_machine *)(void *)(world->block + device_places(world)->server_at);
+	const size_t *offset = participant_own(world, &real_devices);
+
+	return (struct real_devices_state *)(void *)(world->block + *offset);
 }
 
 static struct node_device *device_at(const struct world *world, uint32_t node)
 {
-	return (struct node_device *)(void *)(world->block + device_places(world)->devices_at) + node;
+	return &devices_of(world)->nodes[node];
+}
+
+static size_t state_bytes(const struct world *world)
+{
+	return sizeof(struct real_devices_state) + world->node_count * sizeof(struct node_device);
 }
 
 static size_t devices_join(struct world *world, size_t at, void **own)
 {
-	struct device_room *places;
+	size_t *offset;
 
-	if (!daemons_are_real(world) || !scenario_is_served(world->scenario))
+	if (!scenario_is_served(world->scenario))
 		return at;
-	places = allocate(1, sizeof *places);
-	places->server_at = at;
-	places->devices_at = at + sizeof(struct server_machine);
-	*own = places;
-	return (places->devices_at + world->node_count * sizeof(struct node_device) + 63) & ~(size_t)63;
+	*own = offset = allocate(1, sizeof *offset);
+	*offset = at;
+	return (at + state_bytes(world) + 63) & ~(size_t)63;
 }
 
 static void devices_hash(const struct world *world, XXH3_state_t *hash)
 {
-	XXH3_128bits_update(hash, world->block + device_places(world)->server_at,
-			    sizeof(struct server_machine) + world->node_count * sizeof(struct node_device));
+	XXH3_128bits_update(hash, devices_of(world), state_bytes(world));
 	XXH3_128bits_update(hash, server_links_of(world), world->node_count * sizeof(struct server_links));
 }
 
 /* ---- the server ---- */
 
-static void tell_server(struct world *world, enum node_news news)
+static void send_server_event(struct world *world, enum node_news event)
 {
 	world_put(world, &(struct outgoing){.kind = OUT_NODE,
 					    .node = world->node_count,
 					    .program = NONE,
 					    .connection = NONE,
-					    .node_event = news});
+					    .node_event = (uint32_t)event});
 }
 
 static void start_server(struct world *world)
 {
-	if (server(world)->up)
+	if (devices_of(world)->server_is_up)
 		return;
-	server(world)->up = 1;
-	server(world)->paused = 0;
-	tell_server(world, NODE_BOOTS);
+	devices_of(world)->server_is_up = 1;
+	devices_of(world)->server_is_paused = 0;
+	send_server_event(world, NODE_BOOTS);
 	observe_device(world, NONE, SERVER_STARTS, NULL);
 }
 
-static void end_server(struct world *world, enum node_news how)
+static void stop_server(struct world *world, enum node_news how)
 {
-	tell_server(world, how);
-	if (!server(world)->up)
+	send_server_event(world, how);
+	if (!devices_of(world)->server_is_up)
 		return;
-	server(world)->up = server(world)->paused = 0;
+	devices_of(world)->server_is_up = devices_of(world)->server_is_paused = 0;
 	observe_device(world, NONE, SERVER_ENDS, NULL);
 }
 
 static void pause_server(struct world *world, bool pause)
 {
-	if (!server(world)->up || server(world)->paused == pause)
+	if (!devices_of(world)->server_is_up || devices_of(world)->server_is_paused == pause)
 		return;
-	server(world)->paused = pause;
-	tell_server(world, pause ? NODE_PAUSES : NODE_RESUMES);
+	devices_of(world)->server_is_paused = pause;
+	send_server_event(world, pause ? NODE_PAUSES : NODE_RESUMES);
 	observe_device(world, NONE, pause ? SERVER_PAUSES : SERVER_RESUMES, NULL);
 }
 
+/* server_links.c handles the steps that change the network. */
 static void step_on_server(struct world *world, const struct step *step)
 {
-	switch (step->verb) {
-	case VERB_START:
+	if (step->verb == VERB_START)
 		start_server(world);
-		break;
-	case VERB_STOP:
-		end_server(world, NODE_STOPS);
-		break;
-	case VERB_CRASH:
-		end_server(world, step->process ? NODE_DIES : NODE_LOSES_POWER);
-		break;
-	case VERB_PAUSE:
-	case VERB_RESUME:
+	else if (step->verb == VERB_STOP)
+		stop_server(world, NODE_STOPS);
+	else if (step->verb == VERB_CRASH)
+		stop_server(world, step->process ? NODE_DIES : NODE_LOSES_POWER);
+	else if (step->verb == VERB_PAUSE || step->verb == VERB_RESUME)
 		pause_server(world, step->verb == VERB_PAUSE);
-		break;
-	default: /* the network does it */
-		break;
-	}
 }
 
 /* ---- devices ---- */
 
-static void tell_device(struct world *world, uint32_t node, const char *words)
+static void send_command(struct world *world, uint32_t node, enum real_command_kind kind)
 {
-	world_put(world, &(struct outgoing){.kind = OUT_COMMAND,
-					    .node = node,
-					    .program = NONE,
-					    .connection = NONE,
-					    .data = words,
-					    .size = strlen(words)});
+	real_command_send(world, node, CLIENT_MONITOR, &(struct real_command){.kind = kind});
 }
 
-static void start_later(struct world *world, uint32_t node, uint64_t after_ns)
+static void schedule_start(struct world *world, uint32_t node, uint64_t delay_ns)
 {
 	world_reserve(world, 1, 0);
-	participant_event(world, &real_devices, state_of(world)->now_ns + after_ns, false,
+	participant_event(world, &real_devices, state_of(world)->now_ns + delay_ns, false,
 			  (struct event){.a = node, .b = ++device_at(world, node)->generation});
 }
 
-static bool event_is_old(const struct world *world, struct event event)
+static void enable_device(struct world *world, uint32_t node, uint64_t delay_ns)
+{
+	device_at(world, node)->is_enabled = 1;
+	device_starts_reset(&device_at(world, node)->starts, state_of(world)->now_ns + delay_ns);
+	schedule_start(world, node, delay_ns);
+}
+
+static bool is_stale(const struct world *world, struct event event)
 {
 	return event.b != device_at(world, event.a)->generation || !node_of(world, event.a)->up;
 }
 
 static void devices_event(struct world *world, struct event event)
 {
-	if (event_is_old(world, event))
+	if (is_stale(world, event))
 		return;
-	tell_device(world, event.a, "device start");
+	send_command(world, event.a, REAL_CMD_DEVICE_START);
 	observe_device(world, event.a, DEVICE_STARTS, NULL);
 }
 
-static void forget_server(struct world *world, uint32_t node)
+static void forget_process(struct world *world, uint32_t node)
 {
 	device_at(world, node)->is_connected = 0;
 	device_at(world, node)->paused = 0;
-	device_at(world, node)->casts = QNETD_NONE;
+	device_at(world, node)->vote = QNETD_NONE;
 }
 
-/* Its last vote counts until votequorum has waited for the next. */
-static void end_device(struct world *world, uint32_t node, const char *words)
+/* Its last vote counts until votequorum's timeout for the next one expires. */
+static void stop_device(struct world *world, uint32_t node, enum real_command_kind how)
 {
 	device_at(world, node)->generation++;
-	device_at(world, node)->is_wanted = 0;
-	device_at(world, node)->restless_ns = state_of(world)->now_ns + 3 * device_times(world, node).cast_ns;
-	forget_server(world, node);
-	tell_device(world, node, words);
+	device_at(world, node)->is_enabled = 0;
+	device_at(world, node)->unsettled_until_ns = state_of(world)->now_ns + 3 * device_times(world, node).cast_ns;
+	forget_process(world, node);
+	send_command(world, node, how);
 }
 
-/* Its vote runs out, and the server gives it up; when it goes on it finds out. */
+/* While it is paused its vote expires and the server drops it. It notices that when it resumes. */
 static void pause_device(struct world *world, uint32_t node, bool pause)
 {
 	struct device_times times = device_times(world, node);
 
 	device_at(world, node)->paused = pause;
-	device_at(world, node)->restless_ns =
+	device_at(world, node)->unsettled_until_ns =
 		state_of(world)->now_ns + 2 * times.heartbeat_ns + (pause ? 0 : times.sleep_most_ns);
-	tell_device(world, node, pause ? "device pause" : "device resume");
+	send_command(world, node, pause ? REAL_CMD_DEVICE_PAUSE : REAL_CMD_DEVICE_RESUME);
 }
 
 static void set_heuristics(struct world *world, const struct step *step, uint32_t node)
 {
-	uint64_t takes_ns = step_takes_ns(step, node), interval_ns = 2 * device_times(world, node).interval_ns;
-	const char *says = index_list_has(&step->fails, node) ? "fail" : "pass";
-	char words[64];
+	const struct real_command command = {
+		.kind = REAL_CMD_DEVICE_HEURISTICS,
+		.heuristics = {index_list_has(&step->fails, node), step_takes_ns(step, node)},
+	};
+	bool is_periodic = device_heuristics_mode(world, node) == HEURISTICS_ON;
 
-	device_at(world, node)->restless_ns =
-		state_of(world)->now_ns + (device_heuristics_mode(world, node) == HEURISTICS_ON ? interval_ns : 0);
-	if (takes_ns)
-		(void)snprintf(words, sizeof words, "device %s %llu.%09llu", says,
-			       (unsigned long long)(takes_ns / 1000000000),
-			       (unsigned long long)(takes_ns % 1000000000));
-	else
-		(void)snprintf(words, sizeof words, "device %s", says);
-	tell_device(world, node, words);
+	device_at(world, node)->unsettled_until_ns =
+		state_of(world)->now_ns + (is_periodic ? 2 * device_times(world, node).interval_ns : 0);
+	real_command_send(world, node, CLIENT_MONITOR, &command);
 }
 
 static void step_on_device(struct world *world, const struct step *step, uint32_t node)
 {
-	if (step->verb == VERB_QDEVICE_START && !device_at(world, node)->is_wanted) {
-		device_at(world, node)->is_wanted = 1;
-		device_starts_anew(&device_at(world, node)->starts, state_of(world)->now_ns);
-		start_later(world, node, 0);
-	} else if (step->verb == VERB_QDEVICE_STOP) {
-		end_device(world, node, "device stop");
-	} else if (step->verb == VERB_QDEVICE_KILL) {
-		end_device(world, node, "device kill");
-	} else if (step->verb == VERB_QDEVICE_PAUSE || step->verb == VERB_QDEVICE_RESUME) {
+	if (step->verb == VERB_QDEVICE_START && !device_at(world, node)->is_enabled)
+		enable_device(world, node, 0);
+	else if (step->verb == VERB_QDEVICE_STOP)
+		stop_device(world, node, REAL_CMD_DEVICE_STOP);
+	else if (step->verb == VERB_QDEVICE_KILL)
+		stop_device(world, node, REAL_CMD_DEVICE_KILL);
+	else if (step->verb == VERB_QDEVICE_PAUSE || step->verb == VERB_QDEVICE_RESUME)
 		pause_device(world, node, step->verb == VERB_QDEVICE_PAUSE);
-	} else if (step->verb == VERB_HEURISTICS) {
+	else if (step->verb == VERB_HEURISTICS)
 		set_heuristics(world, step, node);
-	}
 }
 
 static void devices_step(struct world *world, const struct step *step)
 {
-	if (!server(world)->has_begun)
+	if (!devices_of(world)->has_started)
 		start_server(world);
-	server(world)->has_begun = 1;
+	devices_of(world)->has_started = 1;
 	if (step->server)
 		step_on_server(world, step);
 	if (step->verb >= VERB_QDEVICE_START && step->verb <= VERB_HEURISTICS)
@@ -232,52 +220,43 @@ static void devices_step(struct world *world, const struct step *step)
 			step_on_device(world, step, step->nodes.index[i]);
 }
 
-static void real_devices_hear(struct world *world, enum node_news news, uint32_t node)
+static void devices_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
-	if (news == NODE_DIES || news == NODE_LOSES_POWER)
-		forget_server(world, node);
-	if (news != NODE_BOOTS)
-		return;
-	forget_server(world, node);
-	device_at(world, node)->is_wanted = 1;
-	device_starts_anew(&device_at(world, node)->starts, state_of(world)->now_ns + DEVICE_BOOT_NS);
-	start_later(world, node, DEVICE_BOOT_NS);
+	if (event == NODE_BOOTS || event == NODE_DIES || event == NODE_LOSES_POWER)
+		forget_process(world, node);
+	if (event == NODE_BOOTS)
+		enable_device(world, node, DEVICE_BOOT_NS);
 }
 
-/* By itself: systemd starts it again, until it has failed too often. */
-static void has_failed(struct world *world, uint32_t node, const char *words)
-{
-	struct node_device *own = device_at(world, node);
+/* ---- messages ---- */
 
-	forget_server(world, node);
-	observe_device(world, node, DEVICE_ENDS, *words ? words : NULL);
-	if (!own->is_wanted || !node_of(world, node)->up || node_of(world, node)->leaving)
+/* systemd restarts a device that exits by itself, until it reaches the start limit. */
+static void handle_exit(struct world *world, uint32_t node, const char *error)
+{
+	struct node_device *device = device_at(world, node);
+
+	forget_process(world, node);
+	observe_device(world, node, DEVICE_ENDS, *error ? error : NULL);
+	if (!device->is_enabled || !node_of(world, node)->up || node_of(world, node)->leaving)
 		return;
-	if (device_starts_once_more(&own->starts, state_of(world)->now_ns + DEVICE_RESTART_NS)) {
-		start_later(world, node, DEVICE_RESTART_NS);
+	if (device_starts_try_restart(&device->starts, state_of(world)->now_ns + DEVICE_RESTART_NS)) {
+		schedule_start(world, node, DEVICE_RESTART_NS);
 		return;
 	}
-	own->is_wanted = 0;
-	remark_device_ends(world, node, words);
+	device->is_enabled = 0;
+	remark_device_ends(world, node, error);
 }
 
-/* ---- what they say ---- */
-
-/* "ack", "nack", "nothing" */
-static void device_casts(struct world *world, uint32_t node, const char *what)
+static void set_vote(struct world *world, uint32_t node, enum qnetd_answer vote)
 {
-	enum qnetd_answer answer = next_word_is(&what, "ack")    ? QNETD_ACK
-				   : next_word_is(&what, "nack") ? QNETD_NACK
-								 : QNETD_NONE;
-
-	if (device_at(world, node)->casts == answer)
+	if (device_at(world, node)->vote == vote)
 		return;
-	device_at(world, node)->casts = (uint8_t)answer;
-	if (answer != QNETD_NONE)
-		observe_device(world, node, answer == QNETD_ACK ? DEVICE_CASTS_VOTE : DEVICE_CASTS_NO_VOTE, NULL);
+	device_at(world, node)->vote = (uint8_t)vote;
+	if (vote != QNETD_NONE)
+		observe_device(world, node, vote == QNETD_ACK ? DEVICE_CASTS_VOTE : DEVICE_CASTS_NO_VOTE, NULL);
 }
 
-static void is_connected(struct world *world, uint32_t node, bool is_connected)
+static void set_connected(struct world *world, uint32_t node, bool is_connected)
 {
 	if (device_at(world, node)->is_connected == is_connected)
 		return;
@@ -285,57 +264,54 @@ static void is_connected(struct world *world, uint32_t node, bool is_connected)
 	observe_device(world, node, is_connected ? DEVICE_FINDS_SERVER : DEVICE_LOSES_SERVER, NULL);
 }
 
-/* "ack NODEID SEQ": for which ring */
-static void is_answered(struct world *world, uint32_t node, const char *what)
+void real_device_receive(struct world *world, uint32_t node, const struct real_message *message)
 {
-	struct observation deed = {.node = node, .number = DEVICE_GETS_NO_VOTE};
+	const enum real_message_kind kind = message->kind;
 
-	if (next_word_is(&what, "ack"))
-		deed.number = DEVICE_GETS_VOTE;
-	else if (!next_word_is(&what, "nack"))
+	if (!has_devices(world))
 		return;
-	deed.ring.nodeid = (uint32_t)next_number(&what);
-	deed.ring.seq = next_number(&what);
-	observe_deed(world, deed, NULL);
-}
-
-bool real_device_says(struct world *world, uint32_t node, const char *line)
-{
-	if (!next_word_is(&line, "device"))
-		return false;
-	if (next_word_is(&line, "ended"))
-		has_failed(world, node, line);
-	else if (next_word_is(&line, "casts"))
-		device_casts(world, node, line);
-	else if (next_word_is(&line, "answer"))
-		is_answered(world, node, line);
+	if (kind == REAL_MSG_DEVICE_CONNECTED || kind == REAL_MSG_DEVICE_DISCONNECTED)
+		set_connected(world, node, kind == REAL_MSG_DEVICE_CONNECTED);
+	else if (kind == REAL_MSG_DEVICE_GOT_ACK || kind == REAL_MSG_DEVICE_GOT_NACK)
+		observe_deed(world,
+			     (struct observation){.node = node,
+						  .number = kind == REAL_MSG_DEVICE_GOT_ACK ? DEVICE_GETS_VOTE
+											    : DEVICE_GETS_NO_VOTE,
+						  .ring = message->ring},
+			     NULL);
+	else if (kind == REAL_MSG_DEVICE_CASTS_ACK || kind == REAL_MSG_DEVICE_CASTS_NACK)
+		set_vote(world, node, kind == REAL_MSG_DEVICE_CASTS_ACK ? QNETD_ACK : QNETD_NACK);
+	else if (kind == REAL_MSG_DEVICE_CASTS_NOTHING)
+		set_vote(world, node, QNETD_NONE);
+	else if (kind == REAL_MSG_DEVICE_EXITED)
+		handle_exit(world, node, message->text);
 	else
-		is_connected(world, node, next_word_is(&line, "connected"));
-	real_daemons_stir(world);
-	return true;
+		return;
+	real_daemons_unsettle(world);
 }
 
-/* ---- do they rest? ---- */
+/* ---- settling ---- */
 
-/* Who is connected has a vote to cast, and who is not will be, or has noticed that nobody is there. */
-static bool device_rests(const struct world *world, uint32_t node)
+/* A running device has settled if it is connected exactly when its server is reachable, and has a vote to cast. */
+static bool device_has_settled(const struct world *world, uint32_t node)
 {
-	const struct node_device *own = device_at(world, node);
-	bool answers = server(world)->up && !server(world)->paused &&
-		       server_link_now(world, node, TO_SERVER).is_open &&
-		       server_link_now(world, node, FROM_SERVER).is_open;
+	const struct node_device *device = device_at(world, node);
+	bool is_reachable = devices_of(world)->server_is_up && !devices_of(world)->server_is_paused &&
+			    server_link_now(world, node, TO_SERVER).is_open &&
+			    server_link_now(world, node, FROM_SERVER).is_open;
 
-	if (state_of(world)->now_ns < own->restless_ns)
+	if (state_of(world)->now_ns < device->unsettled_until_ns)
 		return false;
-	if (!node_of(world, node)->up || node_of(world, node)->paused || !own->is_wanted || own->paused)
+	if (!node_of(world, node)->up || node_of(world, node)->paused || !device->is_enabled || device->paused)
 		return true;
-	return own->is_connected == answers && own->casts != QNETD_NONE && !real_daemon_is_in_sync(world, node);
+	return device->is_connected == is_reachable && device->vote != QNETD_NONE &&
+	       !real_daemon_is_in_sync(world, node);
 }
 
-bool real_devices_rest(const struct world *world)
+bool real_devices_have_settled(const struct world *world)
 {
-	for (uint32_t node = 0; device_places(world) && node < world->node_count; node++)
-		if (!device_rests(world, node))
+	for (uint32_t node = 0; has_devices(world) && node < world->node_count; node++)
+		if (!device_has_settled(world, node))
 			return false;
 	return true;
 }
@@ -344,7 +320,7 @@ uint64_t real_devices_slowest_ns(const struct world *world)
 {
 	uint64_t slowest_ns = 0;
 
-	for (uint32_t node = 0; device_places(world) && node < world->node_count; node++) {
+	for (uint32_t node = 0; has_devices(world) && node < world->node_count; node++) {
 		struct device_times times = device_times(world, node);
 		uint64_t ns = 2 * times.heartbeat_ns + times.sleep_most_ns;
 
@@ -366,9 +342,9 @@ const struct participant real_devices = {
 	.join = devices_join,
 	.free = free,
 	.hash = devices_hash,
-	.hear = real_devices_hear,
+	.hear = devices_on_node_event,
 	.step = devices_step,
 	.event = devices_event,
-	.is_stale = event_is_old,
+	.is_stale = is_stale,
 	.owns = devices_own,
 };

@@ -1,0 +1,91 @@
+/* The text form of messages, which released recordings contain. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "sim/world/real/client_protocol.h"
+
+static struct real_message parsed(const char *line)
+{
+	struct real_message message;
+
+	real_message_parse(&message, line, strlen(line));
+	return message;
+}
+
+static void each_kind_keeps_its_recorded_form(void **state)
+{
+	static const char *const lines[REAL_MSG_KIND_COUNT] = {
+		[REAL_MSG_NODELIST] = "nodelist 18446744073709551615 1 9 2 1 2",
+		[REAL_MSG_QUORUM] = "quorum 0 1 2 1 1 2 2",
+		[REAL_MSG_EXPECTED_VOTES] = "expected_votes 7 3",
+		[REAL_MSG_NO_LIBRARY] = "without libcpg.so.4: cannot open shared object file",
+		[REAL_MSG_CALL] = "call a 0 dispatch",
+		[REAL_MSG_REPLY] = "reply s 12 getinfo 1 0 0 1 1 1 3 3 3 2 2 0 51e9-",
+		[REAL_MSG_CONNECTED] = "here",
+		[REAL_MSG_GROUP] = "group 2 1 3",
+		[REAL_MSG_NODE_INFO] = "info 4 12",
+		[REAL_MSG_QUERY_DONE] = "asked 5",
+		[REAL_MSG_RELOAD_BEGIN] = "obeys reload",
+		[REAL_MSG_RELOAD_END] = "reloaded 1",
+		[REAL_MSG_CANCEL_BEGIN] = "obeys cancel_wait_for_all",
+		[REAL_MSG_CANCEL_END] = "cancelled -1",
+		[REAL_MSG_STORM] = "storm 9000 4783",
+		[REAL_MSG_SENT] = "sent 2 80 17 128 4",
+		[REAL_MSG_DEVICE_CONNECTED] = "device connected",
+		[REAL_MSG_DEVICE_DISCONNECTED] = "device alone",
+		[REAL_MSG_DEVICE_GOT_ACK] = "device answer ack 1 25",
+		[REAL_MSG_DEVICE_GOT_NACK] = "device answer nack 2 29",
+		[REAL_MSG_DEVICE_CASTS_ACK] = "device casts ack",
+		[REAL_MSG_DEVICE_CASTS_NACK] = "device casts nack",
+		[REAL_MSG_DEVICE_CASTS_NOTHING] = "device casts nothing",
+		[REAL_MSG_DEVICE_EXITED] = "device ended exit status 1",
+	};
+	char line[REAL_LINE_MAX];
+
+	(void)state;
+	for (uint32_t kind = REAL_MSG_UNKNOWN + 1; kind < REAL_MSG_KIND_COUNT; kind++) {
+		const struct real_message message = parsed(lines[kind]);
+
+		assert_int_equal(message.kind, kind);
+		assert_int_equal(real_message_format(&message, line), strlen(lines[kind]));
+		assert_string_equal(line, lines[kind]);
+	}
+}
+
+static void fields_reach_their_members(void **state)
+{
+	struct real_message message = parsed("reply i 12 getinfo 1 0 0 4 1 1 3 3 3 2 2 0 5144-");
+
+	(void)state;
+	assert_true(message.origin == CALL_IN_CALLBACK && message.step == 12 && message.verb == VERB_GETINFO);
+	assert_true(message.info.node_id == 4 && message.info.quorum == 2);
+	assert_string_equal(message.info.qdevice_name, "QD");
+	message = parsed("sent 2 80 17 128 4");
+	assert_true(message.count == 2 && message.datagrams[1].size == 128 && message.datagrams[1].number == 4);
+}
+
+static void malformed_lines_are_unknown_or_cut_short(void **state)
+{
+	(void)state;
+	assert_int_equal(parsed("").kind, REAL_MSG_UNKNOWN);
+	assert_int_equal(parsed("hereby").kind, REAL_MSG_UNKNOWN);
+	assert_int_equal(parsed("reply").kind, REAL_MSG_UNKNOWN);
+	assert_int_equal(parsed("call s 1 crash").kind, REAL_MSG_UNKNOWN);
+	assert_int_equal(parsed("group 4000000000 1 2").count, 2);
+	assert_int_equal(parsed("group 4000000000 x").count, REAL_NODES_MAX + 1);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(each_kind_keeps_its_recorded_form),
+		cmocka_unit_test(fields_reach_their_members),
+		cmocka_unit_test(malformed_lines_are_unknown_or_cut_short),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

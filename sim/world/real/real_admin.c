@@ -1,0 +1,199 @@
+/*
+ * An administrator's operations on real daemons (reload, cancel_wait_for_all), and the daemons' log. corosync-cfgtool -R
+ * returns once the local daemon has read its file, and other nodes read theirs a moment later. A step that has expectations
+ * must last until then, even if the next one does not wait for the cluster to settle.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/world/real/real_daemons.h"
+
+#define EFFECT_NS (1 * SCENARIO_MS) /* for a daemon's immediate reaction to an operation */
+#define TIMEOUT_NS (1000 * SCENARIO_MS)
+
+struct admin_state {
+	uint64_t done_ns;         /* when all operations count as done */
+	uint32_t running;         /* operations that have not returned */
+	uint32_t pending_count;   /* of reload_pending */
+	uint8_t reload_pending[]; /* by node: it has yet to read its file */
+};
+
+static struct admin_state *admin_of(const struct world *world)
+{
+	const size_t *offset = participant_own(world, &real_admin);
+
+	return (struct admin_state *)(void *)(world->block + *offset);
+}
+
+static size_t admin_join(struct world *world, size_t at, void **own)
+{
+	size_t *offset = allocate(1, sizeof *offset);
+
+	*offset = at;
+	*own = offset;
+	return (at + sizeof(struct admin_state) + world->node_count + 63) & ~(size_t)63;
+}
+
+static void admin_hash(const struct world *world, XXH3_state_t *hash)
+{
+	XXH3_128bits_update(hash, admin_of(world), sizeof(struct admin_state) + world->node_count);
+}
+
+/* ---- operations ---- */
+
+/* Runs corosync-cfgtool -R on one node of each partition, which makes all daemons there read their files. */
+void real_admin_reload(struct world *world, uint32_t node, uint32_t file)
+{
+	const struct index_list *callers = &world->scenario->steps[state_of(world)->script.step].nodes;
+	bool is_first = index_list_has(callers, node);
+
+	if (!node_active(world, node))
+		return;
+	node_of(world, node)->running_config = file;
+	daemon_tell_config(world, OBSERVE_RELOADED, node, daemon_config(world, node));
+	for (uint32_t i = 0; is_first && callers->index[i] != node; i++)
+		is_first = !nodes_reach(world, node, callers->index[i]);
+	if (is_first)
+		participants_hear(world, NODE_RELOADS, node);
+	if (!daemon_lists(world, node, node)) /* 1 ns later, so that the events of this instant still reach it */
+		event_push(world, state_of(world)->now_ns + 1,
+			   (struct event){.kind = EVENT_DROP, .a = node, .b = node_of(world, node)->boots});
+}
+
+void real_admin_cancel_wait_for_all(struct world *world, uint32_t node)
+{
+	if (!node_active(world, node))
+		return;
+	observe_node(world, OBSERVE_CANCEL_WFA, node, 0, NULL);
+	participants_hear(world, NODE_CANCELS_WAIT_FOR_ALL, node);
+}
+
+static void set_done_after(struct world *world, uint64_t delay_ns)
+{
+	admin_of(world)->done_ns = state_of(world)->now_ns + delay_ns;
+	world_reserve(world, 1, 0);
+	participant_event(world, &real_admin, admin_of(world)->done_ns, true, (struct event){0});
+}
+
+static void finish_if_idle(struct world *world)
+{
+	if (!admin_of(world)->running && !admin_of(world)->pending_count)
+		set_done_after(world, EFFECT_NS);
+}
+
+static void clear_pending_reload(struct world *world, uint32_t node)
+{
+	if (!admin_of(world)->reload_pending[node])
+		return;
+	admin_of(world)->reload_pending[node] = 0;
+	admin_of(world)->pending_count--;
+	finish_if_idle(world);
+}
+
+static void begin_operation(struct world *world, uint32_t caller, bool is_reload)
+{
+	struct admin_state *admin = admin_of(world);
+
+	admin->running++;
+	for (uint32_t node = 0; node < world->node_count && is_reload; node++) {
+		if (admin->reload_pending[node] || !nodes_reach(world, caller, node))
+			continue;
+		admin->reload_pending[node] = 1;
+		admin->pending_count++;
+	}
+	set_done_after(world, TIMEOUT_NS);
+}
+
+/* After a failed reload no node will read its file. */
+static void end_operation(struct world *world, bool has_failed)
+{
+	if (admin_of(world)->running)
+		admin_of(world)->running--;
+	for (uint32_t node = 0; node < world->node_count && has_failed; node++)
+		clear_pending_reload(world, node);
+	finish_if_idle(world);
+}
+
+bool real_admin_is_done(const struct world *world)
+{
+	return state_of(world)->now_ns >= admin_of(world)->done_ns;
+}
+
+void real_admin_receive(struct world *world, uint32_t node, const struct real_message *message)
+{
+	if (message->kind == REAL_MSG_RELOAD_BEGIN || message->kind == REAL_MSG_CANCEL_BEGIN)
+		begin_operation(world, node, message->kind == REAL_MSG_RELOAD_BEGIN);
+	else if (message->kind == REAL_MSG_RELOAD_END || message->kind == REAL_MSG_CANCEL_END)
+		end_operation(world, message->error != VQ_OK);
+}
+
+/* ---- corosync's log ---- */
+
+/* Ignores spaces: corosync wraps its messages at other places, and omits a space there. */
+static bool starts_with(const char *message, const char *line)
+{
+	while (*line) {
+		message += strspn(message, " ");
+		line += strspn(line, " ");
+		if (*line && *line++ != *message++)
+			return false;
+	}
+	return true;
+}
+
+/* 0: none. corosync logs a long notice as several lines, of which the first identifies it. */
+static enum vq_notice find_notice(const char *line)
+{
+	const char *text = strstr(line, "[VOTEQ ] ");
+
+	if (!text)
+		return (enum vq_notice)0;
+	text += sizeof "[VOTEQ ] " - 1;
+	for (uint32_t notice = 1; *text && notice < VQ_NOTICE_COUNT; notice++) {
+		const char *message = vq_notice_message((enum vq_notice)notice);
+
+		if (message && starts_with(message, text))
+			return (enum vq_notice)notice;
+	}
+	return (enum vq_notice)0;
+}
+
+static void admin_input(struct world *world, const struct incoming *input)
+{
+	enum vq_notice notice;
+	char *line;
+
+	if (input->kind != IN_LOG || input->node >= world->node_count)
+		return;
+	line = input_text(input);
+	notice = find_notice(line);
+	if (notice)
+		observe_node(world, OBSERVE_NOTICE, input->node, notice, vq_notice_message(notice));
+	if (strstr(line, "Config reload requested"))
+		clear_pending_reload(world, input->node);
+	free(line);
+}
+
+static void admin_node_event(struct world *world, enum node_news event, uint32_t node)
+{
+	if (event == NODE_DIES || event == NODE_LOSES_POWER || event == NODE_PAUSES)
+		clear_pending_reload(world, node);
+}
+
+/* The event exists only to wake the script at done_ns. */
+static void admin_event(struct world *world, struct event event)
+{
+	(void)world;
+	(void)event;
+}
+
+const struct participant real_admin = {
+	.place = PLACE_REAL_ADMIN,
+	.join = admin_join,
+	.free = free,
+	.hash = admin_hash,
+	.hear = admin_node_event,
+	.event = admin_event,
+	.input = admin_input,
+};
