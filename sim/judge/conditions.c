@@ -53,30 +53,9 @@ static void append_info_field(char text[512], const struct vq_info *info, enum i
 
 static bool info_field_same(const struct vq_info *a, const struct vq_info *b, enum info_field field)
 {
-	switch (field) {
-	case INFO_NODE_ID:
-		return a->node_id == b->node_id;
-	case INFO_NODE_STATE:
-		return a->node_state == b->node_state;
-	case INFO_NODE_VOTES:
-		return a->node_votes == b->node_votes;
-	case INFO_NODE_EXPECTED_VOTES:
-		return a->node_expected_votes == b->node_expected_votes;
-	case INFO_HIGHEST_EXPECTED:
-		return a->highest_expected == b->highest_expected;
-	case INFO_TOTAL_VOTES:
-		return a->total_votes == b->total_votes;
-	case INFO_QUORUM:
-		return a->quorum == b->quorum;
-	case INFO_FLAGS:
-		return a->flags == b->flags;
-	case INFO_QDEVICE_VOTES:
-		return a->qdevice_votes == b->qdevice_votes;
-	case INFO_QDEVICE_NAME:
+	if (field == INFO_QDEVICE_NAME)
 		return !strncmp(a->qdevice_name, b->qdevice_name, VQ_NAME_MAX);
-	default:
-		return true;
-	}
+	return info_field_number(a, field) == info_field_number(b, field);
 }
 
 bool info_differences(const struct info_pattern *pattern, const struct vq_info *came, char expected[512],

@@ -50,13 +50,6 @@ void real_daemons_observe(const struct judge *judge)
 		set_add(group, judge_index(judge, seen->nodes[i]));
 }
 
-static void append_nodes(const struct judge *judge, char text[512], const uint64_t *set)
-{
-	for (uint32_t i = 0; i < judge->check->node_count; i++)
-		if (set_has(set, i))
-			say(text, " " NODE_ID, judge->scenario->nodes[i].nodeid);
-}
-
 static void check_group_matches_ring(const struct judge *judge, uint32_t node)
 {
 	const uint64_t *group = group_of(judge, node), *ring = judge_ring(judge, node);
@@ -68,10 +61,10 @@ static void check_group_matches_ring(const struct judge *judge, uint32_t node)
 	if (memcmp(group, ring, judge->check->words * 8) == 0 ||
 	    !judge_breach(judge, &verdict, RULE_PROCESS_GROUP, node, NOBODY))
 		return;
-	say(verdict.expected, "a process group with one process on each node has those of the ring's members:");
-	append_nodes(judge, verdict.expected, ring);
-	say(verdict.came, "node " NODE_ID " sees processes on", judge->scenario->nodes[node].nodeid);
-	append_nodes(judge, verdict.came, group);
+	say(verdict.expected, "a process group with one process on each node has those of the ring's members: ");
+	say_set(verdict.expected, judge, ring);
+	say(verdict.came, "node " NODE_ID " sees processes on ", judge->scenario->nodes[node].nodeid);
+	say_set(verdict.came, judge, group);
 	judge_tell(judge, &verdict);
 }
 

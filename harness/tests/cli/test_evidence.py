@@ -145,7 +145,7 @@ def test_users_text_cannot_become_a_ci_runner_command(run, text, option):
 def test_a_file_that_is_not_a_corosync_conf_is_not_quoted(run, tmp_path, secret, nodes):
     (tmp_path / "secret").write_text(secret)
     done = run(f"scenario: s\ncluster: {{{nodes}corosync_conf: secret}}\nsteps:\n  - start: all\n", "--report", "r", *ALL_FORMATS)
-    assert done.returncode == 2 and re.match(r"s\.yaml:2:\d+: corosync_conf: secret is no corosync\.conf", done.stderr)
+    assert done.returncode == 2 and re.match(r"s\.yaml:2:\d+: corosync_conf: secret is not a corosync\.conf", done.stderr)
     assert "hunter2" not in "".join([done.stdout, done.stderr, (tmp_path / "r" / "index.html").read_text(), *reports_in(tmp_path).values()])
 
 

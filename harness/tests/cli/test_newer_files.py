@@ -7,7 +7,7 @@ import pytest
 from harness.support import ROOT, votesim
 
 RECORDING = f"{ROOT}/harness/recordings/runs-twice.recording"
-LATER = "this recording was made by a later votesim"
+NEWER = "this recording was made by a newer votesim"
 
 
 def copy_with_newer_header(path, to_path, header: bytes, new_header: bytes) -> None:
@@ -21,7 +21,7 @@ def copy_with_newer_header(path, to_path, header: bytes, new_header: bytes) -> N
 def test_a_recording(program, tmp_path, command):
     copy_with_newer_header(RECORDING, tmp_path / "r", b"votesim recording 1\n", b"votesim recording 2\n")
     done = votesim(program, *command, "r", cwd=tmp_path)
-    assert (done.returncode, done.stdout) == (2, "") and done.stderr.startswith(f"r: {LATER}")
+    assert (done.returncode, done.stdout) == (2, "") and done.stderr.startswith(f"r: {NEWER}")
 
 
 def test_a_current_recording_given_as_a_scenario_gets_advice(program, tmp_path):
@@ -38,6 +38,6 @@ def test_a_search(program, tmp_path):
     copy_with_newer_header(tmp_path / "kept", tmp_path / "kept", magic, magic[:7] + b"9")
     before = (tmp_path / "kept").read_bytes()
     done = votesim(program, *search, cwd=tmp_path)
-    assert done.returncode == 2 and "kept was saved by a later votesim" in done.stderr
+    assert done.returncode == 2 and "kept was saved by a newer votesim" in done.stderr
     assert (tmp_path / "kept").read_bytes() == before
     assert "a checkpoint of 'votesim explore --resume FILE'" in votesim(program, "run", "kept", cwd=tmp_path).stderr

@@ -25,7 +25,7 @@ REASONS = {
                               "a stops tracking in its first callback (in_callback: trackstop)"),
     "node never started": ("{nodes: 3}", ["start: [2, 3]", TRACK], ONE, "a got no OK from trackstart in step 1 (trackstart): node 1 was never started"),
     "a single snapshot": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: [CURRENT]}", "crash: 2"], ONE,
-                  "a tracks with CURRENT only, so it got a single snapshot, in step 1 (trackstart)"),
+                          "a tracks with CURRENT only, so it got a single snapshot, in step 1 (trackstart)"),
     "changes only": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, flags: [CHANGES_ONLY]}"], ONE,
                      "a tracks with CHANGES_ONLY, so it gets no callback until the next change"),
     "does not dispatch": ("{nodes: 3}", [START, "trackstart: {node: 1, client: a, dispatch: manual}"], ONE,
@@ -67,7 +67,8 @@ REASONS = {
                                            "{quorate: {1: true}}", "last_man_standing lowers expected votes to 1 only with auto_tie_breaker"),
     "a node with many votes": ("{nodes: [{nodeid: 1, quorum_votes: 3}, 2, 3]}", [START, "crash: 1"], "{quorate: {2: true}}",
                                "node 1, which is absent, has 3 votes"),
-    "more votes expected": ("{nodes: 3}", [START, "reload: {nodes: 5}", "crash: 1"], "{quorate: {2: true}}", "expected votes have been 5 since step 1 (reload)"),
+    "more votes expected": ("{nodes: 3}", [START, "reload: {nodes: 5}", "crash: 1"], "{quorate: {2: true}}",
+                            "expected votes have been 5 since step 1 (reload)"),
     "a node that is down": ("{nodes: 3}", [START, "crash: 2"], "{quorate: {2: true}}", "node 2 has been down since step 1 (crash 2)"),
     "a daemon that is refused": ("{nodes: 3, quorum: {expected_votes: 0}, nodelist: false}", ["start: 1"], "{quorate: {1: true}}",
                                  "node 1 refused to start in step 0 (start): configuration error: nodelist or quorum.expected_votes must be configured!"),
@@ -89,7 +90,7 @@ REASONS = {
 
 KNOWN = "a known defect of corosync (defects.md)"
 ONE_WAY_CUT = (f"node {{}} does not hear node {{}}, which hears it. Node {{}} never learns of the ring that forms without it, and stays quorate: {KNOWN} "
-           "with transport udpu, not with knet")
+               "with transport udpu, not with knet")
 
 # cluster, steps, the rule that the last step violates, the explanation
 DEFECTS = {
