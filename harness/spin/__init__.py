@@ -119,6 +119,6 @@ def search_world(command: list[str]) -> Search:
     covered = re.search(r"\((\d+) states, (\d+) events tried", output)
     if status not in (0, 1) or not covered:
         raise ValueError(f"{' '.join(command)}: {output[-2000:]}")
-    breach = re.search(r"At most one component is quorate.*\n.*in (\d+) events?:\n(?:    .*\n)*   then: .*\n(?:   \((\d+) more sequences)?", output)
+    breach = re.search(r"At most one component is quorate.*\n.*in (\d+) events?:\n(?:    .*\n)*   then: .*\n(?:   \((\d+) more sequence)?", output)
     return Search(int(covered.group(1)), int(covered.group(2)), 1 + int(breach.group(2) or 0) if breach else 0,
                   int(breach.group(1)) if breach else 0, output.startswith("All sequences of events of any length"), seconds, peak)

@@ -228,7 +228,8 @@ static void tell_finding(const struct scenario *scenario, const struct explore_f
 		putchar('\n');
 	}
 	if (finding->more)
-		printf("   (%llu more sequences, some of them longer)\n", (unsigned long long)finding->more);
+		printf("   (%llu more sequence%s)\n", (unsigned long long)finding->more,
+		       finding->more == 1 ? ", possibly longer" : "s, some of them longer");
 }
 
 static uint32_t count_defects(const struct exploration *exploration)
@@ -298,7 +299,8 @@ static void tell_covered(const struct explore_command *command, const struct exp
 	if (exploration->exhausted)
 		fputs("All sequences of events of any length", stdout);
 	else
-		printf("All sequences of up to %u events%s", exploration->depth_done,
+		printf("All sequences of up to %u event%s%s", exploration->depth_done,
+		       exploration->depth_done == 1 ? "" : "s",
 		       exploration->starved   ? " and part of the longer ones, then memory ran out"
 		       : exploration->stopped ? " and part of the longer ones, then interrupted"
 		       : exploration->full    ? " and part of the longer ones, until the state limit was reached"

@@ -288,7 +288,7 @@ static int check_programs(const struct swarm_command *command, const struct scen
 	if (!command->programs.live.programs_allowed && !command->cib &&
 	    (scenario->program_count || scenario->pacemaker))
 		return usage_error(
-			"swarm: %s starts programs on this host: review it, then allow them with --programs",
+			"swarm: %s starts programs on your machine: review it, then pass --programs to allow them",
 			command->path);
 	if (command->options.count > PROGRAM_RUNS_MAX)
 		return usage_error("swarm --runs with programs: at most %u", PROGRAM_RUNS_MAX);

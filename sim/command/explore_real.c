@@ -176,7 +176,7 @@ static int search_packets(const struct explore_real *command, const struct scena
 
 	if (!command->programs->live.programs_allowed && (scenario->program_count || scenario->pacemaker))
 		return usage_error(
-			"explore: %s starts programs on this host: review it, then allow them with --programs",
+			"explore: %s starts programs on your machine: review it, then pass --programs to allow them",
 			command->path);
 	if (check_users(&scenario, 1) != 0)
 		return EXIT_USAGE;

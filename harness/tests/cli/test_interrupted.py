@@ -79,7 +79,7 @@ def test_a_search_goes_on_where_it_was_interrupted(program, tmp_path):
     first = interrupted(program, tmp_path, signal.SIGINT, 1, *SEARCH, "--resume", "kept", "--stats", "stats")
     assert first.returncode == -signal.SIGINT
     assert first.stderr == "votesim: interrupted; the search is saved in kept; to continue, run the same command\n"
-    assert re.match(r"All sequences of up to \d+ events and part of the longer ones, then interrupted ", first.stdout)
+    assert re.match(r"All sequences of up to \d+ events? and part of the longer ones, then interrupted ", first.stdout)
     assert sorted(os.listdir(tmp_path)) == ["c.conf", "kept", "stats"]
     whole = votesim(program, *SEARCH, cwd=tmp_path).stdout
     assert whole.startswith("All sequences of events of any length (")

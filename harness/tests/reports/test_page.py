@@ -191,7 +191,7 @@ def test_last_man_standing_is_explained_and_warned_of(pages):
     page = pages("four-last-alone").stdout
     assert '"It is essential to enable WFA when using LMS in High Availability clusters."' in words(section(page, "Warnings"))
     assert re.search(r"crash a minute apart +any 2 of 4 ", page)
-    assert "hazard H1: the network splits 3 | 1, then a minute passes, then the network\n     splits in another way, 2 | 2\n" in section(page, "Split brain")
+    assert "hazard H1: the network splits 3 | 1, then a minute passes, then the network\n     splits differently, 2 | 2\n" in section(page, "Split brain")
 
 
 def test_a_quorum_device_is_asked_with_and_without_its_vote(pages, told):
@@ -607,8 +607,8 @@ def test_a_cluster_that_is_never_quorate(program, tmp_path):
 
 
 @pytest.mark.parametrize("words, why", [
-    (["--compare", "three.conf", "--format", "json"], "--compare prints a page"),
-    (["--compare", "three.conf", "--output", "x"], "--compare prints a page"),
+    (["--compare", "three.conf", "--format", "json"], "--compare prints a text report"),
+    (["--compare", "three.conf", "--output", "x"], "--compare prints a text report"),
     (["--format", "xml"], "--format expects page, list or json, not 'xml'"),
     (["--ways", "x"], "--ways expects a number, 0 to 4294967295, not 'x'"),
     (["--compare", "none.conf"], "none.conf"),
@@ -629,7 +629,7 @@ def test_standard_input_is_read_once(program):
 def test_what_only_a_list_has_brings_the_list(program, desk, tmp_path):
     for words in (["--admin"], ["--symmetry"], ["--resume", str(tmp_path / "kept")], ["--stats", str(tmp_path / "stats")]):
         run = votesim(program, "explore", "three.conf", "--depth", "1", *words, cwd=desk)
-        assert run.stdout.startswith("All sequences of up to 1 events "), run.stderr
+        assert run.stdout.startswith("All sequences of up to 1 event "), run.stderr
         refused = votesim(program, "explore", "three.conf", "--format", "page", *words, cwd=desk)
         assert refused.returncode == 2 and f"{words[0]} works only with --format list" in refused.stderr
 

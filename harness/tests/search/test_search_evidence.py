@@ -113,7 +113,7 @@ def test_swarm_with_real_daemons_does_not_ignore_the_number_of_nodes(program):
 def test_real_daemons_do_not_allow_the_programs_of_a_scenario(program, tmp_path, command):
     (tmp_path / "s.yaml").write_text(with_program("touch marker"))
     done = votesim(program, command, "--real", "s.yaml", cwd=tmp_path)
-    assert done.returncode == 2 and "allow that with --programs" in done.stderr
+    assert done.returncode == 2 and "pass --programs to allow them" in done.stderr
     assert not (tmp_path / "marker").exists()
 
 
@@ -250,7 +250,7 @@ def test_a_lost_run_of_services_is_an_error_and_saving_keeps_the_inputs(program,
         os.kill(with_pacemaker(process)[0], signal.SIGKILL)
         out, err = process.communicate(timeout=300)
     assert process.returncode == 2 and "INCOMPLETE: 1 run could not be executed" in out and "DOES NOT" not in out, out + err
-    assert "./cib.xml was changed or was not written by votesim" in err and (services / "cib.xml").read_text() == before
+    assert "./cib.xml was changed or is not votesim's" in err and (services / "cib.xml").read_text() == before
 
 
 @pytest.mark.needs("Pacemaker")

@@ -136,7 +136,7 @@ def test_what_cannot_be_learned_is_told(program, tmp_path, arguments, words):
 def test_a_corosync_conf_is_taken_as_it_is(program, tmp_path):
     (tmp_path / "corosync.conf").write_text(CONF)
     result = votesim(program, "swarm", "corosync.conf", "--runs", "500", cwd=tmp_path)
-    assert re.search(r"hazard H3, .*\n   with two_node; ", result.stdout)
+    assert re.search(r"hazard H3 \(documented in the manual\), .*\n   with two_node; ", result.stdout)
 
 
 def test_a_cluster_of_plain_votes_is_safe_when_left_alone(program, tmp_path):
@@ -171,7 +171,7 @@ def test_the_server_of_quorum_devices_fails_as_well(program, tmp_path):
     (tmp_path / "lms.yaml").write_text(cluster.format(", net: {algorithm: lms}"))
     (tmp_path / "ffsplit.yaml").write_text(cluster.format(", votes: 1"))
     result = votesim(program, "swarm", "lms.yaml", "--no-administrator", "--runs", "2000", "--output", "found", cwd=tmp_path)
-    path = re.search(r"hazard H11, .*At most one component .*\n   with a quorum device; \d+ runs?\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M).group(1)
+    path = re.search(r"hazard H11 \(documented in the manual\), .*At most one component .*\n   with a quorum device; \d+ runs?\n(?:.*\n)*?   votesim run (\S+)$", result.stdout, re.M).group(1)
     assert "qnetd: true" in (tmp_path / path).read_text() and "HAZARD H11" in votesim(program, "run", path, cwd=tmp_path).stdout
     assert "H11" not in votesim(program, "swarm", "ffsplit.yaml", "--no-administrator", "--runs", "500", cwd=tmp_path).stdout
     for algorithm, told in (("lms", True), ("ffsplit", False)):
@@ -251,8 +251,8 @@ def test_shrink_writes_what_is_left(program, tmp_path):
     (["swarm", "--nodes", "3", "corosync.conf"], "corosync.conf has its own nodes"),
     (["swarm", "none.conf"], "none.conf: "),
     (["swarm", "a", "b"], "swarm expects at most one corosync.conf"),
-    (["swarm", "--run", "5", "--first", "3"], "--run is one run, --runs and --first are for many"),
-    (["swarm", "--runs", "5", "--run", "3"], "--run is one run, --runs and --first are for many"),
+    (["swarm", "--run", "5", "--first", "3"], "--run cannot be combined with --runs or --first"),
+    (["swarm", "--runs", "5", "--run", "3"], "--run cannot be combined with --runs or --first"),
     (["shrink"], "shrink expects one scenario file"),
     (["shrink", "--rule", "I99", "large.yaml"], "no rule has the id 'I99'"),
     (["shrink", "none.yaml"], "none.yaml"),

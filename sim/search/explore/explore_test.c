@@ -987,7 +987,7 @@ static void a_kept_search_goes_deeper(void **unused)
 	assert_non_null(strstr(part.problem, "already deeper"));
 	exploration_free(&part);
 	explore_cluster(clusters[6], options, &part);
-	assert_non_null(strstr(part.problem, "another cluster"));
+	assert_non_null(strstr(part.problem, "a different cluster"));
 	exploration_free(&part);
 	flip_a_byte(path);
 	options.depth = 4;
@@ -1062,7 +1062,7 @@ static void a_kept_search_of_interleavings(void **unused)
 	options.depth = 4;
 	options.interleavings = most + 1;
 	explore_cluster(cluster, options, &part);
-	assert_non_null(strstr(part.problem, "other options"));
+	assert_non_null(strstr(part.problem, "different options"));
 	exploration_free(&part);
 	exploration_free(&whole);
 	unlink(path);
