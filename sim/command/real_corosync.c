@@ -15,30 +15,30 @@
 #include "sim/base/yaml_text.h"
 #include "sim/world/real/client_protocol.h"
 
-/* Two at most are named on a command line. */
+/* A command line names at most two: --real and --against. */
 static char programs[2][PATH_MAX];
 static uint32_t program_count;
 
 static const char *absolute_path(const char *path)
 {
-	char *room = programs[program_count % 2];
+	char *resolved = programs[program_count % 2];
 
-	if (access(path, X_OK) != 0 || !realpath(path, room))
+	if (access(path, X_OK) != 0 || !realpath(path, resolved))
 		return NULL;
 	program_count++;
-	return room;
+	return resolved;
 }
 
-/* An unpacked package, a folder of an installation, or corosync's own source tree once it is built. */
-static const char *in_folder(const char *folder)
+/* The directory is an unpacked package, an installation, or a built source tree. */
+static const char *find_in_directory(const char *directory)
 {
-	static const char *const places[] = {"usr/sbin", "usr/local/sbin", "sbin", "exec", "."};
+	static const char *const subdirectories[] = {"usr/sbin", "usr/local/sbin", "sbin", "exec", "."};
 	const char *found = NULL;
 
-	for (size_t i = 0; i < sizeof places / sizeof *places && !found; i++) {
+	for (size_t i = 0; i < sizeof subdirectories / sizeof *subdirectories && !found; i++) {
 		char *path;
 
-		if (asprintf(&path, "%s/%s/corosync", folder, places[i]) < 0)
+		if (asprintf(&path, "%s/%s/corosync", directory, subdirectories[i]) < 0)
 			memory_out();
 		found = absolute_path(path);
 		free(path);
@@ -46,11 +46,11 @@ static const char *in_folder(const char *folder)
 	return found;
 }
 
-static bool is_folder(const char *path)
+static bool is_directory(const char *path)
 {
-	struct stat about;
+	struct stat status;
 
-	return stat(path, &about) == 0 && S_ISDIR(about.st_mode);
+	return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
 }
 
 const char *real_corosync_find(const char *given)
@@ -61,27 +61,28 @@ const char *real_corosync_find(const char *given)
 	if (!given && program_lookup("corosync", X_OK, path))
 		return "corosync";
 	if (!given) {
-		fputs("votesim: --real: corosync is not installed: install it, or name a build with --real=PROGRAM\n",
+		fputs("votesim: --real: corosync is not installed: install it, or specify a build with "
+		      "--real=PROGRAM\n",
 		      stderr);
 		return NULL;
 	}
-	found = is_folder(given) ? in_folder(given) : absolute_path(given);
+	found = is_directory(given) ? find_in_directory(given) : absolute_path(given);
 	if (found)
 		return found;
 	fputs("votesim: ", stderr);
 	put_printable(stderr, given);
-	fputs(is_folder(given) ? ": there is no corosync in this folder: name the program itself\n"
-			       : ": this is no program that can be run\n",
+	fputs(is_directory(given) ? ": no corosync found in this directory: specify the path of the executable\n"
+				  : ": not an executable file\n",
 	      stderr);
 	return NULL;
 }
 
-/* ---- what no daemon can be made to do ---- */
+/* ---- scenarios that real daemons cannot run ---- */
 
-static const struct step *first_step(const struct scenario *scenario, bool (*is_such)(const struct step *step))
+static const struct step *first_step(const struct scenario *scenario, bool (*matches)(const struct step *step))
 {
 	for (uint32_t i = 0; i < scenario->step_count; i++)
-		if (is_such(&scenario->steps[i]))
+		if (matches(&scenario->steps[i]))
 			return &scenario->steps[i];
 	return NULL;
 }
@@ -96,7 +97,7 @@ static bool breaks_transport(const struct step *step)
 	return step->verb == VERB_FAULT;
 }
 
-static bool is_refused(const struct step *step)
+static bool is_refused_reload(const struct step *step)
 {
 	return step->verb == VERB_RELOAD && step->refused != RELOAD_TAKEN;
 }
@@ -109,35 +110,37 @@ static bool links_libquorum(const struct scenario *scenario)
 	return false;
 }
 
-/* NULL: it can be played. */
-static const char *real_obstacle(const struct scenario *scenario, struct position *at)
+/* Why the scenario cannot run, with its position in `at`; NULL if it can. */
+static const char *find_obstacle(const struct scenario *scenario, struct position *at)
 {
 	static const struct {
-		bool (*is_such)(const struct step *step);
-		const char *words;
+		bool (*matches)(const struct step *step);
+		const char *reason;
 	} steps[] = {
-		{injects, "a message that no daemon sends: leave this step out, or run without --real"},
-		{breaks_transport, "a fault inside the client library's connection: end or pause its corosync "
-				   "instead, by kill or pause"},
-		{is_refused, "a file that corosync refuses to reload: leave this step out, or run without --real"},
+		{injects, "real daemons cannot send injected messages: remove this step, or run without --real"},
+		{breaks_transport,
+		 "faults cannot be injected into the real client library: kill or pause its corosync instead"},
+		{is_refused_reload,
+		 "a reload that corosync refuses is only simulated: remove this step, or run without --real"},
 	};
 
 	char path[PATH_MAX];
 
 	*at = scenario->at;
 	if (scenario->node_count > REAL_NODES_MAX)
-		return "more than 64 daemons are too many for a machine: give it fewer nodes, or run without --real";
+		return "at most 64 real daemons can run on one host: use fewer nodes, or run without --real";
 	if (scenario->quirks_off)
-		return "quirks are off, and every daemon has them all: leave out quirks and profile, or run without "
+		return "the quirks of a real daemon cannot be turned off: remove 'quirks' and 'profile', or run "
+		       "without "
 		       "--real";
 	if (scenario_is_served(scenario) &&
 	    !(program_lookup("corosync-qdevice", X_OK, path) && program_lookup("corosync-qnetd", X_OK, path)))
-		return "its quorum devices need the packages corosync-qdevice and corosync-qnetd";
+		return "real quorum devices need the packages corosync-qdevice and corosync-qnetd";
 	if (links_libquorum(scenario))
-		return "clients of libquorum are simulated: start a program of yours that links it, by votesim exec "
+		return "libquorum clients are only simulated: run a program that links libquorum with votesim exec "
 		       "--real";
 	if (scenario->conf && !scenario->conf->has_quorum && !scenario->refusal)
-		return "with its corosync.conf corosync runs without votequorum, which needs quorum.provider";
+		return "its corosync.conf does not set quorum.provider, so corosync would run without votequorum";
 	if (!scenario->nodelist_count)
 		return "corosync 3 does not start without a nodelist";
 	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
@@ -159,17 +162,17 @@ static bool is_named(const struct scenario *scenario, char *const *paths, int pa
 	return false;
 }
 
-static void tell_obstacle(const struct scenario *scenario, struct position at, const char *words)
+static void print_obstacle(const struct scenario *scenario, struct position at, const char *reason)
 {
 	put_printable(stderr, scenario->path);
-	fprintf(stderr, ":%u:%u: not with --real: %s\n", at.line, at.column, words);
+	fprintf(stderr, ":%u:%u: not with --real: %s\n", at.line, at.column, reason);
 }
 
-/* Each run of a matrix has the same. */
-static bool is_told(const struct scenario *const *refused, uint32_t count, const struct scenario *scenario)
+/* All runs of a matrix have the same reason, which is printed once. */
+static bool repeats_previous(const struct scenario *const *skipped, uint32_t count, const struct scenario *scenario)
 {
-	return count && strcmp(refused[count - 1]->path, scenario->path) == 0 &&
-	       refused[count - 1]->at.line == scenario->at.line;
+	return count && strcmp(skipped[count - 1]->path, scenario->path) == 0 &&
+	       skipped[count - 1]->at.line == scenario->at.line;
 }
 
 static bool has_run_of(const struct collection *collection, const char *path)
@@ -180,66 +183,66 @@ static bool has_run_of(const struct collection *collection, const char *path)
 	return false;
 }
 
-/* Of files that are named it is said why. False: one of them has no other run. */
-static bool tell_left_out(const struct collection *collection, const struct scenario *const *refused, uint32_t count,
-			  char *const *paths, int path_count)
+/* Prints the reasons for files that the command line names. False: one of those files has no run left. */
+static bool report_skipped(const struct collection *collection, const struct scenario *const *skipped, uint32_t count,
+			   char *const *paths, int path_count)
 {
-	bool is_all_named = true, is_any_left = true;
+	bool are_all_named = true, all_files_have_runs = true;
 
 	for (uint32_t i = 0; i < count; i++) {
 		struct position at;
-		const char *words = real_obstacle(refused[i], &at);
+		const char *reason = find_obstacle(skipped[i], &at);
 
-		if (!is_named(refused[i], paths, path_count)) {
-			is_all_named = false;
+		if (!is_named(skipped[i], paths, path_count)) {
+			are_all_named = false;
 			continue;
 		}
-		is_any_left = is_any_left && has_run_of(collection, refused[i]->path);
-		if (!is_told(refused, i, refused[i]))
-			tell_obstacle(refused[i], at, words);
+		all_files_have_runs = all_files_have_runs && has_run_of(collection, skipped[i]->path);
+		if (!repeats_previous(skipped, i, skipped[i]))
+			print_obstacle(skipped[i], at, reason);
 	}
-	if (count && is_any_left)
-		fprintf(stderr, "votesim: left out %u run%s that no real daemon can play%s\n", count,
-			count == 1 ? "" : "s", is_all_named ? "" : ": name a file, and it is said why");
-	return is_any_left;
+	if (count && all_files_have_runs)
+		fprintf(stderr, "votesim: skipped %u run%s that real daemons cannot perform%s\n", count,
+			count == 1 ? "" : "s", are_all_named ? "" : "; pass a file by name to see the reason");
+	return all_files_have_runs;
 }
 
 int real_corosync_use_for_all(struct collection *collection, const char *program, char *const *paths, int path_count)
 {
-	uint32_t left = 0, total = collection->run_count;
-	const struct scenario **refused = allocate(total + 1, sizeof *refused);
-	bool is_any_left;
+	uint32_t kept = 0, total = collection->run_count;
+	const struct scenario **skipped = allocate(total + 1, sizeof *skipped);
+	bool all_files_have_runs;
 
 	for (uint32_t i = 0; i < collection->set_count; i++)
 		for (uint32_t k = 0; k < collection->sets[i].count; k++)
 			collection->sets[i].scenarios[k].daemons = program;
 	for (uint32_t i = 0; i < total; i++) {
 		struct position at;
-		const char *obstacle = real_obstacle(collection->runs[i], &at);
+		const char *obstacle = find_obstacle(collection->runs[i], &at);
 
 		if (!obstacle) {
-			collection->runs[left++] = collection->runs[i];
+			collection->runs[kept++] = collection->runs[i];
 			continue;
 		}
-		refused[i - left] = collection->runs[i];
+		skipped[i - kept] = collection->runs[i];
 		collection_skip(collection, collection->runs[i], obstacle);
 	}
-	collection->run_count = left;
-	is_any_left = tell_left_out(collection, refused, total - left, paths, path_count);
-	free(refused);
-	return is_any_left ? 0 : EXIT_USAGE;
+	collection->run_count = kept;
+	all_files_have_runs = report_skipped(collection, skipped, total - kept, paths, path_count);
+	free(skipped);
+	return all_files_have_runs ? 0 : EXIT_USAGE;
 }
 
 int real_corosync_use(struct scenario *scenario, const char *program)
 {
 	struct position at;
-	const char *words;
+	const char *reason;
 
 	scenario->daemons = program;
-	words = real_obstacle(scenario, &at);
-	if (!words)
+	reason = find_obstacle(scenario, &at);
+	if (!reason)
 		return 0;
-	tell_obstacle(scenario, at, words);
+	print_obstacle(scenario, at, reason);
 	return EXIT_USAGE;
 }
 

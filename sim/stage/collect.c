@@ -95,7 +95,7 @@ static void add_folder(struct collection *collection, const char *folder, uint32
 
 	if (count < 0) {
 		mistake_of(collection, folder, "%s: %s", folder,
-			   depth < DEPTH_MAX ? strerror(errno) : "folders nested too deep");
+			   depth < DEPTH_MAX ? strerror(errno) : "directories are nested too deeply");
 		return;
 	}
 	for (int i = 0; i < count; i++) {
@@ -116,7 +116,7 @@ static void add_path(struct collection *collection, const char *path)
 	}
 	add_folder(collection, path, 0);
 	if (collection->file_count == before && collection->mistakes == mistakes)
-		mistake_of(collection, path, "%s: no scenario (*.yaml, *.yml) in this folder", path);
+		mistake_of(collection, path, "%s: no scenario files (*.yaml, *.yml) in this directory", path);
 }
 
 /* As fnmatch(), but brackets are plain text: they are part of the names of a matrix's runs. */
@@ -172,7 +172,7 @@ static void keep_matching(struct collection *collection, const char *path, const
 		if (mark_wanted(collection, patterns[i], wanted) || !all_read)
 			continue;
 		fputs("votesim: ", stderr);
-		mistake_of(collection, path, "no scenario is named '%s' in what was given", patterns[i]);
+		mistake_of(collection, path, "no scenario named '%s' in the given files", patterns[i]);
 	}
 	for (uint32_t i = 0; i < collection->run_count; i++)
 		if (wanted[i])

@@ -175,12 +175,12 @@ static void only_one_of_them(void **state)
 static void mistakes_are_told_and_counted(void **state)
 {
 	(void)state;
-	assert_mistake(1, "/empty: no scenario (*.yaml, *.yml) in this folder", NULL, 1, "empty");
+	assert_mistake(1, "/empty: no scenario files (*.yaml, *.yml) in this directory", NULL, 1, "empty");
 	assert_mistake(1, "/nowhere.yaml: ", NULL, 1, "nowhere.yaml");
 	assert_mistake(1, "/mixed/bad.yaml:1:1: ", NULL, 1, "mixed");
 	assert_mistake(1, "/rule.yaml:2:12: unknown rule 'I22': did you mean 'I2'?", NULL, 1, "rule.yaml");
 	assert_mistake(2, "/nowhere.yaml: ", NULL, 3, "mixed", "nowhere.yaml", "good");
-	assert_mistake(1, "no scenario is named 'x [n=4]' in what was given", "x [n=4]", 1, "matrix.yaml");
+	assert_mistake(1, "no scenario named 'x [n=4]' in the given files", "x [n=4]", 1, "matrix.yaml");
 	assert_mistake(1, "no scenario is named 'x [n=1' in", "x [n=1", 1, "matrix.yaml");
 	assert_mistake(1, "no scenario is named 'x n=1]' in", "x n=1]", 1, "matrix.yaml");
 	assert_mistake(1, "no scenario is named '' in", "", 1, "matrix.yaml");
@@ -197,7 +197,7 @@ static void folders_without_end(void **state)
 	snprintf(folder, sizeof folder, "%s/loop", root);
 	snprintf(loop, sizeof loop, "%s/again", folder);
 	assert_int_equal(symlink(folder, loop), 0);
-	assert_mistake(1, "folders nested too deep", NULL, 1, "loop");
+	assert_mistake(1, "directories are nested too deeply", NULL, 1, "loop");
 }
 
 int main(void)

@@ -1,10 +1,10 @@
 #include "sim/stage/event_hash.h"
 
 #include <endian.h>
-#include <inttypes.h>
 
 #include "sim/base/ensure.h"
 #include "sim/base/xxhash.h"
+#include "sim/stage/trace.h"
 
 #define PENDING_WORDS 1024u
 
@@ -73,12 +73,9 @@ void event_hash_add(struct event_hash *hash, const struct observation *observati
 
 void event_hash_end(struct event_hash *hash, const char trace_hash[33], char hex[33])
 {
-	XXH128_hash_t digest;
-
 	flush_words(hash);
 	XXH3_128bits_update(hash->state, trace_hash, 32);
-	digest = XXH3_128bits_digest(hash->state);
-	(void)snprintf(hex, 33, "%016" PRIx64 "%016" PRIx64, (uint64_t)digest.high64, (uint64_t)digest.low64);
+	trace_hash_hex(hash->state, hex);
 }
 
 void event_hash_free(struct event_hash *hash)

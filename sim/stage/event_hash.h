@@ -11,7 +11,7 @@ struct event_hash;
 
 struct event_hash *event_hash_new(void);
 void event_hash_add(struct event_hash *hash, const struct observation *observation);
-/* 32 hex digits. It also covers the hash of the trace, which has the replies that clients got. */
+/* Writes 32 hex digits. The hash also covers that of the trace, which has the clients' replies. */
 void event_hash_end(struct event_hash *hash, const char trace_hash[33], char hex[33]);
 void event_hash_free(struct event_hash *hash);
 

@@ -6,7 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 
-void inputs_add(struct inputs *inputs, uint64_t question, uint32_t begun, const struct incoming *incoming)
+void inputs_add(struct inputs *inputs, uint64_t query, uint32_t steps_begun, const struct incoming *incoming)
 {
 	struct input_entry *entry;
 	void *data = NULL;
@@ -16,9 +16,9 @@ void inputs_add(struct inputs *inputs, uint64_t question, uint32_t begun, const 
 		inputs->entries = realloc(inputs->entries, inputs->capacity * sizeof *inputs->entries);
 		ALWAYS_GETS(inputs->entries != NULL);
 	}
-	ALWAYS(inputs->count == 0 || inputs->entries[inputs->count - 1].query < question);
+	ALWAYS(inputs->count == 0 || inputs->entries[inputs->count - 1].query < query);
 	entry = &inputs->entries[inputs->count++];
-	*entry = (struct input_entry){question, begun, *incoming};
+	*entry = (struct input_entry){query, steps_begun, *incoming};
 	if (incoming->size) {
 		data = allocate(incoming->size, 1);
 		memcpy(data, incoming->data, incoming->size);
@@ -26,19 +26,19 @@ void inputs_add(struct inputs *inputs, uint64_t question, uint32_t begun, const 
 	entry->incoming.data = data;
 }
 
-const struct incoming *inputs_find(const struct inputs *inputs, uint64_t question)
+const struct incoming *inputs_find(const struct inputs *inputs, uint64_t query)
 {
 	uint32_t low = 0, high = inputs->count;
 
 	while (low < high) {
 		uint32_t middle = low + (high - low) / 2;
 
-		if (inputs->entries[middle].query < question)
+		if (inputs->entries[middle].query < query)
 			low = middle + 1;
 		else
 			high = middle;
 	}
-	if (low == inputs->count || inputs->entries[low].query != question)
+	if (low == inputs->count || inputs->entries[low].query != query)
 		return NULL;
 	return &inputs->entries[low].incoming;
 }
@@ -51,9 +51,9 @@ void inputs_free(struct inputs *inputs)
 	memset(inputs, 0, sizeof *inputs);
 }
 
-static bool next_input(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
+static bool next_input(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *incoming)
 {
-	const struct incoming *found = inputs_find(ctx, question);
+	const struct incoming *found = inputs_find(ctx, query);
 
 	(void)until_ns;
 	if (found)
@@ -61,10 +61,10 @@ static bool next_input(void *ctx, uint64_t question, uint64_t until_ns, struct i
 	return found != NULL;
 }
 
-static bool no_input(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
+static bool no_input(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *incoming)
 {
 	(void)ctx;
-	(void)question;
+	(void)query;
 	(void)until_ns;
 	(void)incoming;
 	return false;

@@ -2,7 +2,10 @@
 
 #include <signal.h>
 
-/* After the last step programs get SIGTERM, and so much later SIGKILL. A fact of old recordings: it never changes. */
+/*
+ * After the last step programs get SIGTERM, and this much later SIGKILL. The value describes old recordings, so it
+ * never changes.
+ */
 #define RECORDED_GRACE_NS (10000 * SCENARIO_MS)
 #define KILLED_BY(signal) (128u + (signal))
 
@@ -20,7 +23,7 @@ static void open_trial(struct stage *stage, const struct scenario *scenario, con
 struct exact_trial {
 	const struct inputs *inputs;
 	struct stage stage;
-	uint32_t begun;     /* steps */
+	uint32_t steps_begun;
 	bool is_after_last; /* the last step has ended */
 	bool has_diverged;
 	uint32_t delivered;
@@ -32,7 +35,7 @@ static void count_steps(void *ctx, const struct world_view *view, const struct o
 	struct exact_trial *trial = ctx;
 
 	(void)view;
-	trial->begun += observation->kind == OBSERVE_STEP_BEGIN;
+	trial->steps_begun += observation->kind == OBSERVE_STEP_BEGIN;
 }
 
 static void note_shutdown(void *ctx, const struct outgoing *output)
@@ -42,7 +45,7 @@ static void note_shutdown(void *ctx, const struct outgoing *output)
 	trial->is_after_last |= output->kind == OUT_END;
 }
 
-static bool next_exact(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *incoming)
+static bool next_exact(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *incoming)
 {
 	struct exact_trial *trial = ctx;
 	const struct input_entry *entry;
@@ -50,11 +53,11 @@ static bool next_exact(void *ctx, uint64_t question, uint64_t until_ns, struct i
 	if (trial->has_diverged || trial->delivered == trial->inputs->count)
 		return false;
 	entry = &trial->inputs->entries[trial->delivered];
-	if (entry->query != question)
+	if (entry->query != query)
 		return false;
 	trial->has_diverged = entry->incoming.time_ns < world_now_ns(trial->stage.world) ||
 			      entry->incoming.time_ns > until_ns ||
-			      (entry->steps_begun != trial->begun &&
+			      (entry->steps_begun != trial->steps_begun &&
 			       !(trial->is_after_last && entry->steps_begun > trial->stage.scenario->step_count));
 	if (trial->has_diverged)
 		return false;
@@ -93,27 +96,27 @@ static uint32_t try_anchored(const struct scenario *scenario, const struct run_o
 
 /* ---- the shutdown, which recordings up to release da89496 count as part of the last step ---- */
 
-/* Has a step sent it a signal since its last start, or may the last step have killed it? */
+/* Has a step sent the program this signal since its last start, or may the last step have killed it? */
 static bool is_ended_by_a_step(const struct scenario *scenario, const struct incoming *end)
 {
-	if (end->number == KILLED_BY(SIGKILL) && scenario->steps[scenario->step_count - 1].verb == VERB_CRASH)
+	if (end->exit_status == KILLED_BY(SIGKILL) && scenario->steps[scenario->step_count - 1].verb == VERB_CRASH)
 		return true;
 	for (uint32_t i = scenario->step_count; i-- > 0;) {
 		const struct step *step = &scenario->steps[i];
 
 		if ((step->verb == VERB_RUN || step->verb == VERB_SIGNAL) && step->program == end->program)
-			return step->verb == VERB_SIGNAL && end->number == KILLED_BY((uint32_t)step->signal);
+			return step->verb == VERB_SIGNAL && end->exit_status == KILLED_BY((uint32_t)step->signal);
 	}
 	return false;
 }
 
 static bool is_killed_at_shutdown(const struct scenario *scenario, const struct incoming *input, uint32_t signal)
 {
-	return input->kind == IN_EXITED && input->number == KILLED_BY(signal) &&
+	return input->kind == IN_EXITED && input->exit_status == KILLED_BY(signal) &&
 	       scenario->programs[input->program].name && !is_ended_by_a_step(scenario, input);
 }
 
-/* The first of the inputs that came with this one, without the world doing anything in between. */
+/* The first input of the consecutive queries that include this one. */
 static uint32_t burst_start(const struct inputs *inputs, uint32_t index)
 {
 	const struct input_entry *entries = inputs->entries;
@@ -123,7 +126,10 @@ static uint32_t burst_start(const struct inputs *inputs, uint32_t index)
 	return index;
 }
 
-/* By the signals that ended programs; the count of inputs if there are none. */
+/*
+ * The index of the shutdown's first input, inferred from the signals that killed programs; inputs->count if there is
+ * none.
+ */
 static uint32_t find_shutdown(const struct scenario *scenario, const struct inputs *inputs)
 {
 	const struct input_entry *entries = inputs->entries;
@@ -158,7 +164,7 @@ static void mark_shutdown(const struct scenario *scenario, struct inputs *inputs
 		inputs->anchored.maybe_shutdown = &inputs->entries[burst_start(inputs, inputs->count - 1)];
 }
 
-/* ---- the whole ---- */
+/* ---- entry points ---- */
 
 uint32_t recorded_inputs_fit(const struct scenario *scenario, const struct run_options *options,
 			     struct inputs *inputs)

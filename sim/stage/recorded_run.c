@@ -11,13 +11,14 @@
 #include "sim/stage/recorded_inputs.h"
 
 #define FIRST_LINE RECORDING_BEGINS RECORDING_FORM "\n"
-#define PART_MAX (64u << 20) /* bytes of one input or of the scenario */
+#define BLOB_MAX (64u << 20) /* bytes of one input or of the scenario */
 #define TIME_MAX_NS (1ull << 62)
+#define DAMAGED "the recording is truncated or corrupt; record the run again"
 
 /* ---- writing ---- */
 
-/* Read again, programs with a name come first, then the commands of the steps. */
-static uint32_t number_read_again(const struct scenario *scenario, uint32_t program)
+/* When the written scenario is parsed, named programs come first, then the commands of the steps. */
+static uint32_t index_after_parsing(const struct scenario *scenario, uint32_t program)
 {
 	uint32_t named = 0, before = 0;
 
@@ -30,11 +31,11 @@ static uint32_t number_read_again(const struct scenario *scenario, uint32_t prog
 	return scenario->programs[program].name ? before : named + before;
 }
 
-static void write_begins(const struct scenario *scenario, FILE *to)
+static void write_triggers(const struct scenario *scenario, FILE *to)
 {
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		if (scenario->programs[i].trigger != PROGRAM_BY_STEP)
-			fprintf(to, "begins %u %u %u\n", number_read_again(scenario, i),
+			fprintf(to, "begins %u %u %u\n", index_after_parsing(scenario, i),
 				(unsigned)scenario->programs[i].trigger, scenario->programs[i].step);
 }
 
@@ -59,7 +60,7 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 	fwrite(text, 1, size, to);
 	fputc('\n', to);
 	free(text);
-	write_begins(result->scenario, to);
+	write_triggers(result->scenario, to);
 	if (result->scenario->daemons)
 		fputs("daemons real\n", to);
 	for (uint32_t i = 0; i < result->inputs.count; i++) {
@@ -71,7 +72,7 @@ const char *recorded_run_write(const struct run_result *result, bool has_seed, F
 			(unsigned)incoming->kind, incoming->node,
 			incoming->kind == IN_RESOURCE || incoming->kind == IN_CLIENT_MESSAGE
 				? incoming->program
-				: number_read_again(result->scenario, incoming->program),
+				: index_after_parsing(result->scenario, incoming->program),
 			incoming->connection, (unsigned)incoming->service, incoming->number, incoming->size);
 		fwrite(incoming->data, 1, incoming->size, to);
 		fputc('\n', to);
@@ -86,24 +87,24 @@ bool recorded_run_detect(const char *path)
 {
 	char first[sizeof FIRST_LINE] = "";
 	FILE *file = strcmp(path, "-") == 0 ? NULL : fopen(path, "re");
-	bool is_one = file && fgets(first, sizeof first, file) && strcmp(first, FIRST_LINE) == 0;
+	bool is_recording = file && fgets(first, sizeof first, file) && strcmp(first, FIRST_LINE) == 0;
 
 	if (file)
 		fclose(file);
-	return is_one;
+	return is_recording;
 }
 
-/* Bytes, then a line end; NULL: they are not there. The caller frees them. */
-static char *read_part(FILE *file, size_t size)
+/* Reads `size` bytes and a newline; NULL if they are missing. The caller frees the result. */
+static char *read_blob(FILE *file, size_t size)
 {
-	char *part;
+	char *blob;
 
-	if (size > PART_MAX)
+	if (size > BLOB_MAX)
 		return NULL;
-	part = allocate(size + 1, 1);
-	if (fread(part, 1, size, file) == size && fgetc(file) == '\n')
-		return part;
-	free(part);
+	blob = allocate(size + 1, 1);
+	if (fread(blob, 1, size, file) == size && fgetc(file) == '\n')
+		return blob;
+	free(blob);
 	return NULL;
 }
 
@@ -120,7 +121,7 @@ static bool read_head(FILE *file, struct recorded_run *run, char **yaml, size_t 
 		return false;
 	if (!fgets(line, sizeof line, file) || sscanf(line, "scenario %zu", size) != 1)
 		return false;
-	*yaml = read_part(file, *size);
+	*yaml = read_blob(file, *size);
 	return *yaml != NULL;
 }
 
@@ -137,7 +138,7 @@ char *recorded_run_scenario(const char *path, size_t *size)
 	return yaml;
 }
 
-/* What the world uses as an index, for this kind of input. */
+/* Checks the members that the world uses as indices. */
 static bool has_valid_indices(const struct scenario *scenario, const struct incoming *incoming)
 {
 	bool is_of_node = incoming->node < scenario->node_count;
@@ -152,11 +153,13 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	case IN_EXITED:
 		return incoming->program < scenario->program_count;
 	case IN_POWER:
-		return is_of_node && incoming->number <= POWER_CYCLE && incoming->connection <= scenario->node_count;
+		return is_of_node && incoming->power <= POWER_CYCLE &&
+		       incoming->requester_plus_one <= scenario->node_count;
 	case IN_RESOURCE:
-		return is_of_node && incoming->number <= RESOURCE_FAILS;
+		return is_of_node && incoming->resource_event <= RESOURCE_FAILS;
 	case IN_CLIENT_MESSAGE:
-		return is_of_node && (incoming->program < scenario->client_count || incoming->program == UINT32_MAX);
+		return is_of_node &&
+		       (incoming->client < scenario->client_count || incoming->client == CLIENT_MONITOR);
 	case IN_BUSY:
 	case IN_STOPPED:
 	case IN_DAEMON_EXITED:
@@ -168,21 +171,21 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 	return false;
 }
 
-static bool is_sound(const struct recorded_run *run, uint64_t question, uint32_t begun,
+static bool is_valid(const struct recorded_run *run, uint64_t query, uint32_t steps_begun,
 		     const struct incoming *incoming)
 {
 	const struct scenario *scenario = &run->set.scenarios[0];
 	const struct input_entry *last = run->inputs.count ? &run->inputs.entries[run->inputs.count - 1] : NULL;
 
-	return has_valid_indices(scenario, incoming) && incoming->time_ns < TIME_MAX_NS && question < INT64_MAX / 2 &&
-	       begun <= scenario->step_count + 1 &&
+	return has_valid_indices(scenario, incoming) && incoming->time_ns < TIME_MAX_NS && query < INT64_MAX / 2 &&
+	       steps_begun <= scenario->step_count + 1 &&
 	       (incoming->node == UINT32_MAX ||
 		incoming->node < scenario->node_count + scenario_has_server_programs(scenario)) &&
 	       incoming->service < SERVICE_COUNT &&
-	       (!last || (last->query < question && last->incoming.time_ns <= incoming->time_ns));
+	       (!last || (last->query < query && last->incoming.time_ns <= incoming->time_ns));
 }
 
-static bool read_begins(struct recorded_run *run, const char *line)
+static bool parse_trigger(struct recorded_run *run, const char *line)
 {
 	const struct scenario *scenario = &run->set.scenarios[0];
 	struct scenario_program *programs = (struct scenario_program *)(uintptr_t)scenario->programs;
@@ -196,46 +199,46 @@ static bool read_begins(struct recorded_run *run, const char *line)
 	return true;
 }
 
-/* True: there is one more. False: the end, or `broken`. */
-static bool read_input(FILE *file, struct recorded_run *run, bool *broken)
+/* Reads one record. Returns false at the end of the recording, and on damage. */
+static bool read_input(FILE *file, struct recorded_run *run, bool *is_damaged)
 {
-	unsigned kind, service, count, begun;
+	unsigned kind, service, count, steps_begun;
 	struct incoming incoming = {0};
-	uint64_t question;
+	uint64_t query;
 	char line[256], *data;
 
-	*broken = true;
+	*is_damaged = true;
 	if (!fgets(line, sizeof line, file))
 		return false;
-	if (read_begins(run, line)) {
-		*broken = false;
+	if (parse_trigger(run, line)) {
+		*is_damaged = false;
 		return true;
 	}
 	if (strcmp(line, "daemons real\n") == 0) {
-		run->set.scenarios[0].daemons = "corosync"; /* what they did is known: none is started */
-		*broken = false;
+		run->set.scenarios[0].daemons = "corosync"; /* only selects the kind of daemon: none is started */
+		*is_damaged = false;
 		return true;
 	}
 	if (sscanf(line, "end %u", &count) == 1) {
-		*broken = count != run->inputs.count;
+		*is_damaged = count != run->inputs.count;
 		return false;
 	}
-	if (sscanf(line, "input %" SCNu64 " %u %" SCNu64 " %u %u %u %u %u %u %zu", &question, &begun,
+	if (sscanf(line, "input %" SCNu64 " %u %" SCNu64 " %u %u %u %u %u %u %zu", &query, &steps_begun,
 		   &incoming.time_ns, &kind, &incoming.node, &incoming.program, &incoming.connection, &service,
 		   &incoming.number, &incoming.size) != 10)
 		return false;
 	incoming.kind = (enum incoming_kind)kind;
 	incoming.service = (enum corosync_service)service;
-	if (!is_sound(run, question, begun, &incoming) || !(data = read_part(file, incoming.size)))
+	if (!is_valid(run, query, steps_begun, &incoming) || !(data = read_blob(file, incoming.size)))
 		return false;
 	incoming.data = data;
-	inputs_add(&run->inputs, question, begun, &incoming);
+	inputs_add(&run->inputs, query, steps_begun, &incoming);
 	free(data);
-	*broken = false;
+	*is_damaged = false;
 	return true;
 }
 
-static int refuse_recording(const char *path, const char *what, char *message, size_t message_size)
+static int fail(const char *path, const char *what, char *message, size_t message_size)
 {
 	(void)snprintf(message, message_size, "%s: %s", path, what);
 	return -1;
@@ -250,10 +253,11 @@ static int fit_inputs(const char *path, struct recorded_run *run, char *message,
 
 	if (delivered == count)
 		return 0;
-	(void)snprintf(message, message_size,
-		       "%s: the recording cannot be replayed whole: its scenario ends after %u of its %u inputs; "
-		       "replay it with the votesim that made it, or record the run again",
-		       path, delivered, count);
+	(void)snprintf(
+		message, message_size,
+		"%s: the recording cannot be replayed completely: its scenario ends after %u of its %u inputs; "
+		"replay it with the votesim that made it, or record the run again",
+		path, delivered, count);
 	recorded_run_free(run);
 	return -1;
 }
@@ -263,29 +267,27 @@ int recorded_run_read(const char *path, struct recorded_run *run, char *message,
 	FILE *file = fopen(path, "re");
 	char *yaml = NULL;
 	size_t size = 0;
-	bool broken = false;
+	bool is_damaged = false;
 	int error;
 
 	memset(run, 0, sizeof *run);
 	if (!file)
-		return refuse_recording(path, strerror(errno), message, message_size);
+		return fail(path, strerror(errno), message, message_size);
 	if (!read_head(file, run, &yaml, &size)) {
 		fclose(file);
-		return refuse_recording(path, "the recording is cut off or damaged; record the run anew", message,
-					message_size);
+		return fail(path, DAMAGED, message, message_size);
 	}
 	error = scenario_parse(yaml, size, path, &run->set, message, message_size);
 	free(yaml);
-	while (error == 0 && run->set.count == 1 && read_input(file, run, &broken))
+	while (error == 0 && run->set.count == 1 && read_input(file, run, &is_damaged))
 		;
 	fclose(file);
 	if (error)
 		return -1;
-	if (!broken && run->set.count == 1)
+	if (!is_damaged && run->set.count == 1)
 		return fit_inputs(path, run, message, message_size);
 	recorded_run_free(run);
-	return refuse_recording(path, "the recording is cut off or damaged; record the run anew", message,
-				message_size);
+	return fail(path, DAMAGED, message, message_size);
 }
 
 void recorded_run_free(struct recorded_run *run)

@@ -37,9 +37,8 @@ struct run {
 	bool is_set_up;
 };
 
-static const char without_memory[] =
-	"memory ran out before the end; fewer runs at a time (-j), no --trace and no --report, "
-	"a shorter story, or clients that dispatch need less";
+static const char without_memory[] = "out of memory before the end of the run; use fewer parallel runs (-j), omit "
+				     "--trace and --report, shorten the scenario, or let its clients dispatch";
 
 /* So many failures, and as many of all else: no failure is lost among remarks. */
 static void append_verdict(struct run_result *result, const struct verdict *verdict)
@@ -107,9 +106,9 @@ static void findings_missing(struct run *run, uint64_t now_ns)
 
 		if (run->shown[verdict.rule])
 			continue;
-		snprintf(verdict.expected, sizeof verdict.expected, "finding %s: a breach of that rule",
+		snprintf(verdict.expected, sizeof verdict.expected, "finding %s: a violation of that rule",
 			 finding->rule);
-		snprintf(verdict.came, sizeof verdict.came, "expected finding %s did not show", finding->rule);
+		snprintf(verdict.came, sizeof verdict.came, "expected finding %s did not occur", finding->rule);
 		run->result->failures++;
 		append_verdict(run->result, &verdict);
 	}

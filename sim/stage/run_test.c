@@ -160,7 +160,7 @@ static void a_finding_that_does_not_show(void **state)
 	assert_int_equal(result.findings, 0);
 	while (verdict->kind != VERDICT_EXPECTATION)
 		verdict++;
-	assert_string_equal(verdict->came, "expected finding I2 did not show");
+	assert_string_equal(verdict->came, "expected finding I2 did not occur");
 	assert_string_equal(check_rules[verdict->rule].id, "I2");
 	assert_int_equal(verdict->at.line, 2);
 	free_both(&play, &result);

@@ -494,15 +494,20 @@ void trace_free(struct trace *trace)
 	memset(trace, 0, sizeof *trace);
 }
 
-void trace_hash(struct trace *trace, char hex[33])
+void trace_hash_hex(const void *state, char hex[33])
 {
 	XXH128_canonical_t canonical;
 
-	hash_pending(trace);
-	XXH128_canonicalFromHash(&canonical, XXH3_128bits_digest(trace->hash_state));
+	XXH128_canonicalFromHash(&canonical, XXH3_128bits_digest(state));
 	for (size_t i = 0; i < sizeof canonical.digest; i++) {
 		hex[2 * i] = "0123456789abcdef"[canonical.digest[i] >> 4];
 		hex[2 * i + 1] = "0123456789abcdef"[canonical.digest[i] & 15];
 	}
 	hex[32] = 0;
+}
+
+void trace_hash(struct trace *trace, char hex[33])
+{
+	hash_pending(trace);
+	trace_hash_hex(trace->hash_state, hex);
 }

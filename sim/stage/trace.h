@@ -33,5 +33,7 @@ void trace_free(struct trace *trace);
 void trace_observe(void *ctx, const struct world_view *view, const struct observation *observation);
 /* The hash (XXH3, 128 bits, of the lines that bear on clients) so far, as 32 hex digits. */
 void trace_hash(struct trace *trace, char hex[33]);
+/* The 128-bit digest of an XXH3 state, in the same form. */
+void trace_hash_hex(const void *state, char hex[33]);
 
 #endif

@@ -1,4 +1,4 @@
-/* A network that is not sound, as a participant of a run: its room in the block, and what it is told. */
+/* A lossy or slow network as a participant of a run: its state in the block, its events, and when it has settled. */
 #include "sim/world/lossy.h"
 
 #include <stdlib.h>
@@ -6,23 +6,24 @@
 
 #include "sim/base/ensure.h"
 
-#define CHANGES_TO_CALM 32u /* struct lossy, calm_ns */
+#define SETTLE_TIMEOUT_CHANGES 32u /* lossy.calm_ns, in units of lossy.change_ns */
 
 static bool is_lossy(uint32_t loss_ppm)
 {
 	return loss_ppm > 0 && loss_ppm < PPM;
 }
 
-/* So long on the way that a heartbeat's answer comes too late, or the token. */
+/* Is the latency so high that a pong or the token arrives too late? */
 static bool is_slow(const struct scenario *scenario, uint64_t latency_ns)
 {
 	struct totem_times times = totem_times(&scenario->totem, scenario->nodelist_count);
-	uint64_t token_ns = times.token_ms * SCENARIO_MS, way_ns = latency_ns + scenario->network.jitter_ns;
+	uint64_t token_ns = times.token_ms * SCENARIO_MS, delay_ns_max = latency_ns + scenario->network.jitter_ns;
 
-	return 2 * way_ns > token_ns / 2 || scenario->node_count * way_ns + times.hold_ms * SCENARIO_MS > token_ns;
+	return 2 * delay_ns_max > token_ns / 2 ||
+	       scenario->node_count * delay_ns_max + times.hold_ms * SCENARIO_MS > token_ns;
 }
 
-static bool is_sound(const struct scenario *scenario)
+static bool is_healthy(const struct scenario *scenario)
 {
 	if (is_lossy(scenario->network.loss_ppm) || is_slow(scenario, scenario->network.latency_ns))
 		return false;
@@ -43,23 +44,23 @@ static size_t lossy_join(struct world *world, size_t at, void **own)
 	size_t n = world->node_count;
 	struct lossy *lossy;
 
-	if (n < 2 || is_sound(world->scenario))
+	if (n < 2 || is_healthy(world->scenario))
 		return at;
 	lossy = allocate(1, sizeof *lossy + n * sizeof *lossy->hops + n * n * sizeof *lossy->paths);
 	lossy->change_ns =
 		(scenario_token_ms(world->scenario) + scenario_consensus_ms(world->scenario)) * SCENARIO_MS;
-	lossy->calm_ns = CHANGES_TO_CALM * lossy->change_ns;
+	lossy->calm_ns = SETTLE_TIMEOUT_CHANGES * lossy->change_ns;
 	lossy->settled_at = at;
 	lossy->down_at = at + sizeof(uint32_t);
 	lossy->beats_at = at + sizeof(uint64_t);
 	lossy->hops = (struct hop *)(void *)(lossy + 1);
-	lossy->paths = (struct beat_path *)(void *)(lossy->hops + n);
+	lossy->paths = (struct heartbeat_path *)(void *)(lossy->hops + n);
 	*own = world->lossy = lossy;
-	return (lossy->beats_at + n * n * sizeof(struct beat) + 63) & ~(size_t)63;
+	return (lossy->beats_at + n * n * sizeof(struct heartbeat) + 63) & ~(size_t)63;
 }
 
-/* Who hears whom has changed, or how well. */
-static void watch_losses(struct world *world)
+/* A node or a link has changed. */
+static void watch_links(struct world *world)
 {
 	if (!world->lossy)
 		return;
@@ -67,22 +68,22 @@ static void watch_losses(struct world *world)
 	tokens_watch(world);
 }
 
-static void lossy_hears(struct world *world, enum node_news news, uint32_t node)
+static void lossy_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
-	(void)news;
+	(void)event;
 	(void)node;
-	watch_losses(world);
+	watch_links(world);
 }
 
 static void lossy_network_step(struct world *world, const struct step *step)
 {
 	(void)step;
-	watch_losses(world);
+	watch_links(world);
 }
 
-/* ---- its events ---- */
+/* ---- events ---- */
 
-void lossy_expect(struct world *world, uint64_t time_ns, enum lossy_event what, uint32_t a, uint32_t b)
+void lossy_schedule(struct world *world, uint64_t time_ns, enum lossy_event what, uint32_t a, uint32_t b)
 {
 	world_reserve(world, 1, 0);
 	participant_event(world, &lossy_network, time_ns, true,
@@ -91,7 +92,7 @@ void lossy_expect(struct world *world, uint64_t time_ns, enum lossy_event what, 
 
 static bool is_stale(const struct world *world, struct event event)
 {
-	if ((uint8_t)event.detail <= LOSSY_LOOK)
+	if ((uint8_t)event.detail <= LOSSY_CHECK)
 		return false;
 	return ring_of(world, event.a)->generation != event.b;
 }
@@ -102,39 +103,39 @@ static void lossy_event(struct world *world, struct event event)
 		return;
 	switch ((enum lossy_event)(uint8_t)event.detail) {
 	case LOSSY_PING:
-		heartbeat_ask(world, event.a, event.b);
+		heartbeat_ping(world, event.a, event.b);
 		break;
-	case LOSSY_LOOK:
-		heartbeat_look(world, event.a, event.b);
+	case LOSSY_CHECK:
+		heartbeat_check(world, event.a, event.b);
 		break;
-	case LOSSY_LEAVES:
+	case LOSSY_TOKEN_LEAVES:
 		token_leaves(world, event.a);
 		break;
-	case LOSSY_RETURNS:
+	case LOSSY_TOKEN_RETURNS:
 		token_returns(world, event.a);
 		break;
-	case LOSSY_BREAKS:
-		token_breaks(world, event.a);
+	case LOSSY_TOKEN_LOST:
+		token_lost(world, event.a);
 		break;
 	}
 }
 
-/* ---- when a step is over ---- */
+/* ---- settling ---- */
 
-/* Some seconds after a link was given up the cluster has settled without. */
-#define CHANGES_TO_LAST 4u
+/* A link that stays down for this many lossy.change_ns no longer keeps the cluster from settling. */
+#define SPLIT_CHANGES 4u
 
-/* Has chance just parted these two? */
-static bool are_parted(const struct world *world, uint32_t node, uint32_t other)
+/* Has random loss recently put these two on different rings? */
+static bool are_split_by_loss(const struct world *world, uint32_t node, uint32_t other)
 {
-	const struct beat *beat = beat_of(world, node, other);
+	const struct heartbeat *beat = heartbeat_of(world, node, other);
 
-	return beat->down && beat->fell_ns && is_path_used(world, node, other) &&
+	return beat->down && beat->down_ns && heartbeat_path_is_used(world, node, other) &&
 	       node_of(world, node)->ring != node_of(world, other)->ring &&
-	       state_of(world)->now_ns < beat->fell_ns + CHANGES_TO_LAST * world->lossy->change_ns;
+	       state_of(world)->now_ns < beat->down_ns + SPLIT_CHANGES * world->lossy->change_ns;
 }
 
-static bool lossy_rests(const struct world *world)
+static bool lossy_is_settled(const struct world *world)
 {
 	if (!world->lossy)
 		return true;
@@ -143,7 +144,7 @@ static bool lossy_rests(const struct world *world)
 			return false;
 	for (uint32_t node = 0; *links_down(world) && node < world->node_count; node++)
 		for (uint32_t other = 0; other < world->node_count; other++)
-			if (are_parted(world, node, other))
+			if (are_split_by_loss(world, node, other))
 				return false;
 	return true;
 }
@@ -176,15 +177,15 @@ static void lossy_hash(const struct world *world, XXH3_state_t *hash)
 {
 	size_t count = (size_t)world->node_count * world->node_count;
 	uint64_t now_ns = state_of(world)->now_ns;
-	struct beat *beats;
+	struct heartbeat *beats;
 
 	if (!world->lossy)
 		return;
 	beats = allocate(count, sizeof *beats);
-	memcpy(beats, beat_of(world, 0, 0), count * sizeof *beats);
+	memcpy(beats, heartbeat_of(world, 0, 0), count * sizeof *beats);
 	for (size_t i = 0; i < count; i++) {
-		beats[i].answered_ns = now_ns - beats[i].answered_ns;
-		beats[i].fell_ns = beats[i].fell_ns ? now_ns - beats[i].fell_ns : 0;
+		beats[i].pong_ns = now_ns - beats[i].pong_ns;
+		beats[i].down_ns = beats[i].down_ns ? now_ns - beats[i].down_ns : 0;
 	}
 	XXH3_128bits_update(hash, beats, count * sizeof *beats);
 	free(beats);
@@ -194,9 +195,9 @@ const struct participant lossy_network = {
 	.place = PLACE_LOSSY_NETWORK,
 	.join = lossy_join,
 	.free = free,
-	.rests = lossy_rests,
+	.rests = lossy_is_settled,
 	.hash = lossy_hash,
-	.hear = lossy_hears,
+	.hear = lossy_on_node_event,
 	.step = lossy_step,
 	.network = lossy_network_step,
 	.event = lossy_event,

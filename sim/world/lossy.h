@@ -1,55 +1,56 @@
 /*
- * A network that loses packets, or takes long to carry them, as totem bears it: corosync's transport (knet) gives up
- * links whose heartbeats are not answered, and a token that is lost too often in a row breaks its ring. Where every
- * path is sound there is nothing of this: the world's `lossy` is NULL.
+ * How totem copes with a network that loses or delays packets. corosync's transport (knet) takes a link down when its
+ * heartbeats go unanswered, and a token that is lost too often in a row breaks its ring. If all links are healthy
+ * none of this exists, and world->lossy is NULL.
  */
 #ifndef SIM_WORLD_LOSSY_H
 #define SIM_WORLD_LOSSY_H
 
 #include "sim/world/participant.h"
 
-enum lossy_event {                /* detail of its events */
-		   LOSSY_PING,    /* a: node, b: other: it asks whether the other is there */
-		   LOSSY_LOOK,    /* the same: an answer is missing */
-		   LOSSY_LEAVES,  /* a: ring slot, b: its generation: the token leaves the lowest member */
-		   LOSSY_RETURNS, /* the same: it is back there */
-		   LOSSY_BREAKS,  /* the same: a member has missed it for too long */
+/* The values of event.detail. */
+enum lossy_event {
+	LOSSY_PING,          /* a: node, b: other: send a heartbeat */
+	LOSSY_CHECK,         /* the same: check whether the missing pong is overdue */
+	LOSSY_TOKEN_LEAVES,  /* a: ring slot, b: its generation: the token leaves the lowest member */
+	LOSSY_TOKEN_RETURNS, /* the same: it returns there */
+	LOSSY_TOKEN_LOST,    /* the same: a member has missed it for too long */
 };
 
-struct beat { /* what a node knows of its link to another */
-	uint64_t answered_ns;
-	uint64_t fell_ns; /* when it went down last; 0: never */
+struct heartbeat { /* a node's state of its link to another */
+	uint64_t pong_ns;
+	uint64_t down_ns; /* when it last went down; 0: never */
 	uint8_t down;
-	uint8_t answers; /* since then */
-	uint8_t missing; /* the last question has had no answer */
-	uint8_t asks;    /* a LOSSY_PING is under way */
-	uint8_t looks;   /* a LOSSY_LOOK is */
+	uint8_t pongs;           /* since then */
+	uint8_t missing;         /* the last ping got no pong */
+	uint8_t ping_is_queued;  /* a LOSSY_PING event */
+	uint8_t check_is_queued; /* a LOSSY_CHECK event */
 	uint8_t reserved[3];
 };
 
 struct hop { /* of a token, to the next member */
 	struct link path;
-	uint64_t seen_ns; /* when it came to this one */
+	uint64_t seen_ns; /* when this member last had the token */
 };
 
-struct beat_path { /* between two nodes, as one of them sees it */
+struct heartbeat_path { /* between two nodes, as one of them sees it */
 	uint32_t node, other;
 	size_t beat_at;      /* in the block */
-	uint64_t latency_ns; /* there and back */
+	uint64_t latency_ns; /* round trip */
 	uint32_t loss_there_ppm, loss_back_ppm;
-	uint32_t network; /* struct lossy, networks: it is known since that one */
-	bool is_open;     /* but for what chance takes */
+	uint32_t network; /* the value of lossy.networks for which this was computed */
+	bool is_open;     /* apart from random loss */
 };
 
-struct lossy {              /* beside the block */
-	uint64_t change_ns; /* until a ring forms that has lost a member */
-	uint64_t calm_ns;   /* so long a step waits for a moment at which the cluster is whole */
-	size_t settled_at;  /* a uint32_t: the cluster has been at rest since the last step that does something */
-	size_t down_at;     /* a uint32_t: beats that are */
+struct lossy {              /* outside the block */
+	uint64_t change_ns; /* how long a ring takes to form after losing a member */
+	uint64_t calm_ns;   /* how long a step waits at most for the cluster to settle */
+	size_t settled_at;  /* offset of lossy_settled() */
+	size_t down_at;     /* offset of links_down(): the number of heartbeats that are down */
 	size_t beats_at;
-	struct beat_path *paths; /* scratch, by node and other */
-	uint32_t networks;       /* so many were there: each time the network has changed it is another */
-	struct hop *hops;        /* scratch, by place on a ring */
+	struct heartbeat_path *paths; /* scratch, by node and other */
+	uint32_t networks;            /* counts the changes of the network */
+	struct hop *hops;             /* scratch, by position on a ring */
 };
 
 static inline uint32_t *links_down(const struct world *world)
@@ -57,37 +58,37 @@ static inline uint32_t *links_down(const struct world *world)
 	return (uint32_t *)(void *)(world->block + world->lossy->down_at);
 }
 
-/* Has the cluster been at rest since the last step that does something? */
+/* Has the cluster settled at least once since the last step that acts? */
 static inline uint32_t *lossy_settled(const struct world *world)
 {
 	return (uint32_t *)(void *)(world->block + world->lossy->settled_at);
 }
 
-static inline struct beat *beat_of(const struct world *world, uint32_t node, uint32_t other)
+static inline struct heartbeat *heartbeat_of(const struct world *world, uint32_t node, uint32_t other)
 {
-	return (struct beat *)(void *)(world->block + world->lossy->beats_at) + (size_t)node * world->node_count +
-	       other;
+	return (struct heartbeat *)(void *)(world->block + world->lossy->beats_at) +
+	       (size_t)node * world->node_count + other;
 }
 
-void lossy_expect(struct world *world, uint64_t time_ns, enum lossy_event what, uint32_t a, uint32_t b);
-/* One packet, this time. */
+void lossy_schedule(struct world *world, uint64_t time_ns, enum lossy_event what, uint32_t a, uint32_t b);
+/* Draws the fate of one packet. */
 static inline bool is_packet_lost(struct world *world, uint32_t loss_ppm)
 {
 	return loss_ppm && world_pick(world, 1000000, CHOOSE_LOSS) < loss_ppm;
 }
 
 /* ---- heartbeat.c ---- */
-/* Do both hear each other, but for what chance takes? Of others totem learns by its token. */
-bool is_path_used(const struct world *world, uint32_t node, uint32_t other);
-/* Who is there, or which path is sound, has changed. */
+/* Are both nodes active and connected, apart from random loss? Totem detects other failures by its token. */
+bool heartbeat_path_is_used(const struct world *world, uint32_t node, uint32_t other);
+/* Call after a node or a link has changed. */
 void heartbeats_watch(struct world *world);
-void heartbeat_ask(struct world *world, uint32_t node, uint32_t other);
-void heartbeat_look(struct world *world, uint32_t node, uint32_t other);
+void heartbeat_ping(struct world *world, uint32_t node, uint32_t other);
+void heartbeat_check(struct world *world, uint32_t node, uint32_t other);
 
 /* ---- token.c ---- */
 void tokens_watch(struct world *world);
 void token_leaves(struct world *world, uint32_t slot);
 void token_returns(struct world *world, uint32_t slot);
-void token_breaks(struct world *world, uint32_t slot);
+void token_lost(struct world *world, uint32_t slot);
 
 #endif

@@ -1,6 +1,6 @@
 /*
- * Rings on networks that lose packets or are slow, held against real daemons: corosync 3.1.7 in network namespaces,
- * whose packets a switch of our own dropped or held back.
+ * Rings on lossy or slow networks, compared with measurements of corosync 3.1.7 in network namespaces, whose packets
+ * a userspace switch dropped or delayed.
  */
 #include "core/testing_brief.h"
 #include "sim/stage/play.h"
@@ -13,18 +13,19 @@
 #include <cmocka.h>
 
 #define SECOND_NS (1000 * SCENARIO_MS)
-#define LOOKS 1500u /* one each second */
+#define SAMPLES 1500u /* one each second */
 #define SEEDS 4u
 
-struct looks {
+struct samples {
 	uint32_t quorate, all; /* of node 1 */
-	uint32_t rings;        /* that it was told of */
+	uint32_t rings;        /* that it installed */
 };
 
-static void count_ring(void *ctx, const struct world_view *view, const struct observation *seen)
+static void count_ring(void *ctx, const struct world_view *view, const struct observation *observation)
 {
 	(void)view;
-	((struct looks *)ctx)->rings += seen->kind == OBSERVE_RING && seen->node == 0 && seen->step > 0;
+	((struct samples *)ctx)->rings +=
+		observation->kind == OBSERVE_RING && observation->node == 0 && observation->step > 0;
 }
 
 static bool is_quorate(const struct stage *stage)
@@ -35,24 +36,25 @@ static bool is_quorate(const struct stage *stage)
 	return view.getinfo(view.world, 0, 0, &info) == VQ_OK && info.flags & VQ_INFO_QUORATE;
 }
 
-/* Look at node 1 each second of the last step. */
-static void look(const struct scenario *scenario, uint64_t seed, struct looks *looks)
+/* Samples node 1 each second of the last step. */
+static void sample_run(const struct scenario *scenario, uint64_t seed, struct samples *samples)
 {
 	struct stage stage = {0};
 	uint64_t next_ns = 0;
 	bool quorate = false;
 
-	stage_open(&stage, &(struct stage_plan){.scenario = scenario,
-						.choice = choice_plain,
-						.seed = seed,
-						.observers = &(struct observer){.ctx = looks, .observe = count_ring},
-						.observer_count = 1});
+	stage_open(&stage,
+		   &(struct stage_plan){.scenario = scenario,
+					.choice = choice_plain,
+					.seed = seed,
+					.observers = &(struct observer){.ctx = samples, .observe = count_ring},
+					.observer_count = 1});
 	while (stage_advance(&stage)) {
 		if (world_step(stage.world) + 1 < scenario->step_count)
 			next_ns = world_now_ns(stage.world);
 		for (; next_ns < world_now_ns(stage.world); next_ns += SECOND_NS) {
-			looks->all++;
-			looks->quorate += quorate;
+			samples->all++;
+			samples->quorate += quorate;
 		}
 		quorate = is_quorate(&stage);
 	}
@@ -60,29 +62,29 @@ static void look(const struct scenario *scenario, uint64_t seed, struct looks *l
 	stage_close(&stage);
 }
 
-static struct looks play_bad(uint32_t nodes, const char *totem, const char *network, const char *link)
+static struct samples run_lossy(uint32_t nodes, const char *totem, const char *network, const char *link)
 {
-	struct looks looks = {0};
+	struct samples samples = {0};
 	struct play play = {0};
 	char text[512];
 
 	(void)snprintf(text, sizeof text,
 		       "scenario: t\ncluster: {nodes: %u}\ntotem: {%s}\nnetwork: {%s}\nsteps:\n"
 		       "  - start: all\n%s%s  - wait: %us\n",
-		       nodes, totem, network, link[0] ? "  - link: " : "", link, LOOKS);
+		       nodes, totem, network, link[0] ? "  - link: " : "", link, SAMPLES);
 	play_read(&play, text);
 	for (uint64_t seed = 0; seed < SEEDS; seed++)
-		look(play.scenario, seed, &looks);
+		sample_run(play.scenario, seed, &samples);
 	scenario_free(&play.set);
-	return looks;
+	return samples;
 }
 
-/* How often real nodes had quorum, in percent, and how many rings a minute they formed. */
+/* Real nodes: the percentage of time with quorum, and rings per minute. */
 static const struct {
 	uint32_t nodes;
 	const char *totem;
 	const char *loss;
-	bool one; /* on the paths of node 1 alone */
+	bool one; /* only on the links of node 1 */
 	uint32_t quorate, rings;
 } measured[] = {
 	{3, "token: 1s, token_coefficient: 0ms", "1%", false, 100, 12},
@@ -113,7 +115,7 @@ static void packets_are_lost(void **state)
 	(void)state;
 	for (uint32_t i = 0; i < sizeof measured / sizeof *measured; i += one_in(6)) {
 		char network[64] = "", link[128] = "";
-		struct looks looks;
+		struct samples samples;
 		uint32_t quorate, rings;
 
 		if (measured[i].one)
@@ -121,9 +123,9 @@ static void packets_are_lost(void **state)
 				       measured[i].nodes == 3 ? "2, 3" : "2, 3, 4, 5", measured[i].loss);
 		else
 			(void)snprintf(network, sizeof network, "loss: %s", measured[i].loss);
-		looks = play_bad(measured[i].nodes, measured[i].totem, network, link);
-		quorate = 100 * looks.quorate / looks.all;
-		rings = 60 * looks.rings / looks.all;
+		samples = run_lossy(measured[i].nodes, measured[i].totem, network, link);
+		quorate = 100 * samples.quorate / samples.all;
+		rings = 60 * samples.rings / samples.all;
 		if (quorate + 10 < measured[i].quorate || quorate > measured[i].quorate + 10 ||
 		    2 * rings + 2 < measured[i].rings || rings > 2 * measured[i].rings + 2)
 			fail_msg("%u nodes, %s, loss %s%s: quorate %u%% of the time, %u rings a minute; real ones "
@@ -134,7 +136,10 @@ static void packets_are_lost(void **state)
 	}
 }
 
-/* Real nodes, token 1 s: a path of 0.2 s is bearable, of 0.3 and 0.7 s the node with them is alone after some seconds. */
+/*
+ * Real nodes with a token of 1 s tolerate a latency of 0.2 s. At 0.3 and 0.7 s the affected node is alone after a few
+ * seconds.
+ */
 static void paths_are_slow(void **state)
 {
 	static const char totem[] = "token: 1s, token_coefficient: 0ms";
@@ -143,50 +148,54 @@ static void paths_are_slow(void **state)
 	for (uint32_t i = 0; i < 4; i++) {
 		static const char *const latency[] = {"100ms", "200ms", "300ms", "700ms"};
 		char link[128];
-		struct looks looks;
+		struct samples samples;
 
 		(void)snprintf(link, sizeof link, "{between: [[1], [2, 3]], latency: %s}\n", latency[i]);
-		looks = play_bad(3, totem, "", link);
+		samples = run_lossy(3, totem, "", link);
 		if (i < 2)
-			assert_int_equal(looks.quorate, looks.all);
+			assert_int_equal(samples.quorate, samples.all);
 		else
-			assert_in_range(looks.quorate, 1, 4 * SEEDS);
+			assert_in_range(samples.quorate, 1, 4 * SEEDS);
 	}
 }
 
-/* Eight nodes, and a token of 1 s that takes 0.88 s round them: it holds until the ring is idle, and keeps it. */
+/*
+ * Eight nodes, a token timeout of 1 s, a rotation of 0.88 s: the ring holds until it is idle and holds the token
+ * back.
+ */
 static void the_token_is_slow(void **state)
 {
 	static const char totem[] = "token: 1s, token_coefficient: 0ms";
-	struct looks looks = play_bad(8, totem, "latency: 90ms", "");
+	struct samples samples = run_lossy(8, totem, "latency: 90ms", "");
 
 	(void)state;
-	assert_int_equal(looks.rings, 0);
-	looks = play_bad(8, totem, "latency: 110ms", "");
-	assert_in_range(60 * looks.rings / looks.all, 1, 4);
-	assert_true(looks.quorate > looks.all * 9 / 10);
+	assert_int_equal(samples.rings, 0);
+	samples = run_lossy(8, totem, "latency: 110ms", "");
+	assert_in_range(60 * samples.rings / samples.all, 1, 4);
+	assert_true(samples.quorate > samples.all * 9 / 10);
 }
 
 /* Without heartbeats a ring breaks only when its token is lost several times in a row. */
-static void udpu_bears_more(void **state)
+static void udpu_tolerates_more_loss(void **state)
 {
-	struct looks looks = {0};
+	struct samples samples = {0};
 	struct play play = {0};
 
 	(void)state;
 	play_read(&play, CLUSTER(3) "totem: {token: 1s, token_coefficient: 0ms}\nnetwork: {loss: 20%}\n" STEPS STEP(
 				 "start: all") STEP("wait: 1500s"));
 	((struct scenario *)(uintptr_t)play.scenario)->totem.no_heartbeats = 1;
-	look(play.scenario, 0, &looks);
+	sample_run(play.scenario, 0, &samples);
 	scenario_free(&play.set);
-	assert_int_equal(looks.quorate, looks.all);
-	assert_in_range(60 * looks.rings / looks.all, 1, 4); /* real ones: 1.5 */
+	assert_int_equal(samples.quorate, samples.all);
+	assert_in_range(60 * samples.rings / samples.all, 1, 4); /* real ones: 1.5 */
 }
 
 /* ---- when steps are over ---- */
 
-/* A step ends when its own changes are done, at a moment at which the cluster is whole; a wait ends in time, whatever
- * chance does just then. */
+/*
+ * A step ends once the cluster has settled after it. A wait ends on time, whatever random loss does at that moment.
+ */
 static void steps_end(void **state)
 {
 	struct play play;
@@ -203,16 +212,16 @@ static void steps_end(void **state)
 	play_close(&play);
 }
 
-static void a_node_that_hears_next_to_nothing_is_alone_for_good(void **state)
+static void a_node_that_loses_almost_all_packets_stays_alone(void **state)
 {
-	struct looks looks = play_bad(3, "token: 1s", "", "{between: [[1], [2, 3]], loss: 99%}\n");
+	struct samples samples = run_lossy(3, "token: 1s", "", "{between: [[1], [2, 3]], loss: 99%}\n");
 
 	(void)state;
-	assert_in_range(looks.quorate, 1, 6 * SEEDS);
-	assert_in_range(looks.rings, SEEDS, 2 * SEEDS);
+	assert_in_range(samples.quorate, 1, 6 * SEEDS);
+	assert_in_range(samples.rings, SEEDS, 2 * SEEDS);
 }
 
-/* A link that is down as its paths are mended, or as one end freezes, comes up again. */
+/* A link that is down when the network heals, or when one end is paused, comes up again. */
 static void links_come_back(void **state)
 {
 	struct play play;
@@ -232,10 +241,10 @@ static void links_come_back(void **state)
 	}
 }
 
-/* ---- as every world ---- */
+/* ---- snapshots ---- */
 
-/* What has happened to it by some moment is all in the block. */
-static void it_goes_on_from_a_copy(void **state)
+/* All state of a lossy network is in the block. */
+static void a_run_continues_from_a_snapshot(void **state)
 {
 	struct stage_copy copy = {0};
 	uint64_t first[2], second[2];
@@ -265,11 +274,11 @@ int main(void)
 		cmocka_unit_test(packets_are_lost),
 		cmocka_unit_test(paths_are_slow),
 		cmocka_unit_test(the_token_is_slow),
-		cmocka_unit_test(udpu_bears_more),
+		cmocka_unit_test(udpu_tolerates_more_loss),
 		cmocka_unit_test(steps_end),
-		cmocka_unit_test(a_node_that_hears_next_to_nothing_is_alone_for_good),
+		cmocka_unit_test(a_node_that_loses_almost_all_packets_stays_alone),
 		cmocka_unit_test(links_come_back),
-		cmocka_unit_test(it_goes_on_from_a_copy),
+		cmocka_unit_test(a_run_continues_from_a_snapshot),
 	};
 
 	return cmocka_run_group_tests_name("lossy networks", tests, NULL, NULL);

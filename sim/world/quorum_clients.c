@@ -1,4 +1,4 @@
-/* Clients of libquorum that a scenario has: what the quorum service answers and tells them. */
+/* The scenario's libquorum clients: the quorum service's replies and notifications. */
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
@@ -11,8 +11,8 @@ static const struct scenario_client *scenario_client(const struct world *world, 
 
 /* ---- trackers of a node, the newest first ---- */
 
-/* The one that came last before `turn`; NONE: there is no other. */
-static uint32_t tracker_before(const struct world *world, uint32_t node, uint32_t turn)
+/* The newest tracker whose track_order is below `order`, or NONE. */
+static uint32_t tracker_before(const struct world *world, uint32_t node, uint32_t order)
 {
 	const struct quorum_client *clients = quorum_client_of(world, 0); /* programs may have thousands */
 	uint32_t found = NONE, last = 0;
@@ -20,7 +20,7 @@ static uint32_t tracker_before(const struct world *world, uint32_t node, uint32_
 	for (uint32_t i = 0; i < world->client_count; i++) {
 		uint32_t other = clients[i].track_order;
 
-		if (other <= last || other >= turn || scenario_client(world, i)->node != node)
+		if (other <= last || other >= order || scenario_client(world, i)->node != node)
 			continue;
 		found = i;
 		last = other;
@@ -28,10 +28,10 @@ static uint32_t tracker_before(const struct world *world, uint32_t node, uint32_
 	return found;
 }
 
-/* ---- what they are told ---- */
+/* ---- notifications ---- */
 
-static void tell_quorum_client(struct world *world, uint32_t client, struct vq_notification notification,
-			       struct vq_entry *entries)
+static void notify_client(struct world *world, uint32_t client, struct vq_notification notification,
+			  struct vq_entry *entries)
 {
 	notification.entries = entries;
 	application_notify(world, scenario_client(world, client)->node, client_of(world, client)->connection,
@@ -39,7 +39,7 @@ static void tell_quorum_client(struct world *world, uint32_t client, struct vq_n
 	free(entries);
 }
 
-static void tell_quorum(struct world *world, uint32_t client)
+static void notify_quorum(struct world *world, uint32_t client)
 {
 	uint32_t node = scenario_client(world, client)->node;
 	const struct quorum_state *state = quorum_state_of(world, node);
@@ -52,10 +52,10 @@ static void tell_quorum(struct world *world, uint32_t client)
 		if (quorum_lists(world, node, QUORUM_REPORTED, other))
 			entries[quorum.count++] =
 				(struct vq_entry){world->scenario->nodes[other].nodeid, VQ_STATE_MEMBER};
-	tell_quorum_client(world, client, quorum, entries);
+	notify_client(world, client, quorum, entries);
 }
 
-static uint32_t news_of(const struct world *world, uint32_t node, uint32_t other)
+static uint32_t change_flags(const struct world *world, uint32_t node, uint32_t other)
 {
 	bool left = quorum_lists(world, node, QUORUM_LEFT, other);
 
@@ -63,20 +63,20 @@ static uint32_t news_of(const struct world *world, uint32_t node, uint32_t other
 	       (left && !quorum_lists(world, node, QUORUM_MEMBERS, other) ? ENTRY_GONE : 0u);
 }
 
-/* changes: who came and who went, too. */
-static void tell_nodelist(struct world *world, uint32_t client, bool changes)
+/* with_changes: also report which nodes joined and left. */
+static void notify_nodelist(struct world *world, uint32_t client, bool with_changes)
 {
 	uint32_t node = scenario_client(world, client)->node;
 	struct vq_notification list = {.kind = VQ_NODELIST, .ring = quorum_state_of(world, node)->ring};
 	struct vq_entry *entries = allocate(world->node_count, sizeof *entries);
 
 	for (uint32_t other = 0; other < world->node_count; other++) {
-		uint32_t news = changes ? news_of(world, node, other) : 0;
+		uint32_t flags = with_changes ? change_flags(world, node, other) : 0;
 
-		if (news & ENTRY_GONE || quorum_lists(world, node, QUORUM_MEMBERS, other))
-			entries[list.count++] = (struct vq_entry){world->scenario->nodes[other].nodeid, news};
+		if (flags & ENTRY_GONE || quorum_lists(world, node, QUORUM_MEMBERS, other))
+			entries[list.count++] = (struct vq_entry){world->scenario->nodes[other].nodeid, flags};
 	}
-	tell_quorum_client(world, client, list, entries);
+	notify_client(world, client, list, entries);
 }
 
 static void hold_quorum_clients(struct world *world, uint32_t node, bool held)
@@ -94,26 +94,26 @@ static void hold_quorum_clients(struct world *world, uint32_t node, bool held)
 	}
 }
 
-void quorum_clients_sync(struct world *world, enum sync_news news, uint32_t node)
+void quorum_clients_sync(struct world *world, enum sync_news phase, uint32_t node)
 {
-	if (news != SYNC_TURN) {
-		hold_quorum_clients(world, node, news == SYNC_BEGINS);
+	if (phase != SYNC_TURN) {
+		hold_quorum_clients(world, node, phase == SYNC_BEGINS);
 		return;
 	}
 	for (uint32_t i = tracker_before(world, node, NONE); i != NONE;
 	     i = tracker_before(world, node, quorum_client_of(world, i)->track_order))
 		if (scenario_client(world, i)->model == 1)
-			tell_nodelist(world, i, true);
+			notify_nodelist(world, i, true);
 }
 
 void quorum_clients_primary(struct world *world, uint32_t node)
 {
 	for (uint32_t i = tracker_before(world, node, NONE); i != NONE;
 	     i = tracker_before(world, node, quorum_client_of(world, i)->track_order))
-		tell_quorum(world, i);
+		notify_quorum(world, i);
 }
 
-/* ---- what they ask ---- */
+/* ---- requests ---- */
 
 void quorum_client_open(struct world *world, uint32_t client)
 {
@@ -132,8 +132,8 @@ static int start_tracking(struct world *world, uint32_t client, uint32_t flags)
 
 	if (flags & (VQ_TRACK_CURRENT | VQ_TRACK_CHANGES)) {
 		if (scenario_client(world, client)->model == 1)
-			tell_nodelist(world, client, false);
-		tell_quorum(world, client);
+			notify_nodelist(world, client, false);
+		notify_quorum(world, client);
 	}
 	if (tracker->track_order)
 		return VQ_ERR_EXIST;

@@ -1,4 +1,4 @@
-/* See quorum_service.h. Its part of a sync comes before votequorum's. */
+/* See quorum_service.h. This service synchronizes before votequorum does. */
 #include "sim/world/quorum_service.h"
 
 #include <stdlib.h>
@@ -6,40 +6,41 @@
 
 #include "sim/base/ensure.h"
 
-struct quorum_room { /* what does not change */
+struct quorum_layout { /* offsets in the block */
 	size_t states_at, lists_at, clients_at;
 	size_t list_size; /* bytes: one bit for each node */
 };
 
-static const struct quorum_room *quorum_places(const struct world *world)
+static const struct quorum_layout *layout_of(const struct world *world)
 {
 	return participant_own(world, &quorum_service);
 }
 
 static struct quorum_state *state_at(const struct world *world, uint32_t node)
 {
-	return (struct quorum_state *)(void *)(world->block + quorum_places(world)->states_at) + node;
+	return (struct quorum_state *)(void *)(world->block + layout_of(world)->states_at) + node;
 }
 
 struct quorum_client *quorum_client_of(const struct world *world, uint32_t client)
 {
-	return (struct quorum_client *)(void *)(world->block + quorum_places(world)->clients_at) + client;
+	return (struct quorum_client *)(void *)(world->block + layout_of(world)->clients_at) + client;
 }
 
 static uint8_t *list_of(const struct world *world, uint32_t node, enum quorum_list list)
 {
-	return world->block + quorum_places(world)->lists_at +
-	       ((size_t)node * QUORUM_LIST_COUNT + list) * quorum_places(world)->list_size;
+	return world->block + layout_of(world)->lists_at +
+	       ((size_t)node * QUORUM_LIST_COUNT + list) * layout_of(world)->list_size;
 }
 
-static void enlist(const struct world *world, uint32_t node, enum quorum_list list, uint32_t other, bool is_on)
+static void set_listed(const struct world *world, uint32_t node, enum quorum_list list, uint32_t other,
+		       bool is_listed)
 {
 	uint8_t *byte = list_of(world, node, list) + other / 8, bit = (uint8_t)(1u << other % 8);
 
-	*byte = (uint8_t)(is_on ? *byte | bit : *byte & ~bit);
+	*byte = (uint8_t)(is_listed ? *byte | bit : *byte & ~bit);
 }
 
-/* ---- what others may ask ---- */
+/* ---- queries ---- */
 
 const struct quorum_state *quorum_state_of(const struct world *world, uint32_t node)
 {
@@ -65,12 +66,12 @@ bool quorum_has_same_previous_ring(const struct world *world, uint32_t node, uin
 {
 	const struct quorum_state *here = state_at(world, node), *there = state_at(world, other);
 
-	/* the members of a ring are told of it one by one */
+	/* the members install a ring one after the other */
 	return here->previous_generation ==
 	       (there->generation == here->generation ? there->previous_generation : there->generation);
 }
 
-/* ---- what it is told ---- */
+/* ---- events ---- */
 
 static void begin_sync(struct world *world, uint32_t node)
 {
@@ -81,16 +82,16 @@ static void begin_sync(struct world *world, uint32_t node)
 	state->previous_generation = state->generation;
 	state->generation = ring->generation;
 	state->ring = ring->id;
-	memset(list_of(world, node, QUORUM_MEMBERS), 0, quorum_places(world)->list_size);
+	memset(list_of(world, node, QUORUM_MEMBERS), 0, layout_of(world)->list_size);
 	for (uint32_t i = 0; i < ring->member_count; i++)
-		enlist(world, node, QUORUM_MEMBERS, ring_members(world, slot)[i], true);
+		set_listed(world, node, QUORUM_MEMBERS, ring_members(world, slot)[i], true);
 	for (uint32_t other = 0; other < world->node_count; other++) {
 		bool is_member = quorum_lists(world, node, QUORUM_MEMBERS, other);
 		bool was_member = quorum_lists(world, node, QUORUM_SYNCED, other);
 		bool left = was_member && !(is_member && quorum_has_same_previous_ring(world, node, other));
 
-		enlist(world, node, QUORUM_LEFT, other, left);
-		enlist(world, node, QUORUM_JOINED, other, is_member && (left || !was_member));
+		set_listed(world, node, QUORUM_LEFT, other, left);
+		set_listed(world, node, QUORUM_JOINED, other, is_member && (left || !was_member));
 	}
 }
 
@@ -100,7 +101,7 @@ static void quorum_sync(struct world *world, enum sync_news news, uint32_t node)
 		begin_sync(world, node);
 	else if (news == SYNC_TURN)
 		memcpy(list_of(world, node, QUORUM_SYNCED), list_of(world, node, QUORUM_MEMBERS),
-		       quorum_places(world)->list_size);
+		       layout_of(world)->list_size);
 	quorum_clients_sync(world, news, node);
 }
 
@@ -112,19 +113,19 @@ static void set_primary(struct world *world, uint32_t node, bool quorate)
 	vq_look(core, &look);
 	state_at(world, node)->primary = quorate;
 	state_at(world, node)->reported_ring = look.ring;
-	memset(list_of(world, node, QUORUM_REPORTED), 0, quorum_places(world)->list_size);
+	memset(list_of(world, node, QUORUM_REPORTED), 0, layout_of(world)->list_size);
 	for (uint32_t i = 0; i < look.member_count; i++)
-		enlist(world, node, QUORUM_REPORTED,
-		       (uint32_t)scenario_node_index(world->scenario, vq_look_member(core, i)), true);
+		set_listed(world, node, QUORUM_REPORTED,
+			   (uint32_t)scenario_node_index(world->scenario, vq_look_member(core, i)), true);
 	quorum_clients_primary(world, node);
 }
 
-static void quorum_hears(struct world *world, enum node_news news, uint32_t node)
+static void quorum_on_node_event(struct world *world, enum node_news news, uint32_t node)
 {
 	if (news != NODE_BOOTS && news != NODE_DIES && news != NODE_LOSES_POWER)
 		return;
 	*state_at(world, node) = (struct quorum_state){0};
-	memset(list_of(world, node, QUORUM_MEMBERS), 0, QUORUM_LIST_COUNT * quorum_places(world)->list_size);
+	memset(list_of(world, node, QUORUM_MEMBERS), 0, QUORUM_LIST_COUNT * layout_of(world)->list_size);
 	for (uint32_t i = 0; i < world->client_count; i++)
 		if (world->scenario->clients[i].node == node)
 			*quorum_client_of(world, i) = (struct quorum_client){0};
@@ -134,7 +135,7 @@ static void quorum_hears(struct world *world, enum node_news news, uint32_t node
 
 /* ---- a participant of the run ---- */
 
-static bool is_asked(const struct scenario *scenario)
+static bool is_needed(const struct scenario *scenario)
 {
 	for (uint32_t i = 0; i < scenario->client_count; i++)
 		if (scenario->clients[i].library == LIBRARY_QUORUM)
@@ -144,22 +145,22 @@ static bool is_asked(const struct scenario *scenario)
 
 static size_t quorum_join(struct world *world, size_t at, void **own)
 {
-	struct quorum_room *places;
+	struct quorum_layout *layout;
 
-	if (!is_asked(world->scenario))
+	if (!is_needed(world->scenario))
 		return at;
-	places = allocate(1, sizeof *places);
-	places->states_at = at;
-	places->clients_at = at + world->node_count * sizeof(struct quorum_state);
-	places->lists_at = places->clients_at + world->client_count * sizeof(struct quorum_client);
-	places->list_size = (world->node_count + 7) / 8;
-	*own = places;
-	at = places->lists_at + world->node_count * QUORUM_LIST_COUNT * places->list_size;
+	layout = allocate(1, sizeof *layout);
+	layout->states_at = at;
+	layout->clients_at = at + world->node_count * sizeof(struct quorum_state);
+	layout->lists_at = layout->clients_at + world->client_count * sizeof(struct quorum_client);
+	layout->list_size = (world->node_count + 7) / 8;
+	*own = layout;
+	at = layout->lists_at + world->node_count * QUORUM_LIST_COUNT * layout->list_size;
 	return (at + 63) & ~(size_t)63;
 }
 
-/* Rings are known by their lowest member here: their numbers say how often rings were formed. */
-static uint32_t lowest_from(const struct world *world, uint32_t generation)
+/* The hash identifies a ring by its lowest member, because generations depend on how many rings have formed. */
+static uint32_t lowest_member(const struct world *world, uint32_t generation)
 {
 	uint32_t node = 0;
 
@@ -173,13 +174,13 @@ static void quorum_hash(const struct world *world, XXH3_state_t *hash)
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		struct quorum_state state = *state_at(world, node);
 
-		state.generation = lowest_from(world, state.generation);
-		state.previous_generation = lowest_from(world, state.previous_generation);
+		state.generation = lowest_member(world, state.generation);
+		state.previous_generation = lowest_member(world, state.previous_generation);
 		XXH3_128bits_update(hash, &state, sizeof state);
 	}
 	XXH3_128bits_update(hash, quorum_client_of(world, 0), world->client_count * sizeof(struct quorum_client));
 	XXH3_128bits_update(hash, list_of(world, 0, QUORUM_MEMBERS),
-			    world->node_count * QUORUM_LIST_COUNT * quorum_places(world)->list_size);
+			    world->node_count * QUORUM_LIST_COUNT * layout_of(world)->list_size);
 }
 
 const struct participant quorum_service = {
@@ -187,7 +188,7 @@ const struct participant quorum_service = {
 	.join = quorum_join,
 	.free = free,
 	.hash = quorum_hash,
-	.hear = quorum_hears,
+	.hear = quorum_on_node_event,
 	.sync = quorum_sync,
 	.primary = set_primary,
 };

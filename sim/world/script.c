@@ -447,8 +447,8 @@ static void tell_no_provider(struct world *world, const struct conf *conf)
 	if (conf->provider_line)
 		(void)snprintf(line, sizeof line, " (see line %u)", conf->provider_line);
 	(void)snprintf(text, sizeof text,
-		       "with this corosync.conf corosync runs without votequorum: no real cluster does what is "
-		       "shown here before its section quorum has 'provider: corosync_votequorum'%s",
+		       "with this corosync.conf, corosync runs without votequorum: a real cluster behaves as shown "
+		       "here only if the quorum section has 'provider: corosync_votequorum'%s",
 		       line);
 	remark(world, text);
 }
@@ -469,8 +469,9 @@ static void tell_slips(struct world *world, const struct conf *conf)
 void script_warn_of_limits(struct world *world, uint32_t index)
 {
 	if (step_of(world, index)->packet)
-		remark(world, "simulated daemons send no packets, so the node dies at once here; votesim run --real "
-			      "has real ones");
+		remark(world,
+		       "simulated daemons send no packets, so the node crashes immediately; use votesim run --real "
+		       "to crash it after a packet");
 
 	const struct conf *conf = world->scenario->conf;
 
@@ -482,8 +483,8 @@ void script_warn_of_limits(struct world *world, uint32_t index)
 		remark(world, "corosync 3 does not start without a nodelist");
 	if (changes_members(step_of(world, index)->verb) && is_cut_unforeseen(world))
 		remark(world,
-		       "what comes of such a cut cannot be foretold: real nodes form ring after ring until it is "
-		       "mended, each time others; here those that hear each other stay together");
+		       "the outcome of this cut is unpredictable: real nodes keep forming different rings until it "
+		       "is healed; in the simulation, nodes that reach each other stay together");
 }
 
 static void end_step(struct world *world, bool is_last)

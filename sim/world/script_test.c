@@ -252,7 +252,7 @@ static void remarks(void **state)
 					STEP("partition: [[1], [2, 3]]"));
 	assert_int_equal(play_number(&play, OBSERVE_REMARK, ANY), 1);
 	assert_int_equal(play_nth(&play, OBSERVE_REMARK, ANY, 0)->step, 2);
-	assert_non_null(strstr(play_nth(&play, OBSERVE_REMARK, ANY, 0)->text, "cannot be foretold"));
+	assert_non_null(strstr(play_nth(&play, OBSERVE_REMARK, ANY, 0)->text, "this cut is unpredictable"));
 	play_close(&play);
 	play_run(&play, "scenario: t\ncluster: {nodes: 2, nodelist: false, quorum: {expected_votes: 2}}\n" STEPS STEP(
 				"start: 1") STEP("start: 2"));

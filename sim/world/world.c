@@ -534,7 +534,8 @@ static bool hear_outside(struct world *world, uint64_t until_ns)
 	if (!world->outside.next(world->outside.ctx, state->questions++, until_ns, &input))
 		return false;
 	if (input.time_ns < state->now_ns || input.time_ns > until_ns) {
-		static const char why[] = "what the programs did belongs to another run, or to another votesim";
+		static const char why[] =
+			"the recorded inputs belong to a different run or a different version of votesim";
 
 		input = (struct incoming){.kind = IN_LOST, .data = why, .size = sizeof why - 1};
 		input.time_ns = state->now_ns;
@@ -604,11 +605,10 @@ const char *world_stuck(const struct world *world)
 	static const char *const words[] = {
 		[STUCK_NOT] = NULL,
 		[STUCK_LOST] = NULL,
-		[STUCK_RESTLESS] = "the cluster did not come to rest",
-		[STUCK_RINGS] =
-			"nodes that are cut off form rings again and again, and a run has at most 2 million rings: "
-			"wait less, or mend the cut before",
-		[STUCK_PROGRAMS] = "a program waits for something that never comes",
+		[STUCK_RESTLESS] = "the cluster did not settle",
+		[STUCK_RINGS] = "nodes that are cut off keep forming rings, and a run is limited to 2 million rings: "
+				"shorten the wait, or heal the cut first",
+		[STUCK_PROGRAMS] = "a program is still blocked, and no remaining event can wake it",
 	};
 
 	return state_of(world)->stuck == STUCK_LOST ? world->lost : words[state_of(world)->stuck];

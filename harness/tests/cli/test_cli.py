@@ -570,10 +570,10 @@ def test_a_finding_that_does_not_show_fails(program, tmp_path):
     (tmp_path / "s.yaml").write_text(SHOWS_I2.replace("[I2]", "[I2, I1]"))
     run = votesim(program, "run", "s.yaml", "--junit", "j.xml", cwd=tmp_path)
     assert run.returncode == 1
-    assert run.stderr.startswith("FAILED shows\n  expected  finding I1: a breach of that rule\n"
-                                 "  got       expected finding I1 did not show\n")
+    assert run.stderr.startswith("FAILED shows\n  expected  finding I1: a violation of that rule\n"
+                                 "  got       expected finding I1 did not occur\n")
     assert "\n  where     s.yaml:2:16, at " in run.stderr
-    assert ET.parse(tmp_path / "j.xml").getroot().find(".//failure").get("message") == "s.yaml:2:16: finding I1: a breach of that rule"
+    assert ET.parse(tmp_path / "j.xml").getroot().find(".//failure").get("message") == "s.yaml:2:16: finding I1: a violation of that rule"
 
 
 def test_interleavings_keep_to_the_memory_they_are_given(program, tmp_path):

@@ -267,7 +267,7 @@ def test_a_node_in_two_groups_reaches_both(workspace):
 
 def test_a_clean_split_is_predictable(workspace):
     """Also if it comes from `link`, or if the node that is in two groups is down."""
-    unpredictable = "cannot be foretold"
+    unpredictable = "this cut is unpredictable"
     assert unpredictable in workspace.run(FIVE + "  - partition: [[1, 2, 5], [3, 4, 5]]\n").stdout
     assert unpredictable not in workspace.run(FIVE + "  - stop: 5\n  - partition: [[1, 2, 5], [3, 4, 5]]\n").stdout
     assert unpredictable not in workspace.run(FIVE + "  - link: {between: [[1, 2], [3, 4, 5]], up: false}\n").stdout

@@ -115,7 +115,7 @@ def test_a_recording_needs_no_programs(program, tmp_path):
     with open(recording, "wb") as file:
         file.write(whole[:-40])
     cut = votesim(program, "replay", recording, "-c", "end")
-    assert cut.returncode == 2 and "cut off or damaged" in cut.stderr
+    assert cut.returncode == 2 and "truncated or corrupt" in cut.stderr
 
 
 def test_failures_around_a_story_find_the_agent_that_gives_up(program, tmp_path):

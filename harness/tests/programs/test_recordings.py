@@ -108,7 +108,7 @@ def test_inputs_that_are_left_over_are_an_error(program, tmp_path, command):
     (tmp_path / "r").write_bytes(recorded(ONE_NODE, [(1, 0.1, LOST, 0, 0, 0, "gone"), (2, 1, RESOURCE, 0, 1, RUNS, "database")]))
     done = votesim(program, *command, "r", cwd=tmp_path)
     assert (done.returncode, done.stdout) == (2, "")
-    assert done.stderr.startswith("r: the recording cannot be replayed whole: its scenario ends after 1 of its 2 inputs")
+    assert done.stderr.startswith("r: the recording cannot be replayed completely: its scenario ends after 1 of its 2 inputs")
 
 
 def test_a_step_does_not_wait_for_a_program_that_began_in_a_later_step(program, tmp_path):
@@ -136,7 +136,7 @@ def test_an_input_after_the_recorded_length_of_a_step_is_checked_in_that_step(pr
 def test_an_input_that_names_what_is_not_there_is_an_error(program, tmp_path, damaged):
     (tmp_path / "r").write_bytes(recorded(ONE_NODE, [damaged]))
     done = votesim(program, "run", "r", cwd=tmp_path)
-    assert done.returncode == 2 and "r: the recording is cut off or damaged" in done.stderr
+    assert done.returncode == 2 and "r: the recording is truncated or corrupt" in done.stderr
 
 
 @pytest.mark.needs("virtual nodes, and Debian's shell")

@@ -218,22 +218,22 @@ def test_choices_say_what_befalls_a_packet(run):
 
 
 @pytest.mark.parametrize("text, said", [
-    (THREE + "  - inject: {node: 1, kind: nodeinfo, about: 2, votes: 7}\n", "s.yaml:5:5: not with --real: a message that no daemon sends"),
+    (THREE + "  - inject: {node: 1, kind: nodeinfo, about: 2, votes: 7}\n", "s.yaml:5:5: not with --real: real daemons cannot send injected messages"),
     (THREE + "  - trackstart: {node: 1, client: app}\n  - fault: {node: 1, client: app, call: getinfo, error: TRY_AGAIN}\n",
-     "s.yaml:6:5: not with --real: a fault inside"),
-    (THREE.replace("3}", "3, quirks: {record-order: false}}"), "s.yaml:1:1: not with --real: quirks are off"),
+     "s.yaml:6:5: not with --real: faults cannot be injected"),
+    (THREE.replace("3}", "3, quirks: {record-order: false}}"), "s.yaml:1:1: not with --real: the quirks of a real daemon cannot be turned off"),
 ], ids=["inject", "fault", "quirks"])
 def test_what_no_daemon_does_is_refused_by_name(run, program, tmp_path, text, said):
     assert said in run(text, status=2)
     (tmp_path / "plain.yaml").write_text(THREE, encoding="utf-8")
     folder = votesim(program, "run", "--real", ".", cwd=tmp_path)
-    assert folder.returncode == 0 and "left out 1 run that no real daemon can play" in folder.stderr
+    assert folder.returncode == 0 and "skipped 1 run that real daemons cannot perform" in folder.stderr
     both = run(text + "---\n" + THREE)
-    assert said in both and "left out 1 run that no real daemon can play\n" in both and "1 run of 1 file: all passed" in both
+    assert said in both and "skipped 1 run that real daemons cannot perform\n" in both and "1 run of 1 file: all passed" in both
     assert "1 run of 2 files: all passed" in folder.stdout
 
 
-@pytest.mark.parametrize("build, said", [("missing", "this is no program that can be run"), (".", "there is no corosync in this folder")])
+@pytest.mark.parametrize("build, said", [("missing", "not an executable file"), (".", "no corosync found in this directory")])
 def test_what_is_no_program_is_refused(run, build, said):
     assert f"votesim: {build}: {said}" in run(THREE, f"--real={build}", status=2)
 

@@ -54,11 +54,11 @@ def test_runs_that_take_too_long_are_ended(program, tmp_path):
 def test_what_no_daemon_can_play_is_skipped_with_the_reason(tmp_path):
     """By a stand-in for votesim, whose words these are."""
     program = tmp_path / "votesim"
-    program.write_text("#!/bin/sh\necho \"a.yaml:9:5: not with --real: a message that no daemon sends\" >&2\nexit 2\n")
+    program.write_text("#!/bin/sh\necho \"a.yaml:9:5: not with --real: real daemons cannot send injected messages\" >&2\nexit 2\n")
     program.chmod(0o755)
     with pytest.raises(virtual_conform.Unplayable) as refused:
         virtual_conform.output_of([str(program)], 10, conform.Searches())
-    assert refused.value.judgement.verdict == "skipped" and refused.value.judgement.why == "a message that no daemon sends"
+    assert refused.value.judgement.verdict == "skipped" and refused.value.judgement.why == "real daemons cannot send injected messages"
 
 
 @pytest.mark.needs("corosync")

@@ -445,7 +445,7 @@ def test_what_real_clusters_do_otherwise_is_told_at_its_step(program, tmp_path):
     assert (done.returncode, done.stderr) == (0, "")
     verdicts = json.loads((tmp_path / "json").read_text())["runs"][0]["verdicts"]
     remark = next(verdict for verdict in verdicts if verdict["kind"] == "remark")
-    assert "cannot be foretold" in remark["came"] and (remark["line"], remark["step"]) == (7, 3)
+    assert "this cut is unpredictable" in remark["came"] and (remark["line"], remark["step"]) == (7, 3)
     assert "REMARK: " in done.stdout and re.search(r"^remark s\n  note      .*\n(?: {12}.*\n)*  where     s\.yaml:7:5, step 3", done.stdout, re.M)
     assert "1 run has a remark" in done.stdout
     for name, begin in {"junit": "remark s.yaml:7:5: ", "tap": "# remark, line 7: ", "markdown": "- s.yaml:7:5: ",

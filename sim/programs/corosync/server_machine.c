@@ -41,7 +41,8 @@ static bool has_unique_address(const struct scenario *scenario, uint32_t server,
 
 		if (strcmp(address.text, scenario->nodes[server].name) != 0)
 			continue;
-		snprintf(why, why_size, "qnetd: its address %s is that of node %s: let its programs run on that node",
+		snprintf(why, why_size,
+			 "qnetd has the same address (%s) as node %s: run its programs on that node instead",
 			 address.text, node_called(scenario, node, id));
 		return false;
 	}

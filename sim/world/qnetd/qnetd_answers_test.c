@@ -14,7 +14,7 @@
 /* "ring 1 | 2 > 1+ 2- > 1w 2N": the last part only where it was recorded. */
 static void play_line(struct fake_devices *play, char *line, const char *where)
 {
-	char casts[FAKE_TOLD_MAX], told[FAKE_TOLD_MAX];
+	char casts[FAKE_TEXT_MAX], told[FAKE_TEXT_MAX];
 	char *expected = strstr(line, " >"), *expected_told = strstr(expected + 2, " >");
 
 	if (expected_told)
@@ -26,7 +26,7 @@ static void play_line(struct fake_devices *play, char *line, const char *where)
 		fail_msg("%s: cast %s", where, casts);
 	if (!expected_told)
 		return;
-	fake_devices_told(play, told);
+	fake_devices_replies(play, told);
 	if (strcmp(told, expected_told[2] ? expected_told + 3 : "") != 0)
 		fail_msg("%s: told %s", where, told);
 }

@@ -1,6 +1,6 @@
 /*
- * What the simulated server says in cases that are read from the standard input, each line with what comes of it: as in
- * harness/truth/qnetd/server.txt. python3 -m harness.wild.servers compares that with the real server.
+ * Reads cases from standard input and prints each line with the simulated server's replies, in the format of
+ * harness/truth/qnetd/server.txt. `python3 -m harness.wild.servers` compares that with the real server.
  */
 #include <stdio.h>
 #include <string.h>
@@ -9,14 +9,15 @@
 
 int main(void)
 {
-	struct fake_devices play = {0};
-	char line[512], casts[FAKE_TOLD_MAX], told[FAKE_TOLD_MAX];
+	struct fake_devices devices = {0};
+	char line[512], casts[FAKE_TEXT_MAX], replies[FAKE_TEXT_MAX];
 
 	while (fgets(line, sizeof line, stdin)) {
 		bool is_case = strncmp(line, "case ", 5) == 0;
 
 		line[strcspn(line, "\n")] = '\0';
-		if (is_case ? !fake_devices_begin(&play, line) : !play.server || !fake_devices_step(&play, line)) {
+		if (is_case ? !fake_devices_begin(&devices, line)
+			    : !devices.server || !fake_devices_step(&devices, line)) {
 			(void)fprintf(stderr, "expected a case, then its steps, found '%s'\n", line);
 			return 2;
 		}
@@ -24,10 +25,10 @@ int main(void)
 			(void)puts(line);
 			continue;
 		}
-		fake_devices_casts(&play, casts);
-		fake_devices_told(&play, told);
-		(void)printf("%s >%s%s >%s%s\n", line, *casts ? " " : "", casts, *told ? " " : "", told);
+		fake_devices_casts(&devices, casts);
+		fake_devices_replies(&devices, replies);
+		(void)printf("%s >%s%s >%s%s\n", line, *casts ? " " : "", casts, *replies ? " " : "", replies);
 	}
-	fake_devices_end(&play);
+	fake_devices_end(&devices);
 	return 0;
 }

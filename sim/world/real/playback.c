@@ -13,9 +13,9 @@
 #define BURST_NS (10 * SCENARIO_MS)
 
 struct playback_state {
-	uint64_t lag_ns;        /* how far the world's clock is ahead of the recording's */
-	uint64_t last_question; /* at which the last input was delivered */
-	int64_t early_events;   /* that this step has handled earlier, among its inputs, than the recorded one */
+	uint64_t lag_ns;     /* how far the world's clock is ahead of the recording's */
+	uint64_t last_query; /* at which the last input was delivered */
+	int64_t early_events; /* events that this step has handled earlier, relative to its inputs, than the recorded run */
 	uint32_t delivered;
 	uint32_t last_step; /* of the last input */
 };
@@ -84,7 +84,7 @@ static uint64_t due_ns(const struct world *world, const struct input_entry *entr
 	return entry->incoming.time_ns + playback_of(world)->lag_ns;
 }
 
-/* The step under way does not count the time since since_ns. */
+/* The current step does not count the time since since_ns. */
 static void suspend_script(struct world *world, uint64_t since_ns)
 {
 	struct state *state = state_of(world);
@@ -102,8 +102,8 @@ static void suspend_script(struct world *world, uint64_t since_ns)
 
 /* ---- steps ---- */
 
-/* As input_entry.begun counts them. */
-static uint32_t steps_begun(const struct world *world)
+/* As in input_entry.steps_begun. */
+static uint32_t count_steps_begun(const struct world *world)
 {
 	const struct script *script = &state_of(world)->script;
 
@@ -112,7 +112,7 @@ static uint32_t steps_begun(const struct world *world)
 	return script->step + (script->phase == SCRIPT_DURING);
 }
 
-/* Has the step more nodes to start or restart? */
+/* Does the step have more nodes to start or restart? */
 static bool step_has_parts_left(const struct world *world)
 {
 	const struct script *script = &state_of(world)->script;
@@ -126,17 +126,18 @@ static bool step_has_parts_left(const struct world *world)
 	return step->verb == VERB_START && script->part < step->nodes.count;
 }
 
-/* Positive: the recorded world asked so many more questions between the last input and this one. */
-static int64_t missing_questions(const struct world *world, const struct input_entry *entry)
+/* How many more queries the recorded world made than this one between the last input and this entry. */
+static int64_t missing_queries(const struct world *world, const struct input_entry *entry)
 {
 	uint64_t recorded = playback_of(world)->delivered ? entry->query - entry[-1].query : entry->query + 1;
 
-	return (int64_t)(recorded - (state_of(world)->questions - playback_of(world)->last_question));
+	return (int64_t)(recorded - (state_of(world)->questions - playback_of(world)->last_query));
 }
 
 /*
- * A program that catches SIGTERM and exits looks like one that ends by itself in a last `wait`. They differ in what the
- * recorded world did before: to get to SIGTERM it asked three more questions, for the end of the wait and of the step.
+ * A program that catches SIGTERM and exits looks like one that exits by itself during a final `wait`. They differ in
+ * what the recorded world did before: to reach SIGTERM it made three more queries, for the end of the wait and of the
+ * step.
  */
 static bool follows_last_wait(const struct world *world, const struct input_entry *entry)
 {
@@ -144,12 +145,12 @@ static bool follows_last_wait(const struct world *world, const struct input_entr
 
 	return entry == world->outside.anchored->maybe_shutdown && script->phase == SCRIPT_DURING &&
 	       script->step + 1 == world->scenario->step_count &&
-	       missing_questions(world, entry) == (state_of(world)->now_ns < script->until_ns ? 3 : 1);
+	       missing_queries(world, entry) == (state_of(world)->now_ns < script->until_ns ? 3 : 1);
 }
 
 static bool is_in_this_step(const struct world *world, const struct input_entry *entry)
 {
-	return entry && entry->steps_begun <= steps_begun(world);
+	return entry && entry->steps_begun <= count_steps_begun(world);
 }
 
 bool playback_holds_script(const struct world *world)
@@ -172,7 +173,7 @@ bool playback_excuses_programs(const struct world *world)
 	if (!entry || is_in_this_step(world, entry) || entry->steps_begun > scenario->step_count ||
 	    state_of(world)->stuck != STUCK_NOT)
 		return false;
-	return scenario->steps[steps_begun(world)].settle &&
+	return scenario->steps[count_steps_begun(world)].settle &&
 	       !(scenario->pacemaker && scenario->pacemaker->continue_unsettled);
 }
 
@@ -238,10 +239,10 @@ static void note_input(struct world *world, const struct incoming *input)
 		*node_requests(world, input->node) &= (uint8_t)~REQUESTED_STOP;
 }
 
-/* The world asks two questions for each event. */
+/* The world makes two queries for each event. */
 static int64_t missing_events(const struct world *world, const struct input_entry *entry)
 {
-	return missing_questions(world, entry) / 2;
+	return missing_queries(world, entry) / 2;
 }
 
 static int64_t early_events(const struct world *world, const struct input_entry *entry)
@@ -290,7 +291,7 @@ static void count_early_events(struct world *world, const struct input_entry *en
 		early -= missing;
 	playback_of(world)->early_events = early;
 	playback_of(world)->last_step = entry->steps_begun;
-	playback_of(world)->last_question = state_of(world)->questions;
+	playback_of(world)->last_query = state_of(world)->questions;
 }
 
 bool playback_deliver(struct world *world, uint64_t until_ns)
@@ -322,7 +323,7 @@ uint32_t world_inputs_delivered(const struct world *world)
 	return playback_of(world)->delivered;
 }
 
-/* ---- a participant, for its part of the block ---- */
+/* ---- a participant only to get space in the block ---- */
 
 static size_t playback_join(struct world *world, size_t at, void **own)
 {
@@ -346,9 +347,9 @@ static void playback_hash(const struct world *world, XXH3_state_t *hash)
 		XXH3_128bits_update(hash, playback_of(world), layout_of(world)->end_at - layout_of(world)->state_at);
 }
 
-static void playback_hear(struct world *world, enum node_news news, uint32_t node)
+static void playback_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
-	if (news == NODE_BOOTS)
+	if (event == NODE_BOOTS)
 		*node_requests(world, node) = 0;
 }
 
@@ -357,5 +358,5 @@ const struct participant playback = {
 	.join = playback_join,
 	.free = free,
 	.hash = playback_hash,
-	.hear = playback_hear,
+	.hear = playback_on_node_event,
 };

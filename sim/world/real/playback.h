@@ -24,15 +24,17 @@ static inline bool playback_is_on(const struct world *world)
 /* How far the world's clock is ahead of the recording's; 0 without one. */
 uint64_t playback_lag_ns(const struct world *world);
 
-/* The rest is only for a world of which playback_is_on(). */
+/* The following functions require playback_is_on(). */
 
 /* Delivers the next input if it is due at until_ns or before, and need not wait. */
 bool playback_deliver(struct world *world, uint64_t until_ns);
 /* Must the script stay in its step? */
 bool playback_holds_script(const struct world *world);
-/* Does the recording show that the programs let this step end, whatever the world has asked of them early? */
+/*
+ * Does the recording show that the programs let this step end, even though the world has started one of them early?
+ */
 bool playback_excuses_programs(const struct world *world);
-/* The world has sent this to the programs. */
+/* Called for each output. */
 void playback_note_output(struct world *world, const struct outgoing *output);
 /* The time on the recording's clock. */
 uint64_t playback_now_ns(const struct world *world);

@@ -1,15 +1,15 @@
-/* Real programs as participants of a run: when they start and end, what they print, what steps wait for. */
+/* Real programs as participants of a run: when they start and exit, what they print, and what steps wait for. */
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
 #include "sim/world/participant.h"
 
-enum program_phase { PROGRAM_NEW, PROGRAM_ASKED /* to start */, PROGRAM_RUNS, PROGRAM_ENDED };
+enum program_phase { PROGRAM_NEW, PROGRAM_REQUESTED, PROGRAM_RUNNING, PROGRAM_EXITED };
 
-enum node_stop { STOP_NONE, STOP_ASKED = 1, STOP_WIPES = 2, STOP_GRANTED = 4 };
+enum node_stop { STOP_NONE, STOP_PENDING = 1, STOP_WIPES = 2, STOP_GRANTED = 4 };
 
-struct places { /* what does not change: where things lie in the block */
+struct programs_layout { /* offsets in the block */
 	size_t limits_at, programs_at, nodes_at, resources_at;
 };
 
@@ -18,18 +18,18 @@ struct program_state {
 };
 
 struct node_programs {
-	uint8_t busy;  /* they do what the next step waits for */
-	uint8_t stop;  /* enum node_stop */
-	uint8_t dark;  /* its machine has no power */
-	uint8_t boots; /* it was fenced, and will be back */
+	uint8_t busy;         /* the next step has to wait for its Pacemaker */
+	uint8_t stop;         /* enum node_stop */
+	uint8_t is_off;       /* its machine has no power */
+	uint8_t is_rebooting; /* it was fenced with a reboot, and has not booted yet */
 	uint8_t has_pacemaker;
 };
 
-/* How long a machine takes that fencing has turned off and on again. */
+/* From a reboot by fencing until the node starts corosync. */
 #define BOOT_NS (20000 * SCENARIO_MS)
 
-/* That of the quorum devices' server comes behind the nodes', where programs run on it. */
-static uint32_t program_machines(const struct world *world)
+/* The quorum server's machine follows the nodes, if programs run on it. */
+static uint32_t machine_count(const struct world *world)
 {
 	return world->node_count + scenario_has_server_programs(world->scenario);
 }
@@ -43,53 +43,53 @@ static uint32_t machine_of(const struct world *world, uint32_t program)
 
 static struct program_state *program_of(const struct world *world, uint32_t program)
 {
-	const struct places *places = participant_own(world, &real_programs);
+	const struct programs_layout *layout = participant_own(world, &real_programs);
 
-	return (struct program_state *)(void *)(world->block + places->programs_at) + program;
+	return (struct program_state *)(void *)(world->block + layout->programs_at) + program;
 }
 
-/* When a command that runs reaches its time limit. */
+/* When a running command reaches its time limit. */
 static uint64_t *limit_of(const struct world *world, uint32_t program)
 {
-	const struct places *places = participant_own(world, &real_programs);
+	const struct programs_layout *layout = participant_own(world, &real_programs);
 
-	return (uint64_t *)(void *)(world->block + places->limits_at) + program;
+	return (uint64_t *)(void *)(world->block + layout->limits_at) + program;
 }
 
-static struct node_programs *on_node(const struct world *world, uint32_t node)
+static struct node_programs *programs_on(const struct world *world, uint32_t node)
 {
-	const struct places *places = participant_own(world, &real_programs);
+	const struct programs_layout *layout = participant_own(world, &real_programs);
 
-	return (struct node_programs *)(void *)(world->block + places->nodes_at) + node;
+	return (struct node_programs *)(void *)(world->block + layout->nodes_at) + node;
 }
 
 static size_t programs_join(struct world *world, size_t at, void **own)
 {
-	struct places *places;
+	struct programs_layout *layout;
 
 	if (!scenario_has_programs(world->scenario))
 		return at;
-	places = allocate(1, sizeof *places);
-	places->limits_at = at;
+	layout = allocate(1, sizeof *layout);
+	layout->limits_at = at;
 	at += world->scenario->program_count * sizeof(uint64_t);
-	places->programs_at = at;
+	layout->programs_at = at;
 	at += world->scenario->program_count * sizeof(struct program_state);
-	places->nodes_at = at;
-	at += program_machines(world) * sizeof(struct node_programs);
-	places->resources_at = at;
+	layout->nodes_at = at;
+	at += machine_count(world) * sizeof(struct node_programs);
+	layout->resources_at = at;
 	at += (size_t)world->scenario->located_count * world->node_count;
-	*own = places;
+	*own = layout;
 	return (at + 63) & ~(size_t)63;
 }
 
-/* ---- where resources are, for steps that mean the node that has one ---- */
+/* ---- where resources run, for steps that select a node by its resource ---- */
 
 /* enum resource_is */
 static uint8_t *resource_at(const struct world *world, uint32_t resource, uint32_t node)
 {
-	const struct places *places = participant_own(world, &real_programs);
+	const struct programs_layout *layout = participant_own(world, &real_programs);
 
-	return world->block + places->resources_at + (size_t)resource * world->node_count + node;
+	return world->block + layout->resources_at + (size_t)resource * world->node_count + node;
 }
 
 uint32_t programs_locate(const struct world *world, const struct located *located)
@@ -101,7 +101,7 @@ uint32_t programs_locate(const struct world *world, const struct located *locate
 	return NONE;
 }
 
-/* By its name in any step; NONE: no step asks for it. */
+/* The resource's number, or NONE if no step selects a node by it. */
 static uint32_t find_resource(const struct world *world, const char *name)
 {
 	const struct scenario *scenario = world->scenario;
@@ -117,25 +117,25 @@ static uint32_t find_resource(const struct world *world, const char *name)
 	return NONE;
 }
 
-static void place_resource(struct world *world, uint32_t node, enum resource_deed deed, const char *name)
+static void update_resource(struct world *world, uint32_t node, enum resource_deed event, const char *name)
 {
 	uint32_t resource = find_resource(world, name);
 
 	if (resource == NONE)
 		return;
-	*resource_at(world, resource, node) = (uint8_t)resource_after(*resource_at(world, resource, node), deed);
+	*resource_at(world, resource, node) = (uint8_t)resource_after(*resource_at(world, resource, node), event);
 }
 
-/* ---- do they rest? ---- */
+/* ---- settling ---- */
 
-/* A command of a step ends by itself, and the step waits for that. */
+/* A step waits for its command to exit; named programs are awaited only after the last step. */
 static bool is_awaited(const struct world *world, uint32_t program)
 {
 	uint8_t phase = program_of(world, program)->phase;
 
-	if (phase == PROGRAM_ASKED)
+	if (phase == PROGRAM_REQUESTED)
 		return true;
-	return phase == PROGRAM_RUNS &&
+	return phase == PROGRAM_RUNNING &&
 	       (world->scenario->programs[program].name == NULL || state_of(world)->script.phase >= SCRIPT_ENDS);
 }
 
@@ -144,20 +144,20 @@ uint64_t commands_limit_ns(const struct world *world)
 	uint64_t first_ns = NEVER_NS;
 
 	for (uint32_t i = 0; i < world->scenario->program_count; i++)
-		if (!world->scenario->programs[i].name && program_of(world, i)->phase == PROGRAM_RUNS &&
+		if (!world->scenario->programs[i].name && program_of(world, i)->phase == PROGRAM_RUNNING &&
 		    *limit_of(world, i) < first_ns)
 			first_ns = *limit_of(world, i);
 	return first_ns;
 }
 
-static bool programs_rest(const struct world *world)
+static bool programs_have_settled(const struct world *world)
 {
 	for (uint32_t i = 0; i < world->scenario->program_count; i++)
 		if (is_awaited(world, i))
 			return false;
 	for (uint32_t node = 0; node < world->node_count; node++)
-		if (on_node(world, node)->busy || on_node(world, node)->boots ||
-		    on_node(world, node)->stop & STOP_ASKED)
+		if (programs_on(world, node)->busy || programs_on(world, node)->is_rebooting ||
+		    programs_on(world, node)->stop & STOP_PENDING)
 			return false;
 	return true;
 }
@@ -165,15 +165,15 @@ static bool programs_rest(const struct world *world)
 static void programs_hash(const struct world *world, XXH3_state_t *hash)
 {
 	XXH3_128bits_update(hash, program_of(world, 0), world->scenario->program_count);
-	XXH3_128bits_update(hash, on_node(world, 0), program_machines(world) * sizeof(struct node_programs));
+	XXH3_128bits_update(hash, programs_on(world, 0), machine_count(world) * sizeof(struct node_programs));
 	XXH3_128bits_update(hash, resource_at(world, 0, 0),
 			    (size_t)world->scenario->located_count * world->node_count);
 }
 
-/* ---- what the story does to them ---- */
+/* ---- steps and node events ---- */
 
-static void put_to_programs(struct world *world, enum outgoing_kind kind, uint32_t node, uint32_t program,
-			    uint32_t number)
+static void send_output(struct world *world, enum outgoing_kind kind, uint32_t node, uint32_t program,
+			uint32_t number)
 {
 	world_put(world,
 		  &(struct outgoing){
@@ -189,15 +189,15 @@ static void start_program(struct world *world, uint32_t program)
 	if (node == NONE)
 		return;
 
-	if (!world->outside.next || state->phase == PROGRAM_ASKED || state->phase == PROGRAM_RUNS ||
-	    on_node(world, node)->dark)
+	if (!world->outside.next || state->phase == PROGRAM_REQUESTED || state->phase == PROGRAM_RUNNING ||
+	    programs_on(world, node)->is_off)
 		return;
-	state->phase = PROGRAM_ASKED;
-	put_to_programs(world, OUT_START, node, program, 0);
+	state->phase = PROGRAM_REQUESTED;
+	send_output(world, OUT_START, node, program, 0);
 }
 
-/* Those that no step starts. */
-static void start_others(struct world *world, enum program_trigger when, uint32_t number)
+/* Starts the programs that have no `run` step. number: the node or the step that triggers them. */
+static void start_triggered(struct world *world, enum program_trigger when, uint32_t number)
 {
 	for (uint32_t i = 0; i < world->scenario->program_count; i++) {
 		const struct scenario_program *program = &world->scenario->programs[i];
@@ -208,43 +208,43 @@ static void start_others(struct world *world, enum program_trigger when, uint32_
 	}
 }
 
-static void programs_hear(struct world *world, enum node_news news, uint32_t node)
+static void programs_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
-	if (news == NODE_BOOTS || news == NODE_LOSES_POWER)
-		*on_node(world, node) = (struct node_programs){.dark = news == NODE_LOSES_POWER};
-	for (uint32_t i = 0; i < world->scenario->located_count && news == NODE_LOSES_POWER; i++)
+	if (event == NODE_BOOTS || event == NODE_LOSES_POWER)
+		*programs_on(world, node) = (struct node_programs){.is_off = event == NODE_LOSES_POWER};
+	for (uint32_t i = 0; i < world->scenario->located_count && event == NODE_LOSES_POWER; i++)
 		*resource_at(world, i, node) = 0;
-	if (news == NODE_LOSES_POWER)
+	if (event == NODE_LOSES_POWER)
 		observe_node(world, OBSERVE_POWER_LOST, node, 0, NULL);
-	put_to_programs(world, OUT_NODE, node, NONE, news);
+	send_output(world, OUT_NODE, node, NONE, event);
 }
 
-/* Of a machine whose corosync has ended before, nobody else tells. */
-static void end_without_corosync(struct world *world, uint32_t node)
+/* daemon_crash() reports the power loss only for a node whose corosync is running. */
+static void cut_power_without_daemon(struct world *world, uint32_t node)
 {
-	if (!node_of(world, node)->up && node_of(world, node)->boots && !on_node(world, node)->dark)
-		programs_hear(world, NODE_LOSES_POWER, node);
+	if (!node_of(world, node)->up && node_of(world, node)->boots && !programs_on(world, node)->is_off)
+		programs_on_node_event(world, NODE_LOSES_POWER, node);
 }
 
-/* Without power no machine comes up that was fenced a moment ago. */
-static void end_machines(struct world *world, const struct step *step)
+/* A power loss also cancels a pending reboot. */
+static void crash_machines(struct world *world, const struct step *step)
 {
 	for (uint32_t i = 0; i < step->nodes.count; i++) {
-		end_without_corosync(world, step->nodes.index[i]);
-		on_node(world, step->nodes.index[i])->boots = 0;
+		cut_power_without_daemon(world, step->nodes.index[i]);
+		programs_on(world, step->nodes.index[i])->is_rebooting = 0;
 	}
 }
 
-/* The server of quorum devices has no daemon that would tell. */
+/* The quorum server's machine has no corosync, so nothing else reports its power. */
 static void step_on_server(struct world *world, const struct step *step)
 {
 	bool is_crash = step->verb == VERB_CRASH && !step->process;
 
 	if (!is_crash && step->verb != VERB_START)
 		return;
-	on_node(world, world->node_count)->dark = is_crash;
+	programs_on(world, world->node_count)->is_off = is_crash;
 	if (!participant_own(world, &real_devices)) /* otherwise real_devices.c sends the event */
-		put_to_programs(world, OUT_NODE, world->node_count, NONE, is_crash ? NODE_LOSES_POWER : NODE_BOOTS);
+		send_output(world, OUT_NODE, world->node_count, NONE, is_crash ? NODE_LOSES_POWER : NODE_BOOTS);
 }
 
 static void programs_step(struct world *world, const struct step *step)
@@ -252,37 +252,37 @@ static void programs_step(struct world *world, const struct step *step)
 	if (step->server && scenario_has_server_programs(world->scenario))
 		step_on_server(world, step);
 	if (step->verb == VERB_CRASH && !step->process)
-		end_machines(world, step);
-	start_others(world, PROGRAM_WITH_STEP, state_of(world)->script.step);
+		crash_machines(world, step);
+	start_triggered(world, PROGRAM_WITH_STEP, state_of(world)->script.step);
 	if (step->verb == VERB_RUN)
 		start_program(world, step->program);
 	else if (step->verb == VERB_SIGNAL)
-		put_to_programs(world, OUT_SIGNAL, machine_of(world, step->program), step->program,
-				(uint32_t)step->signal);
+		send_output(world, OUT_SIGNAL, machine_of(world, step->program), step->program,
+			    (uint32_t)step->signal);
 }
 
-/* On each boot; the node is busy until it is told otherwise. */
+/* Once per boot. The node is busy until an IN_BUSY clears that. */
 static void start_pacemaker(struct world *world, uint32_t node)
 {
-	struct node_programs *programs = on_node(world, node);
+	struct node_programs *programs = programs_on(world, node);
 
 	if (!world->scenario->pacemaker || !world->outside.next || programs->has_pacemaker)
 		return;
 	programs->has_pacemaker = programs->busy = 1;
-	put_to_programs(world, OUT_START, node, NONE, 0);
+	send_output(world, OUT_START, node, NONE, 0);
 }
 
-static void programs_sync(struct world *world, enum sync_news news, uint32_t node)
+static void programs_sync(struct world *world, enum sync_news event, uint32_t node)
 {
-	if (news != SYNC_ENDS)
+	if (event != SYNC_ENDS)
 		return;
 	start_pacemaker(world, node);
-	start_others(world, PROGRAM_WITH_NODE, node);
+	start_triggered(world, PROGRAM_WITH_NODE, node);
 }
 
-static bool stop(struct world *world, uint32_t node, bool wipe)
+static bool request_stop(struct world *world, uint32_t node, bool wipe)
 {
-	struct node_programs *programs = on_node(world, node);
+	struct node_programs *programs = programs_on(world, node);
 
 	if (!world->outside.next)
 		return false;
@@ -290,19 +290,19 @@ static bool stop(struct world *world, uint32_t node, bool wipe)
 		programs->stop = STOP_NONE;
 		return false;
 	}
-	if (!(programs->stop & STOP_ASKED))
-		put_to_programs(world, OUT_STOP, node, NONE, 0);
-	programs->stop |= STOP_ASKED | (wipe ? STOP_WIPES : STOP_NONE);
+	if (!(programs->stop & STOP_PENDING))
+		send_output(world, OUT_STOP, node, NONE, 0);
+	programs->stop |= STOP_PENDING | (wipe ? STOP_WIPES : STOP_NONE);
 	return true;
 }
 
-static bool end_program_runs(struct world *world)
+static bool end_programs(struct world *world)
 {
-	put_to_programs(world, OUT_END, NONE, NONE, 0);
+	send_output(world, OUT_END, NONE, NONE, 0);
 	return world->outside.next != NULL;
 }
 
-/* ---- what they do ---- */
+/* ---- inputs ---- */
 
 const char *power_name(enum power power)
 {
@@ -311,7 +311,7 @@ const char *power_name(enum power power)
 	return names[power];
 }
 
-const char *resource_deed_name(enum resource_deed deed)
+const char *resource_deed_name(enum resource_deed event)
 {
 	static const char *const names[] = {
 		[RESOURCE_STARTS] = "starts",     [RESOURCE_RUNS] = "runs",         [RESOURCE_STOPPED] = "stopped",
@@ -319,7 +319,7 @@ const char *resource_deed_name(enum resource_deed deed)
 		[RESOURCE_FAILS] = "fails",
 	};
 
-	return names[deed];
+	return names[event];
 }
 
 char *input_text(const struct incoming *input)
@@ -331,7 +331,7 @@ char *input_text(const struct incoming *input)
 	return text;
 }
 
-static void tell_of_program(struct world *world, enum observation_kind kind, const struct incoming *input)
+static void observe_input(struct world *world, enum observation_kind kind, const struct incoming *input)
 {
 	char *text = input_text(input);
 	struct observation observation = {
@@ -347,57 +347,57 @@ static void tell_of_program(struct world *world, enum observation_kind kind, con
 	free(text);
 }
 
-static void cut_power(struct world *world, const struct incoming *input)
+static void switch_power(struct world *world, const struct incoming *input)
 {
 	static const struct step crash = {.verb = VERB_CRASH};
-	bool wakes = node_of(world, input->node)->up || input->program == NONE;
+	bool reboots = node_of(world, input->node)->up || input->reboot_mode == REBOOT_ALWAYS;
 
 	observe(world, &(struct observation){.kind = OBSERVE_FENCED,
 					     .node = input->node,
 					     .client = NONE,
-					     .context = input->connection,
-					     .number = input->number});
-	if (input->number == POWER_ON) {
+					     .context = input->requester_plus_one,
+					     .number = input->power});
+	if (input->power == POWER_ON) {
 		daemon_start(world, input->node);
 		return;
 	}
 	daemon_crash(world, input->node, &crash);
-	end_without_corosync(world, input->node);
-	if (input->number != POWER_CYCLE || !wakes)
+	cut_power_without_daemon(world, input->node);
+	if (input->power != POWER_CYCLE || !reboots)
 		return;
-	on_node(world, input->node)->boots = 1;
+	programs_on(world, input->node)->is_rebooting = 1;
 	participant_event(world, &real_programs, state_of(world)->now_ns + BOOT_NS, false,
 			  (struct event){.a = input->node, .b = node_of(world, input->node)->boots});
 }
 
 static void programs_event(struct world *world, struct event event)
 {
-	if (on_node(world, event.a)->boots && node_of(world, event.a)->boots == event.b)
+	if (programs_on(world, event.a)->is_rebooting && node_of(world, event.a)->is_rebooting == event.b)
 		daemon_start(world, event.a);
 }
 
-static bool event_is_old(const struct world *world, struct event event)
+static bool is_stale(const struct world *world, struct event event)
 {
-	return !on_node(world, event.a)->boots || node_of(world, event.a)->boots != event.b;
+	return !programs_on(world, event.a)->is_rebooting || node_of(world, event.a)->boots != event.b;
 }
 
-static void may_stop(struct world *world, uint32_t node)
+static void grant_stop(struct world *world, uint32_t node)
 {
-	bool wipe = on_node(world, node)->stop & STOP_WIPES;
+	bool wipe = programs_on(world, node)->stop & STOP_WIPES;
 
-	if (!(on_node(world, node)->stop & STOP_ASKED))
+	if (!(programs_on(world, node)->stop & STOP_PENDING))
 		return;
-	on_node(world, node)->stop = STOP_GRANTED;
+	programs_on(world, node)->stop = STOP_GRANTED;
 	daemon_stop(world, node, wipe);
 }
 
-static void resource_acts(struct world *world, const struct incoming *input)
+static void handle_resource(struct world *world, const struct incoming *input)
 {
 	char *name = input_text(input);
 
-	place_resource(world, input->node, (enum resource_deed)input->number, name);
+	update_resource(world, input->node, input->resource_event, name);
 	free(name);
-	tell_of_program(world, OBSERVE_RESOURCE, input);
+	observe_input(world, OBSERVE_RESOURCE, input);
 }
 
 static void programs_input(struct world *world, const struct incoming *input)
@@ -405,32 +405,32 @@ static void programs_input(struct world *world, const struct incoming *input)
 	world_reserve(world, world->for_event.events, world->for_event.pool_bytes);
 	switch (input->kind) {
 	case IN_STARTED:
-		program_of(world, input->program)->phase = PROGRAM_RUNS;
+		program_of(world, input->program)->phase = PROGRAM_RUNNING;
 		*limit_of(world, input->program) =
 			state_of(world)->now_ns + command_timeout_ns(&world->scenario->programs[input->program]);
-		tell_of_program(world, OBSERVE_PROGRAM_STARTED, input);
+		observe_input(world, OBSERVE_PROGRAM_STARTED, input);
 		break;
 	case IN_LINE:
-		tell_of_program(world, OBSERVE_PROGRAM_LINE, input);
+		observe_input(world, OBSERVE_PROGRAM_LINE, input);
 		break;
 	case IN_EXITED:
-		program_of(world, input->program)->phase = PROGRAM_ENDED;
-		tell_of_program(world, OBSERVE_PROGRAM_ENDED, input);
+		program_of(world, input->program)->phase = PROGRAM_EXITED;
+		observe_input(world, OBSERVE_PROGRAM_ENDED, input);
 		break;
 	case IN_BUSY:
-		on_node(world, input->node)->busy = input->number != 0;
+		programs_on(world, input->node)->busy = input->is_busy != 0;
 		break;
 	case IN_STOPPED:
-		may_stop(world, input->node);
+		grant_stop(world, input->node);
 		break;
 	case IN_POWER:
-		cut_power(world, input);
+		switch_power(world, input);
 		break;
 	case IN_RESOURCE:
-		resource_acts(world, input);
+		handle_resource(world, input);
 		break;
 	case IN_LOG:
-		tell_of_program(world, OBSERVE_LOG, input);
+		observe_input(world, OBSERVE_LOG, input);
 		break;
 	case IN_LOST:
 		free(world->lost);
@@ -442,28 +442,18 @@ static void programs_input(struct world *world, const struct incoming *input)
 	}
 }
 
-/* ---- they have no clients of their own ---- */
-
-static bool programs_own(const struct world *world, uint32_t client)
-{
-	(void)world;
-	(void)client;
-	return false;
-}
-
 const struct participant real_programs = {
 	.place = PLACE_REAL_PROGRAMS,
 	.join = programs_join,
 	.free = free,
-	.rests = programs_rest,
+	.rests = programs_have_settled,
 	.hash = programs_hash,
-	.hear = programs_hear,
+	.hear = programs_on_node_event,
 	.step = programs_step,
 	.event = programs_event,
-	.is_stale = event_is_old,
-	.owns = programs_own,
+	.is_stale = is_stale,
 	.input = programs_input,
 	.sync = programs_sync,
-	.stop = stop,
-	.end = end_program_runs,
+	.stop = request_stop,
+	.end = end_programs,
 };

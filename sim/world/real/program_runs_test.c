@@ -1,4 +1,4 @@
-/* Real programs as participants, without any: what they would do is given. */
+/* Fencing, with scripted inputs in place of real programs. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,33 +10,33 @@
 
 #define TWO_NODES "scenario: t\ncluster: {nodes: 2}\nprograms: {idle: {node: 1, run: [\"true\"]}}\n"
 
-struct given {
+struct scripted_inputs {
 	const struct incoming *inputs;
 	uint32_t count, next;
 };
 
-static bool next_given(void *ctx, uint64_t question, uint64_t until_ns, struct incoming *input)
+static bool next_scripted(void *ctx, uint64_t query, uint64_t until_ns, struct incoming *input)
 {
-	struct given *given = ctx;
+	struct scripted_inputs *script = ctx;
 
-	(void)question;
-	if (given->next == given->count || given->inputs[given->next].time_ns > until_ns)
+	(void)query;
+	if (script->next == script->count || script->inputs[script->next].time_ns > until_ns)
 		return false;
-	*input = given->inputs[given->next++];
+	*input = script->inputs[script->next++];
 	return true;
 }
 
-/* Is node 2 up at the end, when its power is cut and given back 10 s after the start of the run? */
+/* Is node 2 up at the end, if fencing reboots it 10 s into the run? */
 static bool is_up_at_the_end(const char *text)
 {
 	const struct incoming reboot = {
 		.kind = IN_POWER, .time_ns = 10000 * SCENARIO_MS, .node = 1, .power = POWER_CYCLE};
-	struct given given = {.inputs = &reboot, .count = 1};
+	struct scripted_inputs script = {.inputs = &reboot, .count = 1};
 	struct play play;
 	bool is_up;
 
 	play_open(&play, text, choice_plain, 0, true);
-	world_open(play.world, (struct outside){.ctx = &given, .next = next_given});
+	world_open(play.world, (struct outside){.ctx = &script, .next = next_scripted});
 	while (stage_advance(&play.stage))
 		;
 	assert_int_equal(play_number(&play, OBSERVE_FENCED, 1), 1);
@@ -51,7 +51,7 @@ static void a_fenced_node_comes_back(void **state)
 	assert_true(is_up_at_the_end(TWO_NODES STEPS STEP("start: all") STEP("{wait: 60s, at: 5s}")));
 }
 
-static void without_power_it_does_not(void **state)
+static void a_power_loss_cancels_its_reboot(void **state)
 {
 	(void)state;
 	assert_false(is_up_at_the_end(TWO_NODES STEPS STEP("start: all") STEP("{crash: all, at: 20s}")
@@ -66,7 +66,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_fenced_node_comes_back),
-		cmocka_unit_test(without_power_it_does_not),
+		cmocka_unit_test(a_power_loss_cancels_its_reboot),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
