@@ -144,12 +144,12 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 	if (!scenario->nodelist_count)
 		return "corosync 3 does not start without a nodelist";
 	for (size_t i = 0; i < sizeof steps / sizeof *steps; i++) {
-		const struct step *step = first_step(scenario, steps[i].is_such);
+		const struct step *step = first_step(scenario, steps[i].matches);
 
 		if (!step)
 			continue;
 		*at = step->at;
-		return steps[i].words;
+		return steps[i].reason;
 	}
 	return NULL;
 }

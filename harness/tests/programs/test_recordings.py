@@ -1,4 +1,4 @@
-"""Runs with real programs that somebody kept: every later votesim opens them, and no program is started."""
+"""Stored recordings of runs with real programs: every later votesim replays them, without starting a program."""
 
 import os
 
@@ -11,7 +11,7 @@ STORED = os.path.join(ROOT, "harness", "recordings")
 
 
 @pytest.mark.parametrize("name", sorted(name for name in os.listdir(STORED) if name.endswith(".recording")))
-def test_a_stored_recording_opens_and_holds(program, name):
+def test_a_stored_recording_opens_and_passes(program, name):
     path = os.path.join(STORED, name)
     run = votesim(program, "run", path)
     assert (run.returncode, "1 run of 1 file: all passed" in run.stdout) == (0, True), run.stdout + run.stderr
@@ -19,8 +19,8 @@ def test_a_stored_recording_opens_and_holds(program, name):
     assert shown.returncode == 0 and "the run ends" in shown.stdout
 
 
-def test_a_resource_that_runs_twice_is_told(program, tmp_path):
-    """Of the recording made by hand: the same run, but nobody expects two nodes to have the database."""
+def test_a_resource_that_runs_twice_is_reported(program, tmp_path):
+    """The hand-written recording, but with an expectation that forbids the database on two nodes."""
     with open(os.path.join(STORED, "runs-twice.recording"), encoding="utf-8") as file:
         text = file.read()
     expected = "expect: {resources: {database: [1, 2]}}"
@@ -37,7 +37,7 @@ BUSY, RESOURCE, LOST = 7, 10, 12  # enum incoming_kind
 
 
 def recorded(scenario: str, inputs: list[tuple]) -> bytes:
-    """A recording as votesim writes it, of (steps begun, seconds, kind, node, copies, number, data)."""
+    """A recording in votesim's format. Each input is (steps begun, seconds, kind, node, instances_max, number, data)."""
     lines = b"".join(b"input %d %d %d %d %d %d 0 0 %d %d\n%s\n" % (i, steps, seconds * 1e9, kind, node, copies, number, len(data), data.encode())
                      for i, (steps, seconds, kind, node, copies, number, data) in enumerate(inputs))
     return b"votesim recording 1\nrules by hand\nno seed\nscenario %d\n%s\n%send %d\n" % (len(scenario), scenario.encode(), lines, len(inputs))
@@ -50,11 +50,11 @@ def recorded(scenario: str, inputs: list[tuple]) -> bytes:
     ("{max: 7s}", "database was away for 8.000 s"),
     ("{database: {max: 2s}}", "database was away for 8.000 s"),
 ])
-def test_how_long_a_resource_is_away(program, tmp_path, expected, words):
+def test_the_downtime_of_a_resource(program, tmp_path, expected, words):
     scenario = f"scenario: s\ncluster: {{nodes: 1}}\npacemaker: {{cib: x}}\nsteps:\n  - start: 1\n  - wait: 30s\n    expect: {{away: {expected}}}\n"
-    story = [(1, 0.1, BUSY, 0, 0, 0, ""), (2, 1, RESOURCE, 0, 1, RUNS, "database"), (2, 5, RESOURCE, 0, 1, STOPPED, "database"),
+    inputs = [(1, 0.1, BUSY, 0, 0, 0, ""), (2, 1, RESOURCE, 0, 1, RUNS, "database"), (2, 5, RESOURCE, 0, 1, STOPPED, "database"),
              (2, 7, RESOURCE, 0, 1, STARTS, "database"), (2, 13, RESOURCE, 0, 1, RUNS, "database")]
-    (tmp_path / "s.recording").write_bytes(recorded(scenario, story))
+    (tmp_path / "s.recording").write_bytes(recorded(scenario, inputs))
     run = votesim(program, "run", str(tmp_path / "s.recording"))
     assert (run.returncode, words in run.stderr) == (1 if words else 0, True), run.stderr
 
@@ -85,15 +85,15 @@ steps:
     ("never_twice: {database: 2}", 15, ""),
     ("away: {web: {max: 9s}}", None, "web was away for 20.000 s when the step ended, and is not back"),
 ])
-def test_what_goes_on_is_told_once(program, tmp_path, expected, promoted_at, words):
-    """Through two steps of the same expectation: node 1 writes on when it is cut off, node 2 is promoted or is not."""
-    story = [(1, 0.1, BUSY, 0, 0, 0, ""), (1, 0.2, BUSY, 1, 0, 0, "")]
-    story += [(2, second, RESOURCE, node, copies, deed, "database") for second, node, copies, deed in
+def test_a_continuing_violation_is_reported_once(program, tmp_path, expected, promoted_at, words):
+    """Two steps have the same expectation. Node 1 keeps writing while it is cut off; node 2 may be promoted."""
+    inputs = [(1, 0.1, BUSY, 0, 0, 0, ""), (1, 0.2, BUSY, 1, 0, 0, "")]
+    inputs += [(2, second, RESOURCE, node, copies, event, "database") for second, node, copies, event in
               [(2, 0, 2, STARTS), (2, 0, 2, RUNS), (3, 1, 2, STARTS), (3, 1, 2, RUNS), (4, 0, 1, PROMOTES), (5, 0, 1, PROMOTED)]]
-    story += [(2, 6, RESOURCE, 0, 1, RUNS, "web"), (2, 8, RESOURCE, 0, 1, STOPPED, "web")]
+    inputs += [(2, 6, RESOURCE, 0, 1, RUNS, "web"), (2, 8, RESOURCE, 0, 1, STOPPED, "web")]
     if promoted_at:
-        story += [(4, promoted_at, RESOURCE, 1, 1, PROMOTES, "database"), (4, promoted_at, RESOURCE, 1, 1, PROMOTED, "database")]
-    (tmp_path / "s.recording").write_bytes(recorded(DATABASE.replace("EXPECTED", expected), story))
+        inputs += [(4, promoted_at, RESOURCE, 1, 1, PROMOTES, "database"), (4, promoted_at, RESOURCE, 1, 1, PROMOTED, "database")]
+    (tmp_path / "s.recording").write_bytes(recorded(DATABASE.replace("EXPECTED", expected), inputs))
     run = votesim(program, "run", str(tmp_path / "s.recording"))
     assert (run.returncode, run.stderr.count("expected") - run.stderr.count("expected votes")) == ((1, 1) if words else (0, 0)), run.stderr
     assert words in run.stderr
@@ -112,7 +112,7 @@ def test_inputs_that_are_left_over_are_an_error(program, tmp_path, command):
 
 
 def test_a_step_does_not_wait_for_a_program_that_began_in_a_later_step(program, tmp_path):
-    """As with a node that was ready later than it is today."""
+    """As if the node had been ready later in the recorded run than in this one."""
     scenario = ONE_NODE.replace("wait: 5s", "{wait: 5s, expect: {resources: {database: [1]}}}")
     (tmp_path / "r").write_bytes(recorded(scenario, [(2, 1, RESOURCE, 0, 1, RUNS, "database"), (2, 2, BUSY, 0, 0, 0, "")]))
     done = votesim(program, "run", "r", cwd=tmp_path)
@@ -133,7 +133,7 @@ def test_an_input_after_the_recorded_length_of_a_step_is_checked_in_that_step(pr
     (1, 1, 4, 0, 0, 0, ""),
     (1, 1, 9, 0, 0, 3, ""),
 ], ids=["step", "node", "resource action", "program", "fencing action"])
-def test_an_input_that_names_what_is_not_there_is_an_error(program, tmp_path, damaged):
+def test_an_input_with_an_invalid_index_is_an_error(program, tmp_path, damaged):
     (tmp_path / "r").write_bytes(recorded(ONE_NODE, [damaged]))
     done = votesim(program, "run", "r", cwd=tmp_path)
     assert done.returncode == 2 and "r: the recording is truncated or corrupt" in done.stderr

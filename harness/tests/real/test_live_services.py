@@ -1,4 +1,4 @@
-"""What is made of a trace of services, and what stand-ins are told of their data. No daemon runs here."""
+"""How a trace of resources is evaluated, and how stub agents learn the state of their data. No daemon runs here."""
 
 from harness.live.pacemakers import Furniture
 from harness.live.services_read import Story
@@ -12,7 +12,7 @@ END = {"event": "step_end"}
 
 
 def trace(*steps):
-    """Each step's events, (seconds, node, what became of db) or whole ones, then its end."""
+    """Builds a trace from each step's events, which are (seconds, node, state of db) or complete events."""
     events, now_s = [], 0
     for number, step in enumerate(steps):
         for event in step:
@@ -28,23 +28,23 @@ SPLIT = trace([(1, 1, "starts"), (2, 1, "runs")], [], [(5, 2, "starts"), (6, 2, 
               [(9, 1, "stopped"), (9, 2, "stopped"), (9, 2, "starts"), (12, 2, "runs")])
 
 
-def test_what_runs_twice_does_so_until_one_stops():
+def test_a_resource_runs_twice_until_one_instance_stops():
     before, split, whole = play_of(STEPS, NAMES, SPLIT).rows
     assert [sorted(nodes) for row in (before, split, whole) for nodes, _ in row.places.values()] == [["alfa"], ["alfa", "bravo"], ["bravo"]]
     assert [row.twice for row in (before, split, whole)] == [frozenset(), {"db"}, {"db"}]
 
 
-def test_a_service_is_away_until_it_runs():
+def test_a_service_is_down_until_it_runs():
     assert play_of(STEPS, NAMES, SPLIT).away_s == [0, 0, 3]
 
 
-def test_power_ends_what_runs():
+def test_a_power_loss_stops_resources():
     fenced = trace([(1, 1, "starts"), (2, 1, "runs")], [], [{"node": 1, "fenced": "reboot"}, {"node": 1, "event": "power_lost"}], [])
     row = play_of(STEPS, NAMES, fenced).rows[1]
     assert (row.places, row.fenced) == ({}, ("alfa",))
 
 
-def test_a_difference_is_told():
+def test_a_difference_is_reported():
     real, once = play_of(STEPS, NAMES, SPLIT), play_of(STEPS, NAMES, trace([(1, 1, "starts"), (2, 1, "runs")], [], [], []))
     story = Story("split", {"steps": STEPS}, Furniture(NAMES, "", ""))
     assert Result(story, [real], [once], []).differ() == [1, 2]
@@ -62,7 +62,7 @@ def test_a_command_stays_in_its_cell():
     assert titles(story) == ["`crm_mon -1 \\| grep db`"]
 
 
-def test_who_missed_writes_has_older_data():
+def test_a_node_that_missed_writes_has_older_data():
     data = Data([1, 2, 3])
     for node in (1, 2, 3):
         data.use("db", node, FOLLOWS)

@@ -1,4 +1,4 @@
-"""The real corosync on virtual nodes: scenarios, builds of one's own, recordings, refusals, a known defect, and the search after each packet."""
+"""The real corosync on virtual nodes: scenarios, custom builds, recordings, unsupported scenarios, a known defect, and the searches."""
 
 import json
 import os
@@ -67,31 +67,31 @@ def corosync() -> str:
 
 @pytest.fixture
 def run(program, tmp_path):
-    """run("TEXT OF A SCENARIO", OPTION...) with the real corosync; what it says, as text."""
-    def play(text: str, *options: str, status: int = 0) -> str:
+    """run("SCENARIO TEXT", OPTION...) runs the real corosync and returns votesim's output."""
+    def run_scenario(text: str, *options: str, status: int = 0) -> str:
         (tmp_path / "s.yaml").write_text(text, encoding="utf-8")
         done = votesim(program, "run", *options or ["--real"], "s.yaml", cwd=tmp_path)
         assert done.returncode == status, done.stdout + done.stderr
         return done.stdout + done.stderr
-    return play
+    return run_scenario
 
 
-def own_build(folder, corosync: str, before: str = "") -> str:
-    """A build that does something before it begins."""
-    path = folder / "corosync"
+def wrapped_build(directory, corosync: str, before: str = "") -> str:
+    """A wrapper script that runs a shell command before it starts corosync."""
+    path = directory / "corosync"
     path.write_text(f'#!/bin/sh\n{before}\nexec {corosync} "$@"\n', encoding="utf-8")
     path.chmod(0o755)
     return str(path)
 
 
-def test_a_scenario_of_the_guide_holds_and_is_the_same_each_time(run):
+def test_a_scenario_of_the_guide_passes_and_is_deterministic(run):
     text = next(text for language, _, text in blocks("reports/manual/guide.md") if language == "yaml" and "callbacks:" in text)
     traces = [run(text, "--real", "--trace", "-", "--trace-all") for _ in range(2)]
     assert "Corosync Cluster Engine" in traces[0] and "all passed" in traces[0]
     assert traces[0] == traces[1]
 
 
-def test_a_recording_plays_without_the_build_that_it_was_made_with(run, program, tmp_path, corosync):
+def test_a_recording_replays_without_its_build(run, program, tmp_path, corosync):
     build = tmp_path / "build" / "corosync"
     build.parent.mkdir()
     shutil.copy(corosync, build)
@@ -104,7 +104,7 @@ def test_a_recording_plays_without_the_build_that_it_was_made_with(run, program,
     assert re.search(r"^node 1 is up.*corosync +quorate \(2 of 3 votes.*client app of node 1: open.*^node 3 is down", shown, re.M | re.S)
 
 
-HANGS = "pthread_kill(first, SIGRTMIN + 5);"  # the thread that serves clients gets a signal whose handler does not end
+HANGS = "pthread_kill(first, SIGRTMIN + 5);"  # the thread that serves clients gets a signal whose handler never returns
 SENDS = """int fd = socket(AF_INET, SOCK_DGRAM, 0);
     struct sockaddr_in to = {.sin_family = AF_INET, .sin_port = htons(9), .sin_addr.s_addr = htonl(0x0a000001)};
     for (int i = 0; i < 20000; i++)
@@ -113,13 +113,13 @@ SENDS = """int fd = socket(AF_INET, SOCK_DGRAM, 0);
     sendto(fd, "", 1, 0, (struct sockaddr *)&to, sizeof to);"""
 
 
-@pytest.mark.parametrize("deed, said", [
+@pytest.mark.parametrize("fault, expected", [
     ("assert(!first);", ["Assertion `!first' failed", "rule      no-abort", "step 1 (wait), node 2"]),
     (HANGS, ["got       it hangs: it has answered no call for 120 s", "rule      no-abort"]),
     (SENDS, ["expected  node 2 sends at most 4783 packets in a second", "rule      no-storm"]),
 ], ids=["aborts", "hangs", "storms"])
-def test_a_daemon_that_goes_wrong_fails_the_run(run, tmp_path, corosync, deed, said):
-    """An assertion is told as glibc says it, outside of corosync's log."""
+def test_a_misbehaving_daemon_fails_the_run(run, tmp_path, corosync, fault, expected):
+    """A failed assertion is quoted from glibc's message, which is not part of corosync's log."""
     (tmp_path / "fault.c").write_text("""#include <arpa/inet.h>
 #include <assert.h>
 #include <pthread.h>
@@ -151,15 +151,15 @@ __attribute__((constructor)) static void begin(void)
     signal(SIGRTMIN + 5, stand);
     pthread_create(&thread, NULL, fail, NULL);
 }
-""" % deed, encoding="utf-8")
+""" % fault, encoding="utf-8")
     subprocess.run(["gcc", "-shared", "-fPIC", "-o", "fault.so", "fault.c"], cwd=tmp_path, check=True)
-    build = own_build(tmp_path, corosync, f"export LD_PRELOAD={tmp_path}/fault.so")
-    told = run(THREE + "  - wait: 10s\n", f"--real={build}", status=1)
-    assert all(words in told for words in said), told
+    build = wrapped_build(tmp_path, corosync, f"export LD_PRELOAD={tmp_path}/fault.so")
+    output = run(THREE + "  - wait: 10s\n", f"--real={build}", status=1)
+    assert all(words in output for words in expected), output
 
 
-def test_the_whole_cluster_is_judged(run):
-    """Two quorate parts are a hazard, as with simulated nodes; a failure where the story says that there must be none."""
+def test_the_whole_cluster_is_checked(run):
+    """Two quorate partitions are a hazard, as with simulated nodes, and a failure if the scenario forbids them."""
     text = "scenario: two\ncluster: {nodes: 2, quorum: {two_node: 1, wait_for_all: 0}}\nsteps:\n  - start: all\n  - partition: [[1], [2]]\n"
     assert "node 1, with members 1, and node 2, with members 2, are both quorate (hazard H3" in " ".join(run(text).split())
     assert "FAILED two" in run(text + "    expect: {split_brain: false}\n", status=1)
@@ -171,8 +171,8 @@ def test_a_node_taken_off_the_nodelist_stays_on_its_ring(run):
     assert "all passed" in run(text)
 
 
-def test_a_slow_client_tells_of_rings_that_are_gone(run):
-    """The cluster is where its daemons are, whatever clients have heard."""
+def test_a_slow_client_does_not_affect_the_cluster_state(run):
+    """The cluster's state comes from the daemons, however late the clients' callbacks are."""
     text = THREE.replace("3}", "3}\ntotem: {token: 1s}") + """  - trackstart: {node: 1, client: slow, slow: 20s}
   - crash: 3
     expect: {quorate: {1: true, 2: true}}
@@ -184,7 +184,7 @@ def test_a_slow_client_tells_of_rings_that_are_gone(run):
 
 
 def test_the_log_of_a_step(run):
-    """Any line of it; an empty list is about votequorum's complaints alone. A reload takes its time where messages do."""
+    """Any log line matches; an empty list covers only votequorum's notices. A reload is delayed by the network's latency."""
     text = """scenario: log
 cluster: {nodes: 3, quorum: {auto_tie_breaker: 1}}
 network: {latency: 20ms}
@@ -211,96 +211,96 @@ def test_a_program_beside_real_daemons_reads_its_input(program, tmp_path):
     assert (done.returncode, done.stdout) == (0, ONE_OF_TWO), done.stderr
 
 
-def test_choices_say_what_befalls_a_packet(run):
-    """When each is lost nobody finds anybody, though the network is whole."""
+def test_choices_set_the_fate_of_packets(run):
+    """If all packets are lost the nodes never find each other, although no link is cut."""
     assert "all passed" in run("choices: {packet: {90: 1, 95: 2, 99: 5}}\n" + THREE)
     assert "rule      one-ring" in run("choices: {packet: {all: 1}}\n" + THREE, status=1)
 
 
-@pytest.mark.parametrize("text, said", [
+@pytest.mark.parametrize("text, output", [
     (THREE + "  - inject: {node: 1, kind: nodeinfo, about: 2, votes: 7}\n", "s.yaml:5:5: not with --real: real daemons cannot send injected messages"),
     (THREE + "  - trackstart: {node: 1, client: app}\n  - fault: {node: 1, client: app, call: getinfo, error: TRY_AGAIN}\n",
      "s.yaml:6:5: not with --real: faults cannot be injected"),
     (THREE.replace("3}", "3, quirks: {record-order: false}}"), "s.yaml:1:1: not with --real: the quirks of a real daemon cannot be turned off"),
 ], ids=["inject", "fault", "quirks"])
-def test_what_no_daemon_does_is_refused_by_name(run, program, tmp_path, text, said):
-    assert said in run(text, status=2)
+def test_unsupported_scenarios_are_skipped_with_a_reason(run, program, tmp_path, text, output):
+    assert output in run(text, status=2)
     (tmp_path / "plain.yaml").write_text(THREE, encoding="utf-8")
-    folder = votesim(program, "run", "--real", ".", cwd=tmp_path)
-    assert folder.returncode == 0 and "skipped 1 run that real daemons cannot perform" in folder.stderr
+    directory = votesim(program, "run", "--real", ".", cwd=tmp_path)
+    assert directory.returncode == 0 and "skipped 1 run that real daemons cannot perform" in directory.stderr
     both = run(text + "---\n" + THREE)
-    assert said in both and "skipped 1 run that real daemons cannot perform\n" in both and "1 run of 1 file: all passed" in both
-    assert "1 run of 2 files: all passed" in folder.stdout
+    assert output in both and "skipped 1 run that real daemons cannot perform\n" in both and "1 run of 1 file: all passed" in both
+    assert "1 run of 2 files: all passed" in directory.stdout
 
 
-@pytest.mark.parametrize("build, said", [("missing", "not an executable file"), (".", "no corosync found in this directory")])
-def test_what_is_no_program_is_refused(run, build, said):
-    assert f"votesim: {build}: {said}" in run(THREE, f"--real={build}", status=2)
+@pytest.mark.parametrize("build, output", [("missing", "not an executable file"), (".", "no corosync found in this directory")])
+def test_a_missing_build_is_an_error(run, build, output):
+    assert f"votesim: {build}: {output}" in run(THREE, f"--real={build}", status=2)
 
 
 def test_a_process_group_keeps_a_process_of_a_dead_node(run, corosync):
-    """A defect of corosync 3.1.7, which four packets in a row show."""
+    """A defect of corosync 3.1.7, triggered by a crash after any of four consecutive packets."""
     if "'3.1.7'" not in subprocess.run([corosync, "-v"], capture_output=True, text=True, check=True).stdout:
-        pytest.skip("this corosync is another than 3.1.7")
-    said = run(RETURNS_AND_DIES, status=1)
-    assert "rule      process-group" in said and "node 2 sees processes on 1 2 3" in said and "remark" not in said
-    assert re.search(r"7 runs of 1 file: [1-3] failed", said), "only some packets matter"
+        pytest.skip("this corosync is not 3.1.7")
+    output = run(RETURNS_AND_DIES, status=1)
+    assert "rule      process-group" in output and "node 2 sees processes on 1 2 3" in output and "remark" not in output
+    assert re.search(r"7 runs of 1 file: [1-3] failed", output), "only some packets matter"
 
 
 def test_a_path_that_fails_in_one_direction_splits_the_cluster_with_udpu_only(run, tmp_path):
-    """As in namespaces of their own, with corosync 3.1.7 and both transports."""
+    """As observed in real network namespaces, with corosync 3.1.7 and both transports."""
     steps = "steps:\n  - start: all\n  - link: {from: 1, to: 2, up: false}\n  - wait: 30s\n"
-    said = run(f"scenario: unheard\ncluster: {{nodes: 3}}\n{steps}", status=1)
-    assert "node 1, with members 1 2 3, and node 2, with members 2 3, are both quorate" in said
-    assert "node 2 does not hear node 1, which hears it. Node 1 never learns of the ring" in said
+    output = run(f"scenario: unheard\ncluster: {{nodes: 3}}\n{steps}", status=1)
+    assert "node 1, with members 1 2 3, and node 2, with members 2 3, are both quorate" in output
+    assert "node 2 does not hear node 1, which hears it. Node 1 never learns of the ring" in output
     (tmp_path / "knet.conf").write_text(CONF % ("    transport: knet", ""), encoding="utf-8")
     run(f"scenario: unheard\ncluster: {{corosync_conf: knet.conf}}\n{steps}")
 
 
-def test_what_is_lost_while_processes_join_their_group_comes_later(run):
-    """It is sent again when the token comes, which an idle ring keeps: no group is judged before."""
-    said = run("scenario: lost\nmatrix: {packet: [60, 62, 64, 66, 68, 70, 72, 74]}\nchoices: {packet: {\"${packet}\": 1}}\n"
+def test_a_lost_group_join_is_retransmitted(run):
+    """It is retransmitted with the token, which an idle ring holds back; groups are not checked before that."""
+    output = run("scenario: lost\nmatrix: {packet: [60, 62, 64, 66, 68, 70, 72, 74]}\nchoices: {packet: {\"${packet}\": 1}}\n"
                "cluster: {nodes: 2}\nsteps:\n  - start: all\n")
-    assert "8 runs of 1 file: all passed" in said
+    assert "8 runs of 1 file: all passed" in output
 
 
-def test_a_known_assertion_says_what_it_is(run):
+def test_a_known_assertion_is_explained(run):
     with open(f"{ROOT}/scenarios/hazards/defect-two-reloads-abort.yaml", encoding="utf-8") as file:
-        said = " ".join(run(file.read()).split())
-    assert "Assertion `!cluster_is_quorate' failed. why wait_for_all was activated while it was quorate: a known defect of corosync" in said
+        output = " ".join(run(file.read()).split())
+    assert "Assertion `!cluster_is_quorate' failed. why wait_for_all was activated while it was quorate: a known defect of corosync" in output
 
 
-def test_a_daemon_that_refuses_its_file_is_told_with_its_words(run, tmp_path):
+def test_a_rejected_configuration_is_reported_with_corosyncs_error(run, tmp_path):
     (tmp_path / "c.conf").write_text(CONF % ("", "    auto_tie_breaker: 1\n    last_man_standing: 1"), encoding="utf-8")
-    said = run("scenario: refused\ncluster: {corosync_conf: c.conf}\nsteps:\n  - start: all\n", status=2)
-    assert "no node starts: configuration error: auto_tie_breaker & last_man_standing" in " ".join(said.split())
+    output = run("scenario: refused\ncluster: {corosync_conf: c.conf}\nsteps:\n  - start: all\n", status=2)
+    assert "no node starts: configuration error: auto_tie_breaker & last_man_standing" in " ".join(output.split())
 
 
-def test_knet_with_secrets_and_two_links(run, tmp_path):
-    """The log says what it runs with; one link is enough."""
+def test_knet_with_encryption_and_two_links(run, tmp_path):
+    """The log shows the transport, the encryption and the second link."""
     (tmp_path / "c.conf").write_text(CONF % ("    crypto_cipher: aes256\n    crypto_hash: sha256", ""), encoding="utf-8")
-    said = run("""scenario: two links
+    output = run("""scenario: two links
 cluster: {corosync_conf: c.conf}
 steps:
   - start: all
   - partition: [[1], [2, 3]]
     expect: {quorate: {1: false, 2: true, 3: true}}
 """, "--real", "--trace", "-", "--trace-all")
-    assert "all passed" in said and "Initializing transport (Kronosnet)" in said and "crypto" in said
-    assert re.search(r"link: 1", said)
+    assert "all passed" in output and "Initializing transport (Kronosnet)" in output and "crypto" in output
+    assert re.search(r"link: 1", output)
 
 
 @pytest.mark.needs("corosync-qnetd")
 def test_real_devices_ask_a_real_server(program):
-    """The same expectations as of simulated ones."""
+    """They meet the same expectations as simulated devices."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-halves.yaml", "scenarios/qdevice/served-node-lost.yaml")
     assert done.returncode == 0 and "12 runs of 2 files: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
-def test_a_real_device_finds_its_way_back(program):
-    """What is expected at a moment is what daemons say at that moment, whatever follows."""
+def test_a_real_device_reconnects(program):
+    """An expectation at a given time is checked against the daemons' state at that time, whatever follows."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-far-server.yaml")
     assert done.returncode == 0 and "8 runs of 1 file: all passed" in done.stdout, done.stdout
@@ -308,23 +308,23 @@ def test_a_real_device_finds_its_way_back(program):
 
 @pytest.mark.needs("corosync-qnetd")
 def test_real_devices_differ_and_hang(program):
-    """The same expectations again, also where heuristics take time and a reload changes what devices read."""
+    """The same expectations hold when heuristics take time and a reload changes the devices' settings."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-own-settings.yaml", "scenarios/qdevice/served-hangs.yaml")
     assert done.returncode == 0 and "11 runs of 2 files: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
-def test_real_devices_that_fail_are_started_again(program):
-    """As systemd does, until it gives up: simulated ones, too."""
+def test_real_devices_that_fail_are_restarted(program):
+    """As by systemd, up to its start limit; the same as for simulated devices."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-reloads.yaml")
     assert done.returncode == 0 and "6 runs of 1 file: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
-def test_real_devices_show_their_certificates(run, tmp_path):
-    """`required` forbids the device to take a server without them."""
+def test_real_devices_use_tls(run, tmp_path):
+    """With `tls: required` the device rejects a server without a certificate."""
     need("corosync-qnetd", "corosync-qnetd")
     device = """    device {
         model: net
@@ -336,7 +336,7 @@ def test_real_devices_show_their_certificates(run, tmp_path):
     }"""
     text = CONF.replace("    version: 2\n", "    version: 2\n    cluster_name: three\n") % ("    token: 1000", device)
     (tmp_path / "c.conf").write_text(text, encoding="utf-8")
-    said = run("""scenario: certificates
+    output = run("""scenario: certificates
 cluster: {corosync_conf: c.conf}
 steps:
   - start: all
@@ -344,7 +344,7 @@ steps:
   - kill: qnetd
     expect: {info: {1: {total_votes: 3}}}
 """)
-    assert "all passed" in said and "remark" not in said
+    assert "all passed" in output and "remark" not in output
 
 
 def test_the_search_after_each_packet_ends_with_a_count(program, tmp_path):
@@ -354,8 +354,8 @@ def test_the_search_after_each_packet_ends_with_a_count(program, tmp_path):
     assert done.returncode == 0 and packets == runs and int(runs) > 5
 
 
-def test_a_search_that_learns_finds_the_same_in_one_go_in_parts_and_as_a_campaign(program, tmp_path):
-    """From run 20 on runs go on from others. Each has a name that alone gives it again."""
+def test_a_learning_search_finds_the_same_at_once_in_parts_and_as_a_campaign(program, tmp_path):
+    """From run 20 on, runs branch off earlier ones. Each has a name that is enough to reproduce it."""
     search = ("swarm", "--real", "--seed", "3", "-j", "2")
 
     def play(name: str, *options: str) -> str:
@@ -377,7 +377,7 @@ def test_a_search_that_learns_finds_the_same_in_one_go_in_parts_and_as_a_campaig
 
 
 def test_the_job_for_corosync_s_own_ci(program, tmp_path, corosync):
-    """Its commands, on a source tree that is built; the search on a step that is short."""
+    """Runs the job's commands on a built source tree, with a short step for the search."""
     with open(f"{ROOT}/reports/ci/github-corosync.yml", encoding="utf-8") as file:
         steps = yaml.safe_load(file)["jobs"]["judge"]["steps"]
     play, search = (step["run"].replace("/tmp/votesim", ROOT) for step in steps if "votesim " in step.get("run", "") and "git clone" not in step["run"])
@@ -386,8 +386,8 @@ def test_the_job_for_corosync_s_own_ci(program, tmp_path, corosync):
     (tmp_path / "votesim").symlink_to(program)
     (tmp_path / "s.yaml").write_text(ONE_OF_TWO, encoding="utf-8")
     search = re.sub(r"--step \d+ (.*) \S+$", r"--step 0 \1 s.yaml", search.strip())
-    places = {**os.environ, "GITHUB_WORKSPACE": str(tmp_path), "PATH": f"{tmp_path}:{os.environ['PATH']}"}
-    for command, said in ((play, "7 runs of 6 files: all passed"), (search, " runs, 0 findings")):
-        done = subprocess.run(["sh", "-ec", command], cwd=tmp_path, env=places, capture_output=True, text=True, check=False)
-        assert done.returncode == 0 and said in done.stdout, command + done.stdout + done.stderr
+    environment = {**os.environ, "GITHUB_WORKSPACE": str(tmp_path), "PATH": f"{tmp_path}:{os.environ['PATH']}"}
+    for command, output in ((play, "7 runs of 6 files: all passed"), (search, " runs, 0 findings")):
+        done = subprocess.run(["sh", "-ec", command], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
+        assert done.returncode == 0 and output in done.stdout, command + done.stdout + done.stderr
     assert (tmp_path / "votesim.xml").read_text(encoding="utf-8").count("<testcase") == 7

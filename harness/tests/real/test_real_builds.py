@@ -1,4 +1,4 @@
-"""A corosync that somebody has changed: its source tree as `make` leaves it, nothing installed, judged beside the installed one."""
+"""A modified corosync, run from its built source tree without installation and compared with the installed one."""
 
 import os
 import re
@@ -19,7 +19,7 @@ steps:
   - partition: [[1, 2], [3]]
     expect: {quorate: {1: true, 3: false}}
 """
-# What was changed: each timer takes four times as long, so that nobody notices the cut in time.
+# The modification: each timer takes four times as long, so the cut is detected too late.
 SLOW = """#define _GNU_SOURCE
 #include <dlfcn.h>
 #include <stdint.h>
@@ -39,19 +39,19 @@ exec "$here/.libs/corosync" "$@"
 
 
 def libraries() -> dict[str, str]:
-    """Where those of corosync are installed, by name."""
-    told = subprocess.run(["/sbin/ldconfig", "-p"], capture_output=True, text=True, check=True).stdout
-    return dict(re.findall(r"^\t(lib(?:corosync_common|votequorum|cpg|cfg|cmap|quorum)\.so\.\d+) .*=> (\S+)$", told, re.MULTILINE))
+    """The paths of corosync's installed libraries, by name."""
+    listing = subprocess.run(["/sbin/ldconfig", "-p"], capture_output=True, text=True, check=True).stdout
+    return dict(re.findall(r"^\t(lib(?:corosync_common|votequorum|cpg|cfg|cmap|quorum)\.so\.\d+) .*=> (\S+)$", listing, re.MULTILINE))
 
 
 @pytest.fixture(name="tree", scope="module")
 def source_tree(tmp_path_factory):
-    """Built, with a change."""
+    """A built source tree with the modification."""
     need(COROSYNC, "corosync")
     need("patchelf", "patchelf")
     tree = tmp_path_factory.mktemp("corosync")
-    for folder in ("exec/.libs", "lib/.libs", "common_lib/.libs"):
-        (tree / folder).mkdir(parents=True)
+    for directory in ("exec/.libs", "lib/.libs", "common_lib/.libs"):
+        (tree / directory).mkdir(parents=True)
     for name, path in libraries().items():
         shutil.copy(path, tree / ("common_lib" if "common" in name else "lib") / ".libs" / name)
     (tree / "slow.c").write_text(SLOW, encoding="utf-8")
@@ -65,21 +65,21 @@ def source_tree(tmp_path_factory):
 
 
 @pytest.mark.parametrize("name", [".", "./exec/corosync", "exec/.libs/corosync"])
-def test_a_build_is_judged_where_it_was_built(program, tree, name):
+def test_a_build_runs_from_its_source_tree(program, tree, name):
     done = votesim(program, "run", f"--real={name}", "s.yaml", cwd=tree)
     assert done.returncode == 1 and re.search(r"expected +node 3 is not quorate\n +got +it is quorate: 3 votes", done.stderr), done.stderr
 
 
-def test_two_builds_beside_each_other(program, tree):
-    """Each failure stands under the build that has it, with the remark that says why."""
+def test_two_builds_are_compared(program, tree):
+    """Each failure is listed under the build that has it, with a note that explains it."""
     done = votesim(program, "run", "--real", "--against=.", "s.yaml", cwd=tree)
     assert done.returncode == 1 and re.search(
         r"^DIFFERS node 3 is cut off \(s\.yaml\)\n  only with \S+/exec/corosync\n    line 6\n      expected  node 3 is not quorate\n", done.stdout), done.stdout
     assert "note      no ring has formed since step 1" in done.stdout and "0 the same" in done.stdout
 
 
-def test_a_build_that_was_configured_for_other_folders(program, tree):
-    """As ./configure does without options: its file would be in /usr/local/etc."""
+def test_a_build_with_another_prefix_is_explained(program, tree):
+    """As after ./configure without options, which looks for corosync.conf in /usr/local/etc."""
     with open(COROSYNC, "rb") as file:
         (tree / "elsewhere").write_bytes(file.read().replace(b"/etc/corosync/", b"/opt/corosync/"))
     (tree / "elsewhere").chmod(0o755)

@@ -1,4 +1,4 @@
-"""How: scenarios with a server of quorum devices are watched, and played with the real programs where these are."""
+"""Scenarios with a quorum server: the watcher clients that are added to them, and runs with the real programs if these are installed."""
 
 import os
 import signal
@@ -21,14 +21,14 @@ SERVED = "cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 
 HALVES = "scenario: halves\n" + SERVED + "steps: [{start: all}, {partition: [[1], [2]]}]\n"
 
 
-def looks_after(run, number):
-    """The watchers' questions between this step of a run and the next that is the scenario's own."""
+def watcher_steps_after(run, number):
+    """The indices of the watchers' getinfo steps between the scenario's step of this number and its next one."""
     own = [index for index, step in enumerate(run["steps"]) if step.get("client") != watched.WATCH]
     return range(own[number] + 1, [*own, len(run["steps"])][number + 1])
 
 
 def test_watchers_see_what_each_step_expects(program, tmp_path):
-    """Their questions come when the expectations of the library are judged, also of steps that end at a moment."""
+    """They ask at the moments when the library's expectations are checked, also for steps that end at a given time."""
     seen = 0
     for run in expanded.read(program, ["scenarios/qdevice"]):
         if "qnetd" not in run["cluster"]:
@@ -40,22 +40,22 @@ def test_watchers_see_what_each_step_expects(program, tmp_path):
         replies = [line for line in expanded.trace(program, str(path)) if line.get("reply") == "getinfo" and line["client"] == watched.WATCH]
         for number, step in enumerate(run["steps"]):
             expected = {int(node): quorate for node, quorate in step.get("expect", {}).get("quorate", {}).items()}
-            said = {line["node"]: bool(line["flags"] & QUORATE) for line in replies if line["step"] in looks_after(with_watchers, number)}
-            assert {node: said.get(node) for node in expected} == expected, f"{expanded.title(run)}, step {number}"
+            reported = {line["node"]: bool(line["flags"] & QUORATE) for line in replies if line["step"] in watcher_steps_after(with_watchers, number)}
+            assert {node: reported.get(node) for node in expected} == expected, f"{expanded.title(run)}, step {number}"
             seen += len(expected)
     assert seen > 50
 
 
-@pytest.mark.parametrize("fault, told", [("kill: 1", True), ("partition: [[1], [2]]", True), ("crash: 1", False), ("partition: [[1], [2, qnetd]]", False)])
-def test_who_waits_for_a_silence_may_be_later(program, tmp_path, fault, told):
-    """By a heartbeat, 8 s, and only where somebody is silent."""
+@pytest.mark.parametrize("fault, is_announced", [("kill: 1", True), ("partition: [[1], [2]]", True), ("crash: 1", False), ("partition: [[1], [2, qnetd]]", False)])
+def test_a_timeout_may_be_detected_later(program, tmp_path, fault, is_announced):
+    """By one heartbeat (8 s), and only after a fault that has to be detected by a timeout."""
     text = f"scenario: late\n{SERVED}steps:\n  - start: all\n  - trackstart: {{node: 2, client: a}}\n  - {fault}\n"
     run = read_one(program, tmp_path / "late.yaml", text)
     played = as_played(expanded.trace(program, run["path"]))
     for line in played["lines"]:
         line["t"] += 5e9 * (line["step"] == 2)
     verdict, why, _ = conform.judge(program, run, played, 5)
-    assert verdict == ("different" if told else "same"), why
+    assert verdict == ("different" if is_announced else "same"), why
 
 
 @pytest.mark.parametrize("steps, in_halves", [
@@ -75,8 +75,8 @@ def test_links_to_the_server_that_a_bridge_cannot_make_have_a_wire(program, tmp_
 
 
 @LIVE
-def test_real_devices_vote_as_the_simulators(program, tmp_path):
-    """And they are not those of a cluster with another tie breaker."""
+def test_real_devices_vote_like_simulated_ones(program, tmp_path):
+    """Their votes also differ from those of a cluster with another tie breaker."""
     run = watched.watched(read_one(program, tmp_path / "halves.yaml", HALVES))
     other = {**run, "cluster": {**run["cluster"], "qnetd": {"net.tie_breaker": "highest"}}}
 

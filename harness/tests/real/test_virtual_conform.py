@@ -1,5 +1,6 @@
-"""How: some short scenarios on the installed corosync in virtual time, compared with the simulator by harness.conform.virtual_time; and what that
-says of runs that cannot be played. `make conform` plays the whole library."""
+"""harness.conform.virtual_time: compares short scenarios on the installed corosync with the simulator, and reports runs that cannot be
+performed. `make conform` runs the whole library.
+"""
 
 import json
 import shutil
@@ -24,17 +25,17 @@ def results(program: str, path, *arguments: str) -> tuple[int, list[dict]]:
 
 @pytest.mark.needs("corosync")
 @pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
-def test_real_daemons_say_the_same(program, tmp_path):
+def test_real_daemons_agree_with_the_simulator(program, tmp_path):
     paths = [f"{ROOT}/scenarios/{name}.yaml" for name in SMOKE]
-    status, came = results(program, tmp_path / "results.json", "--variants", "1", *paths)
-    assert (status, {result["verdict"] for result in came}) == (0, {"same"})
-    assert {result["path"] for result in came} == set(paths)
+    status, found = results(program, tmp_path / "results.json", "--variants", "1", *paths)
+    assert (status, {result["verdict"] for result in found}) == (0, {"same"})
+    assert {result["path"] for result in found} == set(paths)
 
 
 @pytest.mark.needs("corosync")
 @pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
-def test_what_differs_is_told(program, tmp_path, monkeypatch, capsys):
-    """Of daemons that say something else."""
+def test_a_difference_is_reported(program, tmp_path, monkeypatch, capsys):
+    """The daemons' trace is altered so that it differs."""
     as_played = virtual_conform.as_played
     monkeypatch.setattr(virtual_conform, "as_played", lambda trace: as_played([
         {**line, "quorate": 0} if line.get("callback") == "quorum" else line for line in trace]))
@@ -46,13 +47,13 @@ def test_what_differs_is_told(program, tmp_path, monkeypatch, capsys):
 
 @pytest.mark.needs("corosync")
 @pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
-def test_runs_that_take_too_long_are_ended(program, tmp_path):
+def test_runs_that_take_too_long_are_killed(program, tmp_path):
     status, (result,) = results(program, tmp_path / "results.json", "--limit", "0.05", f"{ROOT}/scenarios/partitions/minority-loses-quorum.yaml")
     assert (status, result["verdict"], result["why"]) == (1, "different", "not over after 0.05 s, and ended")
 
 
-def test_what_no_daemon_can_play_is_skipped_with_the_reason(tmp_path):
-    """By a stand-in for votesim, whose words these are."""
+def test_unsupported_scenarios_are_skipped_with_the_reason(tmp_path):
+    """A stub replaces votesim and prints its message."""
     program = tmp_path / "votesim"
     program.write_text("#!/bin/sh\necho \"a.yaml:9:5: not with --real: real daemons cannot send injected messages\" >&2\nexit 2\n")
     program.chmod(0o755)
@@ -64,10 +65,10 @@ def test_what_no_daemon_can_play_is_skipped_with_the_reason(tmp_path):
 @pytest.mark.needs("corosync")
 @pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
 def test_scenarios_with_real_programs_are_skipped(program, tmp_path):
-    status, came = results(program, tmp_path / "results.json", f"{ROOT}/scenarios/programs")
-    assert (status, {result["verdict"] for result in came}) == (0, {"skipped"})
+    status, found = results(program, tmp_path / "results.json", f"{ROOT}/scenarios/programs")
+    assert (status, {result["verdict"] for result in found}) == (0, {"skipped"})
 
 
-def test_a_missing_daemon_is_told(program, capsys):
+def test_a_missing_daemon_is_reported(program, capsys):
     assert virtual_conform.main(["--corosync", "/no/such/corosync", "--votesim", program]) == 2
     assert capsys.readouterr().err == "conform: /no/such/corosync: no such program\n"

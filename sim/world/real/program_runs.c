@@ -372,7 +372,7 @@ static void switch_power(struct world *world, const struct incoming *input)
 
 static void programs_event(struct world *world, struct event event)
 {
-	if (programs_on(world, event.a)->is_rebooting && node_of(world, event.a)->is_rebooting == event.b)
+	if (programs_on(world, event.a)->is_rebooting && node_of(world, event.a)->boots == event.b)
 		daemon_start(world, event.a);
 }
 
