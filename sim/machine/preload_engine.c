@@ -34,6 +34,7 @@ struct preload_engine {
 	struct engine engine;
 	struct preload_page *page;
 	struct tasks tasks;
+	bool is_paced;
 	bool gave_up;     /* the last run_until_idle() returned false */
 	bool has_runaway; /* and all threads have not been seen blocked since */
 };
@@ -186,6 +187,9 @@ static void wait_briefly(struct engine *engine, uint64_t until_ns)
 	uint64_t real_ns = (until_ns > time_ns ? until_ns - time_ns : 0) / page->speed * ENGINE_SPEED_ONE;
 
 	wait_for_change(page, changes, real_ns < POLL_MAX_NS ? real_ns : POLL_MAX_NS);
+	/* is_idle() lists no threads while one is running, so the timeouts of new ones would be missed. */
+	if (preload_of(engine)->is_paced)
+		tasks_refresh(&preload_of(engine)->tasks);
 }
 
 /* Small steps, so that little virtual time passes if a thread wakes meanwhile, perhaps without updating the page. */
@@ -413,6 +417,7 @@ struct engine *preload_engine_open(const struct engine_plan *plan)
 	page->since_ns = engine_real_ns();
 	preload = allocate(1, sizeof *preload);
 	preload->engine = (struct engine){.ops = &preload_ops, .power = &page->power, .clock_runs = clock_runs};
+	preload->is_paced = plan->time == TIME_MODE_PACED;
 	preload->page = preload->tasks.page = page;
 	return &preload->engine;
 }

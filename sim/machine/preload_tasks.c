@@ -496,10 +496,10 @@ static const char *wait_reason(const struct blocking_call *call)
 	case SYS_writev:
 	case SYS_sendto:
 	case SYS_sendmsg:
-		return "to write";
+		return "for buffer space";
 	case SYS_wait4:
 	case SYS_waitid:
-		return "for a child process";
+		return "for a child to exit";
 #ifdef SYS_accept
 	case SYS_accept:
 #endif

@@ -239,7 +239,8 @@ static bool advance_running(struct backend *backend, uint64_t until_ns)
 	if (engine_now_ns(engine) >= until_ns)
 		return false;
 	next_ns = earlier(next_event_ns(backend), until_ns);
-	if ((may_skip || next_ns == UINT64_MAX) && engine->ops->is_idle(engine))
+	if (engine->ops->is_idle(engine) &&
+	    (may_skip || next_ns == UINT64_MAX)) /* is_idle() also finds new threads */
 		return collect(backend) || advance_idle(backend, until_ns);
 	engine->ops->wait(engine, next_ns);
 	return true;

@@ -1,5 +1,4 @@
-"""What machines forbid: each refusal is imitated for one votesim alone, which finds it out beforehand, goes another way, and says
-what allows the rest."""
+"""Restricted hosts. Each restriction is imitated for one votesim process, which must detect it, fall back, and print the remedy."""
 
 import os
 
@@ -9,7 +8,7 @@ from harness.support import CLEAN, missing, need, votesim
 
 pytestmark = pytest.mark.needs("Debian's shell, corosync and namespaces")
 
-STORY = "scenario: s\ncluster: {nodes: 2}\nsteps:\n  - start: all\n  - wait: 1s\n"
+SCENARIO = "scenario: s\ncluster: {nodes: 2}\nsteps:\n  - start: all\n  - wait: 1s\n"
 
 
 def limited(kind: str) -> list[str]:
@@ -17,7 +16,7 @@ def limited(kind: str) -> list[str]:
 
 
 SMALL = ["unshare", "-Urm", "sh", "-c", 'mount -t tmpfs -o size=64m shm /dev/shm; echo 0 > /proc/sys/user/max_user_namespaces; exec "$@"', "sh"]
-# A root of its own, with all that the machine has.
+# A chroot with bind mounts of all the host's directories.
 CHROOT = ["unshare", "-m", "sh", "-c", """
 mount --make-rprivate /
 mount -t tmpfs root /mnt
@@ -27,23 +26,23 @@ done
 exec chroot /mnt sh -c 'cd "$0"; exec "$@"' "$PWD" "$@"
 """, "sh"]
 ORDINARY = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"]
-# Ubuntu 24.04 gives ordinary users namespaces in which they may do nothing.
+# Ubuntu 24.04 lets ordinary users create user namespaces, but gives them no capabilities there.
 UBUNTU = [*ORDINARY, "strace", "-f", "-o", "/dev/null", "-P", "/proc/self/uid_map", "-e", "inject=openat:error=EPERM"]
-# Docker's defaults: root without most of its rights, and a filter of system calls.
+# Docker's defaults: root without most capabilities, and a seccomp filter.
 CAPABILITIES = "-all,+" + ",+".join("chown dac_override fowner fsetid kill setgid setuid setpcap net_bind_service net_raw sys_chroot mknod audit_write "
                                     "setfcap".split())
-FEW_RIGHTS = ["setpriv", f"--inh-caps={CAPABILITIES}", f"--bounding-set={CAPABILITIES}"]
-DOCKER = [*FEW_RIGHTS, "strace", "-f", "-o", "/dev/null",
+FEW_CAPABILITIES = ["setpriv", f"--inh-caps={CAPABILITIES}", f"--bounding-set={CAPABILITIES}"]
+DOCKER = [*FEW_CAPABILITIES, "strace", "-f", "-o", "/dev/null",
           "-e", "trace=unshare,mount,umount2,setns,pidfd_getfd,sethostname,clone3",
           "-e", "inject=unshare,mount,umount2,setns,pidfd_getfd,sethostname:error=EPERM", "-e", "inject=clone3:error=ENOSYS"]
-# The same with seccomp=unconfined and apparmor=unconfined: parts of /proc are covered, or cannot be written.
-COVERED = ["unshare", "-m", "sh", "-ec", """
+# The same with seccomp=unconfined and apparmor=unconfined: parts of /proc are masked or read-only.
+MASKED_PROC = ["unshare", "-m", "sh", "-ec", """
 mount --make-rprivate /
 mount --bind /dev/null /proc/timer_list
 for path in /proc/bus /proc/fs /proc/irq /proc/sys /sys; do mount --bind $path $path; mount -o remount,bind,ro $path; done
 exec "$@"
-""", "sh", *FEW_RIGHTS]
-REFUSALS = {f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_namespaces=10000") for kind in ("user", "mnt", "net", "ipc", "pid", "uts")} | {
+""", "sh", *FEW_CAPABILITIES]
+RESTRICTIONS = {f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_namespaces=10000") for kind in ("user", "mnt", "net", "ipc", "pid", "uts")} | {
     "a small /dev/shm": (SMALL, "/dev/shm has space for only 20 concurrent connections to corosync; to enlarge it, use docker run --shm-size=1g"),
     "a chroot": (CHROOT, "systemd-nspawn instead of chroot"),
     "Docker": (DOCKER, "seccomp"),
@@ -51,33 +50,33 @@ REFUSALS = {f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_na
 }
 
 
-@pytest.fixture(name="folder")
-def folder_for_all(program, tmp_path_factory):
-    """With a votesim that every user can run."""
-    folder = tmp_path_factory.mktemp("doctor")
-    for path in (folder, *folder.parents[:2]):
+@pytest.fixture(name="directory")
+def public_directory(program, tmp_path_factory):
+    """A directory with a copy of votesim that every user can run."""
+    directory = tmp_path_factory.mktemp("doctor")
+    for path in (directory, *directory.parents[:2]):
         os.chmod(path, 0o755)
     with open(program, "rb") as file:
-        (folder / "votesim").write_bytes(file.read())
-    (folder / "votesim").chmod(0o755)
-    (folder / "s.yaml").write_text(STORY)
-    return folder
+        (directory / "votesim").write_bytes(file.read())
+    (directory / "votesim").chmod(0o755)
+    (directory / "s.yaml").write_text(SCENARIO)
+    return directory
 
 
-@pytest.mark.parametrize("name", REFUSALS)
-def test_programs_reach_corosync_whatever_is_refused(folder, name):
+@pytest.mark.parametrize("name", RESTRICTIONS)
+def test_programs_reach_corosync_on_restricted_hosts(directory, name):
     need("strace", "strace")
     if not os.path.exists("/usr/sbin/corosync-quorumtool"):
         missing("corosync-quorumtool", "corosync")
     if os.geteuid() != 0:
-        pytest.skip("machines are imitated by root")
-    before, allows = REFUSALS[name]
-    done = votesim([*before, "./votesim"], "exec", "s.yaml", "--node", "1", "--", "corosync-quorumtool", "-s", cwd=folder, env=CLEAN)
+        pytest.skip("imitating a restricted host needs root")
+    wrapper, remedy = RESTRICTIONS[name]
+    done = votesim([*wrapper, "./votesim"], "exec", "s.yaml", "--node", "1", "--", "corosync-quorumtool", "-s", cwd=directory, env=CLEAN)
     assert "Quorum provider:  corosync_votequorum" in done.stdout, done.stderr
-    assert "votesim: user namespaces are forbidden here" in done.stderr and allows in done.stderr
+    assert "votesim: user namespaces are forbidden here" in done.stderr and remedy in done.stderr
 
 
-def test_the_doctor_says_in_one_screen_what_allows_the_rest(program):
+def test_doctor_prints_the_remedy_once_and_fits_a_screen(program):
     need("corosync", "corosync")
     done = votesim([*SMALL, program], "doctor", env=CLEAN)
     lines = done.stdout.splitlines()
@@ -86,12 +85,12 @@ def test_the_doctor_says_in_one_screen_what_allows_the_rest(program):
     assert done.stdout.count("sysctl user.max_user_namespaces=10000") == 1 and done.stdout.count("see above") == 2
 
 
-@pytest.mark.parametrize("before", [[], COVERED], ids=["here", "a container that was allowed what the doctor names"])
-def test_the_doctor_finds_nothing_where_all_works(program, before):
+@pytest.mark.parametrize("wrapper", [[], MASKED_PROC], ids=["here", "a container with the remedies applied"])
+def test_doctor_passes_where_everything_works(program, wrapper):
     need("corosync", "corosync")
     need("pacemakerd", "pacemaker")
-    if before and os.geteuid() != 0:
-        pytest.skip("machines are imitated by root")
-    done = votesim([*before, program], "doctor")
+    if wrapper and os.geteuid() != 0:
+        pytest.skip("imitating a restricted host needs root")
+    done = votesim([*wrapper, program], "doctor")
     assert (done.returncode, done.stderr) == (0, ""), done.stdout
     assert [line.split()[0] for line in done.stdout.splitlines()[2:]] == ["yes"] * 5

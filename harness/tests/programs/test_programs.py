@@ -1,5 +1,5 @@
-"""Real programs on virtual nodes, as their users meet them: the examples, exec, recordings, and failures drawn around a
-story. Needs libqb and corosync's client libraries and tools.
+"""Real programs on virtual nodes, through the command line: the examples, exec, recordings, and fault injection. Needs libqb and
+corosync's client libraries and tools.
 """
 
 import filecmp
@@ -17,7 +17,7 @@ SPLIT = "scenarios/partitions/minority-loses-quorum.yaml"
 
 pytestmark = pytest.mark.needs("corosync's client library and tools")
 
-# An agent that gives up for good when its node loses quorum: a defect that only failures show.
+# An agent that exits for good when its node loses quorum: a bug that only fault injection finds.
 GIVES_UP = """\
 scenario: gives-up
 cluster: {nodes: 3}
@@ -39,14 +39,14 @@ def client_libraries():
         missing("corosync's client library and tools", "corosync libvotequorum-dev")
 
 
-def test_the_examples_hold_and_come_out_the_same_each_time(program):
+def test_the_examples_pass_and_are_deterministic(program):
     runs = [votesim(program, "run", "--programs", "--json", "-", EXAMPLES) for _ in range(3)]
     assert len({run.stdout for run in runs}) == 1 and runs[0].stdout.count('"events_hash"') == 2
     assert "2 runs of 1 file: all passed" in runs[0].stderr
 
 
-def test_a_program_that_has_just_been_woken_does_not_count_as_waiting(program, tmp_path):
-    """Each answer wakes a program on another processor: a moment later the kernel still shows the call that it slept in."""
+def test_a_program_that_was_just_woken_does_not_count_as_blocked(program, tmp_path):
+    """Each reply wakes a program on another CPU, and for a moment the kernel still shows the system call that it slept in."""
     ask = "for i in 1 2 3 4 5 6 7 8 9 10; do corosync-quorumtool -s | grep -q 'Quorate: *Yes' && echo $i; done"
     (tmp_path / "ask.yaml").write_text("scenario: ask\ncluster: {nodes: 3}\nsteps:\n  - start: all\n" + 4 * (
         f"  - run: {{node: 3, command: {json.dumps(ask)}}}\n    expect: {{output: ['1', '5', '10']}}\n"))
@@ -55,7 +55,7 @@ def test_a_program_that_has_just_been_woken_does_not_count_as_waiting(program, t
         assert run.returncode == 0, run.stderr
 
 
-def test_nothing_starts_unless_that_is_allowed(program, tmp_path):
+def test_no_program_starts_without_the_programs_option(program, tmp_path):
     scenario = tmp_path / "writes.yaml"
     scenario.write_text(f"scenario: s\ncluster: {{nodes: 1}}\nsteps:\n  - start: all\n  - run: {{node: 1, command: touch {tmp_path}/there}}\n")
     refused = votesim(program, "run", str(scenario))
@@ -65,8 +65,8 @@ def test_nothing_starts_unless_that_is_allowed(program, tmp_path):
         votesim(program, command, str(scenario))
     assert votesim(program, "fmt", "--check", str(scenario)).returncode in (0, 1)
     assert not (tmp_path / "there").exists()
-    folder = votesim(program, "run", str(tmp_path))
-    assert "left out 1 run with real programs" in folder.stderr
+    directory = votesim(program, "run", str(tmp_path))
+    assert "skipped 1 run with real programs" in directory.stderr
     assert votesim(program, "run", "--programs", str(scenario)).returncode == 0
     assert (tmp_path / "there").exists()
 
@@ -77,7 +77,7 @@ def test_nothing_starts_unless_that_is_allowed(program, tmp_path):
     ("kill -9 $$", 137, ""),
     ("cat", 0, "typed\n"),
 ])
-def test_exec_gives_what_the_program_gives(program, command, status, output):
+def test_exec_passes_on_input_output_and_exit_status(program, command, status, output):
     (typed, back) = os.pipe()
     os.write(back, b"typed\n")
     os.close(back)
@@ -86,12 +86,12 @@ def test_exec_gives_what_the_program_gives(program, command, status, output):
     assert (done.returncode, done.stdout) == (status, output), done.stderr
 
 
-def test_exec_says_what_is_missing(program):
-    for arguments, words in (((SPLIT,), "behind --"), ((SPLIT, "--", "ls"), "--node N"),
+def test_exec_reports_usage_errors(program):
+    for arguments, message in (((SPLIT,), "a program after --"), ((SPLIT, "--", "ls"), "--node N"),
                              ((SPLIT, "--node", "9", "--", "ls"), "no such node"),
                              ((SPLIT, "--node", "1", "--step", "99", "--", "ls"), "steps 0 to")):
         done = votesim(program, "exec", *arguments)
-        assert done.returncode == 2 and words in done.stderr, done.stderr
+        assert done.returncode == 2 and message in done.stderr, done.stderr
 
 
 def test_a_recording_needs_no_programs(program, tmp_path):
@@ -118,7 +118,7 @@ def test_a_recording_needs_no_programs(program, tmp_path):
     assert cut.returncode == 2 and "truncated or corrupt" in cut.stderr
 
 
-def test_failures_around_a_story_find_the_agent_that_gives_up(program, tmp_path):
+def test_injected_faults_find_the_agent_that_gives_up(program, tmp_path):
     scenario = tmp_path / "gives-up.yaml"
     scenario.write_text(GIVES_UP)
     found = votesim(program, "swarm", "--programs", "--runs", "12", "-j", "2", "--output", str(tmp_path / "found"), str(scenario), timeout=300)
@@ -127,12 +127,12 @@ def test_failures_around_a_story_find_the_agent_that_gives_up(program, tmp_path)
     again = re.search(r"votesim (run --programs \S+)", found.stdout)
     assert again
     with open(again[1].split()[-1], encoding="utf-8") as file:
-        assert file.read().count("# drawn") == 1
+        assert file.read().count("# injected fault") == 1
     assert votesim(program, *again[1].split()).returncode == 1
 
 
-def test_shrink_plays_the_programs(program, tmp_path):
-    """A step that starts one is not left out: a program that was never started is another story."""
+def test_shrink_runs_the_programs(program, tmp_path):
+    """The step that starts the program stays: without it the scenario would fail for another reason."""
     (tmp_path / "given.yaml").write_text("""\
 scenario: given
 cluster: {nodes: 3}
@@ -163,7 +163,7 @@ def test_a_campaign_finds_the_same_as_one_search(program, tmp_path):
 
 @pytest.mark.parametrize("path", ["github-programs.yml", "gitlab-programs.yml"])
 def test_the_examples_for_ci_run_programs(program, tmp_path, path):
-    """The command of the job, on a folder with a scenario that names one."""
+    """Runs the job's command on a directory with a scenario that starts a program."""
     with open(os.path.join(ROOT, "reports", "ci", path), encoding="utf-8") as file:
         (command,) = re.findall(r"^\s*(?:- )?(votesim run .*)$", file.read(), re.M)
     (tmp_path / "scenarios").mkdir()
@@ -203,18 +203,64 @@ steps:
     ("true", "arbiter", "10.0.255.254"),
     ("false", "10.0.7.7", "10.0.7.7"),
 ])
-def test_the_server_of_quorum_devices_is_a_machine_for_programs(program, tmp_path, qnetd, host, address):
+def test_programs_run_on_the_quorum_server(program, tmp_path, qnetd, host, address):
     scenario = tmp_path / "server.yaml"
     scenario.write_text(ON_THE_SERVER % (qnetd, host, host, address))
     run = votesim(program, "run", "--programs", str(scenario))
     assert run.returncode == 0, run.stderr
-    told = votesim(program, "exec", str(scenario), "--node", "qnetd", "--", "hostname")
-    assert told.stdout == "qnetd\n"
+    executed = votesim(program, "exec", str(scenario), "--node", "qnetd", "--", "hostname")
+    assert executed.stdout == "qnetd\n"
 
 
-def test_no_program_runs_on_a_server_that_nobody_asks(program, tmp_path):
+def test_a_program_on_the_quorum_server_requires_a_quorum_device(program, tmp_path):
     scenario = tmp_path / "none.yaml"
     scenario.write_text("scenario: none\ncluster: {nodes: 2}\nsteps:\n  - start: all\n  - run: {node: qnetd, command: hostname}\n")
     run = votesim(program, "run", "--programs", str(scenario))
     assert run.returncode == 2
     assert run.stderr.startswith(f"{scenario}:5:17: qnetd: ")
+
+
+DATAGRAMS = """\
+scenario: datagrams
+cluster: {nodes: 2}
+network: {latency: 1ms, jitter: 2ms, loss: 20%}
+programs:
+  sender: {node: 1, run: [python3, send.py]}
+steps:
+  - start: all
+  - wait: 1s
+  - run: sender
+  - wait: 5s
+"""
+SEND = """\
+import socket, time
+udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+for number in range(20):
+    udp.sendto(b"%d %d" % (number, time.time_ns()), ("node2", 9))
+    time.sleep(0.1)
+"""
+RECEIVE = """\
+import socket, time
+udp = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
+udp.bind(("", 9))
+while True:
+    number, sent_ns = map(int, udp.recv(99).split())
+    print(number, time.time_ns() - sent_ns, flush=True)
+"""
+
+
+def test_scripted_choices_decide_the_delay_and_loss_of_single_packets(program, tmp_path):
+    (tmp_path / "send.py").write_text(SEND)
+
+    def delays_ns(choices: str) -> dict[int, int]:
+        (tmp_path / "s.yaml").write_text(choices + "\n" + DATAGRAMS)
+        done = votesim(program, "exec", "s.yaml", "--node", "2", "--", "python3", "-c", RECEIVE, cwd=tmp_path)
+        assert done.returncode == 0, done.stderr
+        return {int(line.split()[0]): int(line.split()[1]) for line in done.stdout.splitlines()}
+
+    drawn = delays_ns("")
+    assert 5 < len(drawn) < 20 and len(set(drawn.values())) == len(drawn)
+    fourth = list(drawn)[3]  # a lost packet draws no jitter
+    assert delays_ns("choices: {jitter: {3: 123}}") == {**drawn, fourth: 1_000_123}
+    assert set(delays_ns(f"choices: {{loss: {{{fourth}: 0}}}}")) == set(drawn) - {fourth}
+    assert delays_ns("choices: {jitter: {all: 0}, loss: {all: 999999, 7: 0}}") == {number: 1_000_000 for number in range(20) if number != 7}
