@@ -129,7 +129,7 @@ def test_a_page_that_was_interrupted_says_so(program, tmp_path):
     (tmp_path / "c.conf").write_text(conf(5, last_man_standing=1, wait_for_all=1))
     run = interrupted(program, tmp_path, signal.SIGINT, "found", "explore", "--depth", "64", "--output", "found", "c.conf")
     assert run.returncode == -signal.SIGINT
-    short = run.stdout.split("\nThe cluster\n")[0]
+    short = run.stdout.split("\nConfiguration\n")[0]
     assert "INTERRUPTED: this report may be incomplete." in short and "was found" not in short
     run = interrupted(program, tmp_path, signal.SIGINT, "json", "explore", "--depth", "64", "--output", "json", "--format", "json", "c.conf")
     assert json.loads(run.stdout)["covered"]["interrupted"] is True
