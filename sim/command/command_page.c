@@ -141,31 +141,24 @@ static int status_of(const struct page *page)
 	return page_count(page, true) ? EXIT_FAILED : EXIT_HELD;
 }
 
-static void print_document(struct doc_node *doc)
-{
-	doc_write_text(doc, wants_colour(1), stdout);
-	doc_free(doc);
-}
-
 static int print_one(const struct page_command *command, const struct scenario *scenario, struct page *page)
 {
 	const struct page_look look = {command->ways_max};
 	struct page_files files = {.folder = command->folder};
+	struct doc_node *doc;
 	int status;
 
 	if (command->folder)
 		name_files(&files, scenario, page);
+	doc = page_document(page, &look);
 	if (!command->json) {
-		print_document(page_document(page, &look));
+		doc_write_text(doc, wants_colour(1), stdout);
 		(void)fflush(stdout);
 	}
 	status = write_files(&files);
-	if (command->report_folder) { /* built again: scenarios that could not be written are no longer named */
-		struct doc_node *doc = page_document(page, &look);
-
-		status = write_report(command->report_folder, page, doc) != 0 ? EXIT_USAGE : status;
-		doc_free(doc);
-	}
+	if (command->report_folder && write_report(command->report_folder, page, doc) != 0)
+		status = EXIT_USAGE;
+	doc_free(doc);
 	if (command->json) /* for programs: what is not there has no name */
 		page_json(page, stdout);
 	return status ? status : status_of(page);
@@ -185,6 +178,14 @@ static int report_starved(void)
 {
 	fputs("votesim: memory ran out; use fewer threads (-j), --depth N or --memory MIB\n", stderr);
 	return EXIT_USAGE;
+}
+
+static void print_comparison(const struct page *a, const struct page *b, const struct page_look *look)
+{
+	struct doc_node *doc = page_compare(a, b, look);
+
+	doc_write_text(doc, wants_colour(1), stdout);
+	doc_free(doc);
 }
 
 int command_page(const struct page_command *command, const struct scenario *scenario, const struct scenario *other)
@@ -210,7 +211,7 @@ int command_page(const struct page_command *command, const struct scenario *scen
 			fputs("votesim: interrupted before both configurations were analyzed; nothing to compare\n",
 			      stderr);
 		else
-			print_document(page_compare(&page, &other_page, &look));
+			print_comparison(&page, &other_page, &look);
 		page_free(&other_page);
 	}
 	page_free(&page);

@@ -68,6 +68,7 @@ void page_add_failover(const struct printer *printer)
 	split = words_format("the network splits %u | %u", page->scenario->node_count - first, first);
 	explanation = failover_explanation(page);
 	section = doc_section(printer->doc, NULL, "Failover time");
+	doc_paragraph(section, DOC_PLAIN, "Time until a partition is quorate and can work again:");
 	table = doc_table(section, FAULT_COLUMNS, SERVED_COLUMNS, 0);
 	if (page->served)
 		doc_row(table, DOC_HEADER, "", "qnetd up", "qnetd down", NULL);

@@ -339,7 +339,7 @@ void page_put_short(const struct page *page, struct doc_node *section)
 		put_device(&page->device, section);
 	if (!page->settings.starts_quorate) {
 		doc_paragraph(section, DOC_BAD,
-			      "The cluster is NEVER QUORATE: %u votes are there with all nodes up, quorum is %u.",
+			      "The cluster is NEVER QUORATE: it has %u votes with all nodes up, but quorum is %u.",
 			      page->settings.total_votes, page->settings.quorum);
 		return;
 	}

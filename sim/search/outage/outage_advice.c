@@ -353,7 +353,7 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 		return text_only(
 			"Too few nodes remain for quorum, so they start nothing. Start more than half of the nodes.");
 	if (is_held_back(analysis) && !finding->unavoidable)
-		return text_only("Pacemaker was told to leave things as they are: see \"Temporary states\". Until "
+		return text_only("Pacemaker is configured to leave resources alone: see \"Temporary states\". Until "
 				 "these are lifted, recovery is manual.");
 	if (event->kind == OUTAGE_SERVICE_FAILS)
 		return advise_service_failure(analysis, event);

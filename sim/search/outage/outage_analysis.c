@@ -11,11 +11,11 @@
 
 void *analysis_alloc(struct outage_analysis *analysis, size_t count, size_t size)
 {
-	void *room = arena_alloc(&analysis->memory, count, size);
+	void *memory = arena_alloc(&analysis->memory, count, size);
 
-	if (room == NULL)
+	if (memory == NULL)
 		memory_out();
-	return room;
+	return memory;
 }
 
 const char *analysis_format(struct outage_analysis *analysis, const char *format, ...)

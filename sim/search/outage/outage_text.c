@@ -109,7 +109,7 @@ static const char *name_services(struct outage_analysis *analysis, const bool *s
 	left -= more;
 	for (uint32_t i = 0; i < analysis->group_count && left > 0; i++) {
 		const struct outage_group *group = &analysis->groups[i];
-		const char *name = group->everywhere ? "the clones" : group->name;
+		const char *name = group->everywhere ? "every clone" : group->name;
 
 		if (count_in(group, services) == 0)
 			continue;
