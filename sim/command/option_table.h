@@ -113,7 +113,7 @@ OPTION(PACEMAKER, "pacemaker", 0, TEXT("DIR"), 3, RUN | EXEC | REPLAY | SHRINK |
 OPTION(TIME, "time", 0, TEXT("still|running"), 2, RUN | EXEC | REPLAY | SHRINK | SWARM | CAMPAIGN,
 	"whether virtual time stops (still, the default) or advances (running) while real programs compute")
 OPTION(SPEED, "speed", 0, TEXT("N"), 2, RUN | EXEC | REPLAY | SHRINK | SWARM | CAMPAIGN,
-	"make virtual time follow the host's clock, N times as fast while all programs are idle")
+	"move virtual time at N times real time, to watch a run or use interactive programs")
 OPTION(RECORDING, "record", 0, TEXT("FILE"), 3, RUN | EXEC,
 	"record everything that the real programs do, for votesim replay FILE")
 OPTION(KEEP, "keep", 0, TEXT("DIR"), 3, RUN | EXEC,

@@ -53,6 +53,7 @@ struct child_setup {
 	int error_pipe; /* closed by a successful exec(); otherwise it gets a struct start_error */
 };
 
+/* The message becomes a line of the program's output, and so part of the trace: rewording it changes hashes. */
 struct start_error {
 	int status;
 	char message[EXEC_ERROR_SIZE];
@@ -141,12 +142,12 @@ static void exec_or_explain(const struct process_plan *plan, struct start_error 
 	error->status = PROCESS_CANNOT_EXECUTE;
 	if (refusal) {
 		snprintf(error->message, sizeof error->message,
-			 "%s %s, and would reach the host's corosync: refusing to run it", program, refusal);
+			 "%s %s, and would meet this machine's own corosync: refused", program, refusal);
 		return;
 	}
 	if (!exec_program(plan->arguments)) {
 		snprintf(error->message, sizeof error->message,
-			 "%s is built for another architecture and cannot run on a virtual node", program);
+			 "%s is for another kind of machine, and cannot run on a virtual node", program);
 		return;
 	}
 	if (errno == ENOENT)
@@ -171,7 +172,8 @@ static void child_main(void *ctx)
 	struct start_error error = {0};
 
 	redirect_stdio(setup);
-	if (!plan->inherits_stdio) /* a signal to its process group reaches no other program, and Ctrl-C reaches only votesim */
+	/* A signal to its process group must reach no other program, and Ctrl-C only votesim. */
+	if (!plan->inherits_stdio)
 		setpgid(0, 0);
 	reset_signals();
 	node_user_environment(plan->user);
@@ -185,14 +187,13 @@ static void child_main(void *ctx)
 	syscall(SYS_close_range, 3u, ~0u, CLOSE_RANGE_CLOEXEC);
 	error.status = PROCESS_CANNOT_EXECUTE;
 	if (!enter_directory(plan->base_directory) || !enter_directory(plan->directory))
-		snprintf(error.message, sizeof error.message, "%s cannot start in directory %s: %s",
-			 plan->arguments[0], plan->directory ? plan->directory : plan->base_directory,
-			 strerror(errno));
+		snprintf(error.message, sizeof error.message, "%s begins in the folder %s: %s", plan->arguments[0],
+			 plan->directory ? plan->directory : plan->base_directory, strerror(errno));
 	else if (!node_user_become(plan->user))
 		snprintf(error.message, sizeof error.message, "%s cannot run as %s: %s", plan->arguments[0],
 			 plan->user, strerror(errno));
 	else if (nodes_isolation_warning() && !unisolated_guard_enter())
-		snprintf(error.message, sizeof error.message, "%s cannot be isolated from the host's devices: %s",
+		snprintf(error.message, sizeof error.message, "%s cannot be kept from this machine's devices: %s",
 			 plan->arguments[0], strerror(errno));
 	else
 		exec_or_explain(plan, &error);

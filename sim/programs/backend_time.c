@@ -181,12 +181,14 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
 	return true;
 }
 
-/* The warning goes into the program's own output. There is none for a child of a program, and under --speed. */
+/*
+ * The warning goes into the program's own output, so its wording is part of the trace. There is none for a child of a
+ * program, or under --speed.
+ */
 static void warn_of_runaway(struct backend *backend)
 {
-	static const char warning[] =
-		"votesim: this program keeps computing without any system call, so the scenario "
-		"continues without waiting for it, and the next run may differ";
+	static const char warning[] = "votesim: this program computes on and on without any system call, so the "
+				      "story goes on without it, and the next run may differ";
 	pid_t runaway = backend->plan.time == TIME_MODE_STILL ? backend->engine->runaway : 0;
 
 	backend->engine->runaway = 0;
