@@ -245,7 +245,7 @@ def on_virtual_nodes(program: str, recorded: list[str], conf: str | None = None)
         if action[0] == "$":
             own = [event for event in now if event["program"] == "command"]
             output += printed([event["line"] for event in own if "line" in event], [event["error_line"] for event in own if "error_line" in event],
-                            next((event["exit"] for event in own if "exit" in event), 0))
+                              next((event["exit"] for event in own if "exit" in event), 0))
         for name, lines in new_lines.items():
             lines += [f"{name}| {normalize(event[key])}" for event in now for key in ("line", "error_line") if key in event and event["program"] == name]
         if action[0] in "*&":

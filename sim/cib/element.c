@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "sim/base/xml_text.h"
+
 static struct cib_attribute *find_attribute(const struct cib_element *element, const char *name)
 {
 	struct cib_attribute *attribute = element->attributes;
@@ -88,6 +90,13 @@ struct cib_element *cib_add(struct reading *reading, struct cib_element *parent,
 	return element;
 }
 
+struct cib_element *cib_ensure_child(struct reading *reading, struct cib_element *parent, const char *name)
+{
+	struct cib_element *child = cib_child(parent, name);
+
+	return child != NULL ? child : cib_add(reading, parent, name, 0);
+}
+
 void cib_set(struct reading *reading, struct cib_element *element, const char *name, const char *value)
 {
 	struct cib_attribute *attribute = find_attribute(element, name), **end = &element->attributes;
@@ -120,6 +129,11 @@ void cib_remove(struct cib_element *element)
 	*(element->next != NULL ? &element->next->before : &parent->last) = element->before;
 }
 
+void cib_remove_children(struct cib_element *element)
+{
+	element->first = element->last = NULL;
+}
+
 void cib_move(struct cib_element *element, struct cib_element *parent)
 {
 	cib_remove(element);
@@ -146,22 +160,6 @@ void cib_set_pair(struct reading *reading, struct cib_element *element, const ch
 	cib_set(reading, pair, "value", value);
 }
 
-static void write_escaped(FILE *out, const char *value)
-{
-	for (; *value != '\0'; value++) {
-		if (strchr("&<>\"", *value) != NULL)
-			(void)fputs(*value == '&'   ? "&amp;"
-				    : *value == '<' ? "&lt;"
-				    : *value == '>' ? "&gt;"
-						    : "&quot;",
-				    out);
-		else if ((unsigned char)*value < ' ')
-			(void)fprintf(out, "&#%d;", *value);
-		else
-			(void)fputc(*value, out);
-	}
-}
-
 static void write_start_tag(FILE *out, const struct cib_element *element, uint32_t *line)
 {
 	for (; *line < element->line; ++*line)
@@ -169,7 +167,8 @@ static void write_start_tag(FILE *out, const struct cib_element *element, uint32
 	(void)fprintf(out, "<%s", element->name);
 	for (const struct cib_attribute *attribute = element->attributes; attribute; attribute = attribute->next) {
 		(void)fprintf(out, " %s=\"", attribute->name);
-		write_escaped(out, attribute->value);
+		for (const char *at = attribute->value; *at != '\0'; at++)
+			xml_write_char(out, *at);
 		(void)fputc('"', out);
 	}
 	(void)fputs(element->first == NULL ? "/>" : ">", out);

@@ -42,9 +42,12 @@ struct cib_element *cib_by_id(const struct cib_element *top, const char *id);
 /* ---- changes ---- */
 
 struct cib_element *cib_add(struct reading *reading, struct cib_element *parent, const char *name, uint32_t line);
+/* The first child with that name; it is added if there is none. */
+struct cib_element *cib_ensure_child(struct reading *reading, struct cib_element *parent, const char *name);
 void cib_set(struct reading *reading, struct cib_element *element, const char *name, const char *value);
 void cib_unset(struct cib_element *element, const char *name);
 void cib_remove(struct cib_element *element);
+void cib_remove_children(struct cib_element *element);
 /* Makes the element the last child of `parent`. */
 void cib_move(struct cib_element *element, struct cib_element *parent);
 /* Sets an nvpair in the element's first `set` (meta_attributes, instance_attributes), creating both if needed. */

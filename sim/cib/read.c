@@ -69,10 +69,8 @@ static void record_duration(struct reading *reading, struct cib *cib, const stru
 /* Records what is needed from the status section, then empties it: Pacemaker ignores it at startup. */
 static void extract_status(struct reading *reading, struct cib *cib)
 {
-	struct cib_element *status = cib_child(cib->root, "status");
+	struct cib_element *status = cib_ensure_child(reading, cib->root, "status");
 
-	if (status == NULL)
-		status = cib_add(reading, cib->root, "status", 0);
 	cib->has_status = status->first != NULL;
 	for (const struct cib_element *at = status->first; at != NULL; at = cib_walk(at, status)) {
 		if (cib_is(at, "ticket_state"))
@@ -81,8 +79,7 @@ static void extract_status(struct reading *reading, struct cib *cib)
 			record_duration(reading, cib, at);
 	}
 	cib_find_primaries(reading, cib);
-	while (status->first != NULL)
-		cib_remove(status->first);
+	cib_remove_children(status);
 }
 
 /* Checked before crm_verify runs, which takes half a minute for 30000 resources. */

@@ -155,8 +155,7 @@ void cib_freeze_dates(struct reading *reading, struct cib *cib)
 							       owner_id(at), holds ? "always" : "never",
 							       is_hourly ? "" : ", as on ",
 							       is_hourly ? "" : last_written_day(reading, cib))});
-		while (at->first != NULL)
-			cib_remove(at->first);
+		cib_remove_children(at);
 		cib_unset(at, "start");
 		cib_unset(at, "end");
 		cib_set(reading, at, "operation", holds ? "gt" : "lt");

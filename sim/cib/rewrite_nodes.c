@@ -124,13 +124,10 @@ static void assign_id(struct node_matching *matching, uint32_t i)
 void cib_assign_node_ids(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
 {
 	struct cib_element *configuration = cib_child(cib->root, "configuration");
-	struct node_matching matching = {reading, cib_child(configuration, "nodes"), nodes, count,
+	struct node_matching matching = {reading, cib_ensure_child(reading, configuration, "nodes"), nodes, count,
 					 take(reading, count, sizeof(*matching.matches))};
-	bool empty;
+	bool empty = matching.section->first == NULL;
 
-	if (matching.section == NULL)
-		matching.section = cib_add(reading, configuration, "nodes", 0);
-	empty = matching.section->first == NULL;
 	match_nodes(&matching, true);
 	match_nodes(&matching, false);
 	for (const struct cib_element *at = matching.section->first; at != NULL; at = at->next)

@@ -49,14 +49,6 @@ static void set_nodes_up(struct reading *reading, struct cib *cib)
 	}
 }
 
-static void clear_status(struct cib *cib)
-{
-	struct cib_element *status = cib_child(cib->root, "status");
-
-	while (status != NULL && status->first != NULL)
-		cib_remove(status->first);
-}
-
 /* The tool reads the CIB from its standard input. */
 static bool spawn_tool(struct verify_run *run, const char *const tool[], pid_t *child)
 {
@@ -224,7 +216,7 @@ void cib_verify(struct reading *reading, struct cib *cib)
 	(void)close(run.output_fd);
 	if (!ok)
 		mistake_follows(reading);
-	clear_status(cib);
+	cib_remove_children(cib_ensure_child(reading, cib->root, "status"));
 	cib->verdict = (struct cib_verdict){.ran = run.started, .output = ""};
 	if (!run.started)
 		return;

@@ -5,17 +5,10 @@
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
-static struct cib_element *ensure_child(struct reading *reading, struct cib_element *parent, const char *name)
-{
-	struct cib_element *child = cib_child(parent, name);
-
-	return child != NULL ? child : cib_add(reading, parent, name, 0);
-}
-
 static void set_property(struct reading *reading, struct cib_element *root, const char *name, const char *value)
 {
 	struct cib_element *config =
-		ensure_child(reading, ensure_child(reading, root, "configuration"), "crm_config");
+		cib_ensure_child(reading, cib_ensure_child(reading, root, "configuration"), "crm_config");
 
 	if (cib_child(config, "cluster_property_set") == NULL)
 		cib_set(reading, cib_add(reading, config, "cluster_property_set", 0), "id", "votesim-properties");
@@ -28,9 +21,9 @@ static void set_property(struct reading *reading, struct cib_element *root, cons
 /* In an opt-in cluster (symmetric-cluster=false), a fencing device needs location constraints too. */
 static void allow_on_all_nodes(struct reading *reading, struct cib_element *root, const char *resource)
 {
-	struct cib_element *configuration = ensure_child(reading, root, "configuration");
-	struct cib_element *constraints = ensure_child(reading, configuration, "constraints");
-	const struct cib_element *nodes = ensure_child(reading, configuration, "nodes"), *at = root;
+	struct cib_element *configuration = cib_ensure_child(reading, root, "configuration");
+	struct cib_element *constraints = cib_ensure_child(reading, configuration, "constraints");
+	const struct cib_element *nodes = cib_ensure_child(reading, configuration, "nodes"), *at = root;
 
 	while (at != NULL && !(cib_is(at, "nvpair") && strcmp(cib_get(at, "name"), "symmetric-cluster") == 0 &&
 			       cib_is_false(cib_get(at, "value"))))
@@ -50,7 +43,8 @@ void cib_add_fencing(struct reading *reading, struct cib_element *root, const ch
 	struct cib_element *device, *monitor;
 
 	set_property(reading, root, "stonith-enabled", "true");
-	device = cib_add(reading, ensure_child(reading, ensure_child(reading, root, "configuration"), "resources"),
+	device = cib_add(reading,
+			 cib_ensure_child(reading, cib_ensure_child(reading, root, "configuration"), "resources"),
 			 "primitive", 0);
 	cib_set(reading, device, "id", "votesim-fencing");
 	cib_set(reading, device, "class", "stonith");
@@ -159,7 +153,7 @@ static void make_asymmetrical(struct reading *reading, const struct cib *cib, co
 static void add_monitor(struct reading *reading, struct cib *cib, const char *resource, const char *interval)
 {
 	struct cib_element *primitive = require_resource(reading, cib, resource);
-	struct cib_element *operations = ensure_child(reading, primitive, "operations");
+	struct cib_element *operations = cib_ensure_child(reading, primitive, "operations");
 	struct cib_element *operation = cib_add(reading, operations, "op", 0);
 
 	cib_set(reading, operation, "id", take_format(reading, "votesim-%s-monitor", resource));

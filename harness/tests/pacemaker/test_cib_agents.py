@@ -203,7 +203,7 @@ def test_gateways_and_interfaces_become_attributes(node, simulator):
     assert node.act("start", "eth", "heartbeat/ethmonitor", interface="eth0") == 0
     assert node.act("start", "disk", "pacemaker/diskd", name="disk_status") == 0
     assert node.pop_lines("attributes") == ["-n pingd -U 200 -d 5s", "-n gateway -U 0", "-n pingd -D", "-n ethmonitor-eth0 -U 1",
-                                       "-n disk_status -U normal"]
+                                            "-n disk_status -U normal"]
 
 
 def test_fence_requests_name_the_victim_and_the_power_source(node, simulator):

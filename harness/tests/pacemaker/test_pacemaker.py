@@ -82,7 +82,7 @@ steps:
 def test_verbose_output_shows_the_dc_and_fencing(program):
     done = votesim(program, "run", "--programs", "-v", "--only", "pacemaker-two-nodes-with-fencing", EXAMPLES, timeout=300)
     for expected in ("Taking over DC status", "database starts on node 1", "node2 will be fenced: peer is no longer part of the cluster",
-                  "node 2 is fenced (reboot)"):
+                     "node 2 is fenced (reboot)"):
         assert expected in " ".join(done.stdout.split()), done.stdout
 
 

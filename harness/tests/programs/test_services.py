@@ -170,7 +170,7 @@ def test_cmapctl_and_cfgtool(serve):
         assert nodes.run(1, ["corosync-cmapctl", "-s", "nodelist.x", "u8", "1"]) == (1, ["Failed to set key nodelist.x. Error CS_ERR_ACCESS"])
         status, output = nodes.run(2, ["corosync-cfgtool", "-s"])
         assert (status, output) == (0, ["Local node ID 2, transport knet", "LINK ID 0 udp", "\taddr\t= 10.0.0.2", "\tstatus:",
-                                      "\t\tnodeid:          1:\tconnected", "\t\tnodeid:          2:\tlocalhost", "\t\tnodeid:          3:\tconnected"])
+                                        "\t\tnodeid:          1:\tconnected", "\t\tnodeid:          2:\tlocalhost", "\t\tnodeid:          3:\tconnected"])
         assert nodes.run(2, ["corosync-cfgtool", "-a", "3"]) == (0, ["10.0.0.3"])
         assert nodes.run(2, ["corosync-cfgtool", "-k", "3"]) == (0, ["Killing node 3"])
         assert nodes.run(2, ["corosync-cfgtool", "-H"]) == (0, ["Shutting down corosync"])

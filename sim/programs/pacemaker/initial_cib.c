@@ -21,13 +21,6 @@ struct cib_builder {
 	struct initial_cib *initial;
 };
 
-static struct cib_element *ensure_child(struct cib_builder *builder, struct cib_element *parent, const char *name)
-{
-	struct cib_element *child = cib_child(parent, name);
-
-	return child ? child : cib_add(&builder->reading, parent, name, 0);
-}
-
 /* Pacemaker silently drops the attributes of a node whose id is not corosync's. */
 static void set_node_ids(struct cib_builder *builder, struct cib_element *nodes)
 {
@@ -75,7 +68,7 @@ static struct cib_element *read_for_real_agents(struct cib_builder *builder)
 	cib_read(&builder->reading, builder->path, &checked); /* only to report errors */
 	root = read_unredacted(builder);
 	(void)cib_use_old_fencing_names(&builder->reading, root);
-	set_node_ids(builder, ensure_child(builder, cib_child(root, "configuration"), "nodes"));
+	set_node_ids(builder, cib_ensure_child(&builder->reading, cib_child(root, "configuration"), "nodes"));
 	return root;
 }
 
@@ -104,16 +97,13 @@ static void build(void *ctx)
 {
 	struct cib_builder *builder = ctx;
 	const struct scenario_pacemaker *pacemaker = builder->scenario->pacemaker;
-	struct cib_element *root = pacemaker->stub_agents ? read_for_stubs(builder) : read_for_real_agents(builder),
-			   *status;
+	struct cib_element *root = pacemaker->stub_agents ? read_for_stubs(builder) : read_for_real_agents(builder);
 	char buffer[NODE_NAME_SIZE];
 	FILE *out;
 
 	/* A feature set newer than the host's Pacemaker would put its controller in a respawn loop. */
 	cib_unset(root, "crm_feature_set");
-	status = ensure_child(builder, root, "status");
-	while (status->first)
-		cib_remove(status->first);
+	cib_remove_children(cib_ensure_child(&builder->reading, root, "status"));
 	if (pacemaker->fences)
 		cib_add_fencing(&builder->reading, root,
 				builder->scenario->node_count == 2 ? name_of_node(builder->scenario, 0, buffer)
