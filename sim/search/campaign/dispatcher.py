@@ -105,7 +105,7 @@ class Dispatcher:
     clock: Callable[[], float] = field(default_factory=Clock)
     workers: dict[str, Worker] = field(default_factory=dict)
     assignments: list[Assignment] = field(default_factory=list)
-    retries: deque[Range] = field(default_factory=deque)  # ranges to retry
+    retries: deque[Range] = field(default_factory=deque)
     failures: Counter[Range] = field(default_factory=Counter)
     given_up: list[Range] = field(default_factory=list)  # until the campaign is resumed
     next_poll: float = 0
@@ -327,7 +327,7 @@ class Dispatcher:
         if any(any(gaps(self.progress.done, *runs)) for runs in self.running()):
             return False
         if self.retries:
-            return not self.has_time() and not self.workers and self.executed > 0  # nobody is left to retry them
+            return not self.has_time() and not self.workers and self.executed > 0  # no worker is left to retry them
         return not self.next_part()
 
     def status(self) -> str:

@@ -44,7 +44,7 @@ void finding_print_title(const struct search_finding *finding, FILE *to);
 #define FINDING_SUMMARY_SIZE 1024u
 void finding_summary(const struct scenario *scenario, const struct search_finding *finding,
 		     char text[FINDING_SUMMARY_SIZE]);
-/* "I1-hazard-H3", "no-quorum-two-node": the part of a scenario's name that says what it shows. */
+/* The part of a scenario's name that identifies the finding, such as "I1-hazard-H3" or "no-quorum-device". */
 #define FINDING_NAME_SIZE 48u
 void finding_slug(const struct search_finding *finding, char name[FINDING_NAME_SIZE]);
 

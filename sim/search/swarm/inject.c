@@ -12,8 +12,7 @@
 #include "sim/world/outside.h"
 #include "sim/world/rng.h"
 
-#define STEPS_PER_FAULT \
-	6u /* a fault, its end, and a crash and restart during the rejoin; programs are counted apart */
+#define STEPS_PER_FAULT 6u /* start, end, and a crash and restart during the rejoin */
 #define REJOIN_PACKETS_MAX 200u
 #define NONDETERMINISTIC_TRIES 3u /* runs of each candidate while shrinking */
 
