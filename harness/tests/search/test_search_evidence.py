@@ -250,7 +250,7 @@ def test_a_lost_run_of_services_is_an_error_and_saving_keeps_the_inputs(program,
         os.kill(with_pacemaker(process)[0], signal.SIGKILL)
         out, err = process.communicate(timeout=300)
     assert process.returncode == 2 and "INCOMPLETE: 1 run could not be executed" in out and "DOES NOT" not in out, out + err
-    assert "./cib.xml was changed or is not votesim's" in err and (services / "cib.xml").read_text() == before
+    assert "./cib.xml was modified or not written by votesim" in err and (services / "cib.xml").read_text() == before
 
 
 @pytest.mark.needs("Pacemaker")
