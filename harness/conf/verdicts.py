@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 from typing import NamedTuple
 
-from .ask import Machine, Verdict, why_unavailable
+from .real_corosync import Machine, Verdict, why_unavailable
 from .generate import ONE, TWO, Case, cases, lines, section
 
 DATA = Path(__file__).with_name("verdicts.jsonl")

@@ -10,7 +10,7 @@ explained  another interleaving gives them: `votesim explain`, told when each st
            find each other sooner than totem's merge timeout; harness/conform/causes.py has the causes, which are told
 settled    neither was found within --seconds, but whenever the cluster had settled every client had been told the same:
            only rings on the way differ (large clusters that merge)
-different  none of these, or what both say was told at other moments: a timeout that is wrong (harness/conform/moments.py)
+different  none of these, or what both say was told at other moments: a timeout that is wrong (harness/conform/timing.py)
 skipped    daemons cannot play it; the reason is shown
 
 What is settled or different is played once more, with clocks as fast as the wall's and half as many clusters at a time: the second
@@ -37,7 +37,7 @@ import threading
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from typing import NamedTuple
 
-from . import causes as conform_causes, expanded, moments, results as telling, watched
+from . import causes as conform_causes, expanded, timing as moments, results as telling, watchers as watched
 from harness.truth import to_scenario as truth
 from harness.live import cleanup, player, processes
 from harness.live.cluster import Build

@@ -23,7 +23,7 @@ from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor, as_completed
 from typing import Any
 
-from . import real_time as conform, expanded, moments, results as telling
+from . import real_time as conform, expanded, timing as moments, results as telling
 from harness.live import player, processes
 from harness.live.cluster import Build
 from harness.support import ROOT, make

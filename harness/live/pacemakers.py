@@ -15,7 +15,7 @@ from . import processes
 from .cluster import Configuration
 from .ground import PROBE
 from .player import Player
-from .stand_ins import FOLLOWS, IDLE, PRIMARY, Asker, Data, Questions
+from .stub_agents import FOLLOWS, IDLE, PRIMARY, Asker, Data, Questions
 
 CUT_S, BOOT_S = 2.0, 20.0  # as votesim has it: from a fencing agent's request until the power is gone, and from there until the node starts
 QUIET_S = 6.0              # Pacemaker acts at once, or when a daemon's patience ends

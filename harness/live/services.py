@@ -26,7 +26,7 @@ from . import cleanup, processes
 from .pacemakers import Furniture, Pacemakers, why_unavailable
 from .pool import Pool
 from .services_read import Builds, Mistake, Story, read_all, whole_name
-from .services_tell import Result, page, play_of
+from .services_report import Result, page, play_of
 
 MODULE = "harness.live.services"
 SEEDS, SEEDS_MAX = 3, 12

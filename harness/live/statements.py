@@ -17,7 +17,7 @@ import tempfile
 from dataclasses import dataclass
 from typing import Any
 
-from harness.conform import real_time as conform, expanded, watched
+from harness.conform import real_time as conform, expanded, watchers as watched
 from ..support import ROOT
 from . import devices, player, processes
 from .pool import Pool

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from harness.conf import ask, verdicts
+from harness.conf import real_corosync as ask, verdicts
 from harness.conf.generate import cases, conf
 from harness.support import in_real_time
 

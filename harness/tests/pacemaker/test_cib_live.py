@@ -16,7 +16,7 @@ from harness.live import services
 from harness.live.pacemakers import Pacemakers, why_unavailable
 from harness.live.processes import held
 from harness.live.services_read import Builds, Story, read_stories
-from harness.live.services_tell import Row, play_of
+from harness.live.services_report import Row, play_of
 from harness.support import ROOT
 from harness.tests.real.test_killed import ENDED_TIMEOUT_S, GONE_TIMEOUT_S, MARK, gone, marked
 

@@ -14,7 +14,7 @@ import xml.etree.ElementTree as xml
 
 import pytest
 
-from harness.conform import real_time as conform, causes as conform_causes, expanded, moments, results as telling
+from harness.conform import real_time as conform, causes as conform_causes, expanded, timing as moments, results as telling
 from harness.live import cluster, late, network, player, processes, wire
 from harness.support import ROOT, in_real_time, votesim
 

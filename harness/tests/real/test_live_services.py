@@ -2,8 +2,8 @@
 
 from harness.live.pacemakers import Furniture
 from harness.live.services_read import Story
-from harness.live.services_tell import Result, page, play_of, titles
-from harness.live.stand_ins import FOLLOWS, IDLE, PRIMARY, Data
+from harness.live.services_report import Result, page, play_of, titles
+from harness.live.stub_agents import FOLLOWS, IDLE, PRIMARY, Data
 
 NAMES = {1: "alfa", 2: "bravo"}
 STEPS = [{"verb": "start", "settle": True, "nodes": [1, 2]}, {"verb": "partition", "settle": True, "groups": [[1], [2]]},

@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from harness.conform import real_time as conform, expanded, watched
+from harness.conform import real_time as conform, expanded, watchers as watched
 from harness.live import device_steps, devices, late, player, processes
 from harness.support import ROOT, in_real_time
 from harness.tests.real.test_conform import as_played, read_one

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from harness.qnetd import stories as qnetd_stories
+from harness.qnetd import cluster_recordings as qnetd_stories
 from harness.support import ROOT, missing, votesim
 
 try:

@@ -1,9 +1,9 @@
 """What a real cluster with quorum devices did in a story, in the form of truth/qnetd/stories.jsonl.
 
     echo '{"name": "mine", "nodes": 2, "device": {"votes": 1}, "token": 1000, "steps": [["start", 1, 2], ["power_off", 1]]}' |
-        python3 -m harness.live.stories
+        python3 -m harness.live.record_qnetd
 
-reads stories, a line each, of nodes, device and steps as harness/qnetd/stories.py has them, plays them on real daemons, and
+reads stories, a line each, of nodes, device and steps as harness/qnetd/cluster_recordings.py has them, plays them on real daemons, and
 writes them with what each running node said after each step.
 """
 
@@ -15,8 +15,8 @@ from typing import Any
 
 import yaml
 
-from harness.conform import expanded, watched
-from harness.qnetd import stories as qnetd_stories
+from harness.conform import expanded, watchers as watched
+from harness.qnetd import cluster_recordings as qnetd_stories
 from . import player
 
 QUORATE = 2

@@ -1,6 +1,6 @@
 """Stories of real clusters with corosync-qdevice and corosync-qnetd, as scenarios.
 
-python3 -m harness.qnetd.stories RECORDINGS.jsonl > harness/truth/qnetd/stories.jsonl
+python3 -m harness.qnetd.cluster_recordings RECORDINGS.jsonl > harness/truth/qnetd/stories.jsonl
 
 keeps what the tests need of the recordings: the story, and after each step a line of the seconds until its last change and
 what each running node said then: NODE:MEMBERS:VOTES/QUORUM/EXPECTED:DEVICE'S VOTES:FLAGS, with the flags Q quorate,
