@@ -1,1 +1,1 @@
-"""What real corosync says to many a corosync.conf, and votesim's answers held against it."""
+"""Records whether real corosync accepts many variants of corosync.conf, for comparison with votesim."""

@@ -1,17 +1,17 @@
-"""Makes the files of verdicts.jsonl: every key at its edges, every check of corosync, and settings drawn together. Always the same ones."""
+"""Generates the files of verdicts.jsonl, deterministically: boundary values of every key, every check of corosync, and random combinations."""
 
 import random
 from collections.abc import Iterator
 from typing import NamedTuple
 
-DRAWN = 260
+RANDOM_CASES = 260
 SEED = 20221020
 
 U8, U16, U32 = 255, 65535, 4294967295
 
 
 class Case(NamedTuple):
-    """A file with a name that says what is in it."""
+    """A configuration file and a descriptive name."""
 
     name: str
     text: str
@@ -23,21 +23,21 @@ ONE, TWO = "ring0_addr: 10.0.0.1;nodeid: 1;name: anna", "ring0_addr: 10.0.0.2;no
 ONE_LINK_1, TWO_LINK_1 = f"{ONE};ring1_addr: 10.1.0.1", f"{TWO};ring1_addr: 10.1.0.2"
 
 
-def lines(words: str) -> str:
-    """Semicolons are ends of lines here."""
-    return words.replace(";", "\n") + "\n" if words else ""
+def lines(entries: str) -> str:
+    """Turns semicolons into newlines."""
+    return entries.replace(";", "\n") + "\n" if entries else ""
 
 
-def section(name: str, words: str) -> str:
+def section(name: str, entries: str) -> str:
     """A section with these lines."""
-    return f"{name} {{;{words}{';' if words else ''}}}"
+    return f"{name} {{;{entries}{';' if entries else ''}}}"
 
 
-def conf(totem: str = "", nodes: tuple[str, ...] = (ONE, TWO), quorum: str = "", more: str = "", version: str = "version: 2") -> str:
-    """A file that corosync takes but for what is given."""
-    body = ";".join(words for words in (version, totem) if words)
+def conf(totem: str = "", nodes: tuple[str, ...] = (ONE, TWO), quorum: str = "", extra: str = "", version: str = "version: 2") -> str:
+    """A valid file, with the given additions."""
+    body = ";".join(entries for entries in (version, totem) if entries)
     parts = [section("totem", body), section("nodelist", ";".join(section("node", node) for node in nodes)) if nodes else "",
-             section("quorum", ";".join(words for words in ("provider: corosync_votequorum", quorum) if words)), more]
+             section("quorum", ";".join(entries for entries in ("provider: corosync_votequorum", quorum) if entries)), extra]
     return "".join(lines(part) for part in parts)
 
 
@@ -56,7 +56,7 @@ NUMBERS = {
     "resources": {U32: "watchdog_timeout"},
 }
 
-WORDS = {
+STRINGS = {
     "totem": {"secauth": "on off yes", "crypto_model": "nss openssl gcrypt", "crypto_cipher": "none aes256 des", "crypto_hash": "none md5 sha512 sha3",
               "ip_version": "ipv4 ipv6 ipv4-6 ipv6-4 ipv5", "knet_compression_model": "zlib zstd none", "link_mode": "active passive rr both",
               "transport": "knet udpu udp sctp KNET", "clear_node_high_bit": "yes x", "block_unlisted_ips": "yes x",
@@ -84,36 +84,36 @@ WORDS = {
 }
 
 
-def place(where: str, words: str) -> str:
-    """A file with these lines in that section."""
+def conf_with(where: str, entries: str) -> str:
+    """A file with these lines in the section `where`."""
     if where == "totem":
-        return conf(words)
+        return conf(entries)
     if where == "interface":
-        return conf(section("interface", words))
+        return conf(section("interface", entries))
     if where == "node":
-        return conf(nodes=(ONE, f"{TWO};{words}"))
+        return conf(nodes=(ONE, f"{TWO};{entries}"))
     if where == "quorum":
-        return conf(quorum=words)
+        return conf(quorum=entries)
     if where == "device":
-        return conf(quorum=section("device", f"model: net;{words}"))
+        return conf(quorum=section("device", f"model: net;{entries}"))
     if where in ("net", "heuristics"):
-        return conf(quorum=section("device", f"model: net;{section(where, words)}"))
+        return conf(quorum=section("device", f"model: net;{section(where, entries)}"))
     if where == "logger_subsys":
-        return conf(more=section("logging", section("logger_subsys", f"subsys: QUORUM;{words}")))
-    return conf(more=section(where, words))
+        return conf(extra=section("logging", section("logger_subsys", f"subsys: QUORUM;{entries}")))
+    return conf(extra=section(where, entries))
 
 
 def every_key() -> Iterator[Case]:
-    """Each number at and over its edge and as a word; each word right and wrong."""
-    for where, by_most in NUMBERS.items():
-        for most, names in by_most.items():
+    """Each numeric key at its limits, above them and with a non-number; each string key with valid and invalid values."""
+    for where, by_maximum in NUMBERS.items():
+        for maximum, names in by_maximum.items():
             for name in names.split():
-                for value in ("0", most, most + 1, "x"):
-                    yield Case(f"{where} {name}: {value}", place(where, f"{name}: {value}"))
-    for where, words in WORDS.items():
-        for name, values in words.items():
+                for value in ("0", maximum, maximum + 1, "x"):
+                    yield Case(f"{where} {name}: {value}", conf_with(where, f"{name}: {value}"))
+    for where, entries in STRINGS.items():
+        for name, values in entries.items():
             for value in values.split(" "):
-                yield Case(f"{where} {name}: {value}", place(where, f"{name}: {value}"))
+                yield Case(f"{where} {name}: {value}", conf_with(where, f"{name}: {value}"))
 
 
 # ---- every check --------------------------------------------------------------------
@@ -160,9 +160,9 @@ crypto_cipher: aes128,crypto_hash: sha1;crypto_cipher: aes256;crypto_hash: sha25
 secauth: off,crypto_cipher: aes192,crypto_hash: sha384"""
 
 
-def node(number: int, words: str = "") -> str:
-    """A node with its address and what is given."""
-    return f"ring0_addr: 10.0.0.{number};{words}"
+def node(number: int, entries: str = "") -> str:
+    """A node with its address and the given lines."""
+    return f"ring0_addr: 10.0.0.{number};{entries}"
 
 
 NODES = {
@@ -190,7 +190,7 @@ NODES = {
     "12 nodes, 3 and 9 the same": tuple(node(i, f"nodeid: {3 if i == 9 else i}") for i in range(1, 13)),
 }
 
-# No ring0_addr: corosync finds its node by the machine's name, which is that of the first node here.
+# Without ring0_addr, corosync finds its node by the host name, which the sandbox sets to the first node's name.
 BY_NAME = {
     "link 1 only": ("name: anna;nodeid: 1;ring1_addr: 10.1.0.1", "name: bert;nodeid: 2;ring1_addr: 10.1.0.2"),
     "link 1 only, without names": ("nodeid: 1;ring1_addr: 10.1.0.1", "nodeid: 2;ring1_addr: 10.1.0.2"),
@@ -206,7 +206,7 @@ bindnetaddr: 10.0.0.0;bindnetaddr: x;knet_transport: sctp;knet_transport: x;link
 linknumber: 1,mcastport: 0;linknumber: 1,mcastport: 5406;linknumber: 1,ttl: 2;linknumber: 1,bindnetaddr: 10.1.0.0
 linknumber: 1,bindnetaddr: x"""
 
-WHOLE = {
+WHOLE_FILES = {
     "empty file": "",
     "no version": conf(version=""),
     "version 1": conf(version="version: 1"),
@@ -233,53 +233,53 @@ TRANSPORTS = ("transport: knet", "transport: udpu", "transport: udp", "transport
 
 
 def choices(table: str) -> list[str]:
-    """Its entries: lines of them, each one with ';' behind, ',' between its own lines."""
+    """Splits a table into entries. Newlines and ';' separate entries; ',' separates the lines of one entry."""
     return [entry.replace(",", ";") for line in table.splitlines() for entry in line.split(";")]
 
 
 def every_check() -> Iterator[Case]:
-    """What corosync looks at, for each transport where that matters."""
-    for name, words in SYNTAX.items():
-        yield Case(name, conf(more=words))
-    for words in choices(TIMES):
-        yield Case(f"times {words}", conf(words))
-        yield Case(f"times {words}, 3 nodes", conf(words, nodes=(ONE, TWO, node(3, "nodeid: 3"))))
+    """Cases for each of corosync's checks, with each transport where that matters."""
+    for name, entries in SYNTAX.items():
+        yield Case(name, conf(extra=entries))
+    for entries in choices(TIMES):
+        yield Case(f"times {entries}", conf(entries))
+        yield Case(f"times {entries}, 3 nodes", conf(entries, nodes=(ONE, TWO, node(3, "nodeid: 3"))))
     for transport in TRANSPORTS:
-        called = transport.removeprefix("transport: ").replace(";cluster_name: c", " and a cluster_name")
-        for words in choices(CRYPTO):
-            yield Case(f"{called}, {words}", conf(f"{transport};{words}"))
-        for words in choices(INTERFACES):
-            yield Case(f"{called}, interface {words}", conf(f"{transport};{section('interface', words)}"))
+        label = transport.removeprefix("transport: ").replace(";cluster_name: c", " and a cluster_name")
+        for entries in choices(CRYPTO):
+            yield Case(f"{label}, {entries}", conf(f"{transport};{entries}"))
+        for entries in choices(INTERFACES):
+            yield Case(f"{label}, interface {entries}", conf(f"{transport};{section('interface', entries)}"))
         for name, nodes in {**NODES, **BY_NAME}.items():
-            yield Case(f"{called}, {name}", conf(transport, nodes))
-    for name, text in WHOLE.items():
+            yield Case(f"{label}, {name}", conf(transport, nodes))
+    for name, text in WHOLE_FILES.items():
         yield Case(name, text)
 
 
-# ---- settings drawn together ---------------------------------------------------------
+# ---- random combinations -----------------------------------------------------------
 
 
-def drawn() -> Iterator[Case]:
-    """Files with a few of all these settings each: which complaint comes first."""
-    source = random.Random(SEED)
+def random_cases() -> Iterator[Case]:
+    """Files that combine a few of these settings, to show which error corosync reports first."""
+    rng = random.Random(SEED)
 
     def pick(values: list[str]) -> str:
-        return values[int(source.random() * len(values))]
+        return values[int(rng.random() * len(values))]
 
-    def some(values: list[str], most: int) -> str:
-        return ";".join(dict.fromkeys(pick(values) for _ in range(int(source.random() * (most + 1)))))
+    def some(values: list[str], maximum: int) -> str:
+        return ";".join(dict.fromkeys(pick(values) for _ in range(int(rng.random() * (maximum + 1)))))
 
     nodes, syntax = list(NODES), [name for name in SYNTAX if "section" in name or "logg" in name or name == "quorum again"]
-    for number in range(DRAWN):
-        who, more = pick(nodes), pick(syntax) if source.random() < 0.3 else ""
+    for number in range(RANDOM_CASES):
+        nodelist, extra = pick(nodes), pick(syntax) if rng.random() < 0.3 else ""
         totem = [pick(list(TRANSPORTS)), some(choices(TIMES), 2), some(choices(CRYPTO), 1)]
-        totem += [section("interface", some(choices(INTERFACES), 2))] if source.random() < 0.4 else []
-        yield Case(f"drawn {number}", conf(";".join(filter(None, totem)), NODES[who], more=SYNTAX[more] if more else ""))
+        totem += [section("interface", some(choices(INTERFACES), 2))] if rng.random() < 0.4 else []
+        yield Case(f"drawn {number}", conf(";".join(filter(None, totem)), NODES[nodelist], extra=SYNTAX[extra] if extra else ""))
 
 
 def cases() -> list[Case]:
-    """All files, each text once."""
-    found = {case.text: case for case in reversed([*every_key(), *every_check(), *drawn()])}
+    """All files, without duplicates."""
+    found = {case.text: case for case in reversed([*every_key(), *every_check(), *random_cases()])}
     return list(reversed(found.values()))
 
 

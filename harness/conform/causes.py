@@ -1,7 +1,7 @@
-"""Why real daemons say something else than the simulator's plain run, where both are right: the causes that comparisons accept.
+"""The accepted causes of differences between real daemons and the simulator's default run.
 
-A comparison is `explained` only when one run of the simulator gives every callback, reply and refusal of the daemons, in their order. Here is what
-such a run may do otherwise than the plain one, and the cause in a real cluster. What has no row is different.
+A comparison is `explained` only if one run of the simulator reproduces every callback, reply and refusal of the daemons, in order. CAUSES lists
+how such a run may deviate from the default one, and why a real cluster does that. Any other deviation makes the comparison `different`.
 """
 
 import re
@@ -9,10 +9,10 @@ from typing import NamedTuple
 
 
 class Cause(NamedTuple):
-    """One thing that is left to chance in a real cluster."""
-    done: str           # how `votesim explain`, or a candidate of harness/conform/real_time.py, says it
+    """One source of nondeterminism in a real cluster."""
+    pattern: str        # the deviation as printed by `votesim explain` or harness/conform/real_time.py
     reason: str
-    moves_rings: bool   # rings form at other moments then; otherwise moments are compared all the same
+    moves_rings: bool   # rings form at other times, so timing is not compared
 
 
 CAUSES = [
@@ -35,36 +35,36 @@ CAUSES = [
           "a ring looks for others once in a merge timeout, and the last look was before the network healed", False),
     Cause(r"the token's timer had run for \d+ ms of \d+ ms when it was lost", "an idle ring keeps its token, whose timer runs meanwhile", False),
 ]
-PLACE = re.compile(r"at [\d.]+ s, step (\d+)\b.*?: ")
+LOCATION = re.compile(r"at [\d.]+ s, step (\d+)\b.*?: ")
 
 
 def cause_of(line: str) -> Cause | None:
-    """The cause of one line of an explanation; None when there is no row for it."""
-    text = PLACE.sub("", line.strip(), count=1)
-    return next((cause for cause in CAUSES if re.fullmatch(cause.done, text)), None)
+    """The cause of one line of an explanation, or None if it is not in CAUSES."""
+    text = LOCATION.sub("", line.strip(), count=1)
+    return next((cause for cause in CAUSES if re.fullmatch(cause.pattern, text)), None)
 
 
-def _lines(explanation: str) -> list[str]:
-    """What it says was done otherwise."""
+def _deviations(explanation: str) -> list[str]:
+    """The lines of an explanation that describe a deviation."""
     return [line.strip() for line in explanation.splitlines() if line.strip() and not line.startswith("explained")]
 
 
 def unknown(explanation: str) -> list[str]:
-    """What an explanation says that no row is for."""
-    return [line for line in _lines(explanation) if not cause_of(line)]
+    """The deviations that have no known cause."""
+    return [line for line in _deviations(explanation) if not cause_of(line)]
 
 
-def told(explanation: str) -> str:
-    """The causes, each once, a line each."""
-    found = [cause_of(line) for line in _lines(explanation)]
+def reasons(explanation: str) -> str:
+    """The distinct causes, one per line."""
+    found = [cause_of(line) for line in _deviations(explanation)]
     return "\n".join(dict.fromkeys(f"because {cause.reason}" for cause in found if cause))
 
 
-def steps_of_other_rings(explanation: str) -> set[int]:
-    """The steps in which rings formed otherwise, so that their moments cannot be compared."""
+def steps_with_other_rings(explanation: str) -> set[int]:
+    """The steps in which rings formed differently, so that their timing cannot be compared."""
     steps = set()
-    for line in _lines(explanation):
-        place, cause = PLACE.match(line), cause_of(line)
-        if place and cause and cause.moves_rings:
-            steps.add(int(place[1]))
+    for line in _deviations(explanation):
+        location, cause = LOCATION.match(line), cause_of(line)
+        if location and cause and cause.moves_rings:
+            steps.add(int(location[1]))
     return steps

@@ -7,7 +7,7 @@ at which its steps began on another ground, it is what that ground is compared w
 import json
 import subprocess
 
-from harness.live.devices import section
+from harness.live.devices import device_section
 from harness.support import ROOT, votesim
 
 CALLS = {
@@ -44,7 +44,7 @@ def _quorum(run: dict, config: dict) -> dict:
     if not settings or "device" not in config["quorum"]:
         return config["quorum"]
     timed = {key: value + "ms" * (key in DEVICE_TIMES) for key, value in settings.items()}
-    return {**config["quorum"], "device": section(config["quorum"]["device"], timed)}
+    return {**config["quorum"], "device": device_section(config["quorum"]["device"], timed)}
 
 
 def _shared(sections: list[dict]) -> dict:

@@ -1,28 +1,28 @@
-"""Does the simulator say what real daemons say, and when? Plays scenarios on real corosync daemons, in real time, and compares, client by client.
+"""Runs scenarios on real corosync daemons in real time, and compares what each client sees, and when, with the simulator.
 
 usage: python3 -m harness.conform.real_time [SCENARIO…] [-k NAME] [-j CLUSTERS] [-v] [--corosync PATH] [--speed N] [--token MS]
                                   [--variants N] [--seconds N] [--json FILE] [--junit FILE] [--page FILE] [--votesim PATH]
 
-SCENARIO defaults to scenarios/. A run of a scenario is
+SCENARIO defaults to scenarios/. Each run gets one of these verdicts:
 
-same       the simulator's plain run gives every callback, reply and refusal that the daemons gave
-explained  another interleaving gives them: `votesim explain`, told when each step began or was done here, or sides that
-           find each other sooner than totem's merge timeout; harness/conform/causes.py has the causes, which are told
-settled    neither was found within --seconds, but whenever the cluster had settled every client had been told the same:
-           only rings on the way differ (large clusters that merge)
-different  none of these, or what both say was told at other moments: a timeout that is wrong (harness/conform/timing.py)
-skipped    daemons cannot play it; the reason is shown
+same       the simulator's default run reproduces every callback, reply and refusal of the daemons
+explained  another interleaving reproduces them: one that `votesim explain` finds from the recorded step times, or one in which
+           partitions merge sooner than totem's merge timeout; the cause is printed (harness/conform/causes.py)
+settled    no such run was found within --seconds, but all clients agree whenever the cluster has settled:
+           only intermediate rings differ (large clusters that merge)
+different  none of these, or the callbacks are the same but their timing is not (harness/conform/timing.py)
+skipped    real daemons cannot run it; the reason is printed
 
-What is settled or different is played once more, with clocks as fast as the wall's and half as many clusters at a time: the second
-verdict counts, and both are told.
+A settled or different run is repeated at normal clock speed, with half as many clusters in parallel. The second verdict
+counts, and both are printed.
 
-The daemons' clocks run up to --speed (5) times faster than the wall's (libfaketime), as long as a token keeps 600 ms of
-the wall's. Where there is no libfaketime, or with --speed 1, scenarios that leave totem's times at their defaults and
-name no moments are played, and simulated, with a token of --token (600) milliseconds; 0 leaves all as they are.
---variants N plays the first N runs of each matrix only. --page FILE puts the results between the marks of a page of the docs.
---corosync PATH is another build: the daemon; its libraries and tools are taken from beside it, as in an unpacked package.
-Evidence of what differs lies in build/conform/. Needs root and corosync; where clusters cannot run it says so in one line
-and is no failure. Exit status: 0; 1 when a run is different; 2 when scenarios cannot be read, or there is no such daemon.
+libfaketime runs the daemons' clocks up to --speed (5) times faster, as long as the token timeout stays at least 600 ms of
+wall-clock time. Without libfaketime, or with --speed 1, scenarios with default totem timeouts and no explicit times are run
+and simulated with a token timeout of --token (600) milliseconds; 0 keeps the default.
+--variants N runs only the first N variants of each matrix. --page FILE writes the results between the markers in a Markdown file.
+--corosync PATH selects another build of the daemon; its libraries and tools must be next to it, as in an unpacked package.
+The evidence for each difference is saved in build/conform/. Needs root and corosync; without them it prints one line and succeeds.
+Exit status: 0; 1 if a run is different; 2 if a scenario cannot be read or the daemon does not exist.
 """
 
 import argparse
@@ -37,7 +37,7 @@ import threading
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from typing import NamedTuple
 
-from . import causes as conform_causes, expanded, timing as moments, results as telling, watchers as watched
+from . import causes, expanded, results as telling, timing, watchers
 from harness.truth import to_scenario as truth
 from harness.live import cleanup, player, processes
 from harness.live.cluster import Build
@@ -58,15 +58,15 @@ def common_options(description: str, jobs: int) -> argparse.ArgumentParser:
     """What every comparison of the library with real daemons takes; `jobs`: clusters at a time, unless told."""
     parser = argparse.ArgumentParser(description=description, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("scenarios", nargs="*", default=["scenarios"])
-    parser.add_argument("-k", "--only", default="", help="a part of the names of those to play")
-    parser.add_argument("-j", "--jobs", type=int, default=jobs, help="clusters at a time")
+    parser.add_argument("-k", "--only", default="", help="run only the scenarios whose name contains this")
+    parser.add_argument("-j", "--jobs", type=int, default=jobs, help="clusters to run in parallel")
     parser.add_argument("--corosync", default="corosync", help="another build of the daemon")
     parser.add_argument("--variants", type=int, default=0)
-    parser.add_argument("--seconds", type=float, default=30, help="for each search of an interleaving")
-    parser.add_argument("-v", "--verbose", action="store_true", help="name runs that are the same, too")
+    parser.add_argument("--seconds", type=float, default=30, help="time limit for each search for an interleaving")
+    parser.add_argument("-v", "--verbose", action="store_true", help="also list the runs that are the same")
     parser.add_argument("--json")
     parser.add_argument("--junit")
-    parser.add_argument("--page", help="a page of the docs with marks for results")
+    parser.add_argument("--page", help="write the results between the markers in this Markdown file")
     parser.add_argument("--votesim", default=os.environ.get("VOTESIM"), help="another build of the simulator")
     return parser
 
@@ -89,7 +89,7 @@ def chosen(runs: list[dict], options) -> list[dict]:
             continue
         if options.token and options.speed == 1 and run["totem"]["token_ms"] == DEFAULT_TOKEN_MS and not expanded.timed(run):
             run["totem"]["token_ms"] = options.token
-        kept.append(watched.watched(run))
+        kept.append(watchers.add_watchers(run))
     return kept
 
 
@@ -102,7 +102,7 @@ def comparable(run: dict, lines: list[dict]) -> list[dict]:
     manual = {(client["node"], client["client"]) for client in run["clients"] if client["dispatch"] == "manual"}
     kept = []
     for line in lines:
-        if "event" in line or line.get("client") == watched.DEVICE or (line.get("reply") == "dispatch" and (line["node"], line["client"]) not in manual):
+        if "event" in line or line.get("client") == watchers.DEVICE or (line.get("reply") == "dispatch" and (line["node"], line["client"]) not in manual):
             continue
         line = {key: value for key, value in line.items() if key != "t"}
         if "client" in line:
@@ -208,9 +208,9 @@ def candidates(run: dict, played: dict) -> dict[str, tuple[str, str]]:
 def other_timers(run: dict, began: list[int]) -> dict[str, tuple[str, str]]:
     """Candidates in which totem's timers run out sooner or later than in the simulator."""
     found, totem = {}, run["totem"]
-    token_ms = round(moments.token_ms(run))
+    token_ms = round(timing.token_ms(run))
     for earlier_ms in EARLIER_MS:
-        if earlier_ms <= moments.TOKEN_RESTS * token_ms and earlier_ms < totem["token_ms"]:
+        if earlier_ms <= timing.TOKEN_HOLD * token_ms and earlier_ms < totem["token_ms"]:
             timers = {**totem, "token_ms": totem["token_ms"] - earlier_ms, "consensus_ms": totem["consensus_ms"] or token_ms * 6 // 5}
             found[f"token{earlier_ms}"] = (expanded.scenario({**run, "totem": timers}, began),
                                            f"the token's timer had run for {earlier_ms} ms of {token_ms} ms when it was lost")
@@ -225,7 +225,7 @@ class Judgement(NamedTuple):
     """What came of one play."""
     verdict: str                # one of results.ORDER
     why: str
-    losses: list[float] = []    # moments.losses
+    losses: list[float] = []    # timing.losses
 
 
 def judge(program: str, run: dict, played: dict, seconds: float, searches: Searches | None = None) -> Judgement:
@@ -269,7 +269,7 @@ def compared(program: str, run: dict, played: dict, scenarios: dict[str, tuple[s
     play(as_timed)
     why = "\n".join(texts["plain"])
     if {event["node"] for event in played["died"]} != aborted(traces["plain"]):
-        return Judgement("different", f"daemons ended by themselves: {played['died']}\n{why}")
+        return Judgement("different", f"daemons exited unexpectedly: {played['died']}\n{why}")
 
     def found_by(kind: str, explanation: str) -> Judgement:
         near = [traces[kind], *(traces[other] for other in as_timed if other in traces)]
@@ -299,13 +299,13 @@ def compared(program: str, run: dict, played: dict, scenarios: dict[str, tuple[s
 
 def in_time(run: dict, played: dict, traces: list[list[dict]], verdict: str, why: str) -> Judgement:
     """The verdict on what was told, unless it was told at other moments than in all `traces`, or no cause is known of what an explanation says."""
-    strange = conform_causes.unknown(why)
+    strange = causes.unknown(why)
     if strange:
         return Judgement("different", "no cause is known:\n" + "\n".join(strange))
-    found = moments.noticed(run, played, traces, why)
-    late = moments.differences(found)
-    return Judgement("different", f"told at other moments:\n{late}", moments.losses(found)) if late else \
-        Judgement(verdict, f"{why}\n{conform_causes.told(why)}".strip(), moments.losses(found))
+    found = timing.compare(run, played, traces, why)
+    late = timing.differences(found)
+    return Judgement("different", f"the timing differs:\n{late}", timing.losses(found)) if late else \
+        Judgement(verdict, f"{why}\n{causes.reasons(why)}".strip(), timing.losses(found))
 
 
 def refusals(text: str) -> bool:
@@ -346,7 +346,7 @@ def tell(result: dict, progress: telling.Progress, verbose: bool) -> None:
     """Say what came of one run."""
     progress.clear()
     if result["verdict"] != "same" or "first" in result or verbose:
-        first = [f"at first {result['first']['verdict']}, the machine up to {result['first']['late_ms']} ms late"] if "first" in result else []
+        first = [f"at first {result['first']['verdict']}, the host up to {result['first']['late_ms']} ms late"] if "first" in result else []
         print(f"{result['verdict']:10} {result['path']}: {result['title']}", *first, *result["why"].splitlines(), sep="\n    ", flush=True)
     progress.step(result["title"])
 
@@ -411,7 +411,7 @@ def main(arguments: list[str] | None = None) -> int:
         return 2
     found = telling.versions(program, corosync=build.version())
     came = play_all(runs, program, options)
-    return telling.tell_all(options, "conform", came, found, moments.summary([part for result in came for part in result.get("losses", [])]))
+    return telling.tell_all(options, "conform", came, found, timing.summary([part for result in came for part in result.get("losses", [])]))
 
 
 if __name__ == "__main__":

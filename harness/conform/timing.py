@@ -1,9 +1,9 @@
-"""When are things noticed? The moments at which daemons told their clients something, beside the simulator's.
+"""Compares the times of callbacks on real daemons and in the simulator.
 
-Orders alone do not show a timeout that is wrong. So each thing that both tell is timed from the begin of its stretch: a step that waits for
-the cluster to settle, and those after it that do not. Clients that are told the same are one group, and the medians of a group are compared.
-They may differ by a BAND of the longer one or, where that is less, by what a busy machine takes by itself. That is time of the wall's, and so
-more by daemons' clocks that run faster.
+Order alone does not reveal a wrong timeout. So each callback that both deliver is timed from the start of its phase: a step that waits for the
+cluster to settle, plus the following steps that do not. Clients that get the same callback form a group, and the group's medians are compared.
+They may differ by TOLERANCE of the larger one, or by the scheduling delay of a busy host if that is more. That delay is wall-clock time, so it
+is scaled by the speed of the daemons' clocks.
 """
 
 import collections
@@ -11,61 +11,61 @@ import json
 import statistics
 from typing import Any, NamedTuple
 
-from . import causes as conform_causes
+from . import causes
 from harness.live import player
 
-BAND = 0.15          # daemons were seen to notice a loss up to 0.07 sooner: a token's timer runs while the token rests
-SPARE_MS = 200       # the wall's: processes that are made, and clients that are woken
-COMING_MS = 1000     # the wall's, for each node or side that comes: to boot, and until rings have found each other
+TOLERANCE = 0.15     # daemons detected a loss up to 7 % sooner: the token timer also runs while the token is held
+SLACK_MS = 200       # wall-clock time to create processes and wake clients
+JOIN_MS = 1000       # wall-clock time for each node or partition that joins: to boot, and for the rings to merge
 NS_PER_MS = 1e6
 DEVICE_TIMEOUT_MS = 10000
 HEARTBEAT = 0.8      # of the device's timeout
-TOKEN_RESTS = 0.19   # of the token's timeout, in an idle ring, before each round (corosync.conf(5), hold)
-STOP_MS = 300        # a daemon's services end one by one: in 0.3 s in an idle ring, in 0.05 s where it has a process group, as in virtual time
-COMING = ("start", "heal", "resume")
+TOKEN_HOLD = 0.19    # of the token timeout: how long an idle ring holds the token before each rotation (corosync.conf(5), hold)
+STOP_MS = 300        # a daemon unloads its services one by one: 0.3 s in an idle ring, 0.05 s if it has a process group, as in virtual time
+JOIN_VERBS = ("start", "heal", "resume")
 
 Line = dict[str, Any]
-Told = dict[tuple[int, str], list[tuple[str, float]]]
+Callbacks = dict[tuple[int, str], list[tuple[str, float]]]
 
 
-class Noticed(NamedTuple):
-    """One thing that clients were told: when, in ms since its stretch began, by daemons and in the simulator."""
+class Timing(NamedTuple):
+    """One callback, with its time since the start of its phase on real daemons and in the simulator."""
     step: int
     verb: str
-    said: str
-    loss: bool        # of members, and none came
+    callback: str
+    loss: bool        # members were lost, and none joined
     clients: int
     daemons_ms: float
     simulated_ms: float
     allowed_ms: float
 
-    def apart_ms(self) -> float:
-        """By how much the two differ."""
+    def difference_ms(self) -> float:
+        """The absolute difference between the two times."""
         return abs(self.daemons_ms - self.simulated_ms)
 
     def __str__(self) -> str:
         who = "1 client" if self.clients == 1 else f"medians of {self.clients} clients"
-        return (f"step {self.step} ({self.verb}): {self.said}: told after {self.daemons_ms / 1000:.1f} s by daemons, after "
-                f"{self.simulated_ms / 1000:.1f} s in the simulator ({who}; they may differ by {self.allowed_ms / 1000:.1f} s)")
+        return (f"step {self.step} ({self.verb}): {self.callback}: delivered after {self.daemons_ms / 1000:.1f} s by daemons, after "
+                f"{self.simulated_ms / 1000:.1f} s in the simulator ({who}; tolerance {self.allowed_ms / 1000:.1f} s)")
 
 
-def stretches(run: Line) -> list[int]:
-    """For each step, the one at which its stretch began."""
+def phase_starts(run: Line) -> list[int]:
+    """For each step, the first step of its phase."""
     first: list[int] = []
     for number, step in enumerate(run["steps"]):
         first.append(number if step["settle"] or not first else first[-1])
     return first
 
 
-def coming(steps: list[Line], before: list[Line]) -> int:
-    """How many nodes, or sides, come in these steps; `before`: those before them, which may have divided the network."""
+def count_joins(steps: list[Line], before: list[Line]) -> int:
+    """How many nodes or partitions join in these steps. The earlier steps, `before`, may have partitioned the network."""
     changes = [step["verb"] for step in before if step["verb"] in ("partition", "heal")]
     moving = ("partition",) if changes[-1:] == ["partition"] else ()
-    return sum(len(step.get("nodes", [0])) for step in steps if step["verb"] in COMING + moving)
+    return sum(len(step.get("nodes", [0])) for step in steps if step["verb"] in JOIN_VERBS + moving)
 
 
-def restless(network: Line, steps: list[Line]) -> bool:
-    """Are packets lost, or a single direction cut, after these steps? Rings may form again and again then, at moments that nobody can tell."""
+def is_unstable(network: Line, steps: list[Line]) -> bool:
+    """Whether packets are lost or a link is cut after these steps. Rings may then re-form repeatedly, at unpredictable times."""
     cut: set[tuple[int, int]] = set()
     for step in steps:
         if step["verb"] == "heal":
@@ -75,34 +75,34 @@ def restless(network: Line, steps: list[Line]) -> bool:
     return bool(cut) or network["loss_ppm"] > 0 or any(step.get("loss_ppm") for step in steps)
 
 
-def stuck(run: Line) -> set[str]:
-    """Clients whose callbacks call a daemon that is paused. A real one says at once that it was called, a simulated one when it has its answer."""
+def blocked_clients(run: Line) -> set[str]:
+    """Clients whose callbacks call a paused daemon. A real client reports the callback at once, a simulated one only after the reply."""
     paused = {node for step in run["steps"] if step["verb"] == "pause" for node in step.get("nodes", [])}
     return {f"{client['client']}@{client['node']}" for client in run["clients"]
             if client.get("in_callback", "none") != "none" and client["node"] in paused}
 
 
-def by_phases(before: list[Line], stretch: list[Line]) -> bool:
-    """Does anything in this stretch wait for a device or its server to notice a silence, or to try again? They do at their next echo, vote or
-    attempt, and nobody can tell when the last was. `before`: the steps before it."""
-    gone = apart = False
-    for number, step in enumerate([*before, *stretch]):
-        lost = gone or apart
+def waits_for_device_timer(before: list[Line], phase: list[Line]) -> bool:
+    """Whether this phase waits for a device or qnetd to detect a timeout or to retry. That happens at their next echo, vote or connection attempt,
+    whose offset is unknown. `before` holds the earlier steps."""
+    gone = separated = False
+    for number, step in enumerate([*before, *phase]):
+        lost = gone or separated
         if step.get("qnetd"):
             gone = step["verb"] not in ("start", "resume")
         if "qnetd_in_group" in step or step["verb"] == "link":
-            apart = True
+            separated = True
         elif step["verb"] == "heal":
-            apart = False
+            separated = False
         silent = step["verb"] in ("crash", "pause", "qdevice_kill", "heuristics")
-        if number >= len(before) and (lost or gone or apart or silent):
+        if number >= len(before) and (lost or gone or separated or silent):
             return True
     return False
 
 
-def phase_ms(run: Line, before: list[Line], stretch: list[Line]) -> float:
-    """By how much quorum devices that vote by themselves may be sooner or later in this stretch: the longest of their periods."""
-    if "qnetd" not in run["cluster"] or not by_phases(before, stretch):
+def device_tolerance_ms(run: Line, before: list[Line], phase: list[Line]) -> float:
+    """The extra tolerance for real quorum devices in this phase: their longest period."""
+    if "qnetd" not in run["cluster"] or not waits_for_device_timer(before, phase):
         return 0.0
     device = next(node["config"] for node in run["cluster"]["nodes"] if node["config"])["quorum"]["device"]
     timeout_ms = float(device.get("timeout", DEVICE_TIMEOUT_MS))
@@ -111,86 +111,86 @@ def phase_ms(run: Line, before: list[Line], stretch: list[Line]) -> float:
 
 
 def token_ms(run: Line) -> float:
-    """The token's timeout in its largest ring."""
+    """The token timeout of the run's largest ring."""
     nodes = max(len(node["config"]["nodelist"]) for node in run["cluster"]["nodes"] if node["config"])
     return run["totem"]["token_ms"] + max(0, nodes - 2) * run["totem"]["token_coefficient_ms"]
 
 
-def rest_ms(run: Line, stretch: list[Line]) -> float:
-    """By how much a sync that devices held may go on sooner or later: with the token, which rests."""
-    return TOKEN_RESTS * token_ms(run) if any(step["verb"].startswith("qdevice") for step in stretch) else 0.0
+def token_tolerance_ms(run: Line, phase: list[Line]) -> float:
+    """The extra tolerance for a sync that waited for a device: it resumes with the token, which an idle ring holds."""
+    return TOKEN_HOLD * token_ms(run) if any(step["verb"].startswith("qdevice") for step in phase) else 0.0
 
 
-def told(first: list[int], lines: list[Line], began: dict[int, int]) -> Told:
-    """By stretch and client: what it was told, and when."""
+def callbacks_by_phase(first: list[int], lines: list[Line], began: dict[int, int]) -> Callbacks:
+    """The callbacks and their times, by phase and client."""
     found = collections.defaultdict(list)
     for line in lines:
         if "callback" in line and line["step"] in began:
             begin = first[line["step"]]
-            said = {key: value for key, value in line.items() if key not in ("t", "step", "ring", "node", "client", "context")}
-            said.update({"nodes": sorted(line["nodes"])} if "nodes" in line else {})  # each node puts itself last
-            found[begin, f"{line['client']}@{line['node']}"].append((json.dumps(said), (line["t"] - began[begin]) / NS_PER_MS))
+            callback = {key: value for key, value in line.items() if key not in ("t", "step", "ring", "node", "client", "context")}
+            callback.update({"nodes": sorted(line["nodes"])} if "nodes" in line else {})  # each node lists itself last
+            found[begin, f"{line['client']}@{line['node']}"].append((json.dumps(callback), (line["t"] - began[begin]) / NS_PER_MS))
     return found
 
 
-def beside(run: Line, played: Line, trace: list[Line]) -> dict[tuple[int, int, str], Noticed]:
-    """All that daemons and simulator told alike within a stretch, by (stretch, its number among a client's, what). `trace`: with its events."""
-    first = stretches(run)
-    there = told(first, played["lines"], dict(enumerate(played["began"])))
-    here = told(first, trace, {line["step"]: line["t"] for line in trace if line.get("event") == "step_begin"})
-    groups, waiting = collections.defaultdict(list), stuck(run)
-    for begin, client in {key for key in there.keys() & here.keys() if key[1] not in waiting}:
-        ours, theirs = here[begin, client], there[begin, client]
-        if [said for said, _ in ours] == [said for said, _ in theirs]:
-            for number, ((said, simulated_ms), (_, daemons_ms)) in enumerate(zip(ours, theirs)):
-                groups[begin, number, said].append((daemons_ms, simulated_ms))
+def pair_callbacks(run: Line, recorded: Line, trace: list[Line]) -> dict[tuple[int, int, str], Timing]:
+    """The callbacks that daemons and simulator have in common, by (phase, index, callback). `trace` must include events."""
+    first = phase_starts(run)
+    real = callbacks_by_phase(first, recorded["lines"], dict(enumerate(recorded["began"])))
+    simulated = callbacks_by_phase(first, trace, {line["step"]: line["t"] for line in trace if line.get("event") == "step_begin"})
+    groups, waiting = collections.defaultdict(list), blocked_clients(run)
+    for begin, client in {key for key in real.keys() & simulated.keys() if key[1] not in waiting}:
+        ours, theirs = simulated[begin, client], real[begin, client]
+        if [callback for callback, _ in ours] == [callback for callback, _ in theirs]:
+            for number, ((callback, simulated_ms), (_, daemons_ms)) in enumerate(zip(ours, theirs)):
+                groups[begin, number, callback].append((daemons_ms, simulated_ms))
     found = {}
     for key, pairs in groups.items():
         steps = [step for step, begin in zip(run["steps"], first) if begin == key[0]]
-        if restless(run["network"], run["steps"][:key[0] + len(steps)]):
+        if is_unstable(run["network"], run["steps"][:key[0] + len(steps)]):
             continue
         daemons_ms, simulated_ms = (statistics.median(side) for side in zip(*pairs))
-        come = coming(steps, run["steps"][:key[0]])
-        allowed_ms = max(BAND * max(daemons_ms, simulated_ms), (SPARE_MS + come * COMING_MS) * played["speed"])
-        allowed_ms += phase_ms(run, run["steps"][:key[0]], steps) + rest_ms(run, steps)
+        joins = count_joins(steps, run["steps"][:key[0]])
+        allowed_ms = max(TOLERANCE * max(daemons_ms, simulated_ms), (SLACK_MS + joins * JOIN_MS) * recorded["speed"])
+        allowed_ms += device_tolerance_ms(run, run["steps"][:key[0]], steps) + token_tolerance_ms(run, steps)
         allowed_ms += STOP_MS * any(step["verb"] in ("stop", "restart") for step in steps)
-        loss = steps[0]["verb"] in ("crash", "partition") and not come and "members" in json.loads(key[2])
-        found[key] = Noticed(key[0], steps[0]["verb"], in_words(json.loads(key[2])), loss, len(pairs), daemons_ms, simulated_ms, allowed_ms)
+        loss = steps[0]["verb"] in ("crash", "partition") and not joins and "members" in json.loads(key[2])
+        found[key] = Timing(key[0], steps[0]["verb"], describe(json.loads(key[2])), loss, len(pairs), daemons_ms, simulated_ms, allowed_ms)
     return found
 
 
-def in_words(said: Line) -> str:
-    """A callback, as short as it can be told."""
-    if said["callback"] == "nodelist":
-        return f"nodelist {' '.join(map(str, said['members']))}"
-    if said["callback"] == "quorum":
-        return "quorate" if said["quorate"] else "not quorate"
-    return f"expected votes {said['expected_votes']}"
+def describe(callback: Line) -> str:
+    """A short description of a callback."""
+    if callback["callback"] == "nodelist":
+        return f"nodelist {' '.join(map(str, callback['members']))}"
+    if callback["callback"] == "quorum":
+        return "quorate" if callback["quorate"] else "not quorate"
+    return f"expected votes {callback['expected_votes']}"
 
 
-def noticed(run: Line, played: Line, traces: list[list[Line]], explanation: str = "") -> list[Noticed]:
-    """Everything that can be compared, each with that of `traces` which comes nearest. Not where rings formed
-    otherwise than in the plain run, as `votesim explain` says in `explanation`: they take other times."""
-    best: dict[tuple[int, int, str], Noticed] = {}
+def compare(run: Line, recorded: Line, traces: list[list[Line]], explanation: str = "") -> list[Timing]:
+    """All comparable callbacks, each with its closest time among `traces`. Omits the phases in which `explanation`, the output of `votesim explain`,
+    has other rings than the default run."""
+    best: dict[tuple[int, int, str], Timing] = {}
     for trace in traces:
-        for key, one in beside(run, played, trace).items():
-            best[key] = min(best.get(key, one), one, key=Noticed.apart_ms)
-    first = stretches(run)
-    chosen = {first[number] for number in conform_causes.steps_of_other_rings(explanation)}
+        for key, timing in pair_callbacks(run, recorded, trace).items():
+            best[key] = min(best.get(key, timing), timing, key=Timing.difference_ms)
+    first = phase_starts(run)
+    chosen = {first[number] for number in causes.steps_with_other_rings(explanation)}
     return [best[key] for key in sorted(best) if key[0] not in chosen]
 
 
-def differences(found: list[Noticed]) -> str:
-    """What was noticed at other moments than it should be, a line each; empty when nothing."""
-    return "\n".join(str(one) for one in found if one.apart_ms() > one.allowed_ms)
+def differences(found: list[Timing]) -> str:
+    """The callbacks that are out of tolerance, one per line."""
+    return "\n".join(str(timing) for timing in found if timing.difference_ms() > timing.allowed_ms)
 
 
-def losses(found: list[Noticed]) -> list[float]:
-    """How long daemons took to tell of lost members, as parts of the simulator's time."""
-    return [round(one.daemons_ms / one.simulated_ms, 3) for one in found if one.loss and one.simulated_ms > 0]
+def losses(found: list[Timing]) -> list[float]:
+    """The times that daemons took to report lost members, as fractions of the simulator's times."""
+    return [round(timing.daemons_ms / timing.simulated_ms, 3) for timing in found if timing.loss and timing.simulated_ms > 0]
 
 
-def summary(parts: list[float]) -> str:
-    """All losses in a line; empty when there were none."""
-    return (f"Lost members were told after {statistics.median(parts):.2f} of the simulator's time "
-            f"(median of {len(parts)}, {min(parts):.2f} to {max(parts):.2f}).") if parts else ""
+def summary(ratios: list[float]) -> str:
+    """One line about all losses; empty if there were none."""
+    return (f"Lost members were reported after {statistics.median(ratios):.2f} of the simulator's time "
+            f"(median of {len(ratios)}, {min(ratios):.2f} to {max(ratios):.2f}).") if ratios else ""

@@ -1,52 +1,52 @@
-"""Runs whose quorum devices vote by themselves, made to be compared: a client at each node is told of changes, and asks after each step for votes.
+"""Adds watchers to runs with real quorum devices: a client on each node that tracks changes and queries the votes after each step.
 
-Their scenarios say what nodes are to say, and have few clients that would.
+These scenarios have expectations but few clients, so there would be little to compare without watchers.
 """
 
 from typing import Any
 
 WATCH = "watch"
-DEVICE = "corosync-qdevice"  # the simulator's name for the client that a device is
-CHANGES = 2
-TIMES = ("settle", "at_ns", "after_ns")
+DEVICE = "corosync-qdevice"  # the client name of a quorum device in the simulator
+TRACK_CHANGES = 2
+TIMING_KEYS = ("settle", "at_ns", "after_ns")
 Step = dict[str, Any]
 
 
 def client(nodeid: int) -> Step:
-    """The watcher at a node, as an expanded scenario has its clients."""
+    """The watcher of a node, in the form of an expanded scenario's clients."""
     return {"node": nodeid, "client": WATCH, "dispatch": "auto", "callbacks": ["nodelist", "quorum", "expected_votes"], "slow_ns": 0,
             "in_callback": "none"}
 
 
-def looks(up: set[int], told: set[int]) -> list[Step]:
-    """The steps by which watchers of the nodes that are `up` say how things are. `told`: those that track."""
-    tracking = [{"verb": "trackstart", "node": nodeid, "client": WATCH, "context": 0, "flags": CHANGES} for nodeid in sorted(up - told)]
+def queries(up: set[int], tracked: set[int]) -> list[Step]:
+    """The steps that query the nodes in `up`. Watchers that are not yet in `tracked` start tracking first."""
+    tracking = [{"verb": "trackstart", "node": nodeid, "client": WATCH, "context": 0, "flags": TRACK_CHANGES} for nodeid in sorted(up - tracked)]
     return tracking + [{"verb": "getinfo", "node": nodeid, "client": WATCH, "of": 0} for nodeid in sorted(up)]
 
 
-def watched(run: Step) -> Step:
-    """The run with watchers, where it has a server of quorum devices. They look right before the next step begins, whose time the first look takes."""
+def add_watchers(run: Step) -> Step:
+    """Adds watchers if the run has a quorum server. They query just before the next step, whose timing moves to the first query."""
     if "qnetd" not in run["cluster"]:
         return run
     steps: list[Step] = []
     up: set[int] = set()
-    told: set[int] = set()
+    tracked: set[int] = set()
     for number, step in enumerate(run["steps"]):
         steps.append(dict(step))
         nodes = set(step.get("nodes", []))
         if step["verb"] in ("start", "resume"):
             up |= nodes
         elif step["verb"] in ("stop", "crash", "kill", "pause"):
-            up, told = up - nodes, told - nodes if step["verb"] != "pause" else told
-        follows = run["steps"][number + 1] if number + 1 < len(run["steps"]) else {"settle": True}
-        is_judged = step["verb"] == "wait" and "expect" in step  # at its end, whatever follows
-        if not up or not (follows["settle"] or "at_ns" in follows or "after_ns" in follows or is_judged):
+            up, tracked = up - nodes, tracked - nodes if step["verb"] != "pause" else tracked
+        next_step = run["steps"][number + 1] if number + 1 < len(run["steps"]) else {"settle": True}
+        is_checked = step["verb"] == "wait" and "expect" in step  # checked at its end, whatever follows
+        if not up or not (next_step["settle"] or "at_ns" in next_step or "after_ns" in next_step or is_checked):
             continue
-        added = [{**look, "settle": False} for look in looks(up, told)]
-        added[0].update({key: follows[key] for key in TIMES if key in follows})
+        added = [{**query, "settle": False} for query in queries(up, tracked)]
+        added[0].update({key: next_step[key] for key in TIMING_KEYS if key in next_step})
         steps += added
-        told |= up
+        tracked |= up
         if number + 1 < len(run["steps"]):
             run = {**run, "steps": [*run["steps"]]}
-            run["steps"][number + 1] = {key: value for key, value in follows.items() if key not in ("at_ns", "after_ns")}
+            run["steps"][number + 1] = {key: value for key, value in next_step.items() if key not in ("at_ns", "after_ns")}
     return {**run, "steps": steps, "clients": [*run["clients"], *(client(node["nodeid"]) for node in run["cluster"]["nodes"])]}

@@ -1,8 +1,8 @@
-"""Makes reports/manual/report.png anew, the picture in README.md: the report of README's first scenario with one wrong expectation.
+"""Regenerates reports/manual/report.png, the picture in README.md: the report of README's first scenario with one wrong expectation.
 
-usage: python3 -m harness.generate.readme_picture     (needs chromium and pngquant; look at the picture before it is committed)
+usage: python3 -m harness.generate.readme_picture     (needs chromium and pngquant; check the picture before you commit it)
 
-VOTESIM=PROGRAM in the environment: use that build.
+Set VOTESIM=PROGRAM to use another build.
 """
 
 import os
@@ -17,7 +17,7 @@ SIZE = "1120,624"
 
 
 def wrong_scenario() -> str:
-    """README's first scenario, which now expects that node 3 stays quorate."""
+    """README's first scenario, changed to expect that node 3 stays quorate."""
     with open(os.path.join(ROOT, "README.md"), encoding="utf-8") as file:
         found = re.search(r"^```yaml first\.yaml\n(.*?)^```$", file.read(), re.M | re.S)
     assert found and "3: false" in found[1], "README.md has no first.yaml in which node 3 loses quorum"
@@ -28,15 +28,15 @@ def main() -> None:
     program = os.path.abspath(os.environ.get("VOTESIM", os.path.join(ROOT, "votesim")))
     if "VOTESIM" not in os.environ:
         make("all")
-    with tempfile.TemporaryDirectory() as folder:
-        with open(os.path.join(folder, "first.yaml"), "w", encoding="utf-8") as file:
+    with tempfile.TemporaryDirectory() as directory:
+        with open(os.path.join(directory, "first.yaml"), "w", encoding="utf-8") as file:
             file.write(wrong_scenario())
-        run = subprocess.run([program, "run", "-q", "--report", "out", "first.yaml"], cwd=folder, capture_output=True, check=False)
+        run = subprocess.run([program, "run", "-q", "--report", "out", "first.yaml"], cwd=directory, capture_output=True, check=False)
         assert run.returncode == 1, run.stderr
         subprocess.run(["chromium", "--headless=new", "--no-sandbox", "--disable-gpu", "--hide-scrollbars", f"--window-size={SIZE}",
-                        "--virtual-time-budget=3000", "--screenshot=report.png", f"file://{folder}/out/index.html"],
-                       cwd=folder, check=True, stderr=subprocess.DEVNULL)
-        subprocess.run(["pngquant", "--force", "--nofs", "--output", PICTURE, "48", "report.png"], cwd=folder, check=True)
+                        "--virtual-time-budget=3000", "--screenshot=report.png", f"file://{directory}/out/index.html"],
+                       cwd=directory, check=True, stderr=subprocess.DEVNULL)
+        subprocess.run(["pngquant", "--force", "--nofs", "--output", PICTURE, "48", "report.png"], cwd=directory, check=True)
 
 
 if __name__ == "__main__":

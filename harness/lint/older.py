@@ -1,4 +1,4 @@
-"""Which files are new, and which are older than the checks: older.txt lists those, and git knows what was moved since."""
+"""Distinguishes new files from those that predate the lint checks. older.txt lists the latter, and git tracks their renames."""
 
 import os
 import subprocess
@@ -23,7 +23,7 @@ def sources(root: str) -> list[str]:
 
 
 def moved(root: str) -> list[tuple[str, str]]:
-    """(old name, new name) of each file that was moved since the list was written, the first move first."""
+    """(old name, new name) of each file that was renamed since the list was written, in chronological order."""
     renames = ["--find-renames", "--diff-filter=R", "--name-status"]
     written = git(root, "log", "-1", "--format=%H", "--", LIST)
     committed = git(root, "log", "--reverse", "--format=", *renames, "HEAD", "--not", f"{written[0]}^@") if written else []
@@ -32,7 +32,7 @@ def moved(root: str) -> list[tuple[str, str]]:
 
 
 def older(root: str) -> set[str]:
-    """The files that are older than the checks, by their names of today."""
+    """The files that predate the checks, by their current names."""
     with open(f"{root}/{LIST}", encoding="utf-8") as file:
         found = {line.strip() for line in file if line.strip() and line[0] != "#"}
     for old, new in moved(root):
@@ -42,12 +42,12 @@ def older(root: str) -> set[str]:
 
 
 def new_files(root: str) -> list[str]:
-    """What is to be checked."""
+    """The files to check."""
     return sorted(set(sources(root)) - older(root))
 
 
 def update(root: str, revision: str) -> None:
-    """Write the list anew, without files that are gone; with a revision every C file that it has is older, too."""
+    """Rewrites the list without deleted files. With a revision, adds all C files of that revision."""
     found = older(root) | (set(filter(is_c, git(root, "ls-tree", "-r", "--name-only", revision))) if revision else set())
     with open(f"{root}/{LIST}", "w", encoding="utf-8") as file:
         file.write(HEADING + "".join(f"{path}\n" for path in sorted(found & set(sources(root)))))

@@ -1,6 +1,6 @@
-"""What lies on top of a node's agents: a folder with stand-ins at the places where Pacemaker looks for agents.
+"""Builds the directory that is mounted over a node's agents, with stub agents where Pacemaker looks for real ones.
 
-Those that a CIB names are made by sim/cib/tool_cib; here is what every node needs beside them.
+sim/cib/tool_cib creates the agents that a CIB names; this module adds those that every node needs.
 """
 
 import contextlib
@@ -10,23 +10,23 @@ import shutil
 AGENTS = "usr/lib/ocf/resource.d"
 
 
-def link_fencers(agents: str, stand_in: str) -> None:
-    """In place of every fencing agent of this machine: what it would turn off is real."""
+def link_fencers(agents: str, stub: str) -> None:
+    """Replaces every fence agent of the host with the stub, because a real one would power off real machines."""
     os.makedirs(f"{agents}/usr/sbin", exist_ok=True)
     os.makedirs(f"{agents}/{AGENTS}", exist_ok=True)
     for name in {"votesim-agent", "fence_votesim", *(name for name in os.listdir("/usr/sbin") if name.startswith("fence_"))}:
         with contextlib.suppress(FileExistsError):
-            os.symlink(stand_in, f"{agents}/usr/sbin/{name}")
+            os.symlink(stub, f"{agents}/usr/sbin/{name}")
 
 
-def watch_agents(agents: str, stand_in: str, own: str | None) -> None:
-    """Resource agents of this machine, and of the folder `own` before them, do their work, and the stand-in tells of that."""
-    link_fencers(agents, stand_in)
-    if own:
-        shutil.copytree(own, f"{agents}/own")
-    for folder in (f"/{AGENTS}", *([own] if own else [])):
-        for provider in os.listdir(folder):
+def wrap_agents(agents: str, stub: str, custom_dir: str | None) -> None:
+    """Wraps the host's resource agents and those in `custom_dir`, which take precedence. The stub runs them and reports their actions."""
+    link_fencers(agents, stub)
+    if custom_dir:
+        shutil.copytree(custom_dir, f"{agents}/own")
+    for directory in (f"/{AGENTS}", *([custom_dir] if custom_dir else [])):
+        for provider in os.listdir(directory):
             os.makedirs(f"{agents}/{AGENTS}/{provider}", exist_ok=True)
-            for name in os.listdir(f"{folder}/{provider}"):
+            for name in os.listdir(f"{directory}/{provider}"):
                 if not name.startswith(".") and not os.path.lexists(f"{agents}/{AGENTS}/{provider}/{name}"):
-                    os.symlink(stand_in, f"{agents}/{AGENTS}/{provider}/{name}")
+                    os.symlink(stub, f"{agents}/{AGENTS}/{provider}/{name}")

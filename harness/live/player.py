@@ -235,7 +235,7 @@ class Player(Ground):
 
     def _add_devices(self, section):
         try:
-            self.devices = Devices(self.cluster, self.settings, device_steps.links_in_halves(self.scenario["steps"]))
+            self.devices = Devices(self.cluster, self.settings, device_steps.needs_wire(self.scenario["steps"]))
         except NetworkError:
             self.close()
             raise
@@ -243,7 +243,7 @@ class Player(Ground):
 
     def _configuration(self, config, refused=None):
         if self.settings is not None:
-            config = {**config, "quorum": devices.read_by_daemons(config["quorum"], self.settings, len(self.scenario["cluster"]["nodes"]))}
+            config = {**config, "quorum": devices.quorum_section(config["quorum"], self.settings, len(self.scenario["cluster"]["nodes"]))}
         return configuration(config, self.totem, refused)
 
     # The network

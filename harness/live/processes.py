@@ -56,12 +56,17 @@ def kill(process: subprocess.Popen) -> None:
                 pass
 
 
+def stat_fields(pid: int | str) -> list[str]:
+    """The fields of /proc/PID/stat after the command name: state, parent and so on. Raises OSError if the process is gone."""
+    with open(f"/proc/{pid}/stat", encoding="ascii", errors="replace") as stat:
+        return stat.read().rpartition(")")[2].split()
+
+
 def birth(pid: int) -> int | None:
     """Start time of process `pid` in clock ticks since boot, which tells it from a later one with its number; None when it has ended."""
     try:
-        with open(f"/proc/{pid}/stat", encoding="ascii", errors="replace") as stat:
-            fields = stat.read().rpartition(")")[2].split()
-            return None if fields[0] in "ZX" else int(fields[19])
+        fields = stat_fields(pid)
+        return None if fields[0] in "ZX" else int(fields[19])
     except (FileNotFoundError, ProcessLookupError):
         return None
 

@@ -17,7 +17,7 @@ import tempfile
 from dataclasses import dataclass
 from typing import Any
 
-from harness.conform import real_time as conform, expanded, watchers as watched
+from harness.conform import real_time as conform, expanded, watchers
 from ..support import ROOT
 from . import devices, player, processes
 from .pool import Pool
@@ -98,7 +98,7 @@ def scenario(statement: Statement) -> str:
 
 def own_steps(run: Step) -> list[int]:
     """Where the story's steps stand in its run, between those of the watchers."""
-    return [index for index, step in enumerate(run["steps"]) if step.get("client") != watched.WATCH]
+    return [index for index, step in enumerate(run["steps"]) if step.get("client") != watchers.WATCH]
 
 
 def said(run: Step, played: Step) -> list[str]:
@@ -106,7 +106,7 @@ def said(run: Step, played: Step) -> list[str]:
     own = own_steps(run)
     quorate, votes = [""] * len(own), [""] * len(own)
     for line in played["lines"]:
-        if line.get("client") == watched.WATCH and line.get("reply") == "getinfo" and line["error"] == 1:
+        if line.get("client") == watchers.WATCH and line.get("reply") == "getinfo" and line["error"] == 1:
             step = max(number for number, index in enumerate(own) if index < line["step"])
             quorate[step] += str(line["node"]) if line["flags"] & QUORATE else ""
             votes[step] = str(line["total_votes"])
@@ -116,7 +116,7 @@ def said(run: Step, played: Step) -> list[str]:
 def moment_s(run: Step, played: Step, node: int, quorate: bool, fault: int) -> float | None:
     """How long after the fault a node was told so; None: it was not."""
     for line in played["lines"]:
-        if line.get("callback") == "quorum" and line["client"] == watched.WATCH and line["step"] >= fault and line["node"] == node \
+        if line.get("callback") == "quorum" and line["client"] == watchers.WATCH and line["step"] >= fault and line["node"] == node \
                 and bool(line["quorate"]) == quorate:
             return (line["t"] - played["began"][fault]) / 1e9
     return None
@@ -146,7 +146,7 @@ def expand(program: str, statement: Statement) -> Step:
     with tempfile.NamedTemporaryFile("w", suffix=".yaml", encoding="utf-8") as file:
         file.write(scenario(statement))
         file.flush()
-        return watched.watched(next(iter(expanded.read(program, [file.name]))))
+        return watchers.add_watchers(next(iter(expanded.read(program, [file.name]))))
 
 
 def check(program: str, jobs: int) -> list[tuple[str, Statement, str, str]]:

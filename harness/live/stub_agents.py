@@ -1,29 +1,29 @@
-"""What stand-ins for agents ask (sim/programs/agent/agent_protocol.h): their lines, and whose data are the newest."""
+"""The server side of the stub agents' protocol (sim/programs/agent/agent_protocol.h), and a model of which node has the newest data."""
 
 import contextlib
 import os
 import selectors
 import socket
 
-IDLE, FOLLOWS, PRIMARY = "idle", "follows", "primary"
+IDLE, SECONDARY, PRIMARY = "idle", "follows", "primary"
 NONE: frozenset[int] = frozenset()
 
 
-class Asker:
-    """A connection of a stand-in."""
+class AgentConnection:
+    """The connection of one stub agent."""
 
     def __init__(self, connection: socket.socket):
-        """Nothing has come yet."""
+        """Wraps an accepted socket."""
         self.connection = connection
         self.partial = b""
 
     def answer(self, text: str) -> None:
-        """A line to who asked, who may be gone."""
+        """Sends one line. The agent may have exited already."""
         with contextlib.suppress(OSError):
             self.connection.send(text.encode() + b"\n")
 
     def lines(self) -> list[str] | None:
-        """What has come since the last call; None at its end."""
+        """The complete lines received since the last call, or None at end of file."""
         try:
             chunk = self.connection.recv(1 << 16)
         except OSError:
@@ -32,8 +32,8 @@ class Asker:
         return [line.decode(errors="replace") for line in lines] if chunk else None
 
 
-class Questions:
-    """The socket at which stand-ins of all nodes ask."""
+class AgentServer:
+    """The socket to which the stub agents of all nodes connect."""
 
     def __init__(self, path: str):
         """Listens at `path` until it is closed."""
@@ -44,85 +44,85 @@ class Questions:
         self.server.listen(1024)
         self.selector.register(self.server, selectors.EVENT_READ)
 
-    def take(self) -> list[tuple[Asker, str]]:
-        """What was asked since the last call; does not wait."""
-        asked: list[tuple[Asker, str]] = []
+    def poll(self) -> list[tuple[AgentConnection, str]]:
+        """The requests received since the last call. Does not block."""
+        requests: list[tuple[AgentConnection, str]] = []
         for key, _ in self.selector.select(0):
             if key.data is None:
                 connection = self.server.accept()[0]
-                self.selector.register(connection, selectors.EVENT_READ, Asker(connection))
+                self.selector.register(connection, selectors.EVENT_READ, AgentConnection(connection))
                 continue
             lines = key.data.lines()
             if lines is None:
                 self.selector.unregister(key.data.connection)
                 key.data.connection.close()
-            asked += [(key.data, line) for line in lines or []]
-        return asked
+            requests += [(key.data, line) for line in lines or []]
+        return requests
 
     def close(self) -> None:
-        """Nobody is answered any more."""
+        """Closes all sockets."""
         for key in list(self.selector.get_map().values()):
             key.fileobj.close()  # type: ignore[union-attr]
         self.selector.close()
 
 
-class Data:
-    """Whose data are the newest: a copy is the set of writes that it has. A primary writes all the time, and at once on
-    all in reach that run the resource."""
+class ReplicatedData:
+    """Models each node's copy of a resource's data as a set of writes. A primary writes continuously, and replicates synchronously to all reachable
+    nodes that run the resource."""
 
     def __init__(self, nodes: list[int]):
-        """All reach each other."""
-        self.parts = {node: 0 for node in nodes}
-        self.uses: dict[str, dict[int, str]] = {}
+        """All nodes start in one partition."""
+        self.partition_of = {node: 0 for node in nodes}
+        self.roles: dict[str, dict[int, str]] = {}
         self.copies: dict[str, dict[int, frozenset[int]]] = {}
-        self.primaries: dict[str, int] = {}  # the last one of each
+        self.primaries: dict[str, int] = {}  # the most recent primary of each resource
         self.writes = 0
 
     def _write(self, resource: str) -> None:
-        uses, copies = self.uses[resource], self.copies[resource]
-        for part in set(self.parts.values()):
-            running = [node for node, use in sorted(uses.items()) if use != IDLE and self.parts[node] == part]
-            primary = next((node for node in running if uses[node] == PRIMARY), None)
+        roles, copies = self.roles[resource], self.copies[resource]
+        for partition in set(self.partition_of.values()):
+            running = [node for node, role in sorted(roles.items()) if role != IDLE and self.partition_of[node] == partition]
+            primary = next((node for node in running if roles[node] == PRIMARY), None)
             if primary is not None:
                 self.writes += 1
                 copies.update(dict.fromkeys(running, copies.get(primary, NONE) | {self.writes}))
 
-    def use(self, resource: str, node: int, use: str) -> None:
-        """What the node does with its copy from now on: IDLE, FOLLOWS or PRIMARY."""
-        uses, copies = self.uses.setdefault(resource, {}), self.copies.setdefault(resource, {})
+    def set_role(self, resource: str, node: int, role: str) -> None:
+        """Sets the node's role for the resource: IDLE, SECONDARY or PRIMARY."""
+        roles, copies = self.roles.setdefault(resource, {}), self.copies.setdefault(resource, {})
         self._write(resource)
-        if use == PRIMARY:  # it gets what it lacks from those in reach
-            for other in self._others(resource, node):
+        if role == PRIMARY:  # it catches up from reachable nodes
+            for other in self._reachable_peers(resource, node):
                 if copies.get(other, NONE) > copies.get(node, NONE):
                     copies[node] = copies[other]
             self.primaries[resource] = node
-        uses[node] = use
+        roles[node] = role
         self._write(resource)
 
-    def lose(self, node: int) -> None:
-        """The node goes down."""
-        for resource in self.uses:
-            self.use(resource, node, IDLE)
+    def node_down(self, node: int) -> None:
+        """Makes the node idle for all resources."""
+        for resource in self.roles:
+            self.set_role(resource, node, IDLE)
 
-    def reach(self, groups: list[list[int]]) -> None:
-        """From now on the nodes of each group reach each other, and all others each other."""
-        for resource in self.uses:
+    def set_partitions(self, groups: list[list[int]]) -> None:
+        """Makes each group a partition. The remaining nodes form one more."""
+        for resource in self.roles:
             self._write(resource)
-        self.parts = {node: next((number for number, group in enumerate(groups) if node in group), len(groups)) for node in self.parts}
-        for resource in self.uses:
+        self.partition_of = {node: next((number for number, group in enumerate(groups) if node in group), len(groups)) for node in self.partition_of}
+        for resource in self.roles:
             self._write(resource)
 
-    def _others(self, resource: str, node: int) -> list[int]:
-        return [other for other, use in self.uses[resource].items()
-                if other != node and use != IDLE and self.parts[other] == self.parts[node]]
+    def _reachable_peers(self, resource: str, node: int) -> list[int]:
+        return [other for other, role in self.roles[resource].items()
+                if other != node and role != IDLE and self.partition_of[other] == self.partition_of[node]]
 
     def is_older(self, resource: str, node: int) -> bool:
-        """Has a node in reach that runs it a write that this one lacks?"""
+        """Whether a reachable node that runs the resource has a write that this node lacks."""
         copies = self.copies.get(resource, {})
-        return resource in self.uses and any(copies.get(other, NONE) - copies.get(node, NONE) for other in self._others(resource, node))
+        return resource in self.roles and any(copies.get(other, NONE) - copies.get(node, NONE) for other in self._reachable_peers(resource, node))
 
     def state(self, resource: str, node: int) -> str:
-        """What a stand-in there is told of its copy."""
+        """The state of the node's copy, as reported to its stub agent."""
         if self.is_older(resource, node):
             return "older"
         if resource not in self.primaries:

@@ -1,9 +1,9 @@
-"""Real clusters whose daemons log what is done to them, for `votesim record` to be tried on. Needs what harness/live needs.
+"""Runs fault sequences on real clusters and saves the daemons' logs, as test input for `votesim record`. Has the requirements of harness/live.
 
-    python3 -m harness.logs.sessions FOLDER [STORY ...]     a folder for each story: nodeN.log, corosync.conf
+    python3 -m harness.logs.sessions DIRECTORY [SESSION ...]     writes a directory for each session: nodeN.log, corosync.conf
 
-What is in this folder was made so. A story's steps are those of harness/live/recorder.py, with `cut` and `pass` for one direction of a
-path; their times go into the logs, so no two sessions are the same.
+The logs in this directory were made this way. The steps are those of harness/live/recorder.py, plus `cut` and `pass` for one direction of a
+link. The logs contain real timestamps, so no two runs give the same files.
 """
 
 import os
@@ -19,7 +19,7 @@ CONF = "/etc/corosync/corosync.conf"
 ALL = [1, 2, 3]
 UP = [["start", 1], ["start", 2], ["start", 3]]
 
-STORIES: dict[str, dict[str, Any]] = {
+SESSIONS: dict[str, dict[str, Any]] = {
     "power": {"steps": [*UP, ["wait", 3000], ["kill", 1, 2, 3], ["wait", 4000], ["startall", 1, 2, 3], ["wait", 1000]]},
     "power-late": {"steps": [*UP, ["kill", 1, 2, 3], ["wait", 3000], ["start", 2], ["wait", 2000], ["start", 1], ["wait", 2000], ["start", 3]]},
     "power-two": {"nodes": 2, "quorum": ["two_node: 1"], "steps": [["startall", 1, 2], ["kill", 1, 2], ["wait", 3000], ["start", 1], ["start", 2]]},
@@ -52,23 +52,23 @@ STORIES: dict[str, dict[str, Any]] = {
 
 
 class Session(Recorder):
-    """One story on one cluster."""
+    """One fault sequence on one cluster."""
 
-    def __init__(self, name: str, story: dict[str, Any]) -> None:
-        """`story`: of STORIES; nodes, quorum and steps as a case has them. `wire`: single directions can be cut."""
-        self.case = {"name": name, "nodes": story.get("nodes", 3), "quorum": story.get("quorum", []), "steps": story["steps"]}
+    def __init__(self, name: str, definition: dict[str, Any]) -> None:
+        """`definition` is an entry of SESSIONS: nodes, quorum and steps as in a case. With `wire`, single directions can be cut."""
+        self.case = {"name": name, "nodes": definition.get("nodes", 3), "quorum": definition.get("quorum", []), "steps": definition["steps"]}
         nodes = node_list(self.case["nodes"])
         self.configuration = Configuration(nodes, self.case["quorum"])
-        Ground.__init__(self, name, Cluster([node["id"] for node in nodes], self.configuration, wire={} if story.get("wire") else None))
+        Ground.__init__(self, name, Cluster([node["id"] for node in nodes], self.configuration, wire={} if definition.get("wire") else None))
 
     def _do_kill(self, *ids: int, settle: bool) -> None:
-        """All at the same moment, as when the power fails."""
+        """Kills all at once, as in a power failure."""
         self.cluster.end(list(ids), signal.SIGKILL)
         if settle:
             self._settle()
 
     def _do_halt(self, *ids: int, settle: bool) -> None:
-        """All stop at the same moment."""
+        """Stops all at once."""
         self.cluster.end(list(ids), signal.SIGTERM)
         if settle:
             self._settle()
@@ -80,10 +80,10 @@ class Session(Recorder):
         self._do_heal(settle=settle)
 
 
-def play(name: str, folder: str) -> None:
-    """Play a story; its logs and files of corosync.conf, in the order in which they were in force, are in `folder` after."""
-    os.makedirs(folder, exist_ok=True)
-    with Session(name, STORIES[name]) as session:
+def record(name: str, directory: str) -> None:
+    """Runs a session. Writes its logs, and each version of corosync.conf in order, to `directory`."""
+    os.makedirs(directory, exist_ok=True)
+    with Session(name, SESSIONS[name]) as session:
         confs: list[str] = []
         for session.step, step in enumerate(session.case["steps"]):
             if step[0] == "reload" or not confs:
@@ -91,15 +91,15 @@ def play(name: str, folder: str) -> None:
                     confs.append(file.read())
             session._step(step)
         for nodeid, node in session.cluster.nodes.items():
-            with open(node.path(LOG), encoding="utf-8") as source, open(os.path.join(folder, f"node{nodeid}.log"), "w", encoding="utf-8") as to:
-                to.write(source.read())
+            with open(node.path(LOG), encoding="utf-8") as source, open(os.path.join(directory, f"node{nodeid}.log"), "w", encoding="utf-8") as target:
+                target.write(source.read())
     for number, text in enumerate(confs):
-        with open(os.path.join(folder, f"corosync{number or ''}.conf"), "w", encoding="utf-8") as file:
+        with open(os.path.join(directory, f"corosync{number or ''}.conf"), "w", encoding="utf-8") as file:
             file.write(text)
 
 
 if __name__ == "__main__":
-    if len(sys.argv) < 2 or set(sys.argv[2:]) - set(STORIES):
-        sys.exit(f"usage: python3 -m harness.logs.sessions FOLDER [STORY ...]\nstories: {' '.join(STORIES)}")
-    for story in sys.argv[2:] or STORIES:
-        play(story, os.path.join(sys.argv[1], story))
+    if len(sys.argv) < 2 or set(sys.argv[2:]) - set(SESSIONS):
+        sys.exit(f"usage: python3 -m harness.logs.sessions DIRECTORY [SESSION ...]\nsessions: {' '.join(SESSIONS)}")
+    for name in sys.argv[2:] or SESSIONS:
+        record(name, os.path.join(sys.argv[1], name))

@@ -1,14 +1,14 @@
-# The other configurations that tests run. Each is built in a directory of its own, before pytest starts.
+# The other configurations that tests run. Each is built in its own directory, before pytest starts.
 # A test names the one that it runs with `@pytest.mark.builds("build-NAME")`.
 
 GATE_BUILDS = test-programs build-sanitized
 ALL_BUILDS = $(GATE_BUILDS) build-release build-clang build-i386 build-s390x
 
 MAKE_OTHER = $(MAKE) --no-print-directory
-# Warnings count in the builds that users have; other compilers and options warn of other things.
+# Warnings matter only in the builds that users get; other compilers and options give different ones.
 NO_WARNINGS = -g1 -w
 
-# The checks that are left out take a third of the time to compile. AddressSanitizer sees as much, but for alignment,
+# The disabled checks take a third of the compile time. AddressSanitizer finds the same errors, except misalignment,
 # which build-s390x checks.
 SANITIZE = -fsanitize=fuzzer-no-link,address,undefined -fno-sanitize=alignment,null,object-size -fno-sanitize-recover=all
 MAKE_SANITIZED = $(MAKE_OTHER) BUILD=$(BUILD)/fuzz CC=clang COLD_OPT=-O0 HOT_OPT=-O1 DEBUG='-g1 $(SANITIZE)'
@@ -25,22 +25,22 @@ build-bench:
 build-clang:
 	+@$(MAKE_OTHER) BUILD=$(BUILD)/clang CC=clang OPT=-O3 CFLAGS='$(NO_WARNINGS)' $(BUILD)/clang/votesim
 
-# i386: another size_t, other padding, nothing optimised. s390x: the other byte order; a misaligned access ends the program.
+# i386: 32-bit size_t, different padding, no optimisation. s390x: big-endian; a misaligned access traps.
 i386_FLAGS = CC=i686-linux-gnu-gcc OPT='-O0 -funsigned-char'
 s390x_FLAGS = CC=s390x-linux-gnu-gcc OPT='-O1 -fsanitize=alignment -fsanitize-undefined-trap-on-error'
-# A static link warns of each function of glibc that loads libraries, so standard error is shown only after a failure.
+# A static link warns about each glibc function that loads libraries, so standard error is shown only after a failure.
 build-i386 build-s390x: build-%: $(BUILD)/apt/%/libyaml.a
 	+@$(MAKE_OTHER) BUILD=$(BUILD)/$* $($*_FLAGS) CFLAGS='$(NO_WARNINGS)' CPPFLAGS=-I$(<D)/usr/include LDFLAGS=-static LDLIBS=$< \
 		$(BUILD)/$*/votesim 2>$(BUILD)/$*.log || { cat $(BUILD)/$*.log >&2; false; }
 $(BUILD)/apt/%/libyaml.a:
 	$(call say,GET)$(PYTHON) -m harness.make.foreign $* $(@D)
 
-# All of votesim in one object: a broken core links with it in a third of the time.
+# All of votesim in one object: a mutated core links with it in a third of the time.
 test-programs: $(BUILD)/prelinked.o
 $(BUILD)/prelinked.o: $(BUILD)/sim/command/main.o $(LIBRARIES)
 	$(call say,LINK)$(CC) -r -nostdlib -Wl,--strip-debug -o $@ $^
 
-# What a machine without libxml2's headers compiles.
+# Checks that the code compiles on a host without libxml2's headers.
 test-programs: $(BUILD)/without-libxml2.o
 $(BUILD)/without-libxml2.o: private XML_FLAGS =
 $(BUILD)/without-libxml2.o: sim/cib/xml.c $(BUILD)/sim/cib/xml.o

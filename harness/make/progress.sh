@@ -2,12 +2,12 @@
 # Runs make with one line of progress in place of a line for each file. Errors and the exit status are make's.
 # usage: harness/make/progress.sh make ARGUMENT…
 #
-# A terminal gets a counter; a log gets a dot for each twentieth. Nothing is printed when all is up to date.
+# A terminal gets a counter; a log gets a dot for every 5 %. Nothing is printed when everything is up to date.
 set -u
 
 case ${MAKEFLAGS:-} in [!\ -]*) case ${MAKEFLAGS%% *} in *[nqt]*) exec "$@" ;; esac ;; esac
 
-# The Makefile announces each step as two blanks, a word in capitals and a tab.
+# The Makefile announces each step as two spaces, a word in capitals and a tab.
 tab=$(printf '\t')
 total=$("$@" -n 2>/dev/null | grep -c "^echo '  [A-Z]*$tab")
 begin=$(date +%s)

@@ -1,4 +1,4 @@
-"""Stores what a release leaves with its users: its scenario library, recordings that it made, and its results for both.
+"""Archives a release's scenario library, recordings made with it, and its results for both.
 
 usage: python3 -m harness.recordings.releases NAME TREE
 
@@ -23,14 +23,14 @@ from harness.support import ROOT
 STORED = Path(ROOT, "harness", "recordings")
 SOURCES = STORED / "sources"
 VERDICT_KINDS = {"breach", "expectation", "finding", "hazard"}
-# Of the release's own library, with `--programs`.
+# Scenarios of the release's library that are recorded with `--programs`.
 WITH_PROGRAMS = ["programs/clients.yaml", "pacemaker/two-nodes.yaml", "pacemaker/watchdog.yaml", "../harness/anything/server.yaml"]
-# The first run of each, with `--real`.
+# Scenarios whose first run is recorded with `--real`.
 WITH_REAL_DAEMONS = ["clients/slow.yaml", "errors/daemon-crashed.yaml", "errors/log-lines.yaml", "features/last-man-standing.yaml",
                      "hazards/defect-two-reloads-abort.yaml", "partitions/pause-and-crash-of-another.yaml",
                      "qdevice/served-node-lost.yaml", "qdevice/stale-poll.yaml", "reload/atb-growth.yaml"]
 # Scenarios of the sources that are also recorded with a seed, with real daemons, and in running time.
-AGAIN = {
+EXTRA_RECORDINGS = {
     "seed": (["--seed", "7"], ["stop-under-a-client", "crash-and-boot", "partition-and-link", "lossy-network", "qnetd-partition"]),
     "real": (["--real"], ["stop-under-a-client", "crash-and-boot", "timed-steps", "qnetd-server-faults", "rolling-restart",
                           "failing-output", "pacemaker-stop-and-fence"]),
@@ -47,7 +47,7 @@ Verdict = dict[str, Any]
 
 
 def verdicts(report: str) -> dict[str, Verdict]:
-    """Of each run in the output of `run --json`: whether it failed, and which rules and expectations it broke in which line."""
+    """For each run in the output of `run --json`: whether it failed, and which rules and expectations it violated."""
     found = {}
     for run in json.loads(report)["runs"]:
         name = f"{run['path']}: {run['scenario']}" + (f" [{run['variant']}]" if run["variant"] else "")
@@ -64,7 +64,7 @@ def recorded_events(trace: str, real: bool) -> list[dict[str, Any]]:
 
 
 def with_timing(recording: bytes, timing: dict[str, str]) -> bytes:
-    """The keys go to the end of the scenario, so that its lines keep their numbers."""
+    """Adds timing keys to a recording's scenario. They go at the end, so that line numbers do not change."""
     head = re.search(rb"^scenario (\d+)\n", recording, re.MULTILINE)
     assert head
     end = head.end() + int(head[1])
@@ -91,7 +91,7 @@ def commands(tree: Path) -> Iterator[tuple[str, list[str]]]:
         for name in scenario_names(path):
             run = ["run", "--programs", str(path), "--only", name]
             yield name, run
-            yield from ((f"{name}-{suffix}", run + options) for suffix, (options, names) in AGAIN.items() if name in names)
+            yield from ((f"{name}-{suffix}", run + options) for suffix, (options, names) in EXTRA_RECORDINGS.items() if name in names)
     for path in (library / name for name in WITH_REAL_DAEMONS):
         if path.exists():
             yield f"{path.stem}-real", ["run", "--real", str(path), "--only", first_run(tree / "votesim", path)]
@@ -128,8 +128,8 @@ def collect(tree: Path) -> dict[str, bytes]:
     for name, arguments in commands(tree):
         print(name, file=sys.stderr)
         with tempfile.TemporaryDirectory() as directory:
-            if made := record(votesim, arguments, Path(directory)):
-                files[f"recordings/{name}.recording"], results["recordings"][name] = made
+            if result := record(votesim, arguments, Path(directory)):
+                files[f"recordings/{name}.recording"], results["recordings"][name] = result
     return files | {"results.json": json.dumps(results).encode()}
 
 

@@ -1,10 +1,10 @@
-"""votesim on other systems: all that people run, and the sample jobs of reports/ci as they stand, each on a fresh Debian 12 and 13.
+"""Tests votesim on a fresh Debian 12 and 13: the commands that users run, and the unmodified sample jobs of reports/ci.
 
 usage: python3 -m harness.systems [PART...]     PART: debian-12, debian-13/make-test, debian-13/github.yml and so on (default: all);
-                                                here: this machine, as it is
+                                                here: this host, as it is
 
-What programs, Pacemaker and the services page tell must be the same on all. The last lines of what fails are shown. Exit
-status 1 when anything does; 77 when nothing does, but a system could not be made: that wants root, and Debian's packages.
+The results of real programs, of Pacemaker and of the services report must be the same on all systems. The last lines of a failed part are
+printed. Exit status: 1 if a part fails; 77 if none fails but a system could not be created, which needs root and Debian's packages.
 """
 
 import difflib
@@ -21,12 +21,12 @@ from harness.support import ROOT
 
 RELEASES = {"debian-12": "bookworm", "debian-13": "trixie"}
 JOBS = sorted(os.path.basename(path) for path in glob.glob(f"{ROOT}/reports/ci/*.yml"))
-# What the repository has whose owner copied the job.
+# The scenario directories in the repository of a user who copied the job.
 SCENARIOS = {"github-programs.yml": "programs pacemaker", "gitlab-programs.yml": "programs pacemaker"}
-NO_SYSTEM = 77  # of debian.sh
-TOLD = "== what is the same everywhere"
-# What people run. Each version of Pacemaker needs some milliseconds more or less, which moves the trace.
-TELL = f"""\
+NO_SYSTEM = 77  # exit status of debian.sh
+MARKER = "== output that must be the same on all systems"
+# What users run. Timing varies by milliseconds between Pacemaker versions, so hashes and times are removed.
+COMPARED_COMMANDS = f"""\
 to=$(mktemp -d)
 keep() {{
     file=$1
@@ -36,13 +36,13 @@ keep() {{
 keep programs ./votesim run --programs scenarios/programs
 keep pacemaker ./votesim run --programs scenarios/pacemaker
 keep page ./votesim explore scenarios/services/corosync.conf --cib scenarios/services/cib.xml --depth 1
-echo '{TOLD}'
+echo '{MARKER}'
 cat "$to/programs"
 sed -E 's/ +[0-9a-f]{{32}}//; s/, at [0-9.]+ s$//' "$to/pacemaker"
 cat "$to/page"
 rm -r "$to"
 """
-MACHINE = f"""\
+FULL_CHECK = f"""\
 set -e
 apt-get update -q || exit {NO_SYSTEM}
 apt-get install -y -q --no-install-recommends make
@@ -51,7 +51,7 @@ harness/setup.sh test
 apt-get install -y -q --no-install-recommends corosync libvotequorum-dev pacemaker pacemaker-cli-utils pcs crmsh strace
 ./votesim doctor
 python3 -m pytest -q --fail-on-skip harness/tests/pacemaker/test_advice.py harness/tests/programs/test_doctor.py
-{TELL}"""
+{COMPARED_COMMANDS}"""
 HERE = "here"
 MAKE_TEST = """\
 set -e
@@ -62,14 +62,14 @@ make test
 
 
 def job(name: str) -> dict:
-    """A sample job, as its file has it."""
+    """A sample job, parsed from its file."""
     with open(f"{ROOT}/reports/ci/{name}", encoding="utf-8") as file:
         read = yaml.load(file, yaml.BaseLoader)
     return next(iter(read["jobs"].values())) if "jobs" in read else read["votesim"]
 
 
 def commands(name: str) -> list[str]:
-    """What a sample job runs, in its order."""
+    """The commands of a sample job, in order."""
     found = job(name)
     if "steps" in found:
         return [step["run"] for step in found["steps"] if "run" in step]
@@ -77,22 +77,22 @@ def commands(name: str) -> list[str]:
 
 
 def script(name: str) -> str:
-    """A job in a repository that has scenarios."""
+    """A script that runs a job in a repository with scenarios."""
     lines = ["set -e", "mkdir -p /root/mine/scenarios", "cd /root/mine",
-             *(f"cp -r /src/scenarios/{folder} scenarios" for folder in SCENARIOS.get(name, "partitions clients").split()),
+             *(f"cp -r /src/scenarios/{directory} scenarios" for directory in SCENARIOS.get(name, "partitions clients").split()),
              "export VOTESIM_REPOSITORY=/src GITHUB_STEP_SUMMARY=/root/summary"]
     lines += [f"sh -ec {shlex.quote(command)}" for command in commands(name)]
     return "\n".join([*lines, "test -s votesim.xml", "test -e /etc/ssl/certs/ca-certificates.crt"])
 
 
 def run(part: str) -> tuple[int, str]:
-    """Its exit status, and what it told that must be the same everywhere."""
-    machine, _, name = part.partition("/")
-    text = {"": MACHINE, "make-test": MAKE_TEST}.get(name) or script(name)
+    """Runs a part. Returns its exit status and the output that must be the same on all systems."""
+    system, _, name = part.partition("/")
+    text = {"": FULL_CHECK, "make-test": MAKE_TEST}.get(name) or script(name)
     if part == HERE:
-        command = ["sh", "-ec", f"command -v corosync pacemakerd cc || exit {NO_SYSTEM}\n{TELL}"]
+        command = ["sh", "-ec", f"command -v corosync pacemakerd cc || exit {NO_SYSTEM}\n{COMPARED_COMMANDS}"]
     else:
-        command = [f"{ROOT}/harness/systems/debian.sh", RELEASES[machine], text]
+        command = [f"{ROOT}/harness/systems/debian.sh", RELEASES[system], text]
     begin = time.monotonic()
     with subprocess.Popen(command, cwd=ROOT, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                           text=True, errors="replace") as process:
@@ -101,20 +101,20 @@ def run(part: str) -> tuple[int, str]:
         except KeyboardInterrupt:
             process.terminate()
             raise
-    word = {0: "works ", NO_SYSTEM: "no    "}.get(process.returncode, "FAILED")
+    word = {0: "passed ", NO_SYSTEM: "skipped"}.get(process.returncode, "FAILED ")
     print(f"{word}  {part}  ({time.monotonic() - begin:.0f} s)", flush=True)
     if process.returncode:
         print("\n".join("    " + line for line in output.splitlines()[-30:]), flush=True)
-    return process.returncode, output.partition(f"{TOLD}\n")[2]
+    return process.returncode, output.partition(f"{MARKER}\n")[2]
 
 
-def is_same(told: dict[str, str]) -> bool:
-    """Did all machines tell the same? Shows what differs from the first."""
-    names = [name for name in [HERE, *RELEASES] if told.get(name)]
+def is_same(outputs: dict[str, str]) -> bool:
+    """Whether all systems gave the same output. Prints the first difference."""
+    names = [name for name in [HERE, *RELEASES] if outputs.get(name)]
     for name in names[1:]:
-        first, other = (told[key].splitlines() for key in (names[0], name))
+        first, other = (outputs[key].splitlines() for key in (names[0], name))
         lines = list(difflib.unified_diff(first, other, names[0], name, lineterm="", n=0))
-        print(f"{'FAILED' if lines else 'works '}  programs, Pacemaker and the services page: the same on {names[0]} and {name}")
+        print(f"{'FAILED ' if lines else 'passed '}  programs, Pacemaker and the services report: the same on {names[0]} and {name}")
         if lines:
             print("\n".join("    " + line for line in lines))
             return False
@@ -122,16 +122,16 @@ def is_same(told: dict[str, str]) -> bool:
 
 
 def main() -> int:
-    """Every part, whatever fails before."""
-    jobs = [name for name in JOBS if name != "github-corosync.yml"]  # that one wants corosync's own repository
-    every = [*RELEASES, *(f"{machine}/{name}" for machine in RELEASES for name in ["make-test", *jobs])]
-    parts = sys.argv[1:] or every
-    unknown = [part for part in parts if part not in [HERE, *every]]
+    """Runs every part, even after a failure."""
+    jobs = [name for name in JOBS if name != "github-corosync.yml"]  # it needs corosync's repository
+    all_parts = [*RELEASES, *(f"{system}/{name}" for system in RELEASES for name in ["make-test", *jobs])]
+    parts = sys.argv[1:] or all_parts
+    unknown = [part for part in parts if part not in [HERE, *all_parts]]
     if unknown:
-        print(f"systems: no part {unknown[0]}; there are {', '.join([HERE, *every])}", file=sys.stderr)
+        print(f"systems: unknown part {unknown[0]}; expected one of {', '.join([HERE, *all_parts])}", file=sys.stderr)
         return 2
-    came = {part: run(part) for part in parts}
-    failed = {status for status, _ in came.values()} - {0}
-    if not is_same({part: told for part, (_, told) in came.items()}) or failed - {NO_SYSTEM}:
+    results = {part: run(part) for part in parts}
+    failed = {status for status, _ in results.values()} - {0}
+    if not is_same({part: output for part, (_, output) in results.items()}) or failed - {NO_SYSTEM}:
         return 1
     return NO_SYSTEM if failed else 0

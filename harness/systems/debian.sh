@@ -1,58 +1,57 @@
 #!/bin/sh
-# Runs a shell command on a fresh Debian of any release, in a copy of the working tree. Root, and Debian's packages.
+# Runs a shell command on a fresh Debian of any release, in a copy of the working tree. Needs root and Debian's packages.
 # usage: harness/systems/debian.sh RELEASE COMMAND        harness/systems/debian.sh trixie 'make run'
-# Exit status: the command's, or 77 where no such system can be made.
+# Exit status: the command's, or 77 if the system cannot be created.
 #
-# The bare system, the packages that were fetched and what was compiled stay in ~/.cache/votesim, which may be removed. All
-# else is gone afterwards. The system is as in Debian's image for containers, but for ccache: without packages that others only
-# recommend.
+# The base system, downloaded packages and the compiler cache stay in ~/.cache/votesim, which is safe to delete. Everything
+# else is removed afterwards. The system is like Debian's container image (no recommended packages), plus ccache.
 set -eu
 
 release=$1
 command=$2
 top=$(cd "$(dirname "$0")/../.." && pwd)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/votesim
-bare=$cache/$release
-[ "$(id -u)" = 0 ] || { echo "debian: only root can make a system in a folder" >&2; exit 77; }
-command -v git >/dev/null || { echo "debian: git is not here: apt-get install git" >&2; exit 77; }
-command -v debootstrap >/dev/null || { echo "debian: debootstrap is not here: apt-get install debootstrap" >&2; exit 77; }
+base=$cache/$release
+[ "$(id -u)" = 0 ] || { echo "debian: creating a system needs root" >&2; exit 77; }
+command -v git >/dev/null || { echo "debian: git is not installed: apt-get install git" >&2; exit 77; }
+command -v debootstrap >/dev/null || { echo "debian: debootstrap is not installed: apt-get install debootstrap" >&2; exit 77; }
 
 mkdir -p "$cache/packages-$release/partial" "$cache/compiled"
-if [ ! -e "$bare/made" ]; then
-	echo "debian: making $release in $bare"
-	rm -rf "$bare"
-	debootstrap --variant=minbase --include=ccache "$release" "$bare" >"$cache/log" 2>&1 || { tail -n 5 "$cache/log" >&2; exit 77; }
-	rm -f "$bare"/var/cache/apt/archives/*.deb
-	touch "$bare/made"
+if [ ! -e "$base/made" ]; then
+	echo "debian: creating $release in $base"
+	rm -rf "$base"
+	debootstrap --variant=minbase --include=ccache "$release" "$base" >"$cache/log" 2>&1 || { tail -n 5 "$cache/log" >&2; exit 77; }
+	rm -f "$base"/var/cache/apt/archives/*.deb
+	touch "$base/made"
 fi
 
-for own in "$cache"/run.*; do # of those that were killed
-	kill -0 "${own##*.}" 2>/dev/null || rm -rf "$own"
+for run_dir in "$cache"/run.*; do # left behind by killed runs
+	kill -0 "${run_dir##*.}" 2>/dev/null || rm -rf "$run_dir"
 done
-own=$cache/run.$$
+run_dir=$cache/run.$$
 system=
-end() {
+clean_up() {
 	[ -z "$system" ] || { kill -KILL "$system" && wait "$system"; } 2>/dev/null || true
-	rm -rf "$own"
+	rm -rf "$run_dir"
 }
-trap end EXIT
+trap clean_up EXIT
 trap 'exit 2' HUP INT TERM
-mkdir "$own" "$own/changes" "$own/work" "$own/root"
-mkdir -p "$own/changes/src"
-(cd "$top" && git ls-files -z -co --exclude-standard | tar --null -T - --ignore-failed-read -c) 2>/dev/null | tar -x --no-same-owner -C "$own/changes/src"
-# Jobs clone it, and their systems know no other owner of it than root.
-git -C "$own/changes/src" init -q
-git -C "$own/changes/src" add -A
-git -C "$own/changes/src" -c user.name=votesim -c user.email=votesim@localhost commit -q -m "the working tree"
+mkdir "$run_dir" "$run_dir/changes" "$run_dir/work" "$run_dir/root"
+mkdir -p "$run_dir/changes/src"
+(cd "$top" && git ls-files -z -co --exclude-standard | tar --null -T - --ignore-failed-read -c) 2>/dev/null | tar -x --no-same-owner -C "$run_dir/changes/src"
+# The sample jobs clone this repository, as root.
+git -C "$run_dir/changes/src" init -q
+git -C "$run_dir/changes/src" add -A
+git -C "$run_dir/changes/src" -c user.name=votesim -c user.email=votesim@localhost commit -q -m "the working tree"
 
-# All in it ends with this script, however that ends.
+# Every process in the system exits with this script, even if the script is killed.
 # shellcheck disable=SC2016
-RELEASE_CACHE=$cache/packages-$release COMPILED=$cache/compiled BARE=$bare OWN=$own COMMAND=$command \
+RELEASE_CACHE=$cache/packages-$release COMPILED=$cache/compiled BASE=$base RUN_DIR=$run_dir COMMAND=$command \
 	setpriv --pdeathsig KILL unshare --mount --pid --fork --uts --ipc --kill-child sh -euc '
-	trap "echo \"debian: this machine allows no such system\" >&2; exit 77" EXIT
+	trap "echo \"debian: this host does not allow the required mounts\" >&2; exit 77" EXIT
 	mount --make-rprivate /
-	mount -t overlay votesim -o "lowerdir=$BARE,upperdir=$OWN/changes,workdir=$OWN/work" "$OWN/root"
-	cd "$OWN/root"
+	mount -t overlay votesim -o "lowerdir=$BASE,upperdir=$RUN_DIR/changes,workdir=$RUN_DIR/work" "$RUN_DIR/root"
+	cd "$RUN_DIR/root"
 	mount -t proc proc proc
 	mount --rbind /sys sys
 	mount --rbind /dev dev

@@ -20,7 +20,7 @@ COMPUTE_NICE = 10
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--durations-file", metavar="FILE", help="write each test's duration here, the longest first")
+    parser.addoption("--durations-file", metavar="FILE", help="write each test's duration to FILE, longest first")
     parser.addoption("--fail-on-skip", action="store_true", help=f"fail a test that is skipped, unless {skips.LIST} allows it")
 
 
@@ -52,7 +52,7 @@ def user(request, program):
     as_user, become = {}, []
     if request.param != "root":
         if os.geteuid() != 0:
-            pytest.skip("the other tests are an ordinary user's")
+            pytest.skip("not root: the other tests already run as an ordinary user")
         who = pwd.getpwnam(request.param)
         os.chown(folder, who.pw_uid, who.pw_gid)
         as_user = {"user": who.pw_uid, "group": who.pw_gid, "extra_groups": []}
@@ -126,7 +126,7 @@ def pytest_runtest_protocol(item: pytest.Item):
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_makereport(item: pytest.Item):
     report = (yield).get_result()
-    if item.stash[LIMIT].is_over and report.when == "call":
+    if item.stash[LIMIT].expired and report.when == "call":
         report.outcome = "failed"
         report.longrepr = f"{report.longrepr or ''}\n{item.stash[LIMIT]}"
 

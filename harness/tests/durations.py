@@ -1,7 +1,7 @@
-"""pytest plugins that keep each test's duration as a file of the run (--durations-file).
+"""pytest plugins that write each test's duration to a file (--durations-file).
 
-A duration includes the fixtures that the test was the first to use. CPU time is that of the worker and of the processes that were waited for:
-it lacks what ran on virtual nodes.
+A duration includes the fixtures that the test was the first to use. CPU time covers the worker and the processes that it waited for, but
+not programs on virtual nodes.
 """
 
 import collections
@@ -18,7 +18,7 @@ def cpu_s() -> float:
 
 
 class Clock:
-    """Adds the CPU time of each phase to its report, where the test runs."""
+    """Adds the CPU time of each phase to its report. Runs in the worker."""
 
     def __init__(self) -> None:
         self.last_s = 0.0
@@ -41,7 +41,7 @@ class Row:
 
 
 class Table:
-    """Collects the reports of all workers, and writes them also when the run is interrupted."""
+    """Collects the reports of all workers and writes them, even if the run is interrupted."""
 
     def __init__(self, path: str) -> None:
         self.path = path

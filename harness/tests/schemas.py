@@ -1,6 +1,6 @@
-"""The schemas of what votesim writes for programs (reports/*.schema.json), and the same made strict.
+"""The JSON schemas of votesim's output (reports/*.schema.json), and strict versions of them.
 
-A schema allows keys and words that it does not know: later releases may add some. What is written today has none.
+The published schemas allow unknown keys and values, because later releases may add some. Today's output must have none.
 """
 
 import copy
@@ -17,24 +17,24 @@ def schema(name: str) -> Schema:
     return found
 
 
-def parts(of: object) -> list[Schema]:
-    """Every object in the schema that is a schema itself, or a table of some."""
-    if isinstance(of, list):
-        return [part for one in of for part in parts(one)]
-    if not isinstance(of, dict):
+def subschemas(value: object) -> list[Schema]:
+    """Every JSON object in the schema: subschemas and maps of subschemas."""
+    if isinstance(value, list):
+        return [part for item in value for part in subschemas(item)]
+    if not isinstance(value, dict):
         return []
-    return [of, *(part for one in of.values() for part in parts(one))]
+    return [value, *(part for item in value.values() for part in subschemas(item))]
 
 
 def strict(name: str) -> Schema:
-    """With no key and no word but those that the schema names."""
+    """The schema, changed to allow only the keys and values that it names."""
     closed = copy.deepcopy(schema(name))
-    extended = {part["$ref"] for part in parts(closed) if isinstance(part.get("$ref"), str) and "properties" in part}
+    extended = {part["$ref"] for part in subschemas(closed) if isinstance(part.get("$ref"), str) and "properties" in part}
     open_parts = [closed["$defs"][ref.rpartition("/")[2]] for ref in extended]
-    for part in parts(closed):
+    for part in subschemas(closed):
         if isinstance(part.get("$ref"), str) and part["$ref"] in extended:
             part["unevaluatedProperties"] = False
-        elif part.get("type") == "object" and isinstance(part.get("properties"), dict) and not any(part is one for one in open_parts):
+        elif part.get("type") == "object" and isinstance(part.get("properties"), dict) and not any(part is item for item in open_parts):
             part.setdefault("additionalProperties", False)
         if part.get("type") == "string" and isinstance(part.get("examples"), list):
             part["enum"] = part["examples"]

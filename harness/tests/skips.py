@@ -1,6 +1,6 @@
 """A skip is not a pass: a pytest plugin that fails skipped tests.
 
-A test without the mark `needs` may never be skipped. With --fail-on-skip no test may, unless allowed_skips.txt names it with that reason.
+Only tests marked `needs` may be skipped. With --fail-on-skip, they must also be listed in allowed_skips.txt with the same reason.
 """
 
 import fnmatch
@@ -16,7 +16,7 @@ LIST = "harness/tests/allowed_skips.txt"
 
 
 def allowed() -> list[tuple[str, str]]:
-    """(pattern of test ids, the reason that the test gives) of each entry of the list."""
+    """(test id pattern, skip reason) for each entry of the list."""
     with open(os.path.join(ROOT, LIST), encoding="utf-8") as file:
         entries = [line.strip().partition(" ") for line in file if line.strip() and not line.startswith("#")]
     return [(pattern, reason.strip()) for pattern, _, reason in entries]

@@ -1,12 +1,12 @@
-"""Random histories of corosync-qnetd alone: does the simulated server say what the real one says?
+"""Compares the simulated quorum server with the real corosync-qnetd on random message sequences.
 
-python3 -m harness.wild.servers [--seed N] [--from N] [--count N] [-j SERVERS] [--output FOLDER] [--draw]
-python3 -m harness.wild.servers --cases CASES.jsonl [-k NAME]     compare these
+python3 -m harness.wild.servers [--seed N] [--from N] [--count N] [-j SERVERS] [--output DIRECTORY] [--draw]
+python3 -m harness.wild.servers --cases CASES.jsonl [-k NAME]     compare these cases
 
-Devices of up to six nodes connect, form rings, report them in any order, receipt votes late or never, change their nodelists and
-heuristics, and go. Each history is spoken to a real server, message by message, and to the simulator's.
-What differs is shown with its step, and put into FOLDER/servers.jsonl. Exit status: 0, 1 when a history was different, 2 for bad usage.
-Without corosync-qnetd it says so in one line and is no failure.
+The devices of up to six nodes connect, form rings, report them in any order, acknowledge votes late or never, change their nodelists and
+heuristics, and disconnect. Each sequence is sent to a real server and to the simulated one.
+A case that differs is printed up to the differing step, and appended to DIRECTORY/servers.jsonl.
+Exit status: 0; 1 if a case differs; 2 for bad usage. Without corosync-qnetd it prints one line and succeeds.
 """
 
 import argparse
@@ -28,36 +28,36 @@ WAIT_MS = 300           # longer than the server's timers
 LARGE_IDS = [2147483643, 2147483645, 2147483647, 3232235777]
 
 
-def divided(choose: random.Random, nodes: list[int]) -> list[list[int]]:
-    """Rings of all nodes, each in the order in which its members report."""
-    rings: list[list[int]] = [[] for _ in range(choose.choice([1, 2, 2, 2, 3]))]
-    for node in choose.sample(nodes, len(nodes)):
-        choose.choice(rings).append(node)
+def random_rings(rng: random.Random, nodes: list[int]) -> list[list[int]]:
+    """Splits the nodes into rings, each in the order in which its members report."""
+    rings: list[list[int]] = [[] for _ in range(rng.choice([1, 2, 2, 2, 3]))]
+    for node in rng.sample(nodes, len(nodes)):
+        rng.choice(rings).append(node)
     return [ring for ring in rings if ring]
 
 
-class History:
-    """Draws one."""
+class CaseGenerator:
+    """Generates one random case."""
 
     def __init__(self, seed: int, number: int):
-        self.choose = choose = random.Random(f"{seed}-{number}")
-        self.algorithm = choose.choices(["ffsplit", "lms", "2nodelms", "test"], [12, 5, 2, 1])[0]
-        self.nodes = list(range(1, 1 + (2 if self.algorithm == "2nodelms" else choose.randint(2, 6))))
+        self.rng = rng = random.Random(f"{seed}-{number}")
+        self.algorithm = rng.choices(["ffsplit", "lms", "2nodelms", "test"], [12, 5, 2, 1])[0]
+        self.nodes = list(range(1, 1 + (2 if self.algorithm == "2nodelms" else rng.randint(2, 6))))
         self.connected: set[int] = set()
-        self.unlisted: set[int] = set()     # in their own files: the server refuses their devices, which end
+        self.unlisted: set[int] = set()     # nodes missing from their own nodelist: the server rejects their devices, which exit
         self.steps: list[list[Any]] = []
-        self.case: Case = {"name": f"servers-{seed}-{number}", "nodes": len(self.nodes), "algorithm": self.algorithm, "keep": choose.random() < 0.6}
-        if choose.random() < 0.15:
-            self.case["first_id"] = choose.choice(LARGE_IDS)
-        ties = ["lowest", "highest", choose.choice(self.nodes) + self.case.get("first_id", 1) - 1]
-        self.case["tie_breaker"] = choose.choice(ties)
+        self.case: Case = {"name": f"servers-{seed}-{number}", "nodes": len(self.nodes), "algorithm": self.algorithm, "keep": rng.random() < 0.6}
+        if rng.random() < 0.15:
+            self.case["first_id"] = rng.choice(LARGE_IDS)
+        ties = ["lowest", "highest", rng.choice(self.nodes) + self.case.get("first_id", 1) - 1]
+        self.case["tie_breaker"] = rng.choice(ties)
 
-    def drawn(self) -> Case:
-        """The case."""
-        if self.choose.random() < 0.7:
+    def generate(self) -> Case:
+        """Returns the case."""
+        if self.rng.random() < 0.7:
             self.steps.append(["ring_unreported", self.nodes])
         self._connect()
-        if self.choose.random() < 0.6:
+        if self.rng.random() < 0.6:
             self._connect()
         kinds: dict[Callable[[], None], int] = {self._ring: 8, self._ring_unreported: 3, self._report: 4, self._connect: 3, self._close: 3,
                                                 self._heuristics: 2, self._quorum: 1}
@@ -65,73 +65,73 @@ class History:
             kinds |= {self._mute: 3, self._receipt: 5, self._nodelist: 1}
         if self.algorithm == "lms":
             kinds |= {self._quorum: 3, self._wait: 3}
-        for _ in range(self.choose.randint(3, 12)):
-            self.choose.choices(list(kinds), list(kinds.values()))[0]()
+        for _ in range(self.rng.randint(3, 12)):
+            self.rng.choices(list(kinds), list(kinds.values()))[0]()
         return {**self.case, "steps": self.steps}
 
-    def _one(self) -> int | None:
-        return self.choose.choice(sorted(self.connected)) if self.connected else None
+    def _random_node(self) -> int | None:
+        return self.rng.choice(sorted(self.connected)) if self.connected else None
 
     def _connect(self) -> None:
         absent = sorted(set(self.nodes) - self.connected)
         if absent:
-            nodes = self.choose.sample(absent, self.choose.randint(1, len(absent)))
+            nodes = self.rng.sample(absent, self.rng.randint(1, len(absent)))
             self.connected |= set(nodes)
             self.steps.append(["connect", *nodes])
             for node in sorted(self.unlisted & set(nodes)):
                 self._close(node)
 
     def _close(self, node: int | None = None) -> None:
-        node = node or self._one()
+        node = node or self._random_node()
         if node:
             self.connected.remove(node)
             self.steps.append(["close", node])
 
     def _ring(self) -> None:
-        self.steps.append(["ring", *divided(self.choose, self.nodes)])
+        self.steps.append(["ring", *random_rings(self.rng, self.nodes)])
 
     def _ring_unreported(self) -> None:
-        self.steps.append(["ring_unreported", *divided(self.choose, self.nodes)])
+        self.steps.append(["ring_unreported", *random_rings(self.rng, self.nodes)])
 
-    def _of_one(self, verb: str, *values: Any) -> None:
-        node = self._one()
+    def _add_for_random_node(self, verb: str, *values: Any) -> None:
+        node = self._random_node()
         if node:
             self.steps.append([verb, node, *values])
 
     def _report(self) -> None:
-        self._of_one("report")
+        self._add_for_random_node("report")
 
     def _quorum(self) -> None:
-        self._of_one("quorum", self.choose.randint(0, 1))
+        self._add_for_random_node("quorum", self.rng.randint(0, 1))
 
     def _mute(self) -> None:
-        self._of_one("mute")
+        self._add_for_random_node("mute")
 
     def _receipt(self) -> None:
-        self._of_one("receipt")
+        self._add_for_random_node("receipt")
 
     def _heuristics(self) -> None:
-        self._of_one(self.choose.choice(["heuristics", "heuristics_at_ring"]), self.choose.choice(["pass", "fail"]))
+        self._add_for_random_node(self.rng.choice(["heuristics", "heuristics_at_ring"]), self.rng.choice(["pass", "fail"]))
 
     def _wait(self) -> None:
         self.steps.append(["wait", WAIT_MS])
 
     def _nodelist(self) -> None:
-        """Some read another file."""
-        listed = sorted(self.choose.sample(self.nodes, self.choose.randint(max(1, len(self.nodes) - 1), len(self.nodes))))
-        for node in self.choose.sample(self.nodes, self.choose.randint(1, len(self.nodes))):
+        """Some nodes reload a different nodelist."""
+        listed = sorted(self.rng.sample(self.nodes, self.rng.randint(max(1, len(self.nodes) - 1), len(self.nodes))))
+        for node in self.rng.sample(self.nodes, self.rng.randint(1, len(self.nodes))):
             self.steps.append(["nodelist", node, *listed])
             self.unlisted = self.unlisted - {node} if node in listed else self.unlisted | {node}
             if node in self.connected & self.unlisted:
                 self._close(node)
 
 
-def real(cases: list[Case], jobs: int) -> Iterator[Case]:
-    """Each with what a real server said, in order."""
+def run_real(cases: list[Case], jobs: int) -> Iterator[Case]:
+    """The cases with a real server's responses, in their original order."""
     def share(number: int) -> list[Case]:
         server = qnetd_real.Server()
         try:
-            return list(qnetd_real.played(cases[number::jobs], server))
+            return list(qnetd_real.run_cases(cases[number::jobs], server))
         finally:
             server.close()
 
@@ -141,13 +141,13 @@ def real(cases: list[Case], jobs: int) -> Iterator[Case]:
 
 
 def simulated(lines: list[str]) -> list[str]:
-    """The same lines of cases, with what the simulator's server says."""
-    asked = "".join(line.split(" >")[0] + "\n" for line in lines)
-    return subprocess.run([TOOL], input=asked, text=True, capture_output=True, check=True).stdout.splitlines()
+    """The same case lines, with the simulated server's responses."""
+    steps = "".join(line.split(" >")[0] + "\n" for line in lines)
+    return subprocess.run([TOOL], input=steps, text=True, capture_output=True, check=True).stdout.splitlines()
 
 
 def difference(case: Case) -> str | None:
-    """The first step that comes out otherwise; None when all are the same."""
+    """Describes the first step that differs; None if there is none."""
     expected = case_lines(case)
     for number, (line, got) in enumerate(zip(expected, simulated(expected), strict=True)):
         if line != got:
@@ -155,31 +155,31 @@ def difference(case: Case) -> str | None:
     return None
 
 
-def options_of(arguments: list[str]) -> argparse.Namespace:
-    """The command line's."""
+def parse_options(arguments: list[str]) -> argparse.Namespace:
+    """Parses the command line."""
     parser = argparse.ArgumentParser(prog="harness.wild.servers", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--from", type=int, default=0, dest="first")
     parser.add_argument("--count", type=int, default=1000)
-    parser.add_argument("-j", "--jobs", type=int, default=4 * (os.cpu_count() or 1), help="servers at a time")
+    parser.add_argument("-j", "--jobs", type=int, default=4 * (os.cpu_count() or 1), help="servers to run in parallel")
     parser.add_argument("-k", "--only", default="")
     parser.add_argument("--cases")
     parser.add_argument("--output")
-    parser.add_argument("--draw", action="store_true", help="only show the cases")
+    parser.add_argument("--draw", action="store_true", help="only print the generated cases")
     return parser.parse_args(arguments)
 
 
-def chosen(options: argparse.Namespace) -> list[Case]:
-    """The cases of the command line."""
+def selected_cases(options: argparse.Namespace) -> list[Case]:
+    """The cases that the command line selects."""
     if not options.cases:
-        return [History(options.seed, number).drawn() for number in range(options.first, options.first + options.count)]
+        return [CaseGenerator(options.seed, number).generate() for number in range(options.first, options.first + options.count)]
     with open(options.cases, encoding="utf-8") as file:
         return [case for case in map(json.loads, file) if options.only in case["name"]]
 
 
 def main(arguments: list[str]) -> int:
-    options = options_of(arguments)
-    cases = chosen(options)
+    options = parse_options(arguments)
+    cases = selected_cases(options)
     if options.draw:
         print(*(json.dumps(case, separators=(",", ":")) for case in cases), sep="\n")
         return 0
@@ -189,7 +189,7 @@ def main(arguments: list[str]) -> int:
         return 0
     make(os.path.relpath(TOOL, ROOT))
     different = late = 0
-    for case in real(cases, min(options.jobs, len(cases) or 1)):
+    for case in run_real(cases, min(options.jobs, len(cases) or 1)):
         if "cast" not in case:
             late += 1
             continue
@@ -202,7 +202,7 @@ def main(arguments: list[str]) -> int:
             os.makedirs(options.output, exist_ok=True)
             with open(os.path.join(options.output, "servers.jsonl"), "a", encoding="utf-8") as file:
                 file.write(json.dumps(case, separators=(",", ":")) + "\n")
-    print(f"{len(cases)} histories of the server: {len(cases) - different - late} same, {different} different, {late} not played (the machine is too slow)")
+    print(f"{len(cases)} qnetd cases: {len(cases) - different - late} same, {different} different, {late} not run (the host is too slow)")
     return 1 if different else 0
 
 

@@ -8,6 +8,7 @@ import time
 
 import pytest
 
+from harness.live.processes import stat_fields
 from harness.support import votesim
 from .test_interrupted import heed_signals
 from harness.tests.reports.test_page import conf
@@ -44,8 +45,7 @@ def test_a_cib_of_many_resources(program, tmp_path):
 
 
 def cpu_s_of(pid: int) -> float:
-    with open(f"/proc/{pid}/stat", encoding="utf-8") as file:
-        return sum(map(int, file.read().rpartition(")")[2].split()[11:13])) / os.sysconf("SC_CLK_TCK")
+    return sum(map(int, stat_fields(pid)[11:13])) / os.sysconf("SC_CLK_TCK")
 
 
 @pytest.mark.parametrize("after_s, message", [(1, ""), pytest.param(25, "INTERRUPTED", marks=pytest.mark.full("time"))])

@@ -5,7 +5,7 @@ import subprocess
 
 import pytest
 
-from harness.conf import real_corosync as ask, verdicts
+from harness.conf import real_corosync, verdicts
 from harness.conf.generate import cases, conf
 from harness.support import in_real_time
 
@@ -29,13 +29,13 @@ def test_verdicts_are_those_of_corosync(answers):
     for (case, verdict), answer in zip(kept, answers):
         refusals = [refusal for refusal in answer["refusals"] if not refusal["at_start"]]
         logged = "\n".join(refusal["logged"] for refusal in refusals)
-        if verdict.taken() == bool(refusals) or (not verdict.crashed() and logged != verdict.words):
-            different.append(f"{case.name}: expected {verdict.status} {verdict.words!r}, got {logged!r}")
+        if verdict.accepted() == bool(refusals) or (not verdict.crashed() and logged != verdict.errors):
+            different.append(f"{case.name}: expected {verdict.status} {verdict.errors!r}, got {logged!r}")
     assert different == []
 
 
 def test_accepted_and_rejected_files_are_recorded():
-    taken = sum(kept.verdict.taken() for kept in verdicts.read())
+    taken = sum(kept.verdict.accepted() for kept in verdicts.read())
     assert 100 < taken < len(verdicts.read()) - 100
 
 
@@ -44,13 +44,13 @@ def test_files_are_those_of_the_generator():
     assert [kept.case for kept in verdicts.read()] == cases()
 
 
-@in_real_time(ask.why_unavailable())
+@in_real_time(real_corosync.why_unavailable())
 def test_real_corosync_still_agrees():
-    with ask.Machine() as machine:
+    with real_corosync.Sandbox() as sandbox:
         for case, verdict in verdicts.read()[::50]:
-            answer = machine.ask(case.text.encode("latin-1"))
+            answer = sandbox.check(case.text.encode("latin-1"))
             assert answer.status == verdict.status, case.name
-            assert answer.crashed() or answer.words == verdict.words, case.name
+            assert answer.crashed() or answer.errors == verdict.errors, case.name
 
 
 # ---- votesim check -------------------------------------------------------------------

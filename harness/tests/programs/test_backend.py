@@ -18,6 +18,7 @@ import uuid
 
 import pytest
 
+from harness.live.processes import stat_fields
 from harness.support import BUILD, BACKEND_DRIVER, ROOT, need
 
 pytestmark = pytest.mark.needs("a compiler, Debian's shell and tools")
@@ -265,8 +266,7 @@ def alive(mark: str) -> list[str]:
 
 
 def parent_of(pid: str) -> str:
-    with open(f"/proc/{pid}/stat", encoding="utf-8") as file:
-        return file.read().rpartition(")")[2].split()[1]
+    return stat_fields(pid)[1]
 
 
 def left_over() -> set[str]:

@@ -1,4 +1,4 @@
-"""The build: what it prints, what an edit costs, and that nothing it makes is committed."""
+"""The build: its output, what an edit recompiles, and that no build product is committed."""
 
 import contextlib
 import fnmatch
@@ -12,7 +12,7 @@ import pytest
 
 from harness.support import ROOT
 
-ALONE = {**os.environ, "MAKEFLAGS": ""}
+WITHOUT_MAKEFLAGS = {**os.environ, "MAKEFLAGS": ""}
 CACHE_DIRECTORIES = ["__pycache__", ".*cache", "node_modules", "*.egg-info", "test-results"]
 PRODUCTS = ["build/*", "votesim", "*.[oad]", "*.so", "*.pyc", "*.gcda", "*.gcno", "*.class", "*.deb", "*.orig", "*.rej", "*.swp", "*~",
             "compile_commands.json", "*/compile_commands.json"]
@@ -24,7 +24,7 @@ def git(*arguments: str, cwd=ROOT) -> list[str]:
 
 
 def tracked_products(root) -> list[str]:
-    """Files in git that are caches or build products: by name, by their first bytes, or since .gitignore names them."""
+    """Files in git that are caches or build products: by name, by their first bytes, or because .gitignore names them."""
     def is_product(path: str) -> bool:
         if any(fnmatch.filter(path.split("/")[:-1], pattern) for pattern in CACHE_DIRECTORIES):
             return True
@@ -53,8 +53,9 @@ def test_tracked_caches_and_build_products_are_found(tmp_path):
 
 
 def commands(*arguments: str) -> list[str]:
-    """What make would do."""
-    return subprocess.run(["make", "-n", "V=1", *arguments], cwd=ROOT, capture_output=True, text=True, check=True, env=ALONE).stdout.splitlines()
+    """The commands that make would run."""
+    return subprocess.run(["make", "-n", "V=1", *arguments], cwd=ROOT, capture_output=True, text=True, check=True,
+                          env=WITHOUT_MAKEFLAGS).stdout.splitlines()
 
 
 def compiles(*arguments: str) -> dict[str, str]:
@@ -77,14 +78,14 @@ def test_opt_sets_the_level_of_every_file(tmp_path):
 
 @pytest.fixture(scope="module")
 def built(tmp_path_factory) -> str:
-    """The variable for a build directory whose files are all up to date, and empty."""
+    """The BUILD= argument for a directory of empty, up-to-date targets."""
     build = tmp_path_factory.mktemp("build")
     for source in glob.glob("core/*.c", root_dir=ROOT) + glob.glob("sim/**/*.c", root_dir=ROOT, recursive=True):
         for objects in (build, build / "pic"):
             (objects / source).parent.mkdir(parents=True, exist_ok=True)
     subprocess.run(["make", f"BUILD={build}", f"{build}/flags", f"{build}/members", f"{build}/include/votequorum-core/votequorum.h"],
-                   cwd=ROOT, capture_output=True, check=True, env=ALONE)
-    subprocess.run(["make", "--touch", f"BUILD={build}"], cwd=ROOT, capture_output=True, check=True, env=ALONE)
+                   cwd=ROOT, capture_output=True, check=True, env=WITHOUT_MAKEFLAGS)
+    subprocess.run(["make", "--touch", f"BUILD={build}"], cwd=ROOT, capture_output=True, check=True, env=WITHOUT_MAKEFLAGS)
     return f"BUILD={build}"
 
 
@@ -98,7 +99,7 @@ def test_an_edit_compiles_its_file_and_those_that_embed_it(built, source, also):
     assert sorted(compiles(built, f"--what-if={source}")) == sorted([source, *also])
 
 
-def test_other_flags_compile_everything_again(built):
+def test_changed_flags_recompile_everything(built):
     assert len(compiles(built, "CPPFLAGS=-DOTHER")) > 400
 
 
@@ -107,7 +108,7 @@ STEPS = "all: a b c\na b c:\n\t@echo '  CC\t$@'; $(THEN)\n"
 
 def progress(tmp_path, *arguments: str, **streams) -> subprocess.CompletedProcess:
     (tmp_path / "Makefile").write_text(STEPS)
-    return subprocess.run([f"{ROOT}/harness/make/progress.sh", "make", "--no-print-directory", *arguments], cwd=tmp_path, text=True, env=ALONE,
+    return subprocess.run([f"{ROOT}/harness/make/progress.sh", "make", "--no-print-directory", *arguments], cwd=tmp_path, text=True, env=WITHOUT_MAKEFLAGS,
                           **streams or {"capture_output": True})
 
 
@@ -118,17 +119,17 @@ def test_a_log_gets_one_line_of_progress_and_none_when_all_is_built(tmp_path):
 
 
 def test_a_terminal_gets_a_counter(tmp_path):
-    ours, theirs = pty.openpty()
-    progress(tmp_path, stdout=theirs)
-    os.close(theirs)
+    master, slave = pty.openpty()
+    progress(tmp_path, stdout=slave)
+    os.close(slave)
     shown = b""
     with contextlib.suppress(OSError):
-        while part := os.read(ours, 4096):
+        while part := os.read(master, 4096):
             shown += part
-    os.close(ours)
+    os.close(master)
     assert b"Building: 2 of 3 files\r" in shown and shown.count(b"\n") == 1
 
 
-def test_errors_of_the_build_are_shown_and_fail_it(tmp_path):
+def test_build_errors_are_shown_and_fail_the_build(tmp_path):
     done = progress(tmp_path, "THEN=echo a.c:1: error >&2; false")
     assert done.returncode == 2 and "a.c:1: error" in done.stderr and done.stdout.endswith(" failed\n")

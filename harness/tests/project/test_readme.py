@@ -10,7 +10,8 @@ import subprocess
 
 import pytest
 
-from harness.generate.documents import DOCUMENTS, blocks, lay_desk, needs_cluster, needs_corosync, needs_pacemaker, read, shell, typed
+from harness.generate.documents import (DOCUMENTS, blocks, console_commands, needs_cluster, needs_corosync, needs_pacemaker, prepare_directory,
+                                        read, shell)
 from harness.support import ROOT, missing, need, scenario_files
 
 SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")
@@ -18,7 +19,7 @@ SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")
 
 def with_its_needs(document: str):
     """The document as a parameter, marked where its commands call more than votesim."""
-    calls = [command for language, _, text in blocks(document) if language == "console" for command, _ in typed(text)]
+    calls = [command for language, _, text in blocks(document) if language == "console" for command, _ in console_commands(text)]
     return pytest.param(document, marks=[pytest.mark.needs("corosync's tools")] * any(map(needs_corosync, calls)))
 
 
@@ -31,7 +32,7 @@ def document(request) -> str:
 def desk(program, document, tmp_path_factory):
     """A folder as the reader's: ./votesim, the scenario library, the files of the document."""
     folder = tmp_path_factory.mktemp("readme")
-    lay_desk(document, folder, program)
+    prepare_directory(document, folder, program)
     return folder
 
 
@@ -51,7 +52,7 @@ def test_every_example_is_used(document):
 
 def console(document: str) -> list[tuple[str, str]]:
     """(command, what it shows) of all console blocks."""
-    return [one for language, _, text in blocks(document) if language == "console" for one in typed(text)]
+    return [one for language, _, text in blocks(document) if language == "console" for one in console_commands(text)]
 
 
 def searches(document: str) -> bool:

@@ -1,4 +1,4 @@
-"""The first minutes with votesim: harness/setup.sh asks for a password where it must, and make run ends with a screen."""
+"""First use: harness/setup.sh asks for a password when it needs one, and the output of `make run` fits on a screen."""
 
 import os
 import pty
@@ -10,13 +10,13 @@ from harness.support import ROOT
 
 SUDO = """#!/bin/sh
 echo "$*" >> {log}
-[ "$1" != -n ] || exit 1  # a password is wanted
+[ "$1" != -n ] || exit 1  # a password is required
 """
 
 
 @pytest.fixture
 def user(tmp_path):
-    """Who is not root, lacks every package, and has a sudo that wants a password."""
+    """The environment of a non-root user who has no packages installed and whose sudo requires a password."""
     for name, text in {"id": "#!/bin/sh\necho 1000\n", "dpkg-query": "#!/bin/sh\n", "sudo": SUDO.format(log=tmp_path / "asked")}.items():
         (tmp_path / name).write_text(text)
         (tmp_path / name).chmod(0o755)
@@ -28,25 +28,25 @@ def test_sudo_asks_for_the_password_at_a_terminal(user, tmp_path):
     if pid == 0:
         os.chdir(ROOT)
         os.execve("/bin/sh", ["sh", "harness/setup.sh", "format"], user)
-    said = b""
+    output = b""
     try:
         while part := os.read(terminal, 4096):
-            said += part
-    except OSError:  # its end
+            output += part
+    except OSError:  # end of output
         pass
     assert os.waitstatus_to_exitcode(os.waitpid(pid, 0)[1]) == 0
-    assert b"sudo asks for your password, to install clang-format" in said
+    assert b"sudo asks for your password, to install clang-format" in output
     asked = (tmp_path / "asked").read_text().splitlines()
     assert asked[:2] == ["-n true", "-v"] and asked[2].endswith("--no-install-recommends -o DPkg::Lock::Timeout=300 clang-format")
 
 
-def test_without_a_terminal_it_says_what_to_install(user):
+def test_without_a_terminal_setup_prints_what_to_install(user):
     done = subprocess.run(["setsid", "sh", "harness/setup.sh", "format"], cwd=ROOT, env=user, stdin=subprocess.DEVNULL, capture_output=True, text=True)
     assert done.returncode == 2
     assert done.stderr == "setup: sudo wants a password, and there is no terminal to ask at; install by hand: apt-get install clang-format\n"
 
 
-def test_make_run_ends_with_a_screen(program):
+def test_the_output_of_make_run_fits_on_a_screen(program):
     done = subprocess.run(["make", "run"], cwd=ROOT, capture_output=True, text=True)
     assert done.returncode == 0
     assert "all passed" in done.stdout and len(done.stdout.splitlines()) < 24

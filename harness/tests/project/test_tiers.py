@@ -1,4 +1,4 @@
-"""The rules of a test run, tried on small suites that have this one's conftest.py: tiers, skips, durations."""
+"""Tiers, skips and durations, tested on small suites that use this suite's conftest.py."""
 
 import glob
 import os
@@ -91,7 +91,7 @@ def test_each_test_is_in_one_tier(suite):
     assert selected == [["plain"], ["needs", "builds"]]
 
 
-def test_durations_are_kept_the_longest_first(suite, tmp_path):
+def test_durations_are_written_longest_first(suite, tmp_path):
     text = "import time\ndef test_fails():\n    assert False\ndef test_computes():\n    end = time.process_time() + 0.3\n" \
            "    while time.process_time() < end:\n        pass\n"
     suite(text, "-n", "1", "--durations-file", "out/durations.tsv")
@@ -103,7 +103,7 @@ def test_durations_are_kept_the_longest_first(suite, tmp_path):
 
 
 def test_no_test_builds_what_it_runs():
-    """It names the build by the mark `builds`."""
+    """A test must request its build with the `builds` mark."""
     found = []
     for path in glob.glob(f"{ROOT}/harness/**/test_*.py", recursive=True):
         with open(path, encoding="utf-8") as file:

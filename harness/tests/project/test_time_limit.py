@@ -1,29 +1,29 @@
-"""A test that hangs fails, and the others go on."""
+"""A test that hangs fails, and the others continue."""
 
 import subprocess
 import sys
 
-from harness.tests.time_limit import Limit, children_of
+from harness.tests.time_limit import Limit, descendants
 
 
-def test_what_hangs_is_ended_and_named():
+def test_a_hanging_test_is_killed_and_named():
     limit = Limit("a test", seconds=0.2)
     with limit.watch(), subprocess.Popen(["sh", "-c", "sleep 600 & wait"]) as process:
         pass  # leaving this block waits for the process
-    assert process.returncode == -9 and limit.is_over
-    assert str(limit) == "a test took more than 0.2 s, so its processes were ended"
+    assert process.returncode == -9 and limit.expired
+    assert str(limit) == "a test took more than 0.2 s, so its processes were killed"
 
 
-def test_what_ends_in_time_is_left_alone():
+def test_a_test_within_its_limit_is_left_alone():
     limit = Limit("a test", seconds=600)
     with limit.watch():
         done = subprocess.run([sys.executable, "-c", "pass"], check=False)
-    assert done.returncode == 0 and not limit.is_over
+    assert done.returncode == 0 and not limit.expired
 
 
-def test_the_children_of_children_count():
+def test_background_processes_are_found():
     with subprocess.Popen(["sh", "-c", "sleep 600 & echo $!; wait"], stdout=subprocess.PIPE, text=True) as process:
-        sleeps = int(process.stdout.readline())
-        found = children_of(process.pid)
-        subprocess.run(["kill", str(sleeps)], check=True)
-    assert found == [sleeps]
+        sleep_pid = int(process.stdout.readline())
+        found = descendants(process.pid)
+        subprocess.run(["kill", str(sleep_pid)], check=True)
+    assert found == [sleep_pid]

@@ -14,7 +14,7 @@ import xml.etree.ElementTree as xml
 
 import pytest
 
-from harness.conform import real_time as conform, causes as conform_causes, expanded, timing as moments, results as telling
+from harness.conform import real_time as conform, causes, expanded, results as telling, timing
 from harness.live import cluster, late, network, player, processes, wire
 from harness.support import ROOT, in_real_time, votesim
 
@@ -148,12 +148,12 @@ EXPLAINED = """explained: 18 lines, 1 runs, 33 states
 
 
 def test_what_is_explained_tells_its_causes():
-    assert not conform_causes.unknown(EXPLAINED)
-    assert conform_causes.told(EXPLAINED).splitlines() == [
+    assert not causes.unknown(EXPLAINED)
+    assert causes.reasons(EXPLAINED).splitlines() == [
         "because a node sends when the token comes to it, not when it is asked",
         "because nodes that hear of each other one after the other form rings on the way",
         "because the token had just left a node that was to send"]
-    assert conform_causes.steps_of_other_rings(EXPLAINED) == {5}
+    assert causes.steps_with_other_rings(EXPLAINED) == {5}
     assert telling.choices(f"{EXPLAINED}\nbecause of this\nbecause of that") == "of this; of that"
 
 
@@ -218,12 +218,12 @@ def test_moments_are_not_compared_where_rings_are_others(program, tmp_path):
     run = read_one(program, tmp_path / "crash.yaml", CRASH)
     trace = expanded.trace(program, run["path"])
     played = as_played(trace, factor=3)
-    assert moments.differences(moments.noticed(run, played, [trace]))
-    assert not moments.differences(moments.noticed(run, played, [trace], "  at 2.1 s, step 3 (crash): some nodes formed their own ring first"))
-    assert moments.differences(moments.noticed(run, played, [trace], "  at 2.1 s, step 2 (trackstart): some nodes formed their own ring first"))
+    assert timing.differences(timing.compare(run, played, [trace]))
+    assert not timing.differences(timing.compare(run, played, [trace], "  at 2.1 s, step 3 (crash): some nodes formed their own ring first"))
+    assert timing.differences(timing.compare(run, played, [trace], "  at 2.1 s, step 2 (trackstart): some nodes formed their own ring first"))
     run = read_one(program, tmp_path / "cut.yaml", CRASH.replace("crash: 3", "link: {from: 3, to: 1, up: false}"))
     trace = expanded.trace(program, run["path"])
-    assert not moments.noticed(run, as_played(trace, factor=3), [trace])[4:], "more than the trackers' first notifications"
+    assert not timing.compare(run, as_played(trace, factor=3), [trace])[4:], "more than the trackers' first notifications"
 
 
 ECHO = """
@@ -357,7 +357,7 @@ def test_daemons_with_another_token_than_the_simulators_are_told(program, tmp_pa
         there = conform.judge(program, run, played, 30)
         other = conform.judge(program, {**run, "totem": {**run["totem"], "token_ms": 350}}, played, 30)
         assert played["speed"] == 1 and len(played["began"]) == 4
-        good = there.verdict == "same" and other.verdict == "different" and "told at other moments" in other.why
+        good = there.verdict == "same" and other.verdict == "different" and "the timing differs" in other.why
         return played["late_ms"] / 1000, "" if good else f"{there}\n{other}"
     late.judged(attempt)
 

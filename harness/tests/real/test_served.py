@@ -7,7 +7,7 @@ import sys
 
 import pytest
 
-from harness.conform import real_time as conform, expanded, watchers as watched
+from harness.conform import real_time as conform, expanded, watchers
 from harness.live import device_steps, devices, late, player, processes
 from harness.support import ROOT, in_real_time
 from harness.tests.real.test_conform import as_played, read_one
@@ -23,7 +23,7 @@ HALVES = "scenario: halves\n" + SERVED + "steps: [{start: all}, {partition: [[1]
 
 def watcher_steps_after(run, number):
     """The indices of the watchers' getinfo steps between the scenario's step of this number and its next one."""
-    own = [index for index, step in enumerate(run["steps"]) if step.get("client") != watched.WATCH]
+    own = [index for index, step in enumerate(run["steps"]) if step.get("client") != watchers.WATCH]
     return range(own[number] + 1, [*own, len(run["steps"])][number + 1])
 
 
@@ -32,12 +32,12 @@ def test_watchers_see_what_each_step_expects(program, tmp_path):
     seen = 0
     for run in expanded.read(program, ["scenarios/qdevice"]):
         if "qnetd" not in run["cluster"]:
-            assert watched.watched(run) is run
+            assert watchers.add_watchers(run) is run
             continue
-        with_watchers = watched.watched(run)
+        with_watchers = watchers.add_watchers(run)
         path = tmp_path / "watched.yaml"
         path.write_text(expanded.scenario(with_watchers), encoding="utf-8")
-        replies = [line for line in expanded.trace(program, str(path)) if line.get("reply") == "getinfo" and line["client"] == watched.WATCH]
+        replies = [line for line in expanded.trace(program, str(path)) if line.get("reply") == "getinfo" and line["client"] == watchers.WATCH]
         for number, step in enumerate(run["steps"]):
             expected = {int(node): quorate for node, quorate in step.get("expect", {}).get("quorate", {}).items()}
             reported = {line["node"]: bool(line["flags"] & QUORATE) for line in replies if line["step"] in watcher_steps_after(with_watchers, number)}
@@ -67,7 +67,7 @@ def test_a_timeout_may_be_detected_later(program, tmp_path, fault, is_announced)
 ])
 def test_links_to_the_server_that_a_bridge_cannot_make_have_a_wire(program, tmp_path, monkeypatch, steps, in_halves):
     run = read_one(program, tmp_path / "links.yaml", f"scenario: links\n{SERVED}steps: [{{start: all}}, {steps}]\n")
-    assert device_steps.links_in_halves(run["steps"]) == in_halves
+    assert device_steps.needs_wire(run["steps"]) == in_halves
     monkeypatch.setattr(devices, "why_unavailable", lambda: None)
     assert player.why_not(run) is None
     monkeypatch.setattr(devices, "why_unavailable", lambda: "no such programs")
@@ -77,7 +77,7 @@ def test_links_to_the_server_that_a_bridge_cannot_make_have_a_wire(program, tmp_
 @LIVE
 def test_real_devices_vote_like_simulated_ones(program, tmp_path):
     """Their votes also differ from those of a cluster with another tie breaker."""
-    run = watched.watched(read_one(program, tmp_path / "halves.yaml", HALVES))
+    run = watchers.add_watchers(read_one(program, tmp_path / "halves.yaml", HALVES))
     other = {**run, "cluster": {**run["cluster"], "qnetd": {"net.tie_breaker": "highest"}}}
 
     def attempt():

@@ -7,7 +7,7 @@ import shutil
 
 import pytest
 
-from harness.conform import real_time as conform, virtual_time as virtual_conform
+from harness.conform import real_time as conform, virtual_time
 from harness.support import ROOT
 
 SMOKE = [
@@ -19,7 +19,7 @@ SMOKE = [
 
 def results(program: str, path, *arguments: str) -> tuple[int, list[dict]]:
     """The exit status, and the result of each run."""
-    status = virtual_conform.main([*arguments, "--votesim", program, "--json", str(path)])
+    status = virtual_time.main([*arguments, "--votesim", program, "--json", str(path)])
     return status, json.loads(path.read_text())["results"]
 
 
@@ -36,8 +36,8 @@ def test_real_daemons_agree_with_the_simulator(program, tmp_path):
 @pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
 def test_a_difference_is_reported(program, tmp_path, monkeypatch, capsys):
     """The daemons' trace is altered so that it differs."""
-    as_played = virtual_conform.as_played
-    monkeypatch.setattr(virtual_conform, "as_played", lambda trace: as_played([
+    as_recording = virtual_time.as_recording
+    monkeypatch.setattr(virtual_time, "as_played", lambda trace: as_recording([
         {**line, "quorate": 0} if line.get("callback") == "quorum" else line for line in trace]))
     status, (result,) = results(program, tmp_path / "results.json", "--variants", "1", "--seconds", "0.1", f"{ROOT}/scenarios/flags/current-once.yaml")
     assert (status, result["verdict"]) == (1, "different")
@@ -57,8 +57,8 @@ def test_unsupported_scenarios_are_skipped_with_the_reason(tmp_path):
     program = tmp_path / "votesim"
     program.write_text("#!/bin/sh\necho \"a.yaml:9:5: not with --real: real daemons cannot send injected messages\" >&2\nexit 2\n")
     program.chmod(0o755)
-    with pytest.raises(virtual_conform.Unplayable) as refused:
-        virtual_conform.output_of([str(program)], 10, conform.Searches())
+    with pytest.raises(virtual_time.CannotRun) as refused:
+        virtual_time.output_of([str(program)], 10, conform.Searches())
     assert refused.value.judgement.verdict == "skipped" and refused.value.judgement.why == "real daemons cannot send injected messages"
 
 
@@ -70,5 +70,5 @@ def test_scenarios_with_real_programs_are_skipped(program, tmp_path):
 
 
 def test_a_missing_daemon_is_reported(program, capsys):
-    assert virtual_conform.main(["--corosync", "/no/such/corosync", "--votesim", program]) == 2
+    assert virtual_time.main(["--corosync", "/no/such/corosync", "--votesim", program]) == 2
     assert capsys.readouterr().err == "conform: /no/such/corosync: no such program\n"

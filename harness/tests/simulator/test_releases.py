@@ -1,4 +1,4 @@
-"""What earlier releases left with their users still works: their recordings and their scenario libraries (recordings/README.md)."""
+"""The recordings and scenario libraries of earlier releases still work (harness/recordings/README.md)."""
 
 import json
 import re
@@ -51,7 +51,7 @@ def test_recordings_replay_with_their_events_and_verdicts(program, unpacked, tmp
 
 
 @pytest.mark.parametrize("release", WITH_RECORDINGS)
-def test_replay_goes_through_recordings_forward_and_back(program, unpacked, release):
+def test_replay_steps_forward_and_back_through_recordings(program, unpacked, release):
     directory, results = unpacked[release]
     for name in results["recordings"]:
         done = votesim(program, "replay", f"recordings/{name}.recording", "-c", "end; log 5; before 1; end; log 5", cwd=directory)
