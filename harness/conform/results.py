@@ -146,15 +146,15 @@ def markdown(results: list[dict], found: dict, note: str = "") -> str:
     rows = counts(results)
     lines = [", ".join(f"{key} {value}" for key, value in found.items()) + ".", "",
              *("| " + " | ".join(row) + " |" for row in [rows[0], ["---"] * len(rows[0]), *rows[1:]]), "", *([note, ""] if note else [])]
-    lines += listed("Explained, and by what", lambda r: r["verdict"] == "explained", lambda r: choices(r["why"]))
-    lines += listed("Settled: rings on the way differ, all rests agree", lambda r: r["verdict"] == "settled", lambda r: r["why"].splitlines()[0])
-    lines += listed("Different", lambda r: r["verdict"] == "different", lambda r: " ".join(r["why"].split()))
-    lines += listed("Played twice", lambda r: "first" in r, lambda r: f"at first {r['first']['verdict']} (the machine up to "
-                    f"{r['first']['late_ms']} ms late), then {r['verdict']}")
+    lines += listed("Explained runs", lambda r: r["verdict"] == "explained", lambda r: choices(r["why"]))
+    lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled", lambda r: r["why"].splitlines()[0])
+    lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: " ".join(r["why"].split()))
+    lines += listed("Repeated runs", lambda r: "first" in r, lambda r: f"first {r['first']['verdict']} (host delayed by up to "
+                    f"{r['first']['late_ms']} ms), then {r['verdict']}")
     if in_part(results):
-        lines += [f"### Played in part: {sum(count for count, _ in in_part(results))}, up to the first step that it does not have", "",
+        lines += [f"### Partial runs: {sum(count for count, _ in in_part(results))}, each up to its first unsupported step", "",
                   *(f"- {count}: {why}" for count, why in in_part(results)), ""]
-    lines += ["### Skipped, and why", "", *(f"- {count}: {why}" for count, why in skipped(results))]
+    lines += ["### Skipped runs", "", *(f"- {count}: {why}" for count, why in skipped(results))]
     return "\n".join(lines)
 
 
@@ -163,7 +163,7 @@ def write_page(path: str, results: list[dict], found: dict, note: str = "") -> N
     with open(path, encoding="utf-8") as file:
         text = file.read()
     if text.count(BEGIN) != 1 or text.count(END) != 1:
-        raise ValueError(f"{path}: no place for results: no lines {BEGIN} and {END}")
+        raise ValueError(f"{path}: cannot insert the results: expected one {BEGIN} line and one {END} line")
     head, _, rest = text.partition(BEGIN)
     with open(path, "w", encoding="utf-8") as file:
         file.write(f"{head}{BEGIN}\n{markdown(results, found, note)}\n{END}{rest.partition(END)[2]}")

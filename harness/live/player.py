@@ -72,17 +72,17 @@ def why_not(scenario: dict) -> str | None:
     cluster, network, steps = scenario["cluster"], scenario["network"], scenario["steps"]
     configs = [node["config"] for node in cluster["nodes"] if node["config"]]
     if len(cluster["nodes"]) > NODES_MAX:
-        return f"{len(cluster['nodes'])} nodes: more than {NODES_MAX} daemons are too many for this machine"
+        return f"{len(cluster['nodes'])} nodes: more than {NODES_MAX} daemons are too many for one host"
     if cluster["quirks_off"]:
-        return "quirks are off: daemons have them all"
+        return "quirks are turned off, which a real daemon cannot do"
     if any(step["verb"] == "fault" and step["error"] not in FAULTS for step in steps):
-        return "a full queue to the ring: it lies inside the daemon, and its library says OK"
+        return "a full totem queue: the failure is internal to the daemon, and the library returns OK"
     if any("takes_ns" in step for step in steps):
         return "heuristics that take time"
     if any(step["verb"] == "inject" for step in steps):
         return "messages that no daemon sends"
     if any(client.get("library") == "quorum" for client in scenario["clients"]):
-        return "clients of libquorum: those of the live ground link libvotequorum"
+        return "libquorum clients: the real-time backend has only libvotequorum clients"
     if "qnetd" in cluster and devices.why_unavailable():
         return devices.why_unavailable()
     if why_not_compared(scenario):
@@ -95,11 +95,11 @@ def why_not(scenario: dict) -> str | None:
 def why_not_compared(scenario: dict) -> str | None:
     """Why nobody can tell what daemons would do in this scenario, or the simulator has no such thing; None when they can be compared."""
     if "programs" in scenario or "pacemaker" in scenario:
-        return "real programs: harness/live/services.py plays those with Pacemaker"
+        return "real programs: harness/live/services.py runs the scenarios that use Pacemaker"
     if cuts_unforeseen(scenario):
-        return "paths cut so that totem does something else each time, and the simulator divides"
+        return "cut paths for which totem's behaviour differs from run to run"
     if begins_anew_while_waiting(scenario):
-        return "a second handle of a client while a dispatch waits on its first: the simulator's clients have one (BEHAVIOUR.md, 54)"
+        return "a client opens a second handle while a dispatch blocks on its first: simulated clients have only one (BEHAVIOUR.md, 54)"
     return None
 
 

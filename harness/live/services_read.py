@@ -39,7 +39,7 @@ def _credits(folder: str) -> dict[str, str]:
     if os.path.exists(f"{folder}/README.md"):
         with open(f"{folder}/README.md", encoding="utf-8") as file:
             for names, what, after in re.findall(r"^\| *([^|]+?) *\| *([^|]+?) *\| *([^|]+?) *\|$", file.read(), re.M):
-                found.update(dict.fromkeys(names.split(", "), f"From {after}." if "," in names else f"{what[0].upper()}{what[1:]} (from {after})."))
+                found.update(dict.fromkeys(names.split(", "), f"Source: {after}." if "," in names else f"{what[0].upper()}{what[1:]}. Source: {after}."))
     return found
 
 

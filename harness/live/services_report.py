@@ -1,6 +1,7 @@
 """What became of services, in votesim and on real daemons: row by row, and as a page."""
 
 import re
+import time
 from typing import Any, NamedTuple
 
 from harness.conform import cibs
@@ -121,9 +122,9 @@ def _of_command(command: list[str]) -> str:
     if command[:2] == ["votesim-agent", "fail"]:
         return f"{command[2]} {'cannot be stopped' if command[3] == 'stop' else 'fails'}" + (f" {command[4]} times" if command[4] != "1" else "")
     if command[:3] == ["votesim-agent", "order", "fencing"]:
-        return "fencing devices do not answer" + (f" {command[4]}" if command[4] != "*" else "")
+        return "fencing devices do not respond" + (f" {command[4]}" if command[4] != "*" else "")
     if command[:2] == ["votesim-agent", "forget"]:
-        return "fencing devices answer again"
+        return "fencing devices respond again"
     words = command[2] if command[:2] == ["/bin/sh", "-c"] else " ".join(command)
     return f"`{words}`".replace("|", "\\|")  # a bar would end the cell
 
@@ -150,7 +151,7 @@ def _of_step(step: Step, story: Story) -> str:
         return "the network splits: " + " / ".join(", ".join(names[nodeid] for nodeid in group) for group in step["groups"])
     if verb == "run":
         return _of_command(story.scenario["programs"][step["program"]]["run"])
-    return "the network is whole" if verb == "heal" else ""
+    return "the network heals" if verb == "heal" else ""
 
 
 def _together(steps: list[Step], names: dict[int, str]) -> list[str]:
@@ -183,7 +184,7 @@ def _of_row(row: Row) -> str:
     for resource, (nodes, promoted) in sorted(row.places.items()):
         together.setdefault(", ".join(node + "\\*" * (node in promoted) for node in sorted(nodes)), []).append(resource)
     lines = [f"{', '.join(resources)} on {nodes}" for nodes, resources in together.items()] or ["nothing runs"]
-    lines += [f"**twice**: {', '.join(sorted(row.twice))}"] if row.twice else []
+    lines += [f"**multiple-active**: {', '.join(sorted(row.twice))}"] if row.twice else []
     lines += [f"**fenced**: {', '.join(row.fenced)}"] if row.fenced else []
     return "<br>".join(lines)
 
@@ -208,27 +209,29 @@ def _cells(result: Result, number: int) -> str:
 
 def _block(result: Result) -> list[str]:
     lines = ["", f"## {result.story.name}", "", *([result.story.credit, ""] if result.story.credit else []),
-             "| what happens | votesim | real daemons | away: votesim | real |", "|---|---|---|---|---|"]
+             "| step | votesim | real daemons | downtime: votesim | real |", "|---|---|---|---|---|"]
     lines += [f"| {title} | {_cells(result, number)} |" for number, title in enumerate(titles(result.story))]
-    return lines + [f"\nDaemons: {complaint}" for complaint in result.complaints]
+    return lines + [f"\nProblem in the real run: {complaint}" for complaint in result.complaints]
 
 
 def page(results: list[Result], versions: str) -> str:
     """Markdown; `versions`: of the daemons."""
     steps, differ = sum(len(titles(result.story)) for result in results), sum(len(result.differ()) for result in results)
     at_times = sum(len(result.differ_at_times()) for result in results)
-    partly = f", {at_times} of them in one of two runs on daemons" if at_times else ""
-    public = ["Public configurations are retyped, with neutral names; each story says whose it is.", ""]
-    lines = ["# Services on real daemons", "",
-             f"Do services go where votesim says? Here are the same stories in votesim and on real daemons ({versions}), with the same CIB. "
-             "What a story does not start for real, such as fencing devices, has the same stand-ins in both.", "",
-             f"**{steps - differ} of {steps} steps came out the same**{partly}. Compared after each step: where each resource runs (\\* promoted), "
-             "what ran on more nodes than it may at any moment since the step before, and which nodes were fenced.",
-             "Races differ from run to run, in life and in votesim. So votesim plays a story several times, at most twelve, until it does as the daemons "
-             "did. Where it never does, these play once more. All outcomes are shown, and each counts.",
-             "*Away* is the longest time for which a service ran nowhere, or was promoted nowhere, until it was back; it is shown, and not compared.", "",
-             *(public if any(result.story.credit for result in results) else []), "Made by `python3 -m harness.live.services SCENARIO... -o PAGE`.", "",
-             "| story | steps | the same | runs: votesim | real | ran twice: votesim | real | nodes fenced: votesim | real |",
+    partly = f" ({at_times} of them in only one of two real runs)" if at_times else ""
+    public = ["Public configurations were retyped with neutral names; each section names its source.", ""]
+    lines = ["# Resources and fencing on real Pacemaker clusters", "",
+             f"Measured results of {time.strftime('%Y-%m-%d')}. To reproduce them: `python3 -m harness.live.services SCENARIO... -o PAGE` (needs root).", "",
+             f"Each scenario ran in votesim and on real daemons ({versions}), with the same CIB. "
+             "Both used the same stub agents for anything that the scenario does not really start, such as fencing devices.", "",
+             f"**{steps - differ} of {steps} steps had the same outcome**{partly}.", "",
+             "- The outcome of a step is where each resource runs (\\* marks a promoted instance), which nodes were *fenced*, and which resources were "
+             "*multiple-active*: active or promoted on more nodes than allowed, at any time since the previous step.",
+             "- Races make outcomes vary, on real clusters and in votesim. votesim therefore runs a scenario with several seeds, at most twelve, until it "
+             "matches the real run. If no seed matches, the real run is repeated once. All outcomes are listed, and a match with any of them counts.",
+             "- *Downtime* is the longest time for which a resource was not running, or not promoted, on any node before it recovered. It is not compared.", "",
+             *(public if any(result.story.credit for result in results) else []),
+             "| scenario | steps | same outcome | runs: votesim | real | multiple-active: votesim | real | nodes fenced: votesim | real |",
              "|---|---|---|---|---|---|---|---|---|"]
     for result in results:
         steps, name = len(titles(result.story)), result.story.name

@@ -127,14 +127,14 @@ def what_differs(statement: Statement, seconds: list[float], run: Step, played: 
     came = said(run, played)
     for (step, expected), got in zip(statement.steps, came):
         if not got.startswith(expected) or (":" not in expected and got.split(":")[0] != expected):
-            return f"after {step}: quorate {got}, not {expected or 'nobody'}", ""
+            return f"after {step}: quorate {got}, not {expected or 'none'}", ""
     if not statement.told:
         return "", ""
     fault = next(index for index in own_steps(run) if run["steps"][index]["verb"] in ("crash", "partition"))
     asked = re.findall(r"([+-])(\d)", statement.told)
     moments = [moment for sign, node in asked if (moment := moment_s(run, played, int(node), sign == "+", fault)) is not None]
     if len(moments) < len(asked):
-        return "somebody was told nothing", ""
+        return "a node received no notification", ""
     wait = moments[-1] - moments[0] if len(moments) > 1 else moments[0]
     low, high = (seconds[0], seconds[-1]) if len(seconds) > 1 else (statement.least_s, seconds[0])
     measured = f"{wait:.1f} s"
@@ -159,9 +159,9 @@ def check(program: str, jobs: int) -> list[tuple[str, Statement, str, str]]:
         with Pool(at_once, "harness.live.player") as pool:
             for number, played in zip(left, pool.run([{"scenario": runs[number], "speed": speed} for number in left])):
                 seconds = seconds_of(STATEMENTS[number], page)
-                results[number] = ("the page does not say so", "") if seconds is None else ("the cluster could not be run", "") if played is None \
+                results[number] = ("not in the report", "") if seconds is None else ("the cluster could not be run", "") if played is None \
                     else what_differs(STATEMENTS[number], seconds, runs[number], played)
-                print(f"{results[number][0] or 'so it is'}: {filled(STATEMENTS[number], seconds)} {results[number][1]}".rstrip(), flush=True)
+                print(f"{results[number][0] or 'confirmed'}: {filled(STATEMENTS[number], seconds)} {results[number][1]}".rstrip(), flush=True)
     return [(filled(statement, seconds_of(statement, page)), statement, *results[number]) for number, statement in enumerate(STATEMENTS)]
 
 
@@ -171,7 +171,7 @@ def write_page(path: str, results: list[tuple[str, Statement, str, str]]) -> Non
         head, _, rest = file.read().partition(BEGIN)
     rows = [f"| {says.replace('|', chr(92) + '|')} | {'; '.join(step for step, _ in statement.steps)} | {differs or 'yes'} | {measured} |"
             for says, statement, differs, measured in results]
-    table = "\n".join(["| the page says | played | so it is | measured |", "|---|---|---|---|", *rows])
+    table = "\n".join(["| statement in the report | steps | confirmed | measured |", "|---|---|---|---|", *rows])
     with open(path, "w", encoding="utf-8") as file:
         file.write(f"{head}{BEGIN}\n{table}\n{END}{rest.partition(END)[2]}")
 

@@ -130,7 +130,7 @@ def test_a_page_of_the_docs_gets_the_results(tmp_path):
     assert "corosync 3.1.7, date 2026-11-22." in text
     assert "| flags | 1 | 1 | 0 | 0 |" in text and "| all | 1 | 1 | 0 | 1 |" in text
     assert "`flags/b.yaml` b: step 3 (start): the token passed 1 of 3 senders\n" in text
-    assert "at first different (the machine up to 70 ms late), then same" in text
+    assert "first different (host delayed by up to 70 ms), then same" in text
     assert "- 1: no such thing" in text
     telling.write_page(str(page), RESULTS, {"corosync": "3.1.7", "date": "2026-11-22"})
     assert page.read_text(encoding="utf-8") == text
@@ -150,9 +150,9 @@ EXPLAINED = """explained: 18 lines, 1 runs, 33 states
 def test_what_is_explained_tells_its_causes():
     assert not causes.unknown(EXPLAINED)
     assert causes.reasons(EXPLAINED).splitlines() == [
-        "because a node sends when the token comes to it, not when it is asked",
-        "because nodes that hear of each other one after the other form rings on the way",
-        "because the token had just left a node that was to send"]
+        "because a node sends only when it holds the token",
+        "because nodes that discover each other one by one form intermediate rings",
+        "because the token had just left a node with a message to send"]
     assert causes.steps_with_other_rings(EXPLAINED) == {5}
     assert telling.choices(f"{EXPLAINED}\nbecause of this\nbecause of that") == "of this; of that"
 

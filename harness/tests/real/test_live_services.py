@@ -50,9 +50,9 @@ def test_a_difference_is_reported():
     assert Result(story, [real], [once], []).differ() == [1, 2]
     assert Result(story, [real], [once, real], []).differ() == Result(story, [real, once], [once], []).differ() == []
     text = page([Result(story, [real], [once], [])], "corosync 3")
-    assert "| the network splits: alfa / bravo (8 s) | db on alfa | *different*:<br>db on alfa, bravo<br>**twice**: db |" in text
-    assert "**1 of 3 steps came out the same**. " in text and "| start all nodes | db on alfa | the same |" in text
-    assert "**3 of 3 steps came out the same**, 2 of them in one of two runs on daemons. " in page([Result(story, [real, once], [once], [])], "corosync 3")
+    assert "| the network splits: alfa / bravo (8 s) | db on alfa | *different*:<br>db on alfa, bravo<br>**multiple-active**: db |" in text
+    assert "**1 of 3 steps had the same outcome**.\n" in text and "| start all nodes | db on alfa | the same |" in text
+    assert "**3 of 3 steps had the same outcome** (2 of them in only one of two real runs)." in page([Result(story, [real, once], [once], [])], "corosync 3")
     assert "the same as the second" in page([Result(story, [real], [once, real], [])], "corosync 3")
 
 
