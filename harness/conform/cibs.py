@@ -220,7 +220,7 @@ def _describe(places: Places) -> str:
 
 def differences(wanted: Outcome, got: Outcome) -> list[str]:
     """Describes each difference in one line."""
-    lines = [f"step {number}: expected {resource} on {_describe(places)}, got {_say(got.after.get(number, {}).get(resource, [NOWHERE])[0])}"
+    lines = [f"step {number}: expected {resource} on {_describe(places)}, got {_describe(got.after.get(number, {}).get(resource, [NOWHERE])[0])}"
              for number, placement in wanted.after.items() for resource, [places] in placement.items()
              if places not in got.after.get(number, {}).get(resource, [])]
     lines += [f"expected {resource} twice, on {','.join(sorted(nodes))}, got it once" for resource, nodes in sorted(wanted.twice - got.twice, key=str)]

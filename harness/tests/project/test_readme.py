@@ -44,7 +44,7 @@ def test_every_block_is_of_a_kind_that_is_tested(document):
 def test_every_example_is_used(document):
     """A file that no command of its document names shows nothing."""
     commands = "".join(command for language, _, text in blocks(document) if language in ("console", "sh")
-                       for command, _ in (typed(text) if language == "console" else [(text, "")]))
+                       for command, _ in (console_commands(text) if language == "console" else [(text, "")]))
     files = {name: text for _, name, text in blocks(document) if name}
     for name in files:
         assert name in commands or any(name in text for other, text in files.items() if other in commands), name
