@@ -171,7 +171,7 @@ class Pacemakers(Player):
             self.step = number
             self.began.append(self._now_ns())
             self._act(step)
-        self._wait_until_settled()
+        self._rest()
         self._record(event="step_end")
         return {"trace": self.trace, "complaints": self.complaints}
 
@@ -209,7 +209,7 @@ class Pacemakers(Player):
                 self.waiters.remove(waiter)
                 waiter.agent.answer("no" if known is False else "yes")
 
-    def _wait_until_settled(self) -> None:
+    def _rest(self) -> None:
         self._settle(QUIET_S, SETTLE_TIMEOUT_S)
 
     def _settled(self) -> bool:
