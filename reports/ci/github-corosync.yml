@@ -1,4 +1,4 @@
-# GitHub's actions: judge each change of corosync. Copy to .github/workflows/votesim.yml of corosync's own repository.
+# GitHub Actions: test each change to corosync. Copy to .github/workflows/votesim.yml in corosync's own repository.
 name: votesim
 on: [push, pull_request]
 jobs:
@@ -6,7 +6,7 @@ jobs:
     runs-on: ubuntu-latest
     container:
       image: debian:12
-      options: --privileged # nodes are made of user namespaces, which containers forbid otherwise
+      options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
     steps:
       - name: install votesim, and what corosync is built with
         run: |
@@ -28,7 +28,7 @@ jobs:
         run: |
           cd /tmp/votesim/scenarios
           votesim run -j 4 -q --strict --real="$GITHUB_WORKSPACE" --junit "$GITHUB_WORKSPACE/votesim.xml" partitions/minority-loses-quorum.yaml partitions/rolling-restart.yaml partitions/three-way-split.yaml partitions/boot-apart-and-merge.yaml partitions/even-split.yaml recipes/rolling-reboot.yaml
-      # A node returns, and each node dies once after each packet that it sends meanwhile.
+      # A node rejoins; each node is crashed once after each packet that it sends during the rejoin.
       - name: search for a packet after which no node may die
         if: always()
         run: |

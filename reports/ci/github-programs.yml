@@ -1,4 +1,4 @@
-# GitHub's actions: real programs, and Pacemaker, on votesim's nodes. Copy to .github/workflows/votesim-programs.yml of the
+# GitHub Actions: run real programs and Pacemaker on virtual nodes. Copy to .github/workflows/votesim-programs.yml in the
 # repository that has your scenarios.
 name: votesim-programs
 on: [push, pull_request]
@@ -7,7 +7,7 @@ jobs:
     runs-on: ubuntu-latest
     container:
       image: debian:12
-      options: --privileged # nodes are made of user namespaces, which containers forbid otherwise
+      options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
     steps:
       - uses: actions/checkout@v4
       - name: install votesim, and what your programs need

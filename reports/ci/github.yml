@@ -1,4 +1,4 @@
-# GitHub's actions: copy to .github/workflows/votesim.yml of the repository that has your scenarios.
+# GitHub Actions: copy to .github/workflows/votesim.yml in the repository that has your scenarios.
 name: votesim
 on: [push, pull_request]
 jobs:
@@ -14,7 +14,7 @@ jobs:
           make -C /tmp/votesim -j "$(nproc)" install
         env:
           VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }}
-      # The page has a command for each hole. With --coverage-min rules=50 the job fails, too, when too little is covered.
+      # The coverage report suggests a command for each gap. With --coverage-min rules=50, the job also fails if coverage is too low.
       - name: run the scenarios
         run: votesim run -j 4 -q --strict --junit votesim.xml --markdown votesim.md --github - --coverage votesim-coverage scenarios/
       - name: show the summary

@@ -1,5 +1,5 @@
-# GitLab: real programs, and Pacemaker, on votesim's nodes. Copy to .gitlab-ci.yml of the repository that has your
-# scenarios, or include it from there. Nodes are made of user namespaces: the runner's containers must be privileged.
+# GitLab: run real programs and Pacemaker on virtual nodes. Copy to .gitlab-ci.yml in the repository that has your
+# scenarios, or include it from there. Virtual nodes need user namespaces, so the runner's containers must be privileged.
 votesim:
   image: debian:12
   before_script:

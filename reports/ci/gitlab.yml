@@ -1,4 +1,4 @@
-# GitLab: copy to .gitlab-ci.yml of the repository that has your scenarios, or include it from there.
+# GitLab: copy to .gitlab-ci.yml in the repository that has your scenarios, or include it from there.
 votesim:
   image: debian:12
   before_script:
@@ -6,7 +6,7 @@ votesim:
     - git clone --depth 1 "$VOTESIM_REPOSITORY" /tmp/votesim
     - make -C /tmp/votesim -j "$(nproc)" install
   script:
-    # The page has a command for each hole. With --coverage-min rules=50 the job fails, too, when too little is covered.
+    # The coverage report suggests a command for each gap. With --coverage-min rules=50, the job also fails if coverage is too low.
     - votesim run -j 4 -q --strict --junit votesim.xml --gitlab votesim-quality.json --coverage votesim-coverage scenarios/
   artifacts:
     when: always

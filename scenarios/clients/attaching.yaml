@@ -1,5 +1,5 @@
 scenario: client-attaches-while-held
-description: A client that begins to track while a device holds the sync is told at once - the new members, with quorum as it was before - and again when the sync ends.
+description: A client that starts tracking while a device holds up the sync is notified at once (new members, previous quorum state) and again when the sync ends.
 tags: [clients, sync, qdevice, tracking]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 20s}}}
 steps:
@@ -15,7 +15,7 @@ steps:
     expect: {callbacks: {late: [], once: [{nodelist: {context: 2, members: [1]}}, {quorum: {context: 2, quorate: true}}]}}
   - trackstart: {node: 1, client: only, flags: [CHANGES_ONLY], context: 3}
     expect: {callbacks: {only: []}}
-  - name: the sync ends, its nodelist was before their time
+  - name: the sync ends; its nodelist callback was sent before these clients attached
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 0}
     expect:
       callbacks:
@@ -24,7 +24,7 @@ steps:
         only: [{quorum: {context: 3, quorate: false}}]
 ---
 scenario: client-attaches-before-the-nodelist
-description: On a slow network a client attaches when the ring has formed and its nodelist is not yet told; it hears the new members with the old quorum, then all that the sync tells.
+description: On a slow network, a client attaches after the ring has formed but before the nodelist is sent. It gets the new members with the old quorum state, then all callbacks of the sync.
 tags: [clients, sync, tracking]
 cluster: {nodes: 3}
 totem: {token: 500ms, token_coefficient: 0ms}
@@ -33,7 +33,7 @@ steps:
   - start: all
   - trackstart: {node: 1, client: old, flags: [CHANGES_ONLY], context: 1}
   - crash: [2, 3]
-  - name: token and consensus make 1.1 s; the first message of the sync comes 20 ms later
+  - name: token and consensus add up to 1.1 s; the first message of the sync arrives 20 ms later
     trackstart: {node: 1, client: new, flags: [CHANGES], context: 2}
     after: 1110ms
     expect:
@@ -49,7 +49,7 @@ steps:
     expect: {callbacks: {new: [{nodelist: {context: 2, members: [1, 2]}}, {quorum: {context: 2, quorate: true, nodes: [[2, member], [3, dead], [1, member]]}}]}}
 ---
 scenario: client-attaches-after-the-nodelist
-description: The same a little later, between the nodelist and the end of the sync; CHANGES_ONLY hears a quorum notification without a nodelist, CURRENT no more than its snapshot.
+description: Clients attach between the nodelist callback and the end of the sync. CHANGES_ONLY gets a quorum callback without a nodelist; CURRENT gets only its snapshot.
 tags: [clients, sync, tracking]
 matrix:
   flags: [[CHANGES], [CHANGES, CURRENT, CHANGES_ONLY]]

@@ -1,7 +1,7 @@
-# A daemon that starts takes no connection before its first ring. Who calls waits, each
-# call in its turn, also beside a thread of the same program that dispatches.
+# A starting daemon accepts no connection before its first ring. Calls block and are served
+# in order, even while another thread of the same program dispatches.
 scenario: clients-trackstart-before-the-first-ring
-description: A program tracks while its daemon starts, and dispatches in another thread. The thread gets the connection first; the trackstart is made and told all the same.
+description: A program calls trackstart while its daemon starts, and dispatches in another thread. That thread gets the connection first; trackstart still completes and delivers its callbacks.
 tags: [clients]
 cluster:
   nodes: 1
@@ -18,7 +18,7 @@ steps:
       reply: {error: OK, node_id: 1, total_votes: 1}
 ---
 scenario: clients-dispatch-before-the-first-ring
-description: The other way about, by a program that dispatches when it likes. What was queued is taken inside of that dispatch, never outside.
+description: A program that dispatches manually calls trackstart and dispatch while its daemon starts. Queued callbacks are delivered only inside that dispatch call.
 tags: [clients]
 cluster:
   nodes: 1
@@ -32,7 +32,7 @@ steps:
       quorate: {1: true}
 ---
 scenario: clients-start-over-at-a-daemon-that-is-not-ready
-description: A client whose daemon was stopped and starts again calls before there is a ring, and the daemon dies. The call meets LIBRARY, not BAD_HANDLE; the next one waits for a daemon again.
+description: A client calls a restarted daemon before its first ring, and the daemon crashes again. The call returns CS_ERR_LIBRARY, not CS_ERR_BAD_HANDLE; the next call waits for a daemon again.
 tags: [clients]
 cluster:
   nodes: 2
@@ -52,7 +52,7 @@ steps:
       reply: OK
 ---
 scenario: clients-killed-after-library
-description: A client that met LIBRARY for once still has its connection. When it is killed that goes with it, and nothing is queued there any more.
+description: A client that got CS_ERR_LIBRARY once still has its connection. Killing the client closes the connection, and nothing more is queued for it.
 tags: [clients, no-connection]
 cluster:
   nodes: 2

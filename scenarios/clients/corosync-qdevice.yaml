@@ -1,5 +1,5 @@
 scenario: client-corosync-qdevice
-description: The sequence of corosync-qdevice - register, context_set, getinfo, trackstart, polls every half timeout with the ring of the last nodelist; nodelist means that a sync begins, quorum that it ended.
+description: The call sequence of corosync-qdevice - register, context_set, getinfo, trackstart, then a poll every half timeout with the ring id of the last nodelist. The nodelist callback marks the start of a sync, the quorum callback its end.
 tags: [clients, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 10s, sync_timeout: 30s}}}
 totem: {token: 1s}
@@ -20,16 +20,16 @@ steps:
     expect: {reply: OK}
   - {after: 5s, qdevice_poll: {node: 1, client: qdevice, name: Qdevice, cast_vote: 1}, expect: {reply: OK, callbacks: {qdevice: []}}}
   - {after: 5s, qdevice_poll: {node: 1, client: qdevice, name: Qdevice, cast_vote: 1}, expect: {reply: OK, callbacks: {qdevice: []}}}
-  - name: a sync begins
+  - name: a sync starts
     crash: 2
     expect: {callbacks: {qdevice: [{nodelist: {context: 0, ring: {nodeid: 1}, members: [1]}}]}}
-  - name: a poll that was under way with the old ring is no error worth stopping for
+  - name: a poll in flight with the old ring id fails, which is harmless
     qdevice_poll: {node: 1, client: qdevice, name: Qdevice, cast_vote: 1, ring: stale}
     expect: {reply: MESSAGE_ERROR, callbacks: {qdevice: []}}
-  - name: and ends
+  - name: the sync ends
     qdevice_poll: {node: 1, client: qdevice, name: Qdevice, cast_vote: 1}
     expect: {reply: OK, callbacks: {qdevice: [{quorum: {quorate: true, nodes: [[2, dead], [1, member], [0, 0]]}}]}}
-  - name: it stops in order
+  - name: clean shutdown
     qdevice_unregister: {node: 1, client: qdevice, name: Qdevice}
     expect: {reply: OK, callbacks: {qdevice: [{quorum: {quorate: false, nodes: [[2, dead], [1, member]]}}]}}
   - trackstop: {node: 1, client: qdevice}

@@ -1,5 +1,5 @@
 scenario: client-disk-device
-description: A disk-based device takes the last entry of the node list for itself (node id 0); it is there exactly while it is registered at this node.
+description: A disk-based device finds itself in the last entry of the node list (node id 0). The entry is present exactly while the device is registered on this node.
 tags: [clients, qdevice]
 cluster: {nodes: 3, quorum: {device: {model: disk, votes: 1, timeout: 60s, sync_timeout: 20s}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: client-dlm-controld
-description: dlm_controld tracks CHANGES and compares views; one that reads one event at a time finds nodelist and quorum of each ring in order, none skipped, none merged.
+description: dlm_controld tracks CHANGES and compares memberships. Reading one event at a time, it gets the nodelist and quorum callbacks of each ring in order, none skipped or merged.
 tags: [clients, dispatch]
 cluster: {nodes: 4}
 steps:
@@ -10,7 +10,7 @@ steps:
   - crash: 4
   - crash: 3
   - start: 4
-  - name: reads again, one at a time
+  - name: dispatch resumes, one event at a time
     dispatch: {node: 1, client: dlm, type: ONE}
     expect: {reply: {error: OK, dispatched: 1}, callbacks: {dlm: [{nodelist: {members: [1, 2, 3]}}]}}
   - dispatch: {node: 1, client: dlm, type: ONE}

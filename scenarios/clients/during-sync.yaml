@@ -1,5 +1,5 @@
 scenario: votes-set-while-held
-description: votequorum serves setexpected and setvotes during a sync; their effect is there when the sync ends, in one quorum notification.
+description: votequorum serves setexpected and setvotes during a sync. Their effect is reported in one quorum callback when the sync ends.
 tags: [clients, sync, setexpected, setvotes, qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 20s}}}
 steps:
@@ -9,10 +9,10 @@ steps:
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 0}
   - crash: 3
     expect: {callbacks: {a: [{nodelist: {members: [1, 2]}}]}}
-  - name: two of four would not do, with two more votes they do
+  - name: two votes of four are not a quorum; two more votes make one
     setvotes: {node: 1, client: admin, of: 2, votes: 3}
     expect: {reply: OK, info: {1: [{total_votes: 4}, {of: 2, node_votes: 3}]}}
-  - name: below the votes present, refused as ever
+  - name: a value below the current total votes is rejected as usual
     setexpected: {node: 1, client: admin, votes: 3}
     expect: {reply: INVALID_PARAM}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 0}

@@ -1,6 +1,6 @@
-# A client that finalizes in its callback: that dispatch says BAD_HANDLE, and nothing more comes.
+# A client calls finalize in its callback: that dispatch returns CS_ERR_BAD_HANDLE, and no more callbacks follow.
 scenario: finalize-inside-callback
-description: The first of two queued notifications is the last that the client is told.
+description: A client calls finalize in the first of two queued callbacks. The second is never delivered.
 tags: [clients, no-connection]
 matrix: {type: [ALL, ONE, ONE_NONBLOCKING, BLOCKING]}
 cluster: {nodes: 3}
@@ -17,7 +17,7 @@ steps:
     expect: {reply: BAD_HANDLE}
 ---
 scenario: trackstop-inside-callback
-description: What was queued before trackstop is still told; stopping once more is NOT_EXIST, and what happens later is told to nobody.
+description: A client calls trackstop in its callback. Callbacks already queued are still delivered, a second trackstop returns CS_ERR_NOT_EXIST, and later changes are not reported.
 tags: [clients]
 cluster: {nodes: 3}
 steps:

@@ -1,5 +1,5 @@
 scenario: client-killed
-description: A client dies without a word; the daemon forgets its tracking, tells the others as before, and a new process on the same node starts from nothing.
+description: A client is killed. The daemon removes its tracker and keeps notifying the others, and a new process on the same node starts with no state.
 tags: [clients, kill, no-connection]
 cluster: {nodes: 3}
 steps:
@@ -14,7 +14,7 @@ steps:
         a: [{nodelist: {context: 1, members: [1, 2]}}, {quorum: {context: 1, quorate: true}}]
         dies: []
         c: [{nodelist: {context: 3, members: [1, 2]}}, {quorum: {context: 3, quorate: true}}]
-  - name: it does not track any more, so this is no EXIST
+  - name: the old tracker is gone, so this does not return CS_ERR_EXIST
     trackstart: {node: 1, client: dies, flags: [CHANGES], context: 4}
     expect: {reply: OK, callbacks: {a: [], dies: [{nodelist: {context: 4, members: [1, 2]}}, {quorum: {context: 4, quorate: true}}], c: []}}
   - crash: 2
@@ -25,7 +25,7 @@ steps:
         c: [{nodelist: {context: 3, members: [1]}}, {quorum: {context: 3, quorate: false}}]
 ---
 scenario: client-killed-while-registering
-description: The process of a device dies between qdevice_register and its answer; the registration stands (nobody unregistered it), and a new process may take it over.
+description: A device process dies between qdevice_register and the reply. The device stays registered, and a new process can take it over.
 tags: [clients, kill, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -41,7 +41,7 @@ steps:
     expect: {reply: OK, info: {1: {total_votes: 3}}}
 ---
 scenario: client-of-a-device-gone
-description: A device whose connection is gone stays registered and loses its vote by timeout only; any other connection may poll, and unregister it (recorded, qdevice-client-goes-away).
+description: A device whose connection closes stays registered and loses its vote only by timeout. Any other connection can poll or unregister it (recording qdevice-client-goes-away).
 tags: [clients, kill, qdevice, timeout]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 2s, sync_timeout: 4s}}}
 steps:
@@ -59,7 +59,7 @@ steps:
     expect: {reply: OK, info: {1: {total_votes: 2, flags: [QUORATE], qdevice_name: ""}}}
 ---
 scenario: registrar-dies-before-its-answer
-description: A client that dies while its registration is agreed upon is answered by nobody, and the next client of that name gets its own answers, not that one's.
+description: A client dies while its device registration is in progress. The reply is dropped, and the next client of that name gets only the replies to its own calls.
 tags: [qdevice, clients]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:

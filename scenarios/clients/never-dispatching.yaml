@@ -13,7 +13,7 @@ steps:
   - setvotes: {node: 2, client: admin, of: 2, votes: 3}
   - crash: 3
   - crash: 2
-  - name: it wakes up
+  - name: the client finally dispatches
     dispatch: {node: 1, client: asleep, type: ALL}
     expect:
       reply: {error: OK, dispatched: 12}
@@ -35,7 +35,7 @@ steps:
     expect: {reply: TRY_AGAIN}
 ---
 scenario: client-queue-after-trackstop
-description: What was queued before trackstop is still delivered, under the old context; what happens after it is not queued.
+description: Callbacks queued before trackstop are still delivered, with the old context. Later changes are not queued.
 tags: [clients, queue, tracking]
 cluster: {nodes: 3}
 steps:

@@ -1,5 +1,5 @@
 scenario: client-notifyd
-description: notifyd and sam read one callback per wake-up; they fall behind by one for each ring, and what they are told late is still all of it, in order.
+description: notifyd and sam dispatch one callback per wake-up, so they fall one callback behind with each ring. They still get every callback, in order.
 tags: [clients, dispatch]
 cluster: {nodes: 3}
 steps:
@@ -11,7 +11,7 @@ steps:
   - dispatch: {node: 1, client: notifyd, type: ONE}
     expect: {callbacks: {notifyd: [{quorum: {quorate: true, nodes: {1: member, 2: member, 3: member}}}]}}
   - crash: 2
-  - name: quorum is lost already, notifyd learns of the ring before
+  - name: quorum is already lost, but notifyd only now sees the previous ring
     dispatch: {node: 1, client: notifyd, type: ONE}
     expect: {quorate: {1: false}, callbacks: {notifyd: [{nodelist: {members: [1, 2]}}]}}
   - dispatch: {node: 1, client: notifyd, type: ONE}
@@ -22,7 +22,7 @@ steps:
     expect: {reply: {error: OK, dispatched: 1}, callbacks: {notifyd: [{quorum: {quorate: false, nodes: {1: member, 2: dead, 3: dead}}}]}}
 ---
 scenario: client-notifyd-waits-in-dispatch
-description: DISPATCH_ONE on an empty queue waits, and the first callback after that ends it; the second of the same ring is for the next call.
+description: DISPATCH_ONE on an empty queue blocks until the first callback. The second callback of the same ring is left for the next call.
 tags: [clients, dispatch]
 cluster: {nodes: 3}
 steps:

@@ -1,5 +1,5 @@
 scenario: client-with-null-callbacks
-description: Callbacks may be NULL; their notifications are consumed silently, the others come as ever.
+description: Callbacks may be NULL; their notifications are consumed silently, and the others are delivered as usual.
 tags: [clients, callbacks]
 cluster: {nodes: 3}
 steps:
@@ -17,6 +17,6 @@ steps:
         votes-only: []
   - setexpected: {node: 1, client: votes-only, votes: 2}
     expect: {reply: OK, callbacks: {quorum-only: [], nodelist-only: [], votes-only: [{expected_votes: {context: 3, expected_votes: 2}}]}}
-  - name: 2 of the snapshot, 2 of the ring, 1 of the votes, all into nothing
+  - name: 2 notifications for the snapshot, 2 for the ring and 1 for the votes, all discarded
     dispatch: {node: 1, client: deaf, type: ALL}
     expect: {reply: {error: OK, dispatched: 5}, callbacks: {deaf: []}}

@@ -1,5 +1,5 @@
 scenario: client-pacemaker
-description: Pacemaker tracks CHANGES and CURRENT on one connection and dispatches all at every wake-up; a lost node is one missing from the view, and it is told of every view once.
+description: Pacemaker tracks CHANGES and CURRENT on one connection and dispatches everything at each wake-up. It detects a lost node by its absence from the membership, and gets each membership once.
 tags: [clients, tracking]
 cluster: {nodes: 3}
 steps:
@@ -14,7 +14,7 @@ steps:
   - name: clean stop
     stop: 3
     expect: {callbacks: {pacemaker: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: true, nodes: [[1, member], [3, dead], [2, member]]}}]}}
-  - name: power loss, and quorum with it
+  - name: power failure; quorum is lost
     crash: 1
     expect: {callbacks: {pacemaker: [{nodelist: {ring: {nodeid: 2}, members: [2]}}, {quorum: {quorate: false, nodes: [[1, dead], [3, dead], [2, member]]}}]}}
   - start: 1

@@ -1,5 +1,5 @@
 scenario: client-pmxcfs
-description: pmxcfs starts over on any error and takes a failed trackstart for one to try again - EXIST for ever, if the first one tracked; a new handle is the way out.
+description: pmxcfs starts over on any error and retries a failed trackstart. If the first trackstart took effect, every retry returns CS_ERR_EXIST; a new handle recovers from this.
 tags: [clients, tracking, errors]
 cluster: {nodes: 3}
 steps:
@@ -10,7 +10,7 @@ steps:
     expect: {reply: EXIST}
   - trackstart: {node: 1, client: pmxcfs, flags: [CHANGES], context: 3}
     expect: {reply: EXIST, callbacks: {pmxcfs: [{nodelist: {context: 3}}, {quorum: {context: 3}}]}}
-  - name: it tracks all the time
+  - name: the first tracker is still active
     crash: 3
     expect: {callbacks: {pmxcfs: [{nodelist: {context: 1, members: [1, 2]}}, {quorum: {context: 1, quorate: true}}]}}
   - finalize: {node: 1, client: pmxcfs}

@@ -1,5 +1,5 @@
 scenario: quorum-who-joined-and-left
-description: libquorum's nodelist (model 1) says who joined and who left since the last one; a node that started anew before it was missed is in both lists, which votequorum's nodelist cannot tell.
+description: libquorum's nodelist callback (model 1) lists the nodes that joined and left since the last one. A node that restarts before its failure is detected is in both lists, which votequorum's nodelist cannot express.
 tags: [clients, libquorum, tracking, crash, pause]
 cluster: {nodes: 3}
 steps:
@@ -23,7 +23,7 @@ steps:
     expect: {callbacks_include: {a: [{quorum: {quorate: false, members: [1]}}]}}
 ---
 scenario: quorum-calls-and-their-answers
-description: What libquorum answers otherwise than libvotequorum - trackstop is always OK, trackstart takes no context - and what it answers alike.
+description: Where libquorum differs from libvotequorum (trackstop always returns CS_OK, trackstart takes no context), and where it behaves the same.
 tags: [clients, libquorum, errors]
 matrix:
   model: [0, 1]
@@ -36,7 +36,7 @@ steps:
     expect: {reply: OK}
   - trackstart: {node: 1, client: a, flags: [CHANGES]}
     expect: {reply: OK}
-  - name: it tracks already, and is told all the same
+  - name: already tracking, but the snapshot is still sent
     trackstart: {node: 1, client: a, flags: [CHANGES]}
     expect: {reply: EXIST}
   - context_set: {node: 1, client: a, context: 7}

@@ -1,5 +1,5 @@
 scenario: client-quorumtool-s
-description: corosync-quorumtool -s asks for CURRENT, dispatches one callback at a time and stops tracking on a connection that never tracked; the first event is the nodelist, and NOT_EXIST is no failure.
+description: corosync-quorumtool -s asks for CURRENT, dispatches one callback at a time, and calls trackstop on a connection that never tracked. The first event is the nodelist, and CS_ERR_NOT_EXIST is harmless.
 tags: [clients, dispatch, tracking]
 cluster: {nodes: 3}
 steps:
@@ -10,21 +10,21 @@ steps:
     expect: {reply: {error: OK, dispatched: 1}, callbacks: {tool: [{nodelist: {context: 5, ring: {nodeid: 1}, members: [1, 2]}}]}}
   - trackstop: {node: 1, client: tool}
     expect: {reply: NOT_EXIST}
-  - name: what was queued stays queued
+  - name: queued callbacks stay queued
     dispatch: {node: 1, client: tool, type: ONE}
     expect: {callbacks: {tool: [{quorum: {context: 5, quorate: true, nodes: [[2, member], [1, member]]}}]}}
   - start: 3
-  - name: CURRENT was for once
+  - name: CURRENT delivers only one snapshot
     dispatch: {node: 1, client: tool, type: ALL}
     expect: {reply: {error: OK, dispatched: 0}, callbacks: {tool: []}}
-  - name: every run of the tool asks anew
+  - name: each run of the tool asks again
     trackstart: {node: 1, client: tool, flags: [CURRENT], context: 6}
     expect: {reply: OK}
   - dispatch: {node: 1, client: tool, type: ALL}
     expect: {reply: {error: OK, dispatched: 2}, callbacks: {tool: [{nodelist: {context: 6, members: [1, 2, 3]}}, {quorum: {context: 6, quorate: true}}]}}
 ---
 scenario: client-quorumtool-m
-description: corosync-quorumtool -m waits for a nodelist with each quorum event, which is wrong - when votes change quorum without a new ring, the quorum event comes alone.
+description: corosync-quorumtool -m wrongly waits for a nodelist with each quorum event. When a vote change affects quorum without a new ring, the quorum event arrives alone.
 tags: [clients, dispatch, setvotes]
 cluster: {nodes: [{nodeid: 1, quorum_votes: 3}, {nodeid: 2}, {nodeid: 3}]}
 steps:

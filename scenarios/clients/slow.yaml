@@ -1,5 +1,5 @@
 scenario: client-slow
-description: A client that takes two seconds to wake up is told all that happened meanwhile in one go, in order; getinfo is ahead of its queue.
+description: A client that takes two seconds to wake up gets all pending callbacks at once, in order. getinfo is more current than its queue.
 tags: [clients, queue]
 cluster: {nodes: 3}
 totem: {token: 200ms, token_coefficient: 0ms}
@@ -10,7 +10,7 @@ steps:
     expect: {callbacks: {slow: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: true}}]}}
   - crash: 2
     expect: {callbacks: {slow: []}}
-  - name: the daemon knows already, the client two seconds later
+  - name: getinfo shows the change at once; the callbacks arrive two seconds late
     after: 1s
     getinfo: {node: 1, client: slow, of: 0}
     expect:
@@ -18,7 +18,7 @@ steps:
       callbacks: {slow: [{nodelist: {context: 1, members: [1]}}, {quorum: {context: 1, quorate: false}}]}
 ---
 scenario: client-slow-sees-the-past
-description: Two changes while it slept reach a slow client together and in order, the old members first although they are no members any more.
+description: Two changes that occur while a slow client sleeps are delivered together and in order, the outdated membership first.
 tags: [clients, queue]
 cluster: {nodes: 3}
 totem: {token: 200ms, token_coefficient: 0ms}

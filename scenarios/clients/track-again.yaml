@@ -1,5 +1,5 @@
 scenario: client-tracks-late-after-trackstop
-description: A client that stops and starts tracking again under another context is the newest tracker then, and hears under the new one only.
+description: A client that stops tracking and starts again with another context becomes the newest tracker, and its callbacks carry only the new context.
 tags: [clients, tracking]
 cluster: {nodes: 3}
 steps:

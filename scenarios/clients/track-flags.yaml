@@ -1,5 +1,5 @@
 scenario: clients-of-all-flags
-description: CURRENT is told once, CHANGES now and later, CHANGES_ONLY later, none of them never; each under its own context, and unknown bits alone ask for nothing.
+description: CURRENT delivers one snapshot, CHANGES a snapshot and later changes, CHANGES_ONLY only later changes. No flags, or only unknown bits, deliver nothing. Each client gets its own context.
 tags: [clients, tracking]
 cluster: {nodes: 3}
 steps:

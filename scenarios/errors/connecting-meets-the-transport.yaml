@@ -1,5 +1,5 @@
 scenario: connecting-meets-the-transport
-description: votequorum_initialize passes on why no connection was made; a later one works as if nothing had been.
+description: votequorum_initialize returns the transport error that prevented the connection. A later attempt works normally.
 tags: [errors]
 matrix:
   error: [TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, LIBRARY, NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, BAD_HANDLE, NOT_EXIST, EXIST]

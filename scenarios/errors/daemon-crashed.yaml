@@ -1,5 +1,5 @@
 scenario: daemon-crashed
-description: With the daemon gone every call that needs it and dispatch are LIBRARY, what needs no daemon is OK; a new connection to the next daemon is told everything again.
+description: After the daemon crashes, dispatch and every call that needs the daemon return CS_ERR_LIBRARY; local calls return CS_OK. A new connection to the restarted daemon gets the full state again.
 tags: [errors, dispatch, no-connection]
 cluster: {nodes: 3}
 steps:
@@ -7,7 +7,7 @@ steps:
   - trackstart: {node: 1, client: a, dispatch: manual, flags: [CHANGES], context: 1}
   - context_set: {node: 1, client: a, context: 99}
   - crash: 1
-  - name: what was queued is lost with the daemon
+  - name: queued callbacks are lost with the daemon
     dispatch: {node: 1, client: a, type: ALL}
     expect: {reply: {error: LIBRARY, dispatched: 0}, callbacks: {a: []}}
   - dispatch: {node: 1, client: a, type: ONE_NONBLOCKING}
@@ -26,7 +26,7 @@ steps:
     expect: {reply: LIBRARY}
   - qdevice_register: {node: 1, client: a, name: qd}
     expect: {reply: LIBRARY}
-  - name: what the library knows by itself
+  - name: calls that the library handles locally
     context_get: {node: 1, client: a}
     expect: {reply: {error: OK, context: 99}}
   - fd_get: {node: 1, client: a}
@@ -53,7 +53,7 @@ steps:
           - quorum: {context: 2, quorate: true, nodes: [[2, member], [3, dead], [1, member]]}
 ---
 scenario: device-loses-its-daemon
-description: Each call of a registered device is LIBRARY once its daemon is gone. The next daemon has no device of its own before that registers again.
+description: After the daemon crashes, every call of a registered device returns CS_ERR_LIBRARY. The restarted daemon has no local device until it registers again.
 tags: [errors, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1}}}
 steps:

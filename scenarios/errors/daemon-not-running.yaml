@@ -1,5 +1,5 @@
 scenario: daemon-not-running
-description: A client that comes before its daemon is told LIBRARY, and is served once the daemon runs.
+description: A client that connects before its daemon has started gets CS_ERR_LIBRARY, and is served once the daemon runs.
 tags: [errors, no-connection]
 cluster: {nodes: 3}
 steps:

@@ -1,5 +1,5 @@
 scenario: dispatch-meets-the-transport
-description: An error of the transport during dispatch reaches the caller and takes nothing from the queue; the next dispatch delivers it all, in order.
+description: A transport error during dispatch is returned to the caller and leaves the queue intact. The next dispatch delivers everything, in order.
 tags: [errors, dispatch]
 matrix:
   error: [INTERRUPT, NO_MEMORY, ACCESS, NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, NOT_EXIST, EXIST]
@@ -23,7 +23,7 @@ steps:
           - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, dead], [1, member]]}
 ---
 scenario: dispatch-takes-a-bad-handle-for-the-end
-description: An error of the transport that reads BAD_HANDLE is the one that dispatch keeps to itself, as libvotequorum does; the queue keeps all.
+description: If the transport fails with CS_ERR_BAD_HANDLE, dispatch hides the error and returns CS_OK, as libvotequorum does. The queue stays intact.
 tags: [errors, dispatch]
 matrix:
   type: [ALL, ONE_NONBLOCKING, ONE, BLOCKING]
@@ -38,7 +38,7 @@ steps:
     expect: {reply: {error: OK, dispatched: 2}, callbacks: {a: [nodelist, quorum]}}
 ---
 scenario: dispatch-tries-again
-description: A client that dispatches by itself meets an error and dispatches again; it still hears every change once.
+description: A client that dispatches automatically gets an error and dispatches again. It still gets every change exactly once.
 tags: [errors, dispatch]
 matrix:
   error: [TRY_AGAIN, INTERRUPT, NO_MEMORY]

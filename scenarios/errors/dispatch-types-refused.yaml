@@ -1,5 +1,5 @@
 scenario: dispatch-types-refused
-description: A dispatch type that is none is INVALID_PARAM and takes nothing from the queue; ONE_NONBLOCKING on an empty queue is TRY_AGAIN; nothing is lost by either.
+description: An invalid dispatch type returns CS_ERR_INVALID_PARAM, and ONE_NONBLOCKING on an empty queue returns CS_ERR_TRY_AGAIN. Neither loses a callback.
 tags: [errors, dispatch]
 matrix:
   type: [0, 5, 6, 99, 4294967295]

@@ -1,6 +1,6 @@
-# What the other scenarios of the transport's errors leave out: fd_get, and the device calls after registering.
+# The calls that the other transport error scenarios omit: fd_get, and the device calls after registration.
 scenario: every-call-meets-the-transport
-description: fd_get and each call of a registered device pass on what the transport says; nothing has been done then, and the same call works a moment later.
+description: fd_get and each call of a registered device return the transport's error. The failed call has no effect, and a retry succeeds.
 tags: [errors, qdevice]
 matrix:
   error: [TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, NOT_EXIST, EXIST]
@@ -32,7 +32,7 @@ steps:
     expect: {reply: OK, info: {1: {qdevice_name: ""}}}
 ---
 scenario: device-name-is-empty
-description: A device cannot register without a name; the library refuses before it asks the daemon.
+description: A device cannot register without a name; the library rejects the call without contacting the daemon.
 tags: [errors, qdevice]
 cluster: {nodes: 1, quorum: {device: {model: net, votes: 1}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: exist-not-exist
-description: A second trackstart is EXIST (its snapshot comes all the same, quirk Q4) and leaves the first one's context and flags; trackstop ends it once, and tracking may begin anew.
+description: A second trackstart returns CS_ERR_EXIST, still sends its snapshot (quirk Q4), and keeps the context and flags of the first. One trackstop ends tracking, which can then be started again.
 tags: [errors, tracking, quirk]
 cluster: {nodes: 3}
 steps:
@@ -8,7 +8,7 @@ steps:
     expect: {reply: NOT_EXIST}
   - trackstart: {node: 1, client: a, flags: [CHANGES_ONLY], context: 1}
     expect: {reply: OK, callbacks: {a: []}}
-  - name: refused, but its snapshot was on the way
+  - name: rejected, but the snapshot is still sent
     trackstart: {node: 1, client: a, flags: [CURRENT, CHANGES], context: 2}
     expect:
       reply: EXIST
@@ -16,10 +16,10 @@ steps:
         a:
           - nodelist: {context: 2, members: [1, 2, 3]}
           - quorum: {context: 2, quorate: true}
-  - name: refused without a snapshot, CHANGES_ONLY asks for none
+  - name: rejected without a snapshot, because CHANGES_ONLY requests none
     trackstart: {node: 1, client: a, flags: [CHANGES_ONLY], context: 3}
     expect: {reply: EXIST, callbacks: {a: []}}
-  - name: one notification of each, and the first context
+  - name: one callback of each kind, with the first context
     crash: 3
     expect:
       callbacks:
@@ -47,7 +47,7 @@ steps:
           - quorum: {context: 4, quorate: true}
 ---
 scenario: exist-as-documented
-description: With quirk Q4 off a refused trackstart sends nothing, which is what the manual page lets one expect.
+description: With quirk Q4 off, a rejected trackstart sends nothing, as the manual page implies.
 tags: [errors, tracking, documented]
 cluster: {nodes: 2, quirks: {snapshot-on-exist: false}}
 steps:

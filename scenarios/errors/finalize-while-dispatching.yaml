@@ -1,8 +1,8 @@
 # votequorum_finalize(3): "No more callbacks will be dispatched from the votequorum_dispatch function". A dispatch
-# that waits in another thread is not woken by it, and goes on: quirk dispatch-outlives-finalize, and the
+# that is blocked in another thread is not woken by it, and keeps waiting: see quirk dispatch-outlives-finalize and the
 # recordings client-finalize-while-*.
 scenario: finalize-does-not-wake-a-dispatch
-description: A program ends its handle while another of its threads waits in dispatch. Every other call is BAD_HANDLE at once; the dispatch is told the next notification, that one only, and then it says BAD_HANDLE.
+description: A program finalizes its handle while another thread is blocked in dispatch. Every other call returns CS_ERR_BAD_HANDLE at once; the dispatch delivers exactly one more callback and then returns CS_ERR_BAD_HANDLE.
 tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize, no-connection]
 matrix: {type: [BLOCKING, ONE]}
 cluster: {nodes: 3}
@@ -24,7 +24,7 @@ steps:
       callbacks:
         stays: [nodelist, quorum]
         a: [nodelist: {context: 2, members: [1, 2]}]
-  - name: its connection is gone now, and with it its tracker
+  - name: the connection and its tracker are now gone
     start: 3
     expect: {callbacks: {stays: [nodelist, quorum], a: []}}
   - name: a new handle
@@ -36,7 +36,7 @@ steps:
     expect: {reply: TRY_AGAIN}
 ---
 scenario: finalize-while-dispatching-null-callbacks
-description: A notification whose callback is NULL is one, too, and ends the dispatch without a word.
+description: A notification whose callback is NULL also counts as the last one, and ends the dispatch silently.
 tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize]
 matrix:
   type: [BLOCKING, ONE]
@@ -49,12 +49,12 @@ steps:
   - finalize: {node: 1, client: a}
   - crash: 2
     expect: {callbacks: {stays: [nodelist, quorum]}}
-  - name: nothing waits, so that the client may have a handle again
+  - name: no dispatch is blocked, so the client can initialize a new handle
     initialize: {node: 1, client: a}
     expect: {reply: OK}
 ---
 scenario: finalize-while-dispatching-call-inside
-description: The last callback calls with the handle that is gone.
+description: The last callback makes a call with the finalized handle.
 tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize, no-connection]
 matrix:
   type: [BLOCKING, ONE]
@@ -71,7 +71,7 @@ steps:
     expect: {callbacks: {a: []}}
 ---
 scenario: finalize-while-dispatching-for-nothing
-description: Without a tracker, or after trackstop, nothing wakes the dispatch but the end of its daemon, which it hears of as LIBRARY; the handle stays bad.
+description: Without a tracker, or after trackstop, the dispatch wakes only when its daemon exits, and returns CS_ERR_LIBRARY. The handle stays invalid.
 tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize, unchecked-callbacks]
 matrix:
   type: [BLOCKING, ONE]
@@ -97,7 +97,7 @@ steps:
     expect: {reply: BAD_HANDLE}
 ---
 scenario: finalize-while-dispatching-by-the-manual
-description: Without the quirk finalize ends the dispatch that waits, and nothing more is told.
+description: With the quirk off, finalize ends the blocked dispatch, and no more callbacks are delivered.
 tags: [errors, dispatch, finalize, quirk, dispatch-outlives-finalize, no-connection]
 matrix: {type: [BLOCKING, ONE]}
 cluster: {nodes: 2, quirks: {dispatch-outlives-finalize: false}}

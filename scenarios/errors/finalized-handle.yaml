@@ -1,5 +1,5 @@
 scenario: finalized-handle
-description: After votequorum_finalize every call with that handle is BAD_HANDLE, no callback comes any more, and a new handle starts from nothing.
+description: After votequorum_finalize, every call with that handle returns CS_ERR_BAD_HANDLE and no more callbacks are delivered. A new handle starts with no state.
 tags: [errors, dispatch, no-connection]
 cluster: {nodes: 3}
 steps:
@@ -41,7 +41,7 @@ steps:
     expect: {reply: BAD_HANDLE}
   - qdevice_master_wins: {node: 1, client: a, name: qd, allow: 1}
     expect: {reply: BAD_HANDLE}
-  - name: the votes were not touched, the other client is still told
+  - name: the votes are unchanged, and the other client still gets callbacks
     start: 3
     expect:
       info: {1: {node_expected_votes: 3, total_votes: 3, quorum: 2, qdevice_name: ""}}
@@ -50,7 +50,7 @@ steps:
         stays:
           - nodelist: {context: 1, members: [1, 2, 3]}
           - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, member], [1, member]]}
-  - name: a new handle does not track before it asks
+  - name: a new handle does not track until trackstart
     initialize: {node: 1, client: a}
     expect: {reply: OK}
   - dispatch: {node: 1, client: a, type: ONE_NONBLOCKING}

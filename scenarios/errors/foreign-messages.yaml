@@ -1,16 +1,16 @@
-# What no votequorum sends, each field and each length that is wrong by one: nobody
-# may change for it. A node that took one would end the run.
+# Messages that votequorum never sends, with each field wrong and each length off by one. No node
+# may change state because of them. A node that accepted one would abort the run.
 scenario: foreign-messages
-description: Something else speaks on the ring (another version, another program, a forger); every node ignores what no votequorum could have sent, and goes on.
+description: Another sender (another version, another program, a forger) puts malformed messages on the ring. Every node ignores them and keeps running.
 tags: [errors, foreign-messages]
 matrix:
   message:
-    - {node: 1, kind: nodeinfo, about: 2, votes: 7}                              # of somebody else
-    - {node: 1, kind: nodeinfo, about: 3, votes: 7, expected_votes: 9, flags: 1} # of nobody
-    - {node: 1, kind: nodeinfo, votes: 1, expected_votes: 3}                     # of the device, which expects nothing
+    - {node: 1, kind: nodeinfo, about: 2, votes: 7}                              # about another node
+    - {node: 1, kind: nodeinfo, about: 3, votes: 7, expected_votes: 9, flags: 1} # about an unknown node
+    - {node: 1, kind: nodeinfo, votes: 1, expected_votes: 3}                     # about the device, which has no expected votes
     - {node: 1, kind: nodeinfo, votes: 1, flags: 1}                              # ... and has no flags
     - {node: 1, kind: nodeinfo, votes: 1, expected_votes: 1, flags: 1}
-    - {node: 1, kind: nodeinfo, about: 1, votes: 1, expected_votes: 2, flags: 256} # a flag that there is not
+    - {node: 1, kind: nodeinfo, about: 1, votes: 1, expected_votes: 2, flags: 256} # an undefined flag
     - {node: 1, kind: nodeinfo, about: 1, votes: 1, expected_votes: 2, cut: 1}
     - {node: 1, kind: nodeinfo, about: 1, votes: 1, expected_votes: 2, more: x}
     - {node: 1, kind: nodeinfo, about: 1, votes: 1, expected_votes: 2, cut: 20}
@@ -69,6 +69,6 @@ steps:
           qdevice_votes: 1
           qdevice_name: ""
         2: *as-before
-  - name: the device's names, too, are as they were
+  - name: the device names are unchanged too
     qdevice_register: {node: 1, client: q, name: disk}
     expect: {reply: OK}

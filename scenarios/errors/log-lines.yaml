@@ -1,6 +1,6 @@
-# What the daemon says of its configuration, and that it says nothing where nothing is wrong.
+# What the daemon logs about its configuration, and that it logs nothing if the configuration is valid.
 scenario: log-tie-breaker-node-invalid
-description: A tie breaker whose node is neither lowest, highest nor a list of ids is off, and the log says so.
+description: If auto_tie_breaker_node is not lowest, highest or a list of ids, the tie breaker is disabled, and this is logged.
 tags: [errors, log, auto-tie-breaker, setting]
 matrix:
   node: [nobody, 0, "x 1"]
@@ -12,7 +12,7 @@ steps:
     expect: {callbacks: {a: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
 ---
 scenario: log-tie-breaker-is-fine
-description: A tie breaker that is understood is not spoken of.
+description: A valid tie breaker configuration logs nothing.
 tags: [errors, log, auto-tie-breaker]
 matrix:
   quorum:
@@ -31,7 +31,7 @@ steps:
     expect: {log: {1: [], 2: []}}
 ---
 scenario: log-tie-breaker-node-without-tie-breaker
-description: A node for a tie breaker that is off is meaningless, be it a good one or not; the log says so at the start, and not at a reload.
+description: auto_tie_breaker_node, valid or not, is meaningless while the tie breaker is off. This is logged at startup, but not on reload.
 tags: [errors, log, auto-tie-breaker]
 matrix:
   quorum: [{auto_tie_breaker_node: lowest}, {auto_tie_breaker: 0, auto_tie_breaker_node: nobody}]
@@ -44,7 +44,7 @@ steps:
     expect: {log: {1: [], 2: []}}
 ---
 scenario: log-two-node-and-tie-breaker
-description: two_node beside a tie breaker is switched off, at the start and at a reload, and the log says so each time.
+description: two_node combined with auto_tie_breaker is disabled, and this is logged both at startup and on reload.
 tags: [errors, log, two_node, auto-tie-breaker, setting]
 cluster: {nodes: 2, quorum: {two_node: 1, auto_tie_breaker: 1}}
 steps:
@@ -57,7 +57,7 @@ steps:
     expect: {log: {1: [], 2: []}}
 ---
 scenario: log-tie-breaker-in-an-odd-cluster
-description: The tie breaker of an odd cluster without wait_for_all is switched off, which only the log says (hazard H8); the line comes again at each reload.
+description: In an odd-sized cluster without wait_for_all, the tie breaker is disabled, which only the log reports (hazard H8). The line is repeated on each reload.
 tags: [errors, log, auto-tie-breaker, H8, setting]
 cluster: {nodes: 3, quorum: {auto_tie_breaker: 1}}
 steps:
@@ -70,7 +70,7 @@ steps:
     expect: {log: {1: odd number of nodes, 2: odd number of nodes, 3: odd number of nodes}, info: {1: {flags: [QUORATE]}}}
 ---
 scenario: log-last-man-with-more-votes
-description: With last_man_standing a node that has two votes switches the feature off everywhere, once; the log of every node says so (hazard H5).
+description: A node with two votes disables last_man_standing on all nodes. Each node logs this once (hazard H5).
 tags: [errors, log, last-man-standing, H5, setting]
 cluster: {nodes: [{nodeid: 1, quorum_votes: 2}, {nodeid: 2}], quorum: {last_man_standing: 1}}
 steps:
@@ -85,7 +85,7 @@ steps:
     expect: {log: {1: [], 2: []}}
 ---
 scenario: log-votes-without-last-man
-description: Nodes of more votes than one are nothing to speak of without last_man_standing.
+description: Without last_man_standing, nodes with more than one vote cause no log message.
 tags: [errors, log, last-man-standing]
 cluster: {nodes: [{nodeid: 1, quorum_votes: 2}, {nodeid: 2}], quorum: {last_man_standing: 0}}
 steps:
@@ -95,7 +95,7 @@ steps:
     expect: {callbacks: {a: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
 ---
 scenario: log-barrier-not-stored
-description: With expected_votes_tracking a start, and every growth of expected votes, is to be stored, and the daemon cannot (quirk tracking-not-stored); the log says so each time.
+description: With expected_votes_tracking, the daemon tries to store expected votes at startup and on every increase. It fails (quirk tracking-not-stored) and logs this each time.
 tags: [errors, log, expected-votes-tracking, quirk, setting]
 cluster: {nodes: 2, nodelist: false, quorum: {expected_votes: 1, expected_votes_tracking: 1}}
 steps:
@@ -108,7 +108,7 @@ steps:
     expect: {log: {1: Unable to update, 2: Unable to update}, info: {1: {highest_expected: 3}}}
 ---
 scenario: log-barrier-not-stored-at-any-start
-description: The daemon complains at its start though the file has what it expects, and nothing is to be stored.
+description: The daemon logs the storage error at startup even if the file already holds the right value.
 tags: [errors, log, expected-votes-tracking, quirk]
 cluster: {nodes: 2, quorum: {expected_votes_tracking: 1}, stored_expected_votes: {1: 2, 2: 2}}
 steps:
@@ -118,7 +118,7 @@ steps:
     expect: {callbacks: {a: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
 ---
 scenario: log-barrier-is-stored
-description: Where the file can be written nothing is said.
+description: If the file can be written, nothing is logged.
 tags: [errors, log, expected-votes-tracking, setting]
 cluster: {nodes: 2, nodelist: false, quorum: {expected_votes: 1, expected_votes_tracking: 1}, quirks: {tracking-not-stored: false}}
 steps:
@@ -129,7 +129,7 @@ steps:
     expect: {log: {1: [], 2: []}, info: {1: {highest_expected: 3}}}
 ---
 scenario: log-reload-kept
-description: A reload that makes an odd cluster of one with tie breaker and last_man_standing is not applied; the log has the advice that a start would end with.
+description: A reload that gives a cluster with auto_tie_breaker and last_man_standing an odd number of nodes is not applied. The log has the same advice as a failed startup.
 tags: [errors, log, reload]
 cluster: {nodes: 2, quorum: {auto_tie_breaker: 1, last_man_standing: 1}}
 steps:
@@ -144,7 +144,7 @@ steps:
     expect: {log: {1: [], 2: []}}
 ---
 scenario: log-reload-without-expected-votes
-description: Without a nodelist a reload that takes expected_votes away is not applied.
+description: Without a nodelist, a reload that removes expected_votes is not applied.
 tags: [errors, log, reload]
 cluster: {nodes: 2, nodelist: false, quorum: {expected_votes: 2}}
 steps:
@@ -154,7 +154,7 @@ steps:
     expect: {log: {1: will continue with current runtime data, 2: will continue with current runtime data}, info: {1: {node_expected_votes: 2, quorum: 2}}}
 ---
 scenario: log-device-barred
-description: A reload that sets two_node beside a device that is not registered bars the device; the log says that they clash, and that two_node is on.
+description: A reload that sets two_node while the device is not registered disables the device. The log reports the conflict, and that two_node is on.
 tags: [errors, log, reload, qdevice, two_node]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:
@@ -165,7 +165,7 @@ steps:
     expect: {log: {1: &clash [two_node and quorum device cannot be configured at the same time, "not registered, allowing two_node"], 2: *clash}}
 ---
 scenario: log-two-node-off-for-a-device
-description: Where the device is registered a reload switches two_node off instead, and says that.
+description: On a node where the device is registered, the reload disables two_node instead, and logs that.
 tags: [errors, log, reload, qdevice, two_node]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:
@@ -180,7 +180,7 @@ steps:
         2: [two_node and quorum device cannot be configured at the same time, "quorum device is not registered, allowing two_node"]
 ---
 scenario: log-device-and-a-feature-that-excludes-it
-description: A reload brings a device to a feature that excludes one; the log says why, and then that the device is out of work.
+description: A reload adds a device to a cluster with an incompatible feature. The log gives the reason, then reports that device operations are disabled.
 tags: [errors, log, reload, qdevice]
 matrix:
   feature: [last_man_standing, auto_tie_breaker, allow_downscale]
@@ -192,7 +192,7 @@ steps:
     expect: {log: {1: ["quorum.device is not compatible with ${feature}", disabling quorum device operations]}}
 ---
 scenario: log-device-and-votes
-description: Reloads with votes that do not fit a device say what is wrong with them, and then that the device is out of work.
+description: A reload whose votes are invalid for a device logs the problem, then reports that device operations are disabled.
 tags: [errors, log, reload, qdevice]
 cluster: {nodes: 2}
 steps:

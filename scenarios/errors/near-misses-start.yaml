@@ -1,5 +1,5 @@
 scenario: near-miss-device-votes
-description: One vote fewer for the device than is refused, and the daemon starts; its votes are not part of expected_votes until a node counts them (quirk Q10).
+description: With one device vote fewer than the rejected configuration, the daemon starts. The device's votes are not part of expected_votes until a node counts them (quirk Q10).
 tags: [errors, refused, qdevice]
 cluster: {nodes: 2, quorum: {expected_votes: 3, device: {model: net, votes: 1}}}
 steps:
@@ -12,7 +12,7 @@ steps:
       callbacks: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: true}}]}
 ---
 scenario: near-miss-odd-atb
-description: An odd cluster may have a tie breaker with last_man_standing when it waits for all; without last_man_standing and wait_for_all the tie breaker is off (hazard H8).
+description: An odd-sized cluster may combine auto_tie_breaker with last_man_standing if wait_for_all is set. Without last_man_standing and wait_for_all, the tie breaker is disabled (hazard H8).
 tags: [errors, refused, H8]
 matrix:
   lms: [0, 1]
@@ -23,7 +23,7 @@ steps:
     expect: {quorate: {all: true}, callbacks: {a: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
 ---
 scenario: near-miss-odd-atb-is-off
-description: getinfo tells that the tie breaker of an odd cluster without wait_for_all is not in force (hazard H8, only a log line says so).
+description: getinfo shows that the tie breaker is disabled in an odd-sized cluster without wait_for_all (hazard H8; only a log line reports it).
 tags: [errors, H8, setting]
 cluster: {nodes: 3, quorum: {auto_tie_breaker: 1}}
 steps:
@@ -32,7 +32,7 @@ steps:
     expect: {info: {1: {flags: [QUORATE]}, 2: {flags: [QUORATE]}}}
 ---
 scenario: near-miss-device-model
-description: Without a model there is no device, and what would contradict one is fine.
+description: Without a model there is no device, so options that conflict with a device are accepted.
 tags: [errors, refused]
 cluster: {nodes: 4, quorum: {auto_tie_breaker: 1, last_man_standing: 1, device: {votes: 1}}}
 steps:

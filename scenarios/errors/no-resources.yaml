@@ -1,5 +1,5 @@
 scenario: votes-no-resources
-description: Totem's queue is full, so setexpected and setvotes are NO_RESOURCES and not OK (2017, history row 50); no message goes out, but what they changed here is kept, as the daemon does, until they are sent again.
+description: With totem's queue full, setexpected and setvotes return CS_ERR_NO_RESOURCES, not CS_OK (2017, history row 50). No message is sent, but as in the real daemon, the local change is kept until the call is repeated.
 tags: [errors, regression, history-50, setexpected, setvotes, quirk]
 cluster: {nodes: 3}
 steps:
@@ -28,7 +28,7 @@ steps:
       callbacks_include: {b: [{expected_votes: {context: 2, expected_votes: 5}}]}
 ---
 scenario: qdevice-no-resources
-description: With a full queue a device that registers is told to try again; a registration that was not sent is none, and the next one is.
+description: With totem's queue full, qdevice_register returns CS_ERR_TRY_AGAIN and registers nothing. The retry succeeds.
 tags: [errors, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -47,7 +47,7 @@ steps:
     expect: {callbacks: {q: [{quorum: {context: 1, quorate: true}}]}}
 ---
 scenario: no-resources-is-no-matter-of-connecting
-description: Totem's queue is full. To connect, to ask and to track send nothing, so they succeed.
+description: With totem's queue full, initialize, getinfo and trackstart succeed, because they send no message.
 tags: [errors, initialize]
 cluster: {nodes: 1}
 steps:
@@ -60,7 +60,7 @@ steps:
     expect: {reply: OK, callbacks: {b: [nodelist: {members: [1]}, quorum: {quorate: true}]}}
 ---
 scenario: qdevice-no-resources-once-registered
-description: A registered device is answered OK though the queue is full, and nobody hears of it. Its vote, master_wins and its end are known at its own node alone until the next ring; a new name is known nowhere.
+description: With totem's queue full, the calls of a registered device return CS_OK, but no message is sent. Its vote, master_wins and unregistration are known only locally until the next ring; a rename is lost entirely.
 tags: [errors, qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 2, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -76,7 +76,7 @@ steps:
       info:
         1: {flags: [QDEVICE_REGISTERED, QDEVICE_ALIVE, QDEVICE_CAST_VOTE]}
         2: {of: 1, flags: [QDEVICE_REGISTERED]}
-  - name: the next poll changes nothing, so that it says nothing either
+  - name: the next poll changes nothing, so it sends nothing either
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect: {reply: OK, quorate: {all: false}, info: {2: {of: 1, flags: [QDEVICE_REGISTERED]}}}
   - fault: {node: 1, client: q, call: qdevice_master_wins, error: NO_RESOURCES}
@@ -85,7 +85,7 @@ steps:
   - fault: {node: 1, client: q, call: qdevice_update, error: NO_RESOURCES}
   - qdevice_update: {node: 1, client: q, name: qd, new_name: qe}
     expect: {reply: OK, info: {1: {qdevice_name: qd}, 2: {qdevice_name: qd}}}
-  - name: a poll that changes something is heard
+  - name: a poll that changes the vote reaches the other node
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 0}
     expect: {reply: OK, info: {2: {of: 1, flags: [QDEVICE_REGISTERED, QDEVICE_ALIVE, QDEVICE_MASTER_WINS]}}}
   - fault: {node: 1, client: q, call: qdevice_unregister, error: NO_RESOURCES}
@@ -93,14 +93,14 @@ steps:
     expect:
       reply: OK
       info: {1: {flags: [], qdevice_name: qd}, 2: {of: 1, flags: [QDEVICE_REGISTERED, QDEVICE_ALIVE, QDEVICE_MASTER_WINS], qdevice_name: qd}}
-  - name: the name is not free
+  - name: the old name is still in use
     qdevice_register: {node: 1, client: q, name: qe}
     expect: {reply: EXIST}
   - start: 3
     expect: {info: {2: {of: 1, flags: [QUORATE]}}}
 ---
 scenario: no-resources-waits-for-the-call
-description: A full queue that any call may meet is not used up by the connection that the call makes first, nor by what the client dispatches by itself.
+description: A full-queue fault injected for any call is not consumed by the call's implicit initialize, nor by the client's automatic dispatch.
 tags: [errors, qdevice, setexpected]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1}}}
 steps:

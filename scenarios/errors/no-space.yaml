@@ -1,6 +1,6 @@
-# A connection needs room in /dev/shm. Where there is none, votequorum_initialize() says so; the next try is a new one.
+# A connection needs space in /dev/shm. Without it, votequorum_initialize() fails; the next attempt is independent.
 scenario: connect-without-room-in-dev-shm
-description: The machine's /dev/shm is full when a client connects, which is told NO_SPACE; with room again it connects, and nothing is left of the first try.
+description: /dev/shm is full when a client connects, so it gets CS_ERR_NO_SPACE. Once there is space it connects, and the first attempt leaves nothing behind.
 tags: [errors, initialize]
 cluster: {nodes: 1}
 steps:
@@ -14,7 +14,7 @@ steps:
     expect: {reply: OK, callbacks: {a: [nodelist: {context: 3, members: [1]}, quorum: {quorate: true}]}}
 ---
 scenario: connection-errors-by-name
-description: What else a connection may bring is passed on under its own name, and the call behind it goes through.
+description: Other connection errors are returned unchanged, and the next call succeeds.
 tags: [errors, getinfo]
 matrix: {error: [BUSY, TIMEOUT, TOO_BIG, NAME_TOO_LONG, FAILED_OPERATION]}
 cluster: {nodes: 1}

@@ -1,5 +1,5 @@
 scenario: paused-daemon
-description: A call to a daemon that is not scheduled waits and is answered when it runs again, with what is then true; the tracker hears that it was cut off.
+description: A call to a paused daemon blocks, and is answered with the current state when the daemon resumes. The tracker learns that its node was isolated.
 tags: [errors, pause]
 cluster: {nodes: 3}
 steps:
@@ -14,7 +14,7 @@ steps:
         a:
           - nodelist: {context: 1, members: [1, 2]}
           - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, dead], [1, member]]}
-  - name: asked while it sleeps, answered when it wakes
+  - name: called while the daemon is paused, answered when it resumes
     getinfo: {node: 3, client: c, of: 0}
   - resume: 3
     expect:
@@ -27,6 +27,6 @@ steps:
         a:
           - nodelist: {context: 1, members: [1, 2, 3]}
           - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, member], [1, member]]}
-  - name: the client is served as ever
+  - name: the client is served as usual
     trackstop: {node: 3, client: c}
     expect: {reply: OK}

@@ -1,5 +1,5 @@
 scenario: qdevice-calls-in-order-of-checks
-description: Each qdevice call says what is wrong with it (NOT_EXIST before registration, then stale ring, then name), none of which moves a vote; after all of them the device works.
+description: Each qdevice call reports its error (CS_ERR_NOT_EXIST before registration, then a stale ring id, then a wrong name) without changing any votes. Afterwards the device still works.
 tags: [errors, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 4s}}}
 steps:
@@ -16,15 +16,15 @@ steps:
     expect: {reply: NOT_EXIST}
   - qdevice_register: {node: 1, client: q, name: qd}
     expect: {reply: OK}
-  - name: the same name again is no error
+  - name: registering the same name again succeeds
     qdevice_register: {node: 1, client: q, name: qd}
     expect: {reply: OK}
   - qdevice_register: {node: 1, client: q, name: other}
     expect: {reply: EXIST}
-  - name: the cluster has one name
+  - name: the device name is cluster-wide
     qdevice_register: {node: 2, client: q2, name: other}
     expect: {reply: EXIST}
-  - name: a stale ring is told before a wrong name
+  - name: a stale ring id is reported before a wrong name
     qdevice_poll: {node: 1, client: q, name: other, cast_vote: 1, ring: stale}
     expect: {reply: MESSAGE_ERROR}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1, ring: stale}
@@ -41,7 +41,7 @@ steps:
     expect:
       reply: INVALID_PARAM
       info: {1: {total_votes: 2, flags: [QUORATE, QDEVICE_REGISTERED], qdevice_name: qd}}
-  - name: what all that was for
+  - name: a valid poll still works
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect:
       reply: OK
@@ -49,10 +49,10 @@ steps:
       callbacks: {q: [], watch: []}
   - qdevice_unregister: {node: 1, client: q, name: qd}
     expect: {reply: OK, info: {1: {total_votes: 2, flags: [QUORATE]}}}
-  - name: polls that go on after it
+  - name: a poll after unregistering
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect: {reply: NOT_EXIST, info: {1: {total_votes: 2}}}
-  - name: not registered any more
+  - name: no longer registered
     qdevice_unregister: {node: 1, client: q, name: qd}
     expect: {reply: NOT_EXIST}
   - crash: 2
@@ -60,7 +60,7 @@ steps:
       callbacks: {q: [{nodelist: {context: 1, members: [1]}}, {quorum: {context: 1, quorate: false, nodes: [[2, dead], [1, member]]}}]}
 ---
 scenario: qdevice-names-must-be-something
-description: A device without a name is refused with INVALID_PARAM by every call that takes one, and nothing has been asked of the daemon; so is a new name that is none.
+description: Every call that takes a device name rejects an empty one with CS_ERR_INVALID_PARAM, without contacting the daemon. So does qdevice_update for an empty new name.
 tags: [errors, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: qdevice-meets-the-transport
-description: A poll that the transport loses is no poll, and the device's votes go when its timeout has passed; polling again in time keeps them.
+description: A poll that fails in the transport does not count, so the device loses its votes at its timeout. Polling again in time keeps them.
 tags: [errors, qdevice]
 matrix:
   error: [TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, BAD_HANDLE, NOT_EXIST, EXIST]
@@ -15,7 +15,7 @@ steps:
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect: {reply: OK, info: {1: {total_votes: 3}}}
   - fault: {node: 1, client: q, call: qdevice_poll, error: "${error}"}
-  - name: lost on the way
+  - name: the poll is lost
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     after: 1500ms
     expect: {reply: "${error}", info: {1: {total_votes: 3}}}
@@ -23,7 +23,7 @@ steps:
     expect: {info: {1: {total_votes: 2, flags: [QUORATE, QDEVICE_REGISTERED]}}}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect: {reply: OK, info: {1: {total_votes: 3}}}
-  - name: in time
+  - name: the next poll is in time
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     after: 1500ms
     expect: {reply: OK}

@@ -1,5 +1,5 @@
 scenario: qdevice-register-try-again
-description: A registration waits for its own message to come round; a second one at that node meanwhile is TRY_AGAIN, whatever its name, and is answered when it is tried again.
+description: A registration waits until its own message is delivered. Meanwhile a second one on that node returns CS_ERR_TRY_AGAIN, whatever its name; a retry is served.
 tags: [errors, qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 2, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -18,7 +18,7 @@ steps:
     expect: {reply: OK}
   - qdevice_register: {node: 1, client: s, name: other}
     expect: {reply: EXIST}
-  - name: the tracker goes on, and sees the device
+  - name: the tracker still gets callbacks
     crash: 3
     expect:
       callbacks:
@@ -27,7 +27,7 @@ steps:
           - quorum: {context: 1, quorate: false}
 ---
 scenario: qdevice-registers-while-another-does
-description: Two nodes register at the same time under two names. The first message names the device for all, and the node that asked for the other name is told that there is one.
+description: Two nodes register different device names at the same time. The first message sets the name for all nodes, and the other node gets CS_ERR_EXIST.
 tags: [errors, qdevice, refused-call]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -44,7 +44,7 @@ steps:
     expect: {reply: OK, info: {2: {flags: [QUORATE, QDEVICE_REGISTERED]}}}
 ---
 scenario: qdevice-registers-and-dies
-description: A client that is killed before its registration came round leaves the device registered, and whoever connects next is not given the answer that was for it.
+description: A client killed before its registration message is delivered leaves the device registered. The next client does not receive the killed client's reply.
 tags: [errors, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:

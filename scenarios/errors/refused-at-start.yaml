@@ -1,5 +1,5 @@
 scenario: refused-two-node-and-device
-description: two_node and a quorum device exclude each other (votequorum(5)); the daemon stops before it serves anybody.
+description: two_node and a quorum device are mutually exclusive (votequorum(5)). The daemon exits before it serves any client.
 tags: [errors, refused, H7]
 cluster: {nodes: 2, quorum: {two_node: 1, device: {model: net, votes: 1}}}
 steps:
@@ -12,7 +12,7 @@ steps:
     expect: {reply: LIBRARY}
 ---
 scenario: refused-device-with-feature
-description: A quorum device excludes last_man_standing, auto_tie_breaker and allow_downscale (votequorum(5), hazard H7); each is named.
+description: A quorum device is incompatible with last_man_standing, auto_tie_breaker and allow_downscale (votequorum(5), hazard H7). The error names the option.
 tags: [errors, refused, H7]
 matrix:
   feature: [last_man_standing, auto_tie_breaker, allow_downscale]
@@ -22,7 +22,7 @@ steps:
     expect: {refused: {1: "quorum.device is not compatible with ${feature}"}}
 ---
 scenario: refused-device-names-last-man-first
-description: With a device, a tie breaker and last_man_standing at once the daemon names last_man_standing, the first check that fails.
+description: With a device, auto_tie_breaker and last_man_standing all set, the error names last_man_standing, the first check that fails.
 tags: [errors, refused]
 cluster: {nodes: 4, quorum: {auto_tie_breaker: 1, last_man_standing: 1, allow_downscale: 1, device: {model: net, votes: 1}}}
 steps:
@@ -30,7 +30,7 @@ steps:
     expect: {refused: {1: "quorum.device is not compatible with last_man_standing"}}
 ---
 scenario: refused-two-node-before-the-rest
-description: two_node with a device is looked at before any feature.
+description: The conflict between two_node and a device is checked before any other option.
 tags: [errors, refused]
 cluster: {nodes: 2, quorum: {two_node: 1, auto_tie_breaker: 1, last_man_standing: 1, device: {model: net, votes: 1}}}
 steps:
@@ -38,7 +38,7 @@ steps:
     expect: {refused: {1: "two_node and quorum device cannot be configured"}}
 ---
 scenario: refused-odd-atb-lms
-description: In an odd cluster without wait_for_all a tie breaker is impossible, and last_man_standing with it is refused; only the nodelist's votes count as odd.
+description: An odd-sized cluster without wait_for_all cannot use auto_tie_breaker, and the daemon refuses to start if last_man_standing is also set. Only the nodelist's votes decide whether the size is odd.
 tags: [errors, refused, H8]
 matrix:
   nodes: [3, [{nodeid: 1, quorum_votes: 2}, {nodeid: 2}], [{nodeid: 1, quorum_votes: 2}, {nodeid: 2, quorum_votes: 2}, {nodeid: 3}]]
@@ -51,7 +51,7 @@ steps:
     expect: {refused: {1: "auto_tie_breaker & last_man_standing not available in odd sized cluster"}}
 ---
 scenario: refused-device-votes-missing
-description: With expected_votes given the device's votes must be given too, or nobody knows whether they are in it.
+description: If expected_votes is set, the device's votes must be set too; otherwise it is unclear whether expected_votes includes them.
 tags: [errors, refused]
 cluster: {nodes: 2, quorum: {expected_votes: 3, device: {model: net}}}
 steps:
@@ -59,7 +59,7 @@ steps:
     expect: {refused: {1: "quorum.device.votes must be specified when quorum.expected_votes is set"}}
 ---
 scenario: refused-device-votes-uneven
-description: N-1 votes for the device make sense only where each node has one; else they must be given.
+description: The default of N-1 device votes applies only if every node has one vote. Otherwise the device's votes must be set.
 tags: [errors, refused]
 matrix:
   votes: [0, 2]
@@ -69,7 +69,7 @@ steps:
     expect: {refused: {1: "quorum.device.votes must be specified when not all nodes votes 1"}}
 ---
 scenario: refused-device-votes-too-high
-description: The device may not have so many votes that fewer than two are left to the nodes.
+description: The device's votes must leave at least two expected votes for the nodes.
 tags: [errors, refused]
 matrix:
   expected: [2, 3]
@@ -80,7 +80,7 @@ steps:
     expect: {refused: {1: "quorum.device.votes is too high or expected_votes is too low"}}
 ---
 scenario: refused-without-votes
-description: Without a nodelist and without expected_votes a daemon cannot know its quorum. (3.1.7 stops even earlier, over the missing name of the local host.)
+description: Without a nodelist and without expected_votes a daemon cannot calculate quorum. (3.1.7 exits even earlier, because the local host's name is missing.)
 tags: [errors, refused]
 cluster: {nodes: 3, nodelist: false}
 steps:

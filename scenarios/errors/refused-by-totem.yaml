@@ -1,5 +1,5 @@
 scenario: refused-by-totem-for-its-token
-description: corosync ends at its start when totem cannot work with the times of its file. The token in force, which grows with the number of nodes, must leave 30 ms for each retransmit.
+description: corosync exits at startup if the totem timeouts are invalid. The effective token timeout, which grows with the number of nodes, must leave 30 ms for each retransmit.
 tags: [errors, configuration]
 cluster: {nodes: 2}
 totem: {token: 125ms}
@@ -11,7 +11,7 @@ steps:
     expect: {quorate: {1: true, 2: true}}
 ---
 scenario: refused-by-totem-for-its-join
-description: The join timeout may not be longer than the consensus timeout, be that given or not.
+description: The join timeout must not exceed the consensus timeout, whether that is set or defaulted.
 tags: [errors, configuration]
 cluster: {nodes: 2}
 totem: {join: 5s}

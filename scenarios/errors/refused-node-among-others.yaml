@@ -1,5 +1,5 @@
 scenario: refused-node-among-others
-description: One node's file is wrong and it does not start; the others go on as if it were down, their trackers hear nothing, and a corrected file lets it in.
+description: One node has an invalid configuration and fails to start. The others stay quorate as if it were down, and their trackers get no callback. With a corrected file, it joins.
 tags: [errors, refused]
 cluster:
   nodes:

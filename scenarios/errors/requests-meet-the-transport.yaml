@@ -1,5 +1,5 @@
 scenario: requests-meet-the-transport
-description: A request that the transport loses has not been made, so nothing changes anywhere; the client asks again, and is told of what that brings.
+description: A request that fails in the transport changes nothing on any node. The client retries, and the resulting callbacks are delivered.
 tags: [errors, setexpected, setvotes, getinfo]
 matrix:
   error: [TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, BAD_HANDLE, NOT_EXIST, EXIST]
@@ -26,7 +26,7 @@ steps:
       reply: "${error}"
       callbacks: {a: [], c: []}
       info: {1: [{total_votes: 3}, {of: 2, node_votes: 1}], 3: {total_votes: 3}}
-  - name: 6 votes are there now, so expected votes rise to 6
+  - name: total votes are now 6, so expected votes rise to 6
     setvotes: {node: 1, client: a, of: 2, votes: 4}
     expect:
       reply: OK
@@ -40,7 +40,7 @@ steps:
   - getinfo: {node: 1, client: a, of: 0}
     expect: {reply: {error: OK, node_expected_votes: 6, total_votes: 6}}
   - fault: {node: 1, client: a, call: trackstop, error: "${error}"}
-  - name: it tracks still
+  - name: the failed trackstop leaves the client tracking
     trackstop: {node: 1, client: a}
     expect: {reply: "${error}"}
   - crash: 3

@@ -1,5 +1,5 @@
 scenario: trackstart-library-starts-over
-description: LIBRARY from trackstart means that the connection is gone; the client makes a new one, tracks there, and misses nothing that comes after.
+description: CS_ERR_LIBRARY from trackstart means that the connection is gone. The client reconnects, tracks again, and misses no later change.
 tags: [errors, tracking]
 cluster: {nodes: 3}
 steps:
@@ -7,7 +7,7 @@ steps:
   - fault: {node: 2, client: a, call: trackstart, error: LIBRARY}
   - trackstart: {node: 2, client: a, flags: [CURRENT, CHANGES], context: 5}
     expect: {reply: LIBRARY, callbacks: {a: []}}
-  - name: starts over
+  - name: the client reconnects
     trackstart: {node: 2, client: a, flags: [CURRENT, CHANGES], context: 6}
     expect:
       reply: OK

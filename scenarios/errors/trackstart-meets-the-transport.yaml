@@ -1,5 +1,5 @@
 scenario: trackstart-meets-the-transport
-description: Whatever error the transport brings to trackstart, nothing is tracked and nothing is queued; the next try tracks, and from then on the client is told everything.
+description: When trackstart fails with any transport error, nothing is tracked or queued. The retry succeeds, and the client then gets every callback.
 tags: [errors, tracking]
 matrix:
   error: [TRY_AGAIN, INTERRUPT, NO_MEMORY, ACCESS, NOT_SUPPORTED, MESSAGE_ERROR, INVALID_PARAM, BAD_HANDLE, NOT_EXIST, EXIST]
@@ -8,10 +8,10 @@ steps:
   - start: all
   - trackstart: {node: 1, client: steady, flags: [CHANGES], context: 1}
   - fault: {node: 1, client: a, call: trackstart, error: "${error}"}
-  - name: refused by the transport
+  - name: the transport fails
     trackstart: {node: 1, client: a, flags: [CHANGES], context: 7}
     expect: {reply: "${error}", callbacks: {a: [], steady: []}}
-  - name: and so nothing comes from a change either
+  - name: so a change delivers no callback either
     crash: 3
     expect:
       callbacks:
@@ -19,10 +19,10 @@ steps:
         steady:
           - nodelist: {context: 1, members: [1, 2]}
           - quorum: {context: 1, quorate: true, nodes: [[2, member], [3, dead], [1, member]]}
-  - name: it was never there to stop
+  - name: there is no tracker to stop
     trackstop: {node: 1, client: a}
     expect: {reply: NOT_EXIST}
-  - name: the second try tracks
+  - name: the retry starts tracking
     trackstart: {node: 1, client: a, flags: [CHANGES], context: 7}
     expect:
       reply: OK

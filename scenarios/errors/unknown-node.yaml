@@ -1,5 +1,5 @@
 scenario: unknown-node
-description: getinfo of a node never met is NOT_EXIST and setvotes for one NAME_NOT_FOUND, until it has joined once; records of the dead stay.
+description: Until a node has joined once, getinfo for it returns CS_ERR_NOT_EXIST and setvotes CS_ERR_NAME_NOT_FOUND. The records of dead nodes are kept.
 tags: [errors, getinfo]
 cluster: {nodes: 3}
 steps:
@@ -22,7 +22,7 @@ steps:
   - getinfo: {node: 1, client: a, of: 3}
     expect: {reply: {error: OK, node_id: 3, node_state: member, node_votes: 1, node_expected_votes: 3}}
   - crash: 3
-  - name: known for good, dead or not
+  - name: the node stays known after it dies
     getinfo: {node: 1, client: a, of: 3}
     expect: {reply: {error: OK, node_id: 3, node_state: dead, node_votes: 1, total_votes: 2, quorum: 2}}
   - setvotes: {node: 1, client: a, of: 3, votes: 2}
@@ -31,7 +31,7 @@ steps:
     expect: {reply: {error: OK, node_state: dead, node_votes: 2, total_votes: 2}}
 ---
 scenario: unknown-node-beside-trackers
-description: In a cluster whose nodes have all been met an id that nobody has is still unknown, also when it is a tracker's context.
+description: After all nodes have joined, an unused node id is still unknown, even if it equals a tracker's context.
 tags: [errors, getinfo, setvotes]
 cluster: {nodes: 3, capacity: 3}
 steps:

@@ -1,10 +1,10 @@
 # votequorum(5), allow_downscale: the example use case, with the numbers of the
 # manual. allow_downscale switches expected_votes_tracking on, whose quirk
 # tracking-eats-expected makes a daemon ignore the configured 3 at its first start,
-# so the story holds without that quirk only. Without a nodelist, for the ten are
+# so the example holds only with that quirk off. There is no nodelist, because ten nodes are
 # added later.
 scenario: feature-allow-downscale-story
-description: The manual's story of allow_downscale, in which three nodes become thirteen and ordered shutdowns bring expected votes back to three, down to the configured minimum of quorum.
+description: The allow_downscale example of votequorum(5). Three nodes grow to thirteen, and clean shutdowns bring expected votes back to three. Quorum never drops below the configured minimum.
 tags: [features, allow-downscale, manual, setting]
 cluster:
   nodes: 13
@@ -18,13 +18,13 @@ steps:
       quorate: {1: true, 2: true, 3: true}
       info: {1: {highest_expected: 3, total_votes: 3, quorum: 2, flags: [ALLOW_DOWNSCALE, QUORATE]}}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
-  - name: 4) ten more; 5) expected_votes is set to 13 by itself
+  - name: 4) ten more; 5) expected_votes is set to 13 automatically
     start: [4, 5, 6, 7, 8, 9, 10, 11, 12, 13]
     expect:
       quorate: {all: true}
       info: {1: {highest_expected: 13, total_votes: 13, quorum: 7}, 13: {highest_expected: 13, quorum: 7}}
       callbacks_include: {one: [expected_votes: {expected_votes: 4}, expected_votes: {expected_votes: 13}]}
-  - name: 8) in order
+  - name: 8) clean shutdowns
     stop: 13
     expect:
       quorate: {1: true, 12: true}
@@ -43,9 +43,9 @@ steps:
   - stop: 2
     expect: {quorate: {1: false}, info: {1: {total_votes: 1, quorum: 2}}}
 ---
-# Recordings downscale-crash, downscale-split: a clean stop is what counts.
+# Recordings downscale-crash, downscale-split: only a clean stop counts.
 scenario: feature-allow-downscale-not-for-crashes
-description: With allow_downscale a node that crashes or is cut off lowers neither expected votes nor quorum, for it may still live on the other side.
+description: With allow_downscale, a node that crashes or is isolated lowers neither expected votes nor quorum, because it may still be running in another partition.
 tags: [features, allow-downscale, setting]
 cluster:
   nodes: 5
@@ -64,17 +64,17 @@ steps:
     expect:
       quorate: {1: true, 4: false}
       info: {1: {highest_expected: 5, total_votes: 3, quorum: 3}, 4: {highest_expected: 5, quorum: 3}}
-  - name: a clean stop does, on this side
+  - name: a clean stop does lower them, in this partition
     stop: 3
     expect:
       quorate: {1: true, 2: true}
       info: {1: {highest_expected: 2, total_votes: 2, quorum: 2}}
 ---
 # Recording downscale-5: with the quirk, and no expected_votes, the nodelist is the
-# minimum. The leaver's goodbye is delivered before the ring changes, so that quorum
-# may be lost with no new ring, in a callback that lists it as leaving.
+# minimum. The leave message is delivered before the ring changes, so quorum
+# may be lost without a new ring, in a callback that lists the node as leaving.
 scenario: feature-allow-downscale-tells-who-is-leaving
-description: With allow_downscale a leaving node says so before it goes, and if that costs quorum trackers see it in state leaving, a moment before the ring without it.
+description: With allow_downscale, a node announces that it is leaving. If that loses quorum, trackers see the node in state leaving just before the new ring forms.
 tags: [features, allow-downscale, leaving]
 cluster:
   nodes: 5
@@ -100,10 +100,10 @@ steps:
           - nodelist: {members: [1, 2]}
           - quorum: {quorate: false, nodes: {1: member, 2: member, 3: dead, 4: dead, 5: dead}}
 ---
-# Recordings downscale-setexpected*. What is tracked keeps expected votes at 6 all the
-# same; the administrator's 4 is what quorum may go down to.
+# Recordings downscale-setexpected*. The tracked value keeps expected votes at 6
+# regardless; the administrator's 4 sets the floor for quorum.
 scenario: feature-allow-downscale-minimum-follows-setexpected
-description: setexpected moves the minimum to which allow_downscale lets quorum go, so a cluster of which half was never started can be wound down further.
+description: setexpected changes the minimum to which allow_downscale can lower quorum, so a cluster in which some nodes never started can be scaled down further.
 tags: [features, allow-downscale, setexpected]
 cluster:
   nodes: 6
@@ -117,7 +117,7 @@ steps:
       reply: OK
       info: {1: {node_expected_votes: 6, quorum: 4}}
       callbacks: {one: [expected_votes: {expected_votes: 4}]}
-  - name: quorum for 4 is 3; for 6 it would be 4, and the three were lost
+  - name: quorum for 4 is 3; for 6 it would be 4, and the three nodes would be inquorate
     stop: 4
     expect:
       quorate: {1: true, 2: true, 3: true}

@@ -1,6 +1,6 @@
-# votequorum(5), auto_tie_breaker: of two halves the one with the tie breaker stays.
+# votequorum(5), auto_tie_breaker: in an even split, the half with the tie breaker node stays quorate.
 scenario: feature-tie-breaker-lowest
-description: When eight nodes fall into two halves the one with the lowest id stays quorate and the other does not, with auto_tie_breaker_node given as lowest or not at all.
+description: When eight nodes split evenly, only the half with the lowest node id stays quorate, whether auto_tie_breaker_node is lowest or unset.
 tags: [features, auto-tie-breaker, manual, unchecked-callbacks]
 matrix:
   config:
@@ -14,7 +14,7 @@ steps:
     expect: {info: {1: {highest_expected: 8, quorum: 5, flags: [AUTO_TIE_BREAKER, QUORATE]}}}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 8, client: eight, context: 8, flags: [CHANGES_ONLY]}
-  - name: half and half
+  - name: an even split
     partition: [[1, 3, 5, 7], [2, 4, 6, 8]]
     expect:
       quorate: {1: true, 3: true, 5: true, 7: true, 2: false, 4: false, 6: false, 8: false}
@@ -27,7 +27,7 @@ steps:
         eight: [nodelist: {members: [2, 4, 6, 8]}, quorum: {quorate: false}]
   - heal: all
     expect: {quorate: {all: true}}
-  - name: less than half is not quorate, with the lowest or without
+  - name: less than half is inquorate, even with the lowest node id
     partition: [[1, 2, 3], [4, 5, 6, 7, 8]]
     expect:
       quorate: {1: false, 2: false, 3: false, 4: true, 8: true}
@@ -39,12 +39,12 @@ steps:
     expect:
       quorate: {1: true, 2: true, 3: true, 4: true}
       callbacks: {one: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
-  - name: and no more
+  - name: one more failure loses quorum
     crash: 4
     expect: {quorate: {1: false, 2: false, 3: false}}
 ---
 scenario: feature-tie-breaker-highest
-description: With auto_tie_breaker_node highest the half with the highest id stays quorate, and when that node is gone the highest of those who were quorate takes its place.
+description: With auto_tie_breaker_node highest, the half with the highest node id stays quorate. When that node is gone, the highest id of the last quorate partition takes over.
 tags: [features, auto-tie-breaker, manual]
 cluster:
   nodes: 6
@@ -87,7 +87,7 @@ steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 5, client: five, context: 5, flags: [CHANGES_ONLY]}
-  - name: 3 is the first of the list, so 1 and 5 together do not help
+  - name: 3 is the first in the list, so 1 and 5 together do not help
     partition: [[2, 3, 4, 8], [1, 5, 6, 7]]
     expect:
       quorate: {2: true, 3: true, 4: true, 8: true, 1: false, 5: false, 6: false, 7: false}
@@ -99,14 +99,14 @@ steps:
     expect: {quorate: {all: true}}
   - crash: 3
     expect: {quorate: {1: true, 8: true}}
-  - name: 3 was not there before the split, so 1 is looked for
+  - name: 3 was not a member before the split, so 1 decides
     partition: [[1, 2, 4, 6], [5, 7, 8]]
     expect:
       quorate: {1: true, 2: true, 4: true, 6: true, 5: false, 7: false, 8: false}
       split_brain: false
   - heal: all
     expect: {quorate: {1: true, 8: true}}
-  - name: 1 was there and is on the other side, so 5 does not count although 4 of 8 votes are here
+  - name: 1 was a member and is in the other partition, so 5 does not count, despite 4 of 8 votes
     partition: [[1, 2, 8], [4, 5, 6, 7]]
     expect:
       quorate: {1: false, 2: false, 8: false, 4: false, 5: false, 6: false, 7: false}
@@ -114,7 +114,7 @@ steps:
     expect: {quorate: {1: true, 8: true}}
   - crash: 1
     expect: {quorate: {2: true, 8: true}}
-  - name: now it is the turn of 5
+  - name: now 5 decides
     partition: [[2, 8], [4, 5, 6, 7]]
     expect:
       quorate: {2: false, 8: false, 4: true, 5: true, 6: true, 7: true}
@@ -122,7 +122,7 @@ steps:
 ---
 # Finding 1: the remembered ids are unset until the node is first quorate by votes.
 scenario: feature-tie-breaker-needs-to-have-been-quorate
-description: A half that has just booted is not quorate by its tie breaker, for there was no split, and a whole cluster that was quorate once may then lose half.
+description: Half of a cluster that has just booted is inquorate despite the tie breaker, because there was no split. Once the cluster has been quorate, it can lose half of its nodes.
 tags: [features, auto-tie-breaker]
 cluster:
   nodes: 4
@@ -133,13 +133,13 @@ steps:
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - start: 3
     expect: {quorate: {1: true, 2: true, 3: true}, callbacks: {one: [nodelist, quorum: {quorate: true}]}}
-  - name: the lowest was quorate with three, so half will do for it
+  - name: the lowest node was in a quorate partition of three, so half is now enough
     crash: 3
     expect: {quorate: {1: true, 2: true}, callbacks: {one: [nodelist, quorum: {quorate: true}]}}
 ---
-# Check 5 of a start: an odd number of votes in the nodelist and no wait_for_all.
+# Startup check 5: an odd number of votes in the nodelist and no wait_for_all.
 scenario: feature-tie-breaker-is-off-in-odd-clusters
-description: In an odd cluster without wait_for_all the tie breaker is switched off without a word, so half of what is left is not quorate, whichever half has the lowest id.
+description: In an odd-sized cluster without wait_for_all, the tie breaker is disabled. After an even split of the remaining nodes, even the half with the lowest id is inquorate.
 tags: [features, auto-tie-breaker, setting]
 cluster:
   nodes: 5
@@ -157,7 +157,7 @@ steps:
 ---
 # Recordings atb-odd-with-wfa, atb-odd-with-wfa-one-two.
 scenario: feature-tie-breaker-in-odd-clusters-with-wait-for-all
-description: In an odd cluster with wait_for_all the tie breaker works once the cluster has shrunk to an even number, but never against a majority.
+description: In an odd-sized cluster with wait_for_all, the tie breaker works once the cluster has shrunk to an even size, but never overrides a majority.
 tags: [features, auto-tie-breaker, wait-for-all]
 cluster:
   nodes: 5
@@ -176,19 +176,19 @@ steps:
     expect: {quorate: {all: true}}
   - crash: 5
     expect: {quorate: {1: true, 4: true}}
-  - name: now two are lost and not three, fewer than quorum
+  - name: now only two nodes are lost, which is fewer than quorum
     partition: [[1, 2], [3, 4]]
     expect:
       quorate: {1: true, 2: true, 3: false, 4: false}
       split_brain: false
       callbacks_include: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
-  - name: with the highest lost as well there is nothing left to break
+  - name: with node 2 lost as well, there is no tie to break
     crash: 2
     expect: {quorate: {1: false}}
 ---
 # "auto_tie_breaker_node: lowest|highest|<list of node IDs>": no length is given.
 scenario: feature-tie-breaker-list-longer-than-the-cluster
-description: A list may name more nodes than there are; those that never come decide nothing, however many stand before the one that is here.
+description: The tie breaker list may be longer than the cluster. Ids of nodes that never join are skipped, however many precede the first real one.
 tags: [features, auto-tie-breaker]
 cluster:
   nodes: 4
@@ -206,24 +206,24 @@ steps:
     expect: {quorate: {1: true, 4: true}}
 ---
 scenario: feature-tie-breaker-list-repeats-itself
-description: An id that stands in the list again changes nothing; who comes after it is still looked for.
+description: A repeated id in the tie breaker list has no effect; the ids after it are still checked.
 tags: [features, auto-tie-breaker]
 cluster:
   nodes: 4
   quorum: {auto_tie_breaker: 1, auto_tie_breaker_node: 3 3 3 3 3 1}
 steps:
-  - name: 3 has not been there, so 1 decides
+  - name: 3 has never been a member, so 1 decides
     start: [1, 2]
     expect: {quorate: {1: true, 2: true}}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - start: [3, 4]
     expect: {quorate: {all: true}}
-  - name: 3 has been there
+  - name: 3 was a member, so 1 no longer decides
     crash: [3, 4]
     expect: {quorate: {1: false, 2: false}}
 ---
 scenario: feature-tie-breaker-list-without-numbers
-description: A list that has no number in it breaks no tie, and getinfo says that there is no tie breaker.
+description: A tie breaker list without any number breaks no tie, and getinfo shows the tie breaker as off.
 tags: [features, auto-tie-breaker, setting]
 cluster:
   nodes: 4
@@ -236,7 +236,7 @@ steps:
     expect: {quorate: {1: false, 2: false, 3: false, 4: false}}
 ---
 scenario: feature-tie-breaker-list-of-strangers
-description: A list of which no node ever comes gives no half the quorum.
+description: If none of the listed nodes ever joins, neither half is quorate.
 tags: [features, auto-tie-breaker]
 cluster:
   nodes: 4
@@ -249,7 +249,7 @@ steps:
     expect: {quorate: {1: false, 2: false, 3: false, 4: false}}
 ---
 scenario: feature-tie-breaker-setexpected
-description: A half that its tie breaker keeps quorate has less than quorum, and an administrator may lower what is expected to what is there, for that lowers quorum too.
+description: A half that is quorate only by the tie breaker has fewer votes than quorum. setexpected can still lower expected votes, because that lowers quorum too.
 tags: [features, auto-tie-breaker, setexpected]
 cluster:
   nodes: 4
@@ -263,7 +263,7 @@ steps:
     expect: {reply: OK, info: {1: {node_expected_votes: 3, quorum: 2, flags: [AUTO_TIE_BREAKER, QUORATE]}}}
 ---
 scenario: tie-breaker-list-longer-than-the-cluster
-description: Of a list with more ids than there can be nodes those of the nodelist decide, each at its first place.
+description: If the list has more ids than the cluster's capacity, the ids in the nodelist decide, in order of first appearance.
 tags: [features, auto-tie-breaker]
 cluster: {nodes: 2, capacity: 2, quorum: {auto_tie_breaker: 1, auto_tie_breaker_node: "9 8 7 2 1"}}
 steps:
@@ -273,7 +273,7 @@ steps:
     expect: {quorate: {1: false, 2: true}, callbacks: {a: [nodelist: {members: [1]}, quorum: {quorate: false}]}}
 ---
 scenario: tie-breaker-list-with-one-id-twice
-description: An id that stands twice counts once, and takes no other's place.
+description: An id that is listed twice counts once, and does not displace another id.
 tags: [features, auto-tie-breaker]
 cluster: {nodes: 2, capacity: 2, quorum: {auto_tie_breaker: 1, auto_tie_breaker_node: "2 2 1"}}
 steps:
@@ -283,7 +283,7 @@ steps:
     expect: {callbacks_include: {a: [quorum: {quorate: true}]}}
 ---
 scenario: tie-breaker-list-names-who-comes-later
-description: A list may name nodes that only a later reload brings, and they decide then, in a cluster that is as large as it can be.
+description: The list may name nodes that a later reload adds. They then break ties, even in a cluster at full capacity.
 tags: [features, auto-tie-breaker, reload]
 matrix:
   list: ["4 3 1 2", "4", "4 1"]

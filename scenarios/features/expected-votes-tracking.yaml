@@ -1,8 +1,8 @@
 # votequorum(5), expected_votes_tracking: what the manual promises, and what the
 # daemon does (quirks tracking-not-stored and tracking-eats-expected), side by side:
-# a group of nodes of a cluster that had grown is restarted apart from the others.
+# some nodes of a cluster that has grown restart in a separate partition.
 scenario: feature-expected-votes-tracking-as-documented
-description: As documented the highest expected votes ever seen survive a restart, so two of four nodes that restart apart from the others are not quorate by the configured 2.
+description: As documented, the highest expected votes ever seen survive a restart. Two of four nodes that restart in their own partition are therefore inquorate, despite the configured 2.
 tags: [features, expected-votes-tracking, manual, setting]
 cluster:
   nodes: 4
@@ -24,7 +24,7 @@ steps:
       info: {1: {highest_expected: 4, total_votes: 2, quorum: 3}, 2: {highest_expected: 4, quorum: 3}}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES]}
     expect: {callbacks: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: false}]}}
-  - name: the file deleted, the configured value is all there is
+  - name: with the file deleted, only the configured value remains
     crash: {nodes: [1, 2], wipe: true}
   - start: [1, 2]
     expect:
@@ -32,13 +32,13 @@ steps:
       info: {1: {highest_expected: 2, total_votes: 2, quorum: 2}}
 ---
 scenario: feature-expected-votes-tracking-as-it-is
-description: The daemon never updates its file, so after a restart the same two nodes know nothing of the four, and nothing of the configured expected votes either where there is a nodelist.
+description: The real daemon never updates its file, so the highest expected votes are forgotten on restart. With a nodelist, the configured expected votes are ignored too.
 tags: [features, expected-votes-tracking, quirk, setting]
 cluster:
   nodes: 4
   quorum: {expected_votes: 2, expected_votes_tracking: 1}
 steps:
-  - name: the missing file reads as 0 and eats the configured 2, so that the nodelist's 4 are expected
+  - name: the missing file reads as 0 and overrides the configured 2, so the nodelist's 4 are expected
     start: [1, 2]
     expect: {quorate: {1: false, 2: false}, info: {1: {highest_expected: 4, total_votes: 2, quorum: 3}}}
   - start: [3, 4]
@@ -56,7 +56,7 @@ steps:
     expect: {quorate: {all: true}, info: {1: {highest_expected: 4, total_votes: 4, quorum: 3}}}
 ---
 scenario: feature-expected-votes-tracking-as-it-should-be
-description: With a working file the value that an administrator raised is found again after all nodes have been down.
+description: With a working file, expected votes raised by an administrator survive a restart of all nodes.
 tags: [features, expected-votes-tracking, quirk, setting]
 cluster:
   nodes: 4
@@ -81,7 +81,7 @@ steps:
     expect: {quorate: {all: true}, info: {1: {highest_expected: 6, total_votes: 4, quorum: 4}, 4: {highest_expected: 6, quorum: 4}}}
 ---
 scenario: tracking-without-configured-expected-votes
-description: Where the stored value is honoured and nothing is configured the nodelist's votes count, when they are more than was stored.
+description: If the stored value is honoured and expected_votes is not set, the nodelist's votes apply when they exceed the stored value.
 tags: [features, expected-votes-tracking, quirk]
 cluster: {nodes: 2, quorum: {expected_votes_tracking: 1}, quirks: {tracking-not-stored: false, tracking-eats-expected: false}}
 steps:

@@ -1,6 +1,6 @@
-# votequorum(5), OVERVIEW: the two ways to say how many votes are expected.
+# votequorum(5), OVERVIEW: the two ways to set expected votes.
 scenario: feature-expected-votes-without-nodelist
-description: The manual's cluster of eight that is known by expected_votes alone becomes quorate with the fifth node, for 5 is 50% of 8 votes + 1.
+description: The eight-node example of votequorum(5), configured by expected_votes alone, becomes quorate with the fifth node, because 5 is 50% of 8 votes + 1.
 tags: [features, expected-votes, manual]
 cluster:
   nodes: 8
@@ -22,12 +22,12 @@ steps:
   - name: up to three may fail at once
     crash: [6, 7, 8]
     expect: {quorate: {1: true, 5: true}}
-  - name: and no fourth
+  - name: a fourth failure loses quorum
     crash: 5
     expect: {quorate: {1: false, 4: false}}
 ---
 scenario: feature-expected-votes-from-the-nodelist
-description: With a nodelist the expected votes are the sum of its votes, and a cluster in which all are present is quorate, whatever its size.
+description: With a nodelist, expected votes are the sum of its votes. A cluster of any size is quorate when all nodes are present.
 tags: [features, expected-votes, manual]
 matrix:
   nodes: [1, 2, 3, 4, 5, 8, 9, 20]
@@ -42,7 +42,7 @@ steps:
     expect: {reply: OK, callbacks: {one: [nodelist, quorum: {quorate: true}]}}
 ---
 scenario: feature-expected-votes-overrides-the-nodelist
-description: quorum.expected_votes overrides the nodelist's sum, here with 5 for three nodes, so that all three are needed until an administrator says 3.
+description: quorum.expected_votes overrides the nodelist's sum, here with 5 for three nodes, so all three are needed until an administrator sets it to 3.
 tags: [features, expected-votes, setexpected, setting, unchecked-callbacks]
 cluster:
   nodes: 3
@@ -70,7 +70,7 @@ steps:
       callbacks: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
 ---
 scenario: feature-expected-votes-are-a-minimum
-description: Nodes beyond expected_votes raise it and quorum with it as they join, and neither goes down when they leave, which is why a grown cluster may stop after it shrinks.
+description: Nodes that join beyond expected_votes raise both expected votes and quorum. Neither drops when they leave, so a cluster that has grown can lose quorum when it shrinks.
 tags: [features, expected-votes, manual, setting]
 cluster:
   nodes: 4
@@ -101,7 +101,7 @@ steps:
 # votequorum_setexpected(3): "it is not possible to set expected votes up so that it
 # makes the cluster inquorate". Recordings setexpected-limits, setexpected-inquorate-high.
 scenario: feature-expected-votes-have-limits
-description: setexpected takes nothing below the votes that are present, nor, from the quorate, what would make them inquorate, and tells nobody of what it has refused.
+description: setexpected rejects a value below the current total votes, or one that would make a quorate cluster inquorate. A rejected call triggers no callback.
 tags: [features, expected-votes, setexpected]
 cluster:
   nodes: 5
@@ -109,18 +109,18 @@ steps:
   - start: [1, 2]
     expect: {quorate: {1: false, 2: false}}
   - trackstart: {node: 2, client: two, context: 2, flags: [CHANGES_ONLY]}
-  - name: 2 votes are here
+  - name: below the current total of 2 votes
     setexpected: {node: 1, client: admin, votes: 1}
     expect: {reply: INVALID_PARAM, info: {1: {highest_expected: 5, quorum: 3}}, callbacks: {two: []}}
   - setexpected: {node: 1, client: admin, votes: 0}
     expect: {reply: INVALID_PARAM, callbacks: {two: []}}
-  - name: the inquorate may ask for any larger number
+  - name: an inquorate partition accepts any larger value
     setexpected: {node: 1, client: admin, votes: 100}
     expect:
       reply: OK
       info: {1: {highest_expected: 100, quorum: 51}, 2: {highest_expected: 100, quorum: 51}}
       callbacks: {two: [expected_votes: {expected_votes: 100}]}
-  - name: as many as are here makes them quorate
+  - name: the current total makes the partition quorate
     setexpected: {node: 1, client: admin, votes: 2}
     expect:
       reply: OK

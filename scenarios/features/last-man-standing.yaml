@@ -1,7 +1,7 @@
 # votequorum(5), last_man_standing: the chain of events with eight nodes, step by
-# step. The window of 10 s begins with the new ring.
+# step. The 10 s window starts with the new ring.
 scenario: feature-last-man-standing-chain
-description: With last_man_standing the manual's eight nodes lose six in a cascade and stay quorate with two, for after each window expected votes follow those who are left.
+description: The last_man_standing example of votequorum(5). Eight nodes lose six in a cascade and stay quorate with two, because expected votes drop to the remaining nodes after each window.
 tags: [features, last-man-standing, manual, unchecked-callbacks]
 cluster:
   nodes: 8
@@ -17,10 +17,10 @@ steps:
       quorate: {1: true, 5: true}
       info: {1: {highest_expected: 8, total_votes: 5, quorum: 5}}
       callbacks: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
-  - name: not before the window is over
+  - name: nothing changes before the window expires
     wait: 9900ms
     expect: {info: {1: {highest_expected: 8, quorum: 5}, 5: {highest_expected: 8, quorum: 5}}}
-  - name: 3) the window is over; quorate is what it was, so nobody is told
+  - name: 3) the window expires; the quorate state is unchanged, so there is no callback
     wait: 200ms
     expect:
       quorate: {1: true, 5: true}
@@ -47,7 +47,7 @@ steps:
       quorate: {1: false}
       info: {1: {highest_expected: 2, total_votes: 1, quorum: 2}}
       callbacks: {one: [nodelist: {members: [1]}, quorum: {quorate: false}]}
-  - name: and no window helps who is inquorate
+  - name: the window does not help an inquorate node
     wait: 60s
     expect:
       quorate: {1: false}
@@ -90,7 +90,7 @@ steps:
 ---
 # "It is essential to enable WFA when using LMS." Recording lms-wfa-5.
 scenario: feature-last-man-standing-with-wait-for-all
-description: With wait_for_all a cluster that has shrunk by last_man_standing grows again as nodes come back to it, and a last node that lost all others at once waits for them.
+description: With wait_for_all, a cluster shrunk by last_man_standing grows again as nodes rejoin. A node that loses all the others at once waits for them.
 tags: [features, last-man-standing, wait-for-all, manual, unchecked-callbacks]
 cluster:
   nodes: 5
@@ -107,7 +107,7 @@ steps:
   - crash: 3
   - wait: 2100ms
     expect: {quorate: {1: true, 2: true}, info: {1: {highest_expected: 2, total_votes: 2, quorum: 2}}}
-  - name: who comes back meets the quorate, adopts what they expect, and does not wait
+  - name: a node that rejoins a quorate partition adopts its expected votes and does not wait
     start: 3
     expect:
       quorate: {1: true, 2: true, 3: true}
@@ -115,15 +115,15 @@ steps:
       callbacks: {one: [nodelist: {members: [1, 2, 3]}, expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
   - start: [4, 5]
     expect: {quorate: {all: true}, info: {1: {highest_expected: 5, quorum: 3}, 5: {highest_expected: 5, quorum: 3}}}
-  - name: four at once are too many; the last one waits for all that it expects
+  - name: losing four at once is too many; the last node waits for all expected votes
     crash: [2, 3, 4, 5]
     expect: {quorate: {1: false}, callbacks: {one: [nodelist: {members: [1]}, quorum: {quorate: false}]}}
   - wait: 60s
     expect: {quorate: {1: false}, info: {1: {highest_expected: 5, quorum: 3, flags: [LAST_MAN_STANDING, WAIT_FOR_ALL]}}, callbacks: {one: []}}
 ---
-# A second loss inside the window begins a new one.
+# A second failure within the window restarts it.
 scenario: feature-last-man-standing-window-begins-anew
-description: Nodes lost one after the other within the window make it begin again, so expected votes fall once, for all of them, a full window after the last loss.
+description: Each node lost within the window restarts it, so expected votes drop only once, a full window after the last loss.
 tags: [features, last-man-standing, timing, unchecked-callbacks]
 cluster:
   nodes: 8
@@ -131,7 +131,7 @@ cluster:
 steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
-  # Clean stops make a new ring at once, a crash would take as long as the window to be seen.
+  # A clean stop forms a new ring at once; detecting a crash would take as long as the window.
   - stop: 8
   - wait: 15s
     expect: {info: {1: {highest_expected: 8, total_votes: 7, quorum: 5}}}
@@ -146,7 +146,7 @@ steps:
 ---
 # "LMS does not work with asymmetric voting schemes, each node must vote 1."
 scenario: feature-last-man-standing-needs-one-vote-each
-description: A node with more than one vote switches last_man_standing off everywhere for good, so nothing is lowered however long one waits.
+description: A node with more than one vote permanently disables last_man_standing on all nodes, so expected votes are never lowered.
 tags: [features, last-man-standing, votes, manual, setting]
 cluster:
   nodes:
@@ -166,10 +166,10 @@ steps:
   - wait: 60s
     expect: {info: {1: {highest_expected: 5, total_votes: 3, quorum: 3, flags: [QUORATE]}}, callbacks: {one: []}}
 ---
-# Recording lms-inquorate-does-nothing. The window that began while the three were
-# quorate ends when two of them are left.
+# Recording lms-inquorate-does-nothing. The window starts while three nodes are
+# quorate, and expires when only two are left.
 scenario: feature-last-man-standing-not-for-the-inquorate
-description: A window that ends after quorum was lost lowers nothing, for the inquorate must not make themselves quorate.
+description: A window that expires after quorum was lost lowers nothing, because an inquorate partition must not make itself quorate.
 tags: [features, last-man-standing]
 cluster:
   nodes: 5
@@ -189,7 +189,7 @@ steps:
       callbacks: {one: []}
 ---
 scenario: last-man-beside-a-barred-device
-description: A reload that adds a device beside last_man_standing bars it, but its votes are expected from then on, and it counts as one more node when the window has passed (quirk device-counts-uncast).
+description: A device added by a reload while last_man_standing is set is disabled, but its votes are expected from then on. It counts as one more node when the window expires (quirk device-counts-uncast).
 tags: [features, last-man-standing, qdevice, quirk]
 cluster: {nodes: 5, quorum: {last_man_standing: 1, wait_for_all: 1, last_man_standing_window: 2s}}
 steps:
@@ -202,7 +202,7 @@ steps:
     expect: {quorate: {1: true}, info: {1: {node_expected_votes: 5, quorum: 3}, 4: {node_expected_votes: 5, quorum: 3}}}
 ---
 scenario: last-man-without-the-devices-votes
-description: Without the quirk a device that casts no vote is neither expected nor counted when the window has passed.
+description: Without the quirk a device that casts no vote is neither expected nor counted when the window expires.
 tags: [features, last-man-standing, qdevice, quirk]
 cluster: {nodes: 5, quorum: {last_man_standing: 1, wait_for_all: 1, last_man_standing_window: 2s}, quirks: {device-counts-uncast: false}}
 steps:

@@ -1,6 +1,6 @@
-# What the daemon makes of numbers that 32 signed bits cannot hold, as seen of real ones.
+# How the daemon handles numbers that do not fit in a signed 32-bit integer, as observed on real daemons.
 scenario: device-votes-that-are-not-given
-description: 4294967295 votes of a device are to the daemon what it writes where none are given, so it works them out - one less than there are nodes.
+description: The daemon uses 4294967295 to mean that the device's votes are unset, so it applies the default of one less than the number of nodes.
 tags: [limits, qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 4294967295}}}
 steps:
@@ -9,7 +9,7 @@ steps:
     expect: {callbacks: {a: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}, info: {1: {qdevice_votes: 2, node_expected_votes: 5}}}
 ---
 scenario: expected-votes-less-device-votes-is-signed
-description: Of 3000000000 expected votes 2999999999 are left without the device's one, a negative number in 32 signed bits; the daemon finds them too few.
+description: 3000000000 expected votes minus the device's one vote is 2999999999, which is negative as a signed 32-bit integer. The daemon rejects it as too low.
 tags: [limits, qdevice, expected_votes]
 cluster: {nodes: 2, quorum: {expected_votes: 3000000000, device: {model: net, votes: 1}}}
 steps:
@@ -17,7 +17,7 @@ steps:
     expect: {refused: {1: votes is too high or expected_votes is too low}}
 ---
 scenario: highest-id-boots-alone-with-a-tie-breaker
-description: The tie breaker's node is -1 before there was a quorate partition, and that is node 4294967295; with half of the votes it is quorate at its first start, and its peer is not.
+description: Until a partition has been quorate, the tie breaker node is -1, which equals node 4294967295. With half of the votes, that node is quorate at its first start; its peer is not.
 tags: [limits, auto-tie-breaker]
 matrix: {node: [lowest, highest]}
 cluster: {nodes: [1, 4294967295], quorum: {auto_tie_breaker: 1, auto_tie_breaker_node: "${node}"}}
@@ -31,7 +31,7 @@ steps:
     expect: {callbacks: {a: [nodelist: {members: [4294967295]}, quorum: {quorate: true}]}}
 ---
 scenario: tie-breaker-list-with-2-to-the-32
-description: In a tie breaker's list 4294967296 is an id that nobody has, and the list goes on behind it; 99999999999999999999 is node 4294967295.
+description: In a tie breaker list, 4294967296 matches no node and the rest of the list is still read; 99999999999999999999 means node 4294967295.
 tags: [limits, auto-tie-breaker]
 matrix:
   list: ["9 4294967296 2", "99999999999999999999 1"]

@@ -1,6 +1,6 @@
-# All nodes lose power, and not all come back at once: who may go on?
+# All nodes lose power and only some come back. Which configurations become quorate?
 scenario: power-loss-wait-for-all
-description: Two of three nodes are a majority, but they wait for the third.
+description: With wait_for_all, two of three nodes wait for the third after a power loss, although they are a majority.
 cluster: {nodes: 3, quorum: {wait_for_all: 1}}
 steps:
   - start: all
@@ -16,7 +16,7 @@ steps:
       callbacks_include: {service: [{quorum: {quorate: true}}]}
 ---
 scenario: power-loss-auto-tie-breaker
-description: Half of the nodes with the lowest id among them was never quorate since the power loss, so it is not enough.
+description: With auto_tie_breaker, the half with the lowest id is inquorate after a power loss, because the cluster has not been quorate since.
 cluster: {nodes: 4, quorum: {auto_tie_breaker: 1}}
 steps:
   - start: all
@@ -32,7 +32,7 @@ steps:
       callbacks_include: {service: [{quorum: {quorate: true}}]}
 ---
 scenario: power-loss-last-man-standing
-description: Expected votes that had followed the nodes down are those of the file again.
+description: Expected votes lowered by last_man_standing return to the configured value after a power loss.
 cluster: {nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}}
 steps:
   - start: all
@@ -50,7 +50,7 @@ steps:
     expect: {quorate: {all: true}}
 ---
 scenario: power-loss-allow-downscale
-description: Two of three nodes go on without the third.
+description: With allow_downscale, two of three nodes become quorate without the third after a power loss.
 cluster: {nodes: 3, quorum: {allow_downscale: 1}}
 steps:
   - start: all
@@ -62,7 +62,7 @@ steps:
       callbacks: {service: [nodelist, {quorum: {quorate: true}}]}
 ---
 scenario: power-loss-device
-description: One node of two goes on alone when the server of the quorum device votes for it.
+description: After a power loss, one node of two becomes quorate alone when qnetd votes for it.
 cluster:
   nodes: 2
   quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}

@@ -1,13 +1,13 @@
 # All quirks at once, on and off: the same cluster as the daemon runs it and as the
 # manual describes it.
 scenario: profile-daemon
-description: One short life of a cluster as the daemon lives it, with the list of nodes out of order, the repeated news and the snapshot of a refused request.
+description: A short run as the real daemon behaves, with an unsorted node list, repeated callbacks and a snapshot for a rejected trackstart.
 tags: [features, quirk, profile, setting]
 cluster:
   nodes: 3
   quorum: {expected_votes: 2, expected_votes_tracking: 1}
 steps:
-  - name: the configured 2 is not heard of
+  - name: the configured 2 is ignored
     start: [2, 3]
     expect: {quorate: {2: true, 3: true}, info: {3: {highest_expected: 3, total_votes: 2, quorum: 2}}}
   - trackstart: {node: 2, client: two, context: 1, flags: [CHANGES]}
@@ -18,7 +18,7 @@ steps:
     expect: {callbacks: {two: [nodelist: {context: 1}, quorum: {context: 1, quorate: true, nodes: [[1, member], [3, member], [2, member]]}]}}
 ---
 scenario: profile-documented
-description: The same cluster as the manual describes it, with expected_votes as configured, each thing told once and the list of nodes in order.
+description: The same cluster as the manual describes it, with expected_votes as configured, no repeated callbacks and a sorted node list.
 tags: [features, quirk, profile, manual, setting]
 cluster:
   nodes: 3
@@ -31,7 +31,7 @@ steps:
     expect: {reply: OK, callbacks: {two: [nodelist, quorum: {nodes: [[2, member], [3, member]]}]}}
   - trackstart: {node: 2, client: two, context: 2, flags: [CURRENT]}
     expect: {reply: EXIST, callbacks: {two: []}}
-  - name: told once, in order
+  - name: no repeats, and a sorted node list
     start: 1
     expect:
       callbacks:

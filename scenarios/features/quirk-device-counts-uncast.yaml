@@ -1,6 +1,6 @@
 # Q10. Finding 8: a device's own votes are not part of the nodelist's sum.
 scenario: quirk-device-counts-uncast
-description: The votes of a configured quorum device raise expected votes although no device is there to cast them, as soon as both nodes are.
+description: A configured quorum device's votes are added to expected votes as soon as both nodes have joined, although no device is registered to cast them.
 tags: [features, quirk, qdevice, device-counts-uncast]
 cluster:
   nodes: 2
@@ -16,7 +16,7 @@ steps:
       callbacks: {one: [nodelist, expected_votes: {expected_votes: 3}, quorum: {quorate: true}]}
 ---
 scenario: quirk-device-counts-uncast-off
-description: Without the quirk a device that is configured, or registered and silent, raises no expected votes, for it brings no votes either.
+description: Without the quirk, a device that is only configured, or registered but not polling, does not raise expected votes, because it contributes no votes.
 tags: [features, quirk, qdevice, device-counts-uncast]
 cluster:
   nodes: 2

@@ -15,7 +15,7 @@ steps:
   - qdevice_poll: {node: 1, client: device, name: qd, cast_vote: 1}
   - trackstart: {node: 1, client: a, flags: [CURRENT]}
     expect: {callbacks: {a: [nodelist, quorum: {nodes: [[2, member], [1, member], [0, 0]]}]}}
-  - name: at the other node, where no device is registered, there is none
+  - name: the other node has no registered device, so it lists none
     trackstart: {node: 2, client: b, flags: [CURRENT]}
     expect: {callbacks: {b: [nodelist, quorum: {nodes: [[1, member], [2, member]]}]}}
 ---
@@ -36,7 +36,7 @@ steps:
     expect: {callbacks: {a: [nodelist, quorum: {nodes: [[2, member], [1, member], [0, member]]}]}}
 ---
 scenario: device-state-of-who-casts-no-vote
-description: Without the quirk a device has a state that the manual knows, and one that is alive is a member though it casts no vote.
+description: Without the quirk, a device has a documented state. A live device is a member even if it casts no vote.
 tags: [qdevice, quirk]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}, quirks: {device-state-zero: false}}
 steps:

@@ -1,6 +1,6 @@
 # Q5. Recording lms-4-atb-highest: step 8.
 scenario: quirk-lms-atb-lowest
-description: The last_man_standing timer asks for the lowest id whatever the tie breaker is, so half a cluster that stands by its highest id never lowers its expected votes.
+description: The last_man_standing timer checks for the lowest id regardless of auto_tie_breaker_node, so a half that is quorate by the highest id never lowers its expected votes.
 tags: [features, quirk, last-man-standing, auto-tie-breaker, lms-atb-lowest]
 cluster:
   nodes: 4
@@ -12,7 +12,7 @@ steps:
     expect: {quorate: {3: true, 4: true}, callbacks: {four: [nodelist: {members: [3, 4]}, quorum: {quorate: true}]}}
   - wait: 60s
     expect: {info: {4: {highest_expected: 4, total_votes: 2, quorum: 3}}}
-  - name: so one more is one too many
+  - name: so one more failure loses quorum
     crash: 3
     expect: {quorate: {4: false}, callbacks: {four: [nodelist: {members: [4]}, quorum: {quorate: false}]}}
 ---

@@ -1,8 +1,8 @@
-# Q7. Messages of this sync come from 1, 2, 3 in that order. At node 3: node 1's
-# raises expected votes to 3; its own, sent before that, brings back the 2 it had then,
-# and they are raised once more.
+# Q7. In this sync, messages arrive from nodes 1, 2 and 3, in that order. On node 3, node 1's message
+# raises expected votes to 3; its own message, sent earlier, restores the old value of 2,
+# and they are then raised again.
 scenario: quirk-own-nodeinfo-undoes
-description: A member that has raised expected votes is set back by its own older message and raises them again, so one join may be told twice and programs must bear repetition.
+description: A node that has raised expected votes is reset by its own older message and raises them again. One join can be reported twice, so programs must tolerate repeated callbacks.
 tags: [features, quirk, expected-votes, own-nodeinfo-undoes, setting]
 cluster:
   nodes: 3
@@ -21,7 +21,7 @@ steps:
           - quorum: {quorate: true}
 ---
 scenario: quirk-own-nodeinfo-undoes-off
-description: Without the quirk a member knows better than its own old message, and one join raises and tells expected votes once.
+description: Without the quirk, a node's own older message does not reset it, so one join raises and reports expected votes once.
 tags: [features, quirk, expected-votes, own-nodeinfo-undoes, setting]
 cluster:
   nodes: 3

@@ -1,6 +1,6 @@
 # Q2: 600 votes need 301; kept in a byte that is 45. Recording votes-200-each.
 scenario: quirk-quorum-8-bit
-description: Quorum is kept in eight bits, so with many votes per node it wraps round and a single one of three nodes is quorate alone, which is a reason to keep votes small.
+description: Quorum is stored in eight bits, so with many votes per node it wraps around, and one of three nodes is quorate alone. This is a reason to keep vote counts small.
 tags: [features, quirk, votes, quorum-8-bit]
 cluster:
   nodes:

@@ -1,7 +1,7 @@
 # Q1: records are kept in the order of ids, but the first one, which is the node's own,
 # stays last. Recordings order-*.
 scenario: quirk-record-order
-description: The list of nodes in quorum callbacks is in order of id but for the own node at its end, or behind the last with a higher id, so programs must not rely on the order.
+description: The node list in quorum callbacks is sorted by id, except that the local node comes last, after any higher ids. Programs must not rely on the order.
 tags: [features, quirk, record-order]
 cluster:
   nodes: 5
@@ -11,16 +11,16 @@ steps:
     expect: {callbacks: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {nodes: [[2, member], [3, member], [4, member], [5, member], [1, member]]}]}}
   - trackstart: {node: 3, client: three, flags: [CURRENT]}
     expect: {callbacks: {three: [nodelist, quorum: {nodes: [[1, member], [2, member], [4, member], [5, member], [3, member]]}]}}
-  - name: nothing lies behind the own node here, so the order looks right
+  - name: the local node has the highest id, so the list looks sorted
     trackstart: {node: 5, client: five, flags: [CURRENT]}
     expect: {callbacks: {five: [nodelist, quorum: {nodes: [[1, member], [2, member], [3, member], [4, member], [5, member]]}]}}
-  - name: the dead keep their places
+  - name: dead nodes keep their positions
     crash: 4
   - trackstart: {node: 3, client: three, flags: [CURRENT]}
     expect: {callbacks: {three: [nodelist, quorum: {nodes: [[1, member], [2, member], [4, dead], [5, member], [3, member]]}]}}
 ---
 scenario: quirk-record-order-off
-description: Without the quirk the list of nodes is in order of id at every node.
+description: Without the quirk, the node list is sorted by id on every node.
 tags: [features, quirk, record-order]
 matrix:
   node: [1, 2, 3, 4, 5]

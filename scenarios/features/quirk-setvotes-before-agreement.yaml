@@ -1,7 +1,7 @@
-# Q6: the others are paused, so that no message can be ordered and what the caller's
-# node does by itself can be looked at.
+# Q6: the other nodes are paused so that no message can be delivered, which exposes what the
+# caller's node does locally.
 scenario: quirk-setvotes-before-agreement
-description: The node that is asked to set votes or expected votes shows them at once, before any node has agreed, so getinfo of two nodes may differ for a moment.
+description: The node on which setvotes or setexpected is called shows the new value before its message is delivered, so getinfo can briefly differ between nodes.
 tags: [features, quirk, setexpected, setvotes, setvotes-before-agreement]
 cluster:
   nodes: 3
@@ -18,11 +18,11 @@ steps:
   - setvotes: {node: 1, client: admin, of: 1, votes: 2}
     settle: false
     expect: {reply: OK}
-  - name: the votes are here, and neither quorum nor anybody else knows
+  - name: the votes changed locally; quorum is not recalculated, and no other node knows
     getinfo: {node: 1, client: admin, of: 0}
     settle: false
     expect: {reply: {error: OK, node_votes: 2, total_votes: 4, quorum: 2}, callbacks: {one: []}}
-  - name: soon enough for nobody to be missed
+  - name: resume before the token times out
     resume: [2, 3]
     after: 100ms
     expect:

@@ -1,6 +1,6 @@
 # Q12. Recording ids-above-2-31-atb.
 scenario: quirk-signed-ids
-description: Node ids of 2^31 and more count as negative when records are sorted and the lowest id is looked for, so the tie breaker keeps the half that the manual says must lose.
+description: Node ids of 2^31 and above are treated as negative when sorting records and finding the lowest id, so the tie breaker picks the half that should lose according to the manual.
 tags: [features, quirk, node-ids, auto-tie-breaker, signed-ids]
 cluster:
   nodes: [{nodeid: 1}, {nodeid: 2}, {nodeid: 2147483649}, {nodeid: 2147483650}]
@@ -9,7 +9,7 @@ steps:
   - start: all
   - trackstart: {node: 1, client: one, flags: [CHANGES]}
     expect:
-      callbacks: # rings and member lists go by unsigned ids
+      callbacks: # rings and member lists use unsigned ids
         one:
           - nodelist: {ring: {nodeid: 1}, members: [1, 2, 2147483649, 2147483650]}
           - quorum: {nodes: [[2147483649, member], [2147483650, member], [2, member], [1, member]]}

@@ -1,6 +1,6 @@
 # Q4; with the quirk in all combinations: flags/twice-is-exist.yaml.
 scenario: quirk-snapshot-on-exist
-description: A refused second trackstart gives a snapshot all the same, under the context that was refused.
+description: A rejected second trackstart still delivers a snapshot, with the context of the rejected call.
 tags: [features, quirk, trackstart, snapshot-on-exist]
 cluster:
   nodes: 2
@@ -12,7 +12,7 @@ steps:
     expect: {reply: EXIST, callbacks: {a: [nodelist: {context: 2}, quorum: {context: 2}]}}
 ---
 scenario: quirk-snapshot-on-exist-off
-description: Without the quirk a second trackstart is refused and does nothing else, and a snapshot is had by a connection that does not track.
+description: Without the quirk, a second trackstart is rejected and has no other effect. A connection that is not tracking still gets a snapshot.
 tags: [features, quirk, trackstart, snapshot-on-exist]
 matrix:
   flags: [1, 2, 7]

@@ -1,6 +1,6 @@
-# Q11 alone; the whole story is in expected-votes-tracking.yaml.
+# Q11 alone; the full example is in expected-votes-tracking.yaml.
 scenario: quirk-tracking-eats-expected
-description: With expected_votes_tracking the configured expected_votes is ignored, for the missing file counts as a value, and the nodelist's sum is expected instead.
+description: With expected_votes_tracking the configured expected_votes is ignored, because the missing file counts as a value, and the nodelist's sum is expected instead.
 tags: [features, quirk, expected-votes-tracking, tracking-eats-expected]
 matrix:
   configured: [2, 7, 100] # below and above the nodelist's 4
@@ -15,7 +15,7 @@ steps:
     expect: {quorate: {1: true, 3: true}, callbacks: {one: [nodelist, quorum: {quorate: true}]}}
 ---
 scenario: quirk-tracking-eats-expected-off
-description: Without the quirk the configured expected_votes holds where nothing larger was seen before.
+description: Without the quirk, the configured expected_votes applies unless a larger value was seen before.
 tags: [features, quirk, expected-votes-tracking, tracking-eats-expected, setting]
 cluster:
   nodes: 4
@@ -29,7 +29,7 @@ steps:
     expect: {quorate: {all: true}, callbacks: {one: [nodelist, quorum: {quorate: true}]}}
 ---
 scenario: quirk-tracking-eats-expected-off-without-a-value
-description: Without the quirk and without a configured value, what the nodelist makes is expected until more has been seen.
+description: Without the quirk and without a configured value, the nodelist's sum is expected until a larger value is seen.
 tags: [features, quirk, expected-votes-tracking, tracking-eats-expected]
 cluster:
   nodes: 4
@@ -43,7 +43,7 @@ steps:
     expect: {quorate: {all: true}}
   - setvotes: {node: 1, client: op, of: 1, votes: 3}
     expect: {reply: OK, info: {1: {highest_expected: 6, quorum: 4}}}
-  - name: six were seen, and six are expected from the file
+  - name: six votes were seen, so the restarted node expects six
     crash: 4
   - start: 4
     expect: {info: {4: {highest_expected: 6, quorum: 4}}}

@@ -1,6 +1,6 @@
 # Q3 alone. Without a stored value the nodelist's 3 are expected after a restart.
 scenario: quirk-tracking-not-stored
-description: The daemon never updates its file of tracked expected votes, so what was raised is forgotten when all nodes have been down.
+description: The daemon never updates its file of tracked expected votes, so a raised value is lost when all nodes restart.
 tags: [features, quirk, expected-votes-tracking, tracking-not-stored]
 cluster:
   nodes: 3
@@ -16,7 +16,7 @@ steps:
     expect: {callbacks: {one: [nodelist, quorum: {quorate: true}]}}
 ---
 scenario: quirk-tracking-not-stored-off
-description: Without the quirk the raised expected votes are found again, so that two of the three nodes are no longer enough.
+description: Without the quirk the raised expected votes are restored, so two of the three nodes are no longer enough.
 tags: [features, quirk, expected-votes-tracking, tracking-not-stored]
 cluster:
   nodes: 3

@@ -1,6 +1,6 @@
 # Q9. With the quirk every daemon aborts here: hazards/defect-two-reloads-abort.yaml.
 scenario: quirk-wfa-assert-off
-description: Without the quirk, waiting that a reload arms once more while the cluster is quorate does nothing, and every daemon goes on.
+description: Without the quirk, a reload that re-arms wait_for_all in a quorate cluster has no effect, and every daemon keeps running.
 tags: [features, quirk, reload, wait_for_all, wfa-assert, setting]
 cluster:
   nodes: 3

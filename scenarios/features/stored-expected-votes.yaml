@@ -1,6 +1,6 @@
-# What an earlier life of the cluster has left in the file of tracked expected votes.
+# Nodes start with a value left in the expected votes tracking file by an earlier run of the cluster.
 scenario: feature-stored-expected-votes
-description: A node that has tracked seven expected votes brings them to a cluster of three, which then needs four and is not quorate; without tracking the file means nothing.
+description: A node with seven stored expected votes joins a three-node cluster, which then needs four votes and is inquorate. Without tracking, the file is ignored.
 tags: [features, tracking, hazard]
 matrix: {tracking: [0, 1]}
 cluster:
@@ -12,12 +12,12 @@ steps:
   - trackstart: {node: 2, client: two, context: 2}
     expect: {callbacks: {two: [nodelist: {members: [1, 2, 3]}, quorum: {nodes: {1: member, 2: member, 3: member}}]}}
   - getinfo: {node: 3, client: three}
-  - name: the others have heard of the seven and keep to them
+  - name: the other nodes have learned the value 7 and keep it
     stop: 1
 ---
-# The daemon's defect I2: the node with the file stays not quorate on a ring of quorate ones.
+# Daemon defect I2: the node with the file stays inquorate in a ring of quorate nodes.
 scenario: feature-stored-expected-votes-and-setexpected
-description: An administrator lowers the expected votes that a file brought. The node that has the file does not follow, the others are quorate.
+description: An administrator lowers expected votes that came from a tracking file. The node with the file keeps its value and stays inquorate; the others become quorate.
 tags: [features, tracking, finding, setting]
 findings: [I2]
 cluster:

@@ -1,6 +1,6 @@
 # votequorum(5), two_node: quorum is set artificially to 1, and wait_for_all comes with it.
 scenario: feature-two-node
-description: In a two_node cluster either node goes on alone after the other fails, but none starts alone, for two_node brings wait_for_all.
+description: In a two_node cluster, either node stays quorate when the other fails. Neither becomes quorate if it starts alone, because two_node enables wait_for_all.
 tags: [features, two-node, wait-for-all, manual]
 matrix:
   # example configurations 1 and 2 of the manual page
@@ -9,7 +9,7 @@ cluster:
   nodes: 2
   quorum: "${config}"
 steps:
-  - name: quorum would be there, but not all have been seen
+  - name: enough votes for quorum, but not all nodes have been seen
     start: 1
     expect:
       quorate: {1: false}
@@ -20,19 +20,19 @@ steps:
       quorate: {1: true, 2: true}
       info: {2: {total_votes: 2, quorum: 1, flags: [TWONODE, WAIT_FOR_ALL, QUORATE]}}
       callbacks: {one: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}
-  - name: quorate although half of the votes is gone; the callback says so
+  - name: quorate with half of the votes, and the callback reports it
     crash: 2
     expect:
       quorate: {1: true}
       info: {1: {highest_expected: 2, total_votes: 1, quorum: 1, flags: [TWONODE, WAIT_FOR_ALL, QUORATE]}}
       callbacks: {one: [nodelist: {members: [1]}, quorum: {quorate: true, nodes: {1: member, 2: dead}}]}
-  - name: the one that comes back meets a quorate node, so it does not wait
+  - name: the restarted node joins a quorate node, so it does not wait
     start: 2
     expect: {quorate: {1: true, 2: true}}
-  - name: the same the other way round
+  - name: the same with the roles swapped
     stop: 1
     expect: {quorate: {2: true}, info: {2: {total_votes: 1, quorum: 1}}}
-  - name: whoever starts alone after both were down waits again
+  - name: a node that starts alone after both were down waits again
     crash: 2
   - start: 2
     expect: {quorate: {2: false}, info: {2: {quorum: 1, flags: [TWONODE, WAIT_FOR_ALL]}}}
@@ -41,7 +41,7 @@ steps:
 ---
 # "It is still possible to override wait_for_all by explicitly setting it to 0."
 scenario: feature-two-node-without-wait-for-all
-description: With wait_for_all set to 0 a node of a two_node cluster is quorate alone from its first moment, which is the startup race that wait_for_all is against.
+description: With wait_for_all set to 0, a node of a two_node cluster is quorate as soon as it starts alone. This is the startup race that wait_for_all prevents.
 tags: [features, two-node, wait-for-all, manual]
 cluster:
   nodes: 2
@@ -62,7 +62,7 @@ steps:
       callbacks: {one: [nodelist: {members: [1]}, quorum: {quorate: true, nodes: {1: member, 2: dead}}]}
 ---
 # "If more than 2 nodes join the cluster, the two_node option is automatically
-# disabled." With two again it is back (recording two-node-third-joins-and-leaves).
+# disabled." It applies again with two nodes (recording two-node-third-joins-and-leaves).
 scenario: feature-two-node-and-a-third
 description: As soon as a third node joins, a two_node cluster needs a majority, and with two present its quorum is 1 again.
 tags: [features, two-node, expected-votes, manual, setting]
@@ -90,7 +90,7 @@ steps:
       callbacks: {one: [nodelist: {members: [1]}, quorum: {quorate: true}]}
 ---
 scenario: feature-two-node-gives-way-to-the-tie-breaker
-description: two_node beside auto_tie_breaker is switched off, so quorum is 2 and only the node with the lower id goes on alone, while the wait_for_all that two_node brought stays.
+description: two_node combined with auto_tie_breaker is disabled, so quorum is 2 and only the node with the lower id stays quorate alone. The wait_for_all implied by two_node remains on.
 tags: [features, two-node, auto-tie-breaker, wait-for-all, setting]
 cluster:
   nodes: 2
@@ -113,7 +113,7 @@ steps:
     expect: {quorate: {2: false}}
 ---
 scenario: two-node-with-downscale
-description: A clean stop counts the leaver out of expected votes, but of two nodes one is a quorum either way.
+description: With allow_downscale, a clean stop removes the node from expected votes. With two_node, one node is a quorum either way.
 tags: [features, two-node, downscale]
 cluster: {nodes: 2, quorum: {two_node: 1, allow_downscale: 1}}
 steps:
@@ -123,7 +123,7 @@ steps:
     expect: {quorate: {2: true}, info: {2: {quorum: 1, total_votes: 1, highest_expected: 1}}}
 ---
 scenario: feature-two-node-setvotes
-description: With two_node quorum is 1, and setvotes refuses votes whose half would be more than that.
+description: With two_node, quorum is 1, and setvotes rejects a value if half of the resulting total votes would exceed that.
 tags: [features, two-node, setvotes]
 cluster:
   nodes: 2

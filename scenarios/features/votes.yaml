@@ -1,6 +1,6 @@
 # votequorum(5), VARIOUS NOTES: the two ways to change a node's votes.
 scenario: feature-votes-in-the-nodelist
-description: quorum_votes in the nodelist gives each node its weight, which expected votes, quorum and getinfo of any other node reflect.
+description: quorum_votes in the nodelist sets each node's votes. Expected votes, quorum and getinfo on every other node reflect them.
 tags: [features, votes, manual]
 cluster:
   nodes:
@@ -16,7 +16,7 @@ steps:
           - {of: 1, node_id: 1, node_votes: 3, node_state: member}
           - {of: 3, node_id: 3, node_votes: 2, node_state: member}
   - trackstart: {node: 2, client: two, context: 2, flags: [CHANGES_ONLY]}
-  - name: 3 of 6 are half, and not more
+  - name: 3 of 6 is only half
     partition: [[1], [2, 3]]
     expect: {quorate: {all: false}, callbacks: {two: [nodelist, quorum: {quorate: false}]}}
   - name: 4 of 6
@@ -27,7 +27,7 @@ steps:
 ---
 # Example 2, deprecated: quorum { expected_votes: 2, votes: 2 }, without a nodelist.
 scenario: feature-votes-in-the-quorum-section
-description: quorum.votes gives every node that many votes where there is no nodelist, so the manual's two votes and two expected make one node quorate alone.
+description: Without a nodelist, quorum.votes sets the votes of every node. With the manual's example of two votes and two expected, one node is quorate alone.
 tags: [features, votes, manual, setting]
 cluster:
   nodes: 2
@@ -46,7 +46,7 @@ steps:
 # "In the event that both nodelist and quorum { votes: } are defined, the value from
 # the nodelist will be used." Recording quorum-votes-key-with-nodelist.
 scenario: feature-votes-of-the-nodelist-win
-description: With a nodelist quorum.votes counts for nothing, not even for nodes without quorum_votes.
+description: With a nodelist, quorum.votes is ignored, even for nodes without quorum_votes.
 tags: [features, votes, manual]
 cluster:
   nodes: [{nodeid: 1, quorum_votes: 2}, {nodeid: 2}]
@@ -59,7 +59,7 @@ steps:
     expect: {quorate: {2: false}, callbacks: {two: [nodelist, quorum: {quorate: false}]}}
 ---
 scenario: feature-votes-set-at-run-time
-description: setvotes changes a node's weight everywhere until that node restarts with its configured votes, refuses what would lose quorum, and lets expected votes only grow.
+description: setvotes changes a node's votes cluster-wide until that node restarts. It rejects a change that would lose quorum, and never lowers expected votes.
 tags: [features, votes, setvotes]
 cluster:
   nodes: 5
@@ -71,7 +71,7 @@ steps:
       reply: OK
       info: {1: [{highest_expected: 7, total_votes: 7, quorum: 4}, {of: 3, node_votes: 3}], 2: {of: 3, node_votes: 3}, 3: {node_votes: 3}}
       callbacks: {two: [expected_votes: {expected_votes: 7}]}
-  - name: no votes at all are allowed, as long as quorum is not lost
+  - name: zero votes are allowed as long as quorum is kept
     setvotes: {node: 1, client: admin, of: 2, votes: 0}
     expect:
       reply: OK
@@ -83,7 +83,7 @@ steps:
       reply: INVALID_PARAM
       info: {1: [{total_votes: 6}, {of: 3, node_votes: 3}], 3: {node_votes: 3}}
       callbacks: {two: []}
-  - name: nobody knows node 9
+  - name: node 9 is unknown
     setvotes: {node: 1, client: admin, of: 9, votes: 1}
     expect: {reply: NAME_NOT_FOUND, callbacks: {two: []}}
   - setvotes: {node: 1, client: admin, of: 2, votes: 1}
@@ -97,12 +97,12 @@ steps:
     expect: {quorate: {all: true}, info: {1: {of: 3, node_votes: 3}, 3: {node_votes: 3, total_votes: 7}}}
   - crash: 3
     expect: {quorate: {1: true}, info: {1: {total_votes: 4, quorum: 4}}}
-  - name: node 3 has what its file says again
+  - name: node 3 is back to its configured votes
     start: 3
     expect: {info: {1: [{highest_expected: 7, total_votes: 5, quorum: 4}, {of: 3, node_votes: 1}], 3: {node_votes: 1, highest_expected: 7, quorum: 4}}}
 ---
 scenario: votes-of-a-list-in-any-order
-description: A node takes the votes that stand beside its own id, in whatever order the nodelist has the nodes.
+description: A node uses the votes listed for its own id, whatever the order of the nodelist.
 tags: [features, votes]
 cluster: {nodes: [{nodeid: 3, quorum_votes: 4}, {nodeid: 2, quorum_votes: 2}, {nodeid: 1}]}
 steps:

@@ -1,6 +1,6 @@
 # votequorum(5), wait_for_all: the example of eight nodes.
 scenario: feature-wait-for-all
-description: With wait_for_all the manual's cluster of eight is quorate first when all eight have been visible at once, and needs no more than five from then on.
+description: The wait_for_all example of votequorum(5). Eight nodes first become quorate when all eight are visible at the same time, and need only five from then on.
 tags: [features, wait-for-all, manual]
 cluster:
   nodes: 8
@@ -24,13 +24,13 @@ steps:
     expect:
       quorate: {1: true, 5: true}
       callbacks: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
-  - name: who joins the quorate need not wait
+  - name: a node that joins a quorate partition does not wait
     start: 6
     expect: {quorate: {1: true, 6: true}}
 ---
 # Recordings wfa-inquorate-then-only-majority-returns, wfa-learned-from-quorate.
 scenario: feature-wait-for-all-again-after-lost-quorum
-description: Nodes that have lost quorum wait for all again, so that a mere majority that meets later stays inquorate until the last one is there.
+description: Nodes that have lost quorum wait for all nodes again, so a majority that forms later stays inquorate until the last node joins.
 tags: [features, wait-for-all]
 cluster:
   nodes: 5
@@ -41,7 +41,7 @@ steps:
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - partition: [[1, 2], [3, 4], [5]]
     expect: {quorate: {all: false}}
-  - name: four of five, and nobody is quorate who could tell them not to wait
+  - name: four of five, but none is quorate, so all keep waiting
     partition: [[1, 2, 3, 4], [5]]
     expect:
       quorate: {all: false}
@@ -75,7 +75,7 @@ steps:
     expect:
       quorate: {3: false, 4: false}
       callbacks: {four: [nodelist: {members: [3, 4]}, quorum: {quorate: false}]}
-  - name: three again, but those who have lost quorum wait
+  - name: three nodes again, but those that lost quorum keep waiting
     start: 5
     expect:
       quorate: {3: false, 4: false, 5: false}
@@ -83,7 +83,7 @@ steps:
 ---
 # corosync.conf(5), quorum.cancel_wait_for_all; recordings wfa-cancel-*.
 scenario: feature-cancel-wait-for-all
-description: Cancelling wait_for_all lets a partition with a majority start without the missing nodes, gives a minority nothing, and reaches all members of the partition but nobody beyond.
+description: Cancelling wait_for_all makes a majority partition quorate without the missing nodes, but not a minority. It reaches all members of the partition and no other node.
 tags: [features, wait-for-all, cancel-wait-for-all, unchecked-callbacks]
 cluster:
   nodes: 5
@@ -91,17 +91,17 @@ cluster:
 steps:
   - start: [1, 2]
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
-  - name: two of five do not get quorum by it
+  - name: two of five stay inquorate
     cancel_wait_for_all: 1
     expect:
       quorate: {1: false, 2: false}
       callbacks: {one: []}
-  - name: node 3 has heard no cancelling, and 1 and 2 lack quorum and wait again
+  - name: node 3 missed the cancel, and 1 and 2 are waiting again because they lacked quorum
     start: 3
     expect:
       quorate: {1: false, 2: false, 3: false}
       info: {1: {total_votes: 3, quorum: 3}}
-  - name: now there is a majority; asked at another node than the tracker's
+  - name: now there is a majority; the cancel is issued on a node other than the tracker's
     cancel_wait_for_all: 3
     expect:
       quorate: {1: true, 2: true, 3: true}
@@ -113,7 +113,7 @@ steps:
       info: {1: {flags: [WAIT_FOR_ALL, QUORATE]}}
 ---
 scenario: cancel-leaves-expected-votes
-description: Cancelling wait_for_all lets those who are here be quorate; what they expect stays what it was.
+description: Cancelling wait_for_all makes the nodes present quorate, and leaves expected votes unchanged.
 tags: [features, wait_for_all]
 cluster: {nodes: 5, quorum: {wait_for_all: 1}}
 steps:
@@ -126,9 +126,9 @@ steps:
       info: {2: [{node_expected_votes: 5, highest_expected: 5, quorum: 3}, {of: 3, node_expected_votes: 5}], 4: {node_expected_votes: 5}}
       callbacks: {a: [quorum: {quorate: true}]}
 ---
-# Recordings wfa-cancel-after-*: the file is read again before the cancelling is sent.
+# Recordings wfa-cancel-after-*: the file is reread before the cancel message is sent.
 scenario: cancel-comes-after-what-is-read-again
-description: Cancelling wait_for_all makes a node read its configuration again first, so that what an administrator had set is gone before anybody may be quorate by it.
+description: Cancelling wait_for_all first rereads the node's configuration, so values set at run time are discarded before they can make the partition quorate.
 tags: [features, wait-for-all, cancel-wait-for-all, unchecked-callbacks]
 cluster: {nodes: 4, quorum: {wait_for_all: 1}}
 steps:
@@ -138,7 +138,7 @@ steps:
   - name: with these votes 1 and 2 would have a majority
     setvotes: {node: 1, client: operator, of: 1, votes: 2}
     expect: {info: {2: {total_votes: 3, quorum: 3, flags: [WAIT_FOR_ALL]}}}
-  - name: they are gone when the cancelling comes
+  - name: the cancel discards the extra vote
     cancel_wait_for_all: 1
     expect:
       quorate: {1: false, 2: false}
@@ -146,7 +146,7 @@ steps:
       info: {2: {total_votes: 2, quorum: 3}}
   - start: 3
   - setexpected: {node: 2, client: operator, votes: 5}
-  - name: a smaller number is told before quorum is
+  - name: the lower expected votes are reported before quorum
     cancel_wait_for_all: 1
     expect:
       quorate: {1: true, 2: true, 3: true}

@@ -1,5 +1,5 @@
 scenario: flags-again-after-trackstop
-description: After trackstop the same connection may track again with another context and other flags, and nothing of the first subscription is left.
+description: After trackstop the same connection may track again with another context and other flags, and nothing of the first subscription remains.
 tags: [flags, trackstart, trackstop]
 cluster:
   nodes: 3

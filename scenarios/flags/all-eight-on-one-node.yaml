@@ -1,6 +1,6 @@
 # The eight combinations of the three flags, side by side on one daemon.
 scenario: flags-all-eight-on-one-node
-description: Eight connections to one daemon with all eight combinations of flags are served side by side, each under its own context and as its own flags say, newest first.
+description: One daemon serves eight connections with all eight flag combinations, newest first. Each gets its own context and the callbacks that its flags request.
 tags: [flags, trackstart, several-trackers]
 cluster:
   nodes: 3
@@ -28,7 +28,7 @@ steps:
     expect: {reply: OK, callbacks: {f4: [], f5: [], f6: [nodelist: {context: 106}, quorum: {context: 106}]}}
   - trackstart: {node: 2, client: f7, context: 107, flags: [CURRENT, CHANGES, CHANGES_ONLY]}
     expect: {reply: OK, callbacks: {f5: [], f6: [], f7: [nodelist: {context: 107}, quorum: {context: 107}]}}
-  - name: the six that track are told of the crash
+  - name: the six trackers are notified of the crash
     crash: 1
     expect:
       callbacks:
@@ -40,7 +40,7 @@ steps:
         f5: [nodelist: {context: 105, ring: {nodeid: 2}, members: [2, 3]}, quorum: {context: 105, quorate: true, nodes: [[1, dead], [3, member], [2, member]]}]
         f6: [nodelist: {context: 106, ring: {nodeid: 2}, members: [2, 3]}, quorum: {context: 106, quorate: true, nodes: [[1, dead], [3, member], [2, member]]}]
         f7: [nodelist: {context: 107, ring: {nodeid: 2}, members: [2, 3]}, quorum: {context: 107, quorate: true, nodes: [[1, dead], [3, member], [2, member]]}]
-  - name: and of expected votes
+  - name: and of the change in expected votes
     setexpected: {node: 3, client: admin, votes: 2}
     expect:
       callbacks:
@@ -60,7 +60,7 @@ steps:
     expect: {reply: OK}
   - trackstop: {node: 2, client: f5}
     expect: {reply: OK}
-  - name: stopping one or two leaves the others
+  - name: stopping two trackers does not affect the others
     stop: 3
     expect:
       callbacks:

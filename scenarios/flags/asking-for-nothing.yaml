@@ -1,6 +1,6 @@
-# flags without CURRENT, CHANGES and CHANGES_ONLY: trackstart says OK and does nothing.
+# flags without CURRENT, CHANGES and CHANGES_ONLY: trackstart returns CS_OK and does nothing.
 scenario: flags-asking-for-nothing
-description: A trackstart whose flags name neither CURRENT, CHANGES nor CHANGES_ONLY is answered OK but gives no snapshot and no tracking, so a program that passes 0 or a made-up bit waits for ever.
+description: A trackstart without CURRENT, CHANGES or CHANGES_ONLY returns CS_OK but neither sends a snapshot nor starts tracking. A program that passes 0 or an undefined bit waits forever.
 tags: [flags, trackstart]
 matrix:
   # nothing; the first unknown bit; the highest; all bits but the three known ones
@@ -9,9 +9,9 @@ cluster:
   nodes: 3
 steps:
   - start: [1, 2]
-  # b tells that there was something to be told.
+  # Client b shows that there were changes to report.
   - trackstart: {node: 1, client: b, context: 2, flags: [CHANGES_ONLY]}
-  - name: OK, and nothing comes
+  - name: CS_OK, and no callback
     trackstart: {node: 1, client: a, context: 1, flags: "${flags}"}
     expect:
       reply: OK
@@ -36,7 +36,7 @@ steps:
   - name: it was never a tracker
     trackstop: {node: 1, client: a}
     expect: {reply: NOT_EXIST}
-  - name: so a real request is not refused as a second one
+  - name: so a valid trackstart is not rejected as a duplicate
     trackstart: {node: 1, client: a, context: 3, flags: [CHANGES_ONLY]}
     expect: {reply: OK, callbacks: {a: []}}
   - crash: 2

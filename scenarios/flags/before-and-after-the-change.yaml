@@ -1,7 +1,7 @@
-# The snapshot is of the moment of the call: nothing that was before is told
-# again, nothing that comes after is missed.
+# The snapshot shows the state at the time of the call: no earlier change is reported
+# again, and no later change is missed.
 scenario: flags-before-and-after-the-change
-description: A tracker hears of every change after its trackstart and of none before it, whether it began while its node was alone, with all present, or after a loss.
+description: A tracker is notified of every change after its trackstart and of none before, whether it starts on a lone node, in a full cluster or after a failure.
 tags: [flags, trackstart, snapshot]
 cluster:
   nodes: 3
@@ -25,7 +25,7 @@ steps:
     expect: {callbacks: {early: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}}
   - crash: 2
     expect: {callbacks: {early: [nodelist: {members: [1, 3]}, quorum: {quorate: true}]}}
-  - name: late comers see the dead node, for records are never forgotten
+  - name: a new tracker sees the dead node, because node records are never deleted
     trackstart: {node: 3, client: late, context: 2, flags: [CHANGES]}
     expect:
       reply: OK
@@ -42,7 +42,7 @@ steps:
         early: [nodelist: {context: 1, members: [1, 2, 3]}, quorum: {context: 1, quorate: true, nodes: {1: member, 2: member, 3: member}}]
         late: [nodelist: {context: 2, members: [1, 2, 3]}, quorum: {context: 2, quorate: true, nodes: {1: member, 2: member, 3: member}}]
         later: [nodelist: {context: 3, members: [1, 2, 3]}, quorum: {context: 3, quorate: true, nodes: {1: member, 2: member, 3: member}}]
-  - name: a node that has just booted knows nobody who was gone before
+  - name: a freshly booted node has no record of nodes that left earlier
     stop: [1, 2]
     expect: {quorate: {3: false}}
   - crash: 3

@@ -1,7 +1,7 @@
 # votequorum_initialize(3) takes three callbacks. One that is NULL is not called;
-# the others come as ever, and what was for it does not stay in the way.
+# the others are delivered as usual, and its notifications do not block the queue.
 scenario: flags-callbacks-may-be-null
-description: A program may leave any of the three callbacks NULL, and gets the others all the same and in order, whatever its flags.
+description: A program may leave any of the three callbacks NULL, and still gets the others in order, whatever its flags.
 tags: [flags, callbacks, null-callbacks]
 matrix:
   flags: [2, 5, 7]
@@ -39,7 +39,7 @@ steps:
         votes: [expected_votes: {context: 4, expected_votes: 2}]
         none: []
         pair: [expected_votes: {context: 6, expected_votes: 2}]
-  - name: a client that hears nothing tracks nevertheless
+  - name: a client without callbacks is still a tracker
     trackstop: {node: 1, client: none}
     expect: {reply: OK}
   - stop: 2

@@ -1,6 +1,6 @@
-# Every kind of change, told to a tracker that wants no snapshot.
+# Every kind of change, reported to a tracker that requests no snapshot.
 scenario: flags-changes-only
-description: CHANGES_ONLY, with or without bits that mean nothing, gives no snapshot and then every change of members, expected votes and quorum, so a program that already knows the present hears only what is new.
+description: CHANGES_ONLY, with or without undefined bits, delivers no snapshot, then every change of membership, expected votes and quorum. A program that already knows the current state gets only the changes.
 tags: [flags, trackstart, changes]
 matrix:
   flags: [4, 12, 0x80000004]
@@ -18,7 +18,7 @@ steps:
         a:
           - nodelist: {context: 42, ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: member}}
-  - name: a node leaves in good order
+  - name: a node stops cleanly
     stop: 3
     expect:
       callbacks:
@@ -27,7 +27,7 @@ steps:
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: dead}}
   - start: 3
     expect: {callbacks: {a: [nodelist, quorum: {quorate: true}]}}
-  - name: a node dies, which looks the same from here
+  - name: a node crashes, which looks the same to the tracker
     crash: 3
     expect:
       callbacks:
@@ -36,7 +36,7 @@ steps:
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: dead}}
   - start: 3
     expect: {callbacks: {a: [nodelist, quorum: {quorate: true}]}}
-  - name: cut off, alone
+  - name: the tracker's node is isolated
     partition: [[1], [2, 3]]
     expect:
       quorate: {1: false, 2: true, 3: true}
@@ -50,7 +50,7 @@ steps:
         a:
           - nodelist: {context: 42, ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: member}}
-  - name: expected votes 4, so quorum 3 of 3; quorate stays, and no quorum callback comes
+  - name: expected votes 4, so quorum is 3 of 3; still quorate, so no quorum callback
     setexpected: {node: 2, client: admin, votes: 4}
     expect:
       callbacks:
@@ -61,7 +61,7 @@ steps:
       info: {1: {node_expected_votes: 5, total_votes: 5, quorum: 3}}
       callbacks:
         a: [expected_votes: {context: 42, expected_votes: 5}]
-  - name: and 1 again; expected votes stay where they are, so there is nothing to tell
+  - name: back to 1 vote; expected votes are unchanged, so no callback
     setvotes: {node: 2, client: admin, of: 3, votes: 1}
     expect:
       info: {1: {node_expected_votes: 5, total_votes: 3, quorum: 3}}
@@ -74,7 +74,7 @@ steps:
         a:
           - nodelist: {context: 42, members: [1, 2]}
           - quorum: {context: 42, quorate: false, nodes: {1: member, 2: member, 3: dead}}
-  - name: quorum comes back without a new ring; no nodelist then
+  - name: quorum is regained without a new ring, so no nodelist callback
     setexpected: {node: 2, client: admin, votes: 3}
     expect:
       quorate: {1: true, 2: true}
@@ -84,7 +84,7 @@ steps:
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: dead}}
   - trackstop: {node: 1, client: a}
     expect: {reply: OK}
-  - name: not a word after trackstop
+  - name: no callbacks after trackstop
     start: 3
     expect: {callbacks: {a: []}}
   - trackstop: {node: 1, client: a}

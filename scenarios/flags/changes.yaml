@@ -1,6 +1,6 @@
-# Every kind of change, told to a tracker that got a snapshot first.
+# Every kind of change, reported to a tracker that got a snapshot first.
 scenario: flags-changes
-description: Every value of flags with CHANGES, or with CURRENT beside CHANGES_ONLY, gives one snapshot and then every change, which is what a cluster manager subscribes with.
+description: Any flags with CHANGES, or with both CURRENT and CHANGES_ONLY, deliver one snapshot and then every change. This is how a cluster manager subscribes.
 tags: [flags, trackstart, changes, snapshot]
 matrix:
   # CHANGES, with CURRENT, CURRENT + CHANGES_ONLY, CHANGES + CHANGES_ONLY, all three,
@@ -10,7 +10,7 @@ cluster:
   nodes: 3
 steps:
   - start: [1, 2]
-  - name: one snapshot, whatever else is asked for
+  - name: one snapshot, whatever other flags are set
     trackstart: {node: 1, client: a, context: 42, flags: "${flags}"}
     expect:
       reply: OK
@@ -25,7 +25,7 @@ steps:
         a:
           - nodelist: {context: 42, ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: member}}
-  - name: a node leaves in good order
+  - name: a node stops cleanly
     stop: 3
     expect:
       callbacks:
@@ -34,7 +34,7 @@ steps:
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: dead}}
   - start: 3
     expect: {callbacks: {a: [nodelist, quorum: {quorate: true}]}}
-  - name: a node dies, which looks the same from here
+  - name: a node crashes, which looks the same to the tracker
     crash: 3
     expect:
       callbacks:
@@ -43,7 +43,7 @@ steps:
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: dead}}
   - start: 3
     expect: {callbacks: {a: [nodelist, quorum: {quorate: true}]}}
-  - name: cut off, alone
+  - name: the tracker's node is isolated
     partition: [[1], [2, 3]]
     expect:
       quorate: {1: false, 2: true, 3: true}
@@ -57,7 +57,7 @@ steps:
         a:
           - nodelist: {context: 42, ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: member}}
-  - name: expected votes 4, so quorum 3 of 3; quorate stays, and no quorum callback comes
+  - name: expected votes 4, so quorum is 3 of 3; still quorate, so no quorum callback
     setexpected: {node: 2, client: admin, votes: 4}
     expect:
       callbacks:
@@ -68,7 +68,7 @@ steps:
       info: {1: {node_expected_votes: 5, total_votes: 5, quorum: 3}}
       callbacks:
         a: [expected_votes: {context: 42, expected_votes: 5}]
-  - name: and 1 again; expected votes stay where they are, so there is nothing to tell
+  - name: back to 1 vote; expected votes are unchanged, so no callback
     setvotes: {node: 2, client: admin, of: 3, votes: 1}
     expect:
       info: {1: {node_expected_votes: 5, total_votes: 3, quorum: 3}}
@@ -81,7 +81,7 @@ steps:
         a:
           - nodelist: {context: 42, members: [1, 2]}
           - quorum: {context: 42, quorate: false, nodes: {1: member, 2: member, 3: dead}}
-  - name: quorum comes back without a new ring; no nodelist then
+  - name: quorum is regained without a new ring, so no nodelist callback
     setexpected: {node: 2, client: admin, votes: 3}
     expect:
       quorate: {1: true, 2: true}
@@ -91,7 +91,7 @@ steps:
           - quorum: {context: 42, quorate: true, nodes: {1: member, 2: member, 3: dead}}
   - trackstop: {node: 1, client: a}
     expect: {reply: OK}
-  - name: not a word after trackstop
+  - name: no callbacks after trackstop
     start: 3
     expect: {callbacks: {a: []}}
   - trackstop: {node: 1, client: a}

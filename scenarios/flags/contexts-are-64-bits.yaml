@@ -1,5 +1,5 @@
 scenario: flags-contexts-are-64-bits
-description: The context given to trackstart comes back whole in every kind of callback, from 0 to 2^64-1, so a program may pass a pointer in it.
+description: The context passed to trackstart is returned intact in every kind of callback, from 0 to 2^64-1, so a program may pass a pointer in it.
 tags: [flags, trackstart, context]
 matrix:
   context: [0, 4294967296, 9223372036854775808, 18446744073709551615]
@@ -14,7 +14,7 @@ steps:
         a:
           - nodelist: {context: "${context}"}
           - quorum: {context: "${context}", quorate: true}
-  # Another context on the same daemon, so that taking anybody's would show.
+  # A second context on the same daemon, to detect a mix-up.
   - trackstart: {node: 1, client: b, context: 5, flags: [CHANGES_ONLY]}
   - crash: 2
     expect:
@@ -30,6 +30,6 @@ steps:
       callbacks:
         a: [expected_votes: {context: "${context}", expected_votes: 2}]
         b: [expected_votes: {context: 5, expected_votes: 2}]
-  - name: the library's own context is another thing
+  - name: the handle's context (context_get) is separate
     context_get: {node: 1, client: a}
     expect: {reply: {error: OK, context: 0}}

@@ -1,9 +1,9 @@
 # CURRENT alone is one snapshot, not a subscription.
 scenario: flags-current-once
-description: CURRENT without CHANGES gives one snapshot of the member list and of quorum and never another word, which is how a program asks once without subscribing.
+description: CURRENT without CHANGES delivers one snapshot of the membership and quorum state and nothing more, so a program can query once without subscribing.
 tags: [flags, trackstart, snapshot]
 matrix:
-  flags: [1, 9, 0x80000001] # CURRENT, and CURRENT with bits that mean nothing
+  flags: [1, 9, 0x80000001] # CURRENT, and CURRENT with undefined bits
 cluster:
   nodes: 3
 steps:
@@ -21,7 +21,7 @@ steps:
     expect: {reply: NOT_EXIST}
   - crash: 3
     expect: {callbacks: {a: []}}
-  - name: asked again, it shows what is now, under the new context, and is still no EXIST
+  - name: a second call returns the current state with the new context, not CS_ERR_EXIST
     trackstart: {node: 1, client: a, context: 8, flags: "${flags}"}
     expect:
       reply: OK
@@ -35,7 +35,7 @@ steps:
     expect:
       quorate: {1: false}
       callbacks: {a: []}
-  - name: a snapshot tells of lost quorum as well
+  - name: a snapshot also shows lost quorum
     trackstart: {node: 1, client: a, context: 9, flags: "${flags}"}
     expect:
       reply: OK

@@ -1,7 +1,7 @@
 # Nodes beyond expected_votes raise it. Every member that sees more votes than it
-# expects tells its trackers, inside the sync: after the nodelist, before quorum.
+# expects notifies its trackers, during the sync: after the nodelist, before quorum.
 scenario: flags-expected-votes-grow-with-joins
-description: Nodes that join beyond expected_votes raise it at every member, and trackers hear of it between nodelist and quorum, whether they asked for CHANGES or for CHANGES_ONLY.
+description: Nodes that join beyond expected_votes raise it on every member. With CHANGES or CHANGES_ONLY, trackers get the expected_votes callback between the nodelist and quorum callbacks.
 tags: [flags, changes, expected-votes, setting]
 matrix:
   flags: [2, 4, 6]
@@ -28,7 +28,7 @@ steps:
           - nodelist: {context: 1, members: [1, 2, 3]}
           - expected_votes: {context: 1, expected_votes: 3}
           - quorum: {context: 1, quorate: true}
-  - name: they never go down by themselves
+  - name: expected votes never drop automatically
     stop: 3
     expect:
       info: {1: {node_expected_votes: 3, quorum: 2}}

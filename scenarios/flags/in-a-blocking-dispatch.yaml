@@ -1,6 +1,6 @@
-# Ten values of flags on one daemon, through every kind of membership change: no feature changes what they mean.
+# Ten flag values on one daemon, through every kind of membership change: no feature changes what they mean.
 scenario: flags-in-a-blocking-dispatch
-description: Ten programs sit in one BLOCKING dispatch each, with ten values of flags; through joins, crashes, stops, splits and restarts those that track are told inside it and the others are not, whatever feature is on.
+description: Ten programs with different track flags each wait in a BLOCKING dispatch. Through joins, crashes, stops, partitions and restarts, only the trackers get callbacks, whichever feature is on.
 tags: [flags, several-trackers, blocking]
 matrix:
   feature: [wait_for_all, last_man_standing, auto_tie_breaker, allow_downscale, expected_votes_tracking]
@@ -62,7 +62,7 @@ steps:
       callbacks: *silent
       callbacks_include: {f2: &told8 [nodelist: {members: [1, 2, 3]}, quorum: {}], f3: *told8, f4: *told8, f5: *told8, f6: *told8, f7: *told8, all: *told8}
   - crash: 3
-  - name: before anybody has missed it
+  - name: restart before the crash is detected
     start: 3
     settle: false
     expect:
@@ -85,7 +85,7 @@ steps:
         all: *told11
 ---
 scenario: flags-in-a-blocking-dispatch-tie-breaker
-description: Ten programs sit in one BLOCKING dispatch each, with ten values of flags; through joins, crashes, stops, splits and restarts those that track are told inside it and the others are not, whichever node breaks ties.
+description: Ten programs with different track flags each wait in a BLOCKING dispatch. Through joins, crashes, stops, partitions and restarts, only the trackers get callbacks, whichever node breaks ties.
 tags: [flags, several-trackers, auto_tie_breaker]
 matrix:
   tie_breaker: [lowest, highest, "2 1"]
@@ -147,7 +147,7 @@ steps:
       callbacks: *silent
       callbacks_include: {f2: &told8 [nodelist: {members: [1, 2, 3]}, quorum: {}], f3: *told8, f4: *told8, f5: *told8, f6: *told8, f7: *told8, all: *told8}
   - crash: 3
-  - name: before anybody has missed it
+  - name: restart before the crash is detected
     start: 3
     settle: false
     expect:
@@ -170,7 +170,7 @@ steps:
         all: *told11
 ---
 scenario: flags-in-a-blocking-dispatch-device
-description: Ten programs sit in one BLOCKING dispatch each, with ten values of flags; through joins, crashes, stops, splits and restarts those that track are told inside it and the others are not, with a quorum device configured that nobody has registered.
+description: Ten programs with different track flags each wait in a BLOCKING dispatch. Through joins, crashes, stops, partitions and restarts, only the trackers get callbacks. A quorum device is configured but not registered.
 tags: [flags, several-trackers, qdevice]
 cluster:
   nodes: 4
@@ -230,7 +230,7 @@ steps:
       callbacks: *silent
       callbacks_include: {f2: &told8 [nodelist: {members: [1, 2, 3]}, quorum: {}], f3: *told8, f4: *told8, f5: *told8, f6: *told8, f7: *told8, all: *told8}
   - crash: 3
-  - name: before anybody has missed it
+  - name: restart before the crash is detected
     start: 3
     settle: false
     expect:
@@ -253,7 +253,7 @@ steps:
         all: *told11
 ---
 scenario: flags-in-a-blocking-dispatch-plain
-description: Ten programs sit in one BLOCKING dispatch each, with ten values of flags; through joins, crashes, stops, splits and restarts those that track are told inside it and the others are not, with no feature at all.
+description: Ten programs with different track flags each wait in a BLOCKING dispatch. Through joins, crashes, stops, partitions and restarts, only the trackers get callbacks. No feature is on.
 tags: [flags, several-trackers]
 cluster:
   nodes: 4
@@ -313,7 +313,7 @@ steps:
       callbacks: *silent
       callbacks_include: {f2: &told8 [nodelist: {members: [1, 2, 3]}, quorum: {}], f3: *told8, f4: *told8, f5: *told8, f6: *told8, f7: *told8, all: *told8}
   - crash: 3
-  - name: before anybody has missed it
+  - name: restart before the crash is detected
     start: 3
     settle: false
     expect:
@@ -336,7 +336,7 @@ steps:
         all: *told11
 ---
 scenario: flags-in-a-blocking-dispatch-two-node
-description: Ten programs sit in one BLOCKING dispatch each, with ten values of flags; through joins, crashes, stops, splits and restarts those that track are told inside it and the others are not, with two_node.
+description: Ten programs with different track flags each wait in a BLOCKING dispatch. Through joins, crashes, stops, partitions and restarts, only the trackers get callbacks. two_node is on.
 tags: [flags, several-trackers, two_node, H3]
 cluster:
   nodes: 2
@@ -379,7 +379,7 @@ steps:
     expect:
       callbacks: *silent
       callbacks_include: {f2: &told4 [nodelist: {members: [1, 2]}, quorum: {}], f3: *told4, f4: *told4, f5: *told4, f6: *told4, f7: *told4, all: *told4}
-  - name: both sides go on, which the manual calls a race (H3)
+  - name: both sides stay quorate, which the manual calls a race (H3)
     partition: [[1], [2]]
     expect:
       callbacks: *silent

@@ -1,5 +1,5 @@
 scenario: flags-on-both-sides-of-a-partition
-description: During a split each tracker is told of its own side only, the minority of lost quorum and the majority that it goes on, whatever its flags.
+description: During a partition, each tracker sees only its own side, whatever its flags. The minority is notified that it lost quorum, the majority that it stays quorate.
 tags: [flags, partition, changes]
 cluster:
   nodes: 5
@@ -27,7 +27,7 @@ steps:
           - nodelist: {context: 4, ring: {nodeid: 4}, members: [4, 5]}
           - quorum: {context: 4, quorate: false, nodes: *seen_in_4}
         once: []
-  - name: expected votes are changed on one side, and told there only
+  - name: expected votes are changed on one side, and reported only there
     setexpected: {node: 2, client: admin, votes: 3}
     expect:
       callbacks:
@@ -36,7 +36,7 @@ steps:
         minor: []
         minor_too: []
         once: []
-  - name: together 5 votes are present, more than 3; whoever raises them tells it
+  - name: the merged total of 5 votes exceeds 3; each node that raises expected votes reports it
     heal: all
     expect:
       quorate: {1: true, 3: true, 4: true, 5: true}

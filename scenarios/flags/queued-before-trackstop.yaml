@@ -1,6 +1,6 @@
 # Notifications wait in the connection until the program dispatches.
 scenario: flags-queued-before-trackstop
-description: What was queued before trackstop is still delivered afterwards, in order and under the old context, so a program must be ready for callbacks after it has stopped tracking.
+description: Callbacks queued before trackstop are still delivered afterwards, in order and with the old context. A program must be ready for callbacks after it stops tracking.
 tags: [flags, trackstop, dispatch]
 cluster:
   nodes: 3
@@ -13,7 +13,7 @@ steps:
   - setexpected: {node: 2, client: admin, votes: 2}
   - trackstop: {node: 1, client: a}
     expect: {reply: OK, callbacks: {a: []}}
-  - name: this one is not for it any more
+  - name: this change is not queued
     start: 3
   - name: one at a time
     dispatch: {node: 1, client: a, type: ONE}
@@ -24,7 +24,7 @@ steps:
     expect:
       reply: {error: OK, dispatched: 1}
       callbacks: {a: [quorum: {context: 1, quorate: true, nodes: {1: member, 2: member, 3: member}}]}
-  - name: then the rest, in the order in which it happened
+  - name: then the rest, in order
     dispatch: {node: 1, client: a, type: ALL}
     expect:
       reply: {error: OK, dispatched: 3}
@@ -35,7 +35,7 @@ steps:
           - expected_votes: {context: 1, expected_votes: 2}
   - dispatch: {node: 1, client: a, type: ONE_NONBLOCKING}
     expect: {reply: {error: TRY_AGAIN, dispatched: 0}, callbacks: {a: []}}
-  - name: a second subscription queues behind nothing
+  - name: a second subscription starts with an empty queue
     trackstart: {node: 1, client: a, context: 2, flags: [CHANGES_ONLY]}
     expect: {reply: OK}
   - stop: 2

@@ -1,4 +1,4 @@
-# Quorum callbacks that no nodelist announces: whoever waits for a nodelist first
+# Quorum callbacks without a preceding nodelist callback. A program that waits for a nodelist first
 # misses them.
 scenario: flags-quorum-flips-by-reload
 description: A reload that raises or lowers expected votes flips quorum with no change of members, and every tracker gets a quorum callback without a nodelist.
@@ -13,7 +13,7 @@ steps:
     expect: {reply: OK}
   - trackstart: {node: 2, client: c, context: 3, flags: [CURRENT]}
   # Each of two nodes multicasts the new value, so expected_votes comes twice;
-  # the first of the two is early enough for the other's node to change its mind
+  # the first message arrives early enough to change the other node's quorum state
   # (recordings reload-raises-expected-loses-quorum, reload-expected-inquorate).
   - name: 2 of 5 are too few
     reload: {quorum: {expected_votes: 5}}
@@ -39,7 +39,7 @@ steps:
         c: []
 ---
 scenario: flags-quorum-flips-by-cancel-wait-for-all
-description: Cancelling wait_for_all at one node makes its whole partition quorate at once, which trackers on other nodes learn by a quorum callback alone.
+description: Cancelling wait_for_all on one node makes its whole partition quorate at once. Trackers on other nodes get only a quorum callback.
 tags: [flags, changes, wait-for-all, quorum-flip]
 matrix:
   flags: [2, 4, 7]
@@ -56,14 +56,14 @@ steps:
       quorate: {1: true, 2: true}
       callbacks:
         a: [quorum: {context: 1, quorate: true, nodes: {1: member, 2: member}}]
-  - name: a second time there is nothing to cancel, and nothing to tell
+  - name: a second cancel has no effect and triggers no callback
     cancel_wait_for_all: 2
     expect:
       quorate: {1: true, 2: true}
       callbacks: {a: []}
 ---
 scenario: flags-quorum-flips-by-setvotes
-description: Votes given to a present node make an inquorate partition quorate without a new ring, and trackers hear of expected votes first and of quorum then.
+description: Giving a member more votes makes an inquorate partition quorate without a new ring. Trackers get the expected_votes callback first, then the quorum callback.
 tags: [flags, changes, setvotes, quorum-flip]
 matrix:
   flags: [2, 4, 7]
@@ -73,7 +73,7 @@ steps:
   - start: [1, 2]
   - trackstart: {node: 2, client: a, context: 1, flags: "${flags}"}
     expect: {reply: OK}
-  - name: refused, for it would leave quorum below half of the votes
+  - name: rejected, because the total votes would be below quorum
     setvotes: {node: 1, client: admin, of: 1, votes: 0}
     expect:
       reply: INVALID_PARAM

@@ -1,7 +1,7 @@
-# The order among connections is the judge's business (rule newest-first): a
+# The checker verifies the order between connections (rule newest-first); a
 # scenario's callbacks are listed by client.
 scenario: flags-several-trackers-come-and-go
-description: Trackers of one daemon that stop, restart, finalize or die do not disturb the others, who each hear every change once and under their own context.
+description: Trackers on one daemon that stop, restart, finalize or die do not affect the others, which each get every change once, with their own context.
 tags: [flags, several-trackers, trackstop, finalize, kill, no-connection]
 cluster:
   nodes: 3
@@ -23,12 +23,12 @@ steps:
         third: [nodelist: {context: 3}, quorum: {context: 3}]
         fourth: [nodelist: {context: 4}, quorum: {context: 4}]
         fifth: [nodelist: {context: 5}, quorum: {context: 5}]
-  - name: one in the middle ends its connection without trackstop
+  - name: one in the middle finalizes without trackstop
     finalize: {node: 1, client: third}
     expect: {reply: OK}
-  - name: another one's process dies
+  - name: another one is killed
     kill: {node: 1, client: fourth}
-  - name: the oldest comes back and is the newest now
+  - name: the oldest tracks again and is now the newest
     trackstart: {node: 1, client: first, context: 6, flags: [CHANGES_ONLY]}
     expect: {reply: OK, callbacks: {first: []}}
   - crash: 3
@@ -41,7 +41,7 @@ steps:
         fifth: [nodelist: {context: 5, members: [1, 2]}, quorum: {context: 5, quorate: true}]
   - trackstop: {node: 1, client: third}
     expect: {reply: BAD_HANDLE}
-  - name: the newest of all stops
+  - name: the newest stops
     trackstop: {node: 1, client: first}
     expect: {reply: OK}
   - setexpected: {node: 2, client: admin, votes: 2}

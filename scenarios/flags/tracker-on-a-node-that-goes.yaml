@@ -1,9 +1,9 @@
-# What a program hears whose own daemon ends: nothing but LIBRARY.
+# A program whose own daemon exits gets only CS_ERR_LIBRARY.
 scenario: flags-tracker-on-a-node-that-goes
-description: Trackers on a node that stops or crashes get no last callback but a LIBRARY error, and their subscriptions do not come back with the daemon.
+description: Trackers on a node that stops or crashes get no final callback, only CS_ERR_LIBRARY. Their subscriptions are not restored when the daemon restarts.
 tags: [flags, trackstart, daemon-gone, no-connection]
 matrix:
-  # stop is a clean shutdown, after which the others see what they see of a crash
+  # stop is a clean shutdown, which looks like a crash to the other nodes
   how: [stop, crash]
 cluster:
   nodes: 3
@@ -27,8 +27,8 @@ steps:
   - name: the daemon is back, the subscriptions are not
     start: 3
     expect: {callbacks: {a: [], b: [], c: [nodelist, quorum]}}
-  # A client that has seen LIBRARY initializes anew at its next call.
-  - name: so this is no second trackstart but a first one
+  # A client that got CS_ERR_LIBRARY reconnects at its next call.
+  - name: so this is the first trackstart of a new connection
     trackstart: {node: 3, client: b, context: 4, flags: [CHANGES]}
     expect:
       reply: OK
@@ -37,7 +37,7 @@ steps:
         b:
           - nodelist: {context: 4, members: [1, 2, 3]}
           - quorum: {context: 4, quorate: true, nodes: {1: member, 2: member, 3: member}}
-  - name: and this stops nothing
+  - name: and this connection has no tracker to stop
     trackstop: {node: 3, client: a}
     expect: {reply: NOT_EXIST}
   - crash: 1

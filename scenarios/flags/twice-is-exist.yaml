@@ -1,7 +1,7 @@
-# A connection tracks once. The second trackstart is refused, and yet (quirk
-# snapshot-on-exist) its snapshot comes, under a context that was refused.
+# A connection can track only once. A second trackstart is rejected, but (quirk
+# snapshot-on-exist) its snapshot is still sent, with the context of the rejected call.
 scenario: flags-twice-exist-with-a-snapshot
-description: A second trackstart with CURRENT or CHANGES is refused with EXIST, yet its snapshot comes under the refused context, so a client must not take a callback for success.
+description: A second trackstart with CURRENT or CHANGES returns CS_ERR_EXIST but still delivers its snapshot, with the new context. A client must not take a callback as a sign of success.
 tags: [flags, trackstart, exist, quirk]
 matrix:
   first: [2, 4, 7]
@@ -19,7 +19,7 @@ steps:
         a:
           - nodelist: {context: 2, ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {context: 2, quorate: true, nodes: {1: member, 2: member, 3: member}}
-  - name: context and flags are still the first ones, and news come once
+  - name: the first context and flags still apply, and each change is reported once
     crash: 3
     expect:
       callbacks:
@@ -35,7 +35,7 @@ steps:
     expect: {callbacks: {a: []}}
 ---
 scenario: flags-twice-exist-without-a-snapshot
-description: A second trackstart that asks for no snapshot is refused with EXIST and nothing else happens, even where its flags alone would have started no tracking.
+description: A second trackstart that requests no snapshot returns CS_ERR_EXIST and has no other effect, even if its flags would not have started tracking.
 tags: [flags, trackstart, exist]
 matrix:
   first: [2, 4, 7]

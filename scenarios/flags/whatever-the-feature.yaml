@@ -1,6 +1,6 @@
-# Ten values of flags on one daemon, through every kind of membership change: no feature changes what they mean.
+# Ten flag values on one daemon, through every kind of membership change: no feature changes what they mean.
 scenario: flags-whatever-the-feature
-description: Ten values of flags mean the same through joins, crashes, stops, splits, pauses and restarts, whatever feature is on.
+description: Ten flag values keep their meaning through joins, crashes, stops, partitions, pauses and restarts, whichever feature is on.
 tags: [flags, several-trackers]
 matrix:
   feature: [wait_for_all, last_man_standing, auto_tie_breaker, allow_downscale, expected_votes_tracking]
@@ -52,7 +52,7 @@ steps:
       callbacks: *silent
       callbacks_include: {f2: &told8 [nodelist: {members: [1, 2, 3]}, quorum: {}], f3: *told8, f4: *told8, f5: *told8, f6: *told8, f7: *told8, all: *told8}
   - crash: 3
-  - name: before anybody has missed it
+  - name: restart before the crash is detected
     start: 3
     settle: false
     expect:
@@ -78,7 +78,7 @@ steps:
   - stop: 1
 ---
 scenario: flags-whatever-the-feature-tie-breaker
-description: Ten values of flags mean the same through joins, crashes, stops, splits, pauses and restarts, whichever node breaks ties.
+description: Ten flag values keep their meaning through joins, crashes, stops, partitions, pauses and restarts, whichever node breaks ties.
 tags: [flags, several-trackers, auto_tie_breaker]
 matrix:
   tie_breaker: [lowest, highest, "2 1"]
@@ -130,7 +130,7 @@ steps:
       callbacks: *silent
       callbacks_include: {f2: &told8 [nodelist: {members: [1, 2, 3]}, quorum: {}], f3: *told8, f4: *told8, f5: *told8, f6: *told8, f7: *told8, all: *told8}
   - crash: 3
-  - name: before anybody has missed it
+  - name: restart before the crash is detected
     start: 3
     settle: false
     expect:
@@ -156,7 +156,7 @@ steps:
   - stop: 1
 ---
 scenario: flags-whatever-the-feature-device
-description: Ten values of flags mean the same through joins, crashes, stops, splits, pauses and restarts, with a quorum device configured that nobody has registered.
+description: Ten flag values keep their meaning through joins, crashes, stops, partitions, pauses and restarts, with a quorum device that is configured but not registered.
 tags: [flags, several-trackers, qdevice]
 cluster:
   nodes: 4
@@ -206,7 +206,7 @@ steps:
       callbacks: *silent
       callbacks_include: {f2: &told8 [nodelist: {members: [1, 2, 3]}, quorum: {}], f3: *told8, f4: *told8, f5: *told8, f6: *told8, f7: *told8, all: *told8}
   - crash: 3
-  - name: before anybody has missed it
+  - name: restart before the crash is detected
     start: 3
     settle: false
     expect:
@@ -232,7 +232,7 @@ steps:
   - stop: 1
 ---
 scenario: flags-whatever-the-feature-plain
-description: Ten values of flags mean the same through joins, crashes, stops, splits, pauses and restarts, with no feature at all.
+description: Ten flag values keep their meaning through joins, crashes, stops, partitions, pauses and restarts, with no feature on.
 tags: [flags, several-trackers]
 cluster:
   nodes: 4
@@ -282,7 +282,7 @@ steps:
       callbacks: *silent
       callbacks_include: {f2: &told8 [nodelist: {members: [1, 2, 3]}, quorum: {}], f3: *told8, f4: *told8, f5: *told8, f6: *told8, f7: *told8, all: *told8}
   - crash: 3
-  - name: before anybody has missed it
+  - name: restart before the crash is detected
     start: 3
     settle: false
     expect:
@@ -308,7 +308,7 @@ steps:
   - stop: 1
 ---
 scenario: flags-whatever-the-feature-two-node
-description: Ten values of flags mean the same through joins, crashes, stops, splits, pauses and restarts, with two_node.
+description: Ten flag values keep their meaning through joins, crashes, stops, partitions, pauses and restarts, with two_node.
 tags: [flags, several-trackers, two_node, H3]
 cluster:
   nodes: 2
@@ -341,7 +341,7 @@ steps:
     expect:
       callbacks: *silent
       callbacks_include: {f2: &told4 [nodelist: {members: [1, 2]}, quorum: {}], f3: *told4, f4: *told4, f5: *told4, f6: *told4, f7: *told4, all: *told4}
-  - name: both sides go on, which the manual calls a race (H3)
+  - name: both sides stay quorate, which the manual calls a race (H3)
     partition: [[1], [2]]
     expect:
       callbacks: *silent

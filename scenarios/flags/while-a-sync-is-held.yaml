@@ -1,7 +1,7 @@
-# A quorum device holds the sync after a change, which makes the state between
-# nodelist and quorum callback visible for as long as one likes.
+# A quorum device holds up the sync after a change, which makes the state between
+# the nodelist and quorum callbacks observable for as long as needed.
 scenario: flags-tracking-begins-while-a-sync-is-held
-description: trackstart is answered in the middle of a sync with the new member list and the old quorum, and the outcome then goes to every tracker, also to those whom no nodelist announced it.
+description: trackstart during a sync returns the new membership and the old quorum state. The result of the sync then goes to every tracker, including those that got no nodelist callback.
 tags: [flags, trackstart, sync, qdevice]
 cluster:
   nodes: 2
@@ -14,11 +14,11 @@ steps:
     expect: {reply: OK}
   - qdevice_poll: {node: 1, client: device, name: qd, cast_vote: 1}
     expect: {reply: OK}
-  - name: held, so there is a nodelist and nothing after it
+  - name: the sync is held up, so only the nodelist callback is delivered
     crash: 2
     expect:
       callbacks: {before: [nodelist: {context: 1, members: [1]}]}
-  - name: the new members, and quorum as it was before
+  - name: the new members, and the previous quorum state
     trackstart: {node: 1, client: during, context: 2, flags: [CHANGES]}
     expect:
       reply: OK
@@ -32,7 +32,7 @@ steps:
   - trackstart: {node: 1, client: once, context: 4, flags: [CURRENT]}
     expect: {reply: OK, callbacks: {once: [nodelist: {members: [1]}, quorum: {quorate: true}]}}
   # Expected votes are 3 since the device has cast its vote; 1 and 1 are 2, quorum 2.
-  - name: the device answers, the sync goes on
+  - name: the device polls, and the sync completes
     qdevice_poll: {node: 1, client: device, name: qd, cast_vote: 1}
     expect:
       reply: OK

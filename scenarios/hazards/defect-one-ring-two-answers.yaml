@@ -1,5 +1,5 @@
 scenario: defect-restarted-node-is-quorate-alone
-description: Confirmed on real daemons (3.1.7) - an administrator raises expected votes to 5, two of three nodes are lost, one comes back with its file's 3; on one ring the old node is not quorate (2 of 5) and the new one is (2 of 3), and so they stay. Nobody's hazard, a breach of I2.
+description: Confirmed on real daemons (3.1.7). An administrator raises expected votes to 5, two of three nodes crash, and one restarts with the configured 3. On the same ring, the old node stays inquorate (2 of 5) and the new one quorate (2 of 3). No known hazard covers this; it violates I2.
 tags: [defect, I2, setexpected, unchecked-callbacks]
 cluster: {nodes: 3}
 steps:
@@ -18,12 +18,12 @@ steps:
       callbacks: {a: [{nodelist: {context: 1, members: [1, 2]}}, {quorum: {context: 1, quorate: false, nodes: [[2, member], [3, dead], [1, member]]}}]}
   - wait: 1m
     expect: {quorate: {1: false, 2: true}}
-  - name: the third node's coming ends it
+  - name: the third node joins, which resolves it
     start: 3
     expect: {quorate: {all: true}, info: {1: {node_expected_votes: 3, quorum: 2}, 2: {node_expected_votes: 3, quorum: 2}}}
 ---
 scenario: defect-votes-raised-and-one-returns
-description: The same by setvotes (confirmed as well) - expected votes rose with a node's votes, and the member that restarts does not know of it.
+description: The same defect through setvotes (also confirmed). Expected votes rise with a node's votes, and the node that restarts does not learn the new value.
 tags: [defect, I2, setvotes]
 cluster: {nodes: 3}
 steps:
@@ -38,7 +38,7 @@ steps:
       info: {1: {node_expected_votes: 5, total_votes: 2, quorum: 3}, 2: {node_expected_votes: 3, total_votes: 2, quorum: 2}}
 ---
 scenario: defect-members-adopt-each-others-expectation
-description: Members whose expected votes differ lose quorum in one sync; the one that hears the other's message last takes its smaller number and is quorate alone (like sync-order-stop-middle, but without tracking).
+description: Members with different expected votes lose quorum in one sync. The one that receives the other's message last adopts the lower value and is the only quorate node (like sync-order-stop-middle, but without tracking).
 tags: [defect, I2, setexpected]
 cluster: {nodes: 3}
 steps:

@@ -1,8 +1,8 @@
-# harness/truth/BEHAVIOUR.md, 66 and 67: what a reload that corosync refuses leaves behind.
+# harness/truth/BEHAVIOUR.md, 66 and 67: the side effects of a reload that corosync rejects.
 scenario: defect-refused-reload-silences-the-end-of-the-wait
 description: |
-  Confirmed on real daemons (3.1.7): a reload meets a typo in corosync.conf and is refused, the typo is put right, and ending the wait for all nodes has no effect.
-  Nobody is told. A reload that corosync takes puts that right; what was asked for before it is forgotten.
+  Confirmed on real daemons (3.1.7): a reload is rejected because of a typo in corosync.conf. Even after the typo is fixed, cancelling wait_for_all has no effect.
+  No error is reported. After a successful reload, cancelling works again; the earlier request is lost.
 tags: [defect, reload, wait-for-all]
 cluster: {nodes: 3, quorum: {wait_for_all: 1}}
 steps:
@@ -18,8 +18,8 @@ steps:
 ---
 scenario: defect-refused-reload-costs-votes
 description: |
-  Confirmed on real daemons (3.1.7): a reload brings a join timeout that totem refuses. The next change of a quorum key makes node 1 believe that it has one vote instead of three, and the others believe it.
-  One crash later the cluster has lost quorum with four of its five votes there.
+  Confirmed on real daemons (3.1.7): a reload sets a join timeout that totem rejects. The next change of a quorum key drops node 1 from three votes to one, and the other nodes accept that.
+  One crash later the cluster loses quorum, although four of its five configured votes are present.
 tags: [defect, reload, votes]
 cluster: {nodes: [{nodeid: 1, quorum_votes: 3}, 2, 3], quorum: {expected_votes: 5}}
 steps:

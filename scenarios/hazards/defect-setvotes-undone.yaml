@@ -1,6 +1,6 @@
-# harness/truth/BEHAVIOUR.md, 65: on real daemons 3 of 7 such calls were undone, and the cluster lost quorum for good.
+# harness/truth/BEHAVIOUR.md, 65: on real daemons 3 of 7 such calls were undone, and the cluster lost quorum permanently.
 scenario: defect-setvotes-undone
-description: Confirmed on real daemons (3.1.7) - votes are set, and answered with OK, while the device of that node polls for the first time; what the node still says of itself undoes them, more votes are expected than there are, and no node is quorate though all are there.
+description: Confirmed on real daemons (3.1.7). setvotes returns CS_OK while the target node's device polls for the first time, and that node's own message then undoes the change. Expected votes now exceed the total, and no node is quorate although all are members.
 tags: [defect, setvotes, qdevice, quirk, own-nodeinfo-undoes]
 cluster: {nodes: 2}
 steps:

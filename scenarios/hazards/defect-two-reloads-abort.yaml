@@ -1,6 +1,6 @@
 # Recording explored-two-reloads-abort: `are_we_quorate: Assertion "!cluster_is_quorate" failed`, on both nodes, each of 3 times.
 scenario: defect-two-reloads-abort
-description: Confirmed on real daemons (3.1.7) - two of three nodes wait for all; one reload takes two_node away and makes them quorate, the next brings it back and every daemon aborts.
+description: Confirmed on real daemons (3.1.7). Two of three nodes are in wait_for_all. One reload removes two_node and makes them quorate; the next restores it, and every daemon aborts.
 tags: [defect, no-abort, reload, two_node, auto_tie_breaker, last_man_standing, setting]
 findings: [no-abort]
 cluster: {nodes: 3, quorum: {two_node: 1, auto_tie_breaker: 1, last_man_standing: 1}}

@@ -1,5 +1,5 @@
 scenario: hazard-h02-downscale
-description: allow_downscale, and nodes left cleanly; the few that stay are quorate among themselves, and those that left meet with a majority of what is configured (votequorum(5), incomplete and unsupported).
+description: With allow_downscale, nodes leave cleanly and the few that remain stay quorate. The nodes that left then form a second quorate partition with a majority of the configured votes (votequorum(5) calls the feature incomplete and unsupported).
 tags: [hazard, H2, allow_downscale, setting]
 cluster: {nodes: 5, quorum: {allow_downscale: 1, expected_votes: 2}, quirks: {tracking-eats-expected: false}}
 steps:
@@ -11,6 +11,6 @@ steps:
   - name: two of three
     partition: [[1, 2], [3, 4, 5]]
     expect: {quorate: {1: true, 2: true, 3: false}}
-  - name: those that left come back with the third, which expects no more than three
+  - name: the stopped nodes restart and join node 3, which expects only three votes
     start: [4, 5]
     expect: {quorate: {1: true, 2: true, 3: true, 4: true, 5: true}, split_brain: true}

@@ -1,5 +1,5 @@
 scenario: hazard-h03-two-node
-description: two_node, one node on each side; both are quorate and race to fence each other, which is what votequorum(5) says of it.
+description: With two_node and one node on each side of a partition, both stay quorate and race to fence each other, as votequorum(5) describes.
 tags: [hazard, H3, two_node]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 steps:
@@ -15,7 +15,7 @@ steps:
     expect: {quorate: {1: true, 2: true}, split_brain: false}
 ---
 scenario: hazard-h03-boots-apart
-description: With wait_for_all 0 a node that boots apart from the other is quorate at once, and the race begins at boot.
+description: With wait_for_all 0, a node that boots isolated from the other is quorate at once, so the fence race starts at boot.
 tags: [hazard, H3, two_node]
 cluster: {nodes: 2, quorum: {two_node: 1, wait_for_all: 0}}
 steps:

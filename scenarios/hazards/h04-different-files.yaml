@@ -1,5 +1,5 @@
 scenario: hazard-h04-different-files
-description: A node's file says fewer expected votes than the others'; alone it is quorate beside them (votequorum(5), the values must be the same on all nodes).
+description: One node is configured with fewer expected votes than the others. Started in isolation, it is quorate while they are too (votequorum(5) requires the same values on all nodes).
 tags: [hazard, H4]
 cluster: {nodes: [{nodeid: 1}, {nodeid: 2}, {nodeid: 3, quorum: {expected_votes: 1}}]}
 steps:
@@ -7,16 +7,16 @@ steps:
   - trackstart: {node: 1, client: a, flags: [CHANGES]}
   - start: 3
     expect: {quorate: {all: true}}
-  - name: what it has learnt from the others keeps it inquorate
+  - name: the value learned from the others keeps it inquorate
     partition: [[1, 2], [3]]
     expect: {quorate: {1: true, 3: false}}
   - crash: 3
-  - name: what it reads does not
+  - name: after a restart it uses its own file and is quorate
     start: 3
     expect: {quorate: {1: true, 2: true, 3: true}, split_brain: true}
 ---
 scenario: hazard-h04-staggered-reload
-description: Two_node is reloaded on one node of two only; at a split that one is quorate alone, the other is not - no harm, but by luck.
+description: two_node is reloaded on only one of two nodes. After a partition, that node is quorate and the other is not. There is no split brain, but only by luck.
 tags: [H4, reload, two_node]
 cluster: {nodes: 2}
 steps:

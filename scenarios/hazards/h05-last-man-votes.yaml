@@ -1,5 +1,5 @@
 scenario: hazard-h05-last-man-votes
-description: With last_man_standing every node must have one vote; one with more switches it off for good, at every node, and nothing is lowered.
+description: last_man_standing requires one vote per node. A node with more disables it permanently on all nodes, and expected votes are not lowered.
 tags: [H5, last_man_standing, setting]
 cluster: {nodes: [{nodeid: 1}, {nodeid: 2}, {nodeid: 3}, {nodeid: 4, quorum_votes: 2}], quorum: {last_man_standing: 1, last_man_standing_window: 5s}}
 totem: {token: 500ms, token_coefficient: 0ms}

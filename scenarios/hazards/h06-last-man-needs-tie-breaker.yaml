@@ -1,5 +1,5 @@
 scenario: hazard-h06-last-man-needs-tie-breaker
-description: last_man_standing goes down to two nodes; from two to one it needs a tie breaker, without one the last is not quorate.
+description: last_man_standing scales down to two nodes. Going from two to one needs auto_tie_breaker; without it, the last node is inquorate.
 tags: [H6, last_man_standing]
 matrix:
   atb: [0, 1]

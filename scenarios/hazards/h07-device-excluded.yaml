@@ -1,5 +1,5 @@
 scenario: hazard-h07-device-excluded
-description: A tie breaker or last_man_standing exclude a quorum device; a reload that adds one to a cluster with last_man_standing bars it, while its votes are expected all the same (recorded, reload-device-with-lms).
+description: auto_tie_breaker and last_man_standing are incompatible with a quorum device. A device that a reload adds to a last_man_standing cluster is disabled, but its votes are still expected (recording reload-device-with-lms).
 tags: [H7, qdevice, last_man_standing, reload]
 cluster: {nodes: 2, quorum: {last_man_standing: 1, last_man_standing_window: 2s}}
 steps:

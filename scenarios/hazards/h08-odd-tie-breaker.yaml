@@ -1,5 +1,5 @@
 scenario: hazard-h08-odd-tie-breaker
-description: A tie breaker with odd votes and without wait_for_all is off, and only the log says so; the side that counts on it loses.
+description: With an odd number of votes and no wait_for_all, auto_tie_breaker is disabled, which only the log reports. The partition that relies on it loses quorum.
 tags: [H8, auto_tie_breaker, setting]
 cluster: {nodes: [{nodeid: 1, quorum_votes: 2}, {nodeid: 2}, {nodeid: 3}, {nodeid: 4}], quorum: {auto_tie_breaker: 1}}
 steps:

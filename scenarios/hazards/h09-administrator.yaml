@@ -1,5 +1,5 @@
 scenario: hazard-h09-setexpected
-description: An administrator lowers expected votes in the smaller component while the others live; both are quorate from then on.
+description: An administrator lowers expected votes in the minority partition while the majority is still running. Both are then quorate.
 tags: [hazard, H9, setexpected]
 cluster: {nodes: 5}
 steps:
@@ -15,7 +15,7 @@ steps:
       callbacks_include: {a: [{expected_votes: {expected_votes: 2}}, {quorum: {context: 1, quorate: true}}]}
 ---
 scenario: hazard-h09-cancel-wait
-description: A two_node cluster boots in two halves, both wait; an administrator cancels wait_for_all on each, and both are quorate.
+description: The nodes of a two_node cluster boot isolated from each other, and both wait. An administrator cancels wait_for_all on each, and both become quorate.
 tags: [hazard, H9, H3, wait_for_all, two_node]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 steps:

@@ -1,5 +1,5 @@
 scenario: hazard-h11-no-poll
-description: No poll within the timeout, and the half that lived on the device's vote is inquorate although it is all there; the registration stays (votequorum_qdevice_poll(3)).
+description: If the device does not poll within its timeout, the half that depends on its vote loses quorum, although none of its nodes failed. The device stays registered (votequorum_qdevice_poll(3)).
 tags: [hazard, H11, qdevice, timeout, unchecked-callbacks]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 3s, sync_timeout: 5s}}}
 totem: {token: 500ms}
@@ -18,7 +18,7 @@ steps:
       info: {1: {flags: [QDEVICE_REGISTERED]}}
 ---
 scenario: hazard-h11-casts-on-both-sides
-description: A device that casts its vote on both sides of a split makes both quorate; votequorum believes it.
+description: A device that casts its vote on both sides of a partition makes both quorate, because votequorum trusts it.
 tags: [hazard, H11, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:

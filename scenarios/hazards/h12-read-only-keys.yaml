@@ -1,5 +1,5 @@
 scenario: hazard-h12-read-only-keys
-description: Only votes, expected_votes and two_node change at run time; wait_for_all, tie breaker, last_man_standing and tracking in the reloaded file do nothing until a restart, and then differ from the others'.
+description: Only votes, expected_votes and two_node change at run time. Reloaded values of wait_for_all, auto_tie_breaker, last_man_standing and expected_votes_tracking take effect only when a node restarts, and that node then differs from the others.
 tags: [H12, H4, reload]
 cluster: {nodes: 4}
 steps:

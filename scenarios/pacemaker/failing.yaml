@@ -1,5 +1,5 @@
 scenario: pacemaker-restarts-what-fails
-description: The database dies. Its monitor finds that, and it is back on its node within a monitor's interval.
+description: The database fails. Its monitor detects this, and it restarts on the same node within one monitor interval.
 tags: [programs]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 pacemaker: {cib: database.xml, agents: stand-ins}
@@ -10,7 +10,7 @@ steps:
     expect: {resources: {database: [1]}, away: {database: {max: 15s}}}
 ---
 scenario: pacemaker-gives-up-what-cannot-start
-description: The database dies, and no node can start it, until somebody has mended the cause and cleans up.
+description: The database fails, and no node can start it until an administrator fixes the cause and runs a cleanup.
 tags: [programs]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 pacemaker: {cib: database.xml, agents: stand-ins}

@@ -1,5 +1,5 @@
 scenario: pacemaker-three-nodes
-description: The node with the primary copy of the data is cut off, later its successor crashes. The web server follows the primary, and nothing runs twice.
+description: The node with the primary copy of the data is isolated, rejoins, and later crashes. The web server follows the primary, and nothing runs twice.
 tags: [programs]
 cluster: {nodes: 3}
 pacemaker: {cib: web.xml, fencing: votesim}
@@ -14,7 +14,7 @@ steps:
     expect: {resources: {address: [1], server: [1], data: [1, 2]}, never_twice: [address, server, data]}
 ---
 scenario: pacemaker-commands
-description: An administrator moves a service away, takes its node out for maintenance, and looks at the cluster.
+description: An administrator moves a resource, stops its new node for maintenance, and checks the cluster status.
 tags: [programs]
 cluster: {nodes: 3}
 pacemaker: {cib: database.xml, fencing: votesim}

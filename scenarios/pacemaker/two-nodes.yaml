@@ -1,5 +1,5 @@
 scenario: pacemaker-two-nodes-without-fencing
-description: The network between two nodes fails. Each starts what the other still runs - the database runs twice until the network is back.
+description: The network between two nodes fails. Without fencing, the second node also starts the database, which runs twice until the network heals.
 tags: [programs, H3]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 pacemaker: {cib: database.xml}
@@ -12,7 +12,7 @@ steps:
     expect: {resources: {database: [1]}}
 ---
 scenario: pacemaker-two-nodes-with-fencing
-description: The same with fencing. One node turns the other off before it starts anything, and the database never runs twice.
+description: The same with fencing. One node fences the other before it starts anything, and the database never runs twice.
 tags: [programs]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 pacemaker: {cib: database.xml, fencing: votesim}

@@ -1,5 +1,5 @@
 scenario: pacemaker-watchdog-without-disks
-description: No device turns a node off. The watchdog of sbd resets the node whose database cannot be stopped, and the one whose corosync dies, before another node takes over.
+description: There is no fence device. Before another node takes over, the sbd watchdog resets the node whose database cannot be stopped, and later the node whose corosync dies.
 tags: [programs]
 cluster: {nodes: 3}
 pacemaker: {cib: watched.xml, agents: stand-ins}

@@ -1,5 +1,5 @@
 scenario: arbiter-between-two-sites
-description: The link between two sites fails, and both still reach the arbiter. It goes on with one site, the other loses quorum; healed, all are together again.
+description: The link between two sites fails, and both still reach the arbiter. The arbiter stays with one site, and the other loses quorum. After the network heals, the sites merge again.
 cluster: {nodes: [db1, db2, db3, db4, arbiter]}
 steps:
   - start: all

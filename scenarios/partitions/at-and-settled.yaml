@@ -1,6 +1,6 @@
-# A step with a moment of its own begins then, settled or not; with settle: true when both are so.
+# A step with `at` starts at that time, settled or not. With settle: true, it also waits for the cluster to settle.
 scenario: at-and-settled
-description: A crash that nobody has noticed yet, and a step that waits for both its moment and the end of the change.
+description: Steps with a fixed start time see a crash that is not yet detected. With settle, a step waits for both its start time and the end of the membership change.
 tags: [timing]
 cluster: {nodes: 3}
 steps:
@@ -16,7 +16,7 @@ steps:
     at: 2200ms
     settle: true
     expect: {members: {1: [1, 2]}, callbacks: {a: []}}
-  - name: a moment that has passed is now
+  - name: a time in the past means now
     start: 3
     at: 2300ms
     expect: {quorate: {all: true}}

@@ -1,4 +1,4 @@
-# Ids, votes and quorum where counting in small numbers would go wrong.
+# Ids, votes and quorum in clusters large enough to expose small integer limits.
 scenario: partition-32-nodes
 description: In a cluster of 32 nodes quorum is 17, so 15 may be lost and 16 may not, and every quorum callback lists all 32.
 tags: [partitions, big]
@@ -8,7 +8,7 @@ steps:
   - start: {nodes: all, together: true}
     expect: {quorate: {all: true}, info: {32: {total_votes: 32, highest_expected: 32, quorum: 17}}}
   - trackstart: {node: 16, client: middle, context: 1, flags: [CHANGES_ONLY]}
-  - name: 15 of 32 go
+  - name: 15 of 32 are partitioned off
     partition:
       - [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17]
       - [18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30, 31, 32]
@@ -35,9 +35,9 @@ steps:
       quorate: {2: true, 16: true, 32: true}
       info: {16: {total_votes: 31, quorum: 17}, 32: {total_votes: 31, quorum: 17}}
 ---
-# 384 processors are the most that corosync knows.
+# corosync supports at most 384 nodes.
 scenario: partition-384-nodes
-description: In the largest cluster that corosync allows, 384 nodes, half are not quorate, and one more than half are.
+description: In the largest cluster that corosync allows, 384 nodes, half of the nodes are inquorate, and half plus one are quorate.
 tags: [partitions, big]
 cluster:
   nodes: 384
@@ -48,7 +48,7 @@ steps:
       info: {384: {total_votes: 384, highest_expected: 384, quorum: 193}}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 384, client: last, context: 2, flags: [CHANGES_ONLY]}
-  - name: 192 and, as one group, all that are not named
+  - name: 192 nodes against all the others
     partition:
       - [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20, 21, 22, 23, 24, 25, 26, 27, 28, 29, 30,
          31, 32, 33, 34, 35, 36, 37, 38, 39, 40, 41, 42, 43, 44, 45, 46, 47, 48, 49, 50, 51, 52, 53, 54, 55, 56, 57, 58,

@@ -1,11 +1,11 @@
 # Recordings boot-apart-and-merge, boot-alone-each-and-merge.
 scenario: partition-boot-apart-and-merge
-description: Nodes that boot on two sides of a split network make two clusters of which the majority alone is quorate, and become one when the network is whole.
+description: Nodes that boot on two sides of a network partition form two clusters, of which only the majority is quorate. They merge when the network heals.
 tags: [partitions, boot, merge]
 cluster:
   nodes: 5
 steps:
-  - name: the network is split before anybody runs
+  - name: the network is partitioned before any node starts
     partition: [[1, 2], [3, 4, 5]]
   - start: all
     expect:
@@ -17,7 +17,7 @@ steps:
       callbacks:
         one:
           - nodelist: {ring: {nodeid: 1}, members: [1, 2]}
-          - quorum: {quorate: false, nodes: [[2, member], [1, member]]} # the others were never heard of
+          - quorum: {quorate: false, nodes: [[2, member], [1, member]]} # the other nodes have never been seen
   - trackstart: {node: 3, client: three, context: 3, flags: [CHANGES]}
     expect:
       callbacks:
@@ -35,7 +35,7 @@ steps:
           - quorum: {quorate: true, nodes: {1: member, 2: member, 3: member, 4: member, 5: member}}
 ---
 scenario: partition-boot-alone-each-and-merge
-description: Nodes that all boot alone are all inquorate, and the first meeting of a majority makes it quorate without anybody being lost on the way.
+description: Nodes that each boot in isolation are all inquorate. The first majority to form is quorate, and no node is ever reported dead.
 tags: [partitions, boot, merge]
 cluster:
   nodes: 3

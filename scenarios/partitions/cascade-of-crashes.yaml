@@ -1,6 +1,6 @@
 # Recording plain-5-cascade.
 scenario: partition-cascade-of-crashes
-description: A cluster of five survives two crashes and no third, stays inquorate for the last one alone, and is quorate again as soon as three are back.
+description: A five-node cluster stays quorate through two crashes and loses quorum at the third. It stays inquorate down to the last node, and regains quorum as soon as three nodes are up.
 tags: [partitions, crash, majority]
 cluster:
   nodes: 5
@@ -16,13 +16,13 @@ steps:
       quorate: {1: true, 2: true, 3: true}
       info: {2: {total_votes: 3, quorum: 3, highest_expected: 5}}
       callbacks: {two: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}
-  - name: neither expected votes nor quorum go down by themselves
+  - name: neither expected votes nor quorum drop automatically
     crash: 3
     expect:
       quorate: {1: false, 2: false}
       info: {2: {total_votes: 2, quorum: 3, highest_expected: 5}}
       callbacks: {two: [nodelist: {members: [1, 2]}, quorum: {quorate: false, nodes: {1: member, 2: member, 3: dead, 4: dead, 5: dead}}]}
-  - name: a quorum callback comes for each ring, changed or not
+  - name: each ring delivers a quorum callback, even if the state is unchanged
     crash: 1
     expect:
       quorate: {2: false}
@@ -37,7 +37,7 @@ steps:
       callbacks: {two: [nodelist: {members: [2, 4, 5]}, quorum: {quorate: true, nodes: {1: dead, 2: member, 3: dead, 4: member, 5: member}}]}
 ---
 scenario: partition-crashes-at-once
-description: Nodes that crash together are missed together, in one new ring with one quorum callback, and a clean stop of several comes ring by ring.
+description: Nodes that crash together are removed in one new ring, with one quorum callback. Nodes that stop cleanly in turn cause one ring each.
 tags: [partitions, crash, stop, majority]
 cluster:
   nodes: 5

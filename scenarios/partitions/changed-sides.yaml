@@ -1,7 +1,7 @@
-# Recording explored-lms-atb (its second outcome): node 3, which hears node 1, does not
-# wait until its token is lost; nodes 2 and 4, which only lost others, do.
+# Recording explored-lms-atb (its second outcome): node 3, which can reach node 1, does not
+# wait for the token timeout; nodes 2 and 4, which only lost a member, do.
 scenario: partition-changed-sides
-description: A node that changes sides has its new ring before those that it left.
+description: A node that moves to another partition forms its new ring before the nodes it left form theirs.
 tags: [partitions, direct-move]
 cluster:
   nodes: 4
@@ -13,11 +13,11 @@ steps:
   - partition: [[1], [2, 3, 4]]
   - name: node 3 changes sides
     partition: [[1, 3], [2, 4]]
-  - name: its ring is there
+  - name: its new ring has formed
     wait: 3s
     settle: false
     expect: {members: {1: [1, 3], 3: [1, 3], 2: [2, 3, 4], 4: [2, 3, 4]}}
-  - name: the others have theirs
+  - name: the other two have formed theirs
     wait: 1300ms
     settle: false
     expect: {members: {1: [1, 3], 3: [1, 3], 2: [2, 4], 4: [2, 4]}}

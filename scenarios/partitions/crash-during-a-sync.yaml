@@ -1,7 +1,7 @@
-# Node 4 joins at a time when node 5 dies within milliseconds: before, in or after
-# the sync that the joining makes. The rings on the way differ; the end does not.
+# Node 5 crashes within milliseconds of node 4 joining: before, during or after
+# the sync that the join causes. The intermediate rings differ; the final state does not.
 scenario: partition-crash-during-a-sync
-description: A node that dies at any moment of a sync makes the others begin again, and whoever heard of the abandoned ring still gets one quorum callback for the last.
+description: A node that crashes at any point of a sync makes the others restart it. Trackers that saw the abandoned ring still get one quorum callback for the final one.
 tags: [partitions, crash, sync, timing]
 matrix:
   after: [0ms, 1ms, 2ms, 5ms, 10ms, 50ms, 100ms, 250ms, 500ms]
@@ -26,9 +26,9 @@ steps:
           - nodelist: {ring: {nodeid: 1}, members: [1, 2, 3, 4]}
           - quorum: {quorate: true, nodes: {1: member, 2: member, 3: member, 4: member, 5: dead}}
 ---
-# The same with a sync that stands still as long as one likes: a device holds it.
+# The same with a sync that a device holds up for as long as needed.
 scenario: partition-crash-during-a-held-sync
-description: A sync that is overtaken by the next one gives a nodelist that no quorum callback follows, so a program must not wait for one quorum callback per nodelist.
+description: A sync that is superseded by the next one delivers a nodelist callback without a quorum callback, so a program must not expect one quorum callback per nodelist.
 tags: [partitions, crash, sync, qdevice]
 cluster:
   nodes: 3
@@ -39,15 +39,15 @@ steps:
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - qdevice_register: {node: 1, client: device, name: qd}
   - qdevice_poll: {node: 1, client: device, name: qd, cast_vote: 1}
-  - name: the first new ring, held
+  - name: the first new ring; the device holds up its sync
     crash: 3
     expect:
       callbacks: {one: [nodelist: {members: [1, 2]}]}
-  - name: the second, held as well
+  - name: the second new ring, also held up
     crash: 2
     expect:
       callbacks: {one: [nodelist: {members: [1]}]}
-  # 1 and 2 are 3 of 5 votes.
+  # 1 node vote and 2 device votes make 3 of 5.
   - qdevice_poll: {node: 1, client: device, name: qd, cast_vote: 1}
     expect:
       reply: OK

@@ -1,7 +1,7 @@
-# Recording split-direct-move. Whether the two sides first close their ranks or form
-# the new rings at once varies from run to run, so only what must come is asked for.
+# Recording split-direct-move. Whether the two sides first form intermediate rings or form
+# the final rings at once varies from run to run, so only the guaranteed callbacks are checked.
 scenario: partition-direct-move
-description: A node that moves from one partition straight to the other turns the majority over, and once the cluster has settled only one side is quorate. Until the side that it left notices, both are.
+description: A node moves directly from one partition to the other and takes the majority with it. Both sides are quorate until the side it left notices; once the cluster has settled, only one is.
 tags: [partitions, direct-move]
 cluster:
   nodes: 5

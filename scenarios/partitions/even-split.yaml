@@ -1,5 +1,5 @@
 scenario: partition-even-split
-description: Two halves of an even cluster are both inquorate without a tie breaker, for half of the votes is no majority, and one vote more on either side decides.
+description: Without a tie breaker, both halves of an even split are inquorate, because half of the votes is not a majority. One more vote makes either side quorate.
 tags: [partitions, majority, even, unchecked-callbacks]
 cluster:
   nodes: 4

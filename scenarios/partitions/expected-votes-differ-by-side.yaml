@@ -1,6 +1,6 @@
-# Recording setexpected-inquorate-high. What the inquorate believe must not spread.
+# Recording setexpected-inquorate-high. The inquorate side's value must not spread.
 scenario: partition-expected-votes-differ-by-side
-description: Expected votes that were set on the inquorate side of a split are given up for those of the quorate side when the two meet, whichever is larger.
+description: When two partitions merge, expected votes set on the inquorate side are replaced by those of the quorate side, whether they were higher or lower.
 tags: [partitions, setexpected, merge]
 matrix:
   votes: [4, 9]
@@ -12,10 +12,10 @@ steps:
   - trackstart: {node: 5, client: five, context: 5, flags: [CHANGES_ONLY]}
   - partition: [[1, 2, 3], [4, 5]]
     expect: {quorate: {1: true, 2: true, 3: true, 4: false, 5: false}, split_brain: false}
-  - name: no lower than quorum allows, for the quorate side
+  - name: the quorate side rejects a value that would lose quorum
     setexpected: {node: 1, client: admin, votes: 6}
     expect: {reply: INVALID_PARAM, callbacks: {one: [], five: []}}
-  - name: an inquorate side may expect what it likes, above what it has
+  - name: the inquorate side accepts any value above its total votes
     setexpected: {node: 4, client: admin4, votes: "${votes}"}
     expect:
       reply: OK
@@ -24,8 +24,8 @@ steps:
       callbacks:
         one: []
         five: [expected_votes: {expected_votes: "${votes}"}]
-  # How many of those who expect too much are heard before the quorate decides
-  # whether quorum itself comes down at once: it may not fall without a reason.
+  # Whether quorum itself drops at once depends on how many nodes with the higher value report
+  # before a quorate node does: quorum is never lowered without a reason.
   - heal: all
     expect:
       quorate: {all: true}
@@ -36,7 +36,7 @@ steps:
       callbacks_include:
         one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]
         five: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]
-  - name: after a word from the administrator all agree on quorum, too
+  - name: after setexpected, all nodes agree on quorum too
     setexpected: {node: 4, client: admin4, votes: 5}
     expect:
       reply: OK

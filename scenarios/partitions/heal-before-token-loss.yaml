@@ -1,6 +1,6 @@
-# Recording quick-heal-before-token. The split is inert, and that is what this shows.
+# Recording quick-heal-before-token. The partition is meant to have no effect.
 scenario: partition-heal-before-token-loss
-description: A network failure that is over before the token timeout leaves no trace, neither a ring nor a callback, however the nodes were torn apart.
+description: A partition that heals before the token timeout causes no new ring and no callback, however the nodes were split.
 tags: [partitions, heal, timing, inert-fault]
 matrix:
   groups: [[[1, 2], [3]], [[1], [2], [3]]]

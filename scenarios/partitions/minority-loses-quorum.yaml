@@ -1,5 +1,5 @@
 scenario: partition-minority-loses-quorum
-description: A node that is cut off loses quorum while the majority keeps it, and healing restores one quorate cluster, which is what votequorum is for.
+description: An isolated node loses quorum while the majority keeps it, and healing restores one quorate cluster. This is the basic purpose of votequorum.
 tags: [partitions, majority]
 cluster:
   nodes: 3
@@ -10,7 +10,7 @@ steps:
       members: {all: [1, 2, 3]}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 3, client: three, context: 3, flags: [CHANGES_ONLY]}
-  - name: the highest is cut off
+  - name: the highest node is isolated
     partition: [[1, 2], [3]]
     expect:
       quorate: {1: true, 2: true, 3: false}
@@ -37,7 +37,7 @@ steps:
         three:
           - nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}
           - quorum: {quorate: true, nodes: [[1, member], [2, member], [3, member]]}
-  - name: the lowest is cut off, so that both rings are named anew
+  - name: the lowest node is isolated, so the majority gets a new ring representative
     partition: [[1], [2, 3]]
     expect:
       quorate: {1: false, 2: true, 3: true}

@@ -1,6 +1,6 @@
 # Recordings votes-all-zero-but-one, votes-zero-alone.
 scenario: partition-nodes-without-votes
-description: Where one node has the only vote the others are quorate in its company alone, and any number of nodes without a vote is not quorate.
+description: If one node has the only vote, the others are quorate only in its partition. Any number of nodes without votes is inquorate.
 tags: [partitions, votes, unchecked-callbacks]
 cluster:
   nodes:

@@ -1,9 +1,9 @@
-# One direction of one path fails. Totem's token goes round the members ascending, so
-# only the direction from a node to the next one breaks a ring; then they never agree:
-# the node that is not heard forms rings alone, again and again, or, when it is the
-# lowest, the others do. Who does not is told nothing until it is mended.
+# One direction of one link fails. Totem's token visits the members in ascending order, so
+# only the direction from a node to its successor breaks a ring. The nodes then never agree:
+# the node whose packets are lost keeps forming rings alone or, if it is the
+# lowest, the others keep forming rings. The rest get no callback until the link heals.
 scenario: partition-one-way-link-cut
-description: The highest node is not heard by the lowest any more. It forms rings alone, again and again; the others are told nothing and stay quorate.
+description: Packets from the highest node to the lowest are lost. The highest keeps forming rings alone; the others get no callback and stay quorate.
 tags: [partitions, link]
 cluster:
   nodes: 3
@@ -11,7 +11,7 @@ steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 3, client: three, context: 3, flags: [CHANGES_ONLY]}
-  - name: 1 does not hear 3 any more; 3 still hears 1
+  - name: packets from 3 to 1 are lost; 1 to 3 still works
     link: {from: 3, to: 1, up: false}
     expect:
       quorate: {1: true, 2: true, 3: false}
@@ -32,10 +32,10 @@ steps:
       callbacks_include: {three: [nodelist: {members: [1, 2, 3]}, quorum: {quorate: true}]}
 ---
 scenario: partition-one-way-link-cut-off-the-tokens-path
-description: Every direction fails that the token does not take. Nobody is told anything, what is missed is sent again, and calls that need the ring work.
+description: Every direction that the token does not use fails. There are no callbacks, lost messages are retransmitted, and calls that need the ring still work.
 tags: [partitions, link]
 cluster:
-  nodes: 4 # the fourth is down all along
+  nodes: 4 # node 4 never starts
 steps:
   - start: [1, 2, 3]
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
@@ -54,10 +54,10 @@ steps:
   - heal: all
     expect: {quorate: {all: true}, callbacks: {one: [], three: []}}
 ---
-# The daemon's defect I1: node 1 goes on saying that it is quorate while the others,
-# quorate too, go on without it, and nothing ever tells it.
+# Daemon defect I1: node 1 keeps reporting that it is quorate while the others,
+# also quorate, continue without it, and it never finds out.
 scenario: partition-one-way-link-cut-at-the-lowest
-description: The lowest node is not heard by the next. The others form rings without it, again and again, and are quorate; it is told nothing and believes to be quorate with all of them.
+description: Packets from the lowest node to its successor are lost. The others keep forming quorate rings without it; it gets no callback and still reports quorum with the full membership.
 tags: [partitions, link, finding]
 findings: [I1]
 cluster:
@@ -86,7 +86,7 @@ steps:
       callbacks_include: {three: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
 ---
 scenario: partition-one-way-link-cut-of-two
-description: With two nodes who is not heard is alone, again and again, and who hears nobody is alone once; two_node lets both go on.
+description: With two nodes and a one-way link, the node that cannot send keeps forming rings alone, and the node that cannot receive forms one. With two_node, both stay quorate.
 tags: [partitions, link, H3]
 cluster:
   nodes: 2
@@ -108,7 +108,7 @@ steps:
     expect: {quorate: {all: true}, members: {all: [1, 2]}, callbacks: {two: [nodelist: {members: [1, 2]}, quorum: {quorate: true}]}}
 ---
 scenario: partition-one-way-link-loses-everything
-description: A path that is up and loses every packet is as good as cut, and when it loses none the cluster is whole again.
+description: A link with 100% packet loss behaves like a cut link. When the loss ends, the cluster merges again.
 tags: [partitions, link, loss]
 cluster:
   nodes: 4
@@ -116,7 +116,7 @@ steps:
   - start: all
   - trackstart: {node: 2, client: two, context: 2, flags: [CHANGES_ONLY]}
   - trackstart: {node: 3, client: three, context: 3, flags: [CHANGES_ONLY]}
-  - name: 3 does not hear 2
+  - name: packets from 2 to 3 are lost
     link: {from: 2, to: 3, loss: 100%}
     expect:
       quorate: {1: true, 2: false, 3: true, 4: true}
@@ -132,7 +132,7 @@ steps:
       callbacks_include: {two: [nodelist: {members: [1, 2, 3, 4]}, quorum: {quorate: true}]}
 ---
 scenario: partition-one-way-link-cut-while-booting
-description: The others do not hear the lowest node from the moment on in which it has a first ring. The sync of that ring does not end, a call that needs a message is not answered, and neither is a defect of votequorum; mended, all goes on.
+description: Packets from the lowest node are lost just after its first ring forms. That ring's sync never ends, and a call that needs a message blocks; neither is a votequorum defect. Everything resumes when the link heals.
 tags: [partitions, link]
 cluster:
   nodes: 3

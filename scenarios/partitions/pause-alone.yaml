@@ -1,6 +1,6 @@
 # Recordings pause-alone, pause-alone-short, pause-cut-off.
 scenario: partition-pause-alone
-description: A daemon without others that gets no processor time for longer than the token timeout misses its own token, and forms its ring anew; its clients are told the same once more.
+description: A lone daemon that is paused for longer than the token timeout loses its own token and forms a new ring. Its clients get the same state again.
 tags: [partitions, pause, timing]
 cluster: {nodes: 2, quorum: {two_node: 1, wait_for_all: 0}}
 totem: {token: 600ms}

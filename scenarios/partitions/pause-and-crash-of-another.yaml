@@ -1,6 +1,6 @@
 # Recordings pause-majority, pause-and-crash-other.
 scenario: partition-pause-and-crash-of-another
-description: A daemon that sleeps while another one dies wakes up to a cluster of which it knows nothing, and learns of both losses when it joins.
+description: A daemon is paused while other nodes crash. It resumes with an outdated membership, and learns of both crashes when it rejoins.
 tags: [partitions, pause, crash]
 cluster:
   nodes: 5
@@ -8,7 +8,7 @@ steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 2, client: two, context: 2, flags: [CHANGES_ONLY]}
-  - name: the lowest sleeps, so that the ring gets another name
+  - name: the lowest node is paused, so the ring gets a new representative
     pause: 1
     expect:
       quorate: {2: true, 3: true, 4: true, 5: true}
@@ -19,7 +19,7 @@ steps:
     expect:
       quorate: {2: true, 3: true, 4: true}
       callbacks: {one: [], two: [nodelist: {members: [2, 3, 4]}, quorum: {quorate: true}]}
-  - name: one more and quorum is lost, for who sleeps is no help
+  - name: one more crash loses quorum, because a paused node does not vote
     crash: 4
     expect:
       quorate: {2: false, 3: false}
@@ -34,7 +34,7 @@ steps:
         two: [nodelist: {ring: {nodeid: 1}, members: [1, 2, 3]}, quorum: {quorate: true, nodes: {1: member, 2: member, 3: member, 4: dead, 5: dead}}]
 ---
 scenario: partition-a-sleeper-holds-up-the-ring
-description: A node that slept while another died calls all others, and waits for the dead one until totem's consensus time is over. What nodes say meanwhile, such as new votes, the others hear only then.
+description: A node that was paused while another crashed tries to rejoin all the others, and waits for the dead one until totem's consensus timeout. Messages sent meanwhile, such as new votes, are delivered only then.
 tags: [partitions, pause, crash]
 cluster: {nodes: 5}
 steps:

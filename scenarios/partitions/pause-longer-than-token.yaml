@@ -1,8 +1,8 @@
-# Recordings pause-longer-than-token, pause-majority. The one that wakes up mostly joins
-# at once and sometimes forms a ring alone first, so its own callbacks are asked for as
+# Recordings pause-longer-than-token, pause-majority. The resumed node usually rejoins
+# at once but sometimes forms a ring alone first, so its own callbacks are checked only as
 # a subsequence.
 scenario: partition-pause-longer-than-token
-description: A daemon that is stopped for longer than the token timeout is dead to the others, believes itself a member until it runs again, and then joins like any other.
+description: A daemon that is paused for longer than the token timeout is dead to the others. It considers itself a member until it resumes, and then rejoins normally.
 tags: [partitions, pause, timing]
 cluster:
   nodes: 3
@@ -10,7 +10,7 @@ steps:
   - start: all
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES_ONLY]}
   - trackstart: {node: 3, client: three, context: 3, flags: [CHANGES_ONLY]}
-  - name: nobody runs at node 3, so its client hears nothing
+  - name: node 3 is paused, so its client gets no callback
     pause: 3
     expect:
       quorate: {1: true, 2: true}

@@ -1,6 +1,6 @@
-# Three nodes: the token timeout in force is 3000 + 650 ms (corosync.conf(5), token_coefficient).
+# Three nodes: the effective token timeout is 3000 + 650 ms (corosync.conf(5), token_coefficient).
 scenario: partition-pause-shorter-than-token
-description: A daemon that gets no processor time for less than the token timeout is missed by nobody, so no ring changes and no callback comes.
+description: A daemon that is paused for less than the token timeout is not declared dead, so there is no new ring and no callback.
 tags: [partitions, pause, timing]
 matrix:
   for: [100ms, 1s, 3s]
@@ -18,7 +18,7 @@ steps:
       quorate: {all: true}
       members: {all: [1, 2, 3]}
       callbacks: {one: [], three: []}
-  - name: it takes part again
+  - name: the resumed node works normally
     setexpected: {node: 3, client: admin, votes: 4}
     expect:
       reply: OK

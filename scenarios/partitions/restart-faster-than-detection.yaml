@@ -1,9 +1,9 @@
 # Recordings restart-quick, restart-quick-lowest. The token timeout of three nodes is 3650 ms.
 scenario: partition-restart-faster-than-detection
-description: A node that crashes and is back before the token timeout was never dead to the others, who see one new ring with the same members and unbroken quorum.
+description: A node that crashes and restarts within the token timeout is never reported dead. The others see one new ring with the same members, and keep quorum.
 tags: [partitions, crash, restart, timing]
 matrix:
-  node: [1, 3] # the lowest, which names the ring, and another
+  node: [1, 3] # the lowest, which is the ring representative, and another
   after: [500ms, 2s]
 cluster:
   nodes: 3

@@ -1,5 +1,5 @@
 scenario: rolling-restart
-description: Two nodes restart one after the other, and each is down for two minutes; then the third restarts, too. The same again a second time. The others always have quorum.
+description: Two nodes restart one after the other, each down for two minutes, and then the third restarts. The whole sequence runs twice. The running nodes keep quorum throughout.
 cluster: {nodes: [db1, db2, db3]}
 steps:
   - start: all

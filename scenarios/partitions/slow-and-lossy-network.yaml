@@ -1,5 +1,5 @@
-# Latency, jitter and loss below what totem bears change when things come, and not
-# what comes. Each seed draws other delays and losses.
+# Latency, jitter and loss within totem's tolerance change when callbacks arrive, but not
+# their content. Each seed gives different delays and losses.
 scenario: partition-slow-and-lossy-network
 description: On a slow network that loses packets every change still ends in the same members and the same quorum, with a nodelist and then a quorum callback for each ring.
 tags: [partitions, network, seed]

@@ -1,6 +1,6 @@
 # Each moment is another interleaving of heal and second split.
 scenario: partition-split-during-a-sync
-description: A network that breaks anew while the healed halves are still merging leaves each node in the partition that it is in at last, with one side quorate.
+description: The network splits again while the healed partitions are still merging. Each node ends up in its final partition, and one side is quorate.
 tags: [partitions, heal, sync, timing]
 matrix:
   after: [0ms, 1ms, 10ms, 100ms, 200ms, 201ms, 202ms, 205ms, 210ms, 250ms, 400ms, 1s]
@@ -14,7 +14,7 @@ steps:
   - partition: [[1, 2], [3, 4, 5]]
     expect: {quorate: {1: false, 2: false, 3: true, 4: true, 5: true}}
   - heal: all
-  - name: the majority turns over
+  - name: the majority moves to the other side
     partition: [[1, 2, 3], [4, 5]]
     after: "${after}"
     expect:

@@ -1,5 +1,5 @@
 scenario: partition-three-way-split
-description: Of three partitions at most one has a majority, and when none has, nobody is quorate until two of them meet again.
+description: At most one of three partitions has a majority. If none has, no node is quorate until two partitions merge.
 tags: [partitions, majority, three-way, unchecked-callbacks]
 cluster:
   nodes: 7
@@ -29,7 +29,7 @@ steps:
       callbacks:
         one: [nodelist: {members: [1, 4, 7]}, quorum: {quorate: false}]
         seven: [nodelist: {members: [1, 4, 7]}, quorum: {quorate: false}]
-  - name: two of the three meet; 4 are enough without those who had more
+  - name: two partitions merge; their 4 votes are a quorum without the largest partition
     partition: [[1, 4, 7], [2, 3, 5, 6]]
     expect:
       quorate: {1: false, 4: false, 7: false, 2: true, 3: true, 5: true, 6: true}

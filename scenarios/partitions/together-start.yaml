@@ -1,6 +1,6 @@
-# Who meets whom first is free; some seeds take other ways than the plain run.
+# The order in which nodes merge is not fixed; some seeds differ from the default run.
 scenario: partition-together-start
-description: Nodes that all boot at the same moment end in one ring with one view of quorum and votes, whoever of them met first.
+description: Nodes that all boot at the same time end up in one ring and agree on quorum and votes, in whatever order they merge.
 tags: [partitions, boot, seed]
 matrix:
   seed: [1, 2, 3, 4, 5]

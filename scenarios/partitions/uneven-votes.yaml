@@ -1,6 +1,6 @@
 # Recording votes-uneven.
 scenario: partition-uneven-votes
-description: Votes and not nodes make the majority, so one node of three votes outvotes three nodes with two between them, and a node without votes neither helps nor harms.
+description: The majority is counted in votes, not nodes. One node with three votes outvotes three nodes with two votes in total, and a node without votes makes no difference.
 tags: [partitions, votes, unchecked-callbacks]
 cluster:
   nodes:
@@ -22,14 +22,14 @@ steps:
       callbacks:
         one: [nodelist: {members: [1]}, quorum: {quorate: true, nodes: {1: member, 2: dead, 3: dead, 4: dead}}]
         three: [nodelist: {members: [2, 3, 4]}, quorum: {quorate: false, nodes: {1: dead, 2: member, 3: member, 4: member}}]
-  - name: the node without votes comes over, and nothing changes
+  - name: the node without votes changes sides, and nothing changes
     partition: [[1, 4], [2, 3]]
     expect:
       quorate: {1: true, 4: true, 2: false, 3: false}
       info: {1: {total_votes: 3}, 4: {node_votes: 0, total_votes: 3}}
   - heal: all
     expect: {quorate: {all: true}}
-  - name: without the three votes the rest is lost
+  - name: without the three-vote node, the rest are inquorate
     crash: 1
     expect:
       quorate: {2: false, 3: false, 4: false}

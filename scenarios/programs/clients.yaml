@@ -1,5 +1,5 @@
 scenario: programs-clients-of-libvotequorum
-description: Two unmodified clients, in C and in Python, go through a split and the end of corosync on their node.
+description: Two unmodified clients, in C and in Python, go through a partition and a corosync shutdown on their node.
 tags: [programs]
 cluster: {nodes: 3}
 programs:
@@ -22,7 +22,7 @@ steps:
     expect: {output: {c: ["quorate: working, 3 members"]}}
 ---
 scenario: programs-quorumtool
-description: corosync-quorumtool on both sides of a split.
+description: corosync-quorumtool on both sides of a partition.
 tags: [programs]
 cluster: {nodes: 3}
 steps:

@@ -1,5 +1,5 @@
 /*
- * Tracks quorum with libvotequorum and poll(), as a service that may run in the quorate part of a cluster only.
+ * Tracks quorum with libvotequorum and poll(), like a service that may run only in the quorate partition.
  * cc poll.c -lvotequorum -o poll
  */
 #include <corosync/votequorum.h>
@@ -22,7 +22,7 @@ static void quorum_changed(votequorum_handle_t handle, uint64_t context, uint32_
 	fflush(stdout);
 }
 
-/* corosync may not be there yet, or not ready: it is asked again. */
+/* corosync may not be running or ready yet, so retry. */
 static votequorum_handle_t connect_to_corosync(void)
 {
 	votequorum_callbacks_t callbacks = {.votequorum_quorum_notify_fn = quorum_changed};

@@ -1,5 +1,5 @@
 scenario: held-sync-overtaken
-description: A new ring comes while the device holds the last one; trackers get a second nodelist and one quorum notification, for the ring that is activated.
+description: A new ring forms while the device holds up the sync of the previous one. Trackers get a second nodelist callback and one quorum callback, for the ring that is activated.
 tags: [qdevice, sync]
 cluster: {nodes: 3, quorum: {device: {model: net, timeout: 60s, sync_timeout: 30s}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: master-wins-minority
-description: With master_wins the partition whose device casts is quorate however small it is, every node of it, and the majority without a vote keeps what it has by votes (recorded, qdevice-master-wins-minority).
+description: With master_wins, every node of the partition whose device casts its vote is quorate, however small the partition is. A majority without the device's vote depends on its own votes (recording qdevice-master-wins-minority).
 tags: [qdevice, master_wins]
 cluster: {nodes: 5, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -17,23 +17,23 @@ steps:
     expect: {callbacks: {t: [{nodelist: {context: 2, members: [1, 2]}}]}}
   - qdevice_poll: {node: 2, client: q2, name: qd, cast_vote: 0}
     expect: {callbacks: {t: []}}
-  - name: node 1's master is there, so node 2 is quorate as well
+  - name: node 1's device is the master, so node 2 is quorate as well
     qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
     expect:
       quorate: {1: true, 2: true}
       info: {1: {total_votes: 3, quorum: 4}, 2: {total_votes: 2, quorum: 4}}
       callbacks: {t: [{quorum: {context: 2, quorate: true}}]}
-  - name: without its vote it is no master
+  - name: a device that casts no vote is not a master
     qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 0}
     expect: {quorate: {1: false, 2: false}, callbacks: {t: [{quorum: {quorate: false}}]}}
   - qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
     expect: {quorate: {1: true, 2: true}, callbacks: {t: [{quorum: {quorate: true}}]}}
-  - name: a node that does not have master_wins does not believe in masters
+  - name: a node without master_wins ignores masters
     qdevice_master_wins: {node: 2, client: q2, name: qd, allow: 0}
     expect: {reply: OK, quorate: {1: true, 2: false}, callbacks: {t: [{quorum: {quorate: false}}]}}
 ---
 scenario: master-wins-partition
-description: After a split the side with the casting master goes on alone; the two others, more by number, are not quorate as long as the device's votes are expected too.
+description: After a partition, the lone node with the voting master stays quorate. The other two, although more numerous, are inquorate as long as the device's votes are expected too.
 tags: [qdevice, master_wins, partition]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 2, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -42,7 +42,7 @@ steps:
   - qdevice_register: {node: 1, client: q1, name: qd}
   - qdevice_master_wins: {node: 1, client: q1, name: qd, allow: 1}
   - qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
-  - name: the other side has no device that holds it
+  - name: the other side has no device to hold up its sync
     partition: [[1], [2, 3]]
     expect: {callbacks: {t: [{nodelist: {members: [2, 3]}}, {quorum: {quorate: false}}]}}
   - qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}

@@ -1,5 +1,5 @@
 scenario: device-votes-not-expected-at-a-start
-description: Confirmed on real daemons (3.1.7) - a node that starts does not expect the device's votes before it has seen them. On one ring it is quorate with 2 of 3, and the one that was there before is not, with 2 of 4 (hazard H17).
+description: Confirmed on real daemons (3.1.7). A starting node does not expect the device's votes until it has seen them. On the same ring, it is quorate with 2 of 3, while the older member is inquorate with 2 of 4 (hazard H17).
 tags: [qdevice, I2, H17]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 1}}}
 steps:
@@ -10,7 +10,7 @@ steps:
     expect: {members: {1: [1, 3]}, quorate: {1: false, 3: true}, info: {1: {highest_expected: 4, quorum: 3}, 3: {highest_expected: 3, quorum: 2}}}
 ---
 scenario: served-one-waits-for-all
-description: Confirmed on real daemons - the last node is quorate by its device's votes. One that comes back waits until it has seen all, and does not share that quorum (hazard H16).
+description: Confirmed on real daemons. The last node is quorate through its device's votes. A node that rejoins waits for all nodes, and stays inquorate on the same ring (hazard H16).
 tags: [qdevice, qnetd, lms, wait_for_all, I2, H16]
 cluster: {nodes: 3, qnetd: true, quorum: {wait_for_all: 1, device: {model: net, net: {algorithm: lms}}}}
 steps:

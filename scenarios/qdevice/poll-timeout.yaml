@@ -1,5 +1,5 @@
 scenario: device-poll-timeout
-description: A device that is not polled for its timeout loses its vote but not its registration; the node that lived on it loses quorum and is told so, once (hazard H11).
+description: A device that does not poll within its timeout loses its vote but stays registered. The node that depends on the vote loses quorum and is notified once (hazard H11).
 tags: [qdevice, H11, timeout]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 2s, sync_timeout: 4s}}}
 totem: {token: 300ms}
@@ -15,15 +15,15 @@ steps:
       reply: OK
       callbacks: {q: [{quorum: {context: 1, quorate: true, nodes: {1: member, 2: dead, 0: 0}}}]}
       info: {1: {total_votes: 2, quorum: 2}}
-  - name: not yet
+  - name: just before the timeout
     wait: 1900ms
     expect: {quorate: {1: true}, callbacks: {q: []}}
-  - name: the timeout
+  - name: the timeout expires
     wait: 200ms
     expect:
       callbacks: {q: [{quorum: {context: 1, quorate: false, nodes: {1: member, 2: dead, 0: 0}}}]}
       info: {1: {total_votes: 1, quorum: 2, flags: [QDEVICE_REGISTERED], qdevice_votes: 1, qdevice_name: qd}}
-  - name: registered still, and back with the next poll
+  - name: still registered, so the next poll restores the vote
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect:
       callbacks: {q: [{quorum: {context: 1, quorate: true}}]}

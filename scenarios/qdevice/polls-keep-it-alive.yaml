@@ -1,5 +1,5 @@
 scenario: device-polls-keep-it-alive
-description: Polls every half timeout keep the device's vote for as long as they come, and say nothing to trackers; the timer counts from the last one.
+description: Polling every half timeout keeps the device's vote and triggers no callback. The timeout runs from the last poll.
 tags: [qdevice, timeout]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 2s, sync_timeout: 4s}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: device-name-round-the-cluster
-description: The device's name is the cluster's; a register teaches it to all, a rename changes it everywhere, and it is forgotten when the last registration goes.
+description: The device name is cluster-wide. Registering sets it on all nodes, renaming changes it on all nodes, and it is cleared when the last node unregisters.
 tags: [qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -11,26 +11,26 @@ steps:
     expect: {reply: OK, info: {2: {qdevice_name: qd, flags: [QUORATE, QDEVICE_REGISTERED]}}}
   - qdevice_update: {node: 2, client: q2, name: qd, new_name: renamed}
     expect: {reply: OK, info: {1: {qdevice_name: renamed}, 2: {qdevice_name: renamed}}}
-  - name: the old name is a wrong name now
+  - name: the old name is now rejected
     qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
     expect: {reply: INVALID_PARAM}
   - qdevice_poll: {node: 1, client: q1, name: renamed, cast_vote: 1}
     expect: {reply: OK, info: {1: {total_votes: 3}, 2: {total_votes: 2}}}
-  - name: one registration is left, and the name with it
+  - name: one registration remains, and so does the name
     qdevice_unregister: {node: 1, client: q1, name: renamed}
     expect: {reply: OK, info: {1: {qdevice_name: renamed, total_votes: 2, flags: [QUORATE]}, 2: {qdevice_name: renamed}}}
   - qdevice_unregister: {node: 2, client: q2, name: renamed}
     expect: {reply: OK, info: {1: {qdevice_name: ""}, 2: {qdevice_name: "", flags: [QUORATE]}}, callbacks: {watch: []}}
-  - name: free for another
+  - name: another name can now be registered
     qdevice_register: {node: 2, client: q2, name: new}
     expect: {reply: OK, info: {1: {qdevice_name: new}}}
-  - name: in the list only of the node that has it
+  - name: the device is listed only on the node where it is registered
     crash: 1
     expect:
       callbacks: {watch: [{nodelist: {members: [2]}}, {quorum: {context: 2, quorate: false, nodes: [[1, dead], [2, member], [0, 0]]}}]}
 ---
 scenario: device-names-apart
-description: Two partitions name their devices differently and merge; each node keeps its own, and both count (recorded, qdevice-names-on-two-nodes-apart).
+description: Two partitions register different device names and merge. Each node keeps its own name, and both devices count (recording qdevice-names-on-two-nodes-apart).
 tags: [qdevice, partition]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -58,7 +58,7 @@ steps:
     expect: {reply: OK, info: {1: {total_votes: 3}, 2: {total_votes: 3}}}
 ---
 scenario: device-name-learnt-by-joiner
-description: A node that joins learns the device's name in its first sync, so that a register with another name is refused there too.
+description: A joining node learns the device name in its first sync, so it too rejects a registration with another name.
 tags: [qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: register-while-the-token-is-lost
-description: What a client asked of a ring that lost its token is done when the next ring's sync is over, not before (recorded, qdevice-register-two-connections).
+description: A registration made after the token was lost completes only when the sync of the next ring ends (recording qdevice-register-two-connections).
 tags: [qdevice, sync]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 totem: {token: 600ms}

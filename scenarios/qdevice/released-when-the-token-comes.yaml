@@ -1,7 +1,7 @@
-# Recordings qdevice-crash-before-release, qdevice-crash-before-last-release. While nothing is sent four nodes with a
-# token of 600 ms keep it for 351 ms each time round: 800 ms after the last message it comes after 250 ms.
+# Recordings qdevice-crash-before-release, qdevice-crash-before-last-release. On an idle ring, four nodes with a
+# 600 ms token timeout hold the token for 351 ms per rotation: 800 ms after the last message, it is 250 ms away.
 scenario: sync-goes-on-when-the-token-comes
-description: A poll ends the hold of a sync, and the quorum callback comes when the token does; a crash before that takes the ring away, and nobody is told of its quorum.
+description: A poll releases a held sync, but the quorum callback is delivered only when the token arrives. A crash before that ends the ring, and its quorum state is never reported.
 tags: [qdevice, sync, timing]
 cluster: {nodes: 4, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 20s}}}
 totem: {token: 600ms}

@@ -1,5 +1,5 @@
 scenario: served-failures-by-algorithm
-description: What befalls devices, server and the way between them, with each algorithm. Both nodes are quorate as long as they are together, and node 1 goes on by itself.
+description: qnetd is killed, paused and isolated, with each algorithm. Both nodes stay quorate as long as they are together, and node 1 stays quorate alone when node 2 crashes.
 tags: [qdevice, qnetd]
 matrix: {algorithm: [ffsplit, lms, 2nodelms, test]}
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: "${algorithm}"}}}}
@@ -12,7 +12,7 @@ steps:
   - pause: qnetd
     expect: {quorate: {all: true}}
   - resume: qnetd
-  - name: nobody reaches the server
+  - name: neither node can reach qnetd
     partition: [[1, 2], [qnetd]]
     expect: {quorate: {all: true}}
   - heal: all
@@ -22,7 +22,7 @@ steps:
     expect: {quorate: {all: true}, info: {1: {total_votes: 3}, 2: {total_votes: 3}}}
 ---
 scenario: served-refused-node-asks-again
-description: A node that was refused the vote gets it on the same ring when its device starts anew and is the only one that asks. With test nobody was refused, and both are quorate (hazard H11).
+description: A node that was denied the vote gets it on the same ring when its corosync-qdevice restarts and is qnetd's only client. The test algorithm denies no node, so both are quorate (hazard H11).
 tags: [qdevice, qnetd]
 matrix: {algorithm: [ffsplit, lms, 2nodelms, test]}
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: "${algorithm}"}}}}
@@ -37,7 +37,7 @@ steps:
     expect: {quorate: {1: false, 2: true}}
 ---
 scenario: served-heuristics-by-algorithm
-description: A node whose heuristics pass goes on, whatever the algorithm, though the tie breaker is the other one.
+description: With every algorithm, the node whose heuristics pass stays quorate, although the other node is the tie breaker.
 tags: [qdevice, qnetd, heuristics]
 matrix: {algorithm: [ffsplit, lms, 2nodelms, test]}
 cluster:

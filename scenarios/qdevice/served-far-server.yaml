@@ -1,5 +1,5 @@
 scenario: served-server-too-far-to-connect
-description: A connection takes three ways there and back. That is 1.2 s here, longer than connect_timeout, so that the device never connects.
+description: Connecting to qnetd takes three round trips. Here that is 1.2 s, longer than connect_timeout, so corosync-qdevice never connects.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, net: {connect_timeout: 1000}}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -11,12 +11,12 @@ steps:
   - start: 1
   - wait: 20s
     expect: {quorate: {1: false}, info: {1: {total_votes: 1}}}
-  - name: 0.9 s are in time
+  - name: 0.9 s is within the timeout
     link: {from: 1, to: qnetd, latency: 100ms}
     expect: {quorate: {1: true}, info: {1: {total_votes: 2}}}
 ---
 scenario: served-way-back-to-the-server
-description: TCP sends the first packet of a connection again 1, 3 and 7 s after it. The device finds a way that is whole again after 4 s at most, and not only with its next attempt.
+description: TCP retransmits the first packet of a connection after 1, 3 and 7 s. corosync-qdevice therefore reconnects at most 4 s after the network heals, without waiting for its next attempt.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -37,7 +37,7 @@ steps:
     settle: false
 ---
 scenario: served-short-cut-costs-quorum
-description: The last node is cut off from the server for 0.85 s. What its device said meanwhile is sent again 1.4 s after it was lost, when the server has just given the device up.
+description: The last node is cut off from qnetd for 0.85 s. The message that corosync-qdevice sent meanwhile is retransmitted 1.4 s after it was lost, just after qnetd has timed out the client.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 2500}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -45,7 +45,7 @@ steps:
   - start: all
   - kill: 2
   - qdevice_stop: 1
-  - qdevice_start: 1 # from now on it asks the server every 2 s whether it is there
+  - qdevice_start: 1 # from now on it sends qnetd a heartbeat every 2 s
   - trackstart: {node: 1, client: t, callbacks: [quorum]}
     after: 0s
   - wait: 11850ms

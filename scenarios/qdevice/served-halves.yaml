@@ -1,5 +1,5 @@
 scenario: served-network-cut-in-halves
-description: A cut network leaves one node quorate, that with the lowest id, and the other not. Neither is asked by hand, a server gives its vote.
+description: After a partition, only the node with the lowest id stays quorate. The scenario makes no polls itself; qnetd assigns the vote.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}}
 steps:
@@ -11,7 +11,7 @@ steps:
     expect: {quorate: {all: true}, info: {1: {total_votes: 3}, 2: {total_votes: 3}}}
 ---
 scenario: served-halves-move-the-vote
-description: When a node of the half with the vote dies, that half has fewer devices, and the other half gets the vote. It keeps it when the node is back.
+description: When a node of the half with the vote dies, that half has fewer qnetd clients, so the other half gets the vote. It keeps the vote when the node returns.
 tags: [qdevice, qnetd]
 cluster: {nodes: 4, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}}
 steps:
@@ -26,7 +26,7 @@ steps:
     expect: {quorate: {all: true}}
 ---
 scenario: served-first-come-first-served
-description: Of nodes that boot apart the first that reports has the vote and keeps it, whatever the tie breaker says. Without keep_active_partition_tie_breaker the tie breaker decides.
+description: When nodes boot in separate partitions, the first to report to qnetd gets the vote and keeps it, regardless of the tie breaker. Without keep_active_partition_tie_breaker, the tie breaker decides.
 tags: [qdevice, qnetd]
 matrix: {keep: [on, off]}
 cluster:
@@ -41,7 +41,7 @@ steps:
     expect: {split_brain: false}
 ---
 scenario: served-test-algorithm-votes-for-all
-description: The algorithm test gives its vote to both halves, which are both quorate (hazard H11).
+description: The test algorithm gives the vote to both halves, so both are quorate (hazard H11).
 tags: [qdevice, qnetd, H11]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: test}}}}
 steps:
@@ -50,7 +50,7 @@ steps:
     expect: {quorate: {1: true, 2: true}, split_brain: true}
 ---
 scenario: served-heuristics-decide
-description: Of two halves that goes on whose heuristics pass. They run when rings change and at intervals, so that the vote moves without any other fault.
+description: Of two halves, the one whose heuristics pass stays quorate. Heuristics run on ring changes and at intervals, so the vote can move without any other fault.
 tags: [qdevice, qnetd, heuristics]
 cluster:
   nodes: 2
@@ -67,7 +67,7 @@ steps:
     expect: {quorate: {1: true, 2: false}}
 ---
 scenario: served-cluster-grows
-description: After a reload with a longer nodelist the server decides by that. Nodes 1 and 2 were all there was, and are a half that needs the vote now.
+description: After a reload with a longer nodelist, qnetd decides by the new list. Nodes 1 and 2 were the whole cluster, and are now a half that needs the vote.
 tags: [qdevice, qnetd, reload]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: served-device-hangs
-description: A device that hangs votes no more, and the server gives it up. Its node goes without the vote, and has it again when the device goes on.
+description: A hung corosync-qdevice stops voting, and qnetd times it out. Its node loses the vote, and regains it when corosync-qdevice resumes.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -14,7 +14,7 @@ steps:
     expect: {info: {1: {total_votes: 3}, 2: {total_votes: 3}}}
 ---
 scenario: served-heuristics-take-time
-description: When a ring forms the device first waits for its heuristics. The sync is held for as long.
+description: When a ring forms, corosync-qdevice first waits for its heuristics, and holds up the sync until they finish.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, heuristics: {mode: sync, exec_ping: ping}}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -23,7 +23,7 @@ steps:
   - heuristics: {1: {says: pass, takes: 5s}}
   - trackstart: {node: 1, client: t, callbacks: [quorum]}
   - kill: 2
-  - name: the ring is there after 2.2 s
+  - name: the ring forms after 2.2 s
     wait: 6s
     settle: false
     expect: {callbacks: {t: []}}
@@ -32,7 +32,7 @@ steps:
     expect: {quorate: {1: true}, callbacks: {t: [{quorum: {quorate: true}}]}}
 ---
 scenario: served-heuristics-take-too-long
-description: Heuristics that have not ended after heuristics.sync_timeout have failed. Of two halves the other one has the vote.
+description: Heuristics that do not finish within heuristics.sync_timeout count as failed, so the other half gets the vote.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, heuristics: {mode: sync, sync_timeout: 3s, exec_ping: ping}}}}
 totem: {token: 1000, token_coefficient: 0}

@@ -1,5 +1,5 @@
 scenario: served-last-man-standing
-description: With lms the cluster goes on down to one node, whose device has as many votes as the others had.
+description: With lms, the cluster stays quorate down to one node, whose device has as many votes as the other nodes had.
 tags: [qdevice, qnetd, lms]
 cluster: {nodes: 3, qnetd: true, quorum: {device: {model: net, net: {algorithm: lms}}}}
 steps:
@@ -11,7 +11,7 @@ steps:
     expect: {quorate: {2: true}, info: {2: {total_votes: 3}}}
 ---
 scenario: served-last-man-is-not-asked-again
-description: A half that lms has refused the vote is not asked again when the winners lose the server. Nobody is quorate then, until rings change.
+description: lms does not reconsider the half that it denied the vote when the winning half loses qnetd. No node is then quorate until the next ring change.
 tags: [qdevice, qnetd, lms]
 cluster: {nodes: 4, qnetd: true, quorum: {device: {model: net, net: {algorithm: lms}}}}
 steps:
@@ -24,7 +24,7 @@ steps:
     expect: {quorate: {all: true}}
 ---
 scenario: served-last-man-by-id
-description: With the id of a node as tie breaker lms gives the vote to that node alone, and not to its partner on the same ring.
+description: With a node id as tie breaker, lms gives the vote only to that node, not to its partner on the same ring.
 tags: [qdevice, qnetd, lms]
 cluster: {nodes: 4, qnetd: true, quorum: {device: {model: net, net: {algorithm: lms, tie_breaker: 3}}}}
 steps:
@@ -33,7 +33,7 @@ steps:
     expect: {quorate: {1: false, 2: false, 3: true, 4: false}}
 ---
 scenario: served-last-man-and-wait-for-all
-description: With wait_for_all lms keeps the vote when the server dies, until the next change of rings. Then quorum is lost, and the server's return does not bring it back before all nodes are there.
+description: With wait_for_all, lms keeps the vote after qnetd dies, until the next ring change. Quorum is then lost, and is not restored by restarting qnetd until all nodes have joined.
 tags: [qdevice, qnetd, lms, wait_for_all]
 cluster: {nodes: 3, qnetd: true, quorum: {wait_for_all: 1, device: {model: net, net: {algorithm: lms}}}}
 steps:
@@ -49,7 +49,7 @@ steps:
     expect: {quorate: {all: true}}
 ---
 scenario: served-wait-for-all-does-not-wait
-description: With votes 1 a node that boots alone and reaches the server is quorate at once, though it should wait for all.
+description: With one device vote, a node that boots alone and reaches qnetd is quorate at once, despite wait_for_all.
 tags: [qdevice, qnetd, wait_for_all]
 cluster: {nodes: 2, qnetd: true, quorum: {wait_for_all: 1, device: {model: net, votes: 1}}}
 steps:
@@ -59,7 +59,7 @@ steps:
     expect: {quorate: {all: true}, info: {2: {total_votes: 3}}}
 ---
 scenario: served-last-man-votes-twice
-description: A node that joins the half without the vote makes it the larger one, and lms gives it the vote. The other half is not asked again, and keeps its own. Both are quorate (hazard H11), but for the newcomer, which is refused because another part has the vote.
+description: A node joins the half without the vote and makes it the larger one, so lms gives it the vote. The other half is not reconsidered and keeps its vote. Both are quorate (hazard H11), except for the new node, which is denied because another partition has the vote.
 tags: [qdevice, qnetd, lms, H11]
 cluster: {nodes: 5, qnetd: true, quorum: {device: {model: net, net: {algorithm: lms}}}}
 steps:

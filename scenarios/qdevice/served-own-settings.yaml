@@ -1,5 +1,5 @@
 scenario: served-node-wants-another-tie-breaker
-description: The server keeps the rules of the device that came first, and refuses one that asks for others. Node 2 goes without the vote until it is the only one that asks.
+description: qnetd keeps the settings of the first client that connects, and rejects a client with different ones. Node 2 has no device vote until it is the only client.
 tags: [qdevice, qnetd, setting]
 cluster:
   nodes: [1, {nodeid: 2, quorum: {device: {net: {tie_breaker: highest}}}}]
@@ -13,7 +13,7 @@ steps:
     expect: {quorate: {2: true}, info: {2: {total_votes: 2}}}
 ---
 scenario: served-node-wants-another-algorithm
-description: The same with an algorithm. When the device of node 1 stops, the server takes that of node 2.
+description: The same with a different algorithm. When corosync-qdevice stops on node 1, qnetd accepts node 2.
 tags: [qdevice, qnetd, setting]
 cluster:
   nodes: [1, {nodeid: 2, quorum: {device: {net: {algorithm: lms}}}}]
@@ -27,7 +27,7 @@ steps:
     expect: {info: {1: {total_votes: 2}, 2: {total_votes: 3}}}
 ---
 scenario: served-one-device-does-not-keep-the-vote
-description: The half that had the vote keeps it only if all devices ask for that. Node 1 comes back, and the tie breaker gives it the vote.
+description: The half that has the vote keeps it only if all clients enable keep_active_partition_tie_breaker. Otherwise the tie breaker gives the vote to node 1 when it returns.
 tags: [qdevice, qnetd]
 matrix: {keep: [on, off]}
 cluster:
@@ -45,7 +45,7 @@ steps:
     expect: {split_brain: false}
 ---
 scenario: served-node-asks-another-server
-description: A host that is wrong on one node. Its device never gets a vote, and the others do not notice.
+description: One node has the wrong qnetd host. Its device never gets a vote, and the other node does not notice.
 tags: [qdevice, qnetd, setting]
 cluster:
   nodes: [1, {nodeid: 2, quorum: {device: {net: {host: qnetd2}}}}]
@@ -57,7 +57,7 @@ steps:
     expect: {info: {1: {total_votes: 3}, 2: {total_votes: 2}}}
 ---
 scenario: served-heuristics-of-one-node
-description: Only node 2 has heuristics. While they pass its half is worth more, and less when they fail.
+description: Only node 2 has heuristics. Its half wins while they pass, and loses when they fail.
 tags: [qdevice, qnetd, heuristics]
 cluster:
   nodes: [1, {nodeid: 2, quorum: {device: {heuristics: {mode: on, interval: 5s, exec_ping: ping}}}}]
@@ -73,7 +73,7 @@ steps:
     expect: {quorate: {1: true, 2: false}}
 ---
 scenario: served-reload-changes-the-tie-breaker
-description: A device reads net when it starts. The first that is started anew is refused, as the others still ask for the old tie breaker, and the last one brings the new one into force.
+description: corosync-qdevice reads the net section only at startup. The first one to restart is rejected, because the other still uses the old tie breaker. The new one takes effect when the last has restarted.
 tags: [qdevice, qnetd, reload]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 2500, sync_timeout: 7500}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -94,7 +94,7 @@ steps:
     expect: {quorate: {1: false, 2: true}}
 ---
 scenario: served-reload-brings-heuristics
-description: Heuristics are read at each reload, also by a device that runs.
+description: A running corosync-qdevice rereads its heuristics on each reload.
 tags: [qdevice, qnetd, reload, heuristics]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 2500, sync_timeout: 7500}}}
 totem: {token: 1000, token_coefficient: 0}

@@ -1,5 +1,5 @@
 scenario: served-receipt-for-a-vote-called-off
-description: Node 4 is far from the server. When its receipt for the vote that was taken back arrives, the cluster already falls into other halves, and the server gives the vote to nobody before it has heard from all.
+description: Node 4 has a slow link to qnetd. By the time its acknowledgement of the withdrawn vote arrives, the cluster is splitting differently, and qnetd assigns no vote until all nodes have reported.
 tags: [qdevice, qnetd]
 cluster: {nodes: 4, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 5000, sync_timeout: 10000}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -19,7 +19,7 @@ steps:
     expect: {split_brain: false, quorate: {1: true, 2: true, 3: false, 4: false}}
 ---
 scenario: served-receipt-that-takes-the-vote
-description: The server is 500 ms away. Two rings form within its way there and back, and it takes receipts of the first vote for those of the second. These nodes are left out of it - their sync is held for all of sync_timeout, and they go on without the device's vote until the next ring.
+description: qnetd is 500 ms away. Two rings form within one round trip, and qnetd mistakes acknowledgements of the first vote for those of the second. These nodes miss the second vote, so their sync is held up for the full sync_timeout, and they run without the device's vote until the next ring.
 tags: [qdevice, qnetd]
 cluster: {nodes: 5, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 5000, sync_timeout: 10000}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -42,6 +42,6 @@ steps:
     expect:
       quorate: {1: true, 2: true, 3: true, 4: true, 5: false}
       info: {1: {total_votes: 4}, 2: {total_votes: 4}, 3: {total_votes: 4}, 4: {total_votes: 5}}
-  - name: the next ring has it
+  - name: the next ring gets the vote
     partition: [[1, 2, 3], [4], [5]]
     expect: {info: {1: {total_votes: 4}, 2: {total_votes: 4}, 3: {total_votes: 4}, 4: {total_votes: 1}}}

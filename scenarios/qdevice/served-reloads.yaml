@@ -1,5 +1,5 @@
 scenario: served-reload-changes-its-votes
-description: ffsplit takes a device of one vote only. All devices see that and end. systemd starts them again, they fail each time, and three votes of six are no majority.
+description: ffsplit requires a device with exactly one vote. After a reload to three votes, every corosync-qdevice exits and fails each time systemd restarts it. Three votes of six are not a majority.
 tags: [qdevice, qnetd, reload]
 cluster: {nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -7,14 +7,14 @@ steps:
   - start: all
   - reload: {quorum: {device: {model: net, votes: 3}}}
     expect: {quorate: {all: false}, info: {1: {total_votes: 3, quorum: 4, flags: [QDEVICE_REGISTERED]}}}
-  - name: the old file alone does not bring them back
+  - name: restoring the old file does not restart them
     reload: {quorum: {device: {model: net, votes: 1}}}
     expect: {quorate: {all: true}, info: {1: {total_votes: 3, quorum: 3, flags: [QUORATE, QDEVICE_REGISTERED]}}}
   - qdevice_start: all
     expect: {info: {1: {total_votes: 4, quorum: 3}}}
 ---
 scenario: served-reload-changes-votes-of-a-node
-description: The same where a node gets a second vote.
+description: The same when a reload gives a node a second vote.
 tags: [qdevice, qnetd, reload]
 cluster: {nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -24,7 +24,7 @@ steps:
     expect: {quorate: {all: true}, info: {1: {total_votes: 4, quorum: 3, flags: [QUORATE, QDEVICE_REGISTERED]}}}
 ---
 scenario: served-reload-takes-the-device-away
-description: A device of ffsplit ends as it has no vote any more.
+description: A reload removes the device section. With ffsplit, corosync-qdevice exits because the device no longer has a vote.
 tags: [qdevice, qnetd, reload]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 2500}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -35,7 +35,7 @@ steps:
     expect: {info: {1: {total_votes: 2, quorum: 2, flags: [QUORATE, QDEVICE_REGISTERED]}, 2: {total_votes: 2, quorum: 2, flags: [QUORATE, QDEVICE_REGISTERED]}}}
 ---
 scenario: served-reload-takes-the-device-of-lms-away
-description: One of lms goes on, and its vote counts nothing.
+description: A reload removes the device section. With lms, corosync-qdevice keeps running, but its vote counts for nothing.
 tags: [qdevice, qnetd, reload]
 cluster: {nodes: 3, qnetd: true, quorum: {device: {model: net, timeout: 3000, net: {algorithm: lms}}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -47,7 +47,7 @@ steps:
     expect: {info: {1: {total_votes: 3, quorum: 2, qdevice_votes: 0, flags: [QUORATE, QDEVICE_REGISTERED, QDEVICE_ALIVE, QDEVICE_CAST_VOTE]}}}
 ---
 scenario: served-reload-lowers-its-timeout
-description: corosync takes the new timeout of 3 s at once. The device votes each 5 s, as it has read the old one of 10 s when it started. The lone node's quorum goes and comes until the device is started anew.
+description: corosync applies the new 3 s timeout at once, but corosync-qdevice read the old 10 s at startup and still polls every 5 s. The lone node's quorum flaps until corosync-qdevice is restarted.
 tags: [qdevice, qnetd, reload, unchecked-callbacks]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1, timeout: 10000}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -67,7 +67,7 @@ steps:
     expect: {quorate: {1: true}, callbacks: {t: []}}
 ---
 scenario: served-reload-takes-a-running-node-away
-description: The server refuses the nodelist of node 4, which is not in it. Its device unregisters and ends, and the others keep the vote.
+description: qnetd rejects node 4's new nodelist, which no longer contains node 4. Its corosync-qdevice unregisters and exits; the other nodes keep the vote.
 tags: [qdevice, qnetd, reload]
 cluster: {nodes: 4, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {token: 1000, token_coefficient: 0}

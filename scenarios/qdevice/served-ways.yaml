@@ -1,5 +1,5 @@
 scenario: served-server-hears-a-node-no-more
-description: Only what a device says is lost on its way. It misses an echo of the server, and casts no vote.
+description: Only packets from corosync-qdevice to qnetd are lost. It misses an echo reply and stops casting its vote.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -11,7 +11,7 @@ steps:
     expect: {quorate: {1: false, 2: true}}
 ---
 scenario: served-node-hears-the-server-no-more
-description: Only what the server says is lost. The device misses its echo just as well, and the server learns that it is gone.
+description: Only packets from qnetd are lost. corosync-qdevice again misses its echo reply, and qnetd sees it disconnect.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {token: 1000, token_coefficient: 0}
@@ -23,7 +23,7 @@ steps:
     expect: {quorate: {1: false, 2: true}}
 ---
 scenario: served-slow-way
-description: A slow way to the server holds the sync of a new ring for as long as the answer takes, and no longer.
+description: A slow link to qnetd holds up the sync of a new ring only until the reply arrives.
 tags: [qdevice, qnetd]
 cluster: {nodes: 2, qnetd: true, quorum: {device: {model: net, votes: 1}}}
 totem: {token: 1000, token_coefficient: 0}

@@ -1,5 +1,5 @@
 scenario: device-stale-poll
-description: A vote for the ring before is refused (MESSAGE_ERROR) and has no effect, the sync stays held; a vote for the present one counts.
+description: A poll for the previous ring returns CS_ERR_MESSAGE_ERROR and has no effect, so the sync stays held up. A poll for the current ring counts.
 tags: [qdevice, sync]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -15,12 +15,12 @@ steps:
     expect: {callbacks: {q: []}}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect: {reply: OK, callbacks: {q: [{quorum: {quorate: true}}]}}
-  - name: a stale refusal takes no vote away either
+  - name: a stale poll cannot withdraw the vote either
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 0, ring: stale}
     expect: {reply: MESSAGE_ERROR, callbacks: {q: []}, info: {1: {total_votes: 2}}}
 ---
 scenario: device-polls-before-a-ring
-description: The ring id 0, 0 of a device that has had no nodelist yet is a stale one (recorded, qdevice-poll-before-nodelist).
+description: Ring id 0, 0, used by a device that has had no nodelist callback yet, is stale (recording qdevice-poll-before-nodelist).
 tags: [qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -34,10 +34,10 @@ steps:
     expect: {reply: OK, info: {1: {total_votes: 3}}}
 ---
 scenario: device-polls-for-another-ring
-description: A ring is named by node id and sequence, and both must be those of the present one; a poll for a ring that only resembles it is refused, be it older, newer, or the other side's.
+description: A ring id consists of a node id and a sequence number, and both must match the current ring. A poll for an older ring, a newer ring or another partition's ring is rejected.
 tags: [qdevice, sync]
 matrix:
-  ring: # the present one is 2, 9
+  ring: # the current ring is 2, 9
     - {nodeid: 1, seq: 9}
     - {nodeid: 3, seq: 9}
     - {nodeid: 2, seq: 5}

@@ -1,5 +1,5 @@
 scenario: sync-held-until-poll
-description: After a split each side waits with its quorum callback until its device has voted, so that the half which the device chooses never loses quorum (recorded, qdevice-2-nodes).
+description: After a partition, each side delays its quorum callback until its device has polled, so the half that the device chooses never loses quorum (recording qdevice-2-nodes).
 tags: [qdevice, sync]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -11,7 +11,7 @@ steps:
   - qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
   - qdevice_poll: {node: 2, client: q2, name: qd, cast_vote: 1}
     expect: {info: {1: {total_votes: 3, quorum: 2}, 2: {total_votes: 3, quorum: 2}}}
-  - name: nodelists only; getinfo still says what was
+  - name: nodelist callbacks only; getinfo still shows the old state
     partition: [[1], [2]]
     expect:
       callbacks:
@@ -31,7 +31,7 @@ steps:
       split_brain: false
 ---
 scenario: sync-held-until-unregister
-description: Unregistering releases the held sync at once, without the device's vote (recorded, qdevice-unregister-while-held).
+description: Unregistering releases the held sync at once, without the device's vote (recording qdevice-unregister-while-held).
 tags: [qdevice, sync]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 4s}}}
 steps:
@@ -46,12 +46,12 @@ steps:
       reply: OK
       callbacks: {q: [{quorum: {context: 1, quorate: false, nodes: [[2, dead], [1, member]]}}]}
       info: {1: {node_expected_votes: 3, total_votes: 1, quorum: 2, flags: []}}
-  - name: the timer is gone with it
+  - name: its timer is cancelled too
     wait: 6s
     expect: {callbacks: {q: []}, quorate: {1: false}}
 ---
 scenario: sync-held-until-timer
-description: Nobody polls, so sync_timeout ends the held sync without the device's vote, not before it and not much after (hazard H11).
+description: If the device does not poll, the held sync ends without its vote when sync_timeout expires, no earlier and not much later (hazard H11).
 tags: [qdevice, sync, timeout, H11]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 4s}}}
 steps:
@@ -69,7 +69,7 @@ steps:
       info: {1: {total_votes: 1, quorum: 2, flags: [QDEVICE_REGISTERED]}}
 ---
 scenario: sync-not-held-without-poll
-description: A device that is registered but has never been polled is not alive, and holds no sync.
+description: A device that is registered but has never polled is not alive, and does not hold up a sync.
 tags: [qdevice, sync]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 30s}}}
 steps:
@@ -81,7 +81,7 @@ steps:
       callbacks: {q: [{nodelist: {members: [1]}}, {quorum: {quorate: false, nodes: [[2, dead], [1, member], [0, 0]]}}]}
 ---
 scenario: sync-held-by-one-holds-all
-description: One member's device holds the sync for every member of the ring, whether that has a device or not.
+description: One member's device holds up the sync for every member of the ring, including those without a device.
 tags: [qdevice, sync]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -97,7 +97,7 @@ steps:
     expect: {callbacks: {t: [{quorum: {context: 2, quorate: false}}]}, quorate: {1: true, 2: false}}
 ---
 scenario: sync-held-until-its-daemon-stops
-description: A clean stop releases the sync that its device held, so the other is told of the old ring's quorum before it is alone (recorded, qdevice-holder-stops).
+description: A clean stop releases the sync that the node's device held up, so the other node gets the old ring's quorum callback before it forms a ring alone (recording qdevice-holder-stops).
 tags: [qdevice, sync, stop]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 60s}}}
 steps:

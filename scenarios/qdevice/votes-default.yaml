@@ -1,5 +1,5 @@
 scenario: device-votes-default
-description: Without votes of its own the device has one fewer than there are nodes (votequorum(5)), so that a single node that it votes for outlives all others.
+description: By default, the device has one vote fewer than the number of nodes (votequorum(5)), so a single node with its vote stays quorate without all the others.
 tags: [qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -19,7 +19,7 @@ steps:
   - name: each side waits for its device
     partition: [[1], [2, 3]]
     expect: {callbacks: {q1: [{nodelist: {context: 1, members: [1]}}]}}
-  - name: it votes for the one
+  - name: the device votes for the lone node
     qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
   - qdevice_poll: {node: 2, client: q2, name: qd, cast_vote: 0}
   - qdevice_poll: {node: 3, client: q3, name: qd, cast_vote: 0}
@@ -36,13 +36,13 @@ steps:
       info: {2: {total_votes: 5, quorum: 3}}
 ---
 scenario: qdevice-votes-default-with-tracking
-description: With expected_votes_tracking and no stored value it is the nodelist's expected votes that count, and they hold the device's, which follow the nodes.
+description: With expected_votes_tracking and no stored value, expected votes come from the nodelist and include the device's default votes.
 tags: [qdevice, expected-votes-tracking]
 cluster:
   nodes: 5
   quorum: {expected_votes_tracking: 1, device: {model: net}}
 steps:
-  - name: five nodes and four votes of the device are expected, before any other node is known
+  - name: five node votes and four device votes are expected before any other node is known
     start: 1
     expect: {quorate: {1: false}, info: {1: {highest_expected: 9, total_votes: 1, quorum: 5, qdevice_votes: 4}}}
   - trackstart: {node: 1, client: one, context: 1, flags: [CHANGES]}
@@ -56,7 +56,7 @@ steps:
       callbacks: {one: [nodelist: {members: [1, 2, 3, 4, 5]}, quorum: {quorate: true}]}
 ---
 scenario: device-votes-follow-the-sum
-description: A device's votes follow the nodes when each has one; the daemon looks at their sum only, so votes of 2, 1 and 0 will do, too.
+description: The default device votes require one vote per node, but the daemon checks only the sum, so votes of 2, 1 and 0 are accepted too.
 tags: [qdevice]
 cluster:
   nodes:
@@ -70,7 +70,7 @@ steps:
     expect: {info: {3: {qdevice_votes: 2, highest_expected: 5, total_votes: 3, quorum: 3}}, quorate: {all: true}}
 ---
 scenario: device-votes-differ-and-nobody-is-quorate
-description: While no node is quorate the larger number of votes counts for the device, whoever of them says it.
+description: While no node is quorate, the highest device vote count reported by any node applies.
 tags: [qdevice, H4]
 cluster:
   nodes:

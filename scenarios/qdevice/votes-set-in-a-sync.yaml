@@ -1,5 +1,5 @@
 scenario: device-votes-set-in-a-sync
-description: setvotes of node 0 means the device; made while the first ring syncs, the members' messages that are still under way do not bring the configured votes back.
+description: setvotes for node 0 sets the device's votes. If it is called during the first sync, messages still in flight do not restore the configured votes.
 tags: [qdevice, setvotes]
 cluster:
   nodes:
@@ -7,7 +7,7 @@ cluster:
   quorum: {device: {model: net, votes: 5}}
 steps:
   - start: 1
-  - name: the daemon has its ring, and syncs
+  - name: the ring has formed, and its sync is in progress
     after: 0s
     setvotes: {node: 1, client: admin, of: 0, votes: 0}
     expect: {reply: OK}

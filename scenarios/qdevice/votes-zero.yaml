@@ -1,5 +1,5 @@
 scenario: device-with-votes-zero
-description: A device given no votes registers, holds and polls like any other, and changes no quorum (recorded, qdevice-downgrade-votes-zero).
+description: A device with zero votes registers, polls and holds up syncs like any other, but never affects quorum (recording qdevice-downgrade-votes-zero).
 tags: [qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 0, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -16,7 +16,7 @@ steps:
     expect: {callbacks: {q: [{quorum: {quorate: false, nodes: [[2, dead], [1, member], [0, 0]]}}]}, info: {1: {total_votes: 1, quorum: 2}}}
 ---
 scenario: device-votes-by-setvotes
-description: setvotes of id 0 means the device's record at every node; it raises what all expect, and is refused where it would cost quorum (recorded, qdevice-setvotes-zero).
+description: setvotes for node id 0 sets the device's votes on every node. It raises expected votes everywhere, and is rejected if it would lose quorum (recording qdevice-setvotes-zero).
 tags: [qdevice, setvotes]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -35,7 +35,7 @@ steps:
     expect: {reply: INVALID_PARAM, callbacks: {t: []}, info: {1: {qdevice_votes: 2}, 2: {qdevice_votes: 2}}}
 ---
 scenario: device-with-votes-zero-beside-few-expected
-description: A device without votes takes nothing from expected_votes, so even one expected vote goes with it; a device with one vote would leave none, and is refused.
+description: A device with zero votes uses none of expected_votes, so even expected_votes 1 is valid. A device with one vote of two expected leaves too few for the nodes, and is rejected.
 tags: [qdevice, refused]
 cluster:
   nodes:

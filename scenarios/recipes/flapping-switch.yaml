@@ -1,5 +1,5 @@
 scenario: flapping-switch
-description: A switch loses one node for half a second, again and again. That is shorter than the token's timeout, so nobody notices. A longer loss costs that node its quorum, and it comes back by itself.
+description: A switch repeatedly drops one node for half a second. That is shorter than the token timeout, so the cluster does not notice. A longer outage makes that node inquorate until the network heals.
 tags: [recipes]
 cluster: {nodes: [db1, db2, db3]}
 steps:

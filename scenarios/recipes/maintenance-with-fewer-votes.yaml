@@ -1,5 +1,5 @@
 scenario: maintenance-with-fewer-votes
-description: Two of five nodes are away for a day. With three expected votes the others survive one failure more.
+description: Two of five nodes are down for a day. With expected votes lowered to three, the others survive one more failure.
 tags: [recipes]
 cluster: {nodes: [n1, n2, n3, n4, n5]}
 steps:

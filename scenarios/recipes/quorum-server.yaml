@@ -1,5 +1,5 @@
 scenario: quorum-server
-description: Two nodes and a server that has the last word. When they lose each other, one goes on. When the server fails, nothing happens.
+description: Two nodes use corosync-qnetd as an arbiter. When they are partitioned, one stays quorate. When one crashes, the other stays quorate.
 tags: [recipes]
 cluster:
   nodes: [db1, db2]

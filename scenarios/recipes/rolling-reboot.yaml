@@ -1,5 +1,5 @@
 scenario: rolling-reboot
-description: Updates need a reboot of each node, one after the other. The cluster keeps quorum throughout.
+description: Each node is rebooted in turn for an update. The cluster keeps quorum throughout.
 tags: [recipes]
 cluster: {nodes: [db1, db2, db3]}
 steps:

@@ -1,5 +1,5 @@
 scenario: two-sites-and-an-arbiter
-description: The line between two sites fails. Both still reach the arbiter, which stays with one of them. Then a whole site fails.
+description: The link between two sites fails. Both still reach the arbiter, which stays with one of them. Then a whole site fails.
 tags: [recipes]
 cluster: {nodes: [east1, east2, west1, west2, arbiter]}
 steps:

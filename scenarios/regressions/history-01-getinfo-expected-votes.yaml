@@ -1,5 +1,5 @@
 scenario: history-01-getinfo-expected-votes
-description: getinfo's expected votes are those of the node asked about, from the start and after every change (2009, it gave another number).
+description: getinfo returns the expected votes of the queried node, at startup and after every change (in 2009 it returned a different number).
 tags: [regression, getinfo, setting]
 cluster: {nodes: 3, quorum: {expected_votes: 7}}
 steps:
@@ -13,7 +13,7 @@ steps:
     expect: {reply: {error: OK, node_id: 2, node_expected_votes: 5, highest_expected: 5, total_votes: 3, quorum: 3, flags: [QUORATE]}}
 ---
 scenario: history-01-own-and-highest-differ
-description: Where a member that came back expects more than this node does, getinfo tells this node's own number and the highest as two (recorded, downscale-5 step 11).
+description: If a rejoined member expects more votes than this node, getinfo reports this node's value and the highest value separately (recording downscale-5, step 11).
 tags: [regression, getinfo, allow_downscale, H2]
 cluster: {nodes: 5, quorum: {allow_downscale: 1}}
 steps:

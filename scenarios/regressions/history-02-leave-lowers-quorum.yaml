@@ -1,5 +1,5 @@
 scenario: history-02-leave-lowers-quorum
-description: A node that leaves cleanly under allow_downscale lowers expected votes and quorum once, a crash lowers nothing (2009, nobody recalculated).
+description: With allow_downscale, a clean leave lowers expected votes and quorum once, and a crash lowers nothing (in 2009 they were not recalculated).
 tags: [regression, allow_downscale, H2, setting]
 cluster: {nodes: 5, quorum: {allow_downscale: 1, expected_votes: 2}, quirks: {tracking-eats-expected: false}} # with Q11 the configured value is never used
 steps:
@@ -10,7 +10,7 @@ steps:
     expect: {quorate: {all: true}, info: {1: {node_expected_votes: 4, total_votes: 4, quorum: 3}}}
   - stop: 4
     expect: {quorate: {all: true}, info: {1: {node_expected_votes: 3, total_votes: 3, quorum: 2}}}
-  - name: a crash is no leave
+  - name: a crash is not a clean leave
     crash: 3
     expect:
       quorate: {1: true, 2: true}

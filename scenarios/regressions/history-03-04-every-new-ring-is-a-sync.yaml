@@ -1,5 +1,5 @@
 scenario: history-03-04-every-new-ring-is-a-sync
-description: A device registers, then rings change; each new ring is one sync, and registering is none (2009, a second sync with the same ring got stuck, then none was begun at all).
+description: A device registers, then the ring changes. Each new ring causes one sync, and registering causes none (in 2009 a second sync on the same ring hung, and later no sync was started at all).
 tags: [regression, qdevice, sync]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:
@@ -17,7 +17,7 @@ steps:
     expect: {reply: OK, callbacks: {t: []}}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect: {callbacks: {t: [{quorum: {context: 2, quorate: true}}]}}
-  - name: the same ring id never comes twice, the next is a new one
+  - name: a ring id is never reused, so this is a new sync
     crash: 3
     expect: {callbacks: {t: [{nodelist: {context: 2, members: [1, 2]}}]}}
   - wait: 5s

@@ -1,5 +1,5 @@
 scenario: history-06-23-new-list-and-ring
-description: When a node leaves, and quorum with it, both callbacks carry the new members and the new ring (2009 the old list, 2012 the old ring).
+description: When a node leaves and quorum is lost, both callbacks carry the new members and the new ring id (in 2009 they carried the old list, in 2012 the old ring id).
 tags: [regression, sync]
 cluster: {nodes: 3}
 steps:

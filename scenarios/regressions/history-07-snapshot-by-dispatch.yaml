@@ -1,5 +1,5 @@
 scenario: history-07-snapshot-by-dispatch
-description: The snapshot of trackstart(CURRENT) comes by dispatch, after the reply was read, and not instead of it (2009, it was sent where the reply was awaited).
+description: The snapshot of trackstart(CURRENT) is delivered by dispatch, after the reply (in 2009 it was sent in place of the reply).
 tags: [regression, dispatch, tracking]
 cluster: {nodes: 2}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-08-single-node
-description: A node that boots alone knows itself, its vote and its quorum (2009, tools showed no node and no vote).
+description: A node that boots alone reports itself, its vote and its quorum (in 2009 tools showed no node and no vote).
 tags: [regression]
 cluster: {nodes: 1}
 steps:
@@ -12,7 +12,7 @@ steps:
     expect: {callbacks: {a: [{nodelist: {context: 1, ring: {nodeid: 1, seq: 5}, members: [1]}}, {quorum: {context: 1, quorate: true, nodes: [[1, member]]}}]}}
 ---
 scenario: history-08-single-node-of-two
-description: The first of two nodes knows itself as well, and that it is not quorate.
+description: The first of two nodes also reports itself, as inquorate.
 tags: [regression]
 cluster: {nodes: 2}
 steps:

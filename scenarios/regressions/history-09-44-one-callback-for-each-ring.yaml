@@ -1,5 +1,5 @@
 scenario: history-09-44-one-callback-for-each-ring
-description: One quorum callback for every membership change, whether quorate changes (2012, none if it did not) and however many nodes there are (2015, one for each nodeinfo).
+description: Each membership change delivers exactly one quorum callback, even if the quorate state is unchanged (in 2012 there was none) and for any number of nodes (in 2015 there was one per nodeinfo message).
 tags: [regression, sync]
 cluster: {nodes: 5}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-10-joiner-does-not-wait
-description: With wait_for_all a node that restarts into a quorate cluster is quorate at once; that the cluster waits no more is in the members' messages (2012, it waited for ever).
+description: With wait_for_all, a node that restarts into a quorate cluster is quorate at once, because the members' messages show that the wait is over (in 2012 it waited forever).
 tags: [regression, wait_for_all]
 cluster: {nodes: 3, quorum: {wait_for_all: 1}}
 steps:
@@ -7,7 +7,7 @@ steps:
     expect: {quorate: {all: true}}
   - crash: 3
   - crash: 2
-  - name: 1 alone, not quorate, then 2 and 1 are not all
+  - name: node 1 alone is inquorate, and with node 2 it still waits for all
     expect: {quorate: {1: false}}
   - start: 2
     expect: {quorate: {1: false, 2: false}}
@@ -21,7 +21,7 @@ steps:
     expect: {callbacks: {c: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
 ---
 scenario: history-10-restart-while-one-is-down
-description: The same with a third node down all the while - two of three are not all, but one of them is quorate and lets the other in.
+description: The same while another node stays down. Not all nodes are present, but the members are quorate, so the restarted node does not wait.
 tags: [regression, wait_for_all]
 cluster: {nodes: 5, quorum: {wait_for_all: 1}}
 steps:
@@ -34,6 +34,6 @@ steps:
     expect: {quorate: {1: true, 4: true}, info: {4: {total_votes: 4, quorum: 3, flags: [QUORATE, WAIT_FOR_ALL]}}}
   - trackstart: {node: 4, client: d, flags: [CHANGES]}
     expect: {callbacks: {d: [{nodelist: {members: [1, 2, 3, 4]}}, {quorum: {quorate: true}}]}}
-  - name: and it waits no more, now that it was quorate
+  - name: having been quorate, it no longer waits
     crash: 1
     expect: {quorate: {2: true, 3: true, 4: true}}

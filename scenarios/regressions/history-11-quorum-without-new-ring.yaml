@@ -1,5 +1,5 @@
 scenario: history-11-quorum-without-new-ring
-description: Quorum that comes or goes without a membership change is told, with no nodelist (2012, nobody was told).
+description: Quorum that is gained or lost without a membership change is reported, without a nodelist callback (in 2012 no callback was sent).
 tags: [regression, setvotes, setexpected]
 cluster: {nodes: 4}
 steps:
@@ -10,7 +10,7 @@ steps:
     expect: {reply: OK, quorate: {1: true, 2: true}, callbacks: {b: [{quorum: {context: 2, quorate: true, nodes: [[1, member], [2, member]]}}]}}
 ---
 scenario: history-11-quorum-by-setexpected
-description: An administrator lowers expected votes in an inquorate partition, which becomes quorate and is told so (hazard H9 if the others live).
+description: An administrator lowers expected votes in an inquorate partition, which becomes quorate and is notified (hazard H9 if the other nodes are running).
 tags: [regression, setexpected]
 cluster: {nodes: 5}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-12-leave-is-recalculated
-description: Each leave, clean or not, is recalculated and told once, on the new ring (2012, those in the transitional configuration were not).
+description: After each leave, clean or not, quorum is recalculated and reported once, on the new ring (in 2012 leaves in the transitional configuration were missed).
 tags: [regression, sync]
 matrix:
   how: [stop, crash]

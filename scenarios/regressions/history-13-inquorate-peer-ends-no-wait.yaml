@@ -1,5 +1,5 @@
 scenario: history-13-inquorate-peer-ends-no-wait
-description: A node that waits for all is let in by a quorate peer only; meeting an inquorate one that waits no more is not enough (2012, any peer without the flag ended the wait).
+description: Only a quorate peer ends a node's wait_for_all; an inquorate peer that is no longer waiting does not (in 2012 any peer without the flag ended the wait).
 tags: [regression, wait_for_all, partition]
 cluster: {nodes: 5, quorum: {wait_for_all: 1}}
 steps:
@@ -20,7 +20,7 @@ steps:
     expect: {quorate: {all: true}}
 ---
 scenario: history-13-peer-that-never-waits
-description: An inquorate peer that does not wait, since its file has no wait_for_all, ends nobody's wait either (hazard H4 as to its own answer).
+description: An inquorate peer that is configured without wait_for_all does not end the wait of other nodes either (its own quorate state is hazard H4).
 tags: [regression, wait_for_all, H4]
 cluster:
   nodes: [{nodeid: 1}, {nodeid: 2}, {nodeid: 3, quorum: {wait_for_all: 0}}, {nodeid: 4}, {nodeid: 5}]
@@ -28,12 +28,12 @@ cluster:
 steps:
   - start: [1, 2]
   - trackstart: {node: 1, client: a, flags: [CHANGES_ONLY], context: 1}
-  - name: three of five; the third was inquorate when it said so
+  - name: three of five; node 3 was still inquorate when it sent its state
     start: 3
     expect:
       quorate: {1: false, 2: false, 3: true}
       info: {1: {total_votes: 3, quorum: 3, flags: [WAIT_FOR_ALL]}, 3: {total_votes: 3, quorum: 3, flags: [QUORATE]}}
       callbacks: {a: [{nodelist: {context: 1, members: [1, 2, 3]}}, {quorum: {context: 1, quorate: false}}]}
-  - name: in the next sync it is quorate, and that ends it
+  - name: in the next sync node 3 is quorate, which ends the wait
     start: 4
     expect: {quorate: {all: true}, callbacks: {a: [{nodelist: {members: [1, 2, 3, 4]}}, {quorum: {context: 1, quorate: true}}]}}

@@ -1,5 +1,5 @@
 scenario: history-14-lms-at-the-edge
-description: last_man_standing with a tie breaker goes on from two nodes to one, the timer is armed at quorum and below where the lowest node is present (2012, it was not).
+description: last_man_standing with auto_tie_breaker scales down from two nodes to one. The timer is armed at quorum, and below it if the lowest node is present (in 2012 it was not).
 tags: [regression, last_man_standing, auto_tie_breaker, H1]
 cluster: {nodes: 4, quorum: {last_man_standing: 1, last_man_standing_window: 10s, auto_tie_breaker: 1}}
 totem: {token: 500ms, token_coefficient: 0ms}
@@ -13,7 +13,7 @@ steps:
   - crash: 3
   - wait: 11s
     expect: {quorate: {1: true, 2: true}, info: {1: {node_expected_votes: 2, quorum: 2}}}
-  - name: the tie breaker holds the last
+  - name: the tie breaker keeps the last node quorate
     crash: 2
     expect: {quorate: {1: true}}
   - wait: 11s

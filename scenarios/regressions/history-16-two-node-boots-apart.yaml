@@ -1,5 +1,5 @@
 scenario: history-16-two-node-boots-apart
-description: With two_node, nodes that boot in separate partitions wait for each other, since wait_for_all follows two_node (2012, each was quorate alone and they raced to fence).
+description: With two_node, nodes that boot in separate partitions wait for each other, because two_node enables wait_for_all (in 2012 each was quorate alone and they raced to fence).
 tags: [regression, two_node, wait_for_all]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 steps:
@@ -9,14 +9,14 @@ steps:
   - start: 2
     expect: {quorate: {all: true}, callbacks: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: true}}]}}
   - crash: [1, 2]
-  - name: the other one does not start alone either
+  - name: the other node is not quorate alone either
     start: 2
     expect: {quorate: {2: false}, info: {2: {quorum: 1, total_votes: 1, flags: [TWONODE, WAIT_FOR_ALL]}}}
   - start: 1
     expect: {quorate: {all: true}}
 ---
 scenario: history-16-explicit-no-wait
-description: wait_for_all given as 0 is obeyed, and each node is quorate alone at once, which votequorum(5) warns of (hazard H3).
+description: An explicit wait_for_all of 0 is honoured, so each node is quorate alone at once, as votequorum(5) warns (hazard H3).
 tags: [regression, two_node, H3]
 cluster: {nodes: 2, quorum: {two_node: 1, wait_for_all: 0}}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-17-expected-votes-override
-description: quorum.expected_votes overrides the nodelist's sum, in either direction (2012, the larger of both was taken).
+description: quorum.expected_votes overrides the nodelist's sum, in either direction (in 2012 the larger of the two was used).
 tags: [regression, configuration, setting]
 cluster: {nodes: 5, quorum: {expected_votes: 3}}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-18-tie-breaker-of-the-last-quorate
-description: The lowest node of the configuration is down when an even rest splits; the tie is broken by the lowest of the last quorate partition (2012, by the lowest ever seen, and nobody won).
+description: The lowest configured node is down when the remaining nodes split. The lowest node of the last quorate partition breaks the tie (in 2012 the lowest node ever seen did, so neither side won).
 tags: [regression, auto_tie_breaker]
 cluster: {nodes: 6, quorum: {auto_tie_breaker: 1}}
 steps:

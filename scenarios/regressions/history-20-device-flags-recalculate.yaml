@@ -1,13 +1,13 @@
 scenario: history-20-device-flags-recalculate
-description: A device's flags lie above the first sixteen of the old structure; a cast vote that comes or goes is recalculated by itself (2012, it never was).
+description: Casting or withdrawing the device's vote triggers a quorum recalculation (in 2012 it never did; the device flags lay above the first sixteen of the old structure).
 tags: [regression, qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, timeout: 60s, sync_timeout: 6s}}}
 steps:
-  - start: [1, 2] # a node that has not met another recalculates always
+  - start: [1, 2] # a node that has never seen another always recalculates
   - trackstart: {node: 1, client: q, flags: [CHANGES], context: 1}
   - qdevice_register: {node: 1, client: q, name: qd}
     expect: {quorate: {1: false}}
-  - name: two of the nodes and two of the device, of five
+  - name: two node votes and two device votes, of five
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect:
       quorate: {1: true}

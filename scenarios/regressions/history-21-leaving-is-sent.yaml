@@ -1,5 +1,5 @@
 scenario: history-21-leaving-is-sent
-description: A daemon that stops cleanly tells the others before it goes, so that they lower what they expect before the ring has changed (2012, votequorum was unloaded last and could not).
+description: A daemon that stops cleanly notifies the others first, so they lower expected votes before the ring changes (in 2012 votequorum was unloaded last and could not send).
 tags: [regression, allow_downscale, H2, setting]
 cluster: {nodes: 4, quorum: {allow_downscale: 1, expected_votes: 2}, quirks: {tracking-eats-expected: false}} # with Q11 the configured value is never used
 steps:

@@ -1,5 +1,5 @@
 scenario: history-24-setexpected-names-no-node
-description: The message that sets expected votes names no node, and every member applies it (2012, it was dropped where the id it carried was not known).
+description: The message that sets expected votes names no node, and every member applies it (in 2012 it was dropped if its node id was unknown).
 tags: [regression, setexpected]
 cluster: {nodes: [{nodeid: 5}, {nodeid: 9}, {nodeid: 70}]}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-25-reload-can-lower-quorum
-description: Expected votes and votes that a reload changes are sent as reconfigure too, so that quorum can drop with them (2012, after the first commit it could not).
+description: Votes and expected votes changed by a reload are also sent in a reconfigure message, so quorum can drop with them (in 2012, after the first commit, it could not).
 tags: [regression, reload, setting]
 cluster: {nodes: 3, quorum: {expected_votes: 6}}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-28-29-master-wins-by-both
-description: A peer makes this node quorate only if it casts and wins, and only by the API call at run time (2012, any casting peer did; and the configuration could say so).
+description: A peer makes this node quorate only if its device both casts a vote and has master_wins, which only the API call can set (in 2012 any voting peer did, and the configuration could set it).
 tags: [regression, qdevice, master_wins]
 cluster: {nodes: 5, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -13,15 +13,15 @@ steps:
   - qdevice_poll: {node: 2, client: q2, name: qd, cast_vote: 0}
   - crash: [3, 4, 5]
   - qdevice_poll: {node: 2, client: q2, name: qd, cast_vote: 0}
-  - name: node 1 casts, but does not win
+  - name: node 1 casts its vote, but without master_wins
     qdevice_poll: {node: 1, client: q1, name: qd, cast_vote: 1}
     expect: {quorate: {1: false, 2: false}, callbacks: {b: [{quorum: {context: 2, quorate: false}}]}}
-  - name: now it does
+  - name: now with master_wins
     qdevice_master_wins: {node: 1, client: q1, name: qd, allow: 1}
     expect: {quorate: {1: true, 2: true}, callbacks: {b: [{quorum: {context: 2, quorate: true}}]}}
 ---
 scenario: history-29-master-wins-not-by-file
-description: A node whose device never said master_wins is not quorate by another's master, whatever its file has (2012, the configuration was believed).
+description: A node whose device never set master_wins is not made quorate by another node's master, whatever its configuration says (in 2012 the configuration was trusted).
 tags: [regression, qdevice, master_wins]
 cluster: {nodes: 5, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-30-device-names-are-checked
-description: Device calls with a wrong name are INVALID_PARAM, and a device may change its name (2012, names were not compared and there was no update).
+description: Device calls with a wrong name return CS_ERR_INVALID_PARAM, and a device can be renamed (in 2012 names were not compared and there was no update).
 tags: [regression, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-32-no-quorum-callback-in-a-sync
-description: Rings change fast, one after the other; no quorum callback comes while a sync is under way, and the sync that was overtaken leaves a nodelist without one (2013, callbacks came in mid-transition).
+description: Rings change in quick succession. No quorum callback is sent during a sync, and a superseded sync leaves a nodelist callback without one (in 2013 callbacks were sent in mid-transition).
 tags: [regression, sync]
 cluster: {nodes: 5}
 totem: {token: 500ms, token_coefficient: 0ms}
@@ -8,7 +8,7 @@ steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES_ONLY], context: 1}
   - crash: 5
-  - name: another power loss, as the sync of the first begins; its barrier never comes
+  - name: a second crash as the first sync starts, so its barrier is never reached
     crash: 4
     after: 1110ms
     expect:
@@ -20,7 +20,7 @@ steps:
           - quorum: {context: 1, quorate: true, nodes: {1: member, 2: member, 3: member, 4: dead, 5: dead}}
 ---
 scenario: history-32-loss-is-told-at-the-end
-description: Votes that are lost in a sync are counted in it and told when it has ended, not while it is held.
+description: Votes lost during a sync are counted at once, but reported only when the sync ends, not while it is held up.
 tags: [regression, sync, qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 10s}}}
 steps:
@@ -30,7 +30,7 @@ steps:
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 0}
   - crash: 3
     expect: {callbacks: {b: [{nodelist: {context: 2, members: [1, 2]}}]}}
-  - name: and found again, which nobody needs to hear
+  - name: the votes are regained during the sync, so there is nothing to report
     setvotes: {node: 2, client: op, of: 1, votes: 2}
     expect: {reply: OK, callbacks: {b: []}}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 0}

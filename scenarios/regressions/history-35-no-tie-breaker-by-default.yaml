@@ -1,5 +1,5 @@
 scenario: history-35-no-tie-breaker-by-default
-description: Without the key there is no tie breaker, and an even split has no winner (2014, it was on or off by accident).
+description: Without auto_tie_breaker there is no tie breaker, and an even split has no winner (in 2014 it was on or off by accident).
 tags: [regression, auto_tie_breaker]
 cluster: {nodes: 4}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-37-38-device-votes-for-this-ring
-description: A sync waits for the device (2014, it ended with quorum lost before the device could vote), and a vote for the ring before is refused and ends no wait (it was counted).
+description: A sync waits for the device (in 2014 it ended with quorum lost before the device could vote). A poll for the previous ring is rejected and does not end the wait (it used to be counted).
 tags: [regression, qdevice, sync]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 10s}}}
 steps:
@@ -9,7 +9,7 @@ steps:
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
   - crash: 2
     expect: {callbacks: {q: [{nodelist: {members: [1]}}]}}
-  - name: in flight when the ring changed
+  - name: a poll that was in flight when the ring changed
     qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1, ring: stale}
     expect: {reply: MESSAGE_ERROR, callbacks: {q: []}}
   - wait: 9s
@@ -18,7 +18,7 @@ steps:
     expect: {reply: OK, callbacks: {q: [{quorum: {context: 1, quorate: true}}]}}
 ---
 scenario: history-38-default-sync-timeout
-description: Without a key of its own the wait for the device ends after 30 seconds.
+description: Without sync_timeout, the wait for the device ends after 30 seconds.
 tags: [regression, qdevice, timeout]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s}}}
 steps:

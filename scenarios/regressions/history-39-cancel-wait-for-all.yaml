@@ -1,5 +1,5 @@
 scenario: history-39-cancel-wait-for-all
-description: The peer is dead at boot; cancel_wait_for_all is the way out, for every member of the partition (2014, there was none).
+description: If the peer is down at boot, cancel_wait_for_all ends the wait for every member of the partition (in 2014 there was no way to do so).
 tags: [regression, wait_for_all, two_node]
 cluster: {nodes: 2, quorum: {two_node: 1}}
 steps:
@@ -10,7 +10,7 @@ steps:
     expect: {quorate: {1: true}, callbacks: {a: [{quorum: {context: 1, quorate: true, nodes: [[1, member]]}}]}}
 ---
 scenario: history-39-cancelled-cluster-wide
-description: One node is told to wait no more, and both members of the partition wait no more.
+description: Cancelling wait_for_all on one node ends the wait for both members of the partition.
 tags: [regression, wait_for_all]
 cluster: {nodes: 3, quorum: {wait_for_all: 1}}
 steps:

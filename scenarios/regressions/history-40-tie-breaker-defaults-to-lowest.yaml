@@ -1,5 +1,5 @@
 scenario: history-40-tie-breaker-defaults-to-lowest
-description: auto_tie_breaker without auto_tie_breaker_node means the lowest id (2015, it was silently off).
+description: auto_tie_breaker without auto_tie_breaker_node means the lowest id (in 2015 it was silently off).
 tags: [regression, auto_tie_breaker]
 cluster: {nodes: 4, quorum: {auto_tie_breaker: 1}}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-41-two-node-and-tie-breaker
-description: two_node is dropped where a tie breaker is configured, so a split of two nodes has one winner (2015, both worked at once); the wait_for_all that followed two_node stays.
+description: two_node is disabled if auto_tie_breaker is set, so a split of two nodes has one winner (in 2015 both applied at once). The wait_for_all implied by two_node remains on.
 tags: [regression, two_node, auto_tie_breaker, setting]
 cluster: {nodes: 2, quorum: {two_node: 1, auto_tie_breaker: 1}}
 steps:

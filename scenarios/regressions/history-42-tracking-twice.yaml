@@ -1,5 +1,5 @@
 scenario: history-42-tracking-twice
-description: A second trackstart(CHANGES) on a connection is EXIST and harms nobody - not this tracker, nor those before and after it in the list (2015, the daemon crashed).
+description: A second trackstart(CHANGES) on a connection returns CS_ERR_EXIST and affects neither this tracker nor its neighbours in the tracker list (in 2015 the daemon crashed).
 tags: [regression, tracking]
 cluster: {nodes: 3}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-43-tie-breaker-in-odd-clusters
-description: Five nodes with a tie breaker split two to three; only the three are quorate, and without wait_for_all the tie breaker is off altogether (2015, both sides were quorate).
+description: Five nodes with auto_tie_breaker split two to three. Only the three are quorate, and without wait_for_all the tie breaker is disabled altogether (in 2015 both sides were quorate).
 tags: [regression, auto_tie_breaker]
 matrix:
   wait_for_all: [0, 1]
@@ -15,7 +15,7 @@ steps:
       callbacks: {a: [{nodelist: {members: [1, 2]}}, {quorum: {quorate: false}}]}
 ---
 scenario: history-43-odd-cluster-splits-evenly
-description: Five nodes without wait_for_all, one is down and the rest splits into halves; the tie breaker is off, so neither half goes on.
+description: Of five nodes without wait_for_all, one is down and the rest split evenly. The tie breaker is disabled, so neither half is quorate.
 tags: [regression, auto_tie_breaker, H8, setting]
 cluster: {nodes: 5, quorum: {auto_tie_breaker: 1}}
 steps:
@@ -28,7 +28,7 @@ steps:
     expect: {quorate: {1: false, 2: false, 3: false, 4: false}, split_brain: false}
 ---
 scenario: history-43-no-tie-against-a-majority
-description: In an even cluster the tie breaker's side of a split must be a half; with fewer votes than that it is not quorate however low its ids.
+description: In an even-sized cluster, the tie breaker's partition needs half of the votes. With fewer it is inquorate, even with the lowest ids.
 tags: [regression, auto_tie_breaker]
 cluster: {nodes: 6, quorum: {auto_tie_breaker: 1}}
 steps:

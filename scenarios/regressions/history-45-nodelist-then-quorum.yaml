@@ -1,5 +1,5 @@
 scenario: history-45-nodelist-then-quorum
-description: The nodelist callback comes when a sync begins and the quorum callback when it has ended, so that a device has its node list in between (2015, both came at the end).
+description: The nodelist callback is sent when a sync starts and the quorum callback when it ends, so a device has the node list in between (in 2015 both were sent at the end).
 tags: [regression, sync, qdevice]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 10s}}}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-46-device-and-wait-for-all
-description: A quorum device and wait_for_all may be configured together (2016, such a daemon refused to start).
+description: A quorum device and wait_for_all may be configured together (in 2016 such a daemon refused to start).
 tags: [regression, qdevice, wait_for_all]
 cluster: {nodes: 2, quorum: {wait_for_all: 1, device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:

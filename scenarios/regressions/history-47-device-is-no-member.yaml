@@ -1,5 +1,5 @@
 scenario: history-47-device-is-no-member
-description: The device is in the list of the quorum callback alone, as node id 0, and never among the members of a nodelist (2016, id 0 in the quorum view broke clients that talk to members).
+description: The device appears only in the quorum callback's list, as node id 0, and never among the members of a nodelist callback (in 2016 id 0 in the quorum view broke clients that contact each member).
 tags: [regression, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:
@@ -12,7 +12,7 @@ steps:
     expect: {members: {1: [1]}, callbacks: {q: [{nodelist: {context: 1, members: [1]}}]}}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
     expect: {callbacks: {q: [{quorum: {quorate: true, nodes: [[2, dead], [1, member], [0, 0]]}}]}}
-  - name: another node's list is without it
+  - name: another node's list does not contain it
     start: 2
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
   - trackstart: {node: 2, client: t, flags: [CURRENT], context: 2}

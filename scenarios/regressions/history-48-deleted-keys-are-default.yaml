@@ -1,5 +1,5 @@
 scenario: history-48-deleted-keys-are-default
-description: Keys deleted from the file and reloaded are at their defaults again (2016, the old values stayed).
+description: Keys deleted from the file return to their defaults on reload (in 2016 they kept their old values).
 tags: [regression, reload, two_node, setting]
 cluster: {nodes: 2, quorum: {two_node: 1, expected_votes: 3}}
 steps:

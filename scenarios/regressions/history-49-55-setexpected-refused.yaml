@@ -1,5 +1,5 @@
 scenario: history-49-55-setexpected-refused
-description: setexpected too high or below the votes present is INVALID_PARAM, and the refused value is shown nowhere (2016, it was shown; 2020, the one below was accepted).
+description: setexpected with a value that is too high or below the current total votes returns CS_ERR_INVALID_PARAM, and the rejected value appears nowhere (in 2016 it was shown; in 2020 the low value was accepted).
 tags: [regression, setexpected, errors]
 matrix:
   votes: [1, 2, 6, 100]
@@ -17,7 +17,7 @@ steps:
         3: [{node_expected_votes: 3}, {of: 1, node_expected_votes: 3}]
 ---
 scenario: history-55-inquorate-may-set-more
-description: An inquorate cluster may set any value from its total up.
+description: An inquorate cluster accepts any value at or above its total votes.
 tags: [regression, setexpected]
 matrix:
   votes: [2, 9, 100]

@@ -1,5 +1,5 @@
 scenario: history-51-tie-breaker-reevaluated
-description: A cluster grows from two nodes to four by reload; the tie breaker is looked at anew each time, so that old and new nodes agree and a split into halves has one winner (2017, all were fenced).
+description: A cluster grows from two nodes to four by reload. The tie breaker is re-evaluated each time, so old and new nodes agree and an even split has one winner (in 2017 all nodes were fenced).
 tags: [regression, reload, auto_tie_breaker, setting]
 cluster: {nodes: 2, quorum: {auto_tie_breaker: 1}}
 steps:

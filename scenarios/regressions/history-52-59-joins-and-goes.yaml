@@ -1,5 +1,5 @@
 scenario: history-52-59-joins-and-goes
-description: A node joins a ring and is gone in the same sync; the others begin their sync anew, without it, and tell no half of a change (2017 and 2026, a service heard of messages or members without a sync).
+description: A node joins a ring and crashes during the same sync. The others restart the sync without it and report no partial change (in 2017 and 2026 a service saw messages or members without a sync).
 tags: [regression, sync]
 matrix:
   after: [5ms, 20ms, 40ms, 60ms, 80ms, 100ms, 120ms, 140ms, 160ms, 200ms, 240ms, 280ms, 320ms, 360ms]
@@ -13,7 +13,7 @@ steps:
   - crash: 3
     after: "${after}"
     expect: {quorate: {1: true, 2: true}, members: {1: [1, 2], 2: [1, 2]}, info: {1: {total_votes: 2, quorum: 2}}}
-  - name: sound afterwards
+  - name: the cluster works normally afterwards
     start: 3
     expect:
       quorate: {all: true}

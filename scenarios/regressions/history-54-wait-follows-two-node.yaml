@@ -1,5 +1,5 @@
 scenario: history-54-wait-follows-two-node
-description: A reload from three nodes to two with two_node switches wait_for_all on as well; after a restart neither node is quorate alone (2020, both halves were).
+description: A reload from three nodes to two with two_node switches wait_for_all on as well; after a restart neither node is quorate alone (in 2020 both halves were).
 tags: [regression, reload, two_node, wait_for_all]
 cluster: {nodes: 3}
 steps:

@@ -1,5 +1,5 @@
 scenario: history-56-growth-does-not-arm-the-wait
-description: wait_for_all is armed at start only; a quorate cluster that grows by reload and keeps its majority goes on, as votequorum and the quorum service both say (2020, they disagreed).
+description: wait_for_all is armed only at startup. A quorate cluster that grows by reload and keeps its majority stays quorate, according to both votequorum and the quorum service (in 2020 they disagreed).
 tags: [regression, reload, wait_for_all]
 cluster: {nodes: 3, quorum: {wait_for_all: 1}}
 steps:

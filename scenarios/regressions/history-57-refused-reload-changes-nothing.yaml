@@ -1,5 +1,5 @@
 scenario: history-57-refused-reload-changes-nothing
-description: A reload that fails its check is not applied by halves (2020, votequorum took a half-changed map).
+description: A reload that fails validation is not partly applied (in 2020 votequorum used a half-updated map).
 tags: [regression, reload]
 cluster: {nodes: 4, quorum: {auto_tie_breaker: 1, last_man_standing: 1}}
 steps:

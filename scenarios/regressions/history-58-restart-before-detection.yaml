@@ -1,5 +1,5 @@
 scenario: history-58-restart-before-detection
-description: A node is killed and back before the token is missed; the others get one new ring with the same members, and only its id tells that something happened.
+description: A node crashes and restarts before the token times out. The others get one new ring with the same members; only the ring id shows that something happened.
 tags: [regression, restart]
 cluster: {nodes: 3}
 totem: {token: 5s}

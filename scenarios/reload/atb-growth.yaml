@@ -1,5 +1,5 @@
 scenario: reload-atb-grows
-description: Growing 2, 3, 4 nodes by reload the tie breaker goes off with the odd number and comes back with the even one, at old nodes as at new ones (recorded, reload-atb-grow-2-3-4).
+description: As a cluster grows from 2 to 3 to 4 nodes by reload, the tie breaker is disabled at the odd size and enabled again at the even one, on old and new nodes alike (recording reload-atb-grow-2-3-4).
 tags: [reload, auto_tie_breaker, setting, unchecked-callbacks]
 cluster: {nodes: 2, quorum: {auto_tie_breaker: 1}}
 steps:

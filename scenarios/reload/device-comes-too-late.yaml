@@ -1,5 +1,5 @@
 scenario: reload-brings-a-device-that-is-barred
-description: A reload adds a quorum device to a cluster that runs with a feature that excludes one (check 6); the nodes go on and the device may not operate.
+description: A reload adds a quorum device to a cluster that uses an incompatible feature (check 6). The nodes stay quorate, and the device is disabled.
 tags: [reload, qdevice, H7]
 matrix:
   feature: [last_man_standing, auto_tie_breaker, allow_downscale]
@@ -13,7 +13,7 @@ steps:
     expect: {reply: ACCESS}
 ---
 scenario: reload-expected-votes-beside-a-device-without-votes
-description: A reload gives expected_votes where the device has no votes of its own (check 7); the device may not operate, the nodes go on.
+description: A reload sets expected_votes while the device's votes are unset (check 7). The nodes stay quorate, and the device is disabled.
 tags: [reload, qdevice, expected_votes]
 cluster: {nodes: 3, quorum: {device: {model: net}}}
 steps:
@@ -25,7 +25,7 @@ steps:
     expect: {reply: ACCESS}
 ---
 scenario: reload-two-node-beside-a-tie-breaker
-description: A reload adds two_node to a tie breaker, and a cancelled wait reads the same file again; two_node stays off both times, though the wait_for_all that follows it comes on, so the half without the lowest node is not quorate.
+description: A reload adds two_node to auto_tie_breaker, and cancel_wait_for_all rereads the same configuration. two_node stays off both times, although it enables wait_for_all, so the half without the lowest node is inquorate.
 tags: [reload, two_node, auto_tie_breaker, cancel-wait-for-all]
 cluster: {nodes: 2, quorum: {auto_tie_breaker: 1}}
 steps:
@@ -39,7 +39,7 @@ steps:
     expect: {quorate: {2: false}}
 ---
 scenario: reload-without-any-votes-keeps-what-runs
-description: Without a nodelist, a reload of a file that does not say expected_votes changes nothing (check 1), nor does the cancelled wait that reads it again.
+description: Without a nodelist, reloading a file without expected_votes changes nothing (check 1). Nor does cancel_wait_for_all, which rereads the configuration.
 tags: [reload, expected_votes, cancel-wait-for-all]
 cluster: {nodes: 2, nodelist: false, quorum: {expected_votes: 2}}
 steps:

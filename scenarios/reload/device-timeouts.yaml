@@ -1,6 +1,6 @@
-# A reload says all there is to say: a device's timeout that the new file leaves out is 10 s again, its sync_timeout 30 s.
+# A reload replaces all settings: if the new file omits them, the device's timeout returns to 10 s and its sync_timeout to 30 s.
 scenario: reload-takes-the-device-timeout-out
-description: The device's timeout of 3 s is gone from the new file; a device that is silent for 6 s is alive and counts, and after 10 s it does not.
+description: A reload removes the device's timeout of 3 s. The device is still alive and counted 6 s after its last poll, but not after 10 s.
 tags: [reload, qdevice, timers]
 cluster:
   nodes: 2
@@ -19,7 +19,7 @@ steps:
     expect: {reply: {error: OK, total_votes: 2, flags: [QUORATE, QDEVICE_REGISTERED]}}
 ---
 scenario: reload-takes-the-device-sync-timeout-out
-description: The device's sync_timeout of 2 s is gone from the new file; when a node crashes the sync waits 30 s for a poll, and only then are trackers told that quorum is lost.
+description: A reload removes the device's sync_timeout of 2 s. When a node crashes, the sync waits 30 s for a poll, and only then are trackers notified that quorum is lost.
 tags: [reload, qdevice, timers, unchecked-callbacks]
 cluster:
   nodes: 3

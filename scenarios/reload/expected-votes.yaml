@@ -1,5 +1,5 @@
 scenario: reload-expected-votes
-description: Reloading a larger quorum.expected_votes may cost quorum without any node leaving, and the trackers hear of it; a smaller one gives it back (recorded, reload-expected-up).
+description: Reloading a larger quorum.expected_votes can lose quorum without any node leaving, and trackers are notified. A smaller value restores it (recording reload-expected-up).
 tags: [reload]
 cluster: {nodes: 3, quorum: {expected_votes: 3}}
 steps:
@@ -21,6 +21,6 @@ steps:
       quorate: {all: true}
       info: {1: {node_expected_votes: 3, quorum: 2}}
       callbacks_include: {a: [{expected_votes: {expected_votes: 3}}, {quorum: {quorate: true}}]}
-  - name: taken out of the file, the nodelist counts
+  - name: with the key removed, the nodelist's sum applies
     reload: {quorum: {}}
     expect: {quorate: {all: true}, info: {1: {node_expected_votes: 3, quorum: 2}}}

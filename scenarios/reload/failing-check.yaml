@@ -1,5 +1,5 @@
 scenario: reload-atb-lms-to-odd
-description: A reload that makes an odd cluster of one with a tie breaker and last_man_standing is not applied at all, and a node that starts from the same file is refused (recorded, reload-atb-lms-to-odd).
+description: A reload that gives a cluster with auto_tie_breaker and last_man_standing an odd number of nodes is not applied at all, and a node with the same file fails to start (recording reload-atb-lms-to-odd).
 tags: [reload, auto_tie_breaker, last_man_standing, refused]
 cluster: {nodes: 2, quorum: {auto_tie_breaker: 1, last_man_standing: 1, last_man_standing_window: 2s}}
 steps:
@@ -18,7 +18,7 @@ steps:
       info: *as-before
 ---
 scenario: reload-uneven-votes-and-device
-description: Votes that make N-1 for the device impossible bar the device, but the nodes' votes are applied (check 8; recorded, reload-device-uneven-votes).
+description: Reloaded node votes that rule out the default of N-1 device votes disable the device, but are still applied (check 8; recording reload-device-uneven-votes).
 tags: [reload, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -33,7 +33,7 @@ steps:
     expect: {reply: ACCESS}
   - qdevice_master_wins: {node: 1, client: q, name: qd, allow: 1}
     expect: {reply: ACCESS}
-  - name: update and unregister work though barred
+  - name: update and unregister work although the device is disabled
     qdevice_update: {node: 1, client: q, name: qd, new_name: qe}
     expect: {reply: OK, info: {2: {qdevice_name: qe}}}
   - qdevice_unregister: {node: 1, client: q, name: qe}
@@ -42,7 +42,7 @@ steps:
     expect: {reply: ACCESS}
 ---
 scenario: reload-with-two-node-bars-the-device
-description: A reload that sets two_node beside a device applies the device's votes, drops nothing else, and bars the device (check 2; recorded, reload-device-barred-then-allowed).
+description: A reload that sets both two_node and a device applies the device's votes and keeps the other settings, but disables the device (check 2; recording reload-device-barred-then-allowed).
 tags: [reload, qdevice, two_node]
 cluster: {nodes: 2}
 steps:

@@ -1,7 +1,7 @@
-# The daemon's defect: whom a reload takes off the nodelist while it runs is out of totem and
-# never told. It goes on saying that it is quorate, with all members.
+# Daemon defect: a running node that a reload removes from the nodelist drops out of totem and is
+# never notified. It keeps reporting that it is quorate, with the full membership.
 scenario: reload-takes-a-live-node-off
-description: A reload takes a running node off the nodelist. The others miss it and are quorate without it; it is told nothing, and no later reload reaches it until it starts again.
+description: A reload removes a running node from the nodelist. The others drop it and stay quorate. It gets no callback, and no later reload reaches it until it restarts.
 tags: [reload, hazard]
 matrix: {wait_for_all: [0, 1]}
 cluster:

@@ -1,7 +1,7 @@
-# A daemon talks only to those on the nodelist that it has read, and hears no others
+# A daemon exchanges packets only with the nodes of the nodelist that it has loaded
 # (harness/truth/BEHAVIOUR.md, 55).
 scenario: reload-new-node-that-others-do-not-list
-description: A third node is in the files, but the first two have not read theirs again. It stays alone until they do.
+description: A third node is added to the files, but the first two nodes have not reloaded. It stays alone until they do.
 tags: [reload]
 cluster: {nodes: 2}
 steps:
@@ -13,7 +13,7 @@ steps:
       quorate: {1: true, 2: true, 3: false}
       members: {1: [1, 2], 3: [3]}
       callbacks: {one: []}
-  - name: the others read their files
+  - name: the first two nodes reload
     reload: {on: [1, 2]}
     expect:
       quorate: {all: true}
@@ -22,7 +22,7 @@ steps:
 ---
 # Recording node-taken-off-while-apart.
 scenario: reload-node-taken-off-while-apart
-description: Two of three are told that the third is no longer of the cluster, while it is cut off. When the network heals it still lists them, but they do not hear it.
+description: Two of three nodes reload a nodelist without the third while it is isolated. When the network heals, it still lists them, but they ignore its packets.
 tags: [reload, partition, inert-fault]
 cluster: {nodes: 3}
 steps:

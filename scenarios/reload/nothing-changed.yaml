@@ -1,5 +1,5 @@
 scenario: reload-nothing-changed
-description: A reload of the same file tells no tracker anything and changes no number; what an administrator had set it undoes (recorded, reload-nothing-changed, reload-after-setexpected).
+description: Reloading an unchanged file triggers no callback and changes no value, except that it undoes setexpected and setvotes (recordings reload-nothing-changed, reload-after-setexpected).
 tags: [reload, setexpected]
 cluster: {nodes: 3}
 steps:

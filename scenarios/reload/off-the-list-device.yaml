@@ -1,6 +1,6 @@
-# Whom a reload takes off the nodelist while it runs goes on by itself, out of totem (live-node-taken-off.yaml).
+# A running node that a reload removes from the nodelist keeps running outside totem (live-node-taken-off.yaml).
 scenario: reload-takes-a-node-off-and-its-device-waits
-description: A quorum device that registers at a node which a reload took off the nodelist is never answered, since its registration reaches nobody, not even that node. Daemons do the same.
+description: qdevice_register never returns on a node that a reload removed from the nodelist, because its message reaches no node, not even the sender. Real daemons behave the same.
 tags: [reload, qdevice, hazard]
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 2}}}
 steps:

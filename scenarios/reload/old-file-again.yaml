@@ -1,5 +1,5 @@
 scenario: reload-reads-old-files-again
-description: A reload reaches every node of the ring. Node 1 reads a new file, the others their old ones once more, and each tells of the expected votes that it has read in place of those that were set by hand.
+description: A reload reaches every node of the ring. Node 1 reads a new file and the others reread their old ones. Each announces its configured expected votes, replacing the value from setexpected.
 tags: [reload, setexpected]
 cluster: {nodes: 4}
 steps:
@@ -19,7 +19,7 @@ steps:
         d: *each
 ---
 scenario: reload-gives-others-the-file-before
-description: Node 2 has had its new file since the first reload, which only node 1 read. The second one, at node 1 again, makes it read that.
+description: The first reload updates node 2's file, but only node 1 reads it. A second reload on node 1 makes node 2 read it too.
 tags: [reload]
 cluster: {nodes: 2}
 steps:

@@ -1,5 +1,5 @@
 scenario: reload-in-a-partition
-description: A reload reaches the nodes of the caller's partition only; the others learn what was raised when the partitions meet (recorded, reload-votes-in-partition).
+description: A reload reaches only the caller's partition. The other nodes learn the raised votes when the partitions merge (recording reload-votes-in-partition).
 tags: [reload, partition, H4]
 cluster: {nodes: 4}
 steps:

@@ -1,5 +1,5 @@
 scenario: reload-staggered
-description: Reloading one node after another (hazard H4) - the first that reads a new expected_votes tells all of them, and those that read it later change nothing and tell nobody.
+description: Nodes reload one after another (hazard H4). The first to read the new expected_votes announces it to all; the later reloads change nothing and trigger no callback.
 tags: [reload, H4]
 cluster: {nodes: 4}
 steps:

@@ -1,7 +1,7 @@
 scenario: reload-taken-off-reads-the-rest
 description: |
-  A running node that a reload takes off the nodelist reads the rest of its new file all the same: from three nodes to two, it switches two_node on for itself.
-  It stays quorate for ever, as live-node-taken-off.yaml has it.
+  A running node that a reload removes from the nodelist still applies the rest of its new file: going from three nodes to two, it enables two_node.
+  It stays quorate forever, as in live-node-taken-off.yaml.
 tags: [reload, two-node, hazard]
 cluster: {nodes: 3}
 steps:
@@ -13,7 +13,7 @@ steps:
     expect: {reply: {total_votes: 3, flags: [TWONODE, QUORATE]}}
 ---
 scenario: reload-taken-off-hears-nobody
-description: With expected_votes in the file the node has one vote and expects what the file says. It hears nothing of what the others say as they read theirs.
+description: With expected_votes in the file, the removed node has one vote and uses the configured value. It receives none of the messages that the others send when they reload.
 tags: [reload, two-node, hazard]
 matrix:
   "on": [[1, 2, 3], [3, 1, 2]]
@@ -27,7 +27,7 @@ steps:
     expect: {reply: {node_expected_votes: 2, flags: [TWONODE, QUORATE, WAIT_FOR_ALL]}}
 ---
 scenario: reload-taken-off-hears-itself
-description: The token comes to the node right from the one that asked for the reload, so that it hears itself, and then expects the votes that it still counts.
+description: The removed node gets the token directly from the node that requested the reload, so it receives its own message. It then expects the votes that it still counts.
 tags: [reload, two-node, hazard]
 cluster: {nodes: 3, quorum: {expected_votes: 3}}
 steps:

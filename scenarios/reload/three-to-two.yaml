@@ -1,12 +1,12 @@
 scenario: reload-three-to-two
-description: A cluster shrinks from three nodes to two with two_node; wait_for_all follows two_node, so that after a restart of both apart neither side is quorate alone (recorded, reload-three-to-two-with-two-node).
+description: A cluster shrinks from three nodes to two with two_node. That enables wait_for_all, so neither node is quorate when it restarts alone (recording reload-three-to-two-with-two-node).
 tags: [reload, two_node, wait_for_all]
 cluster: {nodes: 3}
 steps:
   - start: all
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}
   - stop: 3
-  - name: one fewer, and two_node
+  - name: remove node 3 and set two_node
     reload: {quorum: {two_node: 1}, nodes: [{nodeid: 1}, {nodeid: 2}]}
     expect:
       quorate: {1: true, 2: true}
@@ -20,6 +20,6 @@ steps:
   - crash: 1
   - start: 2
     expect: {quorate: {2: false}, info: {2: {quorum: 1, total_votes: 1, flags: [TWONODE, WAIT_FOR_ALL]}}}
-  - name: both have met
+  - name: both nodes are up
     start: 1
     expect: {quorate: {1: true, 2: true}}

@@ -1,5 +1,5 @@
 scenario: reload-votes
-description: A reload changes a node's votes everywhere; expected votes and quorum follow up and down, and the next split is decided by the new numbers (recorded, reload-votes).
+description: A reload changes a node's votes cluster-wide. Expected votes and quorum follow, up and down, and the new values decide the next membership change (recording reload-votes).
 tags: [reload]
 cluster: {nodes: 3}
 steps:

@@ -1,5 +1,5 @@
 scenario: reload-grows-a-waiting-cluster
-description: A cluster of one with wait_for_all that grows to three by reload loses quorum openly (votequorum and its trackers agree), and regains it when all three have met (recorded, reload-grow-wfa-1-3).
+description: A one-node cluster with wait_for_all that grows to three by reload loses quorum, and votequorum and its trackers agree on that. It regains quorum when all three have joined (recording reload-grow-wfa-1-3).
 tags: [reload, wait_for_all]
 cluster: {nodes: 1, quorum: {wait_for_all: 1}}
 steps:
@@ -17,14 +17,14 @@ steps:
     expect: {quorate: {all: true}, callbacks: {a: [{nodelist: {members: [1, 2, 3]}}, {quorum: {quorate: true}}]}}
 ---
 scenario: reload-cancel-wait-rereads
-description: The key cancel_wait_for_all makes the node read its own map again, not the file; what was written into the file before is not applied by it (recorded, reload-cancel-wfa-key).
+description: Setting the cancel_wait_for_all key makes the node reread its map, not the file, so pending changes in the file are not applied (recording reload-cancel-wfa-key).
 tags: [reload, wait_for_all]
 cluster: {nodes: 3, quorum: {wait_for_all: 1}}
 steps:
   - start: [1, 2]
     expect: {quorate: {1: false, 2: false}}
   - trackstart: {node: 1, client: a, flags: [CHANGES], context: 1}
-  - name: all files are new, node 3 alone is told to read it (it does not run)
+  - name: all files change, but only node 3, which is down, is asked to reload
     reload: {quorum: {wait_for_all: 1, expected_votes: 2}, on: [3]}
     expect: {callbacks: {a: []}}
   - cancel_wait_for_all: 1

@@ -1,5 +1,5 @@
 scenario: reload-while-a-device-holds
-description: A sync under way refuses a reload, nothing is read, then or later; the same reload afterwards is done (recorded, reload-while-held).
+description: A reload during a sync is rejected, and the file is not read then or later. Repeated after the sync, it succeeds (recording reload-while-held).
 tags: [reload, qdevice]
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
@@ -9,7 +9,7 @@ steps:
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
   - crash: 2
     expect: {callbacks: {q: [{nodelist: {members: [1]}}]}}
-  - name: refused
+  - name: rejected
     reload: {nodes: [{nodeid: 1, quorum_votes: 3}, 2]}
     expect: {callbacks: {q: []}, info: {1: {node_votes: 1, node_expected_votes: 3}}}
   - qdevice_poll: {node: 1, client: q, name: qd, cast_vote: 1}
