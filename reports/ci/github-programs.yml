@@ -10,7 +10,7 @@ jobs:
       options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
     steps:
       - uses: actions/checkout@v4
-      - name: install votesim, and what your programs need
+      - name: install votesim and the dependencies of your programs
         run: |
           apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev libxml2-dev libqb-dev corosync libvotequorum-dev pacemaker pacemaker-cli-utils
           git clone --depth 1 "$VOTESIM_REPOSITORY" /tmp/votesim

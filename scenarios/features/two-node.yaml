@@ -123,7 +123,7 @@ steps:
     expect: {quorate: {2: true}, info: {2: {quorum: 1, total_votes: 1, highest_expected: 1}}}
 ---
 scenario: feature-two-node-setvotes
-description: With two_node, quorum is 1, and setvotes rejects a value if half of the resulting total votes would exceed that.
+description: With two_node, quorum is 1, and setvotes rejects a value if half of the resulting total votes, rounded down, would exceed that.
 tags: [features, two-node, setvotes]
 cluster:
   nodes: 2
