@@ -427,10 +427,12 @@ static void finish_step(struct world *world)
 
 static bool is_first_start(const struct world *world, uint32_t index)
 {
+	if (step_of(world, index)->verb != VERB_START)
+		return false;
 	for (uint32_t i = 0; i < index; i++)
 		if (step_of(world, i)->verb == VERB_START)
 			return false;
-	return step_of(world, index)->verb == VERB_START;
+	return true;
 }
 
 /* Those that change who is there, or who hears whom. */
@@ -466,21 +468,26 @@ static void tell_slips(struct world *world, const struct conf *conf)
 		}
 }
 
+static __attribute__((noinline)) void warn_of_configuration(struct world *world)
+{
+	const struct conf *conf = world->scenario->conf;
+
+	if (conf && !conf->has_quorum)
+		tell_no_provider(world, conf);
+	if (conf)
+		tell_slips(world, conf);
+	if (world->scenario->nodelist_count == 0)
+		remark(world, "corosync 3 does not start without a nodelist");
+}
+
 void script_warn_of_limits(struct world *world, uint32_t index)
 {
 	if (step_of(world, index)->packet)
 		remark(world,
 		       "simulated daemons send no packets, so the node crashes immediately; use votesim run --real "
 		       "to crash it after a packet");
-
-	const struct conf *conf = world->scenario->conf;
-
-	if (is_first_start(world, index) && conf && !conf->has_quorum && !world->scenario->refusal)
-		tell_no_provider(world, conf);
-	if (is_first_start(world, index) && conf && !world->scenario->refusal)
-		tell_slips(world, conf);
-	if (is_first_start(world, index) && world->scenario->nodelist_count == 0 && !world->scenario->refusal)
-		remark(world, "corosync 3 does not start without a nodelist");
+	if (is_first_start(world, index) && !world->scenario->refusal)
+		warn_of_configuration(world);
 	if (changes_members(step_of(world, index)->verb) && is_cut_unforeseen(world))
 		remark(world,
 		       "the outcome of this cut is unpredictable: real nodes keep forming different rings until it "

@@ -15,13 +15,11 @@ static void change_link(void *context, uint32_t from, uint32_t to)
 		link_set(&change->nodes[to].links[FROM_SERVER], change->step);
 }
 
-void server_links_change(struct world *world, const struct step *step)
+void server_links_apply(struct world *world, const struct step *step)
 {
 	struct server_links *nodes = server_links_of(world);
 	const struct link healed = link_default(&world->scenario->network);
 
-	if (!world->server_links_at)
-		return;
 	if (step && step->verb == VERB_LINK) {
 		link_each_way(step, change_link, &(struct link_change){nodes, step});
 		return;

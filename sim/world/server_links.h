@@ -20,8 +20,14 @@ static inline struct server_links *server_links_of(const struct world *world)
 	return (struct server_links *)(void *)(world->block + world->server_links_at);
 }
 
+void server_links_apply(struct world *world, const struct step *step);
+
 /* Applies a `link` or `partition` step; NULL heals all links. Does nothing in a world without a quorum server. */
-void server_links_change(struct world *world, const struct step *step);
+static inline void server_links_change(struct world *world, const struct step *step)
+{
+	if (world->server_links_at)
+		server_links_apply(world, step);
+}
 
 static inline bool server_link_is_open(const struct world *world, uint32_t node, enum server_direction direction)
 {

@@ -26,7 +26,7 @@ static struct qdevices *find_qdevices(const struct world *world)
 
 static size_t qdevices_join(struct world *world, size_t at, void **own)
 {
-	struct qdevices *devices = find_qdevices(world);
+	struct qdevices *devices = world->server_links_at ? find_qdevices(world) : NULL;
 	size_t n = world->node_count;
 
 	*own = devices;
