@@ -31,14 +31,15 @@ struct daemon_ops {
 	/* For the script; may start work that makes the answer false. */
 	bool (*has_settled)(struct world *world);
 
-	/* The rest may be NULL. First, what a real daemon does by itself: */
+	/* NULL for real daemons, which do these things themselves. */
 	void (*begin_stop)(struct world *world, uint32_t node);
 	void (*disconnect_clients)(struct world *world, uint32_t node);
 	void (*reach_changed)(
 		struct world *world); /* a node has gone down, or the network or a nodelist has changed */
-	/* Warns where a real cluster may behave differently after this step. */
+	/* NULL for real daemons. Warns where a real cluster may behave differently after this step. */
 	void (*warn_of_limits)(struct world *world, uint32_t index);
-	/* Then, what fetches the state of real daemons. False: the answers are still to come. */
+
+	/* NULL for simulated daemons. Both query the daemons; false: the answers have not arrived yet. */
 	bool (*may_begin_step)(struct world *world, uint32_t index);
 	void (*poll)(struct world *world); /* while an `always` or `within` expectation is sampled */
 };

@@ -95,14 +95,14 @@ static void begin_sync(struct world *world, uint32_t node)
 	}
 }
 
-static void quorum_sync(struct world *world, enum sync_news news, uint32_t node)
+static void quorum_sync(struct world *world, enum sync_news phase, uint32_t node)
 {
-	if (news == SYNC_BEGINS)
+	if (phase == SYNC_BEGINS)
 		begin_sync(world, node);
-	else if (news == SYNC_TURN)
+	else if (phase == SYNC_TURN)
 		memcpy(list_of(world, node, QUORUM_SYNCED), list_of(world, node, QUORUM_MEMBERS),
 		       layout_of(world)->list_size);
-	quorum_clients_sync(world, news, node);
+	quorum_clients_sync(world, phase, node);
 }
 
 static void set_primary(struct world *world, uint32_t node, bool quorate)
@@ -120,16 +120,16 @@ static void set_primary(struct world *world, uint32_t node, bool quorate)
 	quorum_clients_primary(world, node);
 }
 
-static void quorum_on_node_event(struct world *world, enum node_news news, uint32_t node)
+static void quorum_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
-	if (news != NODE_BOOTS && news != NODE_DIES && news != NODE_LOSES_POWER)
+	if (event != NODE_BOOTS && event != NODE_DIES && event != NODE_LOSES_POWER)
 		return;
 	*state_at(world, node) = (struct quorum_state){0};
 	memset(list_of(world, node, QUORUM_MEMBERS), 0, QUORUM_LIST_COUNT * layout_of(world)->list_size);
 	for (uint32_t i = 0; i < world->client_count; i++)
 		if (world->scenario->clients[i].node == node)
 			*quorum_client_of(world, i) = (struct quorum_client){0};
-	if (news == NODE_BOOTS)
+	if (event == NODE_BOOTS)
 		state_at(world, node)->generation = ring_of(world, node_of(world, node)->ring)->generation;
 }
 

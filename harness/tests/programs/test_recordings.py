@@ -53,7 +53,7 @@ def recorded(scenario: str, inputs: list[tuple]) -> bytes:
 def test_the_downtime_of_a_resource(program, tmp_path, expected, words):
     scenario = f"scenario: s\ncluster: {{nodes: 1}}\npacemaker: {{cib: x}}\nsteps:\n  - start: 1\n  - wait: 30s\n    expect: {{away: {expected}}}\n"
     inputs = [(1, 0.1, BUSY, 0, 0, 0, ""), (2, 1, RESOURCE, 0, 1, RUNS, "database"), (2, 5, RESOURCE, 0, 1, STOPPED, "database"),
-             (2, 7, RESOURCE, 0, 1, STARTS, "database"), (2, 13, RESOURCE, 0, 1, RUNS, "database")]
+              (2, 7, RESOURCE, 0, 1, STARTS, "database"), (2, 13, RESOURCE, 0, 1, RUNS, "database")]
     (tmp_path / "s.recording").write_bytes(recorded(scenario, inputs))
     run = votesim(program, "run", str(tmp_path / "s.recording"))
     assert (run.returncode, words in run.stderr) == (1 if words else 0, True), run.stderr
@@ -89,7 +89,7 @@ def test_a_continuing_violation_is_reported_once(program, tmp_path, expected, pr
     """Two steps have the same expectation. Node 1 keeps writing while it is cut off; node 2 may be promoted."""
     inputs = [(1, 0.1, BUSY, 0, 0, 0, ""), (1, 0.2, BUSY, 1, 0, 0, "")]
     inputs += [(2, second, RESOURCE, node, copies, event, "database") for second, node, copies, event in
-              [(2, 0, 2, STARTS), (2, 0, 2, RUNS), (3, 1, 2, STARTS), (3, 1, 2, RUNS), (4, 0, 1, PROMOTES), (5, 0, 1, PROMOTED)]]
+               [(2, 0, 2, STARTS), (2, 0, 2, RUNS), (3, 1, 2, STARTS), (3, 1, 2, RUNS), (4, 0, 1, PROMOTES), (5, 0, 1, PROMOTED)]]
     inputs += [(2, 6, RESOURCE, 0, 1, RUNS, "web"), (2, 8, RESOURCE, 0, 1, STOPPED, "web")]
     if promoted_at:
         inputs += [(4, promoted_at, RESOURCE, 1, 1, PROMOTES, "database"), (4, promoted_at, RESOURCE, 1, 1, PROMOTED, "database")]

@@ -260,7 +260,7 @@ def test_a_path_that_fails_in_one_direction_splits_the_cluster_with_udpu_only(ru
 def test_a_lost_group_join_is_retransmitted(run):
     """It is retransmitted with the token, which an idle ring holds back; groups are not checked before that."""
     output = run("scenario: lost\nmatrix: {packet: [60, 62, 64, 66, 68, 70, 72, 74]}\nchoices: {packet: {\"${packet}\": 1}}\n"
-               "cluster: {nodes: 2}\nsteps:\n  - start: all\n")
+                 "cluster: {nodes: 2}\nsteps:\n  - start: all\n")
     assert "8 runs of 1 file: all passed" in output
 
 

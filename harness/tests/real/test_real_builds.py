@@ -75,7 +75,7 @@ def test_two_builds_are_compared(program, tree):
     done = votesim(program, "run", "--real", "--against=.", "s.yaml", cwd=tree)
     assert done.returncode == 1 and re.search(
         r"^DIFFERS node 3 is cut off \(s\.yaml\)\n  only with \S+/exec/corosync\n    line 6\n      expected  node 3 is not quorate\n", done.stdout), done.stdout
-    assert "note      no ring has formed since step 1" in done.stdout and "0 the same" in done.stdout
+    assert "note      no ring has formed since step 1" in done.stdout and ": 0 identical" in done.stdout
 
 
 def test_a_build_with_another_prefix_is_explained(program, tree):

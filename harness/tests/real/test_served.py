@@ -46,8 +46,8 @@ def test_watchers_see_what_each_step_expects(program, tmp_path):
     assert seen > 50
 
 
-@pytest.mark.parametrize("fault, is_announced", [("kill: 1", True), ("partition: [[1], [2]]", True), ("crash: 1", False), ("partition: [[1], [2, qnetd]]", False)])
-def test_a_timeout_may_be_detected_later(program, tmp_path, fault, is_announced):
+@pytest.mark.parametrize("fault, differs", [("kill: 1", True), ("partition: [[1], [2]]", True), ("crash: 1", False), ("partition: [[1], [2, qnetd]]", False)])
+def test_a_timeout_may_be_detected_later(program, tmp_path, fault, differs):
     """By one heartbeat (8 s), and only after a fault that has to be detected by a timeout."""
     text = f"scenario: late\n{SERVED}steps:\n  - start: all\n  - trackstart: {{node: 2, client: a}}\n  - {fault}\n"
     run = read_one(program, tmp_path / "late.yaml", text)
@@ -55,7 +55,7 @@ def test_a_timeout_may_be_detected_later(program, tmp_path, fault, is_announced)
     for line in played["lines"]:
         line["t"] += 5e9 * (line["step"] == 2)
     verdict, why, _ = conform.judge(program, run, played, 5)
-    assert verdict == ("different" if is_announced else "same"), why
+    assert verdict == ("different" if differs else "same"), why
 
 
 @pytest.mark.parametrize("steps, in_halves", [

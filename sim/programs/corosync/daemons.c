@@ -357,18 +357,15 @@ static void on_message_line(void *ctx, uint32_t output, const char *line, size_t
 		source->daemons->plan.on_input(source->daemons->plan.ctx, &input);
 }
 
-/*
- * libqb prints these when a dying daemon saves its blackbox: "Ringbuffer: ", " ->size [2098176 words]", " =>used
- * ...".
- */
+/* libqb prints such lines when a dying daemon saves its blackbox. */
 static bool is_blackbox_line(const char *line)
 {
 	return strncmp(line, "Ringbuffer:", 11) == 0 || strncmp(line, " ->", 3) == 0 || strncmp(line, " =>", 3) == 0;
 }
 
 /*
- * "[SERV  ] Service engine 'corosync_quorum' failed to load for reason 'configuration error: …'", or a whole line:
- * "error   [MAIN  ] parse error in config: …"
+ * Remembers why the daemon may exit: the reason of "... failed to load for reason 'configuration error: ...'", a line
+ * "error [MAIN ] parse error in config: ...", or else the first message of level error or higher.
  */
 static void note_error(struct daemon *daemon, const char *line, size_t size)
 {

@@ -1,6 +1,7 @@
 #include "sim/programs/corosync/server_machine.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -58,6 +59,11 @@ const struct scenario *server_machine_for_programs(const struct scenario *scenar
 	if (!scenario_has_server_programs(scenario))
 		return scenario;
 	copy = copy_with_server(scenario, server);
+	if (!has_unique_address(copy, server, why, why_size)) {
+		free((void *)(uintptr_t)copy->nodes);
+		free(copy);
+		return NULL;
+	}
 	programs = allocate(scenario->program_count, sizeof *programs);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		programs[i] = scenario->programs[i];
@@ -65,5 +71,5 @@ const struct scenario *server_machine_for_programs(const struct scenario *scenar
 			programs[i].node = server;
 	}
 	copy->programs = programs;
-	return has_unique_address(copy, server, why, why_size) ? copy : NULL;
+	return copy;
 }

@@ -272,9 +272,9 @@ static void start_pacemaker(struct world *world, uint32_t node)
 	send_output(world, OUT_START, node, NONE, 0);
 }
 
-static void programs_sync(struct world *world, enum sync_news event, uint32_t node)
+static void programs_sync(struct world *world, enum sync_news phase, uint32_t node)
 {
-	if (event != SYNC_ENDS)
+	if (phase != SYNC_ENDS)
 		return;
 	start_pacemaker(world, node);
 	start_triggered(world, PROGRAM_WITH_NODE, node);

@@ -175,7 +175,7 @@ static void admin_input(struct world *world, const struct incoming *input)
 	free(line);
 }
 
-static void admin_node_event(struct world *world, enum node_news event, uint32_t node)
+static void admin_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
 	if (event == NODE_DIES || event == NODE_LOSES_POWER || event == NODE_PAUSES)
 		clear_pending_reload(world, node);
@@ -193,7 +193,7 @@ const struct participant real_admin = {
 	.join = admin_join,
 	.free = free,
 	.hash = admin_hash,
-	.hear = admin_node_event,
+	.hear = admin_on_node_event,
 	.event = admin_event,
 	.input = admin_input,
 };
