@@ -115,7 +115,8 @@ def test_a_thread_that_was_just_woken_does_not_count_as_blocked(clients):
 
 
 def test_polling_the_clock_advances_it(clients):
-    assert output_of(run_backend("3000", "--", sys.executable, "-c", "import time; t = time.time() + 2\nwhile time.time() < t: pass\nprint('over')")) == ["over"]
+    program = "import time; t = time.time() + 2\nwhile time.time() < t: pass\nprint('over')"
+    assert output_of(run_backend("3000", "--", sys.executable, "-c", program)) == ["over"]
 
 
 def test_an_endless_loop_does_not_stall_other_programs():

@@ -42,7 +42,9 @@ mount --bind /dev/null /proc/timer_list
 for path in /proc/bus /proc/fs /proc/irq /proc/sys /sys; do mount --bind $path $path; mount -o remount,bind,ro $path; done
 exec "$@"
 """, "sh", *FEW_CAPABILITIES]
-RESTRICTIONS = {f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_namespaces=10000") for kind in ("user", "mnt", "net", "ipc", "pid", "uts")} | {
+RESTRICTIONS = {
+    f"no {kind} namespaces": (limited(kind), f"sysctl user.max_{kind}_namespaces=10000") for kind in ("user", "mnt", "net", "ipc", "pid", "uts")
+} | {
     "a small /dev/shm": (SMALL, "/dev/shm has space for only 20 concurrent connections to corosync; to enlarge it, use docker run --shm-size=1g"),
     "a chroot": (CHROOT, "systemd-nspawn instead of chroot"),
     "Docker": (DOCKER, "seccomp"),

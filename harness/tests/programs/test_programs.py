@@ -88,8 +88,8 @@ def test_exec_passes_on_input_output_and_exit_status(program, command, status, o
 
 def test_exec_reports_usage_errors(program):
     for arguments, message in (((SPLIT,), "a program after --"), ((SPLIT, "--", "ls"), "--node N"),
-                             ((SPLIT, "--node", "9", "--", "ls"), "no such node"),
-                             ((SPLIT, "--node", "1", "--step", "99", "--", "ls"), "steps 0 to")):
+                               ((SPLIT, "--node", "9", "--", "ls"), "no such node"),
+                               ((SPLIT, "--node", "1", "--step", "99", "--", "ls"), "steps 0 to")):
         done = votesim(program, "exec", *arguments)
         assert done.returncode == 2 and message in done.stderr, done.stderr
 
