@@ -90,7 +90,8 @@ def test_secret_keys_are_redacted(program, tmp_path):
 
 def test_conf_lines_are_annotated(program, tmp_path):
     report = report_of(program, tmp_path, conf(2, names=True, expected_votes=1, wait_for_all=1, quorum_vote=3))
-    for note in ["expected_votes: 1This setting allows two partitions to be quorate at the same time", "quorum_vote: 3corosync ignores the unknown setting 'quorum_vote'",
+    for note in ["expected_votes: 1This setting allows two partitions to be quorate at the same time",
+                 "quorum_vote: 3corosync ignores the unknown setting 'quorum_vote'",
                  "provider: corosync_votequorumEnables votequorum: quorum is 2 of 2"]:
         assert note in report.text, note
 

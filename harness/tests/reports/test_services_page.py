@@ -31,7 +31,7 @@ def test_json_matches_the_schema(fake_report):
 
 
 @pytest.mark.parametrize("corrupt", [lambda report: report.update(more=1), lambda report: report["with_that"].update(more=1),
-                                   lambda report: report["findings"][0].pop("advice"), lambda report: report.pop("tried")])
+                                     lambda report: report["findings"][0].pop("advice"), lambda report: report.pop("tried")])
 def test_the_schema_rejects_unknown_and_missing_keys(fake_report, corrupt):
     report = json.loads(fake_report("json"))
     corrupt(report)

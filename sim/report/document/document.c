@@ -11,10 +11,8 @@ static struct doc_node *append(struct doc_node *parent, enum doc_kind kind, enum
 
 	*node = (struct doc_node){.kind = kind, .style = style};
 	node->text = text;
-	if (parent) {
-		*(parent->last ? &parent->last->next : &parent->first) = node;
-		parent->last = node;
-	}
+	*(parent->last ? &parent->last->next : &parent->first) = node;
+	parent->last = node;
 	return node;
 }
 
@@ -28,10 +26,11 @@ static struct doc_node *append(struct doc_node *parent, enum doc_kind kind, enum
 
 struct doc_node *doc_create(const char *format, ...)
 {
-	char *text;
+	struct doc_node *root = allocate(1, sizeof *root);
 
-	FORMAT_TEXT(text, format);
-	return append(NULL, DOC_SECTION, DOC_BOLD, text);
+	*root = (struct doc_node){.kind = DOC_SECTION, .style = DOC_BOLD};
+	FORMAT_TEXT(root->text, format);
+	return root;
 }
 
 void doc_free(struct doc_node *root)

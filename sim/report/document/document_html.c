@@ -32,7 +32,7 @@ void doc_html_text(const char *text, uint32_t line_count, FILE *to)
 		char *shown = printable_lines_copy(strsep(&rest, DOC_NBSP));
 
 		for (const char *at = shown; *at;) {
-			size_t size = write_link(at, line_count, to);
+			size_t size = *at == 'l' ? write_link(at, line_count, to) : 0;
 
 			if (size)
 				at += size;

@@ -47,8 +47,14 @@ static size_t line_size(const char *text, uint32_t width, bool cut)
 			size--;
 		return size ? size : fits;
 	}
-	while (text[size] && width_of(text, size + word_size(text + size)) <= width)
-		size += word_size(text + size);
+	for (uint32_t used = width_of(text, size); text[size];) {
+		size_t next = word_size(text + size);
+
+		used += width_of(text + size, next);
+		if (used > width)
+			break;
+		size += next;
+	}
 	return size;
 }
 
