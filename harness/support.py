@@ -79,8 +79,8 @@ def scenario_files() -> list[str]:
 def missing(what: str, package: str) -> None:
     """Skip the test that calls this, loudly: the summary warns too."""
     import pytest
-    warnings.warn(MissingTool(f"{what} is not here: apt-get install {package}"))
-    pytest.skip(f"{what} is not here: apt-get install {package}")
+    warnings.warn(MissingTool(f"{what} is not installed: apt-get install {package}"))
+    pytest.skip(f"{what} is not installed: apt-get install {package}")
 
 
 def need(program: str, package: str) -> None:

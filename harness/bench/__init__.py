@@ -1,18 +1,17 @@
-"""Measures what is worth measuring, and prints medians with the command that gave each.
+"""Runs the benchmarks, and prints each median with the command that produced it.
 
 usage: python3 -m harness.bench [--times N] [--json FILE] [PART...]
 
-Reports only: no test depends on a time. What each number stands beside is in the column `asked`; 94 and 45 changes a
-second are corosync-vqsim 3.1.7 at 3 and 32 nodes on the machine where that was measured.
+This only reports: no test depends on a time. The column `target` has the goal for each figure. The reference rates of 94 and 45
+membership changes per second are those of corosync-vqsim 3.1.7 with 3 and 32 nodes, on the host where they were measured.
 
-votesim explore runs the whole votequorum of every node, with rings, messages and the judge, and stands beside SPIN on a
-model written by hand (harness/spin/cluster.pml) that searches the same events: once a model that answers the question
-"is at most one component quorate?" and no other, once one that also keeps what the daemons remember, which makes about
-as many states as explore's. Bytes a state: what the process takes at its peak, less what it takes for one event.
+votesim explore runs the complete votequorum of every node, with rings, messages and the checker. It is compared with SPIN on a
+hand-written model (harness/spin/cluster.pml) that searches the same events, in two variants. "question" only checks that at most one
+partition is quorate. "memory" also models the daemons' state, which gives about as many states as explore has.
+Bytes per state are the process's peak memory, less its peak for a search of one event, divided by the number of states.
 
-An event tried is run through the cores of all nodes, or what came of the same nodes before is known
-(sim/search/explore/walker.h). The engine's rates count the events tried in a second of CPU, once so and once with --run-all,
-where each is run.
+An event is either run through the cores of all nodes, or its result is taken from a cache (sim/search/explore/walker.h). The
+engine's rates are events per CPU second, once with the cache and once without (--run-all).
 """
 
 import argparse
@@ -113,7 +112,7 @@ def start_up(times: int) -> list[dict]:
         file.flush()
         taken = wall_s([PROGRAM, "run", file.name], max(times, 21))
     nothing = wall_s(["/bin/true"], max(times, 21))
-    return [row("run of one small scenario", f"{taken * 1e3:.2f} ms (of which a process: {nothing * 1e3:.2f} ms)", "< 5 ms",
+    return [row("run of one small scenario", f"{taken * 1e3:.2f} ms (process start: {nothing * 1e3:.2f} ms)", "< 5 ms",
                 [PROGRAM, "run", "small.yaml"], taken)]
 
 
@@ -195,7 +194,7 @@ def programs(times: int) -> list[dict]:
                 story_s = json.loads(trace.readlines()[-1])["t"] / 1e9
             used = processor_s(command, folder) if shutil.which("perf") else None
             seconds = statistics.median(taken)
-            rows.append(row(what, f"{seconds:.3g} s for {story_s:.0f} s of story" + (f", processors {used:.3g} s" if used else ""), asked,
+            rows.append(row(what, f"{seconds:.3g} s for {story_s:.0f} s of virtual time" + (f", CPU {used:.3g} s" if used else ""), asked,
                             [PROGRAM, *command[1:]], seconds))
     return rows
 
@@ -204,7 +203,7 @@ def pages(times: int) -> list[dict]:
     """How long the HTML report takes to load and to answer, in Debian's Chromium, on as many cores as there are; nothing where that is not to be had."""
     modules = f"{ROOT}/reports/html/node_modules"
     if not os.path.isdir(modules) or not shutil.which("chromium"):
-        print("pages: not measured: chromium or npm's packages are not here (make bench installs them)", file=sys.stderr)
+        print("pages: not measured: chromium or npm's packages are not installed (make bench installs them)", file=sys.stderr)
         return []
     rows, files = [], []
     with tempfile.TemporaryDirectory() as folder:
@@ -255,7 +254,7 @@ def random_runs(times: int) -> list[dict]:
                 raise ValueError(f"{' '.join(command)}: {output[-2000:]}")
             rates.append(int(done.group(1)) / seconds)
         rate = statistics.median(rates)
-        rows.append(row(f"random scenarios, {threads} thread{'s' * (threads > 1)}", f"{rate:,.0f} /s, what is found shrunk",
+        rows.append(row(f"random scenarios, {threads} thread{'s' * (threads > 1)}", f"{rate:,.0f} /s, including shrinking",
                         ">= 20000 /s", command, rate))
     return rows
 
@@ -265,7 +264,7 @@ def learning(times: int) -> list[dict]:
     command, rows = [f"{RELEASE}/bench_learning", str(4 * times)], []
     for line in subprocess.run(pinned(command), cwd=ROOT, capture_output=True, text=True, check=True).stdout.splitlines():
         found = json.loads(line)
-        rows.append(row(found["defect"], f"{found['learns']:,} runs, drawn blindly {found['blind']:,}", "fewer", command, found["learns"]))
+        rows.append(row(found["defect"], f"{found['learns']:,} runs, unguided {found['blind']:,}", "fewer", command, found["learns"]))
     return rows
 
 
@@ -316,7 +315,7 @@ def engine(times: int) -> list[dict]:
                     with open(stats, encoding="utf-8") as file:
                         runs.append(json.load(file))
                 run = sorted(runs, key=lambda each: each["transitions_a_cpu_second"])[len(runs) // 2]
-                rows.append(row(f"{nodes} nodes: {what}", f"{run['transitions_a_cpu_second']:,} /s, {run['seconds']:.2f} s for all", asked,
+                rows.append(row(f"{nodes} nodes: {what}", f"{run['transitions_a_cpu_second']:,} /s, {run['seconds']:.2f} s in total", asked,
                                 command, run["transitions_a_cpu_second"]))
     return rows
 
@@ -325,7 +324,7 @@ def exploration(times: int) -> list[dict]:
     """votesim explore beside SPIN: the same cluster, the same events from the same start, to the same number of events."""
     rows, events = [], 4
     if not shutil.which("spin"):
-        print("spin is not here: votesim explore stands alone (apt-get install spin)", file=sys.stderr)
+        print("spin is not installed: measuring only votesim explore (apt-get install spin)", file=sys.stderr)
     for tie_breaker in (False, True):
         name = f"{'tie breaker' if tie_breaker else 'majority'} of 4, {events} events"
         cluster = spin.Cluster(4, tie_breaker)
@@ -343,7 +342,7 @@ def exploration(times: int) -> list[dict]:
 
 def table(rows: list[dict]) -> str:
     """The rows in columns as wide as they need, the command under what it measured when it would be far to the right."""
-    lines = [("what", "measured", "asked", "command")] + [(r["what"], r["measured"], r["asked"], r["command"]) for r in rows]
+    lines = [("what", "measured", "target", "command")] + [(r["what"], r["measured"], r["asked"], r["command"]) for r in rows]
     widths = [max(len(line[i]) for line in lines if len(line[1]) <= 70) for i in range(3)]
     widths[0] = max(len(line[0]) for line in lines)
     told = []
@@ -362,11 +361,11 @@ def row(what: str, measured: str, asked: str, command: list[str], value: float) 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--times", type=int, default=5)
-    parser.add_argument("--json", help="also write the rows here")
-    parser.add_argument("only", nargs="*", metavar="PART", help=f"only these, of {', '.join(PARTS + LONG)}")
+    parser.add_argument("--json", help="also write the rows to this file")
+    parser.add_argument("only", nargs="*", metavar="PART", help=f"run only these parts: {', '.join(PARTS + LONG)}")
     options = parser.parse_args()
     if unknown := [part for part in options.only if part not in PARTS + LONG]:
-        parser.error(f"no part named {unknown[0]}; they are {', '.join(PARTS + LONG)}")
+        parser.error(f"unknown part {unknown[0]}; expected one of {', '.join(PARTS + LONG)}")
     make("build-bench")
     rows = []
     for part in [globals()[name] for name in options.only or PARTS]:
@@ -374,7 +373,7 @@ def main() -> int:
             rows += part(options.times)
         except (OSError, ValueError, KeyError, subprocess.CalledProcessError) as why:
             print(f"{part.__name__}: not measured: {why}{getattr(why, 'stderr', None) or ''}", file=sys.stderr)
-    print(f"medians of {options.times} runs; one core each; threads, programs and pages on all")
+    print(f"medians of {options.times} runs, on one core; threads, programs and pages use all cores")
     print(table(rows))
     if options.json:
         with open(options.json, "w", encoding="utf-8") as file:

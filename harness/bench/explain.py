@@ -1,10 +1,10 @@
-"""How long `votesim explain` takes for each recording that the plain run does not give (harness/truth/status.txt: explained).
+"""Times `votesim explain` on each recording that the default run does not reproduce ("explained" in harness/truth/status.txt).
 
 usage: python3 -m harness.bench.explain [-k NAME] [--seconds N] [--against PROGRAM] [--all]
 
-Prints states and seconds of each, worst first, and the median and the worst; --against measures another build beside
-it. The ten worst are listed, with --all every one. One search at a time, each of N (30) seconds at most; the number of
-states of one that ends is the same everywhere.
+Prints the states and seconds of the ten slowest (with --all, of every one), then the median and the maximum. --against also measures
+another build. Searches run one at a time, for at most N (30) seconds each. A search that completes has the same number of states
+on every host.
 """
 
 import argparse

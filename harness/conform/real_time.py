@@ -346,7 +346,7 @@ def tell(result: dict, progress: telling.Progress, verbose: bool) -> None:
     """Say what came of one run."""
     progress.clear()
     if result["verdict"] != "same" or "first" in result or verbose:
-        first = [f"at first {result['first']['verdict']}, the host up to {result['first']['late_ms']} ms late"] if "first" in result else []
+        first = [f"first {result['first']['verdict']}, host delayed by up to {result['first']['late_ms']} ms"] if "first" in result else []
         print(f"{result['verdict']:10} {result['path']}: {result['title']}", *first, *result["why"].splitlines(), sep="\n    ", flush=True)
     progress.step(result["title"])
 

@@ -122,7 +122,7 @@ def write_junit(path: str, suite: str, results: list[dict], found: dict) -> None
             add_to(case, "failure", result["why"], type="different", message=(result["why"].splitlines() or ["different"])[0])
         elif result["verdict"] == "skipped":
             add_to(case, "skipped", message=result["why"])
-        notes = [f"played twice, at first {result['first']['verdict']}: {result['first']['why']}"] if "first" in result else []
+        notes = [f"run twice, first {result['first']['verdict']}: {result['first']['why']}"] if "first" in result else []
         add_to(case, "system-out", "\n".join([*notes, *(f"{key} {value}" for key, value in found.items())]))
     xml.indent(top, "  ")
     xml.ElementTree(top).write(path, "UTF-8", xml_declaration=True)
@@ -147,7 +147,8 @@ def markdown(results: list[dict], found: dict, note: str = "") -> str:
     lines = [", ".join(f"{key} {value}" for key, value in found.items()) + ".", "",
              *("| " + " | ".join(row) + " |" for row in [rows[0], ["---"] * len(rows[0]), *rows[1:]]), "", *([note, ""] if note else [])]
     lines += listed("Explained runs", lambda r: r["verdict"] == "explained", lambda r: choices(r["why"]))
-    lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled", lambda r: r["why"].splitlines()[0])
+    lines += listed("Settled runs: intermediate rings differ, but every settled state is the same", lambda r: r["verdict"] == "settled",
+                    lambda r: r["why"].splitlines()[0])
     lines += listed("Different runs", lambda r: r["verdict"] == "different", lambda r: " ".join(r["why"].split()))
     lines += listed("Repeated runs", lambda r: "first" in r, lambda r: f"first {r['first']['verdict']} (host delayed by up to "
                     f"{r['first']['late_ms']} ms), then {r['verdict']}")
@@ -174,7 +175,7 @@ def tell_all(options, suite: str, came: list[dict], found: dict, note: str = "")
     1 when a run is different, else 0.
     """
     for count, why in in_part(came):
-        print(f"in part    {count} runs: {why}")
+        print(f"partial    {count} runs: {why}")
     for count, why in skipped(came):
         print(f"skipped    {count} runs: {why}")
     print(", ".join(f"{key} {value}" for key, value in found.items()))

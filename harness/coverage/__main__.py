@@ -110,7 +110,7 @@ def table(files: list[dict]) -> tuple[str, bool]:
             lines, branches = (100.0 * file[f"{kind}_covered"] / max(1, file[f"{kind}_total"]) for kind in ("line", "branch"))
             rows.append(f"{file['filename']:40} {lines:6.1f} % of {file['line_total']:5} lines  {branches:6.1f} % of {file['branch_total']:5} branches")
         missed = lines < least_lines or branches < least_branches
-        rows.append(f"{'  asked for':40} {least_lines:6.1f} %                {least_branches:6.1f} %{'   MISSED' if missed else ''}")
+        rows.append(f"{'  required':40} {least_lines:6.1f} %                {least_branches:6.1f} %{'   MISSED' if missed else ''}")
         good = good and not missed
     return "\n".join(rows) + "\n", good
 
@@ -130,7 +130,7 @@ INDEX = """<!doctype html>
 th, td {{ text-align: left; padding: .2rem 1rem .2rem 0; }}</style></head><body><main><h1>Coverage</h1>
 <ul><li><a href="html/index.html">Lines and branches</a>, file by file; <a href="summary.txt">as text</a>; <a href="votesim.info">for lcov</a></li>
 <li><a href="semantic/coverage.html">Behaviour</a>: flags, events, features, rules, errors, checks; <a href="semantic/index.html">the runs</a>; <a href="semantic/coverage.json">as JSON</a></li></ul>
-<table><thead><tr><th scope="col">of</th><th scope="col">covered</th></tr></thead><tbody>
+<table><thead><tr><th scope="col">metric</th><th scope="col">covered</th></tr></thead><tbody>
 {rows}
 </tbody></table></main></body></html>
 """
@@ -162,7 +162,7 @@ def main() -> int:
     print(text, end="")
     good = semantic() and good
     index(files)
-    print("line by line, and what is covered of behaviour: build/coverage/index.html; for lcov: build/coverage/votesim.info")
+    print("line and behaviour coverage: build/coverage/index.html; for lcov: build/coverage/votesim.info")
     return 0 if good else 1
 
 

@@ -47,10 +47,10 @@ class Editor:
                 self.input = rest[size:]
                 return json.loads(rest[:size])
             if not select.select([self.process.stdout], [], [], max(0, until_s - time.monotonic()))[0]:
-                raise TimeoutError("the language server does not answer")
+                raise TimeoutError("the language server does not respond")
             more = os.read(self.process.stdout.fileno(), 1 << 16)
             if not more:
-                raise TimeoutError("the language server has ended")
+                raise TimeoutError("the language server has exited")
             self.input += more
 
     def take(self, message: dict) -> None:

@@ -1,11 +1,11 @@
-"""Runs the fuzzers: every fuzz_*.c of the repo, built with clang's sanitizers.
+"""Runs the fuzzers: every fuzz_*.c in the repository, built with clang's sanitizers.
 
 usage: python3 -m harness.fuzz [--seconds N] [--corpus] [-k NAME]
 
-Each starts from harness/corpus/NAME and from the valid inputs that SEEDS names, and grows a corpus in
-build/fuzz/corpus/NAME; an input that crashes is kept in build/fuzz/crashes/ and reproduced by giving it to
-build/fuzz/.../fuzz_NAME. --corpus then makes harness/corpus/NAME anew from all of these: few small files that reach
-what they all reach. Exit status 1 when one crashed, leaked, or took longer than 10 s for one input.
+Each fuzzer starts from harness/corpus/NAME and the valid inputs that SEEDS names, and grows a corpus in
+build/fuzz/corpus/NAME. An input that crashes is saved in build/fuzz/crashes/; pass it to build/fuzz/.../fuzz_NAME to
+reproduce the crash. --corpus then rebuilds harness/corpus/NAME as a minimal set of inputs with the same coverage.
+Exit status 1 if a fuzzer crashed, leaked, or took longer than 10 s for one input.
 """
 
 import argparse
@@ -122,7 +122,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--seconds", type=int, default=60)
     parser.add_argument("-k", "--only", default="")
-    parser.add_argument("--corpus", action="store_true", help=f"then make {CORPUS} anew")
+    parser.add_argument("--corpus", action="store_true", help=f"afterwards, rebuild {CORPUS}")
     options = parser.parse_args()
     chosen = [source for source in fuzzers() if options.only in source]
     make("build-fuzzers")

@@ -49,7 +49,7 @@ def judged(attempt: Callable[[], tuple[float, str]]) -> None:
         late_s = max(late_s, watch.late_s)
         if not wrong:
             return
-        assert late_s > LATE_S, f"{wrong}\nthe machine was {late_s * 1000:.0f} ms late at worst"
+        assert late_s > LATE_S, f"{wrong}\nthe host was delayed by at most {late_s * 1000:.0f} ms"
         measured.append(late_s)
-        print(f"the machine was {late_s * 1000:.0f} ms late; done anew, in spite of: {wrong}")
-    pytest.skip("the machine was late each time, at worst by " + ", ".join(f"{late_s * 1000:.0f} ms" for late_s in measured))
+        print(f"the host was delayed by {late_s * 1000:.0f} ms; retrying after this failure: {wrong}")
+    pytest.skip("the host was delayed in every attempt, by up to " + ", ".join(f"{late_s * 1000:.0f} ms" for late_s in measured))

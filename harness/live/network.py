@@ -37,7 +37,7 @@ class Namespace:
         if self.holder.stdout.readline().strip() != "ready":
             error = self.holder.stderr.read().strip()
             processes.kill(self.holder)
-            raise NetworkError(f"namespace: {error or 'the holder ended'}")
+            raise NetworkError(f"namespace: {error or 'the process that holds it exited'}")
 
     @property
     def pid(self) -> int:

@@ -2,10 +2,10 @@
 
 usage: python3 -m harness.live.record CASES.jsonl -o OUT.jsonl [-j CLUSTERS] [-k NAME] [--again N [--distinct]] [--compare]
 
-CASES.jsonl: a case a line, bare or as {"case": …}. --compare says where the new recording differs from the
-one in the file, when no other recording of that case in the file or beside it (*.jsonl) is the same. --again N records each case N times and says whether the outcomes differ; the first is kept, with
---distinct every one that differs from those before it, and then differing is no failure.
-Exit status: 0, or 1 when something differed or did not settle; 0 too, with one line, where live clusters cannot run.
+CASES.jsonl has one case per line, bare or as {"case": …}. --compare prints where the new recording differs from the one in the file,
+unless it matches another recording of that case in any *.jsonl of the same directory. --again N records each case N times, reports
+whether the outcomes differ, and keeps the first. With --distinct it keeps every distinct outcome, and differences are not failures.
+Exit status: 0; 1 if something differed or did not settle. If real clusters cannot run on this host, it prints one line and succeeds.
 """
 
 import argparse
@@ -53,7 +53,7 @@ def main() -> int:
     parser.add_argument("--again", type=int, default=1)
     parser.add_argument("--distinct", action="store_true")
     parser.add_argument("--compare", action="store_true")
-    parser.add_argument("--debug", action="store_true", help="debug messages in the daemons' logs")
+    parser.add_argument("--debug", action="store_true", help="enable debug messages in the daemons' logs")
     options = parser.parse_args()
 
     reason = processes.why_unavailable()

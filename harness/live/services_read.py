@@ -1,4 +1,4 @@
-"""Scenarios with a CIB, and what real machines need to play them."""
+"""Reads scenarios with a CIB, and prepares what real machines need to run them."""
 
 import json
 import os
@@ -13,38 +13,38 @@ import yaml
 
 from harness.conform import cibs
 from . import player, processes
-from .agents import link_fencers, watch_agents
-from .pacemakers import Furniture
+from .agents import link_fencers, wrap_agents
+from .pacemakers import NodeSetup
 
 
-class Story(NamedTuple):
-    """A scenario, and what machines need for it."""
+class Case(NamedTuple):
+    """A scenario and the setup of its machines."""
 
     name: str
-    scenario: dict[str, Any]  # as `votesim check --json` has it
-    furniture: Furniture
-    credit: str = ""          # whose configuration it is
+    scenario: dict[str, Any]  # as printed by `votesim check --json`
+    setup: NodeSetup
+    credit: str = ""          # the source of the configuration
 
 
-class Builds(NamedTuple):
-    """What is built."""
+class Binaries(NamedTuple):
+    """The paths of a build."""
 
     votesim: str
-    folder: str  # of the stand-in and of tool_cib
+    directory: str  # contains the stub agent and tool_cib
 
 
-def _credits(folder: str) -> dict[str, str]:
-    """Whose the configurations of a folder are, by name: its README.md has a table of names, what they are, and after what."""
+def _credits(directory: str) -> dict[str, str]:
+    """The source of each configuration, by name, from the table in the directory's README.md (names, description, source)."""
     found: dict[str, str] = {}
-    if os.path.exists(f"{folder}/README.md"):
-        with open(f"{folder}/README.md", encoding="utf-8") as file:
-            for names, what, after in re.findall(r"^\| *([^|]+?) *\| *([^|]+?) *\| *([^|]+?) *\|$", file.read(), re.M):
-                found.update(dict.fromkeys(names.split(", "), f"Source: {after}." if "," in names else f"{what[0].upper()}{what[1:]}. Source: {after}."))
+    if os.path.exists(f"{directory}/README.md"):
+        with open(f"{directory}/README.md", encoding="utf-8") as file:
+            for names, what, origin in re.findall(r"^\| *([^|]+?) *\| *([^|]+?) *\| *([^|]+?) *\|$", file.read(), re.M):
+                found.update(dict.fromkeys(names.split(", "), f"Source: {origin}." if "," in names else f"{what[0].upper()}{what[1:]}. Source: {origin}."))
     return found
 
 
-class Mistake(Exception):
-    """What somebody asked for cannot be played; the text says where, what, and what instead."""
+class InputError(Exception):
+    """A scenario cannot be run. The message is for the user."""
 
 
 def _has_pacemaker(path: str) -> bool:
@@ -52,69 +52,69 @@ def _has_pacemaker(path: str) -> bool:
         with open(path, encoding="utf-8") as file:
             return any("pacemaker" in document for document in yaml.safe_load_all(file) if isinstance(document, dict))
     except OSError as error:
-        raise Mistake(f"{path}: {error.strerror}") from error
+        raise InputError(f"{path}: {error.strerror}") from error
     except (UnicodeDecodeError, yaml.YAMLError) as error:
-        raise Mistake(f"{path}: {' '.join(str(error).split())}") from error
+        raise InputError(f"{path}: {' '.join(str(error).split())}") from error
 
 
-def _scenario_files(path: str, folder: str) -> Iterator[str]:
-    """The file, or those of a folder that have a CIB; configurations for harness/conform/cibs.py become scenarios in `folder`."""
-    above, wanted = (path, sorted(os.listdir(path))) if os.path.isdir(path) else (os.path.dirname(path) or ".", [os.path.basename(path)])
+def _scenario_files(path: str, directory: str) -> Iterator[str]:
+    """Yields the file, or a directory's files that have a CIB. Configurations for harness/conform/cibs.py are converted in `directory`."""
+    parent, wanted = (path, sorted(os.listdir(path))) if os.path.isdir(path) else (os.path.dirname(path) or ".", [os.path.basename(path)])
     found = False
     for name in [name for name in wanted if name.endswith(".yaml") or not os.path.isdir(path)]:
-        stem, to = name.removesuffix(".yaml"), above
-        if not _has_pacemaker(f"{above}/{name}"):
-            if not cibs.cib_of(above, stem):
+        stem, target = name.removesuffix(".yaml"), parent
+        if not _has_pacemaker(f"{parent}/{name}"):
+            if not cibs.cib_of(parent, stem):
                 continue
-            to = tempfile.mkdtemp(dir=folder)
-            cibs.write_story(above, stem, to)
+            target = tempfile.mkdtemp(dir=directory)
+            cibs.write_scenario(parent, stem, target)
         found = True
-        yield f"{to}/{name}"
+        yield f"{target}/{name}"
     if not found:
-        raise Mistake(f"{path}: expected a scenario with pacemaker: {{cib: ...}}, found none")
+        raise InputError(f"{path}: expected a scenario with pacemaker: {{cib: ...}}, found none")
 
 
-def _why_not(scenario: dict[str, Any]) -> str | None:
-    """Why real daemons cannot play it; None when they can."""
+def _why_unsupported(scenario: dict[str, Any]) -> str | None:
+    """The reason why real daemons cannot run the scenario, or None."""
     if any(program["name"] for program in scenario.get("programs", [])) or any(step["verb"] == "signal" for step in scenario["steps"]):
-        return "programs beside Pacemaker"
+        return "programs other than Pacemaker"
     return player.why_not({key: value for key, value in scenario.items() if key not in ("pacemaker", "programs")})
 
 
-def read_all(path: str, folder: str, builds: Builds, only: list[str]) -> Iterator[Story]:
-    """The stories of a file or a folder, or only those of these names; `folder`: for what machines need. Raises Mistake."""
-    whose = _credits(path if os.path.isdir(path) else os.path.dirname(path) or ".")
-    for name in _scenario_files(path, folder):
-        for story in read_stories(name, folder, builds, only):
-            yield story._replace(credit=whose.get(story.name, whose.get(story.name.rpartition("-")[0], "")))
+def read_all(path: str, directory: str, binaries: Binaries, only: list[str]) -> Iterator[Case]:
+    """The cases of a file or directory, limited to `only` if that is not empty. Their files go to `directory`. Raises InputError."""
+    credits = _credits(path if os.path.isdir(path) else os.path.dirname(path) or ".")
+    for name in _scenario_files(path, directory):
+        for case in read_cases(name, directory, binaries, only):
+            yield case._replace(credit=credits.get(case.name, credits.get(case.name.rpartition("-")[0], "")))
 
 
-def read_stories(path: str, folder: str, builds: Builds, only: Sequence[str] = ()) -> Iterator[Story]:
-    """The same for one file, without credits."""
-    said = subprocess.run([builds.votesim, "check", "--json", path], capture_output=True, text=True, check=False)
-    if said.returncode:
-        raise Mistake(said.stderr.strip())
+def read_cases(path: str, directory: str, binaries: Binaries, only: Sequence[str] = ()) -> Iterator[Case]:
+    """Like read_all(), for one file and without credits."""
+    checked = subprocess.run([binaries.votesim, "check", "--json", path], capture_output=True, text=True, check=False)
+    if checked.returncode:
+        raise InputError(checked.stderr.strip())
     with open(path, encoding="utf-8") as file:
-        written = {document["scenario"]: document for document in yaml.safe_load_all(file)}
-    for scenario in map(json.loads, said.stdout.splitlines()):
-        name = os.path.basename(path).removesuffix(".yaml") if len(written) == 1 else whole_name(scenario)
+        source = {document["scenario"]: document for document in yaml.safe_load_all(file)}
+    for scenario in map(json.loads, checked.stdout.splitlines()):
+        name = os.path.basename(path).removesuffix(".yaml") if len(source) == 1 else full_name(scenario)
         if "pacemaker" not in scenario or (only and name not in only):
             continue
-        if _why_not(scenario):
-            print(f"skipped: {name}: {_why_not(scenario)}", file=sys.stderr)
+        if _why_unsupported(scenario):
+            print(f"skipped: {name}: {_why_unsupported(scenario)}", file=sys.stderr)
             continue
-        to = tempfile.mkdtemp(dir=folder)
-        os.chmod(to, 0o755)
-        yield Story(name, scenario, _furnish(scenario, written[scenario["scenario"]], to, builds))
+        target = tempfile.mkdtemp(dir=directory)
+        os.chmod(target, 0o755)
+        yield Case(name, scenario, _prepare_nodes(scenario, source[scenario["scenario"]], target, binaries))
 
 
-def whole_name(scenario: dict[str, Any]) -> str:
-    """As --only takes it."""
+def full_name(scenario: dict[str, Any]) -> str:
+    """The name with its variant, as --only expects it."""
     return scenario["scenario"] + (f" [{scenario['variant']}]" if scenario["variant"] else "")
 
 
-def _names(scenario: dict[str, Any], conf: str) -> dict[int, str]:
-    """Of nodes, by id; `conf`: the text of their corosync.conf."""
+def _node_names(scenario: dict[str, Any], conf: str) -> dict[int, str]:
+    """The node names by id. `conf` is the text of corosync.conf."""
     names = {node["nodeid"]: f"node{node['nodeid']}" for node in scenario["cluster"]["nodes"]}
     for section in re.findall(r"\bnode\s*\{(.*?)\}", conf, re.S):
         keys = dict(re.findall(r"^\s*(\w+)\s*:\s*(\S+)", section, re.M))
@@ -123,10 +123,10 @@ def _names(scenario: dict[str, Any], conf: str) -> dict[int, str]:
     return names
 
 
-def _first_cib(program: str, scenario: dict[str, Any]) -> str:
-    """The CIB that votesim's nodes begin with; the story need not go on for that."""
+def _initial_cib(program: str, scenario: dict[str, Any]) -> str:
+    """The CIB with which votesim's nodes start. The run is killed as soon as it has been read."""
     node = next(step["nodes"][0] for step in scenario["steps"] if step["verb"] == "start")
-    command = [program, "exec", scenario["path"], "--only", whole_name(scenario), "--node", str(node), "--step", "0", "--",
+    command = [program, "exec", scenario["path"], "--only", full_name(scenario), "--node", str(node), "--step", "0", "--",
                "cat", "/var/lib/pacemaker/cib/cib.xml"]
     text = ""
     with processes.spawn(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True) as run:
@@ -135,30 +135,30 @@ def _first_cib(program: str, scenario: dict[str, Any]) -> str:
             text += line
         run.kill()
         if "</cib>" not in text:
-            raise Mistake(run.stderr.read().strip())
+            raise InputError(run.stderr.read().strip())
     return text
 
 
-def _furnish(scenario: dict[str, Any], written: dict[str, Any], to: str, builds: Builds) -> Furniture:
-    """`written`: the scenario as its file has it; `to`: a new folder, for its CIB and its agents."""
-    beside, conf, pacemaker = os.path.dirname(scenario["path"]), "", written["pacemaker"]
-    if "corosync_conf" in written["cluster"]:
-        with open(os.path.join(beside, written["cluster"]["corosync_conf"]), encoding="utf-8") as file:
+def _prepare_nodes(scenario: dict[str, Any], source: dict[str, Any], target: str, binaries: Binaries) -> NodeSetup:
+    """Writes the CIB and the agents to the new directory `target`. `source` is the scenario's YAML document."""
+    scenario_dir, conf, pacemaker = os.path.dirname(scenario["path"]), "", source["pacemaker"]
+    if "corosync_conf" in source["cluster"]:
+        with open(os.path.join(scenario_dir, source["cluster"]["corosync_conf"]), encoding="utf-8") as file:
             conf = file.read()
-    names, agents, stand_in = _names(scenario, conf), f"{to}/agents", f"{builds.folder}/votesim-agent"
-    with open(f"{to}/cib.xml", "w", encoding="utf-8") as file:
-        file.write(_first_cib(builds.votesim, scenario))
+    names, agents, stub = _node_names(scenario, conf), f"{target}/agents", f"{binaries.directory}/votesim-agent"
+    with open(f"{target}/cib.xml", "w", encoding="utf-8") as file:
+        file.write(_initial_cib(binaries.votesim, scenario))
     if pacemaker.get("agents") != "stand-ins":
-        own = pacemaker.get("agents")
-        watch_agents(agents, stand_in, own and os.path.abspath(os.path.join(beside, own)))
-        return Furniture(names, agents, f"{to}/cib.xml", are_real=True)
+        custom_dir = pacemaker.get("agents")
+        wrap_agents(agents, stub, custom_dir and os.path.abspath(os.path.join(scenario_dir, custom_dir)))
+        return NodeSetup(names, agents, f"{target}/cib.xml", real_agents=True)
 
     def tool(part: str) -> str:
-        return subprocess.run([f"{builds.folder}/sim/cib/tool_cib", part, os.path.join(beside, pacemaker["cib"]),
+        return subprocess.run([f"{binaries.directory}/sim/cib/tool_cib", part, os.path.join(scenario_dir, pacemaker["cib"]),
                                *(f"{nodeid}={name}" for nodeid, name in names.items())], check=True, capture_output=True, text=True).stdout
 
-    tool(f"make:{agents}:{stand_in}")
-    link_fencers(agents, stand_in)
+    tool(f"make:{agents}:{stub}")
+    link_fencers(agents, stub)
     watchdog = re.search(r"^sbd (\d+)$", tool("agents"), re.M)
-    orders = "".join("{0} {1} * {2} -\n".format(*line.split()) for line in pacemaker.get("durations", []))
-    return Furniture(names, agents, f"{to}/cib.xml", -(-int(watchdog[1]) // 1000) if watchdog else 0, orders)
+    overrides = "".join("{0} {1} * {2} -\n".format(*line.split()) for line in pacemaker.get("durations", []))
+    return NodeSetup(names, agents, f"{target}/cib.xml", -(-int(watchdog[1]) // 1000) if watchdog else 0, overrides)

@@ -1,11 +1,11 @@
-"""What became of services, in votesim and on real daemons: row by row, and as a page."""
+"""Evaluates resource traces of votesim and of real daemons, and renders their comparison as Markdown."""
 
 import re
 import time
 from typing import Any, NamedTuple
 
 from harness.conform import cibs
-from .services_read import Story
+from .services_read import Case
 
 OR = "<br>*or*<br>"
 Step = dict[str, Any]
@@ -13,72 +13,72 @@ ORDINALS = ("first", "second", "third", "fourth", "fifth", "sixth", "seventh", "
 
 
 class Row(NamedTuple):
-    """What was so when the cluster had had time after a step, and since the row before."""
+    """The state after the cluster has reacted to a step, and what happened since the previous row."""
 
-    places: cibs.Where
-    twice: frozenset[str]     # resources that ran, or were promoted, on more nodes than they may, at any moment
+    places: cibs.Placement
+    twice: frozenset[str]     # resources that at any time ran, or were promoted, on more nodes than allowed
     fenced: tuple[str, ...]
 
 
-class Play(NamedTuple):
-    """What came of a story."""
+class Run(NamedTuple):
+    """The outcome of one run of a scenario."""
 
     rows: list[Row]
-    away_s: list[float]  # by row: the longest time for which a service was away that is back at its end
+    downtime_s: list[float]  # by row: the longest downtime of a resource that recovered in it
 
 
 class Result(NamedTuple):
-    """A story as both have played it."""
+    """All runs of a case, on real daemons and in votesim."""
 
-    story: Story
-    daemons: list[Play]
-    votesim: list[Play]  # by seed
+    case: Case
+    daemons: list[Run]
+    votesim: list[Run]  # by seed
     complaints: list[str]
 
-    def differ(self) -> list[int]:
-        """Rows in which no play of the daemons is as any of votesim."""
+    def differing_rows(self) -> list[int]:
+        """The rows in which no real run matches any votesim run."""
         return [number for number in range(len(self.daemons[0].rows))
-                if not any(self._is_known(real, number) for real in self.daemons)]
+                if not any(self._is_matched(real, number) for real in self.daemons)]
 
-    def differ_at_times(self) -> list[int]:
-        """Other rows in which one play of the daemons is as none of votesim."""
+    def sometimes_differing_rows(self) -> list[int]:
+        """The rows in which some real runs match a votesim run, but not all."""
         return [number for number in range(len(self.daemons[0].rows))
-                if not all(self._is_known(real, number) for real in self.daemons) and number not in self.differ()]
+                if not all(self._is_matched(real, number) for real in self.daemons) and number not in self.differing_rows()]
 
-    def _is_known(self, real: Play, number: int) -> bool:
-        return any(real.rows[number] == play.rows[number] for play in self.votesim)
+    def _is_matched(self, real: Run, number: int) -> bool:
+        return any(real.rows[number] == run.rows[number] for run in self.votesim)
 
 
-class Absences:
-    """For how long services were away: a promotable resource is there while it is promoted."""
+class Downtime:
+    """Measures the downtime of resources. A promotable resource is up only while it is promoted."""
 
     def __init__(self) -> None:
-        """None was there yet."""
-        self.there: dict[str, set[int]] = {}
+        """No resource has started yet."""
+        self.active: dict[str, set[int]] = {}
         self.promotable: set[str] = set()
         self.since_ns: dict[str, int] = {}
         self.longest_ns: dict[str, int] = {}
 
-    def see(self, event: dict[str, Any]) -> None:
-        """One line of the trace."""
+    def update(self, event: dict[str, Any]) -> None:
+        """Processes one line of the trace."""
         state, resource = event.get("state"), event.get("resource", "")
         if state == "promoted" and resource not in self.promotable:
             self.promotable.add(resource)
-            self.there[resource] = set()
+            self.active[resource] = set()
             self.since_ns.pop(resource, None)
         if state == "promoted" or (state == "runs" and resource not in self.promotable):
-            self.there.setdefault(resource, set()).add(event["node"])
-            away_ns = event["t"] - self.since_ns.pop(resource, event["t"])
-            self.longest_ns[resource] = max(away_ns, self.longest_ns.get(resource, 0))
-        lost = [resource] if state in ("stopped", "demoted") else list(self.there) if event.get("event") == "power_lost" else []
+            self.active.setdefault(resource, set()).add(event["node"])
+            downtime_ns = event["t"] - self.since_ns.pop(resource, event["t"])
+            self.longest_ns[resource] = max(downtime_ns, self.longest_ns.get(resource, 0))
+        lost = [resource] if state in ("stopped", "demoted") else list(self.active) if event.get("event") == "power_lost" else []
         for name in lost:
-            if event["node"] in self.there.get(name, ()):
-                self.there[name].remove(event["node"])
-                if not self.there[name]:
+            if event["node"] in self.active.get(name, ()):
+                self.active[name].remove(event["node"])
+                if not self.active[name]:
                     self.since_ns[name] = event["t"]
 
-    def take_s(self) -> float:
-        """The longest since the last call."""
+    def pop_longest_s(self) -> float:
+        """The longest downtime that has ended since the last call."""
         longest_ns = max(self.longest_ns.values(), default=0)
         self.longest_ns = {}
         return longest_ns / 1e9
@@ -87,38 +87,38 @@ class Absences:
 # ---- rows ----
 
 
-def gives_time(steps: list[Step], number: int) -> bool:
-    """Is what comes of this step seen at its end? Waiting after it belongs to it."""
+def ends_row(steps: list[Step], number: int) -> bool:
+    """Whether the cluster has had time to react at the end of this step. Wait steps belong to the step before them."""
     if number + 1 == len(steps):
         return True
     return steps[number + 1]["verb"] != "wait" and (steps[number]["verb"] == "wait" or steps[number + 1]["settle"])
 
 
-def play_of(steps: list[Step], names: dict[int, str], trace: list[dict[str, Any]]) -> Play:
-    """With a row for each step that gives time; `names`: of nodes, by id."""
-    found, absences = Play([], []), Absences()
+def evaluate(steps: list[Step], names: dict[int, str], trace: list[dict[str, Any]]) -> Run:
+    """Turns a trace into rows. `names` maps node ids to names."""
+    found, downtime = Run([], []), Downtime()
     resources = sorted({event["resource"] for event in trace if event.get("state", "fails") != "fails"})
-    watch = cibs.Watch(names, resources)
+    tracker = cibs.ResourceTracker(names, resources)
     fenced: list[str] = []
     for event in trace:
-        watch.see(event)
-        absences.see(event)
+        tracker.update(event)
+        downtime.update(event)
         if "fenced" in event:
             fenced.append(names[event["node"]])
-        if event.get("event") == "step_end" and gives_time(steps, event["step"]):
-            found.away_s.append(absences.take_s())
-            found.rows.append(Row({resource: where for resource, where in watch.where().items() if where[0]},
-                                  frozenset(resource for resource, _ in watch.twice), tuple(sorted(fenced))))
-            watch.twice = watch.crowded()
+        if event.get("event") == "step_end" and ends_row(steps, event["step"]):
+            found.downtime_s.append(downtime.pop_longest_s())
+            found.rows.append(Row({resource: where for resource, where in tracker.placement().items() if where[0]},
+                                  frozenset(resource for resource, _ in tracker.twice), tuple(sorted(fenced))))
+            tracker.twice = tracker.over_limit()
             fenced = []
     return found
 
 
-# ---- steps in words ----
+# ---- step descriptions ----
 
 
-def _of_command(command: list[str]) -> str:
-    """What a step runs on a node; orders for stand-ins say what they bring about."""
+def _describe_command(command: list[str]) -> str:
+    """Describes a `run` step. A command for the stub agents is described by its effect."""
     if command[:2] == ["votesim-agent", "fail"]:
         return f"{command[2]} {'cannot be stopped' if command[3] == 'stop' else 'fails'}" + (f" {command[4]} times" if command[4] != "1" else "")
     if command[:3] == ["votesim-agent", "order", "fencing"]:
@@ -129,7 +129,7 @@ def _of_command(command: list[str]) -> str:
     return f"`{words}`".replace("|", "\\|")  # a bar would end the cell
 
 
-def _of_nodes(step: Step, names: dict[int, str]) -> str:
+def _describe_nodes(step: Step, names: dict[int, str]) -> str:
     located = step.get("located", {})
     if located:
         return f"the node with {located['has']}" if "has" in located else f"the primary of {located['primary']}"
@@ -137,10 +137,10 @@ def _of_nodes(step: Step, names: dict[int, str]) -> str:
     return "all nodes" if len(nodes) == len(names) else ", ".join(names[nodeid] for nodeid in nodes)
 
 
-def _of_step(step: Step, story: Story) -> str:
-    """Empty: only readers of the scenario want to know, or _together says so."""
-    verb, names = step["verb"], story.furniture.names
-    nodes = _of_nodes(step, names)
+def _describe_step(step: Step, case: Case) -> str:
+    """Empty if the step is unimportant, or if _describe_grouped() covers it."""
+    verb, names = step["verb"], case.setup.names
+    nodes = _describe_nodes(step, names)
     if verb == "stop":
         return f"stop {nodes}"
     if verb == "crash":
@@ -150,36 +150,36 @@ def _of_step(step: Step, story: Story) -> str:
     if verb == "partition":
         return "the network splits: " + " / ".join(", ".join(names[nodeid] for nodeid in group) for group in step["groups"])
     if verb == "run":
-        return _of_command(story.scenario["programs"][step["program"]]["run"])
+        return _describe_command(case.scenario["programs"][step["program"]]["run"])
     return "the network heals" if verb == "heal" else ""
 
 
-def _together(steps: list[Step], names: dict[int, str]) -> list[str]:
-    """Steps of a row that do the same to several nodes, in one part each."""
+def _describe_grouped(steps: list[Step], names: dict[int, str]) -> list[str]:
+    """One phrase for each kind of step that a row applies to several nodes."""
     starts = {nodeid for step in steps if step["verb"] == "start" for nodeid in step["nodes"]}
     votes = {step["node"] for step in steps if step["verb"] == "qdevice_poll" and step["cast_vote"]}
-    return [f"{what} {_of_nodes({'nodes': sorted(nodes)}, names)}" for what, nodes in (("start", starts), ("the quorum device votes for", votes)) if nodes]
+    return [f"{what} {_describe_nodes({'nodes': sorted(nodes)}, names)}" for what, nodes in (("start", starts), ("the quorum device votes for", votes)) if nodes]
 
 
-def titles(story: Story) -> list[str]:
-    """For each row: what its steps do, and how much time they have."""
+def titles(case: Case) -> list[str]:
+    """For each row: a description of its steps, and their duration."""
     found: list[str] = []
     row: list[Step] = []
-    for number, step in enumerate(story.scenario["steps"]):
+    for number, step in enumerate(case.scenario["steps"]):
         row.append(step)
-        if gives_time(story.scenario["steps"], number):
-            parts = dict.fromkeys([words for step in row if (words := _of_step(step, story))] + _together(row, story.furniture.names))
+        if ends_row(case.scenario["steps"], number):
+            parts = dict.fromkeys([words for step in row if (words := _describe_step(step, case))] + _describe_grouped(row, case.setup.names))
             seconds = sum(step.get("duration_ns", 0) for step in row) / 1e9
             found.append("; ".join(parts) + (f" ({seconds:.0f} s)" if seconds else ""))
             row = []
     return found
 
 
-# ---- the page ----
+# ---- the report ----
 
 
-def _of_row(row: Row) -> str:
-    """db on alfa*, bravo; ip on alfa; ..."""
+def _describe_row(row: Row) -> str:
+    """For example: db on alfa*, bravo<br>ip on alfa"""
     together: dict[str, list[str]] = {}
     for resource, (nodes, promoted) in sorted(row.places.items()):
         together.setdefault(", ".join(node + "\\*" * (node in promoted) for node in sorted(nodes)), []).append(resource)
@@ -189,71 +189,71 @@ def _of_row(row: Row) -> str:
     return "<br>".join(lines)
 
 
-def _outcomes(plays: list[Play], number: int) -> list[str]:
-    return list(dict.fromkeys(_of_row(play.rows[number]) for play in plays))
+def _outcomes(runs: list[Run], number: int) -> list[str]:
+    return list(dict.fromkeys(_describe_row(run.rows[number]) for run in runs))
 
 
-def _away(plays: list[Play], number: int) -> str:
-    seconds = _range([round(play.away_s[number]) for play in plays])
+def _downtime(runs: list[Run], number: int) -> str:
+    seconds = _range([round(run.downtime_s[number]) for run in runs])
     return "" if seconds == "0" else f"{seconds} s"
 
 
 def _cells(result: Result, number: int) -> str:
-    """votesim's, and the daemons'; then for how long services were away."""
+    """The outcomes in votesim and on real daemons, then the downtime of each."""
     simulated, cells = _outcomes(result.votesim, number), []
     for real in _outcomes(result.daemons, number):
         same = "the same" + (f" as the {ORDINALS[simulated.index(real)]}" if real in simulated and len(simulated) > 1 else "")
         cells.append(same if real in simulated else f"*different*:<br>{real}")
-    return " | ".join([OR.join(simulated), OR.join(cells), _away(result.votesim, number), _away(result.daemons, number)])
+    return " | ".join([OR.join(simulated), OR.join(cells), _downtime(result.votesim, number), _downtime(result.daemons, number)])
 
 
-def _block(result: Result) -> list[str]:
-    lines = ["", f"## {result.story.name}", "", *([result.story.credit, ""] if result.story.credit else []),
+def _section(result: Result) -> list[str]:
+    lines = ["", f"## {result.case.name}", "", *([result.case.credit, ""] if result.case.credit else []),
              "| step | votesim | real daemons | downtime: votesim | real |", "|---|---|---|---|---|"]
-    lines += [f"| {title} | {_cells(result, number)} |" for number, title in enumerate(titles(result.story))]
+    lines += [f"| {title} | {_cells(result, number)} |" for number, title in enumerate(titles(result.case))]
     return lines + [f"\nProblem in the real run: {complaint}" for complaint in result.complaints]
 
 
-def page(results: list[Result], versions: str) -> str:
-    """Markdown; `versions`: of the daemons."""
-    steps, differ = sum(len(titles(result.story)) for result in results), sum(len(result.differ()) for result in results)
-    at_times = sum(len(result.differ_at_times()) for result in results)
-    partly = f" ({at_times} of them in only one of two real runs)" if at_times else ""
+def render_report(results: list[Result], versions: str) -> str:
+    """The report in Markdown. `versions` names the daemons' versions."""
+    steps, differing = sum(len(titles(result.case)) for result in results), sum(len(result.differing_rows()) for result in results)
+    sometimes = sum(len(result.sometimes_differing_rows()) for result in results)
+    partly = f" ({sometimes} of them in only one of two real runs)" if sometimes else ""
     public = ["Public configurations were retyped with neutral names; each section names its source.", ""]
     lines = ["# Resources and fencing on real Pacemaker clusters", "",
              f"Measured results of {time.strftime('%Y-%m-%d')}. To reproduce them: `python3 -m harness.live.services SCENARIO... -o PAGE` (needs root).", "",
              f"Each scenario ran in votesim and on real daemons ({versions}), with the same CIB. "
              "Both used the same stub agents for anything that the scenario does not really start, such as fencing devices.", "",
-             f"**{steps - differ} of {steps} steps had the same outcome**{partly}.", "",
+             f"**{steps - differing} of {steps} steps had the same outcome**{partly}.", "",
              "- The outcome of a step is where each resource runs (\\* marks a promoted instance), which nodes were *fenced*, and which resources were "
              "*multiple-active*: active or promoted on more nodes than allowed, at any time since the previous step.",
              "- Races make outcomes vary, on real clusters and in votesim. votesim therefore runs a scenario with several seeds, at most twelve, until it "
              "matches the real run. If no seed matches, the real run is repeated once. All outcomes are listed, and a match with any of them counts.",
              "- *Downtime* is the longest time for which a resource was not running, or not promoted, on any node before it recovered. It is not compared.", "",
-             *(public if any(result.story.credit for result in results) else []),
+             *(public if any(result.case.credit for result in results) else []),
              "| scenario | steps | same outcome | runs: votesim | real | multiple-active: votesim | real | nodes fenced: votesim | real |",
              "|---|---|---|---|---|---|---|---|---|"]
     for result in results:
-        steps, name = len(titles(result.story)), result.story.name
-        told = [words(plays) for words in (_runs, _twice, _fenced) for plays in (result.votesim, result.daemons)]
+        steps, name = len(titles(result.case)), result.case.name
+        cells = [cell(runs) for cell in (_runs, _twice, _fenced) for runs in (result.votesim, result.daemons)]
         anchor = re.sub(r"[^a-z0-9 -]", "", name.lower()).replace(" ", "-")
-        lines.append(f"| [{name}](#{anchor}) | {steps} | {steps - len(result.differ())} | {' | '.join(told)} |")
+        lines.append(f"| [{name}](#{anchor}) | {steps} | {steps - len(result.differing_rows())} | {' | '.join(cells)} |")
     for result in results:
-        lines += _block(result)
+        lines += _section(result)
     return "\n".join(lines) + "\n"
 
 
-def _runs(plays: list[Play]) -> str:
-    return str(len(plays))
+def _runs(runs: list[Run]) -> str:
+    return str(len(runs))
 
 
-def _twice(plays: list[Play]) -> str:
-    count = sum(any(row.twice for row in play.rows) for play in plays)
-    return "yes" if count == len(plays) else f"in {count} of {len(plays)} runs" if count else "no"
+def _twice(runs: list[Run]) -> str:
+    count = sum(any(row.twice for row in run.rows) for run in runs)
+    return "yes" if count == len(runs) else f"in {count} of {len(runs)} runs" if count else "no"
 
 
-def _fenced(plays: list[Play]) -> str:
-    return _range([sum(len(row.fenced) for row in play.rows) for play in plays])
+def _fenced(runs: list[Run]) -> str:
+    return _range([sum(len(row.fenced) for row in run.rows) for run in runs])
 
 
 def _range(counts: list[int]) -> str:

@@ -80,4 +80,4 @@ class Wire:
 
     def _answer(self):
         if self.process.stdout.readline().strip() != "ok":
-            raise NetworkError("the wire does not obey")
+            raise NetworkError("the packet relay did not accept the command")

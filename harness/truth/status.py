@@ -1,16 +1,16 @@
-"""Which recordings the simulator gives, and how: harness/truth/status.txt, against which `make test` holds every change.
+"""Reports which recordings the simulator reproduces, and how. `make test` checks every change against harness/truth/status.txt.
 
 usage: python3 -m harness.truth.status [--update] [-k NAME] [--seconds N]
-       python3 -m harness.truth.status --new FILE.jsonl… [-k NAME] [--seconds N]     (what `make truth` has recorded anew)
+       python3 -m harness.truth.status --new FILE.jsonl… [-k NAME] [--seconds N]     (new recordings from `make truth`)
 
-exact      the plain run gives it
-explained  `votesim explain` finds an interleaving that gives it
-open       none was found within the time: a difference to understand, or a search too large
-unsayable  the scenario language cannot say it
+exact      the default run reproduces it
+explained  `votesim explain` finds an interleaving that reproduces it
+open       none was found in time: either a real difference, or the search is too large
+unsayable  the scenario language cannot express it
 
---update writes the file anew; without it the differences to the file are told.
---new: of each case whose new recording is none of the kept ones, what it is; exit status 1 when one is open, a step did not settle that
-always did, or a case has no new recording. Kept recordings stay as they are: another interleaving is no reason to change one.
+--update rewrites status.txt; without it, the differences from that file are printed.
+--new classifies each new recording that matches no stored one. Exit status 1 if one is open, a step that always settled did not, or a
+case has no new recording. Stored recordings are not changed: a different interleaving is no reason to replace one.
 """
 
 import argparse
@@ -78,7 +78,7 @@ def refusal_differences(recording: dict, trace: str) -> list[str]:
     """Does each daemon that a file ends say the same of it?"""
     theirs = refusals(line for event in recording["events"] for line in event.get("log", []))
     ours = refusals(json.loads(line)["refused"] for line in trace.splitlines() if '"refused":' in line)
-    return [f"the daemon says {sorted(theirs)} of its file, in the run {sorted(ours)}"] if theirs and theirs != ours else []
+    return [f"the real daemon's configuration errors are {sorted(theirs)}, the simulator's {sorted(ours)}"] if theirs and theirs != ours else []
 
 
 def search(name: str, program: str, seconds: float) -> subprocess.CompletedProcess | None:
@@ -122,7 +122,7 @@ def strangers(new: list[dict], kept: list[dict]) -> list[dict]:
 
 
 def tell_new(paths: list[str], options, program: str) -> int:
-    """What recordings made anew are; the exit status."""
+    """What classify these new recordings are; the exit status."""
     kept = [recording for path in sorted(glob.glob(KEPT)) for recording in truth.read(path)]
     new = [recording for path in paths for recording in truth.read(path) if options.only in recording["case"]["name"]]
     others = strangers(new, kept)
@@ -133,14 +133,14 @@ def tell_new(paths: list[str], options, program: str) -> int:
     same = [(recording["case"], recording["complaints"]) for recording in kept if "complaints" in recording]
     restless = [recording["case"]["name"] for recording in new if "complaints" in recording and (recording["case"], recording["complaints"]) not in same]
     for name in restless:
-        print(f"restless   {name}: a step did not settle, or a call had no answer")
+        print(f"unsettled  {name}: a step did not settle, or a call got no reply")
     names = {recording["case"]["name"] for recording in new}
     beside = {os.path.basename(path) for path in paths}
     absent = sorted({recording["case"]["name"] for path in glob.glob(KEPT) if os.path.basename(path) in beside for recording in truth.read(path)
                      if options.only in recording["case"]["name"]} - names)
     for name in absent:
-        print(f"absent     {name}: it could not be recorded")
-    print(f"{len(new)} recordings: {len(new) - len(others)} as kept ones; " + ", ".join(f"{found.count(kind)} {kind}" for kind in reversed(ORDER)))
+        print(f"missing    {name}: it could not be recorded")
+    print(f"{len(new)} recordings: {len(new) - len(others)} match stored ones; " + ", ".join(f"{found.count(kind)} {kind}" for kind in reversed(ORDER)))
     return 1 if restless or absent or "open" in found else 0
 
 
@@ -148,8 +148,8 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--update", action="store_true")
     parser.add_argument("-k", "--only", default="")
-    parser.add_argument("--seconds", type=float, default=10, help="for each search")
-    parser.add_argument("--new", nargs="+", metavar="FILE", help="recordings made anew")
+    parser.add_argument("--seconds", type=float, default=10, help="time limit for each search")
+    parser.add_argument("--new", nargs="+", metavar="FILE", help="classify these new recordings")
     options = parser.parse_args()
     program = os.environ.get("VOTESIM")
     if not program:

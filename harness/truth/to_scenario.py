@@ -1,25 +1,25 @@
-"""Recordings of real clusters as scenarios, and the comparison of a run with its recording.
+"""Converts recordings of real clusters to scenarios, and compares a run with its recording.
 
-usage: python3 -m harness.truth.to_scenario RECORDINGS.jsonl [-o FOLDER] [-k NAME]
+usage: python3 -m harness.truth.to_scenario RECORDINGS.jsonl [-o DIRECTORY] [-k NAME]
 
-Writes NAME.yaml (the scenario), NAME.expected (what its clients saw, in the form of the trace, for
-`votesim explain`) for each recording into FOLDER (default build/truth).
+For each recording, writes NAME.yaml (the scenario) and NAME.expected (what its clients saw, in trace format, for
+`votesim explain`) to DIRECTORY (default build/truth).
 
-How a recording becomes a scenario (the format is told in harness/truth/README.md):
-- A client is named NAME-NODE; after its daemon was restarted it is another, NAME-NODE-2: a connection ends with its daemon.
-- `start` of several nodes is one step each, so that the recorder's own tracker (`probe`) can follow each.
+Conversion (harness/truth/README.md describes the format):
+- A client is named NAME-NODE. A connection ends with its daemon, so after a restart there is a new client, NAME-NODE-2.
+- A `start` of several nodes becomes one step per node, so that the recorder's tracker (`probe`) can follow each.
 - The recorder waited for 800 ms of quiet after each step that settles; so does the scenario.
-- What follows a `quick` step does not wait for the cluster to settle either; what follows a command comes 30 ms
-  after it, as with the recorder.
-- The files that `votes`, `conf` and `nodes` change are read by the next `reload`, or by the next start. What a quorum section
-  of a scenario cannot say stands in NAME.conf, which the scenario names.
-- What `store` writes before the first start is the cluster's `stored_expected_votes`: of a file the first four bytes, if there
-  are so many. What `stored` tells is compared with what the run stored last.
-- A command at a node that is down is left out: the recorder made it only when its connection stood.
+- The step after a `quick` step does not wait for the cluster to settle. The step after a command starts 30 ms
+  later, as in the recorder.
+- The files that `votes`, `conf` and `nodes` change are read by the next `reload` or start. Settings that a scenario's quorum
+  section cannot express go to NAME.conf, which the scenario names.
+- What `store` writes before the first start becomes the cluster's `stored_expected_votes` (a file's first four bytes, if it has
+  that many). The result of `stored` is compared with the last value that the run stored.
+- A command on a node that is down is omitted, because the recorder sent commands only while it was connected.
 
-How they are compared: client by client; callbacks in order, and replies in order. Of ring ids only the order counts,
-but the same ring must be the same ring for every client. A probe's first notifications depend on how fast it
-connected to a daemon that was just starting; it is compared from the first one that does not.
+Comparison: client by client, callbacks in order and replies in order. Only the order of ring ids counts, but all clients
+must agree on which ring is which. A probe's first notifications depend on how quickly it connected to a starting
+daemon, so they are skipped.
 """
 
 import argparse
@@ -217,7 +217,7 @@ class Converter:
     def _own_files(self, section, ids):
         """Nodes `ids` have this quorum section. Raises ConversionError when it lacks a key that the others have."""
         if set(self.quorum) - set(section):
-            raise ConversionError(f"step {self.number}: files that differ by a key that is missing")
+            raise ConversionError(f"step {self.number}: files that differ by a missing key")
         for node in self.nodes:
             if node["id"] in ids:
                 node["quorum"] = {key: value for key, value in section.items() if self.quorum.get(key) != value}
@@ -228,7 +228,7 @@ class Converter:
             return
         method = getattr(self, "_do_" + step[0], None)
         if not method:
-            raise ConversionError(f"step {self.number}: {step[0]} cannot be said in a scenario")
+            raise ConversionError(f"step {self.number}: {step[0]} cannot be expressed in a scenario")
         method(*step[1:], settle=settle)
 
     def _write(self, verb, value, quiet=None, connects=False):
@@ -389,7 +389,7 @@ class Converter:
         word, *arguments = command.split()
         if word == "manual":
             if int(arguments[0]) != 1 or (node, name) in self.manual:
-                raise ConversionError(f"step {self.number}: a client changes the way it dispatches")
+                raise ConversionError(f"step {self.number}: a client changes its dispatch mode")
             self.manual[node, name] = self.incarnation.get(node, 1)
             self._write("initialize", {"node": node, "client": self._client(node, name), "dispatch": "manual"})
             self.commanded = settle
@@ -423,7 +423,7 @@ class Converter:
 def convert(recording: dict) -> Conversion:
     """`recording`: {"case", "events"}. Raises ConversionError."""
     if any(event.get("ret") == "init" and event["err"] == TRY_AGAIN for event in recording["events"]):
-        raise ConversionError("a client that does not wait until its daemon takes connections")
+        raise ConversionError("a client that does not wait until its daemon accepts connections")
     refused = {(event["step"], event["node"]) for event in recording["events"] if "died" in event}
     return Converter(recording["case"], refused).convert()
 
@@ -559,7 +559,7 @@ def differences(conversion: Conversion, recorded: list[dict], traced: list[dict]
                    same_ring.setdefault(("traced", other_ring), ring) != ring:
                     fault = " (one ring here, two there)"
                 if other_ring[1] < latest:
-                    fault = " (a ring's sequence fell)"
+                    fault = " (a ring's sequence number decreased)"
                 latest = other_ring[1]
             if fault is not None:
                 texts.append(f"{key[0]}, {key[1]} {number + 1} (of {len(was)} recorded, {len(came)} traced){fault}\n"

@@ -1,11 +1,11 @@
-"""The scenario library on corosync-vqsim: who is quorate, and who is a member with whom, after every step.
+"""Runs the scenario library on corosync-vqsim, and compares quorum and membership with the simulator after every step.
 
 usage: python3 -m harness.vqsim.compare [SCENARIO…] [-k NAME] [-v] [--json FILE] [--junit FILE] [--page FILE] [--votesim PATH]
 
-It has no library clients: steps that only look are left out. A scenario that changes a cluster in a way that it does not have
-is played up to there, and said to be played in part; where nothing but the start is left it is skipped, with the reason. --page FILE puts the results between the marks of a page of the docs.
-Needs root and corosync-vqsim; without, it says so in one line and is no failure. Exit status 1 when a run differs, 2 when
-scenarios cannot be read.
+vqsim has no library clients, so steps that only query are omitted. A scenario runs up to its first unsupported step and is reported as
+partial; if only the start is left, it is skipped with the reason. --page FILE writes the results between the markers in a Markdown file.
+Needs root and corosync-vqsim; without them it prints one line and succeeds. Exit status: 1 if a run differs, 2 if a scenario
+cannot be read.
 """
 
 import argparse
@@ -27,11 +27,11 @@ PLAYED = {"start", "stop", "crash", "partition", "heal", "expect", "wait"}
 CHANGES = PLAYED - {"expect", "wait"}
 # What no command of it does.
 MISSING = {
-    "it has no quorum device that registers and polls": {"qdevice_register", "qdevice_unregister", "qdevice_update", "qdevice_poll",
+    "no quorum device that registers and polls": {"qdevice_register", "qdevice_unregister", "qdevice_update", "qdevice_poll",
                                                          "qdevice_master_wins"},
-    "it reads its configuration once": {"reload"},
-    "it has no library calls that change votes": {"setexpected", "setvotes"},
-    "it has no pause, resume": {"pause", "resume"},
+    "no configuration reload": {"reload"},
+    "no library calls that change votes": {"setexpected", "setvotes"},
+    "no pause or resume": {"pause", "resume"},
 }
 NODES_MAX = 16
 CHANGES_MIN = 2  # a start and what comes of it
@@ -45,17 +45,17 @@ def why_not(run: dict) -> str | None:
     if len(run["cluster"]["nodes"]) > NODES_MAX:
         return f"more than {NODES_MAX} nodes"
     if run["cluster"]["quirks_off"]:
-        return "quirks are off"
+        return "quirks are turned off"
     if run["network"]["loss_ppm"] or run["network"]["jitter_ns"]:
-        return "moments, losses: it has no time"
+        return "no clock, so no timed steps or packet loss"
     if any(config["quorum"] != configs[0]["quorum"] for config in configs) or not configs[0]["nodelist"]:
-        return "one corosync.conf with a nodelist is all it reads"
+        return "all nodes must share one corosync.conf with a nodelist"
     if any(node.get("stored_expected_votes") for node in run["cluster"]["nodes"]):
-        return "expected_votes_tracking: it keeps nothing on a disk"
+        return "expected_votes_tracking: nothing is stored on disk"
     if uneven(run) and not begins_whole(run):
-        return "a node that comes up has the votes of the first"
+        return "a starting node gets the votes of the first node"
     if any("refused" in step.get("expect", {}) for step in run["steps"]):
-        return "it does not refuse a configuration"
+        return "invalid configurations are not rejected"
     return None
 
 
@@ -64,19 +64,19 @@ def step_not(run: dict, number: int) -> str | None:
     step, quorum = run["steps"][number], next(node["config"]["quorum"] for node in run["cluster"]["nodes"] if node["config"])
     verb = step["verb"]
     if verb not in PLAYED | ONLY_LOOK:
-        return next((why for why, verbs in MISSING.items() if verb in verbs), f"it has no {verb}")
+        return next((why for why, verbs in MISSING.items() if verb in verbs), f"no {verb} step")
     if verb in PLAYED and ("at_ns" in step or "after_ns" in step or not step["settle"]):
-        return "moments, losses: it has no time"
+        return "no clock, so no timed steps or packet loss"
     if verb in ("stop", "crash") and len(step["nodes"]) > 1 and quorum.get("auto_tie_breaker"):
-        return "auto_tie_breaker: nodes that go at once go one by one there, and the breaker changes on the way"
+        return "auto_tie_breaker: simultaneous failures occur one by one, which changes the tie breaker"
     if verb == "stop" and quorum.get("allow_downscale"):
-        return "allow_downscale: it has no clean leave"
+        return "allow_downscale: no clean leave"
     if verb == "start" and number and uneven(run):
-        return "a node that comes up has the votes of the first"
+        return "a starting node gets the votes of the first node"
     if quorum.get("last_man_standing") and not window_is_clear(run, quorum, number):
-        return "last_man_standing: whether its timer has run out depends on when totem noticed"
+        return "last_man_standing: whether the timer has expired depends on when totem detected the failure"
     if verb == "start" and quorum.get("wait_for_all", quorum.get("two_node")) and (number or not begins_whole(run)):
-        return "a node that comes up does not wait for all"
+        return "a starting node ignores wait_for_all"
     return None
 
 
@@ -93,7 +93,7 @@ def playable(run: dict) -> tuple[dict | None, str]:
     if why and sum(step["verb"] in CHANGES for step in run["steps"][:number]) < CHANGES_MIN:
         return None, why
     part = {**run, "steps": run["steps"][:number]}
-    return (part, why or "") if waits_s(part) <= WAIT_MAX_S else (None, f"it waits for more than {WAIT_MAX_S} s")
+    return (part, why or "") if waits_s(part) <= WAIT_MAX_S else (None, f"the scenario waits for more than {WAIT_MAX_S} s")
 
 
 def uneven(run: dict) -> bool:
@@ -237,10 +237,10 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("scenarios", nargs="*", default=["scenarios"])
     parser.add_argument("-k", "--only", default="")
-    parser.add_argument("-v", "--verbose", action="store_true", help="name runs that are the same, too")
+    parser.add_argument("-v", "--verbose", action="store_true", help="also list the runs that are the same")
     parser.add_argument("--json")
     parser.add_argument("--junit")
-    parser.add_argument("--page", help="a page of the docs with marks for results")
+    parser.add_argument("--page", help="write the results between the markers in this Markdown file")
     parser.add_argument("--votesim", default=os.environ.get("VOTESIM"))
     options = parser.parse_args()
     reason = ground.why_unavailable()

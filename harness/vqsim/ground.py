@@ -86,7 +86,7 @@ class Vqsim:
                 continue
             chunk = self.process.stdout.read()
             if chunk == b"":
-                raise VqsimError(f"it ended: {text}")
+                raise VqsimError(f"vqsim exited: {text}")
             text += (chunk or b"").decode()
         return text.removesuffix(PROMPT)
 
@@ -153,7 +153,7 @@ class Vqsim:
                 return now
             last = now
             time.sleep(PAUSE_S)
-        raise VqsimError(f"does not settle: {last}")
+        raise VqsimError(f"did not settle: {last}")
 
     def _reachable(self, nodeid):
         return sorted(other for other in self.up if self.partition_of[other] == self.partition_of[nodeid])

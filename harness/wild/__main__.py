@@ -1,24 +1,24 @@
-"""Scenarios that nobody wrote, on real daemons and in the simulator.
+"""Runs random scenarios on real daemons and in the simulator, and compares them.
 
-usage: python3 -m harness.wild --output FOLDER [--seed N] [--from N] [--count N] [--nodes MIN-MAX] [-j CLUSTERS]
+usage: python3 -m harness.wild --output DIRECTORY [--seed N] [--from N] [--count N] [--nodes MIN-MAX] [-j CLUSTERS]
                                [--seconds N] [--votesim PATH] [-v]
        python3 -m harness.wild --draw [--seed N] [--from N] [--count N] [--nodes MIN-MAX]
-       python3 -m harness.wild --judge RECORDINGS.jsonl… --output FOLDER [--seconds N]
-       python3 -m harness.wild --shrink RECORDINGS.jsonl [-k NAME] --output FOLDER [-j CLUSTERS]
+       python3 -m harness.wild --judge RECORDINGS.jsonl… --output DIRECTORY [--seconds N]
+       python3 -m harness.wild --shrink RECORDINGS.jsonl [-k NAME] --output DIRECTORY [-j CLUSTERS]
 
-Draws cases (harness/truth/README.md), the same for the same seed and numbers, plays each on a cluster of real daemons and
-compares what every client saw, the recorder's own tracker on every node too, with the simulator:
+Generates cases (harness/truth/README.md) from the seed and the case numbers, runs each on a real cluster, and compares what every
+client saw, including the recorder's tracker on each node, with the simulator:
 
-same       its plain run gives every callback and reply
+same       the default run reproduces every callback and reply
 explained  `votesim explain` finds an interleaving that does, within --seconds (20)
-settled    none was found, but at the end of each step every client had been told the same, and every reply is the same
+settled    none was found, but all replies match, and so does each client's state at the end of each step
 different  none of these
-skipped    no scenario says it, or the cluster could not be run
+skipped    no scenario can express the case, or the cluster could not be run
 
-What is settled or different is played once more; the better verdict counts, and both are told. FOLDER/VERDICT.jsonl keeps
-every recording, in the form that harness/truth takes, FOLDER/scenarios/ the scenario of each. --draw prints the cases alone,
---judge compares recordings anew, --shrink leaves out steps of a case as long as it stays different, on real daemons.
-Exit status: 0, 1 when a case was different, 2 for bad usage. Where clusters cannot run it says so in one line and is no failure.
+A settled or different case is run again; the better verdict counts, and both are printed. DIRECTORY/VERDICT.jsonl gets every
+recording, in the format of harness/truth, and DIRECTORY/scenarios/ its scenario. --draw only prints the cases. --judge compares
+existing recordings again. --shrink removes steps from a case for as long as it stays different on real daemons.
+Exit status: 0; 1 if a case was different; 2 for bad usage. If real clusters cannot run on this host, it prints one line and succeeds.
 """
 
 import argparse
@@ -46,9 +46,9 @@ def options_of(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("--from", type=int, default=0, dest="first")
     parser.add_argument("--count", type=int, default=20)
     parser.add_argument("--nodes", default="1-6")
-    parser.add_argument("-j", "--jobs", type=int, default=2 * (os.cpu_count() or 1), help="clusters at a time")
+    parser.add_argument("-j", "--jobs", type=int, default=2 * (os.cpu_count() or 1), help="clusters to run in parallel")
     parser.add_argument("-k", "--only", default="")
-    parser.add_argument("--seconds", type=float, default=20, help="for each search of an interleaving")
+    parser.add_argument("--seconds", type=float, default=20, help="time limit for each search for an interleaving")
     parser.add_argument("--output")
     parser.add_argument("--draw", action="store_true")
     parser.add_argument("--judge", nargs="+", metavar="RECORDINGS")
@@ -60,7 +60,7 @@ def options_of(arguments: list[str]) -> argparse.Namespace:
     if not span or int(span[2] or span[1]) < int(span[1]):
         parser.error(f"--nodes: expected a number from 1 to 6, or two as in 2-5, found '{options.nodes}'")
     if not options.draw and not options.output:
-        parser.error("--output: expected a folder")
+        parser.error("--output: expected a directory")
     options.span = int(span[1]), int(span[2] or span[1])
     return options
 
@@ -83,7 +83,7 @@ class Results:
             with open(os.path.join(self.folder, verdict + ".jsonl"), "a", encoding="utf-8") as file:
                 file.write(json.dumps(recording, separators=(",", ":")) + "\n")
         if self.verbose or verdict != "same":
-            late = f", the machine up to {recording['late_ms']} ms late" if recording and "late_ms" in recording else ""
+            late = f", host delayed by up to {recording['late_ms']} ms" if recording and "late_ms" in recording else ""
             print(f"{verdict:10} {name}{first}{late}", *why.splitlines()[:12], sep="\n    ", flush=True)
 
     def keep_aside(self, name: str, verdict: str, why: str, recording: dict) -> None:
@@ -124,7 +124,7 @@ def finish(done: list[tuple], again: list | None, first: dict, results: Results)
             continue
         note = ""
         if name in first:
-            note = f" (at first {first[name][0]})"
+            note = f" (first {first[name][0]})"
             if judge.ORDER.index(first[name][0]) < judge.ORDER.index(verdict):
                 verdict, why, recording = first[name]
             elif first[name][0] != verdict:  # what was not given is worth a look

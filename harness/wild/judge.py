@@ -61,7 +61,7 @@ def judge(recording: dict, program: str, folder: str, seconds: float) -> tuple[s
 
 
 def timed(text: str, recorded_step: list[int], began_ns: list[int]) -> str:
-    """The scenario with each step at the moment at which it began on the daemons, instead of some time after the one before."""
+    """The scenario with with each step starting at its recorded time, instead of some time after the one before."""
     lines, number = [], -1
     for line in text.splitlines():
         if line.startswith("    after: "):
@@ -82,7 +82,7 @@ def timed_explanation(recording: dict, conversion: truth.Conversion, program: st
     with open(path + ".timed.yaml", "w", encoding="utf-8") as file:
         file.write(timed(conversion.text, conversion.recorded_step, recording["began_ns"]))
     found = explanation(program, path, seconds, ".timed.yaml")
-    return found and found + "\n  each step at the moment at which it began on the daemons"
+    return found and found + "\n  with each step starting at its recorded time"
 
 
 def explanation(program: str, path: str, seconds: float, kind: str = ".yaml") -> str | None:

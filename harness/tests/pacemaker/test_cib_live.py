@@ -15,8 +15,8 @@ import pytest
 from harness.live import services
 from harness.live.pacemakers import Pacemakers, why_unavailable
 from harness.live.processes import held
-from harness.live.services_read import Builds, Story, read_stories
-from harness.live.services_report import Row, play_of
+from harness.live.services_read import Binaries, Case, read_cases
+from harness.live.services_report import Row, evaluate
 from harness.support import ROOT
 from harness.tests.real.test_killed import ENDED_TIMEOUT_S, GONE_TIMEOUT_S, MARK, gone, marked
 
@@ -87,20 +87,20 @@ def write(folder: Path, names: list[str], cib: str, steps: str) -> str:
     return str(folder / "story.yaml")
 
 
-def read(program: str, folder: Path, *what: str | list[str]) -> Story:
+def read(program: str, folder: Path, *what: str | list[str]) -> Case:
     """Like write(), but returns the parsed scenario."""
-    [story] = read_stories(write(folder, *what), str(folder), Builds(program, f"{ROOT}/build"))
-    return story
+    [case] = read_cases(write(folder, *what), str(folder), Binaries(program, f"{ROOT}/build"))
+    return case
 
 
 def test_real_daemons_do_what_votesim_does(program, tmp_path):
     """Both promote, honour the ping attribute, and fence a crashed node before the other takes over."""
-    story = read(program, tmp_path, ["alfa", "bravo"], FENCED, "  - crash: {primary: db}\n")
-    with open(story.furniture.cib, encoding="utf-8") as cib:
+    case = read(program, tmp_path, ["alfa", "bravo"], FENCED, "  - crash: {primary: db}\n")
+    with open(case.setup.cib, encoding="utf-8") as cib:
         assert "hunter2" not in cib.read()
-    trace = services.on_daemons(story.scenario, story.furniture)["trace"]
-    real, simulated = (play_of(story.scenario["steps"], story.furniture.names, events).rows
-                       for events in (trace, services.in_votesim(program, story.scenario, 1)))
+    trace = services.on_daemons(case.scenario, case.setup)["trace"]
+    real, simulated = (evaluate(case.scenario["steps"], case.setup.names, events).rows
+                       for events in (trace, services.in_votesim(program, case.scenario, 1)))
     alfa, bravo, both = frozenset({"alfa"}), frozenset({"bravo"}), frozenset({"alfa", "bravo"})
     assert real == simulated == [
         Row({"db": (both, alfa), "gateway": (both, frozenset()), "web": (alfa, frozenset())}, frozenset(), ()),
@@ -111,8 +111,8 @@ def test_real_daemons_do_what_votesim_does(program, tmp_path):
 
 def test_a_watchdog_resets_a_node_without_quorum(program, tmp_path):
     """Pacemaker accepts the stub as sbd, and recovers the lost node's resources after the watchdog timeout."""
-    story = read(program, tmp_path, ["alfa", "bravo", "charly"], WITH_WATCHDOG, "")
-    with held(), Pacemakers(story.scenario, story.furniture) as machines:
+    case = read(program, tmp_path, ["alfa", "bravo", "charly"], WITH_WATCHDOG, "")
+    with held(), Pacemakers(case.scenario, case.setup) as machines:
         machines.play()
         lost = machines.node_with(has="ip")
         assert lost

@@ -201,7 +201,7 @@ def test_set_up_says_in_one_line_what_it_cannot_install(tmp_path):
 @pytest.mark.full("npm")
 @pytest.mark.parametrize("lock, registry, status, words", [
     ('{"lockfileVersion": 3, "packages": {"": {"dependencies": {"preact": "11.2.0"}}, "node_modules/preact": {"version": "11.2.0"}}}', "http://127.0.0.1:9/",
-     0, "the registry cannot be reached, so FOLDER goes without its packages"),
+     0, "the registry cannot be reached, so the packages of FOLDER were not installed"),
     ("no json", "", 2, "npm ci failed in FOLDER"),
 ])
 def test_packages_that_npm_does_not_give_are_told(tmp_path, lock, registry, status, words):

@@ -10,8 +10,7 @@ import subprocess
 
 import pytest
 
-from harness.generate.documents import (DOCUMENTS, blocks, console_commands, needs_cluster, needs_corosync, needs_pacemaker, prepare_directory,
-                                        read, shell)
+from harness.generate.documents import DOCUMENTS, blocks, console_commands, needs_cluster, needs_corosync, needs_pacemaker, prepare_directory, shell
 from harness.support import ROOT, missing, need, scenario_files
 
 SECONDS = re.compile(r"\d+(\.\d+)?( to \d+)? s\b")

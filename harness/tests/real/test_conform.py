@@ -197,7 +197,7 @@ def test_a_timeout_that_is_off_by_half_is_told(program, tmp_path, factor, speed,
     assert (verdict == "different") == told, why
     assert losses == [pytest.approx(factor, abs=0.01)]
     if told:
-        both = re.search(r"step 3 \(crash\): nodelist 1 2: told after ([\d.]+) s by daemons, after ([\d.]+) s in the simulator \(medians of 2 clients", why)
+        both = re.search(r"step 3 \(crash\): nodelist 1 2: delivered after ([\d.]+) s by daemons, after ([\d.]+) s in the simulator \(medians of 2 clients", why)
         assert float(both[1]) == pytest.approx(float(both[2]) * factor, abs=0.1), why
 
 
@@ -316,7 +316,7 @@ def test_a_difference_is_played_again_and_both_verdicts_are_told(program, monkey
     monkeypatch.setattr(conform, "judge", lambda *_: verdicts.pop(0))
     result, = conform.play_all([run], program, conform.options_of([]))
     assert (result["verdict"], result["first"]["verdict"], result["first"]["why"]) == ("same", "different", "the first")
-    assert "at first different, the machine up to" in capsys.readouterr().out
+    assert "first different, host delayed by up to" in capsys.readouterr().out
 
 
 @LIVE
@@ -382,7 +382,7 @@ def leaps_s(log: str) -> list[float]:
 
 
 @LIVE
-@pytest.mark.skipif(not os.path.exists(player.FAKETIME), reason="libfaketime is not here: apt-get install libfaketime")
+@pytest.mark.skipif(not os.path.exists(player.FAKETIME), reason="libfaketime is not installed: apt-get install libfaketime")
 @pytest.mark.parametrize("clocks", [{1: "+3y", 2: "-40d"}, {1: "+0 i30", 2: "-2d i3600"}], ids=["skewed", "jumping"])
 def test_wall_clocks_do_not_matter(program, clocks):
     """Daemons whose wall clocks differ by years say the same, and so do those whose clock jumps each time that it is
@@ -402,7 +402,7 @@ def test_wall_clocks_do_not_matter(program, clocks):
 
 
 @LIVE
-@pytest.mark.skipif(not os.path.exists(player.FAKETIME), reason="libfaketime is not here: apt-get install libfaketime")
+@pytest.mark.skipif(not os.path.exists(player.FAKETIME), reason="libfaketime is not installed: apt-get install libfaketime")
 def test_clocks_five_times_as_fast(program):
     """What takes totem more than a token of 3 s and consensus is over in a fifth of that, and comes out the same."""
     run = next(run for run in smoke_runs(program) if run["scenario"] == "partition-minority-loses-quorum")

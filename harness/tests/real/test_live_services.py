@@ -1,9 +1,9 @@
 """How a trace of resources is evaluated, and how stub agents learn the state of their data. No daemon runs here."""
 
-from harness.live.pacemakers import Furniture
-from harness.live.services_read import Story
-from harness.live.services_report import Result, page, play_of, titles
-from harness.live.stub_agents import FOLLOWS, IDLE, PRIMARY, Data
+from harness.live.pacemakers import NodeSetup
+from harness.live.services_read import Case
+from harness.live.services_report import Result, evaluate, render_report, titles
+from harness.live.stub_agents import IDLE, PRIMARY, SECONDARY, ReplicatedData
 
 NAMES = {1: "alfa", 2: "bravo"}
 STEPS = [{"verb": "start", "settle": True, "nodes": [1, 2]}, {"verb": "partition", "settle": True, "groups": [[1], [2]]},
@@ -29,50 +29,51 @@ SPLIT = trace([(1, 1, "starts"), (2, 1, "runs")], [], [(5, 2, "starts"), (6, 2, 
 
 
 def test_a_resource_runs_twice_until_one_instance_stops():
-    before, split, whole = play_of(STEPS, NAMES, SPLIT).rows
+    before, split, whole = evaluate(STEPS, NAMES, SPLIT).rows
     assert [sorted(nodes) for row in (before, split, whole) for nodes, _ in row.places.values()] == [["alfa"], ["alfa", "bravo"], ["bravo"]]
     assert [row.twice for row in (before, split, whole)] == [frozenset(), {"db"}, {"db"}]
 
 
 def test_a_service_is_down_until_it_runs():
-    assert play_of(STEPS, NAMES, SPLIT).away_s == [0, 0, 3]
+    assert evaluate(STEPS, NAMES, SPLIT).downtime_s == [0, 0, 3]
 
 
 def test_a_power_loss_stops_resources():
     fenced = trace([(1, 1, "starts"), (2, 1, "runs")], [], [{"node": 1, "fenced": "reboot"}, {"node": 1, "event": "power_lost"}], [])
-    row = play_of(STEPS, NAMES, fenced).rows[1]
+    row = evaluate(STEPS, NAMES, fenced).rows[1]
     assert (row.places, row.fenced) == ({}, ("alfa",))
 
 
 def test_a_difference_is_reported():
-    real, once = play_of(STEPS, NAMES, SPLIT), play_of(STEPS, NAMES, trace([(1, 1, "starts"), (2, 1, "runs")], [], [], []))
-    story = Story("split", {"steps": STEPS}, Furniture(NAMES, "", ""))
-    assert Result(story, [real], [once], []).differ() == [1, 2]
-    assert Result(story, [real], [once, real], []).differ() == Result(story, [real, once], [once], []).differ() == []
-    text = page([Result(story, [real], [once], [])], "corosync 3")
+    real, once = evaluate(STEPS, NAMES, SPLIT), evaluate(STEPS, NAMES, trace([(1, 1, "starts"), (2, 1, "runs")], [], [], []))
+    case = Case("split", {"steps": STEPS}, NodeSetup(NAMES, "", ""))
+    assert Result(case, [real], [once], []).differing_rows() == [1, 2]
+    assert Result(case, [real], [once, real], []).differing_rows() == Result(case, [real, once], [once], []).differing_rows() == []
+    text = render_report([Result(case, [real], [once], [])], "corosync 3")
     assert "| the network splits: alfa / bravo (8 s) | db on alfa | *different*:<br>db on alfa, bravo<br>**multiple-active**: db |" in text
     assert "**1 of 3 steps had the same outcome**.\n" in text and "| start all nodes | db on alfa | the same |" in text
-    assert "**3 of 3 steps had the same outcome** (2 of them in only one of two real runs)." in page([Result(story, [real, once], [once], [])], "corosync 3")
-    assert "the same as the second" in page([Result(story, [real], [once, real], [])], "corosync 3")
+    assert "**3 of 3 steps had the same outcome** (2 of them in only one of two real runs)." \
+        in render_report([Result(case, [real, once], [once], [])], "corosync 3")
+    assert "the same as the second" in render_report([Result(case, [real], [once, real], [])], "corosync 3")
 
 
 def test_a_command_stays_in_its_cell():
-    story = Story("look", {"steps": [{"verb": "run", "settle": True, "program": 0}], "programs": [{"run": ["/bin/sh", "-c", "crm_mon -1 | grep db"]}]},
-                  Furniture(NAMES, "", ""))
-    assert titles(story) == ["`crm_mon -1 \\| grep db`"]
+    case = Case("look", {"steps": [{"verb": "run", "settle": True, "program": 0}], "programs": [{"run": ["/bin/sh", "-c", "crm_mon -1 | grep db"]}]},
+                  NodeSetup(NAMES, "", ""))
+    assert titles(case) == ["`crm_mon -1 \\| grep db`"]
 
 
 def test_a_node_that_missed_writes_has_older_data():
-    data = Data([1, 2, 3])
+    data = ReplicatedData([1, 2, 3])
     for node in (1, 2, 3):
-        data.use("db", node, FOLLOWS)
-    data.use("db", 1, PRIMARY)
+        data.set_role("db", node, SECONDARY)
+    data.set_role("db", 1, PRIMARY)
     assert not data.is_older("db", 2)
-    data.reach([[1, 2]])
-    data.lose(1)
-    data.reach([])
+    data.set_partitions([[1, 2]])
+    data.node_down(1)
+    data.set_partitions([])
     assert (data.is_older("db", 2), data.is_older("db", 3)) == (False, True)
-    data.use("db", 2, PRIMARY)
+    data.set_role("db", 2, PRIMARY)
     assert not data.is_older("db", 3)
-    data.use("db", 2, IDLE)
+    data.set_role("db", 2, IDLE)
     assert (data.is_older("db", 1), data.is_older("web", 1)) == (True, False)

@@ -49,7 +49,7 @@ def test_a_difference_is_reported(program, tmp_path, monkeypatch, capsys):
 @pytest.mark.skipif(not shutil.which("corosync"), reason="corosync is not installed")
 def test_runs_that_take_too_long_are_killed(program, tmp_path):
     status, (result,) = results(program, tmp_path / "results.json", "--limit", "0.05", f"{ROOT}/scenarios/partitions/minority-loses-quorum.yaml")
-    assert (status, result["verdict"], result["why"]) == (1, "different", "not over after 0.05 s, and ended")
+    assert (status, result["verdict"], result["why"]) == (1, "different", "timed out after 0.05 s")
 
 
 def test_unsupported_scenarios_are_skipped_with_the_reason(tmp_path):

@@ -232,7 +232,7 @@ def test_what_real_daemons_said_reads_like_a_run(tmp_path):
     cases = list(tree.iter("testcase"))
     assert {(case.get("classname"), case.get("file")) for case in cases} == {("scenarios/a_b/c", "scenarios/a.b/c.yaml")}
     assert [case.findtext("failure") for case in cases] == [None, None, "node 1: quorate\nnode 2: \\x1b[1mnot"]
-    assert cases[0].findtext("system-out") == "played twice, at first different: late\ncorosync 3.1.7"
+    assert cases[0].findtext("system-out") == "run twice, first different: late\ncorosync 3.1.7"
 
 
 @pytest.mark.parametrize("root", ["git", "worktree", "GITHUB_WORKSPACE", "CI_PROJECT_DIR"])

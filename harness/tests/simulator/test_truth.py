@@ -262,9 +262,9 @@ def test_recordings_made_anew_are_told_apart(program, tmp_path):
         command = [sys.executable, "-m", "harness.truth.status", "--seconds", "2", "-k", "n", "--new", str(path)]
         return subprocess.run(command, cwd=ROOT, env={**os.environ, "VOTESIM": program}, capture_output=True, text=True, check=False)
     done = new(kept, other, restless)
-    assert done.returncode == 1 and "absent     two-node: " in done.stdout, done.stdout
+    assert done.returncode == 1 and "missing    two-node: " in done.stdout, done.stdout
     assert re.search(r"^open +client-finalize-while-one-stop$", done.stdout, re.MULTILINE), done.stdout
-    assert "restless   single-node: " in done.stdout and "3 recordings: 2 as kept ones; 0 exact" in done.stdout
+    assert "unsettled  single-node: " in done.stdout and "3 recordings: 2 match stored ones; 0 exact" in done.stdout
     path = tmp_path / "of-ones-own.jsonl"
     done = new(kept)
-    assert (done.returncode, done.stdout) == (0, "1 recordings: 1 as kept ones; 0 exact, 0 explained, 0 open, 0 unsayable\n"), done.stderr
+    assert (done.returncode, done.stdout) == (0, "1 recordings: 1 match stored ones; 0 exact, 0 explained, 0 open, 0 unsayable\n"), done.stderr

@@ -98,7 +98,7 @@ def test_what_is_drawn_is_a_scenario(program, tmp_path):
 @pytest.mark.parametrize("arguments, words_told", [
     (["--draw", "--nodes", "0-3"], "--nodes: expected a number from 1 to 6, or two as in 2-5, found '0-3'"),
     (["--draw", "--nodes", "4-2"], "--nodes: expected a number from 1 to 6, or two as in 2-5, found '4-2'"),
-    ([], "--output: expected a folder"),
+    ([], "--output: expected a directory"),
 ])
 def test_bad_usage_is_told(arguments, words_told):
     done = wild(*arguments)
