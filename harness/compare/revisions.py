@@ -36,7 +36,7 @@ import sys
 import tempfile
 from collections.abc import Callable
 
-from . import written
+from . import outputs as written
 from harness.support import BUILD, ROOT
 
 SEEDS = ["1", "2"]

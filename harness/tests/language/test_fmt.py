@@ -11,7 +11,7 @@ import subprocess
 import pytest
 
 from harness.support import ROOT, scenario_files, votesim
-from harness.compare.written import badly
+from harness.compare.outputs import badly
 
 UGLY = "# head\nscenario:   one\ncluster: { nodes : 3 }\nsteps:\n- start: all   # now\n"
 GOOD = "# head\nscenario: one\ncluster: {nodes: 3}\nsteps:\n  - start: all # now\n"

@@ -4,7 +4,7 @@ import pytest
 
 from harness.compare.revisions import compared
 from harness.support import ROOT
-from harness.compare.written import documents
+from harness.compare.outputs import documents
 
 
 def test_key_order_is_a_difference():
