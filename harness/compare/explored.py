@@ -1,4 +1,4 @@
-"""What `votesim explore` finds in configurations that people use, as a Markdown table (reports/results/explored.md).
+"""The findings of `votesim explore` in common configurations, as a Markdown table (reports/results/explored.md).
 
 usage: python3 -m harness.compare.explored [--interleavings] [VOTESIM]
 
@@ -85,7 +85,7 @@ def row(program: str, name: str, nodes, quorum: str, depth: int) -> str:
     output, stats = explore(program, nodes, quorum, depth)
     found = findings(output)
     worst = next((one for one in found if one[1].startswith(TWO_QUORATE)), found[0] if found else None)
-    told = "nothing" if not worst else f"{worst[0]}: {worst[2]} → {worst[3]}".replace("|", "\\|")
+    told = "none" if not worst else f"{worst[0]}: {worst[2]} → {worst[3]}".replace("|", "\\|")
     events = "any" if stats["exhausted"] else stats["depth"]
     return (f"| {name} | {events} | {stats['transitions']:,} | {stats['states']:,} | {stats['cpu_seconds']:.2f} s "
             f"| {told} |")
@@ -111,8 +111,8 @@ def row_interleaved(program: str, name: str, nodes, quorum: str) -> str:
         new = [found for found in findings(output) if found[:2] not in usual]
         for path in re.findall(r"votesim run (\S+)", output):
             if not shows_it(program, path, re.search(r"found-\d+-(.*)\.yaml", path).group(1)):
-                raise RuntimeError(f"{name}: {path} does not show it")
-    told = "; and ".join(f"{kind}: {way} → {outcome}" for kind, _, way, outcome in new).replace("|", "\\|") or "nothing"
+                raise RuntimeError(f"{name}: {path} does not reproduce the finding")
+    told = "; and ".join(f"{kind}: {way} → {outcome}" for kind, _, way, outcome in new).replace("|", "\\|") or "none"
     complete = "all" if stats["departures"] < 0 else f"all with up to {stats['departures']}"
     events = "any" if stats["exhausted"] else stats["depth"]
     return (f"| {name} | {events} | {complete} | {stats['runs']:,} | {stats['states']:,} | "
@@ -125,12 +125,12 @@ def main() -> None:
     programs = [argument for argument in sys.argv[1:] if argument != "--interleavings"]
     program = programs[0] if programs else "./votesim"
     if interleavings:
-        print("| configuration | events | departures | runs | states | time | what the usual ways do not show |")
+        print("| configuration | depth | deviations from the default order | runs | states | time | additional findings |")
         print("| --- | --- | --- | --- | --- | --- | --- |")
         for name, nodes, quorum, _ in CONFIGURATIONS:
             print(row_interleaved(program, name, nodes, quorum), flush=True)
         return
-    print("| configuration | events | tried | states | time | what comes of it, the shortest way |")
+    print("| configuration | depth | faults tried | states | time | shortest counterexample |")
     print("| --- | --- | --- | --- | --- | --- |")
     for configuration in CONFIGURATIONS:
         print(row(program, *configuration), flush=True)

@@ -1,11 +1,11 @@
-"""Broken cores, broken servers of quorum devices, and who catches them.
+"""Mutation testing with hand-written bugs in the core and the simulated qnetd.
 
 usage: python3 -m harness.mutants [-k NAME] [-j N] [--markdown FILE]
 
-Each harness/mutants/NAME.patch says in its first lines what goes wrong, and is a unified diff against core/ or sim/world/qnetd/. It is
-applied to a copy in build/mutants/NAME/, compiled, and run over the scenario library, the recordings that the healthy
-core gives exactly, and the C tests of core/ (which are asked only when nobody else objects). Exit status 1 when a mutant survives or a
-patch no longer applies: then the core has changed, and the patch has to be made anew.
+Each harness/mutants/NAME.patch describes its bug in the first line, and is a unified diff against core/ or sim/world/qnetd/. It is
+applied to a copy in build/mutants/NAME/, compiled, and tested with the scenario library and the recordings that the unmodified
+core reproduces exactly. If it survives those, the C tests of core/ run too. The exit status is 1 if a mutant survives, or if a
+patch no longer applies and must be updated.
 """
 
 import argparse
@@ -65,7 +65,7 @@ def apply(name: str) -> str:
     shutil.rmtree(folder, ignore_errors=True)
     for source in patched_files(name):
         if not source.endswith(".c") or not os.path.exists(os.path.join(ROOT, source)):
-            raise DoesNotApply(f"{name}.patch does not apply: {source} is no C file of the tree")
+            raise DoesNotApply(f"{name}.patch does not apply: {source} is not a C file in the tree")
         os.makedirs(os.path.dirname(os.path.join(folder, source)), exist_ok=True)
         shutil.copy(os.path.join(ROOT, source), os.path.join(folder, source))
     patch = os.path.join(PATCHES, name + ".patch")
@@ -197,7 +197,7 @@ def examine(name: str, recordings: Recordings) -> Mutant:
 
 def healthy() -> tuple[Mutant, Recordings]:
     """The core as it is, judged the same way, and the recordings that it gives exactly."""
-    mutant, of_recordings = Mutant("(healthy)", ""), Mutant("", "")
+    mutant, of_recordings = Mutant("(unmodified)", ""), Mutant("", "")
     os.makedirs(f"{FOLDER}/healthy", exist_ok=True)
     program = os.path.join(ROOT, "votesim")
     judge_library(program, mutant, f"{FOLDER}/healthy/results.json")
@@ -226,14 +226,14 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("-k", "--only", default="")
     parser.add_argument("-j", "--jobs", type=int, default=os.cpu_count())
-    parser.add_argument("--markdown", help="also write the table here")
+    parser.add_argument("--markdown", help="also write the table to this file")
     options = parser.parse_args()
     make("test-programs")
     well, recordings = healthy()
     if well.killed:
-        print(f"the healthy core fails: {row(well)}", file=sys.stderr)
+        print(f"the unmodified core fails: {row(well)}", file=sys.stderr)
         return 1
-    print(f"the healthy core holds, and gives {len(recordings.known)} recordings exactly")
+    print(f"the unmodified core passes, and reproduces {len(recordings.known)} recordings exactly")
     chosen = [name for name in names() if options.only in name]
     examined, broken = [], []
     with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
@@ -246,12 +246,12 @@ def main() -> int:
                 print(f"{name:44} DOES NOT APPLY: {why}", flush=True)
     if options.markdown:
         with open(options.markdown, "w", encoding="utf-8") as file:
-            file.write("| mutant | what goes wrong | rules | expectations | recordings | C tests |\n|---|---|---|---|---|---|\n")
+            file.write("| mutant | bug | rules | expectations | recordings | C tests |\n|---|---|---|---|---|---|\n")
             for mutant in examined:
                 file.write(f"| {mutant.name} | {mutant.says} | {short(mutant.rules)} | {short(mutant.expectations)} | "
                            f"{short(mutant.recordings)} | {short(mutant.tests)} |\n")
     survivors = [mutant for mutant in examined if not mutant.killed]
     by_judge = sum(bool(mutant.rules) for mutant in examined)
-    print(f"{len(examined)} broken cores: {by_judge} caught by the judge's rules alone, {len(survivors)} by nobody")
+    print(f"{len(examined)} mutants: {by_judge} killed by the checker's rules alone, {len(survivors)} survived")
     print(f"{len(examined) - len(survivors)} passed, {len(survivors) + len(broken)} failed")
     return 1 if survivors or broken or not examined else 0

@@ -1,16 +1,16 @@
-"""Mutants made from the core's source by rule, and who kills them.
+"""Mutation testing with mutants generated from the core's source.
 
 usage: python3 -m harness.systematic [-j N] [-k TEXT] [--rules] [--again survivors] [--write]
 
-Every mutant of harness/systematic/points.py is looked at by the judges of harness/systematic/judges.py in their order
-until one kills it; with --rules until one of the judge's rules does, so that the table tells what the rules see
-without anybody's expectations. What was found is kept in build/systematic/results.jsonl: an interrupted run goes on
-where it stopped, and what is known of a file of the core holds until that file changes.
---again all begins from nothing, --again survivors asks about those again that nobody killed: after changes of the
-judge, the scenarios or the fuzzers.
+Each mutant (harness/systematic/points.py) goes through the test stages (harness/systematic/judges.py) until one kills
+it. With --rules, testing continues until one of the checker's rules kills it, so that the table shows what the rules
+detect without expectations. Outcomes are stored in build/systematic/results.jsonl: an interrupted run resumes, and the
+outcomes for a file of the core stay valid until that file changes.
+After a change to the checker, the scenarios or the fuzzers, use --again survivors to retest the survivors, or
+--again all to start over.
 
-harness/mutants/survivors.txt says of each mutant that nobody kills why it lives. The exit status is 1 when one is
-missing there, or one is there that is killed. --write writes the table, reports/results/mutants.md.
+harness/mutants/survivors.txt gives the reason why each survivor is not killed. The exit status is 1 if a survivor is
+missing from that file, or a listed mutant is killed. --write writes reports/results/mutants.md.
 """
 
 import argparse
@@ -25,9 +25,9 @@ from . import judges, points, results, schemata, table
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("-j", "--jobs", type=int, default=os.cpu_count())
-    parser.add_argument("-k", "--only", default="", help="mutants whose name has this text")
-    parser.add_argument("--rules", action="store_true", help="look until a rule kills")
-    parser.add_argument("--again", choices=["survivors", "all"], help="forget what is known of them")
+    parser.add_argument("-k", "--only", default="", help="test only mutants whose name contains this text")
+    parser.add_argument("--rules", action="store_true", help="keep testing a mutant until a rule kills it")
+    parser.add_argument("--again", choices=["survivors", "all"], help="discard the stored outcomes of these mutants")
     parser.add_argument("--write", action="store_true", help="write reports/results/mutants.md")
     options = parser.parse_args()
     walks = points.walk()
@@ -37,11 +37,11 @@ def main() -> int:
     store.forget(options.again, [mutant for mutant in mutants if options.only in mutant.name])
     chosen = [mutant for mutant in mutants if options.only in mutant.name and store.wants(mutant, options.rules)]
     if chosen:
-        print(f"{len(mutants)} mutants, {len(chosen)} to look at", flush=True)
+        print(f"{len(mutants)} mutants, {len(chosen)} to test", flush=True)
         programs = schemata.build(walks, jobs=options.jobs)
         every = judges.Judges(programs, schemata.build_tests(programs),
                               schemata.build_fuzzers(programs, options.jobs))
-        print(f"{len(every.recordings.exact)} recordings are given exactly", flush=True)
+        print(f"{len(every.recordings.exact)} recordings are reproduced exactly", flush=True)
         # The slow look comes last: it kills few, and who wants numbers early need not wait for it.
         for looks in (judges.Judges.LOOKS[:-1], judges.Judges.LOOKS):
             with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:

@@ -237,7 +237,7 @@ class Fuzzers:
         for name in programs:
             end = self._end(name, 0)
             if end:
-                raise RuntimeError(f"{name} does not pass with the healthy core: {end}")
+                raise RuntimeError(f"{name} fails with the unmodified core: {end}")
 
     def _end(self, name: str, mutant: int) -> str:
         # the sanitizers reserve much more memory than there is

@@ -1,24 +1,38 @@
-"""The results as a table; and the reasons for which survivors live (harness/mutants/survivors.txt).
+"""Writes the results page, and reads the reasons why mutants survive (harness/mutants/survivors.txt).
 
-That file has paragraphs: a verdict, a colon, a reason, which may go on in lines that begin with a space; then the
-names of the mutants, one a line, each after a tab. The verdicts:
+Each paragraph of that file has a verdict, a colon and a reason, which may continue on lines that start with a space. The
+names of the mutants follow, one per line, each after a tab. The verdicts are:
 
-equivalent   no host and no input can tell it from the original
-beyond       no scenario can: what a simulated node never meets (bytes that no node sends), or nobody outside sees
-hole         a scenario could tell, and none does
+equivalent     no host and no input can distinguish the mutant from the original
+unobservable   no scenario can: it needs input that a simulated node never gets, or has no effect that is visible from outside
+gap            a scenario could detect it, but none does
 """
 
 import collections
 import os
 import re
+import time
 
 from ..support import ROOT
 from . import points, results
 
 REASONS = os.path.join(ROOT, "harness", "mutants", "survivors.txt")
 TABLE = os.path.join(ROOT, "reports", "results", "mutants.md")
-VERDICTS = ("equivalent", "beyond", "hole")
-SAME = ("equivalent", "The compiler makes the same code of both (gcc -O2).")
+VERDICTS = ("equivalent", "unobservable", "gap")
+SAME = ("equivalent", "The compiler generates identical code (gcc -O2).")
+INTRODUCTION = """\
+A *mutant* is the core with one small change, such as `<` replaced by `<=`. [points.py](../../harness/systematic/points.py) defines the changes,
+and [judges.py](../../harness/systematic/judges.py) the test stages. The core's C tests run only on survivors, and do not count as kills.
+File names, line numbers and code are those of the measured revision.
+
+| verdict | meaning |
+|---|---|
+| killed | a test detects the mutant |
+| equivalent | no test can detect it |
+| unobservable | no scenario can detect it |
+| gap | a scenario could detect it, but none does |
+| open | it survives, and no reason is recorded |
+"""
 
 
 def reasons(path: str = REASONS) -> dict[str, tuple[str, str]]:
@@ -33,14 +47,14 @@ def reasons(path: str = REASONS) -> dict[str, tuple[str, str]]:
             begins = re.fullmatch(r"(\w+): (.+)", line)
             if line.startswith("\t"):
                 if line.strip() in found or not reason:
-                    raise ValueError(f"{path}:{number}: {line.strip()} a second time, or without a reason")
+                    raise ValueError(f"{path}:{number}: {line.strip()} is listed twice, or has no reason")
                 found[line.strip()] = (verdict, reason)
             elif line.startswith(" "):
                 reason += " " + line.strip()
             elif begins and begins[1] in VERDICTS:
                 verdict, reason = begins.groups()
             elif line and not line.startswith("#"):
-                raise ValueError(f"{path}:{number}: neither a verdict ({', '.join(VERDICTS)}) nor a name after a tab")
+                raise ValueError(f"{path}:{number}: expected a verdict ({', '.join(VERDICTS)}), or a tab and a mutant's name")
     return found
 
 
@@ -68,14 +82,14 @@ def killer(mutant: points.Mutant, store: results.Store) -> str:
 def mistakes(mutants: list[points.Mutant], store: results.Store, why: dict) -> list[str]:
     """Survivors without a reason, and reasons without a survivor."""
     names = {mutant.name for mutant in mutants}
-    said = [f"{name}: survivors.txt has a reason, and there is no such mutant" for name in sorted(set(why) - names)] if mutants else []
+    said = [f"{name}: listed in survivors.txt, but there is no such mutant" for name in sorted(set(why) - names)] if mutants else []
     for mutant in mutants:
         if mutant.name not in store.found:
-            said.append(f"{mutant.name}: not looked at")
+            said.append(f"{mutant.name}: not tested")
         elif store.killed(mutant) and mutant.name in why:
-            said.append(f"{mutant.name}: survivors.txt says why it lives, and it is killed ({killer(mutant, store)})")
+            said.append(f"{mutant.name}: listed in survivors.txt, but it is killed ({killer(mutant, store)})")
         elif verdict(mutant, store, why)[0] == "open":
-            said.append(f"{mutant.name}: lives, and survivors.txt does not say why: {mutant.file}:{mutant.line}: {mutant.change}")
+            said.append(f"{mutant.name}: survives, but is not listed in survivors.txt: {mutant.file}:{mutant.line}: {mutant.change}")
     return said
 
 
@@ -100,9 +114,9 @@ def summary(mutants: list[points.Mutant], store: results.Store, why: dict) -> st
     tests = sum(1 for mutant in known if verdict(mutant, store, why)[0] not in ("killed", "equivalent") and store.tests_kill(mutant))
     fuzzed = sum(1 for mutant in known if store.killed(mutant) and killer(mutant, store).startswith("fuzzed"))
     can = len(known) - count["equivalent"]
-    return (f"{len(known)} of {len(mutants)} mutants looked at: {parts}. Killed are {percent(count['killed'], can)} of those that are not "
-            f"equivalent, {percent(count['killed'] - fuzzed, can)} without the fuzzers, {percent(count['killed'] + tests, can)} with the C tests of the core, and "
-            f"{percent(count['killed'], can - count['beyond'])} of those that a scenario could tell")
+    return (f"{len(known)} of {len(mutants)} mutants tested: {parts}. The tests kill {percent(count['killed'], can)} of the non-equivalent mutants "
+            f"({percent(count['killed'] - fuzzed, can)} without the fuzzers, {percent(count['killed'] + tests, can)} with the core's C tests), and "
+            f"{percent(count['killed'], can - count['unobservable'])} of those that a scenario could detect")
 
 
 def rule_ids() -> list[str]:
@@ -120,8 +134,8 @@ def _by(what: str, groups: dict[str, list], store: results.Store, why: dict) -> 
     for name, group in groups.items():
         count = counts(group, store, why)
         tests = sum(1 for mutant in group if not store.killed(mutant) and store.tests_kill(mutant))
-        rows.append([name, len(group), count["killed"], count["equivalent"], count["beyond"], count["hole"] + count["open"], tests, share(count)])
-    return _grid([what, "mutants", "killed", "equivalent", "beyond", "holes", "of the living, C tests kill", "killed of those not equivalent"], rows)
+        rows.append([name, len(group), count["killed"], count["equivalent"], count["unobservable"], count["gap"] + count["open"], tests, share(count)])
+    return _grid([what, "mutants", "killed", "equivalent", "unobservable", "gaps", "killed only by C tests", "kill rate (non-equivalent)"], rows)
 
 
 def _group(mutants: list[points.Mutant], key) -> dict[str, list]:
@@ -136,15 +150,15 @@ def _rules(mutants: list[points.Mutant], store: results.Store) -> list[str]:
     alone = sum(1 for mutant in mutants if store.rules(mutant))
     never = [rule for rule in rule_ids() if not by_rule[rule]]
     text = ["## By rule", "",
-            f"At least {alone} mutants break one of the judge's rules, without any expectation. How many each rule noticed (a mutant that several rules "
-            "notice counts for each; one that ends in an assertion or hangs counts for none):", ""]
+            f"At least {alone} mutants violate one of the checker's rules, so no expectation is needed to kill them. A mutant counts for every rule "
+            "that it violates; one that fails an assertion or hangs counts for none.", ""]
     text += _grid(["rule", "mutants"], [[rule, by_rule[rule]] for rule in sorted(by_rule, key=lambda rule: (-by_rule[rule], rule))])
-    text += [f"No systematic mutant breaks: {', '.join(never)}." if never else "Every rule of the judge kills some mutant.", ""]
+    text += [f"Rules that no generated mutant violates: {', '.join(never)}." if never else "Every rule kills at least one mutant.", ""]
     return text
 
 
 def _living(mutants: list[points.Mutant], store: results.Store, why: dict) -> list[str]:
-    text = ["## Mutants that live, and why", ""]
+    text = ["## Surviving mutants", ""]
     groups: dict[tuple[str, str], list] = {}
     for mutant in mutants:
         said = verdict(mutant, store, why)
@@ -153,7 +167,7 @@ def _living(mutants: list[points.Mutant], store: results.Store, why: dict) -> li
     for kind in (*reversed(VERDICTS), "open"):
         for (word, reason), group in groups.items():
             if word == kind:
-                text += [f"**{word}** {reason}", ""]
+                text += [f"**{word}**: {reason}", ""]
                 text += [f"- {m.file}:{m.line} `{m.function}`: {m.change}" + (" (a C test kills it)" if store.tests_kill(m) else "") for m in group]
                 text.append("")
     return text
@@ -163,14 +177,11 @@ def markdown(mutants: list[points.Mutant], store: results.Store, why: dict) -> s
     """The whole page."""
     known = [mutant for mutant in mutants if mutant.name in store.found]
     first = collections.Counter(killer(mutant, store) for mutant in known if store.killed(mutant))
-    text = ["# Cores broken on purpose, and what notices them", "",
-            "Written by `make mutants-all`. A mutant is the core with one small change, such as a `<` that became `<=`. It is *killed* when a test notices it, "
-            "*equivalent* when nothing can, *beyond* when no scenario can, and a *hole* when a scenario could and none does. "
-            "The changes: [points.py](../systematic/points.py). The tests: [judges.py](../systematic/judges.py). "
-            "The C tests of the core are asked only about the mutants that live, and do not count.", "", summary(mutants, store, why) + ".", ""]
+    text = ["# Mutation testing of the core", "", f"Measured results of {time.strftime('%Y-%m-%d')}. To reproduce them: `make mutants-all`.", "",
+            summary(mutants, store, why) + ".", "", INTRODUCTION]
     text += ["## By file", "", *_by("file", _group(known, lambda mutant: mutant.file), store, why)]
     text += ["## By operator", "", *_by("operator", _group(known, lambda mutant: mutant.operator), store, why)]
-    text += ["## By the test that kills first", "", *_grid(["look", "mutants"], [[name, number] for name, number in first.most_common()])]
+    text += ["## By the first test stage that kills the mutant", "", *_grid(["stage: cause", "mutants"], [[name, number] for name, number in first.most_common()])]
     return "\n".join([*text, *_rules(known, store), *_living(known, store, why)]).rstrip() + "\n"
 
 

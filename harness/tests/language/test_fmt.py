@@ -11,7 +11,7 @@ import subprocess
 import pytest
 
 from harness.support import ROOT, scenario_files, votesim
-from harness.compare.outputs import badly
+from harness.compare.outputs import misformat
 
 UGLY = "# head\nscenario:   one\ncluster: { nodes : 3 }\nsteps:\n- start: all   # now\n"
 GOOD = "# head\nscenario: one\ncluster: {nodes: 3}\nsteps:\n  - start: all # now\n"
@@ -45,7 +45,7 @@ def test_the_library_written_badly_comes_back_as_it_was_meant(program, tmp_path)
     shutil.copytree(f"{ROOT}/scenarios", tmp_path / "scenarios")
     good = {name: (tmp_path / name).read_text() for name in scenario_files()}
     for name, text in good.items():
-        (tmp_path / name).write_text(badly(text))
+        (tmp_path / name).write_text(misformat(text))
     # What stands between brackets on several lines is no longer valid.
     names = [name for name in good if votesim(program, "check", name, cwd=tmp_path).returncode == 0]
     assert len(names) > 180

@@ -2,25 +2,25 @@
 
 import pytest
 
-from harness.compare.revisions import compared
+from harness.compare.revisions import diff_documents
 from harness.support import ROOT
 from harness.compare.outputs import documents
 
 
 def test_key_order_is_a_difference():
     before, after = {"a": ['{"token": 1, "join": 2}']}, {"a": ['{"join": 2, "token": 1}']}
-    assert compared(before, after) == ["a:", '+"join": 2', "a:", '-"join": 2']
+    assert diff_documents(before, after) == ["a:", '+"join": 2', "a:", '-"join": 2']
 
 
 def test_a_shared_difference_is_reported_once():
     before = {name: ["same", "old", name] for name in "abcde"}
     after = {name: ["same", "new", name] for name in "abcde"}
-    assert compared(before, after) == ["a, b, c and 2 more:", "-old", "+new"]
-    assert compared(before, before) == []
+    assert diff_documents(before, after) == ["a, b, c and 2 more:", "-old", "+new"]
+    assert diff_documents(before, before) == []
 
 
 def test_a_missing_document_is_a_difference():
-    assert compared({"a": ["one"], "b": ["two"]}, {"a": ["one"]}) == ["b:", "-two"]
+    assert diff_documents({"a": ["one"], "b": ["two"]}, {"a": ["one"]}) == ["b:", "-two"]
 
 
 @pytest.mark.usefixtures("program")

@@ -136,9 +136,9 @@ def test_survivors_need_a_reason_and_reasons_a_survivor(snippet, tmp_path):
     store = results.Store(str(tmp_path / "results.jsonl"), {"f.c": "key"})
     alive, killed, unseen = snippet.mutants[:3]
     store.found = {alive.name: {"library 1": judges.Outcome()}, killed.name: {"library 1": judges.Outcome(rules=["I1"])}}
-    said = table.mistakes([alive, killed, unseen], store, {killed.name: ("hole", "x"), "gone": ("hole", "x")})
+    said = table.mistakes([alive, killed, unseen], store, {killed.name: ("gap", "x"), "gone": ("gap", "x")})
     assert [line.split(":")[0] for line in said] == ["gone", "f.c", "f.c", "f.c"]
-    for mutant, words in ((alive, "does not say why"), (killed, "it is killed (library: rule)"), (unseen, "not looked at")):
+    for mutant, words in ((alive, "is not listed in survivors.txt"), (killed, "it is killed (library: rule)"), (unseen, "not tested")):
         assert any(line.startswith(mutant.name) and words in line for line in said)
     assert table.mistakes([alive], store, {alive.name: ("equivalent", "because")}) == []
 
