@@ -21,8 +21,8 @@ TABLE = os.path.join(ROOT, "reports", "results", "mutants.md")
 VERDICTS = ("equivalent", "unobservable", "gap")
 SAME = ("equivalent", "The compiler generates identical code (gcc -O2).")
 INTRODUCTION = """\
-A *mutant* is the core with one small change, such as `<` replaced by `<=`. [points.py](../../harness/systematic/points.py) defines the changes,
-and [judges.py](../../harness/systematic/judges.py) the test stages. The core's C tests run only on survivors, and do not count as kills.
+A *mutant* is the core with one small change, such as `<` replaced by `<=`. [`points.py`](../../harness/systematic/points.py) defines the changes,
+and [`judges.py`](../../harness/systematic/judges.py) the test stages. The core's C tests run only on survivors, and do not count as kills.
 File names, line numbers and code are those of the measured revision.
 
 | verdict | meaning |
@@ -181,7 +181,7 @@ def markdown(mutants: list[points.Mutant], store: results.Store, why: dict) -> s
             summary(mutants, store, why) + ".", "", INTRODUCTION]
     text += ["## By file", "", *_by("file", _group(known, lambda mutant: mutant.file), store, why)]
     text += ["## By operator", "", *_by("operator", _group(known, lambda mutant: mutant.operator), store, why)]
-    text += ["## By the first test stage that kills the mutant", "", *_grid(["stage: cause", "mutants"], [[name, number] for name, number in first.most_common()])]
+    text += ["## By the first test stage that kills the mutant", "", *_grid(["stage: cause", "mutants"], [list(pair) for pair in first.most_common()])]
     return "\n".join([*text, *_rules(known, store), *_living(known, store, why)]).rstrip() + "\n"
 
 
