@@ -49,7 +49,9 @@ TRUTH = $(wildcard harness/truth/*.jsonl)
 say = $(if $(V),,@echo '  $1	$@'; )
 quiet = $(if $(V),,@)
 
-COMPILE = $(CC) -std=c17 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(CLEAR) $(INLINE) $(CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
+# The same objects go into the program and into the shared library.
+PIC = -fPIC -fno-semantic-interposition
+COMPILE = $(CC) -std=c17 -D_GNU_SOURCE -D_FILE_OFFSET_BITS=64 $(OPT) $(LTO) $(PIC) $(CLEAR) $(INLINE) $(CFLAGS) -I. $(XML_FLAGS) $(CPPFLAGS)
 LINK = $(CC) $(OPT) $(LTO) $(CLEAR) $(CFLAGS) $(LDFLAGS)
 PROGRAM = $(if $(filter build,$(BUILD)),votesim,$(BUILD)/votesim)
 RELEASE = $(BUILD)/release
@@ -76,7 +78,8 @@ TURNS   := $(filter-out %/static_loader.c,$(filter sim/machine/syscalls/%,$(SOUR
 LIBRARY := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/preloadable.c,$(PRELOAD)) \
 	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/static_loader.c sim/programs/corosync/daemon_client.c sim/command/main.c,$(SOURCES))
 CORE    := $(filter core/%,$(LIBRARY))
-SIM     := $(filter sim/%,$(LIBRARY))
+API     := $(filter sim/library/%,$(LIBRARY))
+SIM     := $(filter-out $(API),$(filter sim/%,$(LIBRARY)))
 
 objects = $(patsubst %.c,$(BUILD)/%.o,$1)
 TEST_PROGRAMS  = $(patsubst %.c,$(BUILD)/%,$(TESTS)) $(SERVER_PROGRAMS)
@@ -84,11 +87,11 @@ SERVER_PROGRAMS = $(patsubst %.c,$(BUILD)/%,$(notdir $(SERVERS)))
 FUZZ_PROGRAMS  = $(patsubst %.c,$(BUILD)/%,$(FUZZERS))
 TOOL_PROGRAMS  = $(patsubst %.c,$(BUILD)/%,$(TOOLS))
 BENCH_PROGRAMS = $(patsubst %.c,$(BUILD)/%,$(notdir $(BENCHES)))
-LIBRARIES = $(BUILD)/libvotesim.a $(BUILD)/libvotequorum_core.a
+LIBRARIES = $(BUILD)/libsim.a $(BUILD)/libvotequorum_core.a
 
 # ---- building -----------------------------------------------------------------
 
-all: $(PROGRAM) $(BUILD)/votesim-agent $(BUILD)/include/votequorum-core/votequorum.h  ## build ./votesim
+all: $(PROGRAM) $(BUILD)/votesim-agent $(BUILD)/include/votequorum-core/votequorum.h library  ## build ./votesim and libvotesim
 
 # The header has the same include path in the build tree as when installed.
 $(BUILD)/include/votequorum-core/votequorum.h: core/votequorum.h
@@ -97,11 +100,28 @@ $(BUILD)/include/votequorum-core/votequorum.h: core/votequorum.h
 $(PROGRAM): $(BUILD)/sim/command/main.o $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
 
+# libvotesim, for unit tests. Both forms export only the names of exports.map.
+SONAME = libvotesim.so.0
+library: $(BUILD)/lib/libvotesim.so $(BUILD)/lib/libvotesim.a $(BUILD)/include/votesim.h
+$(BUILD)/include/votesim.h: sim/library/votesim.h
+	@$(INSTALL) -D -m 644 $< $@
+$(BUILD)/lib/$(SONAME): $(call objects,$(API)) $(LIBRARIES) sim/library/exports.map
+	@mkdir -p $(@D)
+	$(call say,LINK)$(LINK) -shared -Wl,-soname,$(SONAME),--version-script,sim/library/exports.map -o $@ $(filter %.o %.a,$^) $(LDLIBS)
+$(BUILD)/lib/libvotesim.so: $(BUILD)/lib/$(SONAME)
+	@ln -sf $(SONAME) $@
+$(BUILD)/lib/libvotesim.a: $(call objects,$(API)) $(LIBRARIES) sim/library/exports.map
+	@mkdir -p $(@D)
+	@rm -f $@
+	$(call say,LINK)$(CC) $(OPT) $(LTO) $(PIC) $(if $(LTO),-flinker-output=nolto-rel) -r -nostdlib -o $(@:.a=.o) $(filter %.o %.a,$^)
+	@$(OBJCOPY) --wildcard $$(sed -n 's/^\t\(\w.*\);/--keep-global-symbol=\1/p' sim/library/exports.map) $(@:.a=.o)
+	@$(AR) rcs $@ $(@:.a=.o)
+
 $(BUILD)/votesim-agent: $(call objects,$(AGENT))
 	$(call say,LINK)$(LINK) -o $@ $^
 
 $(BUILD)/libvotequorum_core.a: $(call objects,$(CORE))
-$(BUILD)/libvotesim.a: $(call objects,$(SIM))
+$(BUILD)/libsim.a: $(call objects,$(SIM))
 $(BUILD)/libfakes.a: $(call objects,$(FAKES))
 $(BUILD)/%.a: $(BUILD)/members
 	@rm -f $@
@@ -117,7 +137,7 @@ $(call objects,$(TESTS) $(FAKES) $(TOOLS)): private OPT = $(TEST_OPT)
 $(call objects,$(CORE)): private override CPPFLAGS += $(if $(LTO),-ffat-lto-objects)
 
 # A checkpoint is valid only for the same simulation rules: a digest of every source that can change a run.
-NOT_RULES = cib command programs/agent record report search/outage search/shrink search/survey search/swarm writing
+NOT_RULES = cib command library programs/agent record report search/outage search/shrink search/survey search/swarm writing
 RULES := $(filter-out $(NOT_RULES:%=sim/%/%),$(LIBRARY) $(sort $(shell find core sim -name '*.h')))
 $(BUILD)/rules.h: $(RULES) $(BUILD)/members
 	@echo "#define RULES_DIGEST \"$$(cat $(RULES) | sha256sum | cut -c1-32)\"" > $@
@@ -171,6 +191,8 @@ $(BUILD)/ground: harness/backend/driver.c $(LIBRARIES)
 $(BUILD)/core/%_test: $(BUILD)/core/%_test.o $(BUILD)/libfakes.a $(BUILD)/libvotequorum_core.a
 	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka
 $(BUILD)/sim/%_test: $(BUILD)/sim/%_test.o $(BUILD)/libfakes.a $(LIBRARIES)
+	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka $(LDLIBS)
+$(BUILD)/sim/library/%_test: $(BUILD)/sim/library/%_test.o $(call objects,$(API)) $(BUILD)/libfakes.a $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $^ -lcmocka $(LDLIBS)
 # valgrind reports the static allocations of libxml2's dependencies as leaks unless they are loaded at startup.
 $(BUILD)/sim/cib/%_test: private LDLIBS += $(if $(XML_FLAGS),-Wl$(comma)--no-as-needed -lxml2)
@@ -401,6 +423,8 @@ deb:  ## build Debian packages in build/deb/
 	@harness/setup.sh run deb
 	$(PACKAGING)/make-deb $(VERSION) $(BUILD)/deb
 
+include harness/make/python.mk harness/make/coverage.mk
+
 clean:  ## remove all build output
 	rm -rf build votesim
 
@@ -408,7 +432,7 @@ help:  ## print this list
 	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile | expand -t 20
 
 FORCE:
-.PHONY: all release run test test-gate test-all systems install uninstall deb lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all conform conform-live truth conf-verdicts wild clean help \
+.PHONY: all library release run test test-gate test-all systems install uninstall deb lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all conform conform-live truth conf-verdicts wild clean help \
 	unit-tests test-programs bench-programs fuzz-programs FORCE
 .SECONDARY:
 

@@ -123,7 +123,7 @@ def compile_all(folder: str, kind: str, flags: list[str], jobs: int) -> dict[str
 def link(folder: str, name: str, made: list[str]) -> str:
     """Make FOLDER/votesim-NAME; the simulator, and what else of the core is wanted, are those in build/."""
     program = os.path.join(folder, f"votesim-{name}")
-    libraries = [f"{BUILD}/libvotesim.a", f"{BUILD}/libvotequorum_core.a"]
+    libraries = [f"{BUILD}/libsim.a", f"{BUILD}/libvotequorum_core.a"]
     compile_([*COMPILE, "-o", program, f"{BUILD}/sim/command/main.o", *made, *libraries, "-lyaml"])
     return program
 
@@ -160,7 +160,7 @@ def build(walks: list[points.Walk], folder: str = FOLDER, jobs: int = 2) -> Prog
 
 def _made_from(walks: list[points.Walk]) -> str:
     digest = hashlib.sha256()
-    paths = [f"{BUILD}/libvotesim.a", f"{BUILD}/libvotequorum_core.a", *sorted(glob.glob(f"{ROOT}/core/*.h"))]
+    paths = [f"{BUILD}/libsim.a", f"{BUILD}/libvotequorum_core.a", *sorted(glob.glob(f"{ROOT}/core/*.h"))]
     for text in [*(walk.changes.apply(walk.text) for walk in walks), *map(read, paths)]:
         digest.update(text)
     return digest.hexdigest()
@@ -217,7 +217,7 @@ def build_fuzzers(programs: Programs, jobs: int = 2) -> dict[str, str]:
         name = os.path.basename(source)[:-2]
         made[name] = os.path.join(folder, name)
         compile_([*COMPILE, *flags, "-I", ROOT, "-o", made[name], f"{ROOT}/{source}", f"{folder}/replay.c", *objects,
-                  *([f"{BUILD}/libvotesim.a", "-lyaml"] if source.startswith("sim") else [f"{ROOT}/core/fake_host.c"])])
+                  *([f"{BUILD}/libsim.a", "-lyaml"] if source.startswith("sim") else [f"{ROOT}/core/fake_host.c"])])
     return made
 
 

@@ -74,6 +74,25 @@ static struct check layout(const struct scenario *scenario)
 	return check;
 }
 
+static uint32_t timed_bytes_of(const struct check *check)
+{
+	return check->timed_at ? (check->listeners_at ? check->listeners_at : check->size) - check->timed_at : 0;
+}
+
+bool check_fits(const struct check *check, const struct scenario *scenario, uint32_t first)
+{
+	struct scenario added = *scenario;
+	struct check needed;
+
+	while (is_bare_expect(scenario, first))
+		first--;
+	added.steps += first;
+	added.step_count -= first;
+	needed = layout(&added);
+	return needed.client_count == check->client_count && needed.stream_count <= check->stream_count &&
+	       needed.seen_callbacks <= check->seen_callbacks && timed_bytes_of(&needed) <= timed_bytes_of(check);
+}
+
 size_t check_size(const struct scenario *scenario)
 {
 	return layout(scenario).size;

@@ -72,6 +72,8 @@ bool hazard_is_expected(const struct scenario *scenario, const struct verdict *v
 
 struct check;
 
+/* Is the block laid out for the steps from `first` on, which were added after check_init()? */
+bool check_fits(const struct check *check, const struct scenario *scenario, uint32_t first);
 size_t check_size(const struct scenario *scenario);
 void check_init(struct check *check, const struct scenario *scenario);
 

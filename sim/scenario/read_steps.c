@@ -236,7 +236,6 @@ static void read_step_expect(void *context)
 void read_steps(struct reader *reader, const struct tree *tree)
 {
 	struct step *steps;
-	bool *failed;
 
 	refuse_steps(reader, tree);
 	if (tree->count == 0)
@@ -244,9 +243,15 @@ void read_steps(struct reader *reader, const struct tree *tree)
 	if (tree->count > STEPS_MAX)
 		mistake(&reader->reading, tree->at, "steps: too many (%u): the limit is %u", tree->count, STEPS_MAX);
 	steps = take(&reader->reading, reader->flat_count, sizeof(*steps));
-	failed = take(&reader->reading, reader->flat_count, sizeof(*failed));
 	reader->scenario->steps = steps;
 	reader->scenario->step_count = reader->flat_count;
+	read_flat_steps(reader, steps);
+}
+
+void read_flat_steps(struct reader *reader, struct step *steps)
+{
+	bool *failed = take(&reader->reading, reader->flat_count, sizeof(*failed));
+
 	for (uint32_t i = 0; i < reader->flat_count; i++) {
 		const struct flat_step *flat = &reader->flat[i];
 		struct one one = {reader, flat->tree, flat->next, flat, &steps[i]};

@@ -8,7 +8,7 @@
 #include "sim/scenario/yaml_tree.h"
 #include "sim/scenario/vocabulary.h"
 
-#define STEPS_MAX 10000u
+#define STEPS_MAX 100000u
 #define CLIENTS_MAX 10000u
 #define NAME_MAX_BYTES 64u /* of a client */
 
@@ -113,6 +113,10 @@ void read_totem(struct reader *reader, const struct tree *tree, struct totem *to
 void read_choices(struct reader *reader, const struct tree *tree);
 void read_reload(struct reader *reader, const struct tree *value, struct step *step);
 void read_steps(struct reader *reader, const struct tree *steps);
+/* Parses reader->flat into `steps`, which the scenario already counts. */
+void read_flat_steps(struct reader *reader, struct step *steps);
+/* Everything of a document without a matrix, except that its steps are only flattened. */
+void read_head(struct reader *reader, const struct tree *document, struct scenario *scenario);
 /* The verb of a step and what goes with it. */
 void read_verb(struct reader *reader, const struct tree *value, struct step *step);
 void read_expect(struct reader *reader, const struct tree *tree, struct step *step);

@@ -9,11 +9,11 @@
 
 #include "sim/base/mistake.h"
 
-#define TREE_BYTES_MAX (4u << 20) /* of a file */
+#define TREE_BYTES_MAX (16u << 20) /* of a file */
 #define TREE_DEPTH_MAX 64u
-#define TREE_VALUES_MAX 200000u /* in a document, aliases counted as often as they are used */
-#define TREE_ANCHORS_MAX 1000u  /* in a document */
-#define TREE_KEYS_MAX 1000u     /* in one mapping */
+#define TREE_VALUES_MAX 2000000u /* in a document, aliases counted as often as they are used */
+#define TREE_ANCHORS_MAX 1000u   /* in a document */
+#define TREE_KEYS_MAX 1000u      /* in one mapping */
 
 enum tree_kind { TREE_SCALAR, TREE_LIST, TREE_MAP };
 

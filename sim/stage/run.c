@@ -378,6 +378,12 @@ void run_end(struct run *run)
 	free(run);
 }
 
+void run_abandon(struct run *run)
+{
+	run->is_set_up = false;
+	run_end(run);
+}
+
 struct whole_run {
 	struct run *run;
 	const struct run_options *options;

@@ -97,6 +97,8 @@ bool run_advance(struct run *run);
 struct stage *run_stage(struct run *run);
 /* Also frees run. */
 void run_end(struct run *run);
+/* Frees it without completing the result, and without reading the scenario. */
+void run_abandon(struct run *run);
 /* What was expected of a run that is stuck. */
 const char *run_end_expected(const struct run_result *result);
 void run_result_free(struct run_result *result);

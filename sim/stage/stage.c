@@ -53,6 +53,11 @@ void stage_close(struct stage *stage)
 	memset(stage, 0, sizeof *stage);
 }
 
+bool stage_fits(const struct stage *stage, uint32_t first)
+{
+	return world_fits(stage->world, first) && check_fits(stage->check, stage->scenario, first);
+}
+
 void stage_observe(struct stage *stage, struct observer observer)
 {
 	world_observe(stage->world, observer);

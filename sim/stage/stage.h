@@ -31,6 +31,8 @@ struct stage {
 /* The stage is the caller's, zeroed, and stays where it is. */
 void stage_open(struct stage *stage, const struct stage_plan *plan);
 void stage_close(struct stage *stage);
+/* Can it run the steps from `first` on, which were added to its scenario after stage_open()? */
+bool stage_fits(const struct stage *stage, uint32_t first);
 /* One more that looks on, from now on. */
 void stage_observe(struct stage *stage, struct observer observer);
 

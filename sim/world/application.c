@@ -48,6 +48,17 @@ static bool connected(const struct world *world, uint32_t client)
 	return node->up && node->boots == client_of(world, client)->boots;
 }
 
+struct client_status world_client(const struct world *world, uint32_t client)
+{
+	const struct client_state *state = client_of(world, client);
+
+	return (struct client_status){
+		.has_handle = state->phase != CLIENT_FRESH && state->phase != CLIENT_FINALIZED,
+		.is_connected = state->phase == CLIENT_OPEN && connected(world, client),
+		.queued = state->note_count,
+	};
+}
+
 static void tell_of_client(struct world *world, enum observation_kind kind, uint32_t client, enum verb verb,
 			   uint64_t number)
 {

@@ -39,12 +39,17 @@ static bool is_healthy(const struct scenario *scenario)
 	return true;
 }
 
+bool lossy_is_needed(const struct scenario *scenario)
+{
+	return scenario->node_count >= 2 && !is_healthy(scenario);
+}
+
 static size_t lossy_join(struct world *world, size_t at, void **own)
 {
 	size_t n = world->node_count;
 	struct lossy *lossy;
 
-	if (n < 2 || is_healthy(world->scenario))
+	if (!lossy_is_needed(world->scenario))
 		return at;
 	lossy = allocate(1, sizeof *lossy + n * sizeof *lossy->hops + n * n * sizeof *lossy->paths);
 	lossy->change_ns =

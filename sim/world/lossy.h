@@ -59,6 +59,9 @@ static inline uint32_t *links_down(const struct world *world)
 }
 
 /* Has the cluster settled at least once since the last step that acts? */
+/* Can loss or latency break a ring at some point in the scenario? */
+bool lossy_is_needed(const struct scenario *scenario);
+
 static inline uint32_t *lossy_settled(const struct world *world)
 {
 	return (uint32_t *)(void *)(world->block + world->lossy->settled_at);

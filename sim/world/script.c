@@ -413,7 +413,7 @@ static bool may_go_on(struct world *world, bool awaits_within)
 	if (!started(world) || !reached(world))
 		return false;
 	if (next == world->scenario->step_count)
-		return !awaits_within && has_waited(world);
+		return world->ending != ENDING_NEVER && !awaits_within && has_waited(world);
 	return !(awaits_within && step_of(world, next)->settle) && is_due(world, next);
 }
 
@@ -494,6 +494,13 @@ void script_warn_of_limits(struct world *world, uint32_t index)
 		       "is healed; in the simulation, nodes that reach each other stay together");
 }
 
+static void end_run(struct world *world)
+{
+	state_of(world)->script.phase = SCRIPT_ENDS;
+	if (!participants_end(world))
+		finish_step(world);
+}
+
 static void end_step(struct world *world, bool is_last)
 {
 	struct script *script = &state_of(world)->script;
@@ -502,9 +509,7 @@ static void end_step(struct world *world, bool is_last)
 		world->daemon_ops->warn_of_limits(world, script->step);
 	tell_step(world, OBSERVE_STEP_END);
 	if (is_last) {
-		script->phase = SCRIPT_ENDS;
-		if (!participants_end(world))
-			finish_step(world);
+		end_run(world);
 	} else {
 		script->step++;
 		script->phase = SCRIPT_BEFORE;
@@ -553,6 +558,11 @@ static bool is_held(const struct world *world)
 	return playback_is_on(world) && playback_holds_script(world);
 }
 
+static bool is_last_step(const struct world *world)
+{
+	return state_of(world)->script.step + 1 == world->scenario->step_count;
+}
+
 static bool advance_step(struct world *world)
 {
 	const bool samples = is_sampled(world), awaits_within = samples && sample(world);
@@ -564,9 +574,11 @@ static bool advance_step(struct world *world)
 	if (is_held(world))
 		return false;
 	if (has_timed_out || may_go_on(world, awaits_within)) {
-		end_step(world, has_timed_out || state_of(world)->script.step + 1 == world->scenario->step_count);
+		end_step(world, has_timed_out || (is_last_step(world) && world->ending == ENDING_FINISH));
 		return state_of(world)->script.phase != SCRIPT_OVER;
 	}
+	if (world->ending == ENDING_NEVER && is_last_step(world))
+		return false;
 	if (is_restless(world))
 		give_up(world);
 	else if (world->outside.next)
@@ -591,12 +603,16 @@ bool script_advance(struct world *world)
 		return false;
 	switch (state->script.phase) {
 	case SCRIPT_BEFORE:
-		if (world->scenario->step_count == 0)
+		if (world->scenario->step_count == 0) {
 			finish_step(world);
-		else if (state->script.step == 0 && !is_due(world, 0))
+		} else if (state->script.step == world->scenario->step_count) { /* after ENDING_PAUSE */
+			state->script.step--;
+			end_run(world);
+		} else if (state->script.step == 0 && !is_due(world, 0)) {
 			return false;
-		else
+		} else {
 			begin_step(world);
+		}
 		return state_of(world)->script.phase != SCRIPT_OVER;
 	case SCRIPT_DURING:
 		return advance_step(world);

@@ -297,6 +297,7 @@ struct world {
 	bool halts;       /* where a ring is open: world_halt() */
 	bool uniform;     /* every packet takes the same time: one event delivers to all */
 	struct script_sleep sleep;
+	enum script_ending ending;
 	struct outside outside; /* next is NULL: no real program takes part */
 	struct lossy *lossy;    /* NULL: every path is sound, or what is lost only comes later */
 	char *lost;             /* why its programs cannot go on, STUCK_LOST */

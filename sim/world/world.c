@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/lossy.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/rng.h"
 #include "sim/world/server_links.h"
@@ -378,6 +379,22 @@ void world_steady(struct world *world)
 	world->lossy = NULL;
 }
 
+void world_set_ending(struct world *world, enum script_ending ending)
+{
+	world->ending = ending;
+	world->sleep.until_ns = 0;
+}
+
+bool world_fits(const struct world *world, uint32_t first)
+{
+	struct scenario added = *world->scenario;
+
+	added.steps += first;
+	added.step_count -= first;
+	return added.client_count == world->client_count && (world->links_at || !has_links(&added)) &&
+	       (world->lossy || !lossy_is_needed(&added));
+}
+
 void world_halt(struct world *world, bool halts)
 {
 	world->halts = halts;
@@ -578,6 +595,8 @@ bool world_advance(struct world *world)
 		return true;
 	if (queue_of(world)->count)
 		next_event(world);
+	else if (world->ending == ENDING_NEVER)
+		return false;
 	else
 		state_of(world)->stuck = STUCK_PROGRAMS; /* nothing will ever come */
 	return true;

@@ -47,6 +47,23 @@ const uint32_t *world_candidates(const struct world *world, uint32_t *count, uin
  * answered, when all of them come to the same; else 0. */
 uint64_t world_alike(const struct world *world);
 
+/* What follows the last step, for a scenario that may still grow. */
+enum script_ending {
+	ENDING_FINISH, /* the end of the run: the default */
+	ENDING_PAUSE, /* the step ends, and world_step() is step_count; world_advance() needs a new step or ending then */
+	ENDING_NEVER, /* the step stays in progress; world_advance() returns false when no event is left */
+};
+void world_set_ending(struct world *world, enum script_ending ending);
+/* Is the block laid out for the steps from `first` on, which were added after world_create()? */
+bool world_fits(const struct world *world, uint32_t first);
+
+struct client_status {
+	bool has_handle;
+	bool is_connected; /* to a daemon that is still running */
+	uint32_t queued;   /* notifications that it has not dispatched */
+};
+struct client_status world_client(const struct world *world, uint32_t client);
+
 /* Do the next thing: an event, or the next part of the script. False: the run is over. */
 bool world_advance(struct world *world);
 

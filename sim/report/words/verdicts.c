@@ -376,8 +376,7 @@ void verdicts_add(struct verdicts *verdicts, const struct run_result *result)
 		put_run(verdicts, result);
 	fflush(verdicts->out);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (is_shown(verdicts, &result->verdicts[i]))
-			put_verdict(verdicts, result, &result->verdicts[i]);
+		verdicts_print_one(verdicts, result, &result->verdicts[i]);
 	if (result->limits && !verdicts->limits_told) {
 		fprintf(verdicts->err, "votesim: %s\n", result->limits);
 		verdicts->limits_told = true;
@@ -420,6 +419,17 @@ static void put_unheard(struct verdicts *verdicts)
 	}
 	free(verdicts->mend_unheard);
 	verdicts->mend_unheard = NULL;
+}
+
+void verdicts_print_one(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict)
+{
+	if (is_shown(verdicts, verdict))
+		put_verdict(verdicts, result, verdict);
+}
+
+void verdicts_print_stuck(struct verdicts *verdicts, const struct run_result *result)
+{
+	put_stuck(verdicts, result);
 }
 
 void verdicts_end(struct verdicts *verdicts)

@@ -28,6 +28,9 @@ struct verdicts {
 void verdicts_init(struct verdicts *verdicts, bool quiet);
 void verdicts_add(struct verdicts *verdicts, const struct run_result *result);
 void verdicts_end(struct verdicts *verdicts);
+/* Parts of verdicts_add(), for a run that is still in progress. */
+void verdicts_print_one(struct verdicts *verdicts, const struct run_result *result, const struct verdict *verdict);
+void verdicts_print_stuck(struct verdicts *verdicts, const struct run_result *result);
 
 #define TERMINAL_WIDTH_MIN 40u
 /* Columns of the terminal, or of COLUMNS, from TERMINAL_WIDTH_MIN on; 100 where there is none. */

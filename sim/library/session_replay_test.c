@@ -1,0 +1,159 @@
+/* A saved session reproduces it: random sessions give the same trace and verdict when they are run as a file. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "core/testing_brief.h"
+#include "sim/library/corosync_abi.h"
+#include "sim/library/votesim.h"
+#include "sim/stage/run.h"
+
+#define HANDLES 3u
+#define COUNT(array) (sizeof(array) / sizeof *(array))
+
+static uint64_t random_state;
+
+static uint32_t below(size_t n)
+{
+	random_state = random_state * 6364136223846793005u + 1442695040888963407u;
+	return (uint32_t)((random_state >> 33) % n);
+}
+
+static const char *const clusters[] = {
+	"cluster: {nodes: 3}",
+	"cluster: {nodes: 3}\nseed: 5",
+	"cluster: {nodes: 4, quorum: {last_man_standing: 1, wait_for_all: 1}}",
+	"cluster: {nodes: 3, quorum: {device: {model: net, votes: 1}}}",
+	"cluster: {nodes: 4, qnetd: true, quorum: {device: {model: net, votes: 1, net: {algorithm: ffsplit}}}}",
+	"cluster: {nodes: 3}\nnetwork: {jitter: 1ms, loss: 2%}\nseed: 9",
+	"cluster: {nodes: 3}\nalways: {split_brain: false}",
+};
+
+/* Some are invalid, and some fail. */
+static const char *const steps[] = {
+	"start: %u",
+	"start: all",
+	"crash: %u",
+	"stop: %u",
+	"pause: %u",
+	"resume: %u",
+	"restart: %u",
+	"partition: [[%u]]",
+	"heal",
+	"wait: %us",
+	"{crash: %u, after: 2s}",
+	"{start: %u, after: 40s}",
+	"{heal: all, settle: false}",
+	"{stop: %u, at: 5m, settle: true}",
+	"[crash: %u, {start: all, after: 100ms}]",
+	"repeat: {times: 2, steps: [partition: [[%u]], heal: all]}",
+	"link: {from: %u, to: 1, up: false}",
+	"link: {between: [[1], [2]], loss: %u0%%}",
+	"reload: {nodes: 5}",
+	"reload: {quorum: {expected_votes: %u}}",
+	"trackstart: {node: %u, client: app}",
+	"fault: {node: %u, call: getinfo, error: TRY_AGAIN, dispatch: manual}",
+	"expect: {quorate: {%u: true}}",
+	"expect: {callbacks: {app@%u: []}}",
+	"{heal: all, expect: {within: 10s, quorate: {%u: true}}}",
+	"{wait: 1s, expect: {always: {quorate: {%u: true}}}}",
+	"crash: 99",
+	"[trackstart: {node: %u, client: other}, partiton: [[1]]]",
+};
+
+static void call_library(struct votesim *sim, uint64_t *handle)
+{
+	struct abi_info info;
+
+	switch (*handle ? below(9) : 9) {
+	case 0:
+		assert_int_equal(votequorum_finalize(*handle), VQ_OK);
+		*handle = 0;
+		break;
+	case 1:
+		(void)votequorum_getinfo(*handle, below(3), &info);
+		break;
+	case 2:
+		(void)votequorum_setexpected(*handle, below(6));
+		break;
+	case 3:
+		(void)votequorum_qdevice_register(*handle, "a: b");
+		break;
+	case 4:
+	case 5:
+		(void)votequorum_trackstart(*handle, below(100), below(9));
+		break;
+	case 9:
+		assert_int_equal(votesim_on_node(sim, 1 + below(3)), VOTESIM_OK);
+		(void)votequorum_initialize(handle, NULL);
+		break;
+	default:
+		(void)votequorum_dispatch(*handle, 1 + (int)below(4));
+	}
+}
+
+static void assert_file_agrees(struct votesim *sim, uint32_t seed)
+{
+	const int status = votesim_finish(sim);
+	const char *text = votesim_scenario(sim);
+	struct scenario_set set;
+	struct run_result result;
+	char message[1024];
+	const char *trace;
+	size_t size;
+
+	if (scenario_parse(text, strlen(text), "session.yaml", &set, message, sizeof message) != 0)
+		fail_msg("seed %u: %s\n%s", seed, message, text);
+	run_scenario(set.scenarios, &(struct run_options){.trace = true}, &result);
+	trace = votesim_trace(sim, &size);
+	if (size != result.trace_size || (size && memcmp(trace, result.trace, size) != 0) || (status != 0) != (result.failures > 0)) {
+		printf("%s\n%.*s\n%.*s", text, (int)size, trace, (int)result.trace_size, result.trace);
+		fail_msg("seed %u: the session has status %d, the file %u failures", seed, status, result.failures);
+	}
+	run_result_free(&result);
+	scenario_free(&set);
+}
+
+static void a_saved_session_gives_the_same_trace(void **state)
+{
+	uint32_t counts[3] = {0};
+
+	(void)state;
+	for (uint32_t seed = 0; seed < (getenv("N") ? (uint32_t)atoi(getenv("N")) : 300u); seed++) {
+		struct votesim *sim = votesim_open_flags(clusters[seed % COUNT(clusters)], VOTESIM_QUIET);
+		uint64_t handles[HANDLES] = {0};
+		char step[256];
+
+		random_state = seed;
+		assert_int_equal(votesim_step(sim, "start: all"), VOTESIM_OK);
+		for (uint32_t i = 0; i < 30; i++) {
+			if (below(2)) {
+				call_library(sim, &handles[below(HANDLES)]);
+				continue;
+			}
+			const char *format = steps[below(COUNT(steps))];
+
+			(void)snprintf(step, sizeof step, format, 1 + below(3));
+			int r = below(4) ? votesim_step(sim, step) : votesim_begin(sim, step);
+			counts[r]++;
+			if (r == 2 && strstr(votesim_error(sim), "whole run")) printf("HISTORY %u %s\n", seed % 7, format);
+		}
+		assert_file_agrees(sim, seed);
+		(void)votesim_close(sim);
+		for (uint32_t i = 0; i < HANDLES; i++)
+			if (handles[i])
+				assert_int_equal(votequorum_finalize(handles[i]), VQ_OK);
+	}
+	assert_true(counts[VOTESIM_OK] && counts[VOTESIM_FAILED] && counts[VOTESIM_INVALID]);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {cmocka_unit_test(a_saved_session_gives_the_same_trace)};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -1,0 +1,164 @@
+/* libvotequorum's functions. */
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/yaml_text.h"
+#include "sim/library/connection.h"
+
+#define QUOTED_NAME_SIZE (4 * DEVICE_NAME_SIZE + 4)
+
+static void deliver(const struct connection_callbacks *all, uint64_t handle, const struct vq_notification *event,
+		    uint32_t *lists)
+{
+	const struct votequorum_callbacks *callbacks = &all->votequorum;
+	struct abi_node nodes[event->count + 1];
+
+	for (uint32_t i = 0; i < event->count; i++) {
+		nodes[i] = (struct abi_node){event->entries[i].nodeid, event->entries[i].state};
+		lists[i] = event->entries[i].nodeid;
+	}
+	if (event->kind == VQ_QUORUM && callbacks->quorum)
+		callbacks->quorum(handle, event->context, event->quorate, event->count, nodes);
+	else if (event->kind == VQ_NODELIST && callbacks->nodelist)
+		callbacks->nodelist(handle, event->context, (struct abi_ring_id){event->ring.nodeid, event->ring.seq},
+				    event->count, lists);
+	else if (event->kind == VQ_EXPECTED_VOTES && callbacks->expected_votes)
+		callbacks->expected_votes(handle, event->context, event->expected_votes);
+}
+
+int votequorum_initialize(uint64_t *handle, const struct votequorum_callbacks *callbacks)
+{
+	struct connection_callbacks all = {.library = LIBRARY_VOTEQUORUM, .deliver = deliver};
+
+	if (callbacks)
+		all.votequorum = *callbacks;
+	return connection_open(handle, &all);
+}
+
+int votequorum_finalize(uint64_t handle)
+{
+	return connection_close(handle, LIBRARY_VOTEQUORUM);
+}
+
+int votequorum_dispatch(uint64_t handle, int type)
+{
+	return connection_dispatch(handle, LIBRARY_VOTEQUORUM, type);
+}
+
+int votequorum_fd_get(uint64_t handle, int *fd)
+{
+	return connection_fd(handle, LIBRARY_VOTEQUORUM, fd);
+}
+
+int votequorum_context_get(uint64_t handle, void **context)
+{
+	return connection_get_context(handle, LIBRARY_VOTEQUORUM, context);
+}
+
+int votequorum_context_set(uint64_t handle, void *context)
+{
+	return connection_set_context(handle, LIBRARY_VOTEQUORUM, context);
+}
+
+int votequorum_getinfo(uint64_t handle, unsigned int nodeid, struct abi_info *info)
+{
+	struct vq_info got;
+	int error;
+
+	if (!info)
+		return VQ_ERR_INVALID_PARAM;
+	error = connection_call(handle, LIBRARY_VOTEQUORUM, VERB_GETINFO, &got, ", of: %u", nodeid);
+	if (error != VQ_OK)
+		return error;
+	*info = (struct abi_info){
+		got.node_id,     got.node_state, got.node_votes, got.node_expected_votes, got.highest_expected,
+		got.total_votes, got.quorum,     got.flags,      got.qdevice_votes,       ""};
+	memcpy(info->qdevice_name, got.qdevice_name, strnlen(got.qdevice_name, DEVICE_NAME_SIZE - 1));
+	return VQ_OK;
+}
+
+int votequorum_setexpected(uint64_t handle, unsigned int expected_votes)
+{
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_SETEXPECTED, NULL, ", votes: %u", expected_votes);
+}
+
+int votequorum_setvotes(uint64_t handle, unsigned int nodeid, unsigned int votes)
+{
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_SETVOTES, NULL, ", of: %u, votes: %u", nodeid, votes);
+}
+
+int votequorum_trackstart(uint64_t handle, uint64_t context, unsigned int flags)
+{
+	static const char *const names[] = {"0",
+					    "[CURRENT]",
+					    "[CHANGES]",
+					    "[CURRENT, CHANGES]",
+					    "[CHANGES_ONLY]",
+					    "[CURRENT, CHANGES_ONLY]",
+					    "[CHANGES, CHANGES_ONLY]",
+					    "[CURRENT, CHANGES, CHANGES_ONLY]"};
+	char number[16];
+
+	(void)snprintf(number, sizeof number, "%u", flags);
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_TRACKSTART, NULL, ", flags: %s, context: %" PRIu64,
+			       flags < 8 ? names[flags] : number, context);
+}
+
+int votequorum_trackstop(uint64_t handle)
+{
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_TRACKSTOP, NULL, "%s", "");
+}
+
+/* The library rejects a name that is missing or too long just as it rejects an empty one. */
+static const char *quote(const char *name, char quoted[QUOTED_NAME_SIZE])
+{
+	FILE *to = fmemopen(quoted, QUOTED_NAME_SIZE, "w");
+
+	ALWAYS_GETS(to != NULL);
+	yaml_put_text(name && strlen(name) < DEVICE_NAME_SIZE ? name : "", to);
+	ALWAYS(fclose(to) == 0);
+	return quoted;
+}
+
+int votequorum_qdevice_register(uint64_t handle, const char *name)
+{
+	char quoted[QUOTED_NAME_SIZE];
+
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_REGISTER, NULL, ", name: %s",
+			       quote(name, quoted));
+}
+
+int votequorum_qdevice_unregister(uint64_t handle, const char *name)
+{
+	char quoted[QUOTED_NAME_SIZE];
+
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_UNREGISTER, NULL, ", name: %s",
+			       quote(name, quoted));
+}
+
+int votequorum_qdevice_update(uint64_t handle, const char *old_name, const char *new_name)
+{
+	char old_quoted[QUOTED_NAME_SIZE], new_quoted[QUOTED_NAME_SIZE];
+
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_UPDATE, NULL, ", name: %s, new_name: %s",
+			       quote(old_name, old_quoted), quote(new_name, new_quoted));
+}
+
+int votequorum_qdevice_poll(uint64_t handle, const char *name, unsigned int cast_vote, struct abi_ring_id ring)
+{
+	char quoted[QUOTED_NAME_SIZE];
+
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_POLL, NULL,
+			       ", name: %s, cast_vote: %s, ring: {nodeid: %u, seq: %" PRIu64 "}", quote(name, quoted),
+			       cast_vote ? "true" : "false", ring.nodeid, ring.seq);
+}
+
+int votequorum_qdevice_master_wins(uint64_t handle, const char *name, unsigned int allow)
+{
+	char quoted[QUOTED_NAME_SIZE];
+
+	return connection_call(handle, LIBRARY_VOTEQUORUM, VERB_QDEVICE_MASTER_WINS, NULL, ", name: %s, allow: %s",
+			       quote(name, quoted), allow ? "true" : "false");
+}
