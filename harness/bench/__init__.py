@@ -242,7 +242,7 @@ def searched(what: str, command: list[str], small: list[str], times: int, search
 
 def random_runs(times: int) -> list[dict]:
     """Whole random scenarios, made, run and judged, on one core and on all; nothing when this votesim makes none."""
-    if "votesim swarm" not in subprocess.run([PROGRAM, "--help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout:
+    if " swarm " not in subprocess.run([PROGRAM, "--help"], cwd=ROOT, capture_output=True, text=True, check=True).stdout:
         return []
     cores, rows = os.cpu_count() or 1, []
     for threads in sorted({1, cores}):

@@ -61,11 +61,20 @@ make test
 """
 
 
+def job_file(name: str) -> dict:
+    with open(f"{ROOT}/reports/ci/{name}", encoding="utf-8") as file:
+        return yaml.load(file, yaml.BaseLoader)
+
+
 def job(name: str) -> dict:
     """A sample job, parsed from its file."""
-    with open(f"{ROOT}/reports/ci/{name}", encoding="utf-8") as file:
-        read = yaml.load(file, yaml.BaseLoader)
+    read = job_file(name)
     return next(iter(read["jobs"].values())) if "jobs" in read else read["votesim"]
+
+
+def pinned_version(name: str) -> str:
+    """The tag of votesim that a sample job builds."""
+    return (job_file(name).get("env") or job(name)["variables"])["VOTESIM_VERSION"]
 
 
 def commands(name: str) -> list[str]:
@@ -80,9 +89,10 @@ def script(name: str) -> str:
     """A script that runs a job in a repository with scenarios."""
     lines = ["set -e", "mkdir -p /root/mine/scenarios", "cd /root/mine",
              *(f"cp -r /src/scenarios/{directory} scenarios" for directory in SCENARIOS.get(name, "partitions clients").split()),
-             "export VOTESIM_REPOSITORY=/src GITHUB_STEP_SUMMARY=/root/summary"]
+             f"git -C /src tag {pinned_version(name)}",
+             f"export VOTESIM_VERSION={pinned_version(name)} VOTESIM_REPOSITORY=/src GITHUB_STEP_SUMMARY=/root/summary"]
     lines += [f"sh -ec {shlex.quote(command)}" for command in commands(name)]
-    return "\n".join([*lines, "test -s votesim.xml", "test -e /etc/ssl/certs/ca-certificates.crt"])
+    return "\n".join([*lines, "test -s votesim.xml", "test -s votesim-report/index.html", "test -e /etc/ssl/certs/ca-certificates.crt"])
 
 
 def run(part: str) -> tuple[int, str]:

@@ -1,16 +1,27 @@
 # GitLab: copy to .gitlab-ci.yml in the repository that has your scenarios, or include it from there.
 votesim:
   image: debian:12
+  variables: # also set VOTESIM_REPOSITORY, the URL to clone votesim from
+    VOTESIM_VERSION: v0.2.0 # a tag of the repository; change it to upgrade
+  cache:
+    key: votesim-$VOTESIM_VERSION-debian-12
+    paths: [.votesim]
+    when: always # a failing scenario must not cost the build
   before_script:
     - apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev
-    - git clone --depth 1 "$VOTESIM_REPOSITORY" /tmp/votesim
-    - make -C /tmp/votesim -j "$(nproc)" install
+    - |
+      if [ ! -e .votesim/complete ]; then
+        git clone --depth 1 --branch "$VOTESIM_VERSION" "$VOTESIM_REPOSITORY" /tmp/votesim
+        make -C /tmp/votesim -j "$(nproc)" install prefix="$PWD/.votesim"
+        touch .votesim/complete
+      fi
+    - ln -s "$PWD/.votesim/bin/votesim" /usr/local/bin/
   script:
     # The coverage report suggests a command for each gap. With --coverage-min rules=50, the job also fails if coverage is too low.
-    - votesim run -j 4 -q --strict --junit votesim.xml --gitlab votesim-quality.json --coverage votesim-coverage scenarios/
+    - votesim run -j auto -q --strict --junit votesim.xml --gitlab votesim-quality.json --report votesim-report --coverage votesim-coverage scenarios/
   artifacts:
     when: always
-    paths: [votesim-coverage]
+    paths: [votesim-report, votesim-coverage]
     reports:
       junit: votesim.xml
       codequality: votesim-quality.json

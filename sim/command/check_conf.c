@@ -163,22 +163,22 @@ static void put_refusals(const struct conf_asked *asked)
 	}
 }
 
-static void put_nodes(const struct conf_asked *asked)
+static void put_nodes(const struct conf_asked *asked, FILE *to)
 {
 	const struct conf *conf = &asked->conf;
 
-	printf("  %u node%s: ", conf->node_count, conf->node_count == 1 ? "" : "s");
+	fprintf(to, "  %u node%s: ", conf->node_count, conf->node_count == 1 ? "" : "s");
 	for (uint32_t i = 0; i < conf->node_count && i < NAMES_MAX; i++) {
-		printf("%s%u", i == 0 ? "" : ", ", conf->nodes[i].nodeid);
+		fprintf(to, "%s%u", i == 0 ? "" : ", ", conf->nodes[i].nodeid);
 		if (conf->names[i] != NULL) {
-			fputs(" (", stdout);
-			put_printable(stdout, conf->names[i]);
-			putchar(')');
+			fputs(" (", to);
+			put_printable(to, conf->names[i]);
+			fputc(')', to);
 		}
 		if (conf->nodes[i].votes != 1)
-			printf(" with %u votes", conf->nodes[i].votes);
+			fprintf(to, " with %u votes", conf->nodes[i].votes);
 	}
-	puts(conf->node_count > NAMES_MAX ? ", ..." : "");
+	fputs(conf->node_count > NAMES_MAX ? ", ...\n" : "\n", to);
 }
 
 /* Votequorum says in its log that it leaves this one out. */
@@ -199,7 +199,7 @@ static bool is_off(const struct conf_asked *asked, const struct conf_key *key)
 }
 
 /* The settings that change how quorum works. */
-static void put_features(const struct conf_asked *asked)
+static void put_features(const struct conf_asked *asked, FILE *to)
 {
 	const struct vq_config *config = &asked->conf.config;
 	const char *before = "  quorum options: ";
@@ -208,35 +208,35 @@ static void put_features(const struct conf_asked *asked)
 		if (key->kind == CONF_TEXT || key->most != UINT8_MAX || conf_number(key, config) == 0 ||
 		    is_off(asked, key))
 			continue;
-		printf("%s%s", before, key->name);
+		fprintf(to, "%s%s", before, key->name);
 		if (conf_number(key, config) != 1)
-			printf(": %u", conf_number(key, config));
+			fprintf(to, ": %u", conf_number(key, config));
 		before = ", ";
 	}
 	if (config->expected_votes != 0) {
-		printf("%sexpected_votes: %u", before, config->expected_votes);
+		fprintf(to, "%sexpected_votes: %u", before, config->expected_votes);
 		before = ", ";
 	}
 	if (*before == ',')
-		putchar('\n');
+		fputc('\n', to);
 }
 
-static void put_taken(const struct conf_asked *asked)
+static void put_taken(const struct conf_asked *asked, FILE *to)
 {
 	const struct conf *conf = &asked->conf;
 
-	put_printable_first(stdout, asked->path);
-	printf(": corosync %s start%s with this file%s\n", corosync_names(asked->judged),
-	       (asked->judged & (asked->judged - 1)) != 0 ? "" : "s",
-	       conf->has_quorum ? "" : ", but the cluster has NO QUORUM");
-	put_nodes(asked);
+	put_printable_first(to, asked->path);
+	fprintf(to, ": corosync %s start%s with this file%s\n", corosync_names(asked->judged),
+		(asked->judged & (asked->judged - 1)) != 0 ? "" : "s",
+		conf->has_quorum ? "" : ", but the cluster has NO QUORUM");
+	put_nodes(asked, to);
 	if (!conf->has_quorum)
 		return;
-	put_features(asked);
+	put_features(asked, to);
 	if (conf->config.device_model != NULL && conf->device.refusal == NULL) {
-		printf("  quorum device: %s, tie breaker ", conf->device.algorithm);
-		put_printable(stdout, conf->device.tie_breaker);
-		putchar('\n');
+		fprintf(to, "  quorum device: %s, tie breaker ", conf->device.algorithm);
+		put_printable(to, conf->device.tie_breaker);
+		fputc('\n', to);
 	}
 }
 
@@ -277,12 +277,12 @@ static void put_later(const struct conf_asked *asked, FILE *to)
 
 static void put_words(const struct conf_asked *asked)
 {
-	FILE *to = is_refused(asked) ? stderr : stdout;
+	FILE *to = is_refused(asked) ? stderr : asked->question->messages;
 
 	if (is_refused(asked))
 		put_refusals(asked);
 	else
-		put_taken(asked);
+		put_taken(asked, to);
 	put_remarks(asked, to);
 	if (!is_refused(asked))
 		put_later(asked, to);
@@ -383,6 +383,38 @@ static void put_json(const struct conf_asked *asked)
 
 /* ---- the whole ---- */
 
+static void add_diagnostics(const struct conf_asked *asked)
+{
+	struct diagnostics *diagnostics = asked->question->diagnostics;
+	const struct conf *conf = &asked->conf;
+
+	for (uint32_t i = 0; i < conf->refusal_count; i++) {
+		const struct conf_refusal *refusal = &conf->refusals[i];
+		const bool is_error = (refusal->versions & asked->judged) != 0;
+		char *problem;
+
+		if (asprintf(&problem, "refused by corosync %s: %s", corosync_names(refusal->versions),
+			     refusal->words) < 0)
+			memory_out();
+		diagnostics_add(diagnostics, is_error, "configuration", asked->path,
+				(struct position){refusal->line, 0}, problem, refusal->instead);
+		free(problem);
+	}
+	if (asked->refusal != VQ_ACCEPTED) {
+		const char *words = vq_refusal_message(asked->refusal);
+
+		diagnostics_add(diagnostics, true, "configuration", asked->path,
+				(struct position){start_line(conf, words), 0}, words, start_advice(words));
+	}
+	for (uint32_t i = 0; i < conf->remark_count; i++)
+		diagnostics_add(diagnostics, false, "setting", asked->path,
+				(struct position){conf->remark[i].line, 0}, conf->remark[i].text, NULL);
+	if (conf->config.device_model != NULL && conf->device.refusal != NULL)
+		diagnostics_add(diagnostics, false, "setting", asked->path,
+				(struct position){conf->device.refusal_line, 0}, conf->device.refusal,
+				start_advice(conf->device.refusal));
+}
+
 static void ask_conf(void *context)
 {
 	struct conf_asked *asked = context;
@@ -408,9 +440,11 @@ int check_conf(const struct conf_question *question, const char *path, const cha
 	if (!attempt(&asked.reading, ask_conf, &asked)) {
 		put_printable_first(stderr, message);
 		putc('\n', stderr);
+		diagnostics_add_error(question->diagnostics, path, (struct position){0}, message);
 	} else {
 		if (!is_refused(&asked))
 			ask_votequorum(&asked);
+		add_diagnostics(&asked);
 		if (question->json)
 			put_json(&asked);
 		else

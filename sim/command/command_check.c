@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "sim/command/annotations.h"
 #include "sim/command/check_conf.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
@@ -23,29 +24,38 @@
 
 struct check_command {
 	struct conf_question question;
+	struct annotations annotations;
 	uint32_t scenarios, files; /* that are valid */
 	bool mistakes;             /* in scenarios; each was told */
 	bool refused;              /* a corosync.conf */
 };
 
-static void tell_checked(struct check_command *command, const char *message)
+static void tell_checked(struct check_command *command, const char *path, struct position at, const char *message)
 {
+	diagnostics_add_error(&command->annotations.diagnostics, path, at, message);
 	put_printable_first(stderr, message);
 	putc('\n', stderr);
 	command->mistakes = true;
 }
 
 /* What runs, and not as anybody means it. */
-static void tell_remarks(const struct scenario *scenario)
+static void tell_remarks(struct check_command *command, const struct scenario *scenario)
 {
+	FILE *to = command->annotations.messages;
 	struct lint lint = {0};
 
 	lint_unmeant(&lint, scenario);
 	for (uint32_t i = 0; i < lint.count; i++) {
-		put_printable_first(stdout, scenario->path);
-		printf(":%u: remark: ", lint.warnings[i].at.line);
-		put_printable(stdout, lint.warnings[i].what);
-		printf("; %s\n", lint.warnings[i].instead);
+		const struct lint_warning *warning = &lint.warnings[i];
+
+		diagnostics_add(&command->annotations.diagnostics, false, lint_id(warning->check), scenario->path,
+				warning->at, warning->what, warning->instead);
+		if (command->question.json)
+			continue;
+		put_printable_first(to, scenario->path);
+		fprintf(to, ":%u: remark: ", warning->at.line);
+		put_printable(to, warning->what);
+		fprintf(to, "; %s\n", warning->instead);
 	}
 	lint_free(&lint);
 }
@@ -53,8 +63,8 @@ static void tell_remarks(const struct scenario *scenario)
 static void take_scenarios(struct check_command *command, const struct scenario *const *runs, uint32_t count)
 {
 	command->scenarios += count;
-	for (uint32_t i = 0; i < count && !command->question.json; i++)
-		tell_remarks(runs[i]);
+	for (uint32_t i = 0; i < count; i++)
+		tell_remarks(command, runs[i]);
 	for (uint32_t i = 0; i < count && command->question.json; i++)
 		scenario_dump_json(runs[i], stdout);
 }
@@ -65,6 +75,7 @@ static void check_folder(struct check_command *command, char *path)
 
 	collect(&collection, &path, 1, NULL);
 	take_scenarios(command, collection.runs, collection.run_count);
+	diagnostics_add_errors(&command->annotations.diagnostics, &collection);
 	command->files += collection.set_count;
 	command->mistakes = command->mistakes || collection.mistakes > 0;
 	collection_free(&collection);
@@ -78,15 +89,15 @@ static void check_scenario(struct check_command *command, const char *path, cons
 
 	if (scenario_parse_all(text, size, path, &set, &mistakes) != 0) {
 		for (uint32_t i = 0; i < mistakes.count; i++)
-			tell_checked(command, mistakes.list[i].message);
+			tell_checked(command, path, mistakes.list[i].at, mistakes.list[i].message);
 		if (mistakes.omitted) {
 			(void)snprintf(message, sizeof message, "%s: and %u more errors", path, mistakes.omitted);
-			tell_checked(command, message);
+			tell_checked(command, path, (struct position){0}, message);
 		}
 		return;
 	}
 	if (findings_check(&set, message, sizeof message) != 0) {
-		tell_checked(command, message);
+		tell_checked(command, path, set.mistake, message);
 	} else {
 		command->files++;
 		for (uint32_t i = 0; i < set.count; i++)
@@ -133,7 +144,7 @@ static void check_utf16(struct check_command *command, const char *path, const c
 		(void)snprintf(message, sizeof message,
 			       "%s: starts with a UTF-16 byte order mark but is not valid UTF-16: save it as UTF-8",
 			       path);
-		tell_checked(command, message);
+		tell_checked(command, path, (struct position){0}, message);
 	}
 	free(utf8);
 }
@@ -148,7 +159,7 @@ static void check_file(struct check_command *command, const char *path)
 	text = file_read_bytes(path, TREE_BYTES_MAX, false, &size, &why);
 	if (text == NULL) {
 		(void)snprintf(message, sizeof message, "%s: %s", path, why);
-		tell_checked(command, message);
+		tell_checked(command, path, (struct position){0}, message);
 	} else if (is_conf(path, text, size)) {
 		command->refused |= check_conf(&command->question, path, text, size) != EXIT_HELD;
 	} else if (utf16_is_marked(text, size)) {
@@ -167,6 +178,9 @@ static int take_check_option(void *ctx, const struct option_given *given)
 	case OPTION_CHECK_JSON:
 		command->question.json = true;
 		return 0;
+	case OPTION_LINT_GITHUB:
+	case OPTION_LINT_GITLAB:
+		return annotations_option(&command->annotations, given);
 	case OPTION_CHECK_COROSYNC:
 		return take_corosync(given, &command->question.versions);
 	default:
@@ -176,7 +190,7 @@ static int take_check_option(void *ctx, const struct option_given *given)
 
 int command_check(int argc, char **argv)
 {
-	struct check_command command = {0};
+	struct check_command command = {.annotations = {.argc = argc, .argv = argv}};
 	int status = take_options(COMMAND_CHECK, argc, argv, take_check_option, &command);
 	struct stat file;
 
@@ -184,13 +198,17 @@ int command_check(int argc, char **argv)
 		return status;
 	if (optind == argc)
 		return usage_error("%s requires scenario files or directories, or a corosync.conf", argv[0]);
+	if (annotations_open(&command.annotations, command.question.json) != 0)
+		return EXIT_USAGE;
+	command.question.messages = command.annotations.messages;
+	command.question.diagnostics = &command.annotations.diagnostics;
 	for (int i = optind; i < argc; i++)
 		if (stat(argv[i], &file) == 0 && S_ISDIR(file.st_mode))
 			check_folder(&command, argv[i]);
 		else
 			check_file(&command, argv[i]);
 	if (!command.question.json && !command.mistakes && command.files > 0)
-		printf("%u scenario%s in %u file%s: all valid\n", command.scenarios,
-		       command.scenarios == 1 ? "" : "s", command.files, command.files == 1 ? "" : "s");
-	return command.mistakes || command.refused ? EXIT_USAGE : EXIT_HELD;
+		fprintf(command.annotations.messages, "%u scenario%s in %u file%s: all valid\n", command.scenarios,
+			command.scenarios == 1 ? "" : "s", command.files, command.files == 1 ? "" : "s");
+	return annotations_close(&command.annotations, command.mistakes || command.refused ? EXIT_USAGE : EXIT_HELD);
 }

@@ -419,6 +419,8 @@ static int list_scenario(struct explore_command *command, const struct scenario 
 	struct exploration exploration;
 	int status;
 
+	if (command->options.resume_path && output_parent(command->options.resume_path) != 0)
+		return cannot_write(command->options.resume_path);
 	if (command->options.resume_path && version_is_later(command->options.resume_path)) {
 		fprintf(stderr,
 			"votesim: %s was saved by a newer votesim: continue with that version, or name another "

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/command/annotations.h"
 #include "sim/command/commands.h"
 #include "sim/command/options.h"
 #include "sim/base/ensure.h"
@@ -17,6 +18,7 @@
 
 struct lint_command {
 	bool json;
+	struct annotations annotations;
 	bool ignored[LINT_CHECK_COUNT];
 	uint32_t jobs;
 	const struct collection *collection;
@@ -51,6 +53,9 @@ static int take_lint_option(void *ctx, const struct option_given *given)
 	case OPTION_LINT_JSON:
 		command->json = true;
 		return 0;
+	case OPTION_LINT_GITHUB:
+	case OPTION_LINT_GITLAB:
+		return annotations_option(&command->annotations, given);
 	case OPTION_IGNORE:
 		return take_ignore(command, given->text);
 	case OPTION_JOBS:
@@ -67,7 +72,7 @@ static int parse_lint(struct lint_command *command, int argc, char **argv)
 
 	if (status == 0 && optind == argc)
 		return usage_error("lint requires scenario files or directories");
-	return status;
+	return status ? status : annotations_open(&command->annotations, command->json);
 }
 
 /* ---- telling ---- */
@@ -88,14 +93,14 @@ static void print_json(const struct scenario *scenario, const struct lint_warnin
 	putchar('\n');
 }
 
-static void print_line(const struct scenario *scenario, const struct lint_warning *warning)
+static void print_line(FILE *to, const struct scenario *scenario, const struct lint_warning *warning)
 {
-	put_printable_first(stdout, scenario->path);
-	printf(":%u:%u: warning: ", warning->at.line, warning->at.column);
-	put_printable(stdout, warning->what);
-	fputs("; ", stdout);
-	put_printable(stdout, warning->instead);
-	printf(" [%s]\n", lint_id(warning->check));
+	put_printable_first(to, scenario->path);
+	fprintf(to, ":%u:%u: warning: ", warning->at.line, warning->at.column);
+	put_printable(to, warning->what);
+	fputs("; ", to);
+	put_printable(to, warning->instead);
+	fprintf(to, " [%s]\n", lint_id(warning->check));
 }
 
 /* A scenario that means it has the warning's id among its tags. */
@@ -115,10 +120,12 @@ static void print_lint(struct lint_command *command, const struct scenario *scen
 		if (command->ignored[warning->check] || is_meant(scenario, warning->check))
 			continue;
 		command->warnings++;
+		diagnostics_add(&command->annotations.diagnostics, false, lint_id(warning->check), scenario->path,
+				warning->at, warning->what, warning->instead);
 		if (command->json)
 			print_json(scenario, warning);
 		else
-			print_line(scenario, warning);
+			print_line(command->annotations.messages, scenario, warning);
 	}
 }
 
@@ -175,7 +182,7 @@ static void lint_run_done(void *ctx, struct run_result *result)
 
 int command_lint(int argc, char **argv)
 {
-	struct lint_command command = {.jobs = 1};
+	struct lint_command command = {.jobs = 1, .annotations = {.argc = argc, .argv = argv}};
 	struct collection collection;
 	int status = parse_lint(&command, argc, argv);
 
@@ -183,6 +190,7 @@ int command_lint(int argc, char **argv)
 		return status;
 	collect(&collection, argv + optind, argc - optind, NULL);
 	if (collection.mistakes) {
+		diagnostics_add_errors(&command.annotations.diagnostics, &collection);
 		status = EXIT_USAGE; /* nothing is told when one file is wrong */
 	} else {
 		const struct batch batch = {
@@ -198,5 +206,5 @@ int command_lint(int argc, char **argv)
 		status = command.warnings ? EXIT_FAILED : EXIT_HELD;
 	}
 	collection_free(&collection);
-	return status;
+	return annotations_close(&command.annotations, status);
 }

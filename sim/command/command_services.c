@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/cores.h"
 #include "sim/command/finding_files.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
@@ -22,7 +23,6 @@
 #include "sim/report/words/verdicts.h"
 
 #define SEEDS_DEFAULT 3u
-#define JOBS_MAX 256u
 
 /* ---- options ---- */
 
@@ -121,13 +121,6 @@ static bool show_progress(void *ctx, const struct outcome *outcome, uint32_t seq
 	return *display->command->stop == 0;
 }
 
-static uint32_t all_cores(void)
-{
-	long cores = sysconf(_SC_NPROCESSORS_ONLN);
-
-	return cores < 1 ? 1 : cores > JOBS_MAX ? JOBS_MAX : (uint32_t)cores;
-}
-
 static struct outage_plan plan_of(const struct services_command *command, const struct scenario *cluster)
 {
 	return (struct outage_plan){
@@ -138,7 +131,7 @@ static struct outage_plan plan_of(const struct services_command *command, const 
 		.durations = command->durations,
 		.events = command->events ? command->events : SERVICES_EVENTS_MAX,
 		.seeds = command->seeds ? command->seeds : SEEDS_DEFAULT,
-		.jobs = command->jobs ? command->jobs : all_cores(),
+		.jobs = command->jobs ? command->jobs : usable_cores(),
 		.stop = command->stop,
 	};
 }

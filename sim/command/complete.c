@@ -10,6 +10,7 @@
 #include "sim/command/new_cell.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
+#include "sim/command/rule_catalogue.h"
 #include "sim/report/coverage/cells.h"
 #include "sim/report/coverage/total.h"
 #include "sim/judge/check.h"
@@ -66,8 +67,17 @@ static void print_axis_values(enum option_id option)
 		puts(axis->words[i].name);
 }
 
-/* The scenarios in the files already on the command line. Errors in those files are suppressed. */
-static void print_scenario_names(char **words, int count)
+static void print_rule_ids(void)
+{
+	struct rule_catalogue catalogue;
+
+	rule_catalogue_init(&catalogue);
+	for (uint32_t i = 0; i < catalogue.count; i++)
+		puts(catalogue.entries[i].id);
+}
+
+/* The names or tags of the scenarios in the files already on the command line. Errors in those files are suppressed. */
+static void print_selectors(char **words, int count, bool tags)
 {
 	struct collection collection;
 	struct stat file;
@@ -79,9 +89,16 @@ static void print_scenario_names(char **words, int count)
 		if (stat(words[i], &file) != 0)
 			continue;
 		collect(&collection, &words[i], 1, NULL);
-		for (uint32_t run = 0; run < collection.run_count; run++)
-			if (run == 0 || strcmp(collection.runs[run]->name, collection.runs[run - 1]->name) != 0)
-				puts(collection.runs[run]->name);
+		for (uint32_t run = 0; run < collection.run_count; run++) {
+			const struct scenario *scenario = collection.runs[run];
+
+			if (run > 0 && strcmp(scenario->name, collection.runs[run - 1]->name) == 0)
+				continue;
+			if (!tags)
+				puts(scenario->name);
+			for (uint32_t k = 0; tags && k < scenario->tag_count; k++)
+				puts(scenario->tags[k]);
+		}
 		collection_free(&collection);
 	}
 }
@@ -99,7 +116,13 @@ static void print_option_values(enum option_id option, char **words, int count)
 {
 	switch (option) {
 	case OPTION_ONLY:
-		print_scenario_names(words, count - 1);
+	case OPTION_TAG:
+		print_selectors(words, count - 1, option == OPTION_TAG);
+		break;
+	case OPTION_JOBS:
+	case OPTION_SEARCH_JOBS:
+	case OPTION_CAMPAIGN_JOBS:
+		puts("auto");
 		break;
 	case OPTION_COROSYNC:
 	case OPTION_CHECK_COROSYNC:
@@ -154,6 +177,8 @@ void complete(char **words, int count)
 		return;
 	if (last[0] != '-') {
 		print_options(command);
+		if (command == COMMAND_RULES)
+			print_rule_ids();
 		return;
 	}
 	for (uint32_t i = 0; i < OPTION_COUNT; i++) {

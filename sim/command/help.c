@@ -1,5 +1,5 @@
 /*
- * What --help says: a part for each command, made of option_table.h.
+ * The text of --help: one screen of commands, or the options of one command. Both come from option_table.h.
  */
 #include "sim/command/help.h"
 
@@ -12,16 +12,13 @@
 #define WORDS_AT 29u /* the column */
 #define COLUMNS 80u
 
-static const char begin[] = "votesim: see what a corosync cluster does when nodes fail or the network splits\n"
-			    "\n"
-			    "Start with 'votesim explore corosync.conf' or 'votesim new corosync.conf'.\n"
-			    "'votesim COMMAND --help' shows one command only.\n"
+static const char begin[] = "A deterministic cluster simulator and test harness for corosync's votequorum.\n"
+			    "Usage: votesim COMMAND [OPTION...] [FILE...], or votesim --version\n"
 			    "\n";
-static const char end[] = "  votesim --version, --help\n"
-			  "\n"
-			  "Exit status: 0 all passed, 1 an expectation or a rule failed, 2 bad usage or bad\n"
-			  "input, 3 an internal error. See votesim(1), and votesim-scenario(5) for the\n"
-			  "scenario language.\n";
+static const char end[] = "\n"
+			  "Options of a command: 'votesim COMMAND --help' or 'votesim help COMMAND'.\n"
+			  "Manual: 'man votesim', and 'man votesim-scenario' for the scenario language.\n"
+			  "Exit status: 0 passed, 1 failed, 2 bad usage or input, 3 internal error.\n";
 
 /* Behind what stands in the line already, up to `column`, and below it. */
 static void put_words(const char *words, size_t column)
@@ -56,36 +53,27 @@ static size_t put_names(const struct option_row *row, size_t column)
 	return column + (size_t)printf("%s%s", column ? ", " : "      ", names);
 }
 
-/* The options of `run` are told there; in the help of one command all are. */
-static void tell_options(enum command command, bool all)
+static void print_command_help(enum command command)
 {
+	const struct command_row *usage = &command_table[command];
 	size_t column = 0;
 
+	put_words(usage->says, (size_t)printf("  votesim %s %s", usage->name, usage->takes));
 	for (uint32_t i = 0; i < OPTION_COUNT; i++) {
 		const struct option_row *row = &option_table[i];
 
-		if (!command_has(command, i) || (!all && command != COMMAND_RUN && option_is_of(i, COMMAND_RUN)))
+		if (!command_has(command, i))
 			continue;
-		if (row->name)
-			column = put_names(row, column);
+		if (!row->name) {
+			printf("\n  %s\n", row->says);
+			continue;
+		}
+		column = put_names(row, column);
 		if (!row->says)
 			continue;
 		put_words(row->says, column);
 		column = 0;
 	}
-	for (uint32_t i = 0; i < OPTION_COUNT && !all && command != COMMAND_RUN; i++)
-		if (option_table[i].name && command_has(command, i) && option_is_of(i, COMMAND_RUN))
-			column = put_names(&option_table[i], column);
-	if (column)
-		put_words("as for run", column);
-}
-
-static void tell_command(enum command command, bool all)
-{
-	const struct command_row *row = &command_table[command];
-
-	put_words(row->says, (size_t)printf("  votesim %s %s", row->name, row->takes));
-	tell_options(command, all);
 }
 
 static bool is_help(const char *word)
@@ -106,13 +94,13 @@ void tell_help(const char *name)
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++) {
 		if (strcmp(command_table[i].name, name) != 0)
 			continue;
-		tell_command(i, true);
+		print_command_help(i);
 		puts("\nSee votesim(1).");
 		return;
 	}
 	fputs(begin, stdout);
 	for (uint32_t i = 0; i < COMMAND_COUNT; i++)
 		if (command_table[i].says)
-			tell_command(i, false);
+			printf("  %-10s%s\n", command_table[i].name, command_table[i].summary);
 	fputs(end, stdout);
 }

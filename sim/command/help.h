@@ -6,7 +6,7 @@
 
 /* Is help asked for, anywhere among the options? */
 bool wants_help(int argc, char **argv);
-/* The part of the help that is a command's; all of it when there is none such. */
+/* Prints the help of this command, or the list of commands if there is no such command. */
 void tell_help(const char *name);
 
 #endif

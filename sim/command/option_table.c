@@ -13,7 +13,7 @@ enum { /* RUN is 1 << COMMAND_RUN, and so on */
 };
 
 const struct command_row command_table[COMMAND_COUNT] = {
-#define COMMAND(id, name, operands, help) [COMMAND_##id] = {#name, operands, help},
+#define COMMAND(id, name, operands, summary, help) [COMMAND_##id] = {#name, operands, summary, help},
 #include "sim/command/option_table.h"
 };
 
@@ -22,7 +22,7 @@ const struct command_row command_table[COMMAND_COUNT] = {
 #define TEXT(name)                      {name, false, NULL, 0, 0, false}
 #define ONE_OF(words)                   {words, false, NULL, 0, 0, true}
 #define NUMBER(name, low, high)         {name, false, "", low, high, false}
-#define THREADS                         {"N", false, " of threads", 1, 256, false}
+#define THREADS                         {THREADS_VALUE, false, " of threads", 1, 256, false}
 #define MAYBE_TEXT(name)                {name, true, NULL, 0, 0, false}
 #define MAYBE_NUMBER(name, low, high)   {name, true, "", low, high, false}
 /* clang-format on */

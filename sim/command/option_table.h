@@ -4,7 +4,7 @@
  *
  * To add an option, add a row here and a `case OPTION_ID:` to the option handler of each of its commands.
  *
- * COMMAND  id, name, operands, help text (NULL: a second form of the command with the same name)
+ * COMMAND  id, name, operands, its line in votesim --help, help text (both NULL: a second form of the same command)
  * OPTION   id, name, short option or 0, value, release, commands, help text (NULL: shared with the next row)
  * ALIAS    id, name, value, release, commands: another name for the option in the next row, which handlers receive
  * TITLE    id, commands, a heading in --help for the options that follow
@@ -28,34 +28,43 @@
 #endif
 /* clang-format off */
 
-COMMAND(RUN, run, "SCENARIO...", "run scenarios (files, or directories of *.yaml) and check every callback and reply")
-COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "run a scenario with your own program on one node")
-COMMAND(CHECK, check, "FILE...",
+COMMAND(RUN, run, "SCENARIO...", "run scenarios, and check every callback and reply",
+	"run scenarios (files, or directories of *.yaml) and check every callback and reply")
+COMMAND(CHECK, check, "FILE...", "validate scenarios or a corosync.conf, without running them",
 	"validate scenarios, or check whether corosync starts with a corosync.conf; runs nothing")
-COMMAND(LINT, lint, "SCENARIO...",
+COMMAND(LINT, lint, "SCENARIO...", "warn about suspicious scenarios",
 	"warn about valid but suspicious scenarios, such as expectations that cannot fail; exit status 1 if there "
 	"are warnings")
-COMMAND(FMT, fmt, "SCENARIO...",
+COMMAND(FMT, fmt, "SCENARIO...", "format scenario files",
 	"format scenario files, keeping comments; '-' reads standard input and writes standard output")
-COMMAND(NEW, new, "[CONF]",
+COMMAND(NEW, new, "[CONF]", "generate a starter scenario, or one for a coverage gap",
 	"generate starter scenarios for a corosync.conf. Without CONF: generate one scenario, with expectations "
 	"taken from a run; interactive if no option is given")
-COMMAND(RECORD, record, "LOG...",
-	"build a scenario from corosync logs, one per node; ID=LOG names the node that wrote a log")
-COMMAND(EXPLORE, explore, "CONF",
+COMMAND(RULES, rules, "[ID...]", "list the rules that are checked, each with its source",
+	"list the rules that every run is checked against, each with its source, and the hazards and warnings; with "
+	"an ID, show its details")
+COMMAND(REPLAY, replay, "SCENARIO", "step through a run, forward and backward",
+	"step through a run, forward and backward; reads commands from a prompt or a pipe ('help' lists them)")
+COMMAND(SHRINK, shrink, "SCENARIO", "find the smallest scenario that still fails",
+	"find the smallest scenario that still fails for the same reason")
+COMMAND(EXEC, exec, "SCENARIO --node N -- PROGRAM [ARG...]", "run a scenario with your own program on one node",
+	"run a scenario with your own program on one node")
+COMMAND(EXPLORE, explore, "CONF", "analyse how the cluster of a corosync.conf behaves under failures",
 	"analyse how the cluster of a corosync.conf behaves under failures; for a scenario (*.yaml), list the rules "
 	"that can be violated")
-COMMAND(SERVICES, explore, "CONF --cib CIB", NULL)
-COMMAND(SWARM, swarm, "[CONF]", "run random fault sequences and shrink the failures, on random clusters or on yours")
-COMMAND(CAMPAIGN, campaign, "[CONF...]",
+COMMAND(SERVICES, explore, "CONF --cib CIB", NULL, NULL)
+COMMAND(SWARM, swarm, "[CONF]", "run random fault sequences and shrink the failures",
+	"run random fault sequences and shrink the failures, on random clusters or on yours")
+COMMAND(CAMPAIGN, campaign, "[CONF...]", "fuzz overnight, on all cores or on many machines",
 	"overnight fuzzing, on all cores or on many machines; resumes after an interruption")
-COMMAND(SHRINK, shrink, "SCENARIO", "find the smallest scenario that still fails for the same reason")
-COMMAND(EXPLAIN, explain, "SCENARIO --recording FILE",
+COMMAND(RECORD, record, "LOG...", "build a scenario from corosync logs",
+	"build a scenario from corosync logs, one per node; ID=LOG names the node that wrote a log")
+COMMAND(EXPLAIN, explain, "SCENARIO --recording FILE", "find an order of events that gives a recorded trace",
 	"find an order of events that gives exactly this recorded trace")
-COMMAND(REPLAY, replay, "SCENARIO",
-	"step through a run, forward and backward; reads commands from a prompt or a pipe ('help' lists them)")
-COMMAND(DOCTOR, doctor, "", "check which features work on this host, and how to enable the others")
-COMMAND(BENCH, bench, "changes", "measure how fast votesim simulates membership changes")
+COMMAND(DOCTOR, doctor, "", "check which features work on this host",
+	"check which features work on this host, and how to enable the others")
+COMMAND(BENCH, bench, "changes", "measure how fast votesim simulates membership changes",
+	"measure how fast votesim simulates membership changes")
 
 /* ---- runs ---- */
 
@@ -65,13 +74,24 @@ OPTION(WAIT, "wait", 0, NOTHING, 4, EXEC, "keep the cluster running until the pr
 OPTION(USER, "user", 0, TEXT("NAME"), 3, EXEC, "run the program as this user of the node (default: root)")
 OPTION(COMMANDS, "command", 'c', TEXT("COMMANDS"), 1, REPLAY, "run these commands, separated by ';', and exit")
 OPTION(REPLAY_JSON, "json", 0, NOTHING, 1, REPLAY, "print JSON, one object per line")
+TITLE(COMMON, RUN, "Common options:")
+OPTION(ONLY, "only", 0, TEXT("NAME"), 1, RUN | EXEC | SHRINK | REPLAY,
+	"select a scenario by name, or one run of its matrix as \"name [variant]\"; accepts * and ?; run accepts it "
+	"several times")
+OPTION(TAG, "tag", 0, TEXT("TAG"), 4, RUN,
+	"select the scenarios with this tag; accepts * and ?; may be repeated; with --only, a run must match both")
+OPTION(LIST, "list", 0, NOTHING, 4, RUN, "print the selected runs, one per line, and run nothing; -v adds files and tags")
+OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, 4, RUN, "stop at the first run that fails")
+OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unexpected hazards and skipped runs")
+OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | LINT, "run N scenarios in parallel (default 1; auto: one per core)")
+OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN, "print only failures and the summary")
+OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | EXEC, "print each run as a table: rings, quorum, callbacks")
+OPTION(WATCH, "watch", 0, NOTHING, 1, RUN, "run again whenever a file changes")
+TITLE(ORDER, RUN, "Order of events:")
 OPTION(SEED, "seed", 0, TEXT("N"), 1, RUN | EXEC | SHRINK | REPLAY,
 	"randomise the order of events; the same number or text always gives the same order")
 OPTION(RUN_SEEDS, "seeds", 0, TEXT("A..B"), 4, RUN, "run each scenario once for each of these seeds: 1..100, or 3,7,20..25")
-OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unexpected hazards and skipped runs")
-OPTION(TRACE, "trace", 0, TEXT("FILE"), 1, RUN | EXEC,
-	"write the trace, one JSON object per line ('-': standard output)")
-OPTION(TRACE_ALL, "trace-all", 0, NOTHING, 1, RUN, "trace every event, not only what clients see")
+TITLE(REPORTS, RUN, "Reports (missing directories are created):")
 OPTION(JUNIT, "junit", 0, TEXT("FILE"), 1, RUN, NULL)
 OPTION(JSON, "json", 0, TEXT("FILE"), 1, RUN, NULL)
 OPTION(TAP, "tap", 0, TEXT("FILE"), 1, RUN, NULL)
@@ -82,18 +102,16 @@ OPTION(GITLAB, "gitlab", 0, TEXT("FILE"), 1, RUN,
 	"report")
 OPTION(REPORT, "report", 0, TEXT("DIR"), 1, RUN,
 	"write an HTML report to DIR/index.html: failures, a diagram of each run, and each node's state over time")
+OPTION(TRACE, "trace", 0, TEXT("FILE"), 1, RUN | EXEC,
+	"write the trace, one JSON object per line ('-': standard output)")
+OPTION(TRACE_ALL, "trace-all", 0, NOTHING, 1, RUN, "trace every event, not only what clients see")
+TITLE(COVERAGE, RUN, "Coverage:")
 OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN,
 	"write DIR/coverage.html and .json: what your scenarios cover, and commands that generate the missing "
 	"scenarios")
 OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN,
 	"fail if coverage is lower; kinds: failures, tracking, pairs, rules, errors, configuration, history, ...")
-OPTION(ONLY, "only", 0, TEXT("NAME"), 1, RUN | EXEC | SHRINK | REPLAY,
-	"select a scenario by name, or one run of its matrix as \"name [variant]\"; accepts * and ?; run accepts it "
-	"several times")
-OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | LINT, "run N scenarios in parallel (default 1)")
-OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN, "print only failures and the summary")
-OPTION(VERBOSE, "verbose", 'v', NOTHING, 1, RUN | EXEC, "print each run as a table: rings, quorum, callbacks")
-OPTION(WATCH, "watch", 0, NOTHING, 1, RUN, "run again whenever a file changes")
+TITLE(REAL, RUN, "Real corosync and real programs:")
 OPTION(REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, RUN | EXEC | REPLAY,
 	"run the real corosync on every node, in virtual time: the installed one, or your own build")
 OPTION(SWARM_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SWARM,
@@ -126,6 +144,11 @@ OPTION(SHARE, "share", 0, TEXT("DIR"), 4, RUN | EXEC | REPLAY | SHRINK | EXPLORE
 OPTION(CHECK_JSON, "json", 0, NOTHING, 2, CHECK, "print the parsed files, one JSON object per line")
 OPTION(CHECK_COROSYNC, "corosync", 0, TEXT("VERSION"), 2, CHECK, "check for 3.1.7, 3.1.9, 3.1.10 or next")
 OPTION(LINT_JSON, "json", 0, NOTHING, 1, LINT, "print one JSON object per line")
+OPTION(LINT_GITHUB, "github", 0, MAYBE_TEXT("FILE"), 4, CHECK | LINT,
+	"also write errors and warnings as GitHub annotations (default: to standard output)")
+OPTION(LINT_GITLAB, "gitlab", 0, TEXT("FILE"), 4, CHECK | LINT,
+	"also write them as a GitLab code quality report ('-': standard output)")
+OPTION(RULES_JSON, "json", 0, NOTHING, 4, RULES, "print one JSON object per line")
 OPTION(IGNORE, "ignore", 0, TEXT("ID"), 1, LINT, "suppress the warnings with this id")
 OPTION(FMT_CHECK, "check", 0, NOTHING, 1, FMT,
 	"only list the files that would change; exit status 1 if there are any")
@@ -201,7 +224,7 @@ OPTION(EVENTS, "events", 0, NUMBER("N", 1, DRAW_EVENTS_MAX), 1, SWARM | CAMPAIGN
 OPTION(NO_ADMINISTRATOR, "no-administrator", 0, NOTHING, 1, SWARM | CAMPAIGN,
 	"no administrative operations: reloads, setvotes, setexpected and the like")
 OPTION(OUTPUT_FOLDER, "output", 'o', TEXT("DIR"), 1, EXPLORE | SWARM, "write a scenario for each finding")
-OPTION(SEARCH_JOBS, "jobs", 'j', THREADS, 1, EXPLORE | SERVICES | SWARM, "use N threads (default 1)")
+OPTION(SEARCH_JOBS, "jobs", 'j', THREADS, 1, EXPLORE | SERVICES | SWARM, "use N threads (default 1; auto: one per core)")
 OPTION(AROUND_PROGRAMS, "programs", 0, NOTHING, 2, SWARM,
 	"for a scenario with real programs: 100 runs that keep its steps and inject random faults between them")
 OPTION(SWARM_FORMAT, "format", 0, ONE_OF("text|json"), 3, SWARM,

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/cores.h"
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/conf/conf.h"
@@ -111,12 +112,18 @@ void option_without_code(const struct option_given *given)
 static int read_number(struct option_given *given)
 {
 	const struct option_value *value = &option_table[given->option].value;
+	const bool is_threads = strcmp(value->name, THREADS_VALUE) == 0;
 	char wants[96];
 
+	if (is_threads && strcmp(given->text, "auto") == 0) {
+		given->number = usable_cores();
+		return 0;
+	}
 	if (parse_number(given->text, value->low, value->high, &given->number))
 		return 0;
-	(void)snprintf(wants, sizeof wants, "a number%s, %llu to %llu", value->number_of,
-		       (unsigned long long)value->low, (unsigned long long)value->high);
+	(void)snprintf(wants, sizeof wants, "a number%s, %llu to %llu%s", value->number_of,
+		       (unsigned long long)value->low, (unsigned long long)value->high,
+		       is_threads ? ", or auto" : "");
 	return bad_value(given, wants);
 }
 

@@ -24,9 +24,12 @@ enum option_id {
 
 struct command_row {
 	const char *name;
-	const char *takes; /* behind its name */
-	const char *says;  /* NULL: it is another way to use the command of this name */
+	const char *takes;   /* behind its name */
+	const char *summary; /* one line */
+	const char *says;    /* NULL: it is another way to use the command of this name */
 };
+
+#define THREADS_VALUE "N|auto"
 
 struct option_value {
 	const char *name; /* as help calls it; NULL: the option has none */

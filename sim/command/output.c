@@ -24,9 +24,33 @@
 
 static FILE *unguarded_stdout, *unguarded_stderr, *guarded[2];
 
+const char *output_path(const char *path)
+{
+	static const char *const names[] = {"/dev/stdout", "/dev/fd/1", "/proc/self/fd/1"};
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (strcmp(path, names[i]) == 0)
+			return "-";
+	return path;
+}
+
+int output_parent(const char *path)
+{
+	const char *slash = strrchr(path, '/');
+	char parent[PATH_MAX];
+
+	if (!slash || slash == path || !slash[1] || slash - path >= PATH_MAX)
+		return 0;
+	(void)snprintf(parent, sizeof parent, "%.*s", (int)(slash - path), path);
+	if (access(parent, F_OK) == 0 || errno != ENOENT)
+		return 0;
+	interrupt_cleans(whole_folders_undo);
+	return whole_folder_make(parent);
+}
+
 FILE *output_open(const char *path)
 {
-	return whole_file_open(path);
+	return output_parent(path) == 0 ? whole_file_open(path) : NULL;
 }
 
 /* What failed before the last flush has left no errno: one more newline, to what is broken already, asks again. */

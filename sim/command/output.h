@@ -7,7 +7,11 @@
 
 #include <stdio.h>
 
-/* NULL: errno says why. */
+/* "-" for every name of standard output; otherwise `path`. */
+const char *output_path(const char *path);
+/* Creates the missing directories above a file; they are removed if the command fails. 0, or -1 with errno. */
+int output_parent(const char *path);
+/* Calls output_parent() first. NULL: errno says why. */
 FILE *output_open(const char *path);
 /* Of output_open(), or stdout. 0, or cannot_write() what came of it. */
 int output_close(FILE *file, const char *path);

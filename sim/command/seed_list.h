@@ -11,7 +11,10 @@ struct seed_list {
 
 /* Appends the seeds of "1..100" or "3,7,20..25". Returns 0, or EXIT_USAGE after printing an error. */
 int seed_list_parse(struct seed_list *list, const char *text);
-/* Replaces each run with one run per seed. Returns 0, or EXIT_USAGE after printing an error. */
+/*
+ * Replaces each run with one run per seed: those of the list, or those that its selection named. Returns 0, or
+ * EXIT_USAGE after printing an error.
+ */
 int seed_list_expand(const struct seed_list *list, struct collection *collection);
 
 #endif

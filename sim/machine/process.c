@@ -86,8 +86,10 @@ static void reset_signals(void)
 static void set_environment(const struct process_plan *plan, const struct machine *machine)
 {
 	const char *old_preload, *prefix;
-	char value[4096], buffer[64];
+	char value[4096], buffer[64], *path = program_search_path();
 
+	setenv("PATH", path, 1);
+	free(path);
 	for (size_t i = 0; plan->variables && plan->variables[i]; i++)
 		putenv((char *)plan->variables[i]);
 	old_preload = getenv("LD_PRELOAD");

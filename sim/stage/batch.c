@@ -12,6 +12,8 @@ struct batch_work {
 	pthread_mutex_t lock;
 	pthread_cond_t changed;
 	uint32_t running;
+	uint64_t first_failure; /* with fail_fast, the lowest index that has failed so far; else UINT64_MAX */
+	bool failure_delivered; /* with fail_fast */
 	uint32_t retries; /* runs that are being repeated alone, or wait for that: no other run starts meanwhile */
 };
 
@@ -47,11 +49,13 @@ static bool run_index(void *ctx, uint64_t index, uint32_t thread)
 	pthread_mutex_lock(&work->lock);
 	while (work->retries)
 		pthread_cond_wait(&work->changed, &work->lock);
-	if (!batch->options.stop || !atomic_load(batch->options.stop))
+	if (index < work->first_failure && (!batch->options.stop || !atomic_load(batch->options.stop)))
 		run_one(work, scenario, result);
 	/* Real programs have side effects, and must not run twice. */
 	if (result->out_of_memory && work->slots > 1 && !scenario_has_programs(scenario))
 		retry_alone(work, scenario, result);
+	if (batch->fail_fast && result->failures && index < work->first_failure)
+		work->first_failure = index;
 	pthread_cond_broadcast(&work->changed);
 	pthread_mutex_unlock(&work->lock);
 	return true;
@@ -63,10 +67,12 @@ static void deliver(void *ctx, uint64_t index)
 	const struct batch *batch = work->batch;
 	struct run_result *result = &work->results[index % work->slots];
 
-	if (result->scenario)
+	if (result->scenario && !work->failure_delivered) {
+		work->failure_delivered = batch->fail_fast && result->failures;
 		batch->done(batch->ctx, result);
-	else
+	} else {
 		batch->skipped(batch->ctx, batch->scenarios[index]);
+	}
 	run_result_free(result);
 	*result = (struct run_result){0};
 }
@@ -83,6 +89,7 @@ void batch_run(const struct batch *batch)
 {
 	struct batch_work work = {.batch = batch,
 				  .slots = batch->jobs > 1 ? batch->count : 1,
+				  .first_failure = UINT64_MAX,
 				  .lock = PTHREAD_MUTEX_INITIALIZER,
 				  .changed = PTHREAD_COND_INITIALIZER};
 

@@ -6,7 +6,6 @@
 
 #include <dirent.h>
 #include <errno.h>
-#include <fnmatch.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,6 +14,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/stage/findings.h"
+#include "sim/stage/selection.h"
 
 #define MESSAGE_ROOM 2048u
 #define DEPTH_MAX 32u
@@ -27,27 +27,31 @@ static void add_file(struct collection *collection, const char *path)
 	collection->file_count++;
 }
 
+const char *message_without_position(const char *message, const char *path)
+{
+	const size_t size = strlen(path);
+
+	if (strncmp(message, path, size) != 0 || message[size] != ':')
+		return message;
+	message += size;
+	message += strspn(message, ":0123456789");
+	return message + strspn(message, " ");
+}
+
 /* message: the whole of it. What it begins with, the file and the place, is kept apart. */
 static void mistake(struct collection *collection, const char *path, struct position at, const char *message)
 {
 	struct mistaken *mistaken;
-	size_t size = strlen(path);
 
 	put_printable_first(stderr, message);
 	fputc('\n', stderr);
 	collection->mistaken = doubled(collection->mistaken, collection->mistakes, sizeof *collection->mistaken);
 	mistaken = &collection->mistaken[collection->mistakes++];
-	if (strncmp(message, path, size) == 0 && message[size] == ':') {
-		message += size;
-		message += strspn(message, ":0123456789");
-		message += strspn(message, " ");
-	}
-	*mistaken = (struct mistaken){strdup(path), at, strdup(message)};
+	*mistaken = (struct mistaken){strdup(path), at, strdup(message_without_position(message, path))};
 	ALWAYS_GETS(mistaken->path != NULL && mistaken->what != NULL);
 }
 
-__attribute__((format(printf, 3, 4))) static void mistake_of(struct collection *collection, const char *path,
-							     const char *format, ...)
+void collection_error(struct collection *collection, const char *path, const char *format, ...)
 {
 	va_list arguments;
 	char *message;
@@ -94,8 +98,8 @@ static void add_folder(struct collection *collection, const char *folder, uint32
 	int count = depth < DEPTH_MAX ? scandir(folder, &entries, NULL, by_name) : -1;
 
 	if (count < 0) {
-		mistake_of(collection, folder, "%s: %s", folder,
-			   depth < DEPTH_MAX ? strerror(errno) : "directories are nested too deeply");
+		collection_error(collection, folder, "%s: %s", folder,
+				 depth < DEPTH_MAX ? strerror(errno) : "directories are nested too deeply");
 		return;
 	}
 	for (int i = 0; i < count; i++) {
@@ -116,69 +120,7 @@ static void add_path(struct collection *collection, const char *path)
 	}
 	add_folder(collection, path, 0);
 	if (collection->file_count == before && collection->mistakes == mistakes)
-		mistake_of(collection, path, "%s: no scenario files (*.yaml, *.yml) in this directory", path);
-}
-
-/* As fnmatch(), but brackets are plain text: they are part of the names of a matrix's runs. */
-static bool matches_pattern(const char *pattern, const char *text)
-{
-	char *escaped = allocate(2 * strlen(pattern) + 1, 1), *to = escaped;
-	bool matches;
-
-	for (; *pattern; pattern++) {
-		if (*pattern == '[' || *pattern == '\\')
-			*to++ = '\\';
-		*to++ = *pattern;
-	}
-	matches = fnmatch(escaped, text, 0) == 0;
-	free(escaped);
-	return matches;
-}
-
-static bool is_wanted(const struct scenario *scenario, const char *pattern, bool is_glob)
-{
-	char *title;
-	bool matches;
-
-	if (asprintf(&title, "%s [%s]", scenario->name, scenario->variant) < 0)
-		memory_out();
-	matches = is_glob ? matches_pattern(pattern, scenario->name) ||
-				    (*scenario->variant && matches_pattern(pattern, title))
-			  : strcmp(pattern, scenario->name) == 0 || strcmp(pattern, title) == 0;
-	free(title);
-	return matches;
-}
-
-/* A name that itself has a wildcard means that scenario alone. False: the pattern matches nothing. */
-static bool mark_wanted(const struct collection *collection, const char *pattern, bool *wanted)
-{
-	bool any = false;
-
-	for (int is_glob = 0; is_glob <= 1 && !any; is_glob++)
-		for (uint32_t i = 0; i < collection->run_count; i++)
-			if (is_wanted(collection->runs[i], pattern, is_glob))
-				any = wanted[i] = true;
-	return any;
-}
-
-static void keep_matching(struct collection *collection, const char *path, const char *const *patterns,
-			  uint32_t pattern_count)
-{
-	const bool all_read = collection->mistakes == 0;
-	bool *wanted = allocate(collection->run_count, sizeof *wanted);
-	uint32_t kept = 0;
-
-	for (uint32_t i = 0; i < pattern_count; i++) {
-		if (mark_wanted(collection, patterns[i], wanted) || !all_read)
-			continue;
-		fputs("votesim: ", stderr);
-		mistake_of(collection, path, "no scenario named '%s' in the given files", patterns[i]);
-	}
-	for (uint32_t i = 0; i < collection->run_count; i++)
-		if (wanted[i])
-			collection->runs[kept++] = collection->runs[i];
-	collection->run_count = kept;
-	free(wanted);
+		collection_error(collection, path, "%s: no scenario files (*.yaml, *.yml) in this directory", path);
 }
 
 static void read_file(struct collection *collection, const char *path)
@@ -191,7 +133,7 @@ static void read_file(struct collection *collection, const char *path)
 		for (uint32_t i = 0; i < mistakes.count; i++)
 			mistake(collection, path, mistakes.list[i].at, mistakes.list[i].message);
 		if (mistakes.omitted)
-			mistake_of(collection, path, "%s: and %u more errors", path, mistakes.omitted);
+			collection_error(collection, path, "%s: and %u more errors", path, mistakes.omitted);
 		return;
 	}
 	if (findings_check(set, message, sizeof message) != 0) {
@@ -213,21 +155,15 @@ void collect_files(struct collection *collection, char *const *paths, int path_c
 		add_path(collection, paths[i]);
 }
 
-void collect_matching(struct collection *collection, char *const *paths, int path_count, const char *const *patterns,
-		      uint32_t pattern_count)
+void collect(struct collection *collection, char *const *paths, int path_count, const char *only)
 {
 	collect_files(collection, paths, path_count);
 	collection->sets = calloc(collection->file_count + 1, sizeof *collection->sets);
 	ALWAYS_GETS(collection->sets != NULL);
 	for (uint32_t i = 0; i < collection->file_count; i++)
 		read_file(collection, collection->files[i]);
-	if (pattern_count)
-		keep_matching(collection, paths[0], patterns, pattern_count);
-}
-
-void collect(struct collection *collection, char *const *paths, int path_count, const char *only)
-{
-	collect_matching(collection, paths, path_count, &only, only != NULL);
+	if (only)
+		selection_apply(&(struct selection){.names = &only, .name_count = 1}, collection, paths[0]);
 }
 
 void collection_skip(struct collection *collection, const struct scenario *scenario, const char *reason)
@@ -249,6 +185,7 @@ void collection_free(struct collection *collection)
 	for (uint32_t i = 0; i < collection->seeded_count; i++)
 		free((char *)(uintptr_t)collection->seeded[i].variant);
 	free(collection->seeded);
+	free(collection->named_seeds);
 	free(collection->skipped);
 	free(collection->mistaken);
 	free(collection->sets);

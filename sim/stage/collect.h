@@ -23,6 +23,13 @@ struct skipped_run {
 /* With the seed's number, the last part of the variant of each run of --seeds. */
 #define SEED_VARIANT "seed "
 
+/* A run that was selected as "name [seed 7]". */
+struct named_seed {
+	const struct scenario *scenario;
+	uint64_t seed;
+	bool is_additional; /* the run was also selected without a seed */
+};
+
 struct collection {
 	uint32_t set_count;
 	struct scenario_set *sets; /* one per file */
@@ -36,14 +43,18 @@ struct collection {
 	struct scenario *seeded;   /* shallow copies for --seeds; owned, as are their variants */
 	uint32_t mistakes;         /* each was told on standard error */
 	struct mistaken *mistaken; /* owned */
+	bool bad_selection;        /* the files are valid: the errors are names or tags that match nothing */
+	uint32_t named_seed_count;
+	struct named_seed *named_seeds; /* owned */
 };
 
-/* Read all, and keep the runs that any pattern matches: "name" or "name [variant]", with the wildcards * and ?. A pattern that
- * matches nothing is an error. Without patterns, all are kept. */
-void collect_matching(struct collection *collection, char *const *paths, int path_count, const char *const *patterns,
-		      uint32_t pattern_count);
-/* The same with one pattern; NULL: none. */
+/* Reads all files, and keeps the runs that `only` selects (see selection.h); NULL: all. */
 void collect(struct collection *collection, char *const *paths, int path_count, const char *only);
+/* The text after "PATH:LINE:COLUMN: ", or all of it if it does not begin with this path. */
+const char *message_without_position(const char *message, const char *path);
+/* Prints an error and records it. */
+void collection_error(struct collection *collection, const char *path, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
 void collection_skip(struct collection *collection, const struct scenario *scenario, const char *reason);
 /* The paths of the files only; collection_free() it. */
 void collect_files(struct collection *collection, char *const *paths, int path_count);

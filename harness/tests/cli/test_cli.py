@@ -108,11 +108,19 @@ def test_bad_usage_exits_2_and_says_why(program, arguments, folder):
 def test_help_is_no_failure(program, arguments):
     run = votesim(program, *arguments)
     assert run.returncode == 0 and run.stderr == ""
-    for command in ("run", "check", "explain"):
-        assert f"votesim {command} " in run.stdout
+    lines = run.stdout.splitlines()
+    assert len(lines) <= 24 and "deterministic cluster simulator and test harness for corosync's votequorum" in lines[0]
+    commands = re.findall(r"^  (\w+)  ", run.stdout, re.M)
+    assert commands[0] == "run" and commands == votesim(program, "--complete").stdout.split()[:-2]
+    assert all(pointer in run.stdout for pointer in ("votesim COMMAND --help", "votesim help COMMAND", "man votesim"))
 
 
-COMMANDS = ["run", "check", "lint", "fmt", "new", "record", "explore", "swarm", "shrink", "explain", "replay", "bench"]
+def test_the_help_of_run_has_the_common_options_first(program):
+    groups = votesim(program, "run", "--help").stdout.split("\n\n")
+    assert groups[1].startswith("  Common options:\n      --only ") and "--junit" in groups[3] and "--real" in groups[5]
+
+
+COMMANDS = ["run", "check", "lint", "fmt", "new", "record", "explore", "swarm", "shrink", "explain", "replay", "bench", "rules"]
 
 
 @pytest.mark.parametrize("command", COMMANDS)

@@ -69,8 +69,8 @@ def test_a_run_that_is_ended_at_once_leaves_what_was_there_before(program, tmp_p
 
 def test_an_output_that_cannot_be_opened_leaves_no_other(program, tmp_path):
     (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 1}\nsteps:\n  - start: all\n")
-    run = votesim(program, "run", "s.yaml", "--trace", "trace.json", "--junit", "no/results.xml", cwd=tmp_path)
-    assert run.returncode == 2 and "no/results.xml" in run.stderr
+    run = votesim(program, "run", "s.yaml", "--trace", "trace.json", "--junit", "s.yaml/results.xml", cwd=tmp_path)
+    assert run.returncode == 2 and "s.yaml/results.xml" in run.stderr
     assert os.listdir(tmp_path) == ["s.yaml"]
 
 

@@ -127,11 +127,12 @@ def test_votesim_1_has_the_table_of_options():
 
 
 def test_votesim_1_has_every_option(program):
-    told = votesim(program, "--help").stdout
-    for option in re.findall(r"--([a-z-]+)", told):
-        assert re.search(rf"(Fl|\|) -{option}\b", page("votesim.1")), option
-    for command in re.findall(r"^  votesim (\w+) ", told, re.M):
-        assert f".Cm {command}" in page("votesim.1"), command
+    commands = re.findall(r"^  (\w+)  ", votesim(program, "--help").stdout, re.M)
+    assert "run" in commands
+    for command in commands:
+        assert f".Ss votesim {command}" in page("votesim.1"), command
+        for option in re.findall(r"--([a-z-]+)", votesim(program, command, "--help").stdout):
+            assert re.search(rf"(Fl|\|) -{option}\b", page("votesim.1")), option
 
 
 def literal(name: str) -> list[str]:

@@ -408,7 +408,7 @@ def test_the_same_logs_in_another_order(program):
     (["--name", "", "two.log"], "votesim: --name expects a name: a single line, without ${...}\n"),
     (["--name", "two\nlines", "two.log"], "votesim: --name expects a name: a single line, without ${...}\n"),
     (["--what"], "votesim: unknown option '--what'\n"),
-    (["1=two.log", "-o", "none/s.yaml"], "cannot write none/s.yaml"),
+    (["1=two.log", "-o", "two.log/s.yaml"], "cannot write two.log/s.yaml"),
 ])
 def test_bad_input_is_one_message(program, tmp_path, arguments, told):
     two = [line for line in open(logs_of("crash")[0], encoding="utf-8") if "[QUORUM]" in line or "[TOTEM ]" in line]

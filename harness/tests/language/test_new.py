@@ -53,7 +53,7 @@ def test_a_file_is_left_alone_without_force(program, tmp_path):
     (["--name"], "option '--name' requires a value"),
     (["--what"], "unknown option '--what'"),
     (["--nodes", "3", "s.yaml"], "new takes a corosync.conf, not the scenario 's.yaml'"),
-    (["--nodes", "3", "-o", "none/s.yaml"], "cannot write none/s.yaml"),
+    (["--nodes", "3", "-o", "/dev/null/s.yaml"], "cannot write /dev/null/s.yaml"),
 ])
 def test_bad_usage_writes_nothing(program, tmp_path, arguments, told):
     made = votesim(program, "new", *arguments, cwd=tmp_path)

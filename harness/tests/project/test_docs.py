@@ -67,6 +67,6 @@ def test_the_manual_uses_standard_terms():
 
 def test_the_help_uses_standard_terms(program):
     commands = re.findall(r"^  (\w+)  ", votesim(program, "--help").stdout, re.M)
-    assert {"run", "swarm", "explore"} <= set(commands)
+    assert commands[0] == "run" and {"rules", "swarm", "explore", "bench"} <= set(commands)
     for arguments in [[], *([command] for command in commands)]:
         assert DIALECT.findall(re.sub(r"--[\w-]+", "", votesim(program, *arguments, "--help").stdout)) == [], arguments

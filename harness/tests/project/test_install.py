@@ -152,13 +152,13 @@ def complete(program, *words: str) -> list[str]:
 
 def test_bash_completes_what_help_tells_of(program):
     text = votesim(program, "--help").stdout
-    commands = set(re.findall(r"^  votesim ([a-z]+)", text, re.M))
+    commands = set(re.findall(r"^  ([a-z]+)  ", text, re.M))
     assert commands >= {"run", "check", "explore", "explain"}
     assert commands <= set(complete(program, ""))
     assert complete(program, "ch") == ["check"]
     assert "--junit" in complete(program, "run", "--") and "--depth" not in complete(program, "run", "--")
     assert complete(program, "run", "--ju") == ["--junit"] and "--depth" in complete(program, "explore", "--d")
-    of_run = text[text.index("\n  votesim run "):].split("\n  votesim ")[1]
+    of_run = votesim(program, "run", "--help").stdout
     told = set(re.findall(r"(?<![\w-])--?[a-z][a-z-]*", of_run))
     assert told == set(complete(program, "run", "-"))
 
@@ -242,7 +242,7 @@ def zsh_completes(program, tmp_path):
 
 
 def test_zsh_completes_what_help_tells_of(program, zsh_completes, tmp_path):
-    commands = set(re.findall(r"^  votesim ([a-z]+)", votesim(program, "--help").stdout, re.M))
+    commands = set(re.findall(r"^  ([a-z]+)  ", votesim(program, "--help").stdout, re.M))
     assert commands >= {"run", "fmt"} and commands <= set(zsh_completes("votesim "))
     assert zsh_completes("votesim fm") == ["fmt"]
     assert zsh_completes("votesim run --ju") == ["--junit"]

@@ -4,7 +4,8 @@ import re
 
 import pytest
 
-from harness.systems import JOBS, commands, job
+from harness.support import votesim
+from harness.systems import JOBS, commands, job, pinned_version
 
 
 @pytest.mark.parametrize("name", JOBS)
@@ -13,9 +14,32 @@ def test_a_job_runs_on_debian_12_and_lists_all_its_packages(name):
     found = job(name)
     image = found.get("image") or found["container"]
     assert (image["image"] if isinstance(image, dict) else image) == "debian:12"
-    assert not re.search(r'(?<!-)-j(?! (\d|"\$\(nproc\)"))', "\n".join(commands(name))), "an unlimited -j needs 20 GB of memory"
+    assert not re.search(r'(?<!-)-j(?! (\d|auto|"\$\(nproc\)"))', "\n".join(commands(name))), "an unlimited -j needs 20 GB of memory"
     install = next(command for command in commands(name) if "apt-get install" in command)
     packages = re.search(r"apt-get install -y --no-install-recommends (.*)", install)[1].split()
     assert {"git", "ca-certificates", "gcc", "libc6-dev", "make"} <= set(packages)
     if "--programs" in " ".join(commands(name)):
         assert {"libqb-dev", "libxml2-dev", "corosync", "pacemaker", "pacemaker-cli-utils"} <= set(packages)
+
+
+@pytest.mark.parametrize("name", JOBS)
+def test_a_job_pins_this_version_and_caches_its_build(program, name):
+    assert pinned_version(name) == "v" + votesim(program, "--version").stdout.split()[1]
+    build, = (command for command in commands(name) if "git clone" in command)
+    assert '--branch "$VOTESIM_VERSION"' in build
+    found = job(name)
+    cache = found.get("cache") or next(step["with"] for step in found["steps"] if step.get("id") == "cache")
+    assert "VOTESIM_VERSION" in cache["key"]
+    assert re.search(r'prefix="?(?:\$PWD/)?([^"\s]+)', build)[1] == (cache.get("path") or cache["paths"][0])
+
+
+@pytest.mark.parametrize("name", JOBS)
+def test_a_job_keeps_its_reports_even_if_it_fails(name):
+    found = job(name)
+    if "steps" in found:
+        upload, = (step for step in found["steps"] if "upload-artifact" in step.get("uses", ""))
+        when, kept = upload["if"], upload["with"]["path"].split()
+    else:
+        when, kept = found["artifacts"]["when"], [*found["artifacts"]["paths"], *found["artifacts"]["reports"].values()]
+    written = dict(re.findall(r'--(junit|report|coverage) "?(?:\$GITHUB_WORKSPACE/)?([\w.-]+)', "\n".join(commands(name))))
+    assert when in ("always", "always()") and {"junit", "report"} <= set(written) and set(written.values()) <= set(kept)

@@ -380,7 +380,7 @@ def test_the_job_for_corosync_s_own_ci(program, tmp_path, corosync):
     """Runs the job's commands on a built source tree, with a short step for the search."""
     with open(f"{ROOT}/reports/ci/github-corosync.yml", encoding="utf-8") as file:
         steps = yaml.safe_load(file)["jobs"]["judge"]["steps"]
-    play, search = (step["run"].replace("/tmp/votesim", ROOT) for step in steps if "votesim " in step.get("run", "") and "git clone" not in step["run"])
+    play, search = (step["run"].replace("/opt/votesim/share/votesim", ROOT) for step in steps if re.search("^votesim ", step.get("run", ""), re.M))
     (tmp_path / "exec").mkdir()
     shutil.copy(corosync, tmp_path / "exec")
     (tmp_path / "votesim").symlink_to(program)

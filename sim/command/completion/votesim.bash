@@ -11,6 +11,10 @@ _votesim() {
 	fi
 	if [[ $word == -* ]]; then
 		before=("${before[@]:0:1}")
+	elif [ "${before[0]-}" = rules ]; then
+		before=(rules) # ids
+	elif [ "${before[*]}" = help ]; then
+		before=()
 	elif [ ${#before[@]} -gt 0 ] && [[ ${before[-1]} != -* ]]; then
 		return # files, by the option below
 	fi

@@ -12,6 +12,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/ensure.h"
+
 __attribute__((format(printf, 2, 3))) static void format_error(char message[EXEC_ERROR_SIZE], const char *format, ...)
 {
 	va_list ap;
@@ -73,23 +75,51 @@ static bool explain_missing_interpreter(const char *path, char message[EXEC_ERRO
 	return is_script || is_elf;
 }
 
+static bool lists_directory(const char *directories, const char *directory)
+{
+	while (*directories) {
+		size_t length = strcspn(directories, ":");
+
+		if (length == strlen(directory) && strncmp(directories, directory, length) == 0)
+			return true;
+		directories += length + (directories[length] == ':');
+	}
+	return false;
+}
+
+char *program_search_path(void)
+{
+	static const char *const sbin[] = {"/usr/local/sbin", "/usr/sbin", "/sbin"};
+	const char *given = getenv("PATH"), *base = given && *given ? given : "/bin:/usr/bin";
+	const size_t size = strlen(base) + sizeof ":/usr/local/sbin:/usr/sbin:/sbin";
+	char *directories = allocate(size, 1);
+	size_t length = (size_t)snprintf(directories, size, "%s", base);
+
+	for (size_t i = 0; i < sizeof sbin / sizeof *sbin; i++)
+		if (!lists_directory(base, sbin[i]))
+			length += (size_t)snprintf(directories + length, size - length, ":%s", sbin[i]);
+	return directories;
+}
+
 bool program_lookup(const char *program, int mode, char path[PATH_MAX])
 {
-	const char *directories = getenv("PATH");
+	char *directories;
+	bool found = false;
 
 	if (strchr(program, '/')) {
 		snprintf(path, PATH_MAX, "%s", program);
 		return true;
 	}
-	for (directories = directories ? directories : "/bin:/usr/bin"; *directories;) {
-		size_t length = strcspn(directories, ":");
+	directories = program_search_path();
+	for (const char *at = directories; *at && !found;) {
+		size_t length = strcspn(at, ":");
 
-		snprintf(path, PATH_MAX, "%.*s/%s", (int)length, directories, program);
-		if (access(path, mode) == 0)
-			return true;
-		directories += length + (directories[length] == ':');
+		snprintf(path, PATH_MAX, "%.*s/%s", (int)length, at, program);
+		found = access(path, mode) == 0;
+		at += length + (at[length] == ':');
 	}
-	return false;
+	free(directories);
+	return found;
 }
 
 void program_exec_error(const char *program, int error, char message[EXEC_ERROR_SIZE])

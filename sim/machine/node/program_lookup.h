@@ -15,8 +15,14 @@
 void program_exec_error(const char *program, int error, char message[EXEC_ERROR_SIZE]);
 
 /*
- * Searches PATH like execvp(), for a file that access() permits with `mode`. A name with a slash is used as it is.
- * False: not found.
+ * PATH, followed by the sbin directories that it lacks: corosync and its tools are installed there, and an ordinary
+ * user's PATH omits them. The caller frees it.
+ */
+char *program_search_path(void);
+
+/*
+ * Searches program_search_path() like execvp(), for a file that access() permits with `mode`. A name with a slash is
+ * used as it is. False: not found.
  */
 bool program_lookup(const char *program, int mode, char path[PATH_MAX]);
 

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/report/formats/diagnostics.h"
 #include "sim/report/formats/notes.h"
 #include "sim/report/formats/report.h"
 #include "sim/report/formats/repository.h"
@@ -53,32 +54,44 @@ static void write_escaped(FILE *file, const char *text, const char *special)
 	free(shown);
 }
 
-static void write_command_head(FILE *file, const char *command, const struct run_result *run,
-			       const struct verdict *verdict)
+static void write_command_head(FILE *file, const char *command, const char *given_path, struct position at,
+			       const char *title)
 {
-	char title[512], *shown, *path = repository_path(run->scenario->path);
+	char *shown = printable_copy(title), *path = repository_path(given_path);
 
-	run_title(run->scenario, title, sizeof title);
-	shown = printable_copy(title);
 	shown[utf8_cut(shown, strlen(shown), TITLE_MAX)] = 0;
 	fprintf(file, "::%s file=", command);
 	write_escaped(file, path, ":,");
 	free(path);
-	if (verdict->at.line)
-		fprintf(file, ",line=%u,col=%u", verdict->at.line, verdict->at.column);
+	if (at.line)
+		fprintf(file, ",line=%u", at.line);
+	if (at.line && at.column)
+		fprintf(file, ",col=%u", at.column);
 	fputs(",title=", file);
 	write_escaped(file, shown, ":,");
 	free(shown);
 	fputs("::", file);
 }
 
+static void write_reproduce(FILE *file, const struct run_result *run)
+{
+	char *command = run_command_text(run);
+
+	if (!run->plain)
+		fprintf(file, "%%0Aseed %llu", (unsigned long long)run->seed);
+	write_escaped(file, "\nreproduce ", "");
+	write_escaped(file, command, "");
+	free(command);
+}
+
 static void write_note(FILE *file, const char *command, const struct report_note *note)
 {
 	const struct verdict *verdict = note->verdict;
 	struct verdict_words words = verdict_words(note->run->scenario, verdict);
-	char *round = wording_round(note->run->scenario, verdict->step), label[NOTE_LABEL_MAX];
+	char *round = wording_round(note->run->scenario, verdict->step), label[NOTE_LABEL_MAX], title[512];
 
-	write_command_head(file, command, note->run, verdict);
+	run_title(note->run->scenario, title, sizeof title);
+	write_command_head(file, command, note->run->scenario->path, verdict->at, title);
 	if (*note_label(verdict, label))
 		fprintf(file, "%s: ", label);
 	if (words.expected[0]) {
@@ -103,6 +116,8 @@ static void write_note(FILE *file, const char *command, const struct report_note
 		write_escaped(file, ": ", "");
 		write_escaped(file, check_rules[verdict->rule].says, "");
 	}
+	if (note->kind <= NOTE_HAZARD && needs_reproducing(note->run))
+		write_reproduce(file, note->run);
 	fputc('\n', file);
 }
 
@@ -154,4 +169,34 @@ void report_github(FILE *file, const struct results *results)
 	for (size_t i = 0; notes.count && i < sizeof levels / sizeof *levels; i++)
 		next = write_level(file, &levels[i], all[i], next, notes.all + notes.count);
 	notes_free(&notes);
+}
+
+static void write_diagnostics(FILE *file, const struct diagnostics *diagnostics, bool errors)
+{
+	const char *command = errors ? "error" : "warning";
+	uint32_t all = 0, shown = 0;
+
+	for (uint32_t i = 0; i < diagnostics->count; i++)
+		all += diagnostics->all[i].is_error == errors;
+	for (uint32_t i = 0; i < diagnostics->count && shown < (all > SHOWN ? SHOWN - 1 : SHOWN); i++) {
+		const struct diagnostic *diagnostic = &diagnostics->all[i];
+		char title[64];
+
+		if (diagnostic->is_error != errors)
+			continue;
+		(void)snprintf(title, sizeof title, "votesim %s", errors ? "error" : diagnostic->id);
+		write_command_head(file, command, diagnostic->path, diagnostic->at, title);
+		write_escaped(file, diagnostic->message, "");
+		fputc('\n', file);
+		shown++;
+	}
+	if (all > shown)
+		fprintf(file, "::%s title=votesim::and %u more %ss: see the job log\n", command, all - shown,
+			command);
+}
+
+void diagnostics_github(FILE *file, const struct diagnostics *diagnostics)
+{
+	write_diagnostics(file, diagnostics, true);
+	write_diagnostics(file, diagnostics, false);
 }

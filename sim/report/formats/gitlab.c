@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/report/formats/diagnostics.h"
 #include "sim/report/formats/notes.h"
 #include "sim/report/formats/report.h"
 #include "sim/report/formats/repository.h"
@@ -20,18 +21,27 @@
 static void write_description(struct json *json, const char *title, const char *round, const struct report_note *note)
 {
 	struct verdict_words words = verdict_words(note->run->scenario, note->verdict);
-	char text[4096], label[NOTE_LABEL_MAX], *shown;
+	char label[NOTE_LABEL_MAX], *message = note_message(words.expected, words.came), *text = NULL, *shown;
 	const char *colon = *note_label(note->verdict, label) ? ": " : "";
+	size_t size = 0;
+	FILE *to = open_memstream(&text, &size);
 
-	if (words.expected[0])
-		snprintf(text, sizeof text, "%s%s%s: %s%sexpected %s; got %s%s%s", title, *round ? ", " : "", round,
-			 label, colon, words.expected, words.came, words.why[0] ? "; why: " : "", words.why);
-	else
-		snprintf(text, sizeof text, "%s%s%s: %s%s%s%s%s", title, *round ? ", " : "", round, label, colon,
-			 words.came, words.why[0] ? "; " : "", words.why);
+	ALWAYS_GETS(to != NULL);
+	fprintf(to, "%s%s%s: %s%s%s", title, *round ? ", " : "", round, label, colon, message);
+	if (words.why[0])
+		fprintf(to, "; %s%s", words.expected[0] ? "why: " : "", words.why);
+	if (note->kind <= NOTE_HAZARD && needs_reproducing(note->run)) {
+		if (!note->run->plain)
+			fprintf(to, "; seed %llu", (unsigned long long)note->run->seed);
+		fputs("; reproduce: ", to);
+		put_run_command(to, note->run);
+	}
+	ALWAYS_GETS(fclose(to) == 0);
 	shown = printable_lines_copy(text);
 	json_text(json, "description", shown);
 	free(shown);
+	free(text);
+	free(message);
 	verdict_words_free(&words);
 }
 
@@ -64,6 +74,16 @@ static void write_fingerprint(struct json *json, struct texts *known, const char
 	json_text(json, "fingerprint", fingerprint);
 }
 
+static void write_location(struct json *json, const char *path, struct position at)
+{
+	json_open(json, "location", '{');
+	json_text(json, "path", path);
+	json_open(json, "lines", '{');
+	json_number(json, "begin", at.line ? at.line : 1);
+	json_close(json, '}');
+	json_close(json, '}');
+}
+
 static void write_issue(struct json *json, struct texts *known, const struct report_note *note)
 {
 	const struct verdict *verdict = note->verdict;
@@ -76,12 +96,7 @@ static void write_issue(struct json *json, struct texts *known, const struct rep
 	json_text(json, "check_name", verdict->kind == VERDICT_REMARK ? "remark" : verdict_id(note->run, verdict));
 	write_fingerprint(json, known, path, title, round, verdict);
 	json_text(json, "severity", note_fails(note) ? "major" : note->kind <= NOTE_WARNING ? "minor" : "info");
-	json_open(json, "location", '{');
-	json_text(json, "path", path);
-	json_open(json, "lines", '{');
-	json_number(json, "begin", verdict->at.line ? verdict->at.line : 1);
-	json_close(json, '}');
-	json_close(json, '}');
+	write_location(json, path, verdict->at);
 	json_close(json, '}');
 	free(path);
 	free(round);
@@ -114,4 +129,29 @@ void report_gitlab(FILE *file, const struct results *results)
 	fputc('\n', file);
 	texts_free(&known);
 	notes_free(&notes);
+}
+
+void diagnostics_gitlab(FILE *file, const struct diagnostics *diagnostics)
+{
+	struct json json = {.to = file};
+	struct texts known = {0};
+
+	json_open(&json, NULL, '[');
+	for (uint32_t i = 0; i < diagnostics->count; i++) {
+		const struct diagnostic *diagnostic = &diagnostics->all[i];
+		char *path = repository_path(diagnostic->path);
+
+		json_open(&json, NULL, '{');
+		json_shown_text(&json, "description", diagnostic->message);
+		json_text(&json, "check_name", diagnostic->id);
+		write_fingerprint(&json, &known, path, diagnostic->message, "",
+				  &(struct verdict){.at = diagnostic->at});
+		json_text(&json, "severity", diagnostic->is_error ? "major" : "minor");
+		write_location(&json, path, diagnostic->at);
+		json_close(&json, '}');
+		free(path);
+	}
+	json_close(&json, ']');
+	fputc('\n', file);
+	texts_free(&known);
 }

@@ -273,13 +273,8 @@ static void put_commands(struct json *json, const struct results *results)
 {
 	json_open(json, "commands", '[');
 	for (uint32_t i = 0; i < results->count; i++) {
-		size_t size = 0;
-		char *command = NULL;
-		FILE *to = open_memstream(&command, &size);
+		char *command = run_command_text(&results->runs[i]);
 
-		ALWAYS_GETS(to != NULL);
-		put_run_command(to, &results->runs[i]);
-		ALWAYS_GETS(fclose(to) == 0);
 		json_text(json, NULL, command);
 		free(command);
 	}

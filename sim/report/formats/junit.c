@@ -1,5 +1,5 @@
 /*
- * The form that Jenkins, GitLab and GitHub's actions read. No times: the same
+ * The form that Jenkins, GitLab and GitHub's actions read. Times are virtual: the same
  * bytes for the same runs.
  */
 #include <stdlib.h>
@@ -82,15 +82,35 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 static void put_failures_head(FILE *file, const char *type, const struct run_result *result,
 			      const struct verdict *first, bool is_end)
 {
+	char *message = note_message(first->warning || is_end ? "" : first->expected, first->came);
+	char label[NOTE_LABEL_MAX];
+
 	fputs("      <failure type=\"", file);
 	put_text(file, type);
 	fputs("\" message=\"", file);
 	put_where(file, result, first);
-	put_lines(file, first->expected[0] && !first->warning && !is_end ? first->expected : first->came);
+	if (first->hazard)
+		fprintf(file, "%s: ", note_label(first, label));
+	put_lines(file, message);
+	free(message);
 	put_more(file, result, first, true);
 	if (result->failures > 1)
 		fprintf(file, " (and %u more)", result->failures - 1);
 	fputs("\">", file);
+}
+
+static void put_reproduce(FILE *file, const struct run_result *result)
+{
+	char *command;
+
+	if (!result->plain)
+		fprintf(file, "&#10;seed: %llu", (unsigned long long)result->seed);
+	if (!needs_reproducing(result))
+		return;
+	command = run_command_text(result);
+	fputs("&#10;reproduce: ", file);
+	put_text(file, command);
+	free(command);
 }
 
 /* Readers show one element of a run, or its text alone: it has all failures, the first of them in its attributes, too. */
@@ -121,6 +141,7 @@ static void put_failures(FILE *file, const struct run_result *result)
 		fputs(first ? "&#10;&#10;" : "", file);
 		put_failure(file, result, &end);
 	}
+	put_reproduce(file, result);
 	fputs("</failure>\n", file);
 }
 
@@ -164,7 +185,21 @@ static void put_class(FILE *file, const char *path)
 	free(class);
 }
 
-static void put_case_head(FILE *file, const struct scenario *scenario)
+static void put_time(FILE *file, uint64_t time_ms)
+{
+	fprintf(file, " time=\"%llu.%03u\"", (unsigned long long)(time_ms / 1000), (unsigned)(time_ms % 1000));
+}
+
+static uint64_t virtual_ms(const struct run_result *runs, uint32_t count)
+{
+	uint64_t sum = 0;
+
+	for (uint32_t i = 0; i < count; i++)
+		sum += runs[i].virtual_ns / 1000000;
+	return sum;
+}
+
+static void put_case_head(FILE *file, const struct scenario *scenario, uint64_t time_ms)
 {
 	char title[512], *path = repository_path(scenario->path);
 
@@ -175,13 +210,15 @@ static void put_case_head(FILE *file, const struct scenario *scenario)
 	put_text(file, title);
 	fputs("\" file=\"", file);
 	put_text(file, path);
-	fputs("\">\n", file);
+	fputc('"', file);
+	put_time(file, time_ms);
+	fputs(">\n", file);
 	free(path);
 }
 
 static void put_case(FILE *file, const struct run_result *result)
 {
-	put_case_head(file, result->scenario);
+	put_case_head(file, result->scenario, virtual_ms(result, 1));
 	put_failures(file, result);
 	fprintf(file, "      <system-out>trace %s", result->hash);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
@@ -190,14 +227,19 @@ static void put_case(FILE *file, const struct run_result *result)
 		fputs("&#10;note: ", file);
 		put_text(file, result->limits);
 	}
+	if (!result->failures)
+		put_reproduce(file, result);
 	fputs("</system-out>\n    </testcase>\n", file);
 }
 
-static void put_suite_head(FILE *file, const char *path, uint32_t tests, uint32_t failed, uint32_t skipped)
+static void put_suite_head(FILE *file, const char *path, uint32_t tests, uint32_t failed, uint32_t skipped,
+			   uint64_t time_ms)
 {
 	fputs("  <testsuite name=\"", file);
 	put_text(file, path);
-	fprintf(file, "\" tests=\"%u\" failures=\"%u\" errors=\"0\" skipped=\"%u\">\n", tests, failed, skipped);
+	fprintf(file, "\" tests=\"%u\" failures=\"%u\" errors=\"0\" skipped=\"%u\"", tests, failed, skipped);
+	put_time(file, time_ms);
+	fputs(">\n", file);
 }
 
 /* The runs of one file, from `first` on; returns the first of the next. */
@@ -209,7 +251,7 @@ static uint32_t put_suite(FILE *file, const struct results *results, uint32_t fi
 
 	while (end < results->count && strcmp(results->runs[end].scenario->path, path) == 0)
 		results_count(&tally, &results->runs[end++]);
-	put_suite_head(file, path, tally.runs, tally.failed, 0);
+	put_suite_head(file, path, tally.runs, tally.failed, 0, virtual_ms(&results->runs[first], end - first));
 	for (uint32_t i = first; i < end; i++)
 		put_case(file, &results->runs[i]);
 	fputs("  </testsuite>\n", file);
@@ -224,9 +266,9 @@ static uint32_t put_unrun(FILE *file, const struct results *results, uint32_t fi
 
 	while (end < results->unrun_count && strcmp(results->unrun[end].scenario->path, path) == 0)
 		end++;
-	put_suite_head(file, path, end - first, 0, end - first);
+	put_suite_head(file, path, end - first, 0, end - first, 0);
 	for (uint32_t i = first; i < end; i++) {
-		put_case_head(file, results->unrun[i].scenario);
+		put_case_head(file, results->unrun[i].scenario, 0);
 		fputs("      <skipped message=\"not run: ", file);
 		put_text(file, results->unrun[i].reason);
 		fputs("\"/>\n    </testcase>\n", file);
@@ -241,8 +283,10 @@ void report_junit(FILE *file, const struct results *results)
 
 	fprintf(file,
 		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"votesim\" tests=\"%u\" "
-		"failures=\"%u\">\n",
+		"failures=\"%u\"",
 		tally.runs + results->unrun_count, tally.failed);
+	put_time(file, virtual_ms(results->runs, results->count));
+	fputs(">\n", file);
 	for (uint32_t i = 0; i < results->count;)
 		i = put_suite(file, results, i);
 	for (uint32_t i = 0; i < results->unrun_count;)

@@ -15,7 +15,7 @@
 
 static struct run_result result_of(const struct scenario *scenario)
 {
-	return (struct run_result){.scenario = scenario, .hash = HASH};
+	return (struct run_result){.scenario = scenario, .hash = HASH, .plain = true};
 }
 
 static void assert_xml(struct run_result *runs, uint32_t count, const char *expected)
@@ -35,7 +35,8 @@ static void assert_xml(struct run_result *runs, uint32_t count, const char *expe
 static void nothing_run(void **state)
 {
 	(void)state;
-	assert_xml(NULL, 0, HEAD "<testsuites name=\"votesim\" tests=\"0\" failures=\"0\">\n</testsuites>\n");
+	assert_xml(NULL, 0,
+		   HEAD "<testsuites name=\"votesim\" tests=\"0\" failures=\"0\" time=\"0.000\">\n</testsuites>\n");
 }
 
 /* Runs of one file make a suite; another file begins another. */
@@ -47,20 +48,21 @@ static void a_suite_for_each_file(void **state)
 	struct run_result results[] = {result_of(&one), result_of(&two), result_of(&three)};
 
 	(void)state;
-	assert_xml(results, 3,
-		   HEAD
-		   "<testsuites name=\"votesim\" tests=\"3\" failures=\"0\">\n"
-		   "  <testsuite name=\"a.yaml\" tests=\"2\" failures=\"0\" errors=\"0\" skipped=\"0\">\n"
-		   "    <testcase classname=\"a\" name=\"one\" file=\"a.yaml\">\n      <system-out>trace " HASH
-		   "</system-out>\n"
-		   "    </testcase>\n"
-		   "    <testcase classname=\"a\" name=\"two [n=1]\" file=\"a.yaml\">\n      <system-out>trace " HASH
-		   "</system-out>\n"
-		   "    </testcase>\n  </testsuite>\n"
-		   "  <testsuite name=\"b.yaml\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\">\n"
-		   "    <testcase classname=\"b\" name=\"three\" file=\"b.yaml\">\n      <system-out>trace " HASH
-		   "</system-out>\n"
-		   "    </testcase>\n  </testsuite>\n</testsuites>\n");
+	assert_xml(
+		results, 3,
+		HEAD
+		"<testsuites name=\"votesim\" tests=\"3\" failures=\"0\" time=\"0.000\">\n"
+		"  <testsuite name=\"a.yaml\" tests=\"2\" failures=\"0\" errors=\"0\" skipped=\"0\" time=\"0.000\">\n"
+		"    <testcase classname=\"a\" name=\"one\" file=\"a.yaml\" time=\"0.000\">\n      "
+		"<system-out>trace " HASH "</system-out>\n"
+		"    </testcase>\n"
+		"    <testcase classname=\"a\" name=\"two [n=1]\" file=\"a.yaml\" time=\"0.000\">\n      "
+		"<system-out>trace " HASH "</system-out>\n"
+		"    </testcase>\n  </testsuite>\n"
+		"  <testsuite name=\"b.yaml\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\" time=\"0.000\">\n"
+		"    <testcase classname=\"b\" name=\"three\" file=\"b.yaml\" time=\"0.000\">\n      "
+		"<system-out>trace " HASH "</system-out>\n"
+		"    </testcase>\n  </testsuite>\n</testsuites>\n");
 }
 
 /* One element with all failures, and with all that XML would take amiss; hazards and notes are none. */
@@ -84,22 +86,26 @@ static void failures(void **state)
 	result.verdicts = verdicts;
 	result.verdict_count = 4;
 	result.failures = 3;
+	result.plain = false;
+	result.seed = 7;
 	result.stuck = "still <busy>";
 	snprintf(expected, sizeof expected,
-		 HEAD
-		 "<testsuites name=\"votesim\" tests=\"1\" failures=\"1\">\n"
-		 "  <testsuite name=\"&lt;&amp;&quot;&gt;.yaml\" tests=\"1\" failures=\"1\" errors=\"0\" "
-		 "skipped=\"0\">\n"
-		 "    <testcase classname=\"&lt;&amp;&quot;&gt;\" name=\"a\\x09b\\x0a'c'\" "
-		 "file=\"&lt;&amp;&quot;&gt;.yaml\">\n"
-		 "      <failure type=\"expectation\" message=\"&lt;&amp;&quot;&gt;.yaml:3:4: a &lt; b&#10;c "
-		 "(and 2 more)\">"
-		 "&lt;&amp;&quot;&gt;.yaml:3:4: expected: a &lt; b&#10;c&#10;got: a &gt; b &amp; "
-		 "&quot;c&quot;&#10;&#10;"
-		 "&lt;&amp;&quot;&gt;.yaml:1:1: expected: x&#10;got: y&#10;&#10;"
-		 "&lt;&amp;&quot;&gt;.yaml:2:1: expected: the cluster settles&#10;got: still &lt;busy&gt;</failure>\n"
-		 "      <system-out>trace " HASH "&#10;no effect &lt;&amp;&quot;&gt;.yaml: </system-out>\n"
-		 "    </testcase>\n  </testsuite>\n</testsuites>\n");
+		 HEAD "<testsuites name=\"votesim\" tests=\"1\" failures=\"1\" time=\"0.000\">\n"
+		      "  <testsuite name=\"&lt;&amp;&quot;&gt;.yaml\" tests=\"1\" failures=\"1\" errors=\"0\" "
+		      "skipped=\"0\" time=\"0.000\">\n"
+		      "    <testcase classname=\"&lt;&amp;&quot;&gt;\" name=\"a\\x09b\\x0a'c'\" "
+		      "file=\"&lt;&amp;&quot;&gt;.yaml\" time=\"0.000\">\n"
+		      "      <failure type=\"expectation\" message=\"&lt;&amp;&quot;&gt;.yaml:3:4: expected a &lt; "
+		      "b&#10;c, got a &gt; b &amp; &quot;c&quot; "
+		      "(and 2 more)\">"
+		      "&lt;&amp;&quot;&gt;.yaml:3:4: expected: a &lt; b&#10;c&#10;got: a &gt; b &amp; "
+		      "&quot;c&quot;&#10;&#10;"
+		      "&lt;&amp;&quot;&gt;.yaml:1:1: expected: x&#10;got: y&#10;&#10;"
+		      "&lt;&amp;&quot;&gt;.yaml:2:1: expected: the cluster settles&#10;got: still "
+		      "&lt;busy&gt;&#10;seed: 7&#10;reproduce: votesim run '&lt;&amp;&quot;&gt;.yaml' --only "
+		      "$'a\\x09b\\x0a\\'c\\'' --seed 7 -v</failure>\n"
+		      "      <system-out>trace " HASH "&#10;no effect &lt;&amp;&quot;&gt;.yaml: </system-out>\n"
+		      "    </testcase>\n  </testsuite>\n</testsuites>\n");
 	assert_xml(&result, 1, expected);
 }
 
@@ -113,13 +119,15 @@ static void findings_are_told_beside_the_trace(void **state)
 	(void)state;
 	result.verdicts = &verdict;
 	result.verdict_count = result.findings = 1;
-	snprintf(expected, sizeof expected,
-		 HEAD "<testsuites name=\"votesim\" tests=\"1\" failures=\"0\">\n"
-		      "  <testsuite name=\"a.yaml\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\">\n"
-		      "    <testcase classname=\"a\" name=\"one\" file=\"a.yaml\">\n"
-		      "      <system-out>trace " HASH "&#10;finding %s a.yaml:5:6: it &lt;is&gt; so</system-out>\n"
-		      "    </testcase>\n  </testsuite>\n</testsuites>\n",
-		 check_rules[0].id);
+	snprintf(
+		expected, sizeof expected,
+		HEAD
+		"<testsuites name=\"votesim\" tests=\"1\" failures=\"0\" time=\"0.000\">\n"
+		"  <testsuite name=\"a.yaml\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"0\" time=\"0.000\">\n"
+		"    <testcase classname=\"a\" name=\"one\" file=\"a.yaml\" time=\"0.000\">\n"
+		"      <system-out>trace " HASH "&#10;finding %s a.yaml:5:6: it &lt;is&gt; so</system-out>\n"
+		"    </testcase>\n  </testsuite>\n</testsuites>\n",
+		check_rules[0].id);
 	assert_xml(&result, 1, expected);
 }
 
@@ -141,7 +149,7 @@ static void a_long_path_is_told_whole(void **state)
 	result.verdict_count = result.failures = 1;
 	report_junit(file, &results);
 	fclose(file);
-	assert_non_null(strstr(text, "pp:12:34: e\">"));
+	assert_non_null(strstr(text, "pp:12:34: expected e, got \">"));
 	free(text);
 }
 

@@ -173,6 +173,16 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 	verdict_words_free(&words);
 }
 
+static void put_reproduce(FILE *file, const struct run_result *result)
+{
+	char *command = run_command_text(result);
+
+	if (!result->plain)
+		fprintf(file, "      %-9s %llu\n", "seed", (unsigned long long)result->seed);
+	put_code(file, "reproduce", command);
+	free(command);
+}
+
 static void put_run(FILE *file, const struct run_result *result)
 {
 	char title[512];
@@ -190,6 +200,10 @@ static void put_run(FILE *file, const struct run_result *result)
 	if (result->stuck) {
 		fprintf(file, "\n- %s\n\n", run_end_expected(result));
 		put_code(file, "got", result->stuck);
+	}
+	if (needs_reproducing(result)) {
+		fputc('\n', file);
+		put_reproduce(file, result);
 	}
 }
 
@@ -209,6 +223,10 @@ static void put_remark_line(FILE *file, const struct run_result *result, const s
 		put_plain(file, words.why);
 	}
 	fputc('\n', file);
+	if (verdict->kind == VERDICT_HAZARD) {
+		fputc('\n', file);
+		put_reproduce(file, result);
+	}
 	verdict_words_free(&words);
 }
 
@@ -310,9 +328,12 @@ void report_markdown(FILE *file, const struct results *results)
 {
 	size_t room = PAGE_BYTES;
 
-	if (results->mistaken) {
+	if (results->mistaken && !results->files_with_errors) {
+		fputs("## votesim: nothing was run, the selection has an error\n", file);
+	} else if (results->mistaken) {
 		fprintf(file, "## votesim: nothing was run, there %s in %u of %u files\n",
-			results->count == 1 ? "is an error" : "are errors", results->count, results->files);
+			results->count == 1 ? "is an error" : "are errors", results->files_with_errors,
+			results->files);
 	} else {
 		put_headline(file, results);
 		put_themes(file, results);

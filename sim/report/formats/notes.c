@@ -37,6 +37,30 @@ const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX]
 	return label;
 }
 
+char *note_message(const char *expected, const char *got)
+{
+	char *message;
+
+	if (!*expected)
+		return text_copy(got);
+	if (asprintf(&message, "expected %s, got %s", expected, got) < 0)
+		memory_out();
+	return message;
+}
+
+bool needs_reproducing(const struct run_result *run)
+{
+	return (run->failures || run->hazards) && !run->mistaken;
+}
+
+struct verdict first_failure(const struct run_result *run)
+{
+	for (uint32_t i = 0; i < run->verdict_count; i++)
+		if (verdict_fails(&run->verdicts[i]))
+			return run->verdicts[i];
+	return verdict_of_unfinished_run(run);
+}
+
 bool note_fails(const struct report_note *note)
 {
 	return note->kind <= NOTE_FAILED_EXPECTATION;

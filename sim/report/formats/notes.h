@@ -46,6 +46,12 @@ enum note_kind note_kind_of(const struct verdict *verdict);
 /* "hazard H3" or "warning long-cut", even if --strict made it a failure; "" for other verdicts. */
 #define NOTE_LABEL_MAX 64
 const char *note_label(const struct verdict *verdict, char label[NOTE_LABEL_MAX]);
+/* "expected X, got Y", or "Y" if nothing was expected; the caller frees it. */
+char *note_message(const char *expected, const char *got);
+/* Did the run fail, or show a hazard? Then reports give the command that reproduces it. */
+bool needs_reproducing(const struct run_result *run);
+/* The first failure of a run that failed. */
+struct verdict first_failure(const struct run_result *run);
 /* The most severe kind in a run; NOTE_KINDS if it has no notes. */
 enum note_kind worst_note(const struct run_result *run);
 /* Describes a run that did not finish as a failed expectation. */

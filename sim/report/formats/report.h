@@ -1,6 +1,6 @@
 /*
  * What CI systems read: each format is one function from the results of all runs
- * to one file. No times and no names of machines: the same bytes for the same runs.
+ * to one file. No wall-clock times and no names of machines: the same bytes for the same runs.
  */
 #ifndef SIM_REPORT_FORMATS_REPORT_H
 #define SIM_REPORT_FORMATS_REPORT_H

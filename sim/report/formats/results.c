@@ -51,11 +51,17 @@ static void keep_mistake(struct results *results, struct scenario *scenario, con
 void results_keep_mistakes(struct results *results, const struct collection *collection, bool history)
 {
 	results->mistaken = allocate(collection->mistakes, sizeof *results->mistaken);
-	for (uint32_t i = 0; i < collection->mistakes; i++)
+	for (uint32_t i = 0; i < collection->mistakes; i++) {
 		keep_mistake(results, &results->mistaken[i], &collection->mistaken[i], history);
-	results->files = collection->set_count + collection->mistakes;
+		if (!collection->bad_selection &&
+		    (i == 0 || strcmp(collection->mistaken[i].path, collection->mistaken[i - 1].path) != 0))
+			results->files_with_errors++;
+	}
+	results->files = collection->set_count + results->files_with_errors;
 	for (uint32_t i = 0; i < collection->run_count; i++)
-		results_skip(results, (struct skipped_run){collection->runs[i], "another file has an error"});
+		results_skip(results, (struct skipped_run){collection->runs[i],
+							   collection->bad_selection ? "the selection has an error"
+										     : "another file has an error"});
 }
 
 void results_skip(struct results *results, struct skipped_run skipped)

@@ -10,9 +10,10 @@
 struct results {
 	struct run_result *runs; /* owned; in the order of the scenarios */
 	uint32_t count, room;
-	uint32_t files;            /* scenario files */
-	struct scenario *mistaken; /* stands for each file with an error; then nothing is run; owned */
-	struct skipped_run *unrun; /* owned */
+	uint32_t files;             /* scenario files */
+	struct scenario *mistaken;  /* stands for each error; then nothing is run; owned */
+	uint32_t files_with_errors; /* 0 with `mistaken`: the selection matches nothing */
+	struct skipped_run *unrun;  /* owned */
 	uint32_t unrun_count;
 };
 

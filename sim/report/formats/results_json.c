@@ -1,8 +1,8 @@
 /* Everything that the other formats say, for programs: reports/results.schema.json. */
 #include <stdlib.h>
 #include <string.h>
-#include <string.h>
 
+#include "sim/report/formats/notes.h"
 #include "sim/report/formats/report.h"
 #include "sim/base/json_text.h"
 #include "sim/base/printable.h"
@@ -54,7 +54,7 @@ static void put_verdict(struct json *json, const struct run_result *result, cons
 			put_json_text *put)
 {
 	const struct scenario *scenario = result->scenario;
-	char number[STEP_NUMBER_MAX];
+	char number[STEP_NUMBER_MAX], *message = note_message(verdict->expected, verdict->came);
 
 	json_open(json, NULL, '{');
 	json_text(json, "kind", kind_name(result, verdict));
@@ -76,6 +76,8 @@ static void put_verdict(struct json *json, const struct run_result *result, cons
 	if (verdict->client < scenario->client_count)
 		put(json, "client", scenario->clients[verdict->client].name);
 	json_number(json, "time_ns", verdict->time_ns);
+	put(json, "message", message);
+	free(message);
 	put(json, "expected", verdict->expected);
 	put(json, "came", verdict->came);
 	if (verdict->why[0])
@@ -110,6 +112,12 @@ static void put_run(struct json *json, const struct run_result *result, put_json
 	json_bool(json, "vacuous", result->vacuous);
 	json_bool(json, "plain", result->plain);
 	json_number(json, "seed", result->seed);
+	if (needs_reproducing(result)) {
+		char *command = run_command_text(result);
+
+		json_text(json, "reproduce", command);
+		free(command);
+	}
 	json_text(json, "trace", result->hash);
 	if (result->events_hash[0])
 		json_text(json, "events_hash", result->events_hash);

@@ -32,11 +32,11 @@ static void put_description(FILE *file, const struct scenario *scenario)
 }
 
 /* A double-quoted text: old harnesses read no other form of several lines. */
-static void put_text(FILE *file, const char *key, const char *text)
+static void put_text(FILE *file, int indent, const char *key, const char *text)
 {
 	char *shown = printable_lines_copy(text);
 
-	fprintf(file, "      %s: \"", key);
+	fprintf(file, "%*s%s: \"", indent, "", key);
 	for (const char *at = shown; *at; at++) {
 		if (*at == '\n')
 			fputs("\\n", file);
@@ -57,11 +57,13 @@ static void put_failure(FILE *file, const struct run_result *result, const struc
 		verdict->at.line, verdict->at.column);
 	if (verdict->step < result->scenario->step_count)
 		fprintf(file, "      step: %u\n", verdict->step);
+	if (verdict->hazard)
+		fprintf(file, "      hazard: H%u\n", verdict->hazard);
 	if (words.expected[0])
-		put_text(file, "expected", words.expected);
-	put_text(file, "came", words.came);
+		put_text(file, 6, "expected", words.expected);
+	put_text(file, 6, "came", words.came);
 	if (words.why[0])
-		put_text(file, "why", words.why);
+		put_text(file, 6, "why", words.why);
 	verdict_words_free(&words);
 }
 
@@ -98,12 +100,35 @@ static void put_comments(FILE *file, const struct run_result *result)
 		fputs("# no step expects anything\n", file);
 }
 
+static void put_summary(FILE *file, const struct run_result *result)
+{
+	char *text;
+
+	if (result->failures) {
+		const struct verdict first = first_failure(result);
+		struct verdict_words words = verdict_words(result->scenario, &first);
+
+		text = note_message(words.expected, words.came);
+		put_text(file, 2, "message", text);
+		free(text);
+		verdict_words_free(&words);
+	}
+	if (!result->plain)
+		fprintf(file, "  seed: %llu\n", (unsigned long long)result->seed);
+	if (needs_reproducing(result)) {
+		text = run_command_text(result);
+		put_text(file, 2, "reproduce", text);
+		free(text);
+	}
+}
+
 static void put_run(FILE *file, const struct run_result *result, uint32_t number)
 {
 	put_comments(file, result);
 	fprintf(file, "%s %u - ", result->failures ? "not ok" : "ok", number);
 	put_description(file, result->scenario);
 	fprintf(file, "\n  ---\n  trace: %s\n", result->hash);
+	put_summary(file, result);
 	if (result->failures)
 		fputs("  failures:\n", file);
 	for (uint32_t i = 0; i < result->verdict_count; i++)
@@ -111,7 +136,7 @@ static void put_run(FILE *file, const struct run_result *result, uint32_t number
 			put_failure(file, result, &result->verdicts[i]);
 	if (result->stuck) {
 		fprintf(file, "    - rule: %s\n", run_end_id(result));
-		put_text(file, "came", result->stuck);
+		put_text(file, 6, "came", result->stuck);
 	}
 	fputs("  ...\n", file);
 }

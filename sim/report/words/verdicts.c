@@ -180,6 +180,18 @@ void put_run_command(FILE *file, const struct run_result *result)
 	fputs(" -v", file);
 }
 
+char *run_command_text(const struct run_result *result)
+{
+	char *text = NULL;
+	size_t size = 0;
+	FILE *to = open_memstream(&text, &size);
+
+	ALWAYS_GETS(to != NULL);
+	put_run_command(to, result);
+	ALWAYS_GETS(fclose(to) == 0);
+	return text;
+}
+
 static void put_reproduce(FILE *file, const struct verdicts *verdicts, const struct run_result *result)
 {
 	fprintf(file, "  %-10s", "reproduce");
@@ -252,7 +264,7 @@ static void put_verdict(struct verdicts *verdicts, const struct run_result *resu
 	put_rule(file, verdict);
 	put_hazard(file, verdict->hazard);
 	put_where(file, result->scenario, verdict);
-	if (fails)
+	if (fails || (verdict->kind == VERDICT_HAZARD && !result->plain)) /* it may depend on the seed */
 		put_reproduce(file, verdicts, result);
 }
 

@@ -48,5 +48,7 @@ void put_run_title(FILE *file, const struct scenario *scenario);
 void put_program_options(FILE *file, const struct scenario *scenario);
 /* What to type to see such a run. */
 void put_run_command(FILE *file, const struct run_result *result);
+/* The same as text; the caller frees it. */
+char *run_command_text(const struct run_result *result);
 
 #endif

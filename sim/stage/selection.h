@@ -1,0 +1,24 @@
+/* Selects runs by name, glob and tag. */
+#ifndef SIM_STAGE_SELECTION_H
+#define SIM_STAGE_SELECTION_H
+
+#include "sim/stage/collect.h"
+
+/* A run is selected if it matches any of the names and any of the tags. An empty list matches every run. */
+struct selection {
+	const char **names; /* "name" or "name [variant]", with the wildcards * and ? */
+	uint32_t name_count;
+	const char **tags; /* with the same wildcards */
+	uint32_t tag_count;
+	bool accepts_seeds; /* "name [seed 7]" selects the run, and adds to collection.named_seeds */
+};
+
+/*
+ * Keeps the selected runs. A name or a tag that matches nothing is an error, which is attributed to `path`, unless a
+ * file could not be read.
+ */
+void selection_apply(const struct selection *selection, struct collection *collection, const char *path);
+/* The name that selects exactly this run, in printable form; the caller frees it. */
+char *selection_name(const struct scenario *scenario);
+
+#endif
