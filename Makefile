@@ -200,6 +200,7 @@ $(BUILD)/sim/cib/%_test: private LDLIBS += $(if $(XML_FLAGS),-Wl$(comma)--no-as-
 $(SERVER_PROGRAMS): $(BUILD)/%: $(BUILD)/sim/programs/corosync/%.o $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $^ $(LDLIBS)
 
+$(BUILD)/bench_session: $(call objects,$(API))
 $(foreach bench,$(BENCHES:.c=),$(eval $(BUILD)/$(notdir $(bench)): $(BUILD)/$(bench).o))
 $(BENCH_PROGRAMS): $(LIBRARIES)
 	$(call say,LINK)$(LINK) -o $@ $(filter %.o,$^) $(LIBRARIES) $(LDLIBS)
@@ -370,7 +371,8 @@ docdir = $(datadir)/doc/votesim
 bashdir = $(datadir)/bash-completion/completions
 zshdir = $(datadir)/zsh/site-functions
 pkgconfigdir = $(libdir)/pkgconfig
-cmakedir = $(libdir)/cmake/votequorum-core
+cmakedir = $(libdir)/cmake
+PACKAGES = votequorum-core votesim
 VERSION = $(shell sed -n 's/^\#define VERSION "\(.*\)"/\1/p' sim/command/main.c)
 PACKAGING = harness/packaging
 INSTALL = install -p
@@ -392,7 +394,7 @@ install: release  ## install the program, library, documentation and scenarios; 
 	$(quiet)$(INSTALL) -D -m 644 sim/command/man/votesim-scenario.5 $(call to, $(mandir)/man5/votesim-scenario.5)
 	$(quiet)$(INSTALL) -D -m 644 sim/command/completion/votesim.bash $(call to, $(bashdir)/votesim)
 	$(quiet)$(INSTALL) -D -m 644 sim/command/completion/_votesim $(call to, $(zshdir)/_votesim)
-	$(quiet)$(INSTALL) -d $(call to, $(pkgconfigdir)) $(call to, $(cmakedir))
+	$(quiet)$(INSTALL) -d $(call to, $(pkgconfigdir)) $(PACKAGES:%=$(call to, $(cmakedir))/%)
 	$(quiet)$(INSTALL) -d $(call to, $(datadir)/votesim) $(patsubst %,$(call to, $(datadir)/votesim)/%,$(sort $(dir $(SCENARIOS))))
 	$(quiet)$(foreach s,$(SCENARIOS),$(INSTALL) -m 644 $s $(call to, $(datadir)/votesim)/$(dir $s) &&) true
 	$(quiet)$(INSTALL) -m 644 reports/*.json reports/*.xsd $(call to, $(datadir)/votesim)
@@ -402,22 +404,31 @@ install: release  ## install the program, library, documentation and scenarios; 
 	$(quiet)ln -sfn $(patsubst %,$(call relative,$(docdir)/scenarios,$(datadir)/votesim/scenarios)/%,$(sort $(foreach s,$(SCENARIOS),$(word 2,$(subst /, ,$s))))) \
 		$(call to, $(docdir)/scenarios)
 	$(quiet)$(PACKAGING)/install-pages $(call to, $(docdir)) README.md LICENSE
-	@sed -e 's|@PREFIX@|$(prefix)|; s|@LIBDIR@|$(libdir)|; s|@INCLUDEDIR@|$(includedir)|; s|@VERSION@|$(VERSION)|' \
-		$(PACKAGING)/votequorum-core.pc.in > $(call to, $(pkgconfigdir)/votequorum-core.pc)
-	@sed -e 's|@UP@|$(call relative,$(cmakedir),$(prefix))|; s|@LIB@|$(call relative,$(prefix),$(libdir))|' \
-		-e 's|@INCLUDE@|$(call relative,$(prefix),$(includedir))|g' \
-		$(PACKAGING)/votequorum-core-config.cmake.in > $(call to, $(cmakedir)/votequorum-core-config.cmake)
-	@sed -e 's|@VERSION@|$(VERSION)|' $(PACKAGING)/votequorum-core-config-version.cmake.in \
-		> $(call to, $(cmakedir)/votequorum-core-config-version.cmake)
+	$(quiet)$(INSTALL) -m 644 $(RELEASE)/lib/$(SONAME) $(RELEASE)/lib/libvotesim.a $(call to, $(libdir))
+	$(quiet)ln -sf $(SONAME) $(call to, $(libdir)/libvotesim.so)
+	$(quiet)$(INSTALL) -m 644 sim/library/votesim.h $(call to, $(includedir))
+	$(quiet)$(foreach e,$(EXAMPLES),$(INSTALL) -D -m 644 harness/$e $(call to, $(docdir))/$e &&) true
+	@for name in $(PACKAGES); do \
+		$(FILL_IN) $(PACKAGING)/$$name.pc.in > $(call to, $(pkgconfigdir))/$$name.pc && \
+		$(FILL_IN) $(PACKAGING)/$$name-config.cmake.in > $(call to, $(cmakedir))/$$name/$$name-config.cmake && \
+		$(FILL_IN) $(PACKAGING)/config-version.cmake.in > $(call to, $(cmakedir))/$$name/$$name-config-version.cmake || exit; \
+	done
+	@# The dynamic linker finds libraries in /usr/local/lib only through its cache.
+	@if [ -z "$(DESTDIR)" ] && [ "$$(id -u)" = 0 ]; then PATH=$$PATH:/sbin ldconfig || true; fi
 	@echo "votesim $(VERSION) is installed in $(call to, $(prefix))"
 SCENARIOS = $(sort $(shell find scenarios -type f ! -name '*.md'))
+EXAMPLES = $(sort $(shell cd harness && find examples -type f ! -path '*/__pycache__/*' ! -path '*/.*'))
+FILL_IN = sed -e 's|@PREFIX@|$(prefix)|; s|@LIBDIR@|$(libdir)|; s|@INCLUDEDIR@|$(includedir)|; s|@VERSION@|$(VERSION)|' \
+	-e 's|@UP@|$(call relative,$(cmakedir)/votesim,$(prefix))|; s|@LIB@|$(call relative,$(prefix),$(libdir))|' \
+	-e 's|@INCLUDE@|$(call relative,$(prefix),$(includedir))|g; s|@SONAME@|$(SONAME)|'
 relative = $(shell realpath -m -s --relative-to=$1 $2)
 
 uninstall:  ## remove the installed files
-	$(quiet)rm -f $(call to, $(bindir)/votesim) $(call to, $(libdir)/libvotequorum_core.a) $(call to, $(pkgconfigdir)/votequorum-core.pc) \
+	$(quiet)rm -f $(call to, $(bindir)/votesim) $(call to, $(libdir)/libvotequorum_core.a) $(PACKAGES:%=$(call to, $(pkgconfigdir))/%.pc) \
+		$(addprefix $(call to, $(libdir))/,$(SONAME) libvotesim.so libvotesim.a) $(call to, $(includedir)/votesim.h) \
 		$(call to, $(mandir)/man1/votesim.1) $(call to, $(mandir)/man5/votesim-scenario.5) $(call to, $(bashdir)/votesim) \
 		$(call to, $(zshdir)/_votesim)
-	$(quiet)rm -rf $(call to, $(libexecdir)/votesim) $(call to, $(includedir)/votequorum-core) $(call to, $(cmakedir)) $(call to, $(datadir)/votesim) $(call to, $(docdir))
+	$(quiet)rm -rf $(call to, $(libexecdir)/votesim) $(call to, $(includedir)/votequorum-core) $(PACKAGES:%=$(call to, $(cmakedir))/%) $(call to, $(datadir)/votesim) $(call to, $(docdir))
 
 deb:  ## build Debian packages in build/deb/
 	@harness/setup.sh run deb

@@ -40,7 +40,7 @@ steps:
     expect: {quorate: {1: true, 3: false}}
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "queue", "start_up", "library", "random_runs", "learning", "engine", "exploration", "programs", "pages"]
+PARTS = ["changes", "queue", "start_up", "library", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "pages"]
 LONG = ["learning_real"]  # an hour or more: only when it is named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -103,6 +103,14 @@ def queue(times: int) -> list[dict]:
     """Events through the queue with 4096 pending."""
     rate = median_of([f"{RELEASE}/bench_queue"], "events_per_second", times)
     return [row("event queue, 4096 pending", f"{rate / 1e6:.1f} M events/s", ">= 10 M /s", [f"{RELEASE}/bench_queue"], rate)]
+
+
+def sessions(times: int) -> list[dict]:
+    """Unit tests through libvotesim: a short one, and long sessions against short ones."""
+    command = [f"{RELEASE}/bench_session"]
+    test_ms, short_s, long_s = (median_of(command, key, times) for key in ("test_ms", "steps_1000_s", "steps_10000_s"))
+    return [row("three-node test from C", f"{test_ms:.2f} ms", "< 1 ms", command, test_ms),
+            row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s)]
 
 
 def start_up(times: int) -> list[dict]:

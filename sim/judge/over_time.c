@@ -312,7 +312,8 @@ void always_end(const struct judge *judge)
 	const struct scenario *scenario = judge->scenario;
 
 	if (judge->check->step == 0 && scenario->steps[0].always_after) {
-		open_watch(&timed_of(judge)->watches[WATCH_RUN], 0, scenario->step_count, true);
+		open_watch(&timed_of(judge)->watches[WATCH_RUN], 0,
+			   scenario->is_open ? UINT32_MAX : scenario->step_count, true);
 		judge->check->expectations += condition_count(scenario->steps[0].always_after);
 	}
 	(void)timed_sample(judge);

@@ -12,6 +12,8 @@
 
 #define STEP_TEXT_MAX 4096u
 #define NO_CLIENT UINT32_MAX
+/* Of one call. Periodic events, such as a quorum device's polls, would otherwise keep it waiting forever. */
+#define BLOCK_MAX_NS (3600000 * SCENARIO_MS)
 
 struct connection {
 	uint64_t handle;
@@ -194,11 +196,10 @@ static bool has_reply(void *sim)
 
 static int report_blocked(const struct connection *connection, enum verb verb)
 {
-	simulation_error(
-		connection->sim,
-		"%s_%s() on node %u is blocked, and no event within an hour of virtual time can wake it: returning "
-		"CS_ERR_TIMEOUT",
-		client_library_name(connection->callbacks.library), verb_name(verb), connection->nodeid);
+	simulation_error(connection->sim,
+			 "%s_%s() on node %u is still blocked, and no remaining event wakes it within an hour of "
+			 "virtual time: it returns CS_ERR_TIMEOUT",
+			 client_library_name(connection->callbacks.library), verb_name(verb), connection->nodeid);
 	return VQ_ERR_TIMEOUT;
 }
 
@@ -232,7 +233,8 @@ static int call(struct connection *connection, enum verb verb, const char *keys)
 		return VQ_ERR_LIBRARY;
 	}
 	steps = session_scenario(sim->session)->step_count;
-	if (!sim->call.has_reply && !simulation_wait(sim, has_reply, sim))
+	if (!sim->call.has_reply &&
+	    !simulation_wait(sim, session_now_ns(sim->session) + BLOCK_MAX_NS, has_reply, sim))
 		sim->call.error = report_blocked(connection, verb);
 	sim->call.verb = VERB_NONE;
 	if (sim->call.error != VQ_OK && sim->call.has_reply && steps == session_scenario(sim->session)->step_count) {
@@ -351,6 +353,7 @@ int connection_dispatch(uint64_t handle, enum client_library library, int type)
 {
 	const bool blocks = type == VQ_DISPATCH_ONE || type == VQ_DISPATCH_BLOCKING;
 	const bool takes_one = type == VQ_DISPATCH_ONE || type == VQ_DISPATCH_ONE_NONBLOCKING;
+	uint64_t deadline_ns = 0;
 
 	if (!blocks && !takes_one && type != VQ_DISPATCH_ALL)
 		return VQ_ERR_INVALID_PARAM;
@@ -364,8 +367,10 @@ int connection_dispatch(uint64_t handle, enum client_library library, int type)
 			library_wait();
 		if (!connection)
 			return unlock_with(VQ_ERR_BAD_HANDLE);
+		if (is_first && connection->sim)
+			deadline_ns = session_now_ns(connection->sim->session) + BLOCK_MAX_NS;
 		if (blocks && !can_dispatch(connection) &&
-		    !simulation_wait(connection->sim, can_dispatch, connection))
+		    !simulation_wait(connection->sim, deadline_ns, can_dispatch, connection))
 			return unlock_with(report_blocked(connection, VERB_DISPATCH));
 		if (!can_dispatch(connection) && !is_first)
 			return unlock_with(VQ_OK);

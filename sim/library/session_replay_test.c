@@ -61,6 +61,7 @@ static const char *const steps[] = {
 	"expect: {callbacks: {app@%u: []}}",
 	"{heal: all, expect: {within: 10s, quorate: {%u: true}}}",
 	"{wait: 1s, expect: {always: {quorate: {%u: true}}}}",
+	"expect: {within: 1s, quorate: {%u: true}}",
 	"crash: 99",
 	"[trackstart: {node: %u, client: other}, partiton: [[1]]]",
 };
@@ -110,7 +111,9 @@ static void assert_file_agrees(struct votesim *sim, uint32_t seed)
 		fail_msg("seed %u: %s\n%s", seed, message, text);
 	run_scenario(set.scenarios, &(struct run_options){.trace = true}, &result);
 	trace = votesim_trace(sim, &size);
-	if (size != result.trace_size || (size && memcmp(trace, result.trace, size) != 0) || (status != 0) != (result.failures > 0)) {
+	/* A file's later reload can turn an earlier violation into a hazard. */
+	if (size != result.trace_size || (size && memcmp(trace, result.trace, size) != 0) ||
+	    (result.failures ? status == 0 : status != 0 && !result.hazards)) {
 		printf("%s\n%.*s\n%.*s", text, (int)size, trace, (int)result.trace_size, result.trace);
 		fail_msg("seed %u: the session has status %d, the file %u failures", seed, status, result.failures);
 	}
@@ -123,7 +126,7 @@ static void a_saved_session_gives_the_same_trace(void **state)
 	uint32_t counts[3] = {0};
 
 	(void)state;
-	for (uint32_t seed = 0; seed < (getenv("N") ? (uint32_t)atoi(getenv("N")) : 300u); seed++) {
+	for (uint32_t seed = 0; seed < 120; seed += one_in(8)) {
 		struct votesim *sim = votesim_open_flags(clusters[seed % COUNT(clusters)], VOTESIM_QUIET);
 		uint64_t handles[HANDLES] = {0};
 		char step[256];
@@ -138,9 +141,7 @@ static void a_saved_session_gives_the_same_trace(void **state)
 			const char *format = steps[below(COUNT(steps))];
 
 			(void)snprintf(step, sizeof step, format, 1 + below(3));
-			int r = below(4) ? votesim_step(sim, step) : votesim_begin(sim, step);
-			counts[r]++;
-			if (r == 2 && strstr(votesim_error(sim), "whole run")) printf("HISTORY %u %s\n", seed % 7, format);
+			counts[below(4) ? votesim_step(sim, step) : votesim_begin(sim, step)]++;
 		}
 		assert_file_agrees(sim, seed);
 		(void)votesim_close(sim);

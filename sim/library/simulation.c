@@ -103,9 +103,10 @@ int simulation_run(struct votesim *sim, const char *steps, enum session_until un
 	return VOTESIM_INVALID;
 }
 
-bool simulation_wait(struct votesim *sim, bool (*done)(void *ctx), void *ctx)
+bool simulation_wait(struct votesim *sim, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx)
 {
-	const bool was_stuck = session_result(sim->session)->stuck, is_done = session_wait(sim->session, done, ctx);
+	const bool was_stuck = session_result(sim->session)->stuck,
+		   is_done = session_wait(sim->session, deadline_ns, done, ctx);
 
 	(void)publish(sim, was_stuck);
 	return is_done;
@@ -341,8 +342,7 @@ uint64_t votesim_now_ns(struct votesim *sim)
 
 	if (!enter(sim))
 		return 0;
-	now_ns = session_world(sim->session) ? world_now_ns(session_world(sim->session))
-					     : session_result(sim->session)->virtual_ns;
+	now_ns = session_now_ns(sim->session);
 	library_unlock();
 	return now_ns;
 }

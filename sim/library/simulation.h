@@ -35,7 +35,7 @@ struct votesim *simulation_selected(uint32_t *nodeid);
 /* session_run(), which also reports errors and failures, and updates the connections. Returns an enum votesim_status. */
 int simulation_run(struct votesim *sim, const char *steps, enum session_until until);
 /* The same for session_wait(). */
-bool simulation_wait(struct votesim *sim, bool (*done)(void *ctx), void *ctx);
+bool simulation_wait(struct votesim *sim, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx);
 __attribute__((format(printf, 2, 3))) void simulation_error(struct votesim *sim, const char *format, ...);
 
 #endif

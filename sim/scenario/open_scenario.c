@@ -188,6 +188,7 @@ static void read_head_and_steps(void *context)
 	if (parser->reader.reading.failed)
 		return;
 	refuse_programs(&parser->reader, job->tree->at);
+	parser->scenario.is_open = true;
 	parser->always = tree_get(job->tree, "always");
 	parser->weight = job->tree->weight;
 	if (parser->reader.flat_count)

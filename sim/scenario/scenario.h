@@ -482,6 +482,7 @@ struct scenario {
 	uint32_t step_count;
 	const struct step *steps;
 	bool has_repeats;
+	bool is_open; /* more steps may be appended while it runs (open_scenario.h) */
 	uint32_t quirks_off;
 	struct totem totem;  /* of the files at the start */
 	const char *refusal; /* why corosync takes none of them, in its own words; NULL: it does */

@@ -15,7 +15,8 @@ struct session_run {
 	struct run_result result;
 	struct trace trace;
 	uint32_t steps_begun;
-	uint64_t begin_ns, begin_events; /* of the last step */
+	uint64_t begin_ns; /* of the last step */
+	bool has_waited;   /* session_wait() has advanced the world since then */
 };
 
 struct session {
@@ -46,7 +47,7 @@ static void observe(void *ctx, const struct world_view *view, const struct obser
 	if (observation->kind == OBSERVE_STEP_BEGIN) {
 		run->steps_begun = observation->step + 1;
 		run->begin_ns = observation->time_ns;
-		run->begin_events = world_events(world_of(run));
+		run->has_waited = false;
 	}
 	if (run->steps_begun > run->session->first_new_step)
 		observer->observe(observer->ctx, view, observation);
@@ -110,11 +111,10 @@ static bool translate_timing(const struct session *session, const struct step *s
 
 	*timing = (struct step_timing){.settle = step->settle};
 	*differs = false;
-	if (in_step ? world_events(world_of(run)) == run->begin_events
-		    : step->settle && (!has_time || start_ns <= now_ns))
+	if (in_step ? !run->has_waited : step->settle && (!has_time || start_ns <= now_ns))
 		return true;
 	if (in_step && (!has_time || start_ns > now_ns)) {
-		/* 1 ns later, so that the file too has handled every event of this instant */
+		/* 1 ns later, because a step starts before the other events of its instant */
 		timing->has_after = *differs = !has_time;
 		timing->after_ns = now_ns - run->begin_ns + 1;
 		return true;
@@ -159,7 +159,7 @@ static bool looks_back(const struct scenario *scenario, uint32_t first)
 		const struct expectation *expect = &scenario->steps[i].expect;
 
 		if (expect->callbacks_count || expect->log_count || expect->refused_count || expect->reply.at.line ||
-		    expect->has_split_brain || expect->always)
+		    expect->has_split_brain || expect->always || expect->within_at.line)
 			return true;
 	}
 	return false;
@@ -245,20 +245,22 @@ bool session_run(struct session *session, const char *steps, enum session_until 
 	return true;
 }
 
-bool session_wait(struct session *session, bool (*done)(void *ctx), void *ctx)
+bool session_wait(struct session *session, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx)
 {
 	char error[OPEN_ERROR_MAX];
-	uint64_t limit_ns;
 
 	if (done(ctx))
 		return true;
 	if (!session_in_step(session) && !session_run(session, "wait: 0s", UNTIL_BEGUN, error))
 		return false;
-	limit_ns = world_now_ns(session_world(session)) + SESSION_WAIT_MAX_NS;
-	while (!done(ctx))
-		if (world_now_ns(session_world(session)) > limit_ns || !advance(session->current))
-			return false;
-	return true;
+	session->current->has_waited = true;
+	while (!done(ctx) && session_now_ns(session) <= deadline_ns && advance(session->current))
+		;
+	/* The next step starts 1 ns from now. A file would order it differently among events of that instant. */
+	while (world_next_event_ns(session_world(session)) <= session_now_ns(session) + 1 &&
+	       advance(session->current))
+		;
+	return done(ctx);
 }
 
 void session_finish(struct session *session)
@@ -300,6 +302,11 @@ void session_close(struct session *session)
 	stage_copy_free(&session->mark.stage);
 	open_scenario_free(session->source);
 	free(session);
+}
+
+uint64_t session_now_ns(const struct session *session)
+{
+	return session->current->run ? world_now_ns(world_of(session->current)) : session->current->result.virtual_ns;
 }
 
 bool session_in_step(const struct session *session)

@@ -21,12 +21,12 @@ void session_close(struct session *session);
 
 /* Runs one step or a list of steps. False: they were rejected, and nothing has changed. */
 bool session_run(struct session *session, const char *steps, enum session_until until, char error[OPEN_ERROR_MAX]);
-/* Advances virtual time until done() holds. False if no event is left, or after SESSION_WAIT_MAX_NS. */
-bool session_wait(struct session *session, bool (*done)(void *ctx), void *ctx);
-#define SESSION_WAIT_MAX_NS (3600000 * SCENARIO_MS)
+/* Advances virtual time until done() holds. False if no event is left, or after the deadline. */
+bool session_wait(struct session *session, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx);
 /* Ends the run, with its final checks. No step can follow. */
 void session_finish(struct session *session);
 
+uint64_t session_now_ns(const struct session *session);
 /* Is the last step still in progress? */
 bool session_in_step(const struct session *session);
 const struct scenario *session_scenario(const struct session *session);

@@ -512,7 +512,7 @@ static void take_event(struct world *world, struct event *event)
 		queue_drop(queue_of(world));
 }
 
-static uint64_t next_event_ns(const struct world *world)
+uint64_t world_next_event_ns(const struct world *world)
 {
 	return queue_of(world)->count ? queue_first(queue_of(world))->time_ns : NEVER_NS;
 }
@@ -567,10 +567,10 @@ static bool await_outside(struct world *world)
 {
 	uint64_t limit_ns = state_of(world)->script.limit_ns;
 
-	if (playback_is_on(world) && playback_deliver(world, next_event_ns(world)))
+	if (playback_is_on(world) && playback_deliver(world, world_next_event_ns(world)))
 		return true;
-	if (limit_ns <= state_of(world)->now_ns || limit_ns >= next_event_ns(world))
-		return hear_outside(world, next_event_ns(world));
+	if (limit_ns <= state_of(world)->now_ns || limit_ns >= world_next_event_ns(world))
+		return hear_outside(world, world_next_event_ns(world));
 	if (!hear_outside(world, limit_ns))
 		state_of(world)->now_ns = limit_ns;
 	return true;

@@ -69,6 +69,8 @@ bool world_advance(struct world *world);
 
 /* With anchored inputs, on the recording's clock. */
 uint64_t world_now_ns(const struct world *world);
+/* UINT64_MAX: no event is queued. */
+uint64_t world_next_event_ns(const struct world *world);
 uint32_t world_step(const struct world *world);
 /* Of the anchored inputs, which it must have. */
 uint32_t world_inputs_delivered(const struct world *world);

@@ -14,6 +14,7 @@ import pytest
 import yaml
 
 from harness.support import BUILD, ROOT, votesim
+from harness.tests.simulator.test_c_library import exported, public_names
 
 pytestmark = [pytest.mark.full("an installation"), pytest.mark.builds("build-release")]
 
@@ -130,6 +131,42 @@ def test_a_program_finds_the_core_by_cmake(stage, tmp_path):
     subprocess.run(["cmake", "-B", "build", f"-DCMAKE_PREFIX_PATH={stage}/opt/votesim"], cwd=tmp_path, check=True, capture_output=True)
     subprocess.run(["cmake", "--build", "build"], cwd=tmp_path, check=True, capture_output=True)
     assert subprocess.run([tmp_path / "build/host"], capture_output=True, text=True, check=True).stdout == "1\n"
+
+
+def example(stage, tmp_path) -> pathlib.Path:
+    """A copy of the installed cmocka example."""
+    return shutil.copytree(stage / "opt/votesim/share/doc/votesim/examples/cmocka", tmp_path / "example")
+
+
+@pytest.mark.parametrize("static", [False, True])
+def test_the_cmocka_example_builds_by_pkg_config(stage, tmp_path, static):
+    need("pkg-config")
+    lib = stage / "opt/votesim/lib"
+    (tmp_path / "pc").mkdir()
+    (tmp_path / "pc/votesim.pc").write_text((lib / "pkgconfig/votesim.pc").read_text().replace("=/opt/", f"={stage}/opt/"))
+    environment = {**os.environ, "PKG_CONFIG_PATH": str(tmp_path / "pc"), "MAKEFLAGS": ""}
+    directory = example(stage, tmp_path)
+    done = subprocess.run(["make", "coverage", *["STATIC=1"] * static], cwd=directory, env=environment, capture_output=True, text=True)
+    assert done.returncode == 0 and "lines: 100.0%" in done.stdout, done.stdout + done.stderr
+    needed = subprocess.run(["objdump", "-p", directory / "test_guard"], capture_output=True, text=True, check=True).stdout
+    assert ("libvotesim.so.0" in needed) != static and "libvotequorum" not in needed
+
+
+@pytest.mark.parametrize("target", ["votesim", "votesim-static"])
+def test_the_cmocka_example_builds_by_cmake(stage, tmp_path, target):
+    need("cmake")
+    directory = example(stage, tmp_path)
+    listing = directory / "CMakeLists.txt"
+    listing.write_text(listing.read_text().replace("votesim::votesim", f"votesim::{target}"))
+    for command in (["cmake", "-B", "build", f"-DCMAKE_PREFIX_PATH={stage}/opt/votesim"], ["cmake", "--build", "build"], ["ctest", "--test-dir", "build"]):
+        done = subprocess.run(command, cwd=directory, capture_output=True, text=True)
+        assert done.returncode == 0, done.stdout + done.stderr
+    assert "100% tests passed" in done.stdout
+
+
+@pytest.mark.parametrize("name", ["libvotesim.so", "libvotesim.a"])
+def test_the_installed_library_exports_only_public_names(stage, name):
+    assert exported(stage / "opt/votesim/lib" / name) == public_names()
 
 
 def test_one_version_is_everywhere_and_none_that_was_released(stage, program):
@@ -266,7 +303,7 @@ def test_the_debian_packages_pass_lintian_and_work(tmp_path):
     need("dh")
     make("deb", f"BUILD={tmp_path}/build", DEBFULLNAME="Ada Example", DEBEMAIL="ada@example.org")
     packages = sorted(path.name.split("_")[0] for path in (tmp_path / "build/deb").glob("*.deb"))
-    assert [name for name in packages if not name.endswith("-dbgsym")] == ["libvotequorum-core-dev", "votesim"]
+    assert [name for name in packages if not name.endswith("-dbgsym")] == ["libvotequorum-core-dev", "libvotesim-dev", "libvotesim0", "votesim"]
     package, = (tmp_path / "build/deb").glob("votesim_*.deb")
     fields = subprocess.run(["dpkg-deb", "-f", package, "Maintainer"], capture_output=True, text=True, check=True)
     assert fields.stdout == "Ada Example <ada@example.org>\n"
