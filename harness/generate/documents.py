@@ -46,7 +46,7 @@ def needs_pacemaker(document: str) -> bool:
 
 def needs_corosync(command: str) -> bool:
     """Whether the command runs real programs, which use corosync's tools and libraries or are corosync itself."""
-    return any(part in command for part in ("votesim exec", "--programs", "--cib", "--real"))
+    return any(part in command for part in ("votesim exec", "--programs", "--cib", "--real", "libvotesim"))
 
 
 def needs_cluster(commands: str) -> bool:
@@ -59,7 +59,7 @@ def prepare_directory(document: str, directory: pathlib.Path, program: str) -> N
     (directory / "votesim").symlink_to(program)
     for name in ("scenarios", "core"):
         (directory / name).symlink_to(os.path.join(ROOT, name))
-    if "libvotequorum_core.a" in read(document):
+    if "-Ibuild/include" in read(document):
         (directory / "build").symlink_to(os.path.join(ROOT, "build"))
     for _, name, text in blocks(document):
         if name:
