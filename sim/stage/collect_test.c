@@ -182,8 +182,8 @@ static void mistakes_are_told_and_counted(void **state)
 	assert_mistake(2, "/nowhere.yaml: ", NULL, 3, "mixed", "nowhere.yaml", "good");
 	assert_mistake(1, "no scenario named 'x [n=4]' in the given files", "x [n=4]", 1, "matrix.yaml");
 	assert_mistake(1, "no scenario named 'x [n=1' in", "x [n=1", 1, "matrix.yaml");
-	assert_mistake(1, "no scenario is named 'x n=1]' in", "x n=1]", 1, "matrix.yaml");
-	assert_mistake(1, "no scenario is named '' in", "", 1, "matrix.yaml");
+	assert_mistake(1, "no scenario named 'x n=1]' in", "x n=1]", 1, "matrix.yaml");
+	assert_mistake(1, "no scenario named '' in", "", 1, "matrix.yaml");
 	assert_mistake(1, "/mixed/bad.yaml:1:1: ", "good", 1, "mixed"); /* and nothing about the name */
 }
 
