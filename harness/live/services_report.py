@@ -158,7 +158,8 @@ def _describe_grouped(steps: list[Step], names: dict[int, str]) -> list[str]:
     """One phrase for each kind of step that a row applies to several nodes."""
     starts = {nodeid for step in steps if step["verb"] == "start" for nodeid in step["nodes"]}
     votes = {step["node"] for step in steps if step["verb"] == "qdevice_poll" and step["cast_vote"]}
-    return [f"{what} {_describe_nodes({'nodes': sorted(nodes)}, names)}" for what, nodes in (("start", starts), ("the quorum device votes for", votes)) if nodes]
+    return [f"{what} {_describe_nodes({'nodes': sorted(nodes)}, names)}"
+            for what, nodes in (("start", starts), ("the quorum device votes for", votes)) if nodes]
 
 
 def titles(case: Case) -> list[str]:

@@ -16,7 +16,7 @@ import tempfile
 from dataclasses import dataclass
 from typing import Any
 
-from harness.real_time import expanded, real_time, watchers
+from harness.conform import expanded, real_time, watchers
 from ..support import ROOT
 from . import devices, player, processes
 from .pool import Pool

@@ -43,7 +43,7 @@ def test_sudo_asks_for_the_password_at_a_terminal(user, tmp_path):
 def test_without_a_terminal_setup_prints_what_to_install(user):
     done = subprocess.run(["setsid", "sh", "harness/setup.sh", "format"], cwd=ROOT, env=user, stdin=subprocess.DEVNULL, capture_output=True, text=True)
     assert done.returncode == 2
-    assert done.stderr == "setup: sudo wants a password, and there is no terminal to ask at; install by hand: apt-get install clang-format\n"
+    assert done.stderr == "setup: sudo needs a password, but there is no terminal; install by hand: apt-get install clang-format\n"
 
 
 def test_the_output_of_make_run_fits_on_a_screen(program):

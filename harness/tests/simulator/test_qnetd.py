@@ -83,7 +83,8 @@ def test_the_simulator_matches_the_recording(name, program, tmp_path):
     simulated_s = durations(path.read_text(), trace.read_text())
     assert len(simulated_s) == len(recording["steps"])
     for number, after in enumerate(recording["after"]):
-        assert abs(simulated_s[number] - after["t"]) <= tolerance_s(recording, number), f"step {number}, {recording['steps'][number]}: {simulated_s[number]} s, not {after['t']} s"
+        assert abs(simulated_s[number] - after["t"]) <= tolerance_s(recording, number), \
+            f"step {number}, {recording['steps'][number]}: {simulated_s[number]} s, not {after['t']} s"
 
 
 def test_a_differing_step_is_detected(program, tmp_path):
