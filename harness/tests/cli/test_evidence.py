@@ -70,7 +70,7 @@ def test_every_only_selects_its_runs(run):
     assert titles(run(text, "--only", "on*", "--only", "one")) == ["one", "once"]
     assert titles(run(text, "--only", "o*")) == ["o*"]
     done = run(text, "--only", "tow", "--only", "one")
-    assert (done.returncode, done.stdout) == (2, "") and "no scenario is named 'tow'" in done.stderr
+    assert (done.returncode, done.stdout) == (2, "") and "no scenario named 'tow'" in done.stderr
 
 
 def test_seeds_makes_one_run_for_each_seed_and_each_can_be_reproduced(run):
