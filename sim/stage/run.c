@@ -37,7 +37,7 @@ struct run {
 	bool is_set_up;
 };
 
-static const char without_memory[] = "out of memory before the end of the run; use fewer parallel runs (-j), omit "
+static const char without_memory[] = "memory ran out before the run ended; use fewer parallel runs (-j), omit "
 				     "--trace and --report, shorten the scenario, or let its clients dispatch";
 
 /* So many failures, and as many of all else: no failure is lost among remarks. */
