@@ -15,7 +15,7 @@ from .generate import ONE, TWO, Case, cases, lines, section
 
 DATA = Path(__file__).with_name("verdicts.jsonl")
 ABBREVIATIONS = {"<nodes>": lines(section("nodelist", f"{section('node', ONE)};{section('node', TWO)}")),
-         "<quorum>": lines(section("quorum", "provider: corosync_votequorum"))}
+                 "<quorum>": lines(section("quorum", "provider: corosync_votequorum"))}
 
 
 class Record(NamedTuple):

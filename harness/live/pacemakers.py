@@ -26,7 +26,7 @@ AGENT_SERVER = "agent-server"
 
 # A resource's state when an agent action starts, and when it has succeeded.
 ACTION_STATES = {"start": ("starts", "runs"), "migrate_from": ("runs", "runs"), "promote": ("promotes", "promoted"),
-         "stop": (None, "stopped"), "migrate_to": (None, "stopped"), "demote": (None, "demoted"), "monitor": (None, "stopped")}
+                 "stop": (None, "stopped"), "migrate_to": (None, "stopped"), "demote": (None, "demoted"), "monitor": (None, "stopped")}
 ROLES = {"runs": SECONDARY, "stopped": IDLE, "promoted": PRIMARY, "demoted": SECONDARY}
 
 # Runs in the node's mount namespace: mounts stubs over the host's agents, and hides the host's Pacemaker state.

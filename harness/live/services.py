@@ -101,7 +101,7 @@ class Runner:
     def daemons(self, cases: list[Case], jobs: int, number: int) -> list[dict[str, Any] | None]:
         """Runs each case on real daemons. `number` is the attempt, 1 or 2."""
         return self._run([(case, f"daemons-{number}", {"scenario": case.scenario, "furniture": case.setup,
-                                                        "keep": self.directory and f"{self.directory}/{case.name}/logs-{number}"}) for case in cases], jobs)
+                                                       "keep": self.directory and f"{self.directory}/{case.name}/logs-{number}"}) for case in cases], jobs)
 
     def votesim(self, result: Result, seeds: int) -> bool:
         """Adds votesim runs until there are `seeds` and every row is matched, or until SEEDS_MAX. Returns False if a run failed."""
@@ -127,7 +127,7 @@ def find_binaries() -> Binaries:
 def versions() -> str:
     """The versions of corosync and Pacemaker."""
     outputs = [subprocess.run([program, option], capture_output=True, text=True, check=True).stdout for program, option in
-            (("corosync", "-v"), ("/usr/sbin/pacemakerd", "--version"))]
+               (("corosync", "-v"), ("/usr/sbin/pacemakerd", "--version"))]
     return f"corosync {outputs[0].split(chr(39))[1]}, {outputs[1].splitlines()[0]}"
 
 

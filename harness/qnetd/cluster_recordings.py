@@ -22,7 +22,7 @@ Step = dict[str, Any]
 def format_state(after: dict[str, Any]) -> str:
     """Formats the state after a step as one line."""
     states = [f"{node}:{','.join(map(str, info['members']))}:{info['total']}/{info['quorum']}/{info['expected']}:{info['device_votes']}:"
-            + "Q" * info["quorate"] + "".join(flag[0] for flag in FLAGS if flag in info["device"]) for node, info in after["nodes"].items()]
+              + "Q" * info["quorate"] + "".join(flag[0] for flag in FLAGS if flag in info["device"]) for node, info in after["nodes"].items()]
     return " ".join([f"{after['t']}", *states])
 
 
@@ -115,7 +115,7 @@ def scenario(case: dict[str, Any]) -> str:
             converted[-1]["expect"] = expectation(case["after"][number], bool(quorum.get("wait_for_all")))
         steps += converted
     document = {"scenario": case["name"], "cluster": {"nodes": case["nodes"], "quorum": quorum, "qnetd": True},
-             "totem": {"token": case["token"], "token_coefficient": 0}, "steps": steps}
+                "totem": {"token": case["token"], "token_coefficient": 0}, "steps": steps}
     return yaml.safe_dump(document, sort_keys=False, default_flow_style=None, width=200)
 
 

@@ -37,7 +37,7 @@ def test_real_daemons_agree_with_the_simulator(program, tmp_path):
 def test_a_difference_is_reported(program, tmp_path, monkeypatch, capsys):
     """The daemons' trace is altered so that it differs."""
     as_recording = virtual_time.as_recording
-    monkeypatch.setattr(virtual_time, "as_played", lambda trace: as_recording([
+    monkeypatch.setattr(virtual_time, "as_recording", lambda trace: as_recording([
         {**line, "quorate": 0} if line.get("callback") == "quorum" else line for line in trace]))
     status, (result,) = results(program, tmp_path / "results.json", "--variants", "1", "--seconds", "0.1", f"{ROOT}/scenarios/flags/current-once.yaml")
     assert (status, result["verdict"]) == (1, "different")

@@ -27,7 +27,7 @@ SPREAD_S = 1.0
 START_S = 0.5
 # After these steps, timing depends on when a device next sends an echo request, reconnects or runs its heuristics.
 TIMER_DEPENDENT = {"power_off", "isolate", "lose_server", "find_server", "server_cut", "server_back", "server_crash", "server_stop",
-                    "server_start", "fail", "pass", "quick"}
+                   "server_start", "fail", "pass", "quick"}
 
 
 def heartbeat_s(recording: dict[str, Any]) -> float:
