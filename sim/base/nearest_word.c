@@ -3,8 +3,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
+#include "sim/base/text.h"
 
 #define LONGEST 48
 
@@ -98,15 +98,10 @@ const char *nearest_word(const char *text, const char *const *words, uint32_t co
 
 char *joined_words(const char *const *words, uint32_t count, const char *between, const char *last)
 {
-	char *text;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	if (!to)
-		memory_out();
 	for (uint32_t i = 0; i < count; i++)
 		fprintf(to, "%s%s", i == 0 ? "" : i + 1 < count ? between : last, words[i]);
-	if (fclose(to) != 0)
-		memory_out();
-	return text;
+	return text_close(&stream);
 }

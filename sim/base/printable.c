@@ -7,7 +7,7 @@
 
 #include <string.h>
 
-#include "sim/base/ensure.h"
+#include "sim/base/text.h"
 
 size_t utf8_decode(const char *text, size_t size, uint32_t *character)
 {
@@ -216,14 +216,10 @@ void put_printable_first(FILE *to, const char *text)
 
 static char *copy_of(const char *text, bool lines)
 {
-	char *copy = NULL;
-	size_t size = 0;
-	FILE *to = open_memstream(&copy, &size);
+	struct text_stream stream;
 
-	ALWAYS_GETS(to != NULL);
-	put_printable_text(to, text, lines);
-	ALWAYS_GETS(fclose(to) == 0);
-	return copy;
+	put_printable_text(text_open(&stream), text, lines);
+	return text_close(&stream);
 }
 
 char *printable_copy(const char *text)

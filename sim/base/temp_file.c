@@ -13,6 +13,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 
 #define PREFIX ".votesim-"
 
@@ -20,8 +21,7 @@ char *temp_file_name(const char *path, uint32_t number)
 {
 	char *copy = text_copy(path), *name;
 
-	if (asprintf(&name, "%s/" PREFIX "%ld-%u", dirname(copy), (long)getpid(), number) < 0)
-		memory_out();
+	name = text_format("%s/" PREFIX "%ld-%u", dirname(copy), (long)getpid(), number);
 	free(copy);
 	return name;
 }

@@ -18,6 +18,7 @@
 
 #include "sim/base/temp_file.h"
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 
 #define ACL "system.posix_acl_access"
 
@@ -134,11 +135,7 @@ void whole_folders_undo(void)
 
 static char *joined_path(const char *folder, const char *name)
 {
-	char *path;
-
-	if (asprintf(&path, "%s/%s", strcmp(folder, "/") == 0 ? "" : folder, name) < 0)
-		memory_out();
-	return path;
+	return text_format("%s/%s", strcmp(folder, "/") == 0 ? "" : folder, name);
 }
 
 /* Will its folder be there once files take their names? */

@@ -149,4 +149,10 @@ void cib_agents(struct reading *reading, const struct cib *cib, struct cib_agent
  */
 int cib_agents_install(const struct cib_agents *agents, const char *directory, const char *program);
 
+/* Fills cib->verdict; an input error if Pacemaker would reject the CIB. Redact first: crm_verify may echo values. */
+void cib_verify(struct reading *reading, struct cib *cib);
+
+/* For a file that is not a CIB: reports what it appears to be, and the command that saves the CIB. */
+_Noreturn void cib_reject_wrong_format(struct reading *reading, const char *text, size_t size);
+
 #endif

@@ -4,8 +4,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "sim/base/ensure.h"
 #include "sim/base/shell_word.h"
+#include "sim/base/text.h"
 
 void *cib_grow(struct reading *reading, void *list, uint32_t count, size_t size)
 {
@@ -218,17 +218,13 @@ const char *cib_value(const struct cib *cib, const struct cib_element *element, 
 
 const char *cib_shell_word(struct reading *reading, const char *name)
 {
-	char *text = NULL;
-	size_t size = 0;
-	FILE *out = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *out = text_open(&stream);
 	const char *copy;
 
-	if (out == NULL)
-		memory_out();
 	put_shell_word(out, name);
-	if (fclose(out) != 0)
-		memory_out();
-	copy = take_text(reading, text, size);
-	free(text);
+	text_close(&stream);
+	copy = take_text(reading, stream.text, stream.size);
+	free(stream.text);
 	return copy;
 }

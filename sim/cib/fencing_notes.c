@@ -1,6 +1,7 @@
 /* Works out from the CIB which nodes can be fenced, and notes gaps and special devices. */
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
@@ -116,13 +117,10 @@ static void note_unfenced_node(struct reading *reading, struct cib *cib, const s
 
 bool cib_is_fabric(const char *type)
 {
-	static const char *const types[] = {"fence_brocade", "fence_cisco_mds", "fence_ifmib",
-					    "fence_mpath",   "fence_sanbox2",   "fence_scsi"};
+	static const char *const types[] = {"fence_brocade", "fence_cisco_mds", "fence_ifmib", "fence_mpath",
+					    "fence_sanbox2", "fence_scsi",      NULL};
 
-	for (size_t i = 0; i < sizeof(types) / sizeof(*types); i++)
-		if (strcmp(type, types[i]) == 0)
-			return true;
-	return false;
+	return text_is_in(type, types);
 }
 
 static void note_device(struct reading *reading, struct cib *cib, const struct cib_element *device)

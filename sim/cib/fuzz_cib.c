@@ -8,7 +8,7 @@
 #include <string.h>
 
 #include "sim/cib/cib.h"
-#include "sim/cib/redact.h"
+#include "sim/cib/element.h"
 #include "sim/base/ensure.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size);

@@ -2,11 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/cib/wrong_format.h"
-#include "sim/cib/redact.h"
 #include "sim/cib/cib_values.h"
-#include "sim/cib/verify.h"
-#include "sim/cib/xml.h"
+#include "sim/cib/cib.h"
+#include "sim/cib/element.h"
 #include "sim/base/text_file.h"
 
 #define BYTES_MAX (64u << 20)

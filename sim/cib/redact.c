@@ -1,23 +1,22 @@
 /* A parameter's name does not reveal whether it is a password, so only known parameters keep their values. */
-#include "sim/cib/redact.h"
+#include "sim/cib/element.h"
 
 #include <string.h>
 
+#include "sim/base/text.h"
 /* The parameters that the stub agent reads (sim/programs/agent). Pacemaker itself reads pcmk_*. */
 static const char *const kept[] = {
-	"active_value", "dampen",     "delay",   "host_list",       "inactive_value", "interface",
-	"method",       "multiplier", "name",    "nodename",        "ping_maxfail",   "ping_targets",
-	"plug",         "port",       "timeout", "votesim_primary",
+	"active_value",    "dampen",       "delay",      "host_list", "inactive_value",
+	"interface",       "method",       "multiplier", "name",      "nodename",
+	"ping_maxfail",    "ping_targets", "plug",       "port",      "timeout",
+	"votesim_primary", NULL,
 };
 
 static bool is_kept(const char *name)
 {
 	if (strncmp(name, "pcmk_", 5) == 0)
 		return true;
-	for (size_t i = 0; i < sizeof(kept) / sizeof(*kept); i++)
-		if (strcmp(name, kept[i]) == 0)
-			return true;
-	return false;
+	return text_is_in(name, kept);
 }
 
 static void blank_value(struct cib_element *element)

@@ -3,7 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 #include "sim/base/nearest_word.h"
 

@@ -1,6 +1,7 @@
 /* Converts bundles, systemd units and init scripts to OCF resources, which the stub agent can run. */
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 
@@ -81,12 +82,9 @@ static void convert_bundle(struct reading *reading, struct cib *cib, struct cib_
 
 static bool is_non_ocf_class(const char *class)
 {
-	static const char *const classes[] = {"systemd", "lsb", "service", "upstart", "nagios", "heartbeat"};
+	static const char *const classes[] = {"systemd", "lsb", "service", "upstart", "nagios", "heartbeat", NULL};
 
-	for (size_t i = 0; i < sizeof(classes) / sizeof(*classes); i++)
-		if (strcmp(class, classes[i]) == 0)
-			return true;
-	return false;
+	return text_is_in(class, classes);
 }
 
 static void convert_class(struct reading *reading, struct cib *cib, struct cib_element *element)

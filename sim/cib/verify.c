@@ -1,5 +1,5 @@
 /* Runs crm_verify on the CIB with all nodes marked online, and collects its errors and warnings. */
-#include "sim/cib/verify.h"
+#include "sim/cib/cib.h"
 
 #include <dirent.h>
 #include <errno.h>
@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "sim/cib/pacemaker_install.h"
-#include "sim/cib/cib_values.h"
 #include "sim/base/ensure.h"
 
 #define OUTPUT_MAX 65536u

@@ -1,5 +1,5 @@
 /* Identifies a file that is not a CIB by how its lines start. */
-#include "sim/cib/wrong_format.h"
+#include "sim/cib/cib.h"
 
 #include <string.h>
 

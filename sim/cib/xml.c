@@ -1,5 +1,5 @@
-/* Builds the element tree with libxml2's xmlTextReader. */
-#include "sim/cib/xml.h"
+/* Builds the element tree with libxml2, which is loaded on demand because it takes longer to start than votesim. */
+#include "sim/cib/element.h"
 
 #define INSTALL "reading a CIB requires libxml2: apt-get install "
 

@@ -76,7 +76,7 @@ static void name_files(struct page_files *files, const struct scenario *scenario
 	orders->files = allocate(orders->count + 1, sizeof *orders->files);
 	for (uint32_t i = 0; i < orders->count; i++) {
 		const struct explore_finding *finding = &orders->all.findings[orders->found[i]];
-		char *name = words_format("found-in-some-orders-%u-%s", i + 1, check_rules[finding->verdict.rule].id);
+		char *name = text_format("found-in-some-orders-%u-%s", i + 1, check_rules[finding->verdict.rule].id);
 
 		add_file(files, name, &(struct page_scenario){&called, finding, i + 1}, &orders->files[i]);
 		free(name);
@@ -123,7 +123,7 @@ static void write_web(void *ctx)
 static int write_report(const char *folder, const struct page *page, const struct doc_node *doc)
 {
 	struct web_file web = {page, doc, NULL};
-	char *path = words_format("%s/cluster.html", folder);
+	char *path = text_format("%s/cluster.html", folder);
 	int status;
 
 	web.file = output_open(path);

@@ -14,7 +14,7 @@
 #include "sim/command/search_messages.h"
 #include "sim/cib/what_if.h"
 #include "sim/base/ensure.h"
-#include "sim/search/outage/advice_trials.h"
+#include "sim/search/outage/outage_analysis.h"
 #include "sim/report/services/services_report.h"
 #include "sim/base/printable.h"
 #include "sim/base/nearest_word.h"

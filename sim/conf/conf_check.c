@@ -11,6 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/conf/conf_file.h"
 #include "sim/conf/conf_keys.h"
 #include "sim/conf/conf_times.h"
@@ -40,13 +41,6 @@ static uint32_t line_of(const struct conf_value *value)
 static const char *checked_text(const struct conf_check *check, const char *path, const char *otherwise)
 {
 	return conf_map_text(&check->file->map, path, otherwise);
-}
-
-static bool is_one_of(const char *word, const char *const *words)
-{
-	while (*words != NULL && strcmp(word, *words) != 0)
-		words++;
-	return *words != NULL;
 }
 
 static bool is_knet(const struct conf_check *check)
@@ -238,7 +232,7 @@ static void check_logging_keys(struct conf_check *check, const char *section, bo
 		const struct conf_value *value = conf_map_find(&check->file->map, "%s%s", section, key->name);
 
 		if (value != NULL && (all || key->everywhere) &&
-		    (key->words != NULL ? !is_one_of(value->text, key->words) : *value->text == '\0'))
+		    (key->words != NULL ? !text_is_in(value->text, key->words) : *value->text == '\0'))
 			conf_refuse(check->file, CONF_LOGGING, value->line, logging_words(check, key), "%s",
 				    key->refusal);
 	}
@@ -279,7 +273,7 @@ static void check_transport(struct conf_check *check)
 {
 	static const char *const transports[] = {"knet", "udpu", "udp", NULL};
 
-	if (!is_one_of(check->transport, transports))
+	if (!text_is_in(check->transport, transports))
 		conf_refuse(check->file, CONF_MAIN, line_of(checked_value(check, "totem.transport")),
 			    "remove the line, or write 'transport: knet'",
 			    "Invalid transport type. Should be udpu, udp or knet");
@@ -332,7 +326,7 @@ static void check_dscp(struct conf_check *check)
 	char *end;
 
 	if (value == NULL || check->file->version < conf_key_at("totem.ip_dscp")->since ||
-	    is_one_of(value->text, words))
+	    text_is_in(value->text, words))
 		return;
 	if (*value->text < '0' || *value->text > '9' || strtoull(value->text, &end, 0) > 63 || *end != '\0')
 		conf_refuse(check->file, CONF_NOBODY, value->line,
@@ -400,7 +394,7 @@ static void read_link(struct conf_check *check, uint32_t link)
 	if (group != NULL && !is_number_address(check, group->text))
 		conf_refuse(check->file, CONF_MAIN, group->line, NULL, "failed to parse mcast address '%s'",
 			    group->text);
-	if (transport != NULL && !is_one_of(transport->text, transports))
+	if (transport != NULL && !text_is_in(transport->text, transports))
 		conf_refuse(check->file, CONF_MAIN, transport->line, NULL,
 			    "Unrecognised knet_transport. expected 'udp' or 'sctp'");
 }
@@ -677,7 +671,7 @@ static void check_cluster(struct conf_check *check, bool crypto)
 	for (uint32_t link = 0; link < CONF_LINKS; link++)
 		check_families(check, link);
 	check_ids(check);
-	if (mode != NULL && !is_one_of(mode->text, modes))
+	if (mode != NULL && !text_is_in(mode->text, modes))
 		conf_refuse(check->file, CONF_CHECK, mode->line, NULL,
 			    "The Knet link mode \"%s\" specified is invalid.  It must be active, passive or rr.",
 			    mode->text);
@@ -703,7 +697,7 @@ static void check_start(struct conf_check *check)
 	if (check->file->refusal.words != NULL)
 		return;
 	if (priority != NULL && strcmp(checked_text(check, "system.sched_rr", "yes"), "no") == 0 &&
-	    !is_one_of(priority->text, ends)) {
+	    !text_is_in(priority->text, ends)) {
 		long number = strtol(priority->text, &end, 10);
 
 		if (*end != '\0' || number < INT32_MIN || number > INT32_MAX)

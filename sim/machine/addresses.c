@@ -1,4 +1,5 @@
-#include "sim/machine/addresses.h"
+/* The IP addresses of the virtual nodes: those of the corosync.conf, or 10.0.0.1, 10.0.0.2 and so on. */
+#include "sim/machine/node_network.h"
 
 #include <string.h>
 

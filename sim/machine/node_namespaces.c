@@ -8,7 +8,6 @@
 #include <fcntl.h>
 #include <sched.h>
 #include <signal.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -21,6 +20,8 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
+#include "sim/base/text.h"
 #include "sim/machine/host_limits.h"
 #include "sim/machine/node/etc_files.h"
 #include "sim/machine/node/interfaces.h"
@@ -28,7 +29,6 @@
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/users.h"
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/unisolated_guard.h"
 #include "sim/machine/unisolated_nodes.h"
 
 #define STACK_BYTES (256u << 10)
@@ -49,30 +49,11 @@ static mode_t user_umask; /* restored for programs; votesim's own files must be 
 static char isolation_warning[1024];
 static bool setup_was_denied;
 
-__attribute__((format(printf, 3, 4))) static bool fail(char *why, size_t why_size, const char *format, ...)
-{
-	int error = errno;
-	va_list ap;
-	size_t length;
-
-	va_start(ap, format);
-	vsnprintf(why, why_size, format, ap);
-	va_end(ap);
-	length = strlen(why);
-	snprintf(why + length, why_size - length, ": %s", strerror(error));
-	return false;
-}
-
 /* ---- the run's namespaces ---- */
 
 static bool write_text(const char *path, const char *text)
 {
-	int fd = open(path, O_WRONLY | O_CLOEXEC);
-	bool is_written = fd >= 0 && write(fd, text, strlen(text)) == (ssize_t)strlen(text);
-
-	if (fd >= 0)
-		close(fd);
-	return is_written;
+	return write_file_once(path, text, strlen(text), 0, 0);
 }
 
 /* Only a process outside the namespace can write a map of more than one id. */
@@ -144,7 +125,7 @@ static bool set_up_run(bool has_all_ids, char *why, size_t why_size)
 {
 	interfaces_prepare();
 	if (mount(NULL, "/", NULL, MS_REC | MS_PRIVATE, NULL) != 0)
-		return fail(why, why_size, "cannot make the run's mounts private");
+		return fail_with_errno(why, why_size, "cannot make the run's mounts private");
 	return node_files_open(has_all_ids, why, why_size);
 }
 
@@ -201,9 +182,8 @@ static bool fail_probe(int error, char *why, size_t why_size)
 {
 	errno = error;
 	if (error != ENOSPC)
-		return fail(why, why_size, "cannot create the nodes' namespaces");
-	snprintf(why, why_size, "cannot create the nodes' namespaces: the host's limit is reached");
-	return false;
+		return fail_with_errno(why, why_size, "cannot create the nodes' namespaces");
+	return fail_with(why, why_size, "cannot create the nodes' namespaces: the host's limit is reached");
 }
 
 static bool finish_probe(pid_t child, char *why, size_t why_size)
@@ -244,16 +224,14 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 		return false;
 	if (plan->namespace_error || !enter_namespaces()) {
 		format_isolation_warning(plan);
-		if (plan->keep_directory) {
-			snprintf(why, why_size, "--keep needs isolated nodes: %s", isolation_warning);
-			return false;
-		}
+		if (plan->keep_directory)
+			return fail_with(why, why_size, "--keep needs isolated nodes: %s", isolation_warning);
 		return unisolated_enter(why, why_size);
 	}
 	if (setup_was_denied)
-		return fail(why, why_size, "cannot map the user's uid in the new user namespace");
+		return fail_with_errno(why, why_size, "cannot map the user's uid in the new user namespace");
 	if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0)
-		return fail(why, why_size, "prctl");
+		return fail_with_errno(why, why_size, "prctl");
 	if (getppid() != parent)
 		_exit(0);
 	if (start_probe(&probe))
@@ -319,11 +297,11 @@ static bool set_up_node(const struct boot *boot, char *why, size_t why_size)
 		return false;
 	shared_tmp_hold();
 	if (setns(nodes_userns, CLONE_NEWUSER) != 0 || unshare(NODE_NAMESPACES) != 0)
-		return fail(why, why_size, "node %s: cannot create its namespaces", boot->name);
+		return fail_with_errno(why, why_size, "node %s: cannot create its namespaces", boot->name);
 	if (sethostname(boot->name, strlen(boot->name)) != 0)
-		return fail(why, why_size, "node %s: cannot set its host name", boot->name);
+		return fail_with_errno(why, why_size, "node %s: cannot set its host name", boot->name);
 	return interfaces_create(scenario, boot->node) ||
-	       fail(why, why_size, "node %s: cannot set up its network", boot->name);
+	       fail_with_errno(why, why_size, "node %s: cannot set up its network", boot->name);
 }
 
 /*
@@ -391,7 +369,7 @@ bool machine_boot(struct machine *machine, const char *name, uint32_t node,
 		close(boot.report[0]);
 		free(machine->stack);
 		*machine = (struct machine){0};
-		return fail(why, why_size, "node %s: cannot create its namespaces", name);
+		return fail_with_errno(why, why_size, "node %s: cannot create its namespaces", name);
 	}
 	length = read(boot.report[0], message, sizeof message - 1);
 	close(boot.report[0]);

@@ -10,7 +10,6 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/addresses.h"
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/turns.h"
 

@@ -63,4 +63,12 @@ struct datagrams_sent {
 /* Covers the time since the previous call. */
 struct datagrams_sent network_pop_sent(struct node_network *network, uint32_t node);
 
+struct node_address {
+	uint8_t bytes[16]; /* IPv6; an IPv4 address is mapped to ::ffff:a.b.c.d */
+	uint32_t node;     /* index */
+};
+
+/* Sorted by link, then by node. The caller frees the array. */
+struct node_address *node_addresses(const struct scenario *scenario, uint32_t *count);
+
 #endif

@@ -15,7 +15,6 @@
 #include "sim/machine/engine.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/preload_tasks.h"
-#include "sim/machine/timer_descriptors.h"
 
 #define SECOND_NS 1000000000ull
 #define POLL_FIRST_NS 50000u /* between checks of a running thread; doubles each time */

@@ -51,4 +51,13 @@ bool tasks_has_process(const struct tasks *tasks, pid_t pid);
 /* See engine_ops.describe_blocked. */
 bool tasks_describe_blocked(struct tasks *tasks, char *text, size_t size);
 
+/* ---- timer_descriptors.c: firing a timerfd ---- */
+
+/* Is pidfd_getfd() allowed? Containers forbid it; timers are then named pipes. */
+bool timer_can_write_eventfds(void);
+
+/* Both return false if the timer no longer exists. */
+bool timer_write_eventfd(pid_t pid, int remote_fd);
+bool timer_write_fifo(uint32_t timer);
+
 #endif

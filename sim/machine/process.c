@@ -20,7 +20,7 @@
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/program_lookup.h"
 #include "sim/machine/node/users.h"
-#include "sim/machine/unisolated_guard.h"
+#include "sim/machine/unisolated_nodes.h"
 #include "sim/machine/preload/preloadable.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/shared_state.h"
@@ -142,12 +142,12 @@ static void exec_or_explain(const struct process_plan *plan, struct start_error 
 	error->status = PROCESS_CANNOT_EXECUTE;
 	if (refusal) {
 		snprintf(error->message, sizeof error->message,
-			 "%s %s, and would meet this machine's own corosync: refused", program, refusal);
+			 "%s %s and could reach the host's corosync: refusing to run it", program, refusal);
 		return;
 	}
 	if (!exec_program(plan->arguments)) {
 		snprintf(error->message, sizeof error->message,
-			 "%s is for another kind of machine, and cannot run on a virtual node", program);
+			 "%s is built for another architecture and cannot run on a virtual node", program);
 		return;
 	}
 	if (errno == ENOENT)
@@ -187,13 +187,14 @@ static void child_main(void *ctx)
 	syscall(SYS_close_range, 3u, ~0u, CLOSE_RANGE_CLOEXEC);
 	error.status = PROCESS_CANNOT_EXECUTE;
 	if (!enter_directory(plan->base_directory) || !enter_directory(plan->directory))
-		snprintf(error.message, sizeof error.message, "%s begins in the folder %s: %s", plan->arguments[0],
-			 plan->directory ? plan->directory : plan->base_directory, strerror(errno));
+		snprintf(error.message, sizeof error.message, "%s: cannot change to directory %s: %s",
+			 plan->arguments[0], plan->directory ? plan->directory : plan->base_directory,
+			 strerror(errno));
 	else if (!node_user_become(plan->user))
 		snprintf(error.message, sizeof error.message, "%s cannot run as %s: %s", plan->arguments[0],
 			 plan->user, strerror(errno));
 	else if (nodes_isolation_warning() && !unisolated_guard_enter())
-		snprintf(error.message, sizeof error.message, "%s cannot be kept from this machine's devices: %s",
+		snprintf(error.message, sizeof error.message, "%s: cannot block access to the host's devices: %s",
 			 plan->arguments[0], strerror(errno));
 	else
 		exec_or_explain(plan, &error);

@@ -1,4 +1,5 @@
-#include "sim/machine/timer_descriptors.h"
+/* How the preload engine fires a timerfd, which is an eventfd or a named pipe inside the program. */
+#include "sim/machine/preload_tasks.h"
 
 #include <fcntl.h>
 #include <signal.h>

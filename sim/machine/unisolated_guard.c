@@ -1,4 +1,8 @@
-#include "sim/machine/unisolated_guard.h"
+/*
+ * Restrictions that the kernel enforces on nodes without namespaces, with either engine. The system call engine adds
+ * its own: syscalls/host_guard.c.
+ */
+#include "sim/machine/unisolated_nodes.h"
 
 #include <dirent.h>
 #include <fcntl.h>

@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/preload/shared_page.h"
 
 static char directory[512];
@@ -149,10 +150,8 @@ bool unisolated_enter(char *why, size_t why_size)
 
 	run_pid = getpid();
 	snprintf(directory, sizeof directory, "%s/votesim-XXXXXX", base && *base == '/' ? base : "/tmp");
-	if (!mkdtemp(directory)) {
-		snprintf(why, why_size, "%s: %s", directory, strerror(errno));
-		return false;
-	}
+	if (!mkdtemp(directory))
+		return fail_with_errno(why, why_size, "%s", directory);
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	cleanup_pid = fork();
 	ALWAYS_GETS(cleanup_pid >= 0);

@@ -19,4 +19,12 @@ const char *unisolated_node_prefix(uint32_t node, char *buffer, size_t size);
 /* Kills every process whose socket prefix starts with `prefix`, and waits until none is left. */
 void unisolated_kill(const char *prefix);
 
+/* Can the kernel refuse writes to devices and kernel settings? That needs Landlock. */
+bool unisolated_guard_covers_files(void);
+/*
+ * Called before exec(): drops the administrative capabilities, and forbids writes to /sys, /proc and all devices
+ * except terminals and the harmless ones. False: errno.
+ */
+bool unisolated_guard_enter(void);
+
 #endif

@@ -4,7 +4,8 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/proc_files.h"
+#include "sim/base/text.h"
+#include "sim/machine/node/kernel_files.h"
 #include "sim/machine/turns.h"
 #include "sim/programs/backend_private.h"
 #include "sim/programs/corosync/daemons.h"
@@ -170,12 +171,10 @@ static bool open_real(struct backend *backend, char *why, size_t why_size)
 {
 	if (!require_isolation("the real corosync", why, why_size))
 		return false;
-	if (!backend->engine->intercepts_calls) {
-		snprintf(why, why_size, "the real corosync requires system call interception: %s",
-			 turns_unavailable() ? turns_unavailable()
-					     : "use --time still or --speed instead of --time running");
-		return false;
-	}
+	if (!backend->engine->intercepts_calls)
+		return fail_with(why, why_size, "the real corosync requires system call interception: %s",
+				 turns_unavailable() ? turns_unavailable()
+						     : "use --time still or --speed instead of --time running");
 	network_watch_daemons(backend->network,
 			      &(struct daemon_watch){.kill = kill_daemon,
 						     .report_storm = report_storm,

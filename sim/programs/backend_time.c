@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/machine/node/proc_files.h"
+#include "sim/machine/node/kernel_files.h"
 #include "sim/machine/self_reset.h"
 #include "sim/programs/backend_private.h"
 #include "sim/machine/node/node_name.h"
@@ -187,8 +187,8 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
  */
 static void warn_of_runaway(struct backend *backend)
 {
-	static const char warning[] = "votesim: this program computes on and on without any system call, so the "
-				      "story goes on without it, and the next run may differ";
+	static const char warning[] = "votesim: this program keeps running without making a system call; the "
+				      "scenario continues without waiting for it, so the run may not be reproducible";
 	pid_t runaway = backend->plan.time == TIME_MODE_STILL ? backend->engine->runaway : 0;
 
 	backend->engine->runaway = 0;

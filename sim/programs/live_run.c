@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"
 
@@ -123,8 +124,7 @@ static char *keep_directory_of(const struct scenario *scenario, const struct liv
 	if (!keep->has_run_directories)
 		return text_copy(keep->directory);
 	name = live_run_name(scenario);
-	if (asprintf(&path, "%s/%s", keep->directory, name) < 0)
-		memory_out();
+	path = text_format("%s/%s", keep->directory, name);
 	(void)mkdir(path, 0755); /* a failure is reported when the directory is opened */
 	free(name);
 	return path;
@@ -410,9 +410,8 @@ char *live_run_name(const struct scenario *scenario)
 {
 	char *name, *file;
 
-	if (asprintf(&name, "%s%s%s%s", scenario->name, *scenario->variant ? " [" : "", scenario->variant,
-		     *scenario->variant ? "]" : "") < 0)
-		memory_out();
+	name = text_format("%s%s%s%s", scenario->name, *scenario->variant ? " [" : "", scenario->variant,
+			   *scenario->variant ? "]" : "");
 	file = keep_file_name(name);
 	free(name);
 	return file;

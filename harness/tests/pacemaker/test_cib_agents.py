@@ -234,14 +234,14 @@ def test_helper_devices_send_no_fence_request(node, simulator):
     assert node.run("usr/sbin/fence_heuristics_ping", text=ping + "ping_maxfail=2\n").returncode == 0
     assert simulator.requests_of("reach")[:2] == ["reach 192.0.2.1", "reach fe80::1"]
     done = node.run("usr/sbin/fence_kdump", text="action=off\nnodename=bravo\ntimeout=0.1\n")
-    assert (done.returncode, done.stderr) == (1, "the node does not say that its kernel writes a dump\n")
+    assert (done.returncode, done.stderr) == (1, "no kdump notification from the node\n")
     assert node.run("usr/sbin/meatware", text="action=reboot\nnodename=bravo\n").returncode == 1
     assert simulator.requests_of("fence") == []
 
 
 def test_fencing_fails_without_a_simulator(node):
     done = node.run("usr/sbin/fence_apc", text="action=off\nnodename=bravo\n")
-    assert (done.returncode, done.stderr) == (1, "the simulator does not answer\n")
+    assert (done.returncode, done.stderr) == (1, "no response from the simulator\n")
 
 
 @pytest.mark.full("fence-agents")
@@ -322,5 +322,5 @@ def test_an_unresponsive_device_does_not_fence(node, simulator):
     assert device.returncode == 0
     assert node.run("usr/sbin/votesim-agent", "order", "fencing", "*", "*", "0", "1").returncode == 0
     device = node.run("usr/sbin/fence_ipmilan", text="action=reboot\nnodename=bravo\n")
-    assert (device.returncode, device.stderr) == (1, "the device does not answer\n")
+    assert (device.returncode, device.stderr) == (1, "no response from the fence device\n")
     assert len(simulator.requests_of("fence")) == 1

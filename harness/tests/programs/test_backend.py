@@ -122,7 +122,7 @@ def test_polling_the_clock_advances_it(clients):
 def test_an_endless_loop_does_not_stall_other_programs():
     """It loses its turn after ten seconds of CPU time."""
     lines = run_backend("3000e", "--", "sh", "-c", "while :; do :; done", "--", "sh", "-c", "sleep 1; date +%s")
-    assert "computes on and on without any system call" in output_of(lines)[0]
+    assert "keeps running without making a system call" in output_of(lines)[0]
     assert output_of(lines, 1) == ["1893456001"]
     assert any(line.endswith(" 0 ended 143") for line in lines)
 

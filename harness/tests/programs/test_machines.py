@@ -357,13 +357,13 @@ def failure(program: str, path: str) -> tuple[str, str]:
 
 
 @pytest.mark.parametrize("command, status, message", [
-    (["nosuchprogram"], 127, "nosuchprogram: not found in any folder of PATH: /usr/bin:/bin"),
+    (["nosuchprogram"], 127, "nosuchprogram: not found in PATH: /usr/bin:/bin"),
     ("nosuchprogram", 127, "/bin/sh: 1: nosuchprogram: not found"),
     (["./nowhere"], 127, "./nowhere: No such file or directory"),
-    (["./ruby.rb"], 127, "./ruby.rb: its first line names the interpreter /opt/ruby9, which is not there"),
-    (["./windows.sh"], 127, "./windows.sh: its lines end as on Windows, so '/bin/sh' is not found: `sed -i 's/\\r$//' ./windows.sh` mends that"),
+    (["./ruby.rb"], 127, "./ruby.rb: bad interpreter: /opt/ruby9 does not exist"),
+    (["./windows.sh"], 127, "./windows.sh: the file has Windows line endings, so '/bin/sh' is not found; fix it with `sed -i 's/\\r$//' ./windows.sh`"),
     (["./text"], 126, "./text: Permission denied"),
-    (["./folder"], 126, "./folder: this is a folder"),
+    (["./folder"], 126, "./folder: is a directory"),
 ])
 def test_a_program_that_cannot_be_run_reports_why(program, tmp_path, command, status, message):
     for name, text in (("ruby.rb", "#! /opt/ruby9 -w\n"), ("windows.sh", "#!/bin/sh\r\necho\r\n")):

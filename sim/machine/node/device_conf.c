@@ -1,10 +1,10 @@
 #include "sim/machine/node/device_conf.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/conf/conf.h"
 
 #define COMMAND_KEYS "quorum.device.heuristics.exec_" /* corosync-qdevice runs every key with this prefix */
@@ -71,8 +71,7 @@ static char *with_value(char *text, uint32_t line, const char *value)
 	while (--line)
 		colon = strchr(colon, '\n') + 1;
 	colon = strchr(colon, ':');
-	if (asprintf(&changed, "%.*s: %s%s", (int)(colon - text), text, value, strchrnul(colon, '\n')) < 0)
-		memory_out();
+	changed = text_format("%.*s: %s%s", (int)(colon - text), text, value, strchrnul(colon, '\n'));
 	free(text);
 	return changed;
 }
@@ -87,9 +86,8 @@ static char *without_tls(char *text)
 		return text;
 	while (line > text && line[-1] != '\n')
 		line--;
-	if (asprintf(&changed, "%.*s\n%.*s tls: off%s", (int)(strchrnul(key, '\n') - text), text, (int)(key - line),
-		     line, strchrnul(key, '\n')) < 0)
-		memory_out();
+	changed = text_format("%.*s\n%.*s tls: off%s", (int)(strchrnul(key, '\n') - text), text, (int)(key - line),
+			      line, strchrnul(key, '\n'));
 	free(text);
 	return changed;
 }

@@ -7,8 +7,8 @@
 #include <sys/mount.h>
 #include <unistd.h>
 
-#include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/base/text.h"
 #include "sim/conf/conf.h"
 #include "sim/machine/node/device_conf.h"
 #include "sim/machine/node/keep_files.h"
@@ -27,15 +27,11 @@ static bool write_file(const char *store, const char *path, const char *text, si
 {
 	char full_path[TREE_PATH_MAX];
 	bool is_ok;
-	int fd;
 
 	snprintf(full_path, sizeof full_path, "%s%s", store, path);
 	if (!tree_mirror_parents(store, path))
 		return false;
-	fd = open(full_path, O_CREAT | O_WRONLY | O_TRUNC | O_CLOEXEC, 0644);
-	is_ok = fd >= 0 && write(fd, text, size) == (ssize_t)size;
-	if (fd >= 0)
-		close(fd);
+	is_ok = write_file_once(full_path, text, size, O_CREAT | O_TRUNC, 0644);
 	keep_mark_generated(full_path);
 	return is_ok;
 }
@@ -104,20 +100,18 @@ static void print_qnetd_entry(FILE *to, const struct scenario *scenario)
 
 static bool write_hosts(const struct scenario *scenario, const char *store)
 {
-	char *text = NULL;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 	bool is_ok;
 
-	ALWAYS_GETS(to != NULL);
 	fputs("127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-loopback\n", to);
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		if (scenario->nodes[node].nodeid != SERVER_NODEID)
 			print_node_entries(to, scenario, node);
 	print_qnetd_entry(to, scenario);
-	ALWAYS_GETS(fclose(to) == 0);
-	is_ok = write_file(store, "/etc/hosts", text, size);
-	free(text);
+	text_close(&stream);
+	is_ok = write_file(store, "/etc/hosts", stream.text, stream.size);
+	free(stream.text);
 	return is_ok;
 }
 

@@ -8,10 +8,9 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/keep_files.h"
-#include "sim/machine/node/overlay_tree.h"
-#include "sim/machine/node/proc_files.h"
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/harmless_devices.h"
 #include "sim/machine/syscalls/shared_state.h"
@@ -39,12 +38,9 @@ static bool bind_below(const char *source, const char *root, const char *path)
 /* Settings of the node's own namespaces, and directories without writable files. */
 static bool stays_writable(const char *path)
 {
-	static const char *const writable[] = {"/proc/sys/net", "/proc/sys/user", "/proc/sysvipc", "/proc/tty"};
+	static const char *const writable[] = {"/proc/sys/net", "/proc/sys/user", "/proc/sysvipc", "/proc/tty", NULL};
 
-	for (size_t i = 0; i < sizeof writable / sizeof *writable; i++)
-		if (strcmp(path, writable[i]) == 0)
-			return true;
-	return false;
+	return text_is_in(path, writable);
 }
 
 static bool find_settings(const char *directory)

@@ -3,6 +3,7 @@
 #define SIM_MACHINE_NODE_KERNEL_FILES_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 /*
  * Called in the run's namespaces, after the host's mounts became read-only. `directory` is created. has_terminal:
@@ -11,5 +12,14 @@
 bool kernel_files_prepare(const char *directory, bool has_terminal);
 /* Called in the node's init process, after its own /dev is mounted below `root`. False: errno. */
 bool kernel_files_mount(const char *root);
+
+/* ---- proc_files.c: uptime, load, CPUs and memory ---- */
+
+/* Once per run: creates the directory, and writes the files there. False: errno. */
+bool proc_files_prepare(const char *directory);
+/* Called in a node's mount namespace: bind-mounts them over the host's, where that is permitted. */
+void proc_files_mount(const char *root);
+/* Updates /proc/uptime to this virtual time. */
+void proc_set_time(uint64_t now_ns);
 
 #endif

@@ -6,7 +6,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -16,6 +15,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/node/etc_files.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/keep_files.h"
@@ -49,12 +49,6 @@ static struct {
 
 /* ---- the run ---- */
 
-static bool fail(char *why, size_t why_size, const char *what)
-{
-	snprintf(why, why_size, "%s: %s", what, strerror(errno));
-	return false;
-}
-
 bool node_files_init(const struct node_files_plan *plan, char *why, size_t why_size)
 {
 	files.scenario = plan->scenario;
@@ -64,29 +58,30 @@ bool node_files_init(const struct node_files_plan *plan, char *why, size_t why_s
 	shared_directories_collect(plan->scenario, plan->directory ? plan->directory : ".", plan->programs_allowed);
 	if (plan->keep_directory)
 		files.keep_fd = open(plan->keep_directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
-	return !plan->keep_directory || files.keep_fd >= 0 || fail(why, why_size, plan->keep_directory);
+	return !plan->keep_directory || files.keep_fd >= 0 ||
+	       fail_with_errno(why, why_size, "%s", plan->keep_directory);
 }
 
 bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 {
 	if (!host_mounts_protect())
-		return fail(why, why_size, "cannot make the host's files read-only");
+		return fail_with_errno(why, why_size, "cannot make the host's files read-only");
 	shared_directories_open();
 	/* With huge pages, libqb's rings take a tenth of the time. */
 	if (mount("votesim", SHM, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777,huge=within_size") != 0 &&
 	    mount("votesim", SHM, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777") != 0)
-		return fail(why, why_size, "cannot mount a tmpfs on " SHM);
+		return fail_with_errno(why, why_size, "cannot mount a tmpfs on " SHM);
 	if (mkdir(RUN_DIRECTORY, 0755) != 0 || mkdir(NODES, 0755) != 0 || mkdir(ROOT, 0755) != 0)
-		return fail(why, why_size, NODES);
+		return fail_with_errno(why, why_size, NODES);
 	if (!shared_directories_stage(NODES "/shared"))
-		return fail(why, why_size, "cannot mount the shared directories");
+		return fail_with_errno(why, why_size, "cannot mount the shared directories");
 	if (!tree_prepare(has_all_ids, SHADOW))
-		return fail(why, why_size, SHADOW);
+		return fail_with_errno(why, why_size, SHADOW);
 	if (!kernel_files_prepare(NODES "/kernel", files.programs_allowed))
-		return fail(why, why_size, "/proc");
+		return fail_with_errno(why, why_size, "/proc");
 	files.root = open("/", O_PATH | O_DIRECTORY | O_CLOEXEC);
 	files.cwd = open(".", O_PATH | O_DIRECTORY | O_CLOEXEC);
-	return (files.root >= 0 && files.cwd >= 0) || fail(why, why_size, "/");
+	return (files.root >= 0 && files.cwd >= 0) || fail_with_errno(why, why_size, "/");
 }
 
 /* ---- a node ---- */
@@ -142,8 +137,9 @@ bool node_files_boot(uint32_t node, char *why, size_t why_size)
 	store_path(node, "disk", "", path);
 	state->boots++;
 	if (!state->layout.is_decided && !etc_files_write(files.scenario, node, state->reload, path))
-		return fail(why, why_size, "cannot write a node's /etc");
-	return create_memory_store(node) || fail(why, why_size, "cannot create a node's /run and /dev/shm");
+		return fail_with_errno(why, why_size, "cannot write a node's /etc");
+	return create_memory_store(node) ||
+	       fail_with_errno(why, why_size, "cannot create a node's /run and /dev/shm");
 }
 
 static void rewrite_conf(uint32_t node)
@@ -256,20 +252,20 @@ static bool enter_root(void)
 bool node_files_mount(uint32_t node, char *why, size_t why_size)
 {
 	if (!mount_disk(node))
-		return fail(why, why_size, "cannot mount a node's file system");
+		return fail_with_errno(why, why_size, "cannot mount a node's file system");
 	if (!mount_tmp(node) || !bind_from_store(node, "memory", "/run") || !bind_from_store(node, "memory", "/dev"))
-		return fail(why, why_size, "cannot mount a node's /tmp, /run and /dev");
+		return fail_with_errno(why, why_size, "cannot mount a node's /tmp, /run and /dev");
 	if (!kernel_files_mount(ROOT))
-		return fail(why, why_size, "cannot mount a node's /dev, /proc and /sys");
+		return fail_with_errno(why, why_size, "cannot mount a node's /dev, /proc and /sys");
 	if (!shared_directories_mount(ROOT))
-		return fail(why, why_size, "cannot mount the shared directories");
+		return fail_with_errno(why, why_size, "cannot mount the shared directories");
 	for (size_t i = 0; i < files.private_count; i++)
 		if (!bind_from_store(node, "apart", files.private_directories[i]))
-			return fail(why, why_size, files.private_directories[i]);
+			return fail_with_errno(why, why_size, "%s", files.private_directories[i]);
 	/* The run directory has the same path on every node. */
 	if (mount(RUN_DIRECTORY, ROOT RUN_DIRECTORY, NULL, MS_BIND | MS_REC, NULL) != 0)
-		return fail(why, why_size, RUN_DIRECTORY);
-	return enter_root() || fail(why, why_size, "cannot enter a node's root directory");
+		return fail_with_errno(why, why_size, RUN_DIRECTORY);
+	return enter_root() || fail_with_errno(why, why_size, "cannot enter a node's root directory");
 }
 
 /* ---- --keep ---- */
@@ -302,6 +298,6 @@ bool node_files_keep(char *why, size_t why_size)
 
 	for (uint32_t i = 0; files.keep_fd >= 0 && i < files.scenario->node_count; i++)
 		if (files.nodes[i].boots && !keep_node(i))
-			return fail(why, why_size, name_of_node(files.scenario, i, name));
+			return fail_with_errno(why, why_size, "%s", name_of_node(files.scenario, i, name));
 	return true;
 }

@@ -26,6 +26,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/keep_files.h"
 
@@ -194,12 +195,9 @@ static bool is_system_tree(const char *path)
 /* These stay empty here; node_files.c fills them later. */
 static bool is_mounted_later(const char *path)
 {
-	static const char *const later[] = {"/dev", "/proc", "/run", "/sys", "/tmp"};
+	static const char *const later[] = {"/dev", "/proc", "/run", "/sys", "/tmp", NULL};
 
-	for (size_t i = 0; i < sizeof later / sizeof *later; i++)
-		if (strcmp(path, later[i]) == 0)
-			return true;
-	return false;
+	return text_is_in(path, later);
 }
 
 /* An unresponsive network file system would hang every run. The one with the user's home is assumed to work. */

@@ -1,4 +1,8 @@
-#include "sim/machine/node/proc_files.h"
+/*
+ * Replacements for the files in /proc and /sys that report uptime, load, CPUs and memory. Programs adapt to these
+ * (Pacemaker runs two jobs per CPU), so they must not depend on the host.
+ */
+#include "sim/machine/node/kernel_files.h"
 
 #include <fcntl.h>
 #include <stdio.h>

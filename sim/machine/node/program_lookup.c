@@ -5,21 +5,13 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <link.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-__attribute__((format(printf, 2, 3))) static void format_error(char message[EXEC_ERROR_SIZE], const char *format, ...)
-{
-	va_list ap;
-
-	va_start(ap, format);
-	vsnprintf(message, EXEC_ERROR_SIZE, format, ap);
-	va_end(ap);
-}
+#include "sim/base/text.h"
 
 /* The interpreter after "#!". */
 static bool read_script(const char *head, char name[PATH_MAX])
@@ -62,14 +54,15 @@ static bool explain_missing_interpreter(const char *path, char message[EXEC_ERRO
 	if (fd >= 0)
 		close(fd);
 	if (is_script && name[length - 1] == '\r')
-		format_error(
-			message,
-			"%s: its lines end as on Windows, so '%.*s' is not found: `sed -i 's/\\r$//' %s` mends that",
-			path, (int)length - 1, name, path);
+		fail_with(message, EXEC_ERROR_SIZE,
+			  "%s: the file has Windows line endings, so '%.*s' is not found; fix it with `sed -i "
+			  "'s/\\r$//' %s`",
+			  path, (int)length - 1, name, path);
 	else if (is_script)
-		format_error(message, "%s: its first line names the interpreter %s, which is not there", path, name);
+		fail_with(message, EXEC_ERROR_SIZE, "%s: bad interpreter: %s does not exist", path, name);
 	else if (is_elf)
-		format_error(message, "%s: it was built for another system: its loader %s is not there", path, name);
+		fail_with(message, EXEC_ERROR_SIZE,
+			  "%s: built for another system: its dynamic linker %s does not exist", path, name);
 	return is_script || is_elf;
 }
 
@@ -99,10 +92,10 @@ void program_exec_error(const char *program, int error, char message[EXEC_ERROR_
 	struct stat status;
 
 	if (!program_lookup(program, F_OK, path))
-		format_error(message, "%s: not found in any folder of PATH: %s", program,
-			     directories ? directories : "/bin:/usr/bin");
+		fail_with(message, EXEC_ERROR_SIZE, "%s: not found in PATH: %s", program,
+			  directories ? directories : "/bin:/usr/bin");
 	else if (stat(path, &status) == 0 && S_ISDIR(status.st_mode))
-		format_error(message, "%s: this is a folder", path);
+		fail_with(message, EXEC_ERROR_SIZE, "%s: is a directory", path);
 	else if (error != ENOENT || !explain_missing_interpreter(path, message))
-		format_error(message, "%s: %s", path, strerror(error));
+		fail_with(message, EXEC_ERROR_SIZE, "%s: %s", path, strerror(error));
 }

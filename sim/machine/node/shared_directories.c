@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/node/host_mounts.h"
 #include "sim/machine/node/overlay_tree.h"
 #include "sim/machine/preload/shared_page.h"
@@ -39,12 +40,10 @@ static struct {
 /* Sharing one of these would break the node or its isolation. */
 static bool is_node_directory(const char *path)
 {
-	static const char *const own[] = {"/", "/etc", "/usr", "/var", "/run", "/dev/shm"};
+	static const char *const own[] = {"/", "/etc", "/usr", "/var", "/run", "/dev/shm", NULL};
 
-	for (size_t i = 0; i < sizeof own / sizeof *own; i++)
-		if (strcmp(path, own[i]) == 0)
-			return true;
-	return path_is_within(path, "/proc") || path_is_within(path, "/sys") || path_is_within(path, RUN_DIRECTORY) ||
+	return text_is_in(path, own) || path_is_within(path, "/proc") || path_is_within(path, "/sys") ||
+	       path_is_within(path, RUN_DIRECTORY) ||
 	       (path_is_within(path, "/dev") && !path_is_within(path, "/dev/shm"));
 }
 
@@ -109,8 +108,7 @@ void shared_directories_collect(const struct scenario *scenario, const char *sce
 
 		if (!own)
 			continue;
-		if (asprintf(&path, "%s/%s", *own == '/' ? "" : scenario_directory, own) < 0)
-			memory_out();
+		path = text_format("%s/%s", *own == '/' ? "" : scenario_directory, own);
 		add_start_directory(path, programs_allowed);
 		free(path);
 	}

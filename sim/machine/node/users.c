@@ -1,7 +1,6 @@
 #include "sim/machine/node/users.h"
 
 #include <dirent.h>
-#include <errno.h>
 #include <fcntl.h>
 #include <grp.h>
 #include <pwd.h>
@@ -14,6 +13,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/nearest_word.h"
+#include "sim/base/new_file.h"
 
 #define GROUPS_MAX 256
 
@@ -137,13 +137,6 @@ void node_users_load(const struct scenario *scenario)
 			load_user(scenario->programs[i].user);
 }
 
-const char *node_user_home(const char *name)
-{
-	const struct user *user = user_of(name);
-
-	return user ? user->home : NULL;
-}
-
 /* ---- in the new process ---- */
 
 void node_user_environment(const char *name)
@@ -161,12 +154,9 @@ void node_user_environment(const char *name)
 static bool write_line(const char *path, const char *format, unsigned id)
 {
 	char text[64];
-	int fd = open(path, O_WRONLY | O_CLOEXEC), size = snprintf(text, sizeof text, format, id);
-	bool is_written = fd >= 0 && write(fd, text, (size_t)size) == size;
+	int size = snprintf(text, sizeof text, format, id);
 
-	if (fd >= 0)
-		close(fd);
-	return is_written;
+	return write_file_once(path, text, (size_t)size, 0, 0);
 }
 
 /* Only uid 0 is mapped on the node; a nested user namespace maps it to the user's uid. */

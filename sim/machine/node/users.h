@@ -6,7 +6,6 @@
 #define SIM_MACHINE_NODE_USERS_H
 
 #include <stdbool.h>
-#include <stddef.h>
 
 #include "sim/scenario/scenario.h"
 
@@ -17,8 +16,6 @@ char *node_user_suggestion(const char *name);
 
 /* Looks up all users of the scenario's programs while the host's name services are still reachable. */
 void node_users_load(const struct scenario *scenario);
-/* NULL: unknown user. */
-const char *node_user_home(const char *name);
 
 /* Called in the new process, on its node: sets HOME, SHELL, USER and LOGNAME. */
 void node_user_environment(const char *name);

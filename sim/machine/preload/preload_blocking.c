@@ -18,7 +18,6 @@
 #include <unistd.h>
 
 #include "sim/machine/preload/preload_thread.h"
-#include "sim/machine/preload/preload_waits.h"
 
 /* ---- children ---- */
 

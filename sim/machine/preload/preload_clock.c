@@ -1,6 +1,5 @@
 /* Makes libc's clock functions return virtual time. */
 #include "sim/machine/preload/preload_thread.h"
-#include "sim/machine/preload/preload_waits.h"
 
 #include <errno.h>
 #include <sys/time.h>

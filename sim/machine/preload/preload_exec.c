@@ -3,7 +3,6 @@
  * programs that ignore LD_PRELOAD, because they would connect to the host's corosync.
  */
 #include <errno.h>
-#include <limits.h>
 #include <spawn.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -14,6 +13,7 @@
 #include <sys/un.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "sim/machine/preload/preload_thread.h"
 #include "sim/machine/preload/preloadable.h"
 
@@ -51,7 +51,7 @@ static bool is_refused(const char *name, const char *obstacle)
 {
 	if (!socket_prefix() || !obstacle)
 		return false;
-	fprintf(stderr, "votesim: %s %s, and would meet this machine's own corosync: refused\n", name, obstacle);
+	fprintf(stderr, "votesim: %s %s and could reach the host's corosync: refusing to run it\n", name, obstacle);
 	errno = EACCES;
 	return true;
 }
@@ -196,12 +196,9 @@ EXPORT int posix_spawnp(pid_t *pid, const char *name, const posix_spawn_file_act
 
 static bool is_corosync_socket(const char *name)
 {
-	static const char *const services[] = {"cmap", "cfg", "cpg", "quorum", "votequorum"};
+	static const char *const services[] = {"cmap", "cfg", "cpg", "quorum", "votequorum", NULL};
 
-	for (size_t i = 0; i < sizeof services / sizeof *services; i++)
-		if (strcmp(name, services[i]) == 0)
-			return true;
-	return false;
+	return text_is_in(name, services);
 }
 
 EXPORT int connect(int fd, const struct sockaddr *address, socklen_t size)

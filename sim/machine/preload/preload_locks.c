@@ -11,7 +11,6 @@
 #include <unistd.h>
 
 #include "sim/machine/preload/preload_thread.h"
-#include "sim/machine/preload/preload_waits.h"
 
 #define RETRY_NS 1000000ull /* for locks that can only be polled */
 

@@ -70,4 +70,8 @@ bool wait_end(struct preload_thread *thread);
 /* False: interrupted by a signal. */
 bool sleep_until(uint64_t until_ns);
 
+/* The virtual time at which `clock` shows `time`. */
+uint64_t clock_to_virtual(clockid_t clock, const struct timespec *time);
+bool is_valid_timespec(const struct timespec *time);
+
 #endif

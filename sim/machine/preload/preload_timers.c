@@ -10,7 +10,6 @@
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <string.h>
 #include <sys/eventfd.h>
 #include <sys/stat.h>
 #include <sys/time.h>
@@ -18,7 +17,6 @@
 #include <unistd.h>
 
 #include "sim/machine/preload/preload_thread.h"
-#include "sim/machine/preload/preload_waits.h"
 
 #define DESCRIPTORS_MAX 65536
 

@@ -1,15 +1,12 @@
 /* Sleeps, poll, select and epoll, with timeouts in virtual time. */
-#include "sim/machine/preload/preload_waits.h"
+#include "sim/machine/preload/preload_thread.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <poll.h>
 #include <string.h>
 #include <sys/epoll.h>
 #include <sys/select.h>
 #include <unistd.h>
-
-#include "sim/machine/preload/preload_thread.h"
 
 /* ---- sleeping ---- */
 

@@ -22,7 +22,7 @@ static const char *elf_obstacle(int fd, const char *head, ssize_t size)
 		return NULL;
 	memcpy(&header, head, sizeof header);
 	if (header.e_ident[EI_CLASS] != (sizeof(void *) == 8 ? ELFCLASS64 : ELFCLASS32))
-		return "is for another kind of machine than votesim";
+		return "is built for a different architecture than votesim";
 	for (unsigned i = 0; i < header.e_phnum; i++) {
 		off_t at = (off_t)(header.e_phoff + (ElfW(Off))i * header.e_phentsize);
 
@@ -56,9 +56,9 @@ static const char *find_obstacle(const char *path, int scripts)
 		return NULL;
 	size = pread(fd, head, sizeof head - 1, 0);
 	if (fstat(fd, &status) == 0 && status.st_mode & (S_ISUID | S_ISGID))
-		obstacle = "runs with its owner's rights";
+		obstacle = "is setuid or setgid";
 	else if (fgetxattr(fd, "security.capability", NULL, 0) > 0)
-		obstacle = "runs with rights of its own";
+		obstacle = "has file capabilities";
 	else if (size > SELFMAG && memcmp(head, ELFMAG, SELFMAG) == 0)
 		obstacle = elf_obstacle(fd, head, size);
 	else if (scripts && read_interpreter(head, interpreter, sizeof interpreter))

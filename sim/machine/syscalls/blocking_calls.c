@@ -1,4 +1,8 @@
-#include "sim/machine/syscalls/blocking_calls.h"
+/*
+ * System calls that sleep or multiplex: nanosleep, poll, select, epoll, signal waits, System V and POSIX IPC. None
+ * blocks in the kernel. Each is retried with a zero timeout, and the thread yields its turn between attempts.
+ */
+#include "sim/machine/syscalls/handlers.h"
 
 #include <errno.h>
 #include <poll.h>

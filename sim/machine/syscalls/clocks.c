@@ -6,7 +6,7 @@
 #include <sys/times.h>
 
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/random_calls.h"
+#include "sim/machine/syscalls/handlers.h"
 
 /* A thread that reads the clock this often in one turn is busy-waiting; each further read advances virtual time. */
 #define FREE_CLOCK_READS 5000u

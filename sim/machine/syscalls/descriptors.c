@@ -10,12 +10,9 @@
 #include <sys/time.h>
 #include <sys/uio.h>
 
-#include "sim/machine/syscalls/file_times.h"
-#include "sim/machine/syscalls/power.h"
-#include "sim/machine/syscalls/random_calls.h"
+#include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
-#include "sim/machine/syscalls/timer_calls.h"
 #include "sim/machine/syscalls/wakeups.h"
 
 #define CACHED_FDS 4096

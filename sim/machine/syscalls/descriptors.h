@@ -32,4 +32,17 @@ enum wait_result await_descriptor(long fd, short events, long flags);
 /* False: the system call is not one of these. */
 bool handle_descriptor_call(ucontext_t *context, long number, const long args[6], long *result);
 
+/* ---- power.c ---- */
+
+/* DESCRIPTOR_WATCHDOG, DESCRIPTOR_SYSRQ or DESCRIPTOR_FILE. */
+enum descriptor_kind power_file_kind(uint64_t device, uint64_t inode);
+/* The file to open instead of `path`, or `path` itself. */
+const char *power_file_path(const char *path);
+void power_file_opened(long fd, const char *path);
+/* Call it after the write, so that the kernel has checked the descriptor and the buffer. */
+void power_file_written(enum descriptor_kind kind, const char *bytes, size_t size);
+
+long handle_watchdog_ioctl(unsigned request, void *argument);
+long handle_reboot(const long args[6]);
+
 #endif

@@ -1,4 +1,8 @@
-#include "sim/machine/syscalls/file_times.h"
+/*
+ * File timestamps in virtual time. On disk, files keep the host's timestamps, which the user's own tools expect. For
+ * files changed since the run started, stat(2) returns virtual ones from a table in the shared state.
+ */
+#include "sim/machine/syscalls/handlers.h"
 
 #include <fcntl.h>
 #include <linux/limits.h>

@@ -1,4 +1,8 @@
-#include "sim/machine/syscalls/futexes.h"
+/*
+ * futex(2), on which the locks of all C libraries and language runtimes are built. The wait queues are kept in the
+ * thread slots instead of the kernel, so that the wake-up order is deterministic and timeouts use virtual time.
+ */
+#include "sim/machine/syscalls/handlers.h"
 
 #include <errno.h>
 #include <linux/futex.h>

@@ -1,4 +1,5 @@
-#include "sim/machine/syscalls/host_guard.h"
+/* For nodes without namespaces: refuses system calls that would reach the host's devices, kernel settings or init. */
+#include "sim/machine/syscalls/handlers.h"
 
 #include <errno.h>
 #include <fcntl.h>

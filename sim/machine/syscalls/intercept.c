@@ -3,7 +3,7 @@
  * shared state and enables interception. From then on each system call raises SIGSYS, and dispatch_syscall() either
  * emulates it or passes it to the kernel.
  */
-#include "sim/machine/syscalls/intercept.h"
+#include "sim/machine/syscalls/turn.h"
 
 #include <elf.h>
 #include <errno.h>
@@ -15,19 +15,12 @@
 #include <sys/sysinfo.h>
 
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/blocking_calls.h"
+#include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/descriptors.h"
-#include "sim/machine/syscalls/file_times.h"
-#include "sim/machine/syscalls/futexes.h"
-#include "sim/machine/syscalls/host_guard.h"
-#include "sim/machine/syscalls/power.h"
-#include "sim/machine/syscalls/processes.h"
-#include "sim/machine/syscalls/random_calls.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/static_program.h"
-#include "sim/machine/syscalls/timer_calls.h"
 #include "sim/machine/syscalls/wakeups.h"
 
 #define CALLS_PER_TURN 500u /* then the thread must yield */
@@ -253,7 +246,7 @@ static void install_filter(uint64_t linker)
 	program.len = (unsigned short)count;
 	K(prctl, PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
 	if (K(seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &program) < 0)
-		die("system calls cannot be caught here");
+		die("cannot intercept system calls on this host");
 }
 
 /* ---- dispatch ---- */

@@ -1,6 +1,5 @@
 #include "sim/machine/syscalls/job_control.h"
 
-#include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
 

@@ -1,4 +1,5 @@
-#include "sim/machine/syscalls/power.h"
+/* reboot(2), /proc/sysrq-trigger and /dev/watchdog act on the node, never on the host. */
+#include "sim/machine/syscalls/descriptors.h"
 
 #include <errno.h>
 #include <linux/futex.h>

@@ -1,17 +1,17 @@
-#include "sim/machine/syscalls/processes.h"
+/*
+ * clone, fork, exec, exit and wait. Every new thread gets a slot and waits for its turn before it runs program code.
+ */
+#include "sim/machine/syscalls/handlers.h"
 
 #include <elf.h>
 #include <errno.h>
-#include <fcntl.h>
 #include <sched.h>
 #include <sys/wait.h>
 
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/intercept.h"
-#include "sim/machine/syscalls/random_calls.h"
+#include "sim/machine/syscalls/turn.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/static_program.h"
-#include "sim/machine/syscalls/timer_calls.h"
 #include "sim/machine/syscalls/wakeups.h"
 
 #define PATH_BYTES 4096
@@ -248,7 +248,7 @@ long handle_exec(long dirfd, const char *path, char **argv, char **envp, long fl
 
 	if (kind == PROGRAM_FOREIGN) {
 		static const char message[] =
-			"votesim: a program for another kind of machine cannot run on a virtual node\n";
+			"votesim: a program built for another architecture cannot run on a virtual node\n";
 
 		K(write, 2, message, sizeof message - 1);
 		return -ENOEXEC;

@@ -1,4 +1,5 @@
-#include "sim/machine/syscalls/random_calls.h"
+/* Deterministic random bytes for getrandom(2), /dev/urandom and AT_RANDOM. */
+#include "sim/machine/syscalls/handlers.h"
 
 #include "sim/machine/syscalls/turn.h"
 

@@ -175,7 +175,7 @@ static void map_segment(long fd, uint64_t base, const Elf64_Phdr *segment)
 
 	if (segment->p_filesz && K(mmap, from, file_end - from, segment_protection(segment), MAP_PRIVATE | MAP_FIXED,
 				   fd, segment->p_offset & ~4095ull) < 0)
-		die("a statically linked program cannot be loaded: its addresses are taken");
+		die("cannot load a statically linked program: its address range is in use");
 	if (!segment->p_filesz)
 		page_end = from;
 	else if (end > file_end && segment->p_flags & PF_W)
@@ -194,7 +194,7 @@ static struct loaded_image map_program(const char *path)
 	long fd = K(openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC);
 
 	if (fd < 0 || K(pread64, fd, &header, sizeof header, 0) != sizeof header || header.e_phnum > SEGMENTS_MAX)
-		die("a statically linked program cannot be read");
+		die("cannot read a statically linked program");
 	K(pread64, fd, segments, header.e_phnum * sizeof *segments, header.e_phoff);
 	for (unsigned i = 0; i < header.e_phnum; i++)
 		if (segments[i].p_type == PT_LOAD && segments[i].p_vaddr + segments[i].p_memsz > end)

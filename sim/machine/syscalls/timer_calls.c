@@ -1,4 +1,8 @@
-#include "sim/machine/syscalls/timer_calls.h"
+/*
+ * alarm(), setitimer(), POSIX timers and timerfd, in virtual time. Timers live in the shared state; their owner fires
+ * them when it gets its turn, so an expiry cannot interrupt another thread's turn.
+ */
+#include "sim/machine/syscalls/handlers.h"
 
 #include <errno.h>
 #include <poll.h>

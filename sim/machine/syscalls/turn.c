@@ -4,8 +4,7 @@
 #include <linux/futex.h>
 #include <sys/mman.h>
 
-#include "sim/machine/syscalls/futexes.h"
-#include "sim/machine/syscalls/timer_calls.h"
+#include "sim/machine/syscalls/handlers.h"
 
 #define STACK_BYTES (64u << 10)
 
@@ -65,7 +64,7 @@ void attach_slot(struct shared_thread *thread)
 	if (!*data) {
 		memory = K(mmap, 0, STACK_BYTES, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
 		if (memory < 0 && memory > -4096)
-			die("no memory for a thread");
+			die("cannot allocate memory for a thread");
 		*data = (struct thread_data *)memory;
 	}
 	**data = (struct thread_data){.self = *data, .thread = thread, .stack = (char *)*data + STACK_BYTES};

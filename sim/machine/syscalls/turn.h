@@ -138,4 +138,7 @@ static inline enum wait_kind signal_wait_kind(void)
 /* signals.c: the signal to deliver now, or 0. A fatal one terminates the process here. */
 int pending_signal(void);
 
+/* intercept.c: enables syscall user dispatch for the calling thread; new threads and processes do not inherit it. */
+void intercept_enable(void);
+
 #endif

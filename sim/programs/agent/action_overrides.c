@@ -16,7 +16,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/programs/agent/stub_agent.h"

@@ -1,6 +1,5 @@
 /* The stub agent. It acts as the agent whose name it was run under. */
 #include <libgen.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/auxv.h>

@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/new_file.h"
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/programs/agent/stub_agent.h"
 
@@ -41,16 +42,10 @@ void state_read(const char *name, char *text, uint32_t size)
 bool state_write(const char *name, const char *text)
 {
 	char path[PATH_MAX];
-	bool ok;
-	int file;
 
 	(void)mkdir(directory(), 0755);
 	path_of(path, name);
-	file = open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0644);
-	if (file < 0)
-		return false;
-	ok = write(file, text, strlen(text)) == (ssize_t)strlen(text);
-	return close(file) == 0 && ok;
+	return write_file_once(path, text, strlen(text), O_CREAT | O_TRUNC, 0644);
 }
 
 void state_remove(const char *name)

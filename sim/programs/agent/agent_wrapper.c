@@ -8,19 +8,17 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#include "sim/programs/agent/agent_protocol.h"
+#include "sim/base/text.h"
 #include "sim/programs/agent/stub_agent.h"
 
 extern char **environ;
 
 static bool changes_state(const char *action)
 {
-	static const char *const actions[] = {"start", "stop", "promote", "demote", "migrate_to", "migrate_from"};
+	static const char *const actions[] = {"start",      "stop",         "promote", "demote",
+					      "migrate_to", "migrate_from", NULL};
 
-	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++)
-		if (strcmp(action, actions[i]) == 0)
-			return true;
-	return false;
+	return text_is_in(action, actions);
 }
 
 static bool is_recurring_monitor(const char *action)

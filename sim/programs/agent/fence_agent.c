@@ -77,8 +77,8 @@ static int print_metadata(const struct fence_device *device)
 	} actions[] = {{CAN_OFF, "off"},       {CAN_REBOOT, "reboot"}, {CAN_DIAG, "diag"},
 		       {CAN_STATUS, "status"}, {CAN_LIST, "list"},     {CAN_LIST, "list-status"}};
 
-	(void)printf("<?xml version=\"1.0\" ?>\n<resource-agent name=\"%s\" shortdesc=\"A stand-in of votesim\">\n"
-		     "<longdesc>It asks the simulator to cut a virtual node's power.</longdesc>\n<parameters>\n"
+	(void)printf("<?xml version=\"1.0\" ?>\n<resource-agent name=\"%s\" shortdesc=\"votesim stub agent\">\n"
+		     "<longdesc>Asks the simulator to power off a virtual node.</longdesc>\n<parameters>\n"
 		     "<parameter name=\"plug\" unique=\"0\" required=\"0\"><content type=\"string\"/></parameter>\n"
 		     "<parameter name=\"delay\" unique=\"0\" required=\"0\"><content type=\"second\" "
 		     "default=\"0\"/></parameter>\n"
@@ -106,7 +106,7 @@ static int list_nodes(bool with_status)
 	char names[AGENT_LINE_MAX], *rest = names;
 
 	if (!simulator_request(names, "nodes %s", node_name()))
-		return fail_fencing("the simulator does not answer");
+		return fail_fencing("no response from the simulator");
 	for (const char *name = strtok_r(rest, " ", &rest); name != NULL; name = strtok_r(rest, " ", &rest))
 		(void)printf(with_status ? "%s,,UNKNOWN\n" : "%s,\n", name);
 	return FENCE_OK;
@@ -125,7 +125,7 @@ static int ping(const struct options *options)
 		failures += !host_is_reachable(target);
 	}
 	return failures <= options->ping_failures_max ? FENCE_OK
-						      : fail_fencing("too many hosts do not answer a ping");
+						      : fail_fencing("too many ping targets are unreachable");
 }
 
 /* Devices that do not cut power themselves. */
@@ -136,9 +136,9 @@ static int run_helper_device(const struct fence_device *device, const struct opt
 	if (strcmp(device->power, "nothing") == 0)
 		return FENCE_OK;
 	if (strcmp(device->power, "hand") == 0)
-		return fail_fencing("nobody is there to confirm that the node is off");
+		return fail_fencing("no operator confirmed that the node is off");
 	sleep_ms(options->timeout_ms);
-	return fail_fencing("the node does not say that its kernel writes a dump");
+	return fail_fencing("no kdump notification from the node");
 }
 
 static int fence_node(const char *type, const struct fence_device *device, const struct options *options)
@@ -151,7 +151,7 @@ static int fence_node(const char *type, const struct fence_device *device, const
 
 	sleep_ms(override.ms);
 	if (override.status > 0)
-		return fail_fencing("the device does not answer");
+		return fail_fencing("no response from the fence device");
 	if (*victim == '\0')
 		return fail_fencing("expected a node (nodename or plug), got none");
 	if (cuts)
@@ -159,7 +159,7 @@ static int fence_node(const char *type, const struct fence_device *device, const
 	if ((device->can & CUTS_NOTHING) != 0)
 		return cuts ? run_helper_device(device, options) : FENCE_OK;
 	if (!simulator_request(response, "fence %s %s %s %s %s", node_name(), type, device->power, action, victim))
-		return fail_fencing("the simulator does not answer");
+		return fail_fencing("no response from the simulator");
 	if (strcmp(response, "off") == 0)
 		return FENCE_OFF;
 	return strcmp(response, "ok") == 0 || strcmp(response, "on") == 0 ? FENCE_OK : fail_fencing(response);
@@ -189,5 +189,5 @@ int fence_agent_main(const char *type, int count, char **arguments)
 	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++)
 		if (strcmp(options.action, actions[i].name) == 0 && (device.can & actions[i].can) != 0)
 			return fence_node(type, &device, &options);
-	return fail_fencing("this device has no such action");
+	return fail_fencing("the fence device does not support this action");
 }

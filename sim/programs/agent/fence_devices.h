@@ -2,8 +2,6 @@
 #ifndef SIM_PROGRAMS_AGENT_FENCE_DEVICES_H
 #define SIM_PROGRAMS_AGENT_FENCE_DEVICES_H
 
-#include <stdbool.h>
-
 enum {
 	CAN_ON = 1 << 0,
 	CAN_OFF = 1 << 1,

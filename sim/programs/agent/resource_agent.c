@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/programs/agent/stub_agent.h"
 
@@ -132,14 +133,13 @@ static bool has_storage(const struct stub_resource *resource)
 		"heartbeat:Filesystem", "heartbeat:LVM",       "heartbeat:LVM-activate", "heartbeat:lvmlockd",
 		"heartbeat:mysql",      "heartbeat:mariadb",   "heartbeat:pgsql",        "heartbeat:oracle",
 		"heartbeat:db2",        "heartbeat:nfsserver", "heartbeat:exportfs",     "heartbeat:VirtualDomain",
-		"heartbeat:Xen",        "pacemaker:controld",  "heartbeat:clvm",
+		"heartbeat:Xen",        "pacemaker:controld",  "heartbeat:clvm",         NULL,
 	};
 	char response[AGENT_LINE_MAX];
 
-	for (size_t i = 0; getenv(AGENT_STORAGE) != NULL && i < sizeof(agents) / sizeof(*agents); i++)
-		if (strcmp(resource->agent, agents[i]) == 0)
-			return !simulator_request(response, "storage %s %s", node_name(), resource->name) ||
-			       strcmp(response, "no") != 0;
+	if (getenv(AGENT_STORAGE) != NULL && text_is_in(resource->agent, agents))
+		return !simulator_request(response, "storage %s %s", node_name(), resource->name) ||
+		       strcmp(response, "no") != 0;
 	return true;
 }
 
@@ -222,8 +222,8 @@ static int print_metadata(void)
 					      "reload", "reload-agent", "validate-all", "meta-data"};
 
 	(void)printf("<?xml version=\"1.0\"?>\n<resource-agent name=\"%s\" version=\"1.0\">\n<version>1.1</version>\n"
-		     "<longdesc lang=\"en\">A stand-in of votesim: nothing is started.</longdesc>\n"
-		     "<shortdesc lang=\"en\">stand-in</shortdesc>\n<parameters/>\n<actions>\n",
+		     "<longdesc lang=\"en\">A votesim stub agent, which starts no real service.</longdesc>\n"
+		     "<shortdesc lang=\"en\">stub agent</shortdesc>\n<parameters/>\n<actions>\n",
 		     env("OCF_RESOURCE_TYPE"));
 	for (size_t i = 0; i < sizeof(actions) / sizeof(*actions); i++)
 		(void)printf("<action name=\"%s\" timeout=\"20s\"/>\n", actions[i]);
@@ -233,7 +233,7 @@ static int print_metadata(void)
 
 int resource_agent_main(const char *action)
 {
-	static const char *const no_ops[] = {"notify", "validate-all", "reload", "reload-agent"};
+	static const char *const no_ops[] = {"notify", "validate-all", "reload", "reload-agent", NULL};
 	struct stub_resource resource;
 
 	if (strcmp(action, "meta-data") == 0)
@@ -251,9 +251,8 @@ int resource_agent_main(const char *action)
 		return resource.state[0] == '\0'
 			       ? OCF_NOT_RUNNING
 			       : change_state(&resource, action, *action == 'p' ? STATE_PROMOTED : RUNNING);
-	for (size_t i = 0; i < sizeof(no_ops) / sizeof(*no_ops); i++)
-		if (strcmp(action, no_ops[i]) == 0)
-			return override_for(resource.name, resource.agent, action, 0).status > 0 ? OCF_ERR_GENERIC
-												 : OCF_SUCCESS;
+	if (text_is_in(action, no_ops))
+		return override_for(resource.name, resource.agent, action, 0).status > 0 ? OCF_ERR_GENERIC
+											 : OCF_SUCCESS;
 	return OCF_ERR_UNIMPLEMENTED;
 }

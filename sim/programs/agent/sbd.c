@@ -89,6 +89,6 @@ int sbd_main(char **command)
 				 timeout == NULL ? DEFAULT_TIMEOUT_S : timeout))
 		if (strcmp(response, "no") == 0)
 			(void)simulator_request(response, "reset %s", node_name());
-	(void)fprintf(stderr, "sbd: the simulator does not answer\n");
+	(void)fprintf(stderr, "sbd: no response from the simulator\n");
 	return EXIT_FAILURE;
 }

@@ -1,4 +1,5 @@
-#include "sim/programs/corosync/channel_memory.h"
+/* Controls where libqb's server maps the ring buffers of the next connection. */
+#include "sim/programs/corosync/ipc.h"
 
 #include <stddef.h>
 #include <stdint.h>

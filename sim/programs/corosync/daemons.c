@@ -55,8 +55,7 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 
 	daemons->plan = *plan;
 	snprintf(daemons->program, sizeof daemons->program, "%s/" CLIENT, nodes_run_directory());
-	if (!write_new_file(daemons->program, daemon_client, (size_t)(daemon_client_end - daemon_client), 0755) ||
-	    chmod(daemons->program, 0755) != 0) {
+	if (!engine_write_file(CLIENT, daemon_client, daemon_client_end, 0755)) {
 		snprintf(why, why_size, "cannot write %s: %s", daemons->program, strerror(errno));
 		free(daemons);
 		return NULL;

@@ -10,8 +10,6 @@
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
 #include "sim/machine/node/device_conf.h"
-#include "sim/machine/node/node_name.h"
-#include "sim/machine/node/etc_files.h"
 #include "sim/conf/conf.h"
 
 struct real_device {

@@ -16,7 +16,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
-#include "sim/programs/corosync/channel_memory.h"
+#include "sim/base/text.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/wire.h"
@@ -36,12 +36,11 @@ static bool load_libqb(char *error, size_t error_size)
 {
 	void *library = dlopen(LIBQB, RTLD_NOW | RTLD_LOCAL);
 
-	if (!library) {
-		snprintf(error, error_size,
-			 "real programs need libqb to talk to corosync, but %s was not found: install libqb100",
-			 LIBQB);
-		return false;
-	}
+	if (!library)
+		return fail_with(
+			error, error_size,
+			"real programs need libqb to talk to corosync, but %s was not found: install libqb100",
+			LIBQB);
 #define FIND(name)                                                                                   \
 	call_##name = (__typeof__(call_##name))dlsym(library, #name);                                \
 	if (!call_##name) {                                                                          \
@@ -710,11 +709,10 @@ static bool open_service(struct ipc *ipc, uint32_t node, enum corosync_service n
 
 bool ipc_open(struct ipc *ipc, uint32_t node, const char *prefix, char *error, size_t error_size)
 {
-	if (strlen(prefix) + sizeof "votequorum" >= NAME_BYTES || strchr(prefix, '/')) {
-		snprintf(error, error_size, "invalid socket name prefix '%s': expected up to %zu bytes without '/'",
-			 prefix, NAME_BYTES - sizeof "votequorum" - 1);
-		return false;
-	}
+	if (strlen(prefix) + sizeof "votequorum" >= NAME_BYTES || strchr(prefix, '/'))
+		return fail_with(error, error_size,
+				 "invalid socket name prefix '%s': expected up to %zu bytes without '/'", prefix,
+				 NAME_BYTES - sizeof "votequorum" - 1);
 	for (uint32_t i = 0; i < SERVICE_COUNT; i++) {
 		if (names[i] && !open_service(ipc, node, (enum corosync_service)i, prefix, error, error_size)) {
 			ipc_close(ipc, node);

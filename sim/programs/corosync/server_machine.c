@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/node/etc_files.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/scenario/network_address.h"
@@ -42,10 +43,9 @@ static bool has_unique_address(const struct scenario *scenario, uint32_t server,
 
 		if (strcmp(address.text, scenario->nodes[server].name) != 0)
 			continue;
-		snprintf(why, why_size,
-			 "qnetd has the same address (%s) as node %s: run its programs on that node instead",
-			 address.text, node_called(scenario, node, id));
-		return false;
+		return fail_with(why, why_size,
+				 "qnetd has the same address (%s) as node %s: run its programs on that node instead",
+				 address.text, node_called(scenario, node, id));
 	}
 	return true;
 }

@@ -4,11 +4,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/cib.h"
 #include "sim/cib/what_if.h"
-#include "sim/cib/xml.h"
+#include "sim/cib/element.h"
 #include "sim/base/ensure.h"
-#include "sim/programs/pacemaker/pacemaker_files.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/base/text_file.h"
 
@@ -99,7 +99,7 @@ static void build(void *ctx)
 	const struct scenario_pacemaker *pacemaker = builder->scenario->pacemaker;
 	struct cib_element *root = pacemaker->stub_agents ? read_for_stubs(builder) : read_for_real_agents(builder);
 	char buffer[NODE_NAME_SIZE];
-	FILE *out;
+	struct text_stream stream;
 
 	/* A feature set newer than the host's Pacemaker would put its controller in a respawn loop. */
 	cib_unset(root, "crm_feature_set");
@@ -111,12 +111,9 @@ static void build(void *ctx)
 	builder->initial->uses_stubs = pacemaker->stub_agents;
 	if (pacemaker->stub_agents)
 		cib_agents(&builder->reading, &(struct cib){.root = root}, &builder->initial->agents);
-	out = open_memstream(&builder->initial->text, &builder->initial->size);
-	if (!out)
-		memory_out();
-	cib_write(out, root);
-	if (fclose(out) != 0)
-		memory_out();
+	cib_write(text_open(&stream), root);
+	builder->initial->text = text_close(&stream);
+	builder->initial->size = stream.size;
 }
 
 bool initial_cib_build(struct initial_cib *initial, const struct scenario *scenario, const char *path, char *error,

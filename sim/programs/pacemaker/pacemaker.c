@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/cib/pacemaker_install.h"
 #include "sim/machine/node/node_name.h"
@@ -266,13 +267,9 @@ static bool has_power(void *ctx, uint32_t node)
 /* Paths in a scenario are relative to its directory. */
 static char *path_from(const char *directory, const char *path)
 {
-	char *joined;
-
 	if (*path == '/')
 		return text_copy(path);
-	if (asprintf(&joined, "%s/%s", directory, path) < 0)
-		memory_out();
-	return joined;
+	return text_format("%s/%s", directory, path);
 }
 
 static bool create_files(const struct pacemaker_plan *plan, struct cib_agents *needed, char *error, size_t error_size)

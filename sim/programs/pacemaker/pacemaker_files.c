@@ -4,7 +4,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,12 +11,14 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/pacemaker_install.h"
 #include "sim/cib/what_if.h"
 #include "sim/base/new_file.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/base/text_file.h"
+#include "sim/machine/node/overlay_tree.h"
 
 #define AGENTS "/usr/lib/ocf/resource.d" /* where Pacemaker looks for resource agents */
 #define FENCE_AGENTS "/usr/sbin"         /* and for fence agents */
@@ -26,34 +27,6 @@
 #define STUB_AGENT PACEMAKER_DIR "/agent"
 #define HOST PACEMAKER_DIR "/machine" /* has the host's /usr, without votesim's mounts over it */
 #define PATH_SIZE (PATH_MAX / 2)
-
-__attribute__((format(printf, 3, 4))) static bool fail(char *error, size_t error_size, const char *format, ...)
-{
-	int saved_errno = errno;
-	char what[PATH_MAX];
-	va_list values;
-
-	va_start(values, format);
-	vsnprintf(what, sizeof what, format, values);
-	va_end(values);
-	snprintf(error, error_size, "%s: %s", what, strerror(saved_errno));
-	return false;
-}
-
-/* Like mkdir -p. */
-static bool make_directories(const char *path)
-{
-	char part[PATH_MAX];
-
-	snprintf(part, sizeof part, "%s/", path);
-	for (char *slash = strchr(part + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
-		*slash = '\0';
-		if (mkdir(part, 0755) != 0 && errno != EEXIST)
-			return false;
-		*slash = '/';
-	}
-	return true;
-}
 
 /* ---- accounts ---- */
 
@@ -108,7 +81,7 @@ static bool copy_stub_agent(char *error, size_t error_size)
 		snprintf(error, error_size,
 			 "votesim-agent not found: it must be next to votesim ('make all' builds it)");
 	else if (!ok)
-		fail(error, error_size, STUB_AGENT);
+		fail_with_errno(error, error_size, STUB_AGENT);
 	free(bytes);
 	return ok;
 }
@@ -126,7 +99,7 @@ static bool link_files(const char *directory, const char *from, const char *targ
 {
 	DIR *files = opendir(from);
 	struct dirent *file;
-	bool ok = files != NULL && make_directories(directory);
+	bool ok = files != NULL && tree_make_directories(directory, 0755);
 
 	while (ok && (file = readdir(files))) {
 		char path[PATH_MAX];
@@ -175,8 +148,9 @@ static bool link_providers(const char *from)
 /* Installs exactly the agents that the CIB names. */
 static bool link_stubs(const struct cib_agents *agents, char *error, size_t error_size)
 {
-	if (!make_directories(PACEMAKER_DIR AGENTS) || cib_agents_install(agents, PACEMAKER_DIR, STUB_AGENT) != 0)
-		return fail(error, error_size, "cannot install the stub agents");
+	if (!tree_make_directories(PACEMAKER_DIR AGENTS, 0755) ||
+	    cib_agents_install(agents, PACEMAKER_DIR, STUB_AGENT) != 0)
+		return fail_with_errno(error, error_size, "cannot install the stub agents");
 	return true;
 }
 
@@ -184,8 +158,8 @@ static bool link_stubs(const struct cib_agents *agents, char *error, size_t erro
 static bool link_agents(const char *user_directory, char *error, size_t error_size)
 {
 	if (user_directory && !link_providers(user_directory))
-		return fail(error, error_size, "agents: %s", user_directory);
-	return link_providers(HOST AGENTS) || fail(error, error_size, AGENTS);
+		return fail_with_errno(error, error_size, "agents: %s", user_directory);
+	return link_providers(HOST AGENTS) || fail_with_errno(error, error_size, AGENTS);
 }
 
 /* Real fence agents are never run, because they would power off real machines. */
@@ -193,7 +167,7 @@ static bool link_fence_agents(char *error, size_t error_size)
 {
 	DIR *files;
 	struct dirent *file;
-	bool ok = make_directories(PACEMAKER_DIR FENCE_AGENTS) &&
+	bool ok = tree_make_directories(PACEMAKER_DIR FENCE_AGENTS, 0755) &&
 		  link_entry(PACEMAKER_DIR FENCE_AGENTS, CIB_STUB_FENCE_AGENT, STUB_AGENT) &&
 		  link_entry(PACEMAKER_DIR FENCE_AGENTS, STUB_AGENT_COMMAND, STUB_AGENT);
 
@@ -204,7 +178,7 @@ static bool link_fence_agents(char *error, size_t error_size)
 	if (files)
 		closedir(files);
 	if (!ok || !link_files(PACEMAKER_DIR FENCE_AGENTS, HOST FENCE_AGENTS, NULL))
-		return fail(error, error_size, FENCE_AGENTS);
+		return fail_with_errno(error, error_size, FENCE_AGENTS);
 	return true;
 }
 
@@ -224,7 +198,7 @@ static bool make_disk(uint32_t node, const struct initial_cib *cib)
 
 	for (size_t i = 0; i < sizeof directories / sizeof *directories; i++) {
 		node_private_path(node, directories[i], path);
-		if (!make_directories(path) || chmod(path, 0750) != 0)
+		if (!tree_make_directories(path, 0755) || chmod(path, 0750) != 0)
 			return false;
 	}
 	node_private_path(node, STATE "/cib/cib.xml", path);
@@ -237,14 +211,14 @@ static bool mount_host_usr(char *error, size_t error_size)
 	const char *root = pacemaker_root();
 	char layers[PATH_SIZE + 64];
 
-	if (!make_directories(HOST "/usr"))
-		return fail(error, error_size, HOST);
+	if (!tree_make_directories(HOST "/usr", 0755))
+		return fail_with_errno(error, error_size, HOST);
 	if (!root)
 		return mount("/usr", HOST "/usr", NULL, MS_BIND | MS_REC, NULL) == 0 ||
-		       fail(error, error_size, "/usr");
+		       fail_with_errno(error, error_size, "/usr");
 	snprintf(layers, sizeof layers, "lowerdir=%s/usr:/usr", root);
 	return mount("votesim", HOST "/usr", "overlay", MS_RDONLY, layers) == 0 ||
-	       fail(error, error_size, "cannot overlay %s/usr on the host's /usr", root);
+	       fail_with_errno(error, error_size, "cannot overlay %s/usr on the host's /usr", root);
 }
 
 /* Writes the scenario's durations as the initial overrides (agent/action_overrides.c). */
@@ -266,22 +240,22 @@ static bool write_overrides(const struct scenario_pacemaker *pacemaker)
 bool pacemaker_files_create(const struct scenario *scenario, const struct initial_cib *cib, const char *agents,
 			    char *error, size_t error_size)
 {
-	if (!make_directories(PACEMAKER_DIR))
-		return fail(error, error_size, PACEMAKER_DIR);
+	if (!tree_make_directories(PACEMAKER_DIR, 0755))
+		return fail_with_errno(error, error_size, PACEMAKER_DIR);
 	if (!copy_stub_agent(error, error_size))
 		return false;
 	if (!write_overrides(scenario->pacemaker) ||
 	    !write_accounts(PACEMAKER_DIR "/passwd", "/etc/passwd", "hacluster",
 			    "hacluster:x:0:0::/var/lib/pacemaker:/usr/sbin/nologin\n") ||
 	    !write_accounts(PACEMAKER_DIR "/group", "/etc/group", "haclient", "haclient:x:0:\n"))
-		return fail(error, error_size, PACEMAKER_DIR);
+		return fail_with_errno(error, error_size, PACEMAKER_DIR);
 	if (!mount_host_usr(error, error_size))
 		return false;
 	node_files_add_private(STATE);
 	node_files_add_private(LOGS);
 	for (uint32_t node = 0; node < scenario->node_count; node++)
 		if (!make_disk(node, cib))
-			return fail(error, error_size, STATE);
+			return fail_with_errno(error, error_size, STATE);
 	return (cib->uses_stubs ? link_stubs(&cib->agents, error, error_size)
 				: link_agents(agents, error, error_size)) &&
 	       link_fence_agents(error, error_size);
@@ -289,13 +263,13 @@ bool pacemaker_files_create(const struct scenario *scenario, const struct initia
 
 static bool bind_mount(const char *from, const char *to, char *error, size_t error_size)
 {
-	return mount(from, to, NULL, MS_BIND | MS_REC, NULL) == 0 || fail(error, error_size, "%s", to);
+	return mount(from, to, NULL, MS_BIND | MS_REC, NULL) == 0 || fail_with_errno(error, error_size, "%s", to);
 }
 
 bool pacemaker_files_mount(char *error, size_t error_size)
 {
-	if (!make_directories("/run/resource-agents") || !make_directories("/run/crm"))
-		return fail(error, error_size, "/run");
+	if (!tree_make_directories("/run/resource-agents", 0755) || !tree_make_directories("/run/crm", 0755))
+		return fail_with_errno(error, error_size, "/run");
 	keep_mark_generated("/run/resource-agents");
 	keep_mark_generated("/run/crm");
 	if (pacemaker_root() && !bind_mount(HOST "/usr", "/usr", error, error_size))

@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
-#include "sim/base/ensure.h"
 #include "sim/base/json_text.h"
+#include "sim/base/text.h"
 #include "sim/report/words/observations.h"
 
 static struct json begin_answer(FILE *to, const char *key)
@@ -25,15 +25,11 @@ static void end_answer(struct json *json)
 
 static void put_step_text(struct json *json, const struct scenario *scenario, uint32_t step)
 {
-	char *text = NULL;
-	size_t size = 0;
-	FILE *words = open_memstream(&text, &size);
+	struct text_stream stream;
 
-	ALWAYS_GETS(words != NULL);
-	wording_step(scenario, step, words);
-	ALWAYS_GETS(fclose(words) == 0);
-	json_text(json, "text", text);
-	free(text);
+	wording_step(scenario, step, text_open(&stream));
+	json_text(json, "text", text_close(&stream));
+	free(stream.text);
 }
 
 void show_steps_json(const struct replay *replay, FILE *to)

@@ -4,10 +4,10 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/search/survey/causes.h"
-#include "sim/report/cluster/page_words.h"
+#include "sim/base/text.h"
 #include "sim/report/cluster/cluster_html.h"
 #include "sim/conf/conf.h"
+#include "sim/search/survey/causes.h"
 
 #define FOLDED_MIN 14u /* shorter stretches are not folded */
 #define FOLDED_EDGE 3u /* lines that stay visible at each end */
@@ -59,8 +59,8 @@ static void note_totem(struct line_notes *notes, const struct page *page)
 		uint64_t ms = consensus ? scenario_consensus_ms(page->scenario) : scenario_token_ms(page->scenario);
 
 		note_line(notes, line_of(conf, times[i]), NOTE_INFO,
-			  words_format("Effective %s timeout: %llu ms", consensus ? "consensus" : "token",
-				       (unsigned long long)ms));
+			  text_format("Effective %s timeout: %llu ms", consensus ? "consensus" : "token",
+				      (unsigned long long)ms));
 	}
 }
 
@@ -70,16 +70,16 @@ static void note_settings(struct line_notes *notes, const struct page *page)
 
 	for (uint32_t i = 0; i < settings->setting_count; i++) {
 		const struct setting *setting = &settings->settings[i];
-		char *path = words_format(strcmp(setting->key, "device") == 0 ? "quorum.%s.model" : "quorum.%s",
-					  setting->key);
+		char *path = text_format(strcmp(setting->key, "device") == 0 ? "quorum.%s.model" : "quorum.%s",
+					 setting->key);
 
 		note_line(notes, line_of(page->scenario->conf, path), NOTE_INFO,
-			  words_format("%c%s", toupper((unsigned char)setting->says[0]), setting->says + 1));
+			  text_format("%c%s", toupper((unsigned char)setting->says[0]), setting->says + 1));
 		free(path);
 	}
 	note_line(notes, line_of(page->scenario->conf, "quorum.provider"), NOTE_INFO,
-		  words_format("Enables votequorum: quorum is %u of %u votes", settings->quorum,
-			       settings->expected_votes));
+		  text_format("Enables votequorum: quorum is %u of %u votes", settings->quorum,
+			      settings->expected_votes));
 }
 
 static void note_nodes(struct line_notes *notes, const struct page *page)
@@ -87,11 +87,11 @@ static void note_nodes(struct line_notes *notes, const struct page *page)
 	const struct conf *conf = page->scenario->conf;
 
 	note_line(notes, conf->node_count ? conf->node_lines[0] : 0, NOTE_INFO,
-		  words_format("The first of %u node%s", conf->node_count, conf->node_count == 1 ? "" : "s"));
+		  text_format("The first of %u node%s", conf->node_count, conf->node_count == 1 ? "" : "s"));
 	for (uint32_t i = 0; i < conf->node_count; i++)
 		if (conf->nodes[i].votes != 1)
 			note_line(notes, conf->votes_lines[i], NOTE_INFO,
-				  words_format("This node has %u votes", conf->nodes[i].votes));
+				  text_format("This node has %u votes", conf->nodes[i].votes));
 }
 
 /* Marks the settings that allow a split brain. */
@@ -117,7 +117,7 @@ static void note_hazards(struct line_notes *notes, const struct page *page)
 					      page->answer.ways.ways[j].hazard == causes[i].hazard);
 		if (applies)
 			note_line(notes, line_of(page->scenario->conf, causes[i].path), NOTE_ERROR,
-				  words_format("This setting allows two partitions to be quorate at the same time"));
+				  text_format("This setting allows two partitions to be quorate at the same time"));
 	}
 }
 
@@ -127,23 +127,23 @@ static void collect_notes(struct line_notes *notes, const struct page *page)
 
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		note_line(notes, conf->refusals[i].line, NOTE_ERROR,
-			  words_format("corosync %s does not start: %s", corosync_names(conf->refusals[i].versions),
-				       conf->refusals[i].words));
+			  text_format("corosync %s does not start: %s", corosync_names(conf->refusals[i].versions),
+				      conf->refusals[i].words));
 	if (conf->device.refusal)
 		note_line(notes, conf->device.refusal_line, NOTE_ERROR,
-			  words_format("corosync-qdevice does not start: %s", conf->device.refusal));
+			  text_format("corosync-qdevice does not start: %s", conf->device.refusal));
 	if (!conf->has_quorum)
 		note_line(notes, conf->provider_line, NOTE_ERROR,
-			  words_format("Without 'provider', the cluster has no quorum service"));
+			  text_format("Without 'provider', the cluster has no quorum service"));
 	for (uint32_t i = 0; i < conf->remark_count; i++)
-		note_line(notes, conf->remark[i].line, NOTE_WARNING, words_format("%s", conf->remark[i].text));
+		note_line(notes, conf->remark[i].line, NOTE_WARNING, text_format("%s", conf->remark[i].text));
 	note_hazards(notes, page);
 	note_settings(notes, page);
 	note_totem(notes, page);
 	note_nodes(notes, page);
 	if (page->software == SOFTWARE_PROXMOX)
 		note_line(notes, line_of(conf, "totem.config_version"), NOTE_INFO,
-			  words_format("Increment this whenever you change the file"));
+			  text_format("Increment this whenever you change the file"));
 }
 
 /* ---- lines ---- */
@@ -165,7 +165,7 @@ static void write_line(FILE *to, const struct line_notes *notes, const char *lin
 	fprintf(to, "<li id=\"L%u\"%s><span class=\"number\">%u</span><code>", number,
 		annotated ? " class=\"annotated\"" : "", number);
 	if (is_secret(line)) {
-		char *key = words_format("%.*s", (int)(strchr(line, ':') + 1 - line), line);
+		char *key = text_format("%.*s", (int)(strchr(line, ':') + 1 - line), line);
 
 		doc_html_text(key, 0, to);
 		fputs(" (redacted)", to);

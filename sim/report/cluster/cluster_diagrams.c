@@ -34,7 +34,7 @@ static char *short_name(const struct page *page, uint32_t node)
 	char *full = words_one_node(page->scenario, node);
 	size_t size = strspn(full, "0123456789.") == strlen(full) ? strlen(full) : strcspn(full, ".");
 	size_t fits = utf8_cut(full, size, NAME_MAX);
-	char *name = words_format("%.*s%s", (int)fits, full, fits < size ? "…" : "");
+	char *name = text_format("%.*s%s", (int)fits, full, fits < size ? "…" : "");
 
 	free(full);
 	return name;
@@ -74,8 +74,8 @@ static char *votes_below(const struct page *page, uint32_t node)
 {
 	uint32_t votes = classes_votes(&page->classes, node);
 
-	return page->classes.equal_votes && !page->served ? words_format("%s", "")
-							  : words_format("%u vote%s", votes, votes == 1 ? "" : "s");
+	return page->classes.equal_votes && !page->served ? text_format("%s", "")
+							  : text_format("%u vote%s", votes, votes == 1 ? "" : "s");
 }
 
 /* One row above the network and one below; the quorum device comes last. Returns the height. */
@@ -88,10 +88,10 @@ static uint32_t draw_boxes(const struct diagram_canvas *canvas, uint32_t links)
 	for (uint32_t i = 0; i < all; i++) {
 		bool is_above = i < above, is_device = i == n;
 		uint32_t x = is_above ? column_x(i, above) : column_x(i - above, below);
-		char *name = is_device ? words_format(page->software == SOFTWARE_PROXMOX ? "QDevice" : "device")
+		char *name = is_device ? text_format(page->software == SOFTWARE_PROXMOX ? "QDevice" : "device")
 				       : short_name(page, i);
-		char *votes = is_device ? words_format("%u vote%s", page->settings.device_votes,
-						       page->settings.device_votes == 1 ? "" : "s")
+		char *votes = is_device ? text_format("%u vote%s", page->settings.device_votes,
+						      page->settings.device_votes == 1 ? "" : "s")
 					: votes_below(page, i);
 
 		draw_wire(canvas, x, is_above ? BOX_HEIGHT + 2 : bus, is_above ? bus + (links - 1) * 10 : second);
@@ -251,10 +251,10 @@ static void draw_down(const struct diagram_canvas *canvas, uint32_t off, bool al
 	uint32_t n = canvas->page->scenario->node_count;
 	const struct drawn_partition partition = {n, off, always_quorate || sometimes ? QUORATE : INQUORATE};
 
-	draw_case(canvas, &partition, 1, words_format("%u of %u nodes down", off, n),
-		  words_format(always_quorate ? "the others"
-			       : sometimes    ? "the others, depending on which are down"
-					      : "none"));
+	draw_case(canvas, &partition, 1, text_format("%u of %u nodes down", off, n),
+		  text_format(always_quorate ? "the others"
+			      : sometimes    ? "the others, depending on which are down"
+					     : "none"));
 }
 
 static void draw_nodes_down(const struct diagram_canvas *canvas)
@@ -320,7 +320,7 @@ static void draw_split(const struct diagram_canvas *canvas, const struct survive
 {
 	struct drawn_partition partitions[3];
 	char *from = non_breaking(words_parts(split)), *to = non_breaking(words_parts(last));
-	char *title = split == last ? words_format("split %s", from) : words_format("splits from %s to %s", from, to);
+	char *title = split == last ? text_format("split %s", from) : text_format("splits from %s to %s", from, to);
 	char *caption = split == last ? caption_of(canvas->page, split) : words_who_of_range(split);
 
 	for (uint32_t i = 0; i < split->part_count; i++)
@@ -328,7 +328,7 @@ static void draw_split(const struct diagram_canvas *canvas, const struct survive
 	if (alone && !same_caption(canvas->page, split, alone)) {
 		char *served = caption, *other = caption_of(canvas->page, alone);
 
-		caption = words_format("%s; with qnetd down: %s", served, other);
+		caption = text_format("%s; with qnetd down: %s", served, other);
 		free(served);
 		free(other);
 	}

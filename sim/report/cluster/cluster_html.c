@@ -3,8 +3,8 @@
 #include <stdlib.h>
 
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/conf/conf.h"
-#include "sim/report/cluster/page_words.h"
 
 void cluster_write_html(const struct page *page, const struct doc_node *doc, FILE *to)
 {
@@ -14,7 +14,7 @@ void cluster_write_html(const struct page *page, const struct doc_node *doc, FIL
 	const struct conf *conf = page->scenario->conf;
 	uint32_t nodes = page->scenario->node_count;
 	char *name = printable_copy(conf && conf->cluster_name ? conf->cluster_name : page->path);
-	char *title = words_format("%s: cluster failure analysis", name);
+	char *title = text_format("%s: cluster failure analysis", name);
 
 	doc_html_begin(title, false, to);
 	fputs("<header>\n<p class=\"soft\">Cluster failure analysis</p>\n<h1>", to);

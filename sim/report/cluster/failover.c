@@ -1,9 +1,8 @@
 #include "sim/report/cluster/failover.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#include "sim/report/cluster/page_words.h"
+#include "sim/base/text.h"
 
 #define AT_ONCE_NS (100 * SCENARIO_MS)
 #define PROXMOX_WATCHDOG_MS 60000u
@@ -19,8 +18,8 @@ static char *format_seconds(uint64_t ns)
 	uint64_t tenths = tenths_of(ns);
 
 	return tenths % 10
-		       ? words_format("%llu.%llu s", (unsigned long long)tenths / 10, (unsigned long long)tenths % 10)
-		       : words_format("%llu s", (unsigned long long)tenths / 10);
+		       ? text_format("%llu.%llu s", (unsigned long long)tenths / 10, (unsigned long long)tenths % 10)
+		       : text_format("%llu s", (unsigned long long)tenths / 10);
 }
 
 static char *format_pause(uint64_t ns)
@@ -28,9 +27,9 @@ static char *format_pause(uint64_t ns)
 	char *time, *text;
 
 	if (ns < AT_ONCE_NS)
-		return words_format("no interruption");
+		return text_format("no interruption");
 	time = format_seconds(ns);
-	text = words_format("up to %s", time);
+	text = text_format("up to %s", time);
 	free(time);
 	return text;
 }
@@ -41,12 +40,12 @@ char *failover_time(const struct page *page, enum fault fault, bool alone)
 	char *pause, *text;
 
 	if (times->who == WHO_NOBODY)
-		return words_format(fault == FAULT_SPLIT ? "until it heals" : "until it returns");
+		return text_format(fault == FAULT_SPLIT ? "until it heals" : "until it returns");
 	pause = format_pause(times->until_on.most_ns);
-	text = words_format("%s%s", pause,
-			    times->who == WHO_BOTH_PARTS ? ", then SPLIT BRAIN"
-			    : times->who == WHO_DEPENDS  ? ", or longer"
-							 : "");
+	text = text_format("%s%s", pause,
+			   times->who == WHO_BOTH_PARTS ? ", then SPLIT BRAIN"
+			   : times->who == WHO_DEPENDS  ? ", or longer"
+							: "");
 	free(pause);
 	return text;
 }
@@ -57,12 +56,12 @@ char *failover_explanation(const struct page *page)
 	char *token = format_seconds(scenario_token_ms(scenario) * SCENARIO_MS);
 	char *consensus = format_seconds(scenario_consensus_ms(scenario) * SCENARIO_MS), *text;
 
-	text = words_format("A failure is detected after the token timeout (%s). The remaining nodes then form a new "
-			    "membership within the consensus timeout (%s).%s",
-			    token, consensus,
-			    scenario->node_count > 2 && scenario->totem.token_coefficient_ms
-				    ? " Both timeouts grow with the number of nodes."
-				    : "");
+	text = text_format("A failure is detected after the token timeout (%s). The remaining nodes then form a new "
+			   "membership within the consensus timeout (%s).%s",
+			   token, consensus,
+			   scenario->node_count > 2 && scenario->totem.token_coefficient_ms
+				   ? " Both timeouts grow with the number of nodes."
+				   : "");
 	free(token);
 	free(consensus);
 	return text;
@@ -83,13 +82,13 @@ static char *advise(const struct scenario *scenario)
 	char *time, *text;
 
 	if (scenario->totem.token_coefficient_ms <= SHORT_COEFFICIENT_MS || scenario->nodelist_count < 3)
-		return words_format("Reduce token and consensus in the totem section.");
+		return text_format("Reduce token and consensus in the totem section.");
 	shorter.token_coefficient_ms = SHORT_COEFFICIENT_MS;
 	times = totem_times(&shorter, scenario->nodelist_count);
 	time = format_seconds((times.token_ms + times.consensus_ms) * SCENARIO_MS);
-	text = words_format("With token_coefficient: %u in the totem section, failover takes %s; this requires low "
-			    "latency between all nodes.",
-			    SHORT_COEFFICIENT_MS, time);
+	text = text_format("With token_coefficient: %u in the totem section, failover takes %s; this requires low "
+			   "latency between all nodes.",
+			   SHORT_COEFFICIENT_MS, time);
 	free(time);
 	return text;
 }

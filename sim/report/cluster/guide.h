@@ -2,7 +2,6 @@
 #ifndef SIM_REPORT_CLUSTER_GUIDE_H
 #define SIM_REPORT_CLUSTER_GUIDE_H
 
-#include <stdbool.h>
 #include <stdint.h>
 
 #define GUIDE_ROWS_MAX 12u

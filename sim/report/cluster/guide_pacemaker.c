@@ -3,10 +3,8 @@
 
 #include <stdlib.h>
 
-#include "sim/base/ensure.h"
-#include "sim/report/cluster/page.h"
 #include "sim/report/cluster/page_words.h"
-#include "sim/conf/conf.h"
+#include "sim/report/cluster/page.h"
 #include "sim/base/shell_word.h"
 
 static void add_lone_node(struct guide *guide, const struct page *page)
@@ -16,9 +14,9 @@ static void add_lone_node(struct guide *guide, const struct page *page)
 	if (survive_count(&page->answer.survive) + 1 >= page->scenario->node_count)
 		return;
 	row = guide_add(guide, "alone", "only one node left",
-			words_format("To make it quorate alone, run this command on it. Do so only if the other "
-				     "nodes are definitely off; otherwise resources can run twice."));
-	guide_command(row, words_format("pcs quorum expected-votes 1"));
+			text_format("To make it quorate alone, run this command on it. Do so only if the other "
+				    "nodes are definitely off; otherwise resources can run twice."));
+	guide_command(row, text_format("pcs quorum expected-votes 1"));
 }
 
 static void add_device(struct guide *guide, const struct page *page)
@@ -28,10 +26,10 @@ static void add_device(struct guide *guide, const struct page *page)
 	if (page->settings.device_votes || page->scenario->node_count % 2 || !page->classes.equal_votes)
 		return;
 	row = guide_add(guide, "device", "adding a vote",
-			words_format("A quorum device on a host outside the cluster keeps one half quorate after an "
-				     "even split. Run the first command on that host and the second on one node."));
-	guide_command(row, words_format("pcs qdevice setup model net --enable --start"));
-	guide_command(row, words_format("pcs quorum device add model net host=ADDRESS algorithm=ffsplit"));
+			text_format("A quorum device on a host outside the cluster keeps one half quorate after an "
+				    "even split. Run the first command on that host and the second on one node."));
+	guide_command(row, text_format("pcs qdevice setup model net --enable --start"));
+	guide_command(row, text_format("pcs quorum device add model net host=ADDRESS algorithm=ffsplit"));
 }
 
 /* corosync does not answer its clients while a quorum device delays the sync phase. */
@@ -45,11 +43,10 @@ static void add_watchdog(struct guide *guide, const struct page *page)
 	if (!page->served)
 		return;
 	time = words_seconds(sync_ms * SCENARIO_MS, sync_ms * SCENARIO_MS);
-	guide_add(
-		guide, "watchdog", "sbd",
-		words_format("If you use sbd, its watchdog must outlast a membership change that the quorum device "
-			     "delays: set SBD_WATCHDOG_TIMEOUT (default 5 s) higher than sync_timeout, which is %s.",
-			     time));
+	guide_add(guide, "watchdog", "sbd",
+		  text_format("If you use sbd, its watchdog must outlast a membership change that the quorum device "
+			      "delays: set SBD_WATCHDOG_TIMEOUT (default 5 s) higher than sync_timeout, which is %s.",
+			      time));
 	free(time);
 }
 
@@ -57,18 +54,16 @@ static void add_services(struct guide *guide, const struct page *page)
 {
 	struct guide_row *row =
 		guide_add(guide, "services", "your resources",
-			  words_format("To see how failures affect them, add the Pacemaker configuration:"));
-	char *command;
-	size_t size;
-	FILE *to = open_memstream(&command, &size);
+			  text_format("To see how failures affect them, add the Pacemaker configuration:"));
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	put_votesim(to, "explore ");
 	put_shell_word(to, page->path);
 	fputs(" --cib cib.xml", to);
-	fclose(to);
-	guide_command(row, words_format("pcs cluster cib cib.xml"));
-	guide_command(row, command);
+	text_close(&stream);
+	guide_command(row, text_format("pcs cluster cib cib.xml"));
+	guide_command(row, stream.text);
 }
 
 void guide_pacemaker(struct guide *guide, const struct page *page)
@@ -78,14 +73,14 @@ void guide_pacemaker(struct guide *guide, const struct page *page)
 	if (page->scenario->node_count < 2)
 		return;
 	guide_add(guide, "no-quorum", "loss of quorum",
-		  words_format("Pacemaker stops the resources on an inquorate node, unless no-quorum-policy says "
-			       "otherwise."));
+		  text_format("Pacemaker stops the resources on an inquorate node, unless no-quorum-policy says "
+			      "otherwise."));
 	guide_add(
 		guide, "node-fails", "node failure",
-		words_format("The quorate partition fences the node, and only then starts its resources elsewhere."));
+		text_format("The quorate partition fences the node, and only then starts its resources elsewhere."));
 	add_watchdog(guide, page);
-	row = guide_add(guide, "status", "quorum status", words_format("To check it, run:"));
-	guide_command(row, words_format("corosync-quorumtool -s"));
+	row = guide_add(guide, "status", "quorum status", text_format("To check it, run:"));
+	guide_command(row, text_format("corosync-quorumtool -s"));
 	add_lone_node(guide, page);
 	add_device(guide, page);
 	add_services(guide, page);

@@ -7,9 +7,9 @@
 
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "sim/judge/rules.h"
 #include "sim/report/cluster/page.h"
-#include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
 
 struct cluster {
@@ -31,7 +31,7 @@ static bool can_split(const struct page *page)
 /* "one of the 3 nodes", "any 2 of the 5 nodes" */
 static char *format_any(uint32_t count, uint32_t n)
 {
-	return count == 1 ? words_format("one of the %u nodes", n) : words_format("any %u of the %u nodes", count, n);
+	return count == 1 ? text_format("one of the %u nodes", n) : text_format("any %u of the %u nodes", count, n);
 }
 
 /* ---- what happens ---- */
@@ -42,16 +42,16 @@ static char *lead(const struct cluster *cluster)
 	char *any, *text;
 
 	if (cluster->splits)
-		return words_format("Proxmox VE cluster with %u nodes: HA GUESTS CAN RUN TWICE.", cluster->n);
+		return text_format("Proxmox VE cluster with %u nodes: HA GUESTS CAN RUN TWICE.", cluster->n);
 	if (!cluster->spare)
-		return words_format(
-			"Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there.", cluster->n,
-			cluster->n == 2 ? "the other loses quorum" : "the others can lose quorum", stopped);
+		return text_format("Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there.", cluster->n,
+				   cluster->n == 2 ? "the other loses quorum" : "the others can lose quorum",
+				   stopped);
 	any = format_any(cluster->spare, cluster->n);
 	text = cluster->spare + 1 == cluster->n
-		       ? words_format("Proxmox VE cluster: %s may be down%s.", any,
-				      cluster->page->served ? " as long as the QDevice is up" : "")
-		       : words_format("Proxmox VE cluster: %s may be down. If more are down, %s.", any, stopped);
+		       ? text_format("Proxmox VE cluster: %s may be down%s.", any,
+				     cluster->page->served ? " as long as the QDevice is up" : "")
+		       : text_format("Proxmox VE cluster: %s may be down. If more are down, %s.", any, stopped);
 	free(any);
 	return text;
 }
@@ -63,30 +63,30 @@ static void add_quorum(struct guide *guide, const struct cluster *cluster)
 	char *text;
 
 	if (cluster->page->served)
-		text = words_format("Requires %u of %u votes. The QDevice provides %u.", settings->quorum,
-				    settings->expected_votes, settings->device_votes);
+		text = text_format("Requires %u of %u votes. The QDevice provides %u.", settings->quorum,
+				   settings->expected_votes, settings->device_votes);
 	else if (settings->quorum == 1)
-		text = words_format("Each node is quorate alone, because of two_node.");
+		text = text_format("Each node is quorate alone, because of two_node.");
 	else
-		text = words_format("Requires %u of the %u %s.", settings->quorum, settings->expected_votes,
-				    plain ? "nodes" : "votes");
+		text = text_format("Requires %u of the %u %s.", settings->quorum, settings->expected_votes,
+				   plain ? "nodes" : "votes");
 	guide_add(guide, "quorum", "quorum", text);
 	guide_add(guide, "no-quorum", "loss of quorum",
-		  words_format("Guests keep running, but /etc/pve is read-only: guests cannot be created, changed, "
-			       "started or migrated, and passwords and firewall rules cannot be changed."));
+		  text_format("Guests keep running, but /etc/pve is read-only: guests cannot be created, changed, "
+			      "started or migrated, and passwords and firewall rules cannot be changed."));
 }
 
 static void add_ha(struct guide *guide, const struct cluster *cluster)
 {
 	if (cluster->splits)
 		guide_add(guide, "ha", "HA guests",
-			  words_format("CAN RUN TWICE: two partitions of this cluster can be quorate at the same "
-				       "time. Each then starts the other's HA guests, on the same disks. Remove the "
-				       "setting that allows this: see \"Split brain\"."));
+			  text_format("CAN RUN TWICE: two partitions of this cluster can be quorate at the same "
+				      "time. Each then starts the other's HA guests, on the same disks. Remove the "
+				      "setting that allows this: see \"Split brain\"."));
 	else
 		guide_add(guide, "ha", "HA guests",
-			  words_format("A node with HA guests RESETS ITSELF after one minute without quorum, when "
-				       "its watchdog expires. Nodes without HA guests stay up."));
+			  text_format("A node with HA guests RESETS ITSELF after one minute without quorum, when "
+				      "its watchdog expires. Nodes without HA guests stay up."));
 }
 
 static void add_node_fails(struct guide *guide, const struct cluster *cluster)
@@ -94,15 +94,15 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 	char *text;
 
 	if (cluster->spare)
-		text = words_format("Its HA guests restart on another node after 2 to 3 minutes. Its other guests "
-				    "stay down until the node returns.");
+		text = text_format("Its HA guests restart on another node after 2 to 3 minutes. Its other guests "
+				   "stay down until the node returns.");
 	else
-		text = words_format("The %s quorum, so none of the failed node's guests restart elsewhere, not even "
-				    "HA guests. %s",
-				    cluster->n == 2 ? "other node loses" : "other nodes can lose",
-				    cluster->n == 2 ? "If the surviving node has HA guests, it resets itself after a "
-						      "minute. A two-node cluster needs a third vote: see below."
-						    : "Nodes with HA guests then reset themselves after a minute.");
+		text = text_format("The %s quorum, so none of the failed node's guests restart elsewhere, not even "
+				   "HA guests. %s",
+				   cluster->n == 2 ? "other node loses" : "other nodes can lose",
+				   cluster->n == 2 ? "If the surviving node has HA guests, it resets itself after a "
+						     "minute. A two-node cluster needs a third vote: see below."
+						   : "Nodes with HA guests then reset themselves after a minute.");
 	guide_add(guide, "node-fails", "node failure", text);
 }
 
@@ -115,16 +115,16 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 		return;
 	if (links > 1)
 		guide_add(guide, "switch-fails", "switch failure",
-			  words_format("Each node has %u links. If they use different switches, the cluster is "
-				       "unaffected as long as one works. If all links fail, every node loses quorum, "
-				       "and those with HA guests reset themselves after a minute.",
-				       links));
+			  text_format("Each node has %u links. If they use different switches, the cluster is "
+				      "unaffected as long as one works. If all links fail, every node loses quorum, "
+				      "and those with HA guests reset themselves after a minute.",
+				      links));
 	else
 		guide_add(guide, "switch-fails", "switch failure",
-			  words_format("All nodes lose quorum at once%s. If this lasts more than a minute, EVERY "
-				       "node with HA guests resets itself, even if it is healthy. A second link "
-				       "through another switch (ring1_addr) prevents this.",
-				       cluster->page->served ? " if the QDevice is behind the same switch" : ""));
+			  text_format("All nodes lose quorum at once%s. If this lasts more than a minute, EVERY "
+				      "node with HA guests resets itself, even if it is healthy. A second link "
+				      "through another switch (ring1_addr) prevents this.",
+				      cluster->page->served ? " if the QDevice is behind the same switch" : ""));
 }
 
 static void add_device_fails(struct guide *guide, const struct cluster *cluster)
@@ -135,11 +135,11 @@ static void add_device_fails(struct guide *guide, const struct cluster *cluster)
 		return;
 	if (spare)
 		guide_add(guide, "device-fails", "QDevice failure",
-			  words_format("No immediate effect. Until it returns, any %u of the %u nodes may be down.",
-				       spare, cluster->n));
+			  text_format("No immediate effect. Until it returns, any %u of the %u nodes may be down.",
+				      spare, cluster->n));
 	else
 		guide_add(guide, "device-fails", "QDevice failure",
-			  words_format("No immediate effect. Until it returns, all nodes must stay up."));
+			  text_format("No immediate effect. Until it returns, all nodes must stay up."));
 }
 
 static void add_updates(struct guide *guide, const struct cluster *cluster)
@@ -148,17 +148,17 @@ static void add_updates(struct guide *guide, const struct cluster *cluster)
 	char *text;
 
 	if (cluster->spare > 1)
-		text = words_format("Reboot the nodes in turn; up to %u may be down at the same time. To see which "
-				    "have rejoined, run:",
-				    cluster->spare);
+		text = text_format("Reboot the nodes in turn; up to %u may be down at the same time. To see which "
+				   "have rejoined, run:",
+				   cluster->spare);
 	else if (cluster->spare == 1)
-		text = words_format("Reboot ONE node at a time. Before the next, check that it has rejoined:");
+		text = text_format("Reboot ONE node at a time. Before the next, check that it has rejoined:");
 	else
-		text = words_format("While one node reboots, the %s quorum. Remove the guests there from HA first, "
-				    "or the node resets itself after a minute. To check quorum, run:",
-				    cluster->n == 2 ? "other node loses" : "other nodes can lose");
+		text = text_format("While one node reboots, the %s quorum. Remove the guests there from HA first, "
+				   "or the node resets itself after a minute. To check quorum, run:",
+				   cluster->n == 2 ? "other node loses" : "other nodes can lose");
 	row = guide_add(guide, "updates", "updates", text);
-	guide_command(row, words_format("pvecm status"));
+	guide_command(row, text_format("pvecm status"));
 }
 
 static void add_power_cut(struct guide *guide, const struct cluster *cluster)
@@ -167,14 +167,14 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 	char *nodes, *text;
 
 	if (needed > n) {
-		text = words_format("No guest starts automatically, even when all nodes are back.");
+		text = text_format("No guest starts automatically, even when all nodes are back.");
 	} else if (needed == 1) {
-		text = words_format("Guests with \"start at boot\" start as soon as their node %s.",
-				    cluster->page->served ? "reaches the QDevice" : "is up");
+		text = text_format("Guests with \"start at boot\" start as soon as their node %s.",
+				   cluster->page->served ? "reaches the QDevice" : "is up");
 	} else {
-		nodes = needed < n ? format_any(needed, n) : words_format("%s", n == 2 ? "both nodes" : "all nodes");
-		text = words_format("Guests with \"start at boot\" wait until %s are up%s.", nodes,
-				    cluster->page->served ? " and reach the QDevice" : "");
+		nodes = needed < n ? format_any(needed, n) : text_format("%s", n == 2 ? "both nodes" : "all nodes");
+		text = text_format("Guests with \"start at boot\" wait until %s are up%s.", nodes,
+				   cluster->page->served ? " and reach the QDevice" : "");
 		free(nodes);
 	}
 	guide_add(guide, "power-cut", "power outage", text);
@@ -189,10 +189,10 @@ static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 	if (cluster->spare + 1 >= cluster->n)
 		return;
 	row = guide_add(guide, "alone", cluster->n == 2 ? "other node is down" : "too few nodes left",
-			words_format("To continue without the other nodes, run this command%s. Do so only if they "
-				     "are definitely off; otherwise guests can run twice.",
-				     cluster->n == 2 ? "" : " with the number of remaining nodes"));
-	guide_command(row, words_format("pvecm expected 1"));
+			text_format("To continue without the other nodes, run this command%s. Do so only if they "
+				    "are definitely off; otherwise guests can run twice.",
+				    cluster->n == 2 ? "" : " with the number of remaining nodes"));
+	guide_command(row, text_format("pvecm expected 1"));
 }
 
 /* An odd number of nodes needs no QDevice. */
@@ -204,16 +204,16 @@ static void add_third_vote(struct guide *guide, const struct cluster *cluster)
 		return;
 	row = guide_add(
 		guide, "device", cluster->n == 2 ? "adding a third vote" : "adding a vote",
-		words_format("%sA QDevice on a small host outside the cluster, such as a Raspberry Pi, %s. Run the "
-			     "first command on that host, the second on all nodes, and the third on one node.",
-			     cluster->page->settings.flags & VQ_INFO_TWONODE
-				     ? "First remove two_node from corosync.conf. "
-				     : "",
-			     cluster->n == 2 ? "keeps one node quorate while the other is down"
-					     : "keeps one half quorate after an even split"));
-	guide_command(row, words_format("apt install corosync-qnetd"));
-	guide_command(row, words_format("apt install corosync-qdevice"));
-	guide_command(row, words_format("pvecm qdevice setup ADDRESS"));
+		text_format("%sA QDevice on a small host outside the cluster, such as a Raspberry Pi, %s. Run the "
+			    "first command on that host, the second on all nodes, and the third on one node.",
+			    cluster->page->settings.flags & VQ_INFO_TWONODE
+				    ? "First remove two_node from corosync.conf. "
+				    : "",
+			    cluster->n == 2 ? "keeps one node quorate while the other is down"
+					    : "keeps one half quorate after an even split"));
+	guide_command(row, text_format("apt install corosync-qnetd"));
+	guide_command(row, text_format("apt install corosync-qdevice"));
+	guide_command(row, text_format("pvecm qdevice setup ADDRESS"));
 }
 
 static void add_editing(struct guide *guide, const struct cluster *cluster)
@@ -223,14 +223,14 @@ static void add_editing(struct guide *guide, const struct cluster *cluster)
 
 	row = guide_add(guide, "file", "editing the file",
 			conf && conf->config_version
-				? words_format("Edit a copy, set config_version: %llu in it, and move it into place. "
-					       "All nodes reload it automatically. This requires quorum.",
-					       (unsigned long long)conf->config_version + 1)
-				: words_format("Edit a copy, increment its config_version, and move it into place. "
-					       "All nodes reload it automatically. This requires quorum."));
-	guide_command(row, words_format("cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new"));
-	guide_command(row, words_format("nano /etc/pve/corosync.conf.new"));
-	guide_command(row, words_format("mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf"));
+				? text_format("Edit a copy, set config_version: %llu in it, and move it into place. "
+					      "All nodes reload it automatically. This requires quorum.",
+					      (unsigned long long)conf->config_version + 1)
+				: text_format("Edit a copy, increment its config_version, and move it into place. "
+					      "All nodes reload it automatically. This requires quorum."));
+	guide_command(row, text_format("cp /etc/pve/corosync.conf /etc/pve/corosync.conf.new"));
+	guide_command(row, text_format("nano /etc/pve/corosync.conf.new"));
+	guide_command(row, text_format("mv /etc/pve/corosync.conf.new /etc/pve/corosync.conf"));
 }
 
 void guide_proxmox(struct guide *guide, const struct page *page)
@@ -244,8 +244,8 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 	};
 
 	if (cluster.n < 2) {
-		guide->lead = words_format("Proxmox VE cluster with one node. If you add a second, both must be up, "
-					   "unless a QDevice provides a third vote.");
+		guide->lead = text_format("Proxmox VE cluster with one node. If you add a second, both must be up, "
+					  "unless a QDevice provides a third vote.");
 		add_editing(guide, &cluster);
 		return;
 	}

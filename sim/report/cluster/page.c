@@ -76,7 +76,7 @@ static void read_settings(struct page *page)
 	const char *refusal = probe_refusal(probe, &page->refused);
 
 	if (refusal) {
-		page->refusal = words_format("%s", refusal);
+		page->refusal = text_format("%s", refusal);
 	} else {
 		device_read(&page->device, page->scenario);
 		classes_make(&page->classes, page->scenario, probe);

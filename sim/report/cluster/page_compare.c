@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/judge/rules.h"
 #include "sim/conf/conf.h"
 #include "sim/base/ensure.h"
@@ -66,8 +67,8 @@ static char *value_of(const struct page *page, const char *key)
 {
 	for (uint32_t i = 0; i < page->settings.setting_count; i++)
 		if (strcmp(page->settings.settings[i].key, key) == 0)
-			return words_format("%s", page->settings.settings[i].value);
-	return words_format("-");
+			return text_format("%s", page->settings.settings[i].value);
+	return text_format("-");
 }
 
 static bool has_setting(const struct page *page, const char *key)
@@ -80,7 +81,7 @@ static bool has_setting(const struct page *page, const char *key)
 
 static char *number_text(uint32_t value)
 {
-	return words_format("%u", value);
+	return text_format("%u", value);
 }
 
 static uint32_t window_ms(const struct page *page)
@@ -94,30 +95,24 @@ static uint32_t window_ms(const struct page *page)
 /* "1 1 3": by node */
 static char *votes_of(const struct page *page)
 {
-	char *text;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	for (uint32_t node = 0; node < page->scenario->node_count; node++)
 		fprintf(to, "%s%u", node ? " " : "", classes_votes(&page->classes, node));
-	fclose(to);
-	return text;
+	return text_close(&stream);
 }
 
 static char *nodes_of(const struct page *page)
 {
-	char *text;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	for (uint32_t node = 0; node < page->scenario->node_count; node++) {
 		fputs(node ? " " : "", to);
 		put_node(page->scenario, node, NAMES_BESIDE, to);
 	}
-	fclose(to);
-	return text;
+	return text_close(&stream);
 }
 
 static bool compare_nodes(struct pair *pair)
@@ -137,12 +132,12 @@ static char *device_setting(const struct page *page, enum vq_key key, uint32_t v
 	const struct vq_config *config = page->scenario->nodes[0].config;
 
 	return page->settings.device_votes ? number_text(config->given & (uint32_t)key ? value : usual)
-					   : words_format("-");
+					   : text_format("-");
 }
 
 static char *device_word(const struct page *page, const char *word)
 {
-	return words_format("%s", page->settings.device_votes ? word : "-");
+	return text_format("%s", page->settings.device_votes ? word : "-");
 }
 
 static char *device_starts(const struct page *page)
@@ -154,7 +149,7 @@ static char *device_connects(const struct page *page)
 {
 	return page->settings.device_votes
 		       ? number_text((uint32_t)device_connect_ms(page->scenario, &page->device.conf))
-		       : words_format("-");
+		       : text_format("-");
 }
 
 static char *device_host(const struct page *page)
@@ -309,9 +304,9 @@ static char *survived(struct pair *pair, uint32_t side, enum survive_kind kind)
 	char *always, *text;
 
 	if (!row->asked)
-		return words_format("not tested");
+		return text_format("not tested");
 	always = words_survived(row->always, pair->pages[side]->scenario->node_count);
-	text = row->best > row->always ? words_format("%s, best %u", always, row->best) : words_format("%s", always);
+	text = row->best > row->always ? text_format("%s, best %u", always, row->best) : text_format("%s", always);
 	free(always);
 	return text;
 }
@@ -322,20 +317,20 @@ static char *come_back(struct pair *pair, uint32_t side)
 	uint32_t n = pair->pages[side]->scenario->node_count;
 
 	if (!row->asked)
-		return words_format("not tested");
+		return text_format("not tested");
 	if (row->best > n)
-		return words_format("not even all");
+		return text_format("not even all");
 	if (row->best == row->always)
-		return row->best == n ? words_format("all %u", n) : words_format("any %u", row->best);
-	return words_format("any %u, best %u", row->always, row->best);
+		return row->best == n ? text_format("all %u", n) : text_format("any %u", row->best);
+	return text_format("any %u, best %u", row->always, row->best);
 }
 
 static char *rolling(struct pair *pair, uint32_t side)
 {
 	if (!pair->pages[side]->settings.starts_quorate)
-		return words_format("never quorate");
-	return words_format(pair->answers[side]->survive.rolling_lost == UINT32_MAX ? "stays quorate"
-										    : "loses quorum");
+		return text_format("never quorate");
+	return text_format(pair->answers[side]->survive.rolling_lost == UINT32_MAX ? "stays quorate"
+										   : "loses quorum");
 }
 
 static void compare_survives(struct pair *pair)
@@ -375,7 +370,7 @@ static const struct survive_split *split_like(const struct page_answer *answer, 
 
 static char *who_compared(const struct page *page, const struct survive_split *split)
 {
-	return split->split == split->tried ? words_format("SPLIT BRAIN") : words_who(page, split);
+	return split->split == split->tried ? text_format("SPLIT BRAIN") : words_who(page, split);
 }
 
 /* Splits of these sizes that only one of them can have are not told, and are no sameness either. */
@@ -473,10 +468,10 @@ static char *says_way(const struct page *page, const struct way *way)
 
 	if (way->rule == WAY_RULE_LOSS) {
 		then = words_back(page, way);
-		text = words_format("%s%s. %s", way->named, also, then);
+		text = text_format("%s%s. %s", way->named, also, then);
 	} else {
 		then = words_came(page->scenario, way);
-		text = words_format("%s%s. Result: %s", way->named, also, then);
+		text = text_format("%s%s. Result: %s", way->named, also, then);
 	}
 	free(also);
 	free(then);

@@ -14,19 +14,19 @@ char *faults_label(enum fault fault, uint32_t node_count)
 
 	switch (fault) {
 	case FAULT_POWER_LOSS:
-		return words_format("a node loses power");
+		return text_format("a node loses power");
 	case FAULT_SPLIT:
-		return words_format("the network splits %u | %u", first, node_count - first);
+		return text_format("the network splits %u | %u", first, node_count - first);
 	case FAULT_CUT_OFF:
-		return words_format("a node loses all network links");
+		return text_format("a node loses all network links");
 	case FAULT_STOP:
-		return words_format("a node is stopped cleanly");
+		return text_format("a node is stopped cleanly");
 	case FAULT_BOOT_APART:
-		return words_format("nodes boot while split %u | %u", first, node_count - first);
+		return text_format("nodes boot while split %u | %u", first, node_count - first);
 	case FAULT_SERVER_ENDS:
-		return words_format("qnetd exits");
+		return text_format("qnetd exits");
 	default:
-		return words_format("qnetd stops responding");
+		return text_format("qnetd stops responding");
 	}
 }
 
@@ -40,7 +40,7 @@ static char *says_part(const struct page *page, uint32_t first, uint32_t count)
 	if (count <= NAMED_MAX)
 		return words_nodes(page->scenario, nodes, count);
 	one = words_one_node(page->scenario, first);
-	text = words_format("partition of %u with node %s", count, one);
+	text = text_format("partition of %u with node %s", count, one);
 	free(one);
 	return text;
 }
@@ -55,17 +55,17 @@ static char *says_who(const struct page *page, enum fault fault, enum who who)
 	case WHO_SECOND_PART:
 		return says_part(page, first, n - first);
 	case WHO_OTHERS:
-		return words_format("the others");
+		return text_format("the others");
 	case WHO_SOME:
-		return words_format("one node of a partition");
+		return text_format("one node of a partition");
 	case WHO_BOTH_PARTS:
-		return words_format("BOTH PARTITIONS");
+		return text_format("BOTH PARTITIONS");
 	case WHO_BOOTS_FIRST:
-		return words_format("the partition that boots first");
+		return text_format("the partition that boots first");
 	case WHO_DEPENDS:
-		return words_format(fault_hits_node(fault) ? "the others" : "varies");
+		return text_format(fault_hits_node(fault) ? "the others" : "varies");
 	default:
-		return words_format("none");
+		return text_format("none");
 	}
 }
 
@@ -76,9 +76,9 @@ static char *says_after(const struct span *span)
 	char *time, *text;
 
 	if (span->most_ns < AT_ONCE_NS)
-		return words_format("immediately");
+		return text_format("immediately");
 	time = words_seconds(span->least_ns, span->most_ns);
-	text = words_format("after %s", time);
+	text = text_format("after %s", time);
 	free(time);
 	return text;
 }
@@ -89,11 +89,11 @@ static char *says_server(const struct fault_told *told)
 	char *after, *text;
 
 	if (told->who == WHO_NOBODY)
-		return words_format("none");
+		return text_format("none");
 	if (!told->until_off.count)
-		return words_format("all; the device's vote still counts");
+		return text_format("all; the device's vote still counts");
 	after = says_after(&told->until_off);
-	text = words_format("all; the vote is lost %s", after);
+	text = text_format("all; the vote is lost %s", after);
 	free(after);
 	return text;
 }
@@ -104,9 +104,9 @@ static char *says_exception(const struct page *page, enum fault fault, const str
 	char *node, *text;
 
 	if (told->who != WHO_DEPENDS || !fault_hits_node(fault))
-		return words_format("%s", "");
+		return text_format("%s", "");
 	node = words_one_node(page->scenario, told->fatal);
-	text = words_format(", but possibly not if it is node %s", node);
+	text = text_format(", but possibly not if it is node %s", node);
 	free(node);
 	return text;
 }
@@ -117,7 +117,7 @@ char *faults_says(const struct page *page, enum fault fault, bool alone)
 	char *who, *after, *exception, *text;
 
 	if (!told->asked)
-		return words_format("-");
+		return text_format("-");
 	if (fault == FAULT_SERVER_ENDS || fault == FAULT_SERVER_SILENT)
 		return says_server(told);
 	who = says_who(page, fault, told->who);
@@ -125,7 +125,7 @@ char *faults_says(const struct page *page, enum fault fault, bool alone)
 		return who;
 	after = says_after(&told->until_on);
 	exception = says_exception(page, fault, told);
-	text = words_format("%s %s%s", who, after, exception);
+	text = text_format("%s %s%s", who, after, exception);
 	free(who);
 	free(after);
 	free(exception);
@@ -135,7 +135,7 @@ char *faults_says(const struct page *page, enum fault fault, bool alone)
 static void print_fault(const struct printer *printer, enum fault fault, bool alone)
 {
 	char *name = faults_label(fault, printer->page->scenario->node_count);
-	char *label = words_format("%s%s", alone ? "  " : "", name);
+	char *label = text_format("%s%s", alone ? "  " : "", name);
 	char *says = faults_says(printer->page, fault, alone);
 
 	doc_row(doc_table(printer->doc->last, LABEL_COLUMNS, 0, 0), DOC_PLAIN, label, says, NULL);

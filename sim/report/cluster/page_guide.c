@@ -3,8 +3,8 @@
 
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "sim/report/cluster/failover.h"
-#include "sim/report/cluster/page_words.h"
 
 #define TOPIC_COLUMNS 20u
 #define FAULT_COLUMNS 41u
@@ -65,7 +65,7 @@ void page_add_failover(const struct printer *printer)
 
 	if (!page->faults.served[FAULT_POWER_LOSS].asked)
 		return;
-	split = words_format("the network splits %u | %u", page->scenario->node_count - first, first);
+	split = text_format("the network splits %u | %u", page->scenario->node_count - first, first);
 	explanation = failover_explanation(page);
 	section = doc_section(printer->doc, NULL, "Failover time");
 	doc_paragraph(section, DOC_PLAIN, "Time until a partition is quorate and can work again:");

@@ -5,8 +5,8 @@
 
 #include <stdlib.h>
 
+#include "sim/base/text.h"
 #include "sim/judge/rules.h"
-#include "sim/base/ensure.h"
 #include "sim/search/survey/causes.h"
 #include "sim/search/survey/needs.h"
 #include "sim/report/cluster/page_words.h"
@@ -260,15 +260,11 @@ static void put_steps(struct json *json, const struct page *page, const struct w
 {
 	json_open(json, "steps", '[');
 	for (uint32_t i = 0; i < way->step_count; i++) {
-		char *text;
-		size_t size;
-		FILE *file = open_memstream(&text, &size);
+		struct text_stream stream;
 
-		ALWAYS_GETS(file != NULL);
-		tell_event(page->scenario, &way->steps[i], NAMES_BESIDE, file);
-		fclose(file);
-		json_text(json, NULL, text);
-		free(text);
+		tell_event(page->scenario, &way->steps[i], NAMES_BESIDE, text_open(&stream));
+		json_text(json, NULL, text_close(&stream));
+		free(stream.text);
 	}
 	json_close(json, ']');
 }

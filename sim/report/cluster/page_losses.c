@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/report/cluster/page_words.h"
 
 #define LOST_SPLITS_MAX 6u
@@ -62,11 +63,9 @@ static void print_lost_splits(const struct printer *printer, uint32_t number)
 {
 	static const char begin[] = "the network splits ";
 	uint32_t count = count_losses(printer, LOSS_SPLIT), told = 0;
-	char *text;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *file = text_open(&stream);
 
-	ALWAYS_GETS(file != NULL);
 	for (uint32_t i = 0; i < printer->answer->ways.count && told < LOST_SPLITS_MAX; i++) {
 		const struct way *way = &printer->answer->ways.ways[i];
 
@@ -77,10 +76,9 @@ static void print_lost_splits(const struct printer *printer, uint32_t number)
 	}
 	if (told < count)
 		fprintf(file, ", or %u more splits (see the table above)", count - told);
-	fclose(file);
-	doc_item(doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", begin, text), DOC_PLAIN, "",
-		 "Quorum returns when the network heals.");
-	free(text);
+	doc_item(doc_numbered(printer->doc->last, DOC_PLAIN, number, "%s%s", begin, text_close(&stream)), DOC_PLAIN,
+		 "", "Quorum returns when the network heals.");
+	free(stream.text);
 }
 
 /* Ways that have nothing in common but that a majority is missing. */

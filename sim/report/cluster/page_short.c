@@ -21,16 +21,15 @@ static char *says_survived(const struct page *page, const struct survive *surviv
 	char *lost, *text;
 
 	if (n == 1)
-		return words_format("has only one node, and no quorum while that node is down");
+		return text_format("has only one node, and no quorum while that node is down");
 	if (count + 1 == n)
-		return words_format("stays quorate as long as one of its %u nodes is up", n);
+		return text_format("stays quorate as long as one of its %u nodes is up", n);
 	if (count > 0)
-		return words_format("stays quorate if any %u of its %u nodes fail%s", count, n,
-				    count == 1 ? "s" : "");
+		return text_format("stays quorate if any %u of its %u nodes fail%s", count, n, count == 1 ? "s" : "");
 	if (at_once->lost_count == 0)
-		return words_format("can lose quorum if one node fails");
+		return text_format("can lose quorum if one node fails");
 	lost = words_nodes(page->scenario, at_once->lost, at_once->lost_count);
-	text = words_format("can lose quorum if one node fails (for example, %s)", lost);
+	text = text_format("can lose quorum if one node fails (for example, %s)", lost);
 	free(lost);
 	return text;
 }
@@ -241,7 +240,7 @@ static void put_corosync(const struct page *page, struct doc_node *section)
 
 static void put_device(const struct page_device *device, struct doc_node *section)
 {
-	char *log = words_format(device->refusal_line ? "%s (line %u)" : "%s", device->refusal, device->refusal_line);
+	char *log = text_format(device->refusal_line ? "%s (line %u)" : "%s", device->refusal, device->refusal_line);
 
 	doc_paragraph(section, DOC_BAD,
 		      "corosync-qdevice DOES NOT START with this file, so this report describes the cluster without "

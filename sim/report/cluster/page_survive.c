@@ -22,8 +22,8 @@ static void print_failure(const struct printer *printer, const char *label, cons
 	const struct scenario *scenario = printer->page->scenario;
 	char *always = words_survived(row->always, scenario->node_count), *best, *lost;
 
-	best = row->best == row->always ? words_format("same") : words_format("%u", row->best);
-	lost = row->lost_count ? words_names(scenario, row->lost, row->lost_count) : words_format("-");
+	best = row->best == row->always ? text_format("same") : text_format("%u", row->best);
+	lost = row->lost_count ? words_names(scenario, row->lost, row->lost_count) : text_format("-");
 	doc_row(table_of(printer), DOC_PLAIN, label, always, best, lost, NULL);
 	free(always);
 	free(best);
@@ -44,13 +44,13 @@ static void print_in_turn(const struct printer *printer, const char *what, const
 	if (!quick->asked)
 		return;
 	if (same_answer(quick, with_time)) {
-		label = words_format("nodes %s one after another", what);
+		label = text_format("nodes %s one after another", what);
 		print_failure(printer, label, quick);
 	} else {
-		label = words_format("nodes %s in quick succession", what);
+		label = text_format("nodes %s in quick succession", what);
 		print_failure(printer, label, quick);
 		free(label);
-		label = words_format("nodes %s a minute apart", what);
+		label = text_format("nodes %s a minute apart", what);
 		print_failure(printer, label, with_time);
 	}
 	free(label);
@@ -60,8 +60,7 @@ static void print_rolling(const struct printer *printer, const struct survive *s
 {
 	bool keeps = survive->rolling_lost == UINT32_MAX;
 	char *node = keeps ? NULL : words_one_node(printer->page->scenario, survive->rolling_lost);
-	char *says =
-		keeps ? words_format("stays quorate") : words_format("LOSES QUORUM when node %s is stopped", node);
+	char *says = keeps ? text_format("stays quorate") : text_format("LOSES QUORUM when node %s is stopped", node);
 
 	doc_row(table_of(printer), DOC_PLAIN, "rolling restart, one node at a time", says, NULL);
 	free(node);
@@ -71,12 +70,12 @@ static void print_rolling(const struct printer *printer, const struct survive *s
 static char *return_of(const struct survive_row *row, uint32_t n)
 {
 	if (row->best > n)
-		return words_format("NO QUORUM even with all nodes up");
+		return text_format("NO QUORUM even with all nodes up");
 	if (row->best == n)
-		return n == 2 ? words_format("both nodes") : words_format("all %u nodes", n);
+		return n == 2 ? text_format("both nodes") : text_format("all %u nodes", n);
 	if (row->best == row->always)
-		return words_format("any %u of the nodes", row->best);
-	return words_format("any %u of the nodes; %u in the best case", row->always, row->best);
+		return text_format("any %u of the nodes", row->best);
+	return text_format("any %u of the nodes; %u in the best case", row->always, row->best);
 }
 
 static void print_return(const struct printer *printer, const struct survive *survive)
@@ -112,7 +111,7 @@ static void print_split_range(const struct printer *printer, const struct surviv
 			      const struct survive_split *last)
 {
 	char *from = words_parts(first), *to = words_parts(last), *who = words_who(printer->page, first);
-	char *label = first == last ? words_format("%s", from) : words_format("%s  to  %s", from, to);
+	char *label = first == last ? text_format("%s", from) : text_format("%s  to  %s", from, to);
 
 	if (first != last) {
 		free(who);

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/conf/conf.h"
 #include "sim/base/ensure.h"
 #include "sim/report/cluster/cluster_html.h"
@@ -18,12 +19,10 @@
 static void print_nodes(const struct printer *printer)
 {
 	const struct scenario *scenario = printer->page->scenario;
-	char *text;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *file = text_open(&stream);
 	bool named = false;
 
-	ALWAYS_GETS(file != NULL);
 	for (uint32_t node = 0; node < scenario->node_count; node++) {
 		const char *name = scenario->nodes[node].name;
 		uint32_t votes = classes_votes(&printer->page->classes, node);
@@ -37,10 +36,10 @@ static void print_nodes(const struct printer *printer)
 		if (!printer->page->classes.equal_votes)
 			fprintf(file, " (%u vote%s)", votes, votes == 1 ? "" : "s");
 	}
-	fclose(file);
+	text_close(&stream);
 	if (named)
-		doc_item(printer->doc->last, DOC_PLAIN, "", "nodes: %s", text);
-	free(text);
+		doc_item(printer->doc->last, DOC_PLAIN, "", "nodes: %s", stream.text);
+	free(stream.text);
 }
 
 static void print_settings(const struct printer *printer)
@@ -64,10 +63,10 @@ static void print_read(const struct printer *printer)
 	const struct page_settings *settings = &page->settings;
 	uint32_t n = page->scenario->node_count;
 	char *votes =
-		!page->classes.equal_votes ? words_format("%u votes", settings->total_votes)
-		: n == 1 ? words_format("%u vote%s", settings->total_votes, settings->total_votes == 1 ? "" : "s")
-		: page->classes.class[0].votes == 1 ? words_format("one vote each")
-						    : words_format("%u votes each", page->classes.class[0].votes);
+		!page->classes.equal_votes ? text_format("%u votes", settings->total_votes)
+		: n == 1 ? text_format("%u vote%s", settings->total_votes, settings->total_votes == 1 ? "" : "s")
+		: page->classes.class[0].votes == 1 ? text_format("one vote each")
+						    : text_format("%u votes each", page->classes.class[0].votes);
 
 	page_put_short(page, doc_section(printer->doc, "points summary", "Summary"));
 	doc_figure(printer->doc->last, cluster_draw_topology, page);

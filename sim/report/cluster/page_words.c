@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/judge/rules.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/breach_story.h"
@@ -23,23 +24,21 @@ static int by_index(const void *a, const void *b)
 char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32_t count)
 {
 	uint32_t *sorted = allocate(count, sizeof *sorted);
-	char *text;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *file = text_open(&stream);
 
-	ALWAYS_GETS(file != NULL);
 	memcpy(sorted, nodes, count * sizeof *nodes);
 	qsort(sorted, count, sizeof *sorted, by_index);
 	tell_nodes(scenario, &(struct index_list){count, sorted}, NAMES_INSTEAD, file);
-	fclose(file);
+	text_close(&stream);
 	free(sorted);
-	return text;
+	return stream.text;
 }
 
 char *words_nodes(const struct scenario *scenario, const uint32_t *nodes, uint32_t count)
 {
 	char *names = words_names(scenario, nodes, count);
-	char *text = words_format("%s %s", count == 1 ? "node" : "nodes", names);
+	char *text = text_format("%s %s", count == 1 ? "node" : "nodes", names);
 
 	free(names);
 	return text;
@@ -48,10 +47,10 @@ char *words_nodes(const struct scenario *scenario, const uint32_t *nodes, uint32
 char *words_survived(uint32_t count, uint32_t node_count)
 {
 	if (count == 0)
-		return words_format("none");
+		return text_format("none");
 	if (count + 1 == node_count && count > 1)
-		return words_format("all but one");
-	return words_format("any %u of %u", count, node_count);
+		return text_format("all but one");
+	return text_format("any %u of %u", count, node_count);
 }
 
 /* ---- splits ---- */
@@ -59,8 +58,8 @@ char *words_survived(uint32_t count, uint32_t node_count)
 char *words_parts(const struct survive_split *split)
 {
 	if (split->part_count == 2)
-		return words_format("%u | %u", split->parts[0], split->parts[1]);
-	return words_format("%u | %u | %u", split->parts[0], split->parts[1], split->parts[2]);
+		return text_format("%u | %u", split->parts[0], split->parts[1]);
+	return text_format("%u | %u | %u", split->parts[0], split->parts[1], split->parts[2]);
 }
 
 static bool is_tied(const struct survive_split *split, uint32_t rank)
@@ -100,12 +99,10 @@ static void put_share(uint32_t count, uint32_t tried, FILE *file)
 
 char *words_who(const struct page *page, const struct survive_split *split)
 {
-	char *text;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *file = text_open(&stream);
 	const char *between = "";
 
-	ALWAYS_GETS(file != NULL);
 	for (uint32_t rank = 0; rank < split->part_count; rank++) {
 		if (!split->wins[rank])
 			continue;
@@ -123,17 +120,16 @@ char *words_who(const struct page *page, const struct survive_split *split)
 		fprintf(file, "%snone", between);
 		put_share(split->none, split->tried, file);
 	}
-	fclose(file);
-	return text;
+	return text_close(&stream);
 }
 
 char *words_who_of_range(const struct survive_split *split)
 {
 	if (split->none == split->tried)
-		return words_format("none");
+		return text_format("none");
 	if (split->split == split->tried)
-		return words_format("MORE THAN ONE: split brain");
-	return words_format("the largest partition");
+		return text_format("MORE THAN ONE: split brain");
+	return text_format("the largest partition");
 }
 
 bool words_same_kind(const struct survive_split *a, const struct survive_split *b)
@@ -158,11 +154,9 @@ static uint32_t count_nodes(const struct way *way)
 
 char *words_also(const struct way *way)
 {
-	char *text;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *file = text_open(&stream);
 
-	ALWAYS_GETS(file != NULL);
 	if (way->in_turn_too)
 		fputs("; also one after another", file);
 	if (way->stop_too)
@@ -171,14 +165,14 @@ char *words_also(const struct way *way)
 		fprintf(file, "; %s: %u of %u choices%s",
 			way->alike_known ? "also with some other nodes" : "only with some nodes", way->alike_same,
 			way->alike, way->alike_known ? "" : " tested");
-	fclose(file);
-	if (text[0] == ';') { /* " (also ...; ...)" */
-		char *inner = text;
+	text_close(&stream);
+	if (stream.text[0] == ';') { /* " (also ...; ...)" */
+		char *inner = stream.text;
 
-		text = words_format(" (%s)", inner + 2);
+		stream.text = text_format(" (%s)", inner + 2);
 		free(inner);
 	}
-	return text;
+	return stream.text;
 }
 
 static uint32_t members_of(const struct scenario *scenario, const struct way *way, uint32_t side, uint32_t *members)
@@ -228,21 +222,19 @@ static void put_named(const struct scenario *scenario, const char *text, FILE *f
 
 char *words_verdict(const struct scenario *scenario, const struct verdict *verdict)
 {
-	char *text;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *file = text_open(&stream);
 
-	ALWAYS_GETS(file != NULL);
 	if (verdict->node != UINT32_MAX && strncmp(verdict->came, "node ", 5) != 0) {
 		fputs("node ", file);
 		put_node(scenario, verdict->node, NAMES_INSTEAD, file);
 		fputs(verdict->rule == RULE_I3 ? " is " : ": ", file);
 	}
 	put_named(scenario, verdict->came, file);
-	fclose(file);
-	if (verdict->hazard && strstr(text, " (hazard H")) /* the page has words of its own for that */
-		*strstr(text, " (hazard H") = 0;
-	return text;
+	text_close(&stream);
+	if (verdict->hazard && strstr(stream.text, " (hazard H")) /* the page has words of its own for that */
+		*strstr(stream.text, " (hazard H") = 0;
+	return stream.text;
 }
 
 const char *words_broken(uint32_t rule)
@@ -268,14 +260,14 @@ char *words_how_far(const struct ways *ways)
 	const char *tried = all ? "" : " that were tested (not exhaustive)";
 
 	if (exploration->exhausted)
-		return words_format("in %s of failures and recoveries%s", all ? "any sequence" : "the sequences",
-				    tried);
+		return text_format("in %s of failures and recoveries%s", all ? "any sequence" : "the sequences",
+				   tried);
 	if (exploration->depth_done == 0)
 		return NULL;
 	if (exploration->depth_done == 1)
-		return words_format("after %s%s", all ? "any single failure" : "the single failures", tried);
-	return words_format("in %s of up to %u failures and recoveries%s", all ? "any sequence" : "the sequences",
-			    exploration->depth_done, tried);
+		return text_format("after %s%s", all ? "any single failure" : "the single failures", tried);
+	return text_format("in %s of up to %u failures and recoveries%s", all ? "any sequence" : "the sequences",
+			   exploration->depth_done, tried);
 }
 
 char *words_came(const struct scenario *scenario, const struct way *way)
@@ -319,25 +311,25 @@ char *words_back(const struct page *page, const struct way *way)
 
 	switch (way->back) {
 	case BACK_TIME:
-		return words_format("Quorum returns after a minute.");
+		return text_format("Quorum returns after a minute.");
 	case BACK_HEAL:
-		return words_format("Quorum returns when the network heals.");
+		return text_format("Quorum returns when the network heals.");
 	case BACK_START_ONE:
-		return words_format(count_nodes(way) == 1 ? "Quorum returns when the node restarts."
-							  : "Quorum returns when any one of these nodes restarts.");
+		return text_format(count_nodes(way) == 1 ? "Quorum returns when the node restarts."
+							 : "Quorum returns when any one of these nodes restarts.");
 	case BACK_START_SOME:
 		node = words_one_node(page->scenario, way->back_node);
-		text = words_format("Quorum returns when node %s restarts; no other single node is enough.", node);
+		text = text_format("Quorum returns when node %s restarts; no other single node is enough.", node);
 		free(node);
 		return text;
 	case BACK_START_ALL:
-		return words_format("Quorum returns when all of these nodes have restarted.");
+		return text_format("Quorum returns when all of these nodes have restarted.");
 	case BACK_BOTH:
-		return words_format("Quorum returns when the network has healed and all nodes have restarted.");
+		return text_format("Quorum returns when the network has healed and all nodes have restarted.");
 	default:
-		return words_format("REMAINS INQUORATE after the network has healed and all nodes have restarted, "
-				    "until %san administrator intervenes.",
-				    is_unserved(page, way) ? "the quorum device votes again or " : "");
+		return text_format("REMAINS INQUORATE after the network has healed and all nodes have restarted, "
+				   "until %san administrator intervenes.",
+				   is_unserved(page, way) ? "the quorum device votes again or " : "");
 	}
 }
 
@@ -346,11 +338,11 @@ char *words_depth(const struct exploration *exploration)
 	bool part = exploration->cut || exploration->stopped;
 
 	if (exploration->exhausted)
-		return words_format("all, of any length");
+		return text_format("all, of any length");
 	if (part && exploration->depth_done == 0)
-		return words_format("some of length 1");
+		return text_format("some of length 1");
 	if (part)
-		return words_format("all of up to %u event%s, and some of %u", exploration->depth_done,
-				    exploration->depth_done == 1 ? "" : "s", exploration->depth_done + 1);
-	return words_format("all of up to %u events", exploration->depth_done);
+		return text_format("all of up to %u event%s, and some of %u", exploration->depth_done,
+				   exploration->depth_done == 1 ? "" : "s", exploration->depth_done + 1);
+	return text_format("all of up to %u events", exploration->depth_done);
 }

@@ -2,20 +2,16 @@
 
 #include <stdlib.h>
 
-#include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/search/explore/breach_story.h"
 #include "sim/base/shell_word.h"
 
 char *printer_event(const struct printer *printer, const struct step *step)
 {
-	char *text;
-	size_t size;
-	FILE *file = open_memstream(&text, &size);
+	struct text_stream stream;
 
-	ALWAYS_GETS(file != NULL);
-	tell_event(printer->page->scenario, step, NAMES_INSTEAD, file);
-	fclose(file);
-	return text;
+	tell_event(printer->page->scenario, step, NAMES_INSTEAD, text_open(&stream));
+	return text_close(&stream);
 }
 
 void printer_steps(const struct printer *printer, struct doc_node *item, const struct way *way)
@@ -38,14 +34,11 @@ void printer_untold(struct doc_node *parent, uint32_t count)
 
 void printer_command(struct doc_node *item, const char *path)
 {
-	char *command;
-	size_t size;
-	FILE *to = open_memstream(&command, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	put_votesim(to, "run ");
 	put_shell_word(to, path);
-	fclose(to);
-	doc_command(item, 0, command);
-	free(command);
+	doc_command(item, 0, text_close(&stream));
+	free(stream.text);
 }

@@ -2,8 +2,6 @@
 #ifndef SIM_REPORT_CLUSTER_SOFTWARE_H
 #define SIM_REPORT_CLUSTER_SOFTWARE_H
 
-#include <stdint.h>
-
 #include "sim/scenario/scenario.h"
 
 enum software { SOFTWARE_NONE, SOFTWARE_PACEMAKER, SOFTWARE_PROXMOX, SOFTWARE_COUNT };

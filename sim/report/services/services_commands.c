@@ -1,7 +1,7 @@
 /* The votesim commands that the report suggests, quoted for the shell. */
 #include <stdlib.h>
 
-#include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/report/services/services_report.h"
 #include "sim/cib/pacemaker_install.h"
 #include "sim/base/shell_word.h"
@@ -10,20 +10,17 @@
 static const char *format_command(struct outage_analysis *analysis, const char *name,
 				  const char *const arguments[][2])
 {
-	char *text = NULL;
 	const char *copy;
-	size_t size = 0;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	put_votesim(to, name);
 	for (; (*arguments)[0]; arguments++) {
 		fputs((*arguments)[0], to);
 		put_shell_word(to, (*arguments)[1]);
 	}
-	ALWAYS_GETS(fclose(to) == 0);
-	copy = analysis_format(analysis, "%s", text);
-	free(text);
+	copy = analysis_format(analysis, "%s", text_close(&stream));
+	free(stream.text);
 	return copy;
 }
 

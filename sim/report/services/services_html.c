@@ -2,7 +2,9 @@
  * The report as one self-contained HTML file, with a view for each search. Everything in the text report is there without
  * scripts. The script in reports/services.html adds the timelines, from the embedded JSON, and the buttons.
  */
-#include "sim/base/ensure.h"
+#include <stdlib.h>
+
+#include "sim/base/text.h"
 #include "sim/cib/what_if.h"
 #include "sim/machine/embedded_file.h"
 #include "sim/report/formats/html.h"
@@ -28,13 +30,10 @@ static void write_view(struct outage_analysis *analysis, const char *name, FILE 
 void services_html(struct outage_analysis *now, struct outage_analysis *changed, const char *changes, FILE *file)
 {
 	bool resumed = changed != NULL && strcmp(changes, CIB_RESUME) == 0;
-	size_t size = 0;
-	char *data = NULL;
-	FILE *json = open_memstream(&data, &size);
+	struct text_stream stream;
 
-	ALWAYS_GETS(json != NULL);
-	services_json(now, changed, changes, json);
-	ALWAYS_GETS(fclose(json) == 0);
+	services_json(now, changed, changes, text_open(&stream));
+	text_close(&stream);
 	doc_html_begin("Resource failure analysis", true, file);
 	fputs("<header>\n<h1>Resource failure analysis</h1>\n<p class=\"soft\">", file);
 	doc_html_text(analysis_format(now, "%s with %s", now->outcome->cib_path, now->outcome->conf_path), 0, file);
@@ -44,7 +43,7 @@ void services_html(struct outage_analysis *now, struct outage_analysis *changed,
 		write_view(changed, resumed ? "Without temporary states" : analysis_format(now, "With %s", changes),
 			   file);
 	fputs("</main>\n", file);
-	page_fill(file, services_script, services_script_end, data, size);
+	page_fill(file, services_script, services_script_end, stream.text, stream.size);
 	doc_html_end(file);
-	free(data);
+	free(stream.text);
 }

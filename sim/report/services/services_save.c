@@ -4,7 +4,7 @@
  */
 #include <string.h>
 
-#include "sim/search/outage/durations.h"
+#include "sim/search/outage/outcome.h"
 #include "sim/search/outage/outage_sequences.h"
 #include "sim/report/services/services_report.h"
 #include "sim/base/yaml_text.h"

@@ -12,6 +12,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 #include "sim/report/words/facts.h"
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
@@ -244,11 +245,9 @@ static bool seen_before(const struct run_table *table, uint32_t node)
 
 static void put_list(struct run_table *table)
 {
-	char *text;
-	size_t size;
-	FILE *line = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *line = text_open(&stream);
 
-	ALWAYS_GETS(line != NULL);
 	for (uint32_t node = 0; node < table->scenario->node_count; node++) {
 		const char *state;
 		char room[16];
@@ -259,10 +258,10 @@ static void put_list(struct run_table *table)
 		fprintf(line, "%s%s:", node ? "; " : "", state);
 		put_alike(table, node, line);
 	}
-	fclose(line);
+	text_close(&stream);
 	put_time(table);
-	put_wrapped(table, TIME_WIDTH, TIME_WIDTH, text);
-	free(text);
+	put_wrapped(table, TIME_WIDTH, TIME_WIDTH, stream.text);
+	free(stream.text);
 }
 
 static void put_new_rings(struct run_table *table)
@@ -358,19 +357,17 @@ static void put_head(struct run_table *table)
 
 static void put_step(struct run_table *table, uint32_t step)
 {
-	char *text;
-	size_t size;
-	FILE *line = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *line = text_open(&stream);
 
-	ALWAYS_GETS(line != NULL);
 	wording_step_number(table->scenario, step, line);
 	fputs("  ", line);
 	wording_step(table->scenario, step, line);
-	fclose(line);
+	text_close(&stream);
 	paint_table(table, BOLD);
-	put_wrapped(table, 0, 8, text);
+	put_wrapped(table, 0, 8, stream.text);
 	paint_table(table, PLAIN);
-	free(text);
+	free(stream.text);
 }
 
 static void put_words(struct run_table *table, const struct observation *observation)
@@ -523,11 +520,11 @@ static char *verdict_line(const struct scenario *scenario, const struct verdict 
 				     words.expected, whole ? "; got: " : " others, see below", whole ? came : 0,
 				     words.came, words.why[0] ? "; why: " : "", words.why) > 0);
 	else if (verdict->kind == VERDICT_REMARK)
-		ALWAYS_GETS(asprintf(&text, "REMARK: %.*s", came, words.came) > 0);
+		text = text_format("REMARK: %.*s", came, words.came);
 	else if (verdict->kind == VERDICT_WARNING)
-		ALWAYS_GETS(asprintf(&text, "WARNING: %.*s", came, words.came) > 0);
+		text = text_format("WARNING: %.*s", came, words.came);
 	else if (verdict->kind == VERDICT_HAZARD)
-		ALWAYS_GETS(asprintf(&text, "HAZARD H%u: %.*s", verdict->hazard, came, words.came) > 0);
+		text = text_format("HAZARD H%u: %.*s", verdict->hazard, came, words.came);
 	verdict_words_free(&words);
 	return text;
 }

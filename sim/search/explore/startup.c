@@ -5,8 +5,6 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/judge/named_verdicts.h"
-#include "sim/world/outside.h"
 
 #define OUTPUT_MAX 400u
 #define REASON_MAX 1024u

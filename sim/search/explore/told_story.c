@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/base/text_wrap.h"
 #include "sim/search/explore/unique_names.h"
 #include "sim/search/explore/tie.h"
@@ -99,11 +100,9 @@ static void put_group(const struct story_teller *teller, uint32_t first, FILE *t
 
 static char *moment(const struct story_teller *teller)
 {
-	char *text;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	for (uint32_t i = 0; i < teller->scenario->node_count; i++) {
 		uint32_t first = 0;
 
@@ -112,8 +111,7 @@ static char *moment(const struct story_teller *teller)
 		if (first == i)
 			put_group(teller, i, to);
 	}
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
+	return text_close(&stream);
 }
 
 static void end_of_step(struct story_teller *teller, const struct world_view *view, uint32_t step)
@@ -154,11 +152,9 @@ static void put_lines(const char *label, const char *text, FILE *to)
 static char *head_of(const struct scenario *scenario, const struct search_finding *found)
 {
 	struct verdict_words words = verdict_words(scenario, &found->verdict);
-	char *text;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	finding_print_title(found, to);
 	fputc('\n', to);
 	put_lines("expected", words.expected, to);
@@ -172,8 +168,7 @@ static char *head_of(const struct scenario *scenario, const struct search_findin
 		fprintf(to, "rule      %s\n", check_rules[found->rule].id);
 		put_lines("source", check_rules[found->rule].source, to);
 	}
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
+	return text_close(&stream);
 }
 
 /* Where it was found, behind what is told there. */

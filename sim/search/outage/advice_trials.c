@@ -1,6 +1,5 @@
-#include "sim/search/outage/advice_trials.h"
-
-#include <string.h>
+/* Advice is verified before it is given: the finding's fault sequence is run again with the advice applied. */
+#include "sim/search/outage/outage_analysis.h"
 
 #include "sim/search/outage/outage_sequences.h"
 #include "sim/search/outage/outage_text.h"

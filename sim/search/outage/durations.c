@@ -1,4 +1,5 @@
-#include "sim/search/outage/durations.h"
+/* How long the start, stop, promote and demote operations of services take: outcome->durations. */
+#include "sim/search/outage/outcome.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* Operation durations from the user's list, from old and new pacemaker.log formats, and from the CIB. */
-#include "sim/search/outage/durations.h"
+#include "sim/search/outage/outcome.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

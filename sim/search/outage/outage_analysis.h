@@ -151,4 +151,7 @@ void impact_add(const struct outage_analysis *analysis, const struct outcome_seq
 bool impact_classify(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
 		     const struct outcome_run *run, uint32_t event, uint32_t group, struct outage_failure *failure);
 
+/* Selects for each finding the first advice that is not shown to fail. `plan` produced the outcome. */
+void advice_verify(const struct outage_plan *plan, struct outage_analysis *analysis);
+
 #endif

@@ -1,5 +1,4 @@
 /* Findings: each problem is reported once, with the first fault sequence that shows it. */
-#include <string.h>
 
 #include "sim/search/outage/outage_analysis.h"
 

@@ -5,11 +5,11 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/what_if.h"
-#include "sim/cib/cib_values.h"
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
-#include "sim/search/outage/durations.h"
+#include "sim/search/outage/outcome.h"
 #include "sim/search/outage/service_record.h"
 #include "sim/search/outage/outage_sequences.h"
 #include "sim/programs/live_run.h"
@@ -42,18 +42,13 @@ struct outage_setup {
 
 static const char *serialize_cib(struct reading *reading, const struct cib *cib)
 {
-	char *text = NULL;
 	const char *copy;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
 
-	if (!to)
-		memory_out();
-	cib_write(to, cib->root);
-	if (fclose(to) != 0)
-		memory_out();
-	copy = take_text(reading, text, size);
-	free(text);
+	cib_write(text_open(&stream), cib->root);
+	text_close(&stream);
+	copy = take_text(reading, stream.text, stream.size);
+	free(stream.text);
 	return copy;
 }
 
@@ -148,11 +143,9 @@ static bool open_outcome(struct outcome *outcome, const struct outage_plan *plan
 				    .cib_path = plan->cib_path,
 				    .change_count = plan->change_count,
 				    .changes = plan->changes};
-	if (plan->cluster->node_count > OUTAGE_NODES_MAX) {
-		snprintf(why, why_size, "%s: --cib supports at most %u nodes, got %u", plan->cluster->path,
-			 OUTAGE_NODES_MAX, plan->cluster->node_count);
-		return false;
-	}
+	if (plan->cluster->node_count > OUTAGE_NODES_MAX)
+		return fail_with(why, why_size, "%s: --cib supports at most %u nodes, got %u", plan->cluster->path,
+				 OUTAGE_NODES_MAX, plan->cluster->node_count);
 	ok = attempt(&setup.reading, prepare, &setup);
 	outcome->memory = setup.reading.arena;
 	return ok;
@@ -165,13 +158,10 @@ static char *redirect_conf(const struct outage_runner *runner, const char *scena
 {
 	static const char beside[] = "corosync_conf: corosync.conf";
 	const char *at = strstr(scenario, beside);
-	char *text;
 
 	ALWAYS(at != NULL);
-	if (asprintf(&text, "%.*scorosync_conf: /proc/self/fd/%d%s", (int)(at - scenario), scenario, runner->conf,
-		     at + strlen(beside)) < 0)
-		memory_out();
-	return text;
+	return text_format("%.*scorosync_conf: /proc/self/fd/%d%s", (int)(at - scenario), scenario, runner->conf,
+			   at + strlen(beside));
 }
 
 static void open_conf(struct outage_runner *runner)
@@ -233,10 +223,8 @@ static void advance_to_end(void *ctx)
 
 static void *copy_to_outcome(struct outcome *outcome, const void *list, size_t count, size_t size)
 {
-	void *memory = arena_alloc(&outcome->memory, count, size);
+	void *memory = outcome_alloc(outcome, count, size);
 
-	if (!memory)
-		memory_out();
 	if (count)
 		memcpy(memory, list, count * size);
 	return memory;
@@ -266,10 +254,8 @@ static void store_run(struct outcome *outcome, struct outcome_sequence *sequence
 /* For a run that ran out of memory and has no result. */
 static void add_failed_run(struct outcome *outcome, struct outcome_sequence *sequence, uint64_t seed)
 {
-	uint64_t *event_ns = arena_alloc(&outcome->memory, sequence->event_count, sizeof *event_ns);
+	uint64_t *event_ns = outcome_alloc(outcome, sequence->event_count, sizeof *event_ns);
 
-	if (!event_ns)
-		memory_out();
 	sequence->runs[sequence->run_count++] = (struct outcome_run){
 		.seed = seed, .error = "memory ran out", .not_executed = true, .event_ns = event_ns};
 }

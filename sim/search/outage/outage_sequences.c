@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/search/outage/durations.h"
+#include "sim/search/outage/outcome.h"
 #include "sim/base/yaml_text.h"
 
 #define SEQUENCES_MAX 512u
@@ -19,15 +19,6 @@ struct sequence_generator {
 	struct sequence_script *scripts;
 	uint32_t runs; /* planned so far */
 };
-
-static void *outcome_alloc(struct outcome *outcome, size_t count, size_t size)
-{
-	void *memory = arena_alloc(&outcome->memory, count, size);
-
-	if (!memory)
-		memory_out();
-	return memory;
-}
 
 static const char *copy_text(struct outcome *outcome, const char *text)
 {

@@ -1,5 +1,7 @@
 #include "sim/search/outage/outcome.h"
 
+#include "sim/base/ensure.h"
+
 uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool promoted, uint64_t at_ns)
 {
 	uint32_t nodes = 0;
@@ -22,6 +24,15 @@ bool outcome_ran(const struct outcome *outcome, const struct outcome_run *run, u
 		if (run->placements[i].service == service && run->placements[i].promoted == promoted)
 			return true;
 	return false;
+}
+
+void *outcome_alloc(struct outcome *outcome, size_t count, size_t size)
+{
+	void *memory = arena_alloc(&outcome->memory, count, size);
+
+	if (!memory)
+		memory_out();
+	return memory;
 }
 
 void outcome_free(struct outcome *outcome)

@@ -165,10 +165,21 @@ struct outage_plan {
 /* Returns false, with the reason in `why`, if nothing could be run; there is then nothing to free. */
 bool outage_run_all(const struct outage_plan *plan, struct outcome *outcome, char *why, size_t why_size);
 void outcome_free(struct outcome *outcome);
+/* Zeroed memory that outcome_free() releases; never NULL. */
+void *outcome_alloc(struct outcome *outcome, size_t count, size_t size);
 
 /* The mask of nodes on which a service was active (or promoted) at that time. */
 uint32_t outcome_where(const struct outcome_run *run, uint32_t service, bool promoted, uint64_t at_ns);
 /* Was the service ever active (if promotable: promoted)? */
 bool outcome_ran(const struct outcome *outcome, const struct outcome_run *run, uint32_t service);
+
+/*
+ * Fills outcome->durations from `path` (optional), which is either a list of lines such as "db start 45" or a
+ * pacemaker.log. The operation history in the CIB supplies what the file does not cover.
+ */
+void durations_read(struct reading *reading, struct outcome *outcome, const char *path);
+
+/* The extra time, beyond the default durations, that moving the slowest group to another node can take. */
+uint32_t durations_extra_s(const struct outcome *outcome);
 
 #endif

@@ -1,20 +1,11 @@
 /* Edits that simplify network steps: fewer groups, a partition instead of a cut link, one link instead of many. */
 #include <string.h>
 
-#include "sim/base/ensure.h"
 #include "sim/search/shrink/shrink_edit.h"
-
-static void *draft_alloc(struct draft *draft, size_t count, size_t size)
-{
-	void *memory = arena_alloc(&draft->arena, count, size);
-
-	ALWAYS(memory != NULL);
-	return memory;
-}
 
 static uint32_t *one_node(struct draft *draft, uint32_t node)
 {
-	uint32_t *index = draft_alloc(draft, 1, sizeof *index);
+	uint32_t *index = take_draft_memory(draft, 1, sizeof *index);
 
 	*index = node;
 	return index;
@@ -29,9 +20,9 @@ bool edit_cut(struct draft *draft, struct step *step, uint32_t isolated)
 	if (step->verb != VERB_LINK || step->group_count || step->server || !step->link_has_up || step->link_up ||
 	    count < 2)
 		return false;
-	groups = draft_alloc(draft, 2, sizeof *groups);
+	groups = take_draft_memory(draft, 2, sizeof *groups);
 	groups[0] = (struct index_list){1, one_node(draft, isolated)};
-	groups[1].index = draft_alloc(draft, count, sizeof isolated);
+	groups[1].index = take_draft_memory(draft, count, sizeof isolated);
 	for (uint32_t i = 0; i < count; i++)
 		if (i != isolated)
 			groups[1].index[used++] = i;
@@ -47,7 +38,8 @@ bool edit_cut(struct draft *draft, struct step *step, uint32_t isolated)
 static struct index_list join_groups(struct draft *draft, const struct index_list *one,
 				     const struct index_list *other)
 {
-	struct index_list all = {one->count, draft_alloc(draft, one->count + other->count + 1, sizeof *all.index)};
+	struct index_list all = {one->count,
+				 take_draft_memory(draft, one->count + other->count + 1, sizeof *all.index)};
 
 	if (one->count)
 		memcpy(all.index, one->index, one->count * sizeof *all.index);
@@ -59,8 +51,8 @@ static struct index_list join_groups(struct draft *draft, const struct index_lis
 
 bool edit_merge_groups(struct draft *draft, struct step *step, uint32_t part)
 {
-	struct index_list *groups = draft_alloc(draft, step->group_count, sizeof *groups);
-	bool *with_server = draft_alloc(draft, step->group_count, sizeof *with_server);
+	struct index_list *groups = take_draft_memory(draft, step->group_count, sizeof *groups);
+	bool *with_server = take_draft_memory(draft, step->group_count, sizeof *with_server);
 	uint32_t count = 0;
 
 	if (step->verb == VERB_LINK && step->group_count == 2)
@@ -87,9 +79,9 @@ bool edit_part_groups(struct draft *draft, struct step *step)
 
 	if (step->verb != VERB_PARTITION || !groups_overlap(step, draft->scenario.node_count))
 		return false;
-	groups = draft_alloc(draft, step->group_count, sizeof *groups);
+	groups = take_draft_memory(draft, step->group_count, sizeof *groups);
 	for (uint32_t i = 0; i < step->group_count; i++) {
-		groups[i].index = draft_alloc(draft, step->groups[i].count + 1, sizeof *groups[i].index);
+		groups[i].index = take_draft_memory(draft, step->groups[i].count + 1, sizeof *groups[i].index);
 		for (uint32_t k = 0; k < step->groups[i].count; k++) {
 			uint32_t node = step->groups[i].index[k], before = 0;
 

@@ -7,7 +7,6 @@
 #include "sim/search/shrink/device_settings.h"
 #include "sim/search/shrink/shrink_edit.h"
 
-
 /* ---- the server's role in a step ---- */
 
 static void drop_empty_groups(struct draft *draft, struct step *step)
@@ -40,9 +39,8 @@ bool edit_spare_server(struct draft *draft, struct step *step)
 static const uint32_t *drop_devices(struct draft *draft)
 {
 	uint32_t count = draft->scenario.client_count, left = 0;
-	uint32_t *new_index = arena_alloc(&draft->arena, count, sizeof *new_index);
+	uint32_t *new_index = take_draft_memory(draft, count, sizeof *new_index);
 
-	ALWAYS(new_index != NULL);
 	for (uint32_t i = 0; i < count; i++) {
 		new_index[i] = draft->clients[i].qdevice ? UINT32_MAX : left;
 		if (!draft->clients[i].qdevice)

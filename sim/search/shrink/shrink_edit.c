@@ -6,7 +6,7 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf_values.h"
 
-static void *take_draft_memory(struct draft *draft, size_t count, size_t size)
+void *take_draft_memory(struct draft *draft, size_t count, size_t size)
 {
 	void *memory = arena_alloc(&draft->arena, count, size);
 

@@ -21,6 +21,7 @@ void draft_begin(struct draft *draft, const struct scenario *scenario);
 void draft_free(struct draft *draft);
 /* A copy that lives as long as the draft. */
 void *copy_draft(struct draft *draft, const void *from, size_t count, size_t size);
+void *take_draft_memory(struct draft *draft, size_t count, size_t size);
 
 void edit_drop_steps(struct draft *draft, uint32_t first, uint32_t count);
 /* And all that is about it. False: it is the last one, or a reload lists it first. */

@@ -124,8 +124,7 @@ static bool attempt_drawn(struct shrinking *shrinking, struct choice source, uin
 	shrinking->shrinker.runs++;
 	if (shown) {
 		choice_recorder_sort(&recorder);
-		made = arena_alloc(&shrinking->draft.arena, recorder.count, sizeof *made);
-		ALWAYS(made != NULL);
+		made = take_draft_memory(&shrinking->draft, recorder.count, sizeof *made);
 		if (recorder.count)
 			memcpy(made, recorder.made, recorder.count * sizeof *made);
 		scenario->has_choices = true;
@@ -212,8 +211,7 @@ static bool lower_choices(void *ctx)
 		if (shrinking->now.choices[i].picked <= 1)
 			continue;
 		draft_begin(&shrinking->draft, &shrinking->now);
-		made = arena_alloc(&shrinking->draft.arena, shrinking->now.choice_count, sizeof *made);
-		ALWAYS(made != NULL);
+		made = take_draft_memory(&shrinking->draft, shrinking->now.choice_count, sizeof *made);
 		memcpy(made, shrinking->now.choices, shrinking->now.choice_count * sizeof *made);
 		made[i].picked = 1;
 		shrinking->draft.scenario.choices = made;

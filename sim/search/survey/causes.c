@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
 
@@ -65,24 +66,18 @@ static void put_setting(const struct scenario *scenario, const char *name, FILE 
 
 char *cause_setting(const struct scenario *scenario, const char *key)
 {
-	char *text;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
 
-	ALWAYS_GETS(to != NULL);
-	put_setting(scenario, key, to);
-	fclose(to);
-	return text;
+	put_setting(scenario, key, text_open(&stream));
+	return text_close(&stream);
 }
 
 char *cause_expand(const struct scenario *scenario, const char *text)
 {
 	static const char letters[] = "abcdefghijklmnopqrstuvwxyz_";
-	char *expanded;
-	size_t size;
-	FILE *to = open_memstream(&expanded, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	while (*text) {
 		size_t plain = strcspn(text, "@"), length;
 		char name[32];
@@ -98,8 +93,7 @@ char *cause_expand(const struct scenario *scenario, const char *text)
 		put_setting(scenario, name, to);
 		text += length;
 	}
-	fclose(to);
-	return expanded;
+	return text_close(&stream);
 }
 
 /* ---- hazards ---- */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/search/explore/probe.h"
 #include "sim/search/survey/causes.h"
 
@@ -180,11 +181,9 @@ char *needs_says(const struct ways *ways, const struct scenario *scenario, uint3
 {
 	uint32_t all = UINT32_MAX, any = 0;
 	bool each = true;
-	char *text;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	for (uint32_t i = 0; i < ways->count; i++) {
 		if (!ways->ways[i].defect || ways->ways[i].rule != rule)
 			continue;
@@ -198,6 +197,5 @@ char *needs_says(const struct ways *ways, const struct scenario *scenario, uint3
 		fputs("one of ", to);
 		put_needs(scenario, any, " or ", to);
 	}
-	fclose(to);
-	return text;
+	return text_close(&stream);
 }

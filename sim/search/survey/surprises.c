@@ -36,11 +36,11 @@ static void find_first_boot(struct surprise_finder *finder)
 	without.keep_active = false;
 	tie_breaker_decides = faults_who(finder->scenario, &without, FAULT_BOOT_APART) != WHO_BOOTS_FIRST;
 	add_surprise(finder, "first-boot",
-		     words_format("If the cluster boots while the network is split, the partition that is up first "
-				  "gets the vote and keeps it, regardless of the tie breaker. %s",
-				  tie_breaker_decides ? "To let the tie breaker decide, set "
-							"keep_active_partition_tie_breaker: off in the net section."
-						      : "Boot the preferred partition first."));
+		     text_format("If the cluster boots while the network is split, the partition that is up first "
+				 "gets the vote and keeps it, regardless of the tie breaker. %s",
+				 tie_breaker_decides ? "To let the tie breaker decide, set "
+						       "keep_active_partition_tie_breaker: off in the net section."
+						     : "Boot the preferred partition first."));
 }
 
 static void find_lone_winner(struct surprise_finder *finder)
@@ -51,11 +51,11 @@ static void find_lone_winner(struct surprise_finder *finder)
 		return;
 	lowest.tie_breaker = "lowest";
 	add_surprise(finder, "lone-winner",
-		     words_format("After an even split, only the tie-breaker node itself gets the vote; the other "
-				  "nodes in its half lose quorum too.%s",
-				  faults_who(finder->scenario, &lowest, FAULT_SPLIT) == WHO_FIRST_PART
-					  ? " With tie_breaker: lowest, a whole half stays quorate."
-					  : ""));
+		     text_format("After an even split, only the tie-breaker node itself gets the vote; the other "
+				 "nodes in its half lose quorum too.%s",
+				 faults_who(finder->scenario, &lowest, FAULT_SPLIT) == WHO_FIRST_PART
+					 ? " With tie_breaker: lowest, a whole half stays quorate."
+					 : ""));
 }
 
 /* Halves split, and those that go on lose power. */
@@ -87,7 +87,7 @@ static void find_not_asked_again(struct surprise_finder *finder)
 	restart_helps = trial_going(trial, losers) == losers.count;
 	add_surprise(
 		finder, "not-asked-again",
-		words_format(
+		text_format(
 			"The partition that loses quorum in a split remains inquorate even if the other partition "
 			"then fails. %s",
 			restart_helps
@@ -107,12 +107,12 @@ static void find_power_loss(struct surprise_finder *finder)
 	ffsplit.algorithm = "ffsplit";
 	node = words_one_node(finder->scenario, told->fatal);
 	add_surprise(finder, "power-loss",
-		     words_format("If node %s loses power, the others can lose quorum too, because qnetd may decide "
-				  "before it notices that the node is gone.%s",
-				  node,
-				  faults_who(finder->scenario, &ffsplit, FAULT_POWER_LOSS) == WHO_OTHERS
-					  ? " With algorithm: ffsplit and votes: 1, they stay quorate."
-					  : ""));
+		     text_format("If node %s loses power, the others can lose quorum too, because qnetd may decide "
+				 "before it notices that the node is gone.%s",
+				 node,
+				 faults_who(finder->scenario, &ffsplit, FAULT_POWER_LOSS) == WHO_OTHERS
+					 ? " With algorithm: ffsplit and votes: 1, they stay quorate."
+					 : ""));
 	free(node);
 }
 
@@ -131,10 +131,10 @@ static void find_boot_alone(struct surprise_finder *finder)
 	if (!trial_going(trial, finder->first))
 		return;
 	add_surprise(finder, "boot-alone",
-		     words_format("wait_for_all does not hold back %s that %s alone and reach%s qnetd: quorum is "
-				  "granted immediately. Only fencing ensures that the other nodes are down.",
-				  finder->first.count == 1 ? "a node" : "half of the nodes",
-				  finder->first.count == 1 ? "boots" : "boot", finder->first.count == 1 ? "es" : ""));
+		     text_format("wait_for_all does not hold back %s that %s alone and reach%s qnetd: quorum is "
+				 "granted immediately. Only fencing ensures that the other nodes are down.",
+				 finder->first.count == 1 ? "a node" : "half of the nodes",
+				 finder->first.count == 1 ? "boots" : "boot", finder->first.count == 1 ? "es" : ""));
 }
 
 /* ---- the server ---- */
@@ -157,8 +157,8 @@ static void find_server_needed(struct surprise_finder *finder)
 		return;
 	add_surprise(
 		finder, "server-needed",
-		words_format("While qnetd is down, the cluster does not survive the failure of one node, although it "
-			     "would without a quorum device. Keep qnetd available, or remove the device."));
+		text_format("While qnetd is down, the cluster does not survive the failure of one node, although it "
+			    "would without a quorum device. Keep qnetd available, or remove the device."));
 }
 
 /* The server ends and comes back, before or after the last node has failed. How many go on? */
@@ -184,7 +184,7 @@ static bool find_late_return(struct surprise_finder *finder)
 		return false;
 	add_surprise(
 		finder, "late-return",
-		words_format(
+		text_format(
 			"If qnetd exits, all nodes stay quorate, but the next node failure makes them all inquorate, "
 			"and restarting qnetd then does not help. Restore qnetd before a node fails."));
 	return true;
@@ -204,9 +204,9 @@ static void find_both_quorate(struct surprise_finder *finder)
 	time = words_seconds(told->both.most_ns, told->both.most_ns);
 	add_surprise(
 		finder, "both-quorate",
-		words_format("A node that loses contact with the other nodes and qnetd at once still reports quorum "
-			     "for up to %s after the others have taken over. Fencing covers this interval.",
-			     time));
+		text_format("A node that loses contact with the other nodes and qnetd at once still reports quorum "
+			    "for up to %s after the others have taken over. Fencing covers this interval.",
+			    time));
 	free(time);
 }
 
@@ -245,10 +245,9 @@ static void find_quick_reboot(struct surprise_finder *finder)
 	time = words_seconds(with_ns, with_ns);
 	add_surprise(
 		finder, "quick-reboot",
-		words_format(
-			"A node that loses power and is back within seconds still blocks all nodes for up to %s, "
-			"while qnetd waits for its old connection to time out. Wait; do not restart anything.",
-			time));
+		text_format("A node that loses power and is back within seconds still blocks all nodes for up to %s, "
+			    "while qnetd waits for its old connection to time out. Wait; do not restart anything.",
+			    time));
 	free(time);
 }
 
@@ -273,8 +272,8 @@ static void find_device_stops(struct surprise_finder *finder)
 	if (trial_going(trial, losers))
 		add_surprise(
 			finder, "device-stops",
-			words_format("While the network is split, stopping corosync-qdevice on some nodes can move "
-				     "the vote to the other partition. Stop it only when the network is intact."));
+			text_format("While the network is split, stopping corosync-qdevice on some nodes can move "
+				    "the vote to the other partition. Stop it only when the network is intact."));
 }
 
 /* ---- what holds for every device ---- */
@@ -286,12 +285,12 @@ static void find_reload(struct surprise_finder *finder)
 
 	add_surprise(
 		finder, "device-reload",
-		words_format("corosync-qdevice reads the device section at startup; a reload applies only the "
-			     "heuristics. After any other change, restart corosync-qdevice on each node. To change "
-			     "algorithm or tie_breaker, stop it on all nodes before starting it on any.%s",
-			     counts_votes ? " A reload that changes the votes of the device or of a node makes it "
-					    "exit on all nodes."
-					  : ""));
+		text_format("corosync-qdevice reads the device section at startup; a reload applies only the "
+			    "heuristics. After any other change, restart corosync-qdevice on each node. To change "
+			    "algorithm or tie_breaker, stop it on all nodes before starting it on any.%s",
+			    counts_votes ? " A reload that changes the votes of the device or of a node makes it "
+					   "exit on all nodes."
+					 : ""));
 }
 
 static void find_distance(struct surprise_finder *finder)
@@ -301,9 +300,9 @@ static void find_distance(struct surprise_finder *finder)
 
 	add_surprise(
 		finder, "server-distance",
-		words_format("A node whose round-trip time to qnetd is %s or more can never connect: the handshake "
-			     "takes three round trips (more with TLS), and connect_timeout expires first.",
-			     time));
+		text_format("A node whose round-trip time to qnetd is %s or more can never connect: the handshake "
+			    "takes three round trips (more with TLS), and connect_timeout expires first.",
+			    time));
 	free(time);
 }
 

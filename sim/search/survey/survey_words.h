@@ -2,9 +2,9 @@
 #ifndef SIM_SEARCH_SURVEY_SURVEY_WORDS_H
 #define SIM_SEARCH_SURVEY_SURVEY_WORDS_H
 
+#include "sim/base/text.h"
 #include "sim/scenario/scenario.h"
 
-char *words_format(const char *format, ...) __attribute__((format(printf, 1, 2)));
 /* "2.2 s", "4 to 12 s" */
 char *words_seconds(uint64_t min_ns, uint64_t max_ns);
 /* The node's display name: "alpha" */

@@ -8,6 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/judge/rules.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/failure_path.h"
@@ -504,11 +505,9 @@ static uint32_t *quorate_sides(struct way_finder *finder)
 static char *tell_title(struct way_finder *finder, const struct classes *classes, const struct failure_path *path,
 			const struct way *way)
 {
-	char *title;
-	size_t size;
-	FILE *to = open_memstream(&title, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	probe_restart(finder->probe);
 	for (uint32_t i = 0; i < way->step_count; i++) {
 		fputs(i ? ", then " : "", to);
@@ -516,8 +515,7 @@ static char *tell_title(struct way_finder *finder, const struct classes *classes
 			     probe_nodes(finder->probe));
 		probe_do(finder->probe, &way->steps[i]);
 	}
-	fclose(to);
-	return title;
+	return text_close(&stream);
 }
 
 static void keep_script(struct way_finder *finder, struct way *way)

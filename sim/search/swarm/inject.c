@@ -9,7 +9,6 @@
 #include "sim/search/explore/startup.h"
 #include "sim/search/shrink/shrink.h"
 #include "sim/search/swarm/daemon_signatures.h"
-#include "sim/world/outside.h"
 #include "sim/world/rng.h"
 
 #define STEPS_PER_FAULT 6u /* start, end, and a crash and restart during the rejoin */

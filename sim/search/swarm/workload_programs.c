@@ -2,6 +2,7 @@
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/scenario/write_scenario.h"
 #include "sim/search/swarm/swarm.h"
@@ -118,8 +119,7 @@ static void write_scenario(const struct swarm_options *options, const struct swa
 	for (uint32_t i = 0; i < result->steps; i++)
 		notes[i] = built.is_injected[i] && (i == 0 || !built.is_injected[i - 1]) ? "injected fault:" : NULL;
 	add_expectation(&built, finding->kind, &resource, &away);
-	ALWAYS_GETS(asprintf(&head, "%s%s%s", result->title, *result->explanation ? "\n" : "", result->explanation) >=
-		    0);
+	head = text_format("%s%s%s", result->title, *result->explanation ? "\n" : "", result->explanation);
 	(void)scenario_write(&built.scenario, &(struct write_notes){.head = head, .before_step = notes}, to);
 	free(head);
 	free(notes);

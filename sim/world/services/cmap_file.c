@@ -2,7 +2,7 @@
  * Keys come from the user's corosync.conf if there is one. Otherwise, and for sections that a reload has replaced,
  * they are derived from the scenario.
  */
-#include "sim/world/services/cmap_file.h"
+#include "sim/world/services/cmap_map.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -11,7 +11,6 @@
 #include "sim/conf/conf_values.h"
 #include "sim/scenario/write_conf.h"
 #include "sim/world/services/link_address.h"
-#include "sim/world/services/cmap_map.h"
 
 struct user_conf { /* the flags say which sections are still in effect */
 	const struct conf *conf;

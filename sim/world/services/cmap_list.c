@@ -50,22 +50,14 @@ void list_sort(struct key_list *list)
 		qsort(list->keys, list->count, sizeof *list->keys, compare_keys);
 }
 
+static int compare_name(const void *name, const void *key)
+{
+	return strcmp(name, ((const struct cmap_key *)key)->name);
+}
+
 const struct cmap_key *list_find(const struct key_list *list, const char *name)
 {
-	uint32_t low = 0, high = list->count;
-
-	while (low < high) {
-		uint32_t middle = low + (high - low) / 2;
-		int order = strcmp(list->keys[middle].name, name);
-
-		if (order == 0)
-			return &list->keys[middle];
-		if (order < 0)
-			low = middle + 1;
-		else
-			high = middle;
-	}
-	return NULL;
+	return list->count ? bsearch(name, list->keys, list->count, sizeof *list->keys, compare_name) : NULL;
 }
 
 const char *key_name(const char *before, uint32_t number, const char *after)

@@ -1,9 +1,6 @@
 #include "sim/world/services/cmap_map.h"
 
-#include <stdlib.h>
 #include <string.h>
-
-#include "sim/base/ensure.h"
 
 struct cmap_entry {              /* in the pool */
 	uint64_t runtime_digest; /* of the value that the daemon last set; 0: not a runtime key */

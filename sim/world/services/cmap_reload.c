@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "sim/world/services/link_address.h"
-#include "sim/world/services/cmap_file.h"
 #include "sim/world/services/cmap_map.h"
 
 #define RELOAD_IN_PROGRESS "config.reload_in_progress"

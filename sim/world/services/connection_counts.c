@@ -1,7 +1,6 @@
 /* Each connection's client process and message counters, for stats.ipcs.*. */
 #include <string.h>
 
-#include "sim/base/ensure.h"
 #include "sim/world/services/services.h"
 #include "sim/world/services/wire.h"
 

@@ -1,9 +1,6 @@
 /* Requests to the cpg service, and the state of its connections. */
 #include "sim/world/services/cpg.h"
 
-#include <stdlib.h>
-
-#include "sim/base/ensure.h"
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/wire.h"
 

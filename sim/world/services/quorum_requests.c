@@ -1,5 +1,4 @@
 /* The quorum service's requests and events (libquorum). Its state is in sim/world/quorum_service.c. */
-#include <errno.h>
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
