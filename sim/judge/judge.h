@@ -444,7 +444,7 @@ size_t real_daemons_size(const struct scenario *scenario);
 void real_daemons_observe(const struct judge *judge);
 void real_daemons_settled(const struct judge *judge);
 
-/* ---- qnetd_rules.c: whom the server of quorum devices votes for ---- */
+/* ---- qnetd_checks.c: whom the server of quorum devices votes for ---- */
 void qnetd_rules_observe(const struct judge *judge);
 
 /* ---- unnoticed.c: network faults that change no ring ---- */

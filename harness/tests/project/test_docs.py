@@ -66,7 +66,7 @@ def test_the_manual_uses_standard_terms():
 
 
 def test_the_help_uses_standard_terms(program):
-    commands = re.findall(r"^  (\w+)  ", votesim(program, "--help").stdout, re.M)
+    commands = re.findall(r"^  (?:votesim )?([a-z]+) ", votesim(program, "--help").stdout, re.M)
     assert {"run", "swarm", "explore"} <= set(commands)
     for arguments in [[], *([command] for command in commands)]:
         assert DIALECT.findall(re.sub(r"--[\w-]+", "", votesim(program, *arguments, "--help").stdout)) == [], arguments
