@@ -1,4 +1,4 @@
-/* Writes a small file with one write(2), for example in a directory that only virtual nodes see, or in /proc. */
+/* Writes or reads a small file with one system call, for example in /proc, or where only virtual nodes see it. */
 #ifndef SIM_BASE_NEW_FILE_H
 #define SIM_BASE_NEW_FILE_H
 
@@ -22,6 +22,18 @@ static inline bool write_file_once(const char *path, const void *bytes, size_t s
 static inline bool write_new_file(const char *path, const void *bytes, size_t size, mode_t mode)
 {
 	return write_file_once(path, bytes, size, O_CREAT | O_EXCL, mode);
+}
+
+/* `text` is always terminated, and is "" if the file cannot be read. */
+static inline char *read_file_once(const char *path, char *text, size_t size)
+{
+	int fd = open(path, O_RDONLY | O_CLOEXEC);
+	ssize_t length = fd >= 0 ? read(fd, text, size - 1) : 0;
+
+	if (fd >= 0)
+		close(fd);
+	text[length > 0 ? length : 0] = '\0';
+	return text;
 }
 
 #endif

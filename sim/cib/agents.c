@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 
 #define SBD "usr/sbin/sbd"
@@ -140,10 +141,8 @@ int cib_agents_install(const struct cib_agents *agents, const char *directory, c
 	int result = 0;
 
 	for (uint32_t i = 0; i < agents->count && result == 0; i++) {
-		char *path = NULL;
+		char *path = text_format("%s/%s", directory, agents->paths[i]);
 
-		if (asprintf(&path, "%s/%s", directory, agents->paths[i]) < 0)
-			return -1;
 		result = install_agent(program, path, strcmp(agents->paths[i], SBD) == 0);
 		free(path);
 	}

@@ -1,9 +1,11 @@
 #include "sim/cib/cib_values.h"
 
+#include <stdarg.h>
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/shell_word.h"
 #include "sim/base/text.h"
 
@@ -19,10 +21,20 @@ void *cib_grow(struct reading *reading, void *list, uint32_t count, size_t size)
 	return grown;
 }
 
-void cib_note(struct reading *reading, struct cib *cib, struct cib_note note)
+struct cib_note *cib_note(struct reading *reading, struct cib *cib, enum cib_note_kind kind, const char *code,
+			  const char *id, uint32_t line, const char *format, ...)
 {
-	cib->notes = cib_grow(reading, cib->notes, cib->note_count, sizeof(note));
-	cib->notes[cib->note_count++] = note;
+	va_list values;
+	char *text;
+
+	va_start(values, format);
+	ALWAYS_GETS(vasprintf(&text, format, values) >= 0);
+	va_end(values);
+	cib->notes = cib_grow(reading, cib->notes, cib->note_count, sizeof *cib->notes);
+	cib->notes[cib->note_count] = (struct cib_note){
+		.kind = kind, .code = code, .id = id, .line = line, .text = take_format(reading, "%s", text)};
+	free(text);
+	return &cib->notes[cib->note_count++];
 }
 
 static bool is_one_of(const char *value, const char *const *words)

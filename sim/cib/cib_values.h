@@ -4,8 +4,10 @@
 
 #include "sim/cib/cib.h"
 
-/* Appends a note. Its strings are not copied. */
-void cib_note(struct reading *reading, struct cib *cib, struct cib_note note);
+/* Adds a note with this text. The result is for setting the other members, and is valid until the next note. */
+struct cib_note *cib_note(struct reading *reading, struct cib *cib, enum cib_note_kind kind, const char *code,
+			  const char *id, uint32_t line, const char *format, ...)
+	__attribute__((format(printf, 7, 8)));
 /* Returns `list` (NULL if empty) with capacity for one more item. */
 void *cib_grow(struct reading *reading, void *list, uint32_t count, size_t size);
 

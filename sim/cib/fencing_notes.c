@@ -104,15 +104,10 @@ static void note_unfenced_node(struct reading *reading, struct cib *cib, const s
 
 	if (cib_fence_device(cib, name) != NULL)
 		return;
-	cib_note(reading, cib,
-		 (struct cib_note){.kind = CIB_SETTING,
-				   .code = "not-fenced",
-				   .id = name,
-				   .line = node->line,
-				   .text = take_format(reading,
-						       "No fencing device can fence %s: if it becomes unreachable, "
-						       "its resources are not recovered.",
-						       name)});
+	cib_note(reading, cib, CIB_SETTING, "not-fenced", name, node->line,
+		 "No fencing device can fence %s: if it becomes unreachable, "
+		 "its resources are not recovered.",
+		 name);
 }
 
 bool cib_is_fabric(const char *type)
@@ -129,46 +124,22 @@ static void note_device(struct reading *reading, struct cib *cib, const struct c
 	int index = helper_index(cib, device);
 
 	if (cib_is_fabric(cib_inherited(cib, device, "type")))
-		cib_note(reading, cib,
-			 (struct cib_note){
-				 .kind = CIB_CHANGED,
-				 .code = "fabric-fencing",
-				 .id = id,
-				 .line = device->line,
-				 .text = take_format(
-					 reading,
-					 "%s cuts off a node's storage, not its power. Resources that need the "
-					 "storage fail on that node; IP addresses and other resources keep running.",
-					 id)});
+		cib_note(reading, cib, CIB_CHANGED, "fabric-fencing", id, device->line,
+			 "%s cuts off a node's storage, not its power. Resources that need the "
+			 "storage fail on that node; IP addresses and other resources keep running.",
+			 id);
 	if (is_dummy(cib, device))
-		cib_note(reading, cib,
-			 (struct cib_note){
-				 .kind = CIB_SETTING,
-				 .code = "fencing-for-tests",
-				 .id = id,
-				 .line = device->line,
-				 .text = take_format(
-					 reading,
-					 "%s reports success without powering the node off: %s is only for testing. "
-					 "Services can run in both partitions. Replace it with a real device.",
-					 id, cib_inherited(cib, device, "type"))});
+		cib_note(reading, cib, CIB_SETTING, "fencing-for-tests", id, device->line,
+			 "%s reports success without powering the node off: %s is only for testing. "
+			 "Services can run in both partitions. Replace it with a real device.",
+			 id, cib_inherited(cib, device, "type"));
 	if (index >= 0 && helpers[index].text != NULL)
-		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_NOT_SIMULATED,
-					   .code = "device-helper",
-					   .id = id,
-					   .line = device->line,
-					   .text = take_format(reading, helpers[index].text, id)});
+		cib_note(reading, cib, CIB_NOT_SIMULATED, "device-helper", id, device->line, helpers[index].text, id);
 	if (index < 0 && !knows_its_targets(cib, device))
-		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_CHANGED,
-					   .code = "device-nodes",
-					   .id = id,
-					   .line = device->line,
-					   .text = take_format(reading,
-							       "%s has no pcmk_host_list: the simulation assumes "
-							       "that it knows the nodes by name.",
-							       id)});
+		cib_note(reading, cib, CIB_CHANGED, "device-nodes", id, device->line,
+			 "%s has no pcmk_host_list: the simulation assumes "
+			 "that it knows the nodes by name.",
+			 id);
 }
 
 /* Any fence_watchdog but one with the id "watchdog" aborts the fencer, even with fencing disabled. */
@@ -177,25 +148,19 @@ static void note_watchdog_devices(struct reading *reading, struct cib *cib, bool
 	for (const struct cib_element *device = next_device(cib, cib->root); device;
 	     device = next_device(cib, device)) {
 		const char *id = cib_get(device, "id"), *shell_name = cib_shell_word(reading, id);
+		struct cib_note *note;
 
 		if (strcmp(cib_inherited(cib, device, "type"), "fence_watchdog") != 0 ||
 		    (has_timeout && strcmp(id, "watchdog") == 0))
 			continue;
-		cib_note(reading, cib,
-			 (struct cib_note){
-				 .kind = CIB_SETTING,
-				 .code = "fence-watchdog",
-				 .id = id,
-				 .line = device->line,
-				 .text = take_format(
-					 reading,
-					 "%s makes the fencer of Pacemaker 2.1.5 and 3.0.0 crash repeatedly: a "
-					 "fence_watchdog device must be named watchdog, and requires "
-					 "stonith-watchdog-timeout. With that property set, watchdog fencing needs "
-					 "no device. For a report without it, use --try 'without %s'",
-					 id, id),
-				 .pcs = take_format(reading, "pcs stonith delete %s", shell_name),
-				 .crmsh = take_format(reading, "crm configure delete %s", shell_name)});
+		note = cib_note(reading, cib, CIB_SETTING, "fence-watchdog", id, device->line,
+				"%s makes the fencer of Pacemaker 2.1.5 and 3.0.0 crash repeatedly: a "
+				"fence_watchdog device must be named watchdog, and requires "
+				"stonith-watchdog-timeout. With that property set, watchdog fencing needs "
+				"no device. For a report without it, use --try 'without %s'",
+				id, id);
+		note->pcs = take_format(reading, "pcs stonith delete %s", shell_name);
+		note->crmsh = take_format(reading, "crm configure delete %s", shell_name);
 	}
 }
 
@@ -211,12 +176,9 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 	if (watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0)
 		return;
 	if (next_device(cib, cib->root) == NULL) {
-		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_SETTING,
-					   .code = "no-fencing-device",
-					   .id = "",
-					   .text = "Fencing is enabled but no fencing device is configured: "
-						   "Pacemaker does not start any resource."});
+		cib_note(reading, cib, CIB_SETTING, "no-fencing-device", "", 0,
+			 "Fencing is enabled but no fencing device is configured: "
+			 "Pacemaker does not start any resource.");
 		return;
 	}
 	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next)

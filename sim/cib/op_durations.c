@@ -1,16 +1,14 @@
 /* Collects the durations of resource operations, from CIBs and logs. */
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
 
 static bool is_timed(const char *action)
 {
-	static const char *const actions[] = {"start", "stop", "promote", "demote"};
+	static const char *const actions[] = {"start", "stop", "promote", "demote", NULL};
 
-	for (size_t i = 0; i < sizeof actions / sizeof *actions; i++)
-		if (strcmp(actions[i], action) == 0)
-			return true;
-	return false;
+	return text_is_in(action, actions);
 }
 
 size_t cib_base_id_length(const char *resource)

@@ -14,9 +14,7 @@ static const char *const kept[] = {
 
 static bool is_kept(const char *name)
 {
-	if (strncmp(name, "pcmk_", 5) == 0)
-		return true;
-	return text_is_in(name, kept);
+	return strncmp(name, "pcmk_", 5) == 0 || text_is_in(name, kept);
 }
 
 static void blank_value(struct cib_element *element)

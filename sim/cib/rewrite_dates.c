@@ -145,16 +145,10 @@ void cib_freeze_dates(struct reading *reading, struct cib *cib)
 			continue;
 		is_hourly = cib_child(at, "date_spec") != NULL && cib_has(cib_child(at, "date_spec"), "hours");
 		holds = cib_date_holds(reading, cib, at);
-		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_CHANGED,
-					   .code = "date",
-					   .id = owner_id(at),
-					   .line = at->line,
-					   .text = take_format(reading,
-							       "The date rule in %s is treated as %s in effect%s%s.",
-							       owner_id(at), holds ? "always" : "never",
-							       is_hourly ? "" : ", as on ",
-							       is_hourly ? "" : last_written_day(reading, cib))});
+		cib_note(reading, cib, CIB_CHANGED, "date", owner_id(at), at->line,
+			 "The date rule in %s is treated as %s in effect%s%s.", owner_id(at),
+			 holds ? "always" : "never", is_hourly ? "" : ", as on ",
+			 is_hourly ? "" : last_written_day(reading, cib));
 		cib_remove_children(at);
 		cib_unset(at, "start");
 		cib_unset(at, "end");
@@ -173,11 +167,7 @@ void cib_drop_alerts(struct reading *reading, struct cib *cib)
 			continue;
 		next = cib_walk_past(at, cib->root);
 		cib_remove(at);
-		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_NOT_SIMULATED,
-					   .code = "alert",
-					   .id = cib_get(at, "id"),
-					   .line = at->line,
-					   .text = take_format(reading, "Alert %s is not run.", cib_get(at, "id"))});
+		cib_note(reading, cib, CIB_NOT_SIMULATED, "alert", cib_get(at, "id"), at->line,
+			 "Alert %s is not run.", cib_get(at, "id"));
 	}
 }

@@ -57,13 +57,9 @@ static void convert_bundle(struct reading *reading, struct cib *cib, struct cib_
 	const char *per_host = engine_attribute(engine, "replicas-per-host", NULL, "1");
 	bool own_address = network != NULL && cib_has(network, "ip-range-start");
 
-	cib_note(reading, cib,
-		 (struct cib_note){.kind = CIB_CHANGED,
-				   .code = "bundle",
-				   .id = id,
-				   .line = bundle->line,
-				   .text = take_format(reading, "Bundle %s runs as a clone with clone-max=%s%s.", id,
-						       replicas, own_address ? ", without its IP addresses" : "")});
+	cib_note(reading, cib, CIB_CHANGED, "bundle", id, bundle->line,
+		 "Bundle %s runs as a clone with clone-max=%s%s.", id, replicas,
+		 own_address ? ", without its IP addresses" : "");
 	bundle->name = "clone";
 	lay_out_clone(reading, bundle, primitive);
 	cib_set_pair(reading, bundle, "meta_attributes", "clone-max", replicas);
@@ -94,13 +90,8 @@ static void convert_class(struct reading *reading, struct cib *cib, struct cib_e
 	if (!is_non_ocf_class(class))
 		return;
 	if (cib_is(element, "primitive"))
-		cib_note(reading, cib,
-			 (struct cib_note){.kind = CIB_CHANGED,
-					   .code = "class",
-					   .id = id,
-					   .line = element->line,
-					   .text = take_format(reading, "%s (%s:%s) runs as an OCF agent.", id, class,
-							       cib_get(element, "type"))});
+		cib_note(reading, cib, CIB_CHANGED, "class", id, element->line, "%s (%s:%s) runs as an OCF agent.",
+			 id, class, cib_get(element, "type"));
 	cib_set(reading, element, "provider", class);
 	cib_set(reading, element, "class", "ocf");
 }

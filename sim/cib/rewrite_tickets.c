@@ -15,28 +15,25 @@ static bool is_granted(const struct cib *cib, const char *ticket)
 	return !cib->has_status;
 }
 
-static struct cib_note ticket_note(struct reading *reading, const struct cib *cib, struct cib_element *constraint)
+static void note_ticket(struct reading *reading, struct cib *cib, struct cib_element *constraint)
 {
 	const char *ticket = cib_get(constraint, "ticket");
-	struct cib_note note = {.kind = CIB_CHANGED, .code = "ticket", .id = ticket, .line = constraint->line};
+	struct cib_note *note;
 
 	if (is_granted(cib, ticket)) {
-		note.text =
-			take_format(reading,
-				    "Ticket %s is treated as always granted%s. In a real cluster it may have to be "
-				    "granted again after a power loss.",
-				    ticket, cib->has_status ? "" : ", because the file does not record its state");
-		return note;
+		cib_note(reading, cib, CIB_CHANGED, "ticket", ticket, constraint->line,
+			 "Ticket %s is treated as always granted%s. In a real cluster it may have to be "
+			 "granted again after a power loss.",
+			 ticket, cib->has_status ? "" : ", because the file does not record its state");
+		return;
 	}
-	note.kind = CIB_SETTING;
-	note.temporary = constraint;
-	note.text = take_format(
-		reading,
+	note = cib_note(
+		reading, cib, CIB_SETTING, "ticket", ticket, constraint->line,
 		"Ticket %s was not granted when the file was saved: the resources that depend on it stay stopped.",
 		ticket);
-	note.pcs = note.crmsh =
+	note->temporary = constraint;
+	note->pcs = note->crmsh =
 		take_format(reading, "crm_ticket --ticket %s --grant --force", cib_shell_word(reading, ticket));
-	return note;
 }
 
 /* Several constraints may name one ticket. */
@@ -57,7 +54,7 @@ void cib_freeze_tickets(struct reading *reading, struct cib *cib)
 		if (!cib_is(at, "rsc_ticket"))
 			continue;
 		if (!has_note(cib, cib_get(at, "ticket")))
-			cib_note(reading, cib, ticket_note(reading, cib, at));
+			note_ticket(reading, cib, at);
 		if (!is_granted(cib, cib_get(at, "ticket")))
 			continue;
 		next = cib_walk_past(at, cib->root);

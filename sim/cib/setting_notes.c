@@ -105,6 +105,7 @@ static bool is_in_scope(const struct cib_element *pair, enum setting_scope scope
 static void note_pair(struct reading *reading, struct cib *cib, struct cib_element *pair)
 {
 	const char *name = cib_get(pair, "name"), *owner_id;
+	struct cib_note *note;
 
 	for (size_t i = 0; i < sizeof(rows) / sizeof(*rows); i++) {
 		const struct setting_row *row = &rows[i];
@@ -114,24 +115,17 @@ static void note_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 		    !is_in_scope(pair, row->scope, &owner_id))
 			continue;
 		all = row->scope == IN_RESOURCE && *owner_id == '\0';
-		cib_note(reading, cib,
-			 (struct cib_note){
-				 .kind = CIB_SETTING,
-				 .code = row->name,
-				 .spelling = cib_user_spelling(reading, cib, row->name),
-				 .id = owner_id,
-				 .line = pair->line,
-				 .text = substitute(reading, row->text, all ? "any resource" : owner_id),
-				 .pcs = row->pcs == NULL
-						? NULL
-						: substitute(reading, cib_user_spelling(reading, cib, row->pcs),
-							     cib_shell_word(reading, owner_id)),
-				 .crmsh = row->crmsh == NULL
-						  ? NULL
-						  : substitute(reading, cib_user_spelling(reading, cib, row->crmsh),
-							       cib_shell_word(reading, owner_id)),
-				 .temporary = row->pcs == NULL ? pair : NULL,
-				 .set_command = command_to_set(reading, row, owner_id)});
+		note = cib_note(reading, cib, CIB_SETTING, row->name, owner_id, pair->line, "%s",
+				substitute(reading, row->text, all ? "any resource" : owner_id));
+		note->spelling = cib_user_spelling(reading, cib, row->name);
+		note->pcs = row->pcs == NULL ? NULL
+					     : substitute(reading, cib_user_spelling(reading, cib, row->pcs),
+							  cib_shell_word(reading, owner_id));
+		note->crmsh = row->crmsh == NULL ? NULL
+						 : substitute(reading, cib_user_spelling(reading, cib, row->crmsh),
+							      cib_shell_word(reading, owner_id));
+		note->temporary = row->pcs == NULL ? pair : NULL;
+		note->set_command = command_to_set(reading, row, owner_id);
 	}
 }
 
@@ -139,22 +133,16 @@ static void note_pair(struct reading *reading, struct cib *cib, struct cib_eleme
 static void note_bundle_attribute(struct reading *reading, struct cib *cib, const struct cib_element *pair)
 {
 	const char *resource = cib_get(pair->parent->parent, "id"), *shell_name = cib_shell_word(reading, resource);
+	struct cib_note *note;
 
 	if (strcmp(cib_get(pair, "name"), "container-attribute-target") != 0 || cib_is_within(pair, "bundle"))
 		return;
-	cib_note(reading, cib,
-		 (struct cib_note){
-			 .kind = CIB_SETTING,
-			 .code = "container-attribute-target",
-			 .id = resource,
-			 .line = pair->line,
-			 .text = take_format(reading,
-					     "This setting crashes Pacemaker's scheduler because %s is not in a "
-					     "bundle. The simulation ignores it.",
-					     resource),
-			 .pcs = take_format(reading, "pcs resource meta %s container-attribute-target=", shell_name),
-			 .crmsh = take_format(reading, "crm resource meta %s delete container-attribute-target",
-					      shell_name)});
+	note = cib_note(reading, cib, CIB_SETTING, "container-attribute-target", resource, pair->line,
+			"This setting crashes Pacemaker's scheduler because %s is not in a "
+			"bundle. The simulation ignores it.",
+			resource);
+	note->pcs = take_format(reading, "pcs resource meta %s container-attribute-target=", shell_name);
+	note->crmsh = take_format(reading, "crm resource meta %s delete container-attribute-target", shell_name);
 }
 
 /* The node named by a rule such as "#uname eq alfa", or "". */
@@ -181,27 +169,22 @@ static void note_cli_constraint(struct reading *reading, struct cib *cib, struct
 	const char *id = cib_get(constraint, "id"), *resource = cib_get(constraint, "rsc"),
 		   *node = cib_get(constraint, "node");
 	bool prefers = strncmp(id, "cli-prefer-", 11) == 0, bans = strncmp(id, "cli-ban-", 8) == 0;
+	struct cib_note *note;
 
 	if ((!prefers && !bans) || has_expired(reading, cib, constraint))
 		return;
 	if (*node == '\0') /* the node is given by a rule */
 		node = *node_of_rule(constraint) == '\0' ? "its node" : node_of_rule(constraint);
-	cib_note(reading, cib,
-		 (struct cib_note){
-			 .kind = CIB_SETTING,
-			 .code = prefers ? "cli-prefer" : "cli-ban",
-			 .id = id,
-			 .line = constraint->line,
-			 .text = prefers ? take_format(reading,
-						       "Left behind by a \"move\": whenever %s returns, %s moves "
-						       "back to it.",
-						       node, resource)
-					 : take_format(reading,
-						       "Left behind by a \"ban\" or \"move\": %s never runs on %s.",
-						       resource, node),
-			 .pcs = take_format(reading, "pcs resource clear %s", cib_shell_word(reading, resource)),
-			 .crmsh = take_format(reading, "crm resource clear %s", cib_shell_word(reading, resource)),
-			 .temporary = constraint});
+	note = cib_note(reading, cib, CIB_SETTING, prefers ? "cli-prefer" : "cli-ban", id, constraint->line, "%s",
+			prefers ? take_format(reading,
+					      "Left behind by a \"move\": whenever %s returns, %s moves "
+					      "back to it.",
+					      node, resource)
+				: take_format(reading, "Left behind by a \"ban\" or \"move\": %s never runs on %s.",
+					      resource, node));
+	note->pcs = take_format(reading, "pcs resource clear %s", cib_shell_word(reading, resource));
+	note->crmsh = take_format(reading, "crm resource clear %s", cib_shell_word(reading, resource));
+	note->temporary = constraint;
 }
 
 static bool is_stop_or_demote(const char *action)
@@ -215,6 +198,7 @@ static void note_symmetrical_order(struct reading *reading, struct cib *cib, con
 	const char *id = cib_get(order, "id"), *kind = cib_get(order, "kind"), *first = cib_get(order, "first"),
 		   *then = cib_get(order, "then"), *first_action = cib_get(order, "first-action"),
 		   *then_action = cib_get(order, "then-action"), *shell_name = cib_shell_word(reading, id);
+	struct cib_note *note;
 
 	first_action = *first_action == '\0' ? "start" : first_action;
 	then_action = *then_action == '\0' ? first_action : then_action;
@@ -224,24 +208,18 @@ static void note_symmetrical_order(struct reading *reading, struct cib *cib, con
 		return;
 	first = cib_shell_word(reading, first);
 	then = cib_shell_word(reading, then);
-	cib_note(reading, cib,
-		 (struct cib_note){
-			 .kind = CIB_SETTING,
-			 .code = "two-way-order",
-			 .id = id,
-			 .line = order->line,
-			 .text = take_format(reading,
-					     "%s is symmetrical, so it also applies in reverse: %s stops only after "
-					     "%s has started. This can deadlock Pacemaker, which then moves nothing.",
-					     id, cib_get(order, "first"), cib_get(order, "then")),
-			 .pcs = take_format(reading,
-					    "pcs constraint delete %s && pcs constraint order %s %s then %s %s "
-					    "kind=%s symmetrical=false id=%s",
-					    shell_name, first_action, first, then_action, then, kind, shell_name),
-			 .crmsh = take_format(reading,
-					      "crm configure delete %s && crm configure order %s %s: %s:%s %s:%s "
-					      "symmetrical=false",
-					      shell_name, shell_name, kind, first, first_action, then, then_action)});
+	note = cib_note(reading, cib, CIB_SETTING, "two-way-order", id, order->line,
+			"%s is symmetrical, so it also applies in reverse: %s stops only after "
+			"%s has started. This can deadlock Pacemaker, which then moves nothing.",
+			id, cib_get(order, "first"), cib_get(order, "then"));
+	note->pcs = take_format(reading,
+				"pcs constraint delete %s && pcs constraint order %s %s then %s %s "
+				"kind=%s symmetrical=false id=%s",
+				shell_name, first_action, first, then_action, then, kind, shell_name);
+	note->crmsh = take_format(reading,
+				  "crm configure delete %s && crm configure order %s %s: %s:%s %s:%s "
+				  "symmetrical=false",
+				  shell_name, shell_name, kind, first, first_action, then, then_action);
 }
 
 /* A resource never runs on a node that lacks a utilization attribute which the resource requires. */
@@ -250,6 +228,7 @@ static void note_missing_utilization(struct reading *reading, struct cib *cib, c
 	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
 	const struct cib_element *strategy = cib_property(cib, "placement-strategy");
 	const char *name = cib_get(requirement, "name"), *resource = cib_get(requirement->parent->parent, "id");
+	struct cib_note *note;
 
 	if (strategy == NULL || strcmp(cib_get(strategy, "value"), "default") == 0 ||
 	    cib_is(requirement->parent->parent, "node"))
@@ -259,18 +238,10 @@ static void note_missing_utilization(struct reading *reading, struct cib *cib, c
 
 		if (cib_pair(cib, node, "utilization", name) != NULL)
 			continue;
-		cib_note(reading, cib,
-			 (struct cib_note){
-				 .kind = CIB_SETTING,
-				 .code = "utilization",
-				 .id = resource,
-				 .line = requirement->line,
-				 .text = take_format(reading,
-						     "%s never runs on %s, which has no utilization attribute %s.",
-						     resource, uname, name),
-				 .pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", shell_name, name),
-				 .crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", shell_name,
-						      name)});
+		note = cib_note(reading, cib, CIB_SETTING, "utilization", resource, requirement->line,
+				"%s never runs on %s, which has no utilization attribute %s.", resource, uname, name);
+		note->pcs = take_format(reading, "pcs node utilization %s %s=NUMBER", shell_name, name);
+		note->crmsh = take_format(reading, "crm node utilization %s set %s NUMBER", shell_name, name);
 	}
 }
 
@@ -282,6 +253,7 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 	const struct cib_element *first = NULL;
 	const char *names = "", *shell_name;
 	uint32_t count = 0;
+	struct cib_note *note;
 
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		if (!cib_is(at, "primitive") || strcmp(cib_inherited(cib, at, "class"), "stonith") == 0 ||
@@ -296,26 +268,19 @@ static void note_missing_monitors(struct reading *reading, struct cib *cib, bool
 	if (count > NAMED_MAX)
 		names = take_format(reading, "%s and %u more", names, count - NAMED_MAX);
 	shell_name = cib_shell_word(reading, cib_get(first, "id"));
-	cib_note(reading, cib,
-		 (struct cib_note){
-			 .kind = CIB_SETTING,
-			 .code = promoted ? "no-monitor-of-primary" : "no-monitor",
-			 .id = cib_get(first, "id"),
-			 .line = first->line,
-			 .text = take_format(reading,
-					     promoted ? "No monitor with role=%2$s, so a failure of the promoted "
-							"instance goes undetected: %1$s."
-						      : "No monitor operation, so failures go undetected: "
-							"%1$s.",
-					     names, cib_promoted_role(cib)),
-			 .pcs = promoted ? take_format(reading, "pcs resource op add %s monitor interval=9s role=%s",
-						       shell_name, cib_promoted_role(cib))
-					 : take_format(reading, "pcs resource op add %s monitor interval=10s",
-						       shell_name),
-			 .crmsh = take_format(reading,
-					      promoted ? "crm configure monitor %s:Master 9s"
-						       : "crm configure monitor %s 10s",
-					      shell_name)});
+	note = cib_note(reading, cib, CIB_SETTING, promoted ? "no-monitor-of-primary" : "no-monitor",
+			cib_get(first, "id"), first->line,
+			promoted ? "No monitor with role=%2$s, so a failure of the promoted "
+				   "instance goes undetected: %1$s."
+				 : "No monitor operation, so failures go undetected: "
+				   "%1$s.",
+			names, cib_promoted_role(cib));
+	note->pcs = promoted ? take_format(reading, "pcs resource op add %s monitor interval=9s role=%s", shell_name,
+					   cib_promoted_role(cib))
+			     : take_format(reading, "pcs resource op add %s monitor interval=10s", shell_name);
+	note->crmsh =
+		take_format(reading, promoted ? "crm configure monitor %s:Master 9s" : "crm configure monitor %s 10s",
+			    shell_name);
 }
 
 void cib_note_settings(struct reading *reading, struct cib *cib)

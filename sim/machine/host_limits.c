@@ -10,20 +10,18 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "sim/base/new_file.h"
+
 #define CONNECTION_BYTES 3200000u /* three libqb rings */
 #define CONNECTIONS_ENOUGH 50u
 
 /* Reads at most nine digits. UINT32_MAX: no such setting. */
 static uint32_t read_sysctl(const char *path)
 {
-	FILE *file = fopen(path, "re");
-	unsigned long number = UINT32_MAX;
+	char text[32];
+	unsigned number;
 
-	if (file && fscanf(file, "%9lu", &number) != 1)
-		number = UINT32_MAX;
-	if (file)
-		(void)fclose(file);
-	return (uint32_t)number;
+	return sscanf(read_file_once(path, text, sizeof text), "%9u", &number) == 1 ? number : UINT32_MAX;
 }
 
 static const char *zero_limit_advice(void)

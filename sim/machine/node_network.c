@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/turns.h"
 
@@ -736,17 +737,11 @@ uint64_t network_next_ns(const struct node_network *network)
 
 void network_node_on(struct node_network *network, uint32_t node)
 {
-	int fd;
-
 	if (network->shared->prefix[0])
 		return;
 	machine_network_enter(&network->plan.machines[node]);
-	fd = open("/proc/sys/net/unix/max_dgram_qlen", O_WRONLY | O_CLOEXEC);
+	(void)write_file_once("/proc/sys/net/unix/max_dgram_qlen", QUEUE_LENGTH, sizeof QUEUE_LENGTH - 1, 0, 0);
 	machine_network_leave();
-	if (fd < 0)
-		return;
-	(void)!write(fd, QUEUE_LENGTH, sizeof QUEUE_LENGTH - 1);
-	close(fd);
 }
 
 /* Like pulling the cable: peers get no reset, and keep waiting. */

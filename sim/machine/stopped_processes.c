@@ -6,6 +6,8 @@
 #include <string.h>
 #include <time.h>
 
+#include "sim/base/new_file.h"
+
 #define POLL_NS 20000
 #define POLLS_MAX 100000u /* two seconds */
 
@@ -13,13 +15,9 @@
 static void read_task_file(uint32_t pid, const char *thread, const char *name, char *text, size_t size)
 {
 	char path[300];
-	FILE *file;
 
 	snprintf(path, sizeof path, "/proc/%u/task/%s/%s", pid, thread, name);
-	file = fopen(path, "re");
-	text[file ? fread(text, 1, size - 1, file) : 0] = '\0';
-	if (file)
-		fclose(file);
+	read_file_once(path, text, size);
 }
 
 /* Are all threads stopped (or, if !stopped, blocked again)? Also true if the process has exited. */

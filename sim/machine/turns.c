@@ -571,8 +571,7 @@ static bool run_until_idle(struct engine *engine)
 static bool describe_blocked(struct engine *engine, char *text, size_t size)
 {
 	const struct shared *shared = turns_of(engine)->shared;
-	char path[64], name[32] = "";
-	FILE *file;
+	char path[64], name[32];
 
 	for (uint32_t i = shared->slots_used; i-- > 0;) {
 		const struct shared_thread *thread = &shared->threads[i];
@@ -580,11 +579,8 @@ static bool describe_blocked(struct engine *engine, char *text, size_t size)
 		if (atomic_load(&thread->state) != THREAD_BLOCKED)
 			continue;
 		snprintf(path, sizeof path, "/proc/%u/comm", thread->host_pid);
-		file = fopen(path, "re");
-		if (file && fgets(name, sizeof name, file))
-			name[strcspn(name, "\n")] = '\0';
-		if (file)
-			fclose(file);
+		read_file_once(path, name, sizeof name);
+		name[strcspn(name, "\n")] = '\0';
 		snprintf(text, size, "'%s' is still waiting %s", name,
 			 is_stopped(thread) ? "for SIGCONT" : thread->wait_reason);
 		return true;

@@ -127,15 +127,14 @@ static void remove_libqb_rings(void)
 
 static _Noreturn void run_cleanup(int alive)
 {
-	char prefix[64], byte;
+	char byte;
 
 	setsid(); /* out of reach of the terminal's signals */
 	syscall(SYS_close_range, 0u, (unsigned)alive - 1, 0u);
 	syscall(SYS_close_range, (unsigned)alive + 1, ~0u, 0u);
 	while (read(alive, &byte, 1) < 0 && errno == EINTR)
 		;
-	snprintf(prefix, sizeof prefix, "votesim-%d-", (int)run_pid);
-	unisolated_kill(prefix);
+	unisolated_kill(unisolated_run_prefix());
 	remove_libqb_rings();
 	remove_directory(directory);
 	_exit(0);

@@ -14,13 +14,6 @@
 
 #define DEVICE_BYTES (64u << 10) /* readable from each open of /dev/urandom */
 
-static uint64_t splitmix64(uint64_t number)
-{
-	number = (number ^ number >> 30) * 0xbf58476d1ce4e5b9ull;
-	number = (number ^ number >> 27) * 0x94d049bb133111ebull;
-	return number ^ number >> 31;
-}
-
 static uint64_t initial_state(void)
 {
 	char name[HOST_NAME_MAX + 1] = "";

@@ -95,4 +95,11 @@ struct preload_page {
 	struct preload_timer timers[PRELOAD_TIMERS];
 };
 
+static inline uint64_t splitmix64(uint64_t number)
+{
+	number = (number ^ number >> 30) * 0xbf58476d1ce4e5b9ull;
+	number = (number ^ number >> 27) * 0x94d049bb133111ebull;
+	return number ^ number >> 31;
+}
+
 #endif

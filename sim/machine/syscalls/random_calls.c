@@ -5,13 +5,6 @@
 
 static uint64_t state;
 
-static uint64_t splitmix64(uint64_t number)
-{
-	number = (number ^ number >> 30) * 0xbf58476d1ce4e5b9ull;
-	number = (number ^ number >> 27) * 0x94d049bb133111ebull;
-	return number ^ number >> 31;
-}
-
 void seed_random(void)
 {
 	state = splitmix64(shared->seed + 0x9e3779b97f4a7c15ull * ++shared->random_streams);

@@ -27,16 +27,9 @@ static void path_of(char path[PATH_MAX], const char *name)
 void state_read(const char *name, char *text, uint32_t size)
 {
 	char path[PATH_MAX];
-	ssize_t got = 0;
-	int file;
 
 	path_of(path, name);
-	file = open(path, O_RDONLY | O_CLOEXEC);
-	if (file >= 0) {
-		got = read(file, text, size - 1);
-		(void)close(file);
-	}
-	text[got < 0 ? 0 : got] = '\0';
+	(void)read_file_once(path, text, size);
 }
 
 bool state_write(const char *name, const char *text)

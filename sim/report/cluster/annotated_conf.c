@@ -22,7 +22,7 @@ struct line_note {
 
 struct line_notes {
 	uint32_t line_count; /* of the file */
-	uint32_t count, capacity;
+	uint32_t count;
 	struct line_note *list;
 };
 
@@ -33,10 +33,7 @@ static void note_line(struct line_notes *notes, uint32_t line, enum note_severit
 		free(text);
 		return;
 	}
-	if (notes->count == notes->capacity) {
-		notes->capacity = notes->capacity ? 2 * notes->capacity : 16;
-		notes->list = reallocate(notes->list, notes->capacity, sizeof *notes->list);
-	}
+	notes->list = doubled(notes->list, notes->count, sizeof *notes->list);
 	notes->list[notes->count++] = (struct line_note){line, severity, text};
 }
 

@@ -146,25 +146,21 @@ void cluster_draw_topology(const void *ctx, FILE *to)
 	const struct page *page = ctx;
 	const struct conf *conf = page->scenario->conf;
 	uint32_t n = page->scenario->node_count, links = conf && conf->link_count > 1 ? conf->link_count : 1;
-	struct diagram_canvas drawing = {page, NULL}; /* buffered, because the height comes first */
-	char *drawn;
-	size_t size;
+	struct text_stream drawn;
+	struct diagram_canvas drawing = {page, text_open(&drawn)}; /* buffered, because the height comes first */
 	uint32_t height;
 
-	drawing.to = open_memstream(&drawn, &size);
-	ALWAYS_GETS(drawing.to != NULL);
 	height = n <= BOXES_MAX ? draw_boxes(&drawing, links) : draw_squares(&drawing);
 	height = draw_votes(&drawing, height + 18);
-	fclose(drawing.to);
 	fprintf(to,
 		"<figure>\n<svg viewBox=\"0 0 %u %u\" width=\"%u\" height=\"%u\" role=\"img\" aria-label=\"%u nodes "
 		"on %u "
 		"network link%s%s; quorum is %u of %u votes\">",
 		WIDTH, height, WIDTH, height, n, links, links == 1 ? "" : "s",
 		page->served ? ", with a quorum device" : "", page->settings.quorum, page->settings.expected_votes);
-	fwrite(drawn, 1, size, to);
+	fputs(text_close(&drawn), to);
 	fputs("</svg>\n</figure>\n", to);
-	free(drawn);
+	free(drawn.text);
 }
 
 /* ---- which partition stays quorate ---- */

@@ -193,6 +193,7 @@ static const char *other_options(struct reading *reading, const struct cib_eleme
 static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, const struct cib_service *service)
 {
 	const struct cib_element *resource = cib_by_id(outcome->cib.root, service->id);
+	struct cib_note *note;
 
 	for (uint32_t i = 0; resource && i < ACTIONS_OF(service); i++) {
 		double seconds = seconds_of(outcome, service, actions[i]);
@@ -200,20 +201,13 @@ static void warn_of_timeouts(struct reading *reading, struct outcome *outcome, c
 
 		if (seconds * 1000 < timeout_ms)
 			continue;
-		cib_note(reading, &outcome->cib,
-			 (struct cib_note){
-				 .kind = CIB_SETTING,
-				 .code = "timeout",
-				 .id = service->id,
-				 .line = service->line,
-				 .text = take_format(reading,
-						     "%s takes %.0f s to %s, but the operation times out after %u s.",
-						     service->id, seconds, actions[i], timeout_ms / 1000),
-				 .pcs = take_format(reading, "pcs resource update %s op %s timeout=%.0fs%s",
-						    cib_shell_word(reading, service->id), actions[i], 2 * seconds,
-						    other_options(reading, resource, actions[i])),
-				 .crmsh = take_format(reading, "crm configure edit %s",
-						      cib_shell_word(reading, service->id))});
+		note = cib_note(reading, &outcome->cib, CIB_SETTING, "timeout", service->id, service->line,
+				"%s takes %.0f s to %s, but the operation times out after %u s.", service->id,
+				seconds, actions[i], timeout_ms / 1000);
+		note->pcs = take_format(reading, "pcs resource update %s op %s timeout=%.0fs%s",
+					cib_shell_word(reading, service->id), actions[i], 2 * seconds,
+					other_options(reading, resource, actions[i]));
+		note->crmsh = take_format(reading, "crm configure edit %s", cib_shell_word(reading, service->id));
 	}
 }
 

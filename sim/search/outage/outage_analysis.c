@@ -24,8 +24,7 @@ const char *analysis_format(struct outage_analysis *analysis, const char *format
 	char *text, *shown, *copy;
 
 	va_start(arguments, format);
-	if (vasprintf(&text, format, arguments) < 0)
-		memory_out();
+	ALWAYS_GETS(vasprintf(&text, format, arguments) >= 0);
 	va_end(arguments);
 	shown = printable_copy(text);
 	copy = analysis_alloc(analysis, strlen(shown) + 1, 1);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/search/outage/outcome.h"
 #include "sim/base/yaml_text.h"
 
@@ -130,6 +131,7 @@ static void write_event(struct sequence_writer *writer, const struct outage_even
 		write_step(writer, "crash: %u", id_of(writer, event->node));
 		break;
 	case OUTAGE_RETURN:
+	case OUTAGE_ONE_BACK:
 		write_step(writer, "start: %u", id_of(writer, event->node));
 		break;
 	case OUTAGE_ISOLATE:
@@ -145,9 +147,6 @@ static void write_event(struct sequence_writer *writer, const struct outage_even
 		break;
 	case OUTAGE_POWER_LOSS:
 		write_step(writer, "crash: all");
-		break;
-	case OUTAGE_ONE_BACK:
-		write_step(writer, "start: %u", id_of(writer, event->node));
 		break;
 	case OUTAGE_SERVICE_FAILS:
 		write_failure(writer, event->service, event->times ? "monitor" : "check",
@@ -210,13 +209,10 @@ static void write_command(struct sequence_writer *writer)
 static const char *write_scenario(struct sequence_generator *generator, const struct outcome_sequence *sequence,
 				  struct sequence_script *script)
 {
-	char *text = NULL;
+	struct text_stream stream;
+	struct sequence_writer writer = {.generator = generator, .to = text_open(&stream)};
 	const char *copy;
-	size_t size;
-	struct sequence_writer writer = {.generator = generator, .to = open_memstream(&text, &size)};
 
-	if (!writer.to)
-		memory_out();
 	fprintf(writer.to, "scenario: %s\ntags: [programs]\ncluster: {corosync_conf: corosync.conf}\n",
 		sequence->name);
 	write_pacemaker(generator->outcome, writer.to);
@@ -233,10 +229,8 @@ static const char *write_scenario(struct sequence_generator *generator, const st
 	}
 	script->last = writer.step;
 	write_step(&writer, "wait: 1s");
-	if (fclose(writer.to) != 0)
-		memory_out();
-	copy = copy_text(generator->outcome, text);
-	free(text);
+	copy = copy_text(generator->outcome, text_close(&stream));
+	free(stream.text);
 	return copy;
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/search/explore/told_story.h"
 #include "sim/search/swarm/swarm.h"
@@ -181,13 +182,11 @@ static void describe(struct swarm_result *result)
 {
 	const struct scenario *scenario = result->shrunk.set.scenarios;
 	struct verdict_words words;
-	size_t size;
-	FILE *title = open_memstream(&result->title, &size);
+	struct text_stream title;
 
 	result->is_defect = finding_is_defect(&result->finding.found);
-	ALWAYS_GETS(title != NULL);
-	finding_print_title(&result->finding.found, title);
-	ALWAYS_GETS(fclose(title) == 0);
+	finding_print_title(&result->finding.found, text_open(&title));
+	result->title = text_close(&title);
 	if (!result->has_scenario) {
 		result->observed = text_copy(result->finding.found.verdict.came);
 		result->explanation = text_copy("");

@@ -449,12 +449,6 @@ static size_t services_join(struct world *world, size_t at, void **own)
 	return (at + 63) & ~(size_t)63;
 }
 
-static bool services_settled(const struct world *world)
-{
-	(void)world;
-	return true;
-}
-
 static void services_hash(const struct world *world, XXH3_state_t *hash)
 {
 	XXH3_128bits_update(hash, connection_of(world, 0), *used(world) * sizeof(struct connection));
@@ -606,7 +600,6 @@ const struct participant corosync_services = {
 	.place = PLACE_COROSYNC_SERVICES,
 	.join = services_join,
 	.free = free,
-	.rests = services_settled,
 	.hash = services_hash,
 	.hear = services_node_event,
 	.event = services_event,
