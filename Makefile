@@ -164,7 +164,7 @@ $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
 # Runs programs on virtual nodes without a cluster, for harness/tests/programs/test_backend.py.
-$(BUILD)/ground: harness/backend/driver.c $(LIBRARIES)
+$(BUILD)/backend-driver: harness/backend/driver.c $(LIBRARIES)
 	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $@ $^ $(LDLIBS)
 
 # A core test links the core alone: nothing in core/ may need the simulator.
@@ -203,7 +203,7 @@ $(BUILD)/flags $(BUILD)/members:
 	@printf '%s\n' '$(subst ','\'',$(STAMP_$(@F)))' > $@
 
 unit-tests: $(TEST_PROGRAMS)
-test-programs: all unit-tests $(TOOL_PROGRAMS) $(BUILD)/ground
+test-programs: all unit-tests $(TOOL_PROGRAMS) $(BUILD)/backend-driver
 bench-programs: $(BENCH_PROGRAMS)
 fuzz-programs: $(FUZZ_PROGRAMS)
 

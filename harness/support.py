@@ -10,7 +10,7 @@ import warnings
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 BUILD = os.path.join(ROOT, "build")
-BACKEND_DRIVER = os.path.join(BUILD, "ground")
+BACKEND_DRIVER = os.path.join(BUILD, "backend-driver")
 # In the environment: everything is built, as in a test run.
 BUILT = "VOTESIM_BUILT"
 CLEAN = {"PATH": os.environ["PATH"], "LC_ALL": "C", "HOME": os.environ.get("HOME", "/")}

@@ -1,7 +1,7 @@
 /*
  * Drives the program backend without a simulated cluster, and prints what the programs do.
  *
- * usage: ground [OPTION…] TIME… -- PROGRAM [ARGUMENT…] [-- PROGRAM …]
+ * usage: backend-driver [OPTION…] TIME… -- PROGRAM [ARGUMENT…] [-- PROGRAM …]
  *
  *   -r        as --time running
  *   -s SPEED  as --speed, in thousandths

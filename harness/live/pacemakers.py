@@ -161,7 +161,7 @@ class Pacemakers(Player):
         self.agent_server.close()
         super().close()
 
-    def play(self) -> dict[str, Any]:
+    def run(self) -> dict[str, Any]:
         """Runs all steps and returns {"trace", "complaints"}. Raises SystemExit after a signal."""
         self.start_s = time.monotonic()
         for number, step in enumerate(self.scenario["steps"]):

@@ -50,7 +50,7 @@ def on_daemons(scenario: dict[str, Any], setup: NodeSetup, keep: str | None = No
     """Runs a scenario on real daemons, and returns {"trace", "complaints"}. `keep` is a directory for their logs."""
     with processes.held(), Pacemakers(scenario, setup) as machines:
         try:
-            return machines.play()
+            return machines.run()
         finally:
             if keep:
                 machines.save_logs(keep)

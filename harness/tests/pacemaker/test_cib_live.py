@@ -67,7 +67,7 @@ WITH_WATCHDOG = """
 """
 
 SCENARIO = """
-scenario: story
+scenario: services
 tags: [programs]
 cluster: {corosync_conf: corosync.conf}
 pacemaker: {cib: cib.xml, agents: stand-ins}
@@ -76,20 +76,20 @@ steps:
 """
 
 
-def write(folder: Path, names: list[str], cib: str, steps: str) -> str:
+def write(directory: Path, names: list[str], cib: str, steps: str) -> str:
     """Write a scenario with these node names and a user's CIB, and return its path."""
     nodes = "".join(f"node {{\n nodeid: {nodeid}\n name: {name}\n ring0_addr: 192.0.2.{nodeid}\n}}\n" for nodeid, name in enumerate(names, 1))
     two_node = " two_node: 1\n" if len(names) == 2 else ""
-    (folder / "corosync.conf").write_text(f"totem {{\n version: 2\n token: 1000\n}}\nnodelist {{\n{nodes}}}\n"
+    (directory / "corosync.conf").write_text(f"totem {{\n version: 2\n token: 1000\n}}\nnodelist {{\n{nodes}}}\n"
                                           f"quorum {{\n provider: corosync_votequorum\n{two_node}}}\n")
-    (folder / "cib.xml").write_text(cib)
-    (folder / "story.yaml").write_text(SCENARIO + steps)
-    return str(folder / "story.yaml")
+    (directory / "cib.xml").write_text(cib)
+    (directory / "scenario.yaml").write_text(SCENARIO + steps)
+    return str(directory / "scenario.yaml")
 
 
-def read(program: str, folder: Path, *what: str | list[str]) -> Case:
+def read(program: str, directory: Path, *what: str | list[str]) -> Case:
     """Like write(), but returns the parsed scenario."""
-    [case] = read_cases(write(folder, *what), str(folder), Binaries(program, f"{ROOT}/build"))
+    [case] = read_cases(write(directory, *what), str(directory), Binaries(program, f"{ROOT}/build"))
     return case
 
 
@@ -113,7 +113,7 @@ def test_a_watchdog_resets_a_node_without_quorum(program, tmp_path):
     """Pacemaker accepts the stub as sbd, and recovers the lost node's resources after the watchdog timeout."""
     case = read(program, tmp_path, ["alfa", "bravo", "charly"], WITH_WATCHDOG, "")
     with held(), Pacemakers(case.scenario, case.setup) as machines:
-        machines.play()
+        machines.run()
         lost = machines.node_with(has="ip")
         assert lost
         machines.cluster.partition([[lost]])

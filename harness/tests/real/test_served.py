@@ -51,10 +51,10 @@ def test_a_timeout_may_be_detected_later(program, tmp_path, fault, differs):
     """By one heartbeat (8 s), and only after a fault that has to be detected by a timeout."""
     text = f"scenario: late\n{SERVED}steps:\n  - start: all\n  - trackstart: {{node: 2, client: a}}\n  - {fault}\n"
     run = read_one(program, tmp_path / "late.yaml", text)
-    played = as_played(expanded.trace(program, run["path"]))
-    for line in played["lines"]:
+    recording = as_played(expanded.trace(program, run["path"]))
+    for line in recording["lines"]:
         line["t"] += 5e9 * (line["step"] == 2)
-    verdict, why, _ = conform.judge(program, run, played, 5)
+    verdict, why, _ = conform.judge(program, run, recording, 5)
     assert verdict == ("different" if differs else "same"), why
 
 
@@ -81,10 +81,10 @@ def test_real_devices_vote_like_simulated_ones(program, tmp_path):
     other = {**run, "cluster": {**run["cluster"], "qnetd": {"net.tie_breaker": "highest"}}}
 
     def attempt():
-        played = player.play(run, speed=conform.speed_of(run, 5 if os.path.exists(player.FAKETIME) else 1))
-        verdicts = [conform.judge(program, asked, played, 1) for asked in (run, other)]
-        good = [verdict for verdict, _, _ in verdicts] == ["same", "different"] and not played["complaints"]
-        return played["late_ms"] / 1000, "" if good else f"{verdicts} {played['complaints']}"
+        recording = player.play(run, speed=conform.speed_of(run, 5 if os.path.exists(player.FAKETIME) else 1))
+        verdicts = [conform.judge(program, asked, recording, 1) for asked in (run, other)]
+        good = [verdict for verdict, _, _ in verdicts] == ["same", "different"] and not recording["complaints"]
+        return recording["late_ms"] / 1000, "" if good else f"{verdicts} {recording['complaints']}"
     late.judged(attempt)
 
 

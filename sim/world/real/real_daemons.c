@@ -27,8 +27,8 @@
 
 /* These two texts are part of traces and their hashes. */
 #define HANG_TEXT "it hangs: it has answered no call for 120 s"
-#define WRONG_PREFIX_TEXT                                                                                      \
-	"it looks for its files in other folders than /etc and /var: build it with ./configure --prefix=/usr " \
+#define WRONG_PREFIX_TEXT                                                                        \
+	"it looks for its files outside /etc and /var: build it with ./configure --prefix=/usr " \
 	"--sysconfdir=/etc --localstatedir=/var"
 
 enum settle_phase { UNSETTLED, QUERYING, SETTLED };
