@@ -15,6 +15,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/preload/shared_page.h"
 
 static char directory[512];
@@ -126,15 +127,14 @@ static void remove_libqb_rings(void)
 
 static _Noreturn void run_cleanup(int alive)
 {
-	char prefix[64], byte;
+	char byte;
 
 	setsid(); /* out of reach of the terminal's signals */
 	syscall(SYS_close_range, 0u, (unsigned)alive - 1, 0u);
 	syscall(SYS_close_range, (unsigned)alive + 1, ~0u, 0u);
 	while (read(alive, &byte, 1) < 0 && errno == EINTR)
 		;
-	snprintf(prefix, sizeof prefix, "votesim-%d-", (int)run_pid);
-	unisolated_kill(prefix);
+	unisolated_kill(unisolated_run_prefix());
 	remove_libqb_rings();
 	remove_directory(directory);
 	_exit(0);
@@ -149,10 +149,8 @@ bool unisolated_enter(char *why, size_t why_size)
 
 	run_pid = getpid();
 	snprintf(directory, sizeof directory, "%s/votesim-XXXXXX", base && *base == '/' ? base : "/tmp");
-	if (!mkdtemp(directory)) {
-		snprintf(why, why_size, "%s: %s", directory, strerror(errno));
-		return false;
-	}
+	if (!mkdtemp(directory))
+		return fail_with_errno(why, why_size, "%s", directory);
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	cleanup_pid = fork();
 	ALWAYS_GETS(cleanup_pid >= 0);

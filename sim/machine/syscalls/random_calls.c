@@ -1,15 +1,9 @@
-#include "sim/machine/syscalls/random_calls.h"
+/* Deterministic random bytes for getrandom(2), /dev/urandom and AT_RANDOM. */
+#include "sim/machine/syscalls/handlers.h"
 
 #include "sim/machine/syscalls/turn.h"
 
 static uint64_t state;
-
-static uint64_t splitmix64(uint64_t number)
-{
-	number = (number ^ number >> 30) * 0xbf58476d1ce4e5b9ull;
-	number = (number ^ number >> 27) * 0x94d049bb133111ebull;
-	return number ^ number >> 31;
-}
 
 void seed_random(void)
 {
