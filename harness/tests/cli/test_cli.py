@@ -138,7 +138,7 @@ def test_help_of_one_command(program, command):
     (["explore", "--dept=3", "--deepth", "3", "x"], "unknown option '--deepth': did you mean '--depth'?"),
     (["run", "--traceall", "x"], "unknown option '--traceall': did you mean '--trace-all'?"),
     (["explore", "--s", "3", "x"], "option '--s' is ambiguous: it could be --step, --share, --states, --stats, --symmetry, --seeds, --save"),
-    (["run", "-qx", "x"], "unknown option '-x'"),
+    (["run", "-qz", "x"], "unknown option '-z'"),
     (["run", "--quiet=3", "x"], "option '--quiet' takes no value"),
     (["explore", "--depth", "x"], "--depth expects a number, 1 to 64, not 'x'"),
     (["shrink", "x", "--rule", "I22"], "no rule has the id 'I22': did you mean 'I2'?"),
@@ -357,7 +357,7 @@ def test_no_colour_where_it_is_not_wanted(program, folder):
 
 def test_an_output_that_cannot_be_written(program, folder):
     for option in ("--trace", "--junit"):
-        run = votesim(program, "run", option, str(folder / "no" / "such" / "folder"), str(folder / "holds.yaml"))
+        run = votesim(program, "run", option, str(folder / "fails.yaml" / "no" / "folder"), str(folder / "holds.yaml"))
         assert run.returncode in (2, 3) and "folder" in run.stderr, option
         full = votesim(program, "run", option, "/dev/full", str(folder / "holds.yaml"))
         assert full.returncode in (2, 3) and full.stderr, option
@@ -581,7 +581,8 @@ def test_a_finding_that_does_not_show_fails(program, tmp_path):
     assert run.stderr.startswith("FAILED shows\n  expected  finding I1: a violation of that rule\n"
                                  "  got       expected finding I1 did not occur\n")
     assert "\n  where     s.yaml:2:16, at " in run.stderr
-    assert ET.parse(tmp_path / "j.xml").getroot().find(".//failure").get("message") == "s.yaml:2:16: finding I1: a violation of that rule"
+    assert ET.parse(tmp_path / "j.xml").getroot().find(".//failure").get("message") == (
+        "s.yaml:2:16: expected finding I1: a violation of that rule, got expected finding I1 did not occur")
 
 
 def test_interleavings_keep_to_the_memory_they_are_given(program, tmp_path):

@@ -357,7 +357,7 @@ def failure(program: str, path: str) -> tuple[str, str]:
 
 
 @pytest.mark.parametrize("command, status, message", [
-    (["nosuchprogram"], 127, "nosuchprogram: not found in any folder of PATH: /usr/bin:/bin"),
+    (["nosuchprogram"], 127, "nosuchprogram: not found in any folder of PATH: /usr/bin:/bin:/usr/local/sbin:/usr/sbin:/sbin"),
     ("nosuchprogram", 127, "/bin/sh: 1: nosuchprogram: not found"),
     (["./nowhere"], 127, "./nowhere: No such file or directory"),
     (["./ruby.rb"], 127, "./ruby.rb: its first line names the interpreter /opt/ruby9, which is not there"),

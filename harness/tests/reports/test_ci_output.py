@@ -36,7 +36,8 @@ def test_one_line_messages_have_expected_and_got(program, tmp_path):
     reports = reports_of(program, tmp_path, FAILS)
     verdict = next(verdict for verdict in json.loads(reports["json"])["runs"][0]["verdicts"] if verdict["kind"] == "expectation")
     message = f"expected {verdict['expected']}, got {verdict['came']}"
-    assert verdict["message"] == message and ET.fromstring(reports["junit"]).find(".//failure").get("message") == f"s.yaml:{verdict['line']}:{verdict['column']}: {message}"
+    assert verdict["message"] == message
+    assert ET.fromstring(reports["junit"]).find(".//failure").get("message") == f"s.yaml:{verdict['line']}:{verdict['column']}: {message}"
     assert f'  message: "{message}"\n' in reports["tap"] and message in json.loads(reports["gitlab"])[0]["description"]
     assert not any("seed" in reports[name] for name in FORMATS if name != "json")
 

@@ -217,7 +217,7 @@ def test_jenkins_gets_one_failure_and_a_class_without_dots(program, tmp_path):
     case, = etree.fromstring(done.stdout.encode()).iter("testcase")
     assert (case.get("classname"), case.get("file")) == ("corosync-3_1/a_b", "corosync-3.1/a.b.yaml")
     failure, = case.iter("failure")
-    assert failure.get("message") == "./corosync-3.1/a.b.yaml:5:24: node 1 is not quorate (and 1 more)"
+    assert failure.get("message") == "./corosync-3.1/a.b.yaml:5:24: expected node 1 is not quorate, got it is quorate: 1 vote present, quorum is 1 (and 1 more)"
     assert failure.text.count("expected: node 1 is not quorate") == 2
 
 
@@ -277,7 +277,8 @@ def test_people_read_the_names_of_nodes(program, tmp_path):
         assert "members at node db1: db1 db2 db3" in told[name] and "members at node 1" not in told[name], name
     for name in ("junit", "markdown", "github", "gitlab"):
         assert re.search(r"step 2\.2\.1 \\?\(crash, round 2 of 2", told[name]), name
-    assert "members at node 1: 1 2 3 (node 1 is db1, 2 is db2, 3 is db3), step 2.1.1 (crash, round 1 of 2) (and 1 more)\">" in told["junit"]
+    assert ("expected members at node 1: 1 2 3, got 1 2 (node 1 is db1, 2 is db2, 3 is db3), "
+            "step 2.1.1 (crash, round 1 of 2) (and 1 more)\">") in told["junit"]
     assert len({issue["fingerprint"] for issue in json.loads(told["gitlab"])}) == 2
     results = json.loads(told["json"])
     jsonschema.validate(results, strict("results"))

@@ -109,6 +109,6 @@ def test_a_result_that_cannot_be_written_is_printed(program, tmp_path):
     original = tmp_path / "given.yaml"
     original.write_text(f"scenario: s{SCENARIOS['members'][0]}", encoding="utf-8")
     shown = votesim(program, "shrink", str(original))
-    lost = votesim(program, "shrink", str(original), "-o", str(tmp_path / "no" / "where.yaml"))
+    lost = votesim(program, "shrink", str(original), "-o", str(original / "where.yaml"))
     assert (lost.returncode, lost.stdout) == (2, shown.stdout)
     assert lost.stderr.count("cannot write") == 1
