@@ -9,6 +9,18 @@ const desktop = await open("table.matrix", { viewport: { width: 1400, height: 90
 await nothingInaccessible(desktop);
 await shot(desktop, "library");
 
+// The first line is the flag figure, and the three flags follow; the four-way matrix is closed.
+assert.match(await desktop.locator("main h2").first().textContent(), /^Flag coverage: 100\.0 % \((\d+) of \1 documented flag behaviours exercised\)$/);
+assert.deepEqual((await desktop.locator(".group summary b").allTextContents()).slice(0, 3), ["CURRENT", "CHANGES", "CHANGES_ONLY"]);
+assert.equal(await desktop.locator(tracking).isVisible(), false);
+await desktop.getByRole("button", { name: /^show all/ }).click();
+await desktop.getByRole("button", { name: /^changes-only-no-snapshot:/ }).click();
+assert.match(await desktop.locator("dialog").textContent(), /no snapshot.*Covered by \d+ scenarios/s);
+await desktop.keyboard.press("Escape");
+await desktop.getByRole("link", { name: "drill-down" }).click();
+await desktop.locator(tracking).waitFor();
+await nothingInaccessible(desktop);
+
 // One stop for Tab, then arrows; Enter opens, Escape closes and gives the focus back.
 const first = desktop.locator(`${tracking} tbody button`).first();
 await first.focus();
@@ -45,16 +57,17 @@ await desktop.locator("section[aria-labelledby=errors] td button.never").first()
 assert.match(await desktop.locator("dialog").textContent(), /Impossible.*\(\w.*\)/s);
 
 const dark = await open("table.matrix", { viewport: { width: 1200, height: 800 }, colorScheme: "dark" });
+await dark.locator("#drill-down").click();
 await nothingInaccessible(dark);
 await dark.locator(`${tracking} td button.some`).nth(30).click();
 await nothingInaccessible(dark, "dialog[open]");
 await shot(dark, "cell");
 
 const phone = await open("table.matrix", { viewport: { width: 390, height: 800 } });
+await shot(phone, "phone");
+await phone.getByRole("button", { name: /^show all/ }).click();
+await phone.locator("#drill-down").click();
 await nothingInaccessible(phone);
 assert.equal(await phone.evaluate(() => document.documentElement.scrollWidth > document.documentElement.clientWidth), false);
-await phone.locator(`${tracking} h2`).scrollIntoViewIfNeeded();
-await phone.evaluate(() => document.getElementById("tracking").scrollIntoView());
-await shot(phone, "phone");
 await browser.close();
 console.log("as it should be");

@@ -36,3 +36,27 @@ steps:
         a:
           - nodelist: {context: 4, members: [1, 3]}
           - quorum: {context: 4, quorate: true, nodes: {1: member, 2: dead, 3: member}}
+---
+scenario: flags-same-flags-again-after-trackstop
+description: A client that tracks again with the same flags gets later changes with its new context, and never those that it missed.
+tags: [flags, trackstart, trackstop]
+matrix:
+  flags: [CHANGES, CHANGES_ONLY]
+cluster:
+  nodes: 3
+steps:
+  - start: all
+  - trackstart: {node: 1, client: a, context: 1, flags: "${flags}"}
+    expect: {reply: OK}
+  - trackstop: {node: 1, client: a}
+    expect: {reply: OK}
+  - crash: 3
+    expect: {callbacks: {a: []}}
+  - trackstart: {node: 1, client: a, context: 2, flags: "${flags}"}
+    expect: {reply: OK}
+  - start: 3
+    expect:
+      callbacks:
+        a:
+          - nodelist: {context: 2, members: [1, 2, 3]}
+          - quorum: {context: 2, quorate: true}

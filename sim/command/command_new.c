@@ -76,6 +76,7 @@ static int take_new_option(void *ctx, const struct option_given *given)
 		return 0;
 	case OPTION_FEATURE:
 	case OPTION_FLAGS:
+	case OPTION_BEHAVIOUR:
 	case OPTION_EVENT:
 	case OPTION_DISPATCH:
 	case OPTION_CALL:

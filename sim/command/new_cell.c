@@ -78,6 +78,7 @@ struct asked_table { /* the axes of one, in its order */
 };
 
 static const struct asked_table tables[] = {
+	{COVERAGE_BEHAVIOURS, OPTION_BEHAVIOUR, {{OPTION_BEHAVIOUR, NULL}}},
 	{COVERAGE_RULES, OPTION_CELL_RULE, {{OPTION_CELL_RULE, NULL}}},
 	{COVERAGE_HISTORY, OPTION_ROW, {{OPTION_ROW, NULL}}},
 	{COVERAGE_LIBQUORUM, OPTION_NEWS, {{OPTION_NEWS, NULL}, {OPTION_MODEL, "1"}}},
@@ -108,8 +109,8 @@ static const struct asked_table *asked_table(const char *const words[OPTION_COUN
 		if (!words[tables[i].asks])
 			continue;
 		if (asked) {
-			*status = usage_error(
-				"use only one of --event, --call, --check, --rule, --row, --news and --device");
+			*status = usage_error("use only one of --behaviour, --event, --call, --check, --rule, --row, "
+					      "--news and --device");
 			return NULL;
 		}
 		asked = &tables[i];
@@ -132,7 +133,9 @@ int new_cell(const char *const words[OPTION_COUNT], struct sketch *sketch)
 		return status;
 	if (sketch->nodes || sketch->fault_count || sketch->no_client)
 		return usage_error("--nodes, --fault and --no-client do not work with --event, --call, --check, "
-				   "--rule, --row, --news and --device");
+				   "--rule, --row, --news, --device and --behaviour");
+	if (table->kind == COVERAGE_BEHAVIOURS && (words[OPTION_FLAGS] || words[OPTION_FEATURE]))
+		return usage_error("--behaviour chooses the flags and the cluster: leave out --flags and --feature");
 	coverage_prepare();
 	for (uint32_t i = 0; i < COVERAGE_AXES_MAX && table->axes[i].word && status == 0; i++) {
 		const char *word = words[table->axes[i].word];

@@ -110,7 +110,7 @@ OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN,
 	"write DIR/coverage.html and .json: what your scenarios cover, and commands that generate the missing "
 	"scenarios")
 OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN,
-	"fail if coverage is lower; kinds: failures, tracking, pairs, rules, errors, configuration, history, ...")
+	"fail if coverage is lower; kinds: flags, rules, errors, failures, configuration, history, pairs, ...")
 TITLE(REAL, RUN, "Real corosync and real programs:")
 OPTION(REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, RUN | EXEC | REPLAY,
 	"run the real corosync on every node, in virtual time: the installed one, or your own build")
@@ -171,6 +171,8 @@ OPTION(NAME, "name", 0, TEXT("NAME"), 1, NEW | RECORD, "the name of the scenario
 OPTION(OUTPUT, "output", 'o', TEXT("FILE"), 1, NEW | RECORD | SHRINK, "write the scenario to this file")
 OPTION(FORCE, "force", 0, NOTHING, 1, NEW | RECORD, "overwrite an existing file")
 TITLE(CELLS, NEW, "To fill a coverage gap (the coverage report shows the full command):")
+ALIAS(BEHAVIOR, "behavior", TEXT("NAME"), 4, NEW)
+OPTION(BEHAVIOUR, "behaviour", 0, TEXT("NAME"), 4, NEW, "exercise this documented behaviour of the tracking flags")
 OPTION(EVENT, "event", 0, TEXT("EVENT"), 1, NEW, NULL)
 OPTION(DISPATCH, "dispatch", 0, TEXT("TYPE"), 1, NEW, "a tracking client sees this event (see --feature, --flags)")
 OPTION(CALL, "call", 0, TEXT("CALL"), 1, NEW, NULL)

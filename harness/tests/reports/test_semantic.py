@@ -141,7 +141,7 @@ def test_every_hole_of_the_small_tables_and_a_sample_of_the_large_one_can_be_fil
             asked = command(of, at)
             made = votesim([str(tmp_path / "bin" / asked[0])], *asked[1:], "--force", cwd=tmp_path)
             assert made.returncode == 0, (asked, made.stderr)
-            done, now = cover(program, tmp_path, "-q", "new.yaml")
+            done, now = cover(program, tmp_path, "-q", asked[-1])
             assert done.returncode == 0, (asked, done.stderr)
             assert at in {tuple(cell["at"]) for cell in table(now, of["name"])["covered"]}, asked
 
@@ -164,7 +164,7 @@ def test_a_threshold_that_is_missed_fails(program, small, minimum, told):
 
 
 @pytest.mark.parametrize("arguments, told", [
-    (["--coverage-min", "rule=5"], "unknown kind 'rule'; the kinds are tracking, rules, errors, configuration, history, libquorum, devices, failures, pairs"),
+    (["--coverage-min", "rule=5"], "unknown kind 'rule'; the kinds are tracking, rules, errors, configuration, history, libquorum, devices, failures, flags, pairs"),
     (["--coverage-min", "rules=101"], "rules expects a percentage, 0 to 100 with at most one decimal, not '101'"),
     (["--coverage-min", "rules=5.55"], "not '5.55'"), (["--coverage-min", "rules="], "not ''"),
     (["--coverage-min", "none"], "cannot read 'none'"), (["--coverage-min", "bad"], "bad:2: expected KIND=PERCENT, not 'rules'"),
@@ -179,7 +179,7 @@ def test_bad_usage_runs_nothing(program, small, tmp_path, arguments, told):
 
 @pytest.mark.parametrize("arguments, told", [
     (["--event", "flood"], "--event expects one of trackstart, track-again"), (["--event", "crash", "--feature", "magic"], "--feature expects one of none, two_node"),
-    (["--event", "crash", "--rule", "I1"], "use only one of --event, --call, --check, --rule, --row, --news and --device"), (["--call", "getinfo"], "--error is missing"),
+    (["--event", "crash", "--rule", "I1"], "use only one of --behaviour, --event, --call, --check, --rule, --row, --news and --device"), (["--call", "getinfo"], "--error is missing"),
     (["--dispatch", "ONE"], "--dispatch is for --event"), (["--event", "crash", "--nodes", "3"], "--no-client do not work with --event"),
     (["--event", "crash", "--flags", "SOME"], "--flags expects a comma-separated list of CURRENT"), (["--row", "60"], "--row expects one of 1, 2"),
 ])
@@ -213,7 +213,8 @@ def test_each_failure_has_a_command_that_tries_it(program, small, tmp_path):
 
 def test_the_summary_says_what_is_missing(small):
     _, _, done = small
-    assert "\ncoverage of all votequorum behaviour\n  tracking " in done.stdout and done.stdout.endswith(": out/coverage.html\n")
+    assert re.search(r"\nrules, errors and features\n  rules .*\ndrill-down\n.*\n  tracking ", done.stdout, re.S)
+    assert done.stdout.endswith(": out/coverage.html\n")
 
 
 def test_the_page_needs_nothing_but_itself_and_links_lead_somewhere(program, small, tmp_path):

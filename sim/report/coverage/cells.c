@@ -9,6 +9,7 @@
 #include "sim/judge/check.h"
 #include "sim/judge/rules.h"
 #include "sim/report/coverage/cells_words.h"
+#include "sim/report/coverage/flag_behaviours.h"
 #include "sim/base/ensure.h"
 #include "sim/scenario/scenario.h"
 
@@ -16,9 +17,10 @@
 #define CALLS (VERB_QDEVICE_MASTER_WINS - VERB_INITIALIZE + 1)
 #define CHECKS (VQ_REFUSAL_COUNT - 1 + VQ_NOTICE_DEVICE_BARRED)
 
-static struct coverage_word rule_words[RULES_MAX], call_words[CALLS];
+static struct coverage_word rule_words[RULES_MAX], call_words[CALLS], behaviour_words[FLAG_BEHAVIOUR_COUNT];
 static struct coverage_axis axis_rules = {"rule", "rule", 0, rule_words};
 static struct coverage_axis axis_calls = {"call", "library call", CALLS, call_words};
+static struct coverage_axis axis_behaviours = {"behaviour", "behaviour", FLAG_BEHAVIOUR_COUNT, behaviour_words};
 
 static struct coverage_table tables[] = {
 	[COVERAGE_TRACKING] = {"tracking",
@@ -42,6 +44,7 @@ static struct coverage_table tables[] = {
 			     0},
 	[COVERAGE_FAILURES] =
 		{"failures", "Injected failures, by feature", 2, {&axis_settings, &axis_failures}, 0, 0},
+	[COVERAGE_BEHAVIOURS] = {"flags", "Documented flag behaviours", 1, {&axis_behaviours}, 0, 0},
 };
 
 void coverage_prepare(void)
@@ -55,6 +58,8 @@ void coverage_prepare(void)
 		rule_words[i] = (struct coverage_word){check_rules[i].id, check_rules[i].says};
 	for (uint32_t i = 0; i < CALLS; i++)
 		call_words[i].name = call_words[i].says = verb_name((enum verb)(VERB_INITIALIZE + i));
+	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++)
+		behaviour_words[i] = (struct coverage_word){flag_behaviours[i].name, flag_behaviours[i].description};
 	axis_rules.count = RULE_PROCESS_GROUP; /* those behind it judge real daemons, which coverage is not about */
 	for (uint32_t kind = 0; kind < COVERAGE_KIND_COUNT; kind++) {
 		struct coverage_table *table = &tables[kind];

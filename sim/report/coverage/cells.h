@@ -20,6 +20,7 @@ enum coverage_kind {
 	COVERAGE_LIBQUORUM,
 	COVERAGE_SERVED,
 	COVERAGE_FAILURES,
+	COVERAGE_BEHAVIOURS, /* flag_behaviours.h */
 	COVERAGE_KIND_COUNT
 };
 

@@ -5,6 +5,7 @@
 
 #include "sim/report/coverage/cells.h"
 #include "sim/report/coverage/cells_words.h"
+#include "sim/report/coverage/flag_observer.h"
 #include "sim/base/ensure.h"
 #include "sim/judge/judge.h"
 #include "sim/conf/conf.h"
@@ -39,6 +40,7 @@ struct coverage_watch {
 	const struct scenario *scenario;
 	struct watched_node *nodes;
 	struct watched_client *clients;
+	struct flag_observer *flags;
 	uint32_t words;  /* of a set of nodes */
 	uint32_t *cells; /* owned */
 };
@@ -57,6 +59,7 @@ static void *begin_coverage(const struct scenario *scenario, const void *setting
 	watch->nodes = allocate(scenario->node_count, sizeof *watch->nodes);
 	watch->clients = allocate(scenario->client_count, sizeof *watch->clients);
 	watch->cells = allocate(coverage_cell_count(), sizeof *watch->cells);
+	watch->flags = flag_observer_new(scenario, watch->cells + coverage_table(COVERAGE_BEHAVIOURS)->first);
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
 		watch->nodes[i].members = allocate(watch->words, sizeof(uint64_t));
 		watch->nodes[i].reloaded_ns = NEVER_NS;
@@ -71,6 +74,7 @@ static void *finish_coverage(void *ctx)
 
 	for (uint32_t i = 0; i < watch->scenario->node_count; i++)
 		free(watch->nodes[i].members);
+	flag_observer_free(watch->flags);
 	free(watch->nodes);
 	free(watch->clients);
 	free(watch);
@@ -651,6 +655,7 @@ static void coverage_observe(void *ctx, const struct world_view *view, const str
 {
 	struct coverage_watch *watch = ctx;
 
+	flag_observe(watch->flags, view, seen);
 	if (client_links_libquorum(watch->scenario, seen->client)) {
 		see_libquorum(watch, seen);
 		return;

@@ -7,6 +7,7 @@
 
 #include "sim/report/coverage/relative_link.h"
 #include "sim/report/coverage/coverage_summary.h"
+#include "sim/report/coverage/flag_report.h"
 #include "sim/base/ensure.h"
 #include "sim/report/formats/html.h"
 #include "sim/base/json_text.h"
@@ -82,6 +83,7 @@ static const char *const commands[COVERAGE_KIND_COUNT] = {
 	[COVERAGE_LIBQUORUM] = "votesim new --news {news} --model {model} -o new.yaml",
 	[COVERAGE_SERVED] = "votesim new --device {device} --algorithm {algorithm} -o new.yaml",
 	[COVERAGE_FAILURES] = "votesim new --feature {feature} --fault {fault} -o new.yaml",
+	[COVERAGE_BEHAVIOURS] = "votesim new --behaviour {behaviour} -o {behaviour}.yaml",
 };
 
 static void put_share(struct json *json, struct coverage_share share)
@@ -169,10 +171,14 @@ void coverage_write_json(FILE *to, const struct coverage_total *total, const str
 	struct json json = {.to = to};
 
 	json_open(&json, NULL, '{');
-	json_number(&json, "format", 2); /* reports/coverage.schema.json */
+	json_number(&json, "format", 3); /* reports/coverage.schema.json */
 	json_number(&json, "runs", total->runs);
 	put_report(&json, places);
 	put_sources(&json, total, places);
+	json_open(&json, "flags", '{');
+	put_share(&json, coverage_share(total, COVERAGE_BEHAVIOURS));
+	flag_report_json(&json, total);
+	json_close(&json, '}');
 	json_open(&json, "pairs", '{');
 	put_share(&json, coverage_share(total, COVERAGE_PAIRS));
 	json_close(&json, '}');
@@ -233,26 +239,34 @@ static void tell_holes(FILE *to, const struct coverage_total *total, enum covera
 		fputc('\n', to);
 }
 
+static void print_measure(FILE *to, const struct coverage_total *total, uint32_t measure, const char *meaning)
+{
+	struct coverage_share share = coverage_share(total, measure);
+	uint32_t permille = coverage_permille(share);
+	char fraction[32];
+
+	(void)snprintf(fraction, sizeof fraction, "%u of %u", share.filled, share.all - share.never);
+	fprintf(to, "  %-14s %3u.%u %%  %-13s  %s\n", coverage_measures[measure], permille / 10, permille % 10,
+		fraction, meaning);
+	if (measure != COVERAGE_PAIRS && measure != COVERAGE_TRACKING)
+		tell_holes(to, total, (enum coverage_kind)measure, share);
+}
+
 void coverage_tell(FILE *to, const struct coverage_total *total, const char *page_path)
 {
-	static const uint32_t order[] = {COVERAGE_TRACKING,  COVERAGE_PAIRS,         COVERAGE_RULES,
-					 COVERAGE_ERRORS,    COVERAGE_CONFIGURATION, COVERAGE_HISTORY,
-					 COVERAGE_LIBQUORUM, COVERAGE_SERVED,        COVERAGE_FAILURES};
-
+	flag_report_print(to, total);
+	fputs("rules, errors and features\n", to);
+	print_measure(to, total, COVERAGE_RULES, "rules of the checker");
+	print_measure(to, total, COVERAGE_ERRORS, "return codes of each library call");
+	print_measure(to, total, COVERAGE_FAILURES, "features, each with each kind of failure");
 	coverage_print_summary(to, total);
-	fputs("coverage of all votequorum behaviour\n", to);
-	for (uint32_t i = 0; i < sizeof order / sizeof *order; i++) {
-		struct coverage_share share = coverage_share(total, order[i]);
-		uint32_t permille = coverage_permille(share);
-
-		fprintf(to, "  %-14s %3u.%u %%  %u of %u", coverage_measures[order[i]], permille / 10, permille % 10,
-			share.filled, share.all - share.never);
-		if (order[i] == COVERAGE_PAIRS)
-			fputs(": pairwise combinations of flags, event, feature and dispatch type", to);
-		fputc('\n', to);
-		if (order[i] != COVERAGE_PAIRS && order[i] != COVERAGE_TRACKING)
-			tell_holes(to, total, (enum coverage_kind)order[i], share);
-	}
+	fputs("drill-down\n", to);
+	print_measure(to, total, COVERAGE_CONFIGURATION, "configuration errors and warnings");
+	print_measure(to, total, COVERAGE_LIBQUORUM, "callbacks and replies of libquorum");
+	print_measure(to, total, COVERAGE_SERVED, "events of quorum devices and their server");
+	print_measure(to, total, COVERAGE_HISTORY, "regressions from corosync's history");
+	print_measure(to, total, COVERAGE_PAIRS, "pairs of flags, event, feature and dispatch type");
+	print_measure(to, total, COVERAGE_TRACKING, "every combination of those four");
 	if (page_path)
-		fprintf(to, "  full report, with a command for each gap: %s\n", page_path);
+		fprintf(to, "full report, with a command for each gap: %s\n", page_path);
 }

@@ -7,9 +7,11 @@
 #include "sim/base/ensure.h"
 
 const char *const coverage_measures[COVERAGE_MEASURES] = {
-	[COVERAGE_TRACKING] = "tracking",           [COVERAGE_RULES] = "rules",     [COVERAGE_ERRORS] = "errors",
-	[COVERAGE_CONFIGURATION] = "configuration", [COVERAGE_HISTORY] = "history", [COVERAGE_PAIRS] = "pairs",
-	[COVERAGE_LIBQUORUM] = "libquorum",         [COVERAGE_SERVED] = "devices",  [COVERAGE_FAILURES] = "failures",
+	[COVERAGE_TRACKING] = "tracking",   [COVERAGE_RULES] = "rules",
+	[COVERAGE_ERRORS] = "errors",       [COVERAGE_CONFIGURATION] = "configuration",
+	[COVERAGE_HISTORY] = "history",     [COVERAGE_PAIRS] = "pairs",
+	[COVERAGE_LIBQUORUM] = "libquorum", [COVERAGE_SERVED] = "devices",
+	[COVERAGE_FAILURES] = "failures",   [COVERAGE_BEHAVIOURS] = "flags",
 };
 
 void coverage_total_init(struct coverage_total *total)
@@ -71,13 +73,24 @@ static void add_rows(struct coverage_total *total, const char *text)
 	}
 }
 
+static bool violates_a_rule(const struct run_result *result)
+{
+	for (uint32_t i = 0; i < result->verdict_count; i++)
+		if (result->verdicts[i].kind == VERDICT_BREACH)
+			return true;
+	return false;
+}
+
 void coverage_total_add(struct coverage_total *total, const struct run_result *result)
 {
 	const uint32_t *cells = run_left(result, &coverage_watcher);
+	/* After a violation the reference model no longer checks that node. */
+	bool is_checked = !violates_a_rule(result);
 
 	add_source(total, result->scenario);
 	for (uint32_t i = 0; i < coverage_cell_count(); i++)
-		add_cell(total, i, cells[i]);
+		if (is_checked || coverage_kind_of(i) != COVERAGE_BEHAVIOURS)
+			add_cell(total, i, cells[i]);
 	for (uint32_t i = 0; result->exercised && i < coverage_table(COVERAGE_RULES)->count; i++)
 		add_cell(total, coverage_table(COVERAGE_RULES)->first + i, result->exercised[i]);
 	if (!result->failures) { /* one that fails shows nothing of its row */

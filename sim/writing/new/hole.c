@@ -10,6 +10,7 @@
 #include "core/votequorum.h"
 #include "sim/judge/check.h"
 #include "sim/report/coverage/cells_words.h"
+#include "sim/report/coverage/flag_behaviours.h"
 #include "sim/base/ensure.h"
 #include "sim/scenario/scenario.h"
 
@@ -113,6 +114,35 @@ static uint32_t nodes_for(enum coverage_feature feature)
 
 	return feature == ON_TWO_NODE ? 2 : ties ? 4 : 3;
 }
+
+/* ---- flag behaviours ---- */
+
+#define TRACK "trackstart: {$w, flags: $f, context: 42}"
+#define STOP "trackstop: {$w}"
+#define EXPECT_FOUR "setexpected: {$a, votes: 4}"
+
+/* The steps before and after the first trackstart. */
+static const struct recipe outcome_recipes[OUTCOME_COUNT] = {
+	[OUTCOME_SNAPSHOT] = {"start: all", "", NULL},
+	[OUTCOME_NO_SNAPSHOT] = {"start: all", "", NULL},
+	[OUTCOME_SNAPSHOT_CONTEXT] = {"start: all", "", NULL},
+	[OUTCOME_SECOND_SNAPSHOT] = {"start: all", TRACK, NULL},
+	[OUTCOME_JOIN] = {"start: $most", "start: $last", NULL},
+	[OUTCOME_LEAVE] = {"start: all", "crash: $last", NULL},
+	[OUTCOME_MEMBERSHIP] = {"start: all", "crash: $last", NULL},
+	[OUTCOME_QUORUM_LOST] = {"start: all", HALF, NULL},
+	[OUTCOME_QUORUM_GAINED] = {"start: 1", "start: 2", NULL},
+	[OUTCOME_QUORUM_ALONE] = {"start: 1", "setexpected: {$a, votes: 1}", NULL},
+	[OUTCOME_EXPECTED_VOTES] = {"start: all", EXPECT_FOUR, NULL},
+	[OUTCOME_CHANGE_CONTEXT] = {"start: all", "crash: $last", NULL},
+	[OUTCOME_NO_MEMBERSHIP] = {"start: all", "crash: $last", NULL},
+	[OUTCOME_NO_QUORUM] = {"start: all", HALF, NULL},
+	[OUTCOME_NO_EXPECTED_VOTES] = {"start: all", EXPECT_FOUR, NULL},
+	[OUTCOME_START_REFUSED] = {"start: all", TRACK, NULL},
+	[OUTCOME_STOPPED] = {"start: all", STOP "\ncrash: $last", NULL},
+	[OUTCOME_STOP_REFUSED] = {"start: all", STOP, NULL},
+	[OUTCOME_RESUMED] = {"start: all", STOP "\n" TRACK "\ncrash: $last", NULL},
+};
 
 /* ---- what a call answers ---- */
 
@@ -451,6 +481,7 @@ static void put_flags(char *text, size_t size, enum coverage_flags flags)
 struct filling { /* what $words mean */
 	uint32_t nodes;
 	const char *quorum;
+	const char *flags;
 	const char *libquorum; /* one of its clients */
 	bool manual;
 };
@@ -467,6 +498,7 @@ static void put_word(char *text, size_t size, const struct filling *filling, con
 		{"d", "node: 1, client: device"},
 		{"c", "node: 1, client: caller, dispatch: manual"},
 		{"o", "node: 1, client: other"},
+		{"f", filling->flags},
 		{"q", filling->libquorum},
 		{"quorum", filling->quorum},
 	};
@@ -594,6 +626,20 @@ static void plan_tracking(struct sketch_plan *plan, const uint32_t *place, const
 		add_steps(plan, &filling, "finalize: {$w}");
 }
 
+static void plan_behaviour(struct sketch_plan *plan, const struct flag_behaviour *behaviour)
+{
+	char flags[64];
+	const struct filling filling = {.nodes = 3, .flags = flags};
+
+	put_flags(flags, sizeof flags, coverage_flags_of(behaviour->flags));
+	snprintf(plan->nodes, sizeof plan->nodes, "3");
+	snprintf(plan->description, sizeof plan->description, "%s", behaviour->description);
+	add_steps(plan, &filling, outcome_recipes[behaviour->outcome].before);
+	plan->client_from = plan->count;
+	add_steps(plan, &filling, TRACK);
+	add_steps(plan, &filling, outcome_recipes[behaviour->outcome].after);
+}
+
 static const char *own_error(enum verb verb, int error)
 {
 	for (size_t i = 0; i < sizeof own_errors / sizeof *own_errors; i++)
@@ -701,6 +747,9 @@ void hole_plan(struct sketch_plan *plan, const struct sketch *sketch)
 	case COVERAGE_TRACKING:
 		plan_tracking(plan, place, own_recipe(sketch));
 		break;
+	case COVERAGE_BEHAVIOURS:
+		plan_behaviour(plan, &flag_behaviours[place[0]]);
+		break;
 	case COVERAGE_ERRORS:
 		plan_error(plan, place);
 		break;
@@ -739,7 +788,7 @@ static void make_name(uint32_t cell, char name[128])
 	for (char *c = name; *c; c++) {
 		if (*c >= 'A' && *c <= 'Z')
 			*c = (char)(*c - 'A' + 'a');
-		else if (*c == '_' || *c == ',')
+		else if (*c == '_' || *c == ',' || *c == '+')
 			*c = '-';
 	}
 }
@@ -762,7 +811,7 @@ static uint32_t nodes_of(enum coverage_kind kind, const uint32_t *place)
 
 	if (kind == COVERAGE_CONFIGURATION)
 		return count_nodes(check_recipe_of(place)->nodes);
-	if (kind == COVERAGE_ERRORS || kind == COVERAGE_LIBQUORUM)
+	if (kind == COVERAGE_ERRORS || kind == COVERAGE_LIBQUORUM || kind == COVERAGE_BEHAVIOURS)
 		return 3;
 	if (kind == COVERAGE_SERVED)
 		return 2;
@@ -786,7 +835,7 @@ int hole_complete(struct sketch *sketch, char name[128], char *message, size_t m
 		return -1;
 	}
 	sketch->nodes = nodes_of(kind, place);
-	sketch->no_client = kind != COVERAGE_TRACKING;
+	sketch->no_client = kind != COVERAGE_TRACKING && kind != COVERAGE_BEHAVIOURS;
 	if (!sketch->name) {
 		make_name(sketch->hole, name);
 		sketch->name = name;

@@ -82,12 +82,19 @@ static void put_notification(FILE *to, const struct vq_notification *notificatio
 	char key[16];
 
 	fputs("          - ", to);
+	if (notification->kind == VQ_EXPECTED_VOTES)
+		fputs("expected_votes: ", to);
+	else
+		fputs(notification->kind == VQ_NODELIST ? "nodelist: " : "quorum: ", to);
+	yaml_open(&yaml, NULL, '{');
+	if (notification->context)
+		yaml_number(&yaml, "context", notification->context);
 	if (notification->kind == VQ_EXPECTED_VOTES) {
-		fprintf(to, "expected_votes: {expected_votes: %u}\n", notification->expected_votes);
+		yaml_number(&yaml, "expected_votes", notification->expected_votes);
+		yaml_close(&yaml, '}');
+		fputc('\n', to);
 		return;
 	}
-	fputs(notification->kind == VQ_NODELIST ? "nodelist: " : "quorum: ", to);
-	yaml_open(&yaml, NULL, '{');
 	if (notification_is_of_libquorum(notification)) {
 		yaml_bool(&yaml, "quorate", notification->quorate);
 		put_some(&yaml, "members", notification, 0, 0);

@@ -1,0 +1,148 @@
+"""Flag coverage, the first figure of `votesim run --coverage`: what counts, what does not, and the commands that close its gaps."""
+
+import json
+import pathlib
+import re
+import shlex
+
+import pytest
+
+from harness.support import ROOT, need, votesim
+
+START = "start: all"
+CRASH = "crash: 3"
+ISOLATE = "partition: [[1], [2, 3]]"
+STOP = "trackstop: {node: 1, client: a}"
+DISPATCH = "dispatch: {node: 1, client: a, type: ALL}"
+EXPECT_FOUR = "setexpected: {node: 2, client: admin, votes: 4}"
+
+
+def track(flags, more=""):
+    return f"trackstart: {{node: 1, client: a, flags: [{flags}]{more}}}"
+
+
+# name: (steps, exactly the behaviours that they exercise)
+CASES = {
+    "no-client": ([START, CRASH], ""),
+    "silence-needs-a-change": ([START, track("CURRENT"), "heal: all", "wait: 5s"], "current-snapshot"),
+    "a-change-before-trackstart": ([START, CRASH, track("CHANGES_ONLY")], "changes-only-no-snapshot"),
+    "a-change-in-another-partition": ([START, ISOLATE, track("CURRENT"), CRASH], "current-snapshot"),
+    "a-change-after-finalize": ([START, track("CURRENT"), "finalize: {node: 1, client: a}", CRASH], "current-snapshot"),
+    "a-change-after-the-daemon-restarted": ([START, track("CURRENT"), "crash: 1", "start: 1", CRASH], "current-snapshot"),
+    "current": ([START, track("CURRENT", ", context: 7"), ISOLATE], "current-snapshot current-context current-no-membership current-no-quorum"),
+    "changes": ([START, track("CHANGES"), CRASH], "changes-snapshot changes-leave"),
+    "context": ([START, track("CHANGES", ", context: 7"), EXPECT_FOUR], "changes-snapshot changes-expected-votes changes-context"),
+    "a-snapshot-is-no-change": (["start: 1", track("CHANGES", ", context: 7"), track("CHANGES", ", context: 7")], "changes-snapshot changes-second-trackstart"),
+    "trackstop-needs-a-change": ([START, track("CHANGES_ONLY"), STOP], "changes-only-no-snapshot"),
+    "trackstop": ([START, track("CHANGES_ONLY"), STOP, ISOLATE], "changes-only-no-snapshot changes-only-trackstop"),
+    "a-combination-counts-for-itself": ([START, track("CURRENT, CHANGES"), CRASH], "current+changes-snapshot current+changes-membership"),
+    "never-dispatched": ([START, track("CHANGES", ", dispatch: manual"), CRASH], ""),
+    "dispatched-late": ([START, track("CHANGES", ", dispatch: manual"), CRASH, DISPATCH], "changes-snapshot changes-leave"),
+    "null-callbacks": ([START, track("CHANGES", ", callbacks: [quorum]"), ISOLATE], "changes-quorum-lost"),
+    "no-callbacks": ([START, track("CHANGES_ONLY", ", callbacks: []"), STOP, ISOLATE], ""),
+    "libquorum": ([START, track("CHANGES", ", library: quorum"), CRASH], ""),
+    "an-injected-error": ([START, track("CHANGES"), "fault: {node: 1, client: a, call: trackstart, error: EXIST}", track("CHANGES")], "changes-snapshot"),
+}
+
+
+def write_cases(directory, names):
+    for name in names:
+        steps = "".join(f"  - {step}\n" for step in CASES[name][0])
+        (directory / f"{name}.yaml").write_text(f"scenario: {name}\ncluster: {{nodes: 3}}\nsteps:\n{steps}")
+    return [f"{name}.yaml" for name in names]
+
+
+def cover(program, directory, *arguments):
+    done = votesim(program, "run", "-q", "--coverage", "out", *arguments, cwd=directory)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout, json.loads((directory / "out" / "coverage.json").read_text())
+
+
+def flags_table(data):
+    return next(table for table in data["tables"] if table["name"] == "flags")
+
+
+def exercised_by_file(data):
+    found = {pathlib.Path(scenario["path"]).stem: set() for scenario in data["scenarios"]}
+    for cell in flags_table(data)["covered"]:
+        for index in cell["scenarios"]:
+            found[pathlib.Path(data["scenarios"][index]["path"]).stem].add(data["flags"]["behaviours"][cell["at"][0]]["name"])
+    return found
+
+
+@pytest.fixture(scope="module")
+def cases(program, tmp_path_factory):
+    directory = tmp_path_factory.mktemp("cases")
+    return cover(program, directory, "-j", "2", *write_cases(directory, CASES))[1]
+
+
+@pytest.fixture(scope="module")
+def generated(program, cases, tmp_path_factory):
+    """A directory with the scenario that the report's command generates for each behaviour."""
+    directory = tmp_path_factory.mktemp("generated")
+    for behaviour in cases["flags"]["behaviours"]:
+        command = shlex.split(flags_table(cases)["command"].replace("{behaviour}", behaviour["name"]))
+        made = votesim(program, *command[1:], cwd=directory)
+        assert made.returncode == 0, (command, made.stderr)
+    return directory
+
+
+def test_only_what_was_put_to_the_test_counts(cases):
+    assert exercised_by_file(cases) == {name: set(behaviours.split()) for name, (_, behaviours) in CASES.items()}
+
+
+def test_the_first_line_is_one_figure_and_untried_flags_are_listed(program, tmp_path):
+    output, data = cover(program, tmp_path, *write_cases(tmp_path, ["changes"]))
+    assert output.splitlines()[1:5] == [
+        "flag coverage: 4.6 % (2 of 43 documented flag behaviours exercised)",
+        "  CURRENT               0 of 7   not exercised",
+        "  CHANGES               2 of 11  missing: changes-join, changes-quorum-lost and 7 more",
+        "  CHANGES_ONLY          0 of 11  not exercised"]
+    assert "votesim new --behaviour current-snapshot -o current-snapshot.yaml\n" in output
+    assert [data["flags"][key] for key in ("filled", "cells", "permille")] == [2, 43, 46]
+    done = votesim(program, "run", "--coverage-min", "flags=100", "changes.yaml", cwd=tmp_path)
+    assert done.returncode == 1 and "coverage of flags is 4.6 % (2 of 43), below the required 100.0 %" in done.stderr
+
+
+def test_the_command_of_each_gap_closes_it(program, generated, tmp_path):
+    output, data = cover(program, tmp_path, "--strict", "--coverage-min", "flags=100", str(generated))
+    assert "flag coverage: 100.0 % (43 of 43" in output and "first gap" not in output
+    found = exercised_by_file(data)
+    assert len(found) == 43 and [name for name, behaviours in found.items() if name not in behaviours] == []
+
+
+def test_the_flag_scenarios_of_the_library_exercise_every_behaviour(program, tmp_path):
+    assert cover(program, tmp_path, f"{ROOT}/scenarios/flags")[1]["flags"]["permille"] == 1000
+
+
+def test_every_recording_that_is_cited_exists(cases):
+    sources = " ".join(behaviour["source"] for behaviour in cases["flags"]["behaviours"])
+    recordings = "".join(pathlib.Path(ROOT, "harness/truth", name).read_text() for name in ("shown.jsonl", "clients.jsonl"))
+    cited = set(re.findall(r"flags-[a-z-]+", sources + " " + pathlib.Path(ROOT, "reports/manual/flags.md").read_text()))
+    assert len(cited) >= 4 and [name for name in cited if f'"name":"{name}"' not in recordings] == []
+
+
+@pytest.mark.parametrize("arguments, message", [
+    (["--behaviour", "snapshot"], "--behaviour expects one of current-snapshot, "),
+    (["--behavior", "changes-join", "--flags", "CURRENT"], "--behaviour chooses the flags and the cluster"),
+])
+def test_new_refuses_a_wrong_behaviour(program, arguments, message):
+    made = votesim(program, "new", *arguments)
+    assert (made.returncode, made.stdout) == (2, "") and message in made.stderr
+
+
+@pytest.mark.needs("corosync")
+def test_real_daemons_count_only_what_was_put_to_the_test(program, tmp_path):
+    need("corosync", "corosync")
+    names = ["current", "context", "never-dispatched", "dispatched-late"]
+    data = cover(program, tmp_path, "--real", "-j", "2", *write_cases(tmp_path, names))[1]
+    assert exercised_by_file(data) == {name: set(CASES[name][1].split()) for name in names}
+
+
+@pytest.mark.full("corosync, for 60 runs")
+def test_real_daemons_exercise_the_same_behaviours(program, generated, tmp_path):
+    need("corosync", "corosync")
+    names = [name for name in CASES if name not in ("an-injected-error", "libquorum")]  # these are only simulated
+    paths = [*write_cases(tmp_path, names), str(generated)]
+    simulated = exercised_by_file(cover(program, tmp_path, *paths)[1])
+    assert exercised_by_file(cover(program, tmp_path, "--real", "-j", "2", *paths)[1]) == simulated

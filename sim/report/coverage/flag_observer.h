@@ -1,0 +1,14 @@
+/* Counts the flag behaviours that a run exercises, from its observations alone. */
+#ifndef SIM_REPORT_COVERAGE_FLAG_OBSERVER_H
+#define SIM_REPORT_COVERAGE_FLAG_OBSERVER_H
+
+#include "sim/world/observe.h"
+
+struct flag_observer;
+
+/* counts: one for each of flag_behaviours[]. It and the scenario outlive the observer. */
+struct flag_observer *flag_observer_new(const struct scenario *scenario, uint32_t *counts);
+void flag_observer_free(struct flag_observer *observer);
+void flag_observe(struct flag_observer *observer, const struct world_view *view, const struct observation *seen);
+
+#endif

@@ -1,0 +1,74 @@
+/* Every value of the flags is listed, whether a scenario used it or not. */
+#include "sim/report/coverage/flag_report.h"
+
+#include "sim/base/shell_word.h"
+#include "sim/report/coverage/flag_behaviours.h"
+
+/* A longer list of gaps would wrap; the HTML report has them all. */
+#define GAPS_LISTED_MAX 2u
+
+static uint64_t times_exercised(const struct coverage_total *total, uint32_t behaviour)
+{
+	return total->cells[coverage_table(COVERAGE_BEHAVIOURS)->first + behaviour].count;
+}
+
+static void print_group(FILE *to, const struct coverage_total *total, struct flag_group group)
+{
+	uint32_t gaps = 0, listed = 0;
+
+	for (uint32_t i = group.first; i < group.first + group.count; i++)
+		gaps += !times_exercised(total, i);
+	fprintf(to, "  %-20s %2u of %u", group.name, group.count - gaps, group.count);
+	if (gaps)
+		fputs(group.count < 10 ? "   " : "  ", to);
+	if (gaps == group.count) {
+		fputs("not exercised\n", to);
+		return;
+	}
+	for (uint32_t i = group.first; i < group.first + group.count && listed < GAPS_LISTED_MAX; i++)
+		if (!times_exercised(total, i))
+			fprintf(to, "%s%s", listed++ ? ", " : "missing: ", flag_behaviours[i].name);
+	if (gaps > listed)
+		fprintf(to, " and %u more", gaps - listed);
+	fputc('\n', to);
+}
+
+static void print_first_gap(FILE *to, const struct coverage_total *total)
+{
+	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++) {
+		if (times_exercised(total, i))
+			continue;
+		fprintf(to, "  first gap: %s\n    ", flag_behaviours[i].description);
+		put_votesim(to, "new ");
+		fprintf(to, "--behaviour %s -o %s.yaml\n", flag_behaviours[i].name, flag_behaviours[i].name);
+		return;
+	}
+}
+
+void flag_report_print(FILE *to, const struct coverage_total *total)
+{
+	struct coverage_share share = coverage_share(total, COVERAGE_BEHAVIOURS);
+	uint32_t permille = coverage_permille(share);
+
+	fprintf(to, "flag coverage: %u.%u %% (%u of %u documented flag behaviours exercised)\n", permille / 10,
+		permille % 10, share.filled, share.all);
+	for (struct flag_group group = flag_group_at(0); group.count;
+	     group = flag_group_at(group.first + group.count))
+		print_group(to, total, group);
+	print_first_gap(to, total);
+}
+
+void flag_report_json(struct json *json, const struct coverage_total *total)
+{
+	json_open(json, "behaviours", '[');
+	for (uint32_t i = 0; i < FLAG_BEHAVIOUR_COUNT; i++) {
+		json_open(json, NULL, '{');
+		json_text(json, "name", flag_behaviours[i].name);
+		json_text(json, "flags", flag_group_at(i).name);
+		json_text(json, "description", flag_behaviours[i].description);
+		json_text(json, "source", flag_behaviours[i].source);
+		json_number(json, "count", times_exercised(total, i));
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
