@@ -18,13 +18,13 @@ import subprocess
 import sys
 import time
 
+from harness.coverage import ASSERTIONS
 from harness.support import BUILD, ROOT, make
 
 FOLDER = os.path.join(BUILD, "coverage")
 TRACEFILE = os.path.join(FOLDER, "votesim.info")
 # Folder: at least so many per cent of lines, of branches (0: not asked).
 THRESHOLDS = {"core": (98.0, 90.0), "sim": (92.0, 0.0)}
-ASSERTIONS = r".*\b(ALWAYS|NEVER|MAYBE|ENSURE|assert)\s*\(.*"
 NOT_MEASURED = [r".*_test\.c", r".*/fake_.*", r".*/testing\.h", r".*/fuzz_.*", r".*/bench_.*"]
 # Of the tests in harness/ those that bring the measured votesim to lines that nothing else here brings it to. The others
 # build a votesim of their own, need none, or run for minutes over what C tests run through.
