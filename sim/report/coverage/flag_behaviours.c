@@ -11,8 +11,8 @@
 #define CHANGES_ONLY VQ_TRACK_CHANGES_ONLY
 
 #define MAN_MEMBERSHIP "votequorum_trackstart(3): every time the voting configuration changes"
-#define MAN_QUORUM "votequorum_trackstart(3): or the quorum status change"
-#define MAN_EXPECTED "votequorum_trackstart(3): or the expected votes changes"
+#define MAN_QUORUM "votequorum_trackstart(3): every time ... the quorum status change"
+#define MAN_EXPECTED "votequorum_trackstart(3): every time ... the expected votes changes"
 #define MAN_CONTEXT "votequorum_trackstart(3): the context option allows one to set a tracking context"
 #define MAN_OR "votequorum_trackstart(3): values can be bitwise-or'd"
 #define MAN_NODELIST \
