@@ -10,6 +10,10 @@ from typing import Any, Callable
 Json = dict[str, Any]
 
 
+def alias_note(entry: Json) -> str:
+    return f" Also written {' or '.join(f'`{alias}`' for alias in entry['aliases'])}." if "aliases" in entry else ""
+
+
 class Lists:
     def __init__(self, spec: Json, value: Callable[[str], Json]):
         """`value` converts the value notation of language.yaml to JSON Schema."""
@@ -48,6 +52,7 @@ class Lists:
         text = entry.get("manual", "").rstrip("\n") or to_mdoc(entry["description"])
         notes = ["Required."] if entry.get("required") else []
         notes += [f"Default: {entry['default']}."] if "default" in entry else []
+        notes += [to_mdoc(alias_note(entry).strip())] if "aliases" in entry else []
         lines = [*notes, text] if ".Pp" in text else [text, *notes]
         return "\n".join([f".It Cm {' , '.join(names)} : Ar {kind}", *lines, ""])
 

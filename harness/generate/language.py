@@ -85,17 +85,22 @@ TABLES_HEAD = """\
 
 
 def parser_tables(spec: Json) -> str:
-    lines = [TABLES_HEAD]
+    lines, aliases = [TABLES_HEAD], []
     for name, mapping in (spec["mappings"] | spec["calls"]).items():
         if "title" not in mapping:
             continue
         lines.append(f'VOCABULARY(words_{name}, "{mapping["title"]}",')
         for key, entry in sorted(keys_of(spec, name).items(), key=lambda item: name == "step" and item[0] not in MODIFIERS):
+            aliases += [f'\t{{&words_{name}, "{alias}", "{key}"}},' for alias in entry.get("aliases", [])]
+            if "short_for" in entry:
+                aliases.append(f'\t{{&words_{name}, "{key}", "{entry["short_for"]}"}},')
+                continue
             read = entry["read"].upper() if "read" in entry else READ.get(entry["value"], "OTHER")
             place = f"[FIRST_VERB + VERB_{'NONE' if key == 'expect' else key.upper()}] = " if name == "step" and key not in MODIFIERS else ""
-            lines.append(f'\t{place}{{"{key}", WORD_{read}, {"REQUIRED" if entry.get("required") else "OPTIONAL"}}},')
+            lines.append(f'\t{place}{{"{key}", WORD_{read}, {"REQUIRED" if entry.get("required") or entry.get("implied") else "OPTIONAL"}}},')
         lines[-1] = lines[-1].removesuffix(",") + ");"
     lines += ["", "static const struct vocabulary *const words_of_calls[] = {", *(f"\t&words_{name}," for name in spec["calls"]), "};", ""]
+    lines += ["static const struct alias aliases[] = {", *aliases, "};", ""]
     lines += ["#define MAPPINGS \\", *(f'\t{{"{name}", &words_{name}}}, \\' for name, mapping in spec["mappings"].items() if "title" in mapping)]
     return "\n".join(lines).removesuffix(", \\") + "\n\n#endif\n"
 
@@ -109,6 +114,11 @@ NUMBER_MAX = 2**32 - 1
 
 def reference(name: str) -> Json:
     return {"$ref": f"#/definitions/{name}"}
+
+
+def any_case(pattern: str) -> str:
+    """JSON Schema has no flag to ignore case."""
+    return re.sub("[A-Za-z]", lambda letter: f"[{letter[0].upper()}{letter[0].lower()}]", pattern)
 
 
 class Schema:
@@ -211,7 +221,9 @@ class Schema:
         names = self.names[entry["names"]]
         listed = entry.get("only", list(names))
         if entry["names"] != "errors":
-            return [{"enum": listed}, {"type": "string", "pattern": f"^{entry['prefix']}({'|'.join(listed)})$"},
+            one = f"({any_case(entry['prefix'])})?({any_case('|'.join(listed))})"
+            pattern = rf"^{one}( *\| *{one})*$" if entry.get("flags") else f"^{one}$"
+            return [{"enum": listed}, {"type": "string", "pattern": pattern},
                     {"type": "integer", "minimum": 0, "maximum": NUMBER_MAX}]
         errors = "|".join(name for name in listed if name != "OK")
         pattern = f"^CS_(OK|ERR_({errors}))$" if "OK" in listed else f"^CS_ERR_({errors})$"
@@ -220,15 +232,20 @@ class Schema:
     def key(self, entry: Json) -> Json:
         value = self.value(entry["value"])
         default = entry.get("default", "none")
-        description = entry["description"] + ("" if default in ("none", "empty") else f" Default: {default}.")
+        description = entry["description"] + keys_manual.alias_note(entry) + ("" if default in ("none", "empty") else f" Default: {default}.")
         return {"description": description, **({"allOf": [value]} if "$ref" in value else value), "examples": entry["examples"]}
 
     def mapping(self, name: str) -> Json:
         mapping = self.spec["mappings"].get(name) or self.spec["calls"].get(name) or self.spec["parts"][name]
         keys = keys_of(self.spec, name)
-        required = [key for key, entry in keys.items() if entry.get("required")]
-        rules = dict(mapping.get("rules", {})) | (one_verb(list(keys)) if name == "step" else {})
+        required = [key for key, entry in keys.items() if entry.get("required") and "aliases" not in entry]
         properties = {key: self.key(entry) for key, entry in keys.items()}
+        spellings = {key: [key, *entry["aliases"]] for key, entry in keys.items() if "aliases" in entry}
+        for key, (_, *aliases) in spellings.items():
+            properties |= {alias: properties[key] | {"description": f"The same as `{key}`.", "$comment": "alias"} for alias in aliases}
+        rules = dict(mapping.get("rules", {})) | (one_verb(list(properties), spellings["expect"]) if name == "step" else {})
+        if one_of := [{"oneOf": [{"required": [one]} for one in names]} for key, names in spellings.items() if keys[key].get("required")]:
+            rules["allOf"] = [*rules.get("allOf", []), *one_of]
         for key, part in rules.get("then", {}).get("properties", {}).items():
             part |= {"description": keys[key]["description"], "examples": keys[key]["examples"][:1]}
         return {"type": "object", "additionalProperties": False, **({"required": required} if required else {}), "properties": properties,
@@ -252,10 +269,11 @@ class Schema:
                 "description": spec["mappings"]["scenario"]["description"], **top, "definitions": definitions}
 
 
-def one_verb(keys: list[str]) -> Json:
+def one_verb(keys: list[str], expect: list[str]) -> Json:
     """A step has exactly one verb or repeat, or else only `expect`."""
-    verbs = [{"required": [key]} for key in keys if key not in ("name", "at", "after", "settle", "expect")]
-    return {"dependencies": {"at": {"not": {"required": ["after"]}}}, "oneOf": [*verbs, {"required": ["expect"], "not": {"anyOf": verbs}}]}
+    verbs = [{"required": [key]} for key in keys if key not in ("name", "at", "after", "settle", *expect)]
+    alone = {"anyOf": [{"required": [key]} for key in expect], "not": {"anyOf": verbs}}
+    return {"dependencies": {"at": {"not": {"required": ["after"]}}}, "oneOf": [*verbs, alone]}
 
 
 def names_of_the_core() -> Json:

@@ -125,10 +125,11 @@ class Reference:
     def table(self, name: str, leave_out: tuple = (), only: tuple = ()) -> list[str]:
         mapping = self.mapping(name)
         rows = ["| key | value | description | example |", "|---|---|---|---|"]
-        keys = only or [key for key in mapping["properties"] if key not in leave_out]
+        keys = only or [key for key in mapping["properties"] if key not in leave_out and mapping["properties"][key].get("$comment") != "alias"]
+        required = mapping.get("required", []) + [rule["oneOf"][0]["required"][0] for rule in mapping.get("allOf", []) if "oneOf" in rule]
         for key in keys:
             described = mapping["properties"][key]
-            shown = f"**`{key}`**" if key in mapping.get("required", []) else f"`{key}`"
+            shown = f"**`{key}`**" if key in required else f"`{key}`"
             examples = "<br>".join(f"`{key}: {flow(example)}`" for example in described.get("examples", []))
             rows.append(f"| {shown} | {self.kind(described) or 'anything'} | {cell(described.get('description', ''))} | {cell(examples)} |")
         return rows

@@ -96,6 +96,27 @@ const char *nearest_word(const char *text, const char *const *words, uint32_t co
 	return nearest != NULL ? nearest : only_part(text, words, count);
 }
 
+const char *nearest_typo(const char *text, const char *const *words, uint32_t count)
+{
+	uint32_t best = UINT32_MAX;
+	const char *nearest = NULL;
+
+	for (uint32_t i = 0; i < count; i++) {
+		const size_t size = strlen(words[i]);
+		const uint32_t edits = word_distance(text, words[i]), allowed = size <= 2    ? 0
+										: size <= 5  ? 1
+										: size <= 11 ? 2
+											     : 3;
+
+		if (edits > allowed || edits > best ||
+		    (edits > 1 && lower_letter(text[0]) != lower_letter(words[i][0])))
+			continue;
+		nearest = edits < best ? words[i] : NULL;
+		best = edits;
+	}
+	return best != UINT32_MAX ? nearest : only_part(text, words, count);
+}
+
 char *joined_words(const char *const *words, uint32_t count, const char *between, const char *last)
 {
 	struct text_stream stream;

@@ -364,10 +364,9 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 	say(verdict.expected, " exits within its timeout, %s of virtual time", limit);
 	say(verdict.came, "it is still running, so the run ends here; ");
 	append_last_lines(verdict.came, judge, number);
-	(void)snprintf(
-		verdict.why, sizeof verdict.why,
-		"if it needs longer, give it a timeout, as in 'run: {node: ..., command: ..., timeout: 2h}'; if "
-		"it is meant to keep running, name it under 'programs'");
+	(void)snprintf(verdict.why, sizeof verdict.why,
+		       "'command' waits for the program to end: use 'programs' for one that keeps running; if it "
+		       "only needs longer, write 'run: {node: ..., command: ..., timeout: 2h}'");
 	judge_tell(judge, &verdict);
 	return true;
 }

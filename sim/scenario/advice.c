@@ -1,4 +1,4 @@
-/* What to write instead of a value that is none of those expected; where a key belongs. */
+/* What to write instead of a value that is none of those expected. */
 #include "sim/scenario/advice.h"
 
 #include <stdlib.h>
@@ -71,9 +71,8 @@ static const char *of_all_nodes(const char *text)
 	static const struct {
 		const char *word, *meant;
 	} words[] = {
-		{"true", ": write {all: true}"},    {"all", ": write {all: true}"},   {"yes", ": write {all: true}"},
-		{"false", ": write {all: false}"},  {"none", ": write {all: false}"}, {"no", ": write {all: false}"},
-		{"nobody", ": write {all: false}"},
+		{"all", ": write {all: true}"}, {"yes", ": write {all: true}"},     {"none", ": write {all: false}"},
+		{"no", ": write {all: false}"}, {"nobody", ": write {all: false}"},
 	};
 
 	for (size_t i = 0; i < sizeof words / sizeof *words; i++)
@@ -151,10 +150,14 @@ const char *advice_for(struct reading *reading, const struct tree *tree, const c
 	return "";
 }
 
-static bool has_word(const struct vocabulary *words, const char *key)
+bool is_common_key(const char *key)
 {
-	for (uint32_t i = 0; i < words->count; i++)
-		if (strcmp(words->words[i].name, key) == 0)
+	const struct vocabulary *const mappings[] = {
+		&words_scenario, &words_step,    &words_expect, &words_quorum, &words_cluster,
+		&words_totem,    &words_network, &words_net,    &words_link,   words_call(VERB_TRACKSTART)};
+
+	for (size_t i = 0; i < sizeof mappings / sizeof *mappings; i++)
+		if (vocabulary_has(mappings[i], canonical_key(mappings[i], key)))
 			return true;
 	return false;
 }
@@ -172,57 +175,18 @@ const char *advice_key(struct reading *reading, const char *key)
 		return take_format(reading, "missing space after the colon of '%s'", word);
 	if (*rest == '=')
 		return take_format(reading, "write '%s: ' instead of '='", word);
-	if (*rest == '{' || *rest == '[' || (key[size] == ' ' && advice_place("", word) != NULL))
+	if (*rest == '{' || *rest == '[' || (key[size] == ' ' && is_common_key(word)))
 		return take_format(reading, "missing colon after '%s'", word);
-	return NULL;
-}
-
-const char *advice_place(const char *what, const char *key)
-{
-	/* also a callback's name, which is under expect itself */
-	const bool quorum = strcmp(what, "key in quorum:") == 0, reload = strcmp(what, "key in reload:") == 0;
-	const bool node = strcmp(what, "key in a node:") == 0; /* corosync.conf has more keys there */
-	const struct {
-		const struct vocabulary *words;
-		const char *place;
-	} places[] = {
-		{&words_scenario, "it is a top-level key, so do not indent it"},
-		{&words_step, "it belongs to a step, at the same level as the verb"},
-		{&words_expect, "it belongs under expect"},
-		{&words_quorum, reload ? "it belongs under quorum" : "it belongs under cluster.quorum"},
-		{&words_cluster, "it belongs under cluster"},
-		{&words_totem, "it belongs under totem"},
-		{&words_network, "it belongs under network"},
-		{&words_net, "it belongs under device.net"},
-		{&words_link, "it is an argument of the step's verb, so indent it further than the verb"},
-	};
-
-	if (strcmp(what, "key in the scenario:") == 0 && strcmp(key, "name") == 0)
-		return "did you mean 'scenario'?";
-	if (has_word(words_call(VERB_TRACKSTART), key))
-		return "it is an argument of the step's verb, so indent it further than the verb";
-	for (size_t i = 0; !node && i < sizeof(places) / sizeof(*places); i++)
-		if (has_word(places[i].words, key) && !(quorum && places[i].words == &words_expect))
-			return places[i].place;
 	return NULL;
 }
 
 void mistake_word(struct reading *reading, struct position at, const char *what, const char *text,
 		  const char *const *words, uint32_t count)
 {
-	const char *near = nearest_word(text, words, count);
+	const char *near = nearest_typo(text, words, count);
 	const char *found = quoted(reading, text, strlen(text));
-	const char *place = strncmp(what, "key in ", 7) == 0 ? advice_place(what, text) : NULL;
-	bool outermost = strcmp(what, "key in the scenario:") == 0 || strcmp(what, "key in a step:") == 0;
-	const char *slip = strncmp(what, "key in ", 7) == 0 ? advice_key(reading, text) : NULL;
 	const char *list = "";
 
-	if (slip != NULL)
-		mistake(reading, at, "%s", slip);
-	if (place != NULL && (near == NULL || outermost))
-		mistake(reading, at, "unknown %s %s: %s", what, found, place);
-	if (near != NULL && strncmp(what, "key in ", 7) == 0 && strcasecmp(near, text) == 0)
-		mistake(reading, at, "unknown %s %s: keys are lowercase, as in '%s'", what, found, near);
 	if (near != NULL)
 		mistake(reading, at, "unknown %s %s: did you mean '%s'?", what, found, near);
 	for (uint32_t i = 0; i < count && i < WORDS_SHOWN; i++)

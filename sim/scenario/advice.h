@@ -8,8 +8,8 @@
 const char *advice_for(struct reading *reading, const struct tree *tree, const char *what);
 /* What is wrong with how a key is written: "a colon is missing behind 'cluster'"; NULL: it is just a word. */
 const char *advice_key(struct reading *reading, const char *key);
-/* Where a word belongs that is no `what` ("key in a step:"): "it stands under expect"; NULL: nowhere, or in many places. */
-const char *advice_place(const char *what, const char *key);
+/* Is it a key of one of the main mappings of the language? */
+bool is_common_key(const char *key);
 /* "MESSAGE: did you mean 'x'?" or the list of valid words. */
 _Noreturn void mistake_word(struct reading *reading, struct position at, const char *what, const char *text,
 			    const char *const *words, uint32_t count);

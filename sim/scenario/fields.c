@@ -10,6 +10,9 @@
 #include "sim/scenario/read_network.h"
 #include "sim/scenario/read_qnetd.h"
 #include "sim/scenario/reader.h"
+#include "sim/scenario/key_hints.h"
+#include "sim/scenario/node_groups.h"
+#include "sim/scenario/short_forms.h"
 
 /* ---- what was found instead ---------------------------------------------------- */
 
@@ -261,10 +264,12 @@ uint32_t read_key_node(struct reader *reader, const struct tree *key, const char
 
 struct index_list read_nodes(struct reader *reader, const struct tree *tree, const char *key)
 {
-	uint32_t count = tree->kind == TREE_LIST ? tree->count : 1, nodeid;
+	uint32_t count, nodeid;
 	struct index_list list = {0, NULL};
 	bool seen[NODES_MAX] = {false}, server_seen = false;
 
+	tree = expand_groups(reader, tree);
+	count = tree->kind == TREE_LIST ? tree->count : 1;
 	if (tree->kind == TREE_SCALAR && strcmp(tree->text, "all") == 0)
 		return all_nodes(reader);
 	if (tree->kind != TREE_LIST && !names_server(reader, tree) && !find_nodeid(reader, tree, key, &nodeid))
@@ -293,7 +298,7 @@ static _Noreturn void unknown_name(struct reader *reader, const struct tree *tre
 
 	for (uint32_t i = 0; i < names->count; i++)
 		words[i] = names->list[i].name;
-	if (strcmp(names->what, "flag") == 0 && strpbrk(text, "|,+ "))
+	if (strcmp(names->what, "flag") == 0 && strpbrk(text, ",+ "))
 		mistake(&reader->reading, tree->at, "%s is not a %s: write several as a list, [%s, %s]",
 			quoted(&reader->reading, text, strlen(text)), names->what, words[0], words[1]);
 	mistake_word(&reader->reading, tree->at, names->what, text, words, names->count);
@@ -313,14 +318,37 @@ uint32_t read_name(struct reader *reader, const struct tree *tree, const char *k
 	return value;
 }
 
+/* CS_TRACK_CURRENT | CS_TRACK_CHANGES, as in C. */
+static uint32_t read_or_expression(struct reader *reader, const struct tree *tree, const char *key,
+				   const struct names *names)
+{
+	uint32_t flags = 0;
+
+	if (tree->kind != TREE_SCALAR || strchr(tree->text, '|') == NULL)
+		return read_name(reader, tree, key, names);
+	for (const char *at = tree->text;; at++) {
+		const char *start = at + strspn(at, " "), *end = start + strcspn(start, "|");
+
+		at = end;
+		while (end > start && end[-1] == ' ')
+			end--;
+		flags |= read_name(
+			reader,
+			new_scalar(reader, tree->at, take_text(&reader->reading, start, (size_t)(end - start))), key,
+			names);
+		if (*at == '\0')
+			return flags;
+	}
+}
+
 uint32_t read_flags(struct reader *reader, const struct tree *tree, const char *key, const struct names *names)
 {
 	uint32_t flags = 0;
 
 	if (tree->kind != TREE_LIST)
-		return read_name(reader, tree, key, names);
+		return read_or_expression(reader, tree, key, names);
 	for (uint32_t i = 0; i < tree->count; i++)
-		flags |= read_name(reader, tree->items[i], key, names);
+		flags |= read_or_expression(reader, tree->items[i], key, names);
 	return flags;
 }
 
@@ -419,146 +447,6 @@ static void read_value(struct reader *reader, const struct word *word, struct fi
 	}
 }
 
-/* "PowerOff" and "power_off" are "poweroff". */
-static bool is_same_word(const char *text, const char *word)
-{
-	while (*text != '\0') {
-		if (*text == '_' || *text == '-' || *text == ' ')
-			text++;
-		else if ((*text++ | 0x20) != *word++)
-			return false;
-	}
-	return *word == '\0';
-}
-
-const char *meant_verb(const char *text)
-{
-	static const struct {
-		const char *verb, *words[16];
-	} verbs[] = {
-		{"wait", {"sleep", "delay", "pass", "pause for"}},
-		{"partition", {"split", "cut", "isolate", "disconnect", "unplug", "detach", "netsplit", "separate"}},
-		{"heal", {"merge", "join", "unpartition", "reconnect", "rejoin", "connect", "repair", "restore"}},
-		{"start", {"boot", "up", "poweron", "startup", "launch", "begin", "recover"}},
-		{"stop", {"shutdown", "leave", "halt", "standby"}},
-		{"restart", {"reboot", "powercycle"}},
-		{"crash",
-		 {"poweroff", "powerloss", "powercut", "powerfailure", "outage", "reset", "fence", "down", "die",
-		  "dies", "lose", "failure"}},
-		{"pause", {"freeze", "hang", "suspend", "stall"}},
-		{"resume", {"continue", "unpause", "unfreeze", "thaw"}},
-		{"expect", {"assert", "check", "verify"}},
-		{"trackstart", {"track", "listen", "subscribe"}},
-		{"reload", {"reconfigure", "add", "remove", "config"}},
-		{"link", {"drop"}},
-	};
-
-	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
-		for (size_t k = 0; k < 16 && verbs[i].words[k] != NULL; k++)
-			if (is_same_word(text, verbs[i].words[k]))
-				return verbs[i].verb;
-	return NULL;
-}
-
-/* What getinfo tells of a node, written as if it were the cluster's; a node for which nothing is said. */
-static const char *of_a_node(struct reader *reader, const char *text, const struct tree *value)
-{
-	static const char *const fields[][2] = {{"votes", "total_votes"},
-						{"total_votes", "total_votes"},
-						{"quorum", "quorum"},
-						{"expected_votes", "highest_expected"},
-						{"highest_expected", "highest_expected"},
-						{"node_expected_votes", "node_expected_votes"}};
-	const char *node = example_node(reader);
-
-	for (size_t i = 0; is_number(value) && i < sizeof fields / sizeof *fields; i++)
-		if (strcmp(text, fields[i][0]) == 0)
-			return take_format(&reader->reading, "this is a per-node value: write 'info: {%s: {%s: %s}}'",
-					   node, fields[i][1], value->text);
-	for (uint32_t i = 0; i < reader->scenario->node_count; i++)
-		if (strcmp(text, called(reader, i)) == 0)
-			return take_format(&reader->reading,
-					   "write 'quorate: {%s: true}', or another expectation for that node", text);
-	return NULL;
-}
-
-/* Keys that people write where others are meant, or where they do not stand; NULL: it is none of these. */
-static const char *meant_form(struct reader *reader, const struct vocabulary *words, const char *text,
-			      const struct tree *value)
-{
-	const char *unit;
-	uint64_t ns;
-
-	if (words == &words_cluster && strcmp(text, "expected_votes") == 0)
-		return advice_place("key in cluster:", text);
-	if (words == &words_link && strcmp(text, "down") == 0)
-		return "write 'up: false'";
-	if (words == &words_link && strcmp(text, "and") == 0)
-		return "between takes a list of two: 'between: [1, 2]'";
-	if (words == &words_repeat && (strcmp(text, "count") == 0 || strcmp(text, "rounds") == 0))
-		return "did you mean 'times'?";
-	if (words == &words_expect)
-		return of_a_node(reader, text, value);
-	if (words != &words_step)
-		return NULL;
-	if (strcmp(text, "steps") == 0 || strcmp(text, "times") == 0)
-		return "it belongs in a repeat: write 'repeat: {times: 3, steps: [...]}'";
-	if (strcmp(text, "down") == 0 && value->kind == TREE_SCALAR &&
-	    amount_duration(value->text, &ns, &unit) == AMOUNT_OK)
-		return take_format(&reader->reading, "it belongs in a restart: write 'restart: {node: %s, down: %s}'",
-				   example_node(reader), value->text);
-	return NULL;
-}
-
-/* What changes a setting while the cluster runs, for who writes `expected_votes: 3` as a step; NULL: nothing does. */
-static const char *change_of(struct reader *reader, const struct tree *key, const struct tree *value)
-{
-	const struct {
-		const struct vocabulary *words;
-		const char *section;
-	} sections[] = {{&words_quorum, "quorum"}, {&words_totem, "totem"}};
-	const char *text = value->kind == TREE_SCALAR && value->size > 0 ? value->text : "...";
-
-	if (strcmp(key->text, "expected_votes") == 0)
-		return take_format(&reader->reading, "setexpected: {node: %s, votes: %s}", example_node(reader),
-				   text);
-	if (strcmp(key->text, "votes") == 0 || strcmp(key->text, "quorum_votes") == 0)
-		return take_format(&reader->reading, "setvotes: {node: %s, of: %s, votes: %s}", example_node(reader),
-				   example_node(reader), text);
-	for (size_t i = 0; i < sizeof sections / sizeof *sections; i++)
-		for (uint32_t w = 0; w < sections[i].words->count; w++)
-			if (strcmp(sections[i].words->words[w].name, key->text) == 0)
-				return take_format(&reader->reading, "reload: {%s: {%s: %s}}", sections[i].section,
-						   key->text, text);
-	return NULL;
-}
-
-static _Noreturn void unknown_key(struct reader *reader, const struct vocabulary *words, const struct tree *key,
-				  const struct tree *value)
-{
-	const char *change = words == &words_step ? change_of(reader, key, value) : NULL;
-	const char *form = meant_form(reader, words, key->text, value);
-	const char *verb = words == &words_step ? meant_verb(key->text) : NULL;
-	const char *groups = verb != NULL && strcmp(verb, "partition") == 0 ? suggest_groups(reader, value) : NULL;
-	const char *names[WORDS_MAX];
-
-	for (uint32_t i = 0; i < words->count; i++)
-		names[i] = words->words[i].name;
-	if (form != NULL)
-		mistake(&reader->reading, key->at, "unknown key in %s: '%s': %s", words->name, key->text, form);
-	if (groups != NULL)
-		mistake(&reader->reading, key->at, "unknown key in %s: '%s': write 'partition: %s'", words->name,
-			key->text, groups);
-	if (verb != NULL)
-		mistake(&reader->reading, key->at, "unknown key in %s: '%s': did you mean '%s'?", words->name,
-			key->text, verb);
-	if (change != NULL)
-		mistake(&reader->reading, key->at, "unknown key in a step: '%s': to change this setting, write '%s'",
-			key->text, change);
-	mistake_word(&reader->reading, key->at, take_format(&reader->reading, "key in %s:", words->name), key->text,
-		     names, words->count);
-}
-
 /* "a mapping with node and votes": the keys it needs, or else the first that it may have. */
 static const char *some_keys(struct reader *reader, const struct vocabulary *words)
 {
@@ -616,6 +504,7 @@ struct field_given {
 	struct reader *reader;
 	const struct vocabulary *words;
 	const struct tree *key, *value;
+	uint32_t index; /* of the pair */
 	struct fields *fields;
 };
 
@@ -628,7 +517,7 @@ static void read_given(void *context)
 	while (w < words->count && strcmp(words->words[w].name, given->key->text) != 0)
 		w++;
 	if (w == words->count)
-		unknown_key(given->reader, words, given->key, given->value);
+		reject_unknown_key(given->reader, words, given->fields->map, given->index);
 	given->fields->field[w].tree = given->value;
 	read_value(given->reader, &words->words[w], &given->fields->field[w]);
 }
@@ -653,13 +542,15 @@ void fields_read(struct reader *reader, const struct vocabulary *words, const st
 	ALWAYS(words->count <= WORDS_MAX);
 	memset(fields, 0, sizeof(*fields));
 	fields->words = words;
-	fields->map = map;
+	fields->map = map = resolve_aliases(reader, words, map);
+	if (map->kind != TREE_MAP)
+		reject_misplaced_value(reader, words, map);
 	if (map->kind != TREE_MAP)
 		expected(
 			reader, map, words->name,
 			take_format(&reader->reading, "%s%s", some_keys(reader, words), as_call(reader, words, map)));
 	for (uint32_t i = 0; i < map->count; i++) {
-		struct field_given given = {reader, words, map->items[2 * i], map->items[2 * i + 1], fields};
+		struct field_given given = {reader, words, map->items[2 * i], map->items[2 * i + 1], i, fields};
 
 		if (!goes_on(reader, words, map))
 			read_given(&given);

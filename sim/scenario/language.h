@@ -28,6 +28,7 @@ VOCABULARY(words_scenario, "the scenario",
 	{"steps", WORD_OTHER, REQUIRED});
 VOCABULARY(words_cluster, "cluster",
 	{"nodes", WORD_OTHER, OPTIONAL},
+	{"groups", WORD_OTHER, OPTIONAL},
 	{"capacity", WORD_OTHER, OPTIONAL},
 	{"nodelist", WORD_BOOL, OPTIONAL},
 	{"quorum", WORD_OTHER, OPTIONAL},
@@ -492,6 +493,32 @@ static const struct vocabulary *const words_of_calls[] = {
 	&words_qdevice_poll,
 	&words_qdevice_master_wins,
 	&words_getquorate,
+};
+
+static const struct alias aliases[] = {
+	{&words_scenario, "name", "scenario"},
+	{&words_node, "id", "nodeid"},
+	{&words_node, "votes", "quorum_votes"},
+	{&words_step, "assert", "expect"},
+	{&words_step, "check", "expect"},
+	{&words_step, "join", "start"},
+	{&words_step, "leave", "stop"},
+	{&words_step, "reboot", "restart"},
+	{&words_step, "split", "partition"},
+	{&words_step, "isolate", "partition"},
+	{&words_step, "sleep", "wait"},
+	{&words_step, "set_expected", "setexpected"},
+	{&words_step, "set_votes", "setvotes"},
+	{&words_step, "track", "trackstart"},
+	{&words_step, "subscribe", "trackstart"},
+	{&words_step, "untrack", "trackstop"},
+	{&words_step, "unsubscribe", "trackstop"},
+	{&words_repeat, "count", "times"},
+	{&words_start, "node", "nodes"},
+	{&words_stop, "node", "nodes"},
+	{&words_expect, "result", "reply"},
+	{&words_expect, "error", "reply"},
+	{&words_setexpected, "expected_votes", "votes"},
 };
 
 #define MAPPINGS \

@@ -18,13 +18,16 @@
 #   examples     valid values
 #   manual       a longer description for votesim-scenario(5), in mdoc(7)
 #   default      the value that applies if the key is omitted
+#   aliases      other spellings of the key
+#   short_for    the key is not in the parser's table: short_forms.c rewrites it to this one
+#   implied      true if the parser requires the key, but fills it in where it can
 #   listed_with  another key, whose entry in votesim-scenario(5) covers both
 #   group        the heading under which a step or an expectation is listed
 # A key or a type can have a `label`: how votesim-scenario(5) names its values.
 #
 # A value is a type, a mapping of this file, 'word', null, a range such as 1..4096, [number] for a list,
 # [nodeid, number64] for a pair, {name: number} for a mapping, or several of these separated by |. A range after a list or
-# a mapping limits its size: [step] 1..10000. The keys of a mapping are one of: name, node, nodes (a node or `all`),
+# a mapping limits its size: [step] 1..100000. The keys of a mapping are one of: name, node, nodes (a node or `all`),
 # variable (of the matrix), choice, quirk. A matrix placeholder is accepted in place of any value.
 
 types:
@@ -65,10 +68,10 @@ types:
     json: {type: [integer, string], minimum: 0, maximum: 4294967295, pattern: '^(?!(all|qnetd)$)[^ ,;#]*[A-Za-z][^ ,;#]*$|${}'}
   idList:
     label: list of nodes
-    description: A list of nodes, without duplicates.
-    json: {type: [array, string], items: id, uniqueItems: true, pattern: "${}"}
+    description: A list of nodes without duplicates, or the name of a group.
+    json: {type: [array, string], items: id, uniqueItems: true, pattern: '^(?!(all|qnetd)$)[^ ,;#]*[A-Za-z][^ ,;#]*$|${}'}
   nodes:
-    description: "`all`, one node, or a list of nodes, by id or name."
+    description: "`all`, one node, a group, or a list of nodes and groups."
     json: {type: [integer, array, string], minimum: 1, maximum: 4294967295, items: id, uniqueItems: true, pattern: '^(?!qnetd$)[^ ,;#]*[A-Za-z][^ ,;#]*$|${}'}
   machine:
     label: node
@@ -85,7 +88,7 @@ types:
   groups:
     label: list of groups
     description: Groups of nodes that can reach each other; unlisted nodes form one more group. If `qnetd` is listed, only its groups reach it.
-    value: "[machineList] ..768"
+    value: "[machineList | machine] ..768"
   nodelist:
     label: number or list
     description: A node count (the ids are 1, 2 and so on), or a list of ids, names and mappings. A bare name gets the next id.
@@ -141,15 +144,17 @@ types:
     description: A flag of trackstart.
     names: track_flags
     prefix: CS_TRACK_
+    flags: true
   trackFlags:
     label: list of names, name or number
-    description: A flag, a list of flags, or a 32-bit number.
+    description: A flag, a list of flags, flags joined as in C, or a 32-bit number. Case is ignored.
     value: trackFlag | [trackFlag]
   infoFlag:
     label: name
     description: A flag of getinfo.
     names: info_flags
     prefix: VOTEQUORUM_INFO_
+    flags: true
   infoFlags:
     label: list of names, name or number
     description: A flag, a list of flags, or a number.
@@ -171,6 +176,7 @@ mappings:
     description: "A votesim scenario: a cluster, the steps applied to it, and the expected results. `votesim check` detects more errors than this schema can."
     keys:
       scenario:
+        aliases: [name]
         value: title
         read: text
         required: true
@@ -279,7 +285,7 @@ mappings:
           .Sx EXPECTATIONS .
         default: none
       steps:
-        value: "[step | 'heal'] 1..10000"
+        value: "[step | 'heal'] 1..100000"
         label: list
         required: true
         description: The steps, in order.
@@ -305,6 +311,12 @@ mappings:
           Required, unless
           .Cm corosync_conf
           has a nodelist.
+      groups:
+        value: "{name: machineList}"
+        label: mapping of names to lists of nodes
+        description: "Names for lists of nodes, such as sites. A group's name is accepted wherever a list of nodes is, inside such a list, and as a key of a mapping by node, where a node's own entry takes precedence."
+        examples: [{fra: [1, 2], ams: [3]}]
+        default: none
       capacity:
         value: "1..4096"
         description: The maximum number of nodes.
@@ -390,9 +402,10 @@ mappings:
     title: a node
     description: A node of the nodelist.
     short: id
-    rules: {anyOf: [{required: [nodeid]}, {required: [name]}]}
+    rules: {anyOf: [{required: [nodeid]}, {required: [id]}, {required: [name]}]}
     keys:
       nodeid:
+        aliases: [id]
         value: "1..4294967295"
         description: The node id, 1 to 4294967295.
         examples: [9]
@@ -411,6 +424,7 @@ mappings:
           with at least one letter.
         default: none
       quorum_votes:
+        aliases: [votes]
         value: number
         description: The node's votes.
         examples: [2]
@@ -809,6 +823,7 @@ mappings:
           start the step once that time is reached and the cluster has settled.
         default: true, unless at or after is given
       expect:
+        aliases: [assert, check]
         value: expect
         description: What must be true when the step ends. It can also be a step by itself.
         examples: [{quorate: {all: true}}]
@@ -816,6 +831,7 @@ mappings:
           What must be true when the step ends, see
           .Sx EXPECTATIONS .
       start:
+        aliases: [join]
         group: Nodes
         value: start
         description: Boot nodes one at a time, letting the cluster settle after each.
@@ -827,6 +843,7 @@ mappings:
           As a mapping:
           .Brq Cm nodes : No \&... , Cm together : true
       stop:
+        aliases: [leave]
         group: Nodes
         value: stop
         description: Stop corosync cleanly. Data on disk is kept.
@@ -846,6 +863,7 @@ mappings:
           .Brq Cm nodes : No \&... , Cm wipe : true , Cm packet : No 77
           After a stop or a crash, the disk still holds the tracked expected votes and the ring sequence number.
       restart:
+        aliases: [reboot]
         group: Nodes
         value: restart
         description: Stop nodes cleanly and start them again, one at a time.
@@ -886,6 +904,7 @@ mappings:
         examples: [2]
         listed_with: pause
       partition:
+        aliases: [split]
         group: Network
         value: groups
         description: Split the network. A node in two groups reaches both.
@@ -897,6 +916,13 @@ mappings:
           Unlisted nodes form one more group.
           A node that is down can be listed too: it starts in that group.
           A new partition replaces the previous one.
+      isolate:
+        group: Network
+        short_for: partition
+        value: machine | machineList
+        label: node or list of nodes
+        description: A partition with these nodes on one side and all others on the other. Like any partition, it replaces the previous one.
+        examples: [3, [2, 3]]
       heal:
         group: Network
         value: "'all' | null"
@@ -926,6 +952,7 @@ mappings:
         description: Set the cmap key quorum.cancel_wait_for_all on these nodes.
         examples: [1]
       wait:
+        aliases: [sleep]
         group: Time
         value: duration
         read: other
@@ -1074,21 +1101,25 @@ mappings:
         description: "quorum_getquorate: ask whether the node is quorate."
         examples: [{node: 1, client: pacemaker}]
       setexpected:
+        aliases: [set_expected]
         group: Queries and votes
         value: setexpected
         description: "votequorum_setexpected: set expected votes on every node."
         examples: [{node: 1, client: a, votes: 3}]
       setvotes:
+        aliases: [set_votes]
         group: Queries and votes
         value: setvotes
         description: "votequorum_setvotes: set a node's votes."
         examples: [{node: 1, client: a, of: 2, votes: 2}]
       trackstart:
+        aliases: [track, subscribe]
         group: Tracking
         value: trackstart
         description: "votequorum_trackstart: request callbacks, once or at every change."
         examples: [{node: 1, client: a, flags: [CHANGES], context: 42}]
       trackstop:
+        aliases: [untrack, unsubscribe]
         group: Tracking
         value: trackstop
         description: "votequorum_trackstop: stop the callbacks."
@@ -1124,19 +1155,20 @@ mappings:
     description: Steps to repeat.
     keys:
       times:
-        value: "1..10000"
+        aliases: [count]
+        value: "1..100000"
         required: true
         description: The number of rounds.
         examples: [5]
       steps:
-        value: "[step | 'heal'] 1..10000"
+        value: "[step | 'heal'] 1..100000"
         label: list
         required: true
         description: The steps of each round.
         examples: [[{partition: [[1], [2, 3]]}, {heal: all, after: 500ms}]]
         manual: |
           The steps of each round, at least one.
-          A scenario can have at most 10000 steps, counting every round.
+          A scenario can have at most 100000 steps, counting every round.
 
   start:
     title: start
@@ -1144,6 +1176,7 @@ mappings:
     short: machines
     keys:
       nodes:
+        aliases: [node]
         value: machines
         required: true
         description: The nodes.
@@ -1160,6 +1193,7 @@ mappings:
     short: machines
     keys:
       nodes:
+        aliases: [node]
         value: machines
         required: true
         description: The nodes.
@@ -1193,7 +1227,7 @@ mappings:
         examples: [true]
         default: "false"
       packet:
-        value: 1..1000000
+        value: 1..10000000
         description: Crash after the node's corosync has sent this many packets since the step started. Only real daemons (`--real`) send packets.
         examples: [77]
         default: crash immediately
@@ -1332,17 +1366,21 @@ mappings:
     description: Identifies a client. The first use creates it.
     keys:
       node:
-        value: id
-        required: true
-        description: The node that the client runs on.
-        examples: [1]
+        value: nodes
+        read: node
+        implied: true
+        description: "The node that the client runs on. With `all`, a list or a group, the step is repeated for one client on each node, in ascending order of ids, and `reply` applies to each."
+        examples: [1, all]
+        default: every node on which an earlier step created this client
       client:
         value: clientName
-        description: The name of a connection to that node. The first use opens the connection.
+        description: "The name of a connection to that node. The first use opens the connection. Later calls without arguments can be written with the name alone: `trackstop: app`."
         examples: [a]
         manual: |
           The name of the client, 1 to 64 bytes without @.
-          If clients on two nodes have the same name, expectations refer to them as
+          A later call without arguments can be written with the name alone, as in
+          .Ql trackstop: app .
+          If clients on several nodes have the same name, an expectation applies to each whose node is running; to single one out, write
           .Ar name Ns @ Ns Ar node .
         default: client
 
@@ -1644,10 +1682,10 @@ mappings:
     rules: {minProperties: 1, dependencies: {within: {minProperties: 2}}}
     keys:
       quorate:
-        value: "{nodes: switch}"
+        value: "{nodes: switch} | boolean"
         label: mapping of ids to switches
-        description: "By node: whether it is quorate. A node that a step took down is not. `all` means every node that was started and not stopped."
-        examples: [{1: true, 3: false}, {all: true}]
+        description: "By node: whether it is quorate. A node that a step took down is not. `all` means every node that was started and not stopped. A bare `true` or `false` applies to `all`."
+        examples: [{1: true, 3: false}, {all: true}, true]
         manual: |
           Whether the node is quorate.
       members:
@@ -1667,7 +1705,7 @@ mappings:
       callbacks:
         value: "{name: [callback]}"
         label: mapping of clients to lists
-        description: "By client: exactly these callbacks, in this order, since the step started. Write name@node if several nodes have a client of that name."
+        description: "By client: exactly these callbacks, in this order, since the step started. A name that several nodes share applies to each running node; name@node or name@group selects some, and takes precedence."
         examples: [{a: [{quorum: {quorate: true}}]}]
         manual: |
           Exactly these callbacks, in this order, since the step started.
@@ -1678,6 +1716,7 @@ mappings:
         description: Like `callbacks`, but other callbacks may occur in between.
         examples: [{a: [quorum]}]
       reply:
+        aliases: [result, error]
         value: reply
         label: error or mapping
         description: The reply of this step's library call.
@@ -1776,7 +1815,7 @@ mappings:
     rules: {minProperties: 1}
     keys:
       quorate:
-        value: "{nodes: switch}"
+        value: "{nodes: switch} | boolean"
         description: "By node: whether it is quorate. A node that is down is not, even during its own `restart`. `all` means every node that was started and not stopped, as of each step."
         examples: [{1: true, 2: true}]
       members:
@@ -1980,16 +2019,19 @@ calls:
   initialize:
     title: initialize
     description: "votequorum_initialize: open the connection."
+    short: nodeName
     extends: call_keys
 
   finalize:
     title: finalize
     description: votequorum_finalize.
+    short: nodeName
     extends: call_keys
 
   dispatch:
     title: dispatch
     description: votequorum_dispatch.
+    short: nodeName
     extends: call_keys
     keys:
       type:
@@ -2001,11 +2043,13 @@ calls:
   fd_get:
     title: fd_get
     description: votequorum_fd_get.
+    short: nodeName
     extends: call_keys
 
   context_get:
     title: context_get
     description: votequorum_context_get.
+    short: nodeName
     extends: call_keys
 
   context_set:
@@ -2022,6 +2066,7 @@ calls:
   getinfo:
     title: getinfo
     description: votequorum_getinfo.
+    short: nodeName
     extends: call_keys
     keys:
       of:
@@ -2036,6 +2081,7 @@ calls:
     extends: call_keys
     keys:
       votes:
+        aliases: [expected_votes]
         value: number
         required: true
         description: The new expected votes.
@@ -2060,6 +2106,7 @@ calls:
   trackstart:
     title: trackstart
     description: votequorum_trackstart.
+    short: nodeName
     extends: call_keys
     keys:
       context:
@@ -2069,13 +2116,14 @@ calls:
         default: "0"
       flags:
         value: trackFlags
-        description: CURRENT, CHANGES and CHANGES_ONLY, or a 32-bit number.
-        examples: [[CURRENT, CHANGES], 2]
+        description: CURRENT, CHANGES and CHANGES_ONLY, as a list or joined as in C; or a 32-bit number.
+        examples: [[CURRENT, CHANGES], CS_TRACK_CURRENT | CS_TRACK_CHANGES, 2]
         default: CHANGES
 
   trackstop:
     title: trackstop
     description: votequorum_trackstop.
+    short: nodeName
     extends: call_keys
 
   qdevice_register:
@@ -2157,6 +2205,7 @@ calls:
   getquorate:
     title: getquorate
     description: quorum_getquorate.
+    short: nodeName
     extends: call_keys
 
 # Parsed by custom code.

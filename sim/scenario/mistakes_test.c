@@ -58,16 +58,18 @@ static const struct mistake_row rows[] = {
 	 "5:3: list item among the keys of the mapping that starts on line 4: start every entry with a dash, or none"},
 	{MISTAKE(HEAD "  - votequorum_trackstart: {node: 1}\n"),
 	 "4:5: unknown key in a step: 'votequorum_trackstart': did you mean 'trackstart'?"},
-	{MISTAKE("name: s\n"), "1:1: unknown key in the scenario: 'name': did you mean 'scenario'?"},
+	{MISTAKE("name: s\n"), "1:1: the scenario: missing key 'cluster': add 'cluster: {nodes: 3}'"},
 	{MISTAKE("scenario: s\ncluster: web.conf\n"),
-	 "2:10: cluster: expected a mapping with nodes or capacity or nodelist, found 'web.conf': write {corosync_conf: web.conf}"},
+	 "2:10: cluster: expected a mapping with nodes or groups or capacity, found 'web.conf': write "
+	 "{corosync_conf: web.conf}"},
 	{MISTAKE(CLUSTER("{nodes: [db1..db5]}")), "2:19: name: 'db1..db5': ranges are not supported: list each name, as in [db1, db2]"},
 	{MISTAKE(CLUSTER("{nodes: 3, expected_votes: 3}")),
-	 "2:21: unknown key in cluster: 'expected_votes': it belongs under cluster.quorum"},
+	 "2:21: unknown key in cluster: 'expected_votes': it belongs under cluster.quorum: write 'quorum: "
+	 "{expected_votes: 3}' under cluster"},
 	{MISTAKE("scenario: s\ncluster: {nodes: [a, b, c]}\nsteps:\n  - crash: b, c\n"),
 	 "4:12: crash: expected all, a node, or a list of nodes, found 'b, c': write [b, c]"},
 	{MISTAKE(HEAD "  - restart: 2\n    down: 2m\n"),
-	 "5:5: unknown key in a step: 'down': it belongs in a restart: write 'restart: {node: 1, down: 2m}'"},
+	 "5:5: unknown key in a step: 'down': it is an argument of the verb: write 'restart: {node: 2, down: 2m}'"},
 	{MISTAKE(HEAD "  - repeat: 3\n    steps: [{heal: all}]\n"),
 	 "5:5: unknown key in a step: 'steps': it belongs in a repeat: write 'repeat: {times: 3, steps: [...]}'"},
 	{MISTAKE(HEAD "  - start: all\n    expect: {quorate: none}\n"),
@@ -80,8 +82,6 @@ static const struct mistake_row rows[] = {
 	 "5:23: members: expected a mapping of nodes to lists of nodes, found a list: write {all: [1, 3]}"},
 	{MISTAKE(HEAD "  - start: all\n    expect: {members: {1: all}}\n"),
 	 "5:27: members: 'all' is not a list of nodes: write [1, 2, 3]"},
-	{MISTAKE(HEAD "  - repeat: {count: 3, steps: [{heal: all}]}\n"),
-	 "4:14: unknown key in repeat: 'count': did you mean 'times'?"},
 	{MISTAKE(HEAD "  - start: a, b and c\n"),
 	 "4:12: start: expected all, a node, or a list of nodes, found 'a, b and c': write [a, b, c]"},
 	{MISTAKE(HEAD "  - start: [1..3]\n"), "4:13: start: expected a node's id or name, found '1..3': write 1, 2, 3"},
@@ -93,12 +93,8 @@ static const struct mistake_row rows[] = {
 	{MISTAKE("scenario: s\ncluster: {nodes: [a, b], qnetd: true, quorum: {device: {model: net, votes: 1, net: {host: pi, algorithm: ffsplit}}}}\n"
 		 "steps:\n  - crash: pi\n"),
 	 "4:12: crash: there is no node 'pi': the names are a, b; the quorum server is qnetd"},
-	{MISTAKE(HEAD "  - sleep: 5s\n"), "4:5: unknown key in a step: 'sleep': did you mean 'wait'?"},
-	{MISTAKE(HEAD "  - split: [[1], [2]]\n"), "4:5: unknown key in a step: 'split': did you mean 'partition'?"},
 	{MISTAKE(HEAD "  - start: all\n    expect: {split_brain: No}\n"),
 	 "5:27: split_brain: 'No' is a string in YAML 1.2: write false"},
-	{MISTAKE(HEAD "  - trackstart: {node: 1, flags: CHANGES|CURRENT}\n"),
-	 "4:34: 'CHANGES|CURRENT' is not a flag: write several as a list, [CURRENT, CHANGES]"},
 	{MISTAKE("scenario: a: b\n"),
 	 "1:12: second ': ' on this line: quote a string that contains ': '"},
 	{MISTAKE("scenario: \"a\\nb\"\n"),
@@ -137,11 +133,11 @@ static const struct mistake_row rows[] = {
 	 "2:1: unknown key in the scenario: 'foo': expected one of scenario, description, tags, "
 	 "findings, matrix, seed, choices, cluster, totem, network, programs, pacemaker, always, steps"},
 	{MISTAKE("cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
-	 "1:1: the scenario: missing key 'scenario'"},
+	 "1:1: the scenario: missing key 'scenario': add 'scenario: my-test'"},
 	{MISTAKE("scenario: s\n" "steps: [{start: all}]\n"),
-	 "1:1: the scenario: missing key 'cluster'"},
+	 "1:1: the scenario: missing key 'cluster': add 'cluster: {nodes: 3}'"},
 	{MISTAKE("scenario: s\n" "cluster: {nodes: 3}\n"),
-	 "1:1: the scenario: missing key 'steps'"},
+	 "1:1: the scenario: missing key 'steps': add 'steps: [start: all]'"},
 	{MISTAKE("scenario:\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "1:10: scenario: expected text, found nothing"},
 	{MISTAKE("scenario: [a]\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
@@ -299,7 +295,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - healed\n"),
 	 "4:5: steps: expected a step such as 'start: all', found 'healed'"},
 	{MISTAKE(HEAD "  - reconnect\n"), "4:5: unknown step 'reconnect': did you mean 'heal'?"},
-	{MISTAKE(HEAD "  - reboot 2\n"), "4:5: unknown step 'reboot': did you mean 'restart'?"},
+	{MISTAKE(HEAD "  - reboot 2\n"), "4:5: missing colon after 'reboot': write 'reboot: 2'"},
 	{MISTAKE(HEAD "  - name: x\n"),
 	 "4:5: empty step: it has no verb and no expect"},
 	{MISTAKE(HEAD "  - start: 1\n" "    stop: 2\n"),
@@ -338,8 +334,6 @@ static const struct mistake_row rows[] = {
 	 "4:12: start: there is no node 'some': these nodes have only ids; to name them, write 'nodes: [alpha, beta]' under cluster"},
 	{MISTAKE(HEAD "  - start:\n"),
 	 "4:11: start: expected all, a node, or a list of nodes, found nothing"},
-	{MISTAKE(HEAD "  - start: {node: 1}\n"),
-	 "4:13: unknown key in start: 'node': did you mean 'nodes'?"},
 	{MISTAKE(HEAD "  - start: {together: true}\n"),
 	 "4:12: start: missing key 'nodes'"},
 	{MISTAKE(HEAD "  - crash: {nodes: 1, wipe: 1}\n"),
@@ -356,8 +350,6 @@ static const struct mistake_row rows[] = {
 	 "4:16: partition: expected groups of nodes, as in [[1, 2], [3]]: write [[1, 2], [3]]"},
 	{MISTAKE(HEAD "  - partition: [[1, 2], rest]\n"),
 	 "4:25: partition: remove this group: unlisted nodes form a group automatically"},
-	{MISTAKE(HEAD "  - isolate: 3\n"),
-	 "4:5: unknown key in a step: 'isolate': write 'partition: [[3]]'"},
 	{MISTAKE(HEAD "  - PowerOff: 3\n"),
 	 "4:5: unknown key in a step: 'PowerOff': did you mean 'crash'?"},
 	{MISTAKE(HEAD "  - crash: node 2\n"),
@@ -377,7 +369,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - partition: [[1], [7]]\n"),
 	 "4:23: partition: there is no node 7"},
 	{MISTAKE(HEAD "  - heal: 1\n"),
-	 "4:11: heal: expected all, or no value, found the number 1"},
+	 "4:11: heal: restores the whole network: write 'heal: all', or a new 'partition' to keep some nodes apart"},
 	{MISTAKE(HEAD "  - link: {from: 1, to: 1, up: false}\n"),
 	 "4:25: link: from and to are the same node"},
 	{MISTAKE(HEAD "  - link: {from: 1, to: 2}\n"),
@@ -401,7 +393,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - trackstart: all\n"),
 	 "4:17: trackstart: expected a mapping with node, as in {node: 1}, found 'all'"},
 	{MISTAKE(HEAD "  - trackstart: three\n"),
-	 "4:17: trackstart: expected a mapping with node, as in {node: 1}, found 'three'"},
+	 "4:17: trackstart: no earlier step creates client 'three': give its node, as in {node: 1, client: three}"},
 	{MISTAKE(HEAD "  - setexpected: all\n"),
 	 "4:18: setexpected: expected a mapping with node and votes, found 'all'"},
 	{MISTAKE(HEAD "  - trackstart: {client: a, flags: 2}\n"),
@@ -472,12 +464,10 @@ static const struct mistake_row rows[] = {
 	 "4:37: quorate: there is no node 4"},
 	{MISTAKE(HEAD "  - {start: all, expect: {quorate: {1: maybe}}}\n"),
 	 "4:40: quorate: expected 0, 1, true or false, found 'maybe'"},
-	{MISTAKE(HEAD "  - {start: all, expect: {quorate: true}}\n"),
-	 "4:36: quorate: expected a mapping of nodes to true or false, found true: write {all: true}"},
 	{MISTAKE(HEAD "  - {start: all, expect: {quorate: {1: true, 0x1: true}}}\n"),
 	 "4:46: quorate: node 1 is listed twice"},
 	{MISTAKE(HEAD "  - expect: {quorate: {all: true}}\n"),
-	 "4:24: all: no node is running at this step"},
+	 "4:24: no node is running at this step: nodes begin powered off, so make '- start: all' the first step"},
 	{MISTAKE(HEAD "  - {start: all, expect: {members: {1: 2}}}\n"),
 	 "4:40: members: expected a list of nodes, found the number 2"},
 	{MISTAKE(HEAD "  - {start: all, expect: {members: {1: [2, 2]}}}\n"),
@@ -495,12 +485,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD
 	         "  - trackstart: {node: 1, client: alpha, flags: CHANGES}\n"
 	         "  - {start: all, expect: {callbacks: {alfa: []}}}\n"),
-	 "5:39: unknown client 'alfa': did you mean 'alpha'?"},
-	{MISTAKE(HEAD
-	         TRACK
-	         "  - trackstart: {node: 2, client: a, flags: CHANGES}\n"
-	         "  - {start: all, expect: {callbacks: {a: []}}}\n"),
-	 "6:39: client 'a' exists on several nodes: write a@1 or a@2"},
+	 "5:39: unknown client 'alfa': expected 'alpha'"},
 	{MISTAKE(HEAD TRACK "  - {start: all, expect: {callbacks: {a@7: []}}}\n"),
 	 "5:39: callbacks: there is no node 7"},
 	{MISTAKE(HEAD TRACK "  - {start: all, expect: {callbacks: {a@2: []}}}\n"),
@@ -530,7 +515,7 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD "  - trackstart: {node: 1}\n" "  - getquorate: {node: 1}\n"),
 	 "5:17: getquorate: libvotequorum has no such function, and client 'client' uses that library: use a client with 'library: quorum'"},
 	{MISTAKE(HEAD TRACK "  - {start: all, expect: {callbacks: {a: {quorum: {}}}}}\n"),
-	 "5:42: callbacks: expected a list of callbacks, found a mapping"},
+	 "5:42: callbacks: list each callback in order, as in 'a: [nodelist, quorum: {quorate: true}]'"},
 	{MISTAKE(HEAD TRACK "  - {start: all, expect: {callbacks: {a: [{quorum: {nodes: {1: alive}}}]}}}\n"),
 	 "5:64: unknown state 'alive': expected one of member, dead, leaving"},
 	{MISTAKE(HEAD TRACK "  - {start: all, expect: {callbacks: {a: [{quorum: {nodes: [1, 2]}}]}}}\n"),
@@ -685,7 +670,7 @@ static const struct mistake_row rows[] = {
 	 "4:5: unknown key in a step: 'two_node': to change this setting, write 'reload: {quorum: {two_node: 1}}'"},
 	{MISTAKE(HEAD "  - token: 5s\n"),
 	 "4:5: unknown key in a step: 'token': to change this setting, write 'reload: {totem: {token: 5s}}'"},
-	{MISTAKE(HEAD "  - merge: all\n"), "4:5: unknown key in a step: 'merge': did you mean 'heal'?"},
+	{MISTAKE(HEAD "  - merge: all\n"), "4:5: unknown key in a step: 'merge': write 'heal: all' to restore the network"},
 	{MISTAKE(HEAD "  - run: {node: 1, command: id, user: a b}\n"),
 	 "4:39: user: expected a user name: letters, digits, '_', '-' and '.', found 'a b'"},
 	{MISTAKE(HEAD "  - run: {node: 1, command: id, user: ''}\n"),
@@ -701,7 +686,7 @@ static void every_mistake_has_its_message(void **state)
 
 /* ---- too much of something ------------------------------------------------------- */
 
-static char text[4u << 20];
+static char text[8u << 20];
 
 /* head, `count` times `part`, tail */
 static const char *repeated(const char *head, const char *part, uint32_t count, const char *tail)
@@ -730,9 +715,9 @@ static void nothing_grows_without_bound(void **state)
 	(void)state;
 	refused(repeated("scenario: ", "[", 70, "\n"), "f:1:74: nested more than 64 levels deep");
 	refused(repeated("scenario: {", "k%u: 1,", 1001, "}\n"), "f:1:7902: more than 1000 keys in one mapping");
-	refused(repeated("tags: [", "x, ", 200001, "]\n"), "f:1:7: more than 200000 values in one document");
-	refused(repeated(cluster, "\n  - heal: all", 10001, "\n"),
-		"f:4:3: steps: too many (10001): the limit is 10000");
+	refused(repeated("tags: [", "x, ", 2000001, "]\n"), "f:1:7: more than 2000000 values in one document");
+	refused(repeated(cluster, "\n  - heal: all", 100001, "\n"),
+		"f:4:3: steps: too many (100001): the limit is 100000");
 	refused(repeated(cluster, "\n  - wait: 8760h", 101, "\n"),
 		"f:104:5: the run exceeds 100 years of virtual time at this step");
 	refused(repeated("scenario: s\ncluster: {nodes: 3}\nsteps:\n  - partition: [", "[], ", 769, "]\n"),
@@ -740,8 +725,9 @@ static void nothing_grows_without_bound(void **state)
 	refused(repeated("tags: [", "&a%u x, ", 1001, "]\n"), "f:1:8898: more than 1000 anchors in one document");
 	refused("a: &a [x, x, x, x, x, x, x, x, x, x]\nb: &b [*a, *a, *a, *a, *a, *a, *a, *a, *a, *a]\n"
 		"c: &c [*b, *b, *b, *b, *b, *b, *b, *b, *b, *b]\nd: &d [*c, *c, *c, *c, *c, *c, *c, *c, *c, *c]\n"
-		"e: &e [*d, *d, *d, *d, *d, *d, *d, *d, *d, *d]\nf: &f [*e, *e, *e, *e, *e, *e, *e, *e, *e, *e]\n",
-		"f:6:4: more than 200000 values in one document");
+		"e: &e [*d, *d, *d, *d, *d, *d, *d, *d, *d, *d]\nf: &f [*e, *e, *e, *e, *e, *e, *e, *e, *e, *e]\n"
+		"g: &g [*f, *f, *f, *f, *f, *f, *f, *f, *f, *f]\n",
+		"f:7:4: more than 2000000 values in one document");
 }
 
 static void a_matrix_has_limits(void **state)
@@ -761,9 +747,9 @@ static void a_matrix_has_limits(void **state)
 	refused(repeated("scenario: s ${a}\ncluster: {nodes: 3}\nsteps: [{start: all}]\nmatrix: {a: [", "%u, ", 4000,
 			 "]}\n"),
 		"f:4:9: matrix: too large: 4000 combinations of a document with 4017 values");
-	refused(repeated("scenario: s\ntags: [", "\"${a}\", ", 60000,
+	refused(repeated("scenario: s\ntags: [", "\"${a}\", ", 600000,
 			 "]\ncluster: {nodes: 3}\nsteps: [{start: all}]\nmatrix: {a: [[x, x, x]]}\n"),
-		"f:2:400008: more than 200000 values in one document [a=[x,x,x]]");
+		"f:2:4000008: more than 2000000 values in one document [a=[x,x,x]]");
 }
 
 int main(void)

@@ -10,6 +10,7 @@
 
 #include "sim/base/amount.h"
 #include "sim/base/nearest_word.h"
+#include "sim/scenario/node_groups.h"
 
 #define DIGITS "0123456789"
 #define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
@@ -137,19 +138,25 @@ void reject_unknown_node(struct reader *reader, const struct tree *tree, const c
 	if (cannot_be_name(tree))
 		expected(reader, tree, key, what);
 	shown = quoted(&reader->reading, tree->text, tree->size);
-	suggestion = strncmp(what, "all", 3) == 0 ? nearest_word(tree->text, all, 1) : NULL;
+	if (is_group(reader, tree) || strcmp(tree->text, "all") == 0)
+		mistake(&reader->reading, tree->at, "%s: %s stands for several nodes: name a single node here", key,
+			shown);
+	suggestion = strncmp(what, "all", 3) == 0 ? nearest_typo(tree->text, all, 1) : NULL;
 	if (suggestion == NULL)
 		suggestion = suggest_name(reader, tree->text);
 	if (suggestion != NULL)
 		mistake(&reader->reading, tree->at, "%s: there is no node %s: did you mean '%s'?", key, shown,
 			suggestion);
+	if (reader->name_count == 0 && reader->groups != NULL)
+		mistake(&reader->reading, tree->at, "%s: there is no node or group %s%s", key, shown,
+			list_groups(reader));
 	if (reader->name_count == 0)
 		mistake(&reader->reading, tree->at,
 			"%s: there is no node %s: these nodes have only ids; to name them, write 'nodes: [alpha, "
 			"beta]' under cluster",
 			key, shown);
-	mistake(&reader->reading, tree->at, "%s: there is no node %s: the names are %s%s", key, shown,
-		list_names(reader),
+	mistake(&reader->reading, tree->at, "%s: there is no node %s: the names are %s%s%s", key, shown,
+		list_names(reader), list_groups(reader),
 		reader->takes_server && reader->scenario->device != NULL ? "; the quorum server is qnetd" : "");
 }
 

@@ -4,8 +4,9 @@
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/advice.h"
 #include "sim/scenario/node_names.h"
+#include "sim/scenario/node_groups.h"
+#include "sim/scenario/short_forms.h"
 
-#define DEFAULT_NAME "client"
 #define DEVICE_NAME "corosync-qdevice"
 
 /* ---- options -------------------------------------------------------------------- */
@@ -138,7 +139,7 @@ static void compare_options(struct reader *reader, const struct fields *fields, 
 static const char *read_client_name(struct reader *reader, const struct field *name)
 {
 	if (name == NULL)
-		return DEFAULT_NAME;
+		return CLIENT_DEFAULT_NAME;
 	if (name->tree->size == 0 || name->tree->size > NAME_MAX_BYTES || strchr(name->text, '@') != NULL)
 		mistake(&reader->reading, name->tree->at, "client: a name must have 1 to %u bytes and no @",
 			NAME_MAX_BYTES);
@@ -242,6 +243,14 @@ void client_add_real(struct reader *reader, uint32_t node, uint32_t number, stru
 	reader->scenario->client_count++;
 }
 
+static const char *client_of_node(struct reader *reader, const char *node)
+{
+	for (uint32_t i = 0; i < reader->scenario->client_count; i++)
+		if ((int)reader->clients[i].node == scenario_find_node(reader->scenario, node))
+			return take_format(&reader->reading, "%s@%s", reader->clients[i].name, node);
+	return reader->clients[0].name;
+}
+
 static _Noreturn void unknown_client(struct reader *reader, struct position at, const char *name)
 {
 	const char *words[256];
@@ -249,10 +258,13 @@ static _Noreturn void unknown_client(struct reader *reader, struct position at, 
 
 	if (reader->clients_incomplete)
 		mistake_follows(&reader->reading);
-	while (count < reader->scenario->client_count && count < 256) {
-		words[count] = reader->clients[count].name;
-		count++;
-	}
+	for (uint32_t i = 0; i < reader->scenario->client_count && count < 256; i++)
+		if (count == 0 || strcmp(words[count - 1], reader->clients[i].name) != 0)
+			words[count++] = reader->clients[i].name;
+	if (count > 0 && scenario_find_node(reader->scenario, name) >= 0)
+		mistake(&reader->reading, at,
+			"unknown client %s: callbacks are listed by client, not by node: write '%s'",
+			quoted(&reader->reading, name, strlen(name)), client_of_node(reader, name));
 	if (count == 0)
 		mistake(&reader->reading, at,
 			"unknown client %s: no step creates a client; add one with '- trackstart: {node: %s, client: "
@@ -275,36 +287,51 @@ uint32_t client_known(struct reader *reader, const struct fields *fields)
 	return index;
 }
 
-uint32_t client_named(struct reader *reader, const struct tree *key)
+/* Those of the first `count` clients that have this name. */
+static struct index_list find_namesakes(struct reader *reader, const char *name, uint32_t count, bool running_only)
 {
-	const char *mark = strchr(key->text, '@');
-	size_t size = mark != NULL ? (size_t)(mark - key->text) : key->size;
-	const char *name = take_text(&reader->reading, key->text, size);
-	uint32_t index = UINT32_MAX, node = 0;
+	struct index_list list = {0, take(&reader->reading, reader->scenario->node_count, sizeof(*list.index))};
 
-	if (mark != NULL) {
-		struct tree id = *key;
+	for (uint32_t i = 0; i < count && list.count < reader->scenario->node_count; i++)
+		if (strcmp(reader->clients[i].name, name) == 0 &&
+		    (!running_only || reader->running[reader->clients[i].node]))
+			list.index[list.count++] = i;
+	return list;
+}
 
-		id.text = mark + 1;
-		id.size = key->size - size - 1;
-		id.text_only = false; /* the name may need quotes, and JSON has keys in quotes only */
-		node = read_node(reader, &id, "callbacks");
-	}
-	for (uint32_t i = 0; i < reader->scenario->client_count; i++) {
-		const struct scenario_client *client = &reader->clients[i];
+/* Like `all`, a name that several nodes share stands for those that are running. */
+static struct index_list clients_by_name(struct reader *reader, const struct tree *key)
+{
+	struct index_list list = find_namesakes(reader, key->text, reader->clients_so_far, true);
 
-		if (strcmp(client->name, name) != 0 || (mark != NULL && client->node != node))
+	if (list.count == 0)
+		list = find_namesakes(reader, key->text, reader->clients_so_far, false);
+	if (list.count == 0)
+		list = find_namesakes(reader, key->text, reader->scenario->client_count, false);
+	if (list.count == 0)
+		unknown_client(reader, key->at, key->text);
+	return list;
+}
+
+struct index_list clients_named(struct reader *reader, const struct tree *key)
+{
+	const char *mark = strchr(key->text, '@'), *name;
+	struct index_list list;
+
+	if (mark == NULL)
+		return clients_by_name(reader, key);
+	name = take_text(&reader->reading, key->text, (size_t)(mark - key->text));
+	list = read_nodes(reader, new_scalar(reader, key->at, mark + 1), "callbacks");
+	for (uint32_t i = 0; i < list.count; i++) {
+		const uint32_t node = list.index[i];
+
+		list.index[i] = find_scenario_client(reader, node, name);
+		if (list.index[i] < reader->scenario->client_count)
 			continue;
-		if (index != UINT32_MAX)
-			mistake(&reader->reading, key->at, "client %s exists on several nodes: write %s@%s or %s@%s",
-				quoted(&reader->reading, name, size), name,
-				called(reader, reader->clients[index].node), name, called(reader, client->node));
-		index = i;
-	}
-	if (index == UINT32_MAX && mark != NULL && !reader->clients_incomplete)
+		if (reader->clients_incomplete)
+			mistake_follows(&reader->reading);
 		mistake(&reader->reading, key->at, "unknown client %s: no step uses that name on node %s",
 			quoted(&reader->reading, key->text, key->size), called(reader, node));
-	if (index == UINT32_MAX)
-		unknown_client(reader, key->at, key->text);
-	return index;
+	}
+	return list;
 }

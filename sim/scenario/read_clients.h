@@ -4,12 +4,14 @@
 
 #include "sim/scenario/reader.h"
 
+#define CLIENT_DEFAULT_NAME "client"
+
 /* The client that a library call's mapping names, made when it is new. */
 uint32_t client_use(struct reader *reader, const struct fields *fields, enum verb call);
 /* The one that must have been used before. */
 uint32_t client_known(struct reader *reader, const struct fields *fields);
-/* By `name` or `name@node`, as expectations name them. */
-uint32_t client_named(struct reader *reader, const struct tree *name);
+/* The clients that a key of `callbacks` stands for: `name@node`, `name@group` or `name`. */
+struct index_list clients_named(struct reader *reader, const struct tree *key);
 /* corosync-qdevice of a node: no step calls in its name. */
 void client_add_device(struct reader *reader, uint32_t node, struct position at);
 /* What stands for the `number`th connection of real programs at a node. */

@@ -15,6 +15,7 @@
 #include "sim/scenario/read_quorum.h"
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_qnetd.h"
+#include "sim/scenario/node_groups.h"
 
 struct listed_node {
 	struct position at;
@@ -233,7 +234,7 @@ static void add_machine(struct machines *machines, const struct listed_node *nod
 static void add_later(void *context)
 {
 	struct machines *machines = context;
-	struct node_listing list = read_list(machines->reader, machines->nodes);
+	struct node_listing list = read_list(machines->reader, expand_groups(machines->reader, machines->nodes));
 
 	for (uint32_t i = 0; i < list.count; i++)
 		add_machine(machines, &list.node[i], list.node[i].at);
@@ -264,7 +265,7 @@ static uint32_t room_for_machines(const struct reader *reader, const struct node
 		const struct tree *nodes = reload_nodes(steps->items[i]);
 
 		if (nodes != NULL)
-			room += nodes->kind == TREE_LIST ? nodes->count : capacity;
+			room += nodes->kind == TREE_LIST && reader->groups == NULL ? nodes->count : capacity;
 	}
 	return room < capacity ? room : capacity;
 }
@@ -603,12 +604,15 @@ void read_cluster(struct reader *reader, const struct tree *cluster, const struc
 		read_profile(reader, field(&fields, "profile"), &scenario->quirks_off);
 	if (field(&fields, "quirks") != NULL)
 		read_quirks(reader, field(&fields, "quirks")->tree, &scenario->quirks_off);
+	if (field(&fields, "groups") != NULL)
+		define_groups(reader, field(&fields, "groups")->tree);
 	list = field(&fields, "corosync_conf") != NULL ? from_conf(reader, &fields, &change)
 						       : from_keys(reader, &fields, &change);
 	set_up(reader, &change, &list, steps);
 	if (field(&fields, "stored_expected_votes") != NULL)
-		read_stored(reader, field(&fields, "stored_expected_votes")->tree);
+		read_stored(reader, expand_group_keys(reader, field(&fields, "stored_expected_votes")->tree));
 	read_qnetd(reader, &fields, steps);
+	check_groups(reader);
 	set_up_devices(reader, &change, cluster->at);
 }
 
@@ -691,7 +695,7 @@ static void read_new_file(void *context)
 		reader->totem = times;
 	}
 	if (nodes != NULL) {
-		file->list = read_list(reader, nodes->tree);
+		file->list = read_list(reader, expand_groups(reader, nodes->tree));
 		file->change.has_nodes = true;
 		file->change.node_count = file->list.count;
 		file->change.nodes = config_nodes(reader, &file->list);

@@ -2,10 +2,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/scenario/read_clients.h"
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_programs.h"
+#include "sim/scenario/node_groups.h"
+#include "sim/scenario/read_repeat.h"
+#include "sim/scenario/short_forms.h"
 
 #define NODES_SHOWN 16u
 
@@ -34,9 +38,11 @@ static const char *every_node(struct reader *reader)
 /* Ids of nodes that exist, ascending. */
 static const uint32_t *read_ids(struct reader *reader, const struct tree *list, uint32_t *count)
 {
-	uint32_t *ids = take(&reader->reading, list->count, sizeof(*ids));
 	bool seen[NODES_MAX] = {false};
+	uint32_t *ids;
 
+	list = expand_groups(reader, list);
+	ids = take(&reader->reading, list->count, sizeof(*ids));
 	if (list->kind == TREE_SCALAR && strcmp(list->text, "all") == 0)
 		mistake(&reader->reading, list->at, "members: 'all' is not a list of nodes: write [%s]",
 			every_node(reader));
@@ -55,6 +61,27 @@ static int by_node(const void *a, const void *b)
 	return (x > y) - (x < y);
 }
 
+static _Noreturn void reject_all(struct reader *reader, const struct tree *key)
+{
+	for (uint32_t i = 0; i < reader->scenario->step_count; i++)
+		if (reader->scenario->steps[i].verb == VERB_START)
+			mistake(&reader->reading, key->at, "all: no node is running at this step");
+	if (reader->clients_incomplete)
+		mistake_follows(&reader->reading);
+	mistake(&reader->reading, key->at,
+		"no node is running at this step: nodes begin powered off, so make '- start: all' the first step");
+}
+
+/* `quorate: true` is `quorate: {all: true}`. */
+static const struct tree *by_node_form(struct reader *reader, const struct tree *tree)
+{
+	bool value;
+
+	if (tree->kind == TREE_SCALAR && !tree->text_only && amount_is_bool(tree->text, &value))
+		return with_pair(reader, new_collection(reader, TREE_MAP, tree->at, 0), "all", tree);
+	return expand_group_keys(reader, tree);
+}
+
 /* `all` stands for the nodes that the script has running here and that are not named beside it. In the top-level
  * `always` these change from step to step, so the checker decides. */
 static uint32_t add_all(struct reader *reader, const struct tree *key, const struct node_truth *truth,
@@ -70,7 +97,7 @@ static uint32_t add_all(struct reader *reader, const struct tree *key, const str
 		to[count++].node = i;
 	}
 	if (count == 0 && !reader->spans_steps)
-		mistake(&reader->reading, key->at, "all: no node is running at this step");
+		reject_all(reader, key);
 	return count;
 }
 
@@ -170,6 +197,10 @@ static void read_infos(struct reader *reader, const struct tree *tree, struct ex
 	uint32_t count = 0;
 
 	expect_map(reader, tree, "info", "nodes to getinfo's fields");
+	if (tree->count > 0 && tree->items[1]->kind == TREE_SCALAR &&
+	    vocabulary_has(&words_info, tree->items[0]->text))
+		mistake(&reader->reading, tree->at, "info: name the node to ask: write {%s: {%s: %.40s}}",
+			example_node(reader), tree->items[0]->text, tree->items[1]->text);
 	for (uint32_t i = 0; i < tree->count; i++)
 		count += tree->items[2 * i + 1]->kind == TREE_LIST ? tree->items[2 * i + 1]->count : 1;
 	infos = take(&reader->reading, count, sizeof(*infos));
@@ -318,6 +349,9 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 	}
 	if (kind->kind != TREE_SCALAR || tree_is_null(kind))
 		expected(reader, tree, "callbacks", "one of nodelist, quorum and expected_votes");
+	if (strcmp(kind->text, "quorate") == 0 || strcmp(kind->text, "members") == 0)
+		mistake(&reader->reading, kind->at, "callbacks: '%s' is a field of a callback: write '%s'",
+			kind->text, kind->text[0] == 'q' ? "quorum: {quorate: ...}" : "nodelist: {members: [...]}");
 	if (!name_value(&names_callbacks, kind->text, &pattern->kind)) {
 		struct tree as_text = *kind;
 
@@ -335,41 +369,98 @@ static void read_pattern(struct reader *reader, const struct tree *tree, const s
 	read_callback_fields(reader, &fields, pattern);
 }
 
-static void read_client_callbacks(struct reader *reader, const struct tree *name, const struct tree *list,
-				  bool subsequence, struct callbacks_expected *to)
-{
-	struct callback_pattern *patterns;
+#define CALLBACKS_EXAMPLE "[nodelist, quorum: {quorate: true}]"
 
-	to->at = name->at;
-	to->client = client_named(reader, name);
-	to->subsequence = subsequence;
-	expect_list(reader, list, "callbacks", "callbacks");
-	patterns = take(&reader->reading, list->count, sizeof(*patterns));
+static void reject_callback_form(struct reader *reader, const struct tree *name, const struct tree *list)
+{
+	if (list->kind == TREE_LIST)
+		return;
+	if (list->kind == TREE_SCALAR &&
+	    (tree_is_null(list) || strcmp(list->text, "none") == 0 || strcmp(list->text, "0") == 0))
+		mistake(&reader->reading, name->at, "callbacks: to expect none, write '%s: []'", name->text);
+	mistake(&reader->reading, list->at,
+		"callbacks: list each callback in order, as in '%s: " CALLBACKS_EXAMPLE "'", name->text);
+}
+
+static void read_client_callbacks(struct reader *reader, const struct tree *list, struct callbacks_expected *to)
+{
+	struct callback_pattern *patterns = take(&reader->reading, list->count, sizeof(*patterns));
+
 	for (uint32_t i = 0; i < list->count; i++)
 		read_pattern(reader, list->items[i], &reader->clients[to->client], &patterns[i]);
 	to->count = list->count;
 	to->patterns = patterns;
 }
 
-static void read_callbacks(struct reader *reader, const struct fields *fields, struct expectation *expect)
+/* In a step for several nodes, a client is checked in the part for its node, or else in the last part. */
+static bool is_checked_in(const struct reader *reader, const struct flat_step *flat, const struct step *step,
+			  uint32_t client)
 {
-	const struct field *given[] = {field(fields, "callbacks"), field(fields, "callbacks_include")};
-	struct callbacks_expected *all;
-	uint32_t count = 0;
+	const uint32_t node = reader->clients[client].node;
 
-	for (uint32_t i = 0; i < 2; i++) {
-		if (given[i] == NULL)
-			continue;
-		expect_map(reader, given[i]->tree, i == 0 ? "callbacks" : "callbacks_include",
-			   "clients to lists of callbacks");
-		count += given[i]->tree->count;
+	if (flat->part_nodes == NULL)
+		return true;
+	return flat->part_nodes[node] ? node == reader->clients[step->client].node : !flat->is_continued;
+}
+
+/* The clients of each key. `app@3` takes precedence over `app`. */
+static struct index_list *read_client_keys(struct reader *reader, const struct tree *map, uint32_t *total)
+{
+	struct index_list *lists = take(&reader->reading, map->count, sizeof(*lists));
+
+	for (uint32_t i = 0; i < map->count; i++)
+		lists[i] = clients_named(reader, map->items[2 * i]);
+	for (uint32_t i = 0; i < map->count; i++) {
+		uint32_t kept = 0;
+
+		for (uint32_t k = 0; lists[i].count > 1 && k < lists[i].count; k++) {
+			bool has_own = false;
+
+			for (uint32_t j = 0; j < map->count; j++)
+				has_own = has_own ||
+					  (j != i && strchr(map->items[2 * j]->text, '@') != NULL &&
+					   (lists[j].count == 1 || strchr(map->items[2 * i]->text, '@') == NULL) &&
+					   index_list_has(&lists[j], lists[i].index[k]));
+			if (!has_own)
+				lists[i].index[kept++] = lists[i].index[k];
+		}
+		lists[i].count = lists[i].count > 1 ? kept : lists[i].count;
+		*total += lists[i].count;
 	}
-	all = take(&reader->reading, count, sizeof(*all));
-	for (uint32_t i = 0; i < 2; i++)
-		for (uint32_t j = 0; given[i] != NULL && j < given[i]->tree->count; j++)
-			read_client_callbacks(reader, given[i]->tree->items[2 * j], given[i]->tree->items[2 * j + 1],
-					      i == 1, &all[expect->callbacks_count++]);
+	return lists;
+}
+
+static void read_callbacks(struct reader *reader, const struct tree *map, bool subsequence,
+			   const struct flat_step *flat, struct step *step)
+{
+	struct expectation *expect = &step->expect;
+	uint32_t total = expect->callbacks_count;
+	const struct index_list *clients;
+	struct callbacks_expected *all;
+
+	if (map->kind != TREE_MAP)
+		mistake(&reader->reading, map->at,
+			"%s: name the client and list its callbacks, as in {%s: " CALLBACKS_EXAMPLE "}",
+			subsequence ? "callbacks_include" : "callbacks",
+			reader->scenario->client_count > 0 ? reader->clients[reader->scenario->client_count - 1].name
+							   : "app");
+	clients = read_client_keys(reader, map, &total);
+	all = take(&reader->reading, total, sizeof(*all));
+	if (expect->callbacks_count > 0)
+		memcpy(all, expect->callbacks, expect->callbacks_count * sizeof(*all));
 	expect->callbacks = all;
+	for (uint32_t i = 0; i < map->count; i++) {
+		const struct tree *name = map->items[2 * i], *list = map->items[2 * i + 1];
+
+		reject_callback_form(reader, name, list);
+		for (uint32_t k = 0; k < clients[i].count; k++) {
+			if (!is_checked_in(reader, flat, step, clients[i].index[k]))
+				continue;
+			all[expect->callbacks_count] = (struct callbacks_expected){
+				.at = name->at, .client = clients[i].index[k], .subsequence = subsequence};
+			read_client_callbacks(reader, list, &all[expect->callbacks_count++]);
+		}
+	}
 }
 
 /* ---- reply, refused, log ------------------------------------------------------------------ */
@@ -482,11 +573,13 @@ static void read_conditions(struct reader *reader, const struct fields *fields, 
 	const struct field *given;
 
 	if ((given = field(fields, "quorate")) != NULL)
-		expect->quorate_count = read_truths(reader, given->tree, "quorate", &expect->quorate);
+		expect->quorate_count =
+			read_truths(reader, by_node_form(reader, given->tree), "quorate", &expect->quorate);
 	if ((given = field(fields, "members")) != NULL)
-		expect->members_count = read_truths(reader, given->tree, "members", &expect->members);
+		expect->members_count =
+			read_truths(reader, expand_group_keys(reader, given->tree), "members", &expect->members);
 	if ((given = field(fields, "info")) != NULL)
-		read_infos(reader, given->tree, expect);
+		read_infos(reader, expand_group_keys(reader, given->tree), expect);
 	if ((given = field(fields, "resources")) != NULL)
 		read_resources(reader, given->tree, expect);
 	if ((given = field(fields, "split_brain")) != NULL) {
@@ -545,7 +638,34 @@ void read_top_always(struct reader *reader, const struct tree *tree)
 	first->always_after = read_always(reader, tree);
 }
 
-void read_expect(struct reader *reader, const struct tree *tree, struct step *step)
+/* The other keys describe the end of the whole step, so only its last part has them. */
+static void finish_part(struct reader *reader, const struct fields *fields, struct step *step)
+{
+	if (field(fields, "always") != NULL)
+		step->expect.always = read_always(reader, field(fields, "always")->tree);
+	if (field(fields, "within") != NULL && expectation_can_come_true(&step->expect))
+		read_within(reader, field(fields, "within"), step);
+	if (step->expect.always == NULL && !expectation_can_come_true(&step->expect))
+		step->expect.at = (struct position){0, 0};
+}
+
+/* Such a call on one node has effects on the others, so these would not belong to any one part of the step. */
+static void reject_spread_effects(struct reader *reader, const struct fields *fields, enum verb verb)
+{
+	static const char *const keys[] = {"callbacks", "callbacks_include", "log", "output"};
+
+	if (verb != VERB_SETEXPECTED && verb != VERB_SETVOTES &&
+	    (verb < VERB_QDEVICE_REGISTER || verb > VERB_QDEVICE_MASTER_WINS))
+		return;
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+		if (field(fields, keys[i]) != NULL)
+			mistake(&reader->reading, field(fields, keys[i])->tree->at,
+				"%s: %s is called on several nodes here, and each call affects the others: write one "
+				"step for each node",
+				keys[i], verb_name(verb));
+}
+
+void read_expect(struct reader *reader, const struct tree *tree, const struct flat_step *flat, struct step *step)
 {
 	struct expectation *expect = &step->expect;
 	const struct field *given;
@@ -555,15 +675,24 @@ void read_expect(struct reader *reader, const struct tree *tree, struct step *st
 	if (tree->count == 0)
 		mistake(&reader->reading, tree->at, "expect: empty: add at least one expectation");
 	expect->at = tree->at;
-	read_conditions(reader, &fields, expect);
-	if (field(&fields, "callbacks") != NULL || field(&fields, "callbacks_include") != NULL)
-		read_callbacks(reader, &fields, expect);
+	if (flat->part_nodes != NULL)
+		reject_spread_effects(reader, &fields, step->verb);
+	if (!flat->is_continued)
+		read_conditions(reader, &fields, expect);
+	if ((given = field(&fields, "callbacks")) != NULL)
+		read_callbacks(reader, given->tree, false, flat, step);
+	if ((given = field(&fields, "callbacks_include")) != NULL)
+		read_callbacks(reader, given->tree, true, flat, step);
 	if ((given = field(&fields, "reply")) != NULL)
 		read_reply(reader, given->tree, step, &expect->reply);
+	if (flat->is_continued) {
+		finish_part(reader, &fields, step);
+		return;
+	}
 	if ((given = field(&fields, "refused")) != NULL)
-		read_refused(reader, given->tree, expect);
+		read_refused(reader, expand_group_keys(reader, given->tree), expect);
 	if ((given = field(&fields, "log")) != NULL)
-		read_logs(reader, given->tree, expect);
+		read_logs(reader, expand_group_keys(reader, given->tree), expect);
 	if ((given = field(&fields, "output")) != NULL)
 		read_outputs(reader, given->tree, step);
 	if ((given = field(&fields, "exit")) != NULL)

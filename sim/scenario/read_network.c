@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/scenario/read_programs.h"
+#include "sim/scenario/node_groups.h"
 
 /* Formats "1, 2" or "db1 db2" as a YAML list. */
 static const char *as_group(struct reader *reader, const char *text, size_t size)
@@ -51,16 +52,6 @@ const char *suggest_groups(struct reader *reader, const struct tree *value)
 	return take_format(&reader->reading, "[%s]", groups);
 }
 
-/* Rejects a plain list of nodes where a list of groups is expected. */
-static void reject_bare_nodes(struct reader *reader, const struct tree *value)
-{
-	const char *groups = suggest_groups(reader, value);
-
-	if (groups != NULL)
-		mistake(&reader->reading, value->at,
-			"partition: expected groups of nodes, as in [[1, 2], [3]]: write %s", groups);
-}
-
 static bool is_rest(const struct tree *value)
 {
 	return value->kind == TREE_SCALAR &&
@@ -68,13 +59,38 @@ static bool is_rest(const struct tree *value)
 		strcmp(value->text, "other") == 0);
 }
 
+/* Rejects a plain list of nodes where a list of groups is expected. */
+static void reject_bare_nodes(struct reader *reader, const struct tree *value)
+{
+	const char *groups = suggest_groups(reader, value);
+
+	for (uint32_t i = 0; value->kind == TREE_LIST && i < value->count; i++)
+		if (is_group(reader, value->items[i]))
+			return;
+	for (uint32_t i = 0, nodeid; groups != NULL && value->kind == TREE_LIST && i < value->count; i++)
+		if (!is_rest(value->items[i]) && strcmp(value->items[i]->text, "qnetd") != 0 &&
+		    !find_nodeid(reader, value->items[i], "partition", &nodeid))
+			mistake(&reader->reading, value->items[i]->at,
+				"partition: there is no group %s: define it under cluster, as in 'groups: {%.64s: "
+				"[1, 2]}'%s",
+				quoted(&reader->reading, value->items[i]->text, value->items[i]->size),
+				value->items[i]->text, list_groups(reader));
+	if (groups != NULL)
+		mistake(&reader->reading, value->at,
+			"partition: expected groups of nodes, as in [[1, 2], [3]]: write %s", groups);
+}
+
 /* Parses one group. Returns true if it includes the quorum server. */
 static bool read_group(struct reader *reader, const struct tree *value, struct index_list *group, bool *placed)
 {
+	value = expand_groups(reader, value);
 	if (is_rest(value) || (value->kind == TREE_LIST && value->count == 1 && is_rest(value->items[0])))
 		mistake(&reader->reading, value->at,
 			"partition: remove this group: unlisted nodes form a group automatically");
-	expect_list(reader, value, "partition", "groups, each a list of nodes, as in [[1, 2], [3]]");
+	if (value->kind == TREE_SCALAR && !tree_is_null(value))
+		(void)read_node(reader, value, "partition"); /* rejects `all` */
+	else
+		expect_list(reader, value, "partition", "groups, each a list of nodes, as in [[1, 2], [3]]");
 	reader->server_named = false;
 	*group = read_nodes(reader, value, "partition");
 	for (uint32_t i = 0; i < group->count; i++)
@@ -137,7 +153,9 @@ void read_heal(struct reader *reader, const struct tree *value, struct step *ste
 {
 	(void)step;
 	if (!tree_is_null(value) && (value->kind != TREE_SCALAR || strcmp(value->text, "all") != 0))
-		expected(reader, value, "heal", "all, or no value");
+		mistake(&reader->reading, value->at,
+			"heal: restores the whole network: write 'heal: all', or a new 'partition' to keep some "
+			"nodes apart");
 }
 
 /* Parses the endpoints of paths. Returns true if they include the quorum server. */

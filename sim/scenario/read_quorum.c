@@ -4,6 +4,7 @@
 #include "sim/conf/conf_values.h"
 #include "sim/scenario/read_quorum.h"
 #include "sim/scenario/node_names.h"
+#include "sim/scenario/node_groups.h"
 
 /* `lowest`, `highest`, an id or a list of ids: as the text corosync.conf would have. */
 static const char *read_tie_breaker_node(struct reader *reader, const struct tree *tree)
@@ -33,7 +34,7 @@ static void take_keys(struct reader *reader, const struct fields *fields, uint32
 		if (given == NULL)
 			continue;
 		if (key->bit == VQ_KEY_AUTO_TIE_BREAKER_NODE)
-			conf_set_text(key, config, read_tie_breaker_node(reader, given->tree));
+			conf_set_text(key, config, read_tie_breaker_node(reader, expand_groups(reader, given->tree)));
 		else if (key->kind == CONF_TEXT)
 			conf_set_text(key, config, given->text);
 		else

@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "sim/scenario/client_steps.h"
+#include "sim/scenario/short_forms.h"
+
 struct flattening {
 	struct reader *reader;
 	const struct tree *list; /* the list being expanded */
@@ -10,46 +13,30 @@ struct flattening {
 	const struct tree *moment; /* the repeat that sets the timing of the next step */
 	uint32_t number;           /* index of the current item in `list` */
 	bool full;
-	uint32_t count, capacity;
-	struct flat_step *steps;
+	struct flat_steps steps;
 };
+
+void append_flat_step(struct reader *reader, struct flat_steps *steps, struct flat_step step)
+{
+	if (steps->count == STEPS_MAX)
+		mistake(&reader->reading, step.tree->at, "steps: more than %u after expanding repeats", STEPS_MAX);
+	if (steps->count == steps->capacity) {
+		struct flat_step *list = take(&reader->reading, 2 * steps->capacity + 2, sizeof(*list));
+
+		if (steps->count > 0)
+			memcpy(list, steps->list, steps->count * sizeof(*list));
+		steps->list = list;
+		steps->capacity = 2 * steps->capacity + 2;
+	}
+	steps->list[steps->count++] = step;
+}
 
 static void add_flat_step(struct flattening *flat, struct flat_step step)
 {
-	struct reading *reading = &flat->reader->reading;
-
-	flat->full = flat->count == STEPS_MAX;
-	if (flat->full)
-		mistake(reading, step.tree->at, "steps: more than %u after expanding repeats", STEPS_MAX);
-	if (flat->count == flat->capacity) {
-		struct flat_step *steps = take(reading, 2 * flat->capacity + 16, sizeof(*steps));
-
-		if (flat->count > 0)
-			memcpy(steps, flat->steps, flat->count * sizeof(*steps));
-		flat->steps = steps;
-		flat->capacity = 2 * flat->capacity + 16;
-	}
+	flat->full = flat->steps.count == STEPS_MAX;
 	step.moment = step.closes == NULL ? flat->moment : NULL;
 	flat->moment = NULL;
-	flat->steps[flat->count++] = step;
-}
-
-/* Converts a bare "heal" to the equivalent mapping. */
-static const struct tree *as_step(struct reader *reader, const struct tree *tree)
-{
-	static const struct tree null_value = {.kind = TREE_SCALAR, .text = ""};
-	struct tree *step;
-
-	if (tree->kind != TREE_SCALAR || strcmp(tree->text, verb_name(VERB_HEAL)) != 0)
-		return tree;
-	step = take(&reader->reading, 1, sizeof(*step));
-	*step = *tree;
-	step->kind = TREE_MAP;
-	step->count = 1;
-	step->items = take(&reader->reading, 2, sizeof(*step->items));
-	step->items[0] = tree;
-	step->items[1] = &null_value;
-	return step;
+	append_flat_step(flat->reader, &flat->steps, step);
 }
 
 static void flatten_list(struct flattening *flat, const struct tree *list);
@@ -105,7 +92,7 @@ static void flatten_repeat(struct flattening *flat, const struct tree *tree, con
 static void flatten_item(void *context)
 {
 	struct flattening *flat = context;
-	const struct tree *list = flat->list, *tree = as_step(flat->reader, list->items[flat->number]),
+	const struct tree *list = flat->list, *tree = resolve_step(flat->reader, list->items[flat->number]),
 			  *repeat = tree->kind == TREE_MAP ? tree_get(tree, "repeat") : NULL;
 
 	if (repeat != NULL)
@@ -154,13 +141,15 @@ void flatten_steps(struct reader *reader, const struct tree *steps)
 	flatten_list(&flat, steps);
 	trees = take(&reader->reading, 1, sizeof(*trees));
 	*trees = *steps;
-	trees->count = flat.count;
-	trees->items = take(&reader->reading, flat.count + 1, sizeof(*trees->items));
-	for (uint32_t i = 0; i < flat.count; i++)
-		trees->items[i] = flat.steps[i].tree;
+	trees->count = flat.steps.count;
+	trees->items = take(&reader->reading, flat.steps.count + 1, sizeof(*trees->items));
+	for (uint32_t i = 0; i < flat.steps.count; i++)
+		trees->items[i] = flat.steps.list[i].tree;
 	reader->flat_trees = trees;
-	reader->flat_count = flat.count;
-	reader->flat = flat.steps;
+	reader->flat_count = flat.steps.count;
+	reader->flat = flat.steps.list;
+	if (reader->nodes != NULL) /* otherwise this follows when the cluster has been parsed */
+		expand_client_steps(reader);
 }
 
 /* ---- step numbers ---- */
@@ -186,7 +175,7 @@ static uint32_t position_in(const struct scenario *scenario, uint32_t step, cons
 	for (uint32_t i = 0; i <= step; i++) {
 		const void *item = item_in(&scenario->steps[i], list);
 
-		position += item != NULL && item != last;
+		position += item != NULL && item != last && !continues_step(scenario, i);
 		last = item != NULL ? item : last;
 	}
 	return position;

@@ -10,6 +10,8 @@
 #include "sim/base/amount.h"
 #include "sim/scenario/reader.h"
 #include "sim/scenario/read_repeat.h"
+#include "sim/scenario/key_hints.h"
+#include "sim/scenario/short_forms.h"
 
 #define LONGEST_RUN_NS (100 * DURATION_MAX_NS)
 
@@ -71,6 +73,8 @@ static void read_moment(const struct one *one, const struct fields *fields)
 	const struct field *at = field(fields, "at");
 	struct fields outer;
 
+	if (one->flat->continues)
+		return;
 	if (at != NULL && round != NULL && round->of->times > 1)
 		mistake(&one->reader->reading, at->tree->at,
 			"at: %s occurs only once, but this step runs %u times: use 'after'", at->tree->text,
@@ -94,13 +98,17 @@ static _Noreturn void refuse_text(struct reader *reader, const struct tree *tree
 	const size_t size = strcspn(tree->text, ": ");
 	const char *word = take_text(&reader->reading, tree->text, size), *rest = tree->text + size;
 	const char *meant = meant_verb(word);
+	const bool is_verb = verb_by_name(canonical_key(&words_step, word)) != VERB_COUNT;
 	const bool colon = *rest == ':';
 
 	rest += strspn(rest, ": ");
-	if (verb_by_name(word) == VERB_COUNT && meant != NULL)
+	if (!is_verb && meant != NULL)
 		mistake(&reader->reading, tree->at, "unknown step %s: did you mean '%s'?",
 			quoted(&reader->reading, word, size), meant);
-	if (*rest == '\0' || verb_by_name(word) == VERB_COUNT)
+	if (*rest == '\0' && is_verb && example_value(word) != NULL)
+		mistake(&reader->reading, tree->at, "%s: missing value: write '%s: %s'", word, word,
+			example_value(word));
+	if (*rest == '\0' || !is_verb)
 		expected(reader, tree, "steps", "a step such as 'start: all'");
 	mistake(&reader->reading, tree->at, "missing %s after %s: write %s", colon ? "space" : "colon",
 		quoted(&reader->reading, tree->text, size + colon),
@@ -227,10 +235,12 @@ static void read_step_expect(void *context)
 	const struct one *one = context;
 	const struct tree *expect = tree_get(one->tree, "expect");
 
+	if (expect != NULL)
+		expect = resolve_aliases(one->reader, &words_expect, expect);
 	if (expect != NULL && one->step->closes != NULL)
 		refuse_since_begin(one->reader, expect);
 	if (expect != NULL)
-		read_expect(one->reader, expect, one->step);
+		read_expect(one->reader, expect, one->flat, one->step);
 }
 
 void read_steps(struct reader *reader, const struct tree *tree)
@@ -251,20 +261,25 @@ void read_steps(struct reader *reader, const struct tree *tree)
 void read_flat_steps(struct reader *reader, struct step *steps)
 {
 	bool *failed = take(&reader->reading, reader->flat_count, sizeof(*failed));
+	uint32_t *client_counts = take(&reader->reading, reader->flat_count, sizeof(*client_counts));
 
 	for (uint32_t i = 0; i < reader->flat_count; i++) {
 		const struct flat_step *flat = &reader->flat[i];
 		struct one one = {reader, flat->tree, flat->next, flat, &steps[i]};
 
-		failed[i] = !attempt(&reader->reading, read_step, &one);
+		failed[i] = flat->failed || !attempt(&reader->reading, read_step, &one);
+		client_counts[i] = reader->scenario->client_count;
 		reader->clients_incomplete = reader->clients_incomplete || failed[i];
 	}
-	for (uint32_t i = 0; i < reader->flat_count; i++) {
+	for (uint32_t i = 0, last = 0; i < reader->flat_count; i++) {
 		struct one one = {reader, reader->flat[i].tree, NULL, &reader->flat[i], &steps[i]};
 
 		if (failed[i])
 			continue;
 		reader->takes_server = false;
+		for (last = last > i ? last : i; reader->flat[last].is_continued;)
+			last++;
+		reader->clients_so_far = client_counts[last];
 		follow_machines(reader, &steps[i]);
 		(void)attempt(&reader->reading, read_step_expect, &one);
 	}

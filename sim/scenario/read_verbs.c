@@ -10,6 +10,7 @@
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_programs.h"
 #include "sim/scenario/read_qnetd.h"
+#include "sim/scenario/node_groups.h"
 
 /* ---- machines -------------------------------------------------------------------- */
 
@@ -328,7 +329,8 @@ void read_verb(struct reader *reader, const struct tree *value, struct step *ste
 	if (verb_is_call(step->verb))
 		read_call(reader, value, step);
 	else
-		verbs[step->verb](reader, value, step);
+		verbs[step->verb](reader, step->verb == VERB_HEURISTICS ? expand_group_keys(reader, value) : value,
+				  step);
 	reader->takes_server = false;
 	step->server = reader->server_named;
 }

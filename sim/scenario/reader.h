@@ -30,6 +30,7 @@ struct reader {
 	struct scenario_node *nodes;
 	struct node_name *names; /* those that nodes were given */
 	uint32_t name_count, name_room;
+	const struct tree *groups;      /* of nodes, by name; NULL: none */
 	const struct vq_config **files; /* by node: corosync.conf as of the step being read; NULL: none yet */
 	const struct conf_device *
 		*devices;          /* of these files, by node: what corosync-qdevice reads; NULL: no such file */
@@ -40,6 +41,7 @@ struct reader {
 	struct client_use *client_uses;
 	uint32_t client_room;
 	bool clients_incomplete;       /* a step that may make a client could not be read */
+	uint32_t clients_so_far;       /* created up to the step whose expectation is being read */
 	const struct tree *flat_trees; /* all steps, those of repeats once a round; else what stands there */
 	uint32_t flat_count;
 	const struct flat_step *flat;   /* the same (read_repeat.h) */
@@ -68,8 +70,6 @@ struct fields {
 /* Reads a mapping: every key known and of its type, no required one missing. */
 void fields_read(struct reader *reader, const struct vocabulary *words, const struct tree *map,
 		 struct fields *fields);
-/* Other words for what a step does: "reboot" is "restart"; NULL: none that is known. */
-const char *meant_verb(const char *text);
 /* NULL when it was not given, or when the vocabulary has no such word. */
 const struct field *field(const struct fields *fields, const char *name);
 
@@ -119,7 +119,7 @@ void read_flat_steps(struct reader *reader, struct step *steps);
 void read_head(struct reader *reader, const struct tree *document, struct scenario *scenario);
 /* The verb of a step and what goes with it. */
 void read_verb(struct reader *reader, const struct tree *value, struct step *step);
-void read_expect(struct reader *reader, const struct tree *tree, struct step *step);
+void read_expect(struct reader *reader, const struct tree *tree, const struct flat_step *flat, struct step *step);
 /* After the steps. */
 void read_top_always(struct reader *reader, const struct tree *tree);
 

@@ -103,7 +103,7 @@ static bool is_known(const struct slip *slip, const struct source_line *line)
 	const char *word = line->text + line->keys_at;
 	const size_t size = line_span(line, word, ": ,\t");
 
-	return advice_place("", take_text(slip->reading, word, size)) != NULL;
+	return is_common_key(take_text(slip->reading, word, size));
 }
 
 static bool begins_line(const struct slip *slip)

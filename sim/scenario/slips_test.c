@@ -38,7 +38,8 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD START "  - crash: 3\n" "  - expect: {quorate: {1: true}}\n" "  - at: 5s\n"),
 	 "7:5: empty step: it has no verb and no expect; if it belongs to the step above, remove its dash"},
 	{MISTAKE(HEAD START "  - crash: 3\n" "expect: {quorate: {1: true}}\n"),
-	 "6:1: unknown key in the scenario: 'expect': it belongs to a step, at the same level as the verb"},
+	 "6:1: unknown key in the scenario: 'expect': it belongs to a step: indent it like the verb above, or "
+	 "write it as the last step, '- expect: ...'"},
 	{MISTAKE(HEAD START "  - trackstart:\n" "  - node: 1\n" "  - client: a\n"),
 	 "6:5: 'node' is an argument of 'trackstart' above: remove its dash and indent it further"},
 	{MISTAKE(HEAD START "  - trackstart:\n" "    node: 1\n" "    client: a\n"),
@@ -140,7 +141,8 @@ static const struct mistake_row rows[] = {
 	{MISTAKE(HEAD START "...\n" "scenario: t\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),
 	 "6:1: missing '---' line before this new document"},
 	{MISTAKE("scenario: s\n" "cluster:\n" "  - nodes: 3\n" "steps:\n" "  - start: all\n"),
-	 "3:3: cluster: expected a mapping with nodes or capacity or nodelist, found a list: remove the dashes or the brackets"},
+	 "3:3: cluster: expected a mapping with nodes or groups or capacity, found a list: remove the dashes or "
+	 "the brackets"},
 	{MISTAKE(HEAD START "  - crash: 3\n" "    expect:\n" "      - quorate: {1: true}\n"),
 	 "7:7: expect: expected a mapping with quorate or members or info, found a list: remove the dashes or the brackets"},
 	{MISTAKE("scenario: s\n" "cluster:\n" "  nodes: 3\n" "  quorum:\n" "    - two_node: 1\n" "steps:\n" "  - start: all\n"),
@@ -191,7 +193,8 @@ static const struct mistake_row rows[] = {
 	{MISTAKE("scenario: s\n" "cluster:\n" "  quorum {\n" "    two_node: 1\n" "  }\n" "steps:\n" "  - start: all\n"),
 	 "3:3: missing colon after 'quorum'"},
 	{MISTAKE("scenario: s\n" "cluster:\n" "  nodes: 2\n" "  two_node: 1\n" "steps:\n" "  - start: all\n"),
-	 "4:3: unknown key in cluster: 'two_node': it belongs under cluster.quorum"},
+	 "4:3: unknown key in cluster: 'two_node': it belongs under cluster.quorum: write 'quorum: {two_node: 1}' "
+	 "under cluster"},
 	{MISTAKE(HEAD "  - start: all | crash: 3\n"),
 	 "4:23: second ': ' on this line: quote a string that contains ': '"},
 	{MISTAKE("scenario: > s\n" "cluster: {nodes: 3}\n" "steps: [{start: all}]\n"),

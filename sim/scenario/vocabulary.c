@@ -1,5 +1,6 @@
 /* The words of the scenario language: keys in tables (language.yaml), and names with their values. */
 #include <string.h>
+#include <strings.h>
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/language.h"
@@ -124,10 +125,10 @@ bool name_value(const struct names *names, const char *text, uint32_t *value)
 {
 	size_t prefix = strlen(names->prefix);
 
-	if (strncmp(text, names->prefix, prefix) == 0)
+	if (strncasecmp(text, names->prefix, prefix) == 0)
 		text += prefix;
 	for (uint32_t i = 0; i < names->count; i++) {
-		if (strcmp(text, names->list[i].name) == 0) {
+		if (strcasecmp(text, names->list[i].name) == 0) {
 			*value = names->list[i].value;
 			return true;
 		}
@@ -148,6 +149,17 @@ static void dump_words(FILE *to, const char *key, const struct vocabulary *words
 			words->words[i].name, types[words->words[i].type],
 			words->words[i].need == REQUIRED ? "true" : "false");
 	fprintf(to, "\n  }%s\n", last ? "" : ",");
+}
+
+static void dump_aliases(FILE *to, const char *key, const struct vocabulary *words, bool last)
+{
+	const char *names[WORDS_MAX];
+	const uint32_t count = list_aliases(words, names);
+
+	fprintf(to, "  \"%s\": [", key);
+	for (uint32_t i = 0; i < count; i++)
+		fprintf(to, "%s\"%s\"", i == 0 ? "" : ", ", names[i]);
+	fprintf(to, "]%s\n", last ? "" : ",");
 }
 
 static void dump_names(FILE *to, const char *key, const struct names *names, bool last)
@@ -187,6 +199,11 @@ void scenario_dump_vocabulary(FILE *to)
 		dump_words(to, mappings[i].key, mappings[i].words, false);
 	for (uint32_t verb = VERB_INITIALIZE; verb <= VERB_GETQUORATE; verb++)
 		dump_words(to, verb_name((enum verb)verb), words_call((enum verb)verb), verb == VERB_GETQUORATE);
+	fprintf(to, "},\n \"aliases\": {\n");
+	for (uint32_t i = 0; i < COUNT(mappings); i++)
+		dump_aliases(to, mappings[i].key, mappings[i].words, false);
+	for (uint32_t verb = VERB_INITIALIZE; verb <= VERB_GETQUORATE; verb++)
+		dump_aliases(to, verb_name((enum verb)verb), words_call((enum verb)verb), verb == VERB_GETQUORATE);
 	fprintf(to, "},\n \"names\": {\n");
 	dump_names(to, "track_flags", &names_track_flags, false);
 	dump_names(to, "info_flags", &names_info_flags, false);
@@ -204,4 +221,22 @@ bool vocabulary_has(const struct vocabulary *words, const char *text)
 		if (strcmp(words->words[i].name, text) == 0)
 			return true;
 	return false;
+}
+
+const char *canonical_key(const struct vocabulary *words, const char *text)
+{
+	for (uint32_t i = 0; i < COUNT(aliases); i++)
+		if (aliases[i].words == words && strcmp(aliases[i].name, text) == 0)
+			return aliases[i].key;
+	return text;
+}
+
+uint32_t list_aliases(const struct vocabulary *words, const char **names)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < COUNT(aliases) && count < WORDS_MAX; i++)
+		if (aliases[i].words == words)
+			names[count++] = aliases[i].name;
+	return count;
 }

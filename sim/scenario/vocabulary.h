@@ -38,6 +38,11 @@ struct vocabulary {
 	uint32_t count;
 };
 
+struct alias { /* another spelling of a key */
+	const struct vocabulary *words;
+	const char *name, *key;
+};
+
 #define WORDS_MAX 48u /* in one vocabulary */
 
 extern const struct vocabulary words_scenario, words_cluster, words_node, words_quorum, words_device, words_net,
@@ -66,12 +71,16 @@ struct names {
 };
 extern const struct names names_track_flags, names_info_flags, names_node_states, names_dispatch_types,
 	names_callbacks, names_refused_reloads;
-/* False when no name is so spelled. */
+/* Ignores case. False when no name is so spelled. */
 bool name_value(const struct names *names, const char *text, uint32_t *value);
 
 /* Everything above as one JSON object. */
 void scenario_dump_vocabulary(FILE *to);
 
+/* The key that an alias stands for; `text` itself if it is not an alias. */
+const char *canonical_key(const struct vocabulary *words, const char *text);
+/* Stores up to WORDS_MAX aliases of this vocabulary, and returns their number. */
+uint32_t list_aliases(const struct vocabulary *words, const char **names);
 bool vocabulary_has(const struct vocabulary *words, const char *text);
 
 #endif

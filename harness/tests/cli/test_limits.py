@@ -35,6 +35,17 @@ def test_a_matrix_of_a_million_steps(program, tmp_path, command):
     assert message.startswith("m.yaml:1:1: too large: 4096 runs of 247 steps exceed the limit of 380000 steps per file; ")
 
 
+@pytest.mark.parametrize("steps, message", [
+    ("  - heal\n" * 100001, "m.yaml:4:3: steps: too many (100001): the limit is 100000\n"),
+    ("  - repeat: {times: 100000, steps: [repeat: {times: 100000, steps: [heal]}]}\n", "m.yaml:4:69: steps: more than 100000 after expanding repeats\n"),
+    ("  - repeat: {times: 40000, steps: [getinfo: {node: all}]}\n", "m.yaml:4:36: steps: more than 100000 after expanding repeats\n"),
+], ids=["listed", "repeated", "one for each node"])
+def test_too_many_steps(program, tmp_path, steps, message):
+    (tmp_path / "m.yaml").write_text("scenario: s\ncluster: {nodes: 3}\nsteps:\n" + steps)
+    done = votesim(program, "check", "m.yaml", cwd=tmp_path)
+    assert (done.returncode, done.stderr) == (2, message)
+
+
 def test_a_cib_of_many_resources(program, tmp_path):
     resources = "".join(f'<primitive id="r{i}" class="ocf" provider="heartbeat" type="Dummy"/>' for i in range(30000))
     (tmp_path / "cib.xml").write_text(f'<cib validate-with="pacemaker-3.9"><configuration><crm_config/><nodes/><resources>{resources}</resources>'

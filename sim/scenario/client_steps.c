@@ -1,0 +1,255 @@
+#include "sim/scenario/client_steps.h"
+
+#include <string.h>
+
+#include "sim/scenario/node_groups.h"
+#include "sim/scenario/node_names.h"
+#include "sim/scenario/read_clients.h"
+#include "sim/scenario/read_repeat.h"
+#include "sim/scenario/short_forms.h"
+
+struct named_client {
+	const char *name;
+	uint32_t node;
+};
+
+struct expansion {
+	struct reader *reader;
+	const struct flat_step *step; /* being expanded */
+	struct flat_steps steps;
+	struct named_client *clients; /* created by these steps; reader->clients has those of earlier ones */
+	uint32_t client_count, client_capacity;
+};
+
+static bool uses_client(enum verb verb)
+{
+	return verb_is_call(verb) || verb == VERB_FAULT || verb == VERB_KILL;
+}
+
+/* ---- the clients so far ---- */
+
+static uint32_t known_count(const struct expansion *expansion)
+{
+	return expansion->reader->scenario->client_count + expansion->client_count;
+}
+
+/* The name is "" for a client that steps cannot use. */
+static struct named_client known_client(const struct expansion *expansion, uint32_t index)
+{
+	const struct reader *reader = expansion->reader;
+
+	if (index >= reader->scenario->client_count)
+		return expansion->clients[index - reader->scenario->client_count];
+	return (struct named_client){reader->clients[index].qdevice ? "" : reader->clients[index].name,
+				     reader->clients[index].node};
+}
+
+static void remember(struct expansion *expansion, const char *name, uint32_t node)
+{
+	for (uint32_t i = 0; i < known_count(expansion); i++)
+		if (known_client(expansion, i).node == node && strcmp(known_client(expansion, i).name, name) == 0)
+			return;
+	if (expansion->client_count > CLIENTS_MAX) /* reported when the step is parsed */
+		return;
+	if (expansion->client_count == expansion->client_capacity) {
+		const uint32_t capacity = 2 * expansion->client_count + 4;
+		struct named_client *clients = take(&expansion->reader->reading, capacity, sizeof(*clients));
+
+		if (expansion->client_count > 0)
+			memcpy(clients, expansion->clients, expansion->client_count * sizeof(*clients));
+		expansion->clients = clients;
+		expansion->client_capacity = capacity;
+	}
+	expansion->clients[expansion->client_count++] = (struct named_client){name, node};
+}
+
+/* Marks the nodes that have a client of this name, and returns their number. */
+static uint32_t mark_nodes_of(const struct expansion *expansion, const char *name, bool *on)
+{
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; *name != '\0' && i < known_count(expansion); i++) {
+		if (strcmp(known_client(expansion, i).name, name) != 0)
+			continue;
+		on[known_client(expansion, i).node] = true;
+		count++;
+	}
+	return count;
+}
+
+/* The first client of a node, or of any node if `node` is negative. NULL if there is none. */
+static const char *first_client(const struct expansion *expansion, int node)
+{
+	for (uint32_t i = 0; i < known_count(expansion); i++)
+		if ((node < 0 || known_client(expansion, i).node == (uint32_t)node) &&
+		    *known_client(expansion, i).name)
+			return known_client(expansion, i).name;
+	return NULL;
+}
+
+/* ---- one step ---- */
+
+static bool is_several(const struct reader *reader, const struct tree *nodes)
+{
+	return nodes->kind == TREE_LIST || is_group(reader, nodes) ||
+	       (nodes->kind == TREE_SCALAR && strcmp(nodes->text, "all") == 0);
+}
+
+static _Noreturn void reject_new_client(const struct expansion *expansion, enum verb verb, const struct tree *name)
+{
+	struct reader *reader = expansion->reader;
+	const char *other = first_client(expansion, -1);
+
+	if (reader->clients_incomplete)
+		mistake_follows(&reader->reading);
+	mistake(&reader->reading, name->at,
+		"%s: no earlier step creates client %s: %s%s%sgive its node, as in {node: %s, client: %.64s}",
+		verb_name(verb), quoted(&reader->reading, name->text, name->size), other ? "use '" : "",
+		other ? other : "", other ? "', or " : "", example_node(reader), name->text);
+}
+
+/* Converts `trackstop: app` to a mapping. Returns NULL if the value is not a client. */
+static const struct tree *from_name(const struct expansion *expansion, enum verb verb, const struct tree *value,
+				    bool *on)
+{
+	struct reader *reader = expansion->reader;
+	const char *client;
+	uint32_t nodeid = 0;
+	bool is_node;
+
+	if (value->kind != TREE_SCALAR || tree_is_null(value))
+		return NULL;
+	is_node = is_several(reader, value) || strcmp(value->text, "qnetd") == 0 ||
+		  find_nodeid(reader, value, verb_name(verb), &nodeid);
+	if (mark_nodes_of(expansion, value->text, on) > 0 && !(is_node && verb == VERB_KILL))
+		return with_pair(reader, new_collection(reader, TREE_MAP, value->at, 0), "client", value);
+	if (!verb_is_call(verb) || verb == VERB_SETEXPECTED || verb == VERB_SETVOTES)
+		return NULL;
+	if (!is_node && verb <= VERB_TRACKSTOP)
+		reject_new_client(expansion, verb, value);
+	/* The generic advice, {node: 1}, would open another client. */
+	client = first_client(expansion, scenario_node_index(reader->scenario, nodeid));
+	if (client != NULL && (verb == VERB_TRACKSTOP || verb == VERB_DISPATCH || verb == VERB_FINALIZE))
+		mistake(&reader->reading, value->at, "%s: expected a client, found %s: write '%s: %s'",
+			verb_name(verb), quoted(&reader->reading, value->text, value->size), verb_name(verb), client);
+	return NULL;
+}
+
+/* Adds a copy of the step for each marked node, in ascending order. */
+static void add_parts(struct expansion *expansion, enum verb verb, const struct tree *call, const char *name,
+		      const bool *on)
+{
+	struct reader *reader = expansion->reader;
+	const uint32_t first = expansion->steps.count;
+
+	for (uint32_t node = 0; node < reader->scenario->node_count; node++) {
+		struct flat_step part = *expansion->step;
+		const char *id;
+
+		if (!on[node])
+			continue;
+		id = take_format(&reader->reading, "%u", reader->nodes[node].nodeid);
+		part.tree = with_pair(reader, part.tree, verb_name(verb),
+				      with_pair(reader, call, "node", new_scalar(reader, call->at, id)));
+		part.continues = expansion->steps.count > first;
+		append_flat_step(reader, &expansion->steps, part);
+		remember(expansion, name, node);
+	}
+	if (expansion->steps.count - first == 1)
+		return;
+	for (uint32_t i = first; i < expansion->steps.count; i++) {
+		expansion->steps.list[i].part_nodes = on;
+		expansion->steps.list[i].is_continued = i + 1 < expansion->steps.count;
+	}
+	reader->scenario->has_repeats = true; /* step numbers differ from indexes */
+}
+
+/* Returns false if the step needs no change, or has an error that is reported when it is parsed. */
+static bool expand_call(struct expansion *expansion, enum verb verb, const struct tree *value)
+{
+	struct reader *reader = expansion->reader;
+	const struct tree *node = value->kind == TREE_MAP ? tree_get(value, "node") : NULL, *client;
+	const struct tree *call = value;
+	const char *name;
+	bool *on = NULL;
+
+	if (node == NULL || is_several(reader, node))
+		on = take(&reader->reading, reader->scenario->node_count, sizeof(*on));
+	if (value->kind != TREE_MAP && (call = from_name(expansion, verb, value, on)) == NULL)
+		return false;
+	client = tree_get(call, "client");
+	if (client != NULL && client->kind != TREE_SCALAR)
+		return false;
+	name = client != NULL ? client->text : CLIENT_DEFAULT_NAME;
+	if (on == NULL) {
+		uint32_t nodeid;
+
+		if (find_nodeid(reader, node, "node", &nodeid) && scenario_node_index(reader->scenario, nodeid) >= 0)
+			remember(expansion, name, (uint32_t)scenario_node_index(reader->scenario, nodeid));
+		else
+			reader->clients_incomplete = true;
+		return false;
+	}
+	if (node != NULL) {
+		const struct index_list nodes = read_nodes(reader, node, "node");
+
+		if (nodes.count == 0)
+			mistake(&reader->reading, node->at, "node: the list is empty");
+		for (uint32_t i = 0; i < nodes.count; i++)
+			on[nodes.index[i]] = true;
+	} else if (mark_nodes_of(expansion, name, on) == 0) {
+		if (client != NULL && call->count == 1)
+			reject_new_client(expansion, verb, client);
+		return false;
+	}
+	add_parts(expansion, verb, call, name, on);
+	return true;
+}
+
+static void expand_step(void *context)
+{
+	struct expansion *expansion = context;
+	const struct tree *tree = expansion->step->tree;
+
+	for (size_t i = 0; tree->kind == TREE_MAP && expansion->step->closes == NULL && i < tree->count; i++) {
+		const enum verb verb = verb_by_name(tree->items[2 * i]->text);
+		const struct vocabulary *words = verb == VERB_KILL    ? &words_kill
+						 : verb == VERB_FAULT ? &words_fault
+								      : words_call(verb);
+
+		if (uses_client(verb) &&
+		    expand_call(expansion, verb, resolve_aliases(expansion->reader, words, tree->items[2 * i + 1])))
+			return;
+	}
+	append_flat_step(expansion->reader, &expansion->steps, *expansion->step);
+}
+
+void expand_client_steps(struct reader *reader)
+{
+	struct expansion expansion = {.reader = reader};
+
+	for (uint32_t i = 0; i < reader->flat_count; i++) {
+		struct flat_step failed = reader->flat[i];
+
+		expansion.step = &reader->flat[i];
+		if (attempt(&reader->reading, expand_step, &expansion))
+			continue;
+		if (expansion.steps.count == STEPS_MAX)
+			mistake_follows(&reader->reading);
+		reader->clients_incomplete = failed.failed = true;
+		append_flat_step(reader, &expansion.steps, failed);
+	}
+	reader->flat = expansion.steps.list;
+	reader->flat_count = expansion.steps.count;
+}
+
+/* A YAML alias also repeats a position, but then the node does not ascend. */
+bool continues_step(const struct scenario *scenario, uint32_t step)
+{
+	const struct step *now = &scenario->steps[step], *before = step > 0 ? now - 1 : NULL;
+
+	return before != NULL && uses_client(now->verb) && before->verb == now->verb && now->at.line != 0 &&
+	       before->at.line == now->at.line && before->at.column == now->at.column &&
+	       before->round == now->round &&
+	       scenario->clients[before->client].node < scenario->clients[now->client].node;
+}

@@ -1,0 +1,156 @@
+#include "sim/scenario/node_groups.h"
+
+#include "sim/conf/conf.h"
+#include "sim/scenario/node_names.h"
+#include "sim/scenario/short_forms.h"
+
+#define GROUPS_SHOWN 16u
+#define EXPANDED_MAX (2 * NODES_MAX) /* more than this must contain duplicates */
+
+static const struct tree *members_of(const struct reader *reader, const struct tree *name)
+{
+	return reader->groups != NULL && name->kind == TREE_SCALAR ? tree_get(reader->groups, name->text) : NULL;
+}
+
+bool is_group(const struct reader *reader, const struct tree *name)
+{
+	return members_of(reader, name) != NULL;
+}
+
+void define_groups(struct reader *reader, const struct tree *groups)
+{
+	if (groups->kind != TREE_MAP)
+		expected(reader, groups, "groups", "names and their nodes, as in {fra: [1, 2], ams: [3, 4]}");
+	for (size_t i = 0; i < groups->count; i++) {
+		const struct tree *members = groups->items[2 * i + 1];
+		const char *name = read_new_name(reader, groups->items[2 * i]);
+
+		expect_list(reader, members, name, "nodes");
+		if (members->count == 0)
+			mistake(&reader->reading, members->at, "groups: %s is empty: list its nodes", name);
+		for (uint32_t k = 0; k < members->count; k++)
+			if (tree_get(groups, read_text(reader, members->items[k], name)) != NULL)
+				mistake(&reader->reading, members->items[k]->at,
+					"groups: %s is the name of a group: a group lists nodes, and needs a name of "
+					"its own",
+					members->items[k]->text);
+	}
+	reader->groups = groups;
+}
+
+void check_groups(struct reader *reader)
+{
+	for (size_t i = 0; reader->groups != NULL && i < reader->groups->count; i++) {
+		const struct tree *name = reader->groups->items[2 * i];
+		uint32_t nodeid;
+
+		if (find_nodeid(reader, name, "groups", &nodeid) &&
+		    scenario_node_index(reader->scenario, nodeid) >= 0)
+			mistake(&reader->reading, name->at, "groups: %s is the name of a node: choose another name",
+				name->text);
+		reader->takes_server = true;
+		(void)read_nodes(reader, reader->groups->items[2 * i + 1], name->text);
+		reader->takes_server = reader->server_named = false;
+	}
+}
+
+/* Errors about a member are reported where the group is used. */
+static const struct tree *member_at(struct reader *reader, const struct tree *member, struct position at)
+{
+	struct tree *copy = take(&reader->reading, 1, sizeof(*copy));
+
+	*copy = *member;
+	copy->at = at;
+	return copy;
+}
+
+/* The number of nodes that every `stride`th name stands for, or 0 if none of the names is a group. */
+static uint32_t expanded_count(struct reader *reader, const struct tree *const *names, size_t count, size_t stride)
+{
+	uint32_t total = 0;
+	bool has_group = false;
+
+	for (size_t i = 0; reader->groups != NULL && i < count; i++) {
+		const struct tree *members = members_of(reader, names[i * stride]);
+
+		has_group = has_group || members != NULL;
+		total += members != NULL ? members->count : 1;
+		if (has_group && total > EXPANDED_MAX)
+			mistake(&reader->reading, names[i * stride]->at, "these groups list more than %u nodes",
+				EXPANDED_MAX);
+	}
+	return has_group ? total : 0;
+}
+
+const struct tree *expand_groups(struct reader *reader, const struct tree *nodes)
+{
+	const struct tree *const *names = nodes->kind == TREE_LIST ? nodes->items : &nodes;
+	const uint32_t count = nodes->kind == TREE_LIST ? nodes->count : 1,
+		       total = expanded_count(reader, names, count, 1);
+	struct tree *list;
+
+	if (total == 0)
+		return nodes;
+	list = new_collection(reader, TREE_LIST, nodes->at, total);
+	for (uint32_t i = 0; i < count; i++) {
+		const struct tree *members = members_of(reader, names[i]);
+
+		if (members == NULL)
+			list->items[list->count++] = names[i];
+		for (uint32_t k = 0; members != NULL && k < members->count; k++)
+			list->items[list->count++] = member_at(reader, members->items[k], names[i]->at);
+	}
+	return list;
+}
+
+/* The index of the node, or -1. The caller's caller reports an unknown one. */
+static int node_of_key(struct reader *reader, const struct tree *key)
+{
+	uint32_t nodeid;
+
+	if (!find_nodeid(reader, new_scalar(reader, key->at, key->text), key->text, &nodeid))
+		return -1;
+	return scenario_node_index(reader->scenario, nodeid);
+}
+
+const struct tree *expand_group_keys(struct reader *reader, const struct tree *map)
+{
+	const uint32_t total = map->kind == TREE_MAP ? expanded_count(reader, map->items, map->count, 2) : 0;
+	struct tree *copy;
+	bool *has_entry;
+
+	if (total == 0)
+		return map;
+	copy = new_collection(reader, TREE_MAP, map->at, total);
+	has_entry = take(&reader->reading, reader->scenario->node_count, sizeof(*has_entry));
+	for (size_t i = 0; i < map->count; i++) {
+		const int node = node_of_key(reader, map->items[2 * i]);
+
+		if (node >= 0)
+			has_entry[node] = true;
+	}
+	for (size_t i = 0; i < map->count; i++) {
+		const struct tree *key = map->items[2 * i], *value = map->items[2 * i + 1],
+				  *members = members_of(reader, key);
+
+		if (members == NULL)
+			add_pair(copy, key, value);
+		for (uint32_t k = 0; members != NULL && k < members->count; k++) {
+			const int node = node_of_key(reader, members->items[k]);
+
+			if (node < 0 || !has_entry[node])
+				add_pair(copy, member_at(reader, members->items[k], key->at), value);
+		}
+	}
+	return copy;
+}
+
+const char *list_groups(struct reader *reader)
+{
+	const char *list = "";
+
+	for (size_t i = 0; reader->groups != NULL && i < reader->groups->count && i < GROUPS_SHOWN; i++)
+		list = take_format(&reader->reading, "%s%s%s", list, i == 0 ? "; the groups are " : ", ",
+				   reader->groups->items[2 * i]->text);
+	return list;
+}
