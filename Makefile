@@ -440,7 +440,7 @@ clean:  ## remove all build output
 	rm -rf build votesim
 
 help:  ## print this list
-	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile | expand -t 20
+	@sed -nE 's/^([a-z-]+):.*## (.*)/make \1\t\2/p' Makefile harness/make/*.mk | expand -t 20
 
 FORCE:
 .PHONY: all library release run test test-gate test-all systems install uninstall deb lint check-format report-template test-report report-screenshots coverage fuzz fuzz-corpus bench compare mutants mutants-all conform conform-live truth conf-verdicts wild clean help \

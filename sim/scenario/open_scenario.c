@@ -130,7 +130,7 @@ static char *format_head(const struct tree *head)
 	FILE *to = open_memstream(&text, &size);
 
 	ALWAYS_GETS(to != NULL);
-	if (!tree_get(head, "scenario"))
+	if (!tree_get(head, "scenario") && !tree_get(head, "name"))
 		fputs("scenario: session\n", to);
 	tree_write_keys(to, head, "", "", steps_key);
 	fputs("steps:\n", to);
