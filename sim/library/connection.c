@@ -15,7 +15,7 @@
 /* Of one call. Periodic events, such as a quorum device's polls, would otherwise keep it waiting forever. */
 #define BLOCK_MAX_NS (3600000 * SCENARIO_MS)
 
-struct connection {
+struct library_connection {
 	uint64_t handle;
 	struct votesim *sim; /* NULL once it is closed */
 	struct connection_callbacks callbacks;
@@ -29,11 +29,11 @@ struct connection {
 };
 
 /* Open connections in ascending order of handle. */
-static struct connection **connections;
+static struct library_connection **connections;
 static size_t connection_count;
 static uint64_t last_handle;
 
-static struct connection *find(uint64_t handle, enum client_library library)
+static struct library_connection *find(uint64_t handle, enum client_library library)
 {
 	for (size_t i = connection_count; i-- > 0;)
 		if (connections[i]->handle == handle)
@@ -49,14 +49,15 @@ static int unlock_with(int error)
 
 /* ---- clients of the scenario ---- */
 
-static bool is_client_of(const struct scenario *scenario, uint32_t client, const struct connection *connection)
+static bool is_client_of(const struct scenario *scenario, uint32_t client,
+			 const struct library_connection *connection)
 {
 	return client < scenario->client_count &&
 	       scenario->nodes[scenario->clients[client].node].nodeid == connection->nodeid &&
 	       strcmp(scenario->clients[client].name, connection->name) == 0;
 }
 
-static uint32_t client_of(struct connection *connection)
+static uint32_t client_of(struct library_connection *connection)
 {
 	const struct scenario *scenario = session_scenario(connection->sim->session);
 
@@ -68,7 +69,7 @@ static uint32_t client_of(struct connection *connection)
 	return connection->client;
 }
 
-static bool is_name_free(struct connection *connection)
+static bool is_name_free(struct library_connection *connection)
 {
 	const uint32_t index = client_of(connection);
 	const struct world *world = session_world(connection->sim->session);
@@ -86,14 +87,14 @@ static bool is_name_free(struct connection *connection)
 }
 
 /* The first handle on a node is "client", the default name in steps. Names are reused, as each new one costs a replay. */
-static void choose_name(struct connection *connection)
+static void choose_name(struct library_connection *connection)
 {
 	(void)snprintf(connection->name, sizeof connection->name, "client");
 	for (uint32_t number = 2; !is_name_free(connection); number++)
 		(void)snprintf(connection->name, sizeof connection->name, "client%u", number);
 }
 
-static struct client_status status_of(struct connection *connection)
+static struct client_status status_of(struct library_connection *connection)
 {
 	const struct world *world = connection->sim ? session_world(connection->sim->session) : NULL;
 
@@ -110,7 +111,7 @@ static bool can_dispatch(void *connection)
 
 /* ---- descriptors ---- */
 
-static void update(struct connection *connection)
+static void update(struct library_connection *connection)
 {
 	const struct client_status status = status_of(connection);
 	char byte = 0;
@@ -146,7 +147,7 @@ void connections_detach(struct votesim *sim)
 
 int connection_fd(uint64_t handle, enum client_library library, int *fd)
 {
-	struct connection *connection;
+	struct library_connection *connection;
 	int pair[2];
 
 	library_lock();
@@ -194,7 +195,7 @@ static bool has_reply(void *sim)
 	return ((const struct votesim *)sim)->call.has_reply;
 }
 
-static int report_blocked(const struct connection *connection, enum verb verb)
+static int report_blocked(const struct library_connection *connection, enum verb verb)
 {
 	simulation_error(connection->sim,
 			 "%s_%s() on node %u is still blocked, and no remaining event wakes it within an hour of "
@@ -204,7 +205,7 @@ static int report_blocked(const struct connection *connection, enum verb verb)
 }
 
 /* A settled cluster is settled again afterwards. In the middle of a change, no more time passes than the reply takes. */
-static int run_step(const struct connection *connection, enum verb verb, const char *keys)
+static int run_step(const struct library_connection *connection, enum verb verb, const char *keys)
 {
 	struct votesim *sim = connection->sim;
 	const struct world *world = session_world(sim->session);
@@ -216,7 +217,7 @@ static int run_step(const struct connection *connection, enum verb verb, const c
 	return simulation_run(sim, step, settles ? UNTIL_SETTLED : UNTIL_BEGUN);
 }
 
-static int call(struct connection *connection, enum verb verb, const char *keys)
+static int call(struct library_connection *connection, enum verb verb, const char *keys)
 {
 	struct votesim *sim = connection->sim;
 	uint32_t steps;
@@ -251,7 +252,7 @@ static int call(struct connection *connection, enum verb verb, const char *keys)
 int connection_call(uint64_t handle, enum client_library library, enum verb verb, struct vq_info *info,
 		    const char *format, ...)
 {
-	struct connection *connection;
+	struct library_connection *connection;
 	char keys[STEP_TEXT_MAX - 128];
 	va_list arguments;
 	int error;
@@ -269,7 +270,8 @@ int connection_call(uint64_t handle, enum client_library library, enum verb verb
 
 int connection_open(uint64_t *handle, const struct connection_callbacks *callbacks)
 {
-	struct connection connection = {.callbacks = *callbacks, .client = NO_CLIENT, .fd = -1, .peer_fd = -1};
+	struct library_connection connection = {
+		.callbacks = *callbacks, .client = NO_CLIENT, .fd = -1, .peer_fd = -1};
 	int error;
 
 	if (!handle)
@@ -287,14 +289,14 @@ int connection_open(uint64_t *handle, const struct connection_callbacks *callbac
 		return unlock_with(error);
 	*handle = connection.handle = ++last_handle;
 	(void)client_of(&connection);
-	connections = reallocate(connections, connection_count + 1, sizeof(struct connection *));
+	connections = reallocate(connections, connection_count + 1, sizeof(struct library_connection *));
 	connections[connection_count++] = memcpy(allocate(1, sizeof connection), &connection, sizeof connection);
 	return unlock_with(VQ_OK);
 }
 
 int connection_close(uint64_t handle, enum client_library library)
 {
-	struct connection *connection;
+	struct library_connection *connection;
 	size_t i = 0;
 
 	library_lock();
@@ -309,7 +311,7 @@ int connection_close(uint64_t handle, enum client_library library)
 			       ""); /* a scenario's client would reconnect in order to finalize */
 	while (connections[i] != connection)
 		i++;
-	memmove(connections + i, connections + i + 1, (--connection_count - i) * sizeof(struct connection *));
+	memmove(connections + i, connections + i + 1, (--connection_count - i) * sizeof(struct library_connection *));
 	if (!connection_count) {
 		free(connections);
 		connections = NULL;
@@ -336,7 +338,7 @@ __attribute__((destructor)) static void free_connections(void)
 /* ---- dispatch ---- */
 
 /* Unlocks, and calls the application. The lists are on the stack, so that a longjmp() leaks nothing. */
-static void deliver_unlocked(const struct connection *connection)
+static void deliver_unlocked(const struct library_connection *connection)
 {
 	const struct connection_callbacks callbacks = connection->callbacks;
 	const uint64_t handle = connection->handle;
@@ -358,7 +360,7 @@ int connection_dispatch(uint64_t handle, enum client_library library, int type)
 	if (!blocks && !takes_one && type != VQ_DISPATCH_ALL)
 		return VQ_ERR_INVALID_PARAM;
 	for (bool is_first = true;; is_first = false) {
-		struct connection *connection;
+		struct library_connection *connection;
 		int error;
 
 		library_lock();
@@ -388,7 +390,7 @@ int connection_dispatch(uint64_t handle, enum client_library library, int type)
 
 int connection_get_context(uint64_t handle, enum client_library library, void **context)
 {
-	const struct connection *connection;
+	const struct library_connection *connection;
 
 	library_lock();
 	connection = find(handle, library);
@@ -399,7 +401,7 @@ int connection_get_context(uint64_t handle, enum client_library library, void **
 
 int connection_set_context(uint64_t handle, enum client_library library, void *context)
 {
-	struct connection *connection;
+	struct library_connection *connection;
 
 	library_lock();
 	connection = find(handle, library);

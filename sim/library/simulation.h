@@ -5,10 +5,10 @@
 #include <pthread.h>
 
 #include "sim/library/votesim.h"
-#include "sim/stage/session.h"
+#include "sim/stage/api_session.h"
 
 struct votesim {
-	struct session *session;
+	struct api_session *session;
 	unsigned int flags;
 	pthread_t owner; /* the thread that opened it: only its blocking calls advance virtual time */
 	uint32_t failures_reported;

@@ -7,7 +7,7 @@
 
 #define NO_OP_STEP "  - wait: 0s\n"
 
-struct parser {
+struct open_parser {
 	struct reader reader;
 	struct scenario scenario;
 	struct step *steps;
@@ -17,13 +17,13 @@ struct parser {
 };
 
 struct open_scenario {
-	struct parser *parser;
+	struct open_parser *parser;
 	char *text;
 	size_t size, capacity;
 	uint32_t lines;
-	struct {                       /* the state before the last append */
-		struct parser *parser; /* if it was replaced; otherwise `copy` has its state */
-		struct parser copy;
+	struct {                            /* the state before the last append */
+		struct open_parser *parser; /* if it was replaced; otherwise `copy` has its state */
+		struct open_parser copy;
 		size_t size;
 		uint32_t lines;
 	} undo;
@@ -45,7 +45,7 @@ static void append_text(struct open_scenario *open, const char *text)
 		open->lines++;
 }
 
-struct document {
+struct yaml_input {
 	struct reading *reading;
 	const char *text;
 	struct tree_stream *stream;
@@ -54,7 +54,7 @@ struct document {
 
 static void read_only_document(void *context)
 {
-	struct document *document = context;
+	struct yaml_input *document = context;
 	const struct tree *second;
 
 	document->stream = tree_open(document->reading, document->text, strlen(document->text));
@@ -68,7 +68,7 @@ static void read_only_document(void *context)
 /* NULL on error. */
 static struct tree *parse_yaml(struct reading *reading, const char *text)
 {
-	struct document document = {reading, text, NULL, NULL};
+	struct yaml_input document = {reading, text, NULL, NULL};
 
 	(void)attempt(reading, read_only_document, &document);
 	if (document.stream)
@@ -141,7 +141,7 @@ static char *format_head(const struct tree *head)
 /* ---- parsing ---- */
 
 struct parse_job {
-	struct parser *parser;
+	struct open_parser *parser;
 	const struct tree *tree;
 };
 
@@ -153,7 +153,7 @@ static void refuse_programs(struct reader *reader, struct position at)
 }
 
 /* The steps in reader->flat. */
-static void add_flat_steps(struct parser *parser, struct position at)
+static void add_flat_steps(struct open_parser *parser, struct position at)
 {
 	struct reader *reader = &parser->reader;
 	const uint32_t first = parser->scenario.step_count, count = first + reader->flat_count;
@@ -178,7 +178,7 @@ static void add_flat_steps(struct parser *parser, struct position at)
 static void read_head_and_steps(void *context)
 {
 	const struct parse_job *job = context;
-	struct parser *parser = job->parser;
+	struct open_parser *parser = job->parser;
 	const struct tree *matrix = tree_get(job->tree, "matrix");
 
 	if (matrix)
@@ -207,7 +207,7 @@ static void read_more_steps(void *context)
 	add_flat_steps(job->parser, job->tree->at);
 }
 
-static void parser_free(struct parser *parser)
+static void parser_free(struct open_parser *parser)
 {
 	if (!parser)
 		return;
@@ -217,9 +217,9 @@ static void parser_free(struct parser *parser)
 }
 
 /* Parses the whole text. NULL on error. */
-static struct parser *parser_new(const char *text, char *error)
+static struct open_parser *parser_new(const char *text, char *error)
 {
-	struct parser *parser = allocate(1, sizeof *parser);
+	struct open_parser *parser = allocate(1, sizeof *parser);
 	struct parse_job job = {parser, NULL};
 
 	parser->reader.reading = new_reading(OPEN_SCENARIO_PATH, error);
@@ -259,7 +259,7 @@ static void copy_node_state(void *context)
 	reader->running = arena_copy(&reader->reading, reader->running, count, sizeof *reader->running);
 }
 
-static bool parser_append(struct parser *parser, const char *steps, uint32_t lines_before, char *error)
+static bool parser_append(struct open_parser *parser, const char *steps, uint32_t lines_before, char *error)
 {
 	struct reading *reading = &parser->reader.reading;
 	struct parse_job job = {parser, NULL};
@@ -273,15 +273,36 @@ static bool parser_append(struct parser *parser, const char *steps, uint32_t lin
 	return !reading->failed;
 }
 
+/* Of the `nodes` of a reload. False also where that is hard to see. */
+static bool lists_known_nodes(const struct scenario *scenario, const struct tree *nodes)
+{
+	int last;
+
+	if (nodes->kind == TREE_SCALAR) { /* a count: the ids from 1 on */
+		last = scenario_find_node(scenario, nodes->text);
+		return last >= 0 && scenario->nodes[last].nodeid == (uint32_t)last + 1;
+	}
+	for (uint32_t i = 0; i < nodes->count; i++) {
+		const struct tree *node = nodes->items[i];
+
+		if (node->kind == TREE_MAP && !tree_get(node, "name"))
+			node = tree_get(node, "nodeid");
+		if (!node || node->kind != TREE_SCALAR || scenario_find_node(scenario, node->text) < 0)
+			return false;
+	}
+	return nodes->kind == TREE_LIST;
+}
+
 /* The parser collects the nodes of all reloads before it reads any step. */
-static bool may_add_nodes(const struct tree *tree)
+static bool may_add_nodes(const struct scenario *scenario, const struct tree *tree)
 {
 	const struct tree *reload = tree->kind == TREE_MAP ? tree_get(tree, "reload") : NULL;
 
-	if (reload && reload->kind == TREE_MAP && (tree_get(reload, "nodes") || tree_get(reload, "corosync_conf")))
-		return true;
+	if (reload && reload->kind == TREE_MAP)
+		return tree_get(reload, "corosync_conf") ||
+		       (tree_get(reload, "nodes") && !lists_known_nodes(scenario, tree_get(reload, "nodes")));
 	for (uint32_t i = 0; tree->kind != TREE_SCALAR && i < tree->count; i++)
-		if (may_add_nodes(tree->items[tree->kind == TREE_MAP ? 2 * i + 1 : i]))
+		if (may_add_nodes(scenario, tree->items[tree->kind == TREE_MAP ? 2 * i + 1 : i]))
 			return true;
 	return false;
 }
@@ -296,7 +317,7 @@ void open_scenario_commit(struct open_scenario *open)
 
 void open_scenario_undo(struct open_scenario *open)
 {
-	struct parser *parser = open->parser, *copy = &open->undo.copy;
+	struct open_parser *parser = open->parser, *copy = &open->undo.copy;
 
 	open->size = open->undo.size;
 	open->lines = open->undo.lines;
@@ -326,7 +347,7 @@ bool open_scenario_append(struct open_scenario *open, const char *steps, const s
 	struct reading reading = new_reading("step", error);
 	const struct tree *tree = parse_yaml(&reading, steps);
 	char *text = tree ? format_steps(tree, timing) : NULL;
-	const bool parses_all = tree && may_add_nodes(tree);
+	const bool parses_all = tree && may_add_nodes(&open->parser->scenario, tree);
 	bool is_valid;
 
 	arena_free(reading.arena.blocks);

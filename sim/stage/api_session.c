@@ -3,14 +3,14 @@
  * more, such as another client, the session starts a new run and replays the earlier steps. Runs are deterministic, so the
  * replay reaches the same state; comparing the traces confirms it.
  */
-#include "sim/stage/session.h"
+#include "sim/stage/api_session.h"
 
 #include <inttypes.h>
 
 #include "sim/base/ensure.h"
 
 struct session_run {
-	struct session *session;
+	struct api_session *session;
 	struct run *run; /* NULL before the first step, and after the end */
 	struct run_result result;
 	struct trace trace;
@@ -19,7 +19,7 @@ struct session_run {
 	bool has_waited;   /* session_wait() has advanced the world since then */
 };
 
-struct session {
+struct api_session {
 	struct open_scenario *source;
 	struct observer observer;
 	struct session_run *current;
@@ -53,7 +53,7 @@ static void observe(void *ctx, const struct world_view *view, const struct obser
 		observer->observe(observer->ctx, view, observation);
 }
 
-static struct session_run *run_new(struct session *session, bool starts)
+static struct session_run *run_new(struct api_session *session, bool starts)
 {
 	const struct scenario *scenario = session_scenario(session);
 	struct session_run *run = allocate(1, sizeof *run);
@@ -101,7 +101,7 @@ static void run_steps(struct session_run *run, enum session_until until)
  * In a file, a step's timing decides when the previous step ends. Here that step may have ended already, or time may have
  * passed in it. Computes the timing with which a file starts `step` when the session does. False: that time has passed.
  */
-static bool translate_timing(const struct session *session, const struct step *step, struct step_timing *timing,
+static bool translate_timing(const struct api_session *session, const struct step *step, struct step_timing *timing,
 			     bool *differs, char *error)
 {
 	const struct session_run *run = session->current;
@@ -111,8 +111,12 @@ static bool translate_timing(const struct session *session, const struct step *s
 
 	*timing = (struct step_timing){.settle = step->settle};
 	*differs = false;
-	if (in_step ? !run->has_waited : step->settle && (!has_time || start_ns <= now_ns))
+	if (in_step && !run->has_waited)
 		return true;
+	if (!in_step && step->settle && (!has_time || start_ns <= now_ns)) {
+		*differs = has_time; /* on a lossy network, even a time in the past postpones settling */
+		return true;
+	}
 	if (in_step && (!has_time || start_ns > now_ns)) {
 		/* 1 ns later, because a step starts before the other events of its instant */
 		timing->has_after = *differs = !has_time;
@@ -133,7 +137,7 @@ static bool translate_timing(const struct session *session, const struct step *s
 	return false;
 }
 
-static bool append(struct session *session, const char *steps, char *error)
+static bool append(struct api_session *session, const char *steps, char *error)
 {
 	const uint32_t first = session_scenario(session)->step_count;
 	struct step_timing timing;
@@ -165,14 +169,14 @@ static bool looks_back(const struct scenario *scenario, uint32_t first)
 	return false;
 }
 
-static void set_mark(struct session *session)
+static void set_mark(struct api_session *session)
 {
 	stage_save(run_stage(session->current->run), &session->mark.stage);
 	session->mark.run = *session->current;
 	session->mark.is_valid = true;
 }
 
-static void return_to_mark(struct session *session)
+static void return_to_mark(struct api_session *session)
 {
 	struct session_run *run = session->current;
 	const struct session_run *mark = &session->mark.run;
@@ -186,7 +190,7 @@ static void return_to_mark(struct session *session)
 	run->steps_begun = mark->steps_begun;
 }
 
-static bool replay_all(struct session *session, enum session_until until, char *error)
+static bool replay_all(struct api_session *session, enum session_until until, char *error)
 {
 	struct session_run *old = session->current, *run = run_new(session, true);
 
@@ -210,7 +214,7 @@ static bool replay_all(struct session *session, enum session_until until, char *
 
 /* ---- the interface ---- */
 
-bool session_run(struct session *session, const char *steps, enum session_until until, char error[OPEN_ERROR_MAX])
+bool session_run(struct api_session *session, const char *steps, enum session_until until, char error[OPEN_ERROR_MAX])
 {
 	struct session_run *run = session->current;
 	const uint32_t first = session_scenario(session)->step_count;
@@ -245,7 +249,7 @@ bool session_run(struct session *session, const char *steps, enum session_until 
 	return true;
 }
 
-bool session_wait(struct session *session, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx)
+bool session_wait(struct api_session *session, uint64_t deadline_ns, bool (*done)(void *ctx), void *ctx)
 {
 	char error[OPEN_ERROR_MAX];
 
@@ -263,7 +267,7 @@ bool session_wait(struct session *session, uint64_t deadline_ns, bool (*done)(vo
 	return done(ctx);
 }
 
-void session_finish(struct session *session)
+void session_finish(struct api_session *session)
 {
 	char error[OPEN_ERROR_MAX];
 
@@ -282,10 +286,10 @@ void session_finish(struct session *session)
 	session->current->run = NULL;
 }
 
-struct session *session_open(const char *text, struct observer observer, char **steps, char error[OPEN_ERROR_MAX])
+struct api_session *session_open(const char *text, struct observer observer, char **steps, char error[OPEN_ERROR_MAX])
 {
 	struct open_scenario *source = open_scenario_new(text, steps, error);
-	struct session *session;
+	struct api_session *session;
 
 	if (!source)
 		return NULL;
@@ -296,7 +300,7 @@ struct session *session_open(const char *text, struct observer observer, char **
 	return session;
 }
 
-void session_close(struct session *session)
+void session_close(struct api_session *session)
 {
 	run_free(session->current);
 	stage_copy_free(&session->mark.stage);
@@ -304,38 +308,38 @@ void session_close(struct session *session)
 	free(session);
 }
 
-uint64_t session_now_ns(const struct session *session)
+uint64_t session_now_ns(const struct api_session *session)
 {
 	return session->current->run ? world_now_ns(world_of(session->current)) : session->current->result.virtual_ns;
 }
 
-bool session_in_step(const struct session *session)
+bool session_in_step(const struct api_session *session)
 {
 	return session->current->run && world_step(world_of(session->current)) < session->current->steps_begun;
 }
 
-const struct scenario *session_scenario(const struct session *session)
+const struct scenario *session_scenario(const struct api_session *session)
 {
 	return open_scenario_get(session->source);
 }
 
-const struct world *session_world(const struct session *session)
+const struct world *session_world(const struct api_session *session)
 {
 	return session->current->run ? world_of(session->current) : NULL;
 }
 
-const struct run_result *session_result(const struct session *session)
+const struct run_result *session_result(const struct api_session *session)
 {
 	return &session->current->result;
 }
 
-const char *session_trace(struct session *session, size_t *size)
+const char *session_trace(struct api_session *session, size_t *size)
 {
 	*size = session->current->trace.size;
 	return *size ? session->current->trace.text : "";
 }
 
-struct open_scenario *session_source(struct session *session)
+struct open_scenario *session_source(struct api_session *session)
 {
 	return session->source;
 }
