@@ -1,10 +1,11 @@
 /*
  * Each client's run is cut into intervals. An interval ends when the cluster has settled, or when the client calls
- * trackstart or trackstop. Then the changes at the client's node are compared with the notifications that it got, and
- * each outcome counts that both occurred and is as documented. An outcome is credited when the client's queue is empty.
+ * trackstart, trackstop or finalize. Then the changes at the client's node are compared with the notifications that
+ * it got. An outcome counts if its situation occurred and the notifications are as documented, once the client's
+ * queue is empty.
  *
- * A real daemon's queue is invisible: a notification is observed only when it is dispatched. So the interval of a real
- * client that dispatches manually stays open until it has dispatched everything.
+ * A real daemon's queue is invisible: a notification is observed only when it is dispatched. So the interval of a
+ * real client that dispatches manually stays open until it has dispatched everything.
  */
 #include "sim/report/coverage/flag_observer.h"
 
@@ -215,13 +216,12 @@ static bool is_complete(const struct flag_observer *observer, uint32_t index, co
 						  (client->draining && client->dispatch_step == seen->step));
 }
 
-static void observe_settled(struct flag_observer *observer, const struct observation *seen)
+static void cut_if_complete(struct flag_observer *observer, uint32_t index, const struct observation *seen)
 {
-	for (uint32_t i = 0; i < observer->scenario->client_count; i++)
-		if (is_complete(observer, i, seen)) {
-			end_interval(observer, i);
-			begin_interval(observer, i);
-		}
+	if (!is_complete(observer, index, seen))
+		return;
+	end_interval(observer, index);
+	begin_interval(observer, index);
 }
 
 /* ---- clients ---- */
@@ -293,9 +293,11 @@ static void observe_client_reply(struct flag_observer *observer, const struct ob
 	} else if (seen->verb == VERB_TRACKSTART || seen->verb == VERB_TRACKSTOP) {
 		observe_tracking_reply(observer, seen);
 	} else if (seen->verb == VERB_DISPATCH && !seen->automatic) {
+		const struct step *step = &observer->scenario->steps[seen->step];
+
 		client->dispatch_step = seen->step;
-		client->draining = seen->number == VQ_OK &&
-				   observer->scenario->steps[seen->step].dispatch_type == VQ_DISPATCH_ALL;
+		client->draining = seen->number == VQ_OK && step->verb == VERB_DISPATCH &&
+				   step->client == seen->client && step->dispatch_type == VQ_DISPATCH_ALL;
 	}
 }
 
@@ -340,6 +342,8 @@ static void observe_client(struct flag_observer *observer, const struct observat
 	case OBSERVE_CALL:
 		if (seen->verb == VERB_TRACKSTART || seen->verb == VERB_TRACKSTOP)
 			observe_tracking_call(observer, seen);
+		else if (seen->verb == VERB_FINALIZE)
+			cut_if_complete(observer, seen->client, seen);
 		break;
 	case OBSERVE_FAULT:
 		observe_fault(client, seen);
@@ -403,8 +407,8 @@ void flag_observe(struct flag_observer *observer, const struct world_view *view,
 	observer->view = view;
 	switch (seen->kind) {
 	case OBSERVE_STEP_END:
-		if (seen->number == 1)
-			observe_settled(observer, seen);
+		for (uint32_t i = 0; seen->number == 1 && i < observer->scenario->client_count; i++)
+			cut_if_complete(observer, i, seen);
 		break;
 	case OBSERVE_RING:
 		observe_new_ring(&observer->nodes[seen->node], seen);
