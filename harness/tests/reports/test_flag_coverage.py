@@ -106,9 +106,8 @@ def test_the_first_line_is_one_figure_and_untried_flags_are_listed(program, tmp_
 
 def test_a_run_that_violates_a_rule_adds_no_behaviour(program, tmp_path):
     text = pathlib.Path(ROOT, "scenarios/hazards/defect-two-reloads-abort.yaml").read_text()
-    text = text.replace("\n  - start: all\n", f"\n  - start: all\n  - {track('CURRENT')}\n", 1)
     (tmp_path / "s.yaml").write_text(text)
-    assert "current-snapshot" in exercised_by_file(cover(program, tmp_path, "s.yaml")[1])["s"], "a declared finding is no violation"
+    assert "changes-snapshot" in exercised_by_file(cover(program, tmp_path, "s.yaml")[1])["s"], "a declared finding is no violation"
     (tmp_path / "s.yaml").write_text(text.replace("findings: [no-abort]\n", ""))
     done = votesim(program, "run", "--coverage", "out", "s.yaml", cwd=tmp_path)
     assert done.returncode == 1 and "flag coverage: 0.0 % (0 of 43" in done.stdout
