@@ -1,0 +1,45 @@
+# The Python package, harness/votesim. It is copied with the metadata that makes pytest load its plugin.
+
+# The directory below $(prefix) that $(PYTHON) searches. With a prefix that it does not know, users set PYTHONPATH.
+SITE_DIRECTORY = import site, sys; \
+	print(next(path for path in [*site.getsitepackages(), site.getusersitepackages()] if path.startswith(sys.argv[1].rstrip("/") + "/lib")))
+pythondir = $(eval pythondir := $$(or $$(shell $$(PYTHON) -c '$$(SITE_DIRECTORY)' '$$(prefix)' 2>/dev/null),$$(prefix)/lib/python3/dist-packages))$(pythondir)
+
+# $1: the directory that contains the package. Without a RECORD file, pip does not uninstall what it did not install.
+write_dist_info = rm -rf $1/votesim-*.dist-info && install -d $1/votesim-$(VERSION).dist-info && cd $1/votesim-$(VERSION).dist-info && \
+	printf 'Metadata-Version: 2.1\nName: votesim\nVersion: %s\n' $(VERSION) > METADATA && \
+	printf '[pytest11]\nvotesim = votesim.pytest_entry\n' > entry_points.txt && chmod 644 METADATA entry_points.txt
+# $1: the package's directory. $2, $3: the directories of the library and of the program, relative to it. See locate.py.
+write_locations = printf 'library=%s\nprogram=%s\n' $2/$(SONAME) $3/votesim > $1/locations.txt && chmod 644 $1/locations.txt
+
+# PYTHONPATH=build/python gives the package of the source tree, without the rest of harness/.
+all: $(BUILD)/python/votesim/py.typed
+$(BUILD)/python/votesim/py.typed:
+	@mkdir -p $(BUILD)/python
+	@ln -sfnr harness/votesim $(@D)
+	@$(call write_dist_info,$(BUILD)/python)
+
+install: install-python
+install-python: release
+	$(quiet)rm -rf $(call to, $(pythondir)/votesim)
+	$(quiet)$(INSTALL) -d $(call to, $(pythondir)/votesim)
+	$(quiet)$(INSTALL) -m 644 harness/votesim/*.py harness/votesim/py.typed $(call to, $(pythondir)/votesim)
+	$(quiet)$(call write_locations,$(call to, $(pythondir)/votesim),$(call relative,$(pythondir)/votesim,$(libdir)),$(call relative,$(pythondir)/votesim,$(bindir)))
+	$(quiet)$(call write_dist_info,$(call to, $(pythondir)))
+
+uninstall: uninstall-python
+uninstall-python:
+	$(quiet)rm -rf $(call to, $(pythondir)/votesim) $(call to, $(pythondir))/votesim-*.dist-info
+
+# For harness/setup.py: adds the library and the program to the package in the directory PACKAGE.
+python-bundle: release
+	$(quiet)$(INSTALL) -D -s $(RELEASE)/lib/$(SONAME) '$(PACKAGE)/bundled/lib/$(SONAME)'
+	$(quiet)$(INSTALL) -D -s $(RELEASE)/votesim '$(PACKAGE)/bundled/bin/votesim'
+	$(quiet)$(INSTALL) -D -s $(RELEASE)/votesim-agent '$(PACKAGE)/bundled/libexec/votesim/votesim-agent'
+	$(quiet)$(INSTALL) -D -m 644 -t '$(PACKAGE)/bundled/libexec/votesim/campaign' sim/search/campaign/*.py sim/search/campaign/*.html
+	$(quiet)$(call write_locations,'$(PACKAGE)',bundled/lib,bundled/bin)
+
+python-version:
+	@echo $(VERSION)
+
+.PHONY: install-python uninstall-python python-bundle python-version

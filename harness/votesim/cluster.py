@@ -1,0 +1,365 @@
+"""A cluster that a test drives step by step."""
+
+import collections
+import contextlib
+import dataclasses
+import itertools
+import os
+import pathlib
+import re
+import warnings
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any
+
+from . import program
+from .client import Client, Node
+from .constants import Error
+from .exceptions import CallError, CheckFailed, InputError, VotesimError, VotesimWarning, is_ours
+from .real_session import RealSession, run_scenario
+from .records import Callback, Info, Reply
+from .session import Session
+from .verbs import STEP_KEYS, Handler, Nodes, Verbs
+from .yaml_text import duration, flow
+
+__tracebackhide__ = is_ours
+SCENARIO_KEYS = ("scenario", "description", "tags", "findings", "choices", "totem", "network", "always")
+CLIENT_OPTIONS = ("dispatch", "callbacks", "slow", "in_callback", "library", "model")
+CALLS_WITH_VALUE = ("getinfo", "getquorate", "context_get")
+# A test has assertions of its own, and a generated one often has steps without effect.
+UNWANTED_NOTES = ("no callback", "no effect")
+
+
+@dataclasses.dataclass
+class Defaults:
+    """For keywords that a Cluster is not given. The pytest plugin sets them from its options."""
+
+    seed: int | str | None = None
+    real: program.Real = False
+    strict: bool = False
+    on_step: Callable[["Cluster"], None] | None = None
+
+
+defaults = Defaults()
+
+
+class Cluster(Verbs):
+    """A cluster in virtual time, with every node down. Use it as a context manager, or call close().
+
+    Keywords are the keys under `cluster:` in a scenario (nodes, quorum, corosync_conf, ...), and the top-level keys scenario,
+    description, tags, findings, choices, totem, network and always.
+
+    seed: selects another order of events.
+    real: True runs the installed corosync on every node; a path runs that build.
+    strict: a warning or an unexpected hazard fails the final checks.
+    """
+
+    def __init__(self, nodes: int | Iterable[Node | Mapping[str, Any]] | None = None, *, seed: int | str | None = None,
+                 real: program.Real | None = None, strict: bool | None = None, **keys: Any) -> None:
+        self.seed = defaults.seed if seed is None else seed
+        self.real = defaults.real if real is None else real
+        self.strict = defaults.strict if strict is None else strict
+        self.failures: list[str] = []  # the verdicts that were raised
+        self.notes: list[str] = []  # the hazards and warnings that were issued
+        self._groups = keys.get("groups") or {}
+        self._clients: dict[tuple[int, str], Client] = {}
+        self._undelivered: collections.deque[tuple[Handler, Callback]] = collections.deque()
+        self._steps_with_raised_error: set[int] = set()
+        self._node_ids: dict[Node, int] = {}
+        self._final_scenario: str | None = None
+        self._is_checked = False
+        head = {key: keys.pop(key) for key in SCENARIO_KEYS if key in keys} | {"seed": self.seed}
+        if isinstance(keys.get("corosync_conf"), (str, os.PathLike)):  # so that the saved scenario runs in any directory
+            keys["corosync_conf"] = os.path.abspath(keys["corosync_conf"])
+        head["cluster"] = {key: value for key, value in {"nodes": nodes, **keys}.items() if value is not None}
+        text = flow({key: value for key, value in head.items() if value is not None})
+        self._session = RealSession(text, self.real) if self.real else Session(text)
+
+    def __repr__(self) -> str:
+        return f"<votesim.Cluster, {'real' if self.real else 'simulated'}{', closed' if self.closed else ''}>"
+
+    # ---- steps ----
+
+    def step(self, step: str | Mapping[str, Any] | Iterable[Mapping[str, Any] | str], *, begin: bool = False) -> None:
+        """Runs a step or a list of steps, given as YAML text or as Python values. A library call in it never raises CallError."""
+        self._run(step if isinstance(step, str) else flow(step), begin)
+        self._call_handlers()
+
+    def begin(self, step: str | Mapping[str, Any]) -> None:
+        """Starts a step, and returns before any virtual time has passed. The next step may use after, at or settle=False."""
+        self.step(step, begin=True)
+
+    def expect(self, **expectations: Any) -> None:
+        """Checks the keys of an `expect`: expect(quorate={3: False})."""
+        self.step({"expect": expectations})
+
+    def _open_session(self) -> Session:
+        if self.closed:
+            raise InputError("the cluster is closed")
+        return self._session
+
+    def _run(self, text: str, begin: bool) -> None:
+        failures = self._open_session().step(text, begin)
+        self._is_checked = False
+        if defaults.on_step:
+            defaults.on_step(self)
+        self._raise_new(failures)
+
+    def _raise_new(self, failures: list[str]) -> None:
+        # A message that names no step, such as "too many failures", is the same for different failures.
+        new = [failure for failure in failures if failure not in self.failures or not self._is_checked and "\n" not in failure]
+        if new:
+            self.failures += new
+            raise CheckFailed("\n".join(new), self.scenario)
+
+    def _run_verb(self, verb: str, value: object, keys: dict[str, Any]) -> None:
+        if unknown := [key for key in keys if key not in STEP_KEYS]:
+            raise InputError(f"{verb}() has no keyword {unknown[0]!r}: those of a step are {', '.join(STEP_KEYS)}")
+        timed = {key: duration(item) if key in ("at", "after") else item for key, item in keys.items() if key != "begin" and item is not None}
+        self._run(flow({verb: value, **timed}), bool(keys.get("begin")))
+
+    def _verb(self, verb: str, value: object, keys: dict[str, Any]) -> None:
+        self._run_verb(verb, value, keys)
+        self._call_handlers()
+
+    # ---- clients ----
+
+    def client(self, node: Node, name: str = "client") -> Client:
+        """The client of this name, such as one that a raw step created. Its first call connects it."""
+        self._read_events()
+        client = self._client(self._node_id(node), name)
+        client._is_claimed = True
+        return client
+
+    def _client(self, nodeid: int, name: str) -> Client:
+        if (nodeid, name) not in self._clients:
+            self._clients[nodeid, name] = Client(self, nodeid, name)
+        return self._clients[nodeid, name]
+
+    def _read_events(self) -> None:
+        for event in [] if self.closed else self._session.new_events():
+            if "callback" in event:
+                client, callback = self._client(event["node"], event["client"]), Callback.from_event(event)
+                client._callbacks.append(callback)
+                if client.on_callback:
+                    self._undelivered.append((client.on_callback, callback))
+            elif "reply" in event:
+                client, reply = self._client(event["node"], event["client"]), Reply.from_event(event)
+                client._replies.append(reply)
+                if reply.error == Error.OK and reply.call in ("initialize", "finalize"):
+                    client._is_finalized = reply.call == "finalize"
+
+    def _call_handlers(self) -> None:
+        """After the step, so that a handler may run steps itself."""
+        if any(client.on_callback for client in self._clients.values()):
+            self._read_events()
+        while self._undelivered:
+            handler, callback = self._undelivered.popleft()
+            handler(callback)
+
+    def _call(self, verb: str, node: Nodes, client: str | Client | None, keys: dict[str, Any], **arguments: Any) -> Any:
+        nodeids = self._node_list(node)
+        if isinstance(client, Client):
+            if nodeids != [client.node]:
+                raise InputError(f"{verb}(): client {client.name} runs on node {client.node}, not on {flow(nodeids)}")
+            return client._call(verb, keys, **arguments)
+        if verb in CALLS_WITH_VALUE and len(nodeids) != 1:
+            raise InputError(f"{verb}() returns one result, so it takes one node")
+        name = "client" if client is None else str(client)
+        arguments = {key: value for key, value in arguments.items() if value is not None}
+        arguments |= {key: keys.pop(key) for key in list(keys) if key not in STEP_KEYS}
+        self._read_events()
+        known = {nodeid: len(self._clients[nodeid, name]._replies) for nodeid in nodeids if (nodeid, name) in self._clients}
+        self._run_verb(verb, {"node": nodeids[0] if len(nodeids) == 1 else nodeids, "client": name, **arguments}, keys)
+        self._read_events()
+        results = []
+        for nodeid in nodeids:
+            target = self._client(nodeid, name)
+            if nodeid not in known:
+                target._options = {key: arguments[key] for key in CLIENT_OPTIONS if key in arguments}
+                target._is_claimed = client is not None
+            results.append(self._result(verb, target, target._replies[known.get(nodeid, 0):], keys.get("expect")))
+        self._call_handlers()
+        return results[0]
+
+    def _result(self, verb: str, client: Client, replies: list[Reply], expect: object) -> Any:
+        # A call first connects its client. If that fails, the call itself is not made.
+        reply = next((reply for reply in replies if reply.call == verb or reply.call == "initialize" and reply.error != Error.OK), None)
+        if not reply:
+            return None
+        if reply.error != Error.OK and not (isinstance(expect, Mapping) and ("reply" in expect or "result" in expect)):
+            self._steps_with_raised_error.add(reply.step)
+            raise CallError(reply.call, client.node, reply.error)
+        return reply.value if verb in CALLS_WITH_VALUE else reply.error
+
+    def _free_name(self, verb: str, nodeids: list[int], keys: dict[str, Any]) -> str:
+        """Each new name costs a replay of the session, so those of finalized clients are used again."""
+        options = {key: keys[key] for key in CLIENT_OPTIONS if key in keys}
+        # Only initialize opens a finalized client. As an extra step, it would take the timing of the call.
+        can_reopen = verb == "initialize" or not any(key in keys for key in ("at", "after", "settle"))
+
+        def is_free(client: Client | None) -> bool:
+            if client is None or client._options != options:
+                return client is None
+            return can_reopen if client._is_finalized else not client._is_claimed and verb != "initialize"
+
+        names = itertools.chain(["client"], (f"client{number}" for number in itertools.count(2)))
+        return next(name for name in names if all(is_free(self._clients.get((nodeid, name))) for nodeid in nodeids))
+
+    def _connect(self, verb: str, node: Nodes, client: str | Client | None, on_callback: Handler | None, keys: dict[str, Any], **arguments: Any) -> Any:
+        is_one = isinstance(node, (int, str)) and node != "all" and node not in self._groups
+        nodeids = self._node_list(node)
+        self._read_events()
+        if client is None:
+            client = self._free_name(verb, nodeids, keys)
+            used = [self._clients[nodeid, client] for nodeid in nodeids if (nodeid, client) in self._clients]
+            if len(used) == len(nodeids):  # these keys are valid only at the first use of a name
+                keys = {key: value for key, value in keys.items() if key not in CLIENT_OPTIONS}
+            for old in used:
+                self._reuse(old, verb)
+        name = client.name if isinstance(client, Client) else str(client)
+        before = {nodeid: len(self._clients[nodeid, name]._callbacks) for nodeid in nodeids if (nodeid, name) in self._clients}
+        try:
+            self._call(verb, nodeids, client, keys, **arguments)
+        except CallError:
+            for nodeid in set(nodeids) - before.keys():  # the test never gets this client
+                self._client(nodeid, name)._is_claimed = False
+            raise
+        clients = {nodeid: self._client(nodeid, name) for nodeid in nodeids}
+        for nodeid, new in clients.items():
+            new._is_claimed = True
+            if on_callback:
+                new.on_callback = on_callback
+                self._undelivered.extend((on_callback, callback) for callback in new._callbacks[before.get(nodeid, 0):])
+        self._call_handlers()
+        return clients[nodeids[0]] if is_one else clients
+
+    def _reuse(self, old: Client, verb: str) -> None:
+        """Hands the name of `old` to a new client, whose first call will be `verb`."""
+        new = self._clients[old.node, old.name] = Client(self, old.node, old.name)
+        new._options, new._is_finalized, new._is_claimed = old._options, old._is_finalized, False
+        if old._is_finalized and verb != "initialize":
+            new.initialize()
+
+    # ---- state: reading it is no step, and takes no virtual time ----
+
+    def _node_id(self, node: Node) -> int:
+        if isinstance(node, bool) or not isinstance(node, (int, str)):
+            raise InputError(f"expected the id or the name of one node, not {node!r}")
+        if node not in self._node_ids:  # a reload may have added it
+            names = self._open_session().names()
+            self._node_ids = {key: nodeid for nodeid, name in names.items() for key in (nodeid, str(nodeid), name) if key}
+            if node not in self._node_ids:
+                raise InputError(f"the cluster has no node {node!r}: its nodes are {', '.join(name or str(nodeid) for nodeid, name in names.items())}")
+        return self._node_ids[node]
+
+    def _node_list(self, nodes: Nodes) -> list[int]:
+        if nodes == "all":
+            return self.nodes
+        if isinstance(nodes, str) and nodes in self._groups:
+            return self._node_list(self._groups[nodes])
+        if isinstance(nodes, (int, str)) or not isinstance(nodes, Iterable):
+            return [self._node_id(nodes)]
+        return sorted(nodeid for node in nodes for nodeid in self._node_list(node))
+
+    @property
+    def nodes(self) -> list[int]:
+        """The ids of all nodes, up or down."""
+        return sorted(self._open_session().names())
+
+    def is_up(self, node: Node) -> bool:
+        return bool(self._open_session().nodes()[self._node_id(node)]["up"])
+
+    def quorate(self, node: Node) -> bool:
+        """False also if the node is down."""
+        return self._open_session().quorate(self._node_id(node))
+
+    def members(self, node: Node) -> list[int]:
+        """The sorted ids of the members that this node sees; empty if it is down."""
+        return sorted(self._open_session().nodes()[self._node_id(node)]["members"])
+
+    def info(self, node: Node) -> Info:
+        """What getinfo would return on this node. Raises CallError if the node is down."""
+        event = self._open_session().info(self._node_id(node))
+        if event is None:
+            raise CallError("getinfo", self._node_id(node), Error.LIBRARY)
+        return Info.from_event(event)
+
+    @property
+    def now_ns(self) -> int:
+        """Virtual time since the start."""
+        return self._open_session().now_ns()
+
+    @property
+    def now(self) -> float:
+        """Virtual time since the start, in seconds."""
+        return self.now_ns / 1e9
+
+    # ---- saving ----
+
+    @property
+    def scenario(self) -> str:
+        """The steps so far as a scenario file. Available after close(), too."""
+        return self._session.scenario() if self._final_scenario is None else self._final_scenario
+
+    def save(self, path: str | os.PathLike[str]) -> str:
+        """Writes the scenario, and returns the command that reproduces the session from it."""
+        pathlib.Path(path).write_text(self.scenario, encoding="utf-8")
+        return program.command_line(["run", *program.real_options(self.real), *["--strict"] * self.strict, "-v", os.fspath(path)])
+
+    # ---- the end ----
+
+    def _is_news(self, verdict: str) -> bool:
+        """An error that was raised as CallError needs no warning that the step did not expect it."""
+        step = re.search(r"^  where .*?, step (\d+)", verdict, re.M)
+        was_raised = "[refused-call]" in verdict.partition("\n")[0] and step and int(step[1]) in self._steps_with_raised_error
+        return not was_raised and not verdict.startswith(UNWANTED_NOTES)
+
+    def check(self) -> None:
+        """Runs the final checks, and issues hazards and warnings as VotesimWarning. More steps may follow.
+
+        Each failure is raised once: one that the test has already caught is not raised again.
+        """
+        session = self._open_session()
+        if self._is_checked:
+            return
+        self._is_checked = True
+        failures = session.finish()
+        notes = list(filter(self._is_news, session.notes()))
+        if self.strict and notes and not failures:
+            failures = list(filter(self._is_news, run_scenario(self.scenario, [*program.real_options(self.real), "--strict"]).failures))
+        notes = [note for note in notes if note not in self.notes]
+        self.notes += notes
+        self._raise_new(failures)
+        for note in notes:
+            warnings.warn(note, VotesimWarning, stacklevel=2)
+
+    @property
+    def closed(self) -> bool:
+        return self._final_scenario is not None
+
+    def close(self, check: bool = True) -> None:
+        """Runs the final checks and frees the simulation. The scenario and the clients' callbacks remain available."""
+        if self.closed:
+            return
+        try:
+            if check:
+                self.check()
+        finally:
+            try:
+                if check or not self.real:
+                    self._read_events()
+            finally:
+                self._final_scenario = self._session.scenario()
+                self._session.free()
+
+    def __enter__(self) -> "Cluster":
+        return self
+
+    def __exit__(self, exception_type: type[BaseException] | None, *details: object) -> None:
+        """A failure of the final checks must not hide the exception that ended the block. It is kept in `failures`."""
+        if exception_type is None:
+            self.close()
+            return
+        with contextlib.suppress(VotesimError), warnings.catch_warnings():
+            warnings.simplefilter("ignore", VotesimWarning)
+            self.close(check=issubclass(exception_type, Exception))

@@ -1,0 +1,56 @@
+"""Runs the votesim program, and splits its messages into verdicts."""
+
+import os
+import re
+import shlex
+import shutil
+import subprocess
+from collections.abc import Sequence
+
+from .exceptions import VotesimError
+from .locate import program_path
+
+OK, FAILED, INVALID = 0, 1, 2  # exit statuses, and results of libvotesim
+Real = bool | str | os.PathLike[str]
+
+
+def _name() -> str:
+    """What the user types to run the program."""
+    path, on_path = program_path(), shutil.which("votesim")
+    return "votesim" if on_path and os.path.samefile(on_path, path) else path
+
+
+def command_line(arguments: Sequence[str]) -> str:
+    return shlex.join([_name(), *arguments])
+
+
+def run(arguments: Sequence[str], cwd: str | os.PathLike[str]) -> "subprocess.CompletedProcess[str]":
+    environment = {name: value for name, value in os.environ.items() if name not in ("FORCE_COLOR", "CLICOLOR_FORCE")}
+    try:
+        done = subprocess.run([_name(), *arguments], executable=program_path(), cwd=cwd, env=environment, stdin=subprocess.DEVNULL,
+                              capture_output=True, encoding="utf-8", errors="replace")
+    except OSError as error:
+        raise VotesimError(f"cannot run {program_path()}: {error}") from None
+    if done.returncode not in (OK, FAILED, INVALID):
+        raise VotesimError(f"{command_line(arguments)} ended with status {done.returncode}\n{done.stderr}".rstrip())
+    return done
+
+
+def real_options(real: Real) -> list[str]:
+    if isinstance(real, bool):
+        return ["--real"] if real else []
+    return [f"--real={os.path.abspath(real)}"]
+
+
+def split_verdicts(text: str) -> list[str]:
+    """A verdict is a heading, followed by indented lines."""
+    return [verdict.rstrip() for verdict in re.findall(r"^\S.*(?:\n[ \t].*)*", text, re.M)]
+
+
+def is_failure(verdict: str) -> bool:
+    return verdict.startswith("FAILED")
+
+
+def without_reproduce(verdicts: str) -> str:
+    """For a session, that line names a file that does not exist."""
+    return re.sub(r"\n  reproduce .*(?:\n {12}.*)*", "", verdicts)

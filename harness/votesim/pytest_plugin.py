@@ -1,0 +1,163 @@
+"""The pytest plugin: options, the fixture votesim_cluster, failure reports, and the collection of scenario files."""
+
+import dataclasses
+import fnmatch
+import os
+import pathlib
+import re
+import tempfile
+import warnings
+from collections.abc import Callable, Generator, Iterator
+from typing import Any
+
+import pytest
+
+from .cluster import Cluster, defaults
+from .exceptions import VotesimError, VotesimWarning, is_ours
+from .pytest_scenarios import ScenarioFile
+from .session import SCENARIO_FILE
+
+__tracebackhide__ = is_ours
+REPORTED_CLUSTERS = 3  # a property-based test creates hundreds, and runs its smallest failing example last
+REPORTED_LINES = 60
+OWNED = pytest.StashKey[list[Cluster]]()  # created by the fixture
+HAS_PASSED = pytest.StashKey[bool]()
+USED = pytest.StashKey[list[Cluster]]()  # to be reported, most recently used last
+
+
+def pytest_addoption(parser: pytest.Parser) -> None:
+    group = parser.getgroup("votesim", "corosync cluster simulation")
+    group.addoption("--votesim-seed", metavar="SEED", help="use another order of events; a number, or text such as a commit id")
+    group.addoption("--votesim-real", action="store_true", help="run the installed corosync on every node, in virtual time")
+    group.addoption("--votesim-corosync", metavar="PATH", help="like --votesim-real, with this build of corosync")
+    group.addoption("--votesim-programs", action="store_true", help="let scenario files start the programs that they name")
+    group.addoption("--votesim-strict", action="store_true", help="fail a test on a warning, or on a hazard that it does not expect")
+    group.addoption("--votesim-save", metavar="DIR", help="save the scenarios of failed tests in DIR (default: pytest's temporary directory)")
+    parser.addini("votesim_files", "glob patterns of the scenario files to collect", type="args", default=["test_*.yaml", "test_*.yml"])
+
+
+def pytest_configure(config: pytest.Config) -> None:
+    config.addinivalue_line("markers", "votesim: a run of a votesim scenario file")
+    previous = dataclasses.replace(defaults)
+    config.add_cleanup(lambda: vars(defaults).update(vars(previous)))
+    corosync = config.getoption("votesim_corosync")
+    defaults.seed = config.getoption("votesim_seed")
+    defaults.real = config.invocation_params.dir / corosync if corosync else config.getoption("votesim_real")
+    defaults.strict = config.getoption("votesim_strict")
+    if defaults.seed == "":
+        raise pytest.UsageError("--votesim-seed: expected a number or a non-empty text")
+    if corosync and not os.path.exists(corosync):
+        raise pytest.UsageError(f"--votesim-corosync: {corosync} does not exist")
+
+
+def pytest_report_header() -> list[str]:
+    settings = [f"seed {defaults.seed}"] * (defaults.seed is not None) + ["real daemons"] * bool(defaults.real) + ["strict"] * defaults.strict
+    return [f"votesim: {', '.join(settings)}"] if settings else []
+
+
+def pytest_collect_file(file_path: pathlib.Path, parent: pytest.Collector) -> pytest.Collector | None:
+    is_named = file_path.suffix in (".yaml", ".yml") and parent.session.isinitpath(file_path)
+    if is_named or any(fnmatch.fnmatch(file_path.name, pattern) for pattern in parent.config.getini("votesim_files")):
+        return ScenarioFile.from_parent(parent, path=file_path)
+    return None
+
+
+def _check_all(clusters: list[Cluster], item: pytest.Item) -> None:
+    for cluster in clusters:
+        if not cluster.closed:
+            try:
+                cluster.check()
+            except VotesimError:
+                _note_use(item, cluster)
+                raise
+
+
+@pytest.fixture
+def votesim_cluster(request: pytest.FixtureRequest) -> Iterator[Callable[..., Cluster]]:
+    """Creates clusters, with the arguments of votesim.Cluster. Their final checks run when the test returns, and can fail it."""
+    clusters: list[Cluster] = request.node.stash.setdefault(OWNED, [])
+
+    def create(*arguments: Any, **keys: Any) -> Cluster:
+        clusters.append(Cluster(*arguments, **keys))
+        return clusters[-1]
+
+    yield create
+    try:
+        if request.node.stash.get(HAS_PASSED, True):  # other fixtures may have run steps in their teardown
+            _check_all(clusters, request.node)
+    finally:
+        for cluster in clusters:
+            cluster.close(check=False)
+        clusters.clear()
+
+
+def _note_use(item: pytest.Item, cluster: Cluster) -> None:
+    used = item.stash.setdefault(USED, [])
+    if not used or used[-1] is not cluster:
+        # Clusters that are closed when the next one is used are earlier examples or rounds of the test.
+        used[:] = [*(other for other in used if other is not cluster and not other.closed), cluster][-REPORTED_CLUSTERS:]
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
+    previous, defaults.on_step = defaults.on_step, lambda cluster: _note_use(item, cluster)
+    yield
+    defaults.on_step = previous
+    item.stash[USED] = []
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_call(item: pytest.Item) -> None:
+    """Runs after pytest's own implementation has called the test, unless that raised an exception."""
+    _check_all(item.stash.get(OWNED, []), item)
+
+
+def _save_directory(item: pytest.Item) -> pathlib.Path:
+    """A new directory for each scenario, because votesim's messages refer to the file as session.yaml."""
+    chosen = item.config.getoption("votesim_save")
+    factory = getattr(item.config, "_tmp_path_factory", None)
+    parent = item.config.invocation_params.dir / chosen if chosen else factory.getbasetemp() if factory else pathlib.Path(tempfile.gettempdir())
+    parent.mkdir(parents=True, exist_ok=True)
+    name = re.sub(r"[^\w.-]+", "_", item.name, flags=re.A)[:80].strip("_")
+    for number in range(1, 10000):
+        try:
+            (directory := parent / (name if number == 1 else f"{name}-{number}")).mkdir()
+            return directory
+        except FileExistsError:
+            continue
+    raise FileExistsError(f"{parent} has too many directories named {name}")
+
+
+def _describe(item: pytest.Item, cluster: Cluster) -> str:
+    """The verdict of the final checks, the scenario, and the command that reproduces it."""
+    verdict = "no rule and no expectation has failed" if cluster._is_checked or not cluster.closed else "the final checks were not run"
+    try:
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore", VotesimWarning)  # they are part of the description
+            if not cluster.closed:
+                cluster.check()
+    except VotesimError as error:
+        verdict = str(error)
+    lines = cluster.scenario.splitlines()
+    if len(lines) > REPORTED_LINES:
+        half = REPORTED_LINES // 2
+        lines[half:-half] = [f"  # ... {len(lines) - REPORTED_LINES} more lines"]
+    try:
+        path = _save_directory(item) / SCENARIO_FILE
+        saved = f"saved     {path}\nreproduce {cluster.save(path)}"
+    except (OSError, VotesimError) as error:
+        saved = f"cannot save the scenario: {error}"
+    return "\n".join([*(cluster.failures or [verdict]), *cluster.notes, "", *lines, "", saved])
+
+
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
+    report = (yield).get_result()
+    if report.failed:
+        for cluster in item.stash.get(USED, []):
+            text = _describe(item, cluster)
+            if hasattr(report.longrepr, "addsection"):  # unlike report.sections, this reaches JUnit files
+                report.longrepr.addsection("votesim", text)
+            else:
+                report.sections.append(("votesim", text))
+    item.stash[HAS_PASSED] = report.passed

@@ -1,0 +1,124 @@
+"""What clients receive: callbacks, replies, and the result of getinfo."""
+
+import dataclasses
+from collections.abc import Iterator, Sequence
+from typing import Any, Literal, NamedTuple, overload
+
+from .constants import Error, InfoFlag, NodeState
+
+Event = dict[str, Any]  # a line of a trace
+STATES: dict[int, int] = {state.value: state for state in NodeState}  # the quorum device has state 0, which has no name
+
+
+class Ring(NamedTuple):
+    """A ring id. libquorum's model 0 reports only `seq`; `nodeid` is then 0."""
+
+    nodeid: int
+    seq: int
+
+
+@dataclasses.dataclass(frozen=True, repr=False)
+class Callback:
+    """One invocation of a callback. A field that this kind of callback does not have is None."""
+
+    kind: Literal["quorum", "nodelist", "expected_votes"]
+    context: int | None = None
+    quorate: bool | None = None
+    members: list[int] | None = None
+    nodes: dict[int, int] | None = None  # node id: NodeState, in the order of the callback's list
+    ring: Ring | None = None
+    expected_votes: int | None = None
+    joined: list[int] | None = None
+    left: list[int] | None = None
+    time_ns: int = dataclasses.field(default=0, compare=False)
+
+    def __repr__(self) -> str:
+        return "Callback(" + ", ".join(f"{name}={value!r}" for name, value in vars(self).items() if value is not None) + ")"
+
+    @classmethod
+    def from_event(cls, event: Event) -> "Callback":
+        members, nodes, ring = event.get("members"), None, None
+        if "nodes" in event:
+            nodes = {nodeid: STATES.get(state, state) for nodeid, state in event["nodes"]}
+            members = sorted(nodeid for nodeid, state in nodes.items() if nodeid and state == NodeState.MEMBER)
+        if "ring" in event or "ring_seq" in event:
+            ring = Ring(*event.get("ring", (0, event.get("ring_seq"))))
+        return cls(event["callback"], event.get("context"), bool(event["quorate"]) if "quorate" in event else None, members, nodes, ring,
+                   event.get("expected_votes"), event.get("joined"), event.get("left"), event["t"])
+
+
+class Callbacks(Sequence[Callback]):
+    """A client's callbacks up to one moment. It compares equal to a list, and is made without copying."""
+
+    def __init__(self, growing: list[Callback]) -> None:
+        self._items, self._indexes = growing, range(len(growing))
+
+    def __len__(self) -> int:
+        return len(self._indexes)
+
+    @overload
+    def __getitem__(self, index: int) -> Callback: ...
+
+    @overload
+    def __getitem__(self, index: slice) -> list[Callback]: ...
+
+    def __getitem__(self, index: int | slice) -> Callback | list[Callback]:
+        if isinstance(index, slice):
+            return [self._items[i] for i in self._indexes[index]]
+        if not -len(self) <= index < len(self):
+            raise IndexError(f"no callback at index {index}: the client has received {len(self)}")
+        return self._items[self._indexes[index]]
+
+    def __iter__(self) -> Iterator[Callback]:
+        return map(self._items.__getitem__, self._indexes)
+
+    def __eq__(self, other: object) -> bool:
+        return list(self) == list(other) if isinstance(other, (Callbacks, list, tuple)) else NotImplemented
+
+    def __add__(self, other: Sequence[Callback]) -> list[Callback]:
+        return [*self, *other]
+
+    def __repr__(self) -> str:
+        return repr(list(self))
+
+
+@dataclasses.dataclass(frozen=True)
+class Info:
+    """struct votequorum_info."""
+
+    node_id: int
+    node_state: int
+    node_votes: int
+    node_expected_votes: int
+    highest_expected: int
+    total_votes: int
+    quorum: int
+    flags: InfoFlag
+    qdevice_votes: int
+    qdevice_name: str
+
+    @property
+    def quorate(self) -> bool:
+        return InfoFlag.QUORATE in self.flags
+
+    @classmethod
+    def from_event(cls, event: Event) -> "Info":
+        values = {field.name: event[field.name] for field in dataclasses.fields(cls)}
+        values.update(node_state=STATES.get(event["node_state"], event["node_state"]), flags=InfoFlag(event["flags"]))
+        return cls(**values)
+
+
+@dataclasses.dataclass(frozen=True)
+class Reply:
+    """The result of one library call. `value` is set after a successful getinfo, getquorate or context_get."""
+
+    call: str
+    error: Error
+    value: Info | bool | int | None
+    step: int
+    time_ns: int
+
+    @classmethod
+    def from_event(cls, event: Event) -> "Reply":
+        value = Info.from_event(event) if "node_id" in event else bool(event["quorate"]) if "quorate" in event else event.get("context")
+        return cls(event["reply"], Error(event["error"]), value, event["step"], event["t"])

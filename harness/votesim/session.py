@@ -1,0 +1,117 @@
+"""The simulated backend: one session of libvotesim, through ctypes."""
+
+import ctypes
+import functools
+import json
+import weakref
+
+from . import program
+from .exceptions import InputError, VotesimError, is_ours
+from .locate import library_path
+from .records import Event
+
+__tracebackhide__ = is_ours
+QUIET = 1
+SCENARIO_FILE = "session.yaml"  # the file that positions in messages refer to
+
+
+@functools.cache
+def _library() -> ctypes.CDLL:
+    pointer, text, status = ctypes.c_void_p, ctypes.c_char_p, ctypes.c_int
+    signatures: dict[str, list] = {
+        "open_flags": [pointer, text, ctypes.c_uint], "close": [status, pointer], "finish": [status, pointer],
+        "step": [status, pointer, text], "begin": [status, pointer, text], "quorate": [status, pointer, ctypes.c_uint32],
+        "now_ns": [ctypes.c_uint64, pointer], "error": [text, pointer], "scenario": [text, pointer], "nodes": [text, pointer],
+        "notes": [text, pointer], "trace": [pointer, pointer, ctypes.POINTER(ctypes.c_size_t)],
+    }
+    try:
+        library = ctypes.CDLL(library_path())
+        for name, (result, *arguments) in signatures.items():
+            function = getattr(library, f"votesim_{name}")
+            function.restype, function.argtypes = result, arguments
+    except (OSError, AttributeError) as error:
+        raise VotesimError(f"cannot load libvotesim: {error}") from None
+    return library
+
+
+def _encode(text: str) -> bytes:
+    if "\0" in text:
+        raise InputError("YAML text cannot contain a NUL character")
+    return text.encode("utf-8", "surrogatepass")
+
+
+def _decode(text: bytes) -> str:
+    return text.decode("utf-8", "replace")
+
+
+class Session:
+    """Methods that run something return the verdicts of the failures. The caller removes those that it has seen before."""
+
+    def __init__(self, scenario: str) -> None:
+        self._library = _library()
+        self._trace_offset = 0
+        self._open(scenario)
+
+    def _open(self, scenario: str) -> None:
+        self._handle = self._library.votesim_open_flags(_encode(scenario), QUIET)
+        if not self._handle:
+            raise InputError(self._error())
+        self.free = weakref.finalize(self, self._library.votesim_close, self._handle)
+        self._is_finished = False
+
+    def _live(self) -> int:
+        """The handle of a session that can continue. Runs are deterministic, so a replay undoes the final checks."""
+        if self._is_finished:
+            scenario = self.scenario()
+            self.free()
+            self._open(scenario)
+        return int(self._handle)
+
+    def _error(self) -> str:
+        return _decode(self._library.votesim_error(self._handle)).replace("(votesim_begin)", "(begin=True)")
+
+    def _failures(self, status: int) -> list[str]:
+        if status == program.INVALID:
+            raise InputError(self._error())
+        return program.split_verdicts(program.without_reproduce(self._error())) if status else []
+
+    def step(self, text: str, begin: bool) -> list[str]:
+        function = self._library.votesim_begin if begin else self._library.votesim_step
+        return self._failures(function(self._live(), _encode(text)))
+
+    def finish(self) -> list[str]:
+        self._is_finished = True
+        return self._failures(self._library.votesim_finish(self._handle))
+
+    def notes(self) -> list[str]:
+        return program.split_verdicts(program.without_reproduce(_decode(self._library.votesim_notes(self._handle))))
+
+    def scenario(self) -> str:
+        return _decode(self._library.votesim_scenario(self._handle))
+
+    def new_events(self) -> list[Event]:
+        """The callbacks and replies since the last call."""
+        size = ctypes.c_size_t()
+        start = self._library.votesim_trace(self._handle, size)
+        if size.value <= self._trace_offset:
+            return []
+        lines = ctypes.string_at(start + self._trace_offset, size.value - self._trace_offset)
+        self._trace_offset = size.value
+        return list(json.loads(b"[" + lines.rstrip().replace(b"\n", b",") + b"]"))
+
+    def nodes(self) -> dict[int, Event]:
+        """By node id: name, up, quorate and members."""
+        return {node["nodeid"]: node for node in json.loads(self._library.votesim_nodes(self._live()))}
+
+    def names(self) -> dict[int, str | None]:
+        return {nodeid: node["name"] for nodeid, node in Session.nodes(self).items()}
+
+    def quorate(self, nodeid: int) -> bool:
+        return bool(self._library.votesim_quorate(self._live(), nodeid) == 1)
+
+    def info(self, nodeid: int) -> Event | None:
+        """None if the node is down."""
+        return self.nodes()[nodeid].get("info")
+
+    def now_ns(self) -> int:
+        return int(self._library.votesim_now_ns(self._handle))
