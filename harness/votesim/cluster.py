@@ -3,10 +3,12 @@
 import collections
 import contextlib
 import dataclasses
+import inspect
 import itertools
 import os
 import pathlib
 import re
+import traceback
 import warnings
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
@@ -42,6 +44,13 @@ class Defaults:
 defaults = Defaults()
 
 
+def _warn(note: str) -> None:
+    """Attributes the warning to the first caller outside this package."""
+    files = (frame.f_code.co_filename for frame, _ in traceback.walk_stack(inspect.currentframe()))
+    inside = itertools.takewhile(lambda file: os.path.dirname(file) == os.path.dirname(__file__), files)
+    warnings.warn(note, VotesimWarning, stacklevel=1 + len(list(inside)))
+
+
 class Cluster(Verbs):
     """A cluster in virtual time, with every node down. Use it as a context manager, or call close().
 
@@ -66,7 +75,7 @@ class Cluster(Verbs):
         self._steps_with_raised_error: set[int] = set()
         self._node_ids: dict[Node, int] = {}
         self._final_scenario: str | None = None
-        self._is_checked = False
+        self._is_checked = self._in_handler = False
         head = {key: keys.pop(key) for key in SCENARIO_KEYS if key in keys} | {"seed": self.seed}
         if isinstance(keys.get("corosync_conf"), (str, os.PathLike)):  # so that the saved scenario runs in any directory
             keys["corosync_conf"] = os.path.abspath(keys["corosync_conf"])
@@ -149,12 +158,16 @@ class Cluster(Verbs):
                     client._is_finalized = reply.call == "finalize"
 
     def _call_handlers(self) -> None:
-        """After the step, so that a handler may run steps itself."""
+        """After the step, so that a handler may run steps itself. Their callbacks wait until it has returned."""
         if any(client.on_callback for client in self._clients.values()):
             self._read_events()
-        while self._undelivered:
+        while self._undelivered and not self._in_handler:
             handler, callback = self._undelivered.popleft()
-            handler(callback)
+            self._in_handler = True
+            try:
+                handler(callback)
+            finally:
+                self._in_handler = False
 
     def _call(self, verb: str, node: Nodes, client: str | Client | None, keys: dict[str, Any], **arguments: Any) -> Any:
         nodeids = self._node_list(node)
@@ -319,19 +332,24 @@ class Cluster(Verbs):
 
         Each failure is raised once: one that the test has already caught is not raised again.
         """
+        for note in self._check():
+            _warn(note)
+
+    def _check(self) -> list[str]:
+        """Returns the new notes."""
         session = self._open_session()
         if self._is_checked:
-            return
+            return []
         self._is_checked = True
         failures = session.finish()
+        self._read_events()
         notes = list(filter(self._is_news, session.notes()))
         if self.strict and notes and not failures:
             failures = list(filter(self._is_news, run_scenario(self.scenario, [*program.real_options(self.real), "--strict"]).failures))
         notes = [note for note in notes if note not in self.notes]
         self.notes += notes
         self._raise_new(failures)
-        for note in notes:
-            warnings.warn(note, VotesimWarning, stacklevel=2)
+        return notes
 
     @property
     def closed(self) -> bool:
@@ -345,12 +363,10 @@ class Cluster(Verbs):
             if check:
                 self.check()
         finally:
-            try:
-                if check or not self.real:
-                    self._read_events()
-            finally:
-                self._final_scenario = self._session.scenario()
-                self._session.free()
+            if not self.real:  # real daemons would need a run, which check() has made if it was wanted
+                self._read_events()
+            self._final_scenario = self._session.scenario()
+            self._session.free()
 
     def __enter__(self) -> "Cluster":
         return self
@@ -360,6 +376,7 @@ class Cluster(Verbs):
         if exception_type is None:
             self.close()
             return
-        with contextlib.suppress(VotesimError), warnings.catch_warnings():
-            warnings.simplefilter("ignore", VotesimWarning)
-            self.close(check=issubclass(exception_type, Exception))
+        with contextlib.suppress(VotesimError):
+            if issubclass(exception_type, Exception):
+                self._check()
+        self.close(check=False)

@@ -63,13 +63,15 @@ def pytest_collect_file(file_path: pathlib.Path, parent: pytest.Collector) -> py
 
 
 def _check_all(clusters: list[Cluster], item: pytest.Item) -> None:
-    for cluster in clusters:
-        if not cluster.closed:
-            try:
-                cluster.check()
-            except VotesimError:
-                _note_use(item, cluster)
-                raise
+    """No line of the test causes the result, so it has no traceback, and warnings point to the test as a whole."""
+    for cluster in [cluster for cluster in clusters if not cluster.closed]:
+        try:
+            notes = cluster._check()
+        except VotesimError as error:
+            _note_use(item, cluster)
+            raise pytest.fail.Exception(str(error), pytrace=False) from None
+        for note in notes:
+            warnings.warn_explicit(note, VotesimWarning, str(item.path), (item.location[1] or 0) + 1)
 
 
 @pytest.fixture
@@ -118,24 +120,23 @@ def _save_directory(item: pytest.Item) -> pathlib.Path:
     factory = getattr(item.config, "_tmp_path_factory", None)
     parent = item.config.invocation_params.dir / chosen if chosen else factory.getbasetemp() if factory else pathlib.Path(tempfile.gettempdir())
     parent.mkdir(parents=True, exist_ok=True)
-    name = re.sub(r"[^\w.-]+", "_", item.name, flags=re.A)[:80].strip("_")
-    for number in range(1, 10000):
+    name = re.sub(r"[^\w-]+", "_", item.name, flags=re.A)[:80].strip("_")
+    directory, number = parent / name, 1
+    while True:
         try:
-            (directory := parent / (name if number == 1 else f"{name}-{number}")).mkdir()
+            directory.mkdir()
             return directory
         except FileExistsError:
-            continue
-    raise FileExistsError(f"{parent} has too many directories named {name}")
+            number += 1
+            directory = parent / f"{name}-{number}"
 
 
-def _describe(item: pytest.Item, cluster: Cluster) -> str:
+def _describe(item: pytest.Item, cluster: Cluster, exception: str) -> str:
     """The verdict of the final checks, the scenario, and the command that reproduces it."""
     verdict = "no rule and no expectation has failed" if cluster._is_checked or not cluster.closed else "the final checks were not run"
     try:
-        with warnings.catch_warnings():
-            warnings.simplefilter("ignore", VotesimWarning)  # they are part of the description
-            if not cluster.closed:
-                cluster.check()
+        if not cluster.closed:
+            cluster._check()
     except VotesimError as error:
         verdict = str(error)
     lines = cluster.scenario.splitlines()
@@ -147,15 +148,16 @@ def _describe(item: pytest.Item, cluster: Cluster) -> str:
         saved = f"saved     {path}\nreproduce {cluster.save(path)}"
     except (OSError, VotesimError) as error:
         saved = f"cannot save the scenario: {error}"
-    return "\n".join([*(cluster.failures or [verdict]), *cluster.notes, "", *lines, "", saved])
+    verdicts = [each for each in [*(cluster.failures or [verdict]), *cluster.notes] if each not in exception]
+    return "\n\n".join(filter(None, ["\n".join(verdicts), "\n".join(lines), saved]))
 
 
 @pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
+def pytest_runtest_makereport(item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
     report = (yield).get_result()
     if report.failed:
         for cluster in item.stash.get(USED, []):
-            text = _describe(item, cluster)
+            text = _describe(item, cluster, str(call.excinfo.value) if call.excinfo else "")
             if hasattr(report.longrepr, "addsection"):  # unlike report.sections, this reaches JUnit files
                 report.longrepr.addsection("votesim", text)
             else:

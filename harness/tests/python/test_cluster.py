@@ -4,6 +4,7 @@ import dataclasses
 import datetime
 import json
 import pathlib
+import re
 import shlex
 import subprocess
 import warnings
@@ -235,13 +236,10 @@ def test_a_hazard_is_a_warning_and_fails_only_if_strict_and_unexpected():
         split_two_nodes({"split_brain": True}, strict=True)
 
 
-def test_constants_have_the_values_of_the_language(cluster):
-    app = cluster.initialize(1)
-    for error in votesim.Error:
-        for spelling in (error, int(error)):
-            with pytest.raises(CheckFailed, match=rf"expected .*\b{error.name}\b") if error != votesim.CS_OK else warnings.catch_warnings():
-                app.fd_get(expect={"reply": spelling})
-    app.getinfo(expect={"reply": {"flags": votesim.VOTEQUORUM_INFO_QUORATE, "node_state": votesim.VOTEQUORUM_NODESTATE_MEMBER}})
+def test_constants_have_the_values_of_the_core():
+    header = pathlib.Path(support.ROOT, "core/votequorum.h").read_text()
+    errors = {name: int(value) for name, value in re.findall(r"\bVQ_(?:ERR_)(\w+) = (\d+)", header)}
+    assert len(errors) > 15 and errors == {name: getattr(votesim, f"CS_ERR_{name}") for name in errors}
 
 
 def test_a_saved_session_gives_the_same_callbacks(cluster, program, tmp_path):
