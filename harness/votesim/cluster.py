@@ -260,7 +260,8 @@ class Cluster(Verbs):
             raise InputError(f"expected the id or the name of one node, not {node!r}")
         if node not in self._node_ids:  # a reload may have added it
             names = self._open_session().names()
-            self._node_ids = {key: nodeid for nodeid, name in names.items() for key in (nodeid, str(nodeid), name) if key}
+            for nodeid, name in names.items():
+                self._node_ids |= {nodeid: nodeid, str(nodeid): nodeid, name or nodeid: nodeid}
             if node not in self._node_ids:
                 raise InputError(f"the cluster has no node {node!r}: its nodes are {', '.join(name or str(nodeid) for nodeid, name in names.items())}")
         return self._node_ids[node]

@@ -47,6 +47,11 @@ def split_verdicts(text: str) -> list[str]:
     return [verdict.rstrip() for verdict in re.findall(r"^\S.*(?:\n[ \t].*)*", text, re.M)]
 
 
+def notes(done: "subprocess.CompletedProcess[str]") -> list[str]:
+    """The verdicts that are no failures. Warnings are on standard error, and the others among the lines of standard output."""
+    return [verdict for verdict in split_verdicts(f"{done.stdout}\n{done.stderr}") if re.match(r"(HAZARD|FINDING|warning|remark|no effect) \S", verdict)]
+
+
 def is_failure(verdict: str) -> bool:
     return verdict.startswith("FAILED")
 

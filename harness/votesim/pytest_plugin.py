@@ -94,7 +94,7 @@ def votesim_cluster(request: pytest.FixtureRequest) -> Iterator[Callable[..., Cl
 
 
 def _note_use(item: pytest.Item, cluster: Cluster) -> None:
-    used = item.stash.setdefault(USED, [])
+    used = item.stash[USED]
     if not used or used[-1] is not cluster:
         # Clusters that are closed when the next one is used are earlier examples or rounds of the test.
         used[:] = [*(other for other in used if other is not cluster and not other.closed), cluster][-REPORTED_CLUSTERS:]
@@ -102,10 +102,12 @@ def _note_use(item: pytest.Item, cluster: Cluster) -> None:
 
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_protocol(item: pytest.Item) -> Iterator[None]:
+    used: list[Cluster] = []
+    item.stash[USED] = used
     previous, defaults.on_step = defaults.on_step, lambda cluster: _note_use(item, cluster)
     yield
     defaults.on_step = previous
-    item.stash[USED] = []
+    used.clear()
 
 
 @pytest.hookimpl(trylast=True)

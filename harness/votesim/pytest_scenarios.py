@@ -71,7 +71,7 @@ class ScenarioRun(pytest.Item):
             if "not with --real:" in message and not defaults.strict:
                 pytest.skip(message)
             raise InputError(message.replace("pass --programs", "pass --votesim-programs"))
-        for note in program.split_verdicts(done.stderr):
+        for note in program.notes(done):
             warnings.warn_explicit(note, VotesimWarning, str(self.path), self.line)
 
     def repr_failure(self, excinfo: pytest.ExceptionInfo[BaseException], style: Any = None) -> Any:

@@ -36,11 +36,10 @@ def run_scenario(scenario: str, options: list[str]) -> Run:
             raise InputError(done.stderr.strip())
         with open(pathlib.Path(directory, "trace.jsonl"), encoding="utf-8") as trace:
             events = [json.loads(line) for line in trace]
-    verdicts = program.split_verdicts(program.without_reproduce(done.stderr))
-    failures = list(filter(program.is_failure, verdicts))
+    failures = list(filter(program.is_failure, program.split_verdicts(program.without_reproduce(done.stderr))))
     if done.returncode == program.FAILED and not failures:
-        return Run(scenario, events, [done.stderr.strip() or done.stdout.strip()], [])
-    return Run(scenario, events, failures, [verdict for verdict in verdicts if not program.is_failure(verdict)])
+        failures = [done.stderr.strip() or done.stdout.strip()]
+    return Run(scenario, events, failures, list(map(program.without_reproduce, program.notes(done))))
 
 
 def _until_last_step_began(events: list[Event]) -> list[Event]:
@@ -99,7 +98,7 @@ class RealSession(Session):
 
     def nodes(self) -> dict[int, Event]:
         down = {"up": False, "quorate": False, "members": []}
-        nodes = {nodeid: {"name": name, **down} for nodeid, name in self.names().items()}
+        nodes: dict[int, Event] = {nodeid: {"name": name, **down} for nodeid, name in self.names().items()}
         for event in self._events():
             kind = event.get("event")
             if kind == "node_up":

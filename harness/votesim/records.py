@@ -73,7 +73,9 @@ class Callbacks(Sequence[Callback]):
         return map(self._items.__getitem__, self._indexes)
 
     def __eq__(self, other: object) -> bool:
-        return list(self) == list(other) if isinstance(other, (Callbacks, list, tuple)) else NotImplemented
+        if not isinstance(other, (Callbacks, list, tuple)):
+            return NotImplemented
+        return list(self) == list(other)
 
     def __add__(self, other: Sequence[Callback]) -> list[Callback]:
         return [*self, *other]

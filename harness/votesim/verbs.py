@@ -17,7 +17,7 @@ from .yaml_text import duration
 
 __tracebackhide__ = is_ours
 Nodes = Node | Iterable[Node]
-Several = Literal["all"] | list[int] | list[str] | tuple[Node, ...]
+Several = list[int] | list[str] | tuple[Node, ...]
 Duration = str | float | datetime.timedelta
 Handler = Callable[[Callback], object]
 STEP_KEYS = ("name", "at", "after", "settle", "expect", "begin")
@@ -178,7 +178,10 @@ class Verbs(abc.ABC):
     # ---- library calls that return a client; for several nodes, a dictionary of clients by node id ----
 
     @overload
-    def initialize(self, node: Several, **keys: Any) -> dict[int, Client] | Any: ...
+    def initialize(self, node: Literal["all"], **keys: Any) -> Any: ...
+
+    @overload
+    def initialize(self, node: Several, **keys: Any) -> dict[int, Client]: ...
 
     @overload
     def initialize(self, node: Node, **keys: Any) -> Client: ...
@@ -188,7 +191,10 @@ class Verbs(abc.ABC):
         return self._connect("initialize", node, client, on_callback, keys)
 
     @overload
-    def trackstart(self, node: Several, flags: Flags = ..., context: int | None = ..., **keys: Any) -> dict[int, Client] | Any: ...
+    def trackstart(self, node: Literal["all"], flags: Flags = ..., context: int | None = ..., **keys: Any) -> Any: ...
+
+    @overload
+    def trackstart(self, node: Several, flags: Flags = ..., context: int | None = ..., **keys: Any) -> dict[int, Client]: ...
 
     @overload
     def trackstart(self, node: Node, flags: Flags = ..., context: int | None = ..., **keys: Any) -> Client: ...

@@ -225,10 +225,13 @@ def split_two_nodes(expect=None, **keys):
         cluster.partition([1], [2], expect=expect)
 
 
-def test_a_hazard_is_a_warning_and_fails_only_if_strict_and_unexpected():
+def test_a_hazard_is_a_warning(real):
     with pytest.warns(VotesimWarning, match="HAZARD H3") as caught:
-        split_two_nodes()
-    assert len(caught) == 1
+        split_two_nodes(real=real)
+    assert [warning.filename for warning in caught] == [__file__]
+
+
+def test_strict_fails_only_on_an_unexpected_hazard():
     with pytest.raises(CheckFailed, match="FAILED H3"):
         split_two_nodes(strict=True)
     with warnings.catch_warnings():

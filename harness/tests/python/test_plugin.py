@@ -88,7 +88,7 @@ def test_a_failure_shows_the_verdict_and_a_scenario_that_reproduces_it(suite, ou
     assert "seed: 7" in (suite / "saved/test_assert/session.yaml").read_text()
     assert "saved/test_assert/session.yaml" in (suite / "junit.xml").read_text()
     assert "cluster.py" not in output
-    commands = re.findall(r"^ *reproduce (.*)", output, re.M)
+    commands = re.findall(r"^ *reproduce (.*)", output.partition("warnings summary")[0], re.M)
     assert [subprocess.run(command, shell=True, cwd=suite, capture_output=True).returncode for command in commands] == [0, 1, 1, 1]
     assert "--seed 7" in commands[-1]
 
