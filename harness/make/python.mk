@@ -10,7 +10,7 @@ write_dist_info = rm -rf $1/votesim-*.dist-info && install -d $1/votesim-$(VERSI
 	printf 'Metadata-Version: 2.1\nName: votesim\nVersion: %s\n' $(VERSION) > METADATA && \
 	printf '[pytest11]\nvotesim = votesim.pytest_entry\n' > entry_points.txt && chmod 644 METADATA entry_points.txt
 # $1: the package's directory. $2, $3: the directories of the library and of the program, relative to it. See locate.py.
-write_locations = printf 'library=%s\nprogram=%s\n' $2/$(SONAME) $3/votesim > $1/locations.txt && chmod 644 $1/locations.txt
+write_locations = printf 'library=%s\nprogram=%s\n' $2/$(SONAME) $3/votesim > $1/locations.cfg && chmod 644 $1/locations.cfg
 
 # PYTHONPATH=build/python gives the package of the source tree, without the rest of harness/.
 all: $(BUILD)/python/votesim/py.typed

@@ -9,7 +9,7 @@ from .exceptions import VotesimError
 SONAME = "libvotesim.so.0"
 PACKAGE = pathlib.Path(__file__).resolve().parent
 # Written at installation: lines of "library=PATH" and "program=PATH". The paths are relative, so the tree can be moved.
-LOCATIONS = PACKAGE / "locations.txt"
+LOCATIONS = PACKAGE / "locations.cfg"
 
 
 def _find(kind: str, variable: str, in_source_tree: str) -> str:
