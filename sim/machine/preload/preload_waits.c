@@ -17,12 +17,8 @@ static int sleep_interruptibly(uint64_t until_ns, struct timespec *remaining)
 	if (sleep_until(until_ns))
 		return 0;
 	now_ns = virtual_now_ns();
-	if (remaining) {
-		uint64_t remaining_ns = until_ns > now_ns ? until_ns - now_ns : 0;
-
-		remaining->tv_sec = (time_t)(remaining_ns / SECOND_NS);
-		remaining->tv_nsec = (long)(remaining_ns % SECOND_NS);
-	}
+	if (remaining)
+		timespec_from_ns(until_ns > now_ns ? until_ns - now_ns : 0, remaining);
 	return EINTR;
 }
 

@@ -111,7 +111,7 @@ struct shared_timer {
 	uint32_t clock, overrun;
 };
 
-struct shared_file { /* a virtual timestamp: see file_times.h */
+struct shared_file { /* a virtual timestamp: see file_times.c */
 	uint64_t device, inode;
 	uint64_t changed_ns;
 };

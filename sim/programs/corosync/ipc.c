@@ -16,6 +16,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/node_files.h"
 #include "sim/world/services/cpg_memory.h"
@@ -509,18 +510,14 @@ static struct ipc_peer identify_peer(int fd, pid_t *process)
 	struct ucred credentials = {0};
 	struct ipc_peer peer = {0};
 	char path[64];
-	FILE *file;
 
 	if (getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &credentials, &(socklen_t){sizeof credentials}) != 0)
 		return peer;
 	*process = credentials.pid;
 	peer.pid = namespace_pid(credentials.pid);
 	snprintf(path, sizeof path, "/proc/%ld/comm", (long)credentials.pid);
-	file = fopen(path, "re");
-	if (file && fgets(peer.name, sizeof peer.name, file))
-		peer.name[strcspn(peer.name, "\n")] = 0;
-	if (file)
-		fclose(file);
+	read_file_once(path, peer.name, sizeof peer.name);
+	peer.name[strcspn(peer.name, "\n")] = 0;
 	return peer;
 }
 

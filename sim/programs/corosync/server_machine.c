@@ -1,6 +1,5 @@
 #include "sim/programs/corosync/server_machine.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,6 +1,5 @@
 #include "sim/programs/pacemaker/initial_cib.h"
 
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -240,17 +240,12 @@ static void *watch_end(void *ctx)
 	return observer;
 }
 
-static void watch_free(void *left)
-{
-	free(left);
-}
-
 static const struct watcher watcher = {
 	.begin = watch_begin,
 	.observe = watch_observe,
 	.judged = watch_verdict,
 	.end = watch_end,
-	.free = watch_free,
+	.free = free,
 };
 
 void inject_run_baseline(struct inject_target *target, struct run_result *result)
