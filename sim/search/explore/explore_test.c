@@ -992,7 +992,7 @@ static void a_kept_search_goes_deeper(void **unused)
 	flip_a_byte(path);
 	options.depth = 4;
 	explore_cluster(clusters[5], options, &part);
-	assert_non_null(strstr(part.problem, "a part of the file is missing"));
+	assert_non_null(strstr(part.problem, "or is truncated"));
 	exploration_free(&part);
 	exploration_free(&whole);
 	unlink(path);
