@@ -221,7 +221,7 @@ class Schema:
         names = self.names[entry["names"]]
         listed = entry.get("only", list(names))
         if entry["names"] != "errors":
-            one = f"({any_case(entry['prefix'])})?({any_case('|'.join(listed))})"
+            one = f"({any_case(entry['prefix'])})?({any_case('|'.join(listed + entry.get('also', [])))})"
             pattern = rf"^{one}( *\| *{one})*$" if entry.get("flags") else f"^{one}$"
             return [{"enum": listed}, {"type": "string", "pattern": pattern},
                     {"type": "integer", "minimum": 0, "maximum": NUMBER_MAX}]

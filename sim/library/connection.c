@@ -81,7 +81,7 @@ static bool is_name_free(struct library_connection *connection)
 		if (connections[i]->sim == connection->sim && connections[i]->client == index)
 			return false;
 	client = &session_scenario(connection->sim->session)->clients[index];
-	return client->manual && client->library == connection->callbacks.library &&
+	return (client->manual || client->awaits_first_call) && client->library == connection->callbacks.library &&
 	       client->model == connection->callbacks.model && client->callbacks == CLIENT_ALL_CALLBACKS &&
 	       client->in_callback == VERB_NONE && !(world && world_client(world, index).has_handle);
 }

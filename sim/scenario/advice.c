@@ -141,6 +141,12 @@ const char *advice_for(struct reading *reading, const struct tree *tree, const c
 		return ": remove the quotes";
 	if (tree->kind == TREE_SCALAR && !tree->text_only && tree->size > 0 && tree->size < SHORT)
 		return for_text(reading, tree, what);
+	if (tree->kind == TREE_MAP && strncmp(what, "a list of groups", 16) == 0)
+		return ": list the groups without names, or define the names under cluster.groups";
+	if (tree->kind == TREE_MAP && tree->count == 1 && tree->items[1]->kind == TREE_SCALAR &&
+	    tree->items[1]->size < SHORT && strncmp(what, "all, a node", 11) == 0 &&
+	    strncmp(tree->items[0]->text, "node", 4) == 0)
+		return take_format(reading, ": write just %s", tree->items[1]->text);
 	if (tree->kind == TREE_LIST && tree->count > 0 && tree->items[0]->kind == TREE_SCALAR &&
 	    (strcmp(what, TRUTHS) == 0 || strcmp(what, MEMBERS) == 0))
 		return of_listed_nodes(reading, tree, strcmp(what, MEMBERS) == 0);

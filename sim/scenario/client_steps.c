@@ -98,7 +98,7 @@ static bool is_several(const struct reader *reader, const struct tree *nodes)
 static _Noreturn void reject_new_client(const struct expansion *expansion, enum verb verb, const struct tree *name)
 {
 	struct reader *reader = expansion->reader;
-	const char *other = first_client(expansion, -1);
+	const char *other = verb == VERB_TRACKSTART ? NULL : first_client(expansion, -1);
 
 	if (reader->clients_incomplete)
 		mistake_follows(&reader->reading);
@@ -187,7 +187,7 @@ static bool expand_call(struct expansion *expansion, enum verb verb, const struc
 		if (find_nodeid(reader, node, "node", &nodeid) && scenario_node_index(reader->scenario, nodeid) >= 0)
 			remember(expansion, name, (uint32_t)scenario_node_index(reader->scenario, nodeid));
 		else
-			reader->clients_incomplete = true;
+			reader->clients_incomplete = true; /* the error follows when the step is parsed */
 		return false;
 	}
 	if (node != NULL) {
@@ -198,7 +198,8 @@ static bool expand_call(struct expansion *expansion, enum verb verb, const struc
 		for (uint32_t i = 0; i < nodes.count; i++)
 			on[nodes.index[i]] = true;
 	} else if (mark_nodes_of(expansion, name, on) == 0) {
-		if (client != NULL && call->count == 1)
+		if (client != NULL && (call->count == 1 || verb == VERB_TRACKSTART) &&
+		    tree_get(call, "nodes") == NULL && tree_get(call, "on") == NULL)
 			reject_new_client(expansion, verb, client);
 		return false;
 	}

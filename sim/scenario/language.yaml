@@ -88,7 +88,7 @@ types:
   groups:
     label: list of groups
     description: Groups of nodes that can reach each other; unlisted nodes form one more group. If `qnetd` is listed, only its groups reach it.
-    value: "[machineList | machine] ..768"
+    value: "[machineList | nodeName] ..768"
   nodelist:
     label: number or list
     description: A node count (the ids are 1, 2 and so on), or a list of ids, names and mappings. A bare name gets the next id.
@@ -151,7 +151,8 @@ types:
     value: trackFlag | [trackFlag]
   infoFlag:
     label: name
-    description: A flag of getinfo.
+    description: A flag of getinfo. The names that corosync-quorumtool prints are accepted too.
+    also: [2Node, WaitForAll, LastManStanding, AutoTieBreaker, AllowDownscale, Qdevice]
     names: info_flags
     prefix: VOTEQUORUM_INFO_
     flags: true
@@ -1696,9 +1697,9 @@ mappings:
         manual: |
           The members of the cluster, as this node sees them.
       info:
-        value: "{node: info | [info]}"
+        value: "{nodes: info | [info]}"
         label: mapping of ids to one mapping or a list of them
-        description: "By node: what getinfo returns there. Use a list to ask about several nodes."
+        description: "By node: what getinfo returns there. Use a list to ask about several nodes. `all` is as in `quorate`."
         examples: [{1: {quorum: 2, flags: [QUORATE]}}]
         manual: |
           What getinfo returns on this node: the fields below.
@@ -1823,7 +1824,7 @@ mappings:
         description: "By node: the members of its ring. A node that is down has none."
         examples: [{1: [1, 2, 3]}]
       info:
-        value: "{node: info | [info]}"
+        value: "{nodes: info | [info]}"
         description: "By node: what getinfo returns there. A node that is down does not answer, which is a violation."
         examples: [{1: {quorum: 2}}]
       split_brain:

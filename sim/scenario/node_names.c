@@ -152,7 +152,7 @@ void reject_unknown_node(struct reader *reader, const struct tree *tree, const c
 			list_groups(reader));
 	if (reader->name_count == 0)
 		mistake(&reader->reading, tree->at,
-			"%s: there is no node %s: these nodes have only ids; to name them, write 'nodes: [alpha, "
+			"%s: there is no node %s: use an id; to name the nodes, write 'nodes: [alpha, "
 			"beta]' under cluster",
 			key, shown);
 	mistake(&reader->reading, tree->at, "%s: there is no node %s: the names are %s%s%s", key, shown,

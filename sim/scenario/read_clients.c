@@ -192,8 +192,20 @@ static void check_call(struct reader *reader, const struct fields *fields, enum 
 		is_quorum ? "" : ": use a client with 'library: quorum'");
 }
 
+/* Works on a copy of the clients, because a session restores the old array if the step has an error. */
+static void decide_dispatch(struct reader *reader, const struct field *dispatch, uint32_t index)
+{
+	struct scenario_client *clients = take(&reader->reading, reader->client_room, sizeof(*clients));
+
+	memcpy(clients, reader->clients, reader->scenario->client_count * sizeof(*clients));
+	clients[index].manual = dispatch != NULL && read_manual(reader, dispatch);
+	clients[index].awaits_first_call = false;
+	reader->scenario->clients = reader->clients = clients;
+}
+
 uint32_t client_use(struct reader *reader, const struct fields *fields, enum verb call)
 {
+	const bool is_fault = fields->words == &words_fault;
 	uint32_t node = (uint32_t)field(fields, "node")->number;
 	const char *name = read_client_name(reader, field(fields, "client"));
 	uint32_t index = find_scenario_client(reader, node, name);
@@ -202,6 +214,8 @@ uint32_t client_use(struct reader *reader, const struct fields *fields, enum ver
 		if (reader->clients[index].qdevice)
 			mistake(&reader->reading, fields->map->at,
 				"client: %s is the quorum device's own client, and steps cannot use it", name);
+		if (reader->clients[index].awaits_first_call && (!is_fault || field(fields, "dispatch") != NULL))
+			decide_dispatch(reader, field(fields, "dispatch"), index);
 		compare_options(reader, fields, call, index);
 		check_call(reader, fields, call, index);
 		return index;
@@ -212,6 +226,7 @@ uint32_t client_use(struct reader *reader, const struct fields *fields, enum ver
 	reader->client_uses[index].line = fields->map->at.line;
 	read_options(reader, fields, &reader->clients[index], &reader->client_uses[index]);
 	read_library_options(reader, fields, call, &reader->clients[index], &reader->client_uses[index]);
+	reader->clients[index].awaits_first_call = is_fault && field(fields, "dispatch") == NULL;
 	check_library(reader, fields, &reader->clients[index]);
 	check_call(reader, fields, call, index);
 	return reader->scenario->client_count++;
@@ -281,6 +296,9 @@ uint32_t client_known(struct reader *reader, const struct fields *fields)
 	uint32_t index = find_scenario_client(reader, node, name);
 	struct position at = given != NULL ? given->tree->at : fields->map->at;
 
+	if (index == reader->scenario->client_count && given == NULL)
+		mistake(&reader->reading, at, "kill: name the client; to kill corosync itself, write 'kill: %s'",
+			called(reader, node));
 	if (index == reader->scenario->client_count || reader->clients[index].qdevice)
 		mistake(&reader->reading, at, "client %s of node %s is not used in any earlier step",
 			quoted(&reader->reading, name, strlen(name)), called(reader, node));

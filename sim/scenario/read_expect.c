@@ -190,6 +190,36 @@ static void read_info(struct reader *reader, const struct tree *tree, uint32_t n
 	read_info_fields(reader, &fields, info);
 }
 
+/* Replaces the key `all` by the running nodes that are not named beside it. */
+static const struct tree *expand_all_key(struct reader *reader, const struct tree *map)
+{
+	const struct tree *value = tree_get(map, "all");
+	bool seen[NODES_MAX] = {false};
+	struct tree *copy;
+
+	if (value == NULL)
+		return map;
+	if (reader->spans_steps)
+		mistake(&reader->reading, map->at,
+			"info: the top-level 'always' does not take 'all' here: name the nodes");
+	copy = new_collection(reader, TREE_MAP, map->at, map->count + reader->scenario->node_count);
+	for (size_t i = 0; i < map->count; i++) {
+		if (strcmp(map->items[2 * i]->text, "all") == 0)
+			continue;
+		(void)read_key_node(reader, map->items[2 * i], "info", seen);
+		add_pair(copy, map->items[2 * i], map->items[2 * i + 1]);
+	}
+	for (uint32_t i = 0; i < reader->scenario->node_count; i++)
+		if (reader->running[i] && !seen[i])
+			add_pair(copy,
+				 new_scalar(reader, value->at,
+					    take_format(&reader->reading, "%u", reader->nodes[i].nodeid)),
+				 value);
+	if (copy->count == 0)
+		reject_all(reader, map);
+	return copy;
+}
+
 static void read_infos(struct reader *reader, const struct tree *tree, struct expectation *expect)
 {
 	bool seen[NODES_MAX] = {false};
@@ -201,6 +231,7 @@ static void read_infos(struct reader *reader, const struct tree *tree, struct ex
 	    vocabulary_has(&words_info, tree->items[0]->text))
 		mistake(&reader->reading, tree->at, "info: name the node to ask: write {%s: {%s: %.40s}}",
 			example_node(reader), tree->items[0]->text, tree->items[1]->text);
+	tree = expand_all_key(reader, tree);
 	for (uint32_t i = 0; i < tree->count; i++)
 		count += tree->items[2 * i + 1]->kind == TREE_LIST ? tree->items[2 * i + 1]->count : 1;
 	infos = take(&reader->reading, count, sizeof(*infos));

@@ -109,12 +109,13 @@ struct scenario_client {
 	const char *name;
 	uint32_t node;
 	enum client_library library;
-	uint32_t model;     /* of libquorum: 0 or 1 */
-	bool qdevice;       /* corosync-qdevice: it calls by itself, and no step does */
-	bool real;          /* stands for a connection of a real program */
-	bool manual;        /* dispatches only when a step says so */
-	uint32_t callbacks; /* bit 1u << enum vq_notification_kind; default all three */
-	uint64_t slow_ns;   /* waits this long before each wake-up's dispatch; 0: at once */
+	uint32_t model;         /* of libquorum: 0 or 1 */
+	bool qdevice;           /* corosync-qdevice: it calls by itself, and no step does */
+	bool real;              /* stands for a connection of a real program */
+	bool manual;            /* dispatches only when a step says so */
+	bool awaits_first_call; /* only `fault` steps have named it, so its first call may still set `dispatch` */
+	uint32_t callbacks;     /* bit 1u << enum vq_notification_kind; default all three */
+	uint64_t slow_ns;       /* waits this long before each wake-up's dispatch; 0: at once */
 	/* called from inside each nodelist and quorum callback: VERB_NONE, VERB_GETINFO (of the node itself),
 	 * VERB_QDEVICE_POLL (name of the last register, ring of the last nodelist), VERB_FINALIZE, VERB_TRACKSTOP */
 	enum verb in_callback;

@@ -97,7 +97,7 @@ static const struct tree *list_of(struct reader *reader, const struct tree *item
 /* The value of the `partition` that separates these nodes from all others. */
 static const struct tree *isolated(struct reader *reader, const struct tree *nodes)
 {
-	if (nodes->kind == TREE_MAP && nodes->count == 1 && (tree_get(nodes, "node") || tree_get(nodes, "nodes")))
+	if (tree_is_null(nodes) || (nodes->kind == TREE_MAP && (tree_get(nodes, "node") || tree_get(nodes, "nodes"))))
 		mistake(&reader->reading, nodes->at, "isolate: takes the nodes directly, as in 'isolate: 3'");
 	if (nodes->kind == TREE_SCALAR && strcmp(nodes->text, "all") == 0)
 		mistake(&reader->reading, nodes->at,

@@ -121,6 +121,16 @@ NAMES(names_callbacks, "callback", "",
 
 /* clang-format on */
 
+/* getinfo's flags, as corosync-quorumtool prints them. */
+static const struct name quorumtool_flags[] = {
+	{"2Node", VQ_INFO_TWONODE},
+	{"WaitForAll", VQ_INFO_WAIT_FOR_ALL},
+	{"LastManStanding", VQ_INFO_LAST_MAN_STANDING},
+	{"AutoTieBreaker", VQ_INFO_AUTO_TIE_BREAKER},
+	{"AllowDownscale", VQ_INFO_ALLOW_DOWNSCALE},
+	{"Qdevice", VQ_INFO_QDEVICE_REGISTERED},
+};
+
 bool name_value(const struct names *names, const char *text, uint32_t *value)
 {
 	size_t prefix = strlen(names->prefix);
@@ -130,6 +140,12 @@ bool name_value(const struct names *names, const char *text, uint32_t *value)
 	for (uint32_t i = 0; i < names->count; i++) {
 		if (strcasecmp(text, names->list[i].name) == 0) {
 			*value = names->list[i].value;
+			return true;
+		}
+	}
+	for (uint32_t i = 0; names == &names_info_flags && i < COUNT(quorumtool_flags); i++) {
+		if (strcasecmp(text, quorumtool_flags[i].name) == 0) {
+			*value = quorumtool_flags[i].value;
 			return true;
 		}
 	}

@@ -65,9 +65,7 @@ static void does_not_start_if_trackstart_fails(void **state)
 {
 	struct guard guard;
 
-	assert_int_equal(
-		votesim_step(*state, "fault: {node: 3, call: trackstart, error: TRY_AGAIN, dispatch: manual}"),
-		VOTESIM_OK);
+	assert_int_equal(votesim_step(*state, "fault: {node: 3, call: trackstart, error: TRY_AGAIN}"), VOTESIM_OK);
 	assert_false(guard_start(&guard));
 	start_guard(&guard);
 	guard_stop(&guard);

@@ -42,6 +42,11 @@ ACCEPTED = {
     "result": (expect("{result: CS_ERR_EXIST}", "trackstart: app"), expect("{reply: EXIST}", "trackstart: {node: 1, client: app}")),
     "client alone": (steps("dispatch: {client: app}", "trackstop: app", "kill: app", head=THREE + TRACK),
                      steps(*(f"{verb}: {{node: 1, client: app}}" for verb in ("dispatch", "trackstop", "kill")), head=THREE + TRACK)),
+    "info of all": (expect("{info: {all: {total_votes: 2}}}"), expect("{info: {1: {total_votes: 2}, 2: {total_votes: 2}}}")),
+    "flags of quorumtool": tuple(steps(f"expect: {{info: {{1: {{flags: [{flags}]}}}}}}", head=cluster("{nodes: 2, quorum: {two_node: true}}"))
+                                 for flags in ("2Node, Quorate, WaitForAll", "TWONODE, QUORATE, WAIT_FOR_ALL")),
+    "dispatch after a fault": (steps("fault: {node: 1, error: TRY_AGAIN}", "trackstart: {node: 1, dispatch: manual}"),
+                               steps("fault: {node: 1, error: TRY_AGAIN, dispatch: manual}", "trackstart: {node: 1}")),
     "set_expected": (steps("set_expected: {node: 1, expected_votes: 4}"), steps("setexpected: {node: 1, votes: 4}")),
     "groups": (steps("{partition: [fra, ams], expect: {quorate: {fra: true, ams: false}, members: {ams: ams}, info: {ams: {total_votes: 2}}}}",
                      "link: {between: [fra, ams], up: false}", "isolate: ams", "{crash: [ams, 3], expect: {quorate: {fra: false, 1: false}}}", head=SITES),
@@ -69,6 +74,10 @@ CORRECTED = [
     (steps("{action: crash, node: 3}"), "write '- crash: 3'", "{action: crash, node: 3}", "crash: 3"),
     (steps("{node: 3, type: poweroff}"), "write '- crash: 3'", "{node: 3, type: poweroff}", "crash: 3"),
     (steps("down: 3"), "did you mean 'crash'?", "down", "crash"),
+    (steps("kill: {node: 3}"), "write 'kill: 3'", "{node: 3}", "3"),
+    (steps("pause: {node: 3}"), "write just 3", "{node: 3}", "3"),
+    (steps("partition: {a: [1, 2], b: [3]}"), "list the groups without names", "{a: [1, 2], b: [3]}", "[[1, 2], [3]]"),
+    (steps("trackstart: {client: app, flags: CHANGES}"), "give its node", "{client", "{node: 1, client"),
     (steps("wait: 5"), "write 5ms, 5s or 5m", "wait: 5", "wait: 5s"),
     (steps("disconnect: 3"), "write 'partition: [[3]]'", "disconnect: 3", "partition: [[3]]"),
     (steps("isolate: 3", "reconnect: 3"), "write 'heal: all'", "reconnect: 3", "heal: all"),
@@ -143,6 +152,12 @@ def test_no_hint_is_better_than_a_wrong_one(call, text):
 def test_misuse_of_the_short_forms(call, text, message):
     done = call(text, "check")
     assert done.returncode == 2 and message in done.stderr, done.stderr
+
+
+@pytest.mark.needs("namespaces, Debian's shell and tools")
+def test_a_daemon_as_a_command(call):
+    done = call(steps("run: {node: 3, command: sleep infinity}"), "run", "--programs")
+    assert done.returncode == 1 and "'command' waits for the program to end: use 'programs'" in done.stdout + done.stderr
 
 
 # ---- one client on each node ----
