@@ -13,7 +13,7 @@ struct named_client {
 	uint32_t node;
 };
 
-struct expansion {
+struct client_expansion {
 	struct reader *reader;
 	const struct flat_step *step; /* being expanded */
 	struct flat_steps steps;
@@ -28,13 +28,13 @@ static bool uses_client(enum verb verb)
 
 /* ---- the clients so far ---- */
 
-static uint32_t known_count(const struct expansion *expansion)
+static uint32_t known_count(const struct client_expansion *expansion)
 {
 	return expansion->reader->scenario->client_count + expansion->client_count;
 }
 
 /* The name is "" for a client that steps cannot use. */
-static struct named_client known_client(const struct expansion *expansion, uint32_t index)
+static struct named_client known_client(const struct client_expansion *expansion, uint32_t index)
 {
 	const struct reader *reader = expansion->reader;
 
@@ -44,7 +44,7 @@ static struct named_client known_client(const struct expansion *expansion, uint3
 				     reader->clients[index].node};
 }
 
-static void remember(struct expansion *expansion, const char *name, uint32_t node)
+static void remember(struct client_expansion *expansion, const char *name, uint32_t node)
 {
 	for (uint32_t i = 0; i < known_count(expansion); i++)
 		if (known_client(expansion, i).node == node && strcmp(known_client(expansion, i).name, name) == 0)
@@ -64,7 +64,7 @@ static void remember(struct expansion *expansion, const char *name, uint32_t nod
 }
 
 /* Marks the nodes that have a client of this name, and returns their number. */
-static uint32_t mark_nodes_of(const struct expansion *expansion, const char *name, bool *on)
+static uint32_t mark_nodes_of(const struct client_expansion *expansion, const char *name, bool *on)
 {
 	uint32_t count = 0;
 
@@ -78,7 +78,7 @@ static uint32_t mark_nodes_of(const struct expansion *expansion, const char *nam
 }
 
 /* The first client of a node, or of any node if `node` is negative. NULL if there is none. */
-static const char *first_client(const struct expansion *expansion, int node)
+static const char *first_client(const struct client_expansion *expansion, int node)
 {
 	for (uint32_t i = 0; i < known_count(expansion); i++)
 		if ((node < 0 || known_client(expansion, i).node == (uint32_t)node) &&
@@ -95,7 +95,8 @@ static bool is_several(const struct reader *reader, const struct tree *nodes)
 	       (nodes->kind == TREE_SCALAR && strcmp(nodes->text, "all") == 0);
 }
 
-static _Noreturn void reject_new_client(const struct expansion *expansion, enum verb verb, const struct tree *name)
+static _Noreturn void reject_new_client(const struct client_expansion *expansion, enum verb verb,
+					const struct tree *name)
 {
 	struct reader *reader = expansion->reader;
 	const char *other = verb == VERB_TRACKSTART ? NULL : first_client(expansion, -1);
@@ -109,8 +110,8 @@ static _Noreturn void reject_new_client(const struct expansion *expansion, enum 
 }
 
 /* Converts `trackstop: app` to a mapping. Returns NULL if the value is not a client. */
-static const struct tree *from_name(const struct expansion *expansion, enum verb verb, const struct tree *value,
-				    bool *on)
+static const struct tree *from_name(const struct client_expansion *expansion, enum verb verb,
+				    const struct tree *value, bool *on)
 {
 	struct reader *reader = expansion->reader;
 	const char *client;
@@ -136,7 +137,7 @@ static const struct tree *from_name(const struct expansion *expansion, enum verb
 }
 
 /* Adds a copy of the step for each marked node, in ascending order. */
-static void add_parts(struct expansion *expansion, enum verb verb, const struct tree *call, const char *name,
+static void add_parts(struct client_expansion *expansion, enum verb verb, const struct tree *call, const char *name,
 		      const bool *on)
 {
 	struct reader *reader = expansion->reader;
@@ -165,7 +166,7 @@ static void add_parts(struct expansion *expansion, enum verb verb, const struct 
 }
 
 /* Returns false if the step needs no change, or has an error that is reported when it is parsed. */
-static bool expand_call(struct expansion *expansion, enum verb verb, const struct tree *value)
+static bool expand_call(struct client_expansion *expansion, enum verb verb, const struct tree *value)
 {
 	struct reader *reader = expansion->reader;
 	const struct tree *node = value->kind == TREE_MAP ? tree_get(value, "node") : NULL, *client;
@@ -209,7 +210,7 @@ static bool expand_call(struct expansion *expansion, enum verb verb, const struc
 
 static void expand_step(void *context)
 {
-	struct expansion *expansion = context;
+	struct client_expansion *expansion = context;
 	const struct tree *tree = expansion->step->tree;
 
 	for (size_t i = 0; tree->kind == TREE_MAP && expansion->step->closes == NULL && i < tree->count; i++) {
@@ -227,7 +228,7 @@ static void expand_step(void *context)
 
 void expand_client_steps(struct reader *reader)
 {
-	struct expansion expansion = {.reader = reader};
+	struct client_expansion expansion = {.reader = reader};
 
 	for (uint32_t i = 0; i < reader->flat_count; i++) {
 		struct flat_step failed = reader->flat[i];

@@ -6,6 +6,7 @@ import pytest
 
 from harness.support import need, votesim
 from harness.tests.real.test_real import COROSYNC
+from harness.votesim import Cluster, InputError
 
 NAME = "scenario: s\n"
 START = "steps:\n  - start: all\n"
@@ -198,3 +199,17 @@ def test_a_client_on_each_real_daemon(call):
 def test_one_client_of_several_fails_the_step_as_it_was_numbered(call, text, step):
     done = call(text, "run")
     assert done.returncode == 1 and f"{step} (" in done.stdout + done.stderr, done.stdout + done.stderr
+
+
+def test_steps_that_arrive_one_at_a_time(program):
+    """A rejected step leaves no client behind, and later steps find the clients of earlier ones."""
+    with Cluster(nodes=5, groups={"fra": [1, 2, 3], "ams": [4, 5]}) as session:
+        session.step("join: all")
+        with pytest.raises(InputError, match="unknown flag"):
+            session.step("trackstart: {node: all, client: app, flags: NEVER}")
+        with pytest.raises(InputError, match="no earlier step creates client 'app'"):
+            session.step("trackstop: app")
+        session.step("trackstart: {node: ams, client: app}")
+        session.step("{isolate: ams, expect: {callbacks_include: {app: [quorum: {quorate: false}]}}}")
+        session.step("{trackstop: app, expect: {result: CS_OK}}")
+        session.step("{heal: all, expect: {quorate: true, callbacks: {app: []}}}")

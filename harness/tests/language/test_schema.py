@@ -245,7 +245,7 @@ INVALID = [
     step("restart: {node: 1, nodes: [2]}"), step("restart: {down: 2m}"), step("restart: {node: 1, down: 2}"), step("restart:"),
     step("link: {from: 1, to: 2}"), step("link: {from: 1, up: false}"), step("link: {up: false}"), step("link: {from: 1, to: 2, between: [[1], [2]], up: false}"),
     step("link: {between: [[1, 2]], up: false}"), step("link: {between: 1, up: false}"), step("link: {between: [[1], [2]]}"), step("link: {from: 1, to: 2, loss: x}"),
-    step("reload: {quorm: {}}"), step("trackstart: 1"), step("trackstart: {client: a}"), step("trackstart: {node: 1, flags: CHANGE}"),
+    step("reload: {quorm: {}}"), step("trackstart: 1"), step("trackstart: {node: 0, client: a}"), step("trackstart: {node: 1, flags: CHANGE}"),
     step("trackstart: {node: 1, flags: 4294967296}"), step("trackstart: {node: 1, context: -1}"), step("trackstart: {node: 1, flgs: 2}"),
     step("setexpected: {node: 1}"), step("setvotes: {node: 1, votes: 1}"), step("qdevice_register: {node: 1}"),
     step("qdevice_poll: {node: 1, name: q, ring: old}"), step("qdevice_poll: {node: 1, name: q, ring: {seq: 1}}"),
@@ -255,7 +255,7 @@ INVALID = [
     step("initialize: {node: 1, callbacks: [quorm]}"), step("fault: {node: 1, call: getinf, error: TRY_AGAIN}"),
     step("fault: {node: 1, error: NAME_NOT_FOUND}"), step("fault: {node: 1}"), step("inject: {node: 1}"), step("inject: {node: 1, kind: nodinfo}"), step("inject: 1"), step("kill: {node: 1, client: a, slow: 1s}"),
     step("run: {node: 1, command: id, user: a b}"), step("run: {node: 1, command: id, user: ''}"),
-    expect("{}"), expect(""), expect("{quorat: {1: true}}"), expect("{quorate: true}"), expect("{quorate: {1: maybe}}"),
+    expect("{}"), expect(""), expect("{quorat: {1: true}}"), expect("{quorate: maybe}"), expect("{quorate: {1: maybe}}"),
     expect("{quorate: {1-2: true}}"), expect("{members: {1: 2}}"), expect("{info: {1: {node_vote: 1}}}"),
     expect("{info: {1: {node_state: ded}}}"), expect("{info: {1: {flags: [TWO_NODE]}}}"), expect("{callbacks: []}"),
     expect("{callbacks: {a: {quorum: }}}"), expect("{callbacks: {a: [nodlist]}}"), expect("{callbacks: {a: [{nodelist: , quorum: }]}}"),
@@ -267,6 +267,7 @@ INVALID = [
 
 # Right by the schema, refused by the reader: what a schema cannot know.
 BEYOND = {
+    "a new client without a node": step("trackstart: {client: a}"),
     "nodes that do not exist": step("start: 4"),
     "names that no node has": step("start: some"),
     "names in an expectation": expect("{quorate: {x: true}}"),
