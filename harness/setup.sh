@@ -13,11 +13,11 @@ packages_of() {
 	run) echo libc6-dev libyaml-dev libxml2-dev libxxhash-dev libedit2 libqb-dev
 		command -v gcc >/dev/null || echo gcc ;;
 	test) echo libcmocka-dev python3-pytest python3-pytest-xdist python3-yaml python3-jsonschema python3-lxml python3-markdown-it patch git ;;
-	test-gate) echo libquorum-dev gcovr pkg-config mandoc strace patchelf libfaketime locales util-linux g++ ruby golang-go postgresql
+	test-gate) echo python3-hypothesis libquorum-dev gcovr pkg-config mandoc strace patchelf libfaketime locales util-linux g++ ruby golang-go postgresql
 		command -v javac >/dev/null || echo default-jdk-headless
 		command -v node >/dev/null || echo nodejs
 		packages_of clang && packages_of live && packages_of lint ;;
-	test-all) echo pkg-config cmake valgrind libc6-dbg zsh spin pcs crmsh fence-agents python3-distributed ruby-activesupport \
+	test-all) echo python3-pip python3-venv python3-setuptools python3-wheel cmake valgrind libc6-dbg zsh spin pcs crmsh fence-agents python3-distributed ruby-activesupport \
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross
 		packages_of libclang && packages_of report && packages_of deb && packages_of systems ;;
 	clang) echo clang libclang-rt-dev ;;

@@ -27,6 +27,7 @@ import tempfile
 import time
 
 from harness import spin
+from harness.bench import python_sessions
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -109,8 +110,13 @@ def sessions(times: int) -> list[dict]:
     """Unit tests through libvotesim: a short one, and long sessions against short ones."""
     command = [f"{RELEASE}/bench_session"]
     test_ms, short_s, long_s = (median_of(command, key, times) for key in ("test_ms", "steps_1000_s", "steps_10000_s"))
+    os.environ["VOTESIM_LIBRARY"] = f"{RELEASE}/lib/libvotesim.so.0"
+    python, module = python_sessions.measure(), ["python3", "-m", "harness.bench.python_sessions"]
+    python_ms, python_ratio = 1000 * python["three-node test"], python["10,000 steps"] / python["1,000 steps"]
     return [row("three-node test from C", f"{test_ms:.2f} ms", "< 1 ms", command, test_ms),
-            row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s)]
+            row("10,000 steps against 1,000, from C", f"{long_s / short_s:.1f} times, {long_s:.2f} s", "10 times", command, long_s / short_s),
+            row("three-node test from Python", f"{python_ms:.2f} ms", "< 5 ms", module, python_ms),
+            row("10,000 steps against 1,000, from Python", f"{python_ratio:.1f} times, {python['10,000 steps']:.2f} s", "10 times", module, python_ratio)]
 
 
 def start_up(times: int) -> list[dict]:
