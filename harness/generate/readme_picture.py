@@ -31,7 +31,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as directory:
         with open(os.path.join(directory, "first.yaml"), "w", encoding="utf-8") as file:
             file.write(wrong_scenario())
-        run = subprocess.run([program, "run", "-q", "--report", "out", "first.yaml"], cwd=directory, capture_output=True, check=False)
+        run = subprocess.run(["./votesim", "run", "-q", "--report", "out", "first.yaml"], executable=program, cwd=directory, capture_output=True, check=False)
         assert run.returncode == 1, run.stderr
         subprocess.run(["chromium", "--headless=new", "--no-sandbox", "--disable-gpu", "--hide-scrollbars", f"--window-size={SIZE}",
                         "--virtual-time-budget=3000", "--screenshot=report.png", f"file://{directory}/out/index.html"],
