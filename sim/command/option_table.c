@@ -29,9 +29,9 @@ const struct command_row command_table[COMMAND_COUNT] = {
 
 const struct option_row option_table[OPTION_COUNT] = {
 #define OPTION(id, name, letter, value, release, commands, help) \
-	[OPTION_##id] = {name, letter, value, release, commands, help},
+	[OPTION_##id] = {name, letter, value, release, commands, help, false},
 #define ALIAS(id, name, value, release, commands) [OPTION_##id] = {name, 0, value, release, commands, NULL, true},
-#define TITLE(id, commands, help) [TITLE_##id] = {NULL, 0, NOTHING, 0, commands, help},
+#define TITLE(id, commands, help) [TITLE_##id] = {NULL, 0, NOTHING, 0, commands, help, false},
 #include "sim/command/option_table.h"
 };
 

@@ -565,7 +565,7 @@ void fields_read(struct reader *reader, const struct vocabulary *words, const st
 const struct field *field(const struct fields *fields, const char *name)
 {
 	for (uint32_t w = 0; w < fields->words->count; w++)
-		if (strcmp(fields->words->words[w].name, name) == 0)
-			return fields->field[w].tree != NULL ? &fields->field[w] : NULL;
+		if (fields->field[w].tree != NULL && strcmp(fields->words->words[w].name, name) == 0)
+			return &fields->field[w];
 	return NULL;
 }

@@ -242,7 +242,7 @@ bool vocabulary_has(const struct vocabulary *words, const char *text)
 const char *canonical_key(const struct vocabulary *words, const char *text)
 {
 	for (uint32_t i = 0; i < COUNT(aliases); i++)
-		if (aliases[i].words == words && strcmp(aliases[i].name, text) == 0)
+		if (aliases[i].name[0] == text[0] && aliases[i].words == words && strcmp(aliases[i].name, text) == 0)
 			return aliases[i].key;
 	return text;
 }

@@ -179,8 +179,8 @@ static void say_reload(struct pair *pair, enum device_reads reads)
 		[READS_AT_START] =
 			"corosync-qdevice reads this only at startup: after the reload, restart it on each node.",
 		[WANTS_LIKE_OTHERS] =
-			"qnetd requires the same algorithm and tie_breaker on all nodes: after the reload, stop "
-			"corosync-qdevice on every node, then start it again. The device has no vote in between.",
+			("qnetd requires the same algorithm and tie_breaker on all nodes: after the reload, stop "
+			 "corosync-qdevice on every node, then start it again. The device has no vote in between."),
 	};
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
 	bool ends = is_ffsplit(a) &&
