@@ -73,7 +73,7 @@ def job(name: str) -> dict:
 
 
 def pinned_version(name: str) -> str:
-    """The tag of votesim that a sample job builds."""
+    """The commit of votesim that a sample job builds."""
     return (job_file(name).get("env") or job(name)["variables"])["VOTESIM_VERSION"]
 
 
@@ -89,8 +89,7 @@ def script(name: str) -> str:
     """A script that runs a job in a repository with scenarios."""
     lines = ["set -e", "mkdir -p /root/mine/scenarios", "cd /root/mine",
              *(f"cp -r /src/scenarios/{directory} scenarios" for directory in SCENARIOS.get(name, "partitions clients").split()),
-             f"git -C /src tag {pinned_version(name)}",
-             f"export VOTESIM_VERSION={pinned_version(name)} VOTESIM_REPOSITORY=/src GITHUB_STEP_SUMMARY=/root/summary"]
+             "export VOTESIM_VERSION=HEAD VOTESIM_REPOSITORY=/src GITHUB_STEP_SUMMARY=/root/summary"]
     lines += [f"sh -ec {shlex.quote(command)}" for command in commands(name)]
     return "\n".join([*lines, "test -s votesim.xml", "test -s votesim-report/index.html", "test -e /etc/ssl/certs/ca-certificates.crt"])
 

@@ -4,7 +4,7 @@ name: votesim-programs
 on: [push, pull_request]
 env:
   VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }} # the URL to clone votesim from
-  VOTESIM_VERSION: v0.2.0 # a tag of the repository; change it to upgrade
+  VOTESIM_VERSION: "e05cfab62600" # a commit or tag of the repository; change it to upgrade
 jobs:
   programs:
     runs-on: ubuntu-latest
@@ -25,7 +25,7 @@ jobs:
       - name: build votesim
         if: steps.cache.outputs.cache-hit != 'true'
         run: |
-          git clone --depth 1 --branch "$VOTESIM_VERSION" "$VOTESIM_REPOSITORY" /tmp/votesim
+          git clone -q "$VOTESIM_REPOSITORY" /tmp/votesim && git -C /tmp/votesim checkout -q "$VOTESIM_VERSION" || exit
           make -C /tmp/votesim -j "$(nproc)" install prefix=/opt/votesim
       # Saved at once, so that a failing scenario does not cost the build.
       - name: save votesim to the cache

@@ -3,7 +3,7 @@ name: votesim
 on: [push, pull_request]
 env:
   VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }} # the URL to clone votesim from
-  VOTESIM_VERSION: v0.2.0 # a tag of the repository; change it to upgrade
+  VOTESIM_VERSION: "e05cfab62600" # a commit or tag of the repository; change it to upgrade
 jobs:
   scenarios:
     runs-on: ubuntu-latest
@@ -22,7 +22,7 @@ jobs:
       - name: build votesim
         if: steps.cache.outputs.cache-hit != 'true'
         run: |
-          git clone --depth 1 --branch "$VOTESIM_VERSION" "$VOTESIM_REPOSITORY" /tmp/votesim
+          git clone -q "$VOTESIM_REPOSITORY" /tmp/votesim && git -C /tmp/votesim checkout -q "$VOTESIM_VERSION" || exit
           make -C /tmp/votesim -j "$(nproc)" install prefix=/opt/votesim
       # Saved at once, so that a failing scenario does not cost the build.
       - name: save votesim to the cache
@@ -33,7 +33,7 @@ jobs:
           key: ${{ steps.cache.outputs.cache-primary-key }}
       - name: install votesim
         run: ln -s /opt/votesim/bin/votesim /usr/local/bin/
-      # The coverage report suggests a command for each gap. With --coverage-min rules=50, the job also fails if coverage is too low.
+      # The coverage report suggests a command for each gap. With --coverage-min flags=100, the job also fails if coverage is too low.
       - name: run the scenarios
         run: votesim run -j auto -q --strict --junit votesim.xml --markdown votesim.md --github - --report votesim-report --coverage votesim-coverage scenarios/
       - name: show the summary

@@ -3,7 +3,7 @@
 votesim:
   image: debian:12
   variables: # also set VOTESIM_REPOSITORY, the URL to clone votesim from
-    VOTESIM_VERSION: v0.2.0 # a tag of the repository; change it to upgrade
+    VOTESIM_VERSION: "e05cfab62600" # a commit or tag of the repository; change it to upgrade
   cache:
     key: votesim-programs-$VOTESIM_VERSION-debian-12
     paths: [.votesim]
@@ -12,7 +12,7 @@ votesim:
     - apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev libxml2-dev libqb-dev corosync libvotequorum-dev pacemaker pacemaker-cli-utils
     - |
       if [ ! -e .votesim/complete ]; then
-        git clone --depth 1 --branch "$VOTESIM_VERSION" "$VOTESIM_REPOSITORY" /tmp/votesim
+        git clone -q "$VOTESIM_REPOSITORY" /tmp/votesim && git -C /tmp/votesim checkout -q "$VOTESIM_VERSION" || exit
         make -C /tmp/votesim -j "$(nproc)" install prefix="$PWD/.votesim"
         touch .votesim/complete
       fi

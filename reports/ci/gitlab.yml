@@ -2,7 +2,7 @@
 votesim:
   image: debian:12
   variables: # also set VOTESIM_REPOSITORY, the URL to clone votesim from
-    VOTESIM_VERSION: v0.2.0 # a tag of the repository; change it to upgrade
+    VOTESIM_VERSION: "e05cfab62600" # a commit or tag of the repository; change it to upgrade
   cache:
     key: votesim-$VOTESIM_VERSION-debian-12
     paths: [.votesim]
@@ -11,13 +11,13 @@ votesim:
     - apt-get update && apt-get install -y --no-install-recommends git ca-certificates gcc make libc6-dev libyaml-dev libxxhash-dev
     - |
       if [ ! -e .votesim/complete ]; then
-        git clone --depth 1 --branch "$VOTESIM_VERSION" "$VOTESIM_REPOSITORY" /tmp/votesim
+        git clone -q "$VOTESIM_REPOSITORY" /tmp/votesim && git -C /tmp/votesim checkout -q "$VOTESIM_VERSION" || exit
         make -C /tmp/votesim -j "$(nproc)" install prefix="$PWD/.votesim"
         touch .votesim/complete
       fi
     - ln -s "$PWD/.votesim/bin/votesim" /usr/local/bin/
   script:
-    # The coverage report suggests a command for each gap. With --coverage-min rules=50, the job also fails if coverage is too low.
+    # The coverage report suggests a command for each gap. With --coverage-min flags=100, the job also fails if coverage is too low.
     - votesim run -j auto -q --strict --junit votesim.xml --gitlab votesim-quality.json --report votesim-report --coverage votesim-coverage scenarios/
   artifacts:
     when: always

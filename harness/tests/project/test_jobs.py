@@ -4,7 +4,6 @@ import re
 
 import pytest
 
-from harness.support import votesim
 from harness.systems import JOBS, commands, job, pinned_version
 
 
@@ -23,10 +22,10 @@ def test_a_job_runs_on_debian_12_and_lists_all_its_packages(name):
 
 
 @pytest.mark.parametrize("name", JOBS)
-def test_a_job_pins_this_version_and_caches_its_build(program, name):
-    assert pinned_version(name) == "v" + votesim(program, "--version").stdout.split()[1]
+def test_a_job_pins_a_commit_and_caches_its_build(name):
+    assert re.fullmatch("[0-9a-f]{12}", pinned_version(name)) and pinned_version(name) == pinned_version(JOBS[0])
     build, = (command for command in commands(name) if "git clone" in command)
-    assert '--branch "$VOTESIM_VERSION"' in build
+    assert 'checkout -q "$VOTESIM_VERSION"' in build
     found = job(name)
     cache = found.get("cache") or next(step["with"] for step in found["steps"] if step.get("id") == "cache")
     assert "VOTESIM_VERSION" in cache["key"]
