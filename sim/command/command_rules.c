@@ -70,7 +70,7 @@ static const struct catalogue_entry *find_entry(const struct rule_catalogue *cat
 
 static int unknown_id(const struct rule_catalogue *catalogue, const char *id)
 {
-	const char *ids[CATALOGUE_MAX], *nearest;
+	const char *ids[CATALOGUE_MAX] = {0}, *nearest;
 
 	if (is_unreported_hazard(id))
 		return usage_error("no run reports hazard %s: the manual's page hazards.md describes it", id);
