@@ -263,7 +263,7 @@ test("a card shows the node's state, and the manual's explanation", async ({ pag
   await open(page, "library", "#run=rolling-update");
   await expect(page.locator(".why")).toHaveText([
     "why last_man_standing lowers expected votes to 1 only with auto_tie_breaker",
-    "Node 1 then: 1 of 2 expected votes, quorum 2; expected votes went 4 → 3 → 2; ring 1.29 of 1; wait_for_all, last_man_standing.",
+    "Node 1 at that time: 1 of 2 expected votes, quorum 2; expected votes went 4 → 3 → 2; ring 1.29 of 1; wait_for_all, last_man_standing.",
   ]);
   await expect(page.locator(".mark.timer .name").last()).toHaveText("LMS");
 });
