@@ -40,7 +40,7 @@ def keys_of(schema: dict, definition: str) -> dict:
     """Key to description."""
     part = schema["definitions"][definition] if definition else schema
     while "properties" not in part:
-        part = part["anyOf"][0]
+        part = next(option for option in part["anyOf"] if "properties" in option or "anyOf" in option)
     return {key: described["description"] for key, described in part["properties"].items()}
 
 
