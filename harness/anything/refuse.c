@@ -16,7 +16,8 @@
 
 int main(int count, char **arguments)
 {
-	const unsigned also_refused = count > 1 && strcmp(arguments[1], "filter") == 0 ? PR_SET_SECCOMP : USER_DISPATCH;
+	const unsigned also_refused =
+		count > 1 && strcmp(arguments[1], "filter") == 0 ? PR_SET_SECCOMP : USER_DISPATCH;
 	struct sock_filter filter[] = {
 		BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr)),
 		BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_prctl, 0, 4),

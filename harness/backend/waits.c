@@ -55,7 +55,8 @@ static int by_poll(void)
 
 static int by_ppoll(void)
 {
-	return ppoll(&(struct pollfd){.fd = empty_pipe[0], .events = POLLIN}, 1, &(struct timespec){0, 250000000}, NULL);
+	return ppoll(&(struct pollfd){.fd = empty_pipe[0], .events = POLLIN}, 1, &(struct timespec){0, 250000000},
+		     NULL);
 }
 
 static int by_select(void)

@@ -88,8 +88,8 @@ ssize_t qb_ipcc_sendv(qb_ipcc_connection_t *connection, const struct iovec *part
 	return NEXT(qb_ipcc_sendv)(connection, parts, count);
 }
 
-ssize_t qb_ipcc_sendv_recv(qb_ipcc_connection_t *connection, const struct iovec *parts, uint32_t count, void *response,
-			   size_t capacity, int32_t timeout_ms)
+ssize_t qb_ipcc_sendv_recv(qb_ipcc_connection_t *connection, const struct iovec *parts, uint32_t count,
+			   void *response, size_t capacity, int32_t timeout_ms)
 {
 	ssize_t size;
 

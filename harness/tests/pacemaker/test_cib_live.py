@@ -81,7 +81,7 @@ def write(directory: Path, names: list[str], cib: str, steps: str) -> str:
     nodes = "".join(f"node {{\n nodeid: {nodeid}\n name: {name}\n ring0_addr: 192.0.2.{nodeid}\n}}\n" for nodeid, name in enumerate(names, 1))
     two_node = " two_node: 1\n" if len(names) == 2 else ""
     (directory / "corosync.conf").write_text(f"totem {{\n version: 2\n token: 1000\n}}\nnodelist {{\n{nodes}}}\n"
-                                          f"quorum {{\n provider: corosync_votequorum\n{two_node}}}\n")
+                                             f"quorum {{\n provider: corosync_votequorum\n{two_node}}}\n")
     (directory / "cib.xml").write_text(cib)
     (directory / "scenario.yaml").write_text(SCENARIO + steps)
     return str(directory / "scenario.yaml")

@@ -83,6 +83,8 @@ def built(tmp_path_factory) -> str:
     for source in glob.glob("core/*.c", root_dir=ROOT) + glob.glob("sim/**/*.c", root_dir=ROOT, recursive=True):
         for objects in (build, build / "pic"):
             (objects / source).parent.mkdir(parents=True, exist_ok=True)
+    for directory in ("lib", "python/votesim"):
+        (build / directory).mkdir(parents=True)
     subprocess.run(["make", f"BUILD={build}", f"{build}/flags", f"{build}/members", f"{build}/include/votequorum-core/votequorum.h"],
                    cwd=ROOT, capture_output=True, check=True, env=WITHOUT_MAKEFLAGS)
     subprocess.run(["make", "--touch", f"BUILD={build}"], cwd=ROOT, capture_output=True, check=True, env=WITHOUT_MAKEFLAGS)

@@ -36,7 +36,8 @@ def desk(program, document, tmp_path_factory):
 
 
 def test_every_block_is_of_a_kind_that_is_tested(document):
-    assert {language for language, _, _ in blocks(document)} <= {"yaml", "conf", "c", "text", "console", "sh"}
+    python = {"python"} if document == "reports/manual/pytest.md" else set()  # test_plugin.py runs those
+    assert {language for language, _, _ in blocks(document)} <= {"yaml", "conf", "c", "text", "console", "sh"} | python
     assert all(name for language, name, _ in blocks(document) if language in ("yaml", "conf", "c", "text"))
 
 

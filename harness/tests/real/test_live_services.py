@@ -59,7 +59,7 @@ def test_a_difference_is_reported():
 
 def test_a_command_stays_in_its_cell():
     case = Case("look", {"steps": [{"verb": "run", "settle": True, "program": 0}], "programs": [{"run": ["/bin/sh", "-c", "crm_mon -1 | grep db"]}]},
-                  NodeSetup(NAMES, "", ""))
+                NodeSetup(NAMES, "", ""))
     assert titles(case) == ["`crm_mon -1 \\| grep db`"]
 
 

@@ -206,7 +206,7 @@ static const char *failure_label(struct outage_analysis *analysis, const struct 
 	case OUTAGE_EVEN_SPLIT:
 		return pair ? "the network splits" : "the network splits evenly";
 	case OUTAGE_BRIEF_SPLIT:
-		return pair ? "the network splits briefly" : "the network splits briefly";
+		return "the network splits briefly";
 	case OUTAGE_ONE_BACK:
 		return analysis_format(analysis, "power outage, only %s boots", analysis->nodes[failure->node]);
 	case OUTAGE_SERVICE_FAILS:
