@@ -1,5 +1,6 @@
 """libvotesim as its users link it, against corosync's own headers. sim/library has the tests of its behaviour."""
 
+import os
 import pathlib
 import re
 import shutil
@@ -69,6 +70,6 @@ def test_the_example_fails_exactly_if_its_code_ignores_a_loss_of_quorum(headers,
     example = shutil.copytree(f"{ROOT}/harness/examples/cmocka", tmp_path / "example")
     if ignores_loss_of_quorum:
         (example / "guard.c").write_text((example / "guard.c").read_text().replace("may_write = quorate", "may_write |= quorate"))
-    done = subprocess.run(["make", "check", *FLAGS], cwd=example, capture_output=True, text=True)
+    done = subprocess.run(["make", "check", *FLAGS], cwd=example, env={**os.environ, "MAKEFLAGS": ""}, capture_output=True, text=True)
     output = done.stdout + done.stderr
     assert (done.returncode != 0, "[  FAILED  ] stops_writing_in_a_minority" in output) == (ignores_loss_of_quorum,) * 2, output
