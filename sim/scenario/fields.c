@@ -514,7 +514,7 @@ static void read_given(void *context)
 	const struct vocabulary *words = given->words;
 	uint32_t w = 0;
 
-	while (w < words->count && strcmp(words->words[w].name, given->key->text) != 0)
+	while (w < words->count && !same_key(words->words[w].name, given->key->text))
 		w++;
 	if (w == words->count)
 		reject_unknown_key(given->reader, words, given->fields->map, given->index);
@@ -525,7 +525,7 @@ static void read_given(void *context)
 static void forget_key(const struct vocabulary *words, const struct tree *key, struct fields *fields)
 {
 	for (uint32_t w = 0; w < words->count; w++)
-		if (strcmp(words->words[w].name, key->text) == 0)
+		if (same_key(words->words[w].name, key->text))
 			fields->field[w].tree = NULL;
 }
 
@@ -565,7 +565,7 @@ void fields_read(struct reader *reader, const struct vocabulary *words, const st
 const struct field *field(const struct fields *fields, const char *name)
 {
 	for (uint32_t w = 0; w < fields->words->count; w++)
-		if (fields->field[w].tree != NULL && strcmp(fields->words->words[w].name, name) == 0)
+		if (fields->field[w].tree != NULL && same_key(fields->words->words[w].name, name))
 			return &fields->field[w];
 	return NULL;
 }

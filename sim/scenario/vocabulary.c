@@ -43,7 +43,7 @@ enum verb verb_by_name(const char *name)
 {
 	uint32_t verb = 0;
 
-	while (verb < VERB_COUNT && strcmp(verb_name((enum verb)verb), name) != 0)
+	while (verb < VERB_COUNT && !same_key(verb_name((enum verb)verb), name))
 		verb++;
 	return (enum verb)verb;
 }
@@ -234,7 +234,7 @@ void scenario_dump_vocabulary(FILE *to)
 bool vocabulary_has(const struct vocabulary *words, const char *text)
 {
 	for (uint32_t i = 0; i < words->count; i++)
-		if (strcmp(words->words[i].name, text) == 0)
+		if (same_key(words->words[i].name, text))
 			return true;
 	return false;
 }
@@ -242,7 +242,7 @@ bool vocabulary_has(const struct vocabulary *words, const char *text)
 const char *canonical_key(const struct vocabulary *words, const char *text)
 {
 	for (uint32_t i = 0; i < COUNT(aliases); i++)
-		if (aliases[i].name[0] == text[0] && aliases[i].words == words && strcmp(aliases[i].name, text) == 0)
+		if (aliases[i].words == words && same_key(aliases[i].name, text))
 			return aliases[i].key;
 	return text;
 }

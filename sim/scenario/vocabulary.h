@@ -6,6 +6,7 @@
 #define SIM_SCENARIO_VOCABULARY_H
 
 #include <stdio.h>
+#include <string.h>
 
 #include "sim/scenario/scenario.h"
 
@@ -55,6 +56,13 @@ extern const struct vocabulary words_scenario, words_cluster, words_node, words_
 extern const struct vocabulary words_step;
 /* The keys of a library call's mapping; NULL for other verbs. */
 const struct vocabulary *words_call(enum verb verb);
+
+/* Keys are looked up by scanning short tables, and most entries differ in their first letter. */
+static inline bool same_key(const char *one, const char *other)
+{
+	return one[0] == other[0] && strcmp(one, other) == 0;
+}
+
 /* VERB_COUNT when no verb has that name; "expect" is VERB_NONE. */
 enum verb verb_by_name(const char *name);
 
