@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/json_text.h"
+#include "sim/base/text.h"
 #include "sim/library/connection.h"
 #include "sim/report/words/verdicts.h"
 
@@ -58,20 +59,18 @@ void simulation_error(struct votesim *sim, const char *format, ...)
 static char *format_verdicts(const struct run_result *result, bool failures, uint32_t skipped)
 {
 	struct verdicts printer = {.quiet = failures, .again = REPRODUCE};
-	char *text = NULL;
-	size_t size;
+	struct text_stream stream;
 
-	printer.out = printer.err = open_memstream(&text, &size);
-	ALWAYS_GETS(printer.out != NULL);
+	printer.out = printer.err = text_open(&stream);
 	for (uint32_t i = 0, seen = 0; i < result->verdict_count; i++)
 		if (verdict_fails(&result->verdicts[i]) == failures && seen++ >= skipped)
 			verdicts_print_one(&printer, result, &result->verdicts[i]);
 	if (failures && result->stuck)
 		verdicts_print_stuck(&printer, result);
-	ALWAYS_GETS(fclose(printer.out) == 0);
-	if (size)
-		text[size - 1] = '\0';
-	return text;
+	text_close(&stream);
+	if (stream.size)
+		stream.text[stream.size - 1] = '\0';
+	return stream.text;
 }
 
 /* After the session has advanced. Returns VOTESIM_FAILED if it has new failures. */
@@ -321,19 +320,16 @@ static void write_node(struct json *json, const struct votesim *sim, uint32_t no
 const char *votesim_nodes(struct votesim *sim)
 {
 	struct json json = {0};
-	char *text = NULL;
-	size_t size;
+	struct text_stream stream;
 
 	if (!enter(sim))
 		return "[]";
-	json.to = open_memstream(&text, &size);
-	ALWAYS_GETS(json.to != NULL);
+	json.to = text_open(&stream);
 	json_open(&json, NULL, '[');
 	for (uint32_t node = 0; node < session_scenario(sim->session)->node_count; node++)
 		write_node(&json, sim, node);
 	json_close(&json, ']');
-	ALWAYS_GETS(fclose(json.to) == 0);
-	return leave_with(sim, text);
+	return leave_with(sim, text_close(&stream));
 }
 
 uint64_t votesim_now_ns(struct votesim *sim)

@@ -1,6 +1,7 @@
 #include "sim/scenario/open_scenario.h"
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
 #include "sim/scenario/read_repeat.h"
 #include "sim/scenario/tree_text.h"
@@ -111,31 +112,25 @@ static void write_step(FILE *to, const struct tree *step, const struct step_timi
 static char *format_steps(const struct tree *steps, const struct step_timing *timing)
 {
 	const bool is_list = steps->kind == TREE_LIST && steps->count;
-	char *text = NULL;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	for (uint32_t i = 0; i < (is_list ? steps->count : 1); i++)
 		write_step(to, is_list ? steps->items[i] : steps, i ? NULL : timing);
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
+	return text_close(&stream);
 }
 
 static char *format_head(const struct tree *head)
 {
 	static const char *const steps_key[] = {"steps", NULL};
-	char *text = NULL;
-	size_t size;
-	FILE *to = open_memstream(&text, &size);
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
 
-	ALWAYS_GETS(to != NULL);
 	if (!tree_get(head, "scenario") && !tree_get(head, "name"))
 		fputs("scenario: session\n", to);
 	tree_write_keys(to, head, "", "", steps_key);
 	fputs("steps:\n", to);
-	ALWAYS_GETS(fclose(to) == 0);
-	return text;
+	return text_close(&stream);
 }
 
 /* ---- parsing ---- */

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/text.h"
 #include "sim/base/yaml_text.h"
 
 static void write_scalar(FILE *to, const struct tree *scalar)
@@ -45,20 +46,13 @@ void tree_write(FILE *to, const struct tree *tree)
 	fputc(tree->kind == TREE_MAP ? '}' : ']', to);
 }
 
-static bool is_among(const struct tree *key, const char *const *names)
-{
-	while (*names && (key->kind != TREE_SCALAR || strcmp(key->text, *names) != 0))
-		names++;
-	return *names != NULL;
-}
-
 uint32_t tree_write_keys(FILE *to, const struct tree *map, const char *first, const char *indent,
 			 const char *const *omit)
 {
 	uint32_t lines = 0;
 
 	for (size_t i = 0; i < map->count; i++) {
-		if (is_among(map->items[2 * i], omit))
+		if (map->items[2 * i]->kind == TREE_SCALAR && text_is_in(map->items[2 * i]->text, omit))
 			continue;
 		fputs(lines++ ? indent : first, to);
 		write_pair(to, map->items[2 * i], map->items[2 * i + 1]);
