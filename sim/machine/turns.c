@@ -318,6 +318,22 @@ static void set_time(struct engine *engine, uint64_t time_ns)
 	shared->calls = 0;
 }
 
+struct process_spin turns_process_spin(const struct engine *engine, pid_t pid)
+{
+	const struct shared *shared = turns_of(engine)->shared;
+	struct process_spin longest = {0};
+
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		const struct shared_thread *thread = &shared->threads[i];
+		uint64_t duration_ns = now_ns(engine) - thread->spin_since_ns;
+
+		if (belongs_to(thread, pid) && thread->spin && now_ns(engine) <= thread->spin_until_ns &&
+		    duration_ns > longest.duration_ns)
+			longest = (struct process_spin){duration_ns, thread->spin == SPIN_ON_INPUT};
+	}
+	return longest;
+}
+
 static uint64_t earliest_timeout_ns(const struct shared *shared, const struct shared_thread *except)
 {
 	uint64_t earliest = SHARED_NEVER;

@@ -12,4 +12,10 @@ struct shared *turns_attach_network(struct engine *engine, void (*collect)(void 
 /* As engine_wake_node(), but only for the threads that may be waiting for a datagram on this port. */
 void turns_wake_port(struct engine *engine, uint32_t node, uint16_t port);
 
+struct process_spin {
+	uint64_t duration_ns; /* for which a thread has not blocked of its own accord; 0: none spins */
+	bool has_input; /* it polls a ready descriptor without reading it, as corosync does under flow control */
+};
+struct process_spin turns_process_spin(const struct engine *engine, pid_t pid);
+
 #endif

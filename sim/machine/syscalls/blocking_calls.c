@@ -14,10 +14,9 @@
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/job_control.h"
 #include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/wakeups.h"
 
-#define FREE_EMPTY_POLLS 3u
-#define POLL_DELAY_NS 50000u
 #define SEMOPS_MAX 64
 
 static uint64_t after_ms(long ms)
@@ -43,24 +42,6 @@ static uint64_t after_timespec(const struct __kernel_timespec *time)
 
 /* ---- poll, select, epoll ---- */
 
-/* A thread that keeps polling with a zero timeout is waiting for time to pass. Returns how long to delay it, or 0. */
-static uint64_t busy_poll_delay_ns(long result, bool may_block)
-{
-	struct thread_data *data = thread_data();
-
-	if (result || may_block) {
-		data->empty_polls = 0;
-		data->last_wait_timed_out = !result;
-		return 0;
-	}
-	if (++data->empty_polls <= FREE_EMPTY_POLLS)
-		return 0;
-	data->rounds_down |= data->last_wait_timed_out;
-	return (uint64_t)POLL_DELAY_NS << (data->empty_polls < FREE_EMPTY_POLLS + 3
-						   ? data->empty_polls - FREE_EMPTY_POLLS
-						   : 3);
-}
-
 /* blocked: the signal mask during the call; NULL: unchanged. Assigns to the caller's `result`. */
 #define AWAIT_EVENTS(context, check, until, blocked, kind)                                                   \
 	({                                                                                                   \
@@ -71,9 +52,8 @@ static uint64_t busy_poll_delay_ns(long result, bool may_block)
 			thread_data()->blocked = *set_;                                                      \
 		enum wait_result outcome_ = AWAIT((result = (check)) != 0, deadline_, kind, "for an event"); \
 		thread_data()->blocked = saved_;                                                             \
-		uint64_t delay_ = busy_poll_delay_ns(result, may_block_);                                    \
-		if (delay_)                                                                                  \
-			yield_turn(after_ns(delay_), kind, "for time to pass");                              \
+		if (spin_count_poll(result, may_block_))                                                     \
+			spin_delay_poll(result, kind);                                                       \
 		outcome_ == WAIT_SIGNAL ? eintr_with_mask(context, set_) : result;                           \
 	})
 
@@ -314,7 +294,7 @@ bool handle_blocking_call(ucontext_t *context, long number, const long args[6], 
 		*result = -EINTR;
 		return true;
 	case SYS_sched_yield:
-		yield_turn(after_ns(POLL_DELAY_NS), WAIT_TIME, "for time to pass");
+		spin_yield();
 		*result = 0;
 		return true;
 	case SYS_semop:

@@ -20,11 +20,9 @@
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
+#include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/static_program.h"
 #include "sim/machine/syscalls/wakeups.h"
-
-#define CALLS_PER_TURN 500u /* then the thread must yield */
-#define FREE_CALLS 300000u  /* by all programs at one virtual time; then calls take time, so that busy loops end */
 
 /* Linker symbols: the start of this library, and the end of its text. */
 extern char __ehdr_start[] __attribute__((visibility("hidden"))), etext[] __attribute__((visibility("hidden")));
@@ -440,11 +438,7 @@ __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *conte
 		my_slot()->is_preempted = 0;
 		yield_turn(now_ns(), WAIT_TIME, "for its turn");
 	}
-	shared->calls++;
-	if (++thread_data()->calls > CALLS_PER_TURN) {
-		yield_turn(shared->calls > FREE_CALLS ? after_ns(CALLS_PER_TURN * 1000) : now_ns(), WAIT_TIME,
-			   "for its turn");
-	}
+	spin_count_call();
 	registers[REG_RAX] = dispatch_syscall(context, registers[REG_RAX], args);
 	if (my_slot()->may_stop) { /* stop now; the kernel would stop the process while it holds the turn */
 		my_slot()->may_stop = 0;

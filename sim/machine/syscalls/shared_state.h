@@ -62,6 +62,12 @@ enum wait_kind {
 	WAIT_SHARED_FUTEX, /* also rechecks after IPC: votesim's corosync wakes it through the kernel */
 };
 
+enum spin_kind {
+	SPIN_NONE,
+	SPIN_IDLE,     /* it makes calls without ever blocking, and no input is waiting */
+	SPIN_ON_INPUT, /* it polls a ready descriptor, and does not read it */
+};
+
 struct shared_thread {
 	_Atomic uint32_t state;
 	_Atomic uint32_t has_turn; /* a futex */
@@ -70,14 +76,16 @@ struct shared_thread {
 	uint32_t host_pid;         /* pid in votesim's namespace */
 	uint32_t kind;             /* enum wait_kind */
 	uint64_t until_ns;
-	uint32_t seen_wakeups; /* the node's wake-up count when the thread last checked */
-	uint32_t must_recheck; /* woken individually */
-	uint32_t is_preempted; /* it computed for too long, and lost its turn */
-	uint32_t is_paused;    /* by a step of the scenario */
-	_Atomic uint32_t stop; /* enum thread_stop */
-	uint32_t was_stopped;  /* during the current wait */
-	uint32_t may_stop;     /* a stop signal may be pending */
-	uint32_t is_spawned;   /* a posix_spawn() child before its exec() */
+	uint64_t spin_since_ns, spin_until_ns; /* its last spin, and the end of that spin's last delay */
+	uint32_t spin;                         /* enum spin_kind */
+	uint32_t seen_wakeups;                 /* the node's wake-up count when the thread last checked */
+	uint32_t must_recheck;                 /* woken individually */
+	uint32_t is_preempted;                 /* it computed for too long, and lost its turn */
+	uint32_t is_paused;                    /* by a step of the scenario */
+	_Atomic uint32_t stop;                 /* enum thread_stop */
+	uint32_t was_stopped;                  /* during the current wait */
+	uint32_t may_stop;                     /* a stop signal may be pending */
+	uint32_t is_spawned;                   /* a posix_spawn() child before its exec() */
 	uint32_t is_woken, futex_bits;
 	uint32_t cpu;         /* the value of shared.cpu that it last applied */
 	uint32_t image;       /* equal for processes with no exec() between them */

@@ -1,0 +1,87 @@
+#include "sim/machine/syscalls/spin.h"
+
+#define CALLS_PER_TURN 500u /* then the thread must yield */
+#define FREE_CALLS 300000u  /* by one thread, or by all at one virtual time; further calls take CALL_NS each */
+#define CALL_NS 1000u
+#define FREE_EMPTY_POLLS 3u
+/* An event loop with priorities polls a ready descriptor a few times before it serves it. */
+#define FREE_READY_POLLS 16u
+#define READY_POLLS_PER_DELAY 4u
+#define POLL_DELAY_NS 50000u
+#define DELAY_MAX_NS (10 * MILLISECOND_NS)
+/* A delay is at least this fraction of the spin so far. Many calls may be real work, so their delay grows slowly. */
+#define POLL_DELAY_DIVISOR 32u
+#define CALL_DELAY_DIVISOR 1024u
+
+static void delay(enum spin_kind spin, uint64_t min_ns, uint32_t divisor, enum wait_kind kind)
+{
+	struct shared_thread *thread = my_slot();
+	uint64_t delay_ns;
+
+	if (thread->spin != spin || now_ns() > thread->spin_until_ns)
+		thread->spin_since_ns = now_ns();
+	delay_ns = (now_ns() - thread->spin_since_ns) / divisor;
+	delay_ns = delay_ns < min_ns ? min_ns : delay_ns > DELAY_MAX_NS ? DELAY_MAX_NS : delay_ns;
+	thread->spin = spin;
+	thread->spin_until_ns = after_ns(delay_ns);
+	yield_turn(thread->spin_until_ns, kind, "for time to pass");
+}
+
+/* The calls that virtual time has not paid for. Blocking does not reset them: two threads can wake each other for ever. */
+static uint32_t add_unpaid_call(struct thread_data *data)
+{
+	uint64_t paid = (now_ns() - data->last_call_ns) / CALL_NS;
+
+	data->last_call_ns = now_ns();
+	data->unpaid_calls = paid < data->unpaid_calls ? data->unpaid_calls - (uint32_t)paid : 0;
+	return ++data->unpaid_calls;
+}
+
+void spin_count_call(void)
+{
+	struct thread_data *data = thread_data();
+
+	shared->calls++;
+	data->calls_since_poll++;
+	if (add_unpaid_call(data) > FREE_CALLS) {
+		delay(SPIN_IDLE, CALLS_PER_TURN * CALL_NS, CALL_DELAY_DIVISOR, WAIT_TIME);
+		data->unpaid_calls = FREE_CALLS - CALLS_PER_TURN;
+		data->last_call_ns = now_ns();
+	} else if (++data->calls > CALLS_PER_TURN) {
+		yield_turn(shared->calls > FREE_CALLS ? after_ns(CALLS_PER_TURN * CALL_NS) : now_ns(), WAIT_TIME,
+			   "for its turn");
+	}
+}
+
+bool spin_count_poll(long result, bool may_block)
+{
+	struct thread_data *data = thread_data();
+
+	data->ready_polls = result > 0 && data->calls_since_poll == 1 ? data->ready_polls + 1 : 0;
+	data->calls_since_poll = 0;
+	if (result || may_block) {
+		data->empty_polls = 0;
+		data->last_wait_timed_out = !result;
+		return data->ready_polls > FREE_READY_POLLS;
+	}
+	return ++data->empty_polls > FREE_EMPTY_POLLS;
+}
+
+void spin_delay_poll(long result, enum wait_kind kind)
+{
+	struct thread_data *data = thread_data();
+	uint32_t doublings = data->empty_polls - FREE_EMPTY_POLLS;
+
+	if (result) {
+		data->ready_polls -= READY_POLLS_PER_DELAY;
+		delay(SPIN_ON_INPUT, POLL_DELAY_NS, POLL_DELAY_DIVISOR, kind);
+		return;
+	}
+	data->rounds_down |= data->last_wait_timed_out;
+	delay(SPIN_IDLE, (uint64_t)POLL_DELAY_NS << (doublings < 3 ? doublings : 3), POLL_DELAY_DIVISOR, kind);
+}
+
+void spin_yield(void)
+{
+	delay(SPIN_IDLE, POLL_DELAY_NS, POLL_DELAY_DIVISOR, WAIT_TIME);
+}

@@ -1,0 +1,19 @@
+/*
+ * Busy waiting. The clock moves only when all threads are blocked, so a thread that never blocks is made to wait: for a
+ * time that grows with the length of its spin, which keeps a long spin cheap.
+ */
+#ifndef SIM_MACHINE_SYSCALLS_SPIN_H
+#define SIM_MACHINE_SYSCALLS_SPIN_H
+
+#include "sim/machine/syscalls/turn.h"
+
+/* Before each intercepted system call. May yield the turn. */
+void spin_count_call(void);
+/* After poll, select or epoll_wait with this result. True: the caller must now call spin_delay_poll(). */
+bool spin_count_poll(long result, bool may_block);
+/* What ends a wait of this kind also ends the delay. */
+void spin_delay_poll(long result, enum wait_kind kind);
+/* sched_yield(2) */
+void spin_yield(void);
+
+#endif
