@@ -1,0 +1,118 @@
+#include "sim/machine/syscalls/lazy_zero.h"
+
+#include <link.h>
+#include <sys/mman.h>
+
+#include "sim/machine/syscalls/kernel.h"
+
+#define PAGE_BYTES 4096ul
+#define LAZY_MIN_BYTES (8 * PAGE_BYTES)
+/* libknet writes to every page of its one table of this size, so huge pages are faster there. */
+#define HUGE_MIN_BYTES (16ul << 20)
+
+extern struct r_debug linker_debug __asm__("_r_debug") __attribute__((weak));
+extern void *program_malloc(size_t size) __asm__("malloc") __attribute__((weak));
+extern char asan_init[] __asm__("__asan_init") __attribute__((weak));
+extern char msan_init[] __asm__("__msan_init") __attribute__((weak));
+extern char tsan_init[] __asm__("__tsan_init") __attribute__((weak));
+
+/* True: the pages now read as zeros. Pages that are in use are cheaper to write than to fault in again. */
+static bool discard_pages(uintptr_t start, size_t size)
+{
+	unsigned char is_resident = 0;
+
+	if (K(mincore, start + (size / 2 & -PAGE_BYTES), PAGE_BYTES, &is_resident) != 0 || is_resident & 1)
+		return false;
+	/* MADV_FREE accepts only private anonymous memory; MADV_DONTNEED would restore a file's contents. */
+	if (K(madvise, start, size, MADV_FREE) != 0)
+		return K(madvise, start, size, MADV_REMOVE) == 0;
+	if (size >= HUGE_MIN_BYTES)
+		K(madvise, start, size, MADV_HUGEPAGE);
+	return K(madvise, start, size, MADV_DONTNEED) == 0;
+}
+
+static void *lazy_memset(void *to, int byte, size_t size)
+{
+	uintptr_t start = ((uintptr_t)to + PAGE_BYTES - 1) & -PAGE_BYTES, end = ((uintptr_t)to + size) & -PAGE_BYTES;
+
+	if (byte || size < LAZY_MIN_BYTES || end < start || !discard_pages(start, end - start))
+		return memset(to, byte, size);
+	memset(to, 0, start - (uintptr_t)to);
+	memset((void *)end, 0, (uintptr_t)to + size - end);
+	return to;
+}
+
+static void *lazy_calloc(size_t count, size_t size)
+{
+	size_t total;
+	void *memory;
+
+	if (__builtin_mul_overflow(count, size, &total))
+		total = SIZE_MAX; /* malloc() sets errno */
+	memory = program_malloc(total);
+	return memory ? lazy_memset(memory, 0, total) : NULL;
+}
+
+static uintptr_t replacement_for(const char *name)
+{
+	if (text_equals(name, "memset"))
+		return (uintptr_t)lazy_memset;
+	return text_equals(name, "calloc") ? (uintptr_t)lazy_calloc : 0;
+}
+
+static bool has_name(const struct link_map *object, const char *prefix)
+{
+	const char *name = object->l_name;
+
+	for (const char *at = name; *at; at++)
+		if (*at == '/')
+			name = at + 1;
+	return text_has_prefix(name, prefix);
+}
+
+static uintptr_t dynamic_value(const struct link_map *object, Elf64_Sxword tag)
+{
+	for (const Elf64_Dyn *entry = object->l_ld; entry->d_tag != DT_NULL; entry++)
+		if (entry->d_tag == tag)
+			return entry->d_un.d_ptr;
+	return 0;
+}
+
+/* glibc relocates the addresses in the dynamic section; other dynamic linkers do not. */
+static const void *dynamic_address(const struct link_map *object, Elf64_Sxword tag)
+{
+	uintptr_t value = dynamic_value(object, tag);
+
+	return (const void *)(value < object->l_addr ? object->l_addr + value : value);
+}
+
+/* The slot may be read-only by now, and its page may hold writable data otherwise, so it stays writable. */
+static void redirect_calls(const struct link_map *object)
+{
+	const Elf64_Rela *relocations = dynamic_address(object, DT_JMPREL);
+	const Elf64_Sym *symbols = dynamic_address(object, DT_SYMTAB);
+	const char *names = dynamic_address(object, DT_STRTAB);
+
+	for (size_t i = 0; i < dynamic_value(object, DT_PLTRELSZ) / sizeof *relocations; i++) {
+		uintptr_t slot = object->l_addr + relocations[i].r_offset;
+		uintptr_t function = replacement_for(names + symbols[ELF64_R_SYM(relocations[i].r_info)].st_name);
+
+		if (function && ELF64_R_TYPE(relocations[i].r_info) == R_X86_64_JUMP_SLOT &&
+		    K(mprotect, slot & -PAGE_BYTES, PAGE_BYTES, PROT_READ | PROT_WRITE) == 0)
+			*(uintptr_t *)slot = function;
+	}
+}
+
+void lazy_zero_install(void)
+{
+	if (!&linker_debug || !program_malloc || asan_init || msan_init || tsan_init)
+		return;
+	for (const struct link_map *object = linker_debug.r_map; object; object = object->l_next) {
+		bool is_knet = has_name(object, "libknet.so");
+
+		if (is_knet || has_name(object, "libqb.so"))
+			redirect_calls(object);
+		if (is_knet) /* then the executable is corosync */
+			redirect_calls(linker_debug.r_map);
+	}
+}
