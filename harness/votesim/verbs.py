@@ -84,8 +84,12 @@ class Verbs(abc.ABC):
         self._on_nodes("kill", nodes, keys, key="node")
 
     def pause(self, *nodes: Nodes, **keys: Any) -> None:
-        """Freezes corosync, as with SIGSTOP."""
+        """Suspends corosync, as with SIGSTOP."""
         self._on_nodes("pause", nodes, keys)
+
+    def freeze(self, *nodes: Nodes, **keys: Any) -> None:
+        """Suspends the whole machine until resume(), as during a VM snapshot."""
+        self._on_nodes("freeze", nodes, keys)
 
     def resume(self, *nodes: Nodes, **keys: Any) -> None:
         self._on_nodes("resume", nodes, keys)

@@ -1,5 +1,6 @@
 #include "sim/command/program_options.h"
 
+#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,6 +11,7 @@
 #include "sim/command/real_corosync.h"
 #include "sim/base/ensure.h"
 #include "sim/cib/pacemaker_install.h"
+#include "sim/machine/node/program_lookup.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/shared_directories.h"
@@ -130,9 +132,48 @@ int check_user(const char *name)
 	return print_unknown_user(name);
 }
 
+static bool is_installed(const struct required_package *package)
+{
+	char path[PATH_MAX];
+	glob_t found;
+	bool exists;
+
+	if (*package->file != '/')
+		return program_lookup(package->file, X_OK, path);
+	exists = glob(package->file, GLOB_NOSORT, NULL, &found) == 0;
+	globfree(&found);
+	return exists;
+}
+
+/* Names all missing packages in one message. */
+static bool has_packages(const struct scenario *scenario)
+{
+	uint32_t missing = 0;
+
+	for (uint32_t i = 0; i < scenario->package_count; i++) {
+		const struct required_package *package = &scenario->packages[i];
+
+		if (is_installed(package))
+			continue;
+		if (!missing++) {
+			put_printable(stderr, scenario->path);
+			fprintf(stderr, ":%u:%u: requires: this host has no '", package->at.line, package->at.column);
+			put_printable(stderr, package->file);
+			fputs("': install the missing packages: apt-get install", stderr);
+		}
+		fputc(' ', stderr);
+		put_printable(stderr, package->name);
+	}
+	if (missing)
+		fputc('\n', stderr);
+	return !missing;
+}
+
 int check_users(const struct scenario *const *runs, uint32_t count)
 {
 	for (uint32_t i = 0; i < count; i++) {
+		if (!has_packages(runs[i])) /* first, because packages bring their users */
+			return EXIT_USAGE;
 		for (uint32_t k = 0; k < runs[i]->program_count; k++) {
 			const struct scenario_program *program = &runs[i]->programs[k];
 

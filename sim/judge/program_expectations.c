@@ -20,6 +20,8 @@ struct seen_program {
 	uint64_t started_ns;
 	uint32_t signal;     /* the last signal that a step sent it; 0: none */
 	uint32_t lost_power; /* its node lost power while it was running */
+	uint32_t is_frozen;  /* its node is */
+	uint32_t reserved;
 };
 
 struct seen_line { /* quoted when an expectation fails */
@@ -289,11 +291,14 @@ static void check_started(const struct judge *judge, const struct step *step)
 	judge_expectation(judge, &verdict, step->at, node_of(judge, step->program), NOBODY);
 	say(verdict.expected, "%s starts", name_of(judge, step->program));
 	if (declared->located)
-		say(verdict.came, "no node has %s", declared->located->resource);
+		say(verdict.came,
+		    program->is_frozen ? "no node has %s, except perhaps a frozen one" : "no node has %s",
+		    declared->located->resource);
 	else if (declared->node == SERVER_INDEX)
-		say(verdict.came, "the server has no power");
+		say(verdict.came, "the server %s", program->is_frozen ? "is frozen" : "has no power");
 	else
-		say(verdict.came, "node " NODE_ID " has no power", judge->scenario->nodes[declared->node].nodeid);
+		say(verdict.came, "node " NODE_ID " %s", judge->scenario->nodes[declared->node].nodeid,
+		    program->is_frozen ? "is frozen" : "has no power");
 	judge_tell(judge, &verdict);
 }
 
@@ -373,12 +378,13 @@ static bool check_timeout(const struct judge *judge, uint32_t number)
 
 /* ---- unchecked results ---- */
 
-/* Does any step since the program's start, or any later step, expect its output or status? */
+/* Does a step from the program's start on expect its output or status? For a boot program, any step counts. */
 static bool is_checked(const struct judge *judge, uint32_t program)
 {
 	const struct scenario *scenario = judge->scenario;
 
-	for (uint32_t i = program_of(judge, program)->step - 1; i < scenario->step_count; i++)
+	for (uint32_t i = scenario->programs[program].boots ? 0 : program_of(judge, program)->step - 1;
+	     i < scenario->step_count; i++)
 		if (expects_output(&scenario->steps[i], program) || exit_expected(&scenario->steps[i], program))
 			return true;
 	return false;
@@ -434,7 +440,9 @@ static void warn_unchecked_exit(const struct judge *judge, uint32_t program)
 	if (!seen->status || !seen->step || programs_of(judge)->is_over || is_exec_program(judge, program) ||
 	    is_status_checked(judge, program))
 		return;
-	if (is_killed && (seen->status == 128 + seen->signal || (seen->lost_power && is_checked(judge, program))))
+	if (is_killed &&
+	    (seen->status == 128 + seen->signal ||
+	     (seen->lost_power && (judge->scenario->programs[program].boots || is_checked(judge, program)))))
 		return;
 	if (!begin_warning(judge, &verdict, is_killed ? WARNING_PROGRAM_KILLED : WARNING_PROGRAM_FAILED, program))
 		return;
@@ -507,8 +515,17 @@ bool programs_hold(const struct judge *judge, uint32_t step)
 }
 
 /* `node` is NOBODY for the quorum server. */
+static void set_frozen(const struct judge *judge, uint32_t node, bool is_frozen)
+{
+	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
+		if (judge->scenario->programs[i].located ? node != NOBODY : node_of(judge, i) == node)
+			program_of(judge, i)->is_frozen = is_frozen;
+}
+
+/* The same. */
 static void lose_power(const struct judge *judge, uint32_t node)
 {
+	set_frozen(judge, node, false);
 	for (uint32_t i = 0; i < judge->scenario->program_count; i++)
 		if (program_of(judge, i)->phase == RUNNING && program_of(judge, i)->node == node)
 			program_of(judge, i)->lost_power = 1;
@@ -525,6 +542,8 @@ void programs_begin(const struct judge *judge)
 		program_of(judge, step->program)->signal = (uint32_t)step->signal;
 	if (step->verb == VERB_CRASH && step->server)
 		lose_power(judge, NOBODY);
+	if (step->server && (step->freezes || step->verb == VERB_RESUME))
+		set_frozen(judge, NOBODY, step->freezes);
 	if (number)
 		programs_of(judge)->first_output += step[-1].expect.output_count;
 	if (number && (defers_output_to_wait(judge, number - 1) || is_bare_expect(judge->scenario, number)))
@@ -549,6 +568,12 @@ void programs_observe(const struct judge *judge)
 		break;
 	case OBSERVE_PROGRAM_LINE:
 		record_line(judge);
+		break;
+	case OBSERVE_LOG:
+		if (judge->seen->context != LOG_FROZEN && judge->seen->context != LOG_THAWED)
+			break;
+		set_frozen(judge, judge->seen->node, judge->seen->context == LOG_FROZEN);
+		inert_effect(judge, judge->seen->context == LOG_FROZEN ? EFFECT_PAUSED : EFFECT_RESUMED);
 		break;
 	case OBSERVE_POWER_LOST:
 		lose_power(judge, judge->seen->node);

@@ -18,7 +18,8 @@ uint64_t self_reset_next_ns(const struct power_state *power)
 	uint64_t next_ns = UINT64_MAX;
 
 	for (uint32_t i = 0; power->is_used && i < POWER_NODES; i++)
-		if (power->nodes[i].watchdog_ns && !power->nodes[i].request && power->nodes[i].watchdog_ns < next_ns)
+		if (power->nodes[i].watchdog_ns && !power->nodes[i].request && !power->nodes[i].is_frozen &&
+		    power->nodes[i].watchdog_ns < next_ns)
 			next_ns = power->nodes[i].watchdog_ns;
 	return next_ns;
 }
@@ -29,7 +30,7 @@ const char *self_reset_next(struct power_state *power, uint64_t now_ns, struct i
 		struct node_power *node = &power->nodes[i];
 		uint32_t request = node->request;
 
-		if (!request && node->watchdog_ns && node->watchdog_ns <= now_ns)
+		if (!request && !node->is_frozen && node->watchdog_ns && node->watchdog_ns <= now_ns)
 			node->request = request = POWER_REQUEST_WATCHDOG;
 		if (!request || request >= POWER_REQUEST_COUNT || node->is_reported)
 			continue;

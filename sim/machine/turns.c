@@ -342,7 +342,8 @@ static uint64_t earliest_timeout_ns(const struct shared *shared, const struct sh
 		const struct shared_thread *thread = &shared->threads[i];
 
 		if (thread != except && atomic_load(&thread->state) == THREAD_BLOCKED && !thread->is_paused &&
-		    !is_stopped(thread) && thread->until_ns < earliest)
+		    !is_stopped(thread) && thread->until_ns < earliest &&
+		    !power_is_frozen(&shared->power, thread->node))
 			earliest = thread->until_ns;
 	}
 	return earliest;
@@ -467,7 +468,8 @@ static bool is_runnable(const struct shared *shared, const struct shared_thread 
 	uint32_t state = atomic_load(&thread->state);
 
 	if (thread->is_paused || is_stopped(thread) ||
-	    (shared->power.is_used && shared->power.nodes[thread->node].request))
+	    (shared->power.is_used &&
+	     (shared->power.nodes[thread->node].request || shared->power.nodes[thread->node].is_frozen)))
 		return false;
 	if (state != THREAD_BLOCKED)
 		return state == THREAD_NEW;
@@ -598,7 +600,9 @@ static bool describe_blocked(struct engine *engine, char *text, size_t size)
 		read_file_once(path, name, sizeof name);
 		name[strcspn(name, "\n")] = '\0';
 		snprintf(text, size, "'%s' is still waiting %s", name,
-			 is_stopped(thread) ? "for SIGCONT" : thread->wait_reason);
+			 power_is_frozen(&shared->power, thread->node) ? "for its frozen node to resume"
+			 : is_stopped(thread)                          ? "for SIGCONT"
+								       : thread->wait_reason);
 		return true;
 	}
 	return false;

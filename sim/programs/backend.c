@@ -142,8 +142,67 @@ static void disconnect_clients(struct backend *backend, uint32_t node)
 		backend->layers[0]->disconnect(backend, node);
 }
 
+static void signal_program(struct backend *backend, uint32_t index, int number)
+{
+	if (backend->programs[index].process.pid)
+		engine_signal(backend->engine, backend->programs[index].process.pid, number);
+}
+
+static bool is_frozen(const struct backend *backend, uint32_t node)
+{
+	return power_is_frozen(backend->engine->power, node);
+}
+
+static void freeze_machine(struct backend *backend, uint32_t node)
+{
+	if (!backend->engine->intercepts_calls) {
+		backend_fail(backend, LOST_ERROR,
+			     turns_unavailable() ? "freeze requires system call interception, which this host lacks"
+						 : "freeze requires system call interception: use --time still or "
+						   "--speed instead of --time running");
+		return;
+	}
+	if (node >= POWER_NODES)
+		return;
+	backend->engine->power->is_used = 1;
+	backend->engine->power->nodes[node].is_frozen = 1;
+}
+
+static void thaw_machine(struct backend *backend, uint32_t node)
+{
+	if (!is_frozen(backend, node))
+		return;
+	backend->engine->power->nodes[node].is_frozen = 0;
+	engine_wake_node(backend->engine, node);
+	for (uint32_t i = 0; i < backend->scenario->program_count; i++) {
+		struct backend_program *program = &backend->programs[i];
+
+		for (; program->node == node && program->held_signals;
+		     program->held_signals &= program->held_signals - 1)
+			signal_program(backend, i, __builtin_ctzll(program->held_signals));
+	}
+}
+
+/* Nothing can reach a program on a frozen machine, so the signal waits. As in the kernel, STOP cancels CONT. */
+static void signal_or_hold(struct backend *backend, uint32_t index, int number)
+{
+	struct backend_program *program = &backend->programs[index];
+
+	if (!is_frozen(backend, program->node)) {
+		signal_program(backend, index, number);
+		return;
+	}
+	if (number == SIGSTOP || number == SIGCONT)
+		program->held_signals &= ~(1ull << SIGSTOP | 1ull << SIGCONT);
+	program->held_signals |= 1ull << number;
+}
+
 static void handle_node_event(struct backend *backend, enum node_news event, uint32_t node)
 {
+	if (event == NODE_FREEZES || event == NODE_THAWS) {
+		(event == NODE_FREEZES ? freeze_machine : thaw_machine)(backend, node);
+		return;
+	}
 	engine_wake_node(backend->engine, node);
 	if (event == NODE_BOOTS || event == NODE_LOSES_POWER)
 		backend->has_power[node] = event == NODE_BOOTS;
@@ -176,6 +235,7 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 			  process_start(&program->process, &backend->machines[node], &plan, &status, why, sizeof why);
 
 	program->node = node;
+	program->held_signals = 0;
 	for (uint32_t i = 0; i < 2 && is_running && !plan.inherits_stdio; i++)
 		engine_add_output_pipe(backend->engine, program->process.outputs[i].fd);
 	engine_add_process(backend->engine, is_running ? program->process.pid : 0);
@@ -184,12 +244,6 @@ static void start_program(struct backend *backend, uint32_t index, uint32_t node
 		return;
 	backend_emit_line(program, 1, why, strlen(why));
 	emit_exit(program, status);
-}
-
-static void signal_program(struct backend *backend, uint32_t index, int number)
-{
-	if (backend->programs[index].process.pid)
-		engine_signal(backend->engine, backend->programs[index].process.pid, number);
 }
 
 /* The layers' processes are spared: Pacemaker would start to move resources. They die when the nodes are powered off. */
@@ -219,7 +273,7 @@ void backend_send(struct backend *backend, const struct outgoing *outgoing)
 		start_program(backend, outgoing->program, outgoing->node);
 		break;
 	case OUT_SIGNAL:
-		signal_program(backend, outgoing->program, (int)outgoing->signal);
+		signal_or_hold(backend, outgoing->program, (int)outgoing->signal);
 		break;
 	case OUT_STOP: /* without Pacemaker there is nothing to wait for */
 		backend_emit(backend, &(struct incoming){.kind = IN_STOPPED, .node = outgoing->node});
@@ -273,9 +327,11 @@ static uint32_t choose_thread(void *ctx, uint32_t n)
 static struct network_way path_between(void *ctx, uint32_t from, uint32_t to)
 {
 	const struct backend *backend = ctx;
+	struct network_way way = backend->view.world ? backend->view.way(backend->view.world, from, to)
+						     : (struct network_way){.is_open = true, .latency_ns = 100000};
 
-	return backend->view.world ? backend->view.way(backend->view.world, from, to)
-				   : (struct network_way){.is_open = true, .latency_ns = 100000};
+	way.is_open = way.is_open && !is_frozen(backend, from) && !is_frozen(backend, to);
+	return way;
 }
 
 static bool has_power(void *ctx, uint32_t node)
@@ -349,7 +405,8 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 		backend->has_power[original->node_count] = true;
 	backend->programs = allocate(scenario->program_count, sizeof *backend->programs);
 	for (uint32_t i = 0; i < scenario->program_count; i++)
-		backend->programs[i] = (struct backend_program){backend, NO_PROCESS, scenario->programs[i].node, 0};
+		backend->programs[i] = (struct backend_program){
+			.backend = backend, .process = NO_PROCESS, .node = scenario->programs[i].node};
 	if (open_engine(backend, why, why_size) &&
 	    open_layer(backend, scenario->daemons ? &real_corosync_layer : &simulated_corosync_layer, why,
 		       why_size) &&

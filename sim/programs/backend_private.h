@@ -40,6 +40,7 @@ struct backend_program {
 	struct process process;
 	uint32_t node;
 	uint64_t output_bytes;
+	uint64_t held_signals; /* bit N: signal N was sent while its node was frozen */
 };
 
 struct backend {

@@ -260,6 +260,12 @@ mappings:
         manual: |
           Delay and loss of packets, see
           .Sx TOTEM AND NETWORK .
+      requires:
+        value: "{name: text}"
+        label: mapping of packages to commands or paths
+        description: The packages that the programs need, each with a command or an absolute path that it installs. If one is missing, votesim names it and runs nothing.
+        examples: [{etcd-server: etcd, postgresql: /usr/lib/postgresql/*/bin/initdb}]
+        default: none
       programs:
         value: "{name: program}"
         label: mapping of names to programs
@@ -890,10 +896,10 @@ mappings:
         group: Nodes
         value: machines
         read: other
-        description: Freeze corosync, as with SIGSTOP.
+        description: Suspend corosync, as with SIGSTOP. Other programs on the node keep running.
         examples: [2]
         manual: |
-          Freeze corosync, as with SIGSTOP, and let it continue.
+          Suspend corosync, as with SIGSTOP, and let it continue.
           Calls to a paused corosync block.
           Timers that expired during the pause fire after it.
           If members of its ring have left in the meantime, the node waits for them until the consensus timeout expires, and so do all nodes that it reaches.
@@ -901,9 +907,29 @@ mappings:
         group: Nodes
         value: machines
         read: other
-        description: Let a paused corosync continue.
+        description: Let a paused corosync or a frozen machine continue.
         examples: [2]
         listed_with: pause
+      freeze:
+        group: Nodes
+        value: machines
+        read: other
+        description: Suspend the whole machine, as during a VM snapshot, until `resume`. Its programs stand still, and it answers no packet.
+        examples: [3]
+        manual: |
+          Suspend the whole machine, as during a VM snapshot, until
+          .Cm resume .
+          Its corosync is paused, its programs and its watchdog stand still, and it answers no packet.
+          Its clock keeps running, so timers that expired in the meantime fire after the
+          .Cm resume .
+          A frozen node can crash or be fenced.
+          A
+          .Cm signal
+          to one of its programs waits for the
+          .Cm resume ,
+          and a
+          .Cm run
+          on it fails.
       partition:
         aliases: [split]
         group: Network
@@ -1519,6 +1545,16 @@ mappings:
         description: The user that the program runs as on its node.
         examples: [postgres]
         default: root of the node (without user namespaces, the user who started votesim)
+      boot:
+        value: boolean
+        description: Start the program whenever its node starts, also after fencing, unless it is still running. It starts after corosync, and before Pacemaker.
+        examples: [true]
+        default: "false: only a `run` step starts it"
+      ready_after:
+        value: duration
+        description: A program that starts at boot is ready when it exits, or when it has run this long. The step waits for that, and so does the node's Pacemaker.
+        examples: [2s]
+        default: 30s with Pacemaker, otherwise 0s
 
   run:
     title: run

@@ -28,6 +28,17 @@ struct scenario_program {
 	const char *directory;        /* working directory; NULL: that of the scenario file */
 	const char *user;             /* user name on its node; NULL: the default */
 	uint64_t timeout_ns;          /* of a command, in virtual time; 0: COMMAND_TIMEOUT_NS */
+	bool boots;                   /* it also starts whenever its node boots */
+	bool has_ready_after;
+	uint64_t ready_after_ns; /* from its start at boot until it counts as ready, unless it exits earlier */
+};
+
+#define READY_AFTER_NS 30000000000ull /* the default in a scenario with Pacemaker; without, it is 0 */
+
+struct required_package {
+	const char *name;
+	const char *file; /* a command, or a path that may have wildcards: it exists if the package is installed */
+	struct position at;
 };
 
 #define COMMAND_TIMEOUT_NS 600000000000ull /* 10 minutes */

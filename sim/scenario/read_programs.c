@@ -82,6 +82,20 @@ static struct scenario_program *add_program(struct reader *reader, struct positi
 	return &programs[scenario->program_count++];
 }
 
+static void read_boot(struct reader *reader, const struct fields *fields, struct scenario_program *program)
+{
+	const struct field *boot = field(fields, "boot"), *ready_after = field(fields, "ready_after");
+
+	program->boots = boot != NULL && boot->number != 0;
+	if (ready_after == NULL)
+		return;
+	if (!program->boots)
+		mistake(&reader->reading, ready_after->tree->at,
+			"ready_after: applies only to a program that starts at boot: add 'boot: true'");
+	program->has_ready_after = true;
+	program->ready_after_ns = ready_after->number;
+}
+
 void read_programs(struct reader *reader, const struct tree *tree)
 {
 	expect_map(reader, tree, "programs", "names to programs, as in agent: {node: 1, run: ./agent}");
@@ -102,7 +116,25 @@ void read_programs(struct reader *reader, const struct tree *tree)
 		if (field(&fields, "folder") != NULL)
 			program->directory = field(&fields, "folder")->text;
 		program->user = read_user(reader, field(&fields, "user"));
+		read_boot(reader, &fields, program);
 	}
+}
+
+void read_requires(struct reader *reader, const struct tree *tree)
+{
+	struct required_package *packages;
+
+	expect_map(reader, tree, "requires", "packages to a command or file of each, as in {etcd-server: etcd}");
+	packages = take(&reader->reading, tree->count + 1, sizeof(*packages));
+	for (uint32_t i = 0; i < tree->count; i++) {
+		packages[i].at = tree->items[2 * i]->at;
+		packages[i].name = read_one_line(reader, tree->items[2 * i], "requires");
+		packages[i].file = read_one_line(reader, tree->items[2 * i + 1], "requires");
+		if (*packages[i].file == '\0' || (*packages[i].file != '/' && strchr(packages[i].file, '/') != NULL))
+			expected(reader, tree->items[2 * i + 1], "requires", "a command name or an absolute path");
+	}
+	reader->scenario->package_count = tree->count;
+	reader->scenario->packages = packages;
 }
 
 /* ---- locating nodes by resource ---- */

@@ -6,6 +6,7 @@
 
 /* Call these after the nodes are parsed, and before the steps. */
 void read_programs(struct reader *reader, const struct tree *programs);
+void read_requires(struct reader *reader, const struct tree *packages);
 void read_pacemaker(struct reader *reader, const struct tree *pacemaker);
 /* Parses {has: RESOURCE} or {primary: RESOURCE} in place of a node. Returns NULL for anything else. */
 const struct located *read_located(struct reader *reader, const struct tree *tree);

@@ -136,6 +136,13 @@ static void read_some_nodes(struct reader *reader, const struct tree *value, str
 	step->nodes = read_nodes(reader, value, verb_name(step->verb));
 }
 
+static void read_freeze(struct reader *reader, const struct tree *value, struct step *step)
+{
+	read_some_nodes(reader, value, step);
+	step->verb = VERB_PAUSE;
+	step->freezes = true;
+}
+
 static void read_wait(struct reader *reader, const struct tree *value, struct step *step)
 {
 	step->wait_ns = read_duration(reader, value, "wait");
@@ -291,7 +298,7 @@ static void read_device_nodes(struct reader *reader, const struct tree *value, s
 static bool takes_server(const struct step *step)
 {
 	return (step->verb >= VERB_START && step->verb <= VERB_PARTITION) || step->verb == VERB_LINK ||
-	       step->verb == VERB_KILL || step->verb == VERB_RESTART;
+	       step->verb == VERB_KILL || step->verb == VERB_RESTART || step->verb == VERB_FREEZE;
 }
 
 void read_verb(struct reader *reader, const struct tree *value, struct step *step)
@@ -321,6 +328,7 @@ void read_verb(struct reader *reader, const struct tree *value, struct step *ste
 		[VERB_SIGNAL] = read_signal,
 		[VERB_RESTART] = read_restart,
 		[VERB_FAIL] = read_fail_step,
+		[VERB_FREEZE] = read_freeze,
 	};
 
 	reader->takes_server = takes_server(step);

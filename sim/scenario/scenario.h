@@ -87,7 +87,8 @@ enum verb {
 	VERB_RUN,
 	VERB_SIGNAL,
 	VERB_RESTART,
-	VERB_FAIL, /* in files only: read as the command that does it */
+	VERB_FAIL,   /* in files only: read as the command that does it */
+	VERB_FREEZE, /* in files only: read as VERB_PAUSE with `freezes` */
 	VERB_COUNT
 };
 /* "start", "qdevice_poll", ... ; "expect" for VERB_NONE */
@@ -337,6 +338,7 @@ struct step {
 	bool wipe;                     /* stop, crash: what is on disk is lost */
 	uint32_t packet;               /* crash: after so many that its daemon has sent; 0: at once */
 	bool process;                  /* crash: written kill: the process dies, its machine lives */
+	bool freezes;                  /* pause: written freeze: the whole machine stands still */
 	bool has_down; /* restart: each node is down for down_ns, else until the others have settled */
 	uint64_t down_ns;
 	bool server;              /* it is about the quorum devices' server, too, or about that alone */
@@ -491,6 +493,8 @@ struct scenario {
 	const struct conf_device *device;
 	/* The same, when none does, for real ones that may run; NULL: the conf's. */
 	const struct conf_device *real_device;
+	uint32_t package_count;
+	const struct required_package *packages; /* that the programs need on the host */
 	uint32_t program_count;
 	const struct scenario_program *programs;    /* real ones */
 	const struct scenario_pacemaker *pacemaker; /* on every node; NULL: none */

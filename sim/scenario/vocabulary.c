@@ -36,6 +36,8 @@ const char *step_verb_name(const struct step *step)
 {
 	if (step->closes)
 		return "repeat";
+	if (step->verb == VERB_PAUSE && step->freezes)
+		return verb_name(VERB_FREEZE);
 	return verb_name(step->verb == VERB_CRASH && step->process ? VERB_KILL : step->verb);
 }
 

@@ -75,6 +75,24 @@ static void write_program(struct yaml *yaml, const struct scenario *scenario, co
 		yaml_text(yaml, "folder", program->directory);
 	if (program->user)
 		yaml_text(yaml, "user", program->user);
+	if (program->boots)
+		yaml_bool(yaml, "boot", true);
+	if (program->has_ready_after)
+		yaml_duration(yaml, "ready_after", program->ready_after_ns);
+	yaml_close(yaml, '}');
+	fputc('\n', yaml->to);
+}
+
+static void write_requires(struct yaml *yaml, const struct scenario *scenario)
+{
+	yaml->comma = false;
+	yaml_open(yaml, "requires", '{');
+	for (uint32_t i = 0; i < scenario->package_count; i++) {
+		char *key = key_of(scenario->packages[i].name);
+
+		yaml_text(yaml, key, scenario->packages[i].file);
+		free(key);
+	}
 	yaml_close(yaml, '}');
 	fputc('\n', yaml->to);
 }
@@ -104,6 +122,8 @@ void write_programs(struct yaml *yaml, const struct scenario *scenario)
 {
 	bool has_header = false;
 
+	if (scenario->package_count)
+		write_requires(yaml, scenario);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		if (!scenario->programs[i].name)
 			continue;
@@ -301,9 +321,19 @@ void dump_programs(struct json *json, const struct scenario *scenario)
 				json_text(json, "user", program->user);
 			if (program->timeout_ns)
 				json_number(json, "timeout_ns", program->timeout_ns);
+			if (program->boots)
+				json_bool(json, "boot", true);
+			if (program->has_ready_after)
+				json_number(json, "ready_after_ns", program->ready_after_ns);
 			json_close(json, '}');
 		}
 		json_close(json, ']');
+	}
+	if (scenario->package_count) {
+		json_open(json, "requires", '{');
+		for (uint32_t i = 0; i < scenario->package_count; i++)
+			json_text(json, scenario->packages[i].name, scenario->packages[i].file);
+		json_close(json, '}');
 	}
 	if (scenario->pacemaker) {
 		json_open(json, "pacemaker", '{');

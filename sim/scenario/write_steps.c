@@ -334,7 +334,7 @@ static void write_verb(struct scenario_writer *writer, const struct step *step)
 	case VERB_QDEVICE_KILL:
 	case VERB_QDEVICE_PAUSE:
 	case VERB_QDEVICE_RESUME:
-		write_step_nodes(writer, step, verb_name(step->verb));
+		write_step_nodes(writer, step, step_verb_name(step));
 		break;
 	default:
 		write_call(writer, step);

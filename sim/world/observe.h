@@ -53,7 +53,7 @@ enum observation_kind {
 				  * it may be so */
 	OBSERVE_FENCED,     /* node; number: enum power; context: 1 + the node that asked, 0: none did */
 	OBSERVE_POWER_LOST, /* node: nothing on it runs any more */
-	OBSERVE_LOG,        /* node; text: a line that its programs logged */
+	OBSERVE_LOG,        /* node; text: a line that its programs logged; context: enum machine_log */
 	OBSERVE_GROUP, /* node; nodes/count: ids of those that have a process in its process group, as it sees that */
 	OBSERVE_STORM, /* node; number: packets that its daemon has sent within a second, more than a ring needs;
 			     * context: as many as it may */
@@ -147,6 +147,9 @@ static inline uint32_t resource_after(uint32_t was, enum resource_deed deed)
 	}
 	return was;
 }
+
+/* Marks the lines that the world itself writes to a node's log. */
+enum machine_log { LOG_OF_PROGRAMS, LOG_FROZEN, LOG_THAWED };
 
 /* "off", "on", "reboot"; "starts", "runs", "stopped", ... */
 const char *power_name(enum power power);

@@ -21,6 +21,9 @@ enum node_news {
 	NODE_PAUSES,
 	NODE_RELOADS,
 	NODE_CANCELS_WAIT_FOR_ALL,
+	/* only in OUT_NODE: the whole machine */
+	NODE_FREEZES,
+	NODE_THAWS,
 };
 
 enum sync_news {

@@ -21,6 +21,7 @@ struct node_power {
 	_Atomic uint32_t request; /* enum power_request; once set, the node runs no more */
 	uint32_t is_reported;     /* to the simulated cluster */
 	uint32_t watchdog_s;      /* 0: the driver's default */
+	uint32_t is_frozen;       /* by a `freeze` step: neither its programs nor its kernel run */
 	uint64_t watchdog_ns;     /* when it fires; 0: not armed */
 };
 
@@ -28,6 +29,11 @@ struct power_state {
 	_Atomic uint32_t is_used; /* 0: `nodes` is all zeros */
 	struct node_power nodes[POWER_NODES];
 };
+
+static inline int power_is_frozen(const struct power_state *power, uint32_t node)
+{
+	return power->is_used && node < POWER_NODES && power->nodes[node].is_frozen;
+}
 
 /* Maps a command of reboot(2). */
 static inline enum power_request power_request_of(uint32_t command)

@@ -264,12 +264,16 @@ static bool has_power(void *ctx, uint32_t node)
 	return pacemaker->nodes[node].has_power;
 }
 
-/* Paths in a scenario are relative to its directory. */
+/* Paths in a scenario are relative to its directory. The result is absolute, so that links can point to it. */
 static char *path_from(const char *directory, const char *path)
 {
-	if (*path == '/')
-		return text_copy(path);
-	return text_format("%s/%s", directory, path);
+	char *joined = *path == '/' ? text_copy(path) : text_format("%s/%s", directory, path);
+	char *resolved = realpath(joined, NULL);
+
+	if (!resolved)
+		return joined;
+	free(joined);
+	return resolved;
 }
 
 static bool create_files(const struct pacemaker_plan *plan, struct cib_agents *needed, char *error, size_t error_size)

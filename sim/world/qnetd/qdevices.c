@@ -203,6 +203,8 @@ static void step_on_server(struct world *world, const struct step *step)
 		break;
 	case VERB_PAUSE:
 	case VERB_RESUME:
+		if (server_of(world)->up && (step->freezes || step->verb == VERB_RESUME))
+			server_of(world)->no_machine = step->freezes; /* its kernel accepts no connection either */
 		server_pause(world, step->verb == VERB_PAUSE);
 		break;
 	default: /* the network does it */

@@ -13,8 +13,14 @@ struct programs_layout { /* offsets in the block */
 	size_t limits_at, programs_at, nodes_at, resources_at;
 };
 
+/* Boot programs start when corosync is ready, and Pacemaker when they are. */
+enum boot_phase { BOOT_OVER, BOOT_AWAITS_COROSYNC, BOOT_AWAITS_PROGRAMS };
+
+enum programs_event { EVENT_REBOOT, EVENT_PROGRAM_READY };
+
 struct program_state {
 	uint8_t phase;
+	uint8_t is_booting; /* it was started at boot, and does not count as ready yet */
 };
 
 struct node_programs {
@@ -22,7 +28,8 @@ struct node_programs {
 	uint8_t stop;         /* enum node_stop */
 	uint8_t is_off;       /* its machine has no power */
 	uint8_t is_rebooting; /* it was fenced with a reboot, and has not booted yet */
-	uint8_t has_pacemaker;
+	uint8_t boot;         /* enum boot_phase */
+	uint8_t is_frozen;
 };
 
 /* From a reboot by fencing until the node starts corosync. */
@@ -48,7 +55,7 @@ static struct program_state *program_of(const struct world *world, uint32_t prog
 	return (struct program_state *)(void *)(world->block + layout->programs_at) + program;
 }
 
-/* When a running command reaches its time limit. */
+/* When a running command reaches its time limit, or a boot program counts as ready. */
 static uint64_t *limit_of(const struct world *world, uint32_t program)
 {
 	const struct programs_layout *layout = participant_own(world, &real_programs);
@@ -135,6 +142,11 @@ static bool is_awaited(const struct world *world, uint32_t program)
 
 	if (phase == PROGRAM_REQUESTED)
 		return true;
+	if (phase == PROGRAM_RUNNING && !world->scenario->programs[program].located &&
+	    programs_on(world, machine_of(world, program))->is_frozen && state_of(world)->script.phase < SCRIPT_ENDS)
+		return false;
+	if (program_of(world, program)->is_booting)
+		return true;
 	return phase == PROGRAM_RUNNING &&
 	       (world->scenario->programs[program].name == NULL || state_of(world)->script.phase >= SCRIPT_ENDS);
 }
@@ -156,21 +168,23 @@ static bool programs_have_settled(const struct world *world)
 		if (is_awaited(world, i))
 			return false;
 	for (uint32_t node = 0; node < world->node_count; node++)
-		if (programs_on(world, node)->busy || programs_on(world, node)->is_rebooting ||
-		    programs_on(world, node)->stop & STOP_PENDING)
+		if (!programs_on(world, node)->is_frozen &&
+		    (programs_on(world, node)->busy || programs_on(world, node)->is_rebooting ||
+		     programs_on(world, node)->stop & STOP_PENDING))
 			return false;
 	return true;
 }
 
 static void programs_hash(const struct world *world, XXH3_state_t *hash)
 {
-	XXH3_128bits_update(hash, program_of(world, 0), world->scenario->program_count);
+	XXH3_128bits_update(hash, program_of(world, 0),
+			    world->scenario->program_count * sizeof(struct program_state));
 	XXH3_128bits_update(hash, programs_on(world, 0), machine_count(world) * sizeof(struct node_programs));
 	XXH3_128bits_update(hash, resource_at(world, 0, 0),
 			    (size_t)world->scenario->located_count * world->node_count);
 }
 
-/* ---- steps and node events ---- */
+/* ---- starting programs ---- */
 
 static void send_output(struct world *world, enum outgoing_kind kind, uint32_t node, uint32_t program,
 			uint32_t number)
@@ -190,7 +204,7 @@ static void start_program(struct world *world, uint32_t program)
 		return;
 
 	if (!world->outside.next || state->phase == PROGRAM_REQUESTED || state->phase == PROGRAM_RUNNING ||
-	    programs_on(world, node)->is_off)
+	    programs_on(world, node)->is_off || programs_on(world, node)->is_frozen)
 		return;
 	state->phase = PROGRAM_REQUESTED;
 	send_output(world, OUT_START, node, program, 0);
@@ -208,10 +222,114 @@ static void start_triggered(struct world *world, enum program_trigger when, uint
 	}
 }
 
+/* ---- booting ---- */
+
+static bool boots_on(const struct world *world, uint32_t program, uint32_t machine)
+{
+	return world->scenario->programs[program].boots && machine_of(world, program) == machine;
+}
+
+/* Starts Pacemaker once all boot programs are ready. The node is busy until an IN_BUSY clears that. */
+static void finish_boot(struct world *world, uint32_t machine)
+{
+	struct node_programs *programs = programs_on(world, machine);
+
+	if (programs->boot != BOOT_AWAITS_PROGRAMS || programs->is_frozen)
+		return;
+	for (uint32_t i = 0; i < world->scenario->program_count; i++)
+		if (boots_on(world, i, machine) && program_of(world, i)->is_booting)
+			return;
+	programs->boot = BOOT_OVER;
+	if (!world->scenario->pacemaker || !world->outside.next || machine == world->node_count ||
+	    state_of(world)->script.phase >= SCRIPT_ENDS)
+		return;
+	programs->busy = 1;
+	send_output(world, OUT_START, machine, NONE, 0);
+}
+
+/* A program that still runs, because only corosync was restarted, is left alone. */
+static void start_boot_programs(struct world *world, uint32_t machine)
+{
+	programs_on(world, machine)->boot = BOOT_AWAITS_PROGRAMS;
+	for (uint32_t i = 0; i < world->scenario->program_count; i++) {
+		if (!boots_on(world, i, machine))
+			continue;
+		start_program(world, i);
+		if (program_of(world, i)->phase == PROGRAM_REQUESTED)
+			program_of(world, i)->is_booting = 1;
+	}
+	finish_boot(world, machine);
+}
+
+static void await_ready(struct world *world, uint32_t program)
+{
+	const struct scenario_program *declared = &world->scenario->programs[program];
+	uint64_t default_ns = world->scenario->pacemaker ? READY_AFTER_NS : 0;
+
+	*limit_of(world, program) =
+		state_of(world)->now_ns + (declared->has_ready_after ? declared->ready_after_ns : default_ns);
+	participant_event(world, &real_programs, *limit_of(world, program), true,
+			  (struct event){.detail = EVENT_PROGRAM_READY, .a = program});
+}
+
+static void mark_ready(struct world *world, uint32_t program)
+{
+	if (!program_of(world, program)->is_booting)
+		return;
+	program_of(world, program)->is_booting = 0;
+	finish_boot(world, machine_of(world, program));
+}
+
+/* ---- freezing ---- */
+
+static bool runs_anything(const struct world *world, uint32_t machine)
+{
+	if (programs_on(world, machine)->is_off)
+		return false;
+	for (uint32_t i = 0; i < world->scenario->program_count; i++)
+		if (machine_of(world, i) == machine && program_of(world, i)->phase != PROGRAM_NEW)
+			return true;
+	return machine == world->node_count || node_of(world, machine)->boots;
+}
+
+static void set_frozen(struct world *world, uint32_t machine, bool is_frozen)
+{
+	if (programs_on(world, machine)->is_frozen == is_frozen || !runs_anything(world, machine))
+		return;
+	programs_on(world, machine)->is_frozen = is_frozen;
+	if (machine < world->node_count)
+		observe(world, &(struct observation){.kind = OBSERVE_LOG,
+						     .node = machine,
+						     .client = NONE,
+						     .context = is_frozen ? LOG_FROZEN : LOG_THAWED,
+						     .text = is_frozen ? "votesim: the machine is frozen"
+								       : "votesim: the machine resumes"});
+	send_output(world, OUT_NODE, machine, NONE, is_frozen ? NODE_FREEZES : NODE_THAWS);
+	finish_boot(world, machine);
+}
+
+static void freeze_or_thaw(struct world *world, const struct step *step)
+{
+	for (uint32_t i = 0; i < step->nodes.count; i++)
+		set_frozen(world, step->nodes.index[i], step->freezes);
+	if (step->server && scenario_has_server_programs(world->scenario))
+		set_frozen(world, world->node_count, step->freezes);
+	else if (step->server && participant_own(world, &real_devices))
+		send_output(world, OUT_NODE, world->node_count, NONE, step->freezes ? NODE_FREEZES : NODE_THAWS);
+}
+
+/* ---- power ---- */
+
 static void programs_on_node_event(struct world *world, enum node_news event, uint32_t node)
 {
-	if (event == NODE_BOOTS || event == NODE_LOSES_POWER)
-		*programs_on(world, node) = (struct node_programs){.is_off = event == NODE_LOSES_POWER};
+	if (event == NODE_BOOTS || event == NODE_DIES)
+		programs_on(world, node)->boot = BOOT_OVER; /* Pacemaker must not start without corosync */
+	if (event == NODE_BOOTS) {
+		set_frozen(world, node, false);
+		*programs_on(world, node) = (struct node_programs){.boot = BOOT_AWAITS_COROSYNC};
+	}
+	if (event == NODE_LOSES_POWER)
+		*programs_on(world, node) = (struct node_programs){.is_off = 1};
 	for (uint32_t i = 0; i < world->scenario->located_count && event == NODE_LOSES_POWER; i++)
 		*resource_at(world, i, node) = 0;
 	if (event == NODE_LOSES_POWER)
@@ -242,15 +360,23 @@ static void step_on_server(struct world *world, const struct step *step)
 
 	if (!is_crash && step->verb != VERB_START)
 		return;
+	if (is_crash)
+		*programs_on(world, world->node_count) = (struct node_programs){.boot = BOOT_AWAITS_COROSYNC};
 	programs_on(world, world->node_count)->is_off = is_crash;
 	if (!participant_own(world, &real_devices)) /* otherwise real_devices.c sends the event */
 		send_output(world, OUT_NODE, world->node_count, NONE, is_crash ? NODE_LOSES_POWER : NODE_BOOTS);
+	if (!is_crash && programs_on(world, world->node_count)->boot == BOOT_AWAITS_COROSYNC)
+		start_boot_programs(world, world->node_count);
 }
 
 static void programs_step(struct world *world, const struct step *step)
 {
+	if (step == world->scenario->steps && scenario_has_server_programs(world->scenario))
+		start_boot_programs(world, world->node_count); /* that machine has power from the beginning */
 	if (step->server && scenario_has_server_programs(world->scenario))
 		step_on_server(world, step);
+	if (step->freezes || step->verb == VERB_RESUME)
+		freeze_or_thaw(world, step);
 	if (step->verb == VERB_CRASH && !step->process)
 		crash_machines(world, step);
 	start_triggered(world, PROGRAM_WITH_STEP, state_of(world)->script.step);
@@ -261,22 +387,12 @@ static void programs_step(struct world *world, const struct step *step)
 			    (uint32_t)step->signal);
 }
 
-/* Once per boot. The node is busy until an IN_BUSY clears that. */
-static void start_pacemaker(struct world *world, uint32_t node)
-{
-	struct node_programs *programs = programs_on(world, node);
-
-	if (!world->scenario->pacemaker || !world->outside.next || programs->has_pacemaker)
-		return;
-	programs->has_pacemaker = programs->busy = 1;
-	send_output(world, OUT_START, node, NONE, 0);
-}
-
 static void programs_sync(struct world *world, enum sync_news phase, uint32_t node)
 {
 	if (phase != SYNC_ENDS)
 		return;
-	start_pacemaker(world, node);
+	if (programs_on(world, node)->boot == BOOT_AWAITS_COROSYNC)
+		start_boot_programs(world, node);
 	start_triggered(world, PROGRAM_WITH_NODE, node);
 }
 
@@ -290,6 +406,8 @@ static bool request_stop(struct world *world, uint32_t node, bool wipe)
 		programs->stop = STOP_NONE;
 		return false;
 	}
+	if (programs->boot == BOOT_AWAITS_PROGRAMS)
+		programs->boot = BOOT_OVER;
 	if (!(programs->stop & STOP_PENDING))
 		send_output(world, OUT_STOP, node, NONE, 0);
 	programs->stop |= STOP_PENDING | (wipe ? STOP_WIPES : STOP_NONE);
@@ -370,15 +488,21 @@ static void switch_power(struct world *world, const struct incoming *input)
 			  (struct event){.a = input->node, .b = node_of(world, input->node)->boots});
 }
 
-static void programs_event(struct world *world, struct event event)
-{
-	if (programs_on(world, event.a)->is_rebooting && node_of(world, event.a)->boots == event.b)
-		daemon_start(world, event.a);
-}
-
 static bool is_stale(const struct world *world, struct event event)
 {
+	if ((uint8_t)event.detail == EVENT_PROGRAM_READY)
+		return !program_of(world, event.a)->is_booting;
 	return !programs_on(world, event.a)->is_rebooting || node_of(world, event.a)->boots != event.b;
+}
+
+static void programs_event(struct world *world, struct event event)
+{
+	if (is_stale(world, event))
+		return;
+	if ((uint8_t)event.detail == EVENT_REBOOT)
+		daemon_start(world, event.a);
+	else if (state_of(world)->now_ns >= *limit_of(world, event.a)) /* otherwise it is from an earlier boot */
+		mark_ready(world, event.a);
 }
 
 static void grant_stop(struct world *world, uint32_t node)
@@ -408,6 +532,8 @@ static void programs_input(struct world *world, const struct incoming *input)
 		program_of(world, input->program)->phase = PROGRAM_RUNNING;
 		*limit_of(world, input->program) =
 			state_of(world)->now_ns + command_timeout_ns(&world->scenario->programs[input->program]);
+		if (program_of(world, input->program)->is_booting)
+			await_ready(world, input->program);
 		observe_input(world, OBSERVE_PROGRAM_STARTED, input);
 		break;
 	case IN_LINE:
@@ -416,6 +542,7 @@ static void programs_input(struct world *world, const struct incoming *input)
 	case IN_EXITED:
 		program_of(world, input->program)->phase = PROGRAM_EXITED;
 		observe_input(world, OBSERVE_PROGRAM_ENDED, input);
+		mark_ready(world, input->program);
 		break;
 	case IN_BUSY:
 		programs_on(world, input->node)->busy = input->is_busy != 0;
