@@ -1,4 +1,4 @@
-/* The system call handlers that intercept.c dispatches to, and what they need from each other. */
+/* The system call handlers that dispatch.c calls, and what they need from each other. */
 #ifndef SIM_MACHINE_SYSCALLS_HANDLERS_H
 #define SIM_MACHINE_SYSCALLS_HANDLERS_H
 
@@ -30,12 +30,6 @@ char *run_directory_path(char *path, const char *end, const char *name);
 const char *find_variable(char **envp, const char *name);
 /* The caller's pid in votesim's pid namespace; 0: unknown. */
 uint32_t read_host_pid(void);
-
-bool is_clone_call(long number);
-long handle_clone(ucontext_t *context, long number, const long args[6]);
-long handle_exec(long dirfd, const char *path, char **argv, char **envp, long flags);
-_Noreturn void handle_exit(long number, long status);
-long handle_wait(ucontext_t *context, long number, const long args[6]);
 
 /* ---- timer_calls.c ---- */
 /* These two cover the timers of the calling process. */

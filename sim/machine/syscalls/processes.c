@@ -5,11 +5,12 @@
 
 #include <elf.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <sched.h>
 #include <sys/wait.h>
 
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/turn.h"
+#include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/static_program.h"
 #include "sim/machine/syscalls/wakeups.h"
@@ -141,6 +142,8 @@ static long clone_thread(const greg_t *registers, const long args[6])
 			  args[4]);
 	if (tid < 0)
 		atomic_store(&thread->state, THREAD_FREE);
+	else
+		thread->tid = (uint32_t)tid;
 	return tid;
 }
 
@@ -177,7 +180,7 @@ static long clone_process(greg_t *registers, const long args[6])
 	if (pid < 0)
 		atomic_store(&thread->state, THREAD_FREE);
 	if (pid > 0)
-		thread->pid = (uint32_t)pid;
+		thread->pid = thread->tid = (uint32_t)pid;
 	if (pid != 0)
 		return pid;
 	attach_slot(thread);
@@ -192,18 +195,11 @@ static long clone_process(greg_t *registers, const long args[6])
 	return 0;
 }
 
-bool is_clone_call(long number)
-{
-	return number == SYS_clone || number == SYS_clone3 || number == SYS_fork || number == SYS_vfork;
-}
-
 long handle_clone(ucontext_t *context, long number, const long args[6])
 {
 	static const long fork[6] = {SIGCHLD};
 	greg_t *registers = context->uc_mcontext.gregs;
 
-	if (number == SYS_clone3)
-		return -ENOSYS; /* libc falls back to clone() */
 	wake_node();
 	if (number != SYS_clone)
 		return clone_process(registers, fork);
@@ -238,7 +234,7 @@ static void add_preload(char *to, const char *end, const char *original)
 	text_append(to, end, original);
 }
 
-long handle_exec(long dirfd, const char *path, char **argv, char **envp, long flags)
+static long exec_program(long dirfd, const char *path, char **argv, char **envp, long flags)
 {
 	size_t count = list_length(envp), argument_count = list_length(argv), at = 0;
 	char *new_envp[count + 5], *loader_argv[argument_count + STATIC_ARGUMENTS];
@@ -272,6 +268,14 @@ long handle_exec(long dirfd, const char *path, char **argv, char **envp, long fl
 	return K(execveat, dirfd, path, argv, new_envp, flags);
 }
 
+long sys_exec(ucontext_t *context, long number, const long args[6])
+{
+	(void)context;
+	if (number == SYS_execve)
+		return exec_program(AT_FDCWD, (void *)args[0], (void *)args[1], (void *)args[2], 0);
+	return exec_program(args[0], (void *)args[1], (void *)args[2], (void *)args[3], args[4]);
+}
+
 /* ---- exit and wait ---- */
 
 static bool is_last_thread(void)
@@ -287,8 +291,11 @@ static bool is_last_thread(void)
 	return true;
 }
 
-_Noreturn void handle_exit(long number, long status)
+long sys_exit(ucontext_t *context, long number, const long args[6])
 {
+	const long status = args[0];
+
+	(void)context;
 	if (thread_data()->spawned) { /* it exits before exec(); is_woken reports that to clone_spawn() */
 		thread_data()->spawned->is_woken = 1;
 		for (;;)

@@ -1,7 +1,7 @@
 /* Deterministic random bytes for getrandom(2), /dev/urandom and AT_RANDOM. */
 #include "sim/machine/syscalls/handlers.h"
 
-#include "sim/machine/syscalls/turn.h"
+#include "sim/machine/syscalls/dispatch.h"
 
 static uint64_t state;
 
@@ -21,4 +21,12 @@ long handle_getrandom(void *to, size_t size)
 		bytes[i] = (unsigned char)(number >> i % 8 * 8);
 	}
 	return (long)size;
+}
+
+/* The kernel checks the flags and the buffer. */
+long sys_getrandom(ucontext_t *context, long number, const long args[6])
+{
+	const long size = pass_to_kernel(context, number, args);
+
+	return size < 0 ? size : handle_getrandom((void *)args[0], (size_t)size);
 }

@@ -1,0 +1,241 @@
+#include "sim/machine/syscalls/dispatch.h"
+
+#include <errno.h>
+#include <fcntl.h>
+
+#include "sim/machine/syscalls/clocks.h"
+#include "sim/machine/syscalls/descriptors.h"
+#include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/refusals.h"
+#include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/sockets.h"
+#include "sim/machine/syscalls/wakeups.h"
+
+/* ---- the table ---- */
+
+/* A switch, because an array of pointers would have to be relocated whenever a program starts. */
+static long route(ucontext_t *context, long number, const long args[6])
+{
+	char call[32];
+
+	switch (number) {
+#define EMULATED(row, name, handler) \
+	case row:                    \
+		return handler(context, number, args);
+#define PASSED(row, name) EMULATED(row, name, pass_to_kernel)
+#define REFUSED(row, name, error, reason) \
+	case row:                         \
+		return refuse_because(-(error), #name "()", reason);
+#define ABSENT(row, name, error, reason) \
+	case row:                        \
+		return -(error);
+#include "sim/machine/syscalls/syscall_table.h" /* NOLINT(bugprone-branch-clone): one case for each row */
+#undef EMULATED
+#undef PASSED
+#undef REFUSED
+#undef ABSENT
+	default:
+		text_append_number(text_append(call, call + sizeof call, "system call "), call + sizeof call,
+				   (uint32_t)number);
+		return refuse_because(-ENOSYS, call, "votesim does not know it");
+	}
+}
+
+bool syscall_is_passed(long number)
+{
+	static const bool is_passed[SYSCALL_NUMBERS] = {
+#define EMULATED(row, name, handler)
+#define PASSED(row, name) [row] = true,
+#define REFUSED(row, name, error, reason)
+#define ABSENT(row, name, error, reason)
+#include "sim/machine/syscalls/syscall_table.h"
+	};
+
+	return number >= 0 && number < SYSCALL_NUMBERS && is_passed[number];
+}
+
+long dispatch_syscall(ucontext_t *context, long number, const long args[6])
+{
+	long result;
+
+	if (shared->is_unisolated && (result = host_guard_check(number, args)))
+		return result;
+	record_usage(number, args);
+	return route(context, number, args);
+}
+
+/* ---- handlers that need no file of their own ---- */
+
+long pass_to_kernel(ucontext_t *context, long number, const long args[6])
+{
+	(void)context;
+	return kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
+}
+
+/* For priorities, because votesim schedules, and for flushes, because the files are in memory. */
+long sys_do_nothing(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number, (void)args;
+	return 0;
+}
+
+long sys_reboot(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number;
+	return handle_reboot(args);
+}
+
+/* ---- sockets ---- */
+
+long sys_socket(ucontext_t *context, long number, const long args[6])
+{
+	long result;
+
+	if (handle_socket_call(context, number, args, &result) ||
+	    handle_descriptor_call(context, number, args, &result))
+		return result;
+	if (number == SYS_shutdown) {
+		wake_peer(args[0]);
+		report_possible_close();
+	}
+	if (number == SYS_listen)
+		invalidate_ports(args[0]);
+	if (number == SYS_bind || number == SYS_listen)
+		wake_node();
+	return pass_to_kernel(context, number, args);
+}
+
+/* ---- files ---- */
+
+long sys_descriptor(ucontext_t *context, long number, const long args[6])
+{
+	long result;
+
+	return handle_descriptor_call(context, number, args, &result) ? result
+								      : pass_to_kernel(context, number, args);
+}
+
+long sys_stat(ucontext_t *context, long number, const long args[6])
+{
+	(void)context;
+	return handle_stat(number, args);
+}
+
+long sys_utimensat(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number;
+	return handle_utimensat(args);
+}
+
+static void record_path_change(long number, const long args[6])
+{
+	bool is_at = number == SYS_mkdirat || number == SYS_mknodat || number == SYS_unlinkat;
+
+	if (number == SYS_symlinkat)
+		path_changed(args[1], (const char *)args[2]);
+	else if (number == SYS_symlink || number == SYS_link || number == SYS_rename)
+		path_changed(AT_FDCWD, (const char *)args[1]);
+	else if (number == SYS_renameat || number == SYS_renameat2 || number == SYS_linkat)
+		path_changed(args[2], (const char *)args[3]);
+	else
+		path_changed(is_at ? args[0] : AT_FDCWD, (const char *)args[is_at]);
+}
+
+long sys_change_path(ucontext_t *context, long number, const long args[6])
+{
+	long result = pass_to_kernel(context, number, args);
+
+	if (result == 0)
+		record_path_change(number, args);
+	wake_file_watchers();
+	return result;
+}
+
+/* ---- waits ---- */
+
+long sys_blocking(ucontext_t *context, long number, const long args[6])
+{
+	long result = -ENOSYS;
+
+	handle_blocking_call(context, number, args, &result);
+	return result;
+}
+
+long sys_epoll(ucontext_t *context, long number, const long args[6])
+{
+	long result = -ENOSYS;
+
+	(void)context;
+	handle_epoll_call(number, args, &result);
+	return result;
+}
+
+long sys_semctl(ucontext_t *context, long number, const long args[6])
+{
+	wake_node();
+	return pass_to_kernel(context, number, args);
+}
+
+/* ---- clocks and timers ---- */
+
+long sys_timer(ucontext_t *context, long number, const long args[6])
+{
+	(void)context;
+	return handle_timer_call(number, args);
+}
+
+long sys_clock_gettime(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number;
+	return handle_clock_gettime(args[0], (void *)args[1]);
+}
+
+long sys_gettimeofday(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number;
+	return handle_gettimeofday((void *)args[0], (void *)args[1]);
+}
+
+long sys_time(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number;
+	return handle_time((void *)args[0]);
+}
+
+long sys_times(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number;
+	return handle_times((void *)args[0]);
+}
+
+long sys_getrusage(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number;
+	return handle_getrusage((void *)args[1]);
+}
+
+/* ---- signals ---- */
+
+long sys_sigaction(ucontext_t *context, long number, const long args[6])
+{
+	(void)context, (void)number;
+	return handle_sigaction(args[0], (void *)args[1], (void *)args[2], (size_t)args[3]);
+}
+
+long sys_sigprocmask(ucontext_t *context, long number, const long args[6])
+{
+	(void)number;
+	return handle_sigprocmask(context, args[0], (void *)args[1], (void *)args[2]);
+}
+
+long sys_sigaltstack(ucontext_t *context, long number, const long args[6])
+{
+	(void)number;
+	return handle_sigaltstack(context, (void *)args[0], (void *)args[1]);
+}
+
+long sys_kill(ucontext_t *context, long number, const long args[6])
+{
+	(void)context;
+	return handle_kill(number, args);
+}

@@ -1,0 +1,111 @@
+#include "sim/machine/syscalls/hardware.h"
+
+#include <errno.h>
+#include <linux/rseq.h>
+#include <sys/sysinfo.h>
+
+#include "sim/machine/syscalls/dispatch.h"
+
+#define ALL_CPUS ((1u << NODE_CPU_COUNT) - 1)
+#define GLIBC_RSEQ_SIGNATURE 0x53053053
+#define GLIBC_RSEQ_BYTES 32u /* the least that it registers */
+
+/* From glibc 2.35 on. NOLINTBEGIN(bugprone-reserved-identifier) */
+extern const ptrdiff_t __rseq_offset __attribute__((weak));
+extern const unsigned __rseq_size __attribute__((weak));
+/* NOLINTEND(bugprone-reserved-identifier) */
+
+void unregister_rseq(void)
+{
+	char *thread_pointer;
+	struct rseq *area;
+
+	if (!&__rseq_size || !__rseq_size)
+		return;
+	__asm__("mov %%fs:0, %0" : "=r"(thread_pointer));
+	area = (struct rseq *)(thread_pointer + __rseq_offset);
+	if (K(rseq, area, __rseq_size < GLIBC_RSEQ_BYTES ? GLIBC_RSEQ_BYTES : __rseq_size, RSEQ_FLAG_UNREGISTER,
+	      GLIBC_RSEQ_SIGNATURE) == 0)
+		area->cpu_id = (uint32_t)RSEQ_CPU_ID_REGISTRATION_FAILED; /* so new threads do not register */
+}
+
+/* ---- CPUs ---- */
+
+unsigned current_cpu(void)
+{
+	return 0;
+}
+
+/* NULL: there is no such thread on the node. */
+static struct shared_thread *find_thread(uint32_t tid)
+{
+	if (!tid)
+		return thread_data()->spawned ? thread_data()->spawned : my_slot();
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		struct shared_thread *thread = &shared->threads[i];
+
+		if (thread->node == node && thread->tid == tid && atomic_load(&thread->state) != THREAD_FREE)
+			return thread;
+	}
+	return NULL;
+}
+
+long sys_sched_getaffinity(ucontext_t *context, long number, const long args[6])
+{
+	const struct shared_thread *thread = find_thread((uint32_t)args[0]);
+	uint64_t *mask = (uint64_t *)args[2];
+
+	(void)context, (void)number;
+	if (!(uint32_t)args[1] || args[1] % sizeof *mask)
+		return -EINVAL;
+	if (!thread && K(sched_getscheduler, args[0]) < 0)
+		return -ESRCH;
+	if (K(rt_sigpending, mask, sizeof *mask) != 0) /* probes the pointer */
+		return -EFAULT;
+	*mask = ALL_CPUS;
+	return sizeof *mask;
+}
+
+/* Only the mask changes: votesim decides where threads really run. */
+long sys_sched_setaffinity(ucontext_t *context, long number, const long args[6])
+{
+	struct shared_thread *thread = find_thread((uint32_t)args[0]);
+	const uint8_t *mask = (const uint8_t *)args[2];
+
+	(void)context, (void)number;
+	if (K(sched_setaffinity, -1, args[1], mask) == -EFAULT) /* it reads the mask before it looks for the thread */
+		return -EFAULT;
+	if (!thread && K(sched_getscheduler, args[0]) < 0)
+		return -ESRCH;
+	if (thread && thread->pid != my_slot()->pid && K(kill, thread->pid, 0) == -EPERM)
+		return -EPERM;
+	if (!(uint32_t)args[1] || !(*mask & ALL_CPUS))
+		return -EINVAL;
+	return 0;
+}
+
+long sys_getcpu(ucontext_t *context, long number, const long args[6])
+{
+	long result = pass_to_kernel(context, number, args);
+
+	if (result == 0 && args[0])
+		*(unsigned *)args[0] = current_cpu();
+	if (result == 0 && args[1])
+		*(unsigned *)args[1] = 0;
+	return result;
+}
+
+/* ---- memory ---- */
+
+long sys_sysinfo(ucontext_t *context, long number, const long args[6])
+{
+	long result = pass_to_kernel(context, number, args);
+
+	if (result == 0)
+		*(struct sysinfo *)args[0] = (struct sysinfo){.uptime = (long)((VIRTUAL_UPTIME_NS + now_ns()) / SECOND_NS),
+							      .totalram = NODE_MEMORY_BYTES,
+							      .freeram = NODE_FREE_BYTES,
+							      .procs = 1,
+							      .mem_unit = 1};
+	return result;
+}
