@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/corosync_features.h"
 #include "sim/command/interrupt.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
@@ -216,6 +217,8 @@ static void compare_runs(struct build_comparison *comparison, const struct scena
 	for (uint32_t i = 0; i < 2 * count; i++) {
 		both[i] = *scenarios[i / 2];
 		both[i].daemons = i % 2 ? against->other : against->one;
+		/* Both builds get the same corosync.conf. */
+		both[i].daemon_features = corosync_features(against->one) | corosync_features(against->other);
 		runs[i] = &both[i];
 	}
 	batch.options.stop = comparison->stop;

@@ -9,6 +9,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/command/commands.h"
+#include "sim/command/corosync_features.h"
 #include "sim/command/options.h"
 #include "sim/command/real_corosync.h"
 #include "sim/programs/live_run.h"
@@ -103,6 +104,7 @@ static bool run_check(const struct feature_check *check)
 	ALWAYS_GETS(scenario_parse(check->scenario, strlen(check->scenario), "doctor", &set, message,
 				   sizeof message) == 0);
 	set.scenarios->daemons = corosync;
+	set.scenarios->daemon_features = corosync ? corosync_features(corosync) : 0;
 	if (check->cib)
 		((struct scenario_pacemaker *)(uintptr_t)set.scenarios->pacemaker)->cib_text = check->cib;
 	run_scenario(set.scenarios, &options, &result);

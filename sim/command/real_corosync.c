@@ -8,6 +8,8 @@
 #include <unistd.h>
 
 #include "sim/command/commands.h"
+#include "sim/command/corosync_features.h"
+#include "sim/scenario/write_conf.h"
 #include "sim/base/ensure.h"
 #include "sim/machine/node/program_lookup.h"
 #include "sim/conf/conf.h"
@@ -110,6 +112,27 @@ static bool links_libquorum(const struct scenario *scenario)
 	return false;
 }
 
+static const char *find_transport_obstacle(const struct scenario *scenario, struct position *at)
+{
+	const struct step *own_delay = first_step(scenario, link_is_to_self);
+
+	if (scenario->totem.transport == TRANSPORT_UDPU && scenario->daemon_features & DAEMON_WITHOUT_UDPU)
+		return "this corosync was built without udpu: write 'transport: knet', or configure it with "
+		       "--enable-udpu";
+	if (scenario->totem.transport == TRANSPORT_UDPU && scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION)
+		return "this corosync enforces encryption, which udpu lacks: write 'transport: knet', or configure "
+		       "it with "
+		       "--enable-unencrypted";
+	if (conf_transport(scenario) != TRANSPORT_KNET)
+		return NULL;
+	if (!scenario->conf && scenario->nodes[scenario->node_count - 1].nodeid > UINT16_MAX)
+		return "knet allows no node id above 65535: use lower ids, or udpu";
+	if (!own_delay)
+		return NULL;
+	*at = own_delay->at;
+	return "knet hands a node its own packets without the network, so they cannot be delayed: use udpu";
+}
+
 /* Why the scenario cannot run, with its position in `at`; NULL if it can. */
 static const char *find_obstacle(const struct scenario *scenario, struct position *at)
 {
@@ -151,7 +174,7 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 		*at = step->at;
 		return steps[i].reason;
 	}
-	return NULL;
+	return find_transport_obstacle(scenario, at);
 }
 
 static bool is_named(const struct scenario *scenario, char *const *paths, int path_count)
@@ -214,8 +237,10 @@ int real_corosync_use_for_all(struct collection *collection, const char *program
 	bool all_files_have_runs;
 
 	for (uint32_t i = 0; i < collection->set_count; i++)
-		for (uint32_t k = 0; k < collection->sets[i].count; k++)
+		for (uint32_t k = 0; k < collection->sets[i].count; k++) {
 			collection->sets[i].scenarios[k].daemons = program;
+			collection->sets[i].scenarios[k].daemon_features = corosync_features(program);
+		}
 	for (uint32_t i = 0; i < total; i++) {
 		struct position at;
 		const char *obstacle = find_obstacle(collection->runs[i], &at);
@@ -239,6 +264,7 @@ int real_corosync_use(struct scenario *scenario, const char *program)
 	const char *reason;
 
 	scenario->daemons = program;
+	scenario->daemon_features = corosync_features(program);
 	reason = find_obstacle(scenario, &at);
 	if (!reason)
 		return 0;

@@ -4,6 +4,39 @@
 
 #include <stdint.h>
 
+enum totem_transport { TRANSPORT_UNNAMED, TRANSPORT_KNET, TRANSPORT_UDPU };
+
+enum totem_option { /* totem_options.h */
+		    TOTEM_CONFIG_VERSION,
+		    TOTEM_NETMTU,
+		    TOTEM_WINDOW_SIZE,
+		    TOTEM_MAX_MESSAGES,
+		    TOTEM_MISS_COUNT,
+		    TOTEM_FAIL_RECV,
+		    TOTEM_SEQNO_UNCHANGED,
+		    TOTEM_SEND_JOIN,
+		    TOTEM_DOWNCHECK,
+		    TOTEM_TOKEN_WARNING,
+		    TOTEM_HEARTBEAT_FAILURES,
+		    TOTEM_MAX_NETWORK_DELAY,
+		    TOTEM_BLOCK_UNLISTED,
+		    TOTEM_CANCEL_HOLD,
+		    TOTEM_CRYPTO_MODEL,
+		    TOTEM_CRYPTO_CIPHER,
+		    TOTEM_CRYPTO_HASH,
+		    TOTEM_LINK_MODE,
+		    TOTEM_COMPRESSION_MODEL,
+		    TOTEM_COMPRESSION_THRESHOLD,
+		    TOTEM_COMPRESSION_LEVEL,
+		    TOTEM_KNET_MTU,
+		    TOTEM_PMTUD_INTERVAL,
+		    TOTEM_PING_INTERVAL,
+		    TOTEM_PING_TIMEOUT,
+		    TOTEM_PING_PRECISION,
+		    TOTEM_PONG_COUNT,
+		    TOTEM_OPTION_COUNT,
+};
+
 struct totem {                         /* as configured */
 	uint32_t token_ms;             /* without the coefficient */
 	uint32_t token_coefficient_ms; /* per node beyond two when there is a nodelist */
@@ -14,6 +47,10 @@ struct totem {                         /* as configured */
 	uint32_t token_retransmit_ms; /* 0: derived from the effective token timeout, as is hold_ms */
 	uint32_t hold_ms;
 	uint32_t no_heartbeats; /* 1: transport udp or udpu, which lack knet's link heartbeats */
+	/* The rest is set by a scenario's `totem`, never by a corosync.conf. */
+	uint32_t transport;     /* enum totem_transport */
+	uint32_t given_options; /* a bit for each enum totem_option */
+	uint32_t options[TOTEM_OPTION_COUNT];
 };
 
 #define TOTEM_TOKEN_MS 3000u

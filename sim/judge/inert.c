@@ -41,7 +41,7 @@ static uint32_t fault_wanted(const struct step *step)
 	case VERB_KILL:
 		return EFFECT_DIED;
 	case VERB_LINK: /* packets that are late or lost need not change a ring */
-		return step->link_has_up && !step->server ? EFFECT_RING : 0;
+		return step->link_has_up && !step->link_has_number && !step->server ? EFFECT_RING : 0;
 	case VERB_PARTITION:
 	case VERB_HEAL:
 		return step->server ? 0 : EFFECT_RING; /* paths to the server of quorum devices are on no ring */

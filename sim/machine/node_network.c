@@ -10,6 +10,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/machine/link_faults.h"
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/turns.h"
 
@@ -86,7 +87,8 @@ struct node_network {
 	struct network_stream *streams;
 	struct network_packet *packets, *last; /* in flight; sorted by due_ns, then in the order sent */
 	struct network_sender *senders;        /* by node */
-	uint64_t *last_ns;         /* by source and destination: arrival of the last datagram that no fault delayed */
+	uint64_t *last_ns; /* by source and destination: arrival of the last datagram that no fault delayed */
+	struct link_faults *link_faults;
 	struct daemon_watch watch; /* zero without real daemons */
 };
 
@@ -121,7 +123,7 @@ static int bind_on_node(const struct node_network *network, uint32_t node, const
 static bool same_endpoint(const struct socket_endpoint *one, const struct socket_endpoint *other)
 {
 	return memcmp(one->address, other->address, sizeof one->address) == 0 && one->port == other->port &&
-	       one->is_stream == other->is_stream;
+	       one->is_stream == other->is_stream && one->is_delayed == other->is_delayed;
 }
 
 static uint32_t node_with_address(const struct node_network *network, const uint8_t address[16])
@@ -256,6 +258,15 @@ void network_watch_daemons(struct node_network *network, const struct daemon_wat
 	network->watch = *watch;
 }
 
+void network_step_begins(struct node_network *network, const struct step *step)
+{
+	link_faults_step_begins(network->link_faults, step);
+	if (link_is_to_self(step))
+		network->shared->delays_own[step->link_from] = step->link_latency_ns > 0;
+	if (step->verb == VERB_HEAL)
+		memset(network->shared->delays_own, 0, sizeof network->shared->delays_own);
+}
+
 void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets)
 {
 	network->senders[node].packets_until_kill = packets;
@@ -328,13 +339,14 @@ static void send_datagram(struct node_network *network, uint32_t from, const str
 		[PACKET_LATE] = SECOND_NS / 1000, [PACKET_LATER] = SECOND_NS / 10, [PACKET_LATEST] = SECOND_NS};
 	uint32_t to = node_with_address(network, target->address);
 	struct network_way path = network->plan.path(network->plan.ctx, from, to);
-	bool has_daemons = network->watch.kill != NULL;
+	bool has_daemons = network->watch.kill != NULL && from != to;
 	enum packet_fate fate = PACKET_ARRIVES;
 
 	if (network->senders[from].is_killed)
 		return;
 	if (has_daemons)
 		count_datagram(network, from, size);
+	link_faults_apply(network->link_faults, from, to, target->address, size, &path);
 	if (!path.is_open || draw_loss(network, &path))
 		return;
 	if (has_daemons)
@@ -343,7 +355,9 @@ static void send_datagram(struct node_network *network, uint32_t from, const str
 		struct network_packet *packet = new_packet(network, UDP_DATAGRAM, from, to, bytes, size);
 
 		packet->source = *source;
+		packet->source.is_delayed = target->is_delayed; /* the program holds the other name */
 		packet->target = *target;
+		packet->target.is_delayed = false;
 		packet->due_ns = arrival_ns(network, packet, &path, late_ns[fate]);
 		enqueue(network, packet);
 	}
@@ -769,6 +783,7 @@ struct node_network *network_open(const struct network_plan *plan)
 	uint32_t count;
 
 	network->plan = *plan;
+	network->link_faults = link_faults_open(plan->scenario);
 	network->shared = turns_attach_network(plan->engine, collect_packets, network);
 	network->proxies = allocate(plan->scenario->node_count, sizeof *network->proxies);
 	network->senders = allocate(plan->scenario->node_count, sizeof *network->senders);
@@ -799,6 +814,7 @@ void network_close(struct node_network *network)
 		free(network->packets);
 		network->packets = next;
 	}
+	link_faults_close(network->link_faults);
 	free(network->proxies);
 	free(network->senders);
 	free(network->last_ns);

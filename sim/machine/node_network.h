@@ -49,6 +49,9 @@ struct daemon_watch { /* the callbacks get the plan's ctx */
 /* From now on each datagram is also subject to CHOOSE_PACKET. */
 void network_watch_daemons(struct node_network *network, const struct daemon_watch *watch);
 
+/* Applies the faults of link_faults.h. */
+void network_step_begins(struct node_network *network, const struct step *step);
+
 /* After the node has sent `packets` more datagrams, kill() is called at once, and any further ones are dropped. 0: never. */
 void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets);
 

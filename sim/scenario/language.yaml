@@ -304,7 +304,7 @@ mappings:
   cluster:
     title: cluster
     description: "The cluster: its nodes and their corosync.conf."
-    rules: {anyOf: [{required: [nodes]}, {required: [corosync_conf]}], dependencies: {'corosync_conf': {not: {anyOf: [{required: [quorum]}, {required: [nodelist]}]}}}, if: {not: {required: [capacity]}}, then: {properties: {nodes: {maximum: 384, maxItems: 384}}}}
+    rules: {anyOf: [{required: [nodes]}, {required: [corosync_conf]}], dependencies: {'corosync_conf': {not: {anyOf: [{required: [quorum]}, {required: [nodelist]}, {required: [links]}]}}}, if: {not: {required: [capacity]}}, then: {properties: {nodes: {maximum: 384, maxItems: 384}}}}
     keys:
       nodes:
         value: nodelist
@@ -355,6 +355,11 @@ mappings:
           The quorum section of corosync.conf, see
           .Sx The quorum section .
         default: corosync's defaults
+      links:
+        value: "1..8"
+        description: The number of links between any two nodes. More than one implies knet.
+        examples: [2]
+        default: 1
       corosync_conf:
         value: text
         label: path
@@ -686,6 +691,150 @@ mappings:
         description: How long an idle ring holds the token in each rotation. A sync that waited for a quorum device resumes when the token arrives.
         examples: [180ms]
         default: computed from token_retransmit
+      transport:
+        value: "'knet' | 'udpu'"
+        read: text
+        description: The transport. A reload cannot change it. On a build of corosync that enforces encryption, knet gets aes256 and sha256.
+        examples: [knet]
+        default: with real daemons udpu, if the build has it and no other key needs knet; in searches knet
+      config_version:
+        value: number
+        description: Real daemons only. The version of the file. Each reload raises it by one, unless it sets another.
+        examples: [3]
+        default: none
+      netmtu:
+        value: number
+        description: Real daemons only. The size of the largest packet that totem builds.
+        examples: [1400]
+        default: 1500 with udpu, 65536 with knet
+      window_size:
+        value: number
+        description: Real daemons only. How many messages all nodes may send in one rotation of the token.
+        examples: [50]
+        default: 50
+      max_messages:
+        value: number
+        description: Real daemons only. How many messages one node may send when it has the token.
+        examples: [17]
+        default: 17
+      miss_count_const:
+        value: number
+        description: Real daemons only. How many times a node sees that a message is missing before it asks for it.
+        examples: [5]
+        default: 5
+      fail_recv_const:
+        value: number
+        description: Real daemons only. After how many rotations without a missing message a node leaves the ring.
+        examples: [2500]
+        default: 2500
+      seqno_unchanged_const:
+        value: number
+        description: Real daemons only. After how many idle rotations the token is held.
+        examples: [30]
+        default: 30
+      send_join:
+        value: millis
+        description: Real daemons only. The longest random delay before a join message.
+        examples: [20ms]
+      downcheck:
+        value: millis
+        description: Real daemons only. How often an interface that is down is checked.
+        examples: [1s]
+        default: 1s
+      token_warning:
+        value: number
+        description: Real daemons only. The percentage of the token timeout after which a late token is logged.
+        examples: [75]
+        default: 75
+      heartbeat_failures_allowed:
+        value: number
+        description: Real daemons only. How many late tokens count as a failure before the token timeout; 0 disables this.
+        examples: [0]
+      max_network_delay:
+        value: millis
+        description: Real daemons only. The delay that `heartbeat_failures_allowed` assumes.
+        examples: [50ms]
+        default: 50ms
+      block_unlisted_ips:
+        value: "'yes' | 'no'"
+        read: text
+        description: Real daemons only. Drop packets from addresses that are not in the nodelist.
+        examples: ["no"]
+        default: "yes"
+      cancel_token_hold_on_retransmit:
+        value: "'yes' | 'no'"
+        read: text
+        description: Real daemons only. Do not hold the token while messages are retransmitted.
+        examples: ["yes"]
+        default: "no"
+      crypto_model:
+        value: "'nss' | 'openssl'"
+        read: text
+        description: Real daemons with knet only. The library that encrypts.
+        examples: [openssl]
+        default: nss
+      crypto_cipher:
+        value: "'none' | 'aes128' | 'aes192' | 'aes256'"
+        read: text
+        description: Real daemons with knet only. The cipher. It requires `crypto_hash`. Every node has the same key.
+        examples: [none]
+        default: none
+      crypto_hash:
+        value: "'none' | 'md5' | 'sha1' | 'sha256' | 'sha384' | 'sha512'"
+        read: text
+        description: Real daemons with knet only. The hash that authenticates packets.
+        examples: [sha256]
+        default: none
+      link_mode:
+        value: "'passive' | 'active' | 'rr'"
+        read: text
+        description: Real daemons with knet only. Packets take the first working link, all links, or each in turn.
+        examples: [passive]
+        default: passive
+      knet_compression_model:
+        value: "'none' | 'zlib' | 'lz4' | 'lz4hc' | 'lzo2' | 'lzma' | 'bzip2' | 'zstd'"
+        read: text
+        description: Real daemons with knet only. How packets are compressed.
+        examples: [zlib]
+        default: none
+      knet_compression_threshold:
+        value: number
+        description: Real daemons with knet only. Smaller packets are not compressed.
+        examples: [100]
+        default: 100
+      knet_compression_level:
+        value: number
+        description: Real daemons with knet only. The level, as the compression library defines it.
+        examples: [1]
+      knet_mtu:
+        value: number
+        description: Real daemons with knet only. The MTU of the links; 0 lets knet discover it.
+        examples: [1400]
+      knet_pmtud_interval:
+        value: number
+        description: Real daemons with knet only. The seconds between two discoveries of the MTU.
+        examples: [30]
+        default: 30
+      knet_ping_interval:
+        value: millis
+        description: Real daemons with knet only. The time between two pings, on every link.
+        examples: [500ms]
+        default: computed from token
+      knet_ping_timeout:
+        value: millis
+        description: Real daemons with knet only. How long a link may be silent before it is down.
+        examples: [1s]
+        default: computed from token
+      knet_ping_precision:
+        value: number
+        description: Real daemons with knet only. How many pings the average latency of a link covers.
+        examples: [2048]
+        default: 2048
+      knet_pong_count:
+        value: number
+        description: Real daemons with knet only. How many answered pings bring a link up.
+        examples: [2]
+        default: 2
 
   network:
     title: network
@@ -1285,7 +1434,7 @@ mappings:
   link:
     title: link
     description: Paths between nodes.
-    rules: {anyOf: [{required: [loss]}, {required: [latency]}, {required: [up]}], oneOf: [{required: [from, to]}, {required: [between]}]}
+    rules: {anyOf: [{required: [loss]}, {required: [latency]}, {required: [up]}, {required: [mtu]}], oneOf: [{required: [from, to]}, {required: [between]}]}
     keys:
       from:
         value: machines
@@ -1316,8 +1465,17 @@ mappings:
         examples: [50%]
       latency:
         value: duration
-        description: The one-way delay of a packet.
+        description: The one-way delay of a packet. If `from` and `to` are the same node, it delays the packets that the node sends to itself, which needs --real and udpu.
         examples: [5ms]
+      mtu:
+        value: "0..65535"
+        description: Larger UDP packets, counted with their IP header, are silently dropped; 0 removes the limit. It needs --real.
+        examples: [1400]
+      number:
+        value: number
+        description: The one link that changes, counted from 0. A path is cut when all its links are down. With `loss` or `latency` it needs --real.
+        examples: [0]
+        default: all links
       up:
         value: boolean
         description: "`false`: no packet arrives, as with a loss of 100%."

@@ -30,6 +30,8 @@ uint32_t network_links(const struct scenario *scenario)
 {
 	uint32_t links = NETWORK_LINKS_MAX;
 
+	if (scenario->conf == NULL)
+		return scenario->link_count ? scenario->link_count : 1;
 	while (links > 1 && network_address_configured(scenario, 0, links - 1) == NULL)
 		links--;
 	return links;

@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/scenario/advice.h"
+#include "sim/scenario/network_address.h"
 #include "sim/scenario/read_device.h"
 #include "sim/scenario/read_quorum.h"
 #include "sim/scenario/node_names.h"
@@ -513,9 +514,9 @@ static struct node_listing from_conf(struct reader *reader, const struct fields 
 {
 	const struct field *path = field(cluster, "corosync_conf");
 	struct conf *conf = take(&reader->reading, 1, sizeof(*conf));
-	static const char *const instead[] = {"quorum", "nodelist"};
+	static const char *const instead[] = {"quorum", "nodelist", "links"};
 
-	for (uint32_t i = 0; i < 2; i++)
+	for (uint32_t i = 0; i < sizeof instead / sizeof *instead; i++)
 		if (field(cluster, instead[i]) != NULL)
 			mistake(&reader->reading, field(cluster, instead[i])->tree->at,
 				"%s: conflicts with corosync_conf, whose file defines it: remove one of them",
@@ -600,6 +601,9 @@ void read_cluster(struct reader *reader, const struct tree *cluster, const struc
 	if (field(&fields, "capacity") != NULL)
 		scenario->capacity =
 			(uint32_t)read_number(reader, field(&fields, "capacity")->tree, "capacity", 1, NODES_MAX);
+	if (field(&fields, "links") != NULL)
+		scenario->link_count =
+			(uint32_t)read_number(reader, field(&fields, "links")->tree, "links", 1, NETWORK_LINKS_MAX);
 	if (field(&fields, "profile") != NULL)
 		read_profile(reader, field(&fields, "profile"), &scenario->quirks_off);
 	if (field(&fields, "quirks") != NULL)

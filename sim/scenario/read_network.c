@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "sim/scenario/network_address.h"
 #include "sim/scenario/read_programs.h"
 #include "sim/scenario/node_groups.h"
 
@@ -181,8 +182,10 @@ static void read_from_to(struct reader *reader, const struct fields *fields, str
 	}
 	step->link_from = with_server[0] ? SERVER_INDEX : from->index[0];
 	step->link_to = with_server[1] ? SERVER_INDEX : to->index[0];
-	if (step->link_from == step->link_to)
-		mistake(&reader->reading, end->tree->at, "link: from and to are the same node");
+	if (step->link_from == step->link_to &&
+	    (with_server[0] || field(fields, "latency") == NULL || fields->map->count > 3))
+		mistake(&reader->reading, end->tree->at,
+			"link: from and to are the same node, whose own packets can only be given a latency");
 }
 
 /* Parses `between`. The groups must be disjoint. */
@@ -233,6 +236,28 @@ static void read_paths(struct reader *reader, const struct fields *fields, struc
 	place_server(reader, step, with_server, between != NULL ? between->tree->count : 2);
 }
 
+static void read_link_number(struct reader *reader, const struct field *number, struct step *step)
+{
+	uint32_t links = network_links(reader->scenario);
+
+	if (step->server)
+		mistake(&reader->reading, number->tree->at, "number: qnetd has only one link: remove 'number'");
+	if (number->number >= links)
+		mistake(&reader->reading, number->tree->at,
+			"number: the cluster has %u link%s, numbered from 0: set 'links' under cluster", links,
+			links == 1 ? "" : "s");
+	step->link_has_number = true;
+	step->link_number = (uint32_t)number->number;
+}
+
+static void read_link_mtu(struct reader *reader, const struct field *mtu, struct step *step)
+{
+	if (step->server)
+		mistake(&reader->reading, mtu->tree->at, "mtu: applies to UDP, and qnetd uses TCP: remove qnetd");
+	step->link_has_mtu = true;
+	step->link_mtu = (uint32_t)read_number(reader, mtu->tree, "mtu", 0, UINT16_MAX);
+}
+
 void read_link(struct reader *reader, const struct tree *value, struct step *step)
 {
 	const struct field *loss, *latency, *up;
@@ -243,8 +268,13 @@ void read_link(struct reader *reader, const struct tree *value, struct step *ste
 	latency = field(&fields, "latency");
 	up = field(&fields, "up");
 	read_paths(reader, &fields, step);
-	if (loss == NULL && latency == NULL && up == NULL)
-		mistake(&reader->reading, value->at, "link: nothing to change: add loss, latency or up");
+	step->server = reader->server_named;
+	if (field(&fields, "number") != NULL)
+		read_link_number(reader, field(&fields, "number"), step);
+	if (field(&fields, "mtu") != NULL)
+		read_link_mtu(reader, field(&fields, "mtu"), step);
+	if (loss == NULL && latency == NULL && up == NULL && !step->link_has_mtu)
+		mistake(&reader->reading, value->at, "link: nothing to change: add loss, latency, mtu or up");
 	step->link_has_loss = loss != NULL;
 	step->link_loss_ppm = loss != NULL ? (uint32_t)loss->number : 0;
 	step->link_has_latency = latency != NULL;

@@ -110,6 +110,8 @@ void read_cluster(struct reader *reader, const struct tree *cluster, const struc
 void read_conf_cluster(struct reader *reader, const char *path, uint32_t versions);
 /* Set in `totem` what the mapping gives; the rest stays. */
 void read_totem(struct reader *reader, const struct tree *tree, struct totem *totem);
+/* After the steps were read. `totem`: the top-level section, or NULL. */
+void check_transport(struct reader *reader, const struct tree *totem);
 void read_choices(struct reader *reader, const struct tree *tree);
 void read_reload(struct reader *reader, const struct tree *value, struct step *step);
 void read_steps(struct reader *reader, const struct tree *steps);

@@ -358,6 +358,9 @@ struct step {
 	uint32_t link_loss_ppm;
 	uint64_t link_latency_ns;
 	bool link_up;
+	bool link_has_mtu, link_has_number;
+	uint32_t link_mtu;    /* larger IP packets are dropped; 0: none is */
+	uint32_t link_number; /* the one link of each path that changes */
 
 	/* reload: the new file of each node, by node index (all nodes); nodes says who reloads. scenario_conf() has it whole */
 	const struct vq_config *const *configs;
@@ -407,6 +410,18 @@ typedef void link_way(void *context, uint32_t from, uint32_t to);
 /* Each direction that a step `link` is about. */
 void link_each_way(const struct step *step, link_way *way, void *context);
 bool link_has_way(const struct step *step, uint32_t from, uint32_t to);
+
+/* Is it a `link` step that delays the packets that a node sends to itself? */
+static inline bool link_is_to_self(const struct step *step)
+{
+	return step->verb == VERB_LINK && !step->group_count && step->link_from == step->link_to;
+}
+/* Is it a `link` step whose effect depends on single packets, which the simulator does not have? */
+static inline bool link_needs_real_daemons(const struct step *step)
+{
+	return link_is_to_self(step) || step->link_has_mtu ||
+	       (step->link_has_number && (step->link_has_loss || step->link_has_latency));
+}
 
 /* Is some node in two groups of a partition? */
 static inline bool groups_overlap(const struct step *step, uint32_t node_count)
@@ -461,6 +476,11 @@ struct choice_made {     /* a free choice that does not fall to the lowest */
 	uint32_t picked; /* the highest there is when there are fewer */
 };
 
+enum daemon_feature { /* of a build of corosync */
+		      DAEMON_WITHOUT_UDPU = 1,
+		      DAEMON_ENFORCES_ENCRYPTION = 2,
+};
+
 struct scenario {
 	const char *path; /* as given on the command line */
 	const char *name;
@@ -503,6 +523,8 @@ struct scenario {
 	const char *const *data;
 	/* The real corosync that runs on each node: a program by its name or path; NULL: votesim's own. No file says so. */
 	const char *daemons;
+	uint32_t daemon_features; /* mask of enum daemon_feature */
+	uint32_t link_count;      /* `links`; 0: not given. See network_links(). */
 	struct network network;
 	bool has_seed;
 	uint64_t seed;
@@ -518,7 +540,8 @@ bool scenario_is_served(const struct scenario *scenario);
  * scenario without such a file makes of a cut was recorded with udpu. */
 static inline bool scenario_has_knet(const struct scenario *scenario)
 {
-	return scenario->conf && !scenario->totem.no_heartbeats;
+	return (scenario->conf || scenario->totem.transport || scenario->link_count > 1) &&
+	       !scenario->totem.no_heartbeats;
 }
 /* The same scenario with one real program more; both outlive `to`, which scenario_free_added() ends. */
 void scenario_add_program(const struct scenario *from, const struct scenario_program *program, struct scenario *to);

@@ -8,6 +8,7 @@
 #include "sim/scenario/network_address.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
+#include "sim/conf/totem_options.h"
 
 #define KEY_PATH_MAX 256u
 
@@ -66,10 +67,82 @@ static void write_unless_default(struct conf_writer *writer, const char *path, u
 
 /* ---- generated sections ---- */
 
-static void write_timeouts(struct conf_writer *writer, const struct totem *totem)
+/* Omits those that have the same value in `base`. */
+static void write_timeouts(struct conf_writer *writer, const struct totem *totem, const struct totem *base)
 {
 	for (const struct conf_key *key = conf_totem.first; key < conf_totem.end; key++)
-		write_unless_default(writer, key->path, conf_number(key, totem), key->usual);
+		write_unless_default(writer, key->path, conf_number(key, totem), conf_number(key, base));
+}
+
+enum totem_transport conf_transport(const struct scenario *scenario)
+{
+	if (scenario->totem.no_heartbeats)
+		return TRANSPORT_UDPU;
+	if (scenario_has_knet(scenario) || totem_needs_knet(&scenario->totem) ||
+	    scenario->daemon_features & DAEMON_WITHOUT_UDPU)
+		return TRANSPORT_KNET;
+	/* udpu has no encryption */
+	return scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION ? TRANSPORT_KNET : TRANSPORT_UDPU;
+}
+
+/* Each reload raises the version, if there is one, unless the step sets another. */
+static void raise_config_version(const struct scenario *scenario, uint32_t reload, struct totem *totem)
+{
+	const struct totem *last = &scenario->totem;
+	bool has_version = totem_has_option(last, TOTEM_CONFIG_VERSION);
+	uint32_t version = last->options[TOTEM_CONFIG_VERSION];
+
+	for (const struct step *step = scenario->steps; step < scenario->steps + reload; step++) {
+		if (step->verb != VERB_RELOAD || step->refused != RELOAD_TAKEN)
+			continue;
+		version++;
+		if (!step->totem || !totem_has_option(step->totem, TOTEM_CONFIG_VERSION) ||
+		    memcmp(step->totem, last, sizeof *last) == 0)
+			continue;
+		last = step->totem;
+		has_version = true;
+		version = last->options[TOTEM_CONFIG_VERSION];
+	}
+	if (has_version)
+		totem_set_option(totem, TOTEM_CONFIG_VERSION, version);
+}
+
+static void write_options_in(struct conf_writer *writer, const struct totem *totem, bool is_per_link)
+{
+	char path[KEY_PATH_MAX], number[16];
+
+	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++) {
+		const struct totem_option_key *key = &totem_option_keys[i];
+
+		if (!totem_has_option(totem, i) || key->is_per_link != is_per_link)
+			continue;
+		(void)snprintf(path, sizeof path, "totem.%s%s", is_per_link ? "interface." : "", key->name);
+		(void)snprintf(number, sizeof number, "%u", totem->options[i]);
+		write_key(writer, path, key->words ? totem_option_word(totem, i) : number);
+	}
+}
+
+static void write_totem_options(struct conf_writer *writer, const struct scenario *scenario, uint32_t reload,
+				struct totem totem)
+{
+	bool has_link_options = false;
+
+	raise_config_version(scenario, reload, &totem);
+	if (scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION && scenario->conf == NULL) {
+		if (!totem_has_option(&totem, TOTEM_CRYPTO_CIPHER))
+			totem_set_word(&totem, TOTEM_CRYPTO_CIPHER, "aes256");
+		if (!totem_has_option(&totem, TOTEM_CRYPTO_HASH))
+			totem_set_word(&totem, TOTEM_CRYPTO_HASH, "sha256");
+	}
+	write_options_in(writer, &totem, false);
+	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++)
+		has_link_options |= totem_has_option(&totem, i) && totem_option_keys[i].is_per_link;
+	for (uint32_t link = 0; has_link_options && link < network_links(scenario); link++) {
+		write_unless_default(writer, "totem.interface.linknumber", link, UINT32_MAX);
+		write_options_in(writer, &totem, true);
+		close_sections(writer, strlen("totem."));
+	}
+	close_sections(writer, 0);
 }
 
 static void write_device(struct conf_writer *writer, const struct conf_device *device)
@@ -158,9 +231,23 @@ static void copy_other_sections(const struct conf_writer *writer, const struct c
 	}
 }
 
+/* corosync merges sections of the same name, and the last value of a key counts. */
+static void write_overrides(struct conf_writer *writer, const struct scenario *scenario)
+{
+	if (memcmp(&scenario->totem, &scenario->conf->totem, sizeof scenario->totem) == 0)
+		return;
+	fputc('\n', writer->to);
+	if (scenario->totem.transport)
+		write_key(writer, "totem.transport", totem_transport_names[scenario->totem.transport]);
+	write_timeouts(writer, &scenario->totem, &scenario->conf->totem);
+	write_totem_options(writer, scenario, 0, scenario->totem);
+}
+
 char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload, size_t *size)
 {
 	const struct corosync_conf conf = scenario_conf(scenario, node, reload);
+	bool has_udpu = scenario->daemons ? conf_transport(scenario) == TRANSPORT_UDPU
+					  : scenario->totem.transport == TRANSPORT_UDPU;
 	struct conf_writer writer = {0};
 	char *text = NULL;
 
@@ -168,17 +255,19 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 	ALWAYS_GETS(writer.to != NULL);
 	if (scenario->conf != NULL && reload == 0) {
 		fputs(scenario->conf->text, writer.to);
+		if (scenario->daemons)
+			write_overrides(&writer, scenario);
 	} else if (conf.config != NULL) {
 		if (scenario->conf != NULL) {
 			copy_other_sections(&writer, scenario->conf);
 		} else {
 			write_key(&writer, "totem.version", "2");
 			write_key(&writer, "totem.cluster_name", "votesim");
-			/* real daemons use udpu: it is faster, and the simulated network is calibrated against it */
-			write_key(&writer, "totem.transport", scenario->daemons ? "udpu" : "knet");
 		}
-		write_timeouts(&writer, conf.totem);
-		close_sections(&writer, 0);
+		if (scenario->conf == NULL || scenario->totem.transport)
+			write_key(&writer, "totem.transport", has_udpu ? "udpu" : "knet");
+		write_timeouts(&writer, conf.totem, &TOTEM_DEFAULTS);
+		write_totem_options(&writer, scenario, reload, *conf.totem);
 		write_quorum(&writer, &conf);
 		write_nodelist(&writer, scenario, conf.config);
 	}

@@ -9,6 +9,7 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
+#include "sim/conf/totem_options.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_expect.h"
 #include "sim/scenario/write_programs.h"
@@ -328,6 +329,8 @@ static void write_cluster(struct scenario_writer *writing)
 		write_nodes(writing, &files, true);
 	if (scenario->capacity != VQ_PROCESSORS_MAX && scenario->capacity != 0)
 		fprintf(to, "\n  capacity: %u", scenario->capacity);
+	if (scenario->link_count)
+		fprintf(to, "\n  links: %u", scenario->link_count);
 	if (files.list->node_count == 0)
 		fputs("\n  nodelist: false", to);
 	if (files.common) {
@@ -360,11 +363,28 @@ static void write_totem_keys(struct scenario_writer *writing, const struct totem
 	}
 }
 
+static void write_totem_option(struct scenario_writer *writing, const struct totem *totem, enum totem_option option)
+{
+	const struct totem_option_key *key = &totem_option_keys[option];
+
+	if (key->words)
+		yaml_text(&writing->yaml, key->name, totem_option_word(totem, option));
+	else if (key->is_time)
+		yaml_duration(&writing->yaml, key->name, totem->options[option] * SCENARIO_MS);
+	else
+		yaml_number(&writing->yaml, key->name, totem->options[option]);
+}
+
 static void write_totem(struct scenario_writer *writing, const struct totem *totem)
 {
 	yaml_open(&writing->yaml, "totem", '{');
+	if (totem->transport)
+		yaml_word(&writing->yaml, "transport", totem_transport_names[totem->transport]);
 	write_totem_keys(writing, totem, true);
 	write_totem_keys(writing, totem, false);
+	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++)
+		if (totem_has_option(totem, i))
+			write_totem_option(writing, totem, i);
 	yaml_close(&writing->yaml, '}');
 }
 

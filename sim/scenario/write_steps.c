@@ -110,6 +110,10 @@ static void write_link(struct scenario_writer *writer, const struct step *step)
 		write_endpoint(writer, "from", step->link_from);
 		write_endpoint(writer, "to", step->link_to);
 	}
+	if (step->link_has_number)
+		yaml_number(&writer->yaml, "number", step->link_number);
+	if (step->link_has_mtu)
+		yaml_number(&writer->yaml, "mtu", step->link_mtu);
 	if (step->link_has_loss)
 		yaml_ratio(&writer->yaml, "loss", step->link_loss_ppm);
 	if (step->link_has_latency)

@@ -238,6 +238,24 @@ static void add_watchers(struct run *run, const struct run_options *options)
 	}
 }
 
+/* False: a step has an effect that the simulator cannot model, and why_not says so. */
+static bool can_simulate(struct run *run)
+{
+	for (uint32_t i = 0; !run->scenario->daemons && i < run->scenario->step_count; i++) {
+		const struct step *step = &run->scenario->steps[i];
+
+		if (!link_needs_real_daemons(step))
+			continue;
+		(void)snprintf(run->why_not, sizeof run->why_not,
+			       "line %u: the simulator cannot tell the effect of %s: run with --real", step->at.line,
+			       step->link_has_mtu      ? "an mtu"
+			       : link_is_to_self(step) ? "delaying a node's own packets"
+						       : "loss or latency on a single link");
+		return false;
+	}
+	return true;
+}
+
 static struct outside open_programs(struct run *run, const struct run_options *options)
 {
 	struct outside outside = {0};
@@ -245,7 +263,7 @@ static struct outside open_programs(struct run *run, const struct run_options *o
 	run->inputs = options->inputs;
 	if (options->inputs)
 		return inputs_outside(options->inputs);
-	if (!options->programs || !scenario_has_programs(run->scenario))
+	if (!can_simulate(run) || !options->programs || !scenario_has_programs(run->scenario))
 		return outside;
 	run->started = options->programs->open(run->scenario, options, &run->result->inputs, &outside, run->why_not,
 					       sizeof run->why_not);

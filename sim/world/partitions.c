@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/network_address.h"
 #include "sim/world/lossy.h"
 #include "sim/world/network.h"
 #include "sim/world/daemon_ops.h"
@@ -215,14 +216,14 @@ static void cut_apart(struct world *world, const struct step *step, bool overlap
 		for (uint32_t k = 0; k < count; k++) {
 			struct link *link = link_of(world, i, k);
 
-			link->down &= ~(uint32_t)CUT_APART;
+			link->down &= (uint16_t)~CUT_APART;
 			link->down |= overlap && i != k ? CUT_APART : 0;
 		}
 	for (uint32_t group = 0; overlap && group < step->group_count; group++)
 		for (uint32_t i = 0; i < step->groups[group].count; i++)
 			for (uint32_t k = 0; k < step->groups[group].count; k++)
 				link_of(world, step->groups[group].index[i], step->groups[group].index[k])->down &=
-					~(uint32_t)CUT_APART;
+					(uint16_t)~CUT_APART;
 }
 
 static void number_groups(struct world *world, const struct step *step)
@@ -281,9 +282,9 @@ static void set_way(void *context, uint32_t from, uint32_t to)
 {
 	struct path_linking *linking = context;
 
-	if (from == SERVER_INDEX || to == SERVER_INDEX)
+	if (from == SERVER_INDEX || to == SERVER_INDEX || from == to)
 		return;
-	link_set(link_of(linking->world, from, to), linking->step);
+	link_set(link_of(linking->world, from, to), linking->step, network_links(linking->world->scenario));
 	linking->changed = true;
 }
 

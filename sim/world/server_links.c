@@ -10,9 +10,9 @@ static void change_link(void *context, uint32_t from, uint32_t to)
 	const struct link_change *change = context;
 
 	if (to == SERVER_INDEX)
-		link_set(&change->nodes[from].links[TO_SERVER], change->step);
+		link_set(&change->nodes[from].links[TO_SERVER], change->step, 1);
 	else if (from == SERVER_INDEX)
-		link_set(&change->nodes[to].links[FROM_SERVER], change->step);
+		link_set(&change->nodes[to].links[FROM_SERVER], change->step, 1);
 }
 
 void server_links_apply(struct world *world, const struct step *step)

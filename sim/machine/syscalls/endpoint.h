@@ -14,7 +14,8 @@
 struct socket_endpoint {
 	uint8_t address[16]; /* IPv6, or IPv4 as ::ffff:a.b.c.d */
 	uint16_t port;
-	bool is_stream; /* TCP; else UDP */
+	bool is_stream;  /* TCP; else UDP */
+	bool is_delayed; /* UDP: names the proxy through which a node's packets to itself pass, if they are delayed */
 };
 
 static inline bool ip_is_v4(const uint8_t address[16])
@@ -51,7 +52,7 @@ static inline uint32_t endpoint_to_name(const struct socket_endpoint *endpoint, 
 	*at++ = '\0';
 	while (*prefix)
 		*at++ = *prefix++;
-	*at++ = endpoint->is_stream ? 'T' : 'U';
+	*at++ = endpoint->is_stream ? 'T' : endpoint->is_delayed ? 'D' : 'U';
 	for (int i = 0; i < 16; i++) {
 		*at++ = digits[endpoint->address[i] >> 4];
 		*at++ = digits[endpoint->address[i] & 15];
@@ -79,9 +80,10 @@ static inline bool endpoint_from_name(const struct sockaddr_un *name, uint32_t s
 	if (size < head + 1 + length || size > sizeof *name || name->sun_path[0] != '\0')
 		return false;
 	at = name->sun_path + (size - head - length);
-	if (*at != 'T' && *at != 'U')
+	if (*at != 'T' && *at != 'U' && *at != 'D')
 		return false;
 	endpoint->is_stream = *at == 'T';
+	endpoint->is_delayed = *at == 'D';
 	for (uint32_t i = 0; i < sizeof digits; i++) {
 		digits[i] = (uint8_t)hex_digit_value(at[1 + i]);
 		if (digits[i] > 15)

@@ -178,6 +178,7 @@ struct shared {
 	uint32_t sender;                     /* 1 + the node with data for votesim to forward; 0: none */
 	uint32_t sent_anywhere;              /* the destination is unknown */
 	uint64_t sent_to[SHARED_NODES / 64]; /* bitmap of destination nodes */
+	uint8_t delays_own[SHARED_NODES];    /* by node: votesim forwards even the datagrams to its own addresses */
 	struct shared_connect_error connect_errors[SHARED_CONNECT_ERRORS];
 	struct shared_thread threads[SHARED_THREADS];
 	struct shared_timer timers[SHARED_TIMERS];

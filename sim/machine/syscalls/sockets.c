@@ -52,6 +52,7 @@ static bool read_address(const struct sockaddr *from, size_t size, uint32_t mark
 	const struct sockaddr_in6 *in6 = (const void *)from;
 
 	endpoint->is_stream = mark & SOCKET_IS_STREAM;
+	endpoint->is_delayed = false;
 	if (size >= sizeof *in4 && from->sa_family == AF_INET) {
 		memcpy(endpoint->address, any4, 12);
 		memcpy(endpoint->address + 12, &in4->sin_addr, 4);
@@ -424,7 +425,9 @@ long emulated_sendmsg(long fd, uint32_t mark, const struct msghdr *message, long
 	if (to == UINT32_MAX)
 		return -ENETUNREACH;
 	autobind(fd, mark);
-	if (to == node) {
+	endpoint.is_delayed = to == node && shared->delays_own[node] && !ip_is_any(endpoint.address) &&
+			      !is_loopback(endpoint.address);
+	if (to == node && !endpoint.is_delayed) {
 		result = try_local_names(send_by_name, &request, endpoint);
 		if (result >= 0)
 			wake_except_pipe_readers();

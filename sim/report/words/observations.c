@@ -73,6 +73,10 @@ static void put_link(const struct scenario *scenario, const struct step *step, F
 		fputs(" to", to);
 		put_end(scenario, step->link_to, to);
 	}
+	if (step->link_has_number)
+		fprintf(to, " number %u", step->link_number);
+	if (step->link_has_mtu)
+		fprintf(to, " mtu %u", step->link_mtu);
 	if (step->link_has_up)
 		fprintf(to, " %s", step->link_up ? "up" : "down");
 	if (step->link_has_loss)

@@ -174,7 +174,7 @@ void file_keys(const struct world *world, uint32_t node, uint32_t reload, struct
 		add_user_conf(list, &user);
 	} else {
 		list_text(list, "totem.cluster_name", "votesim");
-		list_text(list, "totem.transport", "knet");
+		list_text(list, "totem.transport", cmap_has_knet(world) ? "knet" : "udpu");
 		list_u32(list, "totem.version", 2);
 		list_text(list, "quorum.provider", "corosync_votequorum");
 		add_device(list, world, file.device);

@@ -18,6 +18,8 @@ bool cmap_has_knet(const struct world *world)
 	const struct conf *conf = world->scenario->conf;
 	const char *transport = conf ? conf_map_text(&conf->map, "totem.transport", "knet") : "knet";
 
+	if (world->scenario->totem.transport)
+		return world->scenario->totem.transport == TRANSPORT_KNET;
 	return strcmp(transport, "udp") != 0 && strcmp(transport, "udpu") != 0;
 }
 

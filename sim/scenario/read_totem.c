@@ -1,0 +1,62 @@
+/* Parses the totem section, at the top level and in a reload. */
+#include "sim/scenario/advice.h"
+#include "sim/conf/conf_values.h"
+#include "sim/conf/totem_options.h"
+#include "sim/scenario/reader.h"
+
+static uint32_t read_word(struct reader *reader, const struct field *given, const char *key, const char *const *words)
+{
+	uint32_t count = 0;
+
+	for (; words[count]; count++)
+		if (strcmp(words[count], given->text) == 0)
+			return count;
+	mistake_word(&reader->reading, given->tree->at, key, given->text, words, count);
+}
+
+void read_totem(struct reader *reader, const struct tree *tree, struct totem *totem)
+{
+	const struct field *given;
+	struct fields fields;
+
+	fields_read(reader, &words_totem, tree, &fields);
+	for (const struct conf_key *key = conf_totem.first; key < conf_totem.end; key++)
+		if (field(&fields, key->name) != NULL)
+			conf_set_number(key, totem, (uint32_t)field(&fields, key->name)->number);
+	if (totem->token_ms == 0)
+		mistake(&reader->reading, field(&fields, "token")->tree->at, "token: cannot be 0");
+	given = field(&fields, "transport");
+	if (given)
+		totem_set_transport(totem, TRANSPORT_KNET + read_word(reader, given, "transport",
+								      totem_transport_names + TRANSPORT_KNET));
+	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++) {
+		const struct totem_option_key *key = &totem_option_keys[i];
+
+		given = field(&fields, key->name);
+		if (!given)
+			continue;
+		if (key->needs_knet && totem->transport == TRANSPORT_UDPU)
+			mistake(&reader->reading, given->tree->at, "%s: only knet has it: write 'transport: knet'",
+				key->name);
+		totem_set_option(totem, i,
+				 key->words ? read_word(reader, given, key->name, key->words)
+					    : (uint32_t)given->number);
+	}
+}
+
+void check_transport(struct reader *reader, const struct tree *totem)
+{
+	const struct scenario *scenario = reader->scenario;
+
+	if (totem && scenario->link_count > 1 && scenario->totem.transport == TRANSPORT_UDPU)
+		mistake(&reader->reading, totem->at, "transport: udpu has only one link: write 'transport: knet'");
+	for (uint32_t i = 0; scenario->steps && i < scenario->step_count; i++) {
+		const struct totem *later = scenario->steps[i].totem;
+
+		if (later && later->transport && later->transport != scenario->totem.transport)
+			mistake(&reader->reading, scenario->steps[i].at,
+				"transport: a reload cannot change it: write 'totem: {transport: %s}' at the top "
+				"level",
+				totem_transport_names[later->transport]);
+	}
+}
