@@ -32,7 +32,11 @@
 #include "sim/machine/syscalls/shared_state.h"
 
 #define SECOND_NS 1000000000ull
-#define POLL_FIRST_NS 2000000u /* between checks that the running thread is still alive; doubles each time */
+/*
+ * Between checks that the running thread is still alive; doubles each time. A timeout that is shorter than the kernel's tick
+ * would reprogram the hardware timer twice in every turn.
+ */
+#define POLL_FIRST_NS 11000000u
 #define POLL_MAX_NS 50000000u
 #define START_TIMEOUT_NS (20 * SECOND_NS)
 /* CPU time after which a thread loses its turn. Under --speed the clock has to keep up with real time. */
@@ -114,18 +118,6 @@ const char *turns_unavailable(void)
 
 /* ---- wake-ups: which blocked threads must recheck what they wait for ---- */
 
-static uint32_t wakeups_for(const struct shared *shared, const struct shared_thread *thread)
-{
-	switch (thread->kind) {
-	case WAIT_PIPE:
-		return shared->pipe_wakeups[thread->node];
-	case WAIT_INPUT:
-		return shared->wakeups[thread->node];
-	default:
-		return shared->wakeups[thread->node] + shared->writer_wakeups[thread->node];
-	}
-}
-
 static void wake_all_threads(struct shared *shared, uint32_t node)
 {
 	for (uint32_t i = 0; i < shared->slots_used; i++)
@@ -138,7 +130,7 @@ static void wake_readers(struct shared *shared, uint32_t node, uint64_t process_
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (is_process_or_descendant(&shared->threads[i], node, process_bit) &&
 		    (waits_for_input(&shared->threads[i]) || shared->threads[i].kind == WAIT_SHARED_FUTEX))
-			shared->threads[i].must_recheck = 1;
+			shared->threads[i].may_have_input = 1;
 }
 
 static void wake_client(struct engine *engine, uint32_t node, pid_t pid)
@@ -473,7 +465,7 @@ static bool is_runnable(const struct shared *shared, const struct shared_thread 
 		return false;
 	if (state != THREAD_BLOCKED)
 		return state == THREAD_NEW;
-	return thread->until_ns <= atomic_load(&shared->now_ns) || thread->must_recheck ||
+	return thread->until_ns <= atomic_load(&shared->now_ns) || thread->must_recheck || thread->may_have_input ||
 	       ((thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX) && thread->is_woken) ||
 	       ((thread->kind == WAIT_ANYTHING || thread->kind == WAIT_INPUT || thread->kind == WAIT_PIPE) &&
 		thread->seen_wakeups != wakeups_for(shared, thread));
@@ -510,7 +502,7 @@ static bool run_one_turn(struct engine *engine)
 	if (!thread)
 		return false;
 	turns->shared->next_ns = earliest_timeout_ns(turns->shared, thread);
-	thread->must_recheck = 0;
+	thread->must_recheck = thread->may_have_input = 0;
 	atomic_store(&thread->state, THREAD_RUNNING);
 	atomic_store(&thread->has_turn, 1);
 	(void)syscall(SYS_futex, &thread->has_turn, FUTEX_WAKE, 1, NULL, NULL, 0);

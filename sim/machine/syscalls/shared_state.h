@@ -80,12 +80,14 @@ struct shared_thread {
 	uint32_t spin;                         /* enum spin_kind */
 	uint32_t seen_wakeups;                 /* the node's wake-up count when the thread last checked */
 	uint32_t must_recheck;                 /* woken individually */
-	uint32_t is_preempted;                 /* it computed for too long, and lost its turn */
-	uint32_t is_paused;                    /* by a step of the scenario */
-	_Atomic uint32_t stop;                 /* enum thread_stop */
-	uint32_t was_stopped;                  /* during the current wait */
-	uint32_t may_stop;                     /* a stop signal may be pending */
-	uint32_t is_spawned;                   /* a posix_spawn() child before its exec() */
+	uint32_t may_have_input; /* woken by I/O of its process or a peer, which may be for another thread */
+	uint32_t epoll;          /* 1 + the epoll instance that it waits on; 0: none */
+	uint32_t is_preempted;   /* it computed for too long, and lost its turn */
+	uint32_t is_paused;      /* by a step of the scenario */
+	_Atomic uint32_t stop;   /* enum thread_stop */
+	uint32_t was_stopped;    /* during the current wait */
+	uint32_t may_stop;       /* a stop signal may be pending */
+	uint32_t is_spawned;     /* a posix_spawn() child before its exec() */
 	uint32_t is_woken, futex_bits;
 	uint32_t cpu;         /* the value of shared.cpu that it last applied */
 	uint32_t image;       /* equal for processes with no exec() between them */
@@ -184,6 +186,19 @@ struct shared {
 	struct shared_timer timers[SHARED_TIMERS];
 	struct shared_file files[SHARED_FILES];
 };
+
+/* The count of the events that can end the thread's wait. */
+static inline uint32_t wakeups_for(const struct shared *shared, const struct shared_thread *thread)
+{
+	switch (thread->kind) {
+	case WAIT_PIPE:
+		return shared->pipe_wakeups[thread->node];
+	case WAIT_INPUT:
+		return shared->wakeups[thread->node];
+	default:
+		return shared->wakeups[thread->node] + shared->writer_wakeups[thread->node];
+	}
+}
 
 /* The node's first address of that family; NULL: it has none. */
 static inline const uint8_t *shared_node_address(const struct shared *shared, uint32_t node, bool is_v4)

@@ -5,6 +5,7 @@
 #include <sys/mman.h>
 
 #include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/wakeups.h"
 
 #define STACK_BYTES (64u << 10)
 
@@ -84,7 +85,7 @@ void wake_image(void)
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && shared->threads[i].image == my_slot()->image &&
 		    waits_for_input(&shared->threads[i]))
-			shared->threads[i].must_recheck = 1;
+			shared->threads[i].may_have_input = 1;
 }
 
 void wake_descendants(uint64_t process_bit)
@@ -92,7 +93,7 @@ void wake_descendants(uint64_t process_bit)
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (is_process_or_descendant(&shared->threads[i], node, process_bit) &&
 		    waits_for_input(&shared->threads[i]))
-			shared->threads[i].must_recheck = 1;
+			shared->threads[i].may_have_input = 1;
 }
 
 void ring_doorbell(void)
@@ -165,6 +166,8 @@ void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason)
 	thread->until_ns = timer_ns < until_ns ? timer_ns : until_ns;
 	thread->kind = kind;
 	text_append(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, reason);
+	cancel_needless_wakeups();
 	end_turn(THREAD_BLOCKED);
 	acquire_turn();
+	thread->epoll = 0;
 }

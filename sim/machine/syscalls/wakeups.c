@@ -11,6 +11,7 @@
 #include "sim/machine/syscalls/sockets.h"
 
 #define CACHED_FDS 4096
+#define SIBLINGS_MAX 32
 
 /* Cached per descriptor: the UDP ports that can make it readable, and the process bit of its peer. */
 static struct wakeup_source {
@@ -155,6 +156,7 @@ enum wait_kind poll_wait_kind(const struct pollfd *fds, long count)
 
 enum wait_kind epoll_wait_kind(long epoll)
 {
+	my_slot()->epoll = 1 + (uint32_t)epoll;
 	return wait_on_ports(shared->usage[node].uses_epollout ? WAIT_ANYTHING : WAIT_INPUT, ports_of(epoll));
 }
 
@@ -256,6 +258,37 @@ void wake_peer(long fd)
 }
 
 /* ---- epoll ---- */
+
+static bool is_sibling_woken_by_io(const struct shared_thread *thread)
+{
+	return thread->epoll && thread->pid == my_slot()->pid && thread->node == node &&
+	       atomic_load(&thread->state) == THREAD_BLOCKED && !thread->must_recheck &&
+	       thread->until_ns > now_ns() &&
+	       (thread->may_have_input || thread->seen_wakeups != wakeups_for(shared, thread));
+}
+
+void cancel_needless_wakeups(void)
+{
+	struct shared_thread *siblings[SIBLINGS_MAX];
+	struct pollfd epolls[SIBLINGS_MAX];
+	uint32_t count = 0;
+
+	if (shared->usage[node].uses_sigio || thread_data()->spawned) /* I/O may have raised a signal */
+		return;
+	for (uint32_t i = 0; i < shared->slots_used && count < SIBLINGS_MAX; i++) {
+		if (!is_sibling_woken_by_io(&shared->threads[i]))
+			continue;
+		siblings[count] = &shared->threads[i];
+		epolls[count++] = (struct pollfd){(int)shared->threads[i].epoll - 1, POLLIN, 0};
+	}
+	if (!count || K(poll, epolls, count, 0) < 0)
+		return;
+	for (uint32_t i = 0; i < count; i++) {
+		siblings[i]->must_recheck = epolls[i].revents != 0;
+		siblings[i]->may_have_input = 0;
+		siblings[i]->seen_wakeups = wakeups_for(shared, siblings[i]);
+	}
+}
 
 static long handle_epoll_ctl(const long args[6])
 {

@@ -22,6 +22,11 @@ enum wait_kind lock_wait_kind(void);
 
 /* Wakes the threads that may hold the other end of a socket. */
 void wake_peer(long fd);
+/*
+ * At the end of a turn. The other threads of the process share its descriptors, so one poll(2) shows which of those that
+ * wait in epoll have no event, and need no turn.
+ */
+void cancel_needless_wakeups(void);
 /* After exec(): a process that inherited no socket no longer needs its ancestors' wake-ups. */
 void reset_lineage(void);
 /* The descriptor was closed or replaced. Negative: all descriptors. */
