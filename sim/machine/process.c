@@ -25,6 +25,7 @@
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/shared_state.h"
 #include "sim/machine/syscalls/static_program.h"
+#include "sim/machine/runtime_options.h"
 
 static bool uses_interception;
 static struct rlimit original_file_limit; /* zero: it was not changed */
@@ -92,6 +93,7 @@ static void set_environment(const struct process_plan *plan, const struct machin
 	free(path);
 	for (size_t i = 0; plan->variables && plan->variables[i]; i++)
 		putenv((char *)plan->variables[i]);
+	runtime_options_set(machine->node, plan->is_corosync);
 	old_preload = getenv("LD_PRELOAD");
 	snprintf(value, sizeof value, "%s/%s%s%s", nodes_run_directory(),
 		 uses_interception ? SHARED_LIBRARY : PRELOAD_LIBRARY, old_preload && *old_preload ? ":" : "",

@@ -23,6 +23,7 @@ struct process_plan {
 	const int *input;   /* its standard input; NULL: /dev/null */
 	bool inherits_stdio;
 	bool disables_aslr;
+	bool is_corosync; /* see runtime_options_set() */
 };
 
 struct process_output {

@@ -17,6 +17,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/node/overlay_tree.h"
 
 static char directory[512];
 static pid_t run_pid, cleanup_pid; /* run_pid: the process that starts the programs */
@@ -136,7 +137,7 @@ static _Noreturn void run_cleanup(int alive)
 		;
 	unisolated_kill(unisolated_run_prefix());
 	remove_libqb_rings();
-	remove_directory(directory);
+	tree_remove(directory);
 	_exit(0);
 }
 

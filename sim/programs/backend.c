@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/self_reset.h"
 #include "sim/machine/turns.h"
@@ -279,6 +280,7 @@ void backend_send(struct backend *backend, const struct outgoing *outgoing)
 		backend_emit(backend, &(struct incoming){.kind = IN_STOPPED, .node = outgoing->node});
 		break;
 	case OUT_END:
+		sanitizer_logs_summarize(backend->sanitizers);
 		backend_signal_programs(backend, SIGTERM);
 		backend->kill_ns = engine_now_ns(backend->engine) + KILL_DELAY_NS;
 		break;
@@ -368,6 +370,13 @@ static bool open_engine(struct backend *backend, char *why, size_t why_size)
 	return true;
 }
 
+static bool prepare_instrumentation(struct backend *backend, char *why, size_t why_size)
+{
+	backend->sanitizers = sanitizer_logs_open(backend->scenario->node_count, backend_emit, backend);
+	return (backend->sanitizers && (!backend->plan.counts_code || code_counters_enable())) ||
+	       fail_with_errno(why, why_size, "%s", nodes_run_directory());
+}
+
 static bool open_layer(struct backend *backend, const struct layer_ops *layer, char *why, size_t why_size)
 {
 	if (!layer->open(backend, why, why_size))
@@ -407,7 +416,7 @@ struct backend *backend_open(const struct scenario *original, const struct backe
 	for (uint32_t i = 0; i < scenario->program_count; i++)
 		backend->programs[i] = (struct backend_program){
 			.backend = backend, .process = NO_PROCESS, .node = scenario->programs[i].node};
-	if (open_engine(backend, why, why_size) &&
+	if (prepare_instrumentation(backend, why, why_size) && open_engine(backend, why, why_size) &&
 	    open_layer(backend, scenario->daemons ? &real_corosync_layer : &simulated_corosync_layer, why,
 		       why_size) &&
 	    (!scenario->pacemaker || open_layer(backend, &pacemaker_layer, why, why_size)))
@@ -434,6 +443,13 @@ bool backend_keep_files(struct backend *backend, char *why, size_t why_size)
 	return node_files_keep(why, why_size);
 }
 
+void backend_read_counters(struct backend *backend, struct code_counters *counters)
+{
+	for (uint32_t i = 0; i < backend->scenario->node_count; i++)
+		power_off(backend, i);
+	code_counters_read_run(counters);
+}
+
 void backend_close(struct backend *backend)
 {
 	for (uint32_t i = 0; i < backend->scenario->node_count; i++)
@@ -441,6 +457,7 @@ void backend_close(struct backend *backend)
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		backend->layers[i]->close(backend);
 	network_close(backend->network);
+	sanitizer_logs_close(backend->sanitizers);
 	backend_free_inputs(backend);
 	if (backend->engine)
 		backend->engine->ops->close(backend->engine);

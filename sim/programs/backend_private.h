@@ -5,6 +5,7 @@
 #include "sim/machine/node_network.h"
 #include "sim/machine/process.h"
 #include "sim/programs/backend.h"
+#include "sim/programs/instrumented/sanitizer_logs.h"
 #include "sim/world/participant.h"
 
 #define BACKEND_ERROR_SIZE 512
@@ -54,6 +55,7 @@ struct backend {
 	struct machine *machines;     /* by node; booted only where something runs */
 	bool *has_power;              /* by node */
 	struct backend_program *programs;
+	struct sanitizer_logs *sanitizers;
 
 	const struct layer_ops *layers[2]; /* corosync, then Pacemaker if the scenario has it */
 	uint32_t layer_count;

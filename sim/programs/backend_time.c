@@ -87,8 +87,10 @@ static bool collect_self_reset(struct backend *backend)
 static bool collect(struct backend *backend)
 {
 	bool has_activity = process_any_activity() || backend->must_collect;
-	bool found = has_activity && backend_collect_programs(backend);
+	bool found;
 
+	sanitizer_logs_collect(backend->sanitizers); /* a report precedes the exit that it causes */
+	found = has_activity && backend_collect_programs(backend);
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->collect)
 			found |= backend->layers[i]->collect(backend, has_activity);

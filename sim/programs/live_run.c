@@ -17,6 +17,7 @@
 #include "sim/base/text.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"
+#include "sim/programs/instrumented/sanitizer_report.h"
 
 #define POLL_MS 50
 /* After an interrupt, how long the child may take to respond, and to copy the nodes' files. */
@@ -29,6 +30,7 @@ enum live_message_type {
 	LIVE_NAMESPACES_DENIED,
 	LIVE_INPUT,
 	LIVE_KEEP_FAILED,
+	LIVE_COUNTERS, /* with a struct module_counters */
 	LIVE_END
 };
 
@@ -130,6 +132,20 @@ static char *keep_directory_of(const struct scenario *scenario, const struct liv
 	return path;
 }
 
+static void write_counters(struct backend *backend, FILE *to)
+{
+	struct code_counters counters = CODE_COUNTERS_EMPTY;
+
+	backend_read_counters(backend, &counters);
+	for (uint32_t i = 0; i < counters.module_count; i++)
+		write_message(to,
+			      &(struct live_message){.type = LIVE_COUNTERS,
+						     .incoming = {.data = counters.modules[i],
+								  .size = module_counters_size(counters.modules[i])}},
+			      false);
+	code_counters_free(&counters);
+}
+
 static _Noreturn void run_child(const struct scenario *scenario, const struct run_options *options,
 				const char *namespace_error, FILE *to)
 {
@@ -142,6 +158,7 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 		.namespace_error = namespace_error,
 		.programs_allowed = settings->programs_allowed,
 		.foreground_program = settings->foreground_program,
+		.counts_code = settings->counters != NULL,
 		.keep_directory = settings->keep ? keep_directory_of(scenario, settings->keep) : NULL,
 	};
 	struct live_child child = {.is_unbuffered = backend_plan.time != TIME_MODE_STILL, .to = to};
@@ -172,6 +189,8 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 	stage_run(&stage);
 	if (backend_plan.keep_directory && !backend_keep_files(child.backend, why, sizeof why))
 		write_status(to, LIVE_KEEP_FAILED, why);
+	if (backend_plan.counts_code)
+		write_counters(child.backend, to);
 	write_status(to, LIVE_END, "");
 	backend_close(child.backend);
 	_exit(0);
@@ -190,6 +209,9 @@ struct live {
 	bool ended;
 	bool namespaces_denied; /* a second child can try without them */
 	struct live_keep *keep;
+	struct code_counters *counters;
+	struct code_edges edges;
+	struct texts sanitizer_places;
 };
 
 /* Like read(2). After an interrupt, a child that does not respond in time counts as end of file. */
@@ -270,21 +292,42 @@ static void add_child_exit(struct live *live, uint64_t query, uint64_t now_ns)
 				      .size = strlen(why)});
 }
 
-/* The run is over, but the child may still be copying the nodes' files. */
-static void wait_for_kept_files(struct live *live)
+/* The messages that follow the last input. */
+static void handle_final_message(struct live *live, enum live_message_type type, const void *data)
+{
+	if (type == LIVE_KEEP_FAILED)
+		note_keep_failure(live, data);
+	if (type == LIVE_COUNTERS) {
+		code_counters_add(live->counters, data);
+		module_counters_add_edges(data, &live->edges);
+	}
+	live->ended = type == LIVE_END;
+}
+
+/* The run is over, but the child may still be copying the nodes' files, or reading their counters. */
+static void wait_for_end(struct live *live)
 {
 	struct live_message message;
 	char *data;
 
 	live->timeout_ms = KEEP_TIMEOUT_MS;
 	while (!live->ended && read_message(live, &message, &data)) {
-		if (message.type == LIVE_KEEP_FAILED)
-			note_keep_failure(live, data);
-		live->ended = message.type == LIVE_END;
+		handle_final_message(live, message.type, data);
 		free(data);
 	}
-	if (!live->ended)
+	if (!live->ended && live->keep)
 		note_keep_failure(live, "the process that ran the programs exited before it had copied their files");
+}
+
+static void add_input(struct live *live, struct live_message *message, const char *data)
+{
+	char *rewritten = NULL;
+
+	message->incoming.data = data;
+	if (message->incoming.kind == IN_LOG && message->incoming.is_notable & LOG_SANITIZER)
+		rewritten = sanitizer_report_rewrite(&message->incoming, &live->sanitizer_places);
+	inputs_add(live->inputs, message->query, message->steps_begun, &message->incoming);
+	free(rewritten);
 }
 
 static void receive_message(struct live *live, uint64_t query, uint64_t now_ns)
@@ -292,16 +335,12 @@ static void receive_message(struct live *live, uint64_t query, uint64_t now_ns)
 	struct live_message message;
 	char *data;
 
-	if (!read_message(live, &message, &data)) {
+	if (!read_message(live, &message, &data))
 		add_child_exit(live, query, now_ns);
-	} else if (message.type == LIVE_END) {
-		live->ended = true;
-	} else if (message.type == LIVE_KEEP_FAILED) {
-		note_keep_failure(live, data);
-	} else {
-		message.incoming.data = data;
-		inputs_add(live->inputs, message.query, message.steps_begun, &message.incoming);
-	}
+	else if (message.type == LIVE_INPUT)
+		add_input(live, &message, data);
+	else
+		handle_final_message(live, message.type, data);
 	free(data);
 }
 
@@ -338,16 +377,20 @@ static bool wait_until_ready(struct live *live, char *why, size_t why_size)
 	return ready;
 }
 
-static void close_live(void *ctx)
+static struct code_edges close_live(void *ctx)
 {
 	struct live *live = ctx;
+	struct code_edges edges;
 
-	if (live->keep)
-		wait_for_kept_files(live);
+	if (live->keep || live->counters)
+		wait_for_end(live);
+	edges = live->edges;
+	texts_free(&live->sanitizer_places);
 	fclose(live->from);
 	close(live->pipe);
 	(void)kill_child(live);
 	free(live);
+	return edges;
 }
 
 /*
@@ -379,11 +422,12 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	ALWAYS_GETS(live->from != NULL);
 	live->inputs = inputs;
 	live->keep = ((const struct live_settings *)options->program_settings)->keep;
+	live->counters = ((const struct live_settings *)options->program_settings)->counters;
 	if (wait_until_ready(live, why, why_size))
 		return live;
 	if (live->namespaces_denied && !*namespace_error)
 		*namespace_error = text_copy(why);
-	close_live(live);
+	(void)close_live(live);
 	return NULL;
 }
 

@@ -20,9 +20,10 @@ struct live_settings {
 	bool has_time; /* false: the default of live_time_mode() */
 	enum time_mode time;
 	uint32_t speed;
-	bool programs_allowed;       /* --programs was given, so programs may write to the user's directories */
-	uint32_t foreground_program; /* inherits votesim's stdio; or BACKEND_NO_PROGRAM */
-	struct live_keep *keep;      /* NULL: no --keep */
+	bool programs_allowed;          /* --programs was given, so programs may write to the user's directories */
+	uint32_t foreground_program;    /* inherits votesim's stdio; or BACKEND_NO_PROGRAM */
+	struct live_keep *keep;         /* NULL: no --keep */
+	struct code_counters *counters; /* all runs add their coverage counters here; NULL: they are not read */
 };
 
 /* run_options.program_settings must point to a struct live_settings. */

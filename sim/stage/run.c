@@ -387,7 +387,7 @@ void run_end(struct run *run)
 		fill_in(run);
 	end_watchers(run);
 	if (run->programs)
-		run->programs->close(run->started);
+		run->result->edges = run->programs->close(run->started);
 	trace_free(&run->trace);
 	event_hash_free(run->all_events);
 	run->all_events = NULL;
@@ -451,6 +451,7 @@ void run_result_free(struct run_result *result)
 	free(result->words);
 	free(result->limits);
 	inputs_free(&result->inputs);
+	free(result->edges.features);
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && result->left[i].watcher; i++)
 		result->left[i].watcher->free(result->left[i].what);
 	memset(result, 0, sizeof *result);

@@ -6,6 +6,7 @@
 
 #include <stdatomic.h>
 
+#include "sim/stage/code_edges.h"
 #include "sim/stage/inputs.h"
 #include "sim/stage/stage.h"
 #include "sim/stage/trace.h"
@@ -20,7 +21,7 @@ struct run_programs {
 	 * why may hold what this machine does not allow them. */
 	void *(*open)(const struct scenario *scenario, const struct run_options *options, struct inputs *inputs,
 		      struct outside *outside, char *why, size_t why_size);
-	void (*close)(void *ctx);
+	struct code_edges (*close)(void *ctx);
 	/* Does the same run come out the same again? */
 	bool (*repeats)(const struct scenario *scenario, const struct run_options *options);
 };
@@ -78,8 +79,9 @@ struct run_result {
 	char events_hash[33]; /* of all events; "": not computed */
 	char *trace;          /* owned; NULL unless kept */
 	size_t trace_size;
-	uint64_t *exercised;  /* per rule; owned */
-	struct inputs inputs; /* of the programs that were started; owned */
+	uint64_t *exercised;     /* per rule; owned */
+	struct inputs inputs;    /* of the programs that were started; owned */
+	struct code_edges edges; /* empty unless the programs are instrumented, and their counters were read */
 	struct run_left {
 		const struct watcher *watcher;
 		void *what; /* owned */

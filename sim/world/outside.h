@@ -75,7 +75,7 @@ struct incoming {
 		uint32_t stream;      /* 1: standard output, 2: standard error */
 		uint32_t exit_status; /* 128 + N after signal N */
 		uint32_t is_busy;
-		uint32_t is_notable; /* worth showing to the user */
+		uint32_t is_notable; /* not 0: worth showing to the user; see log_flags.h */
 		enum power power;
 		enum resource_deed resource_event;
 		enum lost_reason lost_reason;

@@ -10,6 +10,7 @@
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/wakeups.h"
+#include "sim/machine/syscalls/counter_files.h"
 
 /* ---- the table ---- */
 
@@ -61,6 +62,7 @@ long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 	if (shared->is_unisolated && (result = host_guard_check(number, args)))
 		return result;
 	record_usage(number, args);
+	counter_files_watch_call(number, args);
 	return route(context, number, args);
 }
 

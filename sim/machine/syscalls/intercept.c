@@ -24,6 +24,7 @@
 #include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/static_program.h"
 #include "sim/machine/syscalls/wakeups.h"
+#include "sim/machine/syscalls/counter_files.h"
 
 /* ---- syscall user dispatch ---- */
 
@@ -218,7 +219,8 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 		K(rt_sigprocmask, SIG_SETMASK, &blocked, 0, 8);
 	}
 	lazy_zero_install();
+	counter_files_start();
 	line_buffer_stdout();
 	if (is_static_loader(auxv))
-		load_static_program((long *)argv - 1);
+		load_static_program((long *)argv - 1, counter_files_start);
 }

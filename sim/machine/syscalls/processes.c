@@ -14,6 +14,7 @@
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/static_program.h"
 #include "sim/machine/syscalls/wakeups.h"
+#include "sim/machine/syscalls/counter_files.h"
 
 #define PATH_BYTES 4096
 #define PRELOAD_ASSIGN "LD_PRELOAD="
@@ -175,7 +176,9 @@ static long clone_process(greg_t *registers, const long args[6])
 	long pid;
 
 	invalidate_epolls();
+	counter_files_before_fork();
 	pid = kernel_call(SYS_clone, args[0] & ~(CLONE_VM | CLONE_VFORK), 0, args[2], args[3], args[4], 0);
+	counter_files_after_fork(pid);
 
 	if (pid < 0)
 		atomic_store(&thread->state, THREAD_FREE);

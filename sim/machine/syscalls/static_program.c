@@ -216,7 +216,7 @@ static struct loaded_image map_program(const char *path)
 }
 
 /* Drops the loader's two arguments, which leaves the stack that the kernel would have built. */
-_Noreturn void load_static_program(long *stack)
+_Noreturn void load_static_program(long *stack, void (*on_mapped)(void))
 {
 	long count = stack[0] - 2;
 	struct loaded_image image;
@@ -224,6 +224,7 @@ _Noreturn void load_static_program(long *stack)
 
 	text_append(loaded_path, loaded_path + sizeof loaded_path, (const char *)stack[2]);
 	image = map_program(loaded_path);
+	on_mapped();
 	stack += 2;
 	stack[0] = count;
 	auxv = (uint64_t *)stack + 1 + count + 1;

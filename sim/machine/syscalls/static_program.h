@@ -30,6 +30,6 @@ bool static_loader_arguments(long dirfd, const char *path, char **argv, size_t c
 /* The static program loaded into this process; NULL: none. */
 const char *static_program_path(void);
 /* Runs in the loader. stack: the initial stack, which starts with argc. */
-_Noreturn void load_static_program(long *stack);
+_Noreturn void load_static_program(long *stack, void (*on_mapped)(void));
 
 #endif

@@ -68,6 +68,7 @@ bool daemon_process_start(const struct daemon_build *build, struct process *proc
 		.variables = variables,
 		.base_directory = daemons->directory,
 		.disables_aslr = true,
+		.is_corosync = true,
 		.input = input,
 	};
 	char why[WHY_BYTES];

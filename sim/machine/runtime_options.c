@@ -1,0 +1,50 @@
+#include "sim/machine/runtime_options.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include "sim/base/text.h"
+#include "sim/machine/node_namespaces.h"
+#include "sim/machine/syscalls/counter_files.h"
+
+/* votesim reads the reports in this form. LeakSanitizer stops the process with ptrace(), which would hang. */
+#define REQUIRED "print_summary=1:color=never:log_exe_name=0:detect_leaks=0:stack_trace_format=\"#%n %o %m\""
+
+/* Later options win: the user's override the defaults, but not what is required. */
+static void set_options(const char *variable, const char *defaults, const char *required, const char *log_prefix)
+{
+	const char *own = getenv(variable) ? getenv(variable) : "";
+	/* votesim symbolizes reports outside the run. Only suppressions need the names of functions earlier. */
+	char *value = text_format("symbolize=%d:%s:%s:%s:%s:log_path=%s%s", strstr(own, "suppressions=") != NULL,
+				  defaults, own, required, REQUIRED, log_prefix, variable);
+
+	setenv(variable, value, 1);
+	free(value);
+}
+
+static bool collects_counters(void)
+{
+	char *path = text_format("%s/" COUNTER_DIRECTORY, nodes_run_directory());
+	bool exists = access(path, F_OK) == 0;
+
+	free(path);
+	return exists;
+}
+
+void runtime_options_set(uint32_t node, bool is_corosync)
+{
+	char *log_prefix = text_format("%s/" SANITIZER_DIRECTORY "/%u-%c-", nodes_run_directory(), node,
+				       is_corosync ? SANITIZER_ORIGIN_COROSYNC : SANITIZER_ORIGIN_PROGRAM);
+
+	/* corosync's own handler of SIGSEGV would hide the stack. */
+	set_options("ASAN_OPTIONS", is_corosync ? "allow_user_segv_handler=0" : "", "verify_asan_link_order=0",
+		    log_prefix);
+	set_options("UBSAN_OPTIONS", "print_stacktrace=1", "report_error_type=1", log_prefix);
+	free(log_prefix);
+	if (!is_corosync && !collects_counters())
+		return;
+	/* The runtimes' own files would land in the build tree, and gcov would add an old file to the counters. */
+	setenv("GCOV_PREFIX", "/dev/null", 1);
+	setenv("GCOV_ERROR_FILE", "/dev/null", 1);
+	setenv("LLVM_PROFILE_FILE", "/dev/null", 1);
+}

@@ -1,0 +1,283 @@
+#include "sim/machine/syscalls/counter_files.h"
+
+#include <elf.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <sys/mman.h>
+
+#include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/turn.h"
+
+#define REGIONS_MAX 256u
+#define SECTIONS_MAX 256u
+#define PAGE_MASK ((uint64_t)COUNTER_PAGE_BYTES - 1)
+
+struct counter_region {
+	char *data;
+	struct counter_file_header *header; /* the first page of its file */
+	char *copy;                         /* during a fork: the child's header and data */
+};
+
+static struct counter_region regions[REGIONS_MAX];
+static uint32_t region_count;
+static bool is_enabled, is_loading;
+
+static bool is_error(long result)
+{
+	return result < 0 && result > -4096;
+}
+
+/* ---- the files ---- */
+
+static long create_file(void)
+{
+	static uint32_t serial;
+	char path[400], *end = path + sizeof path;
+	long fd;
+
+	do {
+		char *at = path + text_length(run_directory_path(path, end, COUNTER_DIRECTORY "/"));
+
+		at = text_append(text_append_number(at, end, my_slot()->host_pid), end, "-");
+		text_append_number(at, end, serial++);
+		fd = K(openat, AT_FDCWD, path, O_RDWR | O_CREAT | O_EXCL | O_CLOEXEC, 0644);
+	} while (fd == -EEXIST);
+	return fd;
+}
+
+/* NULL on failure. */
+static char *map_new_file(uint64_t size)
+{
+	long fd = create_file(), at = -EIO;
+
+	if (fd < 0)
+		return NULL;
+	if (K(ftruncate, fd, size) == 0)
+		at = K(mmap, 0, size, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+	K(close, fd);
+	return is_error(at) ? NULL : (char *)at;
+}
+
+/* The target is zeroed. Most of a large .bss is too, and so takes no memory. */
+static void copy_nonzero(char *to, const char *from, uint64_t size)
+{
+	for (uint64_t i = 0; i < size / 8; i++)
+		if (((const uint64_t *)(const void *)from)[i])
+			((uint64_t *)(void *)to)[i] = ((const uint64_t *)(const void *)from)[i];
+}
+
+static bool move_over(char *copy, char *data, uint64_t size)
+{
+	return !is_error(K(mremap, copy + COUNTER_PAGE_BYTES, size, size, MREMAP_MAYMOVE | MREMAP_FIXED, data));
+}
+
+static void add_region(const char *module, uint64_t bias, uint64_t address, uint64_t size)
+{
+	char *data = (char *)(bias + address),
+	     *copy = region_count < REGIONS_MAX ? map_new_file(COUNTER_PAGE_BYTES + size) : NULL;
+	struct counter_file_header *header = (struct counter_file_header *)(void *)copy;
+
+	if (!copy)
+		die("cannot create a file for the coverage counters");
+	header->address = address;
+	header->size = size;
+	text_append(header->module, header->module + sizeof header->module, module);
+	copy_nonzero(copy + COUNTER_PAGE_BYTES, data, size);
+	if (!move_over(copy, data, size))
+		die("cannot map the file of the coverage counters");
+	regions[region_count++] = (struct counter_region){.data = data, .header = header};
+}
+
+/* ---- finding the instrumented modules ---- */
+
+struct data_sections {
+	Elf64_Shdr data, bss, llvm_counters; /* zero: there is none */
+};
+
+static bool read_sections(long fd, struct data_sections *found)
+{
+	static Elf64_Shdr sections[SECTIONS_MAX];
+	static char names[8192];
+	Elf64_Ehdr header;
+	long size;
+
+	if (K(pread64, fd, &header, sizeof header, 0) != sizeof header || memcmp(&header, ELFMAG, SELFMAG) != 0 ||
+	    header.e_shnum > SECTIONS_MAX || header.e_shstrndx >= header.e_shnum)
+		return false;
+	size = header.e_shnum * (long)sizeof *sections;
+	if (K(pread64, fd, sections, size, header.e_shoff) != size)
+		return false;
+	size = K(pread64, fd, names, sizeof names - 1, sections[header.e_shstrndx].sh_offset);
+	if (size <= 0)
+		return false;
+	names[size] = '\0';
+	for (uint32_t i = 0; i < header.e_shnum; i++) {
+		const char *name = sections[i].sh_name < size ? names + sections[i].sh_name : "";
+
+		if (text_equals(name, ".data"))
+			found->data = sections[i];
+		else if (text_equals(name, ".bss"))
+			found->bss = sections[i];
+		else if (text_equals(name, LLVM_COUNTER_SECTION))
+			found->llvm_counters = sections[i];
+	}
+	return true;
+}
+
+static bool has_gcov_info(uint64_t start, uint64_t end)
+{
+	for (uint64_t at = (start + 7) & ~7ull; at + 8 <= end; at += 8)
+		if (is_gcov_version(*(const uint64_t *)at))
+			return true;
+	return false;
+}
+
+static uint64_t section_end(const Elf64_Shdr *section)
+{
+	return section->sh_addr + section->sh_size;
+}
+
+/* For a private, writable mapping of a file. */
+static void inspect_mapping(uint64_t start, uint64_t end, uint64_t offset, const char *path)
+{
+	struct data_sections found = {0};
+	long fd = K(openat, AT_FDCWD, path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+	bool is_elf = fd >= 0 && read_sections(fd, &found);
+	const Elf64_Shdr *first = found.data.sh_size ? &found.data : &found.llvm_counters;
+	uint64_t bias, last;
+
+	if (fd >= 0)
+		K(close, fd);
+	/* A loader maps from the data segment on; a program that maps an ELF file to read it starts at offset 0. */
+	if (!is_elf || !offset || !first->sh_size || first->sh_offset < offset ||
+	    first->sh_offset + first->sh_size > offset + (end - start))
+		return;
+	bias = start + (first->sh_offset - offset) - first->sh_addr;
+	if (!found.llvm_counters.sh_size && !has_gcov_info(bias + first->sh_addr, bias + section_end(first)))
+		return;
+	last = section_end(&found.bss) > section_end(first) ? section_end(&found.bss) : section_end(first);
+	if (section_end(&found.llvm_counters) > last)
+		last = section_end(&found.llvm_counters);
+	add_region(path, bias, first->sh_addr & ~PAGE_MASK,
+		   ((last + PAGE_MASK) & ~PAGE_MASK) - (first->sh_addr & ~PAGE_MASK));
+}
+
+/* Also skips the separator after the number. */
+static uint64_t parse_hex(const char **text)
+{
+	uint64_t value = 0;
+
+	for (; (**text >= '0' && **text <= '9') || (**text >= 'a' && **text <= 'f'); ++*text)
+		value = value << 4 | (uint64_t)(**text <= '9' ? **text - '0' : **text - 'a' + 10);
+	*text += **text != '\0';
+	return value;
+}
+
+/* "START-END rw-p OFFSET DEVICE INODE PATH". Data that was moved before is shared, so it does not match again. */
+static void inspect_line(const char *line)
+{
+	uint64_t start = parse_hex(&line), end = parse_hex(&line), offset;
+
+	if (!text_has_prefix(line, "rw-p "))
+		return;
+	line += sizeof "rw-p";
+	offset = parse_hex(&line);
+	while (*line && *line != '/')
+		line++;
+	if (*line)
+		inspect_mapping(start, end, offset, line);
+}
+
+static void scan_mappings(void)
+{
+	static char chunk[4096], line[4096 + 128];
+	long fd = K(openat, AT_FDCWD, "/proc/self/maps", O_RDONLY | O_CLOEXEC), size;
+	size_t length = 0;
+
+	if (fd < 0)
+		return;
+	while ((size = K(read, fd, chunk, sizeof chunk)) > 0) {
+		for (long i = 0; i < size; i++) {
+			if (chunk[i] == '\n') {
+				line[length] = '\0';
+				inspect_line(line);
+				length = 0;
+			} else if (length < sizeof line - 1) {
+				line[length++] = chunk[i];
+			}
+		}
+	}
+	K(close, fd);
+}
+
+void counter_files_start(void)
+{
+	char path[400];
+
+	is_enabled = K(access, run_directory_path(path, path + sizeof path, COUNTER_DIRECTORY), 0) == 0;
+	if (is_enabled)
+		scan_mappings();
+}
+
+static void forget_regions(uint64_t start, uint64_t size)
+{
+	for (uint32_t i = region_count; i-- > 0;) {
+		if ((uint64_t)regions[i].data - start >= size)
+			continue;
+		K(munmap, regions[i].header, COUNTER_PAGE_BYTES);
+		regions[i] = regions[--region_count];
+	}
+}
+
+/* The dynamic linker closes a library when it has mapped all of it, and before any of its code runs. */
+void counter_files_watch_call(long number, const long args[6])
+{
+	if (!is_enabled)
+		return;
+	if (number == SYS_mmap && args[2] & PROT_EXEC && !(args[3] & MAP_ANONYMOUS)) {
+		is_loading = true;
+	} else if (number == SYS_close && is_loading) {
+		is_loading = false;
+		scan_mappings();
+	} else if (number == SYS_munmap) {
+		forget_regions((uint64_t)args[0], (uint64_t)args[1]);
+	}
+}
+
+/* ---- fork ---- */
+
+/* The parent makes the copy, because it continues before the child runs. */
+void counter_files_before_fork(void)
+{
+	for (uint32_t i = 0; i < region_count; i++) {
+		struct counter_region *region = &regions[i];
+		uint64_t size = COUNTER_PAGE_BYTES + region->header->size;
+
+		region->copy = map_new_file(size);
+		/* After chroot(), or without a free descriptor, the child still works, but is not counted. */
+		if (!region->copy)
+			region->copy =
+				(char *)K(mmap, 0, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+		if (is_error((long)region->copy))
+			die("cannot copy the coverage counters for a new process");
+		memcpy(region->copy, region->header, COUNTER_PAGE_BYTES);
+		copy_nonzero(region->copy + COUNTER_PAGE_BYTES, region->data, region->header->size);
+	}
+}
+
+void counter_files_after_fork(long result)
+{
+	for (uint32_t i = 0; i < region_count; i++) {
+		struct counter_region *region = &regions[i];
+		uint64_t size = region->header->size;
+
+		if (result != 0) {
+			K(munmap, region->copy, COUNTER_PAGE_BYTES + size);
+			continue;
+		}
+		if (!move_over(region->copy, region->data, size))
+			die("cannot map the file of the coverage counters");
+		K(munmap, region->header, COUNTER_PAGE_BYTES);
+		region->header = (struct counter_file_header *)(void *)region->copy;
+	}
+}

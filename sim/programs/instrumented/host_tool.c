@@ -1,0 +1,84 @@
+#include "sim/programs/instrumented/host_tool.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <spawn.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/machine/node/program_lookup.h"
+
+bool host_tool_find(const char *variable, const char *name, uint32_t major, char path[PATH_MAX])
+{
+	const char *chosen = variable ? getenv(variable) : NULL;
+	char versioned[64];
+
+	if (chosen && *chosen)
+		return program_lookup(chosen, X_OK, path) && access(path, X_OK) == 0;
+	(void)snprintf(versioned, sizeof versioned, "%s-%u", name, major);
+	return program_lookup(versioned, X_OK, path) || program_lookup(name, X_OK, path);
+}
+
+/* "gcov (Debian 12.2.0-14) 12.2.0", "Debian LLVM version 14.0.6" */
+uint32_t host_tool_major(const char *path)
+{
+	char why[8], *text = host_tool_run((const char *const[]){path, "--version", NULL}, why, sizeof why);
+	uint32_t major = 0;
+
+	for (char *at = text; at && *at && !major; at++) {
+		char *end;
+		unsigned long number = strtoul(at, &end, 10);
+
+		if (*at == ' ' && isdigit((unsigned char)at[1]) && *end == '.')
+			major = (uint32_t)number;
+	}
+	free(text);
+	return major;
+}
+
+static char *read_and_close(int fd)
+{
+	off_t size = lseek(fd, 0, SEEK_END);
+	char *text = allocate((size_t)(size > 0 ? size : 0) + 1, 1);
+
+	if (size > 0)
+		(void)!pread(fd, text, (size_t)size, 0);
+	close(fd);
+	return text;
+}
+
+/* The output goes to files in memory: runs that other threads fork meanwhile would keep a pipe open. */
+char *host_tool_run(const char *const *arguments, char *why, size_t why_size)
+{
+	int out = memfd_create("output", MFD_CLOEXEC), err = memfd_create("errors", MFD_CLOEXEC), status = -1, error;
+	posix_spawn_file_actions_t actions;
+	char *output, *errors;
+	pid_t pid;
+
+	ALWAYS_GETS(out >= 0 && err >= 0 && posix_spawn_file_actions_init(&actions) == 0);
+	posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+	posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
+	posix_spawn_file_actions_adddup2(&actions, err, STDERR_FILENO);
+	error = posix_spawn(&pid, arguments[0], &actions, NULL, (char *const *)(uintptr_t)arguments, environ);
+	posix_spawn_file_actions_destroy(&actions);
+	while (!error && waitpid(pid, &status, 0) < 0 && errno == EINTR)
+		;
+	output = read_and_close(out);
+	errors = read_and_close(err);
+	if (status != 0) {
+		errors[strcspn(errors, "\n")] = '\0';
+		(void)fail_with(why, why_size, "%s failed: %s", basename(arguments[0]),
+				error     ? strerror(error)
+				: *errors ? errors
+					  : "it gave no reason");
+		free(output);
+		output = NULL;
+	}
+	free(errors);
+	return output;
+}

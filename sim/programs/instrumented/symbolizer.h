@@ -1,0 +1,14 @@
+/* Turns an offset in an executable or library into functions and source lines, with addr2line. */
+#ifndef SIM_PROGRAMS_INSTRUMENTED_SYMBOLIZER_H
+#define SIM_PROGRAMS_INSTRUMENTED_SYMBOLIZER_H
+
+#include <stdint.h>
+
+/*
+ * Returns two lines for each function at the offset, the innermost inlined one first: its name, and FILE:LINE. Either
+ * starts with "??" if it is not known. The caller frees the text. Thread-safe; results are cached, since a search meets
+ * the same stack in many runs.
+ */
+char *symbolize(const char *module, uint64_t offset);
+
+#endif

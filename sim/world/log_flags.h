@@ -1,0 +1,20 @@
+/* The flags of a log line: `is_notable` of IN_LOG, and `number` of OBSERVE_LOG. Recordings store these values. */
+#ifndef SIM_WORLD_LOG_FLAGS_H
+#define SIM_WORLD_LOG_FLAGS_H
+
+enum log_flag {
+	LOG_NOTABLE = 1,
+	/*
+	 * A sanitizer's report, in parts: its place ("KIND in FUNCTION at FILE:LINE"), a detail that may be empty, the frames
+	 * of its stack ("#0 ..."), and where the memory was freed and allocated.
+	 */
+	LOG_SANITIZER = 2,
+	LOG_UBSAN = 4,       /* the report is UBSan's, not AddressSanitizer's */
+	LOG_OF_COROSYNC = 8, /* it is about a real daemon or its libraries, not about a program of the scenario */
+	LOG_REPEATED = 16,   /* an earlier report of the run has the same place */
+	LOG_MISALIGNED = 32, /* the summary of UBSan's reports about alignment in corosync */
+};
+
+#define LOG_PART_SEPARATOR " | "
+
+#endif
