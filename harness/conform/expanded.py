@@ -102,7 +102,8 @@ def _verb(run: dict, step: dict):
         return {"nodes": nodes, "together": step["together"]}
     if verb in ("stop", "crash"):
         return {"nodes": nodes, "wipe": step["wipe"]}
-    if verb in ("kill", "pause", "resume", "cancel_wait_for_all", "qdevice_start", "qdevice_stop", "qdevice_kill", "qdevice_pause", "qdevice_resume"):
+    if verb in ("kill", "pause", "freeze", "resume", "cancel_wait_for_all",
+                "qdevice_start", "qdevice_stop", "qdevice_kill", "qdevice_pause", "qdevice_resume"):
         return nodes
     if verb == "restart":
         return {"node": nodes, **({"down": f"{step['down_ns']}ns"} if step.get("down_ns") else {})}

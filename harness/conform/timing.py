@@ -77,7 +77,7 @@ def is_unstable(network: Line, steps: list[Line]) -> bool:
 
 def blocked_clients(run: Line) -> set[str]:
     """Clients whose callbacks call a paused daemon. A real client reports the callback at once, a simulated one only after the reply."""
-    paused = {node for step in run["steps"] if step["verb"] == "pause" for node in step.get("nodes", [])}
+    paused = {node for step in run["steps"] if step["verb"] in ("pause", "freeze") for node in step.get("nodes", [])}
     return {f"{client['client']}@{client['node']}" for client in run["clients"]
             if client.get("in_callback", "none") != "none" and client["node"] in paused}
 
@@ -94,7 +94,7 @@ def waits_for_device_timer(before: list[Line], phase: list[Line]) -> bool:
             separated = True
         elif step["verb"] == "heal":
             separated = False
-        silent = step["verb"] in ("crash", "pause", "qdevice_kill", "heuristics")
+        silent = step["verb"] in ("crash", "pause", "freeze", "qdevice_kill", "heuristics")
         if number >= len(before) and (lost or gone or separated or silent):
             return True
     return False

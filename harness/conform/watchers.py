@@ -36,8 +36,8 @@ def add_watchers(run: Step) -> Step:
         nodes = set(step.get("nodes", []))
         if step["verb"] in ("start", "resume"):
             up |= nodes
-        elif step["verb"] in ("stop", "crash", "kill", "pause"):
-            up, tracked = up - nodes, tracked - nodes if step["verb"] != "pause" else tracked
+        elif step["verb"] in ("stop", "crash", "kill", "pause", "freeze"):
+            up, tracked = up - nodes, tracked - nodes if step["verb"] not in ("pause", "freeze") else tracked
         next_step = run["steps"][number + 1] if number + 1 < len(run["steps"]) else {"settle": True}
         is_checked = step["verb"] == "wait" and "expect" in step  # checked at its end, whatever follows
         if not up or not (next_step["settle"] or "at_ns" in next_step or "after_ns" in next_step or is_checked):

@@ -135,6 +135,8 @@ class Cluster:
         self.build = build or Build()
         self.environment = dict(environment or {})
         self.cut = set()
+        self.groups: list[list[int]] = []  # of the current partition
+        self.frozen: set[int] = set()
         self.listed = {}
         self.dropped = set()
         try:
@@ -285,11 +287,22 @@ class Cluster:
 
     def partition(self, groups: list[list[int]]) -> None:
         """Split the network into these groups of node ids; nodes not named form one more."""
+        self.groups = groups
+        self._connect()
+
+    def set_frozen(self, ids: list[int], frozen: bool) -> None:
+        """Take these machines off the network, so that not even their kernels answer, or put them back. Their daemons are paused separately."""
+        before, self.frozen = self.frozen, self.frozen | set(ids) if frozen else self.frozen - set(ids)
+        if self.frozen != before:
+            self._connect()
+
+    def _connect(self) -> None:
+        groups = [[nodeid for nodeid in group if nodeid not in self.frozen] for group in self.groups] + [[nodeid] for nodeid in sorted(self.frozen)]
         self.network.partition([[self.nodes[nodeid].index for nodeid in group] for group in groups])
 
     def heal(self) -> None:
         """One network again, every link whole."""
-        self.network.partition([list(node.index for node in self.nodes.values())])
+        self.partition([list(self.nodes)])
         if isinstance(self.network, Wire):
             self.network.mend()
         self.cut = set()

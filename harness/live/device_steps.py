@@ -41,6 +41,7 @@ class DeviceSteps:
         """`device` is the section quorum.device, `settings` the keys that only corosync-qdevice reads, `speed` the daemons' clock rate."""
         self.devices = devices
         self.speed = speed
+        self.frozen: set[int] = set()  # machines that send nothing until they resume; the server's id is 0
         self.timeout_s = float(device.get("timeout", TIMEOUT_MS)) / 1000
         self.heartbeat_s = min(max(0.8 * self.timeout_s, 1.0), 120.0)
         self.interval_s = float(settings.get("heuristics.interval", 3000 * self.timeout_s)) / 1000
@@ -50,12 +51,18 @@ class DeviceSteps:
         verb, nodes, server, linked = step["verb"], step.get("nodes", []), [0] if step.get(SERVER) else [], node_of_link(step)
         if verb in ("start", "crash"):
             self.devices.power([*nodes, *server], on=verb == "start")
+            self.frozen -= {*nodes, *server}
+        if verb in ("freeze", "resume"):
+            machines = {*nodes, *server} & (self.frozen if verb == "resume" else {*nodes, *server} - self.devices.off)
+            self.frozen = self.frozen | machines if verb == "freeze" else self.frozen - machines
+            if machines:
+                self.devices.power(sorted(machines), on=verb == "resume")
         if verb == "start" and server:
             self.devices.start_server()
         elif verb in ("stop", "qdevice_stop"):
             self.devices.stop(nodes, signal.SIGTERM)
-        elif verb in ("pause", "resume"):
-            self.devices.send([*nodes, *server], signal.SIGSTOP if verb == "pause" else signal.SIGCONT)
+        elif verb in ("pause", "freeze", "resume"):
+            self.devices.send([*nodes, *server], signal.SIGCONT if verb == "resume" else signal.SIGSTOP)
         elif verb == "partition" and "qnetd_in_group" in step:
             self.devices.set_server_partition(step["groups"][step["qnetd_in_group"]])
         elif verb == "heal":
@@ -91,7 +98,7 @@ class DeviceSteps:
     def quiet_s(self, step: Step) -> float:
         """How long the cluster may seem settled after this step although a timeout or a device's retry is still pending."""
         verb = step["verb"]
-        if verb in ("crash", "pause") or "qnetd_in_group" in step or node_of_link(step) is not None:
+        if verb in ("crash", "pause", "freeze") or "qnetd_in_group" in step or node_of_link(step) is not None:
             return 2 * self.heartbeat_s + SLACK_S
         if verb in ("heal", "resume") or step.get(SERVER) or not all(map(self.devices.reaches, step.get("nodes", []))):
             return self.heartbeat_s + 0.45 * self.timeout_s + SLACK_S

@@ -58,7 +58,7 @@ INSIDE = {"none": "none", "getinfo": "getinfo", "qdevice_poll": "qpoll", "finali
 FAULTS = {"TRY_AGAIN": 6, "INTERRUPT": 16, "NO_MEMORY": 8, "ACCESS": 11, "LIBRARY": 2, "NOT_SUPPORTED": 19, "MESSAGE_ERROR": 22,
           "INVALID_PARAM": 7, "BAD_HANDLE": 9, "NOT_EXIST": 12, "EXIST": 14, "TIMEOUT": 5, "BUSY": 10, "NAME_TOO_LONG": 13,
           "NO_SPACE": 15, "FAILED_OPERATION": 21, "TOO_BIG": 26}
-CHANGES_OF_MEMBERS = ("start", "stop", "crash", "kill", "pause", "resume", "partition")
+CHANGES_OF_MEMBERS = ("start", "stop", "crash", "kill", "pause", "freeze", "resume", "partition")
 SILENT = ("manual", "fault")  # commands of client.c whose answers are not the library's
 REPLIES = {"qpoll": "qdevice_poll", "init": "initialize", **{command: call for call, (command, _) in COMMANDS.items()}}
 CALLS = {"initialize", "fault", *COMMANDS}
@@ -329,13 +329,19 @@ class Player(Ground):
 
     def _do_crash(self, step):
         self._do_stop(step, signal.SIGKILL)
+        self.cluster.set_frozen(step["nodes"], False)
 
     def _do_pause(self, step):
         for nodeid in step["nodes"]:
             if nodeid in self.cluster.running():
                 self.cluster.pause(nodeid)
 
+    def _do_freeze(self, step):
+        self._do_pause(step)
+        self.cluster.set_frozen([nodeid for nodeid in step["nodes"] if nodeid in self.cluster.running()], True)
+
     def _do_resume(self, step):
+        self.cluster.set_frozen(step["nodes"], False)
         for nodeid in step["nodes"]:
             if nodeid in self.cluster.running():
                 self.cluster.resume(nodeid)

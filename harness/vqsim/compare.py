@@ -31,7 +31,7 @@ MISSING = {
                                                          "qdevice_master_wins"},
     "no configuration reload": {"reload"},
     "no library calls that change votes": {"setexpected", "setvotes"},
-    "no pause or resume": {"pause", "resume"},
+    "no pause or resume": {"pause", "freeze", "resume"},
 }
 NODES_MAX = 16
 CHANGES_MIN = 2  # a start and what comes of it

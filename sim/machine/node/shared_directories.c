@@ -93,6 +93,18 @@ static void add_start_directory(const char *directory, bool programs_allowed)
 		add_shared(path, SHARING_READ_ONLY);
 }
 
+/* Each node has its own /tmp, /run and /dev/shm, which would hide agents there. */
+static void add_agents(const char *scenario_directory, const char *agents)
+{
+	char *given = text_format("%s/%s", *agents == '/' ? "" : scenario_directory, agents);
+	char path[PATH_MAX];
+
+	if (realpath(given, path) && !is_node_directory(path) && strcmp(path, TMP) != 0 &&
+	    (path_is_within(path, TMP) || path_is_within(path, "/run") || path_is_within(path, "/dev/shm")))
+		add_shared(path, SHARING_READ_ONLY);
+	free(given);
+}
+
 void shared_directories_collect(const struct scenario *scenario, const char *scenario_directory,
 				bool programs_allowed)
 {
@@ -112,6 +124,8 @@ void shared_directories_collect(const struct scenario *scenario, const char *sce
 		add_start_directory(path, programs_allowed);
 		free(path);
 	}
+	if (scenario->pacemaker && scenario->pacemaker->agents)
+		add_agents(scenario_directory, scenario->pacemaker->agents);
 }
 
 void shared_directories_open(void)

@@ -1,8 +1,10 @@
 /* The stub agent. It acts as the agent whose name it was run under. */
 #include <libgen.h>
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/auxv.h>
+#include <unistd.h>
 
 #include "sim/programs/agent/agent_protocol.h"
 #include "sim/programs/agent/stub_agent.h"
@@ -14,13 +16,22 @@ static bool is_daemon(const char *name, int count, char **arguments)
 	       (strcmp(arguments[1], "watch") == 0 || strcmp(arguments[count - 1], "watch") == 0);
 }
 
+/* A command that runs an agent by hand lacks Pacemaker's environment, and must not get a stub for that. NULL: stubs. */
+static const char *real_agents(char directory[PATH_MAX])
+{
+	if (getenv(AGENT_REAL) != NULL)
+		return getenv(AGENT_REAL);
+	return access(path_next_to_program(directory, AGENT_REAL_NAME), F_OK) == 0 ? directory : NULL;
+}
+
 int main(int count, char **arguments)
 {
 	/* The path given to execve(); arguments[0] can be anything. */
 	const char *path = (const char *)getauxval(AT_EXECFN),
 		   *name = strrchr(path, '/') == NULL ? path : strrchr(path, '/') + 1;
 
-	const char *agent = strstr(path, "/resource.d/"), *real = getenv(AGENT_REAL);
+	char directory[PATH_MAX];
+	const char *agent = strstr(path, "/resource.d/"), *real = agent != NULL ? real_agents(directory) : NULL;
 
 	if (agent != NULL && real != NULL)
 		return wrapper_main(real, agent + strlen("/resource.d/"), arguments);

@@ -38,6 +38,7 @@
 #define AGENT_SOCKET_NAME "votesim"              /* its default name */
 #define AGENT_LOG "VOTESIM_AGENT_LOG"            /* log file, used if there is no socket */
 #define AGENT_REAL "VOTESIM_AGENT_REAL"          /* directory of real resource agents (PROVIDER/TYPE) to wrap */
+#define AGENT_REAL_NAME "agents"                 /* its default, next to the program, if that exists */
 #define AGENT_ALL_STUBS "VOTESIM_AGENT=stand-in" /* set instead of AGENT_REAL: all agents are stubs */
 #define AGENT_STORAGE "VOTESIM_AGENT_STORAGE"    /* set if the cluster has fabric fencing */
 #define AGENT_OVERRIDES "VOTESIM_AGENT_ORDERS"   /* see action_overrides.c; default: next to the program */

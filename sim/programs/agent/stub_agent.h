@@ -14,7 +14,9 @@ enum {
 	OCF_ERR_UNIMPLEMENTED,
 	OCF_ERR_INSTALLED = 5,
 	OCF_NOT_RUNNING = 7,
-	OCF_RUNNING_PROMOTED
+	OCF_RUNNING_PROMOTED,
+	OCF_DEGRADED = 190,
+	OCF_DEGRADED_PROMOTED
 };
 
 /* ---- entry points; each returns the exit status ---- */

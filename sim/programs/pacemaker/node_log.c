@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -18,17 +19,20 @@ struct node_log {
 	void *ctx;
 	int fd; /* -1: the file does not exist yet */
 	bool is_busy;
+	bool has_real_agents;
 	uint32_t transitions; /* since node_log_reset_counters(), like `exits` */
 	struct daemon_exits exits;
 	uint32_t size;
 	char line[LINE_SIZE];
 };
 
-struct node_log *node_log_open(uint32_t node, void (*emit)(void *ctx, const struct incoming *incoming), void *ctx)
+struct node_log *node_log_open(uint32_t node, bool has_real_agents,
+			       void (*emit)(void *ctx, const struct incoming *incoming), void *ctx)
 {
 	struct node_log *log = allocate(1, sizeof *log);
 
-	*log = (struct node_log){.node = node, .emit = emit, .ctx = ctx, .fd = -1};
+	*log = (struct node_log){
+		.node = node, .emit = emit, .ctx = ctx, .fd = -1, .has_real_agents = has_real_agents};
 	return log;
 }
 
@@ -92,6 +96,26 @@ static void cut_details(char *message)
 		*details = '\0';
 }
 
+/* The wrapper of a real agent is killed with it, so only the log shows that a monitor has timed out. */
+static void report_monitor_timeout(const struct node_log *log, const char *message)
+{
+	static const char result[] = "Result of monitor operation for ";
+	const char *resource = log->has_real_agents ? strstr(message, result) : NULL;
+	char failure[LINE_SIZE];
+	int size;
+
+	if (!resource || !strstr(resource, ": Timed Out"))
+		return;
+	resource += strlen(result);
+	size = snprintf(failure, sizeof failure, "%.*s check", (int)strcspn(resource, " :"), resource);
+	log->emit(log->ctx, &(struct incoming){.kind = IN_RESOURCE,
+					       .node = log->node,
+					       .instances_max = 1,
+					       .resource_event = RESOURCE_FAILS,
+					       .data = failure,
+					       .size = (size_t)size});
+}
+
 static void process_line(struct node_log *log)
 {
 	char *message;
@@ -101,6 +125,7 @@ static void process_line(struct node_log *log)
 	log->line[log->size] = '\0';
 	message = strip_prefix(log->line);
 	track_controller_state(log, message);
+	report_monitor_timeout(log, message);
 	respawn_parse_line(&log->exits, message);
 	if (is_important(message))
 		cut_details(message);

@@ -10,7 +10,8 @@
 
 struct node_log;
 
-struct node_log *node_log_open(uint32_t node, void (*emit)(void *ctx, const struct incoming *incoming), void *ctx);
+struct node_log *node_log_open(uint32_t node, bool has_real_agents,
+			       void (*emit)(void *ctx, const struct incoming *incoming), void *ctx);
 void node_log_close(struct node_log *log);
 /* Call when Pacemaker starts on the node. */
 void node_log_restart(struct node_log *log);

@@ -321,7 +321,8 @@ struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *error,
 	pacemaker->nodes = allocate(plan->scenario->node_count, sizeof *pacemaker->nodes);
 	for (uint32_t node = 0; node < plan->scenario->node_count; node++) {
 		pacemaker->nodes[node].process = NO_PROCESS;
-		pacemaker->nodes[node].log = node_log_open(node, plan->emit, plan->ctx);
+		pacemaker->nodes[node].log =
+			node_log_open(node, !plan->scenario->pacemaker->stub_agents, plan->emit, plan->ctx);
 	}
 	return pacemaker;
 }

@@ -154,9 +154,31 @@ static bool link_stubs(const struct cib_agents *agents, char *error, size_t erro
 	return true;
 }
 
+static bool has_only_files(const char *directory)
+{
+	char path[PATH_MAX];
+	DIR *entries = opendir(directory);
+	const struct dirent *entry;
+	bool has_file = false, has_provider = false;
+
+	while (entries && (entry = readdir(entries))) {
+		snprintf(path, sizeof path, "%s/%s", directory, entry->d_name);
+		if (entry->d_name[0] != '.')
+			*(is_directory(path) ? &has_provider : &has_file) = true;
+	}
+	if (entries)
+		closedir(entries);
+	return has_file && !has_provider;
+}
+
 /* The user's agents take precedence over the host's. */
 static bool link_agents(const char *user_directory, char *error, size_t error_size)
 {
+	if (user_directory && has_only_files(user_directory))
+		return fail_with(
+			error, error_size,
+			"agents: %s has no subdirectory: put the agent ocf:PROVIDER:TYPE in PROVIDER/TYPE there",
+			user_directory);
 	if (user_directory && !link_providers(user_directory))
 		return fail_with_errno(error, error_size, "agents: %s", user_directory);
 	return link_providers(HOST AGENTS) || fail_with_errno(error, error_size, AGENTS);

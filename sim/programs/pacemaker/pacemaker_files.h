@@ -7,13 +7,14 @@
 #include <stdint.h>
 
 #include "sim/machine/node/node_files.h"
+#include "sim/programs/agent/agent_protocol.h"
 #include "sim/programs/pacemaker/initial_cib.h"
 #include "sim/machine/preload/shared_page.h"
 
 #define PACEMAKER_DIR RUN_DIRECTORY "/pacemaker"
-#define PACEMAKER_SOCKET PACEMAKER_DIR "/votesim"   /* see agent_protocol.h */
-#define PACEMAKER_OVERRIDES PACEMAKER_DIR "/orders" /* next to the stub agent */
-#define PACEMAKER_REAL PACEMAKER_DIR "/agents"      /* real resource agents, as PROVIDER/TYPE */
+#define PACEMAKER_SOCKET PACEMAKER_DIR "/votesim"        /* see agent_protocol.h */
+#define PACEMAKER_OVERRIDES PACEMAKER_DIR "/orders"      /* next to the stub agent */
+#define PACEMAKER_REAL PACEMAKER_DIR "/" AGENT_REAL_NAME /* real resource agents, as PROVIDER/TYPE */
 
 #define STUB_AGENT_COMMAND "votesim-agent" /* injects failures: agent/action_overrides.c */
 
