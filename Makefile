@@ -76,7 +76,7 @@ TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
 PRELOAD := $(filter sim/machine/preload/%,$(SOURCES))
 TURNS   := $(filter-out %/static_loader.c,$(filter sim/machine/syscalls/%,$(SOURCES)))
 LIBRARY := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/preloadable.c,$(PRELOAD)) \
-	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/static_loader.c sim/programs/corosync/daemon_client.c sim/command/main.c,$(SOURCES))
+	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/static_loader.c sim/programs/corosync/daemon_client.c %/settings_reporter.c sim/command/main.c,$(SOURCES))
 CORE    := $(filter core/%,$(LIBRARY))
 API     := $(filter sim/library/%,$(LIBRARY))
 SIM     := $(filter-out $(API),$(filter sim/%,$(LIBRARY)))
@@ -178,6 +178,7 @@ $(BUILD)/sim/machine/turns.o: private override CPPFLAGS += -DTURNS_LIBRARY_FILE=
 
 # The client that runs next to each real corosync, as an ordinary program.
 $(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c $(wildcard sim/world/real/client_protocol.[ch]) \
+		$(wildcard sim/programs/corosync/settings_reporter.[ch]) sim/world/real/daemon_settings.h \
 		core/votequorum.h sim/scenario/scenario.h $(BUILD)/flags
 	$(call say,LINK)$(CC) -std=gnu17 -O2 -Wall -Wextra -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -lpthread -ldl
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client

@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 
 /* ---- the block ---- */
@@ -65,6 +66,8 @@ static struct check layout(const struct scenario *scenario)
 	at = align8(at) + (uint32_t)libquorum_size(scenario);
 	check.groups_at = check.sees_messages ? 0 : align8(at);
 	at = align8(at) + (check.groups_at ? (uint32_t)real_daemons_size(scenario) : 0);
+	check.real_at = check.sees_messages ? 0 : align8(at);
+	at = align8(at) + (check.real_at ? (uint32_t)real_checks_size(scenario) : 0);
 	check.timed_at = timed_bytes ? align8(at) : 0;
 	at = align8(at) + timed_bytes;
 	check.listeners_at = sizes.streams ? align8(at) : 0;
@@ -379,10 +382,14 @@ static void check_settled(struct judge judge)
 	for (i = 0; i < judge.check->node_count; i++)
 		judge_node(&judge, i)->out = judge_ask_out(&judge, i);
 	judge.at_rest = true;
-	grammar_settled(&judge);
-	invariants_settled(&judge);
-	if (judge.check->groups_at)
-		real_daemons_settled(&judge);
+	if (judge.check->real_at)
+		real_checks_settled(&judge);
+	if (!real_cluster_is_disturbed(&judge)) {
+		grammar_settled(&judge);
+		invariants_settled(&judge);
+		if (judge.check->groups_at)
+			real_daemons_settled(&judge);
+	}
 	for (i = 0; i < judge.check->node_count; i++)
 		judge_node(&judge, i)->out = 0;
 }
@@ -511,6 +518,8 @@ static void observe_everything(const struct judge *judge)
 		libquorum_observe(judge);
 	if (judge->check->groups_at)
 		real_daemons_observe(judge);
+	if (judge->check->real_at)
+		real_checks_before(judge);
 }
 
 /* What can be seen from outside the nodes. Of a core and its messages, which are most, twins are the only judges but for
@@ -526,10 +535,12 @@ static __attribute__((noinline)) void observe_cluster(const struct judge *judge)
 		observe_others(judge);
 	if (judge->check->has_onlookers)
 		observe_everything(judge);
-	if (kind >= OBSERVE_REMARK)
-		return;
-	judge->check->activity += kind > OBSERVE_STEP_END;
-	observe_run(judge);
+	if (kind < OBSERVE_REMARK) {
+		judge->check->activity += kind > OBSERVE_STEP_END;
+		observe_run(judge);
+	}
+	if (judge->check->real_at)
+		real_checks_after(judge);
 }
 
 static void judge_observation(void *ctx, const struct world_view *view, const struct observation *observation)

@@ -3,9 +3,50 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 
 #define KNOWN "a known defect of corosync (defects.md)"
+
+enum defect_number {
+	DEFECT_ONE_WAY = 1,
+	DEFECT_TIE_BREAKERS,
+	DEFECT_LAST_MAN,
+	DEFECT_WAIT_FOR_ALL,
+	DEFECT_UNKNOWN_SENDER,
+	DEFECT_WAITS_WHILE_QUORATE,
+	DEFECT_GHOST,
+	DEFECT_JOIN_STORM,
+	DEFECT_FALSE_PAUSE,
+	DEFECT_COUNT
+};
+
+const struct known_defect known_defects[DEFECT_COUNT] = {
+	{"", ""},
+	[DEFECT_ONE_WAY] = {"udpu-one-way", "With udpu, a node stays quorate after a one-way link failure."},
+	[DEFECT_TIE_BREAKERS] = {"atb-two-tie-breakers", "With auto_tie_breaker, nodes use different tie breakers."},
+	[DEFECT_LAST_MAN] = {"lms-lowered-votes",
+			     "With last_man_standing, a node takes lowered expected votes to another partition."},
+	[DEFECT_WAIT_FOR_ALL] = {"wfa-disagreement", "With wait_for_all, only some members of a ring wait."},
+	[DEFECT_UNKNOWN_SENDER] = {"qdevice-unknown-sender",
+				   "A daemon aborts on a quorum device message from a node that it does not know."},
+	[DEFECT_WAITS_WHILE_QUORATE] = {"wfa-abort", "A quorate daemon aborts when wait_for_all is activated."},
+	[DEFECT_GHOST] = {"cpg-ghost", "A process stays in its group if its node is lost during a sync."},
+	[DEFECT_JOIN_STORM] = {"join-storm", "Nodes answer each other's join messages without a pause."},
+	[DEFECT_FALSE_PAUSE] = {"false-pause",
+				"A daemon that was not paused detects a pause, and drops join messages."},
+};
+
+const uint32_t known_defect_count = DEFECT_COUNT;
+
+uint32_t known_defect_find(const char *id)
+{
+	uint32_t defect = DEFECT_COUNT - 1;
+
+	while (defect && strcmp(known_defects[defect].id, id) != 0)
+		defect--;
+	return defect;
+}
 
 /* ---- one-way link failures ---- */
 
@@ -23,7 +64,8 @@ static bool explain_one_way_cut(const struct judge *judge, uint32_t left, uint32
 {
 	const uint64_t *ring = judge_ring(judge, left);
 
-	if (!set_has(ring, other) || set_has(judge_ring(judge, other), left))
+	if (!set_has(ring, other) || set_has(judge_ring(judge, other), left) ||
+	    (judge->check->real_at && real_check_node(judge, left)->settings.uses_knet))
 		return false;
 	for (uint32_t from = 0; from < judge->check->node_count; from++)
 		for (uint32_t to = 0; to < judge->check->node_count; to++) {
@@ -35,6 +77,7 @@ static bool explain_one_way_cut(const struct judge *judge, uint32_t left, uint32
 				       " never learns of the ring that forms without it, and stays quorate: " KNOWN
 				       " with transport udpu, not with knet",
 				       judge_id(judge, to), judge_id(judge, from), judge_id(judge, left));
+			verdict->defect = DEFECT_ONE_WAY;
 			return true;
 		}
 	return false;
@@ -55,6 +98,7 @@ static bool explain_two_tie_breakers(const struct judge *judge, uint32_t a, uint
 		return false;
 	(void)snprintf(verdict->why, sizeof verdict->why,
 		       "auto_tie_breaker: each partition uses a different tie-breaker node: " KNOWN);
+	verdict->defect = DEFECT_TIE_BREAKERS;
 	return true;
 }
 
@@ -69,6 +113,7 @@ static bool explain_lowered_votes(const struct judge *judge, uint32_t node, stru
 		       "last_man_standing has lowered expected votes to %u at node " NODE_ID
 		       ", where %u are enough now: " KNOWN,
 		       expected, judge_id(judge, node), model->quorum);
+	verdict->defect = DEFECT_LAST_MAN;
 	return true;
 }
 
@@ -80,6 +125,7 @@ static bool explain_wait_for_all(const struct judge *judge, uint32_t waits, uint
 		       "wait_for_all: node " NODE_ID " waits until it sees all nodes, node " NODE_ID
 		       " does not: " KNOWN,
 		       judge_id(judge, waits), judge_id(judge, other));
+	verdict->defect = DEFECT_WAIT_FOR_ALL;
 	return true;
 }
 
@@ -92,10 +138,17 @@ static bool explain_different_tie_breakers(const struct judge *judge, uint32_t q
 		       "auto_tie_breaker: node " NODE_ID " sees its tie-breaker node, but node " NODE_ID
 		       " uses a different one: " KNOWN,
 		       judge_id(judge, quorate), judge_id(judge, other));
+	verdict->defect = DEFECT_TIE_BREAKERS;
 	return true;
 }
 
 /* ---- entry points ---- */
+
+static void blame(struct verdict *verdict, enum defect_number defect, const char *cause)
+{
+	(void)snprintf(verdict->why, sizeof verdict->why, "%s: " KNOWN, cause);
+	verdict->defect = defect;
+}
 
 /* After an administrator has changed votes, that may be the cause, so no setting is blamed. */
 void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
@@ -120,12 +173,50 @@ void why_aborted(const char *message, struct verdict *verdict)
 {
 	static const struct {
 		const char *assertion, *cause;
+		enum defect_number defect;
 	} known[] = {
-		{"sender_node != NULL", "it received a quorum device message from a node that it did not know yet"},
-		{"!cluster_is_quorate", "wait_for_all was activated while it was quorate"},
+		{"sender_node != NULL", "it received a quorum device message from a node that it did not know yet",
+		 DEFECT_UNKNOWN_SENDER},
+		{"!cluster_is_quorate", "wait_for_all was activated while it was quorate",
+		 DEFECT_WAITS_WHILE_QUORATE},
 	};
 
 	for (uint32_t i = 0; message && i < sizeof known / sizeof *known; i++)
 		if (strstr(message, known[i].assertion))
-			(void)snprintf(verdict->why, sizeof verdict->why, "%s: " KNOWN, known[i].cause);
+			blame(verdict, known[i].defect, known[i].cause);
+}
+
+/* The ghost is an extra process, of a node outside the ring, at a node whose sync was interrupted. */
+void why_group_differs(const struct judge *judge, uint32_t node, const uint64_t *group, struct verdict *verdict)
+{
+	uint64_t members = ring_members(judge, node);
+	bool was_interrupted = false;
+
+	for (uint32_t member = 0; member < judge->check->node_count; member++)
+		was_interrupted |= members & node_bit(member) && real_check_node(judge, member)->aborted_sync;
+	if (was_interrupted && !(members & ~*group))
+		blame(verdict, DEFECT_GHOST, "a new ring has interrupted the sync with a node that was lost");
+}
+
+/* It takes old join messages, which a node reads after a pause, or which the network has delayed. */
+void why_storm(const struct judge *judge, struct verdict *verdict)
+{
+	const struct ring_clock *clock = &real_checks(judge)->clock;
+	uint64_t old_packets_ns = clock->late_ns;
+
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->resumed_ns > old_packets_ns)
+			old_packets_ns = real_check_node(judge, node)->resumed_ns;
+	if (old_packets_ns && clock->change == CHANGE_MIXED &&
+	    judge->seen->time_ns <= old_packets_ns + ring_clock_limit_ns(judge))
+		blame(verdict, DEFECT_JOIN_STORM, "a node has received old join messages while a ring was forming");
+}
+
+void why_ring_is_late(const struct judge *judge, struct verdict *verdict)
+{
+	const struct ring_clock *clock = &real_checks(judge)->clock;
+
+	if (clock->false_pause_ns && clock->false_pause_ns >= clock->change_ns)
+		blame(verdict, DEFECT_FALSE_PAUSE,
+		      "a daemon that was not paused has logged 'Process pause detected', and dropped join messages");
 }

@@ -1,6 +1,6 @@
 /*
  * Explains violations that are known corosync defects. Each was seen on real clusters and is described in
- * reports/manual/defects.md. Each function writes one sentence to the verdict's `why`, or nothing.
+ * reports/manual/defects.md. Each function sets the verdict's `defect` and writes one sentence to its `why`, or does nothing.
  */
 #ifndef SIM_JUDGE_DEFECT_CAUSES_H
 #define SIM_JUDGE_DEFECT_CAUSES_H
@@ -13,5 +13,9 @@ void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct v
 void why_members_disagree(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict);
 /* `message` is the daemon's last output, or NULL. */
 void why_aborted(const char *message, struct verdict *verdict);
+/* The rest is about real daemons. `group` is the node's view of the monitors' process group. */
+void why_group_differs(const struct judge *judge, uint32_t node, const uint64_t *group, struct verdict *verdict);
+void why_storm(const struct judge *judge, struct verdict *verdict);
+void why_ring_is_late(const struct judge *judge, struct verdict *verdict);
 
 #endif

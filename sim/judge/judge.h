@@ -132,6 +132,7 @@ struct check {
 	uint16_t reserved : 12;
 	uint32_t twins_at;  /* what twin_comparison.c keeps */
 	uint32_t groups_at; /* what real_daemon_rules.c keeps; 0: daemons are simulated */
+	uint32_t real_at;   /* what real_checks.c keeps; 0: daemons are simulated */
 	uint32_t nodes_at, rings_at, clients_at;
 	uint32_t activity; /* grows with whatever may change what a node would answer */
 	uint32_t node_count;

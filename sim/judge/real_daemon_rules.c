@@ -1,7 +1,7 @@
 /*
- * Rules that only real daemons can violate: no packet storms, and, once settled, consistent rings and process groups.
+ * Rules that only real daemons can violate: no packet storms, and, once settled, consistent process groups.
  */
-#include "sim/judge/judge.h"
+#include "sim/judge/defect_causes.h"
 
 #include <string.h>
 
@@ -28,6 +28,7 @@ static void report_storm(const struct judge *judge)
 	say(verdict.expected, "node " NODE_ID " sends at most %llu packets in a second",
 	    judge->scenario->nodes[seen->node].nodeid, (unsigned long long)seen->context);
 	say(verdict.came, "it has sent %llu", (unsigned long long)seen->number);
+	why_storm(judge, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -65,36 +66,7 @@ static void check_group_matches_ring(const struct judge *judge, uint32_t node)
 	say_set(verdict.expected, judge, ring);
 	say(verdict.came, "node " NODE_ID " sees processes on ", judge->scenario->nodes[node].nodeid);
 	say_set(verdict.came, judge, group);
-	judge_tell(judge, &verdict);
-}
-
-/* Do the nodes reach each other and the same other nodes? Then they must form one ring. */
-static bool have_same_reach(const struct judge *judge, uint32_t one, uint32_t other)
-{
-	const struct world_view *view = judge->view;
-
-	if (!view->reaches(view->world, one, other))
-		return false;
-	for (uint32_t i = 0; i < judge->check->node_count; i++)
-		if (view->reaches(view->world, one, i) != view->reaches(view->world, other, i))
-			return false;
-	return true;
-}
-
-static void check_same_ring(const struct judge *judge, uint32_t one, uint32_t other)
-{
-	struct verdict verdict;
-
-	if (!have_same_reach(judge, one, other))
-		return;
-	judge_exercise(judge, RULE_ONE_RING);
-	if (judge_same_ring(judge, one, other) || !judge_breach(judge, &verdict, RULE_ONE_RING, one, NOBODY))
-		return;
-	say(verdict.expected, "nodes " NODE_ID " and " NODE_ID " hear each other, and come to one ring",
-	    judge->scenario->nodes[one].nodeid, judge->scenario->nodes[other].nodeid);
-	say(verdict.came, "they are on rings %u.%llu and %u.%llu", judge_node(judge, one)->ring.nodeid,
-	    (unsigned long long)judge_node(judge, one)->ring.seq, judge_node(judge, other)->ring.nodeid,
-	    (unsigned long long)judge_node(judge, other)->ring.seq);
+	why_group_differs(judge, node, group, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -111,8 +83,5 @@ void real_daemons_settled(const struct judge *judge)
 		if (!is_on_a_ring(judge, i))
 			continue;
 		check_group_matches_ring(judge, i);
-		for (uint32_t k = i + 1; k < judge->check->node_count; k++)
-			if (is_on_a_ring(judge, k))
-				check_same_ring(judge, i, k);
 	}
 }

@@ -241,6 +241,27 @@ const struct rule check_rules[] = {
 			   "Once a cluster of real daemons has had time to settle, nodes that reach each other and "
 			   "the same other nodes are on one ring.",
 			   "corosync.conf(5): merge, how long to wait before checking for a partition"},
+	[RULE_RING_IN_TIME] = {"ring-in-time", RULE_ALWAYS,
+			       "After a change, nodes that reach each other form a ring and finish its sync within "
+			       "the time that their timeouts allow.",
+			       "corosync.conf(5): token, the time spent detecting a failure; consensus; join; merge"},
+	[RULE_LEAVE_AT_ONCE] =
+		{"leave-at-once", RULE_ALWAYS,
+		 "When a daemon stops cleanly, the others form a new ring without waiting for a timeout.",
+		 "observed: corosync 3.1.7 announces its leave, and logs 'Failed to receive the leave "
+		 "message' for nodes that did not"},
+	[RULE_RING_HAS_CAUSE] =
+		{"ring-has-cause", RULE_ALWAYS,
+		 "A cluster keeps its ring until a node or the network changes, and keeps a silent "
+		 "node until the token and consensus timeouts have expired.",
+		 "corosync.conf(5): token, until a token loss is declared; "
+		 "token_retransmits_before_loss_const, retransmits before forming a new configuration"},
+	[RULE_SETTINGS] = {"settings-in-force", RULE_EVENTUALLY,
+			   "After a start or a reload, a daemon's settings are those of its corosync.conf, with the "
+			   "documented defaults and derived values.",
+			   "cmap_keys(7): runtime.config.*, the values actually in use; corosync.conf(5)"},
+	[RULE_NO_SPIN] = {"no-spin", RULE_EVENTUALLY, "A daemon that has nothing to do sleeps.",
+			  "corosync.conf(5): hold, how long the token is held under low utilization"},
 	[RULE_NO_STORM] = {"no-storm", RULE_ALWAYS,
 			   "Real daemons send at the pace of the token, and never flood the network.",
 			   "corosync.conf(5): hold, join and merge, the intervals between messages"},

@@ -73,6 +73,11 @@ enum rule_number {
 	/* of real daemons; these are the last, and RULE_PROCESS_GROUP the first of them */
 	RULE_PROCESS_GROUP,
 	RULE_ONE_RING,
+	RULE_RING_IN_TIME,
+	RULE_LEAVE_AT_ONCE,
+	RULE_RING_HAS_CAUSE,
+	RULE_SETTINGS,
+	RULE_NO_SPIN,
 	RULE_NO_STORM,
 	RULE_COUNT
 };

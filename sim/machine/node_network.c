@@ -347,10 +347,14 @@ static void send_datagram(struct node_network *network, uint32_t from, const str
 	if (has_daemons)
 		count_datagram(network, from, size);
 	link_faults_apply(network->link_faults, from, to, target->address, size, &path);
-	if (!path.is_open || draw_loss(network, &path))
+	if (!path.is_open)
 		return;
-	if (has_daemons)
+	if (draw_loss(network, &path))
+		fate = PACKET_LOST;
+	else if (has_daemons)
 		fate = (enum packet_fate)network->plan.choose(network->plan.ctx, PACKET_FATE_COUNT, CHOOSE_PACKET);
+	if (has_daemons && fate != PACKET_ARRIVES)
+		network->watch.report_fault(network->plan.ctx, from, fate);
 	for (uint32_t copies = fate == PACKET_LOST ? 0 : fate == PACKET_TWICE ? 2 : 1; copies; copies--) {
 		struct network_packet *packet = new_packet(network, UDP_DATAGRAM, from, to, bytes, size);
 

@@ -44,6 +44,8 @@ struct daemon_watch { /* the callbacks get the plan's ctx */
 	void (*kill)(void *ctx, uint32_t node);
 	/* The node has sent more than storm_limit datagrams in one second of virtual time. */
 	void (*report_storm)(void *ctx, uint32_t node, uint32_t packets);
+	/* A datagram of the node does not arrive as usual, although its path is open. */
+	void (*report_fault)(void *ctx, uint32_t node, enum packet_fate fate);
 	uint32_t storm_limit;
 };
 /* From now on each datagram is also subject to CHOOSE_PACKET. */

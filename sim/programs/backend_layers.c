@@ -159,6 +159,14 @@ static void report_storm(void *ctx, uint32_t node, uint32_t packets)
 	daemons_report_storm(backend->daemons, node, packets, storm_limit(backend->scenario));
 }
 
+static void report_fault(void *ctx, uint32_t node, enum packet_fate fate)
+{
+	struct backend *backend = ctx;
+
+	if (node < backend->cluster->node_count)
+		daemons_report_fault(backend->daemons, node, fate);
+}
+
 static void kill_daemon(void *ctx, uint32_t node)
 {
 	struct backend *backend = ctx;
@@ -178,6 +186,7 @@ static bool open_real(struct backend *backend, char *why, size_t why_size)
 	network_watch_daemons(backend->network,
 			      &(struct daemon_watch){.kill = kill_daemon,
 						     .report_storm = report_storm,
+						     .report_fault = report_fault,
 						     .storm_limit = storm_limit(backend->scenario)});
 	backend->daemons = daemons_open(&(struct daemons_plan){.scenario = backend->cluster,
 							       .machines = backend->machines,

@@ -313,6 +313,10 @@ static const char *const event_names[OBSERVE_KIND_COUNT] = {
 	[OBSERVE_LOG] = "log",
 	[OBSERVE_GROUP] = "group",
 	[OBSERVE_STORM] = "storm",
+	[OBSERVE_SETTING] = "setting",
+	[OBSERVE_PACKET_FAULT] = "packet_fault",
+	[OBSERVE_SPIN] = "spin",
+	[OBSERVE_ADMIN_CALL] = "admin_call",
 };
 
 static void put_event(struct trace_line *line, const struct trace *trace, const struct observation *observation)

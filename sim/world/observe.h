@@ -57,6 +57,11 @@ enum observation_kind {
 	OBSERVE_GROUP, /* node; nodes/count: ids of those that have a process in its process group, as it sees that */
 	OBSERVE_STORM, /* node; number: packets that its daemon has sent within a second, more than a ring needs;
 			     * context: as many as it may */
+	/* what is reported of real daemons for the checker alone */
+	OBSERVE_SETTING,      /* node; text: a cmap key; number: its value from now on */
+	OBSERVE_PACKET_FAULT, /* node: the sender; number: enum packet_fate */
+	OBSERVE_SPIN, /* node; number: for how many ms its daemon has not slept; context: 1 if on unread input */
+	OBSERVE_ADMIN_CALL, /* node; verb; number: its result, or VQ_PENDING when it is made */
 	/* messages and timers: to those that see SEES_MESSAGES */
 	OBSERVE_SENT,      /* node; message bytes: data, size; number: 1 when a step says so, and no core */
 	OBSERVE_DELIVERED, /* node; number: sender's nodeid; context: which in the ring's order; data, size */

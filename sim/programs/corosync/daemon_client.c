@@ -16,6 +16,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "sim/programs/corosync/settings_reporter.h"
 #include "sim/world/real/client_protocol.h"
 
 #define INPUT_BYTES 16384
@@ -365,6 +366,7 @@ static void start_monitor(void)
 		exit(1);
 	send_message(&(struct real_message){.kind = REAL_MSG_CONNECTED});
 	library.trackstart(connection, 0, TRACK_ALL);
+	settings_reporter_start();
 	join_group();
 }
 
@@ -388,11 +390,14 @@ static void reload_daemon(void)
 	int (*finalize)(handle) = load_function("libcfg.so.7", "corosync_cfg_finalize");
 	static const void *const no_callbacks[4];
 	handle cfg;
+	int error;
 
 	if (!initialize || !reload_config || !finalize || initialize(&cfg, no_callbacks) != VQ_OK)
 		return;
 	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_BEGIN});
-	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_END, .error = reload_config(cfg)});
+	for (int i = 0; (error = reload_config(cfg)) == VQ_ERR_TRY_AGAIN && i < RETRIES; i++)
+		nanosleep(&(const struct timespec){0, RETRY_NS}, NULL);
+	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_END, .error = error});
 	finalize(cfg);
 }
 

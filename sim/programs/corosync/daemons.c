@@ -17,6 +17,7 @@
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
 #include "sim/machine/embedded_file.h"
+#include "sim/machine/turns.h"
 
 EMBED_FILE(daemon_client, DAEMON_CLIENT_FILE)
 #define CLIENT "client"
@@ -319,6 +320,18 @@ void daemons_node_event(struct daemons *daemons, enum node_news event, uint32_t 
 	}
 }
 
+static void report_spin(struct daemons *daemons, uint32_t node)
+{
+	pid_t pid = daemons->daemons[node].process.pid;
+	struct process_spin spin = pid ? turns_process_spin(daemons->plan.engine, pid) : (struct process_spin){0};
+
+	if (spin.duration_ns >= SCENARIO_MS)
+		daemon_report(&daemons->plan, node,
+			      &(struct real_message){.kind = REAL_MSG_SPIN,
+						     .value = (uint32_t)(spin.duration_ns / SCENARIO_MS),
+						     .has_input = spin.has_input});
+}
+
 void daemons_send(struct daemons *daemons, const struct outgoing *outgoing)
 {
 	const struct real_command *command = outgoing->data;
@@ -326,6 +339,8 @@ void daemons_send(struct daemons *daemons, const struct outgoing *outgoing)
 	if (command->kind >= REAL_CMD_DEVICE_START) {
 		devices_command(daemons->devices, outgoing->node, command);
 	} else if (outgoing->client == CLIENT_MONITOR) {
+		if (command->kind == REAL_CMD_QUERY)
+			report_spin(daemons, outgoing->node);
 		write_command(daemons, &daemons->daemons[outgoing->node].monitor, outgoing->node, *command);
 	} else if (command->kind == REAL_CMD_KILL) {
 		kill_client(daemons, &daemons->clients[outgoing->client]);
@@ -481,6 +496,11 @@ void daemons_report_sent(struct daemons *daemons, uint32_t node, const struct st
 	}
 	if (sent.count)
 		daemon_report(&daemons->plan, node, &message);
+}
+
+void daemons_report_fault(struct daemons *daemons, uint32_t node, enum packet_fate fate)
+{
+	daemon_report(&daemons->plan, node, &(struct real_message){.kind = REAL_MSG_PACKET_FAULT, .value = fate});
 }
 
 void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit)

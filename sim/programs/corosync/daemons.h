@@ -44,5 +44,6 @@ bool daemons_collect(struct daemons *daemons);
 void daemons_report_sent(struct daemons *daemons, uint32_t node, const struct step *step, struct datagrams_sent sent);
 /* The node has sent `packets` within a second, which is more than `limit`. */
 void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit);
+void daemons_report_fault(struct daemons *daemons, uint32_t node, enum packet_fate fate);
 
 #endif

@@ -507,6 +507,11 @@ bool wording_observation(const struct scenario *scenario, const struct observati
 	case OBSERVE_POWER_LOST:
 		fprintf(to, "node %s has lost power", node_called(scenario, observation->node, id));
 		return true;
+	case OBSERVE_SETTING:
+	case OBSERVE_PACKET_FAULT:
+	case OBSERVE_SPIN:
+	case OBSERVE_ADMIN_CALL:
+		return false;
 	case OBSERVE_LOG:
 		fprintf(to, "node %s logs: ", node_called(scenario, observation->node, id));
 		put_printable(to, observation->text);

@@ -17,6 +17,7 @@ enum wire_type {
 	WIRE_STATES,    /* a count, then that many pairs of node id and state */
 	WIRE_DATAGRAMS, /* pairs of size and number, to the end of the line */
 	WIRE_TEXT,      /* the rest of the line */
+	WIRE_WORD,      /* the same after a number */
 };
 
 struct wire_field {
@@ -48,6 +49,9 @@ static const struct {
 	[REAL_MSG_RELOAD_END] = {"reloaded", {FIELD(ERROR)}},
 	[REAL_MSG_CANCEL_BEGIN] = {.keyword = "obeys cancel_wait_for_all"},
 	[REAL_MSG_CANCEL_END] = {"cancelled", {FIELD(ERROR)}},
+	[REAL_MSG_SETTING] = {"setting", {U32(value), FIELD(WORD)}},
+	[REAL_MSG_SPIN] = {"spin", {U32(value), U32(has_input)}},
+	[REAL_MSG_PACKET_FAULT] = {"fault", {U32(value)}},
 	[REAL_MSG_STORM] = {"storm", {U32(packets), U32(packet_limit)}},
 	[REAL_MSG_SENT] = {"sent", {U32(step), FIELD(DATAGRAMS)}},
 	[REAL_MSG_DEVICE_CONNECTED] = {.keyword = "device connected"},
@@ -155,8 +159,8 @@ static bool parse_field(char **at, const struct wire_field *field, struct real_m
 		*(uint64_t *)number = parse_number(at);
 	else if (field->type == WIRE_ERROR)
 		message->error = (int32_t)parse_number(at);
-	else if (field->type == WIRE_TEXT)
-		(void)snprintf(message->text, sizeof message->text, "%s", *at);
+	else if (field->type == WIRE_TEXT || field->type == WIRE_WORD)
+		(void)snprintf(message->text, sizeof message->text, "%s", *at + (field->type == WIRE_WORD && **at));
 	else if (field->type != WIRE_INFO)
 		parse_list(at, field->type, message);
 	else if (has_info(message))
@@ -221,6 +225,7 @@ static char *format_field(char *end, const struct wire_field *field, const struc
 	case WIRE_INFO:
 		return has_info(message) ? format_info(end, &message->info) : end;
 	case WIRE_TEXT:
+	case WIRE_WORD:
 		return stpcpy(stpcpy(end, " "), message->text);
 	default:
 		return format_list(end, field->type, message);

@@ -76,9 +76,13 @@ enum real_message_kind {
 	REAL_MSG_RELOAD_END, /* error */
 	REAL_MSG_CANCEL_BEGIN,
 	REAL_MSG_CANCEL_END, /* error */
+	REAL_MSG_SETTING,    /* value, text: its key (daemon_settings.h) */
+	/* about a node's daemon, from the scheduler, with each query */
+	REAL_MSG_SPIN, /* value: for how many ms it has not slept; has_input */
 	/* about a node's traffic, from the network */
-	REAL_MSG_STORM, /* packets, packet_limit */
-	REAL_MSG_SENT,  /* step: which starts now; datagrams: the last of each size in the previous step */
+	REAL_MSG_STORM,        /* packets, packet_limit */
+	REAL_MSG_PACKET_FAULT, /* value: the enum packet_fate of a datagram that it has sent on an open path */
+	REAL_MSG_SENT,         /* step: which starts now; datagrams: the last of each size in the previous step */
 	/* about a node's device */
 	REAL_MSG_DEVICE_CONNECTED,
 	REAL_MSG_DEVICE_DISCONNECTED,
@@ -99,7 +103,7 @@ struct real_message {
 	enum call_origin origin;
 	enum verb verb;
 	int32_t error; /* enum vq_error */
-	uint32_t step, dispatched, quorate, expected_votes, nodeid, round, packets, packet_limit;
+	uint32_t step, dispatched, quorate, expected_votes, nodeid, round, packets, packet_limit, value, has_input;
 	uint64_t context;
 	struct vq_ring_id ring;
 	struct vq_info info;

@@ -51,7 +51,7 @@ void real_admin_reload(struct world *world, uint32_t node, uint32_t file)
 	if (!node_active(world, node))
 		return;
 	node_of(world, node)->running_config = file;
-	daemon_tell_config(world, OBSERVE_RELOADED, node, daemon_config(world, node));
+	real_daemon_observe_file(world, OBSERVE_RELOADED, node);
 	for (uint32_t i = 0; is_first && callers->index[i] != node; i++)
 		is_first = !nodes_reach(world, node, callers->index[i]);
 	if (is_first)
@@ -122,10 +122,20 @@ bool real_admin_is_done(const struct world *world)
 
 void real_admin_receive(struct world *world, uint32_t node, const struct real_message *message)
 {
-	if (message->kind == REAL_MSG_RELOAD_BEGIN || message->kind == REAL_MSG_CANCEL_BEGIN)
-		begin_operation(world, node, message->kind == REAL_MSG_RELOAD_BEGIN);
-	else if (message->kind == REAL_MSG_RELOAD_END || message->kind == REAL_MSG_CANCEL_END)
+	bool is_reload = message->kind == REAL_MSG_RELOAD_BEGIN || message->kind == REAL_MSG_RELOAD_END;
+	bool begins = message->kind == REAL_MSG_RELOAD_BEGIN || message->kind == REAL_MSG_CANCEL_BEGIN;
+
+	if (!is_reload && !begins && message->kind != REAL_MSG_CANCEL_END)
+		return;
+	if (begins)
+		begin_operation(world, node, is_reload);
+	else
 		end_operation(world, message->error != VQ_OK);
+	observe(world, &(struct observation){.kind = OBSERVE_ADMIN_CALL,
+					     .node = node,
+					     .client = NONE,
+					     .verb = is_reload ? VERB_RELOAD : VERB_CANCEL_WAIT_FOR_ALL,
+					     .number = (uint64_t)(begins ? VQ_PENDING : message->error)});
 }
 
 /* ---- corosync's log ---- */

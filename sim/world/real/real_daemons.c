@@ -393,12 +393,21 @@ static void daemons_event(struct world *world, struct event event)
 
 /* ---- starts and exits ---- */
 
+void real_daemon_observe_file(struct world *world, enum observation_kind kind, uint32_t node)
+{
+	observe(world, &(struct observation){.kind = kind,
+					     .node = node,
+					     .client = NONE,
+					     .context = node_of(world, node)->running_config,
+					     .config = daemon_config(world, node)});
+}
+
 static void mark_up(struct world *world, uint32_t node)
 {
 	if (real_node(world, node)->is_up)
 		return;
 	real_node(world, node)->is_up = 1;
-	daemon_tell_config(world, OBSERVE_NODE_UP, node, daemon_config(world, node));
+	real_daemon_observe_file(world, OBSERVE_NODE_UP, node);
 }
 
 /* Does corosync's error show that it was built for another prefix? */
@@ -556,6 +565,19 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 		break;
 	case REAL_MSG_QUERY_DONE:
 		handle_query_done(world, node, message->round);
+		break;
+	case REAL_MSG_SETTING:
+		observe_node(world, OBSERVE_SETTING, node, message->value, message->text);
+		break;
+	case REAL_MSG_PACKET_FAULT:
+		observe_node(world, OBSERVE_PACKET_FAULT, node, message->value, NULL);
+		break;
+	case REAL_MSG_SPIN:
+		observe(world, &(struct observation){.kind = OBSERVE_SPIN,
+						     .node = node,
+						     .client = NONE,
+						     .number = message->value,
+						     .context = message->has_input});
 		break;
 	case REAL_MSG_STORM:
 		observe(world, &(struct observation){.kind = OBSERVE_STORM,

@@ -15,6 +15,8 @@ void real_daemons_unsettle(struct world *world);
 void real_daemon_disconnected(struct world *world, uint32_t node);
 /* Is this input the first message after a daemon's start? */
 bool real_daemon_announces_itself(const struct incoming *input);
+/* OBSERVE_NODE_UP or OBSERVE_RELOADED; `context` identifies the file, as for scenario_conf(). */
+void real_daemon_observe_file(struct world *world, enum observation_kind kind, uint32_t node);
 bool real_daemon_is_in_sync(const struct world *world, uint32_t node);
 struct vq_ring_id real_daemon_ring(const struct world *world, uint32_t node);
 

@@ -1,0 +1,25 @@
+#include "sim/judge/real_checks.h"
+
+size_t real_checks_size(const struct scenario *scenario)
+{
+	return sizeof(struct real_checks) + scenario->node_count * sizeof(struct real_check_node) +
+	       scenario->client_count * sizeof(struct tracker_window);
+}
+
+void real_checks_before(const struct judge *judge)
+{
+	real_checks(judge)->ran_program |= judge->seen->kind == OBSERVE_PROGRAM_STARTED;
+	ring_rules_observe(judge);
+	settings_rules_observe(judge);
+}
+
+void real_checks_after(const struct judge *judge)
+{
+	ring_clock_observe(judge);
+}
+
+void real_checks_settled(const struct judge *judge)
+{
+	ring_rules_settled(judge);
+	settings_rules_settled(judge);
+}

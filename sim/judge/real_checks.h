@@ -1,0 +1,192 @@
+/* The checks of real daemons that need no workload: their state, which is part of the checker's block, and their files. */
+#ifndef SIM_JUDGE_REAL_CHECKS_H
+#define SIM_JUDGE_REAL_CHECKS_H
+
+#include "sim/judge/judge.h"
+#include "sim/world/real/daemon_settings.h"
+
+/* There are at most 64 real daemons, so a set of nodes is one word. */
+static inline uint64_t node_bit(uint32_t node)
+{
+	return UINT64_C(1) << node;
+}
+
+static inline uint64_t ring_members(const struct judge *judge, uint32_t node)
+{
+	return *judge_ring(judge, node);
+}
+
+struct node_settings {
+	uint32_t in_force[SETTING_COUNT]; /* as the daemon reports them; until then, as its file has them */
+	uint32_t due[SETTING_COUNT];      /* as its file has them */
+	uint32_t reported, checked;       /* bits by setting */
+	uint32_t pong_count;
+	uint8_t uses_knet;
+	uint8_t file_is_known; /* it has certainly read the file that the world assumes */
+	uint8_t was_in_doubt;  /* that was not so at some time since its start */
+	uint8_t has_reloaded;
+};
+
+/* A node's figures when they were last checked, and what must follow from the steps since. */
+struct node_votes {
+	uint64_t members;
+	uint64_t ring_ns; /* when it installed its ring */
+	uint32_t is_valid, rings, quorate, expected_votes, quorum;
+	uint32_t due_votes, knows_votes;
+	uint32_t due_expected_votes; /* of setexpected or a reload; 0: none */
+	uint32_t may_have_seen_all;  /* wait_for_all may be over */
+	uint32_t reserved;
+};
+
+struct real_check_node {
+	struct node_settings settings;
+	struct node_votes votes;
+	uint64_t reach;       /* the nodes that it exchanges packets with, itself included; 0: it does not run */
+	uint64_t logged_seq;  /* of the last ring in its log */
+	uint64_t resumed_ns;  /* 0: it has not been paused */
+	uint8_t is_stopping;  /* a step stops it */
+	uint8_t has_left;     /* and the others may know */
+	uint8_t logs_sync;    /* its log has a ring whose sync has not ended */
+	uint8_t aborted_sync; /* a ring has interrupted a sync since its start */
+	uint8_t has_new_ring; /* since the last change */
+	uint8_t reserved[3];
+};
+
+#define TRACKER_CONTEXTS 8u
+
+struct context_tally { /* nodelist and quorum callbacks with one context */
+	uint64_t context;
+	uint32_t snapshots;    /* that were requested */
+	uint32_t rings, syncs; /* that began, and ended, while it was tracking */
+	uint32_t nodelists, quorums;
+	uint32_t was_tracked;
+};
+
+/* What a client has requested and received since its queue was last known to be empty. */
+struct tracker_window {
+	struct context_tally tallies[TRACKER_CONTEXTS];
+	uint64_t context; /* with which it tracks */
+	struct vq_ring_id last_ring;
+	uint32_t tally_count; /* above TRACKER_CONTEXTS: the window is not checked */
+	uint32_t last_quorate;
+	uint8_t is_tracking;
+	uint8_t is_counted; /* it was tracking when the cluster had settled, so it gets what the monitor gets */
+	uint8_t is_drained; /* a client that dispatches manually has emptied its queue */
+	uint8_t saw_change; /* its node has notified its trackers */
+	uint8_t is_unknown; /* it has used a connection whose state is not known */
+	uint8_t reserved[3];
+};
+
+struct ring_timeouts {
+	uint64_t token_ns, consensus_ns, retransmit_ns, hold_ns, join_ns, merge_ns;
+	uint64_t link_up_ns; /* until knet uses a path that has come back */
+	uint64_t rotation_ns;
+};
+
+enum change_kind {
+	CHANGE_LEAVE, /* one node of a stable cluster stops cleanly */
+	CHANGE_LOSS,  /* a stable cluster loses nodes or paths */
+	CHANGE_GAIN,  /* a stable cluster gains nodes or paths */
+	CHANGE_MIXED, /* anything else, such as a change or a packet fault while a ring forms */
+};
+
+enum network_state {
+	NETWORK_SOUND,
+	NETWORK_UNEVEN, /* its paths do not form separate, fully connected partitions */
+	NETWORK_SLOW,   /* the token cannot rotate within the timeouts */
+};
+
+#define FAULTS_KEPT 8u
+
+struct ring_clock {
+	struct ring_timeouts longest; /* among the nodes, since the cluster was last stable */
+	uint64_t shortest_token_ns, shortest_consensus_ns;
+	uint64_t change_ns;
+	uint64_t ordered_ns;  /* since when all rings are as the network has them; NEVER_NS: they are not */
+	uint64_t stable_ns;   /* from when no ring may form; NEVER_NS: not known yet */
+	uint64_t earliest_ns; /* before which no ring may form */
+	uint64_t faults_ns[FAULTS_KEPT]; /* of packets, newest first; those that follow closely are left out */
+	uint64_t last_fault_ns;
+	uint64_t late_ns;        /* until when a delayed packet may arrive */
+	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
+	uint32_t change;         /* enum change_kind */
+	uint32_t network;        /* enum network_state */
+	uint32_t is_reported;    /* the deadline of this change has been missed */
+	uint32_t reserved;
+};
+
+#define RINGS_KEPT 64u
+
+struct real_checks {
+	struct ring_clock clock;
+	struct {
+		struct vq_ring_id id;
+		uint64_t members;
+	} rings[RINGS_KEPT]; /* the latest */
+	uint64_t reload_ns;
+	uint32_t ring_count;
+	uint8_t has_settings;      /* daemons report settings and packet faults; older recordings have neither */
+	uint8_t ran_program;       /* a user's program may have reconfigured a daemon */
+	uint8_t reload_is_pending; /* the cluster has not settled since a reload */
+	uint8_t reload_is_safe;    /* the rings were as the world assumes when it began */
+	uint8_t votes_were_set;    /* by a call or a reload, at any time */
+	uint8_t vote_changes;      /* such steps since the figures were last checked, up to 2 */
+	uint8_t reserved[6];
+	struct real_check_node nodes[];
+	/* a struct tracker_window for each client follows */
+};
+
+static inline struct real_checks *real_checks(const struct judge *judge)
+{
+	return (struct real_checks *)(void *)((char *)judge->check + judge->check->real_at);
+}
+
+static inline struct real_check_node *real_check_node(const struct judge *judge, uint32_t node)
+{
+	return &real_checks(judge)->nodes[node];
+}
+
+static inline struct tracker_window *tracker_window(const struct judge *judge, uint32_t client)
+{
+	return (struct tracker_window *)(void *)real_check_node(judge, judge->check->node_count) + client;
+}
+
+/* ---- real_checks.c ---- */
+size_t real_checks_size(const struct scenario *scenario);
+/* Before and after the rest of the checker has taken note of an observation. */
+void real_checks_before(const struct judge *judge);
+void real_checks_after(const struct judge *judge);
+void real_checks_settled(const struct judge *judge);
+
+/* ---- ring_clock.c: what has changed, and how long that may take ---- */
+void ring_clock_observe(const struct judge *judge);
+void ring_clock_change(const struct judge *judge, enum change_kind kind);
+/* After the last change. */
+uint64_t ring_clock_limit_ns(const struct judge *judge);
+/* The first node whose ring is not as the network has it, or NOBODY. */
+uint32_t ring_clock_straggler(const struct judge *judge);
+/* Can the recent packet faults have cost the token? */
+bool faults_explain_token_loss(const struct judge *judge);
+bool device_may_hold_sync(const struct judge *judge);
+/* The network is sound, each ring is as the network has it, and no packet was lost lately: messages are delivered. */
+bool real_cluster_is_steady(const struct judge *judge);
+/* The network is too slow, or has just lost packets while rings form: nothing need have settled. */
+bool real_cluster_is_disturbed(const struct judge *judge);
+
+/* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */
+void ring_rules_observe(const struct judge *judge);
+void ring_rules_settled(const struct judge *judge);
+
+/* ---- settings_rules.c: settings-in-force ---- */
+void settings_rules_observe(const struct judge *judge);
+void settings_rules_settled(const struct judge *judge);
+
+/* ---- vote_rules.c: what getinfo returns ---- */
+void vote_rules_observe(const struct judge *judge);
+void vote_rules_settled(const struct judge *judge);
+
+/* ---- tracker_rules.c: snapshot, tracker-context, every-tracker, and the replies of trackstart and trackstop ---- */
+void tracker_rules_observe(const struct judge *judge);
+void tracker_rules_settled(const struct judge *judge);
+
+#endif

@@ -1,0 +1,467 @@
+/*
+ * Follows what disturbs real daemons, and derives from their timeouts when rings must, may and must not form.
+ *
+ * A change (of a node, a path or a timeout) starts the clock. The rings are "ordered" once each consists of the nodes
+ * that reach each other, and has finished its sync. A little later the cluster is "stable": nothing that has happened
+ * can still cause a ring. A single change of a stable cluster has a tight limit; overlapping changes have a wide one.
+ */
+#include <string.h>
+
+#include "sim/judge/real_checks.h"
+#include "sim/scenario/choice_kind.h"
+
+/* Membership, recovery and sync take about 10 rotations of the token; the rest is for a backlog of messages. */
+#define FORMING_ROTATIONS 100u
+#define PROCESSING_NS (150 * SCENARIO_MS) /* a daemon needs 100 ms to start, and 50 ms to stop */
+#define LATEST_PACKET_NS (1000 * SCENARIO_MS)
+#define SLOW_ROTATIONS 8u /* must fit into each timeout */
+#define MIXED_ROUNDS 3u /* of token and consensus timeout: the interrupted one, a split by failure lists, the merge */
+
+static struct ring_clock *clock_of(const struct judge *judge)
+{
+	return &real_checks(judge)->clock;
+}
+
+static uint64_t later(uint64_t one, uint64_t other)
+{
+	return one > other ? one : other;
+}
+
+static void raise_to(uint64_t *value, uint64_t at_least)
+{
+	*value = later(*value, at_least);
+}
+
+/* ---- timeouts ---- */
+
+static uint64_t setting_ns(const struct node_settings *settings, enum daemon_setting setting)
+{
+	return settings->in_force[setting] * SCENARIO_MS;
+}
+
+static void add_timeouts(struct ring_timeouts *longest, const struct node_settings *settings)
+{
+	raise_to(&longest->token_ns, setting_ns(settings, SETTING_TOKEN));
+	raise_to(&longest->consensus_ns, setting_ns(settings, SETTING_CONSENSUS));
+	raise_to(&longest->retransmit_ns, setting_ns(settings, SETTING_RETRANSMIT));
+	raise_to(&longest->hold_ns, setting_ns(settings, SETTING_HOLD));
+	raise_to(&longest->join_ns, setting_ns(settings, SETTING_JOIN) + setting_ns(settings, SETTING_SEND_JOIN));
+	raise_to(&longest->merge_ns, setting_ns(settings, SETTING_MERGE));
+	if (settings->uses_knet)
+		raise_to(&longest->link_up_ns,
+			 (settings->pong_count + 2) * setting_ns(settings, SETTING_PING_INTERVAL));
+}
+
+/* For a ring to form once all its members have noticed the change. */
+static uint64_t forming_ns(const struct ring_timeouts *timeouts)
+{
+	return FORMING_ROTATIONS * timeouts->rotation_ns + 2 * timeouts->join_ns + PROCESSING_NS;
+}
+
+static uint64_t round_ns(const struct ring_timeouts *timeouts)
+{
+	return timeouts->token_ns + timeouts->consensus_ns + forming_ns(timeouts);
+}
+
+/* An idle ring announces itself when it gets the token; udpu sends only every second announcement to strangers. */
+static uint64_t meeting_ns(const struct ring_timeouts *timeouts)
+{
+	return timeouts->link_up_ns + 2 * timeouts->hold_ns + 4 * timeouts->merge_ns + forming_ns(timeouts);
+}
+
+uint64_t ring_clock_limit_ns(const struct judge *judge)
+{
+	const struct ring_timeouts *timeouts = &clock_of(judge)->longest;
+
+	switch ((enum change_kind)clock_of(judge)->change) {
+	case CHANGE_LEAVE:
+		return forming_ns(timeouts);
+	case CHANGE_LOSS:
+		return round_ns(timeouts);
+	case CHANGE_GAIN: /* knet's links come up one by one, and a ring may be tried before the last one has */
+		return meeting_ns(timeouts) + (timeouts->link_up_ns ? round_ns(timeouts) : 0);
+	case CHANGE_MIXED:
+		break;
+	}
+	return MIXED_ROUNDS * round_ns(timeouts) + meeting_ns(timeouts);
+}
+
+/* ---- the network ---- */
+
+static uint64_t find_reach(const struct judge *judge, uint32_t node)
+{
+	uint64_t reach = 0;
+
+	for (uint32_t other = 0; other < judge->check->node_count && !real_check_node(judge, node)->has_left; other++)
+		if (!real_check_node(judge, other)->has_left && judge->view->reaches(judge->view->world, node, other))
+			reach |= node_bit(other);
+	return reach;
+}
+
+/* Also returns the longest delay of a packet. */
+static bool paths_are_even(const struct judge *judge, uint64_t *hop_ns)
+{
+	bool is_even = true;
+
+	for (uint32_t from = 0; from < judge->check->node_count; from++)
+		for (uint32_t to = 0; to < judge->check->node_count && real_check_node(judge, from)->reach; to++) {
+			uint64_t reach = real_check_node(judge, to)->reach;
+			struct network_way way = judge->view->way(judge->view->world, from, to);
+
+			if (!reach || !way.is_open)
+				continue;
+			raise_to(hop_ns, way.latency_ns + way.jitter_ns);
+			if (reach & node_bit(from))
+				is_even = is_even && reach == real_check_node(judge, from)->reach;
+			else
+				is_even = is_even && judge->view->way(judge->view->world, to, from).is_open;
+		}
+	return is_even;
+}
+
+/* Does a reload change a nodelist? Then the paths depend on which file each daemon has read. */
+static bool nodelists_change(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		for (uint32_t node = 0; scenario->steps[i].verb == VERB_RELOAD && node < scenario->node_count;
+		     node++) {
+			const struct vq_config *config = scenario->steps[i].configs[node];
+
+			if (config && (config->node_count != scenario->node_count ||
+				       scenario->nodelist_count != scenario->node_count))
+				return true;
+		}
+	return false;
+}
+
+static enum network_state assess_network(const struct judge *judge)
+{
+	struct ring_clock *clock = clock_of(judge);
+	struct ring_timeouts current = {0};
+	uint64_t hop_ns = 0;
+	bool is_even = paths_are_even(judge, &hop_ns);
+
+	clock->shortest_token_ns = clock->shortest_consensus_ns = NEVER_NS;
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const struct node_settings *settings = &real_check_node(judge, node)->settings;
+
+		if (!real_check_node(judge, node)->reach || !settings->in_force[SETTING_TOKEN])
+			continue;
+		add_timeouts(&current, settings);
+		add_timeouts(&clock->longest, settings);
+		if (setting_ns(settings, SETTING_TOKEN) < clock->shortest_token_ns)
+			clock->shortest_token_ns = setting_ns(settings, SETTING_TOKEN);
+		if (setting_ns(settings, SETTING_CONSENSUS) < clock->shortest_consensus_ns)
+			clock->shortest_consensus_ns = setting_ns(settings, SETTING_CONSENSUS);
+		is_even = is_even && (settings->file_is_known || !nodelists_change(judge->scenario));
+	}
+	current.rotation_ns = hop_ns * judge->check->node_count;
+	raise_to(&clock->longest.rotation_ns, current.rotation_ns);
+	if (current.hold_ns + SLOW_ROTATIONS * current.rotation_ns >= clock->shortest_token_ns ||
+	    current.join_ns + SLOW_ROTATIONS * hop_ns >= clock->shortest_consensus_ns)
+		return NETWORK_SLOW;
+	return is_even ? NETWORK_SOUND : NETWORK_UNEVEN;
+}
+
+/* ---- packet faults ---- */
+
+static bool had_fault_within(const struct judge *judge, uint64_t span_ns)
+{
+	return clock_of(judge)->last_fault_ns && judge->seen->time_ns <= clock_of(judge)->last_fault_ns + span_ns;
+}
+
+static bool had_recent_fault(const struct judge *judge)
+{
+	return had_fault_within(judge, later(clock_of(judge)->longest.token_ns, LATEST_PACKET_NS));
+}
+
+/* The token survives a loss for each retransmission that fits into its timeout, less one for safety. */
+static uint64_t faults_that_lose_token(const struct judge *judge)
+{
+	const struct ring_clock *clock = clock_of(judge);
+	uint64_t idle_ns = clock->longest.hold_ns + SLOW_ROTATIONS * clock->longest.rotation_ns, faults;
+
+	if (clock->shortest_token_ns <= idle_ns || !clock->longest.retransmit_ns)
+		return 1;
+	faults = (clock->shortest_token_ns - idle_ns) / clock->longest.retransmit_ns;
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const struct node_settings *settings = &real_check_node(judge, node)->settings;
+
+		if (!real_check_node(judge, node)->reach)
+			continue;
+		if (settings->in_force[SETTING_HEARTBEAT_FAILURES] ||
+		    settings->in_force[SETTING_FAIL_RECV] < FORMING_ROTATIONS)
+			return 1;
+		if (settings->uses_knet && faults > 2) /* two lost pings take a link down */
+			faults = 2;
+	}
+	return faults < 1 ? 1 : faults > FAULTS_KEPT ? FAULTS_KEPT : faults;
+}
+
+bool faults_explain_token_loss(const struct judge *judge)
+{
+	const struct ring_clock *clock = clock_of(judge);
+	uint64_t fault_ns = clock->faults_ns[faults_that_lose_token(judge) - 1];
+
+	return fault_ns && judge->seen->time_ns <= fault_ns + clock->longest.token_ns + round_ns(&clock->longest);
+}
+
+static void note_fault(const struct judge *judge)
+{
+	struct ring_clock *clock = clock_of(judge);
+	uint64_t now_ns = judge->seen->time_ns;
+
+	if (judge->seen->number >= PACKET_LATE)
+		raise_to(&clock->late_ns,
+			 now_ns + LATEST_PACKET_NS / (judge->seen->number == PACKET_LATEST ? 1 : 10));
+	if (judge->seen->number != PACKET_TWICE && now_ns >= clock->faults_ns[0] + clock->longest.retransmit_ns / 4) {
+		memmove(clock->faults_ns + 1, clock->faults_ns, sizeof clock->faults_ns - sizeof *clock->faults_ns);
+		clock->faults_ns[0] = now_ns;
+	}
+	clock->last_fault_ns = now_ns;
+	if (clock->ordered_ns == NEVER_NS)
+		ring_clock_change(judge, CHANGE_MIXED);
+}
+
+/* ---- changes ---- */
+
+static bool has_fast_failure_detection(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->settings.in_force[SETTING_HEARTBEAT_FAILURES])
+			return true;
+	return false;
+}
+
+void ring_clock_change(const struct judge *judge, enum change_kind kind)
+{
+	struct ring_clock *clock = clock_of(judge);
+	uint64_t now_ns = judge->seen->time_ns;
+	bool was_stable = now_ns >= clock->stable_ns && clock->network == NETWORK_SOUND && !had_recent_fault(judge);
+
+	if (was_stable && kind != CHANGE_MIXED)
+		clock->longest = (struct ring_timeouts){0};
+	clock->network = assess_network(judge);
+	clock->change = was_stable ? kind : CHANGE_MIXED;
+	clock->change_ns = now_ns;
+	clock->ordered_ns = clock->stable_ns = NEVER_NS;
+	clock->earliest_ns = 0;
+	clock->is_reported = 0;
+	if (clock->change == CHANGE_LOSS && clock->network == NETWORK_SOUND && clock->longest.token_ns &&
+	    !has_fast_failure_detection(judge))
+		clock->earliest_ns = now_ns + clock->shortest_token_ns + clock->shortest_consensus_ns -
+				     clock->longest.hold_ns - SLOW_ROTATIONS * clock->longest.rotation_ns;
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		real_check_node(judge, node)->has_new_ring = 0;
+}
+
+/* False: each node reaches the same nodes as before. */
+static bool follow_reach(const struct judge *judge)
+{
+	uint64_t lost = 0, gained = 0, left = 0;
+
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		struct real_check_node *state = real_check_node(judge, node);
+		uint64_t reach = find_reach(judge, node);
+
+		lost |= state->reach & ~reach;
+		gained |= reach & ~state->reach;
+		left |= state->has_left && state->reach ? node_bit(node) : 0;
+		state->reach = reach;
+	}
+	if (!lost && !gained)
+		return false;
+	if ((lost && gained) || (left & (left - 1)) || judge->seen->kind == OBSERVE_NODE_RESUMED ||
+	    real_checks(judge)->reload_is_pending)
+		ring_clock_change(judge, CHANGE_MIXED);
+	else
+		ring_clock_change(judge, gained ? CHANGE_GAIN : left ? CHANGE_LEAVE : CHANGE_LOSS);
+	return true;
+}
+
+/* Programs and devices are stopped before their daemon, which takes a time of its own. */
+static void note_stops(const struct judge *judge)
+{
+	const struct scenario *scenario = judge->scenario;
+	const struct step *step = judge_step(judge, judge->seen->step);
+
+	if (!step || (step->verb != VERB_STOP && step->verb != VERB_RESTART))
+		return;
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		struct real_check_node *state = real_check_node(judge, node);
+
+		if (!judge_node(judge, node)->up || (!step->located && !index_list_has(&step->nodes, node)))
+			continue;
+		state->is_stopping = 1;
+		state->has_left |= step->verb == VERB_STOP && state->reach && !scenario->program_count &&
+				   !scenario->pacemaker && !scenario_has_server(scenario);
+	}
+}
+
+/* The exit of a daemon may be observed after the ring that it has caused. */
+static void note_leaves(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	uint64_t missing = real_check_node(judge, seen->node)->reach & ~ring_members(judge, seen->node);
+
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (missing & node_bit(node))
+			real_check_node(judge, node)->has_left |= real_check_node(judge, node)->is_stopping;
+}
+
+static void note_down(const struct judge *judge)
+{
+	struct real_check_node *state = real_check_node(judge, judge->seen->node);
+	bool is_clean = judge->seen->kind == OBSERVE_NODE_DOWN && judge->seen->number == DOWN_STOP;
+	bool was_paused = !state->reach && !state->has_left;
+
+	if (judge->seen->kind == OBSERVE_NODE_REFUSED || (is_clean ? was_paused : state->has_left) ||
+	    (judge->seen->kind == OBSERVE_NODE_DOWN && judge->seen->number == DOWN_ABORT))
+		ring_clock_change(judge, CHANGE_MIXED);
+	state->has_left = is_clean;
+	(void)follow_reach(judge);
+	state->has_left = state->is_stopping = 0;
+}
+
+static void note_setting(const struct judge *judge)
+{
+	struct ring_clock *clock = clock_of(judge);
+	uint64_t token_ns = clock->shortest_token_ns;
+	enum network_state network = assess_network(judge);
+
+	/* The token is still held, and knet still pings, at the pace of the longer timeout. */
+	if (network != clock->network || (token_ns != NEVER_NS && clock->shortest_token_ns < token_ns))
+		ring_clock_change(judge, CHANGE_MIXED);
+}
+
+static void note_log(const struct judge *judge)
+{
+	const struct real_check_node *state = real_check_node(judge, judge->seen->node);
+	struct ring_clock *clock = clock_of(judge);
+	const char *line = judge->seen->text;
+
+	if (strstr(line, "[KNET  ] link: ") && strstr(line, " is down") && had_recent_fault(judge))
+		ring_clock_change(judge, CHANGE_MIXED);
+	if (strstr(line, "Process pause detected") &&
+	    (!state->resumed_ns || judge->seen->time_ns > state->resumed_ns + clock->longest.token_ns))
+		clock->false_pause_ns = judge->seen->time_ns;
+}
+
+/* ---- order ---- */
+
+bool device_may_hold_sync(const struct judge *judge)
+{
+	for (uint32_t i = 0; i <= judge->check->step && i < judge->scenario->step_count; i++)
+		if (judge->scenario->steps[i].verb == VERB_QDEVICE_REGISTER)
+			return true;
+	return scenario_has_server(judge->scenario) || real_checks(judge)->ran_program;
+}
+
+uint32_t ring_clock_straggler(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		uint64_t reach = real_check_node(judge, node)->reach;
+		const struct seen_node *seen = judge_node(judge, node);
+
+		if (reach && (!seen->up || seen->in_sync || ring_members(judge, node) != reach ||
+			      !judge_same_ring(judge, node, (uint32_t)__builtin_ctzll(reach))))
+			return node;
+	}
+	return NOBODY;
+}
+
+/* How long after the rings are ordered another one may form. */
+static uint64_t aftermath_ns(const struct judge *judge)
+{
+	const struct ring_clock *clock = clock_of(judge);
+	const struct ring_timeouts *timeouts = &clock->longest;
+	uint64_t link_ns = timeouts->link_up_ns ? timeouts->token_ns + timeouts->link_up_ns : 0;
+
+	if (clock->change != CHANGE_MIXED)
+		return FORMING_ROTATIONS * timeouts->rotation_ns + timeouts->join_ns;
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->reach && !real_check_node(judge, node)->has_new_ring)
+			return link_ns + round_ns(timeouts); /* it may have lost the token without a sign */
+	return link_ns + forming_ns(timeouts);
+}
+
+static void follow_order(const struct judge *judge)
+{
+	struct ring_clock *clock = clock_of(judge);
+	uint64_t now_ns = judge->seen->time_ns;
+
+	if (ring_clock_straggler(judge) != NOBODY) {
+		clock->ordered_ns = clock->stable_ns = NEVER_NS;
+	} else if (clock->ordered_ns == NEVER_NS) {
+		clock->ordered_ns = now_ns;
+		clock->stable_ns = later(now_ns, clock->late_ns) + aftermath_ns(judge);
+	}
+}
+
+void ring_clock_observe(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+
+	switch (seen->kind) {
+	case OBSERVE_STEP_BEGIN:
+		note_stops(judge);
+		(void)follow_reach(judge);
+		break;
+	case OBSERVE_REACH: /* a path may also have changed its latency, or one of its links */
+		if (!follow_reach(judge))
+			ring_clock_change(judge, CHANGE_MIXED);
+		break;
+	case OBSERVE_NODE_DOWN:
+	case OBSERVE_NODE_REFUSED:
+		note_down(judge);
+		break;
+	case OBSERVE_NODE_RESUMED:
+		real_check_node(judge, seen->node)->resumed_ns = seen->time_ns;
+		(void)follow_reach(judge);
+		break;
+	case OBSERVE_RING:
+		note_leaves(judge);
+		(void)follow_reach(judge);
+		real_check_node(judge, seen->node)->has_new_ring = 1;
+		break;
+	case OBSERVE_NODE_UP:
+	case OBSERVE_SETTING:
+		(void)follow_reach(judge);
+		note_setting(judge);
+		break;
+	case OBSERVE_PACKET_FAULT:
+		note_fault(judge);
+		break;
+	case OBSERVE_LOG: /* the first sign of a start */
+		if (seen->node < judge->check->node_count && !judge_node(judge, seen->node)->up)
+			(void)follow_reach(judge);
+		if (seen->node < judge->check->node_count)
+			note_log(judge);
+		break;
+	case OBSERVE_NODE_PAUSED:
+	case OBSERVE_POWER_LOST:
+	case OBSERVE_ACTIVATED:
+		(void)follow_reach(judge);
+		break;
+	default:
+		return;
+	}
+	follow_order(judge);
+}
+
+bool real_cluster_is_steady(const struct judge *judge)
+{
+	const struct ring_clock *clock = clock_of(judge);
+
+	return clock->network == NETWORK_SOUND && clock->ordered_ns != NEVER_NS && !had_recent_fault(judge) &&
+	       (judge->seen->time_ns >= clock->stable_ns || !had_fault_within(judge, round_ns(&clock->longest)));
+}
+
+bool real_cluster_is_disturbed(const struct judge *judge)
+{
+	const struct ring_clock *clock = judge->check->real_at ? clock_of(judge) : NULL;
+
+	return clock && real_checks(judge)->has_settings &&
+	       (clock->network == NETWORK_SLOW ||
+		(clock->ordered_ns == NEVER_NS && had_fault_within(judge, ring_clock_limit_ns(judge))));
+}

@@ -1,0 +1,312 @@
+/* When the rings of real daemons form, and what they are called. ring_clock.c has the limits. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/judge/defect_causes.h"
+#include "sim/judge/real_checks.h"
+
+#define IDLE_SPIN_MS 250u
+#define INPUT_SPIN_MS 5000u /* flow control leaves requests unread while the queue of the ring is full */
+
+static bool rules_apply(const struct judge *judge)
+{
+	return real_checks(judge)->has_settings && real_checks(judge)->clock.network == NETWORK_SOUND;
+}
+
+static uint64_t since_change_ms(const struct judge *judge, uint64_t time_ns)
+{
+	return (time_ns - real_checks(judge)->clock.change_ns) / SCENARIO_MS;
+}
+
+/* ---- ring-in-time, leave-at-once ---- */
+
+/* A monitor that has just started reports nothing until a held sync has ended. */
+static bool sync_may_be_held(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->reach &&
+		    (judge_node(judge, node)->in_sync || real_check_node(judge, node)->logs_sync))
+			return device_may_hold_sync(judge);
+	return false;
+}
+
+static void report_straggler(const struct judge *judge, enum rule_number rule, uint32_t node)
+{
+	static const char *const changes[] = {
+		[CHANGE_LEAVE] = "a clean stop",
+		[CHANGE_LOSS] = "a failure",
+		[CHANGE_GAIN] = "a start or a repair",
+		[CHANGE_MIXED] = "the last of several changes",
+	};
+	const struct seen_node *seen = judge_node(judge, node);
+	struct verdict verdict;
+
+	if (!judge_breach(judge, &verdict, rule, NOBODY, NOBODY))
+		return;
+	verdict.node = node;
+	say(verdict.expected, "at most ");
+	say_seconds(verdict.expected, ring_clock_limit_ns(judge) / SCENARIO_MS);
+	say(verdict.expected, " after %s, node " NODE_ID " has finished the sync of a ring with members ",
+	    changes[real_checks(judge)->clock.change], judge_id(judge, node));
+	say_set(verdict.expected, judge, &real_check_node(judge, node)->reach);
+	say(verdict.came, "after ");
+	say_seconds(verdict.came, since_change_ms(judge, judge->seen->time_ns));
+	say(verdict.came,
+	    seen->in_sync ? " it is still in the sync of a ring with members " : " its members are still ");
+	say_set(verdict.came, judge, judge_ring(judge, node));
+	why_ring_is_late(judge, &verdict);
+	judge_tell(judge, &verdict);
+}
+
+static void check_deadline(const struct judge *judge)
+{
+	struct ring_clock *clock = &real_checks(judge)->clock;
+	enum rule_number rule = clock->change == CHANGE_LEAVE ? RULE_LEAVE_AT_ONCE : RULE_RING_IN_TIME;
+	uint32_t straggler;
+
+	if (clock->ordered_ns != NEVER_NS || clock->is_reported || !clock->longest.token_ns || !rules_apply(judge))
+		return;
+	if (judge->seen->kind == OBSERVE_ACTIVATED)
+		judge_exercise(judge, rule);
+	if (judge->seen->time_ns <= clock->change_ns + ring_clock_limit_ns(judge))
+		return;
+	if (sync_may_be_held(judge)) {
+		ring_clock_change(judge, CHANGE_MIXED);
+		return;
+	}
+	straggler = ring_clock_straggler(judge);
+	if (straggler != NOBODY)
+		report_straggler(judge, rule, straggler);
+	clock->is_reported = 1;
+}
+
+/* ---- ring-has-cause ---- */
+
+static uint64_t observed_members(const struct judge *judge)
+{
+	uint64_t members = 0;
+
+	for (uint32_t i = 0; i < judge->seen->count; i++) {
+		uint32_t node = judge_index(judge, judge->seen->nodes[i]);
+
+		members |= node != NOBODY ? node_bit(node) : 0;
+	}
+	return members;
+}
+
+/* A start or a stop that has not been observed yet. */
+static bool change_is_under_way(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->is_stopping ||
+		    (!real_check_node(judge, node)->reach && judge->view->reaches(judge->view->world, node, node)))
+			return true;
+	return false;
+}
+
+static void report_needless_ring(const struct judge *judge, bool is_early)
+{
+	const struct ring_clock *clock = &real_checks(judge)->clock;
+	uint64_t members = observed_members(judge);
+	struct verdict verdict;
+
+	if (!judge_breach(judge, &verdict, RULE_RING_HAS_CAUSE, NOBODY, NOBODY))
+		return;
+	verdict.node = judge->seen->node;
+	say(verdict.expected, "node " NODE_ID " keeps its ring", judge_id(judge, verdict.node));
+	if (is_early) {
+		say(verdict.expected, " for at least ");
+		say_seconds(verdict.expected, since_change_ms(judge, clock->earliest_ns));
+		say(verdict.expected, " after a failure, until its token and consensus timeouts have expired");
+	} else {
+		say(verdict.expected, ", because no node and no path has changed");
+	}
+	say_seconds(verdict.came, since_change_ms(judge, judge->seen->time_ns));
+	say(verdict.came, " after the last change it forms a new ring with members ");
+	say_set(verdict.came, judge, &members);
+	judge_tell(judge, &verdict);
+}
+
+static void check_cause(const struct judge *judge)
+{
+	const struct ring_clock *clock = &real_checks(judge)->clock;
+	uint64_t now_ns = judge->seen->time_ns;
+	bool is_early = now_ns < clock->earliest_ns;
+
+	if (!real_check_node(judge, judge->seen->node)->reach || change_is_under_way(judge) ||
+	    (!is_early && clock->ordered_ns == NEVER_NS))
+		return;
+	if ((is_early || now_ns >= clock->stable_ns) && rules_apply(judge) && !real_checks(judge)->ran_program &&
+	    !faults_explain_token_loss(judge))
+		report_needless_ring(judge, is_early);
+	ring_clock_change(judge, CHANGE_MIXED);
+}
+
+/* ---- no-spin ---- */
+
+static void check_spin(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	uint64_t limit_ms = seen->context ? INPUT_SPIN_MS : IDLE_SPIN_MS;
+	struct verdict verdict;
+
+	if (seen->number < limit_ms || !real_cluster_is_steady(judge) ||
+	    seen->time_ns < real_checks(judge)->clock.ordered_ns + limit_ms * SCENARIO_MS ||
+	    seen->time_ns < real_checks(judge)->clock.last_fault_ns + limit_ms * SCENARIO_MS ||
+	    !judge_breach(judge, &verdict, RULE_NO_SPIN, seen->node, NOBODY))
+		return;
+	say(verdict.expected, "the daemon of node " NODE_ID " sleeps when it has nothing to do",
+	    judge_id(judge, seen->node));
+	say(verdict.came, "it has been polling for ");
+	say_seconds(verdict.came, seen->number);
+	say(verdict.came, seen->context ? " without reading its input" : " without any input");
+	judge_tell(judge, &verdict);
+}
+
+/* ---- I8: ring ids ---- */
+
+static void check_id_is_unique(const struct judge *judge)
+{
+	struct real_checks *checks = real_checks(judge);
+	const struct observation *seen = judge->seen;
+	uint64_t members = observed_members(judge);
+	struct verdict verdict;
+
+	for (uint32_t i = 0; i < checks->ring_count && i < RINGS_KEPT; i++) {
+		if (!ring_equal(checks->rings[i].id, seen->ring))
+			continue;
+		if (checks->rings[i].members == members || !checks->has_settings ||
+		    !judge_breach(judge, &verdict, RULE_I8, seen->node, NOBODY))
+			return;
+		say(verdict.expected, "ring %u.%llu keeps its members ", seen->ring.nodeid,
+		    (unsigned long long)seen->ring.seq);
+		say_set(verdict.expected, judge, &checks->rings[i].members);
+		say(verdict.came, "node " NODE_ID " uses this id for members ", judge_id(judge, seen->node));
+		say_set(verdict.came, judge, &members);
+		judge_tell(judge, &verdict);
+		return;
+	}
+	checks->rings[checks->ring_count % RINGS_KEPT].id = seen->ring;
+	checks->rings[checks->ring_count++ % RINGS_KEPT].members = members;
+}
+
+/* The log also has the rings that no client sees: the first after a start, and those whose sync is interrupted. */
+static void check_logged_ring(const struct judge *judge)
+{
+	static const char formed[] = "[TOTEM ] A new membership (";
+	struct real_check_node *node = real_check_node(judge, judge->seen->node);
+	const char *id = strstr(judge->seen->text, formed), *dot = id ? strchr(id + sizeof formed - 1, '.') : NULL;
+	uint64_t seq = dot ? strtoull(dot + 1, NULL, 16) : 0;
+	struct verdict verdict;
+
+	if (strstr(judge->seen->text, "Completed service synchronization"))
+		node->logs_sync = 0;
+	if (!seq)
+		return;
+	if (seq <= node->logged_seq && real_checks(judge)->has_settings && !real_checks(judge)->ran_program &&
+	    judge_breach(judge, &verdict, RULE_I8, judge->seen->node, NOBODY)) {
+		say(verdict.expected, "a ring sequence above %llu", (unsigned long long)node->logged_seq);
+		say(verdict.came, "it logs a ring with sequence %llu", (unsigned long long)seq);
+		judge_tell(judge, &verdict);
+	}
+	node->logged_seq = seq;
+	node->aborted_sync |= node->logs_sync;
+	node->logs_sync = 1;
+}
+
+static void forget_daemon(const struct judge *judge, uint32_t node)
+{
+	real_check_node(judge, node)->logs_sync = real_check_node(judge, node)->aborted_sync = 0;
+	if (!judge_node(judge, node)->wiped)
+		return;
+	real_check_node(judge, node)->logged_seq = 0;
+	real_checks(judge)->ring_count = 0;
+}
+
+static void forget_wiped_disks(const struct judge *judge)
+{
+	const struct step *step = judge_step(judge, judge->seen->step);
+
+	for (uint32_t i = 0; step && step->wipe && i < step->nodes.count; i++) {
+		real_check_node(judge, step->nodes.index[i])->logged_seq = 0;
+		real_checks(judge)->ring_count = 0;
+	}
+}
+
+void ring_rules_observe(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+
+	check_deadline(judge);
+	if (seen->kind == OBSERVE_STEP_BEGIN)
+		forget_wiped_disks(judge);
+	if (seen->node >= judge->check->node_count)
+		return;
+	if (seen->kind == OBSERVE_RING) {
+		check_cause(judge);
+		check_id_is_unique(judge);
+	} else if (seen->kind == OBSERVE_LOG) {
+		check_logged_ring(judge);
+	} else if (seen->kind == OBSERVE_SPIN) {
+		check_spin(judge);
+	} else if (seen->kind == OBSERVE_NODE_DOWN || seen->kind == OBSERVE_NODE_REFUSED) {
+		forget_daemon(judge, seen->node);
+	}
+}
+
+/* ---- one-ring ---- */
+
+/* Do the nodes reach each other and the same other nodes? Then they must form one ring. */
+static bool have_same_reach(const struct judge *judge, uint32_t one, uint32_t other)
+{
+	const struct world_view *view = judge->view;
+
+	if (!view->reaches(view->world, one, other))
+		return false;
+	for (uint32_t i = 0; i < judge->check->node_count; i++)
+		if (view->reaches(view->world, one, i) != view->reaches(view->world, other, i))
+			return false;
+	return true;
+}
+
+static void check_same_ring(const struct judge *judge, uint32_t one, uint32_t other)
+{
+	struct verdict verdict;
+
+	if (!have_same_reach(judge, one, other))
+		return;
+	judge_exercise(judge, RULE_ONE_RING);
+	if (judge_same_ring(judge, one, other) || !judge_breach(judge, &verdict, RULE_ONE_RING, one, NOBODY))
+		return;
+	say(verdict.expected, "nodes " NODE_ID " and " NODE_ID " hear each other, and come to one ring",
+	    judge->scenario->nodes[one].nodeid, judge->scenario->nodes[other].nodeid);
+	say(verdict.came, "they are on rings %u.%llu and %u.%llu", judge_node(judge, one)->ring.nodeid,
+	    (unsigned long long)judge_node(judge, one)->ring.seq, judge_node(judge, other)->ring.nodeid,
+	    (unsigned long long)judge_node(judge, other)->ring.seq);
+	why_ring_is_late(judge, &verdict);
+	judge_tell(judge, &verdict);
+}
+
+static bool is_on_a_ring(const struct judge *judge, uint32_t node)
+{
+	const struct seen_node *seen = judge_node(judge, node);
+
+	return seen->up && !seen->paused && seen->rings;
+}
+
+void ring_rules_settled(const struct judge *judge)
+{
+	const struct real_checks *checks = real_checks(judge);
+
+	if (rules_apply(judge) && judge->seen->time_ns >= checks->clock.stable_ns) {
+		judge_exercise(judge, RULE_NO_SPIN);
+		if (!checks->ran_program)
+			judge_exercise(judge, RULE_RING_HAS_CAUSE);
+	}
+	if (real_cluster_is_disturbed(judge) || (checks->has_settings && checks->clock.network != NETWORK_SOUND))
+		return;
+	for (uint32_t i = 0; i < judge->check->node_count; i++)
+		for (uint32_t k = i + 1; k < judge->check->node_count && is_on_a_ring(judge, i); k++)
+			if (is_on_a_ring(judge, k))
+				check_same_ring(judge, i, k);
+}

@@ -1,0 +1,221 @@
+/* Compares the settings that a real daemon has in force with the text of the corosync.conf that it has read. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/conf/conf.h"
+#include "sim/judge/real_checks.h"
+#include "sim/judge/twin_comparison.h"
+#include "sim/scenario/write_conf.h"
+
+#define BIT(setting) (1u << SETTING_##setting)
+#define DERIVED (BIT(RETRANSMIT) | BIT(HOLD) | BIT(CONSENSUS)) /* with floating point numbers */
+#define PINGS (BIT(PING_INTERVAL) | BIT(PING_TIMEOUT))
+#define DEFAULT_PONG_COUNT 2u
+
+/* ---- what a file means, after corosync.conf(5) ---- */
+
+struct file_reading {
+	struct reading reading;
+	const char *text;
+	uint32_t node_count;
+	struct node_settings *settings;
+};
+
+#define DEFAULT_OF(identifier, key, usual) {"totem." key, usual},
+
+static void derive_timeouts(uint32_t due[SETTING_COUNT], const struct conf_map *map, uint32_t node_count)
+{
+	const struct totem totem = {
+		.token_ms = due[SETTING_TOKEN],
+		.token_coefficient_ms = conf_map_number(map, "totem.token_coefficient", TOTEM_TOKEN_COEFFICIENT_MS),
+		.consensus_ms = due[SETTING_CONSENSUS],
+		.retransmits = due[SETTING_RETRANSMITS],
+		.token_retransmit_ms = due[SETTING_RETRANSMIT],
+		.hold_ms = due[SETTING_HOLD],
+	};
+	const struct totem_times times = totem_times(&totem, node_count);
+
+	due[SETTING_TOKEN] = (uint32_t)times.token_ms;
+	due[SETTING_CONSENSUS] = (uint32_t)times.consensus_ms;
+	due[SETTING_RETRANSMIT] = (uint32_t)times.retransmit_ms;
+	due[SETTING_HOLD] = (uint32_t)times.hold_ms;
+}
+
+static void parse_settings(void *ctx)
+{
+	static const struct {
+		const char *path;
+		uint32_t usual;
+	} keys[] = {TOTEM_SETTINGS(DEFAULT_OF)};
+	struct file_reading *file = ctx;
+	struct node_settings *settings = file->settings;
+	const struct conf_map map = conf_keys_of(&file->reading, file->text, COROSYNC_3_1_7);
+	uint32_t *due = settings->due;
+
+	settings->checked = (1u << sizeof keys / sizeof *keys) - 1;
+	for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
+		due[i] = conf_map_number(&map, keys[i].path, keys[i].usual);
+		if (!due[i] && i != SETTING_TOKEN_WARNING)
+			due[i] = keys[i].usual;
+	}
+	derive_timeouts(due, &map, file->node_count);
+	settings->uses_knet = strcmp(conf_map_text(&map, "totem.transport", "knet"), "knet") == 0;
+	settings->pong_count = conf_map_number(&map, "totem.interface.0.knet_pong_count", 0);
+	if (!settings->pong_count)
+		settings->pong_count = DEFAULT_PONG_COUNT;
+	/* Versions differ in which token the derived ping timers follow after a reload. */
+	if (!settings->uses_knet || (settings->has_reloaded && !due[SETTING_PING_TIMEOUT]))
+		settings->checked &= ~PINGS;
+	if (!due[SETTING_PING_TIMEOUT])
+		due[SETTING_PING_TIMEOUT] = due[SETTING_TOKEN] / settings->pong_count;
+	if (!due[SETTING_PING_INTERVAL])
+		due[SETTING_PING_INTERVAL] = due[SETTING_TOKEN] / (2 * settings->pong_count);
+}
+
+static void read_settings(const struct judge *judge, struct node_settings *settings)
+{
+	const struct observation *seen = judge->seen;
+	char message[256];
+	size_t size;
+	char *text = conf_write(judge->scenario, seen->node, (uint32_t)seen->context, &size);
+	struct file_reading file = {
+		.reading = {.path = "", .variant = "", .message = message, .message_size = sizeof message},
+		.text = text,
+		.node_count = seen->config ? seen->config->node_count : 0,
+		.settings = settings,
+	};
+
+	if (!attempt(&file.reading, parse_settings, &file))
+		memory_out();
+	arena_free(file.reading.arena.blocks);
+	free(text);
+	settings->due[SETTING_NODEID] = judge_id(judge, seen->node);
+	settings->checked |= BIT(NODEID) | BIT(TWO_NODE);
+}
+
+/* ---- which file each daemon has read ---- */
+
+/* A reload is a message to the caller's ring, so a change of rings decides who gets it. */
+static void doubt_files(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		real_check_node(judge, node)->settings.file_is_known = 0;
+		real_check_node(judge, node)->settings.was_in_doubt = 1;
+	}
+	ring_clock_change(judge, CHANGE_MIXED);
+}
+
+static void note_step(const struct judge *judge)
+{
+	const struct step *step = judge_step(judge, judge->seen->step);
+	struct real_checks *checks = real_checks(judge);
+
+	if (!step || step->verb == VERB_NONE || step->verb == VERB_WAIT || verb_is_call(step->verb))
+		return;
+	if (checks->reload_is_pending && (!real_cluster_is_steady(judge) ||
+					  judge->seen->time_ns < checks->reload_ns + checks->clock.longest.token_ns))
+		doubt_files(judge);
+	checks->reload_is_pending = step->verb == VERB_RELOAD;
+	checks->reload_ns = judge->seen->time_ns;
+	checks->reload_is_safe = checks->clock.network == NETWORK_SOUND && checks->clock.ordered_ns != NEVER_NS &&
+				 (judge->seen->time_ns >= checks->clock.stable_ns || step->settle) &&
+				 !faults_explain_token_loss(judge);
+	if (checks->reload_is_pending && !checks->reload_is_safe)
+		doubt_files(judge);
+}
+
+static void check_admin_reply(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	struct verdict verdict;
+
+	if (seen->number == VQ_PENDING || !real_checks(judge)->has_settings)
+		return;
+	judge_exercise(judge, RULE_ANSWERED);
+	if (seen->number == VQ_OK)
+		return;
+	if (seen->number != VQ_ERR_LIBRARY && seen->number != VQ_ERR_TRY_AGAIN && !real_checks(judge)->ran_program &&
+	    judge_breach(judge, &verdict, RULE_ANSWERED, seen->node, NOBODY)) {
+		say(verdict.expected, "%s returns OK", verb_name(seen->verb));
+		say_text(verdict.came, say_error((int)seen->number));
+		judge_tell(judge, &verdict);
+	}
+	doubt_files(judge);
+}
+
+static void note_setting(const struct judge *judge, struct node_settings *settings)
+{
+	enum daemon_setting setting = daemon_setting_find(judge->seen->text);
+
+	if (setting == SETTING_COUNT)
+		return;
+	settings->in_force[setting] = (uint32_t)judge->seen->number;
+	settings->reported |= 1u << setting;
+	real_checks(judge)->has_settings = 1;
+}
+
+void settings_rules_observe(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	struct node_settings *settings;
+
+	if (seen->kind == OBSERVE_STEP_BEGIN)
+		note_step(judge);
+	if (seen->node >= judge->check->node_count)
+		return;
+	settings = &real_check_node(judge, seen->node)->settings;
+	if (seen->kind == OBSERVE_NODE_UP) {
+		*settings = (struct node_settings){.file_is_known = !real_checks(judge)->reload_is_pending};
+		settings->was_in_doubt = !settings->file_is_known;
+		read_settings(judge, settings);
+		memcpy(settings->in_force, settings->due, sizeof settings->in_force);
+	} else if (seen->kind == OBSERVE_RELOADED) {
+		settings->has_reloaded = 1;
+		settings->file_is_known = real_checks(judge)->reload_is_safe;
+		read_settings(judge, settings);
+	} else if (seen->kind == OBSERVE_SETTING) {
+		note_setting(judge, settings);
+	} else if (seen->kind == OBSERVE_ADMIN_CALL) {
+		check_admin_reply(judge);
+	} else if (seen->kind == OBSERVE_RING && real_checks(judge)->reload_is_pending &&
+		   faults_explain_token_loss(judge)) {
+		doubt_files(judge);
+	}
+}
+
+/* ---- the rule ---- */
+
+static void check_setting(const struct judge *judge, uint32_t node, enum daemon_setting setting)
+{
+	const struct node_settings *settings = &real_check_node(judge, node)->settings;
+	uint32_t due = settings->due[setting], in_force = settings->in_force[setting];
+	struct verdict verdict;
+
+	judge_exercise(judge, RULE_SETTINGS);
+	if (in_force == due || (DERIVED & 1u << setting && (in_force + 1 == due || in_force == due + 1)) ||
+	    !judge_breach(judge, &verdict, RULE_SETTINGS, NOBODY, NOBODY))
+		return;
+	verdict.node = node;
+	say(verdict.expected, "after a %s, %s is %u at node " NODE_ID ", as its corosync.conf implies",
+	    settings->has_reloaded ? "reload" : "start", daemon_setting_key(setting), due, judge_id(judge, node));
+	say(verdict.came, "it is %u", in_force);
+	judge_tell(judge, &verdict);
+}
+
+void settings_rules_settled(const struct judge *judge)
+{
+	if (!real_cluster_is_steady(judge))
+		return;
+	real_checks(judge)->reload_is_pending = 0;
+	for (uint32_t node = 0; node < judge->check->node_count && !real_checks(judge)->ran_program; node++) {
+		struct node_settings *settings = &real_check_node(judge, node)->settings;
+
+		if (!real_check_node(judge, node)->reach || !settings->file_is_known)
+			continue;
+		settings->due[SETTING_TWO_NODE] = twins_look(judge, node)->two_node;
+		for (enum daemon_setting setting = SETTING_TOKEN; setting < SETTING_COUNT; setting++)
+			if (settings->checked & settings->reported & 1u << setting)
+				check_setting(judge, node, setting);
+	}
+}
