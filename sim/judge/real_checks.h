@@ -109,10 +109,11 @@ struct ring_clock {
 	uint64_t last_fault_ns;
 	uint64_t late_ns;        /* until when a delayed packet may arrive */
 	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
+	uint64_t link_delay_ns; /* the longest on a single link, or from a node to itself: the world has neither */
 	uint32_t change;         /* enum change_kind */
 	uint32_t network;        /* enum network_state */
 	uint32_t is_reported;    /* the deadline of this change has been missed */
-	uint32_t reserved;
+	uint32_t cut_links; /* numbers of the links that have been cut somewhere since the last heal, as bits */
 };
 
 #define RINGS_KEPT 64u

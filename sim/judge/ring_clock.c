@@ -138,8 +138,9 @@ static enum network_state assess_network(const struct judge *judge)
 {
 	struct ring_clock *clock = clock_of(judge);
 	struct ring_timeouts current = {0};
-	uint64_t hop_ns = 0;
-	bool is_even = paths_are_even(judge, &hop_ns);
+	uint64_t hop_ns = clock->link_delay_ns;
+	/* Cuts of two links may leave a path open in both directions, but with no link that works in both. */
+	bool is_even = paths_are_even(judge, &hop_ns) && !(clock->cut_links & (clock->cut_links - 1));
 
 	clock->shortest_token_ns = clock->shortest_consensus_ns = NEVER_NS;
 	for (uint32_t node = 0; node < judge->check->node_count; node++) {
@@ -298,6 +299,25 @@ static void note_stops(const struct judge *judge)
 	}
 }
 
+static void note_links(const struct judge *judge)
+{
+	const struct step *step = judge_step(judge, judge->seen->step);
+	struct ring_clock *clock = clock_of(judge);
+
+	if (step && step->verb == VERB_HEAL && (clock->cut_links || clock->link_delay_ns)) {
+		clock->cut_links = 0;
+		clock->link_delay_ns = 0;
+		ring_clock_change(judge, CHANGE_MIXED);
+	}
+	if (!step || step->verb != VERB_LINK || !(step->link_has_number || link_needs_real_daemons(step)))
+		return;
+	if (step->link_has_latency)
+		raise_to(&clock->link_delay_ns, step->link_latency_ns);
+	if (step->link_has_number && step->link_has_up && !step->link_up)
+		clock->cut_links |= 1u << step->link_number;
+	ring_clock_change(judge, CHANGE_MIXED);
+}
+
 /* The exit of a daemon may be observed after the ring that it has caused. */
 static void note_leaves(const struct judge *judge)
 {
@@ -405,6 +425,7 @@ void ring_clock_observe(const struct judge *judge)
 	switch (seen->kind) {
 	case OBSERVE_STEP_BEGIN:
 		note_stops(judge);
+		note_links(judge);
 		(void)follow_reach(judge);
 		break;
 	case OBSERVE_REACH: /* a path may also have changed its latency, or one of its links */

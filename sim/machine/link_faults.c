@@ -120,10 +120,12 @@ void link_faults_apply(const struct link_faults *faults, uint32_t from, uint32_t
 	size += addresses[link].is_ipv6 ? IPV6_UDP_HEADER_BYTES : IPV4_UDP_HEADER_BYTES;
 	if (from == to)
 		*path = (struct network_way){.is_open = true};
-	if (fault->is_down || (fault->mtu && size > fault->mtu))
+	if (fault->is_down)
 		path->is_open = false;
 	if (fault->has_loss)
 		path->loss_ppm = fault->loss_ppm;
+	if (fault->mtu && size > fault->mtu) /* as a loss, which is reported to the checker */
+		path->loss_ppm = 1000000;
 	if (fault->has_latency)
 		path->latency_ns = fault->latency_ns;
 }
