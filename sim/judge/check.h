@@ -26,14 +26,14 @@ extern const uint32_t check_rule_count;
 uint32_t check_rule_find(const char *id);
 
 /* A defect of corosync that reports/manual/defects.md describes. Its id differs from all rule ids. */
-struct known_defect {
+struct corosync_defect {
 	const char *id, *description;
 };
 /* A verdict names one by index; the first entry is empty. */
-extern const struct known_defect known_defects[];
-extern const uint32_t known_defect_count;
+extern const struct corosync_defect corosync_defects[];
+extern const uint32_t corosync_defect_count;
 /* The index of the defect with this id; 0: there is none. */
-uint32_t known_defect_find(const char *id);
+uint32_t corosync_defect_find(const char *id);
 
 enum verdict_kind {
 	VERDICT_BREACH = 1,  /* a rule was broken: a defect */
@@ -55,7 +55,7 @@ struct verdict {
 	uint32_t node;    /* UINT32_MAX: none */
 	uint32_t client;  /* UINT32_MAX: none */
 	uint32_t warning; /* enum warning_kind */
-	uint32_t defect;  /* index into known_defects of the one that explains it; 0: none does */
+	uint32_t defect;  /* index into corosync_defects of the one that explains it; 0: none does */
 	uint64_t time_ns;
 	struct position at; /* in the scenario's file: the expectation, else the step */
 	char expected[512]; /* in words; several lines allowed */

@@ -21,7 +21,7 @@ enum defect_number {
 	DEFECT_COUNT
 };
 
-const struct known_defect known_defects[DEFECT_COUNT] = {
+const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 	{"", ""},
 	[DEFECT_ONE_WAY] = {"udpu-one-way", "With udpu, a node stays quorate after a one-way link failure."},
 	[DEFECT_TIE_BREAKERS] = {"atb-two-tie-breakers", "With auto_tie_breaker, nodes use different tie breakers."},
@@ -37,13 +37,13 @@ const struct known_defect known_defects[DEFECT_COUNT] = {
 				"A daemon that was not paused detects a pause, and drops join messages."},
 };
 
-const uint32_t known_defect_count = DEFECT_COUNT;
+const uint32_t corosync_defect_count = DEFECT_COUNT;
 
-uint32_t known_defect_find(const char *id)
+uint32_t corosync_defect_find(const char *id)
 {
 	uint32_t defect = DEFECT_COUNT - 1;
 
-	while (defect && strcmp(known_defects[defect].id, id) != 0)
+	while (defect && strcmp(corosync_defects[defect].id, id) != 0)
 		defect--;
 	return defect;
 }
