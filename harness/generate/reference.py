@@ -26,6 +26,7 @@ SECTIONS = [
     ("Real program", "program", "Under `programs`, by name. votesim starts programs only with `--programs`."),
     ("pacemaker", "pacemaker", ""),
     ("network", "network", ""),
+    ("workload", "workload", "The [built-in workload](workload.md) of real daemons. `workload: true` is short for `workload: {}`."),
     ("choices", "choices", "Written by `votesim swarm` and `votesim explore` to reproduce one order of events. The choices of each kind are numbered from 0 in the order in which they occur."),
 ]
 

@@ -23,6 +23,7 @@ VOCABULARY(words_scenario, "the scenario",
 	{"totem", WORD_OTHER, OPTIONAL},
 	{"network", WORD_OTHER, OPTIONAL},
 	{"requires", WORD_OTHER, OPTIONAL},
+	{"workload", WORD_OTHER, OPTIONAL},
 	{"programs", WORD_OTHER, OPTIONAL},
 	{"pacemaker", WORD_OTHER, OPTIONAL},
 	{"always", WORD_OTHER, OPTIONAL},
@@ -119,6 +120,12 @@ VOCABULARY(words_network, "network",
 	{"latency", WORD_DURATION, OPTIONAL},
 	{"jitter", WORD_DURATION, OPTIONAL},
 	{"loss", WORD_RATIO, OPTIONAL});
+VOCABULARY(words_workload, "workload",
+	{"seed", WORD_NUMBER64, OPTIONAL},
+	{"messages", WORD_OTHER, OPTIONAL},
+	{"clients", WORD_OTHER, OPTIONAL},
+	{"calls", WORD_OTHER, OPTIONAL},
+	{"max_size", WORD_OTHER, OPTIONAL});
 VOCABULARY(words_choices, "choices",
 	{"order", WORD_OTHER, OPTIONAL},
 	{"move", WORD_OTHER, OPTIONAL},
@@ -566,6 +573,7 @@ static const struct alias aliases[] = {
 	{"heuristics", &words_heuristics}, \
 	{"totem", &words_totem}, \
 	{"network", &words_network}, \
+	{"workload", &words_workload}, \
 	{"choices", &words_choices}, \
 	{"step", &words_step}, \
 	{"repeat", &words_repeat}, \

@@ -266,6 +266,15 @@ mappings:
         description: The packages that the programs need, each with a command or an absolute path that it installs. If one is missing, votesim names it and runs nothing.
         examples: [{etcd-server: etcd, postgresql: /usr/lib/postgresql/*/bin/initdb}]
         default: none
+      workload:
+        value: boolean | workload
+        label: bool or mapping
+        description: "The built-in workload: process group traffic, clients that come and go, and library calls. It runs only with --real."
+        examples: [true, {seed: 7, messages: 5}]
+        manual: |
+          Run the built-in workload on real daemons, see
+          .Sx WORKLOAD .
+        default: false
       programs:
         value: "{name: program}"
         label: mapping of names to programs
@@ -855,6 +864,36 @@ mappings:
         description: The fraction of packets that are lost. Totem retransmits lost packets, but rings break at random, as in real clusters.
         examples: [1%, 0.01]
         default: 0
+
+  workload:
+    title: workload
+    description: The built-in workload of real daemons. Its seed selects a mix within these limits.
+    keys:
+      seed:
+        value: number64
+        description: Selects the groups, message sizes and client behaviours of the run.
+        examples: [7]
+        default: the seed of the run
+      messages:
+        value: "0..10"
+        description: The intensity of process group traffic. 0 sends no messages.
+        examples: [5]
+        default: 3
+      clients:
+        value: "0..10"
+        description: How often processes join, leave, finalize and die. With 0 they stay in their groups.
+        examples: [0]
+        default: 3
+      calls:
+        value: "0..10"
+        description: The intensity of votequorum, quorum, cmap and cfg calls. 0 makes none.
+        examples: [0]
+        default: 3
+      max_size:
+        value: "0..4000000"
+        description: The size of the largest message, in bytes. libcpg fragments messages above 1 MB.
+        examples: [1000]
+        default: 2500000
 
   choices: # in the order of enum choice_kind
     title: choices

@@ -16,6 +16,7 @@
 #include "core/votequorum.h"
 #include "sim/conf/totem.h"
 #include "sim/scenario/program.h"
+#include "sim/scenario/workload.h"
 
 #define SCENARIO_MS 1000000ull /* a millisecond in ns */
 
@@ -526,6 +527,7 @@ struct scenario {
 	uint32_t daemon_features; /* mask of enum daemon_feature */
 	uint32_t link_count;      /* `links`; 0: not given. See network_links(). */
 	struct network network;
+	struct scenario_workload workload; /* runs only with `daemons` */
 	bool has_seed;
 	uint64_t seed;
 	bool has_choices; /* false: all are drawn when there is a seed, else fall to the lowest */

@@ -12,6 +12,7 @@
 #include "sim/conf/totem_options.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_expect.h"
+#include "sim/scenario/workload_key.h"
 #include "sim/scenario/write_programs.h"
 #include "sim/scenario/writer.h"
 
@@ -464,6 +465,7 @@ static void write_head(struct scenario_writer *writing)
 	write_cluster(writing);
 	write_totem_line(writing);
 	write_network(writing);
+	write_workload(&writing->yaml, &scenario->workload);
 	write_programs(&writing->yaml, scenario);
 	if (scenario->step_count && scenario->steps[0].always_after) {
 		writing->yaml.comma = false;
