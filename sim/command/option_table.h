@@ -82,6 +82,7 @@ OPTION(TAG, "tag", 0, TEXT("TAG"), 4, RUN,
 	"select the scenarios with this tag; accepts * and ?; may be repeated; with --only, a run must match both")
 OPTION(LIST, "list", 0, NOTHING, 4, RUN, "print the selected runs, one per line, and run nothing; -v adds files and tags")
 OPTION(FAIL_FAST, "fail-fast", 'x', NOTHING, 4, RUN, "stop at the first run that fails")
+OPTION(TWICE, "twice", 0, NOTHING, 4, RUN, "run each scenario again, and fail at the first event that differs")
 OPTION(STRICT, "strict", 0, NOTHING, 4, RUN | EXEC, "also fail on warnings, unexpected hazards and skipped runs")
 OPTION(JOBS, "jobs", 'j', THREADS, 1, RUN | LINT, "run N scenarios in parallel (default 1; auto: one per core)")
 OPTION(QUIET, "quiet", 'q', NOTHING, 1, RUN, "print only failures and the summary")

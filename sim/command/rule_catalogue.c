@@ -39,6 +39,8 @@ static const struct id_description warnings[] = {
 	{"program-killed", "A real program was killed by a signal, and no step expects that."},
 	{"program-running", "A real program was still running at the end, and no step expects anything of it."},
 	{"no-node-started", "Every node refused its configuration."},
+	{"refused-syscall", "A real program made a system call that a virtual node does not support."},
+	{"preempted", "A real program computed for so long that the run may not be reproducible."},
 	{"no-description", "The scenario has no description."},
 	{"name-twice", "Two of the given scenarios have the same name."},
 	{"expects-nothing", "No step has an expectation, and the scenario lists no findings."},

@@ -16,6 +16,7 @@
 #include "sim/machine/turns.h"
 
 static volatile sig_atomic_t is_interrupted;
+static char abort_reason[512];
 
 bool engine_will_intercept(enum time_mode time)
 {
@@ -40,6 +41,18 @@ void engine_interrupt(void)
 bool engine_is_interrupted(void)
 {
 	return is_interrupted;
+}
+
+void engine_abort(const char *why)
+{
+	if (!is_interrupted)
+		snprintf(abort_reason, sizeof abort_reason, "%s", why);
+	is_interrupted = 1;
+}
+
+const char *engine_abort_reason(void)
+{
+	return *abort_reason ? abort_reason : NULL;
 }
 
 bool engine_write_file(const char *name, const char *start, const char *end, mode_t mode)

@@ -85,6 +85,10 @@ struct engine *engine_open(const struct engine_plan *plan, char *why, size_t why
 /* From now on this process no longer waits for programs. Async-signal-safe. */
 void engine_interrupt(void);
 bool engine_is_interrupted(void);
+/* The same, because a program keeps the simulation from continuing: `why` becomes the run's verdict. */
+void engine_abort(const char *why);
+/* NULL: it was not aborted. */
+const char *engine_abort_reason(void);
 
 static inline void engine_add_process(struct engine *engine, pid_t pid)
 {

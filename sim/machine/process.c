@@ -184,7 +184,8 @@ static void child_main(void *ctx)
 	set_environment(plan, setup->machine);
 	if (original_file_limit.rlim_max)
 		setrlimit(RLIMIT_NOFILE, &original_file_limit);
-	if (uses_interception) /* ld.so would ignore LD_PRELOAD for a setuid program */
+	/* Only a node with its own /etc/ld.so.preload keeps set-uid programs in the simulation. */
+	if (uses_interception && nodes_isolation_warning())
 		prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
 	if (plan->disables_aslr)
 		personality(ADDR_NO_RANDOMIZE);

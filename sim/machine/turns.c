@@ -25,9 +25,11 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/new_file.h"
+#include "sim/machine/boots.h"
 #include "sim/machine/cpu_pinning.h"
 #include "sim/machine/embedded_file.h"
 #include "sim/machine/node_namespaces.h"
+#include "sim/machine/stalls.h"
 #include "sim/machine/stopped_processes.h"
 #include "sim/machine/syscalls/shared_state.h"
 
@@ -38,7 +40,6 @@
  */
 #define POLL_FIRST_NS 11000000u
 #define POLL_MAX_NS 50000000u
-#define START_TIMEOUT_NS (20 * SECOND_NS)
 /* CPU time after which a thread loses its turn. Under --speed the clock has to keep up with real time. */
 #define TURN_CPU_NS (10 * SECOND_NS)
 #define PACED_TURN_CPU_NS (SECOND_NS / 10)
@@ -178,15 +179,18 @@ static void wait_for_exit(pid_t pid)
 {
 	int pidfd = pid ? (int)syscall(SYS_pidfd_open, pid, 0) : -1;
 	struct pollfd exited = {pidfd, POLLIN, 0};
+	struct stall_watch watch = {0};
 	siginfo_t unused;
 
 	if (pidfd < 0)
 		return;
-	while (poll(&exited, 1, -1) < 0 && errno == EINTR)
-		;
+	while (poll(&exited, 1, POLL_MAX_NS / 1000000) <= 0 && !engine_is_interrupted())
+		stall_check_exit(&watch, pid, POLL_MAX_NS);
 	close(pidfd);
 	/* A barrier: when this returns, the kernel has also sent SIGCHLD to the process's parent. */
 	waitid(P_ALL, 0, &unused, WEXITED | WNOHANG | WNOWAIT);
+	while (process_state(pid) == 'X') /* nobody waits for it, and kill(2) finds it until it has removed itself */
+		sched_yield();
 }
 
 static bool has_exited(pid_t pid)
@@ -206,6 +210,8 @@ static void finish_process_exit(struct shared *shared, const struct shared_threa
 	uint32_t node = thread->node, pid = thread->pid;
 
 	wait_for_exit((pid_t)thread->host_pid);
+	if (thread->is_loading)
+		stall_check_early_exit((pid_t)thread->host_pid);
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
 		struct shared_thread *other = &shared->threads[i];
 
@@ -426,6 +432,7 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 	struct shared *shared = turns->shared;
 	bool is_paced = turns->plan.time == TIME_MODE_PACED;
 	uint64_t poll_ns = POLL_FIRST_NS, limit_ns = 0, calls = 0;
+	struct stall_watch watch = {0};
 
 	for (;;) {
 		uint32_t doorbell = atomic_load(&shared->doorbell);
@@ -445,6 +452,7 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 				finish_process_exit(shared, thread);
 			continue;
 		}
+		stall_check_turn(&watch, shared, thread, poll_ns);
 		used_ns = cpu_time_ns((pid_t)thread->host_pid);
 		/* The short limit restarts at each system call: a thread changes the shared state during one. */
 		if (!limit_ns || (is_paced && calls != shared->calls))
@@ -522,17 +530,22 @@ static bool run_one_turn(struct engine *engine)
 static void add_process(struct engine *engine, pid_t pid)
 {
 	struct shared *shared = turns_of(engine)->shared;
+	struct stall_watch watch = {0};
 
-	for (uint64_t waited_ns = 0; pid > 0 && waited_ns < START_TIMEOUT_NS;) {
+	for (uint64_t poll_ns = POLL_FIRST_NS; pid > 0 && !engine_is_interrupted();) {
 		uint32_t doorbell = atomic_load(&shared->doorbell);
 
 		for (uint32_t i = 0; i < shared->slots_used; i++)
 			if (belongs_to(&shared->threads[i], pid))
 				return;
-		if (has_exited(pid))
+		if (has_exited(pid)) {
+			stall_check_early_exit(pid);
 			return;
-		if (!wait_for_doorbell(shared, doorbell, POLL_FIRST_NS))
-			waited_ns += POLL_FIRST_NS;
+		}
+		if (wait_for_doorbell(shared, doorbell, poll_ns))
+			continue;
+		stall_check_start(&watch, pid, poll_ns);
+		poll_ns = 2 * poll_ns < POLL_MAX_NS ? 2 * poll_ns : POLL_MAX_NS;
 	}
 }
 
@@ -581,16 +594,14 @@ static bool run_until_idle(struct engine *engine)
 static bool describe_blocked(struct engine *engine, char *text, size_t size)
 {
 	const struct shared *shared = turns_of(engine)->shared;
-	char path[64], name[32];
+	char name[STALL_NAME_SIZE];
 
 	for (uint32_t i = shared->slots_used; i-- > 0;) {
 		const struct shared_thread *thread = &shared->threads[i];
 
 		if (atomic_load(&thread->state) != THREAD_BLOCKED)
 			continue;
-		snprintf(path, sizeof path, "/proc/%u/comm", thread->host_pid);
-		read_file_once(path, name, sizeof name);
-		name[strcspn(name, "\n")] = '\0';
+		process_name((pid_t)thread->host_pid, name);
 		snprintf(text, size, "'%s' is still waiting %s", name,
 			 power_is_frozen(&shared->power, thread->node) ? "for its frozen node to resume"
 			 : is_stopped(thread)                          ? "for SIGCONT"
@@ -601,6 +612,11 @@ static bool describe_blocked(struct engine *engine, char *text, size_t size)
 }
 
 /* ---- setup ---- */
+
+struct shared *turns_shared_state(const struct engine *engine)
+{
+	return turns_of(engine)->shared;
+}
 
 struct shared *turns_attach_network(struct engine *engine, void (*collect)(void *ctx), void *ctx)
 {
@@ -674,6 +690,7 @@ struct engine *turns_open(const struct engine_plan *plan)
 	clock_gettime(CLOCK_REALTIME, &now);
 	shared->real_start_ns = (uint64_t)(now.tv_sec - 1) * SECOND_NS; /* file timestamps use a coarse clock */
 	shared->seed = plan->seed;
+	boots_init(shared);
 	shared->is_unisolated = *nodes_socket_prefix() != '\0';
 	shared->next_ns = SHARED_NEVER;
 	shared->uses_seccomp = interception == INTERCEPT_SECCOMP;

@@ -7,6 +7,8 @@
 /* NULL if system calls can be intercepted on this host; otherwise a warning for the user. */
 const char *turns_unavailable(void);
 
+struct shared *turns_shared_state(const struct engine *engine);
+
 /* collect() is called after a turn in which a program sent something or requested a proxy socket. */
 struct shared *turns_attach_network(struct engine *engine, void (*collect)(void *ctx), void *ctx);
 /* As engine_wake_node(), but only for the threads that may be waiting for a datagram on this port. */

@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/machine/boots.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/self_reset.h"
 #include "sim/machine/turns.h"
@@ -205,8 +206,11 @@ static void handle_node_event(struct backend *backend, enum node_news event, uin
 		return;
 	}
 	engine_wake_node(backend->engine, node);
-	if (event == NODE_BOOTS || event == NODE_LOSES_POWER)
+	if (event == NODE_BOOTS || event == NODE_LOSES_POWER) {
 		backend->has_power[node] = event == NODE_BOOTS;
+		if (backend->engine->intercepts_calls)
+			boots_set_power(turns_shared_state(backend->engine), node, event == NODE_BOOTS);
+	}
 	backend->layers[0]->node_event(backend, event, node);
 	if (event == NODE_LOSES_POWER)
 		self_reset_clear(backend->engine->power, node);

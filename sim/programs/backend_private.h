@@ -72,7 +72,8 @@ struct backend {
 	uint64_t kill_ns;       /* when the remaining programs get SIGKILL; 0: not scheduled */
 	bool is_idle;           /* all threads are blocked, and nothing has been sent to them since */
 	bool must_collect;      /* a daemon was killed: collect even if no process shows activity */
-	bool reported_deadlock, reported_interrupt;
+	bool reported_deadlock, reported_interrupt, reported_preemption;
+	uint32_t reported_refusals;
 };
 
 /* Queues an input for the world; it gets its time when the world takes it. */
@@ -89,5 +90,9 @@ void backend_emit_line(void *program, uint32_t stream, const char *line, size_t 
 /* Emits the output and the exits of the scenario's programs. True: there were any. */
 bool backend_collect_programs(struct backend *backend);
 void backend_signal_programs(struct backend *backend, int number);
+
+/* backend_warnings.c */
+void backend_warn_of_refusals(struct backend *backend);
+void backend_warn_of_preemption(struct backend *backend, pid_t pid);
 
 #endif

@@ -90,6 +90,7 @@ static bool collect(struct backend *backend)
 	bool found;
 
 	sanitizer_logs_collect(backend->sanitizers); /* a report precedes the exit that it causes */
+	backend_warn_of_refusals(backend);
 	found = has_activity && backend_collect_programs(backend);
 	for (uint32_t i = backend->layer_count; i-- > 0;)
 		if (backend->layers[i]->collect)
@@ -184,8 +185,8 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
 }
 
 /*
- * The warning goes into the program's own output, so its wording is part of the trace. There is none for a child of a
- * program, or under --speed.
+ * The run gets a warning, except under --speed. A program of the scenario also gets this line in its output, so its
+ * wording is part of the trace.
  */
 static void warn_of_runaway(struct backend *backend)
 {
@@ -194,6 +195,8 @@ static void warn_of_runaway(struct backend *backend)
 	pid_t runaway = backend->plan.time == TIME_MODE_STILL ? backend->engine->runaway : 0;
 
 	backend->engine->runaway = 0;
+	if (runaway)
+		backend_warn_of_preemption(backend, runaway);
 	for (uint32_t i = 0; runaway && i < backend->scenario->program_count; i++)
 		if (backend->programs[i].process.pid == runaway)
 			backend_emit_line(&backend->programs[i], 1, warning, sizeof warning - 1);
@@ -225,6 +228,8 @@ static bool advance_still(struct backend *backend, uint64_t until_ns)
 		return deliver_outputs(backend) || advance_idle(backend, until_ns);
 	if (!backend->engine->ops->run_until_idle(backend->engine))
 		return advance_past_runaway(backend, until_ns);
+	if (!engine_is_interrupted())
+		warn_of_runaway(backend); /* it may have come back before the others were done */
 	backend->is_idle = !collect(backend);
 	return true;
 }
@@ -260,7 +265,10 @@ bool backend_next(struct backend *backend, uint64_t until_ns, struct incoming *i
 		if (engine_is_interrupted()) {
 			backend->reported_interrupt = true;
 			collect(backend);
-			backend_fail(backend, LOST_INTERRUPTED, "votesim was interrupted");
+			if (engine_abort_reason())
+				backend_fail(backend, LOST_STUCK, engine_abort_reason());
+			else
+				backend_fail(backend, LOST_INTERRUPTED, "votesim was interrupted");
 		} else if (!(backend->engine->clock_runs ? advance_running : advance_still)(backend, until_ns)) {
 			if (until_ns != UINT64_MAX)
 				backend->last_input_ns = until_ns;

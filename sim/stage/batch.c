@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/parallel.h"
+#include "sim/stage/twice.h"
 
 struct batch_work {
 	const struct batch *batch;
@@ -22,7 +23,7 @@ static void run_one(struct batch_work *work, const struct scenario *scenario, st
 {
 	work->running++;
 	pthread_mutex_unlock(&work->lock);
-	run_scenario(scenario, &work->batch->options, result);
+	(work->batch->options.twice ? run_scenario_twice : run_scenario)(scenario, &work->batch->options, result);
 	pthread_mutex_lock(&work->lock);
 	work->running--;
 }

@@ -9,6 +9,7 @@
 #include "sim/base/memory.h"
 #include "sim/stage/event_hash.h"
 #include "sim/stage/findings.h"
+#include "sim/stage/node_warnings.h"
 
 #define VERDICTS_KEPT 1000u
 #define RUN_WORDS_MAX 1024u
@@ -195,6 +196,8 @@ static void fill_in(struct run *run)
 	struct run_result *result = run->result;
 
 	note_end(run);
+	if (run->inputs)
+		node_warnings_report(run->scenario, run->inputs, keep_verdict, run);
 	result->events = world_events(run->stage.world);
 	result->virtual_ns = world_now_ns(run->stage.world);
 	result->failures += result->stuck != NULL;

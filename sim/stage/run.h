@@ -12,7 +12,7 @@
 #include "sim/stage/trace.h"
 #include "sim/stage/watcher.h"
 
-#define RUN_WATCHERS_MAX 4u
+#define RUN_WATCHERS_MAX 6u
 
 /* What starts the real programs of a scenario, and keeps what they do. */
 struct run_options;
@@ -33,6 +33,7 @@ struct run_options {
 	bool trace_all;
 	bool hash_events;                    /* compute run_result.events_hash */
 	bool strict;                         /* warnings and unexpected hazards are failures */
+	bool twice;                          /* for batch_run(): see twice.h */
 	const atomic_int *stop;              /* the run is interrupted when this is not 0; NULL: never */
 	bool label;                          /* name the scenario in each line of the trace */
 	const struct run_programs *programs; /* NULL: no program is started */
@@ -52,6 +53,7 @@ struct run_result {
 	uint64_t seed;
 	bool plain;  /* nothing but the scenario says how its choices fall */
 	bool strict; /* as in its options */
+	bool twice;  /* it was compared with a second run */
 	uint32_t verdict_count;
 	struct verdict *verdicts; /* owned */
 	uint32_t failures;        /* breaches and expectations */

@@ -14,11 +14,13 @@
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node/node_name.h"
 #include "sim/machine/node/overlay_tree.h"
+#include "sim/machine/syscalls/shared_state.h"
 #include "sim/scenario/network_address.h"
 #include "sim/scenario/write_conf.h"
 
 #define CONF "/etc/corosync/corosync.conf"
 #define KEY "/etc/corosync/authkey"
+#define PRELOAD_LIST "/etc/ld.so.preload"
 #define KEY_BYTES 256u
 #define SERVER_ADDRESS "10.0.255.254" /* used by no node */
 
@@ -185,6 +187,18 @@ void etc_files_create_daemon_paths(const struct scenario *scenario)
 	}
 }
 
+/* The dynamic linker ignores LD_PRELOAD in set-uid programs and with another effective user, but not this file. */
+static bool write_preload_list(const char *store)
+{
+	static const char library[] = RUN_DIRECTORY "/" SHARED_LIBRARY;
+	char of_host[1024] = "", text[sizeof library + sizeof of_host];
+
+	if (access(library, F_OK) != 0) /* the preload engine */
+		return true;
+	read_file_once(PRELOAD_LIST, of_host, sizeof of_host);
+	return write_file(store, PRELOAD_LIST, text, (size_t)snprintf(text, sizeof text, "%s\n%s", library, of_host));
+}
+
 bool etc_files_write(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)
 {
 	char name[NODE_NAME_SIZE], line[512], id[64];
@@ -193,7 +207,7 @@ bool etc_files_write(const struct scenario *scenario, uint32_t node, uint32_t re
 	snprintf(id, sizeof id, "766f746573696d00%016x\n", scenario->nodes[node].nodeid);
 	return write_file(store, "/etc/hostname", line, (size_t)length) &&
 	       write_file(store, "/etc/machine-id", id, strlen(id)) && write_hosts(scenario, store) &&
-	       write_key(scenario, store) && write_conf(scenario, node, reload, store);
+	       write_preload_list(store) && write_key(scenario, store) && write_conf(scenario, node, reload, store);
 }
 
 void etc_files_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)

@@ -66,8 +66,8 @@ bool node_files_open(bool has_all_ids, char *why, size_t why_size)
 		return fail_with_errno(why, why_size, "cannot make the host's files read-only");
 	shared_directories_open();
 	/* With huge pages, libqb's rings take a tenth of the time. */
-	if (mount("votesim", SHM, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777,huge=within_size") != 0 &&
-	    mount("votesim", SHM, "tmpfs", MS_NOSUID | MS_NODEV, "mode=1777") != 0)
+	if (mount("votesim", SHM, "tmpfs", MS_NODEV, "mode=1777,huge=within_size") != 0 &&
+	    mount("votesim", SHM, "tmpfs", MS_NODEV, "mode=1777") != 0)
 		return fail_with_errno(why, why_size, "cannot mount a tmpfs on " SHM);
 	if (mkdir(RUN_DIRECTORY, 0755) != 0 || mkdir(NODES, 0755) != 0 || mkdir(ROOT, 0755) != 0)
 		return fail_with_errno(why, why_size, NODES);

@@ -343,7 +343,7 @@ static bool mount_overlay(struct tree_builder *builder, const char *path, const 
 		return false;
 	snprintf(options, sizeof options, "lowerdir=%s%s%s,upperdir=%s,workdir=%s,userxattr",
 		 has_shadow ? shadow : "", has_shadow ? ":" : "", path, upper, work);
-	if (mount("votesim", target, "overlay", MS_NOSUID | MS_NODEV, options) != 0)
+	if (mount("votesim", target, "overlay", MS_NODEV, options) != 0)
 		return false;
 	builder->has_overlay = true;
 	return true;

@@ -218,12 +218,6 @@ long sys_getrusage(ucontext_t *context, long number, const long args[6])
 
 /* ---- signals ---- */
 
-long sys_sigaction(ucontext_t *context, long number, const long args[6])
-{
-	(void)context, (void)number;
-	return handle_sigaction(args[0], (void *)args[1], (void *)args[2], (size_t)args[3]);
-}
-
 long sys_sigprocmask(ucontext_t *context, long number, const long args[6])
 {
 	(void)number;

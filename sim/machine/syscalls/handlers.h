@@ -22,12 +22,14 @@ long host_guard_check(long number, const long args[6]);
 void seed_random(void);
 long handle_getrandom(void *to, size_t size);
 
-/* ---- processes.c ---- */
+/* ---- exec.c ---- */
 /* Saves the variables that exec() must pass on, so that new programs are intercepted too. */
 void save_environment(char **envp);
 /* The path of a file in the run directory, from which this library was loaded. */
 char *run_directory_path(char *path, const char *end, const char *name);
 const char *find_variable(char **envp, const char *name);
+
+/* ---- processes.c ---- */
 /* The caller's pid in votesim's pid namespace; 0: unknown. */
 uint32_t read_host_pid(void);
 

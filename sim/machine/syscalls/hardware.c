@@ -33,7 +33,7 @@ void unregister_rseq(void)
 
 unsigned current_cpu(void)
 {
-	return 0;
+	return (unsigned)__builtin_ctz(ALL_CPUS & ~my_slot()->excluded_cpus);
 }
 
 /* NULL: there is no such thread on the node. */
@@ -62,7 +62,7 @@ long sys_sched_getaffinity(ucontext_t *context, long number, const long args[6])
 		return -ESRCH;
 	if (K(rt_sigpending, mask, sizeof *mask) != 0) /* probes the pointer */
 		return -EFAULT;
-	*mask = ALL_CPUS;
+	*mask = ALL_CPUS & ~(thread ? thread->excluded_cpus : 0);
 	return sizeof *mask;
 }
 
@@ -81,6 +81,8 @@ long sys_sched_setaffinity(ucontext_t *context, long number, const long args[6])
 		return -EPERM;
 	if (!(uint32_t)args[1] || !(*mask & ALL_CPUS))
 		return -EINVAL;
+	if (thread)
+		thread->excluded_cpus = ALL_CPUS & ~*mask;
 	return 0;
 }
 
@@ -102,7 +104,7 @@ long sys_sysinfo(ucontext_t *context, long number, const long args[6])
 	long result = pass_to_kernel(context, number, args);
 
 	if (result == 0)
-		*(struct sysinfo *)args[0] = (struct sysinfo){.uptime = (long)((VIRTUAL_UPTIME_NS + now_ns()) / SECOND_NS),
+		*(struct sysinfo *)args[0] = (struct sysinfo){.uptime = (long)(uptime_ns() / SECOND_NS),
 							      .totalram = NODE_MEMORY_BYTES,
 							      .freeram = NODE_FREE_BYTES,
 							      .procs = 1,

@@ -8,8 +8,11 @@
 #include <elf.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/audit.h>
+#include <linux/futex.h>
 #include <linux/seccomp.h>
 #include <sys/mman.h>
+#include <sys/personality.h>
 #include <sys/prctl.h>
 
 #include "sim/machine/preload/shared_page.h"
@@ -19,10 +22,13 @@
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/hardware.h"
 #include "sim/machine/syscalls/lazy_zero.h"
+#include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/seccomp_filter.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/static_program.h"
+#include "sim/machine/syscalls/tsc.h"
+#include "sim/machine/syscalls/user_memory.h"
 #include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/counter_files.h"
 
@@ -47,7 +53,7 @@ long sys_readlink(ucontext_t *context, long number, const long args[6])
 	char *to = (char *)(number == SYS_readlink ? args[1] : args[2]);
 	size_t capacity = (size_t)(number == SYS_readlink ? args[2] : args[3]), size;
 
-	if (!program || !text_equals(path, "/proc/self/exe"))
+	if (!program || !can_read(path, 1) || !text_equals(path, "/proc/self/exe"))
 		return pass_to_kernel(context, number, args);
 	size = text_length(program);
 	memcpy(to, program, size < capacity ? size : capacity);
@@ -62,18 +68,24 @@ long sys_seccomp(ucontext_t *context, long number, const long args[6])
 
 long sys_prctl(ucontext_t *context, long number, const long args[6])
 {
-	if (args[0] == PR_SET_SECCOMP || args[0] == PR_SET_SYSCALL_USER_DISPATCH)
+	if (args[0] == PR_SET_SECCOMP || args[0] == PR_SET_SYSCALL_USER_DISPATCH || args[0] == PR_SET_TSC)
 		return 0;
+	if (args[0] == PR_GET_TSC)
+		return copy_to_program((void *)args[1], &(int){PR_TSC_ENABLE}, sizeof(int));
 	return pass_to_kernel(context, number, args);
 }
 
 __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *context)
 {
 	greg_t *registers = context->uc_mcontext.gregs;
+	uint64_t *mask = (uint64_t *)(void *)&context->uc_sigmask;
 	const long args[6] = {registers[REG_RDI], registers[REG_RSI], registers[REG_RDX],
 			      registers[REG_R10], registers[REG_R8],  registers[REG_R9]};
 
-	thread_data()->blocked = *(uint64_t *)(void *)&context->uc_sigmask;
+	*mask |= thread_data()->blocked & SIGNAL_BIT(SIGSEGV); /* see tsc.h */
+	thread_data()->blocked = *mask;
+	my_slot()->call = (uint32_t)registers[REG_RAX];
+	my_slot()->call_argument = (uint32_t)args[0];
 	my_slot()->ports = ALL_PORTS;
 	if (my_slot()->is_preempted) { /* other threads have run meanwhile */
 		my_slot()->is_preempted = 0;
@@ -85,13 +97,17 @@ __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *conte
 		my_slot()->may_stop = 0;
 		(void)pending_signal();
 	}
+	*mask = kernel_signal_mask(*mask);
 }
 
 /* Switches to the library's stack: the program's may be too small. */
 static void on_sigsys(int number, siginfo_t *info, void *context)
 {
 	(void)number;
-	(void)info;
+	if (info->si_code > 0 && info->si_arch != AUDIT_ARCH_X86_64) { /* int $0x80 has other numbers */
+		((ucontext_t *)context)->uc_mcontext.gregs[REG_RAX] = refuse(-ENOSYS, "a 32-bit system call");
+		return;
+	}
 	__asm__ volatile("mov %%rsp, %%rbx\nmov %1, %%rsp\ncall handle_sigsys\nmov %%rbx, %%rsp"
 			 : "+D"(context)
 			 : "r"(thread_data()->stack)
@@ -142,6 +158,8 @@ static void seed_stack_guard(uint64_t *auxv, uint64_t *linker)
 	for (; *auxv; auxv += 2) {
 		if (*auxv == AT_RANDOM)
 			handle_getrandom((void *)auxv[1], 16);
+		if (*auxv == AT_SECURE && auxv[1]) /* a set-uid exec() has enabled ASLR again */
+			K(personality, K(personality, 0xffffffff) | ADDR_NO_RANDOMIZE);
 		if (*auxv == AT_BASE)
 			*linker = auxv[1];
 	}
@@ -176,7 +194,7 @@ static bool is_static_loader(const uint64_t *auxv)
 __attribute__((constructor)) static void init_process(int count, char **argv, char **envp)
 {
 	uint32_t pid = (uint32_t)K(getpid);
-	uint64_t *auxv = (uint64_t *)envp, linker = 0, blocked;
+	uint64_t *auxv, linker = 0, blocked;
 	struct shared_thread *previous;
 	bool has_turn;
 
@@ -188,13 +206,14 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 	if (!shared)
 		die("cannot map the memory that programs share with votesim");
 	node = (uint32_t)text_parse_number(find_variable(envp, ENV_NODE_INDEX));
-	while (*auxv++)
-		;
+	auxv = auxv_after(envp);
 	previous = slot_before_exec(pid);
 	has_turn = previous && !previous->is_spawned;
 	attach_slot(previous ? previous : alloc_process_slot(pid));
 	my_slot()->tid = pid;
 	my_slot()->host_pid = read_host_pid();
+	if (atomic_exchange(&my_slot()->is_loading, 0) && !has_turn)
+		K(futex, &my_slot()->is_loading, FUTEX_WAKE, 1);
 	if (!has_turn) {
 		ring_doorbell();
 		acquire_turn();
@@ -209,12 +228,14 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 	replace_vdso(auxv);
 	unregister_rseq();
 	install_sigsys_handler(on_sigsys);
+	tsc_trap_start();
 	intercept_enable();
 	if (shared->uses_seccomp && !previous)
 		install_filter(linker);
 	if (previous) {
 		reset_lineage();
-		blocked = thread_data()->blocked = my_slot()->blocked & ~SIGNAL_BIT(SIGSYS);
+		thread_data()->blocked = my_slot()->blocked & ~SIGNAL_BIT(SIGSYS);
+		blocked = kernel_signal_mask(thread_data()->blocked);
 		(void)pending_signal();
 		K(rt_sigprocmask, SIG_SETMASK, &blocked, 0, 8);
 	}

@@ -1,65 +1,23 @@
 /*
- * clone, fork, exec, exit and wait. Every new thread gets a slot and waits for its turn before it runs program code.
+ * clone, fork, exit and wait. Every new thread gets a slot and waits for its turn before it runs program code.
  */
 #include "sim/machine/syscalls/handlers.h"
 
-#include <elf.h>
 #include <errno.h>
-#include <fcntl.h>
+#include <linux/futex.h>
 #include <sched.h>
 #include <sys/wait.h>
 
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/signals.h"
-#include "sim/machine/syscalls/static_program.h"
+#include "sim/machine/syscalls/tsc.h"
 #include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/counter_files.h"
 
-#define PATH_BYTES 4096
-#define PRELOAD_ASSIGN "LD_PRELOAD="
-#define NODE_ASSIGN ENV_NODE_INDEX "="
-#define PREFIX_ASSIGN ENV_SOCKET_PREFIX "=" /* identifies the processes to kill when the run ends */
-
-static char library[256], node_variable[32], prefix_variable[96];
-
-const char *find_variable(char **envp, const char *name)
-{
-	for (; envp && *envp; envp++)
-		if (text_has_prefix(*envp, name) && (*envp)[text_length(name)] == '=')
-			return *envp + text_length(name) + 1;
-	return NULL;
-}
-
-void save_environment(char **envp)
-{
-	const char *preload = find_variable(envp, "LD_PRELOAD"), *node_index = find_variable(envp, ENV_NODE_INDEX);
-	const char *sockets = find_variable(envp, ENV_SOCKET_PREFIX);
-	char *to = library;
-
-	while (preload && *preload && *preload != ':' && *preload != ' ' && to < library + sizeof library - 1)
-		*to++ = *preload++;
-	*to = '\0';
-	text_append(text_append(node_variable, node_variable + sizeof node_variable, NODE_ASSIGN),
-		    node_variable + sizeof node_variable, node_index ? node_index : "0");
-	if (sockets)
-		text_append(text_append(prefix_variable, prefix_variable + sizeof prefix_variable, PREFIX_ASSIGN),
-			    prefix_variable + sizeof prefix_variable, sockets);
-}
-
-char *run_directory_path(char *path, const char *end, const char *name)
-{
-	char *at = text_append(path, end, library);
-
-	while (at > path && at[-1] != '/')
-		at--;
-	text_append(at, end, name);
-	return path;
-}
-
 uint32_t read_host_pid(void)
 {
-	char path[sizeof library + 16], number[16];
+	char path[300], number[16];
 	long size = K(readlink, run_directory_path(path, path + sizeof path, "proc/self"), number, sizeof number - 1);
 
 	if (shared->prefix[0]) /* nodes have no namespaces */
@@ -93,10 +51,11 @@ __asm__(".text\n.hidden clone_child\n"
 
 void child_start(struct child_frame *child)
 {
-	uint64_t blocked = child->blocked & ~SIGNAL_BIT(SIGSYS);
+	uint64_t blocked = kernel_signal_mask(child->blocked);
 
 	if (child->thread) {
 		attach_slot(child->thread);
+		thread_data()->blocked = child->blocked;
 		my_slot()->tid = (uint32_t)K(gettid);
 		if (child->set_tid)
 			*child->set_tid = my_slot()->tid;
@@ -105,7 +64,7 @@ void child_start(struct child_frame *child)
 		static const stack_t none = {.ss_flags = SS_DISABLE}; /* the parent's signal frame is on that stack */
 
 		K(sigaltstack, &none, 0);
-		thread_data()->spawned->pid = (uint32_t)K(getpid);
+		thread_data()->spawned->pid = thread_data()->spawned->tid = (uint32_t)K(getpid);
 		thread_data()->spawned->host_pid = read_host_pid();
 	}
 	intercept_enable();
@@ -148,18 +107,35 @@ static long clone_thread(const greg_t *registers, const long args[6])
 	return tid;
 }
 
+/* The kernel resumes the parent in the middle of exec(). What is left of that must not overlap with the parent's turn. */
+static void await_loading(struct shared_thread *child, long pid)
+{
+	const struct __kernel_timespec interval = {0, 2 * MILLISECOND_NS};
+	siginfo_t exited = {0};
+
+	while (atomic_load(&child->is_loading) && !exited.si_pid)
+		if (K(futex, &child->is_loading, FUTEX_WAIT, 1, &interval) == -ETIMEDOUT &&
+		    K(waitid, P_PID, pid, &exited, WEXITED | WNOHANG | WNOWAIT | __WALL, 0) != 0)
+			return;
+}
+
 static long clone_spawn(const greg_t *registers, const long args[6])
 {
 	struct shared_thread *thread = alloc_process_slot(0);
 	struct child_frame *child = push_child_frame(args[1], registers, NULL, NULL);
 	char *stack = thread_data()->stack;
+	const uint64_t blocked = thread_data()->blocked;
 	siginfo_t info;
 	long pid;
 
 	thread->is_spawned = 1;
 	thread_data()->spawned = thread;
 	thread_data()->stack = (char *)(((uint64_t)__builtin_frame_address(0) - 1024) & ~63ull);
+	my_slot()->spawned_slot = 1 + (uint32_t)(thread - shared->threads);
 	pid = clone_child(args[0], child, args[2], args[3], args[4]);
+	await_loading(thread, pid);
+	my_slot()->spawned_slot = 0;
+	thread_data()->blocked = blocked;
 	thread_data()->stack = stack;
 	thread_data()->spawned = NULL;
 	if (pid > 0 && thread->is_woken) /* it exited without exec(): wait until it is a zombie */
@@ -173,6 +149,7 @@ static long clone_spawn(const greg_t *registers, const long args[6])
 static long clone_process(greg_t *registers, const long args[6])
 {
 	struct shared_thread *thread = alloc_process_slot(0);
+	const uint64_t blocked = thread_data()->blocked;
 	long pid;
 
 	invalidate_epolls();
@@ -187,6 +164,7 @@ static long clone_process(greg_t *registers, const long args[6])
 	if (pid != 0)
 		return pid;
 	attach_slot(thread);
+	thread_data()->blocked = blocked;
 	my_slot()->pid = my_slot()->tid = (uint32_t)K(getpid);
 	my_slot()->host_pid = read_host_pid();
 	drop_timers(my_slot()->pid, false);
@@ -211,72 +189,6 @@ long handle_clone(ucontext_t *context, long number, const long args[6])
 	if (args[0] & CLONE_VM && args[1])
 		return clone_spawn(registers, args);
 	return clone_process(registers, args);
-}
-
-/* ---- exec ---- */
-
-static size_t list_length(char **list)
-{
-	size_t count = 0;
-
-	while (list && list[count])
-		count++;
-	return count;
-}
-
-/* Our library comes first, then the program's own LD_PRELOAD. */
-static void add_preload(char *to, const char *end, const char *original)
-{
-	to = text_append(text_append(to, end, PRELOAD_ASSIGN), end, library);
-	if (!original || !*original)
-		return;
-	if (text_has_prefix(original, library))
-		original += text_length(library);
-	if (*original && *original != ':')
-		to = text_append(to, end, ":");
-	text_append(to, end, original);
-}
-
-static long exec_program(long dirfd, const char *path, char **argv, char **envp, long flags)
-{
-	size_t count = list_length(envp), argument_count = list_length(argv), at = 0;
-	char *new_envp[count + 5], *loader_argv[argument_count + STATIC_ARGUMENTS];
-	char preload[PATH_BYTES], buffer[STATIC_BYTES], loader[sizeof library + 8];
-	struct shared_thread *thread = thread_data()->spawned ? thread_data()->spawned : my_slot();
-	enum program_kind kind = program_kind(dirfd, path);
-
-	if (kind == PROGRAM_FOREIGN) {
-		static const char message[] =
-			"votesim: a program built for another architecture cannot run on a virtual node\n";
-
-		K(write, 2, message, sizeof message - 1);
-		return -ENOEXEC;
-	}
-	add_preload(preload, preload + sizeof preload, find_variable(envp, "LD_PRELOAD"));
-	new_envp[at++] = preload;
-	new_envp[at++] = node_variable;
-	if (prefix_variable[0])
-		new_envp[at++] = prefix_variable;
-	for (size_t i = 0; i < count; i++)
-		if (!text_has_prefix(envp[i], PRELOAD_ASSIGN) && !text_has_prefix(envp[i], NODE_ASSIGN) &&
-		    !text_has_prefix(envp[i], PREFIX_ASSIGN))
-			new_envp[at++] = envp[i];
-	new_envp[at] = NULL;
-	thread->blocked = thread_data()->blocked;
-	wake_node();
-	report_possible_close();
-	if (kind == PROGRAM_STATIC && static_loader_arguments(dirfd, path, argv, argument_count, loader_argv, buffer))
-		return K(execve, run_directory_path(loader, loader + sizeof loader, SHARED_STATIC_LOADER),
-			 loader_argv, new_envp);
-	return K(execveat, dirfd, path, argv, new_envp, flags);
-}
-
-long sys_exec(ucontext_t *context, long number, const long args[6])
-{
-	(void)context;
-	if (number == SYS_execve)
-		return exec_program(AT_FDCWD, (void *)args[0], (void *)args[1], (void *)args[2], 0);
-	return exec_program(args[0], (void *)args[1], (void *)args[2], (void *)args[3], args[4]);
 }
 
 /* ---- exit and wait ---- */

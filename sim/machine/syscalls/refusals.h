@@ -7,7 +7,7 @@
  * "socket(SOCK_RAW)", once for each pair.
  */
 long refuse(long result, const char *call);
-/* The same, with a reason that completes the warning. */
+/* The same, with a reason that completes the warning. Result 0: the call succeeds, but not as on Linux. */
 long refuse_because(long result, const char *call, const char *reason);
 
 #endif

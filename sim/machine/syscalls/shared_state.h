@@ -29,6 +29,7 @@
 #define SHARED_ADDRESSES 4096u
 #define SHARED_PROXY_REQUESTS 16u
 #define SHARED_CONNECT_ERRORS 256u /* a power of two */
+#define SHARED_REFUSALS 64u
 #define SHARED_NEVER UINT64_MAX
 #define ALL_PROCESSES UINT64_MAX /* a mask of every shared_thread.process_bit */
 
@@ -97,6 +98,11 @@ struct shared_thread {
 	uint64_t futex, futex_order;
 	uint64_t clear_tid;   /* the program's CLONE_CHILD_CLEARTID address */
 	uint64_t blocked;     /* signal mask, carried across exec() */
+	uint64_t started_ns;
+	uint32_t excluded_cpus;       /* the complement of its affinity mask */
+	uint32_t call, call_argument; /* its latest system call, and the first argument */
+	uint32_t spawned_slot;        /* 1 + the slot of the posix_spawn() child that it waits for */
+	_Atomic uint32_t is_loading;  /* a futex: from exec() until this library starts in the new program */
 	char wait_reason[24]; /* completes "NAME waits ..." */
 };
 
@@ -133,6 +139,18 @@ struct shared_address {
 
 struct shared_connect_error { /* why connect(2) to another node failed */
 	uint32_t node, port, error;
+};
+
+struct shared_boot { /* see ../boots.h */
+	int64_t realtime_ns, monotonic_ns; /* what these clocks would show at virtual time 0 */
+	uint64_t id[2];
+	uint64_t last_tsc;
+	uint32_t count, is_off;
+};
+
+struct shared_refusal { /* see refusals.h */
+	uint32_t node, error;
+	char program[16], call[64], reason[160];
 };
 
 struct shared {
@@ -182,6 +200,9 @@ struct shared {
 	uint64_t sent_to[SHARED_NODES / 64]; /* bitmap of destination nodes */
 	uint8_t delays_own[SHARED_NODES];    /* by node: votesim forwards even the datagrams to its own addresses */
 	struct shared_connect_error connect_errors[SHARED_CONNECT_ERRORS];
+	struct shared_boot boots[SHARED_NODES];
+	uint32_t refusal_count;
+	struct shared_refusal refusals[SHARED_REFUSALS];
 	struct shared_thread threads[SHARED_THREADS];
 	struct shared_timer timers[SHARED_TIMERS];
 	struct shared_file files[SHARED_FILES];

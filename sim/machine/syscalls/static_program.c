@@ -4,6 +4,8 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <sys/mman.h>
+#include <sys/prctl.h>
+#include <unistd.h>
 
 #define SCRIPTS_MAX 4 /* nested interpreters */
 #define SEGMENTS_MAX 32
@@ -82,15 +84,20 @@ static enum program_kind inspect_program(long dirfd, const char *path, int scrip
 	return kind;
 }
 
-/* It has no PT_INTERP, but honours LD_PRELOAD when it is run directly. */
-static bool is_dynamic_linker(const char *path)
+static const char *base_name(const char *path)
 {
 	const char *name = path;
 
 	for (const char *at = path; *at; at++)
 		if (*at == '/')
 			name = at + 1;
-	return text_has_prefix(name, "ld-linux") || text_has_prefix(name, "ld-musl");
+	return name;
+}
+
+/* It has no PT_INTERP, but honours LD_PRELOAD when it is run directly. */
+static bool is_dynamic_linker(const char *path)
+{
+	return text_has_prefix(base_name(path), "ld-linux") || text_has_prefix(base_name(path), "ld-musl");
 }
 
 enum program_kind program_kind(long dirfd, const char *path)
@@ -111,8 +118,12 @@ static long resolve_path(long dirfd, const char *path, char *to)
 		return fd;
 	text_append_number(link + text_length(link), link + sizeof link, (uint64_t)fd);
 	size = K(readlink, link, to, PATH_MAX - 1);
-	K(close, fd);
 	to[size > 0 ? size : 0] = '\0';
+	if (size > 0 && K(access, to, F_OK) != 0) { /* a memfd, or deleted: the loader inherits the descriptor */
+		K(fcntl, fd, F_SETFD, 0);
+		return text_append(to, to + PATH_MAX, link) - to;
+	}
+	K(close, fd);
 	return size;
 }
 
@@ -152,6 +163,16 @@ bool static_loader_arguments(long dirfd, const char *path, char **argv, size_t c
 }
 
 /* ---- in the loader ---- */
+
+/* Each variable that the dynamic linker removes for a set-uid program leaves one more NULL. */
+uint64_t *auxv_after(char **envp)
+{
+	while (*envp)
+		envp++;
+	while (!*envp)
+		envp++;
+	return (uint64_t *)envp;
+}
 
 const char *static_program_path(void)
 {
@@ -221,15 +242,20 @@ _Noreturn void load_static_program(long *stack, void (*on_mapped)(void))
 	long count = stack[0] - 2;
 	struct loaded_image image;
 	uint64_t *auxv;
+	char **envp;
 
 	text_append(loaded_path, loaded_path + sizeof loaded_path, (const char *)stack[2]);
 	image = map_program(loaded_path);
 	on_mapped();
 	stack += 2;
 	stack[0] = count;
-	auxv = (uint64_t *)stack + 1 + count + 1;
-	while (*auxv++) /* skip the environment */
-		;
+	K(prctl, PR_SET_NAME, base_name(loaded_path));
+	envp = (char **)stack + 1 + count + 1;
+	auxv = auxv_after(envp);
+	while (*envp)
+		envp++;
+	while ((uint64_t *)++envp < auxv) /* the program expects a single NULL */
+		envp[-1] = (char *)"VOTESIM_STATIC=1";
 	for (; *auxv; auxv += 2)
 		switch (*auxv) {
 		case AT_PHDR:

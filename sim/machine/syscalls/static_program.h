@@ -27,6 +27,9 @@ enum program_kind program_kind(long dirfd, const char *path);
 bool static_loader_arguments(long dirfd, const char *path, char **argv, size_t count, char **loader_argv,
 			     char buffer[STATIC_BYTES]);
 
+/* The auxiliary vector on the initial stack. */
+uint64_t *auxv_after(char **envp);
+
 /* The static program loaded into this process; NULL: none. */
 const char *static_program_path(void);
 /* Runs in the loader. stack: the initial stack, which starts with argc. */

@@ -40,6 +40,8 @@ struct shared_thread *alloc_thread_slot(uint32_t pid)
 		thread->image = current_image();
 		thread->process_bit = has_slot ? my_slot()->process_bit : 0;
 		thread->lineage = has_slot ? my_slot()->lineage : 0;
+		thread->excluded_cpus = has_slot ? my_slot()->excluded_cpus : 0;
+		thread->started_ns = now_ns();
 		if (shared->slots_used <= i)
 			shared->slots_used = i + 1;
 		atomic_store(&thread->state, THREAD_NEW);

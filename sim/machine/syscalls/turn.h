@@ -35,7 +35,7 @@ static inline struct thread_data *thread_data(void)
 {
 	struct thread_data *data;
 
-	__asm__("mov %%gs:0, %0" : "=r"(data));
+	__asm__ volatile("mov %%gs:0, %0" : "=r"(data)); /* volatile: attach_slot() changes it */
 	return data;
 }
 
@@ -50,6 +50,12 @@ static inline struct shared_thread *my_slot(void)
 static inline uint64_t now_ns(void)
 {
 	return atomic_load_explicit(&shared->now_ns, memory_order_relaxed);
+}
+
+/* Since the node booted. */
+static inline uint64_t uptime_ns(void)
+{
+	return now_ns() + (uint64_t)shared->boots[node].monotonic_ns;
 }
 
 /* The deadline `ns` from now; SHARED_NEVER if that would overflow. */

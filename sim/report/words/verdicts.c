@@ -177,6 +177,8 @@ void put_run_command(FILE *file, const struct run_result *result)
 	put_program_options(file, result->scenario);
 	if (result->strict)
 		fputs(" --strict", file);
+	if (result->twice)
+		fputs(" --twice", file);
 	fputs(" -v", file);
 }
 

@@ -1,0 +1,14 @@
+/* Each node's clocks and boot id, for the system call engine. They follow from the run's seed. */
+#ifndef SIM_MACHINE_BOOTS_H
+#define SIM_MACHINE_BOOTS_H
+
+#include <stdbool.h>
+
+#include "sim/machine/syscalls/shared_state.h"
+
+/* At virtual time 0, every node has been up for about an hour. */
+void boots_init(struct shared *shared);
+/* A node that gets power after it had lost it starts a new boot. */
+void boots_set_power(struct shared *shared, uint32_t node, bool has_power);
+
+#endif
