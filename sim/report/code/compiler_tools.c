@@ -1,0 +1,324 @@
+#include "sim/report/code/compiler_tools.h"
+
+#include <unistd.h>
+#include <yaml.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/programs/instrumented/counter_layout.h"
+#include "sim/programs/instrumented/host_tool.h"
+
+struct module_reading {
+	const char *path, *scratch;
+	const uint64_t *counters;
+	struct counter_layout layout;
+	char gcov[PATH_MAX], llvm_profdata[PATH_MAX], llvm_cov[PATH_MAX];
+	uint32_t llvm_major;
+	struct source_coverage *coverage;
+	char *why;
+	size_t why_size;
+};
+
+/* ---- tools ---- */
+
+/* The file formats change with each major version. Returns the tool's; 0: it is missing, or is not the wanted one. */
+static uint32_t find_tool(const char *variable, const char *name, uint32_t wanted_major, char path[PATH_MAX])
+{
+	uint32_t major = host_tool_find(variable, name, wanted_major, path) ? host_tool_major(path) : 0;
+
+	return !wanted_major || major == wanted_major ? major : 0;
+}
+
+static bool find_gcov(struct module_reading *reading)
+{
+	const uint32_t major = reading->layout.objects[0].gcc_major;
+
+	if (major < GCC_MAJOR_MIN)
+		return fail_with(reading->why, reading->why_size, "it was built with gcc %u: use gcc %u or newer", major,
+				 GCC_MAJOR_MIN);
+	return find_tool("GCOV", "gcov", major, reading->gcov) ||
+	       fail_with(reading->why, reading->why_size,
+			 "it was built with gcc %u, whose gcov is needed: install it (package gcc-%u), or set GCOV to its "
+			 "path",
+			 major, major);
+}
+
+static bool find_llvm_tools(struct module_reading *reading)
+{
+	const uint32_t major = reading->layout.clang_major;
+	char package[24] = "llvm";
+
+	if (major && major < LLVM_MAJOR_MIN)
+		return fail_with(reading->why, reading->why_size, "it was built with clang %u: use clang %u or newer",
+				 major, LLVM_MAJOR_MIN);
+	if (major)
+		(void)snprintf(package, sizeof package, "llvm-%u", major);
+	reading->llvm_major = find_tool("LLVM_PROFDATA", "llvm-profdata", major, reading->llvm_profdata);
+	return (reading->llvm_major && find_tool("LLVM_COV", "llvm-cov", reading->llvm_major, reading->llvm_cov)) ||
+	       fail_with(reading->why, reading->why_size,
+			 "it was built with clang, whose llvm-profdata and llvm-cov are needed: install them (package %s), "
+			 "or set LLVM_PROFDATA and LLVM_COV to their paths",
+			 package);
+}
+
+static bool find_tools(struct module_reading *reading)
+{
+	if (reading->layout.llvm_counter_count && !elf_section(&reading->layout.elf, "__llvm_covmap"))
+		return fail_with(reading->why, reading->why_size,
+				 "it has clang's counters, but no map to its sources: add -fcoverage-mapping to its flags");
+	return (!reading->layout.object_count || find_gcov(reading)) &&
+	       (!reading->layout.llvm_counter_count || find_llvm_tools(reading));
+}
+
+bool compiler_tools_check(const char *module_path, char *why, size_t why_size)
+{
+	struct module_reading reading = {.why = why, .why_size = why_size};
+	bool is_ready;
+
+	if (!counter_layout_open(&reading.layout, module_path))
+		return !has_clang_gcov(module_path) ||
+		       fail_with(why, why_size,
+				 "clang's --coverage is not supported: build with -fprofile-instr-generate "
+				 "-fcoverage-mapping, or with gcc");
+	is_ready = find_tools(&reading);
+	counter_layout_close(&reading.layout);
+	return is_ready;
+}
+
+/* ---- paths ---- */
+
+/*
+ * Finds a file of the build whose recorded path may be wrong, because the tree has moved or -ffile-prefix-map has cut
+ * its start: the longest end of the path that exists below a parent directory of the module. NULL: there is none.
+ */
+static char *locate(const struct module_reading *reading, const char *path)
+{
+	char *found = *path == '/' ? realpath(path, NULL) : NULL;
+
+	for (const char *end = path; !found && end; end = strchr(end + 1, '/')) {
+		for (size_t length = strlen(reading->path); !found && length-- > 1;) {
+			char *candidate;
+
+			if (reading->path[length] != '/')
+				continue;
+			candidate = text_format("%.*s/%s", (int)length, reading->path, end);
+			found = realpath(candidate, NULL);
+			free(candidate);
+		}
+	}
+	return found;
+}
+
+static struct covered_file *source_file(const struct module_reading *reading, const char *directory, const char *name)
+{
+	char *path = *name == '/' || !*directory ? text_copy(name) : text_format("%s/%s", directory, name);
+	char *found = locate(reading, path);
+	struct covered_file *file = source_coverage_file(reading->coverage, found ? found : path);
+
+	free(found);
+	free(path);
+	return file;
+}
+
+static bool close_scratch_file(const struct module_reading *reading, FILE *file, const char *path)
+{
+	return (file && fclose(file) == 0) || fail_with_errno(reading->why, reading->why_size, "%s", path);
+}
+
+/* ---- gcov, whose JSON is also YAML ---- */
+
+static yaml_node_t *member(yaml_document_t *json, const yaml_node_t *object, const char *key)
+{
+	if (!object || object->type != YAML_MAPPING_NODE)
+		return NULL;
+	for (const yaml_node_pair_t *pair = object->data.mapping.pairs.start; pair < object->data.mapping.pairs.top;
+	     pair++) {
+		const yaml_node_t *name = yaml_document_get_node(json, pair->key);
+
+		if (name->type == YAML_SCALAR_NODE && strcmp((const char *)name->data.scalar.value, key) == 0)
+			return yaml_document_get_node(json, pair->value);
+	}
+	return NULL;
+}
+
+static const char *member_text(yaml_document_t *json, const yaml_node_t *object, const char *key)
+{
+	const yaml_node_t *value = member(json, object, key);
+
+	return value && value->type == YAML_SCALAR_NODE ? (const char *)value->data.scalar.value : "";
+}
+
+/* NULL: past the end. */
+static yaml_node_t *item(yaml_document_t *json, const yaml_node_t *array, uint32_t index)
+{
+	if (!array || array->type != YAML_SEQUENCE_NODE ||
+	    index >= array->data.sequence.items.top - array->data.sequence.items.start)
+		return NULL;
+	return yaml_document_get_node(json, array->data.sequence.items.start[index]);
+}
+
+/* The tools print an underflow as a negative or as a huge number. */
+static int64_t parse_hits(const char *text)
+{
+	return (int64_t)strtoull(text, NULL, 10);
+}
+
+static void add_gcov_line(struct covered_file *file, yaml_document_t *json, const yaml_node_t *line)
+{
+	const uint64_t number = strtoull(member_text(json, line, "line_number"), NULL, 10);
+	const yaml_node_t *branches = member(json, line, "branches"), *branch;
+
+	covered_file_add_line(file, number, parse_hits(member_text(json, line, "count")));
+	for (uint32_t i = 0; (branch = item(json, branches, i)); i++)
+		covered_file_add_branch(file, number, i, parse_hits(member_text(json, branch, "count")));
+}
+
+static bool parse_gcov_json(const struct module_reading *reading, const char *text)
+{
+	const yaml_node_t *root, *source, *line;
+	yaml_document_t json;
+	yaml_parser_t parser;
+	bool is_valid;
+
+	if (!yaml_parser_initialize(&parser))
+		memory_out();
+	yaml_parser_set_input_string(&parser, (const unsigned char *)text, strlen(text));
+	is_valid = yaml_parser_load(&parser, &json);
+	yaml_parser_delete(&parser);
+	if (!is_valid)
+		return fail_with(reading->why, reading->why_size, "gcov's output is not valid JSON");
+	root = yaml_document_get_root_node(&json);
+	for (uint32_t i = 0; (source = item(&json, member(&json, root, "files"), i)); i++) {
+		struct covered_file *file = source_file(reading, member_text(&json, root, "current_working_directory"),
+							member_text(&json, source, "file"));
+
+		for (uint32_t k = 0; (line = item(&json, member(&json, source, "lines"), k)); k++)
+			add_gcov_line(file, &json, line);
+	}
+	yaml_document_delete(&json);
+	return true;
+}
+
+/* The compiler wrote the notes next to the object file. -fprofile-dir turns that path into a name, with '#' for '/'. */
+static char *find_notes(const struct module_reading *reading, const struct gcov_object *object)
+{
+	const char *name = basename(object->data_path), *data_path = *name == '#' ? name : object->data_path;
+	char *path = text_format("%.*s.gcno", (int)(strlen(data_path) - strlen(".gcda")), data_path), *found;
+
+	for (char *at = path; *name == '#' && (at = strchr(at, '#'));)
+		*at = '/';
+	found = locate(reading, path);
+	if (!found)
+		(void)fail_with(reading->why, reading->why_size,
+				"%s is missing: keep the .gcno files of the build where the compiler wrote them", path);
+	free(path);
+	return found;
+}
+
+static bool write_gcda(const struct module_reading *reading, const struct gcov_object *object, const char *path)
+{
+	FILE *file = fopen(path, "we");
+
+	if (file)
+		counter_layout_write_gcda(&reading->layout, object, reading->counters, file);
+	return close_scratch_file(reading, file, path);
+}
+
+static bool read_gcov_object(const struct module_reading *reading, const struct gcov_object *object)
+{
+	char *data = text_format("%s/object.gcda", reading->scratch),
+	     *link = text_format("%s/object.gcno", reading->scratch);
+	const char *const arguments[] = {reading->gcov, "--json-format", "--stdout", "--branch-probabilities", data, NULL};
+	char *notes = find_notes(reading, object), *json = NULL;
+	bool is_read;
+
+	if (notes && symlink(notes, link) != 0)
+		(void)fail_with_errno(reading->why, reading->why_size, "%s", link);
+	else if (notes && write_gcda(reading, object, data))
+		json = host_tool_run(arguments, reading->why, reading->why_size);
+	if (notes && !json && strstr(reading->why, "stamp mismatch"))
+		(void)fail_with(reading->why, reading->why_size, "%s is from another build: rebuild the program", notes);
+	is_read = json && parse_gcov_json(reading, json);
+	(void)unlink(data);
+	(void)unlink(link);
+	free(json);
+	free(notes);
+	free(link);
+	free(data);
+	return is_read;
+}
+
+/* ---- llvm-cov, in lcov's format: "SF:PATH", "DA:LINE,HITS", "BRDA:LINE,BLOCK,BRANCH,HITS" ---- */
+
+static void parse_lcov(const struct module_reading *reading, char *text)
+{
+	struct covered_file *file = NULL;
+	uint64_t branch_line = 0;
+	uint32_t branch = 0;
+
+	for (const char *line; (line = strsep(&text, "\n"));) {
+		const char *colon = strchr(line, ':'), *comma = strrchr(line, ',');
+		const uint64_t number = colon ? strtoull(colon + 1, NULL, 10) : 0;
+
+		if (strncmp(line, "SF:", 3) == 0) {
+			file = source_file(reading, "", line + 3);
+			branch_line = 0;
+		} else if (strncmp(line, "DA:", 3) == 0 && comma) {
+			covered_file_add_line(file, number, parse_hits(comma + 1));
+		} else if (strncmp(line, "BRDA:", 5) == 0 && comma) {
+			branch = number == branch_line ? branch + 1 : 0;
+			branch_line = number;
+			covered_file_add_branch(file, number, branch, parse_hits(comma + 1));
+		}
+	}
+}
+
+static bool read_llvm_profile(const struct module_reading *reading)
+{
+	char *raw = text_format("%s/module.profraw", reading->scratch),
+	     *indexed = text_format("%s/module.profdata", reading->scratch), *merged = NULL, *lcov = NULL;
+	const char *const merge[] = {reading->llvm_profdata, "merge", "-o", indexed, raw, NULL};
+	const char *const export[] = {reading->llvm_cov, "export", "-format=lcov", "-instr-profile",
+				      indexed,           reading->path, NULL};
+	FILE *file = fopen(raw, "we");
+	bool is_read;
+
+	if (file)
+		counter_layout_write_profraw(&reading->layout, reading->llvm_major, reading->counters, file);
+	if (close_scratch_file(reading, file, raw))
+		merged = host_tool_run(merge, reading->why, reading->why_size);
+	if (merged)
+		lcov = host_tool_run(export, reading->why, reading->why_size);
+	is_read = lcov != NULL;
+	if (is_read)
+		parse_lcov(reading, lcov);
+	(void)unlink(raw);
+	(void)unlink(indexed);
+	free(lcov);
+	free(merged);
+	free(indexed);
+	free(raw);
+	return is_read;
+}
+
+bool compiler_tools_read(const struct module_counters *module, const char *scratch, struct source_coverage *coverage,
+			 char *why, size_t why_size)
+{
+	struct module_reading reading = {.path = module->path,
+					 .scratch = scratch,
+					 .counters = module->values,
+					 .coverage = coverage,
+					 .why = why,
+					 .why_size = why_size};
+	bool is_read;
+
+	if (!counter_layout_open(&reading.layout, module->path))
+		return fail_with(why, why_size, "it exists only on a node: build it in the scenario's directory");
+	is_read = (reading.layout.counter_count == module->count ||
+		   fail_with(why, why_size, "it was rebuilt during the runs: run them again")) &&
+		  find_tools(&reading) && (!reading.layout.llvm_counter_count || read_llvm_profile(&reading));
+	for (uint32_t i = 0; is_read && i < reading.layout.object_count; i++)
+		is_read = read_gcov_object(&reading, &reading.layout.objects[i]);
+	counter_layout_close(&reading.layout);
+	return is_read;
+}

@@ -1,0 +1,179 @@
+#include "sim/report/code/source_formats.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/printable.h"
+#include "sim/base/text.h"
+#include "sim/base/xml_text.h"
+
+void write_markup_text(FILE *to, const char *text)
+{
+	char *shown = printable_copy(text);
+
+	for (const char *at = shown; *at; at++)
+		xml_write_char(to, *at);
+	free(shown);
+}
+
+/* ---- the terminal ---- */
+
+static void print_share(FILE *to, uint64_t hit, uint64_t all)
+{
+	char percent[PERCENT_SIZE], fraction[48];
+
+	(void)snprintf(fraction, sizeof fraction, "%" PRIu64 " of %" PRIu64, hit, all);
+	fprintf(to, "  %7s  %-14s", format_percent(hit, all, percent), all ? fraction : "");
+}
+
+static void print_row(FILE *to, struct code_tally tally, const char *name)
+{
+	print_share(to, tally.lines_hit, tally.lines);
+	print_share(to, tally.branches_hit, tally.branches);
+	fputs("  ", to);
+	put_printable(to, name);
+	fputc('\n', to);
+}
+
+void source_coverage_print(FILE *to, const struct source_coverage *coverage)
+{
+	fprintf(to, "code coverage\n  %7s  %-14s  %8s %-14s  file\n", "lines", "", "branches", "");
+	for (uint32_t i = 0; i < coverage->file_count; i++) {
+		struct code_tally tally = {0};
+
+		covered_file_tally(&coverage->files[i], &tally);
+		print_row(to, tally, source_coverage_name(coverage, &coverage->files[i]));
+	}
+	if (coverage->file_count > 1)
+		print_row(to, source_coverage_tally(coverage), "total");
+}
+
+/* ---- Cobertura: each directory is a package, and each file a class ---- */
+
+static void write_rate(FILE *to, const char *name, uint64_t hit, uint64_t all)
+{
+	const uint64_t rate = all ? 10000 * hit / all : 10000;
+
+	fprintf(to, " %s-rate=\"%" PRIu64 ".%04" PRIu64 "\"", name, rate / 10000, rate % 10000);
+}
+
+static void write_rates(FILE *to, struct code_tally tally)
+{
+	write_rate(to, "line", tally.lines_hit, tally.lines);
+	write_rate(to, "branch", tally.branches_hit, tally.branches);
+	fputs(" complexity=\"0\">\n", to);
+}
+
+static void write_class(FILE *to, const struct source_coverage *coverage, const struct covered_file *file)
+{
+	struct code_tally tally = {0};
+
+	covered_file_tally(file, &tally);
+	fputs("<class name=\"", to);
+	write_markup_text(to, basename(file->path));
+	fputs("\" filename=\"", to);
+	write_markup_text(to, source_coverage_name(coverage, file));
+	fputc('"', to);
+	write_rates(to, tally);
+	fputs("<methods/>\n<lines>\n", to);
+	for (uint32_t i = 0; i < file->line_end; i++) {
+		const struct covered_line *line = &file->lines[i];
+		const uint32_t hit = covered_line_branches_hit(line);
+
+		if (!line->is_code)
+			continue;
+		fprintf(to, "<line number=\"%u\" hits=\"%" PRIu64 "\"", i, line->hits);
+		if (line->branch_count)
+			fprintf(to, " branch=\"true\" condition-coverage=\"%u%% (%u/%u)\"/>\n",
+				100 * hit / line->branch_count, hit, line->branch_count);
+		else
+			fputs(" branch=\"false\"/>\n", to);
+	}
+	fputs("</lines>\n</class>\n", to);
+}
+
+static bool have_same_directory(const struct covered_file *one, const struct covered_file *other)
+{
+	const size_t length = (size_t)(basename(one->path) - one->path);
+
+	return length == (size_t)(basename(other->path) - other->path) && memcmp(one->path, other->path, length) == 0;
+}
+
+/* Writes the package of this file, unless an earlier file has done so. */
+static void write_package(FILE *to, const struct source_coverage *coverage, uint32_t first)
+{
+	const struct covered_file *files = coverage->files;
+	const char *name = source_coverage_name(coverage, &files[first]), *slash = strrchr(name, '/');
+	struct code_tally tally = {0};
+	char *directory;
+
+	for (uint32_t i = 0; i < coverage->file_count; i++) {
+		if (!have_same_directory(&files[i], &files[first]))
+			continue;
+		if (i < first)
+			return;
+		covered_file_tally(&files[i], &tally);
+	}
+	directory = slash ? text_format("%.*s", (int)(slash - name), name) : text_format(".");
+	fputs("<package name=\"", to);
+	write_markup_text(to, directory);
+	free(directory);
+	fputc('"', to);
+	write_rates(to, tally);
+	fputs("<classes>\n", to);
+	for (uint32_t i = first; i < coverage->file_count; i++)
+		if (have_same_directory(&files[i], &files[first]))
+			write_class(to, coverage, &files[i]);
+	fputs("</classes>\n</package>\n", to);
+}
+
+void source_coverage_write_cobertura(FILE *to, const struct source_coverage *coverage)
+{
+	const struct code_tally tally = source_coverage_tally(coverage);
+
+	fprintf(to,
+		"<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<coverage version=\"votesim\" timestamp=\"0\" "
+		"lines-covered=\"%" PRIu64 "\" lines-valid=\"%" PRIu64 "\" branches-covered=\"%" PRIu64
+		"\" branches-valid=\"%" PRIu64 "\"",
+		tally.lines_hit, tally.lines, tally.branches_hit, tally.branches);
+	write_rates(to, tally);
+	fputs("<sources><source>", to);
+	write_markup_text(to, coverage->root);
+	fputs("</source></sources>\n<packages>\n", to);
+	for (uint32_t i = 0; i < coverage->file_count; i++)
+		write_package(to, coverage, i);
+	fputs("</packages>\n</coverage>\n", to);
+}
+
+/* ---- lcov's tracefile, which lcov can merge with others ---- */
+
+static void write_lcov_record(FILE *to, const struct covered_file *file)
+{
+	struct code_tally tally = {0};
+
+	covered_file_tally(file, &tally);
+	fputs("SF:", to);
+	put_printable(to, file->path);
+	fputc('\n', to);
+	for (uint32_t i = 0; i < file->line_end; i++) {
+		const struct covered_line *line = &file->lines[i];
+
+		if (line->is_code)
+			fprintf(to, "DA:%u,%" PRIu64 "\n", i, line->hits);
+		for (uint32_t k = 0; k < line->branch_count; k++) {
+			if (line->hits)
+				fprintf(to, "BRDA:%u,0,%u,%" PRIu64 "\n", i, k, line->branch_hits[k]);
+			else
+				fprintf(to, "BRDA:%u,0,%u,-\n", i, k);
+		}
+	}
+	fprintf(to, "BRF:%" PRIu64 "\nBRH:%" PRIu64 "\nLF:%" PRIu64 "\nLH:%" PRIu64 "\nend_of_record\n", tally.branches,
+		tally.branches_hit, tally.lines, tally.lines_hit);
+}
+
+void source_coverage_write_lcov(FILE *to, const struct source_coverage *coverage)
+{
+	for (uint32_t i = 0; i < coverage->file_count; i++)
+		write_lcov_record(to, &coverage->files[i]);
+}

@@ -1,0 +1,23 @@
+/* Writes the coverage of sources for terminals, CI servers and browsers. */
+#ifndef SIM_REPORT_CODE_SOURCE_FORMATS_H
+#define SIM_REPORT_CODE_SOURCE_FORMATS_H
+
+#include <stdio.h>
+
+#include "sim/report/code/source_coverage.h"
+
+/* source_formats.c */
+void source_coverage_print(FILE *to, const struct source_coverage *coverage);
+void source_coverage_write_cobertura(FILE *to, const struct source_coverage *coverage);
+void source_coverage_write_lcov(FILE *to, const struct source_coverage *coverage);
+/* A user's text, escaped for XML and HTML. */
+void write_markup_text(FILE *to, const char *text);
+
+/* source_html.c: an index, and a page for each file, all in one directory. */
+#define SOURCE_INDEX_PAGE "index.html"
+/* The caller frees the name. */
+char *source_page_name(const struct source_coverage *coverage, uint32_t file);
+void source_coverage_write_index(FILE *to, const struct source_coverage *coverage);
+void source_coverage_write_page(FILE *to, const struct source_coverage *coverage, uint32_t file);
+
+#endif
