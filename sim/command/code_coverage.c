@@ -12,8 +12,8 @@
 #include "sim/report/code/source_formats.h"
 
 #define WHY_SIZE (PATH_MAX + 256)
-#define NOT_INSTRUMENTED                                                                                       \
-	"no instrumented code ran: build corosync or your program with gcc --coverage, or with clang "         \
+#define NOT_INSTRUMENTED                                                                               \
+	"no instrumented code ran: build corosync or your program with gcc --coverage, or with clang " \
 	"-fprofile-instr-generate -fcoverage-mapping"
 
 static int module_error(const char *module, const char *why)
@@ -79,7 +79,8 @@ int code_coverage_open(struct code_coverage *coverage, struct live_settings *liv
 	if (!with_programs)
 		return coverage->is_optional ? 0 : code_coverage_refuse(coverage);
 	if (!engine_will_intercept(live_time_mode(with_programs, live))) {
-		fputs("votesim: --coverage: the code of real programs is measured only with system call interception, "
+		fputs("votesim: --coverage: the code of real programs is measured only with system call "
+		      "interception, "
 		      "and not with --time running\n",
 		      stderr);
 		return coverage->is_optional ? 0 : EXIT_USAGE;

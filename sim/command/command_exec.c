@@ -225,7 +225,10 @@ static int run_one(struct exec_command *command, const struct collection *collec
 	if (status == 0)
 		status = open_recording(&command->programs, &(const struct scenario *){&scenario}, 1);
 	if (status == 0)
-		status = run_program(command, &scenario);
+		status = code_coverage_open(&command->programs.coverage, &command->programs.live,
+					    &(const struct scenario *){&scenario}, 1);
+	if (status == 0)
+		status = code_coverage_finish(&command->programs.coverage, run_program(command, &scenario), stderr);
 	if (command->trace && output_close(command->trace, command->trace_path) != 0)
 		status = EXIT_USAGE;
 	scenario_free_added(&scenario);

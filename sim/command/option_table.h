@@ -109,7 +109,7 @@ OPTION(TRACE_ALL, "trace-all", 0, NOTHING, 1, RUN, "trace every event, not only 
 TITLE(COVERAGE, RUN, "Coverage:")
 OPTION(COVERAGE, "coverage", 0, TEXT("DIR"), 1, RUN,
 	"write DIR/coverage.html and .json: what your scenarios cover, and commands that generate the missing "
-	"scenarios")
+	"scenarios; also the lines and branches of an instrumented corosync or program")
 OPTION(COVERAGE_MIN, "coverage-min", 0, TEXT("KIND=PERCENT|FILE"), 1, RUN,
 	"fail if coverage is lower; kinds: flags, rules, errors, failures, configuration, history, pairs, ...")
 TITLE(REAL, RUN, "Real corosync and real programs:")
@@ -137,6 +137,8 @@ OPTION(RECORDING, "record", 0, TEXT("FILE"), 3, RUN | EXEC,
 	"record everything that the real programs do, for votesim replay FILE")
 OPTION(KEEP, "keep", 0, TEXT("DIR"), 3, RUN | EXEC,
 	"keep the files that real programs write on each node, in DIR/NODE")
+OPTION(CODE_COVERAGE, "coverage", 0, TEXT("DIR"), 4, EXEC | EXPLORE | SWARM,
+	"write the line and branch coverage of an instrumented corosync or program to DIR, as HTML and Cobertura")
 OPTION(SHARE, "share", 0, TEXT("DIR"), 4, RUN | EXEC | REPLAY | SHRINK | EXPLORE | SWARM | CAMPAIGN,
 	"let all nodes write to this host directory; may be repeated")
 

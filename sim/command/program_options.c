@@ -74,6 +74,9 @@ int parse_program_option(struct program_options *options, const struct option_gi
 		options->keep.directory = given->text;
 		options->live.keep = &options->keep;
 		return 0;
+	case OPTION_CODE_COVERAGE:
+		options->coverage.directory = given->text;
+		return 0;
 	case OPTION_SHARE:
 		return parse_share(given->text);
 	case OPTION_PACEMAKER:

@@ -9,6 +9,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "sim/command/code_coverage.h"
 #include "sim/command/options.h"
 #include "sim/programs/live_run.h"
 #include "sim/stage/collect.h"
@@ -20,6 +21,7 @@ struct program_options {      /* initialize with PROGRAM_OPTIONS_NONE */
 	const char *record; /* --record: path; NULL: not given */
 	FILE *recording;
 	struct live_keep keep;
+	struct code_coverage coverage;
 };
 #define PROGRAM_OPTIONS_NONE                                                       \
 	{                                                                          \
@@ -28,7 +30,7 @@ struct program_options {      /* initialize with PROGRAM_OPTIONS_NONE */
 
 /* --pacemaker applies to the whole process. */
 int parse_pacemaker_option(const char *directory);
-/* --real, --programs, --pacemaker, --time, --speed, --record, --keep, --share. */
+/* --real, --programs, --pacemaker, --time, --speed, --record, --keep, --share, --coverage. */
 int parse_program_option(struct program_options *options, const struct option_given *given);
 /*
  * Scenarios may be untrusted. Without --programs, a scenario that starts programs is an error if its file was named

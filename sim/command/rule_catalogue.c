@@ -28,6 +28,7 @@ static const struct {
 	{RULE_MESSAGES, "Messages between nodes"},
 	{RULE_SYNC_ENDS, "Liveness"},
 	{RULE_PROCESS_GROUP, "Real daemons (--real)"},
+	{RULE_ASAN, "Real programs built with a sanitizer"},
 };
 
 static const struct id_description warnings[] = {
@@ -41,6 +42,7 @@ static const struct id_description warnings[] = {
 	{"no-node-started", "Every node refused its configuration."},
 	{"refused-syscall", "A real program made a system call that a virtual node does not support."},
 	{"preempted", "A real program computed for so long that the run may not be reproducible."},
+	{"misaligned", "UBSan reports misaligned accesses in the real corosync."},
 	{"no-description", "The scenario has no description."},
 	{"name-twice", "Two of the given scenarios have the same name."},
 	{"expects-nothing", "No step has an expectation, and the scenario lists no findings."},

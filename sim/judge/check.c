@@ -10,6 +10,7 @@
 
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
+#include "sim/judge/sanitizer_rules.h"
 
 /* ---- the block ---- */
 
@@ -503,6 +504,8 @@ static void observe_others(const struct judge *judge)
 		inert_server(judge);
 		qnetd_rules_observe(judge);
 	}
+	if (kind == OBSERVE_LOG)
+		sanitizer_rules_observe(judge);
 	if (kind >= OBSERVE_PROGRAM_STARTED && kind <= OBSERVE_LOG) {
 		programs_observe(judge);
 		resources_observe(judge);

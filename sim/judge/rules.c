@@ -265,6 +265,10 @@ const struct rule check_rules[] = {
 	[RULE_NO_STORM] = {"no-storm", RULE_ALWAYS,
 			   "Real daemons send at the pace of the token, and never flood the network.",
 			   "corosync.conf(5): hold, join and merge, the intervals between messages"},
+	[RULE_ASAN] = {"asan", RULE_ALWAYS, "AddressSanitizer reports no memory error in a real program.",
+		       "gcc(1): -fsanitize=address, out-of-bounds and use-after-free bugs"},
+	[RULE_UBSAN] = {"ubsan", RULE_ALWAYS, "UBSan reports no undefined behaviour in a real program.",
+			"gcc(1): -fsanitize=undefined, undefined behavior at runtime"},
 };
 
 const uint32_t check_rule_count = RULE_COUNT;

@@ -79,6 +79,9 @@ enum rule_number {
 	RULE_SETTINGS,
 	RULE_NO_SPIN,
 	RULE_NO_STORM,
+	/* of sanitizers in any real program */
+	RULE_ASAN,
+	RULE_UBSAN,
 	RULE_COUNT
 };
 

@@ -74,5 +74,7 @@ static void report_summary(const char *summary)
 	forward(REPORT_SUMMARY, report_summary, __builtin_return_address(0), summary);
 }
 
-output_fn exported_set_report_path __asm__(SET_REPORT_PATH) __attribute__((alias("set_report_path"), visibility("default")));
-output_fn exported_report_summary __asm__(REPORT_SUMMARY) __attribute__((alias("report_summary"), visibility("default")));
+output_fn exported_set_report_path __asm__(SET_REPORT_PATH)
+	__attribute__((alias("set_report_path"), visibility("default")));
+output_fn exported_report_summary __asm__(REPORT_SUMMARY)
+	__attribute__((alias("report_summary"), visibility("default")));

@@ -34,11 +34,12 @@ static bool find_gcov(struct module_reading *reading)
 	const uint32_t major = reading->layout.objects[0].gcc_major;
 
 	if (major < GCC_MAJOR_MIN)
-		return fail_with(reading->why, reading->why_size, "it was built with gcc %u: use gcc %u or newer", major,
-				 GCC_MAJOR_MIN);
+		return fail_with(reading->why, reading->why_size, "it was built with gcc %u: use gcc %u or newer",
+				 major, GCC_MAJOR_MIN);
 	return find_tool("GCOV", "gcov", major, reading->gcov) ||
 	       fail_with(reading->why, reading->why_size,
-			 "it was built with gcc %u, whose gcov is needed: install it (package gcc-%u), or set GCOV to its "
+			 "it was built with gcc %u, whose gcov is needed: install it (package gcc-%u), or set GCOV "
+			 "to its "
 			 "path",
 			 major, major);
 }
@@ -53,10 +54,13 @@ static bool find_llvm_tools(struct module_reading *reading)
 				 major, LLVM_MAJOR_MIN);
 	if (major)
 		(void)snprintf(package, sizeof package, "llvm-%u", major);
-	reading->llvm_major = find_tool("LLVM_PROFDATA", "llvm-profdata", major, reading->llvm_profdata);
-	return (reading->llvm_major && find_tool("LLVM_COV", "llvm-cov", reading->llvm_major, reading->llvm_cov)) ||
+	/* Older versions of llvm-profdata have no --version. */
+	reading->llvm_major = find_tool("LLVM_COV", "llvm-cov", major, reading->llvm_cov);
+	return (reading->llvm_major &&
+		host_tool_find("LLVM_PROFDATA", "llvm-profdata", reading->llvm_major, reading->llvm_profdata)) ||
 	       fail_with(reading->why, reading->why_size,
-			 "it was built with clang, whose llvm-profdata and llvm-cov are needed: install them (package %s), "
+			 "it was built with clang, whose llvm-profdata and llvm-cov are needed: install them "
+			 "(package %s), "
 			 "or set LLVM_PROFDATA and LLVM_COV to their paths",
 			 package);
 }
@@ -64,8 +68,9 @@ static bool find_llvm_tools(struct module_reading *reading)
 static bool find_tools(struct module_reading *reading)
 {
 	if (reading->layout.llvm_counter_count && !elf_section(&reading->layout.elf, "__llvm_covmap"))
-		return fail_with(reading->why, reading->why_size,
-				 "it has clang's counters, but no map to its sources: add -fcoverage-mapping to its flags");
+		return fail_with(
+			reading->why, reading->why_size,
+			"it has clang's counters, but no map to its sources: add -fcoverage-mapping to its flags");
 	return (!reading->layout.object_count || find_gcov(reading)) &&
 	       (!reading->layout.llvm_counter_count || find_llvm_tools(reading));
 }
@@ -189,8 +194,9 @@ static bool parse_gcov_json(const struct module_reading *reading, const char *te
 		return fail_with(reading->why, reading->why_size, "gcov's output is not valid JSON");
 	root = yaml_document_get_root_node(&json);
 	for (uint32_t i = 0; (source = item(&json, member(&json, root, "files"), i)); i++) {
-		struct covered_file *file = source_file(reading, member_text(&json, root, "current_working_directory"),
-							member_text(&json, source, "file"));
+		struct covered_file *file =
+			source_file(reading, member_text(&json, root, "current_working_directory"),
+				    member_text(&json, source, "file"));
 
 		for (uint32_t k = 0; (line = item(&json, member(&json, source, "lines"), k)); k++)
 			add_gcov_line(file, &json, line);
@@ -210,7 +216,8 @@ static char *find_notes(const struct module_reading *reading, const struct gcov_
 	found = locate(reading, path);
 	if (!found)
 		(void)fail_with(reading->why, reading->why_size,
-				"%s is missing: keep the .gcno files of the build where the compiler wrote them", path);
+				"%s is missing: keep the .gcno files of the build where the compiler wrote them",
+				path);
 	free(path);
 	return found;
 }
@@ -228,7 +235,8 @@ static bool read_gcov_object(const struct module_reading *reading, const struct 
 {
 	char *data = text_format("%s/object.gcda", reading->scratch),
 	     *link = text_format("%s/object.gcno", reading->scratch);
-	const char *const arguments[] = {reading->gcov, "--json-format", "--stdout", "--branch-probabilities", data, NULL};
+	const char *const arguments[] = {reading->gcov, "--json-format", "--stdout", "--branch-probabilities", data,
+					 NULL};
 	char *notes = find_notes(reading, object), *json = NULL;
 	bool is_read;
 
@@ -237,7 +245,8 @@ static bool read_gcov_object(const struct module_reading *reading, const struct 
 	else if (notes && write_gcda(reading, object, data))
 		json = host_tool_run(arguments, reading->why, reading->why_size);
 	if (notes && !json && strstr(reading->why, "stamp mismatch"))
-		(void)fail_with(reading->why, reading->why_size, "%s is from another build: rebuild the program", notes);
+		(void)fail_with(reading->why, reading->why_size, "%s is from another build: rebuild the program",
+				notes);
 	is_read = json && parse_gcov_json(reading, json);
 	(void)unlink(data);
 	(void)unlink(link);
@@ -278,8 +287,8 @@ static bool read_llvm_profile(const struct module_reading *reading)
 	char *raw = text_format("%s/module.profraw", reading->scratch),
 	     *indexed = text_format("%s/module.profdata", reading->scratch), *merged = NULL, *lcov = NULL;
 	const char *const merge[] = {reading->llvm_profdata, "merge", "-o", indexed, raw, NULL};
-	const char *const export[] = {reading->llvm_cov, "export", "-format=lcov", "-instr-profile",
-				      indexed,           reading->path, NULL};
+	const char *const export[] = {reading->llvm_cov, "export", "-format=lcov", "-instr-profile", indexed,
+				      reading->path,     NULL};
 	FILE *file = fopen(raw, "we");
 	bool is_read;
 

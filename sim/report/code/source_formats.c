@@ -168,8 +168,8 @@ static void write_lcov_record(FILE *to, const struct covered_file *file)
 				fprintf(to, "BRDA:%u,0,%u,-\n", i, k);
 		}
 	}
-	fprintf(to, "BRF:%" PRIu64 "\nBRH:%" PRIu64 "\nLF:%" PRIu64 "\nLH:%" PRIu64 "\nend_of_record\n", tally.branches,
-		tally.branches_hit, tally.lines, tally.lines_hit);
+	fprintf(to, "BRF:%" PRIu64 "\nBRH:%" PRIu64 "\nLF:%" PRIu64 "\nLH:%" PRIu64 "\nend_of_record\n",
+		tally.branches, tally.branches_hit, tally.lines, tally.lines_hit);
 }
 
 void source_coverage_write_lcov(FILE *to, const struct source_coverage *coverage)

@@ -14,7 +14,8 @@ static const char style[] =
 	":root { color-scheme: light dark; --back: #fff; --panel: #f5f6f8; --line: #d3d7de; --ink: #16191d; "
 	"--soft: #545b66; --link: #00528a; --hit: #e3f3ec; --partly: #fcf0c8; --missed: #fadccf; }\n"
 	"@media (prefers-color-scheme: dark) { :root { --back: #14171b; --panel: #1d2127; --line: #3a414b; "
-	"--ink: #e8ebef; --soft: #a9b2be; --link: #7cc4f4; --hit: #132e25; --partly: #3d3412; --missed: #4a2113; } }\n"
+	"--ink: #e8ebef; --soft: #a9b2be; --link: #7cc4f4; --hit: #132e25; --partly: #3d3412; --missed: #4a2113; } "
+	"}\n"
 	"body { margin: 0; background: var(--back); color: var(--ink); font: 15px/1.45 system-ui, sans-serif; }\n"
 	"header { padding: .6rem 1rem; border-bottom: 1px solid var(--line); background: var(--panel); }\n"
 	"h1 { font-size: 1.4rem; margin: 0; overflow-wrap: anywhere; }\n"
@@ -29,7 +30,8 @@ static const char style[] =
 	".source td { padding: 0 .6rem; }\n"
 	".source td:last-child { white-space: pre; width: 100%; }\n"
 	".source a { color: var(--soft); text-decoration: none; }\n"
-	".hit { background: var(--hit); } .partly { background: var(--partly); } .missed { background: var(--missed); }\n"
+	".hit { background: var(--hit); } .partly { background: var(--partly); } .missed { background: "
+	"var(--missed); }\n"
 	":target { outline: 2px solid var(--link); }\n";
 
 char *source_page_name(const struct source_coverage *coverage, uint32_t file)
@@ -54,7 +56,8 @@ static void write_head(FILE *to, const char *title, struct code_tally tally)
 	write_markup_text(to, title);
 	fprintf(to, "</title>\n<style>\n%s</style>\n</head>\n<body>\n<header><h1>", style);
 	write_markup_text(to, title);
-	fprintf(to, "</h1>\n<p>Lines: %s (%" PRIu64 " of %" PRIu64 "). Branches: %s (%" PRIu64 " of %" PRIu64 ").</p>\n",
+	fprintf(to,
+		"</h1>\n<p>Lines: %s (%" PRIu64 " of %" PRIu64 "). Branches: %s (%" PRIu64 " of %" PRIu64 ").</p>\n",
 		format_percent(tally.lines_hit, tally.lines, lines), tally.lines_hit, tally.lines,
 		format_percent(tally.branches_hit, tally.branches, branches), tally.branches_hit, tally.branches);
 }
@@ -150,7 +153,8 @@ void source_coverage_write_page(FILE *to, const struct source_coverage *coverage
 	      "<tr><th>line<th>hits<th>branches<th>source\n",
 	      to);
 	for (uint32_t number = 1; (rest && *rest) || number < file->line_end; number++)
-		write_line(to, number, number < file->line_end ? &file->lines[number] : &no_code, strsep(&rest, "\n"));
+		write_line(to, number, number < file->line_end ? &file->lines[number] : &no_code,
+			   strsep(&rest, "\n"));
 	fputs("</table></main>\n</body>\n</html>\n", to);
 	free(source);
 }

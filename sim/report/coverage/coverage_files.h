@@ -9,6 +9,7 @@
 /* Where links lead: folder holds the files; report is the folder of `--report`, NULL without one. Both are there. */
 struct coverage_places {
 	const char *folder, *report;
+	const char *code; /* the report of real programs' code, relative to the folder; NULL: there is none */
 };
 
 /* One JSON object, described by reports/coverage.schema.json. */

@@ -1,0 +1,66 @@
+#include "sim/judge/sanitizer_rules.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "sim/judge/judge.h"
+#include "sim/world/log_flags.h"
+
+static void describe_report(struct verdict *verdict, const char *part)
+{
+	for (uint32_t i = 0; part; i++) {
+		const char *end = strstr(part, LOG_PART_SEPARATOR);
+		const int size = (int)(end ? (size_t)(end - part) : strlen(part));
+		const size_t used = strlen(verdict->why);
+
+		if (i >= 2 && *part != '#')
+			(void)snprintf(verdict->why + used, sizeof verdict->why - used, "%s%.*s",
+				       used ? "; " : "the memory was ", size, part);
+		else if (size)
+			say(verdict->came, "%s%.*s", i ? "\n" : "", size, part);
+		part = end ? end + strlen(LOG_PART_SEPARATOR) : NULL;
+	}
+}
+
+static void check_report_line(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+	const bool is_ubsan = seen->number & LOG_UBSAN;
+	const enum rule_number rule = is_ubsan ? RULE_UBSAN : RULE_ASAN;
+	struct verdict verdict;
+
+	judge_exercise(judge, rule);
+	/* AddressSanitizer ends the daemon. That exit is the same defect, so it counts as reported. */
+	if (!is_ubsan && seen->number & LOG_OF_COROSYNC)
+		(void)judge_breach(judge, &verdict, RULE_NO_ABORT, seen->node, NOBODY);
+	if (seen->number & LOG_REPEATED)
+		return;
+	/* judge_breach() would allow one for each node, but each place is a defect of its own. */
+	judge_expectation(judge, &verdict, (struct position){0}, seen->node, NOBODY);
+	verdict.kind = VERDICT_BREACH;
+	verdict.rule = rule;
+	say(verdict.expected, "no report from %s", is_ubsan ? "UBSan" : "AddressSanitizer");
+	describe_report(&verdict, seen->text);
+	judge_tell(judge, &verdict);
+}
+
+static void warn_of_misalignment(const struct judge *judge)
+{
+	struct verdict verdict;
+
+	if (!judge_warning(judge, &verdict, WARNING_MISALIGNED, judge->scenario->at))
+		return;
+	say_text(verdict.came, judge->seen->text);
+	warning_report(
+		judge, &verdict,
+		"x86-64 tolerates them: build with -fno-sanitize=alignment to hide them, or pass --strict to fail "
+		"on them");
+}
+
+void sanitizer_rules_observe(const struct judge *judge)
+{
+	if (judge->seen->number & LOG_SANITIZER)
+		check_report_line(judge);
+	else if (judge->seen->number & LOG_MISALIGNED)
+		warn_of_misalignment(judge);
+}
