@@ -1,7 +1,7 @@
 #!/bin/sh
 # Installs the Debian packages that a task needs and this machine lacks.
 # usage: harness/setup.sh TASK…     (run, test, test-gate, test-all, clang, libclang, lint, coverage, format, bench,
-# deb, corosync, systems, live, report, npm, screenshots)
+# deb, corosync, systems, live, stacks, report, npm, screenshots)
 #
 # Costs one dpkg-query if nothing is missing, and does nothing on other distributions. sudo asks for the password
 # where there is a terminal. Without root and sudo, or when apt-get fails, one line says what to install. Test-only packages
@@ -19,7 +19,10 @@ packages_of() {
 		packages_of clang && packages_of live && packages_of lint ;;
 	test-all) echo python3-pip python3-venv python3-setuptools python3-wheel cmake valgrind libc6-dbg zsh spin pcs crmsh fence-agents python3-distributed ruby-activesupport \
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross
+		packages_of stacks
 		packages_of libclang && packages_of report && packages_of deb && packages_of systems ;;
+	stacks) echo redis-server redis-sentinel etcd-server mariadb-server galera-4 rsync iproute2 iputils-arping \
+		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf ;;
 	clang) echo clang libclang-rt-dev ;;
 	libclang) echo python3-clang ;;
 	coverage) echo gcovr lcov ;;

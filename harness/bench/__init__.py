@@ -41,7 +41,7 @@ steps:
     expect: {quorate: {1: true, 3: false}}
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "queue", "start_up", "library", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "pages"]
+PARTS = ["changes", "queue", "start_up", "library", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "stacks", "pages"]
 LONG = ["learning_real"]  # an hour or more: only when it is named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -210,6 +210,29 @@ def programs(times: int) -> list[dict]:
             seconds = statistics.median(taken)
             rows.append(row(what, f"{seconds:.3g} s for {story_s:.0f} s of virtual time" + (f", CPU {used:.3g} s" if used else ""), asked,
                             [PROGRAM, *command[1:]], seconds))
+    return rows
+
+
+def stacks(times: int) -> list[dict]:
+    """The examples of scenarios/stacks, as multiples of real time. One whose packages are missing is reported and left out."""
+    rows = []
+    with tempfile.TemporaryDirectory() as folder:
+        for name in ("postgresql/asynchronous", "postgresql/synchronous", "galera/galera", "etcd/etcd", "redis/redis"):
+            path = f"scenarios/stacks/{name}.yaml"
+            command, taken = [os.path.join(ROOT, PROGRAM), "run", "--programs", os.path.join(ROOT, path)], []
+            traced = subprocess.run([*command, "--trace-all", "--trace", "trace"], cwd=folder, capture_output=True, text=True, check=False)
+            if traced.returncode:
+                print(f"stacks: {name} not measured: {traced.stderr.strip()}", file=sys.stderr)
+                continue
+            with open(f"{folder}/trace", encoding="utf-8") as trace:
+                virtual_s = json.loads(trace.readlines()[-1])["t"] / 1e9
+            for _ in range(times):
+                begin = time.perf_counter()
+                subprocess.run(command, cwd=folder, check=True, capture_output=True)
+                taken.append(time.perf_counter() - begin)
+            seconds = statistics.median(taken)
+            rows.append(row(name, f"{virtual_s / seconds:.1f} times real time: {seconds:.3g} s for {virtual_s:.0f} s of virtual time",
+                            "> 5 times" if name.startswith("postgresql") else "", [PROGRAM, "run", "--programs", path], virtual_s / seconds))
     return rows
 
 

@@ -24,12 +24,14 @@ static char *absolute_path(const char *scenario, const char *path)
 
 void absolute_scenario_init(const struct scenario *scenario, struct absolute_scenario *copy)
 {
-	*copy = (struct absolute_scenario){.scenario = *scenario, .directory = absolute_path(scenario->path, ".")};
+	*copy = (struct absolute_scenario){.scenario = *scenario};
 	copy->programs = allocate(scenario->program_count + 1, sizeof *copy->programs);
 	for (uint32_t i = 0; i < scenario->program_count; i++) {
 		copy->programs[i] = scenario->programs[i];
-		if (!copy->programs[i].directory && copy->programs[i].name)
-			copy->programs[i].directory = copy->directory;
+		if (scenario->programs[i].directory)
+			copy->programs[i].directory = absolute_path(scenario->path, scenario->programs[i].directory);
+		else
+			copy->programs[i].directory = absolute_path(scenario->path, ".");
 	}
 	copy->scenario.programs = copy->programs;
 	if (!scenario->pacemaker)
@@ -43,8 +45,9 @@ void absolute_scenario_init(const struct scenario *scenario, struct absolute_sce
 
 void absolute_scenario_free(struct absolute_scenario *copy)
 {
+	for (uint32_t i = 0; i < copy->scenario.program_count; i++)
+		free((void *)(uintptr_t)copy->programs[i].directory);
 	free(copy->programs);
-	free(copy->directory);
 	free(copy->cib);
 	free(copy->agents);
 }

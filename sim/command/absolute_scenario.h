@@ -11,7 +11,7 @@ struct absolute_scenario {
 	struct scenario scenario; /* shallow copy of the original, pointing to the members below */
 	struct scenario_pacemaker pacemaker;
 	struct scenario_program *programs;
-	char *directory, *cib, *agents;
+	char *cib, *agents;
 };
 
 void absolute_scenario_init(const struct scenario *scenario, struct absolute_scenario *copy);

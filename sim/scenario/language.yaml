@@ -1769,6 +1769,12 @@ mappings:
         required: true
         description: The command and its arguments as a list, or a shell command line.
         examples: [corosync-quorumtool -s]
+      folder:
+        value: text
+        label: path
+        description: The command's working directory.
+        examples: [checks]
+        default: the directory of the scenario file
       user:
         value: userName
         description: The user that the command runs as on its node.

@@ -247,6 +247,8 @@ void read_run_step(struct reader *reader, const struct tree *value, struct step 
 	reader->takes_server = reader->names_program_node = false;
 	program->arguments = read_arguments(reader, field(&fields, "command")->tree, "command");
 	program->user = read_user(reader, field(&fields, "user"));
+	if (field(&fields, "folder") != NULL)
+		program->directory = field(&fields, "folder")->text;
 	program->timeout_ns = read_timeout(reader, field(&fields, "timeout"));
 	step->program = reader->scenario->program_count - 1;
 }

@@ -164,6 +164,8 @@ void write_program_step(struct yaml *yaml, const struct scenario *scenario, cons
 		else
 			yaml_word(yaml, "node", node_called(scenario, program->node, id));
 		write_texts(yaml, "command", program->arguments);
+		if (program->directory)
+			yaml_text(yaml, "folder", program->directory);
 		if (program->user)
 			yaml_text(yaml, "user", program->user);
 		if (program->timeout_ns)

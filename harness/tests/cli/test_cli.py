@@ -515,7 +515,7 @@ def test_all_mistakes_of_a_file_are_told_at_once(program, tmp_path):
 
 # ---- the library --------------------------------------------------------------------------------
 
-WITH_PROGRAMS = ("scenarios/programs/", "scenarios/pacemaker/", "scenarios/services/")  # each run by tests of its own
+WITH_PROGRAMS = ("scenarios/programs/", "scenarios/pacemaker/", "scenarios/services/", "scenarios/stacks/")  # each run by tests of its own
 
 
 def test_no_scenario_of_the_library_is_left_out(program, tmp_path):

@@ -20,6 +20,7 @@
 #define RESOURCES_MAX 256u
 
 struct inject_observer {
+	char command_line[200]; /* the last line that the latest command has printed */
 	const struct scenario *scenario;
 	const struct inject_baseline *baseline; /* NULL: this run is the baseline, and fills in `recorded` */
 	struct search_finding finding;
@@ -81,6 +82,10 @@ static void program_ended(struct inject_observer *observer, const struct observa
 	(void)snprintf(finding->subject, sizeof finding->subject, "program %u, status %u", program, status);
 	(void)snprintf(finding->verdict.came, sizeof finding->verdict.came, "%s exits with status %u",
 		       program_name(observer->scenario, program), status);
+	if (!observer->scenario->programs[program].name && *observer->command_line)
+		(void)snprintf(finding->verdict.came, sizeof finding->verdict.came,
+			       "the command exits with status %u, after the line \"%s\"", status,
+			       observer->command_line);
 }
 
 /* NULL if there is no such resource. */
@@ -199,6 +204,13 @@ static void watch_observe(void *ctx, const struct world_view *view, const struct
 	case OBSERVE_PROGRAM_STARTED:
 		observer->running[observation->context] = 1;
 		observer->signalled[observation->context] = 0;
+		if (!observer->scenario->programs[observation->context].name)
+			*observer->command_line = '\0';
+		break;
+	case OBSERVE_PROGRAM_LINE:
+		if (!observer->scenario->programs[observation->context].name)
+			(void)snprintf(observer->command_line, sizeof observer->command_line, "%s",
+				       observation->text);
 		break;
 	case OBSERVE_PROGRAM_ENDED:
 		program_ended(observer, observation);
@@ -495,8 +507,8 @@ static void add_restarts(struct inject_builder *builder, const struct inject_fau
 	for (uint32_t i = 0; i < builder->scenario->program_count; i++) {
 		const struct scenario_program *program = &builder->scenario->programs[i];
 
-		if (running[i] && program->trigger == PROGRAM_BY_STEP && program->node != SERVER_INDEX &&
-		    fault->nodes >> program->node & 1)
+		if (running[i] && program->trigger == PROGRAM_BY_STEP && !program->boots &&
+		    program->node != SERVER_INDEX && fault->nodes >> program->node & 1)
 			add_step(builder, VERB_RUN)->program = i;
 	}
 }
