@@ -12,6 +12,7 @@
           <instance_attributes id="database-parameters">
             <nvpair id="database-bindir" name="bindir" value="/var/lib/postgresql/bin"/>
             <nvpair id="database-pgdata" name="pgdata" value="/var/lib/postgresql/example"/>
+            <nvpair id="database-pghost" name="pghost" value="/tmp"/>
           </instance_attributes>
           <operations>
             <op id="database-start" name="start" interval="0" timeout="60s"/>

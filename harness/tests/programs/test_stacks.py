@@ -1,0 +1,47 @@
+"""The examples of scenarios/stacks: each passes, repeats to the event, and leaves the host alone."""
+
+import json
+import pathlib
+import re
+
+import pytest
+
+from harness.support import ROOT, missing, votesim
+
+STACKS = pathlib.Path(ROOT, "scenarios", "stacks")
+EXAMPLES = sorted(str(path.relative_to(STACKS)) for path in STACKS.glob("*/*.yaml"))
+
+
+def call(program, directory, *arguments):
+    done = votesim(program, *arguments, cwd=directory, timeout=800)
+    if packages := re.search(r"requires: .* apt-get install (.*)", done.stderr):
+        missing("a package of the example", packages[1])
+    return done
+
+
+def modification_times():
+    return {path: path.stat().st_mtime_ns for path in STACKS.rglob("*")}
+
+
+def test_setup_installs_what_the_examples_require(program):
+    runs = [json.loads(line) for line in votesim(program, "check", "--json", str(STACKS)).stdout.splitlines()]
+    required = {package for run in runs for package in run["requires"]}
+    assert len(runs) == len(EXAMPLES) == 5
+    assert required - {"python3"} <= set(pathlib.Path(ROOT, "harness", "setup.sh").read_text().split())
+
+
+@pytest.mark.full("databases")
+@pytest.mark.parametrize("example", EXAMPLES)
+def test_an_example_passes_twice_with_the_same_events(program, tmp_path, example):
+    before = modification_times()
+    done = call(program, tmp_path, "run", "--programs", "--strict", "--twice", str(STACKS / example))
+    assert done.returncode == 0, done.stdout + done.stderr
+    assert modification_times() == before and not list(tmp_path.iterdir())
+
+
+@pytest.mark.full("databases")
+def test_swarm_finds_that_redis_loses_writes(program, tmp_path):
+    done = call(program, tmp_path, "swarm", "--programs", "--seed", "1", "--runs", "4", "--output", "findings", str(STACKS / "redis/redis.yaml"))
+    assert done.returncode == 1 and re.search(r"writes acknowledged, \d+ lost", done.stdout), done.stdout + done.stderr
+    saved = call(program, tmp_path, "run", "--programs", "findings")
+    assert saved.returncode == 1 and re.search(r"writes acknowledged, \d+ lost", saved.stderr), saved.stdout + saved.stderr
