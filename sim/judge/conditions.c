@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/judge/blamed_step.h"
+#include "sim/judge/real_checks.h"
 
 #define RINGS_COMPARED 16u
 
@@ -142,6 +143,10 @@ static void quorate_report(const struct judge *judge, const struct node_truth *t
 		say(verdict.came, "it does not respond (%s): %s", say_error(error),
 		    is_up ? "its daemon is not running" : "it is down");
 		why_quorate(judge, truth->node, NULL, verdict.why);
+	} else if (rings_keep_forming(judge, truth->node)) {
+		say(verdict.came, "it still reports that it is %squorate", truth->quorate ? "not " : "");
+		strcpy(verdict.why, "this answer is stale: rings keep forming, and none finishes the sync in which "
+				    "votequorum would recalculate");
 	} else {
 		say(verdict.came, "it is %squorate: %u %s present, quorum is %u", truth->quorate ? "not " : "",
 		    info.total_votes, info.total_votes == 1 ? "vote" : "votes", info.quorum);

@@ -32,6 +32,11 @@ static uint64_t digest_of(const struct vq_notification *n)
 
 /* ---- handles ---- */
 
+bool may_consume_unseen(const struct judge *judge, uint32_t client)
+{
+	return !judge->check->sees_messages && judge->scenario->clients[client].callbacks != CLIENT_ALL_CALLBACKS;
+}
+
 void grammar_forget(struct seen_client *client)
 {
 	client->queued = client->taken = 0;
@@ -139,7 +144,7 @@ static void dispatch_over(const struct judge *judge, struct seen_client *client)
 	uint32_t type = client->dispatch_type;
 
 	if (client->handle != HANDLE_OPEN || client->dispatch_fault || error == VQ_ERR_LIBRARY ||
-	    type == VQ_DISPATCH_BLOCKING)
+	    type == VQ_DISPATCH_BLOCKING || may_consume_unseen(judge, judge->seen->client))
 		return; /* finalized inside, or the connection broke: other rules */
 	judge_exercise(judge, RULE_DISPATCH_COUNT);
 	if (judge->seen->count != client->dispatch_taken)

@@ -417,6 +417,8 @@ void grammar_reply(const struct judge *judge);
 void grammar_queued(const struct judge *judge);
 void grammar_taken(const struct judge *judge);
 void grammar_settled(const struct judge *judge);
+/* The real library drops a notification whose callback is NULL without a trace. */
+bool may_consume_unseen(const struct judge *judge, uint32_t client);
 /* The connection is gone: with the daemon, the handle or the process. */
 void grammar_forget(struct seen_client *client);
 

@@ -29,9 +29,9 @@ struct node_settings {
 
 /* A node's figures when they were last checked, and what must follow from the steps since. */
 struct node_votes {
-	uint64_t members;
 	uint64_t ring_ns; /* when it installed its ring */
-	uint32_t is_valid, rings, quorate, expected_votes, quorum;
+	uint32_t total_votes, flags;
+	uint32_t rings, expected_votes, quorum; /* when all nodes were last together and quorate; 0: they were not */
 	uint32_t due_votes, knows_votes;
 	uint32_t due_expected_votes; /* of setexpected or a reload; 0: none */
 	uint32_t may_have_seen_all;  /* wait_for_all may be over */
@@ -65,16 +65,19 @@ struct context_tally { /* nodelist and quorum callbacks with one context */
 /* What a client has requested and received since its queue was last known to be empty. */
 struct tracker_window {
 	struct context_tally tallies[TRACKER_CONTEXTS];
-	uint64_t context; /* with which it tracks */
-	struct vq_ring_id last_ring;
-	uint32_t tally_count; /* above TRACKER_CONTEXTS: the window is not checked */
-	uint32_t last_quorate;
+	uint64_t context;            /* with which it tracks */
+	uint64_t requested_context;  /* of its last trackstart */
+	struct vq_ring_id last_ring; /* of its last nodelist callback */
+	uint32_t requested_flags;
+	uint32_t tally_count;
+	uint32_t last_quorate; /* 1 + that of its last quorum callback */
+	uint8_t is_open, was_used;
 	uint8_t is_tracking;
-	uint8_t is_counted; /* it was tracking when the cluster had settled, so it gets what the monitor gets */
-	uint8_t is_drained; /* a client that dispatches manually has emptied its queue */
-	uint8_t saw_change; /* its node has notified its trackers */
-	uint8_t is_unknown; /* it has used a connection whose state is not known */
-	uint8_t reserved[3];
+	uint8_t is_counted;    /* it was tracking when the cluster had settled, so it gets what the monitor gets */
+	uint8_t is_drained;    /* a client that dispatches manually has emptied its queue */
+	uint8_t saw_change;    /* its node has notified its trackers */
+	uint8_t is_incomplete; /* the tallies are not checked */
+	uint8_t reserved[5];
 };
 
 struct ring_timeouts {
@@ -109,11 +112,11 @@ struct ring_clock {
 	uint64_t last_fault_ns;
 	uint64_t late_ns;        /* until when a delayed packet may arrive */
 	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
-	uint64_t link_delay_ns; /* the longest on a single link, or from a node to itself: the world has neither */
+	uint64_t link_delay_ns;  /* the longest on a single link, or from a node to itself: the world has neither */
 	uint32_t change;         /* enum change_kind */
 	uint32_t network;        /* enum network_state */
 	uint32_t is_reported;    /* the deadline of this change has been missed */
-	uint32_t cut_links; /* numbers of the links that have been cut somewhere since the last heal, as bits */
+	uint32_t cut_links;      /* numbers of the links that have been cut somewhere since the last heal, as bits */
 };
 
 #define RINGS_KEPT 64u
@@ -124,15 +127,17 @@ struct real_checks {
 		struct vq_ring_id id;
 		uint64_t members;
 	} rings[RINGS_KEPT]; /* the latest */
-	uint64_t reload_ns;
+	uint64_t reload_ns, votes_checked_ns;
 	uint32_t ring_count;
-	uint8_t has_settings;      /* daemons report settings and packet faults; older recordings have neither */
-	uint8_t ran_program;       /* a user's program may have reconfigured a daemon */
-	uint8_t reload_is_pending; /* the cluster has not settled since a reload */
-	uint8_t reload_is_safe;    /* the rings were as the world assumes when it began */
-	uint8_t votes_were_set;    /* by a call or a reload, at any time */
-	uint8_t vote_changes;      /* such steps since the figures were last checked, up to 2 */
-	uint8_t reserved[6];
+	uint32_t configured_votes;  /* of all nodes at the start */
+	uint8_t has_settings;       /* daemons report settings and packet faults; older recordings have neither */
+	uint8_t ran_program;        /* a user's program may have reconfigured a daemon */
+	uint8_t reload_is_pending;  /* the cluster has not settled since a reload */
+	uint8_t reload_is_safe;     /* the rings were as the world assumes when it began */
+	uint8_t vote_changes;       /* steps that set votes or reload, up to 2 */
+	uint8_t votes_are_changing; /* the figures have not been checked since */
+	uint8_t votes_raced; /* such a change, or a device, has overlapped with other messages: any order is possible */
+	uint8_t is_stale_noted;
 	struct real_check_node nodes[];
 	/* a struct tracker_window for each client follows */
 };
@@ -177,6 +182,8 @@ bool real_cluster_is_disturbed(const struct judge *judge);
 /* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */
 void ring_rules_observe(const struct judge *judge);
 void ring_rules_settled(const struct judge *judge);
+/* Does the node form ring after ring without finishing a sync? Then votequorum's answers are stale. */
+bool rings_keep_forming(const struct judge *judge, uint32_t node);
 
 /* ---- settings_rules.c: settings-in-force ---- */
 void settings_rules_observe(const struct judge *judge);

@@ -107,7 +107,8 @@ static int fault_becomes(int fault)
  * connection's end. */
 static void lingering_ends(const struct judge *judge, const struct seen_client *client, uint32_t number)
 {
-	if (client->dispatch_taken)
+	if (client->dispatch_taken ||
+	    (judge->seen->number == VQ_ERR_BAD_HANDLE && may_consume_unseen(judge, judge->seen->client)))
 		demand(judge, RULE_HANDLE, VQ_ERR_BAD_HANDLE);
 	else if (client->dispatch_fault && client->dispatch_fault != VQ_ERR_TRY_AGAIN)
 		demand(judge, RULE_FAULT_PASSED_ON,

@@ -212,6 +212,8 @@ static void check_logged_ring(const struct judge *judge)
 	node->logged_seq = seq;
 	node->aborted_sync |= node->logs_sync;
 	node->logs_sync = 1;
+	if (real_checks(judge)->has_settings)
+		inert_effect(judge, EFFECT_RING);
 }
 
 static void forget_daemon(const struct judge *judge, uint32_t node)
@@ -294,6 +296,31 @@ static bool is_on_a_ring(const struct judge *judge, uint32_t node)
 	return seen->up && !seen->paused && seen->rings;
 }
 
+bool rings_keep_forming(const struct judge *judge, uint32_t node)
+{
+	return judge->check->real_at && real_checks(judge)->has_settings &&
+	       real_checks(judge)->clock.network != NETWORK_SOUND && real_check_node(judge, node)->logs_sync &&
+	       real_check_node(judge, node)->aborted_sync;
+}
+
+/* What is not checked is reported, once for each run. */
+static void note_unsettled_rings(const struct judge *judge)
+{
+	struct real_checks *checks = real_checks(judge);
+	const char *note = NULL;
+
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (rings_keep_forming(judge, node))
+			note = "rings keep forming without finishing their sync, so votequorum's answers are stale";
+	if (checks->has_settings && checks->clock.network == NETWORK_SLOW)
+		note = "the token cannot safely rotate within the timeouts of these nodes and paths, so rings and "
+		       "quorum are not checked";
+	if (!note || checks->is_stale_noted)
+		return;
+	checks->is_stale_noted = 1;
+	judge_note(judge, VERDICT_REMARK, judge->seen->step, "", note);
+}
+
 void ring_rules_settled(const struct judge *judge)
 {
 	const struct real_checks *checks = real_checks(judge);
@@ -303,6 +330,7 @@ void ring_rules_settled(const struct judge *judge)
 		if (!checks->ran_program)
 			judge_exercise(judge, RULE_RING_HAS_CAUSE);
 	}
+	note_unsettled_rings(judge);
 	if (real_cluster_is_disturbed(judge) || (checks->has_settings && checks->clock.network != NETWORK_SOUND))
 		return;
 	for (uint32_t i = 0; i < judge->check->node_count; i++)

@@ -126,9 +126,6 @@ static enum verb in_callback = VERB_NONE;
 
 static bool is_monitor;
 static char **nodeids; /* NULL-terminated */
-static int (*dispatch_group)(handle, int type);
-static handle group;
-static int group_fd = -1;
 
 /* ---- calls ---- */
 
@@ -343,31 +340,36 @@ static void run_step(const struct real_call *call)
 
 /* ---- the monitor ---- */
 
-static void join_group(void)
+/* Runs in a thread: cpg calls block during a sync, which a device may hold while the monitor has to answer queries. */
+static void *watch_group(void *nothing)
 {
 	static const struct group_name name = {.length = 7, .value = "votesim"};
 	static struct group_callbacks callbacks = {.changed = on_group};
 	int (*initialize)(handle *, struct group_callbacks *) = load_function("libcpg.so.4", "cpg_initialize");
-	int (*fd_get)(handle, int *) = load_function("libcpg.so.4", "cpg_fd_get");
 	int (*join)(handle, const struct group_name *) = load_function("libcpg.so.4", "cpg_join");
+	int (*dispatch)(handle, int type) = load_function("libcpg.so.4", "cpg_dispatch");
+	handle group;
 
-	dispatch_group = load_function("libcpg.so.4", "cpg_dispatch");
-	if (!initialize || !fd_get || !join || !dispatch_group || initialize(&group, &callbacks) != VQ_OK)
-		return;
+	if (!initialize || !join || !dispatch || initialize(&group, &callbacks) != VQ_OK)
+		return nothing;
 	while (join(group, &name) == VQ_ERR_TRY_AGAIN)
 		nanosleep(&(const struct timespec){0, RETRY_NS}, NULL);
-	fd_get(group, &group_fd);
+	dispatch(group, DISPATCH_BLOCKING);
+	return nothing;
 }
 
 /* The daemon may still reject its corosync.conf and exit; until then the monitor retries. */
 static void start_monitor(void)
 {
+	pthread_t thread;
+
 	if (connect_to_daemon(true) != VQ_OK)
 		exit(1);
 	send_message(&(struct real_message){.kind = REAL_MSG_CONNECTED});
 	library.trackstart(connection, 0, TRACK_ALL);
 	settings_reporter_start();
-	join_group();
+	if (pthread_create(&thread, NULL, watch_group, NULL) == 0)
+		pthread_detach(thread);
 }
 
 static void answer_query(uint32_t round)
@@ -474,14 +476,12 @@ int main(int count, char **arguments)
 		in_callback = (enum verb)strtoul(arguments[5], NULL, 10);
 	}
 	for (;;) {
-		struct pollfd ready[3] = {{STDIN_FILENO, POLLIN, 0}, {fd, POLLIN, 0}, {group_fd, POLLIN, 0}};
+		struct pollfd ready[2] = {{STDIN_FILENO, POLLIN, 0}, {fd, POLLIN, 0}};
 		bool dispatches = phase == OPEN && !is_manual;
 		ssize_t got;
 
-		if (poll(ready, !dispatches ? 1 : is_monitor ? 3 : 2, -1) < 0)
+		if (poll(ready, dispatches ? 2 : 1, -1) < 0)
 			continue;
-		if (ready[2].revents && dispatch_group(group, DISPATCH_ALL) != VQ_OK)
-			group_fd = -1; /* poll() ignores it */
 		if (dispatches && ready[1].revents)
 			dispatch_pending();
 		if (!ready[0].revents)

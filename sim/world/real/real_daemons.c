@@ -47,6 +47,8 @@ struct real_cluster {
 	uint32_t was_unsettled;      /* just before change_ns */
 	uint32_t lost_while_forming; /* a node or link was lost before the cluster had settled */
 	uint32_t snapshot_is_pending;
+	uint32_t sends_message; /* the last step that acts makes a daemon send a message to its ring */
+	uint32_t had_fault;     /* of a packet, since that step */
 };
 
 struct real_node {
@@ -231,9 +233,33 @@ static bool has_timed_out(const struct world *world)
 						  4 * real_devices_slowest_ns(world);
 }
 
+/* Do the links form separate, fully connected partitions? If not, daemons form ring after ring and serve no client. */
+static bool has_clean_partitions(const struct world *world)
+{
+	for (uint32_t one = 0; one < world->node_count; one++)
+		for (uint32_t other = 0; other < one; other++)
+			for (uint32_t third = 0; third < world->node_count; third++)
+				if (link_up(world, one, other) != link_up(world, other, one) ||
+				    (link_up(world, one, other) && third != one && third != other &&
+				     link_up(world, one, third) != link_up(world, other, third)))
+					return false;
+	return true;
+}
+
+/* A lost message is sent again only after several rotations of the token, each of which an idle ring holds back. */
+static uint64_t retransmission_ns(const struct world *world)
+{
+	const struct real_cluster *cluster = cluster_of(world);
+
+	if (!cluster->sends_message || (!cluster->had_fault && has_clean_partitions(world)))
+		return 0;
+	return daemon_times(world, 0).token_ms * SCENARIO_MS;
+}
+
 static uint64_t quiet_ns(const struct world *world)
 {
-	return (has_device(world) ? QUIET_WITH_DEVICE_NS : QUIET_NS) + real_clients_slowest_ns(world);
+	return (has_device(world) ? QUIET_WITH_DEVICE_NS : QUIET_NS) + real_clients_slowest_ns(world) +
+	       retransmission_ns(world);
 }
 
 static void schedule_check(struct world *world, uint64_t time_ns)
@@ -338,19 +364,6 @@ static bool take_snapshot(struct world *world)
 	world_reserve(world, 1, 0);
 	participant_event(world, &real_daemons, now_ns, false, (struct event){.detail = SNAPSHOT_DONE});
 	return false;
-}
-
-/* Do the links form separate, fully connected partitions? If not, daemons form ring after ring and serve no client. */
-static bool has_clean_partitions(const struct world *world)
-{
-	for (uint32_t one = 0; one < world->node_count; one++)
-		for (uint32_t other = 0; other < one; other++)
-			for (uint32_t third = 0; third < world->node_count; third++)
-				if (link_up(world, one, other) != link_up(world, other, one) ||
-				    (link_up(world, one, other) && third != one && third != other &&
-				     link_up(world, one, third) != link_up(world, other, third)))
-					return false;
-	return true;
 }
 
 static void report_hung_daemons(struct world *world)
@@ -570,6 +583,7 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 		observe_node(world, OBSERVE_SETTING, node, message->value, message->text);
 		break;
 	case REAL_MSG_PACKET_FAULT:
+		cluster_of(world)->had_fault = 1;
 		observe_node(world, OBSERVE_PACKET_FAULT, node, message->value, NULL);
 		break;
 	case REAL_MSG_SPIN:
@@ -645,8 +659,12 @@ static void daemons_step(struct world *world, const struct step *step)
 {
 	if (step->verb != VERB_NONE)
 		cluster_of(world)->recorded_round = 0;
-	if (step->verb != VERB_NONE && step->verb != VERB_WAIT)
-		note_change(world, false);
+	if (step->verb == VERB_NONE || step->verb == VERB_WAIT)
+		return;
+	cluster_of(world)->had_fault = 0;
+	cluster_of(world)->sends_message = step->verb == VERB_SETEXPECTED || step->verb == VERB_SETVOTES ||
+					   step->verb == VERB_RELOAD || step->verb == VERB_CANCEL_WAIT_FOR_ALL;
+	note_change(world, false);
 }
 
 static void daemons_network(struct world *world, const struct step *step)
