@@ -85,7 +85,11 @@ static void note_reply(const struct judge *judge, struct tracker_window *window)
 static void note_call(const struct judge *judge, struct tracker_window *window)
 {
 	const struct observation *seen = judge->seen;
+	const struct step *step = judge_step(judge, seen->step);
 
+	if (seen->verb == VERB_DISPATCH && !seen->automatic && step && step->dispatch_type != VQ_DISPATCH_ALL &&
+	    !judge->scenario->clients[seen->client].manual)
+		window->is_open = 0; /* two threads dispatch, in any order */
 	if (seen->verb == VERB_TRACKSTOP)
 		window->is_counted = 0;
 	if (seen->verb != VERB_TRACKSTART || !seen->request)

@@ -77,7 +77,7 @@ static void check_members(const struct figures *figures)
 	demand(figures, RULE_GETINFO, "total votes", sum, figures->info.total_votes, "the sum over the members");
 	demand(figures, RULE_GETINFO, "highest expected votes", highest, figures->info.highest_expected,
 	       "the maximum over the members");
-	if (figures->last->knows_votes)
+	if (figures->last->knows_votes && !real_checks(judge)->votes_raced)
 		demand(figures, RULE_VOTES, "votes", figures->last->due_votes, figures->info.node_votes,
 		       "as configured or set");
 }
@@ -122,7 +122,7 @@ static void check_downscale(const struct figures *figures)
 	    figures->member_count + 1 != judge->check->node_count ||
 	    figures->info.total_votes != figures->member_count)
 		return;
-	if (real_checks(judge)->clock.change == CHANGE_LEAVE)
+	if (real_checks(judge)->clock.change == CHANGE_LEAVE && real_check_node(judge, figures->node)->has_new_ring)
 		demand(figures, RULE_DOWNSCALE, "expected votes", figures->member_count,
 		       figures->info.node_expected_votes, "a node has left cleanly");
 	else if (!judge->check->left_cleanly)
@@ -196,6 +196,14 @@ static void check_tie(const struct figures *figures)
 		       "the half with the tie breaker is quorate");
 }
 
+static bool device_may_win(const struct judge *judge)
+{
+	for (uint32_t i = 0; i < judge->scenario->step_count; i++)
+		if (judge->scenario->steps[i].verb == VERB_QDEVICE_MASTER_WINS)
+			return true;
+	return scenario_has_server(judge->scenario);
+}
+
 static void check_quorate(const struct figures *figures)
 {
 	const struct vq_info *info = &figures->info;
@@ -203,7 +211,7 @@ static void check_quorate(const struct figures *figures)
 
 	demand(figures, RULE_I5, "quorate", judge_node(figures->judge, figures->node)->quorate, figures->quorate,
 	       "as in its last quorum notification");
-	if (real_checks(figures->judge)->votes_raced)
+	if (device_may_win(figures->judge))
 		return;
 	if (!suffices && info->flags & VQ_INFO_AUTO_TIE_BREAKER && info->total_votes == info->node_expected_votes / 2)
 		check_tie(figures);
