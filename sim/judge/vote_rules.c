@@ -308,6 +308,14 @@ static void forget_dues(const struct judge *judge)
 			real_check_node(judge, node)->votes.due_expected_votes = 0;
 }
 
+static bool has_paused_node(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (judge_node(judge, node)->paused)
+			return true;
+	return false;
+}
+
 /* A change of votes has a certain result only if it begins and ends in a settled cluster. */
 static void note_step(const struct judge *judge)
 {
@@ -318,7 +326,8 @@ static void note_step(const struct judge *judge)
 
 	if (!step || step->verb == VERB_NONE || step->verb == VERB_WAIT)
 		return;
-	if (checks->votes_are_changing || (sets_votes && checks->votes_checked_ns != judge->seen->time_ns))
+	if (checks->votes_are_changing ||
+	    (sets_votes && (checks->votes_checked_ns != judge->seen->time_ns || has_paused_node(judge))))
 		forget_dues(judge);
 	if (sets_votes && checks->vote_changes < 2)
 		checks->vote_changes++;
@@ -397,7 +406,9 @@ static void note_file(const struct judge *judge)
 		 !real_checks(judge)->votes_raced && reloads_everywhere(judge))
 		votes->due_expected_votes = file.expected_votes;
 	votes->due_votes = file.votes;
-	votes->knows_votes = file.expected_votes && !real_checks(judge)->votes_raced;
+	/* votequorum ignores a reloaded file that has both options and an odd number of votes */
+	votes->knows_votes =
+		file.expected_votes && !(seen->config->auto_tie_breaker && seen->config->last_man_standing);
 }
 
 /* wait_for_all ends when a ring has all expected votes, and that spreads to the nodes that join. */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/write_conf.h"
 #include "sim/world/daemon_ops.h"
 #include "sim/world/network.h"
 #include "sim/world/real/playback.h"
@@ -37,6 +38,7 @@ enum real_event { CHECK_SETTLED, SNAPSHOT_DONE, QUERY_TIMEOUT };
 struct real_cluster {
 	uint64_t change_ns;          /* of the last fault, start or other step that acts */
 	uint64_t activity_ns;        /* of the last change or message */
+	uint64_t loss_ns;            /* 1 + the time of the first loss since the cluster last settled; 0: none */
 	uint64_t query_ns;           /* of the last query */
 	uint64_t snapshot_end_ns;    /* 1 + the time of the last take_snapshot() */
 	uint32_t round;              /* of the last query; answers to earlier ones are ignored */
@@ -281,6 +283,15 @@ void real_daemons_unsettle(struct world *world)
 		schedule_check(world, cluster->activity_ns + quiet_ns(world));
 }
 
+/* knet uses a path again only seconds after an outage, so the ring may still break although it looks as expected. */
+static bool links_may_be_down(const struct world *world)
+{
+	uint64_t loss_ns = cluster_of(world)->loss_ns;
+
+	return loss_ns && strcmp(conf_transport(world->scenario), "knet") == 0 &&
+	       state_of(world)->now_ns >= loss_ns + daemon_times(world, 0).token_ms / 4 * SCENARIO_MS;
+}
+
 /* Restarts the timeout, too. is_loss: the change removes a node or a link. */
 static void note_change(struct world *world, bool is_loss)
 {
@@ -289,7 +300,9 @@ static void note_change(struct world *world, bool is_loss)
 	if (cluster->change_ns != state_of(world)->now_ns)
 		cluster->was_unsettled = cluster->phase != SETTLED;
 	cluster->change_ns = state_of(world)->now_ns;
-	cluster->lost_while_forming |= is_loss && cluster->was_unsettled;
+	cluster->lost_while_forming |= (is_loss || links_may_be_down(world)) && cluster->was_unsettled;
+	if (is_loss && !cluster->loss_ns)
+		cluster->loss_ns = 1 + cluster->change_ns;
 	real_daemons_unsettle(world);
 }
 
@@ -334,6 +347,7 @@ static void send_queries(struct world *world)
 static void send_final_queries(struct world *world)
 {
 	cluster_of(world)->lost_while_forming = 0;
+	cluster_of(world)->loss_ns = 0;
 	cluster_of(world)->phase = QUERYING;
 	for (uint32_t node = 0; node < world->node_count; node++)
 		if (can_answer(world, node))
