@@ -253,7 +253,7 @@ static uint64_t retransmission_ns(const struct world *world)
 {
 	const struct real_cluster *cluster = cluster_of(world);
 
-	if (!cluster->sends_message || (!cluster->had_fault && has_clean_partitions(world)))
+	if (!cluster->sends_message || !cluster->had_fault)
 		return 0;
 	return daemon_times(world, 0).token_ms * SCENARIO_MS;
 }
@@ -288,7 +288,7 @@ static bool links_may_be_down(const struct world *world)
 {
 	uint64_t loss_ns = cluster_of(world)->loss_ns;
 
-	return loss_ns && strcmp(conf_transport(world->scenario), "knet") == 0 &&
+	return loss_ns && conf_transport(world->scenario) == TRANSPORT_KNET &&
 	       state_of(world)->now_ns >= loss_ns + daemon_times(world, 0).token_ms / 4 * SCENARIO_MS;
 }
 
