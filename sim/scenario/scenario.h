@@ -420,8 +420,7 @@ static inline bool link_is_to_self(const struct step *step)
 /* Is it a `link` step whose effect depends on single packets, which the simulator does not have? */
 static inline bool link_needs_real_daemons(const struct step *step)
 {
-	return link_is_to_self(step) || step->link_has_mtu ||
-	       (step->link_has_number && (step->link_has_loss || step->link_has_latency));
+	return link_is_to_self(step) || step->link_has_mtu || (step->link_has_number && step->link_has_loss);
 }
 
 /* Is some node in two groups of a partition? */

@@ -253,7 +253,7 @@ static bool can_simulate(struct run *run)
 			       "line %u: the simulator cannot tell the effect of %s: run with --real", step->at.line,
 			       step->link_has_mtu      ? "an mtu"
 			       : link_is_to_self(step) ? "delaying a node's own packets"
-						       : "loss or latency on a single link");
+						       : "loss on a single link");
 		return false;
 	}
 	return true;

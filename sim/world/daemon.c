@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/world/daemon_ops.h"
+#include "sim/world/knet_links.h"
 #include "sim/world/lossy.h"
 #include "sim/world/qnetd/qdevice.h"
 
@@ -434,6 +435,8 @@ void daemon_resume(struct world *world, uint32_t node)
 
 static void simulated_resume(struct world *world, uint32_t node)
 {
+	if (world->knet)
+		knet_links_update(world);
 	catch_up_timers(world, node);
 	if (is_left_behind(world, node))
 		look_for_others(world, node);
@@ -608,7 +611,7 @@ static bool simulated_has_settled(struct world *world)
 const struct daemon_ops simulated_daemon_ops = {
 	.participants = 1u << PLACE_QUORUM_DEVICES | 1u << PLACE_QUORUM_SERVICE | 1u << PLACE_PROCESS_GROUPS |
 			1u << PLACE_COROSYNC_SERVICES | 1u << PLACE_REAL_PROGRAMS | 1u << PLACE_LOSSY_NETWORK |
-			1u << PLACE_PLAYBACK,
+			1u << PLACE_PLAYBACK | 1u << PLACE_KNET_LINKS,
 	.simulates_totem = true,
 	.start = simulated_start,
 	.pause = simulated_pause,

@@ -2,18 +2,18 @@
  * The heartbeats of corosync's transport on lossy or slow links. Both ends ping each other. An end that gets no pong
  * in time takes the link down, and nothing passes in either direction until several pongs have arrived.
  *
- * Measured with corosync 3.1.7 and knet 1.25: knet checks its links five times a second. It pings at the first check
- * after a quarter of the token timeout, and waits half of that timeout, so one lost packet is usually enough. Right
+ * Measured with corosync 3.1.7 and knet 1.25: knet checks its links five times a second. By default it pings at the first
+ * check after a quarter of the token timeout, and waits half of that timeout, so one lost packet is usually enough. Right
  * after a link has gone down it waits ten times as long, a second later nine times, and so on.
  *
  * The transports udp and udpu have no heartbeats. With them a link counts as down when hardly any token gets through.
  */
+#include "sim/world/knet_links.h"
 #include "sim/world/lossy.h"
 #include "sim/world/network.h"
 
-#define CHECK_NS (200 * SCENARIO_MS)
+#define CHECK_NS (KNET_CHECK_MS * SCENARIO_MS)
 #define SECOND_NS (1000 * SCENARIO_MS)
-#define PONGS_TO_RETURN 3u
 #define BACKOFF_MAX 10u
 #define LOSS_PPM_MAX 650000u /* measured with udpu: rings hold at 50 %, and not at 70 % */
 
@@ -47,17 +47,17 @@ static const struct heartbeat_path *path_of(const struct world *world, uint32_t 
 	return path;
 }
 
-/* The token timeout of the node that pings. */
-static uint64_t token_ns(const struct world *world, const struct heartbeat_path *path)
+/* Of the node that pings. Loss applies to all links of a path alike, so the first stands for them. */
+static struct knet_times times_of(const struct world *world, const struct heartbeat_path *path)
 {
-	return daemon_times(world, path->node).token_ms * SCENARIO_MS;
+	return knet_times_of(world, path->node, 0);
 }
 
 /* No packet is lost, and pongs arrive in time. */
 static bool is_healthy(const struct world *world, const struct heartbeat_path *path)
 {
 	return !path->loss_there_ppm && !path->loss_back_ppm &&
-	       path->latency_ns + 2 * world->scenario->network.jitter_ns <= token_ns(world, path) / 2;
+	       path->latency_ns + 2 * world->scenario->network.jitter_ns <= times_of(world, path).timeout_ns;
 }
 
 static bool is_used(const struct world *world, const struct heartbeat_path *path)
@@ -110,14 +110,14 @@ static bool is_overdue(const struct world *world, const struct heartbeat *beat, 
 	uint64_t now_ns = state_of(world)->now_ns, seconds = (now_ns - beat->down_ns) / SECOND_NS;
 	uint64_t backoff = beat->down_ns && seconds < BACKOFF_MAX ? BACKOFF_MAX - seconds : 1;
 
-	return now_ns > beat->pong_ns + backoff * timeout_ns / 2;
+	return now_ns > beat->pong_ns + backoff * timeout_ns;
 }
 
 static void handle_missing_pong(struct world *world, const struct heartbeat_path *path)
 {
 	struct heartbeat *beat = heartbeat_on(world, path);
 
-	if (is_overdue(world, beat, token_ns(world, path))) {
+	if (is_overdue(world, beat, times_of(world, path).timeout_ns)) {
 		set_down(world, path, true);
 	} else if (!beat->check_is_queued) {
 		beat->check_is_queued = 1;
@@ -153,19 +153,19 @@ static uint64_t pong_delay_ns(struct world *world, const struct heartbeat_path *
 		return NEVER_NS;
 	after_ns = path->latency_ns + jitter_ns(world) + 1;
 	after_ns += jitter_ns(world);
-	return after_ns <= timeout_ns / 2 ? after_ns : NEVER_NS;
+	return after_ns <= timeout_ns ? after_ns : NEVER_NS;
 }
 
-static void receive_pong(struct world *world, const struct heartbeat_path *path, uint64_t timeout_ns)
+static void receive_pong(struct world *world, const struct heartbeat_path *path, const struct knet_times *times)
 {
-	uint64_t after_ns = pong_delay_ns(world, path, timeout_ns);
+	uint64_t after_ns = pong_delay_ns(world, path, times->timeout_ns);
 	struct heartbeat *beat = heartbeat_on(world, path);
 
 	beat->missing = after_ns == NEVER_NS;
 	if (beat->missing)
 		return;
 	beat->pong_ns = state_of(world)->now_ns + after_ns;
-	if (beat->down && ++beat->pongs == PONGS_TO_RETURN)
+	if (beat->down && ++beat->pongs == times->pongs)
 		set_down(world, path, false);
 }
 
@@ -175,7 +175,7 @@ static void schedule_ping(struct world *world, const struct heartbeat_path *path
 	lossy_schedule(world, state_of(world)->now_ns + after_ns, LOSSY_PING, path->node, path->other);
 }
 
-/* A node that is down or cut off is detected by the token, and is back as soon as the link is. */
+/* A node that is down or cut off is left to the token, and to knet_links.c. */
 static void reset_heartbeat(struct world *world, const struct heartbeat_path *path)
 {
 	struct heartbeat *beat = heartbeat_on(world, path);
@@ -188,17 +188,17 @@ void heartbeat_ping(struct world *world, uint32_t node, uint32_t other)
 {
 	const struct heartbeat_path *path = path_of(world, node, other);
 	struct heartbeat *beat = heartbeat_on(world, path);
-	uint64_t timeout_ns;
+	struct knet_times times;
 
 	beat->ping_is_queued = 0;
 	if (!is_used(world, path) || (!beat->down && is_healthy(world, path))) {
 		reset_heartbeat(world, path);
 		return;
 	}
-	timeout_ns = token_ns(world, path);
-	schedule_ping(world, path, (timeout_ns / 4 + CHECK_NS - 1) / CHECK_NS * CHECK_NS);
+	times = times_of(world, path);
+	schedule_ping(world, path, times.period_ns);
 	check_pong(world, path);
-	receive_pong(world, path, timeout_ns);
+	receive_pong(world, path, &times);
 	check_pong(world, path);
 }
 
@@ -214,7 +214,7 @@ static void watch_link(struct world *world, const struct heartbeat_path *path)
 		return;
 	beat->pong_ns = state_of(world)->now_ns;
 	schedule_ping(world, path,
-		      world_pick(world, (uint32_t)(token_ns(world, path) / 4 / CHECK_NS) + 1, CHOOSE_LOSS) *
+		      world_pick(world, (uint32_t)(times_of(world, path).interval_ns / CHECK_NS) + 1, CHOOSE_LOSS) *
 			      CHECK_NS);
 }
 

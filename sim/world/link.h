@@ -29,7 +29,7 @@ static inline bool link_is_open(const struct link *link)
 	return !link->down && link->loss_ppm < PPM;
 }
 
-/* Applies a `link` step. Loss and latency of a single link are left to sim/machine/link_faults.c. */
+/* Applies a `link` step. Loss and latency of a single link are left to knet_links.c and sim/machine/link_faults.c. */
 static inline void link_set(struct link *link, const struct step *step, uint32_t link_count)
 {
 	uint32_t all = (1u << link_count) - 1, down = link->down & CUT_BY_STEP ? all : link->down_links;

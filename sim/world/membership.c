@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
-#include "sim/world/participant.h"
+#include "sim/world/knet_links.h"
 
 #define CONTACT_LATE 3u /* joins were lost: it takes as long as a lost member */
 #define STAGES_MAX 3u   /* rings on the way to one of all, at most */
@@ -337,6 +337,19 @@ static uint64_t note_meeting(struct world *world, uint32_t component)
 	return met_ns;
 }
 
+/* Rings merge once their links are up. A node that was paused has only waited for consensus since it continued. */
+static void wait_for_knet(const struct world *world, uint32_t component, struct component *found, bool has_lost)
+{
+	const struct totem_times times = daemon_times(world, component);
+	uint64_t up_ns = found->rings > 1 ? knet_links_up_ns(world, component) : 0;
+
+	if (up_ns)
+		found->ready_ns = later_of(found->ready_ns, up_ns + ms(times.join_ms));
+	if (has_lost && found->size == 1 && knet_resumed_ns(world, component))
+		found->ready_ns =
+			later_of(found->ready_ns, knet_resumed_ns(world, component) + ms(times.consensus_ms));
+}
+
 /* When the component's rings, which are in world->list, are ready to form one. */
 static void find_ready(struct world *world, uint32_t component, struct component *found)
 {
@@ -356,6 +369,8 @@ static void find_ready(struct world *world, uint32_t component, struct component
 		found->ready_ns = later_of(ready.lost, ready.merge);
 	else
 		found->ready_ns = ready.early != NEVER_NS ? ready.early : ready.merge;
+	if (world->knet && (ready.lost || ready.early == NEVER_NS))
+		wait_for_knet(world, component, found, ready.lost != 0);
 }
 
 static uint64_t due_ns(const struct component *found)

@@ -34,6 +34,7 @@ enum sync_news {
 
 /* Who is told first. */
 enum participant_place {
+	PLACE_KNET_LINKS, /* the others ask who reaches whom */
 	PLACE_QUORUM_DEVICES,
 	PLACE_QUORUM_SERVICE, /* before those that tell of it */
 	PLACE_PROCESS_GROUPS, /* told before the quorum service's clients */
@@ -90,6 +91,7 @@ struct participant { /* join, free, hash and hear; the rest may be NULL for thos
 	bool (*end)(struct world *world);
 };
 
+extern const struct participant knet_links;
 extern const struct participant quorum_devices;
 extern const struct participant quorum_service;
 extern const struct participant process_groups;    /* sim/world/services/cpg_groups.c */

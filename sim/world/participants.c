@@ -11,6 +11,7 @@ static const struct participant *const all[] = {
 	[PLACE_REAL_PROGRAMS] = &real_programs,   [PLACE_LOSSY_NETWORK] = &lossy_network,
 	[PLACE_REAL_DEVICES] = &real_devices,     [PLACE_REAL_DAEMONS] = &real_daemons,
 	[PLACE_REAL_ADMIN] = &real_admin,         [PLACE_PLAYBACK] = &playback,
+	[PLACE_KNET_LINKS] = &knet_links,
 };
 _Static_assert(PLACE_COUNT <= PARTICIPANTS_MAX, "there is room for each in a world");
 

@@ -6,6 +6,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/scenario/network_address.h"
+#include "sim/world/knet_links.h"
 #include "sim/world/lossy.h"
 #include "sim/world/network.h"
 #include "sim/world/daemon_ops.h"
@@ -23,12 +24,21 @@ static struct link *link_of(const struct world *world, uint32_t from, uint32_t t
 	return &links[(size_t)from * world->node_count + to];
 }
 
+static struct link link_in_use(const struct world *world, uint32_t from, uint32_t to)
+{
+	struct link link = *link_of(world, from, to);
+
+	if (knet_links_latency_ns(world, from, to))
+		link.latency_ns = knet_links_latency_ns(world, from, to);
+	return link;
+}
+
 struct link link_now(const struct world *world, uint32_t from, uint32_t to)
 {
 	const struct network *network = &world->scenario->network;
 
 	if (world->links_at)
-		return *link_of(world, from, to);
+		return world->knet ? link_in_use(world, from, to) : *link_of(world, from, to);
 	return (struct link){.latency_ns = network->latency_ns, .loss_ppm = from != to ? network->loss_ppm : 0};
 }
 
@@ -118,7 +128,8 @@ static void find_usual_rows(const struct world *world, uint32_t node)
 static void find_path(const struct world *world, uint32_t node, uint32_t other)
 {
 	bool is_open = set_has(reach_row(world, set_words(world), REACH_GROUP, node), other) &&
-		       !(world->lossy && heartbeat_missing(world, node, other));
+		       !(world->lossy && heartbeat_missing(world, node, other)) &&
+		       !(world->knet && knet_links_block(world, node, other));
 	bool there = is_open && carries_totem(world, node, other),
 	     back = is_open && carries_totem(world, other, node);
 
@@ -131,6 +142,7 @@ static void find_path(const struct world *world, uint32_t node, uint32_t other)
 void reach_compute(const struct world *world)
 {
 	struct world *scratch = (struct world *)(uintptr_t)world;
+	bool has_single_paths = world->links_at || world->lossy || (world->knet && knet_links_block_any(world));
 
 	if (!world->reach)
 		scratch->reach = allocate(((size_t)REACH_ROWS * world->node_count + SET_COUNT) * set_words(world),
@@ -141,7 +153,7 @@ void reach_compute(const struct world *world)
 	reach_forget_components(world);
 	for (uint32_t node = 0; node < world->node_count; node++)
 		find_usual_rows(world, node);
-	for (uint32_t node = 0; (world->links_at || world->lossy) && node < world->node_count; node++)
+	for (uint32_t node = 0; has_single_paths && node < world->node_count; node++)
 		for (uint32_t other = node; other < world->node_count; other++)
 			find_path(world, node, other);
 }

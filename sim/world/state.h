@@ -20,7 +20,7 @@
 #define NONE UINT32_MAX
 #define NEVER_NS UINT64_MAX
 #define OBSERVERS_MAX 6u
-#define PARTICIPANTS_MAX 10u /* kinds */
+#define PARTICIPANTS_MAX 12u /* kinds */
 
 enum event_kind {
 	EVENT_ORDER = 1,    /* a: ring slot, b: its generation: order one pending message */
@@ -300,6 +300,7 @@ struct world {
 	enum script_ending ending;
 	struct outside outside; /* next is NULL: no real program takes part */
 	struct lossy *lossy;    /* NULL: every path is sound, or what is lost only comes later */
+	struct knet *knet;      /* NULL: the daemons are real, or do not use knet */
 	char *lost;             /* why its programs cannot go on, STUCK_LOST */
 	uint32_t node_count, client_count;
 	struct vq_limits limits;

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/knet_links.h"
 #include "sim/world/lossy.h"
 #include "sim/world/real/playback.h"
 #include "sim/world/rng.h"
@@ -635,7 +636,7 @@ const char *world_stuck(const struct world *world)
 
 static bool view_reaches(const void *world, uint32_t node, uint32_t other)
 {
-	return nodes_reach(world, node, other);
+	return nodes_reach(world, node, other) || knet_links_await(world, node, other);
 }
 
 static bool view_astray(const void *view, uint32_t node)

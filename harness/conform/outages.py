@@ -1,0 +1,132 @@
+"""Finds the shortest outage that drops a node from a cluster with knet, on real daemons in virtual time and in the simulator.
+
+usage: python3 -m harness.conform.outages [-k TEXT] [-j N] [--corosync PATH] [--votesim PATH] [--page FILE]
+
+The simulator's limit may be at most 5 % above the real one, which is the unsafe side, and at most 25 % below it.
+-k TEXT selects the cases whose name contains it. --page FILE writes the table between the markers in a Markdown file.
+Exit status: 0; 1 if a limit is out of bounds; 2 if a run could not be made.
+"""
+
+import argparse
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from typing import NamedTuple
+
+from harness.support import ROOT, make
+
+ABOVE_MAX, BELOW_MAX = 0.05, 0.25
+RESOLUTION = 0.01
+TOKEN_COEFFICIENT_MS = 650
+VERBS = {"cut": ("isolate: {node}", "heal: all"), "pause": ("pause: {node}", "resume: {node}"), "freeze": ("freeze: {node}", "resume: {node}")}
+BEGIN, END = "<!-- outages -->", "<!-- /outages -->"
+
+
+class Case(NamedTuple):
+    """An outage of the highest node."""
+    fault: str
+    nodes: int
+    token_ms: int
+    knet: str = ""  # further settings of the totem section
+
+    def name(self) -> str:
+        """The case as the table shows it."""
+        return f"{self.fault}, {self.nodes} nodes, token: {self.token_ms}" + (f", {self.knet}" if self.knet else "")
+
+    def timeout_ms(self) -> int:
+        """The token timeout in force."""
+        return self.token_ms + (self.nodes - 2) * TOKEN_COEFFICIENT_MS
+
+
+CASES = [Case(fault, nodes, token_ms) for fault in ("cut", "pause") for nodes, token_ms in
+         ((2, 1000), (2, 3000), (2, 30000), (3, 1000), (3, 3000), (3, 10000), (5, 3000), (5, 5000), (8, 3000))]
+CASES += [Case("freeze", 3, 3000), Case("cut", 3, 3000, "knet_ping_interval: 200ms, knet_ping_timeout: 1s"), Case("cut", 3, 5000, "knet_pong_count: 1"),
+          Case("pause", 3, 3000, "knet_pong_count: 5")]
+
+
+def scenario(case: Case, outage_ms: int) -> str:
+    """The cluster idles for a while, so that knet's pings and the token are at no special point."""
+    begin, end = (verb.format(node=case.nodes) for verb in VERBS[case.fault])
+    return (f"scenario: outage\ncluster: {{nodes: {case.nodes}}}\n"
+            f"totem: {{transport: knet, token: {case.token_ms}ms{', ' + case.knet if case.knet else ''}}}\n"
+            f"steps:\n  - start: all\n  - wait: 15s\n  - {begin}\n  - {{{end}, after: {outage_ms}ms}}\n"
+            f"  - {{wait: {max(case.timeout_ms() * 5 // 2 - outage_ms, 1)}ms, after: 0s}}\n")
+
+
+def is_dropped(command: list[str], case: Case, outage_ms: int) -> bool:
+    """Whether node 1 installs a ring without the highest node. Raises ValueError if the run cannot be made."""
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write(scenario(case, outage_ms))
+        file.flush()
+        done = subprocess.run([*command, "-q", "--trace-all", "--trace", "-", file.name], capture_output=True, text=True, check=False)
+    events = [json.loads(line) for line in done.stdout.splitlines()]
+    if done.returncode not in (0, 1) or not any(event.get("step") == 4 for event in events):
+        raise ValueError(f"{case.name()}: {done.stderr.strip() or 'the run ended early'}")
+    return any(event.get("event") == "ring" and event["step"] >= 2 and event["node"] == 1 and case.nodes not in event["members"] for event in events)
+
+
+def limit_ms(command: list[str], case: Case) -> int:
+    """Bisects between no outage at all and one that outlasts the token and consensus timeouts."""
+    kept_ms, dropped_ms = 0, case.timeout_ms() * 5 // 2
+    while dropped_ms - kept_ms > max(RESOLUTION * dropped_ms, 1):
+        middle_ms = (kept_ms + dropped_ms) // 2
+        if is_dropped(command, case, middle_ms):
+            dropped_ms = middle_ms
+        else:
+            kept_ms = middle_ms
+    return dropped_ms
+
+
+def compare(votesim: str, real: str, case: Case) -> tuple[str, bool]:
+    """The case's row of the table, and whether its limit is within bounds."""
+    real_ms, simulated_ms = limit_ms([votesim, "run", real], case), limit_ms([votesim, "run"], case)
+    difference = simulated_ms / real_ms - 1
+    is_within = -BELOW_MAX <= difference <= ABOVE_MAX
+    verdict = f"{difference * 100:+.0f} %{'' if is_within else ', out of bounds'}"
+    return f"| {case.name()} | {real_ms / 1000:.2f} s | {simulated_ms / 1000:.2f} s | {verdict} |", is_within
+
+
+def write_page(path: str, table: str) -> None:
+    """Replaces what stands between the markers."""
+    with open(path, encoding="utf-8") as file:
+        text = file.read()
+    with open(path, "w", encoding="utf-8") as file:
+        file.write(f"{text[:text.index(BEGIN)]}{BEGIN}\n{table}\n{text[text.index(END):]}")
+
+
+def main() -> int:
+    """Prints the table. Returns the exit status."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("-k", default="", metavar="TEXT")
+    parser.add_argument("-j", type=int, default=2, metavar="N")
+    for option in ("--corosync", "--votesim", "--page"):
+        parser.add_argument(option, metavar="PATH")
+    options = parser.parse_args()
+    if not options.corosync and not shutil.which("corosync", path=f"{os.environ.get('PATH', '')}:/usr/sbin"):
+        print("skipped: corosync is not installed", file=sys.stderr)
+        return 0
+    if not options.votesim:
+        make("all")
+    votesim, real = options.votesim or os.path.join(ROOT, "votesim"), f"--real={options.corosync}" if options.corosync else "--real"
+    rows, all_within = ["| outage | real daemons drop the node from | the simulator from | difference |", "|---|---|---|---|"], True
+    print("\n".join(rows))
+    try:
+        with ThreadPoolExecutor(options.j) as pool:
+            for row, is_within in pool.map(lambda case: compare(votesim, real, case), [case for case in CASES if options.k in case.name()]):
+                print(row, flush=True)
+                rows.append(row)
+                all_within &= is_within
+    except ValueError as error:
+        print(error, file=sys.stderr)
+        return 2
+    if options.page:
+        write_page(options.page, "\n".join(rows))
+    return 0 if all_within else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,481 @@
+#include "sim/world/knet_links.h"
+
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
+#include "sim/scenario/network_address.h"
+#include "sim/world/network.h"
+
+struct knet_link {
+	uint64_t silent_ns;  /* since when it carries no packets; NEVER_NS: it does */
+	uint64_t up_ns;      /* from when knet considers it up; NEVER_NS: a daemon has not started */
+	uint64_t latency_ns; /* set by a step for this link alone; 0: none */
+};
+
+struct knet_pair {
+	uint64_t latency_ns; /* of the link in use */
+	uint64_t is_blocked;
+	struct knet_link links[];
+};
+
+enum knet_presence { KNET_ABSENT, KNET_PAUSED, KNET_ACTIVE };
+
+struct knet_node {
+	uint64_t resumed_ns;
+	uint32_t presence;  /* enum knet_presence, at the last update */
+	uint32_t is_frozen; /* its socket has not queued the others' pings */
+};
+
+struct knet_state {
+	uint64_t due_ns; /* of the next update that time alone brings; NEVER_NS: none */
+	uint32_t blocked_pairs;
+	uint32_t network_has_changed;
+	struct knet_node nodes[]; /* then the pairs */
+};
+
+struct knet { /* outside the block */
+	size_t state_at, pairs_at, pair_size;
+	uint32_t link_count;
+	uint32_t by_priority[NETWORK_LINKS_MAX];
+	struct knet_settings settings[NETWORK_LINKS_MAX];
+};
+
+/* ---- the state ---- */
+
+static struct knet_state *knet_state(const struct world *world)
+{
+	return (struct knet_state *)(void *)(world->block + world->knet->state_at);
+}
+
+static struct knet_pair *pair_of(const struct world *world, uint32_t node, uint32_t other)
+{
+	size_t low = node < other ? node : other, high = node < other ? other : node;
+
+	return (struct knet_pair *)(void *)(world->block + world->knet->pairs_at +
+					    (high * (high - 1) / 2 + low) * world->knet->pair_size);
+}
+
+static struct knet_settings settings_of(const struct world *world, uint32_t node, uint32_t link)
+{
+	const struct totem *totem = scenario_conf(world->scenario, node, node_of(world, node)->running_config).totem;
+
+	return knet_settings_with(world->knet ? world->knet->settings[link] : knet_settings_of_file(NULL, link),
+				  totem);
+}
+
+struct knet_times knet_times_of(const struct world *world, uint32_t node, uint32_t link)
+{
+	struct knet_settings settings = settings_of(world, node, link);
+
+	return knet_times(&settings, daemon_times(world, node).token_ms);
+}
+
+/* Each end has its own settings, and the slower one decides. */
+static struct knet_times pair_times(const struct world *world, uint32_t node, uint32_t other, uint32_t link)
+{
+	struct knet_times own = knet_times_of(world, node, link), theirs;
+
+	if (node_of(world, node)->running_config == node_of(world, other)->running_config)
+		return own;
+	theirs = knet_times_of(world, other, link);
+	return own.period_ns * own.pongs >= theirs.period_ns * theirs.pongs ? own : theirs;
+}
+
+bool knet_links_block(const struct world *world, uint32_t node, uint32_t other)
+{
+	return node != other && pair_of(world, node, other)->is_blocked;
+}
+
+bool knet_links_await(const struct world *world, uint32_t node, uint32_t other)
+{
+	return world->knet && knet_links_block(world, node, other) && node_active(world, node) &&
+	       node_active(world, other);
+}
+
+bool knet_links_block_any(const struct world *world)
+{
+	return knet_state(world)->blocked_pairs != 0;
+}
+
+uint64_t knet_links_latency_ns(const struct world *world, uint32_t node, uint32_t other)
+{
+	return node == other ? 0 : pair_of(world, node, other)->latency_ns;
+}
+
+uint64_t knet_resumed_ns(const struct world *world, uint32_t node)
+{
+	return knet_state(world)->nodes[node].resumed_ns;
+}
+
+/* When the first of the links that carry packets is up; 0: none carries any. */
+static uint64_t first_up_ns(const struct world *world, const struct knet_pair *pair)
+{
+	uint64_t first_ns = NEVER_NS;
+
+	for (uint32_t i = 0; i < world->knet->link_count; i++)
+		if (pair->links[i].silent_ns == NEVER_NS && pair->links[i].up_ns < first_ns)
+			first_ns = pair->links[i].up_ns;
+	return first_ns == NEVER_NS ? 0 : first_ns;
+}
+
+uint64_t knet_links_up_ns(const struct world *world, uint32_t component)
+{
+	uint64_t last_ns = 0;
+
+	for (uint32_t node = component + 1; node < world->node_count; node++)
+		for (uint32_t other = component; world->component[node] == component && other < node; other++) {
+			uint64_t up_ns;
+
+			if (world->component[other] != component ||
+			    node_of(world, other)->ring == node_of(world, node)->ring)
+				continue;
+			up_ns = first_up_ns(world, pair_of(world, node, other));
+			last_ns = up_ns > last_ns ? up_ns : last_ns;
+		}
+	return last_ns;
+}
+
+/* ---- one link ---- */
+
+static bool ring_lists(const struct world *world, uint32_t node, uint32_t other)
+{
+	uint32_t slot = node_of(world, node)->ring;
+
+	for (uint32_t i = 0; slot != NONE && i < ring_of(world, slot)->member_count; i++)
+		if (ring_members(world, slot)[i] == other)
+			return node_of(world, other)->leaving != LEFT;
+	return false;
+}
+
+static bool have_common_ring(const struct world *world, uint32_t node, uint32_t other)
+{
+	return node_of(world, node)->ring == node_of(world, other)->ring || ring_lists(world, node, other) ||
+	       ring_lists(world, other, node);
+}
+
+static bool carries(const struct world *world, uint32_t node, uint32_t other, uint32_t link)
+{
+	uint64_t latency_ns = pair_of(world, node, other)->links[link].latency_ns;
+
+	if (!node_active(world, node) || !node_active(world, other) ||
+	    node_of(world, node)->group != node_of(world, other)->group)
+		return false;
+	if (!world->links_at)
+		return true;
+	if (link_cut(world, node, other) ||
+	    (link_now(world, node, other).down_links | link_now(world, other, node).down_links) >> link & 1)
+		return false;
+	return !latency_ns || 2 * latency_ns <= pair_times(world, node, other, link).timeout_ns;
+}
+
+/* A daemon that continues after a pause pings at once, and answers the pings in its socket. */
+static bool has_just_resumed(const struct world *world, uint32_t node)
+{
+	const struct knet_node *state = &knet_state(world)->nodes[node];
+
+	return state->presence == KNET_PAUSED && !state->is_frozen;
+}
+
+/*
+ * A ring's timeouts run from the last time that it saw its token, which an idle ring holds for a while. Real daemons are
+ * at another point of that cycle than the simulated ones, so a late point is assumed whichever the simulated one is.
+ */
+static uint64_t allow_for_token_hold(const struct world *world, uint32_t node, const struct knet_link *link,
+				     uint64_t up_ns)
+{
+	uint32_t slot = node_of(world, node)->ring;
+	uint64_t broken_ns = ring_of(world, slot)->broken_ns, hold_ns = ring_hold_ns(world, slot);
+
+	if (broken_ns > link->silent_ns || link->silent_ns - broken_ns > hold_ns)
+		return up_ns;
+	return up_ns + hold_ns * 3 / 4 - (link->silent_ns - broken_ns);
+}
+
+static void link_returns(struct world *world, uint32_t node, uint32_t other, uint32_t number)
+{
+	struct knet_link *link = &pair_of(world, node, other)->links[number];
+	struct knet_times times = pair_times(world, node, other, number);
+	uint64_t now_ns = state_of(world)->now_ns;
+	uint32_t periods = times.pongs - (has_just_resumed(world, node) || has_just_resumed(world, other));
+
+	if (link->up_ns > link->silent_ns || now_ns - link->silent_ns >= times.down_ns)
+		link->up_ns = now_ns + periods * times.period_ns;
+	if (link->up_ns > now_ns && node_of(world, node)->ring == node_of(world, other)->ring)
+		link->up_ns = allow_for_token_hold(world, node, link, link->up_ns);
+	link->silent_ns = NEVER_NS;
+}
+
+/* The first step sets the cluster up: its nodes do not wait for their links. */
+static bool is_first_boot(const struct world *world, uint32_t node, uint32_t other)
+{
+	return state_of(world)->script.step == 0 && node_of(world, node)->boots == 1 &&
+	       node_of(world, other)->boots == 1;
+}
+
+/* True: it has returned. */
+static bool update_link(struct world *world, uint32_t node, uint32_t other, uint32_t number)
+{
+	struct knet_link *link = &pair_of(world, node, other)->links[number];
+
+	if (!carries(world, node, other, number)) {
+		if (link->silent_ns == NEVER_NS)
+			link->silent_ns = state_of(world)->now_ns;
+		if (!node_of(world, node)->up || !node_of(world, other)->up)
+			link->up_ns = NEVER_NS;
+		return false;
+	}
+	if (link->silent_ns == NEVER_NS)
+		return false;
+	if (link->up_ns == NEVER_NS && is_first_boot(world, node, other))
+		*link = (struct knet_link){.silent_ns = NEVER_NS};
+	else
+		link_returns(world, node, other, number);
+	return true;
+}
+
+/* ---- all links between two nodes ---- */
+
+struct link_use {
+	bool is_wired;       /* some link carries packets */
+	bool is_usable;      /* knet sends on such a link */
+	bool is_failing;     /* it sends on another, and has yet to notice */
+	uint64_t latency_ns; /* of the link in use */
+	uint64_t change_ns;  /* when knet next marks a link up or down; NEVER_NS: never */
+};
+
+static struct link_use find_link_in_use(const struct world *world, uint32_t node, uint32_t other)
+{
+	const struct knet_pair *pair = pair_of(world, node, other);
+	uint64_t now_ns = state_of(world)->now_ns;
+	bool sends_on_all = world->knet->link_count > 1 && settings_of(world, node, 0).sends_on_all;
+	struct link_use use = {.change_ns = NEVER_NS};
+
+	for (uint32_t i = 0; i < world->knet->link_count; i++)
+		use.is_wired |= pair->links[i].silent_ns == NEVER_NS;
+	for (uint32_t i = 0; use.is_wired && i < world->knet->link_count; i++) {
+		uint32_t number = world->knet->by_priority[i];
+		const struct knet_link *link = &pair->links[number];
+		uint64_t change_ns = link->up_ns;
+
+		if (link->silent_ns != NEVER_NS) {
+			if (link->up_ns > link->silent_ns)
+				continue;
+			change_ns = link->silent_ns + pair_times(world, node, other, number).detect_ns;
+			use.is_failing |= change_ns > now_ns && !use.is_usable && !sends_on_all;
+		} else if (link->up_ns <= now_ns && !use.is_failing) {
+			if (!use.is_usable || (sends_on_all && link->latency_ns < use.latency_ns))
+				use.latency_ns = link->latency_ns;
+			use.is_usable = true;
+		}
+		if (change_ns > now_ns && change_ns < use.change_ns)
+			use.change_ns = change_ns;
+	}
+	return use;
+}
+
+/*
+ * Only nodes that wait for each other's token are blocked. For the others, membership.c just delays the merge, which
+ * leaves the explorer free to let a link come up at any moment.
+ *
+ * Returns when the pair needs its next update.
+ */
+static uint64_t update_pair(struct world *world, uint32_t node, uint32_t other)
+{
+	struct knet_pair *pair = pair_of(world, node, other);
+	bool has_returned = false, is_blocked;
+	struct link_use use;
+
+	for (uint32_t i = 0; i < world->knet->link_count; i++)
+		has_returned |= update_link(world, node, other, i);
+	use = find_link_in_use(world, node, other);
+	is_blocked = use.is_wired && !use.is_usable && (pair->is_blocked || has_returned || use.is_failing) &&
+		     have_common_ring(world, node, other);
+	pair->latency_ns = use.latency_ns;
+	if (is_blocked != (pair->is_blocked != 0)) {
+		pair->is_blocked = is_blocked;
+		knet_state(world)->blocked_pairs += is_blocked ? 1u : -1u;
+		reach_path_changed(world, node, other);
+	}
+	return is_blocked || (use.is_usable && world->knet->link_count > 1) ? use.change_ns : NEVER_NS;
+}
+
+static enum knet_presence presence_of(const struct world *world, uint32_t node)
+{
+	return node_active(world, node) ? KNET_ACTIVE : node_of(world, node)->paused ? KNET_PAUSED : KNET_ABSENT;
+}
+
+static bool has_changed(const struct world *world, uint32_t node)
+{
+	return knet_state(world)->nodes[node].presence != presence_of(world, node);
+}
+
+static uint64_t update_pairs(struct world *world)
+{
+	const struct knet_state *state = knet_state(world);
+	bool updates_all = state->network_has_changed || state->blocked_pairs || state->due_ns != NEVER_NS;
+	uint64_t due_ns = NEVER_NS;
+
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		if (!updates_all && !has_changed(world, node))
+			continue;
+		for (uint32_t other = 0; other < (updates_all ? node : world->node_count); other++) {
+			uint64_t pair_due_ns = other == node ? NEVER_NS : update_pair(world, node, other);
+
+			due_ns = pair_due_ns < due_ns ? pair_due_ns : due_ns;
+		}
+	}
+	return due_ns;
+}
+
+void knet_links_update(struct world *world)
+{
+	uint64_t due_ns = update_pairs(world), now_ns = state_of(world)->now_ns;
+	struct knet_state *state = knet_state(world);
+
+	state->network_has_changed = 0;
+	for (uint32_t i = 0; i < world->node_count; i++) {
+		struct knet_node *node = &state->nodes[i];
+
+		if (!has_changed(world, i))
+			continue;
+		if (node->presence == KNET_PAUSED)
+			*node = (struct knet_node){.resumed_ns = node_active(world, i) ? now_ns : 0};
+		node->presence = presence_of(world, i);
+	}
+	if (state->due_ns <= now_ns)
+		state->due_ns = NEVER_NS;
+	if (due_ns >= state->due_ns)
+		return;
+	state->due_ns = due_ns;
+	world_reserve(world, 1, 0);
+	participant_event(world, &knet_links, due_ns, false, (struct event){0});
+}
+
+/* ---- struct participant ---- */
+
+static size_t knet_join(struct world *world, size_t at, void **own)
+{
+	const struct scenario *scenario = world->scenario;
+	size_t count = world->node_count;
+	struct knet *knet;
+
+	if (!scenario_has_knet(scenario) || count < 2)
+		return at;
+	knet = allocate(1, sizeof *knet);
+	knet->link_count = network_links(scenario);
+	for (uint32_t link = 0; link < knet->link_count; link++) {
+		uint32_t place = link;
+
+		knet->settings[link] = knet_settings_of_file(scenario->conf ? &scenario->conf->map : NULL, link);
+		for (; place && knet->settings[knet->by_priority[place - 1]].priority < knet->settings[link].priority;
+		     place--)
+			knet->by_priority[place] = knet->by_priority[place - 1];
+		knet->by_priority[place] = link;
+	}
+	knet->state_at = at;
+	knet->pairs_at = at + sizeof(struct knet_state) + count * sizeof(struct knet_node);
+	knet->pair_size = sizeof(struct knet_pair) + knet->link_count * sizeof(struct knet_link);
+	*own = world->knet = knet;
+	return (knet->pairs_at + count * (count - 1) / 2 * knet->pair_size + 63) & ~(size_t)63;
+}
+
+static void knet_begin(struct world *world)
+{
+	knet_state(world)->due_ns = NEVER_NS;
+	for (uint32_t node = 1; node < world->node_count; node++)
+		for (uint32_t other = 0; other < node; other++)
+			for (uint32_t i = 0; i < world->knet->link_count; i++)
+				pair_of(world, node, other)->links[i].up_ns = NEVER_NS;
+}
+
+/* Times count from now, and only as far as they can still matter. */
+static void hash_pair(const struct world *world, XXH3_state_t *hash, uint32_t node, uint32_t other)
+{
+	const struct knet_pair *pair = pair_of(world, node, other);
+	uint64_t now_ns = state_of(world)->now_ns;
+
+	for (uint32_t i = 0; i < world->knet->link_count; i++) {
+		const struct knet_link *link = &pair->links[i];
+		uint64_t values[] = {pair->is_blocked, link->latency_ns, 0, 0};
+
+		if (link->silent_ns == NEVER_NS)
+			values[2] = link->up_ns > now_ns ? link->up_ns - now_ns : 0;
+		else if (link->up_ns <= link->silent_ns &&
+			 now_ns - link->silent_ns < pair_times(world, node, other, i).detect_ns)
+			values[3] = 1 + now_ns - link->silent_ns;
+		XXH3_128bits_update(hash, values, sizeof values);
+	}
+}
+
+static void knet_hash(const struct world *world, XXH3_state_t *hash)
+{
+	for (uint32_t node = 1; node < world->node_count; node++)
+		for (uint32_t other = 0; other < node; other++)
+			hash_pair(world, hash, node, other);
+}
+
+static void knet_step(struct world *world, const struct step *step)
+{
+	for (uint32_t i = 0; step->freezes && i < step->nodes.count; i++)
+		knet_state(world)->nodes[step->nodes.index[i]].is_frozen = node_of(world, step->nodes.index[i])->up;
+}
+
+struct latency_change {
+	struct world *world;
+	const struct step *step; /* NULL: heal */
+};
+
+static void set_latency(void *context, uint32_t from, uint32_t to)
+{
+	const struct latency_change *change = context;
+	const struct step *step = change->step;
+	struct knet_pair *pair;
+
+	if (from == to || from == SERVER_INDEX || to == SERVER_INDEX)
+		return;
+	pair = pair_of(change->world, from, to);
+	if (step && step->link_has_number)
+		pair->links[step->link_number].latency_ns = step->link_latency_ns;
+	else
+		for (uint32_t i = 0; i < change->world->knet->link_count; i++)
+			pair->links[i].latency_ns = 0;
+}
+
+static void knet_network(struct world *world, const struct step *step)
+{
+	struct latency_change change = {world, step};
+
+	knet_state(world)->network_has_changed = 1;
+	if (step && step->verb == VERB_LINK && step->link_has_latency)
+		link_each_way(step, set_latency, &change);
+	for (uint32_t node = 1; !step && world->links_at && node < world->node_count; node++)
+		for (uint32_t other = 0; other < node; other++)
+			set_latency(&change, node, other);
+	knet_links_update(world);
+}
+
+static void knet_event(struct world *world, struct event event)
+{
+	(void)event;
+	membership_changed(world);
+}
+
+static bool knet_is_stale(const struct world *world, struct event event)
+{
+	(void)world;
+	(void)event;
+	return false;
+}
+
+const struct participant knet_links = {
+	.place = PLACE_KNET_LINKS,
+	.join = knet_join,
+	.begin = knet_begin,
+	.free = free,
+	.hash = knet_hash,
+	.step = knet_step,
+	.network = knet_network,
+	.event = knet_event,
+	.is_stale = knet_is_stale,
+	.reach = knet_links_update,
+};

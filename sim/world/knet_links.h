@@ -1,0 +1,37 @@
+/*
+ * knet's links between simulated daemons, as outages take them down and heartbeats bring them up again. A link that was
+ * down carries nothing until enough pings have been answered, so an outage lasts longer for totem than on the wire. With
+ * several links, traffic moves to the next one once the failure has been detected.
+ *
+ * When each node pings is not simulated. The times are those of the worst phase, so that the simulator keeps a node only
+ * through an outage that real daemons survive too (`make conform` compares them). Random loss is in heartbeat.c.
+ *
+ * Without knet none of this exists, and world->knet is NULL.
+ */
+#ifndef SIM_WORLD_KNET_LINKS_H
+#define SIM_WORLD_KNET_LINKS_H
+
+#include "sim/conf/knet_settings.h"
+#include "sim/world/participant.h"
+
+/* Does the network connect the two, while knet has yet to find that out? */
+bool knet_links_await(const struct world *world, uint32_t node, uint32_t other);
+/* As the node's daemon has read them. */
+struct knet_times knet_times_of(const struct world *world, uint32_t node, uint32_t link);
+
+/* The following functions require world->knet. */
+
+/* Call after a node has become active or inactive, before asking who reaches whom. */
+void knet_links_update(struct world *world);
+/* Does knet pass nothing between the two, even if the network does? */
+bool knet_links_block(const struct world *world, uint32_t node, uint32_t other);
+/* Is that so for any two nodes? */
+bool knet_links_block_any(const struct world *world);
+/* The latency that a step has given the link in use; 0: none has. */
+uint64_t knet_links_latency_ns(const struct world *world, uint32_t node, uint32_t other);
+/* From when all nodes of the component have a link to each other. */
+uint64_t knet_links_up_ns(const struct world *world, uint32_t component);
+/* When the node's daemon last continued after a pause; 0: never. */
+uint64_t knet_resumed_ns(const struct world *world, uint32_t node);
+
+#endif
