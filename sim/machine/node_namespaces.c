@@ -29,6 +29,7 @@
 #include "sim/machine/node/shared_directories.h"
 #include "sim/machine/node/users.h"
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/tsc_matching.h"
 #include "sim/machine/unisolated_nodes.h"
 
 #define STACK_BYTES (256u << 10)
@@ -355,6 +356,7 @@ bool machine_boot(struct machine *machine, const char *name, uint32_t node,
 	ssize_t length;
 
 	*machine = (struct machine){.is_on = true, .node = node};
+	tsc_stop_matching();
 	share_with_users();
 	if (isolation_warning[0])
 		return true;
@@ -465,6 +467,7 @@ pid_t machine_fork(const struct machine *machine, void (*start)(void *ctx), void
 	struct spawn spawn = {start, ctx, machine, stack, -EIO};
 	pid_t helper;
 
+	tsc_stop_matching();
 	if (!machine->init_pid) {
 		spawn.pid = fork();
 		if (spawn.pid == 0)

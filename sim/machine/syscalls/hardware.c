@@ -2,11 +2,14 @@
 
 #include <errno.h>
 #include <linux/rseq.h>
+#include <sys/statfs.h>
 #include <sys/sysinfo.h>
 
 #include "sim/machine/syscalls/dispatch.h"
 
 #define ALL_CPUS ((1u << NODE_CPU_COUNT) - 1)
+#define DISK_BYTES (64ull << 30)
+#define DISK_FILES (4u << 20)
 #define GLIBC_RSEQ_SIGNATURE 0x53053053
 #define GLIBC_RSEQ_BYTES 32u /* the least that it registers */
 
@@ -36,8 +39,7 @@ unsigned current_cpu(void)
 	return (unsigned)__builtin_ctz(ALL_CPUS & ~my_slot()->excluded_cpus);
 }
 
-/* NULL: there is no such thread on the node. */
-static struct shared_thread *find_thread(uint32_t tid)
+struct shared_thread *find_thread(uint32_t tid)
 {
 	if (!tid)
 		return thread_data()->spawned ? thread_data()->spawned : my_slot();
@@ -97,7 +99,7 @@ long sys_getcpu(ucontext_t *context, long number, const long args[6])
 	return result;
 }
 
-/* ---- memory ---- */
+/* ---- memory and disk ---- */
 
 long sys_sysinfo(ucontext_t *context, long number, const long args[6])
 {
@@ -110,4 +112,21 @@ long sys_sysinfo(ucontext_t *context, long number, const long args[6])
 							      .procs = 1,
 							      .mem_unit = 1};
 	return result;
+}
+
+/* All nodes' files are in one tmpfs, whose size and use depend on the host. Other file systems show as they are. */
+long sys_statfs(ucontext_t *context, long number, const long args[6])
+{
+	const long result = pass_to_kernel(context, number, args);
+	struct statfs *status = (struct statfs *)args[1], store = {0};
+
+	if (result != 0 || shared->is_unisolated || K(statfs, RUN_DIRECTORY, &store) != 0 ||
+	    status->f_blocks != store.f_blocks || status->f_files != store.f_files)
+		return result;
+	status->f_blocks = DISK_BYTES / (uint64_t)status->f_bsize;
+	status->f_bfree = status->f_bavail = status->f_blocks / 4 * 3;
+	status->f_files = DISK_FILES;
+	status->f_ffree = DISK_FILES / 4 * 3;
+	status->f_fsid = (fsid_t){0};
+	return 0;
 }

@@ -1,4 +1,4 @@
-/* What a program learns of its machine through system calls: the same CPUs and memory on every host. */
+/* What a program learns of its machine through system calls: the same CPUs, memory and disk on every host. */
 #ifndef SIM_MACHINE_SYSCALLS_HARDWARE_H
 #define SIM_MACHINE_SYSCALLS_HARDWARE_H
 
@@ -8,5 +8,7 @@
 void unregister_rseq(void);
 /* The lowest CPU in the calling thread's affinity mask. */
 unsigned current_cpu(void);
+/* tid 0: the caller. NULL: the node has no such thread. */
+struct shared_thread *find_thread(uint32_t tid);
 
 #endif

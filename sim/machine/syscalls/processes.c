@@ -10,6 +10,7 @@
 
 #include "sim/machine/preload/shared_page.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/tsc.h"
 #include "sim/machine/syscalls/wakeups.h"
@@ -176,11 +177,19 @@ static long clone_process(greg_t *registers, const long args[6])
 	return 0;
 }
 
+/* Threads are identified by their pid on the node, which another pid namespace would make ambiguous. */
+long sys_unshare(ucontext_t *context, long number, const long args[6])
+{
+	return args[0] & CLONE_NEWPID ? refuse(-EPERM, "unshare(CLONE_NEWPID)") : pass_to_kernel(context, number, args);
+}
+
 long handle_clone(ucontext_t *context, long number, const long args[6])
 {
 	static const long fork[6] = {SIGCHLD};
 	greg_t *registers = context->uc_mcontext.gregs;
 
+	if (number == SYS_clone && args[0] & CLONE_NEWPID)
+		return refuse(-EPERM, "clone(CLONE_NEWPID)");
 	wake_node();
 	if (number != SYS_clone)
 		return clone_process(registers, fork);

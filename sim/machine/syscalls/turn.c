@@ -120,6 +120,8 @@ static void notify_joiners(void)
 		if (thread->node != node || thread->pid != my_slot()->pid ||
 		    atomic_load(&thread->state) != THREAD_EXITED)
 			continue;
+		while (thread->tid != thread->pid && K(tgkill, thread->pid, thread->tid, 0) == 0)
+			K(sched_yield); /* until it has left /proc, too */
 		if (thread->clear_tid) {
 			*(volatile uint32_t *)thread->clear_tid = 0;
 			futex_wake(thread->clear_tid, false, ALL_BITS, UINT32_MAX);

@@ -12,6 +12,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/program_lookup.h"
+#include "sim/machine/tsc_matching.h"
 
 bool host_tool_find(const char *variable, const char *name, uint32_t major, char path[PATH_MAX])
 {
@@ -64,6 +65,7 @@ char *host_tool_run(const char *const *arguments, char *why, size_t why_size)
 	posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
 	posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
 	posix_spawn_file_actions_adddup2(&actions, err, STDERR_FILENO);
+	tsc_stop_matching();
 	error = posix_spawn(&pid, arguments[0], &actions, NULL, (char *const *)(uintptr_t)arguments, environ);
 	posix_spawn_file_actions_destroy(&actions);
 	while (!error && waitpid(pid, &status, 0) < 0 && errno == EINTR)
