@@ -1,7 +1,6 @@
 /*
  * The network between real programs on virtual nodes: UDP and TCP, subject to the scenario's partitions, latency and
- * loss. The programs' sockets are really Unix sockets, named after their IP endpoints (syscalls/endpoint.h). For each
- * remote endpoint that a node uses, votesim holds a proxy socket on that node, and carries the packets.
+ * loss. See network/README.md.
  */
 #ifndef SIM_MACHINE_NODE_NETWORK_H
 #define SIM_MACHINE_NODE_NETWORK_H
@@ -33,9 +32,9 @@ void network_close(struct node_network *network);
 void network_node_on(struct node_network *network, uint32_t node);
 void network_node_off(struct node_network *network, uint32_t node);
 
-/* When the next packet arrives; UINT64_MAX: none is in flight. */
+/* When the next packet arrives or TCP timer expires; UINT64_MAX: never. */
 uint64_t network_next_ns(const struct node_network *network);
-/* Delivers one packet that is due. False: none is. */
+/* Handles one packet or timer that is due. False: none is. */
 bool network_deliver(struct node_network *network);
 
 /* ---- for real daemons ---- */

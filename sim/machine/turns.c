@@ -58,6 +58,7 @@ struct turns {
 	struct engine_plan plan;
 	struct shared *shared;
 	void (*collect_packets)(void *ctx); /* NULL: there is no network */
+	void (*serve_call)(void *ctx);
 	void *network;
 	uint32_t next_slot; /* where the round-robin search starts */
 	bool has_preempted; /* a thread that lost its turn may still be computing */
@@ -154,13 +155,13 @@ static void wake_node(struct engine *engine, uint32_t node)
 	wake_readers(shared, node, ALL_PROCESSES);
 }
 
-void turns_wake_port(struct engine *engine, uint32_t node, uint16_t port)
+void turns_wake_port(struct engine *engine, uint32_t node, uint64_t bit)
 {
 	struct shared *shared = turns_of(engine)->shared;
 
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && waits_for_input(&shared->threads[i]) &&
-		    shared->threads[i].ports & port_bit(port))
+		    shared->threads[i].ports & bit)
 			shared->threads[i].must_recheck = 1;
 }
 
@@ -426,6 +427,17 @@ static void end_turn(struct turns *turns, struct shared_thread *thread)
 	thread->seen_wakeups = wakeups_for(shared, thread);
 }
 
+static void serve_network_call(struct turns *turns)
+{
+	struct network_call *call = &turns->shared->network.call;
+
+	call->result = -ENETDOWN;
+	if (turns->serve_call)
+		turns->serve_call(turns->network);
+	atomic_store(&call->is_pending, 0);
+	(void)syscall(SYS_futex, &call->is_pending, FUTEX_WAKE, 1, NULL, NULL, 0);
+}
+
 /* False: the thread has used up its CPU time and still runs, or votesim was interrupted. */
 static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thread)
 {
@@ -442,6 +454,8 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 			end_turn(turns, thread);
 			return true;
 		}
+		if (atomic_load(&shared->network.call.is_pending))
+			serve_network_call(turns);
 		if (engine_is_interrupted())
 			return false;
 		if (wait_for_doorbell(shared, doorbell, poll_ns) || !thread->host_pid)
@@ -574,7 +588,7 @@ static void after_turn(struct turns *turns)
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (atomic_load(&shared->threads[i].state) == THREAD_PROCESS_EXITING)
 			finish_process_exit(shared, &shared->threads[i]);
-	if (turns->collect_packets && (shared->proxy_request_count || shared->sender))
+	if (turns->collect_packets)
 		turns->collect_packets(turns->network);
 }
 
@@ -618,11 +632,13 @@ struct shared *turns_shared_state(const struct engine *engine)
 	return turns_of(engine)->shared;
 }
 
-struct shared *turns_attach_network(struct engine *engine, void (*collect)(void *ctx), void *ctx)
+struct shared *turns_attach_network(struct engine *engine, void (*collect)(void *ctx), void (*serve)(void *ctx),
+				    void *ctx)
 {
 	struct turns *turns = turns_of(engine);
 
 	turns->collect_packets = collect;
+	turns->serve_call = serve;
 	turns->network = ctx;
 	return turns->shared;
 }

@@ -9,10 +9,11 @@ const char *turns_unavailable(void);
 
 struct shared *turns_shared_state(const struct engine *engine);
 
-/* collect() is called after a turn in which a program sent something or requested a proxy socket. */
-struct shared *turns_attach_network(struct engine *engine, void (*collect)(void *ctx), void *ctx);
-/* As engine_wake_node(), but only for the threads that may be waiting for a datagram on this port. */
-void turns_wake_port(struct engine *engine, uint32_t node, uint16_t port);
+/* collect() is called after each turn; serve() for each network call of the running thread. */
+struct shared *turns_attach_network(struct engine *engine, void (*collect)(void *ctx), void (*serve)(void *ctx),
+				    void *ctx);
+/* As engine_wake_node(), but only for the threads that may be waiting for a socket with this mark_bit(). */
+void turns_wake_port(struct engine *engine, uint32_t node, uint64_t bit);
 
 struct process_spin {
 	uint64_t duration_ns; /* for which a thread has not blocked of its own accord; 0: none spins */

@@ -79,9 +79,10 @@ static bool send_request(int fd, const struct netlink_message *message)
 
 /* ---- interfaces ---- */
 
+/* A dummy interface has IFF_NOARP at first, with which arping(8) would not announce an address. */
 static bool set_link_up(int fd, int index)
 {
-	const struct ifinfomsg header = {.ifi_index = index, .ifi_flags = IFF_UP, .ifi_change = IFF_UP};
+	const struct ifinfomsg header = {.ifi_index = index, .ifi_flags = IFF_UP, .ifi_change = IFF_UP | IFF_NOARP};
 	struct netlink_message message;
 
 	begin_netlink(&message, RTM_NEWLINK, 0, &header, sizeof header);

@@ -10,6 +10,7 @@
 #include <sys/time.h>
 #include <sys/uio.h>
 
+#include "sim/machine/syscalls/carriers.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
@@ -21,8 +22,8 @@
 
 static struct descriptor_info {
 	uint64_t device, inode;
-	uint64_t timeouts_ns[2]; /* SO_RCVTIMEO, SO_SNDTIMEO before the kernel rounds them to ticks; 0: ask it */
-	uint8_t kind, mark;      /* mark: enum socket_mark */
+	uint32_t mark;
+	uint8_t kind;
 } cache[CACHED_FDS];
 
 /* ---- the descriptor cache ---- */
@@ -58,7 +59,7 @@ static struct descriptor_info inspect_descriptor(long fd)
 	if (S_ISFIFO(info.st_mode))
 		descriptor.kind = is_output_pipe(info.st_ino) ? DESCRIPTOR_VOTESIM : DESCRIPTOR_PIPE;
 	if (S_ISSOCK(info.st_mode)) {
-		descriptor.mark = (uint8_t)socket_mark(fd);
+		descriptor.mark = socket_mark(fd);
 		descriptor.kind = !descriptor.mark && is_votesim_socket(fd) ? DESCRIPTOR_VOTESIM : DESCRIPTOR_SOCKET;
 	}
 	if (S_ISCHR(info.st_mode) && major(info.st_rdev) == 1) /* random, urandom; null, zero, full */
@@ -112,38 +113,11 @@ static bool may_block(long fd, long flags)
 	return !(flags & MSG_DONTWAIT) && !(K(fcntl, fd, F_GETFL) & O_NONBLOCK);
 }
 
-static uint64_t timeval_to_ns(const struct timeval *timeout)
-{
-	return (uint64_t)timeout->tv_sec * SECOND_NS + (uint64_t)timeout->tv_usec * 1000;
-}
-
-static uint64_t socket_deadline_ns(long fd, int option)
-{
-	struct timeval timeout = {0};
-	socklen_t size = sizeof timeout;
-	uint64_t saved_ns =
-		fd < CACHED_FDS && !thread_data()->spawned ? cache[fd].timeouts_ns[option == SO_SNDTIMEO] : 0;
-
-	if (saved_ns)
-		return after_ns(saved_ns);
-	K(getsockopt, fd, SOL_SOCKET, option, &timeout, &size);
-	return timeout.tv_sec || timeout.tv_usec ? after_ns(timeval_to_ns(&timeout)) : SHARED_NEVER;
-}
-
-static void save_socket_timeout(const long args[6])
-{
-	if (args[1] != SOL_SOCKET || (args[2] != SO_RCVTIMEO && args[2] != SO_SNDTIMEO) ||
-	    args[4] < (long)sizeof(struct timeval))
-		return;
-	if (lookup_descriptor(args[0]).kind != DESCRIPTOR_OTHER && args[0] < CACHED_FDS && !thread_data()->spawned)
-		cache[args[0]].timeouts_ns[args[2] == SO_SNDTIMEO] = timeval_to_ns((const struct timeval *)args[3]);
-}
-
 enum wait_result await_descriptor(long fd, short events, long flags)
 {
 	if (is_ready(fd, events) || !may_block(fd, flags))
 		return WAIT_READY;
-	return AWAIT(is_ready(fd, events), socket_deadline_ns(fd, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO),
+	return AWAIT(is_ready(fd, events), socket_deadline_ns(fd, flags, events != POLLIN),
 		     descriptor_wait_kind(fd, events), events == POLLIN ? "for input" : "for buffer space");
 }
 
@@ -164,90 +138,20 @@ static long handle_read(ucontext_t *context, long number, const long args[6])
 
 	if (kind == DESCRIPTOR_RANDOM && number == SYS_read)
 		return handle_getrandom((void *)args[1], (size_t)args[2]);
+	if (kind == DESCRIPTOR_SOCKET && number == SYS_read)
+		return socket_read(context, number, args[0], &(struct iovec){(void *)args[1], (size_t)args[2]}, 1);
+	if (kind == DESCRIPTOR_SOCKET)
+		return socket_read(context, number, args[0], (const struct iovec *)args[1], args[2]);
 	if (kind != DESCRIPTOR_FILE) {
 		outcome = await_descriptor(args[0], POLLIN, 0);
 		if (outcome != WAIT_READY)
 			return unfinished_result(context, number, outcome);
 	}
-	if ((number == SYS_accept || number == SYS_accept4) && descriptor_mark(args[0]))
-		result = handle_accept(args[0], descriptor_mark(args[0]), (void *)args[1], (void *)args[2],
-				       number == SYS_accept4 ? args[3] : 0);
-	else
-		result = kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
+	result = kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
 	if (kind == DESCRIPTOR_ANON_INODE && result == 8 && number == SYS_read &&
 	    pop_timer_expirations(args[0], &count))
 		*(uint64_t *)args[1] = count;
-	if (kind == DESCRIPTOR_PIPE || kind == DESCRIPTOR_SOCKET)
-		wake_writers();
-	return result;
-}
-
-/* MSG_WAITALL */
-static long receive_all(ucontext_t *context, const long args[6])
-{
-	long done = 0, result = 0;
-
-	while (done < args[2]) {
-		enum wait_result outcome = await_descriptor(args[0], POLLIN, args[3]);
-
-		if (outcome != WAIT_READY)
-			return done ? done : unfinished_result(context, SYS_recvfrom, outcome);
-		result = K(recvfrom, args[0], args[1] + done, args[2] - done, args[3] | MSG_DONTWAIT, args[4],
-			   args[5]);
-		if (result <= 0)
-			break;
-		done += result;
-	}
-	return done ? done : result;
-}
-
-/* Receives from an emulated socket, and translates the sender's address. */
-static long receive_emulated(long number, const long args[6], uint32_t mark)
-{
-	struct iovec part = {(void *)args[1], (size_t)args[2]};
-	struct msghdr single = {.msg_name = (void *)args[4], .msg_iov = &part, .msg_iovlen = 1};
-	struct mmsghdr *messages = (struct mmsghdr *)args[1];
-	socklen_t *size = (socklen_t *)args[5];
-	long result;
-
-	if (number == SYS_recvmsg)
-		return emulated_recvmsg(args[0], mark, (struct msghdr *)args[1], args[2]);
-	if (number == SYS_recvfrom) {
-		single.msg_namelen = size ? *size : 0;
-		result = emulated_recvmsg(args[0], mark, &single, args[3]);
-		if (size)
-			*size = single.msg_namelen;
-		return result;
-	}
-	for (long i = 0; i < args[2]; i++) { /* recvmmsg() */
-		result = emulated_recvmsg(args[0], mark, &messages[i].msg_hdr, args[3] | MSG_DONTWAIT);
-		if (result < 0)
-			return i ? i : result;
-		messages[i].msg_len = (unsigned)result;
-	}
-	return args[2];
-}
-
-static long handle_receive(ucontext_t *context, long number, const long args[6])
-{
-	long flags = number == SYS_recvmsg ? args[2] : args[3], result;
-	enum wait_result outcome;
-	uint32_t mark;
-
-	if (number == SYS_recvfrom && flags & MSG_WAITALL && !(flags & (MSG_DONTWAIT | MSG_PEEK)) &&
-	    may_block(args[0], flags)) {
-		result = receive_all(context, args);
-	} else {
-		outcome = flags & MSG_ERRQUEUE ? WAIT_READY : await_descriptor(args[0], POLLIN, flags);
-		if (outcome != WAIT_READY)
-			return unfinished_result(context, number, outcome);
-		mark = descriptor_mark(args[0]);
-		result = mark ? receive_emulated(number, args, mark)
-			 : number == SYS_recvmmsg
-				 ? kernel_call(number, args[0], args[1], args[2], flags | MSG_DONTWAIT, 0, 0)
-				 : kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
-	}
-	if (descriptor_kind(args[0]) != DESCRIPTOR_VOTESIM)
+	if (kind == DESCRIPTOR_PIPE)
 		wake_writers();
 	return result;
 }
@@ -291,45 +195,6 @@ static long write_pipe(ucontext_t *context, long number, long fd, const struct i
 	return done;
 }
 
-/* Retries the send instead of polling: only the call itself shows whether the receiver has buffer space. */
-static long send_all(ucontext_t *context, long number, long fd, const struct msghdr *message, long flags)
-{
-	struct iovec iov[64];
-	struct msghdr rest = *message;
-	long result = 0, done = 0;
-	bool blocks = may_block(fd, flags);
-	uint32_t mark = descriptor_mark(fd);
-
-	if (message->msg_iovlen > 64)
-		return K(sendmsg, fd, message, flags);
-	memcpy(iov, message->msg_iov, message->msg_iovlen * sizeof *iov);
-	rest.msg_iov = iov;
-	for (;;) {
-		enum wait_result outcome =
-			AWAIT((result = mark ? emulated_sendmsg(fd, mark, &rest, flags | MSG_DONTWAIT)
-					     : K(sendmsg, fd, &rest, flags | MSG_DONTWAIT)) != -EAGAIN,
-			      blocks ? socket_deadline_ns(fd, SO_SNDTIMEO) : 0, WAIT_ANYTHING, "for buffer space");
-
-		if (result < 0)
-			return done ? done : outcome == WAIT_SIGNAL ? restart_or_eintr(context, number) : result;
-		done += result;
-		if (!mark && message->msg_name)
-			wake_except_pipe_readers();
-		else if (!mark)
-			wake_peer(fd);
-		rest.msg_controllen = 0;
-		while (rest.msg_iovlen && (size_t)result >= rest.msg_iov->iov_len) {
-			result -= (long)rest.msg_iov->iov_len;
-			rest.msg_iov++;
-			rest.msg_iovlen--;
-		}
-		if (!rest.msg_iovlen || !blocks)
-			return done;
-		rest.msg_iov->iov_base = (char *)rest.msg_iov->iov_base + result;
-		rest.msg_iov->iov_len -= (size_t)result;
-	}
-}
-
 static long handle_write(ucontext_t *context, long number, const long args[6])
 {
 	struct descriptor_info info = lookup_descriptor(args[0]);
@@ -360,11 +225,7 @@ static long handle_write(ucontext_t *context, long number, const long args[6])
 		}
 		break;
 	case DESCRIPTOR_SOCKET:
-		if (count <= 64)
-			return send_all(context, number, args[0],
-					&(struct msghdr){.msg_iov = (struct iovec *)iov, .msg_iovlen = (size_t)count},
-					0);
-		break;
+		return socket_write(context, number, args[0], iov, count);
 	default:
 		break;
 	}
@@ -374,30 +235,6 @@ static long handle_write(ucontext_t *context, long number, const long args[6])
 	else if (info.kind != DESCRIPTOR_VOTESIM && info.kind != DESCRIPTOR_NULL)
 		wake_node();
 	return result;
-}
-
-static long handle_send(ucontext_t *context, long number, const long args[6])
-{
-	struct iovec part = {(void *)args[1], (size_t)args[2]};
-	struct mmsghdr *messages = (struct mmsghdr *)args[1];
-	long result;
-
-	if (number == SYS_sendmsg)
-		return send_all(context, number, args[0], (const struct msghdr *)args[1], args[2]);
-	if (number == SYS_sendto)
-		return send_all(context, number, args[0],
-				&(struct msghdr){.msg_name = (void *)args[4],
-						 .msg_namelen = (socklen_t)args[5],
-						 .msg_iov = &part,
-						 .msg_iovlen = 1},
-				args[3]);
-	for (long i = 0; i < args[2]; i++) { /* sendmmsg() */
-		result = send_all(context, number, args[0], &messages[i].msg_hdr, args[3]);
-		if (result < 0)
-			return i ? i : result;
-		messages[i].msg_len = (unsigned)result;
-	}
-	return args[2];
 }
 
 /* Copies at most one chunk, so that the kernel does not block. */
@@ -420,6 +257,8 @@ static long handle_splice_or_sendfile(ucontext_t *context, long number, const lo
 		size = PIPE_ATOMIC_BYTES;
 	result = is_splice ? K(splice, args[0], args[1], args[2], args[3], size, args[5])
 			   : K(sendfile, args[0], args[1], args[2], size);
+	socket_was_read(from, result);
+	socket_was_written(to);
 	wake_node();
 	return result;
 }
@@ -486,6 +325,8 @@ static long handle_open(ucontext_t *context, long number, const long args[6])
 		return K(openat, AT_FDCWD, power_file_path(path), flags, mode);
 	if (fd >= 0 && !(flags & O_PATH))
 		power_file_opened(fd, path);
+	if (fd >= 0 && !(flags & O_PATH))
+		socket_list_opened(fd, path);
 	if (fd >= 0 && flags & (O_CREAT | O_TRUNC))
 		wake_file_watchers();
 	if (fd >= 0 && flags & O_CREAT && !existed)
@@ -500,8 +341,10 @@ static long handle_close(const long args[6])
 	enum descriptor_kind kind = descriptor_kind(args[0]);
 
 	if (kind == DESCRIPTOR_SOCKET) {
-		wake_peer(args[0]);
-		report_possible_close();
+		long result = socket_close(args[0]);
+
+		invalidate_descriptor(args[0]);
+		return result;
 	}
 	if (!thread_data()->spawned)
 		close_timer(args[0]);
@@ -564,28 +407,11 @@ bool handle_descriptor_call(ucontext_t *context, long number, const long args[6]
 	switch (number) {
 	case SYS_read:
 	case SYS_readv:
-	case SYS_accept:
-	case SYS_accept4:
 		*result = handle_read(context, number, args);
-		return true;
-	case SYS_recvfrom:
-	case SYS_recvmsg:
-	case SYS_recvmmsg:
-		*result = handle_receive(context, number, args);
 		return true;
 	case SYS_write:
 	case SYS_writev:
 		*result = handle_write(context, number, args);
-		return true;
-	case SYS_sendto:
-	case SYS_sendmsg:
-	case SYS_sendmmsg:
-		*result = handle_send(context, number, args);
-		return true;
-	case SYS_setsockopt:
-		*result = K(setsockopt, args[0], args[1], args[2], args[3], args[4]);
-		if (*result == 0)
-			save_socket_timeout(args);
 		return true;
 	case SYS_pwrite64:
 	case SYS_pwritev:
@@ -626,7 +452,7 @@ bool handle_descriptor_call(ucontext_t *context, long number, const long args[6]
 		return true;
 	case SYS_ioctl:
 		if (descriptor_kind(args[0]) != DESCRIPTOR_WATCHDOG)
-			return false;
+			return socket_ioctl(args, result);
 		*result = handle_watchdog_ioctl((unsigned)args[1], (void *)args[2]);
 		return true;
 	case SYS_flock:

@@ -22,7 +22,7 @@ enum descriptor_kind {
 };
 
 enum descriptor_kind descriptor_kind(long fd);
-uint32_t descriptor_mark(long fd);   /* enum socket_mark; 0: not an emulated socket */
+uint32_t descriptor_mark(long fd);   /* see socket_mark() */
 void invalidate_descriptor(long fd); /* negative: all descriptors */
 
 bool is_ready(long fd, short events);

@@ -8,7 +8,6 @@
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
-#include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/counter_files.h"
 
@@ -85,26 +84,6 @@ long sys_reboot(ucontext_t *context, long number, const long args[6])
 {
 	(void)context, (void)number;
 	return handle_reboot(args);
-}
-
-/* ---- sockets ---- */
-
-long sys_socket(ucontext_t *context, long number, const long args[6])
-{
-	long result;
-
-	if (handle_socket_call(context, number, args, &result) ||
-	    handle_descriptor_call(context, number, args, &result))
-		return result;
-	if (number == SYS_shutdown) {
-		wake_peer(args[0]);
-		report_possible_close();
-	}
-	if (number == SYS_listen)
-		invalidate_ports(args[0]);
-	if (number == SYS_bind || number == SYS_listen)
-		wake_node();
-	return pass_to_kernel(context, number, args);
 }
 
 /* ---- files ---- */

@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/endpoint.h"
+#include "sim/machine/syscalls/network_calls.h"
 
 #define SHARED_LIBRARY "turns.so"
 #define SHARED_STATIC_LOADER "host" /* see static_program.h */
@@ -26,9 +26,6 @@
 #define SHARED_TIMERS 1024u
 #define SHARED_FILES 32768u /* with virtual timestamps; a power of two */
 #define SHARED_PIPES 512u
-#define SHARED_ADDRESSES 4096u
-#define SHARED_PROXY_REQUESTS 16u
-#define SHARED_CONNECT_ERRORS 256u /* a power of two */
 #define SHARED_REFUSALS 64u
 #define SHARED_NEVER UINT64_MAX
 #define ALL_PROCESSES UINT64_MAX /* a mask of every shared_thread.process_bit */
@@ -94,7 +91,7 @@ struct shared_thread {
 	uint32_t image;       /* equal for processes with no exec() between them */
 	uint64_t process_bit; /* not unique: bits repeat every 64 processes */
 	uint64_t lineage;     /* process_bit of itself and of ancestors whose descriptors it may hold */
-	uint64_t ports;       /* port_bit() of the UDP ports that can end its wait */
+	uint64_t ports;       /* mark_bit() of the IP sockets that can end its wait */
 	uint64_t futex, futex_order;
 	uint64_t clear_tid;   /* the program's CLONE_CHILD_CLEARTID address */
 	uint64_t blocked;     /* signal mask, carried across exec() */
@@ -130,15 +127,6 @@ struct shared_timer {
 struct shared_file { /* a virtual timestamp: see file_times.c */
 	uint64_t device, inode;
 	uint64_t changed_ns;
-};
-
-struct shared_address {
-	uint8_t bytes[16];
-	uint32_t node;
-};
-
-struct shared_connect_error { /* why connect(2) to another node failed */
-	uint32_t node, port, error;
 };
 
 struct shared_boot { /* see ../boots.h */
@@ -184,28 +172,16 @@ struct shared {
 	uint32_t exited_threads[SHARED_NODES]; /* in THREAD_EXITED */
 	uint64_t output_pipes[SHARED_PIPES];   /* inodes of the pipes that votesim reads */
 	uint32_t output_pipe_count;
-	/* The network: */
 	char prefix[64]; /* of socket names, before the node index; "" with namespaces */
-	uint32_t address_count;
-	struct shared_address addresses[SHARED_ADDRESSES];
-	uint16_t ports[SHARED_NODES]; /* the last ephemeral port assigned */
-	uint32_t proxy_request_count; /* proxy sockets that votesim must bind before the next turn */
-	struct {
-		uint32_t node;
-		struct socket_endpoint endpoint;
-	} proxy_requests[SHARED_PROXY_REQUESTS];
-	uint32_t has_stops;                  /* votesim must wait for a stop or continue before the next turn */
-	uint32_t sender;                     /* 1 + the node with data for votesim to forward; 0: none */
-	uint32_t sent_anywhere;              /* the destination is unknown */
-	uint64_t sent_to[SHARED_NODES / 64]; /* bitmap of destination nodes */
-	uint8_t delays_own[SHARED_NODES];    /* by node: votesim forwards even the datagrams to its own addresses */
-	struct shared_connect_error connect_errors[SHARED_CONNECT_ERRORS];
+	uint32_t has_stops; /* votesim must wait for a stop or continue before the next turn */
+	uint32_t sender;    /* not 0: a TCP socket may have been written to or closed */
 	struct shared_boot boots[SHARED_NODES];
 	uint32_t refusal_count;
 	struct shared_refusal refusals[SHARED_REFUSALS];
 	struct shared_thread threads[SHARED_THREADS];
 	struct shared_timer timers[SHARED_TIMERS];
 	struct shared_file files[SHARED_FILES];
+	struct shared_network network;
 };
 
 /* The count of the events that can end the thread's wait. */
@@ -219,15 +195,6 @@ static inline uint32_t wakeups_for(const struct shared *shared, const struct sha
 	default:
 		return shared->wakeups[thread->node] + shared->writer_wakeups[thread->node];
 	}
-}
-
-/* The node's first address of that family; NULL: it has none. */
-static inline const uint8_t *shared_node_address(const struct shared *shared, uint32_t node, bool is_v4)
-{
-	for (uint32_t i = 0; i < shared->address_count; i++)
-		if (shared->addresses[i].node == node && ip_is_v4(shared->addresses[i].bytes) == is_v4)
-			return shared->addresses[i].bytes;
-	return 0;
 }
 
 #endif

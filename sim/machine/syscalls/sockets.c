@@ -1,176 +1,28 @@
-/*
- * An emulated socket is an AF_UNIX socket with a mark. The kernel moves the data; this file translates addresses and
- * imitates TCP's connection setup.
- */
+/* Creating, connecting, configuring and closing sockets. socket_io.c sends and receives. */
 #include "sim/machine/syscalls/sockets.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/capability.h>
+#include <linux/magic.h>
+#include <linux/memfd.h>
+#include <linux/netlink.h>
+#include <linux/sockios.h>
 #include <netinet/in.h>
-#include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/ioctl.h>
-#include <sys/time.h>
+#include <sys/vfs.h>
 
+#include "sim/machine/syscalls/carriers.h"
 #include "sim/machine/syscalls/descriptors.h"
-#include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/refusals.h"
+#include "sim/machine/syscalls/user_memory.h"
 #include "sim/machine/syscalls/wakeups.h"
 
-/* AF_UNIX ignores this option, and its value follows the socket across dup(), fork() and exec(). */
-#define MARK_OPTION SO_MAX_PACING_RATE
-#define MARK_MAGIC 0x766f746573696d00ull
-
-#define CACHED_FDS 4096
-#define PORT_FIRST 32768u
-#define PORT_LAST 60999u
-#define FILLER_BYTES 65536u /* makes a socket unwritable until votesim has read them */
-
-static const uint8_t any4[16] = {[10] = 0xff, [11] = 0xff}, any6[16];
-static const uint8_t loopback4[16] = {[10] = 0xff, [11] = 0xff, [12] = 127, [15] = 1}, loopback6[16] = {[15] = 1};
-
-/* ---- addresses ---- */
-
-static bool is_loopback(const uint8_t address[16])
-{
-	return (ip_is_v4(address) && address[12] == 127) || memcmp(address, loopback6, 16) == 0;
-}
-
-/* UINT32_MAX: no node has the address. */
-static uint32_t node_of_address(const uint8_t address[16])
-{
-	if (ip_is_any(address) || is_loopback(address))
-		return node;
-	for (uint32_t i = 0; i < shared->address_count; i++)
-		if (memcmp(shared->addresses[i].bytes, address, 16) == 0)
-			return shared->addresses[i].node;
-	return UINT32_MAX;
-}
-
-static bool read_address(const struct sockaddr *from, size_t size, uint32_t mark, struct socket_endpoint *endpoint)
-{
-	const struct sockaddr_in *in4 = (const void *)from;
-	const struct sockaddr_in6 *in6 = (const void *)from;
-
-	endpoint->is_stream = mark & SOCKET_IS_STREAM;
-	endpoint->is_delayed = false;
-	if (size >= sizeof *in4 && from->sa_family == AF_INET) {
-		memcpy(endpoint->address, any4, 12);
-		memcpy(endpoint->address + 12, &in4->sin_addr, 4);
-		endpoint->port = ntohs(in4->sin_port);
-		return true;
-	}
-	if (size >= sizeof *in6 && from->sa_family == AF_INET6) {
-		memcpy(endpoint->address, &in6->sin6_addr, 16);
-		endpoint->port = ntohs(in6->sin6_port);
-		return true;
-	}
-	return false;
-}
-
-/* Like accept(2): truncates to the buffer, and returns the full size. */
-static void write_address(const struct socket_endpoint *endpoint, uint32_t mark, void *to, uint32_t *size)
-{
-	struct sockaddr_in in4 = {.sin_family = AF_INET, .sin_port = htons(endpoint->port)};
-	struct sockaddr_in6 in6 = {.sin6_family = AF_INET6, .sin6_port = htons(endpoint->port)};
-	uint32_t total = mark & SOCKET_IS_V6 ? sizeof in6 : sizeof in4;
-
-	if (!to || !size)
-		return;
-	memcpy(&in4.sin_addr, endpoint->address + 12, 4);
-	memcpy(&in6.sin6_addr, endpoint->address, 16);
-	memcpy(to, mark & SOCKET_IS_V6 ? (const void *)&in6 : &in4, *size < total ? *size : total);
-	*size = total;
-}
-
-/* A peer on the same node that is bound to the wildcard address appears as loopback. */
-static void write_peer(struct socket_endpoint *endpoint, uint32_t mark, void *to, uint32_t *size)
-{
-	if (ip_is_any(endpoint->address))
-		memcpy(endpoint->address, mark & SOCKET_IS_V6 && !ip_is_v4(endpoint->address) ? loopback6 : loopback4,
-		       16);
-	write_address(endpoint, mark, to, size);
-}
-
-/* The prefix of socket names on this node. */
-static void format_prefix(char *to, const char *end)
-{
-	*to = '\0';
-	if (shared->prefix[0])
-		text_append(text_append_number(text_append(to, end, shared->prefix), end, node), end, "-");
-}
-
-static uint32_t socket_name(const struct socket_endpoint *endpoint, struct sockaddr_un *name)
-{
-	char prefix[sizeof shared->prefix + 12];
-
-	format_prefix(prefix, prefix + sizeof prefix);
-	return endpoint_to_name(endpoint, prefix, name);
-}
-
-/* ---- sockets ---- */
-
-uint32_t socket_mark(long fd)
-{
-	uint64_t mark = 0;
-	socklen_t size = sizeof mark;
-
-	if (K(getsockopt, fd, SOL_SOCKET, MARK_OPTION, &mark, &size) != 0 || (mark & ~0xffull) != MARK_MAGIC)
-		return 0;
-	return (uint32_t)mark & 0xff;
-}
-
-static void set_mark(long fd, uint32_t mark)
-{
-	uint64_t total = MARK_MAGIC | mark;
-
-	K(setsockopt, fd, SOL_SOCKET, MARK_OPTION, &total, sizeof total);
-}
-
-/* The last connect(2) destination of each descriptor, which determines its source address. */
-static struct last_destination {
-	uint8_t address[16];
-	bool is_known;
-} destinations[CACHED_FDS];
-
-static struct last_destination *destination_of(long fd)
-{
-	static struct last_destination overflow;
-
-	return fd < CACHED_FDS ? &destinations[fd] : &overflow;
-}
-
-static long open_socket(long domain, long type, long protocol)
-{
-	uint32_t mark = SOCKET_IS_EMULATED | (domain == AF_INET6 ? SOCKET_IS_V6 : 0);
-	long kind = type & 0xf, fd;
-
-	if (kind == SOCK_STREAM && (!protocol || protocol == IPPROTO_TCP))
-		mark |= SOCKET_IS_STREAM;
-	else if (kind != SOCK_DGRAM || (protocol && protocol != IPPROTO_UDP))
-		return -EPROTONOSUPPORT;
-	fd = K(socket, AF_UNIX, type, 0);
-	if (fd < 0)
-		return fd;
-	set_mark(fd, mark);
-	destination_of(fd)->is_known = false;
-	return fd;
-}
-
-static bool local_endpoint(long fd, struct socket_endpoint *endpoint)
-{
-	struct sockaddr_un name = {0};
-	socklen_t size = sizeof name;
-
-	return K(getsockname, fd, &name, &size) == 0 && endpoint_from_name(&name, size, endpoint);
-}
-
-static bool peer_endpoint(long fd, struct socket_endpoint *endpoint)
-{
-	struct sockaddr_un name = {0};
-	socklen_t size = sizeof name;
-
-	return K(getpeername, fd, &name, &size) == 0 && endpoint_from_name(&name, size, endpoint);
-}
+#define SOCKET_FLAGS (SOCK_NONBLOCK | SOCK_CLOEXEC)
+#define SOCKET_TYPE_MASK 0xf
+#define OPTION_MAX_BYTES 512
 
 bool socket_peer(long fd, uint32_t *pid)
 {
@@ -185,346 +37,198 @@ bool socket_peer(long fd, uint32_t *pid)
 	return true;
 }
 
-uint64_t socket_ports(long fd)
-{
-	struct socket_endpoint endpoint;
+/* ---- socket(2) ---- */
 
-	return local_endpoint(fd, &endpoint) ? port_bit(endpoint.port) : ALL_PORTS;
+static long open_emulated(enum socket_kind kind, int family, int type, int protocol)
+{
+	struct network_call *call = call_buffer();
+	long fd;
+
+	add_credentials();
+	if ((kind == SOCKET_PACKET || kind == SOCKET_ICMP6) && !(call->capabilities & 1u << CAP_NET_RAW))
+		return -EPERM;
+	fd = open_carrier(kind, type & SOCKET_FLAGS);
+	if (fd < 0)
+		return fd;
+	call->args[0] = (int32_t)kind;
+	call->args[1] = family;
+	call->args[2] = type & SOCKET_TYPE_MASK;
+	call->args[3] = protocol;
+	return finish_carrier(fd, network_call(CALL_OPEN, 0));
 }
 
-static long bind_endpoint(long fd, struct socket_endpoint *endpoint)
+static long open_ip_socket(int family, int type, int protocol)
 {
-	struct sockaddr_un name = {0};
-	long result = -EADDRINUSE;
+	int kind = type & SOCKET_TYPE_MASK;
 
-	if (endpoint->port)
-		return K(bind, fd, &name, socket_name(endpoint, &name));
-	for (uint32_t tries = PORT_FIRST; result == -EADDRINUSE && tries <= PORT_LAST; tries++) {
-		uint16_t *last = &shared->ports[node];
-
-		*last = *last < PORT_FIRST || *last >= PORT_LAST ? PORT_FIRST : (uint16_t)(*last + 1);
-		endpoint->port = *last;
-		result = K(bind, fd, &name, socket_name(endpoint, &name));
-	}
-	return result;
-}
-
-static long handle_bind(long fd, uint32_t mark, const struct sockaddr *address, size_t size)
-{
-	struct socket_endpoint endpoint;
-
-	if (!read_address(address, size, mark, &endpoint))
+	if (kind > SOCK_PACKET || protocol < 0 || protocol >= IPPROTO_MAX)
 		return -EINVAL;
-	if (node_of_address(endpoint.address) != node)
-		return -EADDRNOTAVAIL;
-	return bind_endpoint(fd, &endpoint);
+	if (kind == SOCK_STREAM && (!protocol || protocol == IPPROTO_TCP))
+		return open_emulated(SOCKET_TCP, family, type, IPPROTO_TCP);
+	if (kind == SOCK_DGRAM && (!protocol || protocol == IPPROTO_UDP))
+		return open_emulated(SOCKET_UDP, family, type, IPPROTO_UDP);
+	if (kind == SOCK_RAW && family == AF_INET6 && protocol == IPPROTO_ICMPV6)
+		return open_emulated(SOCKET_ICMP6, family, type, protocol);
+	if ((kind == SOCK_RAW && protocol) || kind == SOCK_PACKET)
+		return refuse_because(-EPERM, "socket(SOCK_RAW)", "raw sockets are not simulated");
+	if (kind == SOCK_DGRAM && protocol == (family == AF_INET ? IPPROTO_ICMP : IPPROTO_ICMPV6))
+		return refuse_because(-EACCES, "socket(IPPROTO_ICMP)", "ping is not simulated");
+	return kind == SOCK_STREAM || kind == SOCK_DGRAM || kind == SOCK_RAW ? -EPROTONOSUPPORT : -ESOCKTNOSUPPORT;
 }
 
-/* The address that this node uses to reach `from`. */
-static void source_address(const uint8_t from[16], uint8_t local[16])
+long sys_socket(ucontext_t *context, long number, const long args[6])
 {
-	const uint8_t *address =
-		ip_is_any(from) || is_loopback(from) ? NULL : shared_node_address(shared, node, ip_is_v4(from));
+	int family = (int)args[0], type = (int)args[1], protocol = (int)args[2], kind = type & SOCKET_TYPE_MASK;
+	bool is_datagram = kind == SOCK_RAW || kind == SOCK_DGRAM;
+	long fd;
 
-	memcpy(local, address ? address : ip_is_v4(from) ? loopback4 : loopback6, 16);
+	if (type & ~(SOCKET_TYPE_MASK | SOCKET_FLAGS))
+		return -EINVAL;
+	if (family == AF_INET || family == AF_INET6)
+		return open_ip_socket(family, type, protocol);
+	if (family == AF_PACKET)
+		return is_datagram ? open_emulated(SOCKET_PACKET, family, type, protocol) : -ESOCKTNOSUPPORT;
+	if (family == AF_NETLINK && protocol == NETLINK_SOCK_DIAG && is_datagram)
+		return open_emulated(SOCKET_DIAG, family, type, protocol);
+	if (family == AF_VSOCK) /* network namespaces do not isolate it */
+		return -EAFNOSUPPORT;
+	fd = pass_to_kernel(context, number, args);
+	if (fd >= 0 && family == AF_NETLINK && protocol == NETLINK_ROUTE)
+		set_mark(fd, make_mark(SOCKET_ROUTE, 0, 0));
+	return fd;
 }
 
-/* Binds an unbound socket to the wildcard address and an ephemeral port, so that its peer can reply. */
-static void autobind(long fd, uint32_t mark)
-{
-	struct socket_endpoint endpoint = {.is_stream = mark & SOCKET_IS_STREAM};
+/* ---- bind, listen, accept ---- */
 
-	if (local_endpoint(fd, &endpoint))
-		return;
-	endpoint.port = 0;
-	memcpy(endpoint.address, mark & SOCKET_IS_V6 ? any6 : any4, 16);
-	bind_endpoint(fd, &endpoint);
+static long call_with_name(enum network_call_kind kind, uint32_t mark, const long args[6])
+{
+	long result = check_name((const void *)args[1], args[2]);
+
+	if (result != 0)
+		return result;
+	call_buffer()->size = (uint32_t)args[2];
+	memcpy(call_buffer()->data, (const void *)args[1], (uint32_t)args[2]);
+	return network_call(kind, mark);
 }
 
-/* ---- connecting ---- */
-
-/* For a destination on this node: tries the exact address, then the IPv4 and IPv6 wildcards. */
-static long try_local_names(long (*call)(void *ctx, const struct sockaddr_un *name, uint32_t size), void *ctx,
-			    struct socket_endpoint endpoint)
+/* The kernel would choose the name at random. */
+static long autobind_unix(long fd)
 {
-	const uint8_t *const candidates[] = {endpoint.address, any4, any6};
-	struct sockaddr_un name = {0};
-	struct socket_endpoint other = endpoint;
-	long result = -ECONNREFUSED;
+	struct sockaddr_un name = {.sun_family = AF_UNIX};
+	socklen_t size = sizeof name;
+	long result;
 
-	if (ip_is_any(endpoint.address))
-		memcpy(other.address, ip_is_v4(endpoint.address) ? loopback4 : loopback6, 16);
-	for (int i = 0; i < 3 && result == -ECONNREFUSED; i++) {
-		if (i)
-			memcpy(other.address, candidates[i], 16);
-		result = call(ctx, &name, socket_name(&other, &name));
-	}
-	return result;
-}
-
-/* Asks votesim to bind a proxy socket for an endpoint on another node, and yields so that it can. */
-static void request_proxy(const struct socket_endpoint *endpoint)
-{
-	shared->proxy_requests[shared->proxy_request_count].node = node;
-	shared->proxy_requests[shared->proxy_request_count++].endpoint = *endpoint;
-	yield_turn(now_ns(), WAIT_TIME, "for the network");
-}
-
-static long connect_by_name(void *ctx, const struct sockaddr_un *name, uint32_t size)
-{
-	return K(connect, *(long *)ctx, name, size);
-}
-
-/* Keeps the socket unwritable until the other node answers and votesim drains it, as during a TCP handshake. */
-static void fill_socket(long fd)
-{
-	static const char filler[4096];
-
-	for (uint32_t done = 0; done < FILLER_BYTES; done += sizeof filler)
-		K(sendto, fd, filler, sizeof filler, MSG_DONTWAIT | MSG_NOSIGNAL, 0, 0);
-	shared->sender = 1 + node;
-	shared->sent_anywhere = 1;
-}
-
-/* Returns the outcome of connect(2): 0 or -errno. */
-static long finish_connect(long fd, uint32_t mark)
-{
-	struct socket_endpoint endpoint;
-	int error = 0;
-	socklen_t size = sizeof error;
-
-	K(getsockopt, fd, SOL_SOCKET, SO_ERROR, &error, &size);
-	set_mark(fd, mark & ~(uint32_t)SOCKET_IS_CONNECTING);
-	if (!error)
+	if (K(getsockname, fd, &name, &size) == 0 && size > sizeof name.sun_family)
 		return 0;
-	if (local_endpoint(fd, &endpoint)) {
-		const struct shared_connect_error *failure =
-			&shared->connect_errors[endpoint.port % SHARED_CONNECT_ERRORS];
+	do {
+		uint32_t number = ++shared->network.carriers;
 
-		if (failure->node == node && failure->port == endpoint.port)
-			return -(long)failure->error;
-	}
-	return -error;
-}
-
-static long connect_remote(ucontext_t *context, long fd, uint32_t mark, const struct socket_endpoint *endpoint)
-{
-	struct sockaddr_un name = {0};
-	long result = K(connect, fd, &name, socket_name(endpoint, &name));
-	enum wait_result outcome;
-
-	if (result == -ECONNREFUSED) {
-		request_proxy(endpoint);
-		result = K(connect, fd, &name, socket_name(endpoint, &name));
-	}
-	if (result != 0 || !endpoint->is_stream)
-		return result;
-	fill_socket(fd);
-	set_mark(fd, mark | SOCKET_IS_CONNECTING);
-	if (K(fcntl, fd, F_GETFL) & O_NONBLOCK)
-		return -EINPROGRESS;
-	outcome = await_descriptor(fd, POLLOUT, 0);
-	if (outcome == WAIT_SIGNAL)
-		return restart_or_eintr(context, SYS_connect);
-	return outcome == WAIT_TIMEOUT ? -EINPROGRESS : finish_connect(fd, mark);
-}
-
-static long handle_connect(ucontext_t *context, long fd, uint32_t mark, const struct sockaddr *address, size_t size)
-{
-	struct socket_endpoint endpoint;
-	uint32_t to;
-	long result;
-
-	if (size >= sizeof address->sa_family && address->sa_family == AF_UNSPEC)
-		return K(connect, fd, address, size);
-	if (!read_address(address, size, mark, &endpoint))
-		return -EAFNOSUPPORT;
-	if (mark & SOCKET_IS_CONNECTING && !is_ready(fd, POLLOUT))
-		return -EALREADY;
-	to = node_of_address(endpoint.address);
-	if (to == UINT32_MAX)
-		return -ENETUNREACH;
-	autobind(fd, mark);
-	destination_of(fd)->is_known = true;
-	memcpy(destination_of(fd)->address, endpoint.address, 16);
-	if (to != node)
-		return connect_remote(context, fd, mark, &endpoint);
-	result = try_local_names(connect_by_name, &fd, endpoint);
-	invalidate_ports(fd);
-	wake_peer(fd);
-	return result == -ECONNREFUSED && !endpoint.is_stream ? 0 : result; /* UDP connects without a listener */
-}
-
-/* ---- messages ---- */
-
-long emulated_recvmsg(long fd, uint32_t mark, struct msghdr *message, long flags)
-{
-	struct sockaddr_un name = {0};
-	struct msghdr inner = *message;
-	struct socket_endpoint endpoint;
-	long result;
-
-	inner.msg_name = message->msg_name ? &name : NULL;
-	inner.msg_namelen = sizeof name;
-	result = K(recvmsg, fd, &inner, flags);
-	if (result < 0)
-		return result;
-	message->msg_flags = inner.msg_flags;
-	message->msg_controllen = 0;
-	if (message->msg_name && endpoint_from_name(&name, inner.msg_namelen, &endpoint))
-		write_peer(&endpoint, mark, message->msg_name, &message->msg_namelen);
-	else
-		message->msg_namelen = 0;
+		for (int i = 0; i < 5; i++)
+			name.sun_path[5 - i] = "0123456789abcdef"[number >> 4 * i & 15];
+		result = K(bind, fd, &name, sizeof name.sun_family + 6);
+	} while (result == -EADDRINUSE);
 	return result;
 }
 
-struct send_request {
-	long fd, flags;
-	struct msghdr message;
-};
-
-static long send_by_name(void *ctx, const struct sockaddr_un *name, uint32_t size)
+static int int_option(long fd, int name)
 {
-	struct send_request *request = ctx;
+	int value = 0;
+	socklen_t size = sizeof value;
+
+	K(getsockopt, fd, SOL_SOCKET, name, &value, &size);
+	return value;
+}
+
+long sys_bind(ucontext_t *context, long number, const long args[6])
+{
+	uint32_t mark = descriptor_mark(args[0]);
+	const sa_family_t *family = (const void *)args[1];
+
+	if (has_carrier(mark)) {
+		add_credentials();
+		return call_with_name(CALL_BIND, mark, args);
+	}
+	wake_node();
+	if ((int)args[2] == sizeof *family && can_read(family, sizeof *family) && *family == AF_UNIX &&
+	    int_option(args[0], SO_DOMAIN) == AF_UNIX)
+		return autobind_unix(args[0]);
+	return pass_to_kernel(context, number, args);
+}
+
+long sys_listen(ucontext_t *context, long number, const long args[6])
+{
+	uint32_t mark = descriptor_mark(args[0]);
+	bool was_listening = socket_state(mark)->flags & SOCKET_IS_LISTENING;
 	long result;
 
-	request->message.msg_name = (void *)(uintptr_t)name;
-	request->message.msg_namelen = size;
-	result = K(sendmsg, request->fd, &request->message, request->flags);
-	request->message.msg_name = NULL;
+	if (!has_carrier(mark)) {
+		invalidate_ports(args[0]);
+		wake_node();
+		return pass_to_kernel(context, number, args);
+	}
+	do {
+		call_buffer()->args[0] = (int32_t)args[1];
+		result = network_call(CALL_LISTEN, mark);
+	} while (result == CALL_NEEDS_CARRIER && (result = renew_carrier(args[0], mark)) == 0);
+	if (result == 0 && !was_listening)
+		fill_carrier(args[0]);
 	return result;
 }
 
-long emulated_sendmsg(long fd, uint32_t mark, const struct msghdr *message, long flags)
+/* A listener's carrier is readable while connections are pending. votesim makes it so again if more are left. */
+static long accept_emulated(long listener, uint32_t mark, const long args[6], long flags)
 {
-	struct send_request request = {fd, flags | MSG_NOSIGNAL, *message};
-	struct sockaddr_un name = {0};
-	struct socket_endpoint endpoint;
-	size_t total = 0;
-	uint32_t to;
-	long result;
+	struct network_call *call = call_buffer();
+	long fd = open_carrier(SOCKET_TCP, flags), result;
 
-	request.message.msg_controllen = 0;
-	shared->sender = 1 + node;
-	if (!message->msg_name || mark & SOCKET_IS_STREAM) {
-		shared->sent_anywhere = 1;
-		request.message.msg_name = NULL;
-		request.message.msg_namelen = 0;
-		result = K(sendmsg, fd, &request.message, mark & SOCKET_IS_STREAM ? flags : request.flags);
-		if (result >= 0)
-			wake_peer(fd);
-		return result;
+	if (fd < 0)
+		return fd;
+	K(recvfrom, listener, call->data, sizeof call->data, MSG_DONTWAIT, 0, 0);
+	add_credentials();
+	fd = finish_carrier(fd, network_call(CALL_ACCEPT, mark));
+	if (fd < 0)
+		return fd;
+	copy_socket_timeouts(listener, fd);
+	result = args[1] ? copy_name_out(call->data, call->size, (void *)args[1], (void *)args[2]) : 0;
+	if (result == 0)
+		return fd;
+	socket_close(fd);
+	invalidate_descriptor(fd);
+	return result;
+}
+
+static bool is_listening(long fd, uint32_t mark)
+{
+	if (has_carrier(mark))
+		return socket_state(mark)->flags & SOCKET_IS_LISTENING;
+	return int_option(fd, SO_ACCEPTCONN);
+}
+
+long sys_accept(ucontext_t *context, long number, const long args[6])
+{
+	long fd = args[0], flags = number == SYS_accept4 ? (int)args[3] : 0;
+	uint32_t mark = descriptor_mark(fd);
+
+	if (!(flags & ~SOCKET_FLAGS) && !is_ready(fd, POLLIN) && is_listening(fd, mark)) {
+		uint64_t until_ns = socket_deadline_ns(fd, 0, false);
+		enum wait_result outcome =
+			AWAIT(is_ready(fd, POLLIN), until_ns, descriptor_wait_kind(fd, POLLIN), "for a connection");
+
+		if (outcome != WAIT_READY)
+			return socket_wait_result(context, number, outcome, until_ns);
 	}
-	if (!read_address(message->msg_name, message->msg_namelen, mark, &endpoint))
-		return -EAFNOSUPPORT;
-	for (size_t i = 0; i < message->msg_iovlen; i++)
-		total += message->msg_iov[i].iov_len;
-	if (total > 65507)
-		return -EMSGSIZE;
-	to = node_of_address(endpoint.address);
-	if (to == UINT32_MAX)
-		return -ENETUNREACH;
-	autobind(fd, mark);
-	endpoint.is_delayed = to == node && shared->delays_own[node] && !ip_is_any(endpoint.address) &&
-			      !is_loopback(endpoint.address);
-	if (to == node && !endpoint.is_delayed) {
-		result = try_local_names(send_by_name, &request, endpoint);
-		if (result >= 0)
-			wake_except_pipe_readers();
-	} else {
-		result = send_by_name(&request, &name, socket_name(&endpoint, &name));
-		if (result == -ECONNREFUSED) {
-			request_proxy(&endpoint);
-			result = send_by_name(&request, &name, socket_name(&endpoint, &name));
-		}
-		shared->sender = 1 + node;
-		shared->sent_to[to / 64] |= 1ull << to % 64;
+	if (!has_carrier(mark)) {
+		wake_writers();
+		return pass_to_kernel(context, number, args);
 	}
-	return result == -ECONNREFUSED ? (long)total : result; /* UDP silently drops what has no receiver */
-}
-
-long handle_accept(long fd, uint32_t mark, struct sockaddr *address, uint32_t *size, long flags)
-{
-	long accepted = K(accept4, fd, 0, 0, flags);
-	struct socket_endpoint endpoint;
-
-	if (accepted < 0)
-		return accepted;
-	set_mark(accepted, mark);
-	if (peer_endpoint(accepted, &endpoint))
-		write_peer(&endpoint, mark, address, size);
-	return accepted;
-}
-
-/* ---- options, names ---- */
-
-/* A connected socket that is bound to the wildcard reports the address that its peer sees. */
-static long handle_getsockname(long fd, uint32_t mark, void *to, uint32_t *size)
-{
-	struct socket_endpoint endpoint = {0}, peer;
-
-	if (!local_endpoint(fd, &endpoint))
-		memcpy(endpoint.address, mark & SOCKET_IS_V6 ? any6 : any4, 16);
-	else if (ip_is_any(endpoint.address) && peer_endpoint(fd, &peer))
-		source_address(peer.address, endpoint.address);
-	else if (ip_is_any(endpoint.address) && destination_of(fd)->is_known)
-		source_address(destination_of(fd)->address, endpoint.address);
-	write_address(&endpoint, mark, to, size);
-	return 0;
-}
-
-static long handle_getpeername(long fd, uint32_t mark, void *to, uint32_t *size)
-{
-	struct socket_endpoint endpoint;
-
-	if (mark & SOCKET_IS_CONNECTING || !peer_endpoint(fd, &endpoint))
-		return -ENOTCONN;
-	write_peer(&endpoint, mark, to, size);
-	return 0;
-}
-
-static long handle_getsockopt(long fd, uint32_t mark, const long args[6])
-{
-	int value = 0, *to = (int *)args[3];
-	socklen_t *size = (socklen_t *)args[4];
-
-	if (args[1] == SOL_SOCKET && args[2] == SO_ERROR && mark & SOCKET_IS_CONNECTING)
-		value = (int)(is_ready(fd, POLLOUT) ? -finish_connect(fd, mark) : 0);
-	else if (args[1] == SOL_SOCKET && args[2] == SO_DOMAIN)
-		value = mark & SOCKET_IS_V6 ? AF_INET6 : AF_INET;
-	else if (args[1] == SOL_SOCKET && args[2] == SO_PROTOCOL)
-		value = mark & SOCKET_IS_STREAM ? IPPROTO_TCP : IPPROTO_UDP;
-	else if (args[1] == SOL_SOCKET && (args[2] == SO_RCVBUF || args[2] == SO_SNDBUF) &&
-		 !(mark & SOCKET_IS_STREAM))
-		value = 16 << 20;
-	else if (args[1] == SOL_SOCKET)
-		return K(getsockopt, fd, args[1], args[2], args[3], args[4]);
-	else if (args[1] == IPPROTO_TCP && args[2] == TCP_MAXSEG)
-		value = 1460;
-	if (*size > sizeof value && args[1] != SOL_SOCKET) /* a struct: return zeros */
-		memset(to, 0, *size);
-	if (*size < sizeof value)
+	if (flags & ~SOCKET_FLAGS)
 		return -EINVAL;
-	*to = value;
-	if (args[1] == SOL_SOCKET || *size == sizeof value)
-		*size = sizeof value;
-	return 0;
+	if (mark_kind(mark) != SOCKET_TCP)
+		return -EOPNOTSUPP;
+	return is_listening(fd, mark) ? accept_emulated(fd, mark, args, flags) : -EINVAL;
 }
 
-/* Interface queries go to a real IP socket. */
-static long handle_ioctl(long fd, const long args[6])
-{
-	long real, result;
-
-	if (args[1] < 0x8910 || args[1] > 0x8970) /* SIOCGIFNAME and the following requests */
-		return K(ioctl, fd, args[1], args[2]);
-	real = K(socket, AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-	result = K(ioctl, real, args[1], args[2]);
-	K(close, real);
-	return result;
-}
-
-/* ---- corosync's sockets on nodes without namespaces ---- */
+/* ---- connect ---- */
 
 static bool is_corosync_socket(const char *name)
 {
@@ -536,88 +240,301 @@ static bool is_corosync_socket(const char *name)
 	return false;
 }
 
-static long connect_unix(long fd, const struct sockaddr *address, size_t size)
+/* On nodes without namespaces, the names of corosync's sockets begin with the node's prefix. */
+static long connect_with_prefix(long fd, const struct sockaddr_un *address, uint32_t size)
 {
 	struct sockaddr_un local = {0};
 	const char *end = local.sun_path + sizeof local.sun_path;
+	char *at = local.sun_path + 1;
 
-	if (!shared->prefix[0] || address->sa_family != AF_UNIX ||
-	    size <= offsetof(struct sockaddr_un, sun_path) + 1 || size > sizeof local)
+	if (!shared->prefix[0] || size <= offsetof(struct sockaddr_un, sun_path) + 1 || size > sizeof local ||
+	    !can_read(address, size) || address->sun_family != AF_UNIX)
 		return K(connect, fd, address, size);
 	memcpy(&local, address, size);
 	local.sun_path[sizeof local.sun_path - 1] = '\0';
 	if (local.sun_path[0] || !is_corosync_socket(local.sun_path + 1))
 		return K(connect, fd, address, size);
 	memset(local.sun_path, 0, sizeof local.sun_path);
-	format_prefix(local.sun_path + 1, end);
-	text_append(local.sun_path + 1 + text_length(local.sun_path + 1), end,
-		    ((const struct sockaddr_un *)(const void *)address)->sun_path + 1);
+	at = text_append(text_append_number(text_append(at, end, shared->prefix), end, node), end, "-");
+	text_append(at, end, address->sun_path + 1);
 	return K(connect, fd, &local, sizeof local);
 }
 
-bool handle_socket_call(ucontext_t *context, long number, const long args[6], long *result)
+/* With a full backlog, the kernel would block. */
+static long try_connect_native(const long args[6])
 {
-	uint32_t mark;
+	long flags = K(fcntl, args[0], F_GETFL), result;
+	bool blocks = flags >= 0 && !(flags & O_NONBLOCK);
 
-	if (number == SYS_socket && (args[0] == AF_INET || args[0] == AF_INET6)) {
-		*result = open_socket(args[0], args[1], args[2]);
-		return true;
+	if (blocks)
+		K(fcntl, args[0], F_SETFL, flags | O_NONBLOCK);
+	result = connect_with_prefix(args[0], (const void *)args[1], (uint32_t)args[2]);
+	if (blocks)
+		K(fcntl, args[0], F_SETFL, flags);
+	return result;
+}
+
+static long connect_native(ucontext_t *context, const long args[6])
+{
+	long result = try_connect_native(args);
+
+	if (result == -EAGAIN) {
+		uint64_t until_ns = socket_deadline_ns(args[0], 0, true);
+		enum wait_result outcome = AWAIT((result = try_connect_native(args)) != -EAGAIN, until_ns,
+						 WAIT_ANYTHING, "for a connection");
+
+		if (outcome != WAIT_READY)
+			return socket_wait_result(context, SYS_connect, outcome, until_ns);
 	}
-	if (number == SYS_socket && args[0] == AF_VSOCK) { /* network namespaces do not isolate it */
-		*result = -EAFNOSUPPORT;
-		return true;
+	invalidate_ports(args[0]);
+	if (result == 0)
+		wake_peer(args[0]);
+	return result;
+}
+
+long sys_connect(ucontext_t *context, long number, const long args[6])
+{
+	long fd = args[0], result;
+	uint32_t mark = descriptor_mark(fd);
+	const struct shared_socket *state = socket_state(mark);
+	enum wait_result outcome;
+	uint64_t until_ns;
+
+	if (!has_carrier(mark))
+		return connect_native(context, args);
+	do
+		result = call_with_name(CALL_CONNECT, mark, args);
+	while (result == CALL_NEEDS_CARRIER && (result = renew_carrier(fd, mark)) == 0);
+	if (result == -EINPROGRESS && state->flags & SOCKET_IS_CONNECTING)
+		fill_carrier(fd);
+	if (result == -EINPROGRESS || result == -EALREADY) {
+		until_ns = socket_deadline_ns(fd, 0, true);
+		if (!until_ns)
+			return result;
+		outcome = AWAIT(!(state->flags & SOCKET_IS_CONNECTING), until_ns,
+				wait_on_ports(WAIT_INPUT, mark_bit(mark)), "for a connection");
+		if (outcome != WAIT_READY)
+			return outcome == WAIT_TIMEOUT ? result : socket_wait_result(context, number, outcome, until_ns);
+		result = call_with_name(CALL_CONNECT, mark, args); /* as on Linux, a second call reports the outcome */
 	}
-	switch (number) {
-	case SYS_bind:
-	case SYS_connect:
-	case SYS_listen:
-	case SYS_getsockname:
-	case SYS_getpeername:
-	case SYS_getsockopt:
-	case SYS_setsockopt:
-	case SYS_ioctl:
-		mark = descriptor_mark(args[0]);
-		break;
-	default:
+	if (result < 0 && !state->error)
+		clear_carrier_error(fd, mark);
+	return result;
+}
+
+/* ---- shutdown, close ---- */
+
+long sys_shutdown(ucontext_t *context, long number, const long args[6])
+{
+	uint32_t mark = descriptor_mark(args[0]);
+
+	if (!has_carrier(mark)) {
+		wake_except_pipe_readers(); /* also other threads that wait on this end */
+		return pass_to_kernel(context, number, args);
+	}
+	if (mark_kind(mark) == SOCKET_UDP && ((int)args[1] == SHUT_RD || (int)args[1] == SHUT_RDWR))
+		K(shutdown, args[0], SHUT_RD);
+	call_buffer()->args[0] = (int32_t)args[1];
+	return network_call(CALL_SHUTDOWN, mark);
+}
+
+static bool is_lingering(int32_t handle)
+{
+	call_buffer()->args[0] = handle;
+	return network_call(CALL_IS_LINGERING, 0) > 0;
+}
+
+long socket_close(long fd)
+{
+	uint32_t mark = descriptor_mark(fd);
+	long result, linger_s;
+	int32_t handle;
+
+	if (!has_carrier(mark)) {
+		wake_peer(fd);
+		report_possible_close(); /* emulated sockets may have been in transit in it */
+		return K(close, fd);
+	}
+	result = K(close, fd);
+	linger_s = network_call(CALL_CLOSED, mark);
+	handle = call_buffer()->args[0];
+	if (linger_s > 0) {
+		invalidate_descriptor(fd); /* other threads may reuse the number meanwhile */
+		AWAIT(!is_lingering(handle), after_ns((uint64_t)linger_s * SECOND_NS),
+		      wait_on_ports(WAIT_INPUT, ALL_PORTS), "for a socket to close");
+	}
+	return result;
+}
+
+/* ---- names and options ---- */
+
+long sys_socket_name(ucontext_t *context, long number, const long args[6])
+{
+	uint32_t mark = descriptor_mark(args[0]);
+	long result;
+
+	if (!has_carrier(mark))
+		return pass_to_kernel(context, number, args);
+	result = network_call(number == SYS_getsockname ? CALL_LOCAL_NAME : CALL_PEER_NAME, mark);
+	return result < 0 ? result
+			  : copy_name_out(call_buffer()->data, call_buffer()->size, (void *)args[1], (void *)args[2]);
+}
+
+static bool is_timeout_option(const long args[6])
+{
+	int name = (int)args[2];
+
+	return (int)args[1] == SOL_SOCKET &&
+	       (name == SO_RCVTIMEO || name == SO_SNDTIMEO || name == SO_RCVTIMEO_NEW || name == SO_SNDTIMEO_NEW);
+}
+
+static bool is_socket_option(const long args[6], int name)
+{
+	return (int)args[1] == SOL_SOCKET && (int)args[2] == name;
+}
+
+/* args[3] tells votesim that the value cannot be read; an unknown option or a wrong size is reported first. */
+long sys_setsockopt(ucontext_t *context, long number, const long args[6])
+{
+	struct network_call *call = call_buffer();
+	uint32_t mark = descriptor_mark(args[0]);
+	int size = (int)args[4];
+
+	if (is_timeout_option(args))
+		return set_socket_timeout(args);
+	if (!has_carrier(mark) && is_socket_option(args, SO_MAX_PACING_RATE)) /* holds the mark */
+		return K(setsockopt, args[0], SOL_SOCKET, SO_DEBUG, &(int){0}, size);
+	if (!has_carrier(mark))
+		return pass_to_kernel(context, number, args);
+	if (size < 0)
+		return -EINVAL;
+	if (is_socket_option(args, SO_OOBINLINE))
+		pass_to_kernel(context, number, args);
+	add_credentials();
+	call->size = (uint32_t)(size < OPTION_MAX_BYTES ? size : OPTION_MAX_BYTES);
+	call->args[0] = (int32_t)args[1];
+	call->args[1] = (int32_t)args[2];
+	call->args[3] = call->size && !can_read((const void *)args[3], call->size);
+	if (!call->args[3])
+		memcpy(call->data, (const void *)args[3], call->size);
+	return network_call(CALL_SET_OPTION, mark);
+}
+
+long sys_getsockopt(ucontext_t *context, long number, const long args[6])
+{
+	struct network_call *call = call_buffer();
+	uint32_t mark = descriptor_mark(args[0]);
+	int *size = (int *)args[4], error;
+	long result = 0;
+
+	if (!has_carrier(mark) || is_timeout_option(args))
+		return pass_to_kernel(context, number, args);
+	if (!can_write(size, sizeof *size))
+		return -EFAULT;
+	if (*size < 0)
+		return -EINVAL;
+	if (is_socket_option(args, SO_ERROR)) {
+		error = (int)-take_socket_error(args[0], mark);
+		call->size = (uint32_t)*size < sizeof error ? (uint32_t)*size : sizeof error;
+		memcpy(call->data, &error, sizeof error);
+	} else {
+		call->size = (uint32_t)(*size < OPTION_MAX_BYTES ? *size : OPTION_MAX_BYTES);
+		call->args[0] = (int32_t)args[1];
+		call->args[1] = (int32_t)args[2];
+		result = network_call(CALL_GET_OPTION, mark);
+	}
+	if (result < 0)
+		return result;
+	if (call->size && !can_write((void *)args[3], call->size))
+		return -EFAULT;
+	memcpy((void *)args[3], call->data, call->size);
+	*size = (int)call->size;
+	return 0;
+}
+
+/* ---- ioctl ---- */
+
+static long copy_int_out(long value, long to)
+{
+	if (value < 0)
+		return value;
+	if (!can_write((void *)to, sizeof(int)))
+		return -EFAULT;
+	*(int *)to = (int)value;
+	return 0;
+}
+
+/* Requests about interfaces and routes go to a real IP socket. */
+static long interface_ioctl(uint32_t request, long argument)
+{
+	long real = K(socket, AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0), result;
+
+	if (real < 0)
+		return real;
+	result = K(ioctl, real, request, argument);
+	K(close, real);
+	if (result == 0 && (request == SIOCSIFADDR || request == SIOCSIFFLAGS || request == SIOCSIFNETMASK))
+		network_call(CALL_ADDRESSES_CHANGED, 0);
+	return result;
+}
+
+bool socket_ioctl(const long args[6], long *result)
+{
+	uint32_t mark = descriptor_mark(args[0]), request = (uint32_t)args[1];
+	bool is_tcp = mark_kind(mark) == SOCKET_TCP;
+	long size;
+
+	if (!has_carrier(mark))
+		return false;
+	if (request >= SIOCADDRT && request <= SIOCSIFMAP) {
+		*result = interface_ioctl(request, args[2]);
+	} else if (request == SIOCOUTQ || (request == SIOCOUTQNSD && is_tcp)) {
+		call_buffer()->args[0] = request == SIOCOUTQ;
+		*result = copy_int_out(network_call(CALL_UNSENT_BYTES, mark), args[2]);
+	} else if (request == SIOCINQ && is_tcp && socket_state(mark)->flags & SOCKET_IS_LISTENING) {
+		*result = -EINVAL;
+	} else if (request == SIOCINQ && !is_tcp) {
+		int queued = 0;
+
+		K(ioctl, args[0], SIOCINQ, &queued);
+		size = queued - (long)sizeof(struct received_header);
+		*result = copy_int_out(size > 0 ? size : 0, args[2]);
+	} else if (request == SIOCATMARK && !is_tcp) {
+		*result = -ENOTTY;
+	} else {
 		return false;
 	}
-	if (!mark && number == SYS_connect) {
-		*result = connect_unix(args[0], (void *)args[1], (size_t)args[2]);
-		invalidate_ports(args[0]);
-		if (*result == 0 || *result == -EINPROGRESS)
-			wake_peer(args[0]);
-		return true;
+	return true;
+}
+
+/* ---- /proc/net ---- */
+
+void socket_list_opened(long fd, const char *path)
+{
+	struct network_call *call = call_buffer();
+	const char *end = path + text_length(path), *name;
+	bool is_v6 = end > path && end[-1] == '6';
+	struct statfs system = {0};
+	long list, size;
+
+	name = end - is_v6 - 3;
+	if (name < path || (name > path && name[-1] != '/') ||
+	    !(text_has_prefix(name, "tcp") || text_has_prefix(name, "udp")) || K(fstatfs, fd, &system) != 0 ||
+	    system.f_type != PROC_SUPER_MAGIC)
+		return;
+	list = K(memfd_create, "sockets", MFD_CLOEXEC);
+	if (list < 0)
+		return;
+	for (long offset = 0;; offset += size) {
+		call->args[0] = *name == 't' ? SOCKET_TCP : SOCKET_UDP;
+		call->args[1] = is_v6 ? AF_INET6 : AF_INET;
+		call->args[2] = (int32_t)offset;
+		size = network_call(CALL_LIST_SOCKETS, 0);
+		if (size <= 0)
+			break;
+		K(pwrite64, list, call->data, size, offset);
 	}
-	if (!mark)
-		return false;
-	mark = socket_mark(args[0]); /* another process may have changed it */
-	switch (number) {
-	case SYS_bind:
-		*result = handle_bind(args[0], mark, (void *)args[1], (size_t)args[2]);
-		return true;
-	case SYS_connect:
-		*result = handle_connect(context, args[0], mark, (void *)args[1], (size_t)args[2]);
-		return true;
-	case SYS_listen:
-		autobind(args[0], mark);
-		*result = K(listen, args[0], args[1]);
-		wake_node();
-		return true;
-	case SYS_getsockname:
-		*result = handle_getsockname(args[0], mark, (void *)args[1], (uint32_t *)args[2]);
-		return true;
-	case SYS_getpeername:
-		*result = handle_getpeername(args[0], mark, (void *)args[1], (uint32_t *)args[2]);
-		return true;
-	case SYS_getsockopt:
-		*result = handle_getsockopt(args[0], mark, args);
-		return true;
-	case SYS_setsockopt: /* pass on SOL_SOCKET options, such as timeouts; ignore the rest */
-		*result = 0;
-		return args[1] != SOL_SOCKET || args[2] == SO_BINDTODEVICE || args[2] == SO_MARK ||
-		       args[2] == MARK_OPTION;
-	default:
-		*result = handle_ioctl(args[0], args);
-		return true;
-	}
+	K(dup3, list, fd, K(fcntl, fd, F_GETFD) & FD_CLOEXEC ? O_CLOEXEC : 0);
+	K(close, list);
+	invalidate_descriptor(fd);
 }

@@ -1,34 +1,31 @@
 /*
- * TCP and UDP, emulated with AF_UNIX sockets (endpoint.h). Programs reach their own node and, through the simulated
- * network, the other nodes, but nothing else.
+ * The system calls on sockets. IP sockets are emulated (network_calls.h): programs reach their own node and the other
+ * nodes, but nothing else. Other sockets are the kernel's, and only their waits are emulated.
  */
 #ifndef SIM_MACHINE_SYSCALLS_SOCKETS_H
 #define SIM_MACHINE_SYSCALLS_SOCKETS_H
 
 #include <sys/socket.h>
+#include <sys/uio.h>
 
 #include "sim/machine/syscalls/turn.h"
 
-/* Flags stored on an emulated socket; 0 for any other descriptor. */
-enum socket_mark {
-	SOCKET_IS_EMULATED = 1,
-	SOCKET_IS_V6 = 2,
-	SOCKET_IS_STREAM = 4,
-	SOCKET_IS_CONNECTING = 8, /* the other node has not answered yet */
-};
+/* See make_mark(); 0: an ordinary socket of the kernel, or no socket. */
 uint32_t socket_mark(long fd);
 /* The peer's pid in the node's namespace, which is 0 for votesim. False: not connected. */
 bool socket_peer(long fd, uint32_t *pid);
-/* The port_bit() of an emulated socket; ALL_PORTS if it is not bound yet. */
-uint64_t socket_ports(long fd);
 
-/* These translate msg_name between IP addresses and AF_UNIX names. */
-long emulated_recvmsg(long fd, uint32_t mark, struct msghdr *message, long flags);
-long emulated_sendmsg(long fd, uint32_t mark, const struct msghdr *message, long flags);
-/* Marks the accepted socket, and returns the peer's IP address to the program. */
-long handle_accept(long fd, uint32_t mark, struct sockaddr *address, uint32_t *size, long flags);
-
-/* False: not a socket call, or one that needs no emulation. */
-bool handle_socket_call(ucontext_t *context, long number, const long args[6], long *result);
+/* read(2), readv(2), write(2) and writev(2) on a socket. `iov` need not be valid. */
+long socket_read(ucontext_t *context, long number, long fd, const struct iovec *iov, long count);
+long socket_write(ucontext_t *context, long number, long fd, const struct iovec *iov, long count);
+/* After the kernel has moved bytes from or to any descriptor, as in splice(2). */
+void socket_was_read(long fd, long bytes);
+void socket_was_written(long fd);
+/* close(2) of a socket. The caller invalidates the descriptor afterwards. */
+long socket_close(long fd);
+/* False: the request needs no emulation. */
+bool socket_ioctl(const long args[6], long *result);
+/* After open(2): if `fd` is /proc/net/tcp or the like, replaces it with a list of the emulated sockets. */
+void socket_list_opened(long fd, const char *path);
 
 #endif

@@ -13,7 +13,7 @@
 #define CACHED_FDS 4096
 #define SIBLINGS_MAX 32
 
-/* Cached per descriptor: the UDP ports that can make it readable, and the process bit of its peer. */
+/* Cached per descriptor: the IP sockets that can make it ready, and the process bit of its peer. */
 static struct wakeup_source {
 	uint64_t ports, peer;
 	bool is_known, is_epoll, has_peer;
@@ -41,6 +41,12 @@ static void record_fd_passing(void)
 {
 	shared->usage[node].passes_fds = 1;
 	invalidate_epolls();
+}
+
+void record_sent_descriptors(const struct msghdr *message)
+{
+	if (passes_descriptors(message))
+		record_fd_passing();
 }
 
 void record_usage(long number, const long args[6])
@@ -73,15 +79,6 @@ void record_usage(long number, const long args[6])
 	case SYS_inotify_init:
 	case SYS_inotify_init1:
 		shared->usage[node].watches_files = 1;
-		break;
-	case SYS_sendmsg:
-		if (passes_descriptors((const struct msghdr *)args[1]))
-			record_fd_passing();
-		break;
-	case SYS_sendmmsg:
-		for (long i = 0; i < args[2]; i++)
-			if (passes_descriptors(&((const struct mmsghdr *)args[1])[i].msg_hdr))
-				record_fd_passing();
 		break;
 	default:
 		break;
@@ -132,8 +129,8 @@ static uint64_t ports_of(long fd)
 	if (sources[fd].is_known)
 		return sources[fd].ports;
 	mark = descriptor_mark(fd);
-	if (mark && !(mark & SOCKET_IS_STREAM))
-		ports = socket_ports(fd);
+	if (mark_kind(mark) >= SOCKET_TCP)
+		ports = mark_bit(mark);
 	else if (!mark && descriptor_kind(fd) == DESCRIPTOR_ANON_INODE && is_epoll(fd))
 		ports = ALL_PORTS;
 	if (ports != ALL_PORTS)

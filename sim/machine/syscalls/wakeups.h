@@ -7,13 +7,16 @@
 #define SIM_MACHINE_SYSCALLS_WAKEUPS_H
 
 #include <poll.h>
+#include <sys/socket.h>
 
 #include "sim/machine/syscalls/turn.h"
 
 /* Called before each system call: records features (descriptor passing, SIGIO, inotify) that need wider wake-ups. */
 void record_usage(long number, const long args[6]);
+/* The same after sendmsg(2), when the kernel has validated the message. */
+void record_sent_descriptors(const struct msghdr *message);
 
-/* These classify a wait, and record in the thread's slot the UDP ports that can end it. */
+/* These classify a wait, and record in the thread's slot the IP sockets that can end it. */
 enum wait_kind poll_wait_kind(const struct pollfd *fds, long count);
 enum wait_kind epoll_wait_kind(long epoll);
 enum wait_kind descriptor_wait_kind(long fd, short events);
