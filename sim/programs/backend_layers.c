@@ -102,7 +102,8 @@ static bool deliver_to_one_node(struct backend *backend)
 	while (output && output->outgoing.node != backend->output_node)
 		output = output->next;
 	node = backend->output_node = (output ? output : backend->outputs)->outgoing.node;
-	proc_set_time(engine_now_ns(backend->engine));
+	if (!backend->engine->intercepts_calls)
+		proc_set_time(engine_now_ns(backend->engine));
 	for (struct queued_output **link = &backend->outputs; (output = *link);) {
 		if (output->outgoing.node != node) {
 			link = &output->next;

@@ -114,7 +114,8 @@ static bool fire_due_event(struct backend *backend)
 	uint64_t now_ns = engine_now_ns(backend->engine);
 
 	backend->is_idle = false;
-	proc_set_time(now_ns);
+	if (!backend->engine->intercepts_calls)
+		proc_set_time(now_ns);
 	if (backend->network && network_deliver(backend->network))
 		return true;
 	if (!backend->kill_ns || backend->kill_ns > now_ns)

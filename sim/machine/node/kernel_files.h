@@ -19,7 +19,7 @@ bool kernel_files_mount(const char *root);
 bool proc_files_prepare(const char *directory);
 /* Called in a node's mount namespace: bind-mounts them over the host's, where that is permitted. */
 void proc_files_mount(const char *root);
-/* Updates /proc/uptime to this virtual time. */
+/* Updates /proc/uptime to this virtual time, for the preload engine. */
 void proc_set_time(uint64_t now_ns);
 
 #endif
