@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
+#include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/base/text.h"
 #include "sim/command/commands.h"
@@ -28,6 +29,19 @@ static int module_error(const char *module, const char *why)
 
 /* ---- before the runs ---- */
 
+/* Of a shell command, any word may name a program. */
+static void add_modules_of_command(struct texts *modules, const char *directory, const char *const *arguments)
+{
+	char *command =
+		arguments[1] && strcmp(arguments[1], "-c") == 0 && arguments[2] ? text_copy(arguments[2]) : NULL;
+
+	program_modules_add(modules, directory, arguments[0]);
+	for (char *rest = command, *word; (word = strsep(&rest, " \t\n;&|()'\""));)
+		if (*word)
+			program_modules_add(modules, directory, word);
+	free(command);
+}
+
 static void add_modules_of(struct texts *modules, const struct scenario *scenario)
 {
 	const char *slash = strrchr(scenario->path, '/');
@@ -39,7 +53,7 @@ static void add_modules_of(struct texts *modules, const struct scenario *scenari
 		char *directory = text_format("%.*s%s", slash && *own != '/' ? (int)(slash + 1 - scenario->path) : 0,
 					      scenario->path, own);
 
-		program_modules_add(modules, directory, scenario->programs[i].arguments[0]);
+		add_modules_of_command(modules, directory, scenario->programs[i].arguments);
 		free(directory);
 	}
 }

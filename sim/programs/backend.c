@@ -377,7 +377,9 @@ static bool open_engine(struct backend *backend, char *why, size_t why_size)
 static bool prepare_instrumentation(struct backend *backend, char *why, size_t why_size)
 {
 	backend->sanitizers = sanitizer_logs_open(backend->scenario->node_count, backend_emit, backend);
-	return (backend->sanitizers && (!backend->plan.counts_code || code_counters_enable())) ||
+	if (backend->sanitizers && backend->plan.counts_code)
+		backend->counters = counter_reader_open();
+	return (backend->sanitizers && (backend->counters || !backend->plan.counts_code)) ||
 	       fail_with_errno(why, why_size, "%s", nodes_run_directory());
 }
 
@@ -447,11 +449,9 @@ bool backend_keep_files(struct backend *backend, char *why, size_t why_size)
 	return node_files_keep(why, why_size);
 }
 
-void backend_read_counters(struct backend *backend, struct code_counters *counters)
+struct counter_reader *backend_counters(const struct backend *backend)
 {
-	for (uint32_t i = 0; i < backend->scenario->node_count; i++)
-		power_off(backend, i);
-	code_counters_read_run(counters);
+	return backend->counters;
 }
 
 void backend_close(struct backend *backend)
@@ -462,6 +462,7 @@ void backend_close(struct backend *backend)
 		backend->layers[i]->close(backend);
 	network_close(backend->network);
 	sanitizer_logs_close(backend->sanitizers);
+	counter_reader_close(backend->counters);
 	backend_free_inputs(backend);
 	if (backend->engine)
 		backend->engine->ops->close(backend->engine);

@@ -12,7 +12,7 @@
 #include <stdint.h>
 
 #include "sim/machine/engine.h"
-#include "sim/programs/instrumented/code_counters.h"
+#include "sim/programs/instrumented/counter_reader.h"
 #include "sim/scenario/scenario.h"
 #include "sim/world/choice.h"
 #include "sim/world/outside.h"
@@ -31,7 +31,7 @@ struct backend_plan {
 		*namespace_error; /* if set, run without namespaces, for this reason: see nodes_setup_was_denied() */
 	bool programs_allowed;    /* see struct live_settings */
 	uint32_t foreground_program; /* likewise */
-	bool counts_code;            /* for backend_read_counters() */
+	bool counts_code;            /* for backend_counters() */
 };
 
 struct backend;
@@ -42,8 +42,8 @@ struct backend *backend_open(const struct scenario *scenario, const struct backe
 void backend_close(struct backend *backend);
 /* After the run: powers off all nodes and copies the files that they wrote to keep_directory. */
 bool backend_keep_files(struct backend *backend, char *why, size_t why_size);
-/* After the run: powers off all nodes and adds the coverage counters of all their processes. */
-void backend_read_counters(struct backend *backend, struct code_counters *counters);
+/* NULL without backend_plan.counts_code. */
+struct counter_reader *backend_counters(const struct backend *backend);
 /* What programs have to do without on this host; NULL: nothing. */
 const char *backend_warning(const struct backend *backend);
 

@@ -56,6 +56,7 @@ struct backend {
 	bool *has_power;              /* by node */
 	struct backend_program *programs;
 	struct sanitizer_logs *sanitizers;
+	struct counter_reader *counters;
 
 	const struct layer_ops *layers[2]; /* corosync, then Pacemaker if the scenario has it */
 	uint32_t layer_count;

@@ -31,6 +31,7 @@ enum live_message_type {
 	LIVE_INPUT,
 	LIVE_KEEP_FAILED,
 	LIVE_COUNTERS, /* with a struct module_counters */
+	LIVE_EDGES,    /* with an array of struct code_edge */
 	LIVE_END
 };
 
@@ -90,7 +91,11 @@ static void count_steps(void *ctx, const struct world_view *view, const struct o
 	struct live_child *child = ctx;
 
 	(void)view;
-	child->steps_begun += observation->kind == OBSERVE_STEP_BEGIN;
+	if (observation->kind != OBSERVE_STEP_BEGIN)
+		return;
+	if (backend_counters(child->backend))
+		counter_reader_sample(backend_counters(child->backend), child->steps_begun);
+	child->steps_begun++;
 }
 
 static void interrupt_programs(int number)
@@ -132,18 +137,20 @@ static char *keep_directory_of(const struct scenario *scenario, const struct liv
 	return path;
 }
 
-static void write_counters(struct backend *backend, FILE *to)
+static void write_block(FILE *to, enum live_message_type type, const void *data, size_t size)
 {
-	struct code_counters counters = CODE_COUNTERS_EMPTY;
+	write_message(to, &(struct live_message){.type = type, .incoming = {.data = data, .size = size}}, false);
+}
 
-	backend_read_counters(backend, &counters);
-	for (uint32_t i = 0; i < counters.module_count; i++)
-		write_message(to,
-			      &(struct live_message){.type = LIVE_COUNTERS,
-						     .incoming = {.data = counters.modules[i],
-								  .size = module_counters_size(counters.modules[i])}},
-			      false);
-	code_counters_free(&counters);
+static void write_counters(const struct live_child *child, struct counter_reader *reader)
+{
+	const struct code_edges *edges = counter_reader_edges(reader);
+	const struct module_counters *module;
+
+	counter_reader_sample(reader, child->steps_begun);
+	for (uint32_t i = 0; (module = counter_reader_module(reader, i)); i++)
+		write_block(child->to, LIVE_COUNTERS, module, module_counters_size(module));
+	write_block(child->to, LIVE_EDGES, edges->list, edges->count * sizeof *edges->list);
 }
 
 static _Noreturn void run_child(const struct scenario *scenario, const struct run_options *options,
@@ -190,7 +197,7 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 	if (backend_plan.keep_directory && !backend_keep_files(child.backend, why, sizeof why))
 		write_status(to, LIVE_KEEP_FAILED, why);
 	if (backend_plan.counts_code)
-		write_counters(child.backend, to);
+		write_counters(&child, backend_counters(child.backend));
 	write_status(to, LIVE_END, "");
 	backend_close(child.backend);
 	_exit(0);
@@ -293,15 +300,17 @@ static void add_child_exit(struct live *live, uint64_t query, uint64_t now_ns)
 }
 
 /* The messages that follow the last input. */
-static void handle_final_message(struct live *live, enum live_message_type type, const void *data)
+static void handle_final_message(struct live *live, const struct live_message *message, const void *data)
 {
-	if (type == LIVE_KEEP_FAILED)
+	if (message->type == LIVE_KEEP_FAILED)
 		note_keep_failure(live, data);
-	if (type == LIVE_COUNTERS) {
+	if (message->type == LIVE_COUNTERS)
 		code_counters_add(live->counters, data);
-		module_counters_add_edges(data, &live->edges);
+	if (message->type == LIVE_EDGES && data) {
+		live->edges.list = memcpy(allocate(message->incoming.size, 1), data, message->incoming.size);
+		live->edges.count = (uint32_t)(message->incoming.size / sizeof *live->edges.list);
 	}
-	live->ended = type == LIVE_END;
+	live->ended = message->type == LIVE_END;
 }
 
 /* The run is over, but the child may still be copying the nodes' files, or reading their counters. */
@@ -312,7 +321,7 @@ static void wait_for_end(struct live *live)
 
 	live->timeout_ms = KEEP_TIMEOUT_MS;
 	while (!live->ended && read_message(live, &message, &data)) {
-		handle_final_message(live, message.type, data);
+		handle_final_message(live, &message, data);
 		free(data);
 	}
 	if (!live->ended && live->keep)
@@ -340,7 +349,7 @@ static void receive_message(struct live *live, uint64_t query, uint64_t now_ns)
 	else if (message.type == LIVE_INPUT)
 		add_input(live, &message, data);
 	else
-		handle_final_message(live, message.type, data);
+		handle_final_message(live, &message, data);
 	free(data);
 }
 

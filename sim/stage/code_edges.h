@@ -1,24 +1,17 @@
-/* The edges of instrumented programs that a run has reached, each with a coarse class of its hit count. */
+/* What a run has reached of the code of instrumented programs. A search that learns is guided by it. */
 #ifndef SIM_STAGE_CODE_EDGES_H
 #define SIM_STAGE_CODE_EDGES_H
 
-#include "sim/base/ensure.h"
+#include <stdint.h>
 
-struct code_edges {
-	uint64_t *features; /* owned; each combines an edge and its class */
-	uint32_t count;
+struct code_edge {
+	uint32_t feature;     /* a hash of the edge and of the class of its hit count */
+	uint32_t steps_begun; /* when it was first reached */
 };
 
-/* The classes are those of AFL: 1, 2, 3, 4 to 7, 8 to 15, 16 to 31, 32 to 127, and more. */
-static inline void code_edges_add(struct code_edges *edges, uint64_t edge, uint64_t hits)
-{
-	static const uint8_t class_ends[] = {1, 2, 3, 7, 15, 31, 127};
-	uint64_t hit_class = 0;
-
-	while (hit_class < sizeof class_ends && hits > class_ends[hit_class])
-		hit_class++;
-	edges->features = doubled(edges->features, edges->count, sizeof *edges->features);
-	edges->features[edges->count++] = edge << 3 | hit_class;
-}
+struct code_edges {
+	struct code_edge *list; /* owned; in the order of the steps */
+	uint32_t count;
+};
 
 #endif

@@ -454,7 +454,7 @@ void run_result_free(struct run_result *result)
 	free(result->words);
 	free(result->limits);
 	inputs_free(&result->inputs);
-	free(result->edges.features);
+	free(result->edges.list);
 	for (uint32_t i = 0; i < RUN_WATCHERS_MAX && result->left[i].watcher; i++)
 		result->left[i].watcher->free(result->left[i].what);
 	memset(result, 0, sizeof *result);
