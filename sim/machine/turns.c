@@ -40,6 +40,9 @@
  */
 #define POLL_FIRST_NS 11000000u
 #define POLL_MAX_NS 50000000u
+/* A thread is sampled when it has computed this long without a system call, or at once if it has been in a tight loop before. */
+#define SAMPLE_AFTER_CPU_NS (SECOND_NS / 10)
+#define SAMPLE_PERIOD_NS 1000000u
 /* CPU time after which a thread loses its turn. Under --speed the clock has to keep up with real time. */
 #define TURN_CPU_NS (10 * SECOND_NS)
 #define PACED_TURN_CPU_NS (SECOND_NS / 10)
@@ -205,12 +208,33 @@ static bool has_exited(pid_t pid)
 	return result;
 }
 
+static void record_cpu_time(struct shared *shared, uint32_t node, uint32_t pid)
+{
+	struct shared_exit *record = exit_record(shared, node, pid);
+
+	*record = (struct shared_exit){.node = node, .pid = pid};
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		const struct shared_thread *thread = &shared->threads[i];
+
+		if (thread->node != node || thread->pid != pid || atomic_load(&thread->state) == THREAD_FREE)
+			continue;
+		if (thread->process_time.user_ns > record->time.user_ns)
+			record->time = thread->process_time;
+		record->children_time.user_ns += thread->children_time.user_ns;
+		record->children_time.system_ns += thread->children_time.system_ns;
+	}
+}
+
 /* Waits until the thread's process is gone, and frees the slots of all its threads. */
 static void finish_process_exit(struct shared *shared, const struct shared_thread *thread)
 {
 	uint32_t node = thread->node, pid = thread->pid;
 
 	wait_for_exit((pid_t)thread->host_pid);
+	record_cpu_time(shared, node, pid);
+	for (uint32_t i = 0; i < shared->timers_used; i++)
+		if (shared->timers[i].node == node && shared->timers[i].pid == pid)
+			shared->timers[i].pid = 0;
 	if (thread->is_loading)
 		stall_check_early_exit((pid_t)thread->host_pid);
 	for (uint32_t i = 0; i < shared->slots_used; i++) {
@@ -412,6 +436,13 @@ static uint64_t cpu_time_ns(pid_t pid)
 	return (uint64_t)time.tv_sec * SECOND_NS + (uint64_t)time.tv_nsec;
 }
 
+/* See syscalls/tight_loops.c. Only the thread that runs program code has the signal unblocked. */
+static void request_sample(const struct shared_thread *thread)
+{
+	if (thread->can_be_sampled && thread->host_pid)
+		sigqueue((pid_t)thread->host_pid, SIGSYS, (union sigval){.sival_int = SAMPLE_REQUEST});
+}
+
 static void end_turn(struct turns *turns, struct shared_thread *thread)
 {
 	struct shared *shared = turns->shared;
@@ -443,7 +474,8 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 {
 	struct shared *shared = turns->shared;
 	bool is_paced = turns->plan.time == TIME_MODE_PACED;
-	uint64_t poll_ns = POLL_FIRST_NS, limit_ns = 0, calls = 0;
+	uint64_t poll_ns = thread->has_tight_loop ? SAMPLE_PERIOD_NS : POLL_FIRST_NS, limit_ns = 0, calls = 0,
+		 last_call_ns = 0;
 	struct stall_watch watch = {0};
 
 	for (;;) {
@@ -471,6 +503,12 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 		/* The short limit restarts at each system call: a thread changes the shared state during one. */
 		if (!limit_ns || (is_paced && calls != shared->calls))
 			limit_ns = used_ns + (is_paced ? PACED_TURN_CPU_NS : TURN_CPU_NS);
+		if (!last_call_ns || calls != shared->calls)
+			last_call_ns = used_ns;
+		if (thread->has_tight_loop || used_ns - last_call_ns >= SAMPLE_AFTER_CPU_NS) {
+			request_sample(thread);
+			poll_ns = SAMPLE_PERIOD_NS;
+		}
 		calls = shared->calls;
 		if (used_ns > limit_ns)
 			return false;
@@ -489,7 +527,8 @@ static bool is_runnable(const struct shared *shared, const struct shared_thread 
 		return state == THREAD_NEW;
 	return thread->until_ns <= atomic_load(&shared->now_ns) || thread->must_recheck || thread->may_have_input ||
 	       ((thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX) && thread->is_woken) ||
-	       ((thread->kind == WAIT_ANYTHING || thread->kind == WAIT_INPUT || thread->kind == WAIT_PIPE) &&
+	       ((thread->kind == WAIT_ANYTHING || thread->kind == WAIT_INPUT || thread->kind == WAIT_PIPE ||
+		 shared->usage[thread->node].uses_sigio) &&
 		thread->seen_wakeups != wakeups_for(shared, thread));
 }
 
@@ -572,10 +611,12 @@ static bool any_preempted_still_runs(struct shared *shared)
 
 		if (!thread->is_preempted || atomic_load(&thread->state) != THREAD_RUNNING)
 			continue;
-		if (has_exited((pid_t)thread->host_pid))
+		if (has_exited((pid_t)thread->host_pid)) {
 			finish_process_exit(shared, thread);
-		else
-			found = true;
+			continue;
+		}
+		found = true;
+		request_sample(thread);
 	}
 	return found;
 }

@@ -1,32 +1,69 @@
 #include "sim/machine/syscalls/clocks.h"
 
-#include <elf.h>
-#include <sys/mman.h>
-#include <sys/resource.h>
-#include <sys/times.h>
+#include <errno.h>
+#include <sys/timex.h>
 
-#include "sim/machine/preload/shared_page.h"
-#include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/cpu_time.h"
+#include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/refusals.h"
+#include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/timers.h"
+#include "sim/machine/syscalls/user_memory.h"
 
 /* A thread that reads the clock this often in one turn is busy-waiting; each further read advances virtual time. */
 #define FREE_CLOCK_READS 5000u
+#define CLOCK_READS_PER_TURN 100000u
 #define CLOCK_READ_NS 1000u
 #define PAUSE_NS 50000u /* when it must yield: two such threads would otherwise alternate on every read */
-#define CPU_TIME_STEP_NS CLOCK_READ_NS /* CPU time advances by this much per read */
+#define COARSE_RESOLUTION_NS (4 * MILLISECOND_NS)
+#define NO_CLOCK_CHANGES "clock jumps are not simulated"
 
-static uint64_t base_ns(long clock)
+/* ---- conversions ---- */
+
+bool is_wall_clock(clockid_t clock)
 {
-	return clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI ||
-			       clock == CLOCK_REALTIME_ALARM
-		       ? VIRTUAL_EPOCH_NS
-		       : VIRTUAL_UPTIME_NS;
+	return clock == CLOCK_REALTIME || clock == CLOCK_MONOTONIC || clock == CLOCK_TAI ||
+	       (clock >= CLOCK_MONOTONIC_RAW && clock <= CLOCK_BOOTTIME_ALARM);
+}
+
+uint64_t clock_base_ns(long clock)
+{
+	return (uint64_t)(clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI ||
+					  clock == CLOCK_REALTIME_ALARM
+				  ? shared->boots[node].realtime_ns
+				  : shared->boots[node].monotonic_ns);
 }
 
 uint64_t deadline_ns(long clock, const struct __kernel_timespec *time)
 {
-	uint64_t ns = timespec_to_ns(time), base = base_ns(clock);
+	uint64_t ns = timespec_to_ns(time), shown_ns = clock_base_ns(clock) + now_ns();
 
-	return ns > base ? ns - base : 0;
+	if (ns == SHARED_NEVER)
+		return SHARED_NEVER;
+	return ns > shown_ns ? after_ns(ns - shown_ns) : now_ns();
+}
+
+long check_timespec(const struct __kernel_timespec *time)
+{
+	if (!can_read(time, sizeof *time))
+		return -EFAULT;
+	return time->tv_sec < 0 || (uint64_t)time->tv_nsec >= SECOND_NS ? -EINVAL : 0;
+}
+
+long relative_deadline(const struct __kernel_timespec *timeout, uint64_t *until_ns)
+{
+	long error = timeout ? check_timespec(timeout) : 0;
+
+	*until_ns = timeout && !error ? after_ns(timespec_to_ns(timeout)) : SHARED_NEVER;
+	return error;
+}
+
+long absolute_deadline(long clock, const struct __kernel_timespec *timeout, uint64_t *until_ns)
+{
+	long error = timeout ? check_timespec(timeout) : 0;
+
+	*until_ns = timeout && !error ? deadline_ns(clock, timeout) : SHARED_NEVER;
+	return error;
 }
 
 uint64_t real_now_ns(void)
@@ -37,39 +74,61 @@ uint64_t real_now_ns(void)
 	return timespec_to_ns(&time);
 }
 
+/* ---- reading ---- */
+
 static void count_clock_read(void)
 {
 	struct thread_data *thread = thread_data();
+	uint64_t mask;
 
 	if (++thread->engine_add_output_pipe <= FREE_CLOCK_READS)
 		return;
-	if (now_ns() + CLOCK_READ_NS < shared->next_ns) {
+	if (thread->engine_add_output_pipe < CLOCK_READS_PER_TURN && after_ns(CLOCK_READ_NS) < shared->next_ns &&
+	    after_ns(CLOCK_READ_NS) < next_timer_ns() && !cpu_timer_is_armed()) {
 		atomic_fetch_add(&shared->now_ns, CLOCK_READ_NS);
+		charge_cpu_time(CLOCK_READ_NS, 0);
 		return;
 	}
-	thread->engine_add_output_pipe = 0; /* another thread's deadline comes first */
+	mask = block_signals();
 	yield_turn(after_ns(PAUSE_NS), WAIT_TIME, "for time to pass");
+	charge_cpu_time(PAUSE_NS, 0);
+	restore_signals(mask);
 }
 
-long handle_clock_gettime(long clock, struct __kernel_timespec *time)
+long handle_clock_gettime(clockid_t clock, struct __kernel_timespec *time)
 {
-	static uint64_t cpu_time_ns;
+	uint64_t ns = 0, mask;
+	long error;
 
-	count_clock_read();
-	if (clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0)
-		*time = timespec_from_ns(cpu_time_ns += CPU_TIME_STEP_NS);
-	else
-		*time = timespec_from_ns(base_ns(clock) + now_ns());
-	return 0;
+	if (is_wall_clock(clock)) {
+		count_clock_read();
+		*time = timespec_from_ns(clock_base_ns(clock) + now_ns());
+		return 0;
+	}
+	error = check_cpu_clock(clock);
+	if (error)
+		return error;
+	mask = block_signals();
+	count_cpu_time_read();
+	ns = cpu_clock_ns(clock);
+	restore_signals(mask);
+	return copy_to_program(time, (struct __kernel_timespec[]){timespec_from_ns(ns)}, sizeof *time);
+}
+
+long handle_clock_getres(clockid_t clock, struct __kernel_timespec *resolution)
+{
+	bool is_coarse = clock == CLOCK_REALTIME_COARSE || clock == CLOCK_MONOTONIC_COARSE;
+	struct __kernel_timespec value = {0, is_coarse ? COARSE_RESOLUTION_NS : 1};
+	long error = is_wall_clock(clock) ? 0 : check_cpu_clock(clock);
+
+	return error || !resolution ? error : copy_to_program(resolution, &value, sizeof value);
 }
 
 long handle_gettimeofday(struct timeval *time, void *zone)
 {
-	struct __kernel_timespec now;
-
-	handle_clock_gettime(CLOCK_REALTIME, &now);
+	count_clock_read();
 	if (time)
-		*time = (struct timeval){now.tv_sec, now.tv_nsec / 1000};
+		*time = timeval_from_ns(clock_base_ns(CLOCK_REALTIME) + now_ns());
 	if (zone)
 		memset(zone, 0, sizeof(struct timezone));
 	return 0;
@@ -77,146 +136,83 @@ long handle_gettimeofday(struct timeval *time, void *zone)
 
 long handle_time(time_t *time)
 {
-	struct __kernel_timespec now;
+	struct timeval now;
 
-	handle_clock_gettime(CLOCK_REALTIME, &now);
+	handle_gettimeofday(&now, NULL);
 	if (time)
 		*time = now.tv_sec;
 	return now.tv_sec;
 }
 
-long handle_times(void *times)
+SYSCALL_HANDLER(sys_clock_gettime)
 {
-	if (times)
-		memset(times, 0, sizeof(struct tms));
-	return (long)((VIRTUAL_UPTIME_NS + now_ns()) / 10000000);
+	struct __kernel_timespec time;
+	long error = handle_clock_gettime((clockid_t)args[0], &time);
+
+	return error ? error : copy_to_program((void *)args[1], &time, sizeof time);
 }
 
-long handle_getrusage(void *usage)
+SYSCALL_HANDLER(sys_clock_getres)
 {
-	struct __kernel_timespec cpu_time;
-	struct rusage *to = usage;
-
-	handle_clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &cpu_time);
-	memset(to, 0, sizeof *to);
-	to->ru_utime = (struct timeval){cpu_time.tv_sec, cpu_time.tv_nsec / 1000};
-	return 0;
+	return handle_clock_getres((clockid_t)args[0], (void *)args[1]);
 }
 
-/* ---- the vDSO ---- */
-
-static long vdso_getcpu(unsigned *cpu, unsigned *numa_node, void *unused)
+SYSCALL_HANDLER(sys_gettimeofday)
 {
-	(void)unused;
-	if (cpu)
-		*cpu = 0;
-	if (numa_node)
-		*numa_node = 0;
-	return 0;
+	if ((args[0] && !can_write((void *)args[0], sizeof(struct timeval))) ||
+	    (args[1] && !can_write((void *)args[1], sizeof(struct timezone))))
+		return -EFAULT;
+	return handle_gettimeofday((void *)args[0], (void *)args[1]);
 }
 
-static long vdso_getrandom(void *to, size_t size, unsigned flags, void *state, size_t state_size)
+SYSCALL_HANDLER(sys_time)
 {
-	(void)flags;
-	(void)state;
-	return state_size == ~0ul ? -38 /* ENOSYS, to the query for the state's size */ : handle_getrandom(to, size);
+	return args[0] && !can_write((void *)args[0], sizeof(time_t)) ? -EFAULT : handle_time((void *)args[0]);
 }
 
-static const struct {
-	const char *name;
-	void *function;
-} replaced[] = {
-	{"__vdso_clock_gettime", handle_clock_gettime},
-	{"__vdso_gettimeofday", handle_gettimeofday},
-	{"__vdso_time", handle_time},
-	{"__vdso_getcpu", vdso_getcpu},
-	{"__vdso_getrandom", vdso_getrandom},
-};
-#define REPLACED_COUNT (sizeof replaced / sizeof *replaced)
+/* ---- setting: valid requests are refused, as for a process without CAP_SYS_TIME ---- */
 
-static const uint64_t *find_auxv(const uint64_t *auxv, uint64_t type)
+SYSCALL_HANDLER(sys_clock_settime)
 {
-	while (*auxv && *auxv != type)
-		auxv += 2;
-	return *auxv ? auxv + 1 : NULL;
+	long error = (clockid_t)args[0] == CLOCK_REALTIME ? check_timespec((void *)args[1]) : -EINVAL;
+
+	return error ? error : refuse_because(-EPERM, "clock_settime()", NO_CLOCK_CHANGES);
 }
 
-/*
- * For kernels that seal the vDSO: redirects the pointers that the dynamic linker has cached, and removes
- * AT_SYSINFO_EHDR so that no other code finds it. glibc binds gettimeofday() and time() to the vDSO separately in
- * each library; those two are interposed by name below.
- */
-static void hide_vdso(uint64_t vdso, const uint64_t offsets[REPLACED_COUNT], uint64_t *auxv)
+SYSCALL_HANDLER(sys_settimeofday)
 {
-	const uint64_t *linker = find_auxv(auxv, AT_BASE);
-	const Elf64_Ehdr *header = linker ? (const Elf64_Ehdr *)*linker : NULL;
-	const Elf64_Phdr *segment = header ? (const Elf64_Phdr *)((const char *)header + header->e_phoff) : NULL;
+	const struct timeval *time = (void *)args[0];
 
-	for (int i = 0; header && i < header->e_phnum; i++) {
-		uint64_t *at = (uint64_t *)((*linker + segment[i].p_vaddr + 7) & ~7ull);
-		uint64_t *end = (uint64_t *)(*linker + segment[i].p_vaddr + segment[i].p_memsz);
-		uint64_t page = (uint64_t)at & ~4095ull;
-
-		if (segment[i].p_type != PT_GNU_RELRO)
-			continue;
-		K(mprotect, page, (uint64_t)end - page, PROT_READ | PROT_WRITE);
-		for (; at < end; at++)
-			for (size_t f = 0; f < REPLACED_COUNT; f++)
-				if (offsets[f] && *at == vdso + offsets[f])
-					*at = (uint64_t)replaced[f].function;
-		K(mprotect, page, (uint64_t)end - page, PROT_READ);
-	}
-	for (; *auxv; auxv += 2)
-		if (*auxv == AT_SYSINFO_EHDR)
-			*auxv = AT_IGNORE;
+	if (time && !can_read(time, sizeof *time))
+		return -EFAULT;
+	if (time && (time->tv_sec < 0 || (uint64_t)time->tv_usec >= SECOND_NS / 1000))
+		return -EINVAL;
+	if (args[1] && !can_read((void *)args[1], sizeof(struct timezone)))
+		return -EFAULT;
+	return refuse_because(-EPERM, "settimeofday()", NO_CLOCK_CHANGES);
 }
 
-__attribute__((visibility("default"))) int gettimeofday(struct timeval *restrict time, void *restrict zone)
+/* A node's clock is synchronized and needs no correction. */
+SYSCALL_HANDLER(sys_adjtimex)
 {
-	return (int)(shared ? handle_gettimeofday(time, zone) : K(gettimeofday, time, zone));
-}
+	const unsigned adjtime_bit = ADJ_OFFSET_SINGLESHOT & ~ADJ_OFFSET;
+	clockid_t clock = number == SYS_adjtimex ? CLOCK_REALTIME : (clockid_t)args[0];
+	struct timex *state = (void *)args[number != SYS_adjtimex];
 
-__attribute__((visibility("default"))) time_t time(time_t *to)
-{
-	return shared ? handle_time(to) : K(time, to);
-}
-
-static void patch_symbol(char *copy, const Elf64_Shdr *names, const Elf64_Sym *symbol,
-			 uint64_t offsets[REPLACED_COUNT])
-{
-	for (size_t f = 0; f < REPLACED_COUNT; f++) {
-		if (!text_equals(copy + names->sh_offset + symbol->st_name, replaced[f].name))
-			continue;
-		offsets[f] = symbol->st_value;
-		memcpy(copy + symbol->st_value, "\x48\xb8", 2); /* movabs $function, %rax */
-		memcpy(copy + symbol->st_value + 2, &replaced[f].function, 8);
-		memcpy(copy + symbol->st_value + 10, "\xff\xe0", 2); /* jmp *%rax */
-	}
-}
-
-/* The vDSO is not writable, so a patched copy is mapped over it. */
-void replace_vdso(uint64_t *auxv)
-{
-	const uint64_t *at = find_auxv(auxv, AT_SYSINFO_EHDR);
-	uint64_t offsets[REPLACED_COUNT] = {0};
-	const Elf64_Ehdr *old;
-	const Elf64_Shdr *section;
-	char *copy;
-	size_t size;
-
-	if (!at)
-		return;
-	old = (const Elf64_Ehdr *)*at;
-	size = (old->e_shoff + (size_t)old->e_shnum * old->e_shentsize + 4095) & ~4095ul;
-	copy = (char *)K(mmap, 0, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-	memcpy(copy, old, size);
-	section = (const Elf64_Shdr *)(copy + old->e_shoff);
-	for (int i = 0; i < old->e_shnum; i++)
-		for (size_t s = 0; section[i].sh_type == SHT_DYNSYM && s < section[i].sh_size / sizeof(Elf64_Sym);
-		     s++)
-			patch_symbol(copy, &section[section[i].sh_link],
-				     (const Elf64_Sym *)(copy + section[i].sh_offset) + s, offsets);
-	K(mprotect, copy, size, PROT_READ | PROT_EXEC);
-	if (K(mremap, copy, size, size, MREMAP_MAYMOVE | MREMAP_FIXED, old) < 0)
-		hide_vdso((uint64_t)old, offsets, auxv);
+	if (!can_write(state, sizeof *state))
+		return -EFAULT;
+	if (clock != CLOCK_REALTIME)
+		return is_wall_clock(clock) || check_cpu_clock(clock) == 0 ? -EOPNOTSUPP : -EINVAL;
+	if (state->modes & adjtime_bit && !(state->modes & ADJ_OFFSET))
+		return -EINVAL;
+	if (state->modes && state->modes != ADJ_OFFSET_SS_READ)
+		return refuse_because(-EPERM, "adjtimex()", NO_CLOCK_CHANGES);
+	*state = (struct timex){.modes = state->modes,
+				.status = STA_PLL,
+				.constant = 2,
+				.precision = 1,
+				.tolerance = 500L << 16, /* ppm */
+				.tick = TICK_NS / 1000};
+	handle_gettimeofday(&state->time, NULL);
+	return TIME_OK;
 }

@@ -1,14 +1,10 @@
-/*
- * Reading, writing, opening and closing file descriptors without blocking in the kernel. What a descriptor refers to
- * decides whether a call can block and which threads it wakes; that is cached per descriptor.
- */
+/* What a descriptor refers to decides whether a call can block and which threads it wakes. That is cached per descriptor. */
 #ifndef SIM_MACHINE_SYSCALLS_DESCRIPTORS_H
 #define SIM_MACHINE_SYSCALLS_DESCRIPTORS_H
 
 #include "sim/machine/syscalls/turn.h"
 
 enum descriptor_kind {
-	DESCRIPTOR_UNKNOWN, /* not cached yet */
 	DESCRIPTOR_OTHER,
 	DESCRIPTOR_FILE, /* a regular file or a directory */
 	DESCRIPTOR_PIPE,
@@ -24,13 +20,20 @@ enum descriptor_kind {
 enum descriptor_kind descriptor_kind(long fd);
 uint32_t descriptor_mark(long fd);   /* see socket_mark() */
 void invalidate_descriptor(long fd); /* negative: all descriptors */
+bool is_socket_descriptor(long fd);  /* to votesim or not */
+/* Its file has refused RWF_NOWAIT. */
+bool descriptor_lacks_nowait(long fd);
+void descriptor_set_lacks_nowait(long fd);
 
 bool is_ready(long fd, short events);
-/* Yields until a blocking call on `fd` would not block. flags: as for recv(2). */
-enum wait_result await_descriptor(long fd, short events, long flags);
+bool is_nonblocking(long fd);
+/* After a change to the content of its file. */
+void descriptor_written(long fd);
 
-/* False: the system call is not one of these. */
-bool handle_descriptor_call(ucontext_t *context, long number, const long args[6], long *result);
+/* ---- file_locks.c ---- */
+
+/* fcntl(2) with F_SETLKW or F_OFD_SETLKW. */
+long await_record_lock(ucontext_t *context, const long args[6]);
 
 /* ---- power.c ---- */
 

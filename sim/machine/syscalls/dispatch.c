@@ -3,7 +3,6 @@
 #include <errno.h>
 #include <fcntl.h>
 
-#include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/refusals.h"
@@ -88,14 +87,6 @@ long sys_reboot(ucontext_t *context, long number, const long args[6])
 
 /* ---- files ---- */
 
-long sys_descriptor(ucontext_t *context, long number, const long args[6])
-{
-	long result;
-
-	return handle_descriptor_call(context, number, args, &result) ? result
-								      : pass_to_kernel(context, number, args);
-}
-
 long sys_stat(ucontext_t *context, long number, const long args[6])
 {
 	(void)context;
@@ -105,6 +96,7 @@ long sys_stat(ucontext_t *context, long number, const long args[6])
 long sys_utimensat(ucontext_t *context, long number, const long args[6])
 {
 	(void)context, (void)number;
+	wake_file_watchers();
 	return handle_utimensat(args);
 }
 
@@ -134,14 +126,6 @@ long sys_change_path(ucontext_t *context, long number, const long args[6])
 
 /* ---- waits ---- */
 
-long sys_blocking(ucontext_t *context, long number, const long args[6])
-{
-	long result = -ENOSYS;
-
-	handle_blocking_call(context, number, args, &result);
-	return result;
-}
-
 long sys_epoll(ucontext_t *context, long number, const long args[6])
 {
 	long result = -ENOSYS;
@@ -151,66 +135,4 @@ long sys_epoll(ucontext_t *context, long number, const long args[6])
 	return result;
 }
 
-long sys_semctl(ucontext_t *context, long number, const long args[6])
-{
-	wake_node();
-	return pass_to_kernel(context, number, args);
-}
-
-/* ---- clocks and timers ---- */
-
-long sys_timer(ucontext_t *context, long number, const long args[6])
-{
-	(void)context;
-	return handle_timer_call(number, args);
-}
-
-long sys_clock_gettime(ucontext_t *context, long number, const long args[6])
-{
-	(void)context, (void)number;
-	return handle_clock_gettime(args[0], (void *)args[1]);
-}
-
-long sys_gettimeofday(ucontext_t *context, long number, const long args[6])
-{
-	(void)context, (void)number;
-	return handle_gettimeofday((void *)args[0], (void *)args[1]);
-}
-
-long sys_time(ucontext_t *context, long number, const long args[6])
-{
-	(void)context, (void)number;
-	return handle_time((void *)args[0]);
-}
-
-long sys_times(ucontext_t *context, long number, const long args[6])
-{
-	(void)context, (void)number;
-	return handle_times((void *)args[0]);
-}
-
-long sys_getrusage(ucontext_t *context, long number, const long args[6])
-{
-	(void)context, (void)number;
-	return handle_getrusage((void *)args[1]);
-}
-
 /* ---- signals ---- */
-
-long sys_sigprocmask(ucontext_t *context, long number, const long args[6])
-{
-	(void)number;
-	return handle_sigprocmask(context, args[0], (void *)args[1], (void *)args[2]);
-}
-
-long sys_sigaltstack(ucontext_t *context, long number, const long args[6])
-{
-	(void)number;
-	return handle_sigaltstack(context, (void *)args[0], (void *)args[1]);
-}
-
-long sys_kill(ucontext_t *context, long number, const long args[6])
-{
-	(void)context;
-	return handle_kill(number, args);
-}

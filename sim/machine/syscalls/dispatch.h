@@ -6,6 +6,10 @@
 
 /* Returns the call's result, or -errno. */
 typedef long syscall_handler(ucontext_t *context, long number, const long args[6]);
+/* Begins the definition of a handler that does not use all of its parameters. */
+#define SYSCALL_HANDLER(name)                                                                       \
+	long name(__attribute__((unused)) ucontext_t *context, __attribute__((unused)) long number, \
+		  __attribute__((unused)) const long args[6])
 
 #define EMULATED(number, name, handler) syscall_handler handler;
 #define PASSED(number, name)

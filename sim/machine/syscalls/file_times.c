@@ -45,7 +45,7 @@ static struct shared_file *find_file(uint64_t device, uint64_t inode, bool creat
 
 void file_changed(uint64_t device, uint64_t inode)
 {
-	find_file(device, inode, true)->changed_ns = VIRTUAL_EPOCH_NS + now_ns();
+	find_file(device, inode, true)->changed_ns = clock_base_ns(CLOCK_REALTIME) + now_ns();
 }
 
 static void record_change(long dirfd, const char *path)

@@ -4,15 +4,6 @@
 
 #include "sim/machine/syscalls/turn.h"
 
-/* ---- blocking_calls.c ---- */
-/* False: the system call is not one of these. */
-bool handle_blocking_call(ucontext_t *context, long number, const long args[6], long *result);
-
-/* ---- futexes.c ---- */
-/* Returns the number of threads woken. */
-long futex_wake(uint64_t address, bool is_private, uint32_t bits, uint32_t max_count);
-long handle_futex(ucontext_t *context, long number, const long args[6]);
-
 /* ---- host_guard.c ---- */
 /* 0 if the call is allowed, else -errno. */
 long host_guard_check(long number, const long args[6]);
@@ -33,19 +24,9 @@ const char *find_variable(char **envp, const char *name);
 /* The caller's pid in votesim's pid namespace; 0: unknown. */
 uint32_t read_host_pid(void);
 
-/* ---- timer_calls.c ---- */
-/* These two cover the timers of the calling process. */
-uint64_t next_timer_ns(void);
-void fire_timers(void);
-/* A forked child inherits no timers; only the alarm survives exec(). */
-void drop_timers(uint32_t pid, bool keeps_alarm);
-
-/* Expirations of a timerfd since it was last read. False: `fd` is not a timerfd. */
-bool pop_timer_expirations(long fd, uint64_t *count);
-void close_timer(long fd);
-
-bool is_timer_call(long number);
-long handle_timer_call(long number, const long args[6]);
+/* ---- proc_views.c ---- */
+/* After open(2): if `fd` is a file of proc_text.h, replaces it with the node's version. */
+void proc_view_opened(long fd, const char *path, long flags);
 
 /* ---- file_times.c ---- */
 void file_changed(uint64_t device, uint64_t inode);

@@ -31,6 +31,8 @@
 #include "sim/machine/syscalls/user_memory.h"
 #include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/counter_files.h"
+#include "sim/machine/syscalls/cpu_time.h"
+#include "sim/machine/syscalls/timers.h"
 
 /* ---- syscall user dispatch ---- */
 
@@ -92,6 +94,7 @@ __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *conte
 		yield_turn(now_ns(), WAIT_TIME, "for its turn");
 	}
 	spin_count_call();
+	charge_cpu_time(CALL_CPU_NS, CALL_CPU_NS);
 	registers[REG_RAX] = dispatch_syscall(context, (int)registers[REG_RAX], args);
 	if (my_slot()->may_stop) { /* stop now; the kernel would stop the process while it holds the turn */
 		my_slot()->may_stop = 0;
@@ -104,7 +107,11 @@ __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *conte
 static void on_sigsys(int number, siginfo_t *info, void *context)
 {
 	(void)number;
-	if (info->si_code > 0 && info->si_arch != AUDIT_ARCH_X86_64) { /* int $0x80 has other numbers */
+	if (info->si_code <= 0) { /* it was sent */
+		receive_sigsys(info, context);
+		return;
+	}
+	if (info->si_arch != AUDIT_ARCH_X86_64) { /* int $0x80 has other numbers */
 		((ucontext_t *)context)->uc_mcontext.gregs[REG_RAX] = refuse(-ENOSYS, "a 32-bit system call");
 		return;
 	}
@@ -222,7 +229,8 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 	my_slot()->image = ++shared->images;
 	my_slot()->clear_tid = 0;
 	atomic_store(&my_slot()->alive, 0);
-	drop_timers(pid, true);
+	load_cpu_time();
+	load_timers();
 	seed_random();
 	seed_stack_guard(auxv, &linker);
 	replace_vdso(auxv);

@@ -4,6 +4,7 @@
 #include <signal.h>
 
 #include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/user_memory.h"
 
 /* ---- signal targets ---- */
 
@@ -57,6 +58,8 @@ void for_each_target(long pid, void (*visit)(struct shared_thread *thread))
 		if (thread->node != node ||
 		    (state != THREAD_BLOCKED && state != THREAD_NEW && thread->pid != my_slot()->pid))
 			continue;
+		if (pid == -1 && thread->pid == my_slot()->pid)
+			continue;
 		if (pid > 0 ? thread->pid != (uint32_t)pid : group && K(getpgid, thread->pid) != (long)group)
 			continue;
 		await_host_pid(thread);
@@ -93,13 +96,27 @@ static void release_turn(void)
 	end_turn(THREAD_BLOCKED);
 }
 
-long stop_or_continue(long number, const long args[6], bool stops)
+long probe_signal(long number, const long args[6])
 {
-	long probe[6], result;
+	int index = number == SYS_tgkill || number == SYS_rt_tgsigqueueinfo ? 2 : 1;
+	const siginfo_t *given = (const siginfo_t *)args[index + 1];
+	long probe[6];
+	siginfo_t info;
 
 	memcpy(probe, args, sizeof probe);
-	probe[number == SYS_tgkill || number == SYS_rt_tgsigqueueinfo ? 2 : 1] = 0;
-	result = kernel_call(number, probe[0], probe[1], probe[2], probe[3], probe[4], probe[5]);
+	probe[index] = 0;
+	if (number == SYS_pidfd_send_signal && can_read(given, sizeof info)) { /* its number must match */
+		info = *given;
+		info.si_signo -= (int)args[index];
+		probe[index + 1] = (long)&info;
+	}
+	return kernel_call(number, probe[0], probe[1], probe[2], probe[3], probe[4], probe[5]);
+}
+
+long stop_or_continue(long number, const long args[6], bool stops)
+{
+	long result = probe_signal(number, args);
+
 	if (result < 0)
 		return result;
 	for_each_target(signal_target(number, args), stops ? expect_stop : expect_continue);

@@ -9,6 +9,8 @@
 
 /* The target of a call that sends a signal, encoded like the pid argument of kill(2). */
 long signal_target(long number, const long args[6]);
+/* The result that the call will have: it is made with signal 0. */
+long probe_signal(long number, const long args[6]);
 /* Visits the slots of the targeted processes. */
 void for_each_target(long pid, void (*visit)(struct shared_thread *thread));
 

@@ -56,19 +56,17 @@ static void replace_with_view(long fd, long flags)
 	K(close, view);
 }
 
-long sys_open(ucontext_t *context, long number, const long args[6])
+void proc_view_opened(long fd, const char *path, long flags)
 {
-	const long fd = sys_descriptor(context, number, args), flags = args[number == SYS_open ? 1 : 2];
-	const char *path = (const char *)args[number == SYS_open ? 0 : 1], *name = path;
+	const char *name = path;
 
-	if (fd < 0 || (flags & O_ACCMODE) != O_RDONLY || flags & (O_PATH | O_DIRECTORY))
-		return fd;
+	if ((flags & O_ACCMODE) != O_RDONLY || flags & O_DIRECTORY)
+		return;
 	for (; *path; path++)
 		if (*path == '/')
 			name = path + 1;
 	if (proc_text_may_apply(name))
 		replace_with_view(fd, flags);
-	return fd;
 }
 
 static void renew_view(struct open_view *view)
@@ -99,6 +97,8 @@ long sys_seek(ucontext_t *context, long number, const long args[6])
 		if (open_views[i].inode && open_views[i].fd == (int)args[0])
 			renew_view(&open_views[i]);
 	result = pass_to_kernel(context, number, args);
+	if (number == SYS_pread64)
+		wake_access_watchers();
 	if (number == SYS_pread64 && result > 0 && descriptor_kind(args[0]) == DESCRIPTOR_RANDOM)
 		handle_getrandom((void *)args[1], (size_t)result);
 	return result;

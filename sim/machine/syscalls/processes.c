@@ -1,5 +1,5 @@
 /*
- * clone, fork, exit and wait. Every new thread gets a slot and waits for its turn before it runs program code.
+ * clone, fork and exit. Every new thread gets a slot and waits for its turn before it runs program code.
  */
 #include "sim/machine/syscalls/handlers.h"
 
@@ -15,6 +15,8 @@
 #include "sim/machine/syscalls/tsc.h"
 #include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/counter_files.h"
+#include "sim/machine/syscalls/cpu_time.h"
+#include "sim/machine/syscalls/timers.h"
 
 uint32_t read_host_pid(void)
 {
@@ -160,16 +162,19 @@ static long clone_process(greg_t *registers, const long args[6])
 
 	if (pid < 0)
 		atomic_store(&thread->state, THREAD_FREE);
-	if (pid > 0)
+	if (pid > 0) {
 		thread->pid = thread->tid = (uint32_t)pid;
+		share_timers_with(thread->pid);
+	}
 	if (pid != 0)
 		return pid;
 	attach_slot(thread);
 	thread_data()->blocked = blocked;
 	my_slot()->pid = my_slot()->tid = (uint32_t)K(getpid);
 	my_slot()->host_pid = read_host_pid();
-	drop_timers(my_slot()->pid, false);
 	acquire_turn();
+	load_cpu_time();
+	load_timers();
 	seed_random();
 	intercept_enable();
 	if (args[1])
@@ -180,7 +185,8 @@ static long clone_process(greg_t *registers, const long args[6])
 /* Threads are identified by their pid on the node, which another pid namespace would make ambiguous. */
 long sys_unshare(ucontext_t *context, long number, const long args[6])
 {
-	return args[0] & CLONE_NEWPID ? refuse(-EPERM, "unshare(CLONE_NEWPID)") : pass_to_kernel(context, number, args);
+	return args[0] & CLONE_NEWPID ? refuse(-EPERM, "unshare(CLONE_NEWPID)")
+				      : pass_to_kernel(context, number, args);
 }
 
 long handle_clone(ucontext_t *context, long number, const long args[6])
@@ -200,7 +206,7 @@ long handle_clone(ucontext_t *context, long number, const long args[6])
 	return clone_process(registers, args);
 }
 
-/* ---- exit and wait ---- */
+/* ---- exit ---- */
 
 static bool is_last_thread(void)
 {
@@ -229,23 +235,4 @@ long sys_exit(ucontext_t *context, long number, const long args[6])
 	end_turn(number == SYS_exit && !is_last_thread() ? THREAD_EXITING : THREAD_PROCESS_EXITING);
 	for (;;)
 		kernel_call(number, status, 0, 0, 0, 0, 0);
-}
-
-long handle_wait(ucontext_t *context, long number, const long args[6])
-{
-	siginfo_t buffer, *info = args[2] ? (siginfo_t *)args[2] : &buffer;
-	long result = 0;
-	enum wait_result outcome;
-
-	if (number == SYS_wait4) {
-		outcome = AWAIT((result = K(wait4, args[0], args[1], args[2] | WNOHANG, args[3])) != 0,
-				args[2] & WNOHANG ? 0 : SHARED_NEVER, WAIT_CHILD, "for a child to exit");
-		if (result > 0 && args[3])
-			memset((void *)args[3], 0, 144 /* struct rusage, which holds real CPU times */);
-		return outcome == WAIT_SIGNAL ? restart_or_eintr(context, number) : result;
-	}
-	info->si_pid = 0;
-	outcome = AWAIT((result = K(waitid, args[0], args[1], info, args[3] | WNOHANG, args[4])) != 0 || info->si_pid,
-			args[3] & WNOHANG ? 0 : SHARED_NEVER, WAIT_CHILD, "for a child to exit");
-	return outcome == WAIT_SIGNAL ? restart_or_eintr(context, number) : result;
 }

@@ -27,6 +27,9 @@
 #define SHARED_FILES 32768u /* with virtual timestamps; a power of two */
 #define SHARED_PIPES 512u
 #define SHARED_REFUSALS 64u
+#define SHARED_EXITS 256u
+#define SHARED_FUTEX_VECTOR 128u  /* FUTEX_WAITV_MAX */
+#define SAMPLE_REQUEST 0x73616d70 /* the value of a SIGSYS from votesim: see tight_loops.c */
 #define SHARED_NEVER UINT64_MAX
 #define ALL_PROCESSES UINT64_MAX /* a mask of every shared_thread.process_bit */
 
@@ -66,6 +69,10 @@ enum spin_kind {
 	SPIN_ON_INPUT, /* it polls a ready descriptor, and does not read it */
 };
 
+struct cpu_time { /* virtual: see cpu_time.h */
+	uint64_t user_ns, system_ns;
+};
+
 struct shared_thread {
 	_Atomic uint32_t state;
 	_Atomic uint32_t has_turn; /* a futex */
@@ -87,20 +94,27 @@ struct shared_thread {
 	uint32_t may_stop;       /* a stop signal may be pending */
 	uint32_t is_spawned;     /* a posix_spawn() child before its exec() */
 	uint32_t is_woken, futex_bits;
+	uint32_t futex_count, futex_index; /* how many futexes it waits for, and which one woke it */
+	uint32_t blocks_sigsys;            /* as the program sees it */
+	uint32_t can_be_sampled, has_tight_loop;
+	uint32_t lock_owner; /* the pid that holds the record lock that it waits for */
+	uint64_t semaphore;  /* what it waits for in semop() */
+	uint64_t directed;   /* pending signals that were sent to this thread */
+	struct cpu_time thread_time, process_time, children_time;
 	uint32_t cpu;         /* the value of shared.cpu that it last applied */
 	uint32_t image;       /* equal for processes with no exec() between them */
 	uint64_t process_bit; /* not unique: bits repeat every 64 processes */
 	uint64_t lineage;     /* process_bit of itself and of ancestors whose descriptors it may hold */
 	uint64_t ports;       /* mark_bit() of the IP sockets that can end its wait */
 	uint64_t futex, futex_order;
-	uint64_t clear_tid;   /* the program's CLONE_CHILD_CLEARTID address */
-	uint64_t blocked;     /* signal mask, carried across exec() */
+	uint64_t clear_tid; /* the program's CLONE_CHILD_CLEARTID address */
+	uint64_t blocked;   /* signal mask while it waits, and across exec() */
 	uint64_t started_ns;
 	uint32_t excluded_cpus;       /* the complement of its affinity mask */
 	uint32_t call, call_argument; /* its latest system call, and the first argument */
 	uint32_t spawned_slot;        /* 1 + the slot of the posix_spawn() child that it waits for */
 	_Atomic uint32_t is_loading;  /* a futex: from exec() until this library starts in the new program */
-	char wait_reason[24]; /* completes "NAME waits ..." */
+	char wait_reason[24];         /* completes "NAME waits ..." */
 };
 
 static inline int waits_for_input(const struct shared_thread *thread)
@@ -113,15 +127,25 @@ static inline int is_process_or_descendant(const struct shared_thread *thread, u
 	return thread->node == node && thread->lineage & process_bit;
 }
 
-struct shared_timer {
+enum timer_kind { TIMER_INTERVAL, TIMER_POSIX, TIMER_DESCRIPTOR };
+
+struct shared_timer {       /* see timers.h */
 	uint32_t pid, node; /* pid 0: the slot is free */
-	int32_t id;         /* a file descriptor or timer id; negative: alarm() */
-	uint32_t is_descriptor;
-	int32_t signal, tid; /* signal 0: none; tid 0: the whole process */
+	uint32_t kind;      /* enum timer_kind */
+	int32_t id;         /* ITIMER_REAL or the like, a timer id, or a file descriptor */
+	uint32_t serial;    /* of a timerfd's open file; else 0 */
+	int32_t clock;
+	int32_t signal, overrun; /* signal 0: none */
+	uint32_t tid;            /* 0: the whole process */
 	uint64_t value;
-	uint64_t until_ns, interval_ns;
-	uint64_t count;
-	uint32_t clock, overrun;
+	uint64_t until_ns, interval_ns; /* on its clock */
+	uint64_t quiet_until_ns;        /* in virtual time: it wakes no thread before */
+	uint64_t count;                 /* expirations; for a timerfd, the unread ones */
+};
+
+struct shared_exit { /* the CPU time of a process that has exited, for its parent */
+	uint32_t node, pid;
+	struct cpu_time time, children_time;
 };
 
 struct shared_file { /* a virtual timestamp: see file_times.c */
@@ -129,7 +153,7 @@ struct shared_file { /* a virtual timestamp: see file_times.c */
 	uint64_t changed_ns;
 };
 
-struct shared_boot { /* see ../boots.h */
+struct shared_boot {                       /* see ../boots.h */
 	int64_t realtime_ns, monotonic_ns; /* what these clocks would show at virtual time 0 */
 	uint64_t id[2];
 	uint64_t last_tsc;
@@ -164,25 +188,38 @@ struct shared {
 	uint32_t writer_wakeups[SHARED_NODES]; /* further events that can unblock only writers */
 	uint32_t images, processes;            /* counters */
 	struct {
-		uint8_t watches_files; /* inotify or a blocking file lock was used */
-		uint8_t uses_sigio;    /* a descriptor was given an owner for signals */
-		uint8_t uses_epollout; /* an epoll instance watches for EPOLLOUT */
-		uint8_t passes_fds;    /* unrelated programs may share descriptors */
+		uint8_t watches_files;  /* inotify or a blocking file lock was used */
+		uint8_t uses_sigio;     /* a descriptor was given an owner for signals */
+		uint8_t uses_epollout;  /* an epoll instance watches for EPOLLOUT */
+		uint8_t watches_access; /* inotify reports opening or reading */
+		uint8_t fills_eventfds; /* a write to one may block */
+		uint8_t uses_leases;    /* open() may block */
+		uint8_t fifo_openers;   /* threads that wait in open() for the other end */
+		uint8_t passes_fds;     /* unrelated programs may share descriptors */
 	} usage[SHARED_NODES];
 	uint32_t exited_threads[SHARED_NODES]; /* in THREAD_EXITED */
 	uint64_t output_pipes[SHARED_PIPES];   /* inodes of the pipes that votesim reads */
 	uint32_t output_pipe_count;
-	char prefix[64]; /* of socket names, before the node index; "" with namespaces */
+	char prefix[64];    /* of socket names, before the node index; "" with namespaces */
 	uint32_t has_stops; /* votesim must wait for a stop or continue before the next turn */
 	uint32_t sender;    /* not 0: a TCP socket may have been written to or closed */
 	struct shared_boot boots[SHARED_NODES];
 	uint32_t refusal_count;
 	struct shared_refusal refusals[SHARED_REFUSALS];
 	struct shared_thread threads[SHARED_THREADS];
+	uint32_t timers_used, timerfds; /* like slots_used; a counter */
 	struct shared_timer timers[SHARED_TIMERS];
+	struct shared_exit exits[SHARED_EXITS];
 	struct shared_file files[SHARED_FILES];
 	struct shared_network network;
+	uint64_t futex_vectors[SHARED_THREADS][SHARED_FUTEX_VECTOR]; /* by slot: the keys of futex_waitv() */
 };
+
+/* Where a process's record belongs. A later one may have replaced it. */
+static inline struct shared_exit *exit_record(struct shared *shared, uint32_t node, uint32_t pid)
+{
+	return &shared->exits[(pid + node * 37) % SHARED_EXITS];
+}
 
 /* The count of the events that can end the thread's wait. */
 static inline uint32_t wakeups_for(const struct shared *shared, const struct shared_thread *thread)

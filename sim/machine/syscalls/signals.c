@@ -3,6 +3,7 @@
 #include <errno.h>
 
 #include "sim/machine/syscalls/job_control.h"
+#include "sim/machine/syscalls/user_memory.h"
 
 #define RESTORER 0x04000000ul /* SA_RESTORER */
 
@@ -63,7 +64,47 @@ void install_sigsys_handler(void (*handler)(int, siginfo_t *, void *))
 
 	K(rt_sigaction, SIGSYS, &action, 0, 8);
 	K(rt_sigprocmask, SIG_UNBLOCK, &sigsys, 0, 8);
+	my_slot()->can_be_sampled = 1;
 }
+
+void note_kernel_mask(uint64_t mask)
+{
+	thread_data()->blocked = mask | (thread_data()->blocked & SIGNAL_BIT(SIGSEGV)); /* see tsc.h */
+}
+
+uint64_t block_signals(void)
+{
+	uint64_t all = ~0ull, mask = 0;
+
+	K(rt_sigprocmask, SIG_SETMASK, &all, &mask, 8);
+	note_kernel_mask(mask);
+	return mask;
+}
+
+void restore_signals(uint64_t mask)
+{
+	K(rt_sigprocmask, SIG_SETMASK, &mask, 0, 8);
+}
+
+void mark_directed(uint32_t tid, int number)
+{
+	for (uint32_t i = 0; i < shared->slots_used; i++)
+		if (shared->threads[i].node == node && shared->threads[i].tid == tid)
+			shared->threads[i].directed |= SIGNAL_BIT(number);
+}
+
+/* The kernel accepts any si_code if the target is the caller's thread id; rt_sigqueueinfo() then signals its process. */
+void queue_own_signal(const siginfo_t *info, uint32_t tid)
+{
+	if (!tid) {
+		K(rt_sigqueueinfo, K(gettid), info->si_signo, info);
+		return;
+	}
+	K(rt_tgsigqueueinfo, K(getpid), tid, info->si_signo, info);
+	mark_directed(tid, info->si_signo);
+}
+
+/* ---- pending signals ---- */
 
 static bool is_ignored(const struct kernel_sigaction *action, int number)
 {
@@ -73,13 +114,49 @@ static bool is_ignored(const struct kernel_sigaction *action, int number)
 	       (number == SIGCHLD || number == SIGURG || number == SIGWINCH || number == SIGCONT);
 }
 
-/* Unblocks the pending fatal signal. */
-static void die_by_signal(void)
+void die_by_signal(int number)
 {
-	uint64_t none = 0;
+	if (thread_data()->spawned)
+		thread_data()->spawned->is_woken = 1; /* as when it exits before exec() */
+	else
+		end_turn(THREAD_PROCESS_EXITING);
+	restore_signals(~SIGNAL_BIT(number));
+}
 
-	end_turn(THREAD_PROCESS_EXITING);
-	K(rt_sigprocmask, SIG_SETMASK, &none, 0, 8);
+/* As on Linux, a signal to the process goes to its main thread unless that blocks it. */
+static bool is_for_main_thread(int number)
+{
+	if (my_slot()->tid == my_slot()->pid || my_slot()->directed & SIGNAL_BIT(number) || number == SIGSYS)
+		return false;
+	for (uint32_t i = 0; i < shared->slots_used; i++) {
+		struct shared_thread *thread = &shared->threads[i];
+
+		if (thread->node == node && thread->tid == my_slot()->pid &&
+		    atomic_load(&thread->state) == THREAD_BLOCKED && !(thread->blocked & SIGNAL_BIT(number))) {
+			thread->must_recheck = 1;
+			return true;
+		}
+	}
+	return false;
+}
+
+/* Has the program a handler for this pending signal? If it stops or ends the process, that happens here. */
+static bool interrupts(int number)
+{
+	struct kernel_sigaction action = {0};
+
+	if (number == SIGSYS)
+		return sigsys_interrupts();
+	K(rt_sigaction, number, 0, &action, 8);
+	if (is_ignored(&action, number))
+		return false;
+	if (action.handler != (void *)SIG_DFL)
+		return true;
+	if (may_stop(number))
+		stop_self(number);
+	else
+		die_by_signal(number);
+	return false;
 }
 
 int pending_signal(void)
@@ -87,24 +164,20 @@ int pending_signal(void)
 	uint64_t pending = 0;
 
 	K(rt_sigpending, &pending, 8);
+	my_slot()->directed &= pending;
 	pending &= ~thread_data()->blocked;
-	for (int number = 1; pending && number <= 64; number++) {
-		struct kernel_sigaction action = {0};
-
-		if (!(pending & SIGNAL_BIT(number)))
-			continue;
-		K(rt_sigaction, number, 0, &action, 8);
-		if (is_ignored(&action, number))
-			continue;
-		if (action.handler == (void *)SIG_DFL && may_stop(number)) {
-			stop_self(number);
-			continue;
-		}
-		if (action.handler == (void *)SIG_DFL)
-			die_by_signal();
-		return number;
-	}
+	for (int number = 1; pending && number <= 64; number++)
+		if (pending & SIGNAL_BIT(number) && interrupts(number) && !is_for_main_thread(number))
+			return number;
 	return 0;
+}
+
+/* ---- interrupted calls ---- */
+
+long restart_call(ucontext_t *context, long number)
+{
+	context->uc_mcontext.gregs[REG_RIP] -= 2; /* back to the syscall instruction */
+	return number;
 }
 
 long restart_or_eintr(ucontext_t *context, long number)
@@ -112,18 +185,17 @@ long restart_or_eintr(ucontext_t *context, long number)
 	struct kernel_sigaction action = {0};
 	int signal = pending_signal();
 
-	if (signal)
+	if (signal == SIGSYS)
+		action = sigsys_action;
+	else if (signal)
 		K(rt_sigaction, signal, 0, &action, 8);
-	if (!(action.flags & SA_RESTART))
-		return -EINTR;
-	context->uc_mcontext.gregs[REG_RIP] -= 2; /* back to the syscall instruction */
-	return number;
+	return action.flags & SA_RESTART ? restart_call(context, number) : -EINTR;
 }
 
 long eintr_with_mask(ucontext_t *context, const uint64_t *blocked)
 {
 	greg_t *registers = context->uc_mcontext.gregs;
-	uint64_t *mask = (uint64_t *)(void *)&context->uc_sigmask;
+	uint64_t *mask = program_mask(context);
 
 	if (!blocked)
 		return -EINTR;
@@ -135,94 +207,59 @@ long eintr_with_mask(ucontext_t *context, const uint64_t *blocked)
 	return -EINTR;
 }
 
-long handle_sigaction(long signal, const struct kernel_sigaction *action, struct kernel_sigaction *old, size_t size)
-{
-	struct kernel_sigaction adjusted;
+/* ---- arguments and actions ---- */
 
-	if (signal == SIGSYS)
-		return 0;
-	if (!action)
-		return K(rt_sigaction, signal, 0, old, size);
-	adjusted = *action;
+long check_signal_set(const uint64_t *set, long size)
+{
+	return size != sizeof *set ? -EINVAL : can_read(set, sizeof *set) ? 0 : -EFAULT;
+}
+
+long read_mask_argument(const void *argument, const uint64_t **mask)
+{
+	const struct {
+		const uint64_t *set;
+		long size;
+	} *pair = argument;
+
+	if (pair && !can_read(pair, sizeof *pair))
+		return -EFAULT;
+	*mask = pair ? pair->set : NULL;
+	return *mask ? check_signal_set(*mask, pair->size) : 0;
+}
+
+/* The kernel's action has this library's restorer, and never blocks SIGSYS. */
+static long swap_action(int signal, const struct kernel_sigaction *action, struct kernel_sigaction *old)
+{
+	static uint64_t masks_sigsys; /* by signal: the program's action blocks it */
+	struct kernel_sigaction adjusted = action ? *action : (struct kernel_sigaction){0};
+	long error;
+
 	adjusted.flags |= RESTORER;
 	adjusted.restorer = (void *)signal_return;
 	adjusted.blocked &= ~SIGNAL_BIT(SIGSYS);
-	return K(rt_sigaction, signal, &adjusted, old, size);
+	error = K(rt_sigaction, signal, action ? &adjusted : NULL, old, 8);
+	if (error)
+		return error;
+	if (masks_sigsys & SIGNAL_BIT(signal))
+		old->blocked |= SIGNAL_BIT(SIGSYS);
+	if (action && !thread_data()->spawned)
+		masks_sigsys = (masks_sigsys & ~SIGNAL_BIT(signal)) |
+			       (action->blocked & SIGNAL_BIT(SIGSYS) ? SIGNAL_BIT(signal) : 0);
+	return 0;
 }
 
-long handle_sigprocmask(ucontext_t *context, long how, const uint64_t *set, uint64_t *old)
+long handle_sigaction(long signal, const struct kernel_sigaction *action, struct kernel_sigaction *old, size_t size)
 {
-	uint64_t *blocked = (uint64_t *)(void *)&context->uc_sigmask, before = *blocked;
+	struct kernel_sigaction before = sigsys_action;
+	long error = 0;
 
-	if (set && how == SIG_BLOCK)
-		*blocked |= *set;
-	else if (set && how == SIG_UNBLOCK)
-		*blocked &= ~*set;
-	else if (set && how == SIG_SETMASK)
-		*blocked = *set;
-	else if (set)
+	if (size != sizeof before.blocked)
 		return -EINVAL;
-	*blocked &= ~SIGNAL_BIT(SIGSYS);
-	if (old)
-		*old = before;
-	thread_data()->blocked = *blocked;
-	if (before & ~*blocked)
-		(void)pending_signal(); /* one that stops or ends the process does so now */
-	return 0;
-}
-
-/* The kernel refuses a change while the thread is on its alternate stack; this code runs on the library's stack. */
-long handle_sigaltstack(ucontext_t *context, const stack_t *stack, stack_t *old)
-{
-	stack_t before = context->uc_stack;
-	uint64_t at = (uint64_t)context->uc_mcontext.gregs[REG_RSP];
-	bool is_on_altstack = at - (uint64_t)before.ss_sp < before.ss_size;
-	long result;
-
-	before.ss_flags = !before.ss_size ? SS_DISABLE : is_on_altstack ? SS_ONSTACK : 0;
-	if (stack && is_on_altstack)
-		return -EPERM;
-	if (stack) {
-		result = K(sigaltstack, stack, 0);
-		if (result != 0)
-			return result;
-		context->uc_stack = *stack; /* rt_sigreturn restores it from there */
-	}
-	if (old)
-		*old = before;
-	return 0;
-}
-
-/* A process killed by SIGKILL cannot update its own slots. */
-static void expect_exit(struct shared_thread *thread)
-{
-	if (thread->pid != my_slot()->pid)
-		atomic_store(&thread->state, THREAD_PROCESS_EXITING);
-}
-
-static void mark_may_stop(struct shared_thread *thread)
-{
-	thread->may_stop = 1;
-}
-
-long handle_kill(long number, const long args[6])
-{
-	bool has_thread = number == SYS_tgkill || number == SYS_rt_tgsigqueueinfo;
-	long signal = has_thread ? args[2] : args[1], pid = signal_target(number, args), result;
-
-	if (signal == SIGSTOP || signal == SIGCONT) {
-		result = stop_or_continue(number, args, signal == SIGSTOP);
-	} else {
-		/* Mark them first: the process group may be gone afterwards. */
-		if (signal == SIGKILL && K(kill, pid, 0) == 0)
-			for_each_target(pid, expect_exit);
-		result = kernel_call(number, args[0], args[1], args[2], args[3], args[4], args[5]);
-		if (may_stop((int)signal))
-			for_each_target(pid, mark_may_stop);
-	}
-	wake_node();
-	wake_process(0);
-	if (signal)
-		(void)pending_signal(); /* the caller may have signalled itself */
-	return result;
+	if (action && !can_read(action, sizeof *action))
+		return -EFAULT;
+	if ((int)signal != SIGSYS)
+		error = swap_action((int)signal, action, &before);
+	else if (action && !thread_data()->spawned)
+		sigsys_action = *action;
+	return error || !old ? error : copy_to_program(old, &before, sizeof before);
 }

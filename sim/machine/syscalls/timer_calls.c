@@ -1,332 +1,216 @@
-/*
- * alarm(), setitimer(), POSIX timers and timerfd, in virtual time. Timers live in the shared state; their owner fires
- * them when it gets its turn, so an expiry cannot interrupt another thread's turn.
- */
-#include "sim/machine/syscalls/handlers.h"
-
+/* The system calls of the timers in timers.h. */
 #include <errno.h>
-#include <poll.h>
 #include <signal.h>
-#include <sys/time.h>
 #include <sys/timerfd.h>
 
 #include "sim/machine/syscalls/clocks.h"
-#include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/cpu_time.h"
+#include "sim/machine/syscalls/descriptors.h"
+#include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/refusals.h"
+#include "sim/machine/syscalls/timers.h"
+#include "sim/machine/syscalls/user_memory.h"
 
-#define ALARM_ID (-1)
-
-static uint32_t timers_used; /* this process and its ancestors never used slots from this index on */
-
-static bool is_own_timer(const struct shared_timer *timer)
+static long refuse_timer(long error, const char *call)
 {
-	return timer->pid && timer->pid == my_slot()->pid && timer->node == node;
+	return refuse_because(error, call, "all nodes together have at most 1024 timers");
 }
 
-static struct shared_timer *find_timer(bool is_descriptor, long id)
+static long check_setting(const struct __kernel_itimerspec *setting)
 {
-	for (uint32_t i = 0; i < timers_used; i++) {
-		struct shared_timer *timer = &shared->timers[i];
-
-		if (is_own_timer(timer) && (bool)timer->is_descriptor == is_descriptor && timer->id == id)
-			return timer;
-	}
-	return NULL;
-}
-
-static struct shared_timer *find_or_alloc_timer(bool is_descriptor, long id)
-{
-	struct shared_timer *found = find_timer(is_descriptor, id);
-
-	for (uint32_t i = 0; !found && i < SHARED_TIMERS; i++) {
-		struct shared_timer *timer = &shared->timers[i];
-
-		if (timer->pid)
-			continue;
-		*timer = (struct shared_timer){.pid = my_slot()->pid,
-					       .node = node,
-					       .id = (int32_t)id,
-					       .is_descriptor = is_descriptor,
-					       .until_ns = SHARED_NEVER};
-		if (timers_used <= i)
-			timers_used = i + 1;
-		found = timer;
-	}
-	return found;
-}
-
-uint64_t next_timer_ns(void)
-{
-	uint64_t next_ns = SHARED_NEVER;
-
-	for (uint32_t i = 0; i < timers_used; i++)
-		if (is_own_timer(&shared->timers[i]) && shared->timers[i].until_ns < next_ns)
-			next_ns = shared->timers[i].until_ns;
-	return next_ns;
-}
-
-/* Expires the kernel's timerfd at once, so that poll and epoll see it readable. */
-static void make_timerfd_readable(long fd)
-{
-	struct itimerspec soon = {.it_value.tv_nsec = 1};
-	struct pollfd ready = {(int)fd, POLLIN, 0};
-
-	K(timerfd_settime, fd, 0, &soon, 0);
-	K(poll, &ready, 1, 1000);
-}
-
-/* A POSIX timer queues its signal only once; further expirations count as overruns. */
-static bool is_signal_pending(const struct shared_timer *timer)
-{
-	uint64_t pending = 0;
-
-	K(rt_sigpending, &pending, 8);
-	return timer->id != ALARM_ID && timer->signal && pending & SIGNAL_BIT(timer->signal);
-}
-
-static void send_signal(const struct shared_timer *timer)
-{
-	siginfo_t info = {.si_signo = timer->signal, .si_code = timer->id == ALARM_ID ? SI_KERNEL : SI_TIMER};
-
-	if (!timer->signal)
-		return;
-	info.si_value.sival_ptr = (void *)timer->value;
-	if (timer->tid)
-		K(rt_tgsigqueueinfo, my_slot()->pid, timer->tid, timer->signal, &info);
-	else if (timer->id == ALARM_ID)
-		K(kill, my_slot()->pid, timer->signal);
-	else
-		K(rt_sigqueueinfo, my_slot()->pid, timer->signal, &info);
-	wake_process(my_slot()->pid);
-}
-
-void fire_timers(void)
-{
-	for (uint32_t i = 0; i < timers_used; i++) {
-		struct shared_timer *timer = &shared->timers[i];
-		uint64_t expirations = 0;
-		bool is_pending;
-
-		if (!is_own_timer(timer) || timer->until_ns > now_ns())
-			continue;
-		expirations = timer->interval_ns ? (now_ns() - timer->until_ns) / timer->interval_ns + 1 : 1;
-		timer->until_ns =
-			timer->interval_ns ? timer->until_ns + expirations * timer->interval_ns : SHARED_NEVER;
-		is_pending = !timer->is_descriptor && is_signal_pending(timer);
-		timer->overrun = is_pending ? timer->overrun + (uint32_t)expirations : (uint32_t)expirations - 1;
-		timer->count += expirations;
-		if (timer->is_descriptor)
-			make_timerfd_readable(timer->id);
-		else if (!is_pending)
-			send_signal(timer);
-		wake_node();
-	}
-}
-
-void drop_timers(uint32_t pid, bool keeps_alarm)
-{
-	timers_used = SHARED_TIMERS; /* the previous program or the parent may have used any slot */
-	for (uint32_t i = 0; i < SHARED_TIMERS; i++) {
-		struct shared_timer *timer = &shared->timers[i];
-
-		if (timer->pid == pid && timer->node == node && !(keeps_alarm && timer->id == ALARM_ID))
-			timer->pid = 0;
-	}
-	while (timers_used && !shared->timers[timers_used - 1].pid)
-		timers_used--;
-}
-
-bool pop_timer_expirations(long fd, uint64_t *count)
-{
-	struct shared_timer *timer = find_timer(true, fd);
-
-	if (!timer)
-		return false;
-	*count = timer->count;
-	timer->count = 0;
-	return true;
-}
-
-void close_timer(long fd)
-{
-	struct shared_timer *timer = timers_used ? find_timer(true, fd) : NULL;
-
-	if (timer)
-		timer->pid = 0;
-}
-
-/* ---- calls ---- */
-
-static struct itimerspec time_remaining(const struct shared_timer *timer)
-{
-	struct itimerspec remaining = {0};
-	uint64_t ns;
-
-	if (!timer || timer->until_ns == SHARED_NEVER)
-		return remaining;
-	ns = timer->until_ns > now_ns() ? timer->until_ns - now_ns() : 1;
-	remaining.it_value = (struct timespec){(time_t)(ns / SECOND_NS), (long)(ns % SECOND_NS)};
-	remaining.it_interval =
-		(struct timespec){(time_t)(timer->interval_ns / SECOND_NS), (long)(timer->interval_ns % SECOND_NS)};
-	return remaining;
-}
-
-static uint64_t spec_ns(const struct timespec *time)
-{
-	return (uint64_t)time->tv_sec * SECOND_NS + (uint64_t)time->tv_nsec;
-}
-
-static long set_timer(struct shared_timer *timer, bool is_absolute, const struct itimerspec *setting,
-		      struct itimerspec *old)
-{
-	uint64_t value_ns;
-
-	if (!timer)
-		return -EINVAL;
-	if (!setting)
+	if (!can_read(setting, sizeof *setting))
 		return -EFAULT;
-	if ((uint64_t)setting->it_value.tv_nsec >= SECOND_NS || (uint64_t)setting->it_interval.tv_nsec >= SECOND_NS)
+	return check_timespec(&setting->it_interval) || check_timespec(&setting->it_value) ? -EINVAL : 0;
+}
+
+static long get_setting(const struct shared_timer *timer, void *to)
+{
+	struct __kernel_itimerspec setting = timer_setting(timer);
+
+	return copy_to_program(to, &setting, sizeof setting);
+}
+
+/* For timer_settime() and timerfd_settime(), whose arguments and flag for absolute times are alike. */
+static long swap_setting(struct shared_timer *timer, const long args[6])
+{
+	struct __kernel_itimerspec old = timer_setting(timer);
+
+	set_timer(timer, args[1] & TIMER_ABSTIME, (const void *)args[2]);
+	return args[3] ? copy_to_program((void *)args[3], &old, sizeof old) : 0;
+}
+
+/* ---- alarm and interval timers ---- */
+
+static bool is_itimer(long which)
+{
+	return (unsigned)which <= ITIMER_PROF;
+}
+
+static struct itimerval get_itimer(long which)
+{
+	const struct shared_timer *timer = find_timer(TIMER_INTERVAL, which);
+	struct __kernel_itimerspec setting = timer ? timer_setting(timer) : (struct __kernel_itimerspec){0};
+	uint64_t value_ns = timespec_to_ns(&setting.it_value);
+
+	return (struct itimerval){timeval_from_ns(timespec_to_ns(&setting.it_interval)),
+				  timeval_from_ns(value_ns && value_ns < 1000 ? 1000 : value_ns)};
+}
+
+static long set_itimer(int which, const struct itimerval *value)
+{
+	static const clockid_t clocks[] = {[ITIMER_REAL] = CLOCK_MONOTONIC,
+					   [ITIMER_VIRTUAL] = CPU_CLOCK(0, CPU_CLOCK_USER),
+					   [ITIMER_PROF] = CPU_CLOCK(0, CPU_CLOCK_PROFILE)};
+	static const int signals[] = {[ITIMER_REAL] = SIGALRM, [ITIMER_VIRTUAL] = SIGVTALRM, [ITIMER_PROF] = SIGPROF};
+	struct __kernel_itimerspec setting = {{value->it_interval.tv_sec, value->it_interval.tv_usec * 1000},
+					      {value->it_value.tv_sec, value->it_value.tv_usec * 1000}};
+	struct shared_timer *timer = find_timer(TIMER_INTERVAL, which);
+
+	if (!timer)
+		timer = alloc_timer(TIMER_INTERVAL, which, clocks[which]);
+	if (!timer)
+		return refuse_timer(-EAGAIN, "setitimer()");
+	timer->signal = signals[which];
+	set_timer(timer, false, &setting);
+	if (timer->until_ns == SHARED_NEVER)
+		timer->pid = 0;
+	return 0;
+}
+
+SYSCALL_HANDLER(sys_alarm)
+{
+	struct timeval old = get_itimer(ITIMER_REAL).it_value;
+
+	set_itimer(ITIMER_REAL, &(struct itimerval){.it_value.tv_sec = (unsigned)args[0]});
+	return old.tv_sec + (old.tv_usec >= 500000 || (!old.tv_sec && old.tv_usec));
+}
+
+SYSCALL_HANDLER(sys_getitimer)
+{
+	struct itimerval value = get_itimer(args[0]);
+
+	return is_itimer(args[0]) ? copy_to_program((void *)args[1], &value, sizeof value) : -EINVAL;
+}
+
+static bool is_valid_timeval(const struct timeval *time)
+{
+	return time->tv_sec >= 0 && (uint64_t)time->tv_usec < SECOND_NS / 1000;
+}
+
+SYSCALL_HANDLER(sys_setitimer)
+{
+	static const struct itimerval disarmed;
+	const struct itimerval *value = args[1] ? (const void *)args[1] : &disarmed;
+	struct itimerval old = get_itimer(args[0]);
+	long error;
+
+	if (!can_read(value, sizeof *value))
+		return -EFAULT;
+	if (!is_valid_timeval(&value->it_value) || !is_valid_timeval(&value->it_interval) || !is_itimer(args[0]))
 		return -EINVAL;
-	if (old)
-		*old = time_remaining(timer);
-	value_ns = spec_ns(&setting->it_value);
-	timer->interval_ns = spec_ns(&setting->it_interval);
-	timer->count = 0;
-	if (!value_ns)
-		timer->until_ns = SHARED_NEVER;
-	else if (is_absolute)
-		timer->until_ns =
-			deadline_ns(timer->clock, (const struct __kernel_timespec *)(const void *)&setting->it_value);
-	else
-		timer->until_ns = after_ns(value_ns);
-	if (timer->until_ns <= now_ns())
-		fire_timers();
-	return 0;
+	error = set_itimer((int)args[0], value);
+	return error || !args[2] ? error : copy_to_program((void *)args[2], &old, sizeof old);
 }
 
-static struct itimerval to_itimerval(struct itimerspec time)
+/* ---- POSIX timers ---- */
+
+/* Alarm clocks need a privilege and hardware on the host; a node never suspends, so they equal the plain ones. */
+static clockid_t without_alarm(long clock)
 {
-	return (struct itimerval){{time.it_interval.tv_sec, time.it_interval.tv_nsec / 1000},
-				  {time.it_value.tv_sec, time.it_value.tv_nsec / 1000}};
+	return (clockid_t)clock == CLOCK_REALTIME_ALARM   ? CLOCK_REALTIME
+	       : (clockid_t)clock == CLOCK_BOOTTIME_ALARM ? CLOCK_BOOTTIME
+							  : (clockid_t)clock;
 }
 
-static long handle_alarm(long seconds)
+/* The kernel checks the arguments and assigns the id. Its timer is never armed. */
+SYSCALL_HANDLER(sys_timer_create)
 {
-	struct shared_timer *timer = find_or_alloc_timer(false, ALARM_ID);
-	struct itimerspec setting = {.it_value.tv_sec = seconds}, old;
+	const struct sigevent *event = (const void *)args[1];
+	const int32_t *id = (const void *)args[2];
+	long error = K(timer_create, without_alarm(args[0]), event, id);
+	struct shared_timer *timer = error ? NULL : alloc_timer(TIMER_POSIX, *id, (clockid_t)args[0]);
 
-	if (!timer)
-		return 0;
-	timer->signal = SIGALRM;
-	set_timer(timer, false, &setting, &old);
-	return old.it_value.tv_sec + (old.it_value.tv_nsec > 0);
-}
-
-static long handle_itimer(long number, const long args[6])
-{
-	struct itimerval *old = (void *)(number == SYS_setitimer ? args[2] : args[1]);
-	const struct itimerval *setting = (void *)args[1];
-	struct shared_timer *timer;
-	struct itimerspec new, before;
-
-	if (args[0] != ITIMER_REAL) /* the others measure CPU time */
-		return kernel_call(number, args[0], args[1], args[2], 0, 0, 0);
-	timer = find_or_alloc_timer(false, ALARM_ID);
-	if (!timer)
-		return -EAGAIN;
-	before = time_remaining(timer);
-	if (number == SYS_setitimer) {
-		timer->signal = SIGALRM;
-		new = (struct itimerspec){{setting->it_interval.tv_sec, setting->it_interval.tv_usec * 1000},
-					  {setting->it_value.tv_sec, setting->it_value.tv_usec * 1000}};
-		set_timer(timer, false, &new, NULL);
+	if (error)
+		return error;
+	if (!timer) {
+		K(timer_delete, *id);
+		return refuse_timer(-EAGAIN, "timer_create()");
 	}
-	if (old)
-		*old = to_itimerval(before);
-	return 0;
-}
-
-static long create_timer(long clock, const struct sigevent *event, int32_t *id)
-{
-	static int32_t next_id;
-	struct shared_timer *timer = find_or_alloc_timer(false, next_id);
-
-	if (!timer)
-		return -EAGAIN;
-	timer->clock = (uint32_t)clock;
 	timer->signal = !event ? SIGALRM : event->sigev_notify == SIGEV_NONE ? 0 : event->sigev_signo;
-	timer->tid = event && event->sigev_notify == SIGEV_THREAD_ID ? event->_sigev_un._tid : 0;
-	timer->value = event ? (uint64_t)event->sigev_value.sival_ptr : (uint64_t)next_id;
-	*id = next_id++;
+	timer->tid = event && event->sigev_notify == SIGEV_THREAD_ID ? (uint32_t)event->_sigev_un._tid : 0;
+	timer->value = event ? (uint64_t)event->sigev_value.sival_ptr : (uint64_t)*id;
 	return 0;
 }
 
-static long create_timerfd(long clock, long flags)
+SYSCALL_HANDLER(sys_timer_settime)
 {
-	long fd = K(timerfd_create, CLOCK_MONOTONIC, flags);
-	struct shared_timer *timer = fd >= 0 ? find_or_alloc_timer(true, fd) : NULL;
+	struct shared_timer *timer = find_timer(TIMER_POSIX, args[0]);
+	long error = args[2] ? check_setting((const void *)args[2]) : -EINVAL;
 
-	if (timer)
-		timer->clock = (uint32_t)clock;
-	return fd;
+	return error ? error : timer ? swap_setting(timer, args) : -EINVAL;
 }
 
-static long set_timerfd(long fd, long flags, const struct itimerspec *setting, struct itimerspec *old)
+SYSCALL_HANDLER(sys_timer_gettime)
 {
-	static const struct itimerspec disarmed;
-	struct shared_timer *timer = find_or_alloc_timer(true, fd); /* it may have been inherited */
+	const struct shared_timer *timer = find_timer(TIMER_POSIX, args[0]);
 
-	K(timerfd_settime, fd, 0, &disarmed, 0);
-	return set_timer(timer, flags & TFD_TIMER_ABSTIME, setting, old);
+	return timer ? get_setting(timer, (void *)args[1]) : -EINVAL;
 }
 
-bool is_timer_call(long number)
+SYSCALL_HANDLER(sys_timer_getoverrun)
 {
-	switch (number) {
-	case SYS_alarm:
-	case SYS_setitimer:
-	case SYS_getitimer:
-	case SYS_timer_create:
-	case SYS_timer_settime:
-	case SYS_timer_gettime:
-	case SYS_timer_getoverrun:
-	case SYS_timer_delete:
-	case SYS_timerfd_create:
-	case SYS_timerfd_settime:
-	case SYS_timerfd_gettime:
-		return true;
-	default:
-		return false;
-	}
+	const struct shared_timer *timer = find_timer(TIMER_POSIX, args[0]);
+
+	return timer ? timer->overrun : -EINVAL;
 }
 
-long handle_timer_call(long number, const long args[6])
+SYSCALL_HANDLER(sys_timer_delete)
+{
+	struct shared_timer *timer = find_timer(TIMER_POSIX, args[0]);
+
+	if (!timer)
+		return -EINVAL;
+	set_timer(timer, false, &(struct __kernel_itimerspec){0});
+	timer->pid = 0;
+	return K(timer_delete, args[0]);
+}
+
+/* ---- timerfd ---- */
+
+SYSCALL_HANDLER(sys_timerfd_create)
+{
+	long fd = K(timerfd_create, without_alarm(args[0]), args[1]);
+
+	if (fd < 0 || register_timerfd(fd, (clockid_t)args[0]))
+		return fd;
+	K(close, fd);
+	return refuse_timer(-ENFILE, "timerfd_create()");
+}
+
+/* Returns 0, -EBADF or -EINVAL. */
+static long find_timerfd(int fd, struct shared_timer **timer)
+{
+	*timer = descriptor_kind(fd) == DESCRIPTOR_ANON_INODE ? find_timer(TIMER_DESCRIPTOR, fd) : NULL;
+	return *timer ? 0 : K(timerfd_gettime, fd, 0) == -EBADF ? -EBADF : -EINVAL;
+}
+
+/* Nothing sets a node's clock, so TFD_TIMER_CANCEL_ON_SET never cancels. */
+SYSCALL_HANDLER(sys_timerfd_settime)
 {
 	struct shared_timer *timer = NULL;
+	long error = check_setting((const void *)args[2]);
 
-	switch (number) {
-	case SYS_alarm:
-		return handle_alarm((long)(unsigned)args[0]);
-	case SYS_setitimer:
-	case SYS_getitimer:
-		return handle_itimer(number, args);
-	case SYS_timer_create:
-		return create_timer(args[0], (void *)args[1], (void *)args[2]);
-	case SYS_timerfd_create:
-		return create_timerfd(args[0], args[1]);
-	case SYS_timerfd_settime:
-		return set_timerfd(args[0], args[1], (void *)args[2], (void *)args[3]);
-	case SYS_timerfd_gettime:
-		*(struct itimerspec *)args[1] = time_remaining(find_timer(true, args[0]));
-		return 0;
-	}
-	timer = find_timer(false, (int32_t)args[0]);
-	if (!timer)
-		return -EINVAL;
-	if (number == SYS_timer_settime)
-		return set_timer(timer, args[1] & TIMER_ABSTIME, (void *)args[2], (void *)args[3]);
-	if (number == SYS_timer_gettime)
-		*(struct itimerspec *)args[1] = time_remaining(timer);
-	if (number == SYS_timer_delete)
-		timer->pid = 0;
-	return number == SYS_timer_getoverrun ? (long)timer->overrun : 0;
+	if (!error && (int)args[1] & ~(TFD_TIMER_ABSTIME | TFD_TIMER_CANCEL_ON_SET))
+		error = -EINVAL;
+	if (!error)
+		error = find_timerfd((int)args[0], &timer);
+	return error ? error : swap_setting(timer, args);
+}
+
+SYSCALL_HANDLER(sys_timerfd_gettime)
+{
+	struct shared_timer *timer;
+	long error = find_timerfd((int)args[0], &timer);
+
+	return error ? error : get_setting(timer, (void *)args[1]);
 }

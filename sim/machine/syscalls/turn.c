@@ -4,7 +4,9 @@
 #include <linux/futex.h>
 #include <sys/mman.h>
 
+#include "sim/machine/syscalls/futex_queue.h"
 #include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/timers.h"
 #include "sim/machine/syscalls/wakeups.h"
 
 #define STACK_BYTES (64u << 10)
@@ -39,6 +41,8 @@ struct shared_thread *alloc_thread_slot(uint32_t pid)
 		thread->cpu = atomic_load(&shared->cpu);
 		thread->image = current_image();
 		thread->process_bit = has_slot ? my_slot()->process_bit : 0;
+		thread->blocks_sigsys = has_slot && my_slot()->blocks_sigsys;
+		thread->can_be_sampled = has_slot;
 		thread->lineage = has_slot ? my_slot()->lineage : 0;
 		thread->excluded_cpus = has_slot ? my_slot()->excluded_cpus : 0;
 		thread->started_ns = now_ns();
@@ -124,8 +128,7 @@ static void notify_joiners(void)
 			K(sched_yield); /* until it has left /proc, too */
 		if (thread->clear_tid) {
 			*(volatile uint32_t *)thread->clear_tid = 0;
-			futex_wake(thread->clear_tid, false, ALL_BITS, UINT32_MAX);
-			futex_wake(thread->clear_tid, true, ALL_BITS, UINT32_MAX);
+			futex_wake_address(thread->clear_tid);
 		}
 		shared->exited_threads[node]--;
 		atomic_store(&thread->state, THREAD_FREE);
@@ -169,6 +172,7 @@ void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason)
 
 	thread->until_ns = timer_ns < until_ns ? timer_ns : until_ns;
 	thread->kind = kind;
+	thread->blocked = thread_data()->blocked;
 	text_append(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, reason);
 	cancel_needless_wakeups();
 	end_turn(THREAD_BLOCKED);

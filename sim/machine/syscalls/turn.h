@@ -15,6 +15,12 @@
 #define MILLISECOND_NS 1000000ull
 #define ALL_BITS 0xffffffffu
 
+struct loop_samples { /* see tight_loops.c */
+	uint64_t address, states[2], count;
+	uint64_t real_cpu_ns;
+	uint64_t since_ns, resumed_ns, preempted_ns;
+};
+
 struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent */
 	struct thread_data *self;
 	uint64_t handler_mask; /* for eintr_with_mask() */
@@ -28,6 +34,9 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	uint32_t calls_since_poll, unpaid_calls;
 	uint64_t last_call_ns;
 	uint32_t last_wait_timed_out;
+	uint32_t cpu_reads; /* consecutive reads of CPU time; the following are of the last one */
+	uint64_t cpu_read_ns, cpu_read_system_ns;
+	struct loop_samples samples;
 	uint32_t rounds_down; /* it busy-polled after a timeout: see epoll_deadline_ns() */
 };
 
@@ -87,6 +96,12 @@ static inline void report_possible_close(void)
 static inline void wake_file_watchers(void)
 {
 	if (shared->usage[node].watches_files)
+		wake_node();
+}
+/* After a file was opened or read. */
+static inline void wake_access_watchers(void)
+{
+	if (shared->usage[node].watches_access)
 		wake_node();
 }
 /* Wakes the process and the descendants that may have inherited its descriptors, if they wait for input. */

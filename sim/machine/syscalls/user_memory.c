@@ -6,7 +6,7 @@
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 
-#include "sim/machine/syscalls/turn.h"
+#include "sim/machine/syscalls/dispatch.h"
 
 #define CACHED_PAGES 128u
 
@@ -149,7 +149,7 @@ uint64_t page_backing(uint64_t address)
 
 	if (!page->has_backing)
 		page->backing = find_backing(page->start);
-	page->has_backing = !shared->uses_seccomp; /* the filter does not trap the calls that change mappings */
+	page->has_backing = page->backing != BACKING_UNKNOWN;
 	return page->backing;
 }
 
@@ -162,9 +162,8 @@ static void forget_pages(uint64_t start, uint64_t size)
 			pages[i] = (struct checked_page){0};
 }
 
-long handle_mapping_change(ucontext_t *context, long number, const long args[6])
+SYSCALL_HANDLER(sys_change_mapping)
 {
-	(void)context;
 	if (number == SYS_mremap || number == SYS_shmat || number == SYS_shmdt)
 		forget_pages(0, UINT64_MAX);
 	else if (number != SYS_mmap || args[3] & MAP_FIXED)

@@ -19,6 +19,4 @@ long copy_to_program(void *to, const void *from, size_t size);
 /* Identifies a page of shared memory, equally in all processes that map it; or one of the two values above. */
 uint64_t page_backing(uint64_t address);
 
-long handle_mapping_change(ucontext_t *context, long number, const long args[6]);
-
 #endif

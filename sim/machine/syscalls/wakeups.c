@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <sys/epoll.h>
 #include <sys/eventfd.h>
+#include <sys/inotify.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
 
@@ -75,6 +76,9 @@ void record_usage(long number, const long args[6])
 			shared->usage[node].uses_sigio = 1;
 		if (args[1] == FIONCLEX)
 			record_fd_passing();
+		break;
+	case SYS_inotify_add_watch:
+		shared->usage[node].watches_access |= (args[2] & (IN_ACCESS | IN_OPEN)) != 0;
 		break;
 	case SYS_inotify_init:
 	case SYS_inotify_init1:
@@ -314,7 +318,7 @@ bool handle_epoll_call(long number, const long args[6], long *result)
 	case SYS_epoll_create:
 	case SYS_epoll_create1:
 		*result = K(epoll_create1, number == SYS_epoll_create1 ? args[0] : 0);
-		if (number == SYS_epoll_create && args[0] <= 0 && *result >= 0) {
+		if (number == SYS_epoll_create && (int)args[0] <= 0 && *result >= 0) {
 			K(close, *result);
 			*result = -EINVAL;
 		}

@@ -25,6 +25,7 @@
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
+#include <sys/utsname.h>
 #include <sys/wait.h>
 #include <time.h>
 #include <unistd.h>
@@ -76,6 +77,10 @@ static siginfo_t last_signal;
 	})
 /* The same, but they run when the caller's main thread has blocked. */
 #define WHEN_BLOCKED(...) CHILD(await_state(getppid(), 'S'); __VA_ARGS__)
+/* Shows a call that blocks until a child has run the statements. The child stays, so that its exit cannot end the call. */
+#define SHOW_BLOCKED(call, ...) do { pid_t helper_ = WHEN_BLOCKED(__VA_ARGS__; pause()); long result_ = (errno = 0, (long)(call)); int error_ = errno; kill(helper_, SIGKILL); reap(helper_); errno = error_; show(#call, result_, true); } while (0)
+/* Shows a call that gets SIGUSR1 while it blocks. */
+#define INTERRUPTED(call) SHOW_BLOCKED(call, kill(getppid(), SIGUSR1))
 
 static inline long show(const char *call, long result, bool with_value)
 {
@@ -165,6 +170,16 @@ static inline int reap(pid_t child)
 static inline void *shared_page(void)
 {
 	return mmap(NULL, 4096, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+}
+
+static inline bool kernel_is_at_least(long major, long minor)
+{
+	struct utsname system;
+	char *rest;
+
+	uname(&system);
+	major -= strtol(system.release, &rest, 10);
+	return major < 0 || (!major && strtol(rest + 1, NULL, 10) >= minor);
 }
 
 static int remove_entry(const char *path, const struct stat *info, int type, struct FTW *place)
