@@ -480,7 +480,7 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 
 	for (;;) {
 		uint32_t doorbell = atomic_load(&shared->doorbell);
-		uint64_t used_ns;
+		uint64_t used_ns, quiet_ns;
 
 		if (atomic_load(&thread->state) != THREAD_RUNNING) {
 			end_turn(turns, thread);
@@ -505,10 +505,11 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 			limit_ns = used_ns + (is_paced ? PACED_TURN_CPU_NS : TURN_CPU_NS);
 		if (!last_call_ns || calls != shared->calls)
 			last_call_ns = used_ns;
-		if (thread->has_tight_loop || used_ns - last_call_ns >= SAMPLE_AFTER_CPU_NS) {
+		quiet_ns = used_ns - last_call_ns + (thread->has_tight_loop ? SAMPLE_AFTER_CPU_NS : 0);
+		if (quiet_ns >= SAMPLE_AFTER_CPU_NS)
 			request_sample(thread);
+		if (quiet_ns >= SAMPLE_AFTER_CPU_NS && quiet_ns < 2 * SAMPLE_AFTER_CPU_NS)
 			poll_ns = SAMPLE_PERIOD_NS;
-		}
 		calls = shared->calls;
 		if (used_ns > limit_ns)
 			return false;

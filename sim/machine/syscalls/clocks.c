@@ -78,20 +78,24 @@ uint64_t real_now_ns(void)
 
 static void count_clock_read(void)
 {
-	struct thread_data *thread = thread_data();
-	uint64_t mask;
+	uint32_t reads = ++thread_data()->engine_add_output_pipe;
+	uint64_t mask, step_ns;
+	bool is_first;
 
-	if (++thread->engine_add_output_pipe <= FREE_CLOCK_READS)
+	if (reads <= FREE_CLOCK_READS)
 		return;
-	if (thread->engine_add_output_pipe < CLOCK_READS_PER_TURN && after_ns(CLOCK_READ_NS) < shared->next_ns &&
-	    after_ns(CLOCK_READ_NS) < next_timer_ns() && !cpu_timer_is_armed()) {
+	is_first = after_ns(CLOCK_READ_NS) < shared->next_ns && after_ns(CLOCK_READ_NS) < next_timer_ns();
+	if (is_first && reads < CLOCK_READS_PER_TURN && cpu_time_to_next_timer_ns() > CLOCK_READ_NS) {
 		atomic_fetch_add(&shared->now_ns, CLOCK_READ_NS);
 		charge_cpu_time(CLOCK_READ_NS, 0);
 		return;
 	}
+	step_ns = is_first ? CLOCK_READ_NS : PAUSE_NS;
 	mask = block_signals();
-	yield_turn(after_ns(PAUSE_NS), WAIT_TIME, "for time to pass");
-	charge_cpu_time(PAUSE_NS, 0);
+	yield_turn(after_ns(step_ns), WAIT_TIME, "for time to pass");
+	charge_cpu_time(step_ns, 0);
+	if (is_first) /* the wait goes on */
+		thread_data()->engine_add_output_pipe = FREE_CLOCK_READS;
 	restore_signals(mask);
 }
 
