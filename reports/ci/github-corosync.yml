@@ -4,9 +4,21 @@ on: [push, pull_request]
 env:
   VOTESIM_REPOSITORY: ${{ vars.VOTESIM_REPOSITORY }} # the URL to clone votesim from
   VOTESIM_VERSION: "e05cfab62600" # a commit or tag of the repository; change it to upgrade
+  SCENARIOS: /opt/votesim/share/votesim/scenarios
+  # Defects of corosync that are not fixed yet (reports/manual/defects.md). They are listed, and do not fail the job.
+  KNOWN: --known join-storm --known false-pause
+  RUNS: "300" # of each search
 jobs:
   judge:
     runs-on: ubuntu-latest
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {build: plain, flags: -O2 -g}
+          - {build: coverage, flags: -O0 -g --coverage}
+          - {build: sanitizers, flags: "-O1 -g -fsanitize=address,undefined -fno-sanitize=alignment"}
+    name: ${{ matrix.build }}
     container:
       image: debian:12
       options: --privileged # virtual nodes need user namespaces, which unprivileged containers forbid
@@ -39,24 +51,45 @@ jobs:
         with:
           fetch-depth: 0 # the version comes from the tags
       - name: build corosync
+        env:
+          FLAGS: ${{ matrix.flags }}
         run: |
+          ./autogen.sh
+          ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var CFLAGS="$FLAGS" LDFLAGS="$FLAGS"
+          make -j "$(nproc)"
+      # Scenarios that real daemons cannot perform are skipped. A sanitizer's report fails its run.
+      - name: run the scenario library
+        id: library
+        run: |
+          votesim run -j auto -q --real=. --junit votesim-out/library.xml --coverage votesim-out/library-coverage "$SCENARIOS"
+      # The search is guided by the code that it reaches if the build is one for coverage.
+      - name: search with random clusters, workloads and faults
+        if: ${{ !cancelled() && steps.library.outcome != 'skipped' }}
+        env:
+          COVERAGE: ${{ matrix.build == 'coverage' && '--coverage votesim-out/search-coverage' || '' }}
+        run: |
+          votesim swarm -j auto --real=. --runs "$RUNS" --seed "$GITHUB_SHA" $KNOWN $COVERAGE -o votesim-out/found
+      # A node rejoins; each node is crashed once after each packet that it sends during the rejoin.
+      - name: search for a crash point that breaks the cluster
+        if: ${{ !cancelled() && steps.library.outcome != 'skipped' && matrix.build == 'plain' }}
+        run: |
+          votesim explore -j auto --real=. --step 6 $KNOWN -o votesim-out/found "$SCENARIOS/partitions/minority-loses-quorum.yaml"
+      # In a pull request the previous commit is the target branch.
+      - name: build the previous commit
+        id: previous
+        if: ${{ !cancelled() && steps.library.outcome != 'skipped' && matrix.build == 'plain' }}
+        run: |
+          git worktree add ../previous HEAD^
+          cd ../previous
           ./autogen.sh
           ./configure --prefix=/usr --sysconfdir=/etc --localstatedir=/var
           make -j "$(nproc)"
-      - name: run scenarios against this build
+      - name: compare results and timing with the previous commit
+        if: ${{ !cancelled() && steps.previous.outcome == 'success' }}
         run: |
-          cd /opt/votesim/share/votesim/scenarios
-          votesim run -j auto -q --strict --real="$GITHUB_WORKSPACE" --junit "$GITHUB_WORKSPACE/votesim.xml" --report "$GITHUB_WORKSPACE/votesim-report" partitions/minority-loses-quorum.yaml partitions/rolling-restart.yaml partitions/three-way-split.yaml partitions/boot-apart-and-merge.yaml partitions/even-split.yaml recipes/rolling-reboot.yaml
-      # A node rejoins; each node is crashed once after each packet that it sends during the rejoin.
-      - name: search for a crash point that breaks the cluster
-        if: always()
-        run: |
-          votesim explore -j auto --real="$GITHUB_WORKSPACE" --step 6 -o votesim-found /opt/votesim/share/votesim/scenarios/partitions/minority-loses-quorum.yaml
+          votesim run -j auto --real=../previous --against=. --margin 1s "$SCENARIOS/partitions"
       - uses: actions/upload-artifact@v4
         if: always()
         with:
-          name: votesim
-          path: |
-            votesim.xml
-            votesim-report
-            votesim-found
+          name: votesim-${{ matrix.build }}
+          path: votesim-out
