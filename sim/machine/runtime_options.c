@@ -44,7 +44,6 @@ void runtime_options_set(uint32_t node, bool is_corosync)
 	if (!is_corosync && !collects_counters())
 		return;
 	/* The runtimes' own files would land in the build tree, and gcov would add an old file to the counters. */
-	setenv("GCOV_PREFIX", "/dev/null", 1);
-	setenv("GCOV_ERROR_FILE", "/dev/null", 1);
+	setenv("GCOV_PREFIX", GCOV_SINK, 1);
 	setenv("LLVM_PROFILE_FILE", "/dev/null", 1);
 }

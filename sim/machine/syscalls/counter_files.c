@@ -230,10 +230,8 @@ static void forget_regions(uint64_t start, uint64_t size)
 }
 
 /* The dynamic linker closes a library when it has mapped all of it, and before any of its code runs. */
-void counter_files_watch_call(long number, const long args[6])
+static void follow_libraries(long number, const long args[6])
 {
-	if (!is_enabled)
-		return;
 	if (number == SYS_mmap && args[2] & PROT_EXEC && !(args[3] & MAP_ANONYMOUS)) {
 		is_loading = true;
 	} else if (number == SYS_close && is_loading) {
@@ -242,6 +240,15 @@ void counter_files_watch_call(long number, const long args[6])
 	} else if (number == SYS_munmap) {
 		forget_regions((uint64_t)args[0], (uint64_t)args[1]);
 	}
+}
+
+long counter_files_after_call(long number, const long args[6], long result)
+{
+	if (is_enabled && !is_error(result))
+		follow_libraries(number, args);
+	if (number == SYS_openat && result == -ENOTDIR && text_has_prefix((const char *)args[1], GCOV_SINK "/"))
+		return K(memfd_create, "gcov", MFD_CLOEXEC);
+	return result;
 }
 
 /* ---- fork ---- */

@@ -10,6 +10,8 @@
 #include <stdint.h>
 
 #define COUNTER_DIRECTORY "counters"
+/* As GCOV_PREFIX: each file below it is new and is discarded. gcov would complain on stderr if it could not open one. */
+#define GCOV_SINK "/dev/null/gcov"
 #define COUNTER_PAGE_BYTES 4096u
 #define LLVM_COUNTER_SECTION "__llvm_prf_cnts"
 
@@ -33,8 +35,8 @@ static inline bool is_gcov_version(uint64_t word)
 
 /* Call it when the program and its libraries are mapped. */
 void counter_files_start(void);
-/* Call it before each system call: it follows dlopen() and dlclose(). */
-void counter_files_watch_call(long number, const long args[6]);
+/* Follows dlopen() and dlclose(), and provides the files below GCOV_SINK. Returns the call's final result. */
+long counter_files_after_call(long number, const long args[6], long result);
 /* Parent and child must not share the data, so the child gets a copy. `result` is that of clone(). */
 void counter_files_before_fork(void);
 void counter_files_after_fork(long result);

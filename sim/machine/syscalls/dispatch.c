@@ -60,8 +60,7 @@ long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 	if (shared->is_unisolated && (result = host_guard_check(number, args)))
 		return result;
 	record_usage(number, args);
-	counter_files_watch_call(number, args);
-	return route(context, number, args);
+	return counter_files_after_call(number, args, route(context, number, args));
 }
 
 /* ---- handlers that need no file of their own ---- */
