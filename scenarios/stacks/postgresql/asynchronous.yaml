@@ -1,7 +1,5 @@
 scenario: postgresql-asynchronous-loses-commits
-description: >-
-  The primary is cut off and fenced, a standby is promoted, and the floating address follows it.
-  The commits that the old primary acknowledged in the meantime are lost.
+description: The primary is cut off and fenced, and the address moves to a standby. The old primary's last commits are lost.
 tags: [stack]
 requires:
   postgresql: /usr/lib/postgresql/*/bin/initdb

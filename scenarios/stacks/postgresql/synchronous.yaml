@@ -1,7 +1,5 @@
 scenario: postgresql-synchronous-keeps-commits
-description: >-
-  The primary is cut off and fenced, a standby is promoted, and the floating address follows it.
-  No commit is lost, because the old primary acknowledges none without a standby.
+description: The primary is cut off and fenced, and the address moves to a standby, which has every acknowledged commit.
 tags: [stack]
 requires:
   postgresql: /usr/lib/postgresql/*/bin/initdb

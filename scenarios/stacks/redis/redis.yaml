@@ -1,7 +1,5 @@
 scenario: redis-sentinel-failover
-description: >-
-  Sentinel replaces a crashed master, and no acknowledged write is lost. A partition does lose writes:
-  `votesim swarm --programs` finds one.
+description: Sentinel replaces a crashed master, and no acknowledged write is lost. `votesim swarm` finds faults that lose some.
 tags: [stack]
 requires: {redis-server: redis-server, redis-sentinel: redis-sentinel, python3: python3}
 cluster: {nodes: 3}
