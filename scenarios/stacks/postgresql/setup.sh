@@ -6,12 +6,13 @@ export PGDATA=/var/lib/postgresql/example PGHOST=node1 PATH=/var/lib/postgresql/
 ln -s "$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -1)" /var/lib/postgresql/bin # the CIB's bindir
 
 if [ "$(hostname)" = node1 ]; then
-	initdb --auth=trust >/dev/null
+	initdb --auth=trust --wal-segsize=1 >/dev/null # a node's disk is in memory, so the database is small
 	echo 'host all,replication all 10.0.0.0/24 trust' >>$PGDATA/pg_hba.conf
 	cat >>$PGDATA/postgresql.conf <<-END
 		listen_addresses = '*'
 		unix_socket_directories = '/tmp'
-		wal_keep_size = 128MB
+		shared_buffers = 16MB
+		wal_keep_size = 32MB
 		synchronous_standby_names = '$([ "$1" = asynchronous ] || echo 'ANY 1 (*)')'
 	END
 	pg_ctl start --log=/tmp/setup.log --options='-c synchronous_commit=local'
