@@ -28,10 +28,12 @@
 #include "sim/machine/boots.h"
 #include "sim/machine/cpu_pinning.h"
 #include "sim/machine/embedded_file.h"
+#include "sim/machine/host_pids.h"
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/stopped_processes.h"
 #include "sim/machine/syscalls/shared_state.h"
+#include "sim/machine/tsc_matching.h"
 
 #define SECOND_NS 1000000000ull
 /*
@@ -226,11 +228,11 @@ static void record_cpu_time(struct shared *shared, uint32_t node, uint32_t pid)
 }
 
 /* Waits until the thread's process is gone, and frees the slots of all its threads. */
-static void finish_process_exit(struct shared *shared, const struct shared_thread *thread)
+static void finish_process_exit(struct shared *shared, struct shared_thread *thread)
 {
 	uint32_t node = thread->node, pid = thread->pid;
 
-	wait_for_exit((pid_t)thread->host_pid);
+	wait_for_exit(host_pid_of(shared, thread));
 	record_cpu_time(shared, node, pid);
 	for (uint32_t i = 0; i < shared->timers_used; i++)
 		if (shared->timers[i].node == node && shared->timers[i].pid == pid)
@@ -455,6 +457,8 @@ static void end_turn(struct turns *turns, struct shared_thread *thread)
 		stops_await(shared);
 		turns->next_slot = (uint32_t)(thread - shared->threads); /* it yielded only to send a signal */
 	}
+	if (!thread->host_pid && atomic_load(&thread->state) == THREAD_BLOCKED)
+		(void)host_pid_of(shared, thread); /* for signals from votesim */
 	thread->seen_wakeups = wakeups_for(shared, thread);
 }
 
@@ -490,7 +494,7 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 			serve_network_call(turns);
 		if (engine_is_interrupted())
 			return false;
-		if (wait_for_doorbell(shared, doorbell, poll_ns) || !thread->host_pid)
+		if (wait_for_doorbell(shared, doorbell, poll_ns) || !host_pid_of(shared, thread))
 			continue;
 		poll_ns = 2 * poll_ns < POLL_MAX_NS ? 2 * poll_ns : POLL_MAX_NS;
 		if (has_exited((pid_t)thread->host_pid)) {
@@ -565,6 +569,7 @@ static bool run_one_turn(struct engine *engine)
 		return false;
 	turns->shared->next_ns = earliest_timeout_ns(turns->shared, thread);
 	thread->must_recheck = thread->may_have_input = 0;
+	tsc_match_programs();
 	atomic_store(&thread->state, THREAD_RUNNING);
 	atomic_store(&thread->has_turn, 1);
 	(void)syscall(SYS_futex, &thread->has_turn, FUTEX_WAKE, 1, NULL, NULL, 0);
@@ -696,6 +701,7 @@ static void close_engine(struct engine *engine)
 	struct turns *turns = turns_of(engine);
 
 	pinning_stop(&turns->pinning);
+	tsc_stop_matching();
 	munmap(turns->shared, sizeof *turns->shared);
 	free(turns);
 }

@@ -88,6 +88,14 @@ long sys_sched_setaffinity(ucontext_t *context, long number, const long args[6])
 	return 0;
 }
 
+/* The kernel would answer with the nice value of votesim. */
+long sys_getpriority(ucontext_t *context, long number, const long args[6])
+{
+	const long result = pass_to_kernel(context, number, args), nice_0 = 20;
+
+	return result < 0 ? result : nice_0;
+}
+
 long sys_getcpu(ucontext_t *context, long number, const long args[6])
 {
 	long result = pass_to_kernel(context, number, args);

@@ -1,9 +1,10 @@
 #include "sim/machine/syscalls/proc_text.h"
 
+#include "sim/machine/syscalls/clocks.h"
+#include "sim/machine/syscalls/cpu_time.h"
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/hardware.h"
 
-#define TICK_NS 10000000u /* USER_HZ is 100 */
 /* Every process seems to have this size. */
 #define VIRTUAL_KB "65536"
 #define RESIDENT_KB "8192"
@@ -14,6 +15,7 @@
 struct proc_text {
 	long source, to;
 	uint64_t written;
+	uint32_t id; /* of the process or thread */
 	const struct shared_thread *thread; /* NULL: the file is not about a thread of the simulation */
 	bool is_task;                       /* about one thread, not its process */
 	size_t size;
@@ -153,6 +155,19 @@ static uint64_t start_ticks(const struct shared_thread *thread)
 	return thread ? (thread->started_ns + (uint64_t)shared->boots[node].monotonic_ns) / TICK_NS : 0;
 }
 
+/* Fields 14 to 17: user and system time, then those of its children. */
+static uint64_t cpu_time_ns(const struct proc_text *text, unsigned index)
+{
+	const uint32_t scope = text->is_task ? CPU_CLOCK_OF_THREAD : 0;
+	const uint64_t user_ns = cpu_clock_ns(CPU_CLOCK(text->id, scope | CPU_CLOCK_USER));
+
+	if (index <= 15)
+		return index == 14 ? user_ns : cpu_clock_ns(CPU_CLOCK(text->id, scope | CPU_CLOCK_PROFILE)) - user_ns;
+	if (!text->thread)
+		return 0;
+	return index == 16 ? text->thread->children_time.user_ns : text->thread->children_time.system_ns;
+}
+
 /* `index` as in proc_pid_stat(5). False: the kernel's value stays. */
 static bool put_stat_field(struct proc_text *text, unsigned index, const char *in_kernel)
 {
@@ -166,7 +181,7 @@ static bool put_stat_field(struct proc_text *text, unsigned index, const char *i
 	if (index == 3)
 		put_bytes(text, &state, 1);
 	else if (index >= 14 && index <= 17)
-		put_number(text, 0, "");
+		put_number(text, cpu_time_ns(text, index) / TICK_NS, "");
 	else if (index == 22)
 		put_number(text, start_ticks(text->thread), "");
 	else if (!text->thread && ((index >= 26 && index <= 28) || (index >= 45 && index <= 51)))
@@ -202,6 +217,8 @@ static void rewrite_stat(struct proc_text *text, const char *line)
 
 static void print_stat(struct proc_text *text)
 {
+	if (text->thread && text->thread->pid == my_slot()->pid)
+		count_cpu_time_read();
 	rewrite_lines(text, rewrite_stat);
 }
 
@@ -359,6 +376,7 @@ bool proc_text_write(const char *path, long source, long to)
 		path += sizeof "task/" - 1;
 		id = parse_id(&path);
 	}
+	text.id = id;
 	text.thread = id ? find_thread(id) : NULL;
 	for (const struct proc_view *view = views; view < views + VIEW_COUNT; view++) {
 		const char *directory = view->directory ? view->directory : "";
