@@ -66,7 +66,8 @@ BUILD_QUIETLY = $(if $(V),,harness/make/progress.sh) $(MAKE) $(PARALLEL)
 # program that needs only libc.
 
 AGENT   := $(sort $(wildcard sim/programs/agent/*.c))
-SOURCES := $(filter-out $(AGENT),$(sort $(shell find core sim -name '*.c')))
+WORKLOAD := $(sort $(wildcard sim/programs/load/*.c))
+SOURCES := $(filter-out $(AGENT) $(WORKLOAD),$(sort $(shell find core sim -name '*.c')))
 TESTS   := $(filter %_test.c,$(SOURCES))
 SERVERS := $(foreach s,$(SOURCES),$(if $(filter serve_%,$(notdir $s)),$s))
 FUZZERS := $(foreach s,$(SOURCES),$(if $(filter fuzz_%,$(notdir $s)),$s))
@@ -184,6 +185,13 @@ $(BUILD)/daemon-client: sim/programs/corosync/daemon_client.c $(wildcard sim/wor
 $(BUILD)/sim/programs/corosync/daemons.o: $(BUILD)/daemon-client
 $(BUILD)/sim/programs/corosync/daemons.o: private override CPPFLAGS += -DDAEMON_CLIENT_FILE='"$(BUILD)/daemon-client"'
 
+# The built-in workload of real daemons, likewise.
+$(BUILD)/workload: $(WORKLOAD) $(wildcard sim/programs/load/*.h sim/world/real/workload_protocol.[ch]) \
+		core/votequorum.h sim/scenario/workload.h sim/world/rng.h $(BUILD)/flags
+	$(call say,LINK)$(CC) -std=gnu17 -D_GNU_SOURCE -O2 -Wall -Wextra -Wconversion -Wshadow $(STRICT) -I. -o $@ $(filter %.c,$^) -ldl
+$(BUILD)/sim/programs/corosync/workload_processes.o: $(BUILD)/workload
+$(BUILD)/sim/programs/corosync/workload_processes.o: private override CPPFLAGS += -DWORKLOAD_PROGRAM_FILE='"$(BUILD)/workload"'
+
 # Runs programs on virtual nodes without a cluster, for harness/tests/programs/test_backend.py.
 $(BUILD)/backend-driver: harness/backend/driver.c $(LIBRARIES)
 	$(call say,LINK)$(COMPILE) $(LDFLAGS) -o $@ $^ $(LDLIBS)
@@ -278,7 +286,7 @@ lint:  ## check new files: flake8, mypy, clang-tidy, clang-format
 
 check-format:  ## check the formatting of all C files with clang-format
 	@harness/setup.sh format
-	clang-format --dry-run --Werror $(SOURCES) $(AGENT) $(sort $(shell find core sim -name '*.h') $(wildcard harness/live/*.[ch]))
+	clang-format --dry-run --Werror $(SOURCES) $(AGENT) $(WORKLOAD) $(sort $(shell find core sim -name '*.h') $(wildcard harness/live/*.[ch]))
 
 REPORT = reports/html
 report-template:  ## rebuild the HTML report template with npm

@@ -29,6 +29,7 @@ static const struct {
 	{RULE_SYNC_ENDS, "Liveness"},
 	{RULE_PROCESS_GROUP, "Real daemons (--real)"},
 	{RULE_ASAN, "Real programs built with a sanitizer"},
+	{RULE_CPG_INTEGRITY, "The built-in workload (--real)"},
 };
 
 static const struct id_description warnings[] = {

@@ -69,6 +69,8 @@ static struct check layout(const struct scenario *scenario)
 	at = align8(at) + (check.groups_at ? (uint32_t)real_daemons_size(scenario) : 0);
 	check.real_at = check.sees_messages ? 0 : align8(at);
 	at = align8(at) + (check.real_at ? (uint32_t)real_checks_size(scenario) : 0);
+	check.workload_at = workload_checks_size(scenario) ? align8(at) : 0;
+	at = align8(at) + (uint32_t)workload_checks_size(scenario);
 	check.timed_at = timed_bytes ? align8(at) : 0;
 	at = align8(at) + timed_bytes;
 	check.listeners_at = sizes.streams ? align8(at) : 0;
@@ -521,6 +523,8 @@ static void observe_everything(const struct judge *judge)
 		libquorum_observe(judge);
 	if (judge->check->groups_at)
 		real_daemons_observe(judge);
+	if (judge->check->workload_at)
+		workload_checks_observe(judge);
 	if (judge->check->real_at)
 		real_checks_before(judge);
 }

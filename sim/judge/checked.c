@@ -93,6 +93,9 @@ void checked_run_end(const struct judge *judge)
 {
 	const struct check *check = judge->check;
 
+	if (judge->scenario->workload.is_on && !judge->scenario->daemons)
+		judge_note(judge, VERDICT_REMARK, judge->seen->step, "",
+			   "the workload was not run: it needs real daemons; use votesim run --real");
 	if (check->callbacks || check->refusals || scenario_has_programs(judge->scenario))
 		return;
 	if (check->expectations || judge->scenario->finding_count)

@@ -153,6 +153,7 @@ struct check {
 	uint32_t resources_at; /* what resources.c keeps; 0: no Pacemaker runs */
 	uint32_t stale_at;     /* what stale.c keeps */
 	uint32_t libquorum_at; /* what libquorum.c keeps; 0: no client links it */
+	uint32_t workload_at;  /* what workload/ keeps; 0: no workload runs */
 	uint32_t timed_at;     /* what over_time.c keeps; 0: the scenario has no `always` and no `within` */
 	uint32_t listeners_at; /* what warn_clients.c keeps; 0: no callbacks are expected */
 	uint32_t told_at, streams_at, size;
@@ -268,6 +269,8 @@ uint32_t judge_index(const struct judge *judge, uint32_t nodeid);
 /* False when this was told before. Then say() what and judge_tell(). */
 bool judge_breach(const struct judge *judge, struct verdict *verdict, enum rule_number rule, uint32_t node,
 		  uint32_t client);
+/* The same for a check that decides by itself what to report. */
+void judge_begin_breach(const struct judge *judge, struct verdict *verdict, enum rule_number rule, uint32_t node);
 void judge_expectation(const struct judge *judge, struct verdict *verdict, struct position at, uint32_t node,
 		       uint32_t client);
 /* It is done with then. */
@@ -446,6 +449,10 @@ static inline bool is_of_libquorum(const struct judge *judge, uint32_t client)
 size_t real_daemons_size(const struct scenario *scenario);
 void real_daemons_observe(const struct judge *judge);
 void real_daemons_settled(const struct judge *judge);
+
+/* ---- workload/workload_checks.c: what the built-in workload observes ---- */
+size_t workload_checks_size(const struct scenario *scenario);
+void workload_checks_observe(const struct judge *judge);
 
 /* ---- qnetd_checks.c: whom the server of quorum devices votes for ---- */
 void qnetd_rules_observe(const struct judge *judge);

@@ -269,6 +269,47 @@ const struct rule check_rules[] = {
 		       "gcc(1): -fsanitize=address, out-of-bounds and use-after-free bugs"},
 	[RULE_UBSAN] = {"ubsan", RULE_ALWAYS, "UBSan reports no undefined behaviour in a real program.",
 			"gcc(1): -fsanitize=undefined, undefined behavior at runtime"},
+
+	[RULE_CPG_INTEGRITY] = {"cpg-integrity", RULE_ALWAYS,
+				"A process group message is delivered as it was sent, and comes from a member of the "
+				"receiver's current view.",
+				"cpg_overview(3): deliver messages to members of that group"},
+	[RULE_CPG_FIFO] =
+		{"cpg-fifo", RULE_ALWAYS,
+		 "While a sender stays in a receiver's view, its messages are delivered in the order of sending, "
+		 "without a gap or a repeat.",
+		 "cpg_mcast_joined(3): messages are guaranteed to be delivered in first sent first delivery order"},
+	[RULE_CPG_DELIVERY] = {"cpg-delivery", RULE_EVENTUALLY,
+			       "A message that libcpg has accepted is delivered to its sender and the other members: "
+			       "before the sender leaves, or once the ring is stable.",
+			       "cpg_mcast_joined(3): will be delivered to all subscribed processes in the system"},
+	[RULE_CPG_AGREED_ORDER] =
+		{"cpg-agreed-order", RULE_ALWAYS,
+		 "Members of a process group that deliver the same two messages deliver them in the same order.",
+		 "cpg_mcast_joined(3): the delivery will occur in the same order to all processes"},
+	[RULE_CPG_VIRTUAL_SYNCHRONY] = {"cpg-virtual-synchrony", RULE_ALWAYS,
+					"Members that stay on a ring together, or pass from it to the same next "
+					"ring, get the same messages, joins and leaves on it.",
+					"corosync_overview(7): uses the Totem extended virtual synchrony protocol"},
+	[RULE_CPG_CONFCHG] =
+		{"cpg-confchg", RULE_ALWAYS,
+		 "Each confchg fits the view before it: who leaves was a member, who joins was not, the reasons are "
+		 "true, and the processes of a node that was away leave and join again.",
+		 "cpg_model_initialize(3): reason is an integer code indicating why the node joined/left the group"},
+	[RULE_TRACKING] = {"tracking", RULE_ALWAYS,
+			   "The workload's trackers of libvotequorum and libquorum get the callbacks that their "
+			   "flags promise, with the ring's members, and no others.",
+			   "quorum_model_initialize(3): every time the voting configuration changes or the quorum "
+			   "status changes the quorum callback is called"},
+	[RULE_CALL_RESULT] = {"call-result", RULE_ALWAYS,
+			      "While its daemon runs, each library call of the workload returns CS_ERR_TRY_AGAIN or "
+			      "its documented result, with the right values.",
+			      "cpg_*(3), cmap_*(3), quorum_*(3), votequorum_*(3): RETURN VALUE; cfg.h"},
+	[RULE_CALL_COMPLETES] = {"call-completes", RULE_EVENTUALLY,
+				 "Once the ring is stable, no library call of the workload blocks or keeps returning "
+				 "CS_ERR_TRY_AGAIN, and each join and leave is confirmed.",
+				 "quorum_*(3): CS_ERR_TRY_AGAIN, resource temporarily unavailable; cpg_leave(3): "
+				 "expect to receive at least one confchg callback"},
 };
 
 const uint32_t check_rule_count = RULE_COUNT;

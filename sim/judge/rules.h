@@ -82,6 +82,16 @@ enum rule_number {
 	/* of sanitizers in any real program */
 	RULE_ASAN,
 	RULE_UBSAN,
+	/* of the built-in workload */
+	RULE_CPG_INTEGRITY,
+	RULE_CPG_FIFO,
+	RULE_CPG_DELIVERY,
+	RULE_CPG_AGREED_ORDER,
+	RULE_CPG_VIRTUAL_SYNCHRONY,
+	RULE_CPG_CONFCHG,
+	RULE_TRACKING,
+	RULE_CALL_RESULT,
+	RULE_CALL_COMPLETES,
 	RULE_COUNT
 };
 

@@ -228,6 +228,12 @@ bool judge_breach(const struct judge *judge, struct verdict *verdict, enum rule_
 	return true;
 }
 
+void judge_begin_breach(const struct judge *judge, struct verdict *verdict, enum rule_number rule, uint32_t node)
+{
+	begin_verdict(judge, verdict, VERDICT_BREACH, rule);
+	verdict->node = node;
+}
+
 void judge_expectation(const struct judge *judge, struct verdict *verdict, struct position at, uint32_t node,
 		       uint32_t client)
 {

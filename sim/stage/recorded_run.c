@@ -159,7 +159,7 @@ static bool has_valid_indices(const struct scenario *scenario, const struct inco
 		return is_of_node && incoming->resource_event <= RESOURCE_FAILS;
 	case IN_CLIENT_MESSAGE:
 		return is_of_node &&
-		       (incoming->client < scenario->client_count || incoming->client == CLIENT_MONITOR);
+		       (incoming->client < scenario->client_count || incoming->client >= CLIENT_WORKLOAD);
 	case IN_BUSY:
 	case IN_STOPPED:
 	case IN_DAEMON_EXITED:

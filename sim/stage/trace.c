@@ -313,6 +313,7 @@ static const char *const event_names[OBSERVE_KIND_COUNT] = {
 	[OBSERVE_LOG] = "log",
 	[OBSERVE_GROUP] = "group",
 	[OBSERVE_STORM] = "storm",
+	[OBSERVE_WORKLOAD] = "workload",
 	[OBSERVE_SETTING] = "setting",
 	[OBSERVE_PACKET_FAULT] = "packet_fault",
 	[OBSERVE_SPIN] = "spin",
@@ -364,7 +365,7 @@ static void put_event(struct trace_line *line, const struct trace *trace, const 
 	case OBSERVE_CLIENT_DIED:
 		break;
 	default:
-		if (observation->kind != OBSERVE_REMARK)
+		if (observation->kind != OBSERVE_REMARK && observation->kind != OBSERVE_WORKLOAD)
 			put_field(line, "value", observation->number);
 		if (observation->text)
 			put_string_field(line, "text", observation->text);

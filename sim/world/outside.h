@@ -24,7 +24,8 @@ enum corosync_service {
 #define CONNECTIONS_MAX 4096u /* IPC connections that are open at the same time; their numbers are below this */
 
 #define CLIENT_MONITOR UINT32_MAX /* as `client`: the monitor process beside a real daemon (real/client_protocol.h) */
-#define REBOOT_ALWAYS UINT32_MAX  /* as `reboot_mode`: also boot a node whose corosync was not running */
+#define CLIENT_WORKLOAD (UINT32_MAX - 1) /* as `client`: a node's workload (real/workload_protocol.h) */
+#define REBOOT_ALWAYS UINT32_MAX         /* as `reboot_mode`: also boot a node whose corosync was not running */
 
 /* Why the programs of a run cannot continue. */
 enum lost_reason {

@@ -44,6 +44,7 @@ enum participant_place {
 	PLACE_REAL_DEVICES,
 	PLACE_REAL_DAEMONS,
 	PLACE_REAL_ADMIN,
+	PLACE_REAL_WORKLOAD,
 	PLACE_PLAYBACK,
 	PLACE_COUNT
 };
@@ -101,6 +102,7 @@ extern const struct participant lossy_network;
 extern const struct participant real_daemons;
 extern const struct participant real_devices;
 extern const struct participant real_admin;
+extern const struct participant real_workload;
 extern const struct participant playback;
 
 /* What its join() has kept; NULL: it has no part in this scenario. */

@@ -6,11 +6,17 @@
 #include "sim/world/real/playback.h"
 
 static const struct participant *const all[] = {
-	[PLACE_QUORUM_DEVICES] = &quorum_devices, [PLACE_QUORUM_SERVICE] = &quorum_service,
-	[PLACE_PROCESS_GROUPS] = &process_groups, [PLACE_COROSYNC_SERVICES] = &corosync_services,
-	[PLACE_REAL_PROGRAMS] = &real_programs,   [PLACE_LOSSY_NETWORK] = &lossy_network,
-	[PLACE_REAL_DEVICES] = &real_devices,     [PLACE_REAL_DAEMONS] = &real_daemons,
-	[PLACE_REAL_ADMIN] = &real_admin,         [PLACE_PLAYBACK] = &playback,
+	[PLACE_QUORUM_DEVICES] = &quorum_devices,
+	[PLACE_QUORUM_SERVICE] = &quorum_service,
+	[PLACE_PROCESS_GROUPS] = &process_groups,
+	[PLACE_COROSYNC_SERVICES] = &corosync_services,
+	[PLACE_REAL_PROGRAMS] = &real_programs,
+	[PLACE_LOSSY_NETWORK] = &lossy_network,
+	[PLACE_REAL_DEVICES] = &real_devices,
+	[PLACE_REAL_DAEMONS] = &real_daemons,
+	[PLACE_REAL_ADMIN] = &real_admin,
+	[PLACE_REAL_WORKLOAD] = &real_workload,
+	[PLACE_PLAYBACK] = &playback,
 	[PLACE_KNET_LINKS] = &knet_links,
 };
 _Static_assert(PLACE_COUNT <= PARTICIPANTS_MAX, "there is room for each in a world");

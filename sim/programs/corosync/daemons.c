@@ -16,6 +16,7 @@
 #include "sim/conf/conf.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/corosync/devices.h"
+#include "sim/programs/corosync/workload_processes.h"
 #include "sim/machine/embedded_file.h"
 #include "sim/machine/turns.h"
 
@@ -46,6 +47,7 @@ struct daemons {
 	struct daemon *daemons;  /* by node */
 	struct devices *devices; /* NULL: there is no quorum server */
 	struct client_process *clients;
+	struct workload_processes *workload;
 };
 
 /* ---- starting ---- */
@@ -63,6 +65,7 @@ struct daemons *daemons_open(const struct daemons_plan *plan, char *why, size_t 
 	}
 	daemon_build_find(&daemons->build, &daemons->plan);
 	daemons->devices = devices_open(&daemons->build);
+	daemons->workload = workload_processes_open(&daemons->build);
 	daemons->daemons = allocate(plan->scenario->node_count, sizeof *daemons->daemons);
 	daemons->clients = allocate(plan->scenario->client_count, sizeof *daemons->clients);
 	for (uint32_t i = 0; i < plan->scenario->node_count; i++) {
@@ -136,6 +139,7 @@ static void clean_up_daemon(struct daemons *daemons, uint32_t node)
 {
 	daemon_process_close(&daemons->daemons[node].process);
 	kill_client(daemons, &daemons->daemons[node].monitor);
+	workload_processes_daemon_gone(daemons->workload, node);
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
 		if (daemons->plan.scenario->clients[i].node == node && daemons->clients[i].process.pid)
 			engine_signal(daemons->plan.engine, daemons->clients[i].process.pid, SIGURG);
@@ -151,6 +155,7 @@ void daemons_power_off(struct daemons *daemons, uint32_t node)
 {
 	if (daemons->devices)
 		devices_power_off(daemons->devices, node);
+	workload_processes_power_off(daemons->workload, node);
 	kill_daemon(daemons, node);
 	for (uint32_t i = 0; i < daemons->plan.scenario->client_count; i++)
 		if (daemons->plan.scenario->clients[i].node == node)
@@ -235,6 +240,7 @@ void daemons_close(struct daemons *daemons)
 	if (!daemons)
 		return;
 	devices_close(daemons->devices);
+	workload_processes_close(daemons->workload);
 	for (uint32_t i = 0; i < daemons->plan.scenario->node_count; i++) {
 		daemon_process_close(&daemons->daemons[i].process);
 		close_client(&daemons->daemons[i].monitor);
@@ -336,7 +342,9 @@ void daemons_send(struct daemons *daemons, const struct outgoing *outgoing)
 {
 	const struct real_command *command = outgoing->data;
 
-	if (command->kind >= REAL_CMD_DEVICE_START) {
+	if (outgoing->client == CLIENT_WORKLOAD) {
+		workload_processes_send(daemons->workload, outgoing);
+	} else if (command->kind >= REAL_CMD_DEVICE_START) {
 		devices_command(daemons->devices, outgoing->node, command);
 	} else if (outgoing->client == CLIENT_MONITOR) {
 		if (command->kind == REAL_CMD_QUERY)
@@ -481,7 +489,7 @@ bool daemons_collect(struct daemons *daemons)
 		has_input =
 			collect_client(daemons, &daemons->clients[i], daemons->plan.scenario->clients[i].node, i) ||
 			has_input;
-	return has_input;
+	return workload_processes_collect(daemons->workload) || has_input;
 }
 
 void daemons_report_sent(struct daemons *daemons, uint32_t node, const struct step *step, struct datagrams_sent sent)

@@ -12,6 +12,7 @@
 #include "sim/world/daemon_ops.h"
 #include "sim/world/network.h"
 #include "sim/world/real/playback.h"
+#include "sim/world/real/real_workload.h"
 
 /* How long no message may arrive before the cluster counts as settled. */
 #define QUIET_NS (300 * SCENARIO_MS)
@@ -645,7 +646,7 @@ static void daemons_input(struct world *world, const struct incoming *input)
 	real_message_parse(&message, input->data, input->size);
 	if (input->client == CLIENT_MONITOR)
 		monitor_receive(world, input->node, &message);
-	else
+	else if (input->client != CLIENT_WORKLOAD)
 		real_client_receive(world, input->node, input->client, &message);
 }
 
@@ -766,7 +767,7 @@ static bool real_may_begin_step(struct world *world, uint32_t index)
 	const struct step *step = &world->scenario->steps[index];
 
 	if (step->settle)
-		return true;
+		return workload_lets_step_begin(world, index);
 	if (step->has_at || step->has_after)
 		return take_snapshot(world);
 	return index == 0 || !step[-1].expect.at.line || (take_snapshot(world) && real_admin_is_done(world));
@@ -800,7 +801,7 @@ static void real_poll(struct world *world)
 
 const struct daemon_ops real_daemon_ops = {
 	.participants = 1u << PLACE_REAL_PROGRAMS | 1u << PLACE_REAL_DEVICES | 1u << PLACE_REAL_DAEMONS |
-			1u << PLACE_REAL_ADMIN | 1u << PLACE_PLAYBACK,
+			1u << PLACE_REAL_ADMIN | 1u << PLACE_REAL_WORKLOAD | 1u << PLACE_PLAYBACK,
 	.start = real_start,
 	.crash = real_crash,
 	.pause = real_pause,

@@ -1,0 +1,123 @@
+/* The calls of libcfg that change nothing in the cluster. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/programs/load/workload_client.h"
+
+#define NODE_STATUS_V1 1
+#define SHUTDOWN_YES 1
+
+static struct client_connection connection;
+static bool is_tracking;
+
+/* A scenario's program may ask the daemon to shut down, which then asks its trackers. */
+static void on_shutdown(library_handle handle, int flags)
+{
+	(void)flags;
+	(void)libcfg.replyto_shutdown(handle, SHUTDOWN_YES);
+}
+
+static void query_nodeid(void)
+{
+	unsigned int nodeid = 0;
+
+	MUST("corosync_cfg_local_get", libcfg.local_get(connection.handle, &nodeid));
+	if (nodeid != self.start.nodeid)
+		report_wrong("returns the id of the local node", "%u", nodeid);
+}
+
+/* The local node, or one that may or may not exist. */
+static uint32_t draw_nodeid(void)
+{
+	return chance(40) ? self.start.nodeid : draw_between(1, self.start.node_count + 1);
+}
+
+/* A reload can remove any node from the nodelist, so these two calls may fail for any. */
+static bool has_found_node(int error)
+{
+	if (error == VQ_ERR_NOT_EXIST || error == VQ_ERR_FAILED_OPERATION)
+		return false;
+	expect_result(error, VQ_OK);
+	return true;
+}
+
+static void query_addresses(void)
+{
+	struct libcfg_address addresses[LIBCFG_LINKS];
+	const uint32_t nodeid = draw_nodeid();
+	int count = 0;
+
+	if (has_found_node(
+		    RETRY("corosync_cfg_get_node_addrs",
+			  libcfg.get_node_addrs(connection.handle, nodeid, LIBCFG_LINKS, &count, addresses))) &&
+	    (count < 0 || count > LIBCFG_LINKS))
+		report_wrong("returns at most one address for each link", "%d addresses", count);
+}
+
+static void query_node_status(void)
+{
+	static struct libcfg_node_status status;
+	const uint32_t nodeid = draw_nodeid();
+
+	if (has_found_node(RETRY("corosync_cfg_node_status_get",
+				 libcfg.node_status_get(connection.handle, nodeid, NODE_STATUS_V1, &status))) &&
+	    status.nodeid && status.nodeid != nodeid)
+		report_wrong("describes the node that was asked for", "node id %u instead of %u", status.nodeid,
+			     nodeid);
+}
+
+static void query_ring_status(void)
+{
+	char **names = NULL, **statuses = NULL;
+	unsigned int count = 0;
+
+	MUST("corosync_cfg_ring_status_get", libcfg.ring_status_get(connection.handle, &names, &statuses, &count));
+	for (unsigned int i = 0; i < count; i++) {
+		free(names[i]);
+		free(statuses[i]);
+	}
+	free((void *)names);
+	free((void *)statuses);
+}
+
+static void toggle_tracking(void)
+{
+	if (is_tracking)
+		MUST("corosync_cfg_trackstop", libcfg.trackstop(connection.handle));
+	else
+		MUST("corosync_cfg_trackstart", libcfg.trackstart(connection.handle, 0));
+	is_tracking = !is_tracking;
+}
+
+static void make_cfg_call(void)
+{
+	const uint32_t action = draw(5);
+
+	if (action == 0)
+		query_addresses();
+	else if (action == 1 && libcfg.node_status_get)
+		query_node_status();
+	else if (action == 2 && libcfg.ring_status_get)
+		query_ring_status();
+	else if (action == 3 && libcfg.trackstart && libcfg.trackstop)
+		toggle_tracking();
+	else
+		query_nodeid();
+}
+
+void use_cfg(void)
+{
+	static const struct libcfg_callbacks callbacks = {on_shutdown};
+
+	if (!connection.is_open) {
+		MUST("corosync_cfg_initialize", libcfg.initialize(&connection.handle, &callbacks));
+		watch_connection(&connection, "corosync_cfg_dispatch", libcfg.dispatch, libcfg.fd_get);
+		is_tracking = false;
+	}
+	for (uint32_t calls = draw_between(1, 4); calls > 0; calls--)
+		make_cfg_call();
+	if (!chance(8))
+		return;
+	connection.is_open = false;
+	MUST("corosync_cfg_finalize", libcfg.finalize(connection.handle));
+}
