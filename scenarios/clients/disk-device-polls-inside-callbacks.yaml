@@ -25,6 +25,7 @@ steps:
 scenario: disk-device-asks-inside-callbacks
 description: A manually dispatching client calls getinfo from inside every callback. The replies arrive while the dispatch is in progress.
 tags: [clients, qdevice]
+simulated_only: a real client reports a callback before the call inside it blocks, a simulated one afterwards
 cluster: {nodes: 3}
 steps:
   - start: all

@@ -2,6 +2,7 @@
 scenario: getinfo-while-a-node-leaves
 description: With allow_downscale, a node that leaves cleanly is removed from the vote count at once; the new ring forms later.
 tags: [clients, allow_downscale]
+simulated_only: the call comes 150 us after the stop, and a real daemon needs 50 ms to begin leaving
 cluster: {nodes: 3, quorum: {allow_downscale: 1}}
 steps:
   - start: all

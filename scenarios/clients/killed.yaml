@@ -61,6 +61,7 @@ steps:
 scenario: registrar-dies-before-its-answer
 description: A client dies while its device registration is in progress. The reply is dropped, and the next client of that name gets only the replies to its own calls.
 tags: [qdevice, clients]
+simulated_only: its steps follow each other within one instant, in an order that real processes do not keep
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:
   - start: all

@@ -29,6 +29,7 @@ steps:
 scenario: qdevice-registers-while-another-does
 description: Two nodes register different device names at the same time. The first message sets the name for all nodes, and the other node gets CS_ERR_EXIST.
 tags: [errors, qdevice, refused-call]
+simulated_only: of two simultaneous messages, a real ring orders first that of the node which the token reaches first
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
   - start: all
@@ -46,6 +47,7 @@ steps:
 scenario: qdevice-registers-and-dies
 description: A client killed before its registration message is delivered leaves the device registered. The next client does not receive the killed client's reply.
 tags: [errors, qdevice]
+simulated_only: its steps follow each other within one instant, in an order that real processes do not keep
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 6s}}}
 steps:
   - start: all

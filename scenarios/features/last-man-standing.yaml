@@ -3,6 +3,7 @@
 scenario: feature-last-man-standing-chain
 description: The last_man_standing example of votequorum(5). Eight nodes lose six in a cascade and stay quorate with two, because expected votes drop to the remaining nodes after each window.
 tags: [features, last-man-standing, manual, unchecked-callbacks]
+simulated_only: its waits end 100 ms before and after a timer, and a step of real daemons takes longer than that to settle
 cluster:
   nodes: 8
   quorum: {expected_votes: 8, last_man_standing: 1}

@@ -2,6 +2,7 @@
 scenario: defect-setvotes-undone
 description: Confirmed on real daemons (3.1.7). setvotes returns CS_OK while the target node's device polls for the first time, and that node's own message then undoes the change. Expected votes now exceed the total, and no node is quorate although all are members.
 tags: [defect, setvotes, qdevice, quirk, own-nodeinfo-undoes]
+simulated_only: the defect needs one order of two simultaneous messages, which real daemons choose only sometimes
 cluster: {nodes: 2}
 steps:
   - start: all

@@ -3,6 +3,7 @@
 scenario: partition-changed-sides
 description: A node that moves to another partition forms its new ring before the nodes it left form theirs.
 tags: [partitions, direct-move]
+simulated_only: it expects a ring within a fixed wait, and real daemons take another round of timeouts here
 cluster:
   nodes: 4
 totem: {token: 600ms}

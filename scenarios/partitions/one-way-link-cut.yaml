@@ -5,6 +5,7 @@
 scenario: partition-one-way-link-cut
 description: Packets from the highest node to the lowest are lost. The highest keeps forming rings alone; the others get no callback and stay quorate.
 tags: [partitions, link]
+simulated_only: real daemons form other rings than the simulated ones while a link fails in one direction
 cluster:
   nodes: 3
 steps:
@@ -34,6 +35,7 @@ steps:
 scenario: partition-one-way-link-cut-off-the-tokens-path
 description: Every direction that the token does not use fails. There are no callbacks, lost messages are retransmitted, and calls that need the ring still work.
 tags: [partitions, link]
+simulated_only: with real daemons, node 3 does not get the message of node 1 until the links heal
 cluster:
   nodes: 4 # node 4 never starts
 steps:
@@ -110,6 +112,7 @@ steps:
 scenario: partition-one-way-link-loses-everything
 description: A link with 100% packet loss behaves like a cut link. When the loss ends, the cluster merges again.
 tags: [partitions, link, loss]
+simulated_only: real daemons form other rings than the simulated ones while a link fails in one direction
 cluster:
   nodes: 4
 steps:
@@ -134,6 +137,7 @@ steps:
 scenario: partition-one-way-link-cut-while-booting
 description: Packets from the lowest node are lost just after its first ring forms. That ring's sync never ends, and a call that needs a message blocks; neither is a votequorum defect. Everything resumes when the link heals.
 tags: [partitions, link]
+simulated_only: the link fails 50 ms after the start, and real daemons need 100 ms to form their first ring
 cluster:
   nodes: 3
 steps:

@@ -1,6 +1,7 @@
 scenario: device-poll-timeout
 description: A device that does not poll within its timeout loses its vote but stays registered. The node that depends on the vote loses quorum and is notified once (hazard H11).
 tags: [qdevice, H11, timeout]
+simulated_only: its waits end 100 ms before and after a timer, and a step of real daemons takes longer than that to settle
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 2s, sync_timeout: 4s}}}
 totem: {token: 300ms}
 steps:

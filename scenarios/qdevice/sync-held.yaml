@@ -53,6 +53,7 @@ steps:
 scenario: sync-held-until-timer
 description: If the device does not poll, the held sync ends without its vote when sync_timeout expires, no earlier and not much later (hazard H11).
 tags: [qdevice, sync, timeout, H11]
+simulated_only: its waits end 100 ms before and after a timer, and a step of real daemons takes longer than that to settle
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 4s}}}
 steps:
   - start: all
@@ -99,6 +100,7 @@ steps:
 scenario: sync-held-until-its-daemon-stops
 description: A clean stop releases the sync that the node's device held up, so the other node gets the old ring's quorum callback before it forms a ring alone (recording qdevice-holder-stops).
 tags: [qdevice, sync, stop]
+simulated_only: a real daemon may leave before the sync that it has released ends on the other node
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 60s}}}
 steps:
   - start: 1

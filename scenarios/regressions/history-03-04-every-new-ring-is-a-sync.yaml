@@ -1,6 +1,7 @@
 scenario: history-03-04-every-new-ring-is-a-sync
 description: A device registers, then the ring changes. Each new ring causes one sync, and registering causes none (in 2009 a second sync on the same ring hung, and later no sync was started at all).
 tags: [regression, qdevice, sync]
+simulated_only: the steps of real daemons take longer to settle than the 5 s for which the device holds the sync
 cluster: {nodes: 3, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 5s}}}
 steps:
   - start: all

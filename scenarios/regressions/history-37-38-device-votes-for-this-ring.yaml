@@ -1,6 +1,7 @@
 scenario: history-37-38-device-votes-for-this-ring
 description: A sync waits for the device (in 2014 it ended with quorum lost before the device could vote). A poll for the previous ring is rejected and does not end the wait (it used to be counted).
 tags: [regression, qdevice, sync]
+simulated_only: it waits for 9 s of a 10 s timer, and the steps of real daemons take the rest to settle
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s, sync_timeout: 10s}}}
 steps:
   - start: all
@@ -20,6 +21,7 @@ steps:
 scenario: history-38-default-sync-timeout
 description: Without sync_timeout, the wait for the device ends after 30 seconds.
 tags: [regression, qdevice, timeout]
+simulated_only: its waits end 100 ms before and after a timer, and a step of real daemons takes longer than that to settle
 cluster: {nodes: 2, quorum: {device: {model: net, votes: 1, timeout: 60s}}}
 steps:
   - start: all

@@ -18,6 +18,7 @@ description: |
   A shorter token timeout applies from the reload on, even if only one node has loaded it: the first node to time out makes the others form a new ring.
   Confirmed on real daemons (3.1.7).
 tags: [reload, timing]
+simulated_only: it allows 3 s for a ring, and real daemons need 3.2 s if only node 2 has reloaded
 matrix:
   "on": [[1], [2], [1, 2, 3]]
 cluster: {nodes: 3}

@@ -7,6 +7,8 @@
 #include "sim/command/commands.h"
 #include "sim/command/corosync_features.h"
 #include "sim/command/interrupt.h"
+#include "sim/command/run_timing.h"
+#include "sim/base/amount.h"
 #include "sim/base/ensure.h"
 #include "sim/base/printable.h"
 #include "sim/search/explore/startup.h"
@@ -19,7 +21,8 @@ struct build_comparison {
 	struct run_result pending; /* the first build's result, until the second build's arrives */
 	bool has_pending;
 	uint32_t same, reordered, differ, errors;
-	char *first_error; /* owned */
+	uint32_t beyond_margin; /* runs in which the time of an event differs too much */
+	char *first_error;      /* owned */
 	bool has_unexecuted;
 	const atomic_int *stop;
 };
@@ -154,24 +157,56 @@ static bool fails_to_start(const struct run_result *result)
 	return fails;
 }
 
+static void print_heading(const char *word, const struct scenario *scenario)
+{
+	printf("%s ", word);
+	put_run_title(stdout, scenario);
+	fputs(" (", stdout);
+	put_printable(stdout, scenario->path);
+	fputs(")\n", stdout);
+}
+
+static void print_timing(const struct against *against, const struct scenario *scenario,
+			 const struct timing_difference *timing)
+{
+	const struct step *step = &scenario->steps[timing->step];
+	char number[STEP_NUMBER_MAX];
+
+	printf("  step %s (%s), line %u: ", step_number(scenario, timing->step, number), step_verb_name(step),
+	       step->at.line);
+	put_printable(stdout, timing->event);
+	putchar('\n');
+	for (int side = 0; side < 2; side++) {
+		unsigned long long ms = timing->after_ns[side] / SCENARIO_MS;
+
+		printf("    after %llu.%03llu s with ", ms / 1000, ms % 1000);
+		put_printable(stdout, side ? against->other : against->one);
+		putchar('\n');
+	}
+}
+
 static void compare_results(struct build_comparison *comparison, const struct run_result *other)
 {
 	const struct run_result *one = &comparison->pending;
 	bool differ = has_own_failure(one, other) || has_own_failure(other, one) ||
 		      fails_to_start(one) != fails_to_start(other);
+	struct timing_difference timing = run_timing_compare(one, other);
+	bool is_beyond = timing.gap_ns > comparison->against->margin_ns;
+	bool is_same = strcmp(one->hash, other->hash) == 0 && !is_beyond;
 
-	comparison->same += strcmp(one->hash, other->hash) == 0 && !differ;
-	comparison->reordered += strcmp(one->hash, other->hash) != 0 && !differ;
+	comparison->same += is_same && !differ;
+	comparison->reordered += !is_same && !differ;
 	comparison->differ += differ;
-	if (!differ)
+	comparison->beyond_margin += is_beyond;
+	if (!differ && !is_beyond)
 		return;
-	fputs("DIFFERS ", stdout);
-	put_run_title(stdout, one->scenario);
-	fputs(" (", stdout);
-	put_printable(stdout, one->scenario->path);
-	fputs(")\n", stdout);
-	print_own_failures(comparison->against->one, one, other);
-	print_own_failures(comparison->against->other, other, one);
+	print_heading(differ ? "DIFFERS" : "TIMING", one->scenario);
+	if (differ) {
+		print_own_failures(comparison->against->one, one, other);
+		print_own_failures(comparison->against->other, other, one);
+	}
+	if (is_beyond)
+		print_timing(comparison->against, one->scenario, &timing);
 	fflush(stdout);
 }
 
@@ -223,6 +258,7 @@ static void compare_runs(struct build_comparison *comparison, const struct scena
 	}
 	batch.options.stop = comparison->stop;
 	run_watch(&batch.options, &startup_watcher, NULL);
+	run_watch(&batch.options, &run_timing_watcher, NULL);
 	batch_run(&batch);
 	if (comparison->has_pending)
 		run_result_free(&comparison->pending);
@@ -234,12 +270,17 @@ static void compare_runs(struct build_comparison *comparison, const struct scena
 static int report_comparison(const struct build_comparison *comparison, uint32_t count)
 {
 	uint32_t compared = comparison->same + comparison->reordered + comparison->differ;
+	char margin[DURATION_TEXT];
 
+	duration_text(comparison->against->margin_ns, margin);
 	printf("%u run%s compared: %u identical, %u with different callback timing or order, %u with different "
 	       "results\n",
 	       compared, compared == 1 ? "" : "s", comparison->same, comparison->reordered, comparison->differ);
+	if (compared)
+		printf("%u run%s with timing that differs by more than the margin of %s\n", comparison->beyond_margin,
+		       comparison->beyond_margin == 1 ? "" : "s", margin);
 	if (count && compared == count)
-		return comparison->differ ? EXIT_FAILED : EXIT_HELD;
+		return comparison->differ || comparison->beyond_margin ? EXIT_FAILED : EXIT_HELD;
 	if (count)
 		printf("INCOMPLETE: %u of %u runs were not compared.\n", count - compared, count);
 	fputs("votesim: ", stderr);

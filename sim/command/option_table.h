@@ -119,6 +119,8 @@ OPTION(SWARM_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SWARM,
 	"use the real corosync: 100 runs that inject faults between the steps of a scenario, or into your cluster")
 OPTION(AGAINST, "against", 0, TEXT("PROGRAM"), 3, RUN,
 	"with --real: also run against this build of corosync and report the differences")
+OPTION(MARGIN, "margin", 0, TEXT("DURATION"), 4, RUN,
+	"with --against: fail a run if the time of an event differs by more than this (default 1s)")
 OPTION(SHRINK_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SHRINK,
 	"use the real corosync, for a scenario that fails with run --real")
 OPTION(EXPLORE_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, EXPLORE,

@@ -133,6 +133,16 @@ static const char *find_transport_obstacle(const struct scenario *scenario, stru
 	return "knet hands a node its own packets without the network, so they cannot be delayed: use udpu";
 }
 
+static bool counts_dropped_notifications(const struct scenario *scenario)
+{
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		if (scenario->steps[i].verb == VERB_DISPATCH && scenario->steps[i].expect.reply.has_dispatched &&
+		    scenario->steps[i].expect.reply.dispatched &&
+		    !scenario->clients[scenario->steps[i].client].callbacks)
+			return true;
+	return false;
+}
+
 /* Why the scenario cannot run, with its position in `at`; NULL if it can. */
 static const char *find_obstacle(const struct scenario *scenario, struct position *at)
 {
@@ -149,7 +159,9 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 
 	char path[PATH_MAX];
 
-	*at = scenario->at;
+	*at = scenario->simulated_only ? scenario->simulated_only_at : scenario->at;
+	if (scenario->simulated_only)
+		return scenario->simulated_only;
 	if (scenario->node_count > REAL_NODES_MAX)
 		return "at most 64 real daemons can run on one host: use fewer nodes, or run without --real";
 	if (scenario->quirks_off)
@@ -162,6 +174,9 @@ static const char *find_obstacle(const struct scenario *scenario, struct positio
 	if (links_libquorum(scenario))
 		return "libquorum clients are only simulated: run a program that links libquorum with votesim exec "
 		       "--real";
+	if (counts_dropped_notifications(scenario))
+		return "the real library does not show how many notifications it has dropped for NULL callbacks: "
+		       "remove 'dispatched', or run without --real";
 	if (scenario->conf && !scenario->conf->has_quorum && !scenario->refusal)
 		return "its corosync.conf does not set quorum.provider, so corosync would run without votequorum";
 	if (!scenario->nodelist_count)
@@ -188,7 +203,9 @@ static bool is_named(const struct scenario *scenario, char *const *paths, int pa
 static void print_obstacle(const struct scenario *scenario, struct position at, const char *reason)
 {
 	put_printable(stderr, scenario->path);
-	fprintf(stderr, ":%u:%u: not with --real: %s\n", at.line, at.column, reason);
+	fprintf(stderr, ":%u:%u: not with --real: ", at.line, at.column);
+	put_printable(stderr, reason);
+	fputc('\n', stderr);
 }
 
 /* All runs of a matrix have the same reason, which is printed once. */

@@ -124,6 +124,21 @@ static void add_hazards(struct rule_catalogue *catalogue)
 	}
 }
 
+static void add_defects(struct rule_catalogue *catalogue)
+{
+	for (uint32_t i = 1; i < corosync_defect_count; i++)
+		add_entry(
+			catalogue, corosync_defects[i].id,
+			(struct catalogue_entry){
+				.kind = "defect",
+				.group = "Known defects of corosync",
+				.description = corosync_defects[i].description,
+				.source = "reports/manual/defects.md",
+				.effect =
+					"It violates a rule, and so fails the run. Searches accept it with --known.",
+			});
+}
+
 static void add_warning(struct rule_catalogue *catalogue, enum lint_check check)
 {
 	struct catalogue_entry entry = {
@@ -147,6 +162,7 @@ void rule_catalogue_init(struct rule_catalogue *catalogue)
 	catalogue->count = 0;
 	add_rules(catalogue);
 	add_hazards(catalogue);
+	add_defects(catalogue);
 	for (uint32_t i = 0; i < LINT_CHECK_COUNT; i++) /* those of run first */
 		add_warning(catalogue, (enum lint_check)((LINT_OF_RUN + i) % LINT_CHECK_COUNT));
 	for (size_t i = 0; i < sizeof failures / sizeof *failures; i++)

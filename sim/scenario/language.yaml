@@ -209,6 +209,12 @@ mappings:
           If a listed rule is not violated, the run fails.
           Hazards, which corosync's manual documents, do not belong here.
         default: none
+      simulated_only:
+        value: text
+        read: text
+        description: Why the scenario does not apply to real daemons. `--real` skips it, and gives this reason.
+        examples: [its waits end 100 ms before and after a timer]
+        default: it runs on every backend
       matrix:
         value: "{variable: [any] 1..4096} 1.."
         label: mapping

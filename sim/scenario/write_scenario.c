@@ -459,6 +459,11 @@ static void write_head(struct scenario_writer *writing)
 		yaml_put_text(scenario->findings[i].rule, to);
 	}
 	fputs(scenario->finding_count ? "]\n" : "", to);
+	if (scenario->simulated_only) {
+		fputs("simulated_only: ", to);
+		yaml_put_text(scenario->simulated_only, to);
+		fputc('\n', to);
+	}
 	if (scenario->has_seed)
 		fprintf(to, "seed: %llu\n", (unsigned long long)scenario->seed);
 	write_choices(writing);
