@@ -478,11 +478,20 @@ bool real_cluster_is_steady(const struct judge *judge)
 	       (judge->seen->time_ns >= clock->stable_ns || !had_fault_within(judge, round_ns(&clock->longest)));
 }
 
+/* A monitor learns of a ring only in the midst of its sync. */
+static bool has_unreported_ring(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->reach && real_check_node(judge, node)->logs_sync)
+			return true;
+	return false;
+}
+
 bool real_cluster_is_disturbed(const struct judge *judge)
 {
 	const struct ring_clock *clock = judge->check->real_at ? clock_of(judge) : NULL;
 
 	return clock && real_checks(judge)->has_settings &&
-	       (clock->network == NETWORK_SLOW ||
-		(clock->ordered_ns == NEVER_NS && had_fault_within(judge, ring_clock_limit_ns(judge))));
+	       (clock->network == NETWORK_SLOW || ((clock->ordered_ns == NEVER_NS || has_unreported_ring(judge)) &&
+						   had_fault_within(judge, ring_clock_limit_ns(judge))));
 }

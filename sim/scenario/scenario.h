@@ -491,6 +491,8 @@ struct scenario {
 	const char *const *tags;
 	uint32_t finding_count;
 	const struct finding *findings;
+	const char *simulated_only; /* why it does not apply to real daemons; NULL: it does */
+	struct position simulated_only_at;
 	uint32_t capacity; /* nodes it may have; default 384, corosync's own limit */
 	uint32_t node_count;
 	const struct scenario_node *nodes;
