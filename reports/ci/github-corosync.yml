@@ -61,7 +61,7 @@ jobs:
       - name: run the scenario library
         id: library
         run: |
-          votesim run -j auto -q --real=. --junit votesim-out/library.xml --coverage votesim-out/library-coverage "$SCENARIOS"
+          votesim run -j auto -q --real=. --junit votesim-out/library.xml --report votesim-out/report --coverage votesim-out/library-coverage "$SCENARIOS"
       # The search is guided by the code that it reaches if the build is one for coverage.
       - name: search with random clusters, workloads and faults
         if: ${{ !cancelled() && steps.library.outcome != 'skipped' }}
