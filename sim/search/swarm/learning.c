@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text_set.h"
 #include "sim/world/rng.h"
 
 #define RANDOM_DIVISOR 4u /* a quarter of each generation is purely random */
@@ -81,7 +82,7 @@ struct run_name learning_run_name(const struct learning *learning, uint64_t run)
 
 	if (run < learning->next.random_end || !learning->count)
 		return run_name_random(run);
-	branch = &learning->branches[rng_below(&random, learning->count)];
+	branch = &learning->branches[learning->choices[rng_below(&random, learning->choice_count)]];
 	return run_name_branch(&branch->run, branch->events, run, &name) ? name : run_name_random(run);
 }
 
@@ -96,6 +97,23 @@ static void add_branch(struct learning *learning, const struct branch *branch, b
 	learning->branches =
 		grown_memory(learning->branches, learning->count, &learning->capacity, sizeof *learning->branches);
 	learning->branches[learning->count++] = *branch;
+}
+
+/* One step of a real program can reach thousands of new edges, which would outweigh a later step with one rare edge. */
+static void list_choices(struct learning *learning)
+{
+	struct texts points = {0};
+
+	learning->choices = reallocate(learning->choices, learning->count, sizeof *learning->choices);
+	learning->choice_count = 0;
+	for (uint32_t i = 0; i < learning->count; i++) {
+		const uint64_t point[] = {run_number(&learning->branches[i].run), learning->branches[i].events};
+
+		if (learning->kind == LEARNING_SIMULATED ||
+		    texts_number(&points, (const char *)point, sizeof point) == learning->choice_count)
+			learning->choices[learning->choice_count++] = i;
+	}
+	texts_free(&points);
 }
 
 void learning_advance(struct learning *learning, const struct discoveries *discoveries)
@@ -114,6 +132,7 @@ void learning_advance(struct learning *learning, const struct discoveries *disco
 			   learning->known[discovery->signature] != SIGNATURE_UNSEEN);
 		learning->known[discovery->signature] = (uint8_t)discovery->events;
 	}
+	list_choices(learning);
 	learning->next = generation_at(learning->kind, learning->next.end);
 	free(runs);
 }
@@ -133,5 +152,6 @@ void learning_init(struct learning *learning, enum learning_kind kind, uint64_t 
 void learning_free(struct learning *learning)
 {
 	free(learning->branches);
+	free(learning->choices);
 	memset(learning, 0, sizeof *learning);
 }

@@ -50,6 +50,7 @@ struct learning {
 		uint32_t signature, events;
 		struct run_name run;
 	} * branches; /* owned */
+	uint32_t *choices, choice_count; /* owned: the indices of the branches that new runs choose from */
 };
 
 /*
