@@ -11,6 +11,7 @@
 #include "sim/machine/network/ip_socket.h"
 #include "sim/machine/network/network_server.h"
 #include "sim/machine/turns.h"
+#include "sim/scenario/network_address.h"
 
 #define UNIX_QUEUE_LENGTH "1000" /* max_dgram_qlen on the nodes */
 
@@ -108,6 +109,18 @@ static void serve_call(void *ctx)
 
 /* ---- machines ---- */
 
+/* In the node's namespace. Duplicate address detection would take real time. */
+static void configure_kernel(const struct node_network *network)
+{
+	char path[64];
+
+	(void)write_file_once("/proc/sys/net/unix/max_dgram_qlen", UNIX_QUEUE_LENGTH, sizeof UNIX_QUEUE_LENGTH - 1, 0, 0);
+	for (uint32_t link = 0; link < network_links(network->plan.scenario); link++) {
+		snprintf(path, sizeof path, "/proc/sys/net/ipv6/conf/eth%u/accept_dad", link);
+		(void)write_file_once(path, "0", 1, 0, 0);
+	}
+}
+
 void network_node_on(struct node_network *network, uint32_t node)
 {
 	struct sockaddr_un name = {0};
@@ -119,8 +132,7 @@ void network_node_on(struct node_network *network, uint32_t node)
 	ALWAYS_GETS(fd >= 0 && bind(fd, (const struct sockaddr *)&name, size) == 0 && listen(fd, SOMAXCONN) == 0);
 	network->hosts[node].carrier_listener = fd;
 	if (!network->shared->prefix[0])
-		(void)write_file_once("/proc/sys/net/unix/max_dgram_qlen", UNIX_QUEUE_LENGTH,
-				      sizeof UNIX_QUEUE_LENGTH - 1, 0, 0);
+		configure_kernel(network);
 	machine_network_leave();
 }
 

@@ -2,7 +2,6 @@
 
 import json
 import re
-import shutil
 
 import pytest
 
@@ -41,8 +40,8 @@ def python(node, code):
     return {"node": node, "run": ["/usr/bin/python3", "-IS", "-c", PRELUDE + code]}
 
 
-def shell(node, command, *output):
-    return {"run": {"node": node, "command": command}, "expect": {"exit": 0, **({"output": list(output)} if output else {})}}
+def shell(node, command):
+    return {"run": {"node": node, "command": command}, "expect": {"exit": 0}}
 
 
 def write_scenario(directory, programs, steps, **more):
@@ -63,11 +62,6 @@ def client_scenario(directory, client, faults, output, before=(), **more):
 def passes(done):
     assert done.returncode == 0, done.stdout + done.stderr
     return done
-
-
-def need_tools(*paths):
-    for path in paths:
-        need(shutil.which(path), f"{path} is not installed")
 
 
 # ---- TCP ----
@@ -132,7 +126,8 @@ def agent(node, action, ip=VIP):
 
 @pytest.mark.parametrize("ip", [VIP, pytest.param("fd00::100", marks=pytest.mark.full)])
 def test_ipaddr2_moves_an_address_and_announces_it(user, ip):
-    need_tools("ip", IPADDR2)
+    need("ip", "iproute2")
+    need(IPADDR2, "resource-agents")
     directory, call = user
     client = f"s = dial('{ip}'); print('first', ask(s)); time.sleep(15); timed(lambda: ask(s)); timed(lambda: ask(dial('{ip}')))"
     subnet = [shell(node, f"ip address add fd00::{node}/64 dev eth0 nodad") for node in (1, 2, 3) if ":" in ip]
@@ -143,7 +138,7 @@ def test_ipaddr2_moves_an_address_and_announces_it(user, ip):
 
 ADDRESS_CASES = {
     "unannounced, the old holder gets the packets until the entry expires": (
-        f"ask(dial('{VIP}')); time.sleep(2); timed(lambda: ask(dial('{VIP}')))", [address(1, "del"), address(2, "add")], ["node2 after 127.0 s;"]),
+        f"ask(dial('{VIP}')); time.sleep(2); timed(lambda: ask(dial('{VIP}')))", [address(1, "del"), address(2, "add")], ["node2 after 63.0 s;"]),
     "each side of a partition reaches its holder": (
         f"time.sleep(20); print(ask(dial('{VIP}')))", [{"partition": [[1], [2, 3]]}, address(2, "add")], ["node2"]),
     "an announcement does not cross a partition": (
@@ -151,28 +146,30 @@ ADDRESS_CASES = {
         [{"partition": [[1, 3], [2]]}, address(2, "add"), shell(2, f"arping -U -c 1 -I eth0 {VIP}"), {"heal": "all"}], ["node1"]),
     "a reboot removes it": (f"time.sleep(60); timed(lambda: dial('{VIP}'))", [{"crash": 1}, {"start": 1}], ["EHOSTUNREACH after 3.0 s;"]),
     "an interface that is down is silent": ("time.sleep(2); timed(dial)", [shell(1, "ip link set eth0 down")], ["EHOSTUNREACH after 3.0 s;"]),
-    "arping finds a duplicate": ("print('done')", [shell(2, f"! arping -D -c 1 -I eth0 {VIP} && arping -Dq -c 1 -I eth0 10.0.0.101", "[02:00:00:00:00:01]")],
-                                 ["done"]),
+    "arping finds a duplicate": (
+        f"print(os.system('arping -D -c 1 -I eth0 {VIP}') != 0, os.system('arping -Dq -c 1 -I eth0 10.0.0.101'))", [], ["[02:00:00:00:00:01]", "True 0"]),
 }
 
 
 @pytest.mark.parametrize("case", ADDRESS_CASES)
 def test_a_floating_address(program, tmp_path, case):
-    need_tools("ip", "arping")
+    need("ip", "iproute2")
+    need("arping", "iputils-arping")
     passes(votesim(program, "run", "--programs", client_scenario(tmp_path, *ADDRESS_CASES[case], before=[address(1, "add")])))
 
 
 # ---- listing sockets, and refusals ----
 
 def test_ss_and_netstat_list_the_sockets(program, tmp_path):
-    need_tools("ss", "netstat")
+    need("ss", "iproute2")
+    need("netstat", "net-tools")
     code = """\
 import subprocess
 listener = socket.create_server(('', 80), backlog=7); six = socket.create_server(('::', 81), family=socket.AF_INET6)
 udp = socket.socket(type=socket.SOCK_DGRAM); udp.bind(('10.0.0.1', 53))
 client = dial('10.0.0.1'); server = listener.accept()[0]; client.send(b'abc'); keep_alive(client)
 closed = dial('127.0.0.1'); closed.close(); listener.accept()[0].close()
-subprocess.run('ss -Htanop; ss -Hlun; ss -Hltn sport = :81 | wc -l; netstat -tuanp; ss -K dport = :80 > /dev/null', shell=True)
+subprocess.run('ss -Htanop; ss -Hax; ss -Hlun; ss -Hltn sport = :81 | wc -l; netstat -tuanp; ss -K dport = :80 > /dev/null', shell=True)
 timed(lambda: client.recv(1))
 """
     done = passes(votesim(program, "exec", write_scenario(tmp_path, {}, []), "--node", "1", "--", *python(1, code)["run"]))
@@ -184,10 +181,12 @@ timed(lambda: client.recv(1))
                  "tcp 0 0 0.0.0.0:80 0.0.0.0:* LISTEN python3", "tcp6 0 0 :::81 :::* LISTEN python3", "udp 0 0 10.0.0.1:53 0.0.0.0:* python3",
                  "tcp 3 0 10.0.0.1:80 10.0.0.1:32768 ESTABLISHED python3", "ECONNABORTED after 0.0 s;"):
         assert line in lines, done.stdout + done.stderr
+    assert "votesim" not in done.stdout
 
 
 def test_raw_sockets_and_multicast_are_refused_by_name(program, tmp_path):
     client = """\
+time.sleep(2)
 timed(lambda: socket.socket(socket.AF_INET, socket.SOCK_RAW, 112))
 s = socket.socket(type=socket.SOCK_DGRAM)
 timed(lambda: s.setsockopt(socket.IPPROTO_IP, socket.IP_ADD_MEMBERSHIP, socket.inet_aton('224.0.0.18') + bytes(4)))

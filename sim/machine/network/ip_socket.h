@@ -199,6 +199,8 @@ long udp_connect(struct node_network *network, struct ip_socket *socket, const s
 long udp_shutdown(struct node_network *network, struct ip_socket *socket, int how);
 long udp_send(struct node_network *network, struct ip_socket *socket, const struct sent_header *header,
 	      const void *bytes);
+/* Sends the datagram that MSG_MORE or UDP_CORK has held back, unless UDP_CORK is still set. */
+void udp_uncork(struct node_network *network, struct ip_socket *socket);
 void udp_receive(struct node_network *network, const struct network_packet *packet);
 void udp_port_unreachable(struct node_network *network, const struct network_packet *packet);
 long udp_read_error_queue(struct node_network *network, struct ip_socket *socket, struct network_call *call);

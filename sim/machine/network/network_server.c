@@ -66,7 +66,7 @@ static void check_carriers(struct node_network *network)
 		struct ip_socket *socket = socket_of_mark(network, events[i].data.u32);
 
 		if (socket && events[i].events & EPOLLHUP)
-			tcp_release(network, socket, events[i].events & EPOLLERR && socket->state != TCP_LISTEN);
+			tcp_release(network, socket, events[i].events & EPOLLERR);
 		else if (socket)
 			tcp_pull(network, socket);
 	}
@@ -172,7 +172,7 @@ static long answer_for_socket(struct node_network *network, struct ip_socket *so
 	int error = socket->error;
 
 	switch (call->kind) {
-	case CALL_RENEW:
+	case CALL_ATTACH:
 		return socket_attach(network, socket, call);
 	case CALL_CLOSED:
 		return after_close(network, socket, call);

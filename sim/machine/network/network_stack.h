@@ -92,7 +92,8 @@ struct node_network {
 	struct daemon_watch watch; /* zero without real daemons */
 	bool must_kill;            /* for some sender */
 	struct socket_slot *slots; /* by mark_index() */
-	uint32_t slot_count, sockets_created;
+	uint32_t slot_count, marks_assigned;
+	uint32_t last_serial; /* numbers sockets, connections and their arrival in a backlog */
 	int carrier_events; /* an epoll instance of the stream carriers */
 	struct ip_socket **timers; /* a binary heap of the sockets whose timer is set */
 	uint32_t timer_count, timer_capacity;

@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <unistd.h>
 
 #include "sim/base/ensure.h"
 #include "sim/machine/network/ip_socket.h"
@@ -137,10 +138,17 @@ struct diag_exchange {
 	struct inet_diag_req_v2 request;
 };
 
-static void reply(const struct diag_exchange *exchange, uint16_t type, const void *body, size_t size)
+static void deliver_reply(const struct diag_exchange *exchange, const struct nlmsghdr *message)
 {
 	const struct sockaddr_nl kernel = {.nl_family = AF_NETLINK};
 	struct received_header header = {.name_size = sizeof kernel};
+
+	memcpy(header.name, &kernel, sizeof kernel);
+	socket_deliver_message(exchange->network, exchange->socket, &header, message, message->nlmsg_len);
+}
+
+static void reply(const struct diag_exchange *exchange, uint16_t type, const void *body, size_t size)
+{
 	struct {
 		struct nlmsghdr head;
 		uint8_t body[256];
@@ -151,9 +159,8 @@ static void reply(const struct diag_exchange *exchange, uint16_t type, const voi
 			      .nlmsg_pid = exchange->socket->serial}};
 
 	ALWAYS(size <= sizeof message.body);
-	memcpy(header.name, &kernel, sizeof kernel);
 	memcpy(message.body, body, size);
-	socket_deliver_message(exchange->network, exchange->socket, &header, &message, message.head.nlmsg_len);
+	deliver_reply(exchange, (const struct nlmsghdr *)(const void *)&message);
 }
 
 static void reply_with_error(const struct diag_exchange *exchange, int error)
@@ -211,7 +218,43 @@ static int destroy(const struct diag_exchange *exchange)
 	return ENOENT;
 }
 
-/* For other families and protocols, ENOENT makes ss(8) read /proc/net instead. */
+/* False: that was the last one. */
+static bool forward_replies(const struct diag_exchange *exchange, struct nlmsghdr *head, size_t size)
+{
+	for (; size >= sizeof *head && head->nlmsg_len >= sizeof *head && NLMSG_ALIGN(head->nlmsg_len) <= size;) {
+		size_t length = NLMSG_ALIGN(head->nlmsg_len);
+
+		head->nlmsg_pid = exchange->socket->serial;
+		if (!memmem(head, head->nlmsg_len, CARRIER_STEM, sizeof CARRIER_STEM - 1))
+			deliver_reply(exchange, head);
+		if (head->nlmsg_type == NLMSG_DONE || head->nlmsg_type == NLMSG_ERROR)
+			return false;
+		head = (struct nlmsghdr *)(void *)((char *)head + length);
+		size -= length;
+	}
+	return true;
+}
+
+/* The node's kernel knows the sockets that are not emulated. Carriers are left out. */
+static void ask_kernel(const struct diag_exchange *exchange, const void *request, size_t size)
+{
+	static _Alignas(struct nlmsghdr) char bytes[32768];
+	ssize_t got;
+	int fd;
+
+	machine_network_enter(&exchange->network->plan.machines[exchange->socket->node]);
+	fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC | SOCK_NONBLOCK, NETLINK_SOCK_DIAG);
+	machine_network_leave();
+	if (fd < 0 || send(fd, request, size, 0) < 0)
+		reply_with_error(exchange, ENOENT);
+	else
+		while ((got = recv(fd, bytes, sizeof bytes, 0)) > 0 &&
+		       forward_replies(exchange, (struct nlmsghdr *)(void *)bytes, (size_t)got))
+			;
+	if (fd >= 0)
+		close(fd);
+}
+
 long listing_answer_diag(struct node_network *network, struct ip_socket *socket, const void *request, size_t size)
 {
 	struct diag_exchange exchange = {.network = network, .socket = socket};
@@ -220,11 +263,14 @@ long listing_answer_diag(struct node_network *network, struct ip_socket *socket,
 	if (size < sizeof exchange.head)
 		return (long)size;
 	memcpy(&exchange.head, request, sizeof exchange.head);
-	if (size >= sizeof exchange.head + sizeof exchange.request)
-		memcpy(&exchange.request, (const char *)request + sizeof exchange.head, sizeof exchange.request);
+	memcpy(&exchange.request, (const char *)request + sizeof exchange.head,
+	       size - sizeof exchange.head < sizeof exchange.request ? size - sizeof exchange.head : sizeof exchange.request);
 	family = exchange.request.sdiag_family;
 	protocol = exchange.request.sdiag_protocol;
-	if ((family != AF_INET && family != AF_INET6) || (protocol != IPPROTO_TCP && protocol != IPPROTO_UDP))
+	if ((family == AF_UNIX || family == AF_NETLINK) && exchange.head.nlmsg_type == SOCK_DIAG_BY_FAMILY &&
+	    exchange.head.nlmsg_len == size)
+		ask_kernel(&exchange, request, size);
+	else if ((family != AF_INET && family != AF_INET6) || (protocol != IPPROTO_TCP && protocol != IPPROTO_UDP))
 		reply_with_error(&exchange, ENOENT);
 	else if (exchange.head.nlmsg_type == SOCK_DIAG_BY_FAMILY && exchange.head.nlmsg_flags & NLM_F_DUMP)
 		dump(&exchange, protocol == IPPROTO_TCP ? SOCKET_TCP : SOCKET_UDP);

@@ -219,6 +219,8 @@ long socket_set_option(struct node_network *network, struct ip_socket *socket, c
 	store_option(socket, level, name, call->data, call->size);
 	if (socket->kind == SOCKET_TCP)
 		apply_to_connection(network, socket, level, name, had_keepalive);
+	if (level == IPPROTO_UDP && name == UDP_CORK)
+		udp_uncork(network, socket);
 	return 0;
 }
 

@@ -1,5 +1,6 @@
 /* The life of a socket in votesim: its mark, its carrier, and the messages on their way into that. */
 #include <errno.h>
+#include <netinet/udp.h>
 #include <stdlib.h>
 #include <sys/epoll.h>
 #include <sys/uio.h>
@@ -23,7 +24,7 @@ struct ip_socket *socket_new(struct node_network *network, uint32_t node, enum s
 {
 	struct ip_socket *socket = allocate(1, sizeof *socket), **list;
 
-	socket->serial = ++network->sockets_created;
+	socket->serial = ++network->last_serial;
 	socket->node = node;
 	socket->kind = kind;
 	socket->family = family;
@@ -83,16 +84,19 @@ static bool connect_to_program(const struct node_network *network, int fd, uint3
 	return connect(fd, (const struct sockaddr *)&name, size) == 0;
 }
 
+/* Returns the descriptor, or the call's error. */
 static int open_datagram_carrier(const struct node_network *network, uint32_t node, uint32_t number)
 {
 	struct sockaddr_un name = {0};
 	uint32_t size = carrier_name(&name, network->shared->prefix, CARRIER_VOTESIM, number);
 	int fd = open_on_node(network, node, SOCK_DGRAM);
 
-	if (fd < 0 || (bind(fd, (const struct sockaddr *)&name, size) == 0 && connect_to_program(network, fd, number)))
+	if (fd < 0)
+		return -ENFILE;
+	if (bind(fd, (const struct sockaddr *)&name, size) == 0 && connect_to_program(network, fd, number))
 		return fd;
 	close(fd);
-	return -1;
+	return CALL_REFUSES_NAMESPACE;
 }
 
 /* Skips the carriers of calls that failed before they came this far. */
@@ -107,7 +111,9 @@ static int accept_stream_carrier(const struct node_network *network, uint32_t no
 		int fd = accept4(network->hosts[node].carrier_listener, (struct sockaddr *)&name, &size,
 				 SOCK_CLOEXEC | SOCK_NONBLOCK);
 
-		if (fd < 0 || (size == expected_size && memcmp(&name, &expected, size) == 0))
+		if (fd < 0)
+			return -ENFILE;
+		if (size == expected_size && memcmp(&name, &expected, size) == 0)
 			return fd;
 		close(fd);
 	}
@@ -130,32 +136,46 @@ static bool assign_mark(struct node_network *network, struct ip_socket *socket)
 	return true;
 }
 
-long socket_attach(struct node_network *network, struct ip_socket *socket, const struct network_call *call)
+static long connect_carrier(struct node_network *network, struct ip_socket *socket)
 {
 	const int buffer_bytes = CARRIER_BYTES / 2; /* the kernel doubles it */
-	struct epoll_event event = {.events = EPOLLIN | EPOLLET};
+	struct epoll_event event = {.events = EPOLLIN | EPOLLET, .data.u32 = socket->mark};
 	bool is_stream = socket->kind == SOCKET_TCP;
-	int fd = (is_stream ? accept_stream_carrier : open_datagram_carrier)(network, socket->node, call->carrier);
+	int fd = (is_stream ? accept_stream_carrier : open_datagram_carrier)(network, socket->node, socket->carrier_number);
 
 	if (fd < 0)
-		return -ENFILE;
-	if (!socket->mark && !assign_mark(network, socket)) {
-		close(fd);
-		return -ENFILE;
-	}
-	socket_close_carrier(network, socket);
+		return fd;
 	socket->carrier = fd;
-	socket->carrier_number = call->carrier;
-	socket->inode = call->inode;
-	socket->bytes_delivered = 0;
-	network->shared->network.sockets[mark_index(socket->mark)] = (struct shared_socket){0};
 	setsockopt(fd, SOL_SOCKET, SO_SNDBUF, &buffer_bytes, sizeof buffer_bytes);
-	event.data.u32 = socket->mark;
 	if (is_stream)
 		ALWAYS_GETS(epoll_ctl(network->carrier_events, EPOLL_CTL_ADD, fd, &event) == 0);
-	socket_publish(network, socket);
-	if (socket->serial % REAP_INTERVAL == 0)
+	return 0;
+}
+
+/* A new TCP socket's carrier stays unconnected, so that it polls as on Linux. */
+long socket_attach(struct node_network *network, struct ip_socket *socket, const struct network_call *call)
+{
+	bool had_mark = socket->mark;
+	long result = 0;
+
+	if (!had_mark && ++network->marks_assigned % REAP_INTERVAL == 0)
 		socket_reap_all(network, socket->node);
+	if (!had_mark && !assign_mark(network, socket))
+		return -ENFILE;
+	socket_close_carrier(network, socket);
+	if (call->carrier) {
+		socket->carrier_number = call->carrier;
+		socket->inode = call->inode;
+	}
+	if (socket->kind != SOCKET_TCP || call->kind != CALL_OPEN)
+		result = connect_carrier(network, socket);
+	if (result != 0 && !had_mark)
+		socket_detach(network, socket);
+	if (result != 0)
+		return result;
+	socket->bytes_delivered = 0;
+	network->shared->network.sockets[mark_index(socket->mark)] = (struct shared_socket){0};
+	socket_publish(network, socket);
 	return socket->mark;
 }
 
@@ -241,7 +261,7 @@ static uint32_t datagram_flags(const struct node_network *network, const struct 
 					     : host_answers_for(&network->hosts[socket->node], address) &&
 						       ip_is_v4(address) == (socket->family == AF_INET);
 	bool can_send = socket->kind == SOCKET_UDP && socket->holds_port && has_source && !socket->error &&
-			!socket->is_send_shut && !socket->corked;
+			!socket->is_send_shut && !socket->corked && !socket_option(socket, IPPROTO_UDP, UDP_CORK, 0);
 
 	return (can_send ? SOCKET_CAN_SEND : 0) | (socket->waiting.first ? SOCKET_HAS_BACKLOG : 0) |
 	       (socket->family == AF_INET6 ? SOCKET_IS_V6 : 0);

@@ -260,9 +260,9 @@ long tcp_connect(struct node_network *network, struct ip_socket *socket, const s
 		return report_connect_result(network, socket);
 	if (socket->tcp.is_connected || socket->state != TCP_CLOSE)
 		return -EISCONN;
-	if (socket->carrier < 0)
-		return CALL_NEEDS_CARRIER;
 	result = socket_parse_name(socket, call->data, call->size, &peer);
+	if (result == 0 && socket->carrier < 0)
+		return CALL_NEEDS_CARRIER;
 	if (result == 0)
 		result = socket_set_peer(network, socket, &peer);
 	if (result != 0)
@@ -316,12 +316,11 @@ void tcp_release(struct node_network *network, struct ip_socket *socket, bool ha
 		reset_pending(network, socket);
 	if (socket->state == TCP_TIME_WAIT)
 		return;
-	if (socket->state == TCP_CLOSE || socket->state == TCP_LISTEN || socket->state == TCP_SYN_SENT ||
-	    has_unread_data || socket->tcp.received.size || socket_linger_s(socket) == 0) {
-		if (socket_linger_s(socket) != 0 && !has_unread_data && !socket->tcp.received.size) {
-			socket_free(network, socket);
-			return;
-		}
+	if (socket->state == TCP_CLOSE || socket->state == TCP_LISTEN || socket->state == TCP_SYN_SENT) {
+		socket_free(network, socket);
+		return;
+	}
+	if (has_unread_data || socket->tcp.received.size || socket_linger_s(socket) == 0) {
 		tcp_output(network, socket); /* what the program wrote last was sent before it closed */
 		tcp_abort(network, socket, 0);
 		return;

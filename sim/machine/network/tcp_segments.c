@@ -146,7 +146,7 @@ void tcp_open(struct node_network *network, struct ip_socket *socket, const stru
 
 	socket->state = syn ? TCP_SYN_RECV : TCP_SYN_SENT;
 	tcp->expected = syn ? syn->sequence + 1 : 0;
-	tcp->unacknowledged = (uint64_t)++network->sockets_created << SEQUENCE_EPOCH_BITS;
+	tcp->unacknowledged = (uint64_t)++network->last_serial << SEQUENCE_EPOCH_BITS;
 	tcp->next = tcp->highest = tcp->timed_sequence = tcp->unacknowledged + 1;
 	tcp->timed_ns = tcp->first_retransmit_ns = network_now_ns(network);
 	tcp->retransmit_ns = tcp->timed_ns + tcp_timeout_ns(socket);
@@ -253,7 +253,7 @@ static void establish(struct node_network *network, struct ip_socket *socket)
 	socket_wake(network, socket);
 	if (!listener)
 		return;
-	socket->tcp.established_order = ++network->sockets_created;
+	socket->tcp.established_order = ++network->last_serial;
 	listener->tcp.pending++;
 	send(listener->carrier, "", 1, MSG_NOSIGNAL);
 	socket_wake(network, listener);

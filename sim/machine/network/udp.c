@@ -122,6 +122,19 @@ static void broadcast(struct node_network *network, struct network_packet *packe
 	free(packet);
 }
 
+void udp_uncork(struct node_network *network, struct ip_socket *socket)
+{
+	struct network_packet *packet = socket->corked;
+
+	if (!packet || socket_option(socket, IPPROTO_UDP, UDP_CORK, 0))
+		return;
+	socket->corked = NULL;
+	if (host_is_broadcast(&network->hosts[socket->node], packet->target.address))
+		broadcast(network, packet);
+	else
+		packet_route(network, packet);
+}
+
 long udp_send(struct node_network *network, struct ip_socket *socket, const struct sent_header *header,
 	      const void *bytes)
 {
@@ -145,13 +158,8 @@ long udp_send(struct node_network *network, struct ip_socket *socket, const stru
 		free(packet);
 		return -EMSGSIZE;
 	}
-	if (header->flags & MSG_MORE)
-		return header->size;
-	socket->corked = NULL;
-	if (host_is_broadcast(&network->hosts[socket->node], packet->target.address))
-		broadcast(network, packet);
-	else
-		packet_route(network, packet);
+	if (!(header->flags & MSG_MORE))
+		udp_uncork(network, socket);
 	return header->size;
 }
 
@@ -184,6 +192,20 @@ static void add_packet_info(const struct node_network *network, const struct ip_
 		add_control(header, IPPROTO_IP, IP_PKTINFO, &info4, sizeof info4);
 }
 
+static void add_timestamp(const struct node_network *network, const struct ip_socket *socket,
+			  struct received_header *header)
+{
+	int64_t ns = network->shared->boots[socket->node].realtime_ns + (int64_t)network_now_ns(network);
+	int64_t time[2] = {ns / (int64_t)SECOND_NS, ns % (int64_t)SECOND_NS};
+
+	if (socket_option(socket, SOL_SOCKET, SO_TIMESTAMPNS, 0)) {
+		add_control(header, SOL_SOCKET, SCM_TIMESTAMPNS, time, sizeof time);
+	} else if (socket_option(socket, SOL_SOCKET, SO_TIMESTAMP, 0)) {
+		time[1] /= 1000;
+		add_control(header, SOL_SOCKET, SCM_TIMESTAMP, time, sizeof time);
+	}
+}
+
 static bool wants_error_queue(const struct ip_socket *socket)
 {
 	return socket_option(socket, IPPROTO_IP, IP_RECVERR, 0) || socket_option(socket, IPPROTO_IPV6, IPV6_RECVERR, 0);
@@ -209,6 +231,7 @@ void udp_receive(struct node_network *network, const struct network_packet *pack
 		struct received_header header = {0};
 
 		header.name_size = (uint16_t)socket_format_name(socket->family, &packet->source, header.name);
+		add_timestamp(network, socket, &header);
 		add_packet_info(network, socket, packet->target.address, &header);
 		if (socket_deliver_message(network, socket, &header, packet->bytes, packet->size) ||
 		    !socket_reap(network, socket))

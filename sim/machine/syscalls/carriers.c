@@ -27,6 +27,12 @@ struct socket_tag {
 
 /* ---- calls ---- */
 
+static long refuse_namespace(void)
+{
+	return refuse_because(-ENETDOWN, "an IP socket in a new network namespace",
+			      "only the node's own namespace has a network");
+}
+
 long network_call(enum network_call_kind kind, uint32_t mark)
 {
 	struct network_call *call = call_buffer();
@@ -48,6 +54,8 @@ long network_call(enum network_call_kind kind, uint32_t mark)
 	case CALL_REFUSES_OPTION:
 		return refuse_because(-ENOPROTOOPT, "a socket option for filters, repair or offloading",
 				      "it is not simulated");
+	case CALL_REFUSES_NAMESPACE:
+		return refuse_namespace();
 	default:
 		return call->result;
 	}
@@ -108,6 +116,13 @@ static long connect_carrier(long fd, enum carrier_end end, uint32_t number)
 	return result;
 }
 
+long connect_stream_carrier(long fd)
+{
+	long result = connect_carrier(fd, CARRIER_LISTENER, node);
+
+	return result == -ECONNREFUSED ? refuse_namespace() : result;
+}
+
 long open_carrier(enum socket_kind kind, long flags)
 {
 	const int buffer_bytes = CARRIER_BUFFER_BYTES;
@@ -119,12 +134,7 @@ long open_carrier(enum socket_kind kind, long flags)
 	if (fd < 0)
 		return fd;
 	K(setsockopt, fd, SOL_SOCKET, SO_SNDBUF, &buffer_bytes, sizeof buffer_bytes);
-	if (K(bind, fd, &name, carrier_name(&name, shared->prefix, CARRIER_PROGRAM, number)) != 0 ||
-	    (kind == SOCKET_TCP && connect_carrier(fd, CARRIER_LISTENER, node) != 0)) {
-		K(close, fd);
-		return refuse_because(-EAFNOSUPPORT, "an IP socket in a new network namespace",
-				      "only the node's own namespace has a network");
-	}
+	K(bind, fd, &name, carrier_name(&name, shared->prefix, CARRIER_PROGRAM, number));
 	K(fstat, fd, &info);
 	call_buffer()->carrier = number;
 	call_buffer()->inode = info.st_ino;
@@ -143,19 +153,33 @@ long finish_carrier(long fd, long result)
 	return fd;
 }
 
-long renew_carrier(long fd, uint32_t mark)
+static long replace_carrier(long fd)
 {
 	long fresh = open_carrier(SOCKET_TCP, K(fcntl, fd, F_GETFL) & O_NONBLOCK);
 
-	if (fresh >= 0)
-		fresh = finish_carrier(fresh, network_call(CALL_RENEW, mark));
 	if (fresh < 0)
 		return fresh;
+	set_mark(fresh, socket_mark(fd));
 	copy_socket_timeouts(fd, fresh);
 	K(dup3, fresh, fd, K(fcntl, fd, F_GETFD) & FD_CLOEXEC ? O_CLOEXEC : 0);
 	K(close, fresh);
-	invalidate_descriptor(fd);
-	return 0;
+	invalidate_descriptor(fresh);
+	return connect_stream_carrier(fd);
+}
+
+/* When the connection is established votesim discards the extra byte, which is an edge for epoll. */
+long attach_carrier(long fd, uint32_t mark)
+{
+	long result = connect_stream_carrier(fd);
+
+	call_buffer()->carrier = 0;
+	if (result == -EISCONN)
+		result = replace_carrier(fd);
+	if (result != 0)
+		return result;
+	send_sentinel(fd);
+	result = network_call(CALL_ATTACH, mark);
+	return result < 0 ? result : 0;
 }
 
 void fill_carrier(long fd)

@@ -29,10 +29,12 @@ void add_credentials(void);
 void set_mark(long fd, uint32_t mark);
 /* A new carrier, which the next call hands to votesim. flags: SOCK_NONBLOCK and SOCK_CLOEXEC. */
 long open_carrier(enum socket_kind kind, long flags);
-/* Completes it after that call. `result` is the mark or -errno; returns the descriptor or -errno. */
+/* Connects a stream carrier to votesim. Returns 0 or -errno. */
+long connect_stream_carrier(long fd);
+/* Completes a carrier after that call. `result` is the mark or -errno; returns the descriptor or -errno. */
 long finish_carrier(long fd, long result);
-/* Replaces the carrier, which votesim has closed, under the same descriptor. */
-long renew_carrier(long fd, uint32_t mark);
+/* For connect(2) and listen(2). A carrier that has been used is replaced, under the same descriptor. */
+long attach_carrier(long fd, uint32_t mark);
 /* Makes a stream carrier unwritable until votesim has emptied it. */
 void fill_carrier(long fd);
 /* Returns and clears the pending error: -errno, or 0. */

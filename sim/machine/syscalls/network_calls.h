@@ -72,7 +72,7 @@ struct shared_socket {
 /* Unless noted, the arguments and the result are those of the system call, and addresses and values are in `data`. */
 enum network_call_kind {
 	CALL_OPEN, /* args: kind, family, type, protocol. Returns the mark */
-	CALL_RENEW, /* replaces a carrier that votesim has closed */
+	CALL_ATTACH, /* a stream carrier has connected */
 	CALL_CLOSED, /* a descriptor was closed. Returns the seconds to linger; args[0] becomes a handle */
 	CALL_IS_LINGERING, /* args[0]: that handle */
 	CALL_SYNC,         /* the program has sent or received */
@@ -95,10 +95,11 @@ enum network_call_kind {
 
 /* Results beyond errno. */
 enum {
-	CALL_NEEDS_CARRIER = -5000, /* repeat the call after CALL_RENEW */
+	CALL_NEEDS_CARRIER = -5000, /* repeat the call after CALL_ATTACH */
 	CALL_REFUSES_MULTICAST = -5001,
 	CALL_REFUSES_RAW = -5002,
 	CALL_REFUSES_OPTION = -5003,
+	CALL_REFUSES_NAMESPACE = -5004,
 };
 
 struct network_call {
@@ -106,7 +107,7 @@ struct network_call {
 	uint32_t kind, node, mark;
 	int32_t args[4];
 	uint32_t uid, capabilities; /* effective, of the caller */
-	uint32_t carrier;           /* the number in the name of a new carrier */
+	uint32_t carrier;           /* the number in the name of a new carrier; 0: there is none */
 	uint32_t size;              /* of `data`, in both directions */
 	uint64_t inode;             /* of that carrier */
 	int64_t result;
@@ -128,7 +129,7 @@ static inline uint32_t outbox_space(uint32_t size)
 struct received_header { /* precedes a message in a carrier */
 	uint16_t name_size, control_size;
 	uint8_t name[SOCKET_NAME_BYTES];
-	_Alignas(8) uint8_t control[64];
+	_Alignas(8) uint8_t control[96];
 };
 
 struct shared_address {
@@ -161,6 +162,8 @@ static inline uint32_t configured_holder(const struct shared_network *network, c
 	return UINT32_MAX;
 }
 
+#define CARRIER_STEM "votesim-ip-"
+
 enum carrier_end {
 	CARRIER_PROGRAM = 'p',
 	CARRIER_VOTESIM = 'v',  /* of a datagram carrier */
@@ -177,7 +180,7 @@ static inline uint32_t carrier_name(struct sockaddr_un *name, const char *prefix
 	*at++ = '\0';
 	for (int i = 0; i < 64 && prefix[i]; i++)
 		*at++ = prefix[i];
-	for (const char *stem = "votesim-ip-"; *stem; stem++)
+	for (const char *stem = CARRIER_STEM; *stem; stem++)
 		*at++ = *stem;
 	*at++ = (char)end;
 	for (int shift = 28; shift >= 0; shift -= 4)

@@ -15,6 +15,7 @@
 #include "sim/machine/syscalls/carriers.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/user_memory.h"
 #include "sim/machine/syscalls/wakeups.h"
 
@@ -123,10 +124,18 @@ static bool scatter(const struct msghdr *message, const uint8_t *from, size_t si
 
 /* ---- sending ---- */
 
+/* The kernel has moved bytes without the headers that messages need in a carrier. */
+static void warn_of_splice(void)
+{
+	refuse_because(0, "splice() or sendfile() on a datagram socket", "it is simulated only for TCP");
+}
+
 void socket_was_written(long fd)
 {
 	uint32_t mark = descriptor_mark(fd);
 
+	if (mark_kind(mark) > SOCKET_TCP)
+		warn_of_splice();
 	if (mark_kind(mark) != SOCKET_TCP)
 		return;
 	report_possible_close();
@@ -165,13 +174,16 @@ static long try_send_stream(const struct socket_transfer *transfer, const struct
 	return result;
 }
 
-/* Only requests to read are frequent. */
-static bool may_change_addresses(const struct msghdr *message)
+static void after_route_request(const struct msghdr *message)
 {
 	const struct nlmsghdr *request = message->msg_iovlen ? message->msg_iov->iov_base : NULL;
+	int type = request && message->msg_iov->iov_len >= sizeof *request ? request->nlmsg_type : RTM_NEWADDR;
 
-	return !request || message->msg_iov->iov_len < sizeof *request ||
-	       (request->nlmsg_type - RTM_BASE) % 4 != RTM_GETLINK - RTM_BASE;
+	if (type == RTM_NEWROUTE || type == RTM_NEWRULE || type == RTM_NEWNEIGH || type == RTM_NEWQDISC)
+		refuse_because(0, "adding a route, rule, neighbor or qdisc",
+			       "it has no effect on the simulated network; use a partition or link step");
+	if (type == RTM_NEWADDR || type == RTM_DELADDR || type == RTM_NEWLINK || type == RTM_DELLINK || type == RTM_SETLINK)
+		network_call(CALL_ADDRESSES_CHANGED, 0);
 }
 
 static long try_send_native(const struct socket_transfer *transfer, const struct msghdr *message, bool has_sent)
@@ -185,8 +197,8 @@ static long try_send_native(const struct socket_transfer *transfer, const struct
 		wake_except_pipe_readers();
 	else
 		wake_peer(transfer->fd);
-	if (mark_kind(transfer->mark) == SOCKET_ROUTE && may_change_addresses(message))
-		network_call(CALL_ADDRESSES_CHANGED, 0);
+	if (mark_kind(transfer->mark) == SOCKET_ROUTE)
+		after_route_request(message);
 	return result;
 }
 
@@ -279,7 +291,6 @@ static long send_datagram(const struct socket_transfer *transfer, struct sent_he
 	struct shared_network *network = &shared->network;
 	const struct msghdr *message = &transfer->message;
 	bool had_error = socket_state(transfer->mark)->error;
-	long result;
 
 	if (transfer->total > MESSAGE_MAX)
 		return -EMSGSIZE;
@@ -296,8 +307,7 @@ static long send_datagram(const struct socket_transfer *transfer, struct sent_he
 		return header->size;
 	if (had_error)
 		clear_carrier_error(transfer->fd, transfer->mark);
-	result = network_call(CALL_SEND, transfer->mark);
-	return result;
+	return network_call(CALL_SEND, transfer->mark);
 }
 
 static long send_message(const struct socket_transfer *transfer)
@@ -392,6 +402,8 @@ static void count_read(uint32_t mark, long bytes)
 
 void socket_was_read(long fd, long bytes)
 {
+	if (bytes > 0 && mark_kind(descriptor_mark(fd)) > SOCKET_TCP)
+		warn_of_splice();
 	if (bytes > 0 && has_carrier(descriptor_mark(fd)))
 		count_read(descriptor_mark(fd), bytes);
 }
@@ -449,7 +461,7 @@ static long unpack_datagram(const struct socket_transfer *transfer, struct msghd
 static long try_receive_datagram(const struct socket_transfer *transfer, struct msghdr *message)
 {
 	struct network_call *call = call_buffer();
-	long size;
+	long size, result;
 
 	if (transfer->flags & MSG_ERRQUEUE) {
 		if (socket_state(transfer->mark)->error)
@@ -462,8 +474,7 @@ static long try_receive_datagram(const struct socket_transfer *transfer, struct 
 	size = K(recvfrom, transfer->fd, call->data, sizeof call->data, (transfer->flags & MSG_PEEK) | MSG_DONTWAIT, 0, 0);
 	if (size < (long)sizeof(struct received_header))
 		return size < 0 && size != -ECONNRESET ? size : -EAGAIN;
-	const long result = unpack_datagram(transfer, message, (size_t)size);
-
+	result = unpack_datagram(transfer, message, (size_t)size);
 	if (!(transfer->flags & MSG_PEEK))
 		count_read(transfer->mark, size);
 	return result;
@@ -504,6 +515,16 @@ static void await_all_for_peek(const struct socket_transfer *transfer)
 	      "for input");
 }
 
+/* was_ready: the last wait ended although nothing could be received, as after an urgent byte. That must not repeat. */
+static enum wait_result await_input(long fd, uint64_t until_ns, bool was_ready)
+{
+	uint32_t checks = 0;
+
+	if (!until_ns)
+		return WAIT_TIMEOUT;
+	return AWAIT((checks++ || !was_ready) && is_ready(fd, POLLIN), until_ns, descriptor_wait_kind(fd, POLLIN), "for input");
+}
+
 static long receive_message(struct socket_transfer *transfer)
 {
 	const struct msghdr request = transfer->message;
@@ -537,10 +558,8 @@ static long receive_message(struct socket_transfer *transfer)
 		}
 		if (!has_waited)
 			until_ns = socket_deadline_ns(transfer->fd, transfer->flags, false);
+		outcome = await_input(transfer->fd, until_ns, has_waited);
 		has_waited = true;
-		outcome = !until_ns ? WAIT_TIMEOUT
-				    : AWAIT(is_ready(transfer->fd, POLLIN), until_ns,
-					    descriptor_wait_kind(transfer->fd, POLLIN), "for input");
 		if (outcome != WAIT_READY)
 			return done ? (long)done
 				    : socket_wait_result(transfer->context, transfer->number, outcome, until_ns);

@@ -73,6 +73,8 @@ static long open_ip_socket(int family, int type, int protocol)
 		return refuse_because(-EPERM, "socket(SOCK_RAW)", "raw sockets are not simulated");
 	if (kind == SOCK_DGRAM && protocol == (family == AF_INET ? IPPROTO_ICMP : IPPROTO_ICMPV6))
 		return refuse_because(-EACCES, "socket(IPPROTO_ICMP)", "ping is not simulated");
+	if (protocol == IPPROTO_SCTP)
+		return refuse_because(-EPROTONOSUPPORT, "socket(IPPROTO_SCTP)", "SCTP is not simulated");
 	return kind == SOCK_STREAM || kind == SOCK_DGRAM || kind == SOCK_RAW ? -EPROTONOSUPPORT : -ESOCKTNOSUPPORT;
 }
 
@@ -93,6 +95,9 @@ long sys_socket(ucontext_t *context, long number, const long args[6])
 	if (family == AF_VSOCK) /* network namespaces do not isolate it */
 		return -EAFNOSUPPORT;
 	fd = pass_to_kernel(context, number, args);
+	if (fd >= 0 && family == AF_NETLINK && protocol == NETLINK_NETFILTER)
+		refuse_because(0, "socket(NETLINK_NETFILTER)",
+			       "firewall rules have no effect on the simulated network; use a partition or link step");
 	if (fd >= 0 && family == AF_NETLINK && protocol == NETLINK_ROUTE)
 		set_mark(fd, make_mark(SOCKET_ROUTE, 0, 0));
 	return fd;
@@ -169,7 +174,7 @@ long sys_listen(ucontext_t *context, long number, const long args[6])
 	do {
 		call_buffer()->args[0] = (int32_t)args[1];
 		result = network_call(CALL_LISTEN, mark);
-	} while (result == CALL_NEEDS_CARRIER && (result = renew_carrier(args[0], mark)) == 0);
+	} while (result == CALL_NEEDS_CARRIER && (result = attach_carrier(args[0], mark)) == 0);
 	if (result == 0 && !was_listening)
 		fill_carrier(args[0]);
 	return result;
@@ -183,6 +188,9 @@ static long accept_emulated(long listener, uint32_t mark, const long args[6], lo
 
 	if (fd < 0)
 		return fd;
+	result = connect_stream_carrier(fd);
+	if (result != 0)
+		return finish_carrier(fd, result);
 	K(recvfrom, listener, call->data, sizeof call->data, MSG_DONTWAIT, 0, 0);
 	add_credentials();
 	fd = finish_carrier(fd, network_call(CALL_ACCEPT, mark));
@@ -304,7 +312,7 @@ long sys_connect(ucontext_t *context, long number, const long args[6])
 		return connect_native(context, args);
 	do
 		result = call_with_name(CALL_CONNECT, mark, args);
-	while (result == CALL_NEEDS_CARRIER && (result = renew_carrier(fd, mark)) == 0);
+	while (result == CALL_NEEDS_CARRIER && (result = attach_carrier(fd, mark)) == 0);
 	if (result == -EINPROGRESS && state->flags & SOCKET_IS_CONNECTING)
 		fill_carrier(fd);
 	if (result == -EINPROGRESS || result == -EALREADY) {

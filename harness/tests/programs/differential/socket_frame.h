@@ -41,7 +41,7 @@ static inline int first_family(bool with_unix)
 	return with_unix ? AF_UNIX : AF_INET;
 }
 
-/* A container may have no ::1, which a node would have. */
+/* A container may have no ::1. The test then sets this variable, for the node too. */
 static inline int next_family(int family)
 {
 	if (family == AF_INET6 || (family == AF_INET && getenv("DIFFERENTIAL_NO_IPV6")))

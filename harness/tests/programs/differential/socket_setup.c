@@ -248,6 +248,20 @@ CASE(connect_without_blocking)
 	}
 }
 
+CASE(connecting_is_an_edge)
+{
+	int listener = listening(AF_INET, 1), fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0), epoll = epoll_create1(0);
+	struct epoll_event event = {.events = EPOLLIN | EPOLLOUT | EPOLLET};
+
+	epoll_ctl(epoll, EPOLL_CTL_ADD, fd, &event);
+	SHOW(epoll_wait(epoll, &event, 1, 0) ? event.events : 0);
+	SHOW(connect_to(fd, listener));
+	SHOW(epoll_wait(epoll, &event, 1, LONG_MS) ? event.events : 0);
+	SHOW(epoll_wait(epoll, &event, 1, 0));
+	SHOW(write(accept(listener, NULL, NULL), BYTES("x")));
+	SHOW(epoll_wait(epoll, &event, 1, LONG_MS) ? event.events : 0);
+}
+
 CASE(names)
 {
 	FOR_ALL(family) {

@@ -2,6 +2,7 @@
 #include "socket_frame.h"
 
 #include <linux/errqueue.h>
+#include <netinet/udp.h>
 #include <sys/sendfile.h>
 
 #define MESSAGE(...) (&(struct msghdr){.msg_iov = &(struct iovec){buffer, 4}, .msg_iovlen = 1, __VA_ARGS__})
@@ -53,6 +54,7 @@ CASE(unconnected)
 		for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
 			int fd = socket(family, type, 0);
 
+			SHOW(events_of(fd, 0));
 			SHOW(send(fd, buffer, 1, MSG_NOSIGNAL));
 			SHOW(write(fd, buffer, 1));
 			SHOW(caught);
@@ -192,8 +194,6 @@ CASE(much_data)
 				_exit(1);
 		SHOW(reap(child));
 		SHOW(read(pair.server, buffer, 1));
-		while (family != AF_UNIX && send(pair.server, buffer, 1, MSG_NOSIGNAL) > 0)
-			usleep(1000);
 		free(data);
 	}
 }
@@ -316,6 +316,14 @@ CASE(packet_info)
 	send(pair.client, BYTES("x"), 0);
 	SHOW(recvmsg(pair.server, message, 0));
 	SHOW(((struct in_pktinfo *)CMSG_DATA(CMSG_FIRSTHDR(message)))->ipi_addr.s_addr);
+	set_int(pair.server, SOL_SOCKET, SO_TIMESTAMP, 1);
+	set_int(pair.client, IPPROTO_UDP, UDP_CORK, 1);
+	send(pair.client, BYTES("x"), 0);
+	send(pair.client, BYTES("y"), 0);
+	set_int(pair.client, IPPROTO_UDP, UDP_CORK, 0);
+	message->msg_controllen = sizeof control;
+	SHOW(recvmsg(pair.server, message, 0));
+	SHOW(labs(((struct timeval *)CMSG_DATA(CMSG_FIRSTHDR(message)))->tv_sec - time(NULL)) < 10);
 }
 
 CASE(a_passed_socket_keeps_its_state)
