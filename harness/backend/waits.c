@@ -326,7 +326,7 @@ int main(int count, char **arguments)
 		result = waits[i].wait();
 		clock_gettime(CLOCK_MONOTONIC, &end);
 		printf("%s: %d after %ld ms\n", waits[i].name, result,
-		       (end.tv_sec - begin.tv_sec) * 1000 + (end.tv_nsec - begin.tv_nsec) / 1000000);
+		       ((end.tv_sec - begin.tv_sec) * 1000000000 + end.tv_nsec - begin.tv_nsec) / 1000000);
 	}
 	return 0;
 }

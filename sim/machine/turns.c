@@ -47,6 +47,7 @@
 #define SAMPLE_PERIOD_NS 1000000u
 /* CPU time after which a thread loses its turn. Under --speed the clock has to keep up with real time. */
 #define TURN_CPU_NS (10 * SECOND_NS)
+#define OVERDUE_TURN_CPU_NS SECOND_NS /* on Linux, a timer would have interrupted it by now */
 #define PACED_TURN_CPU_NS (SECOND_NS / 10)
 #define PACE_SLICE_NS (SECOND_NS / 50)   /* the longest sleep, and so the latency of input from the host */
 #define PACE_LAG_MAX_NS (SECOND_NS / 10) /* a clock that is further behind real time does not catch up */
@@ -507,8 +508,13 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 		/* The short limit restarts at each system call: a thread changes the shared state during one. */
 		if (!limit_ns || (is_paced && calls != shared->calls))
 			limit_ns = used_ns + (is_paced ? PACED_TURN_CPU_NS : TURN_CPU_NS);
-		if (!last_call_ns || calls != shared->calls)
+		if (!last_call_ns || calls != shared->calls) {
 			last_call_ns = used_ns;
+			thread->signal_due_ns = 0;
+		}
+		if (thread->signal_due_ns && used_ns - last_call_ns > thread->signal_due_ns &&
+		    used_ns - last_call_ns > OVERDUE_TURN_CPU_NS)
+			return false;
 		quiet_ns = used_ns - last_call_ns + (thread->has_tight_loop ? SAMPLE_AFTER_CPU_NS : 0);
 		if (quiet_ns >= SAMPLE_AFTER_CPU_NS)
 			request_sample(thread);

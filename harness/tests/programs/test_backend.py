@@ -78,7 +78,7 @@ alarm: 1 after 1000 ms
 setitimer: 1 after 250 ms
 futex: 110 after 250 ms
 SO_RCVTIMEO: 11 after 250 ms
-spinning: 0 after 251 ms""".splitlines()
+spinning: 0 after 250 ms""".splitlines()
 
 
 def test_every_timed_wait_uses_virtual_time(clients):
@@ -95,7 +95,7 @@ def test_every_timed_wait_ends_in_running_time_and_under_speed(clients, options)
     assert time.monotonic() - begin < 8
     assert [line.split(" after ")[0] for line in lines] == [line.split(" after ")[0] for line in WAITS]
     for line, least in zip(lines, WAITS):
-        assert int(line.split()[-2]) >= int(least.split()[-2]) - (least.startswith("spinning")), line
+        assert int(line.split()[-2]) >= int(least.split()[-2]), line
 
 
 @pytest.mark.parametrize("wait", ["timerfd", "timer_create thread"])

@@ -3,6 +3,7 @@
 import difflib
 import pathlib
 import subprocess
+import sys
 
 import pytest
 
@@ -10,16 +11,42 @@ from .test_backend import output_of, run_backend
 
 pytestmark = pytest.mark.needs("a C compiler")
 
-SOURCES = sorted((pathlib.Path(__file__).parent / "differential").glob("*.c"))
+HERE = pathlib.Path(__file__).parent / "differential"
 
 
-@pytest.mark.parametrize("source", SOURCES, ids=lambda source: source.stem)
-def test_a_node_answers_as_the_kernel_does(source, tmp_path):
-    program = str(tmp_path / source.stem)
+def build(source, directory):
+    program = str(directory / source.stem)
     subprocess.run(["gcc", "-Wall", "-Wextra", "-pthread", "-o", program, source], check=True)
-    native = subprocess.run([program], capture_output=True, text=True, timeout=120, stdin=subprocess.DEVNULL)
-    assert native.returncode == 0, native.stdout
-    events = run_backend("--", program)
+    return program
+
+
+def assert_same_as_native(events, *command):
+    native = subprocess.run(command, capture_output=True, text=True, timeout=120, stdin=subprocess.DEVNULL)
+    assert native.returncode == 0 and native.stdout.count("\n") > 2, native.stdout
     differences = "\n".join(difflib.unified_diff(native.stdout.splitlines(), output_of(events), "native", "node", n=2, lineterm=""))
     assert not differences, differences
+
+
+@pytest.mark.parametrize("source", sorted(HERE.glob("*.c")), ids=lambda source: source.stem)
+def test_a_node_answers_as_the_kernel_does(source, tmp_path):
+    program = build(source, tmp_path)
+    events = run_backend("--", program)
+    assert_same_as_native(events, program)
     assert run_backend("--", program) == events
+
+
+def test_the_preload_engine_follows_a_duplicated_timerfd(tmp_path):
+    command = build(HERE / "timers.c", tmp_path), "timers_through_libc"
+    assert_same_as_native(run_backend("-r", "--", *command), *command)
+
+
+def test_an_overdue_timer_interrupts_a_computation_with_a_warning():
+    code = """if True:
+        import signal, sys
+        signal.signal(signal.SIGALRM, lambda *_: sys.exit("interrupted"))
+        signal.setitimer(signal.ITIMER_REAL, 0.05)
+        count = 0
+        while True:
+            count += 1"""
+    warning, result = output_of(run_backend("--", sys.executable, "-c", code))
+    assert "may not be reproducible" in warning and result == "interrupted"

@@ -2,6 +2,7 @@
  * alarm(), POSIX timers and timerfd. They live in the shared page; votesim sends the signal or writes to the
  * descriptor.
  */
+#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -291,11 +292,52 @@ EXPORT int timerfd_create(clockid_t clock, int flags)
 	return fd;
 }
 
+static bool is_timerfd(int fd)
+{
+	return descriptors && fd >= 0 && fd < DESCRIPTORS_MAX && descriptors[fd].timer;
+}
+
+/* Status flags belong to the open file, and O_APPEND means nothing to a timer. */
+static bool is_copy_of(int fd, int timerfd)
+{
+	int flags = fcntl(timerfd, F_GETFL), before = fcntl(fd, F_GETFL);
+	bool has_changed;
+
+	if (fd == timerfd || flags < 0 || flags != before)
+		return false;
+	fcntl(timerfd, F_SETFL, flags ^ O_APPEND);
+	has_changed = fcntl(fd, F_GETFL) != before;
+	fcntl(timerfd, F_SETFL, flags);
+	return has_changed;
+}
+
+/* Another descriptor for the same open file; -1: there is none. `is_known`: one that has an entry. */
+static int find_copy(int fd, bool is_known)
+{
+	DIR *open_files = opendir("/proc/self/fd");
+	const struct dirent *entry;
+	int copy = -1;
+
+	while (open_files && copy < 0 && (entry = readdir(open_files))) {
+		long other = entry->d_name[0] == '.' ? DESCRIPTORS_MAX : strtol(entry->d_name, NULL, 10);
+
+		if (other < DESCRIPTORS_MAX && is_timerfd((int)other) == is_known &&
+		    (is_known ? is_copy_of(fd, (int)other) : is_copy_of((int)other, fd)))
+			copy = (int)other;
+	}
+	if (open_files)
+		closedir(open_files);
+	return copy;
+}
+
+/* An open file has one entry, under one of its descriptors. */
 static struct timerfd_entry *descriptor_of(int fd)
 {
-	if (descriptors && fd >= 0 && fd < DESCRIPTORS_MAX && descriptors[fd].timer)
-		return &descriptors[fd];
-	errno = EINVAL;
+	int known = is_timerfd(fd) ? fd : descriptors ? find_copy(fd, true) : -1;
+
+	if (known >= 0)
+		return &descriptors[known];
+	errno = fcntl(fd, F_GETFD) < 0 ? EBADF : EINVAL;
 	return NULL;
 }
 
@@ -328,12 +370,24 @@ EXPORT int timerfd_gettime(int fd, struct itimerspec *remaining)
 	return 0;
 }
 
+static void release_timerfd(int fd)
+{
+	struct timerfd_entry entry = descriptors[fd];
+	bool is_inherited = atomic_load(&entry.timer->pid) != atomic_load(&my_slot()->pid);
+	int copy = is_inherited ? -1 : find_copy(fd, false);
+
+	descriptors[fd].timer = NULL;
+	if (copy >= 0) {
+		descriptors[copy] = entry;
+		entry.timer->number = copy;
+	} else if (!is_inherited) {
+		free_timer(entry.timer);
+	}
+}
+
 EXPORT int close(int fd)
 {
-	if (page && descriptors && fd >= 0 && fd < DESCRIPTORS_MAX && descriptors[fd].timer) {
-		if (atomic_load(&descriptors[fd].timer->pid) == atomic_load(&my_slot()->pid)) /* else inherited */
-			free_timer(descriptors[fd].timer);
-		descriptors[fd].timer = NULL;
-	}
+	if (page && is_timerfd(fd))
+		release_timerfd(fd);
 	return REAL(close)(fd);
 }

@@ -31,8 +31,10 @@ static long submit_one(const struct completion_ring *ring, struct iocb *const *e
 		return result;
 	while (ring->tail == tail)
 		K(nanosleep, &interval, 0);
-	if (request->aio_flags & IOCB_FLAG_RESFD) /* it is signalled just after the ring */
+	if (request->aio_flags & IOCB_FLAG_RESFD) { /* it is signalled just after the ring */
 		K(poll, (&(struct pollfd){(int)request->aio_resfd, POLLIN, 0}), 1, EVENTFD_TIMEOUT_MS);
+		wake_node();
+	}
 	if (request->aio_lio_opcode == IOCB_CMD_PWRITE || request->aio_lio_opcode == IOCB_CMD_PWRITEV)
 		descriptor_written(request->aio_fildes);
 	return result;
@@ -45,7 +47,7 @@ SYSCALL_HANDLER(sys_io_submit)
 	while (result >= 0 && submitted < args[1] &&
 	       (result = submit_one((const void *)args[0], (struct iocb *const *)args[2] + submitted)) == 1)
 		submitted++;
-	wake_node();
+	wake_image();
 	return submitted ? submitted : result;
 }
 

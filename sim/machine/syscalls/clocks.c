@@ -1,6 +1,8 @@
 #include "sim/machine/syscalls/clocks.h"
 
 #include <errno.h>
+#include <fcntl.h>
+#include <linux/sched.h>
 #include <sys/timex.h>
 
 #include "sim/machine/syscalls/cpu_time.h"
@@ -18,6 +20,50 @@
 #define COARSE_RESOLUTION_NS (4 * MILLISECOND_NS)
 #define NO_CLOCK_CHANGES "clock jumps are not simulated"
 
+/* ---- time namespaces ---- */
+
+static uint64_t namespace_offsets_ns[2]; /* of the monotonic clocks and of the boot time; modulo 2^64 */
+
+/* Skips to the next number, which may be negative, and past it. */
+static uint64_t parse_next_number(const char **at)
+{
+	bool is_negative = false;
+	uint64_t value = 0;
+
+	for (; **at && (**at < '0' || **at > '9'); ++*at)
+		is_negative = **at == '-';
+	for (; **at >= '0' && **at <= '9'; ++*at)
+		value = 10 * value + (uint64_t)(**at - '0');
+	return is_negative ? -value : value;
+}
+
+void load_clock_offsets(void)
+{
+	char text[128] = {0};
+	const char *at = text;
+	long fd = shared->uses_time_namespaces
+			  ? K(openat, AT_FDCWD, "/proc/self/timens_offsets", O_RDONLY | O_CLOEXEC)
+			  : -1;
+
+	if (fd < 0)
+		return;
+	K(read, fd, text, sizeof text - 1);
+	K(close, fd);
+	for (int i = 0; i < 2; i++) {
+		namespace_offsets_ns[i] = parse_next_number(&at) * SECOND_NS;
+		namespace_offsets_ns[i] += parse_next_number(&at);
+	}
+}
+
+SYSCALL_HANDLER(sys_setns)
+{
+	long result = pass_to_kernel(context, number, args);
+
+	if (result == 0 && (!(int)args[1] || args[1] & CLONE_NEWTIME))
+		load_clock_offsets();
+	return result;
+}
+
 /* ---- conversions ---- */
 
 bool is_wall_clock(clockid_t clock)
@@ -28,10 +74,13 @@ bool is_wall_clock(clockid_t clock)
 
 uint64_t clock_base_ns(long clock)
 {
-	return (uint64_t)(clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI ||
-					  clock == CLOCK_REALTIME_ALARM
-				  ? shared->boots[node].realtime_ns
-				  : shared->boots[node].monotonic_ns);
+	const struct shared_boot *boot = &shared->boots[node];
+
+	if (clock == CLOCK_REALTIME || clock == CLOCK_REALTIME_COARSE || clock == CLOCK_TAI ||
+	    clock == CLOCK_REALTIME_ALARM)
+		return (uint64_t)boot->realtime_ns;
+	return (uint64_t)boot->monotonic_ns +
+	       namespace_offsets_ns[clock == CLOCK_BOOTTIME || clock == CLOCK_BOOTTIME_ALARM];
 }
 
 uint64_t deadline_ns(long clock, const struct __kernel_timespec *time)

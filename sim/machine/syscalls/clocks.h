@@ -44,6 +44,8 @@ bool is_wall_clock(clockid_t clock);
 uint64_t clock_base_ns(long clock);
 /* The virtual time at which `clock` shows `time`. */
 uint64_t deadline_ns(long clock, const struct __kernel_timespec *time);
+/* In a new process, or after exec(): it may be in a new time namespace. */
+void load_clock_offsets(void);
 uint64_t real_now_ns(void); /* the host's clock, as in file timestamps */
 
 /* These also run without a system call, in place of the vDSO's functions. Like those, they do not check pointers. */

@@ -229,6 +229,7 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 	my_slot()->image = ++shared->images;
 	my_slot()->clear_tid = 0;
 	atomic_store(&my_slot()->alive, 0);
+	load_clock_offsets();
 	load_cpu_time();
 	load_timers();
 	seed_random();

@@ -15,7 +15,7 @@
 struct proc_text {
 	long source, to;
 	uint64_t written;
-	uint32_t id; /* of the process or thread */
+	uint32_t id;                        /* of the process or thread */
 	const struct shared_thread *thread; /* NULL: the file is not about a thread of the simulation */
 	bool is_task;                       /* about one thread, not its process */
 	size_t size;
@@ -145,9 +145,20 @@ static char state_of(const struct proc_text *text, char in_kernel)
 		return in_kernel;
 	if (!thread)
 		return 'S';
-	if (atomic_load(&thread->state) != THREAD_BLOCKED || thread->until_ns <= now_ns() || thread->spin)
+	if (atomic_load(&thread->state) != THREAD_BLOCKED || thread->until_ns <= now_ns() ||
+	    (thread->spin && thread->spin_until_ns > now_ns()))
 		return 'R';
 	return (thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX) && thread->is_woken ? 'R' : 'S';
+}
+
+/* Many wake-ups are needless, and only the woken thread can tell. So it runs before its state is shown. */
+static void let_woken_thread_run(const struct shared_thread *thread)
+{
+	if (thread && atomic_load(&thread->state) == THREAD_BLOCKED && !thread_data()->spawned &&
+	    (thread->must_recheck || thread->may_have_input ||
+	     ((waits_for_input(thread) || thread->kind == WAIT_PIPE) &&
+	      thread->seen_wakeups != wakeups_for(shared, thread))))
+		yield_turn(after_ns(1), WAIT_TIME, "for its turn");
 }
 
 static uint64_t start_ticks(const struct shared_thread *thread)
@@ -172,9 +183,10 @@ static uint64_t cpu_time_ns(const struct proc_text *text, unsigned index)
 static bool put_stat_field(struct proc_text *text, unsigned index, const char *in_kernel)
 {
 	static const char fixed[][10] = {
-		[10] = "0", [11] = "0", [12] = "0",           [13] = "0",            [18] = "20",
-		[19] = "0", [23] = VIRTUAL_BYTES, [24] = RESIDENT_PAGES, [29] = "0", [30] = "0",
-		[32] = "0", [35] = "0", [39] = "0",           [42] = "0",
+		[10] = "0",  [11] = "0", [12] = "0",           [13] = "0",
+		[18] = "20", [19] = "0", [23] = VIRTUAL_BYTES, [24] = RESIDENT_PAGES,
+		[29] = "0",  [30] = "0", [32] = "0",           [35] = "0",
+		[39] = "0",  [42] = "0",
 	};
 	const char state = state_of(text, *in_kernel);
 
@@ -305,7 +317,7 @@ static void print_smaps(struct proc_text *text)
 
 /* ---- which file is it? ---- */
 
-#define NO_PRESSURE                                   \
+#define NO_PRESSURE                                        \
 	"some avg10=0.00 avg60=0.00 avg300=0.00 total=0\n" \
 	"full avg10=0.00 avg60=0.00 avg300=0.00 total=0\n"
 
@@ -317,7 +329,8 @@ static const struct proc_view {
 } views[] = {
 	{"", "uptime", print_uptime, NULL},
 	{"", "stat", print_machine_stat, NULL},
-	{"", "vmstat", NULL, "nr_free_pages 786432\npgpgin 0\npgpgout 0\npswpin 0\npswpout 0\npgfault 0\npgmajfault 0\n"},
+	{"", "vmstat", NULL,
+	 "nr_free_pages 786432\npgpgin 0\npgpgout 0\npswpin 0\npswpout 0\npgfault 0\npgmajfault 0\n"},
 	{"", "diskstats", NULL, ""},
 	{"", "interrupts", NULL, "           CPU0       CPU1\n"},
 	{"", "softirqs", NULL, "           CPU0       CPU1\n"},
@@ -377,6 +390,7 @@ bool proc_text_write(const char *path, long source, long to)
 		id = parse_id(&path);
 	}
 	text.id = id;
+	let_woken_thread_run(id ? find_thread(id) : NULL);
 	text.thread = id ? find_thread(id) : NULL;
 	for (const struct proc_view *view = views; view < views + VIEW_COUNT; view++) {
 		const char *directory = view->directory ? view->directory : "";

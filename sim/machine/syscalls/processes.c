@@ -5,6 +5,7 @@
 
 #include <errno.h>
 #include <linux/futex.h>
+#include <linux/sched.h>
 #include <sched.h>
 #include <sys/wait.h>
 
@@ -17,6 +18,7 @@
 #include "sim/machine/syscalls/counter_files.h"
 #include "sim/machine/syscalls/cpu_time.h"
 #include "sim/machine/syscalls/timers.h"
+#include "sim/machine/syscalls/clocks.h"
 
 uint32_t read_host_pid(void)
 {
@@ -173,6 +175,7 @@ static long clone_process(greg_t *registers, const long args[6])
 	my_slot()->pid = my_slot()->tid = (uint32_t)K(getpid);
 	my_slot()->host_pid = read_host_pid();
 	acquire_turn();
+	load_clock_offsets();
 	load_cpu_time();
 	load_timers();
 	seed_random();
@@ -185,6 +188,7 @@ static long clone_process(greg_t *registers, const long args[6])
 /* Threads are identified by their pid on the node, which another pid namespace would make ambiguous. */
 long sys_unshare(ucontext_t *context, long number, const long args[6])
 {
+	shared->uses_time_namespaces |= (args[0] & CLONE_NEWTIME) != 0;
 	return args[0] & CLONE_NEWPID ? refuse(-EPERM, "unshare(CLONE_NEWPID)")
 				      : pass_to_kernel(context, number, args);
 }

@@ -97,9 +97,10 @@ struct shared_thread {
 	uint32_t futex_count, futex_index; /* how many futexes it waits for, and which one woke it */
 	uint32_t blocks_sigsys;            /* as the program sees it */
 	uint32_t can_be_sampled, has_tight_loop;
-	uint32_t lock_owner; /* the pid that holds the record lock that it waits for */
-	uint64_t semaphore;  /* what it waits for in semop() */
-	uint64_t directed;   /* pending signals that were sent to this thread */
+	uint32_t lock_owner;    /* the pid that holds the record lock that it waits for */
+	uint64_t semaphore;     /* what it waits for in semop() */
+	uint64_t signal_due_ns; /* when it was last sampled: the time to its next timer signal; 0: unknown */
+	uint64_t directed;      /* pending signals that were sent to this thread */
 	struct cpu_time thread_time, process_time, children_time;
 	uint32_t cpu;         /* the value of shared.cpu that it last applied */
 	uint32_t image;       /* equal for processes with no exec() between them */
@@ -176,6 +177,7 @@ struct shared {
 	uint32_t slots_used;    /* slots from this index on were never used */
 	uint32_t uses_seccomp;  /* instead of syscall user dispatch */
 	uint32_t is_unisolated; /* nodes have no namespaces */
+	uint32_t uses_time_namespaces;
 	struct {
 		uint64_t device, watchdog, sysrq;
 	} power_files;

@@ -11,14 +11,18 @@
 
 /* ---- masks and stacks ---- */
 
+static struct shared_thread *callers_slot(void)
+{
+	return thread_data()->spawned ? thread_data()->spawned : my_slot();
+}
+
 static void set_mask(ucontext_t *context, uint64_t mask)
 {
 	uint64_t before = *program_mask(context);
 	siginfo_t info;
 
 	*program_mask(context) = thread_data()->blocked = mask & ~UNBLOCKABLE;
-	if (!thread_data()->spawned)
-		my_slot()->blocks_sigsys = (mask & SIGNAL_BIT(SIGSYS)) != 0;
+	callers_slot()->blocks_sigsys = (mask & SIGNAL_BIT(SIGSYS)) != 0;
 	if (!my_slot()->blocks_sigsys && pop_held_sigsys(&info))
 		queue_own_signal(&info, my_slot()->tid);
 	if (before & ~mask)
@@ -28,7 +32,7 @@ static void set_mask(ucontext_t *context, uint64_t mask)
 SYSCALL_HANDLER(sys_sigprocmask)
 {
 	const uint64_t *set = (const void *)args[1];
-	uint64_t before = *program_mask(context) | (my_slot()->blocks_sigsys ? SIGNAL_BIT(SIGSYS) : 0);
+	uint64_t before = *program_mask(context) | (callers_slot()->blocks_sigsys ? SIGNAL_BIT(SIGSYS) : 0);
 	int how = (int)args[0];
 
 	if (args[3] != sizeof *set)

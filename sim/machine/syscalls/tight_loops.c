@@ -104,6 +104,7 @@ void sample_thread(ucontext_t *context)
 	if (real_cpu_time_ns() - samples->real_cpu_ns < SAMPLE_DISTANCE_NS)
 		return;
 	note_kernel_mask(*program_mask(context));
+	my_slot()->signal_due_ns = time_to_next_signal_ns();
 	if (my_slot()->is_preempted)
 		serve_preempted(samples);
 	else if (is_in_tight_loop(samples, &context->uc_mcontext))

@@ -294,16 +294,27 @@ bool cpu_timer_is_armed(void)
 	return has_cpu_timers;
 }
 
-uint64_t cpu_time_to_next_timer_ns(void)
+static uint64_t least_time_left_ns(bool only_cpu_time)
 {
 	uint64_t least_ns = SHARED_NEVER;
 
 	FOR_EACH_OWN_TIMER(timer)
 	{
-		if (can_wake(timer) && counts_cpu_time(timer) && time_left_ns(timer) < least_ns)
+		if (timer->signal && can_wake(timer) && (counts_cpu_time(timer) || !only_cpu_time) &&
+		    time_left_ns(timer) < least_ns)
 			least_ns = time_left_ns(timer);
 	}
 	return least_ns;
+}
+
+uint64_t cpu_time_to_next_timer_ns(void)
+{
+	return least_time_left_ns(true);
+}
+
+uint64_t time_to_next_signal_ns(void)
+{
+	return least_time_left_ns(false);
 }
 
 /* ---- settings ---- */

@@ -28,6 +28,8 @@ void fire_timers(void);
 bool cpu_timer_is_armed(void);
 /* The CPU time that the caller can use before a timer expires; SHARED_NEVER: any. */
 uint64_t cpu_time_to_next_timer_ns(void);
+/* The same for timers on any clock that send a signal, if virtual time passed while it computes. */
+uint64_t time_to_next_signal_ns(void);
 
 /* In the parent: a child inherits only the timerfds. */
 void share_timers_with(uint32_t child);

@@ -2,7 +2,6 @@
 #include "frame.h"
 
 #include <sys/epoll.h>
-#include <sys/socket.h>
 #include <sys/timerfd.h>
 #include <sys/uio.h>
 
@@ -214,6 +213,20 @@ CASE(timerfd_counts)
 	usleep(5000);
 	timerfd_settime(fd, 0, SETTING(0, 0), NULL);
 	SHOW(is_readable(fd, 5));
+}
+
+/* Both engines must pass this one. */
+CASE(timers_through_libc)
+{
+	int fd = timerfd_create(CLOCK_MONOTONIC, 0), copy = dup(fd);
+	struct itimerval old;
+
+	SHOW(timerfd_settime(copy, 0, SETTING(5, 5), NULL));
+	close(fd);
+	SHOW(is_readable(copy, LONG_MS));
+	SHOW(timerfd_settime(fd, 0, SETTING(5, 5), NULL));
+	SHOW(setitimer(ITIMER_REAL, ITIMER(2000000, 0), NULL));
+	SHOW(RAW(setitimer, ITIMER_REAL, NULL, &old));
 }
 
 CASE(timerfd_belongs_to_the_open_file)
