@@ -20,10 +20,10 @@ packages_of() {
 	test-all) echo python3-pip python3-venv python3-setuptools python3-wheel cmake valgrind libc6-dbg zsh spin pcs crmsh fence-agents python3-distributed ruby-activesupport \
 		qemu-user gcc-s390x-linux-gnu libc6-dev-s390x-cross gcc-i686-linux-gnu libc6-dev-i386-cross
 		packages_of stacks
-		packages_of libclang && packages_of report && packages_of deb && packages_of systems ;;
+		packages_of libclang && packages_of coverage && packages_of report && packages_of deb && packages_of systems ;;
 	stacks) echo redis-server redis-sentinel etcd-server mariadb-server galera-4 rsync iproute2 iputils-arping \
 		postgresql pacemaker pacemaker-cli-utils resource-agents resource-agents-paf ;;
-	clang) echo clang libclang-rt-dev ;;
+	clang) echo clang libclang-rt-dev llvm ;;
 	libclang) echo python3-clang ;;
 	coverage) echo gcovr lcov ;;
 	format) echo clang-format ;;

@@ -427,6 +427,7 @@ static void observe_run(const struct judge *judge)
 		if (check->timed_at)
 			always_run_end(judge);
 		programs_run_end(judge);
+		sanitizer_rules_run_end(judge);
 		inert_run_end(judge);
 		checked_run_end(judge);
 		break;

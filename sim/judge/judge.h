@@ -145,6 +145,7 @@ struct check {
 	uint64_t fault_began_ns;        /* the last step that is no `wait` */
 	uint64_t warned[WARNINGS_KEPT]; /* digests of the latest warnings' kinds and places */
 	uint64_t warning_count;
+	uint64_t misaligned_places; /* that UBSan has reported in corosync */
 	uint64_t rested_ns;
 	uint64_t remarked; /* the words of the last remark, as a number */
 	uint32_t client_count;

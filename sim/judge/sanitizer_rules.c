@@ -44,23 +44,24 @@ static void check_report_line(const struct judge *judge)
 	judge_tell(judge, &verdict);
 }
 
-static void warn_of_misalignment(const struct judge *judge)
-{
-	struct verdict verdict;
-
-	if (!judge_warning(judge, &verdict, WARNING_MISALIGNED, judge->scenario->at))
-		return;
-	say_text(verdict.came, judge->seen->text);
-	warning_report(
-		judge, &verdict,
-		"x86-64 tolerates them: build with -fno-sanitize=alignment to hide them, or pass --strict to fail "
-		"on them");
-}
-
 void sanitizer_rules_observe(const struct judge *judge)
 {
 	if (judge->seen->number & LOG_SANITIZER)
 		check_report_line(judge);
 	else if (judge->seen->number & LOG_MISALIGNED)
-		warn_of_misalignment(judge);
+		judge->check->misaligned_places++;
+}
+
+void sanitizer_rules_run_end(const struct judge *judge)
+{
+	const uint64_t count = judge->check->misaligned_places;
+	struct verdict verdict;
+
+	if (!count || !judge_warning(judge, &verdict, WARNING_MISALIGNED, judge->scenario->at))
+		return;
+	say(verdict.came, "UBSan reports misaligned accesses at %llu place%s in corosync, which x86-64 tolerates",
+	    (unsigned long long)count, count == 1 ? "" : "s");
+	warning_report(judge, &verdict,
+		       "build with -fno-sanitize=alignment to hide them, or pass --strict to fail on them; "
+		       "--trace FILE --trace-all lists the places");
 }

@@ -7,6 +7,7 @@
 
 /* For OBSERVE_LOG. */
 void sanitizer_rules_observe(const struct judge *judge);
+void sanitizer_rules_run_end(const struct judge *judge);
 
 /* Then the first line of `came` is its place, which identifies the defect. The other lines are its stack. */
 static inline bool verdict_is_sanitizer_report(const struct verdict *verdict)

@@ -284,7 +284,6 @@ void backend_send(struct backend *backend, const struct outgoing *outgoing)
 		backend_emit(backend, &(struct incoming){.kind = IN_STOPPED, .node = outgoing->node});
 		break;
 	case OUT_END:
-		sanitizer_logs_summarize(backend->sanitizers);
 		backend_signal_programs(backend, SIGTERM);
 		backend->kill_ns = engine_now_ns(backend->engine) + KILL_DELAY_NS;
 		break;

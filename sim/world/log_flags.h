@@ -12,7 +12,7 @@ enum log_flag {
 	LOG_UBSAN = 4,       /* the report is UBSan's, not AddressSanitizer's */
 	LOG_OF_COROSYNC = 8, /* it is about a real daemon or its libraries, not about a program of the scenario */
 	LOG_REPEATED = 16,   /* an earlier report of the run has the same place */
-	LOG_MISALIGNED = 32, /* the summary of UBSan's reports about alignment in corosync */
+	LOG_MISALIGNED = 32, /* a place in corosync at which UBSan reports a misaligned access; once in a run */
 };
 
 #define LOG_PART_SEPARATOR " | "

@@ -156,9 +156,9 @@ def sanitized_corosync(tmp_path_factory):
 
 def test_misalignment_in_corosync_is_one_warning(program, tree):
     """The daemon also leaks memory, and stops cleanly."""
-    done = votesim(program, "run", "--real=.", "s.yaml", cwd=tree)
-    note = f"UBSan reports misaligned accesses at 2 places in corosync: probe.c:{line_of(PROBE, 'misaligned')}:"
-    assert done.returncode == 0 and done.stdout.count("warning [misaligned]") == 1 and note in words(done.stdout), done.stdout + done.stderr
+    done = votesim(program, "run", "--real=.", "--trace", "-", "--trace-all", "s.yaml", cwd=tree)
+    assert done.returncode == 0 and done.stderr.count("warning [misaligned]") == 1 and "at 2 places in corosync" in done.stderr, done.stderr
+    assert done.stdout.count(f"misaligned access at probe.c:{line_of(PROBE, 'misaligned')}:") == 1
 
 
 @pytest.mark.full

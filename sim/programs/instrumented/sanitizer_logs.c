@@ -15,7 +15,6 @@
 
 #define REPORT_BYTES_MAX (256u << 10)
 #define LOGS_OPEN_MAX 256u /* then the oldest is closed */
-#define EXAMPLES_MAX 3u
 
 struct sanitizer_log {
 	int fd;
@@ -75,6 +74,26 @@ void sanitizer_logs_close(struct sanitizer_logs *logs)
 
 /* ---- reports ---- */
 
+/* corosync has hundreds of these in every daemon, so each place is logged once, without its stack. */
+static void handle_misalignment(struct sanitizer_logs *logs, const struct sanitizer_log *log, const char *place)
+{
+	const uint32_t known = logs->misaligned.count;
+	const size_t size = strcspn(place, " ");
+	char *path, *text;
+
+	if (texts_number(&logs->misaligned, place, size) < known)
+		return;
+	path = text_format("%.*s", (int)size, place);
+	text = text_format("misaligned access at %s", basename(path));
+	logs->emit(logs->ctx, &(struct incoming){.kind = IN_LOG,
+						 .node = log->node,
+						 .is_notable = LOG_MISALIGNED,
+						 .data = text,
+						 .size = strlen(text)});
+	free(text);
+	free(path);
+}
+
 /* `summary` is the report's last line: "SUMMARY: UndefinedBehaviorSanitizer: misaligned-pointer-use FILE:LINE:COLUMN in" */
 static void handle_report(struct sanitizer_logs *logs, const struct sanitizer_log *log, const char *report,
 			  const char *summary)
@@ -83,8 +102,7 @@ static void handle_report(struct sanitizer_logs *logs, const struct sanitizer_lo
 	const char *place = log->is_corosync ? strstr(summary, misaligned) : NULL;
 
 	if (place) {
-		place += sizeof misaligned - 1;
-		(void)texts_number(&logs->misaligned, place, strcspn(place, " "));
+		handle_misalignment(logs, log, place + sizeof misaligned - 1);
 		return;
 	}
 	logs->emit(logs->ctx,
@@ -200,30 +218,4 @@ void sanitizer_logs_collect(struct sanitizer_logs *logs)
 		free(entries);
 	for (uint32_t i = 0; i < logs->count; i++)
 		read_log(logs, &logs->open[i]);
-}
-
-void sanitizer_logs_summarize(struct sanitizer_logs *logs)
-{
-	const uint32_t count = logs->misaligned.count;
-	struct text_stream stream;
-	FILE *to;
-
-	if (!count)
-		return;
-	to = text_open(&stream);
-	fprintf(to, "UBSan reports misaligned accesses at %u place%s in corosync", count, count == 1 ? "" : "s");
-	for (uint32_t i = 0; i < count && i < EXAMPLES_MAX; i++) {
-		size_t size;
-		const char *place = texts_get(&logs->misaligned, i, &size), *slash = memrchr(place, '/', size);
-		const char *name = slash ? slash + 1 : place;
-
-		fprintf(to, "%s%.*s", i ? ", " : ": ", (int)(place + size - name), name);
-	}
-	if (count > EXAMPLES_MAX)
-		fprintf(to, " and %u more", count - EXAMPLES_MAX);
-	text_close(&stream);
-	logs->emit(logs->ctx,
-		   &(struct incoming){
-			   .kind = IN_LOG, .is_notable = LOG_MISALIGNED, .data = stream.text, .size = stream.size});
-	free(stream.text);
 }

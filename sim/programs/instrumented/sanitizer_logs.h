@@ -15,7 +15,5 @@ struct sanitizer_logs *sanitizer_logs_open(uint32_t node_count, void (*emit)(voi
 void sanitizer_logs_close(struct sanitizer_logs *logs);
 /* Emits the reports that have been completed since the last call. */
 void sanitizer_logs_collect(struct sanitizer_logs *logs);
-/* After the last step: emits one input for all misaligned accesses of corosync, if there were any. */
-void sanitizer_logs_summarize(struct sanitizer_logs *logs);
 
 #endif

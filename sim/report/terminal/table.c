@@ -17,6 +17,7 @@
 #include "sim/scenario/node_lists.h"
 #include "sim/judge/named_verdicts.h"
 #include "sim/report/words/observations.h"
+#include "sim/world/log_flags.h"
 
 #define TIME_WIDTH 13u /* "  123.456789 " and a blank */
 #define CELL_MIN 8u
@@ -472,7 +473,7 @@ static bool is_told(const struct scenario *scenario, const struct observation *o
 	case OBSERVE_FENCED:
 		return true;
 	case OBSERVE_LOG: /* what people want to know of it */
-		return observation->number != 0;
+		return observation->number & (LOG_NOTABLE | LOG_SANITIZER);
 	case OBSERVE_DEVICE:
 		return observation->number != DEVICE_CASTS_VOTE && observation->number != DEVICE_CASTS_NO_VOTE &&
 		       observation->number != DEVICE_IS_HEARD;
