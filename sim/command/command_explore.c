@@ -49,6 +49,7 @@ struct explore_command {
 	const char *other_than_real;     /* an option that was given, and has no meaning with it; NULL: none was */
 	const char *step;                /* with the real one: search there only; NULL: not given */
 	const char *needs_real;          /* an option that was given, and works only with --real; NULL: none was */
+	struct known_ids known;
 	bool progress;
 	struct explore_pace pace;
 	struct services_command services;
@@ -232,12 +233,14 @@ static void tell_finding(const struct scenario *scenario, const struct explore_f
 		       finding->more == 1 ? ", possibly longer" : "s, some of them longer");
 }
 
-static uint32_t count_defects(const struct exploration *exploration)
+/* known: those that it accepts do not count; may be NULL. */
+static uint32_t count_defects(const struct exploration *exploration, const struct known_ids *known)
 {
 	uint32_t defects = 0;
 
 	for (uint32_t i = 0; i < exploration->finding_count; i++)
-		defects += exploration->findings[i].verdict.hazard == 0;
+		defects += exploration->findings[i].verdict.hazard == 0 &&
+			   !known_ids_accept(known, &exploration->findings[i].verdict);
 	return defects;
 }
 
@@ -314,9 +317,10 @@ static void tell_covered(const struct explore_command *command, const struct exp
 	putchar(')');
 	if (exploration->cut)
 		tell_cut(command, exploration);
-	printf(": %u defect%s, %u documented hazard%s.\n", count_defects(exploration),
-	       count_defects(exploration) == 1 ? "" : "s", exploration->finding_count - count_defects(exploration),
-	       exploration->finding_count - count_defects(exploration) == 1 ? "" : "s");
+	printf(": %u defect%s, %u documented hazard%s.\n", count_defects(exploration, NULL),
+	       count_defects(exploration, NULL) == 1 ? "" : "s",
+	       exploration->finding_count - count_defects(exploration, NULL),
+	       exploration->finding_count - count_defects(exploration, NULL) == 1 ? "" : "s");
 }
 
 struct written_way { /* a finding, and what its scenario is made of */
@@ -351,6 +355,7 @@ static int tell_exploration(const struct explore_command *command, const struct 
 	tell_covered(command, exploration);
 	for (uint32_t i = 0; i < exploration->finding_count; i++) {
 		tell_finding(scenario, &exploration->findings[i], i + 1);
+		print_known_id("   ", &command->known, &exploration->findings[i].verdict);
 		if (command->folder && status == 0)
 			status = write_one(command, scenario, &exploration->findings[i], i + 1);
 		else if (command->folder)
@@ -362,7 +367,7 @@ static int tell_exploration(const struct explore_command *command, const struct 
 	}
 	if (status || exploration->starved)
 		return EXIT_USAGE;
-	return count_defects(exploration) ? EXIT_FAILED : EXIT_HELD;
+	return count_defects(exploration, &command->known) ? EXIT_FAILED : EXIT_HELD;
 }
 
 /* Before anything runs. */
@@ -477,6 +482,7 @@ static int tell_page(struct explore_command *command, const struct scenario *sce
 		.ways_max = command->ways_max,
 		.report_folder = command->services.report_folder,
 		.software = command->software,
+		.known = &command->known,
 		.options = command->options,
 	};
 	struct scenario_set other;
@@ -627,6 +633,7 @@ int command_explore(int argc, char **argv)
 							     .programs = &command.programs,
 							     .directory = command.folder,
 							     .step = command.step,
+							     .known = &command.known,
 							     .jobs = command.options.jobs ? command.options.jobs : 1},
 				      &set.scenarios[0]);
 		scenario_free(&set);

@@ -132,13 +132,29 @@ static int write_report(const char *folder, const struct page *page, const struc
 	return status;
 }
 
-static int status_of(const struct page *page)
+static uint32_t count_accepted(const struct page *page, const struct known_ids *known)
+{
+	const struct page_answer *const answers[] = {&page->answer, &page->unserved};
+	uint32_t count = 0;
+
+	for (size_t i = 0; i < sizeof answers / sizeof *answers; i++)
+		for (uint32_t k = 0; k < answers[i]->ways.count; k++) {
+			const struct way *way = &answers[i]->ways.ways[k];
+
+			count += way->rule != WAY_RULE_LOSS && way->defect && known_ids_accept(known, &way->verdict);
+		}
+	for (uint32_t i = 0; i < page->orders.count; i++)
+		count += known_ids_accept(known, &page->orders.all.findings[page->orders.found[i]].verdict);
+	return count;
+}
+
+static int status_of(const struct page *page, const struct known_ids *known)
 {
 	if (page->refusal)
 		return EXIT_USAGE;
 	if (page->scenario->conf && !page->scenario->conf->has_quorum)
 		return EXIT_FAILED;
-	return page_count(page, true) ? EXIT_FAILED : EXIT_HELD;
+	return page_count(page, true) > count_accepted(page, known) ? EXIT_FAILED : EXIT_HELD;
 }
 
 static int print_one(const struct page_command *command, const struct scenario *scenario, struct page *page)
@@ -161,7 +177,7 @@ static int print_one(const struct page_command *command, const struct scenario *
 	doc_free(doc);
 	if (command->json) /* for programs: what is not there has no name */
 		page_json(page, stdout);
-	return status ? status : status_of(page);
+	return status ? status : status_of(page, command->known);
 }
 
 static void make_page(const struct page_command *command, const struct scenario *scenario, const char *path,

@@ -4,6 +4,7 @@
 #ifndef SIM_COMMAND_COMMAND_PAGE_H
 #define SIM_COMMAND_COMMAND_PAGE_H
 
+#include "sim/judge/known_ids.h"
 #include "sim/report/cluster/page.h"
 
 #define PAGE_WAYS_DEFAULT 6u
@@ -13,6 +14,7 @@ struct page_command {
 	const char *folder;            /* scenarios are written here; NULL: none are */
 	const char *report_folder;     /* a page for browsers is written here; NULL: none is */
 	enum software software;        /* SOFTWARE_COUNT: the file tells */
+	const struct known_ids *known; /* these do not set the exit status; may be NULL */
 	bool json;
 	uint32_t ways_max; /* told of each kind; 0: all */
 	/* depth 0: as far as a budget goes; transitions_max and states_max 0: chosen by the number of nodes */

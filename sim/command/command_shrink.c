@@ -203,7 +203,7 @@ static int put_real(const char *path, const struct shrunk_real *shrunk)
 	if (!to)
 		return cannot_write(path);
 	absolute_scenario_init(&shrunk->scenario, &rooted);
-	(void)scenario_write(&rooted.scenario, NULL, to);
+	(void)scenario_write(&rooted.scenario, &(struct write_notes){.names_conf = true}, to);
 	absolute_scenario_free(&rooted);
 	return to == stdout ? 0 : output_close(to, path);
 }

@@ -16,6 +16,7 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
+#include "sim/command/real_search.h"
 #include "sim/command/search_messages.h"
 #include "sim/command/swarm_identity.h"
 #include "sim/command/swarm_output.h"
@@ -139,7 +140,7 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (command->options.only && has_range)
 		return usage_error("swarm: --run cannot be combined with --runs or --first");
 	command->path = argv[optind];
-	if (command->run.count > 1 && !command->programs.corosync &&
+	if (command->run.count > 1 &&
 	    command->run.parts[command->run.count - 2].until >= command->options.draw.events_max)
 		return usage_error(
 			"swarm --run: that run branches off after %u events, but --events %u ends it before that",
@@ -147,9 +148,6 @@ static int parse_swarm(struct swarm_command *command, int argc, char **argv)
 	if (command->path && command->nodes_given)
 		return usage_error("swarm --nodes applies only to random clusters, and %s has its own nodes",
 				   command->path);
-	if (command->programs.corosync && command->nodes_given)
-		return usage_error("swarm --real does not work with --nodes: for a cluster of other than three "
-				   "nodes, name a corosync.conf or a scenario");
 	if (command->versions && (!command->path || is_scenario_path(command->path)))
 		return usage_error("swarm --corosync needs a corosync.conf");
 	if (command->cib && (!command->path || is_scenario_path(command->path)))
@@ -214,7 +212,9 @@ static int run_baseline(const struct swarm_command *command, struct inject_targe
 	char *error;
 	int status = 0;
 
+	target->options.known = &command->options.known;
 	inject_run_baseline(target, &result);
+	target->options.known = NULL; /* the report applies it */
 	error = startup_error(&result);
 	if (atomic_load(command->options.stop)) { /* a search continues, and reports that it has no runs */
 		if (command->findings_in)
@@ -280,10 +280,6 @@ static int search(struct swarm_command *command, struct inject_target *target)
 
 static int check_programs(const struct swarm_command *command, const struct scenario *scenario)
 {
-	if (!scenario->daemons && (command->learns || command->run.count > 1))
-		return usage_error(
-			"swarm %s works only with simulated clusters and with --real, not with other programs",
-			command->learns ? "--learn" : "--run K:E.L");
 	/* With --cib all programs are Pacemaker's and votesim's. */
 	if (!command->programs.live.programs_allowed && !command->cib &&
 	    (scenario->program_count || scenario->pacemaker))
@@ -301,13 +297,14 @@ static int check_programs(const struct swarm_command *command, const struct scen
 	return require_votequorum(scenario) != 0 || check_users(&scenario, 1) != 0 ? EXIT_USAGE : 0;
 }
 
-static int search_programs(struct swarm_command *command, const struct scenario *scenario)
+/* With options.draw.real, the scenario only shows whether the daemons start at all. */
+static int search_programs(struct swarm_command *command, struct scenario *scenario)
 {
 	struct absolute_scenario absolute;
 	struct inject_target target = {.scenario = scenario, .absolute = &absolute.scenario};
 	int status;
 
-	command->options.workload = scenario->daemons ? &workload_daemons : &workload_programs;
+	command->options.workload = command->options.draw.real ? &workload_real : &workload_programs;
 	if (!command->options.only && !command->runs_given)
 		command->options.count = PROGRAM_RUNS_DEFAULT;
 	status = check_programs(command, scenario);
@@ -315,6 +312,11 @@ static int search_programs(struct swarm_command *command, const struct scenario 
 		return status;
 	enable_programs(&command->programs, &target.options);
 	target.options.stop = interrupt_stops();
+	if (scenario->daemons && !command->options.draw.real) {
+		target.adds_workload = real_search_prepare(scenario, &target.options);
+		if (target.adds_workload) /* each run draws its own */
+			scenario->workload = (struct scenario_workload){0};
+	}
 	target.is_deterministic = live_programs.repeats(scenario, &target.options);
 	absolute_scenario_init(scenario, &absolute);
 	status = search(command, &target);
@@ -394,20 +396,20 @@ static int search_services(struct swarm_command *command)
 	return status;
 }
 
-/* Without a scenario of its own a cluster starts, and is there for a while. */
 static int search_real(struct swarm_command *command)
 {
 	bool is_story = command->path && is_scenario_path(command->path);
 	struct scenario_set set;
 	int status = is_story ? cluster_file_read_for(command->path, command->versions, &set)
-			      : real_corosync_scenario(command->path, "  - start: all\n  - wait: 1s\n  - wait: 1s\n",
-						       &set);
+			      : real_corosync_scenario(command->path, "  - start: all\n  - wait: 1s\n", &set);
 
 	if (status)
 		return status;
 	status = real_corosync_use(&set.scenarios[0], command->programs.corosync);
-	if (!set.scenarios[0].network.jitter_ns)
+	if (is_story && !set.scenarios[0].network.jitter_ns)
 		set.scenarios[0].network.jitter_ns = JITTER_NS;
+	command->options.draw.real = is_story ? NULL : &set.scenarios[0];
+	command->options.draw.base = !is_story && command->path ? &set.scenarios[0] : NULL;
 	if (status == 0)
 		status = search_programs(command, &set.scenarios[0]);
 	scenario_free(&set);

@@ -5,11 +5,11 @@
 
 #include "sim/base/ensure.h"
 #include "sim/base/text.h"
+#include "sim/conf/totem_options.h"
 #include "sim/programs/backend.h"
 #include "sim/programs/corosync/daemon_process.h"
 #include "sim/programs/live_run.h"
 
-#define FEATURES_HEADING "Built-in features:"
 #define BUILDS_MAX 2u /* --real and --against */
 
 static const char probe[] = "scenario: features\n"
@@ -19,14 +19,22 @@ static const char probe[] = "scenario: features\n"
 
 static uint32_t parse_features(const char *line, size_t size)
 {
+	static const struct {
+		const char *heading, *word;
+		uint32_t feature;
+	} listed[] = {
+		{"Built-in features:", " without_udpu", DAEMON_WITHOUT_UDPU},
+		{"Built-in features:", " enforce_encryption", DAEMON_ENFORCES_ENCRYPTION},
+		{"crypto models:", " openssl", DAEMON_HAS_OPENSSL},
+		{"compression models:", " zlib", DAEMON_HAS_ZLIB},
+		{"compression models:", " lz4", DAEMON_HAS_LZ4},
+	};
 	uint32_t features = 0;
 
-	if (!memmem(line, size, FEATURES_HEADING, strlen(FEATURES_HEADING)))
-		return 0;
-	if (memmem(line, size, " without_udpu", strlen(" without_udpu")))
-		features |= DAEMON_WITHOUT_UDPU;
-	if (memmem(line, size, " enforce_encryption", strlen(" enforce_encryption")))
-		features |= DAEMON_ENFORCES_ENCRYPTION;
+	for (size_t i = 0; i < sizeof listed / sizeof *listed; i++)
+		if (memmem(line, size, listed[i].heading, strlen(listed[i].heading)) &&
+		    memmem(line, size, listed[i].word, strlen(listed[i].word)))
+			features |= listed[i].feature;
 	return features;
 }
 

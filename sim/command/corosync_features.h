@@ -1,4 +1,4 @@
-/* What a build of corosync lacks or enforces, as `corosync -v` lists it under "Built-in features". */
+/* What a build of corosync has, lacks or enforces, as `corosync -v` lists it. */
 #ifndef SIM_COMMAND_COROSYNC_FEATURES_H
 #define SIM_COMMAND_COROSYNC_FEATURES_H
 

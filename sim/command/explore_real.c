@@ -12,6 +12,7 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
+#include "sim/command/real_search.h"
 #include "sim/command/absolute_scenario.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
@@ -60,7 +61,7 @@ static void write_scenario(const void *scenario, FILE *to)
 	struct absolute_scenario absolute;
 
 	absolute_scenario_init(scenario, &absolute);
-	(void)scenario_write(&absolute.scenario, NULL, to);
+	(void)scenario_write(&absolute.scenario, &(struct write_notes){.names_conf = true}, to);
 	absolute_scenario_free(&absolute);
 }
 
@@ -96,6 +97,7 @@ static int print_finding(const struct explore_real *command, const struct scenar
 	printf(" of step %s (%s)\n  expected  %s\n  got       %s\n", step_number(scenario, finding->step, number),
 	       verb_name(scenario->steps[finding->step].verb), words.expected, words.came);
 	verdict_words_free(&words);
+	print_known_id("  ", command->known, &finding->verdict);
 	if (command->directory)
 		return save_scenario(command, finding);
 	if (!is_first)
@@ -134,6 +136,7 @@ static int report_search(const struct explore_real *command, const struct packet
 	const struct scenario *scenario = search->scenario;
 	struct verdicts verdicts;
 	char *warnings;
+	bool fails = false;
 	int status = 0;
 
 	if (search->error)
@@ -155,22 +158,26 @@ static int report_search(const struct explore_real *command, const struct packet
 	free(warnings);
 	if (search->error_count)
 		return search_error(scenario, search->errors[0].reason);
-	if (!search->finding_count && search->baseline.failures) {
+	for (uint32_t i = 0; i < search->finding_count; i++)
+		fails |= !known_ids_accept(command->known, &search->findings[i].verdict);
+	if (!fails && search->baseline.failures) {
+		fails = true;
 		verdicts_init(&verdicts, true);
 		fputs("votesim: the scenario fails without any injected fault:\n", stderr);
 		verdicts_add(&verdicts, &search->baseline);
 	}
-	return search->finding_count || search->baseline.failures ? EXIT_FAILED : EXIT_HELD;
+	return fails ? EXIT_FAILED : EXIT_HELD;
 }
 
-static int search_packets(const struct explore_real *command, const struct scenario *scenario)
+static int search_packets(const struct explore_real *command, struct scenario *scenario)
 {
 	char last[STEP_NUMBER_MAX];
 	struct packet_search search = {
 		.scenario = scenario,
 		.jobs = command->jobs,
 		.progress = show_progress,
-		.ctx = (void *)scenario,
+		.ctx = scenario,
+		.known = command->known,
 	};
 	int status, step = command->step ? scenario_find_step(scenario, command->step) : 0;
 
@@ -178,7 +185,7 @@ static int search_packets(const struct explore_real *command, const struct scena
 		return usage_error(
 			"explore: %s starts programs on your machine: review it, then pass --programs to allow them",
 			command->path);
-	if (check_users(&scenario, 1) != 0)
+	if (check_users(&search.scenario, 1) != 0)
 		return EXIT_USAGE;
 	if (step < 0)
 		return usage_error("--step %s: the scenario has steps 0 to %s", command->step,
@@ -187,6 +194,7 @@ static int search_packets(const struct explore_real *command, const struct scena
 	search.last_step = command->step ? (uint32_t)step : scenario->step_count - 1;
 	enable_programs(command->programs, &search.options);
 	search.options.stop = interrupt_stops();
+	(void)real_search_prepare(scenario, &search.options);
 	packets_search(&search);
 	status = report_search(command, &search);
 	packets_free(&search);

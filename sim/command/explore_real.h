@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "sim/command/program_options.h"
+#include "sim/judge/known_ids.h"
 #include "sim/scenario/scenario.h"
 
 struct explore_real {
@@ -12,6 +13,7 @@ struct explore_real {
 	const struct program_options *programs; /* with the build of corosync */
 	const char *directory;                  /* receives a scenario for each finding; NULL: the first is printed */
 	const char *step;                       /* the number of the only step to search; NULL: all steps */
+	const struct known_ids *known;          /* these do not set the exit status */
 	uint32_t jobs;
 };
 

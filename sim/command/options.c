@@ -13,6 +13,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/amount.h"
 #include "sim/conf/conf.h"
+#include "sim/judge/known_ids.h"
 #include "sim/base/nearest_word.h"
 
 /* ---- which option is meant ---- */
@@ -94,6 +95,18 @@ int wants_one_of(const char *option, const char *const *words, uint32_t count, c
 	usage_error("--%s expects one of %s, not '%s'", option, list, value);
 	free(list);
 	return EXIT_USAGE;
+}
+
+int take_known(const struct option_given *given, struct known_ids *known)
+{
+	const char *nearest;
+
+	if (known_ids_add(known, given->text, &nearest))
+		return 0;
+	if (nearest)
+		return usage_error("--known: no rule or known defect has the id '%s': did you mean '%s'?",
+				   given->text, nearest);
+	return usage_error("--known: no rule or known defect has the id '%s': votesim rules lists them", given->text);
 }
 
 int take_corosync(const struct option_given *given, uint32_t *versions)

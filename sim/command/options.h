@@ -72,6 +72,9 @@ int bad_value(const struct option_given *given, const char *wants);
 int wants_one_of(const char *option, const char *const *words, uint32_t count, const char *value);
 /* The value of --corosync. 0, or EXIT_USAGE, told. */
 int take_corosync(const struct option_given *given, uint32_t *versions);
+/* The value of --known. 0, or EXIT_USAGE after a message. */
+struct known_ids;
+int take_known(const struct option_given *given, struct known_ids *known);
 /* The table gives a command an option that it does not take. */
 _Noreturn void option_without_code(const struct option_given *given);
 

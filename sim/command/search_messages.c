@@ -42,6 +42,17 @@ void print_run_options(FILE *to, const struct scenario *scenario, const struct p
 		fputs(live->time == TIME_MODE_STILL ? " --time still" : " --time running", to);
 }
 
+void print_known_id(const char *indent, const struct known_ids *known, const struct verdict *verdict)
+{
+	const char *id = known_id_of(verdict);
+
+	if (id && known_ids_accept(known, verdict))
+		printf("%saccepted by --known %s\n", indent,
+		       known->rules[verdict->rule] ? check_rules[verdict->rule].id : id);
+	else if (id)
+		printf("%sto accept it: --known %s\n", indent, id);
+}
+
 char *print_to_string(void (*print)(const void *ctx, FILE *to), const void *ctx)
 {
 	char *text = NULL;

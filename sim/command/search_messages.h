@@ -3,11 +3,14 @@
 #define SIM_COMMAND_SEARCH_MESSAGES_H
 
 #include "sim/command/program_options.h"
+#include "sim/judge/known_ids.h"
 
 /* Prints "votesim: PATH: REASON" on stderr, in one line. Returns EXIT_USAGE. */
 int search_error(const struct scenario *scenario, const char *reason);
 /* Prints the options that are needed to run this scenario as the search did, each after a space. */
 void print_run_options(FILE *to, const struct scenario *scenario, const struct program_options *programs);
+/* A line, after `indent`, that says which id accepts this finding, or has. Nothing if none can. */
+void print_known_id(const char *indent, const struct known_ids *known, const struct verdict *verdict);
 /* Returns what `print` writes, as a string to be freed. */
 char *print_to_string(void (*print)(const void *ctx, FILE *to), const void *ctx);
 /* Saves what `print` writes as DIRECTORY/NAME.yaml, and prints how to run it: "votesim ", `command` (such as "run "), and

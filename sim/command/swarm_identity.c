@@ -86,11 +86,11 @@ static void write_inputs(const void *ctx, FILE *to)
 	fprintf(to, "%" PRIu64 "\n", inputs->options->seed);
 	if (scenario)
 		write_without_paths(scenario, to);
-	if (!scenario || !scenario_has_programs(scenario)) {
+	if (!scenario || !scenario_has_programs(scenario) || draw->real)
 		fprintf(to, "%u %u %u %d\n", draw->nodes_min, draw->nodes_max, draw->events_max,
 			draw->no_administrator);
+	if (!scenario || !scenario_has_programs(scenario))
 		return;
-	}
 	if (inputs->live->has_time && inputs->live->time != TIME_MODE_STILL)
 		fprintf(to, "%d %u\n", (int)inputs->live->time, inputs->live->speed);
 	if (!scenario->daemons)

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/text.h"
 #include "sim/base/text_wrap.h"
 #include "sim/base/printable.h"
 #include "sim/base/json_text.h"
@@ -164,7 +165,7 @@ static void print_command(const void *ctx, FILE *to)
 	put_shell_word(to, options->seed_text);
 	run_name_text(&reported->result->finding.run, name);
 	fprintf(to, " --run %s", name);
-	if (!options->target) {
+	if (!options->target || options->draw.real) {
 		if (command->nodes_given)
 			fprintf(to, " --nodes %u..%u", options->draw.nodes_min, options->draw.nodes_max);
 		if (command->events_given)
@@ -263,6 +264,8 @@ static void write_result(struct json *json, const struct swarm_command *command,
 	json_text(json, "name", result->name);
 	json_text(json, "title", result->title);
 	json_bool(json, "defect", result->is_defect);
+	json_text(json, "id", known_id_of(&result->finding.found.verdict));
+	json_bool(json, "known", known_ids_accept(&command->options.known, &result->finding.found.verdict));
 	json_text(json, "features", is_simulated ? features : NULL);
 	json_number(json, "runs", result->finding.runs);
 	json_number(json, "run", run_number(&result->finding.run));
@@ -311,12 +314,19 @@ static const char *plural(uint64_t count)
 	return count == 1 ? "" : "s";
 }
 
-static void print_summary(const struct inject_target *target, const struct swarm *swarm,
+static void print_summary(const struct swarm_options *options, const struct swarm *swarm,
 			  const struct swarm_result *results, uint32_t count)
 {
+	const struct inject_target *target = options->target;
 	uint32_t defects = 0, hazards = 0;
 
 	printf("%" PRIu64 " run%s", swarm->runs, plural(swarm->runs));
+	if (options->draw.real) {
+		fputs(" with real daemons on ", stdout);
+		put_printable(stdout, options->draw.base ? target->scenario->path : "random clusters");
+		printf(": %u finding%s\n", count, plural(count));
+		return;
+	}
 	if (target) {
 		printf(" with faults injected between the %u steps of ", target->scenario->step_count);
 		put_run_title(stdout, target->scenario);
@@ -324,7 +334,8 @@ static void print_summary(const struct inject_target *target, const struct swarm
 		return;
 	}
 	for (uint32_t i = 0; i < count; i++) {
-		defects += results[i].is_defect;
+		defects +=
+			results[i].is_defect || known_ids_accept(&options->known, &results[i].finding.found.verdict);
 		hazards += results[i].finding.found.kind == FINDING_HAZARD;
 	}
 	printf(", %" PRIu64 " events, %" PRIu64 " callbacks checked: %u defect%s, %u documented hazard%s, "
@@ -369,6 +380,7 @@ static void print_result(const struct swarm_command *command, const struct swarm
 	}
 	if (*result->shrunk.found.reason)
 		printf("   %s\n", result->shrunk.found.reason);
+	print_known_id("   ", &command->options.known, &finding->found.verdict);
 	fputs("   ", stdout);
 	print_command(&(struct reported_result){command, result}, stdout);
 	putchar('\n');
@@ -383,7 +395,7 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	char *run_command = print_to_string(print_run_command, command);
 	int status = 0;
 
-	print_summary(options->target, swarm, results, count);
+	print_summary(options, swarm, results, count);
 	print_incomplete(swarm);
 	print_warnings(warnings);
 	if (is_simulated_range)
@@ -391,6 +403,7 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	if (options->target && !options->target->is_deterministic)
 		puts("The clock advances while the programs compute, so a run may not be reproducible.");
 	for (uint32_t i = 0; i < count; i++) {
+		(void)fflush(stdout); /* shrinking may take minutes */
 		if (options->workload->shrink)
 			options->workload->shrink(options, &results[i]);
 		print_result(command, &results[i], i + 1);
@@ -411,20 +424,52 @@ static int report_text(const struct swarm_command *command, const struct swarm *
 	return status;
 }
 
-int swarm_report(const struct swarm_command *command, struct swarm *swarm, const char *warnings)
+/* Removes the results that say nothing about this build, and returns the warnings with a line for each. */
+static char *set_aside_inherent(struct swarm_result *results, uint32_t *count, const char *warnings)
+{
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+	uint32_t kept = 0;
+
+	fputs(warnings, to);
+	for (uint32_t i = 0; i < *count; i++) {
+		const struct swarm_finding *finding = &results[i].finding;
+		char run[RUN_NAME_SIZE];
+
+		if (!results[i].is_inherent) {
+			results[kept++] = results[i];
+			continue;
+		}
+		run_name_text(&finding->run, run);
+		fprintf(to,
+			"not counted: %s, which every corosync has (defects.md), in %" PRIu64
+			" run%s; see --run %s\n",
+			known_id_of(&finding->found.verdict), finding->runs, plural(finding->runs), run);
+	}
+	*count = kept;
+	text_close(&stream);
+	return stream.text;
+}
+
+int swarm_report(const struct swarm_command *command, struct swarm *swarm, const char *given_warnings)
 {
 	struct swarm_result *results = allocate(swarm->finding_count, sizeof *results);
 	uint32_t count = command->options.workload->group(&command->options, swarm, results);
+	char *warnings = set_aside_inherent(results, &count, given_warnings);
+	bool has_defects = false;
 	int status = 0;
 
+	for (uint32_t i = 0; i < count; i++) {
+		results[i].is_defect &= !known_ids_accept(&command->options.known, &results[i].finding.found.verdict);
+		has_defects |= results[i].is_defect;
+	}
 	if (command->json)
 		report_json(command, swarm, results, count, warnings);
 	else
 		status = report_text(command, swarm, results, count, warnings);
-	if (status == 0 && count && results[0].is_defect) /* defects come first */
-		status = EXIT_FAILED;
 	for (uint32_t i = 0; i < count; i++)
 		swarm_result_free(&results[i]);
 	free(results);
-	return status;
+	free(warnings);
+	return status == 0 && has_defects ? EXIT_FAILED : status;
 }

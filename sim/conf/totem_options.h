@@ -14,6 +14,12 @@ struct totem_option_key {
 	bool needs_knet;
 };
 
+enum knet_feature { /* further bits of scenario.daemon_features: the models that libknet has */
+		    DAEMON_HAS_OPENSSL = 0x100,
+		    DAEMON_HAS_ZLIB = 0x200,
+		    DAEMON_HAS_LZ4 = 0x400,
+};
+
 extern const struct totem_option_key totem_option_keys[TOTEM_OPTION_COUNT];
 extern const char *const totem_transport_names[]; /* by enum totem_transport; NULL-terminated */
 

@@ -8,6 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
 #include "sim/stage/event_hash.h"
+#include "sim/judge/known_ids.h"
 #include "sim/stage/findings.h"
 #include "sim/stage/node_warnings.h"
 
@@ -34,7 +35,8 @@ struct run {
 	const struct run_programs *programs; /* NULL: none are started */
 	void *started;                       /* of theirs */
 	char why_not[RUN_WORDS_MAX];         /* why they could not be; "": they were */
-	bool *shown;                         /* by rule: findings that have come */
+	const struct known_ids *known;
+	bool *shown; /* by rule: findings that have come */
 	bool is_set_up;
 };
 
@@ -71,6 +73,8 @@ static void keep_verdict(void *ctx, const struct verdict *given)
 	if (finding_is_named(run->scenario, given)) {
 		verdict.kind = VERDICT_FINDING;
 		run->shown[verdict.rule] = true;
+	} else if (known_ids_accept(run->known, given)) {
+		verdict.kind = VERDICT_FINDING;
 	}
 	result->hazards += verdict.kind == VERDICT_HAZARD;
 	result->warnings += verdict.kind == VERDICT_WARNING;
@@ -329,6 +333,7 @@ static void set_up(struct run *run, const struct run_options *options)
 
 	result->plain = run_is_plain(scenario, options) || (scenario->has_choices && !options->has_seed);
 	result->seed = options->has_seed ? options->seed : scenario->seed;
+	run->known = options->known;
 	run->shown = allocate(check_rule_count, sizeof *run->shown);
 	run->stop = options->stop;
 	result->strict = options->strict;

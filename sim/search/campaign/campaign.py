@@ -74,7 +74,8 @@ class Campaign:
         generations = Generations(findings)
         self.generations = generations if generations.all else None
         self.expected = Expected(self.version, search_identity(findings), {label: self.inputs.digests[label] for label in self.inputs.builds})
-        portable_options = ["--real" if word.startswith("--real=") else word for word in options.swarm]  # a build is identified by its digest
+        portable_options = ["--real" if word.startswith("--real=") else word for word in options.swarm  # a build is identified by its digest
+                            if not word.startswith("--known=")]  # it changes only the report
         self.progress = Progress(options.output, options.program, State(self.version, portable_options, self.inputs.digests), self.inputs.difference)
 
     def open(self) -> None:

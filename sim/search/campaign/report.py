@@ -178,6 +178,8 @@ def print_summary(report: dict[str, Any], prefix: str, path: str) -> None:
     for number, entry in enumerate(report["findings"][:PRINTED], 1):
         features = f"with {entry['features']}; " if entry["features"] else ""
         print_line(f"\n{number}. {entry['title']}\n   {features}{count(entry['runs'], 'run')}; {entry['command']}")
+        if entry.get("id"):
+            print_line(f"   {'accepted by' if entry['known'] else 'to accept it:'} --known {entry['id']}")
     if len(report["findings"]) > PRINTED:
         print_line(f"\n{len(report['findings']) - PRINTED} more are in the report.")
     print_line(f"\n{path}")

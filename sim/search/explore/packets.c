@@ -118,12 +118,19 @@ struct packet_trial { /* of one node in one step */
 	bool is_over;
 };
 
+/* A known defect does not hide another violation. */
 static const struct verdict *first_violation(const struct run_result *result)
 {
-	for (uint32_t i = 0; i < result->verdict_count; i++)
-		if (result->verdicts[i].kind == VERDICT_BREACH)
+	const struct verdict *known = NULL;
+
+	for (uint32_t i = 0; i < result->verdict_count; i++) {
+		if (result->verdicts[i].kind != VERDICT_BREACH)
+			continue;
+		if (!result->verdicts[i].defect)
 			return &result->verdicts[i];
-	return NULL;
+		known = known ? known : &result->verdicts[i];
+	}
+	return known;
 }
 
 static void add_finding(struct packet_trial *trial, const struct verdict *verdict)
@@ -132,7 +139,7 @@ static void add_finding(struct packet_trial *trial, const struct verdict *verdic
 	struct packet_finding *last = search->finding_count ? &search->findings[search->finding_count - 1] : NULL;
 
 	if (last && last->step == trial->step && last->node == trial->node && last->last + 1 == trial->packet &&
-	    last->verdict.rule == verdict->rule) {
+	    last->verdict.rule == verdict->rule && last->verdict.defect == verdict->defect) {
 		last->last = trial->packet;
 		return;
 	}
@@ -225,6 +232,7 @@ void packets_search(struct packet_search *search)
 	struct run_options options = search->options;
 	const struct times *times;
 
+	options.known = search->known;
 	run_watch(&options, &times_watcher, NULL);
 	run_watch(&options, &startup_watcher, NULL);
 	run_scenario(scenario, &options, &search->baseline);

@@ -12,8 +12,13 @@ struct search_finding finding_of_verdict(const struct verdict *verdict)
 					 .rule = verdict->rule,
 					 .verdict = *verdict};
 
-	(void)snprintf(finding.subject, sizeof finding.subject, "line %u, column %u", verdict->at.line,
-		       verdict->at.column);
+	if (finding.kind == FINDING_EXPECTATION)
+		(void)snprintf(finding.subject, sizeof finding.subject, "line %u, column %u", verdict->at.line,
+			       verdict->at.column);
+	else if (verdict->defect)
+		(void)snprintf(finding.subject, sizeof finding.subject, "%s", corosync_defects[verdict->defect].id);
+	else if (verdict->rule == RULE_NO_ABORT) /* each assertion is a defect of its own */
+		(void)snprintf(finding.subject, sizeof finding.subject, "%.79s", verdict->came);
 	return finding;
 }
 

@@ -30,7 +30,7 @@ struct search_finding {
 	char subject[80]; /* identifies it in place of its text: a position, a program or a resource; may be "" */
 };
 
-/* For a failure of a run with real programs. Its subject is its position in the scenario file. */
+/* For a failure of a run with real programs. The subject of an expectation is its position in the scenario file. */
 struct search_finding finding_of_verdict(const struct verdict *verdict);
 /* Are they the same finding? Numbers in the text of expectations are ignored. */
 bool finding_same(const struct search_finding *a, const struct search_finding *b);

@@ -56,6 +56,15 @@ bool edit_spare_server(struct draft *draft, struct step *step);
 bool edit_device_setting(struct draft *draft, uint32_t number);
 /* All read the same, throughout. */
 bool edit_same_devices(struct draft *draft);
+/* edit_settings.c */
+#define EDIT_WORKLOAD_COUNT 5u
+bool edit_workload(struct draft *draft, uint32_t n);
+/* At the start and in reloads. 0: all but the token timeout; 1: the other timeouts; then each option. */
+#define EDIT_TOTEM_OPTIONS 2u
+#define EDIT_TOTEM_COUNT (EDIT_TOTEM_OPTIONS + TOTEM_OPTION_COUNT)
+bool edit_totem(struct draft *draft, uint32_t n);
+#define EDIT_REAL_SCENARIO_COUNT 7u
+bool edit_real_scenario(struct draft *draft, uint32_t n);
 #define EDIT_EXPECT_COUNT 7u
 bool edit_expect(struct draft *draft, uint32_t step, uint32_t n);
 

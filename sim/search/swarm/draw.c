@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/write_conf.h"
 #include "sim/search/explore/served_search.h"
 #include "sim/search/swarm/draw_parts.h"
 
@@ -24,9 +25,15 @@ enum drawn_fault {
 };
 
 #define STEPS_PER_EVENT 2u
+#define STEPS_PER_EPISODE 8u
 #define STEPS_BESIDE 20u                   /* start, first uses of clients, the end of all faults */
 #define REST_NS (120000 * SCENARIO_MS)     /* beyond every timer's default */
 #define LOSSY_REST_NS (5000 * SCENARIO_MS) /* where packets are lost, and the cluster may not settle for minutes */
+
+static size_t steps_max(const struct draw_options *options)
+{
+	return (options->real ? STEPS_PER_EPISODE : STEPS_PER_EVENT) * options->events_max + STEPS_BESIDE;
+}
 
 static void *take_dirty(struct draw *draw, size_t count, size_t size)
 {
@@ -71,17 +78,17 @@ static uint64_t moment_ns(struct draw *draw)
 	case 4:
 		return 10000000ull * draw_below(draw, 256);
 	default:
-		return 100000000ull * draw_below(draw, 150);
+		return 100000000ull * draw_below(draw, draw->options->real ? 40 : 150);
 	}
 }
 
-static void rest_lossy(struct step *step)
+static void rest_lossy(const struct draw *draw, struct step *step)
 {
 	if (!step->settle)
 		return;
 	step->settle = false;
 	step->has_after = true;
-	step->after_ns = LOSSY_REST_NS;
+	step->after_ns = draw->options->real ? LOSSY_REST_NS / 2 : LOSSY_REST_NS;
 }
 
 struct step *draw_step(struct draw *draw, enum verb verb)
@@ -97,7 +104,7 @@ struct step *draw_step(struct draw *draw, enum verb verb)
 		step->after_ns = moment_ns(draw);
 	}
 	if (draw->loses)
-		rest_lossy(step);
+		rest_lossy(draw, step);
 	return step;
 }
 
@@ -212,7 +219,7 @@ static void draw_link(struct draw *draw, bool cut)
 
 /* ---- administrators ---- */
 
-static void new_files(struct draw *draw, struct step *step, const struct vq_config *config)
+void draw_new_files(struct draw *draw, struct step *step, const struct vq_config *config)
 {
 	uint32_t nodes = draw->drawn.scenario.node_count;
 	const struct vq_config **files = draw_take(draw, nodes, sizeof *files);
@@ -230,7 +237,7 @@ static void draw_reload(struct draw *draw)
 {
 	struct step *step = draw_step(draw, VERB_RELOAD);
 
-	new_files(draw, step, draw_reloaded(draw, draw->drawn.scenario.nodes[0].config));
+	draw_new_files(draw, step, draw_reloaded(draw, draw->drawn.scenario.nodes[0].config));
 	if (draw_one_in(draw, 3))
 		step->nodes.count = 1 + draw_below(draw, step->nodes.count);
 	draw->reloaded = true;
@@ -243,6 +250,8 @@ static void draw_event(struct draw *draw)
 	enum drawn_fault fault = (enum drawn_fault)draw_below(draw, FAULT_COUNT);
 
 	if (draw->calls && draw_one_in(draw, 3) && draw_call(draw))
+		return;
+	if (draw->options->real && draw_episode(draw))
 		return;
 	if (draw->served_faults && draw_one_in(draw, 2) && draw_served_fault(draw))
 		return;
@@ -267,7 +276,8 @@ static void draw_event(struct draw *draw)
 			      draw_below(draw, draw->drawn.scenario.node_count));
 		break;
 	case FAULT_WAIT:
-		draw_step(draw, VERB_WAIT)->wait_ns = SCENARIO_MS * (100ull << draw_below(draw, 10));
+		draw_step(draw, VERB_WAIT)->wait_ns =
+			SCENARIO_MS * (100ull << draw_below(draw, draw->options->real ? 8 : 10));
 		break;
 	default:
 		draw_machine(draw, fault);
@@ -277,6 +287,8 @@ static void draw_event(struct draw *draw)
 /* A finding is written without the corosync.conf: with a path that fails one way it would show what never comes with knet. */
 static bool fails_one_way(const struct draw *draw)
 {
+	if (draw->options->real) /* with udpu it is a known defect */
+		return conf_transport(&draw->drawn.scenario) == TRANSPORT_KNET;
 	return !draw->options->base || !scenario_has_knet(draw->options->base);
 }
 
@@ -287,7 +299,9 @@ static void draw_event_traits(struct draw *draw)
 
 	draw->hurry = hurries[draw_below(draw, 5)];
 	draw->faults = draw_below(draw, 1u << FAULT_COUNT) & ~(1u << FAULT_RELOAD | 1u << FAULT_CANCEL_WAIT_FOR_ALL);
-	if (draw_one_in(draw, 8) && !draw->options->no_administrator)
+	if (draw->options->real)
+		draw_episode_traits(draw);
+	else if (draw_one_in(draw, 8) && !draw->options->no_administrator)
 		draw->faults |= 1u << FAULT_RELOAD;
 	if (draw_one_in(draw, 16) && !draw->options->no_administrator)
 		draw->faults |= 1u << FAULT_CANCEL_WAIT_FOR_ALL;
@@ -306,10 +320,12 @@ static void draw_traits(struct draw *draw)
 	for (uint32_t i = 0; i < CHOOSE_KIND_COUNT; i++)
 		if (i != CHOOSE_PACKET) /* simulated daemons send none */
 			rates->one_in[i] = plain || draw_one_in(draw, 2) ? 0 : 1u << draw_below(draw, 5);
-	if (draw_one_in(draw, 8)) {
+	if (draw_one_in(draw, 8) && !(draw->options->real && draw->options->base)) {
 		draw->drawn.scenario.network.jitter_ns = 1000ull << draw_below(draw, 12);
 		draw->drawn.scenario.network.loss_ppm = draw_one_in(draw, 2) ? 1000u << draw_below(draw, 8) : 0;
 	}
+	if (draw->options->real)
+		draw_real_traits(draw);
 	draw->loses = draw->drawn.scenario.network.loss_ppm != 0;
 }
 
@@ -341,7 +357,7 @@ static void draw_boot(struct draw *draw)
 	step->has_after = false;
 	step->after_ns = 0;
 	if (draw->loses)
-		rest_lossy(step);
+		rest_lossy(draw, step);
 	start_all(draw, step);
 	step->together = !draw_one_in(draw, 8) || draw->loses;
 	if (step->nodes.count > 1 && draw_one_in(draw, 8))
@@ -358,13 +374,11 @@ static void expect_quorum(struct draw *draw, struct step *step)
 	step->expect = (struct expectation){.at = step->at, .quorate_count = nodes, .quorate = truths};
 }
 
-static void end_all_faults(struct draw *draw)
+static void resume_and_heal(struct draw *draw)
 {
 	uint32_t nodes = draw->drawn.scenario.node_count, paused = 0;
 	struct step *step;
 
-	draw->hurry = 0;
-	draw->drawn.faults_end = draw->drawn.scenario.step_count;
 	for (uint32_t i = 0; i < nodes; i++)
 		paused += draw->paused[i];
 	if (paused) {
@@ -374,10 +388,47 @@ static void end_all_faults(struct draw *draw)
 			if (draw->paused[i])
 				step->nodes.index[step->nodes.count++] = i;
 	}
+	memset(draw->paused, 0, nodes * sizeof *draw->paused);
 	if (draw->apart)
 		draw_heal(draw);
+}
+
+void draw_recovery(struct draw *draw)
+{
+	uint32_t nodes = draw->drawn.scenario.node_count;
+	struct index_list down = {0, draw_take(draw, nodes, sizeof *down.index)};
+	struct step *step;
+
+	resume_and_heal(draw);
+	for (uint32_t i = 0; i < nodes; i++) {
+		if (!draw->up[i])
+			down.index[down.count++] = i;
+		draw->up[i] = true;
+	}
+	if (!down.count)
+		return;
+	step = draw_step(draw, VERB_START);
+	step->nodes = down;
+	step->together = down.count > 1;
+}
+
+static void end_all_faults(struct draw *draw)
+{
+	struct step *step;
+
+	draw->hurry = 0;
+	draw->drawn.faults_end = draw->drawn.scenario.step_count;
+	if (draw->options->real) { /* the rules for real daemons say what must come of it */
+		const struct totem_times times = totem_times(draw->totem ? draw->totem : &draw->drawn.scenario.totem,
+							     draw->drawn.scenario.node_count);
+
+		draw_recovery(draw);
+		draw_step(draw, VERB_WAIT)->wait_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
+		return;
+	}
+	resume_and_heal(draw);
 	if (draw->reloaded)
-		new_files(draw, draw_step(draw, VERB_RELOAD), NULL);
+		draw_new_files(draw, draw_step(draw, VERB_RELOAD), NULL);
 	start_all(draw, draw_step(draw, VERB_START));
 	draw_served_end(draw);
 	step = draw_step(draw, VERB_WAIT);
@@ -402,6 +453,7 @@ static void take_base(struct draw *draw, const struct scenario *base)
 	scenario->refusal = base->refusal;
 	scenario->network = base->network;
 	scenario->device = served_device(base);
+	scenario->conf = draw->options->real ? base->conf : NULL;
 }
 
 static bool goes_on(const struct draw *draw)
@@ -447,20 +499,28 @@ static const struct drawn *draw_story(struct draw *draw)
 
 	draw->apart = draw->reloaded = draw->server_is_down = draw->server_is_paused = false;
 	draw->served_faults = 0;
+	if (draw->options->real) {
+		scenario->daemons = draw->options->real->daemons;
+		scenario->daemon_features = draw->options->real->daemon_features;
+	}
 	if (draw->options->base)
 		take_base(draw, draw->options->base);
 	else
 		draw_cluster(draw);
+	draw->file = scenario->nodes[0].config;
+	draw->totem = NULL;
 	draw_traits(draw);
 	draw_served_traits(draw);
 	events = 1 + draw_below(draw, draw->options->events_max);
+	if (draw->options->real && events <= draw->options->events_max / 2) /* so that the boot pays off */
+		events += draw->options->events_max / 4;
 	draw->up = draw_take(draw, scenario->node_count, sizeof *draw->up);
 	draw->paused = draw_take(draw, scenario->node_count, sizeof *draw->paused);
 	draw->fails = draw_take(draw, scenario->node_count, sizeof *draw->fails);
-	draw->steps =
-		take_dirty(draw, STEPS_PER_EVENT * draw->options->events_max + STEPS_BESIDE, sizeof *draw->steps);
+	draw->steps = take_dirty(draw, steps_max(draw->options), sizeof *draw->steps);
 	scenario->steps = draw->steps;
-	draw_boot(draw);
+	if (!draw->options->real || !draw_growing_boot(draw))
+		draw_boot(draw);
 	draw_clients(draw);
 	draw_events(draw, events);
 	end_all_faults(draw);
@@ -500,11 +560,11 @@ struct draw *draw_open(const struct draw_options *options)
 {
 	struct draw *draw = allocate(1, sizeof *draw);
 	size_t nodes = options->base ? options->base->node_count : options->nodes_max;
-	size_t steps = STEPS_PER_EVENT * options->events_max + STEPS_BESIDE;
+	size_t steps = steps_max(options);
 	size_t lists = 4 * (nodes + 4) * (sizeof(struct node_truth) + sizeof(void *));
 
 	draw->options = options;
-	draw->room = 65536 + steps * (sizeof(struct step) + sizeof(struct vq_config) + lists);
+	draw->room = 65536 + steps * (sizeof(struct step) + sizeof(struct vq_config) + sizeof(struct totem) + lists);
 	draw->memory = allocate(1, draw->room);
 	return draw;
 }

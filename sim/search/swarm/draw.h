@@ -19,6 +19,7 @@
 
 struct draw_options {
 	const struct scenario *base;   /* its cluster, totem and network; NULL: those are drawn, too */
+	const struct scenario *real;   /* runs are for its real daemons; NULL: for simulated ones */
 	uint32_t nodes_min, nodes_max; /* without a base; 1 .. DRAW_NODES_MAX */
 	bool no_administrator;         /* no reloads, setexpected, setvotes, cancel_wait_for_all */
 	bool wild; /* any keys together, any votes, quirks off, messages that are never sent: little of it is usual */
@@ -44,5 +45,8 @@ const struct drawn *draw_run(struct draw *draw, uint64_t seed, const struct run_
 /* Likewise out of a fuzzer's bytes, in place of a seed and a number; what is left of them is for the choices
  * of the run. When they are used up the story ends. */
 const struct drawn *draw_from_bytes(struct draw *draw, struct choice_bytes *bytes);
+
+/* A random mix for the built-in workload of real daemons; it is off in one run of four. */
+struct scenario_workload draw_workload(uint64_t random);
 
 #endif

@@ -116,6 +116,8 @@ static bool is_usual(const struct draw *draw, uint32_t client, enum verb verb)
 {
 	if (draw->options->no_administrator && (verb == VERB_SETEXPECTED || verb == VERB_SETVOTES))
 		return false;
+	if (draw->options->real && verb == VERB_FAULT) /* it acts inside the simulated library */
+		return false;
 	return verb < VERB_QDEVICE_REGISTER || verb > VERB_QDEVICE_MASTER_WINS || draw->any_calls ||
 	       plays_device(draw, client);
 }

@@ -151,6 +151,25 @@ static void add_anything(struct draw *draw, struct vq_config *config)
 		config->expected_votes = config->given & VQ_KEY_EXPECTED_VOTES ? draw_number(draw) : 0;
 }
 
+/* A real daemon that refuses its file is an error of the run. A real server would take most of the CPU time. */
+static void suit_real_daemons(struct draw *draw, struct vq_config *config)
+{
+	if (config->auto_tie_breaker && config->last_man_standing) {
+		config->given |= VQ_KEY_WAIT_FOR_ALL;
+		config->wait_for_all = 1;
+	}
+	if (config->node_count == 2 && !config->two_node && draw_one_in(draw, 3)) {
+		config->given |= VQ_KEY_TWO_NODE;
+		config->two_node = 1;
+	}
+	if (!takes_device(config) || !draw_one_in(draw, 4))
+		return;
+	config->given |= VQ_KEY_DEVICE_MODEL | VQ_KEY_DEVICE_VOTES | VQ_KEY_DEVICE_SYNC_TIMEOUT;
+	config->device_model = "net";
+	config->device_votes = 1 + draw_below(draw, config->node_count - 1);
+	config->device_sync_timeout_ms = 500 + 500 * draw_below(draw, 4);
+}
+
 static const struct vq_config *draw_config(struct draw *draw)
 {
 	struct vq_config *config = draw_take(draw, 1, sizeof *config);
@@ -168,18 +187,40 @@ static const struct vq_config *draw_config(struct draw *draw)
 		config->given &= ~(uint32_t)(VQ_KEY_LAST_MAN_STANDING | VQ_KEY_LAST_MAN_STANDING_WINDOW);
 		config->last_man_standing = config->last_man_standing_window_ms = 0;
 	}
-	if (takes_device(config) && draw->drawn.seed % 4 == 0)
+	if (draw->options->real)
+		suit_real_daemons(draw, config);
+	else if (takes_device(config) && draw->drawn.seed % 4 == 0)
 		draw_server(draw, config);
 	else if (takes_device(config) && draw_one_in(draw, 6))
 		add_device(draw, config);
 	return config;
 }
 
+/* Real runs get dearer with each node, so most have few. */
+static uint32_t draw_node_count(struct draw *draw)
+{
+	static const uint32_t sixteenths[] = {0, 0, 0, 0, 4, 4, 4, 4, 4, 4, 4, 4, 8, 8, 8, 15};
+	uint32_t sizes = draw->options->nodes_max - draw->options->nodes_min + 1;
+
+	if (draw->options->real)
+		return draw->options->nodes_min + sizes * sixteenths[draw_below(draw, 16)] / 16;
+	return draw->options->nodes_min + draw_below(draw, sizes);
+}
+
+/* Ascending, with gaps, and within knet's limit of 65535. */
+static void spread_ids(struct draw *draw, struct scenario_node *nodes, uint32_t count)
+{
+	uint32_t gap = draw_one_in(draw, 2) ? 4 : UINT16_MAX / count;
+
+	for (uint32_t i = 0; i < count; i++)
+		nodes[i].nodeid = (i ? nodes[i - 1].nodeid : 0) + 1 + draw_below(draw, gap);
+}
+
 void draw_cluster(struct draw *draw)
 {
 	const struct draw_options *options = draw->options;
 	struct scenario *scenario = &draw->drawn.scenario;
-	uint32_t count = options->nodes_min + draw_below(draw, options->nodes_max - options->nodes_min + 1);
+	uint32_t count = draw_node_count(draw);
 	struct scenario_node *nodes = draw_take(draw, count, sizeof *nodes);
 	const struct vq_config *config;
 
@@ -188,13 +229,17 @@ void draw_cluster(struct draw *draw)
 	scenario->network.latency_ns = 100000;
 	scenario->capacity = VQ_PROCESSORS_MAX;
 	scenario->node_count = scenario->nodelist_count = count;
-	scenario->nodes = nodes;
+	scenario->nodes = draw->nodes = nodes;
 	if (options->wild && draw_one_in(draw, 4))
 		scenario->quirks_off = draw_bits(draw) & ((1u << VQ_QUIRK_COUNT) - 1);
 	if (options->wild && draw_one_in(draw, 4))
 		scenario->network.latency_ns = 100000u * draw_below(draw, 9);
 	for (uint32_t i = 0; i < count; i++)
 		nodes[i].nodeid = i + 1;
+	if (options->real && draw_one_in(draw, 4))
+		spread_ids(draw, nodes, count);
+	if (options->real)
+		draw_totem(draw);
 	config = draw_config(draw);
 	for (uint32_t i = 0; i < count; i++)
 		nodes[i].config = config;

@@ -29,6 +29,11 @@ struct draw {
 	uint32_t served_faults; /* bits by enum served_fault: which this run uses */
 	bool server_is_down, server_is_paused;
 	bool *fails; /* by node: its heuristics */
+	/* for real daemons */
+	uint32_t episodes;            /* bits by number in draw_real.c's list: which this run uses */
+	struct scenario_node *nodes;  /* the scenario's, writable; NULL with a base */
+	const struct vq_config *file; /* since the last reload */
+	const struct totem *totem;    /* likewise; NULL: no reload has changed it */
 };
 
 /* 0 .. n-1; n-1, which is what is usual, when the bytes are used up. */
@@ -62,6 +67,23 @@ void draw_one_node(struct draw *draw, struct step *step, uint32_t node);
 void draw_all_nodes(struct draw *draw, struct step *step);
 /* has_server: the server of quorum devices is on one side, too. */
 void draw_partition(struct draw *draw, bool has_server);
+
+/* config: NULL: the files of the start. */
+void draw_new_files(struct draw *draw, struct step *step, const struct vq_config *config);
+/* Steps after which all nodes run and the network is whole. */
+void draw_recovery(struct draw *draw);
+
+/* draw_totem.c: settings of real daemons */
+void draw_totem(struct draw *draw);
+const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *before);
+void draw_real_traits(struct draw *draw);
+
+/* draw_real.c: events for real daemons */
+void draw_episode_traits(struct draw *draw);
+/* False: the event is to be one of draw.c. */
+bool draw_episode(struct draw *draw);
+/* Now and then the cluster starts without its last node, which a reload adds. False: not this time. */
+bool draw_growing_boot(struct draw *draw);
 
 /* draw_cluster.c: nodes and their file */
 void draw_cluster(struct draw *draw);

@@ -45,7 +45,7 @@ static struct finding_fields fields_of(struct swarm_finding *finding)
 	return (struct finding_fields){
 		{&finding->features, &what->kind, &what->rule, &what->hazard, &what->why, &what->refusal,
 		 &verdict->kind, &verdict->rule, &verdict->hazard, &verdict->step, &verdict->node, &verdict->client,
-		 &verdict->at.line, &verdict->at.column},
+		 &verdict->at.line, &verdict->at.column, &verdict->defect},
 		{&finding->runs, &verdict->time_ns},
 		{{verdict->expected, sizeof verdict->expected},
 		 {verdict->came, sizeof verdict->came},

@@ -6,11 +6,10 @@
 #ifndef SIM_SEARCH_SWARM_INJECT_H
 #define SIM_SEARCH_SWARM_INJECT_H
 
-#include "sim/search/explore/search_finding.h"
-#include "sim/search/swarm/learning.h"
-#include "sim/stage/run.h"
+#include "sim/search/swarm/real_outcome.h"
 
-#define INJECT_FAULTS_MAX 3u
+#define INJECT_RANDOM_FAULTS_MAX 3u
+#define INJECT_FAULTS_MAX 6u /* in a run that branches off from another */
 #define INJECT_NODES_MAX 32u
 #define INJECT_CHOICES_MAX 24u
 #define INJECT_RESOURCE_NAME_SIZE 64u
@@ -22,15 +21,18 @@ enum inject_kind {
 	INJECT_PAUSE,
 	INJECT_PARTITION,
 	INJECT_SIMULATED_COUNT,
-	INJECT_ONE_WAY = INJECT_SIMULATED_COUNT, /* real daemons only: a link fails in one direction */
+	/* real daemons only: one direction of a link loses packets, or the large ones, or all */
+	INJECT_LOSS = INJECT_SIMULATED_COUNT,
+	INJECT_MTU,
+	INJECT_ONE_WAY,
 	INJECT_REAL_COUNT,
 };
 
 struct inject_fault {
 	enum inject_kind kind;
-	uint32_t before; /* the step of the scenario that follows it */
-	uint32_t nodes;  /* bit mask: the affected node, or one side of the partition */
-	uint32_t sender; /* INJECT_ONE_WAY: bit mask of the node whose packets no longer reach the affected one */
+	uint32_t before;      /* the step of the scenario that follows it */
+	uint32_t nodes;       /* bit mask: the affected node, or one side of the partition */
+	uint32_t sender;      /* for a link: bit mask of the node whose packets to the affected one are lost */
 	uint64_t duration_ns; /* 0: until the cluster has settled */
 	uint32_t
 		packet; /* real daemons only: while it rejoins, a node crashes after sending this packet; 0: no crash */
@@ -43,6 +45,7 @@ struct inject_plan {
 	/* Threads that are scheduled out of turn, then packets between real daemons that are lost, late or duplicated. */
 	uint32_t choice_count;
 	struct choice_made choices[INJECT_CHOICES_MAX];
+	struct scenario_workload workload; /* off: the scenario's own applies */
 };
 
 struct inject_resource {
@@ -64,15 +67,16 @@ struct inject_target {
 	const struct scenario *absolute; /* the same with absolute paths, for writing to another directory */
 	struct run_options options;
 	struct inject_baseline baseline;
+	bool adds_workload;    /* most runs get the built-in workload of real daemons */
 	bool is_deterministic; /* false: two runs of the same plan may differ */
 };
 
 /* The scenario with the steps of a plan inserted. */
 struct inject_scenario {
 	struct scenario scenario;
-	struct step *steps;  /* its steps, writable */
-	bool *is_injected;   /* by step */
-	uint32_t last_fault; /* the step at which the last fault starts */
+	struct step *steps;                          /* its steps, writable */
+	bool *is_injected;                           /* by step */
+	uint32_t fault_steps[INJECT_FAULTS_MAX + 1]; /* where each fault starts; then the number of steps */
 };
 
 /* Is there a step before which a fault can be injected? */
@@ -82,17 +86,15 @@ void inject_run_baseline(struct inject_target *target, struct run_result *result
 void inject_baseline_free(struct inject_baseline *baseline);
 
 /* Generates the plan that a run's name stands for (run_name.h). */
-void inject_draw(const struct scenario *scenario, uint64_t seed, const struct run_name *run,
+void inject_draw(const struct inject_target *target, uint64_t seed, const struct run_name *run,
 		 struct inject_plan *plan);
 /* The plan must outlive `built`. */
 void inject_scenario_build(const struct scenario *scenario, const struct inject_baseline *baseline,
 			   const struct inject_plan *plan, struct inject_scenario *built);
 void inject_scenario_free(struct inject_scenario *built);
 
-/* Runs the scenario with a plan, and sets its first finding. `discoveries`, if not NULL, receives the signature of the
- * real daemons. False: the run could not be executed, or was interrupted; finding->verdict.came has the reason. */
-bool inject_run(const struct inject_target *target, const struct inject_plan *plan, struct search_finding *finding,
-		struct discoveries *discoveries);
+void inject_run(const struct inject_target *target, const struct inject_plan *plan, bool learns,
+		struct real_outcome *outcome);
 /* Removes from the plan whatever the finding does not need, and updates the finding. The scenario's own steps stay. */
 void inject_shrink(const struct inject_target *target, struct inject_plan *plan, struct search_finding *finding);
 

@@ -4,8 +4,7 @@
  * events, and so on. The last number is the run's own. The seed and the name are all that is needed to reproduce a
  * run.
  *
- * With real daemons, "24:43.9013" has new faults, and each node that rejoins crashes after one of its first 43
- * datagrams, because a rejoin took that many in run 24.
+ * Where faults are injected into a scenario, each fault counts as an event.
  */
 #ifndef SIM_SEARCH_SWARM_RUN_NAME_H
 #define SIM_SEARCH_SWARM_RUN_NAME_H

@@ -227,5 +227,7 @@ void swarm_result_free(struct swarm_result *result)
 	free(result->observed);
 	free(result->explanation);
 	shrunk_free(&result->shrunk);
+	shrunk_real_free(&result->shrunk_real);
+	scenario_free(&result->drawn);
 	memset(result, 0, sizeof *result);
 }

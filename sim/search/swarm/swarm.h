@@ -9,6 +9,8 @@
 
 #include <stdatomic.h>
 
+#include "sim/judge/known_ids.h"
+#include "sim/search/shrink/shrink_real.h"
 #include "sim/search/shrink/shrink_simulated.h"
 #include "sim/search/swarm/draw.h"
 #include "sim/search/swarm/features.h"
@@ -18,8 +20,9 @@
 
 struct swarm_options {
 	const struct swarm_workload *workload;
-	struct draw_options draw;           /* only for workload_simulated */
-	const struct inject_target *target; /* only for the other workloads */
+	struct draw_options draw;           /* for workload_simulated and workload_real */
+	const struct inject_target *target; /* how real programs run; NULL for workload_simulated */
+	struct known_ids known;             /* affects only the report */
 	uint64_t seed;
 	const char *seed_text;       /* as the user wrote it */
 	uint64_t first, count;       /* the range of runs */
@@ -64,13 +67,17 @@ struct swarm_result {
 	struct swarm_finding finding; /* runs: of all those findings */
 	uint64_t earliest;            /* the lowest run number among them */
 	bool is_defect;
-	char name[64]; /* for its file */
+	bool is_inherent;     /* a documented defect that every corosync has, in a cluster that the search drew */
+	uint32_t shrink_runs; /* the budget of workload_real; with real programs 0: it is not shrunk */
+	char name[64];        /* for its file */
 	/* The rest is set by shrinking. */
 	char *title, *observed, *explanation; /* owned; explanation: "" if there is none */
 	bool has_scenario;
-	uint32_t nodes, steps;   /* of that scenario */
-	struct shrunk shrunk;    /* only of workload_simulated */
-	struct inject_plan plan; /* only of the other workloads */
+	uint32_t nodes, steps;     /* of that scenario */
+	struct shrunk shrunk;      /* only of workload_simulated */
+	struct inject_plan plan;   /* only of workload_programs */
+	struct scenario_set drawn; /* only of workload_real, as is the next */
+	struct shrunk_real shrunk_real;
 };
 
 struct swarm_worker { /* one for each thread */
@@ -99,8 +106,9 @@ struct swarm_workload {
 };
 
 extern const struct swarm_workload workload_simulated; /* random fault sequences on a simulated cluster */
-extern const struct swarm_workload workload_programs;  /* faults injected into a scenario with real programs */
-extern const struct swarm_workload workload_daemons;   /* the same with real corosync daemons; it can learn */
+extern const struct swarm_workload
+	workload_programs;                        /* faults injected into a scenario with real programs or daemons */
+extern const struct swarm_workload workload_real; /* random fault sequences on real corosync daemons */
 
 void swarm_run(const struct swarm_options *options, struct swarm *swarm);
 void swarm_add(struct swarm *swarm, const struct swarm_finding *finding);

@@ -1,0 +1,22 @@
+/* The option --known: rules, and known defects of corosync, whose violations do not count as failures. */
+#ifndef SIM_JUDGE_KNOWN_IDS_H
+#define SIM_JUDGE_KNOWN_IDS_H
+
+#include "sim/judge/check.h"
+#include "sim/judge/rules.h"
+
+struct known_ids {
+	bool rules[RULE_COUNT];
+	uint64_t defects; /* a bit for each index into corosync_defects */
+};
+
+/* False: no rule or defect has this id. *nearest is then a similar one, or NULL. */
+bool known_ids_add(struct known_ids *known, const char *id, const char **nearest);
+/* `known` may be NULL. */
+bool known_ids_accept(const struct known_ids *known, const struct verdict *verdict);
+/* The most specific id that accepts the verdict. NULL: it is not a violation of a rule. */
+const char *known_id_of(const struct verdict *verdict);
+/* Is the verdict explained by a defect that no version of corosync has fixed? */
+bool verdict_is_in_every_corosync(const struct verdict *verdict);
+
+#endif

@@ -1,0 +1,355 @@
+/*
+ * Events for real daemons, besides those of draw.c. Each is a short episode that leads up to one hard moment, since a
+ * run is too expensive to wait until single faults happen to line up.
+ */
+#include "sim/conf/totem_options.h"
+#include "sim/scenario/network_address.h"
+#include "sim/scenario/write_conf.h"
+#include "sim/search/swarm/draw_parts.h"
+
+static uint32_t node_count(const struct draw *draw)
+{
+	return draw->drawn.scenario.node_count;
+}
+
+static bool has_knet(const struct draw *draw)
+{
+	return conf_transport(&draw->drawn.scenario) == TRANSPORT_KNET;
+}
+
+/* The lowest node more often than others: it is the ring's representative. */
+static uint32_t draw_node(struct draw *draw)
+{
+	return draw_one_in(draw, 4) ? 0 : draw_below(draw, node_count(draw));
+}
+
+static uint32_t draw_other_node(struct draw *draw, uint32_t node)
+{
+	return (node + 1 + draw_below(draw, node_count(draw) - 1)) % node_count(draw);
+}
+
+/* A step that begins when the cluster has settled. */
+static struct step *settled_step(struct draw *draw, enum verb verb)
+{
+	uint32_t hurry = draw->hurry;
+	struct step *step;
+
+	draw->hurry = 0;
+	step = draw_step(draw, verb);
+	draw->hurry = hurry;
+	return step;
+}
+
+static struct step *step_after(struct draw *draw, enum verb verb, uint64_t after_ns)
+{
+	struct step *step = draw_step(draw, verb);
+
+	step->settle = false;
+	step->has_after = true;
+	step->after_ns = after_ns;
+	return step;
+}
+
+static struct step *on_node(struct draw *draw, struct step *step, uint32_t node)
+{
+	draw_one_node(draw, step, node);
+	if (step->verb != VERB_RESUME && step->verb != VERB_PAUSE)
+		draw->up[node] = step->verb == VERB_START;
+	draw->paused[node] = step->verb == VERB_PAUSE;
+	return step;
+}
+
+/* Sets two groups: all other nodes, and this one. */
+static void set_apart(struct draw *draw, struct step *step, uint32_t node)
+{
+	struct index_list *groups = draw_take(draw, 2, sizeof *groups);
+	uint32_t *index = draw_take(draw, node_count(draw), sizeof *index);
+
+	groups[0].index = index + 1;
+	for (uint32_t i = 0; i < node_count(draw); i++)
+		if (i != node)
+			groups[0].index[groups[0].count++] = i;
+	index[0] = node;
+	groups[1] = (struct index_list){1, index};
+	step->groups = groups;
+	step->group_count = 2;
+	draw->apart = true;
+}
+
+static void heal_after(struct draw *draw, uint64_t after_ns)
+{
+	draw->loses = draw->apart = false;
+	(void)step_after(draw, VERB_HEAL, after_ns);
+}
+
+static uint64_t token_ns(const struct draw *draw)
+{
+	return totem_times(draw->totem ? draw->totem : &draw->drawn.scenario.totem, node_count(draw)).token_ms *
+	       SCENARIO_MS;
+}
+
+/* From a tenth of the token timeout to four times as long. */
+static uint64_t draw_duration_ns(struct draw *draw)
+{
+	return token_ns(draw) / 10 * (1 + draw_below(draw, 40));
+}
+
+/* ---- episodes; each begins with all nodes up and the network whole ---- */
+
+/* The rejoin takes some 15 packets per node. After a start, knet first discovers the MTU. */
+static void crash_after_packet(struct draw *draw, uint32_t node, bool has_started)
+{
+	uint32_t packets = 12 * node_count(draw);
+
+	if (draw_one_in(draw, 4) || (has_started && has_knet(draw)))
+		packets *= 4;
+	on_node(draw, step_after(draw, VERB_CRASH, 0), node)->packet = 1 + draw_below(draw, packets);
+	(void)on_node(draw, settled_step(draw, VERB_START), node);
+}
+
+static void crash_during_rejoin(struct draw *draw)
+{
+	uint32_t node = draw_node(draw), how = draw_below(draw, 6);
+
+	if (how == 0) {
+		(void)on_node(draw, settled_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node);
+		(void)on_node(draw, settled_step(draw, VERB_START), node);
+	} else if (how == 1) {
+		(void)on_node(draw, settled_step(draw, VERB_PAUSE), node);
+		(void)on_node(draw, settled_step(draw, VERB_RESUME), node);
+	} else {
+		set_apart(draw, settled_step(draw, VERB_PARTITION), node);
+		(void)settled_step(draw, VERB_HEAL);
+		draw->apart = false;
+	}
+	crash_after_packet(draw, draw_one_in(draw, 4) ? draw_other_node(draw, node) : node, how == 0);
+}
+
+/* A second node is lost while the others recover from the loss of the first. */
+static void crash_during_leave(struct draw *draw)
+{
+	uint32_t node = draw_node(draw);
+
+	(void)on_node(draw, settled_step(draw, draw_one_in(draw, 3) ? VERB_CRASH : VERB_STOP), node);
+	crash_after_packet(draw, draw_other_node(draw, node), false);
+}
+
+/* If its own packets are late, the node hears the others before it has formed a ring of its own. */
+static void restart_unnoticed(struct draw *draw)
+{
+	uint32_t node = draw_node(draw);
+	bool delays = !has_knet(draw) && !draw_one_in(draw, 4);
+
+	if (delays) {
+		struct step *step = settled_step(draw, VERB_LINK);
+
+		step->link_from = step->link_to = node;
+		step->link_has_latency = true;
+		step->link_latency_ns =
+			4 * draw->drawn.scenario.network.latency_ns + (SCENARIO_MS << draw_below(draw, 3));
+	}
+	on_node(draw, delays ? step_after(draw, VERB_CRASH, 0) : draw_step(draw, VERB_CRASH), node)->process =
+		draw_one_in(draw, 2);
+	(void)on_node(draw, step_after(draw, VERB_START, token_ns(draw) / 10 * draw_below(draw, 12)), node);
+	if (delays)
+		heal_after(draw, token_ns(draw));
+}
+
+static void stop_and_start(struct draw *draw)
+{
+	uint32_t node = draw_node(draw), other = draw_other_node(draw, node);
+
+	(void)on_node(draw, draw_step(draw, VERB_STOP), node);
+	if (draw_one_in(draw, 3))
+		(void)on_node(draw, step_after(draw, VERB_STOP, SCENARIO_MS * draw_below(draw, 4)), other);
+	(void)on_node(draw, settled_step(draw, VERB_START), node);
+}
+
+static void pause_and_resume(struct draw *draw)
+{
+	uint32_t node = draw_node(draw);
+
+	on_node(draw, draw_step(draw, VERB_PAUSE), node)->freezes = draw_one_in(draw, 3);
+	(void)on_node(draw,
+		      draw_one_in(draw, 2) ? settled_step(draw, VERB_RESUME)
+					   : step_after(draw, VERB_RESUME, draw_duration_ns(draw)),
+		      node);
+}
+
+static void lose_packets(struct draw *draw)
+{
+	struct step *step = draw_step(draw, VERB_LINK);
+
+	set_apart(draw, step, draw_node(draw));
+	step->both_ways = !draw_one_in(draw, 3);
+	step->link_has_loss = true;
+	step->link_loss_ppm = 20000u << draw_below(draw, 5);
+	draw->loses = true;
+	if (draw_one_in(draw, 2))
+		heal_after(draw, draw_duration_ns(draw));
+}
+
+/* The token passes, but large messages do not. */
+static void lose_large_packets(struct draw *draw)
+{
+	static const uint32_t mtus[] = {576, 1000, 1280, 1400};
+	struct step *step = draw_step(draw, VERB_LINK);
+
+	set_apart(draw, step, draw_node(draw));
+	step->both_ways = draw_one_in(draw, 2);
+	step->link_has_mtu = true;
+	step->link_mtu = mtus[draw_below(draw, 4)];
+	heal_after(draw, draw_duration_ns(draw));
+}
+
+static void lose_one_link(struct draw *draw)
+{
+	uint32_t links = network_links(&draw->drawn.scenario);
+	struct step *step;
+
+	if (links < 2) {
+		stop_and_start(draw);
+		return;
+	}
+	step = draw_step(draw, VERB_LINK);
+	set_apart(draw, step, draw_node(draw));
+	step->both_ways = step->link_has_number = step->link_has_up = true;
+	step->link_number = draw_below(draw, links);
+	if (draw_one_in(draw, 2))
+		heal_after(draw, draw_duration_ns(draw));
+}
+
+/* ---- reloads ---- */
+
+static void reload_all(struct draw *draw, const struct vq_config *config)
+{
+	struct step *step = settled_step(draw, VERB_RELOAD);
+
+	draw_new_files(draw, step, config);
+	step->totem = draw->totem;
+	draw->file = config;
+}
+
+/* A cluster that the user gave is reloaded unchanged. */
+static void reload_settings(struct draw *draw)
+{
+	const struct scenario *scenario = &draw->drawn.scenario;
+	const struct vq_config *config = draw->file, *first = scenario->nodes[scenario->node_count - 1].config;
+
+	if (draw->options->base) {
+		draw_new_files(draw, settled_step(draw, VERB_RELOAD), NULL);
+		return;
+	}
+	if (draw_one_in(draw, 2) || config->device_model)
+		draw->totem = draw_reloaded_totem(draw, draw->totem ? draw->totem : &scenario->totem);
+	else
+		config = config != first && draw_one_in(draw, 2) ? first : draw_reloaded(draw, config);
+	reload_all(draw, config);
+}
+
+static const struct vq_config *without_node(struct draw *draw, const struct vq_config *config, uint32_t node)
+{
+	struct vq_config *smaller = draw_take(draw, 1, sizeof *smaller);
+	struct vq_config_node *nodes = draw_take(draw, config->node_count, sizeof *nodes);
+	uint32_t votes = 0;
+
+	*smaller = *config;
+	smaller->nodes = nodes;
+	smaller->node_count = 0;
+	for (uint32_t i = 0; i < config->node_count; i++)
+		if (i != node) {
+			nodes[smaller->node_count++] = config->nodes[i];
+			votes += config->nodes[i].votes;
+		}
+	if (!votes) /* corosync would refuse the file */
+		nodes[0].votes = 1;
+	if (smaller->node_count == 2 && !config->device_model && draw_one_in(draw, 2)) { /* as pcs does */
+		smaller->given |= VQ_KEY_TWO_NODE;
+		smaller->two_node = 1;
+	}
+	return smaller;
+}
+
+/* A running node that is removed is a known defect, so it stops first. */
+static void remove_and_add_node(struct draw *draw)
+{
+	const struct vq_config *all = draw->file;
+	uint32_t node = draw_below(draw, node_count(draw));
+
+	if (draw->options->base || all->device_model) {
+		reload_settings(draw);
+		return;
+	}
+	(void)on_node(draw, draw_step(draw, VERB_STOP), node);
+	reload_all(draw, without_node(draw, all, node));
+	reload_all(draw, all);
+	(void)on_node(draw, settled_step(draw, VERB_START), node);
+}
+
+bool draw_growing_boot(struct draw *draw)
+{
+	uint32_t last = node_count(draw) - 1;
+	const struct vq_config *smaller;
+	struct step *step;
+
+	if (draw->options->base || draw->options->no_administrator || !last || draw->file->device_model ||
+	    !draw_one_in(draw, 8))
+		return false;
+	smaller = without_node(draw, draw->file, last);
+	for (uint32_t i = 0; i < last; i++) {
+		draw->nodes[i].config = smaller;
+		draw->up[i] = true;
+	}
+	draw->nodes[last].later = (struct position){1, 1};
+	draw->drawn.scenario.nodelist_count = last;
+	step = settled_step(draw, VERB_START);
+	draw_all_nodes(draw, step);
+	step->nodes.count = last;
+	step->together = true;
+	reload_all(draw, draw->file);
+	(void)on_node(draw, settled_step(draw, VERB_START), last);
+	return true;
+}
+
+/* ---- choosing ---- */
+
+static const struct {
+	void (*draw)(struct draw *draw);
+	uint32_t weight;
+	bool is_administrative;
+} episodes[] = {
+	{crash_during_rejoin, 6, false}, {crash_during_leave, 1, false}, {restart_unnoticed, 2, false},
+	{stop_and_start, 2, false},      {pause_and_resume, 2, false},   {lose_packets, 2, false},
+	{lose_large_packets, 2, false},  {lose_one_link, 1, false},      {reload_settings, 4, true},
+	{remove_and_add_node, 1, true},
+};
+
+#define EPISODE_COUNT ((uint32_t)(sizeof episodes / sizeof *episodes))
+
+void draw_episode_traits(struct draw *draw)
+{
+	draw->episodes = draw_below(draw, 1u << EPISODE_COUNT);
+	for (uint32_t i = 0; i < EPISODE_COUNT; i++)
+		if (episodes[i].is_administrative && draw->options->no_administrator)
+			draw->episodes &= ~(1u << i);
+}
+
+bool draw_episode(struct draw *draw)
+{
+	uint32_t total = 0, i = 0;
+
+	for (uint32_t k = 0; k < EPISODE_COUNT; k++)
+		total += draw->episodes >> k & 1 ? episodes[k].weight : 0;
+	if (!total || node_count(draw) < 2 || draw_one_in(draw, 3))
+		return false;
+	for (uint32_t left = draw_below(draw, total);; i++) {
+		uint32_t weight = draw->episodes >> i & 1 ? episodes[i].weight : 0;
+
+		if (left < weight)
+			break;
+		left -= weight;
+	}
+	draw_recovery(draw);
+	episodes[i].draw(draw);
+	return true;
+}

@@ -1,0 +1,86 @@
+#include "sim/search/swarm/real_results.h"
+
+#include <stdlib.h>
+
+#include "sim/base/ensure.h"
+#include "sim/judge/named_verdicts.h"
+
+bool real_outcome_add(struct swarm_worker *worker, const struct run_name *name, struct real_outcome *outcome)
+{
+	/* The signal may also have hit the programs, so an interrupted run does not count. */
+	bool is_interrupted = worker->options->stop && atomic_load(worker->options->stop);
+	bool counts = outcome->is_executed && !is_interrupted;
+	struct swarm_error error = {.run = run_number(name)};
+
+	if (!outcome->is_executed && !is_interrupted) {
+		(void)snprintf(error.reason, sizeof error.reason, "%s", outcome->error);
+		swarm_add_error(&worker->part, &error);
+	}
+	for (uint32_t i = 0; i < outcome->findings.count && counts; i++)
+		swarm_add(&worker->part,
+			  &(struct swarm_finding){.found = outcome->findings.list[i], .runs = 1, .run = *name});
+	for (uint32_t i = 0; i < outcome->seen.count && counts; i++) {
+		struct discovery seen = outcome->seen.list[i];
+
+		seen.run = run_number(name);
+		if (seen.events < worker->learning->known[seen.signature])
+			discoveries_add(&worker->part.discoveries, seen);
+	}
+	free(outcome->seen.list);
+	return counts;
+}
+
+/* One defect often breaks several rules, so the first findings get most of the runs. */
+static uint32_t shrink_runs_of(uint32_t earlier_findings)
+{
+	return earlier_findings == 0 ? 60 : earlier_findings < 3 ? 25 : 8;
+}
+
+static bool is_same_defect(const struct search_finding *one, const struct search_finding *other)
+{
+	return finding_same(one, other) || (one->verdict.defect && one->verdict.defect == other->verdict.defect);
+}
+
+uint32_t real_results_group(const struct swarm_options *options, struct swarm *swarm, struct swarm_result *results)
+{
+	uint32_t count = 0, shrunk = 0;
+
+	swarm_sort_by_run(swarm);
+	for (uint32_t i = 0; i < swarm->finding_count; i++) {
+		const struct swarm_finding *finding = &swarm->findings[i];
+		struct swarm_result *result = results;
+
+		while (result < results + count && !is_same_defect(&result->finding.found, &finding->found))
+			result++;
+		if (result < results + count) {
+			result->finding.runs += finding->runs;
+			continue;
+		}
+		*result = (struct swarm_result){
+			.finding = *finding, .earliest = run_number(&finding->run), .is_defect = true};
+		result->is_inherent = verdict_is_in_every_corosync(&finding->found.verdict) && options->draw.real &&
+				      !options->draw.base && !options->only;
+		if (!result->is_inherent && !known_ids_accept(&options->known, &finding->found.verdict))
+			result->shrink_runs = shrink_runs_of(shrunk++);
+		count++;
+	}
+	for (uint32_t i = 0, number = 0; i < count; i++)
+		if (!results[i].is_inherent)
+			(void)snprintf(results[i].name, sizeof results[i].name, "finding-%u", ++number);
+	return count;
+}
+
+void real_result_describe(struct swarm_result *result, const struct scenario *scenario)
+{
+	const struct search_finding *finding = &result->finding.found;
+	struct verdict_words words = verdict_words(scenario, &finding->verdict);
+	char summary[FINDING_SUMMARY_SIZE];
+
+	finding_summary(scenario, finding, summary);
+	result->nodes = scenario->node_count;
+	result->steps = scenario->step_count;
+	result->title = text_copy(summary);
+	result->observed = text_copy(finding->verdict.came);
+	result->explanation = text_copy(words.why);
+	verdict_words_free(&words);
+}
