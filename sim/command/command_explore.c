@@ -92,6 +92,7 @@ static bool works_with_real(const struct option_given *given)
 	switch (given->option) {
 	case OPTION_EXPLORE_REAL:
 	case OPTION_EXPLORE_STEP:
+	case OPTION_KNOWN:
 	case OPTION_PROGRAMS:
 	case OPTION_SHARE:
 	case OPTION_OUTPUT_FOLDER:
@@ -126,6 +127,8 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		return take_for(command, given);
 	case OPTION_COROSYNC:
 		return take_corosync(given, &command->versions);
+	case OPTION_KNOWN:
+		return take_known(given, &command->known);
 	case OPTION_WAYS:
 		command->ways_max = (uint32_t)given->number;
 		return 0;

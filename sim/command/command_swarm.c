@@ -106,6 +106,8 @@ static int take_swarm_option(void *ctx, const struct option_given *given)
 	case OPTION_NO_ADMINISTRATOR:
 		command->options.draw.no_administrator = true;
 		return 0;
+	case OPTION_KNOWN:
+		return take_known(given, &command->options.known);
 	case OPTION_COROSYNC:
 		return take_corosync(given, &command->versions);
 	case OPTION_SEARCH_JOBS:

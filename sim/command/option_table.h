@@ -116,7 +116,7 @@ TITLE(REAL, RUN, "Real corosync and real programs:")
 OPTION(REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, RUN | EXEC | REPLAY,
 	"run the real corosync on every node, in virtual time: the installed one, or your own build")
 OPTION(SWARM_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SWARM,
-	"use the real corosync: 100 runs that inject faults between the steps of a scenario, or into your cluster")
+	"use the real corosync: 100 runs on random clusters or on yours, or with faults between a scenario's steps")
 OPTION(AGAINST, "against", 0, TEXT("PROGRAM"), 3, RUN,
 	"with --real: also run against this build of corosync and report the differences")
 OPTION(MARGIN, "margin", 0, TEXT("DURATION"), 4, RUN,
@@ -230,6 +230,8 @@ OPTION(EVENTS, "events", 0, NUMBER("N", 1, DRAW_EVENTS_MAX), 1, SWARM | CAMPAIGN
 	"at most N faults and calls per run (default 8)")
 OPTION(NO_ADMINISTRATOR, "no-administrator", 0, NOTHING, 1, SWARM | CAMPAIGN,
 	"no administrative operations: reloads, setvotes, setexpected and the like")
+OPTION(KNOWN, "known", 0, TEXT("ID"), 4, RUN | EXPLORE | SWARM | CAMPAIGN,
+	"a violation of this rule, or this known defect, is listed but does not fail; may be repeated")
 OPTION(OUTPUT_FOLDER, "output", 'o', TEXT("DIR"), 1, EXPLORE | SWARM, "write a scenario for each finding")
 OPTION(SEARCH_JOBS, "jobs", 'j', THREADS, 1, EXPLORE | SERVICES | SWARM, "use N threads (default 1; auto: one per core)")
 OPTION(AROUND_PROGRAMS, "programs", 0, NOTHING, 2, SWARM,

@@ -4,6 +4,8 @@
  */
 #include "sim/scenario/write_scenario.h"
 
+#include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "sim/base/ensure.h"
@@ -324,6 +326,13 @@ static void write_cluster(struct scenario_writer *writing)
 	files = files_of(writing, config, NULL);
 	fputs("cluster:\n  ", to);
 	writing->yaml.comma = false;
+	if (writing->conf_path) {
+		yaml_text(&writing->yaml, "corosync_conf", writing->conf_path);
+		fprintf(to, "\n%s",
+			scenario_is_served(scenario) || !files.list->device_model ? "" : "  qnetd: false\n");
+		write_stored(writing);
+		return;
+	}
 	if (is_counted(writing, &files))
 		yaml_number(&writing->yaml, "nodes", scenario->node_count);
 	else
@@ -350,12 +359,13 @@ static void write_cluster(struct scenario_writer *writing)
 	write_quirks(writing);
 }
 
-static void write_totem_keys(struct scenario_writer *writing, const struct totem *totem, bool times)
+static void write_totem_keys(struct scenario_writer *writing, const struct totem *totem, const struct totem *base,
+			     bool times)
 {
 	for (const struct conf_key *key = conf_totem.first; key < conf_totem.end; key++) {
 		uint32_t value = conf_number(key, totem);
 
-		if (value == key->usual || key->is_time != times)
+		if (value == conf_number(key, base) || key->is_time != times)
 			continue;
 		if (times)
 			yaml_duration(&writing->yaml, key->name, value * SCENARIO_MS);
@@ -376,13 +386,14 @@ static void write_totem_option(struct scenario_writer *writing, const struct tot
 		yaml_number(&writing->yaml, key->name, totem->options[option]);
 }
 
-static void write_totem(struct scenario_writer *writing, const struct totem *totem)
+/* Omits the timeouts that are the same in `base`. */
+static void write_totem(struct scenario_writer *writing, const struct totem *totem, const struct totem *base)
 {
 	yaml_open(&writing->yaml, "totem", '{');
 	if (totem->transport)
 		yaml_word(&writing->yaml, "transport", totem_transport_names[totem->transport]);
-	write_totem_keys(writing, totem, true);
-	write_totem_keys(writing, totem, false);
+	write_totem_keys(writing, totem, base, true);
+	write_totem_keys(writing, totem, base, false);
 	for (uint32_t i = 0; i < TOTEM_OPTION_COUNT; i++)
 		if (totem_has_option(totem, i))
 			write_totem_option(writing, totem, i);
@@ -391,12 +402,12 @@ static void write_totem(struct scenario_writer *writing, const struct totem *tot
 
 static void write_totem_line(struct scenario_writer *writing)
 {
-	const struct totem usual = TOTEM_DEFAULTS;
+	const struct totem usual = writing->conf_path ? writing->scenario->conf->totem : TOTEM_DEFAULTS;
 
 	if (memcmp(&writing->scenario->totem, &usual, sizeof usual) == 0)
 		return;
 	writing->yaml.comma = false;
-	write_totem(writing, &writing->scenario->totem);
+	write_totem(writing, &writing->scenario->totem, &usual);
 	fputc('\n', writing->yaml.to);
 }
 
@@ -509,7 +520,7 @@ void write_reload(struct scenario_writer *writing, const struct step *step)
 			if (has_own_part(writing, &files, i))
 				writing->problem = "a reload without a nodelist, combined with per-node keys";
 	if (step->totem != NULL && step->refused == RELOAD_TAKEN)
-		write_totem(writing, step->totem);
+		write_totem(writing, step->totem, &TOTEM_DEFAULTS);
 	if (step->refused != RELOAD_TAKEN)
 		yaml_word(&writing->yaml, "refused", refused_reload_name(step->refused));
 	if (!is_everybody(writing, step))
@@ -532,9 +543,13 @@ static void put_comment(const char *text, const char *indent, FILE *to)
 
 const char *scenario_write(const struct scenario *scenario, const struct write_notes *notes, FILE *to)
 {
-	struct scenario_writer writing = {{to, false}, scenario, NULL, notes && notes->key_a_line, 2};
+	struct scenario_writer writing = {{to, false}, scenario, NULL, notes && notes->key_a_line, 2, NULL};
+	char conf_path[PATH_MAX];
 	bool has_words = notes && (notes->before_step || notes->after_step);
 
+	if (notes && notes->names_conf && scenario->daemons && scenario->conf &&
+	    realpath(scenario->conf->path, conf_path))
+		writing.conf_path = conf_path;
 	if (notes)
 		put_comment(notes->head, "", to);
 	write_head(&writing);

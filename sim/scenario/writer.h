@@ -10,7 +10,8 @@ struct scenario_writer {
 	const struct scenario *scenario;
 	const char *problem; /* set if the scenario cannot be expressed in YAML */
 	bool key_a_line;
-	uint32_t indent; /* of steps */
+	uint32_t indent;       /* of steps */
+	const char *conf_path; /* not NULL: the cluster is written as a reference to this file */
 };
 
 static inline uint32_t id_of(const struct scenario_writer *writer, uint32_t node)
