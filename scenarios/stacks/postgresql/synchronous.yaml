@@ -24,7 +24,8 @@ steps:
       resources: {database: all, address: [1]}
   - run: client1
   - run: client2
-  - wait: 5s
+  - name: PAF promotes only standbys that its monitor has seen replicating, which takes one interval
+    wait: 15s
     expect: {output: {client1: [acknowledged], client2: [acknowledged]}}
   - name: node 1 is fenced, and boots again
     isolate: 1
