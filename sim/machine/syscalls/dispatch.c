@@ -7,6 +7,7 @@
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
+#include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/wakeups.h"
 #include "sim/machine/syscalls/counter_files.h"
 
@@ -60,7 +61,9 @@ long dispatch_syscall(ucontext_t *context, long number, const long args[6])
 	if (shared->is_unisolated && (result = host_guard_check(number, args)))
 		return result;
 	record_usage(number, args);
-	return counter_files_after_call(number, args, route(context, number, args));
+	result = route(context, number, args);
+	spin_count_result(result);
+	return counter_files_after_call(number, args, result);
 }
 
 /* ---- handlers that need no file of their own ---- */

@@ -1,5 +1,7 @@
 #include "sim/machine/syscalls/spin.h"
 
+#include <errno.h>
+
 #define CALLS_PER_TURN 500u /* then the thread must yield */
 #define FREE_CALLS 300000u  /* by one thread, or by all at one virtual time; further calls take CALL_NS each */
 #define CALL_NS 1000u
@@ -7,6 +9,9 @@
 /* An event loop with priorities polls a ready descriptor a few times before it serves it. */
 #define FREE_READY_POLLS 16u
 #define READY_POLLS_PER_DELAY 4u
+/* A program may try each of its descriptors once before it blocks. */
+#define FREE_RETRIES 1024u
+#define RETRIES_PER_DELAY 64u
 #define POLL_DELAY_NS 50000u
 #define DELAY_MAX_NS (10 * MILLISECOND_NS)
 /* A delay is at least this fraction of the spin so far. Many calls may be real work, so their delay grows slowly. */
@@ -51,6 +56,19 @@ void spin_count_call(void)
 		yield_turn(shared->calls > FREE_CALLS ? after_ns(CALLS_PER_TURN * CALL_NS) : now_ns(), WAIT_TIME,
 			   "for its turn");
 	}
+}
+
+/* A loop of non-blocking calls, such as PostgreSQL's WAL sender makes at the end of a timeline. */
+void spin_count_result(long result)
+{
+	struct thread_data *data = thread_data();
+
+	data->retries = result == -EAGAIN ? data->retries + 1 : 0;
+	if (data->retries <= FREE_RETRIES)
+		return;
+	data->retries -= RETRIES_PER_DELAY;
+	my_slot()->ports = ALL_PORTS;
+	delay(SPIN_IDLE, POLL_DELAY_NS, POLL_DELAY_DIVISOR, WAIT_ANYTHING);
 }
 
 bool spin_count_poll(long result, bool may_block)

@@ -9,6 +9,8 @@
 
 /* Before each intercepted system call. May yield the turn. */
 void spin_count_call(void);
+/* After each intercepted system call. May yield the turn. */
+void spin_count_result(long result);
 /* After poll, select or epoll_wait with this result. True: the caller must now call spin_delay_poll(). */
 bool spin_count_poll(long result, bool may_block);
 /* What ends a wait of this kind also ends the delay. */
