@@ -258,9 +258,11 @@ def test_scripted_choices_decide_the_delay_and_loss_of_single_packets(program, t
         assert done.returncode == 0, done.stderr
         return {int(line.split()[0]): int(line.split()[1]) for line in done.stdout.splitlines()}
 
+    latency_ns = delays_ns("choices: {jitter: {all: 0}, loss: {all: 999999}}")[0]  # includes the offset between the nodes' clocks
+    assert 0 < latency_ns < 2_000_000
     drawn = delays_ns("")
     assert 5 < len(drawn) < 20 and len(set(drawn.values())) == len(drawn)
     fourth = list(drawn)[3]  # a lost packet draws no jitter
-    assert delays_ns("choices: {jitter: {3: 123}}") == {**drawn, fourth: 1_000_123}
+    assert delays_ns("choices: {jitter: {3: 123}}") == {**drawn, fourth: latency_ns + 123}
     assert set(delays_ns(f"choices: {{loss: {{{fourth}: 0}}}}")) == set(drawn) - {fourth}
-    assert delays_ns("choices: {jitter: {all: 0}, loss: {all: 999999, 7: 0}}") == {number: 1_000_000 for number in range(20) if number != 7}
+    assert delays_ns("choices: {jitter: {all: 0}, loss: {all: 999999, 7: 0}}") == {number: latency_ns for number in range(20) if number != 7}
