@@ -154,7 +154,8 @@ int main(int count, char **arguments)
 	else if (count > 2 && (strcmp(name, "fexecve") == 0 || strcmp(name, "memfd") == 0))
 		exec_descriptor(arguments[2], *name == 'm');
 	else if (count > 2 && strcmp(name, "call") == 0)
-		printf("%s\n", syscall(strtol(arguments[2], NULL, 0), 0, 0, 0, 0, 0, 0) < 0 ? strerrorname_np(errno) : "ok");
+		printf("%s\n",
+		       syscall(strtol(arguments[2], NULL, 0), 0, 0, 0, 0, 0, 0) < 0 ? strerrorname_np(errno) : "ok");
 	else if (strcmp(name, "counter") == 0)
 		probe_counter();
 	else if (strcmp(name, "segv") == 0)

@@ -147,7 +147,8 @@ void stall_check_exit(struct stall_watch *watch, pid_t pid, uint64_t waited_ns)
 void stall_check_turn(struct stall_watch *watch, const struct shared *shared, const struct shared_thread *thread,
 		      uint64_t waited_ns)
 {
-	const struct shared_thread *process = thread->spawned_slot ? &shared->threads[thread->spawned_slot - 1] : thread;
+	const struct shared_thread *process =
+		thread->spawned_slot ? &shared->threads[thread->spawned_slot - 1] : thread;
 	const pid_t pid = (pid_t)process->host_pid;
 	char name[STALL_NAME_SIZE], why[256];
 

@@ -129,8 +129,8 @@ static void describe_difference(struct verdict *verdict, const struct scenario *
 		verdict->step = event->step;
 		verdict->at = scenario->steps[event->step].at;
 	}
-	(void)snprintf(verdict->expected, sizeof verdict->expected, "event %zu as in the first run (--twice): ",
-		       index + 1);
+	(void)snprintf(verdict->expected, sizeof verdict->expected,
+		       "event %zu as in the first run (--twice): ", index + 1);
 	(void)snprintf(verdict->came, sizeof verdict->came, "in the second run: ");
 	append_event(verdict->expected, first, index, difference);
 	append_event(verdict->came, second, index, difference);

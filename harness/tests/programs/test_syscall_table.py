@@ -15,7 +15,7 @@ ROW = re.compile(r'(EMULATED|PASSED|REFUSED|ABSENT)\((\d+), (\w+)(?:, (\w+))?(?:
 def rows():
     """(kind, number, name, handler or errno, reason)"""
     text = Path(ROOT, "sim/machine/syscalls/syscall_table.h").read_text(encoding="utf-8")
-    lines = [line for line in text.splitlines() if not line.startswith(("/*", " *"))]
+    lines = [line for line in text.splitlines() if not line.startswith(("/*", " *", "#"))]
     assert [line for line in lines if not ROW.fullmatch(line)] == []
     return [ROW.fullmatch(line).groups() for line in lines]
 

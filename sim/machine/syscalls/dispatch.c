@@ -30,10 +30,6 @@ static long route(ucontext_t *context, long number, const long args[6])
 	case row:                        \
 		return -(error);
 #include "sim/machine/syscalls/syscall_table.h" /* NOLINT(bugprone-branch-clone): one case for each row */
-#undef EMULATED
-#undef PASSED
-#undef REFUSED
-#undef ABSENT
 	default:
 		text_append_number(text_append(call, call + sizeof call, "system call "), call + sizeof call,
 				   (uint32_t)number);
@@ -44,10 +40,7 @@ static long route(ucontext_t *context, long number, const long args[6])
 bool syscall_is_passed(long number)
 {
 	static const bool is_passed[SYSCALL_NUMBERS] = {
-#define EMULATED(row, name, handler)
 #define PASSED(row, name) [row] = true,
-#define REFUSED(row, name, error, reason)
-#define ABSENT(row, name, error, reason)
 #include "sim/machine/syscalls/syscall_table.h"
 	};
 

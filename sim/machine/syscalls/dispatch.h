@@ -12,14 +12,7 @@ typedef long syscall_handler(ucontext_t *context, long number, const long args[6
 		  __attribute__((unused)) const long args[6])
 
 #define EMULATED(number, name, handler) syscall_handler handler;
-#define PASSED(number, name)
-#define REFUSED(number, name, error, reason)
-#define ABSENT(number, name, error, reason)
 #include "sim/machine/syscalls/syscall_table.h"
-#undef EMULATED
-#undef PASSED
-#undef REFUSED
-#undef ABSENT
 
 #define SYSCALL_NUMBERS 512 /* all in the table are lower */
 

@@ -118,12 +118,14 @@ static const char *set_id_obstacle(const struct stat *file, enum program_kind ki
 {
 	const long user = K(geteuid);
 
-	if (!(file->st_mode & (S_ISUID | S_ISGID)) || user == 0 || (file->st_uid == user && !(file->st_mode & S_ISGID)))
+	if (!(file->st_mode & (S_ISUID | S_ISGID)) || user == 0 ||
+	    (file->st_uid == user && !(file->st_mode & S_ISGID)))
 		return NULL;
 	if (kind == PROGRAM_STATIC)
 		return "it is statically linked, so it runs without its set-uid or set-gid bit";
 	if (shared->is_unisolated || shared->uses_seccomp)
-		return "on this host it runs without its set-uid or set-gid bit, which need namespaces and Linux 5.11";
+		return "on this host it runs without its set-uid or set-gid bit, which need namespaces and Linux "
+		       "5.11";
 	if (file->st_uid == UNMAPPED_ID)
 		return "it runs without its set-uid or set-gid bit; for those, start votesim as root";
 	return NULL;
@@ -132,7 +134,8 @@ static const char *set_id_obstacle(const struct stat *file, enum program_kind ki
 /* 0, or the error with which exec() fails. */
 static long check_program(long dirfd, const char *path, long flags, enum program_kind *kind)
 {
-	static const char foreign[] = "votesim: a program built for another architecture cannot run on a virtual node\n";
+	static const char foreign[] =
+		"votesim: a program built for another architecture cannot run on a virtual node\n";
 	struct stat file = {0};
 	const char *reason;
 	char call[64];

@@ -64,7 +64,7 @@ static void put_hex(struct proc_text *text, uint64_t number, unsigned digits, co
 /* Calls `rewrite` for each line of the kernel's file, without the newline. Longer lines come in pieces. */
 static void rewrite_lines(struct proc_text *text, void (*rewrite)(struct proc_text *text, const char *line))
 {
-	char chunk[1024], line[4352];
+	char chunk[1024] = "", line[4352];
 	size_t size = 0;
 	long count;
 

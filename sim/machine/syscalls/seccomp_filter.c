@@ -39,7 +39,8 @@ static uint64_t linker_text_size(uint64_t linker)
 /* These need no handler, and after exec() libc makes some of them before there is one. */
 static void allow_passed_calls(struct sock_filter *filter, unsigned *count)
 {
-	filter[(*count)++] = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
+	filter[(*count)++] =
+		(struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(struct seccomp_data, nr));
 	for (uint32_t first = 0, end; first < SYSCALL_NUMBERS; first = end + 1) {
 		for (end = first; syscall_is_passed(end); end++)
 			;

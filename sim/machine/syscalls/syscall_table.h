@@ -1,6 +1,6 @@
 /*
- * Every system call of Linux on x86-64, and what becomes of it on a virtual node. The including file defines the four
- * macros. A number that is not listed is refused with ENOSYS.
+ * Every system call of Linux on x86-64, and what becomes of it on a virtual node. The including file defines the macros
+ * that it needs. A number that is not listed is refused with ENOSYS.
  *
  *   EMULATED(number, name, handler)        the handler answers. With pass_to_kernel, only the checks that precede every
  *                                          handler are needed: see dispatch_syscall().
@@ -11,6 +11,18 @@
  *
  * reports/manual/virtual-node.md lists the last two kinds.
  */
+#ifndef EMULATED
+#define EMULATED(...)
+#endif
+#ifndef PASSED
+#define PASSED(...)
+#endif
+#ifndef REFUSED
+#define REFUSED(...)
+#endif
+#ifndef ABSENT
+#define ABSENT(...)
+#endif
 /* clang-format off */
 EMULATED(0, read, sys_read)
 EMULATED(1, write, sys_write)
@@ -396,3 +408,7 @@ PASSED(467, open_tree_attr)
 PASSED(468, file_getattr)
 PASSED(469, file_setattr)
 /* clang-format on */
+#undef EMULATED
+#undef PASSED
+#undef REFUSED
+#undef ABSENT
