@@ -114,7 +114,8 @@ static void configure_kernel(const struct node_network *network)
 {
 	char path[64];
 
-	(void)write_file_once("/proc/sys/net/unix/max_dgram_qlen", UNIX_QUEUE_LENGTH, sizeof UNIX_QUEUE_LENGTH - 1, 0, 0);
+	(void)write_file_once("/proc/sys/net/unix/max_dgram_qlen", UNIX_QUEUE_LENGTH, sizeof UNIX_QUEUE_LENGTH - 1, 0,
+			      0);
 	for (uint32_t link = 0; link < network_links(network->plan.scenario); link++) {
 		snprintf(path, sizeof path, "/proc/sys/net/ipv6/conf/eth%u/accept_dad", link);
 		(void)write_file_once(path, "0", 1, 0, 0);

@@ -2,6 +2,7 @@
 
 import difflib
 import pathlib
+import socket
 import subprocess
 import sys
 
@@ -25,6 +26,14 @@ def assert_same_as_native(events, *command):
     assert native.returncode == 0 and native.stdout.count("\n") > 2, native.stdout
     differences = "\n".join(difflib.unified_diff(native.stdout.splitlines(), output_of(events), "native", "node", n=2, lineterm=""))
     assert not differences, differences
+
+
+@pytest.fixture(autouse=True)
+def without_ipv6_where_the_host_has_none(monkeypatch):
+    try:
+        socket.create_server(("::1", 0), family=socket.AF_INET6).close()
+    except OSError:
+        monkeypatch.setenv("DIFFERENTIAL_NO_IPV6", "1")
 
 
 @pytest.mark.parametrize("source", sorted(HERE.glob("*.c")), ids=lambda source: source.stem)

@@ -7,6 +7,8 @@ import pytest
 
 from harness.support import need, votesim
 
+from .test_isolation import FORBIDDEN
+
 pytestmark = pytest.mark.needs("namespaces, Debian's shell and tools")
 
 IPADDR2 = "/usr/lib/ocf/resource.d/heartbeat/IPaddr2"
@@ -79,6 +81,8 @@ TCP_CASES = {
     "a paused process's kernel answers": ("s = dial(); keep_alive(s); time.sleep(99); timed(lambda: s.send(b'x'))", [{"signal": {"one": "STOP"}}],
                                           ["1 after 0.0 s;"]),
     "a frozen node does not": ("s = dial(); keep_alive(s); timed(lambda: s.recv(1))", [{"freeze": 1}], ["ETIMEDOUT after 8.0 s;"]),
+    "a frozen node's timers wait": (
+        "s = dial(); keep_alive(s); timed(lambda: s.recv(1))", [{"freeze": 3}, CUT, {"wait": "1m"}, {"resume": 3}], ["ETIMEDOUT after"]),
     "a rebooted peer resets": ("s = dial(); time.sleep(60); timed(lambda: ask(s))", [{"crash": 1}, {"start": 1}], ["ECONNRESET after 0.0 s;"]),
     "SYNs time out": ("time.sleep(2); timed(dial)", [CUT], ["ETIMEDOUT after 127.0 s;"]),
     "a dead neighbor": ("time.sleep(2); timed(dial); timed(lambda: dial('10.0.0.77'))", [{"crash": 1}], ["EHOSTUNREACH after 3.0 s;"] * 2),
@@ -99,6 +103,12 @@ TCP_CASES = {
 @pytest.mark.parametrize("case", TCP_CASES)
 def test_a_client_learns_of_a_fault_when_it_would_on_linux(program, tmp_path, case):
     passes(votesim(program, "run", "--programs", client_scenario(tmp_path, *TCP_CASES[case])))
+
+
+def test_nodes_without_namespaces_have_a_network_too(program, tmp_path):
+    client = "s = dial('10.0.0.1'); time.sleep(2); print(s.getsockname()[0]); timed(lambda: ask(s))"
+    done = passes(votesim([*FORBIDDEN, program], "run", "--programs", client_scenario(tmp_path, client, [CUT], ["10.0.0.3", "ETIMEDOUT after 928.9 s;"])))
+    assert "user namespaces are forbidden" in done.stdout + done.stderr
 
 
 def test_a_stream_survives_loss_and_jitter(program, tmp_path):
@@ -169,19 +179,27 @@ listener = socket.create_server(('', 80), backlog=7); six = socket.create_server
 udp = socket.socket(type=socket.SOCK_DGRAM); udp.bind(('10.0.0.1', 53))
 client = dial('10.0.0.1'); server = listener.accept()[0]; client.send(b'abc'); keep_alive(client)
 closed = dial('127.0.0.1'); closed.close(); listener.accept()[0].close()
-subprocess.run('ss -Htanop; ss -Hax; ss -Hlun; ss -Hltn sport = :81 | wc -l; netstat -tuanp; ss -K dport = :80 > /dev/null', shell=True)
+subprocess.run('ss -Htanop; ss -Hax; ss -s; ss -Hlun; ss -Hltn sport = :81 | wc -l; netstat -tuanp; ss -K dport = :80 > /dev/null', shell=True)
 timed(lambda: client.recv(1))
 """
     done = passes(votesim(program, "exec", write_scenario(tmp_path, {}, []), "--node", "1", "--", *python(1, code)["run"]))
-    lines = [re.sub(r"pid=\d+,|\b\d+/", "", " ".join(line.split())) for line in done.stdout.splitlines()]
+    lines = [re.sub(r"pid=\d+,|\b\d+/|,[\w.]+(?=,0\))", "", " ".join(line.split())) for line in done.stdout.splitlines()]
     for line in ('LISTEN 0 7 0.0.0.0:80 0.0.0.0:* users:(("python3",fd=3))', 'LISTEN 0 128 [::]:81 [::]:* users:(("python3",fd=4))',
                  'ESTAB 3 0 10.0.0.1:80 10.0.0.1:32768 users:(("python3",fd=7))', "UNCONN 0 0 10.0.0.1:53 0.0.0.0:*", "1",
-                 'ESTAB 0 0 10.0.0.1:32768 10.0.0.1:80 users:(("python3",fd=6)) timer:(keepalive,5sec,0)',
-                 "TIME-WAIT 0 0 127.0.0.1:32769 127.0.0.1:80 timer:(timewait,1min,0)",
+                 'ESTAB 0 0 10.0.0.1:32768 10.0.0.1:80 users:(("python3",fd=6)) timer:(keepalive,0)',
+                 "TIME-WAIT 0 0 127.0.0.1:32769 127.0.0.1:80 timer:(timewait,0)",
                  "tcp 0 0 0.0.0.0:80 0.0.0.0:* LISTEN python3", "tcp6 0 0 :::81 :::* LISTEN python3", "udp 0 0 10.0.0.1:53 0.0.0.0:* python3",
-                 "tcp 3 0 10.0.0.1:80 10.0.0.1:32768 ESTABLISHED python3", "ECONNABORTED after 0.0 s;"):
+                 "tcp 3 0 10.0.0.1:80 10.0.0.1:32768 ESTABLISHED python3", "TCP: 5 (estab 2, closed 1, orphaned 0, timewait 1)",
+                 "ECONNABORTED after 0.0 s;"):
         assert line in lines, done.stdout + done.stderr
     assert "votesim" not in done.stdout
+
+
+def test_a_port_below_1024_needs_root(user):
+    directory, call = user
+    programs = {"server": {**python(1, "timed(lambda: socket.create_server(('', 80))); socket.create_server(('', 1024))"), "user": "nobody"}}
+    steps = [{"run": "server", "expect": {"output": {"server": ["EACCES"]}, "exit": {"server": 0}}}]
+    passes(call("run", "--programs", write_scenario(directory, programs, steps)))
 
 
 def test_raw_sockets_and_multicast_are_refused_by_name(program, tmp_path):

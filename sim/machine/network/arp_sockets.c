@@ -11,8 +11,6 @@
 
 #include "sim/machine/network/ip_socket.h"
 
-#define FIRST_INTERFACE 2u /* after lo */
-
 /* As node/interfaces.c assigns it. */
 static void hardware_address(uint32_t node, uint32_t interface, uint8_t address[ETH_ALEN])
 {
@@ -117,7 +115,8 @@ long arp_send(struct node_network *network, const struct ip_socket *socket, cons
 static void deliver_frame(struct node_network *network, struct ip_socket *socket, const struct network_packet *packet)
 {
 	uint32_t interface = socket->interface ? socket->interface : FIRST_INTERFACE;
-	bool is_broadcast = packet->flags == ARPOP_REQUEST || same_address(packet->source.address, packet->target.address);
+	bool is_broadcast =
+		packet->flags == ARPOP_REQUEST || same_address(packet->source.address, packet->target.address);
 	struct ether_arp arp = {
 		.ea_hdr = {htons(ARPHRD_ETHER), htons(ETHERTYPE_IP), ETH_ALEN, 4, htons((uint16_t)packet->flags)}};
 	struct ether_header ethernet = {.ether_type = htons(ETHERTYPE_ARP)};
@@ -150,7 +149,8 @@ void arp_receive(struct node_network *network, const struct network_packet *pack
 		return;
 	if (packet->flags == ARPOP_REQUEST && host_answers_for(host, packet->target.address) &&
 	    !host_is_local(host, packet->source.address))
-		send_message(network, packet->to, packet->from, ARPOP_REPLY, packet->target.address, packet->source.address);
+		send_message(network, packet->to, packet->from, ARPOP_REPLY, packet->target.address,
+			     packet->source.address);
 	for (struct ip_socket *socket = host->datagrams; socket; socket = socket->next)
 		if (socket->kind == SOCKET_PACKET &&
 		    (socket->protocol == htons(ETHERTYPE_ARP) || socket->protocol == htons(ETH_P_ALL)))

@@ -11,7 +11,6 @@
 #include "sim/base/new_file.h"
 #include "sim/machine/network/network_stack.h"
 
-#define FIRST_INTERFACE 2u /* after lo */
 #define TENTATIVE_POLL_US 500u
 #define TENTATIVE_POLLS 6000
 
@@ -33,6 +32,20 @@ static void compare_with_configuration(struct node_network *network)
 				shared->addresses_differ = 1;
 }
 
+/* As node/interfaces.c assigns it: the bytes that all nodes share on the link, but no node is the broadcast address. */
+static uint32_t configured_prefix_bits(const struct node_network *network, uint32_t index)
+{
+	const struct shared_address *all = network->shared->network.addresses;
+	uint32_t first = index - index % network->host_count, bytes = ip_is_v4(all[index].bytes) ? 15 : 8;
+	uint32_t shortest = ip_is_v4(all[index].bytes) ? 13 : 1;
+
+	for (uint32_t i = first; i < first + network->host_count && i < SHARED_ADDRESSES; i++)
+		while (bytes >= shortest && (memcmp(all[i].bytes, all[index].bytes, bytes) != 0 ||
+					     (bytes == 15 && all[i].bytes[15] == 0xff)))
+			bytes--;
+	return bytes < shortest ? 128 : 8 * bytes;
+}
+
 void host_reset_addresses(struct node_network *network, uint32_t node)
 {
 	const struct shared_network *shared = &network->shared->network;
@@ -40,13 +53,14 @@ void host_reset_addresses(struct node_network *network, uint32_t node)
 
 	host->address_count = host->neighbor_count = 0;
 	for (uint32_t i = 0; i < shared->address_count && i < SHARED_ADDRESSES; i++) {
-		struct interface_address address = {.prefix_bits = ip_is_v4(shared->addresses[i].bytes) ? 120 : 64,
-						    .interface = FIRST_INTERFACE + host->address_count,
+		struct interface_address address = {.interface = FIRST_INTERFACE + host->address_count,
 						    .is_up = true};
 
+		if (shared->addresses[i].node != node)
+			continue;
 		memcpy(address.bytes, shared->addresses[i].bytes, sizeof address.bytes);
-		if (shared->addresses[i].node == node)
-			add_address(host, &address);
+		address.prefix_bits = configured_prefix_bits(network, i);
+		add_address(host, &address);
 	}
 	if (shared->addresses_differ)
 		compare_with_configuration(network);
@@ -167,15 +181,15 @@ static bool is_on_link(const struct interface_address *own, const uint8_t addres
 
 bool host_is_broadcast(const struct network_host *host, const uint8_t address[16])
 {
-	uint32_t value = (uint32_t)address[12] << 24 | (uint32_t)address[13] << 16 | (uint32_t)address[14] << 8 | address[15];
+	uint32_t value =
+		(uint32_t)address[12] << 24 | (uint32_t)address[13] << 16 | (uint32_t)address[14] << 8 | address[15];
 
 	if (!ip_is_v4(address))
 		return false;
 	for (uint32_t i = 0; i < host->address_count; i++) {
 		uint32_t bits = host->addresses[i].prefix_bits;
 
-		if (bits > 96 && bits < 127 && is_on_link(&host->addresses[i], address) &&
-		    !(~value << (bits - 96)))
+		if (bits > 96 && bits < 127 && is_on_link(&host->addresses[i], address) && !(~value << (bits - 96)))
 			return true;
 	}
 	return value == UINT32_MAX;

@@ -67,8 +67,8 @@ struct ip_socket {
 	int error;
 	struct socket_option *options; /* those that were set */
 	uint32_t option_count;
-	uint32_t interface;          /* of a packet socket */
-	struct packet_list waiting;  /* messages that do not fit into the carrier yet */
+	uint32_t interface;         /* of a packet socket */
+	struct packet_list waiting; /* messages that do not fit into the carrier yet */
 	size_t waiting_bytes;
 	struct packet_list errors;     /* for MSG_ERRQUEUE */
 	struct network_packet *corked; /* a datagram that MSG_MORE has begun */

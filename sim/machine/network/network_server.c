@@ -149,8 +149,8 @@ static long get_name(const struct ip_socket *socket, struct network_call *call)
 		call->size = arp_format_name(socket, call->data);
 		return call->kind == CALL_LOCAL_NAME ? 0 : -EOPNOTSUPP;
 	} else if (call->kind == CALL_LOCAL_NAME || has_peer) {
-		call->size = socket_format_name(socket->family,
-						call->kind == CALL_LOCAL_NAME ? &socket->local : &socket->peer, call->data);
+		call->size = socket_format_name(
+			socket->family, call->kind == CALL_LOCAL_NAME ? &socket->local : &socket->peer, call->data);
 	} else {
 		return -ENOTCONN;
 	}

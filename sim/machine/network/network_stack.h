@@ -10,12 +10,13 @@
 #define SECOND_NS UINT64_C(1000000000)
 #define MILLISECOND_NS UINT64_C(1000000)
 #define NO_NODE UINT32_MAX
+#define FIRST_INTERFACE 2u /* the index of eth0 */
 
 enum packet_type {
 	UDP_DATAGRAM,
 	TCP_SEGMENT,
 	PORT_UNREACHABLE, /* ICMP, with the endpoints and payload of the datagram that caused it */
-	ARP_MESSAGE,      /* or a neighbor advertisement: the sender holds the source address, and asks for the target */
+	ARP_MESSAGE, /* or a neighbor advertisement: the sender holds the source address, and asks for the target */
 };
 
 enum segment_flag {
@@ -23,7 +24,7 @@ enum segment_flag {
 	SEGMENT_ACK = 2,
 	SEGMENT_FIN = 4,
 	SEGMENT_RST = 8,
-	SEGMENT_GAP = 16,   /* an ACK for data that came out of order */
+	SEGMENT_GAP = 16,    /* an ACK for data that came out of order */
 	SEGMENT_URGENT = 32, /* its last byte */
 };
 
@@ -93,8 +94,8 @@ struct node_network {
 	bool must_kill;            /* for some sender */
 	struct socket_slot *slots; /* by mark_index() */
 	uint32_t slot_count, marks_assigned;
-	uint32_t last_serial; /* numbers sockets, connections and their arrival in a backlog */
-	int carrier_events; /* an epoll instance of the stream carriers */
+	uint32_t last_serial;      /* numbers sockets, connections and their arrival in a backlog */
+	int carrier_events;        /* an epoll instance of the stream carriers */
 	struct ip_socket **timers; /* a binary heap of the sockets whose timer is set */
 	uint32_t timer_count, timer_capacity;
 	uint32_t hosts_with_held_timers;

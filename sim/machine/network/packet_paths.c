@@ -102,8 +102,9 @@ void packet_route(struct node_network *network, struct network_packet *packet)
 		to = packet->from;
 	} else if (host_answers_for(host, packet->source.address)) {
 		/* No datagram is worth a cache entry while the address can be nowhere else. */
-		to = packet->kind == UDP_DATAGRAM ? configured_holder(&network->shared->network, packet->target.address)
-						  : NO_NODE;
+		to = packet->kind == UDP_DATAGRAM
+			     ? configured_holder(&network->shared->network, packet->target.address)
+			     : NO_NODE;
 		if (to >= network->host_count)
 			to = packet->arp_tries < ARP_REQUESTS
 				     ? neighbor_resolve(network, packet->from, packet->target.address)

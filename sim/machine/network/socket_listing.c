@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include "sim/base/ensure.h"
+#include "sim/base/new_file.h"
 #include "sim/machine/network/ip_socket.h"
 
 #include <linux/inet_diag.h>
@@ -72,7 +73,8 @@ static void end_line(FILE *out, enum socket_kind kind, int family, int length)
 	fprintf(out, "%*s\n", width > length ? width - length : 0, "");
 }
 
-static void print_socket(FILE *out, const struct node_network *network, const struct ip_socket *socket, uint32_t number)
+static void print_socket(FILE *out, const struct node_network *network, const struct ip_socket *socket,
+			 uint32_t number)
 {
 	struct inet_diag_msg entry = describe(network, socket);
 	bool is_retransmitting = entry.idiag_timer == TIMER_RETRANSMIT;
@@ -100,8 +102,9 @@ static void print_table(FILE *out, struct node_network *network, uint32_t node, 
 	end_line(out, kind, family,
 		 fprintf(out, "%s  sl  %s st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode%s",
 			 kind == SOCKET_UDP && family == AF_INET ? " " : "",
-			 family == AF_INET ? "local_address rem_address  "
-					   : "local_address                         remote_address                       ",
+			 family == AF_INET
+				 ? "local_address rem_address  "
+				 : "local_address                         remote_address                       ",
 			 kind == SOCKET_UDP ? " ref pointer drops" : ""));
 	for (int listeners = 1; listeners >= 0; listeners--)
 		for (const struct ip_socket *socket = first; socket; socket = socket->next)
@@ -109,9 +112,70 @@ static void print_table(FILE *out, struct node_network *network, uint32_t node, 
 				print_socket(out, network, socket, number++);
 }
 
+/* states: a bit for each. */
+static uint32_t count_sockets(struct node_network *network, uint32_t node, enum socket_kind kind, int family,
+			      uint32_t states)
+{
+	uint32_t count = 0;
+
+	for (const struct ip_socket *socket = first_of_kind(network, node, kind); socket; socket = socket->next)
+		count += is_listed(socket, kind, family ? family : socket->family) && states >> socket->state & 1;
+	return count;
+}
+
+static void print_totals(FILE *out, struct node_network *network, uint32_t node, int family)
+{
+	const uint32_t waiting = 1u << TCP_TIME_WAIT;
+	uint32_t tcp = count_sockets(network, node, SOCKET_TCP, family, ~waiting),
+		 udp = count_sockets(network, node, SOCKET_UDP, family, ~0u),
+		 all_tcp = count_sockets(network, node, SOCKET_TCP, AF_UNSPEC, ~waiting);
+
+	if (family == AF_INET6)
+		fprintf(out, "TCP6: inuse %u\nUDP6: inuse %u\nRAW6: inuse 0\nFRAG6: inuse 0 memory 0\n", tcp, udp);
+	else
+		fprintf(out,
+			"sockets: used %u\nTCP: inuse %u orphan 0 tw %u alloc %u mem 0\nUDP: inuse %u mem 0\n"
+			"RAW: inuse 0\nFRAG: inuse 0 memory 0\n",
+			all_tcp + count_sockets(network, node, SOCKET_UDP, AF_UNSPEC, ~0u), tcp,
+			count_sockets(network, node, SOCKET_TCP, AF_UNSPEC, waiting), all_tcp, udp);
+}
+
+/* The kernel's own counters, which see no traffic, with the number of connections filled in. */
+static void print_snmp(FILE *out, struct node_network *network, uint32_t node)
+{
+	const int fields_before = 9; /* CurrEstab */
+	char text[4096];
+	const char *field;
+
+	machine_network_enter(&network->plan.machines[node]);
+	read_file_once("/proc/thread-self/net/snmp", text, sizeof text);
+	machine_network_leave();
+	field = strstr(text, "\nTcp: ");
+	field = field ? strstr(field + 1, "\nTcp: ") : NULL;
+	for (int i = 0; field && i < fields_before; i++)
+		field = strchr(field + 1, ' ');
+	if (field)
+		fprintf(out, "%.*s %u%s", (int)(field - text), text,
+			count_sockets(network, node, SOCKET_TCP, AF_UNSPEC,
+				      1u << TCP_ESTABLISHED | 1u << TCP_CLOSE_WAIT),
+			field + 1 + strcspn(field + 1, " "));
+}
+
+static void print_file(FILE *out, struct node_network *network, uint32_t node, enum proc_table table)
+{
+	int family = table == PROC_TCP6 || table == PROC_UDP6 || table == PROC_SOCKSTAT6 ? AF_INET6 : AF_INET;
+
+	if (table == PROC_SNMP)
+		print_snmp(out, network, node);
+	else if (table >= PROC_SOCKSTAT)
+		print_totals(out, network, node, family);
+	else
+		print_table(out, network, node, table <= PROC_TCP6 ? SOCKET_TCP : SOCKET_UDP, family);
+}
+
 long listing_read_proc(struct node_network *network, struct network_call *call)
 {
-	size_t offset = (uint32_t)call->args[2], size;
+	size_t offset = (uint32_t)call->args[1], size;
 
 	if (!offset) {
 		FILE *out;
@@ -119,12 +183,13 @@ long listing_read_proc(struct node_network *network, struct network_call *call)
 		free(network->listing);
 		out = open_memstream(&network->listing, &network->listing_size);
 		ALWAYS_GETS(out != NULL);
-		print_table(out, network, call->node, (enum socket_kind)call->args[0], call->args[1]);
+		print_file(out, network, call->node, (enum proc_table)call->args[0]);
 		ALWAYS_GETS(fclose(out) == 0);
 	}
 	if (offset >= network->listing_size)
 		return 0;
-	size = network->listing_size - offset < sizeof call->data ? network->listing_size - offset : sizeof call->data;
+	size = network->listing_size - offset < sizeof call->data ? network->listing_size - offset
+								  : sizeof call->data;
 	memcpy(call->data, network->listing + offset, size);
 	return (long)size;
 }
@@ -154,7 +219,9 @@ static void reply(const struct diag_exchange *exchange, uint16_t type, const voi
 		uint8_t body[256];
 	} message = {.head = {.nlmsg_len = NLMSG_LENGTH((uint32_t)size),
 			      .nlmsg_type = type,
-			      .nlmsg_flags = type != NLMSG_ERROR && exchange->head.nlmsg_flags & NLM_F_DUMP ? NLM_F_MULTI : 0,
+			      .nlmsg_flags = type != NLMSG_ERROR && exchange->head.nlmsg_flags & NLM_F_DUMP
+						     ? NLM_F_MULTI
+						     : 0,
 			      .nlmsg_seq = exchange->head.nlmsg_seq,
 			      .nlmsg_pid = exchange->socket->serial}};
 
@@ -198,7 +265,8 @@ static void dump(const struct diag_exchange *exchange, enum socket_kind kind)
 	for (int listeners = 1; listeners >= 0; listeners--)
 		for (const struct ip_socket *socket = first; socket; socket = socket->next)
 			if (is_listed(socket, kind, exchange->request.sdiag_family) &&
-			    (socket->state == TCP_LISTEN) == listeners && exchange->request.idiag_states >> socket->state & 1)
+			    (socket->state == TCP_LISTEN) == listeners &&
+			    exchange->request.idiag_states >> socket->state & 1)
 				reply_with_socket(exchange, socket);
 	reply(exchange, NLMSG_DONE, &no_error, sizeof no_error);
 }
@@ -264,7 +332,8 @@ long listing_answer_diag(struct node_network *network, struct ip_socket *socket,
 		return (long)size;
 	memcpy(&exchange.head, request, sizeof exchange.head);
 	memcpy(&exchange.request, (const char *)request + sizeof exchange.head,
-	       size - sizeof exchange.head < sizeof exchange.request ? size - sizeof exchange.head : sizeof exchange.request);
+	       size - sizeof exchange.head < sizeof exchange.request ? size - sizeof exchange.head
+								     : sizeof exchange.request);
 	family = exchange.request.sdiag_family;
 	protocol = exchange.request.sdiag_protocol;
 	if ((family == AF_UNIX || family == AF_NETLINK) && exchange.head.nlmsg_type == SOCK_DIAG_BY_FAMILY &&

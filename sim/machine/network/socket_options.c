@@ -284,7 +284,8 @@ long socket_get_option(struct node_network *network, const struct ip_socket *soc
 
 		setsockopt(fd, option->level, option->name, option->value, option->size);
 	}
-	result = getsockopt(fd, level, IS_AMONG(plain_options, level, name) ? name : UNKNOWN_OPTION, call->data, &size);
+	result = getsockopt(fd, level, IS_AMONG(plain_options, level, name) ? name : UNKNOWN_OPTION, call->data,
+			    &size);
 	result = result == 0 ? 0 : -errno;
 	call->size = size;
 	close(fd);

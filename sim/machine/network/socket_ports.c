@@ -78,7 +78,8 @@ static bool both_set(const struct ip_socket *one, const struct ip_socket *other,
 static bool may_share_port(const struct ip_socket *socket, const struct ip_socket *other)
 {
 	return (both_set(socket, other, SO_REUSEADDR) && other->state != TCP_LISTEN) ||
-	       (both_set(socket, other, SO_REUSEPORT) && (socket->uid == other->uid || other->state == TCP_TIME_WAIT));
+	       (both_set(socket, other, SO_REUSEPORT) &&
+		(socket->uid == other->uid || other->state == TCP_TIME_WAIT));
 }
 
 enum port_use {
@@ -145,8 +146,8 @@ static bool may_bind(const struct node_network *network, const struct ip_socket 
 	       host_is_broadcast(host, address) || socket_option(socket, IPPROTO_IP, IP_FREEBIND, 0) ||
 	       socket_option(socket, IPPROTO_IPV6, IPV6_FREEBIND, 0) ||
 	       socket_option(socket, IPPROTO_IP, IP_TRANSPARENT, 0) ||
-	       host_setting(network, socket->node, ip_is_v4(address) ? "ipv4/ip_nonlocal_bind" : "ipv6/ip_nonlocal_bind",
-			    0, 0);
+	       host_setting(network, socket->node,
+			    ip_is_v4(address) ? "ipv4/ip_nonlocal_bind" : "ipv6/ip_nonlocal_bind", 0, 0);
 }
 
 static long check_bind(const struct node_network *network, const struct ip_socket *socket,
@@ -224,9 +225,11 @@ long socket_set_peer(struct node_network *network, struct ip_socket *socket, con
 	socket_resolve_any(socket, &target);
 	if (ip_is_multicast(target.address))
 		return is_stream ? -ENETUNREACH : CALL_REFUSES_MULTICAST;
-	if (host_is_broadcast(host, target.address) && (is_stream || !socket_option(socket, SOL_SOCKET, SO_BROADCAST, 0)))
+	if (host_is_broadcast(host, target.address) &&
+	    (is_stream || !socket_option(socket, SOL_SOCKET, SO_BROADCAST, 0)))
 		return is_stream ? -ENETUNREACH : -EACCES;
-	if ((is_v6_only(socket) && ip_is_v4(target.address)) || !host_route(network, socket->node, target.address, source))
+	if ((is_v6_only(socket) && ip_is_v4(target.address)) ||
+	    !host_route(network, socket->node, target.address, source))
 		return -ENETUNREACH;
 	if (socket->has_bound_address) {
 		memcpy(source, socket->local.address, sizeof source);
@@ -260,7 +263,8 @@ void socket_clear_peer(struct ip_socket *socket)
 static int match_score(const struct ip_socket *socket, const struct network_packet *packet, bool wants_listener)
 {
 	if (socket->local.port != packet->target.port || !socket->holds_port ||
-	    (socket->kind == SOCKET_TCP && (socket->state == TCP_CLOSE || (socket->state == TCP_LISTEN) != wants_listener)) ||
+	    (socket->kind == SOCKET_TCP &&
+	     (socket->state == TCP_CLOSE || (socket->state == TCP_LISTEN) != wants_listener)) ||
 	    (socket->kind != SOCKET_TCP && socket->kind != SOCKET_UDP) || !covers(socket, packet->target.address))
 		return 0;
 	if (socket->state != TCP_CLOSE && socket->state != TCP_LISTEN)
@@ -300,7 +304,8 @@ struct ip_socket *socket_lookup(const struct node_network *network, const struct
 	}
 	if (!best || equals == 1 || !socket_option(best, SOL_SOCKET, SO_REUSEPORT, 0))
 		return best;
-	for (skip = hash_source(packet) % equals; skip; skip -= match_score(best, packet, wants_listener) == best_score)
+	for (skip = hash_source(packet) % equals; skip;
+	     skip -= match_score(best, packet, wants_listener) == best_score)
 		best = best->next;
 	return best;
 }

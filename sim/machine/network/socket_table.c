@@ -10,7 +10,7 @@
 #include "sim/machine/network/ip_socket.h"
 #include "sim/machine/turns.h"
 
-#define REAP_INTERVAL 256u /* sockets */
+#define REAP_INTERVAL 256u    /* sockets */
 #define MESSAGE_OVERHEAD 768u /* what Linux charges for a small datagram */
 
 static struct ip_socket **list_of(struct node_network *network, const struct ip_socket *socket)
@@ -59,7 +59,8 @@ void socket_free(struct node_network *network, struct ip_socket *socket)
 
 struct ip_socket *socket_of_mark(const struct node_network *network, uint32_t mark)
 {
-	struct ip_socket *socket = mark_index(mark) < network->slot_count ? network->slots[mark_index(mark)].socket : NULL;
+	struct ip_socket *socket =
+		mark_index(mark) < network->slot_count ? network->slots[mark_index(mark)].socket : NULL;
 
 	return socket && socket->mark == mark ? socket : NULL;
 }
@@ -141,7 +142,8 @@ static long connect_carrier(struct node_network *network, struct ip_socket *sock
 	const int buffer_bytes = CARRIER_BYTES / 2; /* the kernel doubles it */
 	struct epoll_event event = {.events = EPOLLIN | EPOLLET, .data.u32 = socket->mark};
 	bool is_stream = socket->kind == SOCKET_TCP;
-	int fd = (is_stream ? accept_stream_carrier : open_datagram_carrier)(network, socket->node, socket->carrier_number);
+	int fd = (is_stream ? accept_stream_carrier : open_datagram_carrier)(network, socket->node,
+									     socket->carrier_number);
 
 	if (fd < 0)
 		return fd;
@@ -289,7 +291,8 @@ uint32_t socket_unread_bytes(const struct node_network *network, const struct ip
 
 	if (!socket->mark)
 		return waiting;
-	return waiting + socket->bytes_delivered - network->shared->network.sockets[mark_index(socket->mark)].bytes_read;
+	return waiting + socket->bytes_delivered -
+	       network->shared->network.sockets[mark_index(socket->mark)].bytes_read;
 }
 
 /* ---- messages ---- */

@@ -51,7 +51,8 @@ static size_t bytes_in_carrier(const struct ip_socket *socket)
 {
 	int size = 0;
 
-	return socket->carrier >= 0 && ioctl(socket->carrier, FIONREAD, &size) == 0 && size > 1 ? (size_t)size - 1 : 0;
+	return socket->carrier >= 0 && ioctl(socket->carrier, FIONREAD, &size) == 0 && size > 1 ? (size_t)size - 1
+												: 0;
 }
 
 /* The last byte that is taken stays in the carrier, as the new sentinel. */
@@ -253,7 +254,8 @@ long tcp_connect(struct node_network *network, struct ip_socket *socket, const s
 		return -EINVAL;
 	memcpy(&family, call->data, sizeof family);
 	if (family == AF_UNSPEC) {
-		disconnect(network, socket, socket->state == TCP_LISTEN || socket->state == TCP_TIME_WAIT ? 0 : ECONNRESET);
+		disconnect(network, socket,
+			   socket->state == TCP_LISTEN || socket->state == TCP_TIME_WAIT ? 0 : ECONNRESET);
 		return 0;
 	}
 	if (socket->tcp.awaits_connect_result)

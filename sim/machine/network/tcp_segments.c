@@ -28,7 +28,8 @@ static void send_segment(struct node_network *network, struct ip_socket *socket,
 {
 	struct tcp_control *tcp = &socket->tcp;
 	const char *bytes = size ? tcp->unsent.bytes + tcp->unsent.start + (sequence - tcp->unacknowledged) : NULL;
-	struct network_packet *packet = packet_new(TCP_SEGMENT, socket->node, &socket->local, &socket->peer, bytes, size);
+	struct network_packet *packet =
+		packet_new(TCP_SEGMENT, socket->node, &socket->local, &socket->peer, bytes, size);
 
 	packet->flags = flags | (socket->state == TCP_SYN_SENT ? 0 : SEGMENT_ACK);
 	packet->sequence = sequence;
@@ -275,7 +276,8 @@ static bool receive_in_handshake(struct node_network *network, struct ip_socket 
 		answer_with_reset(network, packet);
 		return false;
 	}
-	if (socket->state == TCP_SYN_SENT ? !(packet->flags & SEGMENT_SYN) : tcp->listener && is_queue_full(tcp->listener))
+	if (socket->state == TCP_SYN_SENT ? !(packet->flags & SEGMENT_SYN)
+					  : tcp->listener && is_queue_full(tcp->listener))
 		return false;
 	if (socket->state == TCP_SYN_SENT)
 		tcp->expected = packet->sequence + 1;
@@ -444,7 +446,8 @@ void tcp_fill_info(const struct node_network *network, const struct ip_socket *s
 	uint64_t now_ns = network_now_ns(network);
 	bool is_in_flight = tcp->highest != tcp->unacknowledged;
 
-	*info = (struct tcp_info){.tcpi_state = socket->state == TCP_TIME_WAIT && socket->mark ? TCP_CLOSE : socket->state};
+	*info = (struct tcp_info){.tcpi_state =
+					  socket->state == TCP_TIME_WAIT && socket->mark ? TCP_CLOSE : socket->state};
 	if (socket->state == TCP_LISTEN) {
 		info->tcpi_unacked = tcp->pending;
 		info->tcpi_sacked = tcp->backlog;

@@ -63,8 +63,8 @@ void tcp_schedule(struct node_network *network, struct ip_socket *socket)
 					 earlier_timer(tcp->expire_ns, tcp->uncork_ns));
 	if (!socket->timer_ns)
 		return;
-	network->timers =
-		grown_memory(network->timers, network->timer_count, &network->timer_capacity, sizeof(struct ip_socket *));
+	network->timers = grown_memory(network->timers, network->timer_count, &network->timer_capacity,
+				       sizeof(struct ip_socket *));
 	sift(network, socket, ++network->timer_count);
 }
 
@@ -79,7 +79,8 @@ uint64_t tcp_timeout_ns(const struct ip_socket *socket)
 {
 	bool is_handshake = socket->state == TCP_SYN_SENT || socket->state == TCP_SYN_RECV;
 
-	return backed_off_ns(is_handshake ? SECOND_NS : RTO_MIN_NS + (socket->tcp.round_trip_ns / TICK_NS + 1) * TICK_NS,
+	return backed_off_ns(is_handshake ? SECOND_NS
+					  : RTO_MIN_NS + (socket->tcp.round_trip_ns / TICK_NS + 1) * TICK_NS,
 			     socket->tcp.backoff);
 }
 
@@ -161,8 +162,8 @@ static uint64_t keepalive_idle_ns(const struct node_network *network, const stru
 
 void tcp_restart_keepalive(struct node_network *network, struct ip_socket *socket, uint64_t since_ns)
 {
-	bool is_connected = socket->state != TCP_CLOSE && socket->state != TCP_LISTEN && socket->state != TCP_SYN_SENT &&
-			    socket->state != TCP_TIME_WAIT;
+	bool is_connected = socket->state != TCP_CLOSE && socket->state != TCP_LISTEN &&
+			    socket->state != TCP_SYN_SENT && socket->state != TCP_TIME_WAIT;
 
 	socket->tcp.keepalive_ns = is_connected && socket_option(socket, SOL_SOCKET, SO_KEEPALIVE, 0)
 					   ? since_ns + keepalive_idle_ns(network, socket)
@@ -186,7 +187,8 @@ static void on_keepalive_timer(struct node_network *network, struct ip_socket *s
 		return;
 	}
 	tcp->probes++;
-	tcp->keepalive_ns = now_ns + setting(network, socket, TCP_KEEPINTVL, "ipv4/tcp_keepalive_intvl", 75) * SECOND_NS;
+	tcp->keepalive_ns =
+		now_ns + setting(network, socket, TCP_KEEPINTVL, "ipv4/tcp_keepalive_intvl", 75) * SECOND_NS;
 	tcp_schedule(network, socket);
 	tcp_send_ack(network, socket, true);
 }

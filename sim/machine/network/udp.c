@@ -51,7 +51,8 @@ long udp_shutdown(struct node_network *network, struct ip_socket *socket, int ho
 
 /* ---- sending ---- */
 
-static long find_target(const struct ip_socket *socket, const struct sent_header *header, struct socket_endpoint *target)
+static long find_target(const struct ip_socket *socket, const struct sent_header *header,
+			struct socket_endpoint *target)
 {
 	sa_family_t family;
 	long result;
@@ -208,7 +209,8 @@ static void add_timestamp(const struct node_network *network, const struct ip_so
 
 static bool wants_error_queue(const struct ip_socket *socket)
 {
-	return socket_option(socket, IPPROTO_IP, IP_RECVERR, 0) || socket_option(socket, IPPROTO_IPV6, IPV6_RECVERR, 0);
+	return socket_option(socket, IPPROTO_IP, IP_RECVERR, 0) ||
+	       socket_option(socket, IPPROTO_IPV6, IPV6_RECVERR, 0);
 }
 
 /* An error from another node goes only to a connected socket, which spares knet a wake-up for each lost ping. */
@@ -219,8 +221,9 @@ static struct ip_socket *socket_for_error(const struct node_network *network, ui
 		.kind = UDP_DATAGRAM, .to = sender, .source = datagram->target, .target = datagram->source};
 	struct ip_socket *socket = socket_lookup(network, &reverse, false);
 
-	return socket && (socket->state == TCP_ESTABLISHED || (sender == receiver && wants_error_queue(socket))) ? socket
-														 : NULL;
+	return socket && (socket->state == TCP_ESTABLISHED || (sender == receiver && wants_error_queue(socket)))
+		       ? socket
+		       : NULL;
 }
 
 void udp_receive(struct node_network *network, const struct network_packet *packet)
@@ -240,7 +243,8 @@ void udp_receive(struct node_network *network, const struct network_packet *pack
 	if (host_is_local(&network->hosts[packet->to], packet->target.address) &&
 	    socket_for_error(network, packet->from, packet->to, packet))
 		packet_send_to(network,
-			       packet_new(PORT_UNREACHABLE, packet->to, &packet->source, &packet->target, packet->bytes,
+			       packet_new(PORT_UNREACHABLE, packet->to, &packet->source, &packet->target,
+					  packet->bytes,
 					  packet->size < ICMP_QUOTE_MAX ? packet->size : ICMP_QUOTE_MAX),
 			       packet->from);
 }
@@ -283,7 +287,8 @@ long udp_read_error_queue(struct node_network *network, struct ip_socket *socket
 	packet->target.port = 0;
 	socket_format_name(socket->family, &packet->target, report.offender);
 	add_control(&header, socket->family == AF_INET ? IPPROTO_IP : IPPROTO_IPV6,
-		    socket->family == AF_INET ? IP_RECVERR : IPV6_RECVERR, &report, sizeof report.error + header.name_size);
+		    socket->family == AF_INET ? IP_RECVERR : IPV6_RECVERR, &report,
+		    sizeof report.error + header.name_size);
 	memcpy(call->data, &header, sizeof header);
 	memcpy(call->data + sizeof header, packet->bytes, packet->size);
 	call->size = (uint32_t)(sizeof header + packet->size);

@@ -71,9 +71,9 @@ struct shared_socket {
 
 /* Unless noted, the arguments and the result are those of the system call, and addresses and values are in `data`. */
 enum network_call_kind {
-	CALL_OPEN, /* args: kind, family, type, protocol. Returns the mark */
-	CALL_ATTACH, /* a stream carrier has connected */
-	CALL_CLOSED, /* a descriptor was closed. Returns the seconds to linger; args[0] becomes a handle */
+	CALL_OPEN,         /* args: kind, family, type, protocol. Returns the mark */
+	CALL_ATTACH,       /* a stream carrier has connected */
+	CALL_CLOSED,       /* a descriptor was closed. Returns the seconds to linger; args[0] becomes a handle */
 	CALL_IS_LINGERING, /* args[0]: that handle */
 	CALL_SYNC,         /* the program has sent or received */
 	CALL_SEND,         /* returns the result of the last message in the outbox */
@@ -90,8 +90,10 @@ enum network_call_kind {
 	CALL_READ_ERROR_QUEUE, /* `data` is a received_header and the payload */
 	CALL_UNSENT_BYTES,     /* args[0]: includes those that were sent but not acknowledged */
 	CALL_ADDRESSES_CHANGED,
-	CALL_LIST_SOCKETS, /* a part of /proc/net/tcp or the like. args: kind, family, offset */
+	CALL_LIST_SOCKETS, /* a part of /proc/net/tcp or the like. args: enum proc_table, offset */
 };
+
+enum proc_table { PROC_TCP, PROC_TCP6, PROC_UDP, PROC_UDP6, PROC_SOCKSTAT, PROC_SOCKSTAT6, PROC_SNMP, PROC_TABLES };
 
 /* Results beyond errno. */
 enum {

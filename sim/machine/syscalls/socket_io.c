@@ -41,8 +41,11 @@ static bool is_socket(long fd)
 /* A pipe to votesim is no socket, but the kernel reports that. */
 static struct socket_transfer new_transfer(ucontext_t *context, long number, long fd, long flags)
 {
-	return (struct socket_transfer){
-		.context = context, .number = number, .fd = fd, .flags = (uint32_t)flags, .mark = descriptor_mark(fd)};
+	return (struct socket_transfer){.context = context,
+					.number = number,
+					.fd = fd,
+					.flags = (uint32_t)flags,
+					.mark = descriptor_mark(fd)};
 }
 
 /* ---- iovecs ---- */
@@ -182,13 +185,15 @@ static void after_route_request(const struct msghdr *message)
 	if (type == RTM_NEWROUTE || type == RTM_NEWRULE || type == RTM_NEWNEIGH || type == RTM_NEWQDISC)
 		refuse_because(0, "adding a route, rule, neighbor or qdisc",
 			       "it has no effect on the simulated network; use a partition or link step");
-	if (type == RTM_NEWADDR || type == RTM_DELADDR || type == RTM_NEWLINK || type == RTM_DELLINK || type == RTM_SETLINK)
+	if (type == RTM_NEWADDR || type == RTM_DELADDR || type == RTM_NEWLINK || type == RTM_DELLINK ||
+	    type == RTM_SETLINK)
 		network_call(CALL_ADDRESSES_CHANGED, 0);
 }
 
 static long try_send_native(const struct socket_transfer *transfer, const struct msghdr *message, bool has_sent)
 {
-	long result = K(sendmsg, transfer->fd, message, transfer->flags | MSG_DONTWAIT | (has_sent ? MSG_NOSIGNAL : 0));
+	long result =
+		K(sendmsg, transfer->fd, message, transfer->flags | MSG_DONTWAIT | (has_sent ? MSG_NOSIGNAL : 0));
 
 	if (result < 0)
 		return result;
@@ -449,7 +454,8 @@ static long unpack_datagram(const struct socket_transfer *transfer, struct msghd
 	message->msg_flags = (int)(transfer->flags & MSG_ERRQUEUE) | (size > transfer->total ? MSG_TRUNC : 0);
 	memcpy(message->msg_name, header->name, sizeof header->name);
 	message->msg_namelen = header->name_size;
-	if (control_size && (control_size > message->msg_controllen || !can_write(message->msg_control, control_size))) {
+	if (control_size &&
+	    (control_size > message->msg_controllen || !can_write(message->msg_control, control_size))) {
 		message->msg_flags |= MSG_CTRUNC;
 		control_size = 0;
 	}
@@ -471,7 +477,8 @@ static long try_receive_datagram(const struct socket_transfer *transfer, struct 
 	}
 	if (socket_state(transfer->mark)->error)
 		return take_socket_error(transfer->fd, transfer->mark);
-	size = K(recvfrom, transfer->fd, call->data, sizeof call->data, (transfer->flags & MSG_PEEK) | MSG_DONTWAIT, 0, 0);
+	size = K(recvfrom, transfer->fd, call->data, sizeof call->data, (transfer->flags & MSG_PEEK) | MSG_DONTWAIT,
+		 0, 0);
 	if (size < (long)sizeof(struct received_header))
 		return size < 0 && size != -ECONNRESET ? size : -EAGAIN;
 	result = unpack_datagram(transfer, message, (size_t)size);
@@ -522,7 +529,8 @@ static enum wait_result await_input(long fd, uint64_t until_ns, bool was_ready)
 
 	if (!until_ns)
 		return WAIT_TIMEOUT;
-	return AWAIT((checks++ || !was_ready) && is_ready(fd, POLLIN), until_ns, descriptor_wait_kind(fd, POLLIN), "for input");
+	return AWAIT((checks++ || !was_ready) && is_ready(fd, POLLIN), until_ns, descriptor_wait_kind(fd, POLLIN),
+		     "for input");
 }
 
 static long receive_message(struct socket_transfer *transfer)
@@ -641,7 +649,8 @@ long sys_recvmmsg(ucontext_t *context, long number, const long args[6])
 		return -EINVAL;
 	if (timeout && timeout->tv_sec < INT32_MAX)
 		until_ns = after_ns((uint64_t)timeout->tv_sec * SECOND_NS + (uint64_t)timeout->tv_nsec);
-	while (count < (uint32_t)args[2] && !(count && (socket_state(transfer.mark)->error && has_carrier(transfer.mark)))) {
+	while (count < (uint32_t)args[2] &&
+	       !(count && (socket_state(transfer.mark)->error && has_carrier(transfer.mark)))) {
 		long result = receive_into(&transfer, &messages[count].msg_hdr);
 
 		if (result >= 0 && !can_write(&messages[count].msg_len, sizeof messages[count].msg_len))
@@ -655,7 +664,8 @@ long sys_recvmmsg(ucontext_t *context, long number, const long args[6])
 		if (until_ns != SHARED_NEVER) {
 			uint64_t left_ns = until_ns > now_ns() ? until_ns - now_ns() : 0;
 
-			*timeout = (struct __kernel_timespec){(long)(left_ns / SECOND_NS), (long)(left_ns % SECOND_NS)};
+			*timeout =
+				(struct __kernel_timespec){(long)(left_ns / SECOND_NS), (long)(left_ns % SECOND_NS)};
 			if (!left_ns)
 				break;
 		}

@@ -96,8 +96,9 @@ long sys_socket(ucontext_t *context, long number, const long args[6])
 		return -EAFNOSUPPORT;
 	fd = pass_to_kernel(context, number, args);
 	if (fd >= 0 && family == AF_NETLINK && protocol == NETLINK_NETFILTER)
-		refuse_because(0, "socket(NETLINK_NETFILTER)",
-			       "firewall rules have no effect on the simulated network; use a partition or link step");
+		refuse_because(
+			0, "socket(NETLINK_NETFILTER)",
+			"firewall rules have no effect on the simulated network; use a partition or link step");
 	if (fd >= 0 && family == AF_NETLINK && protocol == NETLINK_ROUTE)
 		set_mark(fd, make_mark(SOCKET_ROUTE, 0, 0));
 	return fd;
@@ -322,8 +323,10 @@ long sys_connect(ucontext_t *context, long number, const long args[6])
 		outcome = AWAIT(!(state->flags & SOCKET_IS_CONNECTING), until_ns,
 				wait_on_ports(WAIT_INPUT, mark_bit(mark)), "for a connection");
 		if (outcome != WAIT_READY)
-			return outcome == WAIT_TIMEOUT ? result : socket_wait_result(context, number, outcome, until_ns);
-		result = call_with_name(CALL_CONNECT, mark, args); /* as on Linux, a second call reports the outcome */
+			return outcome == WAIT_TIMEOUT ? result
+						       : socket_wait_result(context, number, outcome, until_ns);
+		result =
+			call_with_name(CALL_CONNECT, mark, args); /* as on Linux, a second call reports the outcome */
 	}
 	if (result < 0 && !state->error)
 		clear_carrier_error(fd, mark);
@@ -517,26 +520,35 @@ bool socket_ioctl(const long args[6], long *result)
 
 /* ---- /proc/net ---- */
 
+static enum proc_table table_at(long fd, const char *path)
+{
+	static const char names[PROC_TABLES][10] = {"tcp", "tcp6", "udp", "udp6", "sockstat", "sockstat6", "snmp"};
+	const char *name = path + text_length(path);
+	struct statfs system = {0};
+	enum proc_table table = PROC_TCP;
+
+	while (name > path && name[-1] != '/')
+		name--;
+	while (table < PROC_TABLES && !text_equals(name, names[table]))
+		table++;
+	return table < PROC_TABLES && K(fstatfs, fd, &system) == 0 && system.f_type == PROC_SUPER_MAGIC ? table
+													: PROC_TABLES;
+}
+
 void socket_list_opened(long fd, const char *path)
 {
 	struct network_call *call = call_buffer();
-	const char *end = path + text_length(path), *name;
-	bool is_v6 = end > path && end[-1] == '6';
-	struct statfs system = {0};
+	enum proc_table table = table_at(fd, path);
 	long list, size;
 
-	name = end - is_v6 - 3;
-	if (name < path || (name > path && name[-1] != '/') ||
-	    !(text_has_prefix(name, "tcp") || text_has_prefix(name, "udp")) || K(fstatfs, fd, &system) != 0 ||
-	    system.f_type != PROC_SUPER_MAGIC)
+	if (table == PROC_TABLES)
 		return;
 	list = K(memfd_create, "sockets", MFD_CLOEXEC);
 	if (list < 0)
 		return;
 	for (long offset = 0;; offset += size) {
-		call->args[0] = *name == 't' ? SOCKET_TCP : SOCKET_UDP;
-		call->args[1] = is_v6 ? AF_INET6 : AF_INET;
-		call->args[2] = (int32_t)offset;
+		call->args[0] = (int32_t)table;
+		call->args[1] = (int32_t)offset;
 		size = network_call(CALL_LIST_SOCKETS, 0);
 		if (size <= 0)
 			break;

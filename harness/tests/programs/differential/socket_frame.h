@@ -84,8 +84,9 @@ static inline void show_name(const char *what, struct socket_name name)
 {
 	char text[INET6_ADDRSTRLEN] = "";
 
-	inet_ntop(name.any.sa_family, name.any.sa_family == AF_INET ? (void *)&name.in4.sin_addr : &name.in6.sin6_addr,
-		  text, sizeof text);
+	inet_ntop(name.any.sa_family,
+		  name.any.sa_family == AF_INET ? (void *)&name.in4.sin_addr : &name.in6.sin6_addr, text,
+		  sizeof text);
 	printf("%s: family %d, size %u, %s, %s\n", what, name.any.sa_family, name.size, text,
 	       name.in4.sin_port ? "a port" : "no port");
 }
@@ -116,7 +117,8 @@ static inline int connect_to(int fd, int other)
 
 static inline struct socket_pair connected(int family, int type)
 {
-	struct socket_pair pair = {bound(family, type), type == SOCK_STREAM ? listening(family, 1) : bound(family, type)};
+	struct socket_pair pair = {bound(family, type),
+				   type == SOCK_STREAM ? listening(family, 1) : bound(family, type)};
 	int listener = pair.server;
 
 	connect_to(pair.client, pair.server);

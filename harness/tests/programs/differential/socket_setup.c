@@ -7,7 +7,8 @@ CASE(socket)
 
 	SHOW(socket(0, SOCK_STREAM, 0));
 	SHOW(socket(-1, SOCK_STREAM, 0));
-	FOR_IP(family) {
+	FOR_IP(family)
+	{
 		SHOW(socket(family, 75, 0));
 		SHOW(socket(family, 12, 0));
 		SHOW(socket(family, 0, 0));
@@ -53,22 +54,23 @@ CASE(not_a_socket)
 CASE(bind)
 {
 	FOR_ALL(family)
-		for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
-			struct socket_name name = unused_name(family), wrong = name, taken = name_of(bound(family, type));
-			int fd = socket(family, type, 0);
+	for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
+		struct socket_name name = unused_name(family), wrong = name, taken = name_of(bound(family, type));
+		int fd = socket(family, type, 0);
 
-			wrong.any.sa_family = AF_APPLETALK;
-			SHOW(bind(fd, bad, name.size));
-			SHOW(bind(fd, &name.any, 1));
-			SHOW(bind(fd, &name.any, 129));
-			SHOW(bind(fd, &name.any, -1));
-			SHOW(bind(fd, NAME(wrong)));
-			SHOW(bind(fd, NAME(taken)));
-			SHOW(bind(fd, NAME(name)));
-			name = unused_name(family);
-			SHOW(bind(fd, NAME(name)));
-		}
-	FOR_IP(family) {
+		wrong.any.sa_family = AF_APPLETALK;
+		SHOW(bind(fd, bad, name.size));
+		SHOW(bind(fd, &name.any, 1));
+		SHOW(bind(fd, &name.any, 129));
+		SHOW(bind(fd, &name.any, -1));
+		SHOW(bind(fd, NAME(wrong)));
+		SHOW(bind(fd, NAME(taken)));
+		SHOW(bind(fd, NAME(name)));
+		name = unused_name(family);
+		SHOW(bind(fd, NAME(name)));
+	}
+	FOR_IP(family)
+	{
 		struct socket_name foreign = ip_name(family == AF_INET ? "203.0.113.77" : "2001:db8::77", 0);
 		int fd = socket(family, SOCK_STREAM, 0);
 
@@ -108,9 +110,10 @@ CASE(port_conflicts)
 	for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++)
 		for (int option = 0; option < 3; option++)
 			for (int pair = 0; pair < count * count; pair++)
-				for (int is_v6_only = 0; is_v6_only <= (pair / count > 2 || pair % count > 2); is_v6_only++)
-					show_conflict(type, options[option], addresses[pair / count], addresses[pair % count],
-						      is_v6_only);
+				for (int is_v6_only = 0; is_v6_only <= (pair / count > 2 || pair % count > 2);
+				     is_v6_only++)
+					show_conflict(type, options[option], addresses[pair / count],
+						      addresses[pair % count], is_v6_only);
 }
 
 CASE(time_wait)
@@ -144,7 +147,8 @@ CASE(a_port_is_free_after_exit)
 
 CASE(listen_and_accept)
 {
-	FOR_ALL(family) {
+	FOR_ALL(family)
+	{
 		int listener = listening(family, 8), client = socket(family, SOCK_STREAM, 0), fd;
 		struct socket_name name = {.size = 4};
 
@@ -171,7 +175,8 @@ CASE(listen_and_accept)
 		fcntl(listener, F_SETFL, O_NONBLOCK);
 		SHOW(accept(listener, NULL, NULL));
 	}
-	FOR_IP(family) {
+	FOR_IP(family)
+	{
 		int listener = listening(family, 8), client = socket(family, SOCK_STREAM, 0);
 
 		connect_to(client, listener);
@@ -186,13 +191,15 @@ CASE(listen_and_accept)
 
 CASE(backlog)
 {
-	FOR_ALL(family) {
+	FOR_ALL(family)
+	{
 		int listener = listening(family, 1);
 
 		for (int i = 0; i < 3; i++) {
 			int fd = socket(family, SOCK_STREAM, 0);
 
-			setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &(struct timeval){i < 2 ? 10 : 0, 20000}, sizeof(struct timeval));
+			setsockopt(fd, SOL_SOCKET, SO_SNDTIMEO, &(struct timeval){i < 2 ? 10 : 0, 20000},
+				   sizeof(struct timeval));
 			SHOW(connect_to(fd, listener));
 			if (i == 2)
 				SHOW(connect_to(fd, listener));
@@ -202,8 +209,10 @@ CASE(backlog)
 
 CASE(connect)
 {
-	FOR_ALL(family) {
-		int listener = listening(family, 8), closed = bound(family, SOCK_STREAM), fd = socket(family, SOCK_STREAM, 0);
+	FOR_ALL(family)
+	{
+		int listener = listening(family, 8), closed = bound(family, SOCK_STREAM),
+		    fd = socket(family, SOCK_STREAM, 0);
 		struct socket_name name = name_of(listener), wrong = name;
 
 		wrong.any.sa_family = AF_APPLETALK;
@@ -222,7 +231,8 @@ CASE(connect)
 
 CASE(connect_without_blocking)
 {
-	FOR_IP(family) {
+	FOR_IP(family)
+	{
 		int listener = listening(family, 8), closed = bound(family, SOCK_STREAM);
 		int fd = socket(family, SOCK_STREAM | SOCK_NONBLOCK, 0);
 		const struct sockaddr nobody = {.sa_family = AF_UNSPEC};
@@ -250,7 +260,8 @@ CASE(connect_without_blocking)
 
 CASE(connecting_is_an_edge)
 {
-	int listener = listening(AF_INET, 1), fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0), epoll = epoll_create1(0);
+	int listener = listening(AF_INET, 1), fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0),
+	    epoll = epoll_create1(0);
 	struct epoll_event event = {.events = EPOLLIN | EPOLLOUT | EPOLLET};
 
 	epoll_ctl(epoll, EPOLL_CTL_ADD, fd, &event);
@@ -264,7 +275,8 @@ CASE(connecting_is_an_edge)
 
 CASE(names)
 {
-	FOR_ALL(family) {
+	FOR_ALL(family)
+	{
 		struct socket_pair pair = connected(family, SOCK_STREAM);
 		struct socket_name name = {.size = sizeof name.storage};
 
@@ -276,7 +288,8 @@ CASE(names)
 		SHOW(getpeername(socket(family, SOCK_STREAM, 0), &name.any, &name.size));
 		SHOW(getpeername(socket(family, SOCK_DGRAM, 0), &name.any, &name.size));
 	}
-	FOR_IP(family) {
+	FOR_IP(family)
+	{
 		int listener = socket(family, SOCK_STREAM, 0), client = socket(AF_INET, SOCK_STREAM, 0), fd;
 		struct socket_name name = ip_name(family == AF_INET ? "0.0.0.0" : "::", 0);
 
@@ -296,30 +309,51 @@ CASE(names)
 CASE(options)
 {
 	static const int values[][3] = {
-		{SOL_SOCKET, SO_REUSEADDR, 5},        {SOL_SOCKET, SO_REUSEPORT, 1},  {SOL_SOCKET, SO_KEEPALIVE, 1},
-		{SOL_SOCKET, SO_BROADCAST, 1},        {SOL_SOCKET, SO_RCVBUF, 20000}, {SOL_SOCKET, SO_SNDBUF, 1},
-		{SOL_SOCKET, SO_OOBINLINE, 1},        {SOL_SOCKET, SO_TYPE, 1},       {SOL_SOCKET, SO_ERROR, 1},
-		{SOL_SOCKET, SO_DOMAIN, 1},           {SOL_SOCKET, SO_PROTOCOL, 1},   {SOL_SOCKET, SO_ACCEPTCONN, 1},
-		{SOL_SOCKET, SO_PRIORITY, 3},         {SOL_SOCKET, -1, 1},            {-1, 1, 1},
-		{IPPROTO_IP, IP_TOS, 16},             {IPPROTO_IP, IP_TTL, 9},        {IPPROTO_IP, IP_TTL, 300},
-		{IPPROTO_IP, IP_MTU_DISCOVER, 3},     {IPPROTO_IP, -1, 1},            {IPPROTO_IPV6, IPV6_V6ONLY, 1},
-		{IPPROTO_IPV6, IPV6_TCLASS, 16},      {IPPROTO_TCP, TCP_NODELAY, 7},  {IPPROTO_TCP, TCP_KEEPIDLE, 5},
-		{IPPROTO_TCP, TCP_KEEPIDLE, 0},       {IPPROTO_TCP, TCP_KEEPCNT, 3},  {IPPROTO_TCP, TCP_KEEPINTVL, 2},
-		{IPPROTO_TCP, TCP_USER_TIMEOUT, 900}, {IPPROTO_TCP, TCP_SYNCNT, 2},   {IPPROTO_TCP, -1, 1},
+		{SOL_SOCKET, SO_REUSEADDR, 5},
+		{SOL_SOCKET, SO_REUSEPORT, 1},
+		{SOL_SOCKET, SO_KEEPALIVE, 1},
+		{SOL_SOCKET, SO_BROADCAST, 1},
+		{SOL_SOCKET, SO_RCVBUF, 20000},
+		{SOL_SOCKET, SO_SNDBUF, 1},
+		{SOL_SOCKET, SO_OOBINLINE, 1},
+		{SOL_SOCKET, SO_TYPE, 1},
+		{SOL_SOCKET, SO_ERROR, 1},
+		{SOL_SOCKET, SO_DOMAIN, 1},
+		{SOL_SOCKET, SO_PROTOCOL, 1},
+		{SOL_SOCKET, SO_ACCEPTCONN, 1},
+		{SOL_SOCKET, SO_PRIORITY, 3},
+		{SOL_SOCKET, -1, 1},
+		{-1, 1, 1},
+		{IPPROTO_IP, IP_TOS, 16},
+		{IPPROTO_IP, IP_TTL, 9},
+		{IPPROTO_IP, IP_TTL, 300},
+		{IPPROTO_IP, IP_MTU_DISCOVER, 3},
+		{IPPROTO_IP, -1, 1},
+		{IPPROTO_IPV6, IPV6_V6ONLY, 1},
+		{IPPROTO_IPV6, IPV6_TCLASS, 16},
+		{IPPROTO_TCP, TCP_NODELAY, 7},
+		{IPPROTO_TCP, TCP_KEEPIDLE, 5},
+		{IPPROTO_TCP, TCP_KEEPIDLE, 0},
+		{IPPROTO_TCP, TCP_KEEPCNT, 3},
+		{IPPROTO_TCP, TCP_KEEPINTVL, 2},
+		{IPPROTO_TCP, TCP_USER_TIMEOUT, 900},
+		{IPPROTO_TCP, TCP_SYNCNT, 2},
+		{IPPROTO_TCP, -1, 1},
 		{IPPROTO_UDP, -1, 1},
 	};
 
 	FOR_IP(family)
-		for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
-			int fd = socket(family, type, 0);
+	for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
+		int fd = socket(family, type, 0);
 
-			for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
-				printf("%d %d %d: ", type, values[i][0], values[i][1]);
-				SHOW(set_int(fd, values[i][0], values[i][1], values[i][2]));
-				SHOW(get_int(dup(fd), values[i][0], values[i][1]));
-			}
+		for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
+			printf("%d %d %d: ", type, values[i][0], values[i][1]);
+			SHOW(set_int(fd, values[i][0], values[i][1], values[i][2]));
+			SHOW(get_int(dup(fd), values[i][0], values[i][1]));
 		}
-	FOR_ALL(family) {
+	}
+	FOR_ALL(family)
+	{
 		int fd = socket(family, SOCK_STREAM, 0), value = 1;
 		socklen_t size = sizeof value;
 

@@ -10,62 +10,63 @@
 CASE(bad_arguments)
 {
 	FOR_ALL(family)
-		for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
-			struct socket_pair pair = connected(family, type);
-			struct socket_name name = name_of(pair.server);
-			int fd = pair.client;
+	for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
+		struct socket_pair pair = connected(family, type);
+		struct socket_name name = name_of(pair.server);
+		int fd = pair.client;
 
-			SHOW(send(fd, bad, 4, 0));
-			SHOW(sendto(fd, buffer, 4, 0, bad, name.size));
-			SHOW(sendto(fd, buffer, 4, 0, &name.any, -1));
-			SHOW(sendmsg(fd, bad, 0));
-			SHOW(sendmsg(fd, &(struct msghdr){.msg_iov = bad, .msg_iovlen = 1}, 0));
-			SHOW(sendmsg(fd, &(struct msghdr){.msg_iov = (void *)buffer, .msg_iovlen = 1025}, 0));
-			SHOW(sendmsg(fd, &(struct msghdr){.msg_iov = &(struct iovec){buffer, -1}, .msg_iovlen = 1}, 0));
-			SHOW(sendmsg(fd, MESSAGE(.msg_name = &name, .msg_namelen = -1), 0));
-			SHOW(sendmsg(fd, MESSAGE(.msg_control = bad, .msg_controllen = 32), 0));
-			SHOW(sendmmsg(fd, bad, 1, 0));
-			SHOW(RAW(writev, fd, bad, 1));
-			SHOW(RAW(writev, fd, buffer, -1));
-			SHOW(RAW(readv, fd, bad, 1));
-			SHOW(read(fd, buffer, 0));
-			SHOW(recvmsg(fd, bad, 0));
-			SHOW(recvmsg(fd, &(struct msghdr){.msg_iov = (void *)buffer, .msg_iovlen = 1025}, 0));
-			SHOW(recvmmsg(fd, bad, 1, 0, NULL));
-			SHOW(recvmmsg(fd, (void *)buffer, 1, 0, bad));
-			SHOW(recvmmsg(fd, (void *)buffer, 1, 0, TIME(-1, 0)));
-			SHOW(recvmmsg(fd, (void *)buffer, 1, 0, TIME(0, 1000 * MS)));
-			SHOW(recv(fd, buffer, 4, MSG_DONTWAIT));
-			if (family != AF_UNIX)
-				SHOW(recv(fd, buffer, 4, MSG_ERRQUEUE));
-			for (int i = 0; i < 3; i++)
-				send(pair.server, buffer, 4, 0);
-			SHOW(recv(fd, bad, 4, 0));
-			SHOW(recvfrom(fd, buffer, 4, 0, &name.any, &(socklen_t){-1}));
-			SHOW(recvfrom(fd, buffer, 4, 0, &name.any, bad));
-			SHOW(shutdown(fd, 3));
-		}
+		SHOW(send(fd, bad, 4, 0));
+		SHOW(sendto(fd, buffer, 4, 0, bad, name.size));
+		SHOW(sendto(fd, buffer, 4, 0, &name.any, -1));
+		SHOW(sendmsg(fd, bad, 0));
+		SHOW(sendmsg(fd, &(struct msghdr){.msg_iov = bad, .msg_iovlen = 1}, 0));
+		SHOW(sendmsg(fd, &(struct msghdr){.msg_iov = (void *)buffer, .msg_iovlen = 1025}, 0));
+		SHOW(sendmsg(fd, &(struct msghdr){.msg_iov = &(struct iovec){buffer, -1}, .msg_iovlen = 1}, 0));
+		SHOW(sendmsg(fd, MESSAGE(.msg_name = &name, .msg_namelen = -1), 0));
+		SHOW(sendmsg(fd, MESSAGE(.msg_control = bad, .msg_controllen = 32), 0));
+		SHOW(sendmmsg(fd, bad, 1, 0));
+		SHOW(RAW(writev, fd, bad, 1));
+		SHOW(RAW(writev, fd, buffer, -1));
+		SHOW(RAW(readv, fd, bad, 1));
+		SHOW(read(fd, buffer, 0));
+		SHOW(recvmsg(fd, bad, 0));
+		SHOW(recvmsg(fd, &(struct msghdr){.msg_iov = (void *)buffer, .msg_iovlen = 1025}, 0));
+		SHOW(recvmmsg(fd, bad, 1, 0, NULL));
+		SHOW(recvmmsg(fd, (void *)buffer, 1, 0, bad));
+		SHOW(recvmmsg(fd, (void *)buffer, 1, 0, TIME(-1, 0)));
+		SHOW(recvmmsg(fd, (void *)buffer, 1, 0, TIME(0, 1000 * MS)));
+		SHOW(recv(fd, buffer, 4, MSG_DONTWAIT));
+		if (family != AF_UNIX)
+			SHOW(recv(fd, buffer, 4, MSG_ERRQUEUE));
+		for (int i = 0; i < 3; i++)
+			send(pair.server, buffer, 4, 0);
+		SHOW(recv(fd, bad, 4, 0));
+		SHOW(recvfrom(fd, buffer, 4, 0, &name.any, &(socklen_t){-1}));
+		SHOW(recvfrom(fd, buffer, 4, 0, &name.any, bad));
+		SHOW(shutdown(fd, 3));
+	}
 }
 
 CASE(unconnected)
 {
 	catch_signal(SIGPIPE, 0);
 	FOR_ALL(family)
-		for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
-			int fd = socket(family, type, 0);
+	for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
+		int fd = socket(family, type, 0);
 
-			SHOW(events_of(fd, 0));
-			SHOW(send(fd, buffer, 1, MSG_NOSIGNAL));
-			SHOW(write(fd, buffer, 1));
-			SHOW(caught);
-			SHOW(recv(fd, buffer, 1, MSG_DONTWAIT));
-			SHOW(shutdown(fd, SHUT_WR));
-		}
+		SHOW(events_of(fd, 0));
+		SHOW(send(fd, buffer, 1, MSG_NOSIGNAL));
+		SHOW(write(fd, buffer, 1));
+		SHOW(caught);
+		SHOW(recv(fd, buffer, 1, MSG_DONTWAIT));
+		SHOW(shutdown(fd, SHUT_WR));
+	}
 }
 
 CASE(stream_flags)
 {
-	FOR_ALL(family) {
+	FOR_ALL(family)
+	{
 		struct socket_pair pair = connected(family, SOCK_STREAM);
 		struct iovec parts[100];
 		struct msghdr many = {.msg_iov = parts, .msg_iovlen = 100};
@@ -117,7 +118,8 @@ CASE(more_to_come)
 
 CASE(half_close)
 {
-	FOR_ALL(family) {
+	FOR_ALL(family)
+	{
 		struct socket_pair pair = connected(family, SOCK_STREAM);
 
 		SHOW(events_of(pair.client, 0));
@@ -143,7 +145,8 @@ CASE(half_close)
 CASE(resets)
 {
 	catch_signal(SIGPIPE, 0);
-	FOR_IP(family) {
+	FOR_IP(family)
+	{
 		struct socket_pair pair = connected(family, SOCK_STREAM);
 
 		close(pair.server);
@@ -176,7 +179,8 @@ CASE(resets)
 
 CASE(much_data)
 {
-	FOR_ALL(family) {
+	FOR_ALL(family)
+	{
 		struct socket_pair pair = connected(family, SOCK_STREAM);
 		const size_t size = 12 << 20;
 		unsigned char *data = malloc(size);
@@ -200,7 +204,8 @@ CASE(much_data)
 
 CASE(a_full_buffer)
 {
-	FOR_ALL(family) {
+	FOR_ALL(family)
+	{
 		struct socket_pair pair = connected(family, SOCK_STREAM);
 		int epoll = epoll_create1(0);
 		struct epoll_event event = {.events = EPOLLOUT | EPOLLET};
@@ -221,25 +226,27 @@ CASE(timeouts_and_signals)
 {
 	catch_signal(SIGUSR1, SA_RESTART);
 	FOR_ALL(family)
-		for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
-			struct socket_pair pair = connected(family, type);
-			pid_t child = WHEN_BLOCKED(kill(getppid(), SIGUSR1); await_state(getppid(), 'S');
-						   send(pair.client, BYTES("x"), 0));
+	for (int type = SOCK_STREAM; type <= SOCK_DGRAM; type++) {
+		struct socket_pair pair = connected(family, type);
+		pid_t child = WHEN_BLOCKED(kill(getppid(), SIGUSR1); await_state(getppid(), 'S');
+					   send(pair.client, BYTES("x"), 0));
 
-			SHOW(recv(pair.server, buffer, 9, 0));
-			reap(child);
-			setsockopt(dup(pair.server), SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){10, 0}, sizeof(struct timeval));
-			child = WHEN_BLOCKED(kill(getppid(), SIGUSR1));
-			SHOW(recv(pair.server, buffer, 9, 0));
-			reap(child);
-			setsockopt(pair.server, SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){0, 9000}, sizeof(struct timeval));
-			SHOW(read(pair.server, buffer, 9));
-		}
+		SHOW(recv(pair.server, buffer, 9, 0));
+		reap(child);
+		setsockopt(dup(pair.server), SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){10, 0},
+			   sizeof(struct timeval));
+		child = WHEN_BLOCKED(kill(getppid(), SIGUSR1));
+		SHOW(recv(pair.server, buffer, 9, 0));
+		reap(child);
+		setsockopt(pair.server, SOL_SOCKET, SO_RCVTIMEO, &(struct timeval){0, 9000}, sizeof(struct timeval));
+		SHOW(read(pair.server, buffer, 9));
+	}
 }
 
 CASE(datagrams)
 {
-	FOR_ALL(family) {
+	FOR_ALL(family)
+	{
 		int server = bound(family, SOCK_DGRAM), client = bound(family, SOCK_DGRAM);
 		struct socket_name name = name_of(server), from = {0}, own = name_of(client);
 		struct msghdr *message = MESSAGE(.msg_name = &from, .msg_namelen = sizeof from.storage);
@@ -271,7 +278,8 @@ CASE(datagrams)
 
 CASE(udp_errors)
 {
-	FOR_IP(family) {
+	FOR_IP(family)
+	{
 		struct socket_pair pair = connected(family, SOCK_DGRAM);
 		struct socket_name name = name_of(pair.server), no_port = unused_name(family);
 		_Alignas(8) char control[128];
@@ -294,7 +302,8 @@ CASE(udp_errors)
 				      : get_int(pair.client, SOL_SOCKET, SO_ERROR));
 			SHOW(events_of(pair.client, 0));
 		}
-		set_int(pair.client, family == AF_INET ? IPPROTO_IP : IPPROTO_IPV6, family == AF_INET ? IP_RECVERR : IPV6_RECVERR, 1);
+		set_int(pair.client, family == AF_INET ? IPPROTO_IP : IPPROTO_IPV6,
+			family == AF_INET ? IP_RECVERR : IPV6_RECVERR, 1);
 		send(pair.client, BYTES("abc"), 0);
 		SHOW(events_of(pair.client, POLLERR));
 		SHOW(recvmsg(pair.client, message, MSG_ERRQUEUE));
