@@ -51,9 +51,9 @@ static volatile int sink;
 static void on_send(size_t size)
 {
     static long buffer[2];
-    char *volatile packet = (char *)buffer;
-    sink = *(int *)(packet + 1); /* misaligned */
-    sink = *(int *)(packet + 2);
+    int *volatile field = (int *)((char *)buffer + 1);
+    sink = *field; /* misaligned */
+    *field = 1;
 }
 static void on_exit_path(void)
 {
