@@ -615,6 +615,8 @@ int command_explore(int argc, char **argv)
 	struct scenario_set set;
 	int status = parse_explore(&command, argc, argv);
 
+	if (status == 0 && (!command.programs.corosync || services_asked(&command.services)))
+		status = code_coverage_refuse(&command.programs.coverage);
 	if (status == 0 && services_asked(&command.services))
 		return explore_services(&command);
 	if (status == 0)

@@ -11,6 +11,7 @@
 #include "sim/command/clash.h"
 #include "sim/command/cluster_file.h"
 #include "sim/command/commands.h"
+#include "sim/command/edge_guidance.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
 #include "sim/command/output.h"
@@ -240,6 +241,21 @@ static int run_baseline(const struct swarm_command *command, struct inject_targe
 	return status;
 }
 
+/* With an instrumented build the search learns without --learn, unless it would need the findings of earlier runs. */
+static int prepare_programs(struct swarm_command *command, struct inject_target *target, char **warnings)
+{
+	bool is_instrumented = false;
+	int status = edge_guidance_begin(&command->programs, target->scenario);
+
+	if (!status)
+		status = run_baseline(command, target, warnings);
+	if (!status)
+		status = edge_guidance_decide(&command->programs, &is_instrumented);
+	if (is_instrumented && !command->options.only && !command->options.first && !command->findings_in)
+		command->learns = true;
+	return status;
+}
+
 /* target: NULL for a simulated cluster. */
 static int search(struct swarm_command *command, struct inject_target *target)
 {
@@ -251,15 +267,16 @@ static int search(struct swarm_command *command, struct inject_target *target)
 	int status = command->learns ? read_earlier(command, identity, &earlier) : 0;
 
 	options->target = target;
-	options->earlier = command->learns ? &earlier.discoveries : NULL;
 	options->stop = interrupt_stops();
 	options->progress = takes_escapes(2) ? show_progress : NULL;
 	if (!status && command->directory && output_folder(command->directory) != 0)
 		status = EXIT_USAGE;
 	if (!status && command->findings_in)
 		status = swarm_read_findings(command->findings_in, identity, &swarm);
-	if (!status && target)
-		status = run_baseline(command, target, &warnings);
+	if (!status)
+		status = target ? prepare_programs(command, target, &warnings)
+				: code_coverage_refuse(&command->programs.coverage);
+	options->earlier = command->learns ? &earlier.discoveries : NULL;
 	if (!status && !command->findings_in) {
 		swarm_run(options, &swarm);
 		swarm.identity = identity;
@@ -271,6 +288,8 @@ static int search(struct swarm_command *command, struct inject_target *target)
 					       : swarm_report(command, &swarm, warnings ? warnings : "");
 		status = swarm_status(&swarm, status, options->stop);
 	}
+	status = edge_guidance_end(&command->programs, command->learns && swarm.runs, status,
+				   command->json || command->findings_out ? stderr : stdout);
 	options->earlier = NULL;
 	swarm_free(&earlier);
 	swarm_free(&swarm);

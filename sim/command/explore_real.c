@@ -22,6 +22,7 @@
 #include "sim/judge/named_verdicts.h"
 #include "sim/base/shell_word.h"
 #include "sim/report/words/verdicts.h"
+#include "sim/base/text_wrap.h"
 
 #define NEEDS_CHANGE "that needs a start, stop, resume, partition, heal or link after which a node is up"
 
@@ -94,8 +95,9 @@ static int print_finding(const struct explore_real *command, const struct scenar
 	       node_called(scenario, finding->node, id), finding->first);
 	if (finding->last > finding->first)
 		printf(" to %u", finding->last);
-	printf(" of step %s (%s)\n  expected  %s\n  got       %s\n", step_number(scenario, finding->step, number),
-	       verb_name(scenario->steps[finding->step].verb), words.expected, words.came);
+	printf(" of step %s (%s)\n  expected  %s\n  got       ", step_number(scenario, finding->step, number),
+	       verb_name(scenario->steps[finding->step].verb), words.expected);
+	print_hanging_indent(stdout, words.came, sizeof "  got       " - 1);
 	verdict_words_free(&words);
 	print_known_id("  ", command->known, &finding->verdict);
 	if (command->directory)
@@ -190,6 +192,8 @@ static int search_packets(const struct explore_real *command, struct scenario *s
 	if (step < 0)
 		return usage_error("--step %s: the scenario has steps 0 to %s", command->step,
 				   step_number(scenario, scenario->step_count - 1, last));
+	if (code_coverage_open(&command->programs->coverage, &command->programs->live, &search.scenario, 1) != 0)
+		return EXIT_USAGE;
 	search.first_step = (uint32_t)step;
 	search.last_step = command->step ? (uint32_t)step : scenario->step_count - 1;
 	enable_programs(command->programs, &search.options);
@@ -198,7 +202,7 @@ static int search_packets(const struct explore_real *command, struct scenario *s
 	packets_search(&search);
 	status = report_search(command, &search);
 	packets_free(&search);
-	return status;
+	return code_coverage_finish(&command->programs->coverage, status, stdout);
 }
 
 int explore_real(const struct explore_real *command, struct scenario *scenario)

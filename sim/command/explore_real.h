@@ -9,11 +9,11 @@
 #include "sim/scenario/scenario.h"
 
 struct explore_real {
-	const char *path; /* a scenario, or a corosync.conf, for which default steps are generated */
-	const struct program_options *programs; /* with the build of corosync */
-	const char *directory;                  /* receives a scenario for each finding; NULL: the first is printed */
-	const char *step;                       /* the number of the only step to search; NULL: all steps */
-	const struct known_ids *known;          /* these do not set the exit status */
+	const char *path;                 /* a scenario, or a corosync.conf, for which default steps are generated */
+	struct program_options *programs; /* with the build of corosync */
+	const char *directory;            /* receives a scenario for each finding; NULL: the first is printed */
+	const char *step;                 /* the number of the only step to search; NULL: all steps */
+	const struct known_ids *known;    /* these do not set the exit status */
 	uint32_t jobs;
 };
 

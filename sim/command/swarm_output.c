@@ -18,6 +18,7 @@
 #include "sim/judge/rules.h"
 #include "sim/report/words/verdicts.h"
 #include "sim/search/swarm/findings_file.h"
+#include "sim/judge/sanitizer_rules.h"
 
 #define FILE_MAX (1024u << 20)
 #define ERRORS_PRINTED 5u
@@ -355,6 +356,20 @@ static void print_unexercised_rules(const struct swarm *swarm)
 		puts(".");
 }
 
+/* The first line of a sanitizer's report is the finding's title. */
+static void print_stack(const struct swarm_result *result)
+{
+	const char *rest = strchr(result->observed, '\n');
+	char *shown;
+
+	if (!rest || !verdict_is_sanitizer_report(&result->finding.found.verdict))
+		return;
+	shown = printable_lines_copy(rest + 1);
+	fputs("   ", stdout);
+	print_hanging_indent(stdout, shown, 3);
+	free(shown);
+}
+
 static void print_result(const struct swarm_command *command, const struct swarm_result *result, uint32_t number)
 {
 	const struct swarm_finding *finding = &result->finding;
@@ -365,6 +380,7 @@ static void print_result(const struct swarm_command *command, const struct swarm
 	if (command->options.target) {
 		printf("\n   at %.3f s; %" PRIu64 " run%s\n", (double)finding->found.verdict.time_ns / 1e9,
 		       finding->runs, plural(finding->runs));
+		print_stack(result);
 	} else {
 		features_name(finding->features, features);
 		printf("\n   with %s; %" PRIu64 " run%s\n   ", features, finding->runs, plural(finding->runs));

@@ -606,7 +606,7 @@ def test_all_rules_are_told_when_none_is_near(program, tmp_path):
     (tmp_path / "s.yaml").write_text(SHOWS_I2.replace("[I2]", '["${x}"]\nmatrix: {x: [I2, zzzzzzzz]}'))
     run = votesim(program, "check", "s.yaml", cwd=tmp_path)
     assert run.returncode == 2
-    assert re.fullmatch(r"s.yaml:2:12: unknown rule 'zzzzzzzz': expected one of I1, I2, .*, ubsan \[x=zzzzzzzz\]\n", run.stderr)
+    assert re.fullmatch(r"s.yaml:2:12: unknown rule 'zzzzzzzz': expected one of I1, I2, .*, no-storm, .* \[x=zzzzzzzz\]\n", run.stderr)
 
 
 def test_a_file_in_a_folder_of_the_run_is_not_written_twice(program, folder, tmp_path):

@@ -8,6 +8,7 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/startup.h"
 #include "sim/stage/batch.h"
+#include "sim/judge/sanitizer_rules.h"
 
 #define RUNS_PER_THREAD 8u /* in a batch; the runs after the last relevant packet are wasted */
 
@@ -139,7 +140,9 @@ static void add_finding(struct packet_trial *trial, const struct verdict *verdic
 	struct packet_finding *last = search->finding_count ? &search->findings[search->finding_count - 1] : NULL;
 
 	if (last && last->step == trial->step && last->node == trial->node && last->last + 1 == trial->packet &&
-	    last->verdict.rule == verdict->rule && last->verdict.defect == verdict->defect) {
+	    last->verdict.rule == verdict->rule && last->verdict.defect == verdict->defect &&
+	    (!verdict_is_sanitizer_report(verdict) ||
+	     strncmp(last->verdict.came, verdict->came, strcspn(verdict->came, "\n") + 1) == 0)) {
 		last->last = trial->packet;
 		return;
 	}

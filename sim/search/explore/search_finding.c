@@ -4,6 +4,17 @@
 
 #include "sim/judge/rules.h"
 #include "sim/judge/named_verdicts.h"
+#include "sim/judge/sanitizer_rules.h"
+
+/* The end of a long place has its file and line. */
+static void identify_by_place(struct search_finding *finding)
+{
+	const char *place = finding->verdict.came;
+	const int length = (int)strcspn(place, "\n"), half = (int)sizeof finding->subject / 2 - 1;
+	const int head = length < half ? length : half, tail = length - head < half ? length - head : half;
+
+	(void)snprintf(finding->subject, sizeof finding->subject, "%.*s%.*s", head, place, tail, place + length - tail);
+}
 
 struct search_finding finding_of_verdict(const struct verdict *verdict)
 {
@@ -19,6 +30,8 @@ struct search_finding finding_of_verdict(const struct verdict *verdict)
 		(void)snprintf(finding.subject, sizeof finding.subject, "%s", corosync_defects[verdict->defect].id);
 	else if (verdict->rule == RULE_NO_ABORT) /* each assertion is a defect of its own */
 		(void)snprintf(finding.subject, sizeof finding.subject, "%.79s", verdict->came);
+	if (verdict_is_sanitizer_report(verdict))
+		identify_by_place(&finding);
 	return finding;
 }
 
@@ -79,7 +92,9 @@ void finding_summary(const struct scenario *scenario, const struct search_findin
 {
 	struct verdict_words words = verdict_words(scenario, &finding->verdict);
 
-	if (*words.expected)
+	if (verdict_is_sanitizer_report(&finding->verdict))
+		(void)snprintf(text, FINDING_SUMMARY_SIZE, "%.*s", (int)strcspn(words.came, "\n"), words.came);
+	else if (*words.expected)
 		(void)snprintf(text, FINDING_SUMMARY_SIZE, "expected %.480s; got %.480s", words.expected, words.came);
 	else
 		(void)snprintf(text, FINDING_SUMMARY_SIZE, "%s", words.came);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/judge/sanitizer_rules.h"
 
 #define OUTPUT_MAX 400u
 #define REASON_MAX 1024u
@@ -265,6 +266,9 @@ char *startup_error(const struct run_result *result)
 	const struct startup *startup = run_left(result, &startup_watcher);
 	char reason[REASON_MAX];
 
+	for (uint32_t i = 0; i < result->verdict_count && !result->interrupted; i++)
+		if (verdict_fails(&result->verdicts[i]) && verdict_is_sanitizer_report(&result->verdicts[i]))
+			return NULL; /* the report explains more than a start that failed */
 	if (result->not_executed)
 		return text_copy(result->stuck);
 	if (result->interrupted)

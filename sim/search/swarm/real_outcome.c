@@ -1,5 +1,7 @@
 #include "sim/search/swarm/real_outcome.h"
 
+#include "sim/search/swarm/edge_signatures.h"
+
 void real_outcome_read(struct real_outcome *outcome, const struct run_result *result,
 		       const struct event_steps *events)
 {
@@ -9,6 +11,8 @@ void real_outcome_read(struct real_outcome *outcome, const struct run_result *re
 		return;
 	}
 	run_findings_collect(&outcome->findings, result);
-	if (events)
-		output_signatures_add(&result->inputs, *events, &outcome->seen);
+	if (!events)
+		return;
+	output_signatures_add(&result->inputs, *events, &outcome->seen);
+	edge_signatures_add(&result->edges, events->steps_after, events->count, &outcome->seen);
 }
