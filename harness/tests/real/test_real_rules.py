@@ -1,0 +1,189 @@
+"""Each rule for real daemons is broken by a misbehaving build or a doctored recording, and by nothing on a sound build."""
+
+import re
+import shutil
+import subprocess
+
+import pytest
+
+from harness.support import ROOT, need, votesim
+from harness.tests.real.test_real import COROSYNC, wrapped_build
+
+pytestmark = pytest.mark.needs("corosync")
+
+HEAD = "scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s, token_coefficient: 0ms}\nsteps:\n  - start: all\n"
+SHIM = """#define _GNU_SOURCE
+#include <dlfcn.h>
+#include <signal.h>
+#include <stdint.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <sys/socket.h>
+#include <time.h>
+#define NEXT(name) ((__typeof__(name) *)dlsym(RTLD_NEXT, #name))
+static int is(const char *fault)
+{
+    return strcmp(getenv("FAULT"), fault) == 0;
+}
+static int is_between(int from, int to)
+{
+    return time(NULL) % 3600 >= from && time(NULL) % 3600 < to;
+}
+int32_t qb_loop_timer_add(void *loop, int priority, uint64_t ns, void *data, void (*call)(void *), void *timer)
+{
+    if (ns == 1200000000) /* the consensus timeout */
+        ns = is("late") ? 2 * ns : is("early") ? ns / 2 : ns;
+    return NEXT(qb_loop_timer_add)(loop, priority, ns, data, call, timer);
+}
+int32_t qb_loop_signal_add(void *loop, int priority, int32_t number, void *data, void *call, void *handle)
+{
+    return is("silent") && number == SIGTERM ? 0 : NEXT(qb_loop_signal_add)(loop, priority, number, data, call, handle);
+}
+ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
+{
+    return is("mute") && message->msg_name && is_between(4, 6) ? (ssize_t)message->msg_iov->iov_len : NEXT(sendmsg)(fd, message, flags);
+}
+int epoll_wait(int fd, struct epoll_event *events, int count, int timeout)
+{
+    return NEXT(epoll_wait)(fd, events, count, is("spins") && is_between(2, 60) ? 0 : timeout);
+}
+"""
+
+
+@pytest.fixture(autouse=True)
+def corosync() -> str:
+    need(COROSYNC or "corosync", "corosync")
+    return COROSYNC
+
+
+@pytest.fixture(scope="module")
+def shim(tmp_path_factory):
+    directory = tmp_path_factory.mktemp("shim")
+    (directory / "shim.c").write_text(SHIM, encoding="utf-8")
+    subprocess.run(["gcc", "-shared", "-fPIC", "-o", "shim.so", "shim.c"], cwd=directory, check=True)
+    return directory / "shim.so"
+
+
+def run(program, directory, text: str, *options: str):
+    (directory / "s.yaml").write_text(text, encoding="utf-8")
+    return votesim(program, "run", *options, "s.yaml", cwd=directory)
+
+
+def broken_rules(done) -> set[str]:
+    return set(re.findall(r"^  rule +([\w-]+):", done.stderr, re.M))
+
+
+@pytest.mark.parametrize("fault, step, rule, words", [
+    ("late", "crash: 3", "ring-in-time", "after a failure, node 1 has finished the sync of a ring with members 1 2"),
+    ("early", "crash: 3", "ring-has-cause", "until its token and consensus timeouts have expired"),
+    ("mute", "wait: 8s", "ring-has-cause", "because no node and no path has changed"),
+    ("silent", "stop: 3", "leave-at-once", "after a clean stop"),
+    ("spins", "wait: 2s", "no-spin", "without any input"),
+])
+def test_a_build_with_wrong_timing(program, tmp_path, corosync, shim, fault, step, rule, words):
+    build = wrapped_build(tmp_path, corosync, f"export FAULT={fault} LD_PRELOAD={shim}")
+    done = run(program, tmp_path, f"{HEAD}  - {step}\n", f"--real={build}")
+    assert (done.returncode, broken_rules(done)) == (1, {rule}) and words in " ".join(done.stderr.split()), done.stderr
+
+
+def test_a_build_that_forgets_its_ring_id(program, tmp_path, corosync):
+    build = wrapped_build(tmp_path, corosync, "rm -f /var/lib/corosync/ringid_*")
+    done = run(program, tmp_path, f"{HEAD}  - restart: 3\n", f"--real={build}")
+    assert broken_rules(done) == {"I8"} and "it logs a ring with sequence 5" in done.stderr, done.stderr
+
+
+def test_a_build_that_reloads_its_old_file(program, tmp_path, corosync):
+    build = wrapped_build(tmp_path, corosync, 'cp /etc/corosync/corosync.conf /run/old.conf; set -- -c /run/old.conf "$@"')
+    done = run(program, tmp_path, f"{HEAD}  - reload: {{totem: {{token: 2s}}}}\n", f"--real={build}")
+    assert broken_rules(done) == {"settings-in-force"} and "after a reload, runtime.config.totem.token is 2650" in done.stderr, done.stderr
+
+
+SOUND = """scenario: s
+cluster: {nodes: 3}
+totem: {token: 1s}
+steps:
+  - start: all
+  - trackstart: {node: 1, client: app, flags: [CHANGES], context: 7}
+  - setexpected: {node: 1, client: app, votes: 5}
+  - setvotes: {node: 1, client: app, of: 2, votes: 2}
+  - crash: 3
+  - trackstop: app
+  - reload: {totem: {token: 2s}}
+"""
+
+
+@pytest.fixture(scope="module")
+def recording(program, tmp_path_factory) -> str:
+    need(COROSYNC or "corosync", "corosync")
+    directory = tmp_path_factory.mktemp("sound")
+    done = run(program, directory, SOUND, "--real", "--record", "r")
+    assert done.returncode == 0, done.stderr
+    return (directory / "r").read_text(encoding="utf-8")
+
+
+# Each replacement keeps the length of its line. "info" has: node, error, node, state, votes, expected, highest, total, quorum, flags.
+@pytest.mark.parametrize("pattern, replacement, rule", [
+    (r"^nodelist(?= 7 1 13 )", "unknown!", "snapshot"),
+    (r"^quorum 7(?= 1 3 2 1 3 2 )", "quorum 8", "tracker-context"),
+    (r"^nodelist(?= 7 1 17 )", "unknown!", "every-tracker"),
+    (r"^(reply s \d trackstop) 1 0 0", r"\1 12 0 ", "trackstop-reply"),
+    (r"^(reply s \d trackstart) 1 0 0", r"\1 14 0 ", "trackstart-reply"),
+    (r"^(reply s \d setexpected) 1", r"\1 7", "setexpected"),
+    (r"^reloaded 1", "reloaded 7", "answered"),
+    (r"^(info . 1 . 1 1 3 3 3) 2", r"\1 3", "I4"),
+    (r"^(info . 1 . 1 1 3 3) 3", r"\1 2", "getinfo"),
+    (r"^(info . 1 . 1 1 3 3 3 2) 2", r"\1 6", "configuration"),
+    (r"^(info . 1 . 1 1 3 3 3 2) 2", r"\1 0", "majority"),
+    (r"^(info . 1 . 1 1) 5 5 3", r"\1 4 4 3", "expected-votes"),
+    (r"^(info 2 1 2 1) 2", r"\1 1", "votes"),
+    (r"^(info 3 1 3) 2", r"\1 1", "node-states"),
+    (r"^setting 3180", "setting 1980", "settings-in-force"),
+])
+def test_a_doctored_recording(program, tmp_path, recording, pattern, replacement, rule):
+    doctored, count = re.subn(pattern, replacement, recording, flags=re.M)
+    (tmp_path / "r").write_text(doctored, encoding="utf-8")
+    done = votesim(program, "run", "r", cwd=tmp_path)
+    assert count and done.returncode == 1 and rule in broken_rules(done), done.stderr
+
+
+@pytest.mark.parametrize("steps, status, words", [
+    ("  - link: {between: [[1, 2], [3]], latency: 1s}\n  - wait: 5s\n", 0, "the token cannot safely rotate"),
+    ("  - link: {from: [3, 4], to: 1, up: false}\n    expect: {quorate: {1: false}}\n", 1, "this answer is stale: rings keep forming"),
+], ids=["slow path", "deaf node"])
+def test_a_network_that_carries_no_ring_breaks_no_rule(program, tmp_path, steps, status, words):
+    done = run(program, tmp_path, HEAD.replace("nodes: 3", "nodes: 4") + steps, "--real")
+    assert (done.returncode, broken_rules(done)) == (status, set()) and words in done.stdout + done.stderr, done.stdout + done.stderr
+
+
+def test_against_names_a_run_whose_timing_differs(program, tmp_path, corosync):
+    build = wrapped_build(tmp_path, corosync, "sleep 4.4")
+    text = "scenario: s\ncluster: {nodes: 1}\nsteps: [start: 1]\n"
+    done = run(program, tmp_path, text, "--real", f"--against={build}")
+    assert done.returncode == 1
+    assert re.search(r"^TIMING s \(s.yaml\)\n  step 0 \(start\), line 3: node 1 has started\n    after 0.1\d+ s with corosync\n    after 4.5", done.stdout)
+    assert "1 run with timing that differs by more than the margin of 1s" in done.stdout
+    done = run(program, tmp_path, text, "--real", f"--against={build}", "--margin", "5s")
+    assert done.returncode == 0 and "0 runs with timing that differs by more than the margin of 5s" in done.stdout
+
+
+@pytest.mark.parametrize("options, words", [(["--margin", "1s"], "requires --against"), (["--margin", "2"], "a duration with a unit")])
+def test_a_wrong_margin_is_an_error(program, tmp_path, options, words):
+    done = run(program, tmp_path, HEAD, "--real", *options)
+    assert done.returncode == 2 and words in done.stderr
+
+
+def test_a_simulated_only_scenario_gives_its_reason(program, tmp_path):
+    done = run(program, tmp_path, "simulated_only: it counts microseconds\n" + HEAD, "--real")
+    assert (done.returncode, done.stderr) == (2, "s.yaml:1:17: not with --real: it counts microseconds\n")
+    assert run(program, tmp_path, "simulated_only: it counts microseconds\n" + HEAD).returncode == 0
+    assert run(program, tmp_path, "simulated_only: true\n" + HEAD).returncode == 2
+
+
+@pytest.mark.full
+@pytest.mark.parametrize("directory", ["clients", "errors", "features", "flags", "hazards", "partitions", "qdevice", "recipes", "regressions", "reload"])
+def test_the_library_passes_with_real_daemons(program, directory):
+    if directory in ("qdevice", "recipes"):
+        need(shutil.which("corosync-qnetd") or "corosync-qnetd", "corosync-qnetd")
+    done = votesim(program, "run", "-q", "--real", f"scenarios/{directory}", cwd=ROOT, timeout=900)
+    assert done.returncode == 0 and "all passed" in done.stdout, done.stdout + done.stderr
