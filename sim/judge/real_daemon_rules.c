@@ -5,6 +5,8 @@
 
 #include <string.h>
 
+#include "sim/judge/workload/workload_checks.h"
+
 size_t real_daemons_size(const struct scenario *scenario)
 {
 	return (size_t)scenario->node_count * ((scenario->node_count + 63) / 64) * 8;
@@ -23,7 +25,8 @@ static void report_storm(const struct judge *judge)
 	struct verdict verdict;
 
 	judge_exercise(judge, RULE_NO_STORM);
-	if (!judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
+	if (workload_explains_packets(judge, seen->node, seen->number - seen->context) ||
+	    !judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
 		return;
 	say(verdict.expected, "node " NODE_ID " sends at most %llu packets in a second",
 	    judge->scenario->nodes[seen->node].nodeid, (unsigned long long)seen->context);

@@ -6,8 +6,8 @@
  *   - If they pass to the same next ring, that also holds for what they deliver in the transition, and neither delivers more.
  *   - If they do not, each may skip what it cannot recover, but common messages keep their order.
  *
- * One exception follows from fragmentation. A node that joins a ring drops the rest of a message that began before, as does
- * libcpg in a process that joins a group. So the first message of a sender that is new to a receiver may be missing.
+ * Besides the exceptions of group_connections.c there is one: libcpg drops the rest of a message that it has fragmented if
+ * the receiver has joined after its start.
  */
 #include "sim/judge/workload/workload_checks.h"
 
@@ -20,7 +20,7 @@ struct segment_reader {
 	const struct group_segment *segment;
 	struct group_event *events;
 	uint32_t count, at;
-	uint64_t fresh_nodes;
+	uint64_t discarded; /* nodes whose events it may have missed so far */
 	bool has_start;
 };
 
@@ -41,7 +41,6 @@ void segment_open(const struct judge *judge, struct group_receiver *receiver, bo
 
 	checks->segments[checks->segment_count++ % SEGMENTS_KEPT] = (struct group_segment){
 		.ring = receiver->ring,
-		.fresh_nodes = receiver->fresh_nodes,
 		.node = judge->seen->node,
 		.pid = receiver->pid,
 		.group = receiver->group,
@@ -50,11 +49,12 @@ void segment_open(const struct judge *judge, struct group_receiver *receiver, bo
 	receiver->segment = checks->segment_count;
 }
 
-void segment_add(const struct judge *judge, const struct group_receiver *receiver, struct group_event event)
+void segment_add(const struct judge *judge, struct group_receiver *receiver, struct group_event event)
 {
 	struct workload_checks *checks = workload_checks(judge);
 	struct group_segment *segment = open_segment(judge, receiver);
 
+	connections_note_event(judge, receiver, &event);
 	if (!segment)
 		return;
 	event.previous = segment->last;
@@ -82,9 +82,11 @@ static const struct group_event *stored_event(const struct workload_checks *chec
 }
 
 /* The caller frees `events`. */
-static struct segment_reader read_segment(const struct workload_checks *checks, const struct group_segment *segment)
+static struct segment_reader read_segment(const struct judge *judge, const struct group_segment *segment)
 {
-	struct segment_reader reader = {.segment = segment, .fresh_nodes = segment->fresh_nodes};
+	const struct workload_checks *checks = workload_checks(judge);
+	struct segment_reader reader = {.segment = segment,
+					.discarded = ring_history_discarded(judge, segment->node, segment->ring)};
 	uint32_t number = segment->last;
 
 	for (const struct group_event *event; (event = stored_event(checks, number)); number = event->previous)
@@ -104,8 +106,8 @@ static const struct group_event *current(const struct segment_reader *reader)
 
 static void advance(const struct judge *judge, struct segment_reader *reader)
 {
-	if (!current(reader)->reason)
-		reader->fresh_nodes &= ~nodeid_bit(judge, current(reader)->nodeid);
+	if (current(reader)->reason != CPG_PROCDOWN)
+		reader->discarded &= ~nodeid_bit(judge, current(reader)->nodeid);
 	reader->at++;
 }
 
@@ -232,7 +234,7 @@ static bool has_heard_from(const struct segment_reader *reader, const struct gro
 }
 
 /* Skips the current event of `has` if `lacks` need not have got it. */
-static bool skip_excused(const struct judge *judge, struct segment_reader *has, struct segment_reader *lacks,
+static bool skip_excused(const struct judge *judge, struct segment_reader *has, const struct segment_reader *lacks,
 			 enum ring_path path)
 {
 	const struct group_event *event = current(has);
@@ -240,17 +242,15 @@ static bool skip_excused(const struct judge *judge, struct segment_reader *has, 
 
 	if (!event || find_message(lacks, lacks->at, event) != NOBODY)
 		return false;
-	if (event->reason) /* the next sync removes processes that ended while their node was away */
-		is_excused = event->reason == CPG_PROCDOWN && event->is_late && path != PATH_SHARED;
-	else
-		is_excused = lacks->fresh_nodes & nodeid_bit(judge, event->nodeid) ||
-			     (event->size > WORKLOAD_ATOMIC_BYTES && !has_heard_from(lacks, event));
-	if (!is_excused)
-		return false;
-	if (!event->reason)
-		lacks->fresh_nodes &= ~nodeid_bit(judge, event->nodeid);
-	advance(judge, has);
-	return true;
+	is_excused =
+		lacks->discarded & nodeid_bit(judge, event->nodeid) ||
+		may_be_misinformed(judge, has->segment->node, event->nodeid, event->pid, has->segment->group) ||
+		may_be_misinformed(judge, lacks->segment->node, event->nodeid, event->pid, has->segment->group) ||
+		(event->size > WORKLOAD_ATOMIC_BYTES && !has_heard_from(lacks, event)) ||
+		/* the next sync removes processes that ended while their node was away */
+		(event->reason == CPG_PROCDOWN && event->is_late && path != PATH_SHARED);
+	has->at += is_excused;
+	return is_excused;
 }
 
 static bool have_same_next_ring(const struct judge *judge, const struct group_segment *a,
@@ -297,8 +297,8 @@ static void check_same_events(const struct judge *judge, struct segment_reader *
 
 static void compare_segments(const struct judge *judge, const struct group_segment *a, const struct group_segment *b)
 {
-	struct segment_reader one = read_segment(workload_checks(judge), a);
-	struct segment_reader other = read_segment(workload_checks(judge), b);
+	struct segment_reader one = read_segment(judge, a);
+	struct segment_reader other = read_segment(judge, b);
 
 	check_common_order(judge, &one, &other);
 	if (align(judge, &one, &other))

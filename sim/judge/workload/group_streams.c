@@ -68,17 +68,21 @@ void group_streams_deliver(const struct judge *judge, struct group_receiver *rec
 			   const struct workload_report *report)
 {
 	struct view_member *sender = view_find(receiver, report->from_nodeid, report->from_pid);
+	const bool is_excused =
+		may_be_misinformed(judge, judge->seen->node, report->from_nodeid, report->from_pid, receiver->group);
 
 	judge_exercise(judge, RULE_CPG_INTEGRITY);
-	if (!sender || report->kind == WORKLOAD_CORRUPT) {
+	if (report->kind == WORKLOAD_CORRUPT || (!sender && !is_excused)) {
 		report_integrity(judge, receiver, report);
 		return;
 	}
-	check_sequence(judge, receiver, sender, report);
-	receiver->fresh_nodes &= ~nodeid_bit(judge, sender->nodeid);
+	if (sender && is_excused && report->client && sender->client != report->client)
+		sender->knows_seq = 0; /* the receiver may have missed that it left and joined again */
+	if (sender)
+		check_sequence(judge, receiver, sender, report);
 	segment_add(judge, receiver,
-		    (struct group_event){.nodeid = sender->nodeid,
-					 .pid = sender->pid,
+		    (struct group_event){.nodeid = report->from_nodeid,
+					 .pid = report->from_pid,
 					 .client = report->client,
 					 .seq = report->seq,
 					 .size = report->size});
@@ -93,7 +97,8 @@ static const struct connection_record *followed_record(const struct judge *judge
 {
 	const bool is_self = sender->nodeid == judge_id(judge, node) && sender->pid == receiver->pid;
 
-	if (!sender->knows_seq || sender->may_have_gap)
+	if (!sender->knows_seq || sender->may_have_gap ||
+	    may_be_misinformed(judge, node, sender->nodeid, sender->pid, receiver->group))
 		return NULL;
 	return record_find(judge, sender->nodeid, is_self ? receiver->client : sender->client);
 }

@@ -37,66 +37,6 @@ static bool is_listed(const struct workload_list *list, uint32_t nodeid, uint32_
 	return false;
 }
 
-/* ---- connections ---- */
-
-static struct connection_record *find_record(struct workload_check_node *own, uint32_t client)
-{
-	for (uint32_t i = 0; client && i < RECORDS_PER_NODE; i++)
-		if (own->records[i].client == client)
-			return &own->records[i];
-	return NULL;
-}
-
-const struct connection_record *record_find(const struct judge *judge, uint32_t nodeid, uint32_t client)
-{
-	uint32_t node = judge_index(judge, nodeid);
-
-	return node == NOBODY ? NULL : find_record(workload_node(judge, node), client);
-}
-
-/* The connection that the reporting process has open. */
-static struct connection_record *open_record(struct workload_check_node *own, uint32_t pid)
-{
-	for (uint32_t i = 0; i < RECORDS_PER_NODE; i++)
-		if (own->records[i].client && own->records[i].pid == pid && !own->records[i].is_gone)
-			return &own->records[i];
-	return NULL;
-}
-
-/* Overwrites the oldest that is gone. */
-static void add_record(struct workload_check_node *own, const struct workload_report *report)
-{
-	struct connection_record *oldest = own->records;
-
-	for (struct connection_record *record = own->records; record < own->records + RECORDS_PER_NODE; record++)
-		if ((record->is_gone || !record->client) &&
-		    (record->client < oldest->client || (oldest->client && !oldest->is_gone)))
-			oldest = record;
-	own->lost_records |= oldest->client != 0;
-	*oldest = (struct connection_record){.client = report->client, .pid = report->pid, .group = report->group};
-}
-
-/* What the connections of one process to one group have done; a reboot can bring a pid back. */
-struct process_past {
-	bool is_known, has_ended, called_leave;
-};
-
-static struct process_past past_of(const struct judge *judge, uint32_t node, uint32_t pid, uint32_t group)
-{
-	const struct workload_check_node *own = workload_node(judge, node);
-	struct process_past past = {0};
-
-	for (const struct connection_record *record = own->records; record < own->records + RECORDS_PER_NODE;
-	     record++) {
-		if (!record->client || record->pid != pid || record->group != group)
-			continue;
-		past.is_known = true;
-		past.has_ended |= record->is_ending || record->is_gone;
-		past.called_leave |= record->calls_leave;
-	}
-	return past;
-}
-
 /* ---- one confchg ---- */
 
 /* Starts the verdict "process R was told that process P leaves with REASON", for the caller to complete. */
@@ -131,7 +71,7 @@ static void check_leave_reason(const struct judge *judge, const struct group_rec
 			       const struct workload_address *left)
 {
 	const uint32_t node = judge_index(judge, left->nodeid);
-	struct process_past past;
+	const struct process_past past = process_past(judge, left->nodeid, left->pid, receiver->group);
 	struct verdict verdict;
 
 	if (left->reason != CPG_LEAVE && left->reason != CPG_NODEDOWN && left->reason != CPG_PROCDOWN)
@@ -140,13 +80,12 @@ static void check_leave_reason(const struct judge *judge, const struct group_rec
 	if (left->reason == CPG_NODEDOWN && node == judge->seen->node)
 		report_confchg(judge, receiver, "CPG_REASON_NODEDOWN is for processes of other nodes", "leaves", left,
 			       "");
-	if (node == NOBODY || workload_node(judge, node)->lost_records)
+	if (!past.is_complete)
 		return;
-	past = past_of(judge, node, left->pid, receiver->group);
-	if (left->reason == CPG_LEAVE && past.is_known && !past.called_leave)
+	if (left->reason == CPG_LEAVE && !past.called_leave)
 		report_confchg(judge, receiver, "CPG_REASON_LEAVE is for a process that has called cpg_leave",
 			       "leaves", left, ", but it has not called cpg_leave");
-	if (left->reason != CPG_PROCDOWN || !past.is_known || past.has_ended ||
+	if (left->reason != CPG_PROCDOWN || past.has_ended ||
 	    !confchg_violation(judge, &verdict, receiver, "leaves", left))
 		return;
 	say(verdict.expected, "CPG_REASON_PROCDOWN is for a process whose connection has ended");
@@ -160,8 +99,10 @@ static void remove_member(const struct judge *judge, struct group_receiver *rece
 	struct view_member *member = view_find(receiver, left->nodeid, left->pid);
 
 	if (!member) {
-		report_confchg(judge, receiver, "a process that leaves was a member of the previous view", "leaves",
-			       left, ", but it was not a member");
+		if (left->reason == CPG_NODEDOWN ||
+		    !may_be_misinformed(judge, judge->seen->node, left->nodeid, left->pid, receiver->group))
+			report_confchg(judge, receiver, "a process that leaves was a member of the previous view",
+				       "leaves", left, ", but it was not a member");
 		return;
 	}
 	check_leave_reason(judge, receiver, left);
@@ -201,8 +142,6 @@ static void add_member(const struct judge *judge, struct group_receiver *receive
 	if (joined->reason == CPG_JOIN)
 		segment_add(judge, receiver,
 			    (struct group_event){.nodeid = joined->nodeid, .pid = joined->pid, .reason = CPG_JOIN});
-	else
-		receiver->fresh_nodes |= nodeid_bit(judge, joined->nodeid);
 }
 
 static void check_member_list(const struct judge *judge, struct group_receiver *receiver,
@@ -239,7 +178,8 @@ static void first_confchg(const struct judge *judge, struct group_receiver *rece
 		append_member(receiver, member, is_listed(&report->joined, member->nodeid, member->pid));
 	}
 	receiver->has_view = 1;
-	receiver->fresh_nodes = UINT64_MAX;
+	connections_note_event(judge, receiver,
+			       &(struct group_event){.nodeid = own.nodeid, .pid = own.pid, .reason = CPG_JOIN});
 	if (!receiver->ring.seq)
 		return;
 	receiver->has_ring = 1;
@@ -348,7 +288,6 @@ static void check_transition(const struct judge *judge, struct group_receiver *r
 			report_transition(judge, receiver, other, ring, false);
 		if (path == PATH_SHARED)
 			continue;
-		receiver->fresh_nodes |= node_bit(other);
 		if (allow_gap(judge, receiver, other) && path == PATH_APART && is_direct)
 			report_transition(judge, receiver, other, ring, true);
 	}
@@ -383,32 +322,15 @@ static void handle_ring(const struct judge *judge, struct group_receiver *receiv
 
 /* ---- entry points ---- */
 
-static void handle_own_action(const struct judge *judge, const struct workload_report *report)
-{
-	struct connection_record *record = open_record(workload_node(judge, judge->seen->node), report->pid);
-
-	if (!record)
-		return;
-	if (report->kind == WORKLOAD_SENT) {
-		record->sent = report->seq;
-	} else if (report->kind == WORKLOAD_ENDING) {
-		record->is_ending = 1;
-		record->calls_leave = report->flags != 0;
-	} else if (report->kind == WORKLOAD_GONE) {
-		record->is_gone = 1;
-		record->has_finalized = report->flags != 0;
-	}
-}
-
 void group_views_report(const struct judge *judge, const struct workload_report *report)
 {
 	struct workload_check_node *own = workload_node(judge, judge->seen->node);
 	struct group_receiver *receiver = &own->receivers[report->slot % WORKLOAD_GROUP_SLOTS];
 
-	handle_own_action(judge, report);
+	if (report->kind == WORKLOAD_JOINING || report->kind >= WORKLOAD_SENT)
+		connections_report(judge, report);
 	if (report->kind == WORKLOAD_JOINING) {
 		stop_receiving(judge, receiver);
-		add_record(own, report);
 		memset(receiver, 0, offsetof(struct group_receiver, members));
 		receiver->client = report->client;
 		receiver->pid = report->pid;
@@ -432,18 +354,10 @@ void group_views_node_down(const struct judge *judge, uint32_t node)
 
 	for (uint32_t slot = 0; slot < WORKLOAD_GROUP_SLOTS; slot++)
 		stop_receiving(judge, &own->receivers[slot]);
-	for (uint32_t i = 0; i < RECORDS_PER_NODE; i++)
-		own->records[i].is_gone = 1;
+	connections_node_down(judge, node);
 }
 
 /* ---- the end of the run ---- */
-
-static bool is_running_member(const struct judge *judge, uint32_t node, uint32_t pid, uint32_t group)
-{
-	const struct connection_record *record = open_record(workload_node(judge, node), pid);
-
-	return record && record->group == group;
-}
 
 static void report_missing(const struct judge *judge, uint32_t node, const struct group_receiver *receiver,
 			   uint32_t nodeid, uint32_t pid)
@@ -464,11 +378,13 @@ static void check_final_view(const struct judge *judge, uint32_t node, struct gr
 	judge_exercise(judge, RULE_PROCESS_GROUP);
 	for (const struct view_member *member = receiver->members;
 	     member < receiver->members + receiver->member_count; member++) {
-		uint32_t home = judge_index(judge, member->nodeid);
+		const struct process_past past = process_past(judge, member->nodeid, member->pid, receiver->group);
+		const bool is_excused = past.misinformed & node_bit(node) &&
+					judge_node(judge, node)->ring.seq <= past.ghost_until_seq;
 
 		if (!(ring_members(judge, node) & nodeid_bit(judge, member->nodeid)))
 			report_ghost(judge, node, receiver, member, "on a node that is not a member of the ring");
-		else if (!is_running_member(judge, home, member->pid, receiver->group))
+		else if (!past.is_connected && !is_excused && (past.is_complete || past.has_ended))
 			report_ghost(judge, node, receiver, member, "although its connection has ended");
 	}
 	for (uint32_t other = 0; other < judge->check->node_count; other++)
@@ -476,7 +392,9 @@ static void check_final_view(const struct judge *judge, uint32_t node, struct gr
 			const struct group_receiver *peer = &workload_node(judge, other)->receivers[slot];
 
 			if (ring_members(judge, node) & node_bit(other) && peer->client &&
-			    peer->group == receiver->group && !view_find(receiver, judge_id(judge, other), peer->pid))
+			    peer->group == receiver->group &&
+			    !view_find(receiver, judge_id(judge, other), peer->pid) &&
+			    !may_be_misinformed(judge, node, judge_id(judge, other), peer->pid, peer->group))
 				report_missing(judge, node, receiver, judge_id(judge, other), peer->pid);
 		}
 }

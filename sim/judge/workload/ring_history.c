@@ -28,12 +28,14 @@ static void add_ring(const struct judge *judge, uint32_t node, struct vq_ring_id
 {
 	struct workload_check_node *own = workload_node(judge, node);
 	const struct logged_ring *last = ring_history_at(judge, node, 0);
+	const uint64_t discarders = connections_new_ring(judge, id);
 
 	if (last && id.seq <= last->id.seq) {
 		segments_forget_leader(judge, judge_id(judge, node));
 		own->ring_count = 0;
 	}
-	own->rings[own->ring_count++ % HISTORY_RINGS] = (struct logged_ring){.id = id, .boot = own->exits};
+	own->rings[own->ring_count++ % HISTORY_RINGS] =
+		(struct logged_ring){.id = id, .discarders = discarders, .boot = own->exits};
 	own->ring_ns = judge->seen->time_ns;
 }
 
@@ -61,6 +63,19 @@ void ring_history_observe(const struct judge *judge)
 bool ring_history_is_current(const struct judge *judge, uint32_t node, struct vq_ring_id ring)
 {
 	return age_of(judge, node, ring) == 0;
+}
+
+uint64_t ring_history_discarded(const struct judge *judge, uint32_t node, struct vq_ring_id ring)
+{
+	uint64_t senders = 0;
+
+	for (uint32_t sender = 0; sender < judge->check->node_count; sender++) {
+		uint32_t age = age_of(judge, sender, ring);
+
+		if (age == NOBODY || ring_history_at(judge, sender, age)->discarders & node_bit(node))
+			senders |= node_bit(sender);
+	}
+	return senders;
 }
 
 struct vq_ring_id ring_history_next(const struct judge *judge, uint32_t node, struct vq_ring_id ring)

@@ -5,6 +5,10 @@
 
 /* A daemon that exits closes its connections first. */
 #define EXIT_NS (2000 * SCENARIO_MS)
+/* knet's frames are this small until it has discovered the path MTU. */
+#define SMALLEST_FRAME_BYTES 400u
+#define FRAME_BYTES 1200u
+#define TOLERATED_LOSS_PPM 20000u
 #define CS_ERR_NO_SECTIONS 27
 
 size_t workload_checks_size(const struct scenario *scenario)
@@ -37,17 +41,32 @@ void say_ring_id(char text[512], struct vq_ring_id ring)
 	say(text, "ring %u.%llu", ring.nodeid, (unsigned long long)ring.seq);
 }
 
-static bool has_lossless_paths(const struct judge *judge, uint32_t node)
+static uint32_t worst_loss_ppm(const struct judge *judge, uint32_t node)
 {
-	for (uint32_t other = 0; other < judge->check->node_count; other++)
-		if (ring_members(judge, node) & node_bit(other) && other != node &&
-		    judge->view->way(judge->view->world, node, other).loss_ppm)
-			return false;
-	return true;
+	uint32_t worst_ppm = 0;
+
+	for (uint32_t other = 0; other < judge->check->node_count; other++) {
+		uint32_t loss_ppm = other == node ? 0 : judge->view->way(judge->view->world, node, other).loss_ppm;
+
+		if (ring_members(judge, node) & node_bit(other) && loss_ppm > worst_ppm)
+			worst_ppm = loss_ppm;
+	}
+	return worst_ppm;
+}
+
+/* On a slow or lossy ring, a long message can be under way for all of the quiet time before the audit. */
+static bool may_still_be_sending(const struct judge *judge, uint32_t node, uint32_t loss_ppm)
+{
+	const uint64_t rotations = workload_node(judge, node)->largest_burst / FRAME_BYTES;
+
+	return connections_have_backlog(judge, node) &&
+	       (loss_ppm || rotations * real_checks(judge)->clock.longest.rotation_ns > WORKLOAD_QUIET_NS);
 }
 
 bool workload_node_is_stable(const struct judge *judge, uint32_t node)
 {
+	uint32_t loss_ppm = 0;
+
 	if (!workload_node(judge, node)->is_running || workload_checks(judge)->drops_by_size ||
 	    !real_cluster_is_steady(judge))
 		return false;
@@ -57,11 +76,24 @@ bool workload_node_is_stable(const struct judge *judge, uint32_t node)
 		if (member != node && !(ring_members(judge, node) & node_bit(member)))
 			continue;
 		if (!seen->up || seen->paused || seen->in_sync || workload_node(judge, member)->is_stopping ||
-		    !has_lossless_paths(judge, member) ||
+
 		    workload_node(judge, member)->ring_ns + 2 * WORKLOAD_AUDIT_NS > judge->seen->time_ns)
 			return false;
+		if (worst_loss_ppm(judge, member) > loss_ppm)
+			loss_ppm = worst_loss_ppm(judge, member);
 	}
-	return true;
+	for (uint32_t member = 0; member < judge->check->node_count; member++)
+		if (ring_members(judge, node) & node_bit(member) && may_still_be_sending(judge, member, loss_ppm))
+			return false;
+	return loss_ppm <= TOLERATED_LOSS_PPM;
+}
+
+/* A frame that is too large for a path is retransmitted with every token. */
+bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets)
+{
+	return judge->check->workload_at &&
+	       (workload_checks(judge)->has_dropped_by_size ||
+		packets <= workload_node(judge, node)->sent_bytes / SMALLEST_FRAME_BYTES * judge->check->node_count);
 }
 
 /* ---- verdicts ---- */
@@ -208,7 +240,8 @@ static void note_unchecked_end(const struct judge *judge)
 		return;
 	say(text, "the workload's final state was not checked on ");
 	say_set(text, judge, &unchecked);
-	say(text, ": that takes a running daemon, a stable ring and a network without loss at the end of the run");
+	say(text,
+	    ": that takes a running daemon, a stable ring and a network with little loss at the end of the run");
 	judge_note(judge, VERDICT_REMARK, judge->seen->step, "", text);
 }
 
@@ -271,7 +304,7 @@ static void note_step(const struct judge *judge)
 	if (step && step->verb == VERB_HEAL)
 		workload_checks(judge)->drops_by_size = 0;
 	else if (step && step->verb == VERB_LINK && step->link_mtu)
-		workload_checks(judge)->drops_by_size = 1;
+		workload_checks(judge)->drops_by_size = workload_checks(judge)->has_dropped_by_size = 1;
 }
 
 void workload_checks_observe(const struct judge *judge)

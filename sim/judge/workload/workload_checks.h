@@ -14,6 +14,7 @@
 
 struct logged_ring {
 	struct vq_ring_id id;
+	uint64_t discarders;   /* nodes that may discard the first frames that this one sends on it */
 	uint32_t boot;         /* of the daemon */
 	uint32_t is_activated; /* its sync has ended */
 };
@@ -28,12 +29,26 @@ enum ring_path {
 
 /* One connection to libcpg, also after its end. */
 struct connection_record {
+	uint64_t misinformed;     /* nodes that may miss its join or its end, or get them out of order */
+	uint64_t ghost_until_seq; /* the sync of any later ring must remove it */
+	uint64_t gone_ns;
 	uint32_t client, pid, group;
-	uint32_t sent;     /* messages that libcpg has accepted */
+	uint32_t sent, delivered; /* its last message that libcpg has accepted, and that any receiver has got */
+	uint8_t is_sending;
 	uint8_t is_ending; /* it may leave, finalize or exit at any moment */
 	uint8_t calls_leave;
 	uint8_t is_gone;
-	uint8_t has_finalized; /* successfully, so the daemon has read all its messages */
+	uint8_t has_finalized;             /* successfully, so the daemon has read all its messages */
+	uint8_t join_is_seen, end_is_seen; /* by any receiver */
+	uint8_t may_join_late;             /* it ended before its join was seen */
+	uint8_t reserved[4];
+};
+
+/* All connections of one process to one group. A reboot can bring a pid back. */
+struct process_past {
+	uint64_t misinformed, ghost_until_seq;
+	bool is_complete; /* none is missing from the records */
+	bool is_connected, has_ended, called_leave;
 };
 
 /* A member in the view of a receiver. */
@@ -56,8 +71,7 @@ struct group_receiver {
 	uint32_t segment; /* 1 + the number of the open one; 0: none */
 	uint32_t member_count;
 	struct vq_ring_id ring;
-	uint64_t went_down;   /* nodes with a NODEDOWN confchg since the last ring callback */
-	uint64_t fresh_nodes; /* no message has come from them since it joined, or since they did */
+	uint64_t went_down; /* nodes with a NODEDOWN confchg since the last ring callback */
 	struct view_member members[WORKLOAD_LIST_MAX];
 };
 
@@ -76,7 +90,6 @@ enum segment_end { SEGMENT_OPEN, SEGMENT_CUT, SEGMENT_AT_RING, SEGMENT_AT_AUDIT 
 /* What one receiver got between two ring callbacks. */
 struct group_segment {
 	struct vq_ring_id ring, next_ring;
-	uint64_t fresh_nodes; /* at its start */
 	uint32_t node, pid, group;
 	uint32_t last;     /* 1 + the number of its last event; 0: it has none */
 	uint8_t has_start; /* false: the receiver joined during this ring */
@@ -114,8 +127,10 @@ struct workload_check_node {
 	uint8_t lost_records; /* old ones have been overwritten */
 	uint32_t exits;       /* of its daemon */
 	uint32_t ring_count;  /* ever logged */
-	uint64_t ring_ns;     /* when the last one was */
-	uint64_t change_ns;   /* of its last ring or quorum notification */
+	uint64_t sent_bytes, largest_burst;
+	uint64_t discarders; /* of its last ring, without those that have got something since */
+	uint64_t ring_ns;    /* when the last one was */
+	uint64_t change_ns;  /* of its last ring or quorum notification */
 	struct logged_ring rings[HISTORY_RINGS];
 	struct connection_record records[RECORDS_PER_NODE];
 	struct group_receiver receivers[WORKLOAD_GROUP_SLOTS];
@@ -125,8 +140,8 @@ struct workload_check_node {
 
 struct workload_checks {
 	uint32_t has_failed; /* what follows a violation is mostly its consequence, so only the first is reported */
-	uint32_t drops_by_size;
-	uint32_t segment_count, event_count; /* ever added */
+	uint16_t drops_by_size, has_dropped_by_size; /* a path has an MTU now; one has had */
+	uint32_t segment_count, event_count;         /* ever added */
 	struct group_segment segments[SEGMENTS_KEPT];
 	struct group_event events[GROUP_EVENTS_KEPT];
 	struct workload_check_node nodes[];
@@ -160,6 +175,9 @@ static inline struct vq_ring_id reported_ring(const struct workload_report *repo
 	return (struct vq_ring_id){.nodeid = report->ring_nodeid, .seq = report->ring_seq};
 }
 
+/* Can the workload's messages account for so many packets of the node within a second? Also without a workload. */
+bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets);
+
 /* ---- ring_history.c ---- */
 void ring_history_observe(const struct judge *judge);
 /* The n-th last ring that the node logged, from 0 on; NULL: there is none, or it is no longer kept. */
@@ -170,16 +188,32 @@ bool ring_history_is_direct(const struct judge *judge, uint32_t node, struct vq_
 /* How `node` got from one ring to the other, compared with `other`. */
 enum ring_path ring_history_compare(const struct judge *judge, uint32_t node, uint32_t other, struct vq_ring_id from,
 				    struct vq_ring_id to);
+/* The members whose first frames on the ring `node` may have discarded; all whose log does not have the ring. */
+uint64_t ring_history_discarded(const struct judge *judge, uint32_t node, struct vq_ring_id ring);
 /* The ring that followed `ring` at the node; seq 0: none is known. */
 struct vq_ring_id ring_history_next(const struct judge *judge, uint32_t node, struct vq_ring_id ring);
+
+/* ---- group_connections.c ---- */
+/* WORKLOAD_JOINING, _SENT, _ENDING and _GONE */
+void connections_report(const struct judge *judge, const struct workload_report *report);
+void connections_note_event(const struct judge *judge, struct group_receiver *receiver,
+			    const struct group_event *event);
+/* Has the node accepted messages that nobody has got yet? */
+bool connections_have_backlog(const struct judge *judge, uint32_t node);
+void connections_node_down(const struct judge *judge, uint32_t node);
+/* Call before the ring is added to the node's history. Returns its `discarders`. */
+uint64_t connections_new_ring(const struct judge *judge, struct vq_ring_id ring);
+/* NULL if it is not known. */
+const struct connection_record *record_find(const struct judge *judge, uint32_t nodeid, uint32_t client);
+struct process_past process_past(const struct judge *judge, uint32_t nodeid, uint32_t pid, uint32_t group);
+/* Do the rules make an exception for what `node` is told about this process? */
+bool may_be_misinformed(const struct judge *judge, uint32_t node, uint32_t nodeid, uint32_t pid, uint32_t group);
 
 /* ---- group_views.c: cpg-confchg, and process-group ---- */
 void group_views_report(const struct judge *judge, const struct workload_report *report);
 void group_views_node_down(const struct judge *judge, uint32_t node);
 void group_views_end(const struct judge *judge);
 struct view_member *view_find(struct group_receiver *receiver, uint32_t nodeid, uint32_t pid);
-/* NULL if it is not known. */
-const struct connection_record *record_find(const struct judge *judge, uint32_t nodeid, uint32_t client);
 /* "process 2/15" */
 void say_process(char text[512], uint32_t nodeid, uint32_t pid);
 
@@ -194,7 +228,7 @@ void group_streams_end(const struct judge *judge, uint32_t node, const struct gr
 /* ---- group_order.c: cpg-agreed-order, cpg-virtual-synchrony ---- */
 /* For the receiver's current ring. */
 void segment_open(const struct judge *judge, struct group_receiver *receiver, bool has_start);
-void segment_add(const struct judge *judge, const struct group_receiver *receiver, struct group_event event);
+void segment_add(const struct judge *judge, struct group_receiver *receiver, struct group_event event);
 /* Compares it with the closed segments of the other receivers. */
 void segment_close(const struct judge *judge, struct group_receiver *receiver, enum segment_end end,
 		   struct vq_ring_id next_ring);

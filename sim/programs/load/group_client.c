@@ -30,17 +30,12 @@ static bool has_change;       /* that it has not replied to */
 static uint32_t replies_left; /* until the next cue */
 static uint32_t changes;      /* so far */
 
-/* One name is a prefix of the next. The last is as long as can be, and has zero bytes. */
+/* Each name is a prefix of the next. The last fills the field, but for a final zero byte. */
 static struct libcpg_name group_name(uint32_t number)
 {
-	struct libcpg_name name = {.length = number == 0 ? 4 : 5, .value = "load"};
+	struct libcpg_name name = {.length = number < 2 ? 4 + number : sizeof name.value - 1, .value = "load"};
 
-	if (number > 0)
-		name.value[4] = '1';
-	if (number == 2) {
-		name.length = sizeof name.value;
-		name.value[sizeof name.value - 1] = '2';
-	}
+	memset(name.value + 4, '1', name.length - 4);
 	return name;
 }
 
@@ -251,10 +246,11 @@ static uint32_t draw_burst(void)
 	return self.mix.longest_burst ? draw_between(1, self.mix.longest_burst) : 0;
 }
 
-/* cpg_leave spins in the library until the join has come back, so only a confirmed member leaves. */
-static void end_connection(void)
+/* cpg_leave spins in the library until the join has come back, so only a confirmed member leaves. Returns whether the daemon has confirmed cpg_finalize. */
+static bool end_connection(void)
 {
 	const enum group_ending ending = has_joined ? draw(GROUP_ENDINGS) : draw_between(FINALIZES, EXITS);
+	bool has_finalized;
 
 	report_flag(WORKLOAD_ENDING, ending < FINALIZES);
 	sleep_for(MICROSECOND_NS); /* the checker must read this before any other node reports the effect */
@@ -272,7 +268,9 @@ static void end_connection(void)
 	}
 	begin_library_call("cpg_finalize");
 	connection.is_open = false;
-	report_flag(WORKLOAD_GONE, libcpg.finalize(connection.handle) == VQ_OK);
+	has_finalized = libcpg.finalize(connection.handle) == VQ_OK;
+	report_flag(WORKLOAD_GONE, has_finalized);
+	return has_finalized;
 }
 
 /* ---- cues ---- */
@@ -348,9 +346,8 @@ _Noreturn void run_group_client(const struct workload_command *first_cue)
 			pause_for(chance(50) ? 0 : draw_delay_ns(6 * MILLISECOND_NS));
 		else
 			stay_in_group();
-		end_connection();
 		/* A new connection would mistake the confchg of an unconfirmed join for its own. */
-		if (!has_joined || !chance(self.slot == VISITOR_SLOT ? 30 : 70))
+		if (!end_connection() || !has_joined || !chance(self.slot == VISITOR_SLOT ? 30 : 70))
 			_exit(0);
 		if (self.slot != 0 && chance(30))
 			number = draw(self.mix.groups);

@@ -180,11 +180,13 @@ static void send_zero_copy(const struct group_sender *sender, uint32_t size)
 		MUST("cpg_zcb_free", libcpg.zcb_free(sender->handle, buffer));
 }
 
-static void report_sent(const struct group_sender *sender)
+static void report_sent(const struct group_sender *sender, uint32_t bytes, bool is_sending)
 {
 	struct workload_report *report = new_report(WORKLOAD_SENT);
 
 	report->seq = sender->seq;
+	report->size = bytes;
+	report->flags = is_sending;
 	send_report(report);
 }
 
@@ -192,6 +194,9 @@ void send_burst(struct group_sender *sender, uint32_t count)
 {
 	uint32_t bytes = 0, sent = 0;
 
+	if (!count)
+		return;
+	report_sent(sender, 0, true);
 	for (; sent < count && bytes < BURST_BYTES_PER_INTENSITY * self.start.settings.messages; sent++) {
 		uint32_t size = within_limit(draw_size());
 
@@ -202,8 +207,7 @@ void send_burst(struct group_sender *sender, uint32_t count)
 		sender->seq++;
 		bytes += size;
 	}
-	if (sent)
-		report_sent(sender);
+	report_sent(sender, bytes, false);
 }
 
 void send_huge_message(struct group_sender *sender)
@@ -218,9 +222,10 @@ void send_huge_message(struct group_sender *sender)
 		size = atomic + draw_between(1, 50000);
 	else
 		size = draw_between(atomic + 1, most);
+	report_sent(sender, size, true);
 	send_copied(sender, size);
 	sender->seq++;
-	report_sent(sender);
+	report_sent(sender, 0, false);
 }
 
 static void exit_at_fault(int number)
@@ -239,6 +244,7 @@ void die_while_sending(struct group_sender *sender)
 	if (whole.iov_len > self.start.settings.max_size || !self.start.settings.messages)
 		return;
 	fill_message(outgoing, sender, (uint32_t)whole.iov_len);
+	report_sent(sender, barrier, true);
 	(void)signal(SIGSEGV, exit_at_fault);
 	(void)mprotect(outgoing + barrier, PAGE_BYTES, PROT_NONE);
 	(void)RETRY("cpg_mcast_joined", libcpg.mcast_joined(sender->handle, CPG_TYPE_AGREED, &whole, 1));

@@ -258,7 +258,7 @@ static void workload_input(struct world *world, const struct incoming *input)
 
 static uint64_t quiet_ns(const struct world *world)
 {
-	uint64_t token_ms = 1000;
+	uint64_t token_ms = WORKLOAD_QUIET_NS / SCENARIO_MS;
 
 	for (uint32_t node = 0; node < world->node_count; node++)
 		if (daemon_times(world, node).token_ms > token_ms)

@@ -12,8 +12,9 @@
 
 #define WORKLOAD_LINE_MAX 4096u /* bytes, with the newline; one atomic write to a pipe */
 #define WORKLOAD_LIST_MAX 128u
-#define WORKLOAD_GROUP_SLOTS 3u /* processes on a node that use libcpg */
-#define WORKLOAD_SLOTS 4u       /* and one for the other libraries */
+#define WORKLOAD_GROUP_SLOTS 3u         /* processes on a node that use libcpg */
+#define WORKLOAD_SLOTS 4u               /* and one for the other libraries */
+#define WORKLOAD_QUIET_NS 1000000000ull /* before the audit, at least */
 #define WORKLOAD_AUDIT_NS 600000000ull
 /* A shorter message has no room for its sender and sequence number. */
 #define WORKLOAD_HEADER_BYTES 12u
@@ -59,9 +60,9 @@ enum workload_report_kind {
 	WORKLOAD_CONFCHG, /* members, left, joined */
 	WORKLOAD_DELIVER, /* from, size; client and seq if it has a header */
 	WORKLOAD_CORRUPT, /* from, size, offset: of the first wrong byte */
-	WORKLOAD_SENT,    /* seq: of the last message that was accepted */
-	WORKLOAD_ENDING,  /* flags: 1 if it will call cpg_leave */
-	WORKLOAD_GONE,    /* flags: 1 if cpg_finalize has succeeded */
+	WORKLOAD_SENT,   /* seq: of the last message that was accepted; size: bytes; flags: 1 if it goes on sending */
+	WORKLOAD_ENDING, /* flags: 1 if it will call cpg_leave */
+	WORKLOAD_GONE,   /* flags: 1 if cpg_finalize has succeeded */
 	/* from trackers; `slot` is an enum workload_tracker */
 	WORKLOAD_TRACKSTART, /* flags; before the call */
 	WORKLOAD_TRACKED,    /* after the call and a dispatch */
