@@ -7,7 +7,6 @@ import shutil
 import subprocess
 
 import pytest
-import yaml
 
 from harness.generate.documents import blocks
 from harness.support import ROOT, need, votesim
@@ -374,20 +373,3 @@ def test_a_learning_search_finds_the_same_at_once_in_parts_and_as_a_campaign(pro
     for found in alone["findings"]:
         again = votesim(program, *found["command"].split()[1:], "--format", "json", cwd=tmp_path, timeout=500)
         assert found["title"] in [each["title"] for each in json.loads(again.stdout)["findings"]]
-
-
-def test_the_job_for_corosync_s_own_ci(program, tmp_path, corosync):
-    """Runs the job's commands on a built source tree, with a short step for the search."""
-    with open(f"{ROOT}/reports/ci/github-corosync.yml", encoding="utf-8") as file:
-        steps = yaml.safe_load(file)["jobs"]["judge"]["steps"]
-    play, search = (step["run"].replace("/opt/votesim/share/votesim", ROOT) for step in steps if re.search("^votesim ", step.get("run", ""), re.M))
-    (tmp_path / "exec").mkdir()
-    shutil.copy(corosync, tmp_path / "exec")
-    (tmp_path / "votesim").symlink_to(program)
-    (tmp_path / "s.yaml").write_text(ONE_OF_TWO, encoding="utf-8")
-    search = re.sub(r"--step \d+ (.*) \S+$", r"--step 0 \1 s.yaml", search.strip())
-    environment = {**os.environ, "GITHUB_WORKSPACE": str(tmp_path), "PATH": f"{tmp_path}:{os.environ['PATH']}"}
-    for command, output in ((play, "7 runs of 6 files: all passed"), (search, " runs, 0 findings")):
-        done = subprocess.run(["sh", "-ec", command], cwd=tmp_path, env=environment, capture_output=True, text=True, check=False)
-        assert done.returncode == 0 and output in done.stdout, command + done.stdout + done.stderr
-    assert (tmp_path / "votesim.xml").read_text(encoding="utf-8").count("<testcase") == 7

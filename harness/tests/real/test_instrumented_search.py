@@ -1,0 +1,91 @@
+"""Searches with instrumented builds, and the sample job for corosync's CI that uses them."""
+
+import os
+import re
+import subprocess
+
+import pytest
+import yaml
+
+from harness.support import ROOT, votesim
+from harness.tests.real.instrumented_builds import compile_c, corosync_tree, line_of
+
+pytestmark = [pytest.mark.needs("corosync"), pytest.mark.full]
+
+SERVICE = """#include <fcntl.h>
+#include <stdlib.h>
+#include <unistd.h>
+static int recover(void)
+{
+    int *state = malloc(sizeof *state);
+    free(state);
+    return *state; /* only after a crash */
+}
+int main(void)
+{
+    if (open("/var/tmp/service.state", O_CREAT | O_EXCL, 0600) < 0)
+        recover();
+    pause();
+}
+"""
+SERVED = """scenario: s
+cluster: {nodes: 1}
+programs: {service: {node: 1, run: [./service]}}
+steps: [start: all, run: service, wait: 1s, wait: 1s]
+"""
+PROBE = """#include <stddef.h>
+static int sent;
+static void on_send(size_t size)
+{
+    sent++;
+}
+static void on_exit_path(void)
+{
+}
+"""
+ALONE = "scenario: s\ncluster: {nodes: 1}\nsteps:\n  - start: all\n    expect: {quorate: true}\n"
+
+
+def test_a_search_is_guided_and_groups_reports_by_place(program, tmp_path):
+    (tmp_path / "service.c").write_text(SERVICE, encoding="utf-8")
+    (tmp_path / "s.yaml").write_text(SERVED, encoding="utf-8")
+    compile_c(tmp_path, "gcc --coverage -fsanitize=address", "-o", "service", "service.c")
+    search = ("swarm", "--programs", "--runs", "24", "s.yaml")
+    done = votesim(program, *search, "--coverage", "out", "-o", "found", cwd=tmp_path, timeout=300)
+    line = line_of(SERVICE, "only after a crash")
+    assert done.returncode == 1 and ": 1 finding\n" in done.stdout, done.stdout + done.stderr
+    assert f"heap-use-after-free in recover at service.c:{line}\n" in done.stdout and "\n   #1 main at service.c:" in done.stdout
+    [guided] = re.findall(r"^The search was guided by code coverage, and reached \d+ of \d+ edges\.$", done.stdout, re.MULTILINE)
+    assert re.search(rf"^DA:{line_of(SERVICE, 'free(state)')},[1-9]", (tmp_path / "out/lcov.info").read_text(encoding="utf-8"), re.MULTILINE)
+    [found] = (tmp_path / "found").glob("*.yaml")
+    assert "rule      asan" in votesim(program, "run", "--programs", str(found), cwd=tmp_path).stderr
+    accepted = votesim(program, *search, "-j", "2", "--known", "asan", cwd=tmp_path, timeout=300)
+    assert accepted.returncode == 0 and guided in accepted.stdout, accepted.stdout + accepted.stderr
+
+
+def test_coverage_of_a_search_needs_instrumented_code(program, tmp_path):
+    (tmp_path / "s.yaml").write_text(SERVED.replace("./service", "sleep, '100'"), encoding="utf-8")
+    for arguments, message in ((["swarm", "--programs", "s.yaml"], "no instrumented code ran"), (["swarm"], "needs --real"),
+                               (["explore", "s.yaml"], "needs --real")):
+        done = votesim(program, *arguments, "--coverage", "out", cwd=tmp_path)
+        assert (done.returncode, done.stdout) == (2, "") and message in done.stderr, done.stderr
+
+
+def test_the_job_for_corosync(program, tmp_path):
+    """Runs the job's votesim commands on a built tree, with one node in place of the library and a short search."""
+    with open(f"{ROOT}/reports/ci/github-corosync.yml", encoding="utf-8") as file:
+        job = yaml.safe_load(file)
+    library, search, explore, compare = (step["run"] for step in job["jobs"]["judge"]["steps"] if step.get("run", "").startswith("votesim "))
+    tree = tmp_path / "corosync"
+    corosync_tree(tree, "gcc --coverage", PROBE)
+    (tmp_path / "previous").symlink_to(tree)
+    (tmp_path / "votesim").symlink_to(program)
+    (tmp_path / "scenarios/partitions").mkdir(parents=True)
+    (tmp_path / "scenarios/partitions/minority-loses-quorum.yaml").write_text(ALONE, encoding="utf-8")
+    environment = os.environ | job["env"] | {"PATH": f"{tmp_path}:{os.environ['PATH']}", "SCENARIOS": f"{tmp_path}/scenarios", "RUNS": "1",
+                                             "GITHUB_SHA": "0", "COVERAGE": "--coverage votesim-out/search-coverage"}
+    for command, output in ((library, "probe.c\n"), (search, "guided by code coverage"),
+                            (explore.replace("--step 6", "--step 0 --coverage explored"), "probe.c\n"), (compare, "1 identical")):
+        done = subprocess.run(["sh", "-ec", command], cwd=tree, env=environment, capture_output=True, text=True, check=False)
+        assert done.returncode == 0 and output in done.stdout, command + done.stdout + done.stderr
+    assert {"library.xml", "library-coverage", "search-coverage", "report"} <= {path.name for path in (tree / "votesim-out").iterdir()}
