@@ -95,6 +95,7 @@ static bool works_with_real(const struct option_given *given)
 	case OPTION_KNOWN:
 	case OPTION_PROGRAMS:
 	case OPTION_SHARE:
+	case OPTION_CODE_COVERAGE:
 	case OPTION_OUTPUT_FOLDER:
 	case OPTION_SEARCH_JOBS:
 	case OPTION_COROSYNC:
@@ -167,6 +168,7 @@ static int take_explore_option(void *ctx, const struct option_given *given)
 		return command->programs.corosync ? 0 : EXIT_USAGE;
 	case OPTION_PROGRAMS:
 	case OPTION_SHARE:
+	case OPTION_CODE_COVERAGE:
 		command->needs_real = option_table[given->option].name;
 		return parse_program_option(&command->programs, given);
 	case OPTION_EXPLORE_STEP:
