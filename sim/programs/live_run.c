@@ -124,6 +124,12 @@ static char *directory_of(const char *path)
 	return slash ? strndup(path, (size_t)(slash - path) + (slash == path)) : text_copy(".");
 }
 
+/* NULL: this run's files are not kept. */
+static struct live_keep *keep_of(const struct run_options *options)
+{
+	return options->is_repetition ? NULL : ((const struct live_settings *)options->program_settings)->keep;
+}
+
 static char *keep_directory_of(const struct scenario *scenario, const struct live_keep *keep)
 {
 	char *name, *path;
@@ -166,7 +172,7 @@ static _Noreturn void run_child(const struct scenario *scenario, const struct ru
 		.programs_allowed = settings->programs_allowed,
 		.foreground_program = settings->foreground_program,
 		.counts_code = settings->counters != NULL,
-		.keep_directory = settings->keep ? keep_directory_of(scenario, settings->keep) : NULL,
+		.keep_directory = keep_of(options) ? keep_directory_of(scenario, settings->keep) : NULL,
 	};
 	struct live_child child = {.is_unbuffered = backend_plan.time != TIME_MODE_STILL, .to = to};
 	struct choice_marks backend_marks;
@@ -430,7 +436,7 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	live->from = fopencookie(live, "r", (cookie_io_functions_t){.read = read_pipe});
 	ALWAYS_GETS(live->from != NULL);
 	live->inputs = inputs;
-	live->keep = ((const struct live_settings *)options->program_settings)->keep;
+	live->keep = keep_of(options);
 	live->counters = ((const struct live_settings *)options->program_settings)->counters;
 	if (wait_until_ready(live, why, why_size))
 		return live;

@@ -35,6 +35,7 @@ struct run_options {
 	bool strict;                         /* warnings and unexpected hazards are failures */
 	bool twice;                          /* for batch_run(): see twice.h */
 	const struct known_ids *known;       /* their violations are findings, not failures; may be NULL */
+	bool is_repetition;                  /* the second of those runs, which saves nothing */
 	const atomic_int *stop;              /* the run is interrupted when this is not 0; NULL: never */
 	bool label;                          /* name the scenario in each line of the trace */
 	const struct run_programs *programs; /* NULL: no program is started */

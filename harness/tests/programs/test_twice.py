@@ -115,6 +115,12 @@ def test_twice_changes_nothing_in_the_report_of_a_reproducible_run(program):
     assert (twice.returncode, twice.stdout.replace(" --twice", "")) == (0, once.stdout) and json.loads(once.stdout)["runs"]
 
 
+def test_twice_keeps_the_files_of_the_first_run(program, tmp_path):
+    path = write_scenario(str(tmp_path), 1, run(1, "echo x >> count; cp count /var/count; ln -s count /var/link"))
+    done = votesim(program, "run", "--programs", "--twice", "--keep", f"{tmp_path}/kept", path)
+    assert (done.returncode, (tmp_path / "kept/node1/var/link").read_text()) == (0, "x\n"), done.stderr
+
+
 def test_twice_refuses_a_recording(program, tmp_path):
     votesim(program, "run", "--programs", "--record", f"{tmp_path}/r", write_scenario(str(tmp_path), 1, run(1, "true")))
     done = votesim(program, "run", "--twice", f"{tmp_path}/r")
