@@ -107,7 +107,7 @@ long arp_send(struct node_network *network, const struct ip_socket *socket, cons
 	for (uint32_t to = 0; to < network->host_count; to++)
 		if (to != socket->node)
 			send_message(network, socket->node, to, operation, source, target);
-	return header->size;
+	return (long)header->size;
 }
 
 /* ---- receiving ---- */

@@ -178,7 +178,7 @@ long socket_attach(struct node_network *network, struct ip_socket *socket, const
 	socket->bytes_delivered = 0;
 	network->shared->network.sockets[mark_index(socket->mark)] = (struct shared_socket){0};
 	socket_publish(network, socket);
-	return socket->mark;
+	return (long)socket->mark;
 }
 
 void socket_close_carrier(struct node_network *network, struct ip_socket *socket)

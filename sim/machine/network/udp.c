@@ -161,7 +161,7 @@ long udp_send(struct node_network *network, struct ip_socket *socket, const stru
 	}
 	if (!(header->flags & MSG_MORE))
 		udp_uncork(network, socket);
-	return header->size;
+	return (long)header->size;
 }
 
 /* ---- receiving ---- */

@@ -96,7 +96,7 @@ static inline int bound(int family, int type)
 	struct socket_name name = unused_name(family);
 	int fd = socket(family, type, 0);
 
-	bind(fd, NAME(name));
+	(void)bind(fd, NAME(name));
 	return fd;
 }
 

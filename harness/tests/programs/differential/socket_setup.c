@@ -91,7 +91,7 @@ static void show_conflict(int type, int option, const char *first, const char *s
 		set_int(fds[i], SOL_SOCKET, option, 1);
 		set_int(fds[i], IPPROTO_IPV6, IPV6_V6ONLY, is_v6_only);
 	}
-	bind(fds[0], NAME(one));
+	(void)bind(fds[0], NAME(one));
 	other.in4.sin_port = name_of(fds[0]).in4.sin_port;
 	printf("type %d, option %d, v6only %d, %s then %s: bind %d", type, option, is_v6_only, first, second,
 	       bind(fds[1], NAME(other)));
@@ -291,7 +291,7 @@ CASE(names)
 	FOR_IP(family)
 	{
 		int listener = socket(family, SOCK_STREAM, 0), client = socket(AF_INET, SOCK_STREAM, 0), fd;
-		struct socket_name name = ip_name(family == AF_INET ? "0.0.0.0" : "::", 0);
+		struct socket_name name;
 
 		set_int(listener, IPPROTO_IPV6, IPV6_V6ONLY, 0);
 		listen(listener, 1);
