@@ -48,7 +48,7 @@ static int run_netns = -1;
 static int nodes_userns = -1;
 static mode_t user_umask; /* restored for programs; votesim's own files must be readable by all */
 static char isolation_warning[1024];
-static bool setup_was_denied;
+static bool setup_was_denied, intercepts_calls;
 
 /* ---- the run's namespaces ---- */
 
@@ -219,6 +219,7 @@ bool nodes_enter(const struct node_files_plan *plan, char *why, size_t why_size)
 	bool has_all_ids = geteuid() == 0;
 
 	scenario = plan->scenario;
+	intercepts_calls = plan->intercepts_calls;
 	user_umask = umask(UMASK);
 	node_users_load(plan->scenario);
 	if (!node_files_init(plan, why, why_size))
@@ -301,7 +302,7 @@ static bool set_up_node(const struct boot *boot, char *why, size_t why_size)
 		return fail_with_errno(why, why_size, "node %s: cannot create its namespaces", boot->name);
 	if (sethostname(boot->name, strlen(boot->name)) != 0)
 		return fail_with_errno(why, why_size, "node %s: cannot set its host name", boot->name);
-	return interfaces_create(scenario, boot->node) ||
+	return interfaces_create(scenario, boot->node, intercepts_calls) ||
 	       fail_with_errno(why, why_size, "node %s: cannot set up its network", boot->name);
 }
 

@@ -126,11 +126,11 @@ VIP = "10.0.0.100"
 
 
 def address(node, verb, ip=VIP):
-    return shell(node, f"ip address {verb} {ip}/24 dev eth0")
+    return shell(node, f"ip address {verb} {ip}/24 dev eth0 && ip route get {ip}")
 
 
 def agent(node, action, ip=VIP):
-    return shell(node, f"mkdir -p /run/resource-agents; OCF_ROOT=/usr/lib/ocf OCF_RESKEY_ip={ip} OCF_RESKEY_nic=eth0 "
+    return shell(node, f"mkdir -p /run/resource-agents; OCF_ROOT=/usr/lib/ocf OCF_RESKEY_ip={ip} "
                        f"OCF_RESKEY_cidr_netmask={64 if ':' in ip else 24} OCF_RESKEY_arp_bg=false {IPADDR2} {action}")
 
 

@@ -76,6 +76,7 @@ struct network_host { /* a node's part of the stack */
 	struct ip_socket *streams, *datagrams; /* the TCP sockets and all others, newest first */
 	int carrier_listener;                  /* -1: the node is off */
 	uint16_t last_port;                    /* ephemeral */
+	uint64_t used_ports[1024];             /* a bit for each that was ever held: no other needs a search */
 	bool delays_own;                       /* datagrams to its own address are subject to a link's latency */
 	bool has_held_timers;                  /* they expired while it was frozen */
 	struct network_sender sender;

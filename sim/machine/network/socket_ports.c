@@ -102,6 +102,12 @@ static bool conflicts(const struct ip_socket *socket, const struct ip_socket *ot
 /* A socket that its program has closed may not have been noticed yet. */
 static bool is_port_free(struct node_network *network, const struct ip_socket *socket, enum port_use use)
 {
+	uint64_t *used = &network->hosts[socket->node].used_ports[socket->local.port / 64];
+	bool is_new = !(*used >> socket->local.port % 64 & 1);
+
+	*used |= UINT64_C(1) << socket->local.port % 64;
+	if (is_new)
+		return true;
 	for (struct ip_socket *other = first_like(network, socket); other;) {
 		if (!conflicts(socket, other, use))
 			other = other->next;
@@ -263,6 +269,7 @@ void socket_clear_peer(struct ip_socket *socket)
 static int match_score(const struct ip_socket *socket, const struct network_packet *packet, bool wants_listener)
 {
 	if (socket->local.port != packet->target.port || !socket->holds_port ||
+	    (socket->state == TCP_TIME_WAIT && socket->peer.port != packet->source.port) ||
 	    (socket->kind == SOCKET_TCP &&
 	     (socket->state == TCP_CLOSE || (socket->state == TCP_LISTEN) != wants_listener)) ||
 	    (socket->kind != SOCKET_TCP && socket->kind != SOCKET_UDP) || !covers(socket, packet->target.address))

@@ -249,7 +249,7 @@ static void add_unreachable_rule(int fd, uint8_t family)
 	(void)send_request(fd, &message);
 }
 
-bool interfaces_create(const struct scenario *scenario, uint32_t node)
+bool interfaces_create(const struct scenario *scenario, uint32_t node, bool has_simulated_network)
 {
 	int fd = socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE), error;
 	bool is_ok = fd >= 0 && set_link_up(fd, LOOPBACK);
@@ -262,7 +262,7 @@ bool interfaces_create(const struct scenario *scenario, uint32_t node)
 			update_carrier(fd, link);
 		is_ok = add_address(fd, scenario, node, link, has_interface ? LOOPBACK + 1 + (int)link : LOOPBACK);
 	}
-	if (is_ok) {
+	if (is_ok && !has_simulated_network) {
 		add_unreachable_rule(fd, AF_INET);
 		add_unreachable_rule(fd, AF_INET6);
 	}

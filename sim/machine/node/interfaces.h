@@ -13,6 +13,6 @@
 /* Called in the run's network namespace, which holds the peers of all veth interfaces. */
 void interfaces_prepare(void);
 /* Called in the node's namespace. Uses dummy interfaces, else veth, else puts the addresses on lo. False: errno. */
-bool interfaces_create(const struct scenario *scenario, uint32_t node);
+bool interfaces_create(const struct scenario *scenario, uint32_t node, bool has_simulated_network);
 
 #endif
