@@ -26,6 +26,7 @@ enum drawn_fault {
 
 #define STEPS_PER_EVENT 2u
 #define STEPS_PER_EPISODE 8u
+#define STARTING_NS (1000 * SCENARIO_MS)
 #define STEPS_BESIDE 20u                   /* start, first uses of clients, the end of all faults */
 #define REST_NS (120000 * SCENARIO_MS)     /* beyond every timer's default */
 #define LOSSY_REST_NS (5000 * SCENARIO_MS) /* where packets are lost, and the cluster may not settle for minutes */
@@ -91,6 +92,18 @@ static void rest_lossy(const struct draw *draw, struct step *step)
 	step->after_ns = draw->options->real ? LOSSY_REST_NS / 2 : LOSSY_REST_NS;
 }
 
+/* May a real daemon still be starting? Whether a client gets a connection then is a race that no rule decides. */
+static bool follows_start(const struct draw *draw, const struct step *step)
+{
+	while (draw->options->real && step-- > draw->steps) {
+		if (step->verb == VERB_START)
+			return true;
+		if (step->settle || step->after_ns >= STARTING_NS)
+			return false;
+	}
+	return false;
+}
+
 struct step *draw_step(struct draw *draw, enum verb verb)
 {
 	struct scenario *scenario = &draw->drawn.scenario;
@@ -98,7 +111,7 @@ struct step *draw_step(struct draw *draw, enum verb verb)
 
 	step->verb = verb;
 	step->at = (struct position){scenario->step_count, 1};
-	step->settle = draw_below(draw, 8) >= draw->hurry;
+	step->settle = draw_below(draw, 8) >= draw->hurry || (verb_is_call(verb) && follows_start(draw, step));
 	if (!step->settle) {
 		step->has_after = true;
 		step->after_ns = moment_ns(draw);

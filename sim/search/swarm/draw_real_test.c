@@ -1,0 +1,152 @@
+/* The runs that are drawn for real daemons, and the faults that are injected into a scenario for them. No daemon runs. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "sim/conf/conf.h"
+#include "sim/search/shrink/fake_found.h"
+#include "sim/search/swarm/swarm.h"
+
+#define RUNS 300u
+
+static void assert_totem_is_accepted(const struct scenario *scenario)
+{
+	char message[CONF_WORDS_MAX];
+
+	assert_true(totem_taken(&scenario->totem, scenario->nodelist_count, message));
+	for (uint32_t i = 0; i < scenario->step_count; i++)
+		assert_true(!scenario->steps[i].totem || totem_taken(scenario->steps[i].totem, 2, message));
+}
+
+/* Counts the runs whose YAML has each of the words. */
+static void count_words(uint32_t features, const char *const *words, uint32_t *counts)
+{
+	const struct scenario daemons = {.daemons = "corosync", .daemon_features = features};
+	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
+	struct draw *draw = draw_open(&options);
+
+	for (uint64_t run = 0; run < RUNS; run++) {
+		const struct run_name name = run_name_random(run);
+		struct scenario_set set;
+		char message[256], *text;
+
+		if (!scenario_reparse(&draw_run(draw, 1, &name)->scenario, &set, message, sizeof message))
+			fail_msg("run %u: %s", (uint32_t)run, message);
+		assert_totem_is_accepted(set.scenarios);
+		text = written(set.scenarios);
+		for (uint32_t i = 0; words[i]; i++)
+			counts[i] += strstr(text, words[i]) != NULL;
+		free(text);
+		scenario_free(&set);
+	}
+	draw_close(draw);
+}
+
+static void each_feature_is_in_some_runs_and_not_in_all(void **state)
+{
+	static const char *const words[] = {
+		"transport: knet", "transport: udpu", "links: 2",    "number: ",     "mtu: ",
+		"loss: ",          "packet: ",        "reload: ",    "window_size",  "crypto_cipher",
+		"two_node",        "wait_for_all",    "setexpected", "trackstart: ", "freeze: ",
+		"kill: ",          "stop: ",          "workload",    "quorum_votes", NULL};
+	uint32_t counts[sizeof words / sizeof *words] = {0};
+
+	(void)state;
+	count_words(0, words, counts);
+	for (uint32_t i = 0; words[i]; i++)
+		if (!counts[i] || counts[i] == RUNS)
+			fail_msg("%s is in %u runs", words[i], counts[i]);
+	assert_true(counts[0] > counts[1]);
+}
+
+static void nothing_is_drawn_that_the_build_lacks(void **state)
+{
+	static const char *const words[] = {"udpu", "openssl", "zlib", "lz4", "fault: ", NULL};
+	uint32_t counts[sizeof words / sizeof *words] = {0};
+
+	(void)state;
+	count_words(DAEMON_WITHOUT_UDPU | DAEMON_ENFORCES_ENCRYPTION, words, counts);
+	for (uint32_t i = 0; words[i]; i++)
+		assert_int_equal(counts[i], 0);
+}
+
+static void parse_for_daemons(const char *text, struct scenario_set *set)
+{
+	char message[256];
+
+	assert_int_equal(scenario_parse(text, strlen(text), "s.yaml", set, message, sizeof message), 0);
+	set->scenarios->daemons = "corosync";
+}
+
+static void a_branch_keeps_the_first_faults(void **state)
+{
+	struct inject_target target = {0};
+	struct scenario_set set;
+
+	(void)state;
+	parse_for_daemons("scenario: s\ncluster: {nodes: 3}\nsteps: [start: all, wait: 1s, wait: 1s, wait: 1s]\n",
+			  &set);
+	target.scenario = set.scenarios;
+	for (uint64_t run = 0; run < 50; run++) {
+		struct run_name parent = run_name_random(run), name;
+		struct inject_plan from, to;
+
+		assert_true(run_name_branch(&parent, 1, 1000 + run, &name));
+		inject_draw(&target, 5, &parent, &from);
+		inject_draw(&target, 5, &name, &to);
+		assert_true(to.count > 1 && to.faults[1].before >= to.faults[0].before);
+		assert_true(to.faults[0].kind == from.faults[0].kind && to.faults[0].nodes == from.faults[0].nodes &&
+			    to.faults[0].before == from.faults[0].before &&
+			    to.faults[0].packet == from.faults[0].packet);
+	}
+	scenario_free(&set);
+}
+
+/* No fault starts a node that the scenario has down, heals its link, or leaves a crash armed. */
+static void faults_leave_the_scenario_as_it_was(void **state)
+{
+	uint8_t running[1];
+	const struct inject_baseline baseline = {.running = running};
+	struct inject_target target = {0};
+	struct scenario_set set;
+
+	(void)state;
+	parse_for_daemons("scenario: s\ncluster: {nodes: 3}\n"
+			  "steps: [start: [2, 3], link: {from: 2, to: 3, latency: 1ms}, wait: 1s, wait: 1s]\n",
+			  &set);
+	target.scenario = set.scenarios;
+	for (uint64_t run = 0; run < RUNS; run++) {
+		const struct run_name name = run_name_random(run);
+		struct inject_scenario built;
+		struct inject_plan plan;
+		bool has_link = false;
+
+		inject_draw(&target, 5, &name, &plan);
+		inject_scenario_build(set.scenarios, &baseline, &plan, &built);
+		for (uint32_t i = 0; i < built.scenario.step_count; i++) {
+			const struct step *step = &built.steps[i];
+
+			has_link |= step->verb == VERB_LINK && !built.is_injected[i];
+			assert_false(has_link && step->verb == VERB_HEAL);
+			assert_false(step->verb == VERB_START && index_list_has(&step->nodes, 0));
+			assert_true(!step->packet || (step[1].verb == VERB_CRASH && !step[1].packet));
+		}
+		inject_scenario_free(&built);
+	}
+	scenario_free(&set);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(each_feature_is_in_some_runs_and_not_in_all),
+		cmocka_unit_test(nothing_is_drawn_that_the_build_lacks),
+		cmocka_unit_test(a_branch_keeps_the_first_faults),
+		cmocka_unit_test(faults_leave_the_scenario_as_it_was),
+	};
+
+	return cmocka_run_group_tests_name("draw_real", tests, NULL, NULL);
+}
