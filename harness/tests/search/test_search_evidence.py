@@ -104,9 +104,10 @@ def test_explore_with_real_daemons_does_not_pass_without_doing_what_was_asked(pr
     assert done.returncode == 2 and words in done.stderr, done.stderr
 
 
-def test_swarm_with_real_daemons_does_not_ignore_the_number_of_nodes(program):
-    done = votesim(program, "swarm", "--real", "--nodes", "5", "--runs", "1")
-    assert done.returncode == 2 and "does not work with --nodes" in done.stderr
+def test_swarm_with_real_daemons_does_not_ignore_the_number_of_nodes(program, tmp_path):
+    (tmp_path / "s.yaml").write_text(TWO)
+    done = votesim(program, "swarm", "--real", "--nodes", "5", "--runs", "1", "s.yaml", cwd=tmp_path)
+    assert done.returncode == 2 and "--nodes applies only to random clusters" in done.stderr
 
 
 @pytest.mark.parametrize("command", ["swarm", "explore", "shrink"])
