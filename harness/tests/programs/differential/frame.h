@@ -34,6 +34,7 @@
 #define CASE_SECONDS 20
 #define MS 1000000L
 #define LONG_MS 10000 /* a timeout that must not expire */
+#define NOBODY 65534
 #define CLOSED_FD 999
 #define TIME(seconds, ns) (&(struct timespec){seconds, ns})
 
@@ -78,7 +79,16 @@ static siginfo_t last_signal;
 /* The same, but they run when the caller's main thread has blocked. */
 #define WHEN_BLOCKED(...) CHILD(await_state(getppid(), 'S'); __VA_ARGS__)
 /* Shows a call that blocks until a child has run the statements. The child stays, so that its exit cannot end the call. */
-#define SHOW_BLOCKED(call, ...) do { pid_t helper_ = WHEN_BLOCKED(__VA_ARGS__; pause()); long result_ = (errno = 0, (long)(call)); int error_ = errno; kill(helper_, SIGKILL); reap(helper_); errno = error_; show(#call, result_, true); } while (0)
+#define SHOW_BLOCKED(call, ...)                                     \
+	do {                                                        \
+		pid_t helper_ = WHEN_BLOCKED(__VA_ARGS__; pause()); \
+		long result_ = (errno = 0, (long)(call));           \
+		int error_ = errno;                                 \
+		kill(helper_, SIGKILL);                             \
+		reap(helper_);                                      \
+		errno = error_;                                     \
+		show(#call, result_, true);                         \
+	} while (0)
 /* Shows a call that gets SIGUSR1 while it blocks. */
 #define INTERRUPTED(call) SHOW_BLOCKED(call, kill(getppid(), SIGUSR1))
 
@@ -111,7 +121,7 @@ static inline struct timespec *in_ms(clockid_t clock, long ms)
 	return &time;
 }
 
-/* Waits until /proc shows that state for a process or thread. */
+/* Waits until /proc shows that state for a process or thread, or it has exited. */
 static inline void await_state(pid_t id, char state)
 {
 	char path[64], text[512];
@@ -128,7 +138,7 @@ static inline void await_state(pid_t id, char state)
 		if (size <= 0)
 			return;
 		text[size] = '\0';
-		if (strrchr(text, ')')[2] == state)
+		if (strrchr(text, ')')[2] == state || strrchr(text, ')')[2] == 'Z')
 			return;
 	}
 }
@@ -170,6 +180,17 @@ static inline int reap(pid_t child)
 static inline void *shared_page(void)
 {
 	return mmap(NULL, 4096, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+}
+
+/* On a node that an ordinary user has started, root is the only user. */
+static inline bool can_become_nobody(void)
+{
+	char text[256] = "";
+	int fd = open("/proc/self/uid_map", O_RDONLY);
+	const char *count = read(fd, text, sizeof text - 1) > 0 ? strrchr(text, ' ') : NULL;
+
+	close(fd);
+	return geteuid() == 0 && count && strtol(count, NULL, 10) > NOBODY;
 }
 
 static inline bool kernel_is_at_least(long major, long minor)

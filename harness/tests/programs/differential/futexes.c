@@ -37,7 +37,8 @@ CASE(arguments)
 		SHOW(RAW(futex, word, FUTEX_WAIT_BITSET | private, 0, NULL, 0, 0));
 		SHOW(RAW(futex, word, FUTEX_WAKE_BITSET | private, 1, NULL, 0, 0));
 		SHOW(RAW(futex, word, FUTEX_WAIT_BITSET | private, 0, in_ms(CLOCK_MONOTONIC, 1), 0, 1));
-		SHOW(RAW(futex, word, FUTEX_WAIT_BITSET | private | FUTEX_CLOCK_REALTIME, 0, in_ms(CLOCK_REALTIME, 1), 0, 1));
+		SHOW(RAW(futex, word, FUTEX_WAIT_BITSET | private | FUTEX_CLOCK_REALTIME, 0, in_ms(CLOCK_REALTIME, 1),
+			 0, 1));
 		SHOW(RAW(futex, word, FUTEX_CMP_REQUEUE | private, -1, 1, word + 1, 0));
 		SHOW(RAW(futex, word, FUTEX_CMP_REQUEUE | private, 1, -1, word + 1, 0));
 		SHOW(RAW(futex, word, FUTEX_CMP_REQUEUE | private, 1, 1, word + 1, 5));
@@ -104,7 +105,8 @@ CASE(signals)
 	INTERRUPTED(RAW(futex, word, FUTEX_WAIT, 0));
 	catch_signal(SIGUSR1, SA_RESTART);
 	INTERRUPTED(RAW(futex, word, FUTEX_WAIT, 0, TIME(100, 0)));
-	SHOW_BLOCKED(RAW(futex, word, FUTEX_WAIT, 0), kill(getppid(), SIGUSR1); while (!RAW(futex, word, FUTEX_WAKE, 1)) usleep(1000));
+	SHOW_BLOCKED(RAW(futex, word, FUTEX_WAIT, 0), kill(getppid(), SIGUSR1);
+		     while (!RAW(futex, word, FUTEX_WAKE, 1)) usleep(1000));
 }
 
 CASE(priority_inheritance)
@@ -116,8 +118,11 @@ CASE(priority_inheritance)
 	SHOW(RAW(futex, read_only, FUTEX_LOCK_PI));
 	SHOW(RAW(futex, word, FUTEX_LOCK_PI));
 	SHOW(RAW(futex, word, FUTEX_LOCK_PI));
-	reap(CHILD(SHOW(RAW(futex, word, FUTEX_TRYLOCK_PI)); SHOW(RAW(futex, word, FUTEX_LOCK_PI, 0, in_ms(CLOCK_REALTIME, 2))); SHOW(RAW(futex, word, FUTEX_UNLOCK_PI))));
-	child = CHILD(RAW(futex, word, FUTEX_LOCK_PI2); raise(SIGSTOP); _exit((int)RAW(futex, word, FUTEX_UNLOCK_PI)));
+	reap(CHILD(SHOW(RAW(futex, word, FUTEX_TRYLOCK_PI));
+		   SHOW(RAW(futex, word, FUTEX_LOCK_PI, 0, in_ms(CLOCK_REALTIME, 2)));
+		   SHOW(RAW(futex, word, FUTEX_UNLOCK_PI))));
+	child = CHILD(RAW(futex, word, FUTEX_LOCK_PI2); raise(SIGSTOP);
+		      _exit((int)RAW(futex, word, FUTEX_UNLOCK_PI)));
 	await_state(child, 'S');
 	SHOW(*word == ((uint32_t)gettid() | FUTEX_WAITERS));
 	SHOW(RAW(futex, word, FUTEX_UNLOCK_PI));
@@ -131,7 +136,9 @@ CASE(priority_inheritance)
 
 	*word = 0;
 	for (int i = 0; i < 2; i++)
-		await_state(CHILD(_exit(RAW(futex, word, FUTEX_WAIT_REQUEUE_PI, 0, NULL, word + 1) || RAW(futex, word + 1, FUTEX_UNLOCK_PI))), 'S');
+		await_state(CHILD(_exit(RAW(futex, word, FUTEX_WAIT_REQUEUE_PI, 0, NULL, word + 1) ||
+					RAW(futex, word + 1, FUTEX_UNLOCK_PI))),
+			    'S');
 	SHOW(RAW(futex, word, FUTEX_CMP_REQUEUE_PI, 2, 1, word + 1, 0));
 	SHOW(RAW(futex, word, FUTEX_CMP_REQUEUE_PI, 1, 1, word + 1, 0));
 	SHOW(reap(-1) + reap(-1));

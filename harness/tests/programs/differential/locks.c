@@ -162,7 +162,12 @@ CASE(asynchronous_io)
 {
 	static _Alignas(4096) char block[4096];
 	int done = eventfd(0, 0);
-	struct iocb request = {.aio_lio_opcode = IOCB_CMD_PWRITE, .aio_fildes = (uint32_t)open_file(), .aio_buf = (uintptr_t)block, .aio_nbytes = sizeof block, .aio_flags = IOCB_FLAG_RESFD, .aio_resfd = (uint32_t)done};
+	struct iocb request = {.aio_lio_opcode = IOCB_CMD_PWRITE,
+			       .aio_fildes = (uint32_t)open_file(),
+			       .aio_buf = (uintptr_t)block,
+			       .aio_nbytes = sizeof block,
+			       .aio_flags = IOCB_FLAG_RESFD,
+			       .aio_resfd = (uint32_t)done};
 	struct iocb *list[] = {&request, bad};
 	int64_t start = clock_ns(CLOCK_MONOTONIC);
 	pthread_t thread;

@@ -67,7 +67,8 @@ static void fill_and_drain(void)
 	SHOW(write(ends[1], buffer, 8092));
 	INTERRUPTED(writev(ends[1], (struct iovec[]){{buffer, 60}, {buffer, 60}}, 2));
 	SHOW(queued(ends[0]));
-	SHOW_BLOCKED(writev(ends[1], (struct iovec[]){{buffer, 9000}, {NULL, 0}, {buffer, 30001}}, 3), drain(ends[0]));
+	SHOW_BLOCKED(writev(ends[1], (struct iovec[]){{buffer, 9000}, {NULL, 0}, {buffer, 30001}}, 3),
+		     drain(ends[0]));
 	SHOW_BLOCKED(pwritev2(ends[1], PART(50000), 1, -1, 0), drain(ends[0]));
 	fcntl(ends[0], F_SETFL, O_NONBLOCK);
 	drain(ends[0]);

@@ -111,7 +111,8 @@ static void report_state(int number)
 	stack_t stack;
 
 	sigaltstack(NULL, &stack);
-	printf("in handler: own signal blocked %d, SIGUSR2 blocked %d, stack flags %#x\n", is_blocked(number), is_blocked(SIGUSR2), stack.ss_flags);
+	printf("in handler: own signal blocked %d, SIGUSR2 blocked %d, stack flags %#x\n", is_blocked(number),
+	       is_blocked(SIGUSR2), stack.ss_flags);
 	if (stack.ss_flags & SS_ONSTACK)
 		SHOW(sigaltstack(&(stack_t){.ss_flags = SS_DISABLE}, NULL));
 }
@@ -192,7 +193,7 @@ static volatile pid_t receiver, sleeper;
 static void note_receiver(int number)
 {
 	(void)number;
-	receiver = gettid();
+	receiver = gettid(); /* NOLINT(bugprone-signal-handler): a plain system call */
 }
 
 static void *sleep_in_thread(void *unused)
@@ -244,7 +245,8 @@ CASE(another_user)
 {
 	pid_t victim = CHILD(sleep(100));
 
-	if (geteuid() == 0)
-		SHOW(reap(CHILD(SHOW(setuid(65534)); SHOW(kill(victim, SIGKILL)); SHOW(kill(victim, SIGSTOP)); usleep(1000))));
+	if (can_become_nobody())
+		SHOW(reap(CHILD(SHOW(setuid(NOBODY)); SHOW(kill(victim, SIGKILL)); SHOW(kill(victim, SIGSTOP));
+				usleep(1000))));
 	SHOW(waitpid(victim, NULL, WNOHANG | WUNTRACED));
 }

@@ -25,10 +25,11 @@ static void run_test(const char *path)
 
 	unlink(path);
 	kill(getppid(), SIGUSR1);
-	if (geteuid() == 0)
-		setuid(65534);
+	if (can_become_nobody())
+		setuid(NOBODY);
 	for (int i = 0; i < 4; i++)
-		CHILD(if (RAW(futex, memory, FUTEX_WAIT, 0, TIME(10, 0)) == 0) __atomic_add_fetch(memory + 1, 1, __ATOMIC_SEQ_CST));
+		CHILD(if (RAW(futex, memory, FUTEX_WAIT, 0, TIME(10, 0)) == 0)
+			      __atomic_add_fetch(memory + 1, 1, __ATOMIC_SEQ_CST));
 	pass_checkpoint(memory, 4);
 	while (wait(NULL) > 0)
 		;
@@ -93,7 +94,8 @@ CASE(a_spawned_program_has_its_own_mask)
 {
 	pid_t child;
 
-	posix_spawnp(&child, "sh", NULL, NULL, (char *[]){"sh", "-c", "trap 'exit 7' SYS; kill -SYS $$", NULL}, environ);
+	posix_spawnp(&child, "sh", NULL, NULL, (char *[]){"sh", "-c", "trap 'exit 7' SYS; kill -SYS $$", NULL},
+		     environ);
 	SHOW(reap(child));
 }
 

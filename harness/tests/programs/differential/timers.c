@@ -2,12 +2,14 @@
 #include "frame.h"
 
 #include <sys/epoll.h>
+#include <sys/socket.h>
 #include <sys/timerfd.h>
 #include <sys/uio.h>
 
 #define ITIMER(value_us, interval_us) (&(struct itimerval){{0, interval_us}, {0, value_us}})
-#define SETTING(value_ms, interval_ms) \
-	(&(struct itimerspec){{(interval_ms) / 1000, (interval_ms) % 1000 * MS}, {(value_ms) / 1000, (value_ms) % 1000 * MS}})
+#define SETTING(value_ms, interval_ms)                                           \
+	(&(struct itimerspec){{(interval_ms) / 1000, (interval_ms) % 1000 * MS}, \
+			      {(value_ms) / 1000, (value_ms) % 1000 * MS}})
 #define EVENT(...) (&(struct sigevent){__VA_ARGS__})
 
 static int is_readable(int fd, int ms)
@@ -103,7 +105,8 @@ CASE(posix_timer_arguments)
 
 CASE(posix_timers_on_each_clock)
 {
-	static const clockid_t clocks[] = {CLOCK_REALTIME, CLOCK_MONOTONIC, CLOCK_BOOTTIME, CLOCK_TAI, CLOCK_PROCESS_CPUTIME_ID, CLOCK_THREAD_CPUTIME_ID};
+	static const clockid_t clocks[] = {CLOCK_REALTIME, CLOCK_MONOTONIC,          CLOCK_BOOTTIME,
+					   CLOCK_TAI,      CLOCK_PROCESS_CPUTIME_ID, CLOCK_THREAD_CPUTIME_ID};
 
 	catch_signal(SIGUSR1, 0);
 	for (int i = 0; i < 12; i++) {
@@ -117,7 +120,8 @@ CASE(posix_timers_on_each_clock)
 		while (!caught)
 			;
 		SHOW(last_signal.si_value.sival_int);
-		SHOW(last_signal.si_code == SI_TIMER && last_signal.si_timerid == id && clock_ns(clocks[i / 2]) - start >= 2 * MS);
+		SHOW(last_signal.si_code == SI_TIMER && last_signal.si_timerid == id &&
+		     clock_ns(clocks[i / 2]) - start >= 2 * MS);
 	}
 }
 
@@ -138,12 +142,17 @@ CASE(notification_kinds)
 	SHOW(timer_gettime(timer, &left) == 0 && left.it_value.tv_sec >= 80);
 
 	pipe(ends);
-	timer_create(CLOCK_MONOTONIC, EVENT(.sigev_notify = SIGEV_THREAD, .sigev_notify_function = write_byte, .sigev_value.sival_int = ends[1]), &timer);
+	timer_create(CLOCK_MONOTONIC,
+		     EVENT(.sigev_notify = SIGEV_THREAD, .sigev_notify_function = write_byte,
+			   .sigev_value.sival_int = ends[1]),
+		     &timer);
 	timer_settime(timer, 0, SETTING(2, 0), NULL);
 	SHOW(is_readable(ends[0], LONG_MS));
 
 	sigprocmask(SIG_BLOCK, only(SIGUSR1), NULL);
-	timer_create(CLOCK_MONOTONIC, EVENT(.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = SIGUSR1, ._sigev_un._tid = gettid()), &timer);
+	timer_create(CLOCK_MONOTONIC,
+		     EVENT(.sigev_notify = SIGEV_THREAD_ID, .sigev_signo = SIGUSR1, ._sigev_un._tid = gettid()),
+		     &timer);
 	timer_settime(timer, 0, SETTING(2, 0), NULL);
 	SHOW(sigwaitinfo(only(SIGUSR1), NULL));
 }
@@ -253,11 +262,34 @@ CASE(timerfd_belongs_to_the_open_file)
 	SHOW_BLOCKED(epoll_wait(epoll, &event, 1, LONG_MS), timerfd_settime(fd, 0, SETTING(5, 0), NULL); close(fd));
 }
 
+CASE(a_timerfd_can_be_sent_to_another_process)
+{
+	union {
+		struct cmsghdr header;
+		char bytes[CMSG_SPACE(sizeof(int))];
+	} control = {
+		.header = {.cmsg_len = CMSG_LEN(sizeof(int)), .cmsg_level = SOL_SOCKET, .cmsg_type = SCM_RIGHTS}};
+	uint64_t count = 0;
+	struct msghdr message = {.msg_iov = &(struct iovec){&count, 1},
+				 .msg_iovlen = 1,
+				 .msg_control = &control,
+				 .msg_controllen = sizeof control};
+	int pair[2], *fd = (int *)CMSG_DATA(&control.header);
+
+	socketpair(AF_UNIX, SOCK_STREAM, 0, pair);
+	reap(CHILD(*fd = timerfd_create(CLOCK_MONOTONIC, 0); timerfd_settime(*fd, 0, SETTING(5, 5), NULL);
+		   sendmsg(pair[1], &message, 0)));
+	SHOW(recvmsg(pair[0], &message, 0));
+	SHOW(select(*fd + 1, &(fd_set){{1 << *fd}}, NULL, NULL, &(struct timeval){10, 0}));
+	SHOW(read(*fd, &count, sizeof count));
+}
+
 CASE(many_processes_with_timers)
 {
 	int failed = 0;
 
 	for (int i = 0; i < 30; i++)
-		failed += reap(CHILD(for (int n = 0; n < 50; n++) if (timerfd_create(CLOCK_MONOTONIC, 0) < 0) _exit(1)));
+		failed += reap(
+			CHILD(for (int n = 0; n < 50; n++) if (timerfd_create(CLOCK_MONOTONIC, 0) < 0) _exit(1)));
 	SHOW(failed);
 }
