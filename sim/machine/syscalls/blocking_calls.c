@@ -10,6 +10,7 @@
 
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/cpu_time.h"
+#include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/job_control.h"
 #include "sim/machine/syscalls/signals.h"
@@ -158,6 +159,15 @@ static void restore_sets(const struct select_sets *sets)
 			memcpy(sets->sets[i], sets->saved + i * sets->size, sets->size);
 }
 
+/* A timerfd that was received through a socket runs only once this process has looked at it. */
+static void inspect_readers(const struct select_sets *sets)
+{
+	for (int fd = 0; shared->timerfds && shared->usage[node].passes_fds && sets->sets[0] && fd < sets->count;
+	     fd++)
+		if (sets->sets[0][fd / 8] >> fd % 8 & 1)
+			(void)descriptor_kind(fd);
+}
+
 static long check_sets(const struct select_sets *sets)
 {
 	struct timeval zero = {0};
@@ -186,6 +196,7 @@ static long await_select(ucontext_t *context, const long args[6], uint64_t until
 	for (size_t i = 0; i < 3; i++)
 		if (sets.sets[i])
 			memcpy(sets.saved + i * sets.size, sets.sets[i], sets.size);
+	inspect_readers(&sets);
 	result = AWAIT_EVENTS(context, check_sets(&sets), until_ns, blocked,
 			      sets.sets[1] ? WAIT_ANYTHING : WAIT_INPUT, true);
 	if (result < 0)

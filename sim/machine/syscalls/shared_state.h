@@ -130,11 +130,12 @@ static inline int is_process_or_descendant(const struct shared_thread *thread, u
 
 enum timer_kind { TIMER_INTERVAL, TIMER_POSIX, TIMER_DESCRIPTOR };
 
-struct shared_timer {       /* see timers.h */
-	uint32_t pid, node; /* pid 0: the slot is free */
-	uint32_t kind;      /* enum timer_kind */
-	int32_t id;         /* ITIMER_REAL or the like, a timer id, or a file descriptor */
-	uint32_t serial;    /* of a timerfd's open file; else 0 */
+struct shared_timer {              /* see timers.h */
+	uint32_t pid, node;        /* pid 0: the slot is free */
+	uint32_t kind;             /* enum timer_kind */
+	int32_t id;                /* ITIMER_REAL or the like, a timer id, or a file descriptor */
+	uint32_t serial;           /* of a timerfd's open file; else 0 */
+	uint32_t may_be_in_flight; /* in a socket: its state is still needed when the slot is free */
 	int32_t clock;
 	int32_t signal, overrun; /* signal 0: none */
 	uint32_t tid;            /* 0: the whole process */

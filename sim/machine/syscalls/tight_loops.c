@@ -4,7 +4,6 @@
  * change, it is made to wait. Such a loop does the same however often it runs, so the moment at which it is sampled
  * does not affect the run.
  */
-#include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/cpu_time.h"
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/timers.h"
@@ -12,7 +11,8 @@
 
 #define LOOP_BYTES 64u
 #define SAMPLES_NEEDED 6u
-#define SAMPLE_DISTANCE_NS 100000u /* of real CPU time: the thread must have run between two samples */
+#define SAMPLES_AFTER_WAIT 2u
+#define RESUME_FLAG 0x10000 /* in RFLAGS; the CPU clears it when it has executed an instruction */
 #define RED_ZONE_BYTES 128u
 #define FRAME_BYTES 512u
 /* The wait is a fraction of the loop's duration so far. */
@@ -41,23 +41,23 @@ static uint64_t hash_state(const mcontext_t *machine)
 	return can_read(frame, FRAME_BYTES) ? add_to_hash(hash, frame, FRAME_BYTES) : hash;
 }
 
-static uint64_t real_cpu_time_ns(void)
+/* Changes with each system call and each read of a clock. Loops that make those are slowed down elsewhere. */
+static uint64_t count_activity(void)
 {
-	struct __kernel_timespec time = {0};
-
-	K(clock_gettime, CLOCK_THREAD_CPUTIME_ID, &time);
-	return timespec_to_ns(&time);
+	return my_slot()->thread_time.user_ns + my_slot()->thread_time.system_ns +
+	       thread_data()->engine_add_output_pipe;
 }
 
 /* A loop may have two states, because it can load two variables into one register. */
 static bool is_in_tight_loop(struct loop_samples *samples, const mcontext_t *machine)
 {
 	uint64_t address = (uint64_t)machine->gregs[REG_RIP], state = hash_state(machine);
-	bool is_near = address - samples->address + LOOP_BYTES < 2 * LOOP_BYTES;
+	bool is_same_loop =
+		address - samples->address + LOOP_BYTES < 2 * LOOP_BYTES && samples->activity == count_activity();
 
-	if (is_near && !samples->states[1] && state != samples->states[0])
+	if (is_same_loop && !samples->states[1] && state != samples->states[0])
 		samples->states[1] = state;
-	if (!is_near || (state != samples->states[0] && state != samples->states[1])) {
+	if (!is_same_loop || (state != samples->states[0] && state != samples->states[1])) {
 		samples->address = address;
 		samples->states[0] = state;
 		samples->states[1] = samples->count = 0;
@@ -77,6 +77,7 @@ static void wait_in_loop(struct loop_samples *samples)
 	yield_turn(after_ns(wait_ns < timer_ns ? wait_ns : timer_ns), WAIT_TIME, "in a loop");
 	charge_cpu_time(now_ns() - start_ns, 0);
 	samples->resumed_ns = now_ns();
+	samples->count = SAMPLES_NEEDED - SAMPLES_AFTER_WAIT;
 }
 
 /* A thread that has lost its turn still uses CPU time, and gets the signals of its timers. */
@@ -96,13 +97,15 @@ static void serve_preempted(struct loop_samples *samples)
 void sample_thread(ucontext_t *context)
 {
 	const char *at = (const char *)context->uc_mcontext.gregs[REG_RIP];
+	greg_t *flags = &context->uc_mcontext.gregs[REG_EFL];
 	struct loop_samples *samples;
 
 	if ((at >= __ehdr_start && at < etext) || thread_data()->spawned)
 		return;
 	samples = &thread_data()->samples;
-	if (real_cpu_time_ns() - samples->real_cpu_ns < SAMPLE_DISTANCE_NS)
+	if (*flags & RESUME_FLAG) /* it has not run since the last sample */
 		return;
+	*flags |= RESUME_FLAG;
 	note_kernel_mask(*program_mask(context));
 	my_slot()->signal_due_ns = time_to_next_signal_ns();
 	if (my_slot()->is_preempted)
@@ -111,5 +114,5 @@ void sample_thread(ucontext_t *context)
 		wait_in_loop(samples);
 	if (!my_slot()->is_preempted)
 		(void)pending_signal(); /* one that stops or ends the process does so now */
-	samples->real_cpu_ns = real_cpu_time_ns();
+	samples->activity = count_activity();
 }

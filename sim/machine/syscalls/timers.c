@@ -36,14 +36,22 @@ struct shared_timer *find_timer(enum timer_kind kind, long id)
 
 static struct shared_timer *free_slot(void)
 {
+	struct shared_timer *last_resort = NULL;
+
 	for (uint32_t i = 0; i < SHARED_TIMERS; i++) {
-		if (shared->timers[i].pid)
+		struct shared_timer *timer = &shared->timers[i];
+
+		if (timer->pid)
 			continue;
+		if (timer->may_be_in_flight) {
+			last_resort = timer;
+			continue;
+		}
 		if (shared->timers_used <= i)
 			shared->timers_used = i + 1;
-		return &shared->timers[i];
+		return timer;
 	}
-	return NULL;
+	return last_resort;
 }
 
 struct shared_timer *alloc_timer(enum timer_kind kind, long id, clockid_t clock)
@@ -110,10 +118,10 @@ static void publish(const struct shared_timer *timer)
 	for (uint32_t i = 0; i < shared->timers_used; i++) {
 		struct shared_timer *other = &shared->timers[i];
 
-		if (!other->pid || other->serial != timer->serial)
+		if (other->serial != timer->serial)
 			continue;
 		copy_state(other, timer);
-		if (other->pid != timer->pid)
+		if (other->pid && other->pid != timer->pid)
 			wake_process(other->pid);
 	}
 }
@@ -141,10 +149,20 @@ void adopt_timerfd(long fd)
 	timer = serial ? alloc_timer(TIMER_DESCRIPTOR, fd, clock) : NULL;
 	if (!timer)
 		return;
-	for (uint32_t i = 0; i < shared->timers_used; i++)
-		if (shared->timers[i].pid && shared->timers[i].serial == serial)
-			copy_state(timer, &shared->timers[i]);
+	for (struct shared_timer *other = shared->timers; other < shared->timers + shared->timers_used; other++)
+		if (other->serial == serial) {
+			copy_state(timer, other);
+			other->may_be_in_flight = 0;
+		}
 	timer->serial = serial;
+}
+
+void keep_sent_timerfd(long fd)
+{
+	struct shared_timer *timer = find_timer(TIMER_DESCRIPTOR, fd);
+
+	if (timer)
+		timer->may_be_in_flight = 1;
 }
 
 void drop_closed_timerfds(void)

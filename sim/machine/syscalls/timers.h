@@ -40,6 +40,8 @@ void load_timers(void);
 bool register_timerfd(long fd, clockid_t clock);
 /* For a descriptor that was not seen before, and may be a timerfd. */
 void adopt_timerfd(long fd);
+/* For a descriptor that is sent through a socket: the sender may close it before it is received. */
+void keep_sent_timerfd(long fd);
 /* After descriptors were closed or replaced. */
 void drop_closed_timerfds(void);
 /* After a read of the timerfd: the expirations since the last one. */

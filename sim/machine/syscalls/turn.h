@@ -17,7 +17,7 @@
 
 struct loop_samples { /* see tight_loops.c */
 	uint64_t address, states[2], count;
-	uint64_t real_cpu_ns;
+	uint64_t activity;
 	uint64_t since_ns, resumed_ns, preempted_ns;
 };
 

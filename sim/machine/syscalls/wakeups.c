@@ -10,6 +10,7 @@
 
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/sockets.h"
+#include "sim/machine/syscalls/timers.h"
 
 #define CACHED_FDS 4096
 #define SIBLINGS_MAX 32
@@ -23,21 +24,6 @@ static long sources_used; /* entries from this index on are empty */
 
 /* ---- features that widen wake-ups ---- */
 
-static bool passes_descriptors(const struct msghdr *message)
-{
-	const char *at = message->msg_control, *end = at + (at ? message->msg_controllen : 0);
-	const struct cmsghdr *header;
-
-	for (; at && at + sizeof *header <= end; at += CMSG_ALIGN(header->cmsg_len)) {
-		header = (const void *)at;
-		if (header->cmsg_level == SOL_SOCKET && header->cmsg_type == SCM_RIGHTS)
-			return true;
-		if (header->cmsg_len < sizeof *header)
-			break;
-	}
-	return false;
-}
-
 static void record_fd_passing(void)
 {
 	shared->usage[node].passes_fds = 1;
@@ -46,8 +32,22 @@ static void record_fd_passing(void)
 
 void record_sent_descriptors(const struct msghdr *message)
 {
-	if (passes_descriptors(message))
-		record_fd_passing();
+	const char *at = message->msg_control, *end = at + (at ? message->msg_controllen : 0);
+	const struct cmsghdr *header;
+
+	for (; at && at + sizeof *header <= end; at += CMSG_ALIGN(header->cmsg_len)) {
+		header = (const void *)at;
+		if (header->cmsg_level == SOL_SOCKET && header->cmsg_type == SCM_RIGHTS) {
+			for (const int *fd = (const int *)(header + 1);
+			     (const char *)(fd + 1) <= end &&
+			     (size_t)((const char *)(fd + 1) - at) <= header->cmsg_len;
+			     fd++)
+				keep_sent_timerfd(*fd);
+			record_fd_passing();
+		}
+		if (header->cmsg_len < sizeof *header)
+			break;
+	}
 }
 
 void record_usage(long number, const long args[6])
@@ -298,6 +298,8 @@ static long handle_epoll_ctl(const long args[6])
 
 	if (result != 0 || args[1] == EPOLL_CTL_DEL)
 		return result;
+	if (shared->timerfds && shared->usage[node].passes_fds)
+		(void)descriptor_kind((int)args[2]); /* starts a timerfd that was received through a socket */
 	if (event->events & EPOLLOUT && !shared->usage[node].uses_epollout) {
 		shared->usage[node].uses_epollout = 1;
 		wake_node();

@@ -57,7 +57,7 @@ CASE(options)
 	SHOW(waitpid(-leader, &status, 0) == leader ? status : 0);
 	child = CHILD(usleep(2000); _exit(300));
 	while (!waitpid(child, &status, WNOHANG))
-		;
+		sched_yield();
 	SHOW(status);
 }
 
