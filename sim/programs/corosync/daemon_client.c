@@ -392,14 +392,11 @@ static void reload_daemon(void)
 	int (*finalize)(handle) = load_function("libcfg.so.7", "corosync_cfg_finalize");
 	static const void *const no_callbacks[4];
 	handle cfg;
-	int error;
 
 	if (!initialize || !reload_config || !finalize || initialize(&cfg, no_callbacks) != VQ_OK)
 		return;
 	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_BEGIN});
-	for (int i = 0; (error = reload_config(cfg)) == VQ_ERR_TRY_AGAIN && i < RETRIES; i++)
-		nanosleep(&(const struct timespec){0, RETRY_NS}, NULL);
-	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_END, .error = error});
+	send_message(&(struct real_message){.kind = REAL_MSG_RELOAD_END, .error = reload_config(cfg)});
 	finalize(cfg);
 }
 

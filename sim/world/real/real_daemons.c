@@ -40,6 +40,7 @@ struct real_cluster {
 	uint64_t change_ns;          /* of the last fault, start or other step that acts */
 	uint64_t activity_ns;        /* of the last change or message */
 	uint64_t loss_ns;            /* 1 + the time of the first loss since the cluster last settled; 0: none */
+	uint64_t fault_ns;           /* of the last packet fault; 0: none */
 	uint64_t query_ns;           /* of the last query */
 	uint64_t snapshot_end_ns;    /* 1 + the time of the last take_snapshot() */
 	uint32_t round;              /* of the last query; answers to earlier ones are ignored */
@@ -51,7 +52,6 @@ struct real_cluster {
 	uint32_t lost_while_forming; /* a node or link was lost before the cluster had settled */
 	uint32_t snapshot_is_pending;
 	uint32_t sends_message; /* the last step that acts makes a daemon send a message to its ring */
-	uint32_t had_fault;     /* of a packet, since that step */
 };
 
 struct real_node {
@@ -249,14 +249,15 @@ static bool has_clean_partitions(const struct world *world)
 	return true;
 }
 
-/* A lost message is sent again only after several rotations of the token, each of which an idle ring holds back. */
+/* After a lost packet, a message waits for the retransmission of the token, or for rotations that an idle ring holds back. */
 static uint64_t retransmission_ns(const struct world *world)
 {
 	const struct real_cluster *cluster = cluster_of(world);
+	uint64_t token_ns = daemon_times(world, 0).token_ms * SCENARIO_MS;
 
-	if (!cluster->sends_message || !cluster->had_fault)
-		return 0;
-	return daemon_times(world, 0).token_ms * SCENARIO_MS;
+	return cluster->sends_message && cluster->fault_ns && cluster->fault_ns + token_ns >= cluster->change_ns
+		       ? token_ns
+		       : 0;
 }
 
 static uint64_t quiet_ns(const struct world *world)
@@ -598,7 +599,7 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 		observe_node(world, OBSERVE_SETTING, node, message->value, message->text);
 		break;
 	case REAL_MSG_PACKET_FAULT:
-		cluster_of(world)->had_fault = 1;
+		cluster_of(world)->fault_ns = state_of(world)->now_ns;
 		observe_node(world, OBSERVE_PACKET_FAULT, node, message->value, NULL);
 		break;
 	case REAL_MSG_SPIN:
@@ -676,7 +677,6 @@ static void daemons_step(struct world *world, const struct step *step)
 		cluster_of(world)->recorded_round = 0;
 	if (step->verb == VERB_NONE || step->verb == VERB_WAIT)
 		return;
-	cluster_of(world)->had_fault = 0;
 	cluster_of(world)->sends_message = step->verb == VERB_SETEXPECTED || step->verb == VERB_SETVOTES ||
 					   step->verb == VERB_RELOAD || step->verb == VERB_CANCEL_WAIT_FOR_ALL;
 	note_change(world, false);
