@@ -82,6 +82,15 @@ static void check_members(const struct figures *figures)
 		       "as configured or set");
 }
 
+/* A daemon switches last_man_standing off for good when it hears of a node with more than one vote. */
+static bool may_have_heard_of_more_votes(const struct judge *judge)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (judge_node(judge, node)->file.votes > 1)
+			return true;
+	return real_checks(judge)->vote_changes;
+}
+
 static void check_flags(const struct figures *figures)
 {
 	const struct twin *model = figures->model;
@@ -90,7 +99,9 @@ static void check_flags(const struct figures *figures)
 		       (model->tie != TWIN_TIE_NONE ? VQ_INFO_AUTO_TIE_BREAKER : 0) |
 		       (model->downscale ? VQ_INFO_ALLOW_DOWNSCALE : 0);
 
-	demand(figures, RULE_CONFIGURATION, "option flags", due, figures->info.flags & CONFIGURED_FLAGS,
+	if (may_have_heard_of_more_votes(figures->judge))
+		due &= figures->info.flags | ~(uint32_t)VQ_INFO_LAST_MAN_STANDING;
+	demand(figures, RULE_GETINFO, "option flags", due, figures->info.flags & CONFIGURED_FLAGS,
 	       "as in its corosync.conf");
 }
 

@@ -133,7 +133,7 @@ def recording(program, tmp_path_factory) -> str:
     (r"^reloaded 1", "reloaded 7", "answered"),
     (r"^(info . 1 . 1 1 3 3 3) 2", r"\1 3", "I4"),
     (r"^(info . 1 . 1 1 3 3) 3", r"\1 2", "getinfo"),
-    (r"^(info . 1 . 1 1 3 3 3 2) 2", r"\1 6", "configuration"),
+    (r"^(info . 1 . 1 1 3 3 3 2) 2", r"\1 6", "getinfo"),
     (r"^(info . 1 . 1 1 3 3 3 2) 2", r"\1 0", "majority"),
     (r"^(info . 1 . 1 1) 5 5 3", r"\1 4 4 3", "expected-votes"),
     (r"^(info 2 1 2 1) 2", r"\1 1", "votes"),
