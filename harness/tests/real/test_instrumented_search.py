@@ -43,7 +43,7 @@ static void on_exit_path(void)
 {
 }
 """
-ALONE = "scenario: s\ncluster: {nodes: 1}\nsteps:\n  - start: all\n    expect: {quorate: true}\n"
+ALONE = "scenario: s\ncluster: {nodes: 2}\ntotem: {transport: udpu}\nsteps:\n  - start: 1\n    expect: {quorate: {1: false}}\n"
 
 
 def test_a_search_is_guided_and_groups_reports_by_place(program, tmp_path):

@@ -98,7 +98,7 @@ static bool read_sections(long fd, struct data_sections *found)
 {
 	static Elf64_Shdr sections[SECTIONS_MAX];
 	static char names[8192];
-	Elf64_Ehdr header;
+	Elf64_Ehdr header = {0};
 	long size;
 
 	if (K(pread64, fd, &header, sizeof header, 0) != sizeof header || memcmp(&header, ELFMAG, SELFMAG) != 0 ||
