@@ -13,7 +13,6 @@
 #include "sim/record/log.h"
 #include "sim/record/proof.h"
 #include "sim/record/skeleton.h"
-#include "sim/base/amount.h"
 #include "sim/conf/conf.h"
 #include "sim/base/printable.h"
 #include "sim/base/yaml_text.h"
@@ -125,24 +124,6 @@ static void read_confs(struct record_command *command)
 		}
 }
 
-/* FILE, or ID=FILE. */
-static void read_log(struct record_command *command, const char *argument)
-{
-	const char *equals = strchr(argument, '=');
-	uint64_t nodeid = 0;
-	char *digits;
-
-	if (equals && strspn(argument, "0123456789") == (size_t)(equals - argument)) {
-		digits = take_text(&command->record.reading, argument, (size_t)(equals - argument));
-		if (!parse_number(digits, 1, UINT32_MAX, &nodeid)) {
-			command->record.reading.path = argument;
-			mistake(&command->record.reading, (struct position){0}, "a node id must be 1 to 4294967295");
-		}
-		argument = equals + 1;
-	}
-	log_read(&command->record, argument, (uint32_t)nodeid);
-}
-
 static void record_logs(void *context)
 {
 	struct record_command *command = context;
@@ -158,7 +139,7 @@ static void record_logs(void *context)
 
 	read_confs(command);
 	for (uint32_t i = 0; i < command->log_count; i++)
-		read_log(command, command->logs[i]);
+		log_read_argument(&command->record, command->logs[i]);
 	if (command->live)
 		live_read(&command->record, command->seconds);
 	conf = command->conf_count ? &command->confs[0].scenarios[0] : NULL;
@@ -172,6 +153,10 @@ static void record_logs(void *context)
 	}
 	members_live(&members);
 	story_tell(&story, &members);
+	if (!command->live && story.count < 2 && story.steps[0].ms == LOGS_BEGIN_MS)
+		mistake(&command->record.reading, (struct position){0},
+			"no node starts, stops or leaves in these logs, so there is no scenario to write; "
+			"votesim diagnose explains what they show");
 	skeleton.conf_count = command->conf_count;
 	proof_write(&skeleton, &story, &members, command->to);
 }

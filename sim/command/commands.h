@@ -19,6 +19,7 @@ int command_lint(int argc, char **argv);
 int command_rules(int argc, char **argv);
 int command_fmt(int argc, char **argv);
 int command_new(int argc, char **argv);
+int command_diagnose(int argc, char **argv);
 int command_record(int argc, char **argv);
 int command_explore(int argc, char **argv);
 int command_swarm(int argc, char **argv);

@@ -57,6 +57,9 @@ COMMAND(SWARM, swarm, "[CONF]", "run random fault sequences and shrink the failu
 	"run random fault sequences and shrink the failures, on random clusters or on yours")
 COMMAND(CAMPAIGN, campaign, "[CONF...]", "fuzz overnight, on all cores or on many machines",
 	"overnight fuzzing, on all cores or on many machines; resumes after an interruption")
+COMMAND(DIAGNOSE, diagnose, "LOG...|DIR", "explain from logs what happened to a cluster",
+	"explain what happened to a cluster, and what would have prevented it, from logs or from a sosreport or "
+	"crm_report directory; ID=LOG names the node that wrote a log")
 COMMAND(RECORD, record, "LOG...", "build a scenario from corosync logs",
 	"build a scenario from corosync logs, one per node; ID=LOG names the node that wrote a log")
 COMMAND(EXPLAIN, explain, "SCENARIO --recording FILE", "find an order of events that gives a recorded trace",
@@ -172,6 +175,8 @@ OPTION(FLAGS, "flags", 0, TEXT("FLAG,..."), 1, NEW, "the client's tracking flags
 OPTION(LIVE, "live", 0, NOTHING, 1, RECORD, "follow this host's corosync until interrupted, instead of reading logs")
 OPTION(SECONDS, "seconds", 0, NUMBER("N", 1, 31536000), 1, RECORD, "with --live: stop after N seconds")
 OPTION(CONF, "conf", 0, TEXT("FILE"), 1, RECORD, "the cluster's corosync.conf; repeat it for each reload")
+OPTION(DIAGNOSE_CONF, "conf", 0, TEXT("FILE"), 4, DIAGNOSE, "the cluster's corosync.conf, for its names and timeouts")
+OPTION(DIAGNOSE_FORMAT, "format", 0, ONE_OF("text|json"), 4, DIAGNOSE, "print the diagnosis as text, or as JSON")
 OPTION(NAME, "name", 0, TEXT("NAME"), 1, NEW | RECORD, "the name of the scenario")
 OPTION(OUTPUT, "output", 'o', TEXT("FILE"), 1, NEW | RECORD | SHRINK, "write the scenario to this file")
 OPTION(FORCE, "force", 0, NOTHING, 1, NEW | RECORD, "overwrite an existing file")
@@ -199,7 +204,8 @@ OPTION(COROSYNC, "corosync", 0, TEXT("VERSION"), 2, RECORD | EXPLORE | SERVICES 
 	"parse corosync.conf as this version of corosync does")
 OPTION(FOR, "for", 0, TEXT("proxmox|pacemaker|none"), 3, EXPLORE,
 	"what runs on the cluster (default: detected from the file)")
-OPTION(PAGE, "report", 0, TEXT("DIR"), 3, EXPLORE | SERVICES, "write the report as a self-contained HTML file in DIR")
+OPTION(PAGE, "report", 0, TEXT("DIR"), 3, EXPLORE | SERVICES | DIAGNOSE,
+	"write the report as a self-contained HTML file in DIR")
 OPTION(FORMAT, "format", 0, ONE_OF("page|list|json"), 1, EXPLORE | SERVICES,
 	"the report as text (page), a list of violated rules, or the report as JSON")
 ALIAS(EXAMPLES, "examples", NUMBER("N", 0, UINT32_MAX), 4, EXPLORE)

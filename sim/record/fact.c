@@ -3,8 +3,12 @@
  */
 #include "sim/record/fact.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "sim/base/printable.h"
+
+#define SHOWN_MAX 240u
 #define IDS_MAX 4096u
 #define SOURCES_MAX 4096u
 
@@ -17,6 +21,18 @@ static void *grown_list(struct log_record *record, const void *old, uint32_t cou
 	if (count)
 		memcpy(grown, old, count * size);
 	return grown;
+}
+
+const char *record_printable(struct log_record *record, const char *text, size_t size)
+{
+	size_t cut = utf8_cut(text, size, SHOWN_MAX);
+	char shown[4 * SHOWN_MAX + 4], *printed;
+
+	(void)snprintf(shown, sizeof shown, "%.*s%s", (int)cut, text, cut < size ? "..." : "");
+	printed = printable_copy(shown);
+	(void)snprintf(shown, sizeof shown, "%s", printed);
+	free(printed);
+	return take_text(&record->reading, shown, strlen(shown));
 }
 
 bool ids_have(const struct ids *ids, uint32_t id)

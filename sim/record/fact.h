@@ -13,11 +13,11 @@
 enum fact_kind {
 	FACT_NONE,
 	FACT_BOOT,
-	FACT_OWN_ID,        /* nodeid: of the node itself */
-	FACT_ADDRESS,       /* words: an address of the node itself */
-	FACT_PEER,          /* nodeid, or words: the address; a node of the nodelist */
-	FACT_SYNC_MEMBERS,  /* list; number: of members */
-	FACT_RING,          /* nodeid, seq; list: members; left, joined: as against the ring before */
+	FACT_OWN_ID,       /* nodeid: of the node itself */
+	FACT_ADDRESS,      /* words: an address of the node itself */
+	FACT_PEER,         /* nodeid, or words: the address; a node of the nodelist */
+	FACT_SYNC_MEMBERS, /* list; number: of members */
+	FACT_RING, /* nodeid, seq; other: 2 for corosync 2; list: members; left, joined: as against the ring before */
 	FACT_FAILED,        /* list: left without a word */
 	FACT_MEMBERS,       /* list, as votequorum has told it; number: of members */
 	FACT_SYNCED,        /* services are synchronized */
@@ -32,11 +32,45 @@ enum fact_kind {
 	FACT_STOPPING,
 	FACT_STOPPED,
 	FACT_ENDED, /* with an error, words */
+	/* symptoms.c; `record` reads only FACT_FENCED of these */
+	FACT_LINK_DOWN,       /* nodeid: the peer, or 0 with corosync 2; number: the link */
+	FACT_LINK_UP,         /* the same */
+	FACT_PATH_MTU,        /* nodeid: the peer; other, number: the MTU before and after */
+	FACT_MTU_TROUBLE,     /* nodeid: the peer */
+	FACT_BAD_PACKET,      /* that cannot be decrypted or parsed */
+	FACT_REJECTED_PACKET, /* from an address that is not in the nodelist */
+	FACT_RETRANSMIT,
+	FACT_PROCESS_PAUSE, /* number: ms */
+	FACT_OLD_CONFIG,    /* number, other: the cluster's config_version, and the node's */
+	FACT_BAD_CONFIG,
+	FACT_NO_RING, /* not even with itself alone */
+	FACT_KILLED,
+	FACT_DEVICE_LOST,
+	FACT_MACHINE_BOOT,
+	FACT_SHUTDOWN, /* of the machine */
+	FACT_NIC_DOWN,
+	FACT_STALL, /* of the kernel */
+	FACT_BACKUP,
+	FACT_FENCE_PLANNED, /* name: the target */
+	FACT_FENCED,        /* name: the target; NULL: the node itself */
+	FACT_FENCE_FAILED,  /* name: the target */
+	FACT_SBD_UNHEALTHY,
+	FACT_SBD_RESET,
+	FACT_HA_LOCK_LOST, /* Proxmox VE's HA manager no longer feeds the watchdog */
+	FACT_WATCHDOG_EXPIRED,
+	FACT_PROXMOX, /* shows only that this is Proxmox VE */
+	FACT_KIND_COUNT
 };
 
 struct ids {
 	uint32_t count;
 	uint32_t *list; /* ascending */
+};
+
+struct log_time {         /* only with log_record.is_lenient */
+	const char *text; /* as the line has it; "": it has none, and counts as written just after the line before */
+	int32_t zone_ms;
+	bool has_year, has_zone;
 };
 
 struct fact {
@@ -45,6 +79,8 @@ struct fact {
 	const char *path;
 	uint32_t line;
 	const char *words; /* what the line says, fit to be shown */
+	const char *name;
+	struct log_time time;
 	uint32_t nodeid;
 	uint64_t seq;
 	uint32_t number, other;
@@ -56,6 +92,7 @@ struct fact {
 struct log_source {
 	const char *path, *host; /* host: "" where lines bear none */
 	uint32_t nodeid;         /* 0: not known yet */
+	uint32_t given_nodeid;   /* by ID=FILE */
 	uint32_t count, room;
 	struct fact *facts;
 	int64_t shift_ms; /* its clock was set back by so much, as at the end of summer time */
@@ -67,8 +104,14 @@ struct log_record {
 	struct log_source *sources;
 	bool has_year, has_zone; /* of all times so far */
 	bool any;                /* time was read */
+	/* For `diagnose`: symptoms are read too; times may be missing, out of order, or in several formats. */
+	bool is_lenient;
+	uint32_t lines_per_file; /* with that: so many of the latest lines that matter are kept */
+	uint64_t dropped_lines;
 };
 
+/* A copy in the record's memory that is fit to be shown, and not too long. */
+const char *record_printable(struct log_record *record, const char *text, size_t size);
 bool ids_have(const struct ids *ids, uint32_t id);
 /* Sorted in, once. */
 void ids_add(struct log_record *record, struct ids *ids, uint32_t id);

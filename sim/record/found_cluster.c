@@ -67,7 +67,8 @@ static void put_features(const struct lives_story *story, const struct members *
 {
 	const struct halves halves = quorate_halves(story, members);
 	const struct fact *waits = find_fact(members, FACT_WAITING);
-	bool two_node = halves.any && members->count == 2 && (waits || (halves.with_lowest && halves.without_lowest));
+	bool two_node = halves.any && members->count == 2 &&
+			(waits || find_fact(members, FACT_FENCED) || (halves.with_lowest && halves.without_lowest));
 	struct yaml yaml = {to, false};
 
 	yaml_open(&yaml, NULL, '{');

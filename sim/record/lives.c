@@ -292,8 +292,8 @@ static void leaves(struct members *members, struct member *member, const struct 
 		return;
 	}
 	back = comes_back(by, member->nodeid, ring);
-	if (back && back->seq % 4 == ring->seq % 4)
-		return;
+	if (back ? back->seq % 4 == ring->seq % 4 : ring->line && ring->list.count == 1 && ring->failed.count > 1)
+		return; /* it has not restarted; or this node was cut off, rather than all others crashing at once */
 	end_life(life, LIFE_CRASHED, ring_cause_ms(members, by, ring), ring,
 		 !ring->line ? "a tracker does not learn the reason: this may also be a clean stop or a partition"
 		 : back ? "no log shows a crash, but the ring sequence number shows a restart when the node returns"
@@ -395,6 +395,15 @@ static void live_by_others(struct members *members)
 
 /* ---- pauses ---- */
 
+/* Its next ring says that the others had gone on without it. */
+static bool was_left_behind(const struct member *member, const struct fact *pause)
+{
+	for (const struct fact *fact = pause; fact < member->facts + member->count; fact++)
+		if (fact->kind == FACT_RING)
+			return fact->left.count && fact->joined.count;
+	return false;
+}
+
 static void find_pauses(struct members *members, struct member *member)
 {
 	for (uint32_t i = 0; i < member->count; i++) {
@@ -404,7 +413,8 @@ static void find_pauses(struct members *members, struct member *member)
 		void *grown;
 
 		if (fact->kind != FACT_NOT_SCHEDULED || fact->number < PAUSE_MS ||
-		    !missed_in(members, member->nodeid, fact->ms - fact->number, fact->ms, &by))
+		    !(missed_in(members, member->nodeid, fact->ms - fact->number, fact->ms, &by) ||
+		      was_left_behind(member, fact)))
 			continue;
 		pause = one_more(members, member->pauses, &member->pause_count, &member->pause_room,
 				 sizeof *member->pauses, &grown);

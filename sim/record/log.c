@@ -1,19 +1,21 @@
 /*
- * A log is read line by line: a time, a host, "[SUBSYSTEM]", text. Lines of other programs are passed over.
+ * A log is read line by line: the lines that matter are kept, and then become facts of their hosts.
  */
 #include "sim/record/log.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/record/says.h"
-#include "sim/record/stamp.h"
-#include "sim/base/text_file.h"
+#include "sim/base/amount.h"
+#include "sim/record/log_entry.h"
+#include "sim/record/log_file.h"
+#include "sim/record/log_tail.h"
 #include "sim/scenario/file_kind.h"
 #include "sim/base/printable.h"
 
 #define YEAR_MS (366 * 86400000ll) /* between times without a year: the year they are put into is a leap year */
 #define MINUTE_MS 60000ll
+#define SCRATCH_MAX (1u << 20)
 #define HOUR_MS 3600000ll
 #define TIMES "that of corosync with 'timestamp: on', or of journalctl -u corosync -o short-iso-precise"
 
@@ -25,56 +27,19 @@ struct log {
 	int64_t years_ms;
 	bool any;        /* a line of corosync's was read */
 	const char *cut; /* what the first line says behind a time that is no whole one; NULL: it is whole */
+	bool is_conf;
+	struct log_tail tail;
+	struct log_record scratch; /* for the lists of lines that are only tried */
+	const char *host;          /* of the line before */
+	int64_t ms;                /* likewise */
 };
-
-struct log_entry {
-	char *tag;         /* where "[SUBSYSTEM]" stands */
-	char subsystem[8]; /* without blanks */
-	char *text;        /* after it */
-};
-
-/* "[TOTEM ] text": the first word in brackets that is one of corosync's. */
-static bool find_tag(char *line, struct log_entry *entry)
-{
-	for (char *open = strchr(line, '['); open; open = strchr(open + 1, '[')) {
-		size_t size = strcspn(open + 1, "] ");
-		const char *close = open + 1 + size;
-
-		close += strspn(close, " ");
-		if (*close != ']' || !size || size >= sizeof entry->subsystem)
-			continue;
-		memcpy(entry->subsystem, open + 1, size);
-		entry->subsystem[size] = 0;
-		if (!says_subsystem(entry->subsystem))
-			continue;
-		entry->tag = open;
-		entry->text = open + 1 + (close - open);
-		entry->text += strspn(entry->text, " ");
-		return true;
-	}
-	return false;
-}
-
-/* The word before " corosync": in corosync's own format "[PID] HOST corosync", in syslog's "HOST corosync[PID]:". */
-static const char *host_of(struct log *log, const char *from, const char *to)
-{
-	const char *name = NULL, *begin;
-
-	for (const char *at = from; at + 9 <= to; at++)
-		if (memcmp(at, " corosync", 9) == 0)
-			name = at;
-	if (!name)
-		return "";
-	for (begin = name; begin > from && begin[-1] != ' '; begin--)
-		;
-	return take_text(&log->record->reading, begin, (size_t)(name - begin));
-}
 
 static void check_form(struct log *log, const struct stamp *stamp)
 {
 	struct log_record *record = log->record;
 
-	if (record->any && (record->has_year != stamp->has_year || record->has_zone != stamp->has_zone))
+	if (!record->is_lenient && record->any &&
+	    (record->has_year != stamp->has_year || record->has_zone != stamp->has_zone))
 		mistake(&record->reading, (struct position){log->line, 0},
 			"expected the same time format in all logs, got a time %s after others; use one format, such "
 			"as %s",
@@ -133,122 +98,159 @@ static void add_log_fact(struct log *log, const char *line, const struct log_ent
 	struct log_source *source;
 	struct stamp stamp;
 
-	if (!stamp_read(line, (size_t)(entry->tag - line), &stamp)) {
+	if (!entry->tag && !log->any) /* fencing alone says nothing about the node's rings */
+		return;
+	if (!log_entry_stamp(line, entry, &stamp)) {
 		log->cut = quoted(&log->record->reading, entry->tag, strlen(entry->tag));
 		if (log->line == 1)
 			return;
 		no_time(log, log->line, log->cut);
 	}
 	fact->ms = time_of(log, &stamp);
-	fact->path = log->path;
-	fact->line = log->line;
 	if (!fact->words) {
 		printable(entry->text, strlen(entry->text), shown);
 		fact->words = take_text(&log->record->reading, shown, strlen(shown));
 	}
-	source = source_at(log, host_of(log, line + stamp.size, entry->tag), &fact->ms);
-	if (log->nodeid)
-		source->nodeid = log->nodeid;
+	source = source_at(log, log_entry_host(log->record, line + stamp.size, entry), &fact->ms);
+	source->given_nodeid = log->nodeid;
 	source_add(log->record, source, fact);
 	log->any = true;
 }
 
-static void read_line(struct log *log, char *line)
+/* A line without a time belongs to the host of the line before, unless it names one. */
+static void add_pasted_fact(struct log *log, const char *line, const struct log_entry *entry, struct fact *fact)
 {
-	struct fact fact = {0};
-	struct log_entry entry;
+	struct log_record *record = log->record;
+	struct log_source *source;
+	struct stamp stamp = {0};
+	bool has_time = log_entry_stamp(line, entry, &stamp);
+	const char *host = has_time || entry->tag ? log_entry_host(record, line + stamp.size, entry) : "";
 
-	if (!find_tag(line, &entry))
-		return;
-	says(log->record, entry.subsystem, entry.text, &fact);
-	if (fact.kind != FACT_NONE)
-		add_log_fact(log, line, &entry, &fact);
+	log->ms = fact->ms = has_time ? time_of(log, &stamp) : log->ms + 1;
+	log->host = has_time || *host || !log->host ? host : log->host;
+	fact->time = (struct log_time){record_printable(record, line + stamp.start, stamp.size - stamp.start),
+				       stamp.zone_ms, stamp.has_year, stamp.has_zone};
+	if (fact->kind != FACT_ADDRESS)
+		fact->words = record_printable(record, entry->text, strlen(entry->text));
+	source = record_source(record, log->path, log->host, false);
+	source->given_nodeid = log->nodeid;
+	source_add(record, source, fact);
+	log->any = true;
 }
 
-/* What is no text, in words; NULL: nothing is known against it. */
-static const char *not_text(const char *text, size_t size)
+static const char *check_start(void *ctx, const char *text, size_t size)
 {
-	static const struct {
-		const char *begin, *what;
-	} kinds[] = {
-		{"\x1f\x8b", "is compressed: unpack it with zcat first, or pipe that into 'votesim record -'"},
-		{"\xfd"
-		 "7zXZ",
-		 "is compressed: unpack it with xzcat first, or pipe that into 'votesim record -'"},
-		{"\x28\xb5\x2f\xfd",
-		 "is compressed: unpack it with zstdcat first, or pipe that into 'votesim record -'"},
-		{"BZh", "is compressed: unpack it with bzcat first, or pipe that into 'votesim record -'"},
-		{"LPKSHHRH", "is a binary journal: print it with journalctl --file"},
-		{"{ \"", "is JSON: use journalctl -o short-iso-precise instead"},
-		{"{\"", "is JSON: use journalctl -o short-iso-precise instead"},
-	};
+	struct log *log = ctx;
 
-	for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
-		if (size >= strlen(kinds[i].begin) && memcmp(text, kinds[i].begin, strlen(kinds[i].begin)) == 0)
-			return kinds[i].what;
+	log->is_conf = looks_like_corosync_conf(text, size);
 	return NULL;
+}
+
+/* Makes no mistake, so that the file is closed again. */
+static void keep_line(void *ctx, char *line)
+{
+	struct log *log = ctx;
+	struct log_entry entry;
+	struct stamp stamp;
+	struct fact fact;
+
+	log->line += log->line < UINT32_MAX;
+	if (log_entry_parse(&log->scratch, line, &entry, &fact) &&
+	    !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
+	      log_tail_is_flood(&log->tail, fact.kind, stamp.ms)))
+		log_tail_add(&log->tail, line, log->line);
+	if (log->scratch.reading.arena.total > SCRATCH_MAX) {
+		arena_free(log->scratch.reading.arena.blocks);
+		log->scratch.reading.arena = (struct arena){0};
+	}
+}
+
+static void add_kept_lines(void *ctx)
+{
+	struct log *log = ctx;
+	struct log_record *record = log->record;
+
+	if (log->tail.dropped && !record->is_lenient)
+		mistake(&record->reading, (struct position){0},
+			"has more than %u messages about the cluster: pass a part of it", LOG_MESSAGES_MAX);
+	record->dropped_lines += log->tail.dropped;
+	for (uint32_t i = 0; i < log->tail.count; i++) {
+		const struct kept_line *line = log_tail_line(&log->tail, i);
+		struct log_entry entry;
+		struct fact fact;
+
+		(void)log_entry_parse(record, line->text, &entry, &fact);
+		fact.path = log->path;
+		fact.line = log->line = line->number;
+		(record->is_lenient ? add_pasted_fact : add_log_fact)(log, line->text, &entry, &fact);
+	}
+}
+
+/* Reads `text`, or the file if that is NULL. Returns NULL, or why it cannot be read. */
+static const char *read_log(struct log *log, char *text, size_t size)
+{
+	const struct log_file_reader reader = {log, check_start, keep_line};
+	struct log_record *record = log->record;
+	const char *why;
+	bool is_added;
+
+	log->scratch = (struct log_record){.reading = record->reading, .is_lenient = record->is_lenient};
+	log->scratch.reading.arena = (struct arena){0};
+	log_tail_open(&log->tail, record->is_lenient ? record->lines_per_file : LOG_MESSAGES_MAX);
+	why = text ? log_text_read(text, size, &reader) : log_file_read(log->path, &reader);
+	arena_free(log->scratch.reading.arena.blocks);
+	is_added = why || attempt(&record->reading, add_kept_lines, log);
+	log_tail_close(&log->tail);
+	if (!is_added)
+		mistake_follows(&record->reading);
+	return why;
 }
 
 void log_parse(struct log_record *record, const char *path, uint32_t nodeid, char *text, size_t size)
 {
 	struct log log = {.record = record, .path = path, .nodeid = nodeid};
-	const char *why = not_text(text, size), *const before = record->reading.path;
-	const bool conf = looks_like_corosync_conf(text, size);
-	char *end = text + size;
+	const char *const before = record->reading.path, *why;
 
 	record->reading.path = path;
+	why = read_log(&log, text, size);
 	if (why)
 		mistake(&record->reading, (struct position){0}, "%s", why);
-	for (char *at = text + utf8_mark(text, size); at < end;) {
-		char *newline = memchr(at, '\n', (size_t)(end - at)), *stop = newline ? newline : end;
-
-		log.line++;
-		for (char *c = at; c < stop; c++)
-			if (*c == '\0')
-				*c = '?';
-		if (newline)
-			*newline = 0;
-		if (stop > at && stop[-1] == '\r')
-			stop[-1] = 0;
-		read_line(&log, at);
-		at = stop + 1;
-	}
 	if (!log.any && log.cut)
 		no_time(&log, 1, log.cut);
-	if (!log.any)
+	if (!log.any && (log.is_conf || !record->is_lenient))
 		mistake(&record->reading, (struct position){0}, "%s",
-			conf ? "is a corosync.conf, not a log: pass it as --conf FILE"
-			     : "contains no corosync messages about the cluster");
+			log.is_conf ? "is a corosync.conf, not a log: pass it as --conf FILE"
+				    : "contains no corosync messages about the cluster's membership; votesim "
+				      "diagnose explains others");
 	record->reading.path = before;
-}
-
-struct held_line { /* a file's text, which must not be lost at a mistake */
-	struct log_record *record;
-	const char *path;
-	uint32_t nodeid;
-	char *text;
-	size_t size;
-};
-
-static void parse_held(void *context)
-{
-	struct held_line *held = context;
-
-	log_parse(held->record, held->path, held->nodeid, held->text, held->size);
 }
 
 void log_read(struct log_record *record, const char *path, uint32_t nodeid)
 {
-	struct held_line held = {record, path, nodeid, NULL, 0};
-	const char *why;
-	bool read;
+	log_parse(record, path, nodeid, NULL, 0);
+	record->reading.path = path;
+}
+
+bool log_try(struct log_record *record, const char *path)
+{
+	struct log log = {.record = record, .path = path};
 
 	record->reading.path = path;
-	held.text = file_read(path, LOG_MAX, false, &held.size, &why);
-	if (!held.text)
-		mistake(&record->reading, (struct position){0}, "%s", why);
-	read = attempt(&record->reading, parse_held, &held);
-	free(held.text);
-	if (!read)
-		mistake_follows(&record->reading);
+	return read_log(&log, NULL, 0) == NULL;
+}
+
+void log_read_argument(struct log_record *record, const char *argument)
+{
+	const char *equals = strchr(argument, '=');
+	uint64_t nodeid = 0;
+
+	if (equals && strspn(argument, "0123456789") == (size_t)(equals - argument)) {
+		if (!parse_number(take_text(&record->reading, argument, (size_t)(equals - argument)), 1, UINT32_MAX,
+				  &nodeid)) {
+			record->reading.path = argument;
+			mistake(&record->reading, (struct position){0}, "a node id must be 1 to 4294967295");
+		}
+		argument = equals + 1;
+	}
+	log_read(record, argument, (uint32_t)nodeid);
 }

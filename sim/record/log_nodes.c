@@ -50,6 +50,11 @@ static void drop_id(struct ids *ids, uint32_t id)
 	ids->count = kept;
 }
 
+static bool names_a_peer(enum fact_kind kind)
+{
+	return kind == FACT_PEER || kind == FACT_LINK_DOWN || kind == FACT_LINK_UP || kind == FACT_PATH_MTU;
+}
+
 static struct ids candidates_of(struct log_record *record, const struct log_source *source)
 {
 	struct ids candidates = {0};
@@ -68,14 +73,44 @@ static struct ids candidates_of(struct log_record *record, const struct log_sour
 		any = true;
 	}
 	for (uint32_t i = 0; i < source->count; i++)
-		if (source->facts[i].kind == FACT_PEER && source->facts[i].nodeid)
+		if (names_a_peer(source->facts[i].kind) && source->facts[i].nodeid)
 			drop_id(&candidates, source->facts[i].nodeid);
 	return candidates;
 }
 
-static uint32_t told_id(const struct log_source *source, const struct known_node *known, uint32_t count)
+static bool shares_its_file(const struct log_record *record, const struct log_source *source)
 {
-	uint32_t id = source->nodeid ? source->nodeid : by_name(source, source->host, known, count);
+	for (uint32_t i = 0; i < record->count; i++)
+		if (strcmp(record->sources[i].path, source->path) == 0 &&
+		    strcmp(record->sources[i].host, source->host) != 0 && *record->sources[i].host && *source->host)
+			return true;
+	return false;
+}
+
+/* ID=FILE for a file with several hosts means the first one that may be that node, and is not known otherwise. */
+static bool use_given_id(struct log_record *record)
+{
+	for (uint32_t i = 0; i < record->count; i++) {
+		struct log_source *source = &record->sources[i];
+		struct ids candidates = source->nodeid ? (struct ids){0} : candidates_of(record, source);
+
+		for (uint32_t j = 0; j < record->count; j++)
+			drop_id(&candidates, record->sources[j].nodeid);
+		if (source->given_nodeid && ids_have(&candidates, source->given_nodeid)) {
+			source->nodeid = source->given_nodeid;
+			return true;
+		}
+	}
+	return false;
+}
+
+static uint32_t told_id(const struct log_record *record, const struct log_source *source,
+			const struct known_node *known, uint32_t count)
+{
+	uint32_t id = source->nodeid ? source->nodeid : shares_its_file(record, source) ? 0 : source->given_nodeid;
+
+	if (!id)
+		id = by_name(source, source->host, known, count);
 
 	for (uint32_t i = 0; !id && i < source->count; i++) {
 		const struct fact *fact = &source->facts[i];
@@ -121,12 +156,12 @@ static uint32_t id_of_host(const struct log_record *record, const struct log_sou
 }
 
 /* What the others are leaves less for those that are open. */
-static void name_sources(struct log_record *record, const struct known_node *known, uint32_t count)
+void sources_identify(struct log_record *record, const struct known_node *known, uint32_t count)
 {
 	bool more = true;
 
 	for (uint32_t i = 0; i < record->count; i++)
-		record->sources[i].nodeid = told_id(&record->sources[i], known, count);
+		record->sources[i].nodeid = told_id(record, &record->sources[i], known, count);
 	while (more) {
 		more = false;
 		for (uint32_t i = 0; i < record->count; i++) {
@@ -144,10 +179,16 @@ static void name_sources(struct log_record *record, const struct known_node *kno
 				more = true;
 			}
 		}
+		more = more || use_given_id(record);
 	}
 	for (uint32_t i = 0; i < record->count; i++)
 		if (!record->sources[i].nodeid)
 			record->sources[i].nodeid = id_of_host(record, &record->sources[i], false);
+}
+
+static void name_sources(struct log_record *record, const struct known_node *known, uint32_t count)
+{
+	sources_identify(record, known, count);
 	for (uint32_t i = 0; i < record->count; i++)
 		if (!record->sources[i].nodeid) {
 			struct ids candidates = candidates_of(record, &record->sources[i]);

@@ -47,6 +47,8 @@ struct known_node { /* of a corosync.conf */
 	const char *name; /* NULL: none */
 };
 
+/* Sets the nodeid of each source for which the logs or the configuration show it; after rings_finish(). */
+void sources_identify(struct log_record *record, const struct known_node *known, uint32_t count);
 /* Who said what. known: of the configuration, if there is one; mistakes when a log cannot be told apart or names a node
  * that is not known. */
 void members_make(struct members *members, struct log_record *record, const struct known_node *known,

@@ -122,6 +122,59 @@ static void take_lost(struct log_source *source)
 	}
 }
 
+/* corosync 2 logs the address of a ring's representative, which is its lowest member. */
+static void name_representatives(struct log_source *source)
+{
+	for (uint32_t i = 0; i < source->count; i++)
+		if (source->facts[i].kind == FACT_RING && !source->facts[i].nodeid && source->facts[i].list.count)
+			source->facts[i].nodeid = source->facts[i].list.list[0];
+}
+
+struct first_ring { /* of one run of the daemon */
+	const struct fact *ring;
+	bool is_quorate, stays_alone;
+	uint32_t end; /* the next start, or the end of the log */
+};
+
+static struct first_ring first_ring_from(const struct log_source *source, uint32_t boot)
+{
+	struct first_ring first = {.stays_alone = true};
+
+	for (first.end = boot + 1; first.end < source->count && source->facts[first.end].kind != FACT_BOOT;
+	     first.end++) {
+		const struct fact *fact = &source->facts[first.end];
+
+		first.ring = !first.ring && fact->kind == FACT_RING ? fact : first.ring;
+		first.stays_alone &= fact->kind != FACT_RING || fact->list.count == 1;
+		first.is_quorate |= first.stays_alone && fact->kind == FACT_QUORATE && fact->number;
+	}
+	return first;
+}
+
+/* A package starts corosync as a cluster of one, before anybody has configured it. */
+static void drop_default_configuration(struct log_source *source)
+{
+	uint32_t boot = 0;
+
+	while (boot < source->count && source->facts[boot].kind != FACT_BOOT && source->facts[boot].kind != FACT_RING)
+		boot++;
+	for (struct first_ring run = {.end = boot};
+	     run.end < source->count && source->facts[run.end].kind == FACT_BOOT;) {
+		struct first_ring next;
+
+		run = first_ring_from(source, run.end);
+		if (!run.ring || !run.stays_alone || !run.is_quorate || run.end == source->count)
+			return;
+		next = first_ring_from(source, run.end);
+		if (next.ring && (next.ring->nodeid != run.ring->nodeid || !next.is_quorate)) {
+			source->facts += run.end;
+			source->count -= run.end;
+			source->room -= run.end;
+			return;
+		}
+	}
+}
+
 void rings_finish(struct log_record *record, struct log_source *source)
 {
 	join_lists(record, source);
@@ -129,4 +182,6 @@ void rings_finish(struct log_record *record, struct log_source *source)
 	take_lost(source);
 	follow_forward(record, source);
 	follow_backward(record, source);
+	name_representatives(source);
+	drop_default_configuration(source);
 }

@@ -77,6 +77,19 @@ static void text_after(const struct log_line *line, const char *words, const cha
 	line->fact->words = take_text(&line->record->reading, at, strcspn(at, until));
 }
 
+/* "192.0.2.2:120)" of corosync 2, whose rings are named after an address. */
+static bool ring_address(const char *text, struct fact *fact)
+{
+	const size_t size = strcspn(text, ")");
+	const char *colon = memrchr(text, ':', size);
+
+	if (!text[size] || !colon || strcspn(text, ".:") == (size_t)(colon - text))
+		return false;
+	fact->seq = strtoull(colon + 1, NULL, 10);
+	fact->other = 2;
+	return true;
+}
+
 /* "ffffffa0.1d)": hexadecimal; before 3.0.3 "16:29)": decimal. */
 static bool ring_id(const char *text, struct fact *fact)
 {
@@ -94,7 +107,7 @@ static bool ring_id(const char *text, struct fact *fact)
 /* "A new membership (ffffffa0.1d) was formed. Members joined: 3 left: 2" */
 static void says_ring(const struct log_line *line, const char *at)
 {
-	if (!ring_id(at, line->fact))
+	if (!ring_address(at, line->fact) && !ring_id(at, line->fact))
 		return;
 	line->fact->kind = FACT_RING;
 	list_after(line, " joined:", &line->fact->joined);

@@ -30,6 +30,8 @@ static signed char at_first(const struct member *member)
 			return i ? -1 : 0;
 		if (member->facts[i].kind == FACT_QUORATE)
 			return !member->facts[i].number;
+		if (member->facts[i].kind == FACT_FENCED && member->facts[i].name) /* fencing needs quorum */
+			return 1;
 	}
 	return -1;
 }

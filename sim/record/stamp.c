@@ -97,7 +97,8 @@ static void zone(struct cursor *cursor, struct stamp *stamp)
 	if (!digits(&ahead, 2, 2, &hours) || (literal(&ahead, ':'), !digits(&ahead, 2, 2, &minutes)))
 		return;
 	stamp->has_zone = true;
-	stamp->ms -= (west ? -1 : 1) * (hours * 60 + minutes) * 60000;
+	stamp->zone_ms = (int32_t)((west ? -1 : 1) * (hours * 60 + minutes) * 60000);
+	stamp->ms -= stamp->zone_ms;
 	*cursor = ahead;
 }
 
@@ -166,7 +167,7 @@ static void priority(struct cursor *cursor)
 		cursor->at += 2;
 }
 
-/* "syslog.1:", as grep puts it before the lines of several files; blanks, as a quotation has them. */
+/* "syslog.1:", as grep puts it before the lines of several files; blanks and ">", as a quotation has them. */
 static void prefix(struct cursor *cursor)
 {
 	const char *at = cursor->at;
@@ -175,7 +176,7 @@ static void prefix(struct cursor *cursor)
 		at++;
 	if (at > cursor->at && at < cursor->end && *at == ':')
 		cursor->at = at + 1;
-	while (literal(cursor, ' '))
+	while (literal(cursor, ' ') || literal(cursor, '\t') || literal(cursor, '>'))
 		;
 }
 
@@ -199,12 +200,15 @@ static bool read_form(struct cursor *cursor, struct stamp *stamp)
 bool stamp_read(const char *text, size_t size, struct stamp *stamp)
 {
 	struct cursor cursor = {text, text + size};
+	size_t start = 0;
 
 	if (!read_form(&cursor, stamp)) {
 		prefix(&cursor);
+		start = (size_t)(cursor.at - text);
 		if (!read_form(&cursor, stamp))
 			return false;
 	}
+	stamp->start = start;
 	stamp->size = (size_t)(cursor.at - text);
 	return true;
 }

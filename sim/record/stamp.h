@@ -9,9 +9,11 @@
 struct stamp {
 	int64_t ms; /* since 1970, or since the first of January where the form has no year */
 	bool has_year;
-	bool has_zone;  /* ms is UTC; else it is what the clock on the wall showed */
-	unsigned month; /* 1 to 12; 0: the form has none */
-	size_t size;    /* bytes that it takes */
+	bool has_zone;   /* ms is UTC; else it is what the clock on the wall showed */
+	int32_t zone_ms; /* what was subtracted for that */
+	size_t start;    /* bytes before it */
+	unsigned month;  /* 1 to 12; 0: the form has none */
+	size_t size;     /* bytes that it takes */
 };
 
 /*

@@ -1,0 +1,513 @@
+/* Why nodes left the membership. A ring shows who left; only a node's own log can show why. */
+#include "sim/record/diagnose/incident.h"
+
+#define STOP_MS (30 * SECOND_MS)  /* from the start of a clean stop to the ring without the node */
+#define RESET_MS (2 * MINUTE_MS)  /* from the decision to reset a node until it is gone */
+#define FENCE_MS (10 * MINUTE_MS) /* from the ring until fencing has ended */
+#define SLACK_MS (2 * SECOND_MS)
+#define RECENT_INCIDENTS 64u
+#define KINDS_ALIVE (KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_LINK_DOWN))
+#define KINDS_START (KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT))
+#define KINDS_RESET (KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET))
+
+struct departure {
+	struct diagnosis *diagnosis;
+	const struct log_timeline *timeline;
+	struct log_event *ring;
+	struct log_event *token; /* the first message that the token is missing; NULL: there is none */
+	int64_t begin_ms;        /* when the trouble began */
+	struct ids stayed;       /* with the node that logged the ring */
+	bool is_clean;           /* those that left said so */
+};
+
+static struct log_event *first_of(const struct departure *departure, uint64_t kinds, const struct log_node *node,
+				  int64_t from_ms, int64_t to_ms)
+{
+	return timeline_first(departure->timeline, (struct event_query){kinds, node, from_ms, to_ms});
+}
+
+static const char *label(const struct departure *departure, const struct log_node *node)
+{
+	return timeline_label(departure->timeline, node);
+}
+
+static struct departure departure_at(struct diagnosis *diagnosis, struct log_event *ring)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	int64_t change_ms = (int64_t)timeline->token_ms + timeline->consensus_ms;
+	const struct log_event *before =
+		timeline_last(timeline, (struct event_query){KIND(FACT_RING), ring->node, -NO_TIME, ring->ms - 1});
+	int64_t from_ms = ring->ms - 2 * change_ms - SLACK_MS;
+	struct departure departure = {.diagnosis = diagnosis, .timeline = timeline, .ring = ring};
+	const struct fact *fact = ring->fact;
+
+	departure.token = first_of(&departure, KINDS_TOKEN, ring->node,
+				   before && before->ms > from_ms ? before->ms : from_ms, ring->ms);
+	departure.is_clean = !fact->failed.count && !departure.token;
+	departure.begin_ms = departure.token ? token_last_seen_ms(timeline, departure.token)
+					     : ring->ms - (departure.is_clean ? 0 : change_ms);
+	for (uint32_t i = 0; i < fact->list.count; i++)
+		if (!ids_have(&fact->joined, fact->list.list[i]))
+			ids_add(timeline->record, &departure.stayed, fact->list.list[i]);
+	return departure;
+}
+
+/* ---- what a node's own log shows ---- */
+
+static struct log_event *find_start(const struct departure *departure, const struct log_node *node, int64_t to_ms)
+{
+	return first_of(departure, KINDS_START, node, departure->begin_ms - SECOND_MS, to_ms);
+}
+
+/* It noticed the trouble too, so it was running. */
+static struct log_event *find_sign_of_life(const struct departure *departure, const struct log_node *node)
+{
+	struct log_event *sign =
+		first_of(departure, KINDS_ALIVE, node, departure->begin_ms + 1, departure->ring->ms + SLACK_MS);
+
+	return sign && !find_start(departure, node, sign->ms) ? sign : NULL;
+}
+
+/* The last event of these kinds shortly before the departure, unless the node has started again since. */
+static struct log_event *find_end(const struct departure *departure, const struct log_node *node, uint64_t kinds,
+				  int64_t within_ms)
+{
+	struct log_event *end =
+		timeline_last(departure->timeline, (struct event_query){kinds, node, departure->begin_ms - within_ms,
+									departure->ring->ms + SLACK_MS});
+	const struct log_event *start =
+		end ? first_of(departure, KINDS_START, node, end->ms + 1, departure->begin_ms) : NULL;
+
+	return start ? NULL : end;
+}
+
+static bool explain_by_own_end(const struct departure *departure, struct incident *incident,
+			       const struct log_node *node)
+{
+	struct diagnosis *diagnosis = departure->diagnosis;
+	struct log_event *end;
+
+	if ((end = find_end(departure, node, KINDS_RESET, RESET_MS)) && !find_sign_of_life(departure, node)) {
+		incident_conclude(diagnosis, incident, CAUSE_WATCHDOG, CONFIDENCE_CERTAIN,
+				  "%s reset itself through %s", label(departure, node),
+				  end->fact->kind == FACT_SBD_RESET ? "sbd" : "its watchdog");
+	} else if ((end = find_end(departure, node, KIND(FACT_KILLED), SLACK_MS)) &&
+		   end->ms < departure->begin_ms + departure->timeline->token_ms) {
+		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN,
+				  "corosync on %s was killed, or crashed", label(departure, node));
+	} else if ((end = find_end(departure, node, KIND(FACT_ENDED), SLACK_MS))) {
+		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN,
+				  "corosync on %s exited with an error", label(departure, node));
+	} else if ((end = find_end(departure, node, KIND(FACT_STOPPING) | KIND(FACT_STOPPED) | KIND(FACT_SHUTDOWN),
+				   STOP_MS)) &&
+		   (departure->is_clean || end->ms < departure->begin_ms + departure->timeline->token_ms)) {
+		incident_conclude(diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_CERTAIN,
+				  "corosync on %s was stopped%s", label(departure, node),
+				  departure->is_clean ? " cleanly" : ", and its leave message did not arrive");
+	} else {
+		return false;
+	}
+	incident_cite(incident, end);
+	return true;
+}
+
+static bool is_fence_of(const struct departure *departure, const struct log_event *fence, const struct log_node *node)
+{
+	const struct log_node *target =
+		fence->fact->name ? timeline_node_named(departure->timeline, fence->fact->name) : fence->node;
+
+	return target ? target == node : !node->name && departure->ring->fact->left.count == 1;
+}
+
+static bool explain_by_fencing(const struct departure *departure, struct incident *incident,
+			       const struct log_node *node)
+{
+	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
+					  departure->begin_ms - RESET_MS, departure->begin_ms + SECOND_MS};
+
+	EACH_EVENT(departure->timeline, fence, query)
+	{
+		if (fence->is_explained || !is_fence_of(departure, fence, node))
+			continue;
+		incident_cite(incident, fence);
+		incident_conclude(departure->diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
+				  "%s was fenced while it was still a member, so corosync is not the cause",
+				  label(departure, node));
+		incident->doubt =
+			"The scheduler's messages on the node that was Pacemaker's DC give the reason, such as a "
+			"resource that failed to stop.";
+		return true;
+	}
+	return false;
+}
+
+/* A ring's sequence number grows by 4, and by one more at the start of a corosync 3. */
+static bool has_restarted(const struct departure *departure, const struct log_event *back)
+{
+	const struct log_event *before =
+		back != departure->ring
+			? departure->ring
+			: timeline_last(departure->timeline,
+					(struct event_query){KIND(FACT_RING), back->node, -NO_TIME, back->ms - 1});
+
+	return before && back->fact->seq % 4 != before->fact->seq % 4;
+}
+
+static void explain_by_silence(const struct departure *departure, struct incident *incident,
+			       const struct log_node *node, const struct log_event *back)
+{
+	struct diagnosis *diagnosis = departure->diagnosis;
+	struct log_event *start = find_start(departure, node, back ? back->ms : NO_TIME);
+	const char *who = label(departure, node);
+
+	if (start) {
+		incident_cite(incident, start);
+		incident_conclude(
+			diagnosis, incident, CAUSE_CRASH, CONFIDENCE_LIKELY,
+			start->fact->kind == FACT_BOOT
+				? "%s crashed: corosync started again without having been stopped"
+				: "%s crashed, lost power or was reset: it booted without having been shut down",
+			who);
+		incident->doubt = diagnosis_text(diagnosis,
+						 "If it was fenced, its last lines may be lost, and the first cause "
+						 "may be another. On %s, journalctl -b -1 -e and the event log of "
+						 "its BMC or hypervisor would settle it.",
+						 who);
+	} else if (back && node->first_ms < departure->begin_ms && node->last_ms >= back->ms - SLACK_MS) {
+		incident->duration_ms = outage_duration_ms(departure->timeline, departure->begin_ms, back->ms);
+		incident_conclude(diagnosis, incident, CAUSE_PAUSE, CONFIDENCE_LIKELY,
+				  "%s stood still: it logged nothing while it was away, and did not restart", who);
+		incident->doubt =
+			"A suspended virtual machine behaves so. The hypervisor's task log would settle it.";
+	} else if (back && has_restarted(departure, back)) {
+		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_GUESS,
+				  "%s stopped answering, and had restarted when it came back", who);
+		incident->doubt = diagnosis_text(
+			diagnosis,
+			"It may have crashed, or have been cut off and then fenced or reset. "
+			"The journal of %s from before its restart (journalctl -b -1) would settle it.",
+			who);
+	} else if (back) {
+		incident->duration_ms = outage_duration_ms(departure->timeline, departure->begin_ms, back->ms);
+		incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_GUESS,
+				  "%s did not answer for a while: it was cut off or paused", who);
+		incident->doubt =
+			diagnosis_text(diagnosis,
+				       "The log of %s would settle it: \"was not scheduled\" means a pause, "
+				       "links that go down mean the network, and \"starting up\" means a crash.",
+				       who);
+	} else if (node->first_ms < departure->begin_ms && node->last_ms <= departure->ring->ms) {
+		incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_GUESS,
+				  "%s stopped answering, and its log ends there: it crashed or hung", who);
+		incident->doubt = diagnosis_text(
+			diagnosis,
+			"If the log of %s is incomplete, it may have been cut off. The rest of it would settle that.",
+			who);
+	} else {
+		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
+				  "%s stopped answering: it crashed, hung or was cut off", who);
+		incident->doubt = diagnosis_text(
+			diagnosis, "These logs cannot tell which. The log of %s for that time would settle it.", who);
+	}
+}
+
+/* ---- the network ---- */
+
+static void explain_by_network(const struct departure *departure, struct incident *incident,
+			       const struct log_node *node, bool has_both_sides)
+{
+	struct diagnosis *diagnosis = departure->diagnosis;
+	const struct log_timeline *timeline = departure->timeline;
+	const char *who =
+		incident->nodes.count ? timeline_labels(timeline, &incident->nodes) : label(departure, node);
+	bool has_card = cite_network_card(diagnosis, incident, node, departure->ring->ms),
+	     is_half = 2 * incident->nodes.count == timeline->cluster_size;
+
+	if (!has_card && explain_by_bad_path(diagnosis, incident, departure->begin_ms + timeline->token_ms)) {
+		incident->summary = diagnosis_text(diagnosis, "%s lost contact with the others because %s", who,
+						   incident->summary);
+		return;
+	}
+	incident->duration_ms = outage_duration_ms(timeline, departure->begin_ms, incident->end_ms);
+	incident_cite(incident, first_of(departure, KIND(FACT_LINK_DOWN), node, departure->begin_ms - SECOND_MS,
+					 departure->ring->ms));
+	incident_conclude(diagnosis, incident, CAUSE_NETWORK,
+			  has_card || has_both_sides ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY,
+			  "%s kept running, but %s cut off from the other %s%s%s%s", who,
+			  incident->nodes.count > 1 ? "were" : "was",
+			  timeline->cluster_size - incident->nodes.count > 1 ? "nodes" : "node",
+			  incident->duration_ms ? " for about " : "",
+			  incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "",
+			  has_card ? ": all links went down after its own network card failed" : "");
+	if (has_card)
+		return;
+	if (!has_both_sides)
+		incident->doubt = "All the other nodes may instead have failed at once. The log of any of them would "
+				  "settle it.";
+	else
+		incident->doubt =
+			diagnosis_text(diagnosis,
+				       "The logs do not show which part of the network failed%s. The kernel's "
+				       "messages (journalctl -k) and the switch's log would.",
+				       is_half ? ", or on which side" : "");
+}
+
+/* ---- effects ---- */
+
+/* True: it was fenced. */
+static bool note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node)
+{
+	const struct event_query query = {
+		KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED), NULL, departure->begin_ms,
+		incident->end_ms < departure->ring->ms + FENCE_MS ? incident->end_ms + SLACK_MS
+								  : departure->ring->ms + FENCE_MS};
+	const struct log_event *last = NULL;
+
+	EACH_EVENT(departure->timeline, fence, query)
+	{
+		if (!is_fence_of(departure, fence, node))
+			continue;
+		node->name = node->name ? node->name : fence->fact->name;
+		fence->is_explained = true;
+		if (last && (last->fact->kind == FACT_FENCED || last->fact->kind == fence->fact->kind))
+			continue;
+		last = fence;
+		incident_cite(incident, fence);
+	}
+	if (last)
+		incident_note(departure->diagnosis, &incident->effects,
+			      last->fact->kind == FACT_FENCED ? "%s was fenced."
+			      : last->fact->kind == FACT_FENCE_FAILED
+				      ? "Fencing %s failed, so its services could not start elsewhere."
+				      : "%s was to be fenced; the logs do not show the result.",
+			      label(departure, node));
+	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 && last->node != node &&
+	    !incident->cost_quorum)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "%s kept quorum alone and fenced its peer, so two_node or a quorum device is on.",
+			      label(departure, last->node));
+	return last && last->fact->kind == FACT_FENCED;
+}
+
+static void note_quorum(const struct departure *departure, struct incident *incident)
+{
+	const struct event_query query = {KIND(FACT_QUORATE), NULL, departure->ring->ms - SECOND_MS,
+					  departure->ring->ms + 30 * SECOND_MS};
+	struct ids lost = {0};
+
+	EACH_EVENT(departure->timeline, change, query)
+	{
+		if (change->fact->number || change->ms > incident->end_ms)
+			continue;
+		if (!lost.count)
+			incident_cite(incident, change);
+		if (!change->node->nodeid)
+			continue;
+		ids_add(departure->timeline->record, &lost, change->node->nodeid);
+		incident->cost_quorum |= !ids_have(&incident->nodes, change->node->nodeid);
+	}
+	if (lost.count)
+		incident_note(departure->diagnosis, &incident->effects, "%s lost quorum.",
+			      timeline_labels(departure->timeline, &lost));
+}
+
+static void note_absence(const struct departure *departure, struct incident *incident, const struct log_event *back)
+{
+	const struct log_timeline *timeline = departure->timeline;
+
+	if (back == departure->ring)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "It dropped out of the membership, and rejoined.");
+	else if (!back)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "It left the membership, and is not back when the logs end.");
+	else if (timeline->lacks_times)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "It left the membership, and rejoined later.");
+	else
+		incident_note(departure->diagnosis, &incident->effects,
+			      "It left the membership, and rejoined %s later.",
+			      timeline_duration(timeline, back->ms - departure->ring->ms));
+}
+
+/* What the other logs say about the same absence is no incident of its own. */
+static void explain_absence(const struct departure *departure, const struct incident *incident,
+			    const struct log_node *node)
+{
+	const struct log_timeline *timeline = departure->timeline;
+	int64_t end_ms = incident->end_ms == NO_TIME ? NO_TIME : incident->end_ms + SLACK_MS;
+	const struct event_query links = {KINDS_LINK, NULL, departure->begin_ms - SLACK_MS,
+					  end_ms == NO_TIME ? end_ms : end_ms + timeline->token_ms};
+
+	timeline_explain(timeline, (struct event_query){KINDS_TOKEN | KIND(FACT_RETRANSMIT), NULL,
+							departure->begin_ms, departure->ring->ms + SECOND_MS});
+	timeline_explain(timeline, (struct event_query){KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_PROCESS_PAUSE),
+							node, departure->begin_ms, end_ms});
+	EACH_EVENT(timeline, link, links)
+	link->is_explained |= link->node == node || ids_have(&incident->nodes, link->node->nodeid) ||
+			      ids_have(&incident->nodes, link->fact->nodeid);
+}
+
+/* ---- one ring ---- */
+
+/* The first ring of the observer in which the two sides are together again. */
+static struct log_event *find_return(const struct departure *departure, uint32_t nodeid)
+{
+	const struct event_query query = {KIND(FACT_RING), departure->ring->node, departure->ring->ms, NO_TIME};
+
+	EACH_EVENT(departure->timeline, ring, query)
+	if (ring >= departure->ring && ids_have(&ring->fact->joined, nodeid))
+		return ring;
+	return NULL;
+}
+
+static bool is_covered(const struct departure *departure, uint32_t nodeid)
+{
+	const struct incident *incident = departure->diagnosis->latest;
+
+	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next)
+		if (incident->was_dropped && ids_have(&incident->nodes, nodeid) &&
+		    incident->begin_ms <= departure->ring->ms + SLACK_MS &&
+		    departure->ring->ms <= (incident->end_ms == NO_TIME ? incident->event->ms + STOP_MS
+									: incident->end_ms + SECOND_MS) &&
+		    (incident->end_ms == NO_TIME || departure->begin_ms < incident->end_ms - SECOND_MS ||
+		     departure->is_clean))
+			return true;
+	return false;
+}
+
+static struct incident *open_departure(const struct departure *departure, const struct log_event *back)
+{
+	struct incident *incident = incident_open(departure->diagnosis, departure->ring);
+
+	incident->begin_ms = departure->begin_ms;
+	incident->end_ms = back ? back->ms : NO_TIME;
+	incident->was_dropped = true;
+	incident_cite(incident, departure->token);
+	incident_cite(incident, departure->ring);
+	return incident;
+}
+
+/* Those of the nodes that left which then formed a ring with this one. */
+static void add_companions(const struct departure *departure, struct incident *incident, const struct log_node *node)
+{
+	const struct log_event *ring =
+		first_of(departure, KIND(FACT_RING), node, departure->begin_ms + 1, departure->ring->ms + SLACK_MS);
+
+	for (uint32_t i = 0; ring && i < ring->fact->list.count; i++)
+		if (ids_have(&departure->ring->fact->left, ring->fact->list.list[i]) &&
+		    !ids_have(&ring->fact->joined, ring->fact->list.list[i]))
+			incident_add_node(departure->diagnosis, incident,
+					  timeline_node(departure->timeline, ring->fact->list.list[i]));
+}
+
+static void explain_other_node(const struct departure *departure, struct log_node *node)
+{
+	struct log_event *back = find_return(departure, node->nodeid), *sign = find_sign_of_life(departure, node);
+	struct incident *incident = open_departure(departure, back);
+	bool was_fenced;
+
+	incident_add_node(departure->diagnosis, incident, node);
+	note_quorum(departure, incident);
+	was_fenced = !explain_by_fencing(departure, incident, node) && note_fencing(departure, incident, node);
+	if (incident->summary || explain_by_own_end(departure, incident, node) ||
+	    (!departure->is_clean && explain_by_pause(departure->diagnosis, incident, node, departure->ring->ms))) {
+		/* its own log shows the cause */
+	} else if (departure->is_clean && back != departure->ring) {
+		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_LIKELY,
+				  "%s left cleanly: its corosync was stopped", label(departure, node));
+		incident->doubt =
+			diagnosis_text(departure->diagnosis, "The log of %s would show by whom, or by what error.",
+				       label(departure, node));
+	} else if (sign) {
+		add_companions(departure, incident, node);
+		incident_cite(incident, sign);
+		explain_by_network(departure, incident, node, true);
+	} else {
+		explain_by_silence(departure, incident, node, back);
+	}
+	if (was_fenced)
+		incident->summary = diagnosis_text(departure->diagnosis, "%s; then it was fenced", incident->summary);
+	note_absence(departure, incident, back);
+	explain_absence(departure, incident, node);
+}
+
+static void explain_own_side(const struct departure *departure)
+{
+	const struct ids *left = &departure->ring->fact->left;
+	struct log_node *node = departure->ring->node;
+	struct log_event *back = find_return(departure, left->list[0]);
+	struct incident *incident = open_departure(departure, back);
+	bool has_both_sides = false;
+
+	for (uint32_t i = 0; i < left->count; i++)
+		has_both_sides |=
+			find_sign_of_life(departure, timeline_node(departure->timeline, left->list[i])) != NULL;
+	if (!explain_by_pause(departure->diagnosis, incident, node, departure->ring->ms)) {
+		for (uint32_t i = 0; i < departure->stayed.count; i++)
+			incident_add_node(departure->diagnosis, incident,
+					  timeline_node(departure->timeline, departure->stayed.list[i]));
+		incident_add_node(departure->diagnosis, incident, node);
+		explain_by_network(departure, incident, node, has_both_sides);
+	}
+	note_quorum(departure, incident);
+	(void)note_fencing(departure, incident, node);
+	note_absence(departure, incident, back);
+	explain_absence(departure, incident, node);
+}
+
+static bool shows_own_failure(const struct departure *departure, const struct log_node *node)
+{
+	int64_t begin_ms = departure->begin_ms;
+
+	return node->first_ms < begin_ms && !find_sign_of_life(departure, node) &&
+	       (find_start(departure, node, NO_TIME) || node->last_ms <= departure->ring->ms ||
+		first_of(departure, KINDS_PAUSE, node, begin_ms, NO_TIME));
+}
+
+/* One node that loses all others is more likely the one in trouble than they all are, unless their logs say otherwise. */
+static bool is_own_side_in_trouble(const struct departure *departure)
+{
+	const struct log_event *ring = departure->ring;
+	uint32_t stayed = departure->stayed.count ? departure->stayed.count : 1;
+	const struct log_event *pause =
+		first_of(departure, KIND(FACT_NOT_SCHEDULED), ring->node, departure->begin_ms, ring->ms);
+
+	if (departure->is_clean)
+		return false;
+	if (stayed == 1 && (pause || first_of(departure, KIND(FACT_NIC_DOWN), ring->node,
+					      departure->begin_ms - 5 * SECOND_MS, ring->ms)))
+		return true;
+	for (uint32_t i = 0; i < ring->fact->left.count; i++)
+		if (shows_own_failure(departure, timeline_node(departure->timeline, ring->fact->left.list[i])))
+			return false;
+	return stayed < ring->fact->left.count && (departure->stayed.count || ring->fact->list.count);
+}
+
+static void explain_ring(struct diagnosis *diagnosis, struct log_event *ring)
+{
+	const struct departure departure = departure_at(diagnosis, ring);
+	const struct ids *left = &ring->fact->left;
+
+	if (is_own_side_in_trouble(&departure)) {
+		if (!is_covered(&departure, ring->node->nodeid))
+			explain_own_side(&departure);
+	} else if (!is_covered(&departure, ring->node->nodeid) || departure.is_clean) {
+		for (uint32_t i = 0; i < left->count; i++)
+			if (!is_covered(&departure, left->list[i]))
+				explain_other_node(&departure, timeline_node(&diagnosis->timeline, left->list[i]));
+	}
+	ring->is_explained = true;
+	timeline_explain(&diagnosis->timeline,
+			 (struct event_query){KINDS_TOKEN, ring->node, departure.begin_ms, ring->ms});
+}
+
+void find_departures(struct diagnosis *diagnosis)
+{
+	for (uint32_t i = 0; i < diagnosis->timeline.count; i++) {
+		struct log_event *event = &diagnosis->timeline.events[i];
+
+		if (event->fact->kind == FACT_RING && event->fact->left.count && !event->is_explained)
+			explain_ring(diagnosis, event);
+	}
+}

@@ -1,0 +1,177 @@
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/record/diagnose/diagnosis_report.h"
+
+#define INCIDENTS_SHOWN_MAX 30u
+
+static const char *const confidence_words[] = {
+	[CONFIDENCE_GUESS] = "a guess", [CONFIDENCE_LIKELY] = "likely", [CONFIDENCE_CERTAIN] = "the logs show it"};
+
+static const char *time_of_event(struct diagnosis *diagnosis, const struct log_event *event)
+{
+	return *event->fact->time.text ? event->fact->time.text
+				       : diagnosis_text(diagnosis, "line %u", event->fact->line);
+}
+
+static const char *plain_path(struct diagnosis *diagnosis, const char *path)
+{
+	return record_printable(diagnosis->timeline.record, path, strlen(path));
+}
+
+static enum doc_style style_of(const struct incident *incident)
+{
+	return incident->cause == CAUSE_CLEAN_STOP && !incident->cost_quorum ? DOC_PLAIN
+	       : incident->was_dropped                                       ? DOC_BAD
+									     : DOC_WARNING;
+}
+
+static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *first)
+{
+	struct doc_node *section = doc_section(doc, NULL, "In short");
+	uint32_t number = 1;
+
+	if (!first)
+		doc_paragraph(
+			section, DOC_GOOD,
+			"These logs show no trouble that votesim knows: no node left, and no token or link was lost. "
+			"If something did go wrong, pass the whole journal of each node for that time.");
+	if (first != diagnosis->first)
+		doc_paragraph(section, DOC_PLAIN, "These are the last %u of %u incidents; --format json has all.",
+			      INCIDENTS_SHOWN_MAX, diagnosis->count);
+	for (const struct incident *incident = first; incident; incident = incident->next)
+		doc_numbered(section, style_of(incident), number++, "%s: %s%s%s.",
+			     time_of_event(diagnosis, incident->event), incident->summary,
+			     incident->repeats
+				     ? diagnosis_text(diagnosis, " (%u such incidents)", incident->repeats + 1)
+				     : "",
+			     incident->confidence == CONFIDENCE_CERTAIN
+				     ? ""
+				     : diagnosis_text(diagnosis, " (%s)", confidence_words[incident->confidence]));
+}
+
+static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, uint32_t entries_max)
+{
+	const struct timeline_entries entries = timeline_entries_of(diagnosis);
+	uint32_t first = entries.count > entries_max ? entries.count - entries_max : 0, width = 0;
+	struct doc_node *section = doc_section(doc, NULL, "Timeline");
+
+	if (first)
+		doc_paragraph(section, DOC_PLAIN, "The last %u of %u entries; --format json has all.", entries_max,
+			      entries.count);
+	for (uint32_t i = first; i < entries.count; i++) {
+		uint32_t own = doc_width(time_of_event(diagnosis, entries.list[i].event)) + 2;
+
+		width = own > width ? own : width;
+	}
+	for (uint32_t i = first; i < entries.count; i++) {
+		const struct timeline_entry *entry = &entries.list[i];
+
+		doc_row(doc_table(section, width, 0, 0), DOC_PLAIN, time_of_event(diagnosis, entry->event),
+			entry->repeats ? diagnosis_text(diagnosis, "%s (repeatedly)", entry->text) : entry->text,
+			NULL);
+	}
+}
+
+static void add_evidence(struct doc_node *section, struct diagnosis *diagnosis, const struct incident *incident)
+{
+	doc_paragraph(section, DOC_BOLD, "Evidence");
+	for (uint32_t i = 0; i < incident->evidence_count; i++) {
+		const struct log_event *event = incident->evidence[i];
+		const struct fact *fact = event->fact;
+
+		doc_command(section, 0,
+			    diagnosis_text(diagnosis, "%s:%u: %s%s%s%s%s", plain_path(diagnosis, fact->path),
+					   fact->line, fact->time.text, *fact->time.text ? " " : "",
+					   event->node->name ? event->node->name : "", event->node->name ? ": " : "",
+					   fact->words));
+	}
+}
+
+static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *incident,
+			 uint32_t number)
+{
+	struct doc_node *section =
+		doc_section(doc, NULL, "Incident %u, %s", number, time_of_event(diagnosis, incident->event));
+
+	doc_paragraph(section, style_of(incident), "Cause (%s): %s.", confidence_words[incident->confidence],
+		      incident->summary);
+	if (incident->repeats)
+		doc_paragraph(section, DOC_PLAIN, "This happened %u times, last at %s.%s", incident->repeats + 1,
+			      time_of_event(diagnosis, incident->last),
+			      incident->duration_ms ? " The longest is shown." : "");
+	for (uint32_t i = 0; i < incident->effects.count; i++)
+		doc_item(section, DOC_PLAIN, "-", "%s", incident->effects.texts[i]);
+	add_evidence(section, diagnosis, incident);
+	if (incident->doubt)
+		doc_paragraph(section, DOC_PLAIN, "Still open: %s", incident->doubt);
+	if (incident->remedy)
+		doc_paragraph(section, DOC_ADVICE, "To repair it: %s", incident->remedy);
+	if (incident->advice.count)
+		doc_paragraph(section, DOC_BOLD, "What would have prevented it (simulated)");
+	for (uint32_t i = 0; i < incident->advice.count; i++)
+		doc_item(section, DOC_ADVICE, "-", "%s", incident->advice.texts[i]);
+}
+
+static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident_notes *remarks)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct doc_node *section = doc_section(doc, NULL, "What was read");
+	struct ids without_log = {0};
+
+	for (uint32_t i = 0; i < timeline->node_count; i++) {
+		const struct log_node *node = &timeline->nodes[i];
+
+		if (!node->path)
+			ids_add(timeline->record, &without_log, node->nodeid);
+		else
+			doc_item(section, DOC_PLAIN, "-", "The log of %s, in %s.%s%s", timeline_label(timeline, node),
+				 plain_path(diagnosis, node->path),
+				 node->nodeid ? ""
+					      : " It does not show its node id: pass --conf FILE, or write ID=LOG.",
+				 node->clock_ms
+					 ? diagnosis_text(diagnosis,
+							  " Its clock is %s %s; the order of events allows for that.",
+							  timeline_duration(timeline, llabs(node->clock_ms)),
+							  node->clock_ms > 0 ? "behind" : "ahead")
+					 : "");
+	}
+	if (without_log.count)
+		doc_item(section, DOC_PLAIN, "-", "No log of %s.", timeline_labels(timeline, &without_log));
+	if (timeline->is_corosync2)
+		doc_item(section, DOC_PLAIN, "-", "These are logs of corosync 2.");
+	if (timeline->lacks_times)
+		doc_item(section, DOC_WARNING, "-", "Some lines have no time, so only their order is known.");
+	for (uint32_t i = 0; i < remarks->count; i++)
+		doc_item(section, DOC_WARNING, "-", "%s", remarks->texts[i]);
+}
+
+struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct incident_notes *remarks,
+				    uint32_t entries_max)
+{
+	struct doc_node *doc = doc_create("%s", "");
+	const struct incident *first = diagnosis->first;
+	uint32_t number = 1;
+
+	for (uint32_t count = diagnosis->count; count > INCIDENTS_SHOWN_MAX; count--)
+		first = first->next;
+	add_summary(doc, diagnosis, first);
+	add_timeline(doc, diagnosis, entries_max);
+	for (const struct incident *incident = first; incident; incident = incident->next)
+		add_incident(doc, diagnosis, incident, number++);
+	add_input(doc, diagnosis, remarks);
+	return doc;
+}
+
+void diagnosis_write_html(const struct doc_node *doc, FILE *to)
+{
+	doc_html_begin("What happened to the cluster", false, to);
+	fputs("<header>\n<p class=\"soft\">Diagnosis from logs</p>\n<h1>What happened to the "
+	      "cluster</h1>\n</header>\n<main>\n",
+	      to);
+	doc_write_html(doc, 0, to);
+	fputs("</main>\n<footer><p>Generated by votesim diagnose. This report contains host names and lines of the "
+	      "logs.</p></footer>\n",
+	      to);
+	doc_html_end(to);
+}

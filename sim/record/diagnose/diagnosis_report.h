@@ -1,0 +1,28 @@
+/* A diagnosis as a document for the terminal or a browser, and as JSON. */
+#ifndef SIM_RECORD_DIAGNOSE_DIAGNOSIS_REPORT_H
+#define SIM_RECORD_DIAGNOSE_DIAGNOSIS_REPORT_H
+
+#include "sim/record/diagnose/incident.h"
+#include "sim/report/document/document.h"
+
+struct timeline_entry {
+	const struct log_event *event; /* the first that it stands for */
+	const char *text;
+	uint32_t repeats;
+};
+
+struct timeline_entries {
+	uint32_t count;
+	struct timeline_entry *list;
+};
+
+/* timeline_entries.c: the events in words; what several logs say of the same thing is one entry. */
+struct timeline_entries timeline_entries_of(struct diagnosis *diagnosis);
+
+/* remarks: about the input. Only the last `entries_max` entries of the timeline are shown. */
+struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct incident_notes *remarks,
+				    uint32_t entries_max);
+void diagnosis_write_html(const struct doc_node *doc, FILE *to);
+void diagnosis_write_json(struct diagnosis *diagnosis, const struct incident_notes *remarks, FILE *to);
+
+#endif

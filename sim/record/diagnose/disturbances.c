@@ -1,0 +1,313 @@
+/* Trouble that the membership survived: lost tokens, short pauses, links that fail, and retransmissions. */
+#include "sim/record/diagnose/incident.h"
+
+#define SLACK_MS (2 * SECOND_MS)
+#define LINK_GAP_MS (6 * 60 * MINUTE_MS) /* failures of a link that are further apart are separate incidents */
+#define REPEATED_RINGS_MIN 4u
+#define RETRANSMIT_GAP_MS MINUTE_MS
+
+/* ---- whose links ---- */
+
+struct link_ends {
+	const struct log_node *one,
+		*other; /* that all the failed links have in common; NULL: there is no such node */
+	struct log_event *first;
+	uint32_t links; /* a bit for each link number */
+};
+
+static void add_failed_link(const struct log_timeline *timeline, struct link_ends *ends, struct log_event *down)
+{
+	const struct log_node *peer = timeline_node(timeline, down->fact->nodeid);
+
+	if (!ends->first)
+		*ends = (struct link_ends){down->node, peer, down, 0};
+	if (ends->one != down->node && ends->one != peer)
+		ends->one = NULL;
+	if (ends->other != down->node && ends->other != peer)
+		ends->other = NULL;
+	ends->links |= 1u << (down->fact->number & 31);
+}
+
+/* "between alfa and bravo", "of alfa" or "of several nodes"; the incident gets those nodes. */
+static const char *name_ends(struct diagnosis *diagnosis, struct incident *incident, const struct link_ends *ends)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	incident_add_node(diagnosis, incident, ends->one);
+	incident_add_node(diagnosis, incident, ends->other);
+	if (ends->one && ends->other)
+		return diagnosis_text(diagnosis, "between %s and %s", timeline_label(timeline, ends->one),
+				      timeline_label(timeline, ends->other));
+	if (ends->one || ends->other)
+		return diagnosis_text(diagnosis, "of %s",
+				      timeline_label(timeline, ends->one ? ends->one : ends->other));
+	return "of several nodes";
+}
+
+/* ---- tokens ---- */
+
+static bool is_same_ring_again(const struct log_event *event)
+{
+	return event->fact->kind == FACT_RING && !event->fact->left.count && !event->fact->joined.count;
+}
+
+/* The last of the rings that follow each other without a pause. */
+static struct log_event *follow_rings(const struct log_timeline *timeline, struct log_event *ring, uint32_t *count)
+{
+	int64_t gap_ms = (int64_t)timeline->token_ms + timeline->consensus_ms;
+	struct log_event *next;
+
+	for (*count = 1;; ++*count, ring = next) {
+		next = timeline_next(timeline, ring,
+				     (struct event_query){KIND(FACT_RING), ring->node, ring->ms, ring->ms + gap_ms});
+		if (!next || !is_same_ring_again(next))
+			return ring;
+	}
+}
+
+static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query downs = {KIND(FACT_LINK_DOWN), NULL, incident->begin_ms - SECOND_MS, until_ms};
+	struct link_ends ends = {0};
+	bool has_card = cite_network_card(diagnosis, incident, NULL, until_ms);
+
+	EACH_EVENT(timeline, down, downs)
+	add_failed_link(timeline, &ends, down);
+	if (!ends.first || (timeline->link_count > 1 && !(ends.links & (ends.links - 1))))
+		return false;
+	incident_cite(incident, ends.first);
+	incident->duration_ms = outage_duration_ms(timeline, incident->begin_ms, incident->end_ms);
+	incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "the network %s failed for %s%s",
+			  name_ends(diagnosis, incident, &ends), incident->duration_ms ? "about " : "a short time",
+			  incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "");
+	if (!has_card)
+		incident->doubt =
+			"A node that is paused or overloaded looks the same to the others. The logs of all nodes, "
+			"with the kernel's messages, would settle it.";
+	timeline_explain(timeline,
+			 (struct event_query){KINDS_LINK, NULL, downs.from_ms, until_ms + timeline->token_ms});
+	return true;
+}
+
+static void explain_repeated_rings(struct diagnosis *diagnosis, struct incident *incident,
+				   const struct log_event *last, uint32_t count)
+{
+	incident_add_node(diagnosis, incident, last->node);
+	incident_conclude(
+		diagnosis, incident, CAUSE_ONE_WAY, CONFIDENCE_GUESS,
+		"%s formed the same ring %u times in a row: some node hears another, but is not heard by it",
+		timeline_label(&diagnosis->timeline, last->node), count);
+	incident->doubt = "A firewall that filters one direction, a wrong route, or a node that is missing from some "
+			  "nodelists does this. corosync-cfgtool -s on every node would show which.";
+}
+
+static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *event)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct incident *incident = incident_open(diagnosis, event);
+	int64_t change_ms = (int64_t)timeline->token_ms + timeline->consensus_ms, until_ms;
+	struct log_event *lost =
+		timeline_first(timeline, (struct event_query){KIND(FACT_TOKEN) | KIND(FACT_LOST), NULL, event->ms,
+							      event->ms + timeline->token_ms});
+	struct log_event *ring =
+		timeline_first(timeline, (struct event_query){KIND(FACT_RING), event->node, event->ms,
+							      event->ms + (lost ? 2 * change_ms : 0)});
+	uint32_t rings = 0;
+	struct log_event *last = ring ? follow_rings(timeline, ring, &rings) : NULL;
+
+	incident->begin_ms =
+		event->fact->kind == FACT_RING ? event->ms - timeline->token_ms : token_last_seen_ms(timeline, event);
+	incident->end_ms = ring ? ring->ms : lost ? NO_TIME : event->ms + timeline->token_ms / 4;
+	until_ms = last ? last->ms : event->ms + timeline->token_ms;
+	incident_cite(incident, lost ? lost : event);
+	incident_cite(incident, ring);
+	if (explain_by_pause(diagnosis, incident, NULL, until_ms) ||
+	    explain_by_bad_path(diagnosis, incident, until_ms) || explain_by_links(diagnosis, incident, until_ms)) {
+		/* concluded */
+	} else if (rings >= REPEATED_RINGS_MIN) {
+		explain_repeated_rings(diagnosis, incident, last, rings);
+	} else {
+		incident_conclude(diagnosis, incident, CAUSE_TOKEN_LOSS, CONFIDENCE_GUESS,
+				  "the token was %s: for a few seconds the network failed, or a node was paused",
+				  ring   ? "lost, and the same ring formed again"
+				  : lost ? "lost"
+					 : "late");
+		incident->doubt =
+			"The logs of the other nodes for that minute would settle it: a paused node logs \"was not "
+			"scheduled\", and a network failure shows as \"link: N is down\" or in the kernel's "
+			"messages.";
+	}
+	incident_note(diagnosis, &incident->effects,
+		      ring   ? "The token was lost, and the same ring formed again. No node left."
+		      : lost ? "The token was lost. The logs end before a new ring has formed."
+			     : "The token was late, but the ring held.");
+	timeline_explain(timeline,
+			 (struct event_query){KINDS_TOKEN | KIND(FACT_RING), NULL, event->ms, until_ms + SECOND_MS});
+}
+
+/* The ring formed again because a node started, whose token the others did not miss. */
+static bool follows_a_change(const struct log_timeline *timeline, const struct log_event *ring)
+{
+	const struct log_event *before = timeline_last(
+		timeline, (struct event_query){KIND(FACT_RING) | KIND(FACT_BOOT) | KIND(FACT_RELOAD), NULL,
+					       ring->ms - timeline->token_ms - timeline->consensus_ms, ring->ms - 1});
+	uint32_t rings;
+
+	(void)follow_rings(timeline, &timeline->events[ring - timeline->events], &rings);
+	return before && rings < REPEATED_RINGS_MIN;
+}
+
+void find_token_losses(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		struct log_event *event = &timeline->events[i];
+
+		if (!event->is_explained && (KIND(event->fact->kind) & KINDS_TOKEN ||
+					     (is_same_ring_again(event) && !follows_a_change(timeline, event))))
+			explain_token_loss(diagnosis, event);
+	}
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		struct log_event *event = &timeline->events[i];
+		struct incident *incident;
+
+		if (event->is_explained || event->fact->kind != FACT_NOT_SCHEDULED)
+			continue;
+		incident = incident_open(diagnosis, event);
+		incident->begin_ms = event->ms - event->fact->number;
+		(void)explain_by_pause(diagnosis, incident, event->node, event->ms);
+		incident_note(diagnosis, &incident->effects, "These logs show no change of membership.");
+	}
+}
+
+/* ---- links ---- */
+
+struct link_history { /* of one link number */
+	struct link_ends ends;
+	uint32_t failures;  /* as the first node that logged one saw them */
+	int64_t longest_ms; /* until it was up again */
+	struct log_event *last_down, *last_up;
+};
+
+static struct link_history follow_link(const struct log_timeline *timeline, struct log_event *first)
+{
+	struct link_history history = {0};
+
+	for (struct log_event *event = first; event;
+	     event = timeline_next(timeline, event,
+				   (struct event_query){KINDS_LINK, NULL, event->ms, event->ms + LINK_GAP_MS})) {
+		bool is_first_pair = event->node == first->node && event->fact->nodeid == first->fact->nodeid;
+		bool is_down = history.last_down > history.last_up;
+
+		if (event->is_explained || event->fact->number != first->fact->number)
+			continue;
+		event->is_explained = true;
+		if (event->fact->kind == FACT_LINK_DOWN)
+			add_failed_link(timeline, &history.ends, event);
+		if (is_first_pair && event->fact->kind == FACT_LINK_DOWN && !is_down) {
+			history.failures++;
+			history.last_down = event;
+		} else if (is_first_pair && event->fact->kind == FACT_LINK_UP && is_down) {
+			history.last_up = event;
+			if (event->ms - history.last_down->ms > history.longest_ms)
+				history.longest_ms = event->ms - history.last_down->ms;
+		}
+	}
+	return history;
+}
+
+static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct link_history history = follow_link(timeline, first);
+	struct incident *incident = incident_open(diagnosis, first);
+	const char *ends = name_ends(diagnosis, incident, &history.ends),
+		   *longest = timeline_duration(timeline, history.longest_ms);
+	bool is_down = history.last_down > history.last_up;
+	bool has_other_link =
+		timeline->link_count > 1 || history.longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms;
+
+	incident_cite(incident, first);
+	incident_cite(incident, history.last_down);
+	incident_cite(incident, history.last_up);
+	(void)cite_network_card(diagnosis, incident, NULL, first->ms + SLACK_MS);
+	if (history.failures > 1)
+		incident_conclude(diagnosis, incident, CAUSE_LINK_FLAPS, CONFIDENCE_CERTAIN,
+				  "link %u %s flaps: it went down %u times, for up to %s", first->fact->number, ends,
+				  history.failures, longest);
+	else
+		incident_conclude(diagnosis, incident, has_other_link || is_down ? CAUSE_LINK_FAILURE : CAUSE_NETWORK,
+				  CONFIDENCE_CERTAIN, "link %u %s went down%s%s", first->fact->number, ends,
+				  is_down ? "" : " for ", is_down ? "" : longest);
+	incident_note(diagnosis, &incident->effects,
+		      has_other_link ? "Another link carried the traffic, and the membership did not change."
+				     : "These logs show no change of membership.");
+	if (is_down)
+		incident_note(diagnosis, &incident->effects, "The link is still down when the logs end.");
+	incident->doubt =
+		"knet takes a link down when a single ping is lost, so a saturated link looks like a broken one. "
+		"The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
+}
+
+static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *first)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct log_event *last = first;
+	struct incident *incident, probe = {.begin_ms = first->ms};
+
+	for (struct log_event *next = first; next; last = next, last->is_explained = true,
+			      next = timeline_next(timeline, last,
+						   (struct event_query){KIND(FACT_RETRANSMIT), NULL, last->ms,
+									last->ms + RETRANSMIT_GAP_MS}))
+		;
+	if (!explain_by_bad_path(diagnosis, &probe, last->ms)) {
+		if (timeline_first(timeline, (struct event_query){KIND(FACT_RING), NULL, first->ms - MINUTE_MS,
+								  last->ms + MINUTE_MS}))
+			return;
+		incident_cite(&probe, first);
+		incident_conclude(diagnosis, &probe, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
+				  "the network lost a few packets, which corosync sent again");
+	}
+	incident = incident_open(diagnosis, first);
+	probe.next = incident->next;
+	probe.event = first;
+	probe.end_ms = last->ms;
+	*incident = probe;
+	incident_cite(incident, last);
+	incident_note(diagnosis, &incident->effects,
+		      "Retransmissions delay everything that uses corosync, such as Pacemaker or /etc/pve.");
+}
+
+static void explain_mtu(struct diagnosis *diagnosis, struct log_event *event)
+{
+	struct incident *incident = incident_open(diagnosis, event);
+	struct link_ends ends = {0};
+
+	add_failed_link(&diagnosis->timeline, &ends, event);
+	incident_cite(incident, event);
+	incident_conclude(diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
+			  "the path %s drops packets of the size that the interfaces allow",
+			  name_ends(diagnosis, incident, &ends));
+	incident_note(diagnosis, &incident->effects, "knet continues with smaller packets.");
+	incident->doubt =
+		"Packet loss during knet's probing gives the same message. ping -M do -s SIZE would settle it.";
+	incident->remedy = "Give all interfaces and switches on the path the same MTU.";
+}
+
+void find_link_trouble(struct diagnosis *diagnosis)
+{
+	for (uint32_t i = 0; i < diagnosis->timeline.count; i++) {
+		struct log_event *event = &diagnosis->timeline.events[i];
+
+		if (event->is_explained)
+			continue;
+		if (event->fact->kind == FACT_LINK_DOWN)
+			explain_link(diagnosis, event);
+		else if (event->fact->kind == FACT_RETRANSMIT)
+			explain_retransmits(diagnosis, event);
+		else if (event->fact->kind == FACT_MTU_TROUBLE)
+			explain_mtu(diagnosis, event);
+	}
+}

@@ -1,0 +1,190 @@
+#include "sim/record/diagnose/incident.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TEXT_MAX 1024u
+
+const char *const incident_cause_names[CAUSE_COUNT] = {
+	[CAUSE_UNKNOWN] = "unknown",
+	[CAUSE_CLEAN_STOP] = "clean-stop",
+	[CAUSE_CRASH] = "crash",
+	[CAUSE_PAUSE] = "pause",
+	[CAUSE_NETWORK] = "network-outage",
+	[CAUSE_ONE_WAY] = "one-way-path",
+	[CAUSE_PACKET_LOSS] = "packet-loss",
+	[CAUSE_MTU] = "mtu",
+	[CAUSE_LINK_FAILURE] = "link-failure",
+	[CAUSE_LINK_FLAPS] = "link-flaps",
+	[CAUSE_TOKEN_LOSS] = "token-loss",
+	[CAUSE_OLD_CONFIG] = "config-version",
+	[CAUSE_BAD_CONFIG] = "bad-configuration",
+	[CAUSE_WRONG_KEY] = "wrong-key",
+	[CAUSE_NOT_JOINED] = "not-joined",
+	[CAUSE_FENCING] = "fencing",
+	[CAUSE_FENCE_LOOP] = "fence-loop",
+	[CAUSE_WATCHDOG] = "watchdog",
+	[CAUSE_DEVICE_LOST] = "quorum-device",
+};
+
+const char *const confidence_names[] = {"guess", "likely", "certain"};
+
+static __attribute__((format(printf, 2, 0))) const char *format_text(struct diagnosis *diagnosis, const char *format,
+								     va_list arguments)
+{
+	char text[TEXT_MAX];
+
+	(void)vsnprintf(text, sizeof text, format, arguments);
+	return take_text(&diagnosis->timeline.record->reading, text, strlen(text));
+}
+
+const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
+{
+	const char *text;
+	va_list arguments;
+
+	va_start(arguments, format);
+	text = format_text(diagnosis, format, arguments);
+	va_end(arguments);
+	return text;
+}
+
+struct incident *incident_open(struct diagnosis *diagnosis, const struct log_event *event)
+{
+	struct incident *incident = take(&diagnosis->timeline.record->reading, 1, sizeof *incident);
+
+	*incident = (struct incident){
+		.next = diagnosis->latest, .event = event, .begin_ms = event->ms, .end_ms = NO_TIME};
+	diagnosis->latest = incident;
+	diagnosis->count++;
+	return incident;
+}
+
+void incident_conclude(struct diagnosis *diagnosis, struct incident *incident, enum incident_cause cause,
+		       enum confidence confidence, const char *format, ...)
+{
+	va_list arguments;
+
+	incident->cause = cause;
+	incident->confidence = confidence;
+	va_start(arguments, format);
+	incident->summary = format_text(diagnosis, format, arguments);
+	va_end(arguments);
+}
+
+void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, const char *format, ...)
+{
+	const char *text;
+	va_list arguments;
+
+	va_start(arguments, format);
+	text = format_text(diagnosis, format, arguments);
+	va_end(arguments);
+	for (uint32_t i = 0; i < notes->count; i++)
+		if (strcmp(notes->texts[i], text) == 0)
+			return;
+	if (notes->count < INCIDENT_NOTES_MAX)
+		notes->texts[notes->count++] = text;
+}
+
+void incident_cite(struct incident *incident, struct log_event *event)
+{
+	uint32_t at = incident->evidence_count;
+
+	if (!event)
+		return;
+	event->is_explained = true;
+	for (uint32_t i = 0; i < at; i++)
+		if (incident->evidence[i] == event)
+			return;
+	if (at == INCIDENT_EVIDENCE_MAX)
+		return;
+	for (; at && incident->evidence[at - 1] > event; at--)
+		incident->evidence[at] = incident->evidence[at - 1];
+	incident->evidence[at] = event;
+	incident->evidence_count++;
+}
+
+void incident_add_node(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node)
+{
+	if (node && node->nodeid)
+		ids_add(diagnosis->timeline.record, &incident->nodes, node->nodeid);
+}
+
+struct found_incident {
+	struct incident *incident;
+	uint32_t number; /* in the order found */
+};
+
+static int compare_incidents(const void *one, const void *other)
+{
+	const struct found_incident *a = one, *b = other;
+
+	if (a->incident->event != b->incident->event)
+		return a->incident->event < b->incident->event ? -1 : 1;
+	return a->number < b->number ? -1 : 1;
+}
+
+static bool is_alike(const struct incident *one, const struct incident *other)
+{
+	return one->cause == other->cause && one->confidence == other->confidence &&
+	       one->was_dropped == other->was_dropped && one->nodes.count == other->nodes.count &&
+	       (one->nodes.count
+			? memcmp(one->nodes.list, other->nodes.list, one->nodes.count * sizeof(uint32_t)) == 0
+			: strcmp(one->summary, other->summary) == 0);
+}
+
+/* Of incidents that are alike, the longest stands for all: advice that covers it covers the others. */
+static void add_in_order(struct diagnosis *diagnosis, struct incident *incident)
+{
+	struct incident **at = &diagnosis->first;
+
+	while (*at && !is_alike(*at, incident))
+		at = &(*at)->next;
+	incident->next = NULL;
+	if (!*at) {
+		*at = incident;
+		diagnosis->count++;
+		return;
+	}
+	(*at)->repeats++;
+	(*at)->last = incident->event;
+	if (incident->duration_ms <= (*at)->duration_ms)
+		return;
+	incident->next = (*at)->next;
+	incident->repeats = (*at)->repeats;
+	incident->last = incident->event;
+	incident->event = (*at)->event;
+	*at = incident;
+}
+
+static void sort_incidents(struct diagnosis *diagnosis)
+{
+	uint32_t count = diagnosis->count, number = count;
+	struct found_incident *all = take(&diagnosis->timeline.record->reading, count, sizeof *all);
+
+	for (struct incident *incident = diagnosis->latest; incident; incident = incident->next, number--)
+		all[number - 1] = (struct found_incident){incident, number};
+	qsort(all, count, sizeof *all, compare_incidents);
+	diagnosis->count = 0;
+	diagnosis->latest = NULL;
+	for (uint32_t i = 0; i < count; i++)
+		add_in_order(diagnosis, all[i].incident);
+}
+
+void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, const struct scenario *conf)
+{
+	*diagnosis = (struct diagnosis){0};
+	timeline_build(&diagnosis->timeline, record, conf);
+	find_refused_nodes(diagnosis);
+	find_departures(diagnosis);
+	find_token_losses(diagnosis);
+	find_link_trouble(diagnosis);
+	find_resets(diagnosis);
+	find_lonely_nodes(diagnosis);
+	sort_incidents(diagnosis);
+	for (struct incident *incident = diagnosis->first; incident; incident = incident->next)
+		find_prevention(diagnosis, incident);
+}

@@ -1,0 +1,112 @@
+/* What went wrong at one time, with its cause, its evidence and its remedy. */
+#ifndef SIM_RECORD_DIAGNOSE_INCIDENT_H
+#define SIM_RECORD_DIAGNOSE_INCIDENT_H
+
+#include "sim/record/diagnose/log_timeline.h"
+
+#define INCIDENT_EVIDENCE_MAX 8u
+#define INCIDENT_NOTES_MAX 6u
+
+/* incident_cause_names[] has their names in JSON. */
+enum incident_cause {
+	CAUSE_UNKNOWN,
+	CAUSE_CLEAN_STOP,
+	CAUSE_CRASH, /* of the machine or the daemon */
+	CAUSE_PAUSE,
+	CAUSE_NETWORK, /* all links of some nodes */
+	CAUSE_ONE_WAY,
+	CAUSE_PACKET_LOSS,
+	CAUSE_MTU,
+	CAUSE_LINK_FAILURE, /* of one link among several */
+	CAUSE_LINK_FLAPS,
+	CAUSE_TOKEN_LOSS,
+	CAUSE_OLD_CONFIG,
+	CAUSE_BAD_CONFIG,
+	CAUSE_WRONG_KEY,
+	CAUSE_NOT_JOINED,
+	CAUSE_FENCING,
+	CAUSE_FENCE_LOOP,
+	CAUSE_WATCHDOG,
+	CAUSE_DEVICE_LOST,
+	CAUSE_COUNT
+};
+extern const char *const incident_cause_names[CAUSE_COUNT];
+
+enum confidence { CONFIDENCE_GUESS, CONFIDENCE_LIKELY, CONFIDENCE_CERTAIN };
+extern const char *const confidence_names[];
+
+struct incident_notes {
+	uint32_t count;
+	const char *texts[INCIDENT_NOTES_MAX];
+};
+
+struct incident {
+	struct incident *next;         /* in order of time */
+	const struct log_event *event; /* whose time is shown */
+	int64_t begin_ms, end_ms;      /* end_ms: NO_TIME if the logs do not show it */
+	enum incident_cause cause;
+	enum confidence confidence;
+	struct ids nodes;    /* those that it happened to, as far as their ids are known */
+	int64_t duration_ms; /* of a pause or an outage; 0: not known */
+	bool was_dropped;    /* from the membership */
+	bool cost_quorum;    /* of the nodes that remained */
+	const char *summary; /* one sentence: who, what and why */
+	const char *doubt;   /* what else it can have been, and which log would settle it; NULL: nothing */
+	const char *remedy;  /* what has to be done; NULL: nothing */
+	struct incident_notes effects, advice; /* the advice has been simulated */
+	uint32_t evidence_count;
+	const struct log_event *evidence[INCIDENT_EVIDENCE_MAX];
+	uint32_t repeats;             /* later incidents with the same cause and nodes, which this one stands for */
+	const struct log_event *last; /* the event of the last of them */
+};
+
+struct diagnosis {
+	struct log_timeline timeline;
+	uint32_t count;
+	struct incident *first, *latest; /* latest: the one that was added last */
+};
+
+/* Finds all incidents in what `record` has read. Mistakes leave to its reading. conf: NULL if there is none. */
+void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, const struct scenario *conf);
+
+/* ---- for the files that find incidents ---- */
+
+struct incident *incident_open(struct diagnosis *diagnosis, const struct log_event *event);
+void incident_conclude(struct diagnosis *diagnosis, struct incident *incident, enum incident_cause cause,
+		       enum confidence confidence, const char *format, ...) __attribute__((format(printf, 5, 6)));
+/* Also marks the event as explained. NULL is ignored. */
+void incident_cite(struct incident *incident, struct log_event *event);
+void incident_add_node(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node);
+void incident_note(struct diagnosis *diagnosis, struct incident_notes *notes, const char *format, ...)
+	__attribute__((format(printf, 3, 4)));
+const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
+	__attribute__((format(printf, 2, 3)));
+
+/* Each adds incidents for the events that are not explained yet, and is called in this order. */
+void find_refused_nodes(struct diagnosis *diagnosis); /* join_failures.c */
+void find_departures(struct diagnosis *diagnosis);    /* departures.c */
+void find_token_losses(struct diagnosis *diagnosis);  /* disturbances.c */
+void find_link_trouble(struct diagnosis *diagnosis);  /* disturbances.c */
+void find_resets(struct diagnosis *diagnosis);        /* resets.c */
+void find_lonely_nodes(struct diagnosis *diagnosis);  /* join_failures.c */
+
+/* ---- local_causes.c: each concludes the incident if the logs show that cause between its begin_ms and until_ms ---- */
+
+bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
+		      int64_t until_ms);
+/* MTU trouble or lost packets. */
+bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
+/* Cites what the node's kernel said about its network card. */
+bool cite_network_card(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
+		       int64_t until_ms);
+/* From the first lost packet until the network was back, before knet noticed that; 0: not known. */
+int64_t outage_duration_ms(const struct log_timeline *timeline, int64_t begin_ms, int64_t until_ms);
+/* When the token was last seen, from a message that it is missing. */
+int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event);
+
+/* ---- prevention.c ---- */
+
+/* Simulates the incident with other settings, and notes those that help. */
+void find_prevention(struct diagnosis *diagnosis, struct incident *incident);
+
+#endif

@@ -1,0 +1,172 @@
+/* Why a node does not start, does not join, or ends by itself. */
+#include "sim/record/diagnose/incident.h"
+
+#define EXIT_MS (10 * SECOND_MS)
+#define RUN_MS (60 * MINUTE_MS) /* messages of one kind within this time are one incident */
+#define JOIN_MS (20 * SECOND_MS)
+
+static struct incident *open_for_node(struct diagnosis *diagnosis, struct log_event *event, int64_t within_ms)
+{
+	struct incident *incident = incident_open(diagnosis, event);
+
+	incident_add_node(diagnosis, incident, event->node);
+	incident_cite(incident, event);
+	timeline_explain(&diagnosis->timeline, (struct event_query){KIND(event->fact->kind), event->node, event->ms,
+								    event->ms + within_ms});
+	return incident;
+}
+
+static void explain_old_config(struct diagnosis *diagnosis, struct log_event *event)
+{
+	struct incident *incident = open_for_node(diagnosis, event, 0);
+	const char *who = timeline_label(&diagnosis->timeline, event->node);
+
+	incident->was_dropped = true;
+	incident_conclude(diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_CERTAIN,
+			  "%s has an old corosync.conf, with config_version %u where the cluster has %u, so its "
+			  "corosync exited",
+			  who, event->fact->other, event->fact->number);
+	incident_note(diagnosis, &incident->effects,
+		      "It does so at every start, as soon as it meets the other nodes.");
+	incident->remedy = diagnosis_text(
+		diagnosis,
+		"Copy /etc/corosync/corosync.conf from a node with version %u to %s, and start corosync there.",
+		event->fact->number, who);
+	timeline_explain(&diagnosis->timeline,
+			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
+}
+
+static void explain_bad_config(struct diagnosis *diagnosis, struct log_event *event)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct incident *incident = open_for_node(diagnosis, event, EXIT_MS);
+	struct log_event *end = timeline_first(
+		timeline, (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
+
+	incident_cite(incident, end);
+	incident_conclude(diagnosis, incident, CAUSE_BAD_CONFIG, CONFIDENCE_CERTAIN,
+			  "corosync on %s refused its configuration%s", timeline_label(timeline, event->node),
+			  end ? ", and exited" : "");
+	incident->remedy = "votesim check corosync.conf names the line, and what to write instead.";
+}
+
+static void explain_bad_packets(struct diagnosis *diagnosis, struct log_event *event)
+{
+	struct incident *incident = open_for_node(diagnosis, event, RUN_MS);
+	const char *who = timeline_label(&diagnosis->timeline, event->node);
+
+	if (event->fact->kind == FACT_REJECTED_PACKET) {
+		incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED, CONFIDENCE_CERTAIN,
+				  "%s rejects packets from an address that is not in its nodelist", who);
+		incident->doubt = "Either the nodes' files differ, a node sends from another address than its ring "
+				  "address, or a "
+				  "removed node still runs. The corosync.conf of each node would settle it.";
+		return;
+	}
+	incident_conclude(diagnosis, incident, CAUSE_WRONG_KEY, CONFIDENCE_LIKELY,
+			  "%s receives packets that it cannot decrypt or parse: the sender has another authkey, "
+			  "cipher or transport",
+			  who);
+	incident->doubt =
+		"The sender may also belong to another cluster. sha256sum /etc/corosync/authkey and the totem "
+		"section on each node would settle it.";
+}
+
+static void explain_no_ring(struct diagnosis *diagnosis, struct log_event *event)
+{
+	struct incident *incident = open_for_node(diagnosis, event, RUN_MS);
+
+	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED, CONFIDENCE_LIKELY,
+			  "%s cannot form a ring: some of corosync's packets never arrive",
+			  timeline_label(&diagnosis->timeline, event->node));
+	incident->doubt =
+		"A firewall on this node or on one that it hears, or blocked multicast, is the usual cause. "
+		"tcpdump udp port 5405 on both ends would settle it.";
+}
+
+void find_refused_nodes(struct diagnosis *diagnosis)
+{
+	for (uint32_t i = 0; i < diagnosis->timeline.count; i++) {
+		struct log_event *event = &diagnosis->timeline.events[i];
+		enum fact_kind kind = event->is_explained ? FACT_NONE : event->fact->kind;
+
+		if (kind == FACT_OLD_CONFIG)
+			explain_old_config(diagnosis, event);
+		else if (kind == FACT_BAD_CONFIG)
+			explain_bad_config(diagnosis, event);
+		else if (kind == FACT_BAD_PACKET || kind == FACT_REJECTED_PACKET)
+			explain_bad_packets(diagnosis, event);
+		else if (kind == FACT_NO_RING)
+			explain_no_ring(diagnosis, event);
+	}
+}
+
+/* Its last start, after which it met nobody and got no quorum. */
+static void check_last_start(struct diagnosis *diagnosis, struct log_node *node, struct log_event *boot)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query after = {KINDS_ALL, node, boot->ms, NO_TIME};
+	struct log_event *ring = NULL, *waiting = NULL;
+	struct incident *incident;
+
+	EACH_EVENT(timeline, event, after)
+	{
+		const struct fact *fact = event->fact;
+
+		if (event < boot)
+			continue;
+		if ((fact->kind == FACT_RING && fact->list.count > 1) ||
+		    (fact->kind == FACT_QUORATE && fact->number) ||
+		    KIND(fact->kind) &
+			    (KIND(FACT_STOPPING) | KIND(FACT_ENDED) | KIND(FACT_BAD_PACKET) | KIND(FACT_NO_RING)))
+			return;
+		ring = !ring && fact->kind == FACT_RING ? event : ring;
+		waiting = fact->kind == FACT_WAITING ? event : waiting;
+	}
+	if (!ring)
+		return;
+	incident = open_for_node(diagnosis, ring, 0);
+	incident_cite(incident, boot);
+	incident_cite(incident, waiting);
+	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED,
+			  timeline->events[timeline->count - 1].ms > boot->ms + JOIN_MS ? CONFIDENCE_LIKELY
+											: CONFIDENCE_GUESS,
+			  "%s started, but met no other node, and has no quorum when its log ends",
+			  timeline_label(timeline, node));
+	if (waiting)
+		incident_note(diagnosis, &incident->effects,
+			      "Because of wait_for_all or two_node, it waits until it has seen all nodes.");
+	incident->doubt =
+		"The others may be down, or this node may have another authkey, a wrong address or a firewall. "
+		"corosync-cfgtool -s and the corosync.conf and log of another node would settle it.";
+}
+
+static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)
+{
+	struct incident *incident = open_for_node(diagnosis, event, EXIT_MS);
+
+	incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN, "corosync on %s %s",
+			  timeline_label(&diagnosis->timeline, event->node),
+			  event->fact->kind == FACT_KILLED ? "was killed, or crashed" : "exited with an error");
+	timeline_explain(&diagnosis->timeline, (struct event_query){KIND(FACT_KILLED) | KIND(FACT_ENDED), event->node,
+								    event->ms, event->ms + EXIT_MS});
+}
+
+void find_lonely_nodes(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	bool *is_checked = take(&timeline->record->reading, timeline->node_count, sizeof *is_checked);
+
+	for (uint32_t i = 0; i < timeline->count; i++)
+		if (!timeline->events[i].is_explained &&
+		    KIND(timeline->events[i].fact->kind) & (KIND(FACT_KILLED) | KIND(FACT_ENDED)))
+			explain_exit(diagnosis, &timeline->events[i]);
+	for (uint32_t i = timeline->count; i-- > 0;) {
+		struct log_event *event = &timeline->events[i];
+
+		if (event->fact->kind != FACT_BOOT || is_checked[event->node - timeline->nodes])
+			continue;
+		is_checked[event->node - timeline->nodes] = true;
+		check_last_start(diagnosis, event->node, event);
+	}
+}

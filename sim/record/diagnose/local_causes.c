@@ -1,0 +1,139 @@
+/* Causes that several kinds of incident have in common. */
+#include "sim/conf/conf.h"
+#include "sim/conf/knet_settings.h"
+#include "sim/record/diagnose/incident.h"
+
+#define CONTEXT_MS (10 * MINUTE_MS) /* in which a backup or a stall may belong to a pause */
+#define RETRANSMITS_MIN 5u          /* a few are normal when a ring recovers */
+#define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
+#define NS_PER_MS 1000000
+
+int64_t token_last_seen_ms(const struct log_timeline *timeline, const struct log_event *event)
+{
+	return event->ms - (event->fact->kind == FACT_LOST ? timeline->token_ms : event->fact->number);
+}
+
+/* corosync measures from its last check, which may have been well before the pause; the token is a closer bound. */
+static int64_t pause_duration_ms(const struct log_timeline *timeline, const struct log_event *pause)
+{
+	const struct log_event *silence = timeline_first(
+		timeline, (struct event_query){KIND(FACT_SILENCE), pause->node, pause->ms - 100, pause->ms + 100});
+
+	return silence && silence->fact->number < pause->fact->number ? silence->fact->number : pause->fact->number;
+}
+
+static struct log_event *find_pause(const struct log_timeline *timeline, const struct log_node *node,
+				    int64_t begin_ms, int64_t until_ms)
+{
+	const struct event_query query = {KINDS_PAUSE, node, begin_ms, until_ms + PAUSE_MAX_MS};
+	struct log_event *found = NULL;
+
+	/* "Process pause detected" also comes without a pause, when rings form in quick succession. */
+	EACH_EVENT(timeline, pause, query)
+	if (pause->ms - pause->fact->number <= begin_ms + timeline->token_ms / 2 + SECOND_MS &&
+	    (!found || (found->fact->kind != FACT_NOT_SCHEDULED && pause->fact->kind == FACT_NOT_SCHEDULED)))
+		found = pause;
+	return found;
+}
+
+bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
+		      int64_t until_ms)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct log_event *pause = find_pause(timeline, node, incident->begin_ms, until_ms), *context;
+
+	if (!pause || (pause->fact->kind == FACT_PROCESS_PAUSE && pause->fact->number < timeline->token_ms))
+		return false;
+	incident->duration_ms = pause_duration_ms(timeline, pause);
+	incident_add_node(diagnosis, incident, pause->node);
+	incident_cite(incident, pause);
+	incident_conclude(diagnosis, incident, CAUSE_PAUSE,
+			  pause->fact->kind == FACT_NOT_SCHEDULED ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY,
+			  "%s was paused: its corosync was not scheduled for %s",
+			  timeline_label(timeline, pause->node), timeline_duration(timeline, incident->duration_ms));
+	timeline_explain(timeline, (struct event_query){KINDS_PAUSE | KINDS_TOKEN | KINDS_LINK, pause->node,
+							pause->ms - SECOND_MS, pause->ms + timeline->token_ms});
+	context =
+		timeline_last(timeline, (struct event_query){KIND(FACT_STALL) | KIND(FACT_BACKUP), NULL,
+							     incident->begin_ms - CONTEXT_MS, pause->ms + SECOND_MS});
+	incident_cite(incident, context);
+	if (context)
+		incident_note(diagnosis, &incident->effects, "%s on %s around that time.",
+			      context->fact->kind == FACT_BACKUP ? "A backup ran" : "The kernel reported a stall",
+			      timeline_label(timeline, context->node));
+	incident->doubt =
+		"The log does not say why. Usual causes are a snapshot, backup or migration of a virtual "
+		"machine, an overloaded hypervisor, and swapping. The hypervisor's task log or sar would show it.";
+	return true;
+}
+
+static struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
+{
+	const struct event_query query = {KINDS_MTU | KIND(FACT_PATH_MTU), NULL, from_ms, to_ms};
+
+	EACH_EVENT(timeline, event, query)
+	if (event->fact->kind == FACT_MTU_TROUBLE || event->fact->number < event->fact->other)
+		return event;
+	return NULL;
+}
+
+bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query retransmits = {KIND(FACT_RETRANSMIT), NULL, incident->begin_ms - MINUTE_MS,
+						until_ms};
+	struct log_event *mtu = find_mtu_trouble(timeline, retransmits.from_ms, until_ms + MINUTE_MS);
+	bool has_retransmits = timeline_count(timeline, retransmits) >= RETRANSMITS_MIN;
+
+	if (!has_retransmits)
+		return false;
+	incident_cite(incident, timeline_first(timeline, retransmits));
+	incident_cite(incident, mtu);
+	timeline_explain(timeline, retransmits);
+	if (mtu) {
+		timeline_explain(timeline,
+				 (struct event_query){KINDS_MTU, NULL, retransmits.from_ms, until_ms + MINUTE_MS});
+		incident_conclude(
+			diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
+			"the network dropped large packets: a path's MTU is smaller than that of the interfaces");
+		incident->doubt =
+			"Heavy packet loss gives the same messages. Between the nodes, ping -M do -s SIZE with "
+			"the interface's MTU less 28 would settle it.";
+		incident->remedy = "Give all interfaces and switches on the path the same MTU.";
+		return true;
+	}
+	incident_conclude(diagnosis, incident, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
+			  "the network lost packets, which corosync had to send again and again");
+	incident->doubt =
+		"A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a "
+		"path that drops only large packets all look like this. The counters of ip -s link, and "
+		"ping -M do -s SIZE between the nodes, would tell them apart.";
+	return true;
+}
+
+bool cite_network_card(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
+		       int64_t until_ms)
+{
+	struct log_event *card = timeline_first(
+		&diagnosis->timeline,
+		(struct event_query){KIND(FACT_NIC_DOWN), node, incident->begin_ms - 5 * SECOND_MS, until_ms});
+
+	incident_cite(incident, card);
+	return card != NULL;
+}
+
+int64_t outage_duration_ms(const struct log_timeline *timeline, int64_t begin_ms, int64_t until_ms)
+{
+	const struct knet_settings defaults =
+		knet_settings_of_file(timeline->conf ? &timeline->conf->conf->map : NULL, 0);
+	const struct knet_times times = knet_times(&defaults, timeline->token_ms);
+	const struct log_event *up =
+		timeline_first(timeline, (struct event_query){KIND(FACT_LINK_UP), NULL, begin_ms, until_ms});
+	int64_t end_ms = up ? up->ms : until_ms, period_ms = (int64_t)times.period_ns / NS_PER_MS;
+
+	if (until_ms == NO_TIME || timeline->lacks_times)
+		return 0;
+	if (up || timeline->has_knet)
+		end_ms -= (times.pongs - 1) * period_ms;
+	return end_ms - begin_ms > period_ms ? end_ms - begin_ms : period_ms;
+}

@@ -1,0 +1,18 @@
+/* The logs and the corosync.conf in a directory, such as an unpacked sosreport or crm_report. */
+#ifndef SIM_RECORD_DIAGNOSE_LOG_DIRECTORY_H
+#define SIM_RECORD_DIAGNOSE_LOG_DIRECTORY_H
+
+#include "sim/record/fact.h"
+
+#define DIRECTORY_LOGS_MAX 512u
+
+struct log_directory {
+	uint32_t count;
+	const char *logs[DIRECTORY_LOGS_MAX]; /* sorted by path within each directory */
+	const char *conf;                     /* the first; NULL: there is none */
+};
+
+/* Adds what is below `path`, without following links. The paths are in the record's memory. */
+void log_directory_search(struct log_record *record, const char *path, struct log_directory *found);
+
+#endif

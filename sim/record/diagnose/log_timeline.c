@@ -1,0 +1,422 @@
+#include "sim/record/diagnose/log_timeline.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "sim/conf/conf.h"
+#include "sim/record/log_nodes.h"
+#include "sim/record/rings.h"
+#include "sim/scenario/network_address.h"
+
+#define NODES_MAX 4096u
+#define SCAN_MAX 2000u
+#define DUPLICATES_LOOKBACK 64u
+#define CLOCK_TOLERANCE_MS (2 * SECOND_MS)
+#define DAY_MS (86400 * SECOND_MS)
+#define COROSYNC2_TOKEN_MS 1000u
+#define LABELS_MAX 6u
+
+_Static_assert(FACT_KIND_COUNT <= 64, "a query has a bit for each kind");
+
+/* ---- one clock ---- */
+
+/* The time within a leap year, as stamp_read() returns it for a date without a year. */
+static int64_t without_year(int64_t ms)
+{
+	static const int days_before[] = {0, 31, 60, 91, 121, 152, 182, 213, 244, 274, 305, 335};
+	time_t seconds = (time_t)(ms / SECOND_MS);
+	struct tm date = {0};
+
+	return gmtime_r(&seconds, &date) ? (days_before[date.tm_mon] + date.tm_mday - 1) * DAY_MS + ms % DAY_MS : 0;
+}
+
+/* Times in several formats can be compared only in what all of them have. */
+static void unify_times(struct log_timeline *timeline)
+{
+	const struct log_record *record = timeline->record;
+	bool all_have_year = true, all_have_zone = true;
+
+	for (uint32_t i = 0; i < record->count; i++)
+		for (uint32_t k = 0; k < record->sources[i].count; k++) {
+			const struct log_time *time = &record->sources[i].facts[k].time;
+
+			all_have_year &= time->has_year || !*time->text;
+			all_have_zone &= time->has_zone || !*time->text;
+			timeline->lacks_times |=
+				!*time->text && record->sources[i].facts[k].kind != FACT_MACHINE_BOOT;
+		}
+	for (uint32_t i = 0; i < record->count; i++)
+		for (uint32_t k = 0; k < record->sources[i].count; k++) {
+			struct fact *fact = &record->sources[i].facts[k];
+
+			fact->ms += all_have_zone ? 0 : fact->time.zone_ms;
+			if (!*fact->time.text && k)
+				fact->ms = fact[-1].ms + 1;
+			else if (!all_have_year && fact->time.has_year)
+				fact->ms = without_year(fact->ms);
+		}
+}
+
+static int compare_numbers(int64_t a, int64_t b)
+{
+	return (a > b) - (a < b);
+}
+
+static int compare_facts(const void *one, const void *other)
+{
+	const struct fact *a = one, *b = other;
+
+	return a->ms != b->ms ? compare_numbers(a->ms, b->ms) : compare_numbers(a->line, b->line);
+}
+
+static int compare_events(const void *one, const void *other)
+{
+	const struct log_event *a = one, *b = other;
+	int by_path = strcmp(a->fact->path, b->fact->path);
+
+	if (a->ms != b->ms)
+		return compare_numbers(a->ms, b->ms);
+	return by_path ? by_path : compare_numbers(a->fact->line, b->fact->line);
+}
+
+/* ---- nodes ---- */
+
+struct log_node *timeline_node(const struct log_timeline *timeline, uint32_t nodeid)
+{
+	for (uint32_t i = 0; nodeid && i < timeline->node_count; i++)
+		if (timeline->nodes[i].nodeid == nodeid)
+			return &timeline->nodes[i];
+	return NULL;
+}
+
+/* With or without its domain; an address must match whole. */
+static bool is_same_host(const char *one, const char *other)
+{
+	size_t size = strcspn(one, ".");
+
+	if (strspn(one, "0123456789") == size)
+		return strcmp(one, other) == 0;
+	return size == strcspn(other, ".") && memcmp(one, other, size) == 0;
+}
+
+struct log_node *timeline_node_named(const struct log_timeline *timeline, const char *name)
+{
+	for (uint32_t i = 0; name && i < timeline->node_count; i++)
+		if (timeline->nodes[i].name && is_same_host(timeline->nodes[i].name, name))
+			return &timeline->nodes[i];
+	return NULL;
+}
+
+static struct log_node *add_node(struct log_timeline *timeline, uint32_t nodeid, const char *name)
+{
+	struct log_node *node = timeline_node(timeline, nodeid), *named = timeline_node_named(timeline, name);
+
+	if (!node && named && (!nodeid || !named->nodeid))
+		node = named;
+	if (!node && timeline->node_count == NODES_MAX)
+		mistake(&timeline->record->reading, (struct position){0}, "more than %u nodes", NODES_MAX);
+	if (!node) {
+		node = &timeline->nodes[timeline->node_count++];
+		*node = (struct log_node){.first_ms = NO_TIME, .last_ms = -NO_TIME};
+	}
+	node->nodeid = node->nodeid ? node->nodeid : nodeid;
+	node->name = node->name ? node->name : name;
+	return node;
+}
+
+static void add_listed_nodes(struct log_timeline *timeline, const struct ids *ids)
+{
+	for (uint32_t i = 0; i < ids->count; i++)
+		add_node(timeline, ids->list[i], NULL);
+}
+
+static void identify_sources(struct log_timeline *timeline)
+{
+	struct log_record *record = timeline->record;
+	uint32_t count = timeline->conf ? timeline->conf->node_count : 0;
+	struct known_node *known = take(&record->reading, count, sizeof *known);
+
+	for (uint32_t i = 0; i < count; i++) {
+		const char *name = timeline->conf->nodes[i].name;
+
+		known[i] = (struct known_node){timeline->conf->nodes[i].nodeid, name};
+		add_node(timeline, known[i].nodeid, name ? record_printable(record, name, strlen(name)) : NULL);
+	}
+	for (uint32_t i = 0; i < record->count; i++) {
+		qsort(record->sources[i].facts, record->sources[i].count, sizeof(struct fact), compare_facts);
+		rings_finish(record, &record->sources[i]);
+	}
+	sources_identify(record, known, count);
+}
+
+/* ---- events ---- */
+
+static bool is_event(const struct fact *fact)
+{
+	return !(KIND(fact->kind) & (KIND(FACT_NONE) | KIND(FACT_OWN_ID) | KIND(FACT_ADDRESS) | KIND(FACT_PEER) |
+				     KIND(FACT_SYNC_MEMBERS) | KIND(FACT_VOTES)));
+}
+
+static void note_cluster_facts(struct log_timeline *timeline, const struct fact *fact)
+{
+	uint64_t kind = KIND(fact->kind);
+
+	add_listed_nodes(timeline, &fact->list);
+	add_listed_nodes(timeline, &fact->left);
+	add_listed_nodes(timeline, &fact->joined);
+	if (kind & (KINDS_LINK | KIND(FACT_PEER) | KIND(FACT_PATH_MTU)) && fact->nodeid) {
+		add_node(timeline, fact->nodeid, NULL);
+		timeline->has_knet = true;
+	}
+	if (kind & KINDS_LINK && fact->number >= timeline->link_count && fact->number < NETWORK_LINKS_MAX)
+		timeline->link_count = fact->number + 1;
+	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
+	timeline->is_proxmox |=
+		(kind & (KIND(FACT_PROXMOX) | KIND(FACT_HA_LOCK_LOST) | KIND(FACT_WATCHDOG_EXPIRED))) != 0;
+	timeline->has_sbd |= (kind & (KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_SBD_RESET))) != 0;
+	timeline->has_device |= fact->kind == FACT_DEVICE_LOST;
+}
+
+static void add_events(struct log_timeline *timeline, const struct log_source *source)
+{
+	struct log_node *node = add_node(timeline, source->nodeid, *source->host ? source->host : NULL);
+
+	node->path = node->path ? node->path : source->path;
+	for (uint32_t i = 0; i < source->count; i++) {
+		const struct fact *fact = &source->facts[i];
+
+		note_cluster_facts(timeline, fact);
+		if (is_event(fact))
+			timeline->events[timeline->count++] = (struct log_event){fact, node, fact->ms, false};
+	}
+}
+
+static const struct log_event *same_ring_elsewhere(const struct log_timeline *timeline, const struct log_event *ring,
+						   const struct log_node *reference)
+{
+	const struct event_query query = {KIND(FACT_RING), reference, ring->ms - DAY_MS, ring->ms + DAY_MS};
+	const struct log_event *nearest = NULL;
+
+	EACH_EVENT(timeline, other, query)
+	if (other->fact->seq == ring->fact->seq && other->fact->nodeid == ring->fact->nodeid &&
+	    (!nearest || llabs(other->ms - ring->ms) < llabs(nearest->ms - ring->ms)))
+		nearest = other;
+	return nearest;
+}
+
+/* All members install a ring at the same moment, which shows how their clocks differ from that of the first log. */
+static void align_clocks(struct log_timeline *timeline)
+{
+	const struct log_event *first =
+		timeline_first(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, NO_TIME});
+	uint8_t *tries = take(&timeline->record->reading, timeline->node_count, 1);
+
+	for (uint32_t i = timeline->count; first && !timeline->lacks_times && i-- > 0;) {
+		const struct log_event *event = &timeline->events[i], *same;
+		uint8_t *tried = &tries[event->node - timeline->nodes];
+
+		if (event->fact->kind != FACT_RING || event->node == first->node || *tried == UINT8_MAX)
+			continue;
+		same = same_ring_elsewhere(timeline, event, first->node);
+		*tried = same ? UINT8_MAX : (uint8_t)(*tried + 1);
+		if (same && llabs(same->ms - event->ms) > CLOCK_TOLERANCE_MS)
+			event->node->clock_ms = same->ms - event->ms;
+	}
+	for (uint32_t i = 0; i < timeline->count; i++)
+		timeline->events[i].ms += timeline->events[i].node->clock_ms;
+}
+
+/* A report has most lines twice: in corosync.log, and in the journal, which may have only whole seconds. */
+static bool is_duplicate(const struct log_event *kept, uint32_t count, const struct log_event *event)
+{
+	for (uint32_t i = count; i-- > 0 && count - i <= DUPLICATES_LOOKBACK && event->ms - kept[i].ms <= SECOND_MS;)
+		if (kept[i].node == event->node && strcmp(kept[i].fact->words, event->fact->words) == 0 &&
+		    (kept[i].fact->path != event->fact->path ||
+		     (kept[i].ms == event->ms && event->fact->kind != FACT_RETRANSMIT)))
+			return true;
+	return false;
+}
+
+static void drop_duplicates(struct log_timeline *timeline)
+{
+	uint32_t kept = 0;
+
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		struct log_event event = timeline->events[i];
+
+		if (is_duplicate(timeline->events, kept, &event))
+			continue;
+		timeline->events[kept++] = event;
+		event.node->first_ms = event.ms < event.node->first_ms ? event.ms : event.node->first_ms;
+		event.node->last_ms = event.ms;
+	}
+	timeline->count = kept;
+}
+
+/* What a log states counts for more than a file, which may have changed since. */
+static void find_timeouts(struct log_timeline *timeline)
+{
+	struct totem defaults = TOTEM_DEFAULTS;
+	struct totem_times times;
+
+	defaults.token_ms = timeline->is_corosync2 ? COROSYNC2_TOKEN_MS : defaults.token_ms;
+	times = totem_times(timeline->conf ? &timeline->conf->totem : &defaults, timeline->cluster_size);
+	timeline->token_ms = (uint32_t)times.token_ms;
+	timeline->consensus_ms = (uint32_t)times.consensus_ms;
+	timeline->is_token_assumed = !timeline->conf;
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		const struct fact *fact = timeline->events[i].fact;
+
+		if (fact->kind != FACT_TOKEN || !fact->number)
+			continue;
+		timeline->token_ms = fact->number;
+		timeline->consensus_ms = fact->other;
+		timeline->is_token_assumed = false;
+	}
+}
+
+void timeline_build(struct log_timeline *timeline, struct log_record *record, const struct scenario *conf)
+{
+	size_t facts = 0;
+
+	*timeline =
+		(struct log_timeline){.record = record, .conf = conf, .link_count = conf ? network_links(conf) : 1};
+	for (uint32_t i = 0; i < record->count; i++)
+		facts += record->sources[i].count;
+	timeline->nodes = take(&record->reading, NODES_MAX, sizeof *timeline->nodes);
+	timeline->events = take(&record->reading, facts, sizeof *timeline->events);
+	timeline->has_knet = conf && scenario_has_knet(conf);
+	timeline->is_proxmox = conf && conf->conf->maker == CONF_MAKER_PVECM;
+	timeline->has_device = conf && conf->device;
+	unify_times(timeline);
+	identify_sources(timeline);
+	for (uint32_t i = 0; i < record->count; i++)
+		add_events(timeline, &record->sources[i]);
+	for (uint32_t i = 0; i < timeline->node_count; i++)
+		timeline->cluster_size += timeline->nodes[i].nodeid != 0;
+	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
+	align_clocks(timeline);
+	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
+	drop_duplicates(timeline);
+	find_timeouts(timeline);
+}
+
+/* ---- words ---- */
+
+const char *timeline_label(const struct log_timeline *timeline, const struct log_node *node)
+{
+	struct reading *reading = &timeline->record->reading;
+
+	if (node->name)
+		return node->nodeid ? take_format(reading, "%s (node %u)", node->name, node->nodeid) : node->name;
+	return node->nodeid ? take_format(reading, "node %u", node->nodeid) : "the node of this log";
+}
+
+const char *timeline_labels(const struct log_timeline *timeline, const struct ids *ids)
+{
+	struct reading *reading = &timeline->record->reading;
+	bool has_names = ids->count < 2;
+	const char *text;
+
+	for (uint32_t i = 0; i < ids->count; i++)
+		has_names |= timeline_node(timeline, ids->list[i])->name != NULL;
+	text = has_names ? "" : "nodes ";
+	for (uint32_t i = 0; i < ids->count; i++) {
+		const struct log_node *node = timeline_node(timeline, ids->list[i]);
+
+		if (i == LABELS_MAX && i + 1 < ids->count)
+			return take_format(reading, "%s and %u more", text, ids->count - i);
+		text = take_format(reading, "%s%s%s", text,
+				   !i                    ? ""
+				   : i + 1 == ids->count ? " and "
+							 : ", ",
+				   !has_names                     ? take_format(reading, "%u", node->nodeid)
+				   : ids->count > 1 && node->name ? node->name
+								  : timeline_label(timeline, node));
+	}
+	return text;
+}
+
+const char *timeline_duration(const struct log_timeline *timeline, int64_t ms)
+{
+	struct reading *reading = &timeline->record->reading;
+	long long tenths = (ms + 50) / 100;
+
+	if (ms >= 120 * MINUTE_MS)
+		return take_format(reading, "%lld h", (long long)((ms + 30 * MINUTE_MS) / (60 * MINUTE_MS)));
+	if (ms >= 2 * MINUTE_MS)
+		return take_format(reading, "%lld min", (long long)((ms + MINUTE_MS / 2) / MINUTE_MS));
+	if (ms >= 20 * SECOND_MS || tenths % 10 == 0)
+		return take_format(reading, "%lld s", (tenths + 5) / 10);
+	return take_format(reading, "%lld.%lld s", tenths / 10, tenths % 10);
+}
+
+/* ---- queries ---- */
+
+/* The index of the first event after `ms`, or at it. */
+static uint32_t index_at(const struct log_timeline *timeline, int64_t ms, bool is_after)
+{
+	uint32_t low = 0, high = timeline->count;
+
+	while (low < high) {
+		uint32_t middle = low + (high - low) / 2;
+
+		if (timeline->events[middle].ms < ms || (is_after && timeline->events[middle].ms == ms))
+			low = middle + 1;
+		else
+			high = middle;
+	}
+	return low;
+}
+
+static bool is_wanted(const struct log_event *event, const struct event_query *query)
+{
+	return KIND(event->fact->kind) & query->kinds && (!query->node || event->node == query->node);
+}
+
+static struct log_event *scan(const struct log_timeline *timeline, uint32_t from, const struct event_query *query)
+{
+	uint32_t end = index_at(timeline, query->from_ms, false) + SCAN_MAX;
+
+	for (uint32_t i = from; i < end && i < timeline->count && timeline->events[i].ms <= query->to_ms; i++)
+		if (is_wanted(&timeline->events[i], query))
+			return &timeline->events[i];
+	return NULL;
+}
+
+struct log_event *timeline_first(const struct log_timeline *timeline, struct event_query query)
+{
+	return scan(timeline, index_at(timeline, query.from_ms, false), &query);
+}
+
+struct log_event *timeline_next(const struct log_timeline *timeline, const struct log_event *after,
+				struct event_query query)
+{
+	return scan(timeline, (uint32_t)(after - timeline->events) + 1, &query);
+}
+
+struct log_event *timeline_last(const struct log_timeline *timeline, struct event_query query)
+{
+	uint32_t end = index_at(timeline, query.to_ms, true);
+
+	for (uint32_t i = end; i-- > 0 && end - i <= SCAN_MAX && timeline->events[i].ms >= query.from_ms;)
+		if (is_wanted(&timeline->events[i], &query))
+			return &timeline->events[i];
+	return NULL;
+}
+
+uint32_t timeline_count(const struct log_timeline *timeline, struct event_query query)
+{
+	uint32_t count = 0;
+
+	EACH_EVENT(timeline, event, query)
+	count++;
+	return count;
+}
+
+void timeline_explain(const struct log_timeline *timeline, struct event_query query)
+{
+	EACH_EVENT(timeline, event, query)
+	event->is_explained = true;
+}

@@ -1,0 +1,78 @@
+/* The facts of all logs in one order of time, each once, and what they show of the cluster as a whole. */
+#ifndef SIM_RECORD_DIAGNOSE_LOG_TIMELINE_H
+#define SIM_RECORD_DIAGNOSE_LOG_TIMELINE_H
+
+#include "sim/record/fact.h"
+#include "sim/scenario/scenario.h"
+
+#define SECOND_MS INT64_C(1000)
+#define MINUTE_MS (60 * SECOND_MS)
+#define NO_TIME INT64_MAX
+
+struct log_node {
+	uint32_t nodeid;  /* 0: the logs do not show it */
+	const char *name; /* NULL: not known */
+	const char *path; /* of its first log; NULL: it has none */
+	int64_t first_ms, last_ms;
+	int64_t clock_ms; /* by which its times were corrected */
+};
+
+struct log_event {
+	const struct fact *fact;
+	struct log_node *node; /* that logged it */
+	int64_t ms;
+	bool is_explained; /* it belongs to an incident */
+};
+
+struct log_timeline {
+	struct log_record *record;
+	const struct scenario *conf; /* NULL: none was given */
+	uint32_t count, node_count;
+	struct log_event *events;
+	struct log_node *nodes;
+	uint32_t cluster_size;           /* the nodes of the configuration, or all that the logs name */
+	uint32_t link_count;             /* as far as is known */
+	uint32_t token_ms, consensus_ms; /* in force */
+	bool is_token_assumed;           /* they are the defaults: nothing states them */
+	bool is_corosync2, has_knet, is_proxmox, has_sbd, has_device;
+	bool lacks_times; /* some lines have none */
+};
+
+void timeline_build(struct log_timeline *timeline, struct log_record *record, const struct scenario *conf);
+/* NULL: no log or configuration names it. */
+struct log_node *timeline_node(const struct log_timeline *timeline, uint32_t nodeid);
+struct log_node *timeline_node_named(const struct log_timeline *timeline, const char *name);
+
+/* "bravo (node 2)", "node 2" or "bravo" */
+const char *timeline_label(const struct log_timeline *timeline, const struct log_node *node);
+/* "bravo and node 3" */
+const char *timeline_labels(const struct log_timeline *timeline, const struct ids *ids);
+/* "6.5 s", "12 min" */
+const char *timeline_duration(const struct log_timeline *timeline, int64_t ms);
+
+#define KIND(kind) (UINT64_C(1) << (kind))
+#define KINDS_TOKEN (KIND(FACT_SILENCE) | KIND(FACT_TOKEN) | KIND(FACT_LOST))
+#define KINDS_LINK (KIND(FACT_LINK_DOWN) | KIND(FACT_LINK_UP))
+#define KINDS_PAUSE (KIND(FACT_NOT_SCHEDULED) | KIND(FACT_PROCESS_PAUSE))
+#define KINDS_MTU KIND(FACT_MTU_TROUBLE)
+#define KINDS_ALL UINT64_MAX
+
+struct event_query {
+	uint64_t kinds;
+	const struct log_node *node; /* NULL: any */
+	int64_t from_ms, to_ms;      /* inclusive */
+};
+
+/* These look at a bounded number of events, so that a dense log takes linear time. NULL: there is none. */
+struct log_event *timeline_first(const struct log_timeline *timeline, struct event_query query);
+struct log_event *timeline_last(const struct log_timeline *timeline, struct event_query query);
+struct log_event *timeline_next(const struct log_timeline *timeline, const struct log_event *after,
+				struct event_query query);
+uint32_t timeline_count(const struct log_timeline *timeline, struct event_query query);
+void timeline_explain(const struct log_timeline *timeline, struct event_query query);
+
+#define EACH_EVENT(timeline, event, query)                                     \
+	for (struct log_event *event = timeline_first(timeline, query); event; \
+	     event = timeline_next(timeline, event, query))
+
+#endif

@@ -1,0 +1,211 @@
+/* What would have prevented an incident. Each piece of advice is the result of a simulated run. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+#include "sim/base/text.h"
+#include "sim/conf/conf.h"
+#include "sim/conf/knet_settings.h"
+#include "sim/record/diagnose/incident.h"
+#include "sim/stage/stage.h"
+
+#define TRIAL_NODES_MAX 64u
+#define LONG_OUTAGE_MS (5 * MINUTE_MS)
+#define PROXMOX_CHANGE_MAX_MS (45 * SECOND_MS) /* token and consensus; its watchdog allows 60 s without quorum */
+#define FAULT_STEP 2u
+
+struct what_if {
+	const struct log_timeline *timeline;
+	uint32_t victims; /* the highest nodes */
+	enum verb fault;  /* VERB_PAUSE, VERB_PARTITION, or VERB_LINK for one of two links */
+	int64_t duration_ms;
+	uint32_t token_ms; /* as in the file */
+	bool has_device;
+};
+
+struct what_if_result {
+	uint32_t nodes;
+	bool drops_node, loses_quorum; /* as node 1 sees it */
+};
+
+static uint32_t coefficient_ms(const struct log_timeline *timeline)
+{
+	return timeline->conf ? timeline->conf->totem.token_coefficient_ms : TOTEM_TOKEN_COEFFICIENT_MS;
+}
+
+static uint32_t token_in_force_ms(const struct log_timeline *timeline, uint32_t token_ms)
+{
+	return token_ms + (timeline->cluster_size - 2) * coefficient_ms(timeline);
+}
+
+/* The value of `token` that gives the timeout in force. */
+static uint32_t configured_token_ms(const struct log_timeline *timeline)
+{
+	uint32_t added_ms = token_in_force_ms(timeline, 0);
+
+	return timeline->token_ms > added_ms + 200 ? timeline->token_ms - added_ms : TOTEM_TOKEN_MS;
+}
+
+/* Logs of corosync 3 without a word of knet may just be filtered, and knet is its default. */
+static bool assumes_knet(const struct log_timeline *timeline)
+{
+	return timeline->conf ? timeline->has_knet : !timeline->is_corosync2;
+}
+
+static void write_totem(const struct what_if *what_if, FILE *to)
+{
+	const struct log_timeline *timeline = what_if->timeline;
+	const struct knet_settings knet =
+		knet_settings_of_file(timeline->conf ? &timeline->conf->conf->map : NULL, 0);
+
+	fprintf(to, "totem: {token: %ums, token_coefficient: %ums", what_if->token_ms, coefficient_ms(timeline));
+	if (what_if->token_ms == configured_token_ms(timeline))
+		fprintf(to, ", consensus: %ums", timeline->consensus_ms);
+	if (assumes_knet(timeline))
+		fprintf(to, ", transport: knet, knet_pong_count: %u", knet.pong_count);
+	if (assumes_knet(timeline) && knet.interval_ms && knet.timeout_ms)
+		fprintf(to, ", knet_ping_interval: %ums, knet_ping_timeout: %ums", knet.interval_ms, knet.timeout_ms);
+	fputs("}\n", to);
+}
+
+static char *scenario_text(const struct what_if *what_if)
+{
+	uint32_t nodes = what_if->timeline->cluster_size, first = nodes - what_if->victims + 1;
+	struct text_stream stream;
+	FILE *to = text_open(&stream);
+
+	fprintf(to, "scenario: advice\ncluster: {nodes: %u%s%s}\n", nodes,
+		what_if->fault == VERB_LINK ? ", links: 2" : "",
+		what_if->has_device ? ", quorum: {device: {model: net, votes: 1}}" : "");
+	write_totem(what_if, to);
+	fputs("steps:\n  - start: all\n  - wait: 15s\n", to);
+	if (what_if->fault == VERB_PAUSE)
+		fprintf(to, "  - pause: %u\n  - {resume: %u", nodes, nodes);
+	else
+		fprintf(to,
+			what_if->fault == VERB_LINK
+				? "  - link: {between: [[1..%u], [%u..%u]], number: 0, up: false}\n  - {heal: all"
+				: "  - partition: [[1..%u], [%u..%u]]\n  - {heal: all",
+			first - 1, first, nodes);
+	fprintf(to, ", after: %lldms}\n", (long long)what_if->duration_ms);
+	return text_close(&stream);
+}
+
+static void watch_first_node(void *ctx, const struct world_view *view, const struct observation *observation)
+{
+	struct what_if_result *result = ctx;
+
+	(void)view;
+	if (observation->node != 0 || observation->step < FAULT_STEP)
+		return;
+	result->drops_node |= observation->kind == OBSERVE_RING && observation->count < result->nodes;
+	result->loses_quorum |= observation->kind == OBSERVE_PRIMARY && !observation->number;
+}
+
+/* Settings that the scenario language refuses count as a failure. */
+static struct what_if_result simulate(const struct what_if *what_if)
+{
+	struct what_if_result result = {.nodes = what_if->timeline->cluster_size};
+	const struct observer observer = {.ctx = &result, .observe = watch_first_node};
+	char *text = scenario_text(what_if), message[256];
+	struct scenario_set set;
+	struct stage stage = {0};
+
+	if (scenario_parse(text, strlen(text), "advice", &set, message, sizeof message) == 0) {
+		stage_open(&stage, &(struct stage_plan){.scenario = set.scenarios,
+							.choice = choice_plain,
+							.observers = &observer,
+							.observer_count = 1});
+		stage_run(&stage);
+		stage_close(&stage);
+	} else {
+		result.drops_node = result.loses_quorum = true;
+	}
+	scenario_free(&set);
+	free(text);
+	return result;
+}
+
+static int64_t detection_ms(const struct log_timeline *timeline, uint32_t token_ms)
+{
+	return (int64_t)token_in_force_ms(timeline, token_ms) * 11 / 5;
+}
+
+static void advise_token(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+{
+	static const uint32_t tokens_ms[] = {3000, 5000, 10000, 15000, 20000, 30000};
+	const struct log_timeline *timeline = what_if.timeline;
+	const char *fault = what_if.fault == VERB_PAUSE ? "pause" : "outage",
+		   *duration = timeline_duration(timeline, what_if.duration_ms);
+	uint32_t current_ms = what_if.token_ms, tried_ms = current_ms;
+
+	for (size_t i = 0; i < sizeof tokens_ms / sizeof *tokens_ms; i++) {
+		if (tokens_ms[i] <= current_ms ||
+		    (timeline->is_proxmox && detection_ms(timeline, tokens_ms[i]) > PROXMOX_CHANGE_MAX_MS))
+			continue;
+		what_if.token_ms = tried_ms = tokens_ms[i];
+		if (simulate(&what_if).drops_node)
+			continue;
+		incident_note(diagnosis, &incident->advice,
+			      "With token: %u (now %u%s) this %s of %s passes. A node that has really failed is then "
+			      "noticed after %s instead of %s.%s",
+			      tried_ms, current_ms, timeline->is_token_assumed ? ", if it is the default" : "", fault,
+			      duration, timeline_duration(timeline, detection_ms(timeline, tried_ms)),
+			      timeline_duration(timeline, (int64_t)timeline->token_ms + timeline->consensus_ms),
+			      timeline->has_sbd || timeline->has_device
+				      ? " The timeouts of sbd and of a quorum device must grow with it."
+			      : detection_ms(timeline, tried_ms) > PROXMOX_CHANGE_MAX_MS
+				      ? " That is too long for the HA watchdog of Proxmox VE."
+				      : "");
+		return;
+	}
+	incident_note(diagnosis, &incident->advice,
+		      "A longer timeout is no remedy: even with token: %u this %s of %s drops the node%s.", tried_ms,
+		      fault, duration, timeline->is_proxmox ? ", and the HA watchdog allows no more" : "");
+}
+
+static void advise_link(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+{
+	what_if.fault = VERB_LINK;
+	if (what_if.timeline->link_count == 1 && assumes_knet(what_if.timeline) && !simulate(&what_if).drops_node)
+		incident_note(diagnosis, &incident->advice,
+			      "With a second link (ring1_addr) through another card and switch, all nodes stay "
+			      "members when the first one fails.");
+}
+
+static void advise_device(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
+{
+	what_if.fault = VERB_PARTITION;
+	what_if.duration_ms = LONG_OUTAGE_MS;
+	what_if.has_device = true;
+	if (!what_if.timeline->has_device && what_if.timeline->cluster_size % 2 == 0 &&
+	    !simulate(&what_if).loses_quorum)
+		incident_note(diagnosis, &incident->advice,
+			      "With a quorum device (corosync-qnetd on another machine), one side keeps quorum.");
+}
+
+void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct what_if what_if = {
+		.timeline = timeline,
+		.victims = incident->nodes.count && incident->nodes.count < timeline->cluster_size
+				   ? incident->nodes.count
+				   : 1,
+		.fault = incident->cause == CAUSE_PAUSE ? VERB_PAUSE : VERB_PARTITION,
+		.duration_ms = incident->duration_ms && incident->duration_ms < 24 * 60 * MINUTE_MS
+				       ? incident->duration_ms
+				       : LONG_OUTAGE_MS,
+	};
+	bool is_timed = incident->cause == CAUSE_PAUSE || incident->cause == CAUSE_NETWORK;
+
+	if (timeline->cluster_size < 2 || timeline->cluster_size > TRIAL_NODES_MAX)
+		return;
+	what_if.token_ms = configured_token_ms(timeline);
+	if (is_timed && incident->duration_ms && simulate(&what_if).drops_node)
+		advise_token(diagnosis, incident, what_if);
+	if (incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS)
+		advise_link(diagnosis, incident, what_if);
+	if (incident->cost_quorum)
+		advise_device(diagnosis, incident, what_if);
+}

@@ -1,0 +1,133 @@
+#include <string.h>
+
+#include "sim/record/diagnose/diagnosis_report.h"
+
+#define SAME_ENTRY_MS (3 * SECOND_MS)
+#define FLOOD_GAP_MS MINUTE_MS
+#define LOOKBACK 16u
+
+/* What follows the name of the node that logged it. */
+static const char *const predicates[FACT_KIND_COUNT] = {
+	[FACT_BOOT] = "started corosync",
+	[FACT_STOPPING] = "began to stop corosync",
+	[FACT_ENDED] = "ended corosync with an error",
+	[FACT_TOKEN] = "gave up waiting for the token",
+	[FACT_LOST] = "gave up waiting for the token",
+	[FACT_WAITING] = "waited for all nodes",
+	[FACT_MTU_TROUBLE] = "found that large packets do not arrive",
+	[FACT_BAD_PACKET] = "received packets that it cannot read",
+	[FACT_REJECTED_PACKET] = "rejected packets from an unknown address",
+	[FACT_RETRANSMIT] = "saw messages being sent again",
+	[FACT_OLD_CONFIG] = "found its corosync.conf outdated, and exited",
+	[FACT_BAD_CONFIG] = "refused its configuration",
+	[FACT_NO_RING] = "could not form a ring",
+	[FACT_KILLED] = "lost its corosync, which was killed or crashed",
+	[FACT_DEVICE_LOST] = "lost contact with the quorum device",
+	[FACT_MACHINE_BOOT] = "booted",
+	[FACT_SHUTDOWN] = "began to shut down",
+	[FACT_NIC_DOWN] = "reported a failed network interface",
+	[FACT_STALL] = "reported a stall in the kernel",
+	[FACT_SBD_UNHEALTHY] = "was found unhealthy by its sbd",
+	[FACT_SBD_RESET] = "was reset by its sbd",
+	[FACT_HA_LOCK_LOST] = "stopped feeding its HA watchdog",
+	[FACT_WATCHDOG_EXPIRED] = "let its watchdog expire",
+};
+
+static const char *describe_ring(struct diagnosis *diagnosis, const struct log_event *event)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct fact *ring = event->fact;
+	const char *members =
+		ring->list.count ? timeline_labels(timeline, &ring->list) : timeline_label(timeline, event->node);
+
+	if (ring->left.count && !ring->joined.count)
+		return diagnosis_text(diagnosis, "%s formed a ring without %s", members,
+				      timeline_labels(timeline, &ring->left));
+	if (ring->list.count == 1)
+		return diagnosis_text(diagnosis, "%s formed a ring alone", members);
+	return diagnosis_text(diagnosis, ring->joined.count ? "%s formed a ring" : "%s formed the same ring again",
+			      members);
+}
+
+static const char *describe_link(struct diagnosis *diagnosis, const struct log_event *event)
+{
+	const struct log_node *peer = timeline_node(&diagnosis->timeline, event->fact->nodeid);
+
+	return diagnosis_text(diagnosis, "%s saw link %u%s%s %s", timeline_label(&diagnosis->timeline, event->node),
+			      event->fact->number, peer ? " to " : "",
+			      peer ? timeline_label(&diagnosis->timeline, peer) : "",
+			      event->fact->kind == FACT_LINK_DOWN ? "go down" : "come up");
+}
+
+/* NULL: the event is not worth an entry. */
+static const char *describe(struct diagnosis *diagnosis, const struct log_event *event)
+{
+	const struct fact *fact = event->fact;
+	const char *who = timeline_label(&diagnosis->timeline, event->node), *target = fact->name ? fact->name : who;
+
+	switch (fact->kind) {
+	case FACT_RING:
+		return describe_ring(diagnosis, event);
+	case FACT_LINK_DOWN:
+	case FACT_LINK_UP:
+		return fact->kind == FACT_LINK_DOWN || event->is_explained ? describe_link(diagnosis, event) : NULL;
+	case FACT_QUORATE:
+		return diagnosis_text(diagnosis, "%s %s quorum", who, fact->number ? "gained" : "lost");
+	case FACT_NOT_SCHEDULED:
+		return diagnosis_text(diagnosis, "%s continued after a pause", who);
+	case FACT_RELOAD:
+		return "corosync.conf was reloaded";
+	case FACT_FENCE_PLANNED:
+		return diagnosis_text(diagnosis, "the cluster decided to fence %s", target);
+	case FACT_FENCED:
+		return diagnosis_text(diagnosis, "%s was fenced", target);
+	case FACT_FENCE_FAILED:
+		return diagnosis_text(diagnosis, "fencing %s failed", target);
+	default:
+		return predicates[fact->kind] ? diagnosis_text(diagnosis, "%s %s", who, predicates[fact->kind])
+					      : NULL;
+	}
+}
+
+static bool is_flood(enum fact_kind kind)
+{
+	return KIND(kind) & (KIND(FACT_RETRANSMIT) | KIND(FACT_BAD_PACKET) | KIND(FACT_REJECTED_PACKET) |
+			     KIND(FACT_WAITING) | KIND(FACT_NO_RING) | KIND(FACT_NIC_DOWN) | KIND(FACT_STALL) |
+			     KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_DEVICE_LOST));
+}
+
+static bool is_in_entry(struct timeline_entry *entry, const struct log_event *event, const char *text)
+{
+	const struct fact *fact = event->fact, *first = entry->event->fact;
+	int64_t since_ms = event->ms - entry->event->ms;
+
+	if (fact->kind == FACT_RING && first->kind == FACT_RING && fact->seq == first->seq &&
+	    fact->nodeid == first->nodeid)
+		return true;
+	if (strcmp(entry->text, text) != 0)
+		return false;
+	if (is_flood(fact->kind) && since_ms <= FLOOD_GAP_MS) {
+		entry->repeats++;
+		return true;
+	}
+	return fact->kind != FACT_RING && fact->kind != FACT_QUORATE &&
+	       since_ms <= (KIND(fact->kind) & KINDS_LINK ? SECOND_MS : SAME_ENTRY_MS);
+}
+
+struct timeline_entries timeline_entries_of(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct timeline_entries entries = {
+		.list = take(&timeline->record->reading, timeline->count, sizeof *entries.list)};
+
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		const char *text = describe(diagnosis, &timeline->events[i]);
+
+		for (uint32_t k = entries.count; text && k-- > 0 && entries.count - k <= LOOKBACK;)
+			if (is_in_entry(&entries.list[k], &timeline->events[i], text))
+				text = NULL;
+		if (text)
+			entries.list[entries.count++] = (struct timeline_entry){&timeline->events[i], text, 0};
+	}
+	return entries;
+}

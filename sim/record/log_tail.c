@@ -1,0 +1,64 @@
+#include "sim/record/log_tail.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/base/ensure.h"
+
+#define FLOOD_PER_MINUTE 40u
+#define MINUTE_MS 60000
+#define MEAN_LINE_MAX_BYTES 256u
+
+void log_tail_open(struct log_tail *tail, uint32_t capacity)
+{
+	*tail = (struct log_tail){.lines = allocate(capacity, sizeof *tail->lines), .capacity = capacity};
+}
+
+static void drop_first(struct log_tail *tail)
+{
+	tail->bytes -= strlen(tail->lines[tail->first].text);
+	free(tail->lines[tail->first].text);
+	tail->first = (tail->first + 1) % tail->capacity;
+	tail->count--;
+}
+
+void log_tail_add(struct log_tail *tail, const char *text, uint32_t number)
+{
+	size_t size = strlen(text);
+	char *copy = memcpy(allocate(1, size + 1), text, size);
+
+	for (; tail->count == tail->capacity || tail->bytes > (size_t)tail->capacity * MEAN_LINE_MAX_BYTES;
+	     tail->dropped++)
+		drop_first(tail);
+	tail->lines[(tail->first + tail->count++) % tail->capacity] = (struct kept_line){copy, number};
+	tail->bytes += size;
+}
+
+static bool may_flood(enum fact_kind kind)
+{
+	return kind == FACT_RETRANSMIT || kind == FACT_BAD_PACKET || kind == FACT_REJECTED_PACKET ||
+	       kind == FACT_PEER || kind == FACT_WAITING || kind == FACT_VOTES || kind == FACT_PROCESS_PAUSE ||
+	       kind == FACT_NIC_DOWN || kind == FACT_STALL || kind == FACT_SBD_UNHEALTHY;
+}
+
+bool log_tail_is_flood(struct log_tail *tail, enum fact_kind kind, int64_t ms)
+{
+	if (!may_flood(kind))
+		return false;
+	if (tail->floods[kind].minute != ms / MINUTE_MS)
+		tail->floods[kind].count = 0;
+	tail->floods[kind].minute = ms / MINUTE_MS;
+	return ++tail->floods[kind].count > FLOOD_PER_MINUTE;
+}
+
+const struct kept_line *log_tail_line(const struct log_tail *tail, uint32_t index)
+{
+	return &tail->lines[(tail->first + index) % tail->capacity];
+}
+
+void log_tail_close(struct log_tail *tail)
+{
+	while (tail->count)
+		drop_first(tail);
+	free(tail->lines);
+}

@@ -1,0 +1,30 @@
+/* The latest lines of a log that matter, so that memory does not grow with its size. */
+#ifndef SIM_RECORD_LOG_TAIL_H
+#define SIM_RECORD_LOG_TAIL_H
+
+#include "sim/record/fact.h"
+
+struct kept_line {
+	char *text;
+	uint32_t number;
+};
+
+struct log_tail {
+	struct kept_line *lines; /* a ring */
+	uint32_t capacity, first, count;
+	size_t bytes;
+	uint64_t dropped; /* the earliest ones */
+	struct {
+		int64_t minute;
+		uint32_t count;
+	} floods[FACT_KIND_COUNT];
+};
+
+void log_tail_open(struct log_tail *tail, uint32_t capacity);
+void log_tail_add(struct log_tail *tail, const char *text, uint32_t number);
+/* Messages that come by the thousand say nothing new after the first few of each minute. */
+bool log_tail_is_flood(struct log_tail *tail, enum fact_kind kind, int64_t ms);
+const struct kept_line *log_tail_line(const struct log_tail *tail, uint32_t index);
+void log_tail_close(struct log_tail *tail);
+
+#endif

@@ -1,0 +1,12 @@
+/* The messages that show why a cluster had trouble: of corosync, the kernel, systemd, Pacemaker, sbd and Proxmox VE. */
+#ifndef SIM_RECORD_SYMPTOMS_H
+#define SIM_RECORD_SYMPTOMS_H
+
+#include "sim/record/fact.h"
+
+/* Can a message of this program, or of this subsystem of corosync, be a symptom? */
+bool symptom_source_is_known(const char *source);
+/* Fills in the fact if the message is one. Its name is in the record's memory. */
+void symptom_parse(struct log_record *record, const char *source, const char *text, struct fact *fact);
+
+#endif
