@@ -41,6 +41,7 @@
  * would reprogram the hardware timer twice in every turn.
  */
 #define POLL_FIRST_NS 11000000u
+#define PASSED_OVER_MAX 256u /* then a thread's false alarms no longer delay it */
 #define POLL_MAX_NS 50000000u
 /* A thread is sampled when it has computed this long without a system call, or at once if it has been in a tight loop before. */
 #define SAMPLE_AFTER_CPU_NS (SECOND_NS / 10)
@@ -67,6 +68,10 @@ struct turns {
 	void (*serve_call)(void *ctx);
 	void *network;
 	uint32_t next_slot; /* where the round-robin search starts */
+	struct {
+		uint32_t false_alarms;      /* consecutive turns without a system call */
+		uint32_t times_passed_over; /* while runnable, since its last turn */
+	} history[SHARED_THREADS];
 	bool has_preempted; /* a thread that lost its turn may still be computing */
 	struct cpu_pinning pinning;
 	uint64_t paced_ns, paced_real_ns; /* pace() has reached this virtual time, which was due at this real time */
@@ -543,25 +548,52 @@ static bool is_runnable(const struct shared *shared, const struct shared_thread 
 		thread->seen_wakeups != wakeups_for(shared, thread));
 }
 
+/*
+ * Most wake-ups are false alarms: the thread rechecks its wait, and blocks again. The more of these it has had in a row,
+ * the later it runs, so that an idle daemon rechecks once for a whole shell script instead of once for each command.
+ */
+static uint32_t rank_of(const struct turns *turns, uint32_t slot)
+{
+	const struct shared_thread *thread = &turns->shared->threads[slot];
+
+	if (atomic_load(&thread->state) != THREAD_BLOCKED ||
+	    thread->until_ns <= atomic_load(&turns->shared->now_ns) || thread->is_woken ||
+	    turns->history[slot].times_passed_over >= PASSED_OVER_MAX)
+		return 0;
+	return turns->history[slot].false_alarms;
+}
+
 /* NULL: all threads are blocked. */
 static struct shared_thread *pick_thread(struct turns *turns)
 {
 	struct shared *shared = turns->shared;
-	uint32_t slots = shared->slots_used, count = 0, picked;
+	uint32_t slots = shared->slots_used, count = 0, first = 0, first_rank = UINT32_MAX, slot;
+	uint16_t runnable[SHARED_THREADS];
 
-	for (uint32_t i = 0; i < slots; i++)
-		count += is_runnable(shared, &shared->threads[i]);
+	for (uint32_t i = 0; i < slots; i++) {
+		slot = turns->next_slot + i < slots ? turns->next_slot + i : turns->next_slot + i - slots;
+		if (!is_runnable(shared, &shared->threads[slot]))
+			continue;
+		if (first_rank && rank_of(turns, slot) < first_rank) {
+			first_rank = rank_of(turns, slot);
+			first = count;
+		}
+		turns->history[slot].times_passed_over++;
+		runnable[count++] = (uint16_t)slot;
+	}
 	if (!count)
 		return NULL;
-	picked = count > 1 ? turns->plan.choose_thread(turns->plan.ctx, count) : 0;
-	for (uint32_t i = 0;; i++) {
-		struct shared_thread *thread = &shared->threads[(turns->next_slot + i) % slots];
+	slot = runnable[count > 1 ? (first + turns->plan.choose_thread(turns->plan.ctx, count)) % count : 0];
+	turns->history[slot].times_passed_over = 0;
+	turns->next_slot = slot + 1;
+	return &shared->threads[slot];
+}
 
-		if (!is_runnable(shared, thread) || picked--)
-			continue;
-		turns->next_slot = (uint32_t)(thread - shared->threads) + 1;
-		return thread;
-	}
+static void count_false_alarm(struct turns *turns, const struct shared_thread *thread, bool made_calls)
+{
+	uint32_t *count = &turns->history[thread - turns->shared->threads].false_alarms;
+
+	*count = made_calls ? 0 : *count + 1;
 }
 
 /* False: all threads are blocked. */
@@ -569,6 +601,7 @@ static bool run_one_turn(struct engine *engine)
 {
 	struct turns *turns = turns_of(engine);
 	struct shared_thread *thread = pick_thread(turns);
+	uint64_t calls = turns->shared->calls;
 	bool has_ended;
 
 	if (!thread)
@@ -582,6 +615,7 @@ static bool run_one_turn(struct engine *engine)
 	pinning_before_sleep(&turns->pinning);
 	has_ended = wait_for_end_of_turn(turns, thread);
 	pinning_after_sleep(&turns->pinning);
+	count_false_alarm(turns, thread, turns->shared->calls != calls);
 	if (has_ended)
 		return true;
 	pinning_stop(&turns->pinning);
