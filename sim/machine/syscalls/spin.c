@@ -12,6 +12,7 @@
 /* A program may try each of its descriptors once before it blocks. */
 #define FREE_RETRIES 1024u
 #define RETRIES_PER_DELAY 64u
+#define FREE_EXPIRED_TIMERS 16u
 #define POLL_DELAY_NS 50000u
 #define DELAY_MAX_NS (10 * MILLISECOND_NS)
 /* A delay is at least this fraction of the spin so far. Many calls may be real work, so their delay grows slowly. */
@@ -69,6 +70,18 @@ void spin_count_result(long result)
 	data->retries -= RETRIES_PER_DELAY;
 	my_slot()->ports = ALL_PORTS;
 	delay(SPIN_IDLE, POLL_DELAY_NS, POLL_DELAY_DIVISOR, WAIT_ANYTHING);
+}
+
+/* An event loop that waits for the clock to pass a deadline, and not only to reach it, as Galera's does. */
+void spin_count_expired_timer(void)
+{
+	struct thread_data *data = thread_data();
+
+	data->expired_timers = data->expired_timer_ns == now_ns() ? data->expired_timers + 1 : 1;
+	data->expired_timer_ns = now_ns();
+	if (data->expired_timers <= FREE_EXPIRED_TIMERS)
+		return;
+	delay(SPIN_IDLE, CALL_NS, POLL_DELAY_DIVISOR, WAIT_TIME);
 }
 
 bool spin_count_poll(long result, bool may_block)

@@ -11,6 +11,8 @@
 void spin_count_call(void);
 /* After each intercepted system call. May yield the turn. */
 void spin_count_result(long result);
+/* After a timer was set to a time that has already come. May yield the turn. */
+void spin_count_expired_timer(void);
 /* After poll, select or epoll_wait with this result. True: the caller must now call spin_delay_poll(). */
 bool spin_count_poll(long result, bool may_block);
 /* What ends a wait of this kind also ends the delay. */

@@ -8,6 +8,7 @@
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/refusals.h"
+#include "sim/machine/syscalls/spin.h"
 #include "sim/machine/syscalls/timers.h"
 #include "sim/machine/syscalls/user_memory.h"
 
@@ -34,9 +35,17 @@ static long get_setting(const struct shared_timer *timer, void *to)
 static long swap_setting(struct shared_timer *timer, const long args[6])
 {
 	struct __kernel_itimerspec old = timer_setting(timer);
+	const struct __kernel_itimerspec *setting = (const void *)args[2];
+	bool has_expired = args[1] & TIMER_ABSTIME && is_wall_clock((clockid_t)timer->clock) &&
+			   timespec_to_ns(&setting->it_value) &&
+			   deadline_ns(timer->clock, &setting->it_value) <= now_ns();
+	long result;
 
-	set_timer(timer, args[1] & TIMER_ABSTIME, (const void *)args[2]);
-	return args[3] ? copy_to_program((void *)args[3], &old, sizeof old) : 0;
+	set_timer(timer, args[1] & TIMER_ABSTIME, setting);
+	result = args[3] ? copy_to_program((void *)args[3], &old, sizeof old) : 0;
+	if (has_expired)
+		spin_count_expired_timer();
+	return result;
 }
 
 /* ---- alarm and interval timers ---- */
