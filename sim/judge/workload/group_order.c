@@ -242,8 +242,9 @@ static bool skip_excused(const struct judge *judge, struct segment_reader *has, 
 
 	if (!event || find_message(lacks, lacks->at, event) != NOBODY)
 		return false;
+	/* Without a header it may be the twin of an event that was skipped on the other side. */
 	is_excused =
-		lacks->discarded & nodeid_bit(judge, event->nodeid) ||
+		(lacks->discarded | (event->client ? 0 : has->discarded)) & nodeid_bit(judge, event->nodeid) ||
 		may_be_misinformed(judge, has->segment->node, event->nodeid, event->pid, has->segment->group) ||
 		may_be_misinformed(judge, lacks->segment->node, event->nodeid, event->pid, has->segment->group) ||
 		(event->size > WORKLOAD_ATOMIC_BYTES && !has_heard_from(lacks, event)) ||
