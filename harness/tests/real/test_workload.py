@@ -75,7 +75,7 @@ def shim(tmp_path_factory):
 
 
 def words_of(done) -> str:
-    return " ".join(done.stderr.split())
+    return " ".join((done.stdout + done.stderr).split())
 
 
 # ---- the key ----
@@ -175,17 +175,22 @@ def swap_two_senders(recording):
     recording.write(second, one)
 
 
-def lose_first_message_after_merge(recording):
-    """The receiver does not know the sender's number yet, so only another receiver can show the loss."""
-    merge = recording.find(2, r"confchg pid=.* joined=.*/4")[-1]
-    recording.write(recording.find(2, r"deliver pid=\d+ from_nodeid=[12] .* seq=", merge)[0], "lost")
+def lose_the_last_message_of_a_lost_node(recording):
+    """No later message shows the gap: only another receiver can."""
+    left = recording.find(0, r"confchg pid=.* left=.*/3")[0]
+    recording.write([at for at in recording.find(0, r"deliver pid=\d+ from_nodeid=3 ") if at < left][-1], "lost")
 
 
 def hide_that_the_others_left(recording):
-    """What a paused node would be told if its daemon forgot that it had been dropped."""
+    """What a paused node would be told if its daemon forgot that it had been dropped. It may be alone for a ring first."""
     left = recording.find(2, r"confchg pid=.* left=.*/3")[-1]
-    recording.write(recording.find(2, r"confchg pid=.* joined=.*/4", left)[0], "lost")
-    recording.write(left, "lost")
+    joined = recording.find(2, r"confchg pid=.* joined=.*/4", left)[0]
+    for at in recording.find(2, "confchg pid=|ring pid=", left - 1):
+        if at <= joined:
+            recording.write(at, "lost")
+    for at, line in enumerate(recording.lines):
+        if re.search(r"A new membership \(3\.\w+\) was formed. Members left", line):
+            recording.write(at, "lost")
 
 
 def repeat_a_leave(recording):
@@ -213,8 +218,9 @@ def end_a_process_unnoticed(recording):
     recording.write(recording.find(1, rf"deliver {pid} ")[-1], f"gone {pid}")
 
 
-def hide_the_return_from_libquorum(recording):
-    recording.replace(recording.find(2, r"nodelist slot=2 .* left=.* joined=")[-1], r" left=.*", "")
+def hide_from_libquorum_who_left(recording):
+    at = next(at for node in range(3) for at in recording.find(node, r"nodelist slot=2 .* left="))
+    recording.replace(at, r" left=\S*", "")
 
 
 def close_a_connection(recording):
@@ -234,7 +240,7 @@ def recorded(program, tmp_path_factory) -> str:
 @real
 @pytest.mark.parametrize("doctor, rule, words", [
     (swap_two_senders, "cpg-agreed-order", "in the same order"),
-    (lose_first_message_after_merge, "cpg-virtual-synchrony", "at a point where process 3/"),
+    (lose_the_last_message_of_a_lost_node, "cpg-virtual-synchrony", "at a point where process 1/"),
     (hide_that_the_others_left, "cpg-confchg", "which did not come along"),
     (repeat_a_leave, "cpg-confchg", "but it was not a member"),
     (join_twice, "cpg-confchg", "but it was a member already"),
@@ -242,7 +248,7 @@ def recorded(program, tmp_path_factory) -> str:
     (keep_a_member_that_left, "cpg-confchg", "but it has left or never joined"),
     (deliver_from_a_stranger, "cpg-integrity", "which is not a member"),
     (end_a_process_unnoticed, "process-group", "although its connection has ended"),
-    (hide_the_return_from_libquorum, "tracking", "a node that was away meanwhile is in both"),
+    (hide_from_libquorum_who_left, "tracking", "left: nobody"),
     (close_a_connection, "call-result", "got CS_ERR_LIBRARY"),
 ], ids=lambda value: getattr(value, "__name__", ""))
 def test_a_doctored_recording(program, tmp_path, recorded, doctor, rule, words):

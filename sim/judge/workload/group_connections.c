@@ -94,20 +94,13 @@ static struct connection_record *open_record(struct workload_check_node *own, ui
 	return NULL;
 }
 
-static bool may_be_in_sync(const struct judge *judge, uint32_t node)
-{
-	const struct logged_ring *ring = ring_history_at(judge, node, 0);
-
-	return !ring || !ring->is_activated || workload_node(judge, node)->change_ns == judge->seen->time_ns;
-}
-
 static void end_record(const struct judge *judge, struct connection_record *record, bool has_finalized)
 {
 	record->is_gone = 1;
 	record->gone_ns = judge->seen->time_ns;
 	record->has_finalized = has_finalized;
 	record->may_join_late = !record->join_is_seen;
-	if (!record->calls_leave && may_be_in_sync(judge, judge->seen->node))
+	if (!record->calls_leave && ring_history_may_be_in_sync(judge, judge->seen->node))
 		record->misinformed = UINT64_MAX;
 }
 
@@ -159,13 +152,15 @@ void connections_note_event(const struct judge *judge, struct group_receiver *re
 
 	if (!sender)
 		return;
-	if (event->reason != CPG_PROCDOWN && ring_history_is_current(judge, node, receiver->ring))
+	if (!event->reason && ring_history_is_current(judge, node, receiver->ring))
 		sender->discarders &= ~node_bit(node);
 	for (struct connection_record *record = sender->records; record < records_end(sender); record++) {
 		if (!is_of_process(record, event->pid, receiver->group) || record->end_is_seen)
 			continue;
 		if (event->reason == CPG_JOIN)
 			record->join_is_seen = 1;
+		if (event->reason == CPG_JOIN && !record->is_ending)
+			record->misinformed &= ~node_bit(node);
 		if (!event->reason && sender_view && sender_view->client == record->client &&
 		    sender_view->seq > record->delivered)
 			record->delivered = sender_view->seq;

@@ -176,10 +176,11 @@ static void first_confchg(const struct judge *judge, struct group_receiver *rece
 		const struct workload_address *member = &report->members.entries[i];
 
 		append_member(receiver, member, is_listed(&report->joined, member->nodeid, member->pid));
+		connections_note_event(
+			judge, receiver,
+			&(struct group_event){.nodeid = member->nodeid, .pid = member->pid, .reason = CPG_JOIN});
 	}
 	receiver->has_view = 1;
-	connections_note_event(judge, receiver,
-			       &(struct group_event){.nodeid = own.nodeid, .pid = own.pid, .reason = CPG_JOIN});
 	if (!receiver->ring.seq)
 		return;
 	receiver->has_ring = 1;

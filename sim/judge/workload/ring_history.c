@@ -4,6 +4,8 @@
  */
 #include "sim/judge/workload/workload_checks.h"
 
+#include <string.h>
+
 const struct logged_ring *ring_history_at(const struct judge *judge, uint32_t node, uint32_t age)
 {
 	const struct workload_check_node *own = workload_node(judge, node);
@@ -36,14 +38,14 @@ static void add_ring(const struct judge *judge, uint32_t node, struct vq_ring_id
 	}
 	own->rings[own->ring_count++ % HISTORY_RINGS] =
 		(struct logged_ring){.id = id, .discarders = discarders, .boot = own->exits};
-	own->ring_ns = judge->seen->time_ns;
+	own->ring_ns = own->change_ns = judge->seen->time_ns;
 }
 
 void ring_history_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
 	struct workload_check_node *own = workload_node(judge, seen->node);
-	uint32_t nodeid, seq, age;
+	uint32_t nodeid, seq;
 
 	if (seen->kind == OBSERVE_LOG && workload_log_has_ring(seen->text, &nodeid, &seq))
 		add_ring(judge, seen->node, (struct vq_ring_id){.nodeid = nodeid, .seq = seq});
@@ -53,11 +55,18 @@ void ring_history_observe(const struct judge *judge)
 		own->ring_ns = seen->time_ns;
 	if (seen->kind == OBSERVE_RING || seen->kind == OBSERVE_ACTIVATED || seen->kind == OBSERVE_PRIMARY)
 		own->change_ns = seen->time_ns;
-	if (seen->kind != OBSERVE_ACTIVATED)
-		return;
-	age = age_of(judge, seen->node, seen->ring);
-	if (age != NOBODY)
-		own->rings[(own->ring_count - 1 - age) % HISTORY_RINGS].is_activated = 1;
+	/* A monitor that connects during a sync takes its snapshot for the end of that sync, so the log decides. */
+	if (seen->kind == OBSERVE_LOG && own->ring_count && strstr(seen->text, "Completed service synchronization")) {
+		own->rings[(own->ring_count - 1) % HISTORY_RINGS].is_activated = 1;
+		own->change_ns = seen->time_ns;
+	}
+}
+
+bool ring_history_may_be_in_sync(const struct judge *judge, uint32_t node)
+{
+	const struct logged_ring *ring = ring_history_at(judge, node, 0);
+
+	return !ring || !ring->is_activated || workload_node(judge, node)->change_ns == judge->seen->time_ns;
 }
 
 bool ring_history_is_current(const struct judge *judge, uint32_t node, struct vq_ring_id ring)

@@ -182,6 +182,8 @@ bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_
 void ring_history_observe(const struct judge *judge);
 /* The n-th last ring that the node logged, from 0 on; NULL: there is none, or it is no longer kept. */
 const struct logged_ring *ring_history_at(const struct judge *judge, uint32_t node, uint32_t age);
+/* Also if a sync has ended at this very moment, or the log does not show. */
+bool ring_history_may_be_in_sync(const struct judge *judge, uint32_t node);
 bool ring_history_is_current(const struct judge *judge, uint32_t node, struct vq_ring_id ring);
 /* Did `to` directly follow `from` at this node? */
 bool ring_history_is_direct(const struct judge *judge, uint32_t node, struct vq_ring_id from, struct vq_ring_id to);

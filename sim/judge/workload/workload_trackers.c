@@ -165,10 +165,8 @@ static void handle_callback(const struct judge *judge, const struct workload_rep
 static void handle_tracked(const struct judge *judge, const struct workload_report *report)
 {
 	struct workload_tracker_state *tracker = tracker_of(judge, report);
-	const bool was_quiet =
-		workload_node(judge, judge->seen->node)->change_ns < tracker->trackstart_ns &&
-		!judge_node(judge, judge->seen->node)->in_sync &&
-		ring_history_is_current(judge, judge->seen->node, judge_node(judge, judge->seen->node)->ring);
+	const bool was_quiet = workload_node(judge, judge->seen->node)->change_ns < tracker->trackstart_ns &&
+			       !ring_history_may_be_in_sync(judge, judge->seen->node);
 
 	if (tracker->flags & (TRACKS_CURRENT | TRACKS_CHANGES) && !tracker->snapshots)
 		report_tracker(judge, report,
@@ -191,7 +189,7 @@ static void check_final_state(const struct judge *judge, const struct workload_r
 	const struct workload_tracker_state *tracker = tracker_of(judge, report);
 	const struct seen_node *node = judge_node(judge, judge->seen->node);
 
-	if (!node->up || node->in_sync || workload_node(judge, judge->seen->node)->change_ns == judge->seen->time_ns)
+	if (!node->up || node->in_sync || ring_history_may_be_in_sync(judge, judge->seen->node))
 		return;
 	check_none_missed(judge, report, UINT64_MAX);
 	if (tracker->has_quorate && tracker->quorate != (report->flags != 0))
