@@ -316,7 +316,7 @@ def runs_until_ghost(seed: int, learns: bool, folder: str) -> int:
             subprocess.run([PROGRAM, "swarm", "--real", "-j", "2", *options], cwd=ROOT, check=True)
             with open(f"{folder}/found", encoding="ascii") as file:
                 found = file.read()
-            ghosts = [line.split(" ")[1] for line in found.splitlines() if line.startswith("finding ") and b"a process group with".hex() in line]
+            ghosts = [line.split(" ")[1] for line in found.splitlines() if line.startswith("finding ") and b"cpg-ghost".hex() in line]
             if ghosts:
                 return 1 + min(int(name.split(".")[-1]) for name in ghosts)
             before.write(found)

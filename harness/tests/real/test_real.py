@@ -355,7 +355,7 @@ def test_the_search_after_each_packet_ends_with_a_count(program, tmp_path):
 
 def test_a_learning_search_finds_the_same_at_once_in_parts_and_as_a_campaign(program, tmp_path):
     """From run 20 on, runs branch off earlier ones. Each has a name that is enough to reproduce it."""
-    search = ("swarm", "--real", "--seed", "3", "-j", "2")
+    search = ("swarm", "--real", "--seed", "3", "--nodes", "2", "--events", "2", "-j", "2")
 
     def play(name: str, *options: str) -> str:
         assert votesim(program, *search, *options, "--findings", name, cwd=tmp_path, timeout=500).returncode == 0
@@ -368,7 +368,7 @@ def test_a_learning_search_finds_the_same_at_once_in_parts_and_as_a_campaign(pro
         votesim(program, "swarm", "--tell", name, "--findings", f"{name}-told", cwd=tmp_path)
     assert (tmp_path / "whole-told").read_text() == (tmp_path / "parts-told").read_text()
     alone = json.loads(votesim(program, *search, "--tell", "whole", "--format", "json", cwd=tmp_path, timeout=500).stdout)
-    votesim(program, "campaign", "--real", "--seed", "3", "--runs", "28", "--jobs", "2", cwd=tmp_path, timeout=500)
+    votesim(program, "campaign", "--real", "--seed", "3", "--nodes", "2", "--events", "2", "--runs", "28", "--jobs", "2", cwd=tmp_path, timeout=500)
     assert json.loads((tmp_path / "campaign/report.json").read_text())["findings"] == alone["findings"]
     for found in alone["findings"]:
         again = votesim(program, *found["command"].split()[1:], "--format", "json", cwd=tmp_path, timeout=500)

@@ -96,14 +96,17 @@ static uint64_t draw_duration_ns(struct draw *draw)
 
 /* ---- episodes; each begins with all nodes up and the network whole ---- */
 
-/* The rejoin takes some 15 packets per node. After a start, knet first discovers the MTU. */
+/* A node sends about 30 packets until a rejoin is complete. After a start, knet first discovers the MTU. */
 static void crash_after_packet(struct draw *draw, uint32_t node, bool has_started)
 {
-	uint32_t packets = 12 * node_count(draw);
+	uint32_t packets = 15 + 6 * node_count(draw);
+	uint32_t first = 1;
 
-	if (draw_one_in(draw, 4) || (has_started && has_knet(draw)))
+	if (draw_one_in(draw, 5) || (has_started && has_knet(draw)))
 		packets *= 4;
-	on_node(draw, step_after(draw, VERB_CRASH, 0), node)->packet = 1 + draw_below(draw, packets);
+	else if (!draw_one_in(draw, 3)) /* the sync, rather than the forming of the ring */
+		first = packets / 2;
+	on_node(draw, step_after(draw, VERB_CRASH, 0), node)->packet = first + draw_below(draw, packets + 1 - first);
 	(void)on_node(draw, settled_step(draw, VERB_START), node);
 }
 
@@ -329,6 +332,7 @@ static const struct {
 void draw_episode_traits(struct draw *draw)
 {
 	draw->episodes = draw_below(draw, 1u << EPISODE_COUNT);
+	draw->episodes |= draw_one_in(draw, 2); /* the first has the narrowest window */
 	for (uint32_t i = 0; i < EPISODE_COUNT; i++)
 		if (episodes[i].is_administrative && draw->options->no_administrator)
 			draw->episodes &= ~(1u << i);
