@@ -34,6 +34,7 @@
 #define RUNS_DEFAULT 20000u
 #define EVENTS_DEFAULT 8u
 #define PROGRAM_RUNS_DEFAULT 100u
+#define REAL_RUNS_DEFAULT 300u
 #define PROGRAM_RUNS_MAX 1000000u
 #define JITTER_NS 200000u /* of packets between real daemons: equal delays would keep them in step */
 
@@ -327,7 +328,7 @@ static int search_programs(struct swarm_command *command, struct scenario *scena
 
 	command->options.workload = command->options.draw.real ? &workload_real : &workload_programs;
 	if (!command->options.only && !command->runs_given)
-		command->options.count = PROGRAM_RUNS_DEFAULT;
+		command->options.count = command->options.draw.real ? REAL_RUNS_DEFAULT : PROGRAM_RUNS_DEFAULT;
 	status = check_programs(command, scenario);
 	if (status)
 		return status;

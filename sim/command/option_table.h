@@ -119,7 +119,7 @@ TITLE(REAL, RUN, "Real corosync and real programs:")
 OPTION(REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, RUN | EXEC | REPLAY,
 	"run the real corosync on every node, in virtual time: the installed one, or your own build")
 OPTION(SWARM_REAL, "real", 0, MAYBE_TEXT("PROGRAM"), 3, SWARM,
-	"use the real corosync: 100 runs on random clusters or on yours, or with faults between a scenario's steps")
+	"use the real corosync: 300 runs on random clusters or yours, or 100 with faults between a scenario's steps")
 OPTION(AGAINST, "against", 0, TEXT("PROGRAM"), 3, RUN,
 	"with --real: also run against this build of corosync and report the differences")
 OPTION(MARGIN, "margin", 0, TEXT("DURATION"), 4, RUN,
