@@ -312,6 +312,9 @@ static void note_unsettled_rings(const struct judge *judge)
 	for (uint32_t node = 0; node < judge->check->node_count; node++)
 		if (rings_keep_forming(judge, node))
 			note = "rings keep forming without finishing their sync, so votequorum's answers are stale";
+	if (real_cluster_is_disturbed(judge))
+		note = "packets are lost while rings form, so rings and quorum are not checked at the end of this "
+		       "step";
 	if (checks->has_settings && checks->clock.network == NETWORK_SLOW)
 		note = "the token cannot safely rotate within the timeouts of these nodes and paths, so rings and "
 		       "quorum are not checked";

@@ -213,7 +213,8 @@ def test_a_program_beside_real_daemons_reads_its_input(program, tmp_path):
 def test_choices_set_the_fate_of_packets(run):
     """If all packets are lost the nodes never find each other, although no link is cut."""
     assert "all passed" in run("choices: {packet: {90: 1, 95: 2, 99: 5}}\n" + THREE)
-    assert "rule      one-ring" in run("choices: {packet: {all: 1}}\n" + THREE, status=1)
+    lost = run("choices: {packet: {all: 1}}\n" + THREE + "    expect: {members: {1: [1], 2: [2], 3: [3]}}\n")
+    assert "packets are lost while rings form" in lost
 
 
 @pytest.mark.parametrize("text, output", [

@@ -74,7 +74,8 @@ def test_two_builds_are_compared(program, tree):
     """Each failure is listed under the build that has it, with a note that explains it."""
     done = votesim(program, "run", "--real", "--against=.", "s.yaml", cwd=tree)
     assert done.returncode == 1 and re.search(
-        r"^DIFFERS node 3 is cut off \(s\.yaml\)\n  only with \S+/exec/corosync\n    line 6\n      expected  node 3 is not quorate\n", done.stdout), done.stdout
+        r"^DIFFERS node 3 is cut off \(s\.yaml\)\n  only with \S+/exec/corosync\n    line 5\n      expected  at most 8.31 s after a failure.*\n.*\n"
+        r"    line 6\n      expected  node 3 is not quorate\n", done.stdout), done.stdout
     assert "note      no ring has formed since step 1" in done.stdout and ": 0 identical" in done.stdout
 
 
