@@ -189,7 +189,7 @@ def hide_that_the_others_left(recording):
         if at <= joined:
             recording.write(at, "lost")
     for at, line in enumerate(recording.lines):
-        if re.search(r"A new membership \(3\.\w+\) was formed. Members left", line):
+        if re.search(r"A new membership \(3\.\w\w+\)", line):
             recording.write(at, "lost")
 
 
@@ -224,7 +224,7 @@ def hide_from_libquorum_who_left(recording):
 
 
 def close_a_connection(recording):
-    recording.write(recording.find(0, r"deliver ")[0], "error pid=5 flags=1 call=cpg_dispatch error=2")
+    recording.write(recording.find(0, r"sent ")[0], "error pid=5 flags=1 call=cpg_dispatch error=2")
 
 
 @pytest.fixture(scope="module")

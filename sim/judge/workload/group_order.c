@@ -267,6 +267,19 @@ static bool have_same_end(const struct judge *judge, const struct group_segment 
 	       (a->end == SEGMENT_AT_AUDIT || (a->end == SEGMENT_AT_RING && have_same_next_ring(judge, a, b)));
 }
 
+/* Does the other's current event follow soon? Then it has probably missed this one's. */
+static bool is_ahead(const struct segment_reader *one, const struct segment_reader *other)
+{
+	for (uint32_t skipped = 1; one->at + skipped < one->count; skipped++) {
+		if (is_same_event(&one->events[one->at + skipped], current(other)))
+			return true;
+		if (other->at + skipped < other->count &&
+		    is_same_event(&other->events[other->at + skipped], current(one)))
+			return false;
+	}
+	return false;
+}
+
 static void check_same_events(const struct judge *judge, struct segment_reader *one, struct segment_reader *other)
 {
 	const struct group_segment *a = one->segment, *b = other->segment;
@@ -289,11 +302,10 @@ static void check_same_events(const struct judge *judge, struct segment_reader *
 	} else if ((current(one)->is_late || current(other)->is_late) && !have_same_next_ring(judge, a, b)) {
 		return;
 	}
-	if (current(one) && find_message(other, other->at, current(one)) == NOBODY &&
-	    find_message(one, one->at, current(other)) != NOBODY)
+	if (!current(other) || (current(one) && is_ahead(one, other)))
 		report_missed(judge, one, other);
 	else
-		report_missed(judge, current(other) ? other : one, current(other) ? one : other);
+		report_missed(judge, other, one);
 }
 
 static void compare_segments(const struct judge *judge, const struct group_segment *a, const struct group_segment *b)

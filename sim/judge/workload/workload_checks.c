@@ -7,6 +7,7 @@
 #define EXIT_NS (2000 * SCENARIO_MS)
 /* knet's frames are this small until it has discovered the path MTU. */
 #define SMALLEST_FRAME_BYTES 400u
+#define SHORT_FRAMES 1000u /* to each node: joins, small messages and retransmissions */
 #define FRAME_BYTES 1200u
 #define TOLERATED_LOSS_PPM 20000u
 #define CS_ERR_NO_SECTIONS 27
@@ -93,7 +94,8 @@ bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_
 {
 	return judge->check->workload_at &&
 	       (workload_checks(judge)->has_dropped_by_size ||
-		packets <= workload_node(judge, node)->sent_bytes / SMALLEST_FRAME_BYTES * judge->check->node_count);
+		packets <= (SHORT_FRAMES + workload_node(judge, node)->sent_bytes / SMALLEST_FRAME_BYTES) *
+				   judge->check->node_count);
 }
 
 /* ---- verdicts ---- */
