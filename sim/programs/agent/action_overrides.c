@@ -84,15 +84,35 @@ static void record_cleanup(const char *resource, unsigned line)
 	(void)state_write(name, text);
 }
 
-/* Whether the line still applies on this node. If so, counts one use. */
-static bool consume_override(unsigned line, const char *times, const char *resource)
+/*
+ * A cleanup clears the fail count first and the history afterwards. Pacemaker may start the resource in between, before
+ * any probe. So a start that has failed here, and has no fail count, was also cleaned up.
+ */
+static bool start_was_cleaned_up(unsigned line)
 {
+	char marker[300], failed[2], id[256], fail_count[300];
+
+	resource_id(id, sizeof(id));
+	(void)snprintf(marker, sizeof(marker), ".failed.%u.%s", line, id);
+	(void)snprintf(fail_count, sizeof(fail_count), "fail-count-%s#start_0", id);
+	state_read(marker, failed, sizeof(failed));
+	if (failed[0] != '\0')
+		return attribute_is_unset(fail_count);
+	(void)state_write(marker, "1");
+	return false;
+}
+
+/* Whether the line still applies on this node. If so, counts one use. */
+static bool consume_override(unsigned line, char *const *field, const char *resource)
+{
+	const char *times = field[5];
+	bool fails_start = strcmp(field[1], "start") == 0 && atoi(field[4]) > 0;
 	char name[32], used[32], next[32];
 
 	if (times == NULL)
 		return true;
 	if (strcmp(times, CLEANUP) == 0)
-		return line > cleaned_line(resource);
+		return line > cleaned_line(resource) && !(fails_start && start_was_cleaned_up(line));
 	(void)snprintf(name, sizeof(name), ".order.%u", line);
 	state_read(name, used, sizeof(used));
 	if (atoi(used) >= atoi(times))
@@ -275,7 +295,7 @@ static void apply_override(struct action_override *override, unsigned line, char
 	bool gives_time = override->ms == UINT32_MAX && strcmp(field[3], "-") != 0;
 	bool gives_status = override->status < 0 && strcmp(field[4], "-") != 0;
 
-	if ((!gives_time && !gives_status) || !consume_override(line, field[5], resource))
+	if ((!gives_time && !gives_status) || !consume_override(line, field, resource))
 		return;
 	if (gives_time)
 		override->ms = parse_seconds_to_ms(field[3]);

@@ -12,7 +12,8 @@
 
 extern char **environ;
 
-#define RESEND_S 9 /* an unchanged value is not sent again within this time */
+#define EXIT_NO_SUCH_OBJECT 105 /* of Pacemaker's tools */
+#define RESEND_S 9              /* an unchanged value is not sent again within this time */
 
 /*
  * Whether this value was recently sent to the same Pacemaker. Every update goes to all nodes, so a cluster with
@@ -54,6 +55,30 @@ void attribute_set(const char *name, const char *value, const char *delay)
 	}
 	if (posix_spawnp(&child, arguments[0], NULL, NULL, (char *const *)(uintptr_t)arguments, environ) == 0)
 		(void)waitpid(child, &status, 0);
+}
+
+bool attribute_is_unset(const char *name)
+{
+	const char *arguments[] = {"attrd_updater", "-Q", "-n", name, NULL};
+	posix_spawn_file_actions_t actions;
+	char reply[AGENT_LINE_MAX] = "";
+	int output[2], status = -1;
+	pid_t child;
+
+	if (pipe(output) != 0)
+		return false;
+	(void)posix_spawn_file_actions_init(&actions);
+	(void)posix_spawn_file_actions_adddup2(&actions, output[1], STDOUT_FILENO);
+	(void)posix_spawn_file_actions_adddup2(&actions, output[1], STDERR_FILENO);
+	if (posix_spawnp(&child, arguments[0], &actions, NULL, (char *const *)(uintptr_t)arguments, environ) == 0)
+		(void)waitpid(child, &status, 0);
+	(void)posix_spawn_file_actions_destroy(&actions);
+	(void)close(output[1]);
+	(void)!read(output[0], reply, sizeof(reply) - 1);
+	(void)close(output[0]);
+	if (status == 0)
+		return strstr(reply, "value=\"\"") != NULL || strstr(reply, "value=\"(null)\"") != NULL;
+	return WIFEXITED(status) && WEXITSTATUS(status) == EXIT_NO_SUCH_OBJECT;
 }
 
 /* A resource parameter, or `fallback` if it is unset or empty. */

@@ -83,6 +83,8 @@ void state_remove(const char *name);
 
 /* Sets a node attribute, or deletes it if `value` is NULL. `delay` is the dampening in seconds, or NULL. */
 void attribute_set(const char *name, const char *value, const char *delay);
+/* Whether this node's attribute is known to have no value. */
+bool attribute_is_unset(const char *name);
 /* Sets the node attributes that the real agent would set, for rules that depend on them. */
 void attributes_update(const char *agent, const char *resource, bool running);
 
