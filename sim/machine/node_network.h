@@ -56,17 +56,6 @@ void network_step_begins(struct node_network *network, const struct step *step);
 /* After the node has sent `packets` more datagrams, kill() is called at once, and any further ones are dropped. 0: never. */
 void network_kill_after(struct node_network *network, uint32_t node, uint32_t packets);
 
-/* The last datagram of each size that a node has sent. The size identifies the type of a totem message. */
-#define DATAGRAM_KINDS_MAX 48u
-struct datagrams_sent {
-	uint32_t total, count; /* of all datagrams; of entries in last[] */
-	struct {
-		uint32_t size, number; /* counted from 1 */
-	} last[DATAGRAM_KINDS_MAX];
-};
-/* Covers the time since the previous call. */
-struct datagrams_sent network_pop_sent(struct node_network *network, uint32_t node);
-
 struct node_address {
 	uint8_t bytes[16]; /* IPv6; an IPv4 address is mapped to ::ffff:a.b.c.d */
 	uint32_t node;     /* index */

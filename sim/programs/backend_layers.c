@@ -226,8 +226,6 @@ static void real_step_begins(struct backend *backend, const struct step *step)
 {
 	daemons_step_begins(backend->daemons, step);
 	network_step_begins(backend->network, step);
-	for (uint32_t i = 0; i < backend->cluster->node_count; i++)
-		daemons_report_sent(backend->daemons, i, step, network_pop_sent(backend->network, i));
 	for (uint32_t i = 0; i < step->nodes.count && step->packet; i++)
 		network_kill_after(backend->network, step->nodes.index[i], step->packet);
 }

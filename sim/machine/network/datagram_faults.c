@@ -24,35 +24,12 @@ void network_kill_after(struct node_network *network, uint32_t node, uint32_t pa
 	network->hosts[node].sender.is_killed = false;
 }
 
-struct datagrams_sent network_pop_sent(struct node_network *network, uint32_t node)
-{
-	struct datagrams_sent sent = network->hosts[node].sender.sent;
-
-	network->hosts[node].sender.sent = (struct datagrams_sent){0};
-	return sent;
-}
-
-static void record_datagram(struct datagrams_sent *sent, uint32_t size)
-{
-	uint32_t i = 0;
-
-	sent->total++;
-	while (i < sent->count && sent->last[i].size != size)
-		i++;
-	if (i == DATAGRAM_KINDS_MAX)
-		return;
-	sent->last[i].size = size;
-	sent->last[i].number = sent->total;
-	sent->count += i == sent->count;
-}
-
 /* A storm is reported with the node's first datagram of a later second. */
-static void count_datagram(struct node_network *network, uint32_t node, size_t size)
+static void count_datagram(struct node_network *network, uint32_t node)
 {
 	struct network_sender *sender = &network->hosts[node].sender;
 	uint64_t second = network_now_ns(network) / SECOND_NS;
 
-	record_datagram(&sender->sent, (uint32_t)size);
 	if (second != sender->second) {
 		if (sender->packets_in_second > network->watch.storm_limit)
 			network->watch.report_storm(network->plan.ctx, node, sender->packets_in_second);
@@ -84,7 +61,7 @@ static enum packet_fate choose_fate(struct node_network *network, const struct n
 	if (network->hosts[packet->from].sender.is_killed)
 		return PACKET_LOST;
 	if (has_daemons)
-		count_datagram(network, packet->from, packet->size);
+		count_datagram(network, packet->from);
 	link_faults_apply(network->link_faults, packet->from, packet->to, packet->target.address, packet->size, path);
 	if (!path->is_open)
 		return PACKET_LOST;

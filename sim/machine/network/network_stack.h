@@ -65,7 +65,6 @@ struct network_sender {
 	bool is_killed, must_kill;
 	uint64_t second; /* of virtual time */
 	uint32_t packets_in_second;
-	struct datagrams_sent sent;
 };
 
 struct network_host { /* a node's part of the stack */

@@ -492,20 +492,6 @@ bool daemons_collect(struct daemons *daemons)
 	return workload_processes_collect(daemons->workload) || has_input;
 }
 
-void daemons_report_sent(struct daemons *daemons, uint32_t node, const struct step *step, struct datagrams_sent sent)
-{
-	struct real_message message = {
-		.kind = REAL_MSG_SENT, .step = (uint32_t)(step - daemons->plan.scenario->steps), .count = sent.count};
-
-	_Static_assert(sizeof sent.last <= sizeof message.datagrams, "a message holds all kinds of datagrams");
-	for (uint32_t i = 0; i < sent.count; i++) {
-		message.datagrams[i].size = sent.last[i].size;
-		message.datagrams[i].number = sent.last[i].number;
-	}
-	if (sent.count)
-		daemon_report(&daemons->plan, node, &message);
-}
-
 void daemons_report_fault(struct daemons *daemons, uint32_t node, enum packet_fate fate)
 {
 	daemon_report(&daemons->plan, node, &(struct real_message){.kind = REAL_MSG_PACKET_FAULT, .value = fate});

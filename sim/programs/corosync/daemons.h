@@ -40,8 +40,6 @@ void daemons_kill(struct daemons *daemons, uint32_t node);
 /* Turns the output and the exits of the processes into inputs. Returns whether there were any. */
 bool daemons_collect(struct daemons *daemons);
 
-/* At the start of a step: the datagrams that the node sent during the previous one, from which searches learn. */
-void daemons_report_sent(struct daemons *daemons, uint32_t node, const struct step *step, struct datagrams_sent sent);
 /* The node has sent `packets` within a second, which is more than `limit`. */
 void daemons_report_storm(struct daemons *daemons, uint32_t node, uint32_t packets, uint32_t limit);
 void daemons_report_fault(struct daemons *daemons, uint32_t node, enum packet_fate fate);
