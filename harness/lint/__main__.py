@@ -18,6 +18,7 @@ from .older import is_c, new_files, update
 CONFIG_DIR = "harness/lint"
 C_FLAGS = ["-x", "c", "-std=c17", "-D_GNU_SOURCE", "-D_FILE_OFFSET_BITS=64", "-I.", "-Isim/library", "-isystem", "/usr/include/libxml2",
            '-DPRELOAD_LIBRARY_FILE=""', '-DTURNS_LIBRARY_FILE=""', '-DTURNS_HOST_FILE=""', '-DDAEMON_CLIENT_FILE=""',
+           '-DWORKLOAD_PROGRAM_FILE=""',
            '-DRULES_DIGEST=""']  # normally defined by the Makefile
 
 

@@ -29,7 +29,8 @@ void read_workload(struct reader *reader, const struct tree *tree)
 	read_limit(reader, &fields, "max_size", WORKLOAD_SIZE_MAX, &workload->max_size);
 	if (!workload->messages && !workload->clients && !workload->calls)
 		mistake(&reader->reading, tree->at,
-			"workload: messages, clients and calls are all 0, so it would do nothing: raise one, or remove "
+			"workload: messages, clients and calls are all 0, so it would do nothing: raise one, or "
+			"remove "
 			"'workload'");
 }
 

@@ -245,7 +245,7 @@ void die_while_sending(struct group_sender *sender)
 		return;
 	fill_message(outgoing, sender, (uint32_t)whole.iov_len);
 	report_sent(sender, barrier, true);
-	(void)signal(SIGSEGV, exit_at_fault);
+	(void)sigaction(SIGSEGV, &(const struct sigaction){.sa_handler = exit_at_fault}, NULL);
 	(void)mprotect(outgoing + barrier, PAGE_BYTES, PROT_NONE);
 	(void)RETRY("cpg_mcast_joined", libcpg.mcast_joined(sender->handle, CPG_TYPE_AGREED, &whole, 1));
 	exit_at_fault(0);
