@@ -52,7 +52,7 @@ static void drop_id(struct ids *ids, uint32_t id)
 
 static bool names_a_peer(enum fact_kind kind)
 {
-	return kind == FACT_PEER || kind == FACT_LINK_DOWN || kind == FACT_LINK_UP || kind == FACT_PATH_MTU;
+	return kind == FACT_PEER || kind == FACT_LINK_DOWN || kind == FACT_PATH_MTU;
 }
 
 static struct ids candidates_of(struct log_record *record, const struct log_source *source)

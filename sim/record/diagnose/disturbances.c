@@ -239,16 +239,16 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 				  history.failures, longest);
 	else
 		incident_conclude(diagnosis, incident, has_other_link || is_down ? CAUSE_LINK_FAILURE : CAUSE_NETWORK,
-				  CONFIDENCE_CERTAIN, "link %u %s went down%s%s", first->fact->number, ends,
-				  is_down ? "" : " for ", is_down ? "" : longest);
+				  has_other_link ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY, "link %u %s went down%s%s",
+				  first->fact->number, ends, is_down ? "" : " for ", is_down ? "" : longest);
 	incident_note(diagnosis, &incident->effects,
 		      has_other_link ? "Another link carried the traffic, and the membership did not change."
 				     : "These logs show no change of membership.");
 	if (is_down)
 		incident_note(diagnosis, &incident->effects, "The link is still down when the logs end.");
-	incident->doubt =
-		"knet takes a link down when a single ping is lost, so a saturated link looks like a broken one. "
-		"The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
+	incident->doubt = "knet takes a link down when a single ping is lost, so a saturated link or a stalled peer "
+			  "looks like a broken link. "
+			  "The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
 }
 
 static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *first)
@@ -263,9 +263,6 @@ static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *f
 									last->ms + RETRANSMIT_GAP_MS}))
 		;
 	if (!explain_by_bad_path(diagnosis, &probe, last->ms)) {
-		if (timeline_first(timeline, (struct event_query){KIND(FACT_RING), NULL, first->ms - MINUTE_MS,
-								  last->ms + MINUTE_MS}))
-			return;
 		incident_cite(&probe, first);
 		incident_conclude(diagnosis, &probe, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
 				  "the network lost a few packets, which corosync sent again");
@@ -305,7 +302,7 @@ void find_link_trouble(struct diagnosis *diagnosis)
 			continue;
 		if (event->fact->kind == FACT_LINK_DOWN)
 			explain_link(diagnosis, event);
-		else if (event->fact->kind == FACT_RETRANSMIT)
+		else if (is_real_retransmit(&diagnosis->timeline, event))
 			explain_retransmits(diagnosis, event);
 		else if (event->fact->kind == FACT_MTU_TROUBLE)
 			explain_mtu(diagnosis, event);

@@ -179,6 +179,7 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	*diagnosis = (struct diagnosis){0};
 	timeline_build(&diagnosis->timeline, record, conf);
 	find_refused_nodes(diagnosis);
+	find_unstable_paths(diagnosis);
 	find_departures(diagnosis);
 	find_token_losses(diagnosis);
 	find_link_trouble(diagnosis);

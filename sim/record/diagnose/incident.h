@@ -83,17 +83,20 @@ const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
 /* Each adds incidents for the events that are not explained yet, and is called in this order. */
-void find_refused_nodes(struct diagnosis *diagnosis); /* join_failures.c */
-void find_departures(struct diagnosis *diagnosis);    /* departures.c */
-void find_token_losses(struct diagnosis *diagnosis);  /* disturbances.c */
-void find_link_trouble(struct diagnosis *diagnosis);  /* disturbances.c */
-void find_resets(struct diagnosis *diagnosis);        /* resets.c */
-void find_lonely_nodes(struct diagnosis *diagnosis);  /* join_failures.c */
+void find_refused_nodes(struct diagnosis *diagnosis);  /* join_failures.c */
+void find_unstable_paths(struct diagnosis *diagnosis); /* unstable_paths.c */
+void find_departures(struct diagnosis *diagnosis);     /* departures.c */
+void find_token_losses(struct diagnosis *diagnosis);   /* disturbances.c */
+void find_link_trouble(struct diagnosis *diagnosis);   /* disturbances.c */
+void find_resets(struct diagnosis *diagnosis);         /* resets.c */
+void find_lonely_nodes(struct diagnosis *diagnosis);   /* join_failures.c */
 
 /* ---- local_causes.c: each concludes the incident if the logs show that cause between its begin_ms and until_ms ---- */
 
 bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
 		      int64_t until_ms);
+/* Not one of those that are normal while a new ring starts. */
+bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
 /* MTU trouble or lost packets. */
 bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
 /* Cites what the node's kernel said about its network card. */

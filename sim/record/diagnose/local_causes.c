@@ -4,7 +4,8 @@
 #include "sim/record/diagnose/incident.h"
 
 #define CONTEXT_MS (10 * MINUTE_MS) /* in which a backup or a stall may belong to a pause */
-#define RETRANSMITS_MIN 5u          /* a few are normal when a ring recovers */
+#define RETRANSMITS_MIN 3u
+#define SYNC_MS (2 * SECOND_MS)
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
 #define NS_PER_MS 1000000
 
@@ -36,6 +37,16 @@ static struct log_event *find_pause(const struct log_timeline *timeline, const s
 	return found;
 }
 
+/* The others take their links to a paused node down. */
+static void explain_links_to(const struct log_timeline *timeline, const struct log_event *pause, int64_t begin_ms)
+{
+	const struct event_query links = {KINDS_LINK, NULL, begin_ms, pause->ms + timeline->token_ms};
+
+	EACH_EVENT(timeline, link, links)
+	link->is_explained |=
+		link->node == pause->node || link->fact->nodeid == pause->node->nodeid || !pause->node->nodeid;
+}
+
 bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
 		      int64_t until_ms)
 {
@@ -51,8 +62,9 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 			  pause->fact->kind == FACT_NOT_SCHEDULED ? CONFIDENCE_CERTAIN : CONFIDENCE_LIKELY,
 			  "%s was paused: its corosync was not scheduled for %s",
 			  timeline_label(timeline, pause->node), timeline_duration(timeline, incident->duration_ms));
-	timeline_explain(timeline, (struct event_query){KINDS_PAUSE | KINDS_TOKEN | KINDS_LINK, pause->node,
-							pause->ms - SECOND_MS, pause->ms + timeline->token_ms});
+	timeline_explain(timeline, (struct event_query){KINDS_PAUSE | KINDS_TOKEN, pause->node, pause->ms - SECOND_MS,
+							pause->ms + timeline->token_ms});
+	explain_links_to(timeline, pause, incident->begin_ms);
 	context =
 		timeline_last(timeline, (struct event_query){KIND(FACT_STALL) | KIND(FACT_BACKUP), NULL,
 							     incident->begin_ms - CONTEXT_MS, pause->ms + SECOND_MS});
@@ -77,17 +89,29 @@ static struct log_event *find_mtu_trouble(const struct log_timeline *timeline, i
 	return NULL;
 }
 
+bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event)
+{
+	return event->fact->kind == FACT_RETRANSMIT &&
+	       !timeline_first(timeline,
+			       (struct event_query){KIND(FACT_RING), NULL, event->ms - SYNC_MS, event->ms + SYNC_MS});
+}
+
 bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query retransmits = {KIND(FACT_RETRANSMIT), NULL, incident->begin_ms - MINUTE_MS,
 						until_ms};
 	struct log_event *mtu = find_mtu_trouble(timeline, retransmits.from_ms, until_ms + MINUTE_MS);
-	bool has_retransmits = timeline_count(timeline, retransmits) >= RETRANSMITS_MIN;
+	struct log_event *first = NULL;
+	uint32_t count = 0;
 
-	if (!has_retransmits)
+	for (struct log_event *event = timeline_first(timeline, retransmits); event && count < RETRANSMITS_MIN;
+	     event = timeline_next(timeline, event, retransmits))
+		if (is_real_retransmit(timeline, event) && !count++)
+			first = event;
+	if (count < RETRANSMITS_MIN)
 		return false;
-	incident_cite(incident, timeline_first(timeline, retransmits));
+	incident_cite(incident, first);
 	incident_cite(incident, mtu);
 	timeline_explain(timeline, retransmits);
 	if (mtu) {

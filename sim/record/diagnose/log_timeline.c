@@ -406,15 +406,6 @@ struct log_event *timeline_last(const struct log_timeline *timeline, struct even
 	return NULL;
 }
 
-uint32_t timeline_count(const struct log_timeline *timeline, struct event_query query)
-{
-	uint32_t count = 0;
-
-	EACH_EVENT(timeline, event, query)
-	count++;
-	return count;
-}
-
 void timeline_explain(const struct log_timeline *timeline, struct event_query query)
 {
 	EACH_EVENT(timeline, event, query)

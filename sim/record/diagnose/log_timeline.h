@@ -68,7 +68,6 @@ struct log_event *timeline_first(const struct log_timeline *timeline, struct eve
 struct log_event *timeline_last(const struct log_timeline *timeline, struct event_query query);
 struct log_event *timeline_next(const struct log_timeline *timeline, const struct log_event *after,
 				struct event_query query);
-uint32_t timeline_count(const struct log_timeline *timeline, struct event_query query);
 void timeline_explain(const struct log_timeline *timeline, struct event_query query);
 
 #define EACH_EVENT(timeline, event, query)                                     \

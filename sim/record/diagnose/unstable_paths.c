@@ -1,0 +1,136 @@
+/* A path that fails again and again within minutes is one incident, however many rings it breaks. */
+#include "sim/record/diagnose/incident.h"
+
+#define FAILURES_MIN 3u
+#define GAP_MS (2 * MINUTE_MS)
+#define KINDS_OTHER_CAUSE (KIND(FACT_BOOT) | KIND(FACT_STOPPING) | KIND(FACT_NOT_SCHEDULED))
+#define KINDS_SYMPTOM \
+	(KINDS_LINK | KINDS_TOKEN | KINDS_MTU | KIND(FACT_RETRANSMIT) | KIND(FACT_RING) | KIND(FACT_PROCESS_PAUSE))
+
+struct unstable_period {
+	struct log_event *first, *last;
+	uint32_t *failures; /* by node: of the links from and to it */
+	uint32_t links;     /* a bit for each link number */
+};
+
+static struct unstable_period follow_failures(const struct log_timeline *timeline, struct log_event *first,
+					      uint32_t *failures)
+{
+	struct unstable_period period = {first, first, failures, 0};
+	struct log_event *event = first;
+
+	for (uint32_t i = 0; i < timeline->node_count; i++)
+		failures[i] = 0;
+	while (event && event->fact->kind == FACT_LINK_DOWN) {
+		const struct log_node *peer = timeline_node(timeline, event->fact->nodeid);
+
+		period.last = event;
+		period.links |= 1u << (event->fact->number & 31);
+		failures[event->node - timeline->nodes]++;
+		if (peer)
+			failures[peer - timeline->nodes]++;
+		event = timeline_next(timeline, event,
+				      (struct event_query){KIND(FACT_LINK_DOWN) | KINDS_OTHER_CAUSE, NULL, event->ms,
+							   event->ms + GAP_MS});
+	}
+	return period;
+}
+
+/* Failures that begin within a token timeout of each other are one. */
+static uint32_t count_failures(const struct log_timeline *timeline, const struct unstable_period *period)
+{
+	uint32_t count = 1;
+
+	for (const struct log_event *event = period->first, *begin = event; event <= period->last; event++)
+		if (event->fact->kind == FACT_LINK_DOWN && event->ms - begin->ms > timeline->token_ms) {
+			begin = event;
+			count++;
+		}
+	return count;
+}
+
+/* NULL unless one node has clearly more failed links than any other. */
+static const struct log_node *find_worst_node(const struct log_timeline *timeline,
+					      const struct unstable_period *period)
+{
+	uint32_t worst = 0, second = 0;
+
+	for (uint32_t i = 1; i < timeline->node_count; i++)
+		worst = period->failures[i] > period->failures[worst] ? i : worst;
+	for (uint32_t i = 0; i < timeline->node_count; i++)
+		second = i != worst && period->failures[i] > second ? period->failures[i] : second;
+	return 4 * period->failures[worst] >= 5 * second ? &timeline->nodes[worst] : NULL;
+}
+
+static void note_effects(struct diagnosis *diagnosis, struct incident *incident, struct event_query query)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct ids without_quorum = {0};
+
+	query.kinds = KIND(FACT_RING) | KIND(FACT_QUORATE);
+	EACH_EVENT(timeline, event, query)
+	{
+		if (event->fact->left.count && !incident->was_dropped)
+			incident_cite(incident, event);
+		incident->was_dropped |= event->fact->left.count != 0;
+		if (event->fact->kind == FACT_QUORATE && !event->fact->number && event->node->nodeid)
+			ids_add(timeline->record, &without_quorum, event->node->nodeid);
+	}
+	incident_note(diagnosis, &incident->effects,
+		      incident->was_dropped ? "The token was lost, and nodes dropped out of the membership."
+					    : "The token was lost or late, but no node left.");
+	if (without_quorum.count)
+		incident_note(diagnosis, &incident->effects, "%s lost quorum.",
+			      timeline_labels(timeline, &without_quorum));
+}
+
+static void explain_period(struct diagnosis *diagnosis, const struct unstable_period *period)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct event_query query = {KINDS_TOKEN, NULL, period->first->ms - timeline->token_ms,
+				    period->last->ms + 2 * (int64_t)timeline->token_ms + timeline->consensus_ms};
+	struct log_event *token = timeline_first(timeline, query);
+	const struct log_node *worst = find_worst_node(timeline, period);
+	uint32_t count = count_failures(timeline, period);
+	struct incident *incident;
+
+	if (!token || count < FAILURES_MIN || (uint32_t)__builtin_popcount(period->links) < timeline->link_count)
+		return;
+	incident = incident_open(diagnosis, period->first);
+	incident_add_node(diagnosis, incident, worst);
+	for (uint32_t i = 0; !worst && i < timeline->node_count; i++)
+		incident_add_node(diagnosis, incident, period->failures[i] ? &timeline->nodes[i] : NULL);
+	incident_cite(incident, period->first);
+	incident_cite(incident, token);
+	incident_cite(incident, period->last);
+	(void)cite_network_card(diagnosis, incident, NULL, query.to_ms);
+	incident_conclude(diagnosis, incident, CAUSE_PACKET_LOSS, CONFIDENCE_LIKELY,
+			  "the network %s%s kept losing packets: links went down %u times in %s",
+			  worst ? "of " : "between the nodes", worst ? timeline_label(timeline, worst) : "", count,
+			  timeline_duration(timeline, period->last->ms - period->first->ms));
+	incident->doubt =
+		"A saturated link (backup, migration, storage), a bad cable or port, and a flapping bond all look "
+		"like this. The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
+	note_effects(diagnosis, incident, query);
+	query.kinds = KINDS_SYMPTOM;
+	timeline_explain(timeline, query);
+	query.kinds = KINDS_MTU;
+	query.to_ms += GAP_MS;
+	timeline_explain(timeline, query);
+}
+
+void find_unstable_paths(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	uint32_t *failures = take(&timeline->record->reading, timeline->node_count, sizeof *failures);
+
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		struct unstable_period period;
+
+		if (timeline->events[i].fact->kind != FACT_LINK_DOWN)
+			continue;
+		period = follow_failures(timeline, &timeline->events[i], failures);
+		explain_period(diagnosis, &period);
+		i = (uint32_t)(period.last - timeline->events);
+	}
+}
