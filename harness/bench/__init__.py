@@ -27,7 +27,7 @@ import tempfile
 import time
 
 from harness import spin
-from harness.bench import python_sessions
+from harness.bench import large_journal, python_sessions
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -41,7 +41,7 @@ steps:
     expect: {quorate: {1: true, 3: false}}
 """
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "queue", "start_up", "library", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "stacks", "pages"]
+PARTS = ["changes", "queue", "start_up", "library", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "stacks", "pages", "diagnose"]
 LONG = ["learning_real"]  # an hour or more: only when it is named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -389,6 +389,12 @@ def table(rows: list[dict]) -> str:
         else:
             told += [f"{line[0].ljust(widths[0])}  {line[1]}", f"{'':{widths[0]}}  by {line[3]}"]
     return "\n".join(line.rstrip() for line in told)
+
+
+def diagnose(_times: int) -> list[dict]:
+    """A journal of 1 GB."""
+    seconds, megabytes = large_journal.measure(PROGRAM)
+    return [row("diagnose, a journal of 1 GB", f"{seconds:.1f} s, {megabytes:.0f} MB", "< 30 s, < 200 MB", [PROGRAM, "diagnose", "-"], seconds)]
 
 
 def row(what: str, measured: str, asked: str, command: list[str], value: float) -> dict:

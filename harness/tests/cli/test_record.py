@@ -389,8 +389,8 @@ def test_the_same_logs_in_another_order(program):
     ([], "votesim: record requires corosync logs (one per node) or --live\n"),
     (["none.log"], "none.log: no such file\n"),
     (["line\nbreak.log"], "line\\x0abreak.log: no such file\n"),
-    (["packed.gz"], "packed.gz: is compressed: unpack it with zcat first"),
-    (["empty.log"], "empty.log: contains no corosync messages about the cluster\n"),
+    (["packed.gz"], "packed.gz: is compressed, and damaged or incomplete\n"),
+    (["empty.log"], "empty.log: contains no corosync messages about the cluster's membership; votesim diagnose explains others\n"),
     (["untimed.log"], "untimed.log:1: expected a time before '[MAIN"),
     (["klingon.log"], "klingon.log:1: expected a time before '[MAIN"),
     (["three.conf"], "three.conf: is a corosync.conf, not a log: pass it as --conf FILE\n"),
@@ -408,7 +408,7 @@ def test_the_same_logs_in_another_order(program):
     (["--name", "", "two.log"], "votesim: --name expects a name: a single line, without ${...}\n"),
     (["--name", "two\nlines", "two.log"], "votesim: --name expects a name: a single line, without ${...}\n"),
     (["--what"], "votesim: unknown option '--what'\n"),
-    (["1=two.log", "-o", "two.log/s.yaml"], "cannot write two.log/s.yaml"),
+    ([logs_of("crash")[0], "-o", "two.log/s.yaml"], "cannot write two.log/s.yaml"),
 ])
 def test_bad_input_is_one_message(program, tmp_path, arguments, told):
     two = [line for line in open(logs_of("crash")[0], encoding="utf-8") if "[QUORUM]" in line or "[TOTEM ]" in line]
@@ -416,7 +416,7 @@ def test_bad_input_is_one_message(program, tmp_path, arguments, told):
     (tmp_path / "two.log").write_text("".join(line for line in two if "joined[" not in line).replace("Members joined: 2", "Members"))
     crash = open(logs_of("crash")[0], encoding="utf-8").read()
     (tmp_path / "long.log").write_text(re.sub(r"^Nov 22 ", "2026-11-22 ", crash, flags=re.M) + re.sub(r"^Nov 22 ", "2028-11-22 ", crash, flags=re.M))
-    (tmp_path / "packed.gz").write_bytes(gzip.compress(b"Nov 22"))
+    (tmp_path / "packed.gz").write_bytes(gzip.compress(b"Nov 22")[:-4])
     (tmp_path / "empty.log").write_text("Nov 22 19:41:08 host kernel: hello\n")
     (tmp_path / "untimed.log").write_text("[9451] vm corosyncnotice  [MAIN  ] Corosync Cluster Engine 3.1.7 starting up\n")
     (tmp_path / "klingon.log").write_text("jar 22 19:41:08 vm corosync[8]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up\n")

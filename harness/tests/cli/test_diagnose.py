@@ -1,0 +1,239 @@
+"""votesim diagnose, on the logs of real daemons (harness/logs) and on logs as people paste them; and what `record` makes of the same."""
+
+import glob
+import gzip
+import json
+import re
+import sys
+
+import pytest
+
+from harness.support import ROOT, votesim
+
+TOKEN = "[TOTEM ] A processor failed, forming new configuration: token timed out (3650ms), waiting 4380ms for consensus."
+NO_QUORUM = "[QUORUM] This node is within the non-primary component and will NOT provide any services."
+START = "[MAIN  ] Corosync Cluster Engine 3.1.7 starting up"
+
+
+def log(host, *lines):
+    """Each line is (second, text); text in brackets is corosync's."""
+    return "".join(f"Apr 07 11:{second // 60:02}:{second % 60:02} {host} {'corosync[77]:   ' * text.startswith('[')}{text}\n" for second, text in lines)
+
+
+def ring(second, name, members, change="", failed=""):
+    return [(second, f"[QUORUM] Sync members[{len(members.split())}]: {members}"), (second, f"[TOTEM ] A new membership ({name}) was formed. Members{change}"),
+            *[(second, f"[TOTEM ] Failed to receive the leave message. failed: {failed}")] * bool(failed),
+            (second, f"[QUORUM] Members[{len(members.split())}]: {members}"), (second, "[MAIN  ] Completed service synchronization, ready to provide service.")]
+
+
+def down(second, peer, link=0):
+    return second, f"[KNET  ] link: host: {peer} link: {link} is down"
+
+
+def up(second, peer, link=0):
+    return second, f"[KNET  ] rx: host: {peer} link: {link} is up"
+
+
+LOSES_3 = [down(11, 3), (14, TOKEN), *ring(18, "1.d", "1 2", " left: 3", "3")]
+GETS_3 = [up(19, 3), *ring(19, "1.11", "1 2 3", " joined: 3")]
+CUT_OFF = [down(11, 1), down(11, 2), (14, TOKEN), *ring(18, "3.d", "3", " left: 1 2", "1 2"), (18, NO_QUORUM)]
+CARD = (10, "kernel: igb 0000:03:00.0 eth1: igb: eth1 NIC Link is Down")
+PAUSE = [(17, "[MAIN  ] Corosync main process was not scheduled (@1775560217000) for 7000.2500 ms (threshold is 2920.0000 ms)."), (17, TOKEN),
+         *ring(19, "1.11", "1 2 3", " joined: 1 2 left: 1 2", "1 2")]
+FENCES = [down(11, 2), (13, TOKEN), *ring(17, "1.d", "1", " left: 2", "2"),
+          (17, "pacemaker-schedulerd[90]: warning: Cluster node db2 will be fenced: peer is no longer part of the cluster"),
+          (25, "pacemaker-fenced[91]: notice: Operation 'reboot' targeting db2 by db1 for pacemaker-controld.92@db1: OK")]
+BOOT = "kernel: Linux version 6.8.12"
+OLD_FILE = [(1, START), *ring(1, "3.5", "3", " joined: 3"), *ring(4, "1.d", "1 2 3", " joined: 1 2"),
+            (4, "[CMAP  ] Received config version (12) is different than my config version (9)! Exiting")]
+COROSYNC_2 = [(1, "[TOTEM ] A processor failed, forming new configuration."), (3, "[TOTEM ] A new membership (10.1.1.1:88) was formed. Members left: 2"),
+              (3, "[TOTEM ] Failed to receive the leave message. failed: 2"), (3, "[QUORUM] Members[1]: 1")]
+SAME_RING = [(14, TOKEN), *ring(15, "1.d", "1 2 3")]
+RETRANSMITS = [(i, "[TOTEM ] Retransmit List: 5f 60") for i in range(20, 30)]
+
+CASES = {
+    "one side": (log("db1", *LOSES_3), [("unknown", [3], "guess")]),
+    "one side, back without a restart": (log("db1", *LOSES_3, *GETS_3), [("network-outage", [3], "guess")]),
+    "one side, back after a restart": (log("db1", *LOSES_3, *ring(90, "1.12", "1 2 3", " joined: 3")), [("crash", [3], "guess")]),
+    "cut off": (log("db3", *CUT_OFF), [("network-outage", [3], "likely")]),
+    "its card": (log("db3", CARD, *CUT_OFF), [("network-outage", [3], "certain")]),
+    "both sides in one paste": (log("db3", *CUT_OFF) + log("db1", *LOSES_3), [("network-outage", [3], "certain")]),
+    "pause": (log("db3", *PAUSE), [("pause", [3], "certain")]),
+    "pause, seen from both sides": (log("db1", *LOSES_3, *GETS_3) + log("db3", *PAUSE), [("pause", [3], "certain")]),
+    "reboot": (log("db1", *LOSES_3) + log("db3", (70, BOOT), (80, START), *ring(80, "3.e", "3", " joined: 3"), *ring(83, "1.12", "1 2 3", " joined: 1 2")),
+               [("crash", [3], "likely")]),
+    "out of memory": (log("db1", *LOSES_3) + log("db3", *ring(1, "3.5", "3"), (10, "kernel: Out of memory: Killed process 77 (corosync) total-vm:1kB")),
+                      [("token-loss", [], "guess"), ("crash", [3], "certain")]),
+    "clean leave": (log("db1", *ring(5, "1.d", "1 2", " left: 3")), [("clean-stop", [3], "likely")]),
+    "same ring": (log("db1", *SAME_RING), [("token-loss", [], "guess")]),
+    "short outage": (log("db3", down(11, 1), down(11, 2), up(14, 1), up(14, 2), *SAME_RING), [("network-outage", [3], "likely")]),
+    "flaps": (log("db1", *[line for i in (0, 300, 600) for line in (down(i, 2, 1), up(i + 3, 2, 1))]), [("link-flaps", [2], "certain")]),
+    "link fails": (log("db1", down(5, 2, 1), down(5, 3, 1)), [("link-failure", [], "certain")]),
+    "retransmits": (log("db1", *RETRANSMITS), [("packet-loss", [], "likely")]),
+    "mtu": (log("db1", *RETRANSMITS, (40, "[KNET  ] pmtud: possible MTU misconfiguration detected. kernel is reporting MTU: 9000 bytes for host 2 link 0")),
+            [("mtu", [], "likely")]),
+    "old file": (log("db3", *OLD_FILE), [("config-version", [3], "certain")]),
+    "key": (log("db1", (1, "[TOTEM ] Received message has invalid digest... ignoring.")), [("wrong-key", [], "likely")]),
+    "alone": (log("db3", (1, START), *ring(1, "3.5", "3", " joined: 3")), [("not-joined", [3], "guess")]),
+    "failed stop": (log("db1", (2, "pacemaker-schedulerd[90]: warning: Cluster node db3 will be fenced: ip failed there"), *LOSES_3),
+                    [("fencing", [3], "certain")]),
+    "fence loop": (log("db1", *[(200 * i, f"crmd[9]: notice: Peer db{i % 2 + 1} was terminated (reboot) by x: OK") for i in range(4)]),
+                   [("fence-loop", [], "likely")]),
+    "sbd": (log("db3", CARD, *CUT_OFF, (24, "sbd[60]: emerg: do_exit: Rebooting system: reboot")), [("network-outage", [3], "certain"), ("watchdog", [3], "certain")]),
+    "Proxmox VE": (log("pve3", *CUT_OFF, (18, "pmxcfs[5]: [status] notice: node lost quorum")) + "-- Boot 4f0c --\n" + log("pve3", (200, BOOT)),
+                   [("network-outage", [3], "likely"), ("watchdog", [3], "likely")]),
+    "corosync 2": (log("db1", *COROSYNC_2), [("unknown", [2], "guess")]),
+    "no trouble": (log("db1", *ring(5, "1.d", "1 2", " joined: 2")), []),
+}
+
+
+def diagnose(program, directory, *arguments):
+    done = votesim(program, "diagnose", "--format", "json", *arguments, cwd=directory)
+    assert (done.returncode, done.stderr) == (0, "")
+    return json.loads(done.stdout)
+
+
+def pasted(program, directory, text):
+    (directory / "paste.txt").write_bytes(text if isinstance(text, bytes) else text.encode())
+    return diagnose(program, directory, "paste.txt")
+
+
+def causes(diagnosis):
+    return [(one["cause"], one["nodes"], one["confidence"]) for one in diagnosis["incidents"]]
+
+
+@pytest.mark.parametrize("case", CASES)
+def test_cause(program, tmp_path, case):
+    text, expected = CASES[case]
+    diagnosis = pasted(program, tmp_path, text)
+    assert causes(diagnosis) == expected
+    for incident in diagnosis["incidents"]:
+        assert incident["evidence"] and all(line["text"] in text.splitlines()[line["line"] - 1] for line in incident["evidence"])
+        assert incident["confidence"] == "certain" or incident["open"]
+
+
+@pytest.mark.parametrize("name, expected", [
+    ("crash", {("crash", 3), ("crash", 2)}), ("pause", {("pause", 2)}), ("two", {("network-outage", 2), ("crash", 1)}),
+    ("stop", {("clean-stop", 1), ("clean-stop", 2), ("clean-stop", 3)}), ("quick-restart", {("crash", 2), ("clean-stop", 3)}),
+])
+def test_logs_of_real_daemons(program, name, expected):
+    diagnosis = diagnose(program, ROOT, *sorted(glob.glob(f"{ROOT}/harness/logs/{name}/node*.log")))
+    assert {(cause, node) for cause, nodes, _ in causes(diagnosis) for node in nodes} == expected
+
+
+@pytest.mark.parametrize("change", [
+    lambda text: text.replace("\n", "\r\n").encode(),
+    lambda text: ("\ufeff" + text).encode("utf-16-le"),
+    lambda text: gzip.compress(text.encode()),
+    lambda text: re.sub("(?m)^", "> ", text),
+    lambda text: re.sub(r"(?m)^Apr 07 (\S+) db3", r"2026-04-07T\1+02:00 db3.example.org", text),
+    lambda text: text + text,
+    lambda text: "Hello, my node rebooted:\n" + "x" * 3_000_000 + "\n" + text + "\0\0\0\nThanks",
+])
+def test_a_paste_in_another_form(program, tmp_path, change):
+    text, expected = CASES["pause, seen from both sides"]
+    assert causes(pasted(program, tmp_path, change(text))) == expected
+
+
+def test_lines_without_times(program, tmp_path):
+    assert causes(pasted(program, tmp_path, "".join(text + "\n" for _, text in OLD_FILE))) == [("config-version", [3], "certain")]
+
+
+def test_a_clock_that_is_ahead(program, tmp_path):
+    together = ring(1, "1.9", "1 2 3", " joined: 1 2")
+    text = log("db1", *ring(1, "1.9", "1 2 3", " joined: 3"), *LOSES_3) + log("db3", *[(second + 1800, line) for second, line in together + CUT_OFF])
+    assert causes(pasted(program, tmp_path, text)) == [("network-outage", [3], "certain")]
+
+
+def test_the_advice_is_what_a_run_shows(program, tmp_path):
+    advice, = pasted(program, tmp_path, log("db3", *PAUSE))["incidents"][0]["prevention"]
+    assert advice.startswith("With token: 5000 (now 3000) this pause of 7 s passes.")
+    for token, is_dropped in (3000, True), (5000, False):
+        (tmp_path / "s.yaml").write_text(f"scenario: s\ncluster: {{nodes: 3}}\ntotem: {{transport: knet, token: {token}ms}}\n"
+                                         "steps: [{start: all}, {pause: 3}, {resume: 3, after: 7s}]\n")
+        trace = votesim(program, "run", "--trace", "-", "--trace-all", "s.yaml", cwd=tmp_path).stdout
+        assert any(line.get("members") == [1, 2] and line["step"] > 0 for line in map(json.loads, trace.splitlines())) == is_dropped
+
+
+def test_other_advice(program, tmp_path):
+    def advice(text):
+        return " ".join(pasted(program, tmp_path, text)["incidents"][0]["prevention"])
+
+    assert "With a second link" in advice(log("db3", *CUT_OFF))
+    assert "A longer timeout is no remedy" in advice(log("db3", *PAUSE).replace("for 7000.", "for 90000."))
+    assert "With a quorum device" in advice(log("db1", *FENCES[:-2], (17, NO_QUORUM)))
+
+
+def test_fencing_is_an_effect(program, tmp_path):
+    incident, = pasted(program, tmp_path, log("db1", *FENCES))["incidents"]
+    assert incident["summary"].endswith("then it was fenced")
+    assert "db1 (node 1) kept quorum alone and fenced its peer, so two_node or a quorum device is on." in incident["effects"]
+
+
+def test_a_sosreport(program, tmp_path):
+    text = log("vm3", *PAUSE)
+    for path in "var/log/messages", "var/log/cluster/corosync.log", "sos_commands/logs/journalctl_--no-pager":
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).write_text(text)
+    (tmp_path / "var/log/loop").symlink_to(tmp_path)
+    (tmp_path / "corosync.conf").write_text("totem {\nversion: 2\ncluster_name: c\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n" + "".join(
+        f"node {{\nname: vm{i}\nnodeid: {i}\nring0_addr: 10.0.0.{i}\n}}\n" for i in (1, 2, 3)) + "}\n")
+    diagnosis = diagnose(program, tmp_path, ".")
+    assert [(one["cause"], one["count"]) for one in diagnosis["incidents"]] == [("pause", 1)]
+    assert "vm1, vm2 and vm3 formed a ring" in [entry["text"] for entry in diagnosis["timeline"]]
+
+
+def test_the_text_of_a_log_stays_text(program, tmp_path):
+    (tmp_path / "paste.txt").write_text(log("<script>\x1b[2J", *PAUSE))
+    done = votesim(program, "diagnose", "--report", "out", "paste.txt", cwd=tmp_path)
+    page = (tmp_path / "out/diagnosis.html").read_text()
+    assert done.returncode == 0 and "\x1b" not in done.stdout + page
+    assert "<script" not in page and "&lt;script&gt;" in page and "With token: 5000" in page
+
+
+@pytest.mark.parametrize("content, message", [
+    (b"Apr 07 11:00:00 db1 sshd[1]: hello\n", "x: contains no messages about a cluster"),
+    (bytes(range(256)) * 20, "x: contains no messages about a cluster"),
+    (gzip.compress(log("db3", *PAUSE).encode())[:-30], "x: is compressed, and damaged or incomplete"),
+    (gzip.compress(bytes(257) + b"ustar" + bytes(250)), "x: is a tar archive"),
+    (b"LPKSHHRH", "x: is a binary journal"),
+], ids=["other", "binary", "truncated", "tar", "journal"])
+def test_unreadable_input_is_one_error(program, tmp_path, content, message):
+    (tmp_path / "x").write_bytes(content)
+    done = votesim(program, "diagnose", "--report", "out", "x", cwd=tmp_path)
+    assert (done.returncode, done.stdout, done.stderr.count("\n")) == (2, "", 1) and done.stderr.startswith(message)
+    assert not (tmp_path / "out").exists()
+
+
+def test_what_is_left_out_is_said(program, tmp_path):
+    diagnosis = pasted(program, tmp_path, log("db1", (1, "[QUORUM] Members[2]: 1 2")) * 61000 + log("db3", *PAUSE))
+    assert causes(diagnosis) == [("pause", [3], "certain")] and "messages about the cluster were left out" in diagnosis["remarks"][0]
+
+
+@pytest.mark.parametrize("text, argument, expected", [
+    (log("db3", *CUT_OFF), "x", "partition: [[1, 2], [3]]"),
+    (log("db3", *CUT_OFF) + log("db1", *LOSES_3), "1=x", "members: {1: [1, 2], 3: [3]}"),
+    (log("db3", *PAUSE), "x", "pause: 3"),
+    (log("db1", *FENCES), "x", "two_node: 1"),
+    (log("db1", *COROSYNC_2), "x", "crash: 2"),
+    (log("db3", *OLD_FILE), "x", "Received config version (12)"),
+    (log("db1", (1, START), *ring(1, "7.5", "7", " joined: 7"), (1, "[QUORUM] This node is within the primary component and will provide service."),
+         (60, START), *ring(60, "1.5", "1", " joined: 1"), *ring(65, "1.9", "1 2", " joined: 2")), "x", "nodes: 2\n"),
+], ids=["isolated", "two hosts", "pause", "fenced", "corosync 2", "old file", "default configuration"])
+def test_record_reads_the_same_logs(program, tmp_path, text, argument, expected):
+    (tmp_path / "x").write_text(text)
+    done = votesim(program, "record", argument, cwd=tmp_path)
+    assert done.returncode == 0 and expected in done.stdout, done.stdout + done.stderr
+
+
+def test_record_writes_no_empty_scenario(program, tmp_path):
+    (tmp_path / "x").write_text(log("db1", *SAME_RING))
+    done = votesim(program, "record", "1=x", cwd=tmp_path)
+    assert (done.returncode, done.stdout) == (2, "") and "votesim diagnose" in done.stderr
+
+
+@pytest.mark.full
+@pytest.mark.needs("corosync")
+def test_faults_of_real_daemons_are_named(program):
+    done = votesim([sys.executable, "-m", "harness.conform.incidents"], "-j", "1", "--votesim", program, timeout=900)
+    assert done.returncode == 0, done.stdout + done.stderr

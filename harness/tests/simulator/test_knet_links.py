@@ -1,0 +1,74 @@
+"""knet's links in the simulator. The limits are those of real daemons: harness/conform/outages.py measures them."""
+
+import json
+import sys
+
+import pytest
+
+from harness.support import votesim
+
+CONF = "totem {{\nversion: 2\ncluster_name: c\n{totem}\n}}\nquorum {{\nprovider: corosync_votequorum\n}}\nnodelist {{\n" + "".join(
+    f"node {{{{\nname: n{i}\nnodeid: {i}\nring0_addr: 10.0.0.{i}\nring1_addr: 10.0.1.{i}\n}}}}\n" for i in (1, 2, 3)) + "}}\n"
+SLOW_TO_FAIL = "interface {\nlinknumber: 0\nknet_ping_interval: 1000\nknet_ping_timeout: 20000\n}\n"
+PREFER_1 = "interface {\nlinknumber: 1\nknet_link_priority: 9\n}\n"
+
+
+def rings(program, directory, steps, cluster="{nodes: 3}\ntotem: {transport: knet}"):
+    """The rings of node 1 after the start, each with its time in seconds since the first fault."""
+    (directory / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps: [{{start: all}}, {{wait: 10s}}, {steps}]\n")
+    done = votesim(program, "run", "-q", "--trace", "-", "--trace-all", "s.yaml", cwd=directory)
+    assert done.returncode == 0, done.stderr
+    events = [event for event in map(json.loads, done.stdout.splitlines()) if event.get("step", 0) >= 2]
+    return [(event["members"], (event["t"] - events[0]["t"]) / 1e9) for event in events if event.get("event") == "ring" and event["node"] == 1]
+
+
+def members(*arguments):
+    return [ring for ring, _ in rings(*arguments)]
+
+
+def link(number, change="up: false", after=""):
+    return f"{{link: {{between: [[1, 2], [3]], number: {number}, {change}}}{after and ', after: ' + after}}}"
+
+
+@pytest.mark.parametrize("steps, expected", [
+    ("{isolate: 3}, {heal: all, after: 500ms}", []),
+    ("{isolate: 3}, {heal: all, after: 4s}", [[1, 2, 3]]),
+    ("{isolate: 3}, {heal: all, after: 5s}", [[1, 2], [1, 2, 3]]),
+    ("{pause: 3}, {resume: 3, after: 5s}", [[1, 2, 3]]),
+    ("{pause: 3}, {resume: 3, after: 6s}", [[1, 2], [1, 2, 3]]),
+    ("{crash: 3}, {start: 3, after: 6s}", [[1, 2], [1, 2, 3]]),
+])
+def test_an_outage_lasts_until_the_link_is_up_again(program, tmp_path, steps, expected):
+    assert members(program, tmp_path, steps) == expected
+
+
+def test_udpu_has_no_such_delay(program, tmp_path):
+    assert members(program, tmp_path, "{isolate: 3}, {heal: all, after: 7s}", "{nodes: 3}") == [[1, 2, 3]]
+
+
+def test_a_paused_node_rejoins_after_two_ping_intervals(program, tmp_path):
+    _, (ring, seconds) = rings(program, tmp_path, "{pause: 3}, {resume: 3, after: 20s}")
+    assert ring == [1, 2, 3] and 22 <= seconds <= 22.3  # real daemons: 22.1
+
+
+@pytest.mark.parametrize("totem, steps, is_dropped", [
+    ("", link(0), False),
+    ("", link(1), False),
+    ("", f"{link(0)}, {link(1)}", True),
+    ("", f"{link(0)}, {link(0, 'up: true', '3s')}, {link(0, after='3s')}, {link(0, 'up: true', '3s')}", False),
+    ("", link(0, "latency: 5s"), False),
+    (SLOW_TO_FAIL, link(0), True),
+    (SLOW_TO_FAIL + PREFER_1, link(0), False),
+    ("link_mode: active\n" + SLOW_TO_FAIL, link(0), False),
+    ("interface {\nlinknumber: 0\nknet_ping_interval: 200\nknet_ping_timeout: 1000\n}\n", "{isolate: 3}, {heal: all, after: 6s}", False),
+], ids=["first", "second", "both", "flaps", "slow", "late failover", "priority", "active", "frequent pings"])
+def test_two_links(program, tmp_path, totem, steps, is_dropped):
+    (tmp_path / "corosync.conf").write_text(CONF.format(totem=totem))
+    assert ([1, 2] in members(program, tmp_path, steps + ", {wait: 30s}", "{corosync_conf: corosync.conf}")) == is_dropped
+
+
+@pytest.mark.full
+@pytest.mark.needs("corosync")
+def test_the_limits_are_those_of_real_daemons(program):
+    done = votesim([sys.executable, "-m", "harness.conform.outages"], "-j", "1", "-k", "3 nodes, token: 1000", "--votesim", program, timeout=900)
+    assert done.returncode == 0 and "pause, 3 nodes" in done.stdout, done.stdout + done.stderr
