@@ -43,7 +43,8 @@ steps:
 
 
 def test_shrink_writes_the_freeze_back(program, tmp_path):
-    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n  - wait: 1s\n  - freeze: [2, 3]\n    expect: {quorate: {1: true}}\n")
+    (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {nodes: 3}\nsteps:\n  - start: all\n  - wait: 1s\n"
+                                     "  - freeze: [2, 3]\n    expect: {quorate: {1: true}}\n")
     assert "freeze: " in votesim(program, "shrink", "s.yaml", cwd=tmp_path).stdout
 
 

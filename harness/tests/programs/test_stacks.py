@@ -32,9 +32,10 @@ def test_setup_installs_what_the_examples_require(program):
 
 @pytest.mark.full("databases")
 @pytest.mark.parametrize("example", EXAMPLES)
-def test_an_example_passes_twice_with_the_same_events(program, tmp_path, example):
+def test_an_example_passes_and_repeats(program, tmp_path, example):
     before = modification_times()
-    done = call(program, tmp_path, "run", "--programs", "--strict", "--twice", str(STACKS / example))
+    twice = [] if example == "postgresql/synchronous.yaml" else ["--twice"]  # the longest, and its programs are those of asynchronous.yaml
+    done = call(program, tmp_path, "run", "--programs", "--strict", *twice, str(STACKS / example))
     assert done.returncode == 0, done.stdout + done.stderr
     assert modification_times() == before and not list(tmp_path.iterdir())
 

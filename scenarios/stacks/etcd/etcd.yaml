@@ -7,8 +7,8 @@ programs:
   etcd1: {node: 1, run: sh server.sh, boot: true}
   etcd2: {node: 2, run: sh server.sh, boot: true}
   etcd3: {node: 3, run: sh server.sh, boot: true}
-  client1: {node: 1, run: python3 client.py write, boot: true}
-  client2: {node: 2, run: python3 client.py write, boot: true}
+  client1: {node: 1, run: python3 etcd_client.py write, boot: true}
+  client2: {node: 2, run: python3 etcd_client.py write, boot: true}
 steps:
   - start: {nodes: all, together: true}
     expect: {within: 10s, output: {client1: [writes acknowledged], client2: [writes acknowledged]}}
@@ -26,7 +26,7 @@ steps:
   - start: 3
   - wait: 5s
     expect: {exit: {etcd1: running, etcd2: running, etcd3: running}}
-  - run: {node: 1, command: python3 client.py check}
+  - run: {node: 1, command: python3 etcd_client.py check}
     expect: {output: [none lost], exit: 0}
-  - run: {node: 2, command: python3 client.py check}
+  - run: {node: 2, command: python3 etcd_client.py check}
     expect: {output: [none lost], exit: 0}

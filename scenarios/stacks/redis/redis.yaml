@@ -10,8 +10,8 @@ programs:
   sentinel1: {node: 1, run: sh sentinel.sh, boot: true}
   sentinel2: {node: 2, run: sh sentinel.sh, boot: true}
   sentinel3: {node: 3, run: sh sentinel.sh, boot: true}
-  client1: {node: 1, run: python3 client.py write, boot: true}
-  client2: {node: 2, run: python3 client.py write, boot: true}
+  client1: {node: 1, run: python3 redis_client.py write, boot: true}
+  client2: {node: 2, run: python3 redis_client.py write, boot: true}
 steps:
   - start: all
   - name: the replicas copy the master, and the sentinels find them
@@ -25,7 +25,7 @@ steps:
   - wait: 30s
     expect:
       exit: {redis1: running, redis2: running, redis3: running, sentinel1: running, sentinel2: running, sentinel3: running}
-  - run: {node: 1, command: python3 client.py check}
+  - run: {node: 1, command: python3 redis_client.py check}
     expect: {output: [none lost], exit: {client1: running}}
-  - run: {node: 2, command: python3 client.py check}
+  - run: {node: 2, command: python3 redis_client.py check}
     expect: {output: [none lost]}
