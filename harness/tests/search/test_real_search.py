@@ -16,14 +16,11 @@ real = pytest.mark.needs("corosync")
 STRICT_BUILD = f"""if [ "$1" = -v ]; then {COROSYNC} -v | sed 's/^Built-in features:/& enforce_encryption without_udpu/'; exit; fi
 grep -q 'transport: knet' /etc/corosync/corosync.conf && grep -q 'crypto_cipher: aes' /etc/corosync/corosync.conf || exit 8
 exec {COROSYNC} "$@" """
-# A defect that no start shows, and any reload does.
-DIES_AT_RELOAD = f"""[ "$1" = -v ] && exec {COROSYNC} -v
-exec 3>&2
-{COROSYNC} "$@" 2>&1 | while read -r line; do
-  echo "$line" >&3
-  case $line in *'Config reload requested'*) kill -s KILL "$(cat /var/run/corosync.pid)";; esac
-done
-exit 9"""
+# A defect that no start shows: the daemon dies when another node leaves.
+DIES_AT_LEAVE = f"""[ "$1" = -v ] && exec {COROSYNC} -v
+rm -f /run/log; mkfifo /run/log
+while read -r line; do case $line in *'Members left'*) kill -s KILL $$;; esac; done </run/log &
+exec {COROSYNC} "$@" 2>/run/log"""
 TIE_BREAKERS = """scenario: s
 cluster: {nodes: 4, quorum: {auto_tie_breaker: 1}}
 steps:
@@ -143,8 +140,8 @@ def test_a_search_on_a_strict_build_runs(program, tmp_path):
 @real
 @pytest.mark.full
 def test_a_blind_search_finds_a_defect_and_shrinks_it_to_a_scenario_that_reproduces_it(program, tmp_path):
-    script(tmp_path / "build", DIES_AT_RELOAD)
-    done = votesim(program, "swarm", "--real=build", "--runs", "6", "--nodes", "2", "--format", "json", cwd=tmp_path, timeout=500)
+    script(tmp_path / "build", DIES_AT_LEAVE)
+    done = votesim(program, "swarm", "--real=build", "--runs", "3", "--nodes", "2", "--events", "2", "--format", "json", cwd=tmp_path, timeout=500)
     finding = next(each for each in json.loads(done.stdout)["findings"] if each["id"] == "no-abort")
     scenario = yaml.safe_load(finding["scenario"])
     assert done.returncode == 1 and "workload" not in scenario and len(scenario["steps"]) <= 3
