@@ -1,12 +1,8 @@
-"""Measures `votesim diagnose` on a journal of 1 GB, which is generated into its standard input.
-
-usage: python3 -m harness.bench.large_journal [VOTESIM]
-"""
+"""Measures `votesim diagnose` on a journal of 1 GB, which is generated into its standard input."""
 
 import datetime
 import os
 import subprocess
-import sys
 
 SIZE = 10**9
 NOISE = ["systemd[1]: Started session-4711.scope - Session 4711 of User root.",
@@ -48,7 +44,3 @@ def measure(program: str) -> tuple[float, float]:
     if run.returncode:
         raise subprocess.CalledProcessError(run.returncode, run.args)
     return usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1000
-
-
-if __name__ == "__main__":
-    print("{:.1f} s of CPU time, {:.0f} MB".format(*measure(sys.argv[1] if sys.argv[1:] else "./votesim")))

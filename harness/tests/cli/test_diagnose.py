@@ -159,6 +159,7 @@ def test_other_advice(program, tmp_path):
     def advice(text):
         return " ".join(pasted(program, tmp_path, text)["incidents"][0]["prevention"])
 
+    assert "With token: 5000 (now 3000) this outage of 6.7 s passes" in advice(log("db1", *LOSES_3, *GETS_3))
     assert "With a second link" in advice(log("db3", *CUT_OFF))
     assert "A longer timeout is no remedy" in advice(log("db3", *PAUSE).replace("for 7000.", "for 90000."))
     assert "With a quorum device" in advice(log("db1", *FENCES[:-2], (17, NO_QUORUM)))

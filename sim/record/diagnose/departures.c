@@ -438,11 +438,16 @@ static void explain_own_side(const struct departure *departure)
 	struct log_node *node = departure->ring->node;
 	struct log_event *back = find_return(departure, left->list[0]);
 	struct incident *incident = open_departure(departure, back);
+	const struct event_query rings = {KIND(FACT_RING), NULL, departure->begin_ms,
+					  departure->ring->ms + departure->timeline->consensus_ms};
 	bool has_both_sides = false;
 
-	for (uint32_t i = 0; i < left->count; i++)
-		has_both_sides |=
-			find_sign_of_life(departure, timeline_node(departure->timeline, left->list[i])) != NULL;
+	EACH_EVENT(departure->timeline, ring, rings)
+	if (ring->node != node && ids_have(&ring->fact->left, node->nodeid)) {
+		has_both_sides = true;
+		incident_cite(incident, ring);
+		break;
+	}
 	if (!explain_by_pause(departure->diagnosis, incident, node, departure->ring->ms)) {
 		for (uint32_t i = 0; i < departure->stayed.count; i++)
 			incident_add_node(departure->diagnosis, incident,

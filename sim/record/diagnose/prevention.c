@@ -25,6 +25,7 @@ struct what_if {
 
 struct what_if_result {
 	uint32_t nodes;
+	bool has_run;                  /* false: the timeouts of a log are none that corosync accepts */
 	bool drops_node, loses_quorum; /* as node 1 sees it */
 };
 
@@ -76,17 +77,19 @@ static char *scenario_text(const struct what_if *what_if)
 
 	fprintf(to, "scenario: advice\ncluster: {nodes: %u%s%s}\n", nodes,
 		what_if->fault == VERB_LINK ? ", links: 2" : "",
-		what_if->has_device ? ", quorum: {device: {model: net, votes: 1}}" : "");
+		what_if->has_device ? ", qnetd: true, quorum: {device: {model: net, votes: 1}}" : "");
 	write_totem(what_if, to);
 	fputs("steps:\n  - start: all\n  - wait: 15s\n", to);
-	if (what_if->fault == VERB_PAUSE)
+	if (what_if->fault == VERB_PAUSE) {
 		fprintf(to, "  - pause: %u\n  - {resume: %u", nodes, nodes);
-	else
-		fprintf(to,
-			what_if->fault == VERB_LINK
-				? "  - link: {between: [[1..%u], [%u..%u]], number: 0, up: false}\n  - {heal: all"
-				: "  - partition: [[1..%u], [%u..%u]]\n  - {heal: all",
-			first - 1, first, nodes);
+	} else {
+		fputs(what_if->fault == VERB_LINK ? "  - link: {number: 0, up: false, between: [["
+						  : "  - partition: [[",
+		      to);
+		for (uint32_t node = 1; node <= nodes; node++)
+			fprintf(to, "%s%u", node == first ? "], [" : node > 1 ? ", " : "", node);
+		fputs(what_if->fault == VERB_LINK ? "]]}\n  - {heal: all" : "]]\n  - {heal: all", to);
+	}
 	fprintf(to, ", after: %lldms}\n", (long long)what_if->duration_ms);
 	return text_close(&stream);
 }
@@ -102,7 +105,6 @@ static void watch_first_node(void *ctx, const struct world_view *view, const str
 	result->loses_quorum |= observation->kind == OBSERVE_PRIMARY && !observation->number;
 }
 
-/* Settings that the scenario language refuses count as a failure. */
 static struct what_if_result simulate(const struct what_if *what_if)
 {
 	struct what_if_result result = {.nodes = what_if->timeline->cluster_size};
@@ -118,12 +120,25 @@ static struct what_if_result simulate(const struct what_if *what_if)
 							.observer_count = 1});
 		stage_run(&stage);
 		stage_close(&stage);
-	} else {
-		result.drops_node = result.loses_quorum = true;
+		result.has_run = true;
 	}
 	scenario_free(&set);
 	free(text);
 	return result;
+}
+
+static bool keeps_node(const struct what_if *what_if)
+{
+	const struct what_if_result result = simulate(what_if);
+
+	return result.has_run && !result.drops_node;
+}
+
+static bool keeps_quorum(const struct what_if *what_if)
+{
+	const struct what_if_result result = simulate(what_if);
+
+	return result.has_run && !result.loses_quorum;
 }
 
 static int64_t detection_ms(const struct log_timeline *timeline, uint32_t token_ms)
@@ -144,7 +159,7 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 		    (timeline->is_proxmox && detection_ms(timeline, tokens_ms[i]) > PROXMOX_CHANGE_MAX_MS))
 			continue;
 		what_if.token_ms = tried_ms = tokens_ms[i];
-		if (simulate(&what_if).drops_node)
+		if (!keeps_node(&what_if))
 			continue;
 		incident_note(diagnosis, &incident->advice,
 			      "With token: %u (now %u%s) this %s of %s passes. A node that has really failed is then "
@@ -167,7 +182,7 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 static void advise_link(struct diagnosis *diagnosis, struct incident *incident, struct what_if what_if)
 {
 	what_if.fault = VERB_LINK;
-	if (what_if.timeline->link_count == 1 && assumes_knet(what_if.timeline) && !simulate(&what_if).drops_node)
+	if (what_if.timeline->link_count == 1 && assumes_knet(what_if.timeline) && keeps_node(&what_if))
 		incident_note(diagnosis, &incident->advice,
 			      "With a second link (ring1_addr) through another card and switch, all nodes stay "
 			      "members when the first one fails.");
@@ -178,8 +193,7 @@ static void advise_device(struct diagnosis *diagnosis, struct incident *incident
 	what_if.fault = VERB_PARTITION;
 	what_if.duration_ms = LONG_OUTAGE_MS;
 	what_if.has_device = true;
-	if (!what_if.timeline->has_device && what_if.timeline->cluster_size % 2 == 0 &&
-	    !simulate(&what_if).loses_quorum)
+	if (!what_if.timeline->has_device && what_if.timeline->cluster_size % 2 == 0 && keeps_quorum(&what_if))
 		incident_note(diagnosis, &incident->advice,
 			      "With a quorum device (corosync-qnetd on another machine), one side keeps quorum.");
 }
@@ -197,12 +211,17 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 				       ? incident->duration_ms
 				       : LONG_OUTAGE_MS,
 	};
+	struct what_if_result as_it_was;
 	bool is_timed = incident->cause == CAUSE_PAUSE || incident->cause == CAUSE_NETWORK;
 
-	if (timeline->cluster_size < 2 || timeline->cluster_size > TRIAL_NODES_MAX)
+	if (!(is_timed || incident->cause == CAUSE_TOKEN_LOSS || incident->cost_quorum) ||
+	    timeline->cluster_size < 2 || timeline->cluster_size > TRIAL_NODES_MAX)
 		return;
 	what_if.token_ms = configured_token_ms(timeline);
-	if (is_timed && incident->duration_ms && simulate(&what_if).drops_node)
+	as_it_was = simulate(&what_if);
+	if (!as_it_was.has_run)
+		return;
+	if (is_timed && incident->duration_ms && as_it_was.drops_node)
 		advise_token(diagnosis, incident, what_if);
 	if (incident->cause == CAUSE_NETWORK || incident->cause == CAUSE_TOKEN_LOSS)
 		advise_link(diagnosis, incident, what_if);
