@@ -15,6 +15,7 @@
 #include "sim/conf/conf_values.h"
 #include "sim/base/json_text.h"
 #include "sim/base/printable.h"
+#include "sim/base/text.h"
 
 #define NAMES_MAX 8u
 
@@ -275,6 +276,18 @@ static void put_later(const struct conf_asked *asked, FILE *to)
 	}
 }
 
+static void put_corosync2(const struct conf *conf, FILE *to)
+{
+	fputs("  this is a file of corosync 2, which votesim explore can analyze. corosync 3 refuses:\n", to);
+	for (const struct conf_refusal *one = conf->objections; one < conf->objections + conf->objection_count; one++) {
+		char *text = text_format("%s (%s)", one->words, one->instead);
+
+		fputs("  ", to);
+		put_line(to, one->line, text);
+		free(text);
+	}
+}
+
 static void put_words(const struct conf_asked *asked)
 {
 	FILE *to = is_refused(asked) ? stderr : asked->question->messages;
@@ -283,6 +296,8 @@ static void put_words(const struct conf_asked *asked)
 		put_refusals(asked);
 	else
 		put_taken(asked, to);
+	if (asked->conf.as_corosync2)
+		put_corosync2(asked->conf.as_corosync2, to);
 	put_remarks(asked, to);
 	if (!is_refused(asked))
 		put_later(asked, to);

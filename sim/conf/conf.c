@@ -14,6 +14,7 @@
 #include "sim/base/nearest_word.h"
 
 #define CONF_BYTES_MAX (1u << 20)
+#define COROSYNC2_TOKEN_MS 1000u
 
 /* ---- versions ---------------------------------------------------------------------- */
 
@@ -93,6 +94,8 @@ void conf_refuse(struct conf_file *file, enum conf_voice voice, uint32_t line, c
 	file->refusal.words = shown_words(file->reading, words);
 	file->refusal.logged = logged_words(file, voice, line, file->refusal.words);
 	file->refusal.instead = instead;
+	if (file->conf->is_corosync2 && conf_excuse_for_corosync2(file))
+		file->refusal = (struct conf_refusal){0};
 }
 
 bool conf_notes(const struct conf_file *file)
@@ -245,7 +248,7 @@ static void take_totem(struct conf_file *file)
 		if (number != 0 || key->zero_counts)
 			conf_set_number(key, totem, number);
 	}
-	totem->no_heartbeats = strcmp(conf_map_text(&file->map, "totem.transport", "knet"), "knet") != 0;
+	totem->no_heartbeats = file->conf->is_corosync2 || strcmp(conf_map_text(&file->map, "totem.transport", "knet"), "knet") != 0;
 	token = (counted > 2 ? counted - 2 : 0) - (listed > 2 ? listed - 2 : 0);
 	token = totem->token_ms + token * totem->token_coefficient_ms;
 	totem->token_ms = token < 1 ? 1 : token > UINT32_MAX ? UINT32_MAX : (uint32_t)token;
@@ -294,22 +297,6 @@ static void make_up_ids(struct conf_file *file)
 			  "votesim does not know. votesim numbers them in file order.");
 }
 
-/* corosync starts with it, and the two cannot both be there. */
-static void note_same_address(struct conf_file *file, uint32_t i)
-{
-	const char *address = file->refusal.words == NULL ? conf_address(file, &file->places[i], 0) : NULL;
-
-	for (uint32_t k = 0; k < i && address != NULL; k++) {
-		const char *other = conf_address(file, &file->places[k], 0);
-
-		if (other != NULL && strcmp(other, address) == 0)
-			conf_warn(file, file->places[i].line,
-				  "This node has the same ring0_addr as the node on line %u: only one of them can "
-				  "join the cluster, but the votes of both are expected. Give it its own address.",
-				  file->places[k].line);
-	}
-}
-
 /* corosync finds its own node by ring0_addr or by the machine's name. */
 static void note_no_address(struct conf_file *file, const struct conf_place *place, const struct conf_value *name)
 {
@@ -337,11 +324,13 @@ static void take_node(struct conf_file *file, uint32_t i)
 	uint32_t id = id_of(file, place);
 
 	if (is_taken(conf, i, id) && id != 0) {
-		if (file->refusal.words == NULL)
-			conf_note(file, place->line,
+		if (file->refusal.words == NULL) {
+			conf_warn(file, place->line,
 				  "nodeid %u is used twice. With more than ten nodes corosync does not always detect "
 				  "this, and cannot distinguish the two nodes. votesim gives this one another id.",
 				  id);
+			conf_set_obstacle(file, i, "it has the id of another node, and only one of the two can join");
+		}
 		id = 0;
 	}
 	if (address == NULL && file->refusal.words == NULL)
@@ -361,10 +350,8 @@ static void take_nodes(struct conf_file *file)
 	conf->names = take(file->reading, file->place_count, sizeof(*conf->names));
 	conf->node_lines = take(file->reading, file->place_count, sizeof(*conf->node_lines));
 	conf->votes_lines = take(file->reading, file->place_count, sizeof(*conf->votes_lines));
-	for (uint32_t i = 0; i < file->place_count; i++) {
+	for (uint32_t i = 0; i < file->place_count; i++)
 		take_node(file, i);
-		note_same_address(file, i);
-	}
 	conf->node_count = file->place_count;
 	make_up_ids(file);
 	conf->config.nodes = conf->nodes;
@@ -519,7 +506,7 @@ static void note_whole(struct conf_file *file)
 		conf_note(file, 0,
 			  "No node has a ring0_addr: corosync starts only on hosts whose host name matches their "
 			  "node's name.");
-	if (network != NULL && file->place_count > 0)
+	if (network != NULL && file->place_count > 0 && !file->conf->is_corosync2)
 		conf_note(file, network->line,
 			  "bindnetaddr is ignored when there is a nodelist: corosync uses the nodes' addresses.");
 }
@@ -571,6 +558,7 @@ static void ask_version(struct reading *reading, const char *text, size_t size, 
 		take_provider(&file);
 		conf->map = file.map;
 		take_rest(&file, text, size);
+		conf_check_addresses(&file);
 	}
 	if (file.refusal.words == NULL)
 		return;
@@ -582,8 +570,25 @@ static void ask_version(struct reading *reading, const char *text, size_t size, 
 	add_refusal(conf, &file.refusal, cause != NULL);
 }
 
+/* defaults: of the totem section. */
+static void ask_corosync2(struct reading *reading, const char *text, size_t size, struct conf *conf,
+			  const struct totem *defaults)
+{
+	struct conf *old = take(reading, 1, sizeof *old);
+
+	old->capacity = conf->capacity;
+	old->versions = conf->versions;
+	old->totem = *defaults;
+	old->totem.token_ms = COROSYNC2_TOKEN_MS;
+	old->is_corosync2 = true;
+	ask_version(reading, text, size, old, COROSYNC_3_1_7, true);
+	if (old->refusal_count == 0 && old->objection_count > 0)
+		conf->as_corosync2 = old;
+}
+
 void conf_ask_text(struct reading *reading, const char *text, size_t size, struct conf *conf)
 {
+	const struct totem defaults = conf->totem;
 	bool first = true;
 
 	if (conf->versions == 0)
@@ -594,6 +599,8 @@ void conf_ask_text(struct reading *reading, const char *text, size_t size, struc
 		ask_version(reading, text, size, conf, (enum corosync)version, first);
 		first = false;
 	}
+	if (conf->refusal_count > 0 && conf_looks_like_corosync2(conf))
+		ask_corosync2(reading, text, size, conf, &defaults);
 }
 
 struct conf_map conf_keys_of(struct reading *reading, const char *text, enum corosync version)
@@ -686,10 +693,15 @@ void conf_ask(struct reading *reading, const char *path, struct position at, str
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf)
 {
 	const struct conf_refusal *refusal = &conf->refusals[0];
+	const bool is_any_version = conf->versions == 0;
 	uint32_t refusing = 0, taking;
 	const char *instead = "", *others = "", *who = "";
 
 	conf_ask(reading, path, at, conf);
+	if (conf->as_corosync2 != NULL && is_any_version) {
+		*conf = *conf->as_corosync2;
+		conf->path = take_format(reading, "%s", path);
+	}
 	if (conf->refusal_count == 0)
 		return;
 	for (uint32_t i = 0; i < conf->refusal_count; i++)

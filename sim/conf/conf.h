@@ -80,6 +80,7 @@ struct conf_device {
 };
 
 #define CONF_REMARKS_MAX 32u
+#define CONF_OBJECTIONS_MAX 8u
 
 struct conf {
 	/* given by the caller */
@@ -115,6 +116,14 @@ struct conf {
 	const char *cluster_name; /* NULL: none is given */
 	const char *text;         /* the whole file; what follows a NUL is left out */
 	const char *path;         /* as it was opened; NULL: it was read from memory */
+	const char **obstacles;   /* by node: why it never joins, "it has ...", or NULL; NULL: all can join */
+	bool links_share_subnet, has_useless_link;
+
+	/* A file of corosync 2 that corosync 3 refuses is read once more, as corosync 2 would. */
+	const struct conf *as_corosync2; /* the result; NULL: it is no such file */
+	bool is_corosync2;               /* this is such a result */
+	uint32_t objection_count;        /* and this is all that corosync 3 would refuse */
+	struct conf_refusal objections[CONF_OBJECTIONS_MAX];
 };
 
 /* What is given of net or heuristics; NULL: nothing is. */
@@ -125,13 +134,17 @@ bool conf_same_settings(const struct conf_device *a, const struct conf_device *b
 void conf_each_quorum(const struct vq_config *config, void (*put)(void *ctx, const char *path, const char *value),
 		      void *ctx);
 
+/* Has it keys of corosync 2, and none that only corosync 3 knows? */
+bool conf_looks_like_corosync2(const struct conf *conf);
+
 /* The line of one enum vq_key; 0: it is not given. */
 uint32_t conf_line(const struct conf *conf, enum vq_key key);
 
 /* Read a file and ask whether corosync takes it. A mistake only where there is nothing to ask: a file that cannot be
  * read, or with more nodes than the capacity. `at` is where a scenario names the file, line 0: nowhere. */
 void conf_ask(struct reading *reading, const char *path, struct position at, struct conf *conf);
-/* The same, but a refusal is a mistake, too: "FILE:LINE: corosync refuses this file: WORDS (INSTEAD)". */
+/* The same, but a refusal is a mistake, too: "FILE:LINE: corosync refuses this file: WORDS (INSTEAD)". Unless
+ * `versions` names some, a file of corosync 2 is read as such. */
 void conf_read(struct reading *reading, const char *path, struct position at, struct conf *conf);
 /* The same of text in memory. */
 void conf_ask_text(struct reading *reading, const char *text, size_t size, struct conf *conf);

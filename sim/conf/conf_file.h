@@ -41,6 +41,7 @@ struct conf_file {
 	uint32_t first_line;         /* of that node */
 	const char *slip;            /* what to write so that nodes have addresses; NULL: they lack for another reason */
 	struct conf_refusal refusal; /* the first; words NULL: none */
+	uint32_t objections;         /* of conf_corosync2.c: a bit for each kind that it has recorded */
 };
 
 /* The first one stays. `instead`: NULL when the words say what to do. */
@@ -62,6 +63,12 @@ void conf_check(struct conf_file *file);
 enum conf_maker conf_made_by(const struct conf_file *file);
 /* conf->device, once the nodes are there. */
 void conf_read_device(struct conf_file *file);
+
+/* Warns of loopback and shared addresses. Requires conf->link_count. */
+void conf_check_addresses(struct conf_file *file);
+void conf_set_obstacle(struct conf_file *file, uint32_t node, const char *obstacle);
+/* True: corosync 2 does not refuse what file->refusal says, which is now among the objections. */
+bool conf_excuse_for_corosync2(struct conf_file *file);
 
 /* ---- nodes ---- */
 

@@ -38,9 +38,14 @@ VOCABULARY(words_cluster, "cluster",
 	{"links", WORD_OTHER, OPTIONAL},
 	{"corosync_conf", WORD_TEXT, OPTIONAL},
 	{"stored_expected_votes", WORD_OTHER, OPTIONAL},
+	{"overrides", WORD_OTHER, OPTIONAL},
 	{"qnetd", WORD_BOOL, OPTIONAL},
 	{"quirks", WORD_OTHER, OPTIONAL},
 	{"profile", WORD_TEXT, OPTIONAL});
+VOCABULARY(words_overrides, "a node's overrides",
+	{"authkey", WORD_TEXT, OPTIONAL},
+	{"cluster_name", WORD_TEXT, OPTIONAL},
+	{"config_version", WORD_NUMBER, OPTIONAL});
 VOCABULARY(words_node, "a node",
 	{"nodeid", WORD_OTHER, OPTIONAL},
 	{"name", WORD_OTHER, OPTIONAL},
@@ -568,6 +573,7 @@ static const struct alias aliases[] = {
 #define MAPPINGS \
 	{"scenario", &words_scenario}, \
 	{"cluster", &words_cluster}, \
+	{"overrides", &words_overrides}, \
 	{"node", &words_node}, \
 	{"quorum", &words_quorum}, \
 	{"device", &words_device}, \

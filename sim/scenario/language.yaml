@@ -393,6 +393,12 @@ mappings:
         description: "By node: the value that `expected_votes_tracking` finds on disk at the first start, as if the cluster had run before."
         examples: [{1: 7}]
         default: none
+      overrides:
+        value: "{node: overrides}"
+        label: mapping of nodes to settings
+        description: "By node: another `authkey`, `cluster_name` or `config_version` than the other nodes have."
+        examples: [{1: {config_version: 2}}]
+        default: none
       qnetd:
         value: boolean
         description: "true: corosync-qdevice runs on every node, and one corosync-qnetd serves them all. Requires quorum.device."
@@ -424,6 +430,26 @@ mappings:
         description: "`daemon`: behave like corosync 3.1.7, with all quirks enabled. `documented`: behave as its manual describes, with all quirks disabled."
         examples: [documented]
         default: daemon
+
+  overrides:
+    title: a node's overrides
+    description: How one node differs from the others. A run warns when the node does not join because of it.
+    keys:
+      authkey:
+        value: text
+        description: Any word. The node has another key, which it shares with the nodes that have the same word. It cannot join if the cluster uses `crypto_hash` or `secauth`.
+        examples: [other]
+        default: the cluster's key
+      cluster_name:
+        value: text
+        description: The name in all files of this node. With knet and udpu the node joins nevertheless.
+        examples: [other]
+        default: the cluster's name
+      config_version:
+        value: number
+        description: The version of the node's first file. A node whose version is not 0 exits if another member of its first ring with others has a higher one.
+        examples: [2]
+        default: the cluster's version
 
   node:
     title: a node
@@ -714,7 +740,7 @@ mappings:
         default: with real daemons udpu, if the build has it and no other key needs knet; in searches knet
       config_version:
         value: number
-        description: Real daemons only. The version of the file. Each reload raises it by one, unless it sets another.
+        description: The version of the file. Each reload that changes the file raises it by one, unless it sets another. A node that starts with an older file exits when it meets the others.
         examples: [3]
         default: none
       netmtu:
@@ -1554,11 +1580,14 @@ mappings:
         default: no change
       on:
         value: nodes
-        description: The nodes that get the new file and read it. The command runs on the first one.
+        description: The nodes that get the new file and read it. The command runs on the first one. With a `config_version`, the others keep their old file.
         examples: [[1]]
         manual: |
           The nodes that read the new file.
           A reload reaches all nodes of a ring: the unlisted ones reread their old file, and get the new one afterwards.
+          If the file has a
+          .Cm config_version ,
+          the unlisted nodes keep their old file, also while they are down, until a later reload lists them.
           In each partition,
           .Ic corosync-cfgtool -R
           runs on the first listed node, which notifies the others and sends its own messages last.

@@ -17,6 +17,7 @@
 #include "sim/scenario/node_names.h"
 #include "sim/scenario/read_qnetd.h"
 #include "sim/scenario/node_groups.h"
+#include "sim/scenario/node_overrides.h"
 
 struct listed_node {
 	struct position at;
@@ -615,9 +616,27 @@ void read_cluster(struct reader *reader, const struct tree *cluster, const struc
 	set_up(reader, &change, &list, steps);
 	if (field(&fields, "stored_expected_votes") != NULL)
 		read_stored(reader, expand_group_keys(reader, field(&fields, "stored_expected_votes")->tree));
+	if (field(&fields, "overrides") != NULL)
+		read_overrides(reader, expand_group_keys(reader, field(&fields, "overrides")->tree));
 	read_qnetd(reader, &fields, steps);
 	check_groups(reader);
 	set_up_devices(reader, &change, cluster->at);
+}
+
+/* corosync 2 needs no nodelist. */
+static struct node_listing expected_nodes(struct reader *reader, const struct conf *conf)
+{
+	uint32_t votes = conf_map_number(&conf->map, "quorum.votes", 1);
+	struct node_listing list = {conf->config.expected_votes / (votes ? votes : 1), NULL};
+
+	if (list.count == 0 || list.count > reader->scenario->capacity)
+		mistake(&reader->reading, (struct position){0, 0},
+			"this file of corosync 2 has no nodelist, which corosync 3 requires, and its "
+			"quorum.expected_votes does not give the number of nodes: add a nodelist");
+	list.node = take(&reader->reading, list.count, sizeof(*list.node));
+	for (uint32_t i = 0; i < list.count; i++)
+		list.node[i] = (struct listed_node){.nodeid = i + 1, .votes = 1};
+	return list;
 }
 
 void read_conf_cluster(struct reader *reader, const char *path, uint32_t versions)
@@ -634,8 +653,9 @@ void read_conf_cluster(struct reader *reader, const char *path, uint32_t version
 	reader->scenario->conf = conf;
 	reader->scenario->totem = conf->totem;
 	take_conf(conf, &change);
-	list = conf_nodes(reader, conf, nowhere);
+	list = conf->node_count ? conf_nodes(reader, conf, nowhere) : expected_nodes(reader, conf);
 	set_up(reader, &change, &list, NULL);
+	find_islands(reader);
 	reader->scenario->remark_count = conf->remark_count;
 	reader->scenario->remarks = conf->remarks;
 }

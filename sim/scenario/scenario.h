@@ -33,6 +33,14 @@ static inline bool index_list_has(const struct index_list *list, uint32_t index)
 	return false;
 }
 
+struct node_overrides { /* how one node differs from the others */
+	struct position at;
+	const char *authkey;      /* a label: nodes with the same one share a key; NULL: the cluster's key */
+	const char *cluster_name; /* NULL: the cluster's */
+	bool has_config_version;
+	uint32_t config_version; /* of its first file */
+};
+
 struct scenario_node {
 	uint32_t nodeid;
 	const struct vq_config *config;   /* at first start; may be shared between nodes */
@@ -41,6 +49,8 @@ struct scenario_node {
 	const char *called;    /* its name, where that means no other node; NULL: people know its id alone */
 	struct position later; /* the reload that first lists it: down until then; line 0: there from the start */
 	uint32_t stored_expected_votes; /* tracked, on its disk from the start; 0: nothing is */
+	uint32_t island; /* it hears only nodes of the same island, whatever the network does; 0: the cluster proper */
+	const struct node_overrides *overrides; /* NULL: none */
 };
 
 enum verb {
@@ -507,6 +517,7 @@ struct scenario {
 	uint32_t step_count;
 	const struct step *steps;
 	bool has_repeats;
+	bool has_islands; /* false: the nodes' `island` is ignored */
 	bool is_open; /* more steps may be appended while it runs (open_scenario.h) */
 	uint32_t quirks_off;
 	struct totem totem;  /* of the files at the start */

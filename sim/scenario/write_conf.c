@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/config_version.h"
 #include "sim/scenario/network_address.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
@@ -85,26 +86,22 @@ enum totem_transport conf_transport(const struct scenario *scenario)
 	return scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION ? TRANSPORT_KNET : TRANSPORT_UDPU;
 }
 
-/* Each reload raises the version, if there is one, unless the step sets another. */
-static void raise_config_version(const struct scenario *scenario, uint32_t reload, struct totem *totem)
+/* These come last, so that they replace what the user's file says. */
+static void write_node_keys(struct conf_writer *writer, const struct scenario *scenario, uint32_t node, uint32_t reload)
 {
-	const struct totem *last = &scenario->totem;
-	bool has_version = totem_has_option(last, TOTEM_CONFIG_VERSION);
-	uint32_t version = last->options[TOTEM_CONFIG_VERSION];
+	const struct node_overrides *own = scenario->nodes[node].overrides;
+	const uint64_t version = config_version_of(scenario, node, reload);
+	const bool has_version = version != (scenario->conf ? scenario->conf->config_version : 0);
+	char number[24];
 
-	for (const struct step *step = scenario->steps; step < scenario->steps + reload; step++) {
-		if (step->verb != VERB_RELOAD || step->refused != RELOAD_TAKEN)
-			continue;
-		version++;
-		if (!step->totem || !totem_has_option(step->totem, TOTEM_CONFIG_VERSION) ||
-		    memcmp(step->totem, last, sizeof *last) == 0)
-			continue;
-		last = step->totem;
-		has_version = true;
-		version = last->options[TOTEM_CONFIG_VERSION];
-	}
+	(void)snprintf(number, sizeof number, "%llu", (unsigned long long)version);
+	if (scenario->conf && (has_version || own))
+		fputc('\n', writer->to);
 	if (has_version)
-		totem_set_option(totem, TOTEM_CONFIG_VERSION, version);
+		write_key(writer, "totem.config_version", number);
+	if (own && own->cluster_name)
+		write_key(writer, "totem.cluster_name", own->cluster_name);
+	close_sections(writer, 0);
 }
 
 static void write_options_in(struct conf_writer *writer, const struct totem *totem, bool is_per_link)
@@ -122,12 +119,11 @@ static void write_options_in(struct conf_writer *writer, const struct totem *tot
 	}
 }
 
-static void write_totem_options(struct conf_writer *writer, const struct scenario *scenario, uint32_t reload,
-				struct totem totem)
+static void write_totem_options(struct conf_writer *writer, const struct scenario *scenario, struct totem totem)
 {
 	bool has_link_options = false;
 
-	raise_config_version(scenario, reload, &totem);
+	totem_unset_option(&totem, TOTEM_CONFIG_VERSION);
 	if (scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION && scenario->conf == NULL) {
 		if (!totem_has_option(&totem, TOTEM_CRYPTO_CIPHER))
 			totem_set_word(&totem, TOTEM_CRYPTO_CIPHER, "aes256");
@@ -240,7 +236,7 @@ static void write_overrides(struct conf_writer *writer, const struct scenario *s
 	if (scenario->totem.transport)
 		write_key(writer, "totem.transport", totem_transport_names[scenario->totem.transport]);
 	write_timeouts(writer, &scenario->totem, &scenario->conf->totem);
-	write_totem_options(writer, scenario, 0, scenario->totem);
+	write_totem_options(writer, scenario, scenario->totem);
 }
 
 char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload, size_t *size)
@@ -267,10 +263,12 @@ char *conf_write(const struct scenario *scenario, uint32_t node, uint32_t reload
 		if (scenario->conf == NULL || scenario->totem.transport)
 			write_key(&writer, "totem.transport", has_udpu ? "udpu" : "knet");
 		write_timeouts(&writer, conf.totem, &TOTEM_DEFAULTS);
-		write_totem_options(&writer, scenario, reload, *conf.totem);
+		write_totem_options(&writer, scenario, *conf.totem);
 		write_quorum(&writer, &conf);
 		write_nodelist(&writer, scenario, conf.config);
 	}
+	if (conf.config != NULL)
+		write_node_keys(&writer, scenario, node, reload);
 	ALWAYS_GETS(fclose(writer.to) == 0);
 	return text;
 }

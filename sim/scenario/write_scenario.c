@@ -313,6 +313,35 @@ static void write_stored(struct scenario_writer *writing)
 		end_line(writing);
 }
 
+static void write_node_overrides(struct scenario_writer *writing)
+{
+	const struct scenario *scenario = writing->scenario;
+	char id[NODE_ROOM];
+	bool any = false;
+
+	for (uint32_t i = 0; i < scenario->node_count; i++) {
+		const struct node_overrides *own = scenario->nodes[i].overrides;
+
+		if (!own)
+			continue;
+		if (!any) {
+			fputs("  ", writing->yaml.to);
+			begin_line(writing, "overrides");
+		}
+		any = true;
+		yaml_open(&writing->yaml, node_called(scenario, i, id), '{');
+		if (own->authkey)
+			yaml_text(&writing->yaml, "authkey", own->authkey);
+		if (own->cluster_name)
+			yaml_text(&writing->yaml, "cluster_name", own->cluster_name);
+		if (own->has_config_version)
+			yaml_number(&writing->yaml, "config_version", own->config_version);
+		yaml_close(&writing->yaml, '}');
+	}
+	if (any)
+		end_line(writing);
+}
+
 static void write_cluster(struct scenario_writer *writing)
 {
 	const struct scenario *scenario = writing->scenario;
@@ -331,6 +360,7 @@ static void write_cluster(struct scenario_writer *writing)
 		fprintf(to, "\n%s",
 			scenario_is_served(scenario) || !files.list->device_model ? "" : "  qnetd: false\n");
 		write_stored(writing);
+		write_node_overrides(writing);
 		return;
 	}
 	if (is_counted(writing, &files))
@@ -356,6 +386,7 @@ static void write_cluster(struct scenario_writer *writing)
 	}
 	fputc('\n', to);
 	write_stored(writing);
+	write_node_overrides(writing);
 	write_quirks(writing);
 }
 

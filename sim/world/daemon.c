@@ -5,7 +5,9 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/scenario/config_version.h"
 #include "sim/world/daemon_ops.h"
+#include "sim/world/join_checks.h"
 #include "sim/world/knet_links.h"
 #include "sim/world/lossy.h"
 #include "sim/world/qnetd/qdevice.h"
@@ -117,6 +119,7 @@ static void boot(struct world *world, uint32_t node)
 	state->keys_lost = 0;
 	state->serves = 0;
 	state->running_config = state->file_config;
+	state->checks_version = config_version_of(world->scenario, node, state->running_config) != 0;
 	state->ring_seq++; /* recording two-node: 21, then 26 after a restart */
 	state->last_arrival_ns = 0;
 	ring_open_first(world, node);
@@ -474,10 +477,12 @@ static void activate(struct world *world, uint32_t node)
 	core_activate(world, node);
 	ring_synced(world, node);
 	participants_sync(world, SYNC_ENDS, node);
-	if (node_of(world, node)->serves)
-		return;
-	node_of(world, node)->serves = 1;
-	applications_daemon_back(world, node);
+	if (!node_of(world, node)->serves) {
+		node_of(world, node)->serves = 1;
+		applications_daemon_back(world, node);
+	}
+	if (node_of(world, node)->checks_version)
+		join_check_version(world, node);
 }
 
 /* What no votequorum sends changes nothing. */

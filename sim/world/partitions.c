@@ -115,12 +115,27 @@ static void find_group(const struct world *world, uint32_t node)
 		set_assign(set, other, node_of(world, other)->group == group);
 }
 
+static __attribute__((cold)) void find_group_on_island(const struct world *world, uint32_t node)
+{
+	const struct scenario_node *nodes = world->scenario->nodes;
+	uint64_t *set = reach_row(world, set_words(world), REACH_GROUP, node);
+
+	memset(set, 0, set_words(world) * sizeof *set);
+	for (uint32_t other = 0; other < world->node_count; other++)
+		set_assign(set, other,
+			   nodes[other].island == nodes[node].island &&
+				   node_of(world, other)->group == node_of(world, node)->group);
+}
+
 /* As long as no path is known to be cut. */
 static void find_usual_rows(const struct world *world, uint32_t node)
 {
 	const uint64_t *group = reach_row(world, set_words(world), REACH_GROUP, node);
 
-	find_group(world, node);
+	if (world->scenario->has_islands)
+		find_group_on_island(world, node);
+	else
+		find_group(world, node);
 	memcpy(reach_row(world, set_words(world), REACH_SENDS, node), group, set_words(world) * sizeof *group);
 	memcpy(reach_row(world, set_words(world), REACH_MUTUAL, node), group, set_words(world) * sizeof *group);
 }

@@ -4,6 +4,8 @@
  * A step begins when the cluster has settled, or at the moment it names; it ends
  * when the next one is about to begin.
  */
+#include "sim/scenario/config_version.h"
+#include "sim/world/join_checks.h"
 #include "sim/world/daemon_ops.h"
 
 #include <stdio.h>
@@ -135,7 +137,7 @@ static void reload_as_told(struct world *world, uint32_t index)
 static void new_files(struct world *world, uint32_t step)
 {
 	for (uint32_t node = 0; node < world->node_count; node++)
-		if (step_of(world, step)->configs[node])
+		if (step_of(world, step)->configs[node] && !reload_skips_node(world->scenario, step_of(world, step), node))
 			node_of(world, node)->file_config = step + 1;
 }
 
@@ -505,6 +507,8 @@ static void end_step(struct world *world, bool is_last)
 {
 	struct script *script = &state_of(world)->script;
 
+	if (world->scenario->has_islands)
+		join_warn_of_islands(world, step_of(world, script->step));
 	if (world->daemon_ops->warn_of_limits)
 		world->daemon_ops->warn_of_limits(world, script->step);
 	tell_step(world, OBSERVE_STEP_END);

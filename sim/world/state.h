@@ -85,7 +85,7 @@ struct node_state {
 	uint8_t serves;      /* its first sync is over: it takes connections */
 	uint8_t moves;       /* to the ring that is on its way */
 	uint8_t map;         /* enum map_flag */
-	uint8_t reserved;
+	uint8_t checks_version; /* its file has a config_version, and it has had no ring with others yet */
 	uint16_t keys_lost; /* enum vq_key: the daemon has read them, but they are gone from its map */
 	struct node_timer timers[VQ_TIMER_COUNT];
 };

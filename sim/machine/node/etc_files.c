@@ -132,19 +132,32 @@ static bool write_conf(const struct scenario *scenario, uint32_t node, uint32_t 
 	return is_ok;
 }
 
-/* corosync needs a key if encryption is configured; it is the same on every node. */
-static void make_key(char key[KEY_BYTES])
+/* corosync needs a key if encryption is configured. label: of a node with another key; NULL: the cluster's. */
+static void make_key(const char *label, char key[KEY_BYTES])
 {
 	for (size_t i = 0; i < KEY_BYTES; i++)
 		key[i] = (char)(i * 167 + 13);
+	for (size_t i = 0; label && label[i] && i < KEY_BYTES; i++)
+		key[i] = (char)(key[i] ^ label[i]);
 }
 
-static bool write_key(const struct scenario *scenario, const char *store)
+static bool write_key(const struct scenario *scenario, uint32_t node, const char *store)
 {
+	const struct node_overrides *own = scenario->nodes[node].overrides;
 	char key[KEY_BYTES];
 
-	make_key(key);
+	make_key(own ? own->authkey : NULL, key);
 	return !scenario->daemons || write_file(store, KEY, key, sizeof key);
+}
+
+static bool read_key(char key[KEY_BYTES])
+{
+	FILE *file = fopen(KEY, "re");
+	bool is_ok = file && fread(key, 1, KEY_BYTES, file) == KEY_BYTES;
+
+	if (file)
+		(void)fclose(file);
+	return is_ok;
 }
 
 /* An existing file may be the user's real key in a shared directory, so it is mounted over and never written. */
@@ -152,12 +165,11 @@ static void install_key(const char *path)
 {
 	char key[KEY_BYTES];
 
-	make_key(key);
 	if (access(path, F_OK) == 0) {
 		(void)mount(KEY, path, NULL, MS_BIND, NULL);
 		return;
 	}
-	if (tree_make_parents(path) && write_new_file(path, key, sizeof key, 0400))
+	if (read_key(key) && tree_make_parents(path) && write_new_file(path, key, sizeof key, 0400))
 		keep_mark_generated(path);
 }
 
@@ -207,7 +219,7 @@ bool etc_files_write(const struct scenario *scenario, uint32_t node, uint32_t re
 	snprintf(id, sizeof id, "766f746573696d00%016x\n", scenario->nodes[node].nodeid);
 	return write_file(store, "/etc/hostname", line, (size_t)length) &&
 	       write_file(store, "/etc/machine-id", id, strlen(id)) && write_hosts(scenario, store) &&
-	       write_preload_list(store) && write_key(scenario, store) && write_conf(scenario, node, reload, store);
+	       write_preload_list(store) && write_key(scenario, node, store) && write_conf(scenario, node, reload, store);
 }
 
 void etc_files_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)

@@ -37,12 +37,13 @@ static bool breaks_ties(const struct scenario *scenario, const struct vq_info *i
 	return is_on_list(who, scenario->nodes[node].nodeid);
 }
 
-static uint32_t class_of(struct classes *classes, uint32_t votes, bool breaks, uint32_t node)
+static uint32_t class_of(struct classes *classes, uint32_t votes, bool breaks, bool is_unique, uint32_t node)
 {
 	for (uint32_t i = 0; i < classes->count; i++)
-		if (classes->class[i].votes == votes && classes->class[i].breaks_ties == breaks)
+		if (classes->class[i].votes == votes && classes->class[i].breaks_ties == breaks && !is_unique &&
+		    !classes->class[i].singled_out)
 			return i;
-	classes->class[classes->count] = (struct node_class){.votes = votes, .breaks_ties = breaks, .first = node};
+	classes->class[classes->count] = (struct node_class){.votes = votes, .breaks_ties = breaks, .singled_out = is_unique, .first = node};
 	return classes->count++;
 }
 
@@ -58,7 +59,7 @@ void classes_make(struct classes *classes, const struct scenario *scenario, cons
 		uint32_t number;
 
 		(void)probe_getinfo(probe, node, &info);
-		number = class_of(classes, info.node_votes, breaks_ties(scenario, &info, node), node);
+		number = class_of(classes, info.node_votes, breaks_ties(scenario, &info, node), scenario->nodes[node].overrides || (scenario->has_islands && scenario->nodes[node].island), node);
 		classes->of_node[node] = number;
 		classes->class[number].size++;
 		classes->equal_votes = classes->equal_votes && info.node_votes == classes->class[0].votes;

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/world/join_checks.h"
 #include "sim/world/participant.h"
 
 enum program_phase { PROGRAM_NEW, PROGRAM_REQUESTED, PROGRAM_RUNNING, PROGRAM_EXITED };
@@ -558,6 +559,7 @@ static void programs_input(struct world *world, const struct incoming *input)
 		break;
 	case IN_LOG:
 		observe_input(world, OBSERVE_LOG, input);
+		join_check_log(world, input->node, input->data, input->size);
 		break;
 	case IN_LOST:
 		free(world->lost);

@@ -7,6 +7,8 @@
 
 #include "sim/writing/lint/lint.h"
 #include "sim/report/cluster/page_settings.h"
+#include "sim/scenario/config_version.h"
+#include "sim/scenario/node_overrides.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
 
@@ -130,6 +132,59 @@ static void lint_seconds(struct lint *lint, const struct scenario *scenario)
 			 "%s: token: %u is in milliseconds", scenario->name, scenario->totem.token_ms);
 }
 
+static void lint_overrides(struct lint *lint, const struct scenario *scenario)
+{
+	char id[NODE_ROOM];
+
+	for (uint32_t node = 0; node < scenario->node_count; node++) {
+		const struct node_overrides *own = scenario->nodes[node].overrides;
+
+		if (override_without_effect(scenario, node))
+			lint_add(lint, LINT_SETTING, own->at, override_without_effect(scenario, node),
+				 "node %s joins the cluster in spite of this", node_called(scenario, node, id));
+		else if (own && scenario->has_islands && scenario->nodes[node].island)
+			lint_add(lint, LINT_SETTING, own->at, island_reason(scenario, node),
+				 "node %s cannot join the cluster", node_called(scenario, node, id));
+	}
+}
+
+/* versions: of each node's file at this step. */
+static void lint_start_with_old_file(struct lint *lint, const struct scenario *scenario, const struct step *step,
+				     const uint64_t *versions)
+{
+	uint64_t highest = 0;
+	char id[NODE_ROOM];
+
+	for (uint32_t node = 0; node < scenario->node_count; node++)
+		highest = versions[node] > highest ? versions[node] : highest;
+	for (const uint32_t *node = step->nodes.index; node < step->nodes.index + step->nodes.count; node++)
+		if (versions[*node] && versions[*node] < highest)
+			lint_add(lint, LINT_SETTING, step->at,
+				 "unless that is intended, give it the new file first: list it in a reload's 'on'",
+				 "node %s starts with config_version %llu, and exits when it meets a node with %llu",
+				 node_called(scenario, *node, id), (unsigned long long)versions[*node],
+				 (unsigned long long)highest);
+}
+
+static void lint_old_files(struct lint *lint, const struct scenario *scenario)
+{
+	uint64_t versions[NODES_MAX];
+
+	for (uint32_t node = 0; node < scenario->node_count; node++)
+		versions[node] = config_version_of(scenario, node, 0);
+	for (uint32_t i = 0; i < scenario->step_count; i++) {
+		const struct step *step = &scenario->steps[i];
+
+		if ((step->verb == VERB_START || step->verb == VERB_RESTART) && step->nodes.count)
+			lint_start_with_old_file(lint, scenario, step, versions);
+		if (step->verb != VERB_RELOAD || step->refused != RELOAD_TAKEN)
+			continue;
+		for (uint32_t node = 0; node < scenario->node_count; node++)
+			if (!reload_skips_node(scenario, step, node))
+				versions[node] = config_version_of(scenario, node, i + 1);
+	}
+}
+
 void lint_unmeant(struct lint *lint, const struct scenario *scenario)
 {
 	const struct conf_device *device = scenario_is_served(scenario) ? scenario->device : NULL;
@@ -145,6 +200,8 @@ void lint_unmeant(struct lint *lint, const struct scenario *scenario)
 		if (conf->remark[i].weighs && scenario->refusal == NULL)
 			lint_add(lint, LINT_SETTING, at, conf->remark[i].text,
 				 "line %u of the corosync.conf is probably a mistake", conf->remark[i].line);
+	lint_overrides(lint, scenario);
+	lint_old_files(lint, scenario);
 	if (device != NULL && has_idle_heuristics(device))
 		lint_add(lint, LINT_SETTING, at, "add 'mode: on' to the heuristics",
 			 "the heuristics never run: their mode defaults to off");

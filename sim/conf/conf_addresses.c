@@ -1,0 +1,131 @@
+/* Addresses that corosync accepts, but with which a node never joins, or a link is of little use. */
+#include <arpa/inet.h>
+#include <string.h>
+#include <strings.h>
+
+#include "sim/conf/conf_file.h"
+
+struct parsed_address {
+	size_t size; /* 4 or 16; 0: a host name */
+	unsigned char bytes[16];
+};
+
+static struct parsed_address parse_address(const char *text)
+{
+	struct parsed_address address = {0};
+
+	if (inet_pton(AF_INET, text, address.bytes) == 1)
+		address.size = 4;
+	else if (inet_pton(AF_INET6, text, address.bytes) == 1)
+		address.size = 16;
+	return address;
+}
+
+static bool is_loopback(const char *text)
+{
+	static const unsigned char ipv6[16] = {[15] = 1};
+	const struct parsed_address address = parse_address(text);
+
+	if (address.size)
+		return address.size == 4 ? address.bytes[0] == 127 : memcmp(address.bytes, ipv6, sizeof ipv6) == 0;
+	return strcasecmp(text, "localhost") == 0 || strcasecmp(text, "localhost.localdomain") == 0 ||
+	       strcasecmp(text, "ip6-localhost") == 0;
+}
+
+static bool is_same_address(const char *one, const char *other)
+{
+	struct parsed_address a, b;
+
+	if (!strchr(one, ':'))
+		return strcasecmp(one, other) == 0;
+	a = parse_address(one);
+	b = parse_address(other);
+	return a.size == 16 && b.size == 16 && memcmp(a.bytes, b.bytes, sizeof a.bytes) == 0;
+}
+
+/* addresses: of one link, by node. Why the node is cut off on that link; NULL: it is not. */
+static const char *check_address(struct conf_file *file, const char *const *addresses, uint32_t node, uint32_t link)
+{
+	const struct conf_place *place = &file->places[node];
+
+	if (is_loopback(addresses[node])) {
+		conf_warn(file, place->line,
+			  "This node's ring%u_addr is a loopback address, which no other machine can reach: it %s. "
+			  "Give it the address of its network card.",
+			  link, file->conf->link_count > 1 ? "cannot use that link" : "never joins the cluster");
+		return "it has a loopback address, which no other machine can reach";
+	}
+	for (uint32_t other = 0; other < node; other++) {
+		if (!addresses[other] || !is_same_address(addresses[other], addresses[node]))
+			continue;
+		conf_warn(file, place->line,
+			  "This node has the same ring%u_addr as the node on line %u: only one of them can %s. Give "
+			  "it its own address.",
+			  link, file->places[other].line,
+			  file->conf->link_count > 1 ? "use that link"
+						     : "join the cluster, but the votes of both are expected");
+		return "it has the address of another node, and only one of the two can join";
+	}
+	return NULL;
+}
+
+/* The file has no netmasks, so the usual ones are assumed. */
+static bool is_same_subnet(const char *one, const char *other)
+{
+	const struct parsed_address a = parse_address(one), b = parse_address(other);
+
+	return a.size && a.size == b.size && memcmp(a.bytes, b.bytes, a.size == 4 ? 3 : 8) == 0;
+}
+
+static void check_subnets(struct conf_file *file, const struct conf_place *place)
+{
+	for (uint32_t link = 1; link < CONF_LINKS; link++)
+		for (uint32_t other = 0; other < link && !file->conf->links_share_subnet; other++) {
+			const char *one = conf_address(file, place, other), *two = conf_address(file, place, link);
+
+			if (!one || !two || !is_same_subnet(one, two))
+				continue;
+			file->conf->links_share_subnet = true;
+			conf_note(file, place->line,
+				  "Links %u and %u seem to be in the same subnet (/%u). Linux may then send both "
+				  "through one card, so that one failure takes both down. Give each link its own "
+				  "subnet and switch.",
+				  other, link, strchr(one, ':') ? 64 : 24);
+		}
+}
+
+void conf_set_obstacle(struct conf_file *file, uint32_t node, const char *obstacle)
+{
+	if (!file->conf->obstacles)
+		file->conf->obstacles = take(file->reading, file->place_count, sizeof *file->conf->obstacles);
+	file->conf->obstacles[node] = obstacle;
+}
+
+void conf_check_addresses(struct conf_file *file)
+{
+	const uint32_t count = file->place_count;
+	const char **addresses, **obstacles;
+	bool *has_sound_link;
+
+	if (count < 2 || file->refusal.words)
+		return;
+	addresses = take(file->reading, count, sizeof *addresses);
+	obstacles = take(file->reading, count, sizeof *obstacles);
+	has_sound_link = take(file->reading, count, sizeof *has_sound_link);
+	for (uint32_t link = 0; link < CONF_LINKS; link++)
+		for (uint32_t node = 0; node < count; node++) {
+			const char *obstacle;
+
+			addresses[node] = conf_address(file, &file->places[node], link);
+			obstacle = addresses[node] ? check_address(file, addresses, node, link) : NULL;
+			has_sound_link[node] |= addresses[node] && !obstacle;
+			obstacles[node] = obstacles[node] ? obstacles[node] : obstacle;
+		}
+	for (uint32_t node = 0; node < count; node++) {
+		file->conf->has_useless_link |= obstacles[node] && has_sound_link[node];
+		if (obstacles[node] && !has_sound_link[node])
+			conf_set_obstacle(file, node, obstacles[node]);
+		if (file->conf->link_count > 1)
+			check_subnets(file, &file->places[node]);
+	}
+}

@@ -1,0 +1,62 @@
+/* Files of corosync 2: how to recognise them, and which of corosync 3's objections do not apply to them. */
+#include <string.h>
+
+#include "sim/conf/conf_file.h"
+
+static bool has_key_with(const struct conf_map *map, const char *part)
+{
+	for (uint32_t i = 0; i < map->room; i++)
+		if (map->slots[i].path && strstr(map->slots[i].path, part))
+			return true;
+	return false;
+}
+
+static bool has_line_with(const char *text, const char *key)
+{
+	for (const char *line = text; line; line = strchr(line, '\n')) {
+		line += strspn(line, " \t\r\n");
+		if (strncmp(line, key, strlen(key)) == 0)
+			return true;
+	}
+	return false;
+}
+
+bool conf_looks_like_corosync2(const struct conf *conf)
+{
+	const struct conf_map *map = &conf->map;
+
+	if (strcmp(conf_map_text(map, "totem.transport", ""), "knet") == 0 || has_key_with(map, ".knet_") ||
+	    has_key_with(map, "totem.link_mode") || has_key_with(map, "totem.cluster_uuid") ||
+	    has_line_with(conf->text, "linknumber"))
+		return false;
+	return has_key_with(map, "totem.rrp_") || has_line_with(conf->text, "ringnumber");
+}
+
+static const struct {
+	const char *start;   /* of corosync 3's message */
+	const char *instead; /* NULL: the usual advice */
+} objections[] = {
+	{"for a multi-link configuration", NULL},
+	{"is too many configured interfaces", "write 'transport: knet' and remove rrp_mode: knet's links replace rings"},
+	{"crypto_cipher & crypto_hash are only valid", "write 'transport: knet'"},
+	{"Invalid cipher type", "write 'crypto_cipher: aes256'"},
+	{"No valid name found for local host", NULL},
+	{"Knet requires", NULL},
+};
+
+bool conf_excuse_for_corosync2(struct conf_file *file)
+{
+	struct conf *conf = file->conf;
+	size_t kind = 0;
+
+	while (kind < sizeof objections / sizeof *objections && !strstr(file->refusal.words, objections[kind].start))
+		kind++;
+	if (kind == sizeof objections / sizeof *objections)
+		return false;
+	if (objections[kind].instead)
+		file->refusal.instead = objections[kind].instead;
+	if (!(file->objections >> kind & 1) && conf->objection_count < CONF_OBJECTIONS_MAX)
+		conf->objections[conf->objection_count++] = file->refusal;
+	file->objections |= 1u << kind;
+	return true;
+}

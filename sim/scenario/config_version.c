@@ -1,0 +1,79 @@
+#include "sim/scenario/config_version.h"
+
+#include <string.h>
+
+#include "sim/conf/conf.h"
+#include "sim/conf/totem_options.h"
+
+static bool is_same_config(const struct vq_config *one, const struct vq_config *other)
+{
+	struct vq_config copy;
+
+	if (one == other || !one || !other)
+		return one == other;
+	memcpy(&copy, one, sizeof copy);
+	copy.nodes = other->nodes;
+	return memcmp(&copy, other, sizeof copy) == 0 &&
+	       (one->nodes == other->nodes ||
+		memcmp(one->nodes, other->nodes, one->node_count * sizeof *one->nodes) == 0);
+}
+
+static bool changes_files(const struct scenario *scenario, uint32_t before, uint32_t reload)
+{
+	for (uint32_t node = 0; node < scenario->node_count; node++) {
+		const struct corosync_conf old = scenario_conf(scenario, node, before),
+					   new = scenario_conf(scenario, node, reload);
+
+		if (memcmp(old.totem, new.totem, sizeof *old.totem) != 0 || old.device != new.device ||
+		    !is_same_config(old.config, new.config))
+			return true;
+	}
+	return false;
+}
+
+/* A step's totem section stays with the later reloads that have none. */
+static bool sets_version(const struct scenario *scenario, uint32_t before, uint32_t reload)
+{
+	const struct totem *old = scenario_conf(scenario, 0, before).totem,
+			   *new = scenario_conf(scenario, 0, reload).totem;
+
+	return totem_has_option(new, TOTEM_CONFIG_VERSION) && memcmp(old, new, sizeof *old) != 0;
+}
+
+uint64_t config_version_of(const struct scenario *scenario, uint32_t node, uint32_t reload)
+{
+	const struct node_overrides *own = scenario->nodes[node].overrides;
+	uint64_t version = scenario->conf ? scenario->conf->config_version : 0;
+	uint32_t before = 0;
+
+	if (!reload && own && own->has_config_version)
+		return own->config_version;
+	if (totem_has_option(&scenario->totem, TOTEM_CONFIG_VERSION))
+		version = scenario->totem.options[TOTEM_CONFIG_VERSION];
+	for (uint32_t i = 0; i < reload; i++) {
+		const struct step *step = &scenario->steps[i];
+
+		if (step->verb != VERB_RELOAD || step->refused != RELOAD_TAKEN)
+			continue;
+		if (step->totem && sets_version(scenario, before, i + 1))
+			version = step->totem->options[TOTEM_CONFIG_VERSION];
+		else if (version && changes_files(scenario, before, i + 1))
+			version++;
+		before = i + 1;
+	}
+	return version;
+}
+
+static bool has_file_before(const struct scenario *scenario, const struct step *reload, uint32_t node)
+{
+	for (const struct step *step = scenario->steps; scenario->nodes[node].later.line && step < reload; step++)
+		if (step->verb == VERB_RELOAD && step->refused == RELOAD_TAKEN && step->configs[node])
+			return true;
+	return !scenario->nodes[node].later.line;
+}
+
+bool reload_skips_node(const struct scenario *scenario, const struct step *reload, uint32_t node)
+{
+	return !index_list_has(&reload->nodes, node) && has_file_before(scenario, reload, node) &&
+	       config_version_of(scenario, node, 1 + (uint32_t)(reload - scenario->steps)) != 0;
+}

@@ -1,0 +1,12 @@
+/* totem.config_version of each corosync.conf in a scenario. */
+#ifndef SIM_SCENARIO_CONFIG_VERSION_H
+#define SIM_SCENARIO_CONFIG_VERSION_H
+
+#include "sim/scenario/scenario.h"
+
+/* reload: as for scenario_conf(). 0: the file has no version. */
+uint64_t config_version_of(const struct scenario *scenario, uint32_t node, uint32_t reload);
+/* Does the reload leave the node's file as it is? If files have versions, only the nodes in `on` get the new one. */
+bool reload_skips_node(const struct scenario *scenario, const struct step *reload, uint32_t node);
+
+#endif
