@@ -40,7 +40,7 @@ ssize_t qb_ipcs_event_sendv(void *connection, const struct iovec *parts, size_t 
     size_t size = 0;
     for (size_t i = 0; i < count; size += parts[i++].iov_len)
         memcpy(event + size, parts[i].iov_base, parts[i].iov_len);
-    int is_load = size > 36 && memcmp(event + 32, "load", 4) == 0;
+    int is_load = size > 48 && memcmp(event + 32, "votesim.workload", 16) == 0;
     int is_third = is_load && words[0] == DELIVER && words[40] > 20 && ++messages == 3;
     if (is_third && is("corrupts", connection, CPG))
         event[184 + 15] ^= 1;

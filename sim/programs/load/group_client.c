@@ -9,6 +9,7 @@
 #define ITERATE_NAMES 1
 #define ITERATE_ONE_GROUP 2
 #define ITERATE_ALL 3
+#define GROUP_PREFIX "votesim.workload" /* no program of a user joins these groups by accident */
 #define VISITOR_SLOT 1u
 #define CLIENTS_PER_BOOT 10000u
 
@@ -33,9 +34,11 @@ static uint32_t changes;      /* so far */
 /* Each name is a prefix of the next. The last fills the field, but for a final zero byte. */
 static struct libcpg_name group_name(uint32_t number)
 {
-	struct libcpg_name name = {.length = number < 2 ? 4 + number : sizeof name.value - 1, .value = "load"};
+	const uint32_t prefix = sizeof GROUP_PREFIX - 1;
+	struct libcpg_name name = {.length = number < 2 ? prefix + number : sizeof name.value - 1,
+				   .value = GROUP_PREFIX};
 
-	memset(name.value + 4, '1', name.length - 4);
+	memset(name.value + prefix, '1', name.length - prefix);
 	return name;
 }
 
