@@ -18,6 +18,7 @@ enum defect_number {
 	DEFECT_GHOST,
 	DEFECT_JOIN_STORM,
 	DEFECT_FALSE_PAUSE,
+	DEFECT_KNET_RESTART,
 	DEFECT_COUNT
 };
 
@@ -35,6 +36,8 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 	[DEFECT_JOIN_STORM] = {"join-storm", "Nodes answer each other's join messages without a pause."},
 	[DEFECT_FALSE_PAUSE] = {"false-pause",
 				"A daemon that was not paused detects a pause, and drops join messages."},
+	[DEFECT_KNET_RESTART] = {"knet-quick-restart",
+				 "With knet, a daemon that restarts just after it has joined is not heard."},
 };
 
 const uint32_t corosync_defect_count = DEFECT_COUNT;
@@ -212,10 +215,19 @@ void why_storm(const struct judge *judge, struct verdict *verdict)
 		blame(verdict, DEFECT_JOIN_STORM, "a node has received old join messages while a ring was forming");
 }
 
+void why_packets_are_missing(const struct judge *judge, struct verdict *verdict)
+{
+	for (uint32_t node = 0; node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->unaware_peers & real_check_node(judge, node)->reach)
+			blame(verdict, DEFECT_KNET_RESTART,
+			      "a daemon has restarted just after it joined, and before knet took its links down");
+}
+
 void why_ring_is_late(const struct judge *judge, struct verdict *verdict)
 {
 	const struct ring_clock *clock = &real_checks(judge)->clock;
 
+	why_packets_are_missing(judge, verdict);
 	if (clock->false_pause_ns && clock->false_pause_ns >= clock->change_ns)
 		blame(verdict, DEFECT_FALSE_PAUSE,
 		      "a daemon that was not paused has logged 'Process pause detected', and dropped join messages");

@@ -10,6 +10,7 @@ void real_checks_before(const struct judge *judge)
 {
 	real_checks(judge)->ran_program |= judge->seen->kind == OBSERVE_PROGRAM_STARTED;
 	ring_rules_observe(judge);
+	knet_restarts_observe(judge);
 	settings_rules_observe(judge);
 	vote_rules_observe(judge);
 	tracker_rules_observe(judge);

@@ -44,6 +44,9 @@ struct real_check_node {
 	uint64_t reach;       /* the nodes that it exchanges packets with, itself included; 0: it does not run */
 	uint64_t logged_seq;  /* of the last ring in its log */
 	uint64_t resumed_ns;  /* 0: it has not been paused */
+	uint64_t exit_ns;     /* of its last daemon */
+	uint64_t link_up_ns;  /* when its daemon's first knet link came up; 0: none has */
+	uint64_t unaware_peers; /* nodes whose knet may take its packets for those of its previous daemon */
 	uint8_t is_stopping;  /* a step stops it */
 	uint8_t has_left;     /* and the others may know */
 	uint8_t logs_sync;    /* its log has a ring whose sync has not ended */
@@ -178,6 +181,9 @@ bool device_may_hold_sync(const struct judge *judge);
 bool real_cluster_is_steady(const struct judge *judge);
 /* The network is too slow, or has just lost packets while rings form: nothing need have settled. */
 bool real_cluster_is_disturbed(const struct judge *judge);
+
+/* ---- knet_restarts.c: which nodes have missed that a daemon has restarted ---- */
+void knet_restarts_observe(const struct judge *judge);
 
 /* ---- ring_rules.c: ring-in-time, leave-at-once, ring-has-cause, one-ring, no-spin, I8 ---- */
 void ring_rules_observe(const struct judge *judge);

@@ -1,5 +1,5 @@
 /* What a library call answers: what the daemon has answered, unless the connection itself decides. */
-#include "sim/judge/judge.h"
+#include "sim/judge/real_checks.h"
 
 #include <string.h>
 
@@ -31,6 +31,14 @@ static void demand(const struct judge *judge, enum rule_number rule, int must)
 static bool handle_gone(const struct judge *judge, const struct seen_client *client, uint32_t number)
 {
 	return !judge_node(judge, number)->up || client->boot != judge_node(judge, number)->boot;
+}
+
+/* A real daemon that crashes after a packet may have sent a notification or a reply in the same instant. */
+static bool was_answered_before_exit(const struct judge *judge, const struct seen_client *client, uint32_t number)
+{
+	return judge->check->real_at && client->boot == judge_node(judge, number)->boot &&
+	       real_check_node(judge, number)->exit_ns == judge->seen->time_ns &&
+	       (judge->seen->verb != VERB_DISPATCH || judge->seen->count);
 }
 
 static bool bad_name(const char *name)
@@ -164,7 +172,8 @@ static bool connection_decides(const struct judge *judge, struct seen_client *cl
 		return true;
 	}
 	if (handle_gone(judge, client, number)) {
-		demand(judge, RULE_HANDLE, VQ_ERR_LIBRARY);
+		if (!was_answered_before_exit(judge, client, number))
+			demand(judge, RULE_HANDLE, VQ_ERR_LIBRARY);
 		return true;
 	}
 	if (error == VQ_ERR_LIBRARY || error == VQ_ERR_BAD_HANDLE)

@@ -124,6 +124,7 @@ static void report_needless_ring(const struct judge *judge, bool is_early)
 	say_seconds(verdict.came, since_change_ms(judge, judge->seen->time_ns));
 	say(verdict.came, " after the last change it forms a new ring with members ");
 	say_set(verdict.came, judge, &members);
+	why_packets_are_missing(judge, &verdict);
 	judge_tell(judge, &verdict);
 }
 
@@ -218,6 +219,7 @@ static void check_logged_ring(const struct judge *judge)
 
 static void forget_daemon(const struct judge *judge, uint32_t node)
 {
+	real_check_node(judge, node)->exit_ns = judge->seen->time_ns;
 	real_check_node(judge, node)->logs_sync = real_check_node(judge, node)->aborted_sync = 0;
 	if (!judge_node(judge, node)->wiped)
 		return;

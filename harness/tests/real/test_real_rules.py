@@ -187,3 +187,19 @@ def test_the_library_passes_with_real_daemons(program, directory):
         need(shutil.which("corosync-qnetd") or "corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "-q", "--real", f"scenarios/{directory}", cwd=ROOT, timeout=900)
     assert done.returncode == 0 and "all passed" in done.stdout, done.stdout + done.stderr
+
+
+@pytest.mark.parametrize("life, status", [("0s", 1), ("3s", 0)])
+def test_only_a_restart_just_after_a_join_is_the_known_defect_of_knet(program, tmp_path, life, status):
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: knet}\nsteps:\n  - start: {nodes: all, together: true}\n"
+            f"  - wait: {life}\n  - kill: 2\n  - {{start: 2, after: 0s}}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert (done.returncode, "before knet took its links down" in " ".join(done.stderr.split())) == (status, bool(status)), done.stderr
+
+
+def test_a_callback_may_arrive_in_the_instant_of_a_crash(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 2}\ntotem: {token: 600ms}\nmatrix: {packet: [20, 21, 22]}\nsteps:\n  - start: all\n"
+            "  - trackstart: {node: 1, client: a, flags: [CHANGES]}\n  - partition: [[1], [2]]\n  - heal: all\n"
+            '  - {crash: {nodes: 1, packet: "${packet}"}, after: 0s}\n')
+    done = run(program, tmp_path, text, "--real", "--known", "cpg-ghost")
+    assert done.returncode == 0, done.stderr

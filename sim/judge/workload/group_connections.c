@@ -1,6 +1,6 @@
 /*
  * What each libcpg connection has done, and whether corosync can be trusted to tell the others. In two cases every released
- * version cannot (reports/manual/workload.md), so the rules make an exception for the process concerned.
+ * version cannot (reports/manual/defects.md), so the rules make an exception for the process concerned.
  *
  * A connection ends during a sync:
  *   1. Its join and its messages may still be queued behind the sync, and other nodes may not know it yet.

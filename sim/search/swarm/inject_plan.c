@@ -9,7 +9,7 @@
 #include "sim/search/swarm/inject.h"
 #include "sim/world/rng.h"
 
-#define STEPS_PER_FAULT 6u /* start, end, and a crash and restart during the rejoin */
+#define STEPS_PER_FAULT 6u /* a wait, start, end, and two crashes and a restart during the rejoin */
 #define REJOIN_PACKETS_PER_NODE 12u
 #define LINK_FAULT_NS (3000 * SCENARIO_MS)
 #define LOSS_PPM 200000u
@@ -309,6 +309,17 @@ static void add_rejoin_crash(struct inject_builder *builder, const struct inject
 	add_restarts(builder, fault, node);
 }
 
+/* With knet, a quick restart of a daemon that has only just joined is a known defect. */
+static void avoid_quick_restart(struct inject_builder *builder, const struct inject_fault *fault)
+{
+	const struct scenario *scenario = builder->scenario;
+	const uint64_t token_ns = totem_times(&scenario->totem, scenario->node_count).token_ms * SCENARIO_MS;
+
+	if (scenario->daemons && conf_transport(scenario) == TRANSPORT_KNET && fault->kind != INJECT_PAUSE &&
+	    fault->duration_ns && fault->duration_ns < token_ns)
+		add_step(builder, VERB_WAIT)->wait_ns = token_ns;
+}
+
 static void add_fault(struct inject_builder *builder, const struct inject_fault *fault)
 {
 	static const enum verb verbs[] = {
@@ -329,6 +340,7 @@ static void add_fault(struct inject_builder *builder, const struct inject_fault 
 			add_rejoin_crash(builder, fault);
 		return;
 	}
+	avoid_quick_restart(builder, fault);
 	step = add_step(builder, verbs[fault->kind]);
 	step->nodes = list_of(fault->nodes);
 	step->process = fault->kind == INJECT_KILL;

@@ -1,0 +1,54 @@
+/*
+ * Follows the conditions of the known defect knet-quick-restart:
+ *
+ *   1. A daemon's links come up, and it exits before its next heartbeat.
+ *   2. It starts again before a peer has taken its links down.
+ *   3. That peer ignores the new daemon for a while, although their link is up.
+ */
+#include <stdlib.h>
+#include <string.h>
+
+#include "sim/judge/real_checks.h"
+
+#define HEARTBEAT_TICK_MS 200u /* libknet rounds its ping interval up to this */
+
+static void note_exit(const struct judge *judge, uint32_t node)
+{
+	struct real_check_node *state = real_check_node(judge, node);
+	/* One interval until it sends its first packet, and one until the next heartbeat. */
+	const uint64_t short_ns =
+		2 * (uint64_t)(state->settings.in_force[SETTING_PING_INTERVAL] + HEARTBEAT_TICK_MS) * SCENARIO_MS;
+
+	if (state->link_up_ns)
+		state->unaware_peers = judge->seen->time_ns <= state->link_up_ns + short_ns ? ~node_bit(node) : 0;
+	state->link_up_ns = 0;
+}
+
+/* A daemon that starts also logs that its peers have no active links. */
+static void note_log(const struct judge *judge, uint32_t node, const char *line)
+{
+	static const char host[] = "[KNET  ] host: host: ";
+	struct real_check_node *state = real_check_node(judge, node);
+	const char *id = strstr(line, host);
+	uint32_t peer;
+
+	if (!state->link_up_ns && strstr(line, "[KNET  ] rx: host: ") && strstr(line, " is up"))
+		state->link_up_ns = judge->seen->time_ns;
+	if (!id || !strstr(id, " has no active links"))
+		return;
+	peer = judge_index(judge, (uint32_t)strtoul(id + sizeof host - 1, NULL, 10));
+	if (peer != NOBODY)
+		real_check_node(judge, peer)->unaware_peers &= ~node_bit(node);
+}
+
+void knet_restarts_observe(const struct judge *judge)
+{
+	const struct observation *seen = judge->seen;
+
+	if (seen->node >= judge->check->node_count)
+		return;
+	if (seen->kind == OBSERVE_NODE_DOWN)
+		note_exit(judge, seen->node);
+	else if (seen->kind == OBSERVE_LOG)
+		note_log(judge, seen->node, seen->text);
+}
