@@ -1,0 +1,125 @@
+"""Compares reloads beside a quorum device on real daemons in virtual time with the simulator.
+
+usage: python3 -m harness.conform.reloads [-k TEXT] [-j N] [--corosync PATH] [--votesim PATH]
+
+Each case changes votes, expected votes or the nodelist, with ffsplit and with lms. Once the cluster has settled, and again
+after a node has crashed, getinfo must return the same on every node.
+-k TEXT selects the cases whose name contains it. Exit status: 0; 1 if a case differs; 2 if a run could not be made.
+"""
+
+import argparse
+import json
+import os
+import subprocess
+import sys
+import tempfile
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, NamedTuple
+
+from harness.support import ROOT, make
+
+LIMIT_S = 300
+DEVICES = {"ffsplit": "model: net, timeout: 2000, sync_timeout: 6000, net: {algorithm: ffsplit}",
+           "lms": "model: net, timeout: 2000, sync_timeout: 6000, net: {algorithm: lms}"}
+MOVED = "reload: {nodes: [{nodeid: 1, quorum_votes: 2}, {nodeid: 2, quorum_votes: 0}, 3]}"
+# DEVICE stands for the device's settings, and VOTES for its usual votes.
+CHANGES = {
+    "nothing changes": ["reload: {nodes: 3}"],
+    "a node gains a vote": ["reload: {nodes: [{nodeid: 1, quorum_votes: 2}, 2, 3]}"],
+    "a node loses its vote": ["reload: {nodes: [1, {nodeid: 2, quorum_votes: 0}, 3]}"],
+    "a vote moves": [MOVED],
+    "a vote moves and returns": [MOVED, "reload: {nodes: 3}"],
+    "a vote moves, then the same file again": [MOVED, MOVED],
+    "a vote moves, then the nodelist grows": [MOVED, MOVED.replace("3]", "3, 4]")],
+    "a vote moves, then expected votes are set": [MOVED, "setexpected: {node: 1, client: a, votes: 5}"],
+    "a vote moves, then expected votes are set to the same": [MOVED, "setexpected: {node: 1, client: a, votes: EXPECTED}"],
+    "a vote moves on one node only": [MOVED.replace("]}", "], on: [1]}")],
+    "a vote moves to a node that is down": ["crash: 3", "reload: {nodes: [1, {nodeid: 2, quorum_votes: 0}, {nodeid: 3, quorum_votes: 2}]}"],
+    "a node that is down gains a vote": ["crash: 3", "reload: {nodes: [1, 2, {nodeid: 3, quorum_votes: 2}]}"],
+    "setvotes raises a node's votes": ["setvotes: {node: 1, client: a, of: 1, votes: 2}"],
+    "setvotes takes a node's vote": ["setvotes: {node: 1, client: a, of: 2, votes: 0}"],
+    "expected_votes is raised": ["reload: {quorum: {expected_votes: 6, device: {DEVICE, votes: VOTES}}}"],
+    "the device gains votes": ["reload: {quorum: {device: {DEVICE, votes: 3}}}"],
+    "the nodelist is reordered": ["reload: {nodes: [3, 1, 2]}"],
+    "the nodelist is reordered after a vote moved": [MOVED, "reload: {nodes: [3, {nodeid: 1, quorum_votes: 2}, {nodeid: 2, quorum_votes: 0}]}"],
+    "a node is added": ["reload: {nodes: 4}"],
+    "a node with two votes is added": ["reload: {nodes: [1, 2, 3, {nodeid: 4, quorum_votes: 2}]}"],
+    "a node that is down is removed": ["crash: 3", "reload: {nodes: 2}"],
+    "a node that is down is replaced": ["crash: 3", "reload: {nodes: [1, 2, 4]}"],
+}
+
+
+class Case(NamedTuple):
+    """A change to a cluster of three nodes."""
+    algorithm: str
+    change: str
+
+    def name(self) -> str:
+        """The case as the output shows it."""
+        return f"{self.algorithm}: {self.change}"
+
+
+CASES = [Case(algorithm, change) for algorithm in DEVICES for change in CHANGES]
+
+
+def scenario(case: Case) -> str:
+    """The waits outlast the device's timeouts and systemd's restarts."""
+    device, votes = DEVICES[case.algorithm], 1 if case.algorithm == "ffsplit" else 2
+    steps = ["start: all"]
+    for change in CHANGES[case.change]:
+        steps += [change.replace("DEVICE", device).replace("VOTES", str(votes)).replace("EXPECTED", str(3 + votes)), "wait: 10s"]
+    steps += ["getinfo: {node: 1, client: a}", "getinfo: {node: 2, client: a}", "crash: 2", "wait: 10s", "getinfo: {node: 1, client: a}"]
+    return (f"scenario: reload\ncluster: {{nodes: 3, qnetd: true, quorum: {{device: {{{device}, votes: {votes}}}}}}}\n"
+            "totem: {token: 1000, token_coefficient: 0}\nsteps:\n" + "".join(f"  - {step}\n" for step in steps))
+
+
+def replies(command: list[str], case: Case) -> list[dict[str, Any]]:
+    """What getinfo returned. Raises ValueError if the run was not made to its end."""
+    with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
+        file.write(scenario(case))
+        file.flush()
+        done = subprocess.run([*command, "-q", "-j", "1", "--trace", "-", file.name], capture_output=True, text=True, check=False, timeout=LIMIT_S)
+    lines = [json.loads(line) for line in done.stdout.splitlines() if line.startswith("{")]
+    found = [{key: value for key, value in line.items() if key != "t"} for line in lines if line.get("reply") == "getinfo"]
+    if done.returncode not in (0, 1) or len(found) != 3:
+        raise ValueError(f"{case.name()}: {done.stderr.strip() or 'the run ended early'}")
+    return found
+
+
+def difference(program: str, real: str, case: Case) -> str:
+    """The first reply that differs; empty if none does."""
+    for on_daemons, simulated in zip(replies([program, "run", real], case), replies([program, "run"], case)):
+        if on_daemons != simulated:
+            return f"\n  real       {json.dumps(on_daemons)}\n  simulated  {json.dumps(simulated)}"
+    return ""
+
+
+def main(arguments: list[str] | None = None) -> int:
+    """Runs, compares and reports. Returns the exit status."""
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter, usage=argparse.SUPPRESS)
+    parser.add_argument("-k", default="")
+    parser.add_argument("-j", type=int, default=os.cpu_count())
+    parser.add_argument("--corosync")
+    parser.add_argument("--votesim")
+    options = parser.parse_args(arguments)
+    cases = [case for case in CASES if options.k in case.name()]
+    if not cases:
+        parser.error(f"no case has {options.k!r} in its name")
+    if not options.votesim:
+        make("all")
+    program, real = options.votesim or os.path.join(ROOT, "votesim"), f"--real={options.corosync}" if options.corosync else "--real"
+    different = 0
+    try:
+        with ThreadPoolExecutor(options.j) as pool:
+            for case, why in zip(cases, pool.map(lambda case: difference(program, real, case), cases)):
+                print(f"{'different' if why else 'same':10}{case.name()}{why}", flush=True)
+                different += bool(why)
+    except (ValueError, subprocess.TimeoutExpired) as error:
+        print(error, file=sys.stderr)
+        return 2
+    print(f"{len(cases)} reloads beside a quorum device: {different} different")
+    return 1 if different else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
