@@ -18,6 +18,7 @@ from .player import Player
 from .stub_agents import IDLE, PRIMARY, SECONDARY, AgentConnection, AgentServer, ReplicatedData
 
 FENCE_S, BOOT_S = 2.0, 20.0  # as in votesim: from a fence agent's request to power-off, and from power-off to the node's start
+SBD_LOOP_S = 1.0  # until sbd reads a message on its disk
 QUIET_S = 6.0              # Pacemaker acts immediately, or when a daemon's timeout expires
 SETTLE_TIMEOUT_S = 300.0
 IDLE_STATES = ("S_IDLE", "S_NOT_DC")
@@ -362,7 +363,8 @@ class Pacemakers(Player):
         elif power == "fabric":
             agent.answer("failed cutting a node off its storage is not supported")
         else:
-            self.fences.append(PendingFence(time.monotonic() + FENCE_S, victim, action, victim in self.powered and not self.setup.real_agents, agent))
+            due_s = time.monotonic() + FENCE_S + (SBD_LOOP_S if power == "disk" else 0)
+            self.fences.append(PendingFence(due_s, victim, action, victim in self.powered and not self.setup.real_agents, agent))
 
     def _fence(self, nodeid: int, action: str, boots_crashed: bool) -> None:
         up = nodeid in self.cluster.running()

@@ -80,6 +80,11 @@ struct cib_node {
 	const char *name; /* from corosync.conf (may be an address); cib_rewrite() sets the uname */
 };
 
+/* Removes, with a note, nodes that corosync.conf no longer has. cib_rewrite() does this too. */
+void cib_drop_former_nodes(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count);
+/* The first note with this code, or NULL. */
+const struct cib_note *cib_find_note(const struct cib *cib, const char *code);
+
 /* Turns the CIB into the one that these nodes start with. Adds a note for each change and each important setting. */
 void cib_rewrite(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count);
 
@@ -152,6 +157,8 @@ int cib_agents_install(const struct cib_agents *agents, const char *directory, c
 /* Fills cib->verdict; an input error if Pacemaker would reject the CIB. Redact first: crm_verify may echo values. */
 void cib_verify(struct reading *reading, struct cib *cib);
 
+/* The CIB for the output of `crm configure show`; NULL if the text is something else. An input error if crm fails. */
+struct cib_element *cib_from_crmsh(struct reading *reading, const char *text);
 /* For a file that is not a CIB: reports what it appears to be, and the command that saves the CIB. */
 _Noreturn void cib_reject_wrong_format(struct reading *reading, const char *text, size_t size);
 

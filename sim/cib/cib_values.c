@@ -240,3 +240,11 @@ const char *cib_shell_word(struct reading *reading, const char *name)
 	free(stream.text);
 	return copy;
 }
+
+const struct cib_note *cib_find_note(const struct cib *cib, const char *code)
+{
+	for (uint32_t i = 0; i < cib->note_count; i++)
+		if (strcmp(cib->notes[i].code, code) == 0)
+			return &cib->notes[i];
+	return NULL;
+}

@@ -1,5 +1,6 @@
 /* Works out from the CIB which nodes can be fenced, and notes gaps and special devices. */
 #include <string.h>
+#include <strings.h>
 
 #include "sim/base/text.h"
 #include "sim/cib/cib_values.h"
@@ -36,7 +37,8 @@ static bool knows_its_targets(const struct cib *cib, const struct cib_element *d
 {
 	const char *type = cib_inherited(cib, device, "type");
 
-	return strcmp(type, "external/sbd") == 0 || strcmp(type, "fence_sbd") == 0 || has_host_list(cib, device);
+	return strcmp(type, "external/sbd") == 0 || strcmp(type, "fence_sbd") == 0 ||
+	       strcmp(type, "fence_watchdog") == 0 || has_host_list(cib, device);
 }
 
 /* Agents that precede a real device in a fencing level, and do not cut power themselves. */
@@ -118,11 +120,28 @@ bool cib_is_fabric(const char *type)
 	return text_is_in(type, types);
 }
 
+static void note_power_cycle(struct reading *reading, struct cib *cib, const struct cib_element *device)
+{
+	const struct cib_element *method = cib_pair(cib, device, "instance_attributes", "method");
+	const char *id = cib_get(device, "id"), *shell_name = cib_shell_word(reading, id);
+	struct cib_note *note;
+
+	if (method == NULL || strcasecmp(cib_get(method, "value"), "cycle") != 0)
+		return;
+	note = cib_note(reading, cib, CIB_SETTING, "method-cycle", id, method->line,
+			"%s has method=cycle, which can report success before the node is off, so services can run "
+			"twice. The simulation assumes that the node is off in time. Use method=onoff:",
+			id);
+	note->pcs = take_format(reading, "pcs stonith update %s method=onoff", shell_name);
+	note->crmsh = take_format(reading, "crm resource param %s set method onoff", shell_name);
+}
+
 static void note_device(struct reading *reading, struct cib *cib, const struct cib_element *device)
 {
 	const char *id = cib_get(device, "id");
 	int index = helper_index(cib, device);
 
+	note_power_cycle(reading, cib, device);
 	if (cib_is_fabric(cib_inherited(cib, device, "type")))
 		cib_note(reading, cib, CIB_CHANGED, "fabric-fencing", id, device->line,
 			 "%s cuts off a node's storage, not its power. Resources that need the "
@@ -169,19 +188,18 @@ void cib_note_fencing(struct reading *reading, struct cib *cib)
 	const struct cib_element *enabled = cib_property(cib, "stonith-enabled");
 	const struct cib_element *watchdog = cib_property(cib, "stonith-watchdog-timeout");
 	const struct cib_element *nodes = cib_child(cib_child(cib->root, "configuration"), "nodes");
+	bool has_watchdog = watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0;
 
-	note_watchdog_devices(reading, cib, watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0);
+	note_watchdog_devices(reading, cib, has_watchdog);
 	if (enabled != NULL && cib_is_false(cib_get(enabled, "value")))
 		return;
-	if (watchdog != NULL && cib_number(cib_get(watchdog, "value"), 0) != 0)
-		return;
-	if (next_device(cib, cib->root) == NULL) {
+	if (!has_watchdog && next_device(cib, cib->root) == NULL) {
 		cib_note(reading, cib, CIB_SETTING, "no-fencing-device", "", 0,
 			 "Fencing is enabled but no fencing device is configured: "
 			 "Pacemaker does not start any resource.");
 		return;
 	}
-	for (const struct cib_element *node = nodes->first; node != NULL; node = node->next)
+	for (const struct cib_element *node = nodes->first; node != NULL && !has_watchdog; node = node->next)
 		note_unfenced_node(reading, cib, node);
 	for (const struct cib_element *device = next_device(cib, cib->root); device;
 	     device = next_device(cib, device))

@@ -32,6 +32,8 @@ static void parse_cib(void *context)
 	struct cib_source *source = context;
 	char *end = source->text + source->size, *begin = find_cib_tag(source->text, end), *close = end;
 
+	if (begin == NULL && (source->cib->root = cib_from_crmsh(source->reading, source->text)) != NULL)
+		return;
 	if (begin == NULL)
 		cib_reject_wrong_format(source->reading, source->text, source->size);
 	for (char *at = source->text; at < begin; at++)

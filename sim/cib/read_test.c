@@ -26,7 +26,7 @@ static void other_formats_are_identified(void **state)
 	(void)state;
 	REFUSED("", "cib.xml: expected a CIB as XML, got an empty file; to get the XML: " SAVE);
 	REFUSED("hello\n", "cib.xml: expected a CIB as XML, got a file without <cib>; to get the XML: " SAVE);
-	REFUSED("node 1: alfa\nprimitive ip IPaddr2 params ip=192.0.2.1\n",
+	REFUSED("node 1: alfa\nprimitive ip ocf:../..:IPaddr2 params ip=192.0.2.1\n",
 		"cib.xml:2: expected a CIB as XML, got crmsh syntax; to get the XML: crm configure save "
 		"xml cib.xml");
 	REFUSED("Cluster Name: one\nCorosync Nodes:\n alfa bravo\n",

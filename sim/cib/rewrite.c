@@ -66,6 +66,7 @@ static void drop_provenance(struct cib *cib)
 void cib_rewrite(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
 {
 	cib_drop_remotes(reading, cib);
+	cib_drop_former_nodes(reading, cib, nodes, count);
 	cib_assign_node_ids(reading, cib, nodes, count);
 	cib_note_settings(reading, cib);
 	cib_freeze_tickets(reading, cib);

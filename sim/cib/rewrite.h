@@ -11,7 +11,7 @@ void cib_note_fencing(struct reading *reading, struct cib *cib);
 
 /* Removes remote and guest nodes and all references to them, as if they were down. */
 void cib_drop_remotes(struct reading *reading, struct cib *cib);
-/* Gives the CIB's nodes corosync's ids. It is an input error if the two files list different nodes. */
+/* Gives the CIB's nodes corosync's ids. It is an input error if the CIB lacks one of them. */
 void cib_assign_node_ids(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count);
 /* Turns bundles into clones, and systemd units and init scripts into OCF agents. */
 void cib_convert_resources(struct reading *reading, struct cib *cib);

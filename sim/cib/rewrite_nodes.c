@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/cib/cib_values.h"
 #include "sim/cib/rewrite.h"
 #include "sim/base/nearest_word.h"
 
@@ -118,6 +119,40 @@ static void assign_id(struct node_matching *matching, uint32_t i)
 	}
 	node->name = cib_get(match, "uname");
 	cib_set(matching->reading, match, "id", take_format(matching->reading, "%u", node->id));
+}
+
+static void drop_former_node(struct reading *reading, struct cib *cib, struct cib_element *node)
+{
+	const char *name = cib_get(node, "uname"), *shell_name = cib_shell_word(reading, name);
+	struct cib_note *note = cib_note(
+		reading, cib, CIB_SETTING, "former-node", name, node->line,
+		"%s is in the CIB but not in corosync.conf, and is left out of the simulation. With fencing enabled, "
+		"Pacemaker may try to fence it at startup, and starts nothing until that succeeds. If it has left "
+		"the "
+		"cluster, remove it:",
+		name);
+
+	note->pcs = note->crmsh = take_format(reading, "crm_node --force --remove %s", shell_name);
+	cib_remove(node);
+}
+
+/* If the CIB also lacks a node, the two are probably one node under different names, which is an error. */
+void cib_drop_former_nodes(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)
+{
+	struct cib_element *configuration = cib_child(cib->root, "configuration");
+	struct node_matching matching = {reading, cib_ensure_child(reading, configuration, "nodes"), nodes, count,
+					 take(reading, count, sizeof(*matching.matches))};
+
+	match_nodes(&matching, true);
+	match_nodes(&matching, false);
+	for (uint32_t i = 0; i < count; i++)
+		if (matching.matches[i] == NULL)
+			return;
+	for (struct cib_element *at = matching.section->first, *next; at != NULL; at = next) {
+		next = at->next;
+		if (!is_matched(&matching, at) && strcmp(cib_get(at, "type"), "remote") != 0)
+			drop_former_node(reading, cib, at);
+	}
 }
 
 void cib_assign_node_ids(struct reading *reading, struct cib *cib, struct cib_node *nodes, uint32_t count)

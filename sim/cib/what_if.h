@@ -4,10 +4,12 @@
 
 #include "sim/cib/cib.h"
 
-#define CIB_CHANGES_USAGE                                                                                    \
-	"fencing, interleave, resume, \"property NAME=VALUE\", \"clear RESOURCE\", \"delay NODE=SECONDS\", " \
+#define CIB_CHANGES_USAGE                                                                                  \
+	"fencing, interleave, resume, wait_for_all, \"property NAME=VALUE\", \"clear RESOURCE\", \"delay " \
+	"NODE=SECONDS\", "                                                                                 \
 	"\"monitor RESOURCE=SECONDS\", \"one-way ORDER\", \"without RESOURCE\""
-#define CIB_RESUME "resume" /* handled by cib_clear_temporary_state(), after cib_rewrite() */
+#define CIB_WAIT_FOR_ALL "wait_for_all" /* a change to corosync.conf, which is the caller's to make */
+#define CIB_RESUME "resume"             /* handled by cib_clear_temporary_state(), after cib_rewrite() */
 
 /*
  * Applies one change. Call it between cib_read() and cib_rewrite(). An unknown change or id is an input error.

@@ -15,6 +15,7 @@
 #include "sim/command/options.h"
 #include "sim/command/output.h"
 #include "sim/command/real_corosync.h"
+#include "sim/command/report_directory.h"
 #include "sim/command/search_messages.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/events.h"
@@ -53,6 +54,7 @@ struct explore_command {
 	bool progress;
 	struct explore_pace pace;
 	struct services_command services;
+	char found[3][PATH_MAX]; /* path, other and the CIB, if directories were given */
 	const char *other_than_services; /* an option that was given, and is not for services; NULL: none was */
 };
 
@@ -190,6 +192,12 @@ static int parse_explore(struct explore_command *command, int argc, char **argv)
 	if (status == 0 && optind + 1 != argc)
 		return usage_error("explore expects one corosync.conf or scenario (*.yaml)");
 	command->path = argv[optind];
+	if (status == 0)
+		status = report_directory_resolve(REPORT_CONF, &command->path, command->found[0]);
+	if (status == 0)
+		status = report_directory_resolve(REPORT_CONF, &command->other, command->found[1]);
+	if (status == 0)
+		status = report_directory_resolve(REPORT_CIB, &command->services.cib_path, command->found[2]);
 	return status;
 }
 

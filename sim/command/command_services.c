@@ -13,6 +13,7 @@
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/search_messages.h"
+#include "sim/cib/sbd_quorum.h"
 #include "sim/cib/what_if.h"
 #include "sim/base/ensure.h"
 #include "sim/search/outage/outage_analysis.h"
@@ -294,7 +295,8 @@ static int status_of(const struct services_output *output)
 		fputc('\n', stderr);
 		return EXIT_USAGE;
 	}
-	if (analysis_unsettled_run(analysis, &sequence) != NULL)
+	if (analysis_unsettled_run(analysis, &sequence) != NULL ||
+	    cib_find_note(&analysis->outcome->cib, CIB_NOTE_SBD_SYNC_TIMEOUT) != NULL)
 		return EXIT_FAILED;
 	if (analysis->run_count == analysis->unfinished) {
 		fputs("votesim: no run was completed, so there are no results\n", stderr);

@@ -22,6 +22,7 @@
  *         disk    writes a message to a shared disk (sbd)
  *         fabric  cuts off storage, not power; a node that is cut off cannot fence others
  *       Fencing takes effect, and is confirmed, two seconds after the request, even if the caller has died.
+ *       A disk takes one second more, until the victim reads the message.
  *   health NODE yes|no SECONDS                                      -> yes|no
  *       Blocks until the node is healthy (yes) or unhealthy (no) in sbd's sense, at most SECONDS (0: no limit).
  *       The response is its state at that time.
@@ -41,6 +42,7 @@
 #define AGENT_REAL_NAME "agents"                 /* its default, next to the program, if that exists */
 #define AGENT_ALL_STUBS "VOTESIM_AGENT=stand-in" /* set instead of AGENT_REAL: all agents are stubs */
 #define AGENT_STORAGE "VOTESIM_AGENT_STORAGE"    /* set if the cluster has fabric fencing */
+#define AGENT_SBD_DISTRUSTS "VOTESIM_AGENT_SBD"  /* set if sbd distrusts the quorum device from the start */
 #define AGENT_OVERRIDES "VOTESIM_AGENT_ORDERS"   /* see action_overrides.c; default: next to the program */
 #define AGENT_RUN "VOTESIM_AGENT_RUN"            /* state directory; default: AGENT_RUN_DEFAULT */
 #define AGENT_RUN_DEFAULT "/run/votesim"         /* lost when the node loses power */

@@ -71,8 +71,15 @@ int sbd_main(char **command)
 {
 	const char *timeout = getenv("SBD_WATCHDOG_TIMEOUT");
 	char response[AGENT_LINE_MAX];
-	int status = command == NULL ? -1 : daemonize_and_exec(command);
+	int status;
 
+	/* The real sbd never detaches in this case, and systemd does not start Pacemaker without it. */
+	if (getenv(AGENT_SBD_DISTRUSTS) != NULL && !is_running()) {
+		(void)fprintf(stderr, "sbd does not start: the quorum device's sync_timeout exceeds the watchdog "
+				      "timeout\n");
+		return EXIT_FAILURE;
+	}
+	status = command == NULL ? -1 : daemonize_and_exec(command);
 	if (status >= 0)
 		return status;
 	if (command == NULL && !write_pid()) {

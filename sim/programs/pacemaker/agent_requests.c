@@ -13,6 +13,7 @@
 #include "sim/machine/node/node_name.h"
 
 #define FENCING_DELAY_NS 2000000000ull /* from a fence request until it takes effect */
+#define SBD_LOOP_NS 1000000000ull      /* sbd reads its slot on the disk this often */
 #define FIELDS_MAX 8u
 #define NO_NODE UINT32_MAX
 
@@ -26,6 +27,7 @@ struct pending_fencing { /* takes effect even if the requester dies */
 	uint64_t due_ns;
 	uint32_t node;
 	enum power power;
+	bool is_disk;       /* a message that the node's sbd has yet to read */
 	bool is_fabric;     /* cuts storage, not power */
 	uint32_t by;        /* the requesting node */
 	bool boots_if_down; /* a reboot also starts a crashed node */
@@ -196,7 +198,7 @@ static void handle_nodes(const struct requests *requests, int fd)
 
 static void schedule_fencing(struct requests *requests, struct pending_fencing fencing)
 {
-	fencing.due_ns = requests->now_ns + FENCING_DELAY_NS;
+	fencing.due_ns = requests->now_ns + FENCING_DELAY_NS + (fencing.is_disk ? SBD_LOOP_NS : 0);
 	requests->fencings = grown_memory(requests->fencings, requests->fencing_count, &requests->fencing_capacity,
 					  sizeof *requests->fencings);
 	requests->fencings[requests->fencing_count++] = fencing;
@@ -229,6 +231,7 @@ static void handle_fence(struct requests *requests, int fd, uint32_t node, char 
 						   .power = strcmp(action, "on") == 0    ? POWER_ON
 							    : strcmp(action, "off") == 0 ? POWER_OFF
 											 : POWER_CYCLE,
+						   .is_disk = strcmp(field[1], "disk") == 0,
 						   .is_fabric = is_fabric,
 						   .boots_if_down = has_mains &&
 								    requests->plan.scenario->pacemaker->stub_agents,

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "sim/base/ensure.h"
+#include "sim/cib/sbd_quorum.h"
 #include "sim/judge/data_copies.h"
 #include "sim/machine/node/node_name.h"
 
@@ -15,11 +16,18 @@ struct known_resource {
 	uint32_t primary; /* last promoted there; UINT32_MAX: never */
 };
 
+struct sbd_view { /* what diskless sbd knows of corosync besides quorum */
+	bool needs_both_nodes, distrusts_device;
+	bool has_seen_peer, is_alone;
+};
+
 struct facts {
 	const struct scenario *scenario;
-	enum quorum *quorum; /* per node, like the next two */
+	enum quorum *quorum; /* per node, like the next three */
 	bool *has_mains;
 	bool *must_self_fence;
+	struct sbd_view *sbd;
+	uint32_t watchdog_s; /* 0: no diskless sbd runs */
 	uint32_t resource_count;
 	struct known_resource *resources; /* those that agents have reported */
 };
@@ -32,9 +40,15 @@ struct facts *facts_new(const struct scenario *scenario)
 	facts->quorum = allocate(scenario->node_count, sizeof *facts->quorum);
 	facts->has_mains = allocate(scenario->node_count, sizeof *facts->has_mains);
 	facts->must_self_fence = allocate(scenario->node_count, sizeof *facts->must_self_fence);
+	facts->sbd = allocate(scenario->node_count, sizeof *facts->sbd);
 	for (uint32_t i = 0; i < scenario->node_count; i++)
 		facts->has_mains[i] = true;
 	return facts;
+}
+
+void facts_set_watchdog(struct facts *facts, uint32_t watchdog_s)
+{
+	facts->watchdog_s = watchdog_s;
 }
 
 void facts_free(struct facts *facts)
@@ -49,6 +63,7 @@ void facts_free(struct facts *facts)
 	free(facts->quorum);
 	free(facts->has_mains);
 	free(facts->must_self_fence);
+	free(facts->sbd);
 	free(facts);
 }
 
@@ -58,6 +73,19 @@ static void on_step(struct facts *facts, const struct step *step)
 		return;
 	for (uint32_t i = 0; i < facts->scenario->node_count; i++)
 		facts->has_mains[i] = false;
+}
+
+static void on_config(struct facts *facts, uint32_t node, const struct vq_config *config)
+{
+	if (!facts->watchdog_s || !config)
+		return;
+	facts->sbd[node].needs_both_nodes = sbd_needs_both_nodes(config);
+	facts->sbd[node].distrusts_device = sbd_excessive_sync_timeout_s(config, facts->watchdog_s) != 0;
+}
+
+static bool sbd_distrusts_quorum(const struct sbd_view *sbd)
+{
+	return sbd->distrusts_device || (sbd->needs_both_nodes && sbd->has_seen_peer && sbd->is_alone);
 }
 
 static const char *text_after(const char *text, const char *prefix)
@@ -130,6 +158,15 @@ void facts_observe(struct facts *facts, const struct world_view *view, const str
 	case OBSERVE_NODE_UP:
 		facts->has_mains[observation->node] = true;
 		facts->must_self_fence[observation->node] = false;
+		facts->sbd[observation->node] = (struct sbd_view){0};
+		on_config(facts, observation->node, observation->config);
+		break;
+	case OBSERVE_RELOADED:
+		on_config(facts, observation->node, observation->config);
+		break;
+	case OBSERVE_RING:
+		facts->sbd[observation->node].is_alone = observation->count == 1;
+		facts->sbd[observation->node].has_seen_peer |= observation->count > 1;
 		break;
 	case OBSERVE_LOG:
 		on_log(facts, view, observation);
@@ -149,12 +186,18 @@ void facts_observe(struct facts *facts, const struct world_view *view, const str
 
 bool facts_is_healthy(const struct facts *facts, uint32_t node)
 {
-	return facts->quorum[node] == QUORUM_YES && !facts->must_self_fence[node];
+	return facts->quorum[node] == QUORUM_YES && !facts_is_unhealthy(facts, node);
 }
 
 bool facts_is_unhealthy(const struct facts *facts, uint32_t node)
 {
-	return facts->quorum[node] == QUORUM_NO || facts->must_self_fence[node];
+	return facts->quorum[node] == QUORUM_NO || facts->must_self_fence[node] ||
+	       sbd_distrusts_quorum(&facts->sbd[node]);
+}
+
+bool facts_sbd_cannot_start(const struct facts *facts, uint32_t node)
+{
+	return facts->sbd[node].distrusts_device;
 }
 
 bool facts_has_mains(const struct facts *facts, uint32_t node)

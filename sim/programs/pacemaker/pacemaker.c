@@ -139,6 +139,8 @@ bool pacemaker_start(struct pacemaker *pacemaker, uint32_t node, const struct ma
 		variables[count++] = watchdog;
 	if (pacemaker->has_sbd_disks)
 		variables[count++] = "SBD_DEVICE=/dev/disk";
+	else if (facts_sbd_cannot_start(pacemaker->facts, node))
+		variables[count++] = AGENT_SBD_DISTRUSTS "=1";
 	snprintf(watchdog, sizeof watchdog, "SBD_WATCHDOG_TIMEOUT=%u", pacemaker->watchdog_s);
 	state->has_power = true;
 	if (state->process.pid)
@@ -310,6 +312,7 @@ struct pacemaker *pacemaker_open(const struct pacemaker_plan *plan, char *error,
 	pacemaker->has_sbd_disks = needed.sbd_disks;
 	pacemaker->watchdog_s = needed.sbd ? (needed.watchdog_ms + 999) / 1000 : 0;
 	pacemaker->facts = facts_new(plan->scenario);
+	facts_set_watchdog(pacemaker->facts, needed.sbd_disks ? 0 : pacemaker->watchdog_s);
 	pacemaker->requests = requests_open(&(struct requests_plan){
 		plan->scenario, pacemaker->facts, PACEMAKER_SOCKET, has_power, forward_input, pacemaker});
 	if (!pacemaker->requests) {

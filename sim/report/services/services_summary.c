@@ -1,6 +1,7 @@
 /* The summary: the worst findings, the downtime after a crash, and whether one node alone restores the services. */
 #include <string.h>
 
+#include "sim/cib/sbd_quorum.h"
 #include "sim/report/services/services_report.h"
 
 #define NAMED_MAX 3u
@@ -224,15 +225,30 @@ static void add_remote_nodes(struct summary_lines *lines)
 				 names));
 }
 
+/* Settings that make the results below misleading when read alone. */
+static void add_fencing_settings(struct summary_lines *lines)
+{
+	const struct cib *cib = &lines->analysis->outcome->cib;
+
+	if (cib_find_note(cib, CIB_NOTE_SBD_SYNC_TIMEOUT))
+		add_line(lines, true,
+			 "SBD DISTRUSTS QUORUM: the quorum device's sync_timeout exceeds the watchdog timeout, so a "
+			 "running sbd resets its node, and after a boot neither sbd nor Pacemaker starts.");
+	if (cib_find_note(cib, "method-cycle"))
+		add_line(lines, true,
+			 "NOT SIMULATED: fencing with method=cycle can report success before the node is off.");
+}
+
 struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t *count)
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 9, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 11, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);
 	add_remote_nodes(&lines);
+	add_fencing_settings(&lines);
 	add_unsettled(&lines);
 	add_findings(&lines, !add_never_started(&lines));
 	add_crash(&lines);

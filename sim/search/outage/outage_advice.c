@@ -3,14 +3,12 @@
 #include <string.h>
 
 #include "sim/cib/cib_values.h"
+#include "sim/cib/what_if.h"
 #include "sim/search/outage/outage_text.h"
 
 static bool has_note(const struct outage_analysis *analysis, const char *code)
 {
-	for (uint32_t i = 0; i < analysis->outcome->cib.note_count; i++)
-		if (strcmp(analysis->outcome->cib.notes[i].code, code) == 0)
-			return true;
-	return false;
+	return cib_find_note(&analysis->outcome->cib, code) != NULL;
 }
 
 static struct outage_advice text_only(const char *phrase)
@@ -125,22 +123,53 @@ static struct outage_advice advise_delay(struct outage_analysis *analysis, uint3
 		       analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));
 }
 
+static void advise_wait_for_all(const struct outage_analysis *analysis, struct advice_list *candidates)
+{
+	if (analysis->outcome->lone_node == LONE_QUORATE)
+		add_advice(candidates,
+			   suggest("With two_node and wait_for_all: 0, a rebooted node is quorate alone and "
+				   "fences the other. Set wait_for_all: 1 in corosync.conf, or stop the "
+				   "cluster and run:",
+				   "pcs quorum update wait_for_all=1", CIB_WAIT_FOR_ALL));
+}
+
+static struct outage_advice advise_third_vote(void)
+{
+	return text_only(
+		"With two_node, diskless sbd counts a lone node as without quorum and resets it. Replace "
+		"two_node with a quorum device whose sync_timeout does not exceed SBD_WATCHDOG_TIMEOUT, add a "
+		"third node, or give sbd a shared disk.");
+}
+
 static void advise_fence_race(struct outage_analysis *analysis, struct advice_list *candidates)
 {
 	if (has_note(analysis, "no-quorum-policy"))
 		add_advice(candidates,
 			   stop_without_quorum("A fenced node reboots, ignores quorum and fences the other node, "
 					       "repeatedly. Make inquorate nodes stop instead:"));
+	advise_wait_for_all(analysis, candidates);
 	add_advice(candidates, advise_delay(analysis, winner_of(analysis)));
 	add_advice(candidates, text_only("votesim knows of no setting that prevents this. Check in the timeline "
 					 "which nodes were fenced, and when."));
 }
 
-static void advise_fence_loop(const struct outage_analysis *analysis, struct advice_list *candidates)
+static void advise_fence_loop(const struct outage_analysis *analysis, const struct outage_finding *finding,
+			      struct advice_list *candidates)
 {
 	if (has_note(analysis, "no-quorum-policy"))
 		add_advice(candidates, stop_without_quorum("A rebooted node ignores quorum and fences the other "
 							   "node. Make inquorate nodes stop instead:"));
+	if (finding->retaliates) {
+		advise_wait_for_all(analysis, candidates);
+		add_advice(candidates,
+			   suggest("Keep a fenced node from rejoining by itself: do not start the cluster at "
+				   "boot, or make fencing power the node off:",
+				   "pcs property set stonith-action=off", "property stonith-action=off"));
+		add_advice(candidates,
+			   text_only("Do not start the cluster at boot (pcs cluster disable --all), so that a "
+				     "fenced node stays out until the network is repaired."));
+		return;
+	}
 	add_advice(candidates, suggest("Something fails again each time the node rejoins. Keep the node out of the "
 				       "cluster until the cause is fixed. To see what fails:",
 				       "crm_mon --one-shot --inactive --failcounts", NULL));
@@ -210,21 +239,30 @@ static const char *confirm(struct outage_analysis *analysis, uint32_t nodes)
 
 static struct outage_advice advise_one_back(struct outage_analysis *analysis, uint32_t node)
 {
-	static const char cancel[] = "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1";
+	static const char *const to_quorum[] = {[LONE_WAITS] = "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1",
+						[LONE_QUORATE] = "",
+						[LONE_ASKS_DEVICE] = "",
+						[LONE_INQUORATE] = "corosync-quorumtool -e 1"};
 	uint32_t others = ((1u << analysis->outcome->node_count) - 1) & ~(1u << node);
+	const char *command = to_quorum[analysis->outcome->lone_node];
 
 	if (analysis->outcome->node_count > 2)
 		return text_only(analysis_format(
 			analysis,
 			"One node out of %u has no quorum, so it starts nothing. Start more than half of the nodes.",
 			analysis->outcome->node_count));
+	if (analysis->outcome->fences)
+		command = analysis_format(analysis, "%s%s%s", command, *command ? " && " : "",
+					  confirm(analysis, others));
+	if (*command == '\0')
+		return suggest("Start the other node too, or ask Pacemaker why it does not start the resource:",
+			       "crm_resource --why", NULL);
 	return manual_recovery(
 		analysis_format(analysis,
 				"A node that boots alone cannot know whether the other is running, so it waits. "
 				"Start the other node too. Only if you are sure that it is off, run this on %s:",
 				analysis->nodes[node]),
-		analysis->outcome->fences ? analysis_format(analysis, "%s && %s", cancel, confirm(analysis, others))
-					  : cancel);
+		command);
 }
 
 /* The service's monitor operation whose on-fail prevents a restart, or NULL. */
@@ -446,6 +484,11 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 {
 	struct advice_list candidates = {0};
 
+	if (finding->by_watchdog &&
+	    (finding->problem == PROBLEM_FENCE_RACE || finding->problem == PROBLEM_STAYS_DOWN)) {
+		list[0] = advise_third_vote();
+		return 1;
+	}
 	switch (finding->problem) {
 	case PROBLEM_MULTIPLE_ACTIVE:
 		advise_multiple_active(analysis, &candidates);
@@ -454,7 +497,7 @@ uint32_t advice_candidates(struct outage_analysis *analysis, const struct outage
 		advise_fence_race(analysis, &candidates);
 		break;
 	case PROBLEM_FENCE_LOOP:
-		advise_fence_loop(analysis, &candidates);
+		advise_fence_loop(analysis, finding, &candidates);
 		break;
 	case PROBLEM_STAYS_DOWN:
 		advise_capacity(analysis, finding, &candidates);

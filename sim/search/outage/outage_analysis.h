@@ -72,6 +72,8 @@ struct outage_finding {
 	bool unavoidable;  /* no setting fixes it: say, the survivors cannot know that the others are off */
 	bool lacks_quorum; /* PROBLEM_STAYS_DOWN: the survivors are inquorate */
 	bool loses_writes; /* PROBLEM_MULTIPLE_ACTIVE: both sides write, and one side's writes are lost */
+	bool retaliates;   /* during a split, a fenced node reboots and fences another */
+	bool by_watchdog;  /* diskless sbd has reset a lone two_node node */
 	const char *file;  /* path of the saved scenario, or NULL */
 	uint32_t advice;   /* index into advice_candidates(), or ADVICE_COMBINED */
 	enum advice_result trial;

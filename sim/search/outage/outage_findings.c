@@ -2,6 +2,8 @@
 
 #include "sim/search/outage/outage_analysis.h"
 
+#include "sim/cib/sbd_quorum.h"
+
 #define BOOT_NS 60000000000u /* time from power-on until a node has started its services */
 
 /* One event of one run, to be checked for one kind of problem. */
@@ -81,6 +83,35 @@ static uint64_t recovery_ns(const struct outcome_run *run, uint64_t from_ns, uin
 	return first_ns;
 }
 
+/* While a split lasts, does a node that was fenced reboot and fence another? Nothing but the heal ends that. */
+static bool has_retaliation(const struct problem_check *check)
+{
+	enum outage_kind kind = check->sequence->events[check->event].kind;
+	const struct outcome_power_off *downs = check->run->power_offs;
+
+	if (kind != OUTAGE_ISOLATE && kind != OUTAGE_EVEN_SPLIT)
+		return false;
+	for (uint32_t i = 0; i < check->run->power_off_count; i++)
+		for (uint32_t j = i + 1; downs[i].fenced && j < check->run->power_off_count; j++)
+			if (downs[i].from_ns >= check->from_ns && downs[j].fenced && downs[j].by == downs[i].node &&
+			    downs[j].node != downs[i].node && downs[j].from_ns > downs[i].until_ns &&
+			    downs[j].from_ns < check->until_ns)
+				return true;
+	return false;
+}
+
+/* Has diskless sbd reset a node of two since the first failure? */
+static bool has_two_node_reset(const struct outage_analysis *analysis, const struct problem_check *check)
+{
+	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
+		const struct outcome_power_off *down = &check->run->power_offs[i];
+
+		if (down->fenced && down->by == OUTAGE_NONE && down->from_ns < check->until_ns)
+			return cib_find_note(&analysis->outcome->cib, CIB_NOTE_SBD_TWO_NODE) != NULL;
+	}
+	return false;
+}
+
 static bool check_fence_race(const struct outage_analysis *analysis, const struct problem_check *check)
 {
 	for (uint32_t i = 0; i < check->run->power_off_count; i++) {
@@ -100,6 +131,7 @@ static bool check_fence_race(const struct outage_analysis *analysis, const struc
 			check->found->until_ns = check->until_ns;
 		}
 		check->found->nodes = fenced;
+		check->found->retaliates = has_retaliation(check);
 		check->found->persists = check->found->until_ns >= check->until_ns;
 		return true;
 	}
@@ -122,7 +154,9 @@ static bool check_fence_loop(const struct outage_analysis *analysis, const struc
 		nodes |= 1u << down->node;
 		check->found->persists = down->from_ns + BOOT_NS > check->until_ns;
 	}
-	if (times < FENCE_LOOP_MIN)
+	check->found->retaliates = has_retaliation(check);
+	check->found->persists |= check->found->retaliates;
+	if (times < FENCE_LOOP_MIN && !check->found->retaliates)
 		return false;
 	for (uint32_t group = 0; group < analysis->group_count; group++)
 		if (analysis->groups[group].initial_nodes != 0)
@@ -376,6 +410,7 @@ static void check_event(struct outage_analysis *analysis, enum outage_problem pr
 		.problem = problem, .groups = groups, .sequence = sequence, .run = run, .event = event};
 	if (!check_problem(analysis, problem, &check))
 		return;
+	found->by_watchdog = has_two_node_reset(analysis, &check);
 	same = find_duplicate(analysis, current, found);
 	if (same != NULL && problem == PROBLEM_STALE_DATA)
 		same->loses_writes = true;

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "sim/base/text.h"
+#include "sim/cib/sbd_quorum.h"
 #include "sim/cib/what_if.h"
 #include "sim/base/ensure.h"
 #include "sim/base/memory.h"
@@ -67,8 +68,34 @@ static bool can_fence(const struct cib *cib)
 	return is_any;
 }
 
-/* The user's corosync.conf, with node names added from the CIB. */
-static const char *name_nodes(struct reading *reading, const struct scenario *cluster, const struct cib_node *nodes)
+static enum lone_node lone_node_of(const struct vq_config *config)
+{
+	bool two_node = config->given & VQ_KEY_TWO_NODE && config->two_node;
+
+	if (config->given & VQ_KEY_WAIT_FOR_ALL ? config->wait_for_all : two_node)
+		return LONE_WAITS;
+	if (config->device_model && *config->device_model)
+		return LONE_ASKS_DEVICE;
+	return two_node ? LONE_QUORATE : LONE_INQUORATE;
+}
+
+/* The node whose section begins in this line, or -1. The file's order is not the cluster's, which is by id. */
+static int node_at_line(const struct scenario *cluster, uint32_t line)
+{
+	for (uint32_t i = 0; cluster->conf && i < cluster->conf->node_count; i++)
+		if (cluster->conf->node_lines[i] == line)
+			return scenario_node_index(cluster, cluster->conf->nodes[i].nodeid);
+	return -1;
+}
+
+static uint32_t wait_for_all_line(const struct conf *conf)
+{
+	return conf->key_lines[__builtin_ctz(VQ_KEY_WAIT_FOR_ALL)];
+}
+
+/* The user's corosync.conf, with node names added from the CIB, and wait_for_all turned on if `waits`. */
+static const char *rewrite_conf(struct reading *reading, const struct scenario *cluster, const struct cib_node *nodes,
+				bool waits)
 {
 	const char *why, *line, *text;
 	size_t size;
@@ -86,12 +113,15 @@ static const char *name_nodes(struct reading *reading, const struct scenario *cl
 	free(file);
 	for (uint32_t number = 1; *line; number++) {
 		size_t length = strcspn(line, "\n");
+		int i = node_at_line(cluster, number);
 
-		text = take_format(reading, "%s%.*s\n", text, (int)length, line);
-		for (uint32_t i = 0; cluster->conf && i < cluster->node_count; i++)
-			if (cluster->conf->node_lines[i] == number && nodes[i].name &&
-			    (!cluster->nodes[i].name || strcmp(nodes[i].name, cluster->nodes[i].name) != 0))
-				text = take_format(reading, "%s        name: %s\n", text, nodes[i].name);
+		if (!waits || number != wait_for_all_line(cluster->conf))
+			text = take_format(reading, "%s%.*s\n", text, (int)length, line);
+		if (i >= 0 && nodes[i].name &&
+		    (!cluster->nodes[i].name || strcmp(nodes[i].name, cluster->nodes[i].name) != 0))
+			text = take_format(reading, "%s        name: %s\n", text, nodes[i].name);
+		if (waits && number == cluster->conf->provider_line)
+			text = take_format(reading, "%s    wait_for_all: 1\n", text);
 		line += length + (line[length] == '\n');
 	}
 	return text;
@@ -104,17 +134,23 @@ static void prepare(void *ctx)
 	struct outcome *outcome = setup->outcome;
 	const struct scenario *cluster = setup->plan->cluster;
 	struct cib_node nodes[OUTAGE_NODES_MAX];
-	bool resumes = false;
+	bool resumes = false, waits = false;
 
 	for (uint32_t i = 0; i < cluster->node_count; i++)
 		nodes[i] = (struct cib_node){cluster->nodes[i].nodeid, cluster->nodes[i].name};
 	cib_read(reading, setup->plan->cib_path, &outcome->cib);
+	if (setup->plan->change_count)
+		cib_drop_former_nodes(reading, &outcome->cib, nodes, cluster->node_count);
 	for (uint32_t i = 0; i < setup->plan->change_count; i++)
 		if (strcmp(setup->plan->changes[i], CIB_RESUME) == 0)
 			resumes = true;
+		else if (strcmp(setup->plan->changes[i], CIB_WAIT_FOR_ALL) == 0)
+			waits = true;
 		else
 			cib_apply_change(reading, &outcome->cib, setup->plan->changes[i]);
 	cib_rewrite(reading, &outcome->cib, nodes, cluster->node_count);
+	cib_note_sbd_quorum(reading, &outcome->cib, cluster->nodes[0].config);
+	outcome->lone_node = waits ? LONE_WAITS : lone_node_of(cluster->nodes[0].config);
 	outcome->is_brief = setup->plan->is_brief && cib_has_temporary_state(&outcome->cib);
 	if (resumes)
 		cib_clear_temporary_state(&outcome->cib);
@@ -126,7 +162,7 @@ static void prepare(void *ctx)
 		outcome->nodes[i] = nodes[i].name ? nodes[i].name : take_format(reading, "node%u", nodes[i].id);
 	outcome->fences = can_fence(&outcome->cib);
 	outcome->cib_text = serialize_cib(reading, &outcome->cib);
-	outcome->conf_text = name_nodes(reading, cluster, nodes);
+	outcome->conf_text = rewrite_conf(reading, cluster, nodes, waits);
 	durations_read(reading, outcome, setup->plan->durations);
 }
 

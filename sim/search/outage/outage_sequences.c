@@ -11,8 +11,9 @@
 #define SEQUENCES_MAX 512u
 #define UNTIL_REBOOT 999u /* a failure count that outlasts the run */
 #define MONITOR_MAX_S 3600u
-#define GROUPS_MAX 6u /* groups in which a service is made to fail; more add time but little information */
-#define STOPS_MAX 12u /* additional services whose stop is made to fail */
+#define FENCE_LOOP_S 240u /* a split that is long enough for several rounds of fencing and rebooting */
+#define GROUPS_MAX 6u     /* groups in which a service is made to fail; more add time but little information */
+#define STOPS_MAX 12u     /* additional services whose stop is made to fail */
 
 struct sequence_generator {
 	struct outcome *outcome;
@@ -108,10 +109,18 @@ static uint32_t detection_delay_s(const struct outcome *outcome, const struct ou
 	       (uint32_t)SEQUENCE_MONITOR_SLACK_S;
 }
 
+/* Can a fenced node that reboots during a split fence the others in turn? */
+static bool can_loop(const struct outcome *outcome)
+{
+	return outcome->fences &&
+	       (outcome->lone_node == LONE_QUORATE || cib_find_note(&outcome->cib, "no-quorum-policy") != NULL);
+}
+
 /* Long enough for the cluster to finish reacting to the event. */
 static uint32_t wait_after_s(const struct sequence_generator *generator, const struct outage_event *event)
 {
 	enum outage_kind kind = event->kind;
+	uint32_t wait_s = kind == OUTAGE_ONE_BACK ? 150 : 90;
 	static const uint32_t waits_s[OUTAGE_KIND_COUNT] = {[OUTAGE_BRIEF_SPLIT] = 10,
 							    [OUTAGE_POWER_LOSS] = 30,
 							    [OUTAGE_STOP_FAILS] = 1,
@@ -119,8 +128,9 @@ static uint32_t wait_after_s(const struct sequence_generator *generator, const s
 
 	if (waits_s[kind])
 		return waits_s[kind];
-	return (kind == OUTAGE_ONE_BACK ? 150 : 90) + durations_extra_s(generator->outcome) +
-	       device_delay_s(generator->plan->cluster) +
+	if ((kind == OUTAGE_ISOLATE || kind == OUTAGE_EVEN_SPLIT) && can_loop(generator->outcome))
+		wait_s = FENCE_LOOP_S;
+	return wait_s + durations_extra_s(generator->outcome) + device_delay_s(generator->plan->cluster) +
 	       (kind == OUTAGE_SERVICE_FAILS ? detection_delay_s(generator->outcome, event) : 0);
 }
 
@@ -255,12 +265,8 @@ static struct outage_event on_service(enum outage_kind kind, uint32_t service, u
 /* Only a quorate partition fences, unless no-quorum-policy says otherwise. */
 static bool can_both_act(const struct outcome *outcome, enum outage_kind kind)
 {
-	if (outcome->node_count == 2 || kind == OUTAGE_EVEN_SPLIT)
-		return true;
-	for (uint32_t i = 0; i < outcome->cib.note_count; i++)
-		if (strcmp(outcome->cib.notes[i].code, "no-quorum-policy") == 0)
-			return true;
-	return false;
+	return outcome->node_count == 2 || kind == OUTAGE_EVEN_SPLIT ||
+	       cib_find_note(&outcome->cib, "no-quorum-policy") != NULL;
 }
 
 /* When both partitions act, the seed decides which fences first, or which is quicker during a brief split. */

@@ -452,6 +452,16 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 				       nodes, how_long(analysis, finding),
 				       finding->loses_writes ? ", and the writes of one of them are lost" : "");
 	case PROBLEM_FENCE_RACE:
+		if (finding->by_watchdog)
+			return analysis_format(analysis, "sbd resets %s, and nothing runs %s", nodes,
+					       finding->persists ? "until the network heals"
+								 : how_long(analysis, finding));
+		if (finding->retaliates)
+			return analysis_format(
+				analysis,
+				"%s fence each other, and a fence loop follows: a node that reboots fences "
+				"again, for as long as the split lasts",
+				nodes);
 		if (stay_off(analysis, finding))
 			return analysis_format(
 				analysis, "%s fence each other and stay off: nothing runs until you power them on",
@@ -459,6 +469,14 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 		return analysis_format(analysis, "%s fence each other, and nothing runs %s", nodes,
 				       finding->persists ? "until the network heals" : how_long(analysis, finding));
 	case PROBLEM_FENCE_LOOP:
+		if (finding->retaliates)
+			return analysis_format(
+				analysis,
+				"%s are in a fence loop: a fenced node reboots and fences in turn, for as "
+				"long as the split lasts (%u fencings in %s)",
+				nodes, count_fencings(analysis, finding),
+				describe_seconds(analysis, finding->until_ns - finding->from_ns,
+						 finding->until_ns - finding->from_ns));
 		return analysis_format(analysis, "%s %s fenced %u times%s%s", nodes,
 				       finding->nodes & (finding->nodes - 1) ? "are" : "is",
 				       count_fencings(analysis, finding),
@@ -469,7 +487,8 @@ const char *describe_problem(struct outage_analysis *analysis, const struct outa
 				       groups, many ? "" : "s", nodes,
 				       finding->nodes & (finding->nodes - 1) ? "are" : "is");
 	case PROBLEM_STAYS_DOWN:
-		return analysis_format(analysis, "%s %s down and %s not recover automatically", groups,
+		return analysis_format(analysis, "%s%s %s down and %s not recover automatically",
+				       finding->by_watchdog ? "sbd resets the remaining node, so " : "", groups,
 				       many ? "are" : "is", many ? "do" : "does");
 	default:
 		return describe_stale_data(analysis, finding);

@@ -102,6 +102,13 @@ struct outcome_sequence {
 	uint32_t redundant_with; /* the sequence whose finding makes this one redundant, or OUTAGE_NONE */
 };
 
+enum lone_node {                   /* the quorum of one of two nodes that boots alone */
+		 LONE_WAITS,       /* wait_for_all is on */
+		 LONE_QUORATE,     /* two_node without wait_for_all */
+		 LONE_ASKS_DEVICE, /* the quorum device decides */
+		 LONE_INQUORATE,
+};
+
 struct outcome {
 	const char *conf_path, *cib_path;
 	uint32_t node_count;
@@ -109,6 +116,7 @@ struct outcome {
 	struct cib cib;                      /* with its notes and the result of crm_verify */
 	struct cib_services services;        /* those with the same `together` form one group of the report */
 	bool fences;                         /* fencing is enabled and a device is configured */
+	enum lone_node lone_node;
 	uint32_t sequence_count;
 	struct outcome_sequence *sequences; /* single failures first, then pairs */
 	uint32_t omitted;                   /* sequences omitted to save time */

@@ -2,7 +2,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "sim/search/outage/outcome.h"
+#include "sim/search/outage/outage_text.h"
 
 static double seconds(uint64_t ns)
 {
@@ -60,6 +60,23 @@ static bool print_progress(void *ctx, const struct outcome *outcome, uint32_t se
 	return true;
 }
 
+/* The advice is the first candidate, unverified. */
+static void print_findings(const struct outcome *outcome)
+{
+	struct outage_analysis analysis;
+
+	analysis_make(&analysis, outcome);
+	for (uint32_t i = 0; i < analysis.finding_count; i++) {
+		const struct outage_finding *finding = &analysis.findings[i];
+		const struct outage_advice advice = advice_selected(&analysis, finding);
+
+		printf("finding %s%s: %s\nadvice %s %s\n", outage_problem_id(finding->problem),
+		       finding_is_fixable(finding) ? " fixable" : "", describe_problem(&analysis, finding),
+		       advice.text, advice.command ? advice.command : "");
+	}
+	analysis_free(&analysis);
+}
+
 int main(int count, char **arguments)
 {
 	struct scenario_set set;
@@ -84,6 +101,7 @@ int main(int count, char **arguments)
 		fprintf(stderr, "%s\n", why);
 		return 2;
 	}
+	print_findings(&outcome);
 	outcome_free(&outcome);
 	scenario_free(&set);
 	return 0;

@@ -1,0 +1,175 @@
+"""Fence loops, sbd, and the inputs that people have at hand. Most tests run one fault sequence, since a whole report takes dozens."""
+
+import os
+import shutil
+import subprocess
+
+import pytest
+
+from harness.support import ROOT, missing
+from harness.tests.pacemaker.fencing_inputs import DEVICE, boards, cib, conf, device
+
+TWO_NODE, NO_WAIT = "two_node: 1", "two_node: 1\nwait_for_all: 0"
+DISKLESS = cib({"stonith-watchdog-timeout": "12"})
+UNFENCED = {"stonith-enabled": "false"}
+in_gate, in_full = pytest.mark.needs("Pacemaker"), pytest.mark.full("Pacemaker")
+
+
+@pytest.fixture(scope="module")
+def tools(tmp_path_factory):
+    """A directory with tool_outage and the stub agent that it needs."""
+    if not shutil.which("pacemakerd", path="/usr/sbin"):
+        missing("Pacemaker", "pacemaker")
+    directory = tmp_path_factory.mktemp("fencing")
+    for name in ("sim/search/outage/tool_outage", "votesim-agent", "preload.so"):
+        shutil.copy(os.path.join(ROOT, "build", name), directory)
+    return directory
+
+
+def sequence(tools, conf_text, cib_text, name, *changes):
+    """The output of tool_outage for one run of one sequence."""
+    (tools / "corosync.conf").write_text(conf_text)
+    (tools / "cib.xml").write_text(cib_text)
+    output = subprocess.run([tools / "tool_outage", "corosync.conf", "cib.xml", name, "1", "1", *changes], cwd=tools, capture_output=True, text=True,
+                            check=True, timeout=300).stdout
+    assert f" {name} seed 1\n" in output, output
+    return output
+
+
+def fenced(output):
+    return [line.split()[1] for line in output.splitlines() if line.startswith("  down") and " fenced" in line]
+
+
+def notes(tmp_path, text):
+    (tmp_path / "input").write_text(text)
+    return subprocess.run([f"{ROOT}/build/sim/cib/tool_cib", "notes", tmp_path / "input", "1=north", "2=south"], capture_output=True, text=True, timeout=300)
+
+
+def explore(program, directory, *arguments):
+    return subprocess.run([program, "explore", *arguments], cwd=directory, capture_output=True, text=True, timeout=300)
+
+
+@in_full
+@pytest.mark.parametrize("quorum, properties, command, change", [
+    (TWO_NODE, {"no-quorum-policy": "ignore"}, "no-quorum-policy=stop", "property no-quorum-policy=stop"),
+    (NO_WAIT, {}, "wait_for_all=1", "wait_for_all"),
+], ids=["ignore", "no-wait"])
+def test_a_fence_loop_is_a_finding_and_the_advice_ends_it(tools, quorum, properties, command, change):
+    files = conf(quorum), cib(properties, boards(pcmk_delay_base="30s"))
+    output = sequence(tools, *files, "split")
+    assert "finding again fixable: north and south are in a fence loop" in output and command in output, output
+    output = sequence(tools, *files, "split", change)
+    assert fenced(output) == ["south"] and "finding" not in output, output
+
+
+@in_full
+def test_wait_for_all_is_not_cancelled_if_it_is_off(tools):
+    output = sequence(tools, conf(NO_WAIT), cib({}, boards()), "power-loss-north-back")
+    assert "stonith_admin --confirm south" in output and "cancel_wait_for_all" not in output, output
+
+
+@in_gate
+def test_diskless_sbd_resets_the_survivor_of_two(tools):
+    output = sequence(tools, conf(TWO_NODE), DISKLESS, "crash-south")
+    assert fenced(output) == ["north"], output
+    assert "finding nowhere fixable: sbd resets the remaining node" in output and "quorum device" in output, output
+
+
+@in_full
+def test_diskless_sbd_works_with_a_device_that_answers_in_time(tools):
+    output = sequence(tools, conf(DEVICE % "timeout: 2000\nsync_timeout: 6000\n"), DISKLESS, "split")
+    assert fenced(output) == ["south"] and "finding" not in output, output
+
+
+@in_full
+def test_a_slow_device_keeps_diskless_sbd_from_starting(program, tools):
+    (tools / "corosync.conf").write_text(conf(DEVICE % ""))
+    (tools / "cib.xml").write_text(DISKLESS)
+    done = explore(program, tools, "corosync.conf", "--cib", "cib.xml", "--depth", "1", "--seeds", "1")
+    text = " ".join(done.stdout.split())
+    assert done.returncode == 1, done.stdout + done.stderr
+    assert "Summary SBD DISTRUSTS QUORUM" in text and "NOT RUNNING" in text and "SBD_WATCHDOG_TIMEOUT=35" in text, done.stdout
+
+
+@in_full
+@pytest.mark.parametrize("parameters, victims", [({}, ["north", "south"]), ({"pcmk_delay_base": "north:10s"}, ["south"])], ids=["no-delay", "delay"])
+def test_two_nodes_with_an_sbd_disk_need_a_delay(tools, parameters, victims):
+    output = sequence(tools, conf(TWO_NODE), cib({}, device("disk", "fence_sbd", **parameters)), "split")
+    assert sorted(fenced(output)) == victims and ("finding duel fixable" in output) == (len(victims) == 2), output
+
+
+@in_full
+def test_unnamed_nodes_with_large_unsorted_ids_are_fenced(tools):
+    ids = (70002, 2147483000, 70001)
+    output = sequence(tools, conf("", ids, named=False), cib(UNFENCED, ids=ids), "cut-off-north", "fencing")
+    assert fenced(output) == ["north"] and "finding" not in output, output
+
+
+@in_gate
+def test_a_former_node_is_a_warning(tmp_path):
+    done = notes(tmp_path, cib(UNFENCED, ids=(1, 2, 7)))
+    assert done.returncode == 0 and "east is in the CIB but not in corosync.conf" in done.stdout, done.stdout + done.stderr
+
+
+@in_gate
+@pytest.mark.parametrize("properties", [{}, {"stonith-watchdog-timeout": "10"}])
+def test_a_power_cycle_is_a_warning(tmp_path, properties):
+    assert "bmc-north has method=cycle" in notes(tmp_path, cib(properties, boards(method="cycle"))).stdout
+    assert "method=" not in notes(tmp_path, cib(properties, boards(method="onoff"))).stdout
+
+
+CRMSH = """[root@north ~]# crm configure show
+node 1: north
+node 2: south \\
+\tattributes standby=on
+primitive vip IPaddr2 \\
+\tparams ip=198.51.100.50 \\
+\top monitor interval=20s
+primitive db ocf:acme:unknown params password=hunter2
+primitive bmc stonith:fence_ipmilan params pcmk_host_list=north method=cycle
+ms dbs db meta notify=true
+colocation together inf: vip dbs:Master
+property cib-bootstrap-options: \\
+\tno-quorum-policy=ignore
+[root@north ~]#
+"""
+
+
+@pytest.mark.full("crmsh")
+def test_crmsh_syntax_is_converted(tmp_path):
+    if not shutil.which("crm", path="/usr/sbin:/usr/bin"):
+        missing("crm", "crmsh")
+    done = notes(tmp_path, CRMSH)
+    assert done.returncode == 0, done.stderr
+    assert all(word in done.stdout for word in ("no-quorum-policy", "standby", "method=cycle")) and "hunter2" not in done.stdout, done.stdout
+    done = notes(tmp_path, CRMSH + "group\n")
+    assert done.returncode != 0 and "crm configure save xml cib.xml" in done.stderr, done.stderr
+
+
+@pytest.mark.parametrize("agent", ["'a;b'", "ocf:../..:x", "\\\n $(x)"])
+def test_only_plain_agent_names_reach_crmsh(tmp_path, agent):
+    assert "expected a CIB as XML, got crmsh syntax" in notes(tmp_path, f"primitive vip {agent}\n").stderr
+
+
+def write_tree(directory, files):
+    for name, text in files.items():
+        (directory / name).parent.mkdir(parents=True, exist_ok=True)
+        (directory / name).write_text(text)
+
+
+def test_the_corosync_conf_of_a_crm_report_is_found(program, tmp_path):
+    write_tree(tmp_path, {"report/north/corosync.conf": conf(TWO_NODE), "report/south/corosync.conf": conf(NO_WAIT)})
+    done = explore(program, tmp_path, "report", "--format", "list", "--depth", "1")
+    assert done.returncode == 0 and "using report/north/corosync.conf" in done.stderr, done.stderr
+    assert "warning: report/south/corosync.conf differs" in done.stderr
+
+
+@pytest.mark.parametrize("path, text, error", [
+    ("var/lib/pacemaker/cib/cib.xml", "<configuration/>", "var/lib/pacemaker/cib/cib.xml:1: expected a CIB as XML, got a CIB fragment"),
+    ("sos_commands/pacemaker/pcs_config", "Corosync Nodes:\n", "pcs cluster cib cib.xml"),
+    ("etc/hosts", "", "sos: contains no cib.xml: on a cluster node, run cibadmin --query"),
+])
+def test_the_cib_of_a_sosreport_is_found(program, tmp_path, path, text, error):
+    write_tree(tmp_path / "sos", {"etc/corosync/corosync.conf": conf(TWO_NODE), path: text})
+    done = explore(program, tmp_path, "sos", "--cib", "sos")
+    assert done.returncode == 2 and error in done.stderr, done.stderr
