@@ -343,6 +343,7 @@ conform:  ## run the scenario library on real daemons in virtual time, and compa
 	@harness/setup.sh run corosync
 	$(PYTHON) -m harness.conform.virtual_time $(CONFORM)
 	$(if $(CONFORM),,$(PYTHON) -m harness.conform.outages && $(PYTHON) -m harness.conform.incidents)
+	$(if $(CONFORM),,$(PYTHON) -m harness.conform.reloads)
 
 conform-live:  ## the same in real time, which is authoritative (root, slow)
 	@harness/setup.sh run live

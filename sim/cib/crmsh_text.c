@@ -151,8 +151,8 @@ static char *convert(const char *directory, const char *statements, size_t *size
 	*why = "its temporary copy cannot be written";
 	if (write_text(input, statements) && write_text(output, EMPTY_CIB))
 		*why = run_crm(home, cib_file, input);
-	if (*why == NULL)
-		xml = file_read(output, XML_MAX, true, size, why);
+	if (*why == NULL && (xml = file_read(output, XML_MAX, true, size, why)) != NULL)
+		*why = NULL;
 	free(home);
 	free(cib_file);
 	free(input);
