@@ -152,7 +152,7 @@ static int status_of(const struct page *page, const struct known_ids *known)
 {
 	if (page->refusal)
 		return EXIT_USAGE;
-	if (page->scenario->conf && !page->scenario->conf->has_quorum)
+	if ((page->scenario->conf && !page->scenario->conf->has_quorum) || page_has_islands(page))
 		return EXIT_FAILED;
 	return page_count(page, true) > count_accepted(page, known) ? EXIT_FAILED : EXIT_HELD;
 }

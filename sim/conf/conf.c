@@ -248,7 +248,8 @@ static void take_totem(struct conf_file *file)
 		if (number != 0 || key->zero_counts)
 			conf_set_number(key, totem, number);
 	}
-	totem->no_heartbeats = file->conf->is_corosync2 || strcmp(conf_map_text(&file->map, "totem.transport", "knet"), "knet") != 0;
+	totem->no_heartbeats =
+		file->conf->is_corosync2 || strcmp(conf_map_text(&file->map, "totem.transport", "knet"), "knet") != 0;
 	token = (counted > 2 ? counted - 2 : 0) - (listed > 2 ? listed - 2 : 0);
 	token = totem->token_ms + token * totem->token_coefficient_ms;
 	totem->token_ms = token < 1 ? 1 : token > UINT32_MAX ? UINT32_MAX : (uint32_t)token;

@@ -737,7 +737,7 @@ mappings:
         read: text
         description: The transport. A reload cannot change it. On a build of corosync that enforces encryption, knet gets aes256 and sha256.
         examples: [knet]
-        default: with real daemons udpu, if the build has it and no other key needs knet; in searches knet
+        default: that of the corosync_conf; else in the simulator udpu; with real daemons udpu, if the build has it and no other key needs knet; in searches knet
       config_version:
         value: number
         description: The version of the file. Each reload that changes the file raises it by one, unless it sets another. A node that starts with an older file exits when it meets the others.
@@ -829,7 +829,7 @@ mappings:
       link_mode:
         value: "'passive' | 'active' | 'rr'"
         read: text
-        description: Real daemons with knet only. Packets take the first working link, all links, or each in turn.
+        description: knet only. Packets take the first working link, all links, or each in turn.
         examples: [passive]
         default: passive
       knet_compression_model:
@@ -858,12 +858,12 @@ mappings:
         default: 30
       knet_ping_interval:
         value: millis
-        description: Real daemons with knet only. The time between two pings, on every link.
+        description: knet only. The time between two pings, on every link.
         examples: [500ms]
         default: computed from token
       knet_ping_timeout:
         value: millis
-        description: Real daemons with knet only. How long a link may be silent before it is down.
+        description: knet only. How long a link may be silent before it is down.
         examples: [1s]
         default: computed from token
       knet_ping_precision:
@@ -873,7 +873,7 @@ mappings:
         default: 2048
       knet_pong_count:
         value: number
-        description: Real daemons with knet only. How many answered pings bring a link up.
+        description: knet only. How many answered pings bring a link up.
         examples: [2]
         default: 2
 

@@ -15,7 +15,8 @@ static const char *read_plain_word(struct reader *reader, const struct fields *f
 	static const char allowed[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.";
 	const struct field *given = field(fields, key);
 
-	if (given && (!*given->text || strlen(given->text) > WORD_LENGTH_MAX || given->text[strspn(given->text, allowed)]))
+	if (given &&
+	    (!*given->text || strlen(given->text) > WORD_LENGTH_MAX || given->text[strspn(given->text, allowed)]))
 		expected(reader, given->tree, key, "a word of up to 64 letters, digits, '-', '_' and '.'");
 	return given ? given->text : NULL;
 }

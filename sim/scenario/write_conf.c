@@ -87,7 +87,8 @@ enum totem_transport conf_transport(const struct scenario *scenario)
 }
 
 /* These come last, so that they replace what the user's file says. */
-static void write_node_keys(struct conf_writer *writer, const struct scenario *scenario, uint32_t node, uint32_t reload)
+static void write_node_keys(struct conf_writer *writer, const struct scenario *scenario, uint32_t node,
+			    uint32_t reload)
 {
 	const struct node_overrides *own = scenario->nodes[node].overrides;
 	const uint64_t version = config_version_of(scenario, node, reload);

@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
 #include "sim/conf/conf_values.h"
+#include "sim/conf/knet_settings.h"
 #include "sim/conf/totem_options.h"
 #include "sim/scenario/vocabulary.h"
 #include "sim/scenario/write_expect.h"
@@ -431,14 +432,32 @@ static void write_totem(struct scenario_writer *writing, const struct totem *tot
 	yaml_close(&writing->yaml, '}');
 }
 
+/* A scenario that does not refer to its corosync.conf needs that file's transport for the same timing. */
+static void add_knet_of_file(const struct scenario *scenario, struct totem *totem)
+{
+	const struct knet_settings usual = knet_settings_of_file(NULL, 0),
+				   knet = knet_settings_with(knet_settings_of_file(&scenario->conf->map, 0), totem);
+
+	totem_set_transport(totem, TRANSPORT_KNET);
+	if (knet.pong_count != usual.pong_count)
+		totem_set_option(totem, TOTEM_PONG_COUNT, knet.pong_count);
+	if (knet.interval_ms)
+		totem_set_option(totem, TOTEM_PING_INTERVAL, knet.interval_ms);
+	if (knet.timeout_ms)
+		totem_set_option(totem, TOTEM_PING_TIMEOUT, knet.timeout_ms);
+}
+
 static void write_totem_line(struct scenario_writer *writing)
 {
 	const struct totem usual = writing->conf_path ? writing->scenario->conf->totem : TOTEM_DEFAULTS;
+	struct totem totem = writing->scenario->totem;
 
-	if (memcmp(&writing->scenario->totem, &usual, sizeof usual) == 0)
+	if (writing->scenario->conf && !writing->conf_path && scenario_has_knet(writing->scenario))
+		add_knet_of_file(writing->scenario, &totem);
+	if (memcmp(&totem, &usual, sizeof usual) == 0)
 		return;
 	writing->yaml.comma = false;
-	write_totem(writing, &writing->scenario->totem, &usual);
+	write_totem(writing, &totem, &usual);
 	fputc('\n', writing->yaml.to);
 }
 

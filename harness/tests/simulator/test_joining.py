@@ -66,7 +66,7 @@ def test_without_a_version_every_node_gets_the_new_file(program, tmp_path):
 @pytest.mark.parametrize("text, overrides, reason", [
     (conf("secauth: on"), "{3: {authkey: other}}", "it has another authkey"),
     (conf(addresses=("10.0.0.1", "10.0.0.2", "127.0.1.1")), None, "it has a loopback address"),
-    (conf("transport: udpu", ("10.0.0.1", "10.0.0.2", "10.0.0.1")), None, "it has the address of another node"),
+    (conf(addresses=("10.0.0.1", "10.0.0.2", "10.0.0.1")), None, "it has the address of another node"),
 ], ids=["key", "loopback", "address"])
 def test_a_node_stays_alone(program, tmp_path, real, text, overrides, reason):
     status, output = votesim(program, tmp_path, ["run", *real], text, ["start: all", ending("{members: {1: [1, 2], 3: [3]}, quorate: {3: false}}")], overrides)

@@ -1,6 +1,7 @@
 #include "sim/report/cluster/failover.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/text.h"
 
@@ -74,23 +75,60 @@ uint64_t failover_watchdog_ns(const struct page *page)
 
 #define SHORT_COEFFICIENT_MS 125u
 
-/* Suggests a smaller token_coefficient, if that would help. */
+/* Does the watchdog outlast a failover, even with a second crash? */
+static bool is_short_enough(const struct scenario *scenario, const struct totem *totem)
+{
+	const struct totem_times times = totem_times(totem, scenario->nodelist_count);
+
+	return times.token_ms + 2 * (times.consensus_ms + times.join_ms) < PROXMOX_WATCHDOG_MS;
+}
+
+/* The smallest change that is enough: the coefficient alone, else a shorter token, else both. */
+static bool find_shorter(const struct scenario *scenario, struct totem *shorter)
+{
+	static const uint32_t tokens_ms[] = {UINT32_MAX, 10000, 5000, TOTEM_TOKEN_MS};
+	const struct totem *now = &scenario->totem;
+
+	for (size_t i = 0; i < 2 * sizeof tokens_ms / sizeof *tokens_ms; i++) {
+		*shorter = *now;
+		shorter->consensus_ms = 0;
+		if (tokens_ms[i / 2] < now->token_ms)
+			shorter->token_ms = tokens_ms[i / 2];
+		if (i % 2 && now->token_coefficient_ms > SHORT_COEFFICIENT_MS)
+			shorter->token_coefficient_ms = SHORT_COEFFICIENT_MS;
+		if (is_short_enough(scenario, shorter))
+			return true;
+	}
+	return false;
+}
+
 static char *advise(const struct scenario *scenario)
 {
-	struct totem shorter = scenario->totem;
+	const struct totem *now = &scenario->totem;
+	struct text_stream stream;
 	struct totem_times times;
-	char *time, *text;
+	struct totem shorter;
+	bool has_token, has_coefficient;
+	char *time;
+	FILE *to;
 
-	if (scenario->totem.token_coefficient_ms <= SHORT_COEFFICIENT_MS || scenario->nodelist_count < 3)
-		return text_format("Reduce token and consensus in the totem section.");
-	shorter.token_coefficient_ms = SHORT_COEFFICIENT_MS;
+	if (!find_shorter(scenario, &shorter) || memcmp(&shorter, now, sizeof shorter) == 0)
+		return text_format("Reduce token, token_coefficient and consensus in the totem section.");
+	has_token = shorter.token_ms != now->token_ms;
+	has_coefficient = shorter.token_coefficient_ms != now->token_coefficient_ms;
 	times = totem_times(&shorter, scenario->nodelist_count);
 	time = format_seconds((times.token_ms + times.consensus_ms) * SCENARIO_MS);
-	text = text_format("With token_coefficient: %u in the totem section, failover takes %s; this requires low "
-			   "latency between all nodes.",
-			   SHORT_COEFFICIENT_MS, time);
+	to = text_open(&stream);
+	if (has_token)
+		fprintf(to, "Lower token. With token: %u", shorter.token_ms);
+	if (has_coefficient)
+		fprintf(to, "%s token_coefficient: %u", has_token ? " and" : "With", shorter.token_coefficient_ms);
+	if (now->consensus_ms)
+		fputs(has_token || has_coefficient ? " and without consensus" : "Without consensus", to);
+	fprintf(to, " in the totem section, failover takes %s%s.", time,
+		has_coefficient ? "; this requires low latency between all nodes" : "");
 	free(time);
-	return text;
+	return text_close(&stream);
 }
 
 /* A second crash during the consensus phase restarts that phase. */

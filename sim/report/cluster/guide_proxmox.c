@@ -9,13 +9,15 @@
 
 #include "sim/base/text.h"
 #include "sim/judge/rules.h"
-#include "sim/report/cluster/page.h"
+#include "sim/report/cluster/page_outages.h"
+#include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
 
 struct cluster {
 	const struct page *page;
 	uint32_t n;
 	uint32_t spare;  /* how many nodes may be down, whichever they are */
+	uint32_t best;   /* how many may be down if they are the right ones */
 	uint32_t needed; /* nodes needed after a power loss; more than n if even all are not enough */
 	bool splits;     /* a split brain is possible */
 };
@@ -34,7 +36,33 @@ static char *format_any(uint32_t count, uint32_t n)
 	return count == 1 ? text_format("one of the %u nodes", n) : text_format("any %u of the %u nodes", count, n);
 }
 
+static const char *who_loses(const struct cluster *cluster)
+{
+	return cluster->n > 2 ? "other nodes can lose" : cluster->best ? "other node can lose" : "other node loses";
+}
+
 /* ---- what happens ---- */
+
+/* With unequal votes it matters which nodes are down. */
+static char *lead_by_votes(const struct cluster *cluster)
+{
+	char *voteless = words_without_vote(cluster->page), *text;
+	uint32_t voters = 0;
+
+	for (uint32_t node = 0; node < cluster->n; node++)
+		voters += classes_votes(&cluster->page->classes, node) != 0;
+	if (voteless && cluster->spare)
+		text = text_format("Proxmox VE cluster: the nodes without a vote (%s) may be down, and also any %u "
+				   "of the %u with a vote.",
+				   voteless, cluster->spare, voters);
+	else
+		text = text_format("Proxmox VE cluster with %u nodes: up to %u may be down, but it depends on their "
+				   "votes, and %s.",
+				   cluster->n, cluster->best,
+				   cluster->spare ? "fewer can be too many" : "ONE CAN BE TOO MANY");
+	free(voteless);
+	return text;
+}
 
 static char *lead(const struct cluster *cluster)
 {
@@ -43,6 +71,8 @@ static char *lead(const struct cluster *cluster)
 
 	if (cluster->splits)
 		return text_format("Proxmox VE cluster with %u nodes: HA GUESTS CAN RUN TWICE.", cluster->n);
+	if (!cluster->page->classes.equal_votes && cluster->best > cluster->spare)
+		return lead_by_votes(cluster);
 	if (!cluster->spare)
 		return text_format("Proxmox VE cluster with %u nodes. IF ONE NODE IS DOWN, %s: %s there.", cluster->n,
 				   cluster->n == 2 ? "the other loses quorum" : "the others can lose quorum",
@@ -86,7 +116,8 @@ static void add_ha(struct guide *guide, const struct cluster *cluster)
 	else
 		guide_add(guide, "ha", "HA guests",
 			  text_format("A node with HA guests RESETS ITSELF after one minute without quorum, when "
-				      "its watchdog expires. Nodes without HA guests stay up."));
+				      "its watchdog expires. Nodes without HA guests stay up, unless they had one in "
+				      "the last 10 minutes."));
 }
 
 static void add_node_fails(struct guide *guide, const struct cluster *cluster)
@@ -99,7 +130,7 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 	else
 		text = text_format("The %s quorum, so none of the failed node's guests restart elsewhere, not even "
 				   "HA guests. %s",
-				   cluster->n == 2 ? "other node loses" : "other nodes can lose",
+				   who_loses(cluster),
 				   cluster->n == 2 ? "If the surviving node has HA guests, it resets itself after a "
 						     "minute. A two-node cluster needs a third vote: see below."
 						   : "Nodes with HA guests then reset themselves after a minute.");
@@ -113,7 +144,14 @@ static void add_switch_fails(struct guide *guide, const struct cluster *cluster)
 
 	if (cluster->splits)
 		return;
-	if (links > 1)
+	if (links > 1 && cluster->page->limits.link_loss != LINK_LOSS_UNTESTED &&
+	    !outages_survives_network(cluster->page))
+		guide_add(
+			guide, "switch-fails", "switch failure",
+			text_format("Each node has %u links, but the loss of one network is %s. Nodes with HA guests "
+				    "reset themselves after a minute without quorum.",
+				    links, outages_network_text(cluster->page)));
+	else if (links > 1)
 		guide_add(guide, "switch-fails", "switch failure",
 			  text_format("Each node has %u links. If they use different switches, the cluster is "
 				      "unaffected as long as one works. If all links fail, every node loses quorum, "
@@ -155,9 +193,13 @@ static void add_updates(struct guide *guide, const struct cluster *cluster)
 		text = text_format("Reboot ONE node at a time. Before the next, check that it has rejoined:");
 	else
 		text = text_format("While one node reboots, the %s quorum. Remove the guests there from HA first, "
-				   "or the node resets itself after a minute. To check quorum, run:",
-				   cluster->n == 2 ? "other node loses" : "other nodes can lose");
+				   "and wait until ha-manager status shows that node's lrm as idle: its watchdog "
+				   "stays armed for about 10 minutes more, and would reset it after a minute without "
+				   "quorum. To check both, run:",
+				   who_loses(cluster));
 	row = guide_add(guide, "updates", "updates", text);
+	if (!cluster->spare)
+		guide_command(row, text_format("ha-manager status"));
 	guide_command(row, text_format("pvecm status"));
 }
 
@@ -168,6 +210,10 @@ static void add_power_cut(struct guide *guide, const struct cluster *cluster)
 
 	if (needed > n) {
 		text = text_format("No guest starts automatically, even when all nodes are back.");
+	} else if (!cluster->page->classes.equal_votes && !cluster->page->served &&
+		   cluster->page->answer.survive.rows[SURVIVE_RETURN].best < needed) {
+		text = text_format("Guests with \"start at boot\" wait until nodes with %u votes are up.",
+				   cluster->page->settings.quorum);
 	} else if (needed == 1) {
 		text = text_format("Guests with \"start at boot\" start as soon as their node %s.",
 				   cluster->page->served ? "reaches the QDevice" : "is up");
@@ -191,7 +237,9 @@ static void add_lone_node(struct guide *guide, const struct cluster *cluster)
 	row = guide_add(guide, "alone", cluster->n == 2 ? "other node is down" : "too few nodes left",
 			text_format("To continue without the other nodes, run this command%s. Do so only if they "
 				    "are definitely off; otherwise guests can run twice.",
-				    cluster->n == 2 ? "" : " with the number of remaining nodes"));
+				    !cluster->page->classes.equal_votes ? " with the number of remaining votes"
+				    : cluster->n == 2                   ? ""
+									: " with the number of remaining nodes"));
 	guide_command(row, text_format("pvecm expected 1"));
 }
 
@@ -239,6 +287,7 @@ void guide_proxmox(struct guide *guide, const struct page *page)
 		.page = page,
 		.n = page->scenario->node_count,
 		.spare = survive_count(&page->answer.survive),
+		.best = page->answer.survive.rows[SURVIVE_CRASH_AT_ONCE].best,
 		.needed = page->answer.survive.rows[SURVIVE_RETURN].always,
 		.splits = can_split(page),
 	};

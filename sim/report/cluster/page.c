@@ -103,6 +103,7 @@ static void make_usual(struct page *page, const struct scenario *scenario, const
 	if (page->refusal || !page->settings.starts_quorate)
 		return;
 	faults_ask(&page->faults, scenario, page->served ? &page->device.conf : NULL);
+	outage_limits_find(&page->limits, scenario);
 	if (page->served)
 		surprises_find(&page->surprises, scenario, &page->device.conf, &page->faults);
 	ask_survive(&served);
@@ -119,9 +120,16 @@ void page_make_for(struct page *page, const struct scenario *scenario, const cha
 		   const struct explore_options *options)
 {
 	struct explore_options usual = *options;
+	struct scenario *corrected = scenario->has_islands ? allocate(1, sizeof *corrected) : NULL;
 
+	if (corrected) {
+		*corrected = *scenario;
+		corrected->has_islands = false;
+		scenario = corrected;
+	}
 	usual.interleavings = 0;
 	make_usual(page, scenario, path, &usual);
+	page->corrected = corrected;
 	page->software = software;
 	if (page->refusal || !page->settings.starts_quorate)
 		return;
@@ -141,7 +149,13 @@ void page_free(struct page *page)
 	surprises_free(&page->surprises);
 	guide_free(&page->guide);
 	orders_free(&page->orders);
+	free(page->corrected);
 	memset(page, 0, sizeof *page);
+}
+
+bool page_has_islands(const struct page *page)
+{
+	return page->corrected != NULL;
 }
 
 static uint32_t count_ways(const struct page_answer *answer, bool defects)

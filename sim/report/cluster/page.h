@@ -10,6 +10,7 @@
 #include "sim/search/survey/page_device.h"
 #include "sim/search/survey/device_benefit.h"
 #include "sim/search/survey/faults.h"
+#include "sim/search/survey/outage_limits.h"
 #include "sim/report/document/document.h"
 #include "sim/report/cluster/guide.h"
 #include "sim/search/survey/event_orders.h"
@@ -29,8 +30,10 @@ struct page {
 	const char *path; /* of the configuration */
 	char *shown_path; /* the same as it may be shown; owned */
 	const struct scenario *scenario;
-	char *refusal;    /* corosync would not start, in its words; then all below is empty; NULL: it does */
-	uint32_t refused; /* the node */
+	struct scenario
+		*corrected; /* then `scenario`: a copy in which all nodes can join; owned; NULL: they can anyway */
+	char *refusal;      /* corosync would not start, in its words; then all below is empty; NULL: it does */
+	uint32_t refused;   /* the node */
 	struct page_device device;
 	struct page_settings settings;
 	struct classes classes;
@@ -39,16 +42,19 @@ struct page {
 	enum device_benefit help;    /* of that device */
 	struct page_answer unserved; /* the answer while its server does not; empty unless served */
 	struct faults faults;        /* how long each stops the cluster */
-	struct surprises surprises;  /* of a quorum device; empty unless served */
-	enum software software;      /* that runs on the cluster */
-	struct guide guide;          /* what that means to its owners */
-	struct orders orders;        /* empty unless options->interleavings asked for it */
+	struct outage_limits limits;
+	struct surprises surprises; /* of a quorum device; empty unless served */
+	enum software software;     /* that runs on the cluster */
+	struct guide guide;         /* what that means to its owners */
+	struct orders orders;       /* empty unless options->interleavings asked for it */
 };
 
 /* scenario: its cluster, totem and network count; it and path must outlive the page. */
 void page_make_for(struct page *page, const struct scenario *scenario, const char *path, enum software software,
 		   const struct explore_options *options);
 void page_free(struct page *page);
+/* Does some node never join? The results are those of the cluster in which it does. */
+bool page_has_islands(const struct page *page);
 /* Ways that are not mere losses of quorum: defects, else hazards. */
 uint32_t page_count(const struct page *page, bool defects);
 /* A way to a split brain by the same events is what matters of a breach of another rule. */

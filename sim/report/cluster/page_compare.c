@@ -13,8 +13,10 @@
 #include "sim/base/ensure.h"
 #include "sim/search/explore/unique_names.h"
 #include "sim/search/survey/causes.h"
+#include "sim/report/cluster/failover.h"
 #include "sim/report/cluster/page_faults.h"
 #include "sim/report/cluster/page_short.h"
+#include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/report/cluster/printer.h"
 
@@ -260,6 +262,9 @@ static void compare_settings(struct pair *pair)
 			    number_text((uint32_t)scenario_token_ms(b->scenario)));
 	differ |= print_row(pair, "consensus, ms", number_text((uint32_t)scenario_consensus_ms(a->scenario)),
 			    number_text((uint32_t)scenario_consensus_ms(b->scenario)));
+	if (a->limits.is_known && b->limits.is_known)
+		differ |= print_row(pair, "links", number_text(a->limits.link_count),
+				    number_text(b->limits.link_count));
 	differ |= compare_devices(pair);
 	say_same(pair, differ);
 }
@@ -405,6 +410,29 @@ static void compare_splits(struct pair *pair)
 }
 
 /* ---- faults ---- */
+
+static void compare_outages(struct pair *pair)
+{
+	const struct page *a = pair->pages[0], *b = pair->pages[1];
+	bool differ;
+
+	if (!a->limits.is_known || !b->limits.is_known)
+		return;
+	compared_heading(pair, "Outages, pauses and links");
+	differ = print_row(pair, "network outage that a node survives", outages_limit_text(a->limits.outage_ms),
+			   outages_limit_text(b->limits.outage_ms));
+	differ |= print_row(pair, "pause that a node survives", outages_limit_text(a->limits.pause_ms),
+			    outages_limit_text(b->limits.pause_ms));
+	differ |= print_row(pair, "failover time after a crash", failover_time(a, FAULT_POWER_LOSS, false),
+			    failover_time(b, FAULT_POWER_LOSS, false));
+	differ |= print_row(pair, "one network fails", text_format("%s", outages_network_text(a)),
+			    text_format("%s", outages_network_text(b)));
+	if (outages_survives_network(a) != outages_survives_network(b))
+		doc_paragraph(pair->doc->last, DOC_PLAIN, "Only %s survives the loss of a network.",
+			      outages_survives_network(a) ? "A" : "B");
+	say_same(pair, differ);
+	outages_add_not_simulated(a, pair->doc->last);
+}
 
 static char *fault_of(const struct pair *pair, uint32_t side, enum fault fault)
 {
@@ -635,12 +663,21 @@ struct doc_node *page_compare(const struct page *a, const struct page *b, const 
 	for (uint32_t side = 0; side < 2; side++)
 		doc_item(pair.doc->last, DOC_PLAIN, side ? "B:" : "A:", "%s%s", pair.pages[side]->shown_path,
 			 pair.pages[side]->settings.starts_quorate ? "" : " (NEVER QUORATE, even with all nodes up)");
+	for (uint32_t side = 0; side < 2; side++) {
+		const struct conf *conf = pair.pages[side]->scenario->conf;
+
+		outages_add_never_joining(pair.pages[side], pair.doc->last, side ? "B: " : "A: ");
+		if (conf && conf->is_corosync2)
+			doc_paragraph(pair.doc->last, DOC_WARNING,
+				      "%s is a file of corosync 2, which corosync 3 would refuse.", side ? "B" : "A");
+	}
 	compared_heading(&pair, "");
 	doc_row(doc_table(pair.doc->last, LABEL_COLUMNS, SIDE_COLUMNS, 0), DOC_HEADER, "", "A", "B", NULL);
 	compare_settings(&pair);
 	compare_warnings(&pair);
 	compare_survives(&pair);
 	compare_splits(&pair);
+	compare_outages(&pair);
 	compare_faults(&pair);
 	compare_surprises(&pair);
 	compare_ways(&pair, SORT_LOSS, "Failure sequences that lose quorum");

@@ -1,6 +1,7 @@
 /*
  * The page as one JSON object: names are stable, nodes are told by their ids.
  */
+#include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page.h"
 
 #include <stdlib.h>
@@ -78,12 +79,28 @@ static void put_hazards(struct json *json, const struct page *page)
 	json_close(json, ']');
 }
 
+static void put_objections(struct json *json, const struct conf *conf)
+{
+	json_text(json, "starts_with", "2");
+	json_open(json, "corosync3_refuses", '[');
+	for (uint32_t i = 0; i < conf->objection_count; i++) {
+		json_open(json, NULL, '{');
+		json_number(json, "line", conf->objections[i].line);
+		json_text(json, "message", conf->objections[i].words);
+		json_text(json, "advice", conf->objections[i].instead);
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+}
+
 /* Does it start? */
 static void put_start(struct json *json, const struct page *page)
 {
 	const struct conf *conf = page->scenario->conf;
 
-	if (conf)
+	if (conf && conf->is_corosync2)
+		put_objections(json, conf);
+	else if (conf)
 		json_text(json, "starts_with", corosync_names(conf->versions ? conf->versions : COROSYNC_RELEASED));
 	if (conf)
 		json_bool(json, "has_quorum", conf->has_quorum);
@@ -382,6 +399,7 @@ void page_json(const struct page *page, FILE *file)
 		put_start(&json, page);
 		put_guide(&json, page);
 		put_totem(&json, page->scenario);
+		outages_write_json(&json, page);
 		put_nodes(&json, page);
 		put_settings(&json, &page->settings);
 		put_hazards(&json, page);

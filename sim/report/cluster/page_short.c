@@ -10,6 +10,7 @@
 #include "sim/base/ensure.h"
 #include "sim/search/survey/causes.h"
 #include "sim/search/survey/needs.h"
+#include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
 
@@ -40,6 +41,10 @@ static void put_survived(struct doc_node *section, const struct page *page)
 	bool fragile = page->scenario->node_count > 1 && survive_count(&page->answer.survive) == 0;
 
 	doc_paragraph(section, fragile ? DOC_WARNING : DOC_PLAIN, "The cluster %s.", text);
+	free(text);
+	text = words_without_vote(page);
+	if (text)
+		doc_paragraph(section, DOC_PLAIN, "Nodes without a vote may be off in addition: %s.", text);
 	free(text);
 	if (!page->served)
 		return;
@@ -223,6 +228,18 @@ static void put_stuck(struct doc_node *section, const struct page *page)
 
 /* ---- does it start? ---- */
 
+static void put_corosync2(const struct conf *conf, struct doc_node *section)
+{
+	doc_paragraph(section, DOC_WARNING,
+		      "This is a file of corosync 2. The report uses that version's defaults (token: 1000, no knet) "
+		      "with the quorum rules of corosync 3. corosync 3 would refuse the file:");
+	for (const struct conf_refusal *one = conf->objections; one < conf->objections + conf->objection_count; one++)
+		if (one->line)
+			doc_item(section, DOC_ADVICE, "-", "line %u: %s (%s)", one->line, one->words, one->instead);
+		else
+			doc_item(section, DOC_ADVICE, "-", "%s (%s)", one->words, one->instead);
+}
+
 static void put_corosync(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
@@ -232,6 +249,10 @@ static void put_corosync(const struct page *page, struct doc_node *section)
 		versions &= ~conf->refusals[i].versions;
 	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with this file%s.", corosync_names(versions),
 		      versions & (versions - 1) ? "" : "s", page->served ? ", and so does corosync-qdevice" : "");
+	if (conf_looks_like_corosync2(conf))
+		doc_paragraph(section, DOC_PLAIN,
+			      "It looks like a file of corosync 2, but this report describes corosync 3. Under "
+			      "corosync 2 the default token is 1000 and there is no knet, so the times differ.");
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		doc_paragraph(section, DOC_BAD, "corosync %s DOES NOT START with this file: line %u: %s",
 			      corosync_names(conf->refusals[i].versions), conf->refusals[i].line,
@@ -328,11 +349,16 @@ void page_put_short(const struct page *page, struct doc_node *section)
 		put_no_quorum(page, section);
 		return;
 	}
+	outages_add_never_joining(page, section, "");
 	put_slips(page, section);
+	if (page_has_islands(page))
+		return;
 	put_wait_undone(page, section);
 	if (page->guide.lead)
 		doc_paragraph(section, DOC_BOLD, "%s", page->guide.lead);
-	if (page->scenario->conf)
+	if (page->scenario->conf && page->scenario->conf->is_corosync2)
+		put_corosync2(page->scenario->conf, section);
+	else if (page->scenario->conf)
 		put_corosync(page, section);
 	if (page->device.refusal)
 		put_device(&page->device, section);
@@ -344,6 +370,7 @@ void page_put_short(const struct page *page, struct doc_node *section)
 	}
 	put_survived(section, page);
 	put_lost_split(section, page);
+	outages_add_summary(page, section);
 	put_split_brain(section, page);
 	put_other_defects(section, page);
 	put_stuck(section, page);

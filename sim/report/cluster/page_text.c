@@ -11,6 +11,7 @@
 #include "sim/base/ensure.h"
 #include "sim/report/cluster/cluster_html.h"
 #include "sim/report/cluster/page_short.h"
+#include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/base/printable.h"
 
@@ -74,6 +75,7 @@ static void print_read(const struct printer *printer)
 		doc_figure(doc_section(printer->doc, NULL, "Which nodes stay quorate"), cluster_draw_cases, page);
 	page_add_guide(printer);
 	page_add_failover(printer);
+	outages_add_section(page, printer->doc);
 	doc_section(printer->doc, NULL, "Configuration");
 	doc_paragraph(printer->doc->last, DOC_PLAIN, "%u node%s, %s; expected votes %u, quorum %u.", n,
 		      n == 1 ? "" : "s", votes, settings->expected_votes, settings->quorum);
@@ -149,6 +151,7 @@ static void page_put_covered(const struct printer *printer)
 		      : n <= EVENT_NODES_MAX ? " (--interleavings tries others)"
 					     : "",
 		      page->served ? ", loss of qnetd by only some nodes" : "");
+	outages_add_not_simulated(page, printer->doc->last);
 	if (page_count(page, true))
 		doc_paragraph(printer->doc->last, DOC_PLAIN,
 			      "The DEFECTS were found with a model of corosync 3.1.7. --output DIR saves each as a "

@@ -346,3 +346,16 @@ char *words_depth(const struct exploration *exploration)
 				   exploration->depth_done == 1 ? "" : "s", exploration->depth_done + 1);
 	return text_format("all of up to %u events", exploration->depth_done);
 }
+
+char *words_without_vote(const struct page *page)
+{
+	uint32_t *nodes = allocate(page->scenario->node_count, sizeof *nodes), count = 0;
+	char *text;
+
+	for (uint32_t node = 0; node < page->scenario->node_count; node++)
+		if (classes_votes(&page->classes, node) == 0)
+			nodes[count++] = node;
+	text = count && count < page->scenario->node_count ? words_nodes(page->scenario, nodes, count) : NULL;
+	free(nodes);
+	return text;
+}

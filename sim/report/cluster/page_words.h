@@ -14,6 +14,8 @@
 char *words_names(const struct scenario *scenario, const uint32_t *nodes, uint32_t count);
 /* "nodes alpha beta" */
 char *words_nodes(const struct scenario *scenario, const uint32_t *nodes, uint32_t count);
+/* "nodes delta echo"; NULL: every node has a vote, or none has. */
+char *words_without_vote(const struct page *page);
 /* "any 2 of 5", "none", "all but one" */
 char *words_survived(uint32_t count, uint32_t node_count);
 /* "3 | 2" */

@@ -1,0 +1,76 @@
+"""The cluster report on outages, pauses and links, on nodes that never join, and on files of corosync 2."""
+
+import json
+import re
+
+import jsonschema
+import pytest
+
+from harness.support import ROOT, votesim
+from .test_page import conf, in_short, words
+from .test_proxmox import explore, explore_json, guide, pve
+
+SHALLOW = ("--depth", "1")
+RRP = pve(2, old=True, totem="  transport: udpu\n  rrp_mode: passive\n", links=2)
+MULTICAST = ("totem {\nversion: 2\ninterface {\nringnumber: 0\nbindnetaddr: 10.0.0.0\nmcastaddr: 239.1.1.1\n}\n}\n"
+             "quorum {\nprovider: corosync_votequorum\nexpected_votes: 3\n}\n")
+
+
+@pytest.mark.parametrize("key, begin, end", [("outage_ms", "isolate: 3", "heal: all"), ("pause_ms", "pause: 3", "resume: 3")])
+def test_the_limits_agree_with_a_run(program, tmp_path, key, begin, end):
+    limit = explore_json(program, tmp_path, pve(3, totem="  token: 5000\n"), *SHALLOW)["outages"][key]
+    for duration, status in ((limit, 0), (limit + 1000, 1)):
+        (tmp_path / "s.yaml").write_text("scenario: s\ncluster: {corosync_conf: corosync.conf}\nalways: {members: {1: [1, 2, 3]}}\n"
+                                         f"steps: [start: all, wait: 15s, {begin}, {{{end}, after: {duration}ms}}, wait: 20s]\n")
+        assert votesim(program, "run", "s.yaml", cwd=tmp_path).returncode == status
+
+
+def test_a_second_link_survives_the_loss_of_a_network(program, tmp_path):
+    (tmp_path / "two.conf").write_text(pve(3, links=2))
+    assert "Only B survives the loss of a network" in explore(program, tmp_path, pve(3), "--compare", "two.conf", *SHALLOW).stdout
+    report = explore(program, tmp_path, pve(3, links=2), "--report", "out", *SHALLOW)
+    assert "The cluster survives the loss of one network" in in_short(report) and "Not simulated: a path with a small MTU" in words(report.stdout)
+    assert "membership does not change" in (tmp_path / "out" / "cluster.html").read_text()
+
+
+@pytest.mark.parametrize("old, new, reason", [
+    ("10.1.0.", "10.0.0.10", "share a subnet"),
+    ("10.1.0.3", "127.0.0.1", "cannot use all links"),
+    ("linknumber: 0\n", "linknumber: 0\nknet_ping_interval: 10000\nknet_ping_timeout: 20000\n", "too late"),
+])
+def test_a_second_link_that_does_not_help(program, tmp_path, old, new, reason):
+    outages = explore_json(program, tmp_path, pve(3, links=2).replace(old, new), *SHALLOW)["outages"]
+    assert not outages["survives_network_loss"] and reason in outages["network_loss"]
+
+
+@pytest.mark.parametrize("address", ["127.0.1.1", "10.0.0.1"])
+def test_a_node_that_never_joins_is_the_headline(program, tmp_path, address):
+    report = explore(program, tmp_path, conf(3, names=True).replace("10.0.0.2", address), *SHALLOW)
+    assert report.returncode == 1 and "Node host-2 NEVER JOINS" in in_short(report) and "stays quorate" not in in_short(report)
+
+
+@pytest.mark.parametrize("text, refusals", [(RRP, ["too many configured interfaces", "only valid for the Knet"]), (MULTICAST, ["No valid name"])],
+                         ids=["rrp", "multicast"])
+def test_a_file_of_corosync_2_gets_its_report(program, tmp_path, text, refusals):
+    summary = in_short(explore(program, tmp_path, text, *SHALLOW))
+    assert "a file of corosync 2" in summary and all(refusal in summary for refusal in refusals)
+    report = json.loads(explore(program, tmp_path, text, "--format", "json", *SHALLOW).stdout)
+    jsonschema.Draft202012Validator(json.loads((ROOT / "reports" / "page.schema.json").read_text())).validate(report)
+    assert report["totem"]["token"] == 1000 and len(report["corosync3_refuses"]) == len(refusals)
+    assert explore(program, tmp_path, text.replace("version: 2\n", "version: x\n"), *SHALLOW).returncode == 2
+
+
+def test_nodes_without_a_vote_may_be_off(program, tmp_path):
+    summary = in_short(explore(program, tmp_path, pve(4).replace("quorum_votes: 1", "quorum_votes: 0", 1), *SHALLOW))
+    assert "without a vote (node pve1) may be down, and also any 1 of the 3" in summary and "If more are down" not in summary
+
+
+def test_the_watchdog_stays_armed_after_the_last_ha_guest(program, tmp_path):
+    assert re.search("idle.*10 minutes.*ha-manager status", guide(explore_json(program, tmp_path, pve(2), *SHALLOW))["updates"])
+
+
+def test_the_advice_for_a_long_token_satisfies_the_watchdog(program, tmp_path):
+    token, time = re.search(r"With token: (\d+) in the totem section, failover takes ([\d.]+) s",
+                            in_short(explore(program, tmp_path, pve(3, totem="  token: 40000\n"), *SHALLOW))).groups()
+    after = explore(program, tmp_path, pve(3, totem=f"  token: {token}\n"), *SHALLOW)
+    assert "watchdog" not in in_short(after) and abs(float(re.search(r"a node crashes +up to ([\d.]+) s", after.stdout)[1]) - float(time)) < 0.3

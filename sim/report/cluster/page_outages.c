@@ -1,0 +1,191 @@
+#include "sim/report/cluster/page_outages.h"
+
+#include <stdlib.h>
+
+#include "sim/report/cluster/page_words.h"
+#include "sim/scenario/node_overrides.h"
+
+#define FAULT_COLUMNS 41u
+
+static const char *const not_simulated[] = {
+	"a path with a small MTU",       "packet loss, high latency and retransmits", "CPU, disk and network load",
+	"firewalls and name resolution", "another key or an older file on one node",
+};
+
+char *outages_limit_text(uint64_t limit_ms)
+{
+	const unsigned long long tenths = limit_ms / 100;
+
+	if (!tenths)
+		return text_format("less than 0.1 s");
+	return tenths % 10 ? text_format("up to %llu.%llu s", tenths / 10, tenths % 10)
+			   : text_format("up to %llu s", tenths / 10);
+}
+
+bool outages_survives_network(const struct page *page)
+{
+	const struct conf *conf = page->scenario->conf;
+
+	return page->limits.link_count > 1 && !(conf && (conf->links_share_subnet || conf->has_useless_link)) &&
+	       (page->limits.link_loss == LINK_LOSS_UNNOTICED || page->limits.link_loss == LINK_LOSS_REFORMS);
+}
+
+const char *outages_network_text(const struct page *page)
+{
+	const struct conf *conf = page->scenario->conf;
+
+	if (page->limits.link_count < 2)
+		return "not survived: all nodes are cut off";
+	if (page->limits.link_loss == LINK_LOSS_UNTESTED)
+		return "not simulated";
+	if (page->limits.link_loss == LINK_LOSS_DROPS)
+		return "not survived: knet changes links too late";
+	if (conf && conf->has_useless_link)
+		return "not survived: a node cannot use all links";
+	if (conf && conf->links_share_subnet)
+		return "uncertain: the links share a subnet";
+	return page->limits.link_loss == LINK_LOSS_REFORMS ? "survived: a new ring forms with all nodes"
+							   : "survived: membership does not change";
+}
+
+void outages_add_summary(const struct page *page, struct doc_node *section)
+{
+	char *outage, *pause;
+
+	if (!page->limits.is_known)
+		return;
+	outage = outages_limit_text(page->limits.outage_ms);
+	pause = outages_limit_text(page->limits.pause_ms);
+	doc_paragraph(section, DOC_PLAIN,
+		      "A node stays a member through a network outage of %s, and a pause of %s.%s", outage, pause,
+		      outages_survives_network(page) ? " The cluster survives the loss of one network." : "");
+	free(outage);
+	free(pause);
+}
+
+static const char *link_advice(const struct page *page)
+{
+	const struct conf *conf = page->scenario->conf;
+
+	if (!scenario_has_knet(page->scenario) && page->limits.link_count > 1)
+		return "The redundant rings of corosync 2 (rrp_mode) are not simulated.";
+	if (!scenario_has_knet(page->scenario))
+		return "A second link requires transport: knet.";
+	if (page->limits.link_loss == LINK_LOSS_UNTESTED)
+		return "The loss of one link is not simulated for so many nodes.";
+	if (page->limits.link_loss == LINK_LOSS_DROPS)
+		return "A second link helps only if knet detects a failure within the token timeout: remove "
+		       "knet_ping_interval and knet_ping_timeout.";
+	if (page->limits.link_count < 2)
+		return "With a second link (ring1_addr) through another card and switch, all nodes stay members when "
+		       "one network fails.";
+	if (conf && (conf->links_share_subnet || conf->has_useless_link))
+		return "See \"Warnings\" for what is wrong with the links.";
+	return "This requires that the links share no card, cable or switch. The outage above is one of all links; a "
+	       "second link does not help against a pause.";
+}
+
+static void add_limit(struct doc_node *table, const char *label, uint64_t limit_ms)
+{
+	char *limit = outages_limit_text(limit_ms), *text = text_format("it stays a member for %s", limit);
+
+	doc_row(table, DOC_PLAIN, label, text, NULL);
+	free(limit);
+	free(text);
+}
+
+void outages_add_section(const struct page *page, struct doc_node *doc)
+{
+	struct doc_node *section, *table;
+
+	if (!page->limits.is_known)
+		return;
+	section = doc_section(doc, NULL, "Outages, pauses and links");
+	table = doc_table(section, FAULT_COLUMNS, 0, 0);
+	add_limit(table, "a node loses the network", page->limits.outage_ms);
+	add_limit(table, "a node is paused (VM snapshot, swapping)", page->limits.pause_ms);
+	doc_row(table, DOC_PLAIN, "one network fails", outages_network_text(page), NULL);
+	doc_paragraph(section, DOC_PLAIN,
+		      "After a longer outage or pause the node can be dropped from the membership. Raising token "
+		      "extends both limits, and the failover time.%s",
+		      scenario_has_knet(page->scenario)
+			      ? " The limits include the time that knet needs to bring a link up again, at its worst."
+			      : "");
+	doc_paragraph(section, DOC_PLAIN, "%s", link_advice(page));
+}
+
+void outages_add_not_simulated(const struct page *page, struct doc_node *section)
+{
+	struct text_stream stream;
+	FILE *to;
+
+	if (!page->limits.is_known)
+		return;
+	to = text_open(&stream);
+	for (size_t i = 0; i < sizeof not_simulated / sizeof *not_simulated; i++)
+		fprintf(to, "%s%s", i ? "; " : "", not_simulated[i]);
+	text_close(&stream);
+	doc_paragraph(section, DOC_PLAIN,
+		      "Not simulated: %s. votesim diagnose finds such causes in a cluster's logs.", stream.text);
+	free(stream.text);
+}
+
+void outages_add_never_joining(const struct page *page, struct doc_node *section, const char *lead)
+{
+	const struct scenario *scenario = page->scenario;
+	uint32_t votes = page->served ? page->settings.device_votes : 0;
+
+	if (!page_has_islands(page))
+		return;
+	for (uint32_t node = 0; node < scenario->node_count; node++) {
+		char *name;
+
+		if (!scenario->nodes[node].island) {
+			votes += classes_votes(&page->classes, node);
+			continue;
+		}
+		name = words_one_node(scenario, node);
+		doc_paragraph(section, DOC_BAD, "%sNode %s NEVER JOINS the cluster: %s.", lead, name,
+			      island_reason(scenario, node));
+		free(name);
+	}
+	doc_paragraph(
+		section, DOC_BAD,
+		"%sThat leaves %u of %u votes, and quorum is %u%s. The rest of this report assumes that you have "
+		"corrected this.",
+		lead, votes, page->settings.expected_votes, page->settings.quorum,
+		votes < page->settings.quorum                 ? ": the cluster is NEVER QUORATE"
+		: page->settings.flags & VQ_INFO_WAIT_FOR_ALL ? ", but wait_for_all waits for every node"
+		: votes == page->settings.quorum              ? ": no vote is left to spare"
+							      : "");
+}
+
+void outages_write_json(struct json *json, const struct page *page)
+{
+	const struct scenario *scenario = page->scenario;
+
+	json_open(json, "never_join", '[');
+	for (uint32_t node = 0; node < scenario->node_count; node++) {
+		if (!scenario->nodes[node].island)
+			continue;
+		json_open(json, NULL, '{');
+		json_number(json, "nodeid", scenario->nodes[node].nodeid);
+		json_text(json, "reason", island_reason(scenario, node));
+		json_close(json, '}');
+	}
+	json_close(json, ']');
+	if (!page->limits.is_known)
+		return;
+	json_open(json, "outages", '{');
+	json_number(json, "outage_ms", page->limits.outage_ms);
+	json_number(json, "pause_ms", page->limits.pause_ms);
+	json_number(json, "links", page->limits.link_count);
+	json_bool(json, "survives_network_loss", outages_survives_network(page));
+	json_text(json, "network_loss", outages_network_text(page));
+	json_text(json, "advice", link_advice(page));
+	json_close(json, '}');
+	json_open(json, "not_simulated", '[');
+	for (size_t i = 0; i < sizeof not_simulated / sizeof *not_simulated; i++)
+		json_text(json, NULL, not_simulated[i]);
+	json_close(json, ']');
+}
