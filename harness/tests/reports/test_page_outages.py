@@ -2,6 +2,7 @@
 
 import json
 import re
+from pathlib import Path
 
 import jsonschema
 import pytest
@@ -55,7 +56,7 @@ def test_a_file_of_corosync_2_gets_its_report(program, tmp_path, text, refusals)
     summary = in_short(explore(program, tmp_path, text, *SHALLOW))
     assert "a file of corosync 2" in summary and all(refusal in summary for refusal in refusals)
     report = json.loads(explore(program, tmp_path, text, "--format", "json", *SHALLOW).stdout)
-    jsonschema.Draft202012Validator(json.loads((ROOT / "reports" / "page.schema.json").read_text())).validate(report)
+    jsonschema.Draft202012Validator(json.loads(Path(ROOT, "reports", "page.schema.json").read_text())).validate(report)
     assert report["totem"]["token"] == 1000 and len(report["corosync3_refuses"]) == len(refusals)
     assert explore(program, tmp_path, text.replace("version: 2\n", "version: x\n"), *SHALLOW).returncode == 2
 
