@@ -27,7 +27,7 @@ import tempfile
 import time
 
 from harness import spin
-from harness.bench import large_journal, python_sessions
+from harness.bench import large_journal, python_sessions, release_ratio
 from harness.support import ROOT, make
 
 RELEASE = "build/release"
@@ -40,8 +40,15 @@ steps:
   - partition: [[1, 2], [3]]
     expect: {quorate: {1: true, 3: false}}
 """
+IDLE = """\
+scenario: idle
+cluster: {corosync_conf: knet.conf}
+steps:
+  - start: all
+  - wait: 60s
+"""
 SIZES = [3, 8, 16, 32, 64, 128, 256, 384]
-PARTS = ["changes", "queue", "start_up", "library", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "stacks", "pages", "diagnose"]
+PARTS = ["changes", "queue", "start_up", "library", "sessions", "random_runs", "learning", "engine", "exploration", "programs", "idle_ratio", "stacks", "pages", "diagnose"]
 LONG = ["learning_real"]  # an hour or more: only when it is named
 REAL_RUNS_MOST = 400
 STATES_THAT_TELL_BYTES = 10000  # of fewer the process itself is most
@@ -170,9 +177,10 @@ def conf_of_daemons(transport: str) -> str:
 
 def processor_s(command: list[str], folder: str) -> float | None:
     """User and system time of a command and all that it starts, killed ones too; None where perf cannot tell."""
-    done = subprocess.run(["perf", "stat", "-x,", "-e", "task-clock", *command], cwd=folder, capture_output=True, text=True, check=False)
-    told = re.search(r"^([\d.]+),msec,task-clock", done.stderr, re.M)
-    return float(told[1]) / 1e3 if told else None
+    try:
+        return release_ratio.cpu_seconds(command, folder)
+    except (ValueError, subprocess.CalledProcessError):
+        return None
 
 
 def node_starts(nodes: int) -> str:
@@ -206,11 +214,23 @@ def programs(times: int) -> list[dict]:
             subprocess.run([*command, "--trace-all", "--trace", "trace"], cwd=folder, check=True, capture_output=True)
             with open(f"{folder}/trace", encoding="utf-8") as trace:
                 story_s = json.loads(trace.readlines()[-1])["t"] / 1e9
-            used = processor_s(command, folder) if shutil.which("perf") else None
+            used = processor_s(command, folder)
             seconds = statistics.median(taken)
             rows.append(row(what, f"{seconds:.3g} s for {story_s:.0f} s of virtual time" + (f", CPU {used:.3g} s" if used else ""), asked,
                             [PROGRAM, *command[1:]], seconds))
     return rows
+
+
+def idle_ratio(times: int) -> list[dict]:
+    """A minute of three idle real corosyncs over knet: CPU time as a fraction of that of release da89496a, which is built for this."""
+    arguments = ["run", "--real", "s.yaml"]
+    with tempfile.TemporaryDirectory() as folder:
+        for name, text in (("knet.conf", conf_of_daemons("knet")), ("s.yaml", IDLE)):
+            with open(f"{folder}/{name}", "w", encoding="utf-8") as file:
+                file.write(text)
+        old_s, new_s = release_ratio.compare(os.path.join(ROOT, PROGRAM), arguments, folder, times)
+    return [row(f"3 idle corosyncs, knet, against {release_ratio.BASELINE}", f"{new_s / old_s:.2f} times its CPU time: {new_s:.3g} s and {old_s:.3g} s",
+                "<= 0.5 times", [PROGRAM, *arguments], new_s / old_s)]
 
 
 def stacks(times: int) -> list[dict]:

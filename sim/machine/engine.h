@@ -24,6 +24,8 @@ struct engine_plan {
 	uint64_t seed;  /* of the programs' random numbers */
 	/* Which of n > 1 runnable threads gets the turn; 0 is the next in round-robin order. */
 	uint32_t (*choose_thread)(void *ctx, uint32_t n);
+	/* So many of the next answers of choose_thread() are certain to be 0; there may be more. */
+	uint32_t (*count_default_choices)(void *ctx);
 	void *ctx;
 };
 
@@ -59,8 +61,11 @@ struct engine_ops {
 	void (*set_time)(struct engine *engine, uint64_t now_ns);
 	/* The earliest timeout of any thread; UINT64_MAX: none. */
 	uint64_t (*next_timeout_ns)(const struct engine *engine);
-	/* Fires one timeout that is due. False: none is. */
-	bool (*fire_timeout)(struct engine *engine);
+	/*
+	 * Fires one timeout that is due. False: none is. While threads do nothing but wait, the engine may go on to later
+	 * timeouts before limit_ns, and move the clock to them.
+	 */
+	bool (*fire_timeout)(struct engine *engine, uint64_t limit_ns);
 	/*
 	 * Sleeps briefly, and moves the clock towards until_ns at `speed`. Returns true once the caller may set the clock
 	 * to until_ns. Programs may have become runnable meanwhile, for example by input from a terminal.

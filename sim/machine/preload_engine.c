@@ -296,13 +296,14 @@ static void time_out_task(struct preload_page *page, struct task *task, uint64_t
 	}
 }
 
-static bool fire_timeout(struct engine *engine)
+static bool fire_timeout(struct engine *engine, uint64_t limit_ns)
 {
 	struct preload_engine *preload = preload_of(engine);
 	struct preload_timer *timer = next_timer(preload->page);
 	struct task *task = next_task(&preload->tasks);
 	uint64_t time_ns = now_ns(engine);
 
+	(void)limit_ns;
 	if (timer && timer_expiry_ns(timer) <= time_ns && timer_expiry_ns(timer) <= task_timeout_ns(task))
 		fire_timer(preload, timer);
 	else if (task && task_timeout_ns(task) <= time_ns)

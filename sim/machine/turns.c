@@ -11,6 +11,7 @@
 #include <linux/seccomp.h>
 #include <poll.h>
 #include <pthread.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -32,7 +33,7 @@
 #include "sim/machine/node_namespaces.h"
 #include "sim/machine/stalls.h"
 #include "sim/machine/stopped_processes.h"
-#include "sim/machine/syscalls/shared_state.h"
+#include "sim/machine/syscalls/runnable.h"
 #include "sim/machine/tsc_matching.h"
 
 #define SECOND_NS 1000000000ull
@@ -41,7 +42,6 @@
  * would reprogram the hardware timer twice in every turn.
  */
 #define POLL_FIRST_NS 11000000u
-#define PASSED_OVER_MAX 256u /* then a thread's false alarms no longer delay it */
 #define POLL_MAX_NS 50000000u
 /* A thread is sampled when it has computed this long without a system call, or at once if it has been in a tight loop before. */
 #define SAMPLE_AFTER_CPU_NS (SECOND_NS / 10)
@@ -67,11 +67,6 @@ struct turns {
 	void (*collect_packets)(void *ctx); /* NULL: there is no network */
 	void (*serve_call)(void *ctx);
 	void *network;
-	uint32_t next_slot; /* where the round-robin search starts */
-	struct {
-		uint32_t false_alarms;      /* consecutive turns without a system call */
-		uint32_t times_passed_over; /* while runnable, since its last turn */
-	} history[SHARED_THREADS];
 	bool has_preempted; /* a thread that lost its turn may still be computing */
 	struct cpu_pinning pinning;
 	uint64_t paced_ns, paced_real_ns; /* pace() has reached this virtual time, which was due at this real time */
@@ -302,7 +297,7 @@ static void send_signal(struct engine *engine, pid_t pid, int number)
 			continue;
 		thread->must_recheck = 1;
 		if (number == SIGKILL)
-			atomic_store(&thread->state, THREAD_PROCESS_EXITING);
+			mark_killed(shared, thread);
 	}
 }
 
@@ -341,12 +336,7 @@ static uint64_t now_ns(const struct engine *engine)
 
 static void set_time(struct engine *engine, uint64_t time_ns)
 {
-	struct shared *shared = turns_of(engine)->shared;
-
-	if (time_ns <= now_ns(engine))
-		return;
-	atomic_store(&shared->now_ns, time_ns);
-	shared->calls = 0;
+	move_clock(turns_of(engine)->shared, time_ns);
 }
 
 struct process_spin turns_process_spin(const struct engine *engine, pid_t pid)
@@ -365,24 +355,9 @@ struct process_spin turns_process_spin(const struct engine *engine, pid_t pid)
 	return longest;
 }
 
-static uint64_t earliest_timeout_ns(const struct shared *shared, const struct shared_thread *except)
-{
-	uint64_t earliest = SHARED_NEVER;
-
-	for (uint32_t i = 0; i < shared->slots_used; i++) {
-		const struct shared_thread *thread = &shared->threads[i];
-
-		if (thread != except && atomic_load(&thread->state) == THREAD_BLOCKED && !thread->is_paused &&
-		    !is_stopped(thread) && thread->until_ns < earliest &&
-		    !power_is_frozen(&shared->power, thread->node))
-			earliest = thread->until_ns;
-	}
-	return earliest;
-}
-
 static uint64_t next_timeout_ns(const struct engine *engine)
 {
-	return earliest_timeout_ns(turns_of(engine)->shared, NULL);
+	return earliest_timeout_ns(turns_of(engine)->shared);
 }
 
 static struct timespec to_timespec(uint64_t ns)
@@ -461,7 +436,7 @@ static void end_turn(struct turns *turns, struct shared_thread *thread)
 		finish_thread_exit(shared, thread);
 	if (shared->has_stops) {
 		stops_await(shared);
-		turns->next_slot = (uint32_t)(thread - shared->threads); /* it yielded only to send a signal */
+		shared->next_slot = (uint32_t)(thread - shared->threads); /* it yielded only to send a signal */
 	}
 	if (!thread->host_pid && atomic_load(&thread->state) == THREAD_BLOCKED)
 		(void)host_pid_of(shared, thread); /* for signals from votesim */
@@ -480,12 +455,11 @@ static void serve_network_call(struct turns *turns)
 }
 
 /* False: the thread has used up its CPU time and still runs, or votesim was interrupted. */
-static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thread)
+static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thread, uint64_t poll_ns)
 {
 	struct shared *shared = turns->shared;
 	bool is_paced = turns->plan.time == TIME_MODE_PACED;
-	uint64_t poll_ns = thread->has_tight_loop ? SAMPLE_PERIOD_NS : POLL_FIRST_NS, limit_ns = 0, calls = 0,
-		 last_call_ns = 0;
+	uint64_t limit_ns = 0, calls = 0, last_call_ns = 0;
 	struct stall_watch watch = {0};
 
 	for (;;) {
@@ -531,91 +505,85 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 	}
 }
 
-static bool is_runnable(const struct shared *shared, const struct shared_thread *thread)
-{
-	uint32_t state = atomic_load(&thread->state);
-
-	if (thread->is_paused || is_stopped(thread) ||
-	    (shared->power.is_used &&
-	     (shared->power.nodes[thread->node].request || shared->power.nodes[thread->node].is_frozen)))
-		return false;
-	if (state != THREAD_BLOCKED)
-		return state == THREAD_NEW;
-	return thread->until_ns <= atomic_load(&shared->now_ns) || thread->must_recheck || thread->may_have_input ||
-	       ((thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX) && thread->is_woken) ||
-	       ((thread->kind == WAIT_ANYTHING || thread->kind == WAIT_INPUT || thread->kind == WAIT_PIPE ||
-		 shared->usage[thread->node].uses_sigio) &&
-		thread->seen_wakeups != wakeups_for(shared, thread));
-}
-
-/*
- * Most wake-ups are false alarms: the thread rechecks its wait, and blocks again. The more of these it has had in a row,
- * the later it runs, so that an idle daemon rechecks once for a whole shell script instead of once for each command.
- */
-static uint32_t rank_of(const struct turns *turns, uint32_t slot)
-{
-	const struct shared_thread *thread = &turns->shared->threads[slot];
-
-	if (atomic_load(&thread->state) != THREAD_BLOCKED ||
-	    thread->until_ns <= atomic_load(&turns->shared->now_ns) || thread->is_woken ||
-	    turns->history[slot].times_passed_over >= PASSED_OVER_MAX)
-		return 0;
-	return turns->history[slot].false_alarms;
-}
-
 /* NULL: all threads are blocked. */
 static struct shared_thread *pick_thread(struct turns *turns)
 {
 	struct shared *shared = turns->shared;
-	uint32_t slots = shared->slots_used, count = 0, first = 0, first_rank = UINT32_MAX, slot;
-	uint16_t runnable[SHARED_THREADS];
+	struct runnable_threads runnable = find_runnable(shared);
+	uint32_t choice = 0;
 
-	for (uint32_t i = 0; i < slots; i++) {
-		slot = turns->next_slot + i < slots ? turns->next_slot + i : turns->next_slot + i - slots;
-		if (!is_runnable(shared, &shared->threads[slot]))
-			continue;
-		if (first_rank && rank_of(turns, slot) < first_rank) {
-			first_rank = rank_of(turns, slot);
-			first = count;
-		}
-		turns->history[slot].times_passed_over++;
-		runnable[count++] = (uint16_t)slot;
-	}
-	if (!count)
+	if (!runnable.count)
 		return NULL;
-	slot = runnable[count > 1 ? (first + turns->plan.choose_thread(turns->plan.ctx, count)) % count : 0];
-	turns->history[slot].times_passed_over = 0;
-	turns->next_slot = slot + 1;
-	return &shared->threads[slot];
+	if (runnable.count > 1) {
+		shared->handoff.default_choices -= shared->handoff.default_choices > 0;
+		choice = turns->plan.choose_thread(turns->plan.ctx, runnable.count);
+	}
+	return runnable_thread(shared, (runnable.first + choice) % runnable.count);
 }
 
-static void count_false_alarm(struct turns *turns, const struct shared_thread *thread, bool made_calls)
+static void grant_turn(struct shared_thread *thread)
 {
-	uint32_t *count = &turns->history[thread - turns->shared->threads].false_alarms;
-
-	*count = made_calls ? 0 : *count + 1;
+	atomic_store(&thread->has_turn, 1);
+	(void)syscall(SYS_futex, &thread->has_turn, FUTEX_WAKE, 1, NULL, NULL, 0);
 }
 
-/* False: all threads are blocked. */
-static bool run_one_turn(struct engine *engine)
+static void forbid_handoffs(struct shared *shared)
+{
+	uint32_t expected = HANDOFF_ALLOWED;
+
+	while (!atomic_compare_exchange_strong(&shared->handoff.state, &expected, HANDOFF_FORBIDDEN)) {
+		pid_t pid = (pid_t)shared->threads[shared->running_slot].host_pid;
+
+		expected =
+			engine_is_interrupted() || (pid && has_exited(pid)) ? HANDOFF_IN_PROGRESS : HANDOFF_ALLOWED;
+		sched_yield();
+	}
+}
+
+/* Lets threads pass the turn on (see syscalls/handoff.h) until one needs the scheduler. False on timeout. */
+static bool run_with_handoffs(struct turns *turns, struct shared_thread *first)
+{
+	struct shared *shared = turns->shared;
+	uint32_t doorbell = atomic_load(&shared->doorbell), choices;
+	bool has_rung;
+
+	if (!shared->handoff.default_choices)
+		shared->handoff.default_choices = turns->plan.count_default_choices(turns->plan.ctx);
+	choices = shared->handoff.default_choices;
+	atomic_store(&shared->handoff.state, HANDOFF_ALLOWED);
+	grant_turn(first);
+	pinning_before_sleep(&turns->pinning);
+	has_rung = wait_for_doorbell(shared, doorbell, POLL_FIRST_NS);
+	forbid_handoffs(shared);
+	for (; choices > shared->handoff.default_choices; choices--)
+		(void)turns->plan.choose_thread(turns->plan.ctx, 2); /* choices are numbered */
+	return has_rung;
+}
+
+/* Runs one turn or more. Threads may move the clock to times before limit_ns. False: all threads are blocked. */
+static bool run_turns(struct engine *engine, uint64_t limit_ns)
 {
 	struct turns *turns = turns_of(engine);
+	struct shared *shared = turns->shared;
 	struct shared_thread *thread = pick_thread(turns);
-	uint64_t calls = turns->shared->calls;
-	bool has_ended;
+	bool has_ended, is_slow;
 
 	if (!thread)
 		return false;
-	turns->shared->next_ns = earliest_timeout_ns(turns->shared, thread);
-	thread->must_recheck = thread->may_have_input = 0;
 	tsc_match_programs();
-	atomic_store(&thread->state, THREAD_RUNNING);
-	atomic_store(&thread->has_turn, 1);
-	(void)syscall(SYS_futex, &thread->has_turn, FUTEX_WAKE, 1, NULL, NULL, 0);
-	pinning_before_sleep(&turns->pinning);
-	has_ended = wait_for_end_of_turn(turns, thread);
+	prepare_turn(shared, thread);
+	shared->handoff.clock_limit_ns = limit_ns;
+	if (turns->plan.time == TIME_MODE_STILL && !turns->has_preempted && !thread->has_tight_loop) {
+		is_slow = !run_with_handoffs(turns, thread);
+		thread = &shared->threads[shared->running_slot];
+	} else {
+		is_slow = thread->has_tight_loop;
+		grant_turn(thread);
+		pinning_before_sleep(&turns->pinning);
+	}
+	has_ended = wait_for_end_of_turn(turns, thread, is_slow ? SAMPLE_PERIOD_NS : POLL_FIRST_NS);
 	pinning_after_sleep(&turns->pinning);
-	count_false_alarm(turns, thread, turns->shared->calls != calls);
+	count_false_alarm(shared, thread);
 	if (has_ended)
 		return true;
 	pinning_stop(&turns->pinning);
@@ -672,6 +640,7 @@ static void after_turn(struct turns *turns)
 {
 	struct shared *shared = turns->shared;
 
+	shared->has_killed = 0;
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (atomic_load(&shared->threads[i].state) == THREAD_PROCESS_EXITING)
 			finish_process_exit(shared, &shared->threads[i]);
@@ -685,7 +654,7 @@ static bool run_until_idle(struct engine *engine)
 
 	do
 		after_turn(turns); /* the first time, for the turn that fire_timeout gave */
-	while (!engine_is_interrupted() && run_one_turn(engine));
+	while (!engine_is_interrupted() && run_turns(engine, 0));
 	if (engine_is_interrupted())
 		return true;
 	turns->has_preempted = turns->has_preempted && any_preempted_still_runs(turns->shared);
@@ -736,11 +705,22 @@ static void set_helper(struct engine *engine, pid_t pid, bool is_helper)
 	(void)engine, (void)pid, (void)is_helper;
 }
 
+/*
+ * Under SCHED_BATCH, which programs inherit, a thread that is woken does not preempt its waker. That saves two context
+ * switches, since the waker is about to sleep.
+ */
+static void change_policy(int from, int to)
+{
+	if (sched_getscheduler(0) == from)
+		(void)sched_setscheduler(0, to, &(struct sched_param){0});
+}
+
 static void close_engine(struct engine *engine)
 {
 	struct turns *turns = turns_of(engine);
 
 	pinning_stop(&turns->pinning);
+	change_policy(SCHED_BATCH, SCHED_OTHER);
 	tsc_stop_matching();
 	munmap(turns->shared, sizeof *turns->shared);
 	free(turns);
@@ -760,7 +740,7 @@ static const struct engine_ops turns_ops = {
 	.now_ns = now_ns,
 	.set_time = set_time,
 	.next_timeout_ns = next_timeout_ns,
-	.fire_timeout = run_one_turn,
+	.fire_timeout = run_turns,
 	.pace = pace,
 	.describe_blocked = describe_blocked,
 	.run_until_idle = run_until_idle,
@@ -804,6 +784,7 @@ struct engine *turns_open(const struct engine_plan *plan)
 	turns->plan = *plan;
 	turns->shared = shared;
 	turns->paced_real_ns = engine_real_ns();
+	change_policy(SCHED_OTHER, SCHED_BATCH);
 	pinning_start(&turns->pinning, &shared->cpu);
 	return &turns->engine;
 }

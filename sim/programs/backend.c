@@ -329,6 +329,13 @@ static uint32_t choose_thread(void *ctx, uint32_t n)
 	return choose(ctx, n, CHOOSE_PROGRAM);
 }
 
+static uint32_t count_default_choices(void *ctx)
+{
+	const struct backend *backend = ctx;
+
+	return choice_count_defaults(backend->plan.choice, backend->streams, CHOOSE_PROGRAM);
+}
+
 static struct network_way path_between(void *ctx, uint32_t from, uint32_t to)
 {
 	const struct backend *backend = ctx;
@@ -354,6 +361,7 @@ static bool open_engine(struct backend *backend, char *why, size_t why_size)
 					 .speed = backend->plan.speed,
 					 .seed = backend->plan.seed,
 					 .choose_thread = choose_thread,
+					 .count_default_choices = count_default_choices,
 					 .ctx = backend};
 	struct engine *engine = engine_open(&plan, why, why_size);
 

@@ -108,8 +108,8 @@ static bool deliver_outputs(struct backend *backend)
 	return true;
 }
 
-/* Handles one packet or timeout that is due. False: none is. */
-static bool fire_due_event(struct backend *backend)
+/* Handles one packet or timeout that is due. False: none is. limit_ns: see engine_ops.fire_timeout. */
+static bool fire_due_event(struct backend *backend, uint64_t limit_ns)
 {
 	uint64_t now_ns = engine_now_ns(backend->engine);
 
@@ -119,7 +119,7 @@ static bool fire_due_event(struct backend *backend)
 	if (backend->network && network_deliver(backend->network))
 		return true;
 	if (!backend->kill_ns || backend->kill_ns > now_ns)
-		return backend->engine->ops->fire_timeout(backend->engine);
+		return backend->engine->ops->fire_timeout(backend->engine, limit_ns);
 	backend->kill_ns = 0;
 	backend_signal_programs(backend, SIGKILL);
 	return true;
@@ -131,10 +131,10 @@ static bool fire_due_event(struct backend *backend)
  * world's next event (UINT64_MAX: it has none).
  */
 
-static uint64_t next_event_ns(const struct backend *backend)
+/* Of all but the threads' timeouts. */
+static uint64_t next_outside_event_ns(const struct backend *backend)
 {
-	uint64_t next_ns = earlier(backend->engine->ops->next_timeout_ns(backend->engine),
-				   self_reset_next_ns(backend->engine->power));
+	uint64_t next_ns = self_reset_next_ns(backend->engine->power);
 
 	if (backend->kill_ns)
 		next_ns = earlier(next_ns, backend->kill_ns);
@@ -144,6 +144,11 @@ static uint64_t next_event_ns(const struct backend *backend)
 		if (backend->layers[i]->next_ns)
 			next_ns = earlier(next_ns, backend->layers[i]->next_ns(backend));
 	return next_ns;
+}
+
+static uint64_t next_event_ns(const struct backend *backend)
+{
+	return earlier(backend->engine->ops->next_timeout_ns(backend->engine), next_outside_event_ns(backend));
 }
 
 /* No event is left anywhere. True: a program is still blocked, and that has now been reported. */
@@ -181,7 +186,7 @@ static bool advance_idle(struct backend *backend, uint64_t until_ns)
 	backend->engine->ops->set_time(backend->engine, next_ns);
 	if (event_ns > until_ns)
 		return false;
-	fire_due_event(backend);
+	fire_due_event(backend, earlier(next_outside_event_ns(backend), until_ns));
 	return true;
 }
 
@@ -217,7 +222,7 @@ static bool advance_past_runaway(struct backend *backend, uint64_t until_ns)
 	backend->engine->ops->set_time(backend->engine, next_ns);
 	if (next_ns == until_ns)
 		return false;
-	while (fire_due_event(backend))
+	while (fire_due_event(backend, 0))
 		;
 	return true;
 }
@@ -244,7 +249,7 @@ static bool advance_running(struct backend *backend, uint64_t until_ns)
 
 	while (deliver_outputs(backend))
 		;
-	if (collect(backend) || fire_due_event(backend))
+	if (collect(backend) || fire_due_event(backend, 0))
 		return true;
 	if (engine_now_ns(engine) >= until_ns)
 		return false;

@@ -129,6 +129,20 @@ bool choice_draws_chance(struct choice choice)
 	       choice.choose == choose_from_marks;
 }
 
+uint32_t choice_count_defaults(struct choice choice, const uint64_t *streams, enum choice_kind what)
+{
+	const uint32_t lookahead = 256;
+	uint64_t copy[CHOOSE_KIND_COUNT];
+	uint32_t count = 0;
+
+	if (!choice_draws_chance(choice)) /* it has state outside of the streams */
+		return 0;
+	memcpy(copy, streams, sizeof copy);
+	while (count < lookahead && choice.choose(choice.ctx, copy, UINT32_MAX, what) == 0)
+		count++;
+	return count;
+}
+
 static uint32_t choose_recorded(void *ctx, uint64_t *streams, uint32_t n, enum choice_kind what)
 {
 	struct choice_recorder *recorder = ctx;

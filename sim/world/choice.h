@@ -22,6 +22,9 @@ struct choice {
 /* Does it draw packets' jitter and loss by rng_below() from their streams, so that it need not be asked for these? */
 bool choice_draws_chance(struct choice choice);
 
+/* So many of the next choices of this kind are 0, whatever their n; there may be more. Not for jitter and loss. */
+uint32_t choice_count_defaults(struct choice choice, const uint64_t *streams, enum choice_kind what);
+
 /* Everything falls to the lowest; packets' jitter and loss are still drawn. */
 extern const struct choice choice_plain;
 /* The same, but the messages of every ring go round it, as those of real daemons do. A scenario

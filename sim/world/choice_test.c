@@ -56,6 +56,22 @@ static void below_is_below_and_even(void **state)
 	assert_int_equal(rng_below(&at, 1), 0);
 }
 
+static void default_choices_are_counted_without_drawing(void **state)
+{
+	struct choice_recorder recorder = {.source = choice_plain};
+	uint64_t streams[CHOOSE_KIND_COUNT];
+
+	(void)state;
+	start(streams, 3);
+	for (uint32_t round = 0; round < 20; round++) {
+		for (uint32_t left = choice_count_defaults(choice_seeded, streams, CHOOSE_PROGRAM); left; left--)
+			assert_int_equal(ask(choice_seeded, streams, 1000, CHOOSE_PROGRAM), 0);
+		assert_int_not_equal(ask(choice_seeded, streams, UINT32_MAX, CHOOSE_PROGRAM), 0);
+	}
+	assert_int_equal(choice_count_defaults(choice_recorded(&recorder), streams, CHOOSE_PROGRAM), 0);
+	assert_int_equal(recorder.asked[CHOOSE_PROGRAM], 0);
+}
+
 static void plain_is_the_lowest(void **state)
 {
 	uint64_t streams[CHOOSE_KIND_COUNT], before[CHOOSE_KIND_COUNT];
@@ -234,6 +250,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(the_generator_is_splitmix64),
 		cmocka_unit_test(below_is_below_and_even),
+		cmocka_unit_test(default_choices_are_counted_without_drawing),
 		cmocka_unit_test(plain_is_the_lowest),
 		cmocka_unit_test(plain_draws_what_packets_do),
 		cmocka_unit_test(a_stream_is_not_shifted_by_others),

@@ -20,6 +20,7 @@
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
+#include "sim/machine/syscalls/handoff.h"
 #include "sim/machine/syscalls/hardware.h"
 #include "sim/machine/syscalls/lazy_zero.h"
 #include "sim/machine/syscalls/refusals.h"
@@ -88,6 +89,7 @@ __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *conte
 	thread_data()->blocked = *mask;
 	my_slot()->call = (uint32_t)registers[REG_RAX];
 	my_slot()->call_argument = (uint32_t)args[0];
+	thread_data()->futex_operation = (uint32_t)args[1];
 	my_slot()->ports = ALL_PORTS;
 	if (my_slot()->is_preempted) { /* other threads have run meanwhile */
 		my_slot()->is_preempted = 0;
@@ -96,6 +98,7 @@ __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *conte
 	spin_count_call();
 	charge_cpu_time(CALL_CPU_NS, CALL_CPU_NS);
 	registers[REG_RAX] = dispatch_syscall(context, (int)registers[REG_RAX], args);
+	handoff_note_call();
 	if (my_slot()->may_stop) { /* stop now; the kernel would stop the process while it holds the turn */
 		my_slot()->may_stop = 0;
 		(void)pending_signal();

@@ -186,7 +186,7 @@ static bool put_stat_field(struct proc_text *text, unsigned index, const char *i
 		[10] = "0",  [11] = "0", [12] = "0",           [13] = "0",
 		[18] = "20", [19] = "0", [23] = VIRTUAL_BYTES, [24] = RESIDENT_PAGES,
 		[29] = "0",  [30] = "0", [32] = "0",           [35] = "0",
-		[39] = "0",  [42] = "0",
+		[39] = "0",  [41] = "0", [42] = "0",
 	};
 	const char state = state_of(text, *in_kernel);
 

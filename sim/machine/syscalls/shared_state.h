@@ -85,14 +85,16 @@ struct shared_thread {
 	uint32_t spin;                         /* enum spin_kind */
 	uint32_t seen_wakeups;                 /* the node's wake-up count when the thread last checked */
 	uint32_t must_recheck;                 /* woken individually */
-	uint32_t may_have_input; /* woken by I/O of its process or a peer, which may be for another thread */
-	uint32_t epoll;          /* 1 + the epoll instance that it waits on; 0: none */
-	uint32_t is_preempted;   /* it computed for too long, and lost its turn */
-	uint32_t is_paused;      /* by a step of the scenario */
-	_Atomic uint32_t stop;   /* enum thread_stop */
-	uint32_t was_stopped;    /* during the current wait */
-	uint32_t may_stop;       /* a stop signal may be pending */
-	uint32_t is_spawned;     /* a posix_spawn() child before its exec() */
+	uint32_t may_have_input;    /* woken by I/O of its process or a peer, which may be for another thread */
+	uint32_t epoll;             /* 1 + the epoll instance that it waits on; 0: none */
+	uint32_t false_alarms;      /* consecutive turns without a system call */
+	uint32_t times_passed_over; /* while runnable, since its last turn */
+	uint32_t is_preempted;      /* it computed for too long, and lost its turn */
+	uint32_t is_paused;         /* by a step of the scenario */
+	_Atomic uint32_t stop;      /* enum thread_stop */
+	uint32_t was_stopped;       /* during the current wait */
+	uint32_t may_stop;          /* a stop signal may be pending */
+	uint32_t is_spawned;        /* a posix_spawn() child before its exec() */
 	uint32_t is_woken, futex_bits;
 	uint32_t futex_count, futex_index; /* how many futexes it waits for, and which one woke it */
 	uint32_t blocks_sigsys;            /* as the program sees it */
@@ -167,12 +169,24 @@ struct shared_refusal { /* see refusals.h */
 	char program[16], call[64], reason[160];
 };
 
+enum handoff_state { HANDOFF_FORBIDDEN, HANDOFF_ALLOWED, HANDOFF_IN_PROGRESS };
+
+struct shared_handoff {           /* see handoff.h */
+	_Atomic uint32_t state;   /* enum handoff_state */
+	uint32_t default_choices; /* so many more choices among threads are known to be 0 */
+	uint64_t clock_limit_ns;  /* threads may move the clock to earlier times */
+};
+
 struct shared {
 	_Atomic uint32_t doorbell;         /* a futex: incremented when a turn ends */
 	_Atomic uint32_t scheduler_sleeps; /* on the doorbell */
 	_Atomic uint64_t now_ns;
-	_Atomic uint32_t cpu; /* 1 + the CPU that all threads are pinned to; 0: not pinned */
-	uint64_t next_ns;     /* the earliest deadline of the threads that do not have the turn */
+	_Atomic uint32_t cpu;  /* 1 + the CPU that all threads are pinned to; 0: not pinned */
+	uint64_t next_ns;      /* the earliest deadline of the threads that do not have the turn */
+	uint32_t running_slot; /* of the thread that last got the turn */
+	uint32_t next_slot;    /* where the round-robin search starts */
+	uint32_t has_killed;   /* a thread other than the running one may be in THREAD_PROCESS_EXITING */
+	struct shared_handoff handoff;
 	uint64_t seed;
 	uint64_t real_start_ns; /* files with later timestamps were changed during the run */
 	uint32_t slots_used;    /* slots from this index on were never used */
@@ -184,7 +198,8 @@ struct shared {
 	} power_files;
 	struct power_state power;
 	uint64_t futex_orders;
-	uint64_t calls;                        /* system calls since votesim last advanced the clock */
+	uint64_t calls; /* system calls since votesim last advanced the clock */
+	uint64_t calls_before_turn;
 	uint32_t random_streams;               /* handed out so far, one per process */
 	uint32_t wakeups[SHARED_NODES];        /* counts events that may unblock a thread of the node */
 	uint32_t pipe_wakeups[SHARED_NODES];   /* those that may unblock a pipe's reader */
@@ -217,6 +232,12 @@ struct shared {
 	struct shared_network network;
 	uint64_t futex_vectors[SHARED_THREADS][SHARED_FUTEX_VECTOR]; /* by slot: the keys of futex_waitv() */
 };
+
+static inline void mark_killed(struct shared *shared, struct shared_thread *thread)
+{
+	atomic_store(&thread->state, THREAD_PROCESS_EXITING);
+	shared->has_killed = 1;
+}
 
 /* Where a process's record belongs. A later one may have replaced it. */
 static inline struct shared_exit *exit_record(struct shared *shared, uint32_t node, uint32_t pid)

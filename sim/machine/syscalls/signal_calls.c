@@ -153,7 +153,7 @@ SYSCALL_HANDLER(sys_signalfd)
 static void expect_exit(struct shared_thread *thread)
 {
 	if (thread->pid != my_slot()->pid && K(kill, thread->pid, 0) == 0)
-		atomic_store(&thread->state, THREAD_PROCESS_EXITING);
+		mark_killed(shared, thread);
 }
 
 static void mark_may_stop(struct shared_thread *thread)

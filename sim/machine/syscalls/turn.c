@@ -6,6 +6,7 @@
 
 #include "sim/machine/syscalls/futex_queue.h"
 #include "sim/machine/syscalls/handlers.h"
+#include "sim/machine/syscalls/handoff.h"
 #include "sim/machine/syscalls/timers.h"
 #include "sim/machine/syscalls/wakeups.h"
 
@@ -175,7 +176,8 @@ void yield_turn(uint64_t until_ns, enum wait_kind kind, const char *reason)
 	thread->blocked = thread_data()->blocked;
 	text_append(thread->wait_reason, thread->wait_reason + sizeof thread->wait_reason, reason);
 	cancel_needless_wakeups();
-	end_turn(THREAD_BLOCKED);
+	if (!handoff_turn())
+		end_turn(THREAD_BLOCKED);
 	acquire_turn();
 	thread->epoll = 0;
 }

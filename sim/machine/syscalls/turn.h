@@ -37,7 +37,8 @@ struct thread_data { /* thread-local, at %gs: libc uses %fs, and may be absent *
 	uint32_t calls_since_poll, unpaid_calls;
 	uint64_t last_call_ns;
 	uint32_t last_wait_timed_out;
-	uint32_t cpu_reads; /* consecutive reads of CPU time; the following are of the last one */
+	uint32_t futex_operation; /* if its latest call is futex() */
+	uint32_t cpu_reads;       /* consecutive reads of CPU time; the following are of the last one */
 	uint64_t cpu_read_ns, cpu_read_system_ns;
 	struct loop_samples samples;
 	uint32_t rounds_down; /* it busy-polled after a timeout: see epoll_deadline_ns() */
