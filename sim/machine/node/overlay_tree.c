@@ -70,6 +70,8 @@ bool tree_make_directories(const char *path, mode_t mode)
 		errno = ENAMETOOLONG;
 		return false;
 	}
+	if (mkdir(path, mode) == 0 || errno == EEXIST) /* its parent usually exists */
+		return true;
 	for (char *slash = strchr(prefix + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
 		*slash = '\0';
 		if (mkdir(prefix, mode) != 0 && errno != EEXIST)
