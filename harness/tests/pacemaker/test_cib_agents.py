@@ -300,6 +300,15 @@ def test_a_cleanup_failure_lasts_until_the_next_probe(node):
     assert [node.act("monitor"), node.act("start"), node.act("monitor", **regular)] == [7, 0, 0]
 
 
+@pytest.mark.parametrize("reply, status", [("""echo 'value="INFINITY"'""", 1), ("""echo 'value=""'""", 0), ("exit 105", 0), ("exit 102", 1)])
+def test_a_cleanup_failure_also_ends_with_its_fail_count(node, reply, status):
+    with open(f"{node.directory}/bin/attrd_updater", "a", encoding="utf-8") as file:
+        file.write(reply + "\n")
+    assert node.run("usr/sbin/votesim-agent", "fail", "db", "start", "cleanup").returncode == 0
+    assert [node.act("start"), node.act("start")] == [1, status]
+    assert node.pop_lines("attributes") == ["-Q -n fail-count-db#start_0"]
+
+
 def test_a_reboot_ends_a_hang(node):
     assert node.act("start") == 0
     assert node.run("usr/sbin/votesim-agent", "fail", "db", "stop", "999").returncode == 0

@@ -151,14 +151,24 @@ static char state_of(const struct proc_text *text, char in_kernel)
 	return (thread->kind == WAIT_FUTEX || thread->kind == WAIT_SHARED_FUTEX) && thread->is_woken ? 'R' : 'S';
 }
 
-/* Many wake-ups are needless, and only the woken thread can tell. So it runs before its state is shown. */
+static bool will_recheck(const struct shared_thread *thread)
+{
+	return atomic_load(&thread->state) == THREAD_BLOCKED &&
+	       (thread->must_recheck || thread->may_have_input ||
+		((waits_for_input(thread) || thread->kind == WAIT_PIPE) &&
+		 thread->seen_wakeups != wakeups_for(shared, thread)));
+}
+
+/*
+ * Many wake-ups are needless, and only the woken thread can tell. So it runs before its state is shown. The caller may
+ * have been woken too, and get the turn first.
+ */
 static void let_woken_thread_run(const struct shared_thread *thread)
 {
-	if (thread && atomic_load(&thread->state) == THREAD_BLOCKED && !thread_data()->spawned &&
-	    (thread->must_recheck || thread->may_have_input ||
-	     ((waits_for_input(thread) || thread->kind == WAIT_PIPE) &&
-	      thread->seen_wakeups != wakeups_for(shared, thread))))
-		yield_turn(after_ns(1), WAIT_TIME, "for its turn");
+	const uint64_t until_ns = after_ns(1);
+
+	while (thread && !thread_data()->spawned && will_recheck(thread) && now_ns() < until_ns)
+		yield_turn(until_ns, WAIT_TIME, "for its turn");
 }
 
 static uint64_t start_ticks(const struct shared_thread *thread)

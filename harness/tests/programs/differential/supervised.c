@@ -75,6 +75,16 @@ CASE(a_process_that_has_spun_can_sleep)
 	SHOW(reap(child));
 }
 
+CASE(the_scheduling_policy_is_the_default)
+{
+	uint32_t attributes[14] = {0};
+
+	SHOW(sched_getscheduler(0));
+	SHOW(sched_getscheduler(-1));
+	SHOW(RAW(sched_getattr, 0, attributes, sizeof attributes, 0));
+	SHOW(attributes[1]);
+}
+
 CASE(a_woken_process_sleeps_again_only_after_it_has_run)
 {
 	volatile int *rounds = shared_page();
