@@ -22,6 +22,7 @@ LIMIT_S = 300
 DEVICES = {"ffsplit": "model: net, timeout: 2000, sync_timeout: 6000, net: {algorithm: ffsplit}",
            "lms": "model: net, timeout: 2000, sync_timeout: 6000, net: {algorithm: lms}"}
 MOVED = "reload: {nodes: [{nodeid: 1, quorum_votes: 2}, {nodeid: 2, quorum_votes: 0}, 3]}"
+FIXED = "reload: {quorum: {expected_votes: 7, device: {DEVICE, votes: VOTES}}}"
 # DEVICE stands for the device's settings, and VOTES for its usual votes.
 CHANGES = {
     "nothing changes": ["reload: {nodes: 3}"],
@@ -38,7 +39,13 @@ CHANGES = {
     "a node that is down gains a vote": ["crash: 3", "reload: {nodes: [1, 2, {nodeid: 3, quorum_votes: 2}]}"],
     "setvotes raises a node's votes": ["setvotes: {node: 1, client: a, of: 1, votes: 2}"],
     "setvotes takes a node's vote": ["setvotes: {node: 1, client: a, of: 2, votes: 0}"],
-    "expected_votes is raised": ["reload: {quorum: {expected_votes: 6, device: {DEVICE, votes: VOTES}}}"],
+    "expected_votes is raised": [FIXED],
+    "expected_votes is fixed, and a node gains a vote": [FIXED, "reload: {nodes: [{nodeid: 1, quorum_votes: 2}, 2, 3]}"],
+    "expected_votes is fixed, and a vote moves": [FIXED, MOVED],
+    "expected_votes is fixed, a vote moves, and the nodelist is reordered": [FIXED, MOVED, MOVED.replace("[{", "[3, {").replace(", 3]", "]")],
+    "expected_votes is fixed, a vote moves, and the nodelist grows": [FIXED, MOVED, MOVED.replace("3]", "3, 4]")],
+    "a vote moves among the nodes of a partition": ["partition: [[1], [2, 3]]", MOVED],
+    "a vote moves at the only node that is up": ["crash: [2, 3]", "start: 2", "stop: 2", MOVED, "start: 2"],
     "the device gains votes": ["reload: {quorum: {device: {DEVICE, votes: 3}}}"],
     "the nodelist is reordered": ["reload: {nodes: [3, 1, 2]}"],
     "the nodelist is reordered after a vote moved": [MOVED, "reload: {nodes: [3, {nodeid: 1, quorum_votes: 2}, {nodeid: 2, quorum_votes: 0}]}"],

@@ -75,3 +75,17 @@ steps:
   - start: all
   - reload: {nodes: 3}
     expect: {info: {1: {total_votes: 4}, 2: {total_votes: 4}, 3: {total_votes: 4}, 4: {total_votes: 4, flags: [QUORATE]}}}
+---
+scenario: served-reload-changes-votes-unnoticed
+description: corosync-qdevice checks the nodes' votes only when the ids of the nodelist or the expected votes change. With expected_votes fixed, ffsplit keeps running after a node gets a second vote, until a node is added.
+tags: [qdevice, qnetd, reload]
+cluster: {nodes: 3, qnetd: true, quorum: {device: {model: net, votes: 1}}}
+totem: {token: 1000, token_coefficient: 0}
+steps:
+  - start: all
+  - reload: {quorum: {expected_votes: 7, device: {model: net, votes: 1}}}
+  - reload: {nodes: [{nodeid: 1, quorum_votes: 2}, 2, 3]}
+    expect: {info: {1: {total_votes: 5, quorum: 4}}}
+  - reload: {nodes: [{nodeid: 1, quorum_votes: 2}, 2, 3, 4]}
+  - wait: 10s
+    expect: {info: {1: {total_votes: 4, quorum: 4}}}

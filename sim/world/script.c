@@ -86,12 +86,21 @@ static void callers_speak_last(struct world *world, const struct step *step)
 	}
 }
 
+static bool lists_node(const struct vq_config *config, uint32_t nodeid)
+{
+	for (uint32_t i = 0; i < config->node_count; i++)
+		if (config->nodes[i].nodeid == nodeid)
+			return true;
+	return false;
+}
+
+/* corosync-qdevice notices a new nodelist by its ids, not by the nodes' votes. */
 static bool lists_alike(const struct vq_config *one, const struct vq_config *other)
 {
 	if (one->node_count != other->node_count)
 		return false;
 	for (uint32_t i = 0; i < one->node_count; i++)
-		if (one->nodes[i].nodeid != other->nodes[i].nodeid || one->nodes[i].votes != other->nodes[i].votes)
+		if (one->nodes[i].nodeid != other->nodes[i].nodeid && !lists_node(other, one->nodes[i].nodeid))
 			return false;
 	return true;
 }

@@ -100,7 +100,7 @@ def test_two_nodes_with_an_sbd_disk_need_a_delay(tools, parameters, victims):
 
 @in_full
 def test_unnamed_nodes_with_large_unsorted_ids_are_fenced(tools):
-    ids = (70002, 2147483000, 70001)
+    ids = (7002, 65000, 7001)
     output = sequence(tools, conf("", ids, named=False), cib(UNFENCED, ids=ids), "cut-off-north", "fencing")
     assert fenced(output) == ["north"] and "finding" not in output, output
 

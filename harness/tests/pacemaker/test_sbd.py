@@ -24,7 +24,7 @@ def run(program, directory, quorum, step, pacemaker=True):
     (directory / "corosync.conf").write_text(conf(quorum))
     (directory / "cib.xml").write_text(cib({"stonith-enabled": "false"}))
     (directory / "sbd.yaml").write_text(
-        "scenario: sbd\ncluster: {corosync_conf: corosync.conf}\n" + ("pacemaker: {cib: cib.xml, agents: stand-ins}\n" if pacemaker else "") +
+        "scenario: sbd\ncluster: {corosync_conf: corosync.conf}\n" + ("pacemaker: {cib: cib.xml}\n" if pacemaker else "") +
         f"programs:\n  one: {{node: 1, run: {json.dumps(SBD)}}}\n  two: {{node: 2, run: {json.dumps(SBD)}}}\n"
         "steps:\n  - start: {nodes: all, together: true}\n  - run: one\n  - run: two\n  - wait: 10s\n"
         f"  - {{{step}, settle: false}}\n  - {{wait: 15s, settle: false}}\n")

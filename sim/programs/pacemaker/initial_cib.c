@@ -78,17 +78,19 @@ static struct cib_element *read_for_stubs(struct cib_builder *builder)
 	struct cib_node *nodes = take(&builder->reading, scenario->node_count, sizeof *nodes);
 	char buffer[NODE_NAME_SIZE];
 	struct cib cib;
+	uint32_t count = 0;
 
 	if (text)
 		return xml_read(&builder->reading, text, strlen(text));
 	for (uint32_t i = 0; i < scenario->node_count; i++) {
 		const char *name = name_of_node(scenario, i, buffer);
 
-		nodes[i] = (struct cib_node){scenario->nodes[i].nodeid,
-					     take_text(&builder->reading, name, strlen(name))};
+		if (scenario->nodes[i].nodeid != SERVER_NODEID)
+			nodes[count++] = (struct cib_node){scenario->nodes[i].nodeid,
+							   take_text(&builder->reading, name, strlen(name))};
 	}
 	cib_read(&builder->reading, builder->path, &cib);
-	cib_rewrite(&builder->reading, &cib, nodes, scenario->node_count);
+	cib_rewrite(&builder->reading, &cib, nodes, count);
 	return cib.root;
 }
 
