@@ -189,7 +189,7 @@ def misformat(text: str) -> str:
         if text_indent is None:
             if content.startswith("- "):
                 content = "-   " + content[2:]
-            if not any(mark in content for mark in ("#", '"', "description:", "name:")):
+            if not any(mark in content for mark in ("#", '"', "description:", "simulated_only:", "name:")):
                 content = content.replace(": {", ":   { ").replace(", ", "  ,   ")
             text_indent = indent if content.endswith((" |\n", " >\n")) else None
         lines.append(" " * (2 * indent) + content)

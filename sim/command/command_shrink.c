@@ -8,6 +8,7 @@
 #include "sim/command/commands.h"
 #include "sim/command/interrupt.h"
 #include "sim/command/options.h"
+#include "sim/judge/rules.h"
 #include "sim/command/output.h"
 #include "sim/command/program_options.h"
 #include "sim/command/real_corosync.h"
@@ -36,11 +37,10 @@ struct shrink_command {
 
 static int check_rule(const char *id)
 {
-	const char *ids[64], *near;
+	const char *ids[RULE_COUNT], *near;
 
 	if (check_rule_find(id) < check_rule_count)
 		return 0;
-	ALWAYS(check_rule_count <= 64);
 	for (uint32_t i = 0; i < check_rule_count; i++)
 		ids[i] = check_rules[i].id;
 	near = nearest_word(id, ids, check_rule_count);

@@ -103,6 +103,9 @@ def test_the_schema_has_the_reader_s_types(schema, vocabulary):
         for name, word in words.items():
             if word["type"] == "other" or (place, name) in SAID_OTHERWISE:
                 continue
+            if place == "totem" and word["type"] == "text":  # one of a few words
+                assert "enum" in json.dumps(mapping_of(schema, place)["properties"][name]), name
+                continue
             said = mapping_of(schema, place)["properties"][name].get("allOf", [{}])[0].get("$ref", "").rpartition("/")[2]
             kinds = TYPES[word["type"]] + (("boolean", "switch") if (place, name) == ("quorum_callback", "quorate") else ())
             if name == "node" and "client" in words:  # the parser sees one node at a time

@@ -65,7 +65,7 @@ static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, uint
 		width = own > width ? own : width;
 	}
 	for (uint32_t i = first; i < entries.count; i++) {
-		const struct timeline_entry *entry = &entries.list[i];
+		const struct log_timeline_entry *entry = &entries.list[i];
 
 		doc_row(doc_table(section, width, 0, 0), DOC_PLAIN, time_of_event(diagnosis, entry->event),
 			entry->repeats ? diagnosis_text(diagnosis, "%s (repeatedly)", entry->text) : entry->text,

@@ -5,7 +5,7 @@
 #include "sim/record/diagnose/incident.h"
 #include "sim/report/document/document.h"
 
-struct timeline_entry {
+struct log_timeline_entry {
 	const struct log_event *event; /* the first that it stands for */
 	const char *text;
 	uint32_t repeats;
@@ -13,7 +13,7 @@ struct timeline_entry {
 
 struct timeline_entries {
 	uint32_t count;
-	struct timeline_entry *list;
+	struct log_timeline_entry *list;
 };
 
 /* timeline_entries.c: the events in words; what several logs say of the same thing is one entry. */

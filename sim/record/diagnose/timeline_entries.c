@@ -96,7 +96,7 @@ static bool is_flood(enum fact_kind kind)
 			     KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_DEVICE_LOST));
 }
 
-static bool is_in_entry(struct timeline_entry *entry, const struct log_event *event, const char *text)
+static bool is_in_entry(struct log_timeline_entry *entry, const struct log_event *event, const char *text)
 {
 	const struct fact *fact = event->fact, *first = entry->event->fact;
 	int64_t since_ms = event->ms - entry->event->ms;
@@ -127,7 +127,7 @@ struct timeline_entries timeline_entries_of(struct diagnosis *diagnosis)
 			if (is_in_entry(&entries.list[k], &timeline->events[i], text))
 				text = NULL;
 		if (text)
-			entries.list[entries.count++] = (struct timeline_entry){&timeline->events[i], text, 0};
+			entries.list[entries.count++] = (struct log_timeline_entry){&timeline->events[i], text, 0};
 	}
 	return entries;
 }
