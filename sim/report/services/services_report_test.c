@@ -365,8 +365,9 @@ static void stale_data_is_fixable_only_if_writes_were_missed(void **unused)
 	input.run_count = 1;
 	outcome.sequences = &input;
 	analysis_make(&analysis, &outcome);
-	assert_int_equal(analysis.findings[0].problem, PROBLEM_STALE_DATA);
-	assert_false(analysis.findings[0].unavoidable);
+	assert_int_equal(analysis.findings[0].problem, PROBLEM_FENCE_LOOP);
+	assert_int_equal(analysis.findings[1].problem, PROBLEM_STALE_DATA);
+	assert_false(analysis.findings[1].unavoidable);
 	analysis_free(&analysis);
 	power_offs[0].from_ns = S(104); /* just before the other one */
 	power_offs[0].until_ns = S(109);
