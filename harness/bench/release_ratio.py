@@ -19,8 +19,8 @@ def baseline_program() -> str:
     directory = os.path.join(BUILD, "revisions", commit)
     if not os.path.isdir(directory):
         revisions.unpack(commit, directory)
-    subprocess.run(["make", f"-j{os.cpu_count()}", "release"], cwd=directory, capture_output=True, text=True, check=True)
-    return os.path.join(directory, "build/release/votesim")
+    subprocess.run(["make", f"-j{os.cpu_count()}", "all"], cwd=directory, capture_output=True, text=True, check=True)
+    return os.path.join(directory, "votesim")
 
 
 def cpu_seconds(command: list[str], directory: str) -> float:
