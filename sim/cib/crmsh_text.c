@@ -51,12 +51,13 @@ static bool is_statement(struct reading *reading, const char *at, bool *has_reso
 					       "role",       "rsc_defaults",
 					       "rsc_ticket", "tag",
 					       "user",       NULL};
-	const char *keyword = next_word(reading, &at);
+	const char *keyword = next_word(reading, &at), *id;
 
 	if (strcmp(keyword, "primitive") != 0 && strcmp(keyword, "rsc_template") != 0)
 		return text_is_in(keyword, keywords);
 	*has_resource = true;
-	return is_plain_name(next_word(reading, &at)) && is_plain_name(next_word(reading, &at));
+	id = next_word(reading, &at);
+	return is_plain_name(id) && is_plain_name(next_word(reading, &at));
 }
 
 /* A blank line, a comment, or a shell prompt such as "root@alfa:~# crm" or "[root@alfa ~]# ". */

@@ -63,6 +63,7 @@ quorum {
 SOURCES = ("sim/search/outage/outage_advice.c", "sim/report/cluster/guide_pacemaker.c")
 FOR_CIB = {
     "pcs property set no-quorum-policy=stop": "",
+    "pcs property set stonith-action=off": "",
     "pcs property set placement-strategy=default": "",
     "%s%spcs stonith update %s %s'pcmk_delay_base=%s:10s'": "pcs stonith update fence 'pcmk_delay_base=alfa:10s'",
     "%s%spcs stonith update %s %spcmk_delay_base=10s": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=10s",
@@ -74,6 +75,7 @@ FOR_CIB = {
 FOR_CLUSTER = {
     "corosync-cmapctl -s quorum.cancel_wait_for_all u8 1": "",
     "corosync-quorumtool -s": "corosync-quorumtool -s || test $? = 2",  # 2: inquorate
+    "corosync-quorumtool -e 1": "",
     "crm_mon --one-shot --inactive --failcounts": "",
     "crm_resource --cleanup": "",
     "crm_resource --why": "",
@@ -84,6 +86,7 @@ FOR_CLUSTER = {
     "%s%sstonith_admin --confirm %s": "stonith_admin --confirm node2",
 }
 FOR_CONF = {
+    "pcs quorum update wait_for_all=1": "pcs --corosync_conf=corosync.conf quorum update wait_for_all=1",
     "pcs quorum device add model net host=ADDRESS algorithm=ffsplit": "pcs --corosync_conf=corosync.conf quorum device add model net host=10.0.0.9 "
                                                                       "algorithm=ffsplit",
     "pcs qdevice setup model net --enable --start": "pcs qdevice help | grep -F 'setup model <device model> [--enable] [--start]'",  # needs systemd
