@@ -3,17 +3,27 @@
 #include <string.h>
 
 #include "sim/conf/conf.h"
+#include "sim/conf/conf_values.h"
 #include "sim/conf/totem_options.h"
+
+static bool is_same_value(const struct conf_key *key, const struct vq_config *one, const struct vq_config *other)
+{
+	if (conf_is_set(one, key) != conf_is_set(other, key))
+		return false;
+	if (!conf_is_set(one, key))
+		return true;
+	return key->kind == CONF_TEXT ? strcmp(conf_text(key, one), conf_text(key, other)) == 0
+				      : conf_number(key, one) == conf_number(key, other);
+}
 
 static bool is_same_config(const struct vq_config *one, const struct vq_config *other)
 {
-	struct vq_config copy;
-
 	if (one == other || !one || !other)
 		return one == other;
-	memcpy(&copy, one, sizeof copy);
-	copy.nodes = other->nodes;
-	return memcmp(&copy, other, sizeof copy) == 0 &&
+	for (const struct conf_key *key = conf_quorum.first; key < conf_quorum.end; key++)
+		if (!is_same_value(key, one, other))
+			return false;
+	return one->node_count == other->node_count &&
 	       (one->nodes == other->nodes ||
 		memcmp(one->nodes, other->nodes, one->node_count * sizeof *one->nodes) == 0);
 }

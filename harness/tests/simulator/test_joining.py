@@ -4,7 +4,8 @@ import subprocess
 
 import pytest
 
-BOTH = pytest.mark.parametrize("real", [pytest.param([], id="simulated"), pytest.param(["--real"], id="real", marks=[pytest.mark.full, pytest.mark.needs("corosync")])])
+BOTH = pytest.mark.parametrize("real", [pytest.param([], id="simulated"),
+                                        pytest.param(["--real"], id="real", marks=[pytest.mark.full, pytest.mark.needs("corosync")])])
 EXITING = "Received config version (8) is different than my config version (7)! Exiting"
 ALL = "{members: {1: [1, 2, 3], 3: [1, 2, 3]}}"
 
@@ -58,6 +59,12 @@ def test_a_lone_node_exits_when_one_with_a_newer_file_arrives(program, tmp_path,
     assert status == 0 and "node n1 exits" in output and EXITING in output, output
 
 
+@pytest.mark.parametrize("second, exits", [("{wait_for_all: 0}", False), ("{wait_for_all: 1}", True)])
+def test_only_a_reload_that_changes_the_file_raises_its_version(program, tmp_path, second, exits):
+    steps = ["start: all", "reload: {quorum: {wait_for_all: 0}}", f"reload: {{quorum: {second}, on: [1, 2]}}", "restart: 3"]
+    assert ("Exiting" in votesim(program, tmp_path, ["run"], conf("config_version: 7"), steps)[1]) == exits
+
+
 def test_without_a_version_every_node_gets_the_new_file(program, tmp_path):
     assert votesim(program, tmp_path, ["run"], conf(), [*OLD_FILE[:-1], ending(ALL)])[0] == 0
 
@@ -76,7 +83,8 @@ def test_a_node_stays_alone(program, tmp_path, real, text, overrides, reason):
 @BOTH
 @pytest.mark.parametrize("transport", ["knet", "udpu"])
 def test_another_cluster_name_and_an_unused_key_keep_no_node_out(program, tmp_path, real, transport):
-    status, output = votesim(program, tmp_path, ["run", *real], conf(f"transport: {transport}"), ["start: all", ending(ALL)], "{3: {cluster_name: two, authkey: x}}")
+    status, output = votesim(program, tmp_path, ["run", *real], conf(f"transport: {transport}"), ["start: all", ending(ALL)],
+                             "{3: {cluster_name: two, authkey: x}}")
     assert status == 0, output
 
 
