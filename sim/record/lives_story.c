@@ -265,9 +265,13 @@ static const char *who_is_silent(const struct lives_teller *teller, const struct
 	for (uint32_t i = 0; i < ring->left.count; i++) {
 		const struct member *member = members_find(teller->members, ring->left.list[i]);
 
-		if (!member->has_log && !ids_have(&ring->list, member->nodeid))
-			return "a node without a log left and returned: it was cut off, not crashed, because its "
-			       "ring sequence number shows no restart";
+		if (member->has_log || ids_have(&ring->list, member->nodeid))
+			continue;
+		if (ring->list.count == 1 && ring->failed.count > 1)
+			return "this node was cut off; that all others crashed at once is less likely, and their logs "
+			       "would show it";
+		return "a node without a log left and returned: it was cut off, not crashed, because its "
+		       "ring sequence number shows no restart";
 	}
 	return NULL;
 }
