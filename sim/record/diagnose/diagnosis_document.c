@@ -45,9 +45,10 @@ static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const
 			     incident->repeats
 				     ? diagnosis_text(diagnosis, " (%u such incidents)", incident->repeats + 1)
 				     : "",
-			     incident->confidence == CONFIDENCE_CERTAIN
+			     incident->confidence == CONFIDENCE_CERTAIN || incident->cause == CAUSE_UNKNOWN
 				     ? ""
-				     : diagnosis_text(diagnosis, " (%s)", confidence_words[incident->confidence]));
+				     : diagnosis_text(diagnosis, " (the cause is %s)",
+						      confidence_words[incident->confidence]));
 }
 
 static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, uint32_t entries_max)
@@ -94,7 +95,8 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 	struct doc_node *section =
 		doc_section(doc, NULL, "Incident %u, %s", number, time_of_event(diagnosis, incident->event));
 
-	doc_paragraph(section, style_of(incident), "Cause (%s): %s.", confidence_words[incident->confidence],
+	doc_paragraph(section, style_of(incident), "Cause (%s): %s.",
+		      incident->cause == CAUSE_UNKNOWN ? "not known" : confidence_words[incident->confidence],
 		      incident->summary);
 	if (incident->repeats)
 		doc_paragraph(section, DOC_PLAIN, "This happened %u times, last at %s.%s", incident->repeats + 1,
