@@ -19,6 +19,8 @@ enum defect_number {
 	DEFECT_JOIN_STORM,
 	DEFECT_FALSE_PAUSE,
 	DEFECT_KNET_RESTART,
+	DEFECT_SET_VOTES,
+	DEFECT_LAST_MAN_ALONE,
 	DEFECT_COUNT
 };
 
@@ -38,6 +40,10 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 				"A daemon that was not paused detects a pause, and drops join messages."},
 	[DEFECT_KNET_RESTART] = {"knet-quick-restart",
 				 "With knet, a daemon that restarts just after it has joined is not heard."},
+	[DEFECT_SET_VOTES] = {"votes-disagreement",
+			      "After an administrator has changed votes, members of a new ring expect different votes."},
+	[DEFECT_LAST_MAN_ALONE] = {"lms-disagreement",
+				   "With last_man_standing, only some members of a ring lower their expected votes."},
 };
 
 const uint32_t corosync_defect_count = DEFECT_COUNT;
@@ -153,11 +159,37 @@ static void blame(struct verdict *verdict, enum defect_number defect, const char
 	verdict->defect = defect;
 }
 
-/* After an administrator has changed votes, that may be the cause, so no setting is blamed. */
+/*
+ * After an administrator has changed votes, that may be the cause, so no setting is blamed. A search of real daemons has no
+ * other way to tell a known defect, so there the daemons' figures decide.
+ */
+static bool may_blame_settings(const struct judge *judge)
+{
+	return !judge->check->administered || judge->check->real_at;
+}
+
+static void explain_different_quorums(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
+{
+	const struct twin *one = twins_look(judge, a), *other = twins_look(judge, b);
+	const uint32_t quorate = one->quorate ? a : b;
+
+	if (!judge->check->real_at || one->quorum == other->quorum ||
+	    twin_total_votes(one) != twin_total_votes(other))
+		return;
+	if (real_checks(judge)->has_ring_since_votes)
+		blame(verdict, DEFECT_SET_VOTES,
+		      "an administrator has changed votes, and the two have kept different expected votes");
+	else if (one->last_man && !judge->check->administered &&
+		 twin_own(twins_look(judge, quorate))->expected_votes <
+			 judge_node(judge, quorate)->file.expected_votes)
+		blame(verdict, DEFECT_LAST_MAN_ALONE,
+		      "last_man_standing has lowered expected votes on only one of them");
+}
+
 void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
 	if (explain_one_way_cut(judge, a, b, verdict) || explain_one_way_cut(judge, b, a, verdict) ||
-	    judge->check->administered)
+	    !may_blame_settings(judge))
 		return;
 	(void)(explain_two_tie_breakers(judge, a, b, verdict) || explain_lowered_votes(judge, a, verdict) ||
 	       explain_lowered_votes(judge, b, verdict));
@@ -165,11 +197,11 @@ void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct v
 
 void why_members_disagree(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
-	if (judge->check->administered)
+	if (!may_blame_settings(judge) || explain_wait_for_all(judge, a, b, verdict) ||
+	    explain_wait_for_all(judge, b, a, verdict) || explain_different_tie_breakers(judge, a, b, verdict) ||
+	    explain_different_tie_breakers(judge, b, a, verdict))
 		return;
-	(void)(explain_wait_for_all(judge, a, b, verdict) || explain_wait_for_all(judge, b, a, verdict) ||
-	       explain_different_tie_breakers(judge, a, b, verdict) ||
-	       explain_different_tie_breakers(judge, b, a, verdict));
+	explain_different_quorums(judge, a, b, verdict);
 }
 
 void why_aborted(const char *message, struct verdict *verdict)

@@ -141,6 +141,9 @@ struct real_checks {
 	uint8_t votes_are_changing; /* the figures have not been checked since */
 	uint8_t votes_raced; /* such a change, or a device, has overlapped with other messages: any order is possible */
 	uint8_t is_stale_noted;
+	uint8_t has_set_votes;        /* a setvotes has succeeded */
+	uint8_t has_ring_since_votes; /* a ring has formed after an administrator changed votes */
+	uint8_t reserved[6];
 	struct real_check_node nodes[];
 	/* a struct tracker_window for each client follows */
 };

@@ -3,6 +3,7 @@
  * and once the cluster has settled it copies the daemon's state from getinfo. The cluster-wide invariants can then be
  * checked as for simulated daemons.
  */
+#include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 
 /* ---- configuration and administrative calls ---- */
@@ -35,6 +36,7 @@ static void note_votes_set(const struct judge *judge, const struct twin *model)
 	if (judge->seen->number != VQ_OK || (verb != VERB_SETEXPECTED && verb != VERB_SETVOTES))
 		return;
 	judge->check->administered = 1;
+	real_checks(judge)->has_set_votes |= verb == VERB_SETVOTES;
 	judge->check->lowered |= verb == VERB_SETEXPECTED && step && step->verb == verb &&
 				 step->request.votes < twin_own(model)->expected_votes;
 }
@@ -55,6 +57,9 @@ void real_model_observe(const struct judge *judge)
 		break;
 	case OBSERVE_REPLY:
 		note_votes_set(judge, twin_beside(judge, seen->node));
+		break;
+	case OBSERVE_RING:
+		real_checks(judge)->has_ring_since_votes |= judge->check->administered != 0;
 		break;
 	case OBSERVE_NODE_DOWN:
 	case OBSERVE_NODE_REFUSED:

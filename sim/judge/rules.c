@@ -325,7 +325,7 @@ const struct hazard check_hazards[HAZARD_COUNT] = {
 	[HAZARD_FILES_DIFFER] = {"the nodes' configurations differ",
 				 MAN_5 "it is very important that those values are consistent across all the nodes"},
 	[HAZARD_ADMINISTRATOR] =
-		{"expected votes were lowered or wait_for_all cancelled on one side",
+		{"expected votes were lowered, votes set or wait_for_all cancelled on one side",
 		 "votequorum_setexpected(3): it should normally be the total number of votes that will "
 		 "exist when all the expected nodes are joined"},
 	[HAZARD_STORED] = {"a stored value larger than the cluster that is left",

@@ -203,3 +203,10 @@ def test_a_callback_may_arrive_in_the_instant_of_a_crash(program, tmp_path):
             '  - {crash: {nodes: 1, packet: "${packet}"}, after: 0s}\n')
     done = run(program, tmp_path, text, "--real", "--known", "cpg-ghost")
     assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.parametrize("quorum, votes, known", [("{}", 4, "votes-disagreement"), ("{wait_for_all: 1}", 3, "wfa-disagreement")])
+def test_expected_votes_that_a_joining_node_ignores_are_a_known_defect(program, tmp_path, quorum, votes, known):
+    text = (f"scenario: s\ncluster: {{nodes: 2, quorum: {quorum}}}\nsteps:\n  - start: 2\n"
+            f"  - setexpected: {{node: 2, client: a, votes: {votes}}}\n  - start: 1\n")
+    assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("cpg-ghost", known)] == [1, 0]

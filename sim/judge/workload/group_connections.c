@@ -134,6 +134,8 @@ void connections_node_down(const struct judge *judge, uint32_t node)
 	struct workload_check_node *own = workload_node(judge, node);
 
 	for (struct connection_record *record = own->records; record < records_end(own); record++) {
+		/* A daemon that stops still serves cpg after votequorum, when reports no longer count. */
+		record->calls_leave |= own->is_stopping && !record->is_gone;
 		record->is_gone = record->end_is_seen = record->join_is_seen = 1;
 		record->ghost_until_seq = 0;
 	}

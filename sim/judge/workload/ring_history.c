@@ -71,7 +71,8 @@ bool ring_history_may_be_in_sync(const struct judge *judge, uint32_t node)
 
 bool ring_history_is_current(const struct judge *judge, uint32_t node, struct vq_ring_id ring)
 {
-	return age_of(judge, node, ring) == 0;
+	return age_of(judge, node, ring) == 0 &&
+	       ring_history_at(judge, node, 0)->boot == workload_node(judge, node)->exits;
 }
 
 uint64_t ring_history_discarded(const struct judge *judge, uint32_t node, struct vq_ring_id ring)

@@ -354,6 +354,9 @@ bool draw_episode(struct draw *draw)
 		left -= weight;
 	}
 	draw_recovery(draw);
-	episodes[i].draw(draw);
+	if (network_links(&draw->drawn.scenario) > 1 && draw_one_in(draw, 3)) /* few clusters have a second link */
+		lose_one_link(draw);
+	else
+		episodes[i].draw(draw);
 	return true;
 }
