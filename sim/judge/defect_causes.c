@@ -5,6 +5,7 @@
 
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
+#include "sim/judge/workload/workload_checks.h"
 
 #define KNOWN "a known defect of corosync (defects.md)"
 
@@ -21,6 +22,7 @@ enum defect_number {
 	DEFECT_KNET_RESTART,
 	DEFECT_SET_VOTES,
 	DEFECT_LAST_MAN_ALONE,
+	DEFECT_DOWNSCALE_MISSED,
 	DEFECT_COUNT
 };
 
@@ -44,6 +46,8 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 			      "After an administrator has changed votes, members of a new ring expect different votes."},
 	[DEFECT_LAST_MAN_ALONE] = {"lms-disagreement",
 				   "With last_man_standing, only some members of a ring lower their expected votes."},
+	[DEFECT_DOWNSCALE_MISSED] = {"downscale-missed",
+				     "allow_downscale misses the stop of a daemon that has messages queued."},
 };
 
 const uint32_t corosync_defect_count = DEFECT_COUNT;
@@ -245,6 +249,13 @@ void why_storm(const struct judge *judge, struct verdict *verdict)
 	if (old_packets_ns && clock->change == CHANGE_MIXED &&
 	    judge->seen->time_ns <= old_packets_ns + ring_clock_limit_ns(judge))
 		blame(verdict, DEFECT_JOIN_STORM, "a node has received old join messages while a ring was forming");
+}
+
+void why_not_downscaled(const struct judge *judge, struct verdict *verdict)
+{
+	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++)
+		if (!judge_node(judge, node)->up && workload_node(judge, node)->stopped_with_backlog)
+			blame(verdict, DEFECT_DOWNSCALE_MISSED, "the daemon has exited with messages still queued");
 }
 
 void why_packets_are_missing(const struct judge *judge, struct verdict *verdict)

@@ -4,6 +4,7 @@
  */
 #include "sim/judge/defect_causes.h"
 #include "sim/judge/hazards.h"
+#include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 
 #include <string.h>
@@ -94,7 +95,7 @@ static void at_most_one(const struct judge *judge)
 			continue;
 		if (first == NOBODY)
 			first = i;
-		else if (!judge_same_ring(judge, first, i)) {
+		else if (!judge_same_ring(judge, first, i) && !one_ring_may_be_outdated(judge, first, i)) {
 			two_quorate(judge, first, i);
 			return;
 		}

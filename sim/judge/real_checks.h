@@ -182,6 +182,8 @@ bool faults_explain_token_loss(const struct judge *judge);
 bool device_may_hold_sync(const struct judge *judge);
 /* The network is sound, each ring is as the network has it, and no packet was lost lately: messages are delivered. */
 bool real_cluster_is_steady(const struct judge *judge);
+/* Paths are uneven, and one of the two may still be trying to form its next ring. */
+bool one_ring_may_be_outdated(const struct judge *judge, uint32_t a, uint32_t b);
 /* The network is too slow, or has just lost packets while rings form: nothing need have settled. */
 bool real_cluster_is_disturbed(const struct judge *judge);
 

@@ -354,13 +354,29 @@ static void note_setting(const struct judge *judge)
 		ring_clock_change(judge, CHANGE_MIXED);
 }
 
+/* knet may then take a link down for the heartbeats that were missed, although the node is back in the ring. */
+static bool had_quick_restart(const struct judge *judge)
+{
+	const struct ring_timeouts *timeouts = &clock_of(judge)->longest;
+
+	for (uint32_t node = 0; node < judge->check->node_count; node++) {
+		const struct real_check_node *state = real_check_node(judge, node);
+
+		if (state->reach && state->exit_ns &&
+		    judge->seen->time_ns <= state->exit_ns + timeouts->token_ns + timeouts->link_up_ns)
+			return true;
+	}
+	return false;
+}
+
 static void note_log(const struct judge *judge)
 {
 	const struct real_check_node *state = real_check_node(judge, judge->seen->node);
 	struct ring_clock *clock = clock_of(judge);
 	const char *line = judge->seen->text;
 
-	if (strstr(line, "[KNET  ] link: ") && strstr(line, " is down") && had_recent_fault(judge))
+	if (strstr(line, "[KNET  ] link: ") && strstr(line, " is down") &&
+	    (had_recent_fault(judge) || had_quick_restart(judge)))
 		ring_clock_change(judge, CHANGE_MIXED);
 	if (strstr(line, "Process pause detected") &&
 	    (!state->resumed_ns || judge->seen->time_ns > state->resumed_ns + clock->longest.token_ns))
@@ -476,6 +492,28 @@ bool real_cluster_is_steady(const struct judge *judge)
 
 	return clock->network == NETWORK_SOUND && clock->ordered_ns != NEVER_NS && !had_recent_fault(judge) &&
 	       (judge->seen->time_ns >= clock->stable_ns || !had_fault_within(judge, round_ns(&clock->longest)));
+}
+
+/* With udpu, a path that works in one direction keeps a node on its old ring for good. */
+static bool has_lasting_one_way_path(const struct judge *judge)
+{
+	const struct world_view *view = judge->view;
+
+	for (uint32_t from = 0; from < judge->check->node_count; from++)
+		for (uint32_t to = 0; to < judge->check->node_count; to++)
+			if (real_check_node(judge, from)->reach && real_check_node(judge, to)->reach &&
+			    !real_check_node(judge, from)->settings.uses_knet &&
+			    view->way(view->world, from, to).is_open && !view->way(view->world, to, from).is_open)
+				return true;
+	return false;
+}
+
+bool one_ring_may_be_outdated(const struct judge *judge, uint32_t a, uint32_t b)
+{
+	return judge->check->real_at && real_checks(judge)->has_settings &&
+	       clock_of(judge)->network == NETWORK_UNEVEN && ring_members(judge, a) & ring_members(judge, b) &&
+	       judge->seen->time_ns <= clock_of(judge)->change_ns + ring_clock_limit_ns(judge) &&
+	       !has_lasting_one_way_path(judge);
 }
 
 /* A monitor learns of a ring only in the midst of its sync. */

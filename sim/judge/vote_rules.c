@@ -2,6 +2,7 @@
  * What getinfo returns on real daemons once they have settled. The order of their messages is unknown, so the figures are
  * checked against each other, against the configuration, and across single changes whose result no order affects.
  */
+#include "sim/judge/defect_causes.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 
@@ -37,6 +38,8 @@ static void demand(const struct figures *figures, enum rule_number rule, const c
 	say(verdict.came, "%s %u, with total votes %u, expected votes %u and members ", what, got,
 	    figures->info.total_votes, figures->info.node_expected_votes);
 	say_set(verdict.came, judge, &figures->members);
+	if (rule == RULE_DOWNSCALE)
+		why_not_downscaled(judge, &verdict);
 	judge_tell(judge, &verdict);
 }
 

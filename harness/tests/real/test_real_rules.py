@@ -210,3 +210,10 @@ def test_expected_votes_that_a_joining_node_ignores_are_a_known_defect(program, 
     text = (f"scenario: s\ncluster: {{nodes: 2, quorum: {quorum}}}\nsteps:\n  - start: 2\n"
             f"  - setexpected: {{node: 2, client: a, votes: {votes}}}\n  - start: 1\n")
     assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("cpg-ghost", known)] == [1, 0]
+
+
+def test_a_node_may_need_several_rounds_to_leave_its_ring_on_uneven_paths(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: knet, token: 1s, knet_ping_interval: 100ms, knet_ping_timeout: 500ms}\n"
+            "steps:\n  - start: {nodes: all, together: true}\n  - link: {from: 3, to: 2, up: false}\n  - wait: 30s\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0, done.stderr

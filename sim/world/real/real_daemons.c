@@ -619,6 +619,9 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 	default:
 		real_device_receive(world, node, message);
 		real_admin_receive(world, node, message);
+		/* The token was held up for longer than the quiet period, and other nodes have yet to reload. */
+		if (message->kind == REAL_MSG_RELOAD_END && cluster_of(world)->phase == QUERYING)
+			real_daemons_unsettle(world);
 	}
 }
 
