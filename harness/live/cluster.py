@@ -61,7 +61,7 @@ class Configuration:
     """What a corosync.conf says: its nodes and the lines of its quorum section."""
 
     def __init__(self, nodes: list[dict], quorum: list[str], *, token_ms: int = TOKEN_MS, totem: list[str] = (),
-                 debug: bool = False):
+                 debug: bool = False, transport: str = "udpu"):
         """`nodes`: {"id": int, "votes": int or absent, "name": text or absent}, in nodelist order; none: the file has no nodelist.
         `totem`: more lines of its totem section."""
         self.nodes = [dict(node) for node in nodes]
@@ -69,10 +69,11 @@ class Configuration:
         self.token_ms = token_ms
         self.totem = list(totem)
         self.debug = debug
+        self.transport = transport
 
     def text(self, indices: dict[int, int]) -> str:
         """The file, the same for every node; `indices` maps node ids to address indices."""
-        totem = ["version: 2", "cluster_name: votesim", "secauth: off", "transport: udpu", f"token: {self.token_ms}",
+        totem = ["version: 2", "cluster_name: votesim", "secauth: off", f"transport: {self.transport}", f"token: {self.token_ms}",
                  *self.totem]
         sections = [("totem", totem), ("quorum", ["provider: corosync_votequorum", *self.quorum])]
         logging = [f"logfile: {LOG}", "to_logfile: yes", "to_syslog: no", "to_stderr: no", "timestamp: hires"]

@@ -48,6 +48,11 @@ SESSIONS: dict[str, dict[str, Any]] = {
     "mute": {"wire": True, "steps": [*UP, ["cut", 3, 1], ["cut", 3, 2], ["wait", 12000], ["pass"]]},
     "half-mute": {"wire": True, "steps": [*UP, ["cut", 3, 1], ["wait", 12000], ["pass"]]},
     "one-pair": {"wire": True, "steps": [*UP, ["cut", 1, 3], ["cut", 3, 1], ["wait", 12000], ["pass"]]},
+    # Just below the simulator's limits, and a third above them: reports/results/conformance.md.
+    "knet-cuts": {"knet": True, "steps": [*UP, *(step for ms in (4400, 6100) * 3 for step in (
+        ["wait", 15000], ["quick", ["split", [1, 2], [3]]], ["wait", ms], ["quick", ["heal"]])), ["wait", 10000]]},
+    "knet-pauses": {"knet": True, "steps": [*UP, *(step for ms in (5400, 7300) * 3 for step in (
+        ["wait", 15000], ["quick", ["pause", 3, ms]])), ["wait", 10000]]},
 }
 
 
@@ -58,7 +63,8 @@ class Session(Recorder):
         """`definition` is an entry of SESSIONS: nodes, quorum and steps as in a case. With `wire`, single directions can be cut."""
         self.case = {"name": name, "nodes": definition.get("nodes", 3), "quorum": definition.get("quorum", []), "steps": definition["steps"]}
         nodes = node_list(self.case["nodes"])
-        self.configuration = Configuration(nodes, self.case["quorum"])
+        self.configuration = (Configuration(nodes, self.case["quorum"], transport="knet", token_ms=3000) if definition.get("knet") else
+                              Configuration(nodes, self.case["quorum"]))
         Ground.__init__(self, name, Cluster([node["id"] for node in nodes], self.configuration, wire={} if definition.get("wire") else None))
 
     def _do_kill(self, *ids: int, settle: bool) -> None:

@@ -68,6 +68,9 @@ CASES = {
     "same ring": (log("db1", *SAME_RING), [("token-loss", [], "guess")]),
     "short outage": (log("db3", down(11, 1), down(11, 2), up(14, 1), up(14, 2), *SAME_RING), [("network-outage", [3], "likely")]),
     "flaps": (log("db1", *[line for i in (0, 300, 600) for line in (down(i, 2, 1), up(i + 3, 2, 1))]), [("link-flaps", [2], "certain")]),
+    "three outages": (log("db1", *[(second + 40 * i, text) for i in range(3) for second, text in LOSES_3 + GETS_3]), [("network-outage", [3], "guess")]),
+    "lossy": (log("db1", *[(second + 40 * i, text) for i in range(3) for second, text in LOSES_3 + GETS_3], *RETRANSMITS),
+              [("packet-loss", [3], "likely")]),
     "link fails": (log("db1", down(5, 2, 1), down(5, 3, 1)), [("link-failure", [], "certain")]),
     "retransmits": (log("db1", *RETRANSMITS), [("packet-loss", [], "likely")]),
     "mtu": (log("db1", *RETRANSMITS, (40, "[KNET  ] pmtud: possible MTU misconfiguration detected. kernel is reporting MTU: 9000 bytes for host 2 link 0")),
@@ -234,8 +237,7 @@ def test_record_writes_no_empty_scenario(program, tmp_path):
     assert (done.returncode, done.stdout) == (2, "") and "votesim diagnose" in done.stderr
 
 
-@pytest.mark.full
-@pytest.mark.needs("corosync")
+@pytest.mark.full("corosync, and half a minute")
 def test_faults_of_real_daemons_are_named(program):
     done = votesim([sys.executable, "-m", "harness.conform.incidents"], "-j", "1", "--votesim", program, timeout=900)
     assert done.returncode == 0, done.stdout + done.stderr

@@ -67,8 +67,7 @@ def test_two_links(program, tmp_path, totem, steps, is_dropped):
     assert ([1, 2] in members(program, tmp_path, steps + ", {wait: 30s}", "{corosync_conf: corosync.conf}")) == is_dropped
 
 
-@pytest.mark.full
-@pytest.mark.needs("corosync")
+@pytest.mark.full("corosync, and half a minute")
 def test_the_limits_are_those_of_real_daemons(program):
     done = votesim([sys.executable, "-m", "harness.conform.outages"], "-j", "1", "-k", "3 nodes, token: 1000", "--votesim", program, timeout=900)
     assert done.returncode == 0 and "pause, 3 nodes" in done.stdout, done.stdout + done.stderr

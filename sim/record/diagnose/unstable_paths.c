@@ -62,6 +62,34 @@ static const struct log_node *find_worst_node(const struct log_timeline *timelin
 	return 4 * period->failures[worst] >= 5 * second ? &timeline->nodes[worst] : NULL;
 }
 
+/* Separate outages of some seconds each are better explained one by one, with their lengths. */
+static bool shows_packet_loss(const struct log_timeline *timeline, struct event_query query)
+{
+	query.kinds = KINDS_MTU | KIND(FACT_RETRANSMIT);
+	EACH_EVENT(timeline, event, query)
+	if (event->fact->kind == FACT_MTU_TROUBLE || is_real_retransmit(timeline, event))
+		return true;
+	return false;
+}
+
+/* An outage takes a link down at both ends; a lost ping only at one. */
+static bool has_one_sided_failure(const struct log_timeline *timeline, const struct unstable_period *period)
+{
+	const struct event_query downs = {KIND(FACT_LINK_DOWN), NULL, period->first->ms, period->last->ms};
+
+	EACH_EVENT(timeline, down, downs)
+	{
+		const struct log_node *peer = timeline_node(timeline, down->fact->nodeid);
+
+		if (peer && peer->path &&
+		    !timeline_first(timeline, (struct event_query){KIND(FACT_LINK_DOWN), peer,
+								   down->ms - timeline->token_ms / 2,
+								   down->ms + timeline->token_ms / 2}))
+			return true;
+	}
+	return false;
+}
+
 static void note_effects(struct diagnosis *diagnosis, struct incident *incident, struct event_query query)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -95,6 +123,9 @@ static void explain_period(struct diagnosis *diagnosis, const struct unstable_pe
 	struct incident *incident;
 
 	if (!token || count < FAILURES_MIN || (uint32_t)__builtin_popcount(period->links) < timeline->link_count)
+		return;
+	if (timeline_first(timeline, (struct event_query){KINDS_OTHER_CAUSE, NULL, query.from_ms, query.to_ms}) ||
+	    !(shows_packet_loss(timeline, query) || has_one_sided_failure(timeline, period)))
 		return;
 	incident = incident_open(diagnosis, period->first);
 	incident_add_node(diagnosis, incident, worst);
