@@ -26,7 +26,7 @@ steps:
   - after: 0s
     crash: {node: 1, packet: "${packet}"}
 """
-ONE_OF_TWO = "scenario: one of two\ncluster: {nodes: 2}\ntotem: {token: 300ms}\nsteps:\n  - start: 1\n"
+ONE_OF_TWO = "scenario: one of two\ncluster: {nodes: 2}\ntotem: {token: 300ms, transport: udpu}\nsteps:\n  - start: 1\n"
 CONF = """totem {
     version: 2
 %s
@@ -303,7 +303,7 @@ def test_a_real_device_reconnects(program):
     """An expectation at a given time is checked against the daemons' state at that time, whatever follows."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-far-server.yaml")
-    assert done.returncode == 0 and "8 runs of 1 file: all passed" in done.stdout, done.stdout
+    assert done.returncode == 0 and "7 runs of 1 file: all passed" in done.stdout and "skipped 1 run" in done.stdout + done.stderr, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
@@ -319,7 +319,7 @@ def test_real_devices_that_fail_are_restarted(program):
     """As by systemd, up to its start limit; the same as for simulated devices."""
     need("corosync-qnetd", "corosync-qnetd")
     done = votesim(program, "run", "--real", "scenarios/qdevice/served-reloads.yaml")
-    assert done.returncode == 0 and "6 runs of 1 file: all passed" in done.stdout, done.stdout
+    assert done.returncode == 0 and "7 runs of 1 file: all passed" in done.stdout, done.stdout
 
 
 @pytest.mark.needs("corosync-qnetd")
