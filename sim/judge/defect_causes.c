@@ -42,8 +42,9 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 				"A daemon that was not paused detects a pause, and drops join messages."},
 	[DEFECT_KNET_RESTART] = {"knet-quick-restart",
 				 "With knet, a daemon that restarts just after it has joined is not heard."},
-	[DEFECT_SET_VOTES] = {"votes-disagreement",
-			      "After an administrator has changed votes, members of a new ring expect different votes."},
+	[DEFECT_SET_VOTES] =
+		{"votes-disagreement",
+		 "After an administrator has changed votes, members of a new ring expect different votes."},
 	[DEFECT_LAST_MAN_ALONE] = {"lms-disagreement",
 				   "With last_man_standing, only some members of a ring lower their expected votes."},
 	[DEFECT_DOWNSCALE_MISSED] = {"downscale-missed",

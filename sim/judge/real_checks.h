@@ -41,17 +41,17 @@ struct node_votes {
 struct real_check_node {
 	struct node_settings settings;
 	struct node_votes votes;
-	uint64_t reach;       /* the nodes that it exchanges packets with, itself included; 0: it does not run */
-	uint64_t logged_seq;  /* of the last ring in its log */
-	uint64_t resumed_ns;  /* 0: it has not been paused */
-	uint64_t exit_ns;     /* of its last daemon */
-	uint64_t link_up_ns;  /* when its daemon's first knet link came up; 0: none has */
+	uint64_t reach;         /* the nodes that it exchanges packets with, itself included; 0: it does not run */
+	uint64_t logged_seq;    /* of the last ring in its log */
+	uint64_t resumed_ns;    /* 0: it has not been paused */
+	uint64_t exit_ns;       /* of its last daemon */
+	uint64_t link_up_ns;    /* when its daemon's first knet link came up; 0: none has */
 	uint64_t unaware_peers; /* nodes whose knet may take its packets for those of its previous daemon */
-	uint8_t is_stopping;  /* a step stops it */
-	uint8_t has_left;     /* and the others may know */
-	uint8_t logs_sync;    /* its log has a ring whose sync has not ended */
-	uint8_t aborted_sync; /* a ring has interrupted a sync since its start */
-	uint8_t has_new_ring; /* since the last change */
+	uint8_t is_stopping;    /* a step stops it */
+	uint8_t has_left;       /* and the others may know */
+	uint8_t logs_sync;      /* its log has a ring whose sync has not ended */
+	uint8_t aborted_sync;   /* a ring has interrupted a sync since its start */
+	uint8_t has_new_ring;   /* since the last change */
 	uint8_t reserved[3];
 };
 

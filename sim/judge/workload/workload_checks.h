@@ -124,9 +124,9 @@ struct workload_check_node {
 	uint8_t is_running; /* its reports count */
 	uint8_t is_stopping;
 	uint8_t is_audited;
-	uint8_t lost_records; /* old ones have been overwritten */
-	uint32_t exits;       /* of its daemon */
-	uint32_t ring_count;  /* ever logged */
+	uint8_t lost_records;          /* old ones have been overwritten */
+	uint32_t exits;                /* of its daemon */
+	uint32_t ring_count;           /* ever logged */
 	uint32_t stopped_with_backlog; /* its last daemon stopped cleanly before it had sent all messages */
 	uint64_t sent_bytes, largest_burst;
 	uint64_t discarders; /* of its last ring, without those that have got something since */
