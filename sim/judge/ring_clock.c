@@ -293,6 +293,8 @@ static void note_stops(const struct judge *judge)
 
 		if (!judge_node(judge, node)->up || (!step->located && !index_list_has(&step->nodes, node)))
 			continue;
+		if (clock_of(judge)->ordered_ns == NEVER_NS) /* its exit may be observed only after the limit */
+			ring_clock_change(judge, CHANGE_MIXED);
 		state->is_stopping = 1;
 		state->has_left |= step->verb == VERB_STOP && state->reach && !scenario->program_count &&
 				   !scenario->pacemaker && !scenario_has_server(scenario);

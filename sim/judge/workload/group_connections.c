@@ -136,6 +136,8 @@ void connections_node_down(const struct judge *judge, uint32_t node)
 	for (struct connection_record *record = own->records; record < records_end(own); record++) {
 		/* A daemon that stops still serves cpg after votequorum, when reports no longer count. */
 		record->calls_leave |= own->is_stopping && !record->is_gone;
+		if (own->is_stopping && !record->is_gone && ring_history_may_be_in_sync(judge, node))
+			record->misinformed = UINT64_MAX; /* it closes the connection during a sync */
 		record->is_gone = record->end_is_seen = record->join_is_seen = 1;
 		record->ghost_until_seq = 0;
 	}
