@@ -37,8 +37,7 @@ static bool handle_gone(const struct judge *judge, const struct seen_client *cli
 static bool was_answered_before_exit(const struct judge *judge, const struct seen_client *client, uint32_t number)
 {
 	return judge->check->real_at && client->boot == judge_node(judge, number)->boot &&
-	       real_check_node(judge, number)->exit_ns == judge->seen->time_ns &&
-	       (judge->seen->verb != VERB_DISPATCH || judge->seen->count);
+	       real_check_node(judge, number)->exit_ns == judge->seen->time_ns;
 }
 
 static bool bad_name(const char *name)
