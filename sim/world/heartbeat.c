@@ -48,16 +48,25 @@ static const struct heartbeat_path *path_of(const struct world *world, uint32_t 
 }
 
 /* Of the node that pings. Loss applies to all links of a path alike, so the first stands for them. */
-static struct knet_times times_of(const struct world *world, const struct heartbeat_path *path)
+static const struct knet_times *times_of(const struct world *world, const struct heartbeat_path *path)
 {
-	return knet_times_of(world, path->node, 0);
+	struct lossy *lossy = world->lossy;
+	uint32_t file = node_of(world, path->node)->running_config;
+	uint64_t token_ms = daemon_times(world, path->node).token_ms;
+
+	if (lossy->times_token_ms != token_ms || lossy->times_file != file) {
+		lossy->times = knet_times_of(world, path->node, 0);
+		lossy->times_file = file;
+		lossy->times_token_ms = token_ms;
+	}
+	return &lossy->times;
 }
 
 /* No packet is lost, and pongs arrive in time. */
 static bool is_healthy(const struct world *world, const struct heartbeat_path *path)
 {
 	return !path->loss_there_ppm && !path->loss_back_ppm &&
-	       path->latency_ns + 2 * world->scenario->network.jitter_ns <= times_of(world, path).timeout_ns;
+	       path->latency_ns + 2 * world->scenario->network.jitter_ns <= times_of(world, path)->timeout_ns;
 }
 
 static bool is_used(const struct world *world, const struct heartbeat_path *path)
@@ -117,7 +126,7 @@ static void handle_missing_pong(struct world *world, const struct heartbeat_path
 {
 	struct heartbeat *beat = heartbeat_on(world, path);
 
-	if (is_overdue(world, beat, times_of(world, path).timeout_ns)) {
+	if (is_overdue(world, beat, times_of(world, path)->timeout_ns)) {
 		set_down(world, path, true);
 	} else if (!beat->check_is_queued) {
 		beat->check_is_queued = 1;
@@ -195,7 +204,7 @@ void heartbeat_ping(struct world *world, uint32_t node, uint32_t other)
 		reset_heartbeat(world, path);
 		return;
 	}
-	times = times_of(world, path);
+	times = *times_of(world, path);
 	schedule_ping(world, path, times.period_ns);
 	check_pong(world, path);
 	receive_pong(world, path, &times);
@@ -214,7 +223,7 @@ static void watch_link(struct world *world, const struct heartbeat_path *path)
 		return;
 	beat->pong_ns = state_of(world)->now_ns;
 	schedule_ping(world, path,
-		      world_pick(world, (uint32_t)(times_of(world, path).interval_ns / CHECK_NS) + 1, CHOOSE_LOSS) *
+		      world_pick(world, (uint32_t)(times_of(world, path)->interval_ns / CHECK_NS) + 1, CHOOSE_LOSS) *
 			      CHECK_NS);
 }
 

@@ -6,6 +6,7 @@
 #ifndef SIM_WORLD_LOSSY_H
 #define SIM_WORLD_LOSSY_H
 
+#include "sim/conf/knet_settings.h"
 #include "sim/world/participant.h"
 
 /* The values of event.detail. */
@@ -50,7 +51,10 @@ struct lossy {              /* outside the block */
 	size_t beats_at;
 	struct heartbeat_path *paths; /* scratch, by node and other */
 	uint32_t networks;            /* counts the changes of the network */
-	struct hop *hops;             /* scratch, by position on a ring */
+	struct knet_times times;      /* cached, for a node with this file and token timeout */
+	uint32_t times_file;
+	uint64_t times_token_ms;
+	struct hop *hops; /* scratch, by position on a ring */
 };
 
 static inline uint32_t *links_down(const struct world *world)

@@ -24,7 +24,7 @@ static struct link *link_of(const struct world *world, uint32_t from, uint32_t t
 	return &links[(size_t)from * world->node_count + to];
 }
 
-static struct link link_in_use(const struct world *world, uint32_t from, uint32_t to)
+static __attribute__((noinline)) struct link link_in_use(const struct world *world, uint32_t from, uint32_t to)
 {
 	struct link link = *link_of(world, from, to);
 
