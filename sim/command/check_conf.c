@@ -279,7 +279,8 @@ static void put_later(const struct conf_asked *asked, FILE *to)
 static void put_corosync2(const struct conf *conf, FILE *to)
 {
 	fputs("  this is a file of corosync 2, which votesim explore can analyze. corosync 3 refuses:\n", to);
-	for (const struct conf_refusal *one = conf->objections; one < conf->objections + conf->objection_count; one++) {
+	for (const struct conf_refusal *one = conf->objections; one < conf->objections + conf->objection_count;
+	     one++) {
 		char *text = text_format("%s (%s)", one->words, one->instead);
 
 		fputs("  ", to);

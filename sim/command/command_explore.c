@@ -54,7 +54,7 @@ struct explore_command {
 	bool progress;
 	struct explore_pace pace;
 	struct services_command services;
-	char found[3][PATH_MAX]; /* path, other and the CIB, if directories were given */
+	char found[3][PATH_MAX];         /* path, other and the CIB, if directories were given */
 	const char *other_than_services; /* an option that was given, and is not for services; NULL: none was */
 };
 

@@ -268,7 +268,8 @@ static const char *who_is_silent(const struct lives_teller *teller, const struct
 		if (member->has_log || ids_have(&ring->list, member->nodeid))
 			continue;
 		if (ring->list.count == 1 && ring->failed.count > 1)
-			return "this node was cut off; that all others crashed at once is less likely, and their logs "
+			return "this node was cut off; that all others crashed at once is less likely, and their "
+			       "logs "
 			       "would show it";
 		return "a node without a log left and returned: it was cut off, not crashed, because its "
 		       "ring sequence number shows no restart";

@@ -49,7 +49,8 @@ struct scenario_node {
 	const char *called;    /* its name, where that means no other node; NULL: people know its id alone */
 	struct position later; /* the reload that first lists it: down until then; line 0: there from the start */
 	uint32_t stored_expected_votes; /* tracked, on its disk from the start; 0: nothing is */
-	uint32_t island; /* it hears only nodes of the same island, whatever the network does; 0: the cluster proper */
+	uint32_t
+		island; /* it hears only nodes of the same island, whatever the network does; 0: the cluster proper */
 	const struct node_overrides *overrides; /* NULL: none */
 };
 
@@ -518,7 +519,7 @@ struct scenario {
 	const struct step *steps;
 	bool has_repeats;
 	bool has_islands; /* false: the nodes' `island` is ignored */
-	bool is_open; /* more steps may be appended while it runs (open_scenario.h) */
+	bool is_open;     /* more steps may be appended while it runs (open_scenario.h) */
 	uint32_t quirks_off;
 	struct totem totem;  /* of the files at the start */
 	const char *refusal; /* why corosync takes none of them, in its own words; NULL: it does */

@@ -146,7 +146,8 @@ static void reload_as_told(struct world *world, uint32_t index)
 static void new_files(struct world *world, uint32_t step)
 {
 	for (uint32_t node = 0; node < world->node_count; node++)
-		if (step_of(world, step)->configs[node] && !reload_skips_node(world->scenario, step_of(world, step), node))
+		if (step_of(world, step)->configs[node] &&
+		    !reload_skips_node(world->scenario, step_of(world, step), node))
 			node_of(world, node)->file_config = step + 1;
 }
 

@@ -74,19 +74,19 @@ struct node_state {
 	uint32_t barriers;
 	uint8_t up;
 	uint8_t paused;
-	uint8_t leaving;     /* enum leaving */
-	uint8_t stop_later;  /* told to stop while paused */
-	uint8_t queue_full;  /* totem's queue, while the daemon serves a call */
-	uint8_t aborted;     /* its core is not to be called any more; EVENT_ABORT is under way */
-	uint8_t held;        /* last told to observers */
-	uint8_t turn_missed; /* its turn in the sync came while it was paused */
-	uint8_t off_list;    /* enum off_list */
-	uint8_t released;    /* its sync goes on when the token comes */
-	uint8_t serves;      /* its first sync is over: it takes connections */
-	uint8_t moves;       /* to the ring that is on its way */
-	uint8_t map;         /* enum map_flag */
+	uint8_t leaving;        /* enum leaving */
+	uint8_t stop_later;     /* told to stop while paused */
+	uint8_t queue_full;     /* totem's queue, while the daemon serves a call */
+	uint8_t aborted;        /* its core is not to be called any more; EVENT_ABORT is under way */
+	uint8_t held;           /* last told to observers */
+	uint8_t turn_missed;    /* its turn in the sync came while it was paused */
+	uint8_t off_list;       /* enum off_list */
+	uint8_t released;       /* its sync goes on when the token comes */
+	uint8_t serves;         /* its first sync is over: it takes connections */
+	uint8_t moves;          /* to the ring that is on its way */
+	uint8_t map;            /* enum map_flag */
 	uint8_t checks_version; /* its file has a config_version, and it has had no ring with others yet */
-	uint16_t keys_lost; /* enum vq_key: the daemon has read them, but they are gone from its map */
+	uint16_t keys_lost;     /* enum vq_key: the daemon has read them, but they are gone from its map */
 	struct node_timer timers[VQ_TIMER_COUNT];
 };
 

@@ -219,7 +219,8 @@ bool etc_files_write(const struct scenario *scenario, uint32_t node, uint32_t re
 	snprintf(id, sizeof id, "766f746573696d00%016x\n", scenario->nodes[node].nodeid);
 	return write_file(store, "/etc/hostname", line, (size_t)length) &&
 	       write_file(store, "/etc/machine-id", id, strlen(id)) && write_hosts(scenario, store) &&
-	       write_preload_list(store) && write_key(scenario, node, store) && write_conf(scenario, node, reload, store);
+	       write_preload_list(store) && write_key(scenario, node, store) &&
+	       write_conf(scenario, node, reload, store);
 }
 
 void etc_files_reload(const struct scenario *scenario, uint32_t node, uint32_t reload, const char *store)

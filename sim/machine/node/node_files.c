@@ -161,7 +161,8 @@ static void reload_files(const struct step *step)
 	if (step->refused != RELOAD_TAKEN)
 		return;
 	for (uint32_t i = 0; i < files.scenario->node_count; i++) {
-		if (files.scenario->nodes[i].nodeid == SERVER_NODEID || !step->configs[i] || reload_skips_node(files.scenario, step, i))
+		if (files.scenario->nodes[i].nodeid == SERVER_NODEID || !step->configs[i] ||
+		    reload_skips_node(files.scenario, step, i))
 			continue;
 		files.nodes[i].reload = 1 + (uint32_t)(step - files.scenario->steps);
 		files.nodes[i].is_conf_pending = files.scenario->daemons && !index_list_has(&step->nodes, i);

@@ -73,7 +73,8 @@ static long open_ip_socket(int family, int type, int protocol)
 		return refuse_because(-EPERM, "socket(SOCK_RAW)", "raw sockets are not simulated");
 	if (kind == SOCK_DGRAM && protocol == (family == AF_INET ? IPPROTO_ICMP : IPPROTO_ICMPV6))
 		return refuse_because(-EACCES, "socket(IPPROTO_ICMP)", "ping is not simulated");
-	if (protocol == IPPROTO_SCTP) /* as on a kernel without the module; no warning, since libknet always tries it */
+	if (protocol ==
+	    IPPROTO_SCTP) /* as on a kernel without the module; no warning, since libknet always tries it */
 		return -EPROTONOSUPPORT;
 	return kind == SOCK_STREAM || kind == SOCK_DGRAM || kind == SOCK_RAW ? -EPROTONOSUPPORT : -ESOCKTNOSUPPORT;
 }

@@ -43,7 +43,8 @@ static uint32_t class_of(struct classes *classes, uint32_t votes, bool breaks, b
 		if (classes->class[i].votes == votes && classes->class[i].breaks_ties == breaks && !is_unique &&
 		    !classes->class[i].singled_out)
 			return i;
-	classes->class[classes->count] = (struct node_class){.votes = votes, .breaks_ties = breaks, .singled_out = is_unique, .first = node};
+	classes->class[classes->count] =
+		(struct node_class){.votes = votes, .breaks_ties = breaks, .singled_out = is_unique, .first = node};
 	return classes->count++;
 }
 
@@ -59,7 +60,10 @@ void classes_make(struct classes *classes, const struct scenario *scenario, cons
 		uint32_t number;
 
 		(void)probe_getinfo(probe, node, &info);
-		number = class_of(classes, info.node_votes, breaks_ties(scenario, &info, node), scenario->nodes[node].overrides || (scenario->has_islands && scenario->nodes[node].island), node);
+		number = class_of(classes, info.node_votes, breaks_ties(scenario, &info, node),
+				  scenario->nodes[node].overrides ||
+					  (scenario->has_islands && scenario->nodes[node].island),
+				  node);
 		classes->of_node[node] = number;
 		classes->class[number].size++;
 		classes->equal_votes = classes->equal_votes && info.node_votes == classes->class[0].votes;

@@ -13,7 +13,8 @@ static void identify_by_place(struct search_finding *finding)
 	const int length = (int)strcspn(place, "\n"), half = (int)sizeof finding->subject / 2 - 1;
 	const int head = length < half ? length : half, tail = length - head < half ? length - head : half;
 
-	(void)snprintf(finding->subject, sizeof finding->subject, "%.*s%.*s", head, place, tail, place + length - tail);
+	(void)snprintf(finding->subject, sizeof finding->subject, "%.*s%.*s", head, place, tail,
+		       place + length - tail);
 }
 
 struct search_finding finding_of_verdict(const struct verdict *verdict)
