@@ -8,6 +8,8 @@ import sys
 
 import pytest
 
+from harness.support import BACKEND_DRIVER, need
+
 from .test_backend import output_of, run_backend
 
 pytestmark = pytest.mark.needs("a C compiler")
@@ -17,7 +19,7 @@ HERE = pathlib.Path(__file__).parent / "differential"
 
 def build(source, directory):
     program = str(directory / source.stem)
-    subprocess.run(["gcc", "-Wall", "-Wextra", "-pthread", "-o", program, source], check=True)
+    subprocess.run(["gcc", "-Wall", "-Wextra", "-pthread", "-fexceptions", "-o", program, source], check=True)
     return program
 
 
@@ -42,6 +44,14 @@ def test_a_node_answers_as_the_kernel_does(source, tmp_path):
     events = run_backend("--", program)
     assert_same_as_native(events, program)
     assert run_backend("--", program) == events
+
+
+def test_frequent_calls_stop_trapping(tmp_path):
+    need("strace", "strace")
+    code = "import os\nfor _ in range(20000): os.getpid()"
+    subprocess.run(["strace", "-f", "-e", "trace=none", "-e", "signal=SIGSYS", "-o", tmp_path / "signals", BACKEND_DRIVER, "--", sys.executable, "-S", "-c", code],
+                   check=True, capture_output=True)
+    assert 64 < (tmp_path / "signals").read_text().count("--- SIGSYS") < 2000
 
 
 def test_the_preload_engine_follows_a_duplicated_timerfd(tmp_path):

@@ -19,6 +19,7 @@
 #include "sim/machine/syscalls/handlers.h"
 #include "sim/machine/syscalls/clocks.h"
 #include "sim/machine/syscalls/descriptors.h"
+#include "sim/machine/syscalls/direct_calls.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/handoff.h"
 #include "sim/machine/syscalls/hardware.h"
@@ -78,7 +79,7 @@ long sys_prctl(ucontext_t *context, long number, const long args[6])
 	return pass_to_kernel(context, number, args);
 }
 
-__attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *context)
+void handle_call(ucontext_t *context)
 {
 	greg_t *registers = context->uc_mcontext.gregs;
 	uint64_t *mask = (uint64_t *)(void *)&context->uc_sigmask;
@@ -104,6 +105,12 @@ __attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *conte
 		(void)pending_signal();
 	}
 	*mask = kernel_signal_mask(*mask);
+}
+
+__attribute__((used, visibility("hidden"))) void handle_sigsys(ucontext_t *context)
+{
+	direct_calls_count(context);
+	handle_call(context);
 }
 
 /* Switches to the library's stack: the program's may be too small. */
@@ -251,6 +258,7 @@ __attribute__((constructor)) static void init_process(int count, char **argv, ch
 		(void)pending_signal();
 		K(rt_sigprocmask, SIG_SETMASK, &blocked, 0, 8);
 	}
+	direct_calls_start();
 	lazy_zero_install();
 	counter_files_start();
 	line_buffer_stdout();

@@ -1,16 +1,14 @@
 #include "sim/machine/syscalls/lazy_zero.h"
 
-#include <link.h>
 #include <sys/mman.h>
 
-#include "sim/machine/syscalls/kernel.h"
+#include "sim/machine/syscalls/loaded_objects.h"
 
 #define PAGE_BYTES 4096ul
 #define LAZY_MIN_BYTES (8 * PAGE_BYTES)
 /* libknet writes to every page of its one table of this size, so huge pages are faster there. */
 #define HUGE_MIN_BYTES (16ul << 20)
 
-extern struct r_debug linker_debug __asm__("_r_debug") __attribute__((weak));
 extern void *program_malloc(size_t size) __asm__("malloc") __attribute__((weak));
 extern char asan_init[] __asm__("__asan_init") __attribute__((weak));
 extern char msan_init[] __asm__("__msan_init") __attribute__((weak));
@@ -60,16 +58,6 @@ static uintptr_t replacement_for(const char *name)
 	return text_equals(name, "calloc") ? (uintptr_t)lazy_calloc : 0;
 }
 
-static bool has_name(const struct link_map *object, const char *prefix)
-{
-	const char *name = object->l_name;
-
-	for (const char *at = name; *at; at++)
-		if (*at == '/')
-			name = at + 1;
-	return text_has_prefix(name, prefix);
-}
-
 static uintptr_t dynamic_value(const struct link_map *object, Elf64_Sxword tag)
 {
 	for (const Elf64_Dyn *entry = object->l_ld; entry->d_tag != DT_NULL; entry++)
@@ -105,14 +93,14 @@ static void redirect_calls(const struct link_map *object)
 
 void lazy_zero_install(void)
 {
-	if (!&linker_debug || !program_malloc || asan_init || msan_init || tsan_init)
+	if (!program_malloc || asan_init || msan_init || tsan_init)
 		return;
-	for (const struct link_map *object = linker_debug.r_map; object; object = object->l_next) {
-		bool is_knet = has_name(object, "libknet.so");
+	for (const struct link_map *object = first_object(); object; object = object->l_next) {
+		bool is_knet = object_has_name(object, "libknet.so");
 
-		if (is_knet || has_name(object, "libqb.so"))
+		if (is_knet || object_has_name(object, "libqb.so"))
 			redirect_calls(object);
 		if (is_knet) /* then the executable is corosync */
-			redirect_calls(linker_debug.r_map);
+			redirect_calls(first_object());
 	}
 }

@@ -168,5 +168,7 @@ int pending_signal(void);
 
 /* intercept.c: enables syscall user dispatch for the calling thread; new threads and processes do not inherit it. */
 void intercept_enable(void);
+/* intercept.c: makes the system call in the context's registers. Runs on the library's stack, with all signals blocked. */
+void handle_call(ucontext_t *context);
 
 #endif

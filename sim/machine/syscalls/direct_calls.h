@@ -1,0 +1,16 @@
+/*
+ * Delivering SIGSYS and returning from it costs more than most calls. So where libc makes a frequent call with
+ * `mov $number, %eax; syscall`, the `mov` is replaced by a jump into this library. The call is then handled as before, and
+ * the `syscall` stays in place for restarts.
+ */
+#ifndef SIM_MACHINE_SYSCALLS_DIRECT_CALLS_H
+#define SIM_MACHINE_SYSCALLS_DIRECT_CALLS_H
+
+#include <ucontext.h>
+
+/* At program start. */
+void direct_calls_start(void);
+/* For each call that has raised SIGSYS, before it is handled. */
+void direct_calls_count(const ucontext_t *context);
+
+#endif

@@ -1,0 +1,27 @@
+/* The executable and the libraries that the dynamic linker has loaded. */
+#ifndef SIM_MACHINE_SYSCALLS_LOADED_OBJECTS_H
+#define SIM_MACHINE_SYSCALLS_LOADED_OBJECTS_H
+
+#include <link.h>
+
+#include "sim/machine/syscalls/kernel.h"
+
+extern struct r_debug linker_debug __asm__("_r_debug") __attribute__((weak));
+
+/* The executable, which heads the list. NULL: the dynamic linker has no list. */
+static inline const struct link_map *first_object(void)
+{
+	return &linker_debug ? linker_debug.r_map : NULL;
+}
+
+static inline bool object_has_name(const struct link_map *object, const char *prefix)
+{
+	const char *name = object->l_name;
+
+	for (const char *at = name; *at; at++)
+		if (*at == '/')
+			name = at + 1;
+	return text_has_prefix(name, prefix);
+}
+
+#endif
