@@ -77,7 +77,7 @@ TOOLS   := $(foreach s,$(SOURCES),$(if $(filter tool_%,$(notdir $s)),$s))
 PRELOAD := $(filter sim/machine/preload/%,$(SOURCES))
 TURNS   := $(filter-out %/static_loader.c,$(filter sim/machine/syscalls/%,$(SOURCES)))
 LIBRARY := $(filter-out $(TESTS) $(SERVERS) $(TOOLS) $(FUZZERS) $(BENCHES) $(FAKES) $(filter-out %/preloadable.c,$(PRELOAD)) \
-	$(filter-out %/static_program.c %/libc_free_text.c,$(TURNS)) %/static_loader.c sim/programs/corosync/daemon_client.c %/settings_reporter.c sim/command/main.c,$(SOURCES))
+	$(filter-out %/static_program.c %/libc_free_text.c %/lazy_zero.c,$(TURNS)) %/static_loader.c sim/programs/corosync/daemon_client.c %/settings_reporter.c sim/command/main.c,$(SOURCES))
 CORE    := $(filter core/%,$(LIBRARY))
 API     := $(filter sim/library/%,$(LIBRARY))
 SIM     := $(filter-out $(API),$(filter sim/%,$(LIBRARY)))

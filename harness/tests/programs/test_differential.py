@@ -49,8 +49,8 @@ def test_a_node_answers_as_the_kernel_does(source, tmp_path):
 def test_frequent_calls_stop_trapping(tmp_path):
     need("strace", "strace")
     code = "import os\nfor _ in range(20000): os.getpid()"
-    subprocess.run(["strace", "-f", "-e", "trace=none", "-e", "signal=SIGSYS", "-o", tmp_path / "signals", BACKEND_DRIVER, "--", sys.executable, "-S", "-c", code],
-                   check=True, capture_output=True)
+    strace = ["strace", "-f", "-e", "trace=none", "-e", "signal=SIGSYS", "-o", tmp_path / "signals"]
+    subprocess.run([*strace, BACKEND_DRIVER, "--", sys.executable, "-S", "-c", code], check=True, capture_output=True)
     assert 64 < (tmp_path / "signals").read_text().count("--- SIGSYS") < 2000
 
 

@@ -43,25 +43,42 @@ static bool stays_writable(const char *path)
 	return text_is_in(path, writable);
 }
 
+static void add_if_setting(const char *directory, const struct dirent64 *entry)
+{
+	char path[KERNEL_PATH_MAX];
+	struct stat status;
+
+	(void)snprintf(path, sizeof path, "%s/%s", directory, entry->d_name);
+	if (entry->d_name[0] == '.' || entry->d_type == DT_LNK || stays_writable(path) ||
+	    strcmp(path, "/proc/sys") == 0)
+		return;
+	if (entry->d_type != DT_DIR && lstat(path, &status) == 0 && !(status.st_mode & 0222))
+		return;
+	kernel.settings = doubled(kernel.settings, kernel.setting_count, sizeof *kernel.settings);
+	kernel.settings[kernel.setting_count++] = text_copy(path);
+}
+
+/* Processes come last. readdir() would fetch a thousand of them, which takes a millisecond or two. */
 static bool find_settings(const char *directory)
 {
-	DIR *dir = opendir(directory);
-	const struct dirent *entry;
+	int fd = open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+	struct dirent64 buffer[2];
+	const struct dirent64 *entry;
+	ssize_t size = 0;
 
-	while (dir && (entry = readdir(dir)) && !isdigit((unsigned char)entry->d_name[0])) { /* processes come last */
-		char path[KERNEL_PATH_MAX];
-		struct stat status;
-
-		(void)snprintf(path, sizeof path, "%s/%s", directory, entry->d_name);
-		if (entry->d_name[0] == '.' || entry->d_type == DT_LNK || stays_writable(path) ||
-		    strcmp(path, "/proc/sys") == 0)
-			continue;
-		if (entry->d_type != DT_DIR && lstat(path, &status) == 0 && !(status.st_mode & 0222))
-			continue;
-		kernel.settings = doubled(kernel.settings, kernel.setting_count, sizeof *kernel.settings);
-		kernel.settings[kernel.setting_count++] = text_copy(path);
+	if (fd < 0)
+		return false;
+	for (ssize_t at = 0;; at += entry->d_reclen) {
+		if (at == size) {
+			at = 0;
+			size = getdents64(fd, buffer, sizeof buffer);
+		}
+		entry = (const struct dirent64 *)((const char *)buffer + at);
+		if (size <= 0 || isdigit((unsigned char)entry->d_name[0]))
+			break;
+		add_if_setting(directory, entry);
 	}
-	return dir && closedir(dir) == 0;
+	return close(fd) == 0 && size >= 0;
 }
 
 static bool mount_proc(const char *root)

@@ -4,6 +4,11 @@
 
 #include "sim/machine/syscalls/loaded_objects.h"
 
+#ifdef __x86_64__
+#define IS_X86_64 true
+#else
+#define IS_X86_64 false
+#endif
 #define PAGE_BYTES 4096ul
 #define LAZY_MIN_BYTES (8 * PAGE_BYTES)
 /* libknet writes to every page of its one table of this size, so huge pages are faster there. */
@@ -51,8 +56,16 @@ static void *lazy_calloc(size_t count, size_t size)
 	return memory ? lazy_memset(memory, 0, total) : NULL;
 }
 
+/* libqb has set the file's size already, and the file is in memory. */
+static int lazy_fallocate(void)
+{
+	return 0;
+}
+
 static uintptr_t replacement_for(const char *name)
 {
+	if (text_has_prefix(name, "posix_fallocate"))
+		return (uintptr_t)lazy_fallocate;
 	if (text_equals(name, "memset"))
 		return (uintptr_t)lazy_memset;
 	return text_equals(name, "calloc") ? (uintptr_t)lazy_calloc : 0;
@@ -93,7 +106,7 @@ static void redirect_calls(const struct link_map *object)
 
 void lazy_zero_install(void)
 {
-	if (!program_malloc || asan_init || msan_init || tsan_init)
+	if (!IS_X86_64 || !program_malloc || asan_init || msan_init || tsan_init)
 		return;
 	for (const struct link_map *object = first_object(); object; object = object->l_next) {
 		bool is_knet = object_has_name(object, "libknet.so");

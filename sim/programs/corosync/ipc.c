@@ -19,6 +19,7 @@
 #include "sim/base/new_file.h"
 #include "sim/base/text.h"
 #include "sim/machine/node/node_files.h"
+#include "sim/machine/syscalls/lazy_zero.h"
 #include "sim/world/services/cpg_memory.h"
 #include "sim/world/services/wire.h"
 
@@ -49,6 +50,7 @@ static bool load_libqb(char *error, size_t error_size)
 		return false;                                                                        \
 	}
 	LIBQB_FUNCTIONS(FIND)
+	lazy_zero_install();
 	return true;
 }
 
@@ -473,7 +475,6 @@ static struct watch *handshake_watch(struct ipc *ipc, const struct ipc_connectio
 /* Has libqb accept or refuse the client, as the world decided. */
 static void finish_handshake(struct ipc *ipc, struct ipc_connection *connection, uint32_t events)
 {
-	channel_memory_place();
 	dispatch(ipc, handshake_watch(ipc, connection), events);
 	if (!handshake_watch(ipc, connection) && !connection->qb && connection->phase != PHASE_FREE &&
 	    connection->phase != PHASE_ENDED)

@@ -44,7 +44,4 @@ int ipc_fd(const struct ipc *ipc);
 /* Whether events are queued behind a full channel. If so, call ipc_next() again even if ipc_fd() is idle. */
 bool ipc_has_backlog(const struct ipc *ipc);
 
-/* libqb zeroes each new 1 MiB ring buffer, which is ten times faster if the buffer lies within one page table. */
-void channel_memory_place(void);
-
 #endif
