@@ -13,6 +13,7 @@ BUILD = os.path.join(ROOT, "build")
 BACKEND_DRIVER = os.path.join(BUILD, "backend-driver")
 # In the environment: everything is built, as in a test run.
 BUILT = "VOTESIM_BUILT"
+WITH_PROGRAMS = ("scenarios/programs/", "scenarios/pacemaker/", "scenarios/services/", "scenarios/stacks/")  # each run by tests of its own
 CLEAN = {"PATH": os.environ["PATH"], "LC_ALL": "C", "HOME": os.environ.get("HOME", "/")}
 
 

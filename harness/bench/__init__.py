@@ -206,18 +206,14 @@ def programs(times: int) -> list[dict]:
         for what, text, asked, how in cases:
             with open(f"{folder}/s.yaml", "w", encoding="utf-8") as file:
                 file.write(text)
-            command, taken = [os.path.join(ROOT, PROGRAM), "run", how, "s.yaml"], []
-            for _ in range(times):
-                begin = time.perf_counter()
-                subprocess.run(command, cwd=folder, check=True, capture_output=True)
-                taken.append(time.perf_counter() - begin)
+            command = [os.path.join(ROOT, PROGRAM), "run", how, "s.yaml"]
+            seconds, ratio = release_ratio.compare(release_ratio.wall_seconds, command[0], command[1:], folder, times)
             subprocess.run([*command, "--trace-all", "--trace", "trace"], cwd=folder, check=True, capture_output=True)
             with open(f"{folder}/trace", encoding="utf-8") as trace:
                 story_s = json.loads(trace.readlines()[-1])["t"] / 1e9
             used = processor_s(command, folder)
-            seconds = statistics.median(taken)
-            rows.append(row(what, f"{seconds:.3g} s for {story_s:.0f} s of virtual time" + (f", CPU {used:.3g} s" if used else ""), asked,
-                            [PROGRAM, *command[1:]], seconds))
+            measured = f"{seconds:.3g} s for {story_s:.0f} s of virtual time, {ratio}"
+            rows.append(row(what, measured + (f"; CPU {used:.3g} s" if used else ""), asked, [PROGRAM, *command[1:]], seconds))
     return rows
 
 
@@ -228,9 +224,8 @@ def idle_ratio(times: int) -> list[dict]:
         for name, text in (("knet.conf", conf_of_daemons("knet")), ("s.yaml", IDLE)):
             with open(f"{folder}/{name}", "w", encoding="utf-8") as file:
                 file.write(text)
-        old_s, new_s = release_ratio.compare(os.path.join(ROOT, PROGRAM), arguments, folder, times)
-    return [row(f"3 idle corosyncs, knet, against {release_ratio.BASELINE}", f"{new_s / old_s:.2f} times its CPU time: {new_s:.3g} s and {old_s:.3g} s",
-                "<= 0.5 times", [PROGRAM, *arguments], new_s / old_s)]
+        seconds, ratio = release_ratio.compare(release_ratio.cpu_seconds, os.path.join(ROOT, PROGRAM), arguments, folder, times)
+    return [row("3 idle corosyncs, knet", f"CPU {seconds:.3g} s, {ratio}", "<= 0.5 times", [PROGRAM, *arguments], seconds)]
 
 
 def stacks(times: int) -> list[dict]:
@@ -239,18 +234,14 @@ def stacks(times: int) -> list[dict]:
     with tempfile.TemporaryDirectory() as folder:
         for name in ("postgresql/asynchronous", "postgresql/synchronous", "galera/galera", "etcd/etcd", "redis/redis"):
             path = f"scenarios/stacks/{name}.yaml"
-            command, taken = [os.path.join(ROOT, PROGRAM), "run", "--programs", os.path.join(ROOT, path)], []
+            command = [os.path.join(ROOT, PROGRAM), "run", "--programs", os.path.join(ROOT, path)]
             traced = subprocess.run([*command, "--trace-all", "--trace", "trace"], cwd=folder, capture_output=True, text=True, check=False)
             if traced.returncode:
                 print(f"stacks: {name} not measured: {traced.stderr.strip()}", file=sys.stderr)
                 continue
             with open(f"{folder}/trace", encoding="utf-8") as trace:
                 virtual_s = json.loads(trace.readlines()[-1])["t"] / 1e9
-            for _ in range(times):
-                begin = time.perf_counter()
-                subprocess.run(command, cwd=folder, check=True, capture_output=True)
-                taken.append(time.perf_counter() - begin)
-            seconds = statistics.median(taken)
+            seconds = statistics.median(release_ratio.wall_seconds(command, folder) for _ in range(times))
             rows.append(row(name, f"{virtual_s / seconds:.1f} times real time: {seconds:.3g} s for {virtual_s:.0f} s of virtual time",
                             "> 5 times" if name.startswith("postgresql") else "", [PROGRAM, "run", "--programs", path], virtual_s / seconds))
     return rows

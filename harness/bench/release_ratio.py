@@ -1,9 +1,12 @@
-"""Measures the CPU time of a run side by side with an earlier release, whose absolute times say nothing on another host."""
+"""Measures a run side by side with an earlier release, whose absolute times say nothing on another host."""
 
+import functools
 import os
 import shutil
 import statistics
 import subprocess
+import time
+from collections.abc import Callable
 
 from harness.compare import revisions
 from harness.support import BUILD, ROOT
@@ -11,11 +14,14 @@ from harness.support import BUILD, ROOT
 BASELINE = "da89496a"
 
 
-def baseline_program() -> str:
-    """The optimized votesim of BASELINE, or $VOTESIM_BASELINE. Raises CalledProcessError."""
+@functools.cache
+def baseline_program() -> str | None:
+    """The optimized votesim of BASELINE, or $VOTESIM_BASELINE. None: this copy lacks the commit. Raises CalledProcessError."""
     if given := os.environ.get("VOTESIM_BASELINE"):
         return os.path.abspath(given)
-    commit = subprocess.run(["git", "rev-parse", "--verify", BASELINE + "^{commit}"], cwd=ROOT, capture_output=True, text=True, check=True).stdout.strip()
+    commit = subprocess.run(["git", "rev-parse", "--verify", BASELINE + "^{commit}"], cwd=ROOT, capture_output=True, text=True, check=False).stdout.strip()
+    if not commit:
+        return None
     directory = os.path.join(BUILD, "revisions", commit)
     if not os.path.isdir(directory):
         revisions.unpack(commit, directory)
@@ -37,8 +43,18 @@ def cpu_seconds(command: list[str], directory: str) -> float:
     raise ValueError(f"perf counted no CPU time: {done.stderr[-500:]}")
 
 
-def compare(program: str, arguments: list[str], directory: str, times: int) -> tuple[float, float]:
-    """The median CPU seconds of the baseline and of `program`. They alternate, so that both see the same host load."""
-    programs = baseline_program(), program
-    pairs = [[cpu_seconds([each, *arguments], directory) for each in programs] for _ in range(times)]
-    return statistics.median(pair[0] for pair in pairs), statistics.median(pair[1] for pair in pairs)
+def wall_seconds(command: list[str], directory: str) -> float:
+    """Raises CalledProcessError."""
+    begin = time.perf_counter()
+    subprocess.run(command, cwd=directory, capture_output=True, check=True)
+    return time.perf_counter() - begin
+
+
+def compare(measure: Callable[[list[str], str], float], program: str, arguments: list[str], directory: str, times: int) -> tuple[float, str]:
+    """The median seconds of `program`, and their ratio to the baseline's in words. The two alternate, so that both see the same host load."""
+    baseline = baseline_program()
+    if not baseline:
+        return statistics.median(measure([program, *arguments], directory) for _ in range(times)), f"not compared: no commit {BASELINE} here"
+    pairs = [[measure([each, *arguments], directory) for each in (baseline, program)] for _ in range(times)]
+    old_s, new_s = (statistics.median(column) for column in zip(*pairs))
+    return new_s, f"{new_s / old_s:.2f} times {BASELINE}'s"

@@ -25,7 +25,7 @@ import glob
 import os
 import re
 
-from clang.cindex import Cursor, CursorKind as Kind, Index, StorageClass, TranslationUnit, TypeKind
+from clang.cindex import Cursor, CursorKind as Kind, Index, StorageClass, TranslationUnit, TypeKind, conf
 
 from ..support import ROOT
 
@@ -372,13 +372,10 @@ def sources() -> list[str]:
 
 
 def compiler_headers() -> str:
-    """Where libclang finds stddef.h: the compiler's own folder."""
-    folders = sorted(os.path.join(folder, "include") for folder in _clang_folders())
+    """Where libclang finds stddef.h. It cannot parse the headers of a later version."""
+    version = re.search(r"-(\d+)", os.path.basename(conf.get_filename()))
+    folders = sorted(glob.glob(f"/usr/lib/llvm-{version.group(1) if version else '*'}/lib/clang/*/include"))
     return folders[-1] if folders else ""
-
-
-def _clang_folders() -> list[str]:
-    return [path for path in glob.glob("/usr/lib/llvm-*/lib/clang/*") if os.path.isdir(os.path.join(path, "include"))]
 
 
 def parse(path: str, root: str = ROOT) -> TranslationUnit:

@@ -13,7 +13,7 @@ import xml.etree.ElementTree as ET
 
 import pytest
 
-from harness.support import ROOT, scenario_files, votesim
+from harness.support import ROOT, WITH_PROGRAMS, scenario_files, votesim
 
 HOLDS = """\
 scenario: holds
@@ -515,7 +515,6 @@ def test_all_mistakes_of_a_file_are_told_at_once(program, tmp_path):
 
 # ---- the library --------------------------------------------------------------------------------
 
-WITH_PROGRAMS = ("scenarios/programs/", "scenarios/pacemaker/", "scenarios/services/", "scenarios/stacks/")  # each run by tests of its own
 
 
 def test_no_scenario_of_the_library_is_left_out(program, tmp_path):

@@ -100,7 +100,8 @@ def test_the_library_has_no_mistakes(editor):
     texts = {}
     for name in scenario_files():
         with open(f"{ROOT}/{name}", encoding="utf-8") as file:
-            texts[pathlib.Path(ROOT, name).as_uri()] = "# yaml-language-server: $schema=../schema.json\n" + file.read()
+            up = "../" * (name.count("/") - 1)
+            texts[pathlib.Path(ROOT, name).as_uri()] = f"# yaml-language-server: $schema={up}schema.json\n" + file.read()
     assert {uri: marks for uri, marks in editor.mistakes_of_all(texts).items() if marks} == {}
 
 

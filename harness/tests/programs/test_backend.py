@@ -272,7 +272,7 @@ def parent_of(pid: str) -> str:
 
 def left_over() -> set[str]:
     return {os.path.join(directory, name) for directory in ("/dev/shm", "/tmp") for name in os.listdir(directory)
-            if name.startswith("votesim-") and not name.startswith("votesim-ground-")}
+            if name.startswith("votesim-") and not name.startswith(("votesim-ground-", "votesim-campaign-"))}
 
 
 @pytest.mark.parametrize("wrapper", [(), FORBIDDEN], ids=["namespaces", "without"])

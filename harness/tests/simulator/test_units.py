@@ -10,7 +10,7 @@ import subprocess
 import pytest
 
 from harness.truth import to_scenario as truth_to_scenario
-from harness.support import BUILD, ROOT, need, scenario_files
+from harness.support import BUILD, ROOT, WITH_PROGRAMS, need, scenario_files
 
 TESTS = sorted(os.path.relpath(path, ROOT)[:-2] for folder in ("core", "sim")
                for path in glob.glob(f"{ROOT}/{folder}/**/*_test.c", recursive=True))
@@ -51,7 +51,8 @@ def test_scenarios_under_valgrind(program):
     recording = next(entry for entry in recordings if entry["case"]["name"] == "qdevice-2-nodes")
     truth_to_scenario.write(recording, os.path.join(BUILD, "valgrind"))
     files = scenario_files()
-    chosen = files[::max(1, len(files) // 8)] + ["build/valgrind/qdevice-2-nodes.yaml"]
+    simulated = [path for path in files if not path.startswith(WITH_PROGRAMS)]
+    chosen = simulated[::max(1, len(simulated) // 8)] + ["build/valgrind/qdevice-2-nodes.yaml"]
     execute([*VALGRIND, program, "run", "--trace", "/dev/null", "--junit", "/dev/null", *chosen], timeout=600)
     # With a seed another order may come than a scenario expects.
     execute([*VALGRIND, program, "run", "--trace-all", "--trace", "/dev/null", "--seed", "5", *chosen], timeout=600, good=(0, 1))
