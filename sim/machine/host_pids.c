@@ -18,8 +18,7 @@ static ino_t pid_namespace_of(uint32_t pid)
 	return stat(path, &status) == 0 ? status.st_ino : 0;
 }
 
-/* The last number of the line NSpid. */
-static uint32_t innermost_pid(uint32_t pid)
+uint32_t innermost_pid(uint32_t pid)
 {
 	char path[64], text[4096] = "", *line;
 

@@ -17,6 +17,7 @@
 #include "sim/base/text.h"
 #include "sim/machine/node/keep_files.h"
 #include "sim/machine/node_namespaces.h"
+#include "sim/machine/orphans.h"
 #include "sim/programs/instrumented/sanitizer_report.h"
 
 #define POLL_MS 50
@@ -418,6 +419,7 @@ static struct live *start_child(const struct scenario *scenario, const struct ru
 	pid_t parent = getpid();
 	int ends[2];
 
+	orphans_reap();
 	ALWAYS_GETS(pipe2(ends, O_CLOEXEC) == 0);
 	live->child_pid = fork();
 	ALWAYS_GETS(live->child_pid >= 0);
@@ -454,6 +456,8 @@ static void *open_live(const struct scenario *scenario, const struct run_options
 
 	if (!live && namespace_error)
 		live = start_child(scenario, options, inputs, &namespace_error, why, why_size);
+	if (live && !namespace_error)
+		orphans_adopt();
 	free(namespace_error);
 	if (live)
 		*outside = (struct outside){.ctx = live, .next = replay_next};

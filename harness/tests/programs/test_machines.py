@@ -407,3 +407,16 @@ def test_keep_needs_namespaces(program, tmp_path):
     forbidden = ["unshare", "-Urm", "sh", "-c", 'echo 0 > /proc/sys/user/max_user_namespaces; exec "$@"', "sh", program]
     done = votesim(forbidden, "exec", write_scenario(str(tmp_path), 1), "--node", "1", "--keep", str(tmp_path / "kept"), "--", "true")
     assert done.returncode != 0 and "--keep needs isolated nodes: user namespaces are forbidden here" in done.stderr
+
+
+def test_a_long_search_leaves_no_zombies_to_an_init_that_never_reaps(program, tmp_path):
+    """As in a container whose pid 1 is `tail -f`. Only the last runs' nodes outlive votesim."""
+    lazy_init = """if True:
+        import ctypes, os, subprocess, sys
+        ctypes.CDLL(None).prctl(36, 1)  # PR_SET_CHILD_SUBREAPER
+        subprocess.run(sys.argv[1:], check=True, capture_output=True)
+        print(len(open(f"/proc/self/task/{os.getpid()}/children").read().split()))"""
+    done = votesim(["/usr/bin/python3", "-c", lazy_init, program], "run", "--programs", "--seeds", "1..60",
+                   write_scenario(str(tmp_path), 3, *(run(node, "true") for node in (1, 2, 3))))
+    assert done.returncode == 0, done.stderr
+    assert int(done.stdout) < 30

@@ -1,0 +1,13 @@
+/*
+ * The process that runs the programs is killed when its run ends, so that nobody waits for the nodes to shut down. Their
+ * processes then need another parent to reap them. In many containers pid 1 does not, and a search would use up the pids.
+ */
+#ifndef SIM_MACHINE_ORPHANS_H
+#define SIM_MACHINE_ORPHANS_H
+
+/* Before that process is killed, if its nodes have namespaces. */
+void orphans_adopt(void);
+/* Reaps those that have exited, without waiting for the others. Any thread may call it. */
+void orphans_reap(void);
+
+#endif
