@@ -1,7 +1,7 @@
 /*
  * Delivering SIGSYS and returning from it costs more than most calls. So where libc makes a frequent call with
  * `mov $number, %eax; syscall`, the `mov` is replaced by a jump into this library. The call is then handled as before, and
- * the `syscall` stays in place for restarts.
+ * the `syscall` stays in place for restarts. glibc 2.41 makes all cancellable calls from one place, so those still trap.
  */
 #ifndef SIM_MACHINE_SYSCALLS_DIRECT_CALLS_H
 #define SIM_MACHINE_SYSCALLS_DIRECT_CALLS_H

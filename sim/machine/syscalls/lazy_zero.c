@@ -73,7 +73,7 @@ static uintptr_t replacement_for(const char *name)
 
 static uintptr_t dynamic_value(const struct link_map *object, Elf64_Sxword tag)
 {
-	for (const Elf64_Dyn *entry = object->l_ld; entry->d_tag != DT_NULL; entry++)
+	for (const ElfW(Dyn) *entry = object->l_ld; entry->d_tag != DT_NULL; entry++)
 		if (entry->d_tag == tag)
 			return entry->d_un.d_ptr;
 	return 0;
