@@ -8,15 +8,18 @@
 
 #define KIND_BYTES 60u /* what follows is mostly data */
 
-/* Leaves out numbers, also hexadecimal ones, and what separates them. */
+/* Leaves out numbers, also hexadecimal ones, what separates them, and paths, which may have random parts. */
 static uint32_t signature_of(const char *line, size_t size)
 {
 	char kind[KIND_BYTES];
 	size_t length = 0;
+	bool is_in_path = false;
 
-	for (size_t i = 0; i < size && length < sizeof kind; i++)
-		if (!strchr("0123456789abcdef .,:", line[i]))
+	for (size_t i = 0; i < size && length < sizeof kind; i++) {
+		is_in_path = line[i] == '/' || (is_in_path && line[i] != ' ');
+		if (!is_in_path && !strchr("0123456789abcdef .,:", line[i]))
 			kind[length++] = line[i];
+	}
 	return (uint32_t)(XXH3_64bits(kind, length) % SIGNATURE_COUNT);
 }
 

@@ -1,6 +1,6 @@
 /*
  * Signatures of a run with real programs, for a search that learns: the kinds of lines that daemons log and programs
- * print. Two lines are of one kind if they differ only in their numbers.
+ * print. Two lines are of one kind if they differ only in their numbers and paths.
  */
 #ifndef SIM_SEARCH_SWARM_OUTPUT_SIGNATURES_H
 #define SIM_SEARCH_SWARM_OUTPUT_SIGNATURES_H
