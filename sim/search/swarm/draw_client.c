@@ -122,13 +122,14 @@ static bool is_usual(const struct draw *draw, uint32_t client, enum verb verb)
 	       plays_device(draw, client);
 }
 
-static void call_of(struct draw *draw, uint32_t client, enum verb verb)
+static struct step *call_of(struct draw *draw, uint32_t client, enum verb verb)
 {
 	struct step *step = draw_step(draw, verb);
 
 	step->client = client;
 	draw->used_client[client] = true;
 	draw_arguments(draw, step);
+	return step;
 }
 
 /* A device is registered before all else, and votes. */
@@ -180,4 +181,25 @@ bool draw_call(struct draw *draw)
 		call = 0;
 	call_of(draw, client, calls[call]);
 	return true;
+}
+
+struct step *draw_votes_call(struct draw *draw)
+{
+	const struct scenario *scenario = &draw->drawn.scenario;
+	uint32_t client = 0;
+	struct step *step;
+
+	while (client < draw->callers && !draw->up[draw->clients[client].node])
+		client++;
+	if (client == draw->callers)
+		return NULL;
+	if (draw_one_in(draw, 3)) {
+		step = call_of(draw, client, VERB_SETVOTES);
+		step->request.nodeid = scenario->nodes[draw_below(draw, scenario->node_count)].nodeid;
+		step->request.votes = draw_below(draw, 4);
+	} else {
+		step = call_of(draw, client, VERB_SETEXPECTED);
+		step->request.votes = 1 + draw_below(draw, 2 * scenario->node_count);
+	}
+	return step;
 }

@@ -76,6 +76,7 @@ void draw_recovery(struct draw *draw);
 /* draw_totem.c: settings of real daemons */
 void draw_totem(struct draw *draw);
 const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *before);
+const struct totem *draw_other_cipher(struct draw *draw, const struct totem *before);
 void draw_real_traits(struct draw *draw);
 
 /* draw_real.c: events for real daemons */
@@ -94,6 +95,8 @@ const struct vq_config *draw_reloaded(struct draw *draw, const struct vq_config 
 void draw_clients(struct draw *draw);
 /* A call of some client, or its death. False: there is no client. */
 bool draw_call(struct draw *draw);
+/* A setexpected or setvotes near the cluster's figures, on a node that is up. NULL: there is no client on one. */
+struct step *draw_votes_call(struct draw *draw);
 
 /* draw_qdevice.c: quorum devices that vote by themselves */
 /* The file gets such a device, the run a server. */

@@ -82,10 +82,14 @@ static void heal_after(struct draw *draw, uint64_t after_ns)
 	(void)step_after(draw, VERB_HEAL, after_ns);
 }
 
+static const struct totem *totem_in_force(const struct draw *draw)
+{
+	return draw->totem ? draw->totem : &draw->drawn.scenario.totem;
+}
+
 static uint64_t token_ns(const struct draw *draw)
 {
-	return totem_times(draw->totem ? draw->totem : &draw->drawn.scenario.totem, node_count(draw)).token_ms *
-	       SCENARIO_MS;
+	return totem_times(totem_in_force(draw), node_count(draw)).token_ms * SCENARIO_MS;
 }
 
 /* From a tenth of the token timeout to four times as long. */
@@ -244,10 +248,37 @@ static void reload_settings(struct draw *draw)
 		return;
 	}
 	if (draw_one_in(draw, 2) || config->device_model)
-		draw->totem = draw_reloaded_totem(draw, draw->totem ? draw->totem : &scenario->totem);
+		draw->totem = draw_reloaded_totem(draw, totem_in_force(draw));
 	else
 		config = config != first && draw_one_in(draw, 2) ? first : draw_reloaded(draw, config);
 	reload_all(draw, config);
+}
+
+static void change_cipher(struct draw *draw)
+{
+	draw->totem = draw_other_cipher(draw, totem_in_force(draw));
+	reload_all(draw, draw->file);
+}
+
+/* Votes and options decide about quorum only while a node is missing. */
+static void administer_without_node(struct draw *draw)
+{
+	uint32_t node = draw_node(draw), hurry = draw->hurry;
+	bool may_wait = draw->file->wait_for_all || draw->file->two_node;
+
+	draw->hurry = 0;
+	(void)on_node(draw, draw_step(draw, draw_one_in(draw, 2) ? VERB_STOP : VERB_CRASH), node);
+	if (may_wait && draw_one_in(draw, 3)) {
+		uint32_t other = draw_other_node(draw, node);
+
+		(void)on_node(draw, draw_step(draw, VERB_STOP), other);
+		(void)on_node(draw, draw_step(draw, VERB_START), other);
+		draw_one_node(draw, draw_step(draw, VERB_CANCEL_WAIT_FOR_ALL), other);
+	} else if (draw_one_in(draw, 2) || !draw_votes_call(draw)) {
+		reload_settings(draw);
+	}
+	(void)on_node(draw, draw_step(draw, VERB_START), node);
+	draw->hurry = hurry;
 }
 
 static const struct vq_config *without_node(struct draw *draw, const struct vq_config *config, uint32_t node)
@@ -321,10 +352,10 @@ static const struct {
 	uint32_t weight;
 	bool is_administrative;
 } episodes[] = {
-	{crash_during_rejoin, 6, false}, {crash_during_leave, 1, false}, {restart_unnoticed, 2, false},
-	{stop_and_start, 2, false},      {pause_and_resume, 2, false},   {lose_packets, 2, false},
-	{lose_large_packets, 2, false},  {lose_one_link, 1, false},      {reload_settings, 4, true},
-	{remove_and_add_node, 1, true},
+	{crash_during_rejoin, 7, false}, {crash_during_leave, 1, false},     {restart_unnoticed, 2, false},
+	{stop_and_start, 2, false},      {pause_and_resume, 2, false},       {lose_packets, 2, false},
+	{lose_large_packets, 2, false},  {lose_one_link, 1, false},          {reload_settings, 4, true},
+	{remove_and_add_node, 1, true},  {administer_without_node, 3, true},
 };
 
 #define EPISODE_COUNT ((uint32_t)(sizeof episodes / sizeof *episodes))
@@ -336,6 +367,24 @@ void draw_episode_traits(struct draw *draw)
 	for (uint32_t i = 0; i < EPISODE_COUNT; i++)
 		if (episodes[i].is_administrative && draw->options->no_administrator)
 			draw->episodes &= ~(1u << i);
+}
+
+/* Few clusters have these features, so those that do get the matching episode often. False: none was drawn. */
+static bool draw_episode_for_feature(struct draw *draw)
+{
+	const struct scenario *scenario = &draw->drawn.scenario;
+	const struct totem *totem = totem_in_force(draw);
+	const bool may_reload = !draw->options->base && !draw->options->no_administrator;
+
+	if (network_links(scenario) > 1 && draw_one_in(draw, 3))
+		lose_one_link(draw);
+	else if (totem_has_option(totem, TOTEM_FAIL_RECV) && scenario->workload.messages && draw_one_in(draw, 3))
+		lose_large_packets(draw);
+	else if (totem_has_option(totem, TOTEM_CRYPTO_CIPHER) && may_reload && draw_one_in(draw, 6))
+		change_cipher(draw);
+	else
+		return false;
+	return true;
 }
 
 bool draw_episode(struct draw *draw)
@@ -354,9 +403,7 @@ bool draw_episode(struct draw *draw)
 		left -= weight;
 	}
 	draw_recovery(draw);
-	if (network_links(&draw->drawn.scenario) > 1 && draw_one_in(draw, 3)) /* few clusters have a second link */
-		lose_one_link(draw);
-	else
+	if (!draw_episode_for_feature(draw))
 		episodes[i].draw(draw);
 	return true;
 }

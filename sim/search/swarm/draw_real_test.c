@@ -7,6 +7,7 @@
 #include <cmocka.h>
 
 #include "sim/conf/conf.h"
+#include "sim/conf/totem_options.h"
 #include "sim/search/shrink/fake_found.h"
 #include "sim/search/swarm/swarm.h"
 
@@ -60,6 +61,39 @@ static void each_feature_is_in_some_runs_and_not_in_all(void **state)
 		if (!counts[i] || counts[i] == RUNS)
 			fail_msg("%s is in %u runs", words[i], counts[i]);
 	assert_true(counts[0] > counts[1]);
+}
+
+static bool has_other_cipher(const struct totem *one, const struct totem *other)
+{
+	return one->options[TOTEM_CRYPTO_CIPHER] != other->options[TOTEM_CRYPTO_CIPHER];
+}
+
+/* Each of these needs two or three rare choices to coincide. */
+static void a_default_search_draws_rare_combinations(void **state)
+{
+	const struct scenario daemons = {.daemons = "corosync"};
+	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
+	struct draw *draw = draw_open(&options);
+	uint32_t new_ciphers = 0, failed_receives = 0, degraded_changes = 0;
+
+	(void)state;
+	for (uint64_t run = 0; run < RUNS; run++) {
+		const struct run_name name = run_name_random(run);
+		const struct scenario *scenario = &draw_run(draw, 1, &name)->scenario;
+
+		for (const struct step *step = scenario->steps + 1; step < scenario->steps + scenario->step_count;
+		     step++) {
+			new_ciphers += step->totem && has_other_cipher(step->totem, &scenario->totem);
+			failed_receives += step->link_mtu && scenario->workload.messages &&
+					   totem_has_option(&scenario->totem, TOTEM_FAIL_RECV);
+			degraded_changes += step[-1].verb == VERB_CRASH && step->settle &&
+					    (step->verb == VERB_RELOAD || step->verb == VERB_SETEXPECTED);
+		}
+	}
+	draw_close(draw);
+	assert_in_range(new_ciphers, 15, RUNS);
+	assert_in_range(failed_receives, 15, RUNS);
+	assert_in_range(degraded_changes, 15, RUNS);
 }
 
 static void nothing_is_drawn_that_the_build_lacks(void **state)
@@ -143,6 +177,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(each_feature_is_in_some_runs_and_not_in_all),
+		cmocka_unit_test(a_default_search_draws_rare_combinations),
 		cmocka_unit_test(nothing_is_drawn_that_the_build_lacks),
 		cmocka_unit_test(a_branch_keeps_the_first_faults),
 		cmocka_unit_test(faults_leave_the_scenario_as_it_was),

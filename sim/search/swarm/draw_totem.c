@@ -109,6 +109,8 @@ void draw_totem(struct draw *draw)
 	draw_timeouts(draw, &scenario->totem);
 	if (draw_one_in(draw, 2))
 		draw_tunables(draw, &scenario->totem, 5);
+	if (uses_udpu && draw_one_in(draw, 4)) /* knet would adapt to a path that loses large packets */
+		totem_set_option(&scenario->totem, TOTEM_FAIL_RECV, 50);
 	if (draw_one_in(draw, 6))
 		totem_set_option(&scenario->totem, TOTEM_NETMTU, draw_listed(draw, (uint32_t[4]){1200, 1400, 8982}));
 	if (draw_one_in(draw, 6))
@@ -119,13 +121,20 @@ void draw_totem(struct draw *draw)
 		scenario->network.latency_ns = 500000ull << draw_below(draw, 4);
 }
 
-const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *before)
+static struct totem *reloaded_copy(struct draw *draw, const struct totem *before)
 {
 	struct totem *totem = draw_take(draw, 1, sizeof *totem);
-	const struct totem usual = TOTEM_DEFAULTS;
 
 	*totem = *before;
 	totem_unset_option(totem, TOTEM_CONFIG_VERSION); /* so that the reload raises it */
+	return totem;
+}
+
+const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *before)
+{
+	struct totem *totem = reloaded_copy(draw, before);
+	const struct totem usual = TOTEM_DEFAULTS;
+
 	if (draw_one_in(draw, 2))
 		draw_timeouts(draw, totem);
 	if (draw_one_in(draw, 6)) {
@@ -141,8 +150,14 @@ const struct totem *draw_reloaded_totem(struct draw *draw, const struct totem *b
 	}
 	if (draw_one_in(draw, 2))
 		draw_tunables(draw, totem, 4);
-	if (totem_has_option(totem, TOTEM_CRYPTO_CIPHER) && draw_one_in(draw, 3))
-		draw_cipher(draw, totem);
+	return totem;
+}
+
+const struct totem *draw_other_cipher(struct draw *draw, const struct totem *before)
+{
+	struct totem *totem = reloaded_copy(draw, before);
+
+	draw_cipher(draw, totem);
 	return totem;
 }
 
