@@ -1,11 +1,15 @@
-/* The calls of libcfg that change nothing in the cluster. */
+/* The calls of libcfg that must change nothing in the cluster: queries, and requests that have to be refused. */
+#include <pthread.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "sim/programs/load/workload_client.h"
 
 #define NODE_STATUS_V1 1
+#define SHUTDOWN_REQUEST 0
+#define SHUTDOWN_NO 0
 #define SHUTDOWN_YES 1
+#define VETO_RETRY_NS (20 * MILLISECOND_NS)
 
 static struct client_connection connection;
 static bool is_tracking;
@@ -89,9 +93,58 @@ static void toggle_tracking(void)
 	is_tracking = !is_tracking;
 }
 
+/* ---- requests that must stop no daemon ---- */
+
+/* Older versions send the request to the ring instead of refusing it. */
+static void kill_unknown_node(void)
+{
+	int error = RETRY("corosync_cfg_kill_node",
+			  libcfg.kill_node(connection.handle, self.start.unused_nodeid, "votesim"));
+
+	if (error != VQ_OK)
+		expect_result(error, VQ_ERR_NOT_EXIST);
+}
+
+static void veto(library_handle handle, int flags)
+{
+	(void)flags;
+	while (libcfg.replyto_shutdown(handle, SHUTDOWN_NO) == VQ_ERR_TRY_AGAIN)
+		sleep_for(VETO_RETRY_NS);
+}
+
+static void *dispatch_vetoes(void *handle)
+{
+	(void)libcfg.dispatch(*(const library_handle *)handle, CS_DISPATCH_BLOCKING);
+	return NULL;
+}
+
+/* The request blocks until all trackers have answered, so the one that objects needs a thread. False: there is none. */
+static bool start_objector(void)
+{
+	static const struct libcfg_callbacks callbacks = {veto};
+	static library_handle handle;
+	static bool is_started;
+	pthread_t thread;
+
+	if (is_started)
+		return true;
+	MUST("corosync_cfg_initialize", libcfg.initialize(&handle, &callbacks));
+	MUST("corosync_cfg_trackstart", libcfg.trackstart(handle, 0));
+	is_started = pthread_create(&thread, NULL, dispatch_vetoes, &handle) == 0;
+	return is_started;
+}
+
+static void request_vetoed_shutdown(void)
+{
+	if (start_objector())
+		expect_result(
+			RETRY("corosync_cfg_try_shutdown", libcfg.try_shutdown(connection.handle, SHUTDOWN_REQUEST)),
+			VQ_ERR_BUSY);
+}
+
 static void make_cfg_call(void)
 {
-	const uint32_t action = draw(5);
+	const uint32_t action = draw(8);
 
 	if (action == 0)
 		query_addresses();
@@ -101,6 +154,12 @@ static void make_cfg_call(void)
 		query_ring_status();
 	else if (action == 3 && libcfg.trackstart && libcfg.trackstop)
 		toggle_tracking();
+	else if (action == 4 && libcfg.trackstart && self.start.is_alone)
+		request_vetoed_shutdown();
+	else if (action == 5)
+		kill_unknown_node();
+	else if (action == 6 && libcfg.reopen_log_files)
+		MUST("corosync_cfg_reopen_log_files", libcfg.reopen_log_files(connection.handle));
 	else
 		query_nodeid();
 }

@@ -83,7 +83,10 @@ static void load_cfg(void *file)
 	REQUIRED(libcfg, "corosync_cfg_", initialize);
 	REQUIRED(libcfg, "corosync_cfg_", local_get);
 	REQUIRED(libcfg, "corosync_cfg_", get_node_addrs);
+	REQUIRED(libcfg, "corosync_cfg_", try_shutdown);
 	REQUIRED(libcfg, "corosync_cfg_", replyto_shutdown);
+	REQUIRED(libcfg, "corosync_cfg_", kill_node);
+	OPTIONAL(libcfg, "corosync_cfg_", reopen_log_files);
 	OPTIONAL(libcfg, "corosync_cfg_", ring_status_get);
 	OPTIONAL(libcfg, "corosync_cfg_", node_status_get);
 	OPTIONAL(libcfg, "corosync_cfg_", trackstart);

@@ -14,6 +14,7 @@ typedef uint64_t library_handle;
 
 #define CS_ERR_NO_SECTIONS 27 /* the end of an iteration */
 #define CS_DISPATCH_ALL 2
+#define CS_DISPATCH_BLOCKING 3
 #define CS_DISPATCH_ONE_NONBLOCKING 4
 
 struct library_ring {
@@ -167,7 +168,10 @@ extern struct libcfg_functions {
 	int (*node_status_get)(library_handle, unsigned int nodeid, int version, struct libcfg_node_status *);
 	int (*trackstart)(library_handle, uint8_t flags);
 	int (*trackstop)(library_handle);
+	int (*try_shutdown)(library_handle, int flags);
 	int (*replyto_shutdown)(library_handle, int answer);
+	int (*kill_node)(library_handle, unsigned int nodeid, const char *reason);
+	int (*reopen_log_files)(library_handle);
 } libcfg;
 
 /* Prints the error and exits if one is missing. Functions that not every corosync 3 has may stay NULL. */

@@ -87,6 +87,15 @@ static void workload_hash(const struct world *world, XXH3_state_t *hash)
 
 /* ---- cues ---- */
 
+static uint32_t unused_nodeid(const struct scenario *scenario)
+{
+	uint32_t nodeid = 1;
+
+	while (scenario_node_index(scenario, nodeid) >= 0)
+		nodeid++;
+	return nodeid;
+}
+
 static void send_cue(struct world *world, uint32_t node, enum workload_cue cue)
 {
 	struct workload_command command;
@@ -99,6 +108,8 @@ static void send_cue(struct world *world, uint32_t node, enum workload_cue cue)
 	command.nodeid = world->scenario->nodes[node].nodeid;
 	command.node_count = world->node_count;
 	command.boot = node_of(world, node)->boots;
+	command.unused_nodeid = unused_nodeid(world->scenario);
+	command.is_alone = !world->scenario->program_count && !world->scenario->pacemaker;
 	command.settings = world->scenario->workload;
 	command.settings.seed = workload_of(world)->seed;
 	world_put(world, &(struct outgoing){.kind = OUT_COMMAND,

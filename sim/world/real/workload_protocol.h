@@ -37,6 +37,8 @@ struct workload_command {
 	uint32_t number; /* of the cue; the same on all nodes that get it */
 	/* CUE_START only */
 	uint32_t nodeid, node_count, boot;
+	uint32_t unused_nodeid;
+	uint32_t is_alone; /* no program of the scenario could take part in a shutdown */
 	struct scenario_workload settings;
 };
 
