@@ -23,6 +23,7 @@ enum defect_number {
 	DEFECT_SET_VOTES,
 	DEFECT_LAST_MAN_ALONE,
 	DEFECT_DOWNSCALE_MISSED,
+	DEFECT_CIPHER_RELOAD,
 	DEFECT_COUNT
 };
 
@@ -49,6 +50,7 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 				   "With last_man_standing, only some members of a ring lower their expected votes."},
 	[DEFECT_DOWNSCALE_MISSED] = {"downscale-missed",
 				     "allow_downscale misses the stop of a daemon that has messages queued."},
+	[DEFECT_CIPHER_RELOAD] = {"cipher-reload", "A reload switches to a new cipher before all nodes have got it."},
 };
 
 const uint32_t corosync_defect_count = DEFECT_COUNT;
@@ -250,6 +252,12 @@ void why_storm(const struct judge *judge, struct verdict *verdict)
 	if (old_packets_ns && clock->change == CHANGE_MIXED &&
 	    judge->seen->time_ns <= old_packets_ns + ring_clock_limit_ns(judge))
 		blame(verdict, DEFECT_JOIN_STORM, "a node has received old join messages while a ring was forming");
+}
+
+void why_cipher_differs(const struct judge *judge, struct verdict *verdict)
+{
+	if (real_checks(judge)->reload_met_faults)
+		blame(verdict, DEFECT_CIPHER_RELOAD, "a fault has delayed the reload, and the others did not wait");
 }
 
 void why_not_downscaled(const struct judge *judge, struct verdict *verdict)

@@ -16,6 +16,7 @@ void why_aborted(const char *message, struct verdict *verdict);
 /* The rest is about real daemons. `group` is the node's view of the monitors' process group. */
 void why_group_differs(const struct judge *judge, uint32_t node, const uint64_t *group, struct verdict *verdict);
 void why_storm(const struct judge *judge, struct verdict *verdict);
+void why_cipher_differs(const struct judge *judge, struct verdict *verdict);
 void why_not_downscaled(const struct judge *judge, struct verdict *verdict);
 /* The daemons behave as if packets were lost, but the network has lost none. */
 void why_packets_are_missing(const struct judge *judge, struct verdict *verdict);

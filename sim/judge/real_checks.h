@@ -3,6 +3,7 @@
 #define SIM_JUDGE_REAL_CHECKS_H
 
 #include "sim/judge/judge.h"
+#include "sim/scenario/choice_kind.h"
 #include "sim/world/real/daemon_settings.h"
 
 /* There are at most 64 real daemons, so a set of nodes is one word. */
@@ -41,11 +42,12 @@ struct node_votes {
 struct real_check_node {
 	struct node_settings settings;
 	struct node_votes votes;
-	uint64_t reach;         /* the nodes that it exchanges packets with, itself included; 0: it does not run */
-	uint64_t logged_seq;    /* of the last ring in its log */
-	uint64_t resumed_ns;    /* 0: it has not been paused */
-	uint64_t exit_ns;       /* of its last daemon */
-	uint64_t link_up_ns;    /* when its daemon's first knet link came up; 0: none has */
+	uint64_t reach;      /* the nodes that it exchanges packets with, itself included; 0: it does not run */
+	uint64_t logged_seq; /* of the last ring in its log */
+	uint64_t resumed_ns; /* 0: it has not been paused */
+	uint64_t exit_ns;    /* of its last daemon */
+	uint64_t link_up_ns; /* when its daemon's first knet link came up; 0: none has */
+	uint64_t first_undecrypted_ns, last_undecrypted_ns; /* of a series of packets that it could not decrypt */
 	uint64_t unaware_peers; /* nodes whose knet may take its packets for those of its previous daemon */
 	uint8_t is_stopping;    /* a step stops it */
 	uint8_t has_left;       /* and the others may know */
@@ -143,7 +145,9 @@ struct real_checks {
 	uint8_t is_stale_noted;
 	uint8_t has_set_votes;        /* a setvotes has succeeded */
 	uint8_t has_ring_since_votes; /* a ring has formed after an administrator changed votes */
-	uint8_t reserved[6];
+	uint8_t reload_is_everywhere; /* the last one was for all nodes */
+	uint8_t reload_met_faults;    /* a node has failed to decrypt a packet, and may have got that reload late */
+	uint8_t reserved[4];
 	struct real_check_node nodes[];
 	/* a struct tracker_window for each client follows */
 };
@@ -173,10 +177,13 @@ void real_checks_settled(const struct judge *judge);
 /* ---- ring_clock.c: what has changed, and how long that may take ---- */
 void ring_clock_observe(const struct judge *judge);
 void ring_clock_change(const struct judge *judge, enum change_kind kind);
+/* A packet has not arrived as it was sent. */
+void ring_clock_fault(const struct judge *judge, enum packet_fate fate);
 /* After the last change. */
 uint64_t ring_clock_limit_ns(const struct judge *judge);
 /* The first node whose ring is not as the network has it, or NOBODY. */
 uint32_t ring_clock_straggler(const struct judge *judge);
+bool had_recent_fault(const struct judge *judge);
 /* Can the recent packet faults have cost the token? */
 bool faults_explain_token_loss(const struct judge *judge);
 bool device_may_hold_sync(const struct judge *judge);

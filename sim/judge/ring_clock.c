@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "sim/judge/real_checks.h"
-#include "sim/scenario/choice_kind.h"
 
 /* Membership, recovery and sync take about 10 rotations of the token; the rest is for a backlog of messages. */
 #define FORMING_ROTATIONS 100u
@@ -171,7 +170,7 @@ static bool had_fault_within(const struct judge *judge, uint64_t span_ns)
 	return clock_of(judge)->last_fault_ns && judge->seen->time_ns <= clock_of(judge)->last_fault_ns + span_ns;
 }
 
-static bool had_recent_fault(const struct judge *judge)
+bool had_recent_fault(const struct judge *judge)
 {
 	return had_fault_within(judge, later(clock_of(judge)->longest.token_ns, LATEST_PACKET_NS));
 }
@@ -207,15 +206,14 @@ bool faults_explain_token_loss(const struct judge *judge)
 	return fault_ns && judge->seen->time_ns <= fault_ns + clock->longest.token_ns + round_ns(&clock->longest);
 }
 
-static void note_fault(const struct judge *judge)
+void ring_clock_fault(const struct judge *judge, enum packet_fate fate)
 {
 	struct ring_clock *clock = clock_of(judge);
 	uint64_t now_ns = judge->seen->time_ns;
 
-	if (judge->seen->number >= PACKET_LATE)
-		raise_to(&clock->late_ns,
-			 now_ns + LATEST_PACKET_NS / (judge->seen->number == PACKET_LATEST ? 1 : 10));
-	if (judge->seen->number != PACKET_TWICE && now_ns >= clock->faults_ns[0] + clock->longest.retransmit_ns / 4) {
+	if (fate >= PACKET_LATE)
+		raise_to(&clock->late_ns, now_ns + LATEST_PACKET_NS / (fate == PACKET_LATEST ? 1 : 10));
+	if (fate != PACKET_TWICE && now_ns >= clock->faults_ns[0] + clock->longest.retransmit_ns / 4) {
 		memmove(clock->faults_ns + 1, clock->faults_ns, sizeof clock->faults_ns - sizeof *clock->faults_ns);
 		clock->faults_ns[0] = now_ns;
 	}
@@ -469,7 +467,7 @@ void ring_clock_observe(const struct judge *judge)
 		note_setting(judge);
 		break;
 	case OBSERVE_PACKET_FAULT:
-		note_fault(judge);
+		ring_clock_fault(judge, (enum packet_fate)seen->number);
 		break;
 	case OBSERVE_LOG: /* the first sign of a start */
 		if (seen->node < judge->check->node_count && !judge_node(judge, seen->node)->up)

@@ -4,6 +4,7 @@
 
 #include "sim/base/ensure.h"
 #include "sim/conf/conf.h"
+#include "sim/judge/defect_causes.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
 #include "sim/scenario/write_conf.h"
@@ -121,7 +122,11 @@ static void note_step(const struct judge *judge)
 	checks->reload_is_safe = checks->clock.network == NETWORK_SOUND && checks->clock.ordered_ns != NEVER_NS &&
 				 (judge->seen->time_ns >= checks->clock.stable_ns || step->settle) &&
 				 !faults_explain_token_loss(judge);
-	if (checks->reload_is_pending && !checks->reload_is_safe)
+	if (!checks->reload_is_pending)
+		return;
+	checks->reload_is_everywhere = step->nodes.count == judge->check->node_count;
+	checks->reload_met_faults = 0;
+	if (!checks->reload_is_safe)
 		doubt_files(judge);
 }
 
@@ -155,6 +160,44 @@ static void note_setting(const struct judge *judge, struct node_settings *settin
 	real_checks(judge)->has_settings = 1;
 }
 
+/* ---- a reload that changes the cipher ---- */
+
+static void report_old_cipher(const struct judge *judge, uint64_t duration_ns)
+{
+	struct verdict verdict;
+
+	if (!judge_breach(judge, &verdict, RULE_SETTINGS, judge->seen->node, NOBODY))
+		return;
+	say(verdict.expected, "after a reload, node " NODE_ID " uses the same cipher as the others",
+	    judge_id(judge, judge->seen->node));
+	say(verdict.came, "it has been unable to decrypt their packets for ");
+	say_seconds(verdict.came, duration_ns / SCENARIO_MS);
+	why_cipher_differs(judge, &verdict);
+	judge_tell(judge, &verdict);
+}
+
+/* A few such packets may overtake the reload. If they last for a token timeout, the ring breaks. */
+static void note_undecrypted_packet(const struct judge *judge)
+{
+	struct real_checks *checks = real_checks(judge);
+	struct real_check_node *node = real_check_node(judge, judge->seen->node);
+	const uint64_t now_ns = judge->seen->time_ns, token_ns = checks->clock.longest.token_ns;
+
+	if (!checks->reload_is_everywhere || checks->ran_program)
+		return;
+	if (!node->last_undecrypted_ns || now_ns > node->last_undecrypted_ns + token_ns)
+		node->first_undecrypted_ns = now_ns;
+	node->last_undecrypted_ns = now_ns;
+	checks->reload_met_faults |=
+		!checks->reload_is_safe || had_recent_fault(judge) || checks->clock.change_ns > checks->reload_ns;
+	if (checks->reload_met_faults) {
+		ring_clock_fault(judge, PACKET_LOST);
+		doubt_files(judge);
+	}
+	if (now_ns >= node->first_undecrypted_ns + token_ns)
+		report_old_cipher(judge, now_ns - node->first_undecrypted_ns);
+}
+
 void settings_rules_observe(const struct judge *judge)
 {
 	const struct observation *seen = judge->seen;
@@ -176,6 +219,8 @@ void settings_rules_observe(const struct judge *judge)
 		read_settings(judge, settings);
 	} else if (seen->kind == OBSERVE_SETTING) {
 		note_setting(judge, settings);
+	} else if (seen->kind == OBSERVE_LOG && strstr(seen->text, "[KNET  ] rx: Unable to decrypt")) {
+		note_undecrypted_packet(judge);
 	} else if (seen->kind == OBSERVE_ADMIN_CALL) {
 		check_admin_reply(judge);
 	} else if (seen->kind == OBSERVE_RING && real_checks(judge)->reload_is_pending &&

@@ -217,3 +217,41 @@ def test_a_node_may_need_several_rounds_to_leave_its_ring_on_uneven_paths(progra
             "steps:\n  - start: {nodes: all, together: true}\n  - link: {from: 3, to: 2, up: false}\n  - wait: 30s\n")
     done = run(program, tmp_path, text, "--real")
     assert done.returncode == 0, done.stderr
+
+
+def test_expected_votes_that_only_one_member_has_lowered_are_a_known_defect(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 4, quorum: {last_man_standing: 1, last_man_standing_window: 2s}}\n"
+            "totem: {token: 600ms, token_coefficient: 0ms}\nsteps:\n  - start: {nodes: all, together: true}\n"
+            "  - partition: [[1, 2, 3], [4]]\n  - wait: 3s\n  - partition: [[1], [2], [3, 4]]\n")
+    assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("lms-lowered-votes", "lms-disagreement")] == [1, 0]
+
+
+def test_a_crash_while_a_ring_forms_may_cost_three_consensus_timeouts(program, tmp_path):
+    text = ("scenario: s\nseed: 544682\nchoices: {}\ncluster: {nodes: 3, links: 2}\ntotem: {transport: knet, consensus: 8600ms, join: 100ms}\n"
+            "network: {jitter: 200us}\nworkload: {seed: 746190, messages: 2, clients: 0, calls: 0, max_size: 1000}\n"
+            "steps:\n  - start: {nodes: all, together: true}\n  - trackstart: {node: 3}\n  - partition: [[2, 3], [1]]\n  - heal: all\n"
+            "  - {crash: {nodes: 2, packet: 25}, after: 0s}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0, done.stderr
+
+
+CIPHER = """scenario: s
+cluster: {nodes: 3}
+totem: {transport: knet, token: 1s, crypto_cipher: aes128, crypto_hash: sha256}
+steps:
+  - start: {nodes: all, together: true}
+  - wait: 5s
+  - link: {from: 1, to: 3, loss: 100%}
+  - {reload: {totem: {token: 1s, crypto_cipher: aes256, crypto_hash: sha256}}, after: 0s}
+  - {heal: all, after: 300ms}
+  - wait: 3s
+"""
+
+
+def test_only_a_fault_makes_a_stale_cipher_the_known_defect(program, tmp_path, corosync):
+    assert [run(program, tmp_path, CIPHER, "--real", "--known", one).returncode for one in ("cpg-ghost", "cipher-reload")] == [1, 0]
+    faultless = "".join(line for line in CIPHER.splitlines(True) if "link" not in line and "heal" not in line).replace(", after: 0s", "")
+    assert run(program, tmp_path, faultless, "--real").returncode == 0
+    build = wrapped_build(tmp_path, corosync, 'cp /etc/corosync/corosync.conf /run/old.conf; [ "$(hostname)" != node3 ] || set -- -c /run/old.conf "$@"')
+    done = run(program, tmp_path, faultless, f"--real={build}", "--known", "cipher-reload")
+    assert done.returncode == 1 and "node 3 uses the same cipher as the others" in done.stderr, done.stderr

@@ -25,8 +25,8 @@ SHIM = """#define _GNU_SOURCE
 #include <string.h>
 #include <sys/uio.h>
 #define NEXT(name) ((__typeof__(name) *)dlsym(RTLD_NEXT, #name))
-enum { CMAP = 0, CPG = 2, QUORUM = 3, VOTEQUORUM = 5 };
-enum { MEMBERSHIP = 3, CONFCHG = 4, DELIVER = 5 };
+enum { CMAP = 0, CFG = 1, CPG = 2, QUORUM = 3, VOTEQUORUM = 5 };
+enum { MEMBERSHIP = 3, CONFCHG = 4, DELIVER = 5, SHUTDOWN = 9 };
 int32_t qb_ipcs_service_id_get(void *connection);
 static int is(const char *fault, void *connection, int service)
 {
@@ -60,6 +60,8 @@ ssize_t qb_ipcs_response_send(void *connection, const void *response, size_t siz
 {
     if (*(const uint32_t *)response == MEMBERSHIP && size > 9000 && is("never answers", connection, CPG))
         return size;
+    if (*(const uint32_t *)response == SHUTDOWN && is("reports no veto", connection, CFG))
+        ((uint32_t *)response)[4] = 1;
     return NEXT(qb_ipcs_response_send)(connection, response, size);
 }
 """
@@ -126,6 +128,24 @@ def test_a_run_that_ends_with_a_paused_daemon_says_what_was_not_checked(program,
     assert done.returncode == 0 and "final state was not checked on 3:" in words_of(done), done.stderr
 
 
+@real
+def test_a_daemon_that_stops_during_a_sync_may_end_a_process_before_its_join(program, tmp_path):
+    text = ("scenario: s\nseed: 283555\nchoices: {}\ncluster: {nodes: [4, 7, 8, 10]}\n"
+            "totem: {transport: udpu, token: 1s, token_coefficient: 0s, hold: 50ms}\nnetwork: {loss: 0.8%}\n"
+            "workload: {seed: 286388, messages: 2, calls: 0, max_size: 200000}\n" + START
+            + "  - {trackstart: {node: 10}, after: 2500ms}\n  - {stop: 4, after: 2500ms}\n  - {stop: 8, after: 3ms}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0, done.stderr
+
+
+@real
+def test_a_stop_with_messages_queued_is_the_known_defect_of_allow_downscale(program, tmp_path):
+    text = (HEAD.replace("3}", "3, quorum: {allow_downscale: 1}}") + "network: {latency: 1ms}\n"
+            "workload: {seed: 2, messages: 10, clients: 0, calls: 0, max_size: 200000}\n" + START + "  - wait: 5s\n  - stop: 3\n")
+    assert broken_rules(run(program, tmp_path, text, "--real")) == {"downscale"}
+    assert run(program, tmp_path, text, "--real", "--known", "downscale-missed").returncode == 0
+
+
 # ---- misbehaving builds ----
 
 @real
@@ -143,6 +163,14 @@ def test_a_build_that_misinforms_its_clients(program, tmp_path, shim, fault, rul
     build = wrapped_build(tmp_path, COROSYNC, f"export FAULT='{fault}' LD_PRELOAD={shim}")
     done = run(program, tmp_path, HEAD + STEADY_CLIENTS + START + FAULTS, f"--real={build}")
     assert done.returncode == 1 and rule in broken_rules(done) and words in words_of(done), done.stderr
+
+
+@real
+def test_a_build_that_reports_no_veto_of_a_shutdown(program, tmp_path, shim):
+    build = wrapped_build(tmp_path, COROSYNC, f"export FAULT='reports no veto' LD_PRELOAD={shim}")
+    text = HEAD + "workload: {seed: 1, messages: 0, clients: 0, calls: 10}\n" + START + "  - wait: 100ms\n" * 4
+    done = run(program, tmp_path, text, f"--real={build}")
+    assert broken_rules(done) == {"call-result"} and "corosync_cfg_try_shutdown returns CS_ERR_BUSY" in words_of(done), done.stderr
 
 
 # ---- doctored recordings ----

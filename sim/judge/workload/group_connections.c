@@ -43,6 +43,13 @@ static bool is_of_process(const struct connection_record *record, uint32_t pid, 
 	return record->client && record->pid == pid && record->group == group;
 }
 
+/* A daemon that stops closes its connections, and the others may hear of that before its exit is observed. */
+static bool stop_may_end_in_sync(const struct judge *judge, uint32_t node, const struct connection_record *record)
+{
+	return workload_node(judge, node)->is_stopping && !record->is_gone &&
+	       ring_history_may_be_in_sync(judge, node);
+}
+
 struct process_past process_past(const struct judge *judge, uint32_t nodeid, uint32_t pid, uint32_t group)
 {
 	struct workload_check_node *own = node_with_id(judge, nodeid);
@@ -58,6 +65,8 @@ struct process_past process_past(const struct judge *judge, uint32_t nodeid, uin
 		past.has_ended |= record->is_ending || record->is_gone;
 		past.called_leave |= record->calls_leave;
 		past.misinformed |= record->misinformed;
+		if (stop_may_end_in_sync(judge, judge_index(judge, nodeid), record))
+			past.misinformed = UINT64_MAX;
 		if (record->misinformed && record->ghost_until_seq > past.ghost_until_seq)
 			past.ghost_until_seq = record->ghost_until_seq;
 	}
@@ -136,8 +145,8 @@ void connections_node_down(const struct judge *judge, uint32_t node)
 	for (struct connection_record *record = own->records; record < records_end(own); record++) {
 		/* A daemon that stops still serves cpg after votequorum, when reports no longer count. */
 		record->calls_leave |= own->is_stopping && !record->is_gone;
-		if (own->is_stopping && !record->is_gone && ring_history_may_be_in_sync(judge, node))
-			record->misinformed = UINT64_MAX; /* it closes the connection during a sync */
+		if (stop_may_end_in_sync(judge, node, record))
+			record->misinformed = UINT64_MAX;
 		record->is_gone = record->end_is_seen = record->join_is_seen = 1;
 		record->ghost_until_seq = 0;
 	}

@@ -89,11 +89,11 @@ bool workload_node_is_stable(const struct judge *judge, uint32_t node)
 	return loss_ppm <= TOLERATED_LOSS_PPM;
 }
 
-/* A frame that is too large for a path is retransmitted with every token. */
+/* A frame is retransmitted with every token if it is too large for a path, or has too many fragments to survive it. */
 bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets)
 {
 	return judge->check->workload_at &&
-	       (workload_checks(judge)->has_dropped_by_size ||
+	       (workload_checks(judge)->has_dropped_frames ||
 		packets <= (SHORT_FRAMES + workload_node(judge, node)->sent_bytes / SMALLEST_FRAME_BYTES) *
 				   judge->check->node_count);
 }
@@ -307,7 +307,13 @@ static void note_step(const struct judge *judge)
 	if (step && step->verb == VERB_HEAL)
 		workload_checks(judge)->drops_by_size = 0;
 	else if (step && step->verb == VERB_LINK && step->link_mtu)
-		workload_checks(judge)->drops_by_size = workload_checks(judge)->has_dropped_by_size = 1;
+		workload_checks(judge)->drops_by_size = workload_checks(judge)->has_dropped_frames = 1;
+}
+
+static void note_packet_fault(const struct judge *judge, uint32_t node)
+{
+	if (worst_loss_ppm(judge, node) > TOLERATED_LOSS_PPM && connections_have_backlog(judge, node))
+		workload_checks(judge)->has_dropped_frames = 1;
 }
 
 void workload_checks_observe(const struct judge *judge)
@@ -323,4 +329,6 @@ void workload_checks_observe(const struct judge *judge)
 		check_report_line(judge);
 	else if (seen->node < judge->check->node_count)
 		ring_history_observe(judge);
+	if (seen->kind == OBSERVE_PACKET_FAULT)
+		note_packet_fault(judge, seen->node);
 }

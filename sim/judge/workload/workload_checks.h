@@ -141,8 +141,9 @@ struct workload_check_node {
 
 struct workload_checks {
 	uint32_t has_failed; /* what follows a violation is mostly its consequence, so only the first is reported */
-	uint16_t drops_by_size, has_dropped_by_size; /* a path has an MTU now; one has had */
-	uint32_t segment_count, event_count;         /* ever added */
+	uint16_t drops_by_size;      /* a path has an MTU now */
+	uint16_t has_dropped_frames; /* a path has had one, or has lost many packets while messages were sent */
+	uint32_t segment_count, event_count; /* ever added */
 	struct group_segment segments[SEGMENTS_KEPT];
 	struct group_event events[GROUP_EVENTS_KEPT];
 	struct workload_check_node nodes[];

@@ -177,16 +177,10 @@ static bool has_device(const struct world *world)
 	return real_clients_have_device(world);
 }
 
-/*
- * If a node is lost while a ring forms, the others may be on a ring with it that they have not reported. They then seem to
- * have the expected ring until they miss the token, so only the timeout can decide.
- */
 static bool all_have_expected_rings(const struct world *world)
 {
 	bool may_hold_sync = has_device(world);
 
-	if (cluster_of(world)->lost_while_forming)
-		return false;
 	for (uint32_t node = 0; node < world->node_count; node++) {
 		const struct node_state *state = node_of(world, node);
 		const struct real_node *real = real_node(world, node);
@@ -220,22 +214,6 @@ static bool groups_have_settled(const struct world *world)
 	return all_match || state_of(world)->now_ns >= cluster_of(world)->activity_ns + token_ms * SCENARIO_MS;
 }
 
-/* After some cuts the rings are unpredictable, or never stop changing. The cluster then counts as settled after a timeout. */
-static bool has_timed_out(const struct world *world)
-{
-	uint64_t change_ms = 0;
-
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		struct totem_times times = daemon_times(world, node);
-
-		if (times.token_ms + times.consensus_ms > change_ms)
-			change_ms = times.token_ms + times.consensus_ms;
-	}
-	return state_of(world)->now_ns >= cluster_of(world)->change_ns + 2 * change_ms * SCENARIO_MS +
-						  SETTLE_MARGIN_NS + 2 * real_clients_slowest_ns(world) +
-						  4 * real_devices_slowest_ns(world);
-}
-
 /* Do the links form separate, fully connected partitions? If not, daemons form ring after ring and serve no client. */
 static bool has_clean_partitions(const struct world *world)
 {
@@ -247,6 +225,30 @@ static bool has_clean_partitions(const struct world *world)
 				     link_up(world, one, third) != link_up(world, other, third)))
 					return false;
 	return true;
+}
+
+/* A node that is lost while a ring forms can cost the others three consensus timeouts before they meet again. */
+static uint64_t rounds_to_settle(const struct world *world)
+{
+	return cluster_of(world)->lost_while_forming && has_clean_partitions(world) && !all_have_expected_rings(world)
+		       ? 4
+		       : 2;
+}
+
+/* After some cuts the rings are unpredictable, or never stop changing. The cluster then counts as settled after a timeout. */
+static bool has_timed_out(const struct world *world)
+{
+	uint64_t change_ms = 0;
+
+	for (uint32_t node = 0; node < world->node_count; node++) {
+		struct totem_times times = daemon_times(world, node);
+
+		if (times.token_ms + times.consensus_ms > change_ms)
+			change_ms = times.token_ms + times.consensus_ms;
+	}
+	return state_of(world)->now_ns >=
+	       cluster_of(world)->change_ns + rounds_to_settle(world) * change_ms * SCENARIO_MS + SETTLE_MARGIN_NS +
+		       2 * real_clients_slowest_ns(world) + 4 * real_devices_slowest_ns(world);
 }
 
 /* After a lost packet, a message waits for the retransmission of the token, or for rotations that an idle ring holds back. */
@@ -397,7 +399,12 @@ static void check_settled(struct world *world)
 		real_devices_have_settled(world) || now_ns >= activity_ns + real_devices_slowest_ns(world);
 
 	cluster_of(world)->check_is_queued = 0;
-	if ((is_quiet && devices_are_done && all_have_expected_rings(world) && groups_have_settled(world)) ||
+	/*
+	 * If a node is lost while a ring forms, the others may be on a ring with it that they have not reported. They then seem to
+	 * have the expected ring until they miss the token, so only the timeout can decide.
+	 */
+	if ((is_quiet && devices_are_done && !cluster_of(world)->lost_while_forming &&
+	     all_have_expected_rings(world) && groups_have_settled(world)) ||
 	    has_timed_out(world))
 		send_final_queries(world);
 	else
