@@ -507,7 +507,12 @@ static void note_whole(struct conf_file *file)
 		conf_note(file, 0,
 			  "No node has a ring0_addr: corosync starts only on hosts whose host name matches their "
 			  "node's name.");
-	if (network != NULL && file->place_count > 0 && !file->conf->is_corosync2)
+	if (network != NULL && strncmp(network->text, "127.", 4) == 0)
+		conf_warn(file, network->line,
+			  "bindnetaddr is a loopback address. corosync 3 ignores it, but corosync 2 binds to it, and "
+			  "then "
+			  "never meets another node. Write the address of the cluster's network.");
+	else if (network != NULL && file->place_count > 0 && !file->conf->is_corosync2)
 		conf_note(file, network->line,
 			  "bindnetaddr is ignored when there is a nodelist: corosync uses the nodes' addresses.");
 }

@@ -1,6 +1,7 @@
 /* Hints for lines of corosync.conf that look correct but are not: invisible characters, and text after a value. */
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
 
 #include "sim/conf/conf_causes.h"
 #include "sim/base/printable.h"
@@ -35,6 +36,24 @@ static const char *hidden_in_line(const char *line, size_t size)
 		for (size_t at = 0; at + strlen(sequences[i].bytes) <= size; at++)
 			if (memcmp(line + at, sequences[i].bytes, strlen(sequences[i].bytes)) == 0)
 				return sequences[i].cause;
+	return NULL;
+}
+
+/* ---- what a paste adds ---- */
+
+static const char *pasted_in_line(const char *line, size_t size)
+{
+	const char *user = memchr(line, '@', size);
+	size_t word = 0;
+
+	if (size &&
+	    (*line == '>' || (size > 2 && (memcmp(line, "```", 3) == 0 || strncasecmp(line, "[code", 5) == 0 ||
+					   strncasecmp(line, "[/code", 6) == 0))))
+		return "this line has the markup of a mail or a forum: remove it";
+	while (word < size && line[word] != ' ' && line[word] != '\t')
+		word++;
+	if (user && user < line + word && (memchr(line, '#', size) || memchr(line, '$', size)))
+		return "this line looks like a shell's prompt: remove it";
 	return NULL;
 }
 
@@ -111,5 +130,6 @@ const char *conf_cause(struct reading *reading, const char *text, size_t size, u
 		return cause;
 	text = line_at(text, size, line, &length);
 	cause = hidden_in_line(text, length);
+	cause = cause != NULL ? cause : pasted_in_line(text, length);
 	return cause != NULL ? cause : conf_value_hint(reading, value_of(reading, text, length));
 }

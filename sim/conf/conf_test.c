@@ -351,6 +351,10 @@ static void hidden_characters_are_named(void **state)
 		{"totem {\rversion: 2\r}\r", "classic Mac"},
 		{TOTEM NODES "quorum {\nvotes: 1\xc2\xa0\n}\n", "no-break space"},
 		{TOTEM NODES "quorum {\n\xe2\x80\x8bvotes: 1\n}\n", "invisible"},
+		{"root@a:~# cat corosync.conf\n" TOTEM NODES, "prompt"},
+		{TOTEM NODES "[root@a ~]#\n", "prompt"},
+		{"> totem {\n> version: 2\n> }\n", "markup"},
+		{"```\n" TOTEM NODES, "markup"},
 	};
 	struct input input;
 

@@ -61,6 +61,11 @@ def test_a_file_of_corosync_2_gets_its_report(program, tmp_path, text, refusals)
     assert explore(program, tmp_path, text.replace("version: 2\n", "version: x\n"), *SHALLOW).returncode == 2
 
 
+def test_a_loopback_bindnetaddr_is_a_warning(program, tmp_path):
+    report = explore(program, tmp_path, MULTICAST.replace("10.0.0.0", "127.0.0.1"), *SHALLOW)
+    assert "bindnetaddr is a loopback address" in words(report.stdout)
+
+
 def test_nodes_without_a_vote_may_be_off(program, tmp_path):
     summary = in_short(explore(program, tmp_path, pve(4).replace("quorum_votes: 1", "quorum_votes: 0", 1), *SHALLOW))
     assert "without a vote (node pve1) may be down, and also any 1 of the 3" in summary and "If more are down" not in summary

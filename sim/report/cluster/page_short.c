@@ -231,7 +231,8 @@ static void put_stuck(struct doc_node *section, const struct page *page)
 static void put_corosync2(const struct conf *conf, struct doc_node *section)
 {
 	doc_paragraph(section, DOC_WARNING,
-		      "This is a file of corosync 2. The report uses that version's defaults (token: 1000, no knet) "
+		      "This is a file of corosync 2. For keys that it lacks, the report uses that version's defaults "
+		      "(token: 1000, no knet), "
 		      "with the quorum rules of corosync 3. corosync 3 would refuse the file:");
 	for (const struct conf_refusal *one = conf->objections; one < conf->objections + conf->objection_count; one++)
 		if (one->line)
