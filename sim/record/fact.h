@@ -35,6 +35,8 @@ enum fact_kind {
 	/* symptoms.c; `record` reads only FACT_FENCED of these */
 	FACT_LINK_DOWN,       /* nodeid: the peer, or 0 with corosync 2; number: the link */
 	FACT_LINK_UP,         /* the same */
+	FACT_UNREACHABLE,     /* nodeid: the peer, to which no link works */
+	FACT_BEST_LINK,       /* nodeid: the peer; number: the link in use */
 	FACT_PATH_MTU,        /* nodeid: the peer; other, number: the MTU before and after */
 	FACT_MTU_TROUBLE,     /* nodeid: the peer */
 	FACT_BAD_PACKET,      /* that cannot be decrypted or parsed */
@@ -45,6 +47,9 @@ enum fact_kind {
 	FACT_BAD_CONFIG,
 	FACT_NO_RING, /* not even with itself alone */
 	FACT_KILLED,
+	FACT_PEER_STOPPED, /* nodeid */
+	FACT_PEER_LOST,    /* name, and perhaps nodeid: as Pacemaker saw it */
+	FACT_HAS_DEVICE,
 	FACT_DEVICE_LOST,
 	FACT_MACHINE_BOOT,
 	FACT_SHUTDOWN, /* of the machine */
@@ -58,7 +63,10 @@ enum fact_kind {
 	FACT_SBD_RESET,
 	FACT_HA_LOCK_LOST, /* Proxmox VE's HA manager no longer feeds the watchdog */
 	FACT_WATCHDOG_EXPIRED,
-	FACT_PROXMOX, /* shows only that this is Proxmox VE */
+	FACT_PROXMOX, /* its file system has lost quorum */
+	FACT_CPG_STUCK,
+	FACT_STATEMENT, /* only its detail matters */
+	FACT_STATUS,    /* a line of a tool's output, which has no time */
 	FACT_KIND_COUNT
 };
 
@@ -78,6 +86,8 @@ struct fact {
 	int64_t ms;
 	const char *path;
 	uint32_t line;
+	uint32_t order;    /* for `diagnose`: among the facts of one time and file */
+	uint32_t detail;   /* an enum statement or status_field; 0: none */
 	const char *words; /* what the line says, fit to be shown */
 	const char *name;
 	struct log_time time;
@@ -87,6 +97,8 @@ struct fact {
 	struct ids list, joined, left;
 	struct ids failed; /* ring: those of left that went without a word */
 };
+
+#define STATUS_HOST " " /* of the source that holds a tool's output; no line can name it */
 
 /* One daemon's machine: its facts in the order in which they were said. */
 struct log_source {

@@ -10,6 +10,8 @@
 #include "sim/record/log_entry.h"
 #include "sim/record/log_file.h"
 #include "sim/record/log_tail.h"
+#include "sim/record/pasted_lines.h"
+#include "sim/record/statement.h"
 #include "sim/scenario/file_kind.h"
 #include "sim/base/printable.h"
 
@@ -28,6 +30,7 @@ struct log {
 	bool any;        /* a line of corosync's was read */
 	const char *cut; /* what the first line says behind a time that is no whole one; NULL: it is whole */
 	bool is_conf;
+	struct pasted_lines lines;
 	struct log_tail tail;
 	struct log_record scratch; /* for the lists of lines that are only tried */
 	const char *host;          /* of the line before */
@@ -117,6 +120,30 @@ static void add_log_fact(struct log *log, const char *line, const struct log_ent
 	log->any = true;
 }
 
+/* A tool's output is that of the node that it names, whichever log it stands in. */
+static struct log_source *status_source(struct log *log, const struct fact *fact)
+{
+	struct log_source *source =
+		record_source(log->record, log->path, STATUS_HOST, fact->detail == STATUS_NODE_ID);
+
+	source->nodeid = fact->detail == STATUS_NODE_ID ? fact->nodeid : source->nodeid;
+	return source;
+}
+
+/* A boot mark before any other line belongs to the host and the time of the line after it. */
+static void adopt_boot_mark(struct log *log, const char *host, const struct fact *next)
+{
+	struct log_source *last = log->record->count ? &log->record->sources[log->record->count - 1] : NULL;
+
+	if (!last || last->path != log->path || *last->host || last->count != 1 ||
+	    last->facts[0].kind != FACT_MACHINE_BOOT)
+		return;
+	last->host = host;
+	last->facts[0].ms = next->ms - 1;
+	last->facts[0].time = next->time;
+	last->facts[0].time.text = "";
+}
+
 /* A line without a time belongs to the host of the line before, unless it names one. */
 static void add_pasted_fact(struct log *log, const char *line, const struct log_entry *entry, struct fact *fact)
 {
@@ -124,7 +151,7 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 	struct log_source *source;
 	struct stamp stamp = {0};
 	bool has_time = log_entry_stamp(line, entry, &stamp);
-	const char *host = has_time || entry->tag ? log_entry_host(record, line + stamp.size, entry) : "";
+	const char *host = log_entry_host(record, line + stamp.size, entry);
 
 	log->ms = fact->ms = has_time ? time_of(log, &stamp) : log->ms + 1;
 	log->host = has_time || *host || !log->host ? host : log->host;
@@ -132,7 +159,10 @@ static void add_pasted_fact(struct log *log, const char *line, const struct log_
 				       stamp.zone_ms, stamp.has_year, stamp.has_zone};
 	if (fact->kind != FACT_ADDRESS)
 		fact->words = record_printable(record, entry->text, strlen(entry->text));
-	source = record_source(record, log->path, log->host, false);
+	if (has_time)
+		adopt_boot_mark(log, host, fact);
+	source = fact->kind == FACT_STATUS ? status_source(log, fact)
+					   : record_source(record, log->path, log->host, false);
 	source->given_nodeid = log->nodeid;
 	source_add(record, source, fact);
 	log->any = true;
@@ -147,22 +177,26 @@ static const char *check_start(void *ctx, const char *text, size_t size)
 }
 
 /* Makes no mistake, so that the file is closed again. */
-static void keep_line(void *ctx, char *line)
+static void keep_line(void *ctx, const char *line, uint32_t number)
 {
 	struct log *log = ctx;
 	struct log_entry entry;
 	struct stamp stamp;
 	struct fact fact;
 
-	log->line += log->line < UINT32_MAX;
 	if (log_entry_parse(&log->scratch, line, &entry, &fact) &&
 	    !(log->scratch.is_lenient && log_entry_stamp(line, &entry, &stamp) &&
 	      log_tail_is_flood(&log->tail, fact.kind, stamp.ms)))
-		log_tail_add(&log->tail, line, log->line);
+		log_tail_add(&log->tail, line, number);
 	if (log->scratch.reading.arena.total > SCRATCH_MAX) {
 		arena_free(log->scratch.reading.arena.blocks);
 		log->scratch.reading.arena = (struct arena){0};
 	}
+}
+
+static void add_line(void *ctx, char *line)
+{
+	pasted_lines_add(&((struct log *)ctx)->lines, line);
 }
 
 static void add_kept_lines(void *ctx)
@@ -189,7 +223,7 @@ static void add_kept_lines(void *ctx)
 /* Reads `text`, or the file if that is NULL. Returns NULL, or why it cannot be read. */
 static const char *read_log(struct log *log, char *text, size_t size)
 {
-	const struct log_file_reader reader = {log, check_start, keep_line};
+	const struct log_file_reader reader = {log, check_start, add_line};
 	struct log_record *record = log->record;
 	const char *why;
 	bool is_added;
@@ -197,7 +231,9 @@ static const char *read_log(struct log *log, char *text, size_t size)
 	log->scratch = (struct log_record){.reading = record->reading, .is_lenient = record->is_lenient};
 	log->scratch.reading.arena = (struct arena){0};
 	log_tail_open(&log->tail, record->is_lenient ? record->lines_per_file : LOG_MESSAGES_MAX);
+	log->lines = (struct pasted_lines){.ctx = log, .line = keep_line};
 	why = text ? log_text_read(text, size, &reader) : log_file_read(log->path, &reader);
+	pasted_lines_flush(&log->lines);
 	arena_free(log->scratch.reading.arena.blocks);
 	is_added = why || attempt(&record->reading, add_kept_lines, log);
 	log_tail_close(&log->tail);

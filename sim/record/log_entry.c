@@ -46,26 +46,64 @@ static const char *host_word(const char *after_stamp)
 	return at;
 }
 
-static bool find_program(const char *line, struct log_entry *entry)
+static bool is_program(const char *host, const char *program, struct log_entry *entry)
 {
-	struct stamp stamp;
-	const char *program;
-	size_t size;
+	size_t size = strcspn(program, "[: \t");
 
-	if (!stamp_read(line, strlen(line), &stamp))
-		return false;
-	program = next_word(host_word(line + stamp.size));
-	size = strcspn(program, "[: \t");
 	size = size < sizeof entry->source ? size : sizeof entry->source - 1;
 	memcpy(entry->source, program, size);
 	entry->source[size] = '\0';
 	entry->tag = NULL;
 	entry->text = next_word(program);
+	entry->host = host;
 	return symptom_source_is_known(entry->source);
+}
+
+static bool ends_with_colon(const char *word)
+{
+	size_t size = strcspn(word, " \t");
+
+	return size && word[size - 1] == ':';
+}
+
+/* "sbd[12]: text" or "HOST sbd[12]: text" */
+static bool find_program_without_time(const char *line, struct log_entry *entry)
+{
+	return (ends_with_colon(line) && is_program(NULL, line, entry)) ||
+	       (ends_with_colon(next_word(line)) && is_program(line, next_word(line), entry));
+}
+
+static bool is_boot_mark(const char *line)
+{
+	return strncmp(line, "-- Boot ", 8) == 0 || strncmp(line, "-- Reboot --", 12) == 0;
+}
+
+/* What people paste between the lines of a log. */
+static void parse_without_time(struct log_record *record, const char *line, struct log_entry *entry,
+			       struct fact *fact)
+{
+	if (find_program_without_time(line, entry)) {
+		symptom_parse(record, entry->source, entry->text, fact);
+		return;
+	}
+	*entry = (struct log_entry){.text = line + strspn(line, "* ")};
+	if (is_boot_mark(line))
+		fact->kind = FACT_MACHINE_BOOT;
+	else
+		symptom_parse(record, SYMPTOM_TOOL, entry->text, fact);
+}
+
+bool log_entry_stands_alone(const char *line, const char *before)
+{
+	struct log_entry entry;
+
+	return is_boot_mark(line) || (find_subsystem(line, &entry) && find_subsystem(before, &entry));
 }
 
 bool log_entry_parse(struct log_record *record, const char *line, struct log_entry *entry, struct fact *fact)
 {
+	struct stamp stamp;
+
 	*fact = (struct fact){0};
 	if (find_subsystem(line, entry)) {
 		symptom_parse(record, entry->source, entry->text, fact);
@@ -73,14 +111,15 @@ bool log_entry_parse(struct log_record *record, const char *line, struct log_ent
 			*fact = (struct fact){.kind = fact->kind == FACT_OLD_CONFIG ? FACT_STOPPING : FACT_NONE};
 		if (!fact->kind && says_subsystem(entry->source))
 			says(record, entry->source, entry->text, fact);
-	} else if (find_program(line, entry)) {
-		symptom_parse(record, entry->source, entry->text, fact);
+	} else if (stamp_read(line, strlen(line), &stamp)) {
+		const char *host = host_word(line + stamp.size);
+
+		if (is_program(host, next_word(host), entry))
+			symptom_parse(record, entry->source, entry->text, fact);
 		if (!record->is_lenient && fact->kind != FACT_FENCED)
 			fact->kind = FACT_NONE;
-	} else if (record->is_lenient &&
-		   (strncmp(line, "-- Boot ", 8) == 0 || strncmp(line, "-- Reboot --", 12) == 0)) {
-		*entry = (struct log_entry){.text = line};
-		fact->kind = FACT_MACHINE_BOOT;
+	} else if (record->is_lenient) {
+		parse_without_time(record, line, entry, fact);
 	}
 	return fact->kind != FACT_NONE;
 }
@@ -107,7 +146,9 @@ static const char *corosync_host(const char *from, const char *to, size_t *size)
 const char *log_entry_host(struct log_record *record, const char *after_stamp, const struct log_entry *entry)
 {
 	size_t size;
-	const char *host = entry->tag ? corosync_host(after_stamp, entry->tag, &size) : host_word(after_stamp);
+	const char *host = entry->tag    ? corosync_host(after_stamp, entry->tag, &size)
+			   : entry->host ? entry->host
+					 : "";
 
 	return record_printable(record, host, entry->tag ? size : strcspn(host, " \t"));
 }

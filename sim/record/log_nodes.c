@@ -52,7 +52,8 @@ static void drop_id(struct ids *ids, uint32_t id)
 
 static bool names_a_peer(enum fact_kind kind)
 {
-	return kind == FACT_PEER || kind == FACT_LINK_DOWN || kind == FACT_PATH_MTU;
+	return kind == FACT_PEER || kind == FACT_LINK_DOWN || kind == FACT_PATH_MTU || kind == FACT_UNREACHABLE ||
+	       kind == FACT_BEST_LINK;
 }
 
 static struct ids candidates_of(struct log_record *record, const struct log_source *source)
@@ -78,13 +79,25 @@ static struct ids candidates_of(struct log_record *record, const struct log_sour
 	return candidates;
 }
 
+static bool is_named(const struct log_source *source)
+{
+	return *source->host && strcmp(source->host, STATUS_HOST) != 0;
+}
+
 static bool shares_its_file(const struct log_record *record, const struct log_source *source)
 {
 	for (uint32_t i = 0; i < record->count; i++)
 		if (strcmp(record->sources[i].path, source->path) == 0 &&
-		    strcmp(record->sources[i].host, source->host) != 0 && *record->sources[i].host && *source->host)
+		    strcmp(record->sources[i].host, source->host) != 0 && is_named(&record->sources[i]) &&
+		    is_named(source))
 			return true;
 	return false;
+}
+
+/* A tool's output may be that of any node, also of one that has a log. */
+static uint32_t logged_id(const struct log_source *source)
+{
+	return strcmp(source->host, STATUS_HOST) == 0 ? 0 : source->nodeid;
 }
 
 /* ID=FILE for a file with several hosts means the first one that may be that node, and is not known otherwise. */
@@ -95,7 +108,7 @@ static bool use_given_id(struct log_record *record)
 		struct ids candidates = source->nodeid ? (struct ids){0} : candidates_of(record, source);
 
 		for (uint32_t j = 0; j < record->count; j++)
-			drop_id(&candidates, record->sources[j].nodeid);
+			drop_id(&candidates, logged_id(&record->sources[j]));
 		if (source->given_nodeid && ids_have(&candidates, source->given_nodeid)) {
 			source->nodeid = source->given_nodeid;
 			return true;
@@ -146,6 +159,7 @@ static uint32_t id_of_host(const struct log_record *record, const struct log_sou
 		const struct log_source *other = &record->sources[i];
 
 		if (!other->nodeid || strcmp(other->host, source->host) != 0 ||
+		    strcmp(other->host, STATUS_HOST) == 0 ||
 		    (whole ? strcmp(other->path, source->path) != 0 : !*source->host))
 			continue;
 		if (id && id != other->nodeid)
@@ -173,7 +187,7 @@ void sources_identify(struct log_record *record, const struct known_node *known,
 				continue;
 			candidates = candidates_of(record, &record->sources[i]);
 			for (uint32_t j = 0; candidates.count > 1 && j < record->count; j++)
-				drop_id(&candidates, record->sources[j].nodeid);
+				drop_id(&candidates, logged_id(&record->sources[j]));
 			if (candidates.count == 1) {
 				record->sources[i].nodeid = candidates.list[0];
 				more = true;

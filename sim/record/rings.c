@@ -56,6 +56,10 @@ static void take_told(struct log_record *record, struct log_source *source)
 			ring->failed = fact->list;
 		} else if (fact->kind == FACT_MEMBERS && ring && !ring->list.count) {
 			ring->list = fact->list;
+		} else if (fact->kind == FACT_RING && ring && fact->seq == ring->seq &&
+			   fact->nodeid == ring->nodeid && fact->ms - ring->ms <= 1000) {
+			fact->kind = FACT_NONE; /* under systemd, syslog may get each line from stderr too */
+			members = (struct ids){0};
 		} else if (fact->kind == FACT_RING) {
 			ring = fact;
 			ring->list = members;

@@ -178,7 +178,8 @@ static void daemon(const struct log_line *line)
 	struct fact *fact = line->fact;
 	const char *text = line->text;
 
-	if (strstr(text, "Corosync Cluster Engine") && strstr(text, "starting up"))
+	if (strstr(text, "Corosync Cluster Engine") &&
+	    (strstr(text, "starting up") || strstr(text, "started and ready")))
 		fact->kind = FACT_BOOT;
 	else if (strstr(text, "Completed service synchronization"))
 		fact->kind = FACT_SYNCED;

@@ -101,6 +101,7 @@ static void use_conf(struct skeleton_maker *maker)
 	scenario->nodes = conf->nodes;
 	scenario->nodelist_count = conf->nodelist_count;
 	scenario->totem = conf->totem;
+	scenario->conf = conf->conf; /* for knet's timing */
 }
 
 /* ---- steps ---- */

@@ -167,15 +167,20 @@ static void priority(struct cursor *cursor)
 		cursor->at += 2;
 }
 
-/* "syslog.1:", as grep puts it before the lines of several files; blanks and ">", as a quotation has them. */
+/* "syslog.1:" or "syslog.1:12:", as grep puts it before the lines of several files; blanks and ">", as a quotation has them. */
 static void prefix(struct cursor *cursor)
 {
 	const char *at = cursor->at;
+	struct cursor ahead;
+	int64_t line;
 
 	while (at < cursor->end && *at != ':' && *at != ' ')
 		at++;
 	if (at > cursor->at && at < cursor->end && *at == ':')
 		cursor->at = at + 1;
+	ahead = *cursor;
+	if (digits(&ahead, 1, 8, &line) && (literal(&ahead, ':') || literal(&ahead, ' ')))
+		*cursor = ahead;
 	while (literal(cursor, ' ') || literal(cursor, '\t') || literal(cursor, '>'))
 		;
 }

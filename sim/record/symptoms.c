@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/record/statement.h"
+
 #define NAME_MAX_BYTES 64u
 
 enum symptom_source {
@@ -16,6 +18,8 @@ enum symptom_source {
 	FROM_SBD = 64,
 	FROM_PROXMOX = 128,
 	FROM_QDEVICE = 256,
+	FROM_NETWORK_MANAGER = 512,
+	FROM_TOOL = 1024, /* the output of a status command */
 };
 
 static const struct {
@@ -42,91 +46,202 @@ static const struct {
 	{"vzdump", FROM_PROXMOX},
 	{"qemu-ga", FROM_PROXMOX},
 	{"corosync-qdevice", FROM_QDEVICE},
+	{"corosync", FROM_COROSYNC},
+	{"NetworkManager", FROM_NETWORK_MANAGER},
+	{SYMPTOM_TOOL, FROM_TOOL},
 };
 
 /*
  * The first pattern that occurs in a message counts. In a pattern, %i is a node id, %n and %o are fact.number and
- * fact.other, %s is a node's name, and * skips to the text that follows it.
+ * fact.other, %s is a name, a blank is any number of blanks, * skips to the text that follows it, and ^ is the start.
  */
 static const struct symptom_pattern {
 	enum symptom_source source;
 	enum fact_kind kind;
 	const char *pattern;
+	uint32_t detail;
 } patterns[] = {
-	{FROM_KNET, FACT_LINK_DOWN, "host: %i link: %n is down"},
-	{FROM_KNET, FACT_LINK_UP, "host: %i link: %n is up"},
-	{FROM_KNET, FACT_LINK_UP, "Resetting MTU for link %n because host %i joined"},
-	{FROM_KNET, FACT_MTU_TROUBLE, "possible MTU misconfiguration*for host %i link %o"},
-	{FROM_KNET, FACT_MTU_TROUBLE, "Invalid MTU detected for host: %i link: %o"},
-	{FROM_KNET, FACT_PATH_MTU, "PMTUD link change for host: %i*from %o to %n"},
-	{FROM_KNET | FROM_TOTEM, FACT_BAD_PACKET, "Digest does not match"},
-	{FROM_KNET, FACT_BAD_PACKET, "Unable to decrypt"},
-	{FROM_KNET, FACT_BAD_PACKET, "Incoming packet is too short"},
-	{FROM_KNET | FROM_TOTEM, FACT_REJECTED_PACKET, "Packet rejected from"},
-	{FROM_TOTEM, FACT_BAD_PACKET, "has invalid digest"},
-	{FROM_TOTEM, FACT_BAD_PACKET, "has bad magic number"},
-	{FROM_TOTEM, FACT_BAD_PACKET, "Invalid packet data"},
-	{FROM_TOTEM, FACT_RETRANSMIT, "Retransmit List:"},
-	{FROM_TOTEM, FACT_RETRANSMIT, "FAILED TO RECEIVE"},
-	{FROM_TOTEM, FACT_PROCESS_PAUSE, "Process pause detected for %n"},
-	{FROM_TOTEM, FACT_LINK_DOWN, "ringid %n interface*FAULTY"},
-	{FROM_TOTEM, FACT_LINK_UP, "Automatically recovered ring %n"},
-	{FROM_TOTEM, FACT_NIC_DOWN, "The network interface is down"},
-	{FROM_COROSYNC, FACT_OLD_CONFIG, "Received config version (%n) is different than my config version (%o)"},
-	{FROM_COROSYNC, FACT_NO_RING, "Totem is unable to form a cluster"},
-	{FROM_COROSYNC, FACT_BAD_CONFIG, "parse error in config"},
-	{FROM_COROSYNC, FACT_BAD_CONFIG, "configuration error"},
-	{FROM_COROSYNC, FACT_BAD_CONFIG, "parser error"},
-	{FROM_COROSYNC, FACT_BAD_CONFIG, "Could not open*authkey"},
-	{FROM_COROSYNC, FACT_BAD_CONFIG, "Can't read file"},
-	{FROM_COROSYNC, FACT_KILLED, "Killed by node"},
-	{FROM_COROSYNC, FACT_DEVICE_LOST, "lost contact with quorum device"},
-	{FROM_QDEVICE, FACT_DEVICE_LOST, "didn't send echo reply"},
-	{FROM_QDEVICE, FACT_DEVICE_LOST, "Can't connect to qnetd"},
-	{FROM_QDEVICE, FACT_DEVICE_LOST, "Connect timeout"},
-	{FROM_KERNEL, FACT_MACHINE_BOOT, "Linux version "},
-	{FROM_KERNEL, FACT_NIC_DOWN, "Link is Down"},
-	{FROM_KERNEL, FACT_NIC_DOWN, "Link is down"},
-	{FROM_KERNEL, FACT_NIC_DOWN, ": Link down"},
-	{FROM_KERNEL, FACT_NIC_DOWN, ": link down"},
-	{FROM_KERNEL, FACT_NIC_DOWN, "Unit Hang"},
-	{FROM_KERNEL, FACT_NIC_DOWN, "NETDEV WATCHDOG"},
-	{FROM_KERNEL, FACT_NIC_DOWN, "Reset adapter"},
-	{FROM_KERNEL, FACT_NIC_DOWN, "link status definitely down"},
-	{FROM_KERNEL, FACT_NIC_DOWN, "without any active interface"},
-	{FROM_KERNEL, FACT_STALL, "soft lockup"},
-	{FROM_KERNEL, FACT_STALL, "detected stall"},
-	{FROM_KERNEL, FACT_STALL, "blocked for more than"},
-	{FROM_KERNEL, FACT_KILLED, "Killed process*(corosync)"},
-	{FROM_KERNEL, FACT_KILLED, "corosync[*segfault"},
-	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited, code=killed"},
-	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited, code=dumped"},
-	{FROM_SYSTEMD, FACT_SHUTDOWN, "System is rebooting"},
-	{FROM_SYSTEMD, FACT_SHUTDOWN, "System is powering down"},
-	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "ode %s will be fenced"},
-	{FROM_PACEMAKER, FACT_FENCE_FAILED, "Peer %s was not terminated"},
-	{FROM_PACEMAKER, FACT_FENCED, "Peer %s was terminated"},
-	{FROM_PACEMAKER, FACT_FENCED, "targeting %s by*: OK"},
-	{FROM_PACEMAKER, FACT_FENCED, "targeting %s on*: OK"},
-	{FROM_PACEMAKER, FACT_FENCED, "Operation reboot of %s by*: OK"},
-	{FROM_PACEMAKER, FACT_FENCED, "Operation off of %s by*: OK"},
-	{FROM_PACEMAKER, FACT_FENCED, "We were allegedly just fenced"},
-	{FROM_SBD, FACT_FENCED, "Received command reset"},
-	{FROM_SBD, FACT_FENCED, "Received command off"},
-	{FROM_SBD, FACT_SBD_UNHEALTHY, "health check: UNHEALTHY"},
-	{FROM_SBD, FACT_SBD_UNHEALTHY, "is outdated"},
-	{FROM_SBD, FACT_SBD_UNHEALTHY, "No liveness for"},
-	{FROM_SBD, FACT_SBD_UNHEALTHY, "Majority of devices lost"},
-	{FROM_SBD, FACT_SBD_RESET, "Rebooting system"},
-	{FROM_PROXMOX, FACT_WATCHDOG_EXPIRED, "watchdog expired"},
-	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "lost lock 'ha_agent"},
-	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "watchdog is about to expire"},
-	{FROM_PROXMOX, FACT_FENCE_PLANNED, "node '%s': state changed from 'unknown' => 'fence'"},
-	{FROM_PROXMOX, FACT_FENCED, "fencing: acknowledged - got agent lock for node '%s'"},
-	{FROM_PROXMOX, FACT_BACKUP, "Starting Backup of VM"},
-	{FROM_PROXMOX, FACT_BACKUP, "starting new backup job"},
-	{FROM_PROXMOX, FACT_BACKUP, "guest-fsfreeze called"},
-	{FROM_PROXMOX, FACT_PROXMOX, "node lost quorum"},
+	{FROM_COROSYNC, FACT_STATEMENT, "Could not open*authkey", STATEMENT_NO_AUTHKEY},
+	{FROM_COROSYNC, FACT_STATEMENT, "Could only read*bits from", STATEMENT_NO_AUTHKEY},
+	{FROM_COROSYNC, FACT_STATEMENT, "Can't read file*corosync.conf", STATEMENT_NO_CONF},
+	{FROM_COROSYNC, FACT_STATEMENT, "No valid name found for local host", STATEMENT_NOT_IN_NODELIST},
+	{FROM_COROSYNC, FACT_STATEMENT, "No valid address found for local host", STATEMENT_NOT_IN_NODELIST},
+	{FROM_COROSYNC, FACT_STATEMENT, "failed to find the local node", STATEMENT_NOT_IN_NODELIST},
+	{FROM_TOTEM | FROM_KNET, FACT_STATEMENT, "Unable to bind", STATEMENT_CANNOT_BIND},
+	{FROM_TOTEM | FROM_KNET, FACT_STATEMENT, "bind token socket failed", STATEMENT_CANNOT_BIND},
+	{FROM_TOTEM, FACT_STATEMENT, "The network interface [127.", STATEMENT_LOOPBACK},
+	{FROM_TOOL, FACT_STATUS, "^addr = 127.", STATEMENT_LOOPBACK},
+	{FROM_TOOL, FACT_STATUS, "^id = 127.", STATEMENT_LOOPBACK},
+	{FROM_TOTEM, FACT_STATEMENT, "bad magic number (probably sent by Corosync", STATEMENT_OTHER_VERSION},
+	{FROM_TOTEM, FACT_STATEMENT, "bad magic number (probably sent by unencrypted Kronosnet",
+	 STATEMENT_OTHER_VERSION},
+	{FROM_TOTEM, FACT_STATEMENT, "has unsupported version", STATEMENT_OTHER_VERSION},
+	{FROM_PROXMOX, FACT_STATEMENT, "local corosync.conf is newer", STATEMENT_LOCAL_CONF_NEWER},
+	{FROM_QDEVICE, FACT_STATEMENT, "Can't open NSS DB", STATEMENT_DEVICE_CERTIFICATE},
+	{FROM_QDEVICE, FACT_STATEMENT, "SSL peer cannot verify", STATEMENT_DEVICE_CERTIFICATE},
+	{FROM_QDEVICE, FACT_STATEMENT, "certificate issuer", STATEMENT_DEVICE_CERTIFICATE},
+	{FROM_QDEVICE, FACT_STATEMENT, "certificate has an invalid signature", STATEMENT_DEVICE_CERTIFICATE},
+	{FROM_SBD, FACT_SBD_UNHEALTHY, "Majority of devices lost", STATEMENT_SBD_DISK},
+	{FROM_SBD, FACT_SBD_UNHEALTHY, "Servant /dev/*is outdated", STATEMENT_SBD_DISK},
+	{FROM_SBD, FACT_SBD_UNHEALTHY, "Unable to read header", STATEMENT_SBD_DISK},
+	{FROM_SBD, FACT_SBD_UNHEALTHY, "mbox read failed", STATEMENT_SBD_DISK},
+	{FROM_SBD, FACT_STATEMENT, "Found fencing message", STATEMENT_SBD_SLOT},
+	{FROM_KERNEL, FACT_STATEMENT, "BLOCK*PROTO=UDP*DPT=5405 ", STATEMENT_FIREWALL},
+	{FROM_KERNEL, FACT_STATEMENT, "REJECT*PROTO=UDP*DPT=5405 ", STATEMENT_FIREWALL},
+	{FROM_KERNEL, FACT_STATEMENT, "DROP*PROTO=UDP*DPT=5405 ", STATEMENT_FIREWALL},
+	{FROM_SBD, FACT_STATEMENT, "Cannot open watchdog device", STATEMENT_SBD_NO_WATCHDOG},
+	{FROM_PACEMAKER, FACT_FENCED, "We were allegedly just fenced", STATEMENT_FENCED_ALIVE},
+	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "no STONITH resources have been defined",
+	 STATEMENT_NO_FENCE_DEVICE},
+	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "stonith devices and stonith-enabled is not false",
+	 STATEMENT_NO_FENCE_DEVICE},
+	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "Couldn't find anyone to fence", STATEMENT_NO_FENCE_DEVICE},
+	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "No devices found in cluster to fence",
+	 STATEMENT_NO_FENCE_DEVICE},
+	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "by <no-one>*No such device", STATEMENT_NO_FENCE_DEVICE},
+	{FROM_TOOL, FACT_STATUS, "Node %s: UNCLEAN (offline)", STATEMENT_UNCLEAN},
+	{FROM_TOOL, FACT_STATUS, "Node %s (*: UNCLEAN (offline)", STATEMENT_UNCLEAN},
+	{FROM_PACEMAKER, FACT_STATEMENT, "disabled due to lack of quorum", STATEMENT_NEEDS_QUORUM},
+	{FROM_PACEMAKER, FACT_STATEMENT, "We do not have quorum", STATEMENT_NEEDS_QUORUM},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Cannot fence unclean nodes until quorum", STATEMENT_NEEDS_QUORUM},
+	{FROM_TOOL, FACT_STATUS, "partition WITHOUT quorum", STATEMENT_NEEDS_QUORUM},
+	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s is active on %n nodes", STATEMENT_RUNS_TWICE},
+	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s might be active on %n nodes", STATEMENT_RUNS_TWICE},
+	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s (*) is active on %n nodes", STATEMENT_RUNS_TWICE},
+	{FROM_KERNEL, FACT_STATEMENT, "Split-Brain detected", STATEMENT_DRBD_SPLIT_BRAIN},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for stop of %s on", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed stop of %s on", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op stop for %s on", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on*: error", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on*: Timed Out", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for start of %s on", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed start of %s on", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op start for %s on", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on*: error", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on*: Timed Out", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for monitor of %s on", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed monitor of %s on", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op monitor for %s on", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of monitor operation for %s on*: error", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of monitor operation for %s on*: Timed Out",
+	 STATEMENT_MONITOR_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s_stop_%n on *call=", STATEMENT_STOP_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s stop on * returned '", STATEMENT_STOP_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s_start_%n on *call=", STATEMENT_START_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s start on * returned '", STATEMENT_START_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s_monitor_%n on *call=", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Forcing %s away from", STATEMENT_FAIL_COUNT},
+	{FROM_PACEMAKER, FACT_STATEMENT, ": %s cannot run on *migration threshold", STATEMENT_FAIL_COUNT},
+	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s cannot run anywhere", STATEMENT_NOWHERE},
+	{FROM_TOOL, FACT_STATUS, "cli-ban-", STATEMENT_MOVE_CONSTRAINT},
+	{FROM_TOOL, FACT_STATUS, "cli-prefer-", STATEMENT_MOVE_CONSTRAINT},
+	{FROM_TOOL, FACT_STATUS, "Resource management is DISABLED", STATEMENT_MAINTENANCE},
+	{FROM_TOOL, FACT_STATUS, "^Node ID: %i", STATUS_NODE_ID},
+	{FROM_TOOL, FACT_STATUS, "^Local node ID %i", STATUS_NODE_ID},
+	{FROM_TOOL, FACT_STATUS, "^Expected votes: %n", STATUS_EXPECTED},
+	{FROM_TOOL, FACT_STATUS, "^Total votes: %n", STATUS_TOTAL},
+	{FROM_TOOL, FACT_STATUS, "^Quorum: %n Activity blocked", STATUS_BLOCKED},
+	{FROM_TOOL, FACT_STATUS, "^Flags: *WaitForAll", STATUS_WAITS_FOR_ALL},
+	{FROM_TOOL, FACT_STATUS, "^%o 0 Qdevice", STATUS_DEVICE_WITHOUT_VOTE},
+	{FROM_TOOL, FACT_STATUS, "^LINK ID %n", STATUS_LINK},
+	{FROM_TOOL, FACT_STATUS, "^nodeid: %o: disconnected", STATUS_DISCONNECTED},
+	{FROM_TOOL, FACT_STATUS, "^nodeid %o: disconnected", STATUS_DISCONNECTED},
+	{FROM_TOOL, FACT_STATUS, "^nodeid %o: link enabled:1 link connected:0", STATUS_DISCONNECTED},
+	{FROM_TOOL, FACT_STATUS, "^nodeid: %o: connected", STATUS_CONNECTED},
+	{FROM_TOOL, FACT_STATUS, "^nodeid %o: connected", STATUS_CONNECTED},
+	{FROM_TOOL, FACT_STATUS, "^nodeid %o: link enabled:1 link connected:1", STATUS_CONNECTED},
+	{FROM_TOOL, FACT_STATUS, "^status = Marking*ringid %n interface*FAULTY", STATUS_FAULTY},
+	{FROM_KNET, FACT_LINK_DOWN, "host: %i link: %n is down", 0},
+	{FROM_KNET, FACT_LINK_UP, "host: %i link: %n is up", 0},
+	{FROM_KNET, FACT_LINK_UP, "Resetting MTU for link %n because host %i joined", 0},
+	{FROM_KNET, FACT_UNREACHABLE, "host: %i has no active links", 0},
+	{FROM_KNET, FACT_BEST_LINK, "host: %i (passive) best link: %n", 0},
+	{FROM_KNET, FACT_MTU_TROUBLE, "possible MTU misconfiguration*for host %i link %o", 0},
+	{FROM_KNET, FACT_MTU_TROUBLE, "Invalid MTU detected for host: %i link: %o", 0},
+	{FROM_KNET, FACT_PATH_MTU, "PMTUD link change for host: %i*from %o to %n", 0},
+	{FROM_KNET | FROM_TOTEM, FACT_BAD_PACKET, "Digest does not match", 0},
+	{FROM_KNET, FACT_BAD_PACKET, "Unable to decrypt", 0},
+	{FROM_KNET, FACT_BAD_PACKET, "Incoming packet is too short", 0},
+	{FROM_KNET | FROM_TOTEM, FACT_REJECTED_PACKET, "Packet rejected from", 0},
+	{FROM_TOTEM, FACT_BAD_PACKET, "has invalid digest", 0},
+	{FROM_TOTEM, FACT_BAD_PACKET, "has bad magic number", 0},
+	{FROM_TOTEM, FACT_BAD_PACKET, "Invalid packet data", 0},
+	{FROM_TOTEM, FACT_RETRANSMIT, "Retransmit List:", 0},
+	{FROM_TOTEM, FACT_RETRANSMIT, "FAILED TO RECEIVE", 0},
+	{FROM_TOTEM, FACT_PROCESS_PAUSE, "Process pause detected for %n", 0},
+	{FROM_TOTEM, FACT_LINK_DOWN, "ringid %n interface*FAULTY", 0},
+	{FROM_TOTEM, FACT_LINK_UP, "Automatically recovered ring %n", 0},
+	{FROM_TOTEM, FACT_NIC_DOWN, "The network interface is down", 0},
+	{FROM_COROSYNC, FACT_OLD_CONFIG, "Received config version (%n) is different than my config version (%o)", 0},
+	{FROM_COROSYNC, FACT_NO_RING, "Totem is unable to form a cluster", 0},
+	{FROM_COROSYNC, FACT_BAD_CONFIG, "parse error in config", 0},
+	{FROM_COROSYNC, FACT_BAD_CONFIG, "configuration error", 0},
+	{FROM_COROSYNC, FACT_BAD_CONFIG, "parser error", 0},
+	{FROM_COROSYNC, FACT_BAD_CONFIG, "Can't read file", 0},
+	{FROM_COROSYNC, FACT_KILLED, "Killed by node", 0},
+	{FROM_COROSYNC, FACT_PEER_STOPPED, "Node %i was shut down by sysadmin", 0},
+	{FROM_COROSYNC, FACT_HAS_DEVICE, "waiting for quorum device", 0},
+	{FROM_COROSYNC, FACT_DEVICE_LOST, "lost contact with quorum device", 0},
+	{FROM_QDEVICE, FACT_DEVICE_LOST, "didn't send echo reply", 0},
+	{FROM_QDEVICE, FACT_DEVICE_LOST, "Can't connect to qnetd", 0},
+	{FROM_QDEVICE, FACT_DEVICE_LOST, "Connect timeout", 0},
+	{FROM_KERNEL, FACT_MACHINE_BOOT, "Linux version ", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, "Link is Down", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, "Link is down", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, ": Link down", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, ": link down", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, "Unit Hang", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, "NETDEV WATCHDOG", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, "Reset adapter", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, "link status definitely down", 0},
+	{FROM_KERNEL, FACT_NIC_DOWN, "without any active interface", 0},
+	{FROM_KERNEL, FACT_STALL, "soft lockup", 0},
+	{FROM_KERNEL, FACT_STALL, "detected stall", 0},
+	{FROM_KERNEL, FACT_STALL, "blocked for more than", 0},
+	{FROM_KERNEL, FACT_KILLED, "Killed process*(corosync)", 0},
+	{FROM_KERNEL, FACT_KILLED, "corosync[*segfault", 0},
+	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited, code=killed", 0},
+	{FROM_SYSTEMD, FACT_KILLED, "corosync.service: Main process exited, code=dumped", 0},
+	{FROM_SYSTEMD, FACT_ENDED, "corosync.service: Main process exited, code=exited", 0},
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "System is rebooting", 0},
+	{FROM_SYSTEMD, FACT_SHUTDOWN, "System is powering down", 0},
+	{FROM_SYSTEMD, FACT_NIC_DOWN, ": Lost carrier", 0},
+	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> ", 0},
+	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "ode %s will be fenced", 0},
+	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Scheduling Node %s for STONITH", 0},
+	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Scheduling node %s for fencing", 0},
+	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Requesting fencing (*) of node %s", 0},
+	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Requesting fencing (*) targeting node %s", 0},
+	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s state is now lost | nodeid=%i", 0},
+	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s[%i] - state is now lost", 0},
+	{FROM_PACEMAKER, FACT_PEER_LOST, "Node %s state is now lost", 0},
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "Peer %s was not terminated", 0},
+	{FROM_PACEMAKER, FACT_FENCED, "Peer %s was terminated", 0},
+	{FROM_PACEMAKER, FACT_FENCED, "targeting %s by*: OK", 0},
+	{FROM_PACEMAKER, FACT_FENCED, "targeting %s on*: OK", 0},
+	{FROM_PACEMAKER, FACT_FENCED, "Operation reboot of %s by*: OK", 0},
+	{FROM_PACEMAKER, FACT_FENCED, "Operation off of %s by*: OK", 0},
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "Too many failures*to fence %s,", 0},
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "targeting %s by*: Error", 0},
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "targeting %s *: Timer expired", 0},
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "Operation reboot of %s by*: Timer expired", 0},
+	{FROM_SBD, FACT_FENCED, "Received command reset", 0},
+	{FROM_SBD, FACT_FENCED, "Received command off", 0},
+	{FROM_SBD, FACT_SBD_UNHEALTHY, "health check: UNHEALTHY", 0},
+	{FROM_SBD, FACT_SBD_UNHEALTHY, "is outdated", 0},
+	{FROM_SBD, FACT_SBD_UNHEALTHY, "No liveness for", 0},
+	{FROM_SBD, FACT_SBD_RESET, "Rebooting system", 0},
+	{FROM_PROXMOX, FACT_WATCHDOG_EXPIRED, "watchdog expired", 0},
+	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "lost lock 'ha_agent", 0},
+	{FROM_PROXMOX, FACT_HA_LOCK_LOST, "watchdog is about to expire", 0},
+	{FROM_PROXMOX, FACT_FENCE_PLANNED, "node '%s': state changed from 'unknown' => 'fence'", 0},
+	{FROM_PROXMOX, FACT_FENCED, "fencing: acknowledged - got agent lock for node '%s'", 0},
+	{FROM_PROXMOX, FACT_BACKUP, "Starting Backup of VM", 0},
+	{FROM_PROXMOX, FACT_BACKUP, "starting new backup job", 0},
+	{FROM_PROXMOX, FACT_BACKUP, "guest-fsfreeze called", 0},
+	{FROM_PROXMOX, FACT_PROXMOX, "node lost quorum", 0},
+	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_send_message retry", 0},
+	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_join retry", 0},
 };
 
 static enum symptom_source source_of(const char *name)
@@ -150,21 +265,25 @@ struct symptom_match {
 
 /* Each of these returns the text behind the match, or NULL. */
 
-static const char *match_field(char field, const char *text, struct symptom_match *match)
+/* `field` is the rest of the pattern. A name ends with its word, or where the pattern continues within that word. */
+static const char *match_field(const char *field, const char *text, struct symptom_match *match)
 {
 	unsigned long long value;
 	char *end;
 
-	if (field == 's') {
+	if (*field == 's') {
+		size_t word = strcspn(text, " '"), literal = strcspn(field + 1, "%* ");
+		const char *next = literal ? memmem(text, word, field + 1, literal) : NULL;
+
 		match->name = text;
-		match->name_size = strcspn(text, " '");
+		match->name_size = next ? (size_t)(next - text) : word;
 		return match->name_size && match->name_size <= NAME_MAX_BYTES ? text + match->name_size : NULL;
 	}
-	if (*text < '0' || *text > '9' || (value = strtoull(text, &end, 10)) > UINT32_MAX)
+	if (*text < '0' || *text > '9' || (value = strtoull(text, &end, text[1] == 'x' ? 16 : 10)) > UINT32_MAX)
 		return NULL;
-	*(field == 'i'   ? &match->fact.nodeid
-	  : field == 'n' ? &match->fact.number
-			 : &match->fact.other) = (uint32_t)value;
+	*(*field == 'i'   ? &match->fact.nodeid
+	  : *field == 'n' ? &match->fact.number
+			  : &match->fact.other) = (uint32_t)value;
 	return end;
 }
 
@@ -172,7 +291,12 @@ static const char *match_field(char field, const char *text, struct symptom_matc
 static const char *match_here(const char *pattern, const char *text, struct symptom_match *match)
 {
 	for (; text && *pattern && *pattern != '*'; pattern++)
-		text = *pattern == '%' ? match_field(*++pattern, text, match) : *pattern == *text ? text + 1 : NULL;
+		if (*pattern == '%')
+			text = match_field(++pattern, text, match);
+		else if (*pattern == ' ')
+			text = strspn(text, " \t") ? text + strspn(text, " \t") : NULL;
+		else
+			text = *pattern == *text ? text + 1 : NULL;
 	return text;
 }
 
@@ -181,6 +305,8 @@ static const char *match_anywhere(const char *pattern, const char *text, struct 
 	size_t literal = strcspn(pattern, "%*");
 	const char *end = text + strlen(text), *after = NULL;
 
+	if (*pattern == '^')
+		return match_here(pattern + 1, text, match);
 	for (; !after && (text = memmem(text, (size_t)(end - text), pattern, literal)); text++)
 		after = match_here(pattern, text, match);
 	return after;
@@ -202,7 +328,8 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 
 		if (!(patterns[i].source & from))
 			continue;
-		match = (struct symptom_match){.fact = {.kind = patterns[i].kind}};
+		match = (struct symptom_match){.fact = {.kind = from == FROM_TOOL ? FACT_STATUS : patterns[i].kind,
+							.detail = patterns[i].detail}};
 		if (!matches(patterns[i].pattern, text, &match))
 			continue;
 		*fact = match.fact;

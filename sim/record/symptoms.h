@@ -4,6 +4,8 @@
 
 #include "sim/record/fact.h"
 
+#define SYMPTOM_TOOL "(tool)" /* the source of a line that is no log message */
+
 /* Can a message of this program, or of this subsystem of corosync, be a symptom? */
 bool symptom_source_is_known(const char *source);
 /* Fills in the fact if the message is one. Its name is in the record's memory. */

@@ -5,6 +5,7 @@ import gzip
 import json
 import re
 import sys
+import textwrap
 
 import pytest
 
@@ -12,6 +13,7 @@ from harness.support import ROOT, votesim
 
 TOKEN = "[TOTEM ] A processor failed, forming new configuration: token timed out (3650ms), waiting 4380ms for consensus."
 NO_QUORUM = "[QUORUM] This node is within the non-primary component and will NOT provide any services."
+QUORUM = "[QUORUM] This node is within the primary component and will provide service."
 START = "[MAIN  ] Corosync Cluster Engine 3.1.7 starting up"
 
 
@@ -49,9 +51,58 @@ OLD_FILE = [(1, START), *ring(1, "3.5", "3", " joined: 3"), *ring(4, "1.d", "1 2
 COROSYNC_2 = [(1, "[TOTEM ] A processor failed, forming new configuration."), (3, "[TOTEM ] A new membership (10.1.1.1:88) was formed. Members left: 2"),
               (3, "[TOTEM ] Failed to receive the leave message. failed: 2"), (3, "[QUORUM] Members[1]: 1")]
 SAME_RING = [(14, TOKEN), *ring(15, "1.d", "1 2 3")]
+CONF = "totem {\nversion: 2\ncluster_name: c\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n" + "".join(
+    f"node {{\nname: vm{i}\nnodeid: {i}\nring0_addr: 10.0.0.{i}\n}}\n" for i in (1, 2, 3)) + "}\n"
 RETRANSMITS = [(i, "[TOTEM ] Retransmit List: 5f 60") for i in range(20, 30)]
+PLANS = "pacemaker-schedulerd[90]: warning: Cluster node db{} will be fenced: peer is no longer part of the cluster"
+FENCED = "pacemaker-fenced[91]: notice: Operation 'reboot' targeting db{} by x for y: OK"
+VOTES = "Node ID:  0x0000000a\nExpected votes:   {}\nTotal votes:      1\nQuorum:           {} Activity blocked\nFlags:    {}\n"
+LINKS = "Local node ID 1, transport knet\n" + "LINK ID {} udp\n\t\tnodeid:          2:\t{}\n" * 2
 
 CASES = {
+    "the switch": (log("db3", CARD, *CUT_OFF) + log("db1", CARD, down(11, 2), *ring(18, "1.d", "1", " left: 2 3", "2 3")),
+                   [("network-outage", [1, 3], "likely")]),
+    "back before it is fenced": (log("db1", *LOSES_3, (18, PLANS.format(3)), *GETS_3, (30, FENCED.format(3))), [("network-outage", [3], "guess")]),
+    "rings keep forming": (log("db1", *[line for i in range(5) for line in [(11 * i, "[TOTEM ] Token has not been received in 3712 ms"),
+                                                                            *ring(11 * i + 7, f"1.{i}1", "1 2")]]), [("one-way-path", [], "guess")]),
+    "syntax error": (log("db1", (1, "corosync[7]: parser error: corosync.conf:3: Missing closing brace"),
+                         (1, "systemd[1]: corosync.service: Main process exited, code=exited, status=8/n/a")), [("bad-configuration", [], "certain")]),
+    "a late token at a change of links": (log("db1", down(5, 2), (5, "[KNET  ] host: host: 2 (passive) best link: 1 (pri: 1)"),
+                                              (6, "[TOTEM ] Token has not been received in 2737 ms")), [("link-failure", [2], "certain")]),
+    "the MTU falls": (log("db1", (1, "[KNET  ] pmtud: PMTUD link change for host: 2 link: 0 from 8885 to 1397")), [("mtu", [2], "likely")]),
+    "fenced through sbd": (log("db1", (1, "sbd[6]: notice: servant: Received command reset from db2"), (1, "sbd[5]: emerg: Rebooting system: reboot")),
+                           [("fencing", [], "certain")]),
+    "pause of corosync 2": (log("db3", (30, "[TOTEM ] Process pause detected for 9000 ms, flushing membership messages."), *PAUSE[3:5]).replace(":19", ":30"),
+                            [("pause", [], "likely")]),
+    "joins and leaves": (log("db1", *ring(4, "1.d", "1 2 3", " joined: 3"), *ring(5, "1.11", "1 2", " left: 3")), [("config-version", [3], "guess")]),
+    "the log ends": (log("db1", *LOSES_3[:2]), [("unknown", [3], "guess")]),
+    "fence race": (log("db1", *FENCES[:-1]) + log("db2", (13, TOKEN), *ring(17, "2.d", "2", " left: 1", "1"), (18, PLANS.format(1))),
+                   [("network-outage", [2], "certain"), ("fence-race", [1, 2], "certain")]),
+    "the victim restarts": (log("db1", *FENCES) + log("db2", (90, START), *ring(90, "2.e", "2", " joined: 2"), *ring(93, "1.12", "1 2", " joined: 1")),
+                            [("unknown", [2], "guess")]),
+    "the victim strikes back": (log("db1", (1, FENCED.format(2))) + log("db2", (90, START), *ring(90, "2.e", "2", " joined: 2"),
+                                (90, QUORUM), (120, FENCED.format(1))), [("fence-loop", [2], "likely")]),
+    "fenced for a resource, in its own log": (
+        log("db3", (2, "pengine[90]: warning: Processing failed stop of ip on db3: unknown error"),
+            (2, "pengine[90]: warning: Node db3 will be fenced: ip failed"))
+        + log("db1", *LOSES_3), [("resource", [], "certain"), ("fencing", [3], "certain")]),
+    "a filtered excerpt": (log("db1", (17, "[TOTEM ] A new membership (1.d) was formed. Members left: 2"), (17, PLANS.format(2))), [("unknown", [2], "guess")]),
+    "an announced stop": (log("db1", (5, "[CFG   ] Node 3 was shut down by sysadmin"), *ring(5, "1.d", "1 2", " left: 3")), [("clean-stop", [3], "certain")]),
+    "two at once": (log("db1", (14, TOKEN), *ring(18, "1.d", "1 2 3", " left: 4 5", "4 5")), [("unknown", [4, 5], "guess")]),
+    "a short excerpt of the paused node": (log("db1", *LOSES_3) + log("db3", PAUSE[0]), [("pause", [3], "likely")]),
+    "NetworkManager": (log("db3", (10, "NetworkManager[9]: <info> device (eth1): state change: activated -> deactivating"), *CUT_OFF),
+                       [("network-outage", [3], "certain")]),
+    "no key": (log("db1", (1, "[MAIN  ] Could not open /etc/corosync/authkey: No such file or directory"),
+                   (1, "[MAIN  ] Corosync Cluster Engine exiting with status 8 at main.c:1.")), [("bad-configuration", [], "certain")]),
+    "sbd's disk": (log("db1", (1, "sbd[60]: warning: inquisitor_child: Majority of devices lost - surviving on pacemaker")), [("sbd", [], "certain")]),
+    "runs twice, without a time": ("db1 pengine[9]: error: Resource ip is active on 2 nodes (attempting recovery)\n", [("runs-twice", [], "certain")]),
+    "only the loss of quorum": (log("db1", (1, NO_QUORUM)), [("unknown", [], "guess")]),
+    "only Pacemaker": (log("db1", (1, "crmd[9]: notice: Node db2 state is now lost")), [("unknown", [], "guess")]),
+    "too few votes": (VOTES.format(3, 2, ""), [("no-quorum", [10], "certain")]),
+    "waits for all": (VOTES.format(2, 1, "2Node WaitForAll"), [("no-quorum", [10], "certain")]),
+    "enough votes": (VOTES.format(1, 1, "Quorate").replace(" Activity blocked", ""), []),
+    "one link of two, by cfgtool": (LINKS.format(0, "disconnected", 1, "connected"), [("link-failure", [], "certain")]),
+    "both links, by cfgtool": (LINKS.format(0, "disconnected", 1, "disconnected"), [("unknown", [], "guess")] * 2),
     "one side": (log("db1", *LOSES_3), [("unknown", [3], "guess")]),
     "one side, back without a restart": (log("db1", *LOSES_3, *GETS_3), [("network-outage", [3], "guess")]),
     "one side, back after a restart": (log("db1", *LOSES_3, *ring(90, "1.12", "1 2 3", " joined: 3")), [("crash", [3], "guess")]),
@@ -112,7 +163,7 @@ def test_cause(program, tmp_path, case):
     diagnosis = pasted(program, tmp_path, text)
     assert causes(diagnosis) == expected
     for incident in diagnosis["incidents"]:
-        assert incident["evidence"] and all(line["text"] in text.splitlines()[line["line"] - 1] for line in incident["evidence"])
+        assert incident["evidence"] and all(line["text"] in text.splitlines()[line["line"] - 1].replace("\t", " ") for line in incident["evidence"])
         assert incident["confidence"] == "certain" or incident["open"]
 
 
@@ -132,11 +183,16 @@ def test_logs_of_real_daemons(program, name, expected):
     lambda text: re.sub("(?m)^", "> ", text),
     lambda text: re.sub(r"(?m)^Apr 07 (\S+) db3", r"2026-04-07T\1+02:00 db3.example.org", text),
     lambda text: text + text,
+    lambda text: "".join(f"> {part}\n" for line in text.splitlines() for part in textwrap.wrap(line, 72)),
+    lambda text: "".join(reversed(text.splitlines(keepends=True))),
+    lambda text: "".join(line * 2 for line in text.splitlines(keepends=True)),
+    lambda text: "".join(f"[CODE]\x1b[0;1;39m{line}\x1b[0m[/CODE]\n" for line in text.replace(" ", "\xa0").splitlines()),
+    lambda text: "".join(f"syslog.1:{number}:{line}\n" for number, line in enumerate(text.splitlines())),
     lambda text: "Hello, my node rebooted:\n" + "x" * 3_000_000 + "\n" + text + "\0\0\0\nThanks",
 ])
 def test_a_paste_in_another_form(program, tmp_path, change):
-    text, expected = CASES["pause, seen from both sides"]
-    assert causes(pasted(program, tmp_path, change(text))) == expected
+    for text, expected in CASES["pause, seen from both sides"], CASES["its card"]:
+        assert causes(pasted(program, tmp_path, change(text))) == expected
 
 
 def test_lines_without_times(program, tmp_path):
@@ -181,8 +237,7 @@ def test_a_sosreport(program, tmp_path):
         (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / path).write_text(text)
     (tmp_path / "var/log/loop").symlink_to(tmp_path)
-    (tmp_path / "corosync.conf").write_text("totem {\nversion: 2\ncluster_name: c\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n" + "".join(
-        f"node {{\nname: vm{i}\nnodeid: {i}\nring0_addr: 10.0.0.{i}\n}}\n" for i in (1, 2, 3)) + "}\n")
+    (tmp_path / "corosync.conf").write_text(CONF)
     diagnosis = diagnose(program, tmp_path, ".")
     assert [(one["cause"], one["count"]) for one in diagnosis["incidents"]] == [("pause", 1)]
     assert "vm1, vm2 and vm3 formed a ring" in [entry["text"] for entry in diagnosis["timeline"]]
@@ -229,6 +284,12 @@ def test_record_reads_the_same_logs(program, tmp_path, text, argument, expected)
     (tmp_path / "x").write_text(text)
     done = votesim(program, "record", argument, cwd=tmp_path)
     assert done.returncode == 0 and expected in done.stdout, done.stdout + done.stderr
+
+
+def test_record_keeps_the_timing_of_knet(program, tmp_path):
+    (tmp_path / "x").write_text(log("vm3", *CUT_OFF))
+    (tmp_path / "c.conf").write_text(CONF)
+    assert "transport: knet" in votesim(program, "record", "--conf", "c.conf", "x", cwd=tmp_path).stdout
 
 
 def test_record_writes_no_empty_scenario(program, tmp_path):

@@ -5,7 +5,6 @@
 #define RESET_MS (2 * MINUTE_MS)  /* from the decision to reset a node until it is gone */
 #define FENCE_MS (10 * MINUTE_MS) /* from the ring until fencing has ended */
 #define SLACK_MS (2 * SECOND_MS)
-#define RECENT_INCIDENTS 64u
 #define KINDS_ALIVE (KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_LINK_DOWN))
 #define KINDS_START (KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT))
 #define KINDS_RESET (KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET))
@@ -31,6 +30,24 @@ static const char *label(const struct departure *departure, const struct log_nod
 	return timeline_label(departure->timeline, node);
 }
 
+/* An excerpt may lack the lines about the token and the leave message, and still show a failure. */
+static bool shows_failure(const struct departure *departure, int64_t change_ms)
+{
+	const struct log_event *ring = departure->ring;
+	const struct event_query links = {KIND(FACT_UNREACHABLE), ring->node, ring->ms - 2 * change_ms,
+					  ring->ms - SLACK_MS};
+	const struct event_query fences = {KIND(FACT_FENCE_PLANNED), NULL, ring->ms, ring->ms + STOP_MS};
+
+	EACH_EVENT(departure->timeline, link, links)
+	if (ids_have(&ring->fact->left, link->fact->nodeid) &&
+	    !first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms - 1))
+		return true;
+	EACH_EVENT(departure->timeline, fence, fences)
+	if (fence_follows_departure(fence))
+		return true;
+	return false;
+}
+
 static struct departure departure_at(struct diagnosis *diagnosis, struct log_event *ring)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -43,7 +60,7 @@ static struct departure departure_at(struct diagnosis *diagnosis, struct log_eve
 
 	departure.token = first_of(&departure, KINDS_TOKEN, ring->node,
 				   before && before->ms > from_ms ? before->ms : from_ms, ring->ms);
-	departure.is_clean = !fact->failed.count && !departure.token;
+	departure.is_clean = !fact->failed.count && !departure.token && !shows_failure(&departure, change_ms);
 	departure.begin_ms = departure.token ? token_last_seen_ms(timeline, departure.token)
 					     : ring->ms - (departure.is_clean ? 0 : change_ms);
 	for (uint32_t i = 0; i < fact->list.count; i++)
@@ -119,23 +136,70 @@ static bool is_fence_of(const struct departure *departure, const struct log_even
 	return target ? target == node : !node->name && departure->ring->fact->left.count == 1;
 }
 
-static bool explain_by_fencing(const struct departure *departure, struct incident *incident,
-			       const struct log_node *node)
+/* Returns the last thing known of its fencing, or FACT_NONE. */
+static enum fact_kind note_fencing(const struct departure *departure, struct incident *incident,
+				   struct log_node *node, int64_t from_ms)
+{
+	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED),
+					  NULL, from_ms, departure->ring->ms + FENCE_MS};
+	const struct log_event *last = NULL;
+
+	EACH_EVENT(departure->timeline, fence, query)
+	{
+		/* A fencing that has been decided continues, even if the node comes back. */
+		if (fence->ms - SLACK_MS > incident->end_ms && !(last && last->fact->kind == FACT_FENCE_PLANNED))
+			break;
+		if (!is_fence_of(departure, fence, node))
+			continue;
+		node->name = node->name ? node->name : fence->fact->name;
+		fence->is_explained = true;
+		if (last && (last->fact->kind == FACT_FENCED || last->fact->kind == fence->fact->kind ||
+			     fence->fact->kind == FACT_FENCE_PLANNED))
+			continue;
+		last = fence;
+		incident_cite(incident, fence);
+	}
+	if (last)
+		incident_note(departure->diagnosis, &incident->effects,
+			      last->fact->kind == FACT_FENCED ? "%s was fenced."
+			      : last->fact->kind == FACT_FENCE_FAILED
+				      ? "Fencing %s failed, so its services could not start elsewhere."
+				      : "%s was to be fenced; the logs do not show the result.",
+			      label(departure, node));
+	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 && last->node != node &&
+	    !incident->cost_quorum)
+		incident_note(departure->diagnosis, &incident->effects,
+			      "%s kept quorum alone and fenced its peer, so two_node or a quorum device is on.",
+			      label(departure, last->node));
+	if (last && last->fact->kind == FACT_FENCE_FAILED)
+		incident->remedy = FENCING_REMEDY;
+	return last ? last->fact->kind : FACT_NONE;
+}
+
+static bool explain_by_fencing(const struct departure *departure, struct incident *incident, struct log_node *node)
 {
 	const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
 					  departure->begin_ms - RESET_MS, departure->begin_ms + SECOND_MS};
 
 	EACH_EVENT(departure->timeline, fence, query)
 	{
+		const char *reason = fence_reason(fence);
+
+		if (fence_follows_departure(fence) && is_fence_of(departure, fence, node))
+			return false;
 		if (fence->is_explained || !is_fence_of(departure, fence, node))
 			continue;
 		incident_cite(incident, fence);
-		incident_conclude(departure->diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
-				  "%s was fenced while it was still a member, so corosync is not the cause",
-				  label(departure, node));
-		incident->doubt =
-			"The scheduler's messages on the node that was Pacemaker's DC give the reason, such as a "
-			"resource that failed to stop.";
+		(void)note_fencing(departure, incident, node, fence->ms);
+		incident_conclude(
+			departure->diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
+			"%s was fenced while it was still a member, so corosync is not the cause%s",
+			label(departure, node),
+			reason ? diagnosis_text(departure->diagnosis, "; Pacemaker's reason: \"%s\"", reason) : "");
+		incident->doubt = reason ? NULL
+					 : "The scheduler's messages on the node that was Pacemaker's DC give the "
+					   "reason, such as a "
+					   "resource that failed to stop.";
 		return true;
 	}
 	return false;
@@ -154,13 +218,20 @@ static bool has_restarted(const struct departure *departure, const struct log_ev
 }
 
 static void explain_by_silence(const struct departure *departure, struct incident *incident,
-			       const struct log_node *node, const struct log_event *back)
+			       const struct log_node *node, const struct log_event *back, bool was_fenced)
 {
 	struct diagnosis *diagnosis = departure->diagnosis;
 	struct log_event *start = find_start(departure, node, back ? back->ms : NO_TIME);
-	const char *who = label(departure, node);
+	const char *who = timeline_labels(departure->timeline, &incident->nodes);
 
-	if (start) {
+	if (was_fenced) { /* which accounts for its restart, and for the end of its log */
+		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
+				  "%s stopped answering: it crashed, hung or was cut off", who);
+		incident->doubt = diagnosis_text(diagnosis,
+						 "These logs cannot tell which. The journal of %s from before the "
+						 "fencing (journalctl -b -1 -e) would settle it.",
+						 who);
+	} else if (start) {
 		incident_cite(incident, start);
 		incident_conclude(
 			diagnosis, incident, CAUSE_CRASH, CONFIDENCE_LIKELY,
@@ -190,7 +261,8 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 	} else if (back) {
 		incident->duration_ms = outage_duration_ms(departure->timeline, departure->begin_ms, back->ms);
 		incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_GUESS,
-				  "%s did not answer for a while: it was cut off or paused", who);
+				  "%s did not answer for a while: %s cut off or paused", who,
+				  incident->nodes.count > 1 ? "they were" : "it was");
 		incident->doubt =
 			diagnosis_text(diagnosis,
 				       "The log of %s would settle it: \"was not scheduled\" means a pause, "
@@ -203,6 +275,12 @@ static void explain_by_silence(const struct departure *departure, struct inciden
 			diagnosis,
 			"If the log of %s is incomplete, it may have been cut off. The rest of it would settle that.",
 			who);
+	} else if (incident->nodes.count > 1) {
+		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
+				  "%s stopped answering at the same moment: the network split, or they share a host "
+				  "or a power supply",
+				  who);
+		incident->doubt = "These logs cannot tell which. The log of one of them would settle it.";
 	} else {
 		incident_conclude(diagnosis, incident, CAUSE_UNKNOWN, CONFIDENCE_GUESS,
 				  "%s stopped answering: it crashed, hung or was cut off", who);
@@ -238,9 +316,18 @@ static void explain_by_network(const struct departure *departure, struct inciden
 			  timeline->cluster_size - incident->nodes.count > 1 ? "nodes" : "node",
 			  incident->duration_ms ? " for about " : "",
 			  incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "",
-			  has_card ? ": all links went down after its own network card failed" : "");
-	if (has_card)
+			  has_card ? ": all links went down after its own network interface went down" : "");
+	if (has_card) {
+		incident->doubt = "The card, its cable and the switch all look the same from here. If other nodes "
+				  "lost their links too, it is the switch.";
 		return;
+	}
+	if (has_both_sides && is_half)
+		incident->summary = diagnosis_text(
+			diagnosis, "the network split%s%s: %s and the other %s kept running, but lost each other",
+			incident->duration_ms ? " for about " : "",
+			incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "", who,
+			incident->nodes.count > 1 ? "half" : "node");
 	if (!has_both_sides)
 		incident->doubt = "All the other nodes may instead have failed at once. The log of any of them would "
 				  "settle it.";
@@ -253,41 +340,6 @@ static void explain_by_network(const struct departure *departure, struct inciden
 }
 
 /* ---- effects ---- */
-
-/* True: it was fenced. */
-static bool note_fencing(const struct departure *departure, struct incident *incident, struct log_node *node)
-{
-	const struct event_query query = {
-		KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED), NULL, departure->begin_ms,
-		incident->end_ms < departure->ring->ms + FENCE_MS ? incident->end_ms + SLACK_MS
-								  : departure->ring->ms + FENCE_MS};
-	const struct log_event *last = NULL;
-
-	EACH_EVENT(departure->timeline, fence, query)
-	{
-		if (!is_fence_of(departure, fence, node))
-			continue;
-		node->name = node->name ? node->name : fence->fact->name;
-		fence->is_explained = true;
-		if (last && (last->fact->kind == FACT_FENCED || last->fact->kind == fence->fact->kind))
-			continue;
-		last = fence;
-		incident_cite(incident, fence);
-	}
-	if (last)
-		incident_note(departure->diagnosis, &incident->effects,
-			      last->fact->kind == FACT_FENCED ? "%s was fenced."
-			      : last->fact->kind == FACT_FENCE_FAILED
-				      ? "Fencing %s failed, so its services could not start elsewhere."
-				      : "%s was to be fenced; the logs do not show the result.",
-			      label(departure, node));
-	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 && last->node != node &&
-	    !incident->cost_quorum)
-		incident_note(departure->diagnosis, &incident->effects,
-			      "%s kept quorum alone and fenced its peer, so two_node or a quorum device is on.",
-			      label(departure, last->node));
-	return last && last->fact->kind == FACT_FENCED;
-}
 
 static void note_quorum(const struct departure *departure, struct incident *incident)
 {
@@ -314,19 +366,22 @@ static void note_quorum(const struct departure *departure, struct incident *inci
 static void note_absence(const struct departure *departure, struct incident *incident, const struct log_event *back)
 {
 	const struct log_timeline *timeline = departure->timeline;
+	bool is_one = incident->nodes.count < 2;
+	const char *who = is_one ? "It" : "They";
 
 	if (back == departure->ring)
 		incident_note(departure->diagnosis, &incident->effects,
-			      "It dropped out of the membership, and rejoined.");
+			      "%s dropped out of the membership, and rejoined.", who);
 	else if (!back)
 		incident_note(departure->diagnosis, &incident->effects,
-			      "It left the membership, and is not back when the logs end.");
+			      "%s left the membership, and %s not back when the logs end.", who,
+			      is_one ? "is" : "are");
 	else if (timeline->lacks_times)
-		incident_note(departure->diagnosis, &incident->effects,
-			      "It left the membership, and rejoined later.");
+		incident_note(departure->diagnosis, &incident->effects, "%s left the membership, and rejoined later.",
+			      who);
 	else
 		incident_note(departure->diagnosis, &incident->effects,
-			      "It left the membership, and rejoined %s later.",
+			      "%s left the membership, and rejoined %s later.", who,
 			      timeline_duration(timeline, back->ms - departure->ring->ms));
 }
 
@@ -401,35 +456,141 @@ static void add_companions(const struct departure *departure, struct incident *i
 					  timeline_node(departure->timeline, ring->fact->list.list[i]));
 }
 
+/* Nodes without a log that leave and return together have one cause. */
+static void add_silent_companions(const struct departure *departure, struct incident *incident,
+				  const struct log_node *node, const struct log_event *back)
+{
+	const struct ids *left = &departure->ring->fact->left;
+
+	for (uint32_t i = 0; !node->path && !departure->is_clean && i < left->count; i++) {
+		const struct log_node *other = timeline_node(departure->timeline, left->list[i]);
+
+		if (!other->path && find_return(departure, other->nodeid) == back &&
+		    !is_covered(departure, other->nodeid))
+			incident_add_node(departure->diagnosis, incident, other);
+	}
+}
+
+static struct log_event *find_stop_notice(const struct departure *departure, const struct log_node *node)
+{
+	const struct event_query query = {KIND(FACT_PEER_STOPPED), NULL, departure->begin_ms - STOP_MS,
+					  departure->ring->ms};
+
+	EACH_EVENT(departure->timeline, notice, query)
+	if (notice->fact->nodeid == node->nodeid)
+		return notice;
+	return NULL;
+}
+
+static bool has_just_joined(const struct departure *departure, const struct log_node *node)
+{
+	const struct log_event *ring = departure->ring, *before = first_of(departure, KIND(FACT_RING), ring->node,
+									   ring->ms - SLACK_MS, ring->ms);
+
+	return before < ring && ids_have(&before->fact->joined, node->nodeid) &&
+	       !ids_have(&before->fact->left, node->nodeid);
+}
+
+/* An excerpt of the paused node's log may be too short to show its id. */
+static bool explain_by_nameless_pause(const struct departure *departure, struct incident *incident,
+				      struct log_node *node)
+{
+	const struct event_query query = {KIND(FACT_NOT_SCHEDULED), NULL, departure->begin_ms,
+					  departure->ring->ms + FENCE_MS};
+
+	EACH_EVENT(departure->timeline, pause, query)
+	if (!node->path && departure->ring->fact->left.count == 1 && !pause->node->nodeid &&
+	    pause->node != departure->ring->node &&
+	    explain_by_pause(departure->diagnosis, incident, pause->node, departure->ring->ms)) {
+		incident->confidence = CONFIDENCE_LIKELY;
+		return true;
+	}
+	return false;
+}
+
+/* What the administrator has noticed belongs into the summary. */
+static void add_outcome(const struct departure *departure, struct incident *incident, enum fact_kind fencing)
+{
+	const struct event_query device = {KIND(FACT_DEVICE_LOST), NULL, departure->ring->ms - 60 * MINUTE_MS,
+					   departure->ring->ms + STOP_MS};
+	const char *outcome = fencing == FACT_FENCED         ? "then it was fenced"
+			      : fencing == FACT_FENCE_FAILED ? "fencing it failed, so its resources did not move"
+			      : !incident->cost_quorum       ? NULL
+			      : timeline_last(departure->timeline, device)
+				      ? "without the quorum device's vote, the rest lost quorum"
+				      : "the rest had too few votes for quorum";
+
+	if (outcome)
+		incident->summary = diagnosis_text(departure->diagnosis, "%s; %s", incident->summary, outcome);
+}
+
 static void explain_other_node(const struct departure *departure, struct log_node *node)
 {
 	struct log_event *back = find_return(departure, node->nodeid), *sign = find_sign_of_life(departure, node);
 	struct incident *incident = open_departure(departure, back);
-	bool was_fenced;
+	struct log_event *notice = find_stop_notice(departure, node);
+	enum fact_kind fencing = FACT_NONE;
 
 	incident_add_node(departure->diagnosis, incident, node);
+	add_silent_companions(departure, incident, node, back);
 	note_quorum(departure, incident);
-	was_fenced = !explain_by_fencing(departure, incident, node) && note_fencing(departure, incident, node);
+	if (!explain_by_fencing(departure, incident, node))
+		fencing = note_fencing(departure, incident, node, departure->begin_ms);
 	if (incident->summary || explain_by_own_end(departure, incident, node) ||
 	    (!departure->is_clean && explain_by_pause(departure->diagnosis, incident, node, departure->ring->ms))) {
 		/* its own log shows the cause */
+	} else if (notice) {
+		incident_cite(incident, notice);
+		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_CERTAIN,
+				  "corosync on %s was stopped cleanly", label(departure, node));
+	} else if (departure->is_clean && has_just_joined(departure, node)) {
+		incident_conclude(departure->diagnosis, incident, CAUSE_OLD_CONFIG, CONFIDENCE_GUESS,
+				  "%s joined and left again at once, as a node with an old corosync.conf does",
+				  label(departure, node));
+		incident->doubt = "Its log would settle it: look for \"Received config version\".";
 	} else if (departure->is_clean && back != departure->ring) {
 		incident_conclude(departure->diagnosis, incident, CAUSE_CLEAN_STOP, CONFIDENCE_LIKELY,
 				  "%s left cleanly: its corosync was stopped", label(departure, node));
 		incident->doubt =
-			diagnosis_text(departure->diagnosis, "The log of %s would show by whom, or by what error.",
+			diagnosis_text(departure->diagnosis,
+				       "This rests on the absence of \"Failed to receive the leave message\", which "
+				       "an excerpt may have left out. The log of %s would settle it.",
 				       label(departure, node));
 	} else if (sign) {
 		add_companions(departure, incident, node);
 		incident_cite(incident, sign);
 		explain_by_network(departure, incident, node, true);
-	} else {
-		explain_by_silence(departure, incident, node, back);
+	} else if (!explain_by_nameless_pause(departure, incident, node)) {
+		explain_by_silence(departure, incident, node, back,
+				   fencing == FACT_FENCED && first_of(departure, KIND(FACT_FENCED), NULL,
+								      departure->begin_ms, incident->end_ms));
 	}
-	if (was_fenced)
-		incident->summary = diagnosis_text(departure->diagnosis, "%s; then it was fenced", incident->summary);
+	add_outcome(departure, incident, fencing);
 	note_absence(departure, incident, back);
 	explain_absence(departure, incident, node);
+}
+
+/* Of three or more nodes, several that are each alone have lost what they share. */
+static bool explain_by_shared_network(const struct departure *departure, struct incident *incident,
+				      struct event_query rings)
+{
+	const struct log_event *own = departure->ring;
+
+	EACH_EVENT(departure->timeline, ring, rings)
+	if (own->fact->left.count > 1 && own->fact->list.count == 1 && ring->node != own->node &&
+	    ring->fact->list.count == 1 && ring->fact->left.count > 1) {
+		incident_add_node(departure->diagnosis, incident, ring->node);
+		incident_cite(incident, ring);
+	}
+	if (incident->nodes.count < 2 || departure->stayed.count > 1)
+		return false;
+	(void)cite_network_card(departure->diagnosis, incident, NULL, own->ms);
+	incident->duration_ms = outage_duration_ms(departure->timeline, departure->begin_ms, incident->end_ms);
+	incident_conclude(departure->diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY,
+			  "%s were each cut off from all others at once: a switch or network that they share failed",
+			  timeline_labels(departure->timeline, &incident->nodes));
+	incident->doubt = "A loop or a broadcast storm looks the same. The switch's log would settle it.";
+	return true;
 }
 
 static void explain_own_side(const struct departure *departure)
@@ -453,10 +614,11 @@ static void explain_own_side(const struct departure *departure)
 			incident_add_node(departure->diagnosis, incident,
 					  timeline_node(departure->timeline, departure->stayed.list[i]));
 		incident_add_node(departure->diagnosis, incident, node);
-		explain_by_network(departure, incident, node, has_both_sides);
+		if (!explain_by_shared_network(departure, incident, rings))
+			explain_by_network(departure, incident, node, has_both_sides);
 	}
 	note_quorum(departure, incident);
-	(void)note_fencing(departure, incident, node);
+	add_outcome(departure, incident, note_fencing(departure, incident, node, departure->begin_ms));
 	note_absence(departure, incident, back);
 	explain_absence(departure, incident, node);
 }
@@ -475,18 +637,22 @@ static bool is_own_side_in_trouble(const struct departure *departure)
 {
 	const struct log_event *ring = departure->ring;
 	uint32_t stayed = departure->stayed.count ? departure->stayed.count : 1;
-	const struct log_event *pause =
-		first_of(departure, KIND(FACT_NOT_SCHEDULED), ring->node, departure->begin_ms, ring->ms);
+	const struct log_event *pause = first_of(departure, KINDS_PAUSE, ring->node, departure->begin_ms, ring->ms);
+	const struct log_event *quorum = first_of(departure, KIND(FACT_QUORATE) | KIND(FACT_PROXMOX), ring->node,
+						  ring->ms, ring->ms + SLACK_MS);
 
 	if (departure->is_clean)
 		return false;
+	if (pause && pause->fact->kind == FACT_PROCESS_PAUSE && pause->fact->number < departure->timeline->token_ms)
+		pause = first_of(departure, KIND(FACT_NOT_SCHEDULED), ring->node, departure->begin_ms, ring->ms);
 	if (stayed == 1 && (pause || first_of(departure, KIND(FACT_NIC_DOWN), ring->node,
 					      departure->begin_ms - 5 * SECOND_MS, ring->ms)))
 		return true;
 	for (uint32_t i = 0; i < ring->fact->left.count; i++)
 		if (shows_own_failure(departure, timeline_node(departure->timeline, ring->fact->left.list[i])))
 			return false;
-	return stayed < ring->fact->left.count && (departure->stayed.count || ring->fact->list.count);
+	return stayed < ring->fact->left.count &&
+	       (departure->stayed.count || ring->fact->list.count || (quorum && !quorum->fact->number));
 }
 
 static void explain_ring(struct diagnosis *diagnosis, struct log_event *ring)

@@ -33,9 +33,10 @@ static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const
 
 	if (!first)
 		doc_paragraph(
-			section, DOC_GOOD,
+			section, DOC_PLAIN,
 			"These logs show no trouble that votesim knows: no node left, and no token or link was lost. "
-			"If something did go wrong, pass the whole journal of each node for that time.");
+			"If something did go wrong, pass the whole journal of each node for that time. For resources "
+			"that do not move, use votesim explore corosync.conf --cib cib.xml.");
 	if (first != diagnosis->first)
 		doc_paragraph(section, DOC_PLAIN, "These are the last %u of %u incidents; --format json has all.",
 			      INCIDENTS_SHOWN_MAX, diagnosis->count);
@@ -55,7 +56,7 @@ static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, uint
 {
 	const struct timeline_entries entries = timeline_entries_of(diagnosis);
 	uint32_t first = entries.count > entries_max ? entries.count - entries_max : 0, width = 0;
-	struct doc_node *section = doc_section(doc, NULL, "Timeline");
+	struct doc_node *section = entries.count ? doc_section(doc, NULL, "Timeline") : NULL;
 
 	if (first)
 		doc_paragraph(section, DOC_PLAIN, "The last %u of %u entries; --format json has all.", entries_max,
@@ -124,9 +125,9 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 	for (uint32_t i = 0; i < timeline->node_count; i++) {
 		const struct log_node *node = &timeline->nodes[i];
 
-		if (!node->path)
+		if (!node->path && node->nodeid)
 			ids_add(timeline->record, &without_log, node->nodeid);
-		else
+		else if (node->path)
 			doc_item(section, DOC_PLAIN, "-", "The log of %s, in %s.%s%s", timeline_label(timeline, node),
 				 plain_path(diagnosis, node->path),
 				 node->nodeid ? ""
@@ -138,6 +139,8 @@ static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const s
 							  node->clock_ms > 0 ? "behind" : "ahead")
 					 : "");
 	}
+	if (timeline->count && timeline->events[timeline->count - 1].fact->kind == FACT_STATUS)
+		doc_item(section, DOC_PLAIN, "-", "The output of status commands, which shows one moment.");
 	if (without_log.count)
 		doc_item(section, DOC_PLAIN, "-", "No log of %s.", timeline_labels(timeline, &without_log));
 	if (timeline->is_corosync2)

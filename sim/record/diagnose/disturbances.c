@@ -25,7 +25,7 @@ static void add_failed_link(const struct log_timeline *timeline, struct link_end
 		ends->one = NULL;
 	if (ends->other != down->node && ends->other != peer)
 		ends->other = NULL;
-	ends->links |= 1u << (down->fact->number & 31);
+	ends->links |= down->fact->kind == FACT_UNREACHABLE ? UINT32_MAX : 1u << (down->fact->number & 31);
 }
 
 /* "between alfa and bravo", "of alfa" or "of several nodes"; the incident gets those nodes. */
@@ -54,7 +54,7 @@ static bool is_same_ring_again(const struct log_event *event)
 /* The last of the rings that follow each other without a pause. */
 static struct log_event *follow_rings(const struct log_timeline *timeline, struct log_event *ring, uint32_t *count)
 {
-	int64_t gap_ms = (int64_t)timeline->token_ms + timeline->consensus_ms;
+	int64_t gap_ms = ((int64_t)timeline->token_ms + timeline->consensus_ms) * 5 / 4;
 	struct log_event *next;
 
 	for (*count = 1;; ++*count, ring = next) {
@@ -65,18 +65,43 @@ static struct log_event *follow_rings(const struct log_timeline *timeline, struc
 	}
 }
 
+/* One link of several has failed, and knet has changed to another. */
+static bool is_link_change(const struct log_timeline *timeline, int64_t begin_ms, int64_t until_ms)
+{
+	const struct event_query downs = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), NULL, begin_ms - SECOND_MS,
+					  until_ms};
+	struct link_ends ends = {0};
+
+	EACH_EVENT(timeline, down, downs)
+	add_failed_link(timeline, &ends, down);
+	return ends.first && timeline->link_count > 1 && !(ends.links & (ends.links - 1));
+}
+
 static bool explain_by_links(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
-	const struct event_query downs = {KIND(FACT_LINK_DOWN), NULL, incident->begin_ms - SECOND_MS, until_ms};
+	const struct event_query downs = {KIND(FACT_LINK_DOWN) | KIND(FACT_UNREACHABLE), NULL,
+					  incident->begin_ms - SECOND_MS, until_ms};
 	struct link_ends ends = {0};
 	bool has_card = cite_network_card(diagnosis, incident, NULL, until_ms);
 
 	EACH_EVENT(timeline, down, downs)
 	add_failed_link(timeline, &ends, down);
-	if (!ends.first || (timeline->link_count > 1 && !(ends.links & (ends.links - 1))))
+	if (!ends.first || is_link_change(timeline, incident->begin_ms, until_ms))
 		return false;
 	incident_cite(incident, ends.first);
+	if (incident->end_ms == NO_TIME &&
+	    !timeline_first(timeline, (struct event_query){KIND(FACT_LINK_UP), NULL, ends.first->ms, NO_TIME})) {
+		incident_conclude(diagnosis, incident, has_card ? CAUSE_NETWORK : CAUSE_UNKNOWN,
+				  has_card ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
+				  "the links %s went down, and the logs end there: %s",
+				  name_ends(diagnosis, incident, &ends),
+				  has_card ? "a network interface had failed"
+					   : "the network failed, or the other side crashed or hung");
+		incident->doubt = "The logs of both sides, with the kernel's messages, would settle it.";
+		timeline_explain(timeline, downs);
+		return true;
+	}
 	incident->duration_ms = outage_duration_ms(timeline, incident->begin_ms, incident->end_ms);
 	incident_conclude(diagnosis, incident, CAUSE_NETWORK, CONFIDENCE_LIKELY, "the network %s failed for %s%s",
 			  name_ends(diagnosis, incident, &ends), incident->duration_ms ? "about " : "a short time",
@@ -98,8 +123,9 @@ static void explain_repeated_rings(struct diagnosis *diagnosis, struct incident 
 		diagnosis, incident, CAUSE_ONE_WAY, CONFIDENCE_GUESS,
 		"%s formed the same ring %u times in a row: some node hears another, but is not heard by it",
 		timeline_label(&diagnosis->timeline, last->node), count);
-	incident->doubt = "A firewall that filters one direction, a wrong route, or a node that is missing from some "
-			  "nodelists does this. corosync-cfgtool -s on every node would show which.";
+	incident->doubt = "A firewall that filters one direction, a wrong route, a node that is missing from some "
+			  "nodelists, or one with a very lossy path does this; that node need not be a member. "
+			  "corosync-cfgtool -s on every node would show which.";
 }
 
 static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *event)
@@ -112,9 +138,12 @@ static void explain_token_loss(struct diagnosis *diagnosis, struct log_event *ev
 							      event->ms + timeline->token_ms});
 	struct log_event *ring =
 		timeline_first(timeline, (struct event_query){KIND(FACT_RING), event->node, event->ms,
-							      event->ms + (lost ? 2 * change_ms : 0)});
+							      event->ms + (lost ? 2 : 1) * change_ms});
 	uint32_t rings = 0;
-	struct log_event *last = ring ? follow_rings(timeline, ring, &rings) : NULL;
+	struct log_event *last;
+
+	ring = ring && (lost || is_same_ring_again(ring)) ? ring : NULL;
+	last = ring ? follow_rings(timeline, ring, &rings) : NULL;
 
 	incident->begin_ms =
 		event->fact->kind == FACT_RING ? event->ms - timeline->token_ms : token_last_seen_ms(timeline, event);
@@ -165,6 +194,9 @@ void find_token_losses(struct diagnosis *diagnosis)
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		struct log_event *event = &timeline->events[i];
 
+		if (event->fact->kind == FACT_SILENCE &&
+		    is_link_change(timeline, token_last_seen_ms(timeline, event), event->ms + SECOND_MS))
+			continue;
 		if (!event->is_explained && (KIND(event->fact->kind) & KINDS_TOKEN ||
 					     (is_same_ring_again(event) && !follows_a_change(timeline, event))))
 			explain_token_loss(diagnosis, event);
@@ -218,6 +250,16 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 	return history;
 }
 
+static bool was_last_link(const struct log_timeline *timeline, const struct log_event *down)
+{
+	const struct event_query query = {KIND(FACT_UNREACHABLE), down->node, down->ms, down->ms + SECOND_MS};
+
+	EACH_EVENT(timeline, event, query)
+	if (event->fact->nodeid == down->fact->nodeid)
+		return true;
+	return false;
+}
+
 static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -226,8 +268,10 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 	const char *ends = name_ends(diagnosis, incident, &history.ends),
 		   *longest = timeline_duration(timeline, history.longest_ms);
 	bool is_down = history.last_down > history.last_up;
-	bool has_other_link =
-		timeline->link_count > 1 || history.longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms;
+	bool is_rrp = !first->fact->nodeid;
+	bool has_other_link = !was_last_link(timeline, first) &&
+			      (is_rrp || timeline->link_count > 1 ||
+			       history.longest_ms > (int64_t)timeline->token_ms + timeline->consensus_ms);
 
 	incident_cite(incident, first);
 	incident_cite(incident, history.last_down);
@@ -246,9 +290,16 @@ static void explain_link(struct diagnosis *diagnosis, struct log_event *first)
 				     : "These logs show no change of membership.");
 	if (is_down)
 		incident_note(diagnosis, &incident->effects, "The link is still down when the logs end.");
-	incident->doubt = "knet takes a link down when a single ping is lost, so a saturated link or a stalled peer "
-			  "looks like a broken link. "
-			  "The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
+	if (is_down && !has_other_link)
+		incident->doubt = "The other node may as well have stopped or crashed. Its log would settle it.";
+	else if (is_rrp)
+		incident->doubt = "A slow or saturated ring is marked faulty too. The kernel's messages and ip -s "
+				  "link would tell that from a broken one.";
+	else
+		incident->doubt =
+			"knet takes a link down when a single ping is lost, so a saturated link or a stalled peer "
+			"looks like a broken link. "
+			"The kernel's messages, ip -s link and the switch's port counters would tell them apart.";
 }
 
 static void explain_retransmits(struct diagnosis *diagnosis, struct log_event *first)
@@ -304,7 +355,8 @@ void find_link_trouble(struct diagnosis *diagnosis)
 			explain_link(diagnosis, event);
 		else if (is_real_retransmit(&diagnosis->timeline, event))
 			explain_retransmits(diagnosis, event);
-		else if (event->fact->kind == FACT_MTU_TROUBLE)
-			explain_mtu(diagnosis, event);
 	}
+	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
+		if (!diagnosis->timeline.events[i].is_explained && is_mtu_trouble(&diagnosis->timeline.events[i]))
+			explain_mtu(diagnosis, &diagnosis->timeline.events[i]);
 }

@@ -24,9 +24,14 @@ const char *const incident_cause_names[CAUSE_COUNT] = {
 	[CAUSE_WRONG_KEY] = "wrong-key",
 	[CAUSE_NOT_JOINED] = "not-joined",
 	[CAUSE_FENCING] = "fencing",
+	[CAUSE_FENCE_RACE] = "fence-race",
 	[CAUSE_FENCE_LOOP] = "fence-loop",
 	[CAUSE_WATCHDOG] = "watchdog",
+	[CAUSE_SBD] = "sbd",
 	[CAUSE_DEVICE_LOST] = "quorum-device",
+	[CAUSE_NO_QUORUM] = "no-quorum",
+	[CAUSE_RUNS_TWICE] = "runs-twice",
+	[CAUSE_RESOURCE] = "resource",
 };
 
 const char *const confidence_names[] = {"guess", "likely", "certain"};
@@ -131,7 +136,7 @@ static bool is_alike(const struct incident *one, const struct incident *other)
 {
 	return one->cause == other->cause && one->confidence == other->confidence &&
 	       one->was_dropped == other->was_dropped && one->nodes.count == other->nodes.count &&
-	       (one->nodes.count
+	       (one->nodes.count && one->cause != CAUSE_NO_QUORUM
 			? memcmp(one->nodes.list, other->nodes.list, one->nodes.count * sizeof(uint32_t)) == 0
 			: strcmp(one->summary, other->summary) == 0);
 }
@@ -178,6 +183,9 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 {
 	*diagnosis = (struct diagnosis){0};
 	timeline_build(&diagnosis->timeline, record, conf);
+	find_statements(diagnosis);
+	find_status_output(diagnosis);
+	find_fence_races(diagnosis);
 	find_refused_nodes(diagnosis);
 	find_unstable_paths(diagnosis);
 	find_departures(diagnosis);
@@ -185,6 +193,7 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	find_link_trouble(diagnosis);
 	find_resets(diagnosis);
 	find_lonely_nodes(diagnosis);
+	find_fragments(diagnosis);
 	sort_incidents(diagnosis);
 	for (struct incident *incident = diagnosis->first; incident; incident = incident->next)
 		find_prevention(diagnosis, incident);

@@ -6,6 +6,7 @@
 
 #define INCIDENT_EVIDENCE_MAX 8u
 #define INCIDENT_NOTES_MAX 6u
+#define RECENT_INCIDENTS 64u /* that a finder looks back at */
 
 /* incident_cause_names[] has their names in JSON. */
 enum incident_cause {
@@ -25,9 +26,14 @@ enum incident_cause {
 	CAUSE_WRONG_KEY,
 	CAUSE_NOT_JOINED,
 	CAUSE_FENCING,
+	CAUSE_FENCE_RACE,
 	CAUSE_FENCE_LOOP,
 	CAUSE_WATCHDOG,
+	CAUSE_SBD,
 	CAUSE_DEVICE_LOST,
+	CAUSE_NO_QUORUM,
+	CAUSE_RUNS_TWICE,
+	CAUSE_RESOURCE,
 	CAUSE_COUNT
 };
 extern const char *const incident_cause_names[CAUSE_COUNT];
@@ -83,6 +89,9 @@ const char *diagnosis_text(struct diagnosis *diagnosis, const char *format, ...)
 	__attribute__((format(printf, 2, 3)));
 
 /* Each adds incidents for the events that are not explained yet, and is called in this order. */
+void find_statements(struct diagnosis *diagnosis);     /* statements.c */
+void find_status_output(struct diagnosis *diagnosis);  /* status_output.c */
+void find_fence_races(struct diagnosis *diagnosis);    /* resets.c */
 void find_refused_nodes(struct diagnosis *diagnosis);  /* join_failures.c */
 void find_unstable_paths(struct diagnosis *diagnosis); /* unstable_paths.c */
 void find_departures(struct diagnosis *diagnosis);     /* departures.c */
@@ -90,6 +99,16 @@ void find_token_losses(struct diagnosis *diagnosis);   /* disturbances.c */
 void find_link_trouble(struct diagnosis *diagnosis);   /* disturbances.c */
 void find_resets(struct diagnosis *diagnosis);         /* resets.c */
 void find_lonely_nodes(struct diagnosis *diagnosis);   /* join_failures.c */
+void find_fragments(struct diagnosis *diagnosis);      /* fragments.c */
+
+#define FENCING_REMEDY                                                                                               \
+	"Test the device with stonith_admin --reboot NODE. A BMC that loses power with its node cannot confirm the " \
+	"fencing, and needs a second level, such as sbd or a power switch."
+
+/* resets.c: why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
+const char *fence_reason(const struct log_event *fence);
+/* The reason is that the node had left. */
+bool fence_follows_departure(const struct log_event *fence);
 
 /* ---- local_causes.c: each concludes the incident if the logs show that cause between its begin_ms and until_ms ---- */
 
@@ -97,6 +116,8 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 		      int64_t until_ms);
 /* Not one of those that are normal while a new ring starts. */
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
+/* knet warns of the MTU, or lowers it. */
+bool is_mtu_trouble(const struct log_event *event);
 /* MTU trouble or lost packets. */
 bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident, int64_t until_ms);
 /* Cites what the node's kernel said about its network card. */

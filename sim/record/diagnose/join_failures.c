@@ -1,5 +1,6 @@
 /* Why a node does not start, does not join, or ends by itself. */
 #include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
 
 #define EXIT_MS (10 * SECOND_MS)
 #define RUN_MS (60 * MINUTE_MS) /* messages of one kind within this time are one incident */
@@ -45,8 +46,10 @@ static void explain_bad_config(struct diagnosis *diagnosis, struct log_event *ev
 
 	incident_cite(incident, end);
 	incident_conclude(diagnosis, incident, CAUSE_BAD_CONFIG, CONFIDENCE_CERTAIN,
-			  "corosync on %s refused its configuration%s", timeline_label(timeline, event->node),
-			  end ? ", and exited" : "");
+			  "corosync on %s refused its configuration%s: \"%s\"", timeline_label(timeline, event->node),
+			  end ? ", and exited" : "", event->fact->words);
+	timeline_explain(timeline,
+			 (struct event_query){KIND(FACT_ENDED), event->node, event->ms, event->ms + EXIT_MS});
 	incident->remedy = "votesim check corosync.conf names the line, and what to write instead.";
 }
 
@@ -101,22 +104,38 @@ void find_refused_nodes(struct diagnosis *diagnosis)
 	}
 }
 
+/* Another node whose corosync was running, by its own log, when this one had started. */
+static const struct log_node *find_running_peer(const struct log_timeline *timeline, const struct log_event *ring)
+{
+	for (uint32_t i = 0; i < timeline->node_count; i++) {
+		const struct log_node *other = &timeline->nodes[i];
+		const struct log_event *last = timeline_last(
+			timeline, (struct event_query){KIND(FACT_RING) | KIND(FACT_STOPPING) | KIND(FACT_ENDED),
+						       other, ring->ms - RUN_MS, ring->ms + RUN_MS});
+
+		if (other != ring->node && last && last->fact->kind == FACT_RING)
+			return other;
+	}
+	return NULL;
+}
+
 /* Its last start, after which it met nobody and got no quorum. */
 static void check_last_start(struct diagnosis *diagnosis, struct log_node *node, struct log_event *boot)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	const struct event_query after = {KINDS_ALL, node, boot->ms, NO_TIME};
 	struct log_event *ring = NULL, *waiting = NULL;
+	const struct log_node *peer;
 	struct incident *incident;
 
 	EACH_EVENT(timeline, event, after)
 	{
 		const struct fact *fact = event->fact;
 
-		if (event < boot)
+		if (event < boot || fact->kind == FACT_STATUS)
 			continue;
-		if ((fact->kind == FACT_RING && fact->list.count > 1) ||
-		    (fact->kind == FACT_QUORATE && fact->number) ||
+		if ((fact->kind == FACT_RING && fact->list.count > 1) || fact->detail == STATEMENT_LOOPBACK ||
+		    fact->detail == STATEMENT_OTHER_VERSION || (fact->kind == FACT_QUORATE && fact->number) ||
 		    KIND(fact->kind) &
 			    (KIND(FACT_STOPPING) | KIND(FACT_ENDED) | KIND(FACT_BAD_PACKET) | KIND(FACT_NO_RING)))
 			return;
@@ -129,16 +148,19 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	incident_cite(incident, boot);
 	incident_cite(incident, waiting);
 	incident_conclude(diagnosis, incident, CAUSE_NOT_JOINED,
-			  timeline->events[timeline->count - 1].ms > boot->ms + JOIN_MS ? CONFIDENCE_LIKELY
-											: CONFIDENCE_GUESS,
+			  node->last_ms > boot->ms + JOIN_MS || waiting ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS,
 			  "%s started, but met no other node, and has no quorum when its log ends",
 			  timeline_label(timeline, node));
 	if (waiting)
 		incident_note(diagnosis, &incident->effects,
 			      "Because of wait_for_all or two_node, it waits until it has seen all nodes.");
-	incident->doubt =
-		"The others may be down, or this node may have another authkey, a wrong address or a firewall. "
-		"corosync-cfgtool -s and the corosync.conf and log of another node would settle it.";
+	peer = find_running_peer(timeline, ring);
+	incident->doubt = diagnosis_text(
+		diagnosis,
+		"%s this node may have another authkey, a wrong address or a firewall. corosync-cfgtool -s and the "
+		"corosync.conf and log of each node would settle it.",
+		peer ? diagnosis_text(diagnosis, "%s seems to be running, so", timeline_label(timeline, peer))
+		     : "The others may be down, or");
 }
 
 static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)

@@ -79,12 +79,18 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 	return true;
 }
 
+bool is_mtu_trouble(const struct log_event *event)
+{
+	return event->fact->kind == FACT_MTU_TROUBLE ||
+	       (event->fact->kind == FACT_PATH_MTU && event->fact->number < event->fact->other);
+}
+
 static struct log_event *find_mtu_trouble(const struct log_timeline *timeline, int64_t from_ms, int64_t to_ms)
 {
-	const struct event_query query = {KINDS_MTU | KIND(FACT_PATH_MTU), NULL, from_ms, to_ms};
+	const struct event_query query = {KINDS_MTU, NULL, from_ms, to_ms};
 
 	EACH_EVENT(timeline, event, query)
-	if (event->fact->kind == FACT_MTU_TROUBLE || event->fact->number < event->fact->other)
+	if (is_mtu_trouble(event))
 		return event;
 	return NULL;
 }

@@ -7,6 +7,7 @@
 #include "sim/conf/conf.h"
 #include "sim/record/log_nodes.h"
 #include "sim/record/rings.h"
+#include "sim/record/statement.h"
 #include "sim/scenario/network_address.h"
 
 #define NODES_MAX 4096u
@@ -16,6 +17,7 @@
 #define DAY_MS (86400 * SECOND_MS)
 #define COROSYNC2_TOKEN_MS 1000u
 #define LABELS_MAX 6u
+#define STATUS_MS (INT64_C(1) << 52) /* a tool's output comes after all logs */
 
 _Static_assert(FACT_KIND_COUNT <= 64, "a query has a bit for each kind");
 
@@ -31,6 +33,25 @@ static int64_t without_year(int64_t ms)
 	return gmtime_r(&seconds, &date) ? (days_before[date.tm_mon] + date.tm_mday - 1) * DAY_MS + ms % DAY_MS : 0;
 }
 
+/* journalctl -r prints the newest line first, also among those of one second. */
+static void restore_order(struct log_source *source)
+{
+	int64_t rises = 0;
+
+	for (uint32_t i = 1; i < source->count; i++)
+		if (*source->facts[i].time.text && *source->facts[i - 1].time.text)
+			rises += (source->facts[i].ms > source->facts[i - 1].ms) -
+				 (source->facts[i].ms < source->facts[i - 1].ms);
+	for (uint32_t i = 0; rises < -1 && i < source->count / 2; i++) {
+		const struct fact first = source->facts[i];
+
+		source->facts[i] = source->facts[source->count - 1 - i];
+		source->facts[source->count - 1 - i] = first;
+	}
+	for (uint32_t i = 0; i < source->count; i++)
+		source->facts[i].order = rises < -1 ? UINT32_MAX - source->facts[i].line : source->facts[i].line;
+}
+
 /* Times in several formats can be compared only in what all of them have. */
 static void unify_times(struct log_timeline *timeline)
 {
@@ -43,15 +64,17 @@ static void unify_times(struct log_timeline *timeline)
 
 			all_have_year &= time->has_year || !*time->text;
 			all_have_zone &= time->has_zone || !*time->text;
-			timeline->lacks_times |=
-				!*time->text && record->sources[i].facts[k].kind != FACT_MACHINE_BOOT;
+			timeline->lacks_times |= !*time->text && !(KIND(record->sources[i].facts[k].kind) &
+								   (KIND(FACT_MACHINE_BOOT) | KIND(FACT_STATUS)));
 		}
 	for (uint32_t i = 0; i < record->count; i++)
 		for (uint32_t k = 0; k < record->sources[i].count; k++) {
 			struct fact *fact = &record->sources[i].facts[k];
 
 			fact->ms += all_have_zone ? 0 : fact->time.zone_ms;
-			if (!*fact->time.text && k)
+			if (fact->kind == FACT_STATUS)
+				fact->ms = STATUS_MS;
+			else if (!*fact->time.text && k)
 				fact->ms = fact[-1].ms + 1;
 			else if (!all_have_year && fact->time.has_year)
 				fact->ms = without_year(fact->ms);
@@ -67,7 +90,7 @@ static int compare_facts(const void *one, const void *other)
 {
 	const struct fact *a = one, *b = other;
 
-	return a->ms != b->ms ? compare_numbers(a->ms, b->ms) : compare_numbers(a->line, b->line);
+	return a->ms != b->ms ? compare_numbers(a->ms, b->ms) : compare_numbers(a->order, b->order);
 }
 
 static int compare_events(const void *one, const void *other)
@@ -77,7 +100,7 @@ static int compare_events(const void *one, const void *other)
 
 	if (a->ms != b->ms)
 		return compare_numbers(a->ms, b->ms);
-	return by_path ? by_path : compare_numbers(a->fact->line, b->fact->line);
+	return by_path ? by_path : compare_numbers(a->fact->order, b->fact->order);
 }
 
 /* ---- nodes ---- */
@@ -148,14 +171,20 @@ static void identify_sources(struct log_timeline *timeline)
 		rings_finish(record, &record->sources[i]);
 	}
 	sources_identify(record, known, count);
+	for (uint32_t i = 0; i < record->count; i++)
+		for (uint32_t k = 0; k < record->sources[i].count; k++)
+			if (record->sources[i].facts[k].kind == FACT_PEER_LOST && record->sources[i].facts[k].nodeid)
+				add_node(timeline, record->sources[i].facts[k].nodeid,
+					 record->sources[i].facts[k].name);
 }
 
 /* ---- events ---- */
 
 static bool is_event(const struct fact *fact)
 {
-	return !(KIND(fact->kind) & (KIND(FACT_NONE) | KIND(FACT_OWN_ID) | KIND(FACT_ADDRESS) | KIND(FACT_PEER) |
-				     KIND(FACT_SYNC_MEMBERS) | KIND(FACT_VOTES)));
+	return !(KIND(fact->kind) &
+		 (KIND(FACT_NONE) | KIND(FACT_OWN_ID) | KIND(FACT_ADDRESS) | KIND(FACT_PEER) |
+		  KIND(FACT_SYNC_MEMBERS) | KIND(FACT_VOTES) | KIND(FACT_BEST_LINK) | KIND(FACT_HAS_DEVICE)));
 }
 
 static void note_cluster_facts(struct log_timeline *timeline, const struct fact *fact)
@@ -165,24 +194,30 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	add_listed_nodes(timeline, &fact->list);
 	add_listed_nodes(timeline, &fact->left);
 	add_listed_nodes(timeline, &fact->joined);
-	if (kind & (KINDS_LINK | KIND(FACT_PEER) | KIND(FACT_PATH_MTU)) && fact->nodeid) {
+	if (kind & (KINDS_LINK | KIND(FACT_PEER) | KIND(FACT_PATH_MTU) | KIND(FACT_UNREACHABLE) |
+		    KIND(FACT_BEST_LINK)) &&
+	    fact->nodeid) {
 		add_node(timeline, fact->nodeid, NULL);
 		timeline->has_knet = true;
 	}
-	if (kind & KINDS_LINK && fact->number >= timeline->link_count && fact->number < NETWORK_LINKS_MAX)
+	if (fact->detail == STATUS_DISCONNECTED && fact->other)
+		add_node(timeline, fact->other, NULL);
+	if (kind & (KINDS_LINK | KIND(FACT_BEST_LINK)) && fact->number >= timeline->link_count &&
+	    fact->number < NETWORK_LINKS_MAX)
 		timeline->link_count = fact->number + 1;
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
-	timeline->is_proxmox |=
-		(kind & (KIND(FACT_PROXMOX) | KIND(FACT_HA_LOCK_LOST) | KIND(FACT_WATCHDOG_EXPIRED))) != 0;
+	timeline->is_proxmox |= (kind & (KIND(FACT_PROXMOX) | KIND(FACT_CPG_STUCK) | KIND(FACT_HA_LOCK_LOST) |
+					 KIND(FACT_WATCHDOG_EXPIRED))) != 0;
 	timeline->has_sbd |= (kind & (KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_SBD_RESET))) != 0;
-	timeline->has_device |= fact->kind == FACT_DEVICE_LOST;
+	timeline->has_device |= fact->kind == FACT_DEVICE_LOST || fact->kind == FACT_HAS_DEVICE;
 }
 
 static void add_events(struct log_timeline *timeline, const struct log_source *source)
 {
-	struct log_node *node = add_node(timeline, source->nodeid, *source->host ? source->host : NULL);
+	bool is_status = strcmp(source->host, STATUS_HOST) == 0;
+	struct log_node *node = add_node(timeline, source->nodeid, *source->host && !is_status ? source->host : NULL);
 
-	node->path = node->path ? node->path : source->path;
+	node->path = node->path || is_status ? node->path : source->path;
 	for (uint32_t i = 0; i < source->count; i++) {
 		const struct fact *fact = &source->facts[i];
 
@@ -224,7 +259,8 @@ static void align_clocks(struct log_timeline *timeline)
 			event->node->clock_ms = same->ms - event->ms;
 	}
 	for (uint32_t i = 0; i < timeline->count; i++)
-		timeline->events[i].ms += timeline->events[i].node->clock_ms;
+		if (timeline->events[i].fact->kind != FACT_STATUS)
+			timeline->events[i].ms += timeline->events[i].node->clock_ms;
 }
 
 /* A report has most lines twice: in corosync.log, and in the journal, which may have only whole seconds. */
@@ -238,6 +274,16 @@ static bool is_duplicate(const struct log_event *kept, uint32_t count, const str
 	return false;
 }
 
+/* sbd logs that it reboots also when another node has asked for that. */
+static bool is_requested_reset(const struct log_event *kept, uint32_t count, const struct log_event *event)
+{
+	for (uint32_t i = count; event->fact->kind == FACT_SBD_RESET && i-- > 0 && count - i <= DUPLICATES_LOOKBACK;)
+		if (kept[i].node == event->node && kept[i].fact->kind == FACT_FENCED && !kept[i].fact->name &&
+		    event->ms - kept[i].ms <= CLOCK_TOLERANCE_MS)
+			return true;
+	return false;
+}
+
 static void drop_duplicates(struct log_timeline *timeline)
 {
 	uint32_t kept = 0;
@@ -245,13 +291,63 @@ static void drop_duplicates(struct log_timeline *timeline)
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		struct log_event event = timeline->events[i];
 
-		if (is_duplicate(timeline->events, kept, &event))
+		if (event.fact->kind != FACT_STATUS && (is_duplicate(timeline->events, kept, &event) ||
+							is_requested_reset(timeline->events, kept, &event)))
 			continue;
 		timeline->events[kept++] = event;
+		if (event.fact->kind == FACT_STATUS)
+			continue;
 		event.node->first_ms = event.ms < event.node->first_ms ? event.ms : event.node->first_ms;
 		event.node->last_ms = event.ms;
 	}
 	timeline->count = kept;
+}
+
+static void merge_nodes(struct log_timeline *timeline, struct log_node *into, struct log_node *from)
+{
+	from->nodeid = into->nodeid;
+	*into = *from;
+	*from = (struct log_node){0};
+	for (uint32_t i = 0; i < timeline->count; i++)
+		if (timeline->events[i].node == from)
+			timeline->events[i].node = into;
+}
+
+/* A host whose log does not show its id is the node that left a ring alone when that host was fenced. */
+static void identify_fenced_hosts(struct log_timeline *timeline)
+{
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		const struct log_event *ring = &timeline->events[i];
+		const struct event_query query = {KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED), NULL,
+						  ring->ms - MINUTE_MS, ring->ms + MINUTE_MS};
+		struct log_node *left =
+			ring->fact->left.count == 1 ? timeline_node(timeline, ring->fact->left.list[0]) : NULL;
+		const struct log_event *fence =
+			left && !left->name && !left->path ? timeline_first(timeline, query) : NULL;
+		struct log_node *host = fence ? timeline_node_named(timeline, fence->fact->name) : NULL;
+
+		if (host && !host->nodeid && host != ring->node)
+			merge_nodes(timeline, left, host);
+	}
+}
+
+/* By default, corosync warns when three quarters of the token timeout have passed; after a pause, it does so later. */
+static void infer_token(struct log_timeline *timeline)
+{
+	uint32_t least_ms = UINT32_MAX;
+
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		const struct log_event *event = &timeline->events[i];
+
+		if (event->fact->kind == FACT_SILENCE && event->fact->number < least_ms &&
+		    !timeline_first(timeline, (struct event_query){KINDS_PAUSE, event->node, event->ms - SECOND_MS,
+								   event->ms + SECOND_MS}))
+			least_ms = event->fact->number;
+	}
+	if (least_ms < SECOND_MS / 2 || least_ms > MINUTE_MS)
+		return;
+	timeline->token_ms = (least_ms * 4 / 3 + 25) / 50 * 50;
+	timeline->consensus_ms = timeline->token_ms * 6 / 5;
 }
 
 /* What a log states counts for more than a file, which may have changed since. */
@@ -265,6 +361,8 @@ static void find_timeouts(struct log_timeline *timeline)
 	timeline->token_ms = (uint32_t)times.token_ms;
 	timeline->consensus_ms = (uint32_t)times.consensus_ms;
 	timeline->is_token_assumed = !timeline->conf;
+	if (!timeline->conf)
+		infer_token(timeline);
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		const struct fact *fact = timeline->events[i].fact;
 
@@ -289,6 +387,8 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	timeline->has_knet = conf && scenario_has_knet(conf);
 	timeline->is_proxmox = conf && conf->conf->maker == CONF_MAKER_PVECM;
 	timeline->has_device = conf && conf->device;
+	for (uint32_t i = 0; i < record->count; i++)
+		restore_order(&record->sources[i]);
 	unify_times(timeline);
 	identify_sources(timeline);
 	for (uint32_t i = 0; i < record->count; i++)
@@ -299,6 +399,7 @@ void timeline_build(struct log_timeline *timeline, struct log_record *record, co
 	align_clocks(timeline);
 	qsort(timeline->events, timeline->count, sizeof *timeline->events, compare_events);
 	drop_duplicates(timeline);
+	identify_fenced_hosts(timeline);
 	find_timeouts(timeline);
 }
 
@@ -310,7 +411,9 @@ const char *timeline_label(const struct log_timeline *timeline, const struct log
 
 	if (node->name)
 		return node->nodeid ? take_format(reading, "%s (node %u)", node->name, node->nodeid) : node->name;
-	return node->nodeid ? take_format(reading, "node %u", node->nodeid) : "the node of this log";
+	return node->nodeid ? take_format(reading, "node %u", node->nodeid)
+	       : node->path ? "the node of this log"
+			    : "this node";
 }
 
 const char *timeline_labels(const struct log_timeline *timeline, const struct ids *ids)

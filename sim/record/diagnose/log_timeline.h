@@ -33,7 +33,7 @@ struct log_timeline {
 	uint32_t cluster_size;           /* the nodes of the configuration, or all that the logs name */
 	uint32_t link_count;             /* as far as is known */
 	uint32_t token_ms, consensus_ms; /* in force */
-	bool is_token_assumed;           /* they are the defaults: nothing states them */
+	bool is_token_assumed;           /* nothing states them */
 	bool is_corosync2, has_knet, is_proxmox, has_sbd, has_device;
 	bool lacks_times; /* some lines have none */
 };
@@ -54,7 +54,7 @@ const char *timeline_duration(const struct log_timeline *timeline, int64_t ms);
 #define KINDS_TOKEN (KIND(FACT_SILENCE) | KIND(FACT_TOKEN) | KIND(FACT_LOST))
 #define KINDS_LINK (KIND(FACT_LINK_DOWN) | KIND(FACT_LINK_UP))
 #define KINDS_PAUSE (KIND(FACT_NOT_SCHEDULED) | KIND(FACT_PROCESS_PAUSE))
-#define KINDS_MTU KIND(FACT_MTU_TROUBLE)
+#define KINDS_MTU (KIND(FACT_MTU_TROUBLE) | KIND(FACT_PATH_MTU))
 #define KINDS_ALL UINT64_MAX
 
 struct event_query {

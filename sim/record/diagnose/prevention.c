@@ -164,8 +164,8 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 		incident_note(diagnosis, &incident->advice,
 			      "With token: %u (now %u%s) this %s of %s passes. A node that has really failed is then "
 			      "noticed after %s instead of %s.%s",
-			      tried_ms, current_ms, timeline->is_token_assumed ? ", if it is the default" : "", fault,
-			      duration, timeline_duration(timeline, detection_ms(timeline, tried_ms)),
+			      tried_ms, current_ms, timeline->is_token_assumed ? ", presumably" : "", fault, duration,
+			      timeline_duration(timeline, detection_ms(timeline, tried_ms)),
 			      timeline_duration(timeline, (int64_t)timeline->token_ms + timeline->consensus_ms),
 			      timeline->has_sbd || timeline->has_device
 				      ? " The timeouts of sbd and of a quorum device must grow with it."

@@ -17,6 +17,80 @@ static const char *target_of(const struct log_timeline *timeline, const struct l
 				   : timeline_label(timeline, fence->node);
 }
 
+const char *fence_reason(const struct log_event *fence)
+{
+	const char *at =
+		fence->fact->kind == FACT_FENCE_PLANNED ? strstr(fence->fact->words, "will be fenced") : NULL;
+
+	at = at ? at + strlen("will be fenced") : "";
+	return *at == ':' || *at == ' ' ? at + strspn(at, ": ") : NULL;
+}
+
+bool fence_follows_departure(const struct log_event *fence)
+{
+	const char *reason = fence_reason(fence);
+
+	return reason && (strstr(reason, "no longer part") || strstr(reason, "has not been seen") ||
+			  strstr(reason, "un-expectedly down"));
+}
+
+static bool is_target(const struct log_timeline *timeline, const struct log_event *fence, const struct log_node *node)
+{
+	return fence->fact->name && timeline_node_named(timeline, fence->fact->name) == node;
+}
+
+static void find_fence_race(struct diagnosis *diagnosis, struct log_event *first)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	const struct event_query query = {KINDS_FENCE, NULL, first->ms, first->ms + SAME_FENCE_MS};
+
+	EACH_EVENT(timeline, other, query)
+	{
+		struct incident *incident;
+
+		if (other->node == first->node || !is_target(timeline, first, other->node) ||
+		    !is_target(timeline, other, first->node) || other->fact->kind != FACT_FENCE_PLANNED)
+			continue;
+		incident = incident_open(diagnosis, first);
+		incident_add_node(diagnosis, incident, first->node);
+		incident_add_node(diagnosis, incident, other->node);
+		incident_cite(incident, first);
+		incident_cite(incident, other);
+		incident_conclude(diagnosis, incident, CAUSE_FENCE_RACE, CONFIDENCE_CERTAIN,
+				  "a fence race: %s and %s each decided to fence the other",
+				  timeline_label(timeline, first->node), timeline_label(timeline, other->node));
+		incident_note(diagnosis, &incident->effects,
+			      "Without a fencing delay for one of them, both can go down.");
+		incident->remedy = "Give one node a head start (pcmk_delay_base or priority-fencing-delay), or add a "
+				   "quorum device. votesim explore corosync.conf --cib cib.xml --try 'delay NODE=15' "
+				   "simulates the delay.";
+		timeline_explain(timeline,
+				 (struct event_query){KIND(FACT_FENCE_PLANNED), NULL, query.from_ms, query.to_ms});
+		return;
+	}
+}
+
+void find_fence_races(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	for (uint32_t i = 0; i < timeline->count; i++)
+		if (timeline->events[i].fact->kind == FACT_FENCE_PLANNED && !timeline->events[i].is_explained)
+			find_fence_race(diagnosis, &timeline->events[i]);
+}
+
+/* The victim of `first` started again, met nobody, and fenced another node. */
+static bool strikes_back(const struct log_timeline *timeline, const struct log_event *first,
+			 const struct log_event *second)
+{
+	const struct event_query since = {KIND(FACT_BOOT) | KIND(FACT_RING), second->node, first->ms, second->ms};
+	const struct log_event *last = timeline_last(timeline, since);
+
+	return is_target(timeline, first, second->node) && second->fact->name &&
+	       !is_target(timeline, second, second->node) && last && last->fact->list.count <= 1 &&
+	       !last->fact->left.count;
+}
+
 /* Returns the last fencing of the series. */
 static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log_event *first)
 {
@@ -29,17 +103,17 @@ static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log
 	while ((seen = timeline_next(
 			timeline, seen,
 			(struct event_query){KIND(FACT_FENCED), NULL, seen->ms, seen->ms + LOOP_GAP_MS}))) {
-		if (seen->ms - last->ms <= SAME_FENCE_MS)
+		if (seen->ms - last->ms <= SAME_FENCE_MS || seen->fact->detail)
 			continue;
 		has_repeat |= strcmp(target_of(timeline, seen), target_of(timeline, first)) == 0;
 		last = seen;
 		if (count++ < LOOP_FENCES_MIN)
 			fences[count - 1] = seen;
 	}
-	if (count < LOOP_FENCES_MIN || !has_repeat)
+	if ((count < LOOP_FENCES_MIN || !has_repeat) && !(count > 1 && strikes_back(timeline, first, fences[1])))
 		return last;
 	incident = incident_open(diagnosis, first);
-	for (uint32_t i = 0; i < LOOP_FENCES_MIN; i++) {
+	for (uint32_t i = 0; i < LOOP_FENCES_MIN && i < count; i++) {
 		incident_cite(incident, fences[i]);
 		incident_add_node(diagnosis, incident, timeline_node_named(timeline, target_of(timeline, fences[i])));
 	}
@@ -51,7 +125,8 @@ static struct log_event *find_fence_loop(struct diagnosis *diagnosis, struct log
 	incident->doubt =
 		"It happens when a node that has rebooted gets quorum alone, or fails in the same way again. "
 		"votesim explore corosync.conf --cib cib.xml shows whether the configuration allows that.";
-	incident->remedy = "Keep the cluster software from starting at boot until the cause is repaired.";
+	incident->remedy = "Keep the cluster software from starting at boot until the cause is repaired. With two "
+			   "nodes, leave wait_for_all on, and do not set no-quorum-policy=ignore.";
 	return last;
 }
 
@@ -62,6 +137,7 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	const char *target = target_of(timeline, first);
 	struct incident *incident = incident_open(diagnosis, first);
 	enum fact_kind result = FACT_FENCE_PLANNED;
+	const char *reason = NULL;
 
 	incident_cite(incident, first);
 	EACH_EVENT(timeline, fence, query)
@@ -69,6 +145,8 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 		if (strcmp(target_of(timeline, fence), target) != 0)
 			continue;
 		fence->is_explained = true;
+		if (!reason && (reason = fence_reason(fence)))
+			incident_cite(incident, fence);
 		if (fence->fact->kind == FACT_FENCE_PLANNED || result == FACT_FENCED || result == fence->fact->kind)
 			continue;
 		result = fence->fact->kind;
@@ -76,22 +154,30 @@ static void explain_fencing(struct diagnosis *diagnosis, struct log_event *first
 	}
 	incident_add_node(diagnosis, incident, timeline_node_named(timeline, target));
 	incident_conclude(diagnosis, incident, CAUSE_FENCING, CONFIDENCE_CERTAIN,
-			  result == FACT_FENCED         ? "%s was fenced"
-			  : result == FACT_FENCE_FAILED ? "fencing %s failed"
-							: "%s was to be fenced",
+			  result == FACT_FENCED ? "%s was fenced"
+			  : result == FACT_FENCE_FAILED
+				  ? "fencing %s failed, so its resources could not start elsewhere"
+				  : "%s was to be fenced",
 			  target);
+	if (reason)
+		incident->summary =
+			diagnosis_text(diagnosis, "%s; Pacemaker's reason: \"%s\"", incident->summary, reason);
+	timeline_explain(timeline,
+			 (struct event_query){KIND(FACT_PEER_LOST), NULL, first->ms - SAME_FENCE_MS, first->ms});
+	if (result == FACT_FENCE_FAILED)
+		incident->remedy = FENCING_REMEDY;
 	incident->doubt =
-		"These logs show no departure from corosync's membership that led to it. The line \"will be "
-		"fenced\" on Pacemaker's DC gives the reason; corosync's log of that minute shows whether the node "
-		"had left.";
+		reason ? "The journal of that node, and corosync's log of that minute, would show what led to it."
+		       : "The line \"will be fenced\" on Pacemaker's DC gives the reason; corosync's log of that "
+			 "minute shows whether the node had left.";
 }
 
 /* The loss of quorum that a watchdog reset at this time can have followed. */
 static struct log_event *find_quorum_loss(const struct log_timeline *timeline, const struct log_node *node,
 					  int64_t ms)
 {
-	struct log_event *change =
-		timeline_last(timeline, (struct event_query){KIND(FACT_QUORATE), node, ms - WATCHDOG_MS, ms});
+	struct log_event *change = timeline_last(
+		timeline, (struct event_query){KIND(FACT_QUORATE) | KIND(FACT_PROXMOX), node, ms - WATCHDOG_MS, ms});
 
 	return change && !change->fact->number ? change : NULL;
 }
@@ -172,7 +258,7 @@ void find_resets(struct diagnosis *diagnosis)
 	const struct log_timeline *timeline = &diagnosis->timeline;
 
 	for (uint32_t i = 0; i < timeline->count; i++)
-		if (timeline->events[i].fact->kind == FACT_FENCED)
+		if (timeline->events[i].fact->kind == FACT_FENCED && !timeline->events[i].fact->detail)
 			i = (uint32_t)(find_fence_loop(diagnosis, &timeline->events[i]) - timeline->events);
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		struct log_event *event = &timeline->events[i];

@@ -75,6 +75,10 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 		return diagnosis_text(diagnosis, "%s %s quorum", who, fact->number ? "gained" : "lost");
 	case FACT_NOT_SCHEDULED:
 		return diagnosis_text(diagnosis, "%s continued after a pause", who);
+	case FACT_PEER_STOPPED:
+		return diagnosis_text(diagnosis, "node %u announced its stop", fact->nodeid);
+	case FACT_PEER_LOST:
+		return diagnosis_text(diagnosis, "Pacemaker marked %s as lost", target);
 	case FACT_RELOAD:
 		return "corosync.conf was reloaded";
 	case FACT_FENCE_PLANNED:

@@ -1,0 +1,109 @@
+/* Excerpts that show trouble, but lack the lines from which its cause would follow. */
+#include "sim/record/diagnose/incident.h"
+
+#define AROUND_MS (2 * MINUTE_MS)
+#define WHOLE_JOURNAL "The whole journal of each node, from two minutes before, would show the cause."
+
+static bool has_departure(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct event_query rings = {KIND(FACT_RING), NULL, event->ms - AROUND_MS, event->ms + AROUND_MS};
+
+	EACH_EVENT(timeline, ring, rings)
+	if (ring->fact->left.count)
+		return true;
+	return false;
+}
+
+static struct incident *open_fragment(struct diagnosis *diagnosis, struct log_event *event, enum incident_cause cause,
+				      const char *who, const char *what)
+{
+	struct incident *incident = incident_open(diagnosis, event);
+
+	incident_cite(incident, event);
+	incident_conclude(diagnosis, incident, cause, cause == CAUSE_UNKNOWN ? CONFIDENCE_GUESS : CONFIDENCE_CERTAIN,
+			  "%s %s", who, what);
+	incident->doubt = WHOLE_JOURNAL;
+	return incident;
+}
+
+static void find_lost_members(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	for (uint32_t i = 0; i < timeline->count; i++) {
+		struct log_event *event = &timeline->events[i];
+		const struct fact *fact = event->fact;
+		const char *who = timeline_label(timeline, event->node);
+		bool is_quorum_loss = fact->kind == FACT_PROXMOX || (fact->kind == FACT_QUORATE && !fact->number);
+
+		if (event->is_explained ||
+		    !(is_quorum_loss || fact->kind == FACT_PEER_LOST || fact->kind == FACT_FAILED) ||
+		    has_departure(timeline, event))
+			continue;
+		if (is_quorum_loss)
+			open_fragment(diagnosis, event, CAUSE_UNKNOWN, who, "lost quorum");
+		else if (fact->kind == FACT_PEER_LOST)
+			open_fragment(diagnosis, event, CAUSE_UNKNOWN, fact->name, "left the cluster");
+		else if (fact->list.count)
+			open_fragment(diagnosis, event, CAUSE_UNKNOWN, timeline_labels(timeline, &fact->list),
+				      "stopped answering");
+		timeline_explain(timeline,
+				 (struct event_query){is_quorum_loss ? KIND(FACT_PROXMOX) | KIND(FACT_QUORATE)
+								     : KIND(FACT_PEER_LOST) | KIND(FACT_FAILED),
+						      NULL, event->ms, event->ms + 5 * SECOND_MS});
+	}
+}
+
+/* NULL: the event is no sign of trouble. */
+static const char *describe_sign(const struct log_timeline *timeline, const struct log_event *event)
+{
+	struct event_query later = {KIND(FACT_LINK_UP) | KIND(FACT_RING), event->node, event->ms, NO_TIME};
+	const struct event_query shutdown = {KIND(FACT_SHUTDOWN) | KIND(FACT_STOPPING), event->node, -NO_TIME,
+					     event->ms};
+
+	switch (event->fact->kind) {
+	case FACT_MACHINE_BOOT:
+		return *event->fact->time.text || event->fact->line <= 2 || timeline_last(timeline, shutdown)
+			       ? NULL
+			       : "rebooted; these logs show no shutdown and no trouble in the cluster before that";
+	case FACT_UNREACHABLE:
+		EACH_EVENT(timeline, next, later)
+		if (next->fact->kind == FACT_LINK_UP || ids_have(&next->fact->list, event->fact->nodeid))
+			return NULL;
+		return "has no working link to some nodes, which is normal only just after a start";
+	case FACT_WAITING:
+		later.kinds = KIND(FACT_QUORATE);
+		return timeline_first(timeline, later)
+			       ? NULL
+			       : "has no quorum: because of wait_for_all or two_node, it waits "
+				 "until it has seen all nodes";
+	case FACT_HA_LOCK_LOST:
+		return "lost its HA lock, so its watchdog resets it within a minute unless the lock returns";
+	case FACT_SBD_UNHEALTHY:
+		return "was found unhealthy by its sbd, which resets it if that lasts";
+	case FACT_STALL:
+		return "had a stall in its kernel";
+	case FACT_PROCESS_PAUSE:
+		return "did not run its corosync for a moment";
+	case FACT_CPG_STUCK:
+		return "cannot send through corosync, so /etc/pve hangs";
+	default:
+		return NULL;
+	}
+}
+
+void find_fragments(struct diagnosis *diagnosis)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+
+	find_lost_members(diagnosis);
+	for (uint32_t i = 0; i < timeline->count && !diagnosis->count; i++) {
+		struct log_event *event = &timeline->events[i];
+		const char *what = describe_sign(timeline, event);
+
+		if (what)
+			open_fragment(diagnosis, event,
+				      event->fact->kind == FACT_WAITING ? CAUSE_NO_QUORUM : CAUSE_UNKNOWN,
+				      timeline_label(timeline, event->node), what);
+	}
+}

@@ -1,0 +1,180 @@
+/* Problems that one message states: a node that cannot start, and the reasons for which a resource does not run. */
+#include <string.h>
+
+#include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
+
+#define EXIT_MS (10 * SECOND_MS)
+#define SAME_PROBLEM_MS (60 * MINUTE_MS)
+#define EXPLORE_CIB "votesim explore corosync.conf --cib cib.xml"
+
+/* In a summary, @ is the name in the message, or else the node that logged it. */
+static const struct explanation {
+	enum incident_cause cause;
+	const char *summary, *doubt, *remedy;
+} explanations[STATEMENT_COUNT] = {
+	[STATEMENT_NO_AUTHKEY] = {CAUSE_BAD_CONFIG, "corosync on @ does not start: it cannot read its authkey", NULL,
+				  "Copy /etc/corosync/authkey from another node, with owner root and mode 0400."},
+	[STATEMENT_NO_CONF] = {CAUSE_BAD_CONFIG, "corosync on @ does not start: it cannot read its corosync.conf",
+			       NULL, "Copy /etc/corosync/corosync.conf from another node."},
+	[STATEMENT_NOT_IN_NODELIST] =
+		{CAUSE_BAD_CONFIG, "corosync on @ does not start: it does not find itself in the nodelist",
+		 "Its address may have changed, or have been set up only after corosync started.",
+		 "Compare uname -n and ip address with name and ring0_addr in corosync.conf."},
+	[STATEMENT_CANNOT_BIND] = {CAUSE_NOT_JOINED, "corosync on @ cannot bind to its ring address",
+				   "The address may be missing on this node, or another corosync may use the port.",
+				   "Compare ip address and ss -ulpn with this node's entry in corosync.conf."},
+	[STATEMENT_LOOPBACK] = {CAUSE_NOT_JOINED,
+				"corosync on @ uses a loopback address, which no other node can reach",
+				"Usually /etc/hosts resolves the node's name to it. corosync 2 also falls back to it "
+				"when its interface is down.",
+				"Write the address of the network card as ring0_addr, and restart corosync."},
+	[STATEMENT_FIREWALL] = {CAUSE_NOT_JOINED, "the firewall on @ drops packets to corosync's port", NULL,
+				"Allow UDP ports 5405 to 5412 between the nodes."},
+	[STATEMENT_OTHER_VERSION] =
+		{CAUSE_NOT_JOINED, "@ receives packets of another major version of corosync, or of another transport",
+		 NULL,
+		 "corosync 2 and 3 cannot form one cluster. Use the same version and transport on "
+		 "all nodes."},
+	[STATEMENT_LOCAL_CONF_NEWER] =
+		{CAUSE_OLD_CONFIG,
+		 "on @, /etc/corosync/corosync.conf has a higher config_version than the file in "
+		 "/etc/pve, which is therefore not applied",
+		 NULL, "Give /etc/pve/corosync.conf a config_version above that of every node's file."},
+	[STATEMENT_DEVICE_CERTIFICATE] =
+		{CAUSE_DEVICE_LOST,
+		 "the quorum device on @ does not work: its TLS certificates are missing or "
+		 "not accepted",
+		 NULL,
+		 "Set them up again, with pcs quorum device add, crm cluster init qdevice or "
+		 "pvecm qdevice setup."},
+	[STATEMENT_SBD_DISK] =
+		{CAUSE_SBD, "sbd on @ cannot read its disk in time",
+		 "Without most of its disks, sbd resets the node as soon as it also lacks quorum, or at "
+		 "once if SBD_PACEMAKER is off. The messages of iSCSI, multipath and the kernel would "
+		 "show why the disk does not answer.",
+		 NULL},
+	[STATEMENT_SBD_NO_WATCHDOG] =
+		{CAUSE_SBD, "sbd on @ does not start: it cannot open its watchdog", NULL,
+		 "sbd query-watchdog lists the devices. Load a driver, or stop the program that "
+		 "holds it."},
+	[STATEMENT_SBD_SLOT] = {CAUSE_SBD,
+				"sbd on @ does not start, because its slot still holds the request that fenced it",
+				NULL,
+				"That is what SBD_STARTMODE=clean asks for. Run sbd -d DISK message LOCAL clear, and "
+				"start the cluster."},
+	[STATEMENT_FENCED_ALIVE] = {CAUSE_FENCING,
+				    "@ was running when it was reported as fenced, so its Pacemaker stopped or "
+				    "reset it",
+				    "Usually it has rebooted and rejoined before the fencing was confirmed. The "
+				    "device may instead cut off only its storage, or have hit another machine. Its "
+				    "uptime would settle it.",
+				    "If it reboots that fast, delay the start of the cluster: SBD_DELAY_START with "
+				    "sbd, or else a delay before corosync.service."},
+	[STATEMENT_NO_FENCE_DEVICE] =
+		{CAUSE_FENCING,
+		 "fencing is enabled, but no device can fence the node, so resources do not start "
+		 "or move",
+		 NULL, "Configure a fencing device for each node, and check its pcmk_host_map."},
+	[STATEMENT_UNCLEAN] = {CAUSE_FENCING, "@ is lost and not yet fenced, so its resources do not start elsewhere",
+			       "Fencing may have failed, have no device, or wait for quorum. stonith_admin "
+			       "--history '*' and the messages of pacemaker-fenced would settle it.",
+			       NULL},
+	[STATEMENT_NEEDS_QUORUM] =
+		{CAUSE_NO_QUORUM,
+		 "Pacemaker neither fences nor starts resources, because its partition has no quorum",
+		 "corosync-quorumtool -s shows which votes are missing.", NULL},
+	[STATEMENT_RUNS_TWICE] =
+		{CAUSE_RUNS_TWICE, "resource @ was active on several nodes at once",
+		 "That follows a network split without working fencing, or a start outside of the "
+		 "cluster, as by systemd at boot. A failed probe gives the same message. " EXPLORE_CIB
+		 " shows whether a split can cause it.",
+		 NULL},
+	[STATEMENT_DRBD_SPLIT_BRAIN] = {CAUSE_RUNS_TWICE,
+					"DRBD on @ found a split brain: both sides were primary while disconnected",
+					"That follows a network split without working fencing. " EXPLORE_CIB
+					" shows whether the configuration allows it.",
+					"Choose the side whose changes are discarded, as DRBD's manual describes."},
+	[STATEMENT_STOP_FAILED] = {CAUSE_RESOURCE, "resource @ failed to stop",
+				   "Pacemaker then fences the node; without fencing, the resource is blocked and "
+				   "starts nowhere else. The messages of its agent show why it failed.",
+				   NULL},
+	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start",
+				    "The messages of its agent show why.",
+				    "By default, Pacemaker does not try that node again until you run crm_resource "
+				    "--cleanup."},
+	[STATEMENT_MONITOR_FAILED] = {CAUSE_RESOURCE, "the monitor of resource @ failed",
+				      "The messages of its agent show why. Until migration-threshold is reached, "
+				      "Pacemaker restarts it on the same node.",
+				      NULL},
+	[STATEMENT_FAIL_COUNT] = {CAUSE_RESOURCE, "resource @ is banned from a node, because it has failed there",
+				  NULL,
+				  "Fix the failure, and run crm_resource --cleanup. With failure-timeout, the ban "
+				  "expires."},
+	[STATEMENT_NOWHERE] = {CAUSE_RESOURCE, "Pacemaker finds no node for resource @",
+			       "It may be disabled, banned, or tied to a resource that is stopped. crm_simulate -Ls "
+			       "shows the scores.",
+			       NULL},
+	[STATEMENT_MOVE_CONSTRAINT] = {CAUSE_RESOURCE,
+				       "a constraint that a move or ban has left restricts where a resource runs",
+				       NULL, "crm_resource --clear -r RESOURCE removes it."},
+	[STATEMENT_MAINTENANCE] = {CAUSE_RESOURCE,
+				   "the cluster is in maintenance mode, so Pacemaker starts and moves nothing", NULL,
+				   NULL},
+};
+
+static const char *summary_of(struct diagnosis *diagnosis, const struct log_event *event)
+{
+	const char *text = explanations[event->fact->detail].summary, *at = strchr(text, '@');
+
+	if (!at)
+		return text;
+	return diagnosis_text(
+		diagnosis, "%.*s%s%s", (int)(at - text), text,
+		event->fact->name ? event->fact->name : timeline_label(&diagnosis->timeline, event->node), at + 1);
+}
+
+static bool is_statement(const struct log_event *event)
+{
+	return event->fact->detail && event->fact->detail < STATEMENT_COUNT;
+}
+
+/* Pacemaker repeats a failure whenever it schedules. */
+static struct incident *find_same_problem(const struct diagnosis *diagnosis, const struct log_event *event,
+					  const char *summary)
+{
+	struct incident *incident = diagnosis->latest;
+
+	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next)
+		if (strcmp(incident->summary, summary) == 0 && event->ms - incident->end_ms <= SAME_PROBLEM_MS)
+			return incident;
+	return NULL;
+}
+
+static void explain_statement(struct diagnosis *diagnosis, struct log_event *event)
+{
+	const struct explanation *explanation = &explanations[event->fact->detail];
+	const char *summary = summary_of(diagnosis, event);
+	struct incident *incident = find_same_problem(diagnosis, event, summary);
+
+	if (!incident) {
+		incident = incident_open(diagnosis, event);
+		incident_cite(incident, event);
+		incident_conclude(diagnosis, incident, explanation->cause, CONFIDENCE_CERTAIN, "%s", summary);
+		incident->doubt = explanation->doubt;
+		incident->remedy = explanation->remedy;
+	}
+	incident->end_ms = event->ms;
+	event->is_explained = true;
+	if (explanation->cause == CAUSE_BAD_CONFIG || event->fact->detail == STATEMENT_CANNOT_BIND)
+		timeline_explain(&diagnosis->timeline,
+				 (struct event_query){KIND(FACT_ENDED) | KIND(FACT_BAD_CONFIG), event->node,
+						      event->ms, event->ms + EXIT_MS});
+}
+
+void find_statements(struct diagnosis *diagnosis)
+{
+	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
+		if (is_statement(&diagnosis->timeline.events[i]))
+			explain_statement(diagnosis, &diagnosis->timeline.events[i]);
+}

@@ -1,0 +1,131 @@
+/* What pasted output of corosync-quorumtool, pvecm status and corosync-cfgtool shows: a state, but not its cause. */
+#include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
+
+#define LINKS_MAX 8u
+
+struct tool_output {
+	struct log_event *expected, *total, *blocked, *waits, *device;
+	uint32_t link; /* that the lines are about */
+	struct ids connected, disconnected[LINKS_MAX];
+	struct log_event *first_down[LINKS_MAX];
+};
+
+static void explain_votes(struct diagnosis *diagnosis, const struct tool_output *output)
+{
+	uint32_t quorum = output->blocked->fact->number, total = output->total->fact->number;
+	const char *who = timeline_label(&diagnosis->timeline, output->blocked->node);
+	struct incident *incident = incident_open(diagnosis, output->blocked);
+
+	incident_add_node(diagnosis, incident, output->blocked->node);
+	incident_cite(incident, output->expected);
+	incident_cite(incident, output->total);
+	incident_cite(incident, output->blocked);
+	incident_cite(incident, output->device);
+	incident->doubt = "This output does not show why the other nodes are missing: they may be down, or be cut "
+			  "off by the network, a firewall, another authkey or a wrong address. corosync's log of "
+			  "each node would settle it.";
+	if (total >= quorum && output->waits) {
+		incident_cite(incident, output->waits);
+		incident_conclude(
+			diagnosis, incident, CAUSE_NO_QUORUM, CONFIDENCE_CERTAIN,
+			"%s has no quorum because of wait_for_all, which two_node turns on: since its start, "
+			"it has not seen all nodes",
+			who);
+		incident->remedy =
+			"Start the other nodes. Only if they are certainly off, run pcs quorum unblock, or "
+			"corosync-cmapctl -s quorum.cancel_wait_for_all u8 1.";
+	} else if (total >= quorum) {
+		incident_conclude(diagnosis, incident, CAUSE_NO_QUORUM, CONFIDENCE_GUESS,
+				  "%s has enough votes but no quorum: a tie breaker or wait_for_all may withhold it",
+				  who);
+	} else {
+		incident_conclude(diagnosis, incident, CAUSE_NO_QUORUM, CONFIDENCE_CERTAIN,
+				  "%s has no quorum: it has %u of %u votes, and needs %u%s", who, total,
+				  output->expected->fact->number, quorum,
+				  output->device ? "; the quorum device gives no vote" : "");
+		incident->remedy =
+			diagnosis_text(diagnosis,
+				       "Bring the missing votes back. Only if the other nodes are certainly "
+				       "off, run corosync-quorumtool -e %u (pvecm expected %u).",
+				       total, total);
+	}
+}
+
+static void explain_device_vote(struct diagnosis *diagnosis, struct log_event *line)
+{
+	struct incident *incident = incident_open(diagnosis, line);
+
+	incident_cite(incident, line);
+	incident_conclude(diagnosis, incident, CAUSE_DEVICE_LOST, CONFIDENCE_CERTAIN,
+			  "the quorum device gives no vote");
+	incident->doubt = "corosync-qdevice may not be running, or not reach its server on TCP port 5403. "
+			  "corosync-qdevice-tool -s and its log would settle it.";
+}
+
+static void explain_disconnected(struct diagnosis *diagnosis, const struct tool_output *output, uint32_t link)
+{
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	struct log_event *line = output->first_down[link];
+	const struct ids *peers = &output->disconnected[link];
+	struct incident *incident = incident_open(diagnosis, line);
+	bool has_other_link = true;
+
+	for (uint32_t i = 0; i < peers->count; i++)
+		has_other_link &= ids_have(&output->connected, peers->list[i]);
+	incident_cite(incident, line);
+	incident_conclude(diagnosis, incident, has_other_link ? CAUSE_LINK_FAILURE : CAUSE_UNKNOWN,
+			  has_other_link ? CONFIDENCE_CERTAIN : CONFIDENCE_GUESS, "link %u of %s%s%s is down%s", link,
+			  timeline_label(timeline, line->node), peers->count ? " to " : "",
+			  peers->count ? timeline_labels(timeline, peers) : "",
+			  has_other_link && peers->count ? "; another link works" : "");
+	incident->doubt = has_other_link
+				  ? "Check that link's addresses, cable and switch port, and UDP port 5405 plus "
+				    "the link's number in the firewall."
+				  : "corosync may not be running there, or a firewall, a wrong address or "
+				    "another authkey is in the way. That node's log would settle it.";
+}
+
+static void finish_output(struct diagnosis *diagnosis, struct tool_output *output)
+{
+	if (output->expected && output->total && output->blocked)
+		explain_votes(diagnosis, output);
+	else if (output->device)
+		explain_device_vote(diagnosis, output->device);
+	for (uint32_t link = 0; link < LINKS_MAX; link++)
+		if (output->first_down[link])
+			explain_disconnected(diagnosis, output, link);
+	*output = (struct tool_output){0};
+}
+
+static void add_line(struct diagnosis *diagnosis, struct tool_output *output, struct log_event *line)
+{
+	const struct fact *fact = line->fact;
+
+	if (fact->detail == STATUS_NODE_ID || (fact->detail == STATUS_EXPECTED && output->expected))
+		finish_output(diagnosis, output);
+	if (fact->detail == STATUS_LINK || fact->detail == STATUS_FAULTY)
+		output->link = fact->number % LINKS_MAX;
+	output->expected = fact->detail == STATUS_EXPECTED ? line : output->expected;
+	output->total = fact->detail == STATUS_TOTAL ? line : output->total;
+	output->blocked = fact->detail == STATUS_BLOCKED ? line : output->blocked;
+	output->waits = fact->detail == STATUS_WAITS_FOR_ALL ? line : output->waits;
+	output->device = fact->detail == STATUS_DEVICE_WITHOUT_VOTE ? line : output->device;
+	if (fact->detail == STATUS_CONNECTED && fact->other)
+		ids_add(diagnosis->timeline.record, &output->connected, fact->other);
+	if (fact->detail == STATUS_DISCONNECTED && fact->other)
+		ids_add(diagnosis->timeline.record, &output->disconnected[output->link], fact->other);
+	if ((fact->detail == STATUS_DISCONNECTED || fact->detail == STATUS_FAULTY) &&
+	    !output->first_down[output->link])
+		output->first_down[output->link] = line;
+}
+
+void find_status_output(struct diagnosis *diagnosis)
+{
+	struct tool_output output = {0};
+
+	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
+		if (diagnosis->timeline.events[i].fact->kind == FACT_STATUS)
+			add_line(diagnosis, &output, &diagnosis->timeline.events[i]);
+	finish_output(diagnosis, &output);
+}
