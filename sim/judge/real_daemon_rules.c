@@ -59,7 +59,8 @@ static void check_group_matches_ring(const struct judge *judge, uint32_t node)
 	const uint64_t *group = group_of(judge, node), *ring = judge_ring(judge, node);
 	struct verdict verdict;
 
-	if (!set_has(group, node) || judge_node(judge, node)->in_sync) /* groups are updated only after the sync */
+	/* Groups are updated in the midst of a sync, before the monitor learns of the new ring. */
+	if (!set_has(group, node) || judge_node(judge, node)->in_sync || real_check_node(judge, node)->logs_sync)
 		return;
 	judge_exercise(judge, RULE_PROCESS_GROUP);
 	if (memcmp(group, ring, judge->check->words * 8) == 0 ||

@@ -255,3 +255,11 @@ def test_only_a_fault_makes_a_stale_cipher_the_known_defect(program, tmp_path, c
     build = wrapped_build(tmp_path, corosync, 'cp /etc/corosync/corosync.conf /run/old.conf; [ "$(hostname)" != node3 ] || set -- -c /run/old.conf "$@"')
     done = run(program, tmp_path, faultless, f"--real={build}", "--known", "cipher-reload")
     assert done.returncode == 1 and "node 3 uses the same cipher as the others" in done.stderr, done.stderr
+
+
+def test_a_group_may_change_in_a_sync_that_never_ends(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: knet, token: 1500ms, token_coefficient: 0s, hold: 75ms, send_join: 20ms}\n"
+            "network: {latency: 4ms}\nsteps:\n  - start: {nodes: all, together: true}\n  - trackstart: {node: 3}\n"
+            "  - {link: {from: 1, to: 2, up: false}, after: 7700ms}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0, done.stderr
