@@ -25,7 +25,7 @@ enum drawn_fault {
 };
 
 #define STEPS_PER_EVENT 2u
-#define STEPS_PER_EPISODE 8u
+#define STEPS_PER_EPISODE 9u
 #define STARTING_NS (1000 * SCENARIO_MS)
 #define STEPS_BESIDE 20u                   /* start, first uses of clients, the end of all faults */
 #define REST_NS (120000 * SCENARIO_MS)     /* beyond every timer's default */

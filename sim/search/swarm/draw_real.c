@@ -263,7 +263,7 @@ static void change_cipher(struct draw *draw)
 /* Votes and options decide about quorum only while a node is missing. */
 static void administer_without_node(struct draw *draw)
 {
-	uint32_t node = draw_node(draw), hurry = draw->hurry;
+	uint32_t node = draw_node(draw);
 	bool may_wait = draw->file->wait_for_all || draw->file->two_node;
 
 	draw->hurry = 0;
@@ -278,7 +278,6 @@ static void administer_without_node(struct draw *draw)
 		reload_settings(draw);
 	}
 	(void)on_node(draw, draw_step(draw, VERB_START), node);
-	draw->hurry = hurry;
 }
 
 static const struct vq_config *without_node(struct draw *draw, const struct vq_config *config, uint32_t node)
@@ -353,7 +352,7 @@ static const struct {
 	bool is_administrative;
 } episodes[] = {
 	{crash_during_rejoin, 7, false}, {crash_during_leave, 1, false},     {restart_unnoticed, 2, false},
-	{stop_and_start, 2, false},      {pause_and_resume, 2, false},       {lose_packets, 2, false},
+	{stop_and_start, 3, false},      {pause_and_resume, 2, false},       {lose_packets, 2, false},
 	{lose_large_packets, 2, false},  {lose_one_link, 1, false},          {reload_settings, 4, true},
 	{remove_and_add_node, 1, true},  {administer_without_node, 3, true},
 };
@@ -387,8 +386,17 @@ static bool draw_episode_for_feature(struct draw *draw)
 	return true;
 }
 
+/* The rules on time have tight limits only for a change that nothing earlier can still disturb. */
+static void wait_until_stable(struct draw *draw)
+{
+	const struct totem_times times = totem_times(totem_in_force(draw), node_count(draw));
+
+	settled_step(draw, VERB_WAIT)->wait_ns = 2 * (times.token_ms + times.consensus_ms) * SCENARIO_MS;
+}
+
 bool draw_episode(struct draw *draw)
 {
+	const uint32_t hurry = draw->hurry;
 	uint32_t total = 0, i = 0;
 
 	for (uint32_t k = 0; k < EPISODE_COUNT; k++)
@@ -403,7 +411,12 @@ bool draw_episode(struct draw *draw)
 		left -= weight;
 	}
 	draw_recovery(draw);
+	if (episodes[i].draw == stop_and_start ? !draw_one_in(draw, 4) : draw_one_in(draw, 3)) {
+		wait_until_stable(draw);
+		draw->hurry = 0;
+	}
 	if (!draw_episode_for_feature(draw))
 		episodes[i].draw(draw);
+	draw->hurry = hurry;
 	return true;
 }

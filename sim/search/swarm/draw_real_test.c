@@ -74,7 +74,7 @@ static void a_default_search_draws_rare_combinations(void **state)
 	const struct scenario daemons = {.daemons = "corosync"};
 	const struct draw_options options = {.real = &daemons, .nodes_min = 2, .nodes_max = 5, .events_max = 8};
 	struct draw *draw = draw_open(&options);
-	uint32_t new_ciphers = 0, failed_receives = 0, degraded_changes = 0;
+	uint32_t new_ciphers = 0, failed_receives = 0, degraded_changes = 0, lone_stops = 0;
 
 	(void)state;
 	for (uint64_t run = 0; run < RUNS; run++) {
@@ -86,6 +86,7 @@ static void a_default_search_draws_rare_combinations(void **state)
 			new_ciphers += step->totem && has_other_cipher(step->totem, &scenario->totem);
 			failed_receives += step->link_mtu && scenario->workload.messages &&
 					   totem_has_option(&scenario->totem, TOTEM_FAIL_RECV);
+			lone_stops += step[-1].verb == VERB_WAIT && step->verb == VERB_STOP && step->settle;
 			degraded_changes += step[-1].verb == VERB_CRASH && step->settle &&
 					    (step->verb == VERB_RELOAD || step->verb == VERB_SETEXPECTED);
 		}
@@ -94,6 +95,7 @@ static void a_default_search_draws_rare_combinations(void **state)
 	assert_in_range(new_ciphers, 15, RUNS);
 	assert_in_range(failed_receives, 15, RUNS);
 	assert_in_range(degraded_changes, 15, RUNS);
+	assert_in_range(lone_stops, 60, RUNS);
 }
 
 static void nothing_is_drawn_that_the_build_lacks(void **state)
