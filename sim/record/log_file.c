@@ -67,8 +67,9 @@ static void pass_line(char *line, size_t size, const struct log_file_reader *rea
 static size_t pass_lines(char *text, size_t size, const struct log_file_reader *reader)
 {
 	char *at = text, *end = text + size;
+	const char ending = memchr(text, '\n', size) ? '\n' : '\r';
 
-	for (char *newline; (newline = memchr(at, '\n', (size_t)(end - at))); at = newline + 1)
+	for (char *newline; (newline = memchr(at, ending, (size_t)(end - at))); at = newline + 1)
 		pass_line(at, (size_t)(newline - at), reader);
 	return (size_t)(end - at);
 }

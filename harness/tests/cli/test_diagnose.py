@@ -60,6 +60,11 @@ VOTES = "Node ID:  0x0000000a\nExpected votes:   {}\nTotal votes:      1\nQuorum
 LINKS = "Local node ID 1, transport knet\n" + "LINK ID {} udp\n\t\tnodeid:          2:\t{}\n" * 2
 
 CASES = {
+    "a split, without lists of members": ("".join(log(f"db{i}", (13, TOKEN), ring(17, f"{i}.d", "", f" left: {3 - i}")[1]) for i in (1, 2)),
+                                          [("network-outage", [2], "certain")]),
+    "fenced in the second of the ring": (log("db1", *ring(17, "1.d", "1", " left: 2"), (17, "crmd[9]: notice: Requesting fencing (reboot) of node db2")),
+                                         [("unknown", [2], "guess")]),
+    "flaps to several peers": (log("db1", *[line for i in (2, 3) for line in (down(100 * i, i, 1), up(100 * i + 3, i, 1))]), [("link-flaps", [], "certain")]),
     "the switch": (log("db3", CARD, *CUT_OFF) + log("db1", CARD, down(11, 2), *ring(18, "1.d", "1", " left: 2 3", "2 3")),
                    [("network-outage", [1, 3], "likely")]),
     "back before it is fenced": (log("db1", *LOSES_3, (18, PLANS.format(3)), *GETS_3, (30, FENCED.format(3))), [("network-outage", [3], "guess")]),
@@ -183,6 +188,7 @@ def test_logs_of_real_daemons(program, name, expected):
     lambda text: re.sub("(?m)^", "> ", text),
     lambda text: re.sub(r"(?m)^Apr 07 (\S+) db3", r"2026-04-07T\1+02:00 db3.example.org", text),
     lambda text: text + text,
+    lambda text: text.replace("\n", "\r"),
     lambda text: "".join(f"> {part}\n" for line in text.splitlines() for part in textwrap.wrap(line, 72)),
     lambda text: "".join(reversed(text.splitlines(keepends=True))),
     lambda text: "".join(line * 2 for line in text.splitlines(keepends=True)),

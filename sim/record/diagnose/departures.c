@@ -43,7 +43,7 @@ static bool shows_failure(const struct departure *departure, int64_t change_ms)
 	    !first_of(departure, KIND(FACT_RING) | KIND(FACT_LINK_UP), ring->node, link->ms, ring->ms - 1))
 		return true;
 	EACH_EVENT(departure->timeline, fence, fences)
-	if (fence_follows_departure(fence))
+	if (!fence_reason(fence) || fence_follows_departure(fence))
 		return true;
 	return false;
 }
@@ -187,7 +187,8 @@ static bool explain_by_fencing(const struct departure *departure, struct inciden
 
 		if (fence_follows_departure(fence) && is_fence_of(departure, fence, node))
 			return false;
-		if (fence->is_explained || !is_fence_of(departure, fence, node))
+		if (fence->is_explained || fence->ms > departure->ring->ms - SLACK_MS ||
+		    !is_fence_of(departure, fence, node))
 			continue;
 		incident_cite(incident, fence);
 		(void)note_fencing(departure, incident, node, fence->ms);

@@ -226,6 +226,7 @@ struct link_history { /* of one link number */
 static struct link_history follow_link(const struct log_timeline *timeline, struct log_event *first)
 {
 	struct link_history history = {0};
+	int64_t latest_ms = first->ms;
 
 	for (struct log_event *event = first; event;
 	     event = timeline_next(timeline, event,
@@ -238,6 +239,10 @@ static struct link_history follow_link(const struct log_timeline *timeline, stru
 		event->is_explained = true;
 		if (event->fact->kind == FACT_LINK_DOWN)
 			add_failed_link(timeline, &history.ends, event);
+		if (event->fact->kind == FACT_LINK_DOWN && event->node == first->node) {
+			history.failures += !is_first_pair && event->ms - latest_ms > 2 * (int64_t)timeline->token_ms;
+			latest_ms = event->ms;
+		}
 		if (is_first_pair && event->fact->kind == FACT_LINK_DOWN && !is_down) {
 			history.failures++;
 			history.last_down = event;

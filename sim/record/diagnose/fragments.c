@@ -14,6 +14,15 @@ static bool has_departure(const struct log_timeline *timeline, const struct log_
 	return false;
 }
 
+/* Its own corosync has ended, which its other programs log as a loss of quorum and of all peers. */
+static bool has_ended(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const uint64_t ends = KIND(FACT_OLD_CONFIG) | KIND(FACT_STOPPING) | KIND(FACT_ENDED) | KIND(FACT_KILLED);
+
+	return timeline_first(timeline, (struct event_query){ends, event->node, event->ms - 10 * SECOND_MS,
+							     event->ms + SECOND_MS}) != NULL;
+}
+
 static struct incident *open_fragment(struct diagnosis *diagnosis, struct log_event *event, enum incident_cause cause,
 				      const char *who, const char *what)
 {
@@ -38,7 +47,7 @@ static void find_lost_members(struct diagnosis *diagnosis)
 
 		if (event->is_explained ||
 		    !(is_quorum_loss || fact->kind == FACT_PEER_LOST || fact->kind == FACT_FAILED) ||
-		    has_departure(timeline, event))
+		    has_departure(timeline, event) || has_ended(timeline, event))
 			continue;
 		if (is_quorum_loss)
 			open_fragment(diagnosis, event, CAUSE_UNKNOWN, who, "lost quorum");

@@ -17,6 +17,7 @@
 #define DAY_MS (86400 * SECOND_MS)
 #define COROSYNC2_TOKEN_MS 1000u
 #define LABELS_MAX 6u
+#define SPLIT_RINGS_MAX 256u
 #define STATUS_MS (INT64_C(1) << 52) /* a tool's output comes after all logs */
 
 _Static_assert(FACT_KIND_COUNT <= 64, "a query has a bit for each kind");
@@ -154,6 +155,23 @@ static void add_listed_nodes(struct log_timeline *timeline, const struct ids *id
 		add_node(timeline, ids->list[i], NULL);
 }
 
+/* Two rings that have each lost only the other's representative have one member each, even if no line lists them. */
+static void complete_split_rings(struct log_record *record)
+{
+	struct fact *rings[SPLIT_RINGS_MAX];
+	uint32_t count = 0;
+
+	for (uint32_t i = 0; i < record->count; i++)
+		for (uint32_t k = 0; k < record->sources[i].count && count < SPLIT_RINGS_MAX; k++)
+			if (record->sources[i].facts[k].left.count == 1)
+				rings[count++] = &record->sources[i].facts[k];
+	for (uint32_t i = 0; i < count; i++)
+		for (uint32_t k = 0; k < count; k++)
+			if (!rings[i]->list.count && rings[i]->seq == rings[k]->seq &&
+			    rings[i]->left.list[0] == rings[k]->nodeid && rings[k]->left.list[0] == rings[i]->nodeid)
+				rings[i]->list = rings[k]->left;
+}
+
 static void identify_sources(struct log_timeline *timeline)
 {
 	struct log_record *record = timeline->record;
@@ -170,6 +188,7 @@ static void identify_sources(struct log_timeline *timeline)
 		qsort(record->sources[i].facts, record->sources[i].count, sizeof(struct fact), compare_facts);
 		rings_finish(record, &record->sources[i]);
 	}
+	complete_split_rings(record);
 	sources_identify(record, known, count);
 	for (uint32_t i = 0; i < record->count; i++)
 		for (uint32_t k = 0; k < record->sources[i].count; k++)
