@@ -237,6 +237,10 @@ def test_fencing_is_an_effect(program, tmp_path):
     assert "db1 (node 1) kept quorum alone and fenced its peer, so two_node or a quorum device is on." in incident["effects"]
 
 
+def test_a_reboot_is_one_entry(program, tmp_path):
+    assert sum("booted" in entry["text"] for entry in pasted(program, tmp_path, CASES["Proxmox VE"][0])["timeline"]) == 1
+
+
 def test_a_sosreport(program, tmp_path):
     text = log("vm3", *PAUSE)
     for path in "var/log/messages", "var/log/cluster/corosync.log", "sos_commands/logs/journalctl_--no-pager":

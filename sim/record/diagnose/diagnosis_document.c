@@ -4,6 +4,7 @@
 #include "sim/record/diagnose/diagnosis_report.h"
 
 #define INCIDENTS_SHOWN_MAX 30u
+#define SHORT_TIMELINE_MAX 20u /* a longer one follows the incidents, which it would push out of sight */
 
 static const char *const confidence_words[] = {
 	[CONFIDENCE_GUESS] = "a guess", [CONFIDENCE_LIKELY] = "likely", [CONFIDENCE_CERTAIN] = "the logs show it"};
@@ -21,9 +22,19 @@ static const char *plain_path(struct diagnosis *diagnosis, const char *path)
 
 static enum doc_style style_of(const struct incident *incident)
 {
-	return incident->cause == CAUSE_CLEAN_STOP && !incident->cost_quorum ? DOC_PLAIN
-	       : incident->was_dropped                                       ? DOC_BAD
-									     : DOC_WARNING;
+	switch (incident->cause) {
+	case CAUSE_CLEAN_STOP:
+		return incident->cost_quorum ? DOC_BAD : DOC_PLAIN;
+	case CAUSE_FENCING:
+	case CAUSE_FENCE_RACE:
+	case CAUSE_FENCE_LOOP:
+	case CAUSE_WATCHDOG:
+	case CAUSE_NO_QUORUM:
+	case CAUSE_RUNS_TWICE:
+		return DOC_BAD;
+	default:
+		return incident->was_dropped ? DOC_BAD : DOC_WARNING;
+	}
 }
 
 static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident *first)
@@ -52,9 +63,9 @@ static void add_summary(struct doc_node *doc, struct diagnosis *diagnosis, const
 						      confidence_words[incident->confidence]));
 }
 
-static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, uint32_t entries_max)
+static void add_timeline(struct doc_node *doc, struct diagnosis *diagnosis, struct timeline_entries entries,
+			 uint32_t entries_max)
 {
-	const struct timeline_entries entries = timeline_entries_of(diagnosis);
 	uint32_t first = entries.count > entries_max ? entries.count - entries_max : 0, width = 0;
 	struct doc_node *section = entries.count ? doc_section(doc, NULL, "Timeline") : NULL;
 
@@ -113,7 +124,7 @@ static void add_incident(struct doc_node *doc, struct diagnosis *diagnosis, cons
 	if (incident->advice.count)
 		doc_paragraph(section, DOC_BOLD, "What would have prevented it (simulated)");
 	for (uint32_t i = 0; i < incident->advice.count; i++)
-		doc_item(section, DOC_ADVICE, "-", "%s", incident->advice.texts[i]);
+		doc_item(section, DOC_PLAIN, "-", "%s", incident->advice.texts[i]);
 }
 
 static void add_input(struct doc_node *doc, struct diagnosis *diagnosis, const struct incident_notes *remarks)
@@ -155,15 +166,19 @@ struct doc_node *diagnosis_document(struct diagnosis *diagnosis, const struct in
 				    uint32_t entries_max)
 {
 	struct doc_node *doc = doc_create("%s", "");
+	const struct timeline_entries entries = timeline_entries_of(diagnosis);
 	const struct incident *first = diagnosis->first;
 	uint32_t number = 1;
 
 	for (uint32_t count = diagnosis->count; count > INCIDENTS_SHOWN_MAX; count--)
 		first = first->next;
 	add_summary(doc, diagnosis, first);
-	add_timeline(doc, diagnosis, entries_max);
+	if (entries.count <= SHORT_TIMELINE_MAX)
+		add_timeline(doc, diagnosis, entries, entries_max);
 	for (const struct incident *incident = first; incident; incident = incident->next)
 		add_incident(doc, diagnosis, incident, number++);
+	if (entries.count > SHORT_TIMELINE_MAX)
+		add_timeline(doc, diagnosis, entries, entries_max);
 	add_input(doc, diagnosis, remarks);
 	return doc;
 }

@@ -4,6 +4,7 @@
 
 #define SAME_ENTRY_MS (3 * SECOND_MS)
 #define FLOOD_GAP_MS MINUTE_MS
+#define BOOT_MS (30 * MINUTE_MS)
 #define LOOKBACK 16u
 
 /* What follows the name of the node that logged it. */
@@ -23,7 +24,7 @@ static const char *const predicates[FACT_KIND_COUNT] = {
 	[FACT_NO_RING] = "could not form a ring",
 	[FACT_KILLED] = "lost its corosync, which was killed or crashed",
 	[FACT_DEVICE_LOST] = "lost contact with the quorum device",
-	[FACT_MACHINE_BOOT] = "booted",
+
 	[FACT_SHUTDOWN] = "began to shut down",
 	[FACT_NIC_DOWN] = "reported a failed network interface",
 	[FACT_STALL] = "reported a stall in the kernel",
@@ -79,6 +80,12 @@ static const char *describe(struct diagnosis *diagnosis, const struct log_event 
 		return diagnosis_text(diagnosis, "node %u announced its stop", fact->nodeid);
 	case FACT_PEER_LOST:
 		return diagnosis_text(diagnosis, "Pacemaker marked %s as lost", target);
+	case FACT_MACHINE_BOOT: /* journalctl's mark has no time; the kernel's first line has */
+		if (!*fact->time.text && timeline_next(&diagnosis->timeline, event,
+						       (struct event_query){KIND(FACT_MACHINE_BOOT), event->node,
+									    event->ms, event->ms + BOOT_MS}))
+			return NULL;
+		return diagnosis_text(diagnosis, "%s booted", who);
 	case FACT_RELOAD:
 		return "corosync.conf was reloaded";
 	case FACT_FENCE_PLANNED:
