@@ -252,6 +252,10 @@ static struct link_use find_link_in_use(const struct world *world, uint32_t node
 
 	for (uint32_t i = 0; i < world->knet->link_count; i++)
 		use.is_wired |= pair->links[i].silent_ns == NEVER_NS;
+	/* If the last link is too slow for knet, the path is not cut otherwise, and its latency must break the ring. */
+	for (uint32_t i = 0; !use.is_wired && i < world->knet->link_count; i++)
+		if (pair->links[i].latency_ns > use.latency_ns)
+			use.latency_ns = pair->links[i].latency_ns;
 	for (uint32_t i = 0; use.is_wired && i < world->knet->link_count; i++) {
 		uint32_t number = world->knet->by_priority[i];
 		const struct knet_link *link = &pair->links[number];

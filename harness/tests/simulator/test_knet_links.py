@@ -57,11 +57,12 @@ def test_a_paused_node_rejoins_after_two_ping_intervals(program, tmp_path):
     ("", f"{link(0)}, {link(1)}", True),
     ("", f"{link(0)}, {link(0, 'up: true', '3s')}, {link(0, after='3s')}, {link(0, 'up: true', '3s')}", False),
     ("", link(0, "latency: 5s"), False),
+    ("", f"{link(1)}, {link(0, 'latency: 2s')}", True),
     (SLOW_TO_FAIL, link(0), True),
     (SLOW_TO_FAIL + PREFER_1, link(0), False),
     ("link_mode: active\n" + SLOW_TO_FAIL, link(0), False),
     ("interface {\nlinknumber: 0\nknet_ping_interval: 200\nknet_ping_timeout: 1000\n}\n", "{isolate: 3}, {heal: all, after: 6s}", False),
-], ids=["first", "second", "both", "flaps", "slow", "late failover", "priority", "active", "frequent pings"])
+], ids=["first", "second", "both", "flaps", "slow", "the last is slow", "late failover", "priority", "active", "frequent pings"])
 def test_two_links(program, tmp_path, totem, steps, is_dropped):
     (tmp_path / "corosync.conf").write_text(CONF.format(totem=totem))
     assert ([1, 2] in members(program, tmp_path, steps + ", {wait: 30s}", "{corosync_conf: corosync.conf}")) == is_dropped
