@@ -509,6 +509,25 @@ static bool explain_by_nameless_pause(const struct departure *departure, struct 
 	return false;
 }
 
+/* The node that had left then fenced the observer, so it was running. */
+static bool explain_by_lost_race(const struct departure *departure, struct incident *incident,
+				 const struct log_node *node)
+{
+	const struct log_event *ring = departure->ring;
+	const struct event_query query = {KIND(FACT_FENCED), ring->node, ring->ms, ring->ms + STOP_MS};
+
+	EACH_EVENT(departure->timeline, fence, query)
+	if (!fence->fact->name && departure->timeline->cluster_size == 2) {
+		incident_cite(incident, fence);
+		incident_conclude(departure->diagnosis, incident, CAUSE_FENCE_RACE, CONFIDENCE_LIKELY,
+				  "%s and %s lost each other while both were running, and %s lost the fence race",
+				  label(departure, ring->node), label(departure, node), label(departure, ring->node));
+		incident->doubt = "The network failed, or a node was paused. The other node's log would settle it.";
+		return true;
+	}
+	return false;
+}
+
 /* What the administrator has noticed belongs into the summary. */
 static void add_outcome(const struct departure *departure, struct incident *incident, enum fact_kind fencing)
 {
@@ -561,7 +580,8 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 		add_companions(departure, incident, node);
 		incident_cite(incident, sign);
 		explain_by_network(departure, incident, node, true);
-	} else if (!explain_by_nameless_pause(departure, incident, node)) {
+	} else if (!explain_by_nameless_pause(departure, incident, node) &&
+		   !explain_by_lost_race(departure, incident, node)) {
 		explain_by_silence(departure, incident, node, back,
 				   fencing == FACT_FENCED && first_of(departure, KIND(FACT_FENCED), NULL,
 								      departure->begin_ms, incident->end_ms));

@@ -24,6 +24,11 @@ static const struct explanation {
 	[STATEMENT_CANNOT_BIND] = {CAUSE_NOT_JOINED, "corosync on @ cannot bind to its ring address",
 				   "The address may be missing on this node, or another corosync may use the port.",
 				   "Compare ip address and ss -ulpn with this node's entry in corosync.conf."},
+	[STATEMENT_RELOAD_REFUSED] =
+		{CAUSE_BAD_CONFIG,
+		 "corosync on @ did not apply the new file: a reload cannot change the address of a link", NULL,
+		 "Add the new addresses as another link and then remove the old one, or restart corosync on all "
+		 "nodes."},
 	[STATEMENT_LOOPBACK] = {CAUSE_NOT_JOINED,
 				"corosync on @ uses a loopback address, which no other node can reach",
 				"Usually /etc/hosts resolves the node's name to it. corosync 2 also falls back to it "
