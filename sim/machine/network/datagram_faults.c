@@ -89,8 +89,7 @@ void datagram_send_to(struct node_network *network, struct network_packet *packe
 	packet_enqueue(&network->packets, packet);
 	if (fate != PACKET_TWICE)
 		return;
-	packet =
-		packet_new(UDP_DATAGRAM, packet->from, &packet->source, &packet->target, packet->bytes, packet->size);
+	packet = datagram_copy(packet);
 	packet->to = to;
 	packet->due_ns = packet_arrival_ns(network, packet, &path, 0);
 	packet_enqueue(&network->packets, packet);

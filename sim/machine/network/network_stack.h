@@ -37,6 +37,7 @@ struct network_packet {
 	struct socket_endpoint source, target;
 	uint32_t flags; /* enum segment_flag; for ARP, its operation */
 	uint32_t window;
+	struct ip_fields fields; /* of a datagram */
 	uint64_t sequence, acknowledged;
 	size_t size;
 	char bytes[];
@@ -128,6 +129,7 @@ static inline bool kernel_runs(const struct node_network *network, uint32_t node
 
 struct network_packet *packet_new(enum packet_type kind, uint32_t from, const struct socket_endpoint *source,
 				  const struct socket_endpoint *target, const void *bytes, size_t size);
+struct network_packet *datagram_copy(const struct network_packet *packet);
 void packet_enqueue(struct packet_list *list, struct network_packet *packet);
 /* NULL: the list is empty. */
 struct network_packet *packet_pop(struct packet_list *list);

@@ -19,6 +19,15 @@ struct network_packet *packet_new(enum packet_type kind, uint32_t from, const st
 	return packet;
 }
 
+struct network_packet *datagram_copy(const struct network_packet *packet)
+{
+	struct network_packet *copy =
+		packet_new(UDP_DATAGRAM, packet->from, &packet->source, &packet->target, packet->bytes, packet->size);
+
+	copy->fields = packet->fields;
+	return copy;
+}
+
 /* Searches from the tail, where most packets belong. */
 void packet_enqueue(struct packet_list *list, struct network_packet *packet)
 {

@@ -12,6 +12,7 @@
 #define PAYLOAD_MAX 65507u /* IPv6 allows 20 bytes more */
 #define ICMP_QUOTE_MAX 520u
 #define ERRORS_MAX 256u
+#define DEFAULT_HOP_LIMIT 64
 
 /* ---- calls ---- */
 
@@ -95,6 +96,21 @@ static long find_source(const struct node_network *network, const struct ip_sock
 	return ip_is_loopback(chosen) && !host_is_local(host, target) ? -EINVAL : 0;
 }
 
+static uint16_t choose_field(uint16_t from_control, int option)
+{
+	return from_control ? from_control : option < 0 ? 0 : (uint16_t)((unsigned)option | FIELD_IS_SET);
+}
+
+static struct ip_fields choose_fields(const struct ip_socket *socket, const struct sent_header *header, bool is_v4)
+{
+	const int level = is_v4 ? IPPROTO_IP : IPPROTO_IPV6;
+
+	return (struct ip_fields){choose_field(header->fields.hop_limit,
+					       socket_option(socket, level, is_v4 ? IP_TTL : IPV6_UNICAST_HOPS, -1)),
+				  choose_field(header->fields.traffic_class,
+					       socket_option(socket, level, is_v4 ? IP_TOS : IPV6_TCLASS, -1))};
+}
+
 static long begin_datagram(struct node_network *network, struct ip_socket *socket, const struct sent_header *header,
 			   const void *bytes)
 {
@@ -110,16 +126,14 @@ static long begin_datagram(struct node_network *network, struct ip_socket *socke
 	if (error || socket->is_send_shut)
 		return error ? -error : -EPIPE;
 	socket->corked = packet_new(UDP_DATAGRAM, socket->node, &source, &target, bytes, header->size);
+	socket->corked->fields = choose_fields(socket, header, ip_is_v4(target.address));
 	return 0;
 }
 
 static void broadcast(struct node_network *network, struct network_packet *packet)
 {
 	for (uint32_t to = 0; to < network->host_count; to++)
-		packet_send_to(network,
-			       packet_new(UDP_DATAGRAM, packet->from, &packet->source, &packet->target, packet->bytes,
-					  packet->size),
-			       to);
+		packet_send_to(network, datagram_copy(packet), to);
 	free(packet);
 }
 
@@ -193,6 +207,22 @@ static void add_packet_info(const struct node_network *network, const struct ip_
 		add_control(header, IPPROTO_IP, IP_PKTINFO, &info4, sizeof info4);
 }
 
+/* All nodes are on one link, so no router lowers the hop limit. */
+static void add_fields(const struct ip_socket *socket, const struct network_packet *packet,
+		       struct received_header *header)
+{
+	const bool is_v4 = ip_is_v4(packet->target.address);
+	const int level = is_v4 ? IPPROTO_IP : IPPROTO_IPV6, traffic_class = (uint8_t)packet->fields.traffic_class;
+	const int hop_limit = packet->fields.hop_limit ? (uint8_t)packet->fields.hop_limit : DEFAULT_HOP_LIMIT;
+
+	if (socket_option(socket, level, is_v4 ? IP_RECVTTL : IPV6_RECVHOPLIMIT, 0))
+		add_control(header, level, is_v4 ? IP_TTL : IPV6_HOPLIMIT, &hop_limit, sizeof hop_limit);
+	if (is_v4 && socket_option(socket, level, IP_RECVTOS, 0))
+		add_control(header, level, IP_TOS, &(uint8_t){(uint8_t)traffic_class}, 1);
+	if (!is_v4 && socket_option(socket, level, IPV6_RECVTCLASS, 0))
+		add_control(header, level, IPV6_TCLASS, &traffic_class, sizeof traffic_class);
+}
+
 static void add_timestamp(const struct node_network *network, const struct ip_socket *socket,
 			  struct received_header *header)
 {
@@ -236,6 +266,7 @@ void udp_receive(struct node_network *network, const struct network_packet *pack
 		header.name_size = (uint16_t)socket_format_name(socket->family, &packet->source, header.name);
 		add_timestamp(network, socket, &header);
 		add_packet_info(network, socket, packet->target.address, &header);
+		add_fields(socket, packet, &header);
 		if (socket_deliver_message(network, socket, &header, packet->bytes, packet->size) ||
 		    !socket_reap(network, socket))
 			return;

@@ -116,11 +116,18 @@ struct network_call {
 	_Alignas(8) uint8_t data[CALL_DATA_BYTES];
 };
 
+#define FIELD_IS_SET 0x100u
+
+struct ip_fields { /* each is 0, or a byte with FIELD_IS_SET */
+	uint16_t hop_limit, traffic_class;
+};
+
 struct sent_header { /* precedes a message in the outbox, which is padded to eight bytes */
 	uint32_t mark, size, flags, name_size;
 	_Alignas(8) uint8_t name[SOCKET_NAME_BYTES];
 	uint32_t has_source; /* from IP_PKTINFO or IPV6_PKTINFO */
 	uint8_t source[16];
+	struct ip_fields fields; /* from control messages */
 };
 
 static inline uint32_t outbox_space(uint32_t size)
@@ -131,7 +138,7 @@ static inline uint32_t outbox_space(uint32_t size)
 struct received_header { /* precedes a message in a carrier */
 	uint16_t name_size, control_size;
 	uint8_t name[SOCKET_NAME_BYTES];
-	_Alignas(8) uint8_t control[96];
+	_Alignas(8) uint8_t control[144];
 };
 
 struct shared_address {

@@ -238,7 +238,32 @@ static long send_all(const struct socket_transfer *transfer)
 	}
 }
 
-/* Validates the control messages of an IP socket, and takes the source address from them. */
+/* NULL: the control message sets no such field. */
+static uint16_t *field_of(const struct cmsghdr *part, struct ip_fields *fields)
+{
+	const bool is_v4 = part->cmsg_level == IPPROTO_IP;
+
+	if (!is_v4 && part->cmsg_level != IPPROTO_IPV6)
+		return NULL;
+	if (part->cmsg_type == (is_v4 ? IP_TTL : IPV6_HOPLIMIT))
+		return &fields->hop_limit;
+	return part->cmsg_type == (is_v4 ? IP_TOS : IPV6_TCLASS) ? &fields->traffic_class : NULL;
+}
+
+/* False: the value is invalid. */
+static bool read_field(const struct cmsghdr *part, uint16_t *field)
+{
+	const bool is_v4 = part->cmsg_level == IPPROTO_IP, may_be_byte = is_v4 && part->cmsg_type == IP_TOS;
+	int value = 0;
+
+	if (part->cmsg_len != CMSG_LEN(sizeof value) && !(may_be_byte && part->cmsg_len == CMSG_LEN(1)))
+		return false;
+	memcpy(&value, CMSG_DATA(part), part->cmsg_len - CMSG_LEN(0));
+	*field = value < 0 ? 0 : (uint16_t)((unsigned)value | FIELD_IS_SET);
+	return value <= UINT8_MAX && value >= (!is_v4 ? -1 : may_be_byte ? 0 : 1);
+}
+
+/* Validates the control messages of an IP socket, and takes from them what goes into the IP header. */
 static long read_control(const struct msghdr *message, struct sent_header *header)
 {
 	const char *at = message->msg_control, *end;
@@ -264,6 +289,8 @@ static long read_control(const struct msghdr *message, struct sent_header *heade
 				return -EINVAL;
 			memcpy(header->source, CMSG_DATA(part), sizeof header->source);
 			header->has_source = !ip_is_any(header->source);
+		} else if (field_of(part, &header->fields) && !read_field(part, field_of(part, &header->fields))) {
+			return -EINVAL;
 		}
 	}
 	return 0;
@@ -442,11 +469,37 @@ static long try_receive_stream(const struct socket_transfer *transfer, struct ms
 	return result;
 }
 
+/* As in the kernel, the message that does not fit is cut, if there is space for its header. */
+static void copy_control(struct msghdr *message, const struct received_header *header)
+{
+	size_t capacity =
+		message->msg_controllen < header->control_size ? message->msg_controllen : header->control_size;
+	size_t done = 0;
+
+	if (capacity && !can_write(message->msg_control, capacity))
+		capacity = 0;
+	for (size_t at = 0; at < header->control_size;) {
+		struct cmsghdr part = *(const struct cmsghdr *)(header->control + at);
+		const size_t space = CMSG_ALIGN(part.cmsg_len), left = capacity - done;
+
+		if (part.cmsg_len > left) {
+			message->msg_flags |= MSG_CTRUNC;
+			part.cmsg_len = left;
+		}
+		if (left < sizeof part)
+			break;
+		memcpy((char *)message->msg_control + done, header->control + at, part.cmsg_len);
+		memcpy((char *)message->msg_control + done, &part, sizeof part);
+		done += space < left ? space : left;
+		at += space;
+	}
+	message->msg_controllen = done;
+}
+
 /* Hands the program the message in the call buffer, which has `size` bytes with its header. */
 static long unpack_datagram(const struct socket_transfer *transfer, struct msghdr *message, size_t size)
 {
 	const struct received_header *header = (const void *)call_buffer()->data;
-	size_t control_size = header->control_size;
 
 	size -= sizeof *header;
 	if (!scatter(message, (const uint8_t *)(header + 1), size))
@@ -454,13 +507,7 @@ static long unpack_datagram(const struct socket_transfer *transfer, struct msghd
 	message->msg_flags = (int)(transfer->flags & MSG_ERRQUEUE) | (size > transfer->total ? MSG_TRUNC : 0);
 	memcpy(message->msg_name, header->name, sizeof header->name);
 	message->msg_namelen = header->name_size;
-	if (control_size &&
-	    (control_size > message->msg_controllen || !can_write(message->msg_control, control_size))) {
-		message->msg_flags |= MSG_CTRUNC;
-		control_size = 0;
-	}
-	memcpy(message->msg_control, header->control, control_size);
-	message->msg_controllen = control_size;
+	copy_control(message, header);
 	return (long)(size < transfer->total || transfer->flags & MSG_TRUNC ? size : transfer->total);
 }
 

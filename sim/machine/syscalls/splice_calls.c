@@ -7,6 +7,12 @@
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/sockets.h"
 
+/*
+ * The kernel puts spliced pages into few large buffers. One that holds a carrier's sentinel stays charged in full, and
+ * must be small enough for the carrier to become writable again.
+ */
+#define CARRIER_SPLICE_BYTES 32768
+
 static bool can_block(long fd)
 {
 	return fd >= 0 && descriptor_kind(fd) != DESCRIPTOR_FILE;
@@ -15,15 +21,21 @@ static bool can_block(long fd)
 /* SPLICE_F_NONBLOCK does not cover sockets, and sendfile() has no flags: both ends get O_NONBLOCK for the attempt. */
 static long try_transfer(long number, const long args[6], const long ends[2])
 {
-	long flags[2], result;
+	const int size_index = number == SYS_splice ? 4 : 3;
+	long flags[2], limited[6], result;
 
+	memcpy(limited, args, sizeof limited);
+	if (number == SYS_vmsplice)
+		limited[3] |= SPLICE_F_NONBLOCK;
+	else if (number != SYS_tee && mark_kind(descriptor_mark(ends[1])) == SOCKET_TCP &&
+		 args[size_index] > CARRIER_SPLICE_BYTES)
+		limited[size_index] = CARRIER_SPLICE_BYTES;
 	for (int i = 0; i < 2; i++)
 		flags[i] = can_block(ends[i]) ? K(fcntl, ends[i], F_GETFL) : -1;
 	for (int i = 0; i < 2; i++)
 		if (flags[i] >= 0)
 			K(fcntl, ends[i], F_SETFL, flags[i] | O_NONBLOCK);
-	result = kernel_call(number, args[0], args[1], args[2],
-			     number == SYS_vmsplice ? args[3] | SPLICE_F_NONBLOCK : args[3], args[4], args[5]);
+	result = kernel_call(number, limited[0], limited[1], limited[2], limited[3], limited[4], limited[5]);
 	for (int i = 0; i < 2; i++)
 		if (flags[i] >= 0)
 			K(fcntl, ends[i], F_SETFL, flags[i]);

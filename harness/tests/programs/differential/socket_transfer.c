@@ -366,3 +366,60 @@ CASE(sendfile)
 	SHOW(sendfile(pair.client, file, NULL, 8));
 	SHOW(recv(pair.server, buffer, 99, 0));
 }
+
+CASE(a_socket_becomes_writable_again_after_sendfile)
+{
+	struct socket_pair pair = connected(AF_INET, SOCK_STREAM);
+	int file = open("data", O_RDWR | O_CREAT, 0600);
+	const off_t size = 8 << 20;
+	off_t sent = 0;
+
+	ftruncate(file, size);
+	CHILD(while (read(pair.server, buffer, sizeof buffer) > 0));
+	fcntl(pair.client, F_SETFL, O_NONBLOCK);
+	while (sent < size && events_of(pair.client, POLLOUT) & POLLOUT)
+		sendfile(pair.client, file, &sent, (size_t)size);
+	SHOW(sent);
+}
+
+static void show_control(int fd, size_t size)
+{
+	_Alignas(8) char control[128] = "";
+	struct msghdr *message = MESSAGE(.msg_control = control, .msg_controllen = size);
+
+	SHOW(recvmsg(fd, message, 0));
+	printf("flags %d, %zu bytes\n", message->msg_flags, message->msg_controllen);
+	for (struct cmsghdr *part = CMSG_FIRSTHDR(message); part; part = CMSG_NXTHDR(message, part))
+		printf("type %d, %zu bytes, %d\n", part->cmsg_type, part->cmsg_len, *CMSG_DATA(part));
+}
+
+CASE(hop_limit_and_traffic_class)
+{
+	FOR_IP(family)
+	{
+		const bool is_v4 = family == AF_INET;
+		const int level = is_v4 ? IPPROTO_IP : IPPROTO_IPV6, class = is_v4 ? IP_TOS : IPV6_TCLASS;
+		struct socket_pair pair = connected(family, SOCK_DGRAM);
+		_Alignas(8) char control[CMSG_SPACE(sizeof(int))];
+		struct msghdr *message = MESSAGE(.msg_control = control, .msg_controllen = sizeof control);
+		struct cmsghdr *part = CMSG_FIRSTHDR(message);
+
+		set_int(pair.server, level, is_v4 ? IP_RECVTTL : IPV6_RECVHOPLIMIT, 1);
+		set_int(pair.server, level, is_v4 ? IP_RECVTOS : IPV6_RECVTCLASS, 1);
+		set_int(pair.client, level, is_v4 ? IP_TTL : IPV6_UNICAST_HOPS, 9);
+		set_int(pair.client, level, class, 32);
+		for (size_t size = 0; size <= 48; size += 6) {
+			send(pair.client, BYTES("x"), 0);
+			show_control(pair.server, size);
+		}
+		for (int i = 0; i < 4; i++) {
+			*part = (struct cmsghdr){CMSG_LEN(sizeof(int)), level,
+						 i % 2   ? class
+						 : is_v4 ? IP_TTL
+							 : IPV6_HOPLIMIT};
+			*(int *)CMSG_DATA(part) = i < 2 ? 20 : 256;
+			if (SHOW(sendmsg(pair.client, message, 0)) > 0)
+				show_control(pair.server, 128);
+		}
+	}
+}
