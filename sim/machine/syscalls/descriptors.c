@@ -12,7 +12,7 @@
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/timers.h"
 
-#define CACHED_FDS 4096
+#define PROC_BLOCK_BYTES 1024
 #define FALLOCATE_MAX (4l << 20) /* bytes; up to this size, preallocating libqb's rings is faster */
 
 static struct descriptor_info {
@@ -21,6 +21,7 @@ static struct descriptor_info {
 	uint8_t kind;
 	bool is_open, is_socket, lacks_nowait;
 } cache[CACHED_FDS];
+long cached_fds = CACHED_FDS;
 
 /* ---- the descriptor cache ---- */
 
@@ -52,6 +53,9 @@ static struct descriptor_info inspect_descriptor(long fd)
 	descriptor.inode = info.st_ino;
 	if (S_ISREG(info.st_mode) || S_ISDIR(info.st_mode))
 		descriptor.kind = (uint8_t)power_file_kind(info.st_dev, info.st_ino);
+	if (info.st_blksize == PROC_BLOCK_BYTES && info.st_mode == (S_IFREG | 0644) && !info.st_size &&
+	    oom_score_owner(fd))
+		descriptor.kind = DESCRIPTOR_OOM_SCORE;
 	if (!(info.st_mode & S_IFMT)) {
 		descriptor.kind = DESCRIPTOR_ANON_INODE;
 		adopt_timerfd(fd);
@@ -68,10 +72,16 @@ static struct descriptor_info inspect_descriptor(long fd)
 	return descriptor;
 }
 
-/* A posix_spawn() child has its own descriptors but shares its parent's memory, so it bypasses the cache. */
+void stop_caching_descriptors(void)
+{
+	invalidate_descriptor(-1);
+	cached_fds = 0;
+	shared->usage[node].passes_fds = 1;
+}
+
 static struct descriptor_info lookup_descriptor(long fd)
 {
-	if (fd < 0 || fd >= CACHED_FDS || thread_data()->spawned)
+	if (!is_cached(fd))
 		return inspect_descriptor(fd);
 	if (!cache[fd].is_open)
 		cache[fd] = inspect_descriptor(fd);
@@ -100,7 +110,7 @@ bool descriptor_lacks_nowait(long fd)
 
 void descriptor_set_lacks_nowait(long fd)
 {
-	if (fd >= 0 && fd < CACHED_FDS && !thread_data()->spawned)
+	if (is_cached(fd))
 		cache[fd].lacks_nowait = true;
 }
 

@@ -15,7 +15,20 @@ enum descriptor_kind {
 	DESCRIPTOR_ANON_INODE, /* eventfd, epoll, timerfd and the like */
 	DESCRIPTOR_WATCHDOG,
 	DESCRIPTOR_SYSRQ,
+	DESCRIPTOR_OOM_SCORE, /* /proc/PID/oom_score_adj, open for writing */
 };
+
+#define CACHED_FDS 4096
+extern long cached_fds; /* CACHED_FDS, or 0 */
+
+/* A posix_spawn() child has its own descriptors but shares its parent's memory, so it bypasses the caches. */
+static inline bool is_cached(long fd)
+{
+	return fd >= 0 && fd < cached_fds && !thread_data()->spawned;
+}
+
+/* For processes that share their memory or their descriptors, which clone(2) allows. */
+void stop_caching_descriptors(void);
 
 enum descriptor_kind descriptor_kind(long fd);
 uint32_t descriptor_mark(long fd);   /* see socket_mark() */
@@ -34,6 +47,12 @@ void descriptor_written(long fd);
 
 /* fcntl(2) with F_SETLKW or F_OFD_SETLKW. */
 long await_record_lock(ucontext_t *context, const long args[6]);
+
+/* ---- oom_score.c ---- */
+
+/* The process whose oom_score_adj that is, if it is open for writing; else 0. */
+uint32_t oom_score_owner(long fd);
+long write_oom_score(long fd, const char *bytes, size_t size);
 
 /* ---- power.c ---- */
 

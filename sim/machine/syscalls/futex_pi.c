@@ -72,7 +72,7 @@ long futex_requeue_pi(const struct futex *from, const struct futex *to, long max
 	struct shared_thread *first = futex_first_waiter(from, ALL_BITS);
 	long woken = 0, moved;
 
-	if (from->key == to->key)
+	if (from->key == to->key || (first && !first->awaits_requeue))
 		return -EINVAL;
 	if (!is_writable(to))
 		return -EFAULT;
@@ -97,8 +97,10 @@ long futex_wait_requeue_pi(ucontext_t *context, const struct futex *futex, uint3
 	if (*futex->word != value)
 		return -EAGAIN;
 	futex_enqueue(futex, 1, ALL_BITS);
+	my_slot()->awaits_requeue = 1;
 	outcome = AWAIT(my_slot()->is_woken || (my_slot()->futex == lock->key && take_if_free(lock, my_slot()->tid)),
 			until_ns, futex_wait_kind(futex), "for another thread");
+	my_slot()->awaits_requeue = 0;
 	was_requeued = my_slot()->futex == lock->key;
 	futex_dequeue();
 	if (outcome == WAIT_READY)

@@ -8,6 +8,19 @@
 
 /* ---- signal targets ---- */
 
+/* For a descriptor of /proc/PID; else 0. */
+static long pid_of_directory(long fd)
+{
+	char text[16] = "";
+	long file = K(openat, fd, "stat", O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+
+	if (file < 0)
+		return 0;
+	K(read, file, text, sizeof text - 1);
+	K(close, file);
+	return (long)text_parse_number(text);
+}
+
 static long pid_of_pidfd(long fd)
 {
 	static const char head[] = "\nPid:\t";
@@ -25,7 +38,7 @@ static long pid_of_pidfd(long fd)
 	for (const char *at = text; *at; at++)
 		if (text_has_prefix(at, head))
 			return (long)text_parse_number(at + sizeof head - 1);
-	return 0;
+	return pid_of_directory(fd);
 }
 
 long signal_target(long number, const long args[6])

@@ -48,7 +48,13 @@ void receive_sigsys(siginfo_t *info, ucontext_t *context)
 	if (action.flags & SA_RESETHAND)
 		sigsys_action.handler = (void *)SIG_DFL;
 	restore_signals((*program_mask(context) | action.blocked) & ~UNBLOCKABLE);
+	my_slot()->blocks_sigsys = !(action.flags & SA_NODEFER) || action.blocked & SIGNAL_BIT(SIGSYS);
 	((void (*)(int, siginfo_t *, void *))action.handler)(SIGSYS, info, context);
+	my_slot()->blocks_sigsys = 0;
+	if (pop_held_sigsys(info)) {
+		block_signals(); /* until this handler has returned */
+		queue_own_signal(info, (uint32_t)K(gettid));
+	}
 }
 
 bool sigsys_interrupts(void)

@@ -325,6 +325,14 @@ static void print_smaps(struct proc_text *text)
 	rewrite_lines(text, rewrite_smaps);
 }
 
+static void print_oom_score(struct proc_text *text)
+{
+	const int score = text->thread ? text->thread->oom_score : 0;
+
+	put_string(text, score < 0 ? "-" : "");
+	put_number(text, (uint64_t)(score < 0 ? -score : score), "\n");
+}
+
 /* ---- which file is it? ---- */
 
 #define NO_PRESSURE                                        \
@@ -352,6 +360,7 @@ static const struct proc_view {
 	{"sys/kernel/random/", "entropy_avail", NULL, "256\n"},
 	{NULL, "stat", print_stat, NULL},
 	{NULL, "status", print_status, NULL},
+	{NULL, "oom_score_adj", print_oom_score, NULL},
 	{NULL, "smaps", print_smaps, NULL},
 	{NULL, "smaps_rollup", print_smaps, NULL},
 	{NULL, "statm", NULL, VIRTUAL_PAGES " " RESIDENT_PAGES " 0 256 0 1024 0\n"},

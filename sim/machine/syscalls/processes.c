@@ -10,6 +10,7 @@
 #include <sys/wait.h>
 
 #include "sim/machine/preload/shared_page.h"
+#include "sim/machine/syscalls/descriptors.h"
 #include "sim/machine/syscalls/dispatch.h"
 #include "sim/machine/syscalls/refusals.h"
 #include "sim/machine/syscalls/signals.h"
@@ -62,6 +63,10 @@ void child_start(struct child_frame *child)
 		attach_slot(child->thread);
 		thread_data()->blocked = child->blocked;
 		my_slot()->tid = (uint32_t)K(gettid);
+		if (K(getpid) == my_slot()->tid) {
+			my_slot()->pid = my_slot()->tid;
+			my_slot()->host_pid = read_host_pid();
+		}
 		if (child->set_tid)
 			*child->set_tid = my_slot()->tid;
 		acquire_turn();
@@ -89,6 +94,8 @@ static struct child_frame *push_child_frame(long stack, const greg_t *registers,
 	child->blocked = thread_data()->blocked;
 	child->thread = thread;
 	child->set_tid = set_tid;
+	if (thread)
+		map_thread_data(thread);
 	return child;
 }
 
@@ -150,6 +157,27 @@ static long clone_spawn(const greg_t *registers, const long args[6])
 	return pid;
 }
 
+static void record_child(struct shared_thread *thread, long pid)
+{
+	if (pid < 0) {
+		atomic_store(&thread->state, THREAD_FREE);
+		return;
+	}
+	thread->pid = thread->tid = (uint32_t)pid;
+	share_timers_with(thread->pid);
+}
+
+/* A process that runs beside its parent in the same memory, and so shares this library's variables with it. */
+static long clone_in_same_memory(const greg_t *registers, const long args[6])
+{
+	struct shared_thread *thread = alloc_process_slot(0);
+	long pid =
+		clone_child(args[0], push_child_frame(args[1], registers, thread, NULL), args[2], args[3], args[4]);
+
+	record_child(thread, pid);
+	return pid;
+}
+
 /* Also handles vfork(), as fork(): the child cannot run before the parent yields. */
 static long clone_process(greg_t *registers, const long args[6])
 {
@@ -162,14 +190,10 @@ static long clone_process(greg_t *registers, const long args[6])
 	pid = kernel_call(SYS_clone, args[0] & ~(CLONE_VM | CLONE_VFORK), 0, args[2], args[3], args[4], 0);
 	counter_files_after_fork(pid);
 
-	if (pid < 0)
-		atomic_store(&thread->state, THREAD_FREE);
-	if (pid > 0) {
-		thread->pid = thread->tid = (uint32_t)pid;
-		share_timers_with(thread->pid);
-	}
-	if (pid != 0)
+	if (pid != 0) {
+		record_child(thread, pid);
 		return pid;
+	}
 	attach_slot(thread);
 	thread_data()->blocked = blocked;
 	my_slot()->pid = my_slot()->tid = (uint32_t)K(getpid);
@@ -197,6 +221,7 @@ long handle_clone(ucontext_t *context, long number, const long args[6])
 {
 	static const long fork[6] = {SIGCHLD};
 	greg_t *registers = context->uc_mcontext.gregs;
+	const bool shares_memory = args[0] & CLONE_VM && args[1];
 
 	if (number == SYS_clone && args[0] & CLONE_NEWPID)
 		return refuse(-EPERM, "clone(CLONE_NEWPID)");
@@ -205,9 +230,11 @@ long handle_clone(ucontext_t *context, long number, const long args[6])
 		return clone_process(registers, fork);
 	if (args[0] & CLONE_THREAD)
 		return clone_thread(registers, args);
-	if (args[0] & CLONE_VM && args[1])
+	if (shares_memory && args[0] & CLONE_VFORK)
 		return clone_spawn(registers, args);
-	return clone_process(registers, args);
+	if (shares_memory || args[0] & CLONE_FILES)
+		stop_caching_descriptors();
+	return shares_memory ? clone_in_same_memory(registers, args) : clone_process(registers, args);
 }
 
 /* ---- exit ---- */

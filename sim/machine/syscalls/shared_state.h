@@ -96,6 +96,7 @@ struct shared_thread {
 	uint32_t may_stop;          /* a stop signal may be pending */
 	uint32_t is_spawned;        /* a posix_spawn() child before its exec() */
 	uint32_t is_woken, futex_bits;
+	uint32_t awaits_requeue;           /* in FUTEX_WAIT_REQUEUE_PI */
 	uint32_t futex_count, futex_index; /* how many futexes it waits for, and which one woke it */
 	uint32_t blocks_sigsys;            /* as the program sees it */
 	uint32_t can_be_sampled, has_tight_loop;
@@ -113,11 +114,12 @@ struct shared_thread {
 	uint64_t clear_tid; /* the program's CLONE_CHILD_CLEARTID address */
 	uint64_t blocked;   /* signal mask while it waits, and across exec() */
 	uint64_t started_ns;
-	uint32_t excluded_cpus;       /* the complement of its affinity mask */
-	uint32_t call, call_argument; /* its latest system call, and the first argument */
-	uint32_t spawned_slot;        /* 1 + the slot of the posix_spawn() child that it waits for */
-	_Atomic uint32_t is_loading;  /* a futex: from exec() until this library starts in the new program */
-	char wait_reason[24];         /* completes "NAME waits ..." */
+	int16_t oom_score, least_oom_score; /* see oom_score.c */
+	uint32_t excluded_cpus;             /* the complement of its affinity mask */
+	uint32_t call, call_argument;       /* its latest system call, and the first argument */
+	uint32_t spawned_slot;              /* 1 + the slot of the posix_spawn() child that it waits for */
+	_Atomic uint32_t is_loading;        /* a futex: from exec() until this library starts in the new program */
+	char wait_reason[24];               /* completes "NAME waits ..." */
 };
 
 static inline int waits_for_input(const struct shared_thread *thread)

@@ -233,6 +233,10 @@ SYSCALL_HANDLER(sys_write)
 	case DESCRIPTOR_WATCHDOG:
 	case DESCRIPTOR_SYSRQ:
 		return write_power_file(&call, kind);
+	case DESCRIPTOR_OOM_SCORE:
+		if (call.count < 1 || !can_read(call.iov, sizeof *call.iov))
+			return pass_to_kernel(context, number, args);
+		return write_oom_score(call.fd, call.iov->iov_base, call.iov->iov_len);
 	case DESCRIPTOR_PIPE:
 	case DESCRIPTOR_VOTESIM:
 		result = write_pipe(call, kind == DESCRIPTOR_PIPE);

@@ -288,6 +288,21 @@ static uint64_t time_left_ns(const struct shared_timer *timer)
 	return timer->until_ns > now ? timer->until_ns - now : 0;
 }
 
+static bool can_wake_caller(const struct shared_timer *timer)
+{
+	return can_wake(timer) && !counts_cpu_time(timer) && is_fired_by_caller(timer);
+}
+
+bool has_expired_timer(void)
+{
+	FOR_EACH_OWN_TIMER(timer)
+	{
+		if (can_wake_caller(timer) && !time_left_ns(timer))
+			return true;
+	}
+	return false;
+}
+
 uint64_t next_timer_ns(void)
 {
 	uint64_t next_ns = SHARED_NEVER;
@@ -296,7 +311,7 @@ uint64_t next_timer_ns(void)
 	{
 		uint64_t due_ns;
 
-		if (!can_wake(timer) || counts_cpu_time(timer) || !is_fired_by_caller(timer))
+		if (!can_wake_caller(timer))
 			continue;
 		due_ns = after_ns(time_left_ns(timer));
 		if (due_ns < timer->quiet_until_ns)

@@ -24,6 +24,8 @@ struct __kernel_itimerspec timer_setting(const struct shared_timer *timer);
 
 /* The virtual time at which fire_timers() must run next. */
 uint64_t next_timer_ns(void);
+/* Also one that only counts overruns, and so wakes no thread. */
+bool has_expired_timer(void);
 void fire_timers(void);
 bool cpu_timer_is_armed(void);
 /* The CPU time that the caller can use before a timer expires; SHARED_NEVER: any. */

@@ -60,22 +60,34 @@ static void raise_again(siginfo_t *info, ucontext_t *context, bool stays_blocked
 
 static void install_handler(void);
 
+static void call_handler(siginfo_t *info, void *context)
+{
+	const uint64_t segv = SIGNAL_BIT(SIGSEGV), before = thread_data()->blocked & segv;
+	const struct kernel_sigaction action = program_action;
+
+	if (action.flags & SA_RESETHAND) {
+		program_action.handler = (void *)SIG_DFL;
+		install_handler();
+	}
+	if (!(action.flags & SA_NODEFER) || action.blocked & segv)
+		thread_data()->blocked |= segv;
+	((void (*)(int, siginfo_t *, void *))action.handler)(SIGSEGV, info, context);
+	thread_data()->blocked = (thread_data()->blocked & ~segv) | before;
+}
+
 static void on_sigsegv(int number, siginfo_t *info, void *context)
 {
 	static const struct kernel_sigaction default_action;
 	void *const handler = program_action.handler;
 	const bool was_sent = info->si_code <= 0;
 
+	(void)number;
 	if (info->si_code == SI_KERNEL && emulate_instruction(((ucontext_t *)context)->uc_mcontext.gregs))
 		return;
 	if (was_sent && thread_data()->blocked & SIGNAL_BIT(SIGSEGV)) {
 		raise_again(info, context, true);
 	} else if (handler != (void *)SIG_DFL && handler != (void *)SIG_IGN) {
-		if (program_action.flags & SA_RESETHAND) {
-			program_action.handler = (void *)SIG_DFL;
-			install_handler();
-		}
-		((void (*)(int, siginfo_t *, void *))handler)(number, info, context);
+		call_handler(info, context);
 	} else if (handler == (void *)SIG_DFL || !was_sent) {
 		K(rt_sigaction, SIGSEGV, &default_action, 0, sizeof default_action.blocked);
 		raise_again(info, context, false);

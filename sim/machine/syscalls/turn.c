@@ -46,6 +46,8 @@ struct shared_thread *alloc_thread_slot(uint32_t pid)
 		thread->can_be_sampled = has_slot;
 		thread->lineage = has_slot ? my_slot()->lineage : 0;
 		thread->excluded_cpus = has_slot ? my_slot()->excluded_cpus : 0;
+		thread->oom_score = has_slot ? my_slot()->oom_score : 0;
+		thread->least_oom_score = has_slot ? my_slot()->least_oom_score : 0;
 		thread->started_ns = now_ns();
 		if (shared->slots_used <= i)
 			shared->slots_used = i + 1;
@@ -64,7 +66,7 @@ struct shared_thread *alloc_process_slot(uint32_t pid)
 	return thread;
 }
 
-void attach_slot(struct shared_thread *thread)
+struct thread_data *map_thread_data(const struct shared_thread *thread)
 {
 	struct thread_data **data = &data_by_slot[thread - shared->threads];
 	long memory;
@@ -75,8 +77,15 @@ void attach_slot(struct shared_thread *thread)
 			die("cannot allocate memory for a thread");
 		*data = (struct thread_data *)memory;
 	}
-	**data = (struct thread_data){.self = *data, .thread = thread, .stack = (char *)*data + STACK_BYTES};
-	K(arch_prctl, 0x1001 /* ARCH_SET_GS */, *data);
+	return *data;
+}
+
+void attach_slot(struct shared_thread *thread)
+{
+	struct thread_data *data = map_thread_data(thread);
+
+	*data = (struct thread_data){.self = data, .thread = thread, .stack = (char *)data + STACK_BYTES};
+	K(arch_prctl, 0x1001 /* ARCH_SET_GS */, data);
 	has_slot = true;
 }
 
@@ -162,7 +171,7 @@ void acquire_turn(void)
 		follow_cpu_pinning(thread);
 	if (shared->exited_threads[node])
 		notify_joiners();
-	if (next_timer_ns() <= now_ns())
+	if (has_expired_timer())
 		fire_timers();
 }
 

@@ -118,6 +118,8 @@ void wake_process(uint32_t pid);
 struct shared_thread *alloc_thread_slot(uint32_t pid);
 /* For the first thread of a new process. pid 0: not known yet. */
 struct shared_thread *alloc_process_slot(uint32_t pid);
+/* The creator of a thread calls this: the thread's own mmap() would race with it, and make addresses vary. */
+struct thread_data *map_thread_data(const struct shared_thread *thread);
 /* Makes it the calling thread's slot. */
 void attach_slot(struct shared_thread *thread);
 /* Tells votesim that a slot has changed. */

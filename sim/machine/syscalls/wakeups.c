@@ -12,7 +12,6 @@
 #include "sim/machine/syscalls/sockets.h"
 #include "sim/machine/syscalls/timers.h"
 
-#define CACHED_FDS 4096
 #define SIBLINGS_MAX 32
 
 /* Cached per descriptor: the IP sockets that can make it ready, and the process bit of its peer. */
@@ -128,7 +127,7 @@ static uint64_t ports_of(long fd)
 
 	if (fd < 0)
 		return 0;
-	if (fd >= CACHED_FDS || thread_data()->spawned)
+	if (!is_cached(fd))
 		return ALL_PORTS;
 	if (sources[fd].is_known)
 		return sources[fd].ports;
@@ -193,7 +192,7 @@ static uint64_t find_peer_bit(long fd)
 
 static uint64_t peer_bit(long fd)
 {
-	if (fd < 0 || fd >= CACHED_FDS || thread_data()->spawned)
+	if (!is_cached(fd))
 		return find_peer_bit(fd);
 	if (!sources[fd].has_peer) {
 		sources[fd].peer = find_peer_bit(fd);
@@ -324,7 +323,7 @@ bool handle_epoll_call(long number, const long args[6], long *result)
 			K(close, *result);
 			*result = -EINVAL;
 		}
-		if (*result >= 0 && *result < CACHED_FDS && !thread_data()->spawned)
+		if (is_cached(*result))
 			cache_ports(*result, 0, true);
 		return true;
 	case SYS_epoll_ctl:

@@ -1,6 +1,9 @@
 /* wait, waitpid, wait4 and waitid; stopped children; SIGCHLD. */
 #include "frame.h"
 
+#include <sched.h>
+#include <sys/socket.h>
+
 #include <sys/epoll.h>
 
 static siginfo_t info;
@@ -120,4 +123,39 @@ CASE(many_children)
 	for (int i = 0; i < 40; i++)
 		sum += reap(-1);
 	SHOW(sum);
+}
+
+static int ends[2], shared_value;
+
+static int use_shared_memory(void *unused)
+{
+	char byte;
+
+	(void)unused;
+	read(ends[0], &byte, 1);
+	shared_value = 7;
+	close(ends[0]);
+	socket(AF_UNIX, SOCK_DGRAM, 0); /* under that number */
+	write(ends[0], "", 1);
+	return 3;
+}
+
+CASE(a_child_may_share_memory_or_descriptors)
+{
+	static char stack[65536];
+	const int flags[] = {CLONE_VM, CLONE_VM | CLONE_FILES, CLONE_FILES};
+
+	for (int i = 0; i < 3; i++) {
+		pid_t child;
+
+		shared_value = 0;
+		pipe(ends);
+		SHOW(send(ends[0], "", 1, 0));
+		child = clone(use_shared_memory, stack + sizeof stack, flags[i] | SIGCHLD, NULL);
+		await_state(child, 'S');
+		SHOW(write(ends[1], "", 1));
+		SHOW(reap(child));
+		SHOW(shared_value);
+		SHOW(write(ends[0], "", 1));
+	}
 }

@@ -225,3 +225,13 @@ CASE(a_busy_loop_lets_other_threads_run)
 		;
 	SHOW(pthread_join(thread, NULL));
 }
+
+CASE(a_plain_waiter_cannot_be_requeued_to_a_lock)
+{
+	uint32_t *words = shared_page();
+	pid_t child = CHILD(SHOW(RAW(futex, words, FUTEX_WAIT, 0)));
+
+	await_state(child, 'S');
+	SHOW(RAW(futex, words, FUTEX_CMP_REQUEUE_PI, 1, 0, words + 1, 0));
+	TRY(reap(RAW(futex, words, FUTEX_WAKE, 1) == 1 ? child : -1));
+}

@@ -250,3 +250,44 @@ CASE(another_user)
 				usleep(1000))));
 	SHOW(waitpid(victim, NULL, WNOHANG | WUNTRACED));
 }
+
+static void raise_once_more(int number)
+{
+	sigset_t pending;
+
+	if (caught++)
+		return;
+	raise(number);
+	sigpending(&pending);
+	SHOW(sigismember(&pending, number));
+	SHOW(caught);
+}
+
+CASE(a_handler_blocks_its_own_signal)
+{
+	const int numbers[] = {SIGUSR1, SIGSEGV, SIGSYS};
+
+	for (int i = 0; i < 6; i++) {
+		caught = 0;
+		sigaction(numbers[i / 2],
+			  &(struct sigaction){.sa_handler = raise_once_more, .sa_flags = i % 2 * SA_NODEFER}, NULL);
+		raise(numbers[i / 2]);
+		SHOW(caught);
+	}
+}
+
+CASE(a_directory_in_proc_serves_as_a_pidfd)
+{
+	pid_t child = CHILD(pause()), other = CHILD(pause());
+	char path[32];
+	int fd, status;
+
+	snprintf(path, sizeof path, "/proc/%d", child);
+	fd = open(path, O_DIRECTORY);
+	SHOW(RAW(pidfd_send_signal, fd, SIGSTOP));
+	SHOW(waitpid(child, &status, WUNTRACED) == child && WIFSTOPPED(status));
+	SHOW(RAW(pidfd_send_signal, fd, SIGKILL));
+	SHOW(reap(child));
+	kill(other, SIGTERM);
+	SHOW(reap(other));
+}

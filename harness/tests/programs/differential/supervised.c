@@ -1,6 +1,7 @@
 /* What test suites do around their tests: a supervisor with a watchdog, checkpoints in shared memory, /proc, other users. */
 #include "frame.h"
 
+#include <linux/capability.h>
 #include <linux/futex.h>
 #include <sched.h>
 #include <spawn.h>
@@ -134,4 +135,37 @@ CASE(time_namespaces)
 	read(fd, &boot, sizeof boot);
 	if (setns(own, CLONE_NEWTIME) == 0 && clock_ns(CLOCK_MONOTONIC) - start > 100000 * MS)
 		printf("the offset has stayed\n");
+}
+
+static long write_oom_score(const char *text)
+{
+	return write(open("/proc/self/oom_score_adj", O_WRONLY), text, strlen(text));
+}
+
+static long read_oom_score(void)
+{
+	char text[16] = "";
+
+	read(open("/proc/self/oom_score_adj", O_RDONLY), text, sizeof text - 1);
+	return strtol(text, NULL, 10);
+}
+
+static bool has_capability(int capability)
+{
+	struct __user_cap_data_struct sets[2] = {0};
+
+	RAW(capget, (&(struct __user_cap_header_struct){_LINUX_CAPABILITY_VERSION_3, 0}), sets);
+	return sets[0].effective >> capability & 1;
+}
+
+/* In a user namespace, the kernel itself refuses a lower score despite the capability. */
+CASE(the_oom_score_can_be_lowered_with_the_capability)
+{
+	SHOW(write_oom_score("1001"));
+	SHOW(write_oom_score("x"));
+	SHOW(write_oom_score("1000\n"));
+	SHOW(reap(CHILD(SHOW(read_oom_score()))));
+	if (getenv("VOTESIM_NODE") && has_capability(CAP_SYS_RESOURCE) &&
+	    (write_oom_score("-1000") != 5 || read_oom_score() != -1000))
+		printf("it was not lowered\n");
 }

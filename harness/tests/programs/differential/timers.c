@@ -293,3 +293,17 @@ CASE(many_processes_with_timers)
 			CHILD(for (int n = 0; n < 50; n++) if (timerfd_create(CLOCK_MONOTONIC, 0) < 0) _exit(1)));
 	SHOW(failed);
 }
+
+CASE(overruns_are_counted_up_to_the_delivery)
+{
+	struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGUSR1};
+	siginfo_t info;
+	timer_t timer;
+
+	sigprocmask(SIG_BLOCK, only(SIGUSR1), NULL);
+	timer_create(CLOCK_MONOTONIC, &event, &timer);
+	timer_settime(timer, 0, &(struct itimerspec){{0, 10000}, {0, 10000}}, NULL);
+	usleep(5900);
+	sigwaitinfo(only(SIGUSR1), &info);
+	SHOW(info.si_overrun >= 589);
+}
