@@ -60,6 +60,8 @@ VOTES = "Node ID:  0x0000000a\nExpected votes:   {}\nTotal votes:      1\nQuorum
 LINKS = "Local node ID 1, transport knet\n" + "LINK ID {} udp\n\t\tnodeid:          2:\t{}\n" * 2
 
 CASES = {
+    "the id from Pacemaker": (log("db1", (1, "crmd[9]: notice: Node db2 state is now lost | nodeid=2 previous=member"), (2, PLANS.format(2))),
+                              [("fencing", [2], "certain")]),
     "the loser of a fence race": (log("db1", *FENCES[:-1], (19, "sbd[6]: notice: Received command reset from db2")), [("fence-race", [2], "likely")]),
     "a new address": (log("db1", (1, "[CFG   ] Cannot configure new interface definitions: To reconfigure")), [("bad-configuration", [], "certain")]),
     "a split, without lists of members": ("".join(log(f"db{i}", (13, TOKEN), ring(17, f"{i}.d", "", f" left: {3 - i}")[1]) for i in (1, 2)),
