@@ -165,6 +165,7 @@ void turns_wake_port(struct engine *engine, uint32_t node, uint64_t bit)
 {
 	struct shared *shared = turns_of(engine)->shared;
 
+	shared->wakeups[node] += shared->usage[node].uses_sigio; /* a signal ends any wait */
 	for (uint32_t i = 0; i < shared->slots_used; i++)
 		if (shared->threads[i].node == node && waits_for_input(&shared->threads[i]) &&
 		    shared->threads[i].ports & bit)

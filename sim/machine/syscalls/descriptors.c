@@ -170,6 +170,12 @@ SYSCALL_HANDLER(sys_change_content)
 	return result;
 }
 
+/* A node's files are in memory. For anything else the kernel has an error. */
+SYSCALL_HANDLER(sys_flush)
+{
+	return descriptor_kind((int)args[0]) == DESCRIPTOR_FILE ? 0 : pass_to_kernel(context, number, args);
+}
+
 /* chmod(2) and the like, which inotify reports. */
 SYSCALL_HANDLER(sys_change_attributes)
 {

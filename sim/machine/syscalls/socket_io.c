@@ -146,6 +146,32 @@ void socket_was_written(long fd)
 		network_call(CALL_SYNC, mark);
 }
 
+/* Why a TCP socket cannot send; 0: it can. */
+static long stream_send_error(long fd, uint32_t mark, long flags, bool has_sent)
+{
+	long error;
+
+	if (socket_state(mark)->flags & SOCKET_IS_CONNECTING)
+		return -EAGAIN;
+	if (socket_state(mark)->flags & SOCKET_CAN_SEND)
+		return 0;
+	if (has_sent) /* the next call reports the error */
+		return -EPIPE;
+	error = take_socket_error(fd, mark);
+	if ((!error || error == -EPIPE) && !(flags & MSG_NOSIGNAL))
+		K(tgkill, K(getpid), K(gettid), SIGPIPE);
+	return error ? error : -EPIPE;
+}
+
+long socket_splice_error(long from, long to, bool has_sent)
+{
+	const uint32_t source = descriptor_mark(from), target = descriptor_mark(to);
+
+	if (mark_kind(source) == SOCKET_TCP && socket_state(source)->flags & SOCKET_IS_UNCONNECTED)
+		return socket_state(source)->error ? take_socket_error(from, source) : -ENOTCONN;
+	return mark_kind(target) == SOCKET_TCP ? stream_send_error(to, target, 0, has_sent) : 0;
+}
+
 static long try_send_stream(const struct socket_transfer *transfer, const struct msghdr *message, bool has_sent)
 {
 	struct shared_socket *state = socket_state(transfer->mark);
@@ -154,16 +180,9 @@ static long try_send_stream(const struct socket_transfer *transfer, const struct
 
 	if (transfer->flags & MSG_FASTOPEN)
 		return -EOPNOTSUPP;
-	if (state->flags & SOCKET_IS_CONNECTING)
-		return -EAGAIN;
-	if (!(state->flags & SOCKET_CAN_SEND)) {
-		if (has_sent) /* the next call reports the error */
-			return -EPIPE;
-		result = take_socket_error(transfer->fd, transfer->mark);
-		if ((!result || result == -EPIPE) && !(transfer->flags & MSG_NOSIGNAL))
-			K(tgkill, K(getpid), K(gettid), SIGPIPE);
-		return result ? result : -EPIPE;
-	}
+	result = stream_send_error(transfer->fd, transfer->mark, transfer->flags, has_sent);
+	if (result)
+		return result;
 	result = K(sendmsg, transfer->fd, &data, MSG_DONTWAIT | MSG_NOSIGNAL);
 	if (result == -EAGAIN) { /* votesim may have buffer space left */
 		report_possible_close();

@@ -18,6 +18,8 @@ bool socket_peer(long fd, uint32_t *pid);
 /* read(2), readv(2), write(2) and writev(2) on a socket. `iov` need not be valid. */
 long socket_read(ucontext_t *context, long number, long fd, const struct iovec *iov, long count);
 long socket_write(ucontext_t *context, long number, long fd, const struct iovec *iov, long count);
+/* Before splice(2) or sendfile(2): the error of a TCP socket, which its carrier does not have; else 0. */
+long socket_splice_error(long from, long to, bool has_sent);
 /* After the kernel has moved bytes from or to any descriptor, as in splice(2). */
 void socket_was_read(long fd, long bytes);
 void socket_was_written(long fd);

@@ -18,16 +18,34 @@ static bool can_block(long fd)
 	return fd >= 0 && descriptor_kind(fd) != DESCRIPTOR_FILE;
 }
 
-/* SPLICE_F_NONBLOCK does not cover sockets, and sendfile() has no flags: both ends get O_NONBLOCK for the attempt. */
-static long try_transfer(long number, const long args[6], const long ends[2])
+/* Whether the kernel would go on to ask the sockets. */
+static bool are_valid(long number, const long ends[2])
 {
+	const enum descriptor_kind from = descriptor_kind(ends[0]);
+
+	if (number == SYS_sendfile ? from != DESCRIPTOR_FILE
+				   : from != DESCRIPTOR_PIPE && descriptor_kind(ends[1]) != DESCRIPTOR_PIPE)
+		return false;
+	return (K(fcntl, ends[0], F_GETFL) & O_ACCMODE) != O_WRONLY &&
+	       (K(fcntl, ends[1], F_GETFL) & O_ACCMODE) != O_RDONLY;
+}
+
+/* SPLICE_F_NONBLOCK does not cover sockets, and sendfile() has no flags: both ends get O_NONBLOCK for the attempt. */
+static long try_transfer(long number, const long args[6], const long ends[2], bool has_sent)
+{
+	const bool has_sockets = number == SYS_splice || number == SYS_sendfile;
 	const int size_index = number == SYS_splice ? 4 : 3;
 	long flags[2], limited[6], result;
 
+	result = has_sockets && args[size_index] && are_valid(number, ends)
+			 ? socket_splice_error(ends[0], ends[1], has_sent)
+			 : 0;
+	if (result)
+		return result;
 	memcpy(limited, args, sizeof limited);
 	if (number == SYS_vmsplice)
 		limited[3] |= SPLICE_F_NONBLOCK;
-	else if (number != SYS_tee && mark_kind(descriptor_mark(ends[1])) == SOCKET_TCP &&
+	else if (has_sockets && mark_kind(descriptor_mark(ends[1])) == SOCKET_TCP &&
 		 args[size_index] > CARRIER_SPLICE_BYTES)
 		limited[size_index] = CARRIER_SPLICE_BYTES;
 	for (int i = 0; i < 2; i++)
@@ -53,11 +71,11 @@ static bool may_wait(long number, const long args[6], const long ends[2])
 }
 
 /* Returns -EINTR for any signal. */
-static long transfer(long number, const long args[6], const long ends[2])
+static long transfer(long number, const long args[6], const long ends[2], bool has_sent)
 {
 	long result = 0;
 
-	if (AWAIT((result = try_transfer(number, args, ends)) != -EAGAIN,
+	if (AWAIT((result = try_transfer(number, args, ends, has_sent)) != -EAGAIN,
 		  may_wait(number, args, ends) ? SHARED_NEVER : 0, WAIT_ANYTHING,
 		  "for a pipe or socket") == WAIT_SIGNAL)
 		return -EINTR;
@@ -78,7 +96,7 @@ SYSCALL_HANDLER(sys_splice)
 	const long ends[2] = {(int)args[0], number == SYS_splice ? (int)args[2]
 					    : number == SYS_tee  ? (int)args[1]
 								 : -1};
-	long result = transfer(number, args, ends);
+	long result = transfer(number, args, ends, false);
 
 	return result == -EINTR ? restart_or_eintr(context, number) : result;
 }
@@ -89,7 +107,7 @@ SYSCALL_HANDLER(sys_sendfile)
 	const long ends[2] = {(int)args[1], (int)args[0]};
 	long rest[6] = {args[0], args[1], args[2], args[3]}, done = 0, result;
 
-	while ((result = transfer(number, rest, ends)) > 0) {
+	while ((result = transfer(number, rest, ends, done)) > 0) {
 		done += result;
 		rest[3] -= result;
 		if (!rest[3] || !is_socket_descriptor(ends[1]))

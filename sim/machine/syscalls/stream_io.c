@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <linux/limits.h>
 #include <poll.h>
+#include <sys/stat.h>
 #include <sys/uio.h>
 
 #include "sim/machine/syscalls/descriptors.h"
@@ -16,6 +17,8 @@
 #include "sim/machine/syscalls/timers.h"
 #include "sim/machine/syscalls/user_memory.h"
 #include "sim/machine/syscalls/wakeups.h"
+
+#define PTMX_DEVICE (5 << 8 | 2)
 
 struct stream_call {
 	long number, fd;
@@ -79,7 +82,7 @@ static long try_call(const struct stream_call *call)
 			return result;
 		descriptor_set_lacks_nowait(call->fd);
 	}
-	if (call->writes ? call->number == SYS_write && kind != DESCRIPTOR_ANON_INODE &&
+	if (call->writes ? call->number == SYS_write && kind != DESCRIPTOR_ANON_INODE && kind != DESCRIPTOR_OTHER &&
 				   call->iov->iov_len <= PIPE_BUF && is_ready(call->fd, POLLOUT)
 			 : is_ready(call->fd, POLLIN))
 		return call_kernel(call, call->flags);
@@ -159,7 +162,7 @@ SYSCALL_HANDLER(sys_read)
 	result = kind == DESCRIPTOR_OTHER ? read_device(&call) : await_call(&call);
 	if (result > 0 && kind == DESCRIPTOR_ANON_INODE)
 		finish_anonymous_read(&call);
-	else if (result > 0 && kind == DESCRIPTOR_PIPE)
+	else if (result > 0 && (kind == DESCRIPTOR_PIPE || kind == DESCRIPTOR_OTHER))
 		wake_writers();
 	return result == -EINTR ? restart_or_eintr(context, number) : result;
 }
@@ -205,6 +208,17 @@ static long write_eventfd(const struct stream_call *call)
 	return result;
 }
 
+/* Either end of a pseudoterminal that a program has created, so that another one reads it. */
+static bool is_terminal_of_node(long fd)
+{
+	struct stat file = {0}, directory = {0};
+
+	if (K(fstat, fd, &file) != 0 || !S_ISCHR(file.st_mode))
+		return false;
+	return file.st_rdev == PTMX_DEVICE ||
+	       (!shared->is_unisolated && K(stat, "/dev/pts", &directory) == 0 && file.st_dev == directory.st_dev);
+}
+
 static long write_power_file(const struct stream_call *call, enum descriptor_kind kind)
 {
 	long result = call_kernel(call, call->flags);
@@ -244,10 +258,12 @@ SYSCALL_HANDLER(sys_write)
 	case DESCRIPTOR_ANON_INODE:
 		result = write_eventfd(&call);
 		break;
+	case DESCRIPTOR_NULL:
+		return pass_to_kernel(context, number, args);
 	default:
-		result = pass_to_kernel(context, number, args);
-		if (kind != DESCRIPTOR_NULL)
-			wake_node();
+		result =
+			is_terminal_of_node(call.fd) ? write_pipe(call, true) : pass_to_kernel(context, number, args);
+		wake_node();
 	}
 	return result == -EINTR ? restart_or_eintr(context, number) : result;
 }

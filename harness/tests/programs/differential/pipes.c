@@ -5,6 +5,7 @@
 #include <sys/ioctl.h>
 #include <sys/sendfile.h>
 #include <sys/uio.h>
+#include <termios.h>
 
 #define PART(size) (&(struct iovec){buffer, size})
 
@@ -197,4 +198,37 @@ CASE(splicing)
 	SHOW_BLOCKED(vmsplice(ends[1], PART(1), 1, 0), read(ends[0], buffer, 65536));
 	SHOW(splice(ends[0], NULL, other[1], NULL, 100, 0));
 	SHOW(queued(other[0]));
+}
+
+CASE(a_full_terminal_makes_its_writer_wait)
+{
+	static char bytes[100000];
+	int master = posix_openpt(O_RDWR | O_NOCTTY), ends[2];
+	struct termios mode;
+
+	unlockpt(master);
+	ends[0] = master;
+	ends[1] = open(ptsname(master), O_RDWR | O_NOCTTY);
+	tcgetattr(ends[1], &mode);
+	cfmakeraw(&mode);
+	tcsetattr(ends[1], TCSANOW, &mode);
+	for (int i = 0; i < 2; i++) {
+		pid_t reader = WHEN_BLOCKED(for (size_t done = 0; done < sizeof bytes;) done +=
+					    (size_t)read(ends[i], bytes, sizeof bytes));
+
+		SHOW(write(ends[!i], bytes, sizeof bytes));
+		SHOW(reap(reader));
+	}
+}
+
+CASE(only_files_can_be_flushed)
+{
+	int ends[2];
+
+	pipe(ends);
+	SHOW(fsync(CLOSED_FD));
+	SHOW(fsync(ends[1]));
+	SHOW(fdatasync(open("/dev/null", O_WRONLY)));
+	SHOW(fsync(open("file", O_WRONLY | O_CREAT, 0600)));
+	SHOW(fsync(open(".", O_RDONLY)));
 }

@@ -423,3 +423,41 @@ CASE(hop_limit_and_traffic_class)
 		}
 	}
 }
+
+CASE(splicing_reports_the_state_of_a_connection)
+{
+	struct socket_pair pair = connected(AF_INET, SOCK_STREAM);
+	int file = open("data", O_RDWR | O_CREAT, 0600), fresh = socket(AF_INET, SOCK_STREAM, 0), ends[2];
+
+	catch_signal(SIGPIPE, 0);
+	ftruncate(file, 99);
+	pipe(ends);
+	write(ends[1], BYTES("x"));
+	SHOW(splice(ends[0], NULL, fresh, NULL, 1, 0));
+	SHOW(splice(fresh, NULL, ends[1], NULL, 1, 0));
+	SHOW(splice(fresh, NULL, ends[0], NULL, 1, 0));
+	SHOW(splice(file, NULL, fresh, NULL, 1, 0));
+	SHOW(splice(listening(AF_INET, 1), NULL, ends[1], NULL, 1, 0));
+	shutdown(pair.client, SHUT_WR);
+	SHOW(sendfile(pair.client, file, NULL, 3));
+	pair = connected(AF_INET, SOCK_STREAM);
+	reset(pair.server);
+	events_of(pair.client, POLLERR);
+	SHOW(sendfile(pair.client, file, NULL, 3));
+	SHOW(sendfile(pair.client, file, NULL, 3));
+	SHOW(caught);
+}
+
+CASE(sigio_ends_a_sleep)
+{
+	const int types[] = {SOCK_STREAM, SOCK_DGRAM};
+
+	catch_signal(SIGIO, 0);
+	for (int i = 0; i < 2; i++) {
+		struct socket_pair pair = connected(AF_INET, types[i]);
+
+		fcntl(pair.server, F_SETOWN, getpid());
+		fcntl(pair.server, F_SETFL, O_ASYNC);
+		SHOW_BLOCKED(nanosleep(TIME(5, 0), NULL), send(pair.client, BYTES("x"), 0));
+	}
+}
