@@ -10,7 +10,7 @@
 #define IPV6_UDP_HEADER_BYTES 48u
 
 struct link_fault { /* of one direction of one link */
-	uint64_t latency_ns;
+	uint64_t latency_ns, last_ns;
 	uint32_t loss_ppm;
 	uint32_t mtu; /* 0: no limit */
 	bool has_latency, has_loss, is_down;
@@ -104,11 +104,11 @@ static bool is_address(const struct network_address *known, const uint8_t addres
 	return known->is_ipv6 ? memcmp(known->bytes, address, 16) == 0 : memcmp(known->bytes, address + 12, 4) == 0;
 }
 
-void link_faults_apply(const struct link_faults *faults, uint32_t from, uint32_t to, const uint8_t address[16],
-		       size_t size, struct network_way *path)
+void link_faults_apply(struct link_faults *faults, uint32_t from, uint32_t to, const uint8_t address[16], size_t size,
+		       struct network_way *path)
 {
 	const struct network_address *addresses;
-	const struct link_fault *fault;
+	struct link_fault *fault;
 	uint32_t link;
 
 	if (!faults || from >= faults->node_count || to >= faults->node_count)
@@ -128,4 +128,6 @@ void link_faults_apply(const struct link_faults *faults, uint32_t from, uint32_t
 		path->loss_ppm = 1000000;
 	if (fault->has_latency)
 		path->latency_ns = fault->latency_ns;
+	if (fault->has_latency && faults->link_count > 1)
+		path->last_ns = &fault->last_ns;
 }

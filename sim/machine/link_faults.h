@@ -14,7 +14,7 @@ struct link_faults *link_faults_open(const struct scenario *scenario);
 void link_faults_close(struct link_faults *faults);
 void link_faults_step_begins(struct link_faults *faults, const struct step *step);
 /* Adjusts the world's `path` for a datagram with `size` bytes of payload that `from` sends to `address` of `to`. */
-void link_faults_apply(const struct link_faults *faults, uint32_t from, uint32_t to, const uint8_t address[16],
-		       size_t size, struct network_way *path);
+void link_faults_apply(struct link_faults *faults, uint32_t from, uint32_t to, const uint8_t address[16], size_t size,
+		       struct network_way *path);
 
 #endif

@@ -1544,7 +1544,7 @@ mappings:
         examples: [1400]
       number:
         value: number
-        description: The one link that changes, counted from 0. A path is cut when all its links are down. With `loss` or `latency` it needs --real.
+        description: The one link that changes, counted from 0. A path is cut when all its links are down. With `loss` it needs --real.
         examples: [0]
         default: all links
       up:

@@ -212,6 +212,8 @@ struct network_way { /* of packets, in one direction */
 	bool is_open;
 	uint32_t loss_ppm;
 	uint64_t latency_ns, jitter_ns;
+	uint64_t
+		*last_ns; /* the last arrival on a link with its own latency, which delays no other link; else NULL */
 };
 
 struct world_view {

@@ -13,10 +13,10 @@ SLOW_TO_FAIL = "interface {\nlinknumber: 0\nknet_ping_interval: 1000\nknet_ping_
 PREFER_1 = "interface {\nlinknumber: 1\nknet_link_priority: 9\n}\n"
 
 
-def rings(program, directory, steps, cluster="{nodes: 3}\ntotem: {transport: knet}"):
+def rings(program, directory, steps, cluster="{nodes: 3}\ntotem: {transport: knet}", *options):
     """The rings of node 1 after the start, each with its time in seconds since the first fault."""
     (directory / "s.yaml").write_text(f"scenario: s\ncluster: {cluster}\nsteps: [{{start: all}}, {{wait: 10s}}, {steps}]\n")
-    done = votesim(program, "run", "-q", "--trace", "-", "--trace-all", "s.yaml", cwd=directory)
+    done = votesim(program, "run", "-q", *options, "--trace", "-", "--trace-all", "s.yaml", cwd=directory)
     assert done.returncode == 0, done.stderr
     events = [event for event in map(json.loads, done.stdout.splitlines()) if event.get("step", 0) >= 2]
     return [(event["members"], (event["t"] - events[0]["t"]) / 1e9) for event in events if event.get("event") == "ring" and event["node"] == 1]
@@ -66,6 +66,15 @@ def test_a_paused_node_rejoins_after_two_ping_intervals(program, tmp_path):
 def test_two_links(program, tmp_path, totem, steps, is_dropped):
     (tmp_path / "corosync.conf").write_text(CONF.format(totem=totem))
     assert ([1, 2] in members(program, tmp_path, steps + ", {wait: 30s}", "{corosync_conf: corosync.conf}")) == is_dropped
+
+
+@pytest.mark.needs("corosync")
+@pytest.mark.parametrize("number, latency", [(0, "5s"), (1, "2s")])
+def test_a_slow_link_does_not_delay_the_other_between_real_daemons(program, tmp_path, number, latency):
+    (tmp_path / "corosync.conf").write_text(CONF.format(totem=""))
+    steps = link(number, f"latency: {latency}") + ", {wait: 30s}, {stop: 2}"
+    found = members(program, tmp_path, steps, "{corosync_conf: corosync.conf}", "--real")
+    assert found[-1] == [1, 3] and all(3 in ring for ring in found)
 
 
 @pytest.mark.full("corosync, and half a minute")

@@ -66,7 +66,8 @@ uint64_t packet_arrival_ns(struct node_network *network, const struct network_pa
 			   const struct network_way *path, uint64_t late_ns)
 {
 	size_t pair = (size_t)packet->from * network->host_count + packet->to;
-	uint64_t *last_ns = &network->last_ns[2 * pair + (packet->kind != UDP_DATAGRAM)];
+	uint64_t *last_ns =
+		path->last_ns ? path->last_ns : &network->last_ns[2 * pair + (packet->kind != UDP_DATAGRAM)];
 	uint64_t due_ns = network_now_ns(network) + path->latency_ns;
 
 	if (path->jitter_ns)
