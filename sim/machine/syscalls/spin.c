@@ -50,7 +50,9 @@ void spin_count_call(void)
 	shared->calls++;
 	data->calls_since_poll++;
 	if (add_unpaid_call(data) > FREE_CALLS) {
-		delay(SPIN_IDLE, CALLS_PER_TURN * CALL_NS, CALL_DELAY_DIVISOR, WAIT_TIME);
+		do /* signals and exits wake it, and may follow each other for ever */
+			delay(SPIN_IDLE, CALLS_PER_TURN * CALL_NS, CALL_DELAY_DIVISOR, WAIT_TIME);
+		while (now_ns() == data->last_call_ns);
 		data->unpaid_calls = FREE_CALLS - CALLS_PER_TURN;
 		data->last_call_ns = now_ns();
 	} else if (++data->calls > CALLS_PER_TURN) {

@@ -1,6 +1,7 @@
 /* Signal actions, masks, stacks and waits, and the calls that send signals. */
 #include "frame.h"
 
+#include <linux/futex.h>
 #include <sys/file.h>
 #include <sys/prctl.h>
 
@@ -290,4 +291,36 @@ CASE(a_directory_in_proc_serves_as_a_pidfd)
 	SHOW(reap(child));
 	kill(other, SIGTERM);
 	SHOW(reap(other));
+}
+
+static uint32_t was_handled;
+
+static void wake_sender(int number)
+{
+	(void)number;
+	was_handled = 1;
+	RAW(futex, &was_handled, FUTEX_WAKE, 1);
+}
+
+static void *signal_after_each_handler(void *unused)
+{
+	sigprocmask(SIG_BLOCK, only(SIGUSR1), NULL);
+	for (;;) {
+		was_handled = 0;
+		kill(getpid(), SIGUSR1);
+		RAW(futex, &was_handled, FUTEX_WAIT, 0);
+	}
+	return unused;
+}
+
+CASE(time_passes_while_a_busy_thread_keeps_getting_signals)
+{
+	const int64_t until_ns = clock_ns(CLOCK_MONOTONIC) + 2 * MS;
+	pthread_t sender;
+
+	signal(SIGUSR1, wake_sender);
+	pthread_create(&sender, NULL, signal_after_each_handler, NULL);
+	while (clock_ns(CLOCK_MONOTONIC) < until_ns)
+		getpid();
+	printf("it has passed\n");
 }
