@@ -116,6 +116,7 @@ struct ring_clock {
 	uint64_t faults_ns[FAULTS_KEPT]; /* of packets, newest first; those that follow closely are left out */
 	uint64_t last_fault_ns;
 	uint64_t late_ns;        /* until when a delayed packet may arrive */
+	uint64_t links_up_ns;    /* until when a link may be down although its path works */
 	uint64_t false_pause_ns; /* when a daemon last logged a pause that it did not have; 0: never */
 	uint64_t link_delay_ns;  /* the longest on a single link, or from a node to itself: the world has neither */
 	uint32_t change;         /* enum change_kind */

@@ -236,7 +236,8 @@ void ring_clock_change(const struct judge *judge, enum change_kind kind)
 {
 	struct ring_clock *clock = clock_of(judge);
 	uint64_t now_ns = judge->seen->time_ns;
-	bool was_stable = now_ns >= clock->stable_ns && clock->network == NETWORK_SOUND && !had_recent_fault(judge);
+	bool was_stable = now_ns >= later(clock->stable_ns, clock->links_up_ns) && clock->network == NETWORK_SOUND &&
+			  !had_recent_fault(judge);
 
 	if (was_stable && kind != CHANGE_MIXED)
 		clock->longest = (struct ring_timeouts){0};
@@ -374,10 +375,14 @@ static void note_log(const struct judge *judge)
 	const struct real_check_node *state = real_check_node(judge, judge->seen->node);
 	struct ring_clock *clock = clock_of(judge);
 	const char *line = judge->seen->text;
+	const bool is_link_down = strstr(line, "[KNET  ] link: ") && strstr(line, " is down");
 
-	if (strstr(line, "[KNET  ] link: ") && strstr(line, " is down") &&
-	    (had_recent_fault(judge) || had_quick_restart(judge)))
+	if (is_link_down && (had_recent_fault(judge) || had_quick_restart(judge)))
 		ring_clock_change(judge, CHANGE_MIXED);
+	/* A reload that slows the pings can take links down. The ring must survive that, but not another change on top. */
+	if (is_link_down && state->settings.has_reloaded &&
+	    judge->seen->time_ns <= real_checks(judge)->reload_ns + clock->longest.token_ns)
+		clock->links_up_ns = judge->seen->time_ns + clock->longest.link_up_ns + clock->longest.retransmit_ns;
 	if (strstr(line, "Process pause detected") &&
 	    (!state->resumed_ns || judge->seen->time_ns > state->resumed_ns + clock->longest.token_ns))
 		clock->false_pause_ns = judge->seen->time_ns;

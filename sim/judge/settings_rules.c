@@ -118,12 +118,12 @@ static void note_step(const struct judge *judge)
 					  judge->seen->time_ns < checks->reload_ns + checks->clock.longest.token_ns))
 		doubt_files(judge);
 	checks->reload_is_pending = step->verb == VERB_RELOAD;
+	if (!checks->reload_is_pending)
+		return;
 	checks->reload_ns = judge->seen->time_ns;
 	checks->reload_is_safe = checks->clock.network == NETWORK_SOUND && checks->clock.ordered_ns != NEVER_NS &&
 				 (judge->seen->time_ns >= checks->clock.stable_ns || step->settle) &&
 				 !faults_explain_token_loss(judge);
-	if (!checks->reload_is_pending)
-		return;
 	checks->reload_is_everywhere = step->nodes.count == judge->check->node_count;
 	checks->reload_met_faults = 0;
 	if (!checks->reload_is_safe)

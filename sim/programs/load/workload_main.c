@@ -41,7 +41,7 @@ static void draw_mix(struct workload_mix *mix, const struct scenario_workload *s
 	mix->size_weights[SIZE_FRAMES] = sometimes(70, 15);
 	mix->size_weights[SIZE_LARGE] = sometimes(45, 6);
 	mix->longest_burst = settings->messages << draw(4);
-	mix->huge_cue = sometimes(5 * settings->messages, draw_between(1, 3));
+	mix->huge_cue = sometimes(10 + 5 * settings->messages, draw_between(1, 3));
 	mix->groups = draw_between(1, 3);
 	mix->second_member = sometimes(50, 60);
 	mix->slow_reader = sometimes(25, 35);

@@ -176,7 +176,8 @@ void draw_real_traits(struct draw *draw)
 
 struct scenario_workload draw_workload(uint64_t random)
 {
-	static const uint32_t sizes[] = {1000, 20000, 200000, 2500000}, intensities[] = {0, 1, 1, 2, 3, 3, 5, 8};
+	static const uint32_t sizes[] = {1000, 20000, 200000, 2500000, 2500000},
+			      intensities[] = {0, 1, 1, 2, 3, 3, 5, 8};
 	struct scenario_workload workload = {.is_on = true, .has_seed = true};
 
 	if (rng_below(&random, 4) == 0)
@@ -185,7 +186,7 @@ struct scenario_workload draw_workload(uint64_t random)
 	workload.messages = intensities[rng_below(&random, 8)];
 	workload.clients = intensities[rng_below(&random, 8)];
 	workload.calls = intensities[rng_below(&random, 8)];
-	workload.max_size = sizes[rng_below(&random, 4)];
+	workload.max_size = sizes[rng_below(&random, 5)];
 	if (!workload.messages && !workload.clients && !workload.calls)
 		workload.messages = 1;
 	return workload;
