@@ -192,7 +192,7 @@ bool device_may_hold_sync(const struct judge *judge);
 bool real_cluster_is_steady(const struct judge *judge);
 /* Paths are uneven, and one of the two may still be trying to form its next ring. */
 bool one_ring_may_be_outdated(const struct judge *judge, uint32_t a, uint32_t b);
-/* The network is too slow, or has just lost packets while rings form: nothing need have settled. */
+/* The network is too slow, or has just lost packets while rings form, or votes are queued: nothing need have settled. */
 bool real_cluster_is_disturbed(const struct judge *judge);
 
 /* ---- knet_restarts.c: which nodes have missed that a daemon has restarted ---- */
@@ -211,6 +211,8 @@ void settings_rules_settled(const struct judge *judge);
 /* ---- vote_rules.c: what getinfo returns ---- */
 void vote_rules_observe(const struct judge *judge);
 void vote_rules_settled(const struct judge *judge);
+/* The messages of an administrator's change may still wait behind those of the workload. */
+bool votes_may_be_queued(const struct judge *judge);
 
 /* ---- tracker_rules.c: snapshot, tracker-context, every-tracker, and the replies of trackstart and trackstop ---- */
 void tracker_rules_observe(const struct judge *judge);

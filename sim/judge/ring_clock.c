@@ -535,6 +535,7 @@ bool real_cluster_is_disturbed(const struct judge *judge)
 	const struct ring_clock *clock = judge->check->real_at ? clock_of(judge) : NULL;
 
 	return clock && real_checks(judge)->has_settings &&
-	       (clock->network == NETWORK_SLOW || ((clock->ordered_ns == NEVER_NS || has_unreported_ring(judge)) &&
-						   had_fault_within(judge, ring_clock_limit_ns(judge))));
+	       (clock->network == NETWORK_SLOW || votes_may_be_queued(judge) ||
+		((clock->ordered_ns == NEVER_NS || has_unreported_ring(judge)) &&
+		 had_fault_within(judge, ring_clock_limit_ns(judge))));
 }

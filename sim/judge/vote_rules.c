@@ -5,6 +5,7 @@
 #include "sim/judge/defect_causes.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
+#include "sim/judge/workload/workload_checks.h"
 
 #define CONFIGURED_FLAGS                                                                                 \
 	(VQ_INFO_TWONODE | VQ_INFO_WAIT_FOR_ALL | VQ_INFO_LAST_MAN_STANDING | VQ_INFO_AUTO_TIE_BREAKER | \
@@ -291,12 +292,18 @@ static void check_node(const struct judge *judge, uint32_t node, bool is_plain)
 	}
 }
 
+bool votes_may_be_queued(const struct judge *judge)
+{
+	return real_checks(judge)->votes_are_changing && workload_has_backlog(judge);
+}
+
 void vote_rules_settled(const struct judge *judge)
 {
 	struct real_checks *checks = real_checks(judge);
 	bool is_plain;
 
-	if (!checks->has_settings || checks->ran_program || !real_cluster_is_steady(judge))
+	if (!checks->has_settings || checks->ran_program || !real_cluster_is_steady(judge) ||
+	    votes_may_be_queued(judge))
 		return;
 	checks->votes_raced |= device_may_hold_sync(judge);
 	is_plain = !checks->vote_changes && !checks->votes_raced && files_agree(judge);

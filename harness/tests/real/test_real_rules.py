@@ -42,6 +42,9 @@ int32_t qb_loop_signal_add(void *loop, int priority, int32_t number, void *data,
 }
 ssize_t sendmsg(int fd, const struct msghdr *message, int flags)
 {
+    static int floods;
+    while (is("floods") && message->msg_name && is_between(4, 6) && floods++ < 160000)
+        sendto(fd, "", 1, 0, &(struct sockaddr){AF_INET, {0, 9, 10, 0, 0, 3}}, sizeof(struct sockaddr));
     return is("mute") && message->msg_name && is_between(4, 6) ? (ssize_t)message->msg_iov->iov_len : NEXT(sendmsg)(fd, message, flags);
 }
 int epoll_wait(int fd, struct epoll_event *events, int count, int timeout)
@@ -261,5 +264,29 @@ def test_a_group_may_change_in_a_sync_that_never_ends(program, tmp_path):
     text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: knet, token: 1500ms, token_coefficient: 0s, hold: 75ms, send_join: 20ms}\n"
             "network: {latency: 4ms}\nsteps:\n  - start: {nodes: all, together: true}\n  - trackstart: {node: 3}\n"
             "  - {link: {from: 1, to: 2, up: false}, after: 7700ms}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0, done.stderr
+
+
+@pytest.mark.full
+def test_a_run_is_given_up_in_a_lasting_storm(program, tmp_path, corosync, shim):
+    build = wrapped_build(tmp_path, corosync, f"export FAULT=floods LD_PRELOAD={shim}")
+    text = HEAD.replace("token: 1s", "token: 2s") + "  - {crash: 3, at: 3s}\n"
+    for done in (run(program, tmp_path, text, f"--real={build}", "--record", "r"), votesim(program, "run", "r", cwd=tmp_path)):
+        assert broken_rules(done) == {"no-storm"} and "the daemons keep flooding the network" in done.stderr, done.stderr
+
+
+def test_a_waiting_client_may_connect_before_the_monitor(program, tmp_path):
+    text = (HEAD + "  - trackstart: {node: 3, client: a, slow: 4ms, flags: [CURRENT]}\n"
+            "  - {trackstart: {node: 3, client: a}, after: 0s}\n  - {crash: 3, after: 116us}\n  - start: 3\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0, done.stderr
+
+
+def test_a_reload_may_take_links_down_just_before_a_crash(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {transport: knet, token: 1s, token_coefficient: 0s, knet_pong_count: 3}\n"
+            "steps:\n  - start: {nodes: all, together: true}\n  - trackstart: {node: 3, client: a, slow: 512ms}\n"
+            "  - trackstart: {node: 3, client: b, slow: 1024ms, flags: [CURRENT, CHANGES]}\n  - crash: 1\n  - start: 1\n"
+            "  - reload: {totem: {transport: knet, token_coefficient: 0s}}\n  - crash: 3\n")
     done = run(program, tmp_path, text, "--real")
     assert done.returncode == 0, done.stderr

@@ -146,6 +146,15 @@ def test_a_stop_with_messages_queued_is_the_known_defect_of_allow_downscale(prog
     assert run(program, tmp_path, text, "--real", "--known", "downscale-missed").returncode == 0
 
 
+@real
+def test_votes_are_not_checked_while_a_reload_may_be_queued(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: [1, {nodeid: 2, quorum_votes: 0}]}\ntotem: {token: 1s, window_size: 5, max_messages: 1}\n"
+            "network: {latency: 4ms}\nworkload: {seed: 4, messages: 10, clients: 0, calls: 0, max_size: 200000}\n" + START
+            + "  - wait: 5s\n  - reload: {nodes: [1, 2]}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0 and "may still be queued behind the workload's messages" in words_of(done), done.stdout + done.stderr
+
+
 # ---- misbehaving builds ----
 
 @real

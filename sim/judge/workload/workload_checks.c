@@ -93,9 +93,18 @@ bool workload_node_is_stable(const struct judge *judge, uint32_t node)
 bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets)
 {
 	return judge->check->workload_at &&
-	       (workload_checks(judge)->has_dropped_frames ||
+	       (workload_checks(judge)->has_dropped_by_size ||
+		(workload_checks(judge)->has_lost_frames && real_checks(judge)->clock.ordered_ns != NEVER_NS) ||
 		packets <= (SHORT_FRAMES + workload_node(judge, node)->sent_bytes / SMALLEST_FRAME_BYTES) *
 				   judge->check->node_count);
+}
+
+bool workload_has_backlog(const struct judge *judge)
+{
+	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++)
+		if (real_check_node(judge, node)->reach && connections_have_backlog(judge, node))
+			return true;
+	return false;
 }
 
 /* ---- verdicts ---- */
@@ -307,13 +316,13 @@ static void note_step(const struct judge *judge)
 	if (step && step->verb == VERB_HEAL)
 		workload_checks(judge)->drops_by_size = 0;
 	else if (step && step->verb == VERB_LINK && step->link_mtu)
-		workload_checks(judge)->drops_by_size = workload_checks(judge)->has_dropped_frames = 1;
+		workload_checks(judge)->drops_by_size = workload_checks(judge)->has_dropped_by_size = 1;
 }
 
 static void note_packet_fault(const struct judge *judge, uint32_t node)
 {
 	if (worst_loss_ppm(judge, node) > TOLERATED_LOSS_PPM && connections_have_backlog(judge, node))
-		workload_checks(judge)->has_dropped_frames = 1;
+		workload_checks(judge)->has_lost_frames = 1;
 }
 
 void workload_checks_observe(const struct judge *judge)

@@ -141,9 +141,9 @@ struct workload_check_node {
 
 struct workload_checks {
 	uint32_t has_failed; /* what follows a violation is mostly its consequence, so only the first is reported */
-	uint16_t drops_by_size;      /* a path has an MTU now */
-	uint16_t has_dropped_frames; /* a path has had one, or has lost many packets while messages were sent */
-	uint32_t segment_count, event_count; /* ever added */
+	uint8_t drops_by_size, has_dropped_by_size; /* a path has an MTU now; one has had */
+	uint16_t has_lost_frames;                   /* a path has lost many packets while messages were queued */
+	uint32_t segment_count, event_count;        /* ever added */
 	struct group_segment segments[SEGMENTS_KEPT];
 	struct group_event events[GROUP_EVENTS_KEPT];
 	struct workload_check_node nodes[];
@@ -179,6 +179,9 @@ static inline struct vq_ring_id reported_ring(const struct workload_report *repo
 
 /* Can the workload's messages account for so many packets of the node within a second? Also without a workload. */
 bool workload_explains_packets(const struct judge *judge, uint32_t node, uint64_t packets);
+
+/* Does a running node have messages queued? Also without a workload. */
+bool workload_has_backlog(const struct judge *judge);
 
 /* ---- ring_history.c ---- */
 void ring_history_observe(const struct judge *judge);

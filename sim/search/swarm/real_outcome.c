@@ -1,6 +1,9 @@
 #include "sim/search/swarm/real_outcome.h"
 
+#include <string.h>
+
 #include "sim/search/swarm/edge_signatures.h"
+#include "sim/world/real/client_protocol.h"
 
 void real_outcome_read(struct real_outcome *outcome, const struct run_result *result,
 		       const struct event_steps *events)
@@ -11,6 +14,10 @@ void real_outcome_read(struct real_outcome *outcome, const struct run_result *re
 		return;
 	}
 	run_findings_collect(&outcome->findings, result);
+	/* That a storm has ended the run is no second finding. */
+	if (outcome->findings.count == 2 && outcome->findings.list[1].kind == FINDING_UNSETTLED &&
+	    strcmp(result->stuck, REAL_STORM_TEXT) == 0)
+		outcome->findings.count = 1;
 	if (!events)
 		return;
 	output_signatures_add(&result->inputs, *events, &outcome->seen);

@@ -18,6 +18,9 @@
 #define REAL_TEXT_MAX 512u  /* bytes, with the final NUL */
 #define REAL_LINE_MAX 2048u /* bytes of a message's text form, with the final NUL */
 
+/* Why a run was given up. */
+#define REAL_STORM_TEXT "the daemons keep flooding the network while their rings form"
+
 enum real_command_kind {
 	/* to a client */
 	REAL_CMD_CALL, /* call */

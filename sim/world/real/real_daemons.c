@@ -27,6 +27,9 @@
 #define POLL_UNSETTLED_NS (100 * SCENARIO_MS)
 #define POLL_SETTLED_NS (1000 * SCENARIO_MS)
 
+/* A storm of join messages can last for minutes, and each of its seconds costs several seconds of CPU time. */
+#define STORM_PACKETS_MAX 300000u
+
 /* These two texts are part of traces and their hashes. */
 #define HANG_TEXT "it hangs: it has answered no call for 120 s"
 #define WRONG_PREFIX_TEXT                                                                        \
@@ -41,6 +44,7 @@ struct real_cluster {
 	uint64_t activity_ns;        /* of the last change or message */
 	uint64_t loss_ns;            /* 1 + the time of the first loss since the cluster last settled; 0: none */
 	uint64_t fault_ns;           /* of the last packet fault; 0: none */
+	uint64_t storm_packets;      /* above the limit, while rings were forming */
 	uint64_t query_ns;           /* of the last query */
 	uint64_t snapshot_end_ns;    /* 1 + the time of the last take_snapshot() */
 	uint32_t round;              /* of the last query; answers to earlier ones are ignored */
@@ -574,6 +578,29 @@ static void handle_query_done(struct world *world, uint32_t node, uint32_t round
 		cluster->phase = SETTLED;
 }
 
+/* Frames that are too large for a path are retransmitted without end, but only until the scenario heals it. */
+static bool has_limited_mtu(const struct world *world)
+{
+	bool is_limited = false;
+
+	for (uint32_t i = 0; i <= state_of(world)->script.step && i < world->scenario->step_count; i++)
+		is_limited = world->scenario->steps[i].link_mtu ||
+			     (is_limited && world->scenario->steps[i].verb != VERB_HEAL);
+	return is_limited;
+}
+
+static void count_storm(struct world *world, const struct real_message *message)
+{
+	if (all_have_expected_rings(world) || has_limited_mtu(world))
+		return;
+	cluster_of(world)->storm_packets += message->packets - message->packet_limit;
+	if (cluster_of(world)->storm_packets <= STORM_PACKETS_MAX || state_of(world)->stuck != STUCK_NOT)
+		return;
+	free(world->lost);
+	world->lost = text_copy(REAL_STORM_TEXT);
+	state_of(world)->stuck = STUCK_LOST;
+}
+
 static void monitor_receive(struct world *world, uint32_t node, const struct real_message *message)
 {
 	switch (message->kind) {
@@ -622,6 +649,7 @@ static void monitor_receive(struct world *world, uint32_t node, const struct rea
 						     .client = NONE,
 						     .number = message->packets,
 						     .context = message->packet_limit});
+		count_storm(world, message);
 		break;
 	default:
 		real_device_receive(world, node, message);
@@ -655,6 +683,10 @@ static void daemons_input(struct world *world, const struct incoming *input)
 		return;
 	}
 	real_message_parse(&message, input->data, input->size);
+	/* A client that was waiting for the daemon can connect before the monitor does. */
+	if (message.kind == REAL_MSG_REPLY && message.verb == VERB_INITIALIZE && message.error == VQ_OK &&
+	    node_of(world, input->node)->up)
+		mark_up(world, input->node);
 	if (input->client == CLIENT_MONITOR)
 		monitor_receive(world, input->node, &message);
 	else if (input->client != CLIENT_WORKLOAD)
