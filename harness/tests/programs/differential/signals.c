@@ -318,7 +318,7 @@ CASE(time_passes_while_a_busy_thread_keeps_getting_signals)
 	const int64_t until_ns = clock_ns(CLOCK_MONOTONIC) + 2 * MS;
 	pthread_t sender;
 
-	signal(SIGUSR1, wake_sender);
+	sigaction(SIGUSR1, &(struct sigaction){.sa_handler = wake_sender}, NULL);
 	pthread_create(&sender, NULL, signal_after_each_handler, NULL);
 	while (clock_ns(CLOCK_MONOTONIC) < until_ns)
 		getpid();
