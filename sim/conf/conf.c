@@ -14,7 +14,6 @@
 #include "sim/base/nearest_word.h"
 
 #define CONF_BYTES_MAX (1u << 20)
-#define COROSYNC2_TOKEN_MS 1000u
 
 /* ---- versions ---------------------------------------------------------------------- */
 

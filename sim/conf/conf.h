@@ -136,6 +136,9 @@ void conf_each_quorum(const struct vq_config *config, void (*put)(void *ctx, con
 
 /* Has it keys of corosync 2, and none that only corosync 3 knows? */
 bool conf_looks_like_corosync2(const struct conf *conf);
+/* The same, or it chooses a transport of corosync 2 and could be a file of either version. */
+bool conf_may_be_corosync2(const struct conf *conf);
+#define COROSYNC2_TOKEN_MS 1000u
 
 /* The line of one enum vq_key; 0: it is not given. */
 uint32_t conf_line(const struct conf *conf, enum vq_key key);

@@ -21,15 +21,26 @@ static bool has_line_with(const char *text, const char *key)
 	return false;
 }
 
-bool conf_looks_like_corosync2(const struct conf *conf)
+static bool has_key_of_corosync3(const struct conf *conf)
 {
 	const struct conf_map *map = &conf->map;
 
-	if (strcmp(conf_map_text(map, "totem.transport", ""), "knet") == 0 || has_key_with(map, ".knet_") ||
-	    has_key_with(map, "totem.link_mode") || has_key_with(map, "totem.cluster_uuid") ||
-	    has_line_with(conf->text, "linknumber"))
-		return false;
-	return has_key_with(map, "totem.rrp_") || has_line_with(conf->text, "ringnumber");
+	return strcmp(conf_map_text(map, "totem.transport", ""), "knet") == 0 || has_key_with(map, ".knet_") ||
+	       has_key_with(map, "totem.link_mode") || has_key_with(map, "totem.cluster_uuid") ||
+	       has_line_with(conf->text, "linknumber");
+}
+
+bool conf_looks_like_corosync2(const struct conf *conf)
+{
+	return !has_key_of_corosync3(conf) &&
+	       (has_key_with(&conf->map, "totem.rrp_") || has_line_with(conf->text, "ringnumber"));
+}
+
+/* pcs for corosync 2 writes udpu, and no key that corosync 3 lacks. */
+bool conf_may_be_corosync2(const struct conf *conf)
+{
+	return conf_looks_like_corosync2(conf) ||
+	       (!has_key_of_corosync3(conf) && conf_map_get(&conf->map, "totem.transport") != NULL);
 }
 
 static const struct {

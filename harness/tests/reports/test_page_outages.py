@@ -61,6 +61,24 @@ def test_a_file_of_corosync_2_gets_its_report(program, tmp_path, text, refusals)
     assert explore(program, tmp_path, text.replace("version: 2\n", "version: x\n"), *SHALLOW).returncode == 2
 
 
+def test_a_file_for_either_version_has_the_times_of_both(program, tmp_path):
+    text = conf(2, two_node=1).replace("version: 2", "version: 2\ntransport: udpu")
+    assert "a silent node is dropped after 2.2 s" in in_short(explore(program, tmp_path, text, *SHALLOW))
+    assert "corosync 2" not in in_short(explore(program, tmp_path, text.replace("udpu", "udpu\ntoken: 5000"), *SHALLOW))
+
+
+@pytest.mark.parametrize("old, new, expected", [
+    ("secauth: on", "secauth: off", "crypto_hash sha256 none ! A node with A and a node with B CANNOT COMMUNICATE"),
+    ("linknumber: 0", "linknumber: 0\nmcastport: 5415", "mcastport of link 0 5405 5415 ! A link between"),
+    ("10.0.0.2", "10.0.0.22", "ring0_addr of node 2 10.0.0.2 10.0.0.22 ! A link between"),
+    ("config_version: 7", "config_version: 6", "starts with B, the older file, exits"),
+    ("secauth: on", "crypto_cipher: aes256\ncrypto_hash: sha256", "Effective settings No differences."),
+])
+def test_the_files_of_two_nodes_are_compared(program, tmp_path, old, new, expected):
+    (tmp_path / "b.conf").write_text(pve(2).replace(old, new))
+    assert expected in words(explore(program, tmp_path, pve(2), "--compare", "b.conf", *SHALLOW).stdout)
+
+
 def test_a_loopback_bindnetaddr_is_a_warning(program, tmp_path):
     report = explore(program, tmp_path, MULTICAST.replace("10.0.0.0", "127.0.0.1"), *SHALLOW)
     assert "bindnetaddr is a loopback address" in words(report.stdout)

@@ -9,7 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/judge/rules.h"
-#include "sim/conf/conf.h"
+#include "sim/conf/conf_peers.h"
 #include "sim/base/ensure.h"
 #include "sim/search/explore/unique_names.h"
 #include "sim/search/survey/causes.h"
@@ -236,6 +236,59 @@ static bool compare_devices(struct pair *pair)
 	return read || differ || alike;
 }
 
+static bool compare_addresses(struct pair *pair, const struct conf *a, const struct conf *b)
+{
+	bool differ = false;
+
+	for (uint32_t node = 0; node < a->node_count; node++)
+		for (uint32_t link = 0; link < a->link_count; link++) {
+			uint32_t nodeid = a->nodes[node].nodeid;
+			const char *one = conf_node_address(a, nodeid, link),
+				   *other = conf_node_address(b, nodeid, link);
+			char label[48];
+
+			snprintf(label, sizeof label, "ring%u_addr of node %u", link, nodeid);
+			if (one && other)
+				differ |= print_row(pair, label, text_format("%s", one), text_format("%s", other));
+		}
+	return differ;
+}
+
+/* A and B may be the files of two nodes of one cluster. */
+static bool compare_peers(struct pair *pair)
+{
+	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
+	struct peer_setting one[PEER_SETTINGS_MAX], other[PEER_SETTINGS_MAX];
+	bool of_cluster = false, of_link, of_version;
+	uint32_t count, other_count;
+
+	if (!a || !b || a->is_corosync2 || b->is_corosync2)
+		return false;
+	count = conf_peer_settings(a, one);
+	other_count = conf_peer_settings(b, other);
+	of_link = compare_addresses(pair, a, b);
+	for (uint32_t i = 0; i < count && i < other_count; i++)
+		if (print_row(pair, one[i].key, text_format("%s", one[i].value), text_format("%s", other[i].value)))
+			*(one[i].is_of_link ? &of_link : &of_cluster) = true;
+	of_version = a->config_version && b->config_version &&
+		     print_row(pair, "config_version", text_format("%llu", (unsigned long long)a->config_version),
+			       text_format("%llu", (unsigned long long)b->config_version));
+	if (of_cluster)
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "A node with A and a node with B CANNOT COMMUNICATE: all nodes need the same transport and "
+			 "encryption.");
+	if (of_link)
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "A link between a node with A and a node with B works only if both files give it the same "
+			 "port and addresses. Host names were not resolved.");
+	if (of_version)
+		doc_item(pair->doc->last, DOC_WARNING, "!",
+			 "A node that starts with %s, the older file, exits when it meets nodes that have %s.",
+			 a->config_version < b->config_version ? "A" : "B",
+			 a->config_version < b->config_version ? "B" : "A");
+	return of_cluster || of_link || of_version;
+}
+
 static void compare_settings(struct pair *pair)
 {
 	const struct page *a = pair->pages[0], *b = pair->pages[1];
@@ -266,6 +319,7 @@ static void compare_settings(struct pair *pair)
 		differ |= print_row(pair, "links", number_text(a->limits.link_count),
 				    number_text(b->limits.link_count));
 	differ |= compare_devices(pair);
+	differ |= compare_peers(pair);
 	say_same(pair, differ);
 }
 

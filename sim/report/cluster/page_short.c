@@ -241,6 +241,32 @@ static void put_corosync2(const struct conf *conf, struct doc_node *section)
 			doc_item(section, DOC_ADVICE, "-", "%s (%s)", one->words, one->instead);
 }
 
+/* The times differ only where the file leaves the token or the transport to the defaults. */
+static void put_times_of_corosync2(const struct scenario *scenario, struct doc_node *section)
+{
+	struct totem totem = scenario->totem;
+	struct totem_times times;
+	uint64_t limit_ns;
+	char *limit;
+
+	if (scenario_has_knet(scenario))
+		doc_paragraph(section, DOC_PLAIN,
+			      "It looks like a file of corosync 2, but this report describes corosync 3. corosync 2 "
+			      "has no knet, so the times differ.");
+	if (conf_map_get(&scenario->conf->map, "totem.token") != NULL)
+		return;
+	totem.token_ms = COROSYNC2_TOKEN_MS;
+	times = totem_times(&totem, scenario->node_count);
+	limit_ns = (times.token_ms + times.consensus_ms) * SCENARIO_MS;
+	limit = words_seconds(limit_ns, limit_ns);
+	doc_paragraph(section, DOC_WARNING,
+		      "If the cluster runs corosync 2 (see corosync -v), THE TIMES BELOW ARE TOO LONG: its default "
+		      "token is 1000, so a silent node is dropped after %s. To see those times, add token: 1000 to "
+		      "a copy of the file.",
+		      limit);
+	free(limit);
+}
+
 static void put_corosync(const struct page *page, struct doc_node *section)
 {
 	const struct conf *conf = page->scenario->conf;
@@ -250,10 +276,8 @@ static void put_corosync(const struct page *page, struct doc_node *section)
 		versions &= ~conf->refusals[i].versions;
 	doc_paragraph(section, DOC_PLAIN, "corosync %s start%s with this file%s.", corosync_names(versions),
 		      versions & (versions - 1) ? "" : "s", page->served ? ", and so does corosync-qdevice" : "");
-	if (conf_looks_like_corosync2(conf))
-		doc_paragraph(section, DOC_PLAIN,
-			      "It looks like a file of corosync 2, but this report describes corosync 3. Under "
-			      "corosync 2 the default token is 1000 and there is no knet, so the times differ.");
+	if (conf_may_be_corosync2(conf))
+		put_times_of_corosync2(page->scenario, section);
 	for (uint32_t i = 0; i < conf->refusal_count; i++)
 		doc_paragraph(section, DOC_BAD, "corosync %s DOES NOT START with this file: line %u: %s",
 			      corosync_names(conf->refusals[i].versions), conf->refusals[i].line,

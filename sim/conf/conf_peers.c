@@ -1,0 +1,62 @@
+#include "sim/conf/conf_peers.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#define DEFAULT_PORT 5405u
+
+static const char *crypto_of(const struct conf *conf, const char *key, const char *with_secauth)
+{
+	bool has_secauth = strcmp(conf_map_text(&conf->map, "totem.secauth", "off"), "on") == 0;
+
+	return conf_map_text(&conf->map, key, has_secauth ? with_secauth : "none");
+}
+
+static const char *transport_of(const struct conf *conf)
+{
+	return conf_map_text(&conf->map, "totem.transport", "knet");
+}
+
+static uint32_t port_of(const struct conf *conf, uint32_t link)
+{
+	const struct conf_value *port = conf_map_find(&conf->map, "totem.interface.%u.mcastport", link);
+
+	return port && port->is_number ? (uint32_t)port->number : DEFAULT_PORT + link;
+}
+
+uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting settings[PEER_SETTINGS_MAX])
+{
+	const char *const texts[][2] = {
+		{"transport", transport_of(conf)},
+		{"crypto_cipher", crypto_of(conf, "totem.crypto_cipher", "aes256")},
+		{"crypto_hash", crypto_of(conf, "totem.crypto_hash", "sha256")},
+	};
+	uint32_t count = 0;
+
+	for (; count < sizeof texts / sizeof *texts; count++) {
+		settings[count] = (struct peer_setting){0};
+		snprintf(settings[count].key, sizeof settings->key, "%s", texts[count][0]);
+		snprintf(settings[count].value, sizeof settings->value, "%s", texts[count][1]);
+	}
+	for (uint32_t link = 0; count < PEER_SETTINGS_MAX && (link == 0 || link < conf->link_count);
+	     link++, count++) {
+		settings[count] = (struct peer_setting){.is_of_link = true};
+		snprintf(settings[count].key, sizeof settings->key, "mcastport of link %u", link);
+		snprintf(settings[count].value, sizeof settings->value, "%u", port_of(conf, link));
+	}
+	return count;
+}
+
+const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t link)
+{
+	/* Sections that give no id leave gaps, so the count of nodes is no bound. */
+	for (uint32_t place = 0; place < conf->map.count; place++) {
+		const struct conf_value *id = conf_map_find(&conf->map, "nodelist.node.%u.nodeid", place), *address;
+
+		if (id == NULL || id->number != nodeid)
+			continue;
+		address = conf_map_find(&conf->map, "nodelist.node.%u.ring%u_addr", place, link);
+		return address ? address->text : NULL;
+	}
+	return NULL;
+}

@@ -1,0 +1,19 @@
+/* The settings of a corosync.conf on which nodes must agree to exchange packets. */
+#ifndef SIM_CONF_CONF_PEERS_H
+#define SIM_CONF_CONF_PEERS_H
+
+#include "sim/conf/conf.h"
+
+#define PEER_SETTINGS_MAX 11u /* three of the cluster, and one for each of knet's links */
+
+struct peer_setting {
+	char key[32], value[32];
+	bool is_of_link; /* a difference affects only that link */
+};
+
+/* With corosync 3's defaults, in an order that is the same for all files. Returns their number. */
+uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting settings[PEER_SETTINGS_MAX]);
+/* As it is written; NULL: the file has none for that node and link. */
+const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t link);
+
+#endif
