@@ -144,6 +144,12 @@ def test_failover_of_32_nodes_approaches_the_watchdog_timeout(program, tmp_path,
     assert "watchdog" not in in_short(report_of(5))
 
 
+def test_a_crash_that_resets_all_nodes_is_the_headline(program, tmp_path):
+    report = explore(program, tmp_path, pve(3, totem="  token: 30000\n"), "--depth", "1")
+    assert "ONE CRASH RESETS ALL NODES" in words(report.stdout).partition("corosync 3.1.7")[0]
+    assert "nodes may be down" not in in_short(report) and "Its HA guests restart" not in words(report.stdout)
+
+
 def test_failover_time_with_and_without_a_device(program, tmp_path):
     plain = section(explore(program, tmp_path, conf(4)).stdout, "Failover time")
     for row in ["a node crashes +up to 9.5 s", r"the network splits 2 \| 2 +until it heals", "a node is stopped cleanly +no interruption"]:

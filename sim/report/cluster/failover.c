@@ -131,6 +131,14 @@ static char *advise(const struct scenario *scenario)
 	return text_close(&stream);
 }
 
+bool failover_outlasts_watchdog(const struct page *page)
+{
+	const struct fault_told *times = &page->faults.served[FAULT_POWER_LOSS];
+
+	return page->software == SOFTWARE_PROXMOX && times->who != WHO_NOBODY &&
+	       times->until_on.most_ns / SCENARIO_MS >= PROXMOX_WATCHDOG_MS;
+}
+
 /* A second crash during the consensus phase restarts that phase. */
 void failover_warn(struct page *page)
 {
@@ -144,7 +152,7 @@ void failover_warn(struct page *page)
 	pause = format_seconds(times->until_on.most_ns);
 	again = format_seconds(again_ms * SCENARIO_MS);
 	advice = advise(page->scenario);
-	if (most_ms >= PROXMOX_WATCHDOG_MS)
+	if (failover_outlasts_watchdog(page))
 		settings_warn(&page->settings, page->scenario, "watchdog",
 			      "Failover after one crash takes up to %s, but the watchdog on nodes with HA guests "
 			      "expires after 60 s: ONE CRASH RESETS ALL OF THEM. %s",

@@ -10,6 +10,8 @@ char *failover_time(const struct page *page, enum fault fault, bool alone);
 char *failover_explanation(const struct page *page);
 /* The timeout after which the cluster software's watchdog resets an inquorate node; 0 if unknown. */
 uint64_t failover_watchdog_ns(const struct page *page);
+/* Does that watchdog expire during the failover after a single crash? */
+bool failover_outlasts_watchdog(const struct page *page);
 /* Adds a warning if that watchdog can expire during a failover. */
 void failover_warn(struct page *page);
 

@@ -9,6 +9,7 @@
 
 #include "sim/base/text.h"
 #include "sim/judge/rules.h"
+#include "sim/report/cluster/failover.h"
 #include "sim/report/cluster/page_outages.h"
 #include "sim/report/cluster/page_words.h"
 #include "sim/conf/conf.h"
@@ -71,6 +72,11 @@ static char *lead(const struct cluster *cluster)
 
 	if (cluster->splits)
 		return text_format("Proxmox VE cluster with %u nodes: HA GUESTS CAN RUN TWICE.", cluster->n);
+	if (failover_outlasts_watchdog(cluster->page))
+		return text_format(
+			"Proxmox VE cluster with %u nodes: ONE CRASH RESETS ALL NODES WITH HA GUESTS, because "
+			"failover takes longer than their watchdog allows.",
+			cluster->n);
 	if (!cluster->page->classes.equal_votes && cluster->best > cluster->spare)
 		return lead_by_votes(cluster);
 	if (!cluster->spare)
@@ -124,7 +130,10 @@ static void add_node_fails(struct guide *guide, const struct cluster *cluster)
 {
 	char *text;
 
-	if (cluster->spare)
+	if (failover_outlasts_watchdog(cluster->page))
+		text = text_format("If it crashes, all other nodes with HA guests RESET THEMSELVES before the new "
+				   "membership has formed: see \"Summary\".");
+	else if (cluster->spare)
 		text = text_format("Its HA guests restart on another node after 2 to 3 minutes. Its other guests "
 				   "stay down until the node returns.");
 	else
