@@ -6,6 +6,16 @@
 
 #include "sim/base/yaml_text.h"
 
+/* knet names its peers by id, udpu by address. */
+static bool shows_knet(const struct members *members)
+{
+	for (uint32_t i = 0; i < members->count; i++)
+		for (uint32_t j = 0; j < members->list[i].count; j++)
+			if (members->list[i].facts[j].kind == FACT_PEER && members->list[i].facts[j].nodeid)
+				return true;
+	return false;
+}
+
 static const struct fact *find_fact(const struct members *members, enum fact_kind kind)
 {
 	for (uint32_t i = 0; i < members->count; i++)
@@ -105,6 +115,8 @@ void cluster_put(const struct lives_story *story, const struct members *members,
 	fputs("]\n  quorum: ", to);
 	put_features(story, members, votes, to);
 	if (members->token_ms >= 30 && members->consensus_ms >= 50)
-		fprintf(to, "totem: {token: %u, token_coefficient: 0, consensus: %u}\n", members->token_ms,
-			members->consensus_ms);
+		fprintf(to, "totem: {%stoken: %u, token_coefficient: 0, consensus: %u}\n",
+			shows_knet(members) ? "transport: knet, " : "", members->token_ms, members->consensus_ms);
+	else if (shows_knet(members))
+		fputs("totem: {transport: knet}\n", to);
 }

@@ -225,6 +225,13 @@ def test_the_advice_is_what_a_run_shows(program, tmp_path):
         assert any(line.get("members") == [1, 2] and line["step"] > 0 for line in map(json.loads, trace.splitlines())) == is_dropped
 
 
+@pytest.mark.parametrize("repair", [[], [up(5, 2, 1)]])
+def test_a_link_that_had_failed_earlier(program, tmp_path, repair):
+    text = log("db1", down(1, 2, 1), *repair, *[(second + 600, line) for second, line in FENCES])
+    effects = " ".join(pasted(program, tmp_path, text)["incidents"][-1]["effects"])
+    assert ("Link 1 to it had already been down for 10 min" in effects) == (not repair)
+
+
 def test_other_advice(program, tmp_path):
     def advice(text):
         return " ".join(pasted(program, tmp_path, text)["incidents"][0]["prevention"])

@@ -117,6 +117,12 @@ def test_steps_are_what_was_done(program, story, wanted):
     assert [step for step in steps(text) if "trackstart" not in step] == wanted
 
 
+@pytest.mark.parametrize("story", ["knet", "crash"])
+def test_the_transport_is_taken_from_the_logs(program, story):
+    text = votesim(program, "record", *logs_of(story)).stdout
+    assert "steps:" in text and ("transport: knet" in text) == (story == "knet")
+
+
 def test_a_reload_bears_what_the_second_file_says(program):
     text = votesim(program, "record", *logs_of("reload"), *confs_of("reload")).stdout
     assert re.search(r"- reload: \{quorum: \{expected_votes: 5\}", text) and "GUESS: the log does not show what changed" not in text

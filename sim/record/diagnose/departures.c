@@ -5,6 +5,7 @@
 #define RESET_MS (2 * MINUTE_MS)  /* from the decision to reset a node until it is gone */
 #define FENCE_MS (10 * MINUTE_MS) /* from the ring until fencing has ended */
 #define SLACK_MS (2 * SECOND_MS)
+#define LINK_EVENTS_MAX 64u /* that are searched for an earlier failure */
 #define KINDS_ALIVE (KINDS_TOKEN | KIND(FACT_RING) | KIND(FACT_LINK_DOWN))
 #define KINDS_START (KIND(FACT_BOOT) | KIND(FACT_MACHINE_BOOT))
 #define KINDS_RESET (KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET))
@@ -528,6 +529,34 @@ static bool explain_by_lost_race(const struct departure *departure, struct incid
 	return false;
 }
 
+/* A link to the node that had failed long before, so that the cluster had less redundancy than it seemed. */
+static void note_dead_link(const struct departure *departure, struct incident *incident, const struct log_node *node)
+{
+	const struct log_timeline *timeline = departure->timeline;
+	struct event_query query = {KINDS_LINK | KINDS_START, departure->ring->node, -NO_TIME, departure->ring->ms};
+	struct log_event *event;
+	uint32_t seen = 0; /* a bit for each link whose last state before the trouble is known */
+
+	for (uint32_t i = 0; i < LINK_EVENTS_MAX && (event = timeline_last(timeline, query)); i++) {
+		uint32_t link = 1u << (event->fact->number & 31);
+
+		if (KIND(event->fact->kind) & KINDS_START)
+			return;
+		query.to_ms = event->ms - 1;
+		if (event->fact->nodeid != node->nodeid || seen & link)
+			continue;
+		if (event->fact->kind == FACT_LINK_DOWN && seen && event->ms < departure->begin_ms - MINUTE_MS) {
+			incident_cite(incident, event);
+			incident_note(departure->diagnosis, &incident->effects,
+				      "Link %u to it had already been down for %s, so it could not take over.",
+				      event->fact->number,
+				      timeline_duration(timeline, departure->begin_ms - event->ms));
+			return;
+		}
+		seen |= link;
+	}
+}
+
 /* What the administrator has noticed belongs into the summary. */
 static void add_outcome(const struct departure *departure, struct incident *incident, enum fact_kind fencing)
 {
@@ -586,6 +615,8 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 				   fencing == FACT_FENCED && first_of(departure, KIND(FACT_FENCED), NULL,
 								      departure->begin_ms, incident->end_ms));
 	}
+	if (incident->cause == CAUSE_UNKNOWN || incident->cause == CAUSE_NETWORK)
+		note_dead_link(departure, incident, node);
 	add_outcome(departure, incident, fencing);
 	note_absence(departure, incident, back);
 	explain_absence(departure, incident, node);

@@ -68,14 +68,15 @@ static const struct explanation {
 				NULL,
 				"That is what SBD_STARTMODE=clean asks for. Run sbd -d DISK message LOCAL clear, and "
 				"start the cluster."},
-	[STATEMENT_FENCED_ALIVE] = {CAUSE_FENCING,
-				    "@ was running when it was reported as fenced, so its Pacemaker stopped or "
-				    "reset it",
-				    "Usually it has rebooted and rejoined before the fencing was confirmed. The "
-				    "device may instead cut off only its storage, or have hit another machine. Its "
-				    "uptime would settle it.",
-				    "If it reboots that fast, delay the start of the cluster: SBD_DELAY_START with "
-				    "sbd, or else a delay before corosync.service."},
+	[STATEMENT_FENCED_ALIVE] =
+		{CAUSE_FENCING,
+		 "@ was running when it was reported as fenced, so its Pacemaker stopped or "
+		 "reset it",
+		 "Its uptime would show why. If that is short, it has rebooted and rejoined before "
+		 "the fencing was confirmed. If not, the device has cut off only its storage, has hit "
+		 "another machine, or has reported a success that was none.",
+		 "If it reboots that fast, delay the start of the cluster: SBD_DELAY_START with "
+		 "sbd, or else a delay before corosync.service."},
 	[STATEMENT_NO_FENCE_DEVICE] =
 		{CAUSE_FENCING,
 		 "fencing is enabled, but no device can fence the node, so resources do not start "
