@@ -92,6 +92,13 @@ def test_a_slow_device_keeps_diskless_sbd_from_starting(program, tools):
 
 
 @in_full
+def test_equal_delays_are_a_race_and_the_advice_removes_one(tools):
+    devices = "".join(device(f"bmc-{name}", "fence_ipmilan", pcmk_host_list=name, pcmk_delay_base="10s") for name in ("north", "south"))
+    output = sequence(tools, conf(TWO_NODE), cib({}, devices), "split")
+    assert "bmc-north pcmk_delay_base=10s && pcs stonith update bmc-south pcmk_delay_max= pcmk_delay_base=\n" in output, output
+
+
+@in_full
 @pytest.mark.parametrize("parameters, victims", [({}, ["north", "south"]), ({"pcmk_delay_base": "north:10s"}, ["south"])], ids=["no-delay", "delay"])
 def test_two_nodes_with_an_sbd_disk_need_a_delay(tools, parameters, victims):
     output = sequence(tools, conf(TWO_NODE), cib({}, device("disk", "fence_sbd", **parameters)), "split")

@@ -53,6 +53,33 @@ static void the_table_shows_downtime_overlap_and_outage(void **unused)
 	analysis_free(&analysis);
 }
 
+static void a_recovery_on_the_rebooted_node_is_no_failover(void **unused)
+{
+	struct outcome_placement placements[] = {{FS, ALFA, S(14), S(60), false}, {FS, ALFA, S(99), S(200), false}};
+	struct outcome_downtime downtime = {FS, S(60), S(100), false};
+	struct outcome_power_off off = {ALFA, S(60), S(90), false, OUTAGE_NONE, false};
+	struct outcome_run run = {.end_ns = S(200),
+				  .event_ns = crash_ns,
+				  .placement_count = 2,
+				  .placements = placements,
+				  .downtime_count = 1,
+				  .downtimes = &downtime,
+				  .power_off_count = 1,
+				  .power_offs = &off};
+	struct outcome_sequence sequence = {"crash-alfa", 1, crash, scenario, 1, &run, OUTAGE_NONE};
+	const struct outcome outcome = outcome_of(&sequence, 1, true);
+	struct outage_analysis analysis;
+	const struct summary_line *lines;
+	uint32_t count;
+
+	(void)unused;
+	analysis_make(&analysis, &outcome);
+	assert_string_equal(cell(&analysis, "crash", analysis.groups[0].name), "NO FAILOVER, down 40 s");
+	lines = services_summary(&analysis, &count);
+	assert_non_null(strstr(lines[count - 1].text, "NO FAILOVER for "));
+	analysis_free(&analysis);
+}
+
 /* The times of Pacemaker 2.1.5 and 3.0.0 for the same sequence. */
 static void rounding_hides_differences_between_versions(void **unused)
 {
@@ -716,6 +743,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(colocated_services_form_one_group),
 		cmocka_unit_test(the_table_shows_downtime_overlap_and_outage),
+		cmocka_unit_test(a_recovery_on_the_rebooted_node_is_no_failover),
 		cmocka_unit_test(rounding_hides_differences_between_versions),
 		cmocka_unit_test(runs_that_differ_are_counted),
 		cmocka_unit_test(each_problem_is_reported_once),

@@ -126,6 +126,7 @@ static void add_crash(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
 	struct duration_range downtime = {0};
+	const char *stuck = "";
 
 	for (uint32_t row = 0; row < analysis->failure_count; row++) {
 		const struct outage_failure *failure = &analysis->failures[row];
@@ -134,9 +135,13 @@ static void add_crash(struct summary_lines *lines)
 		    failure->recovery != OUTAGE_NO_EVENT)
 			continue;
 		for (uint32_t group = 0; group < analysis->group_count; group++) {
-			const struct duration_range *span = &impact_at(analysis, row, group)->downtime;
+			const struct impact_cell *cell = impact_at(analysis, row, group);
+			const struct duration_range *span = &cell->downtime;
 
-			if (span->count == 0)
+			if (cell->without_failover)
+				stuck = analysis_format(analysis, "%s%s%s", stuck, *stuck ? ", " : "",
+							analysis->groups[group].name);
+			if (span->count == cell->without_failover)
 				continue;
 			downtime.min_ns =
 				downtime.count && downtime.min_ns < span->min_ns ? downtime.min_ns : span->min_ns;
@@ -144,6 +149,13 @@ static void add_crash(struct summary_lines *lines)
 			downtime.count += span->count;
 		}
 	}
+	if (*stuck)
+		add_line(lines, true,
+			 analysis_format(
+				 analysis,
+				 "NO FAILOVER for %s: after a crash, no other node took over. The downtime "
+				 "ended only because fencing rebooted the crashed node. Check the constraints.",
+				 stuck));
 	if (downtime.count)
 		add_line(lines, false,
 			 analysis_format(analysis, "A node crash causes %s of downtime.",
@@ -243,7 +255,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 11, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 12, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);

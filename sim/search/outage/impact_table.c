@@ -126,6 +126,21 @@ static void add_overlap(const struct outage_group *group, const struct outcome_r
 		add_span(&cell->overlap, last - first);
 }
 
+static bool starts_only_on(const struct outage_group *group, const struct outcome_run *run, uint32_t node,
+			   uint64_t from_ns, uint64_t until_ns)
+{
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i < run->placement_count; i++) {
+		const struct outcome_placement *placement = &run->placements[i];
+
+		if (outage_group_has(group, placement->service) && placement->from_ns >= from_ns &&
+		    placement->from_ns < until_ns)
+			nodes |= 1u << placement->node;
+	}
+	return nodes == 1u << node;
+}
+
 void impact_add(const struct outage_analysis *analysis, const struct outcome_sequence *sequence,
 		const struct outcome_run *run, uint32_t event, uint32_t group, struct impact_cell *cell)
 {
@@ -143,6 +158,9 @@ void impact_add(const struct outage_analysis *analysis, const struct outcome_seq
 		cell->partly_down++;
 	else if (downtime != 0)
 		add_span(&cell->downtime, downtime);
+	if (down == 0 && downtime != 0 && sequence->events[event].kind == OUTAGE_CRASH)
+		cell->without_failover +=
+			starts_only_on(selected, run, sequence->events[event].node, from_ns, until_ns);
 	add_overlap(selected, run, from_ns, until_ns, cell);
 }
 

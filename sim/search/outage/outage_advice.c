@@ -96,6 +96,22 @@ static bool can_fence_node(const struct cib *cib, const char *device, const char
 	return at != NULL;
 }
 
+/* A delay on the devices that fence the other nodes would use up the winner's head start. */
+static const char *without_other_delays(struct outage_analysis *analysis, const char *winner, const char *command)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+
+	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root))
+		if (cib_is(at, "primitive") && strcmp(cib_get(at, "class"), "stonith") == 0 &&
+		    !can_fence_node(cib, cib_get(at, "id"), winner) &&
+		    (has_random_delay(analysis->outcome, cib_get(at, "id")) ||
+		     cib_pair(cib, at, "instance_attributes", "pcmk_delay_base")))
+			command = analysis_format(
+				analysis, "%s && pcs stonith update %s pcmk_delay_max= pcmk_delay_base=", command,
+				cib_get(at, "id"));
+	return command;
+}
+
 /* Delays every device that can fence the winner, because Pacemaker may use any of them. */
 static const char *delay_command(struct outage_analysis *analysis, uint32_t winner)
 {
@@ -110,14 +126,14 @@ static const char *delay_command(struct outage_analysis *analysis, uint32_t winn
 					       : "%s%spcs stonith update %s %spcmk_delay_base=10s",
 				       text, *text ? " && " : "", device,
 				       has_random_delay(outcome, device) ? "pcmk_delay_max= " : "", name);
-	return *text ? text : "pcs stonith update DEVICE pcmk_delay_base=10s";
+	return *text ? without_other_delays(analysis, name, text) : "pcs stonith update DEVICE pcmk_delay_base=10s";
 }
 
 static struct outage_advice advise_delay(struct outage_analysis *analysis, uint32_t node)
 {
 	return suggest(analysis_format(analysis,
 				       "Choose the node that should survive, for example %s, and delay the device "
-				       "that fences it by 10 s. By then %s has fenced the other node.",
+				       "that fences it by 10 s, and no other. By then %s has fenced the other node.",
 				       analysis->nodes[node], analysis->nodes[node]),
 		       delay_command(analysis, node),
 		       analysis_format(analysis, "delay %s=10", analysis->outcome->nodes[node]));

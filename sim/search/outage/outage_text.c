@@ -236,7 +236,8 @@ const char *describe_failure(struct outage_analysis *analysis, const struct outa
 
 bool impact_is_bad(const struct impact_cell *cell)
 {
-	return cell->overlap.count || cell->lasting_overlaps || cell->all_down || cell->partly_down;
+	return cell->overlap.count || cell->lasting_overlaps || cell->all_down || cell->partly_down ||
+	       cell->without_failover;
 }
 
 /* " in 1 of 3 runs"; "" if it happened in all. */
@@ -264,6 +265,9 @@ const char *describe_impact(struct outage_analysis *analysis, const struct impac
 	if (cell->partly_down)
 		text = analysis_format(analysis, "%s%sPARTLY DOWN%s", text, *text ? ", " : "",
 				       in_some_runs(analysis, cell->partly_down, cell->runs));
+	if (cell->without_failover)
+		text = analysis_format(analysis, "%s%sNO FAILOVER%s", text, *text ? ", " : "",
+				       in_some_runs(analysis, cell->without_failover, cell->runs));
 	if (cell->downtime.count)
 		text = analysis_format(analysis, "%s%sdown %s", text, *text ? ", " : "",
 				       describe_seconds(analysis, cell->downtime.min_ns, cell->downtime.max_ns));
