@@ -68,6 +68,12 @@ def test_wait_for_all_is_not_cancelled_if_it_is_off(tools):
     assert "stonith_admin --confirm south" in output and "cancel_wait_for_all" not in output, output
 
 
+@in_full
+def test_one_of_two_nodes_lacks_quorum_without_two_node(tools):
+    output = sequence(tools, conf(""), cib({}, boards()), "crash-north")
+    assert "advice One node of two has no quorum" in output, output
+
+
 @in_gate
 def test_diskless_sbd_resets_the_survivor_of_two(tools):
     output = sequence(tools, conf(TWO_NODE), DISKLESS, "crash-south")

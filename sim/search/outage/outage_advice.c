@@ -406,6 +406,11 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 	if (finding->lacks_quorum)
 		return text_only(
 			"Too few nodes remain for quorum, so they start nothing. Start more than half of the nodes.");
+	if (analysis->outcome->needs_both_nodes && !has_note(analysis, "no-quorum-policy") &&
+	    (event->kind == OUTAGE_CRASH || outage_is_split(event->kind)))
+		return text_only(
+			"One node of two has no quorum, so it stops its resources and fences nobody. Add a quorum "
+			"device, or set two_node: 1 in corosync.conf, which needs working fencing.");
 	if (is_held_back(analysis) && !finding->unavoidable)
 		return text_only("Pacemaker is configured to leave resources alone: see \"Temporary states\". Until "
 				 "these are lifted, recovery is manual.");

@@ -68,6 +68,14 @@ static bool can_fence(const struct cib *cib)
 	return is_any;
 }
 
+static bool needs_both_nodes(const struct vq_config *config)
+{
+	return config->node_count == 2 && config->nodes[0].votes == config->nodes[1].votes &&
+	       !(config->given & VQ_KEY_TWO_NODE && config->two_node) &&
+	       !(config->given & VQ_KEY_AUTO_TIE_BREAKER && config->auto_tie_breaker) &&
+	       !(config->device_model && *config->device_model);
+}
+
 static enum lone_node lone_node_of(const struct vq_config *config)
 {
 	bool two_node = config->given & VQ_KEY_TWO_NODE && config->two_node;
@@ -151,6 +159,7 @@ static void prepare(void *ctx)
 	cib_rewrite(reading, &outcome->cib, nodes, cluster->node_count);
 	cib_note_sbd_quorum(reading, &outcome->cib, cluster->nodes[0].config);
 	outcome->lone_node = waits ? LONE_WAITS : lone_node_of(cluster->nodes[0].config);
+	outcome->needs_both_nodes = needs_both_nodes(cluster->nodes[0].config);
 	outcome->is_brief = setup->plan->is_brief && cib_has_temporary_state(&outcome->cib);
 	if (resumes)
 		cib_clear_temporary_state(&outcome->cib);

@@ -117,6 +117,7 @@ struct outcome {
 	struct cib_services services;        /* those with the same `together` form one group of the report */
 	bool fences;                         /* fencing is enabled and a device is configured */
 	enum lone_node lone_node;
+	bool needs_both_nodes; /* there are two, and neither has quorum alone */
 	uint32_t sequence_count;
 	struct outcome_sequence *sequences; /* single failures first, then pairs */
 	uint32_t omitted;                   /* sequences omitted to save time */
