@@ -67,7 +67,7 @@ FOR_CIB = {
     "pcs property set placement-strategy=default": "",
     "%s%spcs stonith update %s %s'pcmk_delay_base=%s:10s'": "pcs stonith update fence 'pcmk_delay_base=alfa:10s'",
     "%s%spcs stonith update %s %spcmk_delay_base=10s": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=10s",
-    "%s && pcs stonith update %s pcmk_delay_max= pcmk_delay_base=": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=",
+    "%s%spcs stonith update %s pcmk_delay_max= pcmk_delay_base=": "pcs stonith update fence pcmk_delay_max= pcmk_delay_base=",
     "pcs stonith update DEVICE pcmk_delay_base=10s": "pcs stonith update fence pcmk_delay_base=10s",
     "%s%spcs resource meta %s interleave=true": "pcs resource meta db interleave=true",
     "pcs resource op add %s monitor interval=10s": "pcs resource op add db monitor interval=10s",

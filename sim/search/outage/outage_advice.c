@@ -107,8 +107,8 @@ static const char *without_other_delays(struct outage_analysis *analysis, const 
 		    (has_random_delay(analysis->outcome, cib_get(at, "id")) ||
 		     cib_pair(cib, at, "instance_attributes", "pcmk_delay_base")))
 			command = analysis_format(
-				analysis, "%s && pcs stonith update %s pcmk_delay_max= pcmk_delay_base=", command,
-				cib_get(at, "id"));
+				analysis, "%s%spcs stonith update %s pcmk_delay_max= pcmk_delay_base=", command,
+				" && ", cib_get(at, "id"));
 	return command;
 }
 
