@@ -49,7 +49,7 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 	[DEFECT_LAST_MAN_ALONE] = {"lms-disagreement",
 				   "With last_man_standing, only some members of a ring lower their expected votes."},
 	[DEFECT_DOWNSCALE_MISSED] = {"downscale-missed",
-				     "allow_downscale misses the stop of a daemon that has messages queued."},
+				     "allow_downscale misses the stop of a daemon while messages are under way."},
 	[DEFECT_CIPHER_RELOAD] = {"cipher-reload", "A reload switches to a new cipher before all nodes have got it."},
 };
 
@@ -257,14 +257,16 @@ void why_storm(const struct judge *judge, struct verdict *verdict)
 void why_cipher_differs(const struct judge *judge, struct verdict *verdict)
 {
 	if (real_checks(judge)->reload_met_faults)
-		blame(verdict, DEFECT_CIPHER_RELOAD, "a fault has delayed the reload, and the others did not wait");
+		blame(verdict, DEFECT_CIPHER_RELOAD,
+		      "a fault or a backlog has delayed the reload at one node, and the others did not wait");
 }
 
 void why_not_downscaled(const struct judge *judge, struct verdict *verdict)
 {
 	for (uint32_t node = 0; judge->check->workload_at && node < judge->check->node_count; node++)
 		if (!judge_node(judge, node)->up && workload_node(judge, node)->stopped_with_backlog)
-			blame(verdict, DEFECT_DOWNSCALE_MISSED, "the daemon has exited with messages still queued");
+			blame(verdict, DEFECT_DOWNSCALE_MISSED,
+			      "the daemon has exited while messages were under way");
 }
 
 void why_packets_are_missing(const struct judge *judge, struct verdict *verdict)

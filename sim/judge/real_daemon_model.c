@@ -59,7 +59,7 @@ void real_model_observe(const struct judge *judge)
 		note_votes_set(judge, twin_beside(judge, seen->node));
 		break;
 	case OBSERVE_RING:
-		real_checks(judge)->has_ring_since_votes |= judge->check->administered != 0;
+		real_checks(judge)->has_ring_since_votes |= judge->check->administered || judge->check->lowered;
 		break;
 	case OBSERVE_NODE_DOWN:
 	case OBSERVE_NODE_REFUSED:

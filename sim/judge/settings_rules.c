@@ -7,6 +7,7 @@
 #include "sim/judge/defect_causes.h"
 #include "sim/judge/real_checks.h"
 #include "sim/judge/twin_comparison.h"
+#include "sim/judge/workload/workload_checks.h"
 #include "sim/scenario/write_conf.h"
 
 #define BIT(setting) (1u << SETTING_##setting)
@@ -188,8 +189,8 @@ static void note_undecrypted_packet(const struct judge *judge)
 	if (!node->last_undecrypted_ns || now_ns > node->last_undecrypted_ns + token_ns)
 		node->first_undecrypted_ns = now_ns;
 	node->last_undecrypted_ns = now_ns;
-	checks->reload_met_faults |=
-		!checks->reload_is_safe || had_recent_fault(judge) || checks->clock.change_ns > checks->reload_ns;
+	checks->reload_met_faults |= !checks->reload_is_safe || had_recent_fault(judge) ||
+				     workload_has_backlog(judge) || checks->clock.change_ns > checks->reload_ns;
 	if (checks->reload_met_faults) {
 		ring_clock_fault(judge, PACKET_LOST);
 		doubt_files(judge);

@@ -290,3 +290,10 @@ def test_a_reload_may_take_links_down_just_before_a_crash(program, tmp_path):
             "  - reload: {totem: {transport: knet, token_coefficient: 0s}}\n  - crash: 3\n")
     done = run(program, tmp_path, text, "--real")
     assert done.returncode == 0, done.stderr
+
+
+def test_a_reload_that_tracked_expected_votes_ignore_is_a_known_defect(program, tmp_path):
+    nodes = ", ".join(f"{{nodeid: {node}, quorum_votes: {votes}}}" for node, votes in ((1, 4), (2, 3), (3, 2), (4, 2)))
+    text = (f"scenario: s\ncluster: {{nodes: [{nodes}], quorum: {{expected_votes_tracking: 1}}}}\nsteps:\n  - start: {{nodes: all, together: true}}\n"
+            "  - reload: {quorum: {expected_votes_tracking: 1}, nodes: [1, 2, 3, 4]}\n  - restart: [3, 4]\n  - stop: [1, 2]\n  - start: 1\n")
+    assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("cpg-ghost", "votes-disagreement")] == [1, 0]

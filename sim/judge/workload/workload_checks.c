@@ -232,7 +232,8 @@ static void node_down(const struct judge *judge, uint32_t node)
 {
 	struct workload_check_node *own = workload_node(judge, node);
 
-	own->stopped_with_backlog = own->is_stopping && connections_have_backlog(judge, node);
+	own->stopped_with_backlog =
+		own->is_stopping && (connections_have_backlog(judge, node) || workload_has_backlog(judge));
 	group_views_node_down(judge, node);
 	memset(own->trackers, 0, sizeof own->trackers);
 	own->is_running = own->is_stopping = own->is_audited = 0;

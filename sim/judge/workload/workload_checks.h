@@ -127,7 +127,7 @@ struct workload_check_node {
 	uint8_t lost_records;          /* old ones have been overwritten */
 	uint32_t exits;                /* of its daemon */
 	uint32_t ring_count;           /* ever logged */
-	uint32_t stopped_with_backlog; /* its last daemon stopped cleanly before it had sent all messages */
+	uint32_t stopped_with_backlog; /* its last daemon stopped cleanly while messages were under way */
 	uint64_t sent_bytes, largest_burst;
 	uint64_t discarders; /* of its last ring, without those that have got something since */
 	uint64_t ring_ns;    /* when the last one was */

@@ -44,6 +44,7 @@ struct real_cluster {
 	uint64_t activity_ns;        /* of the last change or message */
 	uint64_t loss_ns;            /* 1 + the time of the first loss since the cluster last settled; 0: none */
 	uint64_t fault_ns;           /* of the last packet fault; 0: none */
+	uint64_t changed_nodes;      /* as bits, since the cluster last settled; all for a change of the network */
 	uint64_t storm_packets;      /* above the limit, while rings were forming */
 	uint64_t query_ns;           /* of the last query */
 	uint64_t snapshot_end_ns;    /* 1 + the time of the last take_snapshot() */
@@ -231,12 +232,13 @@ static bool has_clean_partitions(const struct world *world)
 	return true;
 }
 
-/* A node that is lost while a ring forms can cost the others three consensus timeouts before they meet again. */
+/* Changes that overlap can cost the nodes three consensus timeouts before they meet again. */
 static uint64_t rounds_to_settle(const struct world *world)
 {
-	return cluster_of(world)->lost_while_forming && has_clean_partitions(world) && !all_have_expected_rings(world)
-		       ? 4
-		       : 2;
+	const struct real_cluster *cluster = cluster_of(world);
+	const bool may_overlap = cluster->lost_while_forming || cluster->changed_nodes & (cluster->changed_nodes - 1);
+
+	return may_overlap && has_clean_partitions(world) && !all_have_expected_rings(world) ? 4 : 2;
 }
 
 /* After some cuts the rings are unpredictable, or never stop changing. The cluster then counts as settled after a timeout. */
@@ -355,7 +357,7 @@ static void send_queries(struct world *world)
 static void send_final_queries(struct world *world)
 {
 	cluster_of(world)->lost_while_forming = 0;
-	cluster_of(world)->loss_ns = 0;
+	cluster_of(world)->loss_ns = cluster_of(world)->changed_nodes = 0;
 	cluster_of(world)->phase = QUERYING;
 	for (uint32_t node = 0; node < world->node_count; node++)
 		if (can_answer(world, node))
@@ -710,6 +712,7 @@ static void daemons_on_node_event(struct world *world, enum node_news event, uin
 			(struct real_node){.is_exiting = event == NODE_DIES && real_node(world, node)->is_exiting};
 		memset(group_set(world, node), 0, set_bytes(world));
 	}
+	cluster_of(world)->changed_nodes |= UINT64_C(1) << node % REAL_NODES_MAX;
 	note_change(world, is_loss);
 }
 
@@ -726,6 +729,7 @@ static void daemons_step(struct world *world, const struct step *step)
 
 static void daemons_network(struct world *world, const struct step *step)
 {
+	cluster_of(world)->changed_nodes = UINT64_MAX;
 	note_change(world, step && step->verb != VERB_HEAL);
 }
 
