@@ -134,6 +134,7 @@ struct real_checks {
 		uint64_t members;
 	} rings[RINGS_KEPT]; /* the latest */
 	uint64_t reload_ns, votes_checked_ns;
+	uint64_t retransmits_until_ns; /* a storm that is reported before then may consist of retransmissions */
 	uint32_t ring_count;
 	uint32_t configured_votes;  /* of all nodes at the start */
 	uint8_t has_settings;       /* daemons report settings and packet faults; older recordings have neither */

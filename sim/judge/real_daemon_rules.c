@@ -7,6 +7,8 @@
 
 #include "sim/judge/workload/workload_checks.h"
 
+#define STORM_REPORT_NS (2000 * SCENARIO_MS) /* packets are counted by the second, and reported in the next */
+
 size_t real_daemons_size(const struct scenario *scenario)
 {
 	return (size_t)scenario->node_count * ((scenario->node_count + 63) / 64) * 8;
@@ -25,7 +27,8 @@ static void report_storm(const struct judge *judge)
 	struct verdict verdict;
 
 	judge_exercise(judge, RULE_NO_STORM);
-	if (workload_explains_packets(judge, seen->node, seen->number - seen->context) ||
+	if (seen->time_ns < real_checks(judge)->retransmits_until_ns ||
+	    workload_explains_packets(judge, seen->node, seen->number - seen->context) ||
 	    !judge_breach(judge, &verdict, RULE_NO_STORM, seen->node, NOBODY))
 		return;
 	say(verdict.expected, "node " NODE_ID " sends at most %llu packets in a second",
@@ -33,6 +36,13 @@ static void report_storm(const struct judge *judge)
 	say(verdict.came, "it has sent %llu", (unsigned long long)seen->number);
 	why_storm(judge, &verdict);
 	judge_tell(judge, &verdict);
+}
+
+/* If the token passes but a path is cut, the same messages are requested and sent with every rotation. */
+static void note_retransmissions(const struct judge *judge)
+{
+	if (real_checks(judge)->clock.network == NETWORK_UNEVEN && strstr(judge->seen->text, "Retransmit List"))
+		real_checks(judge)->retransmits_until_ns = judge->seen->time_ns + STORM_REPORT_NS;
 }
 
 void real_daemons_observe(const struct judge *judge)
@@ -44,6 +54,8 @@ void real_daemons_observe(const struct judge *judge)
 		return;
 	if (seen->kind == OBSERVE_STORM)
 		report_storm(judge);
+	if (seen->kind == OBSERVE_LOG)
+		note_retransmissions(judge);
 	if (seen->kind == OBSERVE_LOG || seen->kind == OBSERVE_NOTICE)
 		expect_log_line(judge);
 	group = group_of(judge, seen->node);

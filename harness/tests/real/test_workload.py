@@ -155,6 +155,14 @@ def test_votes_are_not_checked_while_a_reload_may_be_queued(program, tmp_path):
     assert done.returncode == 0 and "may still be queued behind the workload's messages" in words_of(done), done.stdout + done.stderr
 
 
+@real
+def test_retransmissions_over_a_cut_path_are_no_storm(program, tmp_path):
+    text = (HEAD.replace("token_coefficient: 0ms", "cancel_token_hold_on_retransmit: yes") + "workload: {seed: 2, calls: 0, max_size: 1000}\n" + START
+            + "  - link: {from: 2, to: 1, up: false}\n  - {heal: all, after: 1500ms}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0, done.stderr
+
+
 # ---- misbehaving builds ----
 
 @real
