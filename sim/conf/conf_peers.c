@@ -38,13 +38,39 @@ uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting setting
 		snprintf(settings[count].key, sizeof settings->key, "%s", texts[count][0]);
 		snprintf(settings[count].value, sizeof settings->value, "%s", texts[count][1]);
 	}
-	for (uint32_t link = 0; count < PEER_SETTINGS_MAX && (link == 0 || link < conf->link_count);
-	     link++, count++) {
+	for (uint32_t link = 0; count < PEER_SETTINGS_MAX && (link == 0 || link < conf->link_count); link++) {
+		const struct conf_value *protocol =
+			conf_map_find(&conf->map, "totem.interface.%u.knet_transport", link);
+
 		settings[count] = (struct peer_setting){.is_of_link = true};
 		snprintf(settings[count].key, sizeof settings->key, "mcastport of link %u", link);
 		snprintf(settings[count].value, sizeof settings->value, "%u", port_of(conf, link));
+		settings[++count] = (struct peer_setting){.is_of_link = true};
+		snprintf(settings[count].key, sizeof settings->key, "knet_transport of link %u", link);
+		snprintf(settings[count++].value, sizeof settings->value, "%s", protocol ? protocol->text : "udp");
 	}
 	return count;
+}
+
+static const char *first_difference(const struct conf_map *map, const struct conf_map *other, const char *after,
+				    const char *first)
+{
+	for (uint32_t i = 0; i < map->room; i++) {
+		const struct conf_value *value = &map->slots[i], *same;
+
+		if (value->path == NULL || strncmp(value->path, "totem.", 6) != 0 ||
+		    strcmp(value->path, after) <= 0 || (first != NULL && strcmp(value->path, first) >= 0))
+			continue;
+		same = conf_map_get(other, value->path);
+		if (same == NULL || strcmp(same->text, value->text) != 0)
+			first = value->path;
+	}
+	return first;
+}
+
+const char *conf_next_totem_difference(const struct conf *a, const struct conf *b, const char *after)
+{
+	return first_difference(&a->map, &b->map, after, first_difference(&b->map, &a->map, after, NULL));
 }
 
 const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t link)

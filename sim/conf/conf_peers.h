@@ -4,7 +4,7 @@
 
 #include "sim/conf/conf.h"
 
-#define PEER_SETTINGS_MAX 11u /* three of the cluster, and one for each of knet's links */
+#define PEER_SETTINGS_MAX 19u /* three of the cluster, and two for each of knet's links */
 
 struct peer_setting {
 	char key[32], value[32];
@@ -15,5 +15,7 @@ struct peer_setting {
 uint32_t conf_peer_settings(const struct conf *conf, struct peer_setting settings[PEER_SETTINGS_MAX]);
 /* As it is written; NULL: the file has none for that node and link. */
 const char *conf_node_address(const struct conf *conf, uint32_t nodeid, uint32_t link);
+/* The totem keys that the files write differently, in alphabetical order: the one after `after` (""), or NULL. */
+const char *conf_next_totem_difference(const struct conf *a, const struct conf *b, const char *after);
 
 #endif

@@ -70,6 +70,10 @@ def test_a_file_for_either_version_has_the_times_of_both(program, tmp_path):
 @pytest.mark.parametrize("old, new, expected", [
     ("secauth: on", "secauth: off", "crypto_hash sha256 none ! A node with A and a node with B CANNOT COMMUNICATE"),
     ("linknumber: 0", "linknumber: 0\nmcastport: 5415", "mcastport of link 0 5405 5415 ! A link between"),
+    ("linknumber: 0", "linknumber: 0\nknet_transport: sctp", "knet_transport of link 0 udp sctp ! A link between"),
+    ("secauth: on", "secauth: on\nnetmtu: 1400\nkeyfile: /k", "totem.keyfile - /k totem.netmtu - 1400"),
+    ("secauth: on", "secauth: on\nkey: " + "secret" * 30, "totem.key - a key"),
+    ("nodeid: 2", "nodeid: 3", "! Node 2 is not in the nodelist of B. While a node runs with B, it rejects"),
     ("10.0.0.2", "10.0.0.22", "ring0_addr of node 2 10.0.0.2 10.0.0.22 ! A link between"),
     ("config_version: 7", "config_version: 6", "starts with B, the older file, exits"),
     ("secauth: on", "crypto_cipher: aes256\ncrypto_hash: sha256", "Effective settings No differences."),

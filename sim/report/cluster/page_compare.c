@@ -254,12 +254,65 @@ static bool compare_addresses(struct pair *pair, const struct conf *a, const str
 	return differ;
 }
 
+static bool warn_of_unlisted(struct pair *pair, uint32_t side)
+{
+	const struct conf *own = pair->pages[side]->scenario->conf, *other = pair->pages[1 - side]->scenario->conf;
+	const char *transport = conf_map_text(&other->map, "totem.transport", "knet");
+	uint32_t unlisted = 0, first = 0;
+
+	for (uint32_t node = 0; node < own->node_count; node++) {
+		uint32_t place = 0;
+
+		while (place < other->node_count && other->nodes[place].nodeid != own->nodes[node].nodeid)
+			place++;
+		if (place == other->node_count && unlisted++ == 0)
+			first = own->nodes[node].nodeid;
+	}
+	if (unlisted == 0 || unlisted == own->node_count || strcmp(transport, "knet") != 0)
+		return false;
+	doc_item(pair->doc->last, DOC_WARNING, "!",
+		 "Node %u%s not in the nodelist of %s. While a node runs with %s, it rejects the packets of unlisted "
+		 "nodes.",
+		 first, unlisted > 1 ? " and others are" : " is", side ? "A" : "B", side ? "A" : "B");
+	return true;
+}
+
+/* So that "No differences" is never said of files whose totem sections differ in something without a row. */
+static bool compare_other_totem_keys(struct pair *pair)
+{
+	static const char *const have_rows[] = {"transport",      "crypto_cipher",  "crypto_hash",       "secauth",
+						"config_version", "token",          "token_coefficient", "consensus",
+						"mcastport",      "knet_transport", "linknumber",        NULL};
+	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
+	bool differ = false;
+
+	if (!a || !b)
+		return false;
+	for (const char *path = ""; (path = conf_next_totem_difference(a, b, path)) != NULL;) {
+		const struct conf_value *one = conf_map_get(&a->map, path), *other = conf_map_get(&b->map, path);
+		const char *key = strrchr(path, '.') + 1;
+
+		if (text_is_in(key, have_rows))
+			continue;
+		/* totem.key is a secret. */
+		if (strcmp(key, "key") == 0)
+			differ |= print_row(pair, path, text_format(one ? "a key" : "-"),
+					    text_format(!other ? "-"
+							: one  ? "another key"
+							       : "a key"));
+		else
+			differ |= print_row(pair, path, text_format("%s", one ? one->text : "-"),
+					    text_format("%s", other ? other->text : "-"));
+	}
+	return differ;
+}
+
 /* A and B may be the files of two nodes of one cluster. */
 static bool compare_peers(struct pair *pair)
 {
 	const struct conf *a = pair->pages[0]->scenario->conf, *b = pair->pages[1]->scenario->conf;
 	struct peer_setting one[PEER_SETTINGS_MAX], other[PEER_SETTINGS_MAX];
-	bool of_cluster = false, of_link, of_version;
+	bool of_cluster = false, of_link, of_version, of_nodes;
 	uint32_t count, other_count;
 
 	if (!a || !b || a->is_corosync2 || b->is_corosync2)
@@ -280,13 +333,15 @@ static bool compare_peers(struct pair *pair)
 	if (of_link)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "A link between a node with A and a node with B works only if both files give it the same "
-			 "port and addresses. Host names were not resolved.");
+			 "port, protocol and addresses. Host names were not resolved.");
 	if (of_version)
 		doc_item(pair->doc->last, DOC_WARNING, "!",
 			 "A node that starts with %s, the older file, exits when it meets nodes that have %s.",
 			 a->config_version < b->config_version ? "A" : "B",
 			 a->config_version < b->config_version ? "B" : "A");
-	return of_cluster || of_link || of_version;
+	of_nodes = warn_of_unlisted(pair, 0);
+	of_nodes |= warn_of_unlisted(pair, 1);
+	return of_cluster || of_link || of_version || of_nodes;
 }
 
 static void compare_settings(struct pair *pair)
@@ -318,6 +373,7 @@ static void compare_settings(struct pair *pair)
 	if (a->limits.is_known && b->limits.is_known)
 		differ |= print_row(pair, "links", number_text(a->limits.link_count),
 				    number_text(b->limits.link_count));
+	differ |= compare_other_totem_keys(pair);
 	differ |= compare_devices(pair);
 	differ |= compare_peers(pair);
 	say_same(pair, differ);
