@@ -17,6 +17,8 @@ enum cib_note_kind {
 	CIB_NOT_SIMULATED,
 };
 
+#define CIB_NOTE_CONFINED "no-other-node" /* its id is the resource */
+
 struct cib_note {
 	enum cib_note_kind kind;
 	const char *code;     /* stable identifier for programs: "stonith-enabled" */
@@ -100,6 +102,8 @@ void cib_defer_temporary_state(struct cib *cib);
 
 /* Whether this fence agent cuts access to storage instead of power. */
 bool cib_is_fabric(const char *type);
+/* Whether the element is a location constraint that keeps the resource off the node, by its name. */
+bool cib_bans(const struct cib_element *constraint, const char *resource, const char *node);
 /* The id of the first fencing device that can fence the node, or NULL. */
 const char *cib_fence_device(const struct cib *cib, const char *node);
 /* The next such device after `device`; the first if `device` is NULL. */

@@ -6,6 +6,8 @@
 
 /* Notes the settings that affect every result. Must run before resources and dates are rewritten. */
 void cib_note_settings(struct reading *reading, struct cib *cib);
+/* Notes the resources that are banned from all nodes but one, or from all. */
+void cib_note_locations(struct reading *reading, struct cib *cib);
 /* Notes nodes that no device can fence, and devices that are simulated differently. */
 void cib_note_fencing(struct reading *reading, struct cib *cib);
 

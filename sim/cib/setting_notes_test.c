@@ -279,6 +279,34 @@ static void each_device_of_a_node_is_found(void **state)
 		check_each_device);
 }
 
+static void check_locations(struct fake_cib *fake)
+{
+	const char *confined = "";
+
+	expect(&fake->cib, CIB_NOTE_CONFINED, 3, "a can run only on alfa: the constraint only bans it from bravo.",
+	       NULL, NULL);
+	for (uint32_t i = 0; i < fake->cib.note_count; i++)
+		if (strcmp(fake->cib.notes[i].code, CIB_NOTE_CONFINED) == 0)
+			confined = take_format(&fake->reading, "%s%s", confined, fake->cib.notes[i].id);
+	assert_string_equal(confined, "ab");
+}
+
+#define LOCATION(id, resource, rest) "\n<rsc_location id=\"" id "\" rsc=\"" resource "\" " rest "</rsc_location>"
+#define BAN_UNLESS(id, attribute)                                                                       \
+	"><rule id=\"" id "-r\" score=\"-INFINITY\"><expression id=\"" id "-e\" attribute=\"" attribute \
+	"\" operation=\"ne\" value=\"alfa\"/></rule>"
+
+static void resource_without_another_node_is_noted(void **state)
+{
+	(void)state;
+	fake_cib_rewrite(CIB(RUNS(SINGLE("a", "x") SINGLE("b", "x") SINGLE("c", "x") SINGLE("d", "x"),
+				  LOCATION("only", "a", BAN_UNLESS("only", "#uname"))
+					  LOCATION("never", "b", "node=\"alfa\" score=\"-INFINITY\">")
+						  LOCATION("rather-not", "c", "node=\"alfa\" score=\"-100\">")
+							  LOCATION("site", "d", BAN_UNLESS("site", "site")))),
+			 check_locations);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -289,6 +317,7 @@ int main(void)
 		cmocka_unit_test(resource_and_node_settings_are_noted),
 		cmocka_unit_test(missing_utilization_is_noted),
 		cmocka_unit_test(bundle_attribute_outside_a_bundle_is_noted),
+		cmocka_unit_test(resource_without_another_node_is_noted),
 		cmocka_unit_test(unfenced_nodes_are_noted),
 		cmocka_unit_test(helper_device_does_not_count_as_fencing),
 		cmocka_unit_test(dummy_device_is_noted),

@@ -143,6 +143,52 @@ static const char **column_headings(struct outage_analysis *analysis)
 	return headings;
 }
 
+/* The table shows only the sum of the two outages. */
+static void add_failbacks(struct outage_analysis *analysis, struct doc_node *section)
+{
+	const char *names = "";
+
+	for (uint32_t group = 0; group < analysis->group_count; group++) {
+		uint32_t failbacks = 0;
+
+		for (uint32_t row = 0; row < analysis->failure_count; row++)
+			failbacks += impact_at(analysis, row, group)->failbacks;
+		if (failbacks)
+			names = analysis_format(analysis, "%s%s%s", names, *names ? ", " : "",
+						analysis->groups[group].name);
+	}
+	if (*names)
+		doc_paragraph(section, DOC_PLAIN,
+			      "Moves back when the crashed node has rebooted: %s. The downtime includes both moves. "
+			      "A resource stays where it is if its resource-stickiness exceeds its preference for "
+			      "the other node.",
+			      names);
+}
+
+/* Users often expect a failed resource to move. */
+static void add_restarts(struct outage_analysis *analysis, struct doc_node *section)
+{
+	for (uint32_t row = 0; row < analysis->failure_count; row++) {
+		const struct outage_failure *failure = &analysis->failures[row];
+
+		if (failure->kind != OUTAGE_SERVICE_FAILS || failure->times < 2)
+			continue;
+		for (uint32_t group = 0; group < analysis->group_count; group++) {
+			const struct impact_cell *cell = impact_at(analysis, row, group);
+
+			if (analysis->groups[group].everywhere || cell->downtime.count == 0 || cell->to != cell->from)
+				continue;
+			doc_paragraph(section, DOC_PLAIN,
+				      "After %u failures, %s is still on the same node. Pacemaker restarts a failed "
+				      "resource in "
+				      "place until its failures there reach its meta attribute migration-threshold "
+				      "(default: 1000000).",
+				      failure->times, analysis->groups[group].name);
+			return;
+		}
+	}
+}
+
 static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, const char *heading)
 {
 	const char **headings = column_headings(analysis);
@@ -176,6 +222,8 @@ static void add_impact(struct outage_analysis *analysis, struct doc_node *doc, c
 	}
 	if (has_gaps)
 		doc_paragraph(doc->last, DOC_PLAIN, "-: not applicable to these resources, or not tested.");
+	add_failbacks(analysis, doc->last);
+	add_restarts(analysis, doc->last);
 }
 
 /* ---- findings ---- */

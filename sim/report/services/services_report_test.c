@@ -67,17 +67,65 @@ static void a_recovery_on_the_rebooted_node_is_no_failover(void **unused)
 				  .power_off_count = 1,
 				  .power_offs = &off};
 	struct outcome_sequence sequence = {"crash-alfa", 1, crash, scenario, 1, &run, OUTAGE_NONE};
-	const struct outcome outcome = outcome_of(&sequence, 1, true);
+	struct outcome outcome = outcome_of(&sequence, 1, true);
+	struct cib_note bans[] = {{.code = CIB_NOTE_CONFINED, .id = "export", .text = "Of another group."},
+				  {.code = CIB_NOTE_CONFINED, .id = "fs", .text = "The reason."}};
 	struct outage_analysis analysis;
 	const struct summary_line *lines;
 	uint32_t count;
 
 	(void)unused;
+	outcome.cib.notes = bans;
+	outcome.cib.note_count = COUNT(bans);
 	analysis_make(&analysis, &outcome);
 	assert_string_equal(cell(&analysis, "crash", analysis.groups[0].name), "NO FAILOVER, down 40 s");
 	lines = services_summary(&analysis, &count);
 	assert_non_null(strstr(lines[count - 1].text, "NO FAILOVER for "));
+	assert_non_null(strstr(lines[count - 1].text, "the crashed node. The reason."));
 	analysis_free(&analysis);
+}
+
+static bool report_says(const struct outage_event *event, struct outcome_placement *placements, uint32_t count,
+			const char *phrase)
+{
+	struct outcome_downtime downtime = {FS, S(60), S(70), false};
+	struct outcome_run run = {.end_ns = S(200),
+				  .event_ns = crash_ns,
+				  .placement_count = count,
+				  .placements = placements,
+				  .downtime_count = 1,
+				  .downtimes = &downtime};
+	struct outcome_sequence sequence = {"one", 1, event, scenario, 1, &run, OUTAGE_NONE};
+	const struct outcome outcome = outcome_of(&sequence, 1, true);
+	struct outage_analysis analysis;
+	struct doc_node *doc;
+	bool says = false;
+
+	analysis_make(&analysis, &outcome);
+	doc = services_document(&analysis);
+	for (const struct doc_node *section = doc->first; section != NULL; section = section->next)
+		for (const struct doc_node *at = section->first; at != NULL; at = at->next)
+			says = says || (at->text != NULL && strstr(at->text, phrase) != NULL);
+	doc_free(doc);
+	analysis_free(&analysis);
+	return says;
+}
+
+static void failback_and_restart_in_place_are_explained(void **unused)
+{
+	static const struct outage_event fails = {OUTAGE_SERVICE_FAILS, OUTAGE_NONE, FS, 3, 0};
+	struct outcome_placement moves[] = {{FS, ALFA, S(14), S(60), false}, {FS, BRAVO, S(70), S(200), false}};
+	struct outcome_placement stays[] = {{FS, ALFA, S(14), S(60), false}, {FS, ALFA, S(70), S(200), false}};
+	struct outcome_placement returns[] = {{FS, ALFA, S(14), S(60), false},
+					      {FS, BRAVO, S(70), S(100), false},
+					      {FS, ALFA, S(100), S(200), false}};
+
+	(void)unused;
+	assert_true(report_says(crash, returns, 3, "Moves back when the crashed node has rebooted: fs."));
+	assert_false(report_says(crash, moves, 2, "Moves back"));
+	assert_false(report_says(crash, stays, 2, "Moves back"));
+	assert_true(report_says(&fails, stays, 2, "migration-threshold"));
+	assert_false(report_says(&fails, moves, 2, "migration-threshold"));
 }
 
 /* The times of Pacemaker 2.1.5 and 3.0.0 for the same sequence. */
@@ -349,7 +397,10 @@ static void advice_for_a_pinned_service(void **unused)
 				  .placements = &placement,
 				  .downtimes = &downtime};
 	struct outcome_sequence input = {"crash-alfa", 1, &crashes, scenario, 1, &run, OUTAGE_NONE};
+	struct cib_note no_device = {.code = "not-fenced", .id = "alfa.example.net"};
 	struct outage_analysis analysis;
+	const struct summary_line *lines;
+	uint32_t count;
 
 	(void)unused;
 	cib_set(&reading, location, "rsc", "fs");
@@ -366,6 +417,18 @@ static void advice_for_a_pinned_service(void **unused)
 	assert_string_equal(
 		advice_selected(&analysis, &analysis.findings[0]).text,
 		"The location constraints of fs allow no other node. Change them to allow a second node.");
+
+	outcome.fences = true;
+	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "second fencing level"));
+	outcome.cib.notes = &no_device;
+	outcome.cib.note_count = 1;
+	assert_non_null(strstr(advice_selected(&analysis, &analysis.findings[0]).text, "no device can fence it"));
+
+	lines = services_summary(&analysis, &count);
+	assert_non_null(strstr(lines[count - 1].text, "when a node crashes"));
+	analysis.finding_count = 0; /* as if the headline were about another failure */
+	lines = services_summary(&analysis, &count);
+	assert_string_equal(lines[count - 1].text, "A node crash can leave fs down.");
 	analysis_free(&analysis);
 	arena_free(reading.arena.blocks);
 }
@@ -744,6 +807,7 @@ int main(void)
 		cmocka_unit_test(colocated_services_form_one_group),
 		cmocka_unit_test(the_table_shows_downtime_overlap_and_outage),
 		cmocka_unit_test(a_recovery_on_the_rebooted_node_is_no_failover),
+		cmocka_unit_test(failback_and_restart_in_place_are_explained),
 		cmocka_unit_test(rounding_hides_differences_between_versions),
 		cmocka_unit_test(runs_that_differ_are_counted),
 		cmocka_unit_test(each_problem_is_reported_once),

@@ -121,12 +121,52 @@ static void add_findings(struct summary_lines *lines, bool all_ran)
 		add_line(lines, false, "All resources recovered automatically.");
 }
 
+static bool confines(const struct outage_analysis *analysis, const struct cib_note *note,
+		     const struct outage_group *group)
+{
+	if (strcmp(note->code, CIB_NOTE_CONFINED) != 0 && strcmp(note->code, "utilization") != 0)
+		return false;
+	for (uint32_t i = 0; i < group->count; i++) {
+		const struct cib_service *service = &analysis->outcome->services.services[group->services[i]];
+
+		if (strcmp(note->id, service->id) == 0 || strcmp(note->id, service->top) == 0)
+			return true;
+	}
+	return false;
+}
+
+/* What the CIB says about a group that no other node took over. */
+static const char *why_no_failover(struct outage_analysis *analysis, const struct outage_group *group)
+{
+	const struct cib *cib = &analysis->outcome->cib;
+
+	for (uint32_t i = 0; i < cib->note_count; i++)
+		if (confines(analysis, &cib->notes[i], group))
+			return cib->notes[i].text;
+	return cib_find_note(cib, "symmetric-cluster")
+		       ? "With symmetric-cluster=false, check that a location constraint allows another node."
+		       : "Check the constraints.";
+}
+
+/* Whether the summary's line on resources that stay down is about a crash and nothing else. */
+static bool headline_is_of_crash(const struct outage_analysis *analysis)
+{
+	for (uint32_t i = 0; i < analysis->finding_count; i++) {
+		const struct outage_finding *finding = &analysis->findings[i];
+
+		if (finding->problem == PROBLEM_STAYS_DOWN && !is_of_one_back(analysis, finding))
+			return finding->event == 0 &&
+			       analysis->outcome->sequences[finding->sequence].events[0].kind == OUTAGE_CRASH;
+	}
+	return false;
+}
+
 /* The downtime after a service's node crashes, over all groups. */
 static void add_crash(struct summary_lines *lines)
 {
 	struct outage_analysis *analysis = lines->analysis;
 	struct duration_range downtime = {0};
-	const char *stuck = "";
+	const char *stuck = "", *reasons = "", *down = "";
 
 	for (uint32_t row = 0; row < analysis->failure_count; row++) {
 		const struct outage_failure *failure = &analysis->failures[row];
@@ -138,9 +178,17 @@ static void add_crash(struct summary_lines *lines)
 			const struct impact_cell *cell = impact_at(analysis, row, group);
 			const struct duration_range *span = &cell->downtime;
 
-			if (cell->without_failover)
+			if (cell->all_down || cell->partly_down)
+				down = analysis_format(analysis, "%s%s%s", down, *down ? ", " : "",
+						       analysis->groups[group].name);
+			if (cell->without_failover) {
+				const char *why = why_no_failover(analysis, &analysis->groups[group]);
+
 				stuck = analysis_format(analysis, "%s%s%s", stuck, *stuck ? ", " : "",
 							analysis->groups[group].name);
+				if (strstr(reasons, why) == NULL)
+					reasons = analysis_format(analysis, "%s %s", reasons, why);
+			}
 			if (span->count == cell->without_failover)
 				continue;
 			downtime.min_ns =
@@ -149,13 +197,14 @@ static void add_crash(struct summary_lines *lines)
 			downtime.count += span->count;
 		}
 	}
+	if (*down && !headline_is_of_crash(analysis))
+		add_line(lines, true, analysis_format(analysis, "A node crash can leave %s down.", down));
 	if (*stuck)
 		add_line(lines, true,
-			 analysis_format(
-				 analysis,
-				 "NO FAILOVER for %s: after a crash, no other node took over. The downtime "
-				 "ended only because fencing rebooted the crashed node. Check the constraints.",
-				 stuck));
+			 analysis_format(analysis,
+					 "NO FAILOVER for %s: after a crash, no other node took over. The downtime "
+					 "ended only because fencing rebooted the crashed node.%s",
+					 stuck, reasons));
 	if (downtime.count)
 		add_line(lines, false,
 			 analysis_format(analysis, "A node crash causes %s of downtime.",
@@ -255,7 +304,7 @@ struct summary_line *services_summary(struct outage_analysis *analysis, uint32_t
 {
 	struct summary_lines lines = {.analysis = analysis};
 
-	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 12, sizeof(*lines.lines));
+	lines.lines = analysis_alloc(analysis, analysis->group_count + PROBLEM_COUNT + 13, sizeof(*lines.lines));
 	if (analysis->outcome->stopped)
 		add_line(&lines, true, "INTERRUPTED: this report may be incomplete.");
 	add_errors(&lines);

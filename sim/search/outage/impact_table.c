@@ -158,9 +158,15 @@ void impact_add(const struct outage_analysis *analysis, const struct outcome_seq
 		cell->partly_down++;
 	else if (downtime != 0)
 		add_span(&cell->downtime, downtime);
-	if (down == 0 && downtime != 0 && sequence->events[event].kind == OUTAGE_CRASH)
-		cell->without_failover +=
-			starts_only_on(selected, run, sequence->events[event].node, from_ns, until_ns);
+	if (down == 0 && downtime != 0 && sequence->events[event].kind == OUTAGE_CRASH) {
+		uint32_t node = sequence->events[event].node;
+
+		if (starts_only_on(selected, run, node, from_ns, until_ns))
+			cell->without_failover++;
+		else if (!selected->everywhere &&
+			 analysis_group_nodes(analysis, run, group, until_ns - 1) == 1u << node)
+			cell->failbacks++;
+	}
 	add_overlap(selected, run, from_ns, until_ns, cell);
 }
 

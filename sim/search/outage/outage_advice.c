@@ -355,7 +355,7 @@ static bool has_second_level(const struct cib *cib)
 	return false;
 }
 
-/* Considers only location constraints without rules. */
+/* Of rules, considers only those that ban a node by its name. */
 static bool may_run(const struct cib *cib, const struct cib_service *service, const char *node)
 {
 	const struct cib_element *symmetric = cib_property(cib, "symmetric-cluster");
@@ -364,11 +364,11 @@ static bool may_run(const struct cib *cib, const struct cib_service *service, co
 	for (const struct cib_element *at = cib->root; at != NULL; at = cib_walk(at, cib->root)) {
 		const char *score = cib_get(at, "score");
 
+		if (cib_bans(at, service->id, node) || cib_bans(at, service->top, node))
+			return false;
 		if (!cib_is(at, "rsc_location") || strcmp(cib_get(at, "node"), node) != 0 ||
 		    (strcmp(cib_get(at, "rsc"), service->id) != 0 && strcmp(cib_get(at, "rsc"), service->top) != 0))
 			continue;
-		if (strcmp(score, "-INFINITY") == 0)
-			return false;
 		may |= *score != '-';
 	}
 	return may;
@@ -394,6 +394,19 @@ static const struct cib_service *pinned_service(const struct outage_analysis *an
 	return NULL;
 }
 
+static uint32_t nodes_without_device(const struct outage_analysis *analysis)
+{
+	const struct outcome *outcome = analysis->outcome;
+	uint32_t nodes = 0;
+
+	for (uint32_t i = 0; i < outcome->cib.note_count; i++)
+		for (uint32_t node = 0; node < outcome->node_count; node++)
+			if (strcmp(outcome->cib.notes[i].code, "not-fenced") == 0 &&
+			    strcmp(outcome->cib.notes[i].id, outcome->nodes[node]) == 0)
+				nodes |= 1u << node;
+	return nodes;
+}
+
 static struct outage_advice advise_stays_down(struct outage_analysis *analysis, const struct outage_finding *finding)
 {
 	const struct outage_event *events = analysis->outcome->sequences[finding->sequence].events;
@@ -416,6 +429,12 @@ static struct outage_advice advise_stays_down(struct outage_analysis *analysis, 
 				 "these are lifted, recovery is manual.");
 	if (event->kind == OUTAGE_SERVICE_FAILS)
 		return advise_service_failure(analysis, event);
+	if (analysis->outcome->fences && hit & nodes_without_device(analysis) && !was_fenced(analysis, finding, hit))
+		return manual_recovery(
+			"Pacemaker waits until fencing confirms that the node is off, but no device can fence it. "
+			"A device needs the node's exact name in its pcmk_host_list or pcmk_host_map. If you are "
+			"sure that the node is off, confirm it manually:",
+			confirm(analysis, hit));
 	if (analysis->outcome->fences && hit != 0 && !was_fenced(analysis, finding, hit))
 		return manual_recovery(has_second_level(&analysis->outcome->cib)
 					       ? "Pacemaker waits until fencing confirms that the node is off, and "

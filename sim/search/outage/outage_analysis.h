@@ -37,6 +37,7 @@ struct impact_cell {
 	uint32_t all_down;              /* runs in which none of it had recovered by the next event */
 	uint32_t partly_down;           /* runs in which only part of it had */
 	uint32_t without_failover; /* runs in which it recovered only on the crashed node, which fencing rebooted */
+	uint32_t failbacks;        /* runs in which another node took over, and the rebooted node then took it back */
 	struct duration_range overlap;
 	uint32_t lasting_overlaps; /* runs in which the overlap persisted until the next event */
 	uint32_t from, to;         /* nodes that ran the group before the failure, and afterwards */
