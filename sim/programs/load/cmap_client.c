@@ -213,7 +213,7 @@ static void iterate_own_keys(void)
 /* ---- entry points ---- */
 
 static const char *const daemon_prefixes[] = {
-	"runtime.members.", "runtime.votequorum.", "runtime.config.", "nodelist.", "totem.", "quorum.", "config."};
+	"runtime.members.", "runtime.votequorum.", "runtime.config.", "nodelist.", "totem.", "logging.", "config."};
 
 static const char *draw_daemon_prefix(void)
 {
