@@ -279,7 +279,7 @@ static bool read_field(const struct cmsghdr *part, uint16_t *field)
 		return false;
 	memcpy(&value, CMSG_DATA(part), part->cmsg_len - CMSG_LEN(0));
 	*field = value < 0 ? 0 : (uint16_t)((unsigned)value | FIELD_IS_SET);
-	return value <= UINT8_MAX && value >= (!is_v4 ? -1 : may_be_byte ? 0 : 1);
+	return value <= (int)UINT8_MAX && value >= (!is_v4 ? -1 : may_be_byte ? 0 : 1);
 }
 
 /* Validates the control messages of an IP socket, and takes from them what goes into the IP header. */
