@@ -76,7 +76,10 @@ void *engine_map_file(const char *name, size_t size, mode_t mode)
 	if (fchmod(fd, mode) == 0 && ftruncate(fd, (off_t)size) == 0)
 		memory = mmap(NULL, size, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	close(fd);
-	return memory == MAP_FAILED ? NULL : memory;
+	if (memory == MAP_FAILED)
+		return NULL;
+	(void)madvise(memory, size, MADV_NOHUGEPAGE); /* a run touches little of it */
+	return memory;
 }
 
 uint64_t engine_real_ns(void)

@@ -507,10 +507,11 @@ static bool wait_for_end_of_turn(struct turns *turns, struct shared_thread *thre
 }
 
 /* NULL: all threads are blocked. */
-static struct shared_thread *pick_thread(struct turns *turns)
+static struct shared_thread *prepare_next_turn(struct turns *turns)
 {
 	struct shared *shared = turns->shared;
 	struct runnable_threads runnable = find_runnable(shared);
+	struct shared_thread *thread = &shared->threads[runnable.first_slot];
 	uint32_t choice = 0;
 
 	if (!runnable.count)
@@ -519,7 +520,10 @@ static struct shared_thread *pick_thread(struct turns *turns)
 		shared->handoff.default_choices -= shared->handoff.default_choices > 0;
 		choice = turns->plan.choose_thread(turns->plan.ctx, runnable.count);
 	}
-	return runnable_thread(shared, (runnable.first + choice) % runnable.count);
+	if (choice)
+		thread = runnable_thread(shared, (runnable.first + choice) % runnable.count);
+	prepare_turn(shared, thread, runnable.count > 1);
+	return thread;
 }
 
 static void grant_turn(struct shared_thread *thread)
@@ -566,13 +570,12 @@ static bool run_turns(struct engine *engine, uint64_t limit_ns)
 {
 	struct turns *turns = turns_of(engine);
 	struct shared *shared = turns->shared;
-	struct shared_thread *thread = pick_thread(turns);
+	struct shared_thread *thread = prepare_next_turn(turns);
 	bool has_ended, is_slow;
 
 	if (!thread)
 		return false;
 	tsc_match_programs();
-	prepare_turn(shared, thread);
 	shared->handoff.clock_limit_ns = limit_ns;
 	if (turns->plan.time == TIME_MODE_STILL && !turns->has_preempted && !thread->has_tight_loop) {
 		is_slow = !run_with_handoffs(turns, thread);

@@ -51,7 +51,7 @@ def test_frequent_calls_stop_trapping(tmp_path):
     code = "import os\nfor _ in range(20000): os.getpid()"
     strace = ["strace", "-f", "-e", "trace=none", "-e", "signal=SIGSYS", "-o", tmp_path / "signals"]
     subprocess.run([*strace, BACKEND_DRIVER, "--", sys.executable, "-S", "-c", code], check=True, capture_output=True)
-    assert 64 < (tmp_path / "signals").read_text().count("--- SIGSYS") < 2000
+    assert 32 < (tmp_path / "signals").read_text().count("--- SIGSYS") < 2000
 
 
 def test_the_preload_engine_follows_a_duplicated_timerfd(tmp_path):

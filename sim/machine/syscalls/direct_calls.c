@@ -6,9 +6,9 @@
 #include "sim/machine/syscalls/signals.h"
 #include "sim/machine/syscalls/user_memory.h"
 
-#define SITES 64
+#define SITES 128
 #define STUB_BYTES 32
-#define TRAPS_BEFORE_PATCH 64u /* a patch costs about as much as 20 traps, and most processes are short-lived */
+#define TRAPS_BEFORE_PATCH 32u /* a patch costs about as much as 20 traps, and most processes are short-lived */
 #define MOV_BYTES 5
 #define SYSCALL_BYTES 2
 #define MOV_TO_EAX 0xb8
@@ -159,6 +159,16 @@ static bool can_be_direct(greg_t number)
 	case SYS_recvfrom:
 	case SYS_recvmsg:
 	case SYS_getpid:
+	case SYS_socket:
+	case SYS_connect:
+	case SYS_fcntl:
+	case SYS_close:
+	case SYS_openat:
+	case SYS_newfstatat:
+	case SYS_brk:
+	case SYS_mmap:
+	case SYS_munmap:
+	case SYS_rt_sigprocmask:
 		return true;
 	default:
 		return false;

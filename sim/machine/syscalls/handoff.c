@@ -40,8 +40,8 @@ static bool scheduler_has_work(void)
 	return !my_slot()->host_pid || thread_data()->spawned;
 }
 
-/* NULL: only the scheduler knows. */
-static struct shared_thread *next_thread(void)
+/* Prepares the next thread's turn. NULL: only the scheduler knows which that is. */
+static struct shared_thread *prepare_next_turn(void)
 {
 	struct runnable_threads runnable = find_runnable(shared);
 	struct shared_thread *thread;
@@ -56,10 +56,11 @@ static struct shared_thread *next_thread(void)
 	}
 	if (!runnable.count || (runnable.count > 1 && !shared->handoff.default_choices))
 		return NULL;
-	thread = runnable_thread(shared, runnable.first);
+	thread = &shared->threads[runnable.first_slot];
 	if (thread->has_tight_loop) /* the scheduler samples it */
 		return NULL;
 	shared->handoff.default_choices -= runnable.count > 1;
+	prepare_turn(shared, thread, runnable.count > 1);
 	return thread;
 }
 
@@ -75,10 +76,8 @@ bool handoff_turn(void)
 	count_false_alarm(shared, self);
 	self->seen_wakeups = wakeups_for(shared, self);
 	atomic_store(&self->state, THREAD_BLOCKED);
-	next = next_thread();
-	if (next)
-		prepare_turn(shared, next);
-	else
+	next = prepare_next_turn();
+	if (!next)
 		atomic_store(&self->state, THREAD_RUNNING);
 	atomic_store(&shared->handoff.state, HANDOFF_ALLOWED);
 	if (!next)

@@ -164,6 +164,7 @@ static struct shared *map_shared(void)
 		return NULL;
 	at = K(mmap, 0, sizeof(struct shared), PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
 	K(close, fd);
+	K(madvise, at, sizeof(struct shared), MADV_NOHUGEPAGE);
 	return at < 0 && at > -4096 ? NULL : (struct shared *)at;
 }
 

@@ -11,8 +11,10 @@
 #endif
 #define PAGE_BYTES 4096ul
 #define LAZY_MIN_BYTES (8 * PAGE_BYTES)
-/* libknet writes to every page of its one table of this size, so huge pages are faster there. */
-#define HUGE_MIN_BYTES (16ul << 20)
+/* libknet's table of descriptors has two million entries, of 16 or 24 bytes. Nothing else that it clears is as large. */
+#define TABLE_MIN_BYTES (16ul << 20)
+#define TABLE_OWN_BYTES (192 * PAGE_BYTES)
+#define TABLE_PERIOD_BYTES (96 * PAGE_BYTES) /* a multiple of the size of an entry */
 
 extern void *program_malloc(size_t size) __asm__("malloc") __attribute__((weak));
 extern char asan_init[] __asm__("__asan_init") __attribute__((weak));
@@ -20,28 +22,57 @@ extern char msan_init[] __asm__("__msan_init") __attribute__((weak));
 extern char tsan_init[] __asm__("__tsan_init") __attribute__((weak));
 
 /* True: the pages now read as zeros. Pages that are in use are cheaper to write than to fault in again. */
-static bool discard_pages(uintptr_t start, size_t size)
+static bool discard_pages(uintptr_t start, size_t size, bool is_heap)
 {
 	unsigned char is_resident = 0;
 
 	if (K(mincore, start + (size / 2 & -PAGE_BYTES), PAGE_BYTES, &is_resident) != 0 || is_resident & 1)
 		return false;
 	/* MADV_FREE accepts only private anonymous memory; MADV_DONTNEED would restore a file's contents. */
-	if (K(madvise, start, size, MADV_FREE) != 0)
+	if (!is_heap && K(madvise, start, size, MADV_FREE) != 0)
 		return K(madvise, start, size, MADV_REMOVE) == 0;
-	if (size >= HUGE_MIN_BYTES)
-		K(madvise, start, size, MADV_HUGEPAGE);
 	return K(madvise, start, size, MADV_DONTNEED) == 0;
+}
+
+static void *lazy_clear(void *to, size_t size, bool is_heap)
+{
+	uintptr_t start = ((uintptr_t)to + PAGE_BYTES - 1) & -PAGE_BYTES, end = ((uintptr_t)to + size) & -PAGE_BYTES;
+
+	if (size < LAZY_MIN_BYTES || end < start || !discard_pages(start, end - start, is_heap))
+		return memset(to, 0, size);
+	memset(to, 0, start - (uintptr_t)to);
+	memset((void *)end, 0, (uintptr_t)to + size - end);
+	return to;
 }
 
 static void *lazy_memset(void *to, int byte, size_t size)
 {
-	uintptr_t start = ((uintptr_t)to + PAGE_BYTES - 1) & -PAGE_BYTES, end = ((uintptr_t)to + size) & -PAGE_BYTES;
+	return byte ? memset(to, byte, size) : lazy_clear(to, size, false);
+}
 
-	if (byte || size < LAZY_MIN_BYTES || end < start || !discard_pages(start, end - start))
-		return memset(to, byte, size);
-	memset(to, 0, start - (uintptr_t)to);
-	memset((void *)end, 0, (uintptr_t)to + size - end);
+/*
+ * libknet next writes the same value to every entry. Those beyond the first 32,768 are never used, so they can all lie in
+ * the same few pages.
+ */
+static void share_table_pages(uintptr_t table, size_t size)
+{
+	long fd = K(memfd_create, "knet", MFD_CLOEXEC);
+
+	if (fd < 0)
+		return;
+	if (K(ftruncate, fd, TABLE_PERIOD_BYTES) == 0)
+		for (uintptr_t at = (table + TABLE_OWN_BYTES + PAGE_BYTES) & -PAGE_BYTES;
+		     at + TABLE_PERIOD_BYTES <= table + size; at += TABLE_PERIOD_BYTES)
+			K(mmap, at, TABLE_PERIOD_BYTES, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED | MAP_POPULATE,
+			  fd, 0);
+	K(close, fd);
+}
+
+static void *knet_memset(void *to, int byte, size_t size)
+{
+	lazy_memset(to, byte, size);
+	if (!byte && size >= TABLE_MIN_BYTES)
+		share_table_pages((uintptr_t)to, size);
 	return to;
 }
 
@@ -53,7 +84,7 @@ static void *lazy_calloc(size_t count, size_t size)
 	if (__builtin_mul_overflow(count, size, &total))
 		total = SIZE_MAX; /* malloc() sets errno */
 	memory = program_malloc(total);
-	return memory ? lazy_memset(memory, 0, total) : NULL;
+	return memory ? lazy_clear(memory, total, true) : NULL;
 }
 
 /* libqb has set the file's size already, and the file is in memory. */
@@ -62,12 +93,12 @@ static int lazy_fallocate(void)
 	return 0;
 }
 
-static uintptr_t replacement_for(const char *name)
+static uintptr_t replacement_for(const char *name, bool is_knet)
 {
 	if (text_has_prefix(name, "posix_fallocate"))
 		return (uintptr_t)lazy_fallocate;
 	if (text_equals(name, "memset"))
-		return (uintptr_t)lazy_memset;
+		return (uintptr_t)(is_knet ? knet_memset : lazy_memset);
 	return text_equals(name, "calloc") ? (uintptr_t)lazy_calloc : 0;
 }
 
@@ -88,7 +119,7 @@ static const void *dynamic_address(const struct link_map *object, Elf64_Sxword t
 }
 
 /* The slot may be read-only by now, and its page may hold writable data otherwise, so it stays writable. */
-static void redirect_calls(const struct link_map *object)
+static void redirect_calls(const struct link_map *object, bool is_knet)
 {
 	const Elf64_Rela *relocations = dynamic_address(object, DT_JMPREL);
 	const Elf64_Sym *symbols = dynamic_address(object, DT_SYMTAB);
@@ -96,7 +127,8 @@ static void redirect_calls(const struct link_map *object)
 
 	for (size_t i = 0; i < dynamic_value(object, DT_PLTRELSZ) / sizeof *relocations; i++) {
 		uintptr_t slot = object->l_addr + relocations[i].r_offset;
-		uintptr_t function = replacement_for(names + symbols[ELF64_R_SYM(relocations[i].r_info)].st_name);
+		uintptr_t function =
+			replacement_for(names + symbols[ELF64_R_SYM(relocations[i].r_info)].st_name, is_knet);
 
 		if (function && ELF64_R_TYPE(relocations[i].r_info) == R_X86_64_JUMP_SLOT &&
 		    K(mprotect, slot & -PAGE_BYTES, PAGE_BYTES, PROT_READ | PROT_WRITE) == 0)
@@ -112,8 +144,8 @@ void lazy_zero_install(void)
 		bool is_knet = object_has_name(object, "libknet.so");
 
 		if (is_knet || object_has_name(object, "libqb.so"))
-			redirect_calls(object);
+			redirect_calls(object, is_knet);
 		if (is_knet) /* then the executable is corosync */
-			redirect_calls(first_object());
+			redirect_calls(first_object(), false);
 	}
 }

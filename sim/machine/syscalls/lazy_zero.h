@@ -1,7 +1,8 @@
 /*
  * corosync, libknet and libqb clear about 70 MB of buffers at each start, and use little of them. The page faults would be
  * most of the cost of a node's boot, so their memset() and calloc() leave untouched pages to the kernel, which zeroes them on demand.
- * votesim does the same for the ring buffers of the simulated corosync.
+ * Most of libknet's 32 MB table of descriptors shares a few pages.
+ * votesim installs this too, for the ring buffers of the simulated corosync.
  */
 #ifndef SIM_MACHINE_SYSCALLS_LAZY_ZERO_H
 #define SIM_MACHINE_SYSCALLS_LAZY_ZERO_H

@@ -56,6 +56,7 @@ static inline void count_false_alarm(struct shared *state, struct shared_thread 
 struct runnable_threads {
 	uint32_t count;
 	uint32_t first; /* the index, in round-robin order, of the one that runs by default */
+	uint32_t first_slot;
 };
 
 static inline struct runnable_threads find_runnable(const struct shared *state)
@@ -71,6 +72,7 @@ static inline struct runnable_threads find_runnable(const struct shared *state)
 		if (first_rank && rank_of(state, thread) < first_rank) {
 			first_rank = rank_of(state, thread);
 			found.first = found.count;
+			found.first_slot = (uint32_t)(thread - state->threads);
 		}
 		found.count++;
 	}
@@ -111,11 +113,11 @@ static inline void move_clock(struct shared *state, uint64_t time_ns)
 }
 
 /* The caller then sets thread->has_turn, and wakes that futex. */
-static inline void prepare_turn(struct shared *state, struct shared_thread *thread)
+static inline void prepare_turn(struct shared *state, struct shared_thread *thread, bool others_can_run)
 {
 	state->running_slot = (uint32_t)(thread - state->threads);
 	state->next_slot = state->running_slot + 1;
-	for (uint32_t i = 0; i < state->slots_used; i++)
+	for (uint32_t i = 0; others_can_run && i < state->slots_used; i++)
 		if (is_runnable(state, &state->threads[i]))
 			state->threads[i].times_passed_over++;
 	thread->must_recheck = thread->may_have_input = thread->times_passed_over = 0;
