@@ -3,6 +3,9 @@
 #include <stdatomic.h>
 #include <time.h>
 
+#include "sim/machine/engine.h"
+
+#define OTHER_WORK_NS 500000u
 #define REPIN_INTERVAL_NS 100000000u
 
 static uint64_t coarse_ns(void)
@@ -24,7 +27,7 @@ static void pin_to_current_cpu(struct cpu_pinning *pinning)
 	if (sched_setaffinity(0, sizeof only, &only) == 0)
 		atomic_store(pinning->shared_cpu, 1 + (uint32_t)cpu);
 	pinning->is_unpinned = false;
-	pinning->pinned_at_ns = coarse_ns();
+	pinning->checked_at_ns = coarse_ns();
 }
 
 void pinning_start(struct cpu_pinning *pinning, _Atomic uint32_t *shared_cpu)
@@ -36,13 +39,25 @@ void pinning_start(struct cpu_pinning *pinning, _Atomic uint32_t *shared_cpu)
 		pin_to_current_cpu(pinning);
 }
 
-void pinning_before_sleep(struct cpu_pinning *pinning)
+/* No thread of the run is runnable, so only other work can delay the return from sched_yield(). */
+static bool cpu_has_other_work(void)
 {
-	if (pinning->shared_cpu && coarse_ns() - pinning->pinned_at_ns > REPIN_INTERVAL_NS)
+	uint64_t start_ns = engine_real_ns();
+
+	sched_yield();
+	return engine_real_ns() - start_ns > OTHER_WORK_NS;
+}
+
+void pinning_before_turn(struct cpu_pinning *pinning)
+{
+	if (!pinning->shared_cpu || coarse_ns() - pinning->checked_at_ns <= REPIN_INTERVAL_NS)
+		return;
+	pinning->checked_at_ns = coarse_ns();
+	if (cpu_has_other_work())
 		pinning->is_unpinned = sched_setaffinity(0, sizeof pinning->allowed, &pinning->allowed) == 0;
 }
 
-void pinning_after_sleep(struct cpu_pinning *pinning)
+void pinning_after_turn(struct cpu_pinning *pinning)
 {
 	if (pinning->is_unpinned)
 		pin_to_current_cpu(pinning);

@@ -11,15 +11,15 @@
 
 struct cpu_pinning {
 	cpu_set_t allowed;
-	uint64_t pinned_at_ns;
-	bool is_unpinned;             /* for one sleep */
+	uint64_t checked_at_ns;
+	bool is_unpinned;             /* for one turn */
 	_Atomic uint32_t *shared_cpu; /* read by the programs: 1 + the CPU, or 0 for any; NULL: pinning is off */
 };
 
 void pinning_start(struct cpu_pinning *pinning, _Atomic uint32_t *shared_cpu);
-/* Call these around each sleep. Now and then they let the kernel move votesim, to an idle CPU if there is one. */
-void pinning_before_sleep(struct cpu_pinning *pinning);
-void pinning_after_sleep(struct cpu_pinning *pinning);
+/* Call these around each turn. If other work shares the CPU, they now and then let the kernel move votesim to an idle one. */
+void pinning_before_turn(struct cpu_pinning *pinning);
+void pinning_after_turn(struct cpu_pinning *pinning);
 /* Call when several threads run in parallel from now on, or at the end of the run. */
 void pinning_stop(struct cpu_pinning *pinning);
 

@@ -557,7 +557,6 @@ static bool run_with_handoffs(struct turns *turns, struct shared_thread *first)
 	choices = shared->handoff.default_choices;
 	atomic_store(&shared->handoff.state, HANDOFF_ALLOWED);
 	grant_turn(first);
-	pinning_before_sleep(&turns->pinning);
 	has_rung = wait_for_doorbell(shared, doorbell, POLL_FIRST_NS);
 	forbid_handoffs(shared);
 	for (; choices > shared->handoff.default_choices; choices--)
@@ -575,6 +574,7 @@ static bool run_turns(struct engine *engine, uint64_t limit_ns)
 
 	if (!thread)
 		return false;
+	pinning_before_turn(&turns->pinning);
 	tsc_match_programs();
 	shared->handoff.clock_limit_ns = limit_ns;
 	if (turns->plan.time == TIME_MODE_STILL && !turns->has_preempted && !thread->has_tight_loop) {
@@ -583,10 +583,9 @@ static bool run_turns(struct engine *engine, uint64_t limit_ns)
 	} else {
 		is_slow = thread->has_tight_loop;
 		grant_turn(thread);
-		pinning_before_sleep(&turns->pinning);
 	}
 	has_ended = wait_for_end_of_turn(turns, thread, is_slow ? SAMPLE_PERIOD_NS : POLL_FIRST_NS);
-	pinning_after_sleep(&turns->pinning);
+	pinning_after_turn(&turns->pinning);
 	count_false_alarm(shared, thread);
 	if (has_ended)
 		return true;
