@@ -24,6 +24,7 @@ enum defect_number {
 	DEFECT_LAST_MAN_ALONE,
 	DEFECT_DOWNSCALE_MISSED,
 	DEFECT_CIPHER_RELOAD,
+	DEFECT_EARLY_RELEASE,
 	DEFECT_COUNT
 };
 
@@ -51,6 +52,9 @@ const struct corosync_defect corosync_defects[DEFECT_COUNT] = {
 	[DEFECT_DOWNSCALE_MISSED] = {"downscale-missed",
 				     "allow_downscale misses the stop of a daemon while messages are under way."},
 	[DEFECT_CIPHER_RELOAD] = {"cipher-reload", "A reload switches to a new cipher before all nodes have got it."},
+	[DEFECT_EARLY_RELEASE] =
+		{"early-release",
+		 "A retransmitted token makes a node free messages that another member still lacks."},
 };
 
 const uint32_t corosync_defect_count = DEFECT_COUNT;
@@ -193,6 +197,20 @@ static void explain_different_quorums(const struct judge *judge, uint32_t a, uin
 		      "last_man_standing has lowered expected votes on only one of them");
 }
 
+/* Each node applies its own new votes first, so some count a total that neither file has, and keep it. */
+static bool explain_moved_votes(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
+{
+	const struct twin *one = twins_look(judge, a), *other = twins_look(judge, b);
+
+	if (!judge->check->real_at || !real_checks(judge)->reload_gave_votes ||
+	    !real_checks(judge)->reload_took_votes || twin_total_votes(one) != twin_total_votes(other) ||
+	    (one->quorum == other->quorum && twin_own(one)->expected_votes == twin_own(other)->expected_votes))
+		return false;
+	blame(verdict, DEFECT_SET_VOTES,
+	      "a reload has moved votes between nodes, and the two have kept different expected votes");
+	return true;
+}
+
 void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
 	if (explain_one_way_cut(judge, a, b, verdict) || explain_one_way_cut(judge, b, a, verdict) ||
@@ -205,7 +223,8 @@ void why_two_quorate(const struct judge *judge, uint32_t a, uint32_t b, struct v
 void why_members_disagree(const struct judge *judge, uint32_t a, uint32_t b, struct verdict *verdict)
 {
 	if (!may_blame_settings(judge) || explain_wait_for_all(judge, a, b, verdict) ||
-	    explain_wait_for_all(judge, b, a, verdict) || explain_different_tie_breakers(judge, a, b, verdict) ||
+	    explain_wait_for_all(judge, b, a, verdict) || explain_moved_votes(judge, a, b, verdict) ||
+	    explain_different_tie_breakers(judge, a, b, verdict) ||
 	    explain_different_tie_breakers(judge, b, a, verdict))
 		return;
 	explain_different_quorums(judge, a, b, verdict);
@@ -238,6 +257,19 @@ void why_group_differs(const struct judge *judge, uint32_t node, const uint64_t 
 		was_interrupted |= members & node_bit(member) && real_check_node(judge, member)->aborted_sync;
 	if (was_interrupted && !(members & ~*group))
 		blame(verdict, DEFECT_GHOST, "a new ring has interrupted the sync with a node that was lost");
+}
+
+/* The next sync applies the process list of the interrupted one, also if its sender has restarted since. */
+void why_process_returned(const struct judge *judge, uint32_t node, struct verdict *verdict)
+{
+	if (real_check_node(judge, node)->aborted_sync)
+		blame(verdict, DEFECT_GHOST, "a new ring has interrupted the sync with a node that has restarted");
+}
+
+void why_not_recovered(struct verdict *verdict)
+{
+	blame(verdict, DEFECT_EARLY_RELEASE,
+	      "a retransmitted token has freed the message while one member was cut off, and its sender has left");
 }
 
 /* It takes old join messages, which a node reads after a pause, or which the network has delayed. */

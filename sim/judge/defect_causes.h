@@ -15,6 +15,10 @@ void why_members_disagree(const struct judge *judge, uint32_t a, uint32_t b, str
 void why_aborted(const char *message, struct verdict *verdict);
 /* The rest is about real daemons. `group` is the node's view of the monitors' process group. */
 void why_group_differs(const struct judge *judge, uint32_t node, const uint64_t *group, struct verdict *verdict);
+/* `node` sees a process that ended with the previous daemon of its node. */
+void why_process_returned(const struct judge *judge, uint32_t node, struct verdict *verdict);
+/* A member that was cut off lacks a message, whose sender resent the token and then left the ring. */
+void why_not_recovered(struct verdict *verdict);
 void why_storm(const struct judge *judge, struct verdict *verdict);
 void why_cipher_differs(const struct judge *judge, struct verdict *verdict);
 void why_not_downscaled(const struct judge *judge, struct verdict *verdict);

@@ -54,7 +54,8 @@ struct real_check_node {
 	uint8_t logs_sync;      /* its log has a ring whose sync has not ended */
 	uint8_t aborted_sync;   /* a ring has interrupted a sync since its start */
 	uint8_t has_new_ring;   /* since the last change */
-	uint8_t reserved[3];
+	uint8_t group_double;   /* 1 + a node with two processes in its view of the monitors' group; 0: none */
+	uint8_t reserved[2];
 };
 
 #define TRACKER_CONTEXTS 8u
@@ -149,7 +150,8 @@ struct real_checks {
 	uint8_t has_ring_since_votes; /* a ring has formed after an administrator changed votes */
 	uint8_t reload_is_everywhere; /* the last one was for all nodes */
 	uint8_t reload_met_faults;    /* a node has failed to decrypt a packet, and may have got that reload late */
-	uint8_t reserved[4];
+	uint8_t reload_gave_votes, reload_took_votes; /* to or from some node */
+	uint8_t reserved[2];
 	struct real_check_node nodes[];
 	/* a struct tracker_window for each client follows */
 };

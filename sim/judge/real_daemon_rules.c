@@ -59,30 +59,45 @@ void real_daemons_observe(const struct judge *judge)
 	if (seen->kind == OBSERVE_LOG || seen->kind == OBSERVE_NOTICE)
 		expect_log_line(judge);
 	group = group_of(judge, seen->node);
-	if (seen->kind == OBSERVE_GROUP || seen->kind == OBSERVE_NODE_DOWN)
-		for (uint32_t i = 0; i < judge->check->words; i++)
-			group[i] = 0;
-	for (uint32_t i = 0; seen->kind == OBSERVE_GROUP && i < seen->count; i++)
-		set_add(group, judge_index(judge, seen->nodes[i]));
+	if (seen->kind == OBSERVE_GROUP || seen->kind == OBSERVE_NODE_DOWN) {
+		memset(group, 0, judge->check->words * 8);
+		real_check_node(judge, seen->node)->group_double = 0;
+	}
+	for (uint32_t i = 0; seen->kind == OBSERVE_GROUP && i < seen->count; i++) {
+		const uint32_t member = judge_index(judge, seen->nodes[i]);
+
+		if (member != NOBODY && set_has(group, member))
+			real_check_node(judge, seen->node)->group_double = (uint8_t)(1 + member);
+		set_add(group, member);
+	}
 }
 
 static void check_group_matches_ring(const struct judge *judge, uint32_t node)
 {
 	const uint64_t *group = group_of(judge, node), *ring = judge_ring(judge, node);
+	const uint32_t doubled = real_check_node(judge, node)->group_double;
 	struct verdict verdict;
 
 	/* Groups are updated in the midst of a sync, before the monitor learns of the new ring. */
 	if (!set_has(group, node) || judge_node(judge, node)->in_sync || real_check_node(judge, node)->logs_sync)
 		return;
 	judge_exercise(judge, RULE_PROCESS_GROUP);
-	if (memcmp(group, ring, judge->check->words * 8) == 0 ||
+	if ((!doubled && memcmp(group, ring, judge->check->words * 8) == 0) ||
 	    !judge_breach(judge, &verdict, RULE_PROCESS_GROUP, node, NOBODY))
 		return;
 	say(verdict.expected, "a process group with one process on each node has those of the ring's members: ");
 	say_set(verdict.expected, judge, ring);
-	say(verdict.came, "node " NODE_ID " sees processes on ", judge->scenario->nodes[node].nodeid);
-	say_set(verdict.came, judge, group);
-	why_group_differs(judge, node, group, &verdict);
+	say(verdict.came, "node " NODE_ID " sees ", judge_id(judge, node));
+	/* A list holds one entry per node, so one with a double may lack its end. */
+	if (doubled) {
+		say(verdict.came, "two processes on node " NODE_ID, judge_id(judge, doubled - 1));
+		if (real_check_node(judge, doubled - 1)->exit_ns)
+			why_process_returned(judge, node, &verdict);
+	} else {
+		say(verdict.came, "processes on ");
+		say_set(verdict.came, judge, group);
+		why_group_differs(judge, node, group, &verdict);
+	}
 	judge_tell(judge, &verdict);
 }
 

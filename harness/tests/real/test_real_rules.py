@@ -297,3 +297,18 @@ def test_a_reload_that_tracked_expected_votes_ignore_is_a_known_defect(program, 
     text = (f"scenario: s\ncluster: {{nodes: [{nodes}], quorum: {{expected_votes_tracking: 1}}}}\nsteps:\n  - start: {{nodes: all, together: true}}\n"
             "  - reload: {quorum: {expected_votes_tracking: 1}, nodes: [1, 2, 3, 4]}\n  - restart: [3, 4]\n  - stop: [1, 2]\n  - start: 1\n")
     assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("cpg-ghost", "votes-disagreement")] == [1, 0]
+
+
+def test_the_process_of_a_restarted_node_may_be_in_the_group_twice(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n"
+            "  - {crash: {node: 1, packet: 24}, after: 0s}\n  - {start: 1, after: 500ms}\n")
+    assert "node 2 sees two processes on node 1" in run(program, tmp_path, text, "--real").stderr
+    assert run(program, tmp_path, text, "--real", "--known", "cpg-ghost").returncode == 0
+    assert "two processes" not in run(program, tmp_path, text.replace(", after: 500ms", ", after: 10s"), "--real").stderr
+
+
+def test_a_reload_that_moves_votes_is_not_blamed_on_the_tie_breaker(program, tmp_path):
+    text = ("scenario: s\ncluster:\n  nodes: [1, {nodeid: 2, quorum_votes: 0}, {nodeid: 3, quorum_votes: 2}]\n"
+            "  quorum: {auto_tie_breaker: 1, expected_votes_tracking: 1}\nsteps:\n  - start: {nodes: all, together: true}\n"
+            "  - reload: {nodes: [1, 2, {nodeid: 3, quorum_votes: 0}]}\n")
+    assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("atb-two-tie-breakers", "votes-disagreement")] == [1, 0]

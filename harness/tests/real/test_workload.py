@@ -163,6 +163,26 @@ def test_retransmissions_over_a_cut_path_are_no_storm(program, tmp_path):
     assert done.returncode == 0, done.stderr
 
 
+CUT_OFF = (HEAD + "workload: {seed: 5, messages: 10, clients: 0, calls: 0, max_size: 1000}\n" + START
+           + "  - wait: 1s\n  - partition: [[1], [2, 3]]\n  - {crash: 2, after: 500ms}\n  - {heal: all, after: 0s}\n")
+
+
+@real
+def test_a_retransmitted_token_frees_messages_that_a_member_lacks(program, tmp_path):
+    assert broken_rules(run(program, tmp_path, CUT_OFF, "--real")) == {"cpg-virtual-synchrony"}
+    assert run(program, tmp_path, CUT_OFF, "--real", "--known", "early-release").returncode == 0
+    assert run(program, tmp_path, CUT_OFF.replace("500ms", "50ms"), "--real").returncode == 0
+
+
+@real
+def test_an_interrupted_sync_brings_back_a_process_of_a_restarted_node(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nworkload: {seed: 1, messages: 1, clients: 0, calls: 0, max_size: 1000}\n"
+            "steps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n  - {crash: {node: 1, packet: 25}, after: 0s}\n"
+            "  - {start: 1, after: 500ms}\n  - stop: 3\n")
+    assert "although it ended before its node restarted" in words_of(run(program, tmp_path, text, "--real"))
+    assert run(program, tmp_path, text, "--real", "--known", "cpg-ghost").returncode == 0
+
+
 # ---- misbehaving builds ----
 
 @real
@@ -302,3 +322,15 @@ def test_a_doctored_recording(program, tmp_path, recorded, doctor, rule, words):
     (tmp_path / "r").write_text("\n".join(recording.lines), encoding="utf-8")
     done = votesim(program, "run", "r", cwd=tmp_path)
     assert (done.returncode, broken_rules(done)) == (1, {rule}) and words in words_of(done), done.stderr
+    assert "a known defect" not in words_of(done)
+
+
+@real
+def test_a_message_that_could_be_recovered_is_no_known_defect(program, tmp_path):
+    """Its sender crashes before it retransmits the token."""
+    assert run(program, tmp_path, CUT_OFF.replace("500ms", "50ms"), "--real", "--record", "r").returncode == 0
+    recording = Recording((tmp_path / "r").read_text(encoding="utf-8"))
+    recording.write(recording.find(0, r"deliver pid=\d+ from_nodeid=2 ")[-1], "lost")
+    (tmp_path / "r").write_text("\n".join(recording.lines), encoding="utf-8")
+    done = votesim(program, "run", "--known", "early-release", "r", cwd=tmp_path)
+    assert (done.returncode, broken_rules(done)) == (1, {"cpg-virtual-synchrony"}), done.stderr

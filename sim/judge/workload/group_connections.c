@@ -61,6 +61,10 @@ struct process_past process_past(const struct judge *judge, uint32_t nodeid, uin
 		if (!is_of_process(record, pid, group))
 			continue;
 		past.is_complete = !own->lost_records;
+		if (record->boot > past.last_boot)
+			past.last_boot = record->boot;
+		if (record->gone_ns > past.gone_ns)
+			past.gone_ns = record->gone_ns;
 		past.is_connected |= !record->is_gone;
 		past.has_ended |= record->is_ending || record->is_gone;
 		past.called_leave |= record->calls_leave;
@@ -90,8 +94,11 @@ static struct connection_record *add_record(struct workload_check_node *own, con
 		    (record->client < oldest->client || (oldest->client && !oldest->is_gone)))
 			oldest = record;
 	own->lost_records |= oldest->client != 0;
-	*oldest = (struct connection_record){
-		.client = report->client, .pid = report->pid, .group = report->group, .ghost_until_seq = UINT64_MAX};
+	*oldest = (struct connection_record){.client = report->client,
+					     .pid = report->pid,
+					     .group = report->group,
+					     .boot = own->exits,
+					     .ghost_until_seq = UINT64_MAX};
 	return oldest;
 }
 

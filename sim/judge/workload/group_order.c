@@ -14,6 +14,7 @@
 #include <stdlib.h>
 
 #include "sim/base/ensure.h"
+#include "sim/judge/defect_causes.h"
 
 /* One side of a comparison. */
 struct segment_reader {
@@ -49,6 +50,19 @@ void segment_open(const struct judge *judge, struct group_receiver *receiver, bo
 	receiver->segment = checks->segment_count;
 }
 
+static uint64_t nodes_cut_off(const struct judge *judge, uint32_t sender)
+{
+	const struct ring_clock *clock = &real_checks(judge)->clock;
+	uint64_t nodes = 0;
+
+	if (clock->last_fault_ns && judge->seen->time_ns <= clock->last_fault_ns + clock->longest.rotation_ns)
+		return UINT64_MAX;
+	for (uint32_t node = 0; sender != NOBODY && node < judge->check->node_count; node++)
+		if (judge_node(judge, node)->paused || !judge->view->way(judge->view->world, sender, node).is_open)
+			nodes |= node_bit(node);
+	return nodes;
+}
+
 void segment_add(const struct judge *judge, struct group_receiver *receiver, struct group_event event)
 {
 	struct workload_checks *checks = workload_checks(judge);
@@ -58,6 +72,8 @@ void segment_add(const struct judge *judge, struct group_receiver *receiver, str
 	if (!segment)
 		return;
 	event.previous = segment->last;
+	event.time_ns = judge->seen->time_ns;
+	event.cut_off = nodes_cut_off(judge, judge_index(judge, event.nodeid));
 	event.is_late = !ring_history_is_current(judge, segment->node, segment->ring);
 	checks->events[checks->event_count++ % GROUP_EVENTS_KEPT] = event;
 	segment->last = checks->event_count;
@@ -167,6 +183,32 @@ static void report_order(const struct judge *judge, const struct segment_reader 
 	workload_report_violation(judge, &verdict);
 }
 
+/*
+ * Totem frees a message once two tokens have confirmed it, but takes a retransmitted token for the second:
+ *
+ *   1. Node 2 sends a message and the token to node 3. Node 1 gets neither, so the token stops.
+ *   2. Node 2 retransmits the token, and node 3 frees the message.
+ *   3. Node 2 leaves. Nodes 1 and 3 form a ring, and neither has the message to recover.
+ */
+static bool was_released_early(const struct judge *judge, const struct segment_reader *has,
+			       const struct segment_reader *lacks)
+{
+	const struct group_segment *segment = has->segment;
+	const struct group_event *event = current(has);
+	const uint32_t sender = judge_index(judge, event->nodeid);
+	uint64_t exit_ns;
+
+	if (sender == NOBODY || event->is_late || !(event->cut_off & node_bit(lacks->segment->node)) ||
+	    segment->end != SEGMENT_AT_RING || (current(lacks) && !current(lacks)->is_late) ||
+	    ring_history_is_direct(judge, sender, segment->ring,
+				   ring_history_next(judge, segment->node, segment->ring)))
+		return false;
+	/* Half of the timeout, because the sender's timer started before the delivery. */
+	exit_ns = real_check_node(judge, sender)->exit_ns;
+	return exit_ns < event->time_ns ||
+	       exit_ns - event->time_ns >= real_checks(judge)->clock.longest.retransmit_ns / 2;
+}
+
 static void report_missed(const struct judge *judge, const struct segment_reader *has,
 			  const struct segment_reader *lacks)
 {
@@ -186,6 +228,8 @@ static void report_missed(const struct judge *judge, const struct segment_reader
 	say(verdict.came, " at a point where ");
 	say_reader(verdict.came, judge, lacks);
 	say(verdict.came, " did not");
+	if (was_released_early(judge, has, lacks))
+		why_not_recovered(&verdict);
 	workload_report_violation(judge, &verdict);
 }
 

@@ -213,6 +213,16 @@ static void handle_confchg(const struct judge *judge, struct group_receiver *rec
 
 /* ---- ring callbacks ---- */
 
+static void say_ghost(struct verdict *verdict, const struct judge *judge, uint32_t node,
+		      const struct group_receiver *receiver, const struct view_member *ghost, const char *problem)
+{
+	say(verdict->expected, "a process group has only running processes on the members of the ring");
+	say_process(verdict->came, judge_id(judge, node), receiver->pid);
+	say(verdict->came, " sees ");
+	say_process(verdict->came, ghost->nodeid, ghost->pid);
+	say(verdict->came, " in its group, %s", problem);
+}
+
 static void report_ghost(const struct judge *judge, uint32_t node, const struct group_receiver *receiver,
 			 const struct view_member *ghost, const char *problem)
 {
@@ -221,12 +231,29 @@ static void report_ghost(const struct judge *judge, uint32_t node, const struct 
 
 	if (!workload_violation(judge, &verdict, RULE_PROCESS_GROUP, node))
 		return;
-	say(verdict.expected, "a process group has only running processes on the members of the ring");
-	say_process(verdict.came, judge_id(judge, node), receiver->pid);
-	say(verdict.came, " sees ");
-	say_process(verdict.came, ghost->nodeid, ghost->pid);
-	say(verdict.came, " in its group, %s", problem);
-	why_group_differs(judge, node, &nodes, &verdict);
+	say_ghost(&verdict, judge, node, receiver, ghost, problem);
+	/* No sync explains a process of a member that has ended after the last one. */
+	if (nodes != ring_members(judge, node) ||
+	    process_past(judge, ghost->nodeid, ghost->pid, receiver->group).gone_ns <=
+		    workload_node(judge, node)->change_ns)
+		why_group_differs(judge, node, &nodes, &verdict);
+	workload_report_violation(judge, &verdict);
+}
+
+/* A sync must not add a process that ended before the daemon of its node started. */
+static void check_not_returned(const struct judge *judge, const struct group_receiver *receiver,
+			       const struct view_member *member, struct vq_ring_id ring)
+{
+	const struct process_past past = process_past(judge, member->nodeid, member->pid, receiver->group);
+	struct verdict verdict;
+
+	if (!member->has_come_up || !past.has_ended ||
+	    !ring_history_is_after_boot(judge, judge_index(judge, member->nodeid), ring, past.last_boot) ||
+	    !workload_violation(judge, &verdict, RULE_PROCESS_GROUP, judge->seen->node))
+		return;
+	say_ghost(&verdict, judge, judge->seen->node, receiver, member,
+		  "although it ended before its node restarted");
+	why_process_returned(judge, judge->seen->node, &verdict);
 	workload_report_violation(judge, &verdict);
 }
 
@@ -309,6 +336,8 @@ static void handle_ring(const struct judge *judge, struct group_receiver *receiv
 			if (!(members & nodeid_bit(judge, receiver->members[i].nodeid)))
 				report_ghost(judge, judge->seen->node, receiver, &receiver->members[i],
 					     "on a node that is not a member of the ring");
+			else
+				check_not_returned(judge, receiver, &receiver->members[i], ring);
 		check_transition(judge, receiver, ring, members);
 		segment_close(judge, receiver, SEGMENT_AT_RING, ring);
 	}

@@ -88,6 +88,13 @@ uint64_t ring_history_discarded(const struct judge *judge, uint32_t node, struct
 	return senders;
 }
 
+bool ring_history_is_after_boot(const struct judge *judge, uint32_t node, struct vq_ring_id ring, uint32_t boot)
+{
+	uint32_t age = age_of(judge, node, ring);
+
+	return age != NOBODY && ring_history_at(judge, node, age)->boot > boot;
+}
+
 struct vq_ring_id ring_history_next(const struct judge *judge, uint32_t node, struct vq_ring_id ring)
 {
 	uint32_t age = age_of(judge, node, ring);

@@ -41,13 +41,15 @@ struct connection_record {
 	uint8_t has_finalized;             /* successfully, so the daemon has read all its messages */
 	uint8_t join_is_seen, end_is_seen; /* by any receiver */
 	uint8_t may_join_late;             /* it ended before its join was seen */
-	uint8_t reserved[4];
+	uint32_t boot;                     /* of its daemon */
 };
 
 /* All connections of one process to one group. A reboot can bring a pid back. */
 struct process_past {
 	uint64_t misinformed, ghost_until_seq;
-	bool is_complete; /* none is missing from the records */
+	uint64_t gone_ns;   /* when its last connection ended; 0: with its daemon, or not yet */
+	uint32_t last_boot; /* of the daemon to which it last connected */
+	bool is_complete;   /* none is missing from the records */
 	bool is_connected, has_ended, called_leave;
 };
 
@@ -77,6 +79,8 @@ struct group_receiver {
 
 /* A message, or a process that joins or leaves: what all members must get in one order. */
 struct group_event {
+	uint64_t time_ns;
+	uint64_t cut_off;  /* nodes that its packets may not have reached */
 	uint32_t previous; /* 1 + the number of the one before it in its segment; 0: none */
 	uint32_t nodeid, pid;
 	uint32_t client, seq, size; /* client 0: a message without a header, or a confchg */
@@ -197,6 +201,8 @@ enum ring_path ring_history_compare(const struct judge *judge, uint32_t node, ui
 				    struct vq_ring_id to);
 /* The members whose first frames on the ring `node` may have discarded; all whose log does not have the ring. */
 uint64_t ring_history_discarded(const struct judge *judge, uint32_t node, struct vq_ring_id ring);
+/* Did the node install the ring with a later daemon than that of `boot`? */
+bool ring_history_is_after_boot(const struct judge *judge, uint32_t node, struct vq_ring_id ring, uint32_t boot);
 /* The ring that followed `ring` at the node; seq 0: none is known. */
 struct vq_ring_id ring_history_next(const struct judge *judge, uint32_t node, struct vq_ring_id ring);
 
