@@ -10,6 +10,7 @@ printed. Exit status: 1 if a part fails; 77 if none fails but a system could not
 import difflib
 import glob
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -117,11 +118,18 @@ def run(part: str) -> tuple[int, str]:
     return process.returncode, output.partition(f"{MARKER}\n")[2]
 
 
+def within_a_second(line: str, other: str) -> bool:
+    """Whether two lines give the same downtime. Pacemaker 3 runs monitors at whole seconds of a node's uptime, so it detects a failure earlier or later."""
+    first, second = (re.fullmatch(r"(  a resource fails .* down )(\d+) s", text) for text in (line, other))
+    return bool(first and second and first[1] == second[1] and abs(int(first[2]) - int(second[2])) <= 1)
+
+
 def is_same(outputs: dict[str, str]) -> bool:
     """Whether all systems gave the same output. Prints the first difference."""
     names = [name for name in [HERE, *RELEASES] if outputs.get(name)]
     for name in names[1:]:
         first, other = (outputs[key].splitlines() for key in (names[0], name))
+        other[:len(first)] = [mine if within_a_second(mine, theirs) else theirs for mine, theirs in zip(first, other)]
         lines = list(difflib.unified_diff(first, other, names[0], name, lineterm="", n=0))
         print(f"{'FAILED ' if lines else 'passed '}  programs, Pacemaker and the services report: the same on {names[0]} and {name}")
         if lines:

@@ -236,9 +236,8 @@ static void add_timeline(struct outage_analysis *analysis, struct doc_node *item
 	doc_markup(item, "<div data-finding=\"%u\"></div>", number); /* drawn by reports/services.html */
 	for (uint32_t i = 0; i < count; i++)
 		doc_item(item, DOC_PLAIN,
-			 analysis_format(
-				 analysis, "%6llu s  ",
-				 (unsigned long long)((entries[i].ns - entries[0].ns + 500000000) / 1000000000)),
+			 analysis_format(analysis, "%6llu s  ",
+					 (unsigned long long)whole_seconds(entries[i].ns - entries[0].ns)),
 			 "%s", entries[i].text);
 }
 

@@ -146,8 +146,7 @@ static const char *name_affected(struct outage_analysis *analysis, const struct 
 	return name_services(analysis, services, many);
 }
 
-/* Rounds up from 0.45 s, so that x.5 s rounds the same in Pacemaker versions that differ by a few milliseconds. */
-static uint64_t whole_seconds(uint64_t ns)
+uint64_t whole_seconds(uint64_t ns)
 {
 	return (ns + 550000000) / 1000000000;
 }

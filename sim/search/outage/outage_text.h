@@ -4,6 +4,8 @@
 
 #include "sim/search/outage/outage_analysis.h"
 
+/* Rounds up from 0.45 s, so that x.5 s rounds the same in Pacemaker versions that differ by a few milliseconds. */
+uint64_t whole_seconds(uint64_t ns);
 /* "9 s", "7 to 12 s" */
 const char *describe_seconds(struct outage_analysis *analysis, uint64_t min_ns, uint64_t max_ns);
 /* "alfa", "alfa and bravo"; `word` is "and" or "or" */
