@@ -845,6 +845,12 @@ static void real_poll(struct world *world)
 	event_push(world, now_ns + period_ns, (struct event){.kind = EVENT_UNTIL});
 }
 
+/* Nodes that reach each other may not have merged yet, as when a reload has just listed one of them again. */
+static bool real_shares_ring(const struct world *world, uint32_t node, uint32_t other)
+{
+	return nodes_reach(world, node, other) && set_has(ring_set(world, node), other);
+}
+
 const struct daemon_ops real_daemon_ops = {
 	.participants = 1u << PLACE_REAL_PROGRAMS | 1u << PLACE_REAL_DEVICES | 1u << PLACE_REAL_DAEMONS |
 			1u << PLACE_REAL_ADMIN | 1u << PLACE_REAL_WORKLOAD | 1u << PLACE_PLAYBACK,
@@ -856,7 +862,7 @@ const struct daemon_ops real_daemon_ops = {
 	.cancel_wait_for_all = real_admin_cancel_wait_for_all,
 	.client_step = real_client_step,
 	.getinfo = real_getinfo,
-	.shares_ring = nodes_reach,
+	.shares_ring = real_shares_ring,
 	.device_file = real_device_file,
 	.has_settled = real_has_settled,
 	.may_begin_step = real_may_begin_step,
