@@ -19,14 +19,14 @@ steps:
   - partition: [[1, 2], [3]]
     expect: {quorate: {1: true, 3: false}}
 """
-# The modification: each timer takes four times as long, so the cut is detected too late.
+# The modification: each timer takes eight times as long, so the cut is detected too late.
 SLOW = """#define _GNU_SOURCE
 #include <dlfcn.h>
 #include <stdint.h>
 typedef int32_t add(void *loop, int priority, uint64_t ns, void *data, void (*call)(void *), void *timer);
 int32_t qb_loop_timer_add(void *loop, int priority, uint64_t ns, void *data, void (*call)(void *), void *timer)
 {
-    return ((add *)dlsym(RTLD_NEXT, "qb_loop_timer_add"))(loop, priority, 4 * ns, data, call, timer);
+    return ((add *)dlsym(RTLD_NEXT, "qb_loop_timer_add"))(loop, priority, 8 * ns, data, call, timer);
 }
 """
 # libtool leaves this in place of a program whose libraries are not installed yet.

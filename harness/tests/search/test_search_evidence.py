@@ -160,6 +160,12 @@ def proc(pid: int, name: str) -> str:
     return ""
 
 
+def processes_of_runs(process) -> list[int]:
+    """Without the nodes of earlier runs, which votesim adopts. Those have a second pid, in their own namespace."""
+    runs = [child for child in children(process.pid) if f"\nNSpid:\t{child}\n" in proc(child, "status")]
+    return [each for run in runs for each in (run, *descendants(run))]
+
+
 def wait_until(condition):
     deadline = time.monotonic() + 60
     while not (value := condition()):
@@ -182,8 +188,8 @@ def spinning(process) -> list[int]:
     def is_spinning(pid: int) -> bool:
         return proc(pid, "cmdline").endswith("\0spinning\0")
 
-    wait_until(lambda: any(map(is_spinning, descendants(process.pid))))
-    return descendants(process.pid)
+    wait_until(lambda: any(map(is_spinning, processes_of_runs(process))))
+    return processes_of_runs(process)
 
 
 SPIN = "exec sh -c 'while :; do :; done' spinning"
@@ -236,7 +242,7 @@ def services_example(tmp_path):
 def with_pacemaker(process) -> list[int]:
     """All processes of the run under way, once its Pacemaker has started."""
     def look() -> list[int]:
-        found = descendants(process.pid)
+        found = processes_of_runs(process)
         return found if any("pacemaker-controld" in proc(pid, "cmdline") for pid in found) else []
 
     return wait_until(look)
