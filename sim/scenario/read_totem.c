@@ -44,32 +44,15 @@ void read_totem(struct reader *reader, const struct tree *tree, struct totem *to
 	}
 }
 
-static bool is_turned_on(const struct totem *totem, enum totem_option option)
-{
-	return totem_has_option(totem, option) && strcmp(totem_option_word(totem, option), "none") != 0;
-}
-
-/* A corosync.conf may supply the hash. */
-static void check_cipher(struct reader *reader, const struct totem *totem, struct position at)
-{
-	if (totem && !reader->scenario->conf && is_turned_on(totem, TOTEM_CRYPTO_CIPHER) &&
-	    !is_turned_on(totem, TOTEM_CRYPTO_HASH))
-		mistake(&reader->reading, at,
-			"crypto_cipher: requires a hash in the same totem section: add 'crypto_hash: sha256'");
-}
-
 void check_transport(struct reader *reader, const struct tree *totem)
 {
 	const struct scenario *scenario = reader->scenario;
 
 	if (totem && scenario->link_count > 1 && scenario->totem.transport == TRANSPORT_UDPU)
 		mistake(&reader->reading, totem->at, "transport: udpu has only one link: write 'transport: knet'");
-	if (totem)
-		check_cipher(reader, &scenario->totem, totem->at);
 	for (uint32_t i = 0; scenario->steps && i < scenario->step_count; i++) {
 		const struct totem *later = scenario->steps[i].totem;
 
-		check_cipher(reader, later, scenario->steps[i].at);
 		if (later && later->transport && later->transport != scenario->totem.transport)
 			mistake(&reader->reading, scenario->steps[i].at,
 				"transport: a reload cannot change it: write 'totem: {transport: %s}' at the top "

@@ -312,9 +312,3 @@ def test_a_reload_that_moves_votes_is_not_blamed_on_the_tie_breaker(program, tmp
             "  quorum: {auto_tie_breaker: 1, expected_votes_tracking: 1}\nsteps:\n  - start: {nodes: all, together: true}\n"
             "  - reload: {nodes: [1, 2, {nodeid: 3, quorum_votes: 0}]}\n")
     assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("atb-two-tie-breakers", "votes-disagreement")] == [1, 0]
-
-
-@pytest.mark.parametrize("cipher, line", [("aes128", 3), ("aes256", 8)])
-def test_a_cipher_without_a_hash_is_an_error(program, tmp_path, cipher, line):
-    done = run(program, tmp_path, CIPHER.replace(f"{cipher}, crypto_hash: sha256", cipher), "--real")
-    assert done.returncode == 2 and f"s.yaml:{line}:" in done.stderr and "add 'crypto_hash: sha256'" in done.stderr, done.stderr
