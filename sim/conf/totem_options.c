@@ -82,6 +82,12 @@ const char *totem_option_word(const struct totem *totem, enum totem_option optio
 	return words ? words[totem->options[option]] : NULL;
 }
 
+bool totem_has_cipher(const struct totem *totem)
+{
+	return totem_has_option(totem, TOTEM_CRYPTO_CIPHER) &&
+	       strcmp(totem_option_word(totem, TOTEM_CRYPTO_CIPHER), "none") != 0;
+}
+
 void totem_set_transport(struct totem *totem, enum totem_transport transport)
 {
 	totem->transport = transport;

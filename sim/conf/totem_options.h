@@ -35,6 +35,7 @@ void totem_unset_option(struct totem *totem, enum totem_option option);
 /* NULL if the option is a number. */
 const char *totem_option_word(const struct totem *totem, enum totem_option option);
 void totem_set_transport(struct totem *totem, enum totem_transport transport);
+bool totem_has_cipher(const struct totem *totem);
 /* Is an option set that only knet has? */
 bool totem_needs_knet(const struct totem *totem);
 

@@ -88,7 +88,6 @@ static void check_group_matches_ring(const struct judge *judge, uint32_t node)
 	say(verdict.expected, "a process group with one process on each node has those of the ring's members: ");
 	say_set(verdict.expected, judge, ring);
 	say(verdict.came, "node " NODE_ID " sees ", judge_id(judge, node));
-	/* A list holds one entry per node, so one with a double may lack its end. */
 	if (doubled) {
 		say(verdict.came, "two processes on node " NODE_ID, judge_id(judge, doubled - 1));
 		if (real_check_node(judge, doubled - 1)->exit_ns)

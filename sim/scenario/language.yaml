@@ -817,13 +817,13 @@ mappings:
       crypto_cipher:
         value: "'none' | 'aes128' | 'aes192' | 'aes256'"
         read: text
-        description: Real daemons with knet only. The cipher. It requires `crypto_hash`. Every node has the same key.
+        description: Real daemons with knet only. The cipher. Every node has the same key.
         examples: [none]
         default: none
       crypto_hash:
         value: "'none' | 'md5' | 'sha1' | 'sha256' | 'sha384' | 'sha512'"
         read: text
-        description: Real daemons with knet only. The hash that authenticates packets.
+        description: Real daemons with knet only. The hash that authenticates packets. With a cipher and no `corosync_conf`, the default is `sha256`.
         examples: [sha256]
         default: none
       link_mode:

@@ -50,7 +50,9 @@ static bool uses_key(const struct scenario *scenario)
 
 	if (totem_has_option(&scenario->totem, TOTEM_CRYPTO_HASH))
 		return strcmp(totem_option_word(&scenario->totem, TOTEM_CRYPTO_HASH), "none") != 0;
-	return map && strcmp(conf_map_text(map, "totem.crypto_hash", is_secure ? "sha256" : "none"), "none") != 0;
+	if (map == NULL)
+		return totem_has_cipher(&scenario->totem);
+	return strcmp(conf_map_text(map, "totem.crypto_hash", is_secure ? "sha256" : "none"), "none") != 0;
 }
 
 /* corosync.conf(5): the multicast address is derived from the name, unless the file gives one. */

@@ -125,10 +125,11 @@ static void write_totem_options(struct conf_writer *writer, const struct scenari
 	bool has_link_options = false;
 
 	totem_unset_option(&totem, TOTEM_CONFIG_VERSION);
-	if (scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION && scenario->conf == NULL) {
-		if (!totem_has_option(&totem, TOTEM_CRYPTO_CIPHER))
+	if (scenario->conf == NULL) {
+		if (scenario->daemon_features & DAEMON_ENFORCES_ENCRYPTION &&
+		    !totem_has_option(&totem, TOTEM_CRYPTO_CIPHER))
 			totem_set_word(&totem, TOTEM_CRYPTO_CIPHER, "aes256");
-		if (!totem_has_option(&totem, TOTEM_CRYPTO_HASH))
+		if (totem_has_cipher(&totem) && !totem_has_option(&totem, TOTEM_CRYPTO_HASH))
 			totem_set_word(&totem, TOTEM_CRYPTO_HASH, "sha256");
 	}
 	write_options_in(writer, &totem, false);

@@ -28,15 +28,7 @@
 
 static uint64_t changes_ns(const struct world *world)
 {
-	uint64_t longest_ms = 0;
-
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		struct totem_times times = daemon_times(world, node);
-
-		if (times.token_ms + times.consensus_ms > longest_ms)
-			longest_ms = times.token_ms + times.consensus_ms;
-	}
-	return 4 * longest_ms * SCENARIO_MS;
+	return 4 * longest_change_ms(world) * SCENARIO_MS;
 }
 
 static const struct step *step_of(const struct world *world, uint32_t step)

@@ -597,6 +597,8 @@ int daemon_request(struct world *world, uint32_t node, uint32_t connection, cons
 const struct vq_config *daemon_config(const struct world *world, uint32_t node);
 /* Totem's, as the node's daemon read its file last. */
 struct totem_times daemon_times(const struct world *world, uint32_t node);
+/* The largest sum of a node's token and consensus timeouts. */
+uint64_t longest_change_ms(const struct world *world);
 /* Does its transport ask whether the others are there? */
 bool daemon_watches_links(const struct world *world, uint32_t node);
 /* Are they the same at all nodes that are up? */

@@ -299,6 +299,19 @@ def test_a_reload_that_tracked_expected_votes_ignore_is_a_known_defect(program, 
     assert [run(program, tmp_path, text, "--real", "--known", one).returncode for one in ("cpg-ghost", "votes-disagreement")] == [1, 0]
 
 
+def test_a_cipher_without_a_hash_gets_one(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 2}\ntotem: {transport: knet, crypto_cipher: aes128}\nsteps:\n  - start: all\n"
+            "  - reload: {totem: {crypto_cipher: aes256}}\n    expect: {quorate: true}\n")
+    done = run(program, tmp_path, text, "--real")
+    assert done.returncode == 0, done.stderr
+
+
+def test_a_stale_process_on_the_last_node_is_seen(program, tmp_path):
+    text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - partition: [[1, 2], [3]]\n  - heal: all\n"
+            "  - {crash: {node: 3, packet: 22}, after: 0s}\n  - {start: 3, after: 500ms}\n")
+    assert "sees two processes on node 3" in run(program, tmp_path, text, "--real").stderr
+
+
 def test_the_process_of_a_restarted_node_may_be_in_the_group_twice(program, tmp_path):
     text = ("scenario: s\ncluster: {nodes: 3}\ntotem: {token: 1s}\nsteps:\n  - start: all\n  - partition: [[1], [2, 3]]\n  - heal: all\n"
             "  - {crash: {node: 1, packet: 24}, after: 0s}\n  - {start: 1, after: 500ms}\n")

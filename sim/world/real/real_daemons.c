@@ -244,14 +244,8 @@ static uint64_t rounds_to_settle(const struct world *world)
 /* After some cuts the rings are unpredictable, or never stop changing. The cluster then counts as settled after a timeout. */
 static bool has_timed_out(const struct world *world)
 {
-	uint64_t change_ms = 0;
+	uint64_t change_ms = longest_change_ms(world);
 
-	for (uint32_t node = 0; node < world->node_count; node++) {
-		struct totem_times times = daemon_times(world, node);
-
-		if (times.token_ms + times.consensus_ms > change_ms)
-			change_ms = times.token_ms + times.consensus_ms;
-	}
 	return state_of(world)->now_ns >=
 	       cluster_of(world)->change_ns + rounds_to_settle(world) * change_ms * SCENARIO_MS + SETTLE_MARGIN_NS +
 		       2 * real_clients_slowest_ns(world) + 4 * real_devices_slowest_ns(world);
@@ -509,18 +503,22 @@ static int compare_ids(const void *one, const void *other)
 static void observe_members(struct world *world, struct observation observation, uint64_t *set,
 			    const struct real_message *message)
 {
+	uint32_t ids[REAL_NODES_MAX + 1];
+	/* A group can have stale processes besides one for each node. */
+	const uint32_t limit = observation.kind == OBSERVE_GROUP ? REAL_NODES_MAX + 1 : world->node_count;
+
 	memset(set, 0, set_bytes(world));
-	for (uint32_t i = 0; i < message->count && observation.count < world->node_count; i++) {
+	for (uint32_t i = 0; i < message->count && observation.count < limit; i++) {
 		int index = scenario_node_index(world->scenario, message->entries[i].nodeid);
 
 		if (index >= 0)
 			set_assign(set, (uint32_t)index, true);
 		if (index >= 0 || observation.kind == OBSERVE_GROUP)
-			world->ids[observation.count++] = message->entries[i].nodeid;
+			ids[observation.count++] = message->entries[i].nodeid;
 	}
-	qsort(world->ids, observation.count, sizeof *world->ids, compare_ids);
+	qsort(ids, observation.count, sizeof *ids, compare_ids);
 	observation.client = NONE;
-	observation.nodes = world->ids;
+	observation.nodes = ids;
 	observe(world, &observation);
 }
 
