@@ -26,7 +26,7 @@ enum fact_kind {
 	FACT_TOKEN,         /* number, other: token and consensus in force, ms */
 	FACT_LOST,          /* the token is lost, and no times are told */
 	FACT_RELOAD,        /* nodeid: who asked for it */
-	FACT_NOT_SCHEDULED, /* number: for so many ms until now */
+	FACT_NOT_SCHEDULED, /* number: for so many ms until now; other: the threshold, or 0 */
 	FACT_WAITING,       /* number, other: votes, expected votes of a node that waits for all */
 	FACT_VOTES,         /* nodeid, number, other: its votes, expected votes */
 	FACT_STOPPING,
@@ -66,6 +66,7 @@ enum fact_kind {
 	FACT_PROXMOX, /* its file system has lost quorum */
 	FACT_CPG_STUCK,
 	FACT_STATEMENT, /* only its detail matters */
+	FACT_SIGN,      /* likewise */
 	FACT_STATUS,    /* a line of a tool's output, which has no time */
 	FACT_KIND_COUNT
 };
@@ -87,9 +88,10 @@ struct fact {
 	const char *path;
 	uint32_t line;
 	uint32_t order;    /* for `diagnose`: among the facts of one time and file */
-	uint32_t detail;   /* an enum statement or status_field; 0: none */
+	uint32_t detail;   /* an enum statement, status_field or sign; 0: none */
 	const char *words; /* what the line says, fit to be shown */
 	const char *name;
+	const char *place; /* the node on which the resource `name` has failed */
 	struct log_time time;
 	uint32_t nodeid;
 	uint64_t seq;

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "sim/record/repeated_rings.h"
 #include "sim/record/seen.h"
 
 enum {
@@ -285,6 +286,66 @@ static const struct fact *told_silence(const struct member *member, const struct
 	return NULL;
 }
 
+/* ---- a lost token, after which the same ring forms again ---- */
+
+/* NULL: the token was not lost, or rings keep forming, which no single fault explains. */
+static const struct fact *lost_token(const struct member *member, const struct fact *ring)
+{
+	const struct fact *fact = ring, *lost = NULL;
+
+	if (ring->joined.count || ring->left.count || ring->list.count < 2 || ring_is_restless(member, ring))
+		return NULL;
+	while (fact > member->facts && (--fact)->kind != FACT_RING)
+		if (fact->kind == FACT_TOKEN || fact->kind == FACT_LOST)
+			lost = fact;
+	return lost;
+}
+
+/* A pause of some node that ended while the token was missing. */
+static void find_logged_pause(const struct lives_teller *teller, const struct fact *ring, int64_t cause,
+			      struct life_change *pause)
+{
+	for (uint32_t i = 0; i < teller->members->count; i++) {
+		const struct member *member = &teller->members->list[i];
+
+		for (uint32_t j = 0;
+		     teller->up[i] && j < member->count && member->facts[j].ms <= ring->ms + teller->members->blur_ms;
+		     j++)
+			if (member->facts[j].kind == FACT_NOT_SCHEDULED && member->facts[j].ms > cause)
+				*pause = (struct life_change){.node = i, .fact = &member->facts[j]};
+	}
+}
+
+/* The shortest fault that loses the token and no node is a pause of just over the token timeout. */
+static void add_short_pause(struct lives_teller *teller, const struct member *member, const struct fact *ring,
+			    int64_t cause)
+{
+	const struct fact *lost = lost_token(member, ring);
+	struct life_change pause = {
+		.fact = lost,
+		.guess = "the token was lost, and no node left; the logs do not show why. A short pause of any\n"
+			 "node, or a short outage, does that"};
+	int64_t duration_ms = (int64_t)teller->members->token_ms + NOTICED_MS;
+
+	if (!lost || !teller->members->token_ms || last_step(teller)->ms >= cause - SAME_CAUSE_MS)
+		return;
+	for (uint32_t i = 0; i < teller->members->count; i++) {
+		if (teller->up[i] != is_member(teller, ring, i))
+			return;
+		if (teller->up[i] && (!teller->up[pause.node] || teller->members->list[pause.node].has_log ||
+				      !teller->members->list[i].has_log))
+			pause.node = i;
+	}
+	find_logged_pause(teller, ring, cause, &pause);
+	pause.ms = cause;
+	if (!pause.guess && pause.fact->number > duration_ms)
+		duration_ms = pause.fact->number < ring->ms - cause ? pause.fact->number : ring->ms - cause;
+	node_step(teller, VERB_PAUSE, &pause, 0);
+	last_step(teller)->is_brief = true;
+	node_step(teller, VERB_RESUME,
+		  &(struct life_change){.ms = cause + duration_ms, .node = pause.node, .fact = ring}, 0);
+}
+
 static void on_ring(struct lives_teller *teller, const struct life_change *event)
 {
 	const struct member *member = &teller->members->list[event->node];
@@ -301,6 +362,7 @@ static void on_ring(struct lives_teller *teller, const struct life_change *event
 		step = same_split(teller, ring, cause);
 		if (step && ring->left.count)
 			quote(step, ring);
+		add_short_pause(teller, member, ring, cause);
 		return;
 	}
 	step = parted ? same_split(teller, ring, cause) : NULL;

@@ -15,6 +15,7 @@ struct told_step {
 	uint32_t quote_count;
 	const struct fact *quotes[STORY_QUOTES];
 	const char *guess; /* NULL: none */
+	bool is_brief;     /* a pause that ends before the others drop the node */
 
 	/* what was formed anew before the next step, with the same members */
 	uint32_t again_count; /* at the node where it was most often */

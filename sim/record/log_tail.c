@@ -6,6 +6,7 @@
 #include "sim/base/ensure.h"
 
 #define FLOOD_PER_MINUTE 40u
+#define SIGNS_PER_MINUTE 4u
 #define MINUTE_MS 60000
 #define MEAN_LINE_MAX_BYTES 256u
 
@@ -39,7 +40,7 @@ static bool may_flood(enum fact_kind kind)
 	return kind == FACT_RETRANSMIT || kind == FACT_BAD_PACKET || kind == FACT_REJECTED_PACKET ||
 	       kind == FACT_PEER || kind == FACT_WAITING || kind == FACT_VOTES || kind == FACT_PROCESS_PAUSE ||
 	       kind == FACT_NIC_DOWN || kind == FACT_STALL || kind == FACT_SBD_UNHEALTHY || kind == FACT_CPG_STUCK ||
-	       kind == FACT_BEST_LINK || kind == FACT_STATEMENT;
+	       kind == FACT_BEST_LINK || kind == FACT_STATEMENT || kind == FACT_SIGN;
 }
 
 bool log_tail_is_flood(struct log_tail *tail, enum fact_kind kind, int64_t ms)
@@ -49,7 +50,7 @@ bool log_tail_is_flood(struct log_tail *tail, enum fact_kind kind, int64_t ms)
 	if (tail->floods[kind].minute != ms / MINUTE_MS)
 		tail->floods[kind].count = 0;
 	tail->floods[kind].minute = ms / MINUTE_MS;
-	return ++tail->floods[kind].count > FLOOD_PER_MINUTE;
+	return ++tail->floods[kind].count > (kind == FACT_SIGN ? SIGNS_PER_MINUTE : FLOOD_PER_MINUTE);
 }
 
 const struct kept_line *log_tail_line(const struct log_tail *tail, uint32_t index)

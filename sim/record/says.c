@@ -173,6 +173,14 @@ static void votequorum(const struct log_line *line)
 		fact->kind = FACT_VOTES;
 }
 
+static void says_pause(const struct log_line *line)
+{
+	if (number_after(line->text, " for ", &line->fact->number))
+		line->fact->kind = FACT_NOT_SCHEDULED;
+	if (strstr(line->text, " ms)")) /* else the number may be cut off */
+		(void)number_after(line->text, "threshold is ", &line->fact->other);
+}
+
 static void daemon(const struct log_line *line)
 {
 	struct fact *fact = line->fact;
@@ -183,8 +191,8 @@ static void daemon(const struct log_line *line)
 		fact->kind = FACT_BOOT;
 	else if (strstr(text, "Completed service synchronization"))
 		fact->kind = FACT_SYNCED;
-	else if (strstr(text, "was not scheduled") && number_after(text, " for ", &fact->number))
-		fact->kind = FACT_NOT_SCHEDULED;
+	else if (strstr(text, "was not scheduled"))
+		says_pause(line);
 	else if (strstr(text, "Node was shut down by") || strstr(text, "Unloading all Corosync service engines"))
 		fact->kind = FACT_STOPPING;
 	else if (strstr(text, "Corosync Cluster Engine exiting normally"))

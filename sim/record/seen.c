@@ -117,7 +117,7 @@ static void note_seen(struct seen_watcher *watcher, struct told_step *step, int6
 	signed char *quorate = take(reading, count, 1);
 	bool *up = take(reading, count, sizeof *up);
 
-	step->settled = true;
+	step->settled = !step->is_brief;
 	step->hurried =
 		until != INT64_MAX && step->ms != LOGS_BEGIN_MS && until - step->ms <= watcher->members->blur_ms;
 	for (uint32_t i = 0; i < count; i++) {

@@ -46,6 +46,7 @@ static const struct {
 	{"vzdump", FROM_PROXMOX},
 	{"qemu-ga", FROM_PROXMOX},
 	{"corosync-qdevice", FROM_QDEVICE},
+	{"corosync-qnetd", FROM_QDEVICE},
 	{"corosync", FROM_COROSYNC},
 	{"NetworkManager", FROM_NETWORK_MANAGER},
 	{SYMPTOM_TOOL, FROM_TOOL},
@@ -53,7 +54,8 @@ static const struct {
 
 /*
  * The first pattern that occurs in a message counts. In a pattern, %i is a node id, %n and %o are fact.number and
- * fact.other, %s is a name, a blank is any number of blanks, * skips to the text that follows it, and ^ is the start.
+ * fact.other, %s and %p are fact.name and fact.place, a blank is any number of blanks, * skips to the text that
+ * follows it, and ^ is the start.
  */
 static const struct symptom_pattern {
 	enum symptom_source source;
@@ -67,6 +69,12 @@ static const struct symptom_pattern {
 	{FROM_COROSYNC, FACT_STATEMENT, "No valid name found for local host", STATEMENT_NOT_IN_NODELIST},
 	{FROM_COROSYNC, FACT_STATEMENT, "No valid address found for local host", STATEMENT_NOT_IN_NODELIST},
 	{FROM_COROSYNC, FACT_STATEMENT, "failed to find the local node", STATEMENT_NOT_IN_NODELIST},
+	{FROM_COROSYNC, FACT_STATEMENT, "failed to parse node address '%s'", STATEMENT_BAD_ADDRESS},
+	{FROM_COROSYNC, FACT_STATEMENT, "Can't open logfile", STATEMENT_NO_LOG_FILE},
+	{FROM_COROSYNC, FACT_STATEMENT, "Another Corosync instance is already running", STATEMENT_ALREADY_RUNNING},
+	{FROM_TOTEM, FACT_STATEMENT, "knet_handle_new failed:", STATEMENT_NO_KNET},
+	{FROM_TOTEM, FACT_STATEMENT, "cast) failed (non-critical): Operation not permitted", STATEMENT_FIREWALL},
+	{FROM_SYSTEMD, FACT_STATEMENT, "ConditionPathExists=/etc/corosync/corosync.conf", STATEMENT_NO_CONF},
 	{FROM_TOTEM | FROM_KNET, FACT_STATEMENT, "Unable to bind", STATEMENT_CANNOT_BIND},
 	{FROM_TOTEM | FROM_KNET, FACT_STATEMENT, "bind token socket failed", STATEMENT_CANNOT_BIND},
 	{FROM_TOTEM, FACT_STATEMENT, "The network interface [127.", STATEMENT_LOOPBACK},
@@ -101,6 +109,9 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "No devices found in cluster to fence",
 	 STATEMENT_NO_FENCE_DEVICE},
 	{FROM_PACEMAKER | FROM_TOOL, FACT_STATEMENT, "by <no-one>*No such device", STATEMENT_NO_FENCE_DEVICE},
+	{FROM_PACEMAKER, FACT_STATEMENT, "ENABLE STONITH TO KEEP YOUR RESOURCES SAFE", STATEMENT_FENCING_DISABLED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Node %s is unclean but cannot be fenced", STATEMENT_CANNOT_FENCE},
+	{FROM_PACEMAKER, FACT_STATEMENT, "node %s is unclean but cannot be fenced", STATEMENT_CANNOT_FENCE},
 	{FROM_TOOL, FACT_STATUS, "Node %s: UNCLEAN (offline)", STATEMENT_UNCLEAN},
 	{FROM_TOOL, FACT_STATUS, "Node %s (*: UNCLEAN (offline)", STATEMENT_UNCLEAN},
 	{FROM_PACEMAKER, FACT_STATEMENT, "disabled due to lack of quorum", STATEMENT_NEEDS_QUORUM},
@@ -111,29 +122,34 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s might be active on %n nodes", STATEMENT_RUNS_TWICE},
 	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s (*) is active on %n nodes", STATEMENT_RUNS_TWICE},
 	{FROM_KERNEL, FACT_STATEMENT, "Split-Brain detected", STATEMENT_DRBD_SPLIT_BRAIN},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for stop of %s on", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed stop of %s on", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op stop for %s on", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on*: error", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on*: Timed Out", STATEMENT_STOP_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for start of %s on", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed start of %s on", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op start for %s on", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on*: error", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on*: Timed Out", STATEMENT_START_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for monitor of %s on", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed monitor of %s on", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op monitor for %s on", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of monitor operation for %s on*: error", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Result of monitor operation for %s on*: Timed Out",
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for stop of %s on %p", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed stop of %s on %p", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op stop for %s on %p", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on %p: error", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of stop operation for %s on %p: Timed Out", STATEMENT_STOP_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for start of %s on %p", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed start of %s on %p", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op start for %s on %p", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: error", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of start operation for %s on %p: Timed Out", STATEMENT_START_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for promote of %s on %p", STATEMENT_PROMOTE_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed promote of %s on %p", STATEMENT_PROMOTE_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op promote for %s on %p", STATEMENT_PROMOTE_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s_promote_%n on %p *call=", STATEMENT_PROMOTE_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s promote on %p returned '", STATEMENT_PROMOTE_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "was recorded for monitor of %s on %p", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed monitor of %s on %p", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Processing failed op monitor for %s on %p", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of monitor operation for %s on %p: error", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Result of monitor operation for %s on %p: Timed Out",
 	 STATEMENT_MONITOR_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s_stop_%n on *call=", STATEMENT_STOP_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s stop on * returned '", STATEMENT_STOP_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s_start_%n on *call=", STATEMENT_START_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s start on * returned '", STATEMENT_START_FAILED},
-	{FROM_TOOL, FACT_STATUS, "^%s_monitor_%n on *call=", STATEMENT_MONITOR_FAILED},
-	{FROM_PACEMAKER, FACT_STATEMENT, "Forcing %s away from", STATEMENT_FAIL_COUNT},
-	{FROM_PACEMAKER, FACT_STATEMENT, ": %s cannot run on *migration threshold", STATEMENT_FAIL_COUNT},
+	{FROM_TOOL, FACT_STATUS, "^%s_stop_%n on %p *call=", STATEMENT_STOP_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s stop on %p returned '", STATEMENT_STOP_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s_start_%n on %p *call=", STATEMENT_START_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s start on %p returned '", STATEMENT_START_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^%s_monitor_%n on %p *call=", STATEMENT_MONITOR_FAILED},
+	{FROM_PACEMAKER, FACT_STATEMENT, "Forcing %s away from %p", STATEMENT_FAIL_COUNT},
+	{FROM_PACEMAKER, FACT_STATEMENT, ": %s cannot run on %p *migration threshold", STATEMENT_FAIL_COUNT},
 	{FROM_PACEMAKER, FACT_STATEMENT, "esource %s cannot run anywhere", STATEMENT_NOWHERE},
 	{FROM_TOOL, FACT_STATUS, "cli-ban-", STATEMENT_MOVE_CONSTRAINT},
 	{FROM_TOOL, FACT_STATUS, "cli-prefer-", STATEMENT_MOVE_CONSTRAINT},
@@ -229,6 +245,9 @@ static const struct symptom_pattern {
 	{FROM_PACEMAKER, FACT_FENCE_FAILED, "targeting %s by*: Error", 0},
 	{FROM_PACEMAKER, FACT_FENCE_FAILED, "targeting %s *: Timer expired", 0},
 	{FROM_PACEMAKER, FACT_FENCE_FAILED, "Operation reboot of %s by*: Timer expired", 0},
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "error: Operation 'reboot' targeting %s ", 0},
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "error: Operation 'off' targeting %s ", 0},
+	{FROM_PACEMAKER, FACT_FENCE_FAILED, "error: Operation reboot of %s by", 0},
 	{FROM_SBD, FACT_FENCED, "Received command reset", 0},
 	{FROM_SBD, FACT_FENCED, "Received command off", 0},
 	{FROM_SBD, FACT_SBD_UNHEALTHY, "health check: UNHEALTHY", 0},
@@ -246,6 +265,18 @@ static const struct symptom_pattern {
 	{FROM_PROXMOX, FACT_PROXMOX, "node lost quorum", 0},
 	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_send_message retry", 0},
 	{FROM_PROXMOX, FACT_CPG_STUCK, "cpg_join retry", 0},
+	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "error: no quorum!", SIGN_NO_QUORUM},
+	{FROM_PROXMOX | FROM_TOOL, FACT_SIGN, "cluster not ready - no quorum", SIGN_NO_QUORUM},
+	{FROM_PROXMOX, FACT_SIGN, "quorum_initialize failed", SIGN_NO_COROSYNC},
+	{FROM_PACEMAKER, FACT_SIGN, "Connection to the CPG API failed", SIGN_NO_COROSYNC},
+	{FROM_PACEMAKER, FACT_SIGN, "Lost connection to cluster layer", SIGN_NO_COROSYNC},
+	{FROM_TOOL, FACT_STATUS, "Cannot initialize CMAP service", SIGN_NO_COROSYNC},
+	{FROM_TOOL, FACT_STATUS, "Cannot initialize QUORUM service", SIGN_NO_COROSYNC},
+	{FROM_SYSTEMD, FACT_SIGN, "Failed to start Corosync Cluster Engine", SIGN_START_FAILED},
+	{FROM_SYSTEMD, FACT_SIGN, "Failed to start corosync.service", SIGN_START_FAILED},
+	{FROM_TOOL, FACT_STATUS, "^Node %s: standby", SIGN_STANDBY},
+	{FROM_KERNEL, FACT_SIGN, "with own address as source address", SIGN_BRIDGE_LOOP},
+	{FROM_PACEMAKER, FACT_SIGN, "High CPU load detected", SIGN_HIGH_LOAD},
 };
 
 static enum symptom_source source_of(const char *name)
@@ -263,8 +294,10 @@ bool symptom_source_is_known(const char *source)
 
 struct symptom_match {
 	struct fact fact;
-	const char *name;
-	size_t name_size;
+	struct matched_name {
+		const char *text;
+		size_t size;
+	} name, place;
 };
 
 /* Each of these returns the text behind the match, or NULL. */
@@ -275,13 +308,14 @@ static const char *match_field(const char *field, const char *text, struct sympt
 	unsigned long long value;
 	char *end;
 
-	if (*field == 's') {
+	if (*field == 's' || *field == 'p') {
+		struct matched_name *name = *field == 's' ? &match->name : &match->place;
 		size_t word = strcspn(text, " '"), literal = strcspn(field + 1, "%* ");
 		const char *next = literal ? memmem(text, word, field + 1, literal) : NULL;
 
-		match->name = text;
-		match->name_size = next ? (size_t)(next - text) : word;
-		return match->name_size && match->name_size <= NAME_MAX_BYTES ? text + match->name_size : NULL;
+		*name = (struct matched_name){text, next ? (size_t)(next - text) : word};
+		name->size -= *field == 'p' && !next && word && text[word - 1] == ':';
+		return name->size && name->size <= NAME_MAX_BYTES ? text + name->size : NULL;
 	}
 	if (*text < '0' || *text > '9' || (value = strtoull(text, &end, text[1] == 'x' ? 16 : 10)) > UINT32_MAX)
 		return NULL;
@@ -306,12 +340,11 @@ static const char *match_here(const char *pattern, const char *text, struct symp
 
 static const char *match_anywhere(const char *pattern, const char *text, struct symptom_match *match)
 {
-	size_t literal = strcspn(pattern, "%*");
-	const char *end = text + strlen(text), *after = NULL;
+	const char *after = NULL;
 
 	if (*pattern == '^')
 		return match_here(pattern + 1, text, match);
-	for (; !after && (text = memmem(text, (size_t)(end - text), pattern, literal)); text++)
+	for (; !after && (text = strchr(text, *pattern)); text++)
 		after = match_here(pattern, text, match);
 	return after;
 }
@@ -321,6 +354,19 @@ static bool matches(const char *pattern, const char *text, struct symptom_match 
 	while ((text = match_anywhere(pattern, text, match)) && (pattern = strchr(pattern, '*')))
 		pattern++;
 	return text != NULL;
+}
+
+/* The interfaces of guests and containers go down whenever one stops, and Fibre Channel carries no ring. */
+static bool is_other_interface(const char *text)
+{
+	static const char *const names[] = {"veth",   "vnet%n",   "tap%n",   "fwln%n",
+					    "fwpr%n", "docker%n", "qla2xxx", "lpfc"};
+	struct symptom_match match;
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (matches(names[i], text, &match))
+			return true;
+	return false;
 }
 
 void symptom_parse(struct log_record *record, const char *source, const char *text, struct fact *fact)
@@ -336,8 +382,11 @@ void symptom_parse(struct log_record *record, const char *source, const char *te
 							.detail = patterns[i].detail}};
 		if (!matches(patterns[i].pattern, text, &match))
 			continue;
+		if (match.fact.kind == FACT_NIC_DOWN && is_other_interface(text))
+			return;
 		*fact = match.fact;
-		fact->name = match.name ? record_printable(record, match.name, match.name_size) : NULL;
+		fact->name = match.name.text ? record_printable(record, match.name.text, match.name.size) : NULL;
+		fact->place = match.place.text ? record_printable(record, match.place.text, match.place.size) : NULL;
 		return;
 	}
 }

@@ -58,6 +58,9 @@ PLANS = "pacemaker-schedulerd[90]: warning: Cluster node db{} will be fenced: pe
 FENCED = "pacemaker-fenced[91]: notice: Operation 'reboot' targeting db{} by x for y: OK"
 VOTES = "Node ID:  0x0000000a\nExpected votes:   {}\nTotal votes:      1\nQuorum:           {} Activity blocked\nFlags:    {}\n"
 LINKS = "Local node ID 1, transport knet\n" + "LINK ID {} udp\n\t\tnodeid:          2:\t{}\n" * 2
+REJECTED = (2, "[KNET  ] rx: Packet rejected from 10.0.0.9:5405")
+SBD_DISK = (1, "sbd[60]: warning: inquisitor_child: Servant /dev/sdb is outdated (age: 4)")
+NO_COROSYNC = "pmxcfs[5]: [quorum] crit: quorum_initialize failed: 2"
 
 CASES = {
     "the id from Pacemaker": (log("db1", (1, "crmd[9]: notice: Node db2 state is now lost | nodeid=2 previous=member"), (2, PLANS.format(2))),
@@ -147,6 +150,14 @@ CASES = {
     "Proxmox VE": (log("pve3", *CUT_OFF, (18, "pmxcfs[5]: [status] notice: node lost quorum")) + "-- Boot 4f0c --\n" + log("pve3", (200, BOOT)),
                    [("network-outage", [3], "likely"), ("watchdog", [3], "likely")]),
     "corosync 2": (log("db1", *COROSYNC_2), [("unknown", [2], "guess")]),
+    "rejected packets": (log("db3", (1, START), *ring(1, "3.5", "3", " joined: 3"), REJECTED), [("not-joined", [3], "certain")]),
+    "rejected by another node": (log("db3", (1, START), *ring(1, "3.5", "3", " joined: 3")) + log("db1", REJECTED), [("not-joined", [], "certain")]),
+    "a guest's interface": (log("db3", (10, "NetworkManager[9]: <info> device (vnet4): state change: activated -> unmanaged"),
+                                (10, "systemd-networkd[8]: veth1a2b: Lost carrier"), *CUT_OFF), [("network-outage", [3], "likely")]),
+    "retransmits, then silence": (log("db1", *RETRANSMITS, *[(second + 20, line) for second, line in LOSES_3]), [("packet-loss", [3], "guess")]),
+    "sbd's disk, then a boot": (log("db1", SBD_DISK, (200, BOOT)), [("sbd", [], "certain"), ("watchdog", [], "likely")]),
+    "sbd's disk, and a boot much later": (log("db1", SBD_DISK, (3000, BOOT)), [("sbd", [], "certain")]),
+    "pmxcfs starts before corosync": (log("db1", (1, NO_COROSYNC), *ring(5, "1.d", "1 2", " joined: 2")), []),
     "no trouble": (log("db1", *ring(5, "1.d", "1 2", " joined: 2")), []),
 }
 
@@ -248,6 +259,58 @@ def test_fencing_is_an_effect(program, tmp_path):
     assert "db1 (node 1) kept quorum alone and fenced its peer, so two_node or a quorum device is on." in incident["effects"]
 
 
+@pytest.mark.parametrize("line, summary", [
+    ("[MAIN  ] failed to parse node address 'db1-ring'", "cannot resolve the ring address db1-ring"),
+    ("corosync[7]: parse error in config: Can't open logfile '/var/log/x/y' for reason: No such file", "cannot open its log file"),
+    ("[TOTEM ] knet_handle_new failed: File name too long (36)", "cannot set up knet"),
+    ("[MAIN  ] Another Corosync instance is already running.", "another corosync is running"),
+    ("[TOTEM ] sendmsg(ucast) failed (non-critical): Operation not permitted (1)", "the firewall on db1"),
+    ("systemd[1]: Corosync was skipped because of an unmet condition check (ConditionPathExists=/etc/corosync/corosync.conf).", "its corosync.conf"),
+    ("systemd[1]: Failed to start Corosync Cluster Engine.", "db1 failed to start corosync"),
+    (NO_COROSYNC, "db1 has no running corosync"),
+    ("pvescheduler[7]: jobs: cfs-lock 'file-jobs_cfg' error: no quorum!", "db1 has no quorum"),
+    ("corosync-qnetd[4]: Disconnecting client (-12271): SSL peer cannot verify your certificate.", "TLS certificates"),
+    ("pengine[9]: error: ENABLE STONITH TO KEEP YOUR RESOURCES SAFE", "fencing is disabled"),
+    ("pacemaker-schedulerd[9]: warning: Node db2 is unclean but cannot be fenced", "has to fence db2, but cannot"),
+    ("pacemaker-fenced[9]: error: Operation 'reboot' targeting db2 on db1 for x: Generic Pacemaker error", "fencing db2 failed"),
+    ("pengine[9]: warning: Processing failed promote of disk:1 on db2: unknown error", "resource disk:1 could not be promoted on db2$"),
+    ("crmd[9]: error: Result of stop operation for ip on db2: Timed Out", "resource ip failed to stop on db2$"),
+    ("pengine[9]: warning: Forcing ip away from db2 after 3 failures", "resource ip is banned from db2,"),
+    ("x\n  * ip_start_0 on db2 'error' (1): call=7", "resource ip failed to start on db2$"),
+    ("x\n  * Node db2: standby", "db2 is in standby"),
+    ("x\nCannot initialize CMAP service", "no running corosync"),
+])
+def test_a_single_line(program, tmp_path, line, summary):
+    incident, = pasted(program, tmp_path, log("db1", (1, line)))["incidents"]
+    assert re.search(summary, incident["summary"])
+
+
+@pytest.mark.parametrize("text, words, is_said", [
+    (log("db1", *FENCES[:-2], (17, NO_QUORUM)), "node 2 left the membership", True),
+    (log("db1", *COROSYNC_2, *RETRANSMITS), "multicast", True),
+    (log("db1", *ring(5, "1.d", "1 2", " joined: 2"), *RETRANSMITS), "multicast", False),
+    (log("db1", (1, "vzdump[7]: INFO: Starting Backup of VM 100 (qemu)"), *RETRANSMITS), "A backup ran on db1", True),
+    (log("db1", (1, "vzdump[7]: INFO: Starting Backup of VM 100 (qemu)"), *OLD_FILE), "A backup ran", False),
+    (log("db3", (9, "kernel: vmbr0: received packet on bond0 with own address as source address"), *CUT_OFF), "network loop", True),
+    (log("db3", (9, "crmd[9]: notice: High CPU load detected: 48.2"), *PAUSE), "high load", True),
+    (log("db1", (1, "[MAIN  ] Corosync Cluster Engine exiting with status 15 at main.c:1.")), "does not recognize a reason", True),
+    (log("db1", *FENCES[:2], FENCES[3], *FENCES[-2:]), "kept quorum alone", False),
+    (log("db1", (30, "[MAIN  ] Corosync main process was not scheduled for 19000.0 ms (threshold is 8000.0000 ms).")), "With token: 15000 (now 10000", True),
+    (VOTES.format(2, 2, ""), "With a quorum device", True),
+    (VOTES.format(3, 2, ""), "With a quorum device", False),
+], ids=lambda value: value if isinstance(value, str) and "\n" not in value else "")
+def test_details(program, tmp_path, text, words, is_said):
+    incidents = pasted(program, tmp_path, text)["incidents"]
+    assert incidents and any(words in str({**incident, "evidence": []}) for incident in incidents) == is_said
+
+
+def test_a_day_without_quorum_does_not_hide_the_return(program, tmp_path):
+    signs = "".join(f"Apr 08 {minute // 60:02}:{minute % 60:02}:0{second} db3 pvescheduler[7]: cfs-lock 'x' error: no quorum!\n"
+                    for minute in range(1440) for second in (1, 2))
+    text = log("db3", *CUT_OFF) + signs + log("db3", *ring(1, "1.11", "1 2 3", " joined: 1 2")).replace("Apr 07", "Apr 09")
+    assert "rejoined" in " ".join(pasted(program, tmp_path, text)["incidents"][0]["effects"])
+
+
 def test_a_reboot_is_one_entry(program, tmp_path):
     assert sum("booted" in entry["text"] for entry in pasted(program, tmp_path, CASES["Proxmox VE"][0])["timeline"]) == 1
 
@@ -313,8 +376,19 @@ def test_record_keeps_the_timing_of_knet(program, tmp_path):
     assert "transport: knet" in votesim(program, "record", "--conf", "c.conf", "x", cwd=tmp_path).stdout
 
 
+@pytest.mark.parametrize("before, paused, is_guess", [([], 3, True), ([(14, PAUSE[0][1].replace("7000.", "4000."))], 1, False)])
+def test_record_reproduces_a_lost_token(program, tmp_path, before, paused, is_guess):
+    (tmp_path / "x").write_text(log("db1", *before, *SAME_RING))
+    assert votesim(program, "record", "-o", "s.yaml", "1=x", cwd=tmp_path).returncode == 0
+    scenario = (tmp_path / "s.yaml").read_text()
+    assert f"pause: {paused}" in scenario and ("GUESS: the token was lost" in scenario) == is_guess
+    done = votesim(program, "run", "--trace", "-", "--trace-all", "s.yaml", cwd=tmp_path)
+    rings = [line["members"] for line in map(json.loads, done.stdout.splitlines()) if line.get("node") == 2 and "members" in line and line["step"] > 1]
+    assert done.returncode == 0 and rings and all(members == [1, 2, 3] for members in rings)
+
+
 def test_record_writes_no_empty_scenario(program, tmp_path):
-    (tmp_path / "x").write_text(log("db1", *SAME_RING))
+    (tmp_path / "x").write_text(log("db1", *SAME_RING[1:]))
     done = votesim(program, "record", "1=x", cwd=tmp_path)
     assert (done.returncode, done.stdout) == (2, "") and "votesim diagnose" in done.stderr
 

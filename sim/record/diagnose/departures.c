@@ -167,8 +167,8 @@ static enum fact_kind note_fencing(const struct departure *departure, struct inc
 				      ? "Fencing %s failed, so its services could not start elsewhere."
 				      : "%s was to be fenced; the logs do not show the result.",
 			      label(departure, node));
-	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 && last->node != node &&
-	    !incident->cost_quorum)
+	if (last && last->fact->kind == FACT_FENCED && departure->timeline->cluster_size == 2 &&
+	    departure->ring->fact->list.count == 1 && last->node != node && !incident->cost_quorum)
 		incident_note(departure->diagnosis, &incident->effects,
 			      "%s kept quorum alone and fenced its peer, so two_node or a quorum device is on.",
 			      label(departure, last->node));
@@ -326,10 +326,12 @@ static void explain_by_network(const struct departure *departure, struct inciden
 	}
 	if (has_both_sides && is_half)
 		incident->summary = diagnosis_text(
-			diagnosis, "the network split%s%s: %s and the other %s kept running, but lost each other",
+			diagnosis, "the network split%s%s: %s and %s kept running, but lost each other",
 			incident->duration_ms ? " for about " : "",
 			incident->duration_ms ? timeline_duration(timeline, incident->duration_ms) : "", who,
-			incident->nodes.count > 1 ? "half" : "node");
+			incident->nodes.count > 1       ? "the other half"
+			: node != departure->ring->node ? label(departure, departure->ring->node)
+							: "the other node");
 	if (!has_both_sides)
 		incident->doubt = "All the other nodes may instead have failed at once. The log of any of them would "
 				  "settle it.";
@@ -365,11 +367,12 @@ static void note_quorum(const struct departure *departure, struct incident *inci
 			      timeline_labels(departure->timeline, &lost));
 }
 
-static void note_absence(const struct departure *departure, struct incident *incident, const struct log_event *back)
+static void note_absence(const struct departure *departure, struct incident *incident, const struct log_node *node,
+			 const struct log_event *back)
 {
 	const struct log_timeline *timeline = departure->timeline;
 	bool is_one = incident->nodes.count < 2;
-	const char *who = is_one ? "It" : "They";
+	const char *who = is_one ? label(departure, node) : timeline_labels(timeline, &incident->nodes);
 
 	if (back == departure->ring)
 		incident_note(departure->diagnosis, &incident->effects,
@@ -529,6 +532,21 @@ static bool explain_by_lost_race(const struct departure *departure, struct incid
 	return false;
 }
 
+/* Without the node's log, retransmissions that began before it fell silent are the only hint. */
+static bool explain_by_earlier_loss(const struct departure *departure, struct incident *incident,
+				    const struct log_node *node)
+{
+	if (node->path || !explain_by_bad_path(departure->diagnosis, incident, departure->begin_ms))
+		return false;
+	incident->confidence = CONFIDENCE_GUESS;
+	incident->summary = diagnosis_text(departure->diagnosis, "%s stopped answering after %s",
+					   timeline_labels(departure->timeline, &incident->nodes), incident->summary);
+	incident->doubt = diagnosis_text(departure->diagnosis,
+					 "%s The log of %s would show whether it crashed or hung instead.",
+					 incident->doubt, label(departure, node));
+	return true;
+}
+
 /* A link to the node that had failed long before, so that the cluster had less redundancy than it seemed. */
 static void note_dead_link(const struct departure *departure, struct incident *incident, const struct log_node *node)
 {
@@ -610,7 +628,8 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 		incident_cite(incident, sign);
 		explain_by_network(departure, incident, node, true);
 	} else if (!explain_by_nameless_pause(departure, incident, node) &&
-		   !explain_by_lost_race(departure, incident, node)) {
+		   !explain_by_lost_race(departure, incident, node) &&
+		   !explain_by_earlier_loss(departure, incident, node)) {
 		explain_by_silence(departure, incident, node, back,
 				   fencing == FACT_FENCED && first_of(departure, KIND(FACT_FENCED), NULL,
 								      departure->begin_ms, incident->end_ms));
@@ -618,7 +637,7 @@ static void explain_other_node(const struct departure *departure, struct log_nod
 	if (incident->cause == CAUSE_UNKNOWN || incident->cause == CAUSE_NETWORK)
 		note_dead_link(departure, incident, node);
 	add_outcome(departure, incident, fencing);
-	note_absence(departure, incident, back);
+	note_absence(departure, incident, node, back);
 	explain_absence(departure, incident, node);
 }
 
@@ -671,7 +690,7 @@ static void explain_own_side(const struct departure *departure)
 	}
 	note_quorum(departure, incident);
 	add_outcome(departure, incident, note_fencing(departure, incident, node, departure->begin_ms));
-	note_absence(departure, incident, back);
+	note_absence(departure, incident, node, back);
 	explain_absence(departure, incident, node);
 }
 

@@ -1,5 +1,6 @@
 /* Excerpts that show trouble, but lack the lines from which its cause would follow. */
 #include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
 
 #define AROUND_MS (2 * MINUTE_MS)
 #define WHOLE_JOURNAL "The whole journal of each node, from two minutes before, would show the cause."
@@ -63,6 +64,28 @@ static void find_lost_members(struct diagnosis *diagnosis)
 	}
 }
 
+/* The same lines are logged during every boot, until corosync is up and has quorum. */
+static const char *describe_lasting_sign(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct event_query later = {KIND(FACT_RING) | KIND(FACT_QUORATE) | KIND(FACT_MEMBERS), event->node,
+					  event->ms - SECOND_MS, NO_TIME};
+	const struct event_query stop = {KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN), event->node,
+					 event->ms - AROUND_MS, event->ms + SECOND_MS};
+
+	if (timeline_first(timeline, later) || timeline_first(timeline, stop))
+		return NULL;
+	switch (event->fact->detail) {
+	case SIGN_NO_QUORUM:
+		return "has no quorum, so /etc/pve is read-only and guests do not start";
+	case SIGN_NO_COROSYNC:
+		return "has no running corosync, or its programs cannot reach it";
+	case SIGN_START_FAILED:
+		return "failed to start corosync";
+	default:
+		return NULL;
+	}
+}
+
 /* NULL: the event is no sign of trouble. */
 static const char *describe_sign(const struct log_timeline *timeline, const struct log_event *event)
 {
@@ -96,6 +119,9 @@ static const char *describe_sign(const struct log_timeline *timeline, const stru
 		return "did not run its corosync for a moment";
 	case FACT_CPG_STUCK:
 		return "cannot send through corosync, so /etc/pve hangs";
+	case FACT_SIGN:
+	case FACT_STATUS:
+		return describe_lasting_sign(timeline, event);
 	default:
 		return NULL;
 	}
@@ -110,7 +136,11 @@ void find_fragments(struct diagnosis *diagnosis)
 		struct log_event *event = &timeline->events[i];
 		const char *what = describe_sign(timeline, event);
 
-		if (what)
+		if (event->fact->detail == SIGN_STANDBY)
+			open_fragment(diagnosis, event, CAUSE_RESOURCE, event->fact->name,
+				      "is in standby, so it runs no resources")
+				->doubt = NULL;
+		else if (what)
 			open_fragment(diagnosis, event,
 				      event->fact->kind == FACT_WAITING ? CAUSE_NO_QUORUM : CAUSE_UNKNOWN,
 				      timeline_label(timeline, event->node), what);

@@ -195,6 +195,8 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	find_lonely_nodes(diagnosis);
 	find_fragments(diagnosis);
 	sort_incidents(diagnosis);
-	for (struct incident *incident = diagnosis->first; incident; incident = incident->next)
+	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
+		note_circumstances(diagnosis, incident);
 		find_prevention(diagnosis, incident);
+	}
 }

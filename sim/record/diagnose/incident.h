@@ -114,6 +114,8 @@ bool fence_follows_departure(const struct log_event *fence);
 
 bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, const struct log_node *node,
 		      int64_t until_ms);
+/* What else happened at that time and can contribute to this cause, such as a backup. */
+void note_circumstances(struct diagnosis *diagnosis, struct incident *incident);
 /* Not one of those that are normal while a new ring starts. */
 bool is_real_retransmit(const struct log_timeline *timeline, const struct log_event *event);
 /* knet warns of the MTU, or lowers it. */

@@ -119,6 +119,22 @@ static const struct log_node *find_running_peer(const struct log_timeline *timel
 	return NULL;
 }
 
+/* The incident since that start in which some node refuses packets. */
+static struct incident *find_refusal(const struct diagnosis *diagnosis, const struct log_event *boot)
+{
+	struct incident *incident = diagnosis->latest;
+
+	for (uint32_t i = 0; incident && i < RECENT_INCIDENTS; i++, incident = incident->next) {
+		const struct fact *fact = incident->event->fact;
+
+		if (incident->event->ms >= boot->ms && incident->event->ms <= boot->ms + JOIN_MS &&
+		    (fact->kind == FACT_REJECTED_PACKET || fact->kind == FACT_BAD_PACKET ||
+		     fact->detail == STATEMENT_FIREWALL || fact->detail == STATEMENT_CANNOT_BIND))
+			return incident;
+	}
+	return NULL;
+}
+
 /* Its last start, after which it met nobody and got no quorum. */
 static void check_last_start(struct diagnosis *diagnosis, struct log_node *node, struct log_event *boot)
 {
@@ -144,6 +160,12 @@ static void check_last_start(struct diagnosis *diagnosis, struct log_node *node,
 	}
 	if (!ring)
 		return;
+	if ((incident = find_refusal(diagnosis, boot))) {
+		incident_cite(incident, ring);
+		incident_note(diagnosis, &incident->effects, "%s started, but met no other node.",
+			      timeline_label(timeline, node));
+		return;
+	}
 	incident = open_for_node(diagnosis, ring, 0);
 	incident_cite(incident, boot);
 	incident_cite(incident, waiting);
@@ -170,6 +192,9 @@ static void explain_exit(struct diagnosis *diagnosis, struct log_event *event)
 	incident_conclude(diagnosis, incident, CAUSE_CRASH, CONFIDENCE_CERTAIN, "corosync on %s %s",
 			  timeline_label(&diagnosis->timeline, event->node),
 			  event->fact->kind == FACT_KILLED ? "was killed, or crashed" : "exited with an error");
+	if (event->fact->kind == FACT_ENDED)
+		incident->doubt = "votesim does not recognize a reason in these logs. corosync's last lines before "
+				  "the exit usually state it; corosync -f prints them.";
 	timeline_explain(&diagnosis->timeline, (struct event_query){KIND(FACT_KILLED) | KIND(FACT_ENDED), event->node,
 								    event->ms, event->ms + EXIT_MS});
 }

@@ -2,8 +2,9 @@
 #include "sim/conf/conf.h"
 #include "sim/conf/knet_settings.h"
 #include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
 
-#define CONTEXT_MS (10 * MINUTE_MS) /* in which a backup or a stall may belong to a pause */
+#define CONTEXT_MS (10 * MINUTE_MS) /* in which a backup or a stall may belong to an incident */
 #define RETRANSMITS_MIN 3u
 #define SYNC_MS (2 * SECOND_MS)
 #define PAUSE_MAX_MS (24 * 60 * MINUTE_MS)
@@ -51,7 +52,7 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 		      int64_t until_ms)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
-	struct log_event *pause = find_pause(timeline, node, incident->begin_ms, until_ms), *context;
+	struct log_event *pause = find_pause(timeline, node, incident->begin_ms, until_ms);
 
 	if (!pause || (pause->fact->kind == FACT_PROCESS_PAUSE && pause->fact->number < timeline->token_ms))
 		return false;
@@ -65,18 +66,47 @@ bool explain_by_pause(struct diagnosis *diagnosis, struct incident *incident, co
 	timeline_explain(timeline, (struct event_query){KINDS_PAUSE | KINDS_TOKEN, pause->node, pause->ms - SECOND_MS,
 							pause->ms + timeline->token_ms});
 	explain_links_to(timeline, pause, incident->begin_ms);
-	context =
-		timeline_last(timeline, (struct event_query){KIND(FACT_STALL) | KIND(FACT_BACKUP), NULL,
-							     incident->begin_ms - CONTEXT_MS, pause->ms + SECOND_MS});
-	incident_cite(incident, context);
-	if (context)
-		incident_note(diagnosis, &incident->effects, "%s on %s around that time.",
-			      context->fact->kind == FACT_BACKUP ? "A backup ran" : "The kernel reported a stall",
-			      timeline_label(timeline, context->node));
 	incident->doubt =
 		"The log does not say why. Usual causes are a snapshot, backup or migration of a virtual "
 		"machine, an overloaded hypervisor, and swapping. The hypervisor's task log or sar would show it.";
 	return true;
+}
+
+#define CAUSE(cause) (1u << (cause))
+#define CAUSES_NETWORK                                                                                         \
+	(CAUSE(CAUSE_NETWORK) | CAUSE(CAUSE_PACKET_LOSS) | CAUSE(CAUSE_LINK_FLAPS) | CAUSE(CAUSE_TOKEN_LOSS) | \
+	 CAUSE(CAUSE_UNKNOWN))
+
+void note_circumstances(struct diagnosis *diagnosis, struct incident *incident)
+{
+	static const struct {
+		enum fact_kind kind;
+		uint32_t detail, causes;
+		const char *text;
+	} circumstances[] = {
+		{FACT_BACKUP, 0, CAUSE(CAUSE_PAUSE) | CAUSES_NETWORK, "A backup ran"},
+		{FACT_STALL, 0, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS), "The kernel reported a stall"},
+		{FACT_SIGN, SIGN_HIGH_LOAD, CAUSE(CAUSE_PAUSE) | CAUSE(CAUSE_TOKEN_LOSS) | CAUSE(CAUSE_RESOURCE),
+		 "Pacemaker reported a high load"},
+		{FACT_SIGN, SIGN_BRIDGE_LOOP, CAUSES_NETWORK, "A bridge reported a possible network loop"},
+	};
+	const struct log_timeline *timeline = &diagnosis->timeline;
+	int64_t end_ms = incident->begin_ms + incident->duration_ms;
+
+	end_ms = end_ms > incident->event->ms || incident->repeats ? end_ms : incident->event->ms;
+	for (size_t i = 0; i < sizeof circumstances / sizeof *circumstances; i++) {
+		const struct event_query query = {KIND(circumstances[i].kind), NULL, incident->begin_ms - CONTEXT_MS,
+						  end_ms + SYNC_MS};
+
+		EACH_EVENT(timeline, event, query)
+		if (circumstances[i].causes & CAUSE(incident->cause) &&
+		    event->fact->detail == circumstances[i].detail) {
+			incident_cite(incident, event);
+			incident_note(diagnosis, &incident->effects, "%s on %s around that time.",
+				      circumstances[i].text, timeline_label(timeline, event->node));
+			break;
+		}
+	}
 }
 
 bool is_mtu_trouble(const struct log_event *event)
@@ -121,11 +151,16 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 	incident_cite(incident, mtu);
 	timeline_explain(timeline, retransmits);
 	if (mtu) {
+		const struct log_node *peer = timeline_node(timeline, mtu->fact->nodeid);
+
 		timeline_explain(timeline,
 				 (struct event_query){KINDS_MTU, NULL, retransmits.from_ms, until_ms + MINUTE_MS});
-		incident_conclude(
-			diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
-			"the network dropped large packets: a path's MTU is smaller than that of the interfaces");
+		incident_conclude(diagnosis, incident, CAUSE_MTU, CONFIDENCE_LIKELY,
+				  "the network dropped large packets: the MTU of the path from %s to %s is smaller "
+				  "than that of the interfaces",
+				  timeline_label(timeline, mtu->node),
+				  peer ? timeline_label(timeline, peer)
+				       : diagnosis_text(diagnosis, "node %u", mtu->fact->nodeid));
 		incident->doubt =
 			"Heavy packet loss gives the same messages. Between the nodes, ping -M do -s SIZE with "
 			"the interface's MTU less 28 would settle it.";
@@ -138,6 +173,14 @@ bool explain_by_bad_path(struct diagnosis *diagnosis, struct incident *incident,
 		"A saturated link (backup, migration, storage), a bad cable, a node that is too slow, and a "
 		"path that drops only large packets all look like this. The counters of ip -s link, and "
 		"ping -M do -s SIZE between the nodes, would tell them apart.";
+	if (timeline->is_corosync2 ||
+	    (!timeline->has_knet &&
+	     !timeline_last(timeline, (struct event_query){KIND(FACT_RING), NULL, -NO_TIME, until_ms})))
+		incident->doubt = diagnosis_text(
+			diagnosis,
+			"With multicast, the default of corosync 2, first suspect a switch that drops it (IGMP "
+			"snooping without a querier): omping tests that, and transport: udpu avoids it. %s",
+			incident->doubt);
 	return true;
 }
 

@@ -14,6 +14,7 @@
 #define SCAN_MAX 2000u
 #define DUPLICATES_LOOKBACK 64u
 #define CLOCK_TOLERANCE_MS (2 * SECOND_MS)
+#define SAME_SIGN_MS (5 * MINUTE_MS)
 #define DAY_MS (86400 * SECOND_MS)
 #define COROSYNC2_TOKEN_MS 1000u
 #define LABELS_MAX 6u
@@ -225,7 +226,8 @@ static void note_cluster_facts(struct log_timeline *timeline, const struct fact 
 	    fact->number < NETWORK_LINKS_MAX)
 		timeline->link_count = fact->number + 1;
 	timeline->is_corosync2 |= fact->kind == FACT_RING && fact->other == 2;
-	timeline->is_proxmox |= (kind & (KIND(FACT_PROXMOX) | KIND(FACT_CPG_STUCK) | KIND(FACT_HA_LOCK_LOST) |
+	timeline->is_proxmox |= fact->detail == SIGN_NO_QUORUM ||
+				(kind & (KIND(FACT_PROXMOX) | KIND(FACT_CPG_STUCK) | KIND(FACT_HA_LOCK_LOST) |
 					 KIND(FACT_WATCHDOG_EXPIRED))) != 0;
 	timeline->has_sbd |= (kind & (KIND(FACT_SBD_UNHEALTHY) | KIND(FACT_SBD_RESET))) != 0;
 	timeline->has_device |= fact->kind == FACT_DEVICE_LOST || fact->kind == FACT_HAS_DEVICE;
@@ -303,6 +305,15 @@ static bool is_requested_reset(const struct log_event *kept, uint32_t count, con
 	return false;
 }
 
+/* Signs repeat for as long as the trouble lasts, and would push its end out of the reach of a query. */
+static bool is_repeated_sign(const struct log_event *kept, uint32_t count, const struct log_event *event)
+{
+	for (uint32_t i = count; event->fact->kind == FACT_SIGN && i-- > 0 && count - i <= DUPLICATES_LOOKBACK;)
+		if (kept[i].node == event->node && kept[i].fact->detail == event->fact->detail)
+			return event->ms - kept[i].ms < SAME_SIGN_MS;
+	return false;
+}
+
 static void drop_duplicates(struct log_timeline *timeline)
 {
 	uint32_t kept = 0;
@@ -311,6 +322,7 @@ static void drop_duplicates(struct log_timeline *timeline)
 		struct log_event event = timeline->events[i];
 
 		if (event.fact->kind != FACT_STATUS && (is_duplicate(timeline->events, kept, &event) ||
+							is_repeated_sign(timeline->events, kept, &event) ||
 							is_requested_reset(timeline->events, kept, &event)))
 			continue;
 		timeline->events[kept++] = event;
@@ -369,6 +381,16 @@ static void infer_token(struct log_timeline *timeline)
 	timeline->consensus_ms = timeline->token_ms * 6 / 5;
 }
 
+/* corosync reports a pause that is longer than four fifths of the token timeout. */
+static void set_token_by_threshold(struct log_timeline *timeline, uint32_t threshold_ms)
+{
+	if (timeline->token_ms * UINT64_C(4) / 5 != threshold_ms) {
+		timeline->token_ms = threshold_ms * 5 / 4;
+		timeline->consensus_ms = timeline->token_ms * 6 / 5;
+	}
+	timeline->is_token_assumed = false;
+}
+
 /* What a log states counts for more than a file, which may have changed since. */
 static void find_timeouts(struct log_timeline *timeline)
 {
@@ -385,11 +407,13 @@ static void find_timeouts(struct log_timeline *timeline)
 	for (uint32_t i = 0; i < timeline->count; i++) {
 		const struct fact *fact = timeline->events[i].fact;
 
-		if (fact->kind != FACT_TOKEN || !fact->number)
-			continue;
-		timeline->token_ms = fact->number;
-		timeline->consensus_ms = fact->other;
-		timeline->is_token_assumed = false;
+		if (fact->kind == FACT_TOKEN && fact->number) {
+			timeline->token_ms = fact->number;
+			timeline->consensus_ms = fact->other;
+			timeline->is_token_assumed = false;
+		} else if (fact->kind == FACT_NOT_SCHEDULED && fact->other && fact->other <= 60 * MINUTE_MS) {
+			set_token_by_threshold(timeline, fact->other);
+		}
 	}
 }
 

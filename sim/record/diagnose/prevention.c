@@ -29,6 +29,12 @@ struct what_if_result {
 	bool drops_node, loses_quorum; /* as node 1 sees it */
 };
 
+/* An excerpt may name no node. The smallest cluster has the shortest timeouts, so advice for it holds for any. */
+static uint32_t trial_size(const struct log_timeline *timeline)
+{
+	return timeline->cluster_size > 2 ? timeline->cluster_size : 2;
+}
+
 static uint32_t coefficient_ms(const struct log_timeline *timeline)
 {
 	return timeline->conf ? timeline->conf->totem.token_coefficient_ms : TOTEM_TOKEN_COEFFICIENT_MS;
@@ -36,7 +42,7 @@ static uint32_t coefficient_ms(const struct log_timeline *timeline)
 
 static uint32_t token_in_force_ms(const struct log_timeline *timeline, uint32_t token_ms)
 {
-	return token_ms + (timeline->cluster_size - 2) * coefficient_ms(timeline);
+	return token_ms + (trial_size(timeline) - 2) * coefficient_ms(timeline);
 }
 
 /* The value of `token` that gives the timeout in force. */
@@ -71,7 +77,7 @@ static void write_totem(const struct what_if *what_if, FILE *to)
 
 static char *scenario_text(const struct what_if *what_if)
 {
-	uint32_t nodes = what_if->timeline->cluster_size, first = nodes - what_if->victims + 1;
+	uint32_t nodes = trial_size(what_if->timeline), first = nodes - what_if->victims + 1;
 	struct text_stream stream;
 	FILE *to = text_open(&stream);
 
@@ -107,7 +113,7 @@ static void watch_first_node(void *ctx, const struct world_view *view, const str
 
 static struct what_if_result simulate(const struct what_if *what_if)
 {
-	struct what_if_result result = {.nodes = what_if->timeline->cluster_size};
+	struct what_if_result result = {.nodes = trial_size(what_if->timeline)};
 	const struct observer observer = {.ctx = &result, .observe = watch_first_node};
 	char *text = scenario_text(what_if), message[256];
 	struct scenario_set set;
@@ -164,8 +170,9 @@ static void advise_token(struct diagnosis *diagnosis, struct incident *incident,
 		incident_note(diagnosis, &incident->advice,
 			      "With token: %u (now %u%s) this %s of %s passes. A node that has really failed is then "
 			      "noticed after %s instead of %s.%s",
-			      tried_ms, current_ms, timeline->is_token_assumed ? ", presumably" : "", fault, duration,
-			      timeline_duration(timeline, detection_ms(timeline, tried_ms)),
+			      tried_ms, current_ms,
+			      timeline->is_token_assumed || timeline->cluster_size < 2 ? ", presumably" : "", fault,
+			      duration, timeline_duration(timeline, detection_ms(timeline, tried_ms)),
 			      timeline_duration(timeline, (int64_t)timeline->token_ms + timeline->consensus_ms),
 			      timeline->has_sbd || timeline->has_device
 				      ? " The timeouts of sbd and of a quorum device must grow with it."
@@ -215,7 +222,8 @@ void find_prevention(struct diagnosis *diagnosis, struct incident *incident)
 	bool is_timed = incident->cause == CAUSE_PAUSE || incident->cause == CAUSE_NETWORK;
 
 	if (!(is_timed || incident->cause == CAUSE_TOKEN_LOSS || incident->cost_quorum) ||
-	    timeline->cluster_size < 2 || timeline->cluster_size > TRIAL_NODES_MAX)
+	    (timeline->cluster_size < 2 && (incident->cause != CAUSE_PAUSE || timeline->conf)) ||
+	    timeline->cluster_size > TRIAL_NODES_MAX)
 		return;
 	what_if.token_ms = configured_token_ms(timeline);
 	as_it_was = simulate(&what_if);

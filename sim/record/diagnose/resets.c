@@ -2,11 +2,13 @@
 #include <string.h>
 
 #include "sim/record/diagnose/incident.h"
+#include "sim/record/statement.h"
 
 #define SAME_FENCE_MS (30 * SECOND_MS) /* several daemons on several nodes log each fencing */
 #define LOOP_GAP_MS (20 * MINUTE_MS)
 #define LOOP_FENCES_MIN 3u
 #define WATCHDOG_MS (90 * SECOND_MS) /* Proxmox VE's takes 60 s; sbd's usually less */
+#define REBOOT_MS (20 * MINUTE_MS)
 #define KINDS_WARNING (KIND(FACT_HA_LOCK_LOST) | KIND(FACT_SBD_UNHEALTHY))
 #define KINDS_FENCE (KIND(FACT_FENCE_PLANNED) | KIND(FACT_FENCED) | KIND(FACT_FENCE_FAILED))
 
@@ -188,20 +190,24 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 	const struct log_timeline *timeline = &diagnosis->timeline;
 	struct log_event *loss = find_quorum_loss(timeline, event->node, last_line->ms);
 	struct incident *incident = incident_open(diagnosis, last_line);
+	const struct event_query warnings = {KINDS_WARNING, event->node, last_line->ms - WATCHDOG_MS, last_line->ms};
+	bool has_lost_disk = false;
 	bool is_sbd = event->fact->kind == FACT_SBD_RESET || (timeline->has_sbd && !timeline->is_proxmox);
 
 	incident_add_node(diagnosis, incident, event->node);
 	incident_cite(incident, loss);
-	incident_cite(incident,
-		      timeline_last(timeline, (struct event_query){KINDS_WARNING, event->node,
-								   last_line->ms - WATCHDOG_MS, last_line->ms}));
+	incident_cite(incident, timeline_last(timeline, warnings));
+	EACH_EVENT(timeline, warning, warnings)
+	has_lost_disk |= warning->fact->detail == STATEMENT_SBD_DISK;
 	incident_cite(incident, event);
 	incident_conclude(diagnosis, incident, CAUSE_WATCHDOG, confidence, "%s reset itself through %s%s",
 			  timeline_label(timeline, event->node),
 			  is_sbd                 ? "sbd"
 			  : timeline->is_proxmox ? "the HA watchdog of Proxmox VE"
 						 : "a watchdog",
-			  loss ? ", because it had lost quorum" : "");
+			  loss            ? ", because it had lost quorum"
+			  : has_lost_disk ? ", because sbd could not read its disk"
+					  : "");
 	if (!is_sbd && timeline->is_proxmox)
 		incident_note(diagnosis, &incident->effects,
 			      "A node with HA guests does that after 60 s without quorum.");
@@ -210,12 +216,24 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 			"A watchdog's last message rarely reaches the disk, and another node may have fenced this "
 			"one "
 			"instead. The event log of its BMC, and the logs of the other nodes, would settle it.";
-	else if (!loss)
+	else if (!loss && !has_lost_disk)
 		incident->doubt = "These logs show no loss of quorum before it. corosync's log of the minute before "
 				  "would show one.";
 }
 
-/* The machine booted without a shutdown, and had no quorum when its log ended. */
+/* A warning of sbd or of the HA manager among its last lines; one long before the boot has passed. */
+static bool ends_with_warning(const struct log_timeline *timeline, const struct log_event *last,
+			      const struct log_event *boot)
+{
+	const struct event_query later = {KINDS_ALL, boot->node, boot->ms, NO_TIME};
+	const struct log_event *timed = *boot->fact->time.text ? boot : timeline_next(timeline, boot, later);
+
+	return (!timed || timed->ms - last->ms <= REBOOT_MS) &&
+	       timeline_last(timeline,
+			     (struct event_query){KINDS_WARNING, boot->node, last->ms - WATCHDOG_MS, last->ms});
+}
+
+/* The machine booted without a shutdown, and had no quorum or had been warned when its log ended. */
 static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 {
 	const struct log_timeline *timeline = &diagnosis->timeline;
@@ -224,7 +242,7 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 	const uint64_t explanations =
 		KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET);
 
-	if (!last || !find_quorum_loss(timeline, boot->node, last->ms) ||
+	if (!last || !(find_quorum_loss(timeline, boot->node, last->ms) || ends_with_warning(timeline, last, boot)) ||
 	    timeline_first(timeline,
 			   (struct event_query){explanations, boot->node, last->ms - WATCHDOG_MS, boot->ms}) ||
 	    (!timeline->is_proxmox &&

@@ -8,7 +8,7 @@
 #define SAME_PROBLEM_MS (60 * MINUTE_MS)
 #define EXPLORE_CIB "votesim explore corosync.conf --cib cib.xml"
 
-/* In a summary, @ is the name in the message, or else the node that logged it. */
+/* In a summary, @ is the name in the message, or else the node that logged it; # is the place in the message. */
 static const struct explanation {
 	enum incident_cause cause;
 	const char *summary, *doubt, *remedy;
@@ -21,6 +21,18 @@ static const struct explanation {
 		{CAUSE_BAD_CONFIG, "corosync on @ does not start: it does not find itself in the nodelist",
 		 "Its address may have changed, or have been set up only after corosync started.",
 		 "Compare uname -n and ip address with name and ring0_addr in corosync.conf."},
+	[STATEMENT_BAD_ADDRESS] =
+		{CAUSE_BAD_CONFIG, "corosync refused its configuration: it cannot resolve the ring address @", NULL,
+		 "Write an IP address in corosync.conf, or add the name to /etc/hosts on every node."},
+	[STATEMENT_NO_LOG_FILE] = {CAUSE_BAD_CONFIG, "corosync on @ does not start: it cannot open its log file",
+				   NULL, "Create the directory of logfile, or correct that path in corosync.conf."},
+	[STATEMENT_NO_KNET] = {CAUSE_BAD_CONFIG, "corosync on @ does not start: it cannot set up knet",
+			       "In an unprivileged container, knet may not enlarge its socket buffers or lock "
+			       "memory. With debug: on, knet logs which step failed.",
+			       NULL},
+	[STATEMENT_ALREADY_RUNNING] = {CAUSE_BAD_CONFIG,
+				       "corosync on @ does not start, because another corosync is running there",
+				       NULL, "Stop the one that pgrep -a corosync shows, and start the service."},
 	[STATEMENT_CANNOT_BIND] = {CAUSE_NOT_JOINED, "corosync on @ cannot bind to its ring address",
 				   "The address may be missing on this node, or another corosync may use the port.",
 				   "Compare ip address and ss -ulpn with this node's entry in corosync.conf."},
@@ -82,6 +94,13 @@ static const struct explanation {
 		 "fencing is enabled, but no device can fence the node, so resources do not start "
 		 "or move",
 		 NULL, "Configure a fencing device for each node, and check its pcmk_host_map."},
+	[STATEMENT_FENCING_DISABLED] = {CAUSE_FENCING,
+					"fencing is disabled, so the resources of a lost node can run twice", NULL,
+					"Configure a fencing device for each node, and set stonith-enabled=true."},
+	[STATEMENT_CANNOT_FENCE] = {CAUSE_FENCING, "Pacemaker has to fence @, but cannot",
+				    "Fencing may be disabled or have no device, or the partition may lack quorum. "
+				    "crm_verify -LV and corosync-quorumtool -s would settle it.",
+				    NULL},
 	[STATEMENT_UNCLEAN] = {CAUSE_FENCING, "@ is lost and not yet fenced, so its resources do not start elsewhere",
 			       "Fencing may have failed, have no device, or wait for quorum. stonith_admin "
 			       "--history '*' and the messages of pacemaker-fenced would settle it.",
@@ -101,20 +120,21 @@ static const struct explanation {
 					"That follows a network split without working fencing. " EXPLORE_CIB
 					" shows whether the configuration allows it.",
 					"Choose the side whose changes are discarded, as DRBD's manual describes."},
-	[STATEMENT_STOP_FAILED] = {CAUSE_RESOURCE, "resource @ failed to stop",
+	[STATEMENT_STOP_FAILED] = {CAUSE_RESOURCE, "resource @ failed to stop on #",
 				   "Pacemaker then fences the node; without fencing, the resource is blocked and "
 				   "starts nowhere else. The messages of its agent show why it failed.",
 				   NULL},
-	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start",
+	[STATEMENT_START_FAILED] = {CAUSE_RESOURCE, "resource @ failed to start on #",
 				    "The messages of its agent show why.",
 				    "By default, Pacemaker does not try that node again until you run crm_resource "
 				    "--cleanup."},
-	[STATEMENT_MONITOR_FAILED] = {CAUSE_RESOURCE, "the monitor of resource @ failed",
+	[STATEMENT_PROMOTE_FAILED] = {CAUSE_RESOURCE, "resource @ could not be promoted on #",
+				      "The messages of its agent show why.", NULL},
+	[STATEMENT_MONITOR_FAILED] = {CAUSE_RESOURCE, "the monitor of resource @ failed on #",
 				      "The messages of its agent show why. Until migration-threshold is reached, "
 				      "Pacemaker restarts it on the same node.",
 				      NULL},
-	[STATEMENT_FAIL_COUNT] = {CAUSE_RESOURCE, "resource @ is banned from a node, because it has failed there",
-				  NULL,
+	[STATEMENT_FAIL_COUNT] = {CAUSE_RESOURCE, "resource @ is banned from #, because it has failed there", NULL,
 				  "Fix the failure, and run crm_resource --cleanup. With failure-timeout, the ban "
 				  "expires."},
 	[STATEMENT_NOWHERE] = {CAUSE_RESOURCE, "Pacemaker finds no node for resource @",
@@ -131,13 +151,14 @@ static const struct explanation {
 
 static const char *summary_of(struct diagnosis *diagnosis, const struct log_event *event)
 {
-	const char *text = explanations[event->fact->detail].summary, *at = strchr(text, '@');
+	const struct fact *fact = event->fact;
+	const char *text = explanations[fact->detail].summary, *summary = "";
+	const char *name = fact->name ? fact->name : timeline_label(&diagnosis->timeline, event->node);
 
-	if (!at)
-		return text;
-	return diagnosis_text(
-		diagnosis, "%.*s%s%s", (int)(at - text), text,
-		event->fact->name ? event->fact->name : timeline_label(&diagnosis->timeline, event->node), at + 1);
+	for (const char *mark; (mark = strpbrk(text, "@#")); text = mark + 1)
+		summary = diagnosis_text(diagnosis, "%s%.*s%s", summary, (int)(mark - text), text,
+					 *mark == '@' ? name : fact->place);
+	return diagnosis_text(diagnosis, "%s%s", summary, text);
 }
 
 static bool is_statement(const struct log_event *event)

@@ -47,8 +47,11 @@ static void explain_votes(struct diagnosis *diagnosis, const struct tool_output 
 		incident->remedy =
 			diagnosis_text(diagnosis,
 				       "Bring the missing votes back. Only if the other nodes are certainly "
-				       "off, run corosync-quorumtool -e %u (pvecm expected %u).",
-				       total, total);
+				       "off, run corosync-quorumtool -e %u (pvecm expected %u).%s",
+				       total, total,
+				       2 * total == output->expected->fact->number && !output->device
+					       ? " With a quorum device, half of the nodes are enough."
+					       : "");
 	}
 }
 
