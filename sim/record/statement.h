@@ -63,6 +63,7 @@ enum sign {
 	SIGN_STANDBY,
 	SIGN_BRIDGE_LOOP,
 	SIGN_HIGH_LOAD,
+	SIGN_UNFENCING,
 };
 
 #endif

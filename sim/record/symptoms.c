@@ -226,6 +226,9 @@ static const struct symptom_pattern {
 	{FROM_SYSTEMD, FACT_SHUTDOWN, "System is powering down", 0},
 	{FROM_SYSTEMD, FACT_NIC_DOWN, ": Lost carrier", 0},
 	{FROM_NETWORK_MANAGER, FACT_NIC_DOWN, "state change: activated -> ", 0},
+	/* Unfencing, which precedes every start of a node that is fenced from its storage, is logged in the same words. */
+	{FROM_PACEMAKER, FACT_SIGN, "(on) ", SIGN_UNFENCING},
+	{FROM_PACEMAKER, FACT_SIGN, "'on' ", SIGN_UNFENCING},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "ode %s will be fenced", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Scheduling Node %s for STONITH", 0},
 	{FROM_PACEMAKER, FACT_FENCE_PLANNED, "Scheduling node %s for fencing", 0},

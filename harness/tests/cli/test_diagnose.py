@@ -60,6 +60,7 @@ VOTES = "Node ID:  0x0000000a\nExpected votes:   {}\nTotal votes:      1\nQuorum
 LINKS = "Local node ID 1, transport knet\n" + "LINK ID {} udp\n\t\tnodeid:          2:\t{}\n" * 2
 REJECTED = (2, "[KNET  ] rx: Packet rejected from 10.0.0.9:5405")
 SBD_DISK = (1, "sbd[60]: warning: inquisitor_child: Servant /dev/sdb is outdated (age: 4)")
+NEEDS_QUORUM = "pengine[9]: warning: Fencing and resource management disabled due to lack of quorum"
 NO_COROSYNC = "pmxcfs[5]: [quorum] crit: quorum_initialize failed: 2"
 
 CASES = {
@@ -158,6 +159,12 @@ CASES = {
     "sbd's disk, then a boot": (log("db1", SBD_DISK, (200, BOOT)), [("sbd", [], "certain"), ("watchdog", [], "likely")]),
     "sbd's disk, and a boot much later": (log("db1", SBD_DISK, (3000, BOOT)), [("sbd", [], "certain")]),
     "pmxcfs starts before corosync": (log("db1", (1, NO_COROSYNC), *ring(5, "1.d", "1 2", " joined: 2")), []),
+    "unfencing": (log("db1", *ring(5, "1.d", "1 2", " joined: 2"), (6, "crmd[9]: notice: Requesting fencing (on) of node db2"),
+                      (7, FENCED.format(2).replace("reboot", "on"))), []),
+    "Pacemaker starts before quorum": (log("db1", (1, NEEDS_QUORUM), (3, QUORUM)), []),
+    "Pacemaker stays without quorum": (log("db1", (1, NEEDS_QUORUM), (300, QUORUM)), [("no-quorum", [], "certain")]),
+    "a boot long after the loss of quorum": (log("pve3", *CUT_OFF, (18, "pmxcfs[5]: [status] notice: node lost quorum")) + "-- Boot 4f0c --\n"
+                                             + log("pve3", (3000, BOOT)), [("network-outage", [3], "likely")]),
     "no trouble": (log("db1", *ring(5, "1.d", "1 2", " joined: 2")), []),
 }
 
@@ -296,6 +303,8 @@ def test_a_single_line(program, tmp_path, line, summary):
     (log("db1", (1, "[MAIN  ] Corosync Cluster Engine exiting with status 15 at main.c:1.")), "does not recognize a reason", True),
     (log("db1", *FENCES[:2], FENCES[3], *FENCES[-2:]), "kept quorum alone", False),
     (log("db1", (30, "[MAIN  ] Corosync main process was not scheduled for 19000.0 ms (threshold is 8000.0000 ms).")), "With token: 15000 (now 10000", True),
+    (log("db1", (1, FENCED.format(2).replace("for y", "for stonith_admin.44@db1"))), "An administrator", True),
+    (log("db1", (1, FENCED.format(2))), "An administrator", False),
     (VOTES.format(2, 2, ""), "With a quorum device", True),
     (VOTES.format(3, 2, ""), "With a quorum device", False),
 ], ids=lambda value: value if isinstance(value, str) and "\n" not in value else "")

@@ -197,6 +197,7 @@ void diagnosis_make(struct diagnosis *diagnosis, struct log_record *record, cons
 	sort_incidents(diagnosis);
 	for (struct incident *incident = diagnosis->first; incident; incident = incident->next) {
 		note_circumstances(diagnosis, incident);
+		note_manual_fencing(diagnosis, incident);
 		find_prevention(diagnosis, incident);
 	}
 }

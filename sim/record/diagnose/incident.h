@@ -107,6 +107,7 @@ void find_fragments(struct diagnosis *diagnosis);      /* fragments.c */
 
 /* resets.c: why Pacemaker decided on this fencing, in its words; NULL: the line does not say. */
 const char *fence_reason(const struct log_event *fence);
+void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident);
 /* The reason is that the node had left. */
 bool fence_follows_departure(const struct log_event *fence);
 

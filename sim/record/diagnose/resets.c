@@ -36,6 +36,18 @@ bool fence_follows_departure(const struct log_event *fence)
 			  strstr(reason, "un-expectedly down"));
 }
 
+void note_manual_fencing(struct diagnosis *diagnosis, struct incident *incident)
+{
+	for (uint32_t i = 0; incident->cause == CAUSE_FENCING && i < incident->evidence_count; i++)
+		if (incident->evidence[i]->fact->kind == FACT_FENCED &&
+		    strstr(incident->evidence[i]->fact->words, " for stonith_admin.")) {
+			incident_note(diagnosis, &incident->effects,
+				      "An administrator or a script requested that, with stonith_admin or pcs "
+				      "stonith fence.");
+			incident->doubt = NULL;
+		}
+}
+
 static bool is_target(const struct log_timeline *timeline, const struct log_event *fence, const struct log_node *node)
 {
 	return fence->fact->name && timeline_node_named(timeline, fence->fact->name) == node;
@@ -221,16 +233,14 @@ static void explain_watchdog(struct diagnosis *diagnosis, struct log_event *even
 				  "would show one.";
 }
 
-/* A warning of sbd or of the HA manager among its last lines; one long before the boot has passed. */
-static bool ends_with_warning(const struct log_timeline *timeline, const struct log_event *last,
-			      const struct log_event *boot)
+/* A watchdog resets the machine within a minute or so. journalctl's mark of a boot has no time; the next line has. */
+static bool boots_soon(const struct log_timeline *timeline, const struct log_event *last,
+		       const struct log_event *boot)
 {
 	const struct event_query later = {KINDS_ALL, boot->node, boot->ms, NO_TIME};
 	const struct log_event *timed = *boot->fact->time.text ? boot : timeline_next(timeline, boot, later);
 
-	return (!timed || timed->ms - last->ms <= REBOOT_MS) &&
-	       timeline_last(timeline,
-			     (struct event_query){KINDS_WARNING, boot->node, last->ms - WATCHDOG_MS, last->ms});
+	return !timed || timed->ms - last->ms <= REBOOT_MS;
 }
 
 /* The machine booted without a shutdown, and had no quorum or had been warned when its log ended. */
@@ -242,7 +252,10 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 	const uint64_t explanations =
 		KIND(FACT_STOPPING) | KIND(FACT_SHUTDOWN) | KIND(FACT_WATCHDOG_EXPIRED) | KIND(FACT_SBD_RESET);
 
-	if (!last || !(find_quorum_loss(timeline, boot->node, last->ms) || ends_with_warning(timeline, last, boot)) ||
+	if (!last || !boots_soon(timeline, last, boot) ||
+	    !(find_quorum_loss(timeline, boot->node, last->ms) ||
+	      timeline_last(timeline,
+			    (struct event_query){KINDS_WARNING, boot->node, last->ms - WATCHDOG_MS, last->ms})) ||
 	    timeline_first(timeline,
 			   (struct event_query){explanations, boot->node, last->ms - WATCHDOG_MS, boot->ms}) ||
 	    (!timeline->is_proxmox &&
@@ -251,8 +264,8 @@ static void check_boot(struct diagnosis *diagnosis, struct log_event *boot)
 		return;
 	explain_watchdog(diagnosis, boot, last,
 			 timeline->is_proxmox || timeline->has_sbd ? CONFIDENCE_LIKELY : CONFIDENCE_GUESS);
-	timeline_explain(timeline, (struct event_query){KIND(FACT_MACHINE_BOOT), boot->node, last->ms,
-							boot->ms + 10 * MINUTE_MS});
+	timeline_explain(timeline,
+			 (struct event_query){KIND(FACT_MACHINE_BOOT), boot->node, last->ms, boot->ms + REBOOT_MS});
 }
 
 static void explain_device(struct diagnosis *diagnosis, struct log_event *event)

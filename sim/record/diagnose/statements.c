@@ -166,6 +166,15 @@ static bool is_statement(const struct log_event *event)
 	return event->fact->detail && event->fact->detail < STATEMENT_COUNT;
 }
 
+/* Pacemaker often starts a moment before the cluster has quorum. */
+static bool has_passed(const struct log_timeline *timeline, const struct log_event *event)
+{
+	const struct log_event *change = timeline_first(
+		timeline, (struct event_query){KIND(FACT_QUORATE), event->node, event->ms, event->ms + MINUTE_MS});
+
+	return event->fact->detail == STATEMENT_NEEDS_QUORUM && change && change->fact->number;
+}
+
 /* Pacemaker repeats a failure whenever it schedules. */
 static struct incident *find_same_problem(const struct diagnosis *diagnosis, const struct log_event *event,
 					  const char *summary)
@@ -202,6 +211,7 @@ static void explain_statement(struct diagnosis *diagnosis, struct log_event *eve
 void find_statements(struct diagnosis *diagnosis)
 {
 	for (uint32_t i = 0; i < diagnosis->timeline.count; i++)
-		if (is_statement(&diagnosis->timeline.events[i]))
+		if (is_statement(&diagnosis->timeline.events[i]) &&
+		    !has_passed(&diagnosis->timeline, &diagnosis->timeline.events[i]))
 			explain_statement(diagnosis, &diagnosis->timeline.events[i]);
 }
